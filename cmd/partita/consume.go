@@ -2,6 +2,9 @@ package main
 
 import (
 	"fmt"
+	"os"
+	"os/signal"
+	"syscall"
 	"time"
 
 	"github.com/spf13/cobra"
@@ -10,7 +13,7 @@ import (
 )
 
 func (p *program) consume() *cobra.Command {
-	s := remote.Consumption{}
+	s := &remote.Consumption{}
 	var since string
 	cmd := &cobra.Command{
 		Use: "consume TOPIC…", Short: "Write the records of topics to the output", Args: names(1, -1, "topic"),
@@ -47,6 +50,11 @@ func (p *program) consume() *cobra.Command {
 		opts, err := s.Options()
 		if err != nil {
 			return err
+		}
+		if s.Group != "" { // a closed pipe must not kill the process before the member has left its group
+			pipe := make(chan os.Signal, 1)
+			signal.Notify(pipe, syscall.SIGPIPE)
+			defer signal.Stop(pipe)
 		}
 		return withCluster(cmd.Context(), o, func(c *remote.Cluster) error {
 			read, err := c.Consume(cmd.Context(), p.out, s)

@@ -1,16 +1,14 @@
 package remote
 
 import (
-	"bufio"
 	"context"
-	"encoding/json"
 	"errors"
 	"fmt"
 	"io"
 	"strconv"
-	"strings"
+	"sync/atomic"
+	"syscall"
 	"time"
-	"unicode/utf8"
 
 	"github.com/twmb/franz-go/pkg/kadm"
 	"github.com/twmb/franz-go/pkg/kgo"
@@ -29,10 +27,12 @@ type Consumption struct {
 	Idle          time.Duration // stop when nothing came for so long; 0: never
 	Committed     bool          // isolation.level=read_committed
 	Format        string        // value, key, full, json or a template as in kcat
+
+	pipeClosed atomic.Bool // the reader of the output has gone: nothing more is committed
 }
 
 // Options are the client's options for this consumption.
-func (s Consumption) Options() ([]kgo.Opt, error) {
+func (s *Consumption) Options() ([]kgo.Opt, error) {
 	from := kgo.NewOffset().AtEnd()
 	if s.FromBeginning {
 		from = kgo.NewOffset().AtStart()
@@ -64,7 +64,12 @@ func (s Consumption) Options() ([]kgo.Opt, error) {
 	case s.Group != "" && (s.Partition >= 0 || s.Offset != ""):
 		return nil, errors.New("--group takes partitions and offsets from the group: leave out --partition and --offset, or the group")
 	case s.Group != "":
-		return append(opts, kgo.ConsumerGroup(s.Group), kgo.AutoCommitMarks(), kgo.ConsumeTopics(s.Topics...), kgo.ConsumeResetOffset(from)), nil
+		// A rebalance waits until the polled records are written and marked. A later mark would commit a
+		// partition that another member owns.
+		return append(opts, kgo.ConsumerGroup(s.Group), kgo.ConsumeTopics(s.Topics...), kgo.ConsumeResetOffset(from),
+			kgo.AutoCommitMarks(), kgo.BlockRebalanceOnPoll(), kgo.OnPartitionsRevoked(func(ctx context.Context, client *kgo.Client, _ map[string][]int32) {
+				_ = s.commit(ctx, client) // if it fails, the next owner reads the records again
+			})), nil
 	case s.Partition >= 0:
 		at, err := s.start(from)
 		if err != nil {
@@ -81,7 +86,7 @@ func (s Consumption) Options() ([]kgo.Opt, error) {
 	return append(opts, kgo.ConsumeTopics(s.Topics...), kgo.ConsumeResetOffset(from)), nil
 }
 
-func (s Consumption) start(otherwise kgo.Offset) (kgo.Offset, error) {
+func (s *Consumption) start(otherwise kgo.Offset) (kgo.Offset, error) {
 	switch s.Offset {
 	case "":
 		return otherwise, nil
@@ -97,9 +102,22 @@ func (s Consumption) start(otherwise kgo.Offset) (kgo.Offset, error) {
 	return kgo.NewOffset().At(n), nil
 }
 
-// Consume writes records to out until the context ends, Most records came, or none for
-// Idle. In a group it commits what it has written.
-func (c *Cluster) Consume(ctx context.Context, out io.Writer, s Consumption) (read int, err error) {
+// commit commits the records that were written, unless the output was a pipe that is closed now: its reader
+// may not have read them.
+func (s *Consumption) commit(ctx context.Context, client *kgo.Client) error {
+	if s.pipeClosed.Load() {
+		return nil
+	}
+	return client.CommitMarkedOffsets(ctx)
+}
+
+// pollMost is how many records are written between two chances for a rebalance, as max.poll.records in Java.
+const pollMost = 500
+
+// Consume writes records to out until the context ends, Most records came, or none for Idle. It returns
+// how many records out has accepted whole. In a group it commits these records and no others. The cluster
+// must have been dialled with s.Options.
+func (c *Cluster) Consume(ctx context.Context, out io.Writer, s *Consumption) (written int, err error) {
 	show, err := formatter(s.Format)
 	if err != nil {
 		return 0, err
@@ -125,54 +143,67 @@ func (c *Cluster) Consume(ctx context.Context, out io.Writer, s Consumption) (re
 			s.Idle = lastIdle
 		}
 	}
-	w := bufio.NewWriter(out)
-	defer func() {
-		if s.Group != "" {
-			done, stop := context.WithTimeout(context.WithoutCancel(ctx), c.opts.Timeout)
-			defer stop()
-			err = errors.Join(err, c.Explain(c.client.CommitMarkedOffsets(done)))
-			c.client.LeaveGroup()
-		}
-	}()
-	var line []byte
+	w := &recordWriter{out: out, show: show}
+	if s.Group != "" {
+		w.mark = c.client.MarkCommitRecords
+	}
+	err = c.copyRecords(ctx, w, s, left)
+	if s.Group != "" {
+		done, stop := context.WithTimeout(context.WithoutCancel(ctx), c.opts.Timeout)
+		defer stop()
+		err = errors.Join(err, c.Explain(s.commit(done, c.client)))
+		c.client.AllowRebalance()
+		c.client.LeaveGroup()
+	}
+	return int(w.written.Load()), err
+}
+
+// copyRecords polls and writes until the consumption ends. With Last, left has the ends of the partitions
+// that are still read.
+func (c *Cluster) copyRecords(ctx context.Context, w *recordWriter, s *Consumption, left map[place]int64) error {
 	for {
+		c.client.AllowRebalance()
 		poll, stop := ctx, context.CancelFunc(func() {})
 		if s.Idle > 0 {
 			poll, stop = context.WithTimeout(ctx, s.Idle)
 		}
-		fetches := c.client.PollFetches(poll)
-		stop()
-		for records := fetches.RecordIter(); !records.Done(); {
-			r := records.Next()
-			at := place{r.Topic, r.Partition}
-			if end, wanted := left[at]; s.Last > 0 && (!wanted || r.Offset >= end) {
-				continue // it came meanwhile
-			} else if r.Offset == end-1 {
-				delete(left, at)
-			}
-			line = show(line[:0], r)
-			if _, err := w.Write(line); err != nil {
-				return read, err
-			}
-			if s.Group != "" {
-				c.client.MarkCommitRecords(r)
-			}
-			if read++; read == s.Most {
-				return read, w.Flush()
-			}
+		most := pollMost
+		if s.Most > 0 {
+			most = min(most, s.Most-int(w.written.Load()))
 		}
-		if err := w.Flush(); err != nil || s.Last > 0 && len(left) == 0 {
-			return read, err
+		fetches := c.client.PollRecords(poll, most)
+		stop()
+		records := fetches.Records()
+		if s.Last > 0 {
+			records = beforeEnds(records, left)
+		}
+		if err := w.write(ctx, records); err != nil {
+			s.pipeClosed.Store(errors.Is(err, syscall.EPIPE))
+			return err
 		}
 		switch err := fetches.Err(); {
-		case ctx.Err() != nil:
-			return read, nil
+		case ctx.Err() != nil, s.Last > 0 && len(left) == 0, s.Most > 0 && int(w.written.Load()) == s.Most:
+			return nil
 		case errors.Is(err, context.DeadlineExceeded) && s.Idle > 0 && fetches.NumRecords() == 0:
-			return read, nil
+			return nil
 		case err != nil && !errors.Is(err, context.DeadlineExceeded):
-			return read, c.Explain(err)
+			return c.Explain(err)
 		}
 	}
+}
+
+// beforeEnds returns the records that lie before the end of their partition. It removes a partition from
+// ends with its last record.
+func beforeEnds(records []*kgo.Record, ends map[place]int64) (wanted []*kgo.Record) {
+	for _, r := range records {
+		at := place{r.Topic, r.Partition}
+		if end, ok := ends[at]; ok && r.Offset < end {
+			if wanted = append(wanted, r); r.Offset == end-1 {
+				delete(ends, at)
+			}
+		}
+	}
+	return wanted
 }
 
 // place is one partition.
@@ -186,7 +217,7 @@ type place struct {
 const lastIdle = 2 * time.Second
 
 // last begins to read the last records of each partition, and tells where each that has some ends.
-func (c *Cluster) last(ctx context.Context, s Consumption) (ends map[place]int64, err error) {
+func (c *Cluster) last(ctx context.Context, s *Consumption) (ends map[place]int64, err error) {
 	starts, err := c.admin.ListStartOffsets(ctx, s.Topics...)
 	if err != nil {
 		return nil, c.Explain(err)
@@ -246,7 +277,7 @@ func (c *Cluster) partitionExists(ctx context.Context, part int32, names ...stri
 
 // offsetExists checks that an offset that was asked for is in the log: else a consumer
 // would start elsewhere.
-func (c *Cluster) offsetExists(ctx context.Context, s Consumption) error {
+func (c *Cluster) offsetExists(ctx context.Context, s *Consumption) error {
 	at, err := strconv.ParseInt(s.Offset, 10, 64)
 	if err != nil {
 		return nil // it is none, or a word
@@ -286,118 +317,4 @@ func (c *Cluster) joined(ctx context.Context) {
 			return // reading says what is wrong
 		}
 	}
-}
-
-type show func(dst []byte, r *kgo.Record) []byte
-
-// formatter is the way to write one record. The templates are kcat's: %t topic, %p
-// partition, %o offset, %k key, %s value, %h headers, %T timestamp in ms, \n and \t.
-func formatter(format string) (show, error) {
-	switch format {
-	case "value":
-		format = `%s\n`
-	case "key":
-		format = `%k\t%s\n`
-	case "full":
-		format = `%t-%p@%o\t%T\t%h\t%k\t%s\n`
-	case "json":
-		return showJSON, nil
-	}
-	if !strings.Contains(format, "%") {
-		return nil, fmt.Errorf(`--format %s: there are value, key, full, json, or a template such as '%%t-%%p@%%o %%k=%%s\n'`, format)
-	}
-	for i := 0; i < len(format); i++ {
-		if format[i] != '%' {
-			continue
-		}
-		if i++; i == len(format) || !strings.Contains("tpoTksh%", format[i:i+1]) {
-			return nil, fmt.Errorf("--format %s: there are %%t topic, %%p partition, %%o offset, %%T timestamp, %%k key, %%s value, %%h headers and %%%%", format)
-		}
-	}
-	return func(dst []byte, r *kgo.Record) []byte { return fill(dst, format, r) }, nil
-}
-
-func fill(dst []byte, format string, r *kgo.Record) []byte {
-	for i := 0; i < len(format); i++ {
-		at := format[i]
-		if (at != '%' && at != '\\') || i+1 == len(format) {
-			dst = append(dst, at)
-			continue
-		}
-		i++
-		switch string(format[i-1 : i+1]) {
-		case "%t":
-			dst = append(dst, r.Topic...)
-		case "%p":
-			dst = strconv.AppendInt(dst, int64(r.Partition), 10)
-		case "%o":
-			dst = strconv.AppendInt(dst, r.Offset, 10)
-		case "%T":
-			dst = strconv.AppendInt(dst, r.Timestamp.UnixMilli(), 10)
-		case "%k":
-			dst = appendNullable(dst, r.Key)
-		case "%s":
-			dst = appendNullable(dst, r.Value)
-		case "%h":
-			for n, h := range r.Headers {
-				if n > 0 {
-					dst = append(dst, ',')
-				}
-				dst = append(append(append(dst, h.Key...), '='), h.Value...)
-			}
-		case "%%":
-			dst = append(dst, '%')
-		case `\n`:
-			dst = append(dst, '\n')
-		case `\t`:
-			dst = append(dst, '\t')
-		default:
-			dst = append(dst, format[i-1], format[i])
-		}
-	}
-	return dst
-}
-
-func appendNullable(dst, b []byte) []byte {
-	if b == nil {
-		return append(dst, "null"...)
-	}
-	return append(dst, b...)
-}
-
-type jsonRecord struct {
-	Topic     string         `json:"topic"`
-	Partition int32          `json:"partition"`
-	Offset    int64          `json:"offset"`
-	Timestamp int64          `json:"timestamp"`
-	Key       any            `json:"key"`
-	Value     any            `json:"value"`
-	Headers   map[string]any `json:"headers,omitempty"`
-}
-
-// showJSON writes a record as one object a line. Bytes that are no text become an object
-// with their base64.
-func showJSON(dst []byte, r *kgo.Record) []byte {
-	row := jsonRecord{Topic: r.Topic, Partition: r.Partition, Offset: r.Offset, Timestamp: r.Timestamp.UnixMilli(), Key: textOf(r.Key), Value: textOf(r.Value)}
-	for _, h := range r.Headers {
-		if row.Headers == nil {
-			row.Headers = map[string]any{}
-		}
-		row.Headers[h.Key] = textOf(h.Value)
-	}
-	text, err := json.Marshal(row)
-	if err != nil { // nothing in a row can fail
-		panic(err)
-	}
-	return append(append(dst, text...), '\n')
-}
-
-func textOf(b []byte) any {
-	switch {
-	case b == nil:
-		return nil
-	case utf8.Valid(b):
-		return string(b)
-	}
-	return map[string][]byte{"base64": b}
 }

@@ -1,0 +1,155 @@
+package main
+
+import (
+	"bytes"
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"strings"
+	"syscall"
+	"testing"
+
+	"github.com/twmb/franz-go/pkg/kadm"
+	"github.com/twmb/franz-go/pkg/kgo"
+
+	"partita/web/watch/watchtest"
+)
+
+// limitedOutput takes a number of bytes. The write that exceeds them returns the result of full.
+type limitedOutput struct {
+	bytes.Buffer
+	room int
+	full func() error
+}
+
+func (o *limitedOutput) Write(p []byte) (int, error) {
+	n, _ := o.Buffer.Write(p[:min(len(p), o.room-o.Len())])
+	if n < len(p) {
+		return n, o.full()
+	}
+	return n, nil
+}
+
+// lines counts the records that are whole in the output.
+func (o *limitedOutput) lines() int64 { return int64(bytes.Count(o.Bytes(), []byte("\n"))) }
+
+// thousandRecords fills orders-0 and returns a client of the cluster.
+func thousandRecords(t *testing.T, server string) *kadm.Client {
+	t.Helper()
+	must(t, server, strings.Repeat("a record of 21 bytes\n", 1000), "produce", "orders", "--partition", "0")
+	client, err := kgo.NewClient(kgo.SeedBrokers(server))
+	if err != nil {
+		t.Fatal(err)
+	}
+	t.Cleanup(client.Close)
+	return kadm.NewClient(client)
+}
+
+// consumeInto reads orders from the beginning as a member of a group.
+func consumeInto(ctx context.Context, out io.Writer, server, group string, flags ...string) error {
+	p := program{out: out, errors: io.Discard}
+	return p.run(ctx, append([]string{"consume", "orders", "--bootstrap-server", server, "--group", group, "--from-beginning"}, flags...)...)
+}
+
+// committedOf returns a group's committed offset of orders-0, or 0.
+func committedOf(t *testing.T, admin *kadm.Client, group string) int64 {
+	t.Helper()
+	all, err := admin.FetchOffsets(t.Context(), group)
+	if err != nil {
+		t.Fatal(err)
+	}
+	offset, _ := all.Lookup("orders", 0)
+	return max(0, offset.At)
+}
+
+// TestConsumeCommitsWhatWasWritten fills the disk at different bytes. The commit must be the number of whole
+// records in the output.
+func TestConsumeCommitsWhatWasWritten(t *testing.T) {
+	t.Parallel()
+	server := somebodys(t).server
+	admin := thousandRecords(t, server)
+	for i, c := range []struct {
+		room  int
+		flags string
+	}{
+		{0, ""}, {20, ""}, {21, ""}, {5000, ""}, {20_999, ""}, {0, "--max-messages 3"}, {50, "--max-messages 3"},
+		{9000, "--format json"}, {9000, "--format full"}, {9000, "--format key"}, {100, `--format %o\n`}, {9000, "--read-committed"},
+	} {
+		group, out := fmt.Sprint("g", i), &limitedOutput{room: c.room, full: func() error { return syscall.ENOSPC }}
+		if err := consumeInto(t.Context(), out, server, group, strings.Fields(c.flags)...); !errors.Is(err, syscall.ENOSPC) {
+			t.Errorf("%v: the error is %v", c, err)
+		}
+		if got := committedOf(t, admin, group); got != out.lines() {
+			t.Errorf("%v: %d records were written, and %d are committed", c, out.lines(), got)
+		}
+	}
+}
+
+// TestConsumeIntoClosedPipe: records that a closed pipe had accepted may never have been read, so they are not committed.
+func TestConsumeIntoClosedPipe(t *testing.T) {
+	t.Parallel()
+	server := somebodys(t).server
+	admin := thousandRecords(t, server)
+	if err := consumeInto(t.Context(), &limitedOutput{room: 100, full: func() error { return syscall.EPIPE }}, server, "g"); !errors.Is(err, syscall.EPIPE) {
+		t.Errorf("the error is %v", err)
+	}
+	if got := committedOf(t, admin, "g"); got != 0 {
+		t.Errorf("%d records are committed", got)
+	}
+	if out := must(t, server, "", "groups", "list", "--state"); !strings.Contains(out, "Empty") {
+		t.Errorf("the member did not leave:\n%s", out)
+	}
+}
+
+// TestConsumeWhileOutputBlocks: neither the automatic commit nor the commit after a signal includes records
+// that wait for the output, and the signal ends the command.
+func TestConsumeWhileOutputBlocks(t *testing.T) {
+	t.Parallel()
+	server := somebodys(t).server
+	admin := thousandRecords(t, server)
+	blocked := make(chan int64, 1)
+	out := &limitedOutput{room: 10_000}
+	out.full = func() error {
+		blocked <- out.lines()
+		<-t.Context().Done()
+		return io.ErrClosedPipe
+	}
+	ctx, interrupt := context.WithCancel(t.Context())
+	defer interrupt()
+	ended := make(chan error, 1)
+	go func() { ended <- consumeInto(ctx, out, server, "g") }()
+	written := <-blocked
+	watchtest.Until(t, "an automatic commit", func() bool { return committedOf(t, admin, "g") > 0 })
+	interrupt()
+	watchtest.Until(t, "the command ends", func() bool { return len(ended) > 0 })
+	if got := committedOf(t, admin, "g"); got > written {
+		t.Errorf("%d records were written, and %d are committed", written, got)
+	}
+}
+
+// TestConsumeDuringRebalance: a second member joins while the first waits for its output, which then fails. The
+// second member must continue exactly behind the last record that was written.
+func TestConsumeDuringRebalance(t *testing.T) {
+	t.Parallel()
+	server := somebodys(t).server
+	admin := thousandRecords(t, server)
+	blocked, fail := make(chan struct{}), make(chan struct{})
+	first := &limitedOutput{room: 21 * 300, full: func() error { close(blocked); <-fail; return syscall.ENOSPC }}
+	var second bytes.Buffer
+	ended := make(chan error, 2)
+	go func() { ended <- consumeInto(t.Context(), first, server, "g") }()
+	<-blocked
+	go func() {
+		ended <- consumeInto(t.Context(), &second, server, "g", "--max-messages", "1", "--format", `%o\n`)
+	}()
+	watchtest.Until(t, "the second member joins", func() bool {
+		groups, _ := admin.DescribeGroups(t.Context(), "g")
+		return len(groups["g"].Members) == 2
+	})
+	close(fail)
+	watchtest.Until(t, "both commands end", func() bool { return len(ended) == 2 })
+	if second.String() != "300\n" {
+		t.Errorf("300 records were written, and the second member began at offset %q", &second)
+	}
+}

@@ -1,0 +1,126 @@
+package remote
+
+import (
+	"encoding/json"
+	"fmt"
+	"strconv"
+	"strings"
+	"unicode/utf8"
+
+	"github.com/twmb/franz-go/pkg/kgo"
+)
+
+// show appends a record in the format that the user chose.
+type show func(dst []byte, r *kgo.Record) []byte
+
+// formatter is the way to write one record. The templates are kcat's: %t topic, %p
+// partition, %o offset, %k key, %s value, %h headers, %T timestamp in ms, \n and \t.
+func formatter(format string) (show, error) {
+	switch format {
+	case "value":
+		format = `%s\n`
+	case "key":
+		format = `%k\t%s\n`
+	case "full":
+		format = `%t-%p@%o\t%T\t%h\t%k\t%s\n`
+	case "json":
+		return showJSON, nil
+	}
+	if !strings.Contains(format, "%") {
+		return nil, fmt.Errorf(`--format %s: there are value, key, full, json, or a template such as '%%t-%%p@%%o %%k=%%s\n'`, format)
+	}
+	for i := 0; i < len(format); i++ {
+		if format[i] != '%' {
+			continue
+		}
+		if i++; i == len(format) || !strings.Contains("tpoTksh%", format[i:i+1]) {
+			return nil, fmt.Errorf("--format %s: there are %%t topic, %%p partition, %%o offset, %%T timestamp, %%k key, %%s value, %%h headers and %%%%", format)
+		}
+	}
+	return func(dst []byte, r *kgo.Record) []byte { return fill(dst, format, r) }, nil
+}
+
+func fill(dst []byte, format string, r *kgo.Record) []byte {
+	for i := 0; i < len(format); i++ {
+		at := format[i]
+		if (at != '%' && at != '\\') || i+1 == len(format) {
+			dst = append(dst, at)
+			continue
+		}
+		i++
+		switch string(format[i-1 : i+1]) {
+		case "%t":
+			dst = append(dst, r.Topic...)
+		case "%p":
+			dst = strconv.AppendInt(dst, int64(r.Partition), 10)
+		case "%o":
+			dst = strconv.AppendInt(dst, r.Offset, 10)
+		case "%T":
+			dst = strconv.AppendInt(dst, r.Timestamp.UnixMilli(), 10)
+		case "%k":
+			dst = appendNullable(dst, r.Key)
+		case "%s":
+			dst = appendNullable(dst, r.Value)
+		case "%h":
+			for n, h := range r.Headers {
+				if n > 0 {
+					dst = append(dst, ',')
+				}
+				dst = append(append(append(dst, h.Key...), '='), h.Value...)
+			}
+		case "%%":
+			dst = append(dst, '%')
+		case `\n`:
+			dst = append(dst, '\n')
+		case `\t`:
+			dst = append(dst, '\t')
+		default:
+			dst = append(dst, format[i-1], format[i])
+		}
+	}
+	return dst
+}
+
+func appendNullable(dst, b []byte) []byte {
+	if b == nil {
+		return append(dst, "null"...)
+	}
+	return append(dst, b...)
+}
+
+type jsonRecord struct {
+	Topic     string         `json:"topic"`
+	Partition int32          `json:"partition"`
+	Offset    int64          `json:"offset"`
+	Timestamp int64          `json:"timestamp"`
+	Key       any            `json:"key"`
+	Value     any            `json:"value"`
+	Headers   map[string]any `json:"headers,omitempty"`
+}
+
+// showJSON writes a record as one object a line. Bytes that are no text become an object
+// with their base64.
+func showJSON(dst []byte, r *kgo.Record) []byte {
+	row := jsonRecord{Topic: r.Topic, Partition: r.Partition, Offset: r.Offset, Timestamp: r.Timestamp.UnixMilli(), Key: textOf(r.Key), Value: textOf(r.Value)}
+	for _, h := range r.Headers {
+		if row.Headers == nil {
+			row.Headers = map[string]any{}
+		}
+		row.Headers[h.Key] = textOf(h.Value)
+	}
+	text, err := json.Marshal(row)
+	if err != nil { // nothing in a row can fail
+		panic(err)
+	}
+	return append(append(dst, text...), '\n')
+}
+
+func textOf(b []byte) any {
+	switch {
+	case b == nil:
+		return nil
+	case utf8.Valid(b):
+		return string(b)
+	}
+	return map[string][]byte{"base64": b}
+}
