@@ -180,6 +180,7 @@ func testGroups(t *testing.T, c target) {
 		{"4", []string{"--topic", "orders:0", "--to-offset", "4"}},
 		{"10", []string{"--all-topics", "--to-current"}},
 		{"0", []string{"--topic", "orders", "--by-duration", "1h"}},
+		{"0", []string{"--topic", "orders", "--by-duration", "PT1H"}},
 	} {
 		out := must(t, s, "", append([]string{"groups", "reset-offsets", "g"}, c.args...)...)
 		if fields := strings.Fields(row(out, "orders          0")); len(fields) != 4 || fields[3] != c.want || !strings.Contains(out, "--execute") {
@@ -221,10 +222,13 @@ func testCommandErrors(t *testing.T, c target) {
 		{"consume orders --format nice", "there are value, key, full, json"},
 		{"consume nothing --from-beginning", "topic nothing: UNKNOWN_TOPIC_OR_PARTITION"},
 		{"groups describe nobody", "group nobody: GROUP_ID_NOT_FOUND: there is no such group"},
-		{"groups reset-offsets g --to-latest", "say which partitions"},
-		{"groups reset-offsets g --topic orders", "say once where to"},
-		{"groups reset-offsets g --topic orders:9 --to-latest", "topic orders has partitions 0 to 2"},
-		{"groups reset-offsets g --topic orders --to-datetime yesterday", "write it as 2006-01-02T15:04:05"},
+		{"groups reset-offsets g --to-latest", "--all-topics, --topic"},
+		{"groups reset-offsets g --topic orders", "requires one of the following scenarios"},
+		{"groups reset-offsets g --topic orders:9 --to-latest", `"orders-9" do not exist`},
+		{"groups reset-offsets g --topic orders --to-datetime yesterday", "which is UTC"},
+		{"groups reset-offsets g --topic orders --shift-by -10", "there is no current committed offset"},
+		{"groups reset-offsets g --topic orders --to-latest --dry-run --execute", "only accepts one of"},
+		{"groups reset-offsets g --topic orders --shift-by 1 --shift-by 2", "given twice"},
 		{"topics list --user u --sasl-mechanism MD5", "no SASL mechanism called"},
 		{"topics list --tls-ca /no/such/file", "--tls-ca: open"},
 		{"bench --records 0", "count from 1"},

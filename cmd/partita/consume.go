@@ -31,7 +31,7 @@ func (p *program) consume() *cobra.Command {
 	f.Int32Var(&s.Partition, "partition", -1, "only this partition")
 	f.StringVar(&s.Offset, "offset", "", "of --partition: a number, earliest or latest")
 	f.IntVar(&s.Last, "last", 0, "only the last so many records of each partition; then stop")
-	f.StringVar(&since, "since", "", "start at the first record of the last so long, as in 15m, or from a time on: 2006-01-02T15:04:05")
+	f.StringVar(&since, "since", "", "start at the first record of the last so long, as in 15m, or from a local time on: 2006-01-02T15:04:05")
 	f.IntVar(&s.Most, "max-messages", 0, "stop after so many records; 0: never")
 	f.DurationVar(&s.Idle, "idle", 0, "stop when nothing came for so long; 0: never")
 	f.BoolVar(&s.Committed, "read-committed", false, "isolation.level=read_committed")
@@ -65,14 +65,15 @@ func (p *program) consume() *cobra.Command {
 	return cmd
 }
 
-// parseSince reads how long ago something was, or when.
+// parseSince reads how long ago something was, or when. A time without a zone is local time.
 func parseSince(text string) (time.Time, error) {
 	if ago, err := time.ParseDuration(text); err == nil && ago >= 0 {
 		return time.Now().Add(-ago), nil
 	}
-	at, err := parseTime("since", text)
-	if err != nil {
-		err = fmt.Errorf("%w, or how long ago, as in 15m", err)
+	for _, layout := range []string{time.RFC3339Nano, "2006-01-02T15:04:05", "2006-01-02T15:04", "2006-01-02"} {
+		if t, err := time.ParseInLocation(layout, text, time.Local); err == nil {
+			return t, nil
+		}
 	}
-	return at, err
+	return time.Time{}, fmt.Errorf("--since %s: write it as 2006-01-02T15:04:05, or how long ago, as in 15m", text)
 }

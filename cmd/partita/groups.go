@@ -6,7 +6,9 @@ import (
 	"time"
 
 	"github.com/spf13/cobra"
+	"github.com/spf13/pflag"
 
+	"partita/engine/reset"
 	"partita/web/remote"
 )
 
@@ -84,48 +86,43 @@ func (p *program) groupsDescribe(o *remote.Options) *cobra.Command {
 }
 
 func (p *program) groupsReset(o *remote.Options) *cobra.Command {
-	var r remote.Reset
-	var at string
 	cmd := &cobra.Command{
 		Use: "reset-offsets GROUP", Short: "Commit other offsets for a group without members", Args: names(1, 1, "group"),
 		Example: `  partita groups reset-offsets billing --topic orders --to-earliest --execute
   partita groups reset-offsets billing --topic orders:0,1 --shift-by -10`,
 		ValidArgsFunction: groupNames(o),
-		RunE: func(cmd *cobra.Command, args []string) error {
-			r.HasOffset, r.HasShift = cmd.Flags().Changed("to-offset"), cmd.Flags().Changed("shift-by")
-			if at != "" {
-				var err error
-				if r.Time, err = parseTime("to-datetime", at); err != nil {
-					return err
-				}
-			}
-			return withCluster(cmd.Context(), o, func(c *remote.Cluster) error {
-				return c.ResetOffsets(cmd.Context(), p.out, args[0], r)
-			})
-		},
 	}
 	f := cmd.Flags()
-	f.StringArrayVar(&r.Topics, "topic", nil, "a topic, or some of its partitions as in orders:0,1; may be given again")
-	f.BoolVar(&r.AllTopics, "all-topics", false, "all partitions for which the group has committed")
-	f.BoolVar(&r.Execute, "execute", false, "do it; without it the table shows what would be done")
-	f.BoolVar(&r.Earliest, "to-earliest", false, "the log start offset")
-	f.BoolVar(&r.Latest, "to-latest", false, "the log end offset")
-	f.BoolVar(&r.Current, "to-current", false, "what is committed now")
-	f.Int64Var(&r.Offset, "to-offset", 0, "this offset")
-	f.Int64Var(&r.Shift, "shift-by", 0, "so many further, or back when negative")
-	f.StringVar(&at, "to-datetime", "", "the first record from then on: 2006-01-02T15:04:05")
-	f.DurationVar(&r.Ago, "by-duration", 0, "the first record of the last so long: 1h30m")
-	return cmd
-}
-
-// parseTime reads the time that a flag names, as Kafka's tool takes it, in local time unless it says otherwise.
-func parseTime(flag, text string) (time.Time, error) {
-	for _, layout := range []string{time.RFC3339Nano, "2006-01-02T15:04:05.000", "2006-01-02T15:04:05", "2006-01-02T15:04", "2006-01-02"} {
-		if t, err := time.ParseInLocation(layout, text, time.Local); err == nil {
-			return t, nil
+	f.StringArray("topic", nil, "a topic, or some of its partitions as in orders:0,1; may be given again")
+	f.Bool("all-topics", false, "all partitions for which the group has committed")
+	f.Bool("execute", false, "commit the new offsets")
+	f.Bool("dry-run", false, "only show the new offsets; this is the default")
+	f.Bool("to-earliest", false, "the log start offset")
+	f.Bool("to-latest", false, "the high watermark")
+	f.Bool("to-current", false, "the committed offset, or the high watermark where none is committed")
+	f.StringArray("to-offset", nil, "this `offset`")
+	f.StringArray("shift-by", nil, "add this `number`, which can be negative, to the committed offset")
+	f.StringArray("to-datetime", nil, "the first record since this `time`: 2006-01-02T15:04:05.000, in UTC unless a zone such as +09:00 follows")
+	f.StringArray("by-duration", nil, "the first record within this `duration` before now: PT1H30M or 1h30m")
+	given := func(name string) []string {
+		if on, _ := f.GetBool(name); on {
+			return []string{""}
 		}
+		if list, ok := f.Lookup(name).Value.(pflag.SliceValue); ok {
+			return list.GetSlice()
+		}
+		return nil
 	}
-	return time.Time{}, fmt.Errorf("--%s %s: write it as 2006-01-02T15:04:05", flag, text)
+	cmd.RunE = func(cmd *cobra.Command, args []string) error {
+		q, err := reset.Parse(given, false, time.Now().UnixMilli())
+		if err != nil {
+			return err
+		}
+		return withCluster(cmd.Context(), o, func(c *remote.Cluster) error {
+			return c.ResetOffsets(cmd.Context(), p.out, p.errors, args[0], q)
+		})
+	}
+	return cmd
 }
 
 func (p *program) groupsDelete(o *remote.Options) *cobra.Command {

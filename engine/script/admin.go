@@ -114,7 +114,7 @@ func (c *admin) topic(name string) *protocol.TopicMetadata {
 // as late.
 func (c *admin) offset(at protocol.TopicPartition, timestamp int64) protocol.Offset {
 	t := c.topic(at.Topic)
-	if int(at.Partition) >= len(t.Partitions) || t.Partitions[at.Partition].Leader < 0 {
+	if at.Partition < 0 || int(at.Partition) >= len(t.Partitions) || t.Partitions[at.Partition].Leader < 0 {
 		return -1
 	}
 	reply := c.request(t.Partitions[at.Partition].Leader, &protocol.ListOffsets{Topic: t.Topic, Partition: at.Partition, Timestamp: timestamp})

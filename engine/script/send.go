@@ -6,6 +6,7 @@ import (
 	"partita/engine"
 	"partita/engine/ascii"
 	"partita/engine/protocol"
+	"partita/engine/reset"
 	"partita/engine/sim"
 )
 
@@ -64,10 +65,15 @@ func (r *Runner) timestamp(text string) int64 {
 // date reads a day, or an instant: what is missing of its time is 0.
 func (r *Runner) date(text string) int64 {
 	const rest = "2026-12-18T00:00:00.000"
-	if n := len(text); n == len("2026-12-18") || n == len("2026-12-18T09:30") {
-		text += rest[n:]
+	whole := strings.TrimSuffix(text, "Z")
+	if n := len(whole); n == len("2026-12-18") || n == len("2026-12-18T09:30") || n == len("2026-12-18T09:30:00") {
+		whole += rest[n:]
 	}
-	return r.instant(text)
+	ms, ok := reset.Datetime(whole)
+	if !ok {
+		r.fail(sim.Phrase("", clip(text), " is not a time: write 2026-12-18T09:30:00.000, which is read as UTC"))
+	}
+	return ms
 }
 
 func sameSend(l *Line) string {

@@ -1,34 +1,21 @@
 package script
 
 import (
-	"strings"
-
 	"partita/engine/protocol"
+	"partita/engine/reset"
 	"partita/engine/table"
 )
 
-// shareScenarios are the ways of kafka-share-groups to say where to.
-var shareScenarios = []string{"to-current", "to-datetime", "to-earliest", "to-latest", "to-offset"}
-
-// resetShareOffsets has a share group without members begin elsewhere. It need not be there yet.
+// resetShareOffsets moves the start offsets of a share group without members. A group that does not exist is created.
 func (r *Runner) resetShareOffsets(c *admin, o *options) {
-	switch {
-	case o.has("execute") && o.has("dry-run"):
-		r.fail("Option [reset-offsets] only accepts one of [execute] and [dry-run]")
-	case !o.has("execute") && !o.has("dry-run"):
-		r.fail("Option [reset-offsets] takes the option: [execute] or [dry-run]")
-	case o.count(shareScenarios) == 0:
-		r.fail("Option [reset-offsets] takes one of these options: [from-file], [" + strings.Join(shareScenarios, "], [") + "]")
-	case !o.has("topic") && !o.has("all-topics"):
-		r.fail("Option [reset-offsets] takes one of these options: [all-topics], [from-file], [topic]")
-	}
+	q, err := reset.Parse(o.all, true, r.World.Wall())
+	r.refuseReset(o, err)
 	name := o.need(r, "group")
-	if !o.only(r, shareScenarios) {
+	if r.err != nil {
 		return
 	}
 	at := c.coordinator(name, false)
-	if body, ok := c.request(at, &protocol.ShareGroupDescribe{Groups: []string{name}}).Body.(*protocol.ConsumerGroupDescribeReply); ok && len(body.Groups[0].Members) > 0 {
-		r.fail("Share group '" + name + "' is not empty.")
+	if body, ok := c.request(at, &protocol.ShareGroupDescribe{Groups: []string{name}}).Body.(*protocol.ConsumerGroupDescribeReply); ok && r.refuseReset(o, q.CheckState(name, body.Groups[0].State)) {
 		return
 	}
 	var known []protocol.FetchedOffset
@@ -38,24 +25,15 @@ func (r *Runner) resetShareOffsets(c *admin, o *options) {
 			known = append(known, protocol.FetchedOffset{Topic: s.TopicPartition.Topic, Partition: s.Partition, Offset: s.Start})
 		}
 	}
-	cmd := &protocol.AlterShareOffsets{Group: name}
-	r.row("GROUP", "TOPIC", "PARTITION", "NEW-OFFSET")
-	for _, tp := range o.places(r, c, known) {
-		to := o.resetTo(r, c, tp, known)
-		cmd.Offsets = append(cmd.Offsets, protocol.CommitOffset{Topic: tp.Topic, Partition: tp.Partition, Offset: to})
-		r.row(name, tp.Topic, itoa(int64(tp.Partition)), itoa(int64(to)))
-	}
-	if r.err == nil && o.has("execute") {
-		r.touched = true
-		reply := c.request(at, cmd)
-		c.wrong(sharesFailed, reply.Code, reply.Reason)
-	}
-	if r.err != nil {
-		r.cells = r.cells[:0]
+	plan, err := q.Plan(resetCluster{c}, known)
+	if r.refuseReset(o, err) {
 		return
 	}
-	r.say("")
-	r.columns(4, 15, 15, 10)
+	if q.Execute && len(plan.Offsets) > 0 {
+		c.alterOffsets(o, at, &protocol.AlterShareOffsets{Group: name, Offsets: plan.Offsets})
+	}
+	r.warnReset(plan)
+	r.printReset(appendResetRows(nil, name, plan))
 }
 
 // deleteShareOffsets forgets what a share group without members knows of topics.

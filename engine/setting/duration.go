@@ -17,12 +17,13 @@ func ByDuration(text string) (ms int64, ok bool) {
 	if !ok {
 		return 0, false
 	}
-	return isoDuration(text)
+	ms, ok = ISODuration(text)
+	return ms, ok && ms >= 0
 }
 
-// isoDuration reads PnDTnHnMn.nS as Java's Duration.parse does: each part may be missing and
-// may have a sign, and letters may be small.
-func isoDuration(text string) (ms int64, ok bool) {
+// ISODuration reads PnDTnHnMn.nS as Java's Duration.parse does: each part may be missing and
+// may have a sign, and letters may be small. It returns milliseconds from -2^53 to 2^53.
+func ISODuration(text string) (ms int64, ok bool) {
 	text = ascii.Lower(text)
 	sign := int64(1)
 	if strings.HasPrefix(text, "-") {
@@ -50,7 +51,7 @@ func isoDuration(text string) (ms int64, ok bool) {
 		}
 		ms += n * u.ms / 1_000
 	}
-	return sign * ms, days == "" && rest == "" && sign*ms >= 0 && ms <= 1<<53 && ms >= -1<<53
+	return sign * ms, days == "" && rest == "" && ms <= 1<<53 && ms >= -1<<53
 }
 
 // thousandth reads a number with up to nine digits after the point, if it may have them, in

@@ -171,6 +171,10 @@ var (
 // Offsets asks a broker for a place in the logs of partitions, and gives an offset for each of
 // them, or Unknown. refused is the first reason why one is, if there is any.
 func (c *Cluster) Offsets(ctx context.Context, broker int32, place Place, parts []protocol.TopicPartition) (offsets []int64, refused, err error) {
+	return listOffsets(ctx, c.client.Broker(int(broker)), place, parts)
+}
+
+func listOffsets(ctx context.Context, to kmsg.Requestor, place Place, parts []protocol.TopicPartition) (offsets []int64, refused, err error) {
 	offsets = slices.Repeat([]int64{Unknown}, len(parts))
 	q := kmsg.NewPtrListOffsetsRequest()
 	if place.own {
@@ -192,7 +196,7 @@ func (c *Cluster) Offsets(ctx context.Context, broker int32, place Place, parts 
 		t := &q.Topics[len(q.Topics)-1]
 		t.Partitions = append(t.Partitions, p)
 	}
-	answer, err := c.client.Broker(int(broker)).Request(ctx, q)
+	answer, err := to.Request(ctx, q)
 	if err != nil {
 		return offsets, nil, err
 	}
@@ -200,11 +204,15 @@ func (c *Cluster) Offsets(ctx context.Context, broker int32, place Place, parts 
 		for _, p := range t.Partitions {
 			if i, ok := index[protocol.TopicPartition{Topic: t.Topic, Partition: protocol.Partition(p.Partition)}]; ok {
 				offsets[i] = p.Offset
+				delete(index, parts[i])
 				if code := kerr.ErrorForCode(p.ErrorCode); code != nil {
 					offsets[i], refused = Unknown, errors.Join(refused, code)
 				}
 			}
 		}
+	}
+	if len(index) > 0 {
+		refused = errors.Join(refused, errors.New("the answer to ListOffsets leaves out a partition"))
 	}
 	return offsets, refused, nil
 }

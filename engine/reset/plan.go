@@ -1,0 +1,200 @@
+package reset
+
+import (
+	"strconv"
+	"strings"
+
+	"partita/engine/ascii"
+	"partita/engine/protocol"
+	"partita/engine/table"
+)
+
+// Cluster answers what a reset needs to know. Its errors are passed on unchanged.
+type Cluster interface {
+	// Leaders reports for each partition of a topic whether it has a leader. It returns none for a topic that
+	// does not exist.
+	Leaders(topic string) ([]bool, error)
+	// Offsets returns for each partition what ListOffsets answers for a timestamp, which can be
+	// protocol.TimestampEarliest or protocol.TimestampLatest (the high watermark). It is -1 where no record is as late.
+	Offsets(parts []protocol.TopicPartition, timestamp int64) ([]protocol.Offset, error)
+}
+
+// Plan is the result of a reset.
+type Plan struct {
+	Offsets  []protocol.CommitOffset // by topic and partition
+	Warnings []string                // one sentence for each offset that is not the one that was asked for
+}
+
+// Plan returns the new offsets of a group. current has its committed offsets, or the start offsets of a share
+// group; a negative one counts as none. If one partition cannot be reset, none is: the error is a *Refusal,
+// or the cluster's.
+func (q *Request) Plan(c Cluster, current []protocol.FetchedOffset) (plan Plan, err error) {
+	var parts []protocol.TopicPartition
+	committed := map[protocol.TopicPartition]protocol.Offset{}
+	for i := range current {
+		if o := &current[i]; o.Offset >= 0 {
+			parts = append(parts, protocol.TopicPartition{Topic: o.Topic, Partition: o.Partition})
+			committed[parts[len(parts)-1]] = o.Offset
+		}
+	}
+	if q.topics != nil {
+		if parts, err = Partitions(c, q.topics); err != nil {
+			return plan, err
+		}
+	}
+	table.Sort(parts)
+	if err := checkPartitions(c, parts); err != nil || len(parts) == 0 {
+		return plan, err
+	}
+	logs, err := q.logs(c, parts)
+	if err != nil {
+		return plan, err
+	}
+	for i, at := range parts {
+		now, has := committed[at]
+		if q.scenario == shiftBy && !has {
+			return Plan{}, &Refusal{Text: "Cannot shift offset for partition " + at.String() + " since there is no current committed offset"}
+		}
+		to, warning := q.target(at, logs[i], now, has)
+		plan.Offsets = append(plan.Offsets, protocol.CommitOffset{Topic: at.Topic, Partition: at.Partition, Offset: to, LeaderEpoch: -1})
+		if warning != "" {
+			plan.Warnings = append(plan.Warnings, warning)
+		}
+	}
+	return plan, nil
+}
+
+// log has the log start offset, the high watermark, and the first offset at the request's time (-1: none).
+type log struct{ start, end, atTime protocol.Offset }
+
+func (q *Request) logs(c Cluster, parts []protocol.TopicPartition) ([]log, error) {
+	timestamps := []int64{protocol.TimestampEarliest, protocol.TimestampLatest}
+	if q.scenario == toDatetime || q.scenario == byDuration {
+		// The end is asked for first. Otherwise a record that comes between the two answers would be skipped.
+		timestamps = append(timestamps, q.number)
+	}
+	logs := make([]log, len(parts))
+	for field, timestamp := range timestamps {
+		offsets, err := c.Offsets(parts, timestamp)
+		if err != nil {
+			return nil, err
+		}
+		for i, offset := range offsets {
+			if offset < 0 && timestamp < 0 {
+				return nil, &Refusal{Text: "Error getting offset of topic partition: " + parts[i].String()}
+			}
+			*[...]*protocol.Offset{&logs[i].start, &logs[i].end, &logs[i].atTime}[field] = offset
+		}
+	}
+	return logs, nil
+}
+
+// target returns the new offset of one partition. Only --to-offset and --shift-by are moved into the log:
+// --to-current keeps an offset that lies outside.
+func (q *Request) target(at protocol.TopicPartition, l log, now protocol.Offset, committed bool) (to protocol.Offset, warning string) {
+	switch q.scenario {
+	case toEarliest:
+		return l.start, ""
+	case toLatest:
+		return l.end, ""
+	case toCurrent:
+		if committed {
+			return now, ""
+		}
+		return l.end, ""
+	case toDatetime, byDuration:
+		if l.atTime >= 0 {
+			return l.atTime, ""
+		}
+		return l.end, "Warn: Partition " + strconv.Itoa(int(at.Partition)) + " from topic " + at.Topic + " is empty. Falling back to latest known offset."
+	}
+	asked := protocol.Offset(q.number)
+	if q.scenario == shiftBy {
+		asked += now // overflows as Java's long does
+	}
+	to, side := l.end, "higher than latest"
+	if asked <= l.end {
+		to, side = max(asked, l.start), "lower than earliest"
+	}
+	if to != asked {
+		warning = "New offset (" + strconv.FormatInt(int64(asked), 10) + ") is " + side + " offset for topic partition " + at.String() + ". Value will be set to " + strconv.FormatInt(int64(to), 10)
+	}
+	return to, warning
+}
+
+// Partitions returns the partitions that the values of --topic name: orders for all of a topic, or orders:0,1.
+// It does not check that partitions with a number exist. The error is a *Refusal, or the cluster's.
+func Partitions(c Cluster, topics []string) (parts []protocol.TopicPartition, err error) {
+	whole := map[string]bool{}
+	for _, text := range topics {
+		name, numbers, listed := strings.Cut(text, ":")
+		if !listed && !whole[name] {
+			whole[name] = true
+			leaders, err := leadersOf(c, name)
+			if err != nil {
+				return nil, err
+			}
+			for p := range leaders {
+				parts = append(parts, protocol.TopicPartition{Topic: name, Partition: protocol.Partition(p)})
+			}
+		}
+		if !listed {
+			continue
+		}
+		if numbers = strings.TrimRight(numbers, ":"); numbers == "" || strings.Contains(numbers, ":") {
+			return nil, &Refusal{Text: "Invalid topic arg '" + text + "', expected topic name and partitions"}
+		}
+		for numbers = strings.TrimRight(numbers, ","); numbers != ""; {
+			var number string
+			number, numbers, _ = strings.Cut(numbers, ",")
+			p, err := ascii.ParseInt(number, 32)
+			if err != nil {
+				return nil, &Refusal{Text: "Invalid partition '" + number + "' specified in topic arg '" + text + "''"}
+			}
+			parts = append(parts, protocol.TopicPartition{Topic: name, Partition: protocol.Partition(p)})
+		}
+	}
+	return parts, nil
+}
+
+// leadersOf is Cluster.Leaders, and refuses a topic that does not exist.
+func leadersOf(c Cluster, topic string) ([]bool, error) {
+	leaders, err := c.Leaders(topic)
+	if err == nil && len(leaders) == 0 {
+		err = &Refusal{Text: "This server does not host this topic-partition.", Failed: true, Topic: topic}
+	}
+	return leaders, err
+}
+
+// checkPartitions refuses partitions that do not exist, have no leader, or are named twice. parts is sorted.
+func checkPartitions(c Cluster, parts []protocol.TopicPartition) (err error) {
+	var leaders []bool
+	var missing, leaderless, twice []string
+	for i, at := range parts {
+		if i == 0 || at.Topic != parts[i-1].Topic {
+			if leaders, err = leadersOf(c, at.Topic); err != nil {
+				return err
+			}
+		}
+		switch {
+		case at.Partition < 0 || int(at.Partition) >= len(leaders):
+			missing = append(missing, at.String())
+		case !leaders[at.Partition]:
+			leaderless = append(leaderless, at.String())
+		case i > 0 && at == parts[i-1]:
+			twice = append(twice, at.String())
+		}
+	}
+	refuse := func(names []string, why string) error {
+		return &Refusal{Text: "The partitions \"" + strings.Join(names, ",") + "\" " + why, Failed: true}
+	}
+	switch {
+	case missing != nil:
+		return refuse(missing, "do not exist")
+	case leaderless != nil:
+		return refuse(leaderless, "have no leader")
+	case twice != nil:
+		return refuse(twice, "are named twice")
+	}
+	return nil
+}

@@ -1,0 +1,148 @@
+// Package reset decides to which offsets --reset-offsets moves a group, and when it refuses. The console of
+// simulated clusters and the command line for real clusters both use it. The rules are those of Kafka 4.4
+// (ConsumerGroupCommand, ShareGroupCommand, GroupOffsetsResetter). The package changes nothing: its caller commits.
+package reset
+
+import (
+	"strings"
+
+	"partita/engine/ascii"
+)
+
+// Refusal is why nothing is reset.
+type Refusal struct {
+	Text string // Kafka's sentence, where its tool has one
+	// Failed is true if Kafka's tool prints Text behind "Executing … command failed due to".
+	Failed bool
+	// Topic is the topic that does not exist, if that is the reason.
+	Topic string
+}
+
+// Error returns Text.
+func (r *Refusal) Error() string { return r.Text }
+
+// The flags that say where to. Kafka's tools call them scenarios.
+const (
+	toOffset   = "to-offset"
+	toDatetime = "to-datetime"
+	byDuration = "by-duration"
+	toEarliest = "to-earliest"
+	toLatest   = "to-latest"
+	toCurrent  = "to-current"
+	shiftBy    = "shift-by"
+)
+
+var (
+	groupScenarios = []string{toOffset, toDatetime, byDuration, toEarliest, toLatest, toCurrent, shiftBy}
+	shareScenarios = []string{toCurrent, toDatetime, toEarliest, toLatest, toOffset}
+)
+
+// Flags returns the values of a flag, which is named without dashes: one value for each time that it was given.
+type Flags func(name string) []string
+
+func (f Flags) has(name string) bool { return len(f(name)) > 0 }
+
+// Request is a command line that was found valid.
+type Request struct {
+	Execute bool // the offsets are to be committed, not only shown
+	Implied bool // neither --execute nor --dry-run was given, which counts as --dry-run
+
+	share    bool
+	topics   []string // the values of --topic; nil: all partitions for which the group has offsets
+	scenario string
+	number   int64 // the offset, the shift, or the time in Unix milliseconds
+}
+
+// Parse reads the flags of kafka-consumer-groups, or with share those of kafka-share-groups. now is the
+// cluster's time in Unix milliseconds. The error is a *Refusal.
+func Parse(flags Flags, share bool, now int64) (*Request, error) {
+	q := &Request{Execute: flags.has("execute"), Implied: !flags.has("execute") && !flags.has("dry-run"), share: share}
+	topics, all := flags.has("topic"), flags.has("all-topics")
+	switch {
+	case q.Execute && flags.has("dry-run"):
+		return nil, &Refusal{Text: "Option [reset-offsets] only accepts one of [execute] and [dry-run]"}
+	case share && q.Implied:
+		return nil, &Refusal{Text: "Option [reset-offsets] takes the option: [execute] or [dry-run]"}
+	case share && !topics && !all:
+		return nil, &Refusal{Text: "Option [reset-offsets] takes one of these options: [all-topics], [from-file], [topic]"}
+	case share && topics && all:
+		return nil, conflict("topic", "all-topics")
+	case !topics && !all:
+		return nil, &Refusal{Text: "One of the reset scopes should be defined: --all-topics, --topic."}
+	case !all: // for consumer groups, --all-topics overrules --topic
+		q.topics = flags("topic")
+	}
+	if err := q.chooseScenario(flags); err != nil {
+		return nil, err
+	}
+	return q, q.readValue(flags(q.scenario), now)
+}
+
+func conflict(a, b string) error {
+	return &Refusal{Text: "Option \"[" + a + "]\" can't be used with option \"[" + b + "]\""}
+}
+
+func (q *Request) chooseScenario(flags Flags) error {
+	names, missing := groupScenarios, "Option '[reset-offsets]' requires one of the following scenarios: ["
+	if q.share {
+		names, missing = shareScenarios, "Option [reset-offsets] takes one of these options: [from-file], ["
+	}
+	for _, name := range names {
+		if !flags.has(name) {
+			continue
+		}
+		if q.scenario != "" {
+			return conflict(q.scenario, name)
+		}
+		q.scenario = name
+	}
+	if q.scenario == "" {
+		return &Refusal{Text: missing + strings.Join(names, "], [") + "]"}
+	}
+	return nil
+}
+
+// datedFrom is a year after 1970, in milliseconds. An earlier clock is that of a simulated cluster without a
+// date: it starts at 0, and a duration that reaches further back means its start.
+const datedFrom = 365 * 86_400_000
+
+// readValue reads the value of the scenario's flag.
+func (q *Request) readValue(values []string, now int64) error {
+	value, ok, want := values[0], true, ""
+	switch q.scenario {
+	case toOffset, shiftBy:
+		n, err := ascii.ParseInt(value, 64)
+		q.number, ok, want = n, err == nil, "write a whole number"
+	case toDatetime:
+		q.number, ok = Datetime(value)
+		want = "write it as 2026-12-18T09:30:00.000, which is UTC, or with a zone such as +09:00 behind it"
+	case byDuration:
+		q.number, ok = duration(value)
+		if q.number, want = now-q.number, "write it as PT1H30M or 1h30m"; now < datedFrom {
+			q.number = max(q.number, 0)
+		}
+	default:
+		return nil
+	}
+	switch {
+	case len(values) > 1:
+		return &Refusal{Text: "Option --" + q.scenario + " is given twice"}
+	case ok && q.number < 0 && (q.scenario == toDatetime || q.scenario == byDuration):
+		want = "brokers know no time before 1970; use --to-earliest"
+	case ok:
+		return nil
+	}
+	return &Refusal{Text: "--" + q.scenario + " " + value + ": " + want}
+}
+
+// CheckState refuses a group that is in use, also for a dry run. state is Kafka's name, such as Stable; it is
+// empty for a group that does not exist, which can be reset.
+func (q *Request) CheckState(group, state string) error {
+	switch {
+	case state == "" || state == "Empty" || state == "Dead":
+		return nil
+	case q.share:
+		return &Refusal{Text: "Share group '" + group + "' is not empty."}
+	}
+	return &Refusal{Text: "Error: Assignments can only be reset if the group '" + group + "' is inactive, but the current state is " + state + "."}
+}

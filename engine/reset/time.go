@@ -1,0 +1,80 @@
+package reset
+
+import (
+	"strings"
+
+	"partita/engine/ascii"
+	"partita/engine/setting"
+)
+
+// Datetime returns the Unix milliseconds of a text such as 2026-12-18T09:30:00.000, as Kafka's Utils.getDateTime
+// reads it. It is UTC unless a zone follows: Z, +09, +0900 or +09:00. Every field must be there, with any
+// number of digits: .5 is 5 ms. It reports false for any other text, and for a day that the month does not have.
+func Datetime(text string) (ms int64, ok bool) {
+	const separators = "--T::."
+	var n [7]int64 // from the year to the milliseconds
+	for i, most := range [...]uint64{9999, 12, 31, 23, 59, 59, 999} {
+		rest := strings.TrimLeft(text, "0123456789")
+		field, err := ascii.ParseUint(text[:len(text)-len(rest)], most)
+		if n[i], text = int64(field), rest; err != nil {
+			return 0, false
+		}
+		if i < len(separators) {
+			if text, ok = strings.CutPrefix(text, separators[i:i+1]); !ok {
+				return 0, false
+			}
+		}
+	}
+	zone, ok := zoneMinutes(text)
+	day := daysTo(n[0], n[1], n[2])
+	ok = ok && n[1] > 0 && n[2] > 0 && day < daysTo(n[0], n[1]+1, 1)
+	return (((day*24+n[3])*60+n[4]-zone)*60+n[5])*1000 + n[6], ok
+}
+
+// zoneMinutes returns how far a zone is ahead of UTC. Kafka ignores what follows the zone. It also ignores
+// minutes without a colon, so +0530 is five hours.
+func zoneMinutes(text string) (minutes int64, ok bool) {
+	if text == "" || text[0] == 'Z' {
+		return 0, true
+	}
+	if len(text) < 3 || text[0] != '+' && text[0] != '-' {
+		return 0, false
+	}
+	hours, err := ascii.ParseUint(text[1:3], 23)
+	minutes = int64(hours) * 60
+	if len(text) >= 6 && text[3] == ':' {
+		if n, err := ascii.ParseUint(text[4:6], 59); err == nil {
+			minutes += int64(n)
+		}
+	}
+	if text[0] == '-' {
+		minutes = -minutes
+	}
+	return minutes, err == nil
+}
+
+// daysTo counts the days from 1970 to a date of the Gregorian calendar. Month 13 is January of the next year.
+// Years begin in March here, so that the leap day comes last.
+func daysTo(year, month, day int64) int64 {
+	if month -= 3; month < 0 {
+		month += 12
+		year--
+	}
+	return year*365 + year/4 - year/100 + year/400 + (month*153+2)/5 + day - 719_469
+}
+
+// duration returns the milliseconds of an ISO 8601 duration such as PT1H30M, which can be negative. Unlike
+// Kafka's tool it also reads 1h30m, 7d and 500ms, as the rest of Partita does.
+func duration(text string) (ms int64, ok bool) {
+	if number, short := strings.CutSuffix(text, "ms"); short {
+		n, err := ascii.ParseUint(number, 1<<53)
+		return int64(n), err == nil
+	}
+	if ms, ok = setting.ISODuration(text); ok || text == "" || text[0] < '0' || text[0] > '9' {
+		return ms, ok
+	}
+	if ms, ok = setting.ISODuration("PT" + text); ok {
+		return ms, true
+	}
+	return setting.ISODuration("P" + text)
+}

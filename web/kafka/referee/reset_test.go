@@ -1,0 +1,282 @@
+package referee
+
+import (
+	"bytes"
+	"fmt"
+	"io"
+	"path/filepath"
+	"regexp"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/twmb/franz-go/pkg/kadm"
+	"github.com/twmb/franz-go/pkg/kgo"
+	"github.com/twmb/franz-go/pkg/kmsg"
+
+	"partita/engine/protocol"
+	"partita/engine/reset"
+	"partita/web/host"
+	"partita/web/remote"
+	"partita/web/watch/watchtest"
+)
+
+// The topic "log" has records at offsets 3 to 9 of partitions 0 and 1, and partition 2 is empty. Offset n was
+// written n hours after resetBase. Of the topic "half", partition 1 can lose its leader.
+
+// resetBase lies 9.5 hours back: no duration of the table ends within half an hour of a record.
+var resetBase = time.Now().UTC().Add(-570 * time.Minute).Truncate(time.Second)
+
+// resetCase is a command line, and the committed offsets of "log" before it, by partition.
+type resetCase struct {
+	flags     string
+	committed []int64
+	active    bool // the group has a member
+	share     bool
+}
+
+// resetCases returns the table. With leaderless it has only the cases that name the topic "half".
+func resetCases(leaderless bool) (all []resetCase) {
+	at := func(d time.Duration, layout string) string { return "--to-datetime " + resetBase.Add(d).Format(layout) }
+	const full = "2006-01-02T15:04:05.000"
+	scenarios := []string{"--to-earliest", "--to-latest", "--to-current", "--to-offset 5", "--to-offset 99", "--to-offset -1", at(5*time.Hour, full), at(50*time.Hour, full),
+		"--shift-by 1", "--shift-by -10", "--shift-by 99", "--by-duration PT2H"}
+	for i, scenario := range scenarios {
+		shares := i < 8 // kafka-share-groups has these scenarios
+		if leaderless {
+			all = append(all, resetCase{flags: "--execute --topic half " + scenario}, resetCase{flags: "--execute --topic half:0 " + scenario})
+			continue
+		}
+		for _, committed := range [][]int64{nil, {5}, {5, 6, 0}, {1, 50, 7}} { // none, some, all, outside the log
+			all = append(all, resetCase{flags: "--execute --topic log " + scenario, committed: committed}, resetCase{flags: "--execute --all-topics " + scenario, committed: committed})
+		}
+		all = append(all, resetCase{flags: "--dry-run --topic log:0 " + scenario, committed: []int64{5}})
+		if shares {
+			all = append(all, resetCase{flags: "--execute --topic log " + scenario, share: true}, resetCase{flags: "--dry-run --all-topics " + scenario, committed: []int64{1, 50}, share: true})
+		}
+	}
+	if leaderless {
+		return all
+	}
+	for _, scenario := range []string{
+		"", "--to-earliest --to-latest", "--to-offset x", "--to-offset 9223372036854775807", "--shift-by 9223372036854775807", "--shift-by 0", "--dry-run --to-latest",
+		at(5*time.Hour+time.Millisecond, full), at(5*time.Hour, full+"Z"), at(14*time.Hour, full) + "+09:00", at(14*time.Hour, full) + "+09", at(14*time.Hour, full) + "+0900",
+		at(10*time.Hour+20*time.Minute, full) + "+05:30", at(10*time.Hour+20*time.Minute, full) + "+0530", at(0, full) + "-07:00", at(0, full) + "+9", at(0, full) + "+24:00",
+		at(5*time.Hour, full) + "Zulu", at(5*time.Hour, full) + "UTC", at(5*time.Hour, "2006-1-2T15:4:5") + ".0", at(5*time.Hour-time.Second, "2006-01-02T15:04:05") + ".999",
+		at(0, "2006-01-02T15:04:05"), at(0, "2006-01-02T15:04:05Z"), at(0, "2006-01-02"), at(0, "2006-01-02T15:04:05") + ".123456",
+		"--to-datetime 2023-02-29T00:00:00.000", "--to-datetime 2024-02-29T00:00:00.000", "--to-datetime 2024-12-31T24:00:00.000", "--to-datetime 1970-01-01T00:00:00.000", "--to-datetime 1969-12-31T00:00:00.000",
+		"--by-duration P1D", "--by-duration pt120m", "--by-duration PT1H3600.5S", "--by-duration PT0S", "--by-duration=-PT1H", "--by-duration PT3H-60M", "--by-duration P1M", "--by-duration P1W",
+		"--by-duration PT", "--by-duration 60", "--by-duration P36500D",
+	} {
+		all = append(all, resetCase{flags: "--execute --topic log:0 " + scenario, committed: []int64{5}})
+	}
+	for _, scope := range []string{"", "--topic nothing", "--topic nothing:0", "--topic log --topic nothing", "--topic log:3", "--topic log:0,3", "--topic log:-1", "--topic log:x", "--topic log:",
+		"--topic log:0,", "--topic log:,0", "--topic log:0:1", "--topic log:0,0", "--topic log --topic log:0", "--topic log --topic log", "--topic log:0 --topic log:2", "--topic log:1 --all-topics"} {
+		all = append(all, resetCase{flags: "--execute --to-earliest " + scope, committed: []int64{5}}, resetCase{flags: "--execute --to-earliest " + scope, committed: []int64{5}, share: true})
+	}
+	return append(all, resetCase{flags: "--topic log --to-earliest", committed: []int64{5}}, resetCase{flags: "--topic log --to-earliest", share: true},
+		resetCase{flags: "--execute --topic log --to-earliest", active: true}, resetCase{flags: "--dry-run --topic log --to-earliest", active: true})
+}
+
+// resetter runs command lines, and returns what each printed.
+type resetter func(lines []string) []string
+
+// TestResetOffsets runs a table of resets with Kafka's tool, with the code of "partita groups reset-offsets",
+// and in the console. Each must print the same offsets or refuse, and leave the same offsets behind.
+func TestResetOffsets(t *testing.T) {
+	t.Parallel()
+	classes := compileJava(t, filepath.Join("testdata", "reset"))
+	a, err := theWorker()
+	if err != nil {
+		t.Fatal(err)
+	}
+	// Groups keep their coordinators when broker 102 stops.
+	p, err := startPartitaOf(3, protocol.ConfigEntry{Name: "offsets.topic.replication.factor", Value: "3"})
+	if err != nil {
+		t.Fatal(err)
+	}
+	h, err := p.rooms.Visit(host.MainCode)
+	if err != nil {
+		t.Fatal(err)
+	}
+	console := func(lines []string) (printed []string) {
+		for _, line := range lines {
+			results, err := h.Script(line)
+			if err != nil {
+				t.Fatal(err)
+			}
+			printed = append(printed, results[0].Output+"\n"+results[0].Error)
+		}
+		return printed
+	}
+	apache := &target{name: nameApache, addr: a.addr}
+	fillResetTopic(t, apache)
+	fillResetTopic(t, p)
+	cases := resetCases(false)
+	want := resetAll(t, apache, "kafka", cases, kafkasResetter(t, apache, classes))
+	compareResets(t, "the command line", cases, want, resetAll(t, apache, "remote", cases, remoteResetter(t, apache)))
+	compareResets(t, "the console", cases, want, resetAll(t, p, "console", cases, console))
+
+	// One broker of Apache Kafka's cannot lose a leader, so Kafka's tool asks Partita's brokers here.
+	console([]string{"topic create half partitions=2 replicas=101,102", "broker stop 102"})
+	comes(t, h, "expect broker 102 state=down fenced=true")
+	cases = resetCases(true)
+	want = resetAll(t, p, "kafka", cases, kafkasResetter(t, p, classes))
+	if want[0] != "shows [], leaves []" || want[1] == want[0] {
+		t.Fatalf("half-1 alone should have no leader: %q", want[:2])
+	}
+	compareResets(t, "the command line", cases, want, resetAll(t, p, "remote", cases, remoteResetter(t, p)))
+	compareResets(t, "the console", cases, want, resetAll(t, p, "console-later", cases, console))
+}
+
+func compareResets(t *testing.T, who string, cases []resetCase, want, got []string) {
+	refused := 0
+	for i, c := range cases {
+		if strings.HasPrefix(want[i], "shows []") {
+			refused++
+		}
+		if got[i] != want[i] && !(c.share && who == "the command line") { // it has no command for share groups
+			t.Errorf("%+v\n  Kafka's tool %s\n  %s %s", c, want[i], who, got[i])
+		}
+	}
+	if t.Logf("%s: %d cases, of which %d show no offsets", who, len(cases), refused); refused == 0 || refused > len(cases)*2/3 {
+		t.Error("the table does not test both resets and refusals")
+	}
+}
+
+func fillResetTopic(t *testing.T, at *target) {
+	client := at.franz(t, kgo.RecordPartitioner(kgo.ManualPartitioner()))
+	admin := kadm.NewClient(client)
+	if _, err := admin.CreateTopic(within(t), 3, 1, nil, "log"); err != nil {
+		t.Fatal(err)
+	}
+	starts := kadm.Offsets{}
+	for p := range int32(2) {
+		for n := range 10 {
+			r := &kgo.Record{Topic: "log", Partition: p, Timestamp: resetBase.Add(time.Duration(n) * time.Hour)}
+			if err := client.ProduceSync(within(t), r).FirstErr(); err != nil {
+				t.Fatal(err)
+			}
+		}
+		starts.AddOffset("log", p, 3, -1)
+	}
+	if deleted, err := admin.DeleteRecords(within(t), starts); err != nil || deleted.Error() != nil {
+		t.Fatal(err, deleted.Error())
+	}
+}
+
+var resetRow = regexp.MustCompile(`(?m)^reset-\S+ +(\S+) +(\d+) +(-?\d+)`)
+
+// resetAll gives each case a group of its own, and returns the offsets that were shown and that the group has afterwards.
+func resetAll(t *testing.T, at *target, prefix string, cases []resetCase, run resetter) (outcomes []string) {
+	client := at.franz(t)
+	var groups, lines []string
+	for i, c := range cases {
+		groups = append(groups, fmt.Sprint("reset-", prefix, "-", i))
+		prepareGroup(t, at, client, groups[i], c)
+		name := "kafka-consumer-groups"
+		if c.share {
+			name = "kafka-share-groups"
+		}
+		lines = append(lines, name+" --reset-offsets --group "+groups[i]+" "+c.flags)
+	}
+	for i, printed := range run(lines) {
+		var shown []string
+		for _, row := range resetRow.FindAllStringSubmatch(printed, -1) {
+			shown = append(shown, row[1]+"-"+row[2]+"@"+row[3])
+		}
+		slices.Sort(shown)
+		var left []string
+		watchtest.Until(t, lines[i]+" commits what it shows", func() bool { // the console does not wait for followers
+			left = groupOffsets(t, kadm.NewClient(client), groups[i], cases[i].share)
+			return !strings.Contains(lines[i], "--execute") || !slices.ContainsFunc(shown, func(o string) bool { return !slices.Contains(left, o) })
+		})
+		outcomes = append(outcomes, fmt.Sprintf("shows %v, leaves %v", shown, left))
+	}
+	return outcomes
+}
+
+func prepareGroup(t *testing.T, at *target, client *kgo.Client, group string, c resetCase) {
+	offsets, shares := kadm.Offsets{}, kmsg.AlterShareGroupOffsetsRequestTopic{Topic: "log"}
+	for p, offset := range c.committed {
+		offsets.AddOffset("log", int32(p), offset, -1)
+		shares.Partitions = append(shares.Partitions, kmsg.AlterShareGroupOffsetsRequestTopicPartition{Partition: int32(p), StartOffset: offset})
+	}
+	var err error
+	switch {
+	case c.active:
+		err = at.franz(t, kgo.ConsumerGroup(group), kgo.ConsumeTopics("log"), kgo.DisableAutoCommit()).PollFetches(within(t)).Err()
+	case c.committed == nil:
+	case c.share:
+		_, err = client.Request(within(t), &kmsg.AlterShareGroupOffsetsRequest{GroupID: group, Topics: []kmsg.AlterShareGroupOffsetsRequestTopic{shares}})
+	default:
+		err = kadm.NewClient(client).CommitAllOffsets(within(t), group, offsets)
+	}
+	if err != nil {
+		t.Fatalf("%+v: %v", c, err)
+	}
+}
+
+func groupOffsets(t *testing.T, admin *kadm.Client, group string, share bool) (list []string) {
+	var err error
+	if share {
+		var described kadm.DescribedShareGroupsOffsets
+		described, err = admin.DescribeShareGroupOffsets(within(t), group)
+		for topic, parts := range described[group].Offsets {
+			for p, o := range parts {
+				list = append(list, fmt.Sprint(topic, "-", p, "@", o.StartOffset))
+			}
+		}
+	} else {
+		var found kadm.OffsetResponses
+		found, err = admin.FetchOffsets(within(t), group)
+		found.Each(func(o kadm.OffsetResponse) { list = append(list, fmt.Sprint(o.Topic, "-", o.Partition, "@", o.At)) })
+	}
+	if err != nil {
+		t.Fatal(err)
+	}
+	slices.Sort(list)
+	return list
+}
+
+// kafkasResetter runs Kafka's tools in one process, whose local time is not UTC.
+func kafkasResetter(t *testing.T, at *target, classes string) resetter {
+	return func(lines []string) []string {
+		cmd, err := java(within(t), "Tools", at.addr)
+		if err != nil {
+			t.Fatal(err)
+		}
+		cmd.Args[slices.Index(cmd.Args, "-cp")+1] += string(filepath.ListSeparator) + classes
+		cmd.Env, cmd.Stdin = append(cmd.Environ(), "TZ=Asia/Seoul"), strings.NewReader(strings.Join(lines, "\n"))
+		out, err := cmd.Output()
+		printed := strings.Split(string(out), "\f")
+		if err != nil || len(printed) != len(lines)+1 {
+			t.Fatalf("%v\n%s", err, out)
+		}
+		return printed[:len(lines)]
+	}
+}
+
+func remoteResetter(t *testing.T, at *target) resetter {
+	return func(lines []string) (printed []string) {
+		c, err := remote.Dial(within(t), remote.Options{Servers: []string{at.addr}, Timeout: most})
+		if err != nil {
+			t.Fatal(err)
+		}
+		defer c.Close()
+		for _, line := range lines {
+			flags := map[string][]string{}
+			for _, flag := range strings.Split(strings.ReplaceAll(line, "=", " "), " --")[1:] {
+				name, value, _ := strings.Cut(strings.TrimSpace(flag), " ")
+				flags[name] = append(flags[name], value)
+			}
+			var out bytes.Buffer
+			if q, err := reset.Parse(func(name string) []string { return flags[name] }, false, time.Now().UnixMilli()); err == nil {
+				_ = c.ResetOffsets(within(t), &out, io.Discard, flags["group"][0], q) // a refusal shows no offsets
+			}
+			printed = append(printed, out.String())
+		}
+		return printed
+	}
+}
