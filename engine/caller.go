@@ -15,7 +15,7 @@ type caller struct {
 	super     bool // see Authenticate
 	host      string
 	clientID  string
-	muted     protocol.Time // nothing that comes earlier is handled: it is over a quota
+	muted     [MaxBrokers + 1]protocol.Time // by muteSlot: until when the broker reads no request of this session
 	held      []mutedCommand
 }
 

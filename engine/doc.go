@@ -119,6 +119,8 @@
 //   - Nothing compresses. Compressed batches are opened only with Config.Open, without it
 //     the log cleaner keeps them as they are.
 //   - A request takes no processor: request_percentage counts 0.1 ms for each.
+//   - Quotas never cost a record. A batch that is larger than the window of a fetch quota is sent, and
+//     a throttled ShareFetch acquires nothing (see meterFetch and admitShareFetch).
 //   - Settings that the engine does not obey are refused, but for those about files alone
 //     (see package setting), which are accepted.
 //

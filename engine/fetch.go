@@ -21,6 +21,11 @@ const waitElsewhereMs = 500
 
 func (h *handler) Fetch(c *protocol.Fetch, req protocol.Request) {
 	e := (*Engine)(h)
+	if least, most := e.fetchLimits(req, c.MinBytes, c.MaxBytes); most < c.MaxBytes {
+		limited := *c
+		limited.MinBytes, limited.MaxBytes = least, most
+		c = &limited
+	}
 	body, size, failed := e.readParts(req.Broker, c)
 	if failed || size >= int64(c.MinBytes) || c.MaxWaitMs <= 0 || len(c.Parts) == 0 {
 		e.reply(req, protocol.None, body)
@@ -32,6 +37,7 @@ func (h *handler) Fetch(c *protocol.Fetch, req protocol.Request) {
 		r.ThrottleMs = max(r.ThrottleMs, min(c.MaxWaitMs, waitElsewhereMs))
 		return
 	}
+	req.ThrottleMs = 0 // the session serves this time while the fetch waits
 	e.fetches.serial++
 	delayed := delayedFetch{id: e.fetches.serial, Request: req, cmd: *c}
 	e.fetches.delayed = append(e.fetches.delayed, delayed)

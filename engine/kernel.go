@@ -71,7 +71,7 @@ func (e *Engine) nextEvent() *protocol.Event {
 
 // reply answers a command.
 func (e *Engine) reply(req protocol.Request, code protocol.Code, body protocol.Body) {
-	e.ready.Replies = append(e.ready.Replies, protocol.Reply{To: req.From, Token: req.Token, Code: code, Offset: -1, At: -1, Body: body})
+	e.ready.Replies = append(e.ready.Replies, protocol.Reply{To: req.From, Token: req.Token, Code: code, Offset: -1, At: -1, ThrottleMs: req.ThrottleMs, Body: body})
 	if e.access.metering {
 		if f, ok := body.(*protocol.FetchReply); ok {
 			e.meterFetch(req, &e.ready.Replies[len(e.ready.Replies)-1], f)

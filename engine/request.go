@@ -1,19 +1,38 @@
 package engine
 
-import "partita/engine/protocol"
+import (
+	"math"
+
+	"partita/engine/protocol"
+)
 
 // The way of a request, from the broker that gets it to the method that handles it.
 
 // take handles a command, if the session may give it, its time has come and there is memory for it.
 func (e *Engine) take(req protocol.Request, cmd protocol.Command) {
-	if (e.access.authorizing || e.access.metering) && e.hold(req, cmd) || e.unwelcome(req, &cmd) {
+	if (e.access.authorizing || e.access.metering) && e.deferMuted(req, cmd) || e.unwelcome(req, &cmd) {
 		return
 	}
 	if e.access.metering {
-		e.meterRequest(req, cmd)
+		e.handleMetered(req, cmd)
 		return
 	}
 	e.handle(req, cmd)
+}
+
+// handleMetered counts a command for the session's quotas, and handles it. The reply goes out
+// without delay and says for how long the connection is muted (KIP-219).
+func (e *Engine) handleMetered(req protocol.Request, cmd protocol.Command) {
+	ms, key := e.meterRequest(req, cmd)
+	req.ThrottleMs = int32(min(ms, math.MaxInt32))
+	before := len(e.ready.Replies)
+	e.handle(req, cmd)
+	for i := before; i < len(e.ready.Replies); i++ {
+		if r := &e.ready.Replies[i]; r.To == req.From && r.Token == req.Token {
+			r.ThrottleMs = max(r.ThrottleMs, req.ThrottleMs)
+		}
+	}
+	e.mute(req, ms, key)
 }
 
 // unwelcome answers a command that its session may not give, or that there is no memory for.

@@ -175,7 +175,8 @@ func (h *handler) ShareFetch(c *protocol.ShareFetch, req protocol.Request) {
 		e.reply(req, code, &protocol.ShareFetchReply{})
 		return
 	}
-	f := delayedShareFetch{Request: req, group: g.id, member: s.member, limits: shareLimits{c.MinBytes, c.MaxBytes, c.MaxRecords, c.Strict}}
+	least, most := e.fetchLimits(req, c.MinBytes, c.MaxBytes)
+	f := delayedShareFetch{Request: req, group: g.id, member: s.member, limits: shareLimits{least, most, c.MaxRecords, c.Strict}}
 	codes, writes := e.settleParts(g, s, c.Parts)
 	for i, code := range codes {
 		part := &c.Parts[i]
@@ -208,6 +209,7 @@ func (h *handler) ShareFetch(c *protocol.ShareFetch, req protocol.Request) {
 		e.answerShare(g, &f, true)
 		return
 	}
+	f.ThrottleMs = 0 // the session serves this time while the fetch waits
 	e.shares.serial++
 	f.id = e.shares.serial
 	e.shares.delayed = append(e.shares.delayed, f)
@@ -276,7 +278,7 @@ func (e *Engine) shareReady(g *group, f *delayedShareFetch) bool {
 // answerShare acquires what there is, if it is to, and replies.
 func (e *Engine) answerShare(g *group, f *delayedShareFetch, fetch bool) {
 	body := &protocol.ShareFetchReply{Parts: f.answers, LockTimeoutMs: int32(e.groupSetting(g.name, setting.GroupShareLockMs))}
-	left, records, any := int64(f.limits.maxBytes), f.limits.maxRecords, false
+	left, records, any := min(int64(f.limits.maxBytes), e.admitShareFetch(&f.Request)), f.limits.maxRecords, false
 	for _, x := range f.parts {
 		if !fetch || left <= 0 || records <= 0 {
 			break
@@ -303,6 +305,7 @@ func (e *Engine) answerShare(g *group, f *delayedShareFetch, fetch bool) {
 			body.Parts[i] = part
 		}
 	}
+	e.meterShareFetch(f.Request, body)
 	e.replyShare(f.Request, body, f.writes)
 }
 

@@ -46,7 +46,7 @@ func sizeOf(cmd protocol.Command) int64 {
 	case *protocol.ShareAcknowledge:
 		bytes = len(c.Group) + len(c.Member) + sharesSize(c.Parts)
 	case *protocol.Authenticate:
-		bytes = len(c.Principal) + len(c.Host) + len(c.ClientID)
+		bytes = 8*len(caller{}.muted) + len(c.Principal) + len(c.Host) + len(c.ClientID)
 	default:
 		bytes = sizeOfTopical(cmd)
 	}

@@ -89,7 +89,7 @@ func protocolsHold(list []protocol.JoinProtocol) (bytes int64) {
 	return bytes
 }
 
-func (r *rate) holds() int64 { return heldEntry + int64(len(r.key)) + 16*int64(len(r.windows)) }
+func (r *rate) holds() int64 { return heldEntry + int64(len(r.key)) + 24*int64(len(r.windows)) }
 
 func aclHolds(a *protocol.ACL) int64 {
 	return heldEntry + int64(len(a.Resource)+len(a.Name)+len(a.Pattern)+len(a.Principal)+len(a.Host)+len(a.Operation)+len(a.Permission))

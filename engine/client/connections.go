@@ -45,13 +45,21 @@ func (all *connections) conn(to int32) *conn {
 // usableAt is when a connection may be tried again.
 func (all *connections) usableAt(to int32) protocol.Time { return all.conn(to).at }
 
-// broken notes that a connection broke; works that it did not.
+// broken notes that a connection broke.
 func (all *connections) broken(to int32, now protocol.Time) {
 	c := all.conn(to)
 	c.at = now.Plus(all.backoff(reconnectMs, reconnectMaxMs, &c.failures))
 }
 
-func (all *connections) works(to int32) { all.conn(to).failures = 0 }
+// works notes that a reply came. A client over its quota sends nothing on that connection for the
+// reply's throttle time (KIP-219): the broker would not read it, and the request would time out.
+func (all *connections) works(to int32, now protocol.Time, r *protocol.Reply) {
+	c := all.conn(to)
+	c.failures = 0
+	if r.ThrottleMs > 0 {
+		c.at = max(c.at, now.Plus(protocol.Time(r.ThrottleMs)))
+	}
+}
 
 // backoff is how long to wait after so many failures in a row: doubled each time up to
 // a maximum, and up to a fifth longer or shorter by chance (KIP-580).

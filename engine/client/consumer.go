@@ -263,7 +263,7 @@ func (c *Consumer) answered(k *call, r *protocol.Reply) {
 	if r.Code == protocol.NetworkException {
 		c.broken(k.to, c.now)
 	} else {
-		c.works(k.to)
+		c.works(k.to, c.now, r)
 	}
 	c.handle(k, r)
 	switch {

@@ -167,6 +167,7 @@ func (c *Consumer) fetch() {
 		return
 	}
 	for _, k := range asked {
+		putMissedFirst(k.parts)
 		k.fetch = &protocol.Fetch{Parts: make([]protocol.FetchPart, len(k.parts)), MinBytes: int32(c.cfg.FetchMinBytes), MaxBytes: int32(c.cfg.FetchMaxBytes),
 			MaxWaitMs: int32(c.cfg.FetchMaxWaitMs), Committed: c.cfg.ReadCommitted, Rack: c.cfg.ClientRack}
 		for i, p := range k.parts {
@@ -213,6 +214,7 @@ func (c *Consumer) fetched(k *call, r *protocol.Reply) {
 		switch {
 		case got.Code == protocol.None:
 			p.failures, p.hw = 0, got.HighWatermark
+			p.countMissed(got)
 			if got.Preferred > 0 {
 				p.preferred, p.preferTill = got.Preferred, c.now.Plus(protocol.Time(c.cfg.MetadataMaxAgeMs))
 			}

@@ -20,6 +20,7 @@ type part struct {
 	finding   bool            // ListOffsets or OffsetForLeaderEpoch is under way
 	retryAt   protocol.Time   // not before: fetch and these
 	failures  int             // in a row
+	missed    int32           // replies in a row that had no room for its records
 	position  protocol.Offset // next to be returned by poll; -1 not known
 	processed protocol.Offset
 	began     protocol.Offset // position before the last poll
@@ -177,4 +178,26 @@ func (p *part) next(r *batch.Record) bool {
 		return true
 	}
 	return p.records.Next(r)
+}
+
+// countMissed notes whether a reply left out records that the partition has.
+func (p *part) countMissed(got *protocol.FetchedPart) {
+	if p.missed++; len(got.Records) > 0 || p.position >= got.LastStableOffset {
+		p.missed = 0
+	}
+}
+
+// putMissedFirst orders the partitions of a Fetch by how long they have waited for records. A reply has
+// a limit, by fetch.max.bytes or by a quota, and a busy partition must not starve the others (KIP-74).
+func putMissedFirst(parts []*part) {
+	if !lists.Any(len(parts), func(i int) bool { return parts[i].missed > 0 }) {
+		return
+	}
+	lists.SortBy(len(parts), func(i, j int) bool {
+		a, b := parts[i], parts[j]
+		if a.missed != b.missed {
+			return a.missed > b.missed
+		}
+		return a.id < b.id || a.id == b.id && a.index < b.index
+	}, func(i, j int) { parts[i], parts[j] = parts[j], parts[i] })
 }

@@ -217,7 +217,7 @@ func (p *Producer) answered(b *producerBatch, now protocol.Time, r *protocol.Rep
 	if r.Code == protocol.NetworkException {
 		p.hangUp(b.broker, now)
 	} else {
-		p.works(b.broker)
+		p.works(b.broker, now, r)
 	}
 	switch {
 	case r.Code == protocol.None || r.Code == protocol.DuplicateSequenceNumber:

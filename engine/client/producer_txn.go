@@ -307,7 +307,7 @@ func (p *Producer) txnAnswered(now protocol.Time, r *protocol.Reply) {
 	if code == protocol.NetworkException {
 		p.broken(p.txnBroker, now)
 	} else {
-		p.works(p.txnBroker)
+		p.works(p.txnBroker, now, r)
 	}
 	switch {
 	case code == protocol.None:

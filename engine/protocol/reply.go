@@ -191,3 +191,23 @@ func (*OffsetFetchReply) body()     {}
 func (*DescribeGroupsReply) body()  {}
 func (*ListGroupsReply) body()      {}
 func (*DeleteGroupsReply) body()    {}
+
+// RecordBytes returns the size of all record batches in the reply, in bytes.
+func (r *FetchReply) RecordBytes() (n int64) {
+	for i := range r.Parts {
+		n += int64(len(r.Parts[i].Records))
+		for _, more := range r.Parts[i].More {
+			n += int64(len(more))
+		}
+	}
+	return n
+}
+
+// RemoveRecords removes all records from the reply. Codes and offsets stay.
+func (r *FetchReply) RemoveRecords() {
+	for i := range r.Parts {
+		p := &r.Parts[i]
+		clear(p.More) // the list is used again, and must not keep deleted segments alive
+		p.Records, p.More, p.Aborted = nil, p.More[:0], nil
+	}
+}

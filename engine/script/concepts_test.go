@@ -63,7 +63,7 @@ var concepts = []struct{ concept, goldens string }{
 	{"share groups: release, reject, lock timeout, limit of deliveries", "share_group share_release share_lock share_limit share_poison share_trouble share_unsynced"},
 	{"groups of all kinds share their names", "group_names"},
 	{"several are missing at once", "several_in_trouble"},
-	{"access and quotas", "acl quota"},
+	{"access and quotas", "acl quota quota_fetch"},
 	{"what Kafka's own tools show", "tools tools_asked show_events next"},
 	{"a goal says what is still missing", "expectations"},
 	{"committed offsets are moved by hand: to an offset, by a number, to a time", "group_reset prepared_group set_back"},

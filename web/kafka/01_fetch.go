@@ -59,6 +59,7 @@ func fetch(c *call, q *kmsg.FetchRequest, a *kmsg.FetchResponse) {
 		t.Partitions = append(t.Partitions, out)
 		c.fetching.more = append(c.fetching.more, body.Parts[i].More)
 	}
+	s.rotate(body)
 }
 
 // replica tells whether who fetches says that it is a broker.
@@ -103,11 +104,7 @@ type fetching struct {
 
 // forget lets go of records: they may be deleted long before the next fetch.
 func (w *fetching) forget() {
-	for i := range w.reply.Parts {
-		p := &w.reply.Parts[i]
-		clear(p.More)
-		p.Records, p.Aborted = nil, nil
-	}
+	w.reply.RemoveRecords()
 	clear(w.more)
 }
 

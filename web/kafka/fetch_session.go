@@ -132,6 +132,18 @@ func (f *fetchSessions) drop(s *fetchSession) {
 	f.parts -= len(s.parts)
 }
 
+// rotate begins the session's next fetch behind the last partition that got records. A reply has a limit,
+// by fetch.max.bytes or by a quota: without this, one busy partition would starve the others (KIP-227).
+func (s *fetchSession) rotate(reply *protocol.FetchReply) {
+	served := len(reply.Parts)
+	for served > 0 && len(reply.Parts[served-1].Records) == 0 {
+		served--
+	}
+	slices.Reverse(s.parts[:served])
+	slices.Reverse(s.parts[served:])
+	slices.Reverse(s.parts)
+}
+
 // fewParts is how many partitions of a session are looked through one by one.
 const fewParts = 32
 

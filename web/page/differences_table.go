@@ -72,6 +72,9 @@ var differences = []Reason{
 		{"acls: type of principal Results[0].ErrorMessage", `""`, "null"},
 		{"acls: delete the robot's", "NONE NONE 2 acls.robot 3 Robot:acls-r2 * 3 3", "NONE "},
 	}},
+	{lang.English.Text("A fetch quota never stops a consumer for good. Apache Kafka never sends a batch that is larger than the quota's window. Partita sends it and throttles the next fetch."), []Difference{
+		{"throttle: a batch larger than the window", "no records, throttled", "offsets 0 to 0"},
+	}},
 	{lang.English.Text("Quotas are for the bytes and the request time of users and client ids, in whole numbers. Those of addresses, those of changes to topics, and fractions are refused, not ignored."), []Difference{
 		{"quotas: address", "NONE ip \"10.9.9.9\": connection_creation_rate 7", "NONE "},
 		{"quotas: ip", "NONE", "INVALID_REQUEST"},

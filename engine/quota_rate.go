@@ -1,0 +1,111 @@
+package engine
+
+import (
+	"slices"
+
+	"partita/engine/lists"
+	"partita/engine/protocol"
+	"partita/engine/setting"
+)
+
+// idleRateMs is how long the broker keeps the rate of a client that sends nothing
+// (ClientQuotaManager.INACTIVE_SENSOR_EXPIRATION_TIME_SECONDS).
+const idleRateMs = 3_600_000
+
+// rate is the recent use of one quota at one broker: sums in windows of
+// quota.window.size.seconds (Kafka: a Rate with a SampledStat).
+type rate struct {
+	key     string
+	windows []rateWindow // oldest first
+}
+
+type rateWindow struct {
+	start, last protocol.Time // the times of the first and the last count
+	sum         int64
+}
+
+// rateOf returns a broker's rate with that key. A new rate replaces the rates that are idle.
+func (e *Engine) rateOf(broker int32, key string) *rate {
+	key = string(rune(broker)) + key
+	i := 0
+	for i < len(e.access.rates) && e.access.rates[i].key < key {
+		i++
+	}
+	if i < len(e.access.rates) && e.access.rates[i].key == key {
+		return e.access.rates[i]
+	}
+	r := &rate{key: key}
+	e.access.rates = lists.RemoveFunc(lists.InsertAt(e.access.rates, i, r), func(old *rate) bool {
+		return old != r && e.now-old.windows[len(old.windows)-1].last >= idleRateMs
+	})
+	return r
+}
+
+// measure moves the windows on to now. It returns their sum, and the time over which
+// the sum counts as spread (Rate.windowSize).
+func (r *rate) measure(b *setting.Brokers, now protocol.Time) (sum int64, span protocol.Time) {
+	size, count := protocol.Time(b.Value[setting.QuotaWindowSeconds]*1000), b.Value[setting.QuotaWindows]
+	for len(r.windows) > 0 && now-r.windows[0].last >= size.Times(count) {
+		r.windows = r.windows[1:]
+	}
+	if last := len(r.windows) - 1; last < 0 || now-r.windows[last].start >= size {
+		if int64(len(r.windows)) > count {
+			r.windows = r.windows[1:]
+		}
+		r.windows = append(slices.Clip(r.windows), rateWindow{start: now})
+	}
+	r.windows[len(r.windows)-1].last = now
+	for _, w := range r.windows {
+		sum += w.sum
+	}
+	span = now - r.windows[0].start
+	if full := int64(span / size); full < count-1 { // a young rate counts as if empty windows came before it
+		span = span.Plus(size.Times(count - 1 - full))
+	}
+	return sum, max(span, 1)
+}
+
+// usage is a session's use of one quota at one moment. The zero usage has no quota.
+type usage struct {
+	rate  *rate
+	bound int64 // the quota, in units a second
+	sum   int64
+	span  protocol.Time
+}
+
+// usageOf measures the use of a quota at the broker that handles a request. The units are bytes,
+// or microseconds for request_percentage.
+func (e *Engine) usageOf(req protocol.Request, key string) usage {
+	if !e.access.metering || req.From == 0 { // session 0 is the cluster itself
+		return usage{}
+	}
+	q, of := e.quotaFor(e.callerOf(req.From), key)
+	if q == nil {
+		return usage{}
+	}
+	u := usage{rate: e.rateOf(req.Broker, of), bound: q.Value}
+	if key == requestShare {
+		u.bound = int64(protocol.Time(setting.Million / 100).Times(q.Value))
+	}
+	u.sum, u.span = u.rate.measure(&e.settings, e.now)
+	return u
+}
+
+// count adds n units to the rate.
+func (u usage) count(n int64) {
+	if u.rate != nil {
+		u.rate.windows[len(u.rate.windows)-1].sum += n
+	}
+}
+
+// throttleMs returns how long the client must wait until the sum and n more units are
+// within the quota, or 0 (QuotaUtils.throttleTime).
+func (u usage) throttleMs(n int64) int64 {
+	if u.rate == nil {
+		return 0
+	}
+	return max(0, ((u.sum+n)*1000+u.bound/2)/u.bound-int64(u.span))
+}
+
+// left returns how many more units are within the quota now. It is negative over the quota.
+func (u usage) left() int64 { return int64(u.span.Times(u.bound))/1000 - u.sum }
