@@ -46,7 +46,13 @@ func (e *Engine) checkModern(g *group) error {
 		if g.kind == protocol.GroupShare {
 			continue
 		}
+		if len(m.assignedIn) != len(m.assigned)+len(m.revoking) {
+			return g.broken(EpochsAscend, m.name+" does not have one assignment epoch for each partition")
+		}
 		for _, x := range m.everything() {
+			if epoch, ok := epochOf(m.assignedIn, x); !ok || epoch > max(m.epoch, joinEpoch) {
+				return g.broken(EpochsAscend, m.name+" has a partition from epoch "+strconv.Itoa(int(epoch)))
+			}
 			if held++; g.owner[x] != m.id {
 				return g.broken(OneOwnerAcrossEpochs, e.TopicName(x.topic())+"-"+strconv.Itoa(int(x.partition()))+" is with "+m.name+" and not its only")
 			}

@@ -57,7 +57,8 @@ type memberTarget struct {
 	topics        []string // that it subscribes to by name, sorted
 	regex         string   // and by expression
 	assigned      []place
-	revoking      []place // given up in its assignment, and not yet confirmed
+	revoking      []place      // given up in its assignment, and not yet confirmed
+	assignedIn    []assignedIn // one for each partition of assigned and revoking, sorted
 	target        []place
 	due           protocol.Time // when it must have revoked, joined or synced; 0 for nothing to do
 }
@@ -315,6 +316,7 @@ func (e *Engine) leaveModern(kind protocol.GroupKind, c *protocol.ConsumerGroupH
 		delete(g.owner, x)
 	}
 	m.revoking = nil
+	m.assignedIn = assignedAllIn(m.assigned, joinEpoch) // the member that comes back begins at this epoch
 	e.emitGroup(protocol.KindMemberAway, from, g, m.id, 0, 0, nil)
 	e.writeCurrent(g, m)
 	e.finish(g, from)

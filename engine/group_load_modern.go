@@ -20,15 +20,25 @@ func readTopicID(r *message.Reader) protocol.TopicID {
 	return 0
 }
 
-func readPlaces(r *message.Reader) (list []place) {
+// readPlaces reads what appendPlaces wrote. It appends the assignment epochs, if there are any, to epochs.
+func readPlaces(r *message.Reader, epochs []assignedIn) ([]place, []assignedIn) {
+	var list []place
 	for n := r.Elements(); n > 0 && !r.Bad; n-- {
-		id := readTopicID(r)
+		id, first := readTopicID(r), len(list)
 		for k := r.Elements(); k > 0 && !r.Bad; k-- {
 			list = append(list, placeOf(id, protocol.Partition(r.Int32())))
 		}
-		r.Take(1)
+		if tagged := r.Uvarint(); tagged == 0 {
+			continue
+		}
+		r.Uvarint() // the tag
+		r.Uvarint() // the size
+		r.Elements()
+		for _, x := range list[first:] {
+			epochs = append(epochs, assignedIn{x, r.Int32()})
+		}
 	}
-	return list
+	return list, epochs
 }
 
 // recordKindOf finds what a key of OffsetsTopic is about; false for another kind of group.
@@ -125,15 +135,16 @@ func (e *Engine) loadModernMember(g *group, what int, name string, removed bool,
 	case recordMember:
 		e.loadMember(g, m, v)
 	case recordTarget:
-		m.target = readPlaces(v)
+		m.target, _ = readPlaces(v, nil)
 	case recordCurrent:
 		m.epoch, m.previousEpoch = v.Int32(), v.Int32()
 		m.progress, m.assigned, m.revoking = ProgressStable, nil, nil
 		if b := v.Take(1); b != nil {
 			m.progress = Progress(b[0])
 		}
-		if m.assigned = readPlaces(v); g.kind == protocol.GroupConsumer {
-			m.revoking = readPlaces(v)
+		if m.assigned, m.assignedIn = readPlaces(v, nil); g.kind == protocol.GroupConsumer {
+			m.revoking, m.assignedIn = readPlaces(v, m.assignedIn)
+			sortAssignedIn(m.assignedIn)
 		}
 	}
 }

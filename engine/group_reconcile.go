@@ -242,6 +242,9 @@ func (e *Engine) reach(g *group, m *member, from protocol.Session, epoch int32, 
 	}
 	waits := m.epoch == joinEpoch && len(assigned) == 0 && g.assignmentEpoch < g.generation // KindAssignmentWaits has said so
 	g.release(m)
+	if g.kind == protocol.GroupConsumer {
+		m.assignedIn = m.nextAssignedIn(assigned, revoking, epoch)
+	}
 	m.previousEpoch, m.epoch, m.progress, m.assigned, m.revoking = m.epoch, epoch, progress, assigned, revoking
 	g.own(m, assigned)
 	g.own(m, revoking)

@@ -139,15 +139,15 @@ func appendClassic(v []byte, m *member) []byte {
 
 //go:noinline
 func (e *Engine) writeTarget(g *group, m *member) {
-	e.put(g, recordTarget, m.name, appendPlaces(e.writer.version0(), m.target))
+	e.put(g, recordTarget, m.name, appendPlaces(e.writer.version0(), m.target, nil))
 }
 
 func (e *Engine) writeCurrent(g *group, m *member) {
 	v := appendInt32(e.writer.version0(), int32(m.epoch))
 	v = appendInt32(v, int32(m.previousEpoch))
-	v = appendPlaces(append(v, byte(m.progress)), m.assigned)
+	v = appendPlaces(append(v, byte(m.progress)), m.assigned, m.assignedIn)
 	if g.kind == protocol.GroupConsumer {
-		v = appendPlaces(v, m.revoking)
+		v = appendPlaces(v, m.revoking, m.assignedIn)
 	}
 	e.put(g, recordCurrent, m.name, v)
 }
@@ -205,17 +205,26 @@ func appendCompactNullable(dst []byte, s string) []byte {
 	return appendCompact(dst, s)
 }
 
-// appendPlaces appends an array of topic ids with their partitions.
-func appendPlaces(dst []byte, list []place) []byte {
+// appendPlaces appends an array of topic ids with their partitions. With epochs, each topic has
+// the tagged field AssignmentEpochs.
+func appendPlaces(dst []byte, list []place, epochs []assignedIn) []byte {
 	topics := ownedTopics(list)
 	dst = appendCount(dst, len(topics))
-	for i := range topics {
-		dst = appendTopicID(dst, topics[i].Topic)
-		dst = appendCount(dst, len(topics[i].Partitions))
-		for _, p := range topics[i].Partitions {
+	for _, t := range topics {
+		dst = appendCount(appendTopicID(dst, t.Topic), len(t.Partitions))
+		for _, p := range t.Partitions {
 			dst = appendInt32(dst, int32(p))
 		}
-		dst = append(dst, 0)
+		if epochs == nil {
+			dst = append(dst, 0)
+			continue
+		}
+		field := appendCount(nil, len(t.Partitions))
+		for _, p := range t.Partitions {
+			epoch, _ := epochOf(epochs, placeOf(t.Topic, p))
+			field = appendInt32(field, epoch)
+		}
+		dst = append(batch.AppendUvarint(append(dst, 1, 0), uint64(len(field))), field...) // one tagged field, tag 0
 	}
 	return dst
 }

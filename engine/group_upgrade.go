@@ -61,6 +61,7 @@ func (e *Engine) upgrade(g *group, from protocol.Session) {
 			}
 		}
 		m.target, m.assignment = m.assigned, e.assignmentOf(m.assigned)
+		m.assignedIn = assignedAllIn(m.assigned, g.generation)
 		e.keepAlive(g, m, m.sessionTimeoutMs)
 		e.writeMember(g, m)
 		e.writeTarget(g, m)

@@ -39,6 +39,9 @@ func (e *Engine) commitOffsets(c *protocol.OffsetCommit, req protocol.Request, c
 	if code == protocol.None {
 		m, code = g.checkCommit(c, by != nil)
 	}
+	if code == protocol.None && m != nil && g.kind == protocol.GroupConsumer {
+		code = e.checkCommitEpoch(m, c, codes, by != nil)
+	}
 	if by != nil && code == protocol.None {
 		code = e.enlistOffsets(req, c.Group, by)
 	}
@@ -73,9 +76,6 @@ func (e *Engine) commitOffsets(c *protocol.OffsetCommit, req protocol.Request, c
 	return code
 }
 
-// newestCommitVersion is the OffsetCommit version that 0 stands for.
-const newestCommitVersion = 9
-
 // checkCommit says whether the group takes these offsets. Members must be of the
 // generation; others only while the group has no members. A transactional commit is
 // not bound to the group's state.
@@ -83,7 +83,7 @@ func (g *group) checkCommit(c *protocol.OffsetCommit, transactional bool) (*memb
 	switch {
 	case g == nil && c.Generation < 0:
 		return nil, protocol.None
-	case g == nil && !transactional && (c.Version == 0 || c.Version >= newestCommitVersion):
+	case g == nil && knowsMemberEpochs(c):
 		return nil, protocol.GroupIDNotFound
 	case g == nil:
 		return nil, protocol.IllegalGeneration
@@ -94,7 +94,7 @@ func (g *group) checkCommit(c *protocol.OffsetCommit, transactional bool) (*memb
 	case c.Generation < 0 && g.state == protocol.GroupEmpty:
 		return nil, protocol.None
 	case g.kind == protocol.GroupConsumer && c.Member != "":
-		return g.checkCommitEpoch(c, transactional)
+		return g.check(c.Member, "") // checkCommitEpoch has the rest
 	case c.Generation < 0 && c.Member == "" && c.Instance == "":
 		if transactional {
 			return nil, protocol.None
@@ -110,23 +110,6 @@ func (g *group) checkCommit(c *protocol.OffsetCommit, transactional bool) (*memb
 		code = protocol.RebalanceInProgress
 	}
 	return m, code
-}
-
-// checkCommitEpoch does the same for members of a consumer group: they must be in their
-// own epoch, whatever the group does.
-func (g *group) checkCommitEpoch(c *protocol.OffsetCommit, transactional bool) (*member, protocol.Code) {
-	m := g.member(c.Member)
-	switch {
-	case m == nil:
-		return nil, protocol.UnknownMemberID
-	case !transactional && m.modern && c.Version != 0 && c.Version < newestCommitVersion:
-		return nil, protocol.UnsupportedVersion
-	case c.Generation != m.epoch && m.modern:
-		return nil, protocol.StaleMemberEpoch
-	case c.Generation != m.epoch:
-		return nil, protocol.IllegalGeneration
-	}
-	return m, protocol.None
 }
 
 func (h *handler) OffsetFetch(c *protocol.OffsetFetch, req protocol.Request) {

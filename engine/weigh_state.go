@@ -5,7 +5,7 @@ import "partita/engine/protocol"
 // About what things take by themselves, in bytes, with their places in lists and maps.
 const (
 	heldText   = 16 // and its letters
-	heldPlace  = 64 // a partition of a member: assigned, its target, and who owns it
+	heldPlace  = 80 // a partition of a member: its assignment with the epoch, its target, and its owner
 	heldTimer  = 40
 	heldTopic  = 400
 	heldGroup  = 900

@@ -318,7 +318,7 @@ func (p *Producer) txnAnswered(now protocol.Time, r *protocol.Reply) {
 	case code == protocol.InvalidProducerEpoch || code == protocol.ProducerFenced:
 		p.fatal(now, protocol.ProducerFenced)
 	case p.txnKind == txnOffsets && (code == protocol.UnknownMemberID || code == protocol.IllegalGeneration || code == protocol.FencedInstanceID ||
-		code == protocol.StaleMemberEpoch || code == protocol.GroupAuthorizationFailed),
+		code == protocol.StaleMemberEpoch || code == protocol.GroupIDNotFound || code == protocol.GroupAuthorizationFailed),
 		code == protocol.TransactionAbortable,
 		p.txnKind > txnInit && (code == protocol.UnknownProducerID || code == protocol.InvalidProducerIDMapping),
 		p.txnKind == txnFindGroup && code == protocol.GroupAuthorizationFailed:
