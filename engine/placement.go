@@ -8,20 +8,16 @@ import (
 	"partita/engine/protocol"
 )
 
-// arrangedBrokers lists the brokers so that neighbours are in different racks, as far as
-// that goes (Kafka's AdminUtils): the first of each rack, the second of each, and so on.
-// Fenced ones are left out as long as there are others for so many replicas (StripedReplicaPlacer).
-func (e *Engine) arrangedBrokers(factor int) (ids []int32, racks int) {
-	var usable, fenced []*broker
+// arrangedBrokers lists the brokers that are not fenced, so that neighbours are in different racks as far as
+// possible (Kafka's AdminUtils): the first of each rack, the second of each, and so on. If all brokers are
+// fenced, it lists them all.
+func (e *Engine) arrangedBrokers() (ids []int32, racks int) {
+	var usable []*broker
+	some := lists.Any(len(e.cluster.brokers), func(i int) bool { return !e.cluster.brokers[i].fenced })
 	for i := range e.cluster.brokers {
-		if b := &e.cluster.brokers[i]; b.fenced {
-			fenced = append(fenced, b)
-		} else {
+		if b := &e.cluster.brokers[i]; !b.fenced || !some {
 			usable = append(usable, b)
 		}
-	}
-	if len(usable) < factor {
-		usable = append(usable, fenced...)
 	}
 	var names []string
 	for _, b := range usable {
@@ -47,33 +43,52 @@ func (e *Engine) arrangedBrokers(factor int) (ids []int32, racks int) {
 	return ids, len(names)
 }
 
-// placeReplicas chooses the brokers of partition p of a topic: leaders go round, and the
-// followers of each next round are shifted by one more, so that no two brokers share all
-// of their partitions. A rack gets a second replica when all racks have one. Where
-// Kafka draws the broker that begins, here it is the next one with each topic.
+// placeReplicas chooses the brokers of partition p of a topic. Leaders go round, and the followers of each
+// next round are shifted by one more, so that no two brokers share all of their partitions. Kafka draws the
+// broker that begins; here it is the next one with each topic.
+//
+// The racks get equal shares of the replicas. A fenced broker gets a replica only when its rack has no
+// other broker for it (StripedReplicaPlacer). Fenced brokers stand last, since the order decides who leads next.
 func (e *Engine) placeReplicas(t protocol.TopicID, p protocol.Partition, factor int) []int32 {
-	ids, racks := e.arrangedBrokers(factor)
+	ids, racks := e.arrangedBrokers()
 	n := len(ids)
-	first := (int(t) - 1 + int(p)) % n
-	for i := 0; i < n && e.brokerAt(ids[first]).fenced; i++ { // it is to lead
-		first = (first + 1) % n
+	first, shift := (int(t)-1+int(p))%n, int(p)/n*racks
+	var candidates []int32
+	for k := range n - 1 {
+		candidates = append(candidates, ids[(first+1+(shift+k)%(n-1))%n])
 	}
-	shift := int(p) / n * racks
-	list := make([]int32, 1, factor)
-	list[0] = ids[first]
-	used := []string{e.brokerAt(ids[first]).rack}
-	for k := 0; len(list) < factor; k++ {
-		id := ids[(first+1+(shift+k)%(n-1))%n]
-		rack := e.brokerAt(id).rack
-		if slices.Contains(used, rack) && len(used) < racks || slices.Contains(list, id) {
-			continue
-		}
-		list = append(list, id)
-		if !slices.Contains(used, rack) {
-			used = append(used, rack)
+	for i := range e.cluster.brokers {
+		if id := e.cluster.brokers[i].id; !slices.Contains(ids, id) {
+			candidates = append(candidates, id)
 		}
 	}
-	return list
+	running, fenced := append(make([]int32, 0, factor), ids[first]), []int32(nil)
+	for len(running)+len(fenced) < factor {
+		best, fewest := 0, factor
+		for i, id := range candidates {
+			if have := e.countInRack(running, id) + e.countInRack(fenced, id); have < fewest {
+				best, fewest = i, have
+			}
+		}
+		if id := candidates[best]; slices.Contains(ids, id) {
+			running = append(running, id)
+		} else {
+			fenced = append(fenced, id)
+		}
+		candidates = lists.RemoveAt(candidates, best)
+	}
+	slices.Sort(fenced)
+	return append(running, fenced...)
+}
+
+// countInRack returns how many of the brokers ids are in the rack of another broker.
+func (e *Engine) countInRack(ids []int32, other int32) (n int) {
+	for _, id := range ids {
+		if e.brokerAt(id).rack == e.brokerAt(other).rack {
+			n++
+		}
+	}
+	return n
 }
 
 // wrongReplicas says in Kafka's words what speaks against an assignment that somebody made by hand: each

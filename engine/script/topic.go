@@ -102,7 +102,7 @@ func (r *Runner) topicCall(cmd protocol.Command, topic, partitions string) {
 	case protocol.PolicyViolation:
 		text = r.full()
 	case protocol.InvalidReplicationFactor:
-		text = sim.Words + "a partition has at most one replica on each broker that is up"
+		text = sim.Words + "A partition has at most one replica on each broker. Brokers that are down count, too."
 	case protocol.InvalidReplicaAssignment:
 		text = sim.Words + "replicas=101:102,102:103 names different brokers of this cluster for each partition, as many for one as for another"
 	case protocol.InvalidConfig:
