@@ -95,6 +95,10 @@ func TestStickyRandom(t *testing.T) {
 	for i := range 400 {
 		uniform := i%2 == 0
 		members, topics := randomGroup(r, Sticky, 1+r.IntN(12), 1+r.IntN(6), 10, uniform)
+		racks := i%4 >= 2
+		for t := 0; t < len(topics) && !racks; t++ {
+			topics[t].Racks = nil
+		}
 		s := &stickyPlan{plan: newPlan(members, topics)}
 		claim := s.claims(Sticky)
 		s.assignSticky(Sticky)
@@ -122,7 +126,7 @@ func TestStickyRandom(t *testing.T) {
 				}
 			}
 		}
-		if !uniform {
+		if !uniform || racks { // racks come before stickiness
 			continue
 		}
 		quota, extra := len(s.owner)/len(members), len(s.owner)%len(members)

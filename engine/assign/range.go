@@ -51,26 +51,8 @@ func (pl *plan) assignRange() {
 	}
 }
 
-// needsRacks tells whether racks can make a difference: a member is on a rack that
-// has replicas, and not every partition is on all racks.
 func (r *rangeTopic) needsRacks() bool {
-	var all []string
-	for _, racks := range r.pl.topics[r.t].Racks {
-		for _, rack := range racks {
-			if rack != "" && !slices.Contains(all, rack) {
-				all = append(all, rack)
-			}
-		}
-	}
-	if !slices.ContainsFunc(r.pl.subs[r.t], func(m int32) bool {
-		return slices.Contains(all, r.pl.members[m].Subscription.Rack)
-	}) {
-		return false
-	}
-	racks := r.pl.topics[r.t].Racks
-	return lists.Any(len(racks), func(i int) bool {
-		return slices.ContainsFunc(all, func(rack string) bool { return !slices.Contains(racks[i], rack) })
-	})
+	return r.pl.racksMatter(r.pl.subs[r.t], r.pl.topics[r.t].Racks)
 }
 
 // onRack tells whether partition p has a replica on the rack of the i-th subscriber;

@@ -17,7 +17,8 @@ import (
 //  3. The fullest member gives partitions to the emptiest subscriber of their topics
 //     until no single move from a member with n to one with n-2 or fewer is left.
 //
-// Where all subscriptions are equal this moves as few partitions as can be.
+// Where all subscriptions are equal this moves as few partitions as can be. Racks come before
+// stickiness, and after balance: see alignRacks.
 
 // claimVoid marks a partition that several members claim in the same generation.
 const claimVoid int32 = -2
@@ -63,6 +64,7 @@ func (pl *plan) assignSticky(a Assignor) {
 	s.keep()
 	s.fill()
 	s.balance()
+	s.alignRacks()
 	if a.Cooperative() {
 		s.withhold()
 	}

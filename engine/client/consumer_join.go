@@ -19,6 +19,9 @@ const joinLapse = 5_000
 func (c *Consumer) coordinate() {
 	for c.ended == 0 {
 		if c.joinAnswered {
+			if !c.readyToLead() {
+				return
+			}
 			c.joined()
 			continue
 		}
@@ -106,7 +109,7 @@ func (c *Consumer) join() {
 	}
 	for _, name := range c.cfg.Assignors {
 		a, _ := assign.Named(name)
-		s := assign.Subscription{Topics: c.subscribed, Owned: c.owned(), Generation: c.generation,
+		s := assign.Subscription{Topics: c.subscribed, Owned: c.owned(), Generation: c.generation, Rack: c.cfg.ClientRack,
 			UserData: a.UserData(c.lastGiven, c.lastGeneration)}
 		cmd.Protocols = append(cmd.Protocols, protocol.JoinProtocol{Name: name, Metadata: s.Append(nil, assign.ProtocolVersion)})
 	}
@@ -171,40 +174,6 @@ func (c *Consumer) sync(joined *protocol.JoinGroupReply) {
 		cmd.Assignments = c.lead(joined)
 	}
 	c.send(call{kind: callSync, to: -c.coordinator}, cmd)
-}
-
-// lead is the group leader's work: it runs the assignor that the group agreed on. A
-// returning static group leader may be told to skip that (KIP-814).
-func (c *Consumer) lead(joined *protocol.JoinGroupReply) []protocol.MemberAssignment {
-	members := make([]assign.Member, 0, len(joined.Members))
-	var all []string
-	for i := range joined.Members {
-		m := &joined.Members[i]
-		s, err := assign.ParseSubscription(m.Metadata)
-		if err != nil {
-			c.fail(Fact{Code: protocol.InconsistentGroupProtocol})
-			return nil
-		}
-		members = append(members, assign.Member{ID: m.Member, Instance: m.Instance, Subscription: s})
-		all = append(all, s.Topics...)
-	}
-	c.leads, c.groupWide = true, lists.SortOnce(all)
-	for _, name := range c.groupWide {
-		if _, ok := c.topicNamed(name); !ok && !slices.Contains(c.subscribed, name) {
-			c.wanted, c.askAt = true, 0 // of a topic that only others subscribe to
-		}
-	}
-	c.divided = c.snapshot()
-	if joined.SkipAssignment {
-		return nil
-	}
-	assignor, _ := assign.Named(joined.Protocol)
-	var list []protocol.MemberAssignment
-	for _, given := range assignor.Assign(members, c.divided) {
-		a := assign.Assignment{Partitions: given.Partitions}
-		list = append(list, protocol.MemberAssignment{Member: given.Member, Bytes: a.Append(nil, assign.ProtocolVersion)})
-	}
-	return list
 }
 
 // synced takes SyncGroup's answer. The assignment waits for poll.

@@ -27,7 +27,7 @@ type membership struct {
 	assigned     bool   // there is one
 
 	leads   bool
-	divided []assign.Topic // what the group leader's last assignment was made from
+	divided []topic // what the group leader's last assignment was made from
 
 	lastGiven      []assign.TopicPartitions // what sticky assignors remember
 	lastGeneration int32

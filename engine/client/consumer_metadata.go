@@ -4,7 +4,6 @@ import (
 	"slices"
 	"strings"
 
-	"partita/engine/assign"
 	"partita/engine/lists"
 	"partita/engine/protocol"
 )
@@ -14,6 +13,8 @@ type catalogue struct {
 	subscribed []string // sorted
 	joinedWith []string // that, when it last joined
 	groupWide  []string // of all members, while this one is the group leader; sorted
+	askedFor   []string // the names in the last Metadata request; sorted
+	learnedOf  []string // the names in the last one that was answered
 	topics     []topic  // that exist, by name
 	known      bool     // there was an answer at all
 	wanted     bool     // something is missing, or was found to be out of date
@@ -27,6 +28,7 @@ type topic struct {
 	id      protocol.TopicID
 	count   int32
 	leaders []protocol.PartitionMetadata
+	brokers []protocol.BrokerMetadata // the brokers that were up in the same reply
 }
 
 // subscribe makes topics the subscription.
@@ -61,7 +63,8 @@ func (c *Consumer) refresh() {
 	case at > c.now:
 		c.wake(at)
 	default:
-		c.send(call{kind: callMetadata}, &protocol.Metadata{All: c.cfg.Pattern != "", Names: c.watched(), Create: c.cfg.AllowAutoCreate})
+		c.askedFor = c.watched()
+		c.send(call{kind: callMetadata}, &protocol.Metadata{All: c.cfg.Pattern != "", Names: c.askedFor, Create: c.cfg.AllowAutoCreate})
 	}
 }
 
@@ -74,12 +77,12 @@ func (c *Consumer) learn(r *protocol.Reply) {
 		return
 	}
 	c.topics = c.topics[:0]
-	c.known, c.wanted, c.learnedAt = true, false, c.now
+	c.known, c.wanted, c.learnedAt, c.learnedOf = true, false, c.now, c.askedFor
 	for i := range body.Topics {
 		t := &body.Topics[i]
 		switch {
 		case t.Code == protocol.None:
-			c.topics = append(c.topics, topic{strings.Clone(t.Name), t.Topic, int32(len(t.Partitions)), t.Partitions})
+			c.topics = append(c.topics, topic{strings.Clone(t.Name), t.Topic, int32(len(t.Partitions)), t.Partitions, body.Brokers})
 		case t.Code == protocol.InvalidTopic:
 			c.fail(Fact{Code: t.Code, Topic: t.Name})
 			return
@@ -137,17 +140,6 @@ func (c *Consumer) place(p *part) {
 	p.lead.learn(&t.leaders[p.index])
 }
 
-// snapshot is the partition counts of the group's topics, as an assignor wants them.
-func (c *Consumer) snapshot() []assign.Topic {
-	var list []assign.Topic
-	for _, name := range c.groupWide {
-		if t, ok := c.topicNamed(name); ok {
-			list = append(list, assign.Topic{Name: t.name, Partitions: t.count})
-		}
-	}
-	return list
-}
-
 // watch lets a member join again that subscribes to other topics now, by its pattern, and
 // the group leader when the topics are not those any more that it divided up.
 func (c *Consumer) watch() {
@@ -155,13 +147,7 @@ func (c *Consumer) watch() {
 		c.rejoin = true
 		c.fact(Fact{Kind: FactRejoining, Epoch: c.generation})
 	}
-	if !c.leads || c.state != stable {
-		return
-	}
-	now := c.snapshot()
-	if !slices.EqualFunc(now, c.divided, func(a, b assign.Topic) bool {
-		return a.Name == b.Name && a.Partitions == b.Partitions
-	}) && !c.rejoin {
+	if c.leads && c.state == stable && !c.rejoin && !slices.EqualFunc(c.groupTopics(), c.divided, c.sameForAssignor) {
 		c.rejoin = true
 		c.fact(Fact{Kind: FactRejoining, Epoch: c.generation})
 	}

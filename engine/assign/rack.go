@@ -1,0 +1,129 @@
+package assign
+
+import (
+	"slices"
+
+	"partita/engine/lists"
+)
+
+// A member can name its rack (client.rack). The range and sticky assignors then give it partitions with a
+// replica in that rack, as far as that costs no balance (KIP-881). The roundrobin assignor ignores racks.
+
+// racksMatter reports whether racks can make a difference: one of the members is in a rack that has
+// replicas, and not every partition is in all racks (AbstractPartitionAssignor.useRackAwareAssignment).
+func (pl *plan) racksMatter(members []int32, partitions [][]string) bool {
+	var all []string
+	for _, racks := range partitions {
+		for _, rack := range racks {
+			if rack != "" && !slices.Contains(all, rack) {
+				all = append(all, rack)
+			}
+		}
+	}
+	return lists.Any(len(members), func(i int) bool { return slices.Contains(all, pl.rackOf(members[i])) }) &&
+		lists.Any(len(partitions), func(i int) bool {
+			return slices.ContainsFunc(all, func(rack string) bool { return !slices.Contains(partitions[i], rack) })
+		})
+}
+
+func (pl *plan) rackOf(m int32) string { return pl.members[m].Subscription.Rack }
+
+// rackPlan deals the partitions of a sticky plan a second time, with each member's share already known.
+type rackPlan struct {
+	*stickyPlan
+	racks [][]string // the racks of each partition's replicas
+	share []int32    // how many partitions each member gets
+	extra int32      // how many members can still get one more than their share
+}
+
+// alignRacks replaces a balanced assignment by one that is as balanced and follows the racks. As in Kafka's
+// AbstractStickyAssignor, a member gives up a partition of another rack if a member in that rack has room.
+func (s *stickyPlan) alignRacks() {
+	r := rackPlan{stickyPlan: s, share: s.load}
+	everybody := make([]int32, len(s.members))
+	for m := range everybody {
+		everybody[m] = int32(m)
+	}
+	for _, t := range s.topics {
+		r.racks = append(append(r.racks, t.Racks...), make([][]string, int(t.Partitions)-len(t.Racks))...)
+	}
+	if !s.racksMatter(everybody, r.racks) {
+		return
+	}
+	if len(s.classes) == 1 { // equal subscriptions: any member can have one of the remaining partitions
+		subscribers := int32(len(s.classes[0].members))
+		for _, m := range s.classes[0].members {
+			r.share[m] = int32(len(s.owner)) / subscribers
+		}
+		r.extra = int32(len(s.owner)) % subscribers
+	}
+	s.owner, s.classes, s.classOf = nobodies(len(s.owner)), nil, nil
+	s.classify()
+	r.keepClaims(true)
+	r.dealByRack()
+	r.keepClaims(false)
+	s.fill()
+	s.balance()
+}
+
+// hasRoom reports whether a member can get one more partition.
+func (r *rackPlan) hasRoom(m int32) bool {
+	return r.load[m] < r.share[m] || r.load[m] == r.share[m] && r.extra > 0
+}
+
+// giveWithinShare gives a partition to a member that has room.
+func (r *rackPlan) giveWithinShare(id, m int32) {
+	if r.load[m] == r.share[m] {
+		r.extra--
+	}
+	r.give(id, m)
+}
+
+// keepClaims gives free partitions back to the members that had them. With sameRack it leaves out the
+// partitions that have no replica in the member's rack.
+func (r *rackPlan) keepClaims(sameRack bool) {
+	for t := range r.topics {
+		for id := r.start[t]; id < r.start[t+1]; id++ {
+			m := r.claim[id]
+			if m < 0 || r.owner[id] != nobody || !r.subscribed(m, t) || !r.hasRoom(m) {
+				continue
+			}
+			if !sameRack || r.rackOf(m) == "" || slices.Contains(r.racks[id], r.rackOf(m)) {
+				r.giveWithinShare(id, m)
+			}
+		}
+	}
+}
+
+// dealByRack gives each free partition to the emptiest member in one of its racks. The partitions with the
+// fewest such members come first.
+func (r *rackPlan) dealByRack() {
+	var free []int32
+	nearby := make([][]int32, len(r.owner))
+	for id, owner := range r.owner {
+		if owner != nobody {
+			continue
+		}
+		free = append(free, int32(id))
+		for _, m := range r.classes[r.classOf[id]].members {
+			if r.rackOf(m) != "" && slices.Contains(r.racks[id], r.rackOf(m)) {
+				nearby[id] = append(nearby[id], m)
+			}
+		}
+	}
+	lists.SortBy(len(free), func(i, j int) bool {
+		d := len(nearby[free[i]]) - len(nearby[free[j]])
+		return d < 0 || d == 0 && free[i] < free[j]
+	}, func(i, j int) { free[i], free[j] = free[j], free[i] })
+	for _, id := range free {
+		best := nobody
+		for _, m := range nearby[id] {
+			if r.hasRoom(m) && (best == nobody || r.load[m] < r.load[best]) {
+				best = m
+			}
+		}
+		if best != nobody {
+			r.giveWithinShare(id, best)
+		}
+	}
+}

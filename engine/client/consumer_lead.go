@@ -1,0 +1,126 @@
+package client
+
+import (
+	"slices"
+
+	"partita/engine/assign"
+	"partita/engine/lists"
+	"partita/engine/protocol"
+)
+
+// The group leader of a classic group runs the assignor for all members, and watches their topics.
+
+// subscriptions parses what the members of a JoinGroup reply want, and lists all their topics, sorted.
+func subscriptions(joined *protocol.JoinGroupReply) (members []assign.Member, topics []string, err error) {
+	for i := range joined.Members {
+		m := &joined.Members[i]
+		s, err := assign.ParseSubscription(m.Metadata)
+		if err != nil {
+			return nil, nil, err
+		}
+		members = append(members, assign.Member{ID: m.Member, Instance: m.Instance, Subscription: s})
+		topics = append(topics, s.Topics...)
+	}
+	return members, lists.SortOnce(topics), nil
+}
+
+// readyToLead reports whether the reply to JoinGroup can be handled now. A group leader first fetches the
+// metadata of topics that only other members subscribe to. Otherwise those members would get nothing, and
+// a second rebalance would follow (ConsumerCoordinator.updateGroupSubscription).
+func (c *Consumer) readyToLead() bool {
+	joined, ok := c.joinReply.Body.(*protocol.JoinGroupReply)
+	if !ok || c.joinReply.Code != protocol.None || joined.Leader != joined.Member {
+		return true
+	}
+	_, topics, _ := subscriptions(joined) // lead reports the error
+	c.groupWide = topics
+	for _, name := range topics {
+		_, asked := slices.BinarySearch(c.learnedOf, name)
+		if _, known := c.topicNamed(name); !asked && !known {
+			if !c.wanted {
+				c.wanted, c.askAt = true, 0
+			}
+			c.refresh()
+			return false
+		}
+	}
+	return true
+}
+
+// lead runs the assignor that the group agreed on. A returning static group leader can be
+// told to skip that (KIP-814).
+func (c *Consumer) lead(joined *protocol.JoinGroupReply) (list []protocol.MemberAssignment) {
+	members, _, err := subscriptions(joined)
+	if err != nil {
+		c.fail(Fact{Code: protocol.InconsistentGroupProtocol})
+		return nil
+	}
+	c.leads, c.divided = true, c.groupTopics()
+	if joined.SkipAssignment {
+		return nil
+	}
+	withRacks := lists.Any(len(members), func(i int) bool { return members[i].Subscription.Rack != "" })
+	topics := make([]assign.Topic, len(c.divided))
+	for i, t := range c.divided {
+		topics[i] = assign.Topic{Name: t.name, Partitions: t.count}
+		for p := 0; withRacks && p < len(t.leaders); p++ {
+			topics[i].Racks = append(topics[i].Racks, t.racksOf(p))
+		}
+	}
+	assignor, _ := assign.Named(joined.Protocol)
+	for _, given := range assignor.Assign(members, topics) {
+		a := assign.Assignment{Partitions: given.Partitions}
+		list = append(list, protocol.MemberAssignment{Member: given.Member, Bytes: a.Append(nil, assign.ProtocolVersion)})
+	}
+	return list
+}
+
+// groupTopics lists the existing topics of all members.
+func (c *Consumer) groupTopics() (list []topic) {
+	for _, name := range c.groupWide {
+		if t, ok := c.topicNamed(name); ok {
+			list = append(list, t)
+		}
+	}
+	return list
+}
+
+// rackOf returns a broker's rack. Metadata has no rack for a broker that is down.
+func (t *topic) rackOf(broker int32) (rack string, up bool) {
+	for _, b := range t.brokers {
+		if b.ID == broker {
+			return b.Rack, true
+		}
+	}
+	return "", false
+}
+
+// racksOf lists the known racks of a partition's replicas.
+func (t *topic) racksOf(partition int) (racks []string) {
+	for _, id := range t.leaders[partition].Replicas {
+		if rack, _ := t.rackOf(id); rack != "" {
+			racks = append(racks, rack)
+		}
+	}
+	return racks
+}
+
+// sameForAssignor reports whether a topic needs no new assignment. With client.rack, a partition that has
+// moved to another rack needs one. A broker that goes down or comes back does not (ConsumerCoordinator.MetadataSnapshot).
+func (c *Consumer) sameForAssignor(a, b topic) bool {
+	if a.name != b.name || a.count != b.count {
+		return false
+	}
+	return c.cfg.ClientRack == "" || !lists.Any(int(a.count), func(p int) bool { return a.hasOtherRack(&b, p) || b.hasOtherRack(&a, p) })
+}
+
+// hasOtherRack reports whether a partition has a replica in a rack in which it has none in other.
+// A replica that other has on a broker that is down does not count.
+func (t *topic) hasOtherRack(other *topic, partition int) bool {
+	return slices.ContainsFunc(t.leaders[partition].Replicas, func(id int32) bool {
+		rack, _ := t.rackOf(id)
+		_, up := other.rackOf(id)
+		down := !up && slices.Contains(other.leaders[partition].Replicas, id)
+		return rack != "" && !down && !slices.Contains(other.racksOf(partition), rack)
+	})
+}
