@@ -113,6 +113,8 @@
 //     tell its members as the coordinator has them now.
 //   - What could not be written of a share group is not taken back in memory: the client is
 //     told CoordinatorNotAvailable, and the state is written when there is a leader again.
+//   - The coordinator matches a regular expression during the heartbeat. Kafka does it in the
+//     background, and at most every 10 s.
 //   - Dead letters of a share group are tried again after 1, 2, 4, 8 and 16 s, without jitter.
 //   - The state of a transaction is stored however small max.message.bytes is.
 //   - Producer ids are given one by one, not in blocks of 1000.

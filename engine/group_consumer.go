@@ -41,6 +41,7 @@ type groupTarget struct {
 	subscribed      []place                     // each existing topic that some member subscribes to, with its partition count
 	topicsSeen      uint64                      // Engine.topicSerial when subscribed was last compared
 	owner           map[place]protocol.MemberID // who has a partition, or has not given it up yet
+	patterns        []resolvedPattern           // the regular expressions of the members; the list is replaced, never changed
 	shares          []*sharePartition           // of a share group, by topic and partition
 	initialized     []place                     // of a share group: each topic that the share coordinator knows of, with how many of its partitions
 }

@@ -104,6 +104,8 @@ func (e *Engine) loadModern(key, value []byte) bool {
 			v.Take(4*partitions + 1)
 			g.initialized = append(g.initialized, placeOf(id, protocol.Partition(partitions)))
 		}
+	case recordPattern:
+		g.loadPattern(k.Text(), &v)
 	case recordTargetEpoch:
 		g.assignmentEpoch, g.assignedAt = v.Int32(), 0
 		if v.Take(3); !v.Bad { // the time is a tagged field

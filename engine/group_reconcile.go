@@ -4,7 +4,6 @@ import (
 	"slices"
 
 	"partita/engine/assign"
-	"partita/engine/pattern"
 	"partita/engine/protocol"
 	"partita/engine/setting"
 )
@@ -12,7 +11,7 @@ import (
 // advanceGroup moves the group epoch when what its members subscribe to, or the topics
 // themselves, have changed, and makes a target assignment for it.
 func (e *Engine) advanceGroup(g *group, m *member, from protocol.Session, bump bool, cause protocol.Cause) {
-	if bump || g.topicsSeen != e.topics.serial {
+	if resolved := e.resolvePatterns(g, m, from); bump || resolved || g.topicsSeen != e.topics.serial {
 		if e.compareTopics(g) && !bump {
 			bump, cause = true, protocol.CauseTopics
 		}
@@ -58,6 +57,7 @@ func (e *Engine) bumpEpoch(g *group, from protocol.Session, cause protocol.Cause
 // compareTopics looks which of the topics that members subscribe to exist, with how many
 // partitions, and tells whether that is news.
 func (e *Engine) compareTopics(g *group) bool {
+	e.dropUnusedPatterns(g)
 	var now []place
 	add := func(t *topic) {
 		if x := placeOf(t.id, protocol.Partition(len(t.partitions))); !slices.Contains(now, x) {
@@ -68,12 +68,9 @@ func (e *Engine) compareTopics(g *group) bool {
 		if i > 0 && m.regex == g.members[i-1].regex && slices.Equal(m.topics, g.members[i-1].topics) {
 			continue
 		}
-		for _, name := range m.topics {
-			if t := e.topicNamed(name); t != nil {
-				add(t)
-			}
+		for _, name := range e.topicsOf(g, m) {
+			add(e.topicNamed(name))
 		}
-		e.eachMatch(m.regex, add)
 	}
 	sortPlaces(now)
 	g.topicsSeen = e.topics.serial
@@ -85,32 +82,20 @@ func (e *Engine) compareTopics(g *group) bool {
 	return true
 }
 
-// eachMatch visits the topics whose names match a regular expression as a whole.
-func (e *Engine) eachMatch(regex string, visit func(*topic)) {
-	if regex == "" {
-		return
-	}
-	p := pattern.Compile(regex)
-	for _, t := range e.topics.byID {
-		if t != nil && p.Match(t.name) {
-			visit(t)
-		}
-	}
-}
-
 // topicsOf lists the existing topics that a member subscribes to.
-func (e *Engine) topicsOf(m *member) []string {
-	var names []string
+func (e *Engine) topicsOf(g *group, m *member) (names []string) {
 	for _, name := range m.topics {
 		if e.topicNamed(name) != nil {
 			names = append(names, name)
 		}
 	}
-	e.eachMatch(m.regex, func(t *topic) {
-		if !slices.Contains(names, t.name) {
-			names = append(names, t.name)
+	if p := g.pattern(m.regex); p != nil {
+		for _, name := range p.topics {
+			if e.topicNamed(name) != nil && !slices.Contains(m.topics, name) {
+				names = append(names, name)
+			}
 		}
-	})
+	}
 	return names
 }
 
@@ -132,7 +117,7 @@ func (e *Engine) targetConsumers(g *group, from protocol.Session) {
 		if i > 0 && m.regex == g.members[i-1].regex && slices.Equal(m.topics, g.members[i-1].topics) {
 			members[i].Subscription.Topics = members[i-1].Subscription.Topics
 		} else {
-			members[i].Subscription.Topics = e.topicsOf(m)
+			members[i].Subscription.Topics = e.topicsOf(g, m)
 		}
 		a := &members[i]
 		a.ID, a.Instance, a.Subscription.Rack, a.Subscription.Generation = m.name, m.instance, m.rack, -1
@@ -183,7 +168,7 @@ func (e *Engine) reconcile(g *group, m *member, from protocol.Session, changed, 
 	}
 	target := m.target
 	if g.assignmentEpoch < g.generation { // it may be older than what the member subscribes to
-		target = e.wanted(m, target)
+		target = e.wanted(g, m, target)
 	}
 	if g.kind == protocol.GroupShare { // several members may have a partition: nothing to wait for
 		e.reach(g, m, from, g.assignmentEpoch, ProgressStable, target, nil)
@@ -208,7 +193,7 @@ func (e *Engine) reconcile(g *group, m *member, from protocol.Session, changed, 
 
 // unsubscribe takes from a member what it does not subscribe to any more. It stays in its epoch.
 func (e *Engine) unsubscribe(g *group, m *member, from protocol.Session, owned []place) {
-	keep := e.wanted(m, m.assigned)
+	keep := e.wanted(g, m, m.assigned)
 	revoke := joinPlaces(m.revoking, pick(m.assigned, keep, false))
 	if g.kind == protocol.GroupShare || len(pick(owned, revoke, true)) == 0 {
 		e.reach(g, m, from, m.epoch, m.progress, keep, m.revoking)
@@ -218,8 +203,8 @@ func (e *Engine) unsubscribe(g *group, m *member, from protocol.Session, owned [
 }
 
 // wanted are those of a list that a member subscribes to now.
-func (e *Engine) wanted(m *member, list []place) (out []place) {
-	names := e.topicsOf(m)
+func (e *Engine) wanted(g *group, m *member, list []place) (out []place) {
+	names := e.topicsOf(g, m)
 	for _, x := range list {
 		if t := e.topics.byID[x.topic()]; t != nil && slices.Contains(names, t.name) {
 			out = append(out, x)

@@ -1,6 +1,7 @@
 package engine
 
 import (
+	"math"
 	"slices"
 
 	"partita/engine/batch"
@@ -20,10 +21,11 @@ const (
 	recordTarget             // ...GroupTargetAssignmentMember
 	recordCurrent            // ...GroupCurrentMemberAssignment
 	recordInitialized        // ...GroupStatePartitionMetadata, of share groups only
+	recordPattern            // ConsumerGroupRegularExpression
 )
 
 var recordKeys = [...][]uint16{
-	protocol.GroupConsumer: {3, 4, 5, 6, 7, 8},
+	protocol.GroupConsumer: {3, 4, 5, 6, 7, 8, recordInitialized: math.MaxUint16, recordPattern: 16},
 	protocol.GroupShare:    {11, 9, 10, 12, 13, 14, 15},
 }
 
@@ -41,7 +43,7 @@ func (e *Engine) put(g *group, kind int, member string, value []byte) {
 	e.touch(g.id)
 	w := &e.writer
 	w.key = message.AppendString(batch.AppendUint16(w.key[:0], recordKeys[g.kind][kind]), g.name)
-	if kind == recordMember || kind == recordTarget || kind == recordCurrent {
+	if kind == recordMember || kind == recordTarget || kind == recordCurrent || kind == recordPattern {
 		w.key = message.AppendString(w.key, member)
 	}
 	if value != nil {
@@ -166,6 +168,9 @@ func (e *Engine) forgetGroup(g *group) {
 		w.groupKey(g.name)
 		w.b.Add(int64(e.wall()), w.key, nil, nil)
 		return
+	}
+	for _, p := range g.patterns {
+		e.put(g, recordPattern, p.regex, nil)
 	}
 	if len(g.initialized) > 0 {
 		e.put(g, recordInitialized, "", nil)

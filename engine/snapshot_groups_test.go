@@ -22,6 +22,7 @@ func init() {
 		"member.memberTarget.assigned":   shared,
 		"member.memberTarget.revoking":   shared,
 		"member.memberTarget.assignedIn": shared,
+		"group.groupTarget.patterns":     shared,
 		"member.memberTarget.target":     shared,
 	} {
 		snapshotFields[name] = how

@@ -66,6 +66,9 @@ func (g *group) holds() int64 {
 	for i := range g.pending {
 		bytes += heldEntry + int64(len(g.pending[i].Topic)+len(g.pending[i].Metadata))
 	}
+	for _, p := range g.patterns {
+		bytes += heldEntry + int64(len(p.regex)) + textsHold(p.topics)
+	}
 	for _, sp := range g.shares {
 		bytes += heldShare + heldShared*int64(len(sp.records))
 	}

@@ -1,0 +1,98 @@
+package engine
+
+import (
+	"slices"
+
+	"partita/engine/lists"
+	"partita/engine/message"
+	"partita/engine/pattern"
+	"partita/engine/protocol"
+)
+
+// Members of a consumer group can subscribe by a regular expression (KIP-848). The coordinator finds the
+// topics during a heartbeat, with the rights of that heartbeat's client: a topic that the client is not allowed
+// to describe is left out (TopicRegexResolver).
+
+// patternRefreshMs is the age at which the coordinator matches again, because rights can have changed
+// (Kafka's internal group.consumer.regex.refresh.interval.ms, KAFKA-18961).
+const patternRefreshMs = 600_000
+
+// resolvedPattern is a regular expression with the topics that matched it.
+type resolvedPattern struct {
+	regex   string
+	topics  []string
+	created int64         // how many topics had ever been created then
+	at      protocol.Time // by the wall clock
+}
+
+// pattern finds a resolved expression of the group, or returns nil.
+func (g *group) pattern(regex string) *resolvedPattern {
+	for i := range g.patterns {
+		if g.patterns[i].regex == regex {
+			return &g.patterns[i]
+		}
+	}
+	return nil
+}
+
+// resolvePatterns matches all expressions of the group again if m has a new one, a topic was created, or the
+// last result is old. It reports whether it did.
+func (e *Engine) resolvePatterns(g *group, m *member, from protocol.Session) bool {
+	created := int64(len(e.topics.byID))
+	old := len(g.patterns) > 0 && (g.patterns[0].created != created || e.wall()-g.patterns[0].at > patternRefreshMs)
+	if !old && (m.regex == "" || g.pattern(m.regex) != nil) {
+		return false
+	}
+	e.dropUnusedPatterns(g)
+	g.patterns = nil
+	for _, one := range g.members {
+		if one.regex == "" || g.pattern(one.regex) != nil {
+			continue
+		}
+		p := resolvedPattern{one.regex, e.matchingTopics(one.regex, from), created, e.wall()}
+		g.patterns = append(g.patterns, p)
+		v := appendCount(e.writer.version0(), len(p.topics))
+		for _, name := range p.topics {
+			v = appendCompact(v, name)
+		}
+		e.put(g, recordPattern, p.regex, appendInt64(appendInt64(v, p.created), int64(p.at)))
+	}
+	return true
+}
+
+// matchingTopics lists the topics whose whole name matches, and that the session is allowed to describe.
+func (e *Engine) matchingTopics(regex string, from protocol.Session) (names []string) {
+	p := pattern.Compile(regex)
+	for _, t := range e.topics.byID {
+		if t != nil && p.Match(t.name) && e.describable(from, protocol.OnTopic, t.name) {
+			names = append(names, t.name)
+		}
+	}
+	return names
+}
+
+// dropUnusedPatterns forgets the expressions that no member has any more.
+func (e *Engine) dropUnusedPatterns(g *group) {
+	var used []resolvedPattern
+	for _, p := range g.patterns {
+		if lists.Any(len(g.members), func(i int) bool { return g.members[i].regex == p.regex }) {
+			used = append(used, p)
+		} else {
+			e.put(g, recordPattern, p.regex, nil)
+		}
+	}
+	g.patterns = used
+}
+
+// loadPattern reads the record of an expression, or its tombstone.
+func (g *group) loadPattern(regex string, v *message.Reader) {
+	p := resolvedPattern{regex: regex}
+	for n := v.Elements(); n > 0 && !v.Bad; n-- {
+		p.topics = append(p.topics, v.Compact())
+	}
+	p.created, p.at = v.Int64(), protocol.Time(v.Int64())
+	g.patterns = lists.RemoveFunc(slices.Clone(g.patterns), func(old resolvedPattern) bool { return old.regex == regex })
+	if !v.Bad {
+		g.patterns = append(g.patterns, p)
+	}
+}
