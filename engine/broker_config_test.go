@@ -11,7 +11,7 @@ import (
 // that sets nothing itself, and again once it takes its own value back.
 func TestBrokerDefaultsOfTopics(t *testing.T) {
 	e := New(Config{Defaults: []protocol.ConfigEntry{
-		{Name: "log.retention.bytes", Value: "1000"}, {Name: "log.segment.bytes", Value: "500"},
+		{Name: "log.retention.bytes", Value: "1000"}, {Name: "log.segment.bytes", Value: "2000000"},
 		{Name: "offsets.topic.segment.bytes", Value: "700"},
 	}})
 	value := func(topic, name string) (string, bool) {
@@ -35,9 +35,9 @@ func TestBrokerDefaultsOfTopics(t *testing.T) {
 		standard          bool
 	}{
 		{"plain", "retention.bytes", "1000", true},
-		{"plain", "segment.bytes", "500", true},
+		{"plain", "segment.bytes", "2000000", true},
 		{"own", "retention.bytes", "-1", false},
-		{"own", "segment.bytes", "500", true},
+		{"own", "segment.bytes", "2000000", true},
 		{protocol.OffsetsTopic, "segment.bytes", "700", false},
 		{protocol.OffsetsTopic, "retention.bytes", "1000", true},
 	} {

@@ -117,7 +117,7 @@ func wild(t *testing.T, seed uint64) {
 	for i := range c.e.cluster.brokers {
 		c.e.cluster.brokers[i].rack = string(rune('a' + i%2))
 	}
-	settings := []protocol.ConfigEntry{{Name: "segment.bytes", Value: "400"}, {Name: "retention.bytes", Value: "1500"}}
+	settings := []protocol.ConfigEntry{{Name: "internal.segment.bytes", Value: "400"}, {Name: "retention.bytes", Value: "1500"}}
 	id := c.topic("orders", 1, 2, settings...)
 	broker := func() int32 { return protocol.FirstBroker + int32(random.IntN(len(c.e.cluster.brokers))) }
 	maybe := func() int32 { return int32(random.IntN(2)) * broker() }

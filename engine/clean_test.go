@@ -138,7 +138,7 @@ func TestCompactionKeepsTheNewest(t *testing.T) {
 	for seed := range uint64(40) {
 		e := New(Config{Seed: seed, Defaults: []protocol.ConfigEntry{{Name: "log.cleaner.backoff.ms", Value: "3000"}}})
 		e.Apply(1, client, 1, &protocol.CreateTopic{Name: "table", Partitions: 1, Config: []protocol.ConfigEntry{{Name: "cleanup.policy", Value: "compact"},
-			{Name: "segment.bytes", Value: "700"}, {Name: "delete.retention.ms", Value: "9000"}, {Name: "min.cleanable.dirty.ratio", Value: "0.1"}}})
+			{Name: "internal.segment.bytes", Value: "700"}, {Name: "delete.retention.ms", Value: "9000"}, {Name: "min.cleanable.dirty.ratio", Value: "0.1"}}})
 		s := &scribe{t: t, e: e, p: e.topics.byID[1].partitions[0], r: rand.New(rand.NewPCG(seed, 1)),
 			all: map[protocol.Offset]written{}, txns: map[int64][]protocol.Offset{}, seq: map[int64]int32{}}
 		cleanings, active := 0, protocol.Offset(0)

@@ -15,7 +15,7 @@ func TestInvalidValues(t *testing.T) {
 		{"retention.ms", "-2", "Invalid value -2 for configuration retention.ms: Value must be at least -1"},
 		{"retention.ms", "soon", "Invalid value soon for configuration retention.ms: Not a number of type LONG"},
 		{"segment.bytes", "3000000000", "Invalid value 3000000000 for configuration segment.bytes: Not a number of type INT"},
-		{"segment.bytes", "13", "Invalid value 13 for configuration segment.bytes: Value must be at least 14"},
+		{"segment.bytes", "1048575", "Invalid value 1048575 for configuration segment.bytes: Value must be at least 1048576"},
 		{"min.cleanable.dirty.ratio", "1.5", "Invalid value 1.5 for configuration min.cleanable.dirty.ratio: Value must be no more than 1"},
 		{"min.cleanable.dirty.ratio", "half", "Invalid value half for configuration min.cleanable.dirty.ratio: Not a number of type DOUBLE"},
 		{"min.cleanable.dirty.ratio", "-0.1", "Invalid value -0.1 for configuration min.cleanable.dirty.ratio: Value must be at least 0"},

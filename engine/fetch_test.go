@@ -83,7 +83,7 @@ func TestFetchLimits(t *testing.T) {
 }
 
 func TestFetchReadsEveryOffsetAcrossSegments(t *testing.T) {
-	e, id := newTopic(t, 1, protocol.ConfigEntry{Name: "segment.bytes", Value: "250"})
+	e, id := newTopic(t, 1, protocol.ConfigEntry{Name: "internal.segment.bytes", Value: "250"})
 	for i := range 50 {
 		request(t, e, 0, &protocol.Produce{Topic: id, Acks: 1, Batch: records(int64(i), "a", "b", "c")[:]})
 	}
@@ -144,7 +144,7 @@ func BenchmarkProduce(b *testing.B) {
 		b.Run(map[int]string{1: "1record", 100: "100records"}[n], func(b *testing.B) {
 			e := New(Config{Defaults: []protocol.ConfigEntry{{Name: "log.retention.check.interval.ms", Value: "1000"}}})
 			e.Apply(0, client, 1, &protocol.CreateTopic{Name: "orders", Partitions: 6,
-				Config: []protocol.ConfigEntry{{Name: "retention.bytes", Value: "1000000"}, {Name: "segment.bytes", Value: "65536"}}})
+				Config: []protocol.ConfigEntry{{Name: "retention.bytes", Value: "1000000"}, {Name: "internal.segment.bytes", Value: "65536"}}})
 			id := e.Ready().Replies[0].Body.(*protocol.CreateTopicReply).Topic
 			e.Advance()
 			values := make([]string, n)

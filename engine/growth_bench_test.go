@@ -22,7 +22,7 @@ func growing(b *testing.B, partitions int32, config ...protocol.ConfigEntry) (*E
 func BenchmarkGrowthPartitions(b *testing.B) {
 	for _, n := range []int32{10, 100, 1000, 10_000} {
 		b.Run(fmt.Sprint(n), func(b *testing.B) {
-			e, id := growing(b, n, protocol.ConfigEntry{Name: "retention.bytes", Value: "20000"}, protocol.ConfigEntry{Name: "segment.bytes", Value: "10000"})
+			e, id := growing(b, n, protocol.ConfigEntry{Name: "retention.bytes", Value: "20000"}, protocol.ConfigEntry{Name: "internal.segment.bytes", Value: "10000"})
 			cmd := &protocol.Produce{Topic: id, Acks: 1, Batch: records(0, string(make([]byte, 100)))}
 			b.ReportAllocs()
 			i := 0

@@ -167,7 +167,7 @@ func TestListOffsets(t *testing.T) {
 }
 
 func TestRetentionMovesTheLogStart(t *testing.T) {
-	e, id := newTopic(t, 1, protocol.ConfigEntry{Name: "segment.bytes", Value: "200"}, protocol.ConfigEntry{Name: "retention.bytes", Value: "300"})
+	e, id := newTopic(t, 1, protocol.ConfigEntry{Name: "internal.segment.bytes", Value: "200"}, protocol.ConfigEntry{Name: "retention.bytes", Value: "300"})
 	for i := range 10 {
 		request(t, e, protocol.Time(i), &protocol.Produce{Topic: id, Acks: 1, Batch: records(int64(i), strconv.Itoa(i))})
 	}

@@ -22,7 +22,7 @@ var mixerKinds = []struct {
 		if m.byte()%4 == 0 {
 			c.Replicas, c.Partitions, c.ReplicationFactor = [][]int32{m.replicas()}, -1, -1
 		}
-		c.Config = []protocol.ConfigEntry{{Name: "segment.bytes", Value: "300"}, {Name: "min.insync.replicas", Value: m.pick("1", "2")}}
+		c.Config = []protocol.ConfigEntry{{Name: "internal.segment.bytes", Value: "300"}, {Name: "min.insync.replicas", Value: m.pick("1", "2")}}
 		return c
 	}},
 	{"DeleteTopic", func(m *mixer) protocol.Command {
@@ -174,7 +174,7 @@ var mixerKinds = []struct {
 	{"AlterBrokerConfig", func(m *mixer) protocol.Command {
 		c := &protocol.AlterBrokerConfig{Static: true}
 		entry := []protocol.ConfigEntry{{Name: "log.retention.ms", Value: "50000"}, {Name: "log.retention.ms", Unset: true}, {Name: "min.insync.replicas", Value: "2"},
-			{Name: "log.segment.bytes", Value: "350"}, {Name: "authorizer.class.name", Value: "StandardAuthorizer"}, {Name: "super.users", Value: "User:a;User:b"},
+			{Name: "log.segment.bytes", Value: "1048576"}, {Name: "authorizer.class.name", Value: "StandardAuthorizer"}, {Name: "super.users", Value: "User:a;User:b"},
 			{Name: "authorizer.class.name", Value: ""}, {Name: "offsets.retention.minutes", Value: "1"}}[m.byte()%8]
 		if m.byte()%2 == 0 {
 			c.Static, entry = false, []protocol.ConfigEntry{{Name: "log.retention.ms", Value: "60000"}, {Name: "log.retention.ms", Unset: true},

@@ -66,7 +66,7 @@ func (m *mixer) pick(words ...string) string { return words[m.byte()%len(words)]
 // begin makes what most commands need.
 func (m *mixer) begin() {
 	m.do(0, &protocol.CreateTopic{Name: "orders", Partitions: 2, ReplicationFactor: int16(min(3, len(m.e.cluster.brokers))),
-		Config: []protocol.ConfigEntry{{Name: "segment.bytes", Value: "400"}}})
+		Config: []protocol.ConfigEntry{{Name: "internal.segment.bytes", Value: "400"}}})
 	m.do(0, &protocol.AlterGroupConfig{Group: "s", Entries: []protocol.ConfigEntry{{Name: "share.auto.offset.reset", Value: "earliest"}}})
 }
 

@@ -8,7 +8,7 @@ import (
 )
 
 func TestDeleteRecords(t *testing.T) {
-	e, id := newTopic(t, 1, protocol.ConfigEntry{Name: "segment.bytes", Value: "200"})
+	e, id := newTopic(t, 1, protocol.ConfigEntry{Name: "internal.segment.bytes", Value: "200"})
 	for i := range 10 {
 		request(t, e, protocol.Time(i), &protocol.Produce{Topic: id, Acks: 1, Batch: records(int64(i), strconv.Itoa(i))})
 	}

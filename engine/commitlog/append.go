@@ -66,7 +66,7 @@ func (s *segment) full(c *setting.Topic, size, maxTime, now int64) Rolled {
 	switch {
 	case bytes == 0:
 		return 0
-	case bytes > c.Value[setting.SegmentBytes]-size:
+	case bytes > c.MaxSegmentBytes()-size:
 		return RolledSize
 	case waited > c.Value[setting.SegmentMs]-s.jitterMs, c.Value[setting.CleanupPolicy]&setting.Compact != 0 && waited > c.MaxSegmentMs()-s.jitterMs:
 		return RolledTime

@@ -81,7 +81,7 @@ func (l *Log) Clean(r *Cleanable, ps *Producers, config *setting.Topic, now int6
 		next := l.nextSegment(i)
 		size, _ := l.measure(i, next)
 		was += size
-		if group += size; group > c.config.Value[setting.SegmentBytes] || i == 0 {
+		if group += size; group > c.config.MaxSegmentBytes() || i == 0 {
 			c.out = append(c.out, &segment{base: l.segments[i].base, maxTime: -1, created: l.segments[i].created})
 			group = size
 		}

@@ -29,7 +29,7 @@ func CheckSize(c *setting.Topic, bytes int) Refusal {
 	switch size := int64(bytes); {
 	case size > c.Value[setting.MaxBatchBytes]:
 		return TooLarge
-	case size > c.Value[setting.SegmentBytes]:
+	case size > c.MaxSegmentBytes():
 		return LargerThanSegment
 	}
 	return 0

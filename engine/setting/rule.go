@@ -31,6 +31,7 @@ const (
 	ruleText                           // anything
 	ruleDynamic                        // of a broker's setting: may change while it runs
 	ruleDuration                       // besides words by_duration:PT20S, whose value is -1 minus the milliseconds
+	ruleInternal                       // the setting is listed only where it is set (ConfigDef.defineInternal)
 )
 
 // Million is what fractions are counted in.

@@ -8,7 +8,7 @@ import (
 // TestEverySettingHasARule: a number without a rule would be a setting without a name.
 func TestEverySettingHasARule(t *testing.T) {
 	for s := range AllOfBrokers {
-		if r, name := s.rule(); r.name == "" || name == "" && s != ofBrokers+OfBroker(TakesLetters) {
+		if r, name := s.rule(); r.name == "" || name == "" && s != ofBrokers+OfBroker(TakesLetters) && s != ofBrokers+OfBroker(InternalSegmentBytes) {
 			t.Errorf("setting %d has no rule in broker.go or topic.go", s)
 		}
 	}

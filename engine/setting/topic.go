@@ -24,6 +24,7 @@ const (
 	FlushRecords
 	FlushMs
 	IndexIntervalBytes
+	InternalSegmentBytes
 	MaxCompactionLagMs
 	MaxOpenedBytes
 	MaxBatchBytes
@@ -64,8 +65,8 @@ const (
 )
 
 // topicRules are the topic settings, each with the broker's setting that is its default.
-// Limits and defaults are those of Kafka 4, except that segments may be small enough to be
-// watched. What concerns files alone
+// Limits and defaults are those of Kafka 4.4. A segment that is small enough to be
+// watched needs internal.segment.bytes, as in Kafka's own tests. What concerns files alone
 // (file.delete.delay.ms, preallocate) is accepted, for there are none. compression.type and
 // the levels are kept and shown, as definitions of topics have them; nothing here compresses,
 // so batches stay as their producers wrote them, and max.decompressed.message.bytes has no other
@@ -82,6 +83,7 @@ var topicRules = [ofTopics]rule{
 	FlushRecords:         {name: "flush.messages", broker: "log.flush.interval.messages", value: math.MaxInt64, min: 1, max: math.MaxInt64},
 	FlushMs:              {name: "flush.ms", broker: "log.flush.interval.ms", value: math.MaxInt64, max: math.MaxInt64},
 	IndexIntervalBytes:   {name: "index.interval.bytes", broker: "log.index.interval.bytes", value: 4096, max: math.MaxInt32},
+	InternalSegmentBytes: {name: "internal.segment.bytes", min: 14, max: math.MaxInt32, flags: ruleInternal}, // 0: not set
 	MaxCompactionLagMs:   {name: "max.compaction.lag.ms", broker: "log.cleaner.max.compaction.lag.ms", value: math.MaxInt64, min: 1, max: math.MaxInt64},
 	MaxOpenedBytes:       {name: "max.decompressed.message.bytes", broker: "max.decompressed.message.bytes", value: noLimit, min: noLimit, max: noLimit},
 	MaxBatchBytes:        {name: "max.message.bytes", broker: "message.max.bytes", value: 1_048_588, max: math.MaxInt32},
@@ -92,9 +94,9 @@ var topicRules = [ofTopics]rule{
 	MinCompactionLagMs:   {name: "min.compaction.lag.ms", broker: "log.cleaner.min.compaction.lag.ms", max: math.MaxInt64},
 	MinISR:               {name: "min.insync.replicas", broker: "min.insync.replicas", value: 1, min: 1, max: math.MaxInt32},
 	Preallocate:          {name: "preallocate", broker: "log.preallocate", words: boolWords},
-	RetentionBytes:       {name: "retention.bytes", broker: "log.retention.bytes", value: -1, min: -1, max: math.MaxInt64},
+	RetentionBytes:       {name: "retention.bytes", broker: "log.retention.bytes", value: -1, min: math.MinInt64, max: math.MaxInt64},
 	RetentionMs:          {name: "retention.ms", broker: "log.retention.ms", value: weekMs, min: -1, max: math.MaxInt64},
-	SegmentBytes:         {name: "segment.bytes", broker: "log.segment.bytes", value: 1 << 30, min: 14, max: math.MaxInt32},
+	SegmentBytes:         {name: "segment.bytes", broker: "log.segment.bytes", value: 1 << 30, min: 1 << 20, max: math.MaxInt32}, // KIP-1030
 	SegmentIndexBytes:    {name: "segment.index.bytes", broker: "log.index.size.max.bytes", value: 10 << 20, min: 4, max: math.MaxInt32},
 	SegmentJitterMs:      {name: "segment.jitter.ms", broker: "log.roll.jitter.ms", max: math.MaxInt64},
 	SegmentMs:            {name: "segment.ms", broker: "log.roll.ms", value: weekMs, min: 1, max: math.MaxInt64},
@@ -121,6 +123,14 @@ type Topic struct {
 
 // Has tells whether cleanup.policy has that word, Delete or Compact.
 func (c *Topic) Has(policy int64) bool { return c.Value[CleanupPolicy]&policy != 0 }
+
+// MaxSegmentBytes is internal.segment.bytes if the topic has it, else segment.bytes (LogConfig.segmentSize).
+func (c *Topic) MaxSegmentBytes() int64 {
+	if bytes := c.Value[InternalSegmentBytes]; bytes > 0 {
+		return bytes
+	}
+	return c.Value[SegmentBytes]
+}
 
 // MaxSegmentMs is segment.ms, or max.compaction.lag.ms if that is shorter in a log that
 // is compacted (KIP-354).
@@ -164,6 +174,9 @@ func (c *Topic) At(b *Brokers, broker int32) (local *Topic) {
 func (c *Topic) Describe(b *Brokers, broker int32) (list []Described) {
 	for i := range topicRules {
 		r := &topicRules[i]
+		if r.flags&ruleInternal != 0 && !c.set[i] {
+			continue
+		}
 		value, source := b.At(broker, ofBrokers+OfBroker(i))
 		if c.set[i] {
 			value, source = c.Value[i], DynamicTopic
@@ -213,8 +226,9 @@ func (c Topic) With(entries []Entry, defaults *Topic) (changed Topic, wrong stri
 // TopicRules lists the settings that a topic may have, with Kafka's defaults.
 func TopicRules() (list []Described) {
 	for i := range topicRules {
-		r := &topicRules[i]
-		list = append(list, r.describe(r.name, r.fallback(), DefaultConfig))
+		if r := &topicRules[i]; r.flags&ruleInternal == 0 {
+			list = append(list, r.describe(r.name, r.fallback(), DefaultConfig))
+		}
 	}
 	return list
 }

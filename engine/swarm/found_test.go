@@ -142,7 +142,7 @@ var found = []struct{ name, lines string }{
 		settle`},
 	{"records that compaction took from a share group hold nothing up", `
 		cluster log.cleaner.backoff.ms=500
-		topic create t cleanup.policy=compact segment.bytes=200 min.cleanable.dirty.ratio=0
+		topic create t cleanup.policy=compact internal.segment.bytes=200 min.cleanable.dirty.ratio=0
 		share add s group=g topics=t max.poll.records=3 process=5s acknowledge=release
 		settle
 		producer add p topic=t rate=20/s keys=a,b

@@ -83,7 +83,7 @@ func (r *run) replication() (text string) {
 func (r *run) topicSettings() string {
 	text := r.replication()
 	if r.chanceOf(300) || r.plan.clean {
-		text += " segment.bytes=" + r.pick("200", "2000", "20000")
+		text += " internal.segment.bytes=" + r.pick("200", "2000", "20000")
 	}
 	switch {
 	case r.plan.clean && r.chanceOf(600):

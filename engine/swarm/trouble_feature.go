@@ -88,7 +88,7 @@ func (r *run) settingTrouble() string {
 		return "broker config all " + r.pick("log.cleaner.backoff.ms=500", "log.cleaner.backoff.ms=", "message.max.bytes=300", "message.max.bytes=",
 			"transaction.partition.verification.enable=false", "transaction.partition.verification.enable=")
 	}
-	return "topic config " + r.there().name + " " + r.pick("retention.ms=5000", "retention.ms=", "segment.bytes=500", "segment.bytes=",
+	return "topic config " + r.there().name + " " + r.pick("retention.ms=5000", "retention.ms=", "internal.segment.bytes=500", "internal.segment.bytes=",
 		"max.message.bytes=200", "max.message.bytes=", "message.timestamp.type=LogAppendTime", "message.timestamp.type=",
 		"unclean.leader.election.enable=true", "unclean.leader.election.enable=", "min.insync.replicas=1", "segment.ms=1000", "flush.messages=1")
 }

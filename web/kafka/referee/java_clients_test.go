@@ -22,9 +22,6 @@ var clientsDiffer = []struct {
 	{"a name that no setting of brokers has is refused: nothing would go by it", []page.Difference{
 		{What: "Settings: BROKER SET no.such.thing=x", Kafka: "*=null} *no.such.thing=null]", Here: "*Cannot update these configs dynamically: [no.such.thing]*"},
 	}},
-	{"segments may be small, so that one sees them roll", []page.Difference{
-		{What: "Settings: TOPIC SET segment.bytes=1", Kafka: "*at least 1048576*", Here: "*at least 14*"},
-	}},
 	{"there is no tiered storage, and copying is not throttled", []page.Difference{
 		{What: "Settings: names", Kafka: "*remote.storage.enable*", Here: "[cleanup.policy*unclean.leader.election.enable]"},
 	}},

@@ -122,7 +122,7 @@ func createTopics(p *play) {
 		p.create(fmt.Sprint("replicas ", n), false, newTopic("create.n", 1, n))
 	}
 	for _, config := range []string{"retention.ms=abc", "retention.ms=-2", "retention.ms=", "retention.ms", "cleanup.policy=delete", "cleanup.policy=compact,delete", "cleanup.policy=",
-		"cleanup.policy=neither", "min.insync.replicas=0", "min.insync.replicas=7", "segment.bytes=10", "max.message.bytes=-1", "max.decompressed.message.bytes=1000", "no.such.thing=1", "compression.type=gzip",
+		"cleanup.policy=neither", "min.insync.replicas=0", "min.insync.replicas=7", "segment.bytes=10", "segment.bytes=1048575", "segment.bytes=1048576", "internal.segment.bytes=1000", "retention.bytes=-2", "retention.ms=-2", "max.message.bytes=-1", "max.decompressed.message.bytes=1000", "no.such.thing=1", "compression.type=gzip",
 		"compression.type=bzip", "min.cleanable.dirty.ratio=1.5", "min.cleanable.dirty.ratio=0.5", "message.timestamp.type=LogAppendTime", "message.timestamp.type=Now",
 		"unclean.leader.election.enable=maybe", "unclean.leader.election.enable=TRUE", "segment.ms=0", "flush.messages=0", "retention.bytes=1", "remote.storage.enable=false",
 		"leader.replication.throttled.replicas=*", "min.compaction.lag.ms=5", "max.compaction.lag.ms=0", "delete.retention.ms=-1", "segment.jitter.ms=-1", "preallocate=true"} {
