@@ -4,13 +4,14 @@ package script
 // motion, one group that shares the work and one that is some records behind. Latency is long,
 // so that records are seen on their way, and timeouts are short, so that nobody waits
 // for them. The six keys lie two in each of three partitions, and one in each of six.
+// A poll takes ten records, so that a consumer with a backlog still polls within max.poll.interval.ms.
 // It ends with the clock past the first rebalances.
 const Opening = `cluster group.consumer.session.timeout.ms=8s group.consumer.heartbeat.interval.ms=2s
 link latency=400ms
 topic create orders partitions=3
 producer add p1 topic=orders rate=3/s keys=truck-10..truck-15 value="position {n}" acks=all metadata.max.age.ms=5s
 producer add p2 topic=orders rate=1/s keys=null value="ping {n}" acks=1 batch.size=80 metadata.max.age.ms=5s
-consumer add c1 group=billing topics=orders group.protocol=consumer process=150ms auto.commit.interval.ms=3s max.poll.interval.ms=20s auto.offset.reset=earliest
-consumer add c2 group=billing topics=orders group.protocol=consumer process=150ms auto.commit.interval.ms=3s max.poll.interval.ms=20s auto.offset.reset=earliest
+consumer add c1 group=billing topics=orders group.protocol=consumer process=150ms auto.commit.interval.ms=3s max.poll.interval.ms=20s max.poll.records=10 auto.offset.reset=earliest
+consumer add c2 group=billing topics=orders group.protocol=consumer process=150ms auto.commit.interval.ms=3s max.poll.interval.ms=20s max.poll.records=10 auto.offset.reset=earliest
 consumer add a1 group=audit topics=orders group.protocol=consumer process=200ms auto.commit.interval.ms=3s max.poll.interval.ms=20s max.poll.records=10 auto.offset.reset=earliest
 advance 14s`
