@@ -206,7 +206,7 @@ func (e *Engine) unsubscribe(g *group, m *member, from protocol.Session, owned [
 func (e *Engine) wanted(g *group, m *member, list []place) (out []place) {
 	names := e.topicsOf(g, m)
 	for _, x := range list {
-		if t := e.topics.byID[x.topic()]; t != nil && slices.Contains(names, t.name) {
+		if t := e.topicAt(x.topic()); t != nil && slices.Contains(names, t.name) {
 			out = append(out, x)
 		}
 	}

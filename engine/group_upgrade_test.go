@@ -76,8 +76,11 @@ func TestUpgradeAndBack(t *testing.T) {
 		t.Error(a.has(), beat(2), beat(1))
 	}
 	l.want(protocol.GroupStable, 2, 2)
-	if code := l.do(&protocol.OffsetCommit{Group: "g", Member: old, Generation: 1, Offsets: []protocol.CommitOffset{{Topic: "orders"}}}).Code; code != protocol.IllegalGeneration {
-		t.Error(code)
+	for partition, want := range []protocol.Code{protocol.None, protocol.None, protocol.IllegalGeneration} { // it has kept 0 and 1
+		offsets := []protocol.CommitOffset{{Topic: "orders", Partition: protocol.Partition(partition)}}
+		if code := l.do(&protocol.OffsetCommit{Group: "g", Member: old, Generation: 1, Offsets: offsets}).Code; code != want {
+			t.Errorf("a commit for partition %d with the old generation: %v, want %v", partition, code, want)
+		}
 	}
 
 	a.leave(-1)

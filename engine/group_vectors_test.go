@@ -1,6 +1,7 @@
 package engine
 
 import (
+	"cmp"
 	"encoding/json"
 	"fmt"
 	"slices"
@@ -190,7 +191,7 @@ func (w *vectorWorld) command(s *vectorStep) protocol.Command {
 		return c
 	case "txnCommit":
 		return &protocol.TxnOffsetCommit{TransactionalID: vectorTxn, ProducerID: w.txn.ProducerID, Epoch: w.txn.Epoch, Group: group,
-			Member: member, Instance: s.Instance, Generation: s.Generation, Version: s.APIVersion,
+			Member: member, Instance: s.Instance, Generation: s.Generation, Version: cmp.Or(s.APIVersion, txnCommitEnlists), // as recorded
 			Offsets: []protocol.CommitOffset{{Topic: "topic", Offset: 0, LeaderEpoch: -1, Metadata: strings.Repeat("m", s.MetadataBytes)}}}
 	case "commit":
 		c := &protocol.OffsetCommit{Group: group, Member: member, Instance: s.Instance, Generation: s.Generation, Version: s.APIVersion,

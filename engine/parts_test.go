@@ -11,12 +11,12 @@ import (
 // The kernel and the brokers' settings are everybody's.
 var touches = map[string]string{
 	"cluster": "broker*.go config_alter.go controller*.go election*.go metadata.go placement.go reassign.go replica*.go topic_*.go",
-	"topics":  "topic*.go broker_fault.go config_alter.go group_reconcile.go metadata.go offsets_list.go partition.go produce.go replica*.go retention.go share_partition.go view.go",
+	"topics":  "topic*.go broker_fault.go config_alter.go group_pattern.go group_reconcile.go metadata.go offsets_list.go partition.go produce.go replica*.go retention.go share_partition.go view.go",
 	"fetches": "fetch.go",
 	"groups":  "group*.go member_name.go offsets*.go share_*.go",
 	"txns":    "txn*.go producer_id.go",
 	"shares":  "share_*.go member_name.go",
-	"access":  "acl*.go caller.go quota.go",
+	"access":  "acl*.go caller.go quota*.go",
 }
 
 // overseers see to what comes in and goes out, and to the timers, copies, checks and news of all parts.

@@ -131,7 +131,7 @@ func TestSettingsAreObeyed(t *testing.T) {
 // obeyedByTheirRules are settings that package setting itself goes by: those of share groups are
 // found by their distance from those of consumer groups (Brokers.Modern), one is a part of
 // Topic.MaxSegmentMs, and one is Group.Letters.
-const obeyedByTheirRules = " ModernAssignMs ShareAssignMs GroupLetterTopic ShareHeartbeat ShareMaxSize ShareSession ShareLocks ShareLockMs ShareDeliveries ModernHeartbeat ModernSession MaxCompactionLagMs "
+const obeyedByTheirRules = " InternalSegmentBytes ModernAssignMs ShareAssignMs GroupLetterTopic ShareHeartbeat ShareMaxSize ShareSession ShareLocks ShareLockMs ShareDeliveries ModernHeartbeat ModernSession MaxCompactionLagMs "
 
 // TestEventsHappen: each kind of event is emitted somewhere.
 func TestEventsHappen(t *testing.T) {

@@ -49,6 +49,7 @@ func (c *Consumer) Clone() *Consumer {
 		d.out = c.out.Clone()
 	}
 	d.topics, d.conns = append(c.topics[:0:0], c.topics...), append(c.conns[:0:0], c.conns...)
+	d.divided = append(c.divided[:0:0], c.divided...)
 	d.parts, d.queue, d.commits = parts.list(c.parts), parts.list(c.queue), commits.list(c.commits)
 	d.preparing, d.syncing = commits.of(c.preparing), commits.of(c.syncing)
 	d.calls = append(c.calls[:0:0], c.calls...)

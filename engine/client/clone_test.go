@@ -21,6 +21,7 @@ var shared = map[reflect.Type]bool{
 	reflect.TypeFor[protocol.CommitOffset]():      true,
 	reflect.TypeFor[batch.RecordHeader]():         true,
 	reflect.TypeFor[protocol.PartitionMetadata](): true,
+	reflect.TypeFor[protocol.BrokerMetadata]():    true,
 	reflect.TypeFor[protocol.AbortedTxn]():        true,
 	reflect.TypeFor[protocol.SharePart]():         true,
 	reflect.TypeFor[protocol.AckType]():           true,

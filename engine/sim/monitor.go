@@ -38,7 +38,7 @@ var Invariants = []struct {
 	{KeysInOrder, "A producer with enable.idempotence=true writes the records of a key in their order."},
 	{ExactlyOnce, "With processing.guarantee=exactly_once each record has its effect in the output topic once."},
 	{ZombiesFenced, "Once a partition has a record batch of a producer's epoch, it takes none of an earlier epoch."},
-	{CommitOfMember, "Offsets are committed by members of the group, in its generation."},
+	{CommitOfMember, "Offsets are committed by members of the group. A member with an older epoch commits only for partitions that it still has."},
 }
 
 // flushing permits that a machine which loses power forgets records.

@@ -2,8 +2,10 @@ package sim
 
 import (
 	"maps"
+	"slices"
 
 	"partita/engine"
+	"partita/engine/assign"
 	"partita/engine/batch"
 	"partita/engine/client"
 	"partita/engine/lists"
@@ -71,6 +73,8 @@ func (m *Monitor) committed(ev *protocol.Event) {
 	for _, member := range m.world.engine.Members(g.ID, nil) {
 		switch {
 		case member.Name != c.Member:
+		case member.Modern && c.Generation < member.Epoch && m.has(&member, ev):
+			return // KIP-1251
 		case member.Modern:
 			epoch = member.Epoch
 		case g.Kind == protocol.GroupClassic:
@@ -82,6 +86,18 @@ func (m *Monitor) committed(ev *protocol.Event) {
 	if c.Generation != epoch {
 		m.broken(CommitOfMember, "group "+c.Group, c.Member+" commits in generation "+itoa(int64(c.Generation))+" of "+itoa(int64(epoch)))
 	}
+}
+
+// has reports whether the partition of an event is assigned to a member, or is still to be revoked by it.
+func (m *Monitor) has(member *engine.MemberView, ev *protocol.Event) bool {
+	revokes := func(t protocol.OwnedTopic) bool {
+		return t.Topic == ev.Topic && slices.Contains(t.Partitions, ev.Partition)
+	}
+	name := m.world.engine.TopicName(ev.Topic)
+	owns := func(t assign.TopicPartitions) bool {
+		return t.Topic == name && slices.Contains(t.Partitions, int32(ev.Partition))
+	}
+	return slices.ContainsFunc(member.Revoking, revokes) || slices.ContainsFunc(m.world.Assigned(member.Assignment), owns)
 }
 
 // leaving: the group has another coordinator already, which has not heard of it yet.

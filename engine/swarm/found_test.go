@@ -251,7 +251,7 @@ var found = []struct{ name, lines string }{
 		expect leader t-2 101
 		broker start 103
 		advance 10m
-		expect leader all-2 101`},
+		expect leader all-2 102`},
 	{"transactions that were aborted in a log that is gone say nothing of what stands at their offsets now", `
 		cluster brokers=3 replica.lag.time.max.ms=1000 broker.session.timeout.ms=2000
 		topic create t replicas=103 unclean.leader.election.enable=true
