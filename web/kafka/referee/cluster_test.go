@@ -162,6 +162,7 @@ func cluster(p *play, c *trio) {
 		return
 	}
 	p.stands("one has stopped", "isr=[101 103] offline=[102]")
+	p.placeWithoutOne()
 	p.produce("one is missing", "cluster.all", record)
 	p.produce("enough are left", "cluster.a", record)
 	p.elect("preferred is gone", "cluster.a", 1, 0)
@@ -204,6 +205,28 @@ func cluster(p *play, c *trio) {
 		part.LeaderEpoch, part.CurrentLeaderEpoch = epoch, -1
 		q.ReplicaID, q.Topics = -1, []kmsg.OffsetForLeaderEpochRequestTopic{{Topic: "cluster.all", Partitions: []kmsg.OffsetForLeaderEpochRequestTopicPartition{part}}}
 		p.do(fmt.Sprint("end of epoch ", epoch), q)
+	}
+}
+
+// placeWithoutOne creates topics while broker 102 is stopped. Kafka draws the order of the running
+// brokers, so only the place of the stopped one is compared.
+func (p *play) placeWithoutOne() {
+	for factor := int16(2); factor <= 4; factor++ {
+		name := fmt.Sprint("cluster.placed", factor)
+		p.create("create without one", false, newTopic(name, 3, factor))
+		q := kmsg.NewPtrMetadataRequest()
+		q.Topics = []kmsg.MetadataRequestTopic{{Topic: &name}}
+		var parts []kmsg.MetadataResponseTopicPartition
+		p.until(name, func() bool {
+			if a, err := p.request(anyVersion, q); err == nil {
+				parts = a.(*kmsg.MetadataResponse).Topics[0].Partitions
+			}
+			return len(parts) == 3 || factor == 4
+		})
+		for _, part := range parts {
+			slices.Sort(part.ISR)
+			p.see(name, fmt.Sprint("102 at index ", slices.Index(part.Replicas, 102), ", isr=", part.ISR))
+		}
 	}
 }
 

@@ -1,0 +1,91 @@
+package referee
+
+import (
+	"fmt"
+	"math/rand/v2"
+	"path/filepath"
+	"slices"
+	"strings"
+	"testing"
+
+	"partita/engine/assign"
+)
+
+// rackCase is a new group with one topic. A rack is one letter.
+type rackCase struct {
+	assignor   assign.Assignor
+	members    string
+	partitions []string
+}
+
+// owners runs our assignor, and returns the member of each partition as a digit.
+func (c rackCase) owners() string {
+	topic := assign.Topic{Name: "t", Partitions: int32(len(c.partitions))}
+	for _, racks := range c.partitions {
+		topic.Racks = append(topic.Racks, strings.Split(racks, ""))
+	}
+	var members []assign.Member
+	for i, rack := range c.members {
+		members = append(members, assign.Member{ID: fmt.Sprint(i), Subscription: assign.Subscription{Topics: []string{"t"}, Rack: string(rack), Generation: -1}})
+	}
+	owners := make([]byte, len(c.partitions))
+	for _, given := range c.assignor.Assign(members, []assign.Topic{topic}) {
+		for _, t := range given.Partitions {
+			for _, p := range t.Partitions {
+				owners[p] = given.Member[0]
+			}
+		}
+	}
+	return string(owners)
+}
+
+// nearby counts the partitions that have a replica in the rack of their owner.
+func (c rackCase) nearby(owners string) (n int) {
+	for p, racks := range c.partitions {
+		n += strings.Count(racks, string(c.members[owners[p]-'0']))
+	}
+	return n
+}
+
+// TestRackAwareAssignors runs Kafka's assignors and ours on seeded groups with racks. Range must give the same
+// assignment. Sticky chooses otherwise among equals: with one replica it must reach as many partitions in their own rack.
+func TestRackAwareAssignors(t *testing.T) {
+	t.Parallel()
+	r := rand.New(rand.NewPCG(seed, 881))
+	cases, input := make([]rackCase, 400), ""
+	for i := range cases {
+		c := &cases[i]
+		c.assignor = []assign.Assignor{assign.Range, assign.Sticky}[i%2]
+		for range 1 + r.IntN(6) {
+			c.members += string("abcd"[r.IntN(4)])
+		}
+		for range 1 + r.IntN(12) {
+			first := r.IntN(3)
+			c.partitions = append(c.partitions, "abca"[first:first+1+i/2%2])
+		}
+		input += fmt.Sprintln(c.assignor.Name(), c.members, strings.Join(c.partitions, ","))
+	}
+	cmd, err := java(within(t), "Racks")
+	if err != nil {
+		t.Fatal(err)
+	}
+	cmd.Args[slices.Index(cmd.Args, "-cp")+1] += string(filepath.ListSeparator) + compileJava(t, filepath.Join("testdata", "racks"))
+	cmd.Stdin = strings.NewReader(input)
+	out, err := cmd.Output()
+	kafkas := strings.Fields(string(out))
+	if err != nil || len(kafkas) != len(cases) {
+		t.Fatalf("Kafka's assignors answered %d of %d cases: %v", len(kafkas), len(cases), err)
+	}
+	ours, theirs := 0, 0
+	for i, c := range cases {
+		owners := c.owners()
+		ours, theirs = ours+c.nearby(owners), theirs+c.nearby(kafkas[i])
+		if c.assignor == assign.Range && owners != kafkas[i] || len(c.partitions[0]) == 1 && c.nearby(owners) < c.nearby(kafkas[i]) {
+			t.Errorf("%s, members in %s, partitions in %v: Kafka gives them to %s, Partita to %s", c.assignor.Name(), c.members, c.partitions, kafkas[i], owners)
+		}
+	}
+	if ours < theirs*99/100 {
+		t.Errorf("%d partitions are in the rack of their owner, with Kafka's assignors %d", ours, theirs)
+	}
+	t.Logf("%d partitions are in the rack of their owner, with Kafka's assignors %d", ours, theirs)
+}
