@@ -124,10 +124,6 @@ func (r *Runner) towardsGoals(line string) {
 		if g.Reached < 0 || g.Lasting || before[i] || r.trace {
 			continue
 		}
-		text := sim.Phrase("", seconds(g.Reached), " ", g.Told())
-		if len(r.out) > 0 { // all that a line says is one phrase
-			text = text[len(sim.Words):]
-		}
-		r.say(text)
+		r.say(sim.Phrase("", seconds(g.Reached), " ", g.Told()))
 	}
 }

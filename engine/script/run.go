@@ -56,6 +56,7 @@ type Runner struct {
 	cut     bool     // there was more to say than Most
 	cells   []string // of the table at hand
 	trace   bool
+	phrased bool                                               // out has phrases in it
 	before  func(at protocol.Time, tone sim.Tone, text string) // World.OnNote without the trace
 }
 
@@ -87,7 +88,7 @@ func learnVerbs() {
 // a sentence that says what is wrong and what to do. A line that says nothing does nothing.
 func (r *Runner) Run(line string) (output string, err error) {
 	learn.Do(learnVerbs)
-	r.out, r.cells, r.err, r.looked, r.cut = r.out[:0], r.cells[:0], nil, false, false
+	r.out, r.cells, r.err, r.looked, r.cut, r.phrased = r.out[:0], r.cells[:0], nil, false, false, false
 	if r.Participant {
 		defer r.permit()()
 	}
@@ -149,16 +150,18 @@ func (r *Runner) runAny(line string) {
 	}
 }
 
-// Said is the output of the last line of Run, which may be a phrase.
+// Said returns the output of the last line of Run. It is a phrase if the line printed one.
 func (r *Runner) Said() string {
 	said := strings.TrimRight(string(r.out), "\n")
-	if !r.cut {
-		return said
-	}
-	if said == "" {
+	switch {
+	case r.cut && said == "":
 		return TooMuch
+	case r.cut:
+		return sim.Words + said + "\n" + sim.Enclose(TooMuch)
+	case r.phrased:
+		return sim.Words + said
 	}
-	return said + "\n" + sim.Plain(TooMuch)
+	return said
 }
 
 // Cut reports whether the last line of Run had more to say than Most.
@@ -218,8 +221,11 @@ func (r *Runner) refused(code protocol.Code, text string) bool {
 	return true
 }
 
-// say adds one line to the output, as long as there is room.
+// say adds one line to the output, as long as there is room. The text is a phrase, or plain.
 func (r *Runner) say(text string) {
+	if strings.HasPrefix(text, sim.Words) {
+		text, r.phrased = sim.Enclose(text), true
+	}
 	if r.cut = r.cut || r.Most > 0 && len(r.out)+len(text) >= r.Most; !r.cut {
 		r.out = append(append(r.out, text...), '\n')
 	}

@@ -105,7 +105,7 @@ func trace(r *Runner, a *args) {
 				r.before(at, tone, text)
 			}
 			time := seconds(at)
-			r.say("         "[min(9, len(time)):] + time + " " + sim.Plain(text))
+			r.say(sim.Phrase("", "         "[min(9, len(time)):]+time, " ", text))
 		}
 		r.trace = true
 	default:

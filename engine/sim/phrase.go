@@ -39,6 +39,33 @@ func argument(text string) string {
 	return argMark + text + argEnd
 }
 
+// Fill makes a phrase of a template in which $1 to $9 stand for arguments. Unlike Phrase it does
+// not shorten the arguments. An argument that is missing is empty.
+func Fill(template string, args ...string) string {
+	text := Words
+	for {
+		i := strings.IndexByte(template, '$')
+		if i < 0 || i+1 == len(template) {
+			return text + template
+		}
+		arg := ""
+		if n := int(template[i+1]) - '1'; n >= 0 && n < len(args) {
+			arg = args[n]
+		}
+		text += template[:i] + Enclose(arg)
+		template = template[i+2:]
+	}
+}
+
+// Enclose marks a phrase, or any other text, as an argument. Words followed by plain text and
+// enclosed phrases is a phrase too: a page translates the enclosed phrases and keeps the rest.
+func Enclose(text string) string {
+	if !strings.HasPrefix(text, Words) {
+		text = Plain(text) // what others wrote cannot close the argument
+	}
+	return argMark + text + argEnd
+}
+
 // listed clips the names of a list, and the list: "orders-0, orders-1".
 func listed(text string) string {
 	names := strings.Split(text, ", ")

@@ -212,49 +212,42 @@ func (q *query) partOf(id protocol.TopicID, p protocol.Partition) string {
 	return protocol.TopicPartition{Topic: q.e.TopicName(id), Partition: p}.String()
 }
 
-// Text fills the templates of an answer, for people.
-func Text(answer string) string {
-	var out []byte
+// Text returns an answer as English text, with a line for each part.
+func Text(answer string) (text string) {
+	for _, line := range Phrases(answer) {
+		text += sim.Plain(line) + "\n"
+	}
+	return text
+}
+
+// Phrases returns a phrase for each part of an answer, except for the further questions.
+func Phrases(answer string) (lines []string) {
 	for answer != "" {
 		var line string
 		line, answer, _ = strings.Cut(answer, "\n")
 		fields := strings.Split(line, "\t")
 		for i := range fields {
-			fields[i] = sim.Plain(unescape(fields[i]))
+			fields[i] = unescape(fields[i])
 		}
 		kind := fields[0]
 		fields = append(fields[1:], "", "", "", "")
 		switch kind {
 		case "f":
-			out = append(append(append(out, fields[0]...), ": "...), fields[1]...)
+			line = sim.Fill("$1: $2", sim.Fill(fields[0]), fields[1])
 		case "s":
-			out = append(out, "setting "+fields[0]+"="+fields[1]+" (default "+fields[2]+", "+fields[3]+")"...)
+			line = sim.Fill("setting $1=$2 (default $3, $4)", fields...)
 		case "c":
-			out = append(out, "at "+fields[0]+" ms "+fill(fields[2], fields[3:])...)
+			line = sim.Fill("at $1 ms $2", fields[0], sim.Fill(fields[2], fields[3:]...))
 		case "l":
-			out = append(out, "at "+fields[0]+" ms › "+fields[1]...)
+			line = sim.Fill("at $1 ms › $2", fields...)
 		case "o":
 			continue
 		default:
-			out = append(out, fill(fields[0], fields[1:])...)
+			line = sim.Fill(fields[0], fields[1:]...)
 		}
-		out = append(out, '\n')
+		lines = append(lines, line)
 	}
-	return string(out)
-}
-
-func fill(template string, args []string) (text string) {
-	for {
-		i := strings.IndexByte(template, '$')
-		if i < 0 || i+1 == len(template) {
-			return text + template
-		}
-		text += template[:i]
-		if n := int(template[i+1]) - '1'; n >= 0 && n < len(args) {
-			text += args[n]
-		}
-		template = template[i+2:]
-	}
+	return lines
 }
 
 func unescape(s string) string {

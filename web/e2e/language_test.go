@@ -248,3 +248,27 @@ func TestKoreanAnswers(t *testing.T) {
 		})()`)
 	}
 }
+
+// TestKoreanWhyAndTrace: the console prints the answers to why, and the lines of a trace, in Korean.
+func TestKoreanWhyAndTrace(t *testing.T) {
+	t.Parallel()
+	b := korean(t)
+	b.console()
+	for _, c := range []struct{ line, says string }{
+		{"why member billing c1", "맡았나요?"},
+		{"why partition orders-0", "하이 워터마크는 왜"},
+		{"why producer p1", "설정 acks="},
+		{"pause", "pause"}, // a trace prints only what happens during a line
+		{"trace on", "trace on"},
+		{"consumer add x1 group=new topics=orders", "x1"},
+		{"advance 10s", "x1이 new에 들어왔습니다."},
+	} {
+		b.fill(".console input", "스크립트 한 줄", c.line+kb.Escape+kb.Enter)
+		b.until(c.line+" is answered", `partitaTest.find(".console li", `+quote(c.says)+`)`)
+	}
+	var english []string
+	b.eval(&english, `[...document.querySelectorAll(".console .answer")].flatMap((e) => e.innerText.split("\n")).filter((line) => /[a-z]{2} [a-z]{2}/i.test(line) && !/[가-힣]/.test(line))`)
+	if len(english) > 0 {
+		t.Errorf("the console still says in English:\n  %s", strings.Join(english, "\n  "))
+	}
+}

@@ -135,6 +135,11 @@ func reasons(t *testing.T) (list []string) {
 		ast.Inspect(parsed, func(n ast.Node) bool {
 			switch n := n.(type) {
 			case *ast.CallExpr:
+				if told.Named(n.Fun) == "Fill" {
+					if lit, ok := n.Args[0].(*ast.BasicLit); ok {
+						list = append(list, unquoted(lit))
+					}
+				}
 				if s, ok := n.Fun.(*ast.SelectorExpr); ok && s.Sel.Name == "put" && len(n.Args) > 1 {
 					kind := n.Args[0].(*ast.BasicLit).Value
 					at := map[string]int{"'t'": 1, "'h'": 1, "'n'": 1, "'='": 1, "'f'": 1, "'o'": 2}[kind]

@@ -18,3 +18,12 @@ test("a phrase in Korean, its arguments as they are", () => {
   assert.equal(korean("{0} joins {1}.", "{1}", "c2"), "{1}이 c2에 들어왔습니다.");
   assert.equal(korean("nobody says this"), undefined);
 });
+
+test("an answer to why is a phrase too, whatever the order of its arguments", () => {
+  assert.equal(sentences.say("{0} in {1}", ["c1", "billing"]), "billing에서 c1");
+  assert.equal(sentences.say("Why is it in partition {0}?", ["2"]), "왜 파티션 2에 있나요?");
+});
+
+test("plain output around phrases stays as it is", () => {
+  assert.equal(translate(`\x01value {0}\n\x02${joins}\x03\nend`), "value {0}\nc1 joins billing.\nend");
+});

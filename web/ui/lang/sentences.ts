@@ -1,5 +1,4 @@
 import { argEnd, argMark, phraseMark } from "../shared/constants.ts";
-import { fill } from "./fill.ts";
 import { pick } from "./lang.ts";
 
 /** Sentences that Go tells. English needs no words of its own: it is what Go wrote. */
@@ -16,24 +15,22 @@ const marks = /[\x01-\x03]/g;
 /** A phrase of the engine's in the page's language; other text as it is. */
 export function translate(text: string): string {
   if (text.charCodeAt(0) !== phraseMark) return text;
-  let key = "";
+  const between: string[] = []; // the fixed words around the arguments
   const args: string[] = [];
   let depth = 0;
   let from = 1;
   for (let i = 1; i < text.length; i++) {
     const c = text.charCodeAt(i);
-    if (c === argMark) {
-      if (depth++ === 0) {
-        key += text.slice(from, i);
-        from = i + 1;
-      }
+    if (c === argMark && depth++ === 0) {
+      between.push(text.slice(from, i));
+      from = i + 1;
     } else if (c === argEnd && depth > 0 && --depth === 0) {
-      key += `{${args.length}}`;
       args.push(translate(text.slice(from, i)));
       from = i + 1;
     }
   }
-  key += text.slice(from);
-  if (!/[A-Za-z]/.test(key.replace(/\{\d+\}/g, ""))) return fill(key, ...args); // nothing but arguments
-  return words.say(key, args) ?? text.replace(marks, "");
+  between.push(text.slice(from));
+  const join = (parts: string[]): string => between.map((fixed, i) => fixed + (parts[i] ?? "")).join("");
+  // The output of a script line has no translation as a whole, but the phrases in it do.
+  return words.say(join(args.map((_, i) => `{${i}}`)), args) ?? join(args).replace(marks, "");
 }

@@ -18,6 +18,11 @@ export const reasons: Record<string, string> = {
   "broker $1": "브로커 $1",
   "the record at offset $1": "오프셋 $1의 레코드",
 
+  // Lines of an answer in the console.
+  "setting $1=$2 (default $3, $4)": "설정 $1=$2 (기본값 $3, $4)",
+  "at $1 ms $2": "$1ms에 $2",
+  "at $1 ms › $2": "$1ms에 › $2",
+
   // Facts.
   key: "키",
   value: "값",
@@ -125,7 +130,7 @@ export const reasons: Record<string, string> = {
   "There is one replica only: whatever it has written can be read at once, and is gone with its disk.":
     "복제본이 하나뿐입니다. 쓴 것은 바로 읽을 수 있고, 디스크와 함께 사라집니다.",
   "It still stands at $1: the partition leader learns what a follower has from its next fetch.":
-    "아직 $1입니다. 파티션 리더는 팔로워가 어디까지 가졌는지 그 다음 fetch에서 알게 됩니다.",
+    "아직 $1입니다. 파티션 리더는 팔로워가 어디까지 가졌는지 그다음 fetch에서 알게 됩니다.",
   "Why is the log end offset $1?": "로그 끝 오프셋은 왜 $1인가요?",
   "last offset $1 + 1 = $2": "마지막 오프셋 $1 + 1 = $2",
   "It is where the partition leader writes the next record. Offsets count every record that was ever written, and markers of transactions too.":
@@ -178,21 +183,21 @@ export const reasons: Record<string, string> = {
   "The group had no committed offset that is still valid, so it began at the oldest record.":
     "그룹에 아직 유효한 커밋된 오프셋이 없어서, 가장 오래된 레코드부터 시작했습니다.",
   "The group was away for longer than offsets.retention.minutes, and Kafka forgot its committed offset. A longer time outlasts a break; auto.offset.reset=latest would skip records instead of repeating them.":
-    "그룹이 offsets.retention.minutes보다 오래 자리를 비워서 Kafka가 커밋된 오프셋을 잊었습니다. 시간을 늘리면 휴식을 넘길 수 있고, auto.offset.reset=latest라면 레코드를 반복하는 대신 건너뜁니다.",
+    "그룹이 offsets.retention.minutes보다 오래 자리를 비워서 Kafka가 커밋된 오프셋을 잊었습니다. 보관 시간을 늘리면 오래 쉬어도 오프셋이 남고, auto.offset.reset=latest라면 레코드를 반복하는 대신 건너뜁니다.",
   "A member that the coordinator does not hear of loses its partitions. What it has in hand it processes all the same, as it cannot know.":
-    "코디네이터가 소식을 듣지 못한 멤버는 파티션을 빼앗깁니다. 그래도 멤버는 그 사실을 알 수 없으니, 손에 든 레코드는 그대로 처리합니다.",
+    "하트비트가 끊긴 멤버는 파티션을 빼앗깁니다. 멤버는 그 사실을 모르니, 이미 가져간 레코드는 그대로 처리합니다.",
   "A member that does not poll in time leaves its group. What it has in hand it processes all the same, beside the next owner.":
-    "제때 poll하지 않는 멤버는 그룹을 떠납니다. 그래도 손에 든 레코드는 다음 담당자와 나란히 그대로 처리합니다.",
+    "제때 poll하지 않는 멤버는 그룹을 떠납니다. 그래도 이미 가져간 레코드는 다음 담당 멤버와 동시에 그대로 처리합니다.",
   "Somebody has set the consumer back to records that it had passed over.":
     "누군가 컨슈머를 건너뛴 레코드로 되돌려 놓았습니다.",
   "A share group delivers a record again when it was released, or not acknowledged in time, up to share.delivery.count.limit times. Whoever processes it must be able to do so twice.":
-    "공유 그룹은 반납되었거나 제때 확인되지 않은 레코드를 share.delivery.count.limit번까지 다시 전달합니다. 처리하는 쪽은 같은 레코드를 두 번 처리해도 괜찮아야 합니다.",
+    "공유 그룹은 반납되었거나 제때 확인 응답이 오지 않은 레코드를 share.delivery.count.limit번까지 다시 전달합니다. 처리하는 쪽은 같은 레코드를 두 번 처리해도 괜찮아야 합니다.",
   "Somebody has deleted the group's committed offset, so that it begins where auto.offset.reset says.":
-    "누군가 그룹의 커밋된 오프셋을 삭제해서, auto.offset.reset이 말하는 곳에서 시작합니다.",
+    "누군가 그룹의 커밋된 오프셋을 삭제해서, auto.offset.reset이 정한 곳에서 시작합니다.",
   "Somebody has deleted the group, and its committed offsets with it. A new group of that name begins where auto.offset.reset says.":
-    "누군가 그룹을 커밋된 오프셋과 함께 삭제했습니다. 같은 이름의 새 그룹은 auto.offset.reset이 말하는 곳에서 시작합니다.",
+    "누군가 그룹을 커밋된 오프셋과 함께 삭제했습니다. 같은 이름의 새 그룹은 auto.offset.reset이 정한 곳에서 시작합니다.",
   "With assign() an application chooses partitions itself, and nothing keeps others away from them. With subscribe() the group gives each partition to one member.":
-    "assign()을 쓰면 애플리케이션이 파티션을 직접 고르고, 다른 컨슈머가 같은 파티션을 읽는 것을 아무것도 막지 않습니다. subscribe()를 쓰면 그룹이 파티션마다 멤버 하나를 정합니다.",
+    "assign()을 쓰면 애플리케이션이 파티션을 직접 고르고, 다른 컨슈머가 같은 파티션을 읽는 것을 막을 수 없습니다. subscribe()를 쓰면 그룹이 파티션마다 멤버 하나를 정합니다.",
   "Somebody has set the group back, so that it reads these records once more.":
     "누군가 그룹의 오프셋을 예전 위치로 되돌려, 이 레코드를 한 번 더 읽습니다.",
   "What came before is not remembered any more: the chain begins here.":
@@ -207,9 +212,9 @@ export const reasons: Record<string, string> = {
   "It did not poll for max.poll.interval.ms, and left by itself. Its heartbeats went on all the time: they are another thread's.":
     "max.poll.interval.ms 동안 poll하지 않아 스스로 나갔습니다. 하트비트는 다른 스레드의 일이라 내내 계속되었습니다.",
   "time to process $1 ms × max.poll.records $2 > max.poll.interval.ms $3":
-    "처리 시간 $1 ms × max.poll.records $2 > max.poll.interval.ms $3",
+    "처리 시간 $1ms × max.poll.records $2 > max.poll.interval.ms $3",
   "Another process uses its group.instance.id: the newer one wins.":
-    "다른 프로세스가 같은 group.instance.id를 씁니다. 나중에 시작한 쪽이 이깁니다.",
+    "다른 프로세스가 같은 group.instance.id를 씁니다. 나중에 시작한 쪽이 남습니다.",
   "poll threw an error, and it ended: $1.": "poll이 오류를 던져 끝났습니다: $1.",
   "It left.": "나갔습니다.",
   "It never asked to join: it chose its partitions by hand, with assign(). So it needs no heartbeats, nothing is taken from it or given to others when it ends, and it may commit only while the group has no members.":
@@ -254,11 +259,11 @@ export const reasons: Record<string, string> = {
   "It has others now: it was assigned when there were other members or partitions, by racks, or not everybody subscribes to the topic.":
     "지금 맡은 것은 이와 다릅니다. 멤버나 파티션이 지금과 다를 때 할당되었거나, 랙(rack)에 따라 나누었거나, 이 토픽을 구독하지 않는 멤버가 있습니다.",
   "When would the coordinator give up on it?": "코디네이터는 언제 이 멤버를 포기하나요?",
-  "last heartbeat $1 + $2 $3 = $4 ms: $5 ms from now": "마지막 하트비트 $1 + $2 $3 = $4 ms: 지금부터 $5 ms",
+  "last heartbeat $1 + $2 $3 = $4 ms: $5 ms from now": "마지막 하트비트 $1 + $2 $3 = $4ms: 지금부터 $5ms",
   "last poll $1 + max.poll.interval.ms $2 = $3 ms: $4 ms from now":
-    "마지막 poll $1 + max.poll.interval.ms $2 = $3 ms: 지금부터 $4 ms",
+    "마지막 poll $1 + max.poll.interval.ms $2 = $3ms: 지금부터 $4ms",
   "$1 records in hand × $2 ms each = $3 ms until the next poll":
-    "처리 대기 레코드 $1개 × $2 ms = 다음 poll까지 $3 ms",
+    "처리 대기 레코드 $1개 × $2ms = 다음 poll까지 $3ms",
   "It is run from elsewhere: only what it tells the coordinator is known here.":
     "다른 곳에서 실행됩니다. 코디네이터에 알린 것만 여기서 알 수 있습니다.",
   "It is frozen: no heartbeat leaves it. If the session runs out first, it is taken out of the group.":
@@ -278,7 +283,7 @@ export const reasons: Record<string, string> = {
   "It goes up with each rebalance: whenever a member comes, goes, or changes its subscription, all join again.":
     "리밸런스마다 올라갑니다. 멤버가 들어오거나 나가거나 구독을 바꿀 때마다 모두 다시 들어옵니다.",
   "It is the sum over the partitions of high watermark − committed offset.":
-    "파티션마다 하이 워터마크 − 커밋 오프셋을 더한 값입니다.",
+    "파티션마다 하이 워터마크 − 커밋된 오프셋을 더한 값입니다.",
 
   // A producer.
   "When does a record count as written?": "레코드는 언제 기록된 것으로 보나요?",
@@ -297,7 +302,7 @@ export const reasons: Record<string, string> = {
   "What is it now, and why?": "지금 상태와 그 이유는?",
   "Its process is not running.": "프로세스가 떠 있지 않습니다.",
   "It runs, and the controller has not heard of it for broker.session.timeout.ms: it is fenced, leads nothing and is in no ISR.":
-    "떠 있지만 컨트롤러가 broker.session.timeout.ms 동안 소식을 듣지 못했습니다. 펜싱되어 리더도 아니고 ISR에도 없습니다.",
+    "떠 있지만 컨트롤러에 broker.session.timeout.ms 동안 하트비트가 오지 않았습니다. 차단(fenced)되어 리더도 아니고 ISR에도 없습니다.",
   "Its process gets no time: what is sent to it waits.":
     "프로세스가 멈춰 있어 이 브로커로 보낸 요청은 기다립니다.",
   "It runs, and it is the active controller: it chooses partition leaders and keeps the ISRs.":
@@ -337,7 +342,7 @@ export const reasons: Record<string, string> = {
   "With min.insync.replicas=2 a record is acknowledged only when a second broker has it.":
     "min.insync.replicas=2이면 두 번째 브로커도 받아야 확인 응답이 옵니다.",
   "With a replication factor of 3 two more brokers have a copy.":
-    "복제 계수가 3이면 다른 브로커 둘이 사본을 가집니다.",
+    "복제 계수가 3이면 다른 브로커 두 대에도 복제본이 있습니다.",
   "Somebody had a replica lead that was not in the ISR. Otherwise the partition would have waited for one that was.":
     "누군가 ISR에 없던 복제본을 리더로 뽑았습니다. 그러지 않았다면 파티션은 ISR에 있던 복제본을 기다렸을 것입니다.",
   "unclean.leader.election.enable=false would have left the partition without a leader instead.":
@@ -364,10 +369,9 @@ export const reasons: Record<string, string> = {
   "Since when, and when does it arrive?": "언제 떠났고 언제 도착하나요?",
   "Only for the way between the two brokers. The high watermark may move one fetch later: the partition leader learns from it what the follower has.":
     "두 브로커 사이의 이동 시간만 기다립니다. 하이 워터마크는 다음 fetch 때 움직일 수 있습니다. 파티션 리더는 그 fetch를 보고 팔로워가 무엇을 가졌는지 압니다.",
-  "left at $1 + $2 ms on the way = $3 ms: $4 ms from now":
-    "$1에 출발 + 이동 $2 ms = $3 ms: 지금부터 $4 ms 뒤",
-  "left at $1 + $2 ms on the way = $3 ms": "$1에 출발 + 이동 $2 ms = $3 ms",
-  "left at $1 ms": "$1 ms에 출발",
+  "left at $1 + $2 ms on the way = $3 ms: $4 ms from now": "$1에 출발 + 이동 $2ms = $3ms: 지금부터 $4ms 뒤",
+  "left at $1 + $2 ms on the way = $3 ms": "$1에 출발 + 이동 $2ms = $3ms",
+  "left at $1 ms": "$1ms에 출발",
   "Records: $1, from offset $2 on. Broker $3 sent them to $4 in answer to a fetch.":
     "레코드 $1개, 오프셋 $2부터입니다. 브로커 $3[이/가] fetch에 대한 응답으로 $4에 보냈습니다.",
   "Records: $1, in a batch that $2 sent to broker $3. They have no offset yet: the partition leader gives it.":
@@ -413,7 +417,7 @@ export const reasons: Record<string, string> = {
   "Nobody yet: the old owner had to give it up first. The new one gets it in the next step (KIP-429, KIP-848).":
     "아직 아무도 맡지 않았습니다. 이전 담당 멤버가 먼저 반납해야 하며, 새 담당 멤버는 다음 단계에서 받습니다(KIP-429, KIP-848).",
   "Why was it paused?": "왜 멈춰 있었나요?",
-  "$1 ms without a reader": "$1 ms 동안 읽는 멤버 없음",
+  "$1 ms without a reader": "$1ms 동안 읽는 멤버 없음",
   "The old owner gives a partition up with a heartbeat, and the new one learns of it with the next one of its own. All others read on (KIP-848).":
     "이전 담당 멤버는 하트비트로 파티션을 반납하고, 새 담당 멤버는 자신의 다음 하트비트에서 그것을 압니다. 나머지는 계속 읽습니다(KIP-848).",
   "Cooperative: only what moves is given up, and it waits for a second rebalance. All others read on (KIP-429).":
