@@ -157,7 +157,7 @@ func cause(h *sim.Happening) string {
 	with := sim.Phrase("This can happen with ", h.Setting, ".")
 	switch {
 	case h.Verdict == sim.Duplicated && h.Group != "":
-		return sim.Phrase("That had been read before, but not committed. ", with)
+		return sim.Phrase("These records had been read before, but the committed offset was missing or earlier. ", with)
 	case h.Verdict == sim.Lost && h.Group == "" && h.Setting == "acks=1":
 		return sim.Phrase("The new partition leader had not copied them yet. ", with)
 	}

@@ -307,6 +307,8 @@ func (b *Builder) shares(g *Group) string {
 	switch {
 	case members == 0:
 		return sim.Words + "nobody reads"
+	case members == 1 && all == 0:
+		return sim.Phrase("", one, " has no partition to read yet")
 	case members == 1:
 		return sim.Phrase("", one, " reads ", sim.Count(int64(all), "partition"))
 	case g.Kind == KindShare && all > partitionsOf(g):

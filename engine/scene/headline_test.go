@@ -38,6 +38,26 @@ advance 3s`)
 	}
 }
 
+// TestMembersWithoutPartitions: no headline counts "0 partitions" when a subscription finds no topic.
+func TestMembersWithoutPartitions(t *testing.T) {
+	for _, protocolName := range []string{"classic", "consumer"} {
+		for _, topics := range []string{"ordres", "rides.*", "orders"} {
+			s := newStage(t, "cluster brokers=3 latency=20ms auto.create.topics.enable=false")
+			s.w.OnNote = func(protocol.Time, sim.Tone, string) {}
+			options := " group=billing topics=" + topics + " group.protocol=" + protocolName
+			for _, line := range []string{"topic create orders", "consumer add c1" + options, "consumer add c2" + options, "topic delete orders"} {
+				s.run(line)
+				for range 160 {
+					s.run("advance 50ms")
+					if got := sim.Plain(s.f.Headline.Text + " " + s.f.Headline.News); strings.Contains(got, "0 partitions") {
+						t.Fatalf("%s, %s, after %s: %q", protocolName, topics, line, got)
+					}
+				}
+			}
+		}
+	}
+}
+
 // TestSilentMember: who only crashed is not said to have a successor; who has started again has one.
 func TestSilentMember(t *testing.T) {
 	s := newStage(t, "cluster")

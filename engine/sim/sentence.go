@@ -231,6 +231,9 @@ func Sentence(w *World, ev *protocol.Event) (text string, tone Tone) {
 		}
 	case protocol.KindReconciling:
 		if f.parts = w.assigned(ev.Bytes); f.parts == "" {
+			if f.n == 0 {
+				return "", TonePlain // the member has nothing to give up and nothing to wait for
+			}
 			template = waitingSentence
 		}
 		return f.fill(template)

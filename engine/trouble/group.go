@@ -295,6 +295,8 @@ func (f *Finder) idle(g *engine.GroupView, parts []part) {
 	reason := sim.Phrase("", sim.Count(int64(len(parts)), "partition"), ", ", sim.Count(int64(len(f.members)), "member"))
 	if missing != "" {
 		reason, t.Ends = sim.Phrase("there is no topic ", missing), sim.Words+"Create the topic, or subscribe to another one."
+	} else if len(parts) == 0 {
+		reason, t.Ends = sim.Words+"no subscribed topic was found", sim.Words+"Create the topic, or subscribe to another one."
 	}
 	if t.Text = sim.Phrase("", names, " have nothing to read: ", reason, "."); one {
 		t.Text = sim.Phrase("", names, " has nothing to read: ", reason, ".")
