@@ -37,6 +37,21 @@ func TestQuestionsAreFound(t *testing.T) {
 	b.until("all are back", `document.querySelectorAll(".shelf li[data-name][hidden]").length === 0 && !partitaTest.find("main h2", "Kafka's errors")`)
 }
 
+// TestKoreanQuestionsAreFound searches with words that Korean engineers use and our texts do not.
+func TestKoreanQuestionsAreFound(t *testing.T) {
+	t.Parallel()
+	b := visit(t, serve(t)).open("/learn?lang=ko")
+	for asked, name := range map[string]string{
+		"리밸런싱": "one-more-joins", "리텐션": "old-records", "카프카": "retention", "멱등성": "retry", "레플리카": "copies",
+		"데드레터": "dead-letter", "파티션 개수": "how-many-partitions", "재처리": "at-least-once", "장애": "broker-dies", "쏠림": "hot-key",
+	} {
+		b.fill("search input", "", "xyzzy")
+		b.until("nothing is found", `!document.querySelector(".shelf li[data-name]:not([hidden])")`)
+		b.fill("search input", "", asked)
+		b.until(asked+" finds "+name, `document.querySelector(".shelf li[data-name=`+name+`]:not([hidden])")`)
+	}
+}
+
 // TestBothAreSearched: errors are found among the questions, and questions among the errors; so it is in an exported
 // site, in another language, too. Whoever doesn't search finds the way to the errors.
 func TestBothAreSearched(t *testing.T) {

@@ -30,7 +30,7 @@ export const aim: typeof words = {
   isMissed: "커밋됐지만 처리된 적 없음",
   isHandedOver: (topic: string) => (topic ? `${topic}에 기록됨` : "다른 토픽에 기록됨"),
   isGivenUp: "데드 레터 없이 포기함",
-  isOvertaken: "같은 키의 더 새로운 레코드보다 늦게 처리됨",
+  isOvertaken: "같은 키의 나중 레코드보다 늦게 처리됨",
   groupIn: (group, partition) => `${partition}의 ${group}`,
   nothingCommitted: "아직 커밋한 것이 없습니다",
   committedAt: (offset) => `⚑ 커밋된 오프셋 ${offset}: 다시 시작하면 여기서부터 읽습니다`,

@@ -7,7 +7,7 @@ import { josa } from "./josa.ts";
 /** Titles of tables, by their English. */
 const titles = new Map(
   Object.entries({
-    acknowledged: "ack 받음",
+    acknowledged: "확인 응답 받음",
     assignor: "할당자",
     broker: "브로커",
     client: "클라이언트",
@@ -36,7 +36,7 @@ const titles = new Map(
     partition: "파티션",
     partitions: "파티션",
     pattern: "패턴",
-    permission: "허가",
+    permission: "허용/거부",
     "permitted by": "원인이 된 설정",
     position: "포지션",
     principal: "주체",
@@ -94,12 +94,12 @@ const sentences: [RegExp, string][] = [
   [/^producer: from outside, /, "producer: 외부에서 옴, "],
   [
     /^producer: (.+), acknowledged: (\w+), replicated: (\w+), aborted: (\w+), a copy: (\w+), late: (\w+)$/,
-    "프로듀서: $1, ack 받음: $2, 복제됨: $3, 중단됨: $4, 복사본: $5, 늦음: $6",
+    "프로듀서: $1, 확인 응답 받음: $2, 복제됨: $3, 중단됨: $4, 중복: $5, 늦음: $6",
   ],
   [/^processed in (.+): (\d+)$/, "$1에서 처리됨: $2"],
   [
     /^sent (\d+), acknowledged (\d+), given up (\d+), in logs (\d+)$/,
-    "보냄 $1, ack 받음 $2, 포기함 $3, 로그에 있음 $4",
+    "보냄 $1, 확인 응답 받음 $2, 포기함 $3, 로그에 있음 $4",
   ],
   [
     /^lost (\d+), skipped (\d+), duplicated (\d+), out of order (\d+)$/,

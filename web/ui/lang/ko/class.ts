@@ -64,8 +64,8 @@ export const classWords: typeof words = {
   hold: "발표자를 보세요.",
   holds: "방이 잠시 기다립니다. 모두 자리는 그대로입니다.",
   isAsked: "님에게 묻습니다.",
-  yourAnswer: "당신 차례입니다!",
-  sayIt: "발표자가 당신에게 묻습니다.",
+  yourAnswer: "답할 차례입니다!",
+  sayIt: "발표자가 답을 기다립니다.",
   goOn: "계속하기",
 
   askClass: "모두에게 질문하기",
@@ -79,7 +79,7 @@ export const classWords: typeof words = {
   members: "멤버",
   nobody: "아직 자리에 앉은 사람이 없습니다.",
   lookHere: "여기를 보세요",
-  stopLooking: "모두 이것을 보고 있습니다. 그만 보기",
+  stopLooking: "모두에게 보여 주기 끝내기",
 
   choose: "모두에게 물을 질문",
   chooseHint: "모두 투표한 다음 실제로 일어납니다. 방은 그대로 기다리고, 끝나면 전과 같습니다.",

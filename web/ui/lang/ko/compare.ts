@@ -9,7 +9,7 @@ export const compare: typeof words = {
   differs: "다름",
   names: {
     "records sent": "보낸 레코드",
-    acknowledged: "ack 받음",
+    acknowledged: "확인 응답 받음",
     "given up by producers": "프로듀서가 포기함",
     appended: "로그에 추가됨",
     lost: "유실",

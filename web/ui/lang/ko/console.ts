@@ -9,7 +9,7 @@ export const console: typeof words = {
   emptyWatching: "보기만 하는 Kafka 명령을 쓸 수 있습니다.",
   error: "오류:",
   line: "스크립트 한 줄",
-  options: "이어 쓸 것",
+  options: "자동 완성 후보",
   keys: "Tab은 완성, ↑ ↓는 이전 줄, Ctrl+R은 검색입니다.",
   same: "Kafka에서는:",
   say: (text) => reasons[text] ?? hint(text) ?? text,

@@ -12,7 +12,7 @@ export const korean: Glossary = {
   ],
   topic: ["토픽(topic)", "이름이 붙은 레코드의 흐름으로, 파티션으로 나뉩니다."],
   partition: ["파티션(partition)", "토픽을 이루는 순서 있는 로그로, 순서와 병렬 읽기와 복제의 단위입니다."],
-  offset: ["오프셋(offset)", "파티션 안에서 레코드에 순서대로 붙는, 다시 쓰이지 않는 번호입니다."],
+  offset: ["오프셋(offset)", "파티션 안에서 레코드에 순서대로 붙는, 다시 사용하지 않는 번호입니다."],
   segment: [
     "세그먼트(segment)",
     "파티션 로그의 한 조각으로, 가득 차거나 오래되면 닫히고 통째로 삭제되거나 컴팩션됩니다.",
@@ -42,7 +42,7 @@ export const korean: Glossary = {
     "컨트롤러(controller)",
     "클러스터의 메타데이터를 관리하고 파티션마다 리더를 정하는 브로커입니다.",
   ],
-  replica: ["복제본(replica)", "브로커 하나가 가진 파티션의 사본입니다."],
+  replica: ["복제본(replica)", "한 파티션의 로그를 브로커마다 한 벌씩 둔 것으로, 레플리카라고도 합니다."],
   partitionLeader: [
     "파티션 리더(partition leader)",
     "프로듀서가 쓰는 복제본이며, 팔로워와 대부분의 컨슈머도 여기서 읽습니다.",
@@ -83,7 +83,7 @@ export const korean: Glossary = {
   memberEpoch: ["멤버 에포크(member epoch)", "KIP-848 프로토콜에서 멤버가 따르고 있는 할당의 번호입니다."],
   assignor: [
     "할당자(assignor)",
-    "그룹의 멤버들이 파티션을 나누는 규칙으로, range, roundrobin, sticky, cooperative-sticky가 있습니다.",
+    "그룹의 멤버들이 파티션을 나누는 규칙으로, range, roundrobin, sticky, cooperative-sticky가 있으며 어사이너, 파티션 할당 전략이라고도 합니다.",
   ],
   range: ["range", "토픽마다 따로, 이웃한 파티션을 묶어 멤버에게 주는 할당자입니다."],
   roundrobin: ["roundrobin", "모든 토픽의 파티션을 카드 돌리듯 하나씩 나누어 주는 할당자입니다."],
@@ -92,7 +92,7 @@ export const korean: Glossary = {
   assignment: ["할당(assignment)", "그룹의 어느 멤버가 어느 파티션을 읽는지 정한 것입니다."],
   rebalance: [
     "리밸런스(rebalance)",
-    "멤버가 들어오거나 나가거나 토픽이 바뀌어 그룹이 파티션을 다시 나누는 일입니다.",
+    "멤버가 들어오거나 나가거나 토픽이 바뀌어 그룹이 파티션을 다시 나누는 일로, 리밸런싱이라고도 합니다.",
   ],
   revoke: ["회수(revoke)", "멤버에게서 파티션을 거두는 일로, 멤버는 그 전에 처리한 것을 커밋할 수 있습니다."],
   committed: [

@@ -21,7 +21,7 @@ export const goals: typeof words = {
   readSoFar: (n) => `지금까지 ${n}번 읽었습니다.`,
   doneOften: (n) => `${n}번 처리했습니다.`,
   recordsOf: (n, all) => `지금까지 레코드 ${all}개 중 ${n}개.`,
-  noCopy: "아직 복사본이 없습니다.",
+  noCopy: "아직 복제본이 없습니다.",
   membersOf: (n, all) => `지금까지 멤버 ${all}명 중 ${n}명.`,
   stillMembers: (n) => `그룹은 아직 멤버를 ${n}명으로 셉니다.`,
   partitionsOf: (n, all) => `지금까지 파티션 ${all}개 중 ${n}개.`,

@@ -19,7 +19,7 @@ export const korean: HelpWords = {
   },
   does: {
     help: "이 도움말",
-    bet: "레슨에서: 그 번호의 답 고르기",
+    bet: "수업에서: 그 번호의 답 고르기",
     walk: "다음 또는 이전 요소로",
     use: "버튼 누르기, 초점이 있는 것 선택하기",
     leave: "열린 것 닫기",

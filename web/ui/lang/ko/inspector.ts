@@ -5,7 +5,7 @@ export const inspector: typeof words = {
   selected: "선택한 것",
   whoRead: "누가 읽었나요?",
   readFrom: "여기서부터 읽게 하기",
-  forPresenters: "이것은 발표자만 바꿀 수 있습니다.",
+  forPresenters: "발표자만 바꿀 수 있습니다.",
   titles: {
     broker: "브로커",
     cell: "레코드",
@@ -19,7 +19,7 @@ export const inspector: typeof words = {
     flight: "이동 중인 레코드",
   },
   gone: (name) => josa(`${name}[은/는] 이제 화면에 없습니다.`),
-  it: "그것",
+  it: "선택한 것",
   brokerOf: (id) => `브로커 ${id}`,
   nothing: "없음",
 
@@ -103,7 +103,7 @@ export const inspector: typeof words = {
   freeDisk: "디스크 비우기",
   stop: "정상 종료",
   start: "시작",
-  crashUnsynced: "강제 종료 (디스크에 쓰지 않은 것은 잃음)",
+  crashUnsynced: "정전 (디스크에 못 쓴 것은 유실)",
   onlyOne: "브로커가 하나뿐이라 이어받을 브로커가 없습니다. 여러 대로 된 클러스터는 다음 줄로 시작합니다:",
   notInSync: (partition) => `${partition} (동기화 안 됨)`,
   controller: "컨트롤러",
@@ -119,5 +119,5 @@ export const inspector: typeof words = {
   stopping: "종료하는 중",
   down: "멈춤",
   brokerPaused: "일시 정지",
-  fenced: (state) => `${state}, 펜싱됨: 컨트롤러가 이 브로커를 죽은 것으로 봅니다`,
+  fenced: (state) => `${state}, 차단됨(fenced): 컨트롤러가 이 브로커를 죽은 것으로 봅니다`,
 };

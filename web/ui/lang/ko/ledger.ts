@@ -4,7 +4,7 @@ export const ledger: typeof words = {
   title: "모든 레코드의 행방",
   allWell: "유실된 것도, 두 번 처리된 것도, 순서가 어긋난 것도 없습니다.",
   sent: "보냄",
-  acked: "ack 받음",
+  acked: "확인 응답 받음",
   failed: "포기함",
   lost: "유실",
   skipped: "건너뜀",

@@ -2,7 +2,7 @@ import type { words } from "../settings.ts";
 import { josa } from "./josa.ts";
 
 export const settings: typeof words = {
-  whose: "누구의 설정",
+  whose: "설정 대상",
   kinds: { producer: "프로듀서", consumer: "컨슈머", topic: "토픽", broker: "브로커" },
   of: "대상",
   all: "모든 브로커",
@@ -21,8 +21,8 @@ export const settings: typeof words = {
   resetOf: (name) => josa(`${name}[을/를] 기본값으로 되돌리기`),
 
   about: {
-    acks: "레코드를 보낸 것으로 치기 전에 몇 개의 복제본이 가지고 있어야 하는지 정합니다. 0, 1 또는 동기화된 전부(all)입니다.",
-    "enable.idempotence": "배치마다 번호를 붙여, 재시도해도 두 번 쓰이지 않게 합니다.",
+    acks: "복제본 몇 개가 받아야 전송에 성공한 것으로 볼지 정합니다. 0, 1 또는 동기화된 전부(all)입니다.",
+    "enable.idempotence": "배치마다 번호를 붙여, 재시도해도 두 번 기록되지 않게 합니다.",
     "partitioner.class":
       "파티션을 고르는 방법입니다. 기본은 키의 해시이고, 키가 없으면 한 번에 한 파티션씩 씁니다.",
     "linger.ms": "배치를 보내기 전에 레코드를 더 기다리는 시간입니다.",
@@ -41,33 +41,33 @@ export const settings: typeof words = {
     "auto.offset.reset":
       "그룹이 커밋한 것이 없거나 그 오프셋이 이미 삭제되었을 때 어디서부터 읽을지 정합니다. 가장 오래된 레코드 또는 끝입니다.",
     "enable.auto.commit": "컨슈머가 이따금 알아서 커밋합니다.",
-    "auto.commit.interval.ms": "알아서 커밋하는 주기입니다.",
+    "auto.commit.interval.ms": "컨슈머가 자동으로 커밋하는 주기입니다.",
     "isolation.level": "read_committed이면 열려 있거나 중단된 트랜잭션이 쓴 것을 건너뜁니다.",
     "partition.assignment.strategy":
-      "파티션을 나누는 방법입니다. 모든 멤버가 함께 아는 것이 하나는 있어야 합니다.",
+      "파티션을 나누는 방법입니다. 모든 멤버가 공통으로 지원하는 방법이 하나는 있어야 합니다.",
     "group.protocol":
       "classic이면 멤버 하나가 파티션을 나누고 모두 기다립니다. consumer이면 브로커가 나눕니다.",
     "group.instance.id": "멤버의 고정된 이름입니다. 잠깐 자리를 비워도 파티션을 그대로 지킵니다.",
-    "metadata.max.age.ms": "클라이언트가 토픽과 브로커의 새 소식을 묻는 주기입니다.",
+    "metadata.max.age.ms": "클라이언트가 토픽과 브로커 정보(메타데이터)를 새로 받는 주기입니다.",
     commit:
       "프로그램이 언제 커밋하는지 정합니다. 레코드를 처리하기 전, 처리한 뒤, 또는 그 사이에 알아서입니다.",
     process: "프로그램이 레코드 하나를 처리하는 시간입니다.",
     "fail.key": "이 키의 레코드는 프로그램이 처리하지 못합니다.",
-    "fail.every": "몇 번째마다 처리하지 못하는지 정합니다. 10이면 열 번째마다입니다.",
-    "fail.times": "이만큼 실패한 다음에는 처리됩니다. 0이면 언제나 실패합니다.",
+    "fail.every": "프로그램이 레코드를 몇 번째마다 처리하지 못하는지 정합니다. 10이면 열 번째마다입니다.",
+    "fail.times": "레코드가 이 횟수만큼 실패한 다음에는 처리됩니다. 0이면 언제나 실패합니다.",
     "on.error":
-      "그때 프로그램이 하는 일입니다. retry면 잠시 쉬었다가 그 레코드로 돌아가고, skip이면 건너뛰고, crash면 끝납니다.",
-    "on.error.backoff.ms": "다시 시도하기 전에 쉬는 시간입니다.",
-    "on.error.copy": "그곳에 레코드 전체를 쓸지, 어디에 있는지만 쓸지 정합니다.",
-    "on.error.topic": "그런 레코드를 이 토픽에 쓰고 다음 레코드로 넘어갑니다.",
+      "레코드를 처리하지 못했을 때 프로그램이 하는 일입니다. retry면 잠시 쉬었다가 그 레코드로 돌아가고, skip이면 건너뛰고, crash면 끝납니다.",
+    "on.error.backoff.ms": "처리하지 못한 레코드를 다시 시도하기 전에 쉬는 시간입니다.",
+    "on.error.copy": "데드 레터에 레코드 전체를 쓸지, 원래 위치만 쓸지 정합니다.",
+    "on.error.topic": "처리하지 못한 레코드를 이 토픽에 쓰고 다음으로 넘어갑니다.",
     sink: "idempotent이면 프로그램이 이미 한 일을 알고 두 번 하지 않습니다.",
     threads: "프로그램이 동시에 처리하는 레코드 수입니다.",
     "threads.order":
       "스레드가 무엇을 나누는지 정합니다. 아무 레코드나, 또는 스레드마다 자기 파티션이나 키입니다.",
-    "retention.ms": "이보다 오래된 레코드는 지웁니다.",
+    "retention.ms": "이 시간보다 오래된 레코드는 지웁니다.",
     "retention.bytes": "파티션이 이 크기를 넘으면 가장 오래된 레코드부터 지웁니다.",
     "cleanup.policy": "delete이면 오래되거나 큰 것을 지우고, compact이면 키마다 가장 최근 레코드를 남깁니다.",
-    "min.insync.replicas": "acks=all일 때 이만큼의 복제본이 동기화되어 있어야 쓸 수 있습니다.",
+    "min.insync.replicas": "acks=all일 때 동기화된 복제본이 이 수 이상이어야 쓸 수 있습니다.",
     "unclean.leader.election.enable":
       "다른 후보가 없으면 레코드가 모자란 복제본도 리더가 될 수 있습니다. 모자란 만큼 유실됩니다.",
   },

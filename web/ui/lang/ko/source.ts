@@ -6,7 +6,7 @@ export const source: SourceWords = {
   lost: "방과의 연결이 끊겼습니다.",
   notUnderstood: "방이 이 페이지를 이해하지 못했습니다. 새로 고치세요.",
   refused: "방이 이 페이지를 거부했습니다. 새로 고치세요.",
-  tooLarge: "방에 보내기에는 너무 큽니다. 패킷 하나는 1 MiB까지입니다.",
+  tooLarge: "방에 보내기에는 너무 큽니다. 패킷 하나는 1MiB까지입니다.",
   noSocket: "이 브라우저는 방에 연결할 수 없습니다({0}).",
   noTabs:
     "이 브라우저에는 SharedWorker가 없어 탭끼리 방을 함께 쓸 수 없습니다. 플레이그라운드나 다른 브라우저, 또는 partita serve를 쓰세요.",
