@@ -17,16 +17,11 @@ var carried = sync.OnceValues(func() ([]byte, error) {
 	if err != nil {
 		return nil, err
 	}
-	parts := map[string]string{"worker": string(worker)}
-	for name, file := range map[string]string{"wasm": "partita.wasm", "later": "partita-later.wasm"} {
-		if _, built := static.Manifest()[file]; !built {
-			continue // the engine is in one part
-		}
-		if parts[name], err = packedText(file); err != nil {
-			return nil, err
-		}
+	wasm, err := packedText("partita.wasm")
+	if err != nil {
+		return nil, err
 	}
-	text, err := json.Marshal(parts) // which leaves nothing in it that could end a script's element
+	text, err := json.Marshal(map[string]string{"worker": string(worker), "wasm": wasm}) // escapes what could end a script element
 	return append(append([]byte("partitaCarried="), text...), ';', '\n'), err
 })
 

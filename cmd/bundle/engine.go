@@ -12,13 +12,11 @@ import (
 type engine struct {
 	name    string // logical, in the manifest
 	program string // its package
-	later   string // logical name of its second part, for one that is packed in two
-	part    string // what rehearsal.mjs does with it
 }
 
 var engines = []engine{
-	{"partita.wasm", "./wasm", "partita-later.wasm", "playground"},
-	{"seat.wasm", "./wasm/seat", "", "seat"},
+	{"partita.wasm", "./wasm"},
+	{"seat.wasm", "./wasm/seat"},
 }
 
 // inlining is off where speed does not matter: every call that is inlined is code to
@@ -71,24 +69,16 @@ func buildEngines(root string, out *output) error {
 			return err
 		}
 		if out.packed {
+			packed, err := pack(linked)
+			if err != nil {
+				return fmt.Errorf("packing %s: %w", e.name, err)
+			}
 			add = append(add, func() error {
-				return step("packing "+e.name, func() error { return e.addPacked(root, linked, out) })
+				return step("compressing "+e.name, func() error { return out.add(e.name, packed) })
 			})
 		} else {
 			add = append(add, func() error { return out.add(e.name, linked) })
 		}
-	}
-	return together(add...)
-}
-
-func (e engine) addPacked(root string, linked []byte, out *output) error {
-	first, later, why := e.pack(root, linked)
-	if why != nil {
-		fmt.Printf("  %s stays as Go linked it, larger than it could be: %v\n", e.name, why)
-	}
-	add := []func() error{func() error { return out.add(e.name, first) }}
-	if later != nil {
-		add = append(add, func() error { return out.add(e.later, later) })
 	}
 	return together(add...)
 }

@@ -3,7 +3,7 @@
 // all. Package static embeds the result.
 //
 // That is quick, and right for this machine and those beside it: every file has a copy by gzip.
-// With -pack the site is made for the network: the engine in two parts, and copies by brotli too.
+// With -pack the site is made for the network: the engines are smaller, and files have a copy by brotli too.
 //
 // It needs what the project needs and nothing else: Go, and Node with npm for the packages
 // that web/ui imports.

@@ -35,14 +35,11 @@ func reportSize(root string, w io.Writer) error {
 		if err != nil {
 			return err
 		}
-		first, later, why := e.pack(root, linked)
-		if why != nil {
-			return why
+		packed, err := pack(linked)
+		if err != nil {
+			return err
 		}
-		fmt.Fprintf(w, "\n%s: %d bytes, %d brotli\n", e.name, len(first), len(brotliBest(first)))
-		if later != nil {
-			fmt.Fprintf(w, "%s: %d bytes, %d brotli\n", e.later, len(later), len(brotliBest(later)))
-		}
+		fmt.Fprintf(w, "\n%s: %d bytes, %d brotli\n", e.name, len(packed), len(brotliBest(packed)))
 		all, err := functions(linked)
 		if err != nil {
 			return err

@@ -10,10 +10,11 @@ import (
 // A WebAssembly module is eight bytes and then sections: a number, a length, a body
 // (WebAssembly core specification 2.0, chapter 5).
 const (
-	wasmCustom = 0
-	wasmImport = 2
-	wasmCode   = 10
-	wasmData   = 11
+	wasmCustom    = 0
+	wasmImport    = 2
+	wasmCode      = 10
+	wasmData      = 11
+	wasmDataCount = 12
 )
 
 var errWasm = errors.New("this is not a WebAssembly module that Go made")
@@ -102,18 +103,26 @@ type piece struct {
 // widestGap is how many zeros between two pieces are written out rather than skipped.
 const widestGap = 4096
 
-// joinData writes the same module with fewer, larger pieces of data. Go's linker leaves out
-// every run of eight zeros, which cuts the data into some 40,000 pieces, each with its own
-// address and length. Zeros cost brotli nothing and the addresses cost it 9 % of the
-// module; and one piece is copied faster than 40,000.
-func joinData(module []byte) ([]byte, error) {
+// pack returns a module that behaves the same and compresses better. It leaves out the custom
+// sections, such as the names of functions, and joins the pieces of data. It does not touch
+// code, and relies on the WebAssembly standard only.
+//
+// Go's linker leaves out every run of eight zeros, which cuts the data into some 40,000 pieces,
+// each with its own address and length. The zeros cost brotli nothing, and the addresses cost
+// it 9 % of the module.
+func pack(module []byte) ([]byte, error) {
 	all, err := sections(module)
 	if err != nil {
 		return nil, err
 	}
 	out := append([]byte(nil), module[:8]...)
 	for _, s := range all {
-		if s.id == wasmData {
+		switch s.id {
+		case wasmCustom:
+			continue
+		case wasmDataCount:
+			return nil, errors.New("the module's code may refer to pieces of data by number, so the pieces cannot be joined")
+		case wasmData:
 			pieces, err := readPieces(s.body)
 			if err != nil {
 				return nil, err
@@ -168,4 +177,12 @@ func appendPieces(out []byte, pieces []piece) []byte {
 		out = append(out, p.data...)
 	}
 	return out
+}
+
+// appendSigned appends a number that is not negative as signed LEB128.
+func appendSigned(out []byte, v int) []byte {
+	for ; v >= 0x40; v >>= 7 { // bit 6 of the last byte is the sign
+		out = append(out, byte(v&0x7f)|0x80)
+	}
+	return append(out, byte(v))
 }

@@ -37,15 +37,15 @@ func memory(t *testing.T, module []byte) []byte {
 	return m
 }
 
-// module makes a module with a custom section and these pieces of data.
+// testModule makes a module with a custom section, an empty section of code and these pieces of data.
 func testModule(pieces ...piece) []byte {
 	body := appendPieces(nil, pieces)
-	m := []byte("\x00asm\x01\x00\x00\x00\x00\x02\x01x")
+	m := []byte("\x00asm\x01\x00\x00\x00\x00\x02\x01x\x0a\x01\x00")
 	m = binary.AppendUvarint(append(m, wasmData), uint64(len(body)))
 	return append(m, body...)
 }
 
-func TestJoinData(t *testing.T) {
+func TestPack(t *testing.T) {
 	long := bytes.Repeat([]byte{7}, 300)
 	m := testModule(
 		piece{0, []byte("ab")},
@@ -55,7 +55,7 @@ func TestJoinData(t *testing.T) {
 		piece{200_000 + 300 + widestGap, []byte{1}}, // just close enough
 		piece{130, []byte("out of order")},
 	)
-	joined, err := joinData(m)
+	joined, err := pack(m)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -63,8 +63,8 @@ func TestJoinData(t *testing.T) {
 		t.Error("memory differs")
 	}
 	all, _ := sections(joined)
-	if len(all) != 2 || all[0].id != wasmCustom || string(all[0].body) != "\x01x" {
-		t.Errorf("the other sections changed: %v", all)
+	if len(all) != 2 || all[0].id != wasmCode || string(all[0].body) != "\x00" {
+		t.Fatalf("want the code unchanged and no custom section, got %v", all)
 	}
 	pieces, _ := readPieces(all[1].body)
 	if len(pieces) != 2 || pieces[0].at != 0 || pieces[1].at != 200_000 {
@@ -72,12 +72,15 @@ func TestJoinData(t *testing.T) {
 	}
 }
 
-func TestJoinDataRefuses(t *testing.T) {
+func TestPackRefuses(t *testing.T) {
 	m := testModule(piece{8, []byte("ab")})
 	for i := range len(m) {
-		if out, err := joinData(m[:i]); err == nil && i != 8 && i != 12 { // 8 and 12 end between sections
+		if out, err := pack(m[:i]); err == nil && i != 8 && i != 12 && i != 15 { // these end between sections
 			t.Errorf("cut at %d of %d: %x", i, len(m), out)
 		}
+	}
+	if _, err := pack(append(m, wasmDataCount, 1, 1)); err == nil {
+		t.Error("a module that counts its pieces of data was packed")
 	}
 }
 
@@ -112,7 +115,7 @@ func TestPackedProgram(t *testing.T) {
 	before := small(t)
 	dir := t.TempDir()
 	os.WriteFile(filepath.Join(dir, "small.wasm"), before, 0o644)
-	after, err := joinData(before)
+	after, err := pack(before)
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -96,7 +96,7 @@ var steps = []step{
 	{"twice", "what repeats Go's definitions, the frame's above all, is up to date", repeated, inTurn, both},
 	{"vet", "go vet, native and WASM", vet, inTurn, both},
 	{"ui", "TypeScript tests", uiTests, aside, both},
-	{"newest", "the site is built and rehearsed with the newest released Go", newestGo, aside, changeAndAll},
+	{"newest", "the site is built with the newest released Go", newestGo, aside, changeAndAll},
 	{"next", "lessons and figures with Kafka 5.0's protocol for groups", nextDefault, aside, changeAndAll},
 	{"fuzz", "every fuzzer for a few seconds", fuzzTests, aside, changeAndAll},
 	{"go", "Go tests", goTests, inTurn, testOnly},

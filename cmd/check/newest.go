@@ -35,8 +35,7 @@ func newestGo() tally {
 	if t.failed > 0 {
 		return t
 	}
-	// What the site weighs, and whether it is the same elsewhere, is asked once, of this machine's Go.
-	t.add(goTest(append(os.Environ(), "PARTITA_SITE="+built), []string{"-tags=packed", "-skip=Budgets|Anywhere"}, []string{"./cmd/bundle"}))
+	t.add(goTest(os.Environ(), []string{"-exec=env GOTOOLCHAIN=" + newest, "-run=TestPackedProgram"}, []string{"./cmd/bundle"}))
 	return t
 }
 

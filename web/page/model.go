@@ -55,9 +55,6 @@ func chrome(l lang.Lang, kind, entry, title, description string) Chrome {
 		c.Addresses = append(c.Addresses,
 			Address{"partita-wasm", static.URL(engineOf(kind))},
 			Address{"partita-worker", static.URL("worker.js")})
-		if _, inTwo := static.Manifest()["partita-later.wasm"]; inTwo && (kind == "playground" || kind == "lesson" || kind == "figure") {
-			c.Addresses = append(c.Addresses, Address{"partita-later", static.URL("partita-later.wasm")})
-		}
 	}
 	if kind == "playground" || kind == "lesson" || kind == "seat" {
 		c.Engine, c.Worker = static.URL(engineOf(kind)), static.URL("worker.js")
@@ -89,9 +86,6 @@ func chrome(l lang.Lang, kind, entry, title, description string) Chrome {
 func (c *Chrome) ShareRoom() {
 	c.Alone = true
 	c.Addresses = append(c.Addresses, Address{"partita-tabs", static.URL("shared-worker.js")}, Address{"partita-tabs-wasm", static.URL("partita.wasm")})
-	if _, inTwo := static.Manifest()["partita-later.wasm"]; inTwo {
-		c.Addresses = append(c.Addresses, Address{"partita-tabs-later", static.URL("partita-later.wasm")})
-	}
 }
 
 // ofRoom adds the addresses of a live room and of its seats.

@@ -133,7 +133,6 @@ export class PartitaFigure extends LitElement {
     if (!first) return;
     this.resized ??= new ResizeObserver(() => this.inView && this.show()); // after the stage's own
     this.resized.observe(this.stage!);
-    void this.source!.complete();
     this.rest();
     if (!this.inView) this.stage!.rest();
   }

@@ -5,13 +5,12 @@
 import { words } from "../lang/figure.ts";
 import { fill } from "../lang/fill.ts";
 import type { Parts } from "../source/engine-source.ts";
-import { builtUrl, builtUrlIfAny } from "../source/source.ts";
+import { builtUrl } from "../source/source.ts";
 
 /** The engine as a script brings it along (web/carried.go). */
 interface Carried {
   worker: string; // its code
-  wasm: string; // gzip in base64, as is the next
-  later?: string;
+  wasm: string; // gzip in base64
 }
 
 const here = globalThis as { partitaCarried?: Carried };
@@ -32,13 +31,9 @@ function load(src: string): Promise<void> {
   });
 }
 
-async function unpackAll({ worker, wasm, later }: Carried): Promise<Parts> {
+async function unpackAll({ worker, wasm }: Carried): Promise<Parts> {
   const url = URL.createObjectURL(new Blob([worker], { type: "text/javascript" }));
-  return {
-    worker: () => new Worker(url),
-    wasm: await unpack(wasm),
-    later: later ? await unpack(later) : undefined,
-  };
+  return { worker: () => new Worker(url), wasm: await unpack(wasm) };
 }
 
 let carried: Promise<Parts> | null = null;
@@ -70,12 +65,9 @@ export async function findParts(): Promise<Parts> {
   if (here.partitaCarried) return (carried ??= unpackAll(here.partitaCarried));
   if (origin !== "null") {
     const wasm = builtUrl("wasm");
-    const later = builtUrlIfAny("later");
     return {
       worker: () => new Worker(builtUrl("worker")),
       wasm: await compiled(wasm).catch(() => wasm), // the worker tries again, and says what is wrong
-      later,
-      compileLater: later ? () => compiled(later) : undefined,
     };
   }
   await load(builtUrl("carried"));

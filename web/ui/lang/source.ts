@@ -28,8 +28,6 @@ export const words = pick("source", {
   stopped: "The engine stopped.",
   stoppedWhy: "The engine stopped ({0}).",
   notRunning: "The engine does not run.",
-  noLater: "a part of the engine could not be loaded: the server does not answer",
-  laterAnswered: "a part of the engine could not be loaded: the server answered {0}",
 });
 
 export type SourceWords = typeof words;

@@ -2,7 +2,7 @@ import { fill } from "../lang/fill.ts";
 import { translate } from "../lang/sentences.ts";
 import { words } from "../lang/source.ts";
 import type { FromWorker, Start } from "./messages.ts";
-import { builtUrl, builtUrlIfAny, type Source, type SourceState } from "./source.ts";
+import { builtUrl, type Source, type SourceState } from "./source.ts";
 
 /** How the engine says which line of its script does not work (engine/room). */
 const wrongLine = /^\x01line \x02(\d+)\x03/;
@@ -11,9 +11,6 @@ const wrongLine = /^\x01line \x02(\d+)\x03/;
 export interface Parts {
   worker: () => Worker;
   wasm: Start["wasm"];
-  later?: string | ArrayBuffer | undefined;
-  /** Compiles the second part, for pages that have several engines. */
-  compileLater?: (() => Promise<WebAssembly.Module>) | undefined;
 }
 
 let brought: Parts | null = null;
@@ -22,12 +19,7 @@ let brought: Parts | null = null;
 export const bring = (parts: Parts): void => void (brought = parts);
 
 /** The parts that the page brought, or those that it names. */
-const builtParts = (): Parts =>
-  brought ?? {
-    worker: builtWorker,
-    wasm: builtUrl("wasm"),
-    later: builtUrlIfAny("later"),
-  };
+const builtParts = (): Parts => brought ?? { worker: builtWorker, wasm: builtUrl("wasm") };
 
 /** A room of the page's own: the engine in a worker. */
 export class EngineSource implements Source {
@@ -39,19 +31,11 @@ export class EngineSource implements Source {
   constructor(
     config: string,
     begins = NaN,
-    private parts = builtParts(),
+    parts = builtParts(),
   ) {
     const at = Number.isNaN(begins) ? undefined : performance.timeOrigin + begins;
     this.worker = startWorker(
-      {
-        start: "room",
-        wasm: parts.wasm,
-        later: parts.later,
-        laterComes: Boolean(parts.compileLater),
-        config,
-        at,
-        words,
-      },
+      { start: "room", wasm: parts.wasm, config, at, words },
       (message) => {
         if (message instanceof Uint8Array) this.onpacket(message);
         else if ("fault" in message)
@@ -68,16 +52,6 @@ export class EngineSource implements Source {
 
   send(packet: Uint8Array): void {
     this.worker.postMessage(packet);
-  }
-
-  /** Hands the second part over, once the first one has shown something. */
-  async complete(): Promise<void> {
-    try {
-      const later = await this.parts.compileLater?.();
-      if (later) this.worker.postMessage({ later });
-    } catch {
-      // The worker loads it when it is needed, and then says what is wrong.
-    }
   }
 
   /** Holds the room's clock while nobody looks. */

@@ -6,8 +6,6 @@ import type { SourceWords } from "../lang/source.ts";
 export interface Start {
   start: "room" | "seat" | "tabs"; // tabs: a live room that they share
   wasm: string | ArrayBuffer | WebAssembly.Module; // the engine, or its URL
-  later?: string | ArrayBuffer | undefined; // its second part, when it has one, or the URL of that
-  laterComes?: boolean | undefined; // the page hands it over, compiled
   config: string; // the room's script, the seat's lines of name=value, or the live room's code
   at?: number | undefined; // when its time begins, in Unix ms; without it at once
   words: SourceWords; // in the language of the page
@@ -19,7 +17,6 @@ export type ToWorker =
   | Uint8Array
   | { order: string; id: number } // a line for the seat; answered by an Answer
   | { frozen: boolean }
-  | { later: WebAssembly.Module }
   | { held: boolean } // nobody looks: the clock of a room stands, and it answers what it is asked
   | { pull: true } // the page can take the next picture
   | { bye: true };

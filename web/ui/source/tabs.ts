@@ -4,7 +4,7 @@
 import { fill } from "../lang/fill.ts";
 import { words } from "../lang/source.ts";
 import type { ToTabs } from "./messages.ts";
-import { builtUrl, builtUrlIfAny } from "./source.ts";
+import { builtUrl } from "./source.ts";
 
 /** The room outlives the reload of its only page, where the browser knows how (Chromium does). */
 const lasting = { extendedLifetime: true };
@@ -20,19 +20,7 @@ export function join(room: string, line: MessagePort, failed: (why: string) => v
   }
   const say = (message: ToTabs, ...given: Transferable[]): void => worker.port.postMessage(message, given);
   worker.onerror = () => failed(fill(words.noStart, words.noScript));
-  say(
-    {
-      join: line,
-      start: {
-        start: "tabs",
-        wasm: builtUrl("tabs-wasm"),
-        later: builtUrlIfAny("tabs-later"),
-        config: room,
-        words,
-      },
-    },
-    line,
-  );
+  say({ join: line, start: { start: "tabs", wasm: builtUrl("tabs-wasm"), config: room, words } }, line);
   addEventListener("pagehide", () => say({ bye: true }));
   // A page that crashed says nothing, but its lock is free then.
   const name = `partita-${Math.random()}`;

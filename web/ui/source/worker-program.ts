@@ -4,7 +4,6 @@
 import "wasm_exec";
 import { fill } from "../lang/fill.ts";
 import type { SourceWords } from "../lang/source.ts";
-import { Later } from "./later.ts";
 import type { Start } from "./messages.ts";
 
 /** What wasm/main.go and wasm/seat/main.go export. Only a room has several sessions. */
@@ -27,8 +26,6 @@ interface Exports {
 const faulted = -1000;
 /** The shortest rest between two ticks that the worker gives itself, in ms. */
 const shortestRestMs = 4;
-/** When the second part of the program is loaded, in ms: the first frames are drawn by then. */
-const laterMs = 300;
 
 const encoder = new TextEncoder();
 const decoder = new TextDecoder();
@@ -36,7 +33,6 @@ const clock = (): number => performance.timeOrigin + performance.now();
 
 export class Program {
   private exports: Exports | null = null;
-  private later: Later | null = null;
   private ended = false;
   private frozen = false;
   private timer: ReturnType<typeof setTimeout> | undefined;
@@ -74,20 +70,13 @@ export class Program {
         await (ahead ?? compiled()).catch(compiled),
         go.importObject,
       );
-      if (message.later) this.later = new Later(instance, go.importObject, message.later, words);
       void go.run(instance).catch((error: unknown) => this.end(fill(words.stoppedWhy, String(error))));
       this.exports = instance.exports as unknown as Exports;
       const start = message.start === "tabs" ? "startLive" : "start";
       this.check(this.exports[start](this.give(encoder.encode(message.config)), message.at ?? this.now()));
-      if (!message.laterComes) setTimeout(() => void this.later?.load(), laterMs);
     } catch (error) {
       this.end(fill(words.noLoad, error instanceof Error ? error.message : String(error)));
     }
-  }
-
-  /** Takes its second part, compiled. */
-  complete(later: WebAssembly.Module): void {
-    this.later?.keep(later);
   }
 
   /** Ends it. What goes wrong after that is because of it. */

@@ -126,7 +126,6 @@ self.onmessage = (event: MessageEvent<ToWorker>) => {
   else if ("order" in message) say({ answer: message.id, text: order(message.order) });
   else if ("frozen" in message) freeze(message.frozen);
   else if ("held" in message) program?.hold(message.held);
-  else if ("later" in message) program?.complete(message.later);
   else if ("pull" in message) {
     credit = true;
     show();

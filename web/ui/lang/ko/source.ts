@@ -23,6 +23,4 @@ export const source: SourceWords = {
   stopped: "엔진이 멈췄습니다.",
   stoppedWhy: "엔진이 멈췄습니다({0}).",
   notRunning: "엔진이 실행되고 있지 않습니다.",
-  noLater: "엔진 일부를 불러오지 못했습니다: 서버가 응답하지 않습니다",
-  laterAnswered: "엔진 일부를 불러오지 못했습니다: 서버의 응답 코드 {0}",
 };
