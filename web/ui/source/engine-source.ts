@@ -28,11 +28,7 @@ export class EngineSource implements Source {
   private worker: Worker;
 
   /** Config is the room's script; its time begins at an instant of this page's clock, or with NaN when it can. */
-  constructor(
-    config: string,
-    begins = NaN,
-    parts = builtParts(),
-  ) {
+  constructor(config: string, begins = NaN, parts = builtParts()) {
     const at = Number.isNaN(begins) ? undefined : performance.timeOrigin + begins;
     this.worker = startWorker(
       { start: "room", wasm: parts.wasm, config, at, words },
