@@ -37,7 +37,7 @@ site: ## static/dist: scripts, styles and the WASM engine
 release: ## programs for Linux, macOS and Windows, and the site as files, in release/
 	$(GO) run ./cmd/bundle -release release
 
-generate: ## Go code of the templ pages, and what repeats the frame's definition
+generate: ## Go code of the templ pages, and what follows from the frame and from Kafka's messages
 	$(GO) run ./cmd/generate
 	$(GO) tool templ generate
 

@@ -4,6 +4,7 @@ import (
 	"reflect"
 	"testing"
 
+	"partita/engine/codec"
 	"partita/engine/protocol"
 	"partita/engine/statetest"
 )
@@ -17,13 +18,14 @@ func commandKinds() (kinds []string) {
 }
 
 // TestMixerDrawsEveryCommand: none is left out of the fuzzing, and each of them has been
-// more than a refusal.
+// more than a refusal. The replies to the commands of tabs can be sent to a tab.
 func TestMixerDrawsEveryCommand(t *testing.T) {
 	t.Parallel()
 	drawn, done := map[string]int{}, map[string]int{}
+	bodies := map[[2]string]reflect.Type{}
 	for seed := range uint64(60) {
 		m := newMixer(t, randomBytes(seed, 4000))
-		m.drawn, m.done = drawn, done
+		m.drawn, m.done, m.bodies = drawn, done, bodies
 		m.begin()
 		if seed%4 == 0 { // by chance there are hardly ever rules of access that let somebody in
 			m.own(&protocol.AlterBrokerConfig{Static: true, Entries: []protocol.ConfigEntry{{Name: "authorizer.class.name", Value: "StandardAuthorizer"}, {Name: "super.users", Value: "User:a;User:b"}}})
@@ -31,8 +33,18 @@ func TestMixerDrawsEveryCommand(t *testing.T) {
 		m.run(1000)
 	}
 	for _, kind := range commandKinds() {
-		if drawn[kind] == 0 || done[kind] == 0 && kind != "Disconnect" {
-			t.Errorf("%s: drawn %d times, %d times not refused", kind, drawn[kind], done[kind])
+		if drawn[kind] == 0 {
+			t.Errorf("the fuzzers never send %s. Add a row to mixerKinds in engine/mixer_kinds_test.go", kind)
+		} else if done[kind] == 0 && kind != "Disconnect" {
+			t.Errorf("%s was refused each of %d times. Give it values that make sense in engine/mixer_kinds_test.go", kind, drawn[kind])
+		}
+	}
+	for names, body := range bodies {
+		method, _ := reflect.TypeFor[protocol.Handler]().MethodByName(names[0])
+		cmd := reflect.New(method.Type.In(0).Elem()).Interface().(protocol.Command)
+		reply := &protocol.Reply{Body: reflect.New(body).Interface().(protocol.Body)}
+		if !panics(func() { codec.AppendCommand(nil, cmd) }) && panics(func() { codec.AppendReply(nil, reply) }) {
+			t.Errorf("tabs send %s, and cannot get its %s. Write //wire:KEY tabs above that struct, and run make generate", names[0], names[1])
 		}
 	}
 	for _, one := range mixerKinds {
@@ -40,6 +52,12 @@ func TestMixerDrawsEveryCommand(t *testing.T) {
 			t.Errorf("%s draws a %s", one.name, got)
 		}
 	}
+}
+
+func panics(f func()) (did bool) {
+	defer func() { did = recover() != nil }()
+	f()
+	return false
 }
 
 // TestMendEndsEveryFault: each fault that a command can bring on a broker is met, and mend ends it.

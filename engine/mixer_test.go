@@ -17,15 +17,16 @@ import (
 // mixer turns bytes into commands of every kind to a cluster, most of them sensible: it
 // looks into the engine for what a client would know.
 type mixer struct {
-	t     *testing.T
-	e     *Engine
-	in    []byte
-	now   protocol.Time
-	tok   protocol.Token
-	asked map[protocol.Token]string // what waits for an answer
-	drawn map[string]int            // commands by kind, if wanted
-	done  map[string]int            // those that were not refused
-	last  []string                  // what was done last, to be told when something is wrong
+	t      *testing.T
+	e      *Engine
+	in     []byte
+	now    protocol.Time
+	tok    protocol.Token
+	asked  map[protocol.Token]string  // what waits for an answer
+	drawn  map[string]int             // commands by kind, if wanted
+	done   map[string]int             // those that were not refused
+	bodies map[[2]string]reflect.Type // the types of replies by the names of command and body, if wanted
+	last   []string                   // what was done last, to be told when something is wrong
 }
 
 // mixed is the cluster that the first bytes choose.
@@ -150,6 +151,9 @@ func (m *mixer) after() {
 	for _, r := range m.e.Ready().Replies {
 		if kind := m.asked[r.Token]; m.done != nil && r.Code == protocol.None {
 			m.done[kind]++
+		}
+		if m.bodies != nil && r.Body != nil && m.asked[r.Token] != "" {
+			m.bodies[[2]string{m.asked[r.Token], typeName(r.Body)}] = reflect.TypeOf(r.Body).Elem()
 		}
 		delete(m.asked, r.Token)
 	}

@@ -79,7 +79,7 @@ func (e *Engine) adds(cmd protocol.Command) (bytes int64, fresh bool) {
 	case *protocol.AddOffsetsToTxn:
 		return sizeOf(c), true
 	case *protocol.Authenticate:
-		return sizeOf(c), outgrows(sizeOf(c), 0)
+		return sizeOf(c) + 8*int64(len(caller{}.muted)), outgrows(sizeOf(c), 0)
 	}
 	return e.addsSettings(cmd)
 }

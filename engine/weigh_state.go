@@ -13,12 +13,17 @@ const (
 	heldTxn    = 300
 	heldEntry  = 120 // what is one of many and small: a request that waits, a rule, a setting
 
+	heldWaiting = 64 // the place of a command in a list of commands that wait
+
 	heldPartition = 300
 	heldReplica   = 500
 	heldCommitted = 56
 	heldShare     = 100 // a share-partition
 	heldShared    = 16  // a record that it has given out
 )
+
+// sizeOf returns about how much memory a command takes while it waits, in bytes.
+func sizeOf(cmd protocol.Command) int64 { return heldWaiting + protocol.SizeOfCommand(cmd) }
 
 // textsHold is what a list of texts takes.
 func textsHold(list []string) (bytes int64) {

@@ -21,10 +21,11 @@ type loader struct {
 	files    *token.FileSet
 	packages map[string]*types.Package
 	comments map[token.Pos]string // of a field, a type or a constant, by where its name stands
+	wires    map[token.Pos]string // the text behind "//wire:" in a type's comment, by where the type's name stands
 }
 
 func newLoader(root string) *loader {
-	return &loader{root: root, files: token.NewFileSet(), packages: map[string]*types.Package{}, comments: map[token.Pos]string{}}
+	return &loader{root: root, files: token.NewFileSet(), packages: map[string]*types.Package{}, comments: map[token.Pos]string{}, wires: map[token.Pos]string{}}
 }
 
 // Import implements types.Importer.
@@ -82,7 +83,10 @@ func (l *loader) note(f *ast.File) {
 		case *ast.GenDecl:
 			if t, ok := n.Specs[0].(*ast.TypeSpec); ok && len(n.Specs) == 1 {
 				keep([]*ast.Ident{t.Name}, n.Doc)
+				l.noteWire(t.Name, n.Doc)
 			}
+		case *ast.TypeSpec:
+			l.noteWire(n.Name, n.Doc)
 		case *ast.ValueSpec:
 			keep(n.Names, n.Comment, n.Doc)
 		case *ast.Field:
@@ -90,6 +94,18 @@ func (l *loader) note(f *ast.File) {
 		}
 		return true
 	})
+}
+
+// noteWire remembers the //wire: line in the comment of a type.
+func (l *loader) noteWire(name *ast.Ident, doc *ast.CommentGroup) {
+	if doc == nil {
+		return
+	}
+	for _, c := range doc.List {
+		if line, ok := strings.CutPrefix(c.Text, "//wire:"); ok {
+			l.wires[name.Pos()] = line
+		}
+	}
 }
 
 // value is a constant as TypeScript writes it, with its comment.

@@ -1,6 +1,10 @@
-// Command generate writes down again what Go defines and others must know too: the frame's
-// encoding, and for the page its types, its decoder, and the constants that it shares with Go. It also
-// sorts the catalogues of words.
+// Command generate writes the code that follows from definitions in Go:
+//
+//   - from the structs of engine/protocol: the dispatch, the sizes and the codec of Kafka's messages;
+//   - from the frame: its encoder, and the page's types and decoder;
+//   - the constants that the page shares with Go.
+//
+// It also sorts the catalogues of words.
 // Whoever changes a definition runs it:
 //
 //	go run ./cmd/generate          # or make generate, which does the templ pages too
@@ -96,12 +100,20 @@ func generated(root string) ([]file, error) {
 	if err != nil {
 		return nil, err
 	}
-	files := []file{
+	messages, err := readMessages(l)
+	if err != nil {
+		return nil, err
+	}
+	files, err := messages.files()
+	if err != nil {
+		return nil, err
+	}
+	files = append(files, []file{
 		{"engine/scene/fields.go", encoder},
 		{"web/ui/source/frame.ts", frame.types()},
 		{"web/ui/source/fields.ts", frame.decoder()},
 		{"web/ui/shared/constants.ts", shared},
-	}
+	}...)
 	for _, name := range []string{"web/lang/ko/pages.json", "web/lang/ko/sentences.json"} {
 		text, err := sorted(filepath.Join(root, name))
 		if err != nil {

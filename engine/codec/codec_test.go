@@ -10,26 +10,23 @@ import (
 	"partita/engine/protocol"
 )
 
-var everyCommand = []protocol.Command{
-	new(protocol.Metadata), new(protocol.Produce), new(protocol.Fetch), new(protocol.ListOffsets), new(protocol.JoinGroup), new(protocol.SyncGroup),
-	new(protocol.Heartbeat), new(protocol.LeaveGroup), new(protocol.OffsetCommit), new(protocol.OffsetFetch), new(protocol.DescribeGroups),
-	new(protocol.FindCoordinator), new(protocol.OffsetForLeaderEpoch), new(protocol.ConsumerGroupHeartbeat), new(protocol.ConsumerGroupDescribe),
-	new(protocol.ShareGroupHeartbeat), new(protocol.ShareGroupDescribe), new(protocol.ShareFetch), new(protocol.ShareAcknowledge),
+// everyOf returns one empty message for each key that a switch of the codec knows.
+func everyOf[T comparable](of func(key byte) T) (all []T) {
+	var none T
+	for key := range 256 {
+		if m := of(byte(key)); m != none {
+			all = append(all, m)
+		}
+	}
+	return all
 }
-
-var everyBody = []protocol.Body{
-	new(protocol.MetadataReply), new(protocol.FetchReply), new(protocol.JoinGroupReply), new(protocol.SyncGroupReply), new(protocol.LeaveGroupReply),
-	new(protocol.OffsetCommitReply), new(protocol.OffsetFetchReply), new(protocol.DescribeGroupsReply), new(protocol.FindCoordinatorReply),
-	new(protocol.OffsetForLeaderEpochReply), new(protocol.ConsumerGroupHeartbeatReply), new(protocol.ConsumerGroupDescribeReply),
-	new(protocol.ShareFetchReply), new(protocol.ShareAcknowledgeReply),
-}
-
-// notSent are fields that only callers in the same process use.
-var notSent = map[string]bool{"Produce.Keep": true, "Fetch.On": true, "Fetch.Into": true, "FetchedPart.More": true}
 
 // filler gives every field of a struct another value, so that fields which are
 // forgotten or exchanged show.
-type filler struct{ n int64 }
+type filler struct {
+	n     int64
+	empty bool // lists and bytes are given, but empty
+}
 
 func (f *filler) fill(v reflect.Value) {
 	f.n++
@@ -41,11 +38,15 @@ func (f *filler) fill(v reflect.Value) {
 		f.fill(v.Elem())
 	case reflect.Struct:
 		for i := range v.NumField() {
-			if field := v.Type().Field(i); field.IsExported() && !notSent[v.Type().Name()+"."+field.Name] {
+			if field := v.Type().Field(i); field.IsExported() && field.Tag.Get("wire") != "-" {
 				f.fill(v.Field(i))
 			}
 		}
 	case reflect.Slice:
+		if f.empty {
+			v.Set(reflect.MakeSlice(v.Type(), 0, 0))
+			return
+		}
 		v.Set(reflect.MakeSlice(v.Type(), 2, 2))
 		f.fill(v.Index(0))
 		f.fill(v.Index(1))
@@ -78,35 +79,47 @@ func TestCodecChangesNothing(t *testing.T) {
 			AppendCommand(nil, c)
 		}()
 	}
-	known := 0
-	for key := range 256 {
-		if newCommand(byte(key)) != nil {
-			known++
+}
+
+// variants returns each message three times: zero, with all fields set, and with empty lists.
+func variants[T any](messages []T) (all []T) {
+	for _, m := range messages {
+		all = append(all, m)
+		for _, f := range []filler{{}, {empty: true}} {
+			filled := reflect.New(reflect.TypeOf(m).Elem())
+			f.fill(filled)
+			all = append(all, filled.Interface().(T))
 		}
 	}
-	if known != len(everyCommand) {
-		t.Errorf("%d keys are read as commands, the tests know %d", known, len(everyCommand))
-	}
-}
-
-// filledCommands is every command empty, and every one with all fields set.
-func filledCommands() (all []protocol.Command) {
-	for _, c := range everyCommand {
-		filled := reflect.New(reflect.TypeOf(c).Elem())
-		(&filler{}).fill(filled)
-		all = append(all, c, filled.Interface().(protocol.Command))
-	}
 	return all
 }
+
+func filledCommands() []protocol.Command { return variants(everyOf(newTabCommand)) }
 
 func filledReplies() []*protocol.Reply {
-	all := []*protocol.Reply{{}, {Token: 1<<64 - 1, Code: -1, Offset: -1, At: 1<<63 - 1}}
-	for _, b := range everyBody {
-		filled := reflect.New(reflect.TypeOf(b).Elem())
-		(&filler{}).fill(filled)
-		all = append(all, &protocol.Reply{Body: b}, &protocol.Reply{Token: 7, Code: 3, Offset: 5, At: 9, Body: filled.Interface().(protocol.Body)})
+	all := append(variants([]*protocol.Reply{{}}), &protocol.Reply{Token: 1<<64 - 1, Code: -1, Offset: -1, At: 1<<63 - 1})
+	for _, b := range variants(everyOf(newBody)) {
+		all = append(all, &protocol.Reply{Token: 7, Code: 3, Offset: 5, At: 9, Body: b})
 	}
 	return all
+}
+
+// TestRecorded: the commands of a run come back as they were, and a tab cannot send those that are only for runs.
+func TestRecorded(t *testing.T) {
+	for _, c := range append(variants(everyOf(newRunCommand)), filledCommands()...) {
+		b, ok := AppendRecorded([]byte("before"), c)
+		b = b[len("before"):]
+		if got, err := DecodeRecorded(b); !ok || err != nil || !reflect.DeepEqual(got, c) {
+			t.Errorf("%s: %v: got %+v, want %+v", typeName(c), err, got, c)
+		}
+		everyCut(t, typeName(c), b, func(b []byte) error { _, err := DecodeRecorded(b); return err })
+		if _, err := DecodeCommand(b); err == nil && newRunCommand(b[0]) != nil {
+			t.Errorf("a tab can send %s", typeName(c))
+		}
+	}
+	if b, ok := AppendRecorded([]byte("before"), new(protocol.CrashBroker)); ok || string(b) != "before" {
+		t.Errorf("a command without a //wire: line is written as %q", b)
+	}
 }
 
 func TestCommandRoundTrip(t *testing.T) {
@@ -149,22 +162,27 @@ func everyCut(t *testing.T, what string, b []byte, decode func([]byte) error) {
 	}
 }
 
-// TestCodecBytes fixes the form: both ends of a socket may be of different builds.
+// TestCodecBytes fixes how values are written, because the generated versions do not follow from that.
 func TestCodecBytes(t *testing.T) {
-	produce := AppendCommand(nil, &protocol.Produce{Topic: 2, Partition: 1, Acks: -1, Batch: []byte("b")})
-	if got := hex.EncodeToString(produce); got != "000402010462000000" {
-		t.Errorf("Produce: %s", got)
+	var w wire
+	n, yes, text := int32(-65), true, "é"
+	num(&w, &n)
+	w.flag(&yes)
+	w.text(&text)
+	for _, b := range [][]byte{nil, {}, {7}} {
+		w.bytes(&b)
 	}
-	fetched := AppendReply(nil, &protocol.Reply{Token: 3, Offset: -1, At: -1,
-		Body: &protocol.FetchReply{Parts: []protocol.FetchedPart{{Topic: 1, HighWatermark: 64, LastStableOffset: 64, Records: []byte{}}}}})
-	if got := hex.EncodeToString(fetched); got != "0106000101000002020000800180010002"+"00000000" {
-		t.Errorf("Fetch reply: %s", got)
+	for _, l := range [][]int16{nil, {}, {7}} {
+		nums(&w, &l)
+	}
+	if got := hex.EncodeToString(w.b); got != "8101"+"02"+"04c3a9"+"00020407"+"0002040e" {
+		t.Errorf("values are written as %s now. Raise room.Version, change room.RunMark, and update this test", got)
 	}
 }
 
 func TestCodecAllocates(t *testing.T) {
-	huge := AppendCommand(nil, &protocol.Metadata{})
-	huge = append(huge[:len(huge)-1], 0x80, 0x80, 0x80, 0x01) // claims a million names
+	huge := AppendCommand(nil, &protocol.DescribeGroups{})
+	huge = append(huge[:1], 0x80, 0x80, 0x80, 0x01) // claims a million names
 	before := testing.AllocsPerRun(10, func() {
 		if _, err := DecodeCommand(huge); err == nil {
 			t.Error("a list longer than its packet is accepted")

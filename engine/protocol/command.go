@@ -13,6 +13,7 @@ type (
 	// CreateTopic makes a topic (protocol key 19). Reply body: *CreateTopicReply.
 	// Codes: TopicAlreadyExists, InvalidTopic, InvalidPartitions,
 	// InvalidReplicationFactor, InvalidConfig.
+	//wire:19 runs
 	CreateTopic struct {
 		Name              string
 		Partitions        int32 // 1 to MaxPartitions; -1 for the broker's default
@@ -25,11 +26,13 @@ type (
 
 	// DeleteTopic removes a topic and its records (protocol key 20).
 	// Codes: UnknownTopicOrPartition, InvalidTopic for an internal topic.
+	//wire:20 runs
 	DeleteTopic struct{ Name string }
 
 	// CreatePartitions raises a topic's partition count (protocol key 37).
 	// Codes: UnknownTopicOrPartition, InvalidPartitions when Count does not grow,
 	// InvalidReplicaAssignment.
+	//wire:37 runs
 	CreatePartitions struct {
 		Name     string
 		Count    int32     // the new total
@@ -47,6 +50,7 @@ type (
 	DescribeConfigs struct{ Topic string }
 
 	// Metadata describes topics (protocol key 3). Body: *MetadataReply.
+	//wire:3 tabs
 	Metadata struct {
 		All    bool     // every topic; Names is not read
 		Names  []string // an unknown name is answered with its own code
@@ -62,12 +66,13 @@ type (
 	// producer id OutOfOrderSequenceNumber, InvalidProducerEpoch, InvalidTxnState; in a
 	// transaction what AddPartitionsToTxn answers. A batch that is one of the producer's
 	// last five is acknowledged again with its old offset.
+	//wire:0 tabs
 	Produce struct {
 		Topic     TopicID
 		Partition Partition
 		Acks      int16 // 0, 1 or -1 (all)
 		Batch     []byte
-		Keep      bool  // Batch is the engine's from now on: a large one is not copied
+		Keep      bool  `wire:"-"` // Batch is the engine's from now on: a large one is not copied
 		TimeoutMs int32 // how long acks=all may wait for the ISR; 0 is 30 s
 		// TransactionalID of a transactional producer.
 		TransactionalID string
@@ -79,6 +84,7 @@ type (
 
 	// Fetch reads record batches (protocol key 1). It waits until MinBytes are
 	// there or MaxWaitMs have passed. Body: *FetchReply.
+	//wire:1 tabs
 	Fetch struct {
 		Parts     []FetchPart // kept while delayed
 		MinBytes  int32
@@ -86,8 +92,8 @@ type (
 		MaxWaitMs int32
 		Committed bool // isolation.level=read_committed
 		// On reads on behind Records, into FetchedPart.More: the log lies in pieces.
-		On   bool
-		Into *FetchReply // the reply's body, to be written over; nil: a new one
+		On   bool        `wire:"-"`
+		Into *FetchReply `wire:"-"` // the reply's body, to be written over; nil: a new one
 		Rack string      // client.rack: a follower in it may be preferred (KIP-392)
 	}
 
@@ -107,6 +113,7 @@ type (
 
 	// ListOffsets finds an offset by time (protocol key 2). Reply.Offset is the
 	// offset or -1, Reply.At the timestamp or -1; no body.
+	//wire:2 tabs
 	ListOffsets struct {
 		Topic     TopicID
 		Partition Partition
@@ -121,6 +128,7 @@ type (
 
 	// JoinGroup enters or re-enters a classic group (protocol key 11). It waits
 	// until the rebalance's join phase ends. Body: *JoinGroupReply.
+	//wire:11 tabs
 	JoinGroup struct {
 		Group              string
 		Member             string // empty for a new member
@@ -145,6 +153,7 @@ type (
 	}
 
 	// SyncGroup hands out or waits for assignments (protocol key 14). Body: *SyncGroupReply.
+	//wire:14 tabs
 	SyncGroup struct {
 		Group        string
 		Member       string
@@ -162,6 +171,7 @@ type (
 	}
 
 	// Heartbeat keeps a member's session alive (protocol key 12). No body.
+	//wire:12 tabs
 	Heartbeat struct {
 		Group      string
 		Member     string
@@ -170,6 +180,7 @@ type (
 	}
 
 	// LeaveGroup takes members out of a group (protocol key 13). Body: *LeaveGroupReply.
+	//wire:13 tabs
 	LeaveGroup struct {
 		Group   string
 		Members []LeavingMember
@@ -185,6 +196,7 @@ type (
 	// OffsetCommit stores committed offsets (protocol key 8). Body: *OffsetCommitReply;
 	// a code about the whole group is also that of the reply.
 	// Generation -1 with an empty member is a client outside group management.
+	//wire:8 tabs
 	OffsetCommit struct {
 		Group      string
 		Member     string
@@ -207,10 +219,12 @@ type (
 	}
 
 	// OffsetFetch reads committed offsets (protocol key 9). Body: *OffsetFetchReply.
+	//wire:9 tabs
 	OffsetFetch struct {
 		Group string
-		// Member and Epoch, from version 9 on, are of a member of a consumer group; without
-		// a member nothing is checked. Codes: UnknownMemberID, StaleMemberEpoch.
+		// Member and Epoch come from version 9 on. Only a consumer group of KIP-848 checks them, and
+		// only if Member is given (ConsumerGroup.validateOffsetFetch). Codes: UnknownMemberID,
+		// StaleMemberEpoch; IllegalGeneration for a member that speaks the classic protocol.
 		Member     string
 		Epoch      int32
 		All        bool // every partition with a committed offset
@@ -221,6 +235,7 @@ type (
 	}
 
 	// DescribeGroups shows groups whole (protocol key 15). Body: *DescribeGroupsReply.
+	//wire:15 tabs
 	DescribeGroups struct{ Groups []string }
 
 	// ListGroups lists groups (protocol key 16). Body: *ListGroupsReply.
@@ -235,6 +250,7 @@ type (
 	// Disconnect ends a session: its delayed requests are dropped. Members of
 	// groups are not touched: as in Kafka only a leave or a timeout removes them.
 	// There is no reply.
+	//wire:255 runs
 	Disconnect struct{}
 )
 

@@ -19,6 +19,7 @@ type (
 
 	// Authenticate says who a session is, once SASL or TLS has proved it. A session that
 	// never says so is User:ANONYMOUS. There is no protocol key: brokers do this themselves.
+	//wire:36 runs
 	Authenticate struct {
 		Principal string // User:alice
 		Host      string
@@ -74,7 +75,3 @@ type (
 	// DescribeQuotasReply lists quotas in a fixed order.
 	DescribeQuotasReply struct{ Entries []Quota }
 )
-
-func (*DeleteACLsReply) body()     {}
-func (*DescribeACLsReply) body()   {}
-func (*DescribeQuotasReply) body() {}

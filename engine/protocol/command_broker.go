@@ -31,6 +31,7 @@ type (
 
 	// OffsetForLeaderEpoch finds where an epoch ends in the leader's log (protocol key
 	// 23). Body: *OffsetForLeaderEpochReply. Codes: FencedLeaderEpoch, UnknownLeaderEpoch.
+	//wire:23 tabs
 	OffsetForLeaderEpoch struct {
 		Topic      TopicID
 		Partition  Partition
@@ -133,6 +134,7 @@ type (
 
 	// OffsetForLeaderEpochReply is the end of the largest epoch that is not larger than
 	// the one asked for; -1 and -1 when there is none.
+	//wire:23 tabs
 	OffsetForLeaderEpochReply struct {
 		Epoch int32
 		End   Offset
@@ -151,12 +153,6 @@ type (
 	}
 )
 
-func (*ElectLeadersReply) body()         {}
-func (*AlterReassignmentsReply) body()   {}
-func (*ListReassignmentsReply) body()    {}
-func (*OffsetForLeaderEpochReply) body() {}
-func (*DescribeClusterReply) body()      {}
-
 type (
 	// DescribeLogDirs says how much the broker that it is sent to holds of each partition
 	// (protocol key 35); without a broker, the controller. Body: *DescribeLogDirsReply.
@@ -173,5 +169,3 @@ type (
 		Lag       int64 // how many offsets its log ends before the high watermark
 	}
 )
-
-func (*DescribeLogDirsReply) body() {}

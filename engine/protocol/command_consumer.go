@@ -5,6 +5,7 @@ type (
 	// ConsumerGroupHeartbeat joins, stays in and leaves a consumer group (protocol key
 	// 68). Body: *ConsumerGroupHeartbeatReply. Codes: UnknownMemberID, FencedMemberEpoch,
 	// UnreleasedInstanceID, UnsupportedAssignor, GroupMaxSizeReached, InvalidRegularExpression.
+	//wire:68 tabs
 	ConsumerGroupHeartbeat struct {
 		Group              string
 		Member             string // made by the client from version 1 on
@@ -31,10 +32,12 @@ type (
 
 	// ConsumerGroupDescribe shows groups of KIP-848 (protocol key 69). Body:
 	// *ConsumerGroupDescribeReply.
+	//wire:69 tabs
 	ConsumerGroupDescribe struct{ Groups []string }
 
 	// ShareGroupHeartbeat joins, stays in and leaves a share group (protocol key 76).
 	// Body: *ConsumerGroupHeartbeatReply.
+	//wire:76 tabs
 	ShareGroupHeartbeat struct {
 		Group    string
 		Member   string
@@ -61,6 +64,7 @@ type (
 
 	// ShareFetch acquires records (protocol key 78), after it has taken the
 	// acknowledgements that come with it. Body: *ShareFetchReply.
+	//wire:78 tabs
 	ShareFetch struct {
 		Group        string
 		Member       string
@@ -90,6 +94,7 @@ type (
 	// ShareAcknowledge settles records without fetching (protocol key 79). Body:
 	// *ShareAcknowledgeReply. Codes of a partition: InvalidRecordState,
 	// InvalidShareSessionEpoch, ShareSessionNotFound.
+	//wire:79 tabs
 	ShareAcknowledge struct {
 		Group        string
 		Member       string
@@ -99,6 +104,7 @@ type (
 
 	// ShareGroupDescribe shows share groups (protocol key 77). Body:
 	// *ConsumerGroupDescribeReply.
+	//wire:77 tabs
 	ShareGroupDescribe struct{ Groups []string }
 )
 
@@ -116,6 +122,7 @@ const (
 
 type (
 	// ConsumerGroupHeartbeatReply tells a member where it stands.
+	//wire:68 tabs
 	ConsumerGroupHeartbeatReply struct {
 		Member              string
 		Epoch               int32
@@ -125,6 +132,7 @@ type (
 	}
 
 	// ConsumerGroupDescribeReply has one entry for each group, in the order asked.
+	//wire:69 tabs
 	ConsumerGroupDescribeReply struct{ Groups []ConsumerGroupDescription }
 
 	// ConsumerGroupDescription is one group.
@@ -154,6 +162,7 @@ type (
 	}
 
 	// ShareFetchReply has one entry for each partition that has something to say.
+	//wire:78 tabs
 	ShareFetchReply struct {
 		Parts         []SharedPart
 		LockTimeoutMs int32
@@ -177,16 +186,12 @@ type (
 	}
 
 	// ShareAcknowledgeReply has one code for each partition, in the order asked.
+	//wire:79 tabs
 	ShareAcknowledgeReply struct {
 		Codes         []Code
 		LockTimeoutMs int32 // of locks that begin now, renewed ones too
 	}
 )
-
-func (*ConsumerGroupHeartbeatReply) body() {}
-func (*ConsumerGroupDescribeReply) body()  {}
-func (*ShareFetchReply) body()             {}
-func (*ShareAcknowledgeReply) body()       {}
 
 type (
 	// DescribeShareOffsets tells where a share group stands (protocol key 90). Body:
@@ -196,6 +201,7 @@ type (
 	// AlterShareOffsets has a share group without members begin again at other offsets (protocol key 91);
 	// one that is not there is made. -1 is as if it had never read the partition. Body: *CodesReply, a
 	// code for each offset. Codes: NonEmptyGroup, GroupIDNotFound for a group of another kind.
+	//wire:91 runs
 	AlterShareOffsets struct {
 		Group   string
 		Offsets []CommitOffset // Topic, Partition and Offset
@@ -222,8 +228,6 @@ type (
 		Lag         int64 // readable records that are not done with (KIP-1226); -1 with Start
 	}
 )
-
-func (*ShareOffsetsReply) body() {}
 
 // TypeAt is how the record at an offset, First to Last, is settled.
 func (a *ShareAck) TypeAt(o Offset) AckType {

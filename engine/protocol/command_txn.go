@@ -4,6 +4,7 @@ package protocol
 type (
 	// FindCoordinator asks which broker coordinates a group or a transactional id
 	// (protocol key 10). Body: *FindCoordinatorReply. Codes: CoordinatorNotAvailable.
+	//wire:10 tabs
 	FindCoordinator struct {
 		Key           string
 		Transactional bool
@@ -13,6 +14,7 @@ type (
 	// TransactionalID it is only idempotent. With one it ends what an earlier producer of
 	// that id left open, and fences it. Body: *InitProducerIDReply. Codes:
 	// InvalidTransactionTimeout, ConcurrentTransactions, ProducerFenced.
+	//wire:22 runs
 	InitProducerID struct {
 		TransactionalID string
 		Transactional   bool  // a TransactionalID was given; an empty one is then InvalidRequest
@@ -24,6 +26,7 @@ type (
 	// AddPartitionsToTxn enlists partitions (protocol key 24). Body: *CodesReply, one for
 	// each partition. Codes: InvalidProducerIDMapping, ProducerFenced,
 	// ConcurrentTransactions, OperationNotAttempted.
+	//wire:24 runs
 	AddPartitionsToTxn struct {
 		TransactionalID string
 		ProducerID      int64
@@ -35,6 +38,7 @@ type (
 	}
 
 	// AddOffsetsToTxn enlists a group's offsets (protocol key 25).
+	//wire:25 runs
 	AddOffsetsToTxn struct {
 		TransactionalID string
 		ProducerID      int64
@@ -44,6 +48,7 @@ type (
 
 	// EndTxn commits or aborts (protocol key 26). Body: *EndTxnReply. From version 5 the
 	// epoch is raised with each transaction (KIP-890). Version 0 stands for 5.
+	//wire:26 runs
 	EndTxn struct {
 		TransactionalID string
 		ProducerID      int64
@@ -54,6 +59,7 @@ type (
 
 	// TxnOffsetCommit stores offsets that become visible when the transaction commits
 	// (protocol key 28). Body: *OffsetCommitReply.
+	//wire:28 runs
 	TxnOffsetCommit struct {
 		TransactionalID string
 		Group           string
@@ -90,6 +96,7 @@ type (
 
 type (
 	// FindCoordinatorReply names a broker.
+	//wire:10 tabs
 	FindCoordinatorReply struct{ Broker int32 }
 
 	// InitProducerIDReply is what the producer writes into its batches.
@@ -145,11 +152,3 @@ type (
 		State           string
 	}
 )
-
-func (*FindCoordinatorReply) body()      {}
-func (*InitProducerIDReply) body()       {}
-func (*CodesReply) body()                {}
-func (*EndTxnReply) body()               {}
-func (*DescribeProducersReply) body()    {}
-func (*DescribeTransactionsReply) body() {}
-func (*ListTransactionsReply) body()     {}

@@ -2,6 +2,19 @@
 // with Kafka's error codes, and the events that tell what happens. It knows nothing of the cluster
 // itself, so neither can who only imports this.
 //
-// A new command has a type in command_*.go, a method in Handler, and its facts in about.go. Without
-// them it does not build, and neither does the engine before it handles the command.
+// # One description of each message
+//
+// A message is described by its struct and nowhere else. A command is a struct with a method about
+// (about.go). The body of a reply is a struct whose name ends in Reply. From the structs "make generate"
+// writes the Handler (dispatch.go), the sizes (sizes.go) and the codec (package codec).
+//
+// A message that leaves the process ends its comment with one of two lines, in which the number is
+// Kafka's protocol key:
+//
+//   - "//wire:8 tabs": consumers in tabs send this command, or get this reply. Saved runs can contain
+//     the command too.
+//   - "//wire:19 runs": only saved runs contain this command. No tab can send it.
+//
+// A field that never leaves the process has the tag `wire:"-"`. A change to any other field of such a
+// message changes a version in package codec, so old tabs and old runs are refused, not misread.
 package protocol

@@ -7,7 +7,7 @@ import (
 
 // A Reply answers one command. It is lent until Advance.
 type Reply struct {
-	To     Session
+	To     Session `wire:"-"` // a tab's connection says whom the reply is for
 	Token  Token
 	Code   Code
 	Offset Offset // Produce: base offset; ListOffsets: the offset found
@@ -15,10 +15,10 @@ type Reply struct {
 	// ThrottleMs is how long the client is over its quota (KIP-124).
 	ThrottleMs int32
 	Reason     string // what is wrong in Kafka's words, where the code alone does not say; often empty
-	Body       Body   // nil where the command's comment names none
+	Body       Body   `wire:"-"` // nil where the command's comment names none; the codec writes it by its key
 }
 
-// Body is the sealed set of reply bodies below, as pointers.
+// Body is the sealed set of reply bodies: pointers to the structs whose names end in Reply.
 type Body interface{ body() }
 
 type (
@@ -35,6 +35,7 @@ type (
 	DescribedConfig = setting.Described
 
 	// MetadataReply describes topics: in the order asked, or by name for All.
+	//wire:3 tabs
 	MetadataReply struct {
 		Topics     []TopicMetadata
 		Brokers    []BrokerMetadata // those that are up, by id
@@ -63,6 +64,7 @@ type (
 	}
 
 	// FetchReply has one entry for each partition of the Fetch, in its order.
+	//wire:1 tabs
 	FetchReply struct{ Parts []FetchedPart }
 
 	// FetchedPart is what one partition gave. Records alias a log segment: they
@@ -75,7 +77,7 @@ type (
 		LastStableOffset Offset
 		LogStartOffset   Offset
 		Records          []byte       // whole record batches
-		More             [][]byte     // and those after them, if Fetch.On
+		More             [][]byte     `wire:"-"` // and those after them, if Fetch.On
 		Aborted          []AbortedTxn // for read_committed: what to leave out
 		Preferred        int32        // KIP-392: the replica to fetch from instead, or 0
 		LeaderEpoch      int32        // with NotLeaderOrFollower: the current one (KIP-951)
@@ -87,6 +89,7 @@ type (
 	AbortedTxn = commitlog.AbortedTxn
 
 	// JoinGroupReply ends the join phase for one member.
+	//wire:11 tabs
 	JoinGroupReply struct {
 		Member         string // the id to use from now on
 		Generation     int32
@@ -105,6 +108,7 @@ type (
 	}
 
 	// SyncGroupReply gives a member its assignment.
+	//wire:14 tabs
 	SyncGroupReply struct {
 		ProtocolType string
 		Protocol     string
@@ -112,6 +116,7 @@ type (
 	}
 
 	// LeaveGroupReply has one entry for each member that asked to leave.
+	//wire:13 tabs
 	LeaveGroupReply struct{ Members []LeftMember }
 
 	// LeftMember says how one leave went.
@@ -122,10 +127,12 @@ type (
 	}
 
 	// OffsetCommitReply has one code for each committed offset, in their order.
+	//wire:8 tabs
 	OffsetCommitReply struct{ Codes []Code }
 
 	// OffsetFetchReply lists committed offsets: in the order asked, or by topic and
 	// partition for All.
+	//wire:9 tabs
 	OffsetFetchReply struct{ Offsets []FetchedOffset }
 
 	// FetchedOffset is one committed offset; Offset is -1 when there is none.
@@ -139,6 +146,7 @@ type (
 	}
 
 	// DescribeGroupsReply has one entry for each group asked about, in that order.
+	//wire:15 tabs
 	DescribeGroupsReply struct{ Groups []DescribedGroup }
 
 	// DescribedGroup is one group. An unknown group is Dead, has no members and has
@@ -178,19 +186,6 @@ type (
 	// DeleteGroupsReply has one code for each group, in the order asked.
 	DeleteGroupsReply struct{ Codes []Code }
 )
-
-func (*CreateTopicReply) body()     {}
-func (*DescribeConfigsReply) body() {}
-func (*MetadataReply) body()        {}
-func (*FetchReply) body()           {}
-func (*JoinGroupReply) body()       {}
-func (*SyncGroupReply) body()       {}
-func (*LeaveGroupReply) body()      {}
-func (*OffsetCommitReply) body()    {}
-func (*OffsetFetchReply) body()     {}
-func (*DescribeGroupsReply) body()  {}
-func (*ListGroupsReply) body()      {}
-func (*DeleteGroupsReply) body()    {}
 
 // RecordBytes returns the size of all record batches in the reply, in bytes.
 func (r *FetchReply) RecordBytes() (n int64) {

@@ -9,3 +9,6 @@ type Request struct {
 	ThrottleMs int32 // how long its session is throttled for it
 	Unserved   Code  // why the broker cannot answer about the group that it is for
 }
+
+// Dispatch calls the method of h that is named like the command.
+func Dispatch(c Command, h Handler, r Request) { c.dispatch(h, r) }

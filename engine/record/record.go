@@ -10,7 +10,6 @@ import (
 	"partita/engine/codec"
 	"partita/engine/protocol"
 	"partita/engine/room"
-	"partita/engine/script"
 	"partita/engine/sim"
 )
 
@@ -18,7 +17,7 @@ import (
 // it: lines, and the commands of tabs and Kafka clients. A page that plays them has the room again, and can go
 // to any instant of it. A run's file is text:
 //
-//	partita run 1
+//	partita run 2-1a2b3c4d           the version of the format; see room.RunMark
 //	seed=7 date=1766336625000 …      what its cluster is made of; see head
 //	0 topic create orders partitions=6        a line, so many milliseconds after the one before
 //	300 !16777216 0 0a1f…            a command: its session, its broker, and its bytes
@@ -74,7 +73,9 @@ func (r *Run) Command(broker int32, from protocol.Session, tok protocol.Token, c
 	if r.ended || onlyAsks(cmd) {
 		return
 	}
-	if r.ended = unsaid(cmd); r.ended {
+	var fits bool
+	if r.bytes, fits = codec.AppendRecorded(r.bytes[:0], cmd); !fits {
+		r.ended = true // presenters seldom change settings and rights with Kafka's tools, so a run cannot contain that
 		return
 	}
 	r.call = strconv.AppendInt(append(r.call[:0], '!'), int64(from), 10)
@@ -84,7 +85,6 @@ func (r *Run) Command(broker int32, from protocol.Session, tok protocol.Token, c
 		r.call = append(r.call, ' ')
 	}
 	r.call = append(strconv.AppendInt(r.call, int64(broker), 10), ' ')
-	r.bytes = codec.AppendRecorded(r.bytes[:0], cmd)
 	r.call = hex.AppendEncode(r.call, r.bytes)
 	if n, known := r.calls[string(r.call)]; known {
 		r.call = strconv.AppendInt(append(r.call[:0], '#'), int64(n), 10)
@@ -122,16 +122,6 @@ func onlyAsks(cmd protocol.Command) bool {
 	}
 	name := protocol.About(cmd).Name
 	return strings.HasPrefix(name, "Describe") || strings.HasPrefix(name, "List") || strings.HasSuffix(name, "Describe") || strings.HasSuffix(name, "Fetch") && name != "ShareFetch" || name == "OffsetForLeaderEpoch"
-}
-
-// unsaid tells whether a run's file has no words for a command: presenters change settings and rights with
-// Kafka's tools so seldom that the run ends there.
-func unsaid(cmd protocol.Command) bool {
-	switch cmd.(type) {
-	case *protocol.CreateTopic, *protocol.DeleteTopic, *protocol.CreatePartitions:
-		return false
-	}
-	return script.Asks(cmd) != ""
 }
 
 // head says what the cluster of a run is made of.

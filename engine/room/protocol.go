@@ -10,9 +10,9 @@
 //
 // From the page or tab to the room:
 //
-//	ToHello    version uint8, role uint8 (RoleViewer, RoleTab), length uint8, key (so many bytes),
-//	           name text. By its key a tab reaches the members that it joined before it lost
-//	           its connection: KeyLeast to KeyMost random bytes, or none
+//	ToHello    version uint8, role uint8 (RoleViewer, RoleTab), for RoleTab codec.TabVersion uint32,
+//	           length uint8, key (so many bytes), name text. By its key a tab reaches the members that
+//	           it joined before it lost its connection: KeyLeast to KeyMost random bytes, or none
 //	ToScript   number uint32, script text (lines)
 //	ToCommand  token uint64, broker uint8 (0: any), command (codec.AppendCommand): RoleTab only
 //	ToPull     cells uint16 (how many fit on a log), topic text (empty: the room's choice)
@@ -48,10 +48,15 @@
 //	FromKeep     what a presenter's page is to keep of that and to bring back, text; nothing when it is over
 package room
 
-import "errors"
+import (
+	"errors"
 
-// Version of the session protocol; ToHello carries it.
-const Version uint8 = 4
+	"partita/engine/codec"
+)
+
+// Version of the session protocol; ToHello carries it. Raise it when a packet changes. Frames, commands
+// and replies have versions of their own, which follow from their fields.
+const Version uint8 = 5
 
 // MaxPacket bounds a packet from a page or tab, in bytes: a 1 MiB record with room
 // around it.
@@ -98,26 +103,40 @@ type Hello struct {
 	Key, Name string
 }
 
-// ReadHello reads one. The error says why the session must end.
+// ErrOutdated ends the session of a page that was loaded from another version of the server. The page
+// shows it behind its own advice to reload.
+var ErrOutdated = errors.New("the server has been updated since you opened this page")
+
+// ReadHello reads the body of a ToHello packet. The error says why the session must end.
 func ReadHello(body []byte) (h Hello, err error) {
+	if len(body) == 0 || body[0] != Version {
+		return h, ErrOutdated
+	}
+	at := 2 // where the key's length stands
+	if len(body) > 1 && body[1] == RoleTab {
+		at += 4
+	}
 	switch {
-	case len(body) == 0 || body[0] != Version:
-		return h, errors.New("this page speaks another version of the session protocol: reload it")
-	case len(body) < 3 || len(body) < 3+int(body[2]):
+	case len(body) <= at || len(body) <= at+int(body[at]):
 		return h, errors.New("a hello that is too short")
 	case body[1] > RoleTab:
 		return h, errors.New("a hello with an unknown role")
-	case body[2] != 0 && (body[2] < KeyLeast || body[2] > KeyMost):
+	case body[1] == RoleTab && readUint32(body[2:]) != codec.TabVersion:
+		return h, ErrOutdated
+	case body[at] != 0 && (body[at] < KeyLeast || body[at] > KeyMost):
 		return h, errors.New("a key of a tab has 16 to 64 bytes")
 	}
-	end := 3 + int(body[2])
-	return Hello{Role: body[1], Key: string(body[3:end]), Name: string(body[end:])}, nil
+	end := at + 1 + int(body[at])
+	return Hello{Role: body[1], Key: string(body[at+1 : end]), Name: string(body[end:])}, nil
 }
 
 // AppendHello appends a ToHello packet.
 func AppendHello(dst []byte, h Hello) []byte {
-	dst = append(dst, ToHello, Version, h.Role, byte(len(h.Key)))
-	return append(append(dst, h.Key...), h.Name...)
+	dst = append(dst, ToHello, Version, h.Role)
+	if h.Role == RoleTab {
+		dst = appendUint32(dst, codec.TabVersion)
+	}
+	return append(append(append(dst, byte(len(h.Key))), h.Key...), h.Name...)
 }
 
 // Part is part i of a packet that FromPacked has cut, or that it refers to.

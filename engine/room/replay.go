@@ -12,8 +12,13 @@ import (
 	"partita/engine/sim"
 )
 
-// RunMark begins the file of a run that was recorded in a live room: see package record.
-const RunMark = "partita run 1\n"
+// RunMark is the first line of a run that was recorded in a live room: see package record. The first part of
+// the version is changed by hand when the lines of the file change. The second part follows from the fields
+// of the commands.
+const RunMark = runWords + "2-" + codec.RunVersion + "\n"
+
+// runWords begin a run of any version.
+const runWords = "partita run "
 
 // Recorder writes down what comes into a live room: what makes it happen again.
 type Recorder interface {
@@ -57,7 +62,11 @@ type call struct {
 
 // replayOf reads a run's file into what a room of one's own is made from.
 func replayOf(config Config) (Config, error) {
-	lines := strings.Split(strings.TrimSpace(config.Script[len(RunMark):]), "\n")
+	mark, rest, _ := strings.Cut(config.Script, "\n")
+	if strings.TrimSpace(mark)+"\n" != RunMark {
+		return config, sim.Refusal(sim.Words + "This run was saved by another version of Partita, and this version cannot play it. Open it with the version that saved it.")
+	}
+	lines := strings.Split(strings.TrimSpace(rest), "\n")
 	run, at := &replay{}, protocol.Time(-1)
 	wrong := func(line int) (Config, error) {
 		return config, sim.Refusal(sim.Phrase("line ", itoa(int32(line+2)), " of the script: ", sim.Words+"this is no run as Partita saves one"))

@@ -98,7 +98,7 @@ type cachedFrame struct {
 
 // New makes a room and runs its script.
 func New(config Config) (*Room, error) {
-	if !config.Live && strings.HasPrefix(config.Script, RunMark) {
+	if !config.Live && strings.HasPrefix(config.Script, runWords) {
 		var err error
 		if config, err = replayOf(config); err != nil {
 			return nil, err

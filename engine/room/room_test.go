@@ -241,7 +241,7 @@ func TestPacketsThatBreakTheProtocol(t *testing.T) {
 		"short pull":       {hello, {room.ToPull, 1}},
 		"short script":     {hello, {room.ToScript, 1}},
 		"viewer's command": {hello, {room.ToCommand, 1, 2, 3, 4, 5, 6, 7, 8, 9}},
-		"garbage command":  {{room.ToHello, room.Version, room.RoleTab, 0}, {room.ToCommand, 1, 2, 3, 4, 5, 6, 7, 8, 255, 255}},
+		"garbage command":  {room.AppendHello(nil, room.Hello{Role: room.RoleTab}), {room.ToCommand, 1, 2, 3, 4, 5, 6, 7, 8, 255, 255}},
 		"too long":         {hello, make([]byte, room.MaxPacket+1)},
 	} {
 		s := h.r.Open(room.Visitor{Host: "test"})
@@ -342,8 +342,8 @@ func TestPlaygroundClock(t *testing.T) {
 }
 
 func FuzzReceive(f *testing.F) {
-	f.Add([]byte{room.ToHello, room.Version, room.RoleTab, 0, 'a'}, []byte{room.ToPull, 24, 0, 'x'})
-	f.Add([]byte{room.ToHello, room.Version, room.RoleTab, 0}, []byte{room.ToCommand, 1, 0, 0, 0, 0, 0, 0, 0, 1, 2, 3})
+	f.Add(room.AppendHello(nil, room.Hello{Role: room.RoleTab, Name: "a"}), []byte{room.ToPull, 24, 0, 'x'})
+	f.Add(room.AppendHello(nil, room.Hello{Role: room.RoleTab}), []byte{room.ToCommand, 1, 0, 0, 0, 0, 0, 0, 0, 1, 2, 3})
 	f.Add([]byte{room.ToHello, room.Version, room.RoleViewer, 0}, append([]byte{room.ToScript, 1, 0, 0, 0}, "consumer add c1 topics=orders group=g"...))
 	f.Add([]byte{}, []byte{room.ToBye})
 	f.Fuzz(func(t *testing.T, first, second []byte) {

@@ -65,7 +65,7 @@ func TestRightsOfCommands(t *testing.T) {
 		name := strings.TrimPrefix(fmt.Sprintf("%T", cmd), "*protocol.")
 		seen += name + " "
 		if (Asks(cmd) == "") != protocol.About(cmd).Participants {
-			t.Errorf("%s is told as %q", name, Asks(cmd))
+			t.Errorf("%s is told as %q. Asks in engine/script/rights.go needs a case for exactly the commands that are not for participants", name, Asks(cmd))
 		}
 		if !protocol.About(cmd).Participants && fromPages(cmd) {
 			t.Errorf("any page can send %s", name)
@@ -79,7 +79,7 @@ func TestRightsOfCommands(t *testing.T) {
 	}
 	for m := range reflect.TypeFor[protocol.Handler]().Methods() {
 		if !strings.Contains(seen, " "+m.Name+" ") {
-			t.Errorf("nobody has looked at who may have %s done: a request of clients is asked above, what is done to machines is in the list machines", m.Name)
+			t.Errorf("no test says who is allowed to send %s. In engine/script/rights_test.go, add an example to commands, or the name to machines if no client can send it", m.Name)
 		}
 	}
 }

@@ -1,6 +1,11 @@
 package e2e
 
-import "testing"
+import (
+	"strconv"
+	"testing"
+
+	"partita/engine/room"
+)
 
 // TestPackedFrames: in a crowd frames come packed, and the browser draws them as before.
 func TestPackedFrames(t *testing.T) {
@@ -16,7 +21,7 @@ func TestPackedFrames(t *testing.T) {
 		await Promise.all(sockets.map((s) => new Promise((resolve, reject) => {
 			s.binaryType = "arraybuffer";
 			s.onerror = reject;
-			s.onopen = () => s.send(new Uint8Array([1, 4, 0, 0]));
+			s.onopen = () => s.send(new Uint8Array([1, `+strconv.Itoa(int(room.Version))+`, 0, 0]));
 			s.onmessage = () => resolve();
 		})));
 		self.crowd = sockets;

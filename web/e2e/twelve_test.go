@@ -133,7 +133,7 @@ const wreck = `(async (step) => {
 		const socket = new WebSocket("ws://" + location.host + "/room/main/socket");
 		await new Promise((open) => (socket.onopen = open));
 		const key = text.encode("a key that I made up " + (100 + i));
-		socket.send(new Uint8Array([1, %d, 1, key.length, ...key]));
+		socket.send(new Uint8Array([...%s, key.length, ...key]));
 		socket.send(new Uint8Array([9, ...text.encode("back\n{}")]));
 		socket.send(new Uint8Array([9, ...text.encode("vote " + step + " 1")]));
 		socket.close(1000);
@@ -194,7 +194,8 @@ func TestTwelveStudents(t *testing.T) {
 	reloads.tap(2)
 	c.agree("vote")
 	var heard []string
-	wrecker.eval(&heard, fmt.Sprintf(wreck, room.Version))
+	hello := room.AppendHello(nil, room.Hello{Role: room.RoleTab}) // its last byte is the length of the key
+	wrecker.eval(&heard, fmt.Sprintf(wreck, strings.ReplaceAll(fmt.Sprint(hello[:len(hello)-1]), " ", ",")))
 	if len(heard) > 0 {
 		t.Errorf("he is told %q", heard)
 	}

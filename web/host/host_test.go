@@ -67,7 +67,7 @@ func enter(t *testing.T, h *Host, role uint8) *guestPeer {
 	if p.s, err = h.Open(p, room.Visitor{Host: "/test"}); err != nil {
 		t.Fatal(err)
 	}
-	p.give(t, room.ToHello, room.Version, role, 0)
+	p.give(t, room.AppendHello(nil, room.Hello{Role: role})...)
 	return p
 }
 

@@ -1,10 +1,6 @@
 package kafka
 
-import (
-	"reflect"
-
-	"partita/engine/protocol"
-)
+import "partita/engine/protocol"
 
 // An answer is budgeted before it is built. Every request but an ordinary Produce or Fetch, which
 // are bounded by themselves, comes by here, so an API that is added has the rule without a word
@@ -78,7 +74,7 @@ func (c *call) count() {
 		if r.Body == nil {
 			continue
 		}
-		size := copiesOfReply * sizeOf(reflect.ValueOf(r.Body))
+		size := copiesOfReply * int(protocol.SizeOfBody(r.Body))
 		if _, records := r.Body.(*protocol.ShareFetchReply); !records && size > answerEach && c.weight+size > answerMost {
 			if !c.full {
 				c.server.rooms.Refused("large answers")
@@ -95,31 +91,6 @@ func (c *call) count() {
 // refuse answers a command without the engine.
 func (c *call) refuse(r *protocol.Reply) {
 	*r = protocol.Reply{Token: max(1, r.Token), Code: protocol.PolicyViolation, Reason: tooMuch, Offset: -1, At: -1}
-}
-
-// sizeOf is what a value takes in memory beyond itself, with all that it refers to, in bytes.
-func sizeOf(v reflect.Value) (size int) {
-	switch v.Kind() {
-	case reflect.Pointer, reflect.Interface:
-		if !v.IsNil() {
-			size = int(v.Elem().Type().Size()) + sizeOf(v.Elem())
-		}
-	case reflect.String:
-		size = v.Len()
-	case reflect.Slice:
-		size = v.Len() * int(v.Type().Elem().Size())
-		if kind := v.Type().Elem().Kind(); kind < reflect.Array { // numbers
-			return size
-		}
-		for i := range v.Len() {
-			size += sizeOf(v.Index(i))
-		}
-	case reflect.Struct:
-		for i := range v.NumField() {
-			size += sizeOf(v.Field(i))
-		}
-	}
-	return size
 }
 
 // once keeps the first of those in a list that are about the same thing, which key names.

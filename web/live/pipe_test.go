@@ -101,7 +101,7 @@ func (c *socketClient) send(packet ...byte) {
 
 func (c *socketClient) hello(role uint8, name string) {
 	c.t.Helper()
-	c.send(append([]byte{room.ToHello, room.Version, role, 0}, name...)...)
+	c.send(room.AppendHello(nil, room.Hello{Role: role, Name: name})...)
 	if got := c.read(room.FromWelcome); len(got) < 13 {
 		c.t.Fatalf("a welcome of %d bytes", len(got))
 	}

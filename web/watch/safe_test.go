@@ -119,7 +119,7 @@ func TestParticipants(t *testing.T) {
 			t.Errorf("packet %d: %v", packet[0], err)
 		}
 	}
-	if err := w.outside.Receive(id, []byte{room.ToHello, room.Version, room.RoleTab, 0}); err != ErrNoSeats {
+	if err := w.outside.Receive(id, room.AppendHello(nil, room.Hello{Role: room.RoleTab})); err != ErrNoSeats {
 		t.Errorf("a seat: %v", err)
 	}
 }

@@ -54,7 +54,7 @@ export const Standing = {
   /** Watcher looks at a real cluster, where nobody may change anything. */
   watcher: 3,
 } as const;
-export const protocolVersion = 4;
+export const protocolVersion = 5;
 /** Keeps a phrase's words and arguments apart: engine/sim/phrase.go. */
 export const phraseMark = 1;
 export const argMark = 2;

@@ -2,7 +2,7 @@
 // then fields, little-endian.
 
 import { translate } from "../lang/sentences.ts";
-import { protocolVersion, To } from "../shared/constants.ts";
+import { protocolVersion, Role, To } from "../shared/constants.ts";
 
 /** What became of one line of a script. */
 export interface LineResult {
@@ -29,12 +29,9 @@ function packet(type: number, fixed: number, text: string): { bytes: Uint8Array;
   return { bytes, view: new DataView(bytes.buffer) };
 }
 
-/** The greeting of a page that has no key; a seat greets with its own (engine/room/protocol.go). */
-export function helloPacket(role: number, name = ""): Uint8Array {
-  const { bytes } = packet(To.hello, 3, name);
-  bytes[1] = protocolVersion;
-  bytes[2] = role;
-  return bytes;
+/** The hello of a viewer. A seat's hello is made in Go (engine/room/protocol.go). */
+export function helloPacket(): Uint8Array {
+  return Uint8Array.of(To.hello, protocolVersion, Role.viewer, 0);
 }
 
 export function scriptPacket(number: number, lines: string): Uint8Array {

@@ -1,5 +1,5 @@
 import { words } from "../lang/source.ts";
-import { From, Role } from "../shared/constants.ts";
+import { From } from "../shared/constants.ts";
 import type { Frame, Note } from "./frame.ts";
 import {
   askPacket,
@@ -133,7 +133,7 @@ export class Session {
     this.state = state;
     this.pulled = false;
     if (state.kind === "open") {
-      this.source.send(helloPacket(Role.viewer));
+      this.source.send(helloPacket());
       this.pull();
     } else {
       for (const resolve of this.waiting.values()) {

@@ -43,7 +43,7 @@ func Enter(t testing.TB, r Room, role uint8, standing room.Standing, name string
 	if v.id, err = r.Open(v, room.Visitor{Standing: standing}); err != nil {
 		t.Fatal(err)
 	}
-	v.Tell(append([]byte{room.ToHello, room.Version, role, 0}, name...))
+	v.Tell(room.AppendHello(nil, room.Hello{Role: role, Name: name}))
 	return v
 }
 

@@ -1,0 +1,87 @@
+package main
+
+import (
+	"fmt"
+	"go/format"
+	"go/types"
+	"strings"
+)
+
+// dispatch returns engine/protocol/dispatch.go: the Handler, and the methods that make a struct a
+// Command or a Body.
+func (all *messages) dispatch() ([]byte, error) {
+	t := source{}
+	t.line("%s\n\npackage protocol\n", head("the structs of this package"))
+	t.line("// A Handler does what commands ask for. The engine is the only Handler. It needs a method for each")
+	t.line("// command, named like the command, so a command that nobody handles does not build.")
+	t.line("type Handler interface {")
+	for _, m := range all.commands {
+		t.line("%s(*%[1]s, Request)", m.Name())
+	}
+	t.line("}\n")
+	for _, m := range all.commands {
+		t.line("func (c *%s) dispatch(h Handler, r Request) { h.%[1]s(c, r) }", m.Name())
+	}
+	t.line("")
+	for _, m := range all.bodies {
+		t.line("func (*%s) body() {}", m.Name())
+	}
+	return format.Source(t.text)
+}
+
+// wordSizes are those of a 64-bit machine and of WebAssembly. They are written into the generated
+// file as numbers, so that a cluster weighs the same on every machine.
+var wordSizes = types.SizesFor("gc", "amd64")
+
+// sizes returns engine/protocol/sizes.go: how much memory each message takes.
+func (all *messages) sizes() ([]byte, error) {
+	t := source{}
+	t.line("%s\n\npackage protocol", head("the structs of this package"))
+	for _, f := range []struct {
+		of, what string
+		list     []message
+	}{{"Command", "command", all.commands}, {"Body", "reply's body", all.bodies}} {
+		t.line("\n// SizeOf%s returns how much memory a %s takes, in bytes: its struct, and the", f.of, f.what)
+		t.line("// lengths of its texts and lists. Memory behind a pointer is only lent, and does not count.")
+		t.line("func SizeOf%s(m %[1]s) int64 {\nn := 0\nswitch m := m.(type) {", f.of)
+		for _, m := range f.list {
+			t.line("case *%s:", m.Name())
+			sum, loops, err := weigh("m", m.Type(), 0)
+			if err != nil {
+				return nil, fmt.Errorf("protocol.%s: %w", m.Name(), err)
+			}
+			t.line("n = %s%s", strings.Join(append([]string{fmt.Sprint(wordSizes.Sizeof(m.Type()))}, sum...), " + "), loops)
+		}
+		t.line("}\nreturn int64(n)\n}")
+	}
+	return format.Source(t.text)
+}
+
+// weigh returns the code that counts the memory to which a value refers: terms of a sum, and loops
+// that add to n. depth is the number of loops around the value.
+func weigh(value string, t types.Type, depth int) (sum []string, loops string, err error) {
+	switch t := t.Underlying().(type) {
+	case *types.Pointer: // only lent
+	case *types.Basic:
+		if t.Kind() == types.String {
+			sum = []string{"len(" + value + ")"}
+		}
+	case *types.Struct:
+		for f := range t.Fields() {
+			s, l, err := weigh(value+"."+f.Name(), f.Type(), depth)
+			if err != nil {
+				return nil, "", err
+			}
+			sum, loops = append(sum, s...), loops+l
+		}
+	case *types.Slice:
+		i := string(rune('i' + depth))
+		if sum, loops, err = weigh(value+"["+i+"]", t.Elem(), depth+1); len(sum) > 0 {
+			loops = fmt.Sprintf("\nfor %s := range %s {\nn += %s%s\n}", i, value, strings.Join(sum, " + "), loops)
+		}
+		sum = []string{strings.TrimPrefix(fmt.Sprintf("%d*len(%s)", wordSizes.Sizeof(t.Elem()), value), "1*")}
+	default:
+		err = fmt.Errorf("the size of %s cannot be counted. Use a number, a text, a struct, or a list of these", value)
+	}
+	return sum, loops, err
+}

@@ -1,0 +1,74 @@
+package room_test
+
+import (
+	"bytes"
+	"errors"
+	"reflect"
+	"strings"
+	"testing"
+
+	"partita/engine/codec"
+	"partita/engine/protocol"
+	"partita/engine/record"
+	"partita/engine/room"
+	"partita/engine/sim"
+)
+
+// TestOldRunsAreRefused: a run of another version is neither played wrongly nor taken for a script.
+func TestOldRunsAreRefused(t *testing.T) {
+	h := newHall(t)
+	h.sits(student, "a", "Hana")
+	h.run(2000)
+	pieces, _, _ := h.record.File()
+	file := string(bytes.Join(pieces, nil))
+	opened(t, []byte(file))
+	for _, old := range []string{
+		strings.Replace(file, room.RunMark, "partita run 1\n", 1),
+		strings.Replace(file, codec.RunVersion, "00000000", 1),
+		"partita run 1",
+	} {
+		if _, err := room.New(room.Config{Script: old}); err == nil || !strings.Contains(err.Error(), "saved by another version of Partita") {
+			t.Errorf("%.30q: %v", old, err)
+		}
+	}
+}
+
+// TestOldTabsAreRefused: a tab whose commands have other fields is told so before it sends a command.
+func TestOldTabsAreRefused(t *testing.T) {
+	want := room.Hello{Role: room.RoleTab, Key: "a key of sixteen", Name: "Hana"}
+	hello := room.AppendHello(nil, want)[1:]
+	if got, err := room.ReadHello(hello); err != nil || got != want {
+		t.Fatalf("a hello of this version is read as %+v, %v", got, err)
+	}
+	for n := range len(hello) - len(want.Name) {
+		if _, err := room.ReadHello(hello[:n]); err == nil {
+			t.Errorf("the first %d bytes of a hello are accepted", n)
+		}
+	}
+	otherFields := bytes.Clone(hello)
+	otherFields[5]++
+	for _, old := range [][]byte{otherFields, {4, room.RoleTab, 0, 'H'}} {
+		if _, err := room.ReadHello(old); !errors.Is(err, room.ErrOutdated) {
+			t.Errorf("%v: %v", old, err)
+		}
+	}
+}
+
+// TestEveryCommandHasItsPlace: a room knows whom each command of a tab speaks for, and nothing that a
+// participant sends ends the recording of a run.
+func TestEveryCommandHasItsPlace(t *testing.T) {
+	for m := range reflect.TypeFor[protocol.Handler]().Methods() {
+		cmd := reflect.New(m.Type.In(0).Elem()).Interface().(protocol.Command)
+		encoded, _ := codec.AppendRecorded(nil, cmd)
+		_, err := codec.DecodeCommand(encoded)
+		if _, _, known := room.Speaks(cmd); known != (err == nil) {
+			t.Errorf("%s needs both or neither: a line //wire:KEY tabs above its struct, and a case in Speaks (engine/room/tab.go)", m.Name)
+		}
+		var run record.Run
+		run.Begin(sim.New(sim.Config{}), "main")
+		run.Command(0, sim.ExternalBase, 1, cmd)
+		if pieces, _, _ := run.File(); protocol.About(cmd).Participants && !bytes.HasSuffix(bytes.Join(pieces, nil), []byte(" .\n")) {
+			t.Errorf("a participant's %s ends the recording of a run. Write //wire:KEY runs above its struct, and run make generate", m.Name)
+		}
+	}
+}
