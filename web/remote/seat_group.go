@@ -97,7 +97,7 @@ func (s *Seat) beat(ctx context.Context, broker int32, c *protocol.ConsumerGroup
 		q.SubscribedTopicNames = append([]string{}, c.Topics...)
 	}
 	if c.Matching {
-		q.SubscribedTopicRegex = optional(c.Regex)
+		q.SubscribedTopicRegex = &c.Regex // an empty expression ends the subscription; null would leave it unchanged
 	}
 	if c.Owns {
 		q.Topics = []kmsg.ConsumerGroupHeartbeatRequestTopic{}

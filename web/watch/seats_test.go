@@ -120,6 +120,35 @@ func TestSeatAsksSideBySide(t *testing.T) {
 	all.Wait()
 }
 
+// TestSeatEndsItsPattern: an empty regular expression ends the subscription by pattern. Sent as null, it
+// would leave the subscription unchanged.
+func TestSeatEndsItsPattern(t *testing.T) {
+	t.Parallel()
+	w := newTwin(t, demo, "topic delete orders\ntopic create places partitions=4")
+	seat, err := w.outside.cluster.Seat("ann", demo.Seats.Group, demo.Seats.Topics)
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer seat.Close()
+	epoch := int32(0)
+	partitions := func(pattern string) (n int) {
+		t.Helper()
+		r := seat.Ask(t.Context(), 0, &protocol.ConsumerGroupHeartbeat{Group: demo.Seats.Group, Member: "ann", Epoch: epoch, RebalanceTimeoutMs: 60_000,
+			Subscribed: true, Matching: true, Regex: pattern, Owns: true})
+		body, ok := r.Body.(*protocol.ConsumerGroupHeartbeatReply)
+		if !ok || r.Code != protocol.None || !body.Assigned {
+			return -1
+		}
+		epoch = body.Epoch
+		for _, topic := range body.Assignment {
+			n += len(topic.Partitions)
+		}
+		return n
+	}
+	watchtest.Until(t, "the pattern brings four partitions", func() bool { return partitions("pla.*") == 4 })
+	watchtest.Until(t, "the partitions are taken away", func() bool { return partitions("") == 0 })
+}
+
 // TestHiddenRecordsComeInTurn: where records are hidden a tab gets one batch at a time, whatever it asks
 // for, since what fits would tell their size. Its partitions take turns.
 func TestHiddenRecordsComeInTurn(t *testing.T) {
