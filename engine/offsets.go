@@ -112,6 +112,22 @@ func (g *group) checkCommit(c *protocol.OffsetCommit, transactional bool) (*memb
 	return m, code
 }
 
+// checkFetch returns why a member is not told the offsets of its group, or None. g can be nil.
+func (g *group) checkFetch(c *protocol.OffsetFetch) protocol.Code {
+	if g == nil || g.kind != protocol.GroupConsumer || c.Member == "" {
+		return protocol.None
+	}
+	switch m := g.member(c.Member); {
+	case m == nil:
+		return protocol.UnknownMemberID
+	case c.Epoch == m.epoch:
+		return protocol.None
+	case m.modern:
+		return protocol.StaleMemberEpoch
+	}
+	return protocol.IllegalGeneration
+}
+
 func (h *handler) OffsetFetch(c *protocol.OffsetFetch, req protocol.Request) {
 	e := (*Engine)(h)
 	body := &protocol.OffsetFetchReply{}
@@ -120,20 +136,9 @@ func (h *handler) OffsetFetch(c *protocol.OffsetFetch, req protocol.Request) {
 		return
 	}
 	g := e.groupNamed(c.Group)
-	if c.Member != "" {
-		m, code := (*member)(nil), protocol.UnknownMemberID
-		if g != nil {
-			m = g.member(c.Member)
-		}
-		if m != nil {
-			if code = protocol.None; m.modern && c.Epoch != m.epoch {
-				code = protocol.StaleMemberEpoch
-			}
-		}
-		if code != protocol.None {
-			e.reply(req, code, body)
-			return
-		}
+	if code := g.checkFetch(c); code != protocol.None {
+		e.reply(req, code, body)
+		return
 	}
 	switch {
 	case !c.All:

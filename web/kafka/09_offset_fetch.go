@@ -23,7 +23,7 @@ func offsetFetch(c *call, q *kmsg.OffsetFetchRequest, a *kmsg.OffsetFetchRespons
 	groups := once(q.Groups, func(g *kmsg.OffsetFetchRequestGroup) string { return g.Group })
 	for i := range groups {
 		g := &groups[i]
-		cmd := &protocol.OffsetFetch{Group: g.Group, All: g.Topics == nil, RequireStable: q.RequireStable}
+		cmd := &protocol.OffsetFetch{Group: g.Group, All: g.Topics == nil, RequireStable: q.RequireStable, Member: text(g.MemberID), Epoch: g.MemberEpoch}
 		out := kmsg.OffsetFetchResponseGroup{Group: g.Group}
 		names := c.named(c.version >= 10, len(g.Topics), func(i int) (string, [16]byte) { return g.Topics[i].Topic, g.Topics[i].TopicID })
 		for j := range g.Topics {

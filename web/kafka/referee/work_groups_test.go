@@ -214,6 +214,13 @@ func (p *play) fetchOffsets(step, group string, topics ...string) {
 	p.do(step, q)
 }
 
+// fetchOffsetsAs notes what a member is told when it asks for all offsets of its group.
+func (p *play) fetchOffsetsAs(step, group, member string, epoch int32) {
+	q := kmsg.NewPtrOffsetFetchRequest()
+	q.Groups = []kmsg.OffsetFetchRequestGroup{{Group: group, MemberID: &member, MemberEpoch: epoch}}
+	p.do(step, q)
+}
+
 // commits are offsets of a group without members.
 func commits(p *play) {
 	p.topic("commits", 2)
@@ -223,6 +230,7 @@ func commits(p *play) {
 	p.commit("with a generation", "commits", "", 3, 1)
 	p.commit("no group", "", "", -1, 1)
 	p.commit("first", "commits", "", -1, 5)
+	p.fetchOffsetsAs("as a member of a classic group", "commits", "m", 3)
 	part := func(q *kmsg.OffsetCommitRequest) *kmsg.OffsetCommitRequestTopicPartition {
 		return &q.Topics[0].Partitions[0]
 	}
