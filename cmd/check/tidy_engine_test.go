@@ -15,7 +15,7 @@ import (
 	"testing"
 )
 
-// source is one package of the engine, parsed and type-checked without its tests.
+// source is one package, parsed and type-checked without its tests.
 type source struct {
 	name  string // "engine/batch"
 	set   *token.FileSet
@@ -34,8 +34,14 @@ func (s *source) check(imports types.Importer) error {
 func engineSources(t *testing.T) []*source {
 	t.Helper()
 	inRoot(t)
+	return sources(t, "./engine/...")
+}
+
+// sources loads the packages that match a pattern, but not what only tests import.
+func sources(t *testing.T, pattern string) []*source {
+	t.Helper()
 	exports := map[string]string{}
-	for _, p := range list(t, nil, "-deps", "-export", "./engine/...") {
+	for _, p := range list(t, nil, "-deps", "-export", pattern) {
 		exports[p.ImportPath] = p.Export
 	}
 	set := token.NewFileSet()
@@ -45,7 +51,7 @@ func engineSources(t *testing.T) []*source {
 		t.Fatal(err)
 	}
 	var all []*source
-	for _, p := range list(t, nil, "./engine/...") {
+	for _, p := range list(t, nil, pattern) {
 		if slices.Contains(testSupport, p.own()) || len(p.GoFiles) == 0 {
 			continue
 		}
@@ -67,7 +73,7 @@ func engineSources(t *testing.T) []*source {
 		all = append(all, s)
 	}
 	if len(all) == 0 {
-		t.Fatal("the engine has no packages")
+		t.Fatal("no package matches", pattern)
 	}
 	return all
 }

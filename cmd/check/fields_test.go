@@ -1,0 +1,121 @@
+package main
+
+import (
+	"go/ast"
+	"go/types"
+	"maps"
+	"path/filepath"
+	"slices"
+	"strings"
+	"testing"
+)
+
+// translators copy between the structs of engine/protocol and Kafka's own messages. They are written by
+// hand, so a new field is easily forgotten there. left lists the fields and whole structs that a translator
+// leaves out on purpose, under the reason. Fields that never leave the process are not checked.
+var translators = []struct {
+	pkg, files string
+	left       map[string]string
+}{
+	{"web/kafka", "*.go", map[string]string{
+		"the parts of the reply stand in the order of the request": "FetchedPart.Topic FetchedPart.Partition",
+		"Kafka's message has no such field": `DescribedGroup.Generation DescribedGroup.Leader PartitionMetadata.UnknownELR
+			DescribedConfig.Broker DescribedConfig.Kafka DescribedConfig.Min DescribedConfig.Max DescribedConfig.Words`,
+		"no Kafka client is allowed to ask for it": "AlterBrokerConfig.Static Authenticate.Super",
+	}},
+	{"web/remote", "seat*.go", map[string]string{
+		"the seat's connection decides it":                   "JoinGroup.ClientID JoinGroup.Host JoinGroup.Version ConsumerGroupHeartbeat.ClientID ConsumerGroupHeartbeat.Host OffsetCommit.Version",
+		"a seat only consumes, and only in its own group":    "DescribeGroups.Groups ConsumerGroupDescribe.Groups Metadata.Create ListOffsets.As",
+		"a seat is only told how many members its group has": "DescribedGroup.Leader DescribedMember ConsumerMemberDescription",
+		"Kafka's Metadata has no such field":                 "PartitionMetadata.ELR PartitionMetadata.LastELR",
+	}},
+}
+
+// TestEveryFieldIsCopied: a translator that uses a message names each of its fields.
+func TestEveryFieldIsCopied(t *testing.T) {
+	inRoot(t)
+	for _, translator := range translators {
+		named, files := sources(t, "./"+translator.pkg)[0].protocolNames(translator.files)
+		left := strings.Fields(strings.Join(slices.Collect(maps.Values(translator.left)), " "))
+		for of, file := range files {
+			if i := slices.Index(left, of.Name()); i >= 0 {
+				left = slices.Delete(left, i, i+1)
+				continue
+			}
+			fields := of.Type().Underlying().(*types.Struct)
+			for n := range fields.NumFields() {
+				field := fields.Field(n)
+				if named[field] || !field.Exported() || fields.Tag(n) == `wire:"-"` {
+					continue
+				}
+				name := of.Name() + "." + field.Name()
+				if i := slices.Index(left, name); i >= 0 {
+					left = slices.Delete(left, i, i+1)
+				} else {
+					t.Errorf("%s does not copy protocol.%s. Copy it there, or list it with a reason in cmd/check/fields_test.go", file, name)
+				}
+			}
+		}
+		for _, name := range left {
+			t.Errorf("%s copies %s now, or the field is gone. Remove it from cmd/check/fields_test.go", translator.pkg, name)
+		}
+	}
+}
+
+// protocolNames returns the fields that some files of a package name. It also returns the structs of
+// messages that these files use, each with the file that uses it most.
+func (s *source) protocolNames(pattern string) (named map[*types.Var]bool, files map[*types.TypeName]string) {
+	named, files = map[*types.Var]bool{}, map[*types.TypeName]string{}
+	uses, most := map[string]map[*types.TypeName]int{}, map[*types.TypeName]int{}
+	var owners map[types.Object]*types.TypeName
+	for _, object := range s.info.Uses {
+		if p := object.Pkg(); owners == nil && p != nil && p.Path() == "partita/engine/protocol" {
+			owners = messageParts(p)
+		}
+	}
+	for _, file := range s.files {
+		path := s.set.Position(file.Pos()).Filename
+		if match, _ := filepath.Match(pattern, filepath.Base(path)); !match {
+			continue
+		}
+		uses[path] = map[*types.TypeName]int{}
+		ast.Inspect(file, func(n ast.Node) bool {
+			name, _ := n.(*ast.Ident)
+			if of := owners[s.info.Uses[name]]; of != nil {
+				if field, ok := s.info.Uses[name].(*types.Var); ok {
+					named[field] = true
+				}
+				if uses[path][of]++; uses[path][of] > most[of] {
+					files[of], most[of] = path, uses[path][of]
+				}
+			}
+			return true
+		})
+	}
+	return named, files
+}
+
+// messageParts maps the structs of which commands and replies consist, and their fields, to the struct.
+func messageParts(protocol *types.Package) map[types.Object]*types.TypeName {
+	owners := map[types.Object]*types.TypeName{}
+	var add func(t types.Type)
+	add = func(t types.Type) {
+		if list, ok := t.(*types.Slice); ok {
+			add(list.Elem())
+		} else if fields, ok := t.Underlying().(*types.Struct); ok {
+			of := t.(interface{ Obj() *types.TypeName }).Obj()
+			owners[of] = of
+			for field := range fields.Fields() {
+				owners[field] = of
+				add(field.Type())
+			}
+		}
+	}
+	handler := protocol.Scope().Lookup("Handler").Type()
+	for _, name := range protocol.Scope().Names() {
+		if command, _, _ := types.LookupFieldOrMethod(handler, false, protocol, name); command != nil || strings.HasSuffix(name, "Reply") && name != "Reply" {
+			add(protocol.Scope().Lookup(name).Type())
+		}
+	}
+	return owners
+}
