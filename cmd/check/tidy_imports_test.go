@@ -47,8 +47,9 @@ var below = map[string][]string{
 	"web/class":    {"engine/room", "engine/lesson", "web/lang", "web/markdown"},
 	"web/host":     {"engine/record", "engine/lesson", "web/class"},
 	"web/live":     {"web/host"},
-	"web/kafka":    {"web/host"},
-	"web/remote":   {"engine/table", "engine/script", "engine/setting"},
+	"web/shape":    {},
+	"web/kafka":    {"web/host", "web/shape"},
+	"web/remote":   {"engine/table", "engine/script", "engine/setting", "web/shape"},
 	"web/watch":    {"web/host", "web/remote"},
 	"web/lang":     {},
 	"web/markdown": {"engine/script"},
@@ -92,8 +93,8 @@ var (
 		"github.com/chromedp":               "web/e2e",
 	}
 	// alsoOwners may import a module beside its owner: the server reads requests, and who asks real
-	// clusters writes some that no client of franz-go's makes.
-	alsoOwners = map[string]string{"github.com/twmb/franz-go/pkg/kmsg": "web/remote"}
+	// clusters writes some that no client of franz-go's makes. Both use package shape.
+	alsoOwners = map[string][]string{"github.com/twmb/franz-go/pkg/kmsg": {"web/remote", "web/shape"}}
 	testOwners = map[string][]string{
 		"github.com/andybalholm/brotli": {"static/statictest"}, // what pages weigh
 		"github.com/gorilla/websocket":  {"web", "web/e2e", "web/siege"},
@@ -187,12 +188,12 @@ func checkImports(p pkg) []string {
 		case strings.HasPrefix(name, "engine") && name != "engine/swarm" && !support && slices.Contains(notInEngine, path):
 			wrong = append(wrong, name+" must not import "+path)
 		}
-		if module := thirdParty(path); module != "" && owners[module] != name && alsoOwners[module] != name && !(support && slices.Contains(testOwners[module], name)) {
+		if module := thirdParty(path); module != "" && owners[module] != name && !slices.Contains(alsoOwners[module], name) && !(support && slices.Contains(testOwners[module], name)) {
 			wrong = append(wrong, name+" must not import "+path+", which belongs to "+owners[module])
 		}
 	}
 	for _, path := range append(p.TestImports, p.XTestImports...) {
-		if module := thirdParty(path); module != "" && owners[module] != name && alsoOwners[module] != name && !slices.Contains(testOwners[module], name) {
+		if module := thirdParty(path); module != "" && owners[module] != name && !slices.Contains(alsoOwners[module], name) && !slices.Contains(testOwners[module], name) {
 			wrong = append(wrong, "tests of "+name+" must not import "+path)
 		}
 	}

@@ -7,7 +7,7 @@ import "partita/engine/protocol"
 // of its own:
 //
 //   - What a question takes once it is decoded, with an answer to each thing that it names, is
-//     known from its shape before it is decoded (see shapeOf). More than answerMost is refused.
+//     known from its shape before it is decoded (see package shape). More than answerMost is refused.
 //   - What the engine replies is counted as it comes. Beyond answerMost the API hears
 //     POLICY_VIOLATION instead, for this thing and all that follow, and says so in its own form.
 //   - All that is held for answers counts against host.Limits.AnswerMemory, until it is written.

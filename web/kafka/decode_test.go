@@ -5,6 +5,8 @@ import (
 	"testing"
 
 	"github.com/twmb/franz-go/pkg/kmsg"
+
+	"partita/web/shape"
 )
 
 // FuzzDecode: what the decoder of Produce and Fetch makes of bytes is what kmsg makes of
@@ -81,7 +83,7 @@ func exampleBody(fetches bool, v int16, n int) []byte {
 
 func compareDecoded(t *testing.T, decoded bool, fast, slow kmsg.Request, body []byte) {
 	t.Helper()
-	if _, ok := walk(shapeOf(fast.Key(), fast.GetVersion()), body, fast.IsFlexible(), new(int)); !ok {
+	if _, _, ok := shape.OfRequest(fast.Key(), fast.GetVersion()).Walk(body); !ok {
 		if decoded {
 			t.Fatalf("a body that has not the shape was decoded: %+v", fast)
 		}

@@ -10,6 +10,7 @@ import (
 	"github.com/twmb/franz-go/pkg/kmsg"
 
 	"partita/web/host"
+	"partita/web/shape"
 )
 
 // request is one request as it came.
@@ -130,11 +131,13 @@ func (q *request) parse(names *names) error {
 	q.body = kmsg.RequestForKey(q.key)
 	q.body.SetVersion(q.version)
 	if q.body.IsFlexible() {
-		if rest, err = skipTags(rest); err != nil {
-			return err
+		var ok bool
+		if rest, ok = shape.SkipTags(rest); !ok { // no tagged field of a header means anything yet (KIP-482)
+			return errShort
 		}
 	}
-	if _, ok := walk(shapeOf(q.key, q.version), rest, q.body.IsFlexible(), &q.weight); !ok {
+	_, size, ok := shape.OfRequest(q.key, q.version).Walk(rest)
+	if q.weight += size.Bytes + size.Elements*answerEach; !ok {
 		return fmt.Errorf("%w: %s version %d", errShort, kmsg.NameForKey(q.key), q.version)
 	}
 	q.rest = rest
@@ -203,28 +206,4 @@ func (q *request) header(b []byte, names *names) (rest []byte, err error) {
 	}
 	q.clientID = names.of(b[:n])
 	return b[n:], nil
-}
-
-// skipTags moves past the tagged fields of a header (KIP-482): none means anything yet.
-func skipTags(b []byte) ([]byte, error) {
-	count, n := binary.Uvarint(b)
-	if n <= 0 {
-		return nil, errShort
-	}
-	b = b[n:]
-	if count > uint64(len(b)) {
-		return nil, errShort
-	}
-	for range count {
-		if _, n = binary.Uvarint(b); n <= 0 { // the tag
-			return nil, errShort
-		}
-		b = b[n:]
-		size, n := binary.Uvarint(b)
-		if n <= 0 || size > uint64(len(b)-n) {
-			return nil, errShort
-		}
-		b = b[n+int(size):]
-	}
-	return b, nil
 }

@@ -1,0 +1,157 @@
+package shape
+
+import (
+	"bytes"
+	"reflect"
+	"sync"
+
+	"github.com/twmb/franz-go/pkg/kmsg"
+)
+
+// message is a request or a response of kmsg.
+type message interface {
+	SetVersion(version int16)
+	IsFlexible() bool
+	AppendTo(dst []byte) []byte
+}
+
+type shapeKey struct {
+	key, version int16
+	response     bool
+}
+
+var learned sync.Map // Shape by shapeKey
+
+// OfRequest returns the shape of a request's body. kmsg must know the API key.
+func OfRequest(key, version int16) Shape { return of(shapeKey{key, version, false}) }
+
+// OfResponse returns the shape of a response's body. kmsg must know the API key.
+func OfResponse(key, version int16) Shape { return of(shapeKey{key, version, true}) }
+
+// of learns a shape once, from the bytes that kmsg writes.
+func of(at shapeKey) Shape {
+	if known, ok := learned.Load(at); ok {
+		return known.(Shape)
+	}
+	var m message = kmsg.RequestForKey(at.key)
+	if at.response {
+		m = kmsg.ResponseForKey(at.key)
+	}
+	m.SetVersion(at.version)
+	s := Shape{learn(m, reflect.ValueOf(m).Elem(), false), m.IsFlexible()}
+	learned.Store(at, s)
+	return s
+}
+
+// learn finds which fields of a struct inside m are on the wire. It changes one field after the other, and looks
+// whether m is written differently. inTag says that the struct lies inside a tagged field; such structs have no
+// tagged fields that kmsg knows.
+func learn(m message, v reflect.Value, inTag bool) (fields []field) {
+	var known []field
+	unknown := v.FieldByName("UnknownTags")
+	flexible := m.IsFlexible() && unknown.IsValid()
+	for i := range v.NumField() {
+		if name := v.Type().Field(i).Name; name == "UnknownTags" || name == "Version" && v.Addr().Interface() == m {
+			continue
+		}
+		f := v.Field(i)
+		before, was := m.AppendTo(nil), reflect.ValueOf(f.Interface())
+		change(f)
+		onWire, tag, tagged := !bytes.Equal(before, m.AppendTo(nil)), uint64(0), false
+		if flexible && !inTag {
+			tag, tagged = firstTag(m, unknown)
+		}
+		if f.Kind() == reflect.Struct && !tagged {
+			f.Set(was)
+			onWire = true // its first field may be missing in this version
+		}
+		s := shapeOf(m, f, inTag || tagged)
+		f.Set(was)
+		if s.tag = tag; tagged {
+			known = append(known, s)
+		} else if onWire {
+			fields = append(fields, s)
+		}
+	}
+	if flexible && written(m, unknown) {
+		fields = append(fields, field{kind: kindTags, fields: known})
+	}
+	return fields
+}
+
+// withTag returns m as it is written, and as it is written with one more tagged field in a struct.
+func withTag(m message, unknown reflect.Value) (without, with []byte) {
+	without = m.AppendTo(nil)
+	unknown.Addr().Interface().(*kmsg.Tags).Set(127, nil)
+	with = m.AppendTo(nil)
+	unknown.SetZero()
+	return without, with
+}
+
+// written reports whether the struct that has these tags is on the wire in m's version.
+func written(m message, unknown reflect.Value) bool { return !bytes.Equal(withTag(m, unknown)) }
+
+// firstTag returns the number of the first tagged field that is written for a struct. One more tagged field
+// changes the count first, and the number follows the count.
+func firstTag(m message, unknown reflect.Value) (tag uint64, ok bool) {
+	without, with := withTag(m, unknown)
+	for i := range without {
+		if without[i] != with[i] && without[i] > 0 {
+			return uint64(without[i+1]), true
+		} else if without[i] != with[i] {
+			break
+		}
+	}
+	return 0, false
+}
+
+// shapeOf returns the shape of a field that change has filled.
+func shapeOf(m message, f reflect.Value, inTag bool) field {
+	switch t := f.Type(); {
+	case t.Kind() == reflect.String, t.Kind() == reflect.Pointer && t.Elem().Kind() == reflect.String:
+		return field{kind: kindString}
+	case t.Kind() == reflect.Struct:
+		return field{kind: kindStruct, fields: learn(m, f, inTag)}
+	case t.Kind() == reflect.Pointer:
+		return field{kind: kindNullable, fields: learn(m, f.Elem(), inTag)}
+	case t.Kind() == reflect.Slice && t.Elem().Kind() == reflect.Uint8:
+		return field{kind: kindBytes}
+	case t.Kind() == reflect.Slice:
+		return field{kind: kindArray, size: int(t.Elem().Size()), fields: []field{shapeOf(m, f.Index(0), inTag)}}
+	}
+	return field{kind: kindFixed, size: int(f.Type().Size())}
+}
+
+// change gives a field another value: a slice gets one element, and a struct another first field.
+func change(f reflect.Value) {
+	switch f.Kind() {
+	case reflect.Bool:
+		f.SetBool(!f.Bool())
+	case reflect.Int8, reflect.Int16, reflect.Int32, reflect.Int64:
+		f.SetInt(f.Int() ^ 1)
+	case reflect.Uint8, reflect.Uint16, reflect.Uint32:
+		f.SetUint(f.Uint() ^ 1)
+	case reflect.Float64:
+		f.SetFloat(f.Float() + 1)
+	case reflect.String:
+		f.SetString(f.String() + "x")
+	case reflect.Array:
+		change(f.Index(0))
+	case reflect.Struct:
+		change(f.Field(0))
+	case reflect.Pointer:
+		f.Set(reflect.New(f.Type().Elem()))
+		if setDefault(f.Elem()); f.Elem().Kind() == reflect.String {
+			change(f.Elem()) // where null is not allowed, it is written as an empty string
+		}
+	case reflect.Slice:
+		f.Set(reflect.MakeSlice(f.Type(), 1, 1))
+		setDefault(f.Index(0))
+	}
+}
+
+func setDefault(v reflect.Value) {
+	if d, ok := v.Addr().Interface().(interface{ Default() }); ok {
+		d.Default()
+	}
+}
