@@ -101,7 +101,7 @@ var (
 		"github.com/twmb/franz-go":      {"web/e2e", "web/kafka", "web/kafka/referee", "web/siege", "web/watch", "cmd/partita"},
 		// The referee asks Apache Kafka and Partita the same, request by request;
 		// attackers send what no client would.
-		"github.com/twmb/franz-go/pkg/kmsg": {"web/kafka/referee", "web/siege", "web/watch"},
+		"github.com/twmb/franz-go/pkg/kmsg": {"web/kafka/referee", "web/siege", "web/watch", "web/watch/watchtest"},
 		"github.com/chromedp":               {"web/e2e"},
 	}
 )

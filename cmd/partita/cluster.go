@@ -68,6 +68,7 @@ func withCluster(ctx context.Context, o *remote.Options, do func(c *remote.Clust
 		return err
 	}
 	defer c.Close()
+	c.EndWith(ctx)
 	return do(c)
 }
 

@@ -24,17 +24,20 @@ func Anybody[T any](ctx context.Context, ask func(ctx context.Context) (T, error
 	ctx, cancel := context.WithTimeout(ctx, anyMost)
 	defer cancel() // those that are not needed any more
 	type result struct {
-		answer T
-		err    error
-		took   time.Duration
+		answer   T
+		err      error
+		took     time.Duration
+		panicked *Panic
 	}
 	results, asked, failed := make(chan result, triesMost), 0, 0
 	another := func() {
 		asked++
 		began := time.Now()
 		go func() {
-			answer, err := ask(ctx)
-			results <- result{answer, err, time.Since(began)}
+			var r result
+			r.panicked = Try(func() { r.answer, r.err = ask(ctx) })
+			r.took = time.Since(began)
+			results <- r
 		}()
 	}
 	late := time.NewTicker(otherAfter)
@@ -44,6 +47,8 @@ func Anybody[T any](ctx context.Context, ask func(ctx context.Context) (T, error
 		case r := <-results:
 			failed++
 			switch {
+			case r.panicked != nil:
+				panic(r.panicked)
 			case r.err == nil || Refused(r.err):
 				return r.answer, r.took, r.err
 			case failed == triesMost || ctx.Err() != nil:

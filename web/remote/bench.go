@@ -55,6 +55,7 @@ func (b Bench) Run(ctx context.Context, o Options, out io.Writer) (err error) {
 		return err
 	}
 	defer c.Close()
+	c.EndWith(ctx)
 	least, remove, err := c.benchTopic(ctx, b)
 	if err != nil {
 		return err
@@ -203,6 +204,9 @@ func (c *Cluster) benchLatency(ctx context.Context, b Bench, o Options, out io.W
 	done.Go(func() {
 		for len(taken) < count && reading.Err() == nil {
 			reader.client.PollFetches(reading).EachRecord(func(r *kgo.Record) {
+				if len(r.Value) < 8 { // another producer's record
+					return
+				}
 				sent := int64(binary.BigEndian.Uint64(r.Value))
 				taken = append(taken, time.Duration(time.Now().UnixNano()-sent))
 			})

@@ -38,6 +38,8 @@ type Options struct {
 	Later bool     // it may be down now, and come later
 	Only  Requests // that may be sent; nil: all
 	Shown Shown    // what is seen of records where only some requests may be sent
+
+	unreadable chan error // has the error for a false answer until it is taken; seats share it
 }
 
 // Mechanisms are the SASL mechanisms that Options.Mechanism may name.
@@ -55,6 +57,8 @@ type Cluster struct {
 	admin  *kadm.Client
 	opts   Options
 
+	abortSoon func() // fails all requests after Timeout
+
 	answers atomic.Uint32 // index of a broker that did, when others did not
 }
 
@@ -66,15 +70,18 @@ const laterAfter = 3 * time.Second
 
 // Dial connects.
 func Dial(ctx context.Context, o Options, more ...Opt) (*Cluster, error) {
+	o.unreadable = make(chan error, 1)
 	opts, err := o.client()
 	if err != nil {
 		return nil, err
 	}
-	client, err := kgo.NewClient(append(opts, more...)...)
+	life, abort := context.WithCancel(context.Background())
+	client, err := kgo.NewClient(append(append(opts, kgo.WithContext(life)), more...)...)
 	if err != nil {
+		abort()
 		return nil, fmt.Errorf("these options do not go together: %w", err)
 	}
-	c := &Cluster{client: client, admin: kadm.NewClient(client), opts: o}
+	c := &Cluster{client: client, admin: kadm.NewClient(client), opts: o, abortSoon: func() { time.AfterFunc(o.Timeout, abort) }}
 	c.admin.SetTimeoutMillis(int32(o.Timeout.Milliseconds()))
 	patience := o.Timeout
 	if o.Later {
@@ -82,8 +89,8 @@ func Dial(ctx context.Context, o Options, more ...Opt) (*Cluster, error) {
 	}
 	ping, stop := context.WithTimeout(ctx, patience)
 	defer stop()
-	if err := client.Ping(ping); err != nil && !(o.Later && down(err)) {
-		client.Close()
+	if err := client.Ping(ping); err != nil && !(o.Later && (down(err) || errors.Is(err, ErrUnreadable))) {
+		c.Close()
 		return nil, c.Explain(err)
 	}
 	return c, nil
@@ -111,6 +118,7 @@ func (o Options) client() ([]kgo.Opt, error) {
 		kgo.RetryTimeout(o.Timeout),
 		kgo.RequestTimeoutOverhead(o.Timeout),
 		kgo.MetadataMinAge(metadataEvery),
+		kgo.MaxDecompressBatchBytes(decodedMost),
 	}
 	dial := (&net.Dialer{Timeout: o.Timeout}).DialContext
 	if o.TLS || o.CAFile != "" {
@@ -121,10 +129,9 @@ func (o Options) client() ([]kgo.Opt, error) {
 		dial = (&tls.Dialer{NetDialer: &net.Dialer{Timeout: o.Timeout}, Config: config}).DialContext
 	}
 	if o.Only != nil {
-		dial = o.Only.through(dial, &o.Shown)
 		opts = append(opts, kgo.MaxVersions(versions()))
 	}
-	opts = append(opts, kgo.Dialer(dial))
+	opts = append(opts, kgo.Dialer(o.gates(dial)))
 	if o.User != "" {
 		mechanism, err := mechanism(o)
 		if err != nil {
@@ -138,8 +145,20 @@ func (o Options) client() ([]kgo.Opt, error) {
 // Shown says what is seen of this cluster's records.
 func (c *Cluster) Shown() *Shown { return &c.opts.Shown }
 
-// Close ends the connection; records not yet sent are lost.
-func (c *Cluster) Close() { c.client.Close() }
+// Unreadable returns a channel with the errors for false answers, which wrap ErrUnreadable. It holds one error,
+// and drops others meanwhile. The client library retries many requests without a word, so only this channel
+// knows of all.
+func (c *Cluster) Unreadable() <-chan error { return c.opts.unreadable }
+
+// EndWith ties the connection to a command. When ctx has ended, Timeout is left for last requests, such as a commit.
+// Then all requests fail: the client library sends some that ignore their context, and a broker can delay those for long.
+func (c *Cluster) EndWith(ctx context.Context) { context.AfterFunc(ctx, c.abortSoon) }
+
+// Close ends the connection; records not yet sent are lost. A member of a group has Timeout to leave it.
+func (c *Cluster) Close() {
+	c.abortSoon()
+	c.client.Close()
+}
 
 func tlsConfig(file string) (*tls.Config, error) {
 	config := &tls.Config{MinVersion: tls.VersionTLS12}
@@ -176,7 +195,7 @@ func (c *Cluster) Explain(err error) error {
 	switch {
 	case err == nil:
 		return nil
-	case errors.Is(err, context.Canceled):
+	case errors.Is(err, context.Canceled), errors.Is(err, ErrUnreadable):
 		return err
 	case errors.As(err, &dial) && dial.Op == "dial":
 		return fmt.Errorf("no broker answers at %s (%w). Start one with `partita serve`, or name another with --bootstrap-server", servers, dial.Err)

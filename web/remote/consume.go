@@ -147,15 +147,34 @@ func (c *Cluster) Consume(ctx context.Context, out io.Writer, s *Consumption) (w
 	if s.Group != "" {
 		w.mark = c.client.MarkCommitRecords
 	}
-	err = c.copyRecords(ctx, w, s, left)
+	err = c.untilUnreadable(ctx, func(ctx context.Context) error { return c.copyRecords(ctx, w, s, left) })
 	if s.Group != "" {
 		done, stop := context.WithTimeout(context.WithoutCancel(ctx), c.opts.Timeout)
 		defer stop()
 		err = errors.Join(err, c.Explain(s.commit(done, c.client)))
 		c.client.AllowRebalance()
-		c.client.LeaveGroup()
+		_ = c.client.LeaveGroupContext(done) // if it fails, the member's session times out
 	}
 	return int(w.written.Load()), err
+}
+
+// untilUnreadable calls a function with a context that ends at the first false answer, and then returns the error
+// for that answer. The client library would ask again for ever.
+func (c *Cluster) untilUnreadable(ctx context.Context, do func(ctx context.Context) error) error {
+	ctx, stop := context.WithCancelCause(ctx)
+	defer stop(nil)
+	go func() {
+		select {
+		case err := <-c.Unreadable():
+			stop(err)
+		case <-ctx.Done():
+		}
+	}()
+	err := do(ctx)
+	if cause := context.Cause(ctx); errors.Is(cause, ErrUnreadable) {
+		return cause
+	}
+	return err
 }
 
 // copyRecords polls and writes until the consumption ends. With Last, left has the ends of the partitions

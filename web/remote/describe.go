@@ -189,10 +189,13 @@ func (c *Cluster) offsets(ctx context.Context, g *table.Group) (committed []prot
 	return committed, all, nil
 }
 
-// places lists partitions by topic and number.
+// places lists partitions by topic and number. It leaves out impossible numbers: a client writes the
+// assignment of a classic group, and no broker checks it.
 func places(topics kadm.TopicsSet) (list []protocol.TopicPartition) {
 	topics.Each(func(topic string, partition int32) {
-		list = append(list, protocol.TopicPartition{Topic: topic, Partition: protocol.Partition(partition)})
+		if partition >= 0 && partition <= partitionMost {
+			list = append(list, protocol.TopicPartition{Topic: topic, Partition: protocol.Partition(partition)})
+		}
 	})
 	table.Sort(list)
 	return list

@@ -33,12 +33,12 @@ var (
 
 // gate is a connection that lets only some requests through, whoever made them: it reads the head
 // of each as it leaves. The rule stands here, where every byte to a broker passes, and nowhere
-// else. So does the one for records that come back (gate_answer.go).
+// else. So do the rules for answers (gate_answer.go). Every connection of this package is a gate.
 type gate struct {
 	net.Conn
-	may  Requests
-	head []byte // of the request that begins, until its kind is known
-	left int    // bytes of the request under way
+	may  Requests // nil: all
+	head []byte   // of the request that begins, until its kind is known
+	left int      // bytes of the request under way
 
 	answers
 }
@@ -57,17 +57,12 @@ func (g *gate) Write(p []byte) (n int, err error) {
 			if len(g.head) < headSize {
 				return n, nil
 			}
-			key := kmsg.Key(binary.BigEndian.Uint16(g.head[4:]))
-			if !slices.Contains(g.may, key) {
+			kind := requestKind{kmsg.Key(binary.BigEndian.Uint16(g.head[4:])), int16(binary.BigEndian.Uint16(g.head[6:]))}
+			if err := g.may.refuse(kind); err != nil {
 				g.Close()
-				return n, fmt.Errorf("a %s request was not sent: who looks at a cluster changes nothing in it", key.Name())
+				return n, err
 			}
-			if key == kmsg.Fetch {
-				if err := g.expect(int16(binary.BigEndian.Uint16(g.head[6:])), binary.BigEndian.Uint32(g.head[8:])); err != nil {
-					g.Close()
-					return n, err
-				}
-			}
+			g.expect(binary.BigEndian.Uint32(g.head[8:]), kind)
 			g.left = int(binary.BigEndian.Uint32(g.head)) - (headSize - 4)
 			if _, err = g.Conn.Write(g.head); err != nil {
 				return n, err
@@ -84,13 +79,31 @@ func (g *gate) Write(p []byte) (n int, err error) {
 	return n, nil
 }
 
-// through makes a dialer whose connections pass only some requests, and of records only what is shown.
-func (r Requests) through(dial func(ctx context.Context, network, address string) (net.Conn, error), shown *Shown) func(ctx context.Context, network, address string) (net.Conn, error) {
+// refuse returns why a request must not be sent, or nil.
+func (r Requests) refuse(kind requestKind) error {
+	switch {
+	case r == nil:
+	case !slices.Contains(r, kind.key):
+		return fmt.Errorf("a %s request was not sent: who looks at a cluster changes nothing in it", kind.key.Name())
+	case kind.key == kmsg.Fetch && kind.version > fetchVersion:
+		return fmt.Errorf("a Fetch request of version %d was not sent: its answer would not name the topics whose records are masked", kind.version)
+	}
+	return nil
+}
+
+type dialer = func(ctx context.Context, network, address string) (net.Conn, error)
+
+// gates returns a dialer whose connections are gates.
+func (o *Options) gates(dial dialer) dialer {
 	return func(ctx context.Context, network, address string) (net.Conn, error) {
 		conn, err := dial(ctx, network, address)
 		if err != nil {
 			return nil, err
 		}
-		return &gate{Conn: conn, may: r, answers: answers{shown: shown}}, nil
+		g := &gate{Conn: conn, may: o.Only, answers: answers{unreadable: o.unreadable}}
+		if o.Only != nil {
+			g.shown, g.throttleMost = &o.Shown, int32(o.Timeout.Milliseconds())
+		}
+		return g, nil
 	}
 }

@@ -1,6 +1,7 @@
 package remote
 
 import (
+	"bytes"
 	"encoding/binary"
 	"errors"
 	"fmt"
@@ -12,26 +13,44 @@ import (
 	"github.com/twmb/franz-go/pkg/kversion"
 
 	"partita/engine/batch"
+	"partita/web/shape"
 )
 
 // fetchVersion is the newest version of Fetch whose answers name topics, by which masks go. Later ones
 // have ids (KIP-516).
 const fetchVersion = 12
 
-// answerMost bounds an answer with records, in bytes; franz-go takes no larger one.
-const answerMost = 100 << 20
+const (
+	// answerMost is the largest answer in bytes; franz-go takes no larger one.
+	answerMost = 100 << 20
+	// decodedMost is how many bytes of memory the arrays of a decoded answer, or the records of a batch, can take.
+	decodedMost = 256 << 20
+	// pendingMost is how many requests of a connection are remembered. A Produce with acks=0 is never answered.
+	pendingMost = 1 << 14
+)
 
-// answers are what comes back through a gate. Records have only what is shown of them before anybody
-// in this program has read a byte: whatever is made of them later, a picture, a tab's packet or a line
-// of the log, has nothing to hide.
+// ErrUnreadable is wrapped by the error for an answer that is malformed or cannot be true.
+var ErrUnreadable = errors.New("the cluster's answer could not be read")
+
+// answers are what comes back through a gate. Each answer is read whole and checked (gate_check.go), and a
+// false one ends the connection. Records are stripped of what is hidden before other code reads them, so no
+// picture, packet or line of the log can show it.
 type answers struct {
-	shown *Shown
+	shown      *Shown       // nil: records pass as they are
+	unreadable chan<- error // gets the error for a false answer, unless it is full
+	// throttleMost shortens longer throttles, in milliseconds; 0: none. During a throttle the client library holds back
+	// all requests to a broker, some without regard to their deadline. That would stop a room.
+	throttleMost int32
 
 	mu      sync.Mutex
-	fetches map[uint32]int16 // versions of Fetch requests under way, by correlation id
+	pending map[uint32]requestKind // requests under way, by correlation id
 
-	ready []byte // of an answer, to be read
-	pass  int    // bytes of an answer without records, to be read
+	ready []byte // the rest of a checked answer
+}
+
+type requestKind struct {
+	key     kmsg.Key
+	version int16
 }
 
 // versions are those that a client behind a gate may use.
@@ -41,85 +60,120 @@ func versions() *kversion.Versions {
 	return v
 }
 
-// expect notes that the answer to a request will have records.
-func (a *answers) expect(version int16, id uint32) error {
-	if version > fetchVersion {
-		return fmt.Errorf("a Fetch request of version %d was not sent: its answer would not name the topics whose records are masked", version)
-	}
+// expect notes a request, so that its answer can be decoded.
+func (a *answers) expect(id uint32, kind requestKind) {
 	a.mu.Lock()
 	defer a.mu.Unlock()
-	if a.fetches == nil {
-		a.fetches = map[uint32]int16{}
+	if a.pending == nil {
+		a.pending = map[uint32]requestKind{}
 	}
-	a.fetches[id] = version
-	return nil
+	a.pending[id] = kind
+	delete(a.pending, id-pendingMost)
 }
 
-// Read gives answers as they come, but records as they are shown.
+// answered returns the request with a correlation id, and forgets it.
+func (a *answers) answered(id uint32) (kind requestKind, ok bool) {
+	a.mu.Lock()
+	defer a.mu.Unlock()
+	kind, ok = a.pending[id]
+	delete(a.pending, id)
+	return kind, ok
+}
+
+// Read returns the bytes of answers that have passed the checks.
 func (g *gate) Read(p []byte) (n int, err error) {
-	if len(g.ready) == 0 && g.pass == 0 {
-		if err := g.next(); err != nil {
-			return 0, err
+	if len(g.ready) == 0 {
+		// The caller is a goroutine of franz-go's, where nothing else could recover a panic.
+		if panicked := Try(func() { g.ready, err = g.next() }); panicked != nil {
+			err = fmt.Errorf("%w: %w", ErrUnreadable, panicked)
 		}
 	}
-	if len(g.ready) > 0 {
-		n = copy(p, g.ready)
-		g.ready = g.ready[n:]
-		return n, nil
+	if errors.Is(err, ErrUnreadable) {
+		select {
+		case g.unreadable <- err:
+		default:
+		}
 	}
-	n, err = g.Conn.Read(p[:min(len(p), g.pass)])
-	g.pass -= n
+	n = copy(p, g.ready)
+	if g.ready = g.ready[n:]; len(g.ready) == 0 {
+		g.ready = nil // an idle connection must not hold its last answer
+	}
 	return n, err
 }
 
-// next reads the head of an answer, and all of one with records.
-func (g *gate) next() error {
-	head := make([]byte, 4+4) // size and correlation id
-	if _, err := io.ReadFull(g.Conn, head); err != nil {
-		return err
-	}
-	size, id := int(binary.BigEndian.Uint32(head))-4, binary.BigEndian.Uint32(head[4:])
-	if size < 0 {
-		return errors.New("an answer that is too short")
-	}
-	g.mu.Lock()
-	version, fetched := g.fetches[id]
-	delete(g.fetches, id)
-	g.mu.Unlock()
-	if !fetched {
-		g.ready, g.pass = head, size
-		return nil
-	}
-	if size > answerMost {
-		return fmt.Errorf("an answer with %d bytes of records", size)
-	}
-	body := make([]byte, size)
-	if _, err := io.ReadFull(g.Conn, body); err != nil {
-		return err
-	}
-	body, err := g.shown.answer(version, body)
-	if err != nil {
-		return fmt.Errorf("an answer to Fetch that cannot be read: %w", err)
-	}
-	binary.BigEndian.PutUint32(head, uint32(4+len(body)))
-	g.ready = append(head, body...)
-	return nil
-}
-
-// answer gives the body of an answer to Fetch with what is shown of its records.
-func (s *Shown) answer(version int16, body []byte) ([]byte, error) {
-	a := kmsg.NewPtrFetchResponse()
-	a.Version = version
-	var head []byte
-	if a.IsFlexible() { // its head ends with tagged fields, of which Kafka has none (KIP-482)
-		if len(body) == 0 || body[0] != 0 {
-			return nil, errors.New("its head has fields that nobody knows")
-		}
-		head, body = body[:1], body[1:]
-	}
-	if err := a.ReadFrom(body); err != nil {
+// next reads and checks one answer, and returns it with its size in front.
+func (g *gate) next() (frame []byte, err error) {
+	frame = make([]byte, 4)
+	if _, err := io.ReadFull(g.Conn, frame); err != nil {
 		return nil, err
 	}
+	size := int(int32(binary.BigEndian.Uint32(frame)))
+	if size < 4 || size > answerMost {
+		return nil, fmt.Errorf("%w: it claims %d bytes. Is this a Kafka port, and does it want TLS?", ErrUnreadable, size)
+	}
+	for len(frame) < 4+size { // memory grows with the bytes that come, not with the claim
+		have, more := len(frame), min(4+size-len(frame), max(2<<20, 3*len(frame)))
+		frame = append(frame, make([]byte, more)...)
+		if _, err := io.ReadFull(g.Conn, frame[have:]); err != nil {
+			return nil, err
+		}
+	}
+	kind, ok := g.answered(binary.BigEndian.Uint32(frame[4:]))
+	if !ok {
+		return nil, fmt.Errorf("%w: it belongs to no request", ErrUnreadable)
+	}
+	a, body, err := decodeAnswer(kind, frame[8:])
+	if err == nil {
+		err = checkAnswer(a)
+	}
+	if err != nil {
+		return nil, fmt.Errorf("%w: %s: %w", ErrUnreadable, kind.key.Name(), err)
+	}
+	if g.edit(a) {
+		frame = a.AppendTo(bytes.Clone(frame[:len(frame)-len(body)]))
+		binary.BigEndian.PutUint32(frame, uint32(len(frame)-4))
+	}
+	return frame, nil
+}
+
+// edit strips an answer's records and shortens its throttle. It reports whether it did either.
+func (g *gate) edit(a kmsg.Response) (changed bool) {
+	if fetch, ok := a.(*kmsg.FetchResponse); ok && g.shown != nil {
+		g.shown.strip(fetch)
+		changed = true
+	}
+	if throttled, ok := a.(kmsg.ThrottleResponse); ok && g.throttleMost > 0 {
+		if ms, _ := throttled.Throttle(); ms > g.throttleMost {
+			a.(kmsg.SetThrottleResponse).SetThrottle(g.throttleMost)
+			changed = true
+		}
+	}
+	return changed
+}
+
+// decodeAnswer decodes the bytes behind a correlation id. body is these bytes without the rest of the header.
+func decodeAnswer(kind requestKind, b []byte) (a kmsg.Response, body []byte, err error) {
+	a, body = kind.key.Response(), b
+	a.SetVersion(kind.version)
+	ok := true
+	switch {
+	case kind.key == kmsg.ApiVersions && len(b) >= 2 && int16(binary.BigEndian.Uint16(b)) == kerr.UnsupportedVersion.Code:
+		a.SetVersion(0) // KIP-511
+	case kind.key != kmsg.ApiVersions && a.IsFlexible():
+		body, ok = shape.SkipTags(b)
+	}
+	_, size, whole := shape.OfResponse(a.Key(), a.GetVersion()).Walk(body)
+	switch {
+	case !ok || !whole:
+		return nil, nil, errors.New("its lengths do not fit its bytes")
+	case size.Bytes > decodedMost:
+		return nil, nil, fmt.Errorf("its lists have %d entries", size.Elements)
+	}
+	return a, body, a.ReadFrom(body)
+}
+
+// strip leaves in an answer to Fetch only what is shown of its records.
+func (s *Shown) strip(a *kmsg.FetchResponse) {
 	left := shownMost
 	for i := range a.Topics {
 		t := &a.Topics[i]
@@ -131,7 +185,6 @@ func (s *Shown) answer(version int16, body []byte) ([]byte, error) {
 			}
 		}
 	}
-	return a.AppendTo(append([]byte{}, head...)), nil
 }
 
 // wrongRecords is the code for records that cannot be read.

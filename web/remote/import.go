@@ -85,6 +85,9 @@ func (c *Cluster) look(ctx context.Context, im Import) (*picture, error) {
 	if err != nil {
 		return nil, err
 	}
+	if len(meta.Brokers) == 0 {
+		return nil, errors.New("the cluster lists no broker: try again when it has started")
+	}
 	p := &picture{at: time.Now().UTC(), servers: c.opts.Servers[0], brokers: meta.Brokers}
 	if list, err := c.admin.DescribeBrokerConfigs(ctx, p.brokers[0].NodeID); p.may("the settings of brokers", err) && len(list) > 0 && p.may("the settings of brokers", list[0].Err) {
 		p.config = list[0].Configs
@@ -127,6 +130,9 @@ func (c *Cluster) lookAtTopics(ctx context.Context, p *picture, im Import) error
 	}
 	var names []string
 	for _, t := range topics.Sorted() {
+		if t.Err == nil && len(t.Partitions) == 0 {
+			t.Err = kerr.LeaderNotAvailable // the topic is being created
+		}
 		if !matchesAny(im.Topics, t.Topic) || !p.may("topic "+t.Topic, t.Err) {
 			continue
 		}

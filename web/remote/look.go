@@ -74,9 +74,6 @@ func metadata(ctx context.Context, to kmsg.Requestor, names []string) (m Metadat
 	for _, t := range a.Topics {
 		topic := Topic{Name: text(t.Topic), ID: t.TopicID, Internal: t.IsInternal, Err: kerr.ErrorForCode(t.ErrorCode), Partitions: make([]Partition, len(t.Partitions))}
 		for _, p := range t.Partitions {
-			if p.Partition < 0 || int(p.Partition) >= len(topic.Partitions) {
-				return m, errors.New("a topic's partitions do not count up from 0")
-			}
 			topic.Partitions[p.Partition] = Partition{Leader: p.Leader, Epoch: p.LeaderEpoch, Replicas: p.Replicas, InSync: p.ISR, Offline: p.OfflineReplicas}
 		}
 		m.Topics = append(m.Topics, topic)
@@ -343,7 +340,7 @@ func (c *Cluster) Committed(ctx context.Context, list []Listed) (all map[string]
 				err = errors.Join(err, of.Err)
 			}
 			of.Fetched.Each(func(o kadm.OffsetResponse) {
-				if o.Err == nil && o.At >= 0 {
+				if o.Err == nil && o.At >= 0 && all[name] != nil { // an answer can name a group that was not asked for
 					all[name][protocol.TopicPartition{Topic: o.Topic, Partition: protocol.Partition(o.Partition)}] = o.At
 				}
 			})
@@ -358,7 +355,7 @@ func (c *Cluster) Committed(ctx context.Context, list []Listed) (all map[string]
 				for p, o := range parts {
 					at := protocol.TopicPartition{Topic: topic, Partition: protocol.Partition(p)}
 					switch {
-					case o.Err != nil || o.StartOffset < 0:
+					case o.Err != nil || o.StartOffset < 0 || all[name] == nil:
 					case o.Lag == 0:
 						all[name][at] = Everything
 					default:

@@ -187,14 +187,14 @@ func (a *acknowledgements) failed() error {
 }
 
 func (a *acknowledgements) wait(ctx context.Context, c *Cluster, err error) (int, error) {
-	flushed := c.client.Flush(context.WithoutCancel(ctx))
+	if failed := c.untilUnreadable(context.WithoutCancel(ctx), c.client.Flush); failed != nil {
+		a.mu.Lock()
+		defer a.mu.Unlock()
+		return a.acked, fmt.Errorf("%w. Records without an acknowledgement may or may not be in the topic", failed)
+	}
 	a.pending.Wait()
-	switch {
-	case err != nil:
-	case a.err != nil:
+	if err == nil {
 		err = c.Explain(a.err)
-	default:
-		err = flushed
 	}
 	return a.acked, err
 }

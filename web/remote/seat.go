@@ -4,6 +4,8 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"math"
+	"reflect"
 	"slices"
 	"sync"
 
@@ -129,8 +131,12 @@ func codeOf(err error) protocol.Code {
 	return protocol.NetworkException
 }
 
-// ask sends a request to the broker of a number, or to whichever is right.
+// request sends a request to the broker of a number, or to whichever is right. It refuses impossible partitions:
+// the broker would repeat them, and so a tab could make the room say that the cluster's answers are false.
 func (s *Seat) request(ctx context.Context, broker int32, q kmsg.Request) (kmsg.Response, error) {
+	if checkNumbers(reflect.ValueOf(q), "", limit{}) != nil {
+		return nil, kerr.InvalidRequest
+	}
 	s.mu.Lock()
 	id := int32(Unknown)
 	if broker > 0 && int(broker) <= len(s.brokers) {
@@ -151,7 +157,9 @@ func (s *Seat) number(id int32) int32 {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	i := slices.Index(s.brokers, id)
-	if i < 0 {
+	if i < 0 && len(s.brokers) == math.MaxUint8 {
+		return Unknown
+	} else if i < 0 {
 		i, s.brokers = len(s.brokers), append(s.brokers, id)
 	}
 	return int32(i + 1)
@@ -205,10 +213,8 @@ func (s *Seat) metadata(ctx context.Context, c *protocol.Metadata, r *protocol.R
 		s.mu.Unlock()
 		topic := protocol.TopicMetadata{Code: protocol.Code(t.ErrorCode), Name: text(t.Topic), Topic: number, Internal: t.IsInternal, Partitions: make([]protocol.PartitionMetadata, len(t.Partitions))}
 		for _, p := range t.Partitions {
-			if int(p.Partition) < len(topic.Partitions) {
-				topic.Partitions[p.Partition] = protocol.PartitionMetadata{Code: protocol.Code(p.ErrorCode), Leader: s.number(p.Leader), LeaderEpoch: p.LeaderEpoch,
-					Replicas: s.numbers(p.Replicas), ISR: s.numbers(p.ISR), UnknownELR: true} // that is another API
-			}
+			topic.Partitions[p.Partition] = protocol.PartitionMetadata{Code: protocol.Code(p.ErrorCode), Leader: s.number(p.Leader), LeaderEpoch: p.LeaderEpoch,
+				Replicas: s.numbers(p.Replicas), ISR: s.numbers(p.ISR), UnknownELR: true} // that is another API
 		}
 		found[topic.Name] = topic
 	}

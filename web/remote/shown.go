@@ -101,6 +101,8 @@ func (s *Shown) one(dst, from []byte, whole bool, fields [][]string) ([]byte, er
 		return dst, err
 	case h.Codec() != batch.None:
 		return dst, kerr.UnsupportedCompressionType
+	case checkRecords(from[:h.Size()], &h) != nil:
+		return dst, kerr.CorruptMessage
 	case whole || h.IsControl(): // which is the coordinator's word on a transaction
 		return append(dst, from[:h.Size()]...), nil
 	}
@@ -109,9 +111,6 @@ func (s *Shown) one(dst, from []byte, whole bool, fields [][]string) ([]byte, er
 	it := batch.Records(from)
 	for r := (batch.Record{}); it.Next(&r); {
 		dst = s.record(dst, &r, fields)
-	}
-	if it.Err() != nil {
-		return dst[:start], it.Err()
 	}
 	batch.Seal(dst[start:]) // the old checksum is a hash of what nobody sees
 	return dst, nil

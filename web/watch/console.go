@@ -148,22 +148,12 @@ func (r *Room) explain(s *session, packet []byte) {
 	text := string(packet[5:])
 	if packet[0] == room.ToAsk {
 		if at, offset, ok := aboutRecord(text); ok {
-			go func() {
-				ctx, cancel := context.WithTimeout(r.ctx, linePeriod)
-				defer cancel()
-				answer(s, number)(r.record(ctx, at, offset))
-			}()
-			return
+			go r.answerSlowly(s, number, func(ctx context.Context) (string, error) { return r.record(ctx, at, offset) })
+		} else if text == "lags" {
+			go r.answerSlowly(s, number, r.lags)
+		} else {
+			answer(s, number)(r.guardText(func() (string, error) { return r.answer(text) }))
 		}
-		if text == "lags" {
-			go func() {
-				ctx, cancel := context.WithTimeout(r.ctx, linePeriod)
-				defer cancel()
-				answer(s, number)(r.lags(ctx))
-			}()
-			return
-		}
-		answer(s, number)(r.answer(text))
 		return
 	}
 	select {
@@ -181,12 +171,19 @@ func (r *Room) explain(s *session, packet []byte) {
 			if line = strings.TrimSpace(line); line == "" || line[0] == '#' || len(outputs) == linesMost {
 				continue
 			}
-			output, err := r.line(ctx, line)
+			output, err := r.guardText(func() (string, error) { return r.line(ctx, line) })
 			outputs, errs = append(outputs, output), append(errs, err)
 		}
 		<-s.lines // before the answer, after which the next line may come at once
 		s.peer.Send(result(number, outputs, errs))
 	}()
+}
+
+// answerSlowly answers a question for which brokers are asked.
+func (r *Room) answerSlowly(s *session, number []byte, ask func(ctx context.Context) (string, error)) {
+	ctx, cancel := context.WithTimeout(r.ctx, linePeriod)
+	defer cancel()
+	answer(s, number)(r.guardText(func() (string, error) { return ask(ctx) }))
 }
 
 // answer gives what sends an answer to a question of that number.

@@ -8,6 +8,10 @@
 // sends only requests that change nothing; package remote holds back all others at the connection. A hundred
 // viewers cost the cluster what one costs.
 //
+// # What it survives
+//
+// Package remote refuses answers that cannot be true. A panic ends one piece of work, not the server (guard.go).
+//
 // # What it cannot know
 //
 // From outside one sees states, not what happened in between. What differs between two looks is

@@ -42,6 +42,8 @@ func (p *picture) unseen() bool { return p.trouble != "" && p.brokers == nil }
 // stands says what keeps the picture from being whole and new.
 func (p *picture) stands() string {
 	switch {
+	case p.unread != nil:
+		return sim.Phrase("Partita could not read the cluster, so this picture may be old or incomplete: ", p.unread.Error())
 	case p.unseen():
 		return sim.Phrase("The cluster does not answer yet: ", p.trouble)
 	case p.trouble != "":

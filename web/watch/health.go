@@ -16,7 +16,13 @@ import (
 func Health(ctx context.Context, cluster *remote.Cluster) (list []trouble.Trouble, unseen string, err error) {
 	p := &poller{cluster: cluster, config: &Config{}}
 	for {
-		now := p.look(ctx, []string{""})
+		var now *picture
+		if panicked := remote.Try(func() { now = p.look(ctx, []string{""}) }); panicked != nil {
+			return nil, "", panicked
+		}
+		if now.unread != nil {
+			return nil, "", now.unread
+		}
 		if now.trouble != "" {
 			return nil, "", errors.New(now.trouble)
 		}

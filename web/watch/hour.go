@@ -160,11 +160,15 @@ func (h *hour) ask(now time.Time) {
 
 // silent notes that the cluster did not answer.
 func (h *hour) silent(now time.Time) Hour {
+	return h.failed(now, sim.Words+"The cluster does not answer: what happens there meanwhile is not known.")
+}
+
+// failed notes that a look has failed. The text says why, unless the look before has failed, too.
+func (h *hour) failed(now time.Time, text string) Hour {
 	after := h.tried
 	h.ask(now)
 	if nobody := (wound{kind: unanswered}); h.lasting[nobody] == nil {
-		r := &row{Event: Event{At: now.UnixMilli(), Lasts: true, Tone: sim.ToneBad,
-			Text: sim.Words + "The cluster does not answer: what happens there meanwhile is not known."}, key: "silent"}
+		r := &row{Event: Event{At: now.UnixMilli(), Lasts: true, Tone: sim.ToneBad, Text: text}, key: "silent"}
 		if !after.IsZero() {
 			r.After = after.UnixMilli()
 		}

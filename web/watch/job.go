@@ -1,6 +1,10 @@
 package watch
 
-import "time"
+import (
+	"time"
+
+	"partita/web/remote"
+)
 
 // share is how much of its time a broker may spend on answers: one part of so many.
 const share = 20
@@ -17,11 +21,12 @@ const patience = 500 * time.Millisecond
 // job is something that is asked again and again, beside other things: one request at a time, and
 // the next only when the broker has had its rest. So what hangs holds up nothing else.
 type job[T any] struct {
-	answer chan T // nil: nothing is under way
-	began  time.Time
-	due    time.Time
-	took   time.Duration
-	silent bool // nothing has come since an answer was late or failed, however often it was asked
+	answer   chan T // nil: nothing is under way
+	began    time.Time
+	due      time.Time
+	took     time.Duration
+	panicked *remote.Panic // set before the answer is sent, which is empty then
+	silent   bool          // nothing has come since an answer was late or failed, however often it was asked
 }
 
 // ask begins to ask, if nothing is under way and the time has come.
@@ -34,7 +39,8 @@ func (j *job[T]) start(ask func() T) {
 	began := time.Now()
 	j.began = began
 	go func() {
-		a := ask()
+		var a T
+		j.panicked = remote.Try(func() { a = ask() })
 		j.took = time.Since(began) // read after the answer
 		answer <- a
 	}()
@@ -67,7 +73,11 @@ func (j *job[T]) take(over <-chan struct{}) (answer T, ok bool) {
 // asked tells whether there has been an answer.
 func (j *job[T]) asked() bool { return !j.due.IsZero() }
 
+// done ends a request. If it has panicked, the look that takes its answer panics, too.
 func (j *job[T]) done() bool {
 	j.answer, j.due = nil, time.Now().Add(rest(j.took))
+	if j.panicked != nil {
+		panic(j.panicked)
+	}
 	return true
 }

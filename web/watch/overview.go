@@ -114,11 +114,8 @@ func (r *Room) lags(ctx context.Context) (string, error) {
 	if time.Now().Before(r.surveys.due) {
 		return r.surveys.last, nil
 	}
-	r.mu.Lock()
-	p := r.picture // which does not change
-	r.mu.Unlock()
 	began := time.Now()
-	text, err := json.Marshal(p.survey(ctx, r.cluster))
+	text, err := json.Marshal(r.newest().survey(ctx, r.cluster))
 	r.surveys.last, r.surveys.due = string(text), time.Now().Add(max(surveyEvery, rest(time.Since(began))))
 	return r.surveys.last, err
 }

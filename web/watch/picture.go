@@ -41,6 +41,7 @@ type picture struct {
 	blind      bool              // there may be groups that this user does not see
 	hidden     []string          // what this user may not see, for people
 	trouble    string            // why the cluster could not be asked; the rest is older then
+	unread     error             // why an answer could not be read lately: it was false, or Partita panicked
 
 	moving map[protocol.TopicPartition]remote.Moving // reassignments under way
 	least  map[string]int                            // min.insync.replicas of topics that lack replicas

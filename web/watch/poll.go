@@ -31,6 +31,8 @@ type poller struct {
 	alone   bool // nobody waits for the next picture
 	hour    hour
 
+	unsettled bool // more looks would make clearer what is wrong
+
 	first     time.Time // when it began to look
 	began     time.Time // of this look
 	topicsDue time.Time
@@ -41,6 +43,9 @@ type poller struct {
 	listed    map[string]*listing // all groups
 	slow      time.Duration       // the longest answer of this look to what any broker can answer
 	hidden    []string
+
+	unread   error     // why an answer could not be read
+	unreadAt time.Time // when that was noticed last
 }
 
 // may tells whether something may be seen, and notes what may not.
@@ -64,16 +69,9 @@ func (p *poller) look(ctx context.Context, wishes []string) *picture {
 		next.controller, next.blind, next.moving, next.least = p.last.controller, p.last.blind, p.last.moving, p.last.least
 		next.headless, next.listed, next.lived = p.last.headless, p.last.listed, p.last.lived
 	}
-	if err := p.fill(ctx, next, wishes, now); err != nil {
-		trouble := p.cluster.Explain(err).Error()
-		old := picture{at: p.first, controller: remote.Unknown}
-		if p.last != nil {
-			old = *p.last
-		}
-		old.trouble, old.tried = trouble, now
-		old.unreachable()
-		old.hour = p.hour.silent(now)
-		return &old
+	err := p.fill(ctx, next, wishes, now)
+	if next.unread = p.unreadLately(err); err != nil {
+		return p.failed(p.last, p.cluster.Explain(err), now)
 	}
 	next.at = time.Now()
 	next.hidden = slices.Clone(p.hidden)
@@ -85,6 +83,22 @@ func (p *poller) look(ctx context.Context, wishes []string) *picture {
 	next.hour = p.hour.see(p.last, next)
 	p.last = next
 	return next
+}
+
+// failed returns the picture for a look that has failed: the last picture, if any, with the reason.
+func (p *poller) failed(last *picture, why error, now time.Time) *picture {
+	old := picture{at: p.first, controller: remote.Unknown}
+	if last != nil {
+		old = *last
+	}
+	old.trouble, old.unread, old.tried = why.Error(), p.unread, now
+	old.unreachable()
+	if p.unread != nil {
+		old.hour = p.hour.failed(now, sim.Words+"Partita could not read the cluster.")
+	} else {
+		old.hour = p.hour.silent(now)
+	}
+	return &old
 }
 
 func (p *poller) fill(ctx context.Context, next *picture, wishes []string, now time.Time) error {

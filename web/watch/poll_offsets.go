@@ -122,7 +122,8 @@ func (a *asked) poll(ctx context.Context, cluster *remote.Cluster, broker int32)
 func (a *asked) fill(p *picture, broker int32) {
 	for i, at := range a.leads {
 		if to := p.places[at]; to != nil && a.high[i] >= 0 {
-			to.start, to.stable, to.high, to.open, to.tape = a.start[i], a.stable[i], a.high[i], nil, a.tapes[at]
+			// The offsets come in separate answers, between which a topic can be deleted and created again.
+			to.start, to.stable, to.high, to.open, to.tape = min(a.start[i], a.high[i]), a.stable[i], a.high[i], nil, a.tapes[at]
 			to.stands = append(to.stands[max(0, len(to.stands)-standsMost+1):], stand{a.at, to.high})
 		}
 	}

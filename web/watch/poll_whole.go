@@ -5,7 +5,6 @@ import (
 	"context"
 	"errors"
 	"slices"
-	"sync"
 	"time"
 
 	"partita/engine/protocol"
@@ -40,7 +39,7 @@ func (p *poller) lookAtWhole(ctx context.Context, next *picture) {
 		ctx, cancel := context.WithTimeout(ctx, answerMost)
 		defer cancel()
 		a := known
-		var all sync.WaitGroup
+		var all remote.Goroutines
 		all.Go(func() {
 			id, err := p.cluster.Controller(ctx) // Redpanda does not tell
 			a.headless = errors.Is(err, remote.ErrNoController)

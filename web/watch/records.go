@@ -66,6 +66,9 @@ func (t tape) with(from int64, batches []byte) tape {
 	}
 	next := tape{t.first, append([]uint32{}, t.cells...)}
 	eachRecord(batches, func(offset int64, _ *batch.Header, r *batch.Record) {
+		if offset-next.end() > cellsKept { // only the end of a long gap is kept
+			next = tape{first: offset - cellsKept}
+		}
 		for offset > next.end() {
 			next.cells = append(next.cells, scene.CellGap)
 		}
@@ -128,9 +131,7 @@ func (r *Room) record(ctx context.Context, at protocol.TopicPartition, offset in
 	if !shown.Keys {
 		return "", sim.Refusal(sim.Words + "records of this cluster are not read; partita serve --records keys shows their keys, and --records values all of them")
 	}
-	r.mu.Lock()
-	topic := r.picture.topic(at.Topic)
-	r.mu.Unlock()
+	topic := r.newest().topic(at.Topic)
 	if topic == nil || int(at.Partition) >= len(topic.Partitions) {
 		return "", sim.Refusal(sim.Phrase("there is no partition ", at.String()))
 	}

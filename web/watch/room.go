@@ -58,6 +58,7 @@ type Room struct {
 	frames   map[view][]byte // of the picture
 
 	surveys surveys
+	panics  sync.Map // the places of panics that were logged
 
 	looked    time.Time     // when the cluster was last looked at
 	asked     bool          // for one more look, by somebody who is no viewer
@@ -97,17 +98,26 @@ type Config struct {
 func New(ctx context.Context, cluster *remote.Cluster, config Config) (*Room, error) {
 	r := &Room{cluster: cluster, config: config, log: config.Log.With("room", Code), wake: make(chan struct{}, 1), wish: make(chan struct{}, 1), done: make(chan struct{}),
 		sessions: map[room.Session]*session{}, next: 1, published: make(chan struct{})}
-	p := &poller{cluster: cluster, config: &r.config, hour: hour{every: config.Every}}
-	first := p.look(ctx, []string{""})
+	p := r.round(ctx, &poller{cluster: cluster, config: &r.config, hour: hour{every: config.Every}}, []string{""})
+	first := r.newest()
+	if first == nil {
+		return nil, ctx.Err()
+	}
 	for _, name := range config.Seats.Topics {
 		if !first.unseen() && first.topic(name) == nil {
 			return nil, fmt.Errorf("there is no topic %s for seats that this user may see", name)
 		}
 	}
-	r.publish(first)
 	r.ctx, r.cancel = context.WithCancel(context.WithoutCancel(ctx))
 	go r.poll(p)
 	return r, nil
+}
+
+// newest returns the newest picture, which does not change.
+func (r *Room) newest() *picture {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	return r.picture
 }
 
 // Trouble is why the cluster could not be asked last; empty when it answers.
@@ -147,13 +157,11 @@ func (r *Room) poll(p *poller) {
 		began := time.Now()
 		for wishes, alone := r.wishes(); len(wishes) > 0; wishes, alone = r.wishes() {
 			p.alone = alone
-			next := p.look(r.ctx, wishes)
-			if r.ctx.Err() != nil {
+			if p = r.round(r.ctx, p, wishes); r.ctx.Err() != nil {
 				return
 			}
-			r.publish(next)
 			r.rest(p.slow)
-			if alone && next.trouble == "" && !p.settled(next) && time.Since(began) < clearMost {
+			if alone && p.unsettled && time.Since(began) < clearMost {
 				r.onceMore()
 			}
 		}
@@ -219,9 +227,7 @@ func (r *Room) wishes() (list []string, alone bool) {
 func (r *Room) publish(next *picture) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
-	if next.trouble != "" && (r.picture == nil || r.picture.trouble == "") {
-		r.log.Warn("the cluster does not answer", "error", next.trouble)
-	}
+	r.logFailure(next)
 	for _, n := range news(r.picture, next) {
 		r.told++
 		n.Seq = r.told
@@ -263,7 +269,7 @@ func (r *Room) show(s *session) {
 	}
 	packet := r.frames[s.view]
 	if packet == nil {
-		packet = scene.AppendFrame([]byte{room.FromFrame}, r.draw(s.view))
+		packet = scene.AppendFrame([]byte{room.FromFrame}, r.drawSafely(s.view))
 		r.frames[s.view] = packet
 	}
 	s.waits, s.seen = false, r.version
@@ -304,5 +310,5 @@ func (r *Room) lately() Hour {
 func (r *Room) Picture(cells uint16, look func(f *scene.Frame)) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
-	look(r.draw(view{"", cells}))
+	look(r.drawSafely(view{"", cells}))
 }

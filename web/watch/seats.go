@@ -132,10 +132,15 @@ func (r *Room) command(s *session, body []byte) error {
 	s.commands <- struct{}{}
 	go func() {
 		defer func() { <-s.commands }()
-		reply := s.seat.Ask(r.ctx, broker, cmd)
-		reply.Token = token
-		r.joined(s.tab, cmd, reply)
-		s.peer.Send(codec.AppendReply([]byte{room.FromReply}, reply))
+		carry := func() {
+			reply := s.seat.Ask(r.ctx, broker, cmd)
+			reply.Token = token
+			r.joined(s.tab, cmd, reply)
+			s.peer.Send(codec.AppendReply([]byte{room.FromReply}, reply))
+		}
+		if r.guard(carry) != nil { // the tab tries again, as after a lost answer
+			s.peer.Send(codec.AppendReply([]byte{room.FromReply}, &protocol.Reply{Token: token, Code: protocol.NetworkException, Offset: -1, At: -1}))
+		}
 	}()
 	return nil
 }

@@ -44,13 +44,21 @@ func (r *Room) Close(id room.Session, polite bool) {
 	s := r.sessions[id]
 	delete(r.sessions, id)
 	if s != nil && s.seat != nil {
-		go r.endSeat(s.seat, polite && !r.isOpen(s.tab)) // the end of a tab's old connection may be heard late
+		leaves := polite && !r.isOpen(s.tab) // the end of a tab's old connection may be heard late
+		go r.guard(func() { r.endSeat(s.seat, leaves) })
 	}
 }
 
 // Receive takes one packet of a session, as package room describes them. The error says why the
 // session must end.
-func (r *Room) Receive(id room.Session, packet []byte) error {
+func (r *Room) Receive(id room.Session, packet []byte) (err error) {
+	if panicked := r.guard(func() { err = r.receive(id, packet) }); panicked != nil {
+		return panicked
+	}
+	return err
+}
+
+func (r *Room) receive(id room.Session, packet []byte) error {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	s := r.sessions[id]
@@ -111,7 +119,12 @@ func (r *Room) hello(id room.Session, s *session, body []byte) error {
 	case tab:
 		s.tab = r.tabOf(hello.Key)
 		s.name, s.commands, s.view.wish = r.seatName(hello.Name), make(chan struct{}, underWay), groupWish+r.config.Seats.Group
-		go r.takeSeat(id, s, s.name)
+		name := s.name
+		go func() {
+			if panicked := r.guard(func() { r.takeSeat(id, s, name) }); panicked != nil {
+				s.peer.End(panicked)
+			}
+		}()
 		stir(r.wake)
 	default:
 		s.peer.Send(welcome(id, room.Watcher, hello.Name))

@@ -68,7 +68,7 @@ func (p *picture) offsets(ctx context.Context, cluster *remote.Cluster, place re
 	defer cancel()
 	found := map[protocol.TopicPartition]int64{}
 	var mu sync.Mutex
-	var all sync.WaitGroup
+	var all remote.Goroutines
 	for broker, parts := range leads {
 		table.Sort(parts) // a request has each topic once
 		all.Go(func() {

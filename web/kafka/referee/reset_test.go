@@ -190,7 +190,7 @@ func resetAll(t *testing.T, at *target, prefix string, cases []resetCase, run re
 		var left []string
 		watchtest.Until(t, lines[i]+" commits what it shows", func() bool { // the console does not wait for followers
 			left = groupOffsets(t, kadm.NewClient(client), groups[i], cases[i].share)
-			return !strings.Contains(lines[i], "--execute") || !slices.ContainsFunc(shown, func(o string) bool { return !slices.Contains(left, o) })
+			return !strings.HasPrefix(prefix, "console") || !strings.Contains(lines[i], "--execute") || !slices.ContainsFunc(shown, func(o string) bool { return !slices.Contains(left, o) })
 		})
 		outcomes = append(outcomes, fmt.Sprintf("shows %v, leaves %v", shown, left))
 	}

@@ -1,0 +1,58 @@
+package main
+
+import (
+	"context"
+	"flag"
+	"fmt"
+	"io"
+	"strings"
+	"sync"
+	"testing"
+	"time"
+
+	"partita/web/watch/watchtest"
+)
+
+var liarSeeds = flag.Uint64("liar-seeds", 6, "how often TestCommandsSurviveLies runs each command")
+
+// TestCommandsSurviveLies runs each command at a cluster that falsifies its answers. A command can fail, but it
+// must end when it is interrupted, without a panic and without a huge allocation.
+func TestCommandsSurviveLies(t *testing.T) {
+	server := serving(t, "--config", "group.initial.rebalance.delay.ms=0")
+	must(t, server, strings.Repeat("record\n", 20), "produce", "orders", "--partition", "0")
+	must(t, server, "", "consume", "orders", "--group", "g", "--from-beginning", "--max-messages", "5")
+	watchtest.LimitMemory(t)
+	var all sync.WaitGroup
+	for i, line := range []string{
+		"topics list", "topics describe", "topics describe --format json", "topics create more", "topics alter more --partitions 2 --config retention.ms=60000", "topics delete more",
+		"groups list --state", "groups describe", "groups describe --members --verbose", "groups describe --format json", "groups delete nobody",
+		"groups reset-offsets g --all-topics --shift-by -1", "groups reset-offsets h --topic orders --by-duration PT1H --execute",
+		"consume orders --from-beginning --max-messages 20 --format json", "consume orders --last 2", "consume orders --partition 0 --offset 1 --max-messages 2 --read-committed",
+		"consume orders --group reader-# --from-beginning --max-messages 5", "produce orders", "produce orders --partition 1", "health", "import --watch 0", "bench --records 10 --latency 10ms",
+	} {
+		all.Go(func() {
+			for n := range *liarSeeds {
+				seed := n*100 + uint64(i) + 1
+				t.Run(fmt.Sprint(line, " seed ", seed), func(t *testing.T) { runAtLiar(t, server, seed, strings.ReplaceAll(line, "#", fmt.Sprint(seed))) })
+			}
+		})
+	}
+	all.Wait()
+}
+
+func runAtLiar(t *testing.T, server string, seed uint64, line string) {
+	liar := watchtest.NewLiar(t, server)
+	liar.Lie(seed)
+	ctx, interrupt := context.WithTimeout(t.Context(), 500*time.Millisecond) // clients retry some lies for long
+	defer interrupt()
+	ended := make(chan error, 1)
+	go func() {
+		p := program{in: strings.NewReader("one\ntwo\n"), out: io.Discard, errors: io.Discard}
+		ended <- p.run(ctx, append(strings.Fields(line), "--bootstrap-server", liar.Addr, "--timeout", "300ms")...)
+	}()
+	watchtest.Until(t, "the command ends", func() bool { return len(ended) > 0 })
+	err := <-ended
+	if t.Log(err); err != nil && (strings.Contains(err.Error(), "internal error") || strings.Contains(err.Error(), "unknown flag")) {
+		t.Error(err)
+	}
+}

@@ -1,0 +1,175 @@
+package remote
+
+import (
+	"errors"
+	"fmt"
+	"math"
+	"reflect"
+	"slices"
+	"strings"
+	"sync"
+
+	"github.com/twmb/franz-go/pkg/kmsg"
+
+	"partita/engine/batch"
+)
+
+// The numbers in every answer of a cluster are checked here, before the client library or Partita uses them.
+// The rules refuse only what no broker can truly say. They do not cover:
+//
+//   - numbers that disagree between two answers, because a cluster changes between them;
+//   - committed offsets and the assignments of classic groups, because brokers store whatever clients send.
+
+const (
+	// offsetMost is the largest offset. A page counts exactly up to it, and sums of offsets do not overflow.
+	offsetMost = 1 << 53
+	// partitionMost is the largest number of a partition.
+	partitionMost = 1<<20 - 1
+	// throttleMost is the longest time for which a broker can ask the client to send nothing, in milliseconds.
+	throttleMost = 3_600_000
+)
+
+// limit is the range of a number. Kafka writes -1 for "none".
+type limit struct{ least, most int64 }
+
+// limits has the range of numbers by the name of their field, which means the same in all answers. For a list
+// it is the range of each element.
+var limits = func() map[string]limit {
+	all := map[string]limit{}
+	set := func(l limit, names ...string) {
+		for _, name := range names {
+			all[name] = l
+		}
+	}
+	set(limit{0, partitionMost}, "Partition", "Partitions")
+	set(limit{-1, offsetMost}, "Offset", "OldStyleOffsets", "BaseOffset", "FirstOffset", "StartOffset", "EndOffset", "LogStartOffset", "LogEndOffset",
+		"HighWatermark", "LastStableOffset", "CurrentTxnStartOffset")
+	set(limit{-1, math.MaxInt32}, "NodeID", "ControllerID", "Leader", "LeaderID", "PreferredReadReplica", "HeartbeatIntervalMillis")
+	set(limit{-1, math.MaxInt32}, "Replicas", "ISR", "OfflineReplicas", "AddingReplicas", "RemovingReplicas")
+	set(limit{-1, math.MaxUint16}, "Port")
+	set(limit{-1, throttleMost}, "ThrottleMillis")
+	set(limit{0, math.MaxInt16}, "ApiKey")
+	return all
+}()
+
+// checkAnswer returns why a decoded answer cannot be true, or nil.
+func checkAnswer(a kmsg.Response) error {
+	if err := checkNumbers(reflect.ValueOf(a), "", limit{}); err != nil {
+		return err
+	}
+	switch a := a.(type) {
+	case *kmsg.MetadataResponse:
+		return checkMetadata(a)
+	case *kmsg.FetchResponse:
+		for i := range a.Topics {
+			for j := range a.Topics[i].Partitions {
+				if err := checkBatches(a.Topics[i].Partitions[j].RecordBatches); err != nil {
+					return err
+				}
+			}
+		}
+	}
+	return nil
+}
+
+// checkNumbers checks all numbers in a value. A number is that of the field with a name and a limit.
+func checkNumbers(v reflect.Value, name string, l limit) (err error) {
+	switch v.Kind() {
+	case reflect.Int16, reflect.Int32, reflect.Int64:
+		if n := v.Int(); n < l.least || n > l.most {
+			return fmt.Errorf("%s is %d", name, n)
+		}
+	case reflect.Pointer:
+		return checkNumbers(v.Elem(), name, l)
+	case reflect.Slice:
+		for i := 0; i < v.Len() && err == nil; i++ {
+			err = checkNumbers(v.Index(i), name, l)
+		}
+	case reflect.Struct:
+		for _, f := range checkedFields(v.Type()) {
+			if err := checkNumbers(v.Field(f.index), f.name, f.limit); err != nil {
+				return err
+			}
+		}
+	}
+	return err
+}
+
+// checkedField is a field of a struct that has a limit, or that holds structs.
+type checkedField struct {
+	index int
+	name  string
+	limit limit
+}
+
+var checkedFieldsOf sync.Map // []checkedField by reflect.Type
+
+func checkedFields(t reflect.Type) (list []checkedField) {
+	if known, ok := checkedFieldsOf.Load(t); ok {
+		return known.([]checkedField)
+	}
+	// In requests and in committed offsets, clients choose the other numbers freely.
+	onlyPartitions := strings.Contains(t.Name(), "Request") || t == reflect.TypeFor[kmsg.OffsetFetchResponseTopicPartition]() ||
+		t == reflect.TypeFor[kmsg.OffsetFetchResponseGroupTopicPartition]() || t == reflect.TypeFor[kmsg.DescribeShareGroupOffsetsResponseGroupTopicPartition]()
+	for i := range t.NumField() {
+		f := t.Field(i)
+		inner := f.Type
+		if inner.Kind() == reflect.Slice || inner.Kind() == reflect.Pointer {
+			inner = inner.Elem()
+		}
+		l, limited := limits[f.Name]
+		if limited && (!onlyPartitions || strings.HasPrefix(f.Name, "Partition")) || inner.Kind() == reflect.Struct && f.Name != "UnknownTags" {
+			list = append(list, checkedField{i, f.Name, l})
+		}
+	}
+	checkedFieldsOf.Store(t, list)
+	return list
+}
+
+// checkMetadata checks that each broker is listed once, and that the partitions of a topic are numbered from 0.
+func checkMetadata(a *kmsg.MetadataResponse) error {
+	brokers := map[int32]bool{}
+	for _, b := range a.Brokers {
+		if b.NodeID < 0 || brokers[b.NodeID] {
+			return fmt.Errorf("broker %d is listed twice, or has no id", b.NodeID)
+		}
+		brokers[b.NodeID] = true
+	}
+	for i := range a.Topics {
+		t := &a.Topics[i]
+		seen := make([]bool, len(t.Partitions))
+		for j := range t.Partitions {
+			p := &t.Partitions[j]
+			if int(p.Partition) >= len(seen) || seen[p.Partition] {
+				return fmt.Errorf("the partitions of topic %q are not numbered from 0 to %d", text(t.Topic), len(seen)-1)
+			}
+			seen[p.Partition] = true
+			if len(slices.Compact(slices.Sorted(slices.Values(p.Replicas)))) < len(p.Replicas) {
+				return fmt.Errorf("partition %d of topic %q has two replicas on one broker", p.Partition, text(t.Topic))
+			}
+		}
+	}
+	return nil
+}
+
+// checkBatches checks the headers of record batches. It stops at bytes that are no whole batch: brokers cut the
+// last batch off, and every reader refuses a false length or format by itself.
+func checkBatches(batches []byte) error {
+	for h := (batch.Header{}); h.Read(batches) == nil; batches = batches[h.Size():] {
+		if h.BaseOffset < 0 || h.BaseOffset > offsetMost || h.Count < 0 || int64(h.Count) > int64(h.LastOffsetDelta)+1 {
+			return fmt.Errorf("a record batch has %d records from offset %d to %d", h.Count, h.BaseOffset, h.LastOffset())
+		}
+	}
+	return nil
+}
+
+// checkRecords checks that an uncompressed batch has its records, and that their offsets rise within its range.
+func checkRecords(one []byte, h *batch.Header) error {
+	it, last := batch.Records(one), int32(-1)
+	for r := (batch.Record{}); it.Next(&r); last = r.OffsetDelta {
+		if r.OffsetDelta <= last || r.OffsetDelta > h.LastOffsetDelta {
+			return errors.New("a record lies outside its batch")
+		}
+	}
+	return it.Err()
+}

@@ -1,0 +1,212 @@
+package watch
+
+import (
+	"errors"
+	"math"
+	"strings"
+	"sync/atomic"
+	"testing"
+
+	"github.com/twmb/franz-go/pkg/kmsg"
+
+	"partita/engine/batch"
+	"partita/engine/codec"
+	"partita/engine/protocol"
+	"partita/engine/room"
+	"partita/engine/scene"
+	"partita/web/host"
+	"partita/web/kafka"
+	"partita/web/remote"
+	"partita/web/watch/watchtest"
+)
+
+const (
+	quietCluster = "topic delete orders\ntopic create places partitions=2 replication=3\nsend places a partition=0\nsend places b partition=0"
+	couldNotRead = "could not read the cluster"
+)
+
+// until looks until a frame fulfils a condition.
+func (f *fooled) until(t *testing.T, what string, holds func(frame *scene.Frame) bool) {
+	t.Helper()
+	watchtest.Until(t, what, func() bool { return holds(f.look(t.Context())) })
+}
+
+// untilWhole looks until the picture is new and says nothing of an answer that could not be read.
+func (f *fooled) untilWhole(t *testing.T) {
+	t.Helper()
+	f.until(t, "the picture is whole", func(frame *scene.Frame) bool {
+		f.poller.unreadAt = f.poller.unreadAt.Add(-unreadFor)
+		return frame.Trouble == "" && len(frame.Logs) == 2 && frame.Logs[0].HW == 2
+	})
+}
+
+// TestNegativePartition: viewers, seats and the health check all learn that the answer is false, and the room recovers.
+func TestNegativePartition(t *testing.T) {
+	t.Parallel()
+	f := newFooled(t, newTwin(t, Config{}, quietCluster), "demo", watchtest.Most, kafka.Open)
+	seat, err := f.cluster.Seat("ann", "demo", []string{"places"})
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer seat.Close()
+	seat.Ask(t.Context(), 0, &protocol.OffsetFetch{Group: "demo", Partitions: []protocol.TopicPartition{{Topic: "places", Partition: -7}}})
+	if frame := f.look(t.Context()); frame.Trouble != "" {
+		t.Errorf("a tab's false request is blamed on the cluster: %s", frame.Trouble)
+	}
+	f.liar.Edit(func(a kmsg.Response) {
+		if m, ok := a.(*kmsg.MetadataResponse); ok && len(m.Topics) > 0 {
+			m.Topics[0].Partitions[0].Partition = -1
+		}
+	})
+	if reply := seat.Ask(t.Context(), 0, &protocol.Metadata{Names: []string{"places"}}); reply.Code != protocol.NetworkException {
+		t.Errorf("the seat is told %v", reply.Code)
+	}
+	for range 2 {
+		if frame := f.look(t.Context()); !strings.Contains(frame.Trouble, "Metadata: Partition is -1") || !strings.Contains(frame.Headline.Text, couldNotRead) {
+			t.Errorf("the page says %q and %q", frame.Headline.Text, frame.Trouble)
+		}
+	}
+	if _, _, err := Health(t.Context(), f.cluster); !errors.Is(err, remote.ErrUnreadable) {
+		t.Errorf("the health check says %v", err)
+	}
+	if log := f.log.String(); strings.Count(log, "\n") != 1 {
+		t.Errorf("the log should have one line:\n%s", log)
+	}
+	f.liar.Edit(nil)
+	f.untilWhole(t)
+}
+
+// TestAnswersThatDisagree: each answer can be true by itself, so the room must cope with it.
+func TestAnswersThatDisagree(t *testing.T) {
+	t.Parallel()
+	w := newTwin(t, Config{}, quietCluster)
+	for name, edit := range map[string]func(kmsg.Response){
+		"the log start lies above the high watermark": func(a kmsg.Response) {
+			if list, ok := a.(*kmsg.ListOffsetsResponse); ok {
+				for _, topic := range list.Topics {
+					for i, p := range topic.Partitions {
+						if p.Partition == 0 && p.Offset == 0 {
+							topic.Partitions[i].Offset = 1000
+						}
+					}
+				}
+			}
+		},
+		"a batch lies far behind the high watermark": func(a kmsg.Response) {
+			if fetch, ok := a.(*kmsg.FetchResponse); ok && len(fetch.Topics[0].Partitions[0].RecordBatches) > 0 {
+				batch.Stamp(fetch.Topics[0].Partitions[0].RecordBatches, math.MaxInt32*1000, 0)
+			}
+		},
+	} {
+		f := newFooled(t, w, "", watchtest.Most, kafka.Open)
+		f.liar.Edit(edit)
+		f.untilWhole(t)
+		if log := f.log.String(); log != "" {
+			t.Errorf("%s: %s", name, log)
+		}
+	}
+}
+
+// TestPanicEndsOneRound makes different goroutines of the room panic, twice each. The page must say so, the log
+// must have the panic once, and the next rounds must work.
+func TestPanicEndsOneRound(t *testing.T) {
+	t.Parallel()
+	w := newTwin(t, Config{}, quietCluster)
+	var broken atomic.Bool
+	open := func(b []byte) []byte {
+		if broken.Load() {
+			panic("on purpose")
+		}
+		return b
+	}
+	for name, spoil := range map[string]func(f *fooled){
+		"the poller": func(f *fooled) { f.poller.last = &picture{groups: map[string]*group{"g": nil}} },
+		"a goroutine of a job": func(f *fooled) {
+			f.poller.whole = job[wholeAnswer]{}
+			f.poller.whole.start(func() (a wholeAnswer) {
+				var all remote.Goroutines
+				all.Go(func() { panic("on purpose") })
+				all.Wait()
+				return a
+			})
+		},
+		"a connection": func(f *fooled) { broken.Store(true); f.poller.last = nil },
+	} {
+		f := newFooled(t, w, "", watchtest.Most, open)
+		for range 2 {
+			f.untilWhole(t)
+			spoil(f)
+			f.until(t, name+" is reported", func(frame *scene.Frame) bool { return strings.Contains(frame.Trouble, couldNotRead) })
+			broken.Store(false)
+		}
+		f.untilWhole(t)
+		if log := f.log.String(); strings.Count(log, "has panicked") != 1 {
+			t.Errorf("%s:\n%s", name, log)
+		}
+	}
+}
+
+// TestPanicUnderTheLock spoils the picture, so that drawing it and questions about it panic while the room is locked.
+func TestPanicUnderTheLock(t *testing.T) {
+	t.Parallel()
+	f := newFooled(t, newTwin(t, Config{}, quietCluster), "", watchtest.Most, kafka.Open)
+	f.mu.Lock()
+	spoilt := *f.picture
+	spoilt.groups = map[string]*group{"g": nil}
+	f.picture = &spoilt
+	f.mu.Unlock()
+	f.Picture(24, func(frame *scene.Frame) {
+		if !strings.Contains(frame.Headline.Text, couldNotRead) {
+			t.Errorf("the headline is %q", frame.Headline.Text)
+		}
+	})
+	watchtest.Enter(t, f.Room, room.RoleViewer, room.Owner, "").Pull("")
+	f.untilWhole(t)
+}
+
+// panicsOnce is a session's peer that panics at the first packet of a type.
+type panicsOnce struct {
+	host.Peer
+	kind     byte
+	panicked atomic.Bool
+	packets  chan []byte
+}
+
+func (p *panicsOnce) End(error) { p.packets <- nil }
+
+func (p *panicsOnce) Send(packet []byte) {
+	if packet[0] == p.kind && !p.panicked.Swap(true) {
+		panic("on purpose")
+	}
+	p.packets <- packet
+}
+
+// TestPanicOfASeat: a panic while a tab takes its seat ends the session, and a panic in a request fails the request.
+func TestPanicOfASeat(t *testing.T) {
+	t.Parallel()
+	f := newFooled(t, newTwin(t, Config{}, quietCluster), "demo", watchtest.Most, kafka.Open)
+	sit := func(kind byte) (room.Session, *panicsOnce) {
+		peer := &panicsOnce{kind: kind, packets: make(chan []byte, 100)}
+		id, err := f.Open(peer, room.Visitor{Standing: room.Participant})
+		if err = errors.Join(err, f.Receive(id, []byte{room.ToHello, room.Version, room.RoleTab, 0})); err != nil {
+			t.Fatal(err)
+		}
+		return id, peer
+	}
+	if _, peer := sit(room.FromWelcome); <-peer.packets != nil {
+		t.Error("the session did not end")
+	}
+	id, peer := sit(room.FromReply)
+	<-peer.packets // the welcome
+	for _, want := range []protocol.Code{protocol.NetworkException, protocol.None} {
+		packet := codec.AppendCommand(append([]byte{room.ToCommand}, make([]byte, 9)...), &protocol.Metadata{Names: []string{"places"}})
+		if err := f.Receive(id, packet); err != nil {
+			t.Fatal(err)
+		}
+		for packet = <-peer.packets; packet[0] != room.FromReply; packet = <-peer.packets {
+		}
+		if reply, err := codec.DecodeReply(packet[1:]); err != nil || reply.Code != want {
+			t.Errorf("the reply is %v, %v; want %v", reply, err, want)
+		}
+	}
+}

@@ -1,0 +1,194 @@
+package watch
+
+import (
+	"bytes"
+	"context"
+	"flag"
+	"fmt"
+	"log/slog"
+	"strings"
+	"sync"
+	"testing"
+	"time"
+
+	"github.com/twmb/franz-go/pkg/kmsg"
+
+	"partita/engine/codec"
+	"partita/engine/protocol"
+	"partita/engine/room"
+	"partita/engine/scene"
+	"partita/web/kafka"
+	"partita/web/remote"
+	"partita/web/watch/watchtest"
+)
+
+var (
+	liarFirst = flag.Uint64("liar-first", 1, "the first seed of TestRoomSurvivesLies")
+	liarSeeds = flag.Uint64("liar-seeds", 8, "how many seeds TestRoomSurvivesLies runs")
+)
+
+// busyCluster has something to say in each kind of answer.
+const busyCluster = `topic delete orders
+topic create places partitions=3 replication=3
+send places a key=1
+send places b key=2
+producer add p1 topic=places rate=20/s keys=k-1..k-9
+consumer add c1 group=billing topics=places auto.offset.reset=earliest auto.commit.interval.ms=200ms
+consumer add m1 group=audit topics=places group.protocol=consumer auto.offset.reset=earliest
+group config crew share.auto.offset.reset=earliest
+share add s1 group=crew topics=places
+producer add t1 topic=places rate=0 transactional.id=t1 transaction.timeout.ms=15m
+producer begin t1
+producer send t1 maybe key=1`
+
+// logLines collects a room's log.
+type logLines struct {
+	mu   sync.Mutex
+	text bytes.Buffer
+}
+
+func (l *logLines) Write(p []byte) (int, error) {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	return l.text.Write(p)
+}
+
+func (l *logLines) String() string {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	return l.text.String()
+}
+
+// fooled is a room that looks at a cluster through a liar. The test makes its rounds, without rests between them.
+type fooled struct {
+	*Room
+	liar   *watchtest.Liar
+	poller *poller
+	log    *logLines
+}
+
+func newFooled(t *testing.T, w *twin, group string, timeout time.Duration, open func([]byte) []byte) *fooled {
+	f := &fooled{liar: watchtest.NewLiar(t, w.addr), log: &logLines{}}
+	cluster, err := remote.Dial(t.Context(), remote.Options{Servers: []string{f.liar.Addr}, Timeout: timeout, Later: true, Only: remote.Reading, Shown: remote.Shown{Keys: true, Values: true, Open: open}})
+	if err != nil {
+		t.Fatal(err)
+	}
+	f.Room, err = New(t.Context(), cluster, Config{Log: slog.New(slog.NewTextHandler(f.log, nil)), Seats: Seats{Group: group, Topics: []string{"places"}, Shared: true}})
+	if err != nil {
+		t.Fatal(err)
+	}
+	t.Cleanup(f.Stop)
+	f.poller = &poller{cluster: cluster, config: &f.config}
+	return f
+}
+
+// wishes are those of the viewers.
+var wishes = []string{"", "group billing", "broker 102"}
+
+// hurry makes every question due.
+func (f *fooled) hurry() *poller {
+	p := f.poller
+	p.topicsDue, p.whole.due, p.backlog.job.due = time.Time{}, time.Time{}, time.Time{}
+	for _, b := range p.peers {
+		b.offsets.due, b.groups.due = time.Time{}, time.Time{}
+	}
+	return p
+}
+
+// look makes one round, and returns its frame.
+func (f *fooled) look(ctx context.Context) (frame *scene.Frame) {
+	f.poller = f.round(ctx, f.hurry(), wishes)
+	f.Picture(24, func(drawn *scene.Frame) { frame = drawn })
+	return frame
+}
+
+// TestRoomSurvivesLies shows a cluster that falsifies its answers to viewers and seats. The room must not panic, not even
+// under its guard, and must not allocate much.
+func TestRoomSurvivesLies(t *testing.T) {
+	w := newTwin(t, Config{}, busyCluster)
+	watchtest.Until(t, "the groups read", func() bool {
+		results, err := w.inside.Script("expect group billing state=Stable")
+		return err == nil && results[0].Error == ""
+	})
+	watchtest.LimitMemory(t)
+	var mu sync.Mutex
+	lies := map[string]int{}
+	var all sync.WaitGroup
+	for lane := range uint64(8) { // the seeds mostly wait
+		all.Go(func() {
+			for seed := *liarFirst + lane; seed < *liarFirst+*liarSeeds; seed += 8 {
+				t.Run(fmt.Sprint("seed ", seed), func(t *testing.T) {
+					told := surviveLies(t, w, seed)
+					mu.Lock()
+					defer mu.Unlock()
+					for key, n := range told {
+						lies[key.Name()] += n
+					}
+				})
+			}
+		})
+	}
+	all.Wait()
+	if t.Log("lies:", lies); len(lies) < 10 { // there are 24 kinds; a slow machine reaches fewer
+		t.Errorf("only %d kinds of answer were falsified", len(lies))
+	}
+}
+
+func surviveLies(t *testing.T, w *twin, seed uint64) map[kmsg.Key]int {
+	group := fmt.Sprint("seats-", seed)
+	f := newFooled(t, w, group, 300*time.Millisecond, kafka.Open)
+	f.liar.Lie(seed)
+	watchtest.Sit(t, f.Room, "ann", group, "places", quick, nil)
+	watchtest.Sit(t, f.Room, "bob", group, "places", "process=1ms\ngroup.protocol=consumer", nil)
+	seat, err := f.cluster.Seat("cat", group, []string{"places"})
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer seat.Close()
+	for range 12 {
+		var round sync.WaitGroup
+		ctx, stop := context.WithTimeout(t.Context(), 300*time.Millisecond) // the client retries some lies for long
+		round.Go(func() { _ = f.guard(func() { f.publish(f.hurry().look(ctx, wishes)) }) })
+		round.Go(func() { f.askEverything(ctx) })
+		for _, cmd := range seatCommands(group) {
+			round.Go(func() { codec.AppendReply(nil, seat.Ask(ctx, 0, cmd)) })
+		}
+		round.Wait()
+		stop()
+	}
+	if log := f.log.String(); strings.Contains(log, "panicked") {
+		t.Error(strings.ReplaceAll(log, `\n`, "\n"))
+	}
+	return f.liar.Lies()
+}
+
+// askEverything does what viewers can ask for.
+func (f *fooled) askEverything(ctx context.Context) {
+	var all sync.WaitGroup
+	defer all.Wait()
+	for _, line := range []string{"kafka-topics --describe", "kafka-consumer-groups --describe --all-groups", "kafka-consumer-groups --describe --all-groups --members --verbose", "kafka-transactions list"} {
+		all.Go(func() { _ = f.guard(func() { _, _ = f.line(ctx, line) }) })
+	}
+	all.Go(func() { _ = f.guard(func() { f.newest().survey(ctx, f.cluster) }) })
+	all.Go(func() { _ = f.guard(func() { _, _ = f.record(ctx, protocol.TopicPartition{Topic: "places"}, 1) }) })
+	f.mu.Lock()
+	defer f.mu.Unlock()
+	for _, question := range []string{"overview", "hour", "find p", "complete kafka-topics --topic "} {
+		_ = f.guard(func() { _, _ = f.answer(question) })
+	}
+	for _, wish := range []string{"places", "group billing", "group crew", "broker 102"} {
+		scene.AppendFrame([]byte{room.FromFrame}, f.drawSafely(view{wish, cellsMost}))
+	}
+}
+
+// seatCommands has the commands of a seat that tabs send rarely or late.
+func seatCommands(group string) []protocol.Command {
+	return []protocol.Command{
+		&protocol.Metadata{Names: []string{"places"}}, &protocol.FindCoordinator{Key: group},
+		&protocol.Heartbeat{Group: group, Member: "m"}, &protocol.SyncGroup{Group: group, Member: "m"}, &protocol.LeaveGroup{Group: group, Members: []protocol.LeavingMember{{Member: "m"}}},
+		&protocol.DescribeGroups{}, &protocol.ConsumerGroupDescribe{},
+		&protocol.OffsetFetch{Group: group, Partitions: []protocol.TopicPartition{{Topic: "places"}}},
+		&protocol.OffsetCommit{Group: group, Member: "m", Offsets: []protocol.CommitOffset{{Topic: "places", Offset: 1}}},
+		&protocol.ListOffsets{Topic: 1, Timestamp: protocol.TimestampLatest}, &protocol.OffsetForLeaderEpoch{Topic: 1},
+	}
+}
