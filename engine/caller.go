@@ -15,6 +15,7 @@ type caller struct {
 	super     bool // see Authenticate
 	host      string
 	clientID  string
+	identity  string                        // see Identity
 	muted     [MaxBrokers + 1]protocol.Time // by muteSlot: until when the broker reads no request of this session
 	held      []mutedCommand
 }
@@ -75,6 +76,7 @@ func (h *handler) Authenticate(c *protocol.Authenticate, req protocol.Request) {
 	e := (*Engine)(h)
 	p := e.callerOf(req.From)
 	p.principal, p.super, p.host, p.clientID = c.Principal, c.Super, c.Host, c.ClientID
+	p.identity = p.principal + "\n" + p.host + "\n" + p.clientID
 	e.reply(req, protocol.None, nil)
 }
 
@@ -107,4 +109,13 @@ func (e *Engine) forgetCaller(s protocol.Session) {
 func (e *Engine) reguard() {
 	e.access.authorizing = e.settings.Value[setting.Authorizer] != 0
 	e.access.metering = len(e.access.quotas) > 0
+}
+
+// Identity returns a text that is equal for the sessions that SessionsLike lists.
+func (e *Engine) Identity(s protocol.Session) string {
+	at, ok := e.findCaller(s)
+	if !ok {
+		return ""
+	}
+	return e.access.callers[at].identity
 }

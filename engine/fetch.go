@@ -157,7 +157,7 @@ func (e *Engine) readPart(broker int32, f *protocol.FetchPart, left int64, first
 	if !first && int64(len(records)) > limit {
 		return part
 	}
-	part.Records = records
+	part.From, part.Records = f.Offset, records
 	if committed && len(known.Aborted) > 0 {
 		part.Aborted = known.AbortedIn(f.Offset, next)
 	}

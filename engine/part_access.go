@@ -24,7 +24,7 @@ func (a *access) unshare() {
 
 func (a *access) holds() (bytes int64) {
 	for _, p := range a.callers {
-		bytes += heldEntry + int64(8*len(p.muted)+len(p.principal)+len(p.host)+len(p.clientID))
+		bytes += heldEntry + int64(8*len(p.muted)+len(p.principal)+len(p.host)+len(p.clientID)+len(p.identity))
 		for i := range p.held {
 			bytes += sizeOf(p.held[i].cmd)
 		}

@@ -76,6 +76,7 @@ type (
 		HighWatermark    Offset
 		LastStableOffset Offset
 		LogStartOffset   Offset
+		From             Offset       `wire:"-"` // the offset that was asked for; the first batch can begin before it
 		Records          []byte       // whole record batches
 		More             [][]byte     `wire:"-"` // and those after them, if Fetch.On
 		Aborted          []AbortedTxn // for read_committed: what to leave out

@@ -350,7 +350,7 @@ func SizeOfBody(m Body) int64 {
 	case *EndTxnReply:
 		n = 16
 	case *FetchReply:
-		n = 24 + 128*len(m.Parts)
+		n = 24 + 136*len(m.Parts)
 		for i := range m.Parts {
 			n += len(m.Parts[i].Records) + 24*len(m.Parts[i].More) + 16*len(m.Parts[i].Aborted)
 			for j := range m.Parts[i].More {

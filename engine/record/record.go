@@ -22,6 +22,7 @@ import (
 //	0 topic create orders partitions=6        a line, so many milliseconds after the one before
 //	300 !16777216 0 0a1f…            a command: its session, its broker, and its bytes
 //	300 #0                           the first of these commands again
+//	50 =p 3 1 4 120 2 0              a tab has processed two records: see sim.Reading
 //	90000 .                          the end; at=60000 in the second line: where it opens
 
 // recordedMost bounds what a room keeps of itself, in bytes: a class of thirty for some hours.
@@ -97,6 +98,14 @@ func (r *Run) Command(broker int32, from protocol.Session, tok protocol.Token, c
 	r.enter(r.call)
 }
 
+// Reading writes down what became known about the records of a tab or a Kafka client.
+func (r *Run) Reading(reading *sim.Reading) {
+	if !r.ended {
+		r.call = reading.AppendText(append(r.call[:0], '='))
+		r.enter(r.call)
+	}
+}
+
 func (r *Run) add(entry string) { r.enter([]byte(entry)) }
 
 func (r *Run) enter(entry []byte) {
@@ -129,7 +138,7 @@ func (r *Run) head() string {
 	c := r.world.Config()
 	text := "name=" + sim.Quote(r.code) + " seed=" + strconv.FormatUint(c.Seed, 10) + " date=" + strconv.FormatInt(int64(r.from), 10) +
 		" latency=" + strconv.Itoa(int(c.LatencyMs)) + " brokers=" + strconv.Itoa(c.Cluster.Brokers) + " between=" + strconv.Itoa(int(c.Cluster.LatencyMs)) +
-		" buffer=" + strconv.Itoa(int(c.Buffer)) + " topics=" + strconv.Itoa(c.Topics) + " partitions=" + strconv.Itoa(c.Partitions)
+		" readings=1 buffer=" + strconv.Itoa(int(c.Buffer)) + " topics=" + strconv.Itoa(c.Topics) + " partitions=" + strconv.Itoa(c.Partitions)
 	for i, s := range c.Broker {
 		if !slices.ContainsFunc(c.Broker[i+1:], func(later protocol.ConfigEntry) bool { return later.Name == s.Name }) {
 			text += " " + s.Name + "=" + sim.Quote(s.Value)

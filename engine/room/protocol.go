@@ -24,6 +24,7 @@
 //	ToAsk      number uint32, question text: see Room.Ask
 //	ToClass    what a tab answers where its class is asked something, or what a presenter's page has kept
 //	           of it, text: see web/host. Rooms of servers only
+//	ToReport   which records the tab has processed, and which it still holds: see report.go. RoleTab only
 //
 // From the room:
 //
@@ -73,6 +74,7 @@ const (
 	ToAsk
 	ToUnpack
 	ToClass
+	ToReport
 )
 
 // Packet types from the room.

@@ -114,7 +114,7 @@ func TestBrokenRuns(t *testing.T) {
 	file, _, _ := h.record.File()
 	lines := strings.Split(string(bytes.Join(file, nil)), "\n")
 	for i := 1; i < len(lines)-1; i++ {
-		for _, wrong := range []string{"", "x", "5 #99999", "5 #-1", "-5 .", "5 !1", "5 !1 0 zz", "5 !0 0 00", "99999999999999999999 .", "words before=settings"} {
+		for _, wrong := range []string{"", "x", "5 #99999", "5 #-1", "-5 .", "5 !1", "5 !1 0 zz", "5 !0 0 00", "5 =", "5 =p 0", "5 =n 0 z 00", "5 =f 0 1 9999 0 5 0", "99999999999999999999 .", "words before=settings"} {
 			changed := append([]string{}, lines...)
 			changed[i] = wrong
 			if r, err := room.New(room.Config{Script: strings.Join(changed, "\n")}); err == nil && r.World().Engine().Check() != nil {

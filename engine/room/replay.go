@@ -28,6 +28,8 @@ type Recorder interface {
 	// after all that was due by then.
 	Line(text string)
 	Command(broker int32, from Session, tok protocol.Token, cmd protocol.Command)
+	// Reading is what the world was told about the records of a tab or a Kafka client.
+	Reading(r *sim.Reading)
 }
 
 // due does what is due now, so that what comes next comes after it, here and when it is played.
@@ -43,9 +45,11 @@ type replay struct {
 	to    protocol.Time // when it ends
 	lines []replayed
 	calls []call
+
+	readings bool // the run contains readings; a file of an older version does not
 }
 
-// replayed is what came in at a time: a line, or # and the number of a command.
+// replayed is what came in at a time: a line, # and the number of a command, or = and a reading.
 type replayed struct {
 	at   protocol.Time
 	line string
@@ -94,6 +98,8 @@ func replayOf(config Config) (Config, error) {
 			config.Cluster.Brokers = int(n)
 		case "between":
 			config.Cluster.LatencyMs = int64(n)
+		case "readings":
+			run.readings = n > 0
 		case "buffer":
 			config.Buffer = int64(n)
 		case "topics":
@@ -125,6 +131,10 @@ func replayOf(config Config) (Config, error) {
 			}
 			run.calls = append(run.calls, c)
 			what = "#" + strconv.Itoa(len(run.calls)-1)
+		case '=':
+			if _, ok := sim.ParseReading(what[1:]); !ok {
+				return wrong(i + 1)
+			}
 		case '#':
 			if n, err := ascii.ParseUint(what[1:], 1<<31); err != nil || n >= uint64(len(run.calls)) {
 				return wrong(i + 1)
@@ -147,7 +157,7 @@ func readCall(text string) (c call, ok bool) {
 	from, err := ascii.ParseUint(text[:end], 1<<62)
 	broker, bytes, _ := strings.Cut(text[end+1:], " ")
 	at, err2 := ascii.ParseUint(broker, 1<<31-1)
-	raw, whole := unhexed(bytes)
+	raw, whole := sim.Unhexed(bytes)
 	_, err3 := codec.DecodeRecorded(raw)
 	return call{text, Session(from), int32(at), text[end] == ' ', raw}, err == nil && err2 == nil && err3 == nil && whole && Session(from) >= sim.AdminSession
 }
@@ -156,6 +166,11 @@ func readCall(text string) (c call, ok bool) {
 func (r *Room) play(run *replay) {
 	again, tokens := &script.Runner{World: r.world}, protocol.Token(0)
 	tape := sim.NewTimeline(r.world, timelineBytes, func(line string) {
+		if line[0] == '=' {
+			reading, _ := sim.ParseReading(line[1:])
+			r.world.NoteReading(&reading)
+			return
+		}
 		if line[0] != '#' {
 			again.Run(line)
 			return
@@ -189,16 +204,4 @@ func (run *replay) file(w *sim.World) string {
 		last = at
 	})
 	return string(append(strconv.AppendInt(text, int64(max(0, run.to-last, w.Now()-last)), 10), " ."...))
-}
-
-func unhexed(text string) (bytes []byte, ok bool) {
-	const digits = "0123456789abcdef"
-	for i := 0; i+1 < len(text); i += 2 {
-		high, low := strings.IndexByte(digits, text[i]), strings.IndexByte(digits, text[i+1])
-		if high < 0 || low < 0 {
-			return nil, false
-		}
-		bytes = append(bytes, byte(high<<4|low))
-	}
-	return bytes, len(text)%2 == 0
 }

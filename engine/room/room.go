@@ -73,6 +73,8 @@ type Room struct {
 
 	sessions      []*session
 	tabs          []*tab
+	readers       []*reader
+	reading       sim.Reading // a buffer, so that a fetch allocates nothing
 	nextSession   Session
 	wires         Session // sessions from WireBase on, so far
 	suggested     int     // names, so far
@@ -110,7 +112,7 @@ func New(config Config) (*Room, error) {
 		start = config.Start
 	}
 	r.world = sim.New(sim.Config{Seed: config.Seed, Start: start, LatencyMs: config.LatencyMs, Broker: config.Broker, Cluster: config.Cluster,
-		Buffer: config.Buffer, Super: config.Live || config.run != nil, Topics: config.Topics, Partitions: config.Partitions, Open: config.Open, Memory: config.Memory})
+		Buffer: config.Buffer, Super: config.Live || config.run != nil, Readings: config.run == nil || config.run.readings, Topics: config.Topics, Partitions: config.Partitions, Open: config.Open, Memory: config.Memory})
 	r.runner = &script.Runner{World: r.world, Live: config.Live, Clock: clock{r}}
 	r.runner.Cluster, r.runner.Open = config.Code, config.Open
 	if r.order = (order{r: r, seats: seatsUsual}); config.Live {

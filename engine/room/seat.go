@@ -66,6 +66,8 @@ type Seat struct {
 	total   int32  // partitions of the topics
 	waits   string // for whom the group waits, as a phrase; empty: for nobody
 
+	reporter reporter
+
 	notes   []scene.Note
 	noted   int64
 	tapes   []tape
@@ -248,6 +250,7 @@ func (s *Seat) Receive(now protocol.Time, packet []byte) error {
 		if err != nil {
 			return err
 		}
+		s.reporter.received(&reply)
 		s.reply(now, &reply)
 	case FromNotes:
 		if len(body) >= 8 {
@@ -280,6 +283,7 @@ func (s *Seat) welcome(now protocol.Time, body []byte) error {
 		return errors.New("the room's welcome was cut short")
 	}
 	s.online = true
+	s.reporter.connect(readUint32(body), now)
 	if s.taught {
 		s.untold = now // what the page shows stays until the room has had time to say so again
 	}
@@ -417,6 +421,7 @@ func (s *Seat) Tick(now protocol.Time) protocol.Time {
 	if s.consumer != nil && s.pause.by == "" {
 		s.consumer.Tick(now)
 		s.takeFacts(now)
+		s.report()
 		s.request(now)
 		if at, ok := s.consumer.Deadline(); ok {
 			next = min(next, at)
@@ -430,6 +435,9 @@ func (s *Seat) Tick(now protocol.Time) protocol.Time {
 			s.consumer = nil
 			s.note(now, sim.TonePlain, sim.Words+"You left the group. The others share your partitions.")
 		}
+	}
+	if s.consumer == nil {
+		s.report()
 	}
 	if s.online && now-s.looked >= lookEvery {
 		s.looked = now

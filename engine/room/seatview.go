@@ -126,6 +126,7 @@ func (s *Seat) takeFact(now protocol.Time, f *client.Fact, name string, n int) {
 	switch f.Kind {
 	case client.FactProcessed:
 		s.history.add(f)
+		s.reporter.processed(f)
 		t := s.tapeOf(f.ID, f.Partition)
 		t.processed = f.End
 		t.cells = append(t.cells, scene.Cell(f.Key, f.Value))

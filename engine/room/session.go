@@ -29,6 +29,9 @@ type session struct {
 
 	tab   *tab     // nil for a page that only looks
 	reads []readAt // where its fetches stand
+
+	reader  *reader // nil until the tab gets records or reports
+	replies uint32  // FromReply packets so far
 }
 
 // readAt is the offset of a tab's last fetch of a partition: its position, as far as
@@ -79,6 +82,7 @@ func (r *Room) Close(now protocol.Time, id Session, polite bool) {
 		s.tab.freeze.closed = r.world.Now()
 	}
 	r.forgetTabs()
+	r.forgetReaders()
 	r.changed = true
 }
 
@@ -146,6 +150,8 @@ func (r *Room) Receive(now protocol.Time, id Session, packet []byte) error {
 	case ToBye:
 		r.leaveAll(s)
 		return nil
+	case ToReport:
+		return r.takeReport(s, body)
 	case ToAsk:
 		return r.answer(s, body)
 	}
@@ -321,7 +327,7 @@ func (s *session) follow(c *protocol.Fetch) {
 // deliver queues a reply for the tab that asked.
 func (r *Room) deliver(reply *protocol.Reply) {
 	if reply.To >= WireBase {
-		if r.OnWire != nil && reply.Token != 0 {
+		if r.noteClientReply(reply); r.OnWire != nil && reply.Token != 0 {
 			r.OnWire(reply)
 		}
 		return
@@ -336,6 +342,7 @@ func (r *Room) deliver(reply *protocol.Reply) {
 			body.Parts[i].Records = opened(r.config.Open, body.Parts[i].Records, &left)
 		}
 	}
+	r.noteTabReply(s, reply)
 	most := MaxPacket
 	switch reply.Body.(type) {
 	case *protocol.FetchReply, *protocol.ShareFetchReply:

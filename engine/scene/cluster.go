@@ -131,9 +131,10 @@ func (b *Builder) buildShares(f *Frame) {
 }
 
 func (b *Builder) buildLedger(f *Frame) {
-	t := b.world.Totals()
+	t, d := b.world.Totals(), b.world.Doubts()
 	f.Ledger = Ledger{Sent: t.Sent, Acked: t.Acked, Failed: t.Failed,
-		Lost: t.Lost, Skipped: t.Skipped, Duplicated: t.Duplicated, Disordered: t.Disordered, Alarms: f.Ledger.Alarms[:0]}
+		Lost: t.Lost, Skipped: t.Skipped, Duplicated: t.Duplicated, Disordered: t.Disordered, Alarms: f.Ledger.Alarms[:0],
+		Clean: sim.Clean(&t, &d), Doubts: d.Sentences()}
 	list := b.world.Breaches()
 	for _, a := range list[max(0, len(list)-NotesMost):] {
 		f.Ledger.Alarms = append(f.Ledger.Alarms, Alarm{At: int64(a.At), Verdict: a.Verdict.String(), Client: a.Client, Group: a.Group,

@@ -5,8 +5,8 @@ package scene
 // The version of an encoded picture follows from its definition, so that a page from before a
 // change is told to reload.
 const (
-	FrameVersion uint32 = 0x2a7dfdd4
-	SeatVersion  uint32 = 0x3dd8672a
+	FrameVersion uint32 = 0xb373e2e2
+	SeatVersion  uint32 = 0xe032d3c0
 )
 
 func (e *encoder) putBroker(b *Broker) {
@@ -213,6 +213,10 @@ func (e *encoder) putLedger(l *Ledger) {
 	e.number(l.Disordered)
 	for i := range e.list(len(l.Alarms)) {
 		e.putAlarm(&l.Alarms[i])
+	}
+	e.flag(l.Clean)
+	for i := range e.list(len(l.Doubts)) {
+		e.text(l.Doubts[i])
 	}
 }
 

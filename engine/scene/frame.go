@@ -434,7 +434,9 @@ type Ledger struct {
 	Skipped    int64 // by groups that started to read behind them
 	Duplicated int64
 	Disordered int64
-	Alarms     []Alarm // newest last; at most NotesMost
+	Alarms     []Alarm  // newest last; at most NotesMost
+	Clean      bool     // it is known that nothing was lost, skipped, duplicated or out of order
+	Doubts     []string // sentences on what cannot be known; with any, the counts are lower bounds
 }
 
 // Alarm is a verdict that turned bad.

@@ -205,7 +205,8 @@
 //	expect txn t1 state=Ongoing epoch=0 partitions=2
 //	expect producer p1 IN_TRANSACTION           the state of its client
 //	expect custody orders-0 5 producer=p1 acked=true replicated=true aborted=false
-//	expect ledger lost=0 duplicated=0 disordered=0      in logs and in groups together
+//	expect ledger lost=0 duplicated=0 disordered=0      in logs and in groups together, as far as is known
+//	expect ledger unknown=0                     records of tabs and Kafka clients whose fate is not known
 //	expect alarm acks=1                         the setting behind the newest bad verdict, or none
 //	expect group billing members>=3 lag<=5 idle=0     any number may have a bound; idle are members without
 //	                                            a partition. leader!=c1 is somebody else. Also: expect lag billing <=5

@@ -34,7 +34,7 @@ func clusterExpectations() []verb {
 		// What a producer's client says of its transaction: Java's names for its states.
 		last("producer", "dw", "p1 IN_TRANSACTION", func(_ *Runner, a *args) string { return a.producer.View().State.String() }),
 		settings("custody", "po", "producer acked replicated aborted copy late", "orders-0 5 producer=p1 acked=true replicated=true", custodyNow),
-		settings("ledger", "", "sent acked failed appended lost skipped duplicated disordered", "lost=0 duplicated=0 disordered=0", ledgerNow),
+		settings("ledger", "", "sent acked failed appended lost skipped duplicated disordered unknown", "lost=0 duplicated=0 disordered=0", ledgerNow),
 		{words: "expect alarm", form: "|w", settings: "*", run: expectAlarm, example: "expect alarm acks=1"},
 		tally("disorder", func(t *sim.Tally) int64 { return t.KeyDisorder }),
 		tally("effects", func(t *sim.Tally) int64 { return t.Effects }),
@@ -166,6 +166,10 @@ func custodyNow(r *Runner, a *args, name string) string {
 }
 
 func ledgerNow(r *Runner, _ *args, name string) string {
+	if name == "unknown" {
+		doubts := r.World.Doubts()
+		return itoa(doubts.Unknown())
+	}
 	t := r.World.Totals()
 	for i, word := range [...]string{"sent", "acked", "failed", "appended", "lost", "skipped", "duplicated"} {
 		if word == name {

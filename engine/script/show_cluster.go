@@ -104,7 +104,10 @@ func showRecord(r *Runner, a *args) {
 			", aborted: " + yes(c.Aborted) + ", a copy: " + yes(c.Copy) + ", late: " + yes(c.Late))
 	}
 	r.World.Engine().Groups(func(g engine.GroupView) bool {
-		if n := r.World.Processed(g.Name, a.at.id, a.at.Partition, a.offset); n > 0 {
+		n := r.World.Processed(g.Name, a.at.id, a.at.Partition, a.offset)
+		if r.World.Unsure(g.Name, a.at.id, a.at.Partition, a.offset) {
+			r.say("processed in " + g.Name + ": " + itoa(int64(n)) + " or more")
+		} else if n > 0 {
 			r.say("processed in " + g.Name + ": " + itoa(int64(n)))
 		}
 		return true
@@ -123,6 +126,10 @@ func showLedger(r *Runner, _ *args) {
 	t := r.World.Totals()
 	r.say("sent " + itoa(t.Sent) + ", acknowledged " + itoa(t.Acked) + ", given up " + itoa(t.Failed) + ", in logs " + itoa(t.Appended))
 	r.say("lost " + itoa(t.Lost) + ", skipped " + itoa(t.Skipped) + ", duplicated " + itoa(t.Duplicated) + ", out of order " + itoa(t.Disordered))
+	doubts := r.World.Doubts()
+	for _, sentence := range doubts.Sentences() {
+		r.say(sentence)
+	}
 	list := r.World.Breaches()
 	if len(list) == 0 {
 		return
@@ -133,6 +140,8 @@ func showLedger(r *Runner, _ *args) {
 		by := or(b.Setting, "nothing")
 		if b.Verdict == sim.Skipped && b.Client == "" {
 			by = "somebody" // who moved the committed offset
+		} else if b.Group != "" && b.Setting == "" {
+			by = "unknown" // the settings of a tab or a Kafka client
 		}
 		r.row(seconds(b.At), b.Verdict.String(), itoa(b.Records), protocol.TopicPartition{Topic: r.World.Engine().TopicName(b.Topic), Partition: b.Partition}.String(),
 			offset(b.Offset), or(b.Client, "-"), or(b.Group, "-"), by)

@@ -17,18 +17,29 @@ type account struct {
 	end       protocol.Offset // one past the newest
 	counts    ring            // how often each was processed; empty while each was once, and none left out
 	committed protocol.Offset
-	skipped   int64 // committed, never processed, and older than the window
+	skipped   int64 // records that left the window committed and unprocessed, and are not yet counted as lost
 	last      protocol.Offset
 	by        *Consumer // who processed last; nil after a new start
 	owner     *Consumer // who had the partition last
 	moved     bool      // to owner, whose position is not known yet
-	known     int64     // records that nobody will process, as far as was told
-	others    stretches // committed by clients from elsewhere, which have read them
+	told      stretches // records that were counted as lost or skipped
+	handed    stretches // records that were written to an error topic instead of being processed
+	unknown   stretches // records that may have been processed more often than counts says
+	sent      stretches // records that Kafka clients of the group have fetched; the newest stretches
+	pending   bool      // a Kafka client has committed an offset in a transaction that is open
 	back      string    // the setting that sent the group back behind what it had committed, until it reads something new
 	unread    bool      // nobody has it since then: it was taken away, or its owner does not run
 	since     protocol.Time
 	progress  progress
 	failures  []Failure // oldest first
+}
+
+// find returns the account of a partition, or nil if it has none. The ledger may be nil.
+func (l *ledger) find(id protocol.TopicID, p protocol.Partition) *account {
+	if l == nil || int(id) >= len(l.topics) || p < 0 || int(p) >= len(l.topics[id]) {
+		return nil
+	}
+	return &l.topics[id][p]
 }
 
 // open starts remembering at the first offset that was ever polled.
@@ -46,6 +57,24 @@ func (a *account) count(o protocol.Offset) uint8 {
 		return 1
 	}
 	return a.counts.count(o)
+}
+
+// unseen returns the offsets from first to end that are not counted as processed.
+func (a *account) unseen(first, end protocol.Offset) (list stretches) {
+	list = list.add(first, min(end, a.base))
+	for o := max(first, a.base); a.counts.len() > 0 && o < min(end, a.end); o++ {
+		if a.count(o) == 0 {
+			list = list.add(o, o+1)
+		}
+	}
+	return list.add(max(first, a.end), end)
+}
+
+// doubt marks offsets as unknown, and returns how many of them were not marked before.
+func (a *account) doubt(first, end protocol.Offset) int64 {
+	before := a.unknown.count()
+	a.unknown = a.unknown.cover(first, end)
+	return a.unknown.count() - before
 }
 
 // add counts one record, and moves the window when it is newer than the newest.
@@ -108,6 +137,9 @@ func (a *account) once(first, end protocol.Offset) {
 // those offsets.
 func (a *account) cut(end protocol.Offset) {
 	a.mended(end, math.MaxInt64)
+	for _, list := range [...]*stretches{&a.told, &a.handed, &a.unknown, &a.sent} {
+		*list = list.without(end, math.MaxInt64)
+	}
 	if end >= a.end {
 		return
 	}
@@ -137,7 +169,7 @@ func (a *account) reach(end protocol.Offset) {
 		span := a.counts.span(a.end, end)
 		for i := range span {
 			if a.end-a.base >= window {
-				if span[i] == 0 && a.base < a.committed {
+				if span[i] == 0 && a.base < a.committed && !a.told.has(a.base) && !a.handed.has(a.base) && !a.unknown.has(a.base) {
 					a.skipped++
 				}
 				a.base++

@@ -88,7 +88,7 @@ func TestLostCountsWhatWasCommittedAndNeverProcessed(t *testing.T) {
 	a.open(5)
 	a.add(5)
 	a.add(7)
-	if missed := w.missed("g", 1, 0, &a, 0); missed.count() != 8 || missed.newest(7) != 8 || missed.newest(8) != 6 { // 6 and 8 to 14
+	if missed := w.missed("g", 1, 0, &a, 0); !slices.Equal(missed, stretches{{6, 7}, {8, 15}}) {
 		t.Fatalf("missed %v", missed)
 	}
 }

@@ -227,4 +227,7 @@ func TestOthersProcessToo(t *testing.T) {
 	if got := w.Tally("billing"); w.Processed("billing", 1, 0, 12) != 1 || got.Lost != 0 || got.Skipped != 0 {
 		t.Errorf("%+v", got)
 	}
+	if d := w.Doubts(); d.Unknown() != 5 {
+		t.Errorf("the other client committed past 5 records, and the doubts are %+v", d)
+	}
 }

@@ -72,6 +72,7 @@ type keeping struct {
 	held    []held          // oldest first; see own
 	lent    bool            // a snapshot has the same list
 	newest  []serial        // of each producer
+	fetched stretches       // records that were sent to any Kafka client
 }
 
 // serial is the place of a batch among those that a producer has for a partition.
@@ -189,6 +190,10 @@ func (w *World) breach(b *Breach) {
 		template = movedPastSentence
 	case b.Group != "" && b.Setting == Retention:
 		template = deletedSentence
+	case b.Group != "" && b.Setting == "" && b.Verdict == Lost:
+		template = unfetchedSentence
+	case b.Group != "" && b.Setting == "" && b.Verdict == Disordered:
+		template = overtakenSentence
 	case b.Group != "":
 		template = groupBreachSentences[b.Verdict]
 	case b.Offset < 0:

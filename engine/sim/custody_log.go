@@ -58,6 +58,9 @@ func (w *World) noteAppended(ev *protocol.Event) {
 		return
 	}
 	w.custody.totals.Appended += int64(h.Count)
+	if ev.Session >= WireBase && h.ProducerID < 0 {
+		w.outside.doubts.Unnumbered += int64(h.Count)
+	}
 	n := held{base: ev.Offset, end: ev.End, pid: h.ProducerID, crc: h.CRC, acks: 1, acked: true}
 	if h.IsTransactional() {
 		n.txn = txnOpen
@@ -286,10 +289,12 @@ func (w *World) cutCustody(id protocol.TopicID, part protocol.Partition, end pro
 		return
 	}
 	for _, l := range w.ledgers {
-		if l != nil && int(id) < len(l.topics) && int(part) < len(l.topics[id]) {
-			l.topics[id][part].cut(end)
+		if a := l.find(id, part); a != nil {
+			a.cut(end)
 		}
 	}
+	k.fetched = k.fetched.within(0, end)
+	w.outside.cutLoans(id, part, end)
 	b := Breach{} // of neighbours, one
 	for i := range gone {
 		o := &gone[i]

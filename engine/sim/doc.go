@@ -31,6 +31,13 @@
 // connecting concerns all three ways in: send (link.go), brokerUp (web/kafka/conn.go) and Ask
 // (engine/broker_ask.go).
 //
+// # The account of consumers from outside
+//
+// A ledger counts what simulated consumers process. A room tells the world what it sends to tabs and to Kafka
+// clients, and what tabs report (reading.go). Records that a tab has got are a loan until the tab reports on them
+// (loan.go, report.go). Kafka clients report nothing (commit.go). Totals counts only what is known, and Doubts counts
+// the rest (doubt.go).
+//
 // # Floors
 //
 // As in the engine, the files stand on floors, from the ground up: network, names, chronicle, account,

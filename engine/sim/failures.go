@@ -43,12 +43,12 @@ func (w *World) noteFailed(c *Consumer, l *ledger, f *client.Fact) {
 	switch {
 	case known, c.cfg.Share: // others get it, or a dead letter says that it was there
 	case remedy == client.RemedySkip:
-		a.known++
+		a.told = a.told.cover(f.Offset, f.End)
 		l.counts.Lost++
 		w.breach(&Breach{Verdict: Lost, Client: c.Name, Group: c.Group, Topic: f.ID, Partition: f.Partition, Offset: f.Offset, Records: 1, Setting: SkipSetting})
 	case remedy == client.RemedyTopic:
 		w.handsOver = true
-		a.assumeRead(f.Offset, f.End)
+		a.handed = a.handed.cover(f.Offset, f.End)
 	}
 }
 
@@ -91,9 +91,8 @@ func PartitionNamed(text string) (tp protocol.TopicPartition, ok bool) {
 // Failures lists the newest records of a partition that a group could not process, and has not
 // processed since; lent.
 func (w *World) Failures(group string, id protocol.TopicID, p protocol.Partition) []Failure {
-	l := w.ledgerNamed(group)
-	if l == nil || int(id) >= len(l.topics) || int(p) >= len(l.topics[id]) {
-		return nil
+	if a := w.ledgerNamed(group).find(id, p); a != nil {
+		return a.failures
 	}
-	return l.topics[id][p].failures
+	return nil
 }

@@ -56,14 +56,13 @@ func (w *World) behind(g *engine.GroupView) (sum int64) {
 	return sum
 }
 
-// Processed says how often simulated consumers of a group processed one record, at
-// most 255 times, and 0 for a record that is older than the last 65,536.
+// Processed returns how often a group is known to have processed one record: at most 255, and 0 for a record
+// that is older than the last 65,536. See Unsure.
 func (w *World) Processed(group string, id protocol.TopicID, p protocol.Partition, o protocol.Offset) int {
-	l := w.ledgerNamed(group)
-	if l == nil || int(id) >= len(l.topics) || int(p) >= len(l.topics[id]) {
-		return 0
+	if a := w.ledgerNamed(group).find(id, p); a != nil {
+		return int(a.count(o))
 	}
-	return int(l.topics[id][p].count(o))
+	return 0
 }
 
 // Tally is the ledger of a group.

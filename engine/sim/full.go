@@ -27,6 +27,10 @@ func (w *World) Weigh(most int64) (bytes int64) {
 // beside is what the world holds besides its cluster.
 func (w *World) beside() int64 {
 	bytes := w.books + w.chronicle.texts + int64(len(w.chronicle.happened))*rememberedBytes
+	bytes += loanBytes * int64(len(w.outside.loans))
+	for i := range w.outside.clients {
+		bytes += loanBytes + int64(len(w.outside.clients[i].identity))
+	}
 	for i := range w.members {
 		bytes += memberBytes + int64(len(w.members[i].name))
 	}
@@ -48,7 +52,8 @@ const (
 	rememberedBytes = 300
 	memberBytes     = 40
 	ledgerBytes     = 250
-	accountBytes    = 200
+	accountBytes    = 300
+	loanBytes       = 64
 	ownerBytes      = 100 // with the topic's name
 )
 

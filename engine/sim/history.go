@@ -189,12 +189,10 @@ func (l *ledger) resume(tp protocol.TopicPartition, paused protocol.Time) {
 // Unread is since when nobody in a group reads a partition that somebody in it has read;
 // false while somebody does.
 func (w *World) Unread(group string, id protocol.TopicID, p protocol.Partition) (protocol.Time, bool) {
-	l := w.ledgerNamed(group)
-	if l == nil || int(id) >= len(l.topics) || int(p) >= len(l.topics[id]) {
-		return 0, false
+	if a := w.ledgerNamed(group).find(id, p); a != nil {
+		return a.since, a.unread
 	}
-	a := &l.topics[id][p]
-	return a.since, a.unread
+	return 0, false
 }
 
 // Eras lists the newest generations of a group, oldest first; lent.

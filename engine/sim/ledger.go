@@ -10,8 +10,8 @@ import (
 	"partita/engine/protocol"
 )
 
-// ledger counts how often each record was processed in one group. It knows what
-// simulated consumers do; of clients from outside it sees the commits only.
+// ledger counts how often each record was processed in one group. It knows what simulated
+// consumers do and what tabs report (report.go). Of Kafka clients it sees fetches and commits (commit.go).
 type ledger struct {
 	group    string
 	topics   [][]account // by TopicID, by partition
@@ -99,11 +99,15 @@ func (w *World) ledgerNamed(group string) *ledger {
 
 // passOver tells of records that a group will not read, because it goes on behind them.
 func (w *World) passOver(l *ledger, a *account, to protocol.Offset, b *Breach) {
-	b.Offset = max(a.end, a.committed)
-	if b.Records = int64(to - b.Offset); !a.opened || b.Records <= 0 {
+	from := max(a.end, a.committed)
+	list := w.withoutLoans(stretches{}.add(from, to).minus(a.told).minus(a.unknown), l.group, b.Topic, b.Partition)
+	if !a.opened || len(list) == 0 {
 		return
 	}
-	a.known += b.Records
+	for _, s := range list {
+		a.told = a.told.cover(s.first, s.end)
+	}
+	b.Offset, b.Records = list[0].first, list.count()
 	if b.Verdict == Lost {
 		l.counts.Lost += b.Records
 	} else {
@@ -164,6 +168,9 @@ func (w *World) noteRun(c *Consumer, l *ledger, a *account, f *client.Fact) {
 func (w *World) noteProcessed(c *Consumer, l *ledger, a *account, f *client.Fact) {
 	w.work++
 	again := a.count(f.Offset) > 0
+	if f.Offset < a.base && a.end-a.base >= window {
+		w.outside.doubts.Forgotten += a.doubt(f.Offset, f.Offset+1)
+	}
 	b := Breach{Client: c.Name, Group: c.Group, Topic: f.ID, Partition: f.Partition, Offset: f.Offset, Records: 1}
 	if c.sink == PlainSink || c.sink == IdempotentSink && !again {
 		l.counts.Effects++
@@ -249,6 +256,9 @@ func (w *World) handedOver(f *client.Fact) (late bool) {
 // ByHand stands for a setting where a partition has a reader that the group did not choose.
 const ByHand = "assign()"
 
+// shareLimit is the setting that lets a share group deliver a record again.
+const shareLimit = "share.delivery.count.limit"
+
 // Retention stands for the settings by which a log deletes its oldest records, read or not.
 const Retention = "retention"
 
@@ -287,7 +297,7 @@ var permittedBy = [...]string{client.CommitAuto: "enable.auto.commit=true", clie
 func (c *Consumer) permits() string {
 	switch {
 	case c.cfg.Share:
-		return "share.delivery.count.limit"
+		return shareLimit
 	case c.cfg.App.Threads > 1 && c.cfg.App.CommitHighest:
 		return "threads.commit=highest"
 	case c.cfg.App.Output != "" && !c.cfg.App.ExactlyOnce:
@@ -326,14 +336,19 @@ func (w *World) noteLoss(c *Consumer, id protocol.TopicID, p protocol.Partition)
 		return
 	}
 	a := c.ledger.account(id, p)
-	missed := w.missed(c.Group, id, p, a, 0)
-	n := a.skipped + missed.count()
-	if n > a.known {
-		w.breach(&Breach{Verdict: Lost, Client: c.Name, Group: c.Group, Topic: id, Partition: p, Offset: missed.newest(n - a.known),
-			Records: n - a.known, Setting: c.permits()})
-		c.ledger.counts.Lost += n - a.known
-		a.known = n
+	missed := w.missed(c.Group, id, p, a, 0).minus(a.told)
+	b := Breach{Verdict: Lost, Client: c.Name, Group: c.Group, Topic: id, Partition: p, Offset: -1, Records: a.skipped + missed.count(), Setting: c.permits()}
+	if b.Records == 0 {
+		return
 	}
+	for i, s := range missed {
+		if a.told = a.told.cover(s.first, s.end); i == 0 {
+			b.Offset = s.first
+		}
+	}
+	a.skipped = 0
+	c.ledger.counts.Lost += b.Records
+	w.breach(&b)
 }
 
 // noteMoves tells of partitions that came from another consumer, as soon as it is
@@ -357,28 +372,6 @@ func (w *World) noteMoves(c *Consumer) {
 			h := Happening{What: Moved, Event: protocol.Event{At: w.now, Topic: v.ID, Partition: v.Partition, Offset: v.Position, End: a.end}}
 			w.say(h, template, &words{who: c.Name, group: c.Group, parts: partitionName(v.Topic, v.Partition), at: v.Position})
 		}
-	}
-}
-
-func (w *World) noteCommit(ev *protocol.Event) {
-	l := w.ledgerAt(ev.Group)
-	if l == nil || ev.Topic == 0 {
-		return
-	}
-	a := l.account(ev.Topic, ev.Partition)
-	w.weighLedger(l)
-	switch {
-	case ev.Session == AdminSession:
-		if ev.Offset < a.committed {
-			a.back = "--reset-offsets"
-		}
-		w.passOver(l, a, ev.Offset, &Breach{Verdict: Skipped, Group: l.group, Topic: ev.Topic, Partition: ev.Partition})
-	case ev.Member != 0 && w.MemberConsumer(ev.Member) == nil: // a client from elsewhere, which has read them
-		a.assumeRead(max(a.end, a.committed), ev.Offset)
-	}
-	a.committed = ev.Offset
-	if part, ok := w.engine.Partition(ev.Topic, ev.Partition); ok {
-		a.progress.committed(w.now, &part, ev.Offset)
 	}
 }
 

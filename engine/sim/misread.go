@@ -13,13 +13,12 @@ type Stretch struct {
 
 // Misread lists what a group did not process exactly once, from an offset on: records that it
 // processed several times, and those that it has committed past and nobody processed. It knows
-// what simulated consumers do, for the last 65,536 offsets.
+// what simulated consumers do and what tabs report, for the last 65,536 offsets.
 func (w *World) Misread(group string, id protocol.TopicID, p protocol.Partition, from protocol.Offset) (list []Stretch) {
-	l := w.ledgerNamed(group)
-	if l == nil || int(id) >= len(l.topics) || int(p) >= len(l.topics[id]) {
+	a := w.ledgerNamed(group).find(id, p)
+	if a == nil {
 		return nil
 	}
-	a := &l.topics[id][p]
 	if a.counts.len() > 0 { // else each was processed once
 		for o := max(from, a.base); o < a.end; o++ {
 			n := int(a.count(o))
@@ -36,100 +35,23 @@ func (w *World) Misread(group string, id protocol.TopicID, p protocol.Partition,
 	return list
 }
 
-// stretches are runs of offsets, in order.
-type stretches []stretch
-
-type stretch struct{ first, end protocol.Offset }
-
-// add appends offsets that come after all that are there.
-func (s stretches) add(first, end protocol.Offset) stretches {
-	if n := len(s) - 1; n >= 0 && s[n].end == first {
-		s[n].end = end
-		return s
-	}
-	return append(s, stretch{first, end})
-}
-
-// without takes offsets out.
-func (s stretches) without(first, end protocol.Offset) stretches {
-	if len(s) == 0 || first >= end || end <= s[0].first || first >= s[len(s)-1].end {
-		return s
-	}
-	kept := make(stretches, 0, len(s)+1)
-	for _, one := range s {
-		if one.first < min(one.end, first) {
-			kept = append(kept, stretch{one.first, min(one.end, first)})
-		}
-		if max(one.first, end) < one.end {
-			kept = append(kept, stretch{max(one.first, end), one.end})
-		}
-	}
-	return kept
-}
-
-func (s stretches) count() (n int64) {
-	for _, one := range s {
-		n += int64(one.end - one.first)
-	}
-	return n
-}
-
-// newest is where the newest n of the offsets begin; where all do if there are fewer.
-func (s stretches) newest(n int64) protocol.Offset {
-	for i := len(s) - 1; i >= 0; i-- {
-		size := int64(s[i].end - s[i].first)
-		if n <= size || i == 0 {
-			return max(s[i].first, s[i].end-protocol.Offset(n))
-		}
-		n -= size
-	}
-	return -1
-}
-
-// othersMost bounds what an account remembers of clients from elsewhere.
-const othersMost = 16
-
-// assumeRead notes that clients from elsewhere have read offsets, as they have committed them.
-func (a *account) assumeRead(first, end protocol.Offset) {
-	if first >= end {
-		return
-	}
-	if n := len(a.others); n > 0 && first < a.others[n-1].end {
-		a.others = a.others.without(first, end) // somebody went back
-	}
-	if a.others = a.others.add(first, end); len(a.others) > othersMost {
-		a.others[1].first = a.others[0].first // nobody is accused of what is not known
-		a.others = append(a.others[:0], a.others[1:]...)
-	}
-}
-
 // missed lists the offsets of the window, from one on, that were committed and never processed,
-// without those that a living consumer still has in hand, and those that no application gets.
-func (w *World) missed(group string, id protocol.TopicID, p protocol.Partition, a *account, from protocol.Offset) (list stretches) {
-	committed := a.committed
+// without those that a consumer may still process, and those that no application gets.
+func (w *World) missed(group string, id protocol.TopicID, p protocol.Partition, a *account, from protocol.Offset) stretches {
+	return w.withoutHidden(w.unprocessed(group, id, p, a, from, a.committed), id, p)
+}
+
+// unprocessed is missed for the offsets from first to end, with those that no application gets.
+func (w *World) unprocessed(group string, id protocol.TopicID, p protocol.Partition, a *account, first, end protocol.Offset) stretches {
 	if v, ok := w.engine.Partition(id, p); ok {
-		committed = min(committed, v.LogEnd) // the log may have been cut back
+		end = min(end, v.LogEnd) // the log may have been cut back
 	}
 	if !a.opened {
 		return nil
 	}
-	from = max(from, a.base)
-	for o := from; a.counts.len() > 0 && o < min(committed, a.end); o++ {
-		if a.count(o) == 0 {
-			list = list.add(o, o+1)
-		}
-	}
-	if from = max(from, a.end); from < committed { // nobody got that far
-		list = list.add(from, committed)
-	}
-	if len(list) == 0 {
-		return nil
-	}
-	for _, o := range a.others {
-		list = list.without(o.first, o.end)
-	}
+	list := w.withoutLoans(a.unseen(max(first, a.base), min(end, a.committed)).minus(a.handed).minus(a.unknown), group, id, p)
 	for _, c := range w.consumers {
-		if c.Group != group || c.state == Crashed || c.state == Left {
+		if len(list) == 0 || c.Group != group || c.state == Crashed || c.state == Left {
 			continue
 		}
 		for _, v := range c.View().Partitions {
@@ -138,9 +60,6 @@ func (w *World) missed(group string, id protocol.TopicID, p protocol.Partition, 
 			}
 		}
 	}
-	if len(list) > 0 {
-		list = w.withoutHidden(list, id, p)
-	}
 	return list
 }
 
@@ -148,7 +67,7 @@ func (w *World) missed(group string, id protocol.TopicID, p protocol.Partition, 
 // transactions, and what compaction has taken.
 func (w *World) withoutHidden(list stretches, id protocol.TopicID, p protocol.Partition) stretches {
 	v, ok := w.engine.Partition(id, p)
-	if !ok {
+	if !ok || len(list) == 0 {
 		return list
 	}
 	next, to := max(list[0].first, v.LogStart), min(list[len(list)-1].end, v.LogEnd)

@@ -110,7 +110,7 @@ func (w *World) nameMember(ev *protocol.Event) {
 	}
 	if l := w.linkOf(ev.Session); l != nil && l.consumer != nil {
 		m.name, m.consumer, m.session = l.consumer.Name, l.consumer, ev.Session
-	} else if m.name == "" {
+	} else if m.session = max(m.session, ev.Session); m.name == "" {
 		id := string(ev.Bytes)
 		if id == "" {
 			id = w.engine.MemberName(ev.Member)

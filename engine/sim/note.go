@@ -139,8 +139,14 @@ func (w *World) noteEvent(ev *protocol.Event) {
 		if c := w.MemberConsumer(ev.Member); c != nil && c.member == ev.Member {
 			c.inGroup, c.memberGone = false, ev.At
 		}
+		w.outside.noteLeft(ev.Member)
 	case protocol.KindAssigned:
 		w.noteAssigned(ev)
+		w.noteClientAssigned(ev)
+	case protocol.KindShareAcquired:
+		w.noteClientAcquired(ev)
+	case protocol.KindOffsetPending:
+		w.noteClientCommit(ev)
 	case protocol.KindAppended:
 		w.noteAppended(ev)
 	case protocol.KindLeaderChanged:
@@ -178,5 +184,6 @@ func (w *World) noteEvent(ev *protocol.Event) {
 			}
 		}
 		w.custody.forget(ev.Topic)
+		w.outside.cutLoans(ev.Topic, -1, 0)
 	}
 }

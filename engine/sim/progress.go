@@ -37,10 +37,10 @@ func (p *progress) committed(now protocol.Time, v *engine.PartitionView, offset 
 
 // progressOf is nil for a partition of which nothing is known.
 func (l *ledger) progressOf(id protocol.TopicID, p protocol.Partition) *progress {
-	if l == nil || int(id) >= len(l.topics) || p < 0 || int(p) >= len(l.topics[id]) {
-		return nil
+	if a := l.find(id, p); a != nil {
+		return &a.progress
 	}
-	return &l.topics[id][p].progress
+	return nil
 }
 
 // FallsBehind is since when a group's lag in a partition only grows, though it commits; false when

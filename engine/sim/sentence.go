@@ -142,6 +142,12 @@ var groupBreachSentences = [...]string{
 
 const movedPastSentence = "~$G skips $R of $P, from offset $O on: somebody moved its committed offset."
 
+// These sentences are for tabs and Kafka clients, where the setting behind a verdict is not known.
+const (
+	unfetchedSentence = "!$G missed $R of $P: committed, but never processed."
+	overtakenSentence = "!$W processes offset $O of $P too late, after a newer record with the same key."
+)
+
 // deletedSentence is for records that were gone before a group read them.
 const deletedSentence = "!$G missed $R of $P: deleted before anybody in the group had read that far."
 

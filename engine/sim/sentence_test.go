@@ -11,7 +11,7 @@ import (
 func TestTemplates(t *testing.T) {
 	all := slices.Concat(eventSentences[:], removals[:], causes[:], factSentences[:], []string{
 		offsetsTopicSentence, takenSentence, idleSentence, sendFailedSentence, movedSentence, movedAgainSentence,
-		resetManySentence, noOffsetSentence, unheardSentence, orphanSentence, deletedSentence, waitingSentence,
+		resetManySentence, noOffsetSentence, unheardSentence, orphanSentence, deletedSentence, unfetchedSentence, overtakenSentence, waitingSentence,
 		unslowedSentence, noControllerSentence, cutSentence, noLeaderSentence, uncleanSentence, preferredSentence, shrinkSentence,
 		unsyncedSentence, movedThereSentence, moveEndedSentence}, brokerChanges[:],
 		breachSentences[:], groupBreachSentences[:])

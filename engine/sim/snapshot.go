@@ -1,6 +1,8 @@
 package sim
 
 import (
+	"slices"
+
 	"partita/engine"
 )
 
@@ -52,6 +54,7 @@ func (w *World) copyTo(c *World) {
 	c.chronicle.footsteps = w.chronicle.footsteps[:len(w.chronicle.footsteps):len(w.chronicle.footsteps)]
 	c.chronicle.names = w.chronicle.names[:len(w.chronicle.names):len(w.chronicle.names)]
 	c.exchanges, c.outsiders, c.closed = append(w.exchanges[:0:0], w.exchanges...), append(w.outsiders[:0:0], w.outsiders...), append(w.closed[:0:0], w.closed...)
+	c.outside.tabs, c.outside.loans, c.outside.clients = slices.Clone(w.outside.tabs), slices.Clone(w.outside.loans), slices.Clone(w.outside.clients)
 	k := copier{to: c, links: make([]*link, len(w.links)),
 		consumers: map[*Consumer]*Consumer{}, producers: map[*Producer]*Producer{}, networks: map[*network]*network{}}
 	k.ledgers = map[*ledger]*ledger{nil: nil} // before the consumers, who have one
@@ -186,8 +189,8 @@ func (k *copier) ledger(l, c *ledger) {
 		c.topics[i] = append(l.topics[i][:0:0], l.topics[i]...)
 		for j := range c.topics[i] {
 			a := &c.topics[i][j]
-			a.counts, a.others = l.topics[i][j].counts.share(), append(a.others[:0:0], a.others...)
-			a.failures = append(a.failures[:0:0], a.failures...)
+			a.counts, a.failures = l.topics[i][j].counts.share(), append(a.failures[:0:0], a.failures...)
+			a.told, a.handed, a.unknown, a.sent = slices.Clone(a.told), slices.Clone(a.handed), slices.Clone(a.unknown), slices.Clone(a.sent)
 			a.by, a.owner = k.consumer(a.by), k.consumer(a.owner)
 		}
 	}
@@ -211,6 +214,7 @@ func (k *custody) copyFrom(o *custody) {
 		for j := range k.topics[i] {
 			p := &k.topics[i][j]
 			p.newest, p.doomed = append(p.newest[:0:0], p.newest...), append(p.doomed[:0:0], p.doomed...)
+			p.fetched = slices.Clone(p.fetched)
 			p.lent, o.topics[i][j].lent = true, true
 		}
 	}

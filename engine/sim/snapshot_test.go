@@ -100,7 +100,15 @@ var worldFields = statetest.Fields{
 	"ledger.topics":              statetest.Copied,
 	"account.counts.pages":       statetest.Listed,
 	"account.counts.own":         statetest.Buffer, // neither writes to what both have
-	"account.others":             statetest.Listed,
+	"account.told":               statetest.Copied,
+	"account.handed":             statetest.Copied,
+	"account.unknown":            statetest.Copied,
+	"account.sent":               statetest.Copied,
+	"keeping.fetched":            statetest.Copied,
+	"World.outside.tabs":         statetest.Copied,
+	"World.outside.loans":        statetest.Copied,
+	"World.outside.clients":      statetest.Copied,
+	"World.outside.doubts.Tabs":  statetest.Buffer, // only the result of Doubts has names
 	"account.failures":           statetest.Listed,
 	"account.by":                 statetest.Copied,
 	"account.owner":              statetest.Copied,

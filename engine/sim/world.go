@@ -31,6 +31,10 @@ type Config struct {
 	// hang on a name, which one of them could have too.
 	Super bool
 
+	// Readings says that the owner calls NoteReading for every record that goes to a client from outside.
+	// Without that, the fate of all records that such a client commits past is unknown.
+	Readings bool
+
 	Topics, Partitions int // engine.Config has them, and the next two
 
 	Open   func(bytes []byte) []byte
@@ -99,6 +103,7 @@ type World struct {
 	early        []*ledger    // of groups that do not exist yet: consumers read by hand in their name
 	outsiders    []Outsider
 	wires        []wire // of clients from elsewhere that were frozen, or whose network was disturbed
+	outside      outside
 	custody      custody
 	chronicle    chronicle
 	exchanges    []Exchange          // newest last
@@ -145,7 +150,7 @@ func (w *World) reset(now protocol.Time, c Cluster) {
 	w.links, w.underway, w.spare = nil, nil, nil
 	w.consumers, w.producers, w.console = nil, nil, nil
 	w.custody, w.applying, w.exchanges = custody{}, nil, nil
-	w.outsiders, w.wires = nil, nil
+	w.outsiders, w.wires, w.outside = nil, nil, outside{}
 	w.chronicle.forget()
 	w.senders, w.networks, w.made, w.members, w.membersMost, w.ledgers, w.early, w.stirred = 0, 0, 0, nil, 0, nil, nil, true
 	w.books, w.closed = 0, nil

@@ -238,7 +238,8 @@ func (q *query) inGroup(p place, o protocol.Offset, group string, id protocol.Gr
 	committed, ok := q.e.Committed(id, p.Topic, p.Partition)
 	times := q.w.Processed(group, p.id, p.Partition, o)
 	list := q.polls(p, o, group)
-	if !ok && times == 0 && len(list) == 0 {
+	unsure := q.w.Unsure(group, p.id, p.Partition, o)
+	if !ok && times == 0 && len(list) == 0 && !unsure {
 		return
 	}
 	q.put('h', "What did $1 do with it?", group)
@@ -247,6 +248,10 @@ func (q *query) inGroup(p place, o protocol.Offset, group string, id protocol.Gr
 	case times == 0 && failed != nil && failed.Times > 0:
 		q.failed(failed, group)
 	case times == 0 && failed != nil:
+	case unsure && times > 0:
+		q.put('n', "$1 processed it $2 or more times. A consumer got it and has not reported what it did with it.", group, itoa(times))
+	case unsure:
+		q.put('n', "It is not known whether $1 processed it. A consumer got it and has not reported what it did with it.", group)
 	case times > 1:
 		q.put('n', "$1 processed it $2 times.", group, itoa(times))
 	case times == 1:

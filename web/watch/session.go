@@ -96,7 +96,7 @@ func (r *Room) receive(id room.Session, packet []byte) error {
 		}
 		r.explain(s, packet)
 		return nil
-	case room.ToUnpack, room.ToBeside, room.ToBye:
+	case room.ToUnpack, room.ToBeside, room.ToBye, room.ToReport:
 		return nil
 	}
 	return errors.New("a packet of a type that this room does not know: is the page out of date? Reload it")

@@ -12,14 +12,15 @@ const wide = 100_000;
 
 /** Custody of all records: what became of them, and which setting permitted what went wrong. */
 export function ledger(frame: Frame, ask: (question: string) => void): TemplateResult {
-  const { sent, acked, failed, lost, skipped, duplicated, disordered, alarms } = frame.ledger;
+  const { sent, acked, failed, lost, skipped, duplicated, disordered, alarms, clean, doubts } = frame.ledger;
   const bad = lost + skipped + duplicated + disordered > 0;
   const sum = (name: string, n: number, wrong = false): TemplateResult =>
     html`<dt>${name}</dt><dd class=${wrong && n > 0 ? "wrong" : ""}>${count(n)}</dd>`;
   return html`<section class="panel ledger ${bad ? "alarmed" : ""}" aria-label=${words.title}>
-    <p>${bad ? html`<b>${verdict(frame.ledger)}</b>` : words.allWell}</p>
+    <p>${bad ? html`<b>${verdict(frame.ledger)}</b>` : clean ? words.allWell : words.cannotTell}</p>
     <dl class=${Math.max(sent, acked, failed, lost, skipped, duplicated, disordered) < wide ? "" : "wide"}>${sum(words.sent, sent)}${sum(words.acked, acked)}${failed > 0 ? sum(words.failed, failed) : nothing}
       ${sum(words.lost, lost, true)}${skipped > 0 ? sum(words.skipped, skipped, true) : nothing}${sum(words.twice, duplicated, true)}${sum(words.disordered, disordered, true)}</dl>
+    ${doubts.length === 0 ? nothing : html`<p class="doubts">${words.knownOnly} ${doubts.join(" ")}</p>`}
     ${
       alarms.length === 0
         ? nothing

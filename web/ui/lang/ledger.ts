@@ -4,6 +4,8 @@ import { pick } from "./lang.ts";
 export const words = pick("ledger", {
   title: "What happened to every record",
   allWell: "Nothing lost, nothing twice, everything in order.",
+  cannotTell: "Cannot tell whether every record was processed exactly once.",
+  knownOnly: "The numbers count only what is known.",
   sent: "sent",
   acked: "acknowledged",
   failed: "given up",

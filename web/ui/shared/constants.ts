@@ -11,6 +11,7 @@ export const To = {
   ask: 7,
   unpack: 8,
   class: 9,
+  report: 10,
   /** a picture */
   page: 128,
   /** nothing: the connection is dead, and another may do */

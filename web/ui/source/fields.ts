@@ -188,6 +188,8 @@ export const readLedger = (r: FieldReader): frame.Ledger => ({
   duplicated: r.number(),
   disordered: r.number(),
   alarms: r.list(readAlarm),
+  clean: r.flag(),
+  doubts: r.list(() => r.text()),
 });
 
 export const readExchange = (r: FieldReader): frame.Exchange => ({

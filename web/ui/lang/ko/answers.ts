@@ -96,6 +96,7 @@ const sentences: [RegExp, string][] = [
     /^producer: (.+), acknowledged: (\w+), replicated: (\w+), aborted: (\w+), a copy: (\w+), late: (\w+)$/,
     "프로듀서: $1, 확인 응답 받음: $2, 복제됨: $3, 중단됨: $4, 중복: $5, 늦음: $6",
   ],
+  [/^processed in (.+): (\d+) or more$/, "$1에서 처리됨: $2번 이상"],
   [/^processed in (.+): (\d+)$/, "$1에서 처리됨: $2"],
   [
     /^sent (\d+), acknowledged (\d+), given up (\d+), in logs (\d+)$/,

@@ -93,6 +93,10 @@ export const reasons: Record<string, string> = {
     "$1[이/가] 처리하지 못하고 다음 레코드로 넘어갔습니다.",
   "Why does it not get past offset $1 of $2?": "왜 $2의 오프셋 $1에서 더 나아가지 못하나요?",
   "record $1 of $2": "$2의 레코드 $1",
+  "$1 processed it $2 or more times. A consumer got it and has not reported what it did with it.":
+    "$1[이/가] 이 레코드를 $2번 이상 처리했습니다. 이 레코드를 받고도 어떻게 했는지 보고하지 않은 컨슈머가 있습니다.",
+  "It is not known whether $1 processed it. A consumer got it and has not reported what it did with it.":
+    "$1[이/가] 이 레코드를 처리했는지는 알 수 없습니다. 이 레코드를 받고도 어떻게 했는지 보고하지 않은 컨슈머가 있습니다.",
   "$1 has committed past it, and no consumer of ours has processed it.":
     "$1[이/가] 그 뒤까지 커밋했지만, 여기 컨슈머 중 아무도 처리하지 않았습니다.",
   "$1 has not read it yet.": "$1[은/는] 아직 읽지 않았습니다.",

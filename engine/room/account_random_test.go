@@ -1,0 +1,233 @@
+package room_test
+
+import (
+	"flag"
+	"fmt"
+	"math/rand/v2"
+	"slices"
+	"testing"
+
+	"partita/engine/protocol"
+	"partita/engine/room"
+	"partita/engine/sim"
+)
+
+var accountSeeds = flag.Int("account-seeds", 12, "how many classes TestAccountOfRandomClasses plays")
+
+// class is a seeded class in which consumers of every kind come, fail and go.
+type class struct {
+	*audit
+	dice     *rand.Rand
+	kind     string         // the setting that chooses the group's protocol
+	silent   bool           // some consumers never report: Kafka clients, and tabs that are killed
+	passed   map[place]bool // records that the group had committed past at some time, while nobody had processed them
+	wasCut   bool           // a tab has reported late, on a new connection
+	arrivals int
+}
+
+// TestAccountOfRandomClasses compares the room's account with what the consumers really processed. The account never
+// claims more than happened, names every record that it is not sure of, and is exact when every tab has reported.
+func TestAccountOfRandomClasses(t *testing.T) {
+	var sum sim.Totals
+	var doubts sim.Doubts
+	for seed := range *accountSeeds {
+		t.Run(fmt.Sprint(seed), func(t *testing.T) {
+			c := &class{audit: newAudit(newHall(t)), dice: rand.New(rand.NewPCG(uint64(seed), 4)), silent: seed%2 == 1, passed: map[place]bool{},
+				kind: []string{"", "group.protocol=consumer", "", "group.protocol=consumer", "share=true", "partition.assignment.strategy=cooperative-sticky"}[seed/2%6]}
+			c.play()
+			got, d := c.r.World().Totals(), c.r.World().Doubts()
+			sum.Duplicated, sum.Lost, sum.Skipped = sum.Duplicated+got.Duplicated, sum.Lost+got.Lost, sum.Skipped+got.Skipped
+			doubts.Unreported, doubts.Fetched, doubts.Resent = doubts.Unreported+d.Unreported, doubts.Fetched+d.Fetched, doubts.Resent+d.Resent
+		})
+	}
+	if t.Logf("%+v %+v", sum, doubts); min(sum.Duplicated, sum.Lost, sum.Skipped, doubts.Unreported, doubts.Fetched, doubts.Resent) == 0 {
+		t.Error("the classes do not show every verdict and every doubt")
+	}
+}
+
+func (c *class) play() {
+	c.script("link latency=10ms")
+	c.arrive()
+	c.run(6_000)
+	c.script("producer add p1 topic=orders rate=20/s keys=truck-1..truck-30")
+	c.run(4_000)
+	for range 24 {
+		c.disturb()
+		c.run(50 * int64(1+c.dice.IntN(120)))
+		c.compare()
+	}
+	c.script("producer remove p1")
+	c.mend()
+	c.run(20_000)
+	for _, seat := range c.seats {
+		if !seat.gone {
+			c.closeTab(seat)
+		}
+	}
+	for _, consumer := range slices.Clone(c.r.World().Consumers()) {
+		c.r.Script(c.now, "consumer remove "+consumer.Name) // the losses of a simulated consumer count when it lets go
+	}
+	c.run(2_000)
+	missed := c.compare()
+	got, d := c.r.World().Totals(), c.r.World().Doubts()
+	if got.Lost+got.Skipped < missed {
+		c.t.Errorf("%d records were committed and never processed, and the account has %+v", missed, got)
+	}
+	// After a late report, the order of its records can stay unknown.
+	if _, again := c.truth(); !c.silent && (got.Duplicated != again || len(d.Tabs) > 0 || d.Unknown() > 0 && !c.wasCut) {
+		c.t.Errorf("every tab has reported, and %d records were processed again; the account has %+v and %+v", again, got, d)
+	}
+	c.wantSameAtHome()
+}
+
+func (c *class) pick(list ...string) string { return list[c.dice.IntN(len(list))] }
+
+// settings returns those of a new consumer.
+func (c *class) settings() string {
+	if c.kind == "share=true" {
+		return c.kind + " process=" + c.pick("1ms", "150ms")
+	}
+	return c.kind + " process=" + c.pick("1ms", "60ms", "300ms") + " " + c.pick("", "", "commit=after", "commit=before", "threads=3")
+}
+
+func (c *class) arrive() {
+	c.arrivals++
+	c.sit(fmt.Sprint("tab", c.arrivals), c.settings())
+}
+
+// disturb does one thing to the class.
+func (c *class) disturb() {
+	seat := c.seats[c.dice.IntN(len(c.seats))]
+	switch n := c.dice.IntN(14); {
+	case n < 2:
+		c.arrive()
+	case n == 2 && c.silent:
+		c.arrivals++
+		c.wire(c.pick("rdkafka", fmt.Sprint("app", c.arrivals)), c.settings())
+	case n == 3 && len(c.wires) > 0:
+		w := c.wires[c.dice.IntN(len(c.wires))]
+		w.frozen = !w.frozen
+	case n == 4:
+		c.arrivals++
+		c.script(fmt.Sprintf("consumer add c%d group=tabs topics=orders auto.offset.reset=earliest %s", c.arrivals, c.settings()))
+	case n == 5 && c.kind != "share=true":
+		c.reset()
+	case seat.gone:
+		c.arrive()
+	case n == 6 || n == 7:
+		seat.frozen = !seat.frozen
+	case n == 8 && c.silent: // the browser kills the tab
+		seat.gone = true
+		c.r.Close(c.now, seat.session, false)
+	case seat.frozen:
+		seat.frozen = false
+	case seat.cut:
+		c.reconnect(seat)
+	case n == 9:
+		seat.cut = true
+	case n == 10:
+		c.silent = !c.closeTab(seat) || c.silent
+	case n == 11:
+		c.r.Script(c.now, c.pick("member freeze tabs ", "member thaw tabs ")+fmt.Sprint("tab", 1+c.dice.IntN(c.arrivals)))
+	default:
+		_ = seat.seat.Order(c.now, c.pick("crash", "crash", "leave", "restart", "restart")) // not every order fits every state
+	}
+}
+
+func (c *class) reconnect(seat *chair) {
+	c.r.Close(c.now, c.comeBack(seat), false)
+	seat.cut, c.wasCut = false, true
+}
+
+// reset empties the group and moves its offsets, as a presenter does.
+func (c *class) reset() {
+	c.mend()
+	c.run(100) // the seats hear that they are thawed
+	for _, seat := range c.seats {
+		_ = seat.seat.Order(c.now, "leave")
+	}
+	for _, w := range c.wires {
+		w.consumer.Close(c.now)
+	}
+	for _, consumer := range slices.Clone(c.r.World().Consumers()) {
+		c.r.Script(c.now, "consumer remove "+consumer.Name)
+	}
+	for i := 0; i < 100 && (i < 11 || len(c.members()) > 0); i++ {
+		c.run(1_000)
+	}
+	c.notePassed()
+	c.shows("kafka-consumer-groups --group tabs --topic orders --reset-offsets --execute " + c.pick("--to-latest", "--shift-by -7", "--shift-by 5"))
+	c.notePassed()
+	c.mend()
+}
+
+// mend lets every consumer run again.
+func (c *class) mend() {
+	for i := 1; i <= c.arrivals; i++ {
+		c.r.Script(c.now, fmt.Sprint("member thaw tabs tab", i))
+	}
+	for _, w := range c.wires {
+		w.frozen = false
+	}
+	for _, seat := range c.seats {
+		if seat.frozen = false; seat.gone {
+			continue
+		}
+		if seat.cut {
+			c.reconnect(seat)
+		}
+		_ = seat.seat.Order(c.now, "restart")
+	}
+}
+
+// eachRecord calls visit for each record, and tells it whether the group has committed past the record.
+func (c *class) eachRecord(visit func(at place, committed bool)) {
+	e := c.r.World().Engine()
+	g, _ := e.Group(room.TabsGroup)
+	topic, _ := e.Topic(room.TabsTopic)
+	for p := range protocol.Partition(topic.Partitions) {
+		v, _ := e.Partition(topic.ID, p)
+		o, _ := e.Committed(g.ID, room.TabsTopic, p)
+		for offset := range v.LogEnd {
+			visit(place{p, offset}, offset < o.Offset && g.Kind != protocol.GroupShare)
+		}
+	}
+}
+
+func (c *class) notePassed() {
+	times, _ := c.truth()
+	c.eachRecord(func(at place, committed bool) {
+		if committed && times[at] == 0 {
+			c.passed[at] = true
+		}
+	})
+}
+
+// compare checks the account against the truth. It returns the number of records that are known to be missed.
+func (c *class) compare() (missed int64) {
+	c.t.Helper()
+	for _, seat := range c.seats {
+		c.exchange(seat) // reports that are on their way arrive
+	}
+	c.notePassed()
+	w := c.r.World()
+	times, again := c.truth()
+	topic, _ := w.Engine().Topic(room.TabsTopic)
+	c.eachRecord(func(at place, committed bool) {
+		n, unsure := w.Processed(room.TabsGroup, topic.ID, at.partition, at.offset), w.Unsure(room.TabsGroup, topic.ID, at.partition, at.offset)
+		if n > times[at] || n < times[at] && !unsure {
+			c.t.Fatalf("%v was processed %d times; the account says %d, unsure: %v", at, times[at], n, unsure)
+		}
+		if committed && times[at] == 0 && !unsure {
+			missed++
+		}
+	})
+	got, d := w.Totals(), w.Doubts()
+	if got.Duplicated > again || got.Duplicated < again && d.Unknown() == 0 {
+		c.t.Fatalf("%d records were processed again; the account has %+v and %+v", again, got, d)
+	}
+	if got.Lost+got.Skipped > int64(len(c.passed)) {
+		c.t.Fatalf("%d records were missed; the account has %+v", len(c.passed), got)
+	}
+	return missed
+}

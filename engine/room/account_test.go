@@ -1,0 +1,247 @@
+package room_test
+
+import (
+	"bytes"
+	"encoding/binary"
+	"regexp"
+	"strings"
+	"testing"
+
+	"partita/engine/batch"
+	"partita/engine/protocol"
+	"partita/engine/room"
+	"partita/engine/sim"
+)
+
+// wantAccount checks the counts of the frame's ledger, and that its doubts contain each of some texts.
+func (a *audit) wantAccount(lost, duplicated int64, doubts ...string) {
+	a.t.Helper()
+	l := a.r.Picture(24, "").Ledger
+	text := sim.Plain(strings.Join(l.Doubts, " "))
+	if l.Lost != lost || l.Duplicated != duplicated || l.Clean != (lost+duplicated+l.Skipped == 0 && len(doubts) == 0) || (len(doubts) == 0) != (text == "") {
+		a.t.Errorf("want %d lost, %d duplicated and the doubts %q; got %+v", lost, duplicated, doubts, l)
+	}
+	for _, want := range doubts {
+		if console := a.shows("show ledger"); !strings.Contains(text, want) || !strings.Contains(console, want) {
+			a.t.Errorf("want %q in the frame and the console; got %q and %q", want, text, console)
+		}
+	}
+}
+
+func (a *audit) send(n int) {
+	for range n {
+		a.script("send orders v key=truck-1")
+	}
+	a.run(500)
+}
+
+// truck is the partition that send writes to.
+var truck = protocol.Partition(protocol.PartitionForKey([]byte("truck-1"), 6))
+
+func TestAFrozenSeatIsCounted(t *testing.T) {
+	for _, kind := range []string{"", "group.protocol=consumer"} {
+		a := newAudit(newHall(t))
+		ann, _ := a.sit("ann", kind+" process=200ms"), a.sit("bob", kind+" process=1ms")
+		a.run(8_000)
+		a.script("producer add p1 topic=orders rate=20/s keys=truck-1..truck-30")
+		a.run(8_500)
+		a.wantAccount(0, 0)
+		ann.frozen = true
+		a.run(16_000)
+		_, before := a.truth()
+		a.wantAccount(0, before, "have not reported", "No report yet from ann")
+		ann.frozen = false
+		a.run(10_000)
+		_, after := a.truth()
+		if a.wantAccount(0, after); before == 0 || after <= before {
+			t.Errorf("%q: %d records were processed again while ann was frozen, and %d in the end", kind, before, after)
+		}
+		a.wantSameAtHome()
+	}
+}
+
+// TestASeatCrashesAfterItsCommit: with commit=before, the records in hand are lost. A killed tab cannot say so.
+func TestASeatCrashesAfterItsCommit(t *testing.T) {
+	for _, killed := range []bool{false, true} {
+		a := newAudit(newHall(t))
+		a.send(5)
+		ann := a.sit("ann", "commit=before process=1s")
+		for times := map[place]int{}; len(times) < 2; times, _ = a.truth() {
+			a.run(50)
+		}
+		if killed {
+			ann.gone = true
+			a.r.Close(a.now, ann.session, false)
+		} else if err := ann.seat.Order(a.now, "crash"); err != nil {
+			t.Fatal(err)
+		}
+		a.sit("bob", "")
+		a.run(15_000)
+		record := a.shows("show record " + protocol.TopicPartition{Topic: "orders", Partition: truck}.String() + " 4")
+		why, _ := a.r.Ask("why record " + protocol.TopicPartition{Topic: "orders", Partition: truck}.String() + " 4")
+		if strings.Contains(record, "processed in tabs: 0 or more") != killed || strings.Contains(why, "It is not known whether") != killed {
+			t.Errorf("killed: %v, and the last record is shown as\n%s\n%s", killed, record, why)
+		}
+		if killed {
+			a.wantAccount(0, 0, "Tabs got up to 3 records")
+		} else if a.wantAccount(3, 0); !strings.Contains(a.shows("show ledger"), "commit=before") {
+			t.Errorf("the setting is not named: %s", a.shows("show ledger"))
+		}
+		a.wantSameAtHome()
+	}
+}
+
+// TestASeatProcessesLate: a seat with commit=before wakes up and processes its records after newer records of their key.
+func TestASeatProcessesLate(t *testing.T) {
+	a := newAudit(newHall(t))
+	a.send(8)
+	ann := a.sit("ann", "commit=before process=1s")
+	for times := map[place]int{}; len(times) < 2; times, _ = a.truth() {
+		a.run(50)
+	}
+	ann.frozen = true
+	a.sit("bob", "")
+	a.run(20_000)
+	ann.frozen = false
+	a.run(10_000)
+	if l := a.r.Picture(24, "").Ledger; l.Disordered != 3 || l.Clean || len(l.Doubts) > 0 {
+		t.Errorf("want 3 records out of order, got %+v", l)
+	}
+}
+
+func TestAKafkaClientIsNeverKnownToBeWell(t *testing.T) {
+	a := newAudit(newHall(t))
+	app := a.wire("app", "enable.auto.commit=false")
+	a.run(5_000)
+	a.wantAccount(0, 0)
+	a.send(7)
+	a.wantAccount(0, 0, "Kafka clients fetched up to 7 records.")
+	app.consumer.Close(a.now)
+	a.wire("next", "")
+	a.run(15_000)
+	a.wantAccount(0, 0, "up to 7 records", "Kafka clients fetched 7 records that their group had got before.")
+	a.wantSameAtHome()
+}
+
+// TestTwoGroupsWithOneClientID: a fetch names no group, so the room does not take the second group's fetch for a repeat.
+func TestTwoGroupsWithOneClientID(t *testing.T) {
+	a := newAudit(newHall(t))
+	a.wire("rdkafka", "")
+	a.wire("rdkafka", "group.id=other")
+	a.run(5_000)
+	a.send(7)
+	if d := a.r.World().Doubts(); d.Resent != 0 || d.Fetched != 14 {
+		t.Errorf("%+v", d)
+	}
+}
+
+func TestAKafkaClientCommitsWithoutFetching(t *testing.T) {
+	a := newAudit(newHall(t))
+	app := a.wire("app", "")
+	a.run(5_000)
+	a.send(2)
+	if err := app.consumer.Pause(a.now, "orders", truck); err != nil {
+		t.Fatal(err)
+	}
+	a.run(1_000) // its last fetch ends
+	a.send(5)
+	if err := app.consumer.Seek(a.now, "orders", truck, 7); err != nil {
+		t.Fatal(err)
+	}
+	a.run(6_000)
+	a.wantAccount(5, 0, "up to 2 records")
+	a.wantSameAtHome()
+}
+
+func TestAProducerWithoutIdempotenceIsADoubt(t *testing.T) {
+	a := newAudit(newHall(t))
+	var b batch.Builder
+	b.Reset(nil)
+	b.Add(int64(a.now), nil, []byte("v"), nil)
+	topic, _ := a.r.World().Engine().Topic("orders")
+	a.r.Submit(a.now, 0, a.connect("app"), 1, &protocol.Produce{Topic: topic.ID, Acks: 1, Batch: b.Finish()})
+	a.wantAccount(0, 0, "wrote 1 record without idempotence")
+}
+
+// claim is a ToReport packet in which a tab says that it processed runs of the topic orders: partition, first offset, count.
+func claim(before uint64, runs ...[3]uint64) []byte {
+	packet := append([]byte{room.ToReport}, make([]byte, 14)...)
+	packet[9] = 1 // more runs follow, so the tab keeps its records
+	packet = append(binary.LittleEndian.AppendUint64(packet, before), byte(len(runs)))
+	for _, run := range runs {
+		packet = binary.LittleEndian.AppendUint32(binary.LittleEndian.AppendUint32(packet, 1), uint32(run[0]))
+		packet = binary.LittleEndian.AppendUint32(binary.LittleEndian.AppendUint64(packet, run[1]), uint32(run[2]))
+	}
+	return packet
+}
+
+// TestAGuestReportsOnlyWhatItGot: a report counts for records that were sent to that tab, once for each delivery.
+func TestAGuestReportsOnlyWhatItGot(t *testing.T) {
+	a := newAudit(newHall(t))
+	a.sit("ann", "")
+	a.run(3_000)
+	a.send(5)
+	eve, told := a.guest("eve", ""), uint64(0)
+	lie := func(runs ...[3]uint64) {
+		t.Helper()
+		if err := a.r.Receive(a.now, eve.session, claim(told, runs...)); err != nil {
+			t.Fatal(err)
+		}
+		for _, run := range runs {
+			told += run[2]
+		}
+	}
+	all := [3]uint64{uint64(truck), 0, 1<<32 - 1}
+	eve.request(&protocol.JoinGroup{Group: "tabs", ProtocolType: "consumer", SessionTimeoutMs: 10_000, Protocols: []protocol.JoinProtocol{{Name: "range"}}})
+	lie(all, [3]uint64{1<<32 - 1, 0, 5}, [3]uint64{1 << 30, 0, 5}, [3]uint64{uint64(truck), 1<<64 - 1, 5})
+	a.wantAccount(0, 0)
+	fetch := &protocol.Fetch{MaxBytes: 1 << 20, Parts: []protocol.FetchPart{{Topic: 1, Partition: truck, Offset: 3, MaxBytes: 1 << 20}}}
+	eve.request(fetch)
+	a.wantAccount(0, 0, "up to 2 records", "from eve")
+	lie(all, all, all)
+	a.wantAccount(0, 2)
+
+	for range 5_000 {
+		eve.request(fetch)
+	}
+	if n := len(a.r.World().Loans()); n > 4096 {
+		t.Errorf("the room keeps %d loans", n)
+	}
+	for _, broken := range [][]byte{{room.ToReport}, claim(0, all)[:30], append(claim(0), 1), claim(0, make([][3]uint64, 9)...)} {
+		if a.r.Receive(a.now, eve.session, broken) == nil {
+			t.Errorf("the room takes the report %x", broken)
+		}
+	}
+}
+
+// TestARunWithoutReadings: a file of an older version has only the commits of tabs, which prove no loss.
+func TestARunWithoutReadings(t *testing.T) {
+	a := newAudit(newHall(t))
+	a.sit("ann", "")
+	a.run(6_000)
+	a.send(5)
+	a.run(6_000)
+	pieces, _, _ := a.record.File()
+	old := regexp.MustCompile(`(?m) readings=1| =.*$`).ReplaceAllFunc(bytes.Join(pieces, nil), func(found []byte) []byte {
+		if found[1] == '=' {
+			return []byte(" .")
+		}
+		return nil
+	})
+	if l := opened(t, old).Picture(24, "").Ledger; l.Lost != 0 || l.Clean || !strings.Contains(sim.Plain(l.Doubts[0]), "up to 5 records") {
+		t.Errorf("%+v", l)
+	}
+}
+
+// TestRepeatsBeyondTheWindow: a ledger remembers 65,536 offsets of a partition. It does not call older records new.
+func TestRepeatsBeyondTheWindow(t *testing.T) {
+	p := newTape(t)
+	for _, line := range []string{"pause", "topic create orders partitions=1", "consumer add c1 group=billing topics=orders auto.offset.reset=earliest",
+		"producer add p1 topic=orders rate=20000/s", "advance 5s", "producer remove p1", "advance 5s", "consumer seek c1 orders-0 0", "advance 5s"} {
+		p.do(line)
+	}
+	l, d := p.r.Picture(24, "").Ledger, p.r.World().Doubts()
+	if l.Duplicated != 65_536 || l.Duplicated+d.Forgotten != l.Acked || len(l.Doubts) != 1 {
+		t.Errorf("%+v, %+v", l, d)
+	}
+}

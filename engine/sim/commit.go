@@ -1,0 +1,179 @@
+package sim
+
+import (
+	"math"
+	"slices"
+
+	"partita/engine/lists"
+	"partita/engine/protocol"
+)
+
+// What a world learns from commits, and from the fetches of Kafka clients.
+//
+// A broker never learns what a Kafka client does with a record. So each record that a Kafka client of a group
+// may have got is a doubt for good. Two things are known all the same: that a record was sent again, and that a
+// group has committed past a record which no Kafka client had fetched.
+
+// groupClient is a Kafka client that reads a topic for a group. A fetch names no group, so it is attributed
+// by the client's user, address and client id.
+type groupClient struct {
+	identity string
+	group    string
+	topic    protocol.TopicID
+	member   protocol.MemberID // 0: the client commits without being a member
+	left     bool              // the member is out of the group, but its process may still fetch
+}
+
+// groupClientsMost bounds the Kafka clients that a world remembers; it keeps the newest.
+const groupClientsMost = 1024
+
+// noteGroupClient remembers that the Kafka client of a session reads a topic for a group.
+func (w *World) noteGroupClient(from protocol.Session, group string, topic protocol.TopicID, member protocol.MemberID) {
+	c := groupClient{identity: w.engine.Identity(from), group: group, topic: topic, member: member}
+	o := &w.outside
+	if slices.Contains(o.clients, c) {
+		return
+	}
+	o.clients = slices.DeleteFunc(o.clients, func(old groupClient) bool {
+		return old.left && old.identity == c.identity && old.group == group && old.topic == topic
+	})
+	if len(o.clients) == groupClientsMost {
+		o.clients = lists.RemoveAt(o.clients, 0)
+	}
+	o.clients = append(o.clients, c)
+}
+
+// noteClientAssigned follows the topics that are assigned to a Kafka client.
+func (w *World) noteClientAssigned(ev *protocol.Event) {
+	m := w.named(ev.Member)
+	if m == nil || m.session < WireBase {
+		return
+	}
+	for _, t := range w.Assigned(ev.Bytes) {
+		topic, _ := w.engine.Topic(t.Topic)
+		w.noteGroupClient(m.session, w.GroupName(ev.Group), topic.ID, ev.Member)
+	}
+}
+
+func (o *outside) noteLeft(member protocol.MemberID) {
+	for i := range o.clients {
+		if c := &o.clients[i]; c.member == member {
+			c.left = true
+		}
+	}
+}
+
+// noteClientFetch enters records that a broker sent to a Kafka client. They are in doubt in every group
+// that the client may belong to. They count as sent again only if the client can belong to just one group.
+func (w *World) noteClientFetch(r *Reading) {
+	k := w.custody.at(r.Topic, r.Partition)
+	k.fetched = k.fetched.cover(r.First, r.End)
+	identity := w.engine.Identity(r.Reader)
+	var groups, present []string
+	for i := range w.outside.clients {
+		if c := &w.outside.clients[i]; c.topic == r.Topic && c.identity == identity {
+			if groups = append(groups, c.group); !c.left {
+				present = append(present, c.group)
+			}
+		}
+	}
+	if groups, present = lists.SortOnce(groups), lists.SortOnce(present); len(present) == 0 {
+		present = groups
+	}
+	for _, group := range groups {
+		_, a := w.accountOf(group, &r.Offsets)
+		if a == nil {
+			continue
+		}
+		a.open(r.First)
+		w.outside.doubts.Fetched += a.doubt(r.First, r.End)
+		if len(present) == 1 && present[0] == group {
+			w.countResent(a, &r.Offsets)
+		}
+	}
+}
+
+// countResent counts the records of a fetch that a Kafka client of the group got before, or that the group has
+// processed.
+func (w *World) countResent(a *account, s *Offsets) {
+	fresh := stretches{{s.First, s.End}}
+	again := fresh.minus(a.unseen(s.First, s.End).minus(a.sent))
+	if len(again) > 0 {
+		w.outside.doubts.Resent += w.withoutHidden(again, s.Topic, s.Partition).count()
+	}
+	a.sent = a.sent.with(s.First, s.End)
+	a.sent = a.sent[max(0, len(a.sent)-stretchesMost):]
+}
+
+// noteClientAcquired enters records that a share group gave to a Kafka client. The broker counts these
+// deliveries itself.
+func (w *World) noteClientAcquired(ev *protocol.Event) {
+	if m := w.named(ev.Member); m == nil || m.session < WireBase {
+		return
+	}
+	if _, a := w.accountOf(w.GroupName(ev.Group), &Offsets{Topic: ev.Topic, Partition: ev.Partition}); a != nil {
+		w.outside.doubts.Fetched += a.doubt(ev.Offset, ev.End)
+	}
+	if ev.Aux > 1 {
+		w.outside.doubts.Resent += int64(ev.End - ev.Offset)
+	}
+}
+
+// noteClientCommit follows a Kafka client that commits an offset, at once or in a transaction. The client may have
+// fetched under another name, or before it was known to read for the group. So the records that it commits past are in
+// doubt if any Kafka client has fetched them.
+func (w *World) noteClientCommit(ev *protocol.Event) {
+	l := w.ledgerAt(ev.Group)
+	if ev.Session < ExternalBase || ev.Topic == 0 || l == nil {
+		return
+	}
+	a := l.account(ev.Topic, ev.Partition)
+	if v, _ := w.engine.Partition(ev.Topic, ev.Partition); !w.cfg.Readings {
+		w.outside.doubts.Unreported += a.doubt(max(0, a.committed), min(ev.Offset, v.LogEnd))
+	}
+	if ev.Session < WireBase {
+		return
+	}
+	end := ev.Offset
+	if ev.Kind == protocol.KindOffsetPending {
+		a.pending = true
+	} else if ev.Member == 0 { // with assign(), the first commit is the first sign of the group
+		w.noteGroupClient(ev.Session, l.group, ev.Topic, 0)
+		end = math.MaxInt64
+	}
+	for _, s := range w.custody.at(ev.Topic, ev.Partition).fetched.within(a.committed, end) {
+		w.outside.doubts.Fetched += a.doubt(s.first, s.end)
+	}
+}
+
+// noteCommit follows a group's committed offset.
+func (w *World) noteCommit(ev *protocol.Event) {
+	l := w.ledgerAt(ev.Group)
+	if l == nil || ev.Topic == 0 {
+		return
+	}
+	w.noteClientCommit(ev)
+	a := l.account(ev.Topic, ev.Partition)
+	w.weighLedger(l)
+	b := Breach{Verdict: Skipped, Group: l.group, Topic: ev.Topic, Partition: ev.Partition}
+	before, byTool := a.committed, ev.Session == AdminSession || ev.Session >= WireBase && ev.Member == 0
+	if byTool && ev.Offset < before {
+		a.back = "--reset-offsets"
+	}
+	if ev.Session == AdminSession {
+		w.passOver(l, a, ev.Offset, &b)
+	}
+	a.committed = ev.Offset
+	if ev.Session >= ExternalBase || ev.Session == 0 && a.pending { // a simulated consumer is judged when it lets go: noteLoss
+		if a.pending = false; before >= 0 && ev.Offset > before && !byTool {
+			a.open(before)
+		}
+		if !byTool {
+			b.Verdict, b.Client = Lost, w.MemberName(ev.Member)
+		}
+		w.judgeMissed(l, a, before, ev.Offset, b)
+	}
+	if part, ok := w.engine.Partition(ev.Topic, ev.Partition); ok {
+		a.progress.committed(w.now, &part, ev.Offset)
+	}
+}

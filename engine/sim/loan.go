@@ -1,0 +1,127 @@
+package sim
+
+import (
+	"slices"
+
+	"partita/engine/lists"
+	"partita/engine/protocol"
+)
+
+// loansMost bounds the loans of a world. A seat has two or three for each partition that it lags in.
+const loansMost = 4096
+
+// Loans returns the open loans of all tabs, oldest first. The list is valid until the next reading.
+func (w *World) Loans() []Loan { return w.outside.loans }
+
+func (w *World) tabAt(id protocol.Session) int {
+	return lists.Index(len(w.outside.tabs), func(i int) bool { return w.outside.tabs[i].id == id })
+}
+
+func (w *World) tabName(id protocol.Session) string { return w.outside.tabs[w.tabAt(id)].name }
+
+func (w *World) nameTab(r *Reading) bool {
+	o, tab := &w.outside, tabReader{r.Reader, r.Group, r.Name}
+	switch i := w.tabAt(r.Reader); {
+	case i < 0:
+		o.tabs = append(o.tabs, tab)
+	case o.tabs[i] == tab:
+		return false
+	default:
+		o.tabs[i] = tab
+	}
+	return true
+}
+
+// forgetTab turns the loans of a tab into records whose fate stays unknown.
+func (w *World) forgetTab(id protocol.Session) bool {
+	i := w.tabAt(id)
+	if i < 0 {
+		return false
+	}
+	w.outside.tabs = lists.RemoveAt(w.outside.tabs, i)
+	w.writeOff(id)
+	return true
+}
+
+// writeOff ends the loans of a tab without a report.
+func (w *World) writeOff(id protocol.Session) {
+	w.outside.loans = slices.DeleteFunc(w.outside.loans, func(l Loan) bool {
+		if l.Reader == id {
+			if _, a := w.accountOf(l.group, &l.Offsets); a != nil {
+				w.outside.doubts.Unreported += a.doubt(l.First, l.End)
+			}
+		}
+		return l.Reader == id
+	})
+}
+
+// accountOf returns a group's ledger and its account of a partition, or nil if the group has no ledger.
+func (w *World) accountOf(group string, s *Offsets) (*ledger, *account) {
+	l := w.ledgerNamed(group)
+	if l == nil {
+		return nil, nil
+	}
+	a := l.account(s.Topic, s.Partition)
+	w.weighLedger(l)
+	return l, a
+}
+
+// lend opens a loan. When the world has too many loans, those of the tab with the most are written off.
+func (w *World) lend(r *Reading) bool {
+	o, i := &w.outside, w.tabAt(r.Reader)
+	if i < 0 {
+		return false
+	}
+	_, a := w.accountOf(o.tabs[i].group, &r.Offsets)
+	if a == nil {
+		return false
+	}
+	a.open(r.First)
+	o.loans = append(o.loans, Loan{r.Offsets, r.Reader, r.Reply, o.tabs[i].group})
+	w.boundLoans()
+	return true
+}
+
+func (w *World) boundLoans() {
+	if len(w.outside.loans) <= loansMost {
+		return
+	}
+	counts, most := map[protocol.Session]int{}, protocol.Session(0)
+	for i := range w.outside.loans {
+		id := w.outside.loans[i].Reader
+		if counts[id]++; counts[id] > counts[most] {
+			most = id
+		}
+	}
+	w.writeOff(most)
+}
+
+// takeLoans removes each offset of a reading from the oldest loan of its tab that contains the offset. It
+// returns the parts that it removed.
+func (w *World) takeLoans(r *Reading) (taken []Loan) {
+	loans, wanted := w.outside.loans, stretches{{r.First, r.End}}
+	for i := 0; i < len(loans) && len(wanted) > 0; i++ {
+		l := loans[i]
+		if l.Reader != r.Reader || l.Topic != r.Topic || l.Partition != r.Partition {
+			continue
+		}
+		hit := wanted.within(l.First, l.End)
+		if len(hit) == 0 {
+			continue
+		}
+		rest := stretches{{l.First, l.End}}.minus(hit)
+		wanted, loans = wanted.minus(hit), lists.RemoveAt(loans, i)
+		for _, s := range hit {
+			l.First, l.End = s.first, s.end
+			taken = append(taken, l)
+		}
+		for _, s := range rest {
+			l.First, l.End = s.first, s.end
+			loans = lists.InsertAt(loans, i, l)
+			i++
+		}
+		i--
+	}
+	w.outside.loans = loans
+	return taken
+}

@@ -1,0 +1,132 @@
+package sim
+
+import (
+	"math"
+	"slices"
+	"strconv"
+	"strings"
+
+	"partita/engine/ascii"
+	"partita/engine/protocol"
+)
+
+// A Reading tells a world one thing about the records of a consumer that it does not simulate. Fetches
+// are no events of the cluster, so the room that serves them passes them on, and a recorded run contains them.
+type Reading struct {
+	Kind   ReadingKind
+	Reader protocol.Session // a Kafka client's connection, or the first session of a tab's page
+	Offsets
+	Commit      uint8  // the tab's client.CommitPolicy, to name the setting behind a verdict
+	Group, Name string // of TabNamed
+	Reply       uint64 // of TabFetched: the number of the reply, which Loans returns. It is not recorded
+}
+
+// Offsets is the range from First up to End (exclusive) of one partition.
+type Offsets struct {
+	Topic      protocol.TopicID
+	Partition  protocol.Partition
+	First, End protocol.Offset
+}
+
+// ReadingKind says what a Reading tells. Its value is its letter in a recorded run.
+type ReadingKind byte
+
+// The kinds.
+const (
+	ClientFetched ReadingKind = 'k' // a broker sent the records to a Kafka client
+	TabNamed      ReadingKind = 'n' // the tab is called Name, and reads for Group from now on
+	TabFetched    ReadingKind = 'f' // a broker sent the records to the tab
+	TabProcessed  ReadingKind = 'p' // the tab has just processed the records
+	TabRepeated   ReadingKind = 'r' // the tab processed the records at some time while it had no connection
+	TabDropped    ReadingKind = 'd' // the tab has discarded the records without processing them
+	TabGone       ReadingKind = 'g' // the tab will never report on the records that it still has
+)
+
+// NoteReading enters a reading into the ledgers, and reports whether it changed them. Any values are
+// safe: a tab's report counts only for records that were sent to that tab, and once for each delivery.
+// It changes nothing in the cluster, so OnReply may call it.
+func (w *World) NoteReading(r *Reading) bool {
+	switch r.Kind {
+	case TabNamed:
+		return w.nameTab(r)
+	case TabGone:
+		return w.forgetTab(r.Reader)
+	}
+	if _, ok := w.engine.Partition(r.Topic, r.Partition); !ok || r.First < 0 || r.First >= r.End {
+		return false
+	}
+	switch r.Kind {
+	case ClientFetched:
+		w.noteClientFetch(r)
+		return true
+	case TabFetched:
+		return w.lend(r)
+	case TabProcessed, TabRepeated, TabDropped:
+		return w.noteReport(r)
+	}
+	return false
+}
+
+// AppendText appends the reading as one line of a recorded run, without the line's end.
+func (r *Reading) AppendText(dst []byte) []byte {
+	dst = strconv.AppendInt(append(dst, byte(r.Kind), ' '), int64(r.Reader-ExternalBase), 10)
+	if r.Kind == TabNamed {
+		return append(dst, " "+hexed(r.Group)+" "+hexed(r.Name)...)
+	}
+	for _, n := range [...]int64{int64(r.Topic), int64(r.Partition), int64(r.First), int64(r.End - r.First), int64(r.Commit)} {
+		dst = strconv.AppendInt(append(dst, ' '), n, 10)
+	}
+	return dst
+}
+
+// ParseReading reads a line that AppendText wrote. It returns false for any other text.
+func ParseReading(text string) (r Reading, ok bool) {
+	words := strings.Split(text, " ")
+	if len(words[0]) != 1 {
+		return r, false
+	}
+	r.Kind, words = ReadingKind(words[0][0]), words[1:]
+	most := []uint64{math.MaxInt32, math.MaxInt32, math.MaxInt32, 1 << 61, 1 << 61, math.MaxUint8}
+	if r.Kind == TabNamed && len(words) == 3 {
+		group, whole := Unhexed(words[1])
+		name, too := Unhexed(words[2])
+		if r.Group, r.Name, words, most = string(group), string(name), words[:1], most[:1]; !whole || !too {
+			return r, false
+		}
+	}
+	if len(words) != len(most) {
+		return r, false
+	}
+	var n [6]uint64
+	for i := range words {
+		var err error
+		if n[i], err = ascii.ParseUint(words[i], most[i]); err != nil {
+			return r, false
+		}
+	}
+	r.Reader, r.Commit = ExternalBase+protocol.Session(n[0]), uint8(n[5])
+	r.Offsets = Offsets{protocol.TopicID(n[1]), protocol.Partition(n[2]), protocol.Offset(n[3]), protocol.Offset(n[3] + n[4])}
+	return r, slices.Contains([]byte("knfprdg"), byte(r.Kind))
+}
+
+const hexDigits = "0123456789abcdef"
+
+func hexed(text string) string {
+	var out []byte
+	for i := range len(text) {
+		out = append(out, hexDigits[text[i]>>4], hexDigits[text[i]&15])
+	}
+	return string(out)
+}
+
+// Unhexed decodes pairs of lower-case hexadecimal digits. It returns false for any other text.
+func Unhexed(text string) (bytes []byte, ok bool) {
+	for i := 0; i+1 < len(text); i += 2 {
+		high, low := strings.IndexByte(hexDigits, text[i]), strings.IndexByte(hexDigits, text[i+1])
+		if high < 0 || low < 0 {
+			return nil, false
+		}
+		bytes = append(bytes, byte(high<<4|low))
+	}
+	return bytes, len(text)%2 == 0
+}

@@ -1,0 +1,140 @@
+package sim
+
+import (
+	"partita/engine/batch"
+	"partita/engine/protocol"
+)
+
+// toldMost bounds the breaches that one reading can cause. Each is a sentence to every tab; further
+// records are only counted.
+const toldMost = 4
+
+// noteReport enters what a tab says about records that were sent to it.
+func (w *World) noteReport(r *Reading) bool {
+	taken := w.takeLoans(r)
+	for i := range taken {
+		s := &taken[i].Offsets
+		l, a := w.accountOf(taken[i].group, s)
+		if a == nil {
+			continue
+		}
+		b := Breach{Client: w.tabName(r.Reader), Group: l.group, Topic: s.Topic, Partition: s.Partition, Setting: at(permittedBy[:], int64(r.Commit))}
+		if g, _ := w.engine.Group(l.group); g.Kind == protocol.GroupShare {
+			b.Setting = shareLimit
+		}
+		if r.Kind == TabDropped {
+			b.Verdict = Lost
+			w.judgeMissed(l, a, s.First, s.End, b)
+		} else {
+			w.noteTabRun(l, a, s, b, r.Kind == TabProcessed)
+		}
+	}
+	w.boundLoans() // a report on the middle of a loan makes two loans
+	return len(taken) > 0
+}
+
+// noteTabRun counts records that a tab has processed. If the report is not prompt, the order
+// between these records and the records of other consumers is unknown.
+func (w *World) noteTabRun(l *ledger, a *account, s *Offsets, b Breach, prompt bool) {
+	first := min(max(s.First, a.base), s.End)
+	w.outside.doubts.Forgotten += a.doubt(s.First, first)
+	var again, behind stretches
+	for o := first; o < min(s.End, a.end); o++ {
+		if a.count(o) > 0 {
+			again = again.add(o, o+1)
+		} else if b.Setting != shareLimit { // a share group promises no order
+			behind = behind.add(o, o+1)
+		}
+	}
+	late, known := w.overtakenAmong(a, s, behind)
+	if !known || !prompt {
+		for _, one := range behind {
+			w.outside.doubts.Unreported += a.doubt(one.first, one.end)
+		}
+		late = nil
+	}
+	for o := first; o < s.End; o++ {
+		a.add(o)
+	}
+	l.counts.Duplicates += again.count()
+	l.counts.KeyDisorder += late.count()
+	if b.Verdict = Duplicated; a.back != "" {
+		b.Setting = a.back
+	}
+	w.breachEach(again, b)
+	b.Verdict, b.Setting = Disordered, a.back
+	w.breachEach(late, b)
+	if again.count() < int64(s.End-first) {
+		a.back = ""
+	}
+}
+
+// overtakenAmong returns the offsets of a list whose records have a later record of the same key that was
+// processed already. It reads at most 1 MiB of the log; known is false if that does not answer the question.
+func (w *World) overtakenAmong(a *account, s *Offsets, list stretches) (late stretches, known bool) {
+	if len(list) == 0 {
+		return nil, true
+	}
+	newest := map[string]protocol.Offset{} // the last processed record of each key
+	var keys []string
+	var offsets []protocol.Offset
+	next, left := list[0].first, 1<<20
+	if v, _ := w.engine.Partition(s.Topic, s.Partition); next < v.LogStart {
+		return nil, false
+	}
+	for next < a.end {
+		bytes := w.engine.Peek(s.Topic, s.Partition, next, 1)
+		h, err := batch.Parse(bytes)
+		if err != nil || h.Codec() != batch.None || left <= 0 {
+			return nil, false
+		}
+		var r batch.Record
+		for it := batch.Records(bytes[:h.Size()]); it.Next(&r); {
+			switch o := protocol.Offset(h.BaseOffset) + protocol.Offset(r.OffsetDelta); {
+			case r.Key == nil:
+			case a.count(o) > 0:
+				newest[string(r.Key)] = o
+			case o >= list[0].first && o < list[len(list)-1].end:
+				keys, offsets = append(keys, string(r.Key)), append(offsets, o)
+			}
+		}
+		next, left = protocol.Offset(h.NextOffset()), left-h.Size()
+	}
+	for i, o := range offsets {
+		if newest[keys[i]] > o {
+			late = late.add(o, o+1)
+		}
+	}
+	return late, true
+}
+
+// breachEach tells a breach for each of the first stretches of a list.
+func (w *World) breachEach(list stretches, b Breach) {
+	for _, s := range list[:min(len(list), toldMost)] {
+		b.Offset, b.Records = s.first, int64(s.end-s.first)
+		w.breach(&b)
+	}
+}
+
+// judgeMissed counts the records from first to end that the group has committed past and that no consumer
+// has processed or can still process. b has the verdict, Lost or Skipped. A record is counted once.
+func (w *World) judgeMissed(l *ledger, a *account, first, end protocol.Offset, b Breach) {
+	list := w.unprocessed(l.group, b.Topic, b.Partition, a, first, end).minus(a.told)
+	if len(list) == 0 {
+		return
+	}
+	for _, s := range list {
+		a.told = a.told.cover(s.first, s.end)
+	}
+	if list = w.withoutHidden(list, b.Topic, b.Partition); b.Verdict == Skipped {
+		l.counts.Skipped += list.count()
+	} else {
+		l.counts.Lost += list.count()
+		v, _ := w.engine.Partition(b.Topic, b.Partition)
+		deleted := b
+		deleted.Setting = Retention
+		w.breachEach(list.within(0, v.LogStart), deleted)
+		list = list.without(0, v.LogStart)
+	}
+	w.breachEach(list, b)
+}

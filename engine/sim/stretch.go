@@ -1,0 +1,96 @@
+package sim
+
+import (
+	"partita/engine/lists"
+	"partita/engine/protocol"
+)
+
+// stretches are runs of offsets, in order. Only add and cover write to their receiver.
+type stretches []stretch
+
+type stretch struct{ first, end protocol.Offset }
+
+// stretchesMost bounds the stretches that an account keeps in one list.
+const stretchesMost = 32
+
+// add appends offsets that come after all others. It is only for a list that is still being built.
+func (s stretches) add(first, end protocol.Offset) stretches {
+	if n := len(s) - 1; n >= 0 && s[n].end == first {
+		s[n].end = end
+	} else if first < end {
+		s = append(s, stretch{first, end})
+	}
+	return s
+}
+
+// with returns the union with the offsets from first to end.
+func (s stretches) with(first, end protocol.Offset) stretches {
+	if first >= end {
+		return s
+	}
+	all, i := make(stretches, 0, len(s)+1), 0
+	for ; i < len(s) && s[i].end < first; i++ {
+		all = append(all, s[i])
+	}
+	for ; i < len(s) && s[i].first <= end; i++ {
+		first, end = min(first, s[i].first), max(end, s[i].end)
+	}
+	return append(append(all, stretch{first, end}), s[i:]...)
+}
+
+// cover is with for a list that is kept. It closes the oldest gap when the list gets too long, so the
+// list can contain too many offsets, and never too few.
+func (s stretches) cover(first, end protocol.Offset) stretches {
+	if n := len(s) - 1; n >= 0 && first >= s[n].first && first <= s[n].end { // the usual case allocates nothing
+		s[n].end = max(s[n].end, end)
+		return s
+	}
+	if s = s.with(first, end); len(s) > stretchesMost {
+		return s.with(s[0].first, s[1].end)
+	}
+	return s
+}
+
+// without returns the list without the offsets from first to end.
+func (s stretches) without(first, end protocol.Offset) stretches {
+	if len(s) == 0 || first >= end || end <= s[0].first || first >= s[len(s)-1].end {
+		return s
+	}
+	kept := make(stretches, 0, len(s)+1)
+	for _, one := range s {
+		if one.first < min(one.end, first) {
+			kept = append(kept, stretch{one.first, min(one.end, first)})
+		}
+		if max(one.first, end) < one.end {
+			kept = append(kept, stretch{max(one.first, end), one.end})
+		}
+	}
+	return kept
+}
+
+// minus returns the list without the offsets of another list.
+func (s stretches) minus(other stretches) stretches {
+	for _, o := range other {
+		s = s.without(o.first, o.end)
+	}
+	return s
+}
+
+// within returns the part of the list from first to end.
+func (s stretches) within(first, end protocol.Offset) (part stretches) {
+	for _, one := range s {
+		part = part.add(max(one.first, first), min(one.end, end))
+	}
+	return part
+}
+
+func (s stretches) has(o protocol.Offset) bool {
+	return lists.Any(len(s), func(i int) bool { return o >= s[i].first && o < s[i].end })
+}
+
+func (s stretches) count() (n int64) {
+	for _, one := range s {
+		n += int64(one.end - one.first)
+	}
+	return n
+}
