@@ -1,6 +1,7 @@
 package kafka
 
 import (
+	"encoding/binary"
 	"errors"
 	"slices"
 
@@ -12,15 +13,14 @@ import (
 	"partita/web/host"
 )
 
-// Produce: 0 to 13. 0 to 2 carry message sets of magic 0 and 1, which are converted up; 3
-// has record batches, exactly one a partition, and the transactional id; 5 gives the log
-// start offset, 7 allows zstd, 8 has errors of single records, 9 is flexible, 10 names the
-// current leader beside NOT_LEADER_OR_FOLLOWER (KIP-951), 12 enlists partitions in a
-// transaction by itself (KIP-890), 13 has topic ids instead of names. Kafka 4 advertises 0 as well and refuses it: librdkafka
-// turns gzip, snappy and lz4 off when it is missing.
+// Produce: 3 to 13, with exactly one record batch for each partition. 5 gives the log start
+// offset, 7 allows zstd, 8 has errors of single records, 9 is flexible, 10 names the current
+// leader beside NOT_LEADER_OR_FOLLOWER (KIP-951), 12 enlists partitions in a transaction by
+// itself (KIP-890), 13 has topic ids instead of names. Versions 0 to 2 carried message formats
+// 0 and 1, which Kafka 4 refuses (KIP-724); see advertisedMin.
 //
 // A batch is appended whole or refused whole, with the records that are to blame.
-func init() { on(0, 0, 13, produce) }
+func init() { on(0, 3, 13, produce) }
 
 // keptLeast is the size from which on the engine keeps a batch instead of a copy, in bytes.
 const keptLeast = 32 << 10
@@ -65,17 +65,12 @@ func checkProduce(q *kmsg.ProduceRequest, all []produced) []produced {
 }
 
 func checkRecords(records []byte, version int16) produced {
-	if version < 3 && isMessageSet(records) {
-		up, err := convertUp(records)
-		if err != nil {
-			return refused(err)
-		}
-		records = up
-	}
 	h, err := batch.Check(records)
 	switch {
 	case errors.Is(err, batch.ErrShort) && (len(records) <= atMagic || records[atMagic] <= 2):
 		return produced{code: protocol.InvalidRecord, why: err.Error(), early: true} // Kafka finds no batch at all
+	case errors.Is(err, batch.ErrMagic) && isOldFormat(records):
+		return produced{code: protocol.InvalidRecord, why: err.Error(), early: true} // Kafka's ProduceRequest.validateRecords
 	case err != nil:
 		return refused(err)
 	case h.BaseOffset != 0:
@@ -89,7 +84,7 @@ func checkRecords(records []byte, version int16) produced {
 // refused chooses Kafka's code for a batch that is not right.
 func refused(err error) produced {
 	code := protocol.InvalidRecord
-	if errors.Is(err, batch.ErrCRC) || errors.Is(err, batch.ErrMagic) || errors.Is(err, errSetCRC) || errors.Is(err, errSet) || errors.Is(err, batch.ErrShort) || errors.Is(err, batch.ErrLength) {
+	if errors.Is(err, batch.ErrCRC) || errors.Is(err, batch.ErrMagic) || errors.Is(err, batch.ErrShort) || errors.Is(err, batch.ErrLength) {
 		code = protocol.CorruptMessage
 	}
 	return produced{code: code, why: err.Error(), early: errors.Is(err, batch.ErrTrailing)}
@@ -118,7 +113,7 @@ func produce(c *call, q *kmsg.ProduceRequest, a *kmsg.ProduceResponse) {
 		}
 		keep := c.request.kept && len(checked[i].batch) >= keptLeast
 		w.commands[i] = protocol.Produce{Topic: topics[topic], Partition: p, Acks: q.Acks, Batch: checked[i].batch, Keep: keep,
-			TimeoutMs: q.TimeoutMillis, TransactionalID: text(q.TransactionID), Version: max(1, c.version)}
+			TimeoutMs: q.TimeoutMillis, TransactionalID: text(q.TransactionID), Version: c.version}
 		return &w.commands[i]
 	})
 	if c.silent = q.Acks == 0; c.silent {
@@ -199,5 +194,15 @@ func attempted(code protocol.Code) bool {
 	return false
 }
 
-// atMagic is where the version of a batch or of a message stands.
-const atMagic = 16
+// The fields that record batches share with message formats 0 and 1.
+const (
+	atLength       = 8
+	atMagic        = 16
+	oldLengthLeast = 14 // bytes of a format 0 record with a null key and value
+)
+
+// isOldFormat reports whether records begin like a record of message format 0 or 1.
+// The records must be longer than atMagic.
+func isOldFormat(records []byte) bool {
+	return records[atMagic] < 2 && int32(binary.BigEndian.Uint32(records[atLength:])) >= oldLengthLeast
+}

@@ -8,21 +8,16 @@ import (
 	"partita/web/host"
 )
 
-// Fetch: 0 to 18. 0 and 1 get message sets of magic 0, 2 and 3 of magic 1, which are
-// converted down; 3 bounds the whole response, 4 has record batches, the isolation level
-// and aborted transactions, 5 the log start offset, 7 fetch sessions (KIP-227), 9 the
+// Fetch: 4 to 18; versions 0 to 3 needed message formats 0 and 1, which Kafka 4 no longer
+// writes (KIP-724). 5 has the log start offset, 7 fetch sessions (KIP-227), 9 the
 // client's leader epoch, 10 allows zstd, 11 the client's rack and the preferred replica
 // (KIP-392), 12 is flexible and has the current leader (KIP-951), 13 topic ids instead of
 // names, 15 moves the replica id, which clients do not have, 17 names its directory, and 18 its high watermark.
 //
 // Diverging epochs and snapshots are for replicas, which are inside the engine.
-func init() { on(1, 0, 18, fetch) }
+func init() { on(1, 4, 18, fetch) }
 
 func fetch(c *call, q *kmsg.FetchRequest, a *kmsg.FetchResponse) {
-	if c.conversion != nil && c.flush() != nil {
-		c.gone = true
-		return
-	}
 	s, full, code := c.server.sessions.begin(c.broker, q)
 	if s == nil {
 		a.ErrorCode = code
@@ -74,11 +69,8 @@ func replica(q *kmsg.FetchRequest) bool {
 func (c *call) fetchCommand(e *engine.Engine, q *kmsg.FetchRequest, s *fetchSession) protocol.Command {
 	w := &c.fetching
 	cmd := &w.command
-	*cmd = protocol.Fetch{Parts: sized(cmd.Parts, len(s.parts)), Into: &w.reply, MinBytes: q.MinBytes, MaxBytes: fetchMost,
-		MaxWaitMs: q.MaxWaitMillis, Committed: q.IsolationLevel == 1, Rack: q.Rack, On: c.version >= fetchWriterLeast}
-	if c.version >= 3 {
-		cmd.MaxBytes = min(q.MaxBytes, fetchMost)
-	}
+	*cmd = protocol.Fetch{Parts: sized(cmd.Parts, len(s.parts)), Into: &w.reply, MinBytes: q.MinBytes, MaxBytes: min(q.MaxBytes, fetchMost),
+		MaxWaitMs: q.MaxWaitMillis, Committed: q.IsolationLevel == 1, Rack: q.Rack, On: true}
 	cmd.MinBytes = min(cmd.MinBytes, cmd.MaxBytes)
 	for i := range s.parts {
 		p := &s.parts[i]
@@ -108,17 +100,6 @@ func (w *fetching) forget() {
 	clear(w.more)
 }
 
-// roomToConvert is how many bytes of records may be converted into an old format now. They are
-// the response's own, and may be many times what lies in the log, so they are held like a large
-// request until they are written.
-func (c *call) roomToConvert(records int) int {
-	if records > 0 && c.conversion == nil {
-		c.conversion = c.server.memory.take(convertedMost, c.hangUp, c.conn.gone)
-		c.server.memory.arrived(c.conversion)
-	}
-	return convertedMost - c.converted
-}
-
 // fetched is the response for one partition.
 func (c *call) fetched(p *fetchPart, got *protocol.FetchedPart) kmsg.FetchResponseTopicPartition {
 	a := kmsg.NewFetchResponseTopicPartition()
@@ -143,15 +124,7 @@ func (c *call) fetched(p *fetchPart, got *protocol.FetchedPart) kmsg.FetchRespon
 			ProducerID: t.ProducerID, FirstOffset: int64(t.First)})
 	}
 	a.RecordBatches = got.Records
-	switch {
-	case c.version < 4:
-		down, err := convertDown(got.Records, p.offset, c.version, c.roomToConvert(len(got.Records)))
-		if err != nil {
-			a.ErrorCode = int16(protocol.UnsupportedCompressionType)
-		}
-		a.RecordBatches = down
-		c.converted += len(down)
-	case a.RecordBatches == nil:
+	if a.RecordBatches == nil {
 		a.RecordBatches = []byte{} // some clients take null for a mistake
 	}
 	return a

@@ -44,10 +44,20 @@ func isSoftware(text string) bool {
 func registered() (keys []kmsg.ApiVersionsResponseApiKey) {
 	for _, api := range apis {
 		if api != nil {
-			keys = append(keys, kmsg.ApiVersionsResponseApiKey{ApiKey: api.key, MinVersion: api.min, MaxVersion: api.max})
+			keys = append(keys, kmsg.ApiVersionsResponseApiKey{ApiKey: api.key, MinVersion: api.advertisedMin(), MaxVersion: api.max})
 		}
 	}
 	return keys
+}
+
+// advertisedMin returns the oldest version that ApiVersions names. Like Kafka 4, a broker
+// advertises Produce from version 0 and closes the connection of a client that sends 0 to 2:
+// older librdkafka turns compression off if version 0 is missing (KAFKA-18659).
+func (a *api) advertisedMin() int16 {
+	if a.key == kmsg.Produce.Int16() {
+		return 0
+	}
+	return a.min
 }
 
 // unsupportedApiVersions answers a version that is not served.

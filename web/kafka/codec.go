@@ -39,14 +39,6 @@ var zstdReader = sync.OnceValue(func() *zstd.Decoder {
 	return d
 })
 
-var zstdWriter = sync.OnceValue(func() *zstd.Encoder {
-	e, err := zstd.NewWriter(nil, zstd.WithEncoderConcurrency(1), zstd.WithEncoderLevel(zstd.SpeedFastest))
-	if err != nil {
-		panic(err)
-	}
-	return e
-})
-
 // decompress appends what data holds, compressed by a codec.
 func decompress(dst []byte, codec batch.Codec, data []byte) ([]byte, error) {
 	switch codec {
@@ -122,38 +114,6 @@ func unsnapBlock(dst, block []byte) ([]byte, error) {
 	}
 	opened, err := snappy.Decode(nil, block)
 	return append(dst, opened...), err
-}
-
-// compress appends data compressed by a codec.
-func compress(dst []byte, codec batch.Codec, data []byte) ([]byte, error) {
-	b := bytes.NewBuffer(dst)
-	var w io.WriteCloser
-	switch codec {
-	case batch.None:
-		return append(dst, data...), nil
-	case batch.Gzip:
-		w = gzip.NewWriter(b)
-	case batch.Snappy:
-		dst = append(dst, xerial...)
-		for len(data) > 0 {
-			n := min(len(data), 32<<10)
-			block := snappy.Encode(nil, data[:n])
-			dst = append(binary.BigEndian.AppendUint32(dst, uint32(len(block))), block...)
-			data = data[n:]
-		}
-		return dst, nil
-	case batch.LZ4:
-		w = lz4.NewWriter(b)
-	case batch.Zstd:
-		return zstdWriter().EncodeAll(data, dst), nil
-	default:
-		return nil, batch.ErrCodec
-	}
-	if _, err := w.Write(data); err != nil {
-		return nil, err
-	}
-	err := w.Close()
-	return b.Bytes(), err
 }
 
 // Open gives a record batch whose records can be read: the batch itself, or, when it is

@@ -2,17 +2,54 @@ package kafka
 
 import (
 	"bytes"
+	"compress/gzip"
+	"encoding/binary"
 	"encoding/hex"
 	"encoding/json"
+	"io"
 	"slices"
-	"strings"
 	"testing"
 
 	"github.com/klauspost/compress/snappy"
+	"github.com/klauspost/compress/zstd"
+	"github.com/pierrec/lz4/v4"
 
 	"partita/engine/batch"
+	"partita/engine/protocol"
 	"partita/engine/vectortest"
 )
+
+// compress appends data compressed by a codec.
+func compress(dst []byte, codec batch.Codec, data []byte) ([]byte, error) {
+	b := bytes.NewBuffer(dst)
+	var w io.WriteCloser
+	switch codec {
+	case batch.None:
+		return append(dst, data...), nil
+	case batch.Gzip:
+		w = gzip.NewWriter(b)
+	case batch.Snappy:
+		dst = append(dst, xerial...)
+		for len(data) > 0 {
+			n := min(len(data), 32<<10)
+			block := snappy.Encode(nil, data[:n])
+			dst = append(binary.BigEndian.AppendUint32(dst, uint32(len(block))), block...)
+			data = data[n:]
+		}
+		return dst, nil
+	case batch.LZ4:
+		w = lz4.NewWriter(b)
+	case batch.Zstd:
+		w, _ = zstd.NewWriter(b) // only options can be wrong
+	default:
+		return nil, batch.ErrCodec
+	}
+	if _, err := w.Write(data); err != nil {
+		return nil, err
+	}
+	err := w.Close()
+	return b.Bytes(), err
+}
 
 func TestCodecs(t *testing.T) {
 	texts := [][]byte{nil, []byte("a"), bytes.Repeat([]byte("abcdefgh"), 20_000)}
@@ -50,14 +87,11 @@ func TestBombs(t *testing.T) {
 
 // vectorBatches are the record batches of the vectors, with the records in them.
 type vectorBatches struct {
-	EncodeExact bool
-	Hex         string
-	Batches     []struct {
+	Hex     string
+	Batches []struct {
 		SizeInBytes int
 		Magic       int8
 		Records     []vectorRecord
-		TimestampType,
-		Compression string
 	}
 }
 
@@ -67,9 +101,8 @@ type vectorRecord struct {
 	Key, Value []byte
 }
 
-// TestVectorsRecordBatches: compressed batches open, and message sets of the old formats
-// convert up, to the records that Kafka finds in them; what converts down is as Kafka
-// writes it.
+// TestVectorsRecordBatches: compressed batches open to the records that Kafka finds in them,
+// and message formats 0 and 1 are refused.
 func TestVectorsRecordBatches(t *testing.T) {
 	for _, raw := range vectortest.Load(t, "record_batches") {
 		var about struct{ ID string }
@@ -86,47 +119,21 @@ func checkVector(t *testing.T, c *vectorBatches) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	exact := data
-	var want []vectorRecord
-	old := false
-	var opened []byte
-	for i := range c.Batches {
-		b := &c.Batches[i]
-		old = old || b.Magic < 2
-		want = append(want, b.Records...)
-		if b.Magic == 2 {
-			opened = append(opened, Open(data[:b.SizeInBytes])...)
+	if c.Batches[0].Magic < 2 {
+		if got := checkRecords(data, apis[0].max); got.code != protocol.InvalidRecord {
+			t.Errorf("got %v, want INVALID_RECORD", got.code)
 		}
+		return
+	}
+	var want []vectorRecord
+	var opened []byte
+	for _, b := range c.Batches {
+		want = append(want, b.Records...)
+		opened = append(opened, Open(data[:b.SizeInBytes])...)
 		data = data[b.SizeInBytes:]
 	}
-	if old {
-		if opened, err = convertUp(exact); err != nil {
-			t.Fatal(err)
-		}
-		opened = Open(opened)
-	}
-	got := readAll(t, opened)
-	for i := range want {
-		if old { // offsets are given anew
-			want[i].Offset = int64(i)
-		}
-		if old && c.Batches[0].TimestampType == "LogAppendTime" { // and so are the broker's times
-			want[i].Timestamp, got[i].Timestamp = 0, 0
-		}
-	}
-	if !slices.EqualFunc(got, want, sameRecord) {
+	if got := readAll(t, opened); !slices.EqualFunc(got, want, sameRecord) {
 		t.Errorf("records %v\nwant %v", got, want)
-	}
-	if magic := c.Batches[0].Magic; old && c.EncodeExact && c.Batches[0].Compression == "none" {
-		set := []byte{}
-		for _, b := range c.Batches {
-			for _, r := range b.Records {
-				set = appendOld(set, byte(magic), r.Offset, r.Timestamp, b.TimestampType == "LogAppendTime", r.Key, r.Value)
-			}
-		}
-		if string(set[:8]) == string(exact[:8]) && !bytes.Equal(set, exact) {
-			t.Errorf("converted down it is\n%x\nwant\n%x", set, exact)
-		}
 	}
 }
 
@@ -155,32 +162,4 @@ func readAll(t *testing.T, batches []byte) (all []vectorRecord) {
 		batches = batches[h.Size():]
 	}
 	return all
-}
-
-// TestDownAndUp: what goes down to a message set and up again is the same records.
-func TestDownAndUp(t *testing.T) {
-	var b batch.Builder
-	b.Reset(nil)
-	b.Header.BaseOffset = 100
-	b.Add(1000, []byte("k"), []byte(strings.Repeat("v", 50)), nil)
-	b.Add(1001, nil, nil, nil)
-	b.Add(1002, []byte{}, []byte("w"), []batch.RecordHeader{{Key: []byte("h")}})
-	records := b.Finish()
-	for version, magic := range []int16{0, 0, 1, 1} {
-		set, err := convertDown(records, 101, int16(version), openedMost)
-		if err != nil || !isMessageSet(set) || set[16] != byte(magic) {
-			t.Fatalf("version %d: %x, %v", version, set, err)
-		}
-		up, err := convertUp(set)
-		if err != nil {
-			t.Fatal(err)
-		}
-		got := readAll(t, up)
-		if len(got) != 2 || got[0].Key != nil || got[0].Value != nil || string(got[1].Value) != "w" || got[1].Key == nil {
-			t.Errorf("version %d: %v", version, got)
-		}
-		if want := int64(magic)*1003 - 1; version < 2 && got[1].Timestamp != -1 || version >= 2 && got[1].Timestamp != want {
-			t.Errorf("version %d: timestamp %d", version, got[1].Timestamp)
-		}
-	}
 }

@@ -47,12 +47,10 @@ type conn struct {
 	ending sync.Once
 	turns
 
-	names      names     // that came in requests; the reader's
-	largest    int       // of the requests that came, in bytes
-	out        output    // responses that were not written yet
-	conversion *claim    // of the records in them that were converted
-	converted  int       // bytes of those
-	expires    time.Time // of the write deadline
+	names   names     // that came in requests; the reader's
+	largest int       // of the requests that came, in bytes
+	out     output    // responses that were not written yet
+	expires time.Time // of the write deadline
 
 	answers   *host.Answer // counts those that are made or wait to be written
 	call      call         // the one that is being answered
@@ -317,10 +315,6 @@ func (c *conn) flush() error {
 	}
 	err := c.out.writeTo(c.net)
 	c.hold()
-	if c.conversion != nil {
-		c.server.memory.give(c.conversion)
-		c.conversion, c.converted = nil, 0
-	}
 	if err != nil {
 		return errGone
 	}

@@ -15,7 +15,7 @@ func FuzzDecode(f *testing.F) {
 	for _, fetches := range []bool{false, true} {
 		first, last := int16(3), apis[0].max
 		if fetches {
-			first, last = fetchWriterLeast, apis[1].max
+			first, last = apis[1].min, apis[1].max
 		}
 		for v := first; v <= last; v++ {
 			for n := range 4 {
@@ -29,7 +29,7 @@ func FuzzDecode(f *testing.F) {
 	f.Fuzz(func(t *testing.T, fetches bool, version byte, body, before []byte) {
 		var seen names
 		if fetches {
-			v := min(max(int16(version), fetchWriterLeast), apis[1].max)
+			v := min(max(int16(version), apis[1].min), apis[1].max)
 			fast, slow := kmsg.NewFetchRequest(), kmsg.NewFetchRequest()
 			fast.Version = apis[1].max
 			decodeFetch(before, &fast, &seen)
@@ -136,7 +136,7 @@ func TestDecodesWhatClientsSend(t *testing.T) {
 				t.Errorf("a Produce of version %d is left to kmsg", p.Version)
 			}
 		}
-		for f.Version = fetchWriterLeast; f.Version <= apis[1].max; f.Version++ {
+		for f.Version = apis[1].min; f.Version <= apis[1].max; f.Version++ {
 			if !decodeFetch(exampleBody(true, f.Version, n), &f, new(names)) {
 				t.Errorf("a Fetch of version %d is left to kmsg", f.Version)
 			}

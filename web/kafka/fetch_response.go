@@ -8,10 +8,6 @@ import (
 
 // Fetch responses are written here and not by kmsg, which would copy all records.
 
-// fetchWriterLeast is the first version that this writes: before, records are converted
-// and so copied anyway.
-const fetchWriterLeast = 4
-
 func (o *output) respondFetch(correlation int32, a *kmsg.FetchResponse, more [][][]byte) {
 	v := a.Version
 	flexible := v >= 12

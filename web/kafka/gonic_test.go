@@ -47,7 +47,7 @@ func TestSegmentio(t *testing.T) {
 // TestSarama: Sarama speaks old and new versions, sends with every codec and reads.
 func TestSarama(t *testing.T) {
 	p := start(t)
-	for _, version := range []sarama.KafkaVersion{sarama.V0_8_2_0, sarama.V0_10_2_0, sarama.V1_0_0_0, sarama.V2_8_0_0, sarama.MaxVersion} {
+	for _, version := range []sarama.KafkaVersion{sarama.V0_11_0_0, sarama.V1_0_0_0, sarama.V2_8_0_0, sarama.MaxVersion} {
 		t.Run(version.String(), func(t *testing.T) { p.sarama(t, version) })
 	}
 }
@@ -55,10 +55,7 @@ func TestSarama(t *testing.T) {
 func (p *place) sarama(t *testing.T, version sarama.KafkaVersion) {
 	topic := "sarama-" + version.String()
 	p.topic(topic + " partitions=1")
-	codecs := []sarama.CompressionCodec{sarama.CompressionNone, sarama.CompressionGZIP, sarama.CompressionSnappy}
-	if version.IsAtLeast(sarama.V0_10_0_0) {
-		codecs = append(codecs, sarama.CompressionLZ4)
-	}
+	codecs := []sarama.CompressionCodec{sarama.CompressionNone, sarama.CompressionGZIP, sarama.CompressionSnappy, sarama.CompressionLZ4}
 	if version.IsAtLeast(sarama.V2_1_0_0) {
 		codecs = append(codecs, sarama.CompressionZSTD)
 	}

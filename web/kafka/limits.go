@@ -39,9 +39,6 @@ const (
 	pooledMost = 1 << 20
 	// keptMost is the size up to which a connection keeps its buffers, in bytes.
 	keptMost = 128 << 10
-	// convertedMost bounds the records of one Fetch that are converted into an old format, in
-	// bytes.
-	convertedMost = 4 << 20
 	// fetchMost bounds the records of one Fetch, in bytes (fetch.max.bytes).
 	fetchMost = 55 << 20
 	// shareFetchMost is the same for one ShareFetch, whose records are copied into the response.

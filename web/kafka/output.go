@@ -63,11 +63,11 @@ func (o *output) writeTo(to net.Conn) (err error) {
 // respond appends a response with its length and header. more is what belongs behind the
 // records of each partition of a Fetch.
 func (o *output) respond(correlation int32, a kmsg.Response, more [][][]byte) {
-	if f, ok := a.(*kmsg.FetchResponse); ok && f.Version >= fetchWriterLeast {
+	if f, ok := a.(*kmsg.FetchResponse); ok {
 		o.respondFetch(correlation, f, more)
 		return
 	}
-	if p, ok := a.(*kmsg.ProduceResponse); ok && p.Version >= produceWriterLeast {
+	if p, ok := a.(*kmsg.ProduceResponse); ok {
 		o.respondProduce(correlation, p)
 		return
 	}

@@ -33,7 +33,7 @@ func TestFetchResponses(t *testing.T) {
 		p.Partition, p.ErrorCode, p.HighWatermark, p.LastStableOffset, p.LogStartOffset, p.PreferredReadReplica, p.RecordBatches = n, int16(n), 7, 6, 5, -1, records
 		return p
 	}
-	for v := int16(fetchWriterLeast); v <= apis[1].max; v++ {
+	for v := apis[1].min; v <= apis[1].max; v++ {
 		a := kmsg.NewPtrFetchResponse()
 		a.Version, a.ThrottleMillis, a.SessionID = v, 9, 77
 		led := part(2, small)
@@ -73,7 +73,7 @@ func TestProduceResponses(t *testing.T) {
 	bad.ErrorRecords = []kmsg.ProduceResponseTopicPartitionErrorRecord{{RelativeOffset: 1, ErrorMessage: &why}, {RelativeOffset: 2}}
 	elsewhere.Partition, elsewhere.ErrorCode = 2, 6
 	elsewhere.CurrentLeader.LeaderID, elsewhere.CurrentLeader.LeaderEpoch = 103, 4
-	for v := int16(produceWriterLeast); v <= apis[0].max; v++ {
+	for v := apis[0].min; v <= apis[0].max; v++ {
 		a := kmsg.NewPtrProduceResponse()
 		a.Version, a.ThrottleMillis = v, 9
 		a.Topics = []kmsg.ProduceResponseTopic{

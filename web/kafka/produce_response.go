@@ -9,9 +9,6 @@ import (
 // Produce responses are written here and not by kmsg, which looks at each partition by
 // reflection. TestProduceResponses holds both to the same bytes.
 
-// produceWriterLeast is the first version that this writes.
-const produceWriterLeast = 3
-
 func (o *output) respondProduce(correlation int32, a *kmsg.ProduceResponse) {
 	v := a.Version
 	flexible := v >= 9

@@ -159,8 +159,8 @@ func (q *request) open() error {
 
 // decode decodes an ordinary Produce or Fetch; false: it is left to kmsg.
 func (q *request) decode(rest []byte, names *names) bool {
-	switch {
-	case q.key == 0 && q.version >= 3:
+	switch q.key {
+	case 0:
 		q.produce.Version, q.produceResponse.Version = q.version, q.version
 		if q.version >= 9 {
 			if len(rest) == 0 || rest[0] != 0 {
@@ -174,7 +174,7 @@ func (q *request) decode(rest []byte, names *names) bool {
 		q.body, q.response = &q.produce, &q.produceResponse
 		q.checked = checkProduce(&q.produce, q.checked[:0])
 		return true
-	case q.key == 1 && q.version >= fetchWriterLeast:
+	case 1:
 		q.fetch.Version, q.fetchResponse.Version = q.version, q.version
 		if q.version >= 12 {
 			if len(rest) == 0 || rest[0] != 0 {

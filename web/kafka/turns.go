@@ -39,7 +39,6 @@ func (c *conn) run() error {
 	c.reading <- struct{}{}
 	c.serve()
 	c.work.Wait()
-	c.server.memory.give(c.conversion)
 	c.answers.Hold(0)
 	return c.err
 }

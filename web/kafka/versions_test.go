@@ -32,7 +32,7 @@ func TestVectorsAPIVersions(t *testing.T) {
 			}
 			return
 		}
-		want := [2]int16{r.V3_9.Min, max(r.V3_9.Max, r.V4_0.Max, newer[r.Key])}
+		want := [2]int16{max(r.V3_9.Min, withBatches[r.Key]), max(r.V3_9.Max, r.V4_0.Max, newer[r.Key])}
 		if got := [2]int16{api.min, api.max}; got != want && !smaller[r.Key] {
 			t.Errorf("%s is served in versions %v, want %v", r.Name, got, want)
 		}
@@ -49,6 +49,9 @@ func TestVectorsAPIVersions(t *testing.T) {
 // smaller are APIs that are served in fewer versions than Kafka's, for the reason that
 // stands at the top of their files.
 var smaller = map[int16]bool{66: true}
+
+// withBatches are the first versions of Produce and Fetch that carry record batches.
+var withBatches = map[int16]int16{0: 3, 1: 4}
 
 // newer are the versions that Kafka has had since 4.0.
 var newer = map[int16]int16{45: 1, 0: 13, 1: 18, 2: 11, 8: 10, 9: 10, 18: 5, 28: 6, 35: 5, 42: 3, 78: 2, 79: 2}
@@ -104,7 +107,7 @@ func TestAbsent(t *testing.T) {
 		switch {
 		case apis[key] == nil && ok:
 			t.Errorf("%s is not there and in ApiVersions", kmsg.NameForKey(key))
-		case apis[key] != nil && at != [2]int16{apis[key].min, apis[key].max}:
+		case apis[key] != nil && at != [2]int16{apis[key].advertisedMin(), apis[key].max}:
 			t.Errorf("%s is served in versions %d to %d, and ApiVersions says %v", kmsg.NameForKey(key), apis[key].min, apis[key].max, at)
 		}
 		if absent[key] == "" {
@@ -117,6 +120,24 @@ func TestAbsent(t *testing.T) {
 		}
 	}
 	roundTrip(good, versions, kmsg.NewPtrApiVersionsResponse())
+}
+
+// TestVersionsBeforeRecordBatches: Produce 0 to 2 and Fetch 0 to 3 end the connection.
+func TestVersionsBeforeRecordBatches(t *testing.T) {
+	p := start(t)
+	for key, first := range withBatches {
+		for v := range first {
+			r, q := p.dial(), kmsg.RequestForKey(key)
+			if produce, ok := q.(*kmsg.ProduceRequest); ok {
+				produce.Acks = 1
+			}
+			q.SetVersion(v)
+			r.send(q)
+			if a := q.ResponseKind(); r.take(1, a) == nil {
+				t.Errorf("%s version %d was answered: %+v", kmsg.NameForKey(key), v, a)
+			}
+		}
+	}
 }
 
 // TestAPIVersionsOfTheFuture: a version that is not served is answered as version 0, with

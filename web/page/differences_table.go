@@ -51,12 +51,19 @@ var differences = []Reason{
 	}},
 	{lang.English.Text("Why a batch is refused that no client would send stands in Apache Kafka's log only. Partita tells the client."), []Difference{
 		{"send: * Topics[send.*].Partitions[0].ErrorMessage", "null", `"record batch: *"`},
+		{"formats: * Topics[formats.a].Partitions[0].ErrorMessage", "null", `"record batch: *"`},
 		{"send: garbage Topics[send.a].Partitions[0].ErrorMessage", `"Invalid magic found in record: 99"`, `"record batch: magic is not 2"`},
+		{"formats: zeros in Produce 12 Topics[formats.a].Partitions[0].ErrorMessage", `"Record size 0 is less than the minimum record overhead (14)"`, `"record batch: magic is not 2"`},
 		{"send: first offset 9 Topics[send.a].Partitions[0].ErrorMessage", "null", `"The base offset of a batch that a client sends must be 0."`},
 		{"send: transactional without an id Topics[send.a].Partitions[0].ErrorMessage", "null", `"transactional records without a transactional id"`},
 	}},
 	{lang.English.Text("How short a session may be that a group sets for itself is fixed (group.consumer.min.session.timeout.ms)."), []Difference{
 		{"settings2: group, too short Resources[settings2.g].ErrorMessage", `"consumer.session.timeout.ms must be in the range 6000 to 60000 inclusive."`, `"consumer.session.timeout.ms must be in the range 45000 to 60000 inclusive."`},
+	}},
+	{lang.English.Text("Partita also answers old versions of some requests that Kafka 4 has removed (KIP-896). Produce and Fetch begin with the same versions as in Kafka."), []Difference{
+		{"formats: oldest version of ListOffsets", "1", "0"},
+		{"formats: oldest version of OffsetCommit", "2", "0"},
+		{"formats: oldest version of OffsetFetch", "1", "0"},
 	}},
 	{lang.English.Text("A fetch of Apache Kafka ends where a segment ends. Partita reads on."), []Difference{
 		{"fetch: from three segments Topics[fetch.segments].Partitions[0].RecordBatches", "[0..0 0:=\"0\"]", "[0..0 0:=\"0\"] [1..1 1:=\"1\"] [2..2 2:=\"2\"]"},
