@@ -41,6 +41,7 @@ func shareFetch(c *call, q *kmsg.ShareFetchRequest, a *kmsg.ShareFetchResponse) 
 		return
 	}
 	a.AcquisitionLockTimeoutMillis = body.LockTimeoutMs
+	hints := leaderHints{c: c}
 	for i := range body.Parts {
 		p := &body.Parts[i]
 		id := topicUUID(c.room, p.Topic)
@@ -49,6 +50,9 @@ func shareFetch(c *call, q *kmsg.ShareFetchRequest, a *kmsg.ShareFetchResponse) 
 		}
 		out := kmsg.NewShareFetchResponseTopicPartition()
 		out.Partition, out.ErrorCode, out.AcknowledgeErrorCode, out.Records = int32(p.Partition), shareCode(p.Code), shareCode(p.AckCode), p.Records
+		if p.Code != protocol.None {
+			out.CurrentLeader.LeaderID, out.CurrentLeader.LeaderEpoch = hints.of(p.Topic, p.Partition, p.Code)
+		}
 		if out.Records == nil {
 			out.Records = []byte{} // null is an error to clients of Kafka 4.4
 		}
@@ -59,4 +63,5 @@ func shareFetch(c *call, q *kmsg.ShareFetchRequest, a *kmsg.ShareFetchResponse) 
 		t := &a.Topics[len(a.Topics)-1]
 		t.Partitions = append(t.Partitions, out)
 	}
+	a.NodeEndpoints = hints.endpoints()
 }

@@ -29,15 +29,22 @@ func shareAcknowledge(c *call, q *kmsg.ShareAcknowledgeRequest, a *kmsg.ShareAck
 		return
 	}
 	a.AcquisitionLockTimeoutMillis = body.LockTimeoutMs
-	n := 0
+	n, hints := 0, leaderHints{c: c}
 	for i := range q.Topics {
 		t := kmsg.ShareAcknowledgeResponseTopic{TopicID: q.Topics[i].TopicID}
 		for j := range q.Topics[i].Partitions {
 			p := kmsg.NewShareAcknowledgeResponseTopicPartition()
-			p.Partition, p.ErrorCode = q.Topics[i].Partitions[j].Partition, shareCode(protocol.Code(codeAt(body.Codes, n, r.Code)))
+			code := protocol.Code(codeAt(body.Codes, n, r.Code))
+			p.Partition, p.ErrorCode = q.Topics[i].Partitions[j].Partition, shareCode(code)
+			if code != protocol.None {
+				p.CurrentLeader.LeaderID, p.CurrentLeader.LeaderEpoch = hints.of(parts.parts[n].Topic, parts.parts[n].Partition, code)
+			}
 			t.Partitions = append(t.Partitions, p)
 			n++
 		}
 		a.Topics = append(a.Topics, t)
+	}
+	for _, b := range hints.endpoints() {
+		a.NodeEndpoints = append(a.NodeEndpoints, kmsg.ShareAcknowledgeResponseNodeEndpoint(b))
 	}
 }

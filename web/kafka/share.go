@@ -1,6 +1,8 @@
 package kafka
 
 import (
+	"slices"
+
 	"github.com/twmb/franz-go/pkg/kmsg"
 
 	"partita/engine"
@@ -41,6 +43,47 @@ func shareCode(code protocol.Code) int16 {
 		code = protocol.UnknownTopicID
 	}
 	return int16(code)
+}
+
+// leaderHints fills the CurrentLeader fields of one ShareFetch or ShareAcknowledge response (KIP-951).
+type leaderHints struct {
+	c       *call
+	brokers []int32 // the leaders that were named, each once
+}
+
+// of returns the leader and leader epoch for a partition that is answered with an error code. Both are -1
+// unless the code is NOT_LEADER_OR_FOLLOWER and the partition has a leader. Apache Kafka leaves 0 in the
+// fields for other errors, but franz-go then fetches from broker 0 until the partition's leader changes.
+func (h *leaderHints) of(topic protocol.TopicID, partition protocol.Partition, code protocol.Code) (leader, epoch int32) {
+	leader, epoch = -1, -1
+	if code != protocol.NotLeaderOrFollower {
+		return leader, epoch
+	}
+	h.c.look(func(e *engine.Engine) {
+		if v, ok := e.Partition(topic, partition); ok && v.Leader >= 0 {
+			leader, epoch = v.Leader, v.LeaderEpoch
+		}
+	})
+	if leader >= 0 && !slices.Contains(h.brokers, leader) {
+		h.brokers = append(h.brokers, leader)
+	}
+	return leader, epoch
+}
+
+// endpoints returns the addresses of the leaders that were named.
+func (h *leaderHints) endpoints() (list []kmsg.ShareFetchResponseNodeEndpoint) {
+	if len(h.brokers) == 0 {
+		return nil
+	}
+	var all []engine.BrokerView
+	h.c.look(func(e *engine.Engine) { all = e.Brokers(nil) })
+	for _, b := range all {
+		if slices.Contains(h.brokers, b.ID) {
+			host, port := h.c.advertised(b.ID)
+			list = append(list, kmsg.ShareFetchResponseNodeEndpoint{NodeID: b.ID, Host: host, Port: port, Rack: orNull(b.Rack)})
+		}
+	}
+	return list
 }
 
 // shareAssignment is a member's partitions as ShareGroupDescribe has them.
