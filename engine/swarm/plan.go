@@ -21,6 +21,8 @@ type plan struct {
 	txns    []string // transactional ids of producers
 	failing bool     // there are consumers that cannot process each record
 	features
+
+	stateReplicas int64 // replication factor of the share state topic
 }
 
 // features are what a seed draws on top of brokers, producers and consumers. A seed has
@@ -106,6 +108,7 @@ func (r *run) draw(seed uint64) {
 	r.drawByHand(rand.New(rand.NewPCG(seed, 0xa551)))
 	r.drawFailing(rand.New(rand.NewPCG(seed, 0xdead)))
 	r.drawLetters(rand.New(rand.NewPCG(seed, 0x1e77)))
+	r.drawShareFaults(rand.New(rand.NewPCG(seed, 0x932)))
 }
 
 // drawByHand gives some seeds consumers that read outside their group. All else is drawn as

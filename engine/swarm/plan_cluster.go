@@ -41,11 +41,12 @@ func (r *run) groupSettings() string {
 	if !r.plan.share {
 		return text
 	}
-	return text + " group.share.session.timeout.ms=" + r.pick("6000", "45000") + " group.share.heartbeat.interval.ms=" + r.pick("500", "5000") +
+	text += " group.share.session.timeout.ms=" + r.pick("6000", "45000") + " group.share.heartbeat.interval.ms=" + r.pick("500", "5000") +
 		" group.share.record.lock.duration.ms=" + r.pick("1000", "5000", "30000") +
 		" group.share.delivery.count.limit=" + r.pick("2", "5") + " group.share.partition.max.record.locks=" + r.pick("100", "2000") +
-		" share.coordinator.state.topic.num.partitions=" + r.pick("1", "3") +
-		" share.coordinator.state.topic.replication.factor=" + itoa(min(r.plan.brokers, 1+r.below(3)))
+		" share.coordinator.state.topic.num.partitions=" + r.pick("1", "3")
+	r.plan.stateReplicas = min(r.plan.brokers, 1+r.below(3))
+	return text + " share.coordinator.state.topic.replication.factor=" + itoa(r.plan.stateReplicas)
 }
 
 func (r *run) txnSettings() string {

@@ -136,7 +136,7 @@ func (r *run) left() (found bool) {
 
 // atRest looks at a cluster in which nothing is left to happen.
 func (r *run) atRest() error {
-	for _, look := range [...]func() error{r.groupsRest, r.transactionsRest, r.replicasRest} {
+	for _, look := range [...]func() error{r.groupsRest, r.transactionsRest, r.replicasRest, r.sharesRest} {
 		if err := look(); err != nil {
 			return err
 		}

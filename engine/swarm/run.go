@@ -51,6 +51,7 @@ type run struct {
 	processed int64 // records, by consumers
 	at        protocol.Time
 	owed      map[given]bool // records that need a dead letter; nil: nobody counts them
+	shares    *shareWatch    // nil if the seed has no share groups
 }
 
 // Run runs one seed.
@@ -65,8 +66,14 @@ func Run(seed uint64, o Options) Result {
 		if r.owed != nil {
 			r.noteLetters(ev)
 		}
+		if r.shares != nil {
+			r.shares.noteEvent(r.world, ev)
+		}
 	}
-	r.world.OnFact = func(_ *sim.Consumer, f *client.Fact) {
+	r.world.OnFact = func(c *sim.Consumer, f *client.Fact) {
+		if r.shares != nil {
+			r.shares.noteFact(c, f)
+		}
 		if f.Kind == client.FactProcessed {
 			r.processed += int64(f.End - f.Offset)
 		}
@@ -145,6 +152,9 @@ func (r *run) check() error {
 	if err := r.world.Engine().CheckBut(but); err != nil {
 		return err
 	}
+	if r.shares != nil && r.shares.err != nil {
+		return r.shares.err
+	}
 	return r.monitor.Look()
 }
 
@@ -159,7 +169,7 @@ func (r *run) safety() error {
 		if err := r.advance(1 + r.chance.Int64N(r.plan.pauseMs)); err != nil {
 			return err
 		}
-		for _, line := range r.trouble() {
+		for _, line := range append(r.trouble(), r.shareTrouble()...) {
 			if err := r.do(line); err != nil && !refusable(line) {
 				return err
 			}
