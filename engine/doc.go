@@ -74,7 +74,7 @@
 //
 // Whoever handles a request changes the coordinator's state and writes a record of it. The next
 // coordinator makes the state from the records: loadGroups (group_load.go), loadTransactions
-// (txn_log.go), loadShares (group_load_modern.go). Kafka does the same for classic groups and for
+// (txn_log.go), loadShares (share_load.go). Kafka does the same for classic groups and for
 // transactions; the state of the other groups, and offsets, change there only as records are
 // replayed. That would be more code here, not less. A handler would build the new state beside the
 // old one, write it and read it back, and would still change by itself what no record holds:

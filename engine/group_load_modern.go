@@ -4,13 +4,12 @@ import (
 	"slices"
 
 	"partita/engine/batch"
-	"partita/engine/lists"
 	"partita/engine/message"
 	"partita/engine/protocol"
 )
 
 // What a coordinator reads back when it takes over a log: the records that
-// group_records_modern.go and share_state.go write.
+// group_records_modern.go writes.
 
 // topicID reads an id that TopicUUID has made.
 func readTopicID(r *message.Reader) protocol.TopicID {
@@ -214,73 +213,3 @@ func (e *Engine) loadedModern(g *group) {
 	e.writer.used = true // nothing to write, but a state to find
 	e.finish(g, 0)
 }
-
-// loadShares makes what share groups know of their partitions from one partition of
-// ShareStateTopic, but for those that are known. Locks are not stored: what was acquired is
-// available.
-func (e *Engine) loadShares(p *partition, known []*sharePartition) {
-	var stored []byte
-	var r batch.Record
-	for all := p.Batches(); all.Next(&stored); {
-		h, _ := batch.Parse(stored)
-		for it := batch.Records(stored); it.Next(&r); {
-			e.loadShare(r.Key, r.Value, protocol.Offset(h.BaseOffset), known)
-		}
-	}
-}
-
-func (e *Engine) loadShare(key, value []byte, offset protocol.Offset, known []*sharePartition) {
-	k, v := message.Reader{Rest: key}, message.Reader{Rest: value}
-	kind, name := k.Int16(), k.Text()
-	at := placeOf(readTopicID(&k), protocol.Partition(k.Int32()))
-	g := e.groupNamed(name)
-	if k.Bad || g == nil || g.kind != protocol.GroupShare || e.topicAt(at.topic()) == nil {
-		return // gone, and its tombstone may not be written yet
-	}
-	i, there := g.shared(at)
-	if there && slices.Contains(known, g.shares[i]) {
-		return
-	}
-	e.touch(g.id)
-	if value == nil {
-		if there {
-			g.shares = lists.RemoveAt(g.shares, i)
-		}
-		return
-	}
-	if !there {
-		g.shares = lists.InsertAt(g.shares, i, &sharePartition{at: at})
-	}
-	sp := g.shares[i]
-	v.Int16()
-	if sp.snapshots = v.Int32(); kind == shareSnapshotKey {
-		v.Int32()
-		sp.records, sp.updates, sp.start, sp.snapshotAt = nil, 0, -1, offset
-	}
-	sp.leaderEpoch = v.Int32()
-	start := protocol.Offset(v.Int64())
-	if kind == shareSnapshotKey {
-		sp.start = start
-		v.Take(16)
-	} else {
-		sp.updates++
-		sp.records = slices.Clone(sp.records[min(int(start-sp.start), len(sp.records)):])
-		sp.start = start
-	}
-	sp.told = start
-	for n := v.Elements(); n > 0 && !v.Bad; n-- {
-		first, last := protocol.Offset(v.Int64()), protocol.Offset(v.Int64())
-		state := v.Take(1)
-		deliveries := v.Int16()
-		v.Take(1)
-		for o := max(first, sp.start); o <= last && !v.Bad && last-sp.start < maxInFlight; o++ {
-			for sp.end() <= o {
-				sp.records = append(sp.records, shareRecord{})
-			}
-			sp.records[o-sp.start] = shareRecord{state: ShareState(state[0]), deliveries: deliveries}
-		}
-	}
-}
-
-// maxInFlight is the most that group.share.partition.max.record.locks can be.
-const maxInFlight = 10_000

@@ -9,6 +9,7 @@ import (
 
 	"partita/engine/assign"
 	"partita/engine/batch"
+	"partita/engine/message"
 	"partita/engine/protocol"
 )
 
@@ -44,9 +45,26 @@ func reload(t *testing.T, e *Engine) {
 			e.loadedModern(g)
 		}
 	}
-	if e.shares.topic != 0 {
-		for _, p := range e.topics.byID[e.shares.topic].partitions {
-			e.loadShares(p, nil)
+	reloadShares(e)
+}
+
+// reloadShares replaces the state of all share-partitions with the stored state.
+func reloadShares(e *Engine) {
+	if e.shares.topic == 0 {
+		return
+	}
+	for _, p := range e.shareStateTopic().partitions {
+		stored := loadShares(p)
+		for _, key := range stored.keys {
+			k := message.Reader{Rest: []byte(key)}
+			if g, sp := e.groupNamed(k.Text()), stored.state[key]; sp != nil {
+				sp.at = placeOf(readTopicID(&k), protocol.Partition(k.Int32()))
+				if i, there := g.shared(sp.at); there {
+					g.shares[i] = sp
+				} else {
+					g.shares = slices.Insert(g.shares, i, sp)
+				}
+			}
 		}
 	}
 }

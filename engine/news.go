@@ -98,7 +98,7 @@ func (e *Engine) unloadPartition(p *partition, code protocol.Code) {
 	case e.txns.topic:
 		e.unloadTransactions(p.index)
 	case e.shares.topic:
-		e.sharesWritten(p.index, 0)
+		e.failShareWrites(p.index)
 	}
 	e.dropWrites(p, code)
 	for _, g := range e.groups.byID {

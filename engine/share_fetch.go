@@ -86,6 +86,17 @@ func (e *Engine) shareSessionOf(req protocol.Request, groupName, name string, ep
 	return g, s, protocol.None
 }
 
+// keepsShares returns None if a broker keeps the share groups' state of a partition, and otherwise the error
+// for a request. A replaced leader is refused even if it has not heard of its successor: in Kafka the share
+// coordinator fences its leader epoch.
+func (e *Engine) keepsShares(broker int32, p *partition) protocol.Code {
+	r, code := e.actingFor(broker, p, &protocol.FetchPart{})
+	if code == protocol.None && r != nil && r != p.rep.main {
+		return protocol.NotLeaderOrFollower
+	}
+	return code
+}
+
 // settleParts takes the acknowledgements of a request, and gives one code for each of
 // its partitions, and the writes that the reply has to wait for.
 func (e *Engine) settleParts(g *group, s *shareSession, parts []protocol.SharePart) (codes []protocol.Code, writes []shareWrite) {
@@ -97,7 +108,7 @@ func (e *Engine) settleParts(g *group, s *shareSession, parts []protocol.SharePa
 			codes[i] = protocol.UnknownTopicOrPartition
 			continue
 		}
-		if _, codes[i] = e.source(s.at, p, &protocol.FetchPart{}, ""); codes[i] != protocol.None || len(part.Acks) == 0 {
+		if codes[i] = e.keepsShares(s.at, p); codes[i] != protocol.None || len(part.Acks) == 0 {
 			continue
 		}
 		at := placeOf(part.Topic, part.Partition)
@@ -118,10 +129,11 @@ func (e *Engine) settleParts(g *group, s *shareSession, parts []protocol.SharePa
 	return codes, writes
 }
 
-// closeShares gives back what the member of a closed session has acquired.
+// closeShares gives back the records that the member of a closed session has acquired from the session's broker.
 func (e *Engine) closeShares(g *group, s *shareSession) {
 	for _, sp := range g.shares {
-		if slices.Contains(s.parts, sp.at) {
+		if p := e.partitionAt(sp.at.topic(), sp.at.partition()); p != nil && slices.Contains(s.parts, sp.at) && e.keepsShares(s.at, p) == protocol.None {
+			e.followLeader(g, sp, p)
 			e.closeShare(g, sp, s.member)
 		}
 	}
@@ -250,6 +262,9 @@ func (e *Engine) readShare(broker int32, g *group, at place, limit int64, first 
 	p := e.partitionAt(at.topic(), at.partition())
 	if p == nil {
 		return nil, protocol.FetchedPart{Code: protocol.UnknownTopicOrPartition}
+	}
+	if code := e.keepsShares(broker, p); code != protocol.None {
+		return nil, protocol.FetchedPart{Code: code}
 	}
 	sp := e.shareOf(g, at, p)
 	if sp == nil {

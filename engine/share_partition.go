@@ -27,15 +27,7 @@ func (e *Engine) shareOf(g *group, at place, p *partition) *sharePartition {
 	}
 	sp := g.shares[i]
 	sp.moved = false
-	if epoch := p.epoch; epoch != sp.leaderEpoch { // a new leader knows of no locks
-		sp.leaderEpoch = epoch
-		if n := max(p.End-sp.start, 0); int(n) < len(sp.records) { // and may have fewer records
-			sp.records = append(sp.records[:0:0], sp.records[:n]...)
-		}
-		sp.start = min(sp.start, p.End)
-		e.forgetLocks(g, sp)
-		e.resumeLetters(g, sp)
-	}
+	e.followLeader(g, sp, p)
 	if sp.start > p.End && len(sp.records) == 0 { // somebody has moved it there
 		e.moveShare(g, p, p.End)
 	}
@@ -44,6 +36,23 @@ func (e *Engine) shareOf(g *group, at place, p *partition) *sharePartition {
 		e.writeShare(g, sp, sp.start, sp.start)
 	}
 	return sp
+}
+
+// followLeader hands a share-partition to the partition's new leader, if the leader epoch has changed. The new
+// leader knows no locks, and its log may be shorter.
+func (e *Engine) followLeader(g *group, sp *sharePartition, p *partition) {
+	if sp.leaderEpoch == p.epoch {
+		return
+	}
+	sp.leaderEpoch = p.epoch
+	if sp.end() > p.End {
+		sp.start = min(sp.start, p.End)
+		sp.records = append(sp.records[:0:0], sp.records[:p.End-sp.start]...)
+		sp.dirty = true // Only a snapshot removes stored states and moves the start offset back.
+		e.writeShare(g, sp, sp.start, sp.start)
+	}
+	e.forgetLocks(g, sp)
+	e.resumeLetters(g, sp)
 }
 
 // moveShareStart moves the start offset to least, and past what is done with.
@@ -279,27 +288,23 @@ func (e *Engine) forgetLocks(g *group, sp *sharePartition) {
 func (e *Engine) shareLockTimer(t timer) {
 	at := placeOf(protocol.TopicID(t.key), protocol.Partition(t.epoch))
 	if g, p := e.groups.byID[t.owner], e.partitionAt(at.topic(), at.partition()); g != nil && p != nil && e.served(p) {
-		e.expireLocks(g, at)
+		e.expireLocks(g, p)
 	}
 }
 
 // expireLocks gives back the records whose locks have ended.
-func (e *Engine) expireLocks(g *group, at place) {
-	for _, sp := range g.shares {
-		if sp.at != at {
-			continue
+func (e *Engine) expireLocks(g *group, p *partition) {
+	i, _ := g.shared(placeOf(p.topic.id, p.index)) // The timer is stale if the share-partition is gone.
+	sp, any := g.shares[i], false
+	e.followLeader(g, sp, p)
+	sp.runs(sp.start, sp.end(), sameShare, func(first, end protocol.Offset, r *shareRecord) {
+		if r.state == ShareAcquired && r.due <= e.now {
+			any = true
+			e.emitShare(protocol.KindShareLockExpired, g, sp, r.member, first, end, int64(r.deliveries))
+			e.settleShared(g, sp, first, end, r.member, ShareAvailable)
 		}
-		any := false
-		sp.runs(sp.start, sp.end(), sameShare, func(first, end protocol.Offset, r *shareRecord) {
-			if r.state == ShareAcquired && r.due <= e.now {
-				any = true
-				e.emitShare(protocol.KindShareLockExpired, g, sp, r.member, first, end, int64(r.deliveries))
-				e.settleShared(g, sp, first, end, r.member, ShareAvailable)
-			}
-		})
-		if any {
-			e.stored(g, sp, sp.start, sp.end())
-		}
-		return
+	})
+	if any {
+		e.stored(g, sp, sp.start, sp.end())
 	}
 }

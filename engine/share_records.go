@@ -29,10 +29,11 @@ type sharePartition struct {
 	moved       bool            // and nothing was given out since
 	told        protocol.Offset // the start offset that its coordinator tells
 	// Of its records in the share state topic.
-	snapshots  int32 // how many snapshots were written
-	updates    int32 // since the last one
-	snapshotAt protocol.Offset
-	dirty      bool // something could not be written
+	snapshots  int32           // how many snapshots were written
+	updates    int32           // since the last one
+	snapshotAt protocol.Offset // offset of the last snapshot
+	neededFrom protocol.Offset // offset of the last snapshot that is known to be replicated
+	dirty      bool            // something could not be written
 }
 
 type shareRecord struct {

@@ -29,6 +29,7 @@ func (e *Engine) shareStateTopic() *topic {
 	if e.shares.topic == 0 {
 		c := e.internalConfig(setting.ShareSegmentBytes)
 		c.Value[setting.CleanupPolicy] = setting.Delete
+		c.Set(setting.MinISR, e.settings.Value[setting.ShareMinISR])
 		c.Set(setting.RetentionMs, -1)
 		c.Set(setting.RetentionBytes, -1)
 		e.shares.topic = e.makeTopic(0, ShareStateTopic, int32(e.settings.Value[setting.SharePartitions]), e.settings.Value[setting.ShareReplication], nil, c, true).id
@@ -94,12 +95,16 @@ func (e *Engine) writeShare(g *group, sp *sharePartition, from, to protocol.Offs
 	n := 0
 	var list []byte
 	sp.runs(from, to, sameState, func(first, end protocol.Offset, r *shareRecord) {
-		if r.state == ShareAcquired { // locks are not stored
+		state, deliveries := r.state, r.deliveries
+		if state == ShareAcquired { // Locks are not stored: the record is stored as it was before this delivery.
+			state, deliveries = ShareAvailable, deliveries-1
+		}
+		if state == ShareAvailable && deliveries == 0 {
 			return
 		}
 		n++
 		list = appendInt64(appendInt64(list, int64(first)), int64(end-1))
-		list = append(list, byte(r.state), byte(r.deliveries>>8), byte(r.deliveries), 0)
+		list = append(list, byte(state), byte(deliveries>>8), byte(deliveries), 0)
 	})
 	v = append(appendCount(v, n), list...)
 	w.value = append(v, 0)
@@ -109,11 +114,13 @@ func (e *Engine) writeShare(g *group, sp *sharePartition, from, to protocol.Offs
 	}
 }
 
-// pruneShares lets go of what lies before the last snapshots in the log to which sp has
-// just written one. Kafka does so every share.coordinator.state.topic.prune.interval.ms.
-func (e *Engine) pruneShares(g *group, sp *sharePartition) {
-	p := e.shareLog(g, sp.at)
-	sp.snapshotAt = p.End - 1
+// pruneShares deletes obsolete records from the log to which a snapshot of written was just appended. Each
+// share-partition needs its last replicated snapshot and all later records, because the next coordinator may
+// lack a newer snapshot. Kafka prunes every share.coordinator.state.topic.prune.interval.ms.
+func (e *Engine) pruneShares(g *group, written *sharePartition) {
+	p := e.shareLog(g, written.at)
+	written.noteReplicated(p)
+	written.snapshotAt = p.End - 1
 	least := p.highWatermark()
 	for _, g := range e.groups.byID {
 		if g == nil {
@@ -121,13 +128,21 @@ func (e *Engine) pruneShares(g *group, sp *sharePartition) {
 		}
 		for _, sp := range g.shares {
 			if e.shareLog(g, sp.at) == p {
-				least = min(least, sp.snapshotAt)
+				sp.noteReplicated(p)
+				least = min(least, sp.neededFrom)
 			}
 		}
 	}
 	if was := p.Start; least > was {
 		p.Start = least
 		e.moveLogStart(0, p, was)
+	}
+}
+
+// noteReplicated moves neededFrom to the last snapshot if that snapshot is replicated.
+func (sp *sharePartition) noteReplicated(log *partition) {
+	if sp.snapshotAt < log.highWatermark() {
+		sp.neededFrom = sp.snapshotAt
 	}
 }
 

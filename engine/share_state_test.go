@@ -208,7 +208,7 @@ func TestAcknowledgementsAwaitReplication(t *testing.T) {
 	g := again.groupNamed("s")
 	want := g.shares[0].start
 	g.shares = nil
-	again.loadShares(again.partitionAt(again.shares.topic, 0), nil)
+	reloadShares(again)
 	if len(g.shares) != 1 || g.shares[0].start != want || want < 3 {
 		t.Errorf("what could not be written is not written later: %+v, want a start of %d", g.shares, want)
 	}

@@ -1,7 +1,8 @@
 package engine
 
 import (
-	"partita/engine/batch"
+	"slices"
+
 	"partita/engine/lists"
 	"partita/engine/protocol"
 )
@@ -87,6 +88,24 @@ func (e *Engine) sharesWritten(failed protocol.Partition, id uint32) {
 	}
 }
 
+// failShareWrites fails the acknowledgements that wait for a log whose leader is gone. The next leader may
+// write other records at their offsets, so its high watermark says nothing about them.
+func (e *Engine) failShareWrites(log protocol.Partition) {
+	e.sharesWritten(log, 0)
+	for i := range e.shares.delayed {
+		f := &e.shares.delayed[i]
+		waiting := e.unwritten(f.writes)
+		f.writes, f.answers = nil, slices.Clone(f.answers) // a snapshot shares both lists
+		for _, w := range waiting {
+			if w.log == log {
+				f.answers[w.part].AckCode = protocol.CoordinatorNotAvailable
+			} else {
+				f.writes = append(f.writes, w)
+			}
+		}
+	}
+}
+
 // failShare says of one partition that its state could not be stored. A snapshot may have
 // the body too.
 func failShare(body protocol.Body, part int) protocol.Body {
@@ -103,72 +122,4 @@ func failShare(body protocol.Body, part int) protocol.Body {
 		return &c
 	}
 	return body
-}
-
-// rereadShares takes the state of those share-partitions from a log that have a new leader
-// themselves: it knows only what is stored, and a crash may have taken the newest of it.
-func (e *Engine) rereadShares(p *partition) {
-	var known []*sharePartition
-	lost := false
-	for _, g := range e.groups.byID {
-		if g == nil {
-			continue
-		}
-		var left []*sharePartition
-		for _, sp := range g.shares {
-			of := e.partitionAt(sp.at.topic(), sp.at.partition())
-			if e.shareLog(g, sp.at) == p && of != nil && of.epoch != sp.leaderEpoch && !sp.dirty {
-				lost = true
-				e.touch(g.id)
-			} else {
-				left = append(left, sp)
-			}
-		}
-		g.shares, known = left, append(known, left...)
-	}
-	if lost {
-		e.loadShares(p, known)
-	}
-}
-
-// rewriteShares writes a snapshot of every share-partition whose state goes to a log that
-// has a new leader: what was not replicated, or could not be written, is there then. What
-// nobody knows any more gets a tombstone.
-func (e *Engine) rewriteShares(p *partition) {
-	if !e.served(p) {
-		return
-	}
-	e.rereadShares(p)
-	var keys []string
-	live := map[string]bool{}
-	var stored []byte
-	var r batch.Record
-	for all := p.Batches(); all.Next(&stored); {
-		for it := batch.Records(stored); it.Next(&r); {
-			if len(r.Key) < 2 {
-				continue
-			}
-			key := string(r.Key[2:])
-			if _, ok := live[key]; !ok {
-				keys = append(keys, key)
-			}
-			live[key] = r.Value != nil
-		}
-	}
-	for _, g := range e.groups.byID {
-		for i := 0; g != nil && i < len(g.shares); i++ {
-			if sp := g.shares[i]; e.shareLog(g, sp.at) == p {
-				live[string(e.shareKey(g, sp, shareSnapshotKey)[2:])] = false
-				sp.dirty = true
-				e.writeShare(g, sp, sp.start, sp.start)
-			}
-		}
-	}
-	for _, key := range keys {
-		if live[key] {
-			e.writer.key = append(batch.AppendUint16(e.writer.key[:0], shareSnapshotKey), key...)
-			e.appendShare(p, nil)
-		}
-	}
-	e.lettersReplicated(p) // a log with one replica has it already
 }

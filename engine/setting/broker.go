@@ -49,6 +49,7 @@ const (
 	LetterPrefix
 	SharePartitions
 	ShareReplication
+	ShareMinISR
 	ShareSegmentBytes
 
 	DefaultReplication
@@ -124,6 +125,7 @@ var brokerRules = [ofBrokers]rule{
 	LetterPrefix:      {name: "errors.deadletterqueue.topic.name.prefix", value: 1, flags: ruleText | ruleDynamic},
 	SharePartitions:   {name: "share.coordinator.state.topic.num.partitions", value: 50, min: 1, max: mostPartitions},
 	ShareReplication:  {name: "share.coordinator.state.topic.replication.factor", value: 3, min: 1, max: 1<<15 - 1},
+	ShareMinISR:       {name: "share.coordinator.state.topic.min.isr", value: 2, min: 1, max: 1<<15 - 1},
 	ShareSegmentBytes: {name: "share.coordinator.state.topic.segment.bytes", value: 100 << 20, min: 1, max: math.MaxInt32},
 
 	// Replication.

@@ -1,0 +1,164 @@
+package engine
+
+import (
+	"testing"
+
+	"partita/engine/protocol"
+)
+
+// faultyShares is a cluster of five brokers in which member "a" of share group "s" reads one partition.
+// The partition's two replicas are on brokers that have no replica of the share state.
+type faultyShares struct {
+	*testCluster
+	state, data *partition
+	epochs      map[int32]int32 // next session epoch, by broker
+}
+
+// startFaultyShares writes six records, which the member then acquires.
+func startFaultyShares(t *testing.T) *faultyShares {
+	c := &faultyShares{epochs: map[int32]int32{}, testCluster: startCluster(t, 5, 10, "share.coordinator.state.topic.num.partitions=1",
+		"share.coordinator.state.topic.replication.factor=2", "offsets.topic.num.partitions=1", "group.share.session.timeout.ms=600000",
+		"group.share.record.lock.duration.ms=600000", "unclean.leader.election.enable=true")}
+	c.state = c.e.shareStateTopic().partitions[0]
+	var others []int32
+	for id := protocol.FirstBroker; len(others) < 2; id++ {
+		if c.state.rep.at(id) == nil {
+			others = append(others, id)
+		}
+	}
+	id := c.must(&protocol.CreateTopic{Name: "orders", Partitions: -1, ReplicationFactor: -1, Replicas: [][]int32{others}}).Body.(*protocol.CreateTopicReply).Topic
+	c.data = c.e.partitionAt(id, 0)
+	c.at(0, &protocol.AlterGroupConfig{Group: "s", Entries: []protocol.ConfigEntry{{Name: "share.auto.offset.reset", Value: "earliest"}}})
+	for range 3 { // the first heartbeat makes the group coordinator's topic
+		c.wait(1000)
+		c.at(0, &protocol.ShareGroupHeartbeat{Group: "s", Member: "a", Topics: []string{"orders"}})
+		c.produce(0, id, 1, "a", "b")
+	}
+	c.wait(1000)
+	if got := c.answer(c.fetch(c.data.leader(), 0), 100); len(got.Acquired) != 1 || got.Acquired[0].Last != 5 {
+		t.Fatalf("the first fetch gets %+v", got)
+	}
+	return c
+}
+
+// fetch sends a ShareFetch that waits for at most waitMs.
+func (c *faultyShares) fetch(broker, waitMs int32, acks ...protocol.ShareAck) protocol.Token {
+	c.epochs[broker]++
+	return c.at(broker, &protocol.ShareFetch{Group: "s", Member: "a", SessionEpoch: c.epochs[broker] - 1, MaxWaitMs: waitMs, MinBytes: 1, MaxBytes: 1000,
+		MaxRecords: 10, Parts: []protocol.SharePart{{Topic: c.data.topic.id, Acks: acks}}})
+}
+
+// answer lets ms pass and returns what the reply to a fetch says about the partition.
+func (c *faultyShares) answer(fetch protocol.Token, ms protocol.Time) (part protocol.SharedPart) {
+	c.t.Helper()
+	c.wait(ms)
+	c.code(fetch, protocol.None)
+	if parts := c.bodies[fetch].Body.(*protocol.ShareFetchReply).Parts; len(parts) > 0 {
+		return parts[0]
+	}
+	return part
+}
+
+func (c *faultyShares) share() *sharePartition { return c.e.groupNamed("s").shares[0] }
+
+func followerOf(p *partition) int32 { return p.rep.main.lead.followers[0].broker }
+
+func accept(first, last protocol.Offset) protocol.ShareAck {
+	return protocol.ShareAck{First: first, Last: last, Types: []protocol.AckType{protocol.AckAccept}}
+}
+
+// TestAcknowledgementNeedsTwoReplicas: a write that only the share coordinator has is not confirmed,
+// because a power cut of that one broker would lose it.
+func TestAcknowledgementNeedsTwoReplicas(t *testing.T) {
+	c := startFaultyShares(t)
+	c.at(0, &protocol.StopBroker{Broker: followerOf(c.state)})
+	c.wait(5000)
+	if got := c.answer(c.fetch(c.data.leader(), 0, accept(0, 5)), shareWriteMs); got.AckCode != protocol.CoordinatorNotAvailable {
+		t.Errorf("the acknowledgement is answered with %v", got.AckCode)
+	}
+}
+
+// TestLostAcknowledgementIsNotConfirmed: the fetch that carried the acknowledgement still waits for records
+// when the coordinator crashes. The next coordinator's log then grows past the offset of the lost write.
+func TestLostAcknowledgementIsNotConfirmed(t *testing.T) {
+	c := startFaultyShares(t)
+	coordinator := c.state.leader()
+	c.at(0, &protocol.CutLink{From: coordinator, To: followerOf(c.state)})
+	fetch := c.fetch(c.data.leader(), 40_000, accept(0, 5))
+	c.at(0, &protocol.CrashBroker{Broker: coordinator})
+	c.at(0, &protocol.HealLink{})
+	c.wait(20_000)
+	c.at(0, &protocol.StartBroker{Broker: coordinator})
+	if got := c.answer(fetch, 20_000); got.AckCode != protocol.CoordinatorNotAvailable {
+		t.Errorf("the acknowledgement is answered with %v", got.AckCode)
+	}
+}
+
+// TestOnlyReplicatedSnapshotsReplaceOlderState: the next coordinator may lack the newest snapshot.
+func TestOnlyReplicatedSnapshotsReplaceOlderState(t *testing.T) {
+	c := startFaultyShares(t)
+	replicated := c.share().snapshotAt
+	c.answer(c.fetch(c.data.leader(), 0, accept(0, 1)), 100)
+	c.share().updates = shareUpdatesPerSnapshot
+	c.fetch(c.data.leader(), 0, accept(2, 3))
+	if c.share().snapshotAt < c.state.highWatermark() || c.state.Start != replicated {
+		t.Errorf("the log starts at %d, its snapshots are at %d and %d, its high watermark is %d", c.state.Start, replicated, c.share().snapshotAt, c.state.highWatermark())
+	}
+}
+
+// TestShareStateFollowsATruncatedLog: after an unclean election new records get the offsets of records that
+// were acknowledged. The stored state must not say that the new records are done.
+func TestShareStateFollowsATruncatedLog(t *testing.T) {
+	c := startFaultyShares(t)
+	leader, follower := c.data.leader(), followerOf(c.data)
+	c.at(0, &protocol.StopBroker{Broker: follower})
+	c.wait(5000)
+	c.produce(0, c.data.topic.id, 1, "c", "d")
+	c.answer(c.fetch(leader, 0, accept(0, 5)), 100)
+	c.answer(c.fetch(leader, 0, accept(6, 7)), 100)
+	c.at(0, &protocol.CrashBroker{Broker: leader})
+	c.at(0, &protocol.StartBroker{Broker: follower})
+	c.wait(20_000)
+	c.answer(c.fetch(follower, 0), 100)
+	c.produce(0, c.data.topic.id, 1, "e", "f")
+	c.answer(c.fetch(follower, 0), 100)
+	c.answer(c.fetch(follower, 0, accept(6, 6)), 100)
+	if reload(t, c.e); c.share().start != 7 {
+		t.Errorf("the stored start offset is %d, want 7", c.share().start)
+	}
+}
+
+// TestFormerLeaderLeavesLocksAlone: the member closes its session at the former leader after it has
+// acquired the records again from the new leader.
+func TestFormerLeaderLeavesLocksAlone(t *testing.T) {
+	c := startFaultyShares(t)
+	former, next := c.data.leader(), followerOf(c.data)
+	c.at(0, &protocol.CutLink{From: former})
+	c.at(0, &protocol.CutLink{To: former})
+	c.wait(20_000)
+	if got := c.answer(c.fetch(next, 0), 100); len(got.Acquired) != 1 {
+		t.Fatalf("the new leader answers %+v", got)
+	}
+	if got := c.answer(c.fetch(former, 0, accept(0, 1)), 100); got.AckCode != protocol.NotLeaderOrFollower || got.Code != protocol.NotLeaderOrFollower {
+		t.Errorf("the former leader answers %+v", got)
+	}
+	c.at(former, &protocol.ShareAcknowledge{Group: "s", Member: "a", SessionEpoch: -1})
+	if got := c.answer(c.fetch(next, 0, accept(2, 5)), 100); got.AckCode != protocol.None {
+		t.Errorf("the new leader answers the acknowledgement with %v", got.AckCode)
+	}
+}
+
+// TestSnapshotKeepsDeliveryCounts: a record is acquired for the third time while a snapshot is written.
+func TestSnapshotKeepsDeliveryCounts(t *testing.T) {
+	l := shareLab(t, 1)
+	a := l.sharer("a", "orders")
+	for range 2 {
+		a.fetch(10)
+		a.ack(protocol.AckRelease, 0, 1)
+	}
+	a.fetch(10)
+	l.e.groupNamed("s").shares[0].updates = shareUpdatesPerSnapshot
+	a.ack(protocol.AckAccept, 1, 1)
+	reload(t, l.e)
+	l.wantShares("0: .2 +3")
+}

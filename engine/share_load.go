@@ -1,0 +1,122 @@
+package engine
+
+import (
+	"slices"
+
+	"partita/engine/batch"
+	"partita/engine/message"
+	"partita/engine/protocol"
+)
+
+// A new share coordinator reads the records that share_state.go has written.
+
+// maxInFlight is the most that group.share.partition.max.record.locks can be.
+const maxInFlight = 10_000
+
+// storedShares is the state of share-partitions in one partition of ShareStateTopic.
+type storedShares struct {
+	keys  []string                   // record keys without their type, in the order of the log
+	state map[string]*sharePartition // by key; nil after a tombstone
+}
+
+// loadShares reads a partition of ShareStateTopic. Locks are not stored: acquired records are read
+// as available.
+func loadShares(p *partition) storedShares {
+	s := storedShares{state: map[string]*sharePartition{}}
+	var stored []byte
+	var r batch.Record
+	for all := p.Batches(); all.Next(&stored); {
+		h, _ := batch.Parse(stored)
+		for it := batch.Records(stored); it.Next(&r); {
+			k := message.Reader{Rest: r.Key}
+			kind := k.Int16()
+			sp, seen := s.state[string(k.Rest)]
+			if !seen {
+				s.keys = append(s.keys, string(k.Rest))
+			}
+			switch {
+			case r.Value == nil:
+				sp = nil
+			case kind == shareSnapshotKey:
+				sp = &sharePartition{snapshotAt: protocol.Offset(h.BaseOffset)}
+				sp.load(r.Value, true)
+			case sp != nil: // Without its snapshot an update is obsolete: a later snapshot follows.
+				sp.load(r.Value, false)
+			}
+			s.state[string(k.Rest)] = sp
+		}
+	}
+	return s
+}
+
+// load applies the value of a snapshot to an empty share-partition, or the value of an update. An update
+// never moves the start offset back (ShareCoordinatorShard.generateShareStateRecord).
+func (sp *sharePartition) load(value []byte, snapshot bool) {
+	v := message.Reader{Rest: value}
+	v.Int16()
+	if sp.snapshots = v.Int32(); snapshot {
+		v.Int32() // state epoch
+	}
+	sp.leaderEpoch = v.Int32()
+	start := max(protocol.Offset(v.Int64()), sp.start)
+	if snapshot {
+		v.Take(16) // two timestamps
+	} else {
+		sp.updates++
+	}
+	sp.records = slices.Clone(sp.records[min(start, sp.end())-sp.start:])
+	sp.start, sp.told = start, start
+	for n := v.Elements(); n > 0 && !v.Bad; n-- {
+		first, last := protocol.Offset(v.Int64()), protocol.Offset(v.Int64())
+		state := v.Take(1)
+		deliveries := v.Int16()
+		v.Take(1)
+		for o := max(first, sp.start); o <= last && !v.Bad && last-sp.start < maxInFlight; o++ {
+			for sp.end() <= o {
+				sp.records = append(sp.records, shareRecord{})
+			}
+			sp.records[o-sp.start] = shareRecord{state: ShareState(state[0]), deliveries: deliveries}
+		}
+	}
+}
+
+// rewriteShares runs when a partition of ShareStateTopic has a new leader. It writes a snapshot of each
+// share-partition, because the log may lack the latest writes, and a tombstone for each deleted one.
+func (e *Engine) rewriteShares(p *partition) {
+	if !e.served(p) {
+		return
+	}
+	stored := loadShares(p)
+	for _, g := range e.groups.byID {
+		for i := 0; g != nil && i < len(g.shares); i++ {
+			sp := g.shares[i]
+			if e.shareLog(g, sp.at) != p {
+				continue
+			}
+			key := string(e.shareKey(g, sp, shareSnapshotKey)[2:])
+			if read := stored.state[key]; read != nil && e.lostWithLeader(sp) {
+				read.at, read.neededFrom = sp.at, sp.neededFrom
+				*sp = *read
+				e.touch(g.id)
+			}
+			delete(stored.state, key)
+			sp.dirty = true
+			e.writeShare(g, sp, sp.start, sp.start)
+		}
+	}
+	for _, key := range stored.keys {
+		if stored.state[key] != nil {
+			e.writer.key = append(batch.AppendUint16(e.writer.key[:0], shareSnapshotKey), key...)
+			e.appendShare(p, nil)
+		}
+	}
+	e.lettersReplicated(p) // a log with one replica has it already
+}
+
+// lostWithLeader reports whether a share-partition's state in memory belongs to a former leader of the
+// partition, so that only the stored state is left. State that was never written, and a start offset that
+// the group coordinator has set, are kept: in Kafka their writers try again.
+func (e *Engine) lostWithLeader(sp *sharePartition) bool {
+	p := e.partitionAt(sp.at.topic(), sp.at.partition())
+	return p != nil && p.epoch != sp.leaderEpoch && !sp.dirty && !sp.moved
+}
