@@ -78,7 +78,7 @@ func (w *World) closeLink(l *link) {
 	// Its sockets close, and that travels even where nothing else does.
 	p := w.newPacket(l)
 	p.way = int32(l.network.way(w.broker(l.network)))
-	p.cmd = &protocol.Disconnect{}
+	p.cmd, p.broker = &protocol.Disconnect{}, 0 // 0 is every broker; a reused packet still names its last one
 	y := &l.network.ways[p.way]
 	y.last[Out] = max(y.last[Out], w.now.Plus(l.network.latency))
 	p.arrives = y.last[Out]
