@@ -88,6 +88,7 @@ func (g *group) copy(to *Engine) *group {
 	for i, sp := range g.shares {
 		shares := *sp
 		shares.records = append(sp.records[:0:0], sp.records...)
+		shares.batches = append(sp.batches[:0:0], sp.batches...)
 		c.shares[i] = &shares
 	}
 	c.pending = append(g.pending[:0:0], g.pending...)

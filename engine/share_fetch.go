@@ -3,7 +3,6 @@ package engine
 import (
 	"slices"
 
-	"partita/engine/batch"
 	"partita/engine/lists"
 	"partita/engine/protocol"
 	"partita/engine/setting"
@@ -34,8 +33,8 @@ type delayedShareFetch struct {
 
 // shareLimits is how much a ShareFetch wants.
 type shareLimits struct {
-	minBytes, maxBytes, maxRecords int32
-	strict                         bool
+	minBytes, maxBytes, maxRecords, batchSize int32
+	strict                                    bool
 }
 
 // shareSessionOf opens, finds or closes a session. Of the codes, GroupIDNotFound and
@@ -188,7 +187,7 @@ func (h *handler) ShareFetch(c *protocol.ShareFetch, req protocol.Request) {
 		return
 	}
 	least, most := e.fetchLimits(req, c.MinBytes, c.MaxBytes)
-	f := delayedShareFetch{Request: req, group: g.id, member: s.member, limits: shareLimits{least, most, c.MaxRecords, c.Strict}}
+	f := delayedShareFetch{Request: req, group: g.id, member: s.member, limits: shareLimits{least, most, c.MaxRecords, c.BatchSize, c.Strict}}
 	codes, writes := e.settleParts(g, s, c.Parts)
 	for i, code := range codes {
 		part := &c.Parts[i]
@@ -292,22 +291,20 @@ func (e *Engine) shareReady(g *group, f *delayedShareFetch) bool {
 
 // answerShare acquires what there is, if it is to, and replies.
 func (e *Engine) answerShare(g *group, f *delayedShareFetch, fetch bool) {
-	body := &protocol.ShareFetchReply{Parts: f.answers, LockTimeoutMs: int32(e.groupSetting(g.name, setting.GroupShareLockMs))}
-	left, records, any := min(int64(f.limits.maxBytes), e.admitShareFetch(&f.Request)), f.limits.maxRecords, false
+	body := &protocol.ShareFetchReply{Parts: slices.Clone(f.answers), LockTimeoutMs: int32(e.groupSetting(g.name, setting.GroupShareLockMs))}
+	left, limits, any := min(int64(f.limits.maxBytes), e.admitShareFetch(&f.Request)), f.limits, false
 	for _, x := range f.parts {
-		if !fetch || left <= 0 || records <= 0 {
+		if !fetch || left <= 0 || limits.maxRecords <= 0 {
 			break
 		}
 		sp, read := e.readShare(f.Broker, g, x, left, !any)
 		part := protocol.SharedPart{Topic: x.topic(), Partition: x.partition(), Code: read.Code}
 		if sp != nil && len(read.Records) > 0 {
-			p := e.partitionAt(x.topic(), x.partition())
-			size, acquired := e.acquire(g, sp, f.member, read.Records, records, f.limits.strict, func(h *batch.Header) bool { return p.hides(h, len(read.Aborted) > 0) })
-			part.Records, part.Acquired = read.Records[:size], acquired
-			for _, a := range acquired {
-				records -= int32(a.Last - a.First + 1)
+			part.Records, part.Acquired = e.acquire(g, sp, f.member, &read, limits)
+			for _, a := range part.Acquired {
+				limits.maxRecords -= int32(a.Last - a.First + 1)
 			}
-			left -= int64(size)
+			left -= int64(len(part.Records))
 		}
 		if any = any || len(part.Acquired) > 0; part.Code == protocol.None && len(part.Acquired) == 0 {
 			continue
@@ -322,12 +319,6 @@ func (e *Engine) answerShare(g *group, f *delayedShareFetch, fetch bool) {
 	}
 	e.meterShareFetch(f.Request, body)
 	e.replyShare(f.Request, body, f.writes)
-}
-
-// hides: control records are for nobody, and neither are those of aborted transactions, when
-// the list of these is read.
-func (p *partition) hides(h *batch.Header, aborted bool) bool {
-	return h.IsControl() || aborted && h.IsTransactional() && p.producers.HasAborted(h.ProducerID, protocol.Offset(h.BaseOffset))
 }
 
 // wakeShares answers the delayed ShareFetches that look at a partition (or any of a topic,

@@ -81,7 +81,7 @@ func (e *Engine) moveShare(g *group, p *partition, to protocol.Offset) {
 	}
 	sp := g.shares[i]
 	was := sp.start
-	sp.start, sp.records, sp.leaderEpoch, sp.dirty = to, nil, p.epoch, true
+	sp.start, sp.records, sp.batches, sp.leaderEpoch, sp.dirty = to, nil, nil, p.epoch, true
 	sp.snapshots, sp.moved = max(sp.snapshots, 1), true // see shareOffset
 	e.resumeLetters(g, sp)
 	e.emitShare(protocol.KindShareStart, g, sp, 0, was, to, 0)

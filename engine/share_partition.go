@@ -1,7 +1,6 @@
 package engine
 
 import (
-	"partita/engine/batch"
 	"partita/engine/lists"
 	"partita/engine/protocol"
 	"partita/engine/setting"
@@ -66,82 +65,9 @@ func (e *Engine) moveShareStart(g *group, sp *sharePartition, least protocol.Off
 	}
 	sp.records = append(sp.records[:0:0], sp.records[min(n, len(sp.records)):]...)
 	sp.start += protocol.Offset(n)
+	done, _ := sp.batchAt(sp.start)
+	sp.batches = append(sp.batches[:0], sp.batches[done:]...)
 	e.emitShare(protocol.KindShareStart, g, sp, 0, was, sp.start, 0)
-}
-
-// shareLocks is how many records of a partition a share group may have in flight: fewer than it is
-// set to, but as many as Kafka lets one set at least, when there is no memory left.
-func (e *Engine) shareLocks(g *group) int {
-	if e.Full() {
-		return leastShareLocks
-	}
-	return int(e.groupSetting(g.name, setting.GroupShareLocks))
-}
-
-const leastShareLocks = 100
-
-// acquire gives records to a member: those of the batches that are available, up to most
-// of them, or to the end of the batch in which that many are reached, as far as
-// share.partition.max.record.locks allows; strictly, most of them and no more. It
-// returns how many bytes of the batches are needed, and what was acquired.
-func (e *Engine) acquire(g *group, sp *sharePartition, m protocol.MemberID, batches []byte, most int32, strict bool, gone func(h *batch.Header) bool) (int, []protocol.Acquired) {
-	size, taken, started := 0, int32(0), sp.next()
-	limit := e.shareLocks(g)
-	due := e.lockEnd(g)
-	end, hidden, next, cut := started, false, started, false
-	var list []protocol.Acquired
-	for taken < most && size < len(batches) && !cut {
-		h, err := batch.Parse(batches[size:])
-		first, last := max(protocol.Offset(h.BaseOffset), started), protocol.Offset(h.LastOffset())
-		if err != nil {
-			break
-		}
-		for ; next < min(first, sp.end()); next++ { // compaction has taken these since they were given out
-			if r := &sp.records[next-sp.start]; r.state == ShareAvailable {
-				r.state, hidden = ShareArchived, true
-			}
-		}
-		if first >= sp.end() && len(sp.records) >= limit {
-			break
-		}
-		size += h.Size()
-		next = last + 1
-		if most := first + protocol.Offset(most-taken); strict && next > most {
-			last, cut = most-1, true
-		}
-		fresh := last >= sp.end()
-		for sp.end() <= last && len(sp.records) < limit {
-			r := shareRecord{}
-			if o := sp.end(); o < first || gone(&h) { // nothing there, or nothing for members
-				r.state = ShareArchived
-				hidden = true
-			}
-			sp.records = append(sp.records, r)
-			e.memory.since += heldShared
-		}
-		for end = first; end <= last && end < sp.end() && (fresh || taken < most); end++ {
-			if r := &sp.records[end-sp.start]; r.state == ShareAvailable {
-				*r = shareRecord{ShareAcquired, r.deliveries + 1, m, due}
-				taken++
-				if n := len(list); n > 0 && list[n-1].Last == end-1 && list[n-1].Deliveries == r.deliveries {
-					list[n-1].Last = end
-				} else {
-					list = append(list, protocol.Acquired{First: end, Last: end, Deliveries: r.deliveries})
-				}
-			}
-		}
-	}
-	for _, a := range list {
-		e.emitShare(protocol.KindShareAcquired, g, sp, m, a.First, a.Last+1, int64(a.Deliveries))
-	}
-	if hidden {
-		e.moveShareStart(g, sp, sp.start)
-		e.writeShare(g, sp, started, end)
-	}
-	if taken > 0 {
-		e.watchLocks(g, sp, due)
-	}
-	return size, list
 }
 
 // acknowledge settles records that a member has acquired, all of them or none.
@@ -158,6 +84,9 @@ func (e *Engine) acknowledge(g *group, sp *sharePartition, m protocol.MemberID, 
 			if t == protocol.AckRenew && e.groupSetting(g.name, setting.GroupShareRenew) == 0 {
 				return protocol.InvalidRecordState
 			}
+		}
+		if a.Last >= sp.start && len(sp.records) == 0 {
+			return protocol.InvalidRecordState
 		}
 		if a.Last >= sp.end() {
 			return protocol.InvalidRequest
@@ -278,6 +207,7 @@ func (e *Engine) forgetLocks(g *group, sp *sharePartition) {
 			*r = shareRecord{deliveries: r.deliveries - 1}
 		}
 	})
+	sp.regroup()
 	if any {
 		e.stored(g, sp, sp.start, sp.end())
 	}

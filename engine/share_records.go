@@ -25,6 +25,7 @@ type sharePartition struct {
 	at          place
 	start       protocol.Offset // SPSO
 	records     []shareRecord
+	batches     []inFlightBatch // in order; records that were never delivered may be in none
 	leaderEpoch int32           // of the partition, when the state was last used
 	moved       bool            // and nothing was given out since
 	told        protocol.Offset // the start offset that its coordinator tells

@@ -203,34 +203,31 @@ func TestShareGroupHasItsOwnDeliveryLimit(t *testing.T) {
 	}
 	limit(protocol.ConfigEntry{Value: "10"})
 	a := l.sharer("a", "orders")
-	for range 7 {
-		a.fetch(10)
-		a.want(0, 1)
-		a.ack(protocol.AckRelease, 0, 1)
+	releaseUntil := func(want string) {
+		t.Helper()
+		for n := 0; n < 20 && l.shares() != want; n++ {
+			if a.fetch(10); len(a.has) > 0 {
+				a.ack(protocol.AckRelease, a.has[0], a.has[len(a.has)-1])
+			}
+		}
+		l.wantShares(want)
 	}
-	l.wantShares("0: .7 .7")
-	limit(protocol.ConfigEntry{Value: "2"})
-	a.fetch(10)
-	a.want(0, 1)
-	a.ack(protocol.AckRelease, 0, 1)
-	l.wantShares("2:")
+	releaseUntil("0: .7 .5")
+	limit(protocol.ConfigEntry{Value: "2"}) // A lower limit counts when a record is released.
+	releaseUntil("1: .5")
+	releaseUntil("2:")
 
 	l.fill(1)
-	for range 2 {
-		a.fetch(10)
-		a.want(2, 3)
-		a.ack(protocol.AckRelease, 2, 3)
+	releaseUntil("4:")
+	if !slices.Equal(a.counts, []int16{2, 2}) {
+		t.Errorf("the last deliveries have the counts %v, want 2", a.counts)
 	}
-	l.wantShares("4:")
-
 	limit(protocol.ConfigEntry{Unset: true})
 	l.fill(1)
-	for range 5 {
-		a.fetch(10)
-		a.want(4, 5)
-		a.ack(protocol.AckRelease, 4, 5)
+	releaseUntil("6:")
+	if !slices.Equal(a.counts, []int16{5}) {
+		t.Errorf("the last delivery has the count %v, want 5", a.counts)
 	}
-	l.wantShares("6:")
 }
 
 func TestShareLockEnds(t *testing.T) {

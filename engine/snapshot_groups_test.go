@@ -7,6 +7,7 @@ func init() {
 		"group.groupTarget.initialized":  shared,
 		"group.groupTarget.owner":        copied,
 		"group.groupTarget.shares":       copied,
+		"sharePartition.batches":         copied,
 		"sharePartition.records":         copied,
 		"Engine.groups.settings":         shared, // the list is copied
 		"Engine.shares.sessions":         copied,

@@ -19,7 +19,7 @@ const (
 	heldReplica   = 500
 	heldCommitted = 56
 	heldShare     = 100 // a share-partition
-	heldShared    = 16  // a record that it has given out
+	heldShared    = 16  // an in-flight record, or an in-flight batch
 )
 
 // sizeOf returns about how much memory a command takes while it waits, in bytes.
@@ -75,7 +75,7 @@ func (g *group) holds() int64 {
 		bytes += heldEntry + int64(len(p.regex)) + textsHold(p.topics)
 	}
 	for _, sp := range g.shares {
-		bytes += heldShare + heldShared*int64(len(sp.records))
+		bytes += heldShare + heldShared*int64(len(sp.records)+len(sp.batches))
 	}
 	return bytes
 }

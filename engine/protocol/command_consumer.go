@@ -73,6 +73,7 @@ type (
 		MinBytes     int32
 		MaxBytes     int32
 		MaxRecords   int32
+		BatchSize    int32        // new records are split into in-flight batches of about this many; 0: they are not split
 		Strict       bool         // never acquire more than MaxRecords, not even to the end of a batch (KIP-1206)
 		Parts        []SharePart  // new in the session, or with acknowledgements
 		Forget       []OwnedTopic // leave the session

@@ -7,8 +7,7 @@ import (
 )
 
 // ShareFetch: 1 and 2 (KIP-932). 0 was Kafka 4.0's early access; 2 may ask for no more records
-// than so many (KIP-1206) and renews acquisition locks (KIP-1222), which fetches nothing. The
-// batch size is a wish that is not heard.
+// than so many (KIP-1206) and renews acquisition locks (KIP-1222), which fetches nothing.
 func init() { on(78, 1, 2, shareFetch) }
 
 func shareFetch(c *call, q *kmsg.ShareFetchRequest, a *kmsg.ShareFetchResponse) {
@@ -29,7 +28,7 @@ func shareFetch(c *call, q *kmsg.ShareFetchRequest, a *kmsg.ShareFetchResponse) 
 		}
 	}
 	cmd := &protocol.ShareFetch{Group: text(q.GroupID), Member: text(q.MemberID), SessionEpoch: q.ShareSessionEpoch, MaxWaitMs: q.MaxWaitMillis,
-		MinBytes: q.MinBytes, MaxBytes: min(q.MaxBytes, shareFetchMost), MaxRecords: q.MaxRecords, Strict: q.ShareAcquireMode == recordLimit, Parts: parts.parts}
+		MinBytes: q.MinBytes, MaxBytes: min(q.MaxBytes, shareFetchMost), MaxRecords: q.MaxRecords, BatchSize: q.BatchSize, Strict: q.ShareAcquireMode == recordLimit, Parts: parts.parts}
 	for i := range q.ForgottenTopicsData {
 		t := &q.ForgottenTopicsData[i]
 		cmd.Forget = append(cmd.Forget, protocol.OwnedTopic{Topic: topicOf(c.room, t.TopicID), Partitions: partitions(t.Partitions)})

@@ -1,0 +1,217 @@
+package engine
+
+import (
+	"cmp"
+	"slices"
+
+	"partita/engine/batch"
+	"partita/engine/lists"
+	"partita/engine/protocol"
+	"partita/engine/setting"
+)
+
+// Which records a ShareFetch acquires (SharePartition.acquire).
+//
+// Records that are first acquired together form an in-flight batch, and are delivered again together. A
+// record that crashes its consumer would so use up the deliveries of the whole batch. Therefore the parts
+// get smaller as the delivery count rises, and each record has its last delivery alone.
+
+// inFlightBatch is the offsets [first, end). It keeps its size while the start offset moves through it.
+type inFlightBatch struct{ first, end protocol.Offset }
+
+// batchAt returns the index of the in-flight batch that has an offset, or the index for a new batch there.
+func (sp *sharePartition) batchAt(o protocol.Offset) (i int, there bool) {
+	i, _ = slices.BinarySearchFunc(sp.batches, o+1, func(b inFlightBatch, end protocol.Offset) int { return cmp.Compare(b.end, end) })
+	return i, i < len(sp.batches) && sp.batches[i].first <= o
+}
+
+// regroup makes the in-flight batches of a new partition leader. The share coordinator stores neighbours
+// with the same state and delivery count as one batch, and stores nothing about undelivered records.
+func (sp *sharePartition) regroup() {
+	sp.batches = nil
+	sp.runs(sp.start, sp.end(), sameState, func(first, end protocol.Offset, r *shareRecord) {
+		if *r != (shareRecord{}) {
+			sp.batches = append(sp.batches, inFlightBatch{first, end})
+		}
+	})
+}
+
+// shareLocks is how many records of a partition a share group may have in flight: fewer than it is
+// set to, but as many as Kafka lets one set at least, when there is no memory left.
+func (e *Engine) shareLocks(g *group) int {
+	if e.Full() {
+		return leastShareLocks
+	}
+	return int(e.groupSetting(g.name, setting.GroupShareLocks))
+}
+
+const leastShareLocks = 100
+
+// batchWalk goes forward through the record batches that a fetch has read.
+type batchWalk struct {
+	rest   []byte
+	header batch.Header    // header of the current record batch
+	end    protocol.Offset // end of the current record batch; 0 before the first
+}
+
+// seek moves to the first record batch that ends after an offset, and reports whether such a batch was read.
+func (w *batchWalk) seek(o protocol.Offset) bool {
+	for w.end <= o {
+		h, err := batch.Parse(w.rest)
+		if err != nil {
+			return false
+		}
+		w.rest, w.header, w.end = w.rest[h.Size():], h, protocol.Offset(h.NextOffset())
+	}
+	return true
+}
+
+// acquisition is the work of one ShareFetch on one share-partition.
+type acquisition struct {
+	sp     *sharePartition
+	p      *partition
+	limits shareLimits // maxRecords is reduced by each acquired record
+	lock   shareRecord // the state, member and lock end of acquired records
+	locks  int         // share.partition.max.record.locks
+	most   int16       // share.delivery.count.limit
+	walk   batchWalk
+	aborts bool // records of aborted transactions are skipped
+	hidden bool // some offsets were archived because they have no record for members
+	list   []protocol.Acquired
+}
+
+// acquire gives a member available records from the record batches that were read for it. It returns the
+// acquired offsets, and the record batches up to the last of them.
+func (e *Engine) acquire(g *group, sp *sharePartition, m protocol.MemberID, read *protocol.FetchedPart, limits shareLimits) ([]byte, []protocol.Acquired) {
+	a := acquisition{sp: sp, p: e.partitionAt(sp.at.topic(), sp.at.partition()), limits: limits, walk: batchWalk{rest: read.Records}, aborts: len(read.Aborted) > 0,
+		lock: shareRecord{state: ShareAcquired, member: m, due: e.lockEnd(g)}, locks: e.shareLocks(g), most: int16(e.groupSetting(g.name, setting.GroupShareDeliveries))}
+	from, had := sp.next(), len(sp.records)+len(sp.batches)
+	if room := int32(a.locks - len(sp.records)); room > 0 {
+		a.limits.maxRecords = min(limits.maxRecords, room)
+	}
+	to := a.run(from)
+	e.memory.since += heldShared * int64(len(sp.records)+len(sp.batches)-had)
+	for _, run := range a.list {
+		e.emitShare(protocol.KindShareAcquired, g, sp, m, run.First, run.Last+1, int64(run.Deliveries))
+	}
+	if a.hidden {
+		e.moveShareStart(g, sp, sp.start)
+		e.writeShare(g, sp, from, to)
+	}
+	if len(a.list) == 0 {
+		return nil, nil
+	}
+	e.watchLocks(g, sp, a.lock.due)
+	needed := batchWalk{rest: read.Records}
+	needed.seek(a.list[len(a.list)-1].Last)
+	return read.Records[:len(read.Records)-len(needed.rest)], a.list
+}
+
+// run acquires from one in-flight batch after another, beginning at an offset. It returns the end of the
+// offsets that it has looked at.
+func (a *acquisition) run(o protocol.Offset) protocol.Offset {
+	for sp := a.sp; a.limits.maxRecords > 0; {
+		i, there := sp.batchAt(o)
+		first, end := o, protocol.Offset(1<<63-1)
+		switch {
+		case there:
+			end = sp.batches[i].end
+		case i < len(sp.batches):
+			end = sp.batches[i].first
+		}
+		if o = a.examine(first, end, !there); o == first {
+			break
+		}
+		if !there {
+			sp.batches = lists.InsertAt(sp.batches, i, inFlightBatch{first, o})
+		}
+		records := sp.records[first-sp.start : o-sp.start]
+		often := slices.ContainsFunc(records, a.deliveredOften)
+		if often && len(a.list) > 0 { // Such records never come with records of another batch.
+			break
+		}
+		if a.take(records, first, sp.batches[i]); often {
+			break
+		}
+	}
+	return o
+}
+
+// examine goes through the offsets [o, end) as far as they were read, and returns where it has stopped. It
+// archives offsets that have no record for members. For a new in-flight batch it adds the records to the
+// share-partition, and stops behind the record batch that brings enough of them.
+func (a *acquisition) examine(o, end protocol.Offset, fresh bool) protocol.Offset {
+	sp, w, wanted := a.sp, &a.walk, a.limits.maxRecords
+	if !a.limits.strict && a.limits.batchSize > 0 {
+		wanted = min(wanted, a.limits.batchSize)
+	}
+	for o < end && (wanted > 0 || !fresh) && w.seek(o) {
+		hides := a.p.hides(&w.header, a.aborts)
+		for ; o < min(end, w.end); o++ {
+			if o == sp.end() {
+				if len(sp.records) >= a.locks {
+					return o
+				}
+				sp.records = append(sp.records, shareRecord{})
+			}
+			switch r := &sp.records[o-sp.start]; {
+			case r.state != ShareAvailable:
+			case hides || o < protocol.Offset(w.header.BaseOffset): // Compaction leaves gaps between record batches.
+				r.state, a.hidden = ShareArchived, true
+			default:
+				wanted--
+			}
+		}
+	}
+	return o
+}
+
+// hides: control records are for nobody, and neither are those of aborted transactions, when
+// the list of these is read.
+func (p *partition) hides(h *batch.Header, aborted bool) bool {
+	return h.IsControl() || aborted && h.IsTransactional() && p.producers.HasAborted(h.ProducerID, protocol.Offset(h.BaseOffset))
+}
+
+// oftenFrom is the delivery count from which an in-flight batch is delivered in parts: half the limit,
+// rounded up, and at least 2 (SharePartition.throttleRecordsDeliveryLimit).
+func (a *acquisition) oftenFrom() int16 { return max(2, (a.most+1)/2) }
+
+func (a *acquisition) deliveredOften(r shareRecord) bool {
+	return r.state == ShareAvailable && r.deliveries >= a.oftenFrom()
+}
+
+// take acquires the available ones among records of one in-flight batch, which begin at offset first. The
+// first record that was delivered often limits the part to half of the batch, and each further delivery
+// halves it again. Only a strict fetch stops at its maxRecords (SharePartition.acquireSubsetBatchRecords).
+func (a *acquisition) take(records []shareRecord, first protocol.Offset, b inFlightBatch) {
+	taken, part := protocol.Offset(0), protocol.Offset(0)
+	for i := range records {
+		r := &records[i]
+		if r.state != ShareAvailable {
+			continue
+		}
+		alone := a.most > 2 && r.deliveries == a.most-1
+		if alone && taken > 0 {
+			return
+		}
+		if part == 0 && a.deliveredOften(*r) {
+			part = max(1, (b.end-b.first)>>(r.deliveries-a.oftenFrom()+1))
+		}
+		a.lock.deliveries = r.deliveries + 1
+		*r = a.lock
+		a.note(first+protocol.Offset(i), r.deliveries)
+		if taken++; alone || taken == part || a.limits.strict && a.limits.maxRecords == 0 {
+			return
+		}
+	}
+}
+
+// note adds an acquired offset to the list for the reply.
+func (a *acquisition) note(o protocol.Offset, deliveries int16) {
+	a.limits.maxRecords--
+	if n := len(a.list); n > 0 && a.list[n-1].Last == o-1 && a.list[n-1].Deliveries == deliveries {
+		a.list[n-1].Last = o
+		return
+	}
+	a.list = append(a.list, protocol.Acquired{First: o, Last: o, Deliveries: deliveries})
+}
