@@ -141,11 +141,13 @@ func (e *Engine) heartbeatModern(kind protocol.GroupKind, c *protocol.ConsumerGr
 	}
 	had := m.assigned
 	e.advanceGroup(g, m, from, bump, cause)
+	var added []place
 	if kind == protocol.GroupShare {
-		e.initializeShares(g, from)
+		added = e.initializeShares(g, from)
 	}
 	e.reconcile(g, m, from, changed, c.Owns, placesOf(c.Owned))
 	e.finish(g, from)
+	e.startAtZero(g, added)
 	heartbeat, session := g.rules()
 	e.keepAlive(g, m, int32(e.groupSetting(g.name, session)))
 

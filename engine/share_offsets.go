@@ -106,10 +106,9 @@ func (h *handler) DeleteShareOffsets(c *protocol.DeleteShareOffsets, req protoco
 			continue
 		}
 		body.Codes[i] = protocol.UnknownTopicOrPartition
-		if id, n := e.topicID(name), len(g.shares); id != 0 {
-			if e.forgetShares(g, id); len(g.shares) < n {
-				body.Codes[i] = protocol.None
-			}
+		if id := e.topicID(name); id != 0 && g.knows(id) {
+			body.Codes[i] = protocol.None
+			e.forgetShares(g, id)
 			e.uninitialize(g, id, req.From)
 		}
 	}

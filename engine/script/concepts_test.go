@@ -63,7 +63,7 @@ var concepts = []struct{ concept, goldens string }{
 	{"on call: what a service promises, and figures by their real names", "on_call deploys"},
 	{"KIP-848, and the way there", "kip848 upgrade kip848_trouble"},
 	{"dead letters of share groups: what is in them, and when there are none", "share_letter share_letter_lost share_letter_twice"},
-	{"share groups: release, reject, lock timeout, limit of deliveries", "share_group share_release share_lock share_limit share_poison share_trouble share_unsynced"},
+	{"share groups: release, reject, lock timeout, limit of deliveries", "share_group share_release share_lock share_limit share_poison share_parts share_added share_trouble share_unsynced"},
 	{"groups of all kinds share their names", "group_names"},
 	{"several are missing at once", "several_in_trouble"},
 	{"access and quotas", "acl quota quota_fetch"},
