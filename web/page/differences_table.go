@@ -74,6 +74,9 @@ var differences = []Reason{
 	{lang.English.Text("A share group's records go to its members only. Apache Kafka's brokers ask nobody who is a member."), []Difference{
 		{"badshare: session of no member", "NONE", "GROUP_ID_NOT_FOUND"},
 	}},
+	{lang.English.Text("When a share group's request fails for another reason than a wrong leader, the answer names no leader (-1). Apache Kafka names broker 0, which franz-go takes for the new leader."), []Difference{
+		{"sharerefusals: *, leader", "0", "-1"},
+	}},
 	{lang.English.Text("Access rules are for users, each at an address or at all of them. Others can match nobody here and are refused."), []Difference{
 		{"acls: type of principal Results[0].ErrorCode", "NONE", "INVALID_REQUEST"},
 		{"acls: type of principal Results[0].ErrorMessage", `""`, "null"},

@@ -116,72 +116,11 @@ func inShareGroup(c *claimant) string {
 	c.alter("from the start", kmsg.ConfigResourceTypeGroupConfig, c.topicName, kmsg.IncrementalAlterConfigOpSet,
 		"share.auto.offset.reset=earliest", "share.record.lock.duration.ms=60000") // longer than anybody waits here
 	c.settle(kmsg.ConfigResourceTypeGroupConfig, c.topicName, "share.auto.offset.reset", "earliest")
-	s1, s2 := c.shareMember("AAAAAAAAAAAAAAAAAAAAAQ"), c.shareMember("AAAAAAAAAAAAAAAAAAAAAg")
-	text := fmt.Sprint("s1 has ", s1.takes(), ", s2 has ", s2.takes())
-	s1.givesBack(0)
-	return fmt.Sprint(text, " and then ", s2.takes())
-}
-
-// sharer is a member of the share group that is called as its topic.
-type sharer struct {
-	*play
-	name  string
-	topic [16]byte
-	epoch int32 // of its session with the broker
-}
-
-// shareMember joins, and waits until it is told to read the topic.
-func (c *claimant) shareMember(name string) *sharer {
-	s := &sharer{play: newPlay(c.T, c.at, c.topicName), name: name} // a connection has one session
-	s.topic = s.topicID(c.topicName)
-	q := kmsg.NewPtrShareGroupHeartbeatRequest()
-	q.GroupID, q.MemberID, q.SubscribedTopicNames = c.topicName, name, []string{c.topicName}
-	s.until("something to read", func() bool {
-		a, err := s.request(anyVersion, q)
-		c.must(err)
-		r := a.(*kmsg.ShareGroupHeartbeatResponse)
-		c.must(kerr.ErrorForCode(r.ErrorCode))
-		q.MemberEpoch = r.MemberEpoch
-		return r.Assignment != nil && len(r.Assignment.TopicPartitions) > 0
-	})
-	return s
-}
-
-// takes gets one record and tells its offset.
-func (s *sharer) takes() (offset int64) {
-	offset = -1
-	s.until("a record", func() bool {
-		q := kmsg.NewPtrShareFetchRequest()
-		q.GroupID, q.MemberID, q.ShareSessionEpoch = &s.act, &s.name, s.epoch
-		q.MaxWaitMillis, q.MinBytes, q.MaxRecords, q.BatchSize = 500, 1, 1, 1
-		q.Topics = []kmsg.ShareFetchRequestTopic{{TopicID: s.topic, Partitions: []kmsg.ShareFetchRequestTopicPartition{{}}}}
-		a, err := s.request(anyVersion, q)
-		if err != nil || a.(*kmsg.ShareFetchResponse).ErrorCode != 0 {
-			s.Fatal(err, a)
-		}
-		s.epoch++
-		for _, t := range a.(*kmsg.ShareFetchResponse).Topics {
-			for _, got := range t.Partitions[0].AcquiredRecords {
-				offset = got.FirstOffset
-			}
-		}
-		return offset >= 0
-	})
-	return offset
-}
-
-// givesBack releases a record, which is then anybody's.
-func (s *sharer) givesBack(offset int64) {
-	const release = 2
-	q := kmsg.NewPtrShareAcknowledgeRequest()
-	q.GroupID, q.MemberID, q.ShareSessionEpoch = &s.act, &s.name, s.epoch
-	q.Topics = []kmsg.ShareAcknowledgeRequestTopic{{TopicID: s.topic, Partitions: []kmsg.ShareAcknowledgeRequestTopicPartition{{
-		AcknowledgementBatches: []kmsg.ShareAcknowledgeRequestTopicPartitionAcknowledgementBatch{{FirstOffset: offset, LastOffset: offset, AcknowledgeTypes: []int8{release}}}}}}}
-	a, err := s.request(anyVersion, q)
-	if err != nil || a.(*kmsg.ShareAcknowledgeResponse).ErrorCode != 0 {
-		s.Fatal(err, a)
-	}
-	s.epoch++
+	s1, s2 := c.newSharer(c.topicName, "AAAAAAAAAAAAAAAAAAAAAQ").join(1), c.newSharer(c.topicName, "AAAAAAAAAAAAAAAAAAAAAg").join(1)
+	first := s1.takes()
+	text := fmt.Sprint("s1 has ", first, ", s2 has ", s2.takes())
+	s1.acknowledge(first, func(delivery) int8 { return release })
+	return fmt.Sprint(text, " and then ", s2.takes()) // each record as {offset, delivery count}
 }
 
 // twoProducers lets a producer finish its transaction after another one has begun, once with an id of its

@@ -117,7 +117,7 @@ var claims = []struct {
 	{"mail-once", "a transaction takes back what is in Kafka, and no mail", mailOnce, "mails 2, in Kafka 1"},
 	// Of the three cooperative ones the second is as by default: it gives up everything for the third.
 	{"one-more-joins", "by default everything is given up, otherwise what has to move", joins, "default [4], cooperative [2] [0, 2], newer [2]"},
-	{"share-group", "two members of a share group work on one partition, and not on the same record", inShareGroup, "s1 has 0, s2 has 1 and then 0"},
+	{"share-group", "two members of a share group work on one partition, and not on the same record", inShareGroup, "s1 has [{0 1}], s2 has [{1 1}] and then [{0 2}]"},
 }
 
 // elsewhere are lessons whose claim takes crashes, cut networks or a client's own doing. Their
