@@ -3,7 +3,6 @@ package engine
 import (
 	"slices"
 
-	"partita/engine/lists"
 	"partita/engine/protocol"
 )
 
@@ -70,22 +69,6 @@ func (g *group) movable() protocol.Code {
 		return protocol.NonEmptyGroup
 	}
 	return protocol.None
-}
-
-// moveShare has a group begin at an offset, as if nothing had been given out.
-func (e *Engine) moveShare(g *group, p *partition, to protocol.Offset) {
-	at := placeOf(p.topic.id, p.index)
-	i, there := g.shared(at)
-	if !there {
-		g.shares = lists.InsertAt(g.shares, i, &sharePartition{at: at, start: -1})
-	}
-	sp := g.shares[i]
-	was := sp.start
-	sp.start, sp.records, sp.batches, sp.leaderEpoch, sp.dirty = to, nil, nil, p.epoch, true
-	sp.snapshots, sp.moved = max(sp.snapshots, 1), true // see shareOffset
-	e.resumeLetters(g, sp)
-	e.emitShare(protocol.KindShareStart, g, sp, 0, was, to, 0)
-	e.writeShare(g, sp, to, to)
 }
 
 func (h *handler) DeleteShareOffsets(c *protocol.DeleteShareOffsets, req protocol.Request) {

@@ -54,6 +54,22 @@ func (e *Engine) followLeader(g *group, sp *sharePartition, p *partition) {
 	e.resumeLetters(g, sp)
 }
 
+// moveShare has a group begin at an offset, as if nothing had been given out.
+func (e *Engine) moveShare(g *group, p *partition, to protocol.Offset) {
+	at := placeOf(p.topic.id, p.index)
+	i, there := g.shared(at)
+	if !there {
+		g.shares = lists.InsertAt(g.shares, i, &sharePartition{at: at, start: -1})
+	}
+	sp := g.shares[i]
+	was := sp.start
+	sp.start, sp.records, sp.batches, sp.leaderEpoch, sp.dirty = to, nil, nil, p.epoch, true
+	sp.snapshots, sp.moved = max(sp.snapshots, 1), true // see shareOffset
+	e.resumeLetters(g, sp)
+	e.emitShare(protocol.KindShareStart, g, sp, 0, was, to, 0)
+	e.writeShare(g, sp, to, to)
+}
+
 // moveShareStart moves the start offset to least, and past what is done with.
 func (e *Engine) moveShareStart(g *group, sp *sharePartition, least protocol.Offset) {
 	was, n := sp.start, int(max(least-sp.start, 0))
