@@ -6,8 +6,8 @@ import "partita/engine/protocol"
 
 // The versions follow from the keys of the messages and from the names, types and order of their fields.
 const (
-	TabVersion uint32 = 0x1bccd4a8 // the commands and replies of tabs
-	RunVersion        = "a129ee72" // the commands in saved runs
+	TabVersion uint32 = 0xf914b8f7 // the commands and replies of tabs
+	RunVersion        = "6b04c781" // the commands in saved runs
 )
 
 func newTabCommand(key byte) protocol.Command {
@@ -421,6 +421,7 @@ func (w *wire) shareFetch(m *protocol.ShareFetch) {
 	num(w, &m.MinBytes)
 	num(w, &m.MaxBytes)
 	num(w, &m.MaxRecords)
+	num(w, &m.BatchSize)
 	w.flag(&m.Strict)
 	for i := range list(w, &m.Parts, 3) {
 		w.sharePart(&m.Parts[i])

@@ -216,7 +216,7 @@ func SizeOfCommand(m Command) int64 {
 			}
 		}
 	case *ShareFetch:
-		n = 104 + len(m.Group) + len(m.Member) + 32*len(m.Parts) + 32*len(m.Forget)
+		n = 112 + len(m.Group) + len(m.Member) + 32*len(m.Parts) + 32*len(m.Forget)
 		for i := range m.Parts {
 			n += 40 * len(m.Parts[i].Acks)
 			for j := range m.Parts[i].Acks {
