@@ -191,10 +191,12 @@ type call struct {
 	acks       []protocol.SharePart // callShare, callSettle: of these parts
 }
 
+// callKind is a kind of request of a consumer or a producer.
 type callKind uint8
 
 const (
-	callMetadata callKind = iota
+	callNone callKind = iota
+	callMetadata
 	callJoin
 	callSync
 	callHeartbeat
@@ -208,6 +210,12 @@ const (
 	callBeat
 	callShare
 	callSettle
+	callProduce
+	callInitProducer
+	callFindTxn
+	callFindGroup
+	callTxnOffsets
+	callEndTxn
 )
 
 // send sends a request. k says what the answer is for; its deadline, if 0, becomes
@@ -273,7 +281,7 @@ func (c *Consumer) answered(k *call, r *protocol.Reply) {
 		if k.to < 0 {
 			c.lostCoordinator()
 		}
-	case k.to < 0 && (r.Code == protocol.NotCoordinator || r.Code == protocol.CoordinatorNotAvailable):
+	case k.to < 0 && reactionTo(k.kind, r.Code) == findsCoordinator:
 		c.lostCoordinator()
 	}
 }

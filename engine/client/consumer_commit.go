@@ -135,31 +135,30 @@ func (c *Consumer) committed(k *call, r *protocol.Reply) {
 	}
 	current := k.generation == c.generation
 	m.code = c.noteCommitted(k, r)
-	switch code := m.code; {
+	switch code, r := m.code, reactionTo(callCommit, m.code); {
 	case code == protocol.None:
 		m.done = true
 		c.wake(c.now)
-	case code == protocol.FencedInstanceID && current:
-		c.commitFailed(m, code)
-		c.fail(Fact{Code: code})
-	case m.why == commitApp && (code == protocol.GroupAuthorizationFailed || code == protocol.TopicAuthorizationFailed ||
-		c.state == alone && code == protocol.UnknownMemberID): // others join again, and go on
+	case code == protocol.FencedInstanceID && current,
+		m.why == commitApp && (code == protocol.GroupAuthorizationFailed || code == protocol.TopicAuthorizationFailed ||
+			c.state == alone && code == protocol.UnknownMemberID): // others join again, and go on
 		c.commitFailed(m, code)
 		c.fail(Fact{Code: code}) // commitSync throws that
-	case code == protocol.StaleMemberEpoch && c.state == stable && m.why != commitAuto:
-		c.commitLater(m) // with the epoch that the member has then
-	case (c.isModern() || c.state == alone) && !code.Retriable():
+	case code == protocol.StaleMemberEpoch && (c.state != stable || m.why == commitAuto):
+		c.commitFailed(m, code) // Only a member that has a newer epoch can try again.
+	case r.again():
+		c.commitLater(m)
+		if r == findsCoordinator {
+			c.lostCoordinator()
+		}
+	case r != rejoins || !current || c.isModern() || c.state == alone:
 		c.commitFailed(m, code) // heartbeats find out what it means
-	case code == protocol.RebalanceInProgress && current:
+	case code == protocol.RebalanceInProgress:
 		c.rejoin = true
 		c.commitFailed(m, code)
-	case (code == protocol.UnknownMemberID || code == protocol.IllegalGeneration) && current:
+	default:
 		c.commitFailed(m, code)
 		c.thrownOut(code)
-	case !code.Retriable():
-		c.commitFailed(m, code)
-	default:
-		c.commitLater(m)
 	}
 }
 

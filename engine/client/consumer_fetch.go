@@ -64,7 +64,7 @@ func (c *Consumer) reachable(p *part, broker int32) bool {
 func (c *Consumer) offsetsFetched(r *protocol.Reply) {
 	body, ok := r.Body.(*protocol.OffsetFetchReply)
 	if r.Code != protocol.None || !ok {
-		if !r.Code.Retriable() && r.Code != protocol.StaleMemberEpoch && r.Code != protocol.UnknownMemberID { // heartbeats look after those
+		if !reactionTo(callOffsets, r.Code).again() {
 			c.fail(Fact{Code: r.Code})
 			return
 		}
@@ -80,12 +80,12 @@ func (c *Consumer) offsetsFetched(r *protocol.Reply) {
 		}
 		p := c.parts[at]
 		switch {
-		case o.Code.Retriable() && o.Code != protocol.UnknownTopicOrPartition:
+		case reactionTo(callOffsets, o.Code).again():
 			c.offsetsAt = c.retryAt(&c.offsetsFail) // UNSTABLE_OFFSET_COMMIT: asked for again
 		case o.Code == protocol.None && o.Offset >= 0:
 			c.moveTo(p, o.Offset)
 			p.committed, p.epoch, p.seen = o.Offset, o.LeaderEpoch, unknownLeader // to be validated
-		case o.Code != protocol.None && o.Code != protocol.UnknownTopicOrPartition:
+		case o.Code != protocol.None:
 			c.fail(Fact{Code: o.Code, Topic: p.topic, ID: p.id, Partition: p.index})
 			return
 		default:
@@ -112,7 +112,7 @@ func (c *Consumer) positionFound(p *part, r *protocol.Reply) {
 		return
 	}
 	if r.Code != protocol.None {
-		c.partFailed(p, r.Code)
+		c.partFailed(callReset, p, r.Code)
 		return
 	}
 	if r.Offset < 0 { // nothing was written since then: OffsetFetcherUtils leaves it until request.timeout.ms has passed
@@ -126,8 +126,8 @@ func (c *Consumer) positionFound(p *part, r *protocol.Reply) {
 }
 
 // partFailed tries a partition again later, or ends the consumer.
-func (c *Consumer) partFailed(p *part, code protocol.Code) {
-	if code != protocol.None && !code.Retriable() {
+func (c *Consumer) partFailed(kind callKind, p *part, code protocol.Code) {
+	if code != protocol.None && !reactionTo(kind, code).again() {
 		c.fail(Fact{Code: code, Topic: p.topic, ID: p.id, Partition: p.index, Offset: p.position})
 		return
 	}
@@ -231,7 +231,7 @@ func (c *Consumer) fetched(k *call, r *protocol.Reply) {
 		case got.Code == protocol.OffsetOutOfRange:
 			c.resetPosition(p)
 		case !p.lead.hint(got.Leader, got.LeaderEpoch):
-			c.partFailed(p, got.Code)
+			c.partFailed(callFetch, p, got.Code)
 		default: // it goes on with the new leader at once
 			c.outdated()
 		}

@@ -149,21 +149,23 @@ func (c *Consumer) joined() {
 		if ok {
 			c.memberID = strings.Clone(body.Member)
 		}
-	case protocol.UnknownMemberID, protocol.IllegalGeneration:
-		c.thrownOut(r.Code)
-	case protocol.RebalanceInProgress:
 	default:
-		c.joinFailed(r.Code)
+		c.joinFailed(callJoin, r.Code)
 	}
 }
 
-// joinFailed tries again later, or not at all.
-func (c *Consumer) joinFailed(code protocol.Code) {
-	if !code.Retriable() {
+// joinFailed takes an error of JoinGroup or SyncGroup.
+func (c *Consumer) joinFailed(kind callKind, code protocol.Code) {
+	switch r := reactionTo(kind, code); {
+	case r == givesUp:
 		c.fail(Fact{Code: code})
-		return
+	case r.again():
+		c.rejoin, c.joinAt = true, c.retryAt(&c.joinFail)
+	case code != protocol.RebalanceInProgress:
+		c.thrownOut(code)
+	case kind == callSync:
+		c.fact(Fact{Kind: FactRejoining, Code: code, Epoch: c.generation})
 	}
-	c.rejoin, c.joinAt = true, c.retryAt(&c.joinFail)
 }
 
 // sync sends SyncGroup: the group leader's with everybody's assignment.
@@ -183,18 +185,12 @@ func (c *Consumer) synced(r *protocol.Reply) {
 	if code == protocol.None && !ok {
 		code = protocol.UnknownServerError
 	}
-	c.rejoin = code != protocol.None
-	switch code {
-	case protocol.None:
-		c.state, c.assignment, c.assigned = stable, body.Assignment, true
-		c.sessionFrom = c.now
-	case protocol.RebalanceInProgress:
-		c.fact(Fact{Kind: FactRejoining, Code: code, Epoch: c.generation})
-	case protocol.UnknownMemberID, protocol.IllegalGeneration:
-		c.thrownOut(code)
-	default:
-		c.joinFailed(code)
+	if c.rejoin = code != protocol.None; c.rejoin {
+		c.joinFailed(callSync, code)
+		return
 	}
+	c.state, c.assignment, c.assigned = stable, body.Assignment, true
+	c.sessionFrom = c.now
 }
 
 // complete takes over the assignment (Java's onJoinComplete). A cooperative member

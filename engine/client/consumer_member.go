@@ -121,7 +121,7 @@ func (c *Consumer) found(r *protocol.Reply) {
 	switch {
 	case r.Code == protocol.None && ok:
 		c.coordinator, c.findFail = body.Broker, 0
-	case r.Code.Retriable():
+	case reactionTo(callFind, r.Code).again():
 		c.findAt = c.retryAt(&c.findFail)
 	default:
 		c.fail(Fact{Code: r.Code})
@@ -148,18 +148,18 @@ func (c *Consumer) heard(k *call, code protocol.Code) {
 	if k.generation != c.generation || !c.inGroup() {
 		return
 	}
-	switch code {
-	case protocol.None:
+	switch r := reactionTo(callHeartbeat, code); {
+	case code == protocol.None:
 		c.sessionFrom, c.beatFail = c.now, 0
-	case protocol.RebalanceInProgress:
+	case code == protocol.RebalanceInProgress:
 		c.sessionFrom, c.beatFail = c.now, 0
 		if c.state == stable && !c.rejoin {
 			c.rejoin = true
 			c.fact(Fact{Kind: FactRejoining, Code: code, Epoch: c.generation})
 		}
-	case protocol.FencedInstanceID:
+	case r == givesUp:
 		c.fail(Fact{Code: code})
-	case protocol.UnknownMemberID, protocol.IllegalGeneration:
+	case r == rejoins:
 		c.thrownOut(code)
 	default:
 		c.beatAt = c.retryAt(&c.beatFail)

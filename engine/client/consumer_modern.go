@@ -129,13 +129,13 @@ func (c *Consumer) beaten(k *call, r *protocol.Reply) {
 		if body.Assigned {
 			c.target, c.targeted = body.Assignment, true
 		}
-	case code == protocol.FencedMemberEpoch || code == protocol.UnknownMemberID:
+	case reactionTo(callBeat, code) == rejoins:
 		c.fact(Fact{Kind: FactRejoining, Code: code, Epoch: c.generation})
 		c.outOfGroup()
 		if k.sent == c.now { // no time has passed, and none would while it is refused
 			c.beatAt++
 		}
-	case code == protocol.None || code.Retriable():
+	case code == protocol.None || reactionTo(callBeat, code).again():
 		c.tell, c.owns = true, c.generation > 0 // it may not have heard the last one
 		c.beatAt = c.retryAt(&c.beatFail)
 	default:

@@ -220,7 +220,7 @@ func (c *Consumer) concludeTransaction() {
 		}
 		c.crashes(CrashCommitted)
 		c.wake(c.now)
-	case c.doing == ends && p.txnToken != 0 && p.txnKind == txnEnd:
+	case c.doing == ends && p.txnToken != 0 && p.txnKind == callEndTxn:
 		c.drive()
 		c.crashes(CrashCommitting)
 	}

@@ -181,10 +181,6 @@ func (c *Consumer) shareFetched(k *call, r *protocol.Reply) {
 	ok = ok && r.Code == protocol.None
 	c.session(k.to).answered(ok)
 	if !ok {
-		if !r.Code.Retriable() && r.Code != protocol.ShareSessionNotFound && r.Code != protocol.UnknownMemberID && r.Code != protocol.GroupIDNotFound {
-			c.fail(Fact{Code: r.Code})
-			return
-		}
 		for _, p := range k.parts {
 			p.retryAt = c.retryAt(&p.failures)
 		}
@@ -205,7 +201,7 @@ func (c *Consumer) shareFetched(k *call, r *protocol.Reply) {
 		switch {
 		case at < 0: // not assigned any more: the lock will time out
 		case got.Code != protocol.None:
-			c.partFailed(c.parts[at], got.Code)
+			c.partFailed(callShare, c.parts[at], got.Code)
 		default:
 			c.parts[at].failures = 0
 			if len(got.Acquired) > 0 && !c.unpack(c.parts[at], got) {
@@ -286,15 +282,25 @@ func (c *Consumer) settle(end bool) bool {
 // acknowledged takes the answer to a ShareAcknowledge.
 func (c *Consumer) acknowledged(k *call, r *protocol.Reply) {
 	body, ok := r.Body.(*protocol.ShareAcknowledgeReply)
-	if s := c.session(k.to); s.epoch > 0 {
-		s.answered(r.Code == protocol.None)
+	s := c.session(k.to)
+	if s.epoch > 0 {
+		s.answered(r.Code == protocol.None || reactionTo(callSettle, r.Code).again())
 	}
-	c.settled(k, func(i int) protocol.Code {
+	code := func(i int) protocol.Code {
 		if r.Code == protocol.None && ok && i < len(body.Codes) {
 			return body.Codes[i]
 		}
 		return r.Code
-	})
+	}
+	for i, p := range k.parts {
+		if s.epoch > 0 && !p.revoked && p.id == k.acks[i].Topic && reactionTo(callSettle, code(i)).again() {
+			for _, a := range k.acks[i].Acks { // The next request to that broker takes them along.
+				p.acknowledge(a.First, a.Last, a.Types[0])
+			}
+			p.retryAt = c.retryAt(&p.failures)
+		}
+	}
+	c.settled(k, code)
 }
 
 // settled tells how the acknowledgements of a request fared: InvalidRecordState says

@@ -37,7 +37,7 @@ func (c *Consumer) validated(p *part, r *protocol.Reply) {
 	case r.Code == protocol.UnsupportedVersion:
 		p.state = positioned // an old broker: nothing can be known
 	case r.Code != protocol.None || !ok:
-		c.partFailed(p, r.Code)
+		c.partFailed(callValidate, p, r.Code)
 	case body.End >= p.position:
 		p.state = positioned
 	default:

@@ -60,7 +60,7 @@ func (p *Producer) metadata(now protocol.Time, r *protocol.Reply) {
 		switch {
 		case m.Code == protocol.None:
 			p.learn(t, m, now)
-		case !m.Code.Retriable():
+		case reactionTo(callMetadata, m.Code) == givesUp:
 			p.dropEarly(t, len(t.early), now, m.Code)
 		default:
 			t.fresh = now

@@ -132,7 +132,7 @@ func (p *Producer) mayRetry(b *producerBatch, code protocol.Code) bool {
 			return true
 		}
 	}
-	return code.Retriable()
+	return reactionTo(callProduce, code).again()
 }
 
 // requeue puts a batch back: by its sequence, or else at the head.

@@ -38,13 +38,14 @@ type transactions struct {
 	epoch      int16
 	fault      protocol.Code
 	bump       bool // an idempotent producer must raise its epoch
+	refused    bool // InitProducerId was not allowed, and is sent again only when records wait
 	started    bool // something was sent in this transaction
 	offsets    []groupOffsets
 
 	coordinator int32 // of the transactional id; -1 not known
 	groupAt     int32 // the coordinator of the group whose offsets are to be stored
 	txnToken    protocol.Token
-	txnKind     txnKind
+	txnKind     callKind
 	txnBroker   int32
 	txnDeadline protocol.Time
 	txnNotUntil protocol.Time
@@ -61,17 +62,6 @@ type groupOffsets struct {
 	group   GroupMetadata
 	offsets []protocol.CommitOffset
 }
-
-type txnKind uint8
-
-const (
-	txnNothing txnKind = iota
-	txnInit
-	txnFind
-	txnFindGroup
-	txnOffsets
-	txnEnd
-)
 
 func (p *Producer) start() {
 	p.idempotent = p.cfg.Idempotent()
@@ -211,29 +201,29 @@ func (p *Producer) dropUnsent(now protocol.Time, code protocol.Code) {
 }
 
 // wants is what has to be asked next, and of whom: a broker, 0 for any.
-func (p *Producer) wants() (kind txnKind, broker int32) {
+func (p *Producer) wants() (kind callKind, broker int32) {
 	switch {
 	case !p.idempotent || p.state == FatalError:
-		return txnNothing, 0
+		return callNone, 0
 	case p.cfg.TransactionalID == "":
-		if p.id < 0 {
-			kind = txnInit
+		if p.id < 0 && (!p.refused || p.view.Queued > 0) {
+			kind = callInitProducer
 		}
 		return kind, 0
 	case p.state == Initializing:
-		kind = txnInit
+		kind = callInitProducer
 	case len(p.offsets) > 0 && p.state != AbortableError:
 		if p.groupAt < 0 {
-			return txnFindGroup, 0
+			return callFindGroup, 0
 		}
-		return txnOffsets, p.groupAt
+		return callTxnOffsets, p.groupAt
 	case (p.state == Committing || p.state == Aborting) && p.view.Queued == 0 && p.view.InFlight == 0:
-		kind = txnEnd
+		kind = callEndTxn
 	default:
-		return txnNothing, 0
+		return callNone, 0
 	}
 	if p.coordinator < 0 {
-		return txnFind, 0
+		return callFindTxn, 0
 	}
 	return kind, p.coordinator
 }
@@ -244,7 +234,7 @@ func (p *Producer) transactAt() (protocol.Time, bool) {
 		return p.txnDeadline, true
 	}
 	kind, broker := p.wants()
-	return max(p.txnNotUntil, p.usableAt(broker)), kind != txnNothing
+	return max(p.txnNotUntil, p.usableAt(broker)), kind != callNone
 }
 
 // transact sends the next request to a coordinator. There is one at a time.
@@ -257,10 +247,10 @@ func (p *Producer) transact(now protocol.Time) {
 		p.txnAnswered(now, &protocol.Reply{Token: p.txnToken, Code: protocol.NetworkException})
 	}
 	kind, broker := p.wants()
-	if kind == txnNothing || p.txnToken != 0 {
+	if kind == callNone || p.txnToken != 0 {
 		return
 	}
-	if kind == txnEnd && !p.started {
+	if kind == callEndTxn && !p.started {
 		p.ended(now) // nothing was sent: the cluster has never heard of it
 		return
 	}
@@ -272,20 +262,20 @@ func (p *Producer) transact(now protocol.Time) {
 	p.requests = append(p.requests, Request{Token: p.token, Broker: broker, Command: p.txnCommand(kind)})
 }
 
-func (p *Producer) txnCommand(kind txnKind) protocol.Command {
+func (p *Producer) txnCommand(kind callKind) protocol.Command {
 	name := p.cfg.TransactionalID
 	switch kind {
-	case txnInit:
+	case callInitProducer:
 		if name == "" {
 			p.state = Initializing
 		}
 		return &protocol.InitProducerID{TransactionalID: name, Transactional: name != "", TimeoutMs: int32(p.cfg.TransactionTimeoutMs),
 			ProducerID: -1, Epoch: -1}
-	case txnFind:
+	case callFindTxn:
 		return &protocol.FindCoordinator{Key: name, Transactional: true}
-	case txnFindGroup:
+	case callFindGroup:
 		return &protocol.FindCoordinator{Key: p.offsets[0].group.Group}
-	case txnOffsets:
+	case callTxnOffsets:
 		o := &p.offsets[0]
 		return &protocol.TxnOffsetCommit{TransactionalID: name, Group: o.group.Group, ProducerID: p.id, Epoch: p.epoch,
 			Member: o.group.Member, Instance: o.group.Instance, Generation: o.group.Generation, Offsets: o.offsets}
@@ -299,7 +289,7 @@ func (p *Producer) txnAnswered(now protocol.Time, r *protocol.Reply) {
 	code := r.Code
 	if body, ok := r.Body.(*protocol.OffsetCommitReply); ok && code == protocol.None {
 		for _, c := range body.Codes {
-			if c != protocol.None && (code == protocol.None || !c.Retriable()) {
+			if c != protocol.None && (code == protocol.None || !reactionTo(callTxnOffsets, c).again()) {
 				code = c
 			}
 		}
@@ -309,30 +299,31 @@ func (p *Producer) txnAnswered(now protocol.Time, r *protocol.Reply) {
 	} else {
 		p.works(p.txnBroker, now, r)
 	}
-	switch {
+	switch reaction := reactionTo(p.txnKind, code); {
 	case code == protocol.None:
 		p.txnFailures, p.txnNotUntil = 0, 0
 		p.txnDone(now, r)
-	case code.Retriable() || code == protocol.ConcurrentTransactions:
-		p.txnAgain(now, code)
-	case code == protocol.InvalidProducerEpoch || code == protocol.ProducerFenced:
-		p.fatal(now, protocol.ProducerFenced)
-	case p.txnKind == txnOffsets && (code == protocol.UnknownMemberID || code == protocol.IllegalGeneration || code == protocol.FencedInstanceID ||
-		code == protocol.StaleMemberEpoch || code == protocol.GroupIDNotFound || code == protocol.GroupAuthorizationFailed),
-		code == protocol.TransactionAbortable,
-		p.txnKind > txnInit && (code == protocol.UnknownProducerID || code == protocol.InvalidProducerIDMapping),
-		p.txnKind == txnFindGroup && code == protocol.GroupAuthorizationFailed:
+	case reaction.again():
+		p.txnAgain(now, reaction == findsCoordinator || code == protocol.NetworkException)
+	case reaction == abortsTxn && p.cfg.TransactionalID == "": // Only the waiting records fail (KAFKA-13668).
+		p.state, p.refused = Uninitialized, true
+		p.dropUnsent(now, code)
+		p.txnAgain(now, false)
+	case reaction == abortsTxn && (p.state == InTransaction || p.state == Committing):
 		p.abortable(now, code)
+	case reaction == abortsTxn && p.txnKind != callEndTxn && p.state != Initializing: // The transaction has failed already.
+		p.txnAgain(now, false)
+	case code == protocol.InvalidProducerEpoch:
+		p.fatal(now, protocol.ProducerFenced)
 	default:
 		p.fatal(now, code)
 	}
 }
 
-// txnAgain asks again later, elsewhere if the coordinator is not there any more.
-func (p *Producer) txnAgain(now protocol.Time, code protocol.Code) {
-	if code == protocol.NotCoordinator || code == protocol.CoordinatorNotAvailable ||
-		code == protocol.NetworkException || code == protocol.RequestTimedOut && p.txnKind == txnOffsets {
-		if p.txnKind == txnOffsets {
+// txnAgain asks again later. With moved it looks for the coordinator first.
+func (p *Producer) txnAgain(now protocol.Time, moved bool) {
+	if moved {
+		if p.txnKind == callTxnOffsets {
 			p.groupAt = -1
 		} else {
 			p.coordinator = -1
@@ -344,7 +335,7 @@ func (p *Producer) txnAgain(now protocol.Time, code protocol.Code) {
 func (p *Producer) txnDone(now protocol.Time, r *protocol.Reply) {
 	switch body := r.Body.(type) {
 	case *protocol.FindCoordinatorReply:
-		if p.txnKind == txnFind {
+		if p.txnKind == callFindTxn {
 			p.coordinator = body.Broker
 		} else {
 			p.groupAt = body.Broker

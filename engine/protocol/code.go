@@ -73,6 +73,8 @@ const (
 	NonEmptyGroup                      Code = 68
 	GroupIDNotFound                    Code = 69
 	FetchSessionIDNotFound             Code = 70
+	InvalidFetchSessionEpoch           Code = 71
+	ListenerNotFound                   Code = 72
 	FencedLeaderEpoch                  Code = 74
 	UnknownLeaderEpoch                 Code = 75
 	UnsupportedCompressionType         Code = 76
@@ -87,10 +89,13 @@ const (
 	GroupSubscribedToTopic             Code = 86
 	InvalidRecord                      Code = 87
 	UnstableOffsetCommit               Code = 88
+	ThrottlingQuotaExceeded            Code = 89
 	ProducerFenced                     Code = 90
 	InvalidUpdateVersion               Code = 95
 	UnknownTopicID                     Code = 100
+	InconsistentTopicID                Code = 103
 	TransactionalIDNotFound            Code = 105
+	FetchSessionTopicIDError           Code = 106
 	OffsetMovedToTieredStorage         Code = 109
 	FencedMemberEpoch                  Code = 110
 	UnreleasedInstanceID               Code = 111
@@ -106,6 +111,7 @@ const (
 	DuplicateVoter                     Code = 126
 	InvalidRegularExpression           Code = 128
 	RebootstrapRequired                Code = 129
+	ShareSessionLimitReached           Code = 133
 )
 
 // Flags of a code.
@@ -185,6 +191,8 @@ var codes = [...]struct {
 	{NonEmptyGroup, "NON_EMPTY_GROUP", 0},
 	{GroupIDNotFound, "GROUP_ID_NOT_FOUND", 0},
 	{FetchSessionIDNotFound, "FETCH_SESSION_ID_NOT_FOUND", retriable},
+	{InvalidFetchSessionEpoch, "INVALID_FETCH_SESSION_EPOCH", retriable},
+	{ListenerNotFound, "LISTENER_NOT_FOUND", retriable | refresh},
 	{FencedLeaderEpoch, "FENCED_LEADER_EPOCH", retriable | refresh},
 	{UnknownLeaderEpoch, "UNKNOWN_LEADER_EPOCH", retriable},
 	{UnsupportedCompressionType, "UNSUPPORTED_COMPRESSION_TYPE", 0},
@@ -199,10 +207,13 @@ var codes = [...]struct {
 	{GroupSubscribedToTopic, "GROUP_SUBSCRIBED_TO_TOPIC", 0},
 	{InvalidRecord, "INVALID_RECORD", 0},
 	{UnstableOffsetCommit, "UNSTABLE_OFFSET_COMMIT", retriable},
+	{ThrottlingQuotaExceeded, "THROTTLING_QUOTA_EXCEEDED", retriable},
 	{ProducerFenced, "PRODUCER_FENCED", 0},
 	{InvalidUpdateVersion, "INVALID_UPDATE_VERSION", 0},
 	{UnknownTopicID, "UNKNOWN_TOPIC_ID", retriable | refresh},
+	{InconsistentTopicID, "INCONSISTENT_TOPIC_ID", retriable | refresh},
 	{TransactionalIDNotFound, "TRANSACTIONAL_ID_NOT_FOUND", 0},
+	{FetchSessionTopicIDError, "FETCH_SESSION_TOPIC_ID_ERROR", retriable},
 	{OffsetMovedToTieredStorage, "OFFSET_MOVED_TO_TIERED_STORAGE", 0},
 	{FencedMemberEpoch, "FENCED_MEMBER_EPOCH", 0},
 	{UnreleasedInstanceID, "UNRELEASED_INSTANCE_ID", 0},
@@ -218,6 +229,7 @@ var codes = [...]struct {
 	{DuplicateVoter, "DUPLICATE_VOTER", 0},
 	{InvalidRegularExpression, "INVALID_REGULAR_EXPRESSION", 0},
 	{RebootstrapRequired, "REBOOTSTRAP_REQUIRED", 0},
+	{ShareSessionLimitReached, "SHARE_SESSION_LIMIT_REACHED", retriable},
 }
 
 func (c Code) row() int {

@@ -13,8 +13,8 @@ import (
 
 // Codes of fetch sessions. The engine knows no sessions.
 const (
-	codeFetchSessionIDNotFound   = 70
-	codeInvalidFetchSessionEpoch = 71
+	codeFetchSessionIDNotFound   = int16(protocol.FetchSessionIDNotFound)
+	codeInvalidFetchSessionEpoch = int16(protocol.InvalidFetchSessionEpoch)
 )
 
 // Bounds of the fetch sessions of a server. The one that was not used for longest goes.
