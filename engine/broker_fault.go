@@ -81,7 +81,7 @@ func (h *handler) StartBroker(c *protocol.StartBroker, req protocol.Request) {
 	e.sendMetadata(b)
 	e.kick(b.id)
 	if len(e.topics.byID) > 1 {
-		e.watchRetention(b.id)
+		e.startRetention(b.id)
 		e.watchCleaner(b.id)
 	}
 }

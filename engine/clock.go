@@ -26,6 +26,8 @@ func (e *Engine) fire(t timer) {
 		e.fetchTimedOut(t.owner)
 	case timerLogRetention:
 		e.retainLogs(int32(t.owner))
+	case timerSizeRetention:
+		e.retainSizes(int32(t.owner))
 	case timerProducers:
 		e.txns.expiringProducers = false
 		if e.expireProducers(e.wall()) {
@@ -60,7 +62,7 @@ func (e *Engine) fire(t timer) {
 // looks itself at who runs.
 func (e *Engine) whose(t *timer) int32 {
 	switch t.kind {
-	case timerLogRetention, timerLogCleaner:
+	case timerLogRetention, timerSizeRetention, timerLogCleaner:
 		return int32(t.owner)
 	case timerFetch:
 		return e.fetches.delayed[e.delayedFetchAt(t.owner)].Broker

@@ -31,6 +31,18 @@ type Config struct {
 	// in whatever is stored, and whatever is compared with a record's timestamp.
 	Date protocol.Time
 
+	// FirstProducerID is the producer id that the first producer gets, 0 or more.
+	FirstProducerID int64
+
+	// Live is for a cluster that runs in real time, has little memory, and replaces an earlier cluster
+	// whose clients still run. It changes three rules:
+	//   - Each broker also deletes by size every 10 s.
+	//   - A broker's first check of retention comes at most 30 s after its start, as in Kafka
+	//     (log.initial.task.delay.ms). Without Live it comes after log.retention.check.interval.ms.
+	//   - A member whose consumer group or share group does not exist gets UnknownMemberID and joins
+	//     again. Kafka answers GroupIDNotFound, which ends Java's and librdkafka's consumers.
+	Live bool
+
 	// Open gives a compressed record batch without its codec, or as it is; always the same
 	// of the same. Nil: records of compressed batches are never looked at.
 	Open func(bytes []byte) []byte

@@ -30,7 +30,7 @@ func New(cfg Config) *Engine {
 		cluster:  newCluster(&cfg),
 		topics:   newTopics(&cfg),
 		groups:   newGroups(),
-		txns:     newTxns(),
+		txns:     newTxns(&cfg),
 	}
 	e.reguard()
 	return e

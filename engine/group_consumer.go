@@ -168,6 +168,8 @@ func (e *Engine) canServe(g *group, kind protocol.GroupKind, joining bool) proto
 		return protocol.None
 	case joining && kind == protocol.GroupConsumer && g.kind == protocol.GroupClassic && (len(g.members) == 0 || e.mayUpgrade(g)):
 		return protocol.None
+	case e.live && !joining:
+		return protocol.UnknownMemberID
 	}
 	return protocol.GroupIDNotFound
 }
@@ -182,7 +184,7 @@ func (g *group) admit(c *protocol.ConsumerGroupHeartbeat) (*member, protocol.Cod
 	if c.Instance != "" {
 		static := g.byInstance[c.Instance]
 		switch {
-		case c.Epoch == joinEpoch && static != nil && (static.epoch != leaveStaticEpoch || !static.modern):
+		case c.Epoch == joinEpoch && static != nil && static.modern && static.epoch != leaveStaticEpoch:
 			return nil, protocol.UnreleasedInstanceID
 		case c.Epoch == joinEpoch && static != nil:
 			return static, protocol.None
@@ -248,15 +250,17 @@ func (e *Engine) memberFor(g *group, m *member, name, instance string, from prot
 		e.emitGroup(protocol.KindMemberJoined, from, g, id, 0, 0, []byte(name))
 		return m
 	}
-	// A static member comes back under a new id and goes on where it left.
+	// A static member comes back under a new id and goes on where it left. A member of the classic protocol
+	// is replaced although it has not left, because that protocol has no goodbye for static members.
 	e.forgetMember(g, m)
 	e.emitRemoved(from, g, m, protocol.RemovedFenced)
 	e.emitGroup(protocol.KindMemberReplaced, from, g, id, 0, int64(m.id), []byte(name))
 	delete(g.byName, m.name)
 	m.id, m.name, m.session = id, name, from
-	m.epoch, m.previousEpoch, m.progress, m.timerAt = 0, 0, ProgressStable, -1
+	m.epoch, m.previousEpoch, m.progress, m.timerAt, m.due = 0, 0, ProgressStable, -1, 0
 	g.byName[name] = m
 	g.own(m, m.assigned)
+	g.own(m, m.revoking)
 	if len(m.target) > 0 {
 		e.writeTarget(g, m)
 	}

@@ -7,6 +7,7 @@ import "partita/engine/protocol"
 type kernel struct {
 	now    protocol.Time
 	date   protocol.Time // Config.Date
+	live   bool          // Config.Live
 	random random
 	timers timers
 	seq    uint64 // of the last event
@@ -16,7 +17,7 @@ type kernel struct {
 }
 
 func newKernel(cfg *Config) kernel {
-	return kernel{date: cfg.Date, random: newRandom(cfg.Seed), digest: digestStart}
+	return kernel{date: cfg.Date, live: cfg.Live, random: newRandom(cfg.Seed), digest: digestStart}
 }
 
 func (k *kernel) unshare() {

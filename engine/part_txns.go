@@ -20,7 +20,9 @@ type txns struct {
 	tally             tally // of byID
 }
 
-func newTxns() txns { return txns{byName: map[string]uint32{}} }
+func newTxns(cfg *Config) txns {
+	return txns{byName: map[string]uint32{}, nextProducerID: cfg.FirstProducerID}
+}
 
 func (t *txns) unshare() {
 	t.byID = each(t.byID, func(x *txn) *txn {

@@ -14,7 +14,17 @@ func (e *Engine) retainLogs(broker int32) {
 			e.retainLog(p, p.highWatermark())
 		}
 	})
-	e.watchRetention(broker)
+	e.watchRetention(broker, timerLogRetention, e.ms(setting.LogRetentionCheckMs))
+}
+
+// retainSizes is retainLogs without retention.ms, so records with old timestamps stay (Config.Live).
+func (e *Engine) retainSizes(broker int32) {
+	e.eachPartition(func(p *partition) {
+		if p.actingLeader() == broker && !p.config().Has(setting.Compact) {
+			e.retainSize(p, p.highWatermark())
+		}
+	})
+	e.watchRetention(broker, timerSizeRetention, sizeRetentionMs)
 }
 
 // Retain deletes old segments and cleans compacted logs now, without waiting for
@@ -32,10 +42,16 @@ func (e *Engine) Retain() {
 }
 
 func (e *Engine) retainLog(p *partition, hw protocol.Offset) {
+	e.retainSize(p, hw)
+	if p.config().Has(setting.Delete) {
+		e.deleteSegments(p, hw, commitlog.DeletedTime)
+	}
+}
+
+func (e *Engine) retainSize(p *partition, hw protocol.Offset) {
 	e.deleteSegments(p, hw, commitlog.DeletedStart)
 	if p.config().Has(setting.Delete) {
 		e.deleteSegments(p, hw, commitlog.DeletedSize)
-		e.deleteSegments(p, hw, commitlog.DeletedTime)
 	}
 }
 

@@ -41,7 +41,7 @@ func (e *Engine) stale(t *timer) bool {
 	case timerUnmute:
 		_, there := e.findCaller(protocol.Session(t.owner))
 		return !there
-	case timerLogRetention:
+	case timerLogRetention, timerSizeRetention:
 		return t.epoch != e.brokerAt(int32(t.owner)).epoch
 	case timerLogCleaner:
 		return t.epoch != e.brokerAt(int32(t.owner)).cleanings

@@ -18,38 +18,39 @@ type timer struct {
 type timerKind uint8
 
 const (
-	timerFetch        timerKind = iota + 1 // a delayed fetch reached its max wait
-	timerSession                           // owner=group, key=member: check the session's deadline
-	timerJoin                              // owner=group: the join phase may end
-	timerSync                              // owner=group: the sync phase has lasted too long
-	timerPending                           // owner=group, key=member: a given member id was never used
-	timerLogRetention                      // owner=broker: log.retention.check.interval.ms has passed
-	timerProducers                         // producer.id.expiration.check.interval.ms has passed
-	timerDue                               // owner=group, key=member: it should have revoked, joined or synced
-	timerShareLock                         // owner=group, key=topic, epoch=partition: locks of records may have ended
-	timerShareFetch                        // owner=fetch: a delayed ShareFetch reached its max wait
-	timerUnmute                            // owner=session: it was over a quota, and may speak again
-	timerOffsets                           // offsets.retention.check.interval.ms has passed
-	timerLogCleaner                        // owner=broker: log.cleaner.backoff.ms has passed
-	timerTxnTimeout                        // owner=txn: its transaction has been open for transaction.timeout.ms
-	timerTxnMarkers                        // owner=txn: markers can be written
-	timerTxnComplete                       // owner=txn: the coordinator knows that its markers are written
-	timerTxnDelayed                        // commands that wait for a transaction's record may be handled
-	timerTxnExpiry                         // transaction.remove.expired.transaction.cleanup.interval.ms has passed
-	timerReplica                           // owner=topic, key=partition and replica: its fetch arrives, or its answer
-	timerISR                               // owner=topic, key=partition and replica: look for lagging followers
-	timerProduce                           // owner=topic, key=partition and replica: an acks=all produce has waited too long
-	timerAlterISR                          // owner=topic, key=partition and replica: a partition leader asks the controller
-	timerMetadata                          // owner=broker: it gets the metadata log up to epoch
-	timerLiveness                          // owner=broker: the controller fences it or lets it in
-	timerController                        // the controller role may move
-	timerHeld                              // owner=broker: a slow one handles the next command
-	timerStop                              // owner=broker: the end of a controlled shutdown
-	timerBalance                           // leader.imbalance.check.interval.seconds has passed
-	timerShareWrite                        // owner=reply: the state of a share group was not replicated in time
-	timerWrites                            // owner=topic, key=partition: the writes of its coordinator may take too long
-	timerShareRewrite                      // owner=partition of ShareStateTopic: it has a new leader
-	timerLetters                           // owner=dead letters: they may be written, or are
+	timerFetch         timerKind = iota + 1 // a delayed fetch reached its max wait
+	timerSession                            // owner=group, key=member: check the session's deadline
+	timerJoin                               // owner=group: the join phase may end
+	timerSync                               // owner=group: the sync phase has lasted too long
+	timerPending                            // owner=group, key=member: a given member id was never used
+	timerLogRetention                       // owner=broker: log.retention.check.interval.ms has passed
+	timerSizeRetention                      // owner=broker: sizeRetentionMs has passed
+	timerProducers                          // producer.id.expiration.check.interval.ms has passed
+	timerDue                                // owner=group, key=member: it should have revoked, joined or synced
+	timerShareLock                          // owner=group, key=topic, epoch=partition: locks of records may have ended
+	timerShareFetch                         // owner=fetch: a delayed ShareFetch reached its max wait
+	timerUnmute                             // owner=session: it was over a quota, and may speak again
+	timerOffsets                            // offsets.retention.check.interval.ms has passed
+	timerLogCleaner                         // owner=broker: log.cleaner.backoff.ms has passed
+	timerTxnTimeout                         // owner=txn: its transaction has been open for transaction.timeout.ms
+	timerTxnMarkers                         // owner=txn: markers can be written
+	timerTxnComplete                        // owner=txn: the coordinator knows that its markers are written
+	timerTxnDelayed                         // commands that wait for a transaction's record may be handled
+	timerTxnExpiry                          // transaction.remove.expired.transaction.cleanup.interval.ms has passed
+	timerReplica                            // owner=topic, key=partition and replica: its fetch arrives, or its answer
+	timerISR                                // owner=topic, key=partition and replica: look for lagging followers
+	timerProduce                            // owner=topic, key=partition and replica: an acks=all produce has waited too long
+	timerAlterISR                           // owner=topic, key=partition and replica: a partition leader asks the controller
+	timerMetadata                           // owner=broker: it gets the metadata log up to epoch
+	timerLiveness                           // owner=broker: the controller fences it or lets it in
+	timerController                         // the controller role may move
+	timerHeld                               // owner=broker: a slow one handles the next command
+	timerStop                               // owner=broker: the end of a controlled shutdown
+	timerBalance                            // leader.imbalance.check.interval.seconds has passed
+	timerShareWrite                         // owner=reply: the state of a share group was not replicated in time
+	timerWrites                             // owner=topic, key=partition: the writes of its coordinator may take too long
+	timerShareRewrite                       // owner=partition of ShareStateTopic: it has a new leader
+	timerLetters                            // owner=dead letters: they may be written, or are
 )
 
 // timers is a binary heap ordered by (at, id): equal times fire in the order set.

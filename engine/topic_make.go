@@ -58,13 +58,29 @@ func (e *Engine) grow(t *topic, partitions int32, factor int, replicas []int32) 
 // watchLogs sets the timers of retention and of the cleaner.
 func (e *Engine) watchLogs() {
 	for i := range e.cluster.brokers {
-		e.watchRetention(e.cluster.brokers[i].id)
+		e.startRetention(e.cluster.brokers[i].id)
 		e.watchCleaner(e.cluster.brokers[i].id)
 	}
 }
 
-func (e *Engine) watchRetention(broker int32) {
-	e.timers.set(timer{at: e.now.Plus(e.ms(setting.LogRetentionCheckMs)), kind: timerLogRetention, owner: uint32(broker), epoch: e.brokerAt(broker).epoch})
+// Times of retention with Config.Live, in milliseconds.
+const (
+	firstRetentionMs = 30_000 // Kafka's log.initial.task.delay.ms
+	sizeRetentionMs  = 10_000
+)
+
+// startRetention sets the timers of retention for a broker that has started.
+func (e *Engine) startRetention(broker int32) {
+	first := e.ms(setting.LogRetentionCheckMs)
+	if e.live {
+		first = min(first, firstRetentionMs)
+		e.watchRetention(broker, timerSizeRetention, sizeRetentionMs)
+	}
+	e.watchRetention(broker, timerLogRetention, first)
+}
+
+func (e *Engine) watchRetention(broker int32, kind timerKind, after protocol.Time) {
+	e.timers.set(timer{at: e.now.Plus(after), kind: kind, owner: uint32(broker), epoch: e.brokerAt(broker).epoch})
 }
 
 // watchCleaner sets the timer of a broker's next round. One that was set before means

@@ -136,7 +136,8 @@ func onlyAsks(cmd protocol.Command) bool {
 // head says what the cluster of a run is made of.
 func (r *Run) head() string {
 	c := r.world.Config()
-	text := "name=" + sim.Quote(r.code) + " seed=" + strconv.FormatUint(c.Seed, 10) + " date=" + strconv.FormatInt(int64(r.from), 10) +
+	text := "name=" + sim.Quote(r.code) + " seed=" + strconv.FormatUint(c.Seed, 10) + " live=" + strconv.FormatUint(uint64(c.LiveID), 10) +
+		" date=" + strconv.FormatInt(int64(r.from), 10) +
 		" latency=" + strconv.Itoa(int(c.LatencyMs)) + " brokers=" + strconv.Itoa(c.Cluster.Brokers) + " between=" + strconv.Itoa(int(c.Cluster.LatencyMs)) +
 		" readings=1 buffer=" + strconv.Itoa(int(c.Buffer)) + " topics=" + strconv.Itoa(c.Topics) + " partitions=" + strconv.Itoa(c.Partitions)
 	for i, s := range c.Broker {

@@ -2,6 +2,7 @@ package room
 
 import (
 	"errors"
+	"math/rand/v2"
 
 	"partita/engine/protocol"
 	"partita/engine/sim"
@@ -27,20 +28,24 @@ const (
 )
 
 // liveBroker is what a live room's broker sets apart from Kafka's defaults: a topic
-// that says nothing else keeps 8 MiB a partition, and logs are checked often, so that a
-// producer may run for days in little memory. A class does not wait 45 s for a session.
+// that says nothing else keeps 8 MiB a partition, so that a producer may run for days in little
+// memory (see also engine.Config.Live). A class does not wait 45 s for a session.
 var liveBroker = []protocol.ConfigEntry{
 	{Name: "log.retention.bytes", Value: "8388608"},
 	{Name: "log.segment.bytes", Value: "1048576"},
 	{Name: "offsets.topic.segment.bytes", Value: "1048576"},
 	{Name: "transaction.state.log.segment.bytes", Value: "1048576"},
 	{Name: "share.coordinator.state.topic.segment.bytes", Value: "1048576"},
-	{Name: "log.retention.check.interval.ms", Value: "10000"},
 	// As for tabs (NewSeat): who comes or goes is seen soon.
 	{Name: "group.consumer.session.timeout.ms", Value: "10000"},
 	{Name: "group.consumer.heartbeat.interval.ms", Value: "500"},
 	{Name: "group.share.session.timeout.ms", Value: "10000"},
 	{Name: "group.share.heartbeat.interval.ms", Value: "500"},
+}
+
+// liveID returns the sim.Config.LiveID of a room with a seed and a start time. It is never 0.
+func liveID(seed uint64, start protocol.Time) uint32 {
+	return max(1, uint32(rand.NewPCG(seed, uint64(start)).Uint64()))
 }
 
 // NewLive makes a live room as it is at first, on a server and in the tabs of a browser: with

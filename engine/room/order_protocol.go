@@ -1,8 +1,6 @@
 package room
 
 import (
-	"partita/engine/client"
-	"partita/engine/protocol"
 	"partita/engine/sim"
 )
 
@@ -23,14 +21,9 @@ func (o *order) Protocol(name string) string {
 	return ""
 }
 
-// speak has the tab's consumer join anew with another group.protocol. One that is frozen keeps its own
-// until it starts again.
-func (s *Seat) speak(now protocol.Time, name string) {
-	if s.config.GroupProtocol == name || s.config.Set("group.protocol", name) != nil || s.consumer == nil || s.pause.by != "" {
-		return
+// speak has the tab's consumer join anew with another group.protocol.
+func (s *Seat) speak(name string) {
+	if s.config.GroupProtocol != name && !s.config.Share && s.config.Set("group.protocol", name) == nil {
+		s.outdated = true
 	}
-	s.consumer = client.NewConsumer(s.config)
-	s.waiting = s.waiting[:0]
-	s.out.bytes = append(s.out.bytes, ToBye) // the one before may be joining at this moment
-	s.out.end()
 }

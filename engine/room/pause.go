@@ -36,7 +36,8 @@ func (s *Seat) answer(now protocol.Time, reply *protocol.Reply) {
 	switch {
 	case s.pause.by != "":
 		s.pause.replies = append(s.pause.replies, reply)
-	case s.consumer != nil:
+	case s.consumer != nil && reply.Token&startBits == s.starts:
+		reply.Token &^= startBits
 		s.consumer.Reply(now, reply)
 	}
 }

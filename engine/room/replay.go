@@ -90,6 +90,8 @@ func replayOf(config Config) (Config, error) {
 			config.Code, err = s.Value, nil
 		case "seed":
 			config.Seed, err = ascii.ParseUint(s.Value, 1<<64-1)
+		case "live":
+			config.liveID = uint32(n)
 		case "date":
 			config.Cluster.Date = protocol.Time(n)
 		case "latency":

@@ -20,6 +20,7 @@ type Config struct {
 	Script   string        // lines to run at the start
 	Recorder Recorder      // of a live room; nil: nobody writes it down
 	run      *replay       // that happens by itself; see replayOf
+	liveID   uint32        // sim.Config.LiveID
 	// Patience is how much work New may do for them, as Advance counts it; Advance does the rest
 	// then, and Failed tells of a line that is wrong. 0: New does all.
 	Patience int
@@ -106,15 +107,16 @@ func New(config Config) (*Room, error) {
 			return nil, err
 		}
 	}
-	r := &Room{config: config, nextSession: sim.ExternalBase, clock: config.Start, speed: 1000, until: protocol.Forever}
 	start := protocol.Time(0)
 	if config.Live {
-		start = config.Start
+		start, config.liveID = config.Start, liveID(config.Seed, config.Start)
 	}
-	r.world = sim.New(sim.Config{Seed: config.Seed, Start: start, LatencyMs: config.LatencyMs, Broker: config.Broker, Cluster: config.Cluster,
-		Buffer: config.Buffer, Super: config.Live || config.run != nil, Readings: config.run == nil || config.run.readings, Topics: config.Topics, Partitions: config.Partitions, Open: config.Open, Memory: config.Memory})
+	r := &Room{config: config, nextSession: sim.ExternalBase, clock: config.Start, speed: 1000, until: protocol.Forever}
+	r.world = sim.New(sim.Config{Seed: config.Seed, LiveID: config.liveID, Start: start, LatencyMs: config.LatencyMs, Broker: config.Broker, Cluster: config.Cluster,
+		Buffer: config.Buffer, Super: config.Live || config.run != nil, Readings: config.run == nil || config.run.readings,
+		Topics: config.Topics, Partitions: config.Partitions, Open: config.Open, Memory: config.Memory})
 	r.runner = &script.Runner{World: r.world, Live: config.Live, Clock: clock{r}}
-	r.runner.Cluster, r.runner.Open = config.Code, config.Open
+	r.runner.Cluster, r.runner.Open = r.Cluster(), config.Open
 	if r.order = (order{r: r, seats: seatsUsual}); config.Live {
 		r.runner.Seats = &r.order
 	}
@@ -158,6 +160,15 @@ func (r *Room) World() *sim.World { return r.world }
 
 // Code is the room's name.
 func (r *Room) Code() string { return r.config.Code }
+
+// Cluster names the room's cluster. The cluster id and the topic ids are made from this name. A live room
+// that begins again gets another name, so that clients do not take it for the cluster that they knew.
+func (r *Room) Cluster() string {
+	if r.config.liveID == 0 {
+		return r.config.Code
+	}
+	return r.config.Code + "-" + strconv.FormatUint(uint64(r.config.liveID), 36)
+}
 
 func (r *Room) event(ev *protocol.Event) {
 	switch ev.Kind {

@@ -52,6 +52,10 @@ type Seat struct {
 	evicted   string // who took it out, or why it did not come in, as a phrase; empty: nobody
 	pause     pause  // a presenter has frozen it
 
+	cluster  string         // the name of the room's cluster; empty before the room has said it
+	starts   protocol.Token // the number of the consumer, in startBits
+	outdated bool           // the consumer has another protocol or another cluster than the room
+
 	taught bool          // its class is asked something
 	untold protocol.Time // since when the room has not said so on a new connection; 0: it has
 
@@ -210,16 +214,6 @@ func (s *Seat) crash(now protocol.Time) {
 	s.note(now, sim.ToneBad, sim.Words+"You crashed without leaving the group. The coordinator only notices when your session times out.")
 }
 
-func (s *Seat) restart(now protocol.Time) {
-	if s.consumer != nil && !s.consumer.Closed() {
-		return
-	}
-	s.tapes = s.tapes[:0]
-	s.crashed, s.polling, s.evicted = false, true, ""
-	s.consumer = client.NewConsumer(s.config)
-	s.note(now, sim.TonePlain, sim.Phrase("A new consumer starts in this tab and asks to join ", s.config.GroupID, "."))
-}
-
 func (s *Seat) leave(now protocol.Time) {
 	if s.consumer != nil {
 		s.consumer.Close(now)
@@ -289,7 +283,7 @@ func (s *Seat) welcome(now protocol.Time, body []byte) error {
 	}
 	s.config.ClientID = string(body[13:])
 	if s.consumer == nil && !s.crashed && !s.greeted {
-		s.consumer = client.NewConsumer(s.config)
+		s.start()
 	}
 	s.greeted = true
 	if s.pause.old && s.pause.by != "" { // somebody has let it go on while it was away
@@ -325,7 +319,9 @@ func (s *Seat) obey(now protocol.Time, order string) {
 	case orderName:
 		s.config.ClientID = rest
 	case orderProtocol:
-		s.speak(now, rest)
+		s.speak(rest)
+	case orderCluster:
+		s.meet(now, rest)
 	}
 	if why != "" {
 		s.note(now, sim.ToneWarn, why)
@@ -397,7 +393,7 @@ func (s *Seat) request(now protocol.Time) {
 	var unsent []protocol.Token
 	for _, request := range s.consumer.Requests() {
 		if s.online {
-			s.send(request.Token, request.Broker, request.Command)
+			s.send(s.starts|request.Token, request.Broker, request.Command)
 		} else {
 			unsent = append(unsent, request.Token)
 		}
@@ -418,7 +414,7 @@ func (s *Seat) Tick(now protocol.Time) protocol.Time {
 		s.listen(now)
 		next = now.Plus(quietMs)
 	}
-	if s.consumer != nil && s.pause.by == "" {
+	if s.renew(); s.consumer != nil && s.pause.by == "" {
 		s.consumer.Tick(now)
 		s.takeFacts(now)
 		s.report()

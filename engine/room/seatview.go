@@ -276,7 +276,7 @@ func (s *Seat) state() scene.MemberState {
 			return scene.MemberIdle
 		}
 		return scene.MemberActive
-	case client.OutOfGroup, client.Fenced, client.Closed:
+	case client.OutOfGroup, client.Fenced, client.Failed, client.Closed:
 		return scene.MemberGone
 	}
 	return scene.MemberJoining
@@ -304,6 +304,8 @@ func (s *Seat) title(now protocol.Time, owned int32) string {
 		return sim.Words + "You left the group. Your partitions belong to the others now."
 	case s.view.State == client.Fenced:
 		return sim.Words + "Another consumer uses your group.instance.id: this one is fenced."
+	case s.view.State == client.Failed:
+		return sim.Phrase("An error stopped your consumer: ", s.view.Fatal.String(), ". Press Start again to come back.")
 	case s.view.State == client.OutOfGroup && s.overslept:
 		return sim.Words + "You did not poll for max.poll.interval.ms, so you left the group. Press Start again to rejoin."
 	case s.waits != "" && !s.polling:

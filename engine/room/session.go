@@ -184,6 +184,9 @@ func (r *Room) hello(s *session, body []byte) error {
 	if s.name != "" && s.who.Name == "" {
 		s.who.Name = s.name
 	}
+	if s.tab != nil {
+		r.tell(s, orderCluster, r.Cluster(), "")
+	}
 	if s.tab != nil && s.tab.freeze.member != "" {
 		r.tellFrozen(s) // before it goes on, which it does otherwise
 	}

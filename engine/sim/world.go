@@ -27,6 +27,11 @@ type Config struct {
 	Cluster   Cluster                // until SetCluster
 	Buffer    int64                  // memory that one simulated producer may take, in bytes, whatever its buffer.memory; 0: no bound
 
+	// LiveID tells the cluster of a live room from every earlier cluster at the same address; 0 for other
+	// worlds. Member ids and producer ids depend on LiveID, because clients of an earlier cluster
+	// still hold theirs. Any value but 0 also sets engine.Config.Live.
+	LiveID uint32
+
 	// Super lets AdminSession do everything. Where Kafka clients come in from outside, a right must not
 	// hang on a name, which one of them could have too.
 	Super bool
@@ -140,8 +145,9 @@ func New(cfg Config) *World {
 }
 
 func (w *World) reset(now protocol.Time, c Cluster) {
-	w.engine = engine.New(engine.Config{Seed: w.cfg.Seed, Defaults: append(w.cfg.Broker[:len(w.cfg.Broker):len(w.cfg.Broker)], c.Settings...),
-		Brokers: c.Brokers, Racks: c.Racks, LatencyMs: c.LatencyMs, Date: c.Date, Topics: w.cfg.Topics, Partitions: w.cfg.Partitions, Open: w.cfg.Open, Memory: w.cfg.Memory})
+	w.engine = engine.New(engine.Config{Seed: w.cfg.Seed ^ uint64(w.cfg.LiveID), Defaults: append(w.cfg.Broker[:len(w.cfg.Broker):len(w.cfg.Broker)], c.Settings...),
+		Brokers: c.Brokers, Racks: c.Racks, LatencyMs: c.LatencyMs, Date: c.Date, Topics: w.cfg.Topics, Partitions: w.cfg.Partitions, Open: w.cfg.Open, Memory: w.cfg.Memory,
+		Live: w.cfg.LiveID != 0, FirstProducerID: int64(w.cfg.LiveID%100_000) * 1000})
 	w.now, w.latency, w.date = now, protocol.Time(w.cfg.LatencyMs), c.Date
 	w.engine.Tick(now)
 	w.engine.Apply(now, AdminSession, 0, &protocol.Authenticate{Principal: Admin, Host: "127.0.0.1", Super: w.cfg.Super})

@@ -35,3 +35,25 @@ func TestServerRestarts(t *testing.T) {
 	s.script("main", "send orders hello key=k")
 	seat.until("the seat reads on", `document.body.innerText.includes("1 record processed")`)
 }
+
+// TestClassGoesOn: seats of KIP-848 join again and read on after "class restart" and after a restart of the server.
+func TestClassGoesOn(t *testing.T) {
+	t.Parallel()
+	s := serve(t)
+	seat := visit(t, s).open(quick)
+	seat.watch.expect("WebSocket connection to")
+	seat.watch.expect("ERR_CONNECTION_REFUSED")
+	s.untilShares(6)
+	s.script("main", "seat protocol consumer", "send orders before key=k")
+	seat.untilText("1 record processed")
+
+	s.script("main", "class restart")
+	s.script("main", "send orders after key=k") // It has the same offset as the first record.
+	seat.untilText("2 records processed")
+
+	s.stop()
+	s.again()
+	s.script("main", "send orders last key=k")
+	seat.untilText("3 records processed")
+	seat.untilText("You own 6 of 6 partitions.")
+}

@@ -51,14 +51,15 @@ const (
 
 // Host is one live room.
 type Host struct {
-	code  string
-	leave func() // gives its place among the rooms back
-	rooms *Rooms
-	log   *slog.Logger
-	start time.Time     // the monotonic clock's zero
-	zero  protocol.Time // Unix milliseconds at start
-	wake  chan struct{}
-	quit  chan struct{} // closed when the room has ended
+	code    string
+	cluster string
+	leave   func() // gives its place among the rooms back
+	rooms   *Rooms
+	log     *slog.Logger
+	start   time.Time     // the monotonic clock's zero
+	zero    protocol.Time // Unix milliseconds at start
+	wake    chan struct{}
+	quit    chan struct{} // closed when the room has ended
 
 	mu     sync.Mutex
 	room   *room.Room
@@ -129,7 +130,7 @@ func newHost(code string, rooms *Rooms) (*Host, error) {
 	if err != nil {
 		return nil, fmt.Errorf("making room %s: %w", code, err)
 	}
-	h.room = made
+	h.room, h.cluster = made, made.Cluster()
 	made.OnWire, made.OnFrozen = h.answer, h.disturbed
 	return h, nil
 }
@@ -141,6 +142,9 @@ func (h *Host) now() protocol.Time {
 
 // Code is the room's name.
 func (h *Host) Code() string { return h.code }
+
+// Cluster names the room's cluster: see room.Room.Cluster.
+func (h *Host) Cluster() string { return h.cluster }
 
 // Open begins the session of a visitor. The error says why the room takes nobody.
 func (h *Host) Open(peer Peer, who room.Visitor) (s room.Session, err error) {

@@ -146,7 +146,7 @@ func produce(c *call, q *kmsg.ProduceRequest, a *kmsg.ProduceResponse) {
 // producedTo finds the topic that records are for; 0: there is none.
 func (c *call) producedTo(e *engine.Engine, t *kmsg.ProduceRequestTopic) protocol.TopicID {
 	if c.version >= topicIDsFrom {
-		if id := topicOf(c.room, t.TopicID); e.TopicName(id) != "" {
+		if id := topicOf(c.cluster, t.TopicID); e.TopicName(id) != "" {
 			return id
 		}
 		return 0

@@ -23,7 +23,7 @@ func metadata(c *call, q *kmsg.MetadataRequest, a *kmsg.MetadataResponse) {
 			t := &q.Topics[i]
 			if t.TopicID == ([16]byte{}) { // Java's clients send an empty name beside an id
 				cmd.Names = append(cmd.Names, text(t.Topic))
-			} else if name := e.TopicName(topicOf(c.room, t.TopicID)); name != "" {
+			} else if name := e.TopicName(topicOf(c.cluster, t.TopicID)); name != "" {
 				cmd.Names = append(cmd.Names, name)
 			} else {
 				unknown = append(unknown, t.TopicID)
@@ -31,7 +31,7 @@ func metadata(c *call, q *kmsg.MetadataRequest, a *kmsg.MetadataResponse) {
 		}
 	})
 	body := c.metadataOf(cmd)
-	id := clusterID(c.room)
+	id := clusterID(c.cluster)
 	a.ClusterID, a.ControllerID = &id, body.Controller
 	for _, b := range body.Brokers {
 		name, port := c.advertised(b.ID)
@@ -78,7 +78,7 @@ func (c *call) metadataOf(cmd *protocol.Metadata) *protocol.MetadataReply {
 func (c *call) metadataTopic(t *protocol.TopicMetadata, up []protocol.BrokerMetadata) kmsg.MetadataResponseTopic {
 	a := kmsg.MetadataResponseTopic{ErrorCode: int16(t.Code), Topic: &t.Name, IsInternal: t.Internal, AuthorizedOperations: noOperations}
 	if t.Code == protocol.None {
-		a.TopicID = topicUUID(c.room, t.Topic)
+		a.TopicID = topicUUID(c.cluster, t.Topic)
 	}
 	for i := range t.Partitions {
 		p := &t.Partitions[i]

@@ -62,7 +62,7 @@ func (c *call) idOf(topic string) (id [16]byte) {
 	if c.version >= 10 {
 		c.look(func(e *engine.Engine) {
 			if view, ok := e.Topic(topic); ok {
-				id = topicUUID(c.room, view.ID)
+				id = topicUUID(c.cluster, view.ID)
 			}
 		})
 	}

@@ -18,7 +18,7 @@ func apiVersions(c *call, q *kmsg.ApiVersionsRequest, a *kmsg.ApiVersionsRespons
 	case c.version >= 3 && !(isSoftware(q.ClientSoftwareName) && isSoftware(q.ClientSoftwareVersion)), c.version >= 5 && known != (q.NodeID != -1):
 		a.ErrorCode = int16(protocol.InvalidRequest)
 		return
-	case c.version >= 5 && known && c.room != "" && (*q.ClusterID != clusterID(c.room) || q.NodeID != c.broker): // before a login any room may be meant
+	case c.version >= 5 && known && c.room != "" && (*q.ClusterID != clusterID(c.cluster) || q.NodeID != c.broker): // before a login any room may be meant
 		a.ErrorCode = int16(protocol.RebootstrapRequired)
 		return
 	}

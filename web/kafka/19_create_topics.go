@@ -78,7 +78,7 @@ func (c *call) createTopic(t *kmsg.CreateTopicsRequestTopic, validateOnly bool, 
 		if cmd.Replicas != nil {
 			out.ReplicationFactor = int16(len(cmd.Replicas[0]))
 		}
-		out.TopicID = topicUUID(c.room, body.Topic)
+		out.TopicID = topicUUID(c.cluster, body.Topic)
 		c.createdConfigs(out, validateOnly)
 	}
 }

@@ -50,9 +50,9 @@ func (c *call) deleteTopic(t *kmsg.DeleteTopicsRequestTopic, again bool) kmsg.De
 	name := text(t.Topic)
 	c.look(func(e *engine.Engine) {
 		if t.Topic == nil {
-			name = e.TopicName(topicOf(c.room, t.TopicID))
+			name = e.TopicName(topicOf(c.cluster, t.TopicID))
 		} else if v, ok := e.Topic(name); ok {
-			out.TopicID = topicUUID(c.room, v.ID)
+			out.TopicID = topicUUID(c.cluster, v.ID)
 		}
 	})
 	if t.Topic == nil && name == "" {

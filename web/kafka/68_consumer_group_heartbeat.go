@@ -30,7 +30,7 @@ func consumerGroupHeartbeat(c *call, q *kmsg.ConsumerGroupHeartbeatRequest, a *k
 	}
 	for i := range q.Topics {
 		t := &q.Topics[i]
-		cmd.Owned = append(cmd.Owned, protocol.OwnedTopic{Topic: topicOf(c.room, t.TopicID), Partitions: partitions(t.Partitions)})
+		cmd.Owned = append(cmd.Owned, protocol.OwnedTopic{Topic: topicOf(c.cluster, t.TopicID), Partitions: partitions(t.Partitions)})
 	}
 	r := c.apply(cmd)
 	a.ErrorCode, a.ErrorMessage = int16(r.Code), orNull(c.whyNoMember(q, r.Code))
@@ -44,7 +44,7 @@ func consumerGroupHeartbeat(c *call, q *kmsg.ConsumerGroupHeartbeatRequest, a *k
 		for i := range body.Assignment {
 			t := &body.Assignment[i]
 			a.Assignment.Topics = append(a.Assignment.Topics, kmsg.ConsumerGroupHeartbeatResponseAssignmentTopic{
-				TopicID: topicUUID(c.room, t.Topic), Partitions: numbers(t.Partitions)})
+				TopicID: topicUUID(c.cluster, t.Topic), Partitions: numbers(t.Partitions)})
 		}
 	}
 }

@@ -54,7 +54,7 @@ func (c *call) assignment(e *engine.Engine, owned []protocol.OwnedTopic) (a kmsg
 	for i := range owned {
 		t := &owned[i]
 		a.TopicPartitions = append(a.TopicPartitions, kmsg.AssignmentTopicPartition{
-			TopicID: topicUUID(c.room, t.Topic), Topic: e.TopicName(t.Topic), Partitions: numbers(t.Partitions)})
+			TopicID: topicUUID(c.cluster, t.Topic), Topic: e.TopicName(t.Topic), Partitions: numbers(t.Partitions)})
 	}
 	return a
 }

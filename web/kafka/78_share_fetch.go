@@ -31,7 +31,7 @@ func shareFetch(c *call, q *kmsg.ShareFetchRequest, a *kmsg.ShareFetchResponse) 
 		MinBytes: q.MinBytes, MaxBytes: min(q.MaxBytes, shareFetchMost), MaxRecords: q.MaxRecords, BatchSize: q.BatchSize, Strict: q.ShareAcquireMode == recordLimit, Parts: parts.parts}
 	for i := range q.ForgottenTopicsData {
 		t := &q.ForgottenTopicsData[i]
-		cmd.Forget = append(cmd.Forget, protocol.OwnedTopic{Topic: topicOf(c.room, t.TopicID), Partitions: partitions(t.Partitions)})
+		cmd.Forget = append(cmd.Forget, protocol.OwnedTopic{Topic: topicOf(c.cluster, t.TopicID), Partitions: partitions(t.Partitions)})
 	}
 	r := c.apply(cmd)
 	a.ErrorCode, a.ErrorMessage = int16(r.Code), orNull(r.Reason)
@@ -39,11 +39,14 @@ func shareFetch(c *call, q *kmsg.ShareFetchRequest, a *kmsg.ShareFetchResponse) 
 	if !ok {
 		return
 	}
-	a.AcquisitionLockTimeoutMillis = body.LockTimeoutMs
+	a.AcquisitionLockTimeoutMillis, a.Topics = body.LockTimeoutMs, c.foreignShares(q)
 	hints := leaderHints{c: c}
 	for i := range body.Parts {
 		p := &body.Parts[i]
-		id := topicUUID(c.room, p.Topic)
+		if p.Topic == 0 {
+			continue // foreignShares answers for it
+		}
+		id := topicUUID(c.cluster, p.Topic)
 		if n := len(a.Topics); n == 0 || a.Topics[n-1].TopicID != id {
 			a.Topics = append(a.Topics, kmsg.ShareFetchResponseTopic{TopicID: id})
 		}
@@ -63,4 +66,25 @@ func shareFetch(c *call, q *kmsg.ShareFetchRequest, a *kmsg.ShareFetchResponse) 
 		t.Partitions = append(t.Partitions, out)
 	}
 	a.NodeEndpoints = hints.endpoints()
+}
+
+// foreignShares answers UNKNOWN_TOPIC_ID for the topic ids of another cluster, which have no number in the engine.
+// Java's share consumer keeps asking for such an id until a response names it.
+func (c *call) foreignShares(q *kmsg.ShareFetchRequest) (topics []kmsg.ShareFetchResponseTopic) {
+	for _, t := range q.Topics {
+		if topicOf(c.cluster, t.TopicID) != 0 {
+			continue
+		}
+		answer := kmsg.ShareFetchResponseTopic{TopicID: t.TopicID}
+		for _, p := range t.Partitions {
+			out := kmsg.NewShareFetchResponseTopicPartition()
+			out.Partition, out.ErrorCode, out.Records = p.Partition, int16(protocol.UnknownTopicID), []byte{}
+			if len(p.AcknowledgementBatches) > 0 {
+				out.AcknowledgeErrorCode = out.ErrorCode
+			}
+			answer.Partitions = append(answer.Partitions, out)
+		}
+		topics = append(topics, answer)
+	}
+	return topics
 }

@@ -30,6 +30,7 @@ type conn struct {
 	login  *time.Timer  // ends it if it takes too long to say who it is
 
 	room    string
+	cluster string // host.Host.Cluster
 	host    *host.Host
 	session room.Session
 
@@ -131,7 +132,7 @@ func (c *conn) enter(code string) error {
 	if c.host != nil {
 		c.host.Part(c.session)
 	}
-	c.host, c.session, c.room, c.told = h, session, h.Code(), told{}
+	c.host, c.session, c.room, c.cluster, c.told = h, session, h.Code(), h.Cluster(), told{}
 	return nil
 }
 

@@ -199,7 +199,7 @@ func TestFranzAdmin(t *testing.T) {
 	if got, err := admin.DeleteGroups(ctx, "idle"); err != nil || got["idle"].Err != nil {
 		t.Errorf("deleted groups: %v, %+v", err, got)
 	}
-	if meta, err := admin.BrokerMetadata(ctx); err != nil || len(meta.Brokers) != 1 || meta.Brokers[0].NodeID != 101 || meta.Cluster != "partita-main" {
+	if meta, err := admin.BrokerMetadata(ctx); err != nil || len(meta.Brokers) != 1 || meta.Brokers[0].NodeID != 101 || meta.Cluster != "partita-"+p.main().Cluster() {
 		t.Errorf("brokers: %v, %+v", err, meta)
 	}
 }

@@ -19,8 +19,9 @@ import (
 
 // filler fills requests with values that mean something in one place or another.
 type filler struct {
-	data []byte
-	at   int
+	data    []byte
+	at      int
+	cluster string // the name from which topic ids are made
 }
 
 func (f *filler) next() int {
@@ -66,7 +67,7 @@ func (f *filler) fill(v reflect.Value, depth int) {
 		}
 	case reflect.Array:
 		if n := f.next(); n%2 == 0 && v.Type().Elem().Kind() == reflect.Uint8 { // a topic's id
-			reflect.Copy(v, reflect.ValueOf(topicUUID(host.MainCode, protocol.TopicID(n%8))))
+			reflect.Copy(v, reflect.ValueOf(topicUUID(f.cluster, protocol.TopicID(n%8))))
 		}
 	case reflect.String:
 		v.SetString(fillWords[f.next()%len(fillWords)])
@@ -153,8 +154,9 @@ func (w *witness) look() error {
 
 // absurdity sends requests on two connections at once while the witness looks on.
 func absurdity(t *testing.T, s *Server, rooms *host.Rooms, w *witness, data []byte) {
-	first := &filler{data: data[:len(data)/2]}
-	second := &filler{data: data[len(data)/2:]}
+	main, _ := rooms.Find(host.MainCode)
+	first := &filler{data: data[:len(data)/2], cluster: main.Cluster()}
+	second := &filler{data: data[len(data)/2:], cluster: main.Cluster()}
 	var both sync.WaitGroup
 	for _, f := range []*filler{first, second} {
 		both.Go(func() { chat(t, s, f.requests()) })

@@ -10,14 +10,13 @@ import (
 
 	"partita/engine/protocol"
 	"partita/engine/sim"
-	"partita/web/host"
 )
 
 // id is a topic's id on the wire.
 func (p *place) id(topic string) (id [16]byte) {
 	p.main().Look(func(w *sim.World) {
 		view, _ := w.Engine().Topic(topic)
-		id = topicUUID(host.MainCode, view.ID)
+		id = topicUUID(p.main().Cluster(), view.ID)
 	})
 	return id
 }

@@ -18,7 +18,7 @@ type shareParts struct {
 }
 
 func (s *shareParts) add(topic [16]byte, partition int32, acks []protocol.ShareAck) {
-	s.parts = append(s.parts, protocol.SharePart{Topic: topicOf(s.c.room, topic), Partition: protocol.Partition(partition), Acks: acks})
+	s.parts = append(s.parts, protocol.SharePart{Topic: topicOf(s.c.cluster, topic), Partition: protocol.Partition(partition), Acks: acks})
 }
 
 // recordLimit is the ShareAcquireMode that never takes more than the most records.
@@ -91,7 +91,7 @@ func (c *call) shareAssignment(e *engine.Engine, owned []protocol.OwnedTopic) (a
 	for i := range owned {
 		t := &owned[i]
 		a.TopicPartitions = append(a.TopicPartitions, kmsg.ShareGroupDescribeResponseGroupMemberAssignmentTopicPartition{
-			TopicID: topicUUID(c.room, t.Topic), Topic: e.TopicName(t.Topic), Partitions: numbers(t.Partitions)})
+			TopicID: topicUUID(c.cluster, t.Topic), Topic: e.TopicName(t.Topic), Partitions: numbers(t.Partitions)})
 	}
 	return a
 }

@@ -8,12 +8,14 @@ import (
 )
 
 // topicUUID is a topic's id on the wire.
-func topicUUID(room string, id protocol.TopicID) [16]byte { return protocol.TopicUUIDIn(room, id) }
+func topicUUID(cluster string, id protocol.TopicID) [16]byte {
+	return protocol.TopicUUIDIn(cluster, id)
+}
 
-// topicOf is the opposite; 0 for an id that is of no topic of the room.
-func topicOf(room string, uuid [16]byte) protocol.TopicID {
+// topicOf is the opposite; 0 for an id that is of no topic of the cluster.
+func topicOf(cluster string, uuid [16]byte) protocol.TopicID {
 	id := protocol.TopicID(binary.BigEndian.Uint32(uuid[12:]))
-	if uuid != topicUUID(room, id) {
+	if uuid != topicUUID(cluster, id) {
 		return 0
 	}
 	return id
@@ -30,7 +32,7 @@ func (c *call) named(byID bool, count int, topic func(i int) (name string, id [1
 		c.look(func(e *engine.Engine) {
 			for i := range names {
 				_, id := topic(i)
-				names[i] = e.TopicName(topicOf(c.room, id))
+				names[i] = e.TopicName(topicOf(c.cluster, id))
 			}
 		})
 	}
@@ -38,4 +40,4 @@ func (c *call) named(byID bool, count int, topic func(i int) (name string, id [1
 }
 
 // clusterID is the cluster's name on the wire.
-func clusterID(room string) string { return "partita-" + room }
+func clusterID(cluster string) string { return "partita-" + cluster }

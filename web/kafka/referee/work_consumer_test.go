@@ -15,6 +15,7 @@ func init() {
 	}
 	on("interval", assignmentInterval)
 	on("revoked", revokedTwice)
+	on("instance", staticChangesProtocol)
 	on("badshare", badShare)
 	on("firstshares", firstShares)
 }
@@ -298,6 +299,25 @@ func revokedTwice(p *play) {
 	p.assigned("m2 gets something", p.having("m2", 3, id))
 	p.assigned("m3 gets something", p.having("m3", 4, id))
 	p.epochs("epochs", "revoked")
+}
+
+// staticChangesProtocol lets a static member of a classic group come back with the protocol of KIP-848.
+func staticChangesProtocol(p *play) {
+	p.topic("instance", 2)
+	p.topicID("instance")
+	p.scout("instance")
+	instance := "i1"
+	member, generation := p.enter("classic", p.act, instance, "range")
+	given := kmsg.ConsumerMemberAssignment{Topics: []kmsg.ConsumerMemberAssignmentTopic{{Topic: "instance", Partitions: []int32{0, 1}}}}
+	p.do("classic, sync", &kmsg.SyncGroupRequest{Group: p.act, Generation: generation, MemberID: member, InstanceID: &instance,
+		GroupAssignment: []kmsg.SyncGroupRequestGroupAssignment{{MemberID: member, MemberAssignment: given.AppendTo(nil)}}})
+	for _, m := range []string{"m1", "m2"} { // m1 replaces the classic member, and m2 is refused.
+		q := p.entering(m, "instance")
+		q.InstanceID = &instance
+		if a, err := p.request(anyVersion, q); err == nil {
+			p.see(m+" joins", a.(*kmsg.ConsumerGroupHeartbeatResponse).ErrorCode)
+		}
+	}
 }
 
 // firstShares lets members of a share group come to partitions that are new to it: they get them in the

@@ -1,0 +1,232 @@
+package room_test
+
+import (
+	"slices"
+	"strconv"
+	"strings"
+	"testing"
+
+	"partita/engine/protocol"
+	"partita/engine/room"
+)
+
+// restart replaces the room with a new live room of three brokers, as "class restart" or a new server does.
+// Every seat loses its connection and opens another.
+func (h *hall) restart() {
+	h.t.Helper()
+	config := room.Config{Code: "main", Seed: 1, Start: h.now, Broker: []protocol.ConfigEntry{
+		{Name: "group.initial.rebalance.delay.ms", Value: "0"},
+		{Name: "offsets.topic.num.partitions", Value: "1"}, {Name: "share.coordinator.state.topic.num.partitions", Value: "1"}}}
+	config.Cluster.Brokers = 3
+	var err error
+	if h.r, err = room.NewLive(config); err != nil {
+		h.t.Fatal(err)
+	}
+	for _, c := range h.seats {
+		c.seat.Order(h.now, "offline")
+		for c.seat.Output() != nil { // these packets were for the old room
+		}
+		c.session = h.r.Open(room.Visitor{})
+		c.seat.Order(h.now, "online")
+	}
+}
+
+// must runs lines as a presenter.
+func (h *hall) must(lines ...string) {
+	h.t.Helper()
+	for _, line := range lines {
+		if wrong := h.says(teacher, line); wrong != "" {
+			h.t.Fatalf("%s: %s", line, wrong)
+		}
+	}
+}
+
+// fill sends count records with one key to each of the six partitions.
+func (h *hall) fill(key string, count int) {
+	h.t.Helper()
+	for i := range 6 * count {
+		h.must("send orders v key=" + key + " partition=" + strconv.Itoa(i%6))
+	}
+}
+
+// wantRead waits until the group has a member for each seat, and the seats have processed count records with a key
+// of each partition.
+func (h *hall) wantRead(key string, count int) {
+	h.t.Helper()
+	read, members := map[string]bool{}, 0
+	for range 60 {
+		h.run(250)
+		for _, c := range h.seats {
+			for _, row := range strings.Split(string(c.seat.AppendHistory(nil)), "\n") {
+				if cells := strings.Split(row, ","); cells[len(cells)-1] == key {
+					read[cells[2]+"@"+cells[3]] = true
+				}
+			}
+		}
+		g, _ := h.r.World().Engine().Group(h.group())
+		if members = g.MemberCount; len(read) == 6*count && members == len(h.seats) {
+			break
+		}
+	}
+	if len(read) != 6*count || members != len(h.seats) {
+		h.t.Fatalf("%s: %d of %d records were read, and the group has %d members", key, len(read), 6*count, members)
+	}
+	for _, c := range h.seats {
+		if c.reads("The consumer stopped") {
+			h.t.Fatalf("%s: a consumer has stopped", key)
+		}
+	}
+}
+
+// group is the name of the seats' group.
+func (h *hall) group() string {
+	if _, ok := h.r.World().Engine().Group("sharers"); ok {
+		return "sharers"
+	}
+	return "tabs"
+}
+
+// TestSeatsJoinAgain: seats read every record after restarts and changes of the protocol, in every order. The new
+// cluster has more records than the old one, so an old position would skip some. Its leader epochs are lower.
+func TestSeatsJoinAgain(t *testing.T) {
+	steps := []string{"restart", "consumer", "classic"}
+	for order := range 27 {
+		plan := []string{steps[order/9], steps[order/3%3], steps[order%3], "restart"}
+		t.Run(strings.Join(plan, ","), func(t *testing.T) { playRestarts(t, "", plan) })
+	}
+	for name, settings := range map[string]string{
+		"static":      "group.instance.id=#",
+		"cooperative": "partition.assignment.strategy=cooperative-sticky",
+		"share":       "group.id=sharers\nshare=true",
+	} {
+		t.Run(name, func(t *testing.T) {
+			playRestarts(t, settings, []string{"restart", "consumer", "restart", "classic", "consumer", "restart"})
+		})
+	}
+}
+
+func playRestarts(t *testing.T, settings string, plan []string) {
+	h := &hall{t: t, now: 1_000_000}
+	begin := func() {
+		h.restart()
+		h.must("kafka-configs --alter --entity-type groups --entity-name sharers --add-config share.auto.offset.reset=earliest")
+	}
+	begin()
+	for _, name := range []string{"a", "b"} {
+		h.takeSeat("heartbeat.interval.ms=300\nname=" + name + "\n" + strings.ReplaceAll(settings, "#", name))
+	}
+	h.must("broker stop 102") // raises leader epochs
+	h.run(1000)
+	h.fill("first", 1)
+	h.wantRead("first", 1)
+	for i, step := range plan {
+		if step == "restart" {
+			begin()
+		} else {
+			h.must("seat protocol " + step)
+		}
+		key := step + strconv.Itoa(i)
+		h.fill(key, 2+i)
+		h.wantRead(key, 2+i)
+	}
+}
+
+// TestFrozenSeatFollowsTheProtocol: the protocol changes while a seat is frozen, and its member is removed.
+func TestFrozenSeatFollowsTheProtocol(t *testing.T) {
+	h := &hall{t: t, now: 1_000_000}
+	h.restart()
+	h.sits(teacher, "a", "Ann")
+	h.sits(teacher, "b", "Tom")
+	h.must("seat protocol consumer")
+	h.run(3000)
+	h.must("member freeze tabs Tom", "seat protocol classic")
+	h.run(15_000)
+	h.must("member thaw tabs Tom")
+	h.fill("thawed", 1)
+	h.wantRead("thawed", 1)
+	if g, _ := h.r.World().Engine().Group("tabs"); g.Kind != protocol.GroupClassic {
+		t.Error("the thawed seat has made the group a consumer group again")
+	}
+}
+
+// TestSeatOutlivesItsGroup: a tab sleeps until its member is removed and its group is deleted.
+func TestSeatOutlivesItsGroup(t *testing.T) {
+	h := &hall{t: t, now: 1_000_000}
+	h.restart()
+	c := h.takeSeat("group.protocol=consumer")
+	h.run(3000)
+	c.frozen = true
+	h.run(12_000)
+	h.must("kafka-consumer-groups --delete --group tabs")
+	c.frozen = false
+	h.fill("awake", 1)
+	h.wantRead("awake", 1)
+}
+
+// TestNewConsumerGetsNoOldReplies: the room still holds a fetch and a join of the consumer that crashed.
+func TestNewConsumerGetsNoOldReplies(t *testing.T) {
+	h := newHall(t)
+	c := h.takeSeat("")
+	var tokens []string
+	for range 2 {
+		h.run(100)
+		c.seat.Order(h.now, "crash")
+		c.seat.Order(h.now, "restart")
+		for packet := c.seat.Output(); packet != nil; packet = c.seat.Output() {
+			if packet[0] != room.ToCommand {
+				continue
+			}
+			if token := string(packet[1:9]); slices.Contains(tokens, token) {
+				t.Fatalf("two consumers use the token %q", token)
+			} else {
+				tokens = append(tokens, token)
+			}
+		}
+	}
+}
+
+// TestStoppedSeatSaysSoAndStartsAgain: a fatal error ends the consumer, but not the seat.
+func TestStoppedSeatSaysSoAndStartsAgain(t *testing.T) {
+	h := newHall(t)
+	h.must("kafka-consumer-groups --reset-offsets --group tabs --topic orders --to-earliest --execute", "kafka-consumer-groups --delete --group tabs")
+	c := h.takeSeat("auto.offset.reset=none")
+	h.run(2000)
+	if !c.reads("An error stopped your consumer: OFFSET_OUT_OF_RANGE.") || c.reads("Joining the group") {
+		t.Errorf("the page does not say that the consumer has stopped: %q", c.page)
+	}
+	h.must("kafka-consumer-groups --reset-offsets --group tabs --topic orders --to-earliest --execute")
+	c.seat.Order(h.now, "restart")
+	h.run(2000)
+	h.wantOwned(6)
+}
+
+// TestEachLiveRoomIsANewCluster: no id that a client holds means something else in the next room.
+func TestEachLiveRoomIsANewCluster(t *testing.T) {
+	ids := func(start protocol.Time) (all []string) {
+		h := &hall{t: t, now: start}
+		h.restart()
+		h.takeSeat("name=a")
+		h.must("producer add p1 topic=orders rate=1/s")
+		h.run(3000)
+		topicID := func() string {
+			_, id, _ := strings.Cut(h.r.Script(h.now, "kafka-topics --describe --topic orders")[0].Output, "TopicId: ")
+			return id[:22]
+		}
+		g, _ := h.r.World().Engine().Group("tabs")
+		all = append(all, topicID(), h.r.World().Engine().Members(g.ID, nil)[0].Name)
+		h.r.OnWire = func(r *protocol.Reply) {
+			all = append(all, strconv.FormatInt(r.Body.(*protocol.InitProducerIDReply).ProducerID, 10))
+		}
+		h.r.Submit(h.now, 0, h.r.OpenWire(), 1, &protocol.InitProducerID{ProducerID: -1, Epoch: -1})
+		h.must("topic delete orders", "topic create orders partitions=6")
+		h.run(1000)
+		return append(all, topicID())
+	}
+	first, same, next := ids(1_000_000), ids(1_000_000), ids(1_000_001)
+	if !slices.Equal(first, same) {
+		t.Errorf("the same seed and start give other ids: %v, %v", first, same)
+	}
+	if all := slices.Sorted(slices.Values(slices.Concat(first, next))); len(slices.Compact(all)) != 8 {
+		t.Errorf("some ids are used twice: %v, %v", first, next)
+	}
+}

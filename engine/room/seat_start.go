@@ -1,0 +1,61 @@
+package room
+
+import (
+	"partita/engine/client"
+	"partita/engine/protocol"
+	"partita/engine/sim"
+)
+
+// A seat outlives its consumers. It starts a new consumer when its person asks for one, when a presenter
+// changes the protocol, and when the room has begun again.
+
+// orderCluster tells a tab the name of the room's cluster (Room.Cluster), on each new connection.
+const orderCluster = "cluster"
+
+// The tokens of a consumer's requests carry the number of that consumer in these bits. The room may still answer
+// an earlier consumer, and every consumer counts its tokens from 1.
+const (
+	startShift                = 52
+	startBits  protocol.Token = (1<<11 - 1) << startShift
+)
+
+// start replaces the seat's consumer with a new one.
+func (s *Seat) start() {
+	s.consumer = client.NewConsumer(s.config)
+	s.starts = (s.starts + 1<<startShift) & startBits
+	s.tapes, s.waiting = s.tapes[:0], s.waiting[:0]
+	s.crashed, s.polling, s.evicted, s.outdated = false, true, "", false
+}
+
+// restart starts a consumer, unless one runs.
+func (s *Seat) restart(now protocol.Time) {
+	if s.consumer != nil && !s.consumer.Ended() {
+		return
+	}
+	s.start()
+	s.note(now, sim.TonePlain, sim.Phrase("A new consumer starts in this tab and asks to join ", s.config.GroupID, "."))
+}
+
+// meet takes the name of the room's cluster. The consumer's positions, leader epochs, topic ids and member id
+// mean nothing in another cluster, so the consumer is replaced then.
+func (s *Seat) meet(now protocol.Time, cluster string) {
+	if s.cluster != "" && s.cluster != cluster && s.consumer != nil {
+		s.outdated = true
+		s.note(now, sim.ToneWarn, sim.Words+"The room has begun again with a new cluster. A new consumer starts in this tab.")
+	}
+	s.cluster = cluster
+}
+
+// renew replaces a consumer that is outdated. A frozen consumer is replaced when it is thawed, and a consumer
+// that is leaving the group is not replaced.
+func (s *Seat) renew() {
+	if !s.outdated || s.consumer == nil || s.pause.by != "" || !s.online {
+		return
+	}
+	if s.look(); s.view.State == client.Closing {
+		return
+	}
+	s.start()
+	s.out.bytes = append(s.out.bytes, ToBye) // The old consumer's member leaves, even if it is still joining.
+	s.out.end()
+}
