@@ -92,7 +92,7 @@
 // their leaders, is copied with their snapshots, weighed with their memory and compared with their
 // logs by Check. An interface between the two would be as long as a file of either, and nobody could
 // read a join without it. What needs no cluster has packages of its own: protocol, assign, setting,
-// message, pattern, batch, commitlog. Within this one the files' first words are the parts: group,
+// message, pattern, batch, commitlog, size. Within this one the files' first words are the parts: group,
 // offsets, share, txn, replica.
 //
 // # What is simpler than in Kafka

@@ -1,6 +1,9 @@
 package engine
 
-import "partita/engine/protocol"
+import (
+	"partita/engine/protocol"
+	"partita/engine/size"
+)
 
 // access is who the sessions are, what they may do (ACLs), and how much (quotas).
 type access struct {
@@ -24,7 +27,7 @@ func (a *access) unshare() {
 
 func (a *access) holds() (bytes int64) {
 	for _, p := range a.callers {
-		bytes += heldEntry + int64(8*len(p.muted)+len(p.principal)+len(p.host)+len(p.clientID)+len(p.identity))
+		bytes += size.Entry + size.List(p.muted[:]) + int64(len(p.principal)+len(p.host)+len(p.clientID)+len(p.identity))
 		for i := range p.held {
 			bytes += sizeOf(p.held[i].cmd)
 		}

@@ -1,6 +1,9 @@
 package engine
 
-import "partita/engine/protocol"
+import (
+	"partita/engine/protocol"
+	"partita/engine/size"
+)
 
 // cluster is the brokers, the links between them, and the controller with its metadata log:
 // who lives, who leads, who is in sync. Each broker knows that log as far as it has heard
@@ -46,16 +49,16 @@ func (c *cluster) unshare() {
 // heldEmpty is about what a partition without records takes, in bytes.
 func (c *cluster) heldEmpty() int64 {
 	if len(c.brokers) == 1 {
-		return heldPartition
+		return size.Partition
 	}
-	return heldPartition + heldReplica*int64(len(c.brokers))
+	return size.Partition + size.Replica*int64(len(c.brokers))
 }
 
 func (c *cluster) holds() int64 {
-	bytes := 24 * int64(len(c.metadata))
+	bytes := size.List(c.metadata)
 	for i := range c.brokers {
 		b := &c.brokers[i]
-		bytes += heldTimer*int64(len(b.late)) + heldEntry*int64(len(b.unsaid))
+		bytes += size.List(b.late) + size.Entry*int64(len(b.unsaid))
 		for j := range b.queued {
 			bytes += sizeOf(b.queued[j].cmd)
 		}

@@ -4,6 +4,7 @@ import (
 	"maps"
 
 	"partita/engine/protocol"
+	"partita/engine/size"
 )
 
 // groups is the groups of all kinds with their members and committed offsets: what their
@@ -41,12 +42,12 @@ func (g *groups) holdsAt(id int) int64 {
 }
 
 func (g *groups) holds() int64 {
-	bytes := 24*int64(len(g.byID)) + g.tally.sum(len(g.byID), g.holdsAt)
+	bytes := size.List(g.byID) + size.List(g.names.list) + g.tally.sum(len(g.byID), g.holdsAt)
 	for i := range g.names.list {
-		bytes += 40 + int64(len(g.names.list[i].name))
+		bytes += int64(len(g.names.list[i].name))
 	}
 	for _, s := range g.settings {
-		bytes += heldEntry + int64(len(s.name)+len(s.Letters()))
+		bytes += size.Of[groupSettings]() + int64(len(s.name)+len(s.Letters()))
 	}
 	return bytes
 }

@@ -1,6 +1,9 @@
 package engine
 
-import "partita/engine/protocol"
+import (
+	"partita/engine/protocol"
+	"partita/engine/size"
+)
 
 // shares is the share sessions of share groups, their fetches that wait for records, and the
 // replies that wait until what they say is stored in ShareStateTopic, and dead letters under way. The groups are among
@@ -29,15 +32,15 @@ func (s *shares) unshare() {
 
 func (s *shares) holds() (bytes int64) {
 	for _, one := range s.sessions {
-		bytes += heldEntry + 8*int64(len(one.parts))
+		bytes += size.Entry + size.List(one.parts)
 	}
-	bytes += 2 * heldEntry * int64(len(s.letters))
+	bytes += 2 * size.Entry * int64(len(s.letters))
 	for i := range s.delayed {
 		f := &s.delayed[i]
-		bytes += heldEntry + heldEntry*int64(len(f.answers)) + 24*int64(len(f.writes)) + 8*int64(len(f.parts))
+		bytes += size.Entry + size.Entry*int64(len(f.answers)) + size.List(f.writes) + size.List(f.parts)
 	}
 	for i := range s.replies {
-		bytes += 2*heldEntry + 24*int64(len(s.replies[i].writes))
+		bytes += 2*size.Entry + size.List(s.replies[i].writes)
 	}
 	return bytes
 }

@@ -5,6 +5,7 @@ import (
 	"maps"
 
 	"partita/engine/protocol"
+	"partita/engine/size"
 )
 
 // topics is the topics with their partitions, which hold the logs, the replicas and what
@@ -34,12 +35,12 @@ func (t *topics) unshare() {
 }
 
 func (t *topics) holds() int64 {
-	bytes := 8 * int64(len(t.byID))
+	bytes := size.List(t.byID)
 	for _, one := range t.byID {
 		if one == nil {
 			continue
 		}
-		bytes += heldTopic + 2*int64(len(one.name))
+		bytes += size.Topic + 2*int64(len(one.name))
 		for _, p := range one.partitions {
 			bytes += p.holds()
 		}

@@ -4,6 +4,7 @@ import (
 	"maps"
 
 	"partita/engine/protocol"
+	"partita/engine/size"
 )
 
 // txns is what the transaction coordinators know, and have written to TransactionsTopic, and
@@ -40,13 +41,13 @@ func (t *txns) unshare() {
 // transaction needs while it ends is counted with its partitions.
 func (t *txns) holdsAt(id int) int64 {
 	if x := t.byID[id]; x != nil {
-		return heldTxn + int64(len(x.name)) + 3*24*int64(len(x.partitions))
+		return size.Txn + int64(len(x.name)) + 3*size.List(x.partitions)
 	}
 	return 0
 }
 
 func (t *txns) holds() int64 {
-	bytes := 24*int64(len(t.byID)) + t.tally.sum(len(t.byID), t.holdsAt)
+	bytes := size.List(t.byID) + t.tally.sum(len(t.byID), t.holdsAt)
 	for i := range t.delayed {
 		bytes += sizeOf(t.delayed[i].cmd)
 	}

@@ -85,12 +85,12 @@ type acquisition struct {
 func (e *Engine) acquire(g *group, sp *sharePartition, m protocol.MemberID, read *protocol.FetchedPart, limits shareLimits) ([]byte, []protocol.Acquired) {
 	a := acquisition{sp: sp, p: e.partitionAt(sp.at.topic(), sp.at.partition()), limits: limits, walk: batchWalk{rest: read.Records}, aborts: len(read.Aborted) > 0,
 		lock: shareRecord{state: ShareAcquired, member: m, due: e.lockEnd(g)}, locks: e.shareLocks(g), most: int16(e.groupSetting(g.name, setting.GroupShareDeliveries))}
-	from, had := sp.next(), len(sp.records)+len(sp.batches)
+	from, had := sp.next(), sp.holds()
 	if room := int32(a.locks - len(sp.records)); room > 0 {
 		a.limits.maxRecords = min(limits.maxRecords, room)
 	}
 	to := a.run(from)
-	e.memory.since += heldShared * int64(len(sp.records)+len(sp.batches)-had)
+	e.memory.since += sp.holds() - had
 	for _, run := range a.list {
 		e.emitShare(protocol.KindShareAcquired, g, sp, m, run.First, run.Last+1, int64(run.Deliveries))
 	}

@@ -1,6 +1,9 @@
 package engine
 
-import "partita/engine/protocol"
+import (
+	"partita/engine/protocol"
+	"partita/engine/size"
+)
 
 // Snapshot is the whole state of an Engine at one instant. It does not change, and any
 // number of engines can be restored from it.
@@ -33,23 +36,18 @@ func (e *Engine) copy() *Engine {
 	return &c
 }
 
-// Rough sizes in bytes, of what a state has many of.
-const (
-	partitionBytes = 200
-	segmentBytes   = 8
-	timerBytes     = 48
-	memberBytes    = 300
-)
-
-// Size is about what the snapshot takes by itself, in bytes, without the logs that it
-// shares.
+// Size is about what the snapshot takes by itself, in bytes. That is what Weigh counts, without the
+// parts that never change and are therefore shared: records, rules, quotas, settings and assignments.
 func (s *Snapshot) Size() int64 {
-	e := s.state
-	n := int64(len(e.timers.heap))*timerBytes + 500
-	e.eachPartition(func(p *partition) { n += partitionBytes + segmentBytes*int64(p.Pieces()) })
+	e := *s.state
+	n := size.Of[Engine]() + size.List(e.access.acls) + size.List(e.access.quotas) + size.List(e.groups.settings)
+	e.access.acls, e.access.quotas, e.groups.settings = nil, nil, nil
+	e.groups.tally, e.txns.tally = tally{}, tally{} // counting writes to them, and a snapshot does not change
+	n += e.holds()
+	e.eachPartition(func(p *partition) { n += p.CopyHolds() - p.Log.Holds() })
 	for _, g := range e.groups.byID {
-		if g != nil {
-			n += memberBytes * int64(len(g.members)+len(g.offsets)+1)
+		for i := 0; g != nil && i < len(g.members); i++ {
+			n -= size.Owned * g.members[i].partitionCount()
 		}
 	}
 	return n

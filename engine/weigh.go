@@ -1,6 +1,9 @@
 package engine
 
-import "partita/engine/protocol"
+import (
+	"partita/engine/protocol"
+	"partita/engine/size"
+)
 
 // What the cluster takes of memory, and may take. Its owner counts it now and then (Weigh). In
 // between, what commands may bring is added to the last count before they are applied (take), so
@@ -58,6 +61,6 @@ func (e *Engine) waits(cmd protocol.Command) (lacks bool) {
 
 // holds counts everything.
 func (e *Engine) holds() int64 {
-	return int64(len(e.timers.heap))*heldTimer + e.settings.Holds() +
+	return size.List(e.timers.heap) + e.settings.Holds() +
 		e.cluster.holds() + e.topics.holds() + e.fetches.holds() + e.groups.holds() + e.txns.holds() + e.shares.holds() + e.access.holds()
 }

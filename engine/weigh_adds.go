@@ -3,6 +3,7 @@ package engine
 import (
 	"partita/engine/protocol"
 	"partita/engine/setting"
+	"partita/engine/size"
 )
 
 // refusedFull answers a command that needs more memory than there is.
@@ -54,12 +55,12 @@ func (e *Engine) adds(cmd protocol.Command) (bytes int64, fresh bool) {
 		if c.Epoch < 0 || c.Epoch > 0 && !c.Subscribed && !c.Matching {
 			return 0, false
 		}
-		return e.addsMember(c.Group, c.Member, c.Instance, textsHold(c.Topics)+int64(len(c.Regex)), int64(len(c.ClientID)+len(c.Host)+len(c.Rack)))
+		return e.addsMember(c.Group, c.Member, c.Instance, size.Texts(c.Topics)+int64(len(c.Regex)), int64(len(c.ClientID)+len(c.Host)+len(c.Rack)))
 	case *protocol.ShareGroupHeartbeat:
 		if c.Epoch < 0 || c.Epoch > 0 && c.Topics == nil {
 			return 0, false
 		}
-		return e.addsMember(c.Group, c.Member, "", textsHold(c.Topics), int64(len(c.ClientID)+len(c.Host)+len(c.Rack)))
+		return e.addsMember(c.Group, c.Member, "", size.Texts(c.Topics), int64(len(c.ClientID)+len(c.Host)+len(c.Rack)))
 	case *protocol.SyncGroup:
 		return e.addsAssignments(c)
 	case *protocol.ShareFetch:
@@ -70,7 +71,7 @@ func (e *Engine) adds(cmd protocol.Command) (bytes int64, fresh bool) {
 		if c.TransactionalID == "" {
 			return 0, false
 		}
-		return heldTxn + 4*int64(len(c.TransactionalID)), e.txnNamed(c.TransactionalID) == nil
+		return size.Txn + 4*int64(len(c.TransactionalID)), e.txnNamed(c.TransactionalID) == nil
 	case *protocol.AddPartitionsToTxn:
 		if c.VerifyOnly {
 			return 0, false
@@ -79,7 +80,7 @@ func (e *Engine) adds(cmd protocol.Command) (bytes int64, fresh bool) {
 	case *protocol.AddOffsetsToTxn:
 		return sizeOf(c), true
 	case *protocol.Authenticate:
-		return sizeOf(c) + 8*int64(len(caller{}.muted)), outgrows(sizeOf(c), 0)
+		return sizeOf(c) + size.Of[caller](), outgrows(sizeOf(c), 0)
 	}
 	return e.addsSettings(cmd)
 }
@@ -92,7 +93,7 @@ func (e *Engine) addsSettings(cmd protocol.Command) (bytes int64, fresh bool) {
 		if c.Partitions == -1 && c.Replicas == nil {
 			n = e.settings.Value[setting.NumPartitions]
 		}
-		return heldTopic + 2*int64(len(c.Name)) + n*e.cluster.heldEmpty(), true
+		return size.Topic + 2*int64(len(c.Name)) + n*e.cluster.heldEmpty(), true
 	case *protocol.CreatePartitions:
 		if t := e.topicNamed(c.Name); t != nil {
 			bytes = max(0, int64(c.Count)-int64(len(t.partitions))) * e.cluster.heldEmpty()
@@ -108,12 +109,12 @@ func (e *Engine) addsSettings(cmd protocol.Command) (bytes int64, fresh bool) {
 		}
 		return bytes, true
 	case *protocol.AlterShareOffsets:
-		return heldGroup + int64(len(c.Offsets))*(heldShare+int64(len(c.Group))), true
+		return size.Group + int64(len(c.Offsets))*(size.Share+int64(len(c.Group))), true
 	case *protocol.AlterGroupConfig:
 		for i := range c.Entries {
 			bytes += int64(len(c.Entries[i].Value)) // a topic's name, of which there may be much
 		}
-		return heldEntry + int64(len(c.Group)) + bytes, e.settingsOf(c.Group) == nil || outgrows(bytes, 0)
+		return size.Of[groupSettings]() + int64(len(c.Group)) + bytes, e.settingsOf(c.Group) == nil || outgrows(bytes, 0)
 	case *protocol.AlterBrokerConfig:
 		return sizeOf(c), outgrows(sizeOf(c), 0)
 	}
@@ -127,14 +128,14 @@ func (e *Engine) addsSettings(cmd protocol.Command) (bytes int64, fresh bool) {
 func (e *Engine) addsMember(group, name, instance string, wants, names int64) (bytes int64, fresh bool) {
 	g := e.groupNamed(group)
 	if g == nil {
-		return heldGroup + heldMember + 4*int64(len(group)) + 2*int64(len(instance)) + 2*(wants+names), true
+		return size.Group + size.Member + 4*int64(len(group)) + 2*int64(len(instance)) + 2*(wants+names), true
 	}
 	m := g.byName[name]
 	if name == "" {
 		m = g.byInstance[instance]
 	}
 	if m == nil {
-		return heldMember + 2*int64(len(instance)) + 2*(wants+names), true
+		return size.Member + 2*int64(len(instance)) + 2*(wants+names), true
 	}
 	return wants, outgrows(wants, m.varies())
 }
@@ -156,14 +157,14 @@ func (e *Engine) addsAssignments(c *protocol.SyncGroup) (bytes int64, fresh bool
 func (e *Engine) addsOffsets(group string, offsets []protocol.CommitOffset) (bytes int64, fresh bool) {
 	g := e.groupNamed(group)
 	if g == nil {
-		bytes = heldGroup + 4*int64(len(group))
+		bytes = size.Group + 4*int64(len(group))
 	}
 	for i := range offsets {
 		o := &offsets[i]
 		if e.partitionAt(e.topicID(o.Topic), o.Partition) == nil {
 			continue // it is refused
 		}
-		bytes += heldCommitted + int64(len(o.Metadata))
+		bytes += size.Of[committed]() + int64(len(o.Metadata))
 		there := 0
 		if g != nil {
 			if at := g.committedAt(o.Topic, o.Partition); at != nil {
@@ -175,7 +176,7 @@ func (e *Engine) addsOffsets(group string, offsets []protocol.CommitOffset) (byt
 			}
 		}
 		fresh = true
-		bytes += heldEntry + heldCommitted*max(0, int64(o.Partition)+1-int64(there))
+		bytes += size.Entry + size.Of[committed]()*max(0, int64(o.Partition)+1-int64(there))
 	}
 	return bytes, fresh
 }
@@ -189,7 +190,7 @@ func (e *Engine) addsShares(c *protocol.ShareFetch) (bytes int64, fresh bool) {
 			there = there || sp.at == at
 		}
 		if !there && e.partitionAt(c.Parts[i].Topic, c.Parts[i].Partition) != nil {
-			bytes, fresh = bytes+heldShare+int64(len(c.Group)), true
+			bytes, fresh = bytes+size.Share+int64(len(c.Group)), true
 		}
 	}
 	return bytes + sizeOf(c), fresh

@@ -17,13 +17,14 @@ import (
 // added here, with a thought about its place.
 var below = map[string][]string{
 	"engine/batch":     {},
+	"engine/size":      {},
 	"engine/lists":     {},
 	"engine/message":   {"engine/batch"},
 	"engine/assign":    {"engine/message", "engine/lists"},
 	"engine/ascii":     {},
 	"engine/setting":   {"engine/ascii", "engine/lists"},
 	"engine/pattern":   {},
-	"engine/commitlog": {"engine/batch", "engine/setting"},
+	"engine/commitlog": {"engine/batch", "engine/setting", "engine/size"},
 	"engine/protocol":  {"engine/commitlog"},
 	"engine":           {"engine/protocol", "engine/assign", "engine/pattern"},
 	"engine/client":    {"engine/protocol", "engine/assign", "engine/pattern"},

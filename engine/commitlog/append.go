@@ -3,6 +3,7 @@ package commitlog
 import (
 	"partita/engine/batch"
 	"partita/engine/setting"
+	"partita/engine/size"
 )
 
 // Rolled says why a new segment was started.
@@ -44,7 +45,7 @@ func (l *Log) Append(bytes []byte, h *batch.Header, epoch int32, c *setting.Topi
 	}
 	batch.Stamp(stored, int64(l.End), epoch)
 	count := h.Count
-	l.holds += heldEntry + max(int64(s.room), int64(len(s.data))) - max(int64(s.room), int64(pos))
+	l.holds += size.Of[batchEntry]() + max(int64(s.room), int64(len(s.data))) - max(int64(s.room), int64(pos))
 	l.End += Offset(count)
 	l.Bytes += int64(len(bytes))
 	s.maxTime, s.modified = max(s.maxTime, maxTime), now

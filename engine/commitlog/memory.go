@@ -1,15 +1,12 @@
 package commitlog
 
-// Pieces is in how many pieces of memory the log is.
-func (l *Log) Pieces() int { return len(l.segments) }
+import "partita/engine/size"
 
-// What a piece of a segment, a batch, a producer and a transaction take beside the records, in bytes.
-const (
-	heldPiece    = 256
-	heldEntry    = 24
-	heldProducer = 160
-	heldTxn      = 32
-)
+// CopyHolds is about how much memory a copy of the log takes beside its original, in bytes. The two
+// share their records.
+func (l *Log) CopyHolds() int64 {
+	return size.List(l.segments) + min(1, int64(len(l.segments)))*size.Of[segment]()
+}
 
 // Holds is about how much memory the log takes, in bytes.
 func (l *Log) Holds() int64 { return l.holds }
@@ -25,12 +22,12 @@ func (l *Log) weight() (bytes int64) {
 // holds is what a piece takes. It goes by what was asked for, not by what there is, so that copies
 // of a log count the same.
 func (s *segment) holds() int64 {
-	return heldPiece + max(int64(s.room), int64(len(s.data))) + heldEntry*int64(len(s.batches))
+	return size.Piece + max(int64(s.room), int64(len(s.data))) + size.List(s.batches)
 }
 
 // Holds is about how much memory it takes to know the producers, in bytes.
 func (ps *Producers) Holds() int64 {
-	return heldProducer*int64(len(ps.List)) + heldTxn*int64(len(ps.Open)+len(ps.decided)+len(ps.Aborted))
+	return size.Sequence*int64(len(ps.List)) + size.List(ps.Open) + size.List(ps.decided) + size.List(ps.Aborted)
 }
 
 // Without is how many bytes of record batches are in pieces that do not begin in [from, to).
