@@ -7,32 +7,10 @@ import (
 	"partita/engine/protocol"
 )
 
-// weightOf is about how many bytes a value refers to.
-func weightOf(v reflect.Value) (size int) {
-	switch v.Kind() {
-	case reflect.Pointer, reflect.Interface:
-		if !v.IsNil() {
-			size = weightOf(v.Elem())
-		}
-	case reflect.String:
-		size = v.Len()
-	case reflect.Slice:
-		size = v.Len() * int(v.Type().Elem().Size())
-		for i := range v.Len() {
-			size += weightOf(v.Index(i))
-		}
-	case reflect.Struct:
-		for i := range v.NumField() {
-			size += weightOf(v.Field(i))
-		}
-	}
-	return size
-}
-
 // TestDoublesAreAnsweredOnce: whoever names the same things again and again, in a command of any
 // kind, gets no more for it than some numbers each.
 func TestDoublesAreAnsweredOnce(t *testing.T) {
-	const times, eachMost = 1000, 64
+	const times, eachMost = 1000, 80
 	cluster := func() *mixer {
 		m := newMixer(t, nil)
 		m.do(0, &protocol.CreateTopic{Name: "orders", Partitions: 100, ReplicationFactor: 1})
@@ -69,7 +47,7 @@ func TestDoublesAreAnsweredOnce(t *testing.T) {
 			m.e.ApplyTo(m.now, 0, 7, 7, cmd)
 			for _, r := range m.e.Ready().Replies {
 				if r.To == 7 {
-					bytes += weightOf(reflect.ValueOf(r.Body))
+					bytes += int(protocol.SizeOfBody(r.Body))
 				}
 			}
 			return bytes
