@@ -2,6 +2,7 @@ package main
 
 import (
 	"context"
+	"errors"
 	"flag"
 	"fmt"
 	"io"
@@ -10,6 +11,7 @@ import (
 	"testing"
 	"time"
 
+	"partita/web/remote"
 	"partita/web/watch/watchtest"
 )
 
@@ -52,7 +54,7 @@ func runAtLiar(t *testing.T, server string, seed uint64, line string) {
 	}()
 	watchtest.Until(t, "the command ends", func() bool { return len(ended) > 0 })
 	err := <-ended
-	if t.Log(err); err != nil && (strings.Contains(err.Error(), "internal error") || strings.Contains(err.Error(), "unknown flag")) {
+	if _, panicked := errors.AsType[*remote.Panic](err); panicked || strings.Contains(fmt.Sprint(err), "unknown flag") {
 		t.Error(err)
 	}
 }

@@ -150,7 +150,7 @@ func (c *Cluster) benchProduce(ctx context.Context, b Bench) (time.Duration, err
 		results.add()
 		c.client.Produce(ctx, &kgo.Record{Topic: b.Topic, Value: value}, results.done)
 	}
-	_, err := results.wait(ctx, c, nil)
+	_, err := results.wait(c, nil)
 	took := time.Since(began)
 	b.report("producing", b.Records, b.Records)
 	return took, err
@@ -225,7 +225,7 @@ func (c *Cluster) benchLatency(ctx context.Context, b Bench, o Options, out io.W
 		results.add()
 		c.client.Produce(ctx, &kgo.Record{Topic: b.Topic, Value: value}, results.done)
 	}
-	if _, err := results.wait(ctx, c, nil); err != nil {
+	if _, err := results.wait(c, nil); err != nil {
 		return err
 	}
 	done.Wait()

@@ -100,14 +100,14 @@ func (c *Cluster) Produce(ctx context.Context, in io.Reader, p Production) (sent
 	for number := 1; lines.Scan() && results.failed() == nil; number++ {
 		record, err := p.record(lines.Bytes(), number)
 		if err != nil {
-			return results.wait(ctx, c, err)
+			return results.wait(c, err)
 		}
 		record.Headers = headers
 		if tick != nil {
 			select {
 			case <-tick:
 			case <-ctx.Done():
-				return results.wait(ctx, c, ctx.Err())
+				return results.wait(c, ctx.Err())
 			}
 		}
 		results.add()
@@ -117,7 +117,7 @@ func (c *Cluster) Produce(ctx context.Context, in io.Reader, p Production) (sent
 	if errors.Is(err, bufio.ErrTooLong) {
 		err = fmt.Errorf("a line of the input is longer than %d MiB", lineMost>>20)
 	}
-	return results.wait(ctx, c, err)
+	return results.wait(c, err)
 }
 
 func (p Production) headers() (list []kgo.RecordHeader, err error) {
@@ -186,8 +186,8 @@ func (a *acknowledgements) failed() error {
 	return a.err
 }
 
-func (a *acknowledgements) wait(ctx context.Context, c *Cluster, err error) (int, error) {
-	if failed := c.untilUnreadable(context.WithoutCancel(ctx), c.client.Flush); failed != nil {
+func (a *acknowledgements) wait(c *Cluster, err error) (int, error) {
+	if failed := c.untilUnreadable(c.client.Context(), c.client.Flush); failed != nil { // it outlasts an interrupt by Timeout
 		a.mu.Lock()
 		defer a.mu.Unlock()
 		return a.acked, fmt.Errorf("%w. Records without an acknowledgement may or may not be in the topic", failed)
