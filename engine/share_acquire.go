@@ -1,7 +1,6 @@
 package engine
 
 import (
-	"cmp"
 	"slices"
 
 	"partita/engine/batch"
@@ -15,26 +14,6 @@ import (
 // Records that are first acquired together form an in-flight batch, and are delivered again together. A
 // record that crashes its consumer would so use up the deliveries of the whole batch. Therefore the parts
 // get smaller as the delivery count rises, and each record has its last delivery alone.
-
-// inFlightBatch is the offsets [first, end). It keeps its size while the start offset moves through it.
-type inFlightBatch struct{ first, end protocol.Offset }
-
-// batchAt returns the index of the in-flight batch that has an offset, or the index for a new batch there.
-func (sp *sharePartition) batchAt(o protocol.Offset) (i int, there bool) {
-	i, _ = slices.BinarySearchFunc(sp.batches, o+1, func(b inFlightBatch, end protocol.Offset) int { return cmp.Compare(b.end, end) })
-	return i, i < len(sp.batches) && sp.batches[i].first <= o
-}
-
-// regroup makes the in-flight batches of a new partition leader. The share coordinator stores neighbours
-// with the same state and delivery count as one batch, and stores nothing about undelivered records.
-func (sp *sharePartition) regroup() {
-	sp.batches = nil
-	sp.runs(sp.start, sp.end(), sameState, func(first, end protocol.Offset, r *shareRecord) {
-		if *r != (shareRecord{}) {
-			sp.batches = append(sp.batches, inFlightBatch{first, end})
-		}
-	})
-}
 
 // shareLocks is how many records of a partition a share group may have in flight: fewer than it is
 // set to, but as many as Kafka lets one set at least, when there is no memory left.

@@ -1,6 +1,11 @@
 package engine
 
-import "partita/engine/protocol"
+import (
+	"cmp"
+	"slices"
+
+	"partita/engine/protocol"
+)
 
 // ShareState is the state of a record in a share group. The numbers are those of Kafka's
 // share state records.
@@ -42,6 +47,26 @@ type shareRecord struct {
 	deliveries int16
 	member     protocol.MemberID // who acquired it
 	due        protocol.Time     // when its lock ends
+}
+
+// inFlightBatch is the offsets [first, end). It keeps its size while the start offset moves through it.
+type inFlightBatch struct{ first, end protocol.Offset }
+
+// batchAt returns the index of the in-flight batch that has an offset, or the index for a new batch there.
+func (sp *sharePartition) batchAt(o protocol.Offset) (i int, there bool) {
+	i, _ = slices.BinarySearchFunc(sp.batches, o+1, func(b inFlightBatch, end protocol.Offset) int { return cmp.Compare(b.end, end) })
+	return i, i < len(sp.batches) && sp.batches[i].first <= o
+}
+
+// regroup makes the in-flight batches of a new partition leader. The share coordinator stores neighbours
+// with the same state and delivery count as one batch, and stores nothing about undelivered records.
+func (sp *sharePartition) regroup() {
+	sp.batches = nil
+	sp.runs(sp.start, sp.end(), sameState, func(first, end protocol.Offset, r *shareRecord) {
+		if *r != (shareRecord{}) {
+			sp.batches = append(sp.batches, inFlightBatch{first, end})
+		}
+	})
 }
 
 // shared is the place of what the group knows of a partition, or where that belongs.
