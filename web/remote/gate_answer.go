@@ -30,7 +30,7 @@ const (
 )
 
 // ErrUnreadable is wrapped by the error for an answer that is malformed or cannot be true.
-var ErrUnreadable = errors.New("the cluster's answer could not be read")
+var ErrUnreadable = errors.New("a broker sent an invalid answer")
 
 // answers are what comes back through a gate. Each answer is read whole and checked (gate_check.go), and a
 // false one ends the connection. Records are stripped of what is hidden before other code reads them, so no
