@@ -5,6 +5,7 @@ import (
 
 	"partita/engine/batch"
 	"partita/engine/protocol"
+	"partita/engine/size"
 )
 
 // Producer is a producer. With idempotence, its default, records of one partition keep
@@ -305,9 +306,6 @@ func (p *Producer) View() ProducerView {
 	return v
 }
 
-// batchBytes is what a batch takes beside its records, in bytes.
-const batchBytes = 512
-
 // Holds is about how much memory the producer takes, in bytes: records that were not
 // acknowledged yet, and what is kept to be used again.
 func (p *Producer) Holds() int64 {
@@ -318,7 +316,7 @@ func (p *Producer) Holds() int64 {
 			batches += len(t.parts[i].queue)
 		}
 	}
-	return p.memory + batchBytes*int64(batches)
+	return p.memory + size.Batch*int64(batches)
 }
 
 // Requests gives the commands to send now, in order; lent until Sent.

@@ -11,6 +11,7 @@ import (
 	"partita/engine/protocol"
 	"partita/engine/room"
 	"partita/engine/sim"
+	"partita/engine/size"
 )
 
 // The same commands at the same times give the same events. So a live room is written down as what came into
@@ -33,9 +34,6 @@ const partBytes, afterMost = 64 << 10, 24
 
 // callsMost is how many commands are remembered, to be named by their number.
 const callsMost = 1 << 14
-
-// callBytes is about what one of them takes.
-const callBytes = 256
 
 // Run is what has come into a live room since it began, or since everything was cleared. It is a
 // room.Recorder.
@@ -161,7 +159,7 @@ func (r *Run) File() (pieces [][]byte, from, to protocol.Time) {
 
 // Size is what the recording takes, in bytes.
 func (r *Run) Size() int64 {
-	return int64(max(r.size, len(r.parts)*partBytes)) + int64(len(r.calls))*callBytes
+	return int64(max(r.size, len(r.parts)*partBytes)) + int64(len(r.calls))*size.Command
 }
 
 // Forget gives the memory back that the recording takes: there is none to take home any more, until

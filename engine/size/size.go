@@ -33,6 +33,17 @@ const (
 	Waiting = 64  // the place of a command that waits, without the command
 )
 
+// A world around a cluster, in bytes.
+const (
+	Batch   = 512 // a batch in a producer, without its records
+	Command = 256 // a command that a recording remembers, to name it by its number later
+)
+
+// A server, in bytes.
+const (
+	Connection = 36 << 10 // an open connection of a Kafka client or a page: buffers and the stacks of its goroutines
+)
+
 // Of returns the size of one T in bytes, without the memory that it refers to.
 func Of[T any]() int64 {
 	var v T

@@ -4,6 +4,7 @@ import (
 	"time"
 
 	"partita/engine/protocol"
+	"partita/engine/size"
 )
 
 // Limits are the budgets of a server: what all who reach it may take of it together, and
@@ -105,9 +106,9 @@ var Usual = Limits{
 }
 
 // Memory is about how much the whole program needs to keep its budgets, in bytes: what they allow, a
-// quarter of that for what is garbage, and what connections and the program itself take. The
+// quarter of that for garbage and the program itself, and what open connections take. The
 // collector works harder when it comes near (runtime/debug.SetMemoryLimit), instead of letting as
 // much garbage pile up as there is to keep.
 func (l *Limits) Memory() int64 {
-	return (l.ServerMemory+l.RequestMemory+l.AnswerMemory)/4*5 + 128<<20
+	return (l.ServerMemory+l.RequestMemory+l.AnswerMemory)/4*5 + int64(l.Connections)*size.Connection
 }
