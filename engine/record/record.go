@@ -137,7 +137,7 @@ func (r *Run) head() string {
 	text := "name=" + sim.Quote(r.code) + " seed=" + strconv.FormatUint(c.Seed, 10) + " live=" + strconv.FormatUint(uint64(c.LiveID), 10) +
 		" date=" + strconv.FormatInt(int64(r.from), 10) +
 		" latency=" + strconv.Itoa(int(c.LatencyMs)) + " brokers=" + strconv.Itoa(c.Cluster.Brokers) + " between=" + strconv.Itoa(int(c.Cluster.LatencyMs)) +
-		" readings=1 buffer=" + strconv.Itoa(int(c.Buffer)) + " topics=" + strconv.Itoa(c.Topics) + " partitions=" + strconv.Itoa(c.Partitions)
+		" buffer=" + strconv.Itoa(int(c.Buffer)) + " topics=" + strconv.Itoa(c.Topics) + " partitions=" + strconv.Itoa(c.Partitions)
 	for i, s := range c.Broker {
 		if !slices.ContainsFunc(c.Broker[i+1:], func(later protocol.ConfigEntry) bool { return later.Name == s.Name }) {
 			text += " " + s.Name + "=" + sim.Quote(s.Value)

@@ -1,9 +1,7 @@
 package room_test
 
 import (
-	"bytes"
 	"encoding/binary"
-	"regexp"
 	"strings"
 	"testing"
 
@@ -211,25 +209,6 @@ func TestAGuestReportsOnlyWhatItGot(t *testing.T) {
 		if a.r.Receive(a.now, eve.session, broken) == nil {
 			t.Errorf("the room takes the report %x", broken)
 		}
-	}
-}
-
-// TestARunWithoutReadings: a file of an older version has only the commits of tabs, which prove no loss.
-func TestARunWithoutReadings(t *testing.T) {
-	a := newAudit(newHall(t))
-	a.sit("ann", "")
-	a.run(6_000)
-	a.send(5)
-	a.run(6_000)
-	pieces, _, _ := a.record.File()
-	old := regexp.MustCompile(`(?m) readings=1| =.*$`).ReplaceAllFunc(bytes.Join(pieces, nil), func(found []byte) []byte {
-		if found[1] == '=' {
-			return []byte(" .")
-		}
-		return nil
-	})
-	if l := opened(t, old).Picture(24, "").Ledger; l.Lost != 0 || l.Clean || !strings.Contains(sim.Plain(l.Doubts[0]), "up to 5 records") {
-		t.Errorf("%+v", l)
 	}
 }
 

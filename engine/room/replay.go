@@ -45,8 +45,6 @@ type replay struct {
 	to    protocol.Time // when it ends
 	lines []replayed
 	calls []call
-
-	readings bool // the run contains readings; a file of an older version does not
 }
 
 // replayed is what came in at a time: a line, # and the number of a command, or = and a reading.
@@ -100,8 +98,6 @@ func replayOf(config Config) (Config, error) {
 			config.Cluster.Brokers = int(n)
 		case "between":
 			config.Cluster.LatencyMs = int64(n)
-		case "readings":
-			run.readings = n > 0
 		case "buffer":
 			config.Buffer = int64(n)
 		case "topics":

@@ -113,7 +113,7 @@ func New(config Config) (*Room, error) {
 	}
 	r := &Room{config: config, nextSession: sim.ExternalBase, clock: config.Start, speed: 1000, until: protocol.Forever}
 	r.world = sim.New(sim.Config{Seed: config.Seed, LiveID: config.liveID, Start: start, LatencyMs: config.LatencyMs, Broker: config.Broker, Cluster: config.Cluster,
-		Buffer: config.Buffer, Super: config.Live || config.run != nil, Readings: config.run == nil || config.run.readings,
+		Buffer: config.Buffer, Super: config.Live || config.run != nil, Readings: true,
 		Topics: config.Topics, Partitions: config.Partitions, Open: config.Open, Memory: config.Memory})
 	r.runner = &script.Runner{World: r.world, Live: config.Live, Clock: clock{r}}
 	r.runner.Cluster, r.runner.Open = r.Cluster(), config.Open
