@@ -20,8 +20,11 @@ func (e *Engine) refusedFull(req protocol.Request, cmd protocol.Command) bool {
 	switch cmd.(type) {
 	case *protocol.Produce, *protocol.ShareFetch, *protocol.ShareAcknowledge:
 		code = protocol.KafkaStorageError
-	case *protocol.CreateTopic, *protocol.CreatePartitions, *protocol.AlterReassignments, *protocol.AlterBrokerConfig, *protocol.AlterGroupConfig, *protocol.CreateACLs, *protocol.AlterQuotas:
-		code = protocol.PolicyViolation
+	case *protocol.Authenticate:
+	default:
+		if !protocol.About(cmd).Participants { // what administrators do
+			code = protocol.PolicyViolation
+		}
 	}
 	e.refuse(req, refusalOf(cmd, code), NoMemory)
 	return true
@@ -36,8 +39,8 @@ func outgrows(now, was int64) bool { return now > max(was, usualSize) }
 
 // adds is about how many bytes a command brings that stay, and whether they are for something
 // new: that is refused when there is no memory left. What goes on with what is there may use the
-// reserve. 0 bytes: nothing stays, or less than before. Every command stands here, or is Light by its
-// facts; -1 is for one that nobody has thought of.
+// reserve. 0 bytes: nothing stays, or less than before. A command that has no case here, and is not Light
+// by its facts, is taken to stay as a whole.
 func (e *Engine) adds(cmd protocol.Command) (bytes int64, fresh bool) {
 	switch c := cmd.(type) {
 	case *protocol.Fetch, *protocol.Heartbeat, *protocol.ListOffsets, *protocol.Metadata, *protocol.OffsetFetch, *protocol.LeaveGroup, *protocol.EndTxn, *protocol.FindCoordinator, *protocol.Disconnect:
@@ -77,8 +80,6 @@ func (e *Engine) adds(cmd protocol.Command) (bytes int64, fresh bool) {
 			return 0, false
 		}
 		return sizeOf(c), true
-	case *protocol.AddOffsetsToTxn:
-		return sizeOf(c), true
 	case *protocol.Authenticate:
 		return sizeOf(c) + size.Of[caller](), outgrows(sizeOf(c), 0)
 	}
@@ -99,8 +100,6 @@ func (e *Engine) addsSettings(cmd protocol.Command) (bytes int64, fresh bool) {
 			bytes = max(0, int64(c.Count)-int64(len(t.partitions))) * e.cluster.heldEmpty()
 		}
 		return bytes, true
-	case *protocol.CreateACLs, *protocol.AlterReassignments:
-		return sizeOf(cmd), true
 	case *protocol.AlterQuotas:
 		for i := range c.Entries {
 			if !c.Entries[i].Remove {
@@ -121,7 +120,7 @@ func (e *Engine) addsSettings(cmd protocol.Command) (bytes int64, fresh bool) {
 	if protocol.About(cmd).Light {
 		return 0, false
 	}
-	return -1, false
+	return sizeOf(cmd), true
 }
 
 // addsMember is what a member brings that wants so much, and has names so long.

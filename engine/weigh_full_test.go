@@ -190,17 +190,6 @@ func TestFloodsEnd(t *testing.T) {
 	}
 }
 
-// TestEveryCommandSaysWhatItAdds: one that does not is refused by nobody.
-func TestEveryCommandSaysWhatItAdds(t *testing.T) {
-	m := newMixer(t, randomBytes(1, 5000))
-	for _, kind := range mixerKinds {
-		cmd := kind.draw(m)
-		if bytes, _ := m.e.adds(cmd); bytes < 0 {
-			t.Errorf("%s is neither Light (protocol/about.go) nor has it a place in adds (weigh_adds.go)", typeName(cmd))
-		}
-	}
-}
-
 // TestSizeOfCommands: whatever a command carries counts while it waits.
 func TestSizeOfCommands(t *testing.T) {
 	const letters = 10_000

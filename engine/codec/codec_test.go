@@ -110,7 +110,7 @@ func TestRecorded(t *testing.T) {
 		b, ok := AppendRecorded([]byte("before"), c)
 		b = b[len("before"):]
 		if got, err := DecodeRecorded(b); !ok || err != nil || !reflect.DeepEqual(got, c) {
-			t.Errorf("%s: %v: got %+v, want %+v", typeName(c), err, got, c)
+			t.Errorf("%s: %v: got %+v, want %+v. Did you run make generate?", typeName(c), err, got, c)
 		}
 		everyCut(t, typeName(c), b, func(b []byte) error { _, err := DecodeRecorded(b); return err })
 		if _, err := DecodeCommand(b); err == nil && newRunCommand(b[0]) != nil {
@@ -127,7 +127,7 @@ func TestCommandRoundTrip(t *testing.T) {
 		b := AppendCommand([]byte("before"), c)[len("before"):]
 		got, err := DecodeCommand(b)
 		if err != nil || !reflect.DeepEqual(got, c) {
-			t.Errorf("%s: %v: got %+v, want %+v", typeName(c), err, got, c)
+			t.Errorf("%s: %v: got %+v, want %+v. Did you run make generate?", typeName(c), err, got, c)
 		}
 		everyCut(t, typeName(c), b, func(b []byte) error { _, err := DecodeCommand(b); return err })
 	}
@@ -138,7 +138,7 @@ func TestReplyRoundTrip(t *testing.T) {
 		b := AppendReply([]byte("before"), r)[len("before"):]
 		got, err := DecodeReply(b)
 		if err != nil || !reflect.DeepEqual(&got, r) {
-			t.Errorf("%v: got %+v, want %+v", err, got, r)
+			t.Errorf("%v: got %+v, want %+v. Did you run make generate?", err, got, r)
 		}
 		everyCut(t, "reply", b, func(b []byte) error { _, err := DecodeReply(b); return err })
 	}

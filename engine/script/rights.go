@@ -18,8 +18,8 @@ const (
 		" play producer promise quota reassign records seat seek settle share skew speed step topic trace undo user well "
 )
 
-// Asks says what a presenter asks a cluster for, as the beginning of a line that does the same;
-// empty for what participants may ask, and for what no client can.
+// Asks says what a presenter asks a cluster for, as the beginning of a line that does the same, or
+// else by Kafka's name of the request. It is empty for what participants may ask, and for what no client can.
 func Asks(cmd protocol.Command) string {
 	switch c := cmd.(type) {
 	case *protocol.CreateTopic:
@@ -52,6 +52,9 @@ func Asks(cmd protocol.Command) string {
 		return "elect"
 	case *protocol.AlterReassignments:
 		return "reassign"
+	}
+	if f := protocol.About(cmd); !f.Participants && f.Right.Operation != "" {
+		return f.Name
 	}
 	return ""
 }

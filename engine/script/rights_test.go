@@ -29,22 +29,23 @@ func TestRightsOfLines(t *testing.T) {
 	}
 }
 
-// commands has one of every kind, about something that there is.
-var commands = []protocol.Command{
-	&protocol.Produce{Topic: 1, Acks: 1}, &protocol.InitProducerID{}, &protocol.AddPartitionsToTxn{TransactionalID: "t"}, &protocol.AddOffsetsToTxn{TransactionalID: "t", Group: "g"},
-	&protocol.TxnOffsetCommit{TransactionalID: "t", Group: "g"}, &protocol.EndTxn{TransactionalID: "t"},
-	&protocol.Fetch{Parts: []protocol.FetchPart{{Topic: 1}}}, &protocol.ListOffsets{Topic: 1}, &protocol.OffsetForLeaderEpoch{Topic: 1},
-	&protocol.ShareFetch{Group: "g"}, &protocol.ShareAcknowledge{Group: "g"},
-	&protocol.FindCoordinator{Key: "g"}, &protocol.JoinGroup{Group: "g"}, &protocol.SyncGroup{Group: "g"}, &protocol.Heartbeat{Group: "g"}, &protocol.LeaveGroup{Group: "g"},
-	&protocol.ConsumerGroupHeartbeat{Group: "g", Topics: []string{"orders"}}, &protocol.ShareGroupHeartbeat{Group: "g"}, &protocol.OffsetCommit{Group: "g"}, &protocol.OffsetFetch{Group: "g"},
-	&protocol.Metadata{Names: []string{"orders"}}, &protocol.DescribeCluster{}, &protocol.DescribeConfigs{Topic: "orders"}, &protocol.DescribeBrokerConfigs{}, &protocol.DescribeGroupConfig{Group: "g"},
-	&protocol.DescribeProducers{Topic: 1}, &protocol.DescribeGroups{Groups: []string{"g"}}, &protocol.ConsumerGroupDescribe{Groups: []string{"g"}}, &protocol.ShareGroupDescribe{Groups: []string{"g"}},
-	&protocol.DescribeShareOffsets{Group: "g"}, &protocol.AlterShareOffsets{Group: "g"}, &protocol.ListGroups{}, &protocol.DescribeLogDirs{}, &protocol.DescribeTransactions{TransactionalIDs: []string{"t"}}, &protocol.ListTransactions{}, &protocol.ListReassignments{}, &protocol.DescribeACLs{}, &protocol.DescribeQuotas{},
-	&protocol.Disconnect{},
-
-	&protocol.CreateTopic{Name: "new", Partitions: 1, ReplicationFactor: 1}, &protocol.DeleteTopic{Name: "orders"}, &protocol.CreatePartitions{Name: "orders", Count: 9},
-	&protocol.AlterConfig{Topic: "orders"}, &protocol.DeleteRecords{Topic: 1}, &protocol.DeleteGroups{Groups: []string{"g"}}, &protocol.OffsetDelete{Group: "g"}, &protocol.DeleteShareOffsets{Group: "g"},
-	&protocol.AlterGroupConfig{Group: "g"}, &protocol.AlterBrokerConfig{}, &protocol.AlterQuotas{}, &protocol.CreateACLs{}, &protocol.DeleteACLs{}, &protocol.ElectLeaders{}, &protocol.AlterReassignments{},
+// aboutOrders fills a command so that it is about something that exists: each name is "orders", each topic is
+// the first one, and each list has one element. Rights are checked before the other values.
+func aboutOrders(v reflect.Value) {
+	switch {
+	case !v.CanSet():
+	case v.Type() == reflect.TypeFor[protocol.TopicID]():
+		v.SetUint(1)
+	case v.Kind() == reflect.String:
+		v.SetString("orders")
+	case v.Kind() == reflect.Slice:
+		v.Set(reflect.MakeSlice(v.Type(), 1, 1))
+		aboutOrders(v.Index(0))
+	case v.Kind() == reflect.Struct:
+		for i := range v.NumField() {
+			aboutOrders(v.Field(i))
+		}
+	}
 }
 
 // machines are commands that no client can give: only lines do.
@@ -60,26 +61,24 @@ func TestRightsOfCommands(t *testing.T) {
 			t.Fatal(line, err)
 		}
 	}
-	seen := machines
-	for _, cmd := range commands {
-		name := strings.TrimPrefix(fmt.Sprintf("%T", cmd), "*protocol.")
-		seen += name + " "
-		if (Asks(cmd) == "") != protocol.About(cmd).Participants {
-			t.Errorf("%s is told as %q. Asks in engine/script/rights.go needs a case for exactly the commands that are not for participants", name, Asks(cmd))
+	commands := []protocol.Command{&protocol.InitProducerID{}} // without a transactional id it takes another right
+	for m := range reflect.TypeFor[protocol.Handler]().Methods() {
+		if cmd := reflect.New(m.Type.In(0).Elem()); !strings.Contains(machines, " "+m.Name+" ") {
+			aboutOrders(cmd.Elem())
+			commands = append(commands, cmd.Interface().(protocol.Command))
 		}
-		if !protocol.About(cmd).Participants && fromPages(cmd) {
-			t.Errorf("any page can send %s", name)
+	}
+	for _, cmd := range commands {
+		name, participants := strings.TrimPrefix(fmt.Sprintf("%T", cmd), "*protocol."), protocol.About(cmd).Participants
+		if !participants && fromPages(cmd) {
+			t.Errorf("any tab can send %s, which is not for participants. Remove its line //wire:KEY tabs", name)
 		}
 		var code protocol.Code
 		w.OnReply = func(reply *protocol.Reply) { code = denial(reply) }
 		w.Submit(sim.ExternalBase, 1, cmd)
-		if denied := code != protocol.None; denied == protocol.About(cmd).Participants {
-			t.Errorf("%s is participants': %v, and Kafka's rules answer %v", name, protocol.About(cmd).Participants, code)
-		}
-	}
-	for m := range reflect.TypeFor[protocol.Handler]().Methods() {
-		if !strings.Contains(seen, " "+m.Name+" ") {
-			t.Errorf("no test says who is allowed to send %s. In engine/script/rights_test.go, add an example to commands, or the name to machines if no client can send it", m.Name)
+		if denied := code != protocol.None; denied == participants || (Asks(cmd) == "") != participants {
+			t.Errorf("%s has Participants: %v, the access rules of participants answer %v, and it is told as %q. Correct its Right or Participants "+
+				"in engine/protocol/about.go. If no client can send it, add it to machines in engine/script/rights_test.go", name, participants, code, Asks(cmd))
 		}
 	}
 }

@@ -63,7 +63,7 @@ func TestEveryAPIHasAPlace(t *testing.T) {
 			continue
 		}
 		if (apis[key] != nil) == (absent[key] != "") {
-			t.Errorf("%s (%d): served %v, absent %q", kmsg.NameForKey(key), key, apis[key] != nil, absent[key])
+			t.Errorf("%s (%d) is served: %v, and absent: %q. An API needs either a file that calls on, or a line in web/kafka/absent.go", kmsg.NameForKey(key), key, apis[key] != nil, absent[key])
 		}
 	}
 }
