@@ -80,10 +80,8 @@ func (h *Host) publish(r *room.Room, moving bool) time.Duration {
 		g.waits, g.seen, sent = false, h.version, true
 		h.shown++
 		packet := h.frame(r, g.view)
-		if g.unpacks && len(h.guests) >= packedFrom {
+		if g.unpacks {
 			packet, g.last = h.packer.pack(g.view, packet, g.last)
-		} else {
-			g.last = 0
 		}
 		g.peer.Show(packet)
 		if time.Since(began) > holdMost {

@@ -4,14 +4,13 @@ import (
 	"bytes"
 	"compress/flate"
 	"encoding/binary"
+	"sync"
 
 	"partita/engine/room"
 )
 
 // Bounds of packing frames.
 const (
-	// packedFrom is how many guests a room has when packing its frames begins to pay.
-	packedFrom = 8
 	// recentMost is how many frames of a viewport are remembered: one that comes from far away
 	// asks again when others have seen the next ones.
 	recentMost = 8
@@ -27,12 +26,17 @@ const (
 // packer packs frames for viewers that can unpack them (room.FromPacked), each as what it
 // adds to the last frame that the viewer has.
 type packer struct {
-	writer *flate.Writer
 	out    bytes.Buffer
 	recent map[viewport][]picture // the newest last
 	round  map[change][]byte      // of the round of publishing that is on
 	count  uint64
 }
+
+// writers are shared by all rooms, because each holds about 1 MB and is needed only during squeeze.
+var writers = sync.Pool{New: func() any {
+	w, _ := flate.NewWriter(nil, flate.DefaultCompression) // only an invalid level is an error
+	return w
+}}
 
 // picture is a frame that was shown.
 type picture struct {
@@ -82,24 +86,22 @@ func (p *packer) pack(view viewport, packet []byte, base uint64) ([]byte, uint64
 // squeeze compresses a packet behind another one, which the other end has.
 func (p *packer) squeeze(packet, before []byte) []byte {
 	p.out.Reset()
-	if p.writer == nil {
-		p.writer, _ = flate.NewWriter(&p.out, flate.DefaultCompression) // the level is right
-	} else {
-		p.writer.Reset(&p.out)
-	}
+	writer := writers.Get().(*flate.Writer)
+	defer writers.Put(writer)
+	writer.Reset(&p.out)
 	if before == nil {
-		p.writer.Write(packet)
-		p.writer.Close()
+		writer.Write(packet)
+		writer.Close()
 		return append([]byte{room.FromPacked, 0}, p.out.Bytes()...)
 	}
 	parts := len(before)/partBytes + 1
 	packed := []byte{room.FromPacked, byte(parts)}
 	for i := range parts {
-		p.writer.Write(room.Part(before, i, parts))
-		p.writer.Flush()
+		writer.Write(room.Part(before, i, parts))
+		writer.Flush()
 		p.out.Reset()
-		p.writer.Write(room.Part(packet, i, parts))
-		p.writer.Flush()
+		writer.Write(room.Part(packet, i, parts))
+		writer.Flush()
 		packed = append(binary.LittleEndian.AppendUint32(packed, uint32(p.out.Len())), p.out.Bytes()...)
 	}
 	return packed

@@ -1,0 +1,103 @@
+package host
+
+import (
+	"log/slog"
+	"math"
+	"sync"
+	"sync/atomic"
+	"testing"
+	"testing/synctest"
+	"time"
+
+	"partita/engine/room"
+)
+
+const busyProducer = "producer add p1 topic=orders rate=50/s keys=k1..k9"
+
+// TestViewerOfSmallRoom: a viewer who is alone gets no more bytes than each of 16 viewers.
+func TestViewerOfSmallRoom(t *testing.T) {
+	perViewer := func(viewers int) (sent int) {
+		synctest.Test(t, func(t *testing.T) {
+			rooms, _ := open(t)
+			h := visit(t, rooms, "main")
+			h.Script(busyProducer)
+			list := crowd(t, h, 3, viewers)
+			time.Sleep(10 * time.Second)
+			for range 60 {
+				for _, p := range list {
+					p.pull(t)
+				}
+				time.Sleep(frameInterval)
+				synctest.Wait()
+			}
+			for _, p := range list {
+				for _, frame := range p.frames {
+					sent += len(frame)
+				}
+			}
+		})
+		return sent / viewers
+	}
+	if alone, among := perViewer(1), perViewer(16); alone == 0 || alone > among*5/4 {
+		t.Errorf("for 60 frames a viewer alone gets %d bytes, and each of 16 viewers %d", alone, among)
+	}
+}
+
+// weighingPeer adds up the bytes of its frames.
+type weighingPeer struct {
+	countingPeer
+	bytes *atomic.Int64
+}
+
+func (p *weighingPeer) Show(packet []byte) {
+	p.bytes.Add(int64(len(packet)))
+	p.shown.Done()
+}
+
+// BenchmarkBytesByViewers prints the bytes a second that a room sends to 2, 20 and 200 viewers, and the
+// exponent between these sizes. The exponent is 1 when every viewer costs the same.
+func BenchmarkBytesByViewers(b *testing.B) {
+	for b.Loop() {
+		before := 0.0
+		for _, viewers := range []int{2, 20, 200} {
+			rate := bytesPerSecond(b, viewers)
+			b.Logf("%d viewers: %.0f kB/s, %.1f kB/s each", viewers, rate/1000, rate/1000/float64(viewers))
+			if before > 0 {
+				b.Logf("exponent from %d to %d viewers: %.2f", viewers/10, viewers, math.Log10(rate/before))
+			}
+			before = rate
+		}
+	}
+}
+
+// bytesPerSecond lets viewers watch a moving room for 120 frames, in real time.
+func bytesPerSecond(b *testing.B, viewers int) float64 {
+	rooms, err := NewRooms(slog.New(slog.DiscardHandler))
+	if err != nil {
+		b.Fatal(err)
+	}
+	defer rooms.Stop(b.Context())
+	h, _ := rooms.Visit(MainCode)
+	h.Script(busyProducer)
+	peer := &weighingPeer{countingPeer{new(sync.WaitGroup)}, new(atomic.Int64)}
+	sessions := make([]room.Session, viewers)
+	for i := range sessions {
+		sessions[i], _ = h.Open(peer, room.Visitor{Host: "/test"})
+		h.Receive(sessions[i], []byte{room.ToHello, room.Version, room.RoleViewer, 0})
+		h.Receive(sessions[i], []byte{room.ToUnpack})
+	}
+	show := func(frames int) {
+		for range frames {
+			peer.shown.Add(viewers)
+			for _, s := range sessions {
+				h.Receive(s, []byte{room.ToPull, 48, 0})
+			}
+			peer.shown.Wait()
+		}
+	}
+	show(120) // until the picture is full of records
+	peer.bytes.Store(0)
+	began := time.Now()
+	show(120)
+	return float64(peer.bytes.Load()) / time.Since(began).Seconds()
+}
