@@ -22,6 +22,7 @@ const questionMost = 8192
 //	                   what it does
 //	same LINE          what one would tell Kafka's own tools or client; empty for nothing
 //	waits GROUP        for whom its rebalance waits, and how long at most; empty for nobody
+//	members GROUP      how many members the group has; 0 for a group that does not exist
 //	settings KIND NAME of a consumer, producer, topic or broker: name, value, default, what is
 //	                   valid, and flags: k of Kafka's, l cannot change now
 func (r *Room) Ask(question string) (answer string, err error) {
@@ -42,6 +43,9 @@ func (r *Room) Ask(question string) (answer string, err error) {
 		return (&script.Runner{World: world}).Equivalent(rest), nil
 	case "waits":
 		return trouble.Waits(trouble.Of(world), rest), nil
+	case "members":
+		g, _ := world.Engine().Group(rest)
+		return itoa(int32(g.MemberCount)), nil
 	case "settings":
 		return settings(world, rest)
 	}

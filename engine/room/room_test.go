@@ -32,6 +32,8 @@ type chair struct {
 	pages   int    // pictures made
 	page    string // the last one
 	dead    int    // connections given up
+
+	largest int // the bytes of the largest packet from the room
 }
 
 const mainScript = "topic create orders partitions=6\n"
@@ -104,6 +106,7 @@ func (h *hall) exchange(c *chair) {
 		return
 	}
 	h.r.Outbox(c.session, func(packet []byte) {
+		c.largest = max(c.largest, len(packet))
 		if err := c.seat.Receive(h.now, append([]byte(nil), packet...)); err != nil {
 			h.t.Fatal(err)
 		}

@@ -5,6 +5,7 @@ import (
 	"strconv"
 	"strings"
 
+	"partita/engine/ascii"
 	"partita/engine/client"
 	"partita/engine/codec"
 	"partita/engine/protocol"
@@ -66,7 +67,7 @@ type Seat struct {
 	waiting []protocol.Token // sent and not answered
 	tokens  protocol.Token   // of the seat's own requests
 	looked  protocol.Time
-	members int32  // in the group, as last described
+	members int32  // how many the group had when the room last answered; 0: unknown
 	total   int32  // partitions of the topics
 	waits   string // for whom the group waits, as a phrase; empty: for nobody
 
@@ -255,9 +256,7 @@ func (s *Seat) Receive(now protocol.Time, packet []byte) error {
 	case FromOrder:
 		s.obey(now, string(body))
 	case FromAnswer:
-		if len(body) >= 5 && body[4] == 0 {
-			s.waits = string(body[5:])
-		}
+		s.answered(body)
 	case FromClass:
 		s.asked(body)
 	}
@@ -344,28 +343,13 @@ func (s *Seat) reply(now protocol.Time, reply *protocol.Reply) {
 			break
 		}
 	}
-	switch body := reply.Body.(type) {
-	case *protocol.DescribeGroupsReply:
-		if reply.Token&ownTokens != 0 && len(body.Groups) == 1 {
-			s.members = int32(len(body.Groups[0].Members))
-			return
-		}
-	case *protocol.ConsumerGroupDescribeReply:
-		if len(body.Groups) == 1 {
-			s.members = int32(len(body.Groups[0].Members))
-		}
-		return
-	case *protocol.MetadataReply:
-		if reply.Token&ownTokens != 0 {
-			s.total = 0
-			for i := range body.Topics {
-				s.total += int32(len(body.Topics[i].Partitions))
-			}
-			return
-		}
-	}
 	if reply.Token&ownTokens == 0 {
 		s.answer(now, reply)
+	} else if body, ok := reply.Body.(*protocol.MetadataReply); ok {
+		s.total = 0
+		for i := range body.Topics {
+			s.total += int32(len(body.Topics[i].Partitions))
+		}
 	}
 }
 
@@ -437,14 +421,8 @@ func (s *Seat) Tick(now protocol.Time) protocol.Time {
 	}
 	if s.online && now-s.looked >= lookEvery {
 		s.looked = now
-		groups := []string{s.config.GroupID}
-		switch {
-		case s.config.Share:
-			s.sendOwn(&protocol.ShareGroupDescribe{Groups: groups})
-		case s.config.GroupProtocol == "consumer":
-			s.sendOwn(&protocol.ConsumerGroupDescribe{Groups: groups})
-		default:
-			s.sendOwn(&protocol.DescribeGroups{Groups: groups})
+		if !s.config.Share { // members of a share group can read the same partition, so the page does not count them
+			s.ask(askedMembers, "members ")
 		}
 		s.sendOwn(&protocol.Metadata{Names: s.config.Topics})
 		s.askWaits()
@@ -459,8 +437,31 @@ func (s *Seat) askWaits() {
 		s.waits = ""
 		return
 	}
-	s.out.bytes = append(appendUint32(append(s.out.bytes, ToAsk), 0), "waits "+s.config.GroupID...)
+	s.ask(askedWaits, "waits ")
+}
+
+// The numbers of a seat's questions, which the answers repeat.
+const (
+	askedWaits = iota
+	askedMembers
+)
+
+// ask sends a question about the seat's group; see Room.Ask.
+func (s *Seat) ask(number uint32, verb string) {
+	s.out.bytes = append(appendUint32(append(s.out.bytes, ToAsk), number), verb+s.config.GroupID...)
 	s.out.end()
+}
+
+// answered takes the body of a FromAnswer packet. A refusal changes nothing.
+func (s *Seat) answered(body []byte) {
+	switch {
+	case len(body) < 5 || body[4] != 0:
+	case body[0] == askedWaits:
+		s.waits = string(body[5:])
+	case body[0] == askedMembers:
+		n, _ := ascii.ParseInt(string(body[5:]), 32)
+		s.members = int32(n)
+	}
 }
 
 func (s *Seat) sendOwn(cmd protocol.Command) {

@@ -330,8 +330,10 @@ func (s *Seat) title(now protocol.Time, owned int32) string {
 		return sim.Phrase("", own, " ", strconv.Itoa(int(s.members-1)), " other members share the rest.")
 	case s.members == 2:
 		return sim.Phrase("", own, " One other member has the rest.")
+	case s.members == 1:
+		return sim.Phrase("", own, " Nobody else is in the group.")
 	}
-	return sim.Phrase("", own, " Nobody else is in the group.")
+	return own
 }
 
 // unwritten tells whether nobody has written anything yet that this tab would read.

@@ -27,7 +27,7 @@ var (
 	Consuming = Requests{
 		kmsg.Metadata, kmsg.FindCoordinator, kmsg.SASLHandshake, kmsg.ApiVersions, kmsg.SASLAuthenticate,
 		kmsg.JoinGroup, kmsg.SyncGroup, kmsg.Heartbeat, kmsg.LeaveGroup, kmsg.ConsumerGroupHeartbeat,
-		kmsg.OffsetFetch, kmsg.OffsetCommit, kmsg.ListOffsets, kmsg.OffsetForLeaderEpoch, kmsg.Fetch, kmsg.DescribeGroups, kmsg.ConsumerGroupDescribe,
+		kmsg.OffsetFetch, kmsg.OffsetCommit, kmsg.ListOffsets, kmsg.OffsetForLeaderEpoch, kmsg.Fetch,
 	}
 )
 

@@ -97,10 +97,6 @@ func (s *Seat) Ask(ctx context.Context, broker int32, cmd protocol.Command) *pro
 		err = s.beat(ctx, broker, c, r)
 	case *protocol.LeaveGroup:
 		err = s.leave(ctx, broker, c, r)
-	case *protocol.DescribeGroups:
-		err = s.describe(ctx, r)
-	case *protocol.ConsumerGroupDescribe:
-		err = s.describeModern(ctx, r)
 	case *protocol.OffsetFetch:
 		err = s.committed(ctx, broker, c, r)
 	case *protocol.OffsetCommit:

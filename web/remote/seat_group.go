@@ -151,39 +151,6 @@ func (s *Seat) leave(ctx context.Context, broker int32, c *protocol.LeaveGroup, 
 	return nil
 }
 
-// describe counts the members of a classic group: that is all a seat shows of them.
-func (s *Seat) describe(ctx context.Context, r *protocol.Reply) error {
-	q := kmsg.NewPtrDescribeGroupsRequest()
-	q.Groups = []string{s.group}
-	a, err := q.RequestWith(ctx, s.client)
-	if err != nil {
-		return err
-	}
-	body := &protocol.DescribeGroupsReply{}
-	for _, g := range a.Groups {
-		body.Groups = append(body.Groups, protocol.DescribedGroup{Code: protocol.Code(g.ErrorCode), Group: g.Group, State: g.State, ProtocolType: g.ProtocolType, Protocol: g.Protocol,
-			Generation: Unknown, Members: make([]protocol.DescribedMember, len(g.Members))})
-	}
-	r.Body = body
-	return nil
-}
-
-func (s *Seat) describeModern(ctx context.Context, r *protocol.Reply) error {
-	q := kmsg.NewPtrConsumerGroupDescribeRequest()
-	q.Groups = []string{s.group}
-	a, err := q.RequestWith(ctx, s.client)
-	if err != nil {
-		return err
-	}
-	body := &protocol.ConsumerGroupDescribeReply{}
-	for _, g := range a.Groups {
-		body.Groups = append(body.Groups, protocol.ConsumerGroupDescription{Code: protocol.Code(g.ErrorCode), Group: g.Group, State: g.State, Epoch: g.Epoch,
-			AssignmentEpoch: g.AssignmentEpoch, Assignor: g.AssignorName, Members: make([]protocol.ConsumerMemberDescription, len(g.Members))})
-	}
-	r.Body = body
-	return nil
-}
-
 // uuid is a new random id, as Kafka writes one.
 func uuid() string {
 	var id [16]byte

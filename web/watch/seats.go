@@ -6,6 +6,7 @@ import (
 	"errors"
 	"fmt"
 	"slices"
+	"strconv"
 	"strings"
 	"time"
 
@@ -13,6 +14,7 @@ import (
 	"partita/engine/protocol"
 	"partita/engine/room"
 	"partita/engine/sim"
+	"partita/engine/trouble"
 	"partita/web/host"
 	"partita/web/remote"
 )
@@ -107,6 +109,19 @@ func (r *Room) seatName(name string) string {
 // Seats says in which group tabs may be consumers, and of what; empty for none.
 func (r *Room) Seats() (group string, topics []string) {
 	return r.config.Seats.Group, r.config.Seats.Topics
+}
+
+// answerSeat answers a tab's question about the group of the seats: how many members it has, or for whom it
+// waits. The answer comes from the last look, so tabs add no requests to the cluster. The caller holds mu.
+func (r *Room) answerSeat(question string) string {
+	name := r.config.Seats.Group
+	if !strings.HasPrefix(question, "members ") {
+		return trouble.Waits(r.picture.troubles, name)
+	}
+	if g := r.picture.groups[name]; g != nil && g.Group.Group != nil {
+		return strconv.Itoa(len(g.Members))
+	}
+	return "0"
 }
 
 // command carries a command of a tab to the cluster, and its answer back. The caller holds mu.

@@ -63,6 +63,7 @@ func TestSeats(t *testing.T) {
 			bob := sit("bob")
 			is("ann 2, bob 2")
 			watchtest.Until(t, "both read", func() bool { return len(ann.Records()) > 5 && len(bob.Records()) > 5 })
+			watchtest.Until(t, "ann counts bob", func() bool { return ann.Says("One other member") })
 			bob.Close(true)
 			is("ann 4")
 			cat := sit("cat")

@@ -9,7 +9,6 @@ import (
 
 	"partita/engine/room"
 	"partita/engine/sim"
-	"partita/engine/trouble"
 	"partita/web/host"
 )
 
@@ -84,8 +83,8 @@ func (r *Room) receive(id room.Session, packet []byte) error {
 		r.pull(s, view{string(body[2:]), binary.LittleEndian.Uint16(body)})
 		return nil
 	case room.ToScript, room.ToAsk:
-		if s.commands != nil && len(body) >= 4 { // a tab asks for whom its group waits
-			answer(s, slices.Clone(body[:4]))(trouble.Waits(r.picture.troubles, r.config.Seats.Group), nil)
+		if s.commands != nil && len(body) >= 4 {
+			answer(s, slices.Clone(body[:4]))(r.answerSeat(string(body[4:])), nil)
 			return nil
 		}
 		if err := r.May(s.who.Standing, false); err != nil {

@@ -20,6 +20,7 @@ type Tab struct {
 
 	seat   *room.Seat // only its goroutine uses these
 	frozen bool
+	page   string // the last picture that the seat drew
 	viewer *Viewer
 }
 
@@ -91,7 +92,9 @@ func (b *Tab) run(next func() Room) {
 // flush sends what the seat has to say. A session that has ended takes nothing more.
 func (b *Tab) flush() {
 	for packet := b.seat.Output(); packet != nil; packet = b.seat.Output() {
-		if packet[0] < room.ToPage {
+		if packet[0] == room.ToPage {
+			b.page = string(packet)
+		} else if packet[0] < room.ToPage {
 			if err := b.viewer.room.Receive(b.viewer.id, slices.Clone(packet)); err != nil {
 				b.viewer.End(err)
 			}
@@ -111,6 +114,16 @@ func (b *Tab) do(order func(now protocol.Time)) {
 
 // Freeze stops the tab, or lets it go on.
 func (b *Tab) Freeze(frozen bool) { b.do(func(protocol.Time) { b.frozen = frozen }) }
+
+// Says reports whether the tab's picture contains an English text.
+func (b *Tab) Says(text string) (says bool) {
+	b.do(func(now protocol.Time) {
+		b.seat.Draw(now)
+		b.flush()
+		says = strings.Contains(b.page, text)
+	})
+	return says
+}
 
 // Records lists what the tab has processed: a line each, as Seat.AppendHistory writes it.
 func (b *Tab) Records() (lines []string) {
