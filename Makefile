@@ -15,7 +15,7 @@ export CGO_ENABLED := 0
 # make without a word does not serve.
 .DEFAULT_GOAL := help
 
-.PHONY: help run dev build site release generate test test-change test-all test-kafka swarm soak lint fmt bench bench-wire size screenshots clean
+.PHONY: help run dev build site npm-tools release generate test test-change test-all test-kafka swarm soak lint fmt bench bench-wire size screenshots clean
 
 help: ## this list
 	@sed -n 's/^\([a-z-]*\):.*## /  make \1\t/p' Makefile | expand -t 20
@@ -23,16 +23,21 @@ help: ## this list
 run: build ## build everything and serve it on 127.0.0.1:8080
 	./bin/partita serve $(ARGS)
 
-dev: ## serve the files as they are: what changes is built, and pages load themselves again
+dev: npm-tools ## serve the files as they are: what changes is built, and pages load themselves again
 	$(GO) build -o bin/dev ./cmd/dev
 	./bin/dev $(ARGS)
 
-build: site ## the program with the site inside: bin/partita
-	$(GO) build -o bin/partita ./cmd/partita
-
-site: ## static/dist: scripts, styles and the WASM engine
+build: ## the program with the site inside: bin/partita
 	@[ -d bin ] || echo "The first build compiles everything, which takes a minute or two."
 	$(GO) run ./cmd/bundle
+	$(GO) build -o bin/partita ./cmd/partita
+
+site: npm-tools ## static/dist (scripts, styles and the WASM engine), and the npm packages that tests use
+	$(GO) run ./cmd/bundle
+
+# The type checker, the formatter and what tests import. "make run" and "make build" do not need them.
+npm-tools:
+	$(GO) run ./cmd/bundle -tools
 
 release: ## programs for Linux, macOS and Windows, and the site as files, in release/
 	$(GO) run ./cmd/bundle -release release
@@ -63,7 +68,7 @@ soak: ## a class of 200 for an hour, and a server under attack for another: make
 lint: ## types, vet, formatting, generated code
 	$(GO) run ./cmd/check site types style vet format templ twice
 
-fmt: site ## format Go, templ, TypeScript and CSS
+fmt: npm-tools ## format Go, templ, TypeScript and CSS
 	gofmt -w $$(git ls-files --cached --others --exclude-standard '*.go' | grep -v _templ.go)
 	$(GO) tool templ fmt web
 	npm --prefix=web/ui run --silent fmt

@@ -24,6 +24,7 @@ func main() {
 	pack := flag.Bool("pack", false, "pack the site for the network, which takes a minute")
 	packages := flag.String("release", "", "pack the site, and put everything that is published into this folder")
 	tests := flag.String("tests", "", "instead of the site, bundle web/ui's *.test.ts into this folder")
+	tools := flag.Bool("tools", false, "instead of building the site, install the npm packages that check, format and test web/ui")
 	size := flag.Bool("size", false, "instead of building the site, say where the engine's bytes went")
 	flags := flag.Bool("flags", false, "print the compiler flags that the engine is built with, for benchmarks of it")
 	flag.Parse()
@@ -32,6 +33,8 @@ func main() {
 	case *flags:
 		fmt.Println(strings.Join(inlining, " "))
 		return
+	case *tools:
+		run = func(root string) error { return installPackages(filepath.Join(root, "web", "ui"), true) }
 	case *tests != "":
 		run = func(root string) error { return bundleTests(root, *tests) }
 	case *size:
@@ -62,7 +65,7 @@ func buildSite(root, to string, pack bool) error {
 		},
 		func() error { return buildEngines(root, out) },
 		func() error {
-			if err := installPackages(ui); err != nil {
+			if err := installPackages(ui, false); err != nil {
 				return err
 			}
 			return step("scripts and styles", func() error { return buildScripts(ui, out) })

@@ -8,11 +8,16 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"strings"
 )
 
-// installPackages runs npm ci in web/ui unless node_modules already is what the lock file
-// says: a stamp inside node_modules holds the hash of the lock that it was made from.
-func installPackages(ui string) error {
+// withoutTools ends the stamp of a node_modules that has only the packages which the site imports.
+const withoutTools = " without tools"
+
+// installPackages runs npm ci in web/ui, unless node_modules already has what is needed. The site needs only
+// the dependencies. With tools it also installs the devDependencies, which check, format and test the scripts.
+// Tools that were installed once stay installed. A stamp inside node_modules holds the hash of the lock file.
+func installPackages(ui string, tools bool) error {
 	sum := sha256.New()
 	for _, name := range []string{"package.json", "package-lock.json"} {
 		data, err := os.ReadFile(filepath.Join(ui, name))
@@ -23,14 +28,19 @@ func installPackages(ui string) error {
 	}
 	want := hex.EncodeToString(sum.Sum(nil))
 	stamp := filepath.Join(ui, "node_modules", ".partita-lock")
-	if have, err := os.ReadFile(stamp); err == nil && string(have) == want {
+	have, err := os.ReadFile(stamp)
+	selection := "--include=dev"
+	if hadTools := err == nil && !strings.HasSuffix(string(have), withoutTools); !tools && !hadTools {
+		want, selection = want+withoutTools, "--omit=dev"
+	}
+	if string(have) == want {
 		return nil
 	}
 	if _, err := exec.LookPath("npm"); err != nil {
 		return errors.New("npm is not installed: the build needs Node.js 20 or newer with npm")
 	}
-	err := step("npm ci in "+ui, func() error {
-		cmd := exec.Command("npm", "ci", "--ignore-scripts")
+	err = step("npm ci "+selection+" in "+ui, func() error {
+		cmd := exec.Command("npm", "ci", "--ignore-scripts", selection)
 		cmd.Dir = ui
 		if text, err := cmd.CombinedOutput(); err != nil {
 			return fmt.Errorf("npm ci: %w\n%s", err, text)

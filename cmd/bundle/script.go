@@ -211,7 +211,7 @@ func addAssets(dir string, out *output) error {
 // bundleTests bundles each *.test.ts of web/ui for Node's own test runner.
 func bundleTests(root, dir string) error {
 	ui := filepath.Join(root, "web", "ui")
-	if err := installPackages(ui); err != nil {
+	if err := installPackages(ui, true); err != nil {
 		return err
 	}
 	options, err := scriptOptions(ui)

@@ -56,8 +56,14 @@ func packed() tally {
 	return t
 }
 
+// installNPMTools installs the npm packages that checks and tests use. make run leaves them out.
+func installNPMTools() error { return command(nil, "go", "run", "./cmd/bundle", "-tools") }
+
 // built builds the site, with these flags, and the program.
 func built(flags ...string) tally {
+	if err := installNPMTools(); err != nil {
+		return result(err)
+	}
 	cmd := exec.Command("go", append([]string{"run", "./cmd/bundle"}, flags...)...)
 	cmd.Stdout, cmd.Stderr = os.Stdout, os.Stderr
 	t := result(cmd.Run())
@@ -68,6 +74,9 @@ func built(flags ...string) tally {
 // typeCheck checks each TypeScript project: pages and workers see different globals, and
 // tests see Node's.
 func typeCheck() tally {
+	if err := installNPMTools(); err != nil {
+		return result(err)
+	}
 	var total tally
 	for _, project := range []string{"tsconfig.json", "tsconfig.worker.json", "tsconfig.test.json"} {
 		total.add(result(command(nil, "web/ui/node_modules/.bin/tsc", "--noEmit", "-p", "web/ui/"+project)))
@@ -77,6 +86,9 @@ func typeCheck() tally {
 
 // style holds TypeScript and CSS to web/ui/biome.jsonc.
 func style() tally {
+	if err := installNPMTools(); err != nil {
+		return result(err)
+	}
 	return result(command(nil, "npm", "--prefix=web/ui", "run", "--silent", "lint"))
 }
 
