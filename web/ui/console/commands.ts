@@ -6,6 +6,8 @@ export interface Entry {
   lines: string;
   results: LineResult[] | null; // null while the room works on it
   same?: string[]; // what Kafka's own tools or client would be told
+  allLines?: number; // how many lines the answer had, if the console has shortened it
+  file?: Blob | undefined; // the whole text of a shortened answer
 }
 
 const entriesMost = 200;

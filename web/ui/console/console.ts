@@ -3,11 +3,13 @@ import { customElement, property } from "lit/decorators.js";
 import { addStyles } from "../common/add-styles.ts";
 import { withCodes } from "../common/codes.ts";
 import { icons } from "../common/icons.ts";
+import { save } from "../common/save.ts";
 import { words as app } from "../lang/app.ts";
 import { words } from "../lang/console.ts";
 import type { Commands, Entry } from "./commands.ts";
 import css from "./console.lazy.css";
 import { asLines, paste } from "./pasted.ts";
+import { shorten } from "./shorten.ts";
 import type { Typing } from "./typing.ts";
 
 addStyles(css);
@@ -29,13 +31,17 @@ export class PartitaConsole extends LitElement {
     return this;
   }
 
+  protected override willUpdate(): void {
+    shorten(this.entries);
+  }
+
   protected override updated(changed: Map<string, unknown>): void {
     if (!changed.has("version")) return;
     const list = this.querySelector(".lines")!;
     list.scrollTop = list.scrollHeight;
     // An answer longer than the list is read from its beginning.
     let answer = [...list.querySelectorAll(".sent")].at(-1)?.nextElementSibling;
-    while (answer && !answer.matches(".answer, .wrong")) answer = answer.nextElementSibling;
+    while (answer && !answer.matches(".long, .answer, .wrong")) answer = answer.nextElementSibling;
     const above = answer ? list.getBoundingClientRect().top - answer.getBoundingClientRect().top : 0;
     if (above > 0) list.scrollTop -= above;
     if (this.contains(document.activeElement))
@@ -80,8 +86,14 @@ export class PartitaConsole extends LitElement {
   private entry(entry: Entry): TemplateResult {
     return html`<li class="sent">${entry.lines}</li>
       ${entry.same?.map((line) => html`<li class="same"><span class="unseen">${words.same} </span>${words.say(line)}</li>`)}
+      ${entry.allLines ? long(entry.allLines, entry.file) : nothing}
       ${entry.results?.map((r) => (r.text ? html`<li class="${r.failed ? "wrong" : "answer"} ${!r.failed && columns.test(r.text) ? "table" : ""}">${r.failed ? html`<span class="unseen">${words.error} </span>` : nothing}${r.failed ? withCodes(r.text) : words.answer(r.text, entry.lines).map((part) => (typeof part === "string" ? withCodes(part) : table(part)))}</li>` : nothing))}`;
   }
+}
+
+/** The notice above a shortened answer. */
+function long(lines: number, file: Blob | undefined): TemplateResult {
+  return html`<li class="long">${words.long(lines)} ${file ? html`<button type="button" class="quiet" @click=${() => save("answer.txt", file, "text/plain")}>${words.save}</button>` : nothing}</li>`;
 }
 
 /** Text whose lines are rows: they are not broken. */

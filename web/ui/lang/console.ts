@@ -1,4 +1,4 @@
-import { pick } from "./lang.ts";
+import { count, pick } from "./lang.ts";
 
 /** The console: the lines of this page and what came of them. */
 export const words = pick("console", {
@@ -10,6 +10,9 @@ export const words = pick("console", {
   options: "Suggestions",
   keys: "Tab completes, ↑ ↓ earlier, Ctrl+R searches",
   same: "The same in Kafka:",
+  long: (lines: number) =>
+    `The answer has ${lines === 1 ? "one long line" : `${count(lines)} lines`}. The console shows only the beginning.`,
+  save: "Save all as a file",
   /** What the engine says of a line or a way to go on. */
   say: (text: string) => text,
   /** What came of the lines that were asked: texts and tables, whose first row is their titles. */

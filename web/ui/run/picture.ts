@@ -76,12 +76,3 @@ export async function pngOf(stage: Element): Promise<Blob> {
     canvas.toBlob((blob) => (blob ? resolve(blob) : reject(new Error())), "image/png"),
   );
 }
-
-/** Hands a file to the person. */
-export function save(name: string, content: BlobPart, type: string): void {
-  const link = document.createElement("a");
-  link.href = URL.createObjectURL(new Blob([content], { type }));
-  link.download = name;
-  link.click();
-  setTimeout(() => URL.revokeObjectURL(link.href), 10_000);
-}

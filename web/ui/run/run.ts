@@ -4,6 +4,7 @@
 import { html, nothing, render, type TemplateResult } from "lit";
 import { addStyles } from "../common/add-styles.ts";
 import { icons } from "../common/icons.ts";
+import { save } from "../common/save.ts";
 import { moment } from "../common/words.ts";
 import { type DrawerName, drawerNames } from "../drawers/drawers.ts";
 import { words as titles } from "../lang/drawers.ts";
@@ -12,7 +13,7 @@ import { words as topBar } from "../lang/top-bar.ts";
 import { openHelp } from "../page/shortcuts.ts";
 import { turn, turnLabel } from "../page/top-bar.ts";
 import { at, inTabs } from "../source/address.ts";
-import { pngOf, save, svgOf } from "./picture.ts";
+import { pngOf, svgOf } from "./picture.ts";
 import css from "./run.lazy.css";
 import type { Wrong } from "./share.ts";
 

@@ -1,4 +1,5 @@
 import type { words } from "../console.ts";
+import { count } from "../lang.ts";
 import { answer } from "./answers.ts";
 import { hint } from "./hints.ts";
 import { reasons } from "./reasons.ts";
@@ -12,6 +13,8 @@ export const console: typeof words = {
   options: "자동 완성 후보",
   keys: "Tab은 완성, ↑ ↓는 이전 줄, Ctrl+R은 검색입니다.",
   same: "Kafka에서는:",
+  long: (lines) => `답이 길어서(${count(lines)}줄) 앞부분만 보여 줍니다.`,
+  save: "전체를 파일로 저장",
   say: (text) => reasons[text] ?? hint(text) ?? text,
   answer,
 };

@@ -1,0 +1,54 @@
+// A long answer stays out of the page: a browser lays out and paints all text of the console, also
+// the text that is scrolled out of sight. The console keeps the beginning, and the whole answer as a file.
+
+import type { LineResult } from "../source/packets.ts";
+import type { Entry } from "./commands.ts";
+
+/** How many lines and characters of one entry are shown. Errors have as much room again. */
+export const linesMost = 300;
+export const charactersMost = 40_000;
+/** How many of the newest long answers keep their file. `show events` can print 10 MB. */
+export const filesMost = 8;
+
+/** The entries that were examined. An entry's results do not change after they have arrived. */
+const examined = new WeakSet<Entry>();
+
+/** Shortens the long answers among these entries, in place, and drops the oldest files. */
+export function shorten(entries: Entry[]): void {
+  for (const entry of entries) {
+    if (entry.results && !examined.has(entry)) {
+      examined.add(entry);
+      shortenEntry(entry, entry.results);
+    }
+  }
+  for (const entry of entries.filter((e) => e.file).slice(0, -filesMost)) entry.file = undefined;
+}
+
+function shortenEntry(entry: Entry, results: LineResult[]): void {
+  const forAnswers = { lines: linesMost, characters: charactersMost };
+  const forErrors = { ...forAnswers };
+  const shown = results.map((r) => ({ ...r, text: take(r.text, r.failed ? forErrors : forAnswers) }));
+  if (shown.every((r, i) => r.text.length === results[i]!.text.length)) return;
+  const texts = results.filter((r) => r.text).map((r) => r.text);
+  entry.results = shown.filter((r) => r.text);
+  entry.allLines = texts.reduce((sum, text) => sum + countLines(text), 0);
+  entry.file = new Blob(texts.flatMap((text) => [text, "\n"]));
+}
+
+/** Returns the beginning of a text that fits into the room that is left, and subtracts it from the room. */
+function take(text: string, room: { lines: number; characters: number }): string {
+  if (!text || room.lines <= 0) return "";
+  const lines = text.slice(0, room.characters).split("\n");
+  if (text.length > room.characters && lines.length > 1) lines.pop(); // a row of a table is whole, or absent
+  const head = lines.slice(0, room.lines).join("\n");
+  room.characters -= head.length;
+  room.lines = head.length < text.length ? 0 : room.lines - lines.length;
+  // A slice keeps its whole string in memory. A copy does not.
+  return head.length < text.length ? new TextDecoder().decode(new TextEncoder().encode(head)) : text;
+}
+
+function countLines(text: string): number {
+  let lines = 1;
+  for (let at = text.indexOf("\n"); at >= 0; at = text.indexOf("\n", at + 1)) lines++;
+  return lines;
+}
