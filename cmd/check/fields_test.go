@@ -24,10 +24,9 @@ var translators = []struct {
 		"no Kafka client is allowed to ask for it": "AlterBrokerConfig.Static Authenticate.Super",
 	}},
 	{"web/remote", "seat*.go", map[string]string{
-		"the seat's connection decides it":                   "JoinGroup.ClientID JoinGroup.Host JoinGroup.Version ConsumerGroupHeartbeat.ClientID ConsumerGroupHeartbeat.Host OffsetCommit.Version",
-		"a seat only consumes, and only in its own group":    "DescribeGroups.Groups ConsumerGroupDescribe.Groups Metadata.Create ListOffsets.As",
-		"a seat is only told how many members its group has": "DescribedGroup.Leader DescribedMember ConsumerMemberDescription",
-		"Kafka's Metadata has no such field":                 "PartitionMetadata.ELR PartitionMetadata.LastELR",
+		"the seat's connection decides it":                "JoinGroup.ClientID JoinGroup.Host JoinGroup.Version ConsumerGroupHeartbeat.ClientID ConsumerGroupHeartbeat.Host OffsetCommit.Version",
+		"a seat only consumes, and only in its own group": "Metadata.Create ListOffsets.As",
+		"Kafka's Metadata has no such field":              "PartitionMetadata.ELR PartitionMetadata.LastELR",
 	}},
 }
 

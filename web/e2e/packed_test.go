@@ -1,13 +1,8 @@
 package e2e
 
-import (
-	"strconv"
-	"testing"
+import "testing"
 
-	"partita/engine/room"
-)
-
-// TestPackedFrames: in a crowd frames come packed, and the browser draws them as before.
+// TestPackedFrames: frames come packed also for a single viewer, and the browser draws them as before.
 func TestPackedFrames(t *testing.T) {
 	t.Parallel()
 	s := serve(t)
@@ -17,14 +12,6 @@ func TestPackedFrames(t *testing.T) {
 	var kinds []int
 	stage.eval(&kinds, `(async () => {
 		const kinds = new Set();
-		const sockets = Array.from({ length: 10 }, () => new WebSocket(location.href.replace(/^http/, "ws") + "/socket"));
-		await Promise.all(sockets.map((s) => new Promise((resolve, reject) => {
-			s.binaryType = "arraybuffer";
-			s.onerror = reject;
-			s.onopen = () => s.send(new Uint8Array([1, `+strconv.Itoa(int(room.Version))+`, 0, 0]));
-			s.onmessage = () => resolve();
-		})));
-		self.crowd = sockets;
 		const { source } = document.querySelector("partita-app").session;
 		const take = source.take;
 		source.take = (bytes) => { kinds.add(bytes[0]); return take.call(source, bytes); };

@@ -64,7 +64,7 @@ func crowd(t testing.TB, h *Host, seats, viewers int) []*guestPeer {
 	return list
 }
 
-// TestPackedFrames: viewers in a crowd get frames as what they add to the last one that each
+// TestPackedFrames: viewers get frames as what they add to the last one that each
 // of them has, also those who ask late, and what they unpack is what others get unpacked.
 func TestPackedFrames(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
