@@ -188,7 +188,7 @@ func TestPanicOfASeat(t *testing.T) {
 	sit := func(kind byte) (room.Session, *panicsOnce) {
 		peer := &panicsOnce{kind: kind, packets: make(chan []byte, 100)}
 		id, err := f.Open(peer, room.Visitor{Standing: room.Participant})
-		if err = errors.Join(err, f.Receive(id, []byte{room.ToHello, room.Version, room.RoleTab, 0})); err != nil {
+		if err = errors.Join(err, f.Receive(id, room.AppendHello(nil, room.Hello{Role: room.RoleTab}))); err != nil {
 			t.Fatal(err)
 		}
 		return id, peer
