@@ -1,9 +1,6 @@
 package engine
 
-import (
-	"partita/engine/protocol"
-	"partita/engine/size"
-)
+import "partita/engine/size"
 
 // Snapshot is the whole state of an Engine at one instant. It does not change, and any
 // number of engines can be restored from it.
@@ -53,23 +50,11 @@ func (s *Snapshot) Size() int64 {
 	return n
 }
 
-// Held is about how many bytes of the logs the snapshot holds and the engine e does not:
-// what would be freed with it.
-func (s *Snapshot) Held(e *Engine) int64 {
-	n := int64(0)
-	for id, t := range s.state.topics.byID {
-		if t == nil {
-			continue
-		}
-		for i, p := range t.partitions {
-			live := e.partitionAt(protocol.TopicID(id), protocol.Partition(i))
-			switch {
-			case live == nil:
-				n += p.Bytes
-			case live.Start != p.Start || live.End < p.End:
-				n += p.Without(live.Start, live.End)
-			}
-		}
-	}
-	return n
+// Blocks is Engine.Blocks for the snapshot.
+func (s *Snapshot) Blocks(visit func(id any, bytes int64)) { s.state.Blocks(visit) }
+
+// Blocks calls visit for each array of the logs that snapshots can share, with its size in bytes. Two engines
+// that share an array pass the same id, which is a pointer.
+func (e *Engine) Blocks(visit func(id any, bytes int64)) {
+	e.eachPartition(func(p *partition) { p.Log.Blocks(visit) })
 }

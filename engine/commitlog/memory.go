@@ -30,12 +30,13 @@ func (ps *Producers) Holds() int64 {
 	return size.Sequence*int64(len(ps.List)) + size.List(ps.Open) + size.List(ps.decided) + size.List(ps.Aborted)
 }
 
-// Without is how many bytes of record batches are in pieces that do not begin in [from, to).
-func (l *Log) Without(from, to Offset) (bytes int64) {
+// Blocks calls visit for each array of the log that copies can share, with the address of its first element
+// and its size in bytes.
+func (l *Log) Blocks(visit func(id any, bytes int64)) {
 	for _, s := range l.segments {
-		if s.base < from || s.base >= to {
-			bytes += int64(len(s.data))
+		if len(s.batches) > 0 {
+			visit(&s.data[0], max(int64(s.room), int64(cap(s.data))))
+			visit(&s.batches[0], size.Piece+size.Of[batchEntry]()*int64(cap(s.batches)))
 		}
 	}
-	return bytes
 }

@@ -69,10 +69,9 @@ type keeping struct {
 	unclean bool            // the leader was not of the ISR when it was chosen
 	epoch   int32           // of the newest leader that has written
 	doomed  []held          // written by leaders that were none any more
-	held    []held          // oldest first; see own
-	lent    bool            // a snapshot has the same list
-	newest  []serial        // of each producer
-	fetched stretches       // records that were sent to any Kafka client
+	held    heldList
+	newest  []serial  // of each producer
+	fetched stretches // records that were sent to any Kafka client
 }
 
 // serial is the place of a batch among those that a producer has for a partition.
@@ -154,15 +153,6 @@ func (k *custody) at(id protocol.TopicID, p protocol.Partition) *keeping {
 		k.topics[id] = append(k.topics[id], keeping{})
 	}
 	return &k.topics[id][p]
-}
-
-// own is the list of batches, to be written to. A snapshot shares it until then: a fast
-// world has a few megabytes of it, and would stand still for a moment twice a second.
-func (k *keeping) own() []held {
-	if k.lent {
-		k.held, k.lent = append(make([]held, 0, len(k.held)+len(k.held)/4+16), k.held...), false
-	}
-	return k.held
 }
 
 // breach tells of a verdict that has turned bad. Records that follow the last breach
@@ -253,8 +243,8 @@ type Custody struct {
 // remembered, or there is none.
 func (w *World) Custody(id protocol.TopicID, part protocol.Partition, at protocol.Offset) (c Custody, ok bool) {
 	k := w.custody.at(id, part)
-	for i := len(k.held) - 1; i >= 0 && !ok; i-- {
-		if o := &k.held[i]; at >= o.base && at < o.end {
+	for i := k.held.n - 1; i >= 0 && !ok; i-- {
+		if o := k.held.at(i); at >= o.base && at < o.end {
 			v, _ := w.engine.Partition(id, part)
 			c = Custody{w.producerName(o.producer), o.acked, at < v.HighWatermark, o.txn == txnAborted, o.again, o.late}
 			ok = true
@@ -267,7 +257,7 @@ func (w *World) Custody(id protocol.TopicID, part protocol.Partition, at protoco
 func (k *custody) forget(id protocol.TopicID) {
 	if int(id) < len(k.topics) {
 		for i := range k.topics[id] {
-			k.held -= len(k.topics[id][i].held)
+			k.held -= k.topics[id][i].held.n
 		}
 		k.topics[id] = nil
 	}

@@ -6,7 +6,6 @@ import (
 	"partita/engine"
 	"partita/engine/batch"
 	"partita/engine/client"
-	"partita/engine/lists"
 	"partita/engine/protocol"
 )
 
@@ -77,8 +76,8 @@ func (w *World) noteAppended(ev *protocol.Event) {
 		w.hold(k, n)
 		return
 	}
-	for i := len(k.held) - 1; i >= 0; i-- {
-		if o := &k.held[i]; o.producer == n.producer && o.n == n.n && o.crc == n.crc {
+	for i := k.held.n - 1; i >= 0; i-- {
+		if o := k.held.at(i); o.producer == n.producer && o.n == n.n && o.crc == n.crc {
 			n.again = true
 			w.hold(k, n)
 			w.custody.totals.Duplicated += int64(n.end - n.base)
@@ -116,17 +115,12 @@ func (k *keeping) follows(s serial) bool {
 }
 
 func (w *World) hold(k *keeping, n held) {
-	if w.custody.held >= heldMost && len(k.held) > 0 {
-		list := k.own()
-		k.held = append(list[:0], list[1+len(list)/4:]...) // a quarter at a time
-		w.custody.held = 0
-		for i := range w.custody.topics {
-			for j := range w.custody.topics[i] {
-				w.custody.held += len(w.custody.topics[i][j].held)
-			}
-		}
+	if w.custody.held >= heldMost && k.held.n > 0 {
+		gone := 1 + k.held.n/4 // a quarter at a time
+		k.held.dropOldest(gone)
+		w.custody.held -= gone
 	}
-	k.held = append(k.own(), n)
+	k.held.insert(k.held.n, n)
 	w.custody.held++
 }
 
@@ -134,8 +128,8 @@ func (w *World) hold(k *keeping, n held) {
 func (w *World) late(ev *protocol.Event, k *keeping, n *held) (count int64) {
 	later := map[string]bool{}
 	var r batch.Record
-	for i := range k.held {
-		if o := &k.held[i]; o.producer == n.producer && o.n > n.n {
+	for i := range k.held.n {
+		if o := k.held.at(i); o.producer == n.producer && o.n > n.n {
 			bytes := w.engine.Peek(ev.Topic, ev.Partition, o.base, 1)
 			for it := batch.Records(bytes); it.Next(&r); {
 				if r.Key != nil {
@@ -178,12 +172,12 @@ func (w *World) outgoing(ev *protocol.Event, h *batch.Header) *outgoing {
 // noteMarker ends a transaction's part in a partition.
 func (w *World) noteMarker(ev *protocol.Event, txn uint8) {
 	k := w.custody.at(ev.Topic, ev.Partition)
-	for i := len(k.held) - 1; i >= 0; i-- {
-		if o := &k.held[i]; o.pid == ev.Aux {
+	for i := k.held.n - 1; i >= 0; i-- {
+		if o := k.held.at(i); o.pid == ev.Aux {
 			if o.txn != txnOpen {
 				return
 			}
-			k.own()[i].txn = txn
+			k.held.edit(i).txn = txn
 		}
 	}
 }
@@ -216,10 +210,10 @@ func (w *World) noteAcked(p *sender, f *client.Fact) {
 	id, part, base, count := f.ID, f.Partition, f.Offset, int64(f.End-f.Offset)
 	w.custody.totals.Acked += count
 	crc, k := uint32(0), w.custody.at(id, part)
-	for i := len(k.held) - 1; i >= 0; i-- {
-		if o := &k.held[i]; o.base == base && o.producer == p.number {
+	for i := k.held.n - 1; i >= 0; i-- {
+		if o := k.held.at(i); o.base == base && o.producer == p.number {
 			crc = o.crc
-			k.own()[i].acked = true
+			k.held.edit(i).acked = true
 			break
 		}
 	}
@@ -265,12 +259,12 @@ func (w *World) adopted(id protocol.TopicID, part protocol.Partition, k *keeping
 	if err != nil || h.BaseOffset != int64(o.base) || !same {
 		return false
 	}
-	i := len(k.held)
-	for i > 0 && k.held[i-1].base > o.base {
+	i := k.held.n
+	for i > 0 && k.held.at(i-1).base > o.base {
 		i--
 	}
 	o.acked = true
-	k.held = lists.InsertAt(k.own(), i, o)
+	k.held.insert(i, o)
 	w.custody.held++
 	return true
 }
@@ -279,12 +273,11 @@ func (w *World) adopted(id protocol.TopicID, part protocol.Partition, k *keeping
 // leader does not have it any more.
 func (w *World) cutCustody(id protocol.TopicID, part protocol.Partition, end protocol.Offset) {
 	k := w.custody.at(id, part)
-	n := len(k.held)
-	for n > 0 && k.held[n-1].end > end {
+	n := k.held.n
+	for n > 0 && k.held.at(n-1).end > end {
 		n--
 	}
-	gone := k.held[n:]
-	if len(gone) == 0 { // nearly always
+	if n == k.held.n { // nearly always
 		k.hw = min(k.hw, end)
 		return
 	}
@@ -296,8 +289,8 @@ func (w *World) cutCustody(id protocol.TopicID, part protocol.Partition, end pro
 	k.fetched = k.fetched.within(0, end)
 	w.outside.cutLoans(id, part, end)
 	b := Breach{} // of neighbours, one
-	for i := range gone {
-		o := &gone[i]
+	for i := n; i < k.held.n; i++ {
+		o := k.held.at(i)
 		if !o.acked || o.txn == txnAborted {
 			continue
 		}
@@ -317,8 +310,8 @@ func (w *World) cutCustody(id protocol.TopicID, part protocol.Partition, end pro
 	if b.Verdict == Lost {
 		w.breach(&b)
 	}
-	w.custody.held -= len(gone)
-	k.held = k.own()[:n]
+	w.custody.held -= k.held.n - n
+	k.held.keep(n)
 	k.hw = min(k.hw, end)
 }
 

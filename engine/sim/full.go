@@ -54,6 +54,7 @@ const (
 	ledgerBytes     = 250
 	accountBytes    = 300
 	loanBytes       = 64
+	parcelBytes     = 300
 	ownerBytes      = 100 // with the topic's name
 )
 

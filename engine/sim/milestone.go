@@ -1,8 +1,11 @@
 package sim
 
-// due makes a milestone when enough was done since the last one.
+import "partita/engine/lists"
+
+// due makes a milestone when enough was done since the last one. A milestone costs time for each block
+// of the world, so a world with many blocks gets milestones less often.
 func (t *Timeline) due() {
-	if t != nil && t.world.Worked()-t.lastWork >= milestoneWork && t.world.now-t.lastMilestone >= milestoneMs {
+	if t != nil && t.world.Worked()-t.lastWork >= max(milestoneWork, blockWork*t.footprint.newest) && t.world.now-t.lastMilestone >= milestoneMs {
 		t.milestone()
 	}
 }
@@ -14,92 +17,70 @@ func (t *Timeline) milestone() {
 	t.lastWork, t.lastMilestone = t.world.Worked(), t.world.now
 	for i := range t.milestones {
 		m := &t.milestones[i]
-		if near := m.state.world.Worked() - t.lastWork; near > -milestoneWork/2 && near < milestoneWork/2 && t.shares(m) {
+		if near := m.worked - t.lastWork; near > -milestoneWork/2 && near < milestoneWork/2 && t.shares(m) {
 			return
 		}
 	}
-	m := milestone{place: here, branch: t.branch, state: t.world.Capture()}
-	m.size = m.state.size()
+	m := milestone{place: here, branch: t.branch, worked: t.lastWork, state: t.world.Capture()}
 	if t.save != nil {
 		m.beside = t.save()
 	}
 	t.milestones = append(t.milestones, m)
-	for len(t.milestones) > 2 && (len(t.milestones) > milestonesMost || t.Bytes() > t.limit) {
-		t.thin()
+	t.footprint.add(m.state)
+	for len(t.milestones) > milestonesMost || t.tooLarge() {
+		drop := t.leastUseful()
+		if drop < 0 {
+			return
+		}
+		t.footprint.remove(t.milestones[drop].state)
+		t.milestones = lists.RemoveAt(t.milestones, drop)
 	}
 }
 
-// Bytes is about what the milestones take: their own memory, and the records that only they
-// still hold.
+// Bytes returns about how much memory would be freed without the milestones. Memory that several
+// milestones share counts once, and memory that the world also holds does not count.
 func (t *Timeline) Bytes() int64 {
-	n := int64(0)
-	for i := range t.milestones {
-		n += t.milestones[i].size + t.milestones[i].state.log.Held(t.world.engine)
-	}
-	return n
+	extra, _ := t.footprint.beyond(t.world, nil)
+	return extra
 }
 
-// thin drops one milestone: of another branch if there is one, else the one whose loss
-// lengthens the way from the milestone before it least, measured by how long ago it was. So
-// milestones lie close where the world is and ever further apart behind it. The start and
-// the newest stay.
-func (t *Timeline) thin() {
-	now := t.world.Worked()
+// tooLarge reports whether the milestones take too much memory. The state at the end of the run does not count after
+// the world has gone back: the world took that memory before, and takes it again on its way there. The milestones of
+// a long run keep the custody of every batch, which takes at most half of what the logs take; so the limit grows with
+// the logs.
+func (t *Timeline) tooLarge() bool {
+	var end *Snapshot
+	if last := t.best(func(*milestone) bool { return true }); last.worked > t.world.Worked() {
+		end = last.state
+	}
+	extra, held := t.footprint.beyond(t.world, end)
+	return extra > t.limit+min(held/2, 2*t.limit)
+}
+
+// nearPart says how far milestones lie closer together: within this fraction (1/n) of the run from where the world is.
+const nearPart = 16
+
+// leastUseful returns the milestone to drop: one of another branch if there is one, else the one that leaves the
+// smallest gap. Near the world a gap counts for more, so that stepping back is quick. Elsewhere the gaps become equal,
+// which keeps the longest seek short. The start, the end and the newest milestone stay; it returns -1 if only they are left.
+func (t *Timeline) leastUseful() int {
+	newest := len(t.milestones) - 1
+	order := make([]int, len(t.milestones))
+	for i := range order {
+		if order[i] = i; i > 0 && i < newest && !t.shares(&t.milestones[i]) {
+			return i
+		}
+	}
+	worked := func(i int) int64 { return t.milestones[order[i]].worked }
+	lists.SortBy(len(order), func(i, j int) bool { return worked(i) < worked(j) || worked(i) == worked(j) && order[i] < order[j] },
+		func(i, j int) { order[i], order[j] = order[j], order[i] })
+	now, near := t.world.Worked(), (worked(newest)-worked(0))/nearPart
 	drop, least := -1, int64(0)
-	for i := 1; i < len(t.milestones)-1; i++ {
-		m := &t.milestones[i]
-		if !t.shares(m) {
-			drop = i
-			break
-		}
-		at := m.state.world.Worked()
-		before, after := t.milestones[0].state.world.Worked(), max(now, at)
-		for j := range t.milestones {
-			if w := t.milestones[j].state.world.Worked(); j != i && t.shares(&t.milestones[j]) {
-				if w <= at {
-					before = max(before, w)
-				} else {
-					after = min(after, w)
-				}
-			}
-		}
-		age := max(now-at, at-now) + milestoneWork
-		if worth := (after - before) * 1024 / age; drop < 0 || worth < least {
-			drop, least = i, worth
+	for i := 1; i < newest; i++ {
+		distance := min(max(now-worked(i), worked(i)-now), near) + milestoneWork
+		if worth := (worked(i+1) - worked(i-1)) * 1024 / distance; order[i] != newest && (drop < 0 || worth < least) {
+			drop, least = order[i], worth
 		}
 	}
-	t.milestones[drop].state = nil
-	t.milestones = append(t.milestones[:drop], t.milestones[drop+1:]...)
-}
-
-// Rough sizes in bytes, of what a state has many of.
-const (
-	linkBytes   = 120
-	parcelBytes = 300
-	clientBytes = 4000
-	dueBytes    = 40
-	heldBytes   = 56
-
-	happeningBytes = 100 // milestones share most of them
-)
-
-// size is about what a state takes, without the bytes of the logs.
-func (s *Snapshot) size() int64 {
-	w := &s.world
-	n := s.log.Size() + clientBytes*int64(len(w.consumers)+len(w.producers)+1) + linkBytes*int64(len(w.links)) +
-		dueBytes*int64(len(w.agenda.heap)) + 24*int64(len(w.members)) + happeningBytes*int64(len(w.chronicle.happened)+len(w.chronicle.footsteps)/4) + heldBytes*int64(w.custody.held) + 64*int64(w.custody.held)
-	for _, p := range w.underway {
-		n += parcelBytes + int64(len(p.produce.Batch))
-	}
-	for _, l := range w.ledgers {
-		if l == nil {
-			continue
-		}
-		for _, topic := range l.topics {
-			for i := range topic {
-				n += 100 + 24*int64(len(topic[i].counts.pages)) + 2*pageSize // most pages are shared with the milestone before
-			}
-		}
-	}
-	return n
+	return drop
 }

@@ -61,6 +61,8 @@ func (r *ring) grow(base, end protocol.Offset) {
 
 // share gives a copy. From now on neither writes to the pages that both have.
 func (r *ring) share() ring {
-	r.own = nil
+	if r.own != nil { // a snapshot is only read
+		r.own = nil
+	}
 	return ring{pages: append(r.pages[:0:0], r.pages...)}
 }

@@ -215,7 +215,7 @@ func (k *custody) copyFrom(o *custody) {
 			p := &k.topics[i][j]
 			p.newest, p.doomed = append(p.newest[:0:0], p.newest...), append(p.doomed[:0:0], p.doomed...)
 			p.fetched = slices.Clone(p.fetched)
-			p.lent, o.topics[i][j].lent = true, true
+			p.held = o.topics[i][j].held.share()
 		}
 	}
 }

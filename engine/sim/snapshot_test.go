@@ -44,7 +44,8 @@ var worldFields = statetest.Fields{
 	"World.applying":             statetest.Buffer, // nil between two commands
 	"World.custody.topics":       statetest.Copied,
 	"World.custody.breaches":     statetest.Copied,
-	"keeping.held":               statetest.Shared, // until one of the two writes to it
+	"keeping.held.pages":         statetest.Copied,
+	"heldPage.batches":           statetest.Shared, // until one of the two writes to the page
 	"keeping.newest":             statetest.Copied,
 	"Producer.sender.out":        statetest.Copied,
 	"Consumer.sender.out":        statetest.Copied,

@@ -24,6 +24,7 @@ type Timeline struct {
 	done          int         // of its entries, those behind the world
 	given         int         // the first entries, which nobody undoes
 	milestones    []milestone // the first is the start; the others in the order in which they were made
+	footprint     footprint   // of the milestones
 	lastWork      int64       // World.worked at the newest milestone of this branch behind the world
 	lastMilestone protocol.Time
 	replaying     bool
@@ -58,21 +59,22 @@ type milestone struct {
 	branch int
 	state  *Snapshot
 	beside any
-	size   int64
+	worked int64 // World.Worked at this place
 }
 
 // Bounds of a timeline.
 const (
 	milestoneWork  = 8192 // pieces of work between two milestones, at least
 	milestoneMs    = 500  // and so much time: much is done in a millisecond of a fast world
-	milestonesMost = 96
+	blockWork      = 4    // and at least this much work for each block of the world
+	milestonesMost = 512
 	entriesMost    = 20_000 // lines; when there are more the past is forgotten
 )
 
 // NewTimeline starts recording a world. Run does one line of it again. Save and load
 // may be nil; they capture and restore what the owner keeps beside the world and shows
-// together with it. Milestones are thinned out, older ones more, so that they take about
-// limit bytes.
+// together with it. Milestones are thinned out so that they take about limit bytes, and up to three
+// times as much in a world with large logs.
 func NewTimeline(w *World, limit int64, run func(line string), save func() any, load func(any)) *Timeline {
 	t := &Timeline{world: w, limit: limit, run: run, save: save, load: load}
 	w.tape = t
@@ -89,7 +91,7 @@ func (t *Timeline) Begin() {
 // begin forgets the past but for lines that were done.
 func (t *Timeline) begin(done []entry) {
 	t.branches, t.branch, t.done, t.milestones = []branch{{parent: -1, entries: done}}, 0, len(done), nil
-	t.given = len(done)
+	t.given, t.footprint = len(done), footprint{}
 	t.milestone()
 	t.branches[0].end = t.place()
 }

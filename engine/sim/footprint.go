@@ -1,0 +1,135 @@
+package sim
+
+import "partita/engine/size"
+
+// footprint counts the memory of a set of snapshots. A block that several snapshots share counts once.
+type footprint struct {
+	own    int64          // bytes that belong to one snapshot alone
+	shared int64          // bytes of all blocks
+	blocks map[any]*block // by the address of their first element
+	newest int64          // the number of blocks in the snapshot that was added last
+	pass   int32          // counts the calls of beyond
+}
+
+// block is an array that snapshots can share: a piece of a log, a page of custody or of counts, or a list of the
+// chronicle.
+type block struct {
+	bytes int64 // the most that any snapshot sees of the array
+	users int32
+	pass  int32 // the last call of beyond that met the block
+}
+
+func (f *footprint) add(s *Snapshot) {
+	if f.blocks == nil {
+		f.blocks = map[any]*block{}
+	}
+	f.own, f.newest = f.own+s.size(), 0
+	s.blocks(func(id any, bytes int64) {
+		f.newest++
+		b := f.blocks[id]
+		if b == nil {
+			b = &block{}
+			f.blocks[id] = b
+		}
+		f.shared += max(0, bytes-b.bytes)
+		b.bytes, b.users = max(b.bytes, bytes), b.users+1
+	})
+}
+
+func (f *footprint) remove(s *Snapshot) {
+	f.own -= s.size()
+	s.blocks(func(id any, _ int64) {
+		b := f.blocks[id]
+		if b.users--; b.users == 0 {
+			f.shared -= b.bytes
+			delete(f.blocks, id)
+		}
+	})
+}
+
+// beyond returns the bytes that the snapshots take in addition to a world and to one of the snapshots, which
+// may be nil. It also returns the bytes of the blocks that those two hold.
+func (f *footprint) beyond(w *World, kept *Snapshot) (extra, held int64) {
+	f.pass++
+	visit := func(id any, _ int64) {
+		if b := f.blocks[id]; b != nil && b.pass != f.pass {
+			b.pass, held = f.pass, held+b.bytes
+		}
+	}
+	w.engine.Blocks(visit)
+	w.blocks(visit)
+	if kept != nil {
+		kept.blocks(visit)
+	}
+	return f.own + f.shared + entryBytes*int64(len(f.blocks)) - held, held
+}
+
+func (s *Snapshot) blocks(visit func(id any, bytes int64)) {
+	s.log.Blocks(visit)
+	s.world.blocks(visit)
+}
+
+// blocks calls visit for each block of a world, without those of its engine.
+func (w *World) blocks(visit func(id any, bytes int64)) {
+	if list := w.chronicle.happened; len(list) > 0 {
+		visit(&list[0], rememberedBytes*int64(len(list)))
+	}
+	if list := w.chronicle.footsteps; len(list) > 0 { // append leaves an eighth unused on average
+		visit(&list[0], size.List(list)*9/8)
+	}
+	for _, parts := range w.custody.topics {
+		for i := range parts {
+			for _, page := range parts[i].held.pages {
+				if len(page.batches) > 0 {
+					visit(&page.batches[0], size.Of[held]()*int64(cap(page.batches)))
+				}
+			}
+		}
+	}
+	w.eachAccount(func(a *account) {
+		for _, page := range a.counts.pages {
+			if page != nil {
+				visit(&page[0], pageSize)
+			}
+		}
+	})
+}
+
+func (w *World) eachAccount(visit func(a *account)) {
+	for _, l := range w.ledgers {
+		for i := 0; l != nil && i < len(l.topics); i++ {
+			for j := range l.topics[i] {
+				visit(&l.topics[i][j])
+			}
+		}
+	}
+}
+
+// Approximate sizes in bytes. TestTimelineBytesMatchTheHeap compares their sum with the heap.
+const (
+	worldBytes  = 4000 // with what the timeline's owner keeps beside it
+	clientBytes = 2500
+	partBytes   = 350 // a partition of a consumer
+	entryBytes  = 64  // an entry of footprint.blocks
+)
+
+// size returns the approximate bytes of a snapshot without its blocks.
+func (s *Snapshot) size() int64 {
+	w := &s.world
+	n := s.log.Size() + worldBytes + clientBytes*int64(len(w.consumers)+len(w.producers)) + size.Of[link]()*int64(len(w.links)) +
+		size.List(w.agenda.heap) + size.List(w.members) + size.List(w.exchanges) + size.List(w.custody.breaches) +
+		size.List(w.outside.loans) + size.List(w.outside.clients)
+	for _, p := range w.underway {
+		n += parcelBytes + int64(len(p.produce.Batch))
+	}
+	for _, p := range w.producers {
+		n += p.machine.Holds()
+	}
+	for _, parts := range w.custody.topics {
+		for i := range parts {
+			n += size.Of[keeping]() + size.List(parts[i].held.pages)
+		}
+	}
+	w.eachAccount(func(a *account) { n += accountBytes + partBytes + size.List(a.counts.pages) })
+	return n
+}

@@ -1,0 +1,88 @@
+package sim
+
+// heldPageSize is the number of batches in a page. A snapshot copies the list of pages, and the world
+// then copies each page that it writes to; this size keeps the sum of both small.
+const heldPageSize = 128
+
+// heldList is the batches in the custody of one partition, oldest first. A copy shares its pages with the
+// original until one of the two writes to a page.
+type heldList struct {
+	pages []heldPage // all but the last are full
+	first int        // batches at the start of the first page that are no longer in the list
+	n     int
+}
+
+type heldPage struct {
+	batches []held
+	own     bool // no copy has this page
+}
+
+// at returns batch i for reading.
+func (l *heldList) at(i int) *held {
+	i += l.first
+	return &l.pages[i/heldPageSize].batches[i%heldPageSize]
+}
+
+// edit returns batch i for writing.
+func (l *heldList) edit(i int) *held {
+	l.pages[(i+l.first)/heldPageSize].unshare()
+	return l.at(i)
+}
+
+func (p *heldPage) unshare() {
+	if !p.own {
+		p.batches, p.own = append(make([]held, 0, min(len(p.batches)+4, heldPageSize)), p.batches...), true
+	}
+}
+
+// insert puts a batch at place i, which is l.n or close to it.
+func (l *heldList) insert(i int, h held) {
+	if l.first+l.n == len(l.pages)*heldPageSize {
+		l.pages = append(l.pages, heldPage{own: true})
+	}
+	last := &l.pages[len(l.pages)-1]
+	last.unshare()
+	if n := len(last.batches); n == cap(last.batches) {
+		room := heldPageSize
+		if len(l.pages) == 1 { // most partitions of a large topic have few batches
+			room = min(2*n+1, heldPageSize)
+		}
+		last.batches = append(make([]held, 0, room), last.batches...)
+	}
+	last.batches = append(last.batches, h)
+	for j := l.n; j > i; j-- {
+		*l.edit(j) = *l.at(j - 1)
+		*l.edit(j - 1) = h
+	}
+	l.n++
+}
+
+// dropOldest removes the first n batches.
+func (l *heldList) dropOldest(n int) {
+	l.first, l.n = l.first+n, l.n-n
+	gone := l.first / heldPageSize
+	clear(l.pages[:gone])
+	l.pages, l.first = l.pages[gone:], l.first%heldPageSize
+}
+
+// keep removes all but the first n batches.
+func (l *heldList) keep(n int) {
+	end := l.first + n
+	pages := (end + heldPageSize - 1) / heldPageSize
+	clear(l.pages[pages:])
+	if l.pages, l.n = l.pages[:pages], n; pages > 0 {
+		last := &l.pages[pages-1]
+		last.batches = last.batches[:end-(pages-1)*heldPageSize]
+	}
+}
+
+// share returns a copy. It writes nothing to a list that is itself an unchanged copy, so several goroutines
+// can copy one snapshot.
+func (l *heldList) share() heldList {
+	for i := range l.pages {
+		if l.pages[i].own {
+			l.pages[i].own = false
+		}
+	}
+	return heldList{append(l.pages[:0:0], l.pages...), l.first, l.n}
+}

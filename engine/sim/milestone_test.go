@@ -1,0 +1,50 @@
+package sim
+
+import (
+	"slices"
+	"testing"
+
+	"partita/engine/client"
+	"partita/engine/protocol"
+)
+
+// widestGap returns the most work that a seek can have to repeat.
+func (t *Timeline) widestGap() (gap int64) {
+	var worked []int64
+	for i := range t.milestones {
+		worked = append(worked, t.milestones[i].worked)
+	}
+	slices.Sort(worked)
+	for i := 1; i < len(worked); i++ {
+		gap = max(gap, worked[i]-worked[i-1])
+	}
+	return gap
+}
+
+// TestMilestonesStayEven: when memory is short, the milestones that remain are spread over the whole run. Going back
+// does not cost milestones, although only they hold the later records then.
+func TestMilestonesStayEven(t *testing.T) {
+	const limit = 3 << 19
+	w := New(Config{Seed: 1, LatencyMs: 10})
+	w.Call(&protocol.CreateTopic{Name: "orders", Partitions: 2}, nil)
+	cfg := client.DefaultProducerConfig()
+	cfg.ClientID, cfg.LingerMs = "p1", 0
+	if _, err := w.AddProducer(cfg, Generator{Topic: "orders", Rate: 500_000, Value: string(make([]byte, 100))}, ""); err != nil {
+		t.Fatal(err)
+	}
+	tape := NewTimeline(w, limit, nil, nil, nil)
+	w.Advance(400_000, 0)
+	all, n := w.Worked(), int64(len(tape.milestones))
+	t.Logf("%d milestones for %d pieces of work in %d bytes; the widest gap is %d", n, all, tape.Bytes(), tape.widestGap())
+	if n >= all/milestoneWork*3/4 || tape.Bytes() > 3*limit {
+		t.Fatal("the limit has no effect")
+	}
+	for _, to := range []protocol.Time{400_000, 1_000, 30_000, 200_000, 100_000} {
+		if err := tape.Seek(to, 0); err != nil {
+			t.Fatal(err)
+		}
+		if w.Advance(to+10_000, 0); tape.widestGap() > 3*all/n {
+			t.Errorf("after a seek to %d ms, %d milestones leave a gap of %d", to, len(tape.milestones), tape.widestGap())
+		}
+	}
+}
