@@ -15,7 +15,7 @@ export CGO_ENABLED := 0
 # make without a word does not serve.
 .DEFAULT_GOAL := help
 
-.PHONY: help run dev build site npm-tools release generate test test-change test-all test-kafka swarm soak lint fmt bench bench-wire size screenshots clean
+.PHONY: help run dev build site npm-tools release generate test test-change test-all steps swarm soak lint fmt bench bench-wire size screenshots clean
 
 help: ## this list
 	@sed -n 's/^\([a-z-]*\):.*## /  make \1\t/p' Makefile | expand -t 20
@@ -46,27 +46,12 @@ generate: ## Go code of the templ pages, and what follows from the frame and fro
 	$(GO) run ./cmd/generate
 	$(GO) tool templ generate
 
-test: ## the tests that need nothing else
-	$(GO) run ./cmd/check
-
-test-change: ## what a change must pass; installs on Debian what that needs: browsers, Java, Kafka clients, Jupyter, a C compiler
-	$(GO) run ./cmd/check change
-
-test-all: ## that, and what takes longest: tools of authors that are a thousand packages
-	$(GO) run ./cmd/check all
-
-test-kafka: ## Apache Kafka as referee: its tools, and the same work done there and here
-	$(GO) run ./cmd/check referee
-
 swarm: ## run seeds that try to break the cluster: make swarm FROM=1 SEEDS=2000
 	$(GO) run ./cmd/partita trace --seed $(FROM) --seeds $(SEEDS)
 
 soak: ## a class of 200 for an hour, and a server under attack for another: make soak FOR=10m
 	PARTITA_SOAK=$(FOR) $(GO) test -count=1 -timeout 0 -v -run TestClassOf200 ./web/live
 	PARTITA_SOAK=$(FOR) $(GO) test -count=1 -timeout 0 -v -tags siege ./web/siege
-
-lint: ## types, vet, formatting, generated code
-	$(GO) run ./cmd/check site types style vet format templ twice
 
 fmt: npm-tools ## format Go, templ, TypeScript and CSS
 	gofmt -w $$(git ls-files --cached --others --exclude-standard '*.go' | grep -v _templ.go)
@@ -92,3 +77,167 @@ screenshots: site ## pictures of the pages and of every state of them, in screen
 clean: ## remove everything that was built
 	rm -rf bin release screenshots web/ui/node_modules
 	find static/dist -mindepth 1 ! -name .keep -delete
+
+# Test steps. "make test-ui" runs one step, and make test STEPS="types go" runs and counts several.
+STEPS ?= site types style source generated vet ui go
+# make test-change builds while it installs. Then the steps that mostly wait run in turn, and the
+# steps that only compute run beside them with the lowest priority. ENGINE_ASIDE needs no site and starts at once.
+FIRST := install packed
+IN_TURN := types style source generated vet bare race siege kafka smoke e2e
+ENGINE_ASIDE := wasm swarm
+ASIDE := ui newest next fuzz
+SLOW := slow-hosts
+
+LOGS := bin/check
+SUBMAKE := env MAKEFLAGS= $(MAKE) --no-print-directory --silent
+INSTALL := sh cmd/check/install.sh
+# Go's test cache is off, because it does not know the files and programs that some tests use.
+SUM := $(GO) tool gotestsum --format pkgname --format-hide-empty-pkg --format-icons text --raw-command --
+GOTEST := $(GO) test -json -count=1 -vet=off -timeout=15m
+# Tests with real clients and browsers mostly wait, so more of them run at once than a machine has cores.
+WAITING := -parallel=4
+# These packages have steps of their own.
+OWN_STEP := grep -v -x -e partita/web/e2e -e partita/web/kafka/referee
+
+test-site: npm-tools build #: the site and the program are built
+
+test-packed: npm-tools #: the site is built as it is published, within its size budgets
+	$(GO) run ./cmd/bundle -pack
+	$(GO) build -o bin/partita ./cmd/partita
+	$(SUM) $(GOTEST) -tags=packed -run='Budget|Anywhere' ./cmd/bundle
+
+test-install: #: Chromium, Kafka clients and the tools of authors are installed
+	$(INSTALL) browser clients tools
+
+test-types: npm-tools #: TypeScript types of pages, workers and tests
+	web/ui/node_modules/.bin/tsc --noEmit -p web/ui/tsconfig.json
+	web/ui/node_modules/.bin/tsc --noEmit -p web/ui/tsconfig.worker.json
+	web/ui/node_modules/.bin/tsc --noEmit -p web/ui/tsconfig.test.json
+
+test-style: npm-tools #: TypeScript and CSS follow Biome's format and rules
+	npm --prefix=web/ui run --silent lint
+
+test-source: #: Go is formatted, and the code of templ pages is up to date
+	$(SUM) $(GOTEST) -run=TestSourceIs ./cmd/check
+
+test-generated: #: the code that cmd/generate writes is up to date
+	$(GO) run ./cmd/generate -check
+
+test-vet: #: go vet, native and WebAssembly
+	$(GO) vet -tags=bench,browsers,clients,hosts,packed,siege,slowhosts,swarm ./...
+	GOOS=js GOARCH=wasm $(GO) vet ./engine/... ./wasm/...
+
+test-ui: #: TypeScript tests
+	rm -rf bin/ui
+	$(GO) run ./cmd/bundle -tests bin/ui
+	node --test --test-reporter=spec bin/ui/*.mjs >bin/ui/log 2>&1; status=$$?; grep -v '✔' bin/ui/log; exit $$status
+
+test-go: #: Go tests
+	$(SUM) $(GOTEST) $(WAITING) $$($(GO) list -e ./... | $(OWN_STEP))
+
+test-bare: #: Go tests, with only the programs that the README asks for in PATH
+	rm -rf bin/bare && mkdir -p bin/bare
+	for name in go node npm git make sh env; do ln -s "$$(command -v $$name)" bin/bare/$$name || exit; done
+	$(SUM) env PATH="$(CURDIR)/bin/bare" $(GOTEST) $(WAITING) $$($(GO) list -e ./... | $(OWN_STEP))
+
+# Only the packages under web have goroutines. The race detector is ten times slower, hence -short.
+test-race: #: live rooms under the race detector, with real Kafka clients
+	$(INSTALL) compiler
+	$(SUM) env CGO_ENABLED=1 $(GOTEST) $(WAITING) -race -short -skip=Budget -tags=clients $$($(GO) list -e ./web/... | $(OWN_STEP))
+
+test-siege: #: a server is attacked on all its ports while honest visitors use it
+	$(SUM) $(GOTEST) -tags=siege ./web/siege
+
+test-kafka: #: Apache Kafka as referee: its tools, and the same work done there and here
+	$(INSTALL) kafka clients
+	$(SUM) $(GOTEST) $(WAITING) -timeout=9m ./web/kafka/referee
+
+test-smoke: #: the pages in Firefox and WebKit
+	$(INSTALL) other-browsers
+	$(SUM) $(GOTEST) -tags=browsers -run=TestSmoke ./web/e2e
+
+# With -short the tests take only the first and the last of each list of sizes, languages and other cases.
+test-e2e: #: end to end, in Chromium
+	$(SUM) $(GOTEST) $(WAITING) -short -tags=hosts ./web/e2e
+
+test-slow-hosts: #: figures in pages of Docusaurus, Slidev and Quarto, which take minutes to install
+	$(INSTALL) slow-tools
+	$(SUM) $(GOTEST) -tags=slowhosts -run='TestDocusaurus|TestSlidev|TestQuarto' ./web/e2e
+
+# These tests take minutes as WebAssembly and show nothing new there.
+NATIVE_ONLY := TestTraces|TestWeighTellsTheTruth|TestMixerDrawsEveryCommand|TestFramesOfACrowdedWorldAllocateLittle|TestTimersFire|TestNoClientSettingHoldsTimeStill|TestStepsBothWays|TestEditedPastForks
+# A WebAssembly program has 12 kB for its arguments and environment, so it gets only these variables.
+WASM_ENV := $(foreach v,PATH HOME TMPDIR GOPATH GOCACHE GOMODCACHE GOPROXY GOFLAGS GOTOOLCHAIN PARTITA_VECTORS,$${$v:+"$v=$$$v"})
+test-wasm: #: the engine's tests as WebAssembly: the same golden files and digests
+	$(SUM) env -i $(WASM_ENV) GOOS=js GOARCH=wasm $(GOTEST) -short -skip='^($(NATIVE_ONLY))$$' \
+		-exec="$$($(GO) env GOROOT)/lib/wasm/go_js_wasm_exec" $$($(GO) list -e ./engine/...)
+
+test-swarm: #: 500 seeds try to break the cluster, and must find planted bugs
+	$(SUM) env PARTITA_SEEDS=500 $(GOTEST) -tags=swarm ./engine/swarm
+
+# The Go proxy lists toolchains as v0.0.1-go1.27.5.linux-amd64. The pattern leaves out release candidates.
+test-newest: #: the site is built with the newest released Go
+	$(GO) build -o bin/bundle ./cmd/bundle
+	newest=$$($(GO) list -m -versions golang.org/toolchain | tr ' ' '\n' | \
+		sed -n "s/^v0.0.1-\(go[0-9.]*\)\.$$($(GO) env GOOS)-$$($(GO) env GOARCH)$$/\1/p" | sort -V | tail -n 1) && \
+	echo "$${newest:?the Go proxy lists no toolchain for this machine (go env GOPROXY)}" && \
+	GOTOOLCHAIN=$$newest bin/bundle -to bin/newest && \
+	$(SUM) $(GOTEST) -exec="env GOTOOLCHAIN=$$newest" -run=TestPackedProgram ./cmd/bundle
+
+test-next: #: lessons and figures with Kafka 5.0's default for group.protocol (KIP-1274)
+	$(SUM) $(GOTEST) -ldflags=-X=partita/engine/client.unsaidProtocol=consumer -run='^Test(Course|First|Figures|Opening|Codes)$$' \
+		./engine/lesson ./cmd/partita ./web/host ./web/page
+
+test-fuzz: #: every fuzzer for a second
+	GO="$(GO)" sh cmd/check/fuzz.sh
+
+install-%:
+	$(INSTALL) $*
+
+# logged-STEP runs a step and keeps its output. It never fails: cmd/check reads the exit status from the log.
+logged-%:
+	@mkdir -p $(LOGS)
+	@{ echo "== $*: $$(sed -n 's/^test-$*:.*#: //p' Makefile)"; start=$$(date +%s); $(SUBMAKE) test-$* 2>&1; \
+		echo "== $*: exit $$? after $$(($$(date +%s) - start)) s"; } | tee $(LOGS)/$*.log
+
+aside-%:
+	@nice -n 19 $(SUBMAKE) logged-$* >/dev/null
+	@cat $(LOGS)/$*.log
+
+engine-aside:
+	@$(SUBMAKE) $(ENGINE_ASIDE:%=aside-%)
+
+# With two jobs, in-turn keeps one for itself. When it ends, the remaining aside steps get both.
+with-site:
+	@$(SUBMAKE) -j2 $(FIRST:%=logged-%)
+	@$(SUBMAKE) -j2 in-turn $(ASIDE:%=aside-%) IN_TURN="$(IN_TURN)"
+
+in-turn:
+	@$(SUBMAKE) $(IN_TURN:%=logged-%)
+
+# $(call finish,STEPS) names the steps that are not among STEPS, and prints the closing line.
+define finish
+@echo; echo "Not run:"
+@for step in $(filter-out $1,$(FIRST) $(IN_TURN) $(ENGINE_ASIDE) $(ASIDE) $(SLOW)); do $(SUBMAKE) steps | grep "^  make test-$$step "; done
+@echo "  by hand only: make bench, make bench-wire, make swarm, make soak, and go test ./web/e2e for every size, theme and language"
+@$(GO) run ./cmd/check $(1:%=$(LOGS)/%.log)
+endef
+
+test: ## the tests that need nothing else
+	@rm -rf $(LOGS)
+	@$(SUBMAKE) $(STEPS:%=logged-%)
+	$(call finish,$(STEPS))
+
+test-change: ## what a change must pass; installs on Debian what that needs: browsers, Java, Kafka clients, Jupyter, a C compiler
+	@rm -rf $(LOGS)
+	@$(SUBMAKE) -j2 with-site engine-aside IN_TURN="$(IN_TURN)"
+	$(call finish,$(FIRST) $(IN_TURN) $(ENGINE_ASIDE) $(ASIDE))
+
+test-all: ## that, and what takes longest: tools of authors that are a thousand packages
+	@$(SUBMAKE) test-change IN_TURN="$(IN_TURN) $(SLOW)"
+
+lint: ## types, vet, formatting, generated code
+	@$(SUBMAKE) test STEPS="site types style source generated vet"
+
+steps: ## the steps of the tests, each of which can be run alone
+	@sed -n 's/^\(test-[a-z0-9-]*\):.*#: /  make \1\t/p' Makefile | expand -t 24

@@ -2,50 +2,45 @@ package main
 
 import (
 	"os"
+	"os/exec"
 	"path/filepath"
 	"strings"
 	"testing"
 )
 
-// program puts a shell script into a folder that is all of PATH.
-func program(t *testing.T, dir, name, script string) {
-	t.Helper()
-	if err := os.WriteFile(filepath.Join(dir, name), []byte("#!/bin/sh\n"+script+"\n"), 0o755); err != nil {
-		t.Fatal(err)
-	}
-}
-
+// TestInstall runs install.sh on a machine whose only programs are stand-ins.
 func TestInstall(t *testing.T) {
-	// The stand-in for apt-get writes the program that it is asked to install.
-	const works = `case "$1" in install) echo '#!/bin/sh' > "$APT_TARGET"; /bin/chmod +x "$APT_TARGET";; esac`
+	const installs = `[ "$1" != install ] || { echo > "$PATH/gcc"; /bin/chmod +x "$PATH/gcc"; }`
 	for name, c := range map[string]struct {
-		apt     string // the stand-in; empty: no apt-get at all
-		present bool
-		want    string // part of the error; empty: found
+		what     string
+		programs map[string]string
+		want     string // a part of the error; empty if the script must succeed
 	}{
-		"there already":                    {present: true},
-		"installed":                        {apt: works},
-		"no apt-get":                       {want: "a browser is missing, and this machine has no apt-get: install one of browser1, browser2"},
-		"apt-get fails":                    {apt: "echo no such package; exit 100", want: "no such package"},
-		"apt-get installs nothing of ours": {apt: "exit 0", want: "none of browser1, browser2 is there"},
+		"already there":            {"compiler", map[string]string{"clang": ""}, ""},
+		"installed":                {"compiler", map[string]string{"apt-get": installs}, ""},
+		"no apt-get":               {"compiler", map[string]string{}, "no apt-get. Install its equivalent of: gcc libc6-dev"},
+		"apt-get fails":            {"compiler", map[string]string{"apt-get": "echo no such package; exit 100"}, "no such package"},
+		"apt-get installs nothing": {"compiler", map[string]string{"apt-get": ""}, "still fails: has gcc"},
+		"the second browser":       {"browser", map[string]string{"google-chrome": ""}, ""},
+		"one of three is missing":  {"other-browsers", map[string]string{"firefox": "", "Xvfb": ""}, "webkit2gtk-driver"},
+		"a jar has another hash":   {"kafka", map[string]string{"java": "", "mvn": "", "rm": "", "sha256sum": "echo a.jar: FAILED; exit 1"}, "a.jar: FAILED"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			dir := t.TempDir()
-			t.Setenv("PATH", dir)
-			t.Setenv("APT_TARGET", filepath.Join(dir, "browser2"))
-			program(t, dir, "sudo", `shift; exec "$@"`) // for those who are not root
-			if c.apt != "" {
-				program(t, dir, "apt-get", c.apt)
+			if err := os.MkdirAll(filepath.Join(dir, "partita", "apache-kafka"), 0o755); err != nil {
+				t.Fatal(err)
 			}
-			if c.present {
-				program(t, dir, "browser2", "")
+			c.programs["uname"], c.programs["id"], c.programs["env"] = "echo Linux", "echo 0", `shift; exec "$@"`
+			for program, script := range c.programs {
+				if err := os.WriteFile(filepath.Join(dir, program), []byte("#!/bin/sh\n"+script+"\n"), 0o755); err != nil {
+					t.Fatal(err)
+				}
 			}
-			path, err := install("a browser", "browser-package", "browser1", "browser2")
-			if c.want == "" && (err != nil || path != filepath.Join(dir, "browser2")) {
-				t.Errorf("path %q, error %v", path, err)
-			}
-			if c.want != "" && (err == nil || !strings.Contains(err.Error(), c.want)) {
-				t.Errorf("error %v, want %q", err, c.want)
+			cmd := exec.Command("/bin/sh", "install.sh", c.what)
+			cmd.Env = []string{"PATH=" + dir, "XDG_CACHE_HOME=" + dir}
+			out, err := cmd.CombinedOutput()
+			if (err != nil) != (c.want != "") || !strings.Contains(string(out), c.want) {
+				t.Errorf("got %v and %q, want the error %q", err, out, c.want)
 			}
 		})
 	}

@@ -1,34 +1,25 @@
-// Command check runs the tests of the project and counts them.
+// Command check adds up the logs of the Makefile's test steps:
 //
-//	go run ./cmd/check                # make test: what needs only Go, Node with npm, git and make
-//	go run ./cmd/check change         # what a change must pass; it installs what a Debian machine lacks
-//	go run ./cmd/check all            # make test-all: that, and what takes longest
-//	go run ./cmd/check types vet      # the named steps only
+//	go run ./cmd/check bin/check/types.log bin/check/go.log
 //
-// Steps that only compute run aside: beside those that mostly wait, with the processor time
-// that these leave.
-// It says which steps it left out. Its last line is "N passed, N failed", and it fails when
-// anything failed or nothing ran.
+// It repeats the failures of each step, and its last line is "N passed, N failed". It fails if a test
+// failed or was skipped, if a step did not reach its end, or if no test ran.
+//
+// The tests of this package hold the project to its own rules.
 package main
 
 import (
-	"flag"
 	"fmt"
+	"io"
 	"os"
-	"slices"
+	"regexp"
+	"strconv"
 	"strings"
 )
 
-// tally counts tests. A parent whose subtests ran is not counted beside them.
+// tally counts tests. A step that has no tests, such as go vet, counts as one test.
 type tally struct{ passed, failed, skipped int }
 
-func (t *tally) add(u tally) {
-	t.passed += u.passed
-	t.failed += u.failed
-	t.skipped += u.skipped
-}
-
-// String is the closing line.
 func (t tally) String() string {
 	s := fmt.Sprintf("%d passed, %d failed", t.passed, t.failed)
 	if t.skipped > 0 {
@@ -37,154 +28,77 @@ func (t tally) String() string {
 	return s
 }
 
-// result is the tally of a check that either holds or does not. It prints why not.
-func result(err error) tally {
-	if err != nil {
-		fmt.Println(strings.TrimRight(err.Error(), "\n"))
-		return tally{failed: 1}
+func (t tally) green() bool { return t.passed > 0 && t.failed == 0 && t.skipped == 0 }
+
+var (
+	// goTotals is gotestsum's last line. It counts subtests and their parents.
+	goTotals = regexp.MustCompile(`(?m)^DONE (\d+) tests(?:, (\d+) skipped)?(?:, (\d+) failures?)?`)
+	// nodeTotals are the last lines of Node's test runner and of fuzz.sh.
+	nodeTotals = regexp.MustCompile(`(?m)^[ℹ#] (?:pass (\d+)|(?:skipped|todo) (\d+)|(?:fail|cancelled) (\d+))$`)
+	// succeeded is the Makefile's last line for a step whose commands all succeeded.
+	succeeded = regexp.MustCompile(`== \S+: exit 0 after \d+ s\n$`)
+	// firstFailure is where gotestsum, Node and fuzz.sh begin to list failures.
+	firstFailure = regexp.MustCompile(`(?m)^(=== (Skipped|Failed|Errors|FAIL:)|✖ failing tests:)`)
+)
+
+// count returns the tally of one step's log.
+func count(log string) (t tally) {
+	number := func(s string) int { n, _ := strconv.Atoi(s); return n } // 0 for a part that is absent
+	goRuns, nodeLines := goTotals.FindAllStringSubmatch(log, -1), nodeTotals.FindAllStringSubmatch(log, -1)
+	for _, m := range goRuns {
+		all, skipped, failed := number(m[1]), number(m[2]), number(m[3])
+		t.passed += max(0, all-skipped-failed) // a package that does not build is a failure without a test
+		t.skipped += skipped
+		t.failed += failed
 	}
-	return tally{passed: 1}
+	for _, m := range nodeLines {
+		t.passed += number(m[1])
+		t.skipped += number(m[2])
+		t.failed += number(m[3])
+	}
+	switch {
+	case !succeeded.MatchString(log):
+		t.failed = max(t.failed, 1)
+	case len(goRuns)+len(nodeLines) == 0:
+		t.passed = 1
+	case t == tally{}:
+		t.failed = 1 // the step selected no test
+	}
+	return t
 }
 
-// step is one part of a run.
-type step struct {
-	name string
-	what string
-	run  func() tally
-	when when
-	of   runs
+// excerptLines is how many lines of a failed step's log the summary repeats at most.
+const excerptLines = 80
+
+// excerpt returns the list of failures in a log, or the end of a log that has no such list.
+func excerpt(log string) string {
+	if at := firstFailure.FindStringIndex(log); at != nil {
+		lines := strings.SplitAfter(log[at[0]:], "\n")
+		return strings.Join(lines[:min(len(lines), excerptLines)], "")
+	}
+	lines := strings.SplitAfter(log, "\n")
+	return strings.Join(lines[max(0, len(lines)-excerptLines):], "")
 }
 
-// runs says which runs a step is part of.
-type runs int
-
-const (
-	both runs = iota
-	// testOnly is for what the other runs have another step for, which does the same and more.
-	testOnly
-	// changeAndAll is for what takes long, or more than the README names: a browser, Java, other
-	// clients, a C compiler, a network.
-	changeAndAll
-	// allOnly is for what takes too long for each change.
-	allOnly
-)
-
-// when says what else may run at the time of a step.
-type when int
-
-const (
-	inTurn when = iota
-	// aside is for steps that only compute: they run one after another beside those that
-	// come after them, which wait for clients' clocks and for pages, and only use what those leave.
-	aside
-)
-
-// steps in the order in which they begin: what is quick and tells most comes first, beside what takes
-// long and needs nothing but the engine.
-var steps = []step{
-	{"wasm", "the engine's tests as WebAssembly", wasmTests, aside, changeAndAll},
-	{"swarm", "500 seeds that try to break the cluster, and bugs that they must find", swarmTests, aside, changeAndAll},
-	{"browser", "a Chromium for the end-to-end tests", browser, inTurn, changeAndAll},
-	{"clients", "Kafka clients for the tests of the wire protocol", clients, inTurn, changeAndAll},
-	{"tools", "tools of authors, in whose pages figures are tried", tools, inTurn, changeAndAll},
-	{"site", "the site and the program are built", site, inTurn, testOnly},
-	{"packed", "the site is built as it is published, within its size budgets", packed, inTurn, changeAndAll},
-	{"types", "TypeScript types", typeCheck, inTurn, both},
-	{"style", "TypeScript and CSS as Biome formats and wants them", style, inTurn, both},
-	{"format", "gofmt", formatting, inTurn, both},
-	{"templ", "generated pages are up to date", generated, inTurn, both},
-	{"twice", "what repeats Go's definitions, the frame's above all, is up to date", repeated, inTurn, both},
-	{"vet", "go vet, native and WASM", vet, inTurn, both},
-	{"ui", "TypeScript tests", uiTests, aside, both},
-	{"newest", "the site is built with the newest released Go", newestGo, aside, changeAndAll},
-	{"next", "lessons and figures with Kafka 5.0's protocol for groups", nextDefault, aside, changeAndAll},
-	{"fuzz", "every fuzzer for a few seconds", fuzzTests, aside, changeAndAll},
-	{"go", "Go tests", goTests, inTurn, testOnly},
-	{"bare", "Go tests, with no program in reach but what the README names", bareTests, inTurn, changeAndAll},
-	{"race", "live rooms under the race detector, with real Kafka clients", raceTests, inTurn, changeAndAll},
-	{"siege", "a server that is attacked on all its ports, with honest visitors beside", siegeTests, inTurn, changeAndAll},
-	{"referee", "Apache Kafka's tools and the same work at Apache Kafka", refereeTests, inTurn, changeAndAll},
-	{"smoke", "the pages in Firefox and WebKit", smokeTests, inTurn, changeAndAll},
-	{"e2e", "end to end, in a browser", e2eTests, inTurn, changeAndAll},
-	{"slow-hosts", "figures in pages of Docusaurus, Slidev and Quarto, which take minutes to install", slowHosts, inTurn, allOnly},
+// summarize writes the failures and the closing line, and returns the sum of all logs.
+func summarize(w io.Writer, paths []string) (total tally) {
+	for _, path := range paths {
+		data, err := os.ReadFile(path)
+		if err != nil {
+			data = fmt.Appendf(nil, "The step did not run: %v. \"make steps\" lists the steps and says how to run one.\n", err)
+		}
+		t := count(string(data))
+		if !t.green() {
+			fmt.Fprintf(w, "\n== FAILED: %s (%v)\n%s", path, t, excerpt(string(data)))
+		}
+		total = tally{total.passed + t.passed, total.failed + t.failed, total.skipped + t.skipped}
+	}
+	fmt.Fprintln(w, total)
+	return total
 }
 
 func main() {
-	flag.Usage = func() {
-		fmt.Fprintln(os.Stderr, "usage: go run ./cmd/check [change | all | step ...]")
-		for _, s := range steps {
-			fmt.Fprintf(os.Stderr, "  %-10s %s\n", s.name, s.what)
-		}
-	}
-	flag.Parse()
-	chosen, err := choose(flag.Args())
-	if err != nil {
-		fmt.Fprintln(os.Stderr, "check:", err)
-		flag.Usage()
-		os.Exit(2)
-	}
-	total := runAll(os.Stdout, chosen, apart)
-	if total.passed+total.failed == 0 {
-		fmt.Println("no test ran")
-		total.failed = 1
-	}
-	fmt.Print(leftOut(flag.Args()))
-	fmt.Println(total)
-	if total.failed > 0 {
+	if !summarize(os.Stdout, os.Args[1:]).green() {
 		os.Exit(1)
 	}
-}
-
-// choose returns the named steps in their own order: those of make test for no names, those of
-// a longer run for its name.
-func choose(names []string) ([]step, error) {
-	var chosen []step
-	for _, s := range steps {
-		if slices.Contains(names, s.name) || s.in(names) {
-			chosen = append(chosen, s)
-		}
-	}
-	for _, name := range names {
-		if !isRun(names) && !slices.ContainsFunc(steps, func(s step) bool { return s.name == name }) {
-			return nil, fmt.Errorf("no step is called %q", name)
-		}
-	}
-	return chosen, nil
-}
-
-// in tells whether a step is part of a run: of make test, or of the one that is named.
-func (s step) in(names []string) bool {
-	switch {
-	case len(names) == 0:
-		return s.of == both || s.of == testOnly
-	case !isRun(names):
-		return false
-	}
-	return s.of == both || s.of == changeAndAll || s.of == allOnly && names[0] == "all"
-}
-
-func isRun(names []string) bool {
-	return len(names) == 1 && (names[0] == "change" || names[0] == "all")
-}
-
-// leftOut says what a run did not run, and how to run it. Who names steps knows.
-func leftOut(names []string) string {
-	if len(names) > 0 && !isRun(names) {
-		return ""
-	}
-	var b strings.Builder
-	for _, s := range steps {
-		if s.of != testOnly && !s.in(names) {
-			fmt.Fprintf(&b, "  %-10s %s\n", s.name, s.what)
-		}
-	}
-	said := ""
-	if b.Len() > 0 {
-		said = "Not run, as it takes long or needs more than Go, Node, git and make:\n" + b.String() +
-			"make test-all runs all of it, and installs what a Debian machine lacks; go run ./cmd/check NAME runs one.\n"
-	}
-	if len(names) > 0 {
-		said += "Run by hand only: benchmarks (make bench, make bench-wire), more seeds (make swarm), an hour's attacks (make soak), and pages in every size, light and language (go test ./web/e2e).\n"
-	}
-	return said
 }

@@ -5,8 +5,11 @@ package main
 
 import (
 	"bytes"
+	"errors"
 	"fmt"
+	"io/fs"
 	"os"
+	"os/exec"
 	"regexp"
 	"slices"
 	"strings"
@@ -20,6 +23,28 @@ func inRoot(t *testing.T) {
 	if _, err := os.Stat("go.mod"); err != nil {
 		t.Fatal(err)
 	}
+}
+
+// sourceFiles returns the project's files with one of the given endings, as git sees them:
+// committed or new, but not ignored.
+func sourceFiles(endings ...string) ([]string, error) {
+	text, err := exec.Command("git", "ls-files", "-z", "--cached", "--others", "--exclude-standard").Output()
+	if err != nil {
+		return nil, fmt.Errorf("git ls-files: %w", err)
+	}
+	var list []string
+	for _, name := range strings.Split(strings.TrimRight(string(text), "\x00"), "\x00") {
+		if _, err := os.Stat(name); errors.Is(err, fs.ErrNotExist) {
+			continue // removed, and the removal not committed yet
+		}
+		for _, ending := range endings {
+			if strings.HasSuffix(name, ending) {
+				list = append(list, name)
+				break
+			}
+		}
+	}
+	return list, nil
 }
 
 // files returns the project's files with the given endings (all for none).

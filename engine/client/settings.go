@@ -19,7 +19,7 @@ type Setting struct {
 }
 
 // unsaidProtocol is the group.protocol of a consumer that does not set it. Kafka 5.0 makes it consumer
-// (KIP-1274), and this is the place to do so. Until then "go run ./cmd/check next" tries what that breaks.
+// (KIP-1274), and this is the place to do so. Until then "make test-next" tries what that breaks.
 var unsaidProtocol = "classic"
 
 // DefaultConsumerConfig is a consumer as Kafka 4.4 starts it, with nothing said.

@@ -25,7 +25,7 @@ func chromium() (string, error) {
 			return path, nil
 		}
 	}
-	return "", fmt.Errorf("no Chromium is installed, and these tests need one: apt-get install chromium, or go run ./cmd/check browser")
+	return "", fmt.Errorf("no Chromium is installed, and these tests need one: apt-get install chromium, or make install-browser")
 }
 
 // flags of every browser: no guessing what is visible, and no request but the page's own.

@@ -19,7 +19,7 @@ func (s *server) kcat(name string) (kill func()) {
 	cmd := exec.Command("kcat", "-q", "-b", s.kafka, "-G", "tabs", "-X", "client.id="+name, "-X", "session.timeout.ms=3000",
 		"-X", "heartbeat.interval.ms=500", "-X", "auto.commit.interval.ms=500", "-X", "topic.metadata.refresh.interval.ms=1000", "orders")
 	if err := cmd.Start(); err != nil {
-		s.t.Fatal("kcat (go run ./cmd/check clients installs it): ", err)
+		s.t.Fatal("kcat (make install-clients installs it): ", err)
 	}
 	ended := false
 	kill = func() {

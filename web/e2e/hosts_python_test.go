@@ -10,7 +10,7 @@ import (
 	"testing"
 )
 
-// fromPython runs a program that cmd/check has installed from Python's package index.
+// fromPython runs a program that cmd/check/install.sh has installed from Python's package index.
 func fromPython(t *testing.T, dir, program string, args ...string) {
 	t.Helper()
 	cache, err := os.UserCacheDir()
@@ -19,7 +19,7 @@ func fromPython(t *testing.T, dir, program string, args ...string) {
 	}
 	found, _ := filepath.Glob(filepath.Join(cache, "partita", "*", "bin", program))
 	if len(found) == 0 {
-		t.Fatalf("%s is missing, go run ./cmd/check tools installs it", program)
+		t.Fatalf("%s is missing, make install-tools installs it", program)
 	}
 	newest := found[len(found)-1]
 	cmd := exec.CommandContext(t.Context(), newest, args...)

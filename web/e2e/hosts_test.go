@@ -11,7 +11,7 @@ import (
 	"testing"
 )
 
-// packages are those of tools that authors use. cmd/check installs them there.
+// packages are those of tools that authors use. "make install-tools" installs them there.
 const packages = "testdata/hosts/node_modules"
 
 // TestHosts builds pages with tools that authors use, and plays the figures in them. The tools
@@ -23,7 +23,7 @@ func TestHosts(t *testing.T) {
 		_, err = os.Stat(from)
 	}
 	if err != nil {
-		t.Fatalf("the tools are missing, go run ./cmd/check tools installs them: %v", err)
+		t.Fatalf("the tools are missing, make install-tools installs them: %v", err)
 	}
 	dir := t.TempDir()
 	if err := os.Symlink(from, filepath.Join(dir, "node_modules")); err != nil {

@@ -22,7 +22,7 @@ func siteFolder(t *testing.T, tool string) string {
 		_, err = os.Stat(filepath.Join(from, "node_modules", ".bin", tool))
 	}
 	if err != nil {
-		t.Fatalf("%s is missing, go run ./cmd/check slow-hosts installs it: %v", tool, err)
+		t.Fatalf("%s is missing, make install-slow-tools installs it: %v", tool, err)
 	}
 	dir, err := os.MkdirTemp(from, tool)
 	if err != nil {

@@ -61,7 +61,7 @@ func (w window) write(text string) error {
 func start(t testing.TB, program *exec.Cmd) {
 	t.Helper()
 	if err := program.Start(); err != nil {
-		t.Fatalf("%v: go run ./cmd/check smoke installs what is missing", err)
+		t.Fatalf("%v: make install-other-browsers installs what is missing", err)
 	}
 	t.Cleanup(func() {
 		program.Process.Kill()

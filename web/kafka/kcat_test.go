@@ -21,7 +21,7 @@ import (
 func run(t testing.TB, input string, name string, args ...string) string {
 	t.Helper()
 	if _, err := exec.LookPath(name); err != nil {
-		t.Fatalf("%s is missing: go run ./cmd/check clients installs it", name)
+		t.Fatalf("%s is missing: make install-clients installs it", name)
 	}
 	ctx, cancel := context.WithTimeout(t.Context(), testMost)
 	defer cancel()

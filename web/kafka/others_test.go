@@ -31,7 +31,7 @@ func (p *place) program(client, topic, verb string) []string {
 	return append(env, append(clients[client], p.Addr(), topic, verb)...)
 }
 
-// newest is the client that go run ./cmd/check clients installs from Python's package
+// newest is the client that make install-clients installs from Python's package
 // index.
 const newest = "librdkafka-2"
 
@@ -44,7 +44,7 @@ func newestDir(t testing.TB) string {
 	}
 	found, _ := filepath.Glob(filepath.Join(cache, "partita", "confluent-kafka-2.*"))
 	if len(found) == 0 {
-		t.Fatal("the newest librdkafka is missing: go run ./cmd/check clients installs it")
+		t.Fatal("the newest librdkafka is missing: make install-clients installs it")
 	}
 	return found[len(found)-1]
 }

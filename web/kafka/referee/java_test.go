@@ -27,7 +27,7 @@ const how = `"make test-kafka" installs it`
 // jarList names the jars of Apache Kafka's, each with its hash.
 var jarList = filepath.Join("testdata", "jars.sha256")
 
-// classpath is every jar of Apache Kafka's, as testdata/jars.sha256 lists them; cmd/check
+// classpath is every jar of Apache Kafka's, as testdata/jars.sha256 lists them; cmd/check/install.sh
 // fetches them and compares the hashes.
 var classpath = sync.OnceValues(func() (string, error) {
 	if _, err := exec.LookPath("java"); err != nil {

@@ -138,7 +138,7 @@ func TestClientsOutliveTheCluster(t *testing.T) {
 	cache, _ := os.UserCacheDir()
 	found, _ := filepath.Glob(filepath.Join(cache, "partita", "confluent-kafka-2.*"))
 	if len(found) == 0 {
-		t.Fatal("librdkafka is missing: go run ./cmd/check clients installs it")
+		t.Fatal("librdkafka is missing: make install-clients installs it")
 	}
 	cmd = exec.CommandContext(t.Context(), "/usr/bin/python3", filepath.Join("testdata", "restart.py"), s.addr)
 	cmd.Env = append(os.Environ(), "PYTHONPATH="+found[len(found)-1])

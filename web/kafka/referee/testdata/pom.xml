@@ -1,5 +1,5 @@
 <?xml version="1.0" encoding="UTF-8"?>
-<!-- Apache Kafka with its tools, the referee: cmd/check copies these and what they need into
+<!-- Apache Kafka with its tools, the referee: cmd/check/install.sh copies these and what they need into
      a folder outside the work tree. jars.sha256 lists what that is. -->
 <project xmlns="http://maven.apache.org/POM/4.0.0">
   <modelVersion>4.0.0</modelVersion>

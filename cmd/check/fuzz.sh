@@ -1,0 +1,31 @@
+#!/bin/sh
+# Runs every fuzzer for a second, and ends with totals in the form of TAP. The fuzzers are built like
+# other tests: the instrumentation of go test -fuzz takes a minute to compile, and a second is too short to use it.
+set -eu
+go=${GO:-go} program="$PWD/bin/fuzz.test" passed=0 failed=0
+corpora="$($go env GOCACHE)/fuzz/partita" # where go test -fuzz keeps them, so that runs add up
+
+fuzz() {
+	log=$(cd "$dir" && "$program" -test.run='^$' -test.fuzz="^$name\$" -test.fuzztime=1s -test.fuzzminimizetime=2s \
+		-test.fuzzcachedir="$corpora/$dir" -test.paniconexit0 2>&1)
+}
+
+# Go sometimes reports the end of the fuzz time as a failure. A real finding names its input.
+only_timed_out() {
+	case $log in *"Failing input"*) return 1 ;; *"context deadline exceeded"*) return 0 ;; *) return 1 ;; esac
+}
+
+for dir in $(git grep -l --untracked '^func Fuzz' -- '*_test.go' | sed 's,/[^/]*$,,' | sort -u); do
+	$go test -c -o "$program" "./$dir"
+	for name in $(cd "$dir" && "$program" -test.list='^Fuzz'); do
+		if fuzz || { only_timed_out && fuzz; }; then
+			passed=$((passed + 1))
+			echo "ok $dir $name"
+		else
+			failed=$((failed + 1))
+			printf '=== FAIL: %s %s\n%s\n' "$dir" "$name" "$log"
+		fi
+	done
+done
+printf '# pass %d\n# fail %d\n' $passed $failed
+[ $failed = 0 ]
