@@ -194,12 +194,8 @@ func (w *vectorWorld) command(s *vectorStep) protocol.Command {
 			Member: member, Instance: s.Instance, Generation: s.Generation, Version: cmp.Or(s.APIVersion, txnCommitEnlists), // as recorded
 			Offsets: []protocol.CommitOffset{{Topic: "topic", Offset: 0, LeaderEpoch: -1, Metadata: strings.Repeat("m", s.MetadataBytes)}}}
 	case "commit":
-		c := &protocol.OffsetCommit{Group: group, Member: member, Instance: s.Instance, Generation: s.Generation, Version: s.APIVersion,
+		return &protocol.OffsetCommit{Group: group, Member: member, Instance: s.Instance, Generation: s.Generation, Version: cmp.Or(s.APIVersion, 8),
 			Offsets: []protocol.CommitOffset{{Topic: "topic", Offset: 0, LeaderEpoch: -1, Metadata: strings.Repeat("m", s.MetadataBytes)}}}
-		if c.Version == 0 {
-			c.Version = 8
-		}
-		return c
 	case "deleteGroup":
 		return &protocol.DeleteGroups{Groups: []string{group}}
 	}
