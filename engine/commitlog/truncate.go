@@ -62,7 +62,7 @@ func (l *Log) Unsynced(end, least Offset, since int64) Offset {
 	for i, active := len(l.segments)-1, l.activeSegment(); i >= active; i-- {
 		s := l.segments[i]
 		for n := s.find(end); n > 0; n-- {
-			if s.batches[n-1].maxTime <= since || s.offset(n-1) < least {
+			if s.batches[n-1].maxTime <= since || s.offset(n-1) < max(least, l.Cleaned) { // The cleaner flushes what it has written.
 				return end
 			}
 			end = s.offset(n - 1)
