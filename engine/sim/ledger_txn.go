@@ -39,6 +39,17 @@ func (w *World) noteTxnDecided(ev *protocol.Event) {
 	}
 }
 
+// noteTxnHeard ends a transaction whose consumer has heard the outcome. If the coordinator stops right
+// after its answer, only the next coordinator reports the commit, with the epoch that follows the
+// transaction's. That report must not end the consumer's next transaction.
+func (w *World) noteTxnHeard(c *Consumer, f *client.Fact) {
+	committed := f.Kind == client.FactTxnCommitted
+	if committed && len(c.inTxn) > 0 {
+		c.producerID, c.epoch = int64(f.Offset), f.Epoch+1
+	}
+	w.endTxn(c, committed)
+}
+
 // noteTxnMarked ends a transaction whose first marker is written, which happens only when
 // the decision is replicated. Its consumer may have heard that and have begun the next.
 func (w *World) noteTxnMarked(producerID int64) {

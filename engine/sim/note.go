@@ -75,7 +75,7 @@ func (w *World) noteFact(c *Consumer, f *client.Fact) {
 			c.inTxn = c.inTxn[:0] // the cluster never heard of it, or no broker that knew is left
 		}
 	case client.FactTxnCommitted, client.FactTxnAborted: // the cluster may never have heard of one without records
-		w.endTxn(c, f.Kind == client.FactTxnCommitted)
+		w.noteTxnHeard(c, f)
 	case client.FactSent:
 		if f.Offset >= 0 {
 			w.noteAcked(&c.sender, f)
