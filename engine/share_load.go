@@ -118,5 +118,8 @@ func (e *Engine) rewriteShares(p *partition) {
 // the group coordinator has set, are kept: in Kafka their writers try again.
 func (e *Engine) lostWithLeader(sp *sharePartition) bool {
 	p := e.partitionAt(sp.at.topic(), sp.at.partition())
-	return p != nil && p.epoch != sp.leaderEpoch && !sp.dirty && !sp.moved
+	if p == nil || sp.dirty || sp.moved {
+		return false
+	}
+	return p.epoch != sp.leaderEpoch || p.rep != nil && p.rep.main.lead == nil
 }
