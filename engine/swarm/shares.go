@@ -14,11 +14,13 @@ import (
 // shareWatch checks two promises of share groups. A record is not delivered again after its
 // acknowledgement was confirmed, and a group reads every partition to its end once the faults are over.
 type shareWatch struct {
-	aim       *rand.Rand // draws faults for the share coordinator; nil if the seed has none
-	minISR    int64      // how many brokers must have a write to the share state topic before it is confirmed
+	aim       *rand.Rand         // draws faults for the share coordinator; nil if the seed has none
+	log       protocol.Partition // the partition of the share state topic that the faults aim at
+	behind    bool               // the last fault has hit the followers of that partition
+	minISR    int64              // how many brokers must have a write to the share state topic before it is confirmed
 	confirmed map[sharedRecord]bool
 	delivered map[partitionID]protocol.Offset // the end of the records that any group has acquired
-	truncated map[partitionID]bool            // a leader lacked delivered records, so offsets are used twice
+	truncated map[partitionID]protocol.Offset // a leader lacked delivered records: offsets from here on are used twice
 	crashed   map[int64]bool                  // by broker id
 	powerLost bool
 	err       error
@@ -43,7 +45,7 @@ func (r *run) drawShareFaults(chance *rand.Rand) {
 		return
 	}
 	r.shares = &shareWatch{minISR: min(2, p.stateReplicas), confirmed: map[sharedRecord]bool{}, delivered: map[partitionID]protocol.Offset{},
-		truncated: map[partitionID]bool{}, crashed: map[int64]bool{}}
+		truncated: map[partitionID]protocol.Offset{}, crashed: map[int64]bool{}}
 	if p.brokers == 1 || chance.IntN(10) < 3 {
 		return
 	}
@@ -56,47 +58,48 @@ func (r *run) drawShareFaults(chance *rand.Rand) {
 		"share add steady group="+p.shares[0]+" topics="+p.topics[0].name+" process=1ms")
 }
 
-// shareTrouble draws one fault for a share coordinator, or ends such faults.
-func (r *run) shareTrouble() []string {
-	if r.shares == nil || r.shares.aim == nil {
+// shareTrouble draws one fault for a share coordinator, or ends such faults. When the coordinator's
+// followers have fallen behind, the coordinator usually crashes next.
+func (r *run) shareTrouble() (lines []string) {
+	s := r.shares
+	if s == nil || s.aim == nil {
 		return nil
 	}
-	chance := r.shares.aim
-	coordinator, leader := r.someLeader(engine.ShareStateTopic), r.someLeader(r.plan.topics[0].name)
-	if coordinator == "" || leader == "" {
+	e := r.world.Engine()
+	state, _ := e.Topic(engine.ShareStateTopic)
+	log, ok := e.Partition(state.ID, s.log)
+	if !ok || log.Leader < 0 {
 		return r.mendBrokers()
 	}
-	crash := "broker crash " + coordinator
-	if r.plan.unsynced {
-		crash += " unsynced"
+	coordinator, n := itoa(int64(log.Leader)), s.aim.IntN(6)
+	if s.behind {
+		s.behind, n = false, n%3
 	}
-	switch chance.IntN(8) {
-	case 0:
-		return []string{crash, "broker stop " + leader}
-	case 1:
-		return []string{crash, "broker start " + coordinator}
-	case 2, 3: // The coordinator's followers fall behind.
-		var lines []string
-		for id := range r.plan.brokers {
-			if other := itoa(int64(protocol.FirstBroker) + id); other != coordinator && chance.IntN(3) > 0 {
-				lines = append(lines, [...]string{"broker stop ", "broker pause ", "link cut " + coordinator + " "}[chance.IntN(3)]+other)
+	switch n {
+	case 0, 1:
+		lines = []string{"broker crash " + coordinator}
+		if r.plan.unsynced {
+			lines[0] += " unsynced"
+		}
+		if data, ok := e.Partition(r.id(r.plan.topics[0].name), 0); ok && data.Leader >= 0 {
+			lines = append(lines, "broker stop "+itoa(int64(data.Leader)))
+		}
+		if n == 0 {
+			lines = append(lines, "broker start "+coordinator)
+		}
+	case 2:
+		s.log = protocol.Partition(s.aim.Int32N(state.Partitions))
+		return r.mendBrokers()
+	case 3, 4:
+		s.behind = true
+		fault := [...]string{"broker stop ", "broker stop ", "broker pause ", "link cut " + coordinator + " "}[s.aim.IntN(4)]
+		for _, replica := range e.Replicas(state.ID, s.log, nil) {
+			if replica.Broker != log.Leader {
+				lines = append(lines, fault+itoa(int64(replica.Broker)))
 			}
 		}
-		return lines
-	case 4:
-		return r.mendBrokers()
 	}
-	return nil
-}
-
-// someLeader returns the leader of a random partition of a topic, or "" if that partition has none.
-func (r *run) someLeader(topic string) string {
-	if t, ok := r.world.Engine().Topic(topic); ok {
-		if v, _ := r.world.Engine().Partition(t.ID, protocol.Partition(r.shares.aim.Int32N(t.Partitions))); v.Leader >= 0 {
-			return itoa(int64(v.Leader))
-		}
-	}
-	return ""
+	return lines
 }
 
 func (r *run) mendBrokers() []string {
@@ -129,15 +132,21 @@ func (s *shareWatch) noteEvent(w *sim.World, ev *protocol.Event) {
 	case protocol.KindTruncated:
 		s.powerLost = s.powerLost || ev.Code == protocol.KafkaStorageError
 	case protocol.KindLeading:
-		s.truncated[at] = s.truncated[at] || ev.End < s.delivered[at]
+		if from, before := s.truncated[at]; ev.End < s.delivered[at] && (!before || ev.End < from) {
+			s.truncated[at] = ev.End
+		}
 	case protocol.KindGroupDeleted: // The group coordinator has lost the group, which begins again.
 		maps.DeleteFunc(s.confirmed, func(r sharedRecord, _ bool) bool { return r.group == string(ev.Bytes) })
 	case protocol.KindShareAcquired:
 		s.delivered[at] = max(s.delivered[at], ev.End)
-		if s.err != nil || s.truncated[at] || s.powerLost && int64(len(s.crashed)) >= s.minISR {
+		if s.powerLost && int64(len(s.crashed)) >= s.minISR {
 			return
 		}
-		for r := (sharedRecord{w.GroupName(ev.Group), at, ev.Offset}); r.offset < ev.End && s.err == nil; r.offset++ {
+		end := ev.End
+		if from, ok := s.truncated[at]; ok {
+			end = min(end, from)
+		}
+		for r := (sharedRecord{w.GroupName(ev.Group), at, ev.Offset}); r.offset < end && s.err == nil; r.offset++ {
 			if s.confirmed[r] {
 				s.err = errors.New("redelivered: " + r.group + " gets offset " + itoa(int64(r.offset)) + " of " + at.name(w) +
 					" at " + itoa(int64(ev.At)) + " ms, after its acknowledgement was confirmed")

@@ -42,6 +42,21 @@ func TestSeeds(t *testing.T) {
 	t.Logf("%d seeds: %d steps, %d events, %d records", seeds, steps, events, records)
 }
 
+// TestSeedsThatFoundFaults runs seeds beyond the first 200 that have failed.
+func TestSeedsThatFoundFaults(t *testing.T) {
+	for _, c := range []struct {
+		seed  uint64
+		fault string
+	}{
+		{346, "a power cut took a segment that the log cleaner had written"},
+		{838, "the ledger applied a late report of a commit to the next transaction"},
+	} {
+		if err := Run(c.seed, Options{}).Err; err != nil {
+			t.Errorf("seed %d: %v; earlier %s", c.seed, err, c.fault)
+		}
+	}
+}
+
 // TestSwarmMeetsEveryFault: a line that breaks something is drawn by some seed, and does so.
 func TestSwarmMeetsEveryFault(t *testing.T) {
 	verb := func(line string) string {
