@@ -169,7 +169,7 @@ func (e *Engine) readPart(broker int32, f *protocol.FetchPart, left int64, first
 func (e *Engine) wakeFetches(id protocol.TopicID, index protocol.Partition) {
 	for i := 0; i < len(e.fetches.delayed); {
 		f := &e.fetches.delayed[i]
-		if !f.looksAt(id, index) || e.paused(f.Broker) {
+		if e.paused(f.Broker) || !e.hasNews(f, id, index) {
 			i++
 			continue
 		}
@@ -182,10 +182,17 @@ func (e *Engine) wakeFetches(id protocol.TopicID, index protocol.Partition) {
 	}
 }
 
-func (f *delayedFetch) looksAt(id protocol.TopicID, index protocol.Partition) bool {
+// hasNews reports whether a change of a partition can end a delayed fetch. It reads only that partition,
+// because an election changes thousands of them one after the other.
+func (e *Engine) hasNews(f *delayedFetch, id protocol.TopicID, index protocol.Partition) bool {
 	for i := range f.cmd.Parts {
-		if p := &f.cmd.Parts[i]; id == 0 || p.Topic == id && (index < 0 || p.Partition == index) {
+		switch p := &f.cmd.Parts[i]; {
+		case id == 0 || p.Topic == id && index < 0:
 			return true
+		case p.Topic == id && p.Partition == index:
+			if part := e.readPart(f.Broker, p, 1, true, f.cmd.Committed, f.cmd.Rack); len(part.Records) > 0 || part.Code != protocol.None || part.Preferred != 0 {
+				return true
+			}
 		}
 	}
 	return false

@@ -329,13 +329,24 @@ func (e *Engine) wakeShares(id protocol.TopicID, index protocol.Partition) {
 	}
 	e.shares.waking = true
 	defer func() { e.shares.waking = false }()
+	single := id != 0 && index >= 0 // Only one partition has changed, until a fetch is answered.
 	for i := 0; i < len(e.shares.delayed); i++ {
 		f := &e.shares.delayed[i]
 		looks := lists.Any(len(f.parts), func(i int) bool {
 			return id == 0 || f.parts[i].topic() == id && (index < 0 || f.parts[i].partition() == index)
 		})
-		if g := e.groupAt(f.group); looks && !e.paused(f.Broker) && (g == nil || e.shareReady(g, f)) {
+		g := e.groupAt(f.group)
+		if !looks || e.paused(f.Broker) {
+			continue
+		}
+		if g != nil && single {
+			if _, part := e.readShare(f.Broker, g, placeOf(id, index), 1, true); len(part.Records) == 0 && part.Code == protocol.None {
+				continue
+			}
+		}
+		if g == nil || e.shareReady(g, f) {
 			e.completeShareFetch(i, true)
+			single = false
 			i = -1 // an answer may settle other records, which wakes others
 		}
 	}

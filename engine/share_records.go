@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"slices"
 
+	"partita/engine/lists"
 	"partita/engine/protocol"
 )
 
@@ -71,10 +72,7 @@ func (sp *sharePartition) regroup() {
 
 // shared is the place of what the group knows of a partition, or where that belongs.
 func (g *group) shared(at place) (i int, there bool) {
-	for i < len(g.shares) && g.shares[i].at < at {
-		i++
-	}
-	return i, i < len(g.shares) && g.shares[i].at == at
+	return lists.Search(len(g.shares), func(i int) int { return cmp.Compare(g.shares[i].at, at) })
 }
 
 // end is the offset after the last in-flight record.

@@ -121,12 +121,16 @@ func (e *Engine) pruneShares(g *group, written *sharePartition) {
 	p := e.shareLog(g, written.at)
 	written.noteReplicated(p)
 	written.snapshotAt = p.End - 1
-	least := p.highWatermark()
+	written.noteReplicated(p)
+	least := min(p.highWatermark(), written.neededFrom)
 	for _, g := range e.groups.byID {
 		if g == nil {
 			continue
 		}
 		for _, sp := range g.shares {
+			if least <= p.Start {
+				return // The oldest record is still needed.
+			}
 			if e.shareLog(g, sp.at) == p {
 				sp.noteReplicated(p)
 				least = min(least, sp.neededFrom)

@@ -263,8 +263,8 @@ func (b *Builder) simulated(f *Frame, group *Group, m *Member, c *sim.Consumer) 
 	for i := range b.view.Partitions {
 		p := &b.view.Partitions[i]
 		b.reading = append(b.reading, reading{len(f.Groups) - 1, len(group.Members) - 1, p.ID, p.Partition, p.Position, p.Processed})
-		for j := range m.Chips {
-			if chip := &m.Chips[j]; p.Paused && b.topicAt[chip.Topic] == p.ID && chip.Partition == uint16(p.Partition) {
+		for j := 0; p.Paused && j < len(m.Chips); j++ {
+			if chip := &m.Chips[j]; b.topicAt[chip.Topic] == p.ID && chip.Partition == uint16(p.Partition) {
 				chip.Paused = true
 			}
 		}

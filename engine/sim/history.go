@@ -1,6 +1,7 @@
 package sim
 
 import (
+	"partita/engine/client"
 	"partita/engine/protocol"
 )
 
@@ -109,20 +110,34 @@ func (w *World) noteAssigned(ev *protocol.Event) {
 			kept = append(kept, o)
 		}
 	}
+	first, fresh := len(kept), map[protocol.TopicPartition]int{} // fresh has the index in kept of each new partition
 	for _, t := range w.Assigned(ev.Bytes) {
 		for _, p := range t.Partitions {
 			tp := protocol.TopicPartition{Topic: t.Topic, Partition: protocol.Partition(p)}
-			if o := era.Owner(tp); o != nil && o.Member == ev.Member {
-				kept = append(kept, *o) // told again
-				continue
+			fresh[tp] = len(kept)
+			kept = append(kept, Owner{TopicPartition: tp, Member: ev.Member, At: ev.At})
+		}
+	}
+	before := make([]protocol.MemberID, len(kept)-first)
+	for _, o := range era.Owners {
+		if o.Member != ev.Member {
+			continue
+		}
+		if at, ok := fresh[o.TopicPartition]; ok { // The member is told again.
+			kept[at], before[at-first] = o, ev.Member
+			delete(fresh, o.TopicPartition)
+		}
+	}
+	// A cooperative rebalance leaves a partition to nobody for one generation, so older eras count too.
+	l.lastOwners(n-1, fresh, func(e *Era, i, at int) {
+		last := e.Owners[i].Member
+		before[at-first], kept[at].Moved = last, w.MemberName(last) != w.MemberName(ev.Member)
+	})
+	for i, o := range kept[first:] {
+		if topic, there := w.engine.Topic(o.Topic); there && before[i] != ev.Member {
+			if a := l.progressOf(topic.ID, o.Partition); a != nil {
+				*a = progress{} // what came while nobody read it says nothing of the new owner
 			}
-			before := l.ownerBefore(n-1, tp)
-			if topic, there := w.engine.Topic(t.Topic); there && before != ev.Member {
-				if a := l.progressOf(topic.ID, tp.Partition); a != nil {
-					*a = progress{} // what came while nobody read it says nothing of the new owner
-				}
-			}
-			kept = append(kept, Owner{TopicPartition: tp, Member: ev.Member, At: ev.At, Moved: before != 0 && w.MemberName(before) != w.MemberName(ev.Member)})
 		}
 	}
 	era.Owners = kept
@@ -138,15 +153,18 @@ func (e *Era) Owner(tp protocol.TopicPartition) *Owner {
 	return nil
 }
 
-// ownerBefore is who owned a partition last before the n-th era, 0 for nobody: a
-// cooperative rebalance leaves it to nobody for one generation.
-func (l *ledger) ownerBefore(n int, tp protocol.TopicPartition) protocol.MemberID {
+// lastOwners finds the newest entry of each wanted partition in the first n eras, in one pass. It calls found with
+// the era, the index in its Owners and the value from wanted, and deletes the partition from wanted.
+func (l *ledger) lastOwners(n int, wanted map[protocol.TopicPartition]int, found func(e *Era, i, value int)) {
 	for n--; n >= 0; n-- {
-		if o := l.eras[n].Owner(tp); o != nil {
-			return o.Member
+		e := &l.eras[n]
+		for i := 0; i < len(e.Owners) && len(wanted) > 0; i++ {
+			if value, ok := wanted[e.Owners[i].TopicPartition]; ok {
+				delete(wanted, e.Owners[i].TopicPartition)
+				found(e, i, value)
+			}
 		}
 	}
-	return 0
 }
 
 // pause notes that nobody reads a partition from now on, if it was the consumer that did.
@@ -172,18 +190,29 @@ func (w *World) pauseAll(c *Consumer, stopped bool) {
 	}
 }
 
-// resume notes for how long nobody had read a partition when its owner got it.
-func (l *ledger) resume(tp protocol.TopicPartition, paused protocol.Time) {
-	l.paused = l.paused.Plus(paused)
-	for n := len(l.eras) - 1; n >= 0; n-- {
-		for i := range l.eras[n].Owners {
-			if o := &l.eras[n].Owners[i]; o.TopicPartition == tp {
-				l.eras[n].Owners = append(l.eras[n].Owners[:0:0], l.eras[n].Owners...) // a snapshot may share it
-				l.eras[n].Owners[i].Paused = l.eras[n].Owners[i].Paused.Plus(paused)
-				return
-			}
+// noteResumed notes for how long nobody had read the partitions that a consumer has just been assigned.
+func (w *World) noteResumed(c *Consumer, assigned []client.Fact) {
+	l := c.ledger
+	if l == nil || c.cfg.Assigned != nil {
+		return
+	}
+	var pauses []protocol.Time
+	wanted := map[protocol.TopicPartition]int{}
+	for i := range assigned {
+		f := &assigned[i]
+		if a := l.account(f.ID, f.Partition); a.unread {
+			wanted[protocol.TopicPartition{Topic: w.engine.TopicName(f.ID), Partition: f.Partition}] = len(pauses)
+			pauses = append(pauses, w.now-a.since)
+			l.paused, a.unread = l.paused.Plus(w.now-a.since), false
 		}
 	}
+	var copied *Era
+	l.lastOwners(len(l.eras), wanted, func(e *Era, i, at int) {
+		if e != copied {
+			e.Owners, copied = append(e.Owners[:0:0], e.Owners...), e // a snapshot may share it
+		}
+		e.Owners[i].Paused = e.Owners[i].Paused.Plus(pauses[at])
+	})
 }
 
 // Unread is since when nobody in a group reads a partition that somebody in it has read;

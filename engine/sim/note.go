@@ -34,6 +34,9 @@ func (w *World) takeConsumerFacts(c *Consumer, facts []client.Fact) {
 				w.OnFact(c, f)
 			}
 		}
+		if facts[i].Kind == client.FactAssigned {
+			w.noteResumed(c, facts[i:end])
+		}
 		text, tone := FactSentence(w, c, facts[i:end])
 		w.chronicleFacts(c, facts[i:end], text, tone)
 		i = end
@@ -95,10 +98,6 @@ func (w *World) noteFact(c *Consumer, f *client.Fact) {
 		if c.cfg.Assigned != nil {
 			a.by = nil
 			break // it owns nothing: others may read it too
-		}
-		if a.unread {
-			l.resume(protocol.TopicPartition{Topic: w.engine.TopicName(f.ID), Partition: f.Partition}, w.now-a.since)
-			a.unread = false
 		}
 		a.moved = a.owner != nil && a.owner != c && !c.cfg.Share // members of a share group read it together
 		if a.moved {
