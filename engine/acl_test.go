@@ -76,6 +76,23 @@ func TestAuthorizerDecides(t *testing.T) {
 	}
 }
 
+// TestEachAskedPartIsAuthorized: a request for several partitions answers only for topics that may be described.
+func TestEachAskedPartIsAuthorized(t *testing.T) {
+	e := guarded(t)
+	addRule(t, e, protocol.Allow, "User:alice", protocol.OpDescribe, protocol.OnTopic, "orders", protocol.Literal, "*")
+	orders, bills := e.topics.byName["orders"], e.topics.byName["bills"]
+	parts := []protocol.AskedPart{{Topic: bills}, {Topic: orders}, {Topic: orders, Partition: 1}, {Topic: orders, Current: 5}, {Topic: bills}}
+	want := []protocol.Code{protocol.TopicAuthorizationFailed, protocol.None, protocol.UnknownTopicOrPartition, protocol.UnknownLeaderEpoch, protocol.TopicAuthorizationFailed}
+	for _, cmd := range []protocol.Command{&protocol.ListOffsets{Timestamp: protocol.TimestampLatest, Parts: parts}, &protocol.OffsetForLeaderEpoch{Parts: parts}} {
+		found := as(t, e, alice, cmd).Body.(*protocol.FoundOffsetsReply).Parts
+		for i, code := range want {
+			if found[i].Code != code || (found[i].Offset == 0) != (code == protocol.None) {
+				t.Errorf("%T, partition %d: %+v, want %s", cmd, i, found[i], code)
+			}
+		}
+	}
+}
+
 // TestEveryCommandAsks: a session without any rights gets an authorization error from
 // every command of the protocol.
 func TestEveryCommandAsks(t *testing.T) {

@@ -1,7 +1,6 @@
 package engine
 
 import (
-	"partita/engine/commitlog"
 	"partita/engine/lists"
 	"partita/engine/protocol"
 	"partita/engine/setting"
@@ -121,25 +120,4 @@ func (e *Engine) partitionMetadata(p *partition, b *broker) protocol.PartitionMe
 		m.Code, m.Leader = protocol.LeaderNotAvailable, -1
 	}
 	return m
-}
-
-func (h *handler) OffsetForLeaderEpoch(c *protocol.OffsetForLeaderEpoch, req protocol.Request) {
-	e := (*Engine)(h)
-	p := e.partitionAt(c.Topic, c.Partition)
-	if p == nil {
-		e.reply(req, protocol.UnknownTopicOrPartition, nil)
-		return
-	}
-	r, code := e.actingFor(req.Broker, p, &protocol.FetchPart{CheckEpoch: c.CheckEpoch, LeaderEpoch: c.Current})
-	if code != protocol.None {
-		e.reply(req, code, nil)
-		return
-	}
-	epochs, end := commitlog.EpochCache{{Start: p.Start}}, p.End
-	if r != nil {
-		epochs, end = r.epochs, r.leo
-	}
-	body := &protocol.OffsetForLeaderEpochReply{}
-	body.Epoch, body.End = epochs.EndFor(c.Epoch, end)
-	e.reply(req, protocol.None, body)
 }

@@ -7,24 +7,86 @@ import (
 
 func (h *handler) ListOffsets(c *protocol.ListOffsets, req protocol.Request) {
 	e := (*Engine)(h)
-	p := e.partitionAt(c.Topic, c.Partition)
-	if p == nil {
-		e.reply(req, protocol.UnknownTopicOrPartition, nil)
-		return
-	}
-	if c.As != protocol.AConsumer {
-		offset, at, code := e.listOwn(c, req.Broker, p)
+	if len(c.Parts) == 0 {
+		offset, at, code := e.listOffset(c, req.Broker)
 		e.ready.Replies = append(e.ready.Replies, protocol.Reply{To: req.From, Token: req.Token, Code: code, Offset: offset, At: protocol.Time(at)})
 		return
 	}
+	one := *c
+	e.findOffsets(req, c.Parts, func(p protocol.AskedPart) protocol.FoundOffset {
+		one.Topic, one.Partition, one.CheckEpoch, one.LeaderEpoch = p.Topic, p.Partition, p.Current >= 0, p.Current
+		offset, _, code := e.listOffset(&one, req.Broker)
+		return protocol.FoundOffset{Code: code, Offset: offset, Epoch: -1}
+	})
+}
+
+func (h *handler) OffsetForLeaderEpoch(c *protocol.OffsetForLeaderEpoch, req protocol.Request) {
+	e := (*Engine)(h)
+	if len(c.Parts) > 0 {
+		e.findOffsets(req, c.Parts, func(p protocol.AskedPart) protocol.FoundOffset { return e.epochEnd(p, p.Current >= 0, req.Broker) })
+		return
+	}
+	found := e.epochEnd(protocol.AskedPart{Topic: c.Topic, Partition: c.Partition, Current: c.Current, Epoch: c.Epoch}, c.CheckEpoch, req.Broker)
+	if found.Code != protocol.None {
+		e.reply(req, found.Code, nil)
+		return
+	}
+	e.reply(req, protocol.None, &protocol.OffsetForLeaderEpochReply{Epoch: found.Epoch, End: found.Offset})
+}
+
+// findOffsets answers a request about several partitions. Each partition needs the right to describe its topic.
+func (e *Engine) findOffsets(req protocol.Request, parts []protocol.AskedPart, find func(p protocol.AskedPart) protocol.FoundOffset) {
+	body := &protocol.FoundOffsetsReply{Parts: make([]protocol.FoundOffset, len(parts))}
+	refusal := protocol.None
+	for i, p := range parts {
+		if e.access.authorizing && (i == 0 || p.Topic != parts[i-1].Topic) {
+			refusal = protocol.None
+			if name := e.TopicName(p.Topic); name != "" {
+				refusal = e.denied(req.From, protocol.OpDescribe, protocol.OnTopic, name)
+			}
+		}
+		if body.Parts[i] = (protocol.FoundOffset{Code: refusal, Offset: -1, Epoch: -1}); refusal == protocol.None {
+			body.Parts[i] = find(p)
+		}
+	}
+	e.reply(req, protocol.None, body)
+}
+
+// epochEnd finds where a leader epoch ends in the log of the partition leader.
+func (e *Engine) epochEnd(asked protocol.AskedPart, check bool, broker int32) protocol.FoundOffset {
+	found := protocol.FoundOffset{Code: protocol.UnknownTopicOrPartition, Offset: -1, Epoch: -1}
+	p := e.partitionAt(asked.Topic, asked.Partition)
+	if p == nil {
+		return found
+	}
+	r, code := e.actingFor(broker, p, &protocol.FetchPart{CheckEpoch: check, LeaderEpoch: asked.Current})
+	if found.Code = code; code != protocol.None {
+		return found
+	}
+	epochs, end := commitlog.EpochCache{{Start: p.Start}}, p.End
+	if r != nil {
+		epochs, end = r.epochs, r.leo
+	}
+	found.Epoch, found.Offset = epochs.EndFor(asked.Epoch, end)
+	return found
+}
+
+// listOffset answers a ListOffsets for one partition.
+func (e *Engine) listOffset(c *protocol.ListOffsets, broker int32) (offset protocol.Offset, at int64, code protocol.Code) {
+	p := e.partitionAt(c.Topic, c.Partition)
+	if p == nil {
+		return -1, -1, protocol.UnknownTopicOrPartition
+	}
+	if c.As != protocol.AConsumer {
+		return e.listOwn(c, broker, p)
+	}
 	part := protocol.FetchPart{CheckEpoch: c.CheckEpoch, LeaderEpoch: c.LeaderEpoch}
-	r, code := e.actingFor(req.Broker, p, &part)
+	r, code := e.actingFor(broker, p, &part)
 	if code == protocol.None && r != nil && c.Timestamp != protocol.TimestampEarliest && r.hw < r.lead.start {
 		code = protocol.OffsetNotAvailable // KIP-207: an earlier leader may have shown what is beyond it
 	}
 	if code != protocol.None {
-		e.reply(req, code, nil)
-		return
+		return -1, -1, code
 	}
 	end := p.highWatermark()
 	if r != nil {
@@ -33,8 +95,8 @@ func (h *handler) ListOffsets(c *protocol.ListOffsets, req protocol.Request) {
 	if c.Committed {
 		end = p.producersOf(r).StableBelow(end, p.Start)
 	}
-	offset, at := e.offsetAt(&p.Log, c.Timestamp, end)
-	e.ready.Replies = append(e.ready.Replies, protocol.Reply{To: req.From, Token: req.Token, Offset: offset, At: protocol.Time(at)})
+	offset, at = e.offsetAt(&p.Log, c.Timestamp, end)
+	return offset, at, protocol.None
 }
 
 // listOwn answers a ListOffsets that comes as from a replica: such a one sees a log to its end

@@ -354,7 +354,8 @@ func commandsOfSeats(t *testing.T) []protocol.Command {
 	at := []protocol.TopicPartition{{Topic: secretTopic}}
 	list := []protocol.Command{
 		&protocol.Metadata{All: true}, &protocol.Metadata{Names: []string{secretTopic}}, &protocol.FindCoordinator{Key: secretGroup},
-		&protocol.ListOffsets{Topic: 1, Timestamp: protocol.TimestampLatest}, &protocol.OffsetForLeaderEpoch{Topic: 1},
+		&protocol.ListOffsets{Timestamp: protocol.TimestampLatest, Parts: []protocol.AskedPart{{Topic: 1, Current: -1}}},
+		&protocol.OffsetForLeaderEpoch{Parts: []protocol.AskedPart{{Topic: 1, Current: -1}}},
 		&protocol.OffsetFetch{Group: secretGroup, Partitions: at}, &protocol.OffsetCommit{Group: secretGroup}, &protocol.DescribeGroups{Groups: []string{secretGroup}},
 		&protocol.ConsumerGroupDescribe{Groups: []string{secretGroup}}, &protocol.JoinGroup{Group: secretGroup}, &protocol.SyncGroup{Group: secretGroup},
 		&protocol.Heartbeat{Group: secretGroup}, &protocol.ConsumerGroupHeartbeat{Group: secretGroup}, &protocol.LeaveGroup{Group: secretGroup},

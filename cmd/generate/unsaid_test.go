@@ -86,6 +86,5 @@ var unsaid = []struct{ word, reason string }{
 	{"nobody reads", "a headline about a group whose members are all joining"},
 	{"there is nothing to read", "a group that subscribes to a pattern which fits no topic"},
 	{"{0} and {1} more", "a list of many partitions"},
-	{"{0} finds no valid committed offset for {1} and starts at the {2} offsets (auto.offset.reset).", "of many partitions at one time"},
 	{"{0} lost records that {1} had already read: the new leader did not have them.", "of many partitions at one time"},
 }

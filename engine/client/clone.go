@@ -55,7 +55,7 @@ func (c *Consumer) Clone() *Consumer {
 	d.calls = append(c.calls[:0:0], c.calls...)
 	for i := range d.calls {
 		k := &d.calls[i]
-		k.part, k.commit, k.parts = parts.of(k.part), commits.of(k.commit), parts.list(k.parts)
+		k.commit, k.parts = commits.of(k.commit), parts.list(k.parts)
 	}
 	d.hand = append(c.hand[:0:0], c.hand...)
 	for i := range d.hand {
@@ -92,6 +92,7 @@ func (p *Producer) Clone() *Producer {
 	d.offsets = append(p.offsets[:0:0], p.offsets...)
 	d.topics, d.recent, d.sent = topics.list(p.topics), topics.of(p.recent), batches.list(p.sent)
 	for _, t := range d.topics {
+		t.busy = append(t.busy[:0:0], t.busy...)
 		t.early, t.parts = append(t.early[:0:0], t.early...), append(t.parts[:0:0], t.parts...)
 		for i := range t.parts {
 			t.parts[i].queue = batches.list(t.parts[i].queue)

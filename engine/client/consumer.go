@@ -184,7 +184,6 @@ type call struct {
 	sent       protocol.Time
 	deadline   protocol.Time
 	generation int32           // that it was sent in
-	part       *part           // callReset, callValidate
 	commit     *commit         // callCommit
 	fetch      *protocol.Fetch // callFetch, of these parts
 	parts      []*part
@@ -305,8 +304,8 @@ func (c *Consumer) handle(k *call, r *protocol.Reply) {
 		c.committed(k, r)
 	case callOffsets:
 		c.offsetsFetched(r)
-	case callReset:
-		c.positionFound(k.part, r)
+	case callReset, callValidate:
+		c.offsetsFound(k, r)
 	case callFetch:
 		c.fetched(k, r)
 	case callFind:
@@ -317,8 +316,6 @@ func (c *Consumer) handle(k *call, r *protocol.Reply) {
 		c.acknowledged(k, r)
 	case callBeat:
 		c.beaten(k, r)
-	case callValidate:
-		c.validated(k.part, r)
 	}
 }
 

@@ -1,6 +1,9 @@
 package client
 
-import "partita/engine/protocol"
+import (
+	"partita/engine/lists"
+	"partita/engine/protocol"
+)
 
 // application is the thread around the consumer: it polls, processes what poll
 // returned, and commits where it does so by hand.
@@ -153,16 +156,17 @@ func (c *Consumer) collect() bool {
 	for _, p := range c.parts {
 		p.began = p.position
 	}
-	for i := 0; i < len(c.queue) && c.records < c.cfg.MaxPollRecords; {
-		p := c.queue[i]
+	for _, p := range c.queue {
+		if c.records >= c.cfg.MaxPollRecords {
+			break
+		}
 		if p.paused || c.full(p) {
-			i++
 			continue
 		}
 		before := len(c.hand)
 		if !c.handOver(p) {
 			c.fail(Fact{Code: protocol.CorruptMessage, Topic: p.topic, ID: p.id, Partition: p.index, Offset: p.position})
-			return false
+			break
 		}
 		if len(c.hand) > before {
 			c.fact(Fact{Kind: FactPolled, Topic: p.topic, ID: p.from, Partition: p.index,
@@ -171,8 +175,9 @@ func (c *Consumer) collect() bool {
 		if p.buffered() {
 			break // there are enough
 		}
-		c.drop(p)
+		p.forgetFetched()
 	}
+	c.queue = lists.RemoveFunc(c.queue, func(p *part) bool { return !p.queued })
 	return len(c.hand) > 0
 }
 

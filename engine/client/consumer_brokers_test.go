@@ -94,7 +94,7 @@ func TestANewLeaderIsFoundAndThePositionValidated(t *testing.T) {
 	k.expect("Fetch", "101[0]", "102[0]")
 	k.expect("OffsetForLeaderEpoch", "101", "102")
 	last := k.sent[slices.Index(k.saw, "OffsetForLeaderEpoch")].Command.(*protocol.OffsetForLeaderEpoch)
-	if last.Epoch != 1 || last.Current != 1 || !last.CheckEpoch {
+	if last.Parts[0].Epoch != 1 || last.Parts[0].Current != 1 {
 		t.Errorf("%+v", last)
 	}
 	fetch := k.sent[len(k.saw)-1-slices.Index(reversed(k.saw), "Fetch")].Command.(*protocol.Fetch)
@@ -130,8 +130,7 @@ func TestTruncationIsDetected(t *testing.T) {
 		{"earliest", -1, -1, 0, client.Stable}, // nobody knows: auto.offset.reset
 	} {
 		k := spread(t, []int32{101}, []int32{5}, "auto.offset.reset="+c.reset)
-		k.answers["OffsetForLeaderEpoch"] = with(&protocol.OffsetForLeaderEpochReply{Epoch: c.epoch, End: c.end})
-		k.answers["ListOffsets"] = func(protocol.Command) protocol.Reply { return protocol.Reply{Offset: 0} }
+		k.answers["OffsetForLeaderEpoch"] = found(c.epoch, c.end)
 		k.run(1_000)
 		if k.state() != c.state || k.fact(client.FactTruncated, protocol.None) != (c.end < 10) {
 			t.Errorf("%+v: state %d, facts %+v", c, k.state(), k.facts)

@@ -32,7 +32,7 @@ func newCoordinator(t *testing.T, pairs ...string) *coordinator {
 	k.answers = map[string]func(protocol.Command) protocol.Reply{
 		"Metadata":             with(&protocol.MetadataReply{Topics: []protocol.TopicMetadata{{Name: "orders", Topic: 1, Partitions: []protocol.PartitionMetadata{{Leader: 101}}}}}),
 		"FindCoordinator":      with(&protocol.FindCoordinatorReply{Broker: 101}),
-		"OffsetForLeaderEpoch": with(&protocol.OffsetForLeaderEpochReply{Epoch: 0, End: 1 << 40}),
+		"OffsetForLeaderEpoch": found(0, 1<<40),
 		"JoinGroup": func(protocol.Command) protocol.Reply {
 			generation++
 			return protocol.Reply{Body: &protocol.JoinGroupReply{Member: "m", Generation: generation, Protocol: "range", Leader: "other"}}
@@ -41,7 +41,7 @@ func newCoordinator(t *testing.T, pairs ...string) *coordinator {
 		"Heartbeat":   with(nil),
 		"LeaveGroup":  with(&protocol.LeaveGroupReply{}),
 		"OffsetFetch": with(&protocol.OffsetFetchReply{Offsets: []protocol.FetchedOffset{{Topic: "orders", Offset: 0}}}),
-		"ListOffsets": with(nil),
+		"ListOffsets": found(-1, 0),
 		"OffsetCommit": func(cmd protocol.Command) protocol.Reply {
 			return protocol.Reply{Body: &protocol.OffsetCommitReply{Codes: make([]protocol.Code, len(cmd.(*protocol.OffsetCommit).Offsets))}}
 		},
@@ -51,6 +51,11 @@ func newCoordinator(t *testing.T, pairs ...string) *coordinator {
 
 func with(body protocol.Body) func(protocol.Command) protocol.Reply {
 	return func(protocol.Command) protocol.Reply { return protocol.Reply{Body: body} }
+}
+
+// found answers a ListOffsets or an OffsetForLeaderEpoch for one partition.
+func found(epoch int32, offset protocol.Offset) func(protocol.Command) protocol.Reply {
+	return with(&protocol.FoundOffsetsReply{Parts: []protocol.FoundOffset{{Epoch: epoch, Offset: offset}}})
 }
 
 // once answers the next request of a type with a code or body, and then as before.

@@ -1,51 +1,11 @@
 package client
 
 import (
+	"slices"
+
 	"partita/engine/lists"
 	"partita/engine/protocol"
-	"partita/engine/setting"
 )
-
-// positions finds out where to start: at the committed offset, or where
-// auto.offset.reset says.
-func (c *Consumer) positions() {
-	var cmd *protocol.OffsetFetch
-	busy := c.waiting(callOffsets)
-	for _, p := range c.parts {
-		switch {
-		case p.state == fromCommitted && !busy:
-			if cmd == nil {
-				cmd = &protocol.OffsetFetch{Group: c.cfg.GroupID, RequireStable: true}
-				if c.isModern() {
-					cmd.Member, cmd.Epoch = c.memberID, c.generation
-				}
-			}
-			cmd.Partitions = append(cmd.Partitions, protocol.TopicPartition{Topic: p.topic, Partition: p.index})
-		case p.state == fromReset && !p.finding && !p.gone:
-			if !c.reachable(p, p.lead.broker) {
-				continue
-			}
-			timestamp := protocol.TimestampLatest
-			if ms, ok := setting.ByDuration(c.cfg.AutoOffsetReset); ok {
-				timestamp = int64(c.Wall(c.now - protocol.Time(ms)))
-			} else if c.cfg.AutoOffsetReset == "earliest" {
-				timestamp = protocol.TimestampEarliest
-			}
-			p.finding = true
-			c.send(call{kind: callReset, to: p.lead.broker, part: p}, &protocol.ListOffsets{Topic: p.id, Partition: p.index, Timestamp: timestamp,
-				Committed: c.cfg.ReadCommitted, CheckEpoch: p.lead.epoch >= 0, LeaderEpoch: p.lead.epoch})
-		case p.state == positioned || p.state == validating:
-			c.validate(p)
-		}
-	}
-	switch {
-	case cmd == nil:
-	case c.offsetsAt > c.now:
-		c.wake(c.offsetsAt)
-	case c.coordinated():
-		c.send(call{kind: callOffsets, to: -c.coordinator}, cmd)
-	}
-}
 
 // reachable reports whether a request about a partition can go to a broker now, and
 // sees to it that it can later.
@@ -61,72 +21,9 @@ func (c *Consumer) reachable(p *part, broker int32) bool {
 	return at <= c.now
 }
 
-func (c *Consumer) offsetsFetched(r *protocol.Reply) {
-	body, ok := r.Body.(*protocol.OffsetFetchReply)
-	if r.Code != protocol.None || !ok {
-		if !reactionTo(callOffsets, r.Code).again() {
-			c.fail(Fact{Code: r.Code})
-			return
-		}
-		c.offsetsAt = c.retryAt(&c.offsetsFail)
-		return
-	}
-	c.offsetsFail = 0
-	for i := range body.Offsets {
-		o := &body.Offsets[i]
-		at, ok := c.find(o.Topic, o.Partition)
-		if !ok || c.parts[at].state != fromCommitted {
-			continue
-		}
-		p := c.parts[at]
-		switch {
-		case reactionTo(callOffsets, o.Code).again():
-			c.offsetsAt = c.retryAt(&c.offsetsFail) // UNSTABLE_OFFSET_COMMIT: asked for again
-		case o.Code == protocol.None && o.Offset >= 0:
-			c.moveTo(p, o.Offset)
-			p.committed, p.epoch, p.seen = o.Offset, o.LeaderEpoch, unknownLeader // to be validated
-		case o.Code != protocol.None:
-			c.fail(Fact{Code: o.Code, Topic: p.topic, ID: p.id, Partition: p.index})
-			return
-		default:
-			c.resetPosition(p)
-		}
-	}
-}
-
-// resetPosition lets auto.offset.reset decide. With none, Java's poll throws
-// NoOffsetForPartitionException or OffsetOutOfRangeException.
-func (c *Consumer) resetPosition(p *part) {
-	if c.cfg.AutoOffsetReset == "none" {
-		c.fail(Fact{Code: protocol.OffsetOutOfRange, Topic: p.topic, ID: p.id, Partition: p.index, Offset: p.position})
-		return
-	}
-	c.drop(p)
-	p.state, p.retryAt, p.failures = fromReset, 0, 0
-}
-
-// positionFound takes the answer to a ListOffsets.
-func (c *Consumer) positionFound(p *part, r *protocol.Reply) {
-	p.finding = false
-	if p.revoked || p.state != fromReset {
-		return
-	}
-	if r.Code != protocol.None {
-		c.partFailed(callReset, p, r.Code)
-		return
-	}
-	if r.Offset < 0 { // nothing was written since then: OffsetFetcherUtils leaves it until request.timeout.ms has passed
-		p.retryAt = requestEnds(c.now, c.cfg.RequestTimeoutMs)
-		return
-	}
-	f := Fact{Kind: FactOffsetReset, Topic: p.topic, ID: p.id, Partition: p.index, Offset: r.Offset, End: p.position, Epoch: c.generation}
-	c.moveTo(p, r.Offset)
-	p.seen = p.lead
-	c.fact(f)
-}
-
-// partFailed tries a partition again later, or ends the consumer.
-func (c *Consumer) partFailed(kind callKind, p *part, code protocol.Code) {
+// partFailed tries a partition again later, or ends the consumer. The partitions of one answer share
+// retryAt, which is 0 at first: a pause of its own for each would cost a poll and a request for each.
+func (c *Consumer) partFailed(kind callKind, p *part, code protocol.Code, retryAt *protocol.Time) {
 	if code != protocol.None && !reactionTo(kind, code).again() {
 		c.fail(Fact{Code: code, Topic: p.topic, ID: p.id, Partition: p.index, Offset: p.position})
 		return
@@ -134,7 +31,17 @@ func (c *Consumer) partFailed(kind callKind, p *part, code protocol.Code) {
 	if code.RefreshMetadata() {
 		c.outdated()
 	}
-	p.retryAt = c.retryAt(&p.failures)
+	c.retryPart(p, retryAt)
+}
+
+// retryPart has a partition wait until retryAt, which it sets if that is 0.
+func (c *Consumer) retryPart(p *part, retryAt *protocol.Time) {
+	if *retryAt == 0 {
+		*retryAt = c.retryAt(&p.failures)
+	} else {
+		p.failures++
+	}
+	p.retryAt = *retryAt
 }
 
 // fetch asks for the next records of every partition of which none wait for poll: one
@@ -145,22 +52,16 @@ func (c *Consumer) fetch() {
 		return
 	}
 	var asked []call
+	busy := c.busyBrokers(callFetch, callFetch)
 	c.turn = (c.turn + 1) % len(c.parts)
 	for i := range c.parts {
 		p := c.parts[(c.turn+i)%len(c.parts)]
 		if p.state != positioned || p.paused || p.gone || p.buffered() {
 			continue
 		}
-		from := c.source(p)
-		if !c.reachable(p, from) || lists.Any(len(c.calls), func(i int) bool { return c.calls[i].kind == callFetch && c.calls[i].to == from }) {
-			continue
+		if from := c.source(p); c.reachable(p, from) && !slices.Contains(busy, from) {
+			asked = addPart(asked, callFetch, from, p)
 		}
-		at := lists.Index(len(asked), func(i int) bool { return asked[i].to == from })
-		if at < 0 {
-			at = len(asked)
-			asked = append(asked, call{kind: callFetch, to: from})
-		}
-		asked[at].parts = append(asked[at].parts, p)
 	}
 	if len(asked) > 0 && c.fetchAt > c.now {
 		c.wake(c.fetchAt)
@@ -176,6 +77,26 @@ func (c *Consumer) fetch() {
 		}
 		c.send(k, k.fetch)
 	}
+}
+
+// busyBrokers lists the brokers that have not answered a request of two kinds.
+func (c *Consumer) busyBrokers(a, b callKind) (busy []int32) {
+	for i := range c.calls {
+		if k := &c.calls[i]; k.kind == a || k.kind == b {
+			busy = append(busy, k.to)
+		}
+	}
+	return busy
+}
+
+// addPart adds a partition to the one call that a list has for a broker.
+func addPart(calls []call, kind callKind, to int32, p *part) []call {
+	at := lists.Index(len(calls), func(i int) bool { return calls[i].to == to })
+	if at < 0 {
+		at, calls = len(calls), append(calls, call{kind: kind, to: to})
+	}
+	calls[at].parts = append(calls[at].parts, p)
+	return calls
 }
 
 // source is the broker to fetch from: the partition leader, or for a while the replica
@@ -202,7 +123,7 @@ func (c *Consumer) fetched(k *call, r *protocol.Reply) {
 		return
 	}
 	c.fetchFail = 0
-	empty := true
+	empty, retryAt := true, protocol.Time(0)
 	for i := range body.Parts {
 		if i == len(k.parts) {
 			break
@@ -221,7 +142,7 @@ func (c *Consumer) fetched(k *call, r *protocol.Reply) {
 			if len(got.Records) > 0 {
 				empty = false
 				p.bytes, p.aborted, p.from = got.Records, got.Aborted, k.fetch.Parts[i].Topic
-				c.queue = append(c.queue, p)
+				c.queue, p.queued = append(c.queue, p), true
 			}
 		case p.preferred != 0: // the follower cannot help: the leader can
 			p.preferred = 0
@@ -231,7 +152,7 @@ func (c *Consumer) fetched(k *call, r *protocol.Reply) {
 		case got.Code == protocol.OffsetOutOfRange:
 			c.resetPosition(p)
 		case !p.lead.hint(got.Leader, got.LeaderEpoch):
-			c.partFailed(callFetch, p, got.Code)
+			c.partFailed(callFetch, p, got.Code, &retryAt)
 		default: // it goes on with the new leader at once
 			c.outdated()
 		}

@@ -87,15 +87,15 @@ func (c *Consumer) give(kind FactKind, gone func(*part) bool) {
 		epoch = c.lastGeneration
 	}
 	c.parts = lists.RemoveFunc(c.parts, func(p *part) bool {
-		if !gone(p) {
-			return false
+		if p.revoked = gone(p); p.revoked {
+			p.forgetFetched()
+			p.unfinished = nil
+			c.fact(Fact{Kind: kind, Topic: p.topic, ID: p.id, Partition: p.index, Offset: p.position, Epoch: epoch})
 		}
-		c.drop(p)
-		c.withdraw(p)
-		p.revoked = true
-		c.fact(Fact{Kind: kind, Topic: p.topic, ID: p.id, Partition: p.index, Offset: p.position, Epoch: epoch})
-		return true
+		return p.revoked
 	})
+	c.queue = lists.RemoveFunc(c.queue, func(p *part) bool { return p.revoked })
+	c.tasks = lists.RemoveFunc(c.tasks, func(h handed) bool { return h.part.revoked })
 	c.forget(callOffsets) // it may ask for them: the answer would be out of date
 }
 
@@ -215,7 +215,13 @@ func (c *Consumer) complete() {
 	}
 	if !c.eager {
 		before := len(c.parts)
-		c.give(FactRevoked, func(p *part) bool { return !holds(a.Partitions, p) })
+		kept := map[*part]bool{}
+		for _, t := range a.Partitions {
+			for _, index := range t.Partitions {
+				kept[c.held(t.Topic, protocol.Partition(index))] = true
+			}
+		}
+		c.give(FactRevoked, func(p *part) bool { return !kept[p] })
 		c.rejoin = c.rejoin || len(c.parts) < before
 	}
 	c.lastGiven, c.lastGeneration = a.Partitions, c.generation
@@ -226,12 +232,6 @@ func (c *Consumer) complete() {
 		}
 	}
 	c.watch()
-}
-
-func holds(list []assign.TopicPartitions, p *part) bool {
-	return lists.Any(len(list), func(i int) bool {
-		return list[i].Topic == p.topic && slices.Contains(list[i].Partitions, int32(p.index))
-	})
 }
 
 // takeAssigned is what poll does instead of joining a group: it takes the partitions that
@@ -267,4 +267,12 @@ func (c *Consumer) find(topic string, index protocol.Partition) (int, bool) {
 		}
 		return int(p.index) - int(index)
 	})
+}
+
+// held returns a partition that the consumer holds, or nil.
+func (c *Consumer) held(topic string, index protocol.Partition) *part {
+	if i, ok := c.find(topic, index); ok {
+		return c.parts[i]
+	}
+	return nil
 }

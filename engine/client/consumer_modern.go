@@ -1,9 +1,6 @@
 package client
 
 import (
-	"slices"
-
-	"partita/engine/lists"
 	"partita/engine/protocol"
 )
 
@@ -162,26 +159,30 @@ func (c *Consumer) reconcile() {
 	if !c.targeted {
 		return
 	}
-	count := 0
+	count, kept := 0, map[*part]bool{}
 	for _, t := range c.target {
-		if c.nameOf(t.Topic) == "" {
+		name := c.nameOf(t.Topic)
+		if name == "" {
 			c.outdated() // a topic that metadata does not have yet
 			return
 		}
 		count += len(t.Partitions)
+		for _, index := range t.Partitions {
+			if p := c.held(name, index); p != nil && p.id == t.Topic {
+				kept[p] = true
+			}
+		}
 	}
-	kept := func(p *part) bool {
-		return lists.Any(len(c.target), func(i int) bool { return c.target[i].Topic == p.id && slices.Contains(c.target[i].Partitions, p.index) })
-	}
-	changes := count != len(c.parts) || lists.Any(len(c.parts), func(i int) bool { return !kept(c.parts[i]) })
+	changes := count != len(c.parts) || len(kept) != len(c.parts)
 	if changes && !c.cfg.Share && !c.commitFirst() {
 		return
 	}
 	c.preparing, c.prepareTill = nil, 0
-	c.give(FactRevoked, func(p *part) bool { return !kept(p) })
+	c.give(FactRevoked, func(p *part) bool { return !kept[p] })
 	for _, t := range c.target {
+		name := c.nameOf(t.Topic)
 		for _, index := range t.Partitions {
-			c.take(c.nameOf(t.Topic), index)
+			c.take(name, index)
 		}
 	}
 	if c.autoAt == 0 {

@@ -16,6 +16,7 @@ type part struct {
 	gone      bool // its topic does not exist, as far as is known
 	revoked   bool // not assigned any more
 	paused    bool
+	queued    bool // it is in Consumer.queue
 	state     positionState
 	finding   bool            // ListOffsets or OffsetForLeaderEpoch is under way
 	retryAt   protocol.Time   // not before: fetch and these
@@ -62,10 +63,17 @@ const (
 // buffered reports whether there may be something fetched that poll did not return.
 func (p *part) buffered() bool { return p.left > 0 || len(p.bytes) > 0 }
 
-// drop forgets what was fetched.
+// drop forgets what was fetched, and takes the partition out of the queue.
 func (c *Consumer) drop(p *part) {
-	p.bytes, p.at, p.left, p.aborted, p.skipped, p.shared = nil, nil, 0, nil, nil, nil
-	c.queue = lists.RemoveFunc(c.queue, func(q *part) bool { return q == p })
+	if p.queued {
+		c.queue = lists.RemoveFunc(c.queue, func(q *part) bool { return q == p })
+	}
+	p.forgetFetched()
+}
+
+// forgetFetched is drop for a caller that updates the queue itself.
+func (p *part) forgetFetched() {
+	p.bytes, p.at, p.left, p.aborted, p.skipped, p.shared, p.queued = nil, nil, 0, nil, nil, nil, false
 }
 
 // moveTo sets the position from outside.

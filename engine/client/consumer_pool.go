@@ -127,6 +127,9 @@ func (c *Consumer) finish(t *task) {
 // withdraw takes the records of a partition from the pool, but for those that a thread
 // works on.
 func (c *Consumer) withdraw(p *part) {
+	if len(p.unfinished) == 0 {
+		return
+	}
 	p.unfinished = nil
 	c.tasks = lists.RemoveFunc(c.tasks, func(h handed) bool { return h.part == p })
 }

@@ -111,18 +111,19 @@ func (c *Consumer) shareFetch() {
 		cmd := &protocol.ShareFetch{Group: c.cfg.GroupID, Member: c.memberID, SessionEpoch: s.epoch, MaxWaitMs: int32(c.cfg.FetchMaxWaitMs),
 			MinBytes: int32(c.cfg.FetchMinBytes), MaxBytes: int32(c.cfg.FetchMaxBytes), MaxRecords: int32(c.cfg.MaxPollRecords)}
 		var named []*part
+		added, removed := missing(k.parts, s.parts), missing(s.parts, k.parts)
 		for _, p := range k.parts {
 			if s.epoch == 0 {
 				p.acks = nil // there is nothing acquired in a new session
 			}
-			if len(p.acks) > 0 || !names(s.parts, p) {
+			if len(p.acks) > 0 || added[p] {
 				named = append(named, p)
 				cmd.Parts = append(cmd.Parts, p.takeAcks())
 			}
 		}
 		cmd.Forget, s.gone = s.gone, nil
 		for _, p := range s.parts {
-			if !names(k.parts, p) {
+			if removed[p] {
 				cmd.Forget = append(cmd.Forget, protocol.OwnedTopic{Topic: p.id, Partitions: []protocol.Partition{p.index}})
 			}
 		}
@@ -131,9 +132,21 @@ func (c *Consumer) shareFetch() {
 	}
 }
 
-// names reports whether a partition is in a list, be it from an earlier assignment.
-func names(list []*part, p *part) bool {
-	return lists.Any(len(list), func(i int) bool { return list[i].id == p.id && list[i].index == p.index })
+// missing returns the partitions of a list that another list lacks. A partition from an earlier assignment
+// counts as the same.
+func missing(list, other []*part) map[*part]bool {
+	if slices.Equal(list, other) {
+		return nil
+	}
+	key := func(p *part) uint64 { return uint64(p.id)<<32 | uint64(p.index) }
+	known, lacking := map[uint64]bool{}, map[*part]bool{}
+	for _, p := range other {
+		known[key(p)] = true
+	}
+	for _, p := range list {
+		lacking[p] = !known[key(p)]
+	}
+	return lacking
 }
 
 // renamed: the name of the partition's topic is another topic's now. What was to be
@@ -157,20 +170,11 @@ func (p *part) takeAcks() protocol.SharePart {
 
 // byLeader lists the leaders that may be asked now, each with its partitions.
 func (c *Consumer) byLeader() (asked []call) {
+	busy := c.busyBrokers(callShare, callSettle)
 	for _, p := range c.parts {
-		to := p.lead.broker
-		if p.gone || !c.reachable(p, to) ||
-			lists.Any(len(c.calls), func(i int) bool {
-				return (c.calls[i].kind == callShare || c.calls[i].kind == callSettle) && c.calls[i].to == to
-			}) {
-			continue
+		if to := p.lead.broker; !p.gone && c.reachable(p, to) && !slices.Contains(busy, to) {
+			asked = addPart(asked, callShare, to, p)
 		}
-		at := lists.Index(len(asked), func(i int) bool { return asked[i].to == to })
-		if at < 0 {
-			at = len(asked)
-			asked = append(asked, call{to: to})
-		}
-		asked[at].parts = append(asked[at].parts, p)
 	}
 	return asked
 }
@@ -180,16 +184,23 @@ func (c *Consumer) shareFetched(k *call, r *protocol.Reply) {
 	body, ok := r.Body.(*protocol.ShareFetchReply)
 	ok = ok && r.Code == protocol.None
 	c.session(k.to).answered(ok)
+	var retryAt protocol.Time
 	if !ok {
 		for _, p := range k.parts {
-			p.retryAt = c.retryAt(&p.failures)
+			c.retryPart(p, &retryAt)
 		}
 		c.settled(k, func(int) protocol.Code { return r.Code })
 		return
 	}
+	var refused []*protocol.SharedPart
+	for i := range body.Parts {
+		if body.Parts[i].AckCode != protocol.None {
+			refused = append(refused, &body.Parts[i])
+		}
+	}
 	c.settled(k, func(i int) protocol.Code {
-		for j := range body.Parts {
-			if got := &body.Parts[j]; got.Topic == k.acks[i].Topic && got.Partition == k.acks[i].Partition {
+		for _, got := range refused {
+			if got.Topic == k.acks[i].Topic && got.Partition == k.acks[i].Partition {
 				return got.AckCode
 			}
 		}
@@ -197,18 +208,25 @@ func (c *Consumer) shareFetched(k *call, r *protocol.Reply) {
 	})
 	for i := range body.Parts {
 		got := &body.Parts[i]
-		at := lists.Index(len(c.parts), func(i int) bool { return c.parts[i].id == got.Topic && c.parts[i].index == got.Partition })
-		switch {
-		case at < 0: // not assigned any more: the lock will time out
+		switch p := c.heldByID(got.Topic, got.Partition); {
+		case p == nil: // not assigned any more: the lock will time out
 		case got.Code != protocol.None:
-			c.partFailed(callShare, c.parts[at], got.Code)
+			c.partFailed(callShare, p, got.Code, &retryAt)
 		default:
-			c.parts[at].failures = 0
-			if len(got.Acquired) > 0 && !c.unpack(c.parts[at], got) {
-				c.fail(Fact{Code: protocol.CorruptMessage, Topic: c.parts[at].topic, Partition: got.Partition})
+			p.failures = 0
+			if len(got.Acquired) > 0 && !c.unpack(p, got) {
+				c.fail(Fact{Code: protocol.CorruptMessage, Topic: p.topic, Partition: got.Partition})
 			}
 		}
 	}
+}
+
+// heldByID returns a partition that the consumer holds, or nil.
+func (c *Consumer) heldByID(id protocol.TopicID, index protocol.Partition) *part {
+	if p := c.held(c.nameOf(id), index); p != nil && p.id == id {
+		return p
+	}
+	return nil
 }
 
 // unpack takes the records that were acquired. Offsets without a record are settled as
@@ -292,12 +310,13 @@ func (c *Consumer) acknowledged(k *call, r *protocol.Reply) {
 		}
 		return r.Code
 	}
+	var retryAt protocol.Time
 	for i, p := range k.parts {
 		if s.epoch > 0 && !p.revoked && p.id == k.acks[i].Topic && reactionTo(callSettle, code(i)).again() {
 			for _, a := range k.acks[i].Acks { // The next request to that broker takes them along.
 				p.acknowledge(a.First, a.Last, a.Types[0])
 			}
-			p.retryAt = c.retryAt(&p.failures)
+			c.retryPart(p, &retryAt)
 		}
 	}
 	c.settled(k, code)

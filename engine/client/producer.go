@@ -4,6 +4,7 @@ import (
 	"errors"
 
 	"partita/engine/batch"
+	"partita/engine/lists"
 	"partita/engine/protocol"
 	"partita/engine/size"
 )
@@ -58,6 +59,9 @@ type producerTopic struct {
 	count int32          // partitions now
 	parts []producerPart // never shrinks: batches under way may name the last one
 	early []earlyRecord
+
+	// busy lists the partitions that have batches or unsettled sequences, ascending. Each Tick looks at these only.
+	busy []protocol.Partition
 }
 
 type producerPart struct {
@@ -239,6 +243,9 @@ func (p *Producer) add(t *producerTopic, now protocol.Time, partition int32, e *
 	if b == nil {
 		b = p.newBatch(t, protocol.Partition(chosen), now)
 		t.parts[chosen].queue = append(t.parts[chosen].queue, b)
+		if at, listed := lists.Search(len(t.busy), func(i int) int { return int(t.busy[i]) - int(chosen) }); !listed {
+			t.busy = lists.InsertAt(t.busy, at, protocol.Partition(chosen))
+		}
 		size = b.build.AddWithin(batch.MaxSize, e)
 	}
 	grown := size - b.size
@@ -312,7 +319,7 @@ func (p *Producer) Holds() int64 {
 	batches := len(p.sent) + len(p.spare)
 	for _, t := range p.topics {
 		batches += len(t.early) // each may become one
-		for i := range t.parts {
+		for _, i := range t.busy {
 			batches += len(t.parts[i].queue)
 		}
 	}

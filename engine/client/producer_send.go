@@ -14,6 +14,12 @@ func (p *Producer) Tick(now protocol.Time) {
 	for p.drain(now) {
 	}
 	p.transact(now) // what came to its end by that
+	for _, t := range p.topics {
+		t.busy = lists.RemoveFunc(t.busy, func(i protocol.Partition) bool {
+			part := &t.parts[i]
+			return len(part.queue) == 0 && part.inFlight == 0 && !part.unresolved && !part.rewrite
+		})
+	}
 	if p.Idle() {
 		p.flushing = p.closing
 	}
@@ -31,7 +37,7 @@ func (p *Producer) Deadline() (at protocol.Time, ok bool) {
 			soonest(p.asked.next())
 			soonest(t.early[0].accepted.Plus(protocol.Time(p.cfg.DeliveryTimeoutMs)))
 		}
-		for i := range t.parts {
+		for _, i := range t.busy {
 			part := &t.parts[i]
 			if len(part.queue) == 0 {
 				continue
@@ -87,7 +93,7 @@ func (p *Producer) mayGo(part *producerPart) bool {
 func (p *Producer) drain(now protocol.Time) bool {
 	before := p.serial
 	for _, t := range p.topics {
-		for i := range t.parts {
+		for _, i := range t.busy {
 			part := &t.parts[i]
 			if len(part.queue) == 0 || p.readyAt(part) > now {
 				continue
@@ -299,7 +305,7 @@ func (p *Producer) expire(now protocol.Time) {
 		}
 	}
 	for _, t := range p.topics {
-		for i := range t.parts {
+		for _, i := range t.busy {
 			part := &t.parts[i]
 			for len(part.queue) > 0 && now-part.queue[0].created >= limit {
 				b := part.pop()

@@ -48,8 +48,8 @@ func (p *Producer) firstUnderWay(part *producerPart) (first *producerBatch) {
 			first = b
 		}
 	}
-	for _, b := range p.sent {
-		look(b)
+	for i := 0; part.inFlight > 0 && i < len(p.sent); i++ {
+		look(p.sent[i])
 	}
 	for _, b := range part.queue {
 		if !b.sequenced {
@@ -174,7 +174,7 @@ func (p *Producer) giveUp(b *producerBatch, now protocol.Time, code protocol.Cod
 // which an idempotent producer does by itself.
 func (p *Producer) resolve(now protocol.Time) {
 	for _, t := range p.topics {
-		for i := range t.parts {
+		for _, i := range t.busy {
 			part := &t.parts[i]
 			switch {
 			case !part.unresolved || p.firstUnderWay(part) != nil:
@@ -199,7 +199,7 @@ func (p *Producer) resolve(now protocol.Time) {
 		p.id, p.epoch, p.state = -1, -1, Uninitialized
 	}
 	for _, t := range p.topics {
-		for i := range t.parts {
+		for _, i := range t.busy {
 			if t.parts[i].rewrite {
 				p.rewrite(&t.parts[i])
 			}

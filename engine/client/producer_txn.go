@@ -183,7 +183,7 @@ func (p *Producer) fatal(now protocol.Time, code protocol.Code) {
 func (p *Producer) dropUnsent(now protocol.Time, code protocol.Code) {
 	for _, t := range p.topics {
 		p.dropEarly(t, len(t.early), now, code)
-		for i := range t.parts {
+		for _, i := range t.busy {
 			part := &t.parts[i]
 			kept := part.queue[:0]
 			for _, b := range part.queue {

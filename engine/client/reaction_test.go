@@ -44,6 +44,9 @@ func newAnyCoordinator(t *testing.T, pairs ...string) *coordinator {
 // Java consumer survives, the request comes again. Every other code ends the consumer.
 func TestConsumerReactsToEveryCode(t *testing.T) {
 	whole := func(code protocol.Code) protocol.Reply { return protocol.Reply{Code: code} }
+	ofPartition := func(code protocol.Code) protocol.Reply {
+		return protocol.Reply{Body: &protocol.FoundOffsetsReply{Parts: []protocol.FoundOffset{{Code: code}}}}
+	}
 	const generation = "retriable UNKNOWN_MEMBER_ID ILLEGAL_GENERATION REBALANCE_IN_PROGRESS"
 	for _, c := range []struct {
 		kind, settings, survives string
@@ -62,6 +65,8 @@ func TestConsumerReactsToEveryCode(t *testing.T) {
 		}},
 		{"ListOffsets", "", "all -TOPIC_AUTHORIZATION_FAILED", whole},
 		{"OffsetForLeaderEpoch", "", "all -TOPIC_AUTHORIZATION_FAILED", whole},
+		{"ListOffsets", "", "all -TOPIC_AUTHORIZATION_FAILED", ofPartition},
+		{"OffsetForLeaderEpoch", "", "all -TOPIC_AUTHORIZATION_FAILED", ofPartition},
 		{"Fetch", "", "all", whole},
 		{"Fetch", "", "retriable UNKNOWN_SERVER_ERROR OFFSET_OUT_OF_RANGE", fetchCode},
 		{"ShareFetch", "share=true", "all", whole},

@@ -6,8 +6,8 @@ import "partita/engine/protocol"
 
 // The versions follow from the keys of the messages and from the names, types and order of their fields.
 const (
-	TabVersion uint32 = 0xf914b8f7 // the commands and replies of tabs
-	RunVersion        = "6b04c781" // the commands in saved runs
+	TabVersion uint32 = 0x8ee46a51 // the commands and replies of tabs
+	RunVersion        = "a74b0d03" // the commands in saved runs
 )
 
 func newTabCommand(key byte) protocol.Command {
@@ -196,6 +196,8 @@ func newBody(key byte) protocol.Body {
 		return new(protocol.FetchReply)
 	case 10:
 		return new(protocol.FindCoordinatorReply)
+	case 2:
+		return new(protocol.FoundOffsetsReply)
 	case 11:
 		return new(protocol.JoinGroupReply)
 	case 13:
@@ -235,6 +237,9 @@ func (w *wire) body(m protocol.Body) (key byte, known bool) {
 	case *protocol.FindCoordinatorReply:
 		w.findCoordinatorReply(m)
 		return 10, true
+	case *protocol.FoundOffsetsReply:
+		w.foundOffsetsReply(m)
+		return 2, true
 	case *protocol.JoinGroupReply:
 		w.joinGroupReply(m)
 		return 11, true
@@ -356,6 +361,9 @@ func (w *wire) listOffsets(m *protocol.ListOffsets) {
 	w.flag(&m.CheckEpoch)
 	num(w, &m.LeaderEpoch)
 	num(w, &m.As)
+	for i := range list(w, &m.Parts, 4) {
+		w.askedPart(&m.Parts[i])
+	}
 }
 
 func (w *wire) metadata(m *protocol.Metadata) {
@@ -392,6 +400,9 @@ func (w *wire) offsetForLeaderEpoch(m *protocol.OffsetForLeaderEpoch) {
 	num(w, &m.Epoch)
 	w.flag(&m.CheckEpoch)
 	num(w, &m.Current)
+	for i := range list(w, &m.Parts, 4) {
+		w.askedPart(&m.Parts[i])
+	}
 }
 
 func (w *wire) produce(m *protocol.Produce) {
@@ -577,6 +588,12 @@ func (w *wire) findCoordinatorReply(m *protocol.FindCoordinatorReply) {
 	num(w, &m.Broker)
 }
 
+func (w *wire) foundOffsetsReply(m *protocol.FoundOffsetsReply) {
+	for i := range list(w, &m.Parts, 3) {
+		w.foundOffset(&m.Parts[i])
+	}
+}
+
 func (w *wire) joinGroupReply(m *protocol.JoinGroupReply) {
 	w.text(&m.Member)
 	num(w, &m.Generation)
@@ -663,6 +680,13 @@ func (w *wire) leavingMember(m *protocol.LeavingMember) {
 	w.text(&m.Reason)
 }
 
+func (w *wire) askedPart(m *protocol.AskedPart) {
+	num(w, &m.Topic)
+	num(w, &m.Partition)
+	num(w, &m.Current)
+	num(w, &m.Epoch)
+}
+
 func (w *wire) commitOffset(m *protocol.CommitOffset) {
 	w.text(&m.Topic)
 	num(w, &m.Partition)
@@ -734,6 +758,12 @@ func (w *wire) fetchedPart(m *protocol.FetchedPart) {
 	num(w, &m.Preferred)
 	num(w, &m.LeaderEpoch)
 	num(w, &m.Leader)
+}
+
+func (w *wire) foundOffset(m *protocol.FoundOffset) {
+	num(w, &m.Code)
+	num(w, &m.Offset)
+	num(w, &m.Epoch)
 }
 
 func (w *wire) joinMember(m *protocol.JoinMember) {

@@ -124,6 +124,18 @@ type (
 		LeaderEpoch int32
 
 		As Asker
+
+		// Parts asks about several partitions at once, in place of Topic, Partition and the leader
+		// epoch above. Body: *FoundOffsetsReply.
+		Parts []AskedPart
+	}
+
+	// AskedPart is one partition of a ListOffsets or an OffsetForLeaderEpoch.
+	AskedPart struct {
+		Topic     TopicID
+		Partition Partition
+		Current   int32 // the leader epoch that the client knows; -1 is not checked
+		Epoch     int32 // OffsetForLeaderEpoch: the epoch whose end is wanted
 	}
 
 	// JoinGroup enters or re-enters a classic group (protocol key 11). It waits

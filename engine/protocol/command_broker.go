@@ -38,6 +38,9 @@ type (
 		Epoch      int32
 		CheckEpoch bool  // CurrentEpoch is the one the client knows
 		Current    int32 // current leader epoch
+
+		// Parts asks about several partitions at once, in place of the fields above. Body: *FoundOffsetsReply.
+		Parts []AskedPart
 	}
 
 	// DescribeCluster lists the brokers (protocol key 60). Body: *DescribeClusterReply.
@@ -138,6 +141,17 @@ type (
 	OffsetForLeaderEpochReply struct {
 		Epoch int32
 		End   Offset
+	}
+
+	// FoundOffsetsReply answers the Parts of a ListOffsets or an OffsetForLeaderEpoch, in their order.
+	//wire:2 tabs
+	FoundOffsetsReply struct{ Parts []FoundOffset }
+
+	// FoundOffset is the answer for one AskedPart.
+	FoundOffset struct {
+		Code   Code
+		Offset Offset // -1: none was found
+		Epoch  int32  // OffsetForLeaderEpoch: the epoch that ends at Offset
 	}
 
 	// DescribeClusterReply lists the live brokers by id.

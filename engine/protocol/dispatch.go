@@ -155,6 +155,7 @@ func (*ElectLeadersReply) body()           {}
 func (*EndTxnReply) body()                 {}
 func (*FetchReply) body()                  {}
 func (*FindCoordinatorReply) body()        {}
+func (*FoundOffsetsReply) body()           {}
 func (*InitProducerIDReply) body()         {}
 func (*JoinGroupReply) body()              {}
 func (*LeaveGroupReply) body()             {}

@@ -168,7 +168,7 @@ func SizeOfCommand(m Command) int64 {
 			n += len(m.Types[i])
 		}
 	case *ListOffsets:
-		n = 32
+		n = 56 + 16*len(m.Parts)
 	case *ListReassignments:
 		n = 24 + 24*len(m.Partitions)
 		for i := range m.Partitions {
@@ -200,7 +200,7 @@ func SizeOfCommand(m Command) int64 {
 			n += len(m.Partitions[i].Topic)
 		}
 	case *OffsetForLeaderEpoch:
-		n = 20
+		n = 48 + 16*len(m.Parts)
 	case *PauseBroker:
 		n = 4
 	case *Produce:
@@ -359,6 +359,8 @@ func SizeOfBody(m Body) int64 {
 		}
 	case *FindCoordinatorReply:
 		n = 4
+	case *FoundOffsetsReply:
+		n = 24 + 24*len(m.Parts)
 	case *InitProducerIDReply:
 		n = 16
 	case *JoinGroupReply:

@@ -361,10 +361,8 @@ func (r *Room) Muted(id Session) bool {
 // TabPosition is where a tab's last fetch of a partition stood, -1 if unknown.
 func (r *Room) TabPosition(id Session, topic protocol.TopicID, p protocol.Partition) protocol.Offset {
 	if s := r.sitting(id); s != nil {
-		for _, at := range s.reads {
-			if at.topic == topic && at.partition == p {
-				return at.offset
-			}
+		if offset, ok := s.reads[placeKey(topic, p)]; ok {
+			return offset
 		}
 	}
 	return -1

@@ -4,6 +4,7 @@ import (
 	"errors"
 	"slices"
 
+	"partita/engine"
 	"partita/engine/batch"
 	"partita/engine/codec"
 	"partita/engine/protocol"
@@ -27,19 +28,16 @@ type session struct {
 	credit bool // a pull that no frame has answered yet
 	beside bool // likewise one for the run that stands beside
 
-	tab   *tab     // nil for a page that only looks
-	reads []readAt // where its fetches stand
+	tab   *tab                       // nil for a page that only looks
+	reads map[uint64]protocol.Offset // the offsets of its last fetch, by placeKey: its positions, as far as the room can know
 
 	reader  *reader // nil until the tab gets records or reports
 	replies uint32  // FromReply packets so far
 }
 
-// readAt is the offset of a tab's last fetch of a partition: its position, as far as
-// the room can know.
-type readAt struct {
-	topic     protocol.TopicID
-	partition protocol.Partition
-	offset    protocol.Offset
+// placeKey is a partition as a key of a map.
+func placeKey(topic protocol.TopicID, p protocol.Partition) uint64 {
+	return uint64(topic)<<32 | uint64(uint32(p))
 }
 
 // Open begins the session of a visitor.
@@ -290,6 +288,9 @@ func (r *Room) command(s *session, body []byte) error {
 		r.deliver(&protocol.Reply{To: s.id, Token: token, Code: code, Offset: -1, At: -1})
 		return nil
 	}
+	if !r.fits(cmd) {
+		return errors.New("a request for too many partitions")
+	}
 	switch c := cmd.(type) { // what the room knows of a tab is not the tab's to say
 	case *protocol.JoinGroup:
 		c.Host, c.ClientID = s.who.Host, s.name
@@ -298,32 +299,56 @@ func (r *Room) command(s *session, body []byte) error {
 	case *protocol.ShareGroupHeartbeat:
 		c.Host, c.ClientID = s.who.Host, s.name
 	case *protocol.Fetch:
-		if len(c.Parts) > fetchPartsMost {
-			return errors.New("a fetch of too many partitions")
-		}
 		c.MaxBytes = min(c.MaxBytes, fetchBytesMost)
 		s.follow(c)
 	case *protocol.ShareFetch:
-		if len(c.Parts) > fetchPartsMost {
-			return errors.New("a fetch of too many partitions")
-		}
 		c.MaxBytes = min(c.MaxBytes, fetchBytesMost)
 	}
 	r.submit(int32(body[8]), s.id, token, cmd)
 	return nil
 }
 
-// Bounds of one fetch of a tab: its partitions, and the bytes of its reply, as a
+// Bounds of one fetch of a tab: its partitions (see fits), and the bytes of its reply, as a
 // broker's own fetch.max.bytes does. The first record batch is always sent.
 const (
 	fetchPartsMost = 1000
 	fetchBytesMost = 1 << 20
 )
 
+// fits reports whether a tab's command names no more partitions than a consumer needs: at most fetchPartsMost
+// more than the room has. A ListOffsets names each partition once, because a search by time can open a batch.
+func (r *Room) fits(cmd protocol.Command) bool {
+	n := 0
+	switch c := cmd.(type) {
+	case *protocol.Fetch:
+		n = len(c.Parts)
+	case *protocol.ShareFetch:
+		n = len(c.Parts)
+	case *protocol.OffsetForLeaderEpoch:
+		n = len(c.Parts)
+	case *protocol.ListOffsets:
+		named := map[uint64]bool{}
+		for _, p := range c.Parts {
+			named[placeKey(p.Topic, p.Partition)] = true
+		}
+		if n = len(c.Parts); len(named) < n {
+			return false
+		}
+	}
+	if n <= fetchPartsMost {
+		return true
+	}
+	r.world.Engine().Topics(func(t engine.TopicView) bool {
+		n -= int(t.Partitions)
+		return n > 0
+	})
+	return n <= fetchPartsMost
+}
+
 func (s *session) follow(c *protocol.Fetch) {
-	s.reads = s.reads[:0]
+	s.reads = make(map[uint64]protocol.Offset, len(c.Parts))
 	for _, p := range c.Parts {
-		s.reads = append(s.reads, readAt{p.Topic, p.Partition, p.Offset})
+		s.reads[placeKey(p.Topic, p.Partition)] = p.Offset
 	}
 }
 

@@ -119,53 +119,93 @@ func aboutGroup(code protocol.Code) bool {
 	return false
 }
 
-func (s *Seat) listOffsets(ctx context.Context, broker int32, c *protocol.ListOffsets, r *protocol.Reply) error {
-	t, ok := s.topic(c.Topic)
-	if !ok {
-		return kerr.TopicAuthorizationFailed
+// finding is a ListOffsets or an OffsetForLeaderEpoch on its way to the cluster and back.
+type finding struct {
+	names []string                        // the topic of each asked partition
+	at    map[protocol.TopicPartition]int // the index of each in body
+	body  protocol.FoundOffsetsReply
+}
+
+// newFinding checks that the seat may read each partition. Until the cluster has answered for a partition,
+// its code is UnknownServerError.
+func (s *Seat) newFinding(parts []protocol.AskedPart) (*finding, error) {
+	if len(parts) == 0 {
+		return nil, kerr.InvalidRequest
 	}
-	p := kmsg.NewListOffsetsRequestTopicPartition()
-	if p.Partition, p.Timestamp = int32(c.Partition), c.Timestamp; c.CheckEpoch {
-		p.CurrentLeaderEpoch = c.LeaderEpoch
+	f := &finding{at: map[protocol.TopicPartition]int{}}
+	for i, p := range parts {
+		t, ok := s.topic(p.Topic)
+		if !ok {
+			return nil, kerr.TopicAuthorizationFailed
+		}
+		f.names, f.at[protocol.TopicPartition{Topic: t.name, Partition: p.Partition}] = append(f.names, t.name), i
+		f.body.Parts = append(f.body.Parts, protocol.FoundOffset{Code: protocol.UnknownServerError, Offset: -1, Epoch: -1})
+	}
+	return f, nil
+}
+
+// take keeps the cluster's answer for a partition, if that was asked for.
+func (f *finding) take(topic string, partition int32, code int16, offset int64, epoch int32) {
+	if i, ok := f.at[protocol.TopicPartition{Topic: topic, Partition: protocol.Partition(partition)}]; ok {
+		f.body.Parts[i] = protocol.FoundOffset{Code: protocol.Code(code), Offset: protocol.Offset(offset), Epoch: epoch}
+	}
+}
+
+func (s *Seat) listOffsets(ctx context.Context, broker int32, c *protocol.ListOffsets, r *protocol.Reply) error {
+	f, err := s.newFinding(c.Parts)
+	if err != nil {
+		return err
 	}
 	q := kmsg.NewPtrListOffsetsRequest()
 	if c.Committed {
 		q.IsolationLevel = 1
 	}
-	q.Topics = []kmsg.ListOffsetsRequestTopic{{Topic: t.name, Partitions: []kmsg.ListOffsetsRequestTopicPartition{p}}}
+	for i, asked := range c.Parts {
+		if i == 0 || f.names[i] != f.names[i-1] {
+			q.Topics = append(q.Topics, kmsg.ListOffsetsRequestTopic{Topic: f.names[i]})
+		}
+		t, p := &q.Topics[len(q.Topics)-1], kmsg.NewListOffsetsRequestTopicPartition()
+		p.Partition, p.Timestamp, p.CurrentLeaderEpoch = int32(asked.Partition), c.Timestamp, asked.Current
+		t.Partitions = append(t.Partitions, p)
+	}
 	answer, err := s.request(ctx, broker, q)
 	if err != nil {
 		return err
 	}
 	for _, t := range answer.(*kmsg.ListOffsetsResponse).Topics {
 		for _, p := range t.Partitions {
-			r.Code, r.Offset, r.At = protocol.Code(p.ErrorCode), protocol.Offset(p.Offset), protocol.Time(p.Timestamp)
+			f.take(t.Topic, p.Partition, p.ErrorCode, p.Offset, -1)
 		}
 	}
+	r.Body = &f.body
 	return nil
 }
 
 func (s *Seat) epochEnd(ctx context.Context, broker int32, c *protocol.OffsetForLeaderEpoch, r *protocol.Reply) error {
-	t, ok := s.topic(c.Topic)
-	if !ok {
-		return kerr.TopicAuthorizationFailed
-	}
-	p := kmsg.NewOffsetForLeaderEpochRequestTopicPartition()
-	if p.Partition, p.LeaderEpoch = int32(c.Partition), c.Epoch; c.CheckEpoch {
-		p.CurrentLeaderEpoch = c.Current
+	f, err := s.newFinding(c.Parts)
+	if err != nil {
+		return err
 	}
 	q := kmsg.NewPtrOffsetForLeaderEpochRequest()
 	q.ReplicaID = Unknown
-	q.Topics = []kmsg.OffsetForLeaderEpochRequestTopic{{Topic: t.name, Partitions: []kmsg.OffsetForLeaderEpochRequestTopicPartition{p}}}
+	for i, asked := range c.Parts {
+		if i == 0 || f.names[i] != f.names[i-1] {
+			q.Topics = append(q.Topics, kmsg.OffsetForLeaderEpochRequestTopic{Topic: f.names[i]})
+		}
+		t, p := &q.Topics[len(q.Topics)-1], kmsg.NewOffsetForLeaderEpochRequestTopicPartition()
+		p.Partition, p.LeaderEpoch, p.CurrentLeaderEpoch = int32(asked.Partition), asked.Epoch, asked.Current
+		t.Partitions = append(t.Partitions, p)
+	}
 	answer, err := s.request(ctx, broker, q)
 	if err != nil {
 		return err
 	}
 	for _, t := range answer.(*kmsg.OffsetForLeaderEpochResponse).Topics {
 		for _, p := range t.Partitions {
-			r.Code, r.Body = protocol.Code(p.ErrorCode), &protocol.OffsetForLeaderEpochReply{Epoch: p.LeaderEpoch, End: protocol.Offset(p.EndOffset)}
+			f.take(t.Topic, p.Partition, p.ErrorCode, p.EndOffset, p.LeaderEpoch)
 		}
 	}
+	r.Body = &f.body
 	return nil
 }
 

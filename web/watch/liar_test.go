@@ -189,6 +189,7 @@ func seatCommands(group string) []protocol.Command {
 		&protocol.DescribeGroups{}, &protocol.ConsumerGroupDescribe{},
 		&protocol.OffsetFetch{Group: group, Partitions: []protocol.TopicPartition{{Topic: "places"}}},
 		&protocol.OffsetCommit{Group: group, Member: "m", Offsets: []protocol.CommitOffset{{Topic: "places", Offset: 1}}},
-		&protocol.ListOffsets{Topic: 1, Timestamp: protocol.TimestampLatest}, &protocol.OffsetForLeaderEpoch{Topic: 1},
+		&protocol.ListOffsets{Timestamp: protocol.TimestampLatest, Parts: []protocol.AskedPart{{Topic: 1, Current: -1}}},
+		&protocol.OffsetForLeaderEpoch{Parts: []protocol.AskedPart{{Topic: 1, Current: -1}}},
 	}
 }

@@ -105,7 +105,7 @@ func TestSeatAsksSideBySide(t *testing.T) {
 		&protocol.Metadata{All: true},
 		&protocol.Metadata{Names: demo.Seats.Topics},
 		&protocol.FindCoordinator{Key: demo.Seats.Group},
-		&protocol.ListOffsets{Topic: 1, Timestamp: protocol.TimestampLatest},
+		&protocol.ListOffsets{Timestamp: protocol.TimestampLatest, Parts: []protocol.AskedPart{{Topic: 1, Current: -1}}},
 		&protocol.OffsetFetch{Group: demo.Seats.Group},
 	}
 	var all sync.WaitGroup

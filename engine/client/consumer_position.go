@@ -1,0 +1,150 @@
+package client
+
+import (
+	"cmp"
+
+	"partita/engine/protocol"
+	"partita/engine/setting"
+)
+
+// positions finds out where to start: at the committed offset, or where auto.offset.reset says. It also has
+// positions validated. Each broker gets one request for all its partitions, as from Java's OffsetFetcher.
+func (c *Consumer) positions() {
+	var committed []protocol.TopicPartition
+	var resets, validations []call
+	busy := c.waiting(callOffsets)
+	for _, p := range c.parts {
+		if p.state == positioned {
+			c.noticeLeader(p)
+		}
+		switch {
+		case p.state == fromCommitted && !busy:
+			committed = append(committed, protocol.TopicPartition{Topic: p.topic, Partition: p.index})
+		case p.state == fromCommitted, p.state == positioned, p.finding, p.gone, !c.reachable(p, p.lead.broker):
+		case p.state == fromReset:
+			resets = addPart(resets, callReset, p.lead.broker, p)
+		default:
+			p.seen = p.lead
+			validations = addPart(validations, callValidate, p.lead.broker, p)
+		}
+	}
+	for _, k := range resets {
+		c.send(k, &protocol.ListOffsets{Timestamp: c.resetTimestamp(), Committed: c.cfg.ReadCommitted, Parts: ask(k.parts)})
+	}
+	for _, k := range validations {
+		c.send(k, &protocol.OffsetForLeaderEpoch{Parts: ask(k.parts)})
+	}
+	switch {
+	case len(committed) == 0:
+	case c.offsetsAt > c.now:
+		c.wake(c.offsetsAt)
+	case c.coordinated():
+		cmd := &protocol.OffsetFetch{Group: c.cfg.GroupID, RequireStable: true, Partitions: committed}
+		if c.isModern() {
+			cmd.Member, cmd.Epoch = c.memberID, c.generation
+		}
+		c.send(call{kind: callOffsets, to: -c.coordinator}, cmd)
+	}
+}
+
+// resetTimestamp is auto.offset.reset as a timestamp for ListOffsets.
+func (c *Consumer) resetTimestamp() int64 {
+	if ms, ok := setting.ByDuration(c.cfg.AutoOffsetReset); ok {
+		return int64(c.Wall(c.now - protocol.Time(ms)))
+	}
+	if c.cfg.AutoOffsetReset == "earliest" {
+		return protocol.TimestampEarliest
+	}
+	return protocol.TimestampLatest
+}
+
+// ask lists partitions for a ListOffsets or an OffsetForLeaderEpoch, and marks them as asked for.
+func ask(parts []*part) []protocol.AskedPart {
+	asked := make([]protocol.AskedPart, len(parts))
+	for i, p := range parts {
+		p.finding = true
+		asked[i] = protocol.AskedPart{Topic: p.id, Partition: p.index, Current: p.lead.epoch, Epoch: p.epoch}
+	}
+	return asked
+}
+
+// offsetsFound takes the answer to a ListOffsets or an OffsetForLeaderEpoch. The partitions that failed
+// are tried again at the same time, so that they share one request again.
+func (c *Consumer) offsetsFound(k *call, r *protocol.Reply) {
+	body, _ := r.Body.(*protocol.FoundOffsetsReply)
+	var retryAt protocol.Time
+	for i, p := range k.parts {
+		found := protocol.FoundOffset{Code: cmp.Or(r.Code, protocol.UnknownServerError)}
+		if r.Code == protocol.None && body != nil && i < len(body.Parts) {
+			found = body.Parts[i]
+		}
+		p.finding = false
+		switch {
+		case c.ended != 0, p.revoked, k.kind == callReset && p.state != fromReset, k.kind == callValidate && p.state != validating:
+		case k.kind == callValidate && found.Code == protocol.UnsupportedVersion:
+			p.state = positioned // an old broker: nothing can be known
+		case found.Code != protocol.None:
+			c.partFailed(k.kind, p, found.Code, &retryAt)
+		case k.kind == callReset:
+			c.positionFound(p, found)
+		default:
+			c.validated(p, found)
+		}
+	}
+}
+
+func (c *Consumer) offsetsFetched(r *protocol.Reply) {
+	body, ok := r.Body.(*protocol.OffsetFetchReply)
+	if r.Code != protocol.None || !ok {
+		if !reactionTo(callOffsets, r.Code).again() {
+			c.fail(Fact{Code: r.Code})
+			return
+		}
+		c.offsetsAt = c.retryAt(&c.offsetsFail)
+		return
+	}
+	c.offsetsFail = 0
+	for i := range body.Offsets {
+		o := &body.Offsets[i]
+		at, ok := c.find(o.Topic, o.Partition)
+		if !ok || c.parts[at].state != fromCommitted {
+			continue
+		}
+		p := c.parts[at]
+		switch {
+		case reactionTo(callOffsets, o.Code).again():
+			c.offsetsAt = c.retryAt(&c.offsetsFail) // UNSTABLE_OFFSET_COMMIT: asked for again
+		case o.Code == protocol.None && o.Offset >= 0:
+			c.moveTo(p, o.Offset)
+			p.committed, p.epoch, p.seen = o.Offset, o.LeaderEpoch, unknownLeader // to be validated
+		case o.Code != protocol.None:
+			c.fail(Fact{Code: o.Code, Topic: p.topic, ID: p.id, Partition: p.index})
+			return
+		default:
+			c.resetPosition(p)
+		}
+	}
+}
+
+// resetPosition lets auto.offset.reset decide. With none, Java's poll throws
+// NoOffsetForPartitionException or OffsetOutOfRangeException.
+func (c *Consumer) resetPosition(p *part) {
+	if c.cfg.AutoOffsetReset == "none" {
+		c.fail(Fact{Code: protocol.OffsetOutOfRange, Topic: p.topic, ID: p.id, Partition: p.index, Offset: p.position})
+		return
+	}
+	c.drop(p)
+	p.state, p.retryAt, p.failures = fromReset, 0, 0
+}
+
+// positionFound takes the offset that ListOffsets has found for a partition.
+func (c *Consumer) positionFound(p *part, found protocol.FoundOffset) {
+	if found.Offset < 0 { // nothing was written since then: OffsetFetcherUtils leaves it until request.timeout.ms has passed
+		p.retryAt = requestEnds(c.now, c.cfg.RequestTimeoutMs)
+		return
+	}
+	f := Fact{Kind: FactOffsetReset, Topic: p.topic, ID: p.id, Partition: p.index, Offset: found.Offset, End: p.position, Epoch: c.generation}
+	c.moveTo(p, found.Offset)
+	p.seen, c.turn = p.lead, -1 // The next Fetch lists the partitions from the first one on.
+	c.fact(f)
+}
