@@ -157,7 +157,8 @@ func (w *World) chronicleEvent(ev *protocol.Event) *Happening {
 		return nil
 	}
 	if ev.Kind != protocol.KindMemberRemoved && ev.Kind != protocol.KindRebalance && ev.Kind != protocol.KindBrokerChanged &&
-		at(eventSentences[:], int64(ev.Kind)) == "" || ev.Topic != 0 && strings.HasPrefix(w.engine.TopicName(ev.Topic), "__") {
+		at(eventSentences[:], int64(ev.Kind)) == "" ||
+		ev.Topic != 0 && ev.Kind != protocol.KindTopicCreated && strings.HasPrefix(w.engine.TopicName(ev.Topic), "__") {
 		return nil
 	}
 	h := Happening{Event: *ev, Group: w.GroupName(ev.Group)}
