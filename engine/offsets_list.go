@@ -39,7 +39,7 @@ func (e *Engine) findOffsets(req protocol.Request, parts []protocol.AskedPart, f
 	body := &protocol.FoundOffsetsReply{Parts: make([]protocol.FoundOffset, len(parts))}
 	refusal := protocol.None
 	for i, p := range parts {
-		if e.access.authorizing && (i == 0 || p.Topic != parts[i-1].Topic) {
+		if i == 0 || p.Topic != parts[i-1].Topic {
 			refusal = protocol.None
 			if name := e.TopicName(p.Topic); name != "" {
 				refusal = e.denied(req.From, protocol.OpDescribe, protocol.OnTopic, name)
