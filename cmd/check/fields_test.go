@@ -21,12 +21,15 @@ var translators = []struct {
 		"the parts of the reply stand in the order of the request": "FetchedPart.Topic FetchedPart.Partition",
 		"Kafka's message has no such field": `DescribedGroup.Generation DescribedGroup.Leader PartitionMetadata.UnknownELR
 			DescribedConfig.Broker DescribedConfig.Kafka DescribedConfig.Min DescribedConfig.Max DescribedConfig.Words`,
-		"no Kafka client is allowed to ask for it": "AlterBrokerConfig.Static Authenticate.Super",
+		"no Kafka client is allowed to ask for it":      "AlterBrokerConfig.Static Authenticate.Super",
+		"each partition of a request becomes a command": "ListOffsets.Parts OffsetForLeaderEpoch.Parts",
 	}},
 	{"web/remote", "seat*.go", map[string]string{
 		"the seat's connection decides it":                "JoinGroup.ClientID JoinGroup.Host JoinGroup.Version ConsumerGroupHeartbeat.ClientID ConsumerGroupHeartbeat.Host OffsetCommit.Version",
 		"a seat only consumes, and only in its own group": "Metadata.Create ListOffsets.As",
 		"Kafka's Metadata has no such field":              "PartitionMetadata.ELR PartitionMetadata.LastELR",
+		"a seat names its partitions in Parts": `ListOffsets.Topic ListOffsets.Partition ListOffsets.CheckEpoch ListOffsets.LeaderEpoch
+			OffsetForLeaderEpoch.Topic OffsetForLeaderEpoch.Partition OffsetForLeaderEpoch.Epoch OffsetForLeaderEpoch.CheckEpoch OffsetForLeaderEpoch.Current`,
 	}},
 }
 
