@@ -134,7 +134,8 @@ func TestRunFiles(t *testing.T) {
 			return input.dispatchEvent(new Event("change"));
 		})()`, quote(base64.StdEncoding.EncodeToString(bytes)), quote(name)))
 	}
-	for text, want := range map[string]string{"\xff\xfe": "is not text", "topic create a\nnonsense": "line 2 of the script: no command called nonsense"} {
+	for text, want := range map[string]string{"\xff\xfe": "is not text", "topic create a\nnonsense": "line 2 of the script: no command called nonsense",
+		"partita run 1\nseed=1\n0 .": "This run was saved by another version of Partita"} {
 		open("bad.txt", []byte(text))
 		b.until("it is told: "+want, `document.querySelector(".banner")?.innerText.includes(`+"`"+want+"`"+`)`)
 		b.click(".banner button", "Close")

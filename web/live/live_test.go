@@ -47,6 +47,7 @@ func TestRefusals(t *testing.T) {
 		{"empty", websocket.BinaryMessage, nil, 1008, "packet"},
 		{"garbage", websocket.BinaryMessage, bytes.Repeat([]byte{0xff}, 900), 1008, "packet"},
 		{"a cut command", websocket.BinaryMessage, []byte{room.ToCommand, 1}, 1008, ""},
+		{"a hello of an older page", websocket.BinaryMessage, []byte{room.ToHello, room.Version - 1, room.RoleTab, 0}, 1008, "the server has been updated"},
 		{"a second hello", websocket.BinaryMessage, []byte{room.ToHello, room.Version, room.RoleViewer, 0}, 1008, "hello"},
 	} {
 		t.Run(c.name, func(t *testing.T) {
