@@ -165,7 +165,7 @@ test-slow-hosts: #: figures in pages of Docusaurus, Slidev and Quarto, which tak
 	$(SUM) $(GOTEST) -tags=slowhosts -run='TestDocusaurus|TestSlidev|TestQuarto' ./web/e2e
 
 # These tests take minutes as WebAssembly and show nothing new there.
-NATIVE_ONLY := TestTraces|TestWeighTellsTheTruth|TestMixerDrawsEveryCommand|TestFramesOfACrowdedWorldAllocateLittle|TestTimersFire|TestNoClientSettingHoldsTimeStill|TestStepsBothWays|TestEditedPastForks
+NATIVE_ONLY := TestTraces|TestWeighTellsTheTruth|Test.*WithTheHeap|TestMixerDrawsEveryCommand|TestFramesOfACrowdedWorldAllocateLittle|TestTimersFire|TestNoClientSettingHoldsTimeStill|TestStepsBothWays|TestEditedPastForks
 # A WebAssembly program has 12 kB for its arguments and environment, so it gets only these variables.
 WASM_ENV := $(foreach v,PATH HOME TMPDIR GOPATH GOCACHE GOMODCACHE GOPROXY GOFLAGS GOTOOLCHAIN PARTITA_VECTORS,$${$v:+"$v=$$$v"})
 test-wasm: #: the engine's tests as WebAssembly: the same golden files and digests

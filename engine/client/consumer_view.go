@@ -5,9 +5,17 @@ import (
 
 	"partita/engine/lists"
 	"partita/engine/protocol"
+	"partita/engine/size"
 )
 
 var errEnded = errors.New("the consumer is closed")
+
+// Size is about how much memory the consumer takes, in bytes. Fetched records are not counted: they alias
+// the logs. The lists that are used again count by their capacity, which grows with the partitions.
+func (c *Consumer) Size() int64 {
+	return size.Consumer + size.Assigned*int64(len(c.parts)) +
+		size.List(c.facts[:cap(c.facts)]) + size.List(c.calls[:cap(c.calls)]) + size.List(c.requests[:cap(c.requests)])
+}
 
 // View fills v with the consumer as it is now, and uses its memory again.
 func (c *Consumer) View(v *ConsumerView) {

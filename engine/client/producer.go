@@ -313,9 +313,9 @@ func (p *Producer) View() ProducerView {
 	return v
 }
 
-// Holds is about how much memory the producer takes, in bytes: records that were not
+// Size is about how much memory the producer takes, in bytes: records that were not
 // acknowledged yet, and what is kept to be used again.
-func (p *Producer) Holds() int64 {
+func (p *Producer) Size() int64 {
 	batches := len(p.sent) + len(p.spare)
 	for _, t := range p.topics {
 		batches += len(t.early) // each may become one

@@ -61,7 +61,7 @@ func (f *footprint) beyond(w *World, kept *Snapshot) (extra, held int64) {
 	if kept != nil {
 		kept.blocks(visit)
 	}
-	return f.own + f.shared + entryBytes*int64(len(f.blocks)) - held, held
+	return f.own + f.shared + size.Block*int64(len(f.blocks)) - held, held
 }
 
 func (s *Snapshot) blocks(visit func(id any, bytes int64)) {
@@ -72,7 +72,7 @@ func (s *Snapshot) blocks(visit func(id any, bytes int64)) {
 // blocks calls visit for each block of a world, without those of its engine.
 func (w *World) blocks(visit func(id any, bytes int64)) {
 	if list := w.chronicle.happened; len(list) > 0 {
-		visit(&list[0], rememberedBytes*int64(len(list)))
+		visit(&list[0], size.Happening*int64(len(list)))
 	}
 	if list := w.chronicle.footsteps; len(list) > 0 { // append leaves an eighth unused on average
 		visit(&list[0], size.List(list)*9/8)
@@ -105,31 +105,9 @@ func (w *World) eachAccount(visit func(a *account)) {
 	}
 }
 
-// Approximate sizes in bytes. TestTimelineBytesMatchTheHeap compares their sum with the heap.
-const (
-	worldBytes  = 4000 // with what the timeline's owner keeps beside it
-	clientBytes = 2500
-	partBytes   = 350 // a partition of a consumer
-	entryBytes  = 64  // an entry of footprint.blocks
-)
-
 // size returns the approximate bytes of a snapshot without its blocks.
 func (s *Snapshot) size() int64 {
-	w := &s.world
-	n := s.log.Size() + worldBytes + clientBytes*int64(len(w.consumers)+len(w.producers)) + size.Of[link]()*int64(len(w.links)) +
-		size.List(w.agenda.heap) + size.List(w.members) + size.List(w.exchanges) + size.List(w.custody.breaches) +
-		size.List(w.outside.loans) + size.List(w.outside.clients)
-	for _, p := range w.underway {
-		n += parcelBytes + int64(len(p.produce.Batch))
-	}
-	for _, p := range w.producers {
-		n += p.machine.Holds()
-	}
-	for _, parts := range w.custody.topics {
-		for i := range parts {
-			n += size.Of[keeping]() + size.List(parts[i].held.pages)
-		}
-	}
-	w.eachAccount(func(a *account) { n += accountBytes + partBytes + size.List(a.counts.pages) })
+	n := size.World + s.log.Size() + s.world.unshared()
+	s.world.eachAccount(func(a *account) { n += size.Of[account]() + size.List(a.counts.pages) })
 	return n
 }

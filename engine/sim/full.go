@@ -3,6 +3,7 @@ package sim
 import (
 	"partita/engine"
 	"partita/engine/protocol"
+	"partita/engine/size"
 )
 
 // Weigh counts about how much memory the world takes, in bytes: the cluster, records that are with
@@ -24,39 +25,43 @@ func (w *World) Weigh(most int64) (bytes int64) {
 	return bytes
 }
 
-// beside is what the world holds besides its cluster.
+// beside is what the world holds besides its cluster, in bytes.
 func (w *World) beside() int64 {
-	bytes := w.books + w.chronicle.texts + int64(len(w.chronicle.happened))*rememberedBytes
-	bytes += loanBytes * int64(len(w.outside.loans))
+	c := &w.chronicle
+	bytes := w.unshared() + w.books + size.Of[held]()*int64(w.custody.held) + size.Happening*int64(len(c.happened)) + size.List(c.footsteps) + c.texts
 	for i := range w.outside.clients {
-		bytes += loanBytes + int64(len(w.outside.clients[i].identity))
+		bytes += int64(len(w.outside.clients[i].identity))
 	}
 	for i := range w.members {
-		bytes += memberBytes + int64(len(w.members[i].name))
+		bytes += int64(len(w.members[i].name))
 	}
-	for _, l := range w.links {
-		if l != nil && l.producer != nil {
-			bytes += l.producer.machine.Holds()
-		}
-	}
-	for _, list := range [...][]*packet{w.underway, w.spare} {
-		for _, p := range list {
-			bytes += parcelBytes + int64(cap(p.produce.Batch))
-		}
+	for _, p := range w.spare {
+		bytes += size.Of[packet]() + int64(cap(p.produce.Batch))
 	}
 	return bytes
 }
 
-// In bytes.
-const (
-	rememberedBytes = 300
-	memberBytes     = 40
-	ledgerBytes     = 250
-	accountBytes    = 300
-	loanBytes       = 64
-	parcelBytes     = 300
-	ownerBytes      = 100 // with the topic's name
-)
+// unshared returns the bytes of the parts that a world and each of its snapshots have for themselves, without
+// the cluster and the ledgers.
+func (w *World) unshared() int64 {
+	bytes := size.Producer*int64(len(w.producers)) + size.Of[link]()*int64(len(w.links)) + size.List(w.agenda.heap) +
+		size.List(w.members) + size.List(w.exchanges) + size.List(w.custody.breaches) + size.List(w.outside.loans) + size.List(w.outside.clients)
+	for _, l := range w.links {
+		if l != nil && l.machine != nil {
+			bytes += l.machine.Size()
+		}
+	}
+	for _, p := range w.underway {
+		bytes += size.Of[packet]() + int64(cap(p.produce.Batch))
+	}
+	for _, parts := range w.custody.topics {
+		bytes += size.List(parts)
+		for i := range parts {
+			bytes += size.List(parts[i].held.pages)
+		}
+	}
+	return bytes
+}
 
 // SetFull tells whether there is no memory for anything new, for an owner who does not count it.
 func (w *World) SetFull(full bool) {
@@ -88,9 +93,9 @@ func (w *World) Retain() {
 
 // weighLedger follows what a ledger takes.
 func (w *World) weighLedger(l *ledger) {
-	now := ledgerBytes + int64(len(l.group)) + accountBytes*int64(l.accounts)
+	now := size.Of[ledger]() + int64(len(l.group)) + size.List(l.topics) + size.Of[account]()*int64(l.accounts) + size.List(l.eras)
 	for i := range l.eras {
-		now += ownerBytes * int64(1+len(l.eras[i].Owners))
+		now += size.List(l.eras[i].Owners)
 	}
 	w.books += now - l.weight
 	l.weight = now

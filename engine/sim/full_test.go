@@ -40,7 +40,7 @@ func TestProducerWaitsForMemory(t *testing.T) {
 	w, p := busy(t, Config{Buffer: most}, func(c *client.ProducerConfig) { c.BatchSize = 1 })
 	for range 100 {
 		w.Advance(w.Now()+100, 0)
-		if got := p.machine.Holds(); got > most*5/4 {
+		if got := p.machine.Size(); got > most*5/4 {
 			t.Fatalf("after %d ms it holds %d bytes, with %d to take", w.Now(), got, most)
 		}
 	}

@@ -8,6 +8,7 @@ import (
 
 // machine is what a producer and a consumer have in common.
 type machine interface {
+	Size() int64
 	Tick(now protocol.Time)
 	Deadline() (protocol.Time, bool)
 	Requests() []client.Request

@@ -259,7 +259,7 @@ func (w *World) generate(p *Producer, at protocol.Time) {
 		return // until SetFull
 	}
 	due := p.dueBy(w.now)
-	if w.cfg.Buffer > 0 && p.machine.Holds() > w.cfg.Buffer {
+	if w.cfg.Buffer > 0 && p.machine.Size() > w.cfg.Buffer {
 		p.count = due // send() waits for memory, and the time is gone
 	}
 	for transactional := p.Config().TransactionalID != ""; p.count < due; p.count++ {

@@ -8,8 +8,9 @@
 //   - List or Of, if the thing is a plain element of a list. The compiler knows that size.
 //   - protocol.SizeOfCommand and protocol.SizeOfBody for messages. These are generated.
 //
-// The rows are estimates for a 64-bit machine. TestTableAgreesWithTheHeap makes thousands of each thing
-// and compares the count with Go's heap. A new row needs a case there.
+// The rows are estimates for a 64-bit machine. The tests of this package make many of each thing, and
+// compare the count with Go's heap; a new row needs a case there. TestTimelineBytesMatchTheHeap in
+// package room does the same for the snapshots of a world.
 package size
 
 import "unsafe"
@@ -35,8 +36,14 @@ const (
 
 // A world around a cluster, in bytes.
 const (
-	Batch   = 512 // a batch in a producer, without its records
-	Command = 256 // a command that a recording remembers, to name it by its number later
+	World     = 4000 // a snapshot of an empty world, with what its timeline's owner keeps beside it
+	Consumer  = 2500 // a simulated consumer, without its partitions
+	Assigned  = 850  // a partition of a simulated consumer, with its metadata and its part of a fetch
+	Producer  = 1200 // a simulated producer, without its batches
+	Batch     = 512  // a batch in a producer, without its records
+	Happening = 300  // an entry of the chronicle, with its texts
+	Block     = 64   // the note that a timeline keeps for each array that its snapshots share
+	Command   = 256  // a command that a recording remembers, to name it by its number later
 )
 
 // A server, in bytes.
