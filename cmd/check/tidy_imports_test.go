@@ -34,7 +34,8 @@ var below = map[string][]string{
 	"engine/codec":     {"engine/protocol"},
 	"engine/table":     {"engine/protocol"},
 	"engine/reset":     {"engine/table"},
-	"engine/script":    {"engine/why", "engine/reset"},
+	"engine/tools":     {"engine/sim", "engine/reset"},
+	"engine/script":    {"engine/why", "engine/tools"},
 	"engine/scene":     {"engine/script", "engine/trouble"},
 	"engine/room":      {"engine/codec", "engine/script", "engine/scene", "engine/why"},
 	"engine/record":    {"engine/room"},
@@ -102,7 +103,7 @@ var (
 		"github.com/twmb/franz-go":      {"web/e2e", "web/kafka", "web/kafka/referee", "web/siege", "web/watch", "cmd/partita"},
 		// The referee asks Apache Kafka and Partita the same, request by request;
 		// attackers send what no client would.
-		"github.com/twmb/franz-go/pkg/kmsg": {"web/kafka/referee", "web/siege", "web/watch", "web/watch/watchtest"},
+		"github.com/twmb/franz-go/pkg/kmsg": {"web/kafka/referee", "web/siege", "web/watch", "web/watch/watchtest", "cmd/partita"},
 		"github.com/chromedp":               {"web/e2e"},
 	}
 )

@@ -71,25 +71,3 @@ func withCluster(ctx context.Context, o *remote.Options, do func(c *remote.Clust
 	c.EndWith(ctx)
 	return do(c)
 }
-
-// completer offers names that a cluster knows; none when it does not answer.
-func completer(o *remote.Options, names func(c *remote.Cluster, ctx context.Context) ([]string, error)) cobra.CompletionFunc {
-	return func(cmd *cobra.Command, _ []string, _ string) ([]string, cobra.ShellCompDirective) {
-		quick := *o
-		quick.Timeout = time.Second
-		var list []string
-		_ = withCluster(cmd.Context(), &quick, func(c *remote.Cluster) (err error) {
-			list, err = names(c, cmd.Context())
-			return err
-		})
-		return list, cobra.ShellCompDirectiveNoFileComp
-	}
-}
-
-func topicNames(o *remote.Options) cobra.CompletionFunc {
-	return completer(o, func(c *remote.Cluster, ctx context.Context) ([]string, error) { return c.TopicNames(ctx, false) })
-}
-
-func groupNames(o *remote.Options) cobra.CompletionFunc {
-	return completer(o, func(c *remote.Cluster, ctx context.Context) ([]string, error) { return c.GroupNames(ctx) })
-}

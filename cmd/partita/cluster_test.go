@@ -112,13 +112,14 @@ func testTopics(t *testing.T, c target) {
 	must(t, s, "", "topics", "alter", "bills", "--partitions", "4", "--config", "segment.ms=1000", "--delete-config", "retention.ms")
 	out := must(t, s, "", "topics", "describe", "bills")
 	lines := strings.Split(strings.TrimSuffix(out, "\n"), "\n")
-	if len(lines) != 5 || !strings.HasPrefix(lines[0], "Topic: bills\tTopicId: ") || !strings.HasSuffix(lines[0], "\tPartitionCount: 4\tReplicationFactor: 1\tConfigs: segment.ms=1000") {
+	if len(lines) != 5 || !strings.HasPrefix(lines[0], "Topic: bills\tTopicId: ") || !strings.Contains(lines[0], "\tPartitionCount: 4\tReplicationFactor: 1\tConfigs: ") ||
+		!strings.Contains(lines[0], "segment.ms=1000") || strings.Contains(lines[0], "retention.ms=60000") {
 		t.Errorf("describe:\n%s", out)
 	}
-	if lines[4] != strings.ReplaceAll("\tTopic: bills\tPartition: 3\tLeader: 0\tReplicas: 0\tIsr: 0", " 0", " "+c.broker) {
+	if !strings.HasPrefix(lines[4], strings.ReplaceAll("\tTopic: bills\tPartition: 3\tLeader: 0\tReplicas: 0\tIsr: 0\tElr: ", " 0", " "+c.broker)) {
 		t.Errorf("describe: %q", lines[4])
 	}
-	if out := must(t, s, "", "topics", "delete", "notes"); out != "Deleted topic notes.\n" {
+	if out := must(t, s, "", "topics", "delete", "notes"); out != "" || must(t, s, "", "topics", "list") != "bills\norders\n" {
 		t.Errorf("delete: %q", out)
 	}
 }
@@ -183,7 +184,7 @@ func testGroups(t *testing.T, c target) {
 		{"0", []string{"--topic", "orders", "--by-duration", "PT1H"}},
 	} {
 		out := must(t, s, "", append([]string{"groups", "reset-offsets", "g"}, c.args...)...)
-		if fields := strings.Fields(row(out, "orders          0")); len(fields) != 4 || fields[3] != c.want || !strings.Contains(out, "--execute") {
+		if fields := strings.Fields(row(out, "orders          0")); len(fields) != 4 || fields[3] != c.want {
 			t.Errorf("%v:\n%s", c.args, out)
 		}
 	}
@@ -205,11 +206,11 @@ func testCommandErrors(t *testing.T, c target) {
 		line string
 		want string
 	}{
-		{"topics describe nothing", "topic nothing: UNKNOWN_TOPIC_OR_PARTITION: there is no such topic: `partita topics list` shows"},
-		{"topics create orders", "topic orders: TOPIC_ALREADY_EXISTS: "},
-		{"topics create new --config retention", "write it as name=value"},
+		{"topics describe nothing", "Topic 'nothing' does not exist as expected (`partita topics list` shows"},
+		{"topics create orders", "Error while executing topic command : "},
+		{"topics create new --config retention", "--config retention is not name=value"},
 		{"topics alter orders", "say what to change"},
-		{"topics alter orders --partitions 2", "topic orders: INVALID_PARTITIONS: "},
+		{"topics alter orders --partitions 2", "Error while executing topic command : "},
 		{"produce orders --acks 2", "there are 0 (do not wait), 1"},
 		{"produce orders --compression-codec rar", "there are none, gzip"},
 		{"produce orders --partitioner mine", "there are default"},
@@ -221,7 +222,7 @@ func testCommandErrors(t *testing.T, c target) {
 		{"consume orders --group g --partition 0", "takes partitions and offsets from the group"},
 		{"consume orders --format nice", "there are value, key, full, json"},
 		{"consume nothing --from-beginning", "topic nothing: UNKNOWN_TOPIC_OR_PARTITION"},
-		{"groups describe nobody", "group nobody: GROUP_ID_NOT_FOUND: there is no such group"},
+		{"groups describe nobody", "Group nobody not found. (`partita groups list` shows"},
 		{"groups reset-offsets g --to-latest", "--all-topics, --topic"},
 		{"groups reset-offsets g --topic orders", "requires one of the following scenarios"},
 		{"groups reset-offsets g --topic orders:9 --to-latest", `"orders-9" do not exist`},
@@ -242,7 +243,7 @@ func testCommandErrors(t *testing.T, c target) {
 		{"topics create --topic orders", "no flag called --topic: write `partita topics create orders --partitions 6 --config retention.ms=60000`"},
 		{"groups delete --group g", "no flag called --group: write `partita groups delete billing`"},
 		{"topics list --timeout 0s", "--timeout 0s: it is at least 100ms"},
-		{"topics create x --partitions many", "--partitions many: write a whole number"},
+		{"topics create x --partitions many", "--partitions is a whole number"},
 		{"produce", "produce needs the name of a topic, as in: echo hello | partita produce orders"},
 		{"produce orders --partition 9", "--partition 9: topic orders has partitions 0 to 2"},
 		{"produce orders --partition -5", "--partition -5: partitions count from 0"},
@@ -253,7 +254,7 @@ func testCommandErrors(t *testing.T, c target) {
 		{"consume orders --max-messages -3", "--max-messages -3: write a number from 1 on"},
 		{"consume orders --format %q", "--format %q: there are %t topic"},
 		{"consume orders --idle 5", "--idle 5: write a time with its unit, as in 500ms"},
-		{"groups list --state Bored", "--state Bored: there are PreparingRebalance"},
+		{"groups list --state Bored", "Invalid state list 'Bored'. Valid states are: PreparingRebalance"},
 		{"groups list billing", "groups list takes no name: `partita groups describe billing` shows one group"},
 		{"groups reset-offsets g --topic orders --to-offset x", "--to-offset x: write a whole number"},
 		{"groups delete", "groups delete needs the name of a group, as in: partita groups delete billing"},

@@ -1,137 +1,88 @@
 package main
 
 import (
+	"errors"
 	"fmt"
 	"strings"
-	"time"
 
 	"github.com/spf13/cobra"
-	"github.com/spf13/pflag"
 
-	"partita/engine/reset"
 	"partita/web/remote"
 )
 
 func (p *program) groups() *cobra.Command {
 	cmd := family(&cobra.Command{Use: "groups", Short: "List, describe, reset and delete consumer groups of a cluster"})
 	o := remoteFlags(cmd)
-	cmd.AddCommand(p.groupsList(o), p.groupsDescribe(o), p.groupsReset(o), p.groupsDelete(o))
+	cmd.AddCommand(p.groupsList(o), p.groupsDescribe(o), p.groupsReset(o), p.groupsDelete(o), p.groupsDeleteOffsets(o))
 	return cmd
+}
+
+// groupsCommand returns a command for an action of kafka-consumer-groups, whose arguments are the groups.
+func (p *program) groupsCommand(o *remote.Options, cmd *cobra.Command) *toolCommand {
+	t := p.toolCommand(o, cmd, "kafka-consumer-groups", cmd.Name(), "group")
+	cmd.ValidArgsFunction = groupNames(o)
+	cmd.RunE = func(_ *cobra.Command, groups []string) error { return t.run(t.line("group", groups...)) }
+	return t
+}
+
+// groupsOrAll wants the name of a group, or --all-groups.
+func groupsOrAll(cmd *cobra.Command, args []string) error {
+	if cmd.Flags().Changed("all-groups") {
+		return nil
+	}
+	return names(1, -1, "group")(cmd, args)
 }
 
 func (p *program) groupsList(o *remote.Options) *cobra.Command {
-	var states []string
-	var format *format
-	cmd := &cobra.Command{
-		Use: "list", Short: "List groups",
-		RunE: func(cmd *cobra.Command, more []string) error {
-			withState := cmd.Flags().Changed("state")
-			switch {
-			case len(more) > 0 && withState: // --state Stable, as Kafka's tool takes it
-				states = strings.Split(strings.Join(more, ","), ",")
-			case len(more) > 0:
-				return fmt.Errorf("groups list takes no name: `partita groups describe %s` shows one group", more[0])
+	t := p.toolCommand(o, &cobra.Command{Use: "list", Short: "List consumer groups; --state=Stable,Empty lists only groups in these states"}, "kafka-consumer-groups", "list")
+	t.format = asJSON(t.Command)
+	t.RunE = func(_ *cobra.Command, more []string) error {
+		for i, option := range t.given { // --state Stable, as Kafka's tool takes it
+			if strings.HasSuffix(option, "=") && len(more) > 0 {
+				t.given[i], more = option+more[0], more[1:]
 			}
-			if len(states) == 1 && states[0] == allStates {
-				states = nil
-			}
-			return withCluster(cmd.Context(), o, func(c *remote.Cluster) error {
-				if format.json() {
-					return c.ListGroupsJSON(cmd.Context(), p.out, states)
-				}
-				return c.ListGroups(cmd.Context(), p.out, states, withState)
-			})
-		},
+		}
+		if len(more) > 0 {
+			return fmt.Errorf("groups list takes no name: `partita groups describe %s` shows one group", more[0])
+		}
+		return t.run(t.line("group"))
 	}
-	format = asJSON(cmd)
-	cmd.Flags().StringSliceVar(&states, "state", nil, "show states; with a list only groups in them, as in --state=Stable,Empty")
-	cmd.Flags().Lookup("state").NoOptDefVal = allStates
-	return cmd
+	return t.Command
 }
 
-// allStates is what --state means without a list.
-const allStates = "all"
-
 func (p *program) groupsDescribe(o *remote.Options) *cobra.Command {
-	var members, state, verbose bool
-	var format *format
-	cmd := &cobra.Command{
-		Use: "describe [GROUP…]", Short: "Show committed offsets and lag, members or the state; of all groups without a name",
-		ValidArgsFunction: groupNames(o),
-		RunE: func(cmd *cobra.Command, names []string) error {
-			view := remote.GroupOffsets
-			switch {
-			case format.json() && (members || state):
-				return fmt.Errorf("--format json has the members and the state: leave out --members and --state")
-			case format.json():
-				view = remote.GroupJSON
-			case members && state:
-				return fmt.Errorf("--members and --state are two tables: ask for one")
-			case members:
-				view = remote.GroupMembers
-			case state:
-				view = remote.GroupState
-			}
-			return withCluster(cmd.Context(), o, func(c *remote.Cluster) error {
-				return c.DescribeGroups(cmd.Context(), p.out, names, view, verbose)
-			})
-		},
+	t := p.groupsCommand(o, &cobra.Command{Use: "describe [GROUP…]", Short: "Show committed offsets and lag, members or the state; of all groups without a name"})
+	t.format = asJSON(t.Command)
+	t.RunE = func(cmd *cobra.Command, groups []string) error {
+		if t.format.json() && (cmd.Flags().Changed("members") || cmd.Flags().Changed("state")) {
+			return errors.New("--format json has the members and the state: leave out --members and --state")
+		} else if len(groups) == 0 {
+			return t.run(t.line("all-groups", ""))
+		}
+		return t.run(t.line("group", groups...))
 	}
-	format = asJSON(cmd)
-	cmd.Flags().BoolVar(&members, "members", false, "the members")
-	cmd.Flags().BoolVar(&state, "state", false, "the group's state and coordinator")
-	cmd.Flags().BoolVar(&verbose, "verbose", false, "with --members: their partitions too")
-	needs(cmd.Flags(), "verbose", "it shows the members' partitions", "members")
-	return cmd
+	return t.Command
 }
 
 func (p *program) groupsReset(o *remote.Options) *cobra.Command {
-	cmd := &cobra.Command{
-		Use: "reset-offsets GROUP", Short: "Commit other offsets for a group without members", Args: names(1, 1, "group"),
+	return p.groupsCommand(o, &cobra.Command{
+		Use: "reset-offsets GROUP…", Short: "Commit other offsets for groups without members", Args: groupsOrAll,
 		Example: `  partita groups reset-offsets billing --topic orders --to-earliest --execute
-  partita groups reset-offsets billing --topic orders:0,1 --shift-by -10`,
-		ValidArgsFunction: groupNames(o),
-	}
-	f := cmd.Flags()
-	f.StringArray("topic", nil, "a topic, or some of its partitions as in orders:0,1; may be given again")
-	f.Bool("all-topics", false, "all partitions for which the group has committed")
-	f.Bool("execute", false, "commit the new offsets")
-	f.Bool("dry-run", false, "only show the new offsets; this is the default")
-	f.Bool("to-earliest", false, "the log start offset")
-	f.Bool("to-latest", false, "the high watermark")
-	f.Bool("to-current", false, "the committed offset, or the high watermark where none is committed")
-	f.StringArray("to-offset", nil, "this `offset`")
-	f.StringArray("shift-by", nil, "add this `number`, which can be negative, to the committed offset")
-	f.StringArray("to-datetime", nil, "the first record since this `time`: 2006-01-02T15:04:05.000, in UTC unless a zone such as +09:00 follows")
-	f.StringArray("by-duration", nil, "the first record within this `duration` before now: PT1H30M or 1h30m")
-	given := func(name string) []string {
-		if on, _ := f.GetBool(name); on {
-			return []string{""}
-		}
-		if list, ok := f.Lookup(name).Value.(pflag.SliceValue); ok {
-			return list.GetSlice()
-		}
-		return nil
-	}
-	cmd.RunE = func(cmd *cobra.Command, args []string) error {
-		q, err := reset.Parse(given, false, time.Now().UnixMilli())
-		if err != nil {
-			return err
-		}
-		return withCluster(cmd.Context(), o, func(c *remote.Cluster) error {
-			return c.ResetOffsets(cmd.Context(), p.out, p.errors, args[0], q)
-		})
-	}
-	return cmd
+  partita groups reset-offsets billing --topic orders:0,1 --shift-by -10 --dry-run
+  partita groups reset-offsets --all-groups --all-topics --to-current --dry-run --export`,
+	}).Command
 }
 
 func (p *program) groupsDelete(o *remote.Options) *cobra.Command {
-	return &cobra.Command{
-		Use: "delete GROUP…", Short: "Remove groups without members, with their offsets", Args: names(1, -1, "group"),
-		Example:           "partita groups delete billing",
-		ValidArgsFunction: groupNames(o),
-		RunE: func(cmd *cobra.Command, names []string) error {
-			return withCluster(cmd.Context(), o, func(c *remote.Cluster) error { return c.DeleteGroups(cmd.Context(), p.out, names) })
-		},
-	}
+	return p.groupsCommand(o, &cobra.Command{
+		Use: "delete GROUP…", Short: "Remove groups without members, with their offsets", Args: groupsOrAll,
+		Example: "partita groups delete billing",
+	}).Command
+}
+
+func (p *program) groupsDeleteOffsets(o *remote.Options) *cobra.Command {
+	return p.groupsCommand(o, &cobra.Command{
+		Use: "delete-offsets GROUP", Short: "Remove a group's committed offsets of topics that it does not read", Args: names(1, 1, "group"),
+		Example: "partita groups delete-offsets billing --topic orders:0,1",
+	}).Command
 }

@@ -1,6 +1,8 @@
 package main
 
 import (
+	"io"
+	"strings"
 	"time"
 
 	"github.com/spf13/cobra"
@@ -21,7 +23,14 @@ func (p *program) importing() *cobra.Command {
 	}
 	o := remoteFlags(cmd)
 	cmd.RunE = func(cmd *cobra.Command, _ []string) error {
-		return withCluster(cmd.Context(), o, func(c *remote.Cluster) error { return c.Import(cmd.Context(), p.out, im) })
+		return withCluster(cmd.Context(), o, func(c *remote.Cluster) error {
+			var text strings.Builder
+			if err := c.Import(cmd.Context(), &text, im); err != nil {
+				return err
+			}
+			_, err := io.WriteString(p.out, printable(text.String()))
+			return err
+		})
 	}
 	cmd.Flags().StringArrayVar(&im.Topics, "topic", nil, "only this topic, or those that fit a pattern such as 'orders*'; may be given again")
 	cmd.Flags().StringArrayVar(&im.Groups, "group", nil, "likewise of groups")

@@ -27,7 +27,7 @@ func TestCommandsSurviveLies(t *testing.T) {
 	var all sync.WaitGroup
 	for i, line := range []string{
 		"topics list", "topics describe", "topics describe --format json", "topics create more", "topics alter more --partitions 2 --config retention.ms=60000", "topics delete more",
-		"groups list --state", "groups describe", "groups describe --members --verbose", "groups describe --format json", "groups delete nobody",
+		"groups list --state", "groups describe", "groups describe --members --verbose", "groups describe --format json", "groups delete nobody", "groups delete-offsets h --topic orders",
 		"groups reset-offsets g --all-topics --shift-by -1", "groups reset-offsets h --topic orders --by-duration PT1H --execute",
 		"consume orders --from-beginning --max-messages 20 --format json", "consume orders --last 2", "consume orders --partition 0 --offset 1 --max-messages 2 --read-committed",
 		"consume orders --group reader-# --from-beginning --max-messages 5", "produce orders", "produce orders --partition 1", "health", "import --watch 0", "bench --records 10 --latency 10ms",

@@ -62,10 +62,10 @@ func TestLiveGroups(t *testing.T) {
 		if len(state) != 6 || state[1] != s || state[2] != "(101)" || state[3] != want[1] || state[4] != "Stable" || state[5] != "1" {
 			t.Errorf("state of %s: %q", group, state)
 		}
-		if _, err := command(t, s, "", "groups", "reset-offsets", group, "--topic", "orders", "--to-latest", "--execute"); err == nil || !strings.Contains(err.Error(), "stop its") {
+		if _, err := command(t, s, "", "groups", "reset-offsets", group, "--topic", "orders", "--to-latest", "--execute"); err == nil || !strings.Contains(err.Error(), "is inactive, but the current state is Stable") {
 			t.Errorf("reset of %s while it has a member: %v", group, err)
 		}
-		if _, err := command(t, s, "", "groups", "delete", group); err == nil || !strings.Contains(err.Error(), "NON_EMPTY_GROUP: the group has members: stop its consumers first") {
+		if _, err := command(t, s, "", "groups", "delete", group); err == nil || !strings.Contains(err.Error(), "The group is not empty.") {
 			t.Errorf("%s deleted while it has a member: %v", group, err)
 		}
 	}
@@ -132,7 +132,7 @@ func TestUsers(t *testing.T) {
 	for _, c := range []struct{ server, line, want string }{
 		{s, "topics list", "does it want TLS (--tls) or a user (--user and --password)?"},
 		{s, "topics list --user main --password wrong", `the broker refuses user "main": check --user and its password`},
-		{s, "topics create mine --user main/ann --password hers", "topic mine: TOPIC_AUTHORIZATION_FAILED: you may not do that with this topic"},
+		{s, "topics create mine --user main/ann --password hers", "Topic authorization failed."},
 		{s, "topics list --user main --password secret --tls", "it may not speak TLS: leave out --tls"},
 		{open, "topics list --user main --password secret", "the broker does not know users, or not by PLAIN: leave out --user"},
 	} {

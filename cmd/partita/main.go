@@ -20,7 +20,7 @@ func main() {
 	p := program{in: os.Stdin, out: os.Stdout, errors: os.Stderr, screen: terminal(os.Stderr)}
 	if err := p.run(ctx, os.Args[1:]...); err != nil {
 		if _, told := errors.AsType[logged](err); !told {
-			fmt.Fprintln(os.Stderr, "partita:", err)
+			fmt.Fprintln(os.Stderr, "partita:", printable(err.Error()))
 		}
 		os.Exit(1)
 	}

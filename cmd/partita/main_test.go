@@ -106,7 +106,6 @@ func TestFlagsWithoutEffect(t *testing.T) {
 		{"serve --tls-cert a.pem", "--tls-cert has no effect without --tls-key"},
 		{"serve --tls-key a.pem", "--tls-key has no effect without --tls-cert"},
 		{"serve --addr 127.0.0.1:0 --kafka= --presenter-key-file " + users, "--presenter-key-file has no effect: only this machine"},
-		{"groups describe g --verbose", "--verbose has no effect without --members"},
 		{"topics list --password x", "has no effect without its user"},
 		{"topics list --sasl-mechanism PLAIN", "has no effect without its user"},
 	} {

@@ -2,6 +2,8 @@ package main
 
 import (
 	"errors"
+	"slices"
+	"strings"
 
 	"github.com/spf13/cobra"
 
@@ -16,79 +18,103 @@ func (p *program) topics() *cobra.Command {
 }
 
 func (p *program) topicsCreate(o *remote.Options) *cobra.Command {
-	var t remote.NewTopic
-	cmd := &cobra.Command{
+	t := p.toolCommand(o, &cobra.Command{
 		Use: "create NAME…", Short: "Make topics", Args: names(1, -1, "topic"),
 		Example: "partita topics create orders --partitions 6 --config retention.ms=60000",
-		RunE: func(cmd *cobra.Command, names []string) error {
-			return withCluster(cmd.Context(), o, func(c *remote.Cluster) error {
-				return c.CreateTopics(cmd.Context(), p.out, names, t)
-			})
-		},
+	}, "kafka-topics", "create", "topic")
+	t.RunE = func(_ *cobra.Command, names []string) error {
+		var lines [][]string
+		for _, name := range names {
+			lines = append(lines, t.line("topic", name))
+		}
+		return t.run(lines...)
 	}
-	cmd.Flags().Int32Var(&t.Partitions, "partitions", -1, "how many; -1: the broker's num.partitions")
-	cmd.Flags().Int16Var(&t.Replication, "replication-factor", -1, "copies of each; -1: the broker's default.replication.factor")
-	cmd.Flags().StringArrayVar(&t.Configs, "config", nil, "a setting, name=value; may be given again")
-	cmd.Flags().BoolVar(&t.IfNotExists, "if-not-exists", false, "say nothing about topics that are there already")
-	return cmd
+	return t.Command
 }
 
 func (p *program) topicsList(o *remote.Options) *cobra.Command {
-	var internal bool
-	cmd := &cobra.Command{Use: "list", Short: "List topics", Args: cobra.NoArgs}
-	format := asJSON(cmd)
-	cmd.RunE = func(cmd *cobra.Command, _ []string) error {
-		return withCluster(cmd.Context(), o, func(c *remote.Cluster) error {
-			if format.json() {
-				return c.ListTopicsJSON(cmd.Context(), p.out, internal)
-			}
-			return c.ListTopics(cmd.Context(), p.out, internal)
-		})
+	t := p.toolCommand(o, &cobra.Command{Use: "list", Short: "List topics", Args: cobra.NoArgs}, "kafka-topics", "list", "topic")
+	t.format = asJSON(t.Command)
+	internal := t.Flags().Bool("internal", false, "internal topics too")
+	t.RunE = func(*cobra.Command, []string) error {
+		if *internal {
+			return t.run(t.line("topic"))
+		}
+		return t.run(t.line("exclude-internal", ""))
 	}
-	cmd.Flags().BoolVar(&internal, "internal", false, "internal topics too")
-	return cmd
+	return t.Command
 }
 
 func (p *program) topicsDescribe(o *remote.Options) *cobra.Command {
-	cmd := &cobra.Command{
+	t := p.toolCommand(o, &cobra.Command{
 		Use: "describe [NAME…]", Short: "Show partitions, leaders and replicas; without a name of all topics but internal ones",
 		ValidArgsFunction: topicNames(o),
+	}, "kafka-topics", "describe", "topic")
+	t.format = asJSON(t.Command)
+	internal := t.Flags().Bool("internal", false, "without a name: internal topics too")
+	t.RunE = func(cmd *cobra.Command, names []string) error {
+		switch {
+		case t.format.json() && slices.ContainsFunc(t.given, func(o string) bool {
+			return strings.HasSuffix(o, "-partitions=") || strings.HasSuffix(o, "-overrides=")
+		}):
+			return errors.New("--format json shows whole topics: leave out the flags that select partitions or settings")
+		case len(names) > 0:
+			return t.run(t.line("topic", strings.Join(names, ",")))
+		case *internal:
+			return t.run(t.line("topic"))
+		}
+		return t.run(t.line("exclude-internal", ""))
 	}
-	format := asJSON(cmd)
-	cmd.RunE = func(cmd *cobra.Command, names []string) error {
-		return withCluster(cmd.Context(), o, func(c *remote.Cluster) error {
-			return c.DescribeTopics(cmd.Context(), p.out, remote.TopicReport{Names: names, ExcludeInternal: len(names) == 0, JSON: format.json()})
-		})
-	}
-	return cmd
+	return t.Command
 }
 
+// topicsAlter is both kafka-topics --alter and kafka-configs --alter.
 func (p *program) topicsAlter(o *remote.Options) *cobra.Command {
-	var a remote.Alteration
-	cmd := &cobra.Command{
+	t := p.toolCommand(o, &cobra.Command{
 		Use: "alter NAME", Short: "Add partitions, change settings", Args: names(1, 1, "topic"),
 		Example:           "partita topics alter orders --partitions 12 --config retention.ms=60000 --delete-config segment.ms",
 		ValidArgsFunction: topicNames(o),
-		RunE: func(cmd *cobra.Command, names []string) error {
-			if a.Partitions == 0 && len(a.Set)+len(a.Delete) == 0 {
-				return errors.New("say what to change: --partitions, --config or --delete-config")
-			}
-			return withCluster(cmd.Context(), o, func(c *remote.Cluster) error { return c.AlterTopic(cmd.Context(), p.out, names[0], a) })
-		},
+	}, "kafka-topics", "alter", "topic", "if-exists")
+	set := t.Flags().StringArray("config", nil, "a setting, name=value; may be given again")
+	unset := t.Flags().StringArray("delete-config", nil, "a setting that goes back to its default")
+	t.RunE = func(_ *cobra.Command, names []string) error {
+		var lines [][]string
+		if len(*set)+len(*unset) > 0 { // settings first: they can be changed back, and partitions cannot
+			lines = append(lines, alterSettings(names[0], *set, *unset))
+		}
+		if t.given != nil {
+			lines = append(lines, t.line("topic", names[0]))
+		}
+		if lines == nil {
+			return errors.New("say what to change: --partitions, --config or --delete-config")
+		}
+		return t.run(lines...)
 	}
-	cmd.Flags().IntVar(&a.Partitions, "partitions", 0, "the new total")
-	cmd.Flags().StringArrayVar(&a.Set, "config", nil, "a setting, name=value; may be given again")
-	cmd.Flags().StringArrayVar(&a.Delete, "delete-config", nil, "a setting that goes back to its default")
-	return cmd
+	return t.Command
+}
+
+// alterSettings returns the command line of kafka-configs that changes settings of a topic.
+func alterSettings(topic string, set, unset []string) []string {
+	var entries []string
+	for _, entry := range set {
+		if name, value, ok := strings.Cut(entry, "="); ok {
+			entry = name + "=[" + value + "]" // the value can have commas
+		}
+		entries = append(entries, entry)
+	}
+	line := []string{"kafka-configs", "--alter", "--topic=" + topic, "--add-config=" + strings.Join(entries, ",")}
+	for _, name := range unset {
+		line = append(line, "--delete-config="+name)
+	}
+	return line
 }
 
 func (p *program) topicsDelete(o *remote.Options) *cobra.Command {
-	return &cobra.Command{
+	t := p.toolCommand(o, &cobra.Command{
 		Use: "delete NAME…", Short: "Remove topics and their records", Args: names(1, -1, "topic"),
 		Example:           "partita topics delete orders",
 		ValidArgsFunction: topicNames(o),
-		RunE: func(cmd *cobra.Command, names []string) error {
-			return withCluster(cmd.Context(), o, func(c *remote.Cluster) error { return c.DeleteTopics(cmd.Context(), p.out, names) })
-		},
-	}
+	}, "kafka-topics", "delete", "topic")
+	t.RunE = func(_ *cobra.Command, names []string) error { return t.run(t.line("topic", strings.Join(names, ","))) }
+	return t.Command
 }

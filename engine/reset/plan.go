@@ -15,53 +15,82 @@ type Cluster interface {
 	// does not exist.
 	Leaders(topic string) ([]bool, error)
 	// Offsets returns for each partition what ListOffsets answers for a timestamp, which can be
-	// protocol.TimestampEarliest or protocol.TimestampLatest (the high watermark). It is -1 where no record is as late.
+	// protocol.TimestampEarliest or protocol.TimestampLatest (the high watermark). It is -1 where no record is as late,
+	// and Unanswered for a partition that cannot be read now.
 	Offsets(parts []protocol.TopicPartition, timestamp int64) ([]protocol.Offset, error)
 }
 
+// Unanswered is the offset of a partition that has no leader, or whose leader does not answer.
+const Unanswered protocol.Offset = -2
+
 // Plan is the result of a reset.
 type Plan struct {
+	Group    string                  // whose offsets these are
 	Offsets  []protocol.CommitOffset // by topic and partition
 	Warnings []string                // one sentence for each offset that is not the one that was asked for
 }
 
 // Plan returns the new offsets of a group. current has its committed offsets, or the start offsets of a share
-// group; a negative one counts as none. If one partition cannot be reset, none is: the error is a *Refusal,
-// or the cluster's.
-func (q *Request) Plan(c Cluster, current []protocol.FetchedOffset) (plan Plan, err error) {
-	var parts []protocol.TopicPartition
+// group; a negative one counts as none. If one partition cannot be reset, none may be: the error is a *Refusal,
+// or the cluster's. If the only reason is that partitions cannot be read, the plan is returned with the error,
+// to be shown. These partitions have the offset Unanswered.
+func (q *Request) Plan(c Cluster, group string, current []protocol.FetchedOffset) (plan Plan, err error) {
+	plan.Group = group
 	committed := map[protocol.TopicPartition]protocol.Offset{}
 	for i := range current {
 		if o := &current[i]; o.Offset >= 0 {
-			parts = append(parts, protocol.TopicPartition{Topic: o.Topic, Partition: o.Partition})
-			committed[parts[len(parts)-1]] = o.Offset
+			committed[protocol.TopicPartition{Topic: o.Topic, Partition: o.Partition}] = o.Offset
 		}
 	}
-	if q.topics != nil {
-		if parts, err = Partitions(c, q.topics); err != nil {
-			return plan, err
-		}
+	parts, err := q.partitions(c, group, committed)
+	if err != nil || len(parts) == 0 {
+		return plan, err
 	}
-	table.Sort(parts)
-	if err := checkPartitions(c, parts); err != nil || len(parts) == 0 {
+	leaderless, err := checkPartitions(c, parts)
+	if err != nil {
 		return plan, err
 	}
 	logs, err := q.logs(c, parts)
 	if err != nil {
 		return plan, err
 	}
+	var silent []string
 	for i, at := range parts {
 		now, has := committed[at]
-		if q.scenario == shiftBy && !has {
+		if q.scenario == shiftBy && !has && leaderless == nil {
 			return Plan{}, &Refusal{Text: "Cannot shift offset for partition " + at.String() + " since there is no current committed offset"}
 		}
-		to, warning := q.target(at, logs[i], now, has)
+		to, warning := q.target(group, at, logs[i], now, has)
+		if l := logs[i]; min(l.start, l.end, l.atTime) == Unanswered || q.scenario == shiftBy && !has {
+			to, warning, silent = Unanswered, "", append(silent, at.String())
+		}
 		plan.Offsets = append(plan.Offsets, protocol.CommitOffset{Topic: at.Topic, Partition: at.Partition, Offset: to, LeaderEpoch: -1})
 		if warning != "" {
 			plan.Warnings = append(plan.Warnings, warning)
 		}
 	}
-	return plan, nil
+	if leaderless != nil {
+		return plan, refusePartitions(leaderless, "have no leader")
+	}
+	return plan, refusePartitions(silent, "have a leader that does not answer")
+}
+
+// partitions returns the partitions that are reset, in order. A file overrules --topic and --all-topics.
+func (q *Request) partitions(c Cluster, group string, committed map[protocol.TopicPartition]protocol.Offset) (parts []protocol.TopicPartition, err error) {
+	chosen := committed
+	if q.scenario == fromFile {
+		if chosen = q.file[group]; chosen == nil {
+			return nil, &Refusal{Text: "Error: No reset plan for group " + group + " found."}
+		}
+	} else if q.topics != nil {
+		chosen = nil
+		parts, err = Partitions(c, q.topics)
+	}
+	for at := range chosen {
+		parts = append(parts, at)
+	}
+	table.Sort(parts)
+	return parts, err
 }
 
 // log has the log start offset, the high watermark, and the first offset at the request's time (-1: none).
@@ -80,7 +109,7 @@ func (q *Request) logs(c Cluster, parts []protocol.TopicPartition) ([]log, error
 			return nil, err
 		}
 		for i, offset := range offsets {
-			if offset < 0 && timestamp < 0 {
+			if offset == -1 && timestamp < 0 {
 				return nil, &Refusal{Text: "Error getting offset of topic partition: " + parts[i].String()}
 			}
 			*[...]*protocol.Offset{&logs[i].start, &logs[i].end, &logs[i].atTime}[field] = offset
@@ -89,9 +118,9 @@ func (q *Request) logs(c Cluster, parts []protocol.TopicPartition) ([]log, error
 	return logs, nil
 }
 
-// target returns the new offset of one partition. Only --to-offset and --shift-by are moved into the log:
+// target returns the new offset of one partition. Only --to-offset, --shift-by and --from-file are moved into the log:
 // --to-current keeps an offset that lies outside.
-func (q *Request) target(at protocol.TopicPartition, l log, now protocol.Offset, committed bool) (to protocol.Offset, warning string) {
+func (q *Request) target(group string, at protocol.TopicPartition, l log, now protocol.Offset, committed bool) (to protocol.Offset, warning string) {
 	switch q.scenario {
 	case toEarliest:
 		return l.start, ""
@@ -111,6 +140,8 @@ func (q *Request) target(at protocol.TopicPartition, l log, now protocol.Offset,
 	asked := protocol.Offset(q.number)
 	if q.scenario == shiftBy {
 		asked += now // overflows as Java's long does
+	} else if q.scenario == fromFile {
+		asked = q.file[group][at]
 	}
 	to, side := l.end, "higher than latest"
 	if asked <= l.end {
@@ -166,14 +197,15 @@ func leadersOf(c Cluster, topic string) ([]bool, error) {
 	return leaders, err
 }
 
-// checkPartitions refuses partitions that do not exist, have no leader, or are named twice. parts is sorted.
-func checkPartitions(c Cluster, parts []protocol.TopicPartition) (err error) {
+// checkPartitions refuses partitions that do not exist or are named twice, and returns the names of those
+// without a leader. parts is sorted.
+func checkPartitions(c Cluster, parts []protocol.TopicPartition) (leaderless []string, err error) {
 	var leaders []bool
-	var missing, leaderless, twice []string
+	var missing, twice []string
 	for i, at := range parts {
 		if i == 0 || at.Topic != parts[i-1].Topic {
 			if leaders, err = leadersOf(c, at.Topic); err != nil {
-				return err
+				return nil, err
 			}
 		}
 		switch {
@@ -185,16 +217,16 @@ func checkPartitions(c Cluster, parts []protocol.TopicPartition) (err error) {
 			twice = append(twice, at.String())
 		}
 	}
-	refuse := func(names []string, why string) error {
-		return &Refusal{Text: "The partitions \"" + strings.Join(names, ",") + "\" " + why, Failed: true}
+	if missing != nil {
+		return nil, refusePartitions(missing, "do not exist")
 	}
-	switch {
-	case missing != nil:
-		return refuse(missing, "do not exist")
-	case leaderless != nil:
-		return refuse(leaderless, "have no leader")
-	case twice != nil:
-		return refuse(twice, "are named twice")
+	return leaderless, refusePartitions(twice, "are named twice")
+}
+
+// refusePartitions returns a *Refusal, or nil if there are no names.
+func refusePartitions(names []string, why string) error {
+	if names == nil {
+		return nil
 	}
-	return nil
+	return &Refusal{Text: "The partitions \"" + strings.Join(names, ",") + "\" " + why, Failed: true}
 }

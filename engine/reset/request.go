@@ -1,5 +1,5 @@
-// Package reset decides to which offsets --reset-offsets moves a group, and when it refuses. The console of
-// simulated clusters and the command line for real clusters both use it. The rules are those of Kafka 4.4
+// Package reset decides to which offsets --reset-offsets moves a group, and when it refuses. Package tools
+// uses it for consumer groups and share groups. The rules are those of Kafka 4.4
 // (ConsumerGroupCommand, ShareGroupCommand, GroupOffsetsResetter). The package changes nothing: its caller commits.
 package reset
 
@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"partita/engine/ascii"
+	"partita/engine/protocol"
 )
 
 // Refusal is why nothing is reset.
@@ -30,11 +31,12 @@ const (
 	toLatest   = "to-latest"
 	toCurrent  = "to-current"
 	shiftBy    = "shift-by"
+	fromFile   = "from-file"
 )
 
 var (
-	groupScenarios = []string{toOffset, toDatetime, byDuration, toEarliest, toLatest, toCurrent, shiftBy}
-	shareScenarios = []string{toCurrent, toDatetime, toEarliest, toLatest, toOffset}
+	groupScenarios = []string{toOffset, toDatetime, byDuration, toEarliest, toLatest, toCurrent, shiftBy, fromFile}
+	shareScenarios = []string{fromFile, toCurrent, toDatetime, toEarliest, toLatest, toOffset}
 )
 
 // Flags returns the values of a flag, which is named without dashes: one value for each time that it was given.
@@ -50,24 +52,29 @@ type Request struct {
 	share    bool
 	topics   []string // the values of --topic; nil: all partitions for which the group has offsets
 	scenario string
-	number   int64 // the offset, the shift, or the time in Unix milliseconds
+	number   int64                                                  // the offset, the shift, or the time in Unix milliseconds
+	file     map[string]map[protocol.TopicPartition]protocol.Offset // the offsets of --from-file, by group
 }
 
 // Parse reads the flags of kafka-consumer-groups, or with share those of kafka-share-groups. now is the
-// cluster's time in Unix milliseconds. The error is a *Refusal.
+// cluster's time in Unix milliseconds. The error is a *Refusal. With --from-file, call ReadFile next.
 func Parse(flags Flags, share bool, now int64) (*Request, error) {
 	q := &Request{Execute: flags.has("execute"), Implied: !flags.has("execute") && !flags.has("dry-run"), share: share}
-	topics, all := flags.has("topic"), flags.has("all-topics")
+	topics, all, file := flags.has("topic"), flags.has("all-topics"), flags.has(fromFile)
 	switch {
 	case q.Execute && flags.has("dry-run"):
 		return nil, &Refusal{Text: "Option [reset-offsets] only accepts one of [execute] and [dry-run]"}
 	case share && q.Implied:
 		return nil, &Refusal{Text: "Option [reset-offsets] takes the option: [execute] or [dry-run]"}
-	case share && !topics && !all:
+	case share && !topics && !all && !file:
 		return nil, &Refusal{Text: "Option [reset-offsets] takes one of these options: [all-topics], [from-file], [topic]"}
 	case share && topics && all:
 		return nil, conflict("topic", "all-topics")
-	case !topics && !all:
+	case share && file && topics:
+		return nil, conflict("topic", fromFile)
+	case share && file && all:
+		return nil, conflict("all-topics", fromFile)
+	case !topics && !all && !file:
 		return nil, &Refusal{Text: "One of the reset scopes should be defined: --all-topics, --topic."}
 	case !all: // for consumer groups, --all-topics overrules --topic
 		q.topics = flags("topic")
@@ -85,7 +92,7 @@ func conflict(a, b string) error {
 func (q *Request) chooseScenario(flags Flags) error {
 	names, missing := groupScenarios, "Option '[reset-offsets]' requires one of the following scenarios: ["
 	if q.share {
-		names, missing = shareScenarios, "Option [reset-offsets] takes one of these options: [from-file], ["
+		names, missing = shareScenarios, "Option [reset-offsets] takes one of these options: ["
 	}
 	for _, name := range names {
 		if !flags.has(name) {

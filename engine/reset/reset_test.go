@@ -61,7 +61,7 @@ func TestPlan(t *testing.T) {
 		var plan Plan
 		q, err := Parse(func(name string) []string { return flags[name] }, false, 10_000)
 		if err == nil {
-			plan, err = q.Plan(threeLogs{}, []protocol.FetchedOffset{{Topic: "t", Offset: 50}})
+			plan, err = q.Plan(threeLogs{}, "g", []protocol.FetchedOffset{{Topic: "t", Offset: 50}})
 		}
 		var got []string
 		for _, o := range plan.Offsets {

@@ -7,6 +7,7 @@ import (
 	"partita/engine/protocol"
 	"partita/engine/script"
 	"partita/engine/sim"
+	"partita/engine/tools"
 )
 
 // Result is what one script line gave.
@@ -131,7 +132,10 @@ func (r *Room) line(number int, line string, left int) Result {
 		result.told = said
 	}
 	if err != nil {
-		result.Error, result.told = err.Error(), script.Told(err)
+		if !tools.IsLine(line) { // a tool prints what it could read, and then says what is missing
+			result.told = ""
+		}
+		result.Error, result.told = err.Error(), tools.Told(result.told, err)
 	}
 	return result
 }

@@ -6,6 +6,7 @@ import (
 	"partita/engine/ascii"
 	"partita/engine/protocol"
 	"partita/engine/sim"
+	"partita/engine/tools"
 )
 
 func accessVerbs() []verb {
@@ -37,9 +38,7 @@ func principal(name string) string {
 }
 
 var (
-	resources  = [...]string{"topic:Topic", "group:Group", "cluster:Cluster", "transactional-id:TransactionalId"}
-	operations = [...]string{"All", "Read", "Write", "Create", "Delete", "Alter", "Describe", "ClusterAction",
-		"DescribeConfigs", "AlterConfigs", "IdempotentWrite"}
+	resources = [...]string{"topic:Topic", "group:Group", "cluster:Cluster", "transactional-id:TransactionalId"}
 )
 
 // rule reads alice Read topic:orders; a name that ends with * is a prefix.
@@ -53,13 +52,13 @@ func (r *Runner) rule(words []string, a *args) (rule protocol.ACL) {
 		case 0:
 			rule.Principal = principal(word)
 		case 1:
-			for _, o := range operations {
+			for _, o := range tools.Operations {
 				if ascii.Lower(o) == ascii.Lower(word) {
 					rule.Operation = o
 				}
 			}
 			if rule.Operation == "" {
-				r.fail(sim.Phrase("", clip(word), " is not an operation: there are ", strings.Join(operations[:], ", ")))
+				r.fail(sim.Phrase("", clip(word), " is not an operation: there are ", strings.Join(tools.Operations[:], ", ")))
 			}
 		case 2:
 			kind, name, _ := strings.Cut(word, ":")

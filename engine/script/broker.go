@@ -100,7 +100,8 @@ func (r *Runner) brokerCall(cmd protocol.Command, doing string) {
 	if r.err != nil {
 		return
 	}
-	code := r.World.Call(cmd, func(reply *protocol.Reply) { r.reason = reply.Reason })
+	reason := ""
+	code := r.World.Call(cmd, func(reply *protocol.Reply) { reason = reply.Reason })
 	text := refuses
 	switch code {
 	case protocol.BrokerNotAvailable, protocol.InvalidRequest:
@@ -108,7 +109,7 @@ func (r *Runner) brokerCall(cmd protocol.Command, doing string) {
 	case protocol.InvalidConfig:
 		text = sim.Words + "a setting is not known to this cluster, or its value is out of range"
 	}
-	r.refused(code, or(r.reason, text))
+	r.refused(code, or(reason, text))
 }
 
 // allBrokers stands for every broker in a line.

@@ -3,6 +3,7 @@ package script
 import (
 	"partita/engine/protocol"
 	"partita/engine/sim"
+	"partita/engine/tools"
 )
 
 func compareVerbs() []verb {
@@ -142,7 +143,7 @@ func (b *beside) do(line string) (changed bool, err error) {
 // them before, else it may turn out that it cannot have them.
 func (b *beside) rewrite(line string) (other string, certain bool) {
 	l, err := Parse(line)
-	if err != nil || len(b.change) == 0 || len(l.Words) == 0 || isTool(line) {
+	if err != nil || len(b.change) == 0 || len(l.Words) == 0 || tools.IsLine(line) {
 		return line, false
 	}
 	adds := l.Words[0] == "cluster" || l.word(1) == "add" || l.word(1) == "create"

@@ -9,6 +9,7 @@ import (
 	"partita/engine/protocol"
 	"partita/engine/setting"
 	"partita/engine/sim"
+	"partita/engine/tools"
 )
 
 // Candidate is one way to go on with a line.
@@ -25,10 +26,9 @@ const candidatesMost = 60
 // and words of settings.
 func (r *Runner) Complete(line string) (word string, list []Candidate) {
 	learn.Do(learnVerbs)
-	learnTools()
 	c := completion{r: r, e: r.World.Engine()}
 	line = strings.TrimPrefix(strings.TrimLeft(line, " \t$"), "fails ")
-	tool := isTool(line)
+	tool := tools.IsLine(line)
 	plain, open := withoutQuotes(line, tool)
 	if open {
 		return "", nil // in the midst of a text
@@ -54,7 +54,7 @@ func (r *Runner) Complete(line string) (word string, list []Candidate) {
 func Begins(text string) bool {
 	learn.Do(learnVerbs)
 	first, rest, _ := strings.Cut(text, " ")
-	return rest != "" && (isTool(text) || lists.Any(len(verbs), func(i int) bool { return verbs[i].noun() == first }))
+	return rest != "" && (tools.IsLine(text) || lists.Any(len(verbs), func(i int) bool { return verbs[i].noun() == first }))
 }
 
 // withoutQuotes is a line of the same length in which nothing quoted, with its quotes, ends
@@ -122,8 +122,8 @@ func (c *completion) nouns() {
 	for i := range verbs {
 		c.add(verbs[i].noun(), verbs[i].example)
 	}
-	for i := range tools {
-		c.add(tools[i].name, look(helps[:], tools[i].name))
+	for _, t := range tools.All() {
+		c.add(t.Name, tools.Help(t.Name))
 	}
 }
 
@@ -251,8 +251,8 @@ func (c *completion) names(kind byte, noun string) {
 		for i := range verbs {
 			c.add(verbs[i].noun(), "")
 		}
-		for i := range tools {
-			c.add(tools[i].name, "")
+		for _, t := range tools.All() {
+			c.add(t.Name, "")
 		}
 	case isWhy:
 		c.addAll("", strings.Fields("record partition hw leo lso start place topic group member producer broker note verdict"))

@@ -230,7 +230,7 @@
 // Kafka's own tools may be typed as they are, with their real flags, and print what they
 // would print: kafka-topics, kafka-configs, kafka-consumer-groups, kafka-share-groups,
 // kafka-groups, kafka-console-producer, kafka-console-consumer, kafka-console-share-consumer, kafka-leader-election,
-// kafka-transactions and kcat.
+// kafka-transactions and kcat. Package tools has them all.
 //
 //	kafka-topics --describe --topic orders
 //	echo 'k1:first' | kafka-console-producer --topic orders --property parse.key=true --property key.separator=:

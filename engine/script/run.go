@@ -6,6 +6,7 @@ import (
 
 	"partita/engine/protocol"
 	"partita/engine/sim"
+	"partita/engine/tools"
 )
 
 // Clock is the clock of a room that has one of its own, which people can stop.
@@ -46,11 +47,9 @@ type Runner struct {
 	Whole func() string
 
 	beside  *beside // what this run is compared with; nil: nothing
-	touched bool    // the tool at hand has changed something
 	looked  bool    // the line at hand only looks
 	aims    bool    // it judges goals: an expectation that does not hold says what is missing
 	unmet   bool    // the line at hand is refused for how things are, not for how it is written
-	reason  string  // what is wrong with a command in Kafka's words, of the last that was refused
 	err     error   // the first thing that is wrong with the line at hand
 	out     []byte
 	cut     bool     // there was more to say than Most
@@ -102,17 +101,19 @@ func (r *Runner) Run(line string) (output string, err error) {
 
 // runAny does a line of this language, or one of Kafka's tools.
 func (r *Runner) runAny(line string) {
-	if tool, fails := strings.CutPrefix(line, "fails "); isTool(tool) {
-		r.touched = false
+	if tool, fails := strings.CutPrefix(line, "fails "); tools.IsLine(tool) {
 		r.World.Act(tool)
 		before := r.World.Engine().Digest()
-		r.runTool(tool)
-		r.touched = r.touched || r.World.Engine().Digest() != before // who asks for a coordinator may make its topic
-		r.World.Acted(r.touched && r.err == nil)
-		if r.touched && r.err == nil {
+		sent := r.runTool(tool)
+		moved := r.World.Engine().Digest() != before // asking for a coordinator can create its topic
+		touched, partly := sent || moved, sent && moved && r.err != nil && !r.Participant
+		r.World.Acted(touched && r.err == nil || partly)
+		if partly { // some groups or topics were changed, and others refused
+			r.edited("fails " + tool)
+		} else if touched && r.err == nil {
 			r.edited(tool)
 		}
-		r.looked = !r.touched
+		r.looked = !touched
 		if fails {
 			r.failed(tool, "")
 		}

@@ -8,6 +8,7 @@ import (
 	"partita/engine/client"
 	"partita/engine/protocol"
 	"partita/engine/sim"
+	"partita/engine/tools"
 )
 
 var showVerbs = []verb{
@@ -184,12 +185,9 @@ func digest(r *Runner, _ *args) {
 
 // help prints an example of every verb, or of those of one noun.
 func help(r *Runner, a *args) {
-	learnTools()
-	for i := range tools {
-		if len(a.words) > 0 && tools[i].name == a.words[0] {
-			r.toolHelp(&tools[i])
-			return
-		}
+	if tools.Find(a.word(0)) != nil {
+		r.runTool(a.word(0) + " --help")
+		return
 	}
 	for i := range verbs {
 		if v := &verbs[i]; len(a.words) == 0 || v.noun() == a.words[0] && (len(a.words) == 1 || v.words == a.words[0]+" "+a.words[1]) {

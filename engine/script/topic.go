@@ -88,7 +88,8 @@ func (r *Runner) topicCall(cmd protocol.Command, topic, partitions string) {
 	if r.err != nil {
 		return
 	}
-	code := r.World.Call(cmd, func(reply *protocol.Reply) { r.reason = reply.Reason })
+	reason := ""
+	code := r.World.Call(cmd, func(reply *protocol.Reply) { reason = reply.Reason })
 	text := refuses
 	switch code {
 	case protocol.TopicAlreadyExists:
@@ -106,7 +107,7 @@ func (r *Runner) topicCall(cmd protocol.Command, topic, partitions string) {
 	case protocol.InvalidReplicaAssignment:
 		text = sim.Words + "replicas=101:102,102:103 names different brokers of this cluster for each partition, as many for one as for another"
 	case protocol.InvalidConfig:
-		text = or(r.reason, sim.Words+"a setting is not known to this cluster, or its value is out of range")
+		text = or(reason, sim.Words+"a setting is not known to this cluster, or its value is out of range")
 	}
 	r.refused(code, text)
 }

@@ -11,6 +11,7 @@ import (
 // Group is what a coordinator tells of a group.
 type Group struct {
 	Name, State, Assignor string
+	Type                  string // Classic, Consumer or Share
 	Coordinator           int32  // the broker
 	Address               string // where that is: host:port
 	Epoch, Target         int32  // -1: a classic group tells none
@@ -23,7 +24,9 @@ type Member struct {
 	Host                 string // as Java writes it: /127.0.0.1
 	Epoch                int32  // -1: none
 	Now, Next            []protocol.TopicPartition
-	Upgraded             string // true or false in a consumer group
+	Topics               []string // the subscription
+	Regex, Rack          string   // empty in a classic group
+	Upgraded             string   // true or false in a consumer group
 }
 
 // Offset is where a group stands in a partition; -1 stands for what nobody knows.

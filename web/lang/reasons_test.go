@@ -53,7 +53,7 @@ func TestReasons(t *testing.T) {
 // catalogue, and so are the words around the commands that lines equal.
 func TestHints(t *testing.T) {
 	known, _ := catalogue(t, "hints")
-	parsed, err := parser.ParseFile(token.NewFileSet(), "../../engine/script/complete_tool.go", nil, 0)
+	parsed, err := parser.ParseFile(token.NewFileSet(), "../../engine/tools/help.go", nil, 0)
 	if err != nil {
 		t.Fatal(err)
 	}

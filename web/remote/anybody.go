@@ -21,7 +21,13 @@ const otherAfter = 300 * time.Millisecond
 // Anybody asks what any broker can answer, whatever the client's choice. One of them may hang or just have
 // ended, so the others are asked soon, and the first answer counts. took is how long that one took.
 func Anybody[T any](ctx context.Context, ask func(ctx context.Context) (T, error)) (answer T, took time.Duration, err error) {
-	ctx, cancel := context.WithTimeout(ctx, anyMost)
+	return firstAnswer(ctx, anyMost, triesMost, func(ctx context.Context, _ int) (T, error) { return ask(ctx) })
+}
+
+// firstAnswer calls ask with the numbers from 0 to below tries, and returns the first answer or refusal. It makes
+// the next call when all earlier calls have failed, or after otherAfter.
+func firstAnswer[T any](ctx context.Context, most time.Duration, tries int, ask func(ctx context.Context, i int) (T, error)) (answer T, took time.Duration, err error) {
+	ctx, cancel := context.WithTimeout(ctx, most)
 	defer cancel() // those that are not needed any more
 	type result struct {
 		answer   T
@@ -29,13 +35,13 @@ func Anybody[T any](ctx context.Context, ask func(ctx context.Context) (T, error
 		took     time.Duration
 		panicked *Panic
 	}
-	results, asked, failed := make(chan result, triesMost), 0, 0
+	results, asked, failed := make(chan result, tries), 0, 0
 	another := func() {
+		i, began := asked, time.Now()
 		asked++
-		began := time.Now()
 		go func() {
 			var r result
-			r.panicked = Try(func() { r.answer, r.err = ask(ctx) })
+			r.panicked = Try(func() { r.answer, r.err = ask(ctx, i) })
 			r.took = time.Since(began)
 			results <- r
 		}()
@@ -51,13 +57,13 @@ func Anybody[T any](ctx context.Context, ask func(ctx context.Context) (T, error
 				panic(r.panicked)
 			case r.err == nil || Refused(r.err):
 				return r.answer, r.took, r.err
-			case failed == triesMost || ctx.Err() != nil:
+			case failed == tries || ctx.Err() != nil:
 				return answer, 0, r.err
 			case failed == asked:
 				another()
 			}
 		case <-late.C:
-			if asked < triesMost {
+			if asked < tries {
 				another()
 			}
 		}

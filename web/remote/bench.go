@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"io"
 	"slices"
+	"strings"
 	"sync"
 	"time"
 
@@ -239,4 +240,10 @@ func (c *Cluster) benchLatency(ctx context.Context, b Bench, o Options, out io.W
 	}
 	fmt.Fprintf(out, "\nlatency from send to receipt at %d records/s: p50 %s, p99 %s\n", latencyRate, at(500), at(990))
 	return nil
+}
+
+// write writes lines.
+func write(out io.Writer, lines []string) error {
+	_, err := io.WriteString(out, strings.Join(append(lines, ""), "\n"))
+	return err
 }

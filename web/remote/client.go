@@ -1,6 +1,6 @@
 // Package remote is what the command line does with a cluster over the network: any that
-// speaks Kafka's protocol. Each command writes what Kafka's own tool of that purpose
-// would write, and an error that says what to do.
+// speaks Kafka's protocol. It produces, consumes, looks at a cluster, and carries the
+// requests of Kafka's tools (package tools). Its errors say what to do.
 package remote
 
 import (
@@ -12,6 +12,7 @@ import (
 	"fmt"
 	"net"
 	"os"
+	"slices"
 	"strings"
 	"sync/atomic"
 	"time"
@@ -89,11 +90,29 @@ func Dial(ctx context.Context, o Options, more ...Opt) (*Cluster, error) {
 	}
 	ping, stop := context.WithTimeout(ctx, patience)
 	defer stop()
-	if err := client.Ping(ping); err != nil && !(o.Later && (down(err) || errors.Is(err, ErrUnreadable))) {
+	if err := c.ping(ping, patience); err != nil && !(o.Later && (down(err) || errors.Is(err, ErrUnreadable))) {
 		c.Close()
 		return nil, c.Explain(err)
 	}
 	return c, nil
+}
+
+// ping connects to a bootstrap server. The client library tries them one after the other, and a frozen one
+// would take all the time. So the server that answers first is moved to the front.
+func (c *Cluster) ping(ctx context.Context, patience time.Duration) error {
+	if seeds := c.client.SeedBrokers(); len(seeds) > 1 {
+		first, _, err := firstAnswer(ctx, patience, len(seeds), func(ctx context.Context, i int) (int, error) {
+			_, err := metadata(ctx, seeds[i], []string{})
+			return i, err
+		})
+		if servers := c.opts.Servers; err == nil && first > 0 {
+			err = c.client.UpdateSeedBrokers(slices.Concat(servers[first:], servers[:first])...)
+		}
+		if err != nil {
+			return err
+		}
+	}
+	return c.client.Ping(ctx)
 }
 
 // down tells whether nobody answers, and not somebody who refuses.
@@ -234,9 +253,6 @@ var advice = map[*kerr.Error]string{
 	kerr.InvalidTopicException:      "that is no name for a topic: 1 to 249 of a-z, A-Z, 0-9, dot, underscore and hyphen",
 	kerr.InvalidPartitions:          "that many partitions cannot be: at least 1, and never fewer than there are",
 	kerr.InvalidReplicationFactor:   "the cluster has fewer brokers than that",
-	kerr.InvalidConfig:              "a setting is unknown, or its value is not allowed",
-	kerr.GroupIDNotFound:            "there is no such group: `partita groups list` shows which there are, and so does kafka-consumer-groups --list",
-	kerr.NonEmptyGroup:              "the group has members: stop its consumers first",
 	kerr.UnknownMemberID:            "the group has members: stop its consumers first",
 	kerr.TopicAuthorizationFailed:   "you may not do that with this topic: an ACL is missing, or you are not who you think (--user)",
 	kerr.GroupAuthorizationFailed:   "you may not do that with this group: an ACL is missing, or you are not who you think (--user)",
@@ -254,4 +270,13 @@ func explainCode(err error) error {
 		return fmt.Errorf("%s: %s", code.Message, strings.TrimSuffix(strings.ToLower(code.Description[:1])+code.Description[1:], "."))
 	}
 	return err
+}
+
+// withMessage is an error about one thing, with the broker's own words if it said any.
+func withMessage(what string, err error, message string) error {
+	err = explainCode(err)
+	if message != "" && !strings.Contains(err.Error(), message) {
+		return fmt.Errorf("%s: %w (%s)", what, err, message)
+	}
+	return fmt.Errorf("%s: %w", what, err)
 }

@@ -10,7 +10,6 @@ import (
 	"syscall"
 	"time"
 
-	"github.com/twmb/franz-go/pkg/kadm"
 	"github.com/twmb/franz-go/pkg/kgo"
 )
 
@@ -122,32 +121,25 @@ func (c *Cluster) Consume(ctx context.Context, out io.Writer, s *Consumption) (w
 	if err != nil {
 		return 0, err
 	}
-	if err := c.topicsExist(ctx, s.Topics); err != nil {
+	r, err := c.findPartitions(ctx, s.Topics, s.Partition)
+	if err == nil {
+		err = r.checkOffset(s.Offset)
+	}
+	if err != nil {
 		return 0, err
 	}
-	if err := c.partitionExists(ctx, s.Partition, s.Topics...); err != nil {
-		return 0, err
-	}
-	if err := c.offsetExists(ctx, s); err != nil {
-		return 0, err
+	w := &recordWriter{out: out, show: show}
+	if s.Last > 0 {
+		err := r.copyLast(ctx, w, s)
+		return int(w.written.Load()), err
 	}
 	if s.Group != "" && s.Idle > 0 {
 		c.joined(ctx)
 	}
-	var left map[place]int64
-	if s.Last > 0 {
-		if left, err = c.last(ctx, s); err != nil || len(left) == 0 {
-			return 0, err
-		}
-		if s.Idle == 0 {
-			s.Idle = lastIdle
-		}
-	}
-	w := &recordWriter{out: out, show: show}
 	if s.Group != "" {
 		w.mark = c.client.MarkCommitRecords
 	}
-	err = c.untilUnreadable(ctx, func(ctx context.Context) error { return c.copyRecords(ctx, w, s, left) })
+	err = c.untilUnreadable(ctx, func(ctx context.Context) error { return c.copyRecords(ctx, w, s) })
 	if s.Group != "" {
 		done, stop := context.WithTimeout(context.WithoutCancel(ctx), c.opts.Timeout)
 		defer stop()
@@ -177,9 +169,8 @@ func (c *Cluster) untilUnreadable(ctx context.Context, do func(ctx context.Conte
 	return err
 }
 
-// copyRecords polls and writes until the consumption ends. With Last, left has the ends of the partitions
-// that are still read.
-func (c *Cluster) copyRecords(ctx context.Context, w *recordWriter, s *Consumption, left map[place]int64) error {
+// copyRecords polls and writes until the consumption ends.
+func (c *Cluster) copyRecords(ctx context.Context, w *recordWriter, s *Consumption) error {
 	for {
 		c.client.AllowRebalance()
 		poll, stop := ctx, context.CancelFunc(func() {})
@@ -192,16 +183,12 @@ func (c *Cluster) copyRecords(ctx context.Context, w *recordWriter, s *Consumpti
 		}
 		fetches := c.client.PollRecords(poll, most)
 		stop()
-		records := fetches.Records()
-		if s.Last > 0 {
-			records = beforeEnds(records, left)
-		}
-		if err := w.write(ctx, records); err != nil {
+		if err := w.write(ctx, fetches.Records()); err != nil {
 			s.pipeClosed.Store(errors.Is(err, syscall.EPIPE))
 			return err
 		}
 		switch err := fetches.Err(); {
-		case ctx.Err() != nil, s.Last > 0 && len(left) == 0, s.Most > 0 && int(w.written.Load()) == s.Most:
+		case ctx.Err() != nil, s.Most > 0 && int(w.written.Load()) == s.Most:
 			return nil
 		case errors.Is(err, context.DeadlineExceeded) && s.Idle > 0 && fetches.NumRecords() == 0:
 			return nil
@@ -209,114 +196,6 @@ func (c *Cluster) copyRecords(ctx context.Context, w *recordWriter, s *Consumpti
 			return c.Explain(err)
 		}
 	}
-}
-
-// beforeEnds returns the records that lie before the end of their partition. It removes a partition from
-// ends with its last record.
-func beforeEnds(records []*kgo.Record, ends map[place]int64) (wanted []*kgo.Record) {
-	for _, r := range records {
-		at := place{r.Topic, r.Partition}
-		if end, ok := ends[at]; ok && r.Offset < end {
-			if wanted = append(wanted, r); r.Offset == end-1 {
-				delete(ends, at)
-			}
-		}
-	}
-	return wanted
-}
-
-// place is one partition.
-type place struct {
-	topic     string
-	partition int32
-}
-
-// lastIdle is how long one waits for the last records when nothing comes: a partition may end with what is
-// no record for a reader, as the mark of a transaction.
-const lastIdle = 2 * time.Second
-
-// last begins to read the last records of each partition, and tells where each that has some ends.
-func (c *Cluster) last(ctx context.Context, s *Consumption) (ends map[place]int64, err error) {
-	starts, err := c.admin.ListStartOffsets(ctx, s.Topics...)
-	if err != nil {
-		return nil, c.Explain(err)
-	}
-	list, err := c.admin.ListEndOffsets(ctx, s.Topics...)
-	if err == nil {
-		err = list.Error()
-	}
-	if err != nil {
-		return nil, c.Explain(err)
-	}
-	ends, from := map[place]int64{}, map[string]map[int32]kgo.Offset{}
-	list.Each(func(end kadm.ListedOffset) {
-		start, _ := starts.Lookup(end.Topic, end.Partition)
-		if end.Offset <= start.Offset || s.Partition >= 0 && s.Partition != end.Partition {
-			return
-		}
-		ends[place{end.Topic, end.Partition}] = end.Offset
-		if from[end.Topic] == nil {
-			from[end.Topic] = map[int32]kgo.Offset{}
-		}
-		from[end.Topic][end.Partition] = kgo.NewOffset().At(max(start.Offset, end.Offset-int64(s.Last)))
-	})
-	c.client.AddConsumePartitions(from)
-	return ends, nil
-}
-
-func (c *Cluster) topicsExist(ctx context.Context, names []string) error {
-	topics, err := c.admin.ListTopicsWithInternal(ctx, names...)
-	if err != nil {
-		return c.Explain(err)
-	}
-	for _, name := range names {
-		if err := topics[name].Err; err != nil {
-			return withMessage("topic "+name, err, "")
-		}
-	}
-	return nil
-}
-
-// partitionExists checks that topics that are there have a partition; -1 is any.
-func (c *Cluster) partitionExists(ctx context.Context, part int32, names ...string) error {
-	if part < 0 {
-		return nil
-	}
-	topics, err := c.admin.ListTopicsWithInternal(ctx, names...)
-	if err != nil {
-		return c.Explain(err)
-	}
-	for _, name := range names {
-		if n := len(topics[name].Partitions); topics[name].Err == nil && int(part) >= n {
-			return fmt.Errorf("--partition %d: topic %s has partitions 0 to %d", part, name, n-1)
-		}
-	}
-	return nil
-}
-
-// offsetExists checks that an offset that was asked for is in the log: else a consumer
-// would start elsewhere.
-func (c *Cluster) offsetExists(ctx context.Context, s *Consumption) error {
-	at, err := strconv.ParseInt(s.Offset, 10, 64)
-	if err != nil {
-		return nil // it is none, or a word
-	}
-	starts, err := c.admin.ListStartOffsets(ctx, s.Topics...)
-	if err != nil {
-		return c.Explain(err)
-	}
-	ends, err := c.admin.ListEndOffsets(ctx, s.Topics...)
-	if err != nil {
-		return c.Explain(err)
-	}
-	for _, name := range s.Topics {
-		start, _ := starts.Lookup(name, s.Partition)
-		end, ok := ends.Lookup(name, s.Partition)
-		if ok && (at < start.Offset || at > end.Offset) {
-			return fmt.Errorf("--offset %d: the log of %s-%d goes from %d to %d", at, name, s.Partition, start.Offset, end.Offset)
-		}
-	}
-	return nil
 }
 
 // joined waits until the group's coordinator has given out partitions: only then it is idle

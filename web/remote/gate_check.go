@@ -45,7 +45,7 @@ var limits = func() map[string]limit {
 	set(limit{-1, offsetMost}, "Offset", "OldStyleOffsets", "BaseOffset", "FirstOffset", "StartOffset", "EndOffset", "LogStartOffset", "LogEndOffset",
 		"HighWatermark", "LastStableOffset", "CurrentTxnStartOffset")
 	set(limit{-1, math.MaxInt32}, "NodeID", "ControllerID", "Leader", "LeaderID", "PreferredReadReplica", "HeartbeatIntervalMillis")
-	set(limit{-1, math.MaxInt32}, "Replicas", "ISR", "OfflineReplicas", "AddingReplicas", "RemovingReplicas")
+	set(limit{-1, math.MaxInt32}, "Replicas", "ISR", "OfflineReplicas", "AddingReplicas", "RemovingReplicas", "EligibleLeaderReplicas", "LastKnownELR")
 	set(limit{-1, math.MaxUint16}, "Port")
 	set(limit{-1, throttleMost}, "ThrottleMillis")
 	set(limit{0, math.MaxInt16}, "ApiKey")

@@ -1,16 +1,16 @@
 package remote
 
 import (
+	"cmp"
 	"context"
-	"errors"
 	"fmt"
 	"io"
 	"path"
 	"slices"
 	"time"
 
-	"github.com/twmb/franz-go/pkg/kadm"
-	"github.com/twmb/franz-go/pkg/kerr"
+	"partita/engine/protocol"
+	"partita/engine/tools"
 )
 
 // Import says what to take over of a cluster.
@@ -24,9 +24,9 @@ type Import struct {
 type picture struct {
 	at      time.Time
 	servers string
-	brokers []kadm.BrokerDetail // also those that are down, if a topic has replicas there
+	brokers []protocol.BrokerMetadata // also those that are down, if a topic has replicas there
 	down    []int32
-	config  []kadm.Config // of the first broker
+	config  []protocol.DescribedConfig // of the first broker
 	topics  []seenTopic
 	groups  []seenGroup
 	hidden  []string // what could not be seen, and why
@@ -35,7 +35,7 @@ type picture struct {
 type seenTopic struct {
 	name       string
 	partitions []seenPartition
-	config     []kadm.Config
+	config     []protocol.DescribedConfig
 	records    int64   // in all partitions
 	rate       float64 // how many more there are each second
 }
@@ -49,7 +49,7 @@ type seenPartition struct {
 type seenGroup struct {
 	name, kind, state, assignor string // kind is Classic, Consumer or Share
 	members                     []seenMember
-	committed                   kadm.OffsetResponses
+	committed                   []protocol.FetchedOffset
 }
 
 type seenMember struct {
@@ -66,8 +66,8 @@ func (c *Cluster) Import(ctx context.Context, out io.Writer, im Import) error {
 		}
 	}
 	p, err := c.look(ctx, im)
-	if err != nil {
-		return c.Explain(err)
+	if err := cmp.Or(ctx.Err(), err); err != nil {
+		return err
 	}
 	return p.write(out)
 }
@@ -80,23 +80,31 @@ func matchesAny(patterns []string, name string) bool {
 	})
 }
 
+// look takes the picture. A partition, a group or a broker that cannot be read costs a note and nothing else.
 func (c *Cluster) look(ctx context.Context, im Import) (*picture, error) {
-	meta, err := c.admin.BrokerMetadata(ctx)
+	cluster := c.ForTools(ctx)
+	admin, err := tools.NewAdmin(cluster)
 	if err != nil {
 		return nil, err
 	}
-	if len(meta.Brokers) == 0 {
-		return nil, errors.New("the cluster lists no broker: try again when it has started")
+	p := &picture{at: time.Now().UTC(), servers: c.opts.Servers[0]}
+	if p.brokers, err = admin.Brokers(); err != nil || len(p.brokers) == 0 {
+		return nil, cmp.Or(err, errIncomplete)
 	}
-	p := &picture{at: time.Now().UTC(), servers: c.opts.Servers[0], brokers: meta.Brokers}
-	if list, err := c.admin.DescribeBrokerConfigs(ctx, p.brokers[0].NodeID); p.may("the settings of brokers", err) && len(list) > 0 && p.may("the settings of brokers", list[0].Err) {
-		p.config = list[0].Configs
+	calls := []tools.Call{{Broker: admin.Bootstrap(), Command: &protocol.DescribeBrokerConfigs{Broker: admin.Bootstrap()}}}
+	cluster.Ask(calls)
+	if body, ok := calls[0].Reply.Body.(*protocol.DescribeConfigsReply); ok {
+		p.config = body.Entries
+	} else {
+		p.may("the settings of brokers", &tools.Error{Code: calls[0].Reply.Code, Reason: calls[0].Reply.Reason})
 	}
-	if err := c.lookAtTopics(ctx, p, im); err != nil {
+	if err := p.lookAtTopics(admin, im.Topics); err != nil {
 		return nil, err
 	}
+	p.measure(ctx, admin, im.Watch)
 	p.addMissing()
-	return p, c.lookAtGroups(ctx, p, im.Groups)
+	p.lookAtGroups(admin, im.Groups)
+	return p, nil
 }
 
 // addMissing adds the brokers that are down: a cluster lists only those that live, and the others have
@@ -105,103 +113,88 @@ func (p *picture) addMissing() {
 	for _, t := range p.topics {
 		for _, part := range t.partitions {
 			for _, id := range part.replicas {
-				if !slices.ContainsFunc(p.brokers, func(b kadm.BrokerDetail) bool { return b.NodeID == id }) {
-					p.brokers, p.down = append(p.brokers, kadm.BrokerDetail{NodeID: id}), append(p.down, id)
+				if !slices.ContainsFunc(p.brokers, func(b protocol.BrokerMetadata) bool { return b.ID == id }) {
+					p.brokers, p.down = append(p.brokers, protocol.BrokerMetadata{ID: id}), append(p.down, id)
 				}
 			}
 		}
 	}
-	slices.SortFunc(p.brokers, func(a, b kadm.BrokerDetail) int { return int(a.NodeID) - int(b.NodeID) })
+	slices.SortFunc(p.brokers, func(a, b protocol.BrokerMetadata) int { return cmp.Compare(a.ID, b.ID) })
 	slices.Sort(p.down)
 }
 
-// may notes what this user may not see, which must not look as if it were not there.
+// may notes what could not be seen, which must not look as if it were not there.
 func (p *picture) may(what string, err error) bool {
 	if err != nil {
-		p.hidden = append(p.hidden, fmt.Sprintf("%s: %v", what, explainCode(err)))
+		p.hidden = append(p.hidden, fmt.Sprintf("%s: %v", what, err))
 	}
 	return err == nil
 }
 
-func (c *Cluster) lookAtTopics(ctx context.Context, p *picture, im Import) error {
-	topics, err := c.admin.ListTopics(ctx)
-	if err != nil {
-		return err
-	}
+func (p *picture) lookAtTopics(admin *tools.Admin, patterns []string) error {
+	topics, err := admin.Topics(nil)
 	var names []string
-	for _, t := range topics.Sorted() {
-		if t.Err == nil && len(t.Partitions) == 0 {
-			t.Err = kerr.LeaderNotAvailable // the topic is being created
+	for _, t := range topics {
+		if t.Code == protocol.None && len(t.Partitions) == 0 {
+			t.Code = protocol.LeaderNotAvailable // the topic is being created
 		}
-		if !matchesAny(im.Topics, t.Topic) || !p.may("topic "+t.Topic, t.Err) {
+		if t.Internal || !matchesAny(patterns, t.Name) || !p.may("topic "+t.Name, refusal(int16(t.Code), nil)) {
 			continue
 		}
-		seen := seenTopic{name: t.Topic}
-		for _, part := range t.Partitions.Sorted() {
+		seen := seenTopic{name: t.Name}
+		for _, part := range t.Partitions {
 			seen.partitions = append(seen.partitions, seenPartition{replicas: part.Replicas, leaderless: part.Leader < 0})
 		}
-		names, p.topics = append(names, t.Topic), append(p.topics, seen)
+		names, p.topics = append(names, t.Name), append(p.topics, seen)
 	}
-	if len(names) == 0 {
-		return nil // to Kafka no names are all names
-	}
-	described, err := c.admin.DescribeTopicConfigs(ctx, names...)
-	p.may("the settings of topics", err)
-	for _, r := range described {
-		if i := slices.Index(names, r.Name); i >= 0 && p.may("the settings of "+r.Name, r.Err) {
-			p.topics[i].config = r.Configs
+	for i, settings := range admin.Settings(names) {
+		if p.may("the settings of "+names[i], settings.Err) {
+			p.topics[i].config = settings.Entries
 		}
 	}
-	starts, err := c.admin.ListStartOffsets(ctx, names...)
-	if !p.may("offsets", err) {
-		return nil
+	return err
+}
+
+// measure notes where the partitions begin and end, and how fast they grow during some time.
+func (p *picture) measure(ctx context.Context, admin *tools.Admin, watch time.Duration) {
+	var parts []protocol.TopicPartition
+	for _, t := range p.topics {
+		for i := range t.partitions {
+			parts = append(parts, protocol.TopicPartition{Topic: t.name, Partition: protocol.Partition(i)})
+		}
 	}
-	before, err := c.admin.ListEndOffsets(ctx, names...)
-	if !p.may("offsets", err) {
-		return nil
+	if parts == nil {
+		return
 	}
+	starts, before := admin.Offsets(parts, protocol.TimestampEarliest), admin.Offsets(parts, protocol.TimestampLatest)
 	began := time.Now()
 	select {
 	case <-ctx.Done():
-		return ctx.Err()
-	case <-time.After(im.Watch):
+	case <-time.After(watch):
 	}
-	ends, err := c.admin.ListEndOffsets(ctx, names...)
-	if err != nil {
-		return err
-	}
+	took := time.Since(began)
+	ends, n := admin.Offsets(parts, protocol.TimestampLatest), 0
 	for i := range p.topics {
-		p.topics[i].measure(starts, before, ends, time.Since(began))
-	}
-	return nil
-}
-
-// measure takes over where the partitions begin and end, and how fast they grew.
-func (t *seenTopic) measure(starts, before, ends kadm.ListedOffsets, took time.Duration) {
-	grown := int64(0)
-	for i := range t.partitions {
-		part := &t.partitions[i]
-		start, _ := starts.Lookup(t.name, int32(i))
-		was, _ := before.Lookup(t.name, int32(i))
-		end, ok := ends.Lookup(t.name, int32(i))
-		if !ok || end.Err != nil || was.Err != nil || start.Err != nil {
-			continue // it has no leader now
+		t := &p.topics[i]
+		for j := range t.partitions {
+			part, start, was, end := &t.partitions[j], starts[n], before[n], ends[n]
+			if n++; part.leaderless || !p.may("the records and the lag of "+parts[n-1].String(), cmp.Or(start.Err, was.Err, end.Err)) {
+				continue
+			}
+			part.start, part.end = int64(start.Offset), int64(end.Offset)
+			if t.records += part.end - part.start; took >= time.Second {
+				t.rate += float64(max(0, end.Offset-was.Offset)) / took.Seconds()
+			}
 		}
-		part.start, part.end = start.Offset, end.Offset
-		t.records += part.end - part.start
-		grown += max(0, part.end-was.Offset)
-	}
-	if took >= time.Second {
-		t.rate = float64(grown) / took.Seconds()
 	}
 }
 
-func (c *Cluster) lookAtGroups(ctx context.Context, p *picture, patterns []string) error {
-	list, err := c.admin.ListGroups(ctx)
-	if err != nil {
-		return err
+func (p *picture) lookAtGroups(admin *tools.Admin, patterns []string) {
+	list, failed := admin.Groups()
+	for _, err := range failed {
+		p.may("some groups", err)
 	}
-	for _, listed := range list.Sorted() {
+	for _, listed := range list {
 		if !matchesAny(patterns, listed.Group) {
 			continue
 		}
@@ -209,58 +202,29 @@ func (c *Cluster) lookAtGroups(ctx context.Context, p *picture, patterns []strin
 			p.hidden = append(p.hidden, fmt.Sprintf("group %s: its members are no consumers (%s)", listed.Group, listed.ProtocolType))
 			continue
 		}
-		g, err := c.lookAtGroup(ctx, listed)
-		if errors.Is(err, kerr.GroupIDNotFound) {
-			continue // it is gone meanwhile
-		}
-		if p.may("group "+listed.Group, err) {
-			p.groups = append(p.groups, *g)
+		g, err := lookAtGroup(admin, listed)
+		if gone := tools.Code(err) == protocol.GroupIDNotFound; !gone && p.may("group "+listed.Group, err) {
+			p.groups = append(p.groups, g)
 		}
 	}
-	return nil
 }
 
-func (c *Cluster) lookAtGroup(ctx context.Context, listed kadm.ListedGroup) (*seenGroup, error) {
-	g := &seenGroup{name: listed.Group}
+func lookAtGroup(admin *tools.Admin, listed protocol.ListedGroup) (seen seenGroup, err error) {
+	describe := admin.Group
 	if listed.ProtocolType == "share" {
-		groups, err := c.admin.DescribeShareGroups(ctx, g.name)
-		if err == nil {
-			err = groups[g.name].Err
-		}
-		if err != nil {
-			return nil, err
-		}
-		g.kind, g.state = "Share", groups[g.name].GroupState
-		for _, m := range groups[g.name].Members {
-			g.members = append(g.members, seenMember{client: m.ClientID, rack: text(m.RackID), topics: m.SubscribedTopicNames})
-		}
-		return g, nil
+		describe = admin.ShareGroup
 	}
-	if groups, err := c.admin.DescribeConsumerGroups(ctx, g.name); err == nil && groups[g.name].Err == nil {
-		in := groups[g.name]
-		g.kind, g.state, g.assignor = "Consumer", in.State, in.AssignorName
-		for _, m := range in.Members {
-			g.members = append(g.members, seenMember{m.ClientID, text(m.InstanceID), text(m.RackID), text(m.SubscribedTopicRegex), m.SubscribedTopics})
-		}
-	} else {
-		groups, err := c.admin.DescribeGroups(ctx, g.name)
-		if err == nil {
-			err = groups[g.name].Err
-		}
-		if err != nil {
-			return nil, err
-		}
-		in := groups[g.name]
-		g.kind, g.state, g.assignor = "Classic", in.State, in.Protocol
-		for _, m := range in.Members {
-			one := seenMember{client: m.ClientID, instance: text(m.InstanceID)}
-			if join, ok := m.Join.AsConsumer(); ok {
-				one.topics = join.Topics
-			}
-			g.members = append(g.members, one)
-		}
+	g, err := describe(listed.Group)
+	if err != nil {
+		return seen, err
 	}
-	var err error
-	g.committed, err = c.admin.FetchOffsets(ctx, g.name)
-	return g, err
+	seen = seenGroup{name: g.Name, kind: g.Type, state: g.State}
+	for _, m := range g.Members {
+		seen.members = append(seen.members, seenMember{m.Client, m.Instance, m.Rack, m.Regex, m.Topics})
+	}
+	if g.Type != Share {
+		seen.assignor = g.Assignor
+		seen.committed, err = admin.Committed(g.Name)
+	}
+	return seen, err
 }

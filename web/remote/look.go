@@ -14,6 +14,7 @@ import (
 
 	"partita/engine/protocol"
 	"partita/engine/table"
+	"partita/engine/tools"
 )
 
 // Unknown stands for an offset or a broker that cannot be known.
@@ -168,10 +169,18 @@ var (
 // Offsets asks a broker for a place in the logs of partitions, and gives an offset for each of
 // them, or Unknown. refused is the first reason why one is, if there is any.
 func (c *Cluster) Offsets(ctx context.Context, broker int32, place Place, parts []protocol.TopicPartition) (offsets []int64, refused, err error) {
-	return listOffsets(ctx, c.client.Broker(int(broker)), place, parts)
+	offsets, each, err := listOffsets(ctx, c.client.Broker(int(broker)), place, parts)
+	for _, e := range each {
+		if code, ok := errors.AsType[*tools.Error](e); ok {
+			e = kerr.ErrorForCode(int16(code.Code))
+		}
+		refused = errors.Join(refused, e)
+	}
+	return offsets, refused, err
 }
 
-func listOffsets(ctx context.Context, to kmsg.Requestor, place Place, parts []protocol.TopicPartition) (offsets []int64, refused, err error) {
+// listOffsets returns for each partition an offset, or Unknown and the reason.
+func listOffsets(ctx context.Context, to kmsg.Requestor, place Place, parts []protocol.TopicPartition) (offsets []int64, refused []error, err error) {
 	offsets = slices.Repeat([]int64{Unknown}, len(parts))
 	q := kmsg.NewPtrListOffsetsRequest()
 	if place.own {
@@ -197,19 +206,20 @@ func listOffsets(ctx context.Context, to kmsg.Requestor, place Place, parts []pr
 	if err != nil {
 		return offsets, nil, err
 	}
+	refused = make([]error, len(parts))
 	for _, t := range answer.(*kmsg.ListOffsetsResponse).Topics {
 		for _, p := range t.Partitions {
 			if i, ok := index[protocol.TopicPartition{Topic: t.Topic, Partition: protocol.Partition(p.Partition)}]; ok {
 				offsets[i] = p.Offset
 				delete(index, parts[i])
-				if code := kerr.ErrorForCode(p.ErrorCode); code != nil {
-					offsets[i], refused = Unknown, errors.Join(refused, code)
+				if refused[i] = refusal(p.ErrorCode, nil); refused[i] != nil {
+					offsets[i] = Unknown
 				}
 			}
 		}
 	}
-	if len(index) > 0 {
-		refused = errors.Join(refused, errors.New("the answer to ListOffsets leaves out a partition"))
+	for _, i := range index {
+		refused[i] = errors.New("the answer to ListOffsets leaves out a partition")
 	}
 	return offsets, refused, nil
 }

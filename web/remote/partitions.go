@@ -14,9 +14,9 @@ import (
 // What is wrong with a partition, by the rules of kafka-topics: the console and the picture of a
 // cluster count alike.
 
-// Moving is a reassignment under way (KIP-455): the replicas that a partition gets, and those that
-// it gives up. The zero Moving is none.
-type Moving struct{ Adding, Removing []int32 }
+// Moving is a reassignment under way (KIP-455): all replicas of a partition, those that it gets, and those
+// that it gives up. The zero Moving is none.
+type Moving struct{ Replicas, Adding, Removing []int32 }
 
 // Lacks tells whether fewer replicas are in sync than there should be. Those that a reassignment
 // adds do not count yet.
@@ -51,7 +51,7 @@ func movings(ctx context.Context, to kmsg.Requestor) (map[protocol.TopicPartitio
 	all := map[protocol.TopicPartition]Moving{}
 	for _, t := range a.Topics {
 		for _, p := range t.Partitions {
-			all[protocol.TopicPartition{Topic: t.Topic, Partition: protocol.Partition(p.Partition)}] = Moving{p.AddingReplicas, p.RemovingReplicas}
+			all[protocol.TopicPartition{Topic: t.Topic, Partition: protocol.Partition(p.Partition)}] = Moving{p.Replicas, p.AddingReplicas, p.RemovingReplicas}
 		}
 	}
 	return all, nil

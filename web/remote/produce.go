@@ -85,7 +85,7 @@ func (c *Cluster) Produce(ctx context.Context, in io.Reader, p Production) (sent
 	if err != nil {
 		return 0, err
 	}
-	if err := c.partitionExists(ctx, p.Partition, p.Topic); err != nil {
+	if err := c.partitionExists(ctx, p.Topic, p.Partition); err != nil {
 		return 0, err
 	}
 	lines := bufio.NewScanner(in)
@@ -197,4 +197,19 @@ func (a *acknowledgements) wait(c *Cluster, err error) (int, error) {
 		err = c.Explain(a.err)
 	}
 	return a.acked, err
+}
+
+// partitionExists checks that a topic has a partition; -1 is any. A topic that does not exist passes, because
+// a broker may create it.
+func (c *Cluster) partitionExists(ctx context.Context, topic string, part int32) error {
+	if part < 0 {
+		return nil
+	}
+	m, _, err := c.Metadata(ctx, []string{topic})
+	for _, t := range m.Topics {
+		if n := len(t.Partitions); t.Err == nil && int(part) >= n {
+			return fmt.Errorf("--partition %d: topic %s has partitions 0 to %d", part, topic, n-1)
+		}
+	}
+	return c.Explain(err)
 }

@@ -79,12 +79,12 @@ func (t *twin) cluster() {
 	racks, some := make([]string, len(brokers)), false
 	for i, b := range t.brokers {
 		at := i % len(brokers)
-		t.ids[b.NodeID] = protocol.FirstBroker + int32(at)
+		t.ids[b.ID] = protocol.FirstBroker + int32(at)
 		if i == at {
-			racks[i] = plainName(text(b.Rack))
+			racks[i] = plainName(b.Rack)
 			some = some || racks[i] != ""
-			if b.NodeID != t.ids[b.NodeID] {
-				t.note("broker %d is %d here", b.NodeID, t.ids[b.NodeID])
+			if b.ID != t.ids[b.ID] {
+				t.note("broker %d is %d here", b.ID, t.ids[b.ID])
 			}
 		}
 	}
@@ -100,14 +100,14 @@ func (t *twin) cluster() {
 func (t *twin) brokerConfig() (words []string) {
 	now, unknown := setting.NewBrokers(nil), []string{}
 	for _, c := range t.config {
-		if c.Source.String() == "DEFAULT_CONFIG" || c.Value == nil {
+		if c.Source == setting.DefaultConfig || c.Value == nullValue {
 			continue
 		}
-		s, v, wrong := now.Parse(&setting.Entry{Name: c.Key, Value: *c.Value})
+		s, v, wrong := now.Parse(&setting.Entry{Name: c.Name, Value: c.Value})
 		if wrong != "" || s == setting.Authorizer || s == setting.SuperUsers || s == setting.AllowIfNoACL {
-			unknown = append(unknown, c.Key)
+			unknown = append(unknown, c.Name)
 		} else if v != now.Value[s] {
-			words = append(words, assign(c.Key, *c.Value))
+			words = append(words, assign(c.Name, c.Value))
 		}
 	}
 	if len(unknown) > 0 {
@@ -164,14 +164,14 @@ func (t *twin) topicConfig(topic *seenTopic) (words []string) {
 	brokers := setting.NewBrokers(nil)
 	defaults := brokers.TopicDefaults()
 	for _, c := range topic.config {
-		if c.Source.String() != "DYNAMIC_TOPIC_CONFIG" || c.Value == nil {
+		if c.Source != setting.DynamicTopic || c.Value == nullValue {
 			continue
 		}
-		if _, wrong := defaults.With([]setting.Entry{{Name: c.Key, Value: *c.Value}}, defaults); wrong != "" {
-			t.note("left out: %s=%s of %s: %s", c.Key, *c.Value, topic.name, wrong)
+		if _, wrong := defaults.With([]setting.Entry{{Name: c.Name, Value: c.Value}}, defaults); wrong != "" {
+			t.note("left out: %s=%s of %s: %s", c.Name, c.Value, topic.name, wrong)
 			continue
 		}
-		words = append(words, assign(c.Key, *c.Value))
+		words = append(words, assign(c.Name, c.Value))
 	}
 	return words
 }
@@ -234,13 +234,13 @@ func (t *twin) commits() {
 	for i := range t.groups {
 		g, behind := &t.groups[i], int64(0)
 		var resets [][2]string
-		for _, o := range g.committed.Sorted() {
-			part := t.partition(o.Topic, o.Partition)
-			if o.Err != nil || o.At < 0 || part == nil || part.end == part.start {
+		for _, o := range g.committed {
+			part := t.partition(o.Topic, int32(o.Partition))
+			if o.Offset < 0 || part == nil || part.end == part.start {
 				continue
 			}
-			lag, end := max(0, part.end-o.At), t.end(o.Topic, o.Partition)
-			at := min(end, max(0, int64(float64(end)*float64(o.At-part.start)/float64(part.end-part.start))))
+			lag, end := max(0, part.end-int64(o.Offset)), t.end(o.Topic, int32(o.Partition))
+			at := min(end, max(0, int64(float64(end)*float64(int64(o.Offset)-part.start)/float64(part.end-part.start))))
 			if lag > 0 {
 				at = min(at, max(0, end-1))
 			}

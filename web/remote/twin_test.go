@@ -5,15 +5,14 @@ import (
 	"testing"
 	"time"
 
-	"github.com/twmb/franz-go/pkg/kadm"
-
+	"partita/engine/protocol"
 	"partita/engine/script"
 )
 
 // TestTwinOfAnOutage: a broker that is down there has its replicas here, and is down in the end; what could
 // not be seen for it is said.
 func TestTwinOfAnOutage(t *testing.T) {
-	p := &picture{at: time.Unix(1_800_000_000, 0).UTC(), servers: "b:9092", brokers: []kadm.BrokerDetail{{NodeID: 1}, {NodeID: 3}}, topics: []seenTopic{{
+	p := &picture{at: time.Unix(1_800_000_000, 0).UTC(), servers: "b:9092", brokers: []protocol.BrokerMetadata{{ID: 1}, {ID: 3}}, topics: []seenTopic{{
 		name: "orders", records: 9, rate: 1,
 		partitions: []seenPartition{{replicas: []int32{1, 2}, end: 9}, {replicas: []int32{2, 3}, leaderless: true}},
 	}}}

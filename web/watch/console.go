@@ -1,14 +1,10 @@
 package watch
 
 import (
-	"bytes"
 	"cmp"
 	"context"
 	"encoding/binary"
 	"encoding/json"
-	"errors"
-	"flag"
-	"io"
 	"slices"
 	"strconv"
 	"strings"
@@ -17,7 +13,7 @@ import (
 	"partita/engine/protocol"
 	"partita/engine/room"
 	"partita/engine/sim"
-	"partita/web/remote"
+	"partita/engine/tools"
 )
 
 // Bounds of what viewers ask.
@@ -27,68 +23,7 @@ const (
 	linePeriod = 20 * time.Second
 )
 
-// flags are those of Kafka's own tools that mean something here.
-type flags struct {
-	describe, list, all, members, state, offsets, verbose bool
-	topic, group                                          string
-	report                                                remote.TopicReport
-}
-
-// takes binds the flags that a command line may have.
-func (f *flags) takes(set *flag.FlagSet) {
-	for name, to := range map[string]*bool{
-		"describe": &f.describe, "list": &f.list, "all-groups": &f.all, "members": &f.members, "state": &f.state, "offsets": &f.offsets, "verbose": &f.verbose,
-		"exclude-internal": &f.report.ExcludeInternal, "under-replicated-partitions": &f.report.UnderReplicated,
-		"unavailable-partitions": &f.report.Unavailable, "under-min-isr-partitions": &f.report.UnderMinISR,
-		"at-min-isr-partitions": &f.report.AtMinISR, "topics-with-overrides": &f.report.Overrides,
-	} {
-		set.BoolVar(to, name, false, "")
-	}
-	set.StringVar(&f.topic, "topic", "", "")
-	set.StringVar(&f.group, "group", "", "")
-	set.String("bootstrap-server", "", "")
-}
-
 var errLook = sim.Refusal(sim.Words + "this is a real cluster, and here one only looks: kafka-topics --describe, kafka-consumer-groups --describe --group …")
-
-// tools are Kafka's own that only look, by name.
-var tools = map[string]func(ctx context.Context, r *Room, out io.Writer, f *flags) error{
-	"kafka-topics": func(ctx context.Context, r *Room, out io.Writer, f *flags) error {
-		switch {
-		case f.list:
-			return r.cluster.ListTopics(ctx, out, !f.report.ExcludeInternal)
-		case f.describe:
-			if f.topic != "" {
-				f.report.Names = []string{f.topic}
-			}
-			return r.cluster.DescribeTopics(ctx, out, f.report)
-		}
-		return errLook
-	},
-	"kafka-consumer-groups": func(ctx context.Context, r *Room, out io.Writer, f *flags) error {
-		view := remote.GroupOffsets
-		if f.members {
-			view = remote.GroupMembers
-		} else if f.state {
-			view = remote.GroupState
-		}
-		switch {
-		case f.list:
-			return r.cluster.ListGroups(ctx, out, nil, f.state)
-		case f.describe && f.group != "":
-			return r.cluster.DescribeGroups(ctx, out, []string{f.group}, view, f.verbose)
-		case f.describe && f.all:
-			return r.cluster.DescribeGroups(ctx, out, nil, view, f.verbose)
-		}
-		return errLook
-	},
-	"kafka-transactions": func(ctx context.Context, r *Room, out io.Writer, f *flags) error {
-		if f.list {
-			return r.cluster.ListTransactions(ctx, out)
-		}
-		return errLook
-	},
-}
 
 // offers are lines to begin with, for completion and help.
 var offers = []struct{ line, hint string }{
@@ -98,47 +33,32 @@ var offers = []struct{ line, hint string }{
 	{"kafka-topics --describe --unavailable-partitions", "those that nobody leads"},
 	{"kafka-consumer-groups --list", "names of all groups"},
 	{"kafka-consumer-groups --describe --group ", "how far it has read; --members and --state show more"},
+	{"kafka-share-groups --describe --group ", "how far a share group has read"},
+	{"kafka-configs --describe --all --topic ", "all settings of a topic"},
+	{"kafka-get-offsets --topic ", "where its partitions end"},
 	{"kafka-transactions list", "transactional ids, and how their transactions stand"},
 }
 
-// changes tells whether a line would change a cluster: one of Kafka's tools, or a line of a script.
-func changes(words []string) bool {
-	return slices.ContainsFunc(words, func(w string) bool {
-		return slices.Contains([]string{"--create", "--alter", "--delete", "--delete-offsets", "--reset-offsets", "--execute", "--add", "--remove"}, w)
-	}) || len(words) > 1 && !strings.HasPrefix(words[0], "kafka-") && !strings.HasPrefix(words[1], "-")
-}
-
-// line runs one line of the console.
+// line runs one line of the console. A line can both print and fail.
 func (r *Room) line(ctx context.Context, text string) (string, error) {
-	words := strings.Fields(text)
-	if words[0] == "help" {
-		var help []string
+	var out []string
+	switch words := strings.Fields(text); {
+	case words[0] == "help" && len(words) > 1 && tools.Find(words[1]) != nil:
+		text = words[1] + " --help"
+	case words[0] == "help":
 		for _, t := range offers {
-			help = append(help, t.line+"    "+t.hint)
+			out = append(out, t.line+"    "+t.hint)
 		}
-		return strings.Join(help, "\n"), nil
-	}
-	run := tools[strings.TrimSuffix(words[0], ".sh")]
-	if run == nil && !changes(words) {
-		return "", sim.Refusal(sim.Phrase("there is no ", sim.Quote(words[0]), " here: there are kafka-topics and kafka-consumer-groups, with --list and --describe, and kafka-transactions list"))
-	} else if run == nil {
+		return strings.Join(out, "\n"), nil
+	case !tools.IsLine(text):
 		return "", errLook
 	}
-	var f flags
-	set := flag.NewFlagSet(words[0], flag.ContinueOnError)
-	set.SetOutput(io.Discard)
-	f.takes(set)
-	if len(words) > 1 && words[1] == "list" { // kafka-transactions has verbs
-		words[1] = "--list"
-	}
-	if err := set.Parse(words[1:]); (err != nil || set.NArg() > 0) && !changes(words) {
-		return "", sim.Refusal(sim.Phrase("", words[0], " shows --list and --describe here, with --topic or --group and what these take in Kafka's own tool"))
-	} else if err != nil {
-		return "", errLook
-	}
-	var out bytes.Buffer
-	err := run(ctx, r, &out, &f)
-	return strings.TrimRight(out.String(), "\n"), err
+	console := tools.Console{Cluster: r.cluster.ForTools(ctx), ReadOnly: string(errLook), Print: func(line string) bool {
+		out = append(out, sim.Plain(line))
+		return true
+	}}
+	_, err := console.Run(text)
+	return strings.Join(out, "\n"), err
 }
 
 // ask answers a script or a question of a session, one at a time, without keeping others waiting.
@@ -191,7 +111,7 @@ func answer(s *session, number []byte) func(text string, err error) {
 	return func(text string, err error) {
 		failed := byte(0)
 		if err != nil {
-			failed, text = 1, told(err)
+			failed, text = 1, tools.Told("", err)
 		}
 		s.peer.Send(append(append(append([]byte{room.FromAnswer}, number...), failed), text...))
 	}
@@ -216,21 +136,12 @@ func result(number []byte, outputs []string, errs []error) []byte {
 	for i, text := range outputs {
 		failed := byte(0)
 		if errs[i] != nil {
-			failed, text = 1, told(errs[i])
+			failed, text = 1, tools.Told(text, errs[i])
 		}
 		packet = binary.LittleEndian.AppendUint32(append(packet, failed), uint32(i+1))
 		packet = append(binary.LittleEndian.AppendUint32(packet, uint32(len(text))), text...)
 	}
 	return packet
-}
-
-// told is an error as a page takes it.
-func told(err error) string {
-	var refusal sim.Refusal
-	if errors.As(err, &refusal) {
-		return string(refusal)
-	}
-	return err.Error()
 }
 
 // answer answers a question, which changes nothing and needs no broker.

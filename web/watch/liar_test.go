@@ -166,7 +166,8 @@ func surviveLies(t *testing.T, w *twin, seed uint64) map[kmsg.Key]int {
 func (f *fooled) askEverything(ctx context.Context) {
 	var all sync.WaitGroup
 	defer all.Wait()
-	for _, line := range []string{"kafka-topics --describe", "kafka-consumer-groups --describe --all-groups", "kafka-consumer-groups --describe --all-groups --members --verbose", "kafka-transactions list"} {
+	for _, line := range []string{"kafka-topics --describe", "kafka-consumer-groups --describe --all-groups", "kafka-consumer-groups --describe --all-groups --members --verbose", "kafka-transactions list",
+		"kafka-share-groups --describe --all-groups", "kafka-configs --describe --all --topic places", "kafka-get-offsets", "kafka-transactions find-hanging --topic places"} {
 		all.Go(func() { _ = f.guard(func() { _, _ = f.line(ctx, line) }) })
 	}
 	all.Go(func() { _ = f.guard(func() { f.newest().survey(ctx, f.cluster) }) })

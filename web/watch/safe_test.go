@@ -12,6 +12,7 @@ import (
 	"github.com/twmb/franz-go/pkg/kmsg"
 
 	"partita/engine/room"
+	"partita/engine/tools"
 	"partita/web/remote"
 	"partita/web/watch/watchtest"
 )
@@ -47,12 +48,21 @@ func TestOnlyLooks(t *testing.T) {
 		v.Pull("orders")
 	}
 	for _, line := range []string{"kafka-topics --list", "kafka-topics --describe", "kafka-consumer-groups --describe --all-groups",
-		"kafka-topics --delete --topic orders", "topic delete orders", "kafka-topics --create --topic new", "producer add p1 topic=orders"} {
+		"kafka-topics --delete --topic orders", "topic delete orders", "kafka-topics --create --topic new", "producer add p1 topic=orders",
+		"kafka-configs --alter --topic orders --add-config retention.ms=1", "kafka-consumer-groups --reset-offsets --group g --topic orders --to-latest --execute",
+		"kafka-consumer-groups --delete --group g", "kafka-consumer-groups --describe --group g", "kafka-share-groups --describe --group g",
+		"kafka-transactions describe --transactional-id t", "echo a | kafka-console-producer --topic orders"} {
 		said(v, line)
+	}
+	if err := (&tools.Console{Cluster: cluster.ForTools(t.Context())}).RunArgs("kafka-topics", "--delete", "--topic", "orders"); err == nil {
+		t.Error("a console that is not read-only has deleted a topic through the gate")
 	}
 	r.Stop()
 	mu.Lock()
 	defer mu.Unlock()
+	if came[kmsg.FindCoordinator] > 0 {
+		t.Error("FindCoordinator came, which creates __consumer_offsets or __transaction_state on a cluster without them")
+	}
 	if len(came) < 4 {
 		t.Errorf("the broker has seen only %v", came)
 	}
@@ -78,15 +88,24 @@ func TestConsole(t *testing.T) {
 	w.agree(t)
 	v := watchtest.Enter(t, w.outside, room.RoleViewer, room.Owner, "")
 	for line, want := range map[string]string{
-		"kafka-topics --describe --topic places":              "PartitionCount: 2",
-		"kafka-topics --describe --topics-with-overrides":     "",
-		"kafka-topics --list --exclude-internal":              "places",
-		"kafka-topics.sh --list --bootstrap-server x:9092":    "places",
-		"kafka-consumer-groups --describe --group billing":    "places",
-		"kafka-consumer-groups --describe --group b --member": "!shows --list and --describe here",
-		"kafka-topics --delete --topic places":                "!one only looks",
-		"consumer crash c1":                                   "!one only looks",
-		"help":                                                "kafka-topics --list",
+		"kafka-topics --describe --topic places":                                                   "PartitionCount: 2",
+		"kafka-topics --describe --topics-with-overrides":                                          "",
+		"kafka-topics --list --exclude-internal":                                                   "places",
+		"kafka-topics.sh --list --bootstrap-server x:9092":                                         "places",
+		"kafka-consumer-groups --describe --group billing":                                         "places",
+		"kafka-consumer-groups --describe --group b --member":                                      "!--member is not a recognized option",
+		"kafka-topics --delete --topic places":                                                     "!one only looks",
+		"kafka-consumer-groups --reset-offsets --group new --topic places --to-latest --dry-run":   "NEW-OFFSET",
+		"kafka-consumer-groups --reset-offsets --group new --topic places --to-latest --execute":   "!one only looks",
+		"kafka-consumer-groups --describe --group billing --group nobody":                          "!CURRENT-OFFSET",
+		"kafka-transactions forceTerminateTransaction --transactionalId t":                         "!one only looks",
+		"kafka-console-consumer --topic places --from-beginning":                                   "!no tool called",
+		"kafka-configs --describe --all --topic places":                                            "retention.ms=",
+		"kafka-configs --describe --all --broker 101":                                              "!here there are",
+		"kafka-get-offsets --topic places":                                                         "places:1:",
+		"kafka-transactions describe-producers --topic places --partition 2000000 --broker-id 101": "!does not host this topic-partition",
+		"consumer crash c1": "!one only looks",
+		"help":              "kafka-topics --list",
 	} {
 		want, refused := strings.CutPrefix(want, "!")
 		if got, failed := said(v, line); failed != refused || !strings.Contains(got, want) {

@@ -195,6 +195,7 @@ func TestConsole(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
+	overNetwork := remoteTools(t, p)
 	for _, m := range moments {
 		results, err := h.Script(m.lines)
 		if err != nil {
@@ -212,7 +213,7 @@ func TestConsole(t *testing.T) {
 			wait.Go(func() {
 				turns <- true
 				defer func() { <-turns }()
-				compareConsole(t, p, h, m, command)
+				compareConsole(t, p, h, m, command, overNetwork)
 			})
 		}
 		wait.Wait()
@@ -238,14 +239,18 @@ func comes(t *testing.T, h *host.Host, expectation string) {
 	}
 }
 
-// compareConsole asks both. On a busy machine a member can miss its session between the two
+// consoleOnly are commands that are not run over the network: the tool needs Partita's own engine, or it creates something.
+var consoleOnly = regexp.MustCompile(`#|--entity-type (brokers|groups)|election|console-consumer|quorum`)
+
+// compareConsole asks Kafka's tool, the console, and Partita's tool over the network. On a busy machine a member can miss its session between the two
 // questions: what differs is asked again when the moment has come back.
-func compareConsole(t *testing.T, p *target, h *host.Host, m moment, command string) {
+func compareConsole(t *testing.T, p *target, h *host.Host, m moment, command string, overNetwork func(string) string) {
 	own, theirs := strings.ReplaceAll(command, "#", "a"), strings.ReplaceAll(command, "#", "b")
 	args := strings.Fields(theirs)
 	name := strings.NewReplacer("new.a", "new.#", "new.b", "new.#", "new-a", "new-#", "new-b", "new-#")
-	var want, got string
+	var want, got, who string
 	for range 3 {
+		who = "in the console"
 		real := tool(t, p, "", args[0], args[1:]...)
 		results, err := h.Script(own)
 		if err != nil {
@@ -253,12 +258,15 @@ func compareConsole(t *testing.T, p *target, h *host.Host, m moment, command str
 			return
 		}
 		want = name.Replace(spoken(command, real.errs+"\n"+real.out))
-		if got = name.Replace(spoken(command, results[0].Output+"\n"+results[0].Error)); got == want {
+		if got = name.Replace(spoken(command, results[0].Output+"\n"+results[0].Error)); got == want && !consoleOnly.MatchString(command) {
+			who, got = "over the network", name.Replace(spoken(command, overNetwork(own)))
+		}
+		if got == want {
 			return
 		}
 		comes(t, h, m.until)
 	}
-	t.Errorf("%s: %s\n-- Kafka's tool:\n%s\n-- the console:\n%s", m.name, command, want, got)
+	t.Errorf("%s: %s\n-- Kafka's tool:\n%s\n-- Partita's tool %s:\n%s", m.name, command, want, who, got)
 }
 
 // flagOf finds the flags in what a tool prints about itself.

@@ -1,10 +1,7 @@
 package referee
 
 import (
-	"bytes"
 	"fmt"
-	"io"
-	"path/filepath"
 	"regexp"
 	"slices"
 	"strings"
@@ -16,9 +13,7 @@ import (
 	"github.com/twmb/franz-go/pkg/kmsg"
 
 	"partita/engine/protocol"
-	"partita/engine/reset"
 	"partita/web/host"
-	"partita/web/remote"
 	"partita/web/watch/watchtest"
 )
 
@@ -79,14 +74,10 @@ func resetCases(leaderless bool) (all []resetCase) {
 		resetCase{flags: "--execute --topic log --to-earliest", active: true}, resetCase{flags: "--dry-run --topic log --to-earliest", active: true})
 }
 
-// resetter runs command lines, and returns what each printed.
-type resetter func(lines []string) []string
-
 // TestResetOffsets runs a table of resets with Kafka's tool, with the code of "partita groups reset-offsets",
 // and in the console. Each must print the same offsets or refuse, and leave the same offsets behind.
 func TestResetOffsets(t *testing.T) {
 	t.Parallel()
-	classes := compileJava(t, filepath.Join("testdata", "reset"))
 	a, err := theWorker()
 	if err != nil {
 		t.Fatal(err)
@@ -100,33 +91,25 @@ func TestResetOffsets(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	console := func(lines []string) (printed []string) {
-		for _, line := range lines {
-			results, err := h.Script(line)
-			if err != nil {
-				t.Fatal(err)
-			}
-			printed = append(printed, results[0].Output+"\n"+results[0].Error)
-		}
-		return printed
-	}
+	console := roomTools(t, p)
 	apache := &target{name: nameApache, addr: a.addr}
 	fillResetTopic(t, apache)
 	fillResetTopic(t, p)
 	cases := resetCases(false)
-	want := resetAll(t, apache, "kafka", cases, kafkasResetter(t, apache, classes))
-	compareResets(t, "the command line", cases, want, resetAll(t, apache, "remote", cases, remoteResetter(t, apache)))
+	want := resetAll(t, apache, "kafka", cases, kafkasTools(t, apache))
+	compareResets(t, "the command line", cases, want, resetAll(t, apache, "remote", cases, remoteTools(t, apache)))
 	compareResets(t, "the console", cases, want, resetAll(t, p, "console", cases, console))
 
 	// One broker of Apache Kafka's cannot lose a leader, so Kafka's tool asks Partita's brokers here.
-	console([]string{"topic create half partitions=2 replicas=101,102", "broker stop 102"})
+	console("topic create half partitions=2 replicas=101,102")
+	console("broker stop 102")
 	comes(t, h, "expect broker 102 state=down fenced=true")
 	cases = resetCases(true)
-	want = resetAll(t, p, "kafka", cases, kafkasResetter(t, p, classes))
+	want = resetAll(t, p, "kafka", cases, kafkasTools(t, p))
 	if want[0] != "shows [], leaves []" || want[1] == want[0] {
 		t.Fatalf("half-1 alone should have no leader: %q", want[:2])
 	}
-	compareResets(t, "the command line", cases, want, resetAll(t, p, "remote", cases, remoteResetter(t, p)))
+	compareResets(t, "the command line", cases, want, resetAll(t, p, "remote", cases, remoteTools(t, p)))
 	compareResets(t, "the console", cases, want, resetAll(t, p, "console-later", cases, console))
 }
 
@@ -169,7 +152,7 @@ func fillResetTopic(t *testing.T, at *target) {
 var resetRow = regexp.MustCompile(`(?m)^reset-\S+ +(\S+) +(\d+) +(-?\d+)`)
 
 // resetAll gives each case a group of its own, and returns the offsets that were shown and that the group has afterwards.
-func resetAll(t *testing.T, at *target, prefix string, cases []resetCase, run resetter) (outcomes []string) {
+func resetAll(t *testing.T, at *target, prefix string, cases []resetCase, run func(line string) string) (outcomes []string) {
 	client := at.franz(t)
 	var groups, lines []string
 	for i, c := range cases {
@@ -181,7 +164,11 @@ func resetAll(t *testing.T, at *target, prefix string, cases []resetCase, run re
 		}
 		lines = append(lines, name+" --reset-offsets --group "+groups[i]+" "+c.flags)
 	}
-	for i, printed := range run(lines) {
+	var outputs []string
+	for _, line := range lines {
+		outputs = append(outputs, run(line))
+	}
+	for i, printed := range outputs {
 		var shown []string
 		for _, row := range resetRow.FindAllStringSubmatch(printed, -1) {
 			shown = append(shown, row[1]+"-"+row[2]+"@"+row[3])
@@ -238,45 +225,4 @@ func groupOffsets(t *testing.T, admin *kadm.Client, group string, share bool) (l
 	}
 	slices.Sort(list)
 	return list
-}
-
-// kafkasResetter runs Kafka's tools in one process, whose local time is not UTC.
-func kafkasResetter(t *testing.T, at *target, classes string) resetter {
-	return func(lines []string) []string {
-		cmd, err := java(within(t), "Tools", at.addr)
-		if err != nil {
-			t.Fatal(err)
-		}
-		cmd.Args[slices.Index(cmd.Args, "-cp")+1] += string(filepath.ListSeparator) + classes
-		cmd.Env, cmd.Stdin = append(cmd.Environ(), "TZ=Asia/Seoul"), strings.NewReader(strings.Join(lines, "\n"))
-		out, err := cmd.Output()
-		printed := strings.Split(string(out), "\f")
-		if err != nil || len(printed) != len(lines)+1 {
-			t.Fatalf("%v\n%s", err, out)
-		}
-		return printed[:len(lines)]
-	}
-}
-
-func remoteResetter(t *testing.T, at *target) resetter {
-	return func(lines []string) (printed []string) {
-		c, err := remote.Dial(within(t), remote.Options{Servers: []string{at.addr}, Timeout: most})
-		if err != nil {
-			t.Fatal(err)
-		}
-		defer c.Close()
-		for _, line := range lines {
-			flags := map[string][]string{}
-			for _, flag := range strings.Split(strings.ReplaceAll(line, "=", " "), " --")[1:] {
-				name, value, _ := strings.Cut(strings.TrimSpace(flag), " ")
-				flags[name] = append(flags[name], value)
-			}
-			var out bytes.Buffer
-			if q, err := reset.Parse(func(name string) []string { return flags[name] }, false, time.Now().UnixMilli()); err == nil {
-				_ = c.ResetOffsets(within(t), &out, io.Discard, flags["group"][0], q) // a refusal shows no offsets
-			}
-			printed = append(printed, out.String())
-		}
-		return printed
-	}
 }

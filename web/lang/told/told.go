@@ -16,7 +16,7 @@ import (
 )
 
 // Tellers are the packages whose Go makes sentences for people.
-var Tellers = []string{"engine/sim", "engine/trouble", "engine/scene", "engine/room", "engine/script", "engine/why", "web/class", "web/watch"}
+var Tellers = []string{"engine/sim", "engine/trouble", "engine/scene", "engine/room", "engine/script", "engine/tools", "engine/why", "web/class", "web/watch"}
 
 // tables are variables whose strings go through sim.Phrase as they are.
 var tables = []string{"brokerStates", "stateNames"}

@@ -73,7 +73,10 @@ const hints: Record<string, string> = {
   "to where it is": "지금 위치로",
   "to an offset": "오프셋으로",
   "so many on, or back": "지정한 수만큼 앞으로 또는 뒤로",
-  "to a time": "시각으로",
+  "to a time, in UTC unless a zone follows: 2026-12-18T09:30:00.000":
+    "특정 시각으로, 시간대가 없으면 UTC: 2026-12-18T09:30:00.000",
+  "prints the new offsets as CSV, for --from-file": "새 오프셋을 --from-file용 CSV로 출력합니다",
+  "to the offsets of a CSV file: topic,partition,offset": "CSV 파일의 오프셋으로: topic,partition,offset",
   "so long ago: PT1H30M": "지정한 시간만큼 전으로: PT1H30M",
   "name=value: parse.key, key.separator, print.key …": "이름=값: parse.key, key.separator, print.key …",
   "as --property": "--property와 같습니다",

@@ -1,4 +1,4 @@
-package script
+package tools
 
 import (
 	"strings"
@@ -9,8 +9,11 @@ import (
 	"partita/engine/sim"
 )
 
+// Operations are the operations that an access rule can name.
+var Operations = [...]string{"All", "Read", "Write", "Create", "Delete", "Alter", "Describe", "ClusterAction", "DescribeConfigs", "AlterConfigs", "IdempotentWrite"}
+
 // toolACLs is kafka-acls.
-func toolACLs(r *Runner, o *options) {
+func toolACLs(r *runner, o *options) {
 	if !o.one(r, "add", "remove", "list") {
 		return
 	}
@@ -33,7 +36,7 @@ func toolACLs(r *Runner, o *options) {
 	case len(rules) == 0:
 		r.fail("You must specify one of: --allow-principal, --deny-principal when trying to add ACLs.")
 	case o.has("add"):
-		r.touched = true
+		r.changed = true
 		reply := c.request(c.first, &protocol.CreateACLs{Rules: rules})
 		if body, ok := reply.Body.(*protocol.CodesReply); !ok {
 			c.wrong("", reply.Code, reply.Reason)
@@ -43,14 +46,14 @@ func toolACLs(r *Runner, o *options) {
 			r.sayACLs("Adding ACLs for resource `", "`: ", " ", rules)
 		}
 	default:
-		r.touched = true
+		r.changed = true
 		reply := c.request(c.first, &protocol.DeleteACLs{Filters: rules})
 		c.wrong("", reply.Code, reply.Reason)
 	}
 }
 
 // aclPatterns are the resources that are named, each as a rule without anybody in it.
-func (r *Runner) aclPatterns(o *options) (list []protocol.ACL) {
+func (r *runner) aclPatterns(o *options) (list []protocol.ACL) {
 	kind := "Literal"
 	if text, ok := o.get("resource-pattern-type"); ok {
 		switch kind = ascii.Lower(text); kind {
@@ -72,7 +75,7 @@ func (r *Runner) aclPatterns(o *options) (list []protocol.ACL) {
 }
 
 // aclRules gives everybody who is named the operations on each resource.
-func (r *Runner) aclRules(o *options, patterns []protocol.ACL) (rules []protocol.ACL) {
+func (r *runner) aclRules(o *options, patterns []protocol.ACL) (rules []protocol.ACL) {
 	for i := range patterns {
 		for _, operation := range r.aclOperations(o, patterns[i].Resource) {
 			for _, permission := range [...]string{"Allow", "Deny"} {
@@ -95,7 +98,7 @@ func (r *Runner) aclRules(o *options, patterns []protocol.ACL) (rules []protocol
 }
 
 // aclOperations are those of --operation, or what --consumer and --producer stand for on a resource.
-func (r *Runner) aclOperations(o *options, resource string) (list []string) {
+func (r *runner) aclOperations(o *options, resource string) (list []string) {
 	add := func(names ...string) {
 		for _, name := range names {
 			if !lists.Any(len(list), func(i int) bool { return list[i] == name }) {
@@ -118,12 +121,12 @@ func (r *Runner) aclOperations(o *options, resource string) (list []string) {
 		add("IdempotentWrite")
 	}
 	for _, text := range o.all("operation") {
-		i := lists.Index(len(operations), func(i int) bool { return ascii.Lower(operations[i]) == ascii.Lower(text) })
+		i := lists.Index(len(Operations), func(i int) bool { return ascii.Lower(Operations[i]) == ascii.Lower(text) })
 		if i < 0 {
-			r.fail(sim.Phrase("", clip(text), " is not an operation: there are ", strings.Join(operations[:], ", ")))
+			r.fail(sim.Phrase("", clip(text), " is not an operation: there are ", strings.Join(Operations[:], ", ")))
 			return nil
 		}
-		add(operations[i])
+		add(Operations[i])
 	}
 	if len(list) == 0 {
 		return []string{"All"}
@@ -132,7 +135,7 @@ func (r *Runner) aclOperations(o *options, resource string) (list []string) {
 }
 
 // listACLs prints the rules about some resources, or all.
-func (r *Runner) listACLs(c *admin, o *options, patterns []protocol.ACL) {
+func (r *runner) listACLs(c *admin, o *options, patterns []protocol.ACL) {
 	if len(patterns) == 0 {
 		patterns = []protocol.ACL{{Pattern: "Any"}}
 	}
@@ -154,7 +157,7 @@ func (r *Runner) listACLs(c *admin, o *options, patterns []protocol.ACL) {
 }
 
 // sayACLs prints rules by their resources.
-func (r *Runner) sayACLs(before, after, indent string, rules []protocol.ACL) {
+func (r *runner) sayACLs(before, after, indent string, rules []protocol.ACL) {
 	said := ""
 	for i := range rules {
 		a := &rules[i]

@@ -1,4 +1,4 @@
-package script
+package tools
 
 import (
 	"partita/engine/ascii"
@@ -7,24 +7,27 @@ import (
 )
 
 // toolElection is kafka-leader-election.
-func toolElection(r *Runner, o *options) {
+func toolElection(r *runner, o *options) {
 	kind := ascii.Lower(o.need(r, "election-type"))
 	cmd := &protocol.ElectLeaders{Unclean: kind == "unclean"}
 	if !cmd.Unclean && kind != "preferred" {
 		r.fail(sim.Phrase("--election-type ", clip(kind), ": there are preferred and unclean"))
 	}
 	if !o.has("all-topic-partitions") {
-		at := r.place(o.need(r, "topic") + "-" + o.need(r, "partition"))
-		if at == nil {
-			return
-		}
-		cmd.Partitions = []protocol.TopicPartition{at.TopicPartition}
+		cmd.Partitions = []protocol.TopicPartition{o.partition(r)}
 	}
 	c := r.admin()
+	for _, at := range cmd.Partitions {
+		if t := c.topic(at.Topic); t.Code != protocol.None {
+			r.noTopic(at.Topic)
+		} else if int(at.Partition) >= len(t.Partitions) {
+			r.fail(sim.Phrase("there is no ", clip(at.String()), ": ", at.Topic, " has the partitions 0 to ", itoa(int64(len(t.Partitions))-1)))
+		}
+	}
 	if r.err != nil {
 		return
 	}
-	r.touched = true
+	r.changed = true
 	reply := c.request(c.first, cmd)
 	body, ok := reply.Body.(*protocol.ElectLeadersReply)
 	if !ok {

@@ -1,55 +1,49 @@
-package script
+package tools
 
 import (
 	"partita/engine/protocol"
-	"partita/engine/reset"
 	"partita/engine/table"
 )
 
 // resetShareOffsets moves the start offsets of a share group without members. A group that does not exist is created.
-func (r *Runner) resetShareOffsets(c *admin, o *options) {
-	q, err := reset.Parse(o.all, true, r.World.Wall())
-	r.refuseReset(o, err)
+func (r *runner) resetShareOffsets(c *admin, o *options) {
+	q := r.resetRequest(o, true)
 	name := o.need(r, "group")
 	if r.err != nil {
 		return
 	}
-	at := c.coordinator(name, false)
-	if body, ok := c.request(at, &protocol.ShareGroupDescribe{Groups: []string{name}}).Body.(*protocol.ConsumerGroupDescribeReply); ok && r.refuseReset(o, q.CheckState(name, body.Groups[0].State)) {
-		return
-	}
 	var known []protocol.FetchedOffset
-	if body, ok := c.request(at, &protocol.DescribeShareOffsets{Group: name}).Body.(*protocol.ShareOffsetsReply); ok {
-		for i := range body.Offsets {
-			s := &body.Offsets[i]
+	if g, err := c.ShareGroup(name); Code(err) != protocol.GroupIDNotFound {
+		if c.failed(sharesFailed, err) || r.refuseReset(o, q.CheckState(name, g.State)) {
+			return
+		}
+		for _, s := range c.shareOffsets(name) {
 			known = append(known, protocol.FetchedOffset{Topic: s.TopicPartition.Topic, Partition: s.Partition, Offset: s.Start})
 		}
 	}
-	plan, err := q.Plan(resetCluster{c}, known)
-	if r.refuseReset(o, err) {
-		return
+	r.printReset(o, c.resetGroup(o, q, name, known))
+}
+
+// shareOffsets returns the start offsets of a share group, by topic and partition.
+func (c *admin) shareOffsets(group string) []protocol.ShareOffset {
+	reply := c.askGroup(group, &protocol.DescribeShareOffsets{Group: group})
+	if body, ok := reply.Body.(*protocol.ShareOffsetsReply); ok {
+		return body.Offsets
 	}
-	if q.Execute && len(plan.Offsets) > 0 {
-		c.alterOffsets(o, at, &protocol.AlterShareOffsets{Group: name, Offsets: plan.Offsets})
-	}
-	r.warnReset(plan)
-	r.printReset(appendResetRows(nil, name, plan))
+	c.wrong(sharesFailed, reply.Code, reply.Reason)
+	return nil
 }
 
 // deleteShareOffsets forgets what a share group without members knows of topics.
-func (r *Runner) deleteShareOffsets(c *admin, o *options) {
+func (r *runner) deleteShareOffsets(c *admin, o *options) {
 	if !o.has("group") || !o.has("topic") {
 		r.fail("Option [delete-offsets] takes the following options: [group], [topic]")
 		return
 	}
 	name := o.need(r, "group")
-	at := c.coordinator(name, false)
-	if r.err != nil {
-		return
-	}
-	r.touched = true
+	r.changed = true
 	cmd := &protocol.DeleteShareOffsets{Group: name, Topics: o.all("topic")}
-	reply := c.request(at, cmd)
+	reply := c.askGroup(name, cmd)
 	all := ""
 	switch reply.Code {
 	case protocol.None:

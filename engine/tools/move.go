@@ -1,4 +1,4 @@
-package script
+package tools
 
 import (
 	"strings"
@@ -18,7 +18,7 @@ type moveEntry struct {
 }
 
 // entries reads {"partitions":[{"topic":"orders","partition":0, …}],"version":1}.
-func (r *Runner) entries(flag, text string) (list []moveEntry) {
+func (r *runner) entries(flag, text string) (list []moveEntry) {
 	text = strings.TrimSpace(text)
 	if !strings.HasPrefix(text, "{") {
 		r.fail(sim.Phrase("--", flag, ": there are no files behind this console. Write what would be in it, between quotes: ",
@@ -65,13 +65,13 @@ func field(object, name string) string {
 }
 
 // toolDeleteRecords is kafka-delete-records.
-func toolDeleteRecords(r *Runner, o *options) {
+func toolDeleteRecords(r *runner, o *options) {
 	list := r.entries("offset-json-file", o.need(r, "offset-json-file"))
 	c := r.admin()
 	if r.err != nil {
 		return
 	}
-	r.touched = true
+	r.changed = true
 	r.say("Executing records delete operation")
 	r.say("Records delete operation completed:")
 	for _, at := range list {
@@ -90,7 +90,7 @@ func toolDeleteRecords(r *Runner, o *options) {
 }
 
 // toolReassign is kafka-reassign-partitions.
-func toolReassign(r *Runner, o *options) {
+func toolReassign(r *runner, o *options) {
 	if !o.one(r, "execute", "verify", "cancel", "list", "generate") {
 		return
 	}
@@ -127,7 +127,7 @@ func toolReassign(r *Runner, o *options) {
 		}
 		cmd.Partitions = append(cmd.Partitions, move)
 	}
-	r.touched = true
+	r.changed = true
 	reply := c.request(c.first, cmd)
 	body, ok := reply.Body.(*protocol.AlterReassignmentsReply)
 	if !ok {
@@ -136,7 +136,7 @@ func toolReassign(r *Runner, o *options) {
 	}
 	for _, p := range body.Partitions {
 		if p.Code != protocol.None {
-			r.refused(p.Code, sim.Phrase("", partitionRefusal(p.Code), " (", protocol.TopicPartition{Topic: p.Topic, Partition: p.Partition}.String(), ")"))
+			c.wrong("Error reassigning partition(s):\n"+protocol.TopicPartition{Topic: p.Topic, Partition: p.Partition}.String()+": ", p.Code, p.Why)
 			return
 		}
 	}
@@ -153,7 +153,7 @@ func toolReassign(r *Runner, o *options) {
 }
 
 // listMoves prints what is under way.
-func (r *Runner) listMoves(c *admin) {
+func (r *runner) listMoves(c *admin) {
 	if r.err != nil {
 		return
 	}
@@ -177,8 +177,9 @@ func (r *Runner) listMoves(c *admin) {
 }
 
 // verifyMoves says how far reassignments are.
-func (r *Runner) verifyMoves(c *admin, list []moveEntry) {
+func (r *runner) verifyMoves(c *admin, list []moveEntry) {
 	r.say("Status of partition reassignment:")
+	under := c.moving()
 	for _, at := range list {
 		t := c.topic(at.Topic)
 		name := at.String()
@@ -187,8 +188,8 @@ func (r *Runner) verifyMoves(c *admin, list []moveEntry) {
 			continue
 		}
 		moving := false
-		for _, m := range c.moving(t) {
-			moving = moving || m.Partition == at.Partition
+		for _, m := range under {
+			moving = moving || m.Topic == at.Topic && m.Partition == at.Partition
 		}
 		switch now := ids(t.Partitions[at.Partition].Replicas); {
 		case moving:

@@ -1,4 +1,4 @@
-package script
+package tools
 
 import (
 	"strings"
@@ -10,7 +10,7 @@ import (
 )
 
 // toolAllGroups is kafka-groups, which lists groups of all types.
-func toolAllGroups(r *Runner, o *options) {
+func toolAllGroups(r *runner, o *options) {
 	if !o.has("list") {
 		r.fail("Command must include exactly one action: --list.")
 	}
@@ -28,7 +28,7 @@ func toolAllGroups(r *Runner, o *options) {
 		switch {
 		case byKind && ascii.Lower(g.Type) != ascii.Lower(kind), byProtocol && g.ProtocolType != groupProtocol,
 			o.has("consumer") && g.ProtocolType != "consumer" && g.ProtocolType != "" && g.Type != "Consumer",
-			o.has("share") && g.Type != "Share", o.has("streams"):
+			o.has("share") && g.Type != "Share", o.has("streams") && g.Type != "Streams":
 		default:
 			r.row(g.Group, g.Type, g.ProtocolType)
 		}
@@ -40,7 +40,7 @@ func toolAllGroups(r *Runner, o *options) {
 const sharesFailed = "Error: Executing share group command failed due to "
 
 // toolShareGroups is kafka-share-groups.
-func toolShareGroups(r *Runner, o *options) {
+func toolShareGroups(r *runner, o *options) {
 	if !o.one(r, "list", "describe", "delete", "reset-offsets", "delete-offsets") {
 		return
 	}
@@ -60,7 +60,7 @@ func toolShareGroups(r *Runner, o *options) {
 	}
 }
 
-func (o *options) shareGroups(r *Runner, c *admin) (names []string) {
+func (o *options) shareGroups(r *runner, c *admin) (names []string) {
 	if names = o.all("group"); o.has("all-groups") {
 		for _, g := range c.groups("Share") {
 			names = append(names, g.Group)
@@ -72,7 +72,7 @@ func (o *options) shareGroups(r *Runner, c *admin) (names []string) {
 	return names
 }
 
-func (r *Runner) listShareGroups(c *admin, o *options) {
+func (r *runner) listShareGroups(c *admin, o *options) {
 	states, byState := o.get("state")
 	r.row("GROUP", "STATE")
 	for _, g := range c.groups("Share") {
@@ -88,30 +88,33 @@ func (r *Runner) listShareGroups(c *admin, o *options) {
 	r.cells = r.cells[:0]
 }
 
-func (r *Runner) describeShareGroups(c *admin, o *options) {
+func (r *runner) describeShareGroups(c *admin, o *options) {
 	if !o.atMostOne(r, "describe", "members", "offsets", "state") {
 		return
 	}
 	for _, name := range o.shareGroups(r, c) {
-		g := c.shareGroup(name)
-		if g == nil {
-			return
-		}
-		switch {
-		case o.has("state"):
-			r.lines(g.Stands("Share"))
-			r.shareState(g, o.has("verbose"))
-		case o.has("members"):
-			if r.lines(g.Stands("Share")); len(g.Members) > 0 {
-				r.shareMembers(g, o.has("verbose"))
-			}
-		default:
-			r.shareOffsets(c, g, o.has("verbose"))
-		}
+		r.apart(func() { r.describeShareGroup(c, o, name) })
 	}
 }
 
-func (r *Runner) shareState(g *table.Group, verbose bool) {
+func (r *runner) describeShareGroup(c *admin, o *options, name string) {
+	switch g, err := c.ShareGroup(name); {
+	case Code(err) == protocol.GroupIDNotFound:
+		r.fail(sharesFailed + "Group " + clip(name) + " not found.")
+	case c.failed(sharesFailed, err):
+	case o.has("state"):
+		r.lines(g.Stands("Share"))
+		r.shareState(g, o.has("verbose"))
+	case o.has("members"):
+		if r.lines(g.Stands("Share")); len(g.Members) > 0 {
+			r.shareMembers(g, o.has("verbose"))
+		}
+	default:
+		r.shareOffsets(c, g, o.has("verbose"))
+	}
+}
+
+func (r *runner) shareState(g *table.Group, verbose bool) {
 	r.say("")
 	if verbose {
 		r.row("GROUP", "COORDINATOR (ID)", "STATE", "GROUP-EPOCH", "ASSIGNMENT-EPOCH", "#MEMBERS")
@@ -124,7 +127,7 @@ func (r *Runner) shareState(g *table.Group, verbose bool) {
 	r.columns(4, 15, 25, 15)
 }
 
-func (r *Runner) shareMembers(g *table.Group, verbose bool) {
+func (r *runner) shareMembers(g *table.Group, verbose bool) {
 	list := g.Members
 	lists.SortBy(len(list), func(i, j int) bool { return list[i].ID < list[j].ID }, func(i, j int) { list[i], list[j] = list[j], list[i] })
 	r.say("")
@@ -149,15 +152,13 @@ func (r *Runner) shareMembers(g *table.Group, verbose bool) {
 }
 
 // shareOffsets prints where a share group stands, as its coordinator tells.
-func (r *Runner) shareOffsets(c *admin, g *table.Group, verbose bool) {
-	reply := c.request(g.Coordinator, &protocol.DescribeShareOffsets{Group: g.Name})
-	body, ok := reply.Body.(*protocol.ShareOffsetsReply)
-	if !ok {
-		c.wrong(sharesFailed, reply.Code, reply.Reason)
+func (r *runner) shareOffsets(c *admin, g *table.Group, verbose bool) {
+	offsets := c.shareOffsets(g.Name)
+	if r.err != nil {
 		return
 	}
 	r.say("")
-	if len(body.Offsets) == 0 {
+	if len(offsets) == 0 {
 		r.say("Share group '" + g.Name + "' has no offset information.")
 		return
 	}
@@ -166,8 +167,8 @@ func (r *Runner) shareOffsets(c *admin, g *table.Group, verbose bool) {
 		r.row("LEADER-EPOCH")
 	}
 	r.row("START-OFFSET", "LAG")
-	for i := range body.Offsets {
-		s := &body.Offsets[i]
+	for i := range offsets {
+		s := &offsets[i]
 		r.row(g.Name, s.TopicPartition.Topic, itoa(int64(s.Partition)))
 		if verbose {
 			r.row(itoa(int64(s.LeaderEpoch)))

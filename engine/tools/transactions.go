@@ -1,6 +1,7 @@
-package script
+package tools
 
 import (
+	"math"
 	"strings"
 
 	"partita/engine/pattern"
@@ -8,11 +9,11 @@ import (
 	"partita/engine/sim"
 )
 
-// transactionVerbs are the commands of kafka-transactions.
-var transactionVerbs = []string{"list", "describe", "describe-producers", "find-hanging", "abort", "forceTerminateTransaction"}
+// TransactionVerbs are the commands of kafka-transactions.
+var TransactionVerbs = []string{"list", "describe", "describe-producers", "find-hanging", "abort", "forceTerminateTransaction"}
 
 // toolTransactions is kafka-transactions.
-func toolTransactions(r *Runner, o *options) {
+func toolTransactions(r *runner, o *options) {
 	verb := ""
 	if len(o.verbs) > 0 {
 		verb = o.verbs[0]
@@ -45,30 +46,50 @@ type listed struct {
 	coordinator int32
 }
 
-// transactions asks every broker for those that it coordinates.
-func (c *admin) transactions(cmd protocol.ListTransactions) (list []listed) {
-	for _, b := range c.brokers() {
-		reply := c.request(b.ID, &cmd)
+// transactions asks every broker for the transactions that it coordinates. failed has an error for each broker
+// whose transactions are missing.
+func (a *Admin) transactions(cmd protocol.ListTransactions) (list []listed, failed []error) {
+	calls, err := a.askAll(&cmd)
+	if err != nil {
+		return nil, []error{err}
+	}
+	for i := range calls {
+		reply := &calls[i].Reply
 		body, ok := reply.Body.(*protocol.ListTransactionsReply)
 		if !ok {
-			c.wrong("Failed to list transactions: ", reply.Code, reply.Reason)
-			return nil
+			failed = append(failed, unanswered(reply.Code, reply.Reason))
+			continue
 		}
 		for _, t := range body.Transactions {
-			list = append(list, listed{t, b.ID})
+			list = append(list, listed{t, calls[i].Broker})
+			a.coordinators[protocol.FindCoordinator{Key: t.TransactionalID, Transactional: true}] = calls[i].Broker
 		}
+	}
+	return list, failed
+}
+
+const listFailed = "Failed to list transactions: "
+
+// transactionsOf returns the transactions of a producer. It fails if a broker does not answer, because the
+// transaction of that coordinator would seem to hang.
+func (c *admin) transactionsOf(producer int64) []listed {
+	list, failed := c.transactions(protocol.ListTransactions{ProducerIDs: []int64{producer}})
+	for _, err := range failed {
+		c.failed(listFailed, err)
 	}
 	return list
 }
 
-func (r *Runner) listTransactions(c *admin, o *options) {
+func (r *runner) listTransactions(c *admin, o *options) {
 	cmd := protocol.ListTransactions{}
 	if text, ok := o.get("duration-filter"); ok {
 		cmd.OlderThanMs = r.number("--duration-filter", text, -1, 1<<53)
 	}
 	like, some := o.get("transactional-id-pattern")
 	r.row("TransactionalId", "Coordinator", "ProducerId", "TransactionState")
-	for _, t := range c.transactions(cmd) {
+	list, failed := c.transactions(cmd)
+	c.failedApart(listFailed, failed)
+	for _, t := range list {
 		fits, ok := pattern.Match(like, t.TransactionalID)
 		if some && !ok {
 			r.fail(sim.Phrase("", clip(like), " is not a regular expression that is understood here"))
@@ -82,7 +103,7 @@ func (r *Runner) listTransactions(c *admin, o *options) {
 
 // plain prints a table whose columns are as wide as what is in them, or nothing after an
 // error.
-func (r *Runner) plain(n int) {
+func (r *runner) plain(n int) {
 	if r.err != nil {
 		r.cells = r.cells[:0]
 		return
@@ -92,11 +113,10 @@ func (r *Runner) plain(n int) {
 
 // transaction describes a transactional id, as its coordinator does.
 func (c *admin) transaction(id string) (t *protocol.DescribedTransaction, coordinator int32) {
-	at := c.coordinator(id, true)
-	if c.r.err != nil {
-		return nil, -1
+	reply, at := c.askCoordinator(protocol.FindCoordinator{Key: id, Transactional: true}, &protocol.DescribeTransactions{TransactionalIDs: []string{id}})
+	if reply.Code == protocol.TransactionalIDNotFound {
+		return &protocol.DescribedTransaction{Code: reply.Code}, at
 	}
-	reply := c.request(at, &protocol.DescribeTransactions{TransactionalIDs: []string{id}})
 	if body, ok := reply.Body.(*protocol.DescribeTransactionsReply); ok {
 		return &body.Transactions[0], at
 	}
@@ -104,7 +124,7 @@ func (c *admin) transaction(id string) (t *protocol.DescribedTransaction, coordi
 	return nil, -1
 }
 
-func (r *Runner) describeTransaction(c *admin, id string) {
+func (r *runner) describeTransaction(c *admin, id string) {
 	if r.err != nil {
 		return
 	}
@@ -118,7 +138,7 @@ func (r *Runner) describeTransaction(c *admin, id string) {
 	}
 	start, lasted, parts := "None", "None", ""
 	if t.Start >= 0 {
-		start, lasted = itoa(int64(t.Start)), itoa(r.World.Wall()-int64(t.Start))
+		start, lasted = itoa(int64(t.Start)), itoa(r.Cluster.Now()-int64(t.Start))
 	}
 	for _, p := range t.Partitions {
 		parts += "," + p.String()
@@ -153,12 +173,12 @@ func (c *admin) producers(o *options, at protocol.TopicPartition) []protocol.Des
 }
 
 // partition is that of --topic and --partition.
-func (o *options) partition(r *Runner) protocol.TopicPartition {
+func (o *options) partition(r *runner) protocol.TopicPartition {
 	name := o.need(r, "topic")
-	return protocol.TopicPartition{Topic: name, Partition: protocol.Partition(r.number("--partition", o.need(r, "partition"), 0, protocol.MaxPartitions-1))}
+	return protocol.TopicPartition{Topic: name, Partition: protocol.Partition(r.number("--partition", o.need(r, "partition"), 0, math.MaxInt32))}
 }
 
-func (r *Runner) describeProducers(c *admin, o *options) {
+func (r *runner) describeProducers(c *admin, o *options) {
 	at := o.partition(r)
 	if r.err != nil {
 		return
@@ -176,7 +196,7 @@ func (r *Runner) describeProducers(c *admin, o *options) {
 
 // findHanging prints open transactions that are old and that no coordinator is going to
 // end.
-func (r *Runner) findHanging(c *admin, o *options) {
+func (r *runner) findHanging(c *admin, o *options) {
 	if !o.has("topic") && !o.has("broker-id") {
 		r.fail("The `find-hanging` command requires either --topic or --broker-id to limit the scope of the search")
 	}
@@ -190,7 +210,7 @@ func (r *Runner) findHanging(c *admin, o *options) {
 	r.row("Topic", "Partition", "ProducerId", "ProducerEpoch", "CoordinatorEpoch", "StartOffset", "LastTimestamp", "Duration(min)")
 	for _, at := range c.searched(o) {
 		for _, p := range c.producers(o, at) {
-			age := r.World.Wall() - p.LastTimestamp
+			age := r.Cluster.Now() - p.LastTimestamp
 			if p.TxnStart >= 0 && age > minutes*60_000 && !c.expected(p.ProducerID, at) {
 				r.row(at.Topic, itoa(int64(at.Partition)), itoa(p.ProducerID), itoa(int64(p.Epoch)), itoa(int64(p.CoordinatorEpoch)),
 					itoa(int64(p.TxnStart)), itoa(p.LastTimestamp), itoa(age/60_000))
@@ -212,7 +232,7 @@ func (c *admin) searched(o *options) (list []protocol.TopicPartition) {
 	if text, ok := o.get("broker-id"); ok {
 		broker = c.r.broker(text)
 	}
-	topics := c.topics(nil)
+	topics := c.topics()
 	if name, ok := o.get("topic"); ok {
 		topics = []protocol.TopicMetadata{*c.topic(name)}
 		c.wrong("Failed to describe 1 topics: ", topics[0].Code, "")
@@ -232,7 +252,7 @@ func (c *admin) searched(o *options) (list []protocol.TopicPartition) {
 // expected: the coordinator of the producer's transaction will still write its marker to
 // the partition.
 func (c *admin) expected(producer int64, at protocol.TopicPartition) bool {
-	for _, t := range c.transactions(protocol.ListTransactions{ProducerIDs: []int64{producer}}) {
+	for _, t := range c.transactionsOf(producer) {
 		if now, _ := c.transaction(t.TransactionalID); now != nil && now.Code == protocol.None {
 			for _, p := range now.Partitions {
 				if p == at {
@@ -246,7 +266,7 @@ func (c *admin) expected(producer int64, at protocol.TopicPartition) bool {
 
 // abortHanging finds the transaction as Kafka's tool does. Here none can hang: markers are
 // written by coordinators only, which know of every transaction (KIP-890).
-func (r *Runner) abortHanging(c *admin, o *options) {
+func (r *runner) abortHanging(c *admin, o *options) {
 	at := o.partition(r)
 	text, ok := o.get("start-offset")
 	if !ok {
@@ -260,7 +280,7 @@ func (r *Runner) abortHanging(c *admin, o *options) {
 		if p.TxnStart != start {
 			continue
 		}
-		for _, t := range c.transactions(protocol.ListTransactions{ProducerIDs: []int64{p.ProducerID}}) {
+		for _, t := range c.transactionsOf(p.ProducerID) {
 			r.fail(sim.Phrase("this transaction does not hang, and only its coordinator can end it here: ", "kafka-transactions forceTerminateTransaction --transactionalId "+t.TransactionalID))
 		}
 	}
@@ -268,16 +288,12 @@ func (r *Runner) abortHanging(c *admin, o *options) {
 }
 
 // terminate ends what is open by fencing the producer, as a new one of the same id would.
-func (r *Runner) terminate(c *admin, id string) {
-	if r.err != nil || !r.permitted(&Line{Words: []string{"producer", "abort"}}) {
-		return
-	}
-	at := c.coordinator(id, true)
+func (r *runner) terminate(c *admin, id string) {
 	if r.err != nil {
 		return
 	}
-	r.touched = true
-	reply := c.request(at, &protocol.InitProducerID{TransactionalID: id, Transactional: true, TimeoutMs: 30_000, ProducerID: -1, Epoch: -1})
+	r.changed = true
+	reply, _ := c.askCoordinator(protocol.FindCoordinator{Key: id, Transactional: true}, &protocol.InitProducerID{TransactionalID: id, Transactional: true, TimeoutMs: 30_000, ProducerID: -1, Epoch: -1})
 	if reply.Code != protocol.ConcurrentTransactions { // the transaction is being aborted: Java's client waits for the end
 		c.wrong("Failed to force terminate transactionalId `"+clip(id)+"`: ", reply.Code, reply.Reason)
 	}

@@ -1,16 +1,14 @@
-package remote
+package main
 
 import (
-	"context"
 	"encoding/json"
-	"io"
 	"maps"
 	"slices"
 
-	"github.com/twmb/franz-go/pkg/kadm"
-
 	"partita/engine/protocol"
+	"partita/engine/setting"
 	"partita/engine/table"
+	"partita/engine/tools"
 )
 
 // What lists and descriptions are for programs: an object a line, as of records. The names are those of a
@@ -74,7 +72,7 @@ type jsonStanding struct {
 	Owner     *string `json:"owner"` // member id
 }
 
-// known is a number, or nil for Unknown.
+// known is a number, or nil for a negative one.
 func known[N int32 | int64](n N) *N {
 	if n < 0 {
 		return nil
@@ -82,64 +80,45 @@ func known[N int32 | int64](n N) *N {
 	return &n
 }
 
-func newJSONTopic(t *Topic, m Moving) jsonTopic {
-	j := jsonTopic{Name: t.Name, Internal: t.Internal, PartitionCount: len(t.Partitions)}
-	if len(t.Partitions) > 0 {
-		j.ReplicationFactor = len(t.Partitions[0].Replicas) - len(m.Adding)
+// printJSON makes a console print an object for each topic or group.
+func printJSON(c *tools.Console, whole bool) {
+	print := func(object any) {
+		line, _ := json.Marshal(object) // these types cannot fail
+		c.Print(string(line))
 	}
-	return j
-}
-
-// ListTopicsJSON writes an object for each topic.
-func (c *Cluster) ListTopicsJSON(ctx context.Context, out io.Writer, internal bool) error {
-	m, _, err := c.Metadata(ctx, nil)
-	if err != nil {
-		return c.Explain(err)
-	}
-	moving, _ := c.Movings(ctx)
-	to := json.NewEncoder(out)
-	for i := range m.Topics {
-		if t := &m.Topics[i]; internal || !t.Internal {
-			if err := to.Encode(newJSONTopic(t, moving[protocol.TopicPartition{Topic: t.Name}])); err != nil {
-				return err
-			}
+	c.OnTopic = func(t *tools.Topic) {
+		if j := topicJSON(t); whole {
+			print(j)
+		} else {
+			print(j.jsonTopic)
 		}
 	}
-	return nil
+	c.OnGroup = func(g *table.Group, offsets map[protocol.TopicPartition]table.Offset) {
+		if j := groupJSON(g, offsets); whole {
+			print(j)
+		} else {
+			print(j.jsonListedGroup)
+		}
+	}
 }
 
-func writeTopicJSON(out io.Writer, t *Topic, moving map[protocol.TopicPartition]Moving, config kadm.ResourceConfig) error {
-	j := jsonTopicWhole{jsonTopic: newJSONTopic(t, moving[protocol.TopicPartition{Topic: t.Name}]), ID: topicID(t.ID), Configs: map[string]string{}, Partitions: []jsonPartition{}}
-	for _, one := range ownConfigs(config) {
-		j.Configs[one.Key] = one.MaybeValue()
+func topicJSON(t *tools.Topic) jsonTopicWhole {
+	j := jsonTopicWhole{jsonTopic{t.Name, t.Internal, len(t.Partitions), t.ReplicationFactor(0)}, t.ID, map[string]string{}, []jsonPartition{}}
+	for _, s := range t.Settings {
+		if s.Source == setting.DynamicTopic {
+			j.Configs[s.Name] = s.Value
+		}
 	}
-	for i := range t.Partitions {
-		p, m := &t.Partitions[i], moving[protocol.TopicPartition{Topic: t.Name, Partition: protocol.Partition(i)}]
-		j.Partitions = append(j.Partitions, jsonPartition{i, known(p.Leader), some(p.Replicas), some(p.InSync), m.Adding, m.Removing})
+	for i, p := range t.Partitions {
+		j.Partitions = append(j.Partitions, jsonPartition{i, known(p.Leader), some(p.Replicas), some(p.ISR), t.Moving(i).Adding, t.Moving(i).Removing})
 	}
-	return json.NewEncoder(out).Encode(j)
+	return j
 }
 
 // some is a list that is [] in JSON, and not null, when it is empty.
 func some[T any](list []T) []T { return append([]T{}, list...) }
 
-// ListGroupsJSON writes an object for each group; with states only for those that are in one of them.
-func (c *Cluster) ListGroupsJSON(ctx context.Context, out io.Writer, states []string) error {
-	groups, err := c.groupsIn(ctx, states)
-	if err != nil {
-		return err
-	}
-	to := json.NewEncoder(out)
-	for _, g := range groups.Sorted() {
-		if err := to.Encode(jsonListedGroup{g.Group, g.State}); err != nil {
-			return err
-		}
-	}
-	return nil
-}
-
-// groupJSON is a group in one line.
-func groupJSON(g *table.Group, offsets map[protocol.TopicPartition]table.Offset) (string, error) {
+func groupJSON(g *table.Group, offsets map[protocol.TopicPartition]table.Offset) jsonGroup {
 	j := jsonGroup{jsonListedGroup: jsonListedGroup{g.Name, g.State}, Assignor: g.Assignor, Coordinator: g.Coordinator, Members: []jsonMember{}, Partitions: []jsonStanding{}}
 	owners := map[protocol.TopicPartition]*string{}
 	for i := range g.Members {
@@ -165,6 +144,5 @@ func groupJSON(g *table.Group, offsets map[protocol.TopicPartition]table.Offset)
 		}
 		j.Partitions = append(j.Partitions, one)
 	}
-	line, err := json.Marshal(j)
-	return string(line), err
+	return j
 }

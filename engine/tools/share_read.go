@@ -1,4 +1,4 @@
-package script
+package tools
 
 import (
 	"partita/engine/batch"
@@ -11,7 +11,7 @@ const shareConsole = "console-share-consumer"
 // toolShareConsumer is kafka-console-share-consumer: a member of a share group that prints each record
 // that it gets, and accepts it. It ends when there is nothing more to get now: a console cannot wait while
 // the world stands still.
-func toolShareConsumer(r *Runner, o *options) {
+func toolShareConsumer(r *runner, o *options) {
 	r.outdated(o, "Option --", [2]string{"consumer-property", "command-property"}, [2]string{"consumer-config", "command-config"}, [2]string{"property", "formatter-property"})
 	topic := o.need(r, "topic")
 	how := protocol.AckAccept
@@ -37,20 +37,20 @@ func toolShareConsumer(r *Runner, o *options) {
 }
 
 // readShared joins a share group, takes record after record, and leaves.
-func (r *Runner) readShared(group, topic string, how protocol.AckType, s *shown) {
+func (r *runner) readShared(group, topic string, how protocol.AckType, s *shown) {
 	c := r.admin()
 	if r.err != nil {
 		return
 	}
-	t, at := c.topic(topic), c.coordinator(group, false)
+	t := c.topic(topic)
 	if t.Code != protocol.None {
-		r.fail(r.noTopic(topic))
+		r.noTopic(topic)
 	}
 	if r.err != nil {
 		return
 	}
-	r.touched = true
-	if reply := c.request(at, &protocol.ShareGroupHeartbeat{Group: group, Member: shareConsole, Topics: []string{topic}, ClientID: shareConsole}); c.wrong(sharesFailed, reply.Code, reply.Reason) {
+	r.changed = true
+	if reply := c.askGroup(group, &protocol.ShareGroupHeartbeat{Group: group, Member: shareConsole, Topics: []string{topic}, ClientID: shareConsole}); c.wrong(sharesFailed, reply.Code, reply.Reason) {
 		return
 	}
 	for p := range t.Partitions {
@@ -58,11 +58,11 @@ func (r *Runner) readShared(group, topic string, how protocol.AckType, s *shown)
 			r.takeShared(c, leader, group, protocol.SharePart{Topic: t.Topic, Partition: protocol.Partition(p)}, topic, how, s)
 		}
 	}
-	c.request(at, &protocol.ShareGroupHeartbeat{Group: group, Member: shareConsole, Epoch: -1})
+	c.askGroup(group, &protocol.ShareGroupHeartbeat{Group: group, Member: shareConsole, Epoch: -1})
 }
 
 // takeShared takes the records of one partition.
-func (r *Runner) takeShared(c *admin, leader int32, group string, part protocol.SharePart, topic string, how protocol.AckType, s *shown) {
+func (r *runner) takeShared(c *admin, leader int32, group string, part protocol.SharePart, topic string, how protocol.AckType, s *shown) {
 	for epoch := int32(0); s.count < s.most && !r.cut && r.err == nil; epoch += 2 {
 		reply := c.request(leader, &protocol.ShareFetch{Group: group, Member: shareConsole, SessionEpoch: epoch, MaxBytes: fetchMost,
 			MaxRecords: int32(s.most - s.count), Strict: true, Parts: []protocol.SharePart{part}})

@@ -1,16 +1,18 @@
-package script
+package tools
 
 import (
+	"math"
 	"strings"
 
 	"partita/engine/ascii"
+	"partita/engine/pattern"
 	"partita/engine/protocol"
 	"partita/engine/sim"
 	"partita/engine/table"
 )
 
 // toolGetOffsets is kafka-get-offsets.
-func toolGetOffsets(r *Runner, o *options) {
+func toolGetOffsets(r *runner, o *options) {
 	at := int64(protocol.TimestampLatest)
 	if text, ok := o.get("time"); ok {
 		at = r.offsetTime(text)
@@ -20,21 +22,20 @@ func toolGetOffsets(r *Runner, o *options) {
 	if r.err == nil && len(list) == 0 {
 		r.fail("Error occurred: Could not match any topic-partitions with the specified filters")
 	}
-	for _, p := range list {
-		offset := c.offset(p, at)
-		if r.err != nil {
-			return
+	if r.err != nil {
+		return
+	}
+	for i, found := range c.Offsets(list, at) {
+		if name := list[i].Topic + ":" + itoa(int64(list[i].Partition)); found.Err != nil {
+			r.warn("Skip getting offsets for topic-partition " + list[i].String() + " due to error: " + found.Err.Error())
+		} else if found.Offset >= 0 {
+			r.say(name + ":" + itoa(int64(found.Offset)))
 		}
-		text := p.Topic + ":" + itoa(int64(p.Partition)) + ":"
-		if offset >= 0 {
-			text += itoa(int64(offset))
-		}
-		r.say(text)
 	}
 }
 
 // offsetTime reads --time: a word, its number, or a time in ms.
-func (r *Runner) offsetTime(text string) int64 {
+func (r *runner) offsetTime(text string) int64 {
 	switch text {
 	case "latest", "-1":
 		return protocol.TimestampLatest
@@ -51,13 +52,13 @@ func (r *Runner) offsetTime(text string) int64 {
 }
 
 // listed are the partitions of --topic and --partitions, of --topic-partitions, or all.
-func (o *options) listed(r *Runner, c *admin) (list []protocol.TopicPartition) {
+func (o *options) listed(r *runner, c *admin) (list []protocol.TopicPartition) {
 	rules, _ := o.get("topic-partitions")
 	if topic, ok := o.get("topic"); ok {
 		parts, _ := o.get("partitions")
 		rules = topic + ":" + strings.ReplaceAll(parts, ",", ","+topic+":")
 	}
-	for _, t := range c.topics(nil) {
+	for _, t := range c.topics() {
 		for p := range t.Partitions {
 			if !(t.Internal && o.has("exclude-internal-topics")) && r.matches(rules, t.Name, int64(p)) {
 				list = append(list, protocol.TopicPartition{Topic: t.Name, Partition: protocol.Partition(p)})
@@ -69,21 +70,25 @@ func (o *options) listed(r *Runner, c *admin) (list []protocol.TopicPartition) {
 }
 
 // matches tells whether one of some rules has a partition: orders, orders:1, orders:0-2 (without 2),
-// orders:1-, :0.
-func (r *Runner) matches(rules, topic string, partition int64) bool {
+// orders:1-, :0. The topic is a regular expression.
+func (r *runner) matches(rules, topic string, partition int64) bool {
 	for _, rule := range strings.Split(rules, ",") {
 		name, parts, _ := strings.Cut(rule, ":")
 		first, last, isRange := strings.Cut(parts, "-")
-		from, to := int64(0), int64(protocol.MaxPartitions)
+		from, to := int64(0), int64(math.MaxInt32)
 		if first != "" {
-			from = r.number("a partition", first, 0, protocol.MaxPartitions)
+			from = r.number("a partition", first, 0, math.MaxInt32)
 		}
 		if last != "" {
-			to = r.number("a partition", last, 0, protocol.MaxPartitions)
+			to = r.number("a partition", last, 0, math.MaxInt32)
 		} else if first != "" && !isRange {
 			to = from + 1
 		}
-		if (name == "" || name == topic) && from <= partition && partition < to {
+		fits, ok := pattern.Match(name, topic)
+		if !ok {
+			r.fail(sim.Phrase("", clip(name), " is not a regular expression that is understood here"))
+		}
+		if (name == "" || fits) && from <= partition && partition < to {
 			return true
 		}
 	}
@@ -91,7 +96,7 @@ func (r *Runner) matches(rules, topic string, partition int64) bool {
 }
 
 // toolLogDirs is kafka-log-dirs.
-func toolLogDirs(r *Runner, o *options) {
+func toolLogDirs(r *runner, o *options) {
 	topics, some := o.get("topic-list")
 	wanted, few := o.get("broker-list")
 	c := r.admin()
@@ -114,7 +119,7 @@ func toolLogDirs(r *Runner, o *options) {
 		parts := ""
 		for i := range body.Replicas {
 			h := &body.Replicas[i]
-			name := r.World.Engine().TopicName(h.Topic)
+			name := r.Cluster.TopicName(h.Topic)
 			if !some || among(topics, name) {
 				parts += `,{"partition":"` + protocol.TopicPartition{Topic: name, Partition: h.Partition}.String() + `","size":` + itoa(h.Bytes) +
 					`,"offsetLag":` + itoa(h.Lag) + `,"isFuture":false}`
@@ -129,7 +134,7 @@ func toolLogDirs(r *Runner, o *options) {
 }
 
 // toolFeatures is kafka-features.
-func toolFeatures(r *Runner, o *options) {
+func toolFeatures(r *runner, o *options) {
 	if len(o.verbs) != 1 || o.verbs[0] != "describe" {
 		r.fail(sim.Phrase("this cluster is as a new one of Kafka 4.4, and stays so: there is ", "kafka-features describe"))
 		return
@@ -153,7 +158,7 @@ func toolFeatures(r *Runner, o *options) {
 func wide(text string, n int) string { return text + strings.Repeat(" ", n-len(text)) }
 
 // toolQuorum is kafka-metadata-quorum.
-func toolQuorum(r *Runner, o *options) {
+func toolQuorum(r *runner, o *options) {
 	if len(o.verbs) != 1 || o.verbs[0] != "describe" || o.has("status") == o.has("replication") {
 		r.fail(sim.Phrase("the brokers are the controllers here, and none comes or goes alone: there is ", "kafka-metadata-quorum describe --status, --replication"))
 		return
@@ -163,7 +168,7 @@ func toolQuorum(r *Runner, o *options) {
 		return
 	}
 	c.request(c.first, &protocol.DescribeCluster{})
-	q := r.World.Engine().Quorum()
+	q := r.Model.Quorum()
 	if r.err != nil || q.Leader < 0 {
 		r.fail("There is no controller now: no partition leader can be elected.")
 		return

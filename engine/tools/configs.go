@@ -1,7 +1,9 @@
-package script
+package tools
 
 import (
+	"math"
 	"slices"
+	"strconv"
 	"strings"
 
 	"partita/engine/protocol"
@@ -10,12 +12,15 @@ import (
 )
 
 // toolConfigs is kafka-configs.
-func toolConfigs(r *Runner, o *options) {
+func toolConfigs(r *runner, o *options) {
 	if o.count([]string{"describe", "alter"}) != 1 {
 		r.fail("Command must include exactly one action: --describe, --alter")
 		return
 	}
 	kind, name, named := o.entity(r)
+	if kind != "topics" && r.Model == nil {
+		r.fail(sim.Phrase("--entity-type ", kind, ": here there are ", "topics"))
+	}
 	c := r.admin()
 	switch {
 	case r.err != nil:
@@ -31,13 +36,13 @@ func toolConfigs(r *Runner, o *options) {
 		r.describeConfigs(c, kind, name, o.has("all"))
 	default:
 		for _, name := range c.entities(kind) {
-			r.describeConfigs(c, kind, name, o.has("all"))
+			r.apart(func() { r.describeConfigs(c, kind, name, o.has("all")) })
 		}
 	}
 }
 
 // entity is whose settings are meant; an empty name stands for all brokers.
-func (o *options) entity(r *Runner) (kind, name string, named bool) {
+func (o *options) entity(r *runner) (kind, name string, named bool) {
 	for _, short := range []string{"topic", "broker", "group"} {
 		if name, ok := o.get(short); ok {
 			return short + "s", name, true
@@ -66,14 +71,14 @@ func (o *options) entity(r *Runner) (kind, name string, named bool) {
 func (c *admin) entities(kind string) (names []string) {
 	switch kind {
 	case "topics":
-		for _, t := range c.topics(nil) {
+		for _, t := range c.topics() {
 			names = append(names, t.Name)
 		}
 	case "groups":
 		for _, g := range c.groups() {
 			names = append(names, g.Group)
 		}
-		for _, name := range c.r.World.Engine().GroupsWithSettings() {
+		for _, name := range c.r.Model.GroupsWithSettings() {
 			if !slices.Contains(names, name) {
 				names = append(names, name)
 			}
@@ -87,47 +92,42 @@ func (c *admin) entities(kind string) (names []string) {
 	return names
 }
 
-// configs describes the settings of something: all, or those that were set on it. A
-// broker's own come from that broker.
-func (c *admin) configs(kind, name string, all bool) (list []protocol.DescribedConfig) {
-	at, source := c.first, setting.DynamicTopic
-	cmd := protocol.Command(&protocol.DescribeConfigs{Topic: name})
+// configs describes all settings of something, or fails. A broker's settings come from that broker. own is the
+// source of the settings that were set on the thing itself.
+func (c *admin) configs(kind, name string) (entries []protocol.DescribedConfig, synonyms [][]setting.Synonym, own setting.Source) {
+	calls, own := []Call{{Broker: c.first, Command: &protocol.DescribeConfigs{Topic: name}, Full: true}}, setting.DynamicTopic
+	call := &calls[0]
 	switch {
 	case kind == "groups":
-		cmd, source = &protocol.DescribeGroupConfig{Group: name}, setting.DynamicGroup
+		call.Command, own = &protocol.DescribeGroupConfig{Group: name}, setting.DynamicGroup
 	case kind == "brokers" && name == "":
-		cmd, source = &protocol.DescribeBrokerConfigs{}, setting.DynamicDefaultBroker
+		call.Command, own = &protocol.DescribeBrokerConfigs{}, setting.DynamicDefaultBroker
 	case kind == "brokers":
-		at, source = c.r.broker(name), setting.DynamicBroker
-		cmd = &protocol.DescribeBrokerConfigs{Broker: at}
+		call.Broker, own = c.r.broker(name), setting.DynamicBroker
+		call.Command = &protocol.DescribeBrokerConfigs{Broker: call.Broker}
 	}
 	if c.r.err != nil {
-		return nil
+		return nil, nil, own
 	}
-	reply := c.request(at, cmd)
-	body, ok := reply.Body.(*protocol.DescribeConfigsReply)
-	if !ok {
-		c.wrong("", reply.Code, reply.Reason)
-		return nil
+	c.cluster.Ask(calls)
+	if body, ok := call.Reply.Body.(*protocol.DescribeConfigsReply); ok {
+		return body.Entries, call.Synonyms, own
 	}
-	for i := range body.Entries {
-		if all || body.Entries[i].Source == source {
-			list = append(list, body.Entries[i])
-		}
-	}
-	return list
+	c.wrong("", call.Reply.Code, call.Reply.Reason)
+	return nil, nil, own
 }
 
-func (r *Runner) describeConfigs(c *admin, kind, name string, all bool) {
-	list := c.configs(kind, name, all)
+func (r *runner) describeConfigs(c *admin, kind, name string, all bool) {
+	list, synonyms, own := c.configs(kind, name)
 	var brokers []protocol.DescribedConfig
 	switch {
 	case r.err != nil:
 		return
+	case synonyms != nil:
 	case kind == "topics" || kind == "groups":
-		brokers = c.configs("brokers", itoa(int64(c.first)), true)
+		brokers, _, _ = c.configs("brokers", itoa(int64(c.first)))
 	case kind == "brokers" && name != "":
-		brokers = c.configs("brokers", name, true)
+		brokers = list
 	}
 	switch {
 	case name == "":
@@ -139,40 +139,50 @@ func (r *Runner) describeConfigs(c *admin, kind, name string, all bool) {
 	}
 	for i := range list {
 		s := &list[i]
-		from := ""
-		for _, one := range s.Synonyms(brokers) {
+		if !all && s.Source != own {
+			continue
+		}
+		from, sources := "", s.Synonyms(brokers)
+		if synonyms != nil {
+			sources = synonyms[i]
+		}
+		for _, one := range sources {
 			from += ", " + one.Source.String() + ":" + one.Name + "=" + one.Value
 		}
-		r.say("  " + s.Name + "=" + s.Value + " sensitive=" + yes(s.Sensitive) + " synonyms={" + strings.TrimPrefix(from, ", ") + "}")
+		r.say("  " + s.Name + "=" + s.Value + " sensitive=" + strconv.FormatBool(s.Sensitive) + " synonyms={" + strings.TrimPrefix(from, ", ") + "}")
 	}
 }
 
-func (r *Runner) alterConfigs(c *admin, o *options, kind, name string) {
-	l := Line{Words: []string{strings.TrimSuffix(kind, "s"), "config", name}}
-	if name == "" {
-		l.Words[2] = allBrokers
-	}
-	add, _ := o.get("add-config")
-	for add != "" {
+func (r *runner) alterConfigs(c *admin, o *options, kind, name string) {
+	var entries []protocol.ConfigEntry
+	for add, _ := o.get("add-config"); add != ""; {
 		var one string
 		one, add = nextConfig(add)
-		key, value, ok := strings.Cut(one, "=")
-		if !ok {
-			r.fail(sim.Phrase("", "--add-config", " ", clip(one), " is not name=value"))
+		entry := r.configEntry("--add-config", one)
+		if strings.HasPrefix(entry.Value, "[") && strings.HasSuffix(entry.Value, "]") {
+			entry.Value = entry.Value[1 : len(entry.Value)-1]
 		}
-		l.Settings = append(l.Settings, Setting{Name: strings.TrimSpace(key), Value: strings.Trim(value, "[]")})
+		entries = append(entries, entry)
 	}
 	for _, list := range o.all("delete-config") {
 		for _, key := range strings.Split(list, ",") {
-			l.Settings = append(l.Settings, Setting{Name: strings.TrimSpace(key)}) // whether it is set or not
+			entries = append(entries, protocol.ConfigEntry{Name: strings.TrimSpace(key), Unset: true}) // whether it is set or not
 		}
 	}
-	if len(l.Settings) == 0 {
+	if len(entries) == 0 {
 		r.fail("At least one of --add-config, --add-config-file, or --delete-config must be specified with --alter")
 	}
-	r.alter("", &l)
+	cmd := protocol.Command(&protocol.AlterConfig{Topic: name, Entries: entries})
 	switch {
-	case r.err != nil:
+	case kind == "groups":
+		cmd = &protocol.AlterGroupConfig{Group: name, Entries: entries}
+	case kind == "brokers" && name == "":
+		cmd = &protocol.AlterBrokerConfig{Entries: entries}
+	case kind == "brokers": // the command takes broker 0 for all brokers
+		cmd = &protocol.AlterBrokerConfig{Broker: int32(r.number("a broker", name, 1, math.MaxInt32)), Entries: entries}
+	}
+	switch {
+	case !c.change("", cmd):
 	case name == "":
 		r.say("Completed updating default config for " + kind + " in the cluster.")
 	default:

@@ -1,4 +1,4 @@
-package script
+package tools
 
 import (
 	"slices"
@@ -37,7 +37,7 @@ func (c *admin) read(at protocol.TopicPartition, from protocol.Offset, committed
 
 // reader goes through what was fetched, without markers and aborted transactions.
 type reader struct {
-	r       *Runner
+	r       *runner
 	size    int // unpacked, so far
 	from    protocol.Offset
 	visit   func(o protocol.Offset, h *batch.Header, rec *batch.Record) bool
@@ -53,8 +53,8 @@ func (r *reader) take(part *protocol.FetchedPart) bool {
 		}
 		if !r.hidden(&h, part.Aborted) {
 			one := bytes[:h.Size()]
-			if h.Codec() != batch.None && r.r.Open != nil {
-				one = r.r.Open(one)
+			if h.Codec() != batch.None {
+				one = r.r.Model.Open(one)
 			}
 			if r.size += len(one); r.size > unpackedMost {
 				r.r.fail(sim.Words + "these records take more than 32 MB: ask for fewer with --max-messages")
@@ -93,7 +93,7 @@ func (r *reader) hidden(h *batch.Header, aborted []protocol.AbortedTxn) bool {
 
 // readInGroup prints what the only member of a group reads from its committed offsets on, from
 // earliest or latest where there are none, and commits where it ends.
-func (r *Runner) readInGroup(group, topic, from string, committed bool, s *shown) {
+func (r *runner) readInGroup(group, topic, from string, committed bool, s *shown) {
 	c := r.admin()
 	if r.err != nil {
 		return
@@ -103,13 +103,13 @@ func (r *Runner) readInGroup(group, topic, from string, committed bool, s *shown
 	case g == nil:
 		return
 	case t.Code != protocol.None:
-		r.fail(r.noTopic(topic))
+		r.noTopic(topic)
 		return
 	case len(g.Members) > 0:
 		r.fail(sim.Phrase("group ", clip(group), " has members, and would give this one a part of the partitions. Let it join with ", "consumer add c9 group="+group+" topics="+topic))
 		return
 	}
-	before := c.committed(g)
+	before := c.committed(group)
 	var commit []protocol.CommitOffset
 	for p := range t.Partitions {
 		at := protocol.TopicPartition{Topic: topic, Partition: protocol.Partition(p)}
@@ -133,8 +133,8 @@ func (r *Runner) readInGroup(group, topic, from string, committed bool, s *shown
 		commit = append(commit, protocol.CommitOffset{Topic: topic, Partition: at.Partition, Offset: next, LeaderEpoch: -1})
 	}
 	if r.err == nil && len(commit) > 0 {
-		r.touched = true
-		reply := c.request(g.Coordinator, &protocol.OffsetCommit{Group: group, Generation: -1, Offsets: commit})
+		r.changed = true
+		reply := c.askGroup(group, &protocol.OffsetCommit{Group: group, Generation: -1, Offsets: commit})
 		c.wrong("", reply.Code, reply.Reason)
 	}
 }

@@ -1,6 +1,7 @@
-package script
+package tools
 
 import (
+	"cmp"
 	"strings"
 
 	"partita/engine/batch"
@@ -9,7 +10,7 @@ import (
 )
 
 // toolProducer is kafka-console-producer: each line of its input is a record.
-func toolProducer(r *Runner, o *options) {
+func toolProducer(r *runner, o *options) {
 	r.outdated(o, "Warning: --", [2]string{"producer-property", "command-property"}, [2]string{"producer.config", "command-config"}, [2]string{"property", "reader-property"})
 	topic := o.need(r, "topic")
 	p := keyed{separator: "\t"}
@@ -41,7 +42,7 @@ func toolProducer(r *Runner, o *options) {
 }
 
 // outdated warns of flags that have a new name since Kafka 4.2 (KIP-1147).
-func (r *Runner) outdated(o *options, before string, flags ...[2]string) {
+func (r *runner) outdated(o *options, before string, flags ...[2]string) {
 	for _, f := range flags {
 		if o.has(f[0]) {
 			r.say(before + f[0] + " is deprecated and will be removed in a future version. Use --" + f[1] + " instead.")
@@ -57,32 +58,32 @@ type keyed struct {
 	null      string
 }
 
-func (r *Runner) sendLines(o *options, topic string, partition int64, p *keyed) {
+func (r *runner) sendLines(o *options, topic string, partition int64, p *keyed) {
 	if len(o.input) == 0 {
-		r.fail(sim.Phrase("there is no keyboard behind this tool: give it lines as in: echo 'k:v' | ", o.tool.name, " …, or … <<< 'k:v'"))
+		r.fail(sim.Phrase("there is no keyboard behind this tool: give it lines as in: echo 'k:v' | ", o.tool.Name, " …, or … <<< 'k:v'"))
 	}
 	for _, line := range o.input {
-		l := Line{Words: []string{"send", topic}}
-		value := line
+		key, value := (*string)(nil), line
 		if p.keys {
-			key, rest, ok := strings.Cut(line, p.separator)
+			before, rest, ok := strings.Cut(line, p.separator)
 			if !ok {
 				r.fail("No key separator found on line " + clip(line))
 			}
-			if value = rest; !p.nulls || key != p.null {
-				l.Settings = append(l.Settings, Setting{Name: "key", Value: key})
-			}
+			key, value = p.nullable(before), rest
 		}
-		if partition >= 0 {
-			l.Settings = append(l.Settings, Setting{Name: "partition", Value: itoa(partition)})
+		if r.err == nil {
+			r.changed = true
+			r.err = r.Model.Send(topic, partition, key, p.nullable(value))
 		}
-		if p.nulls && value == p.null {
-			l.Settings = append(l.Settings, Setting{Name: "value", Value: "null"})
-		} else {
-			l.Words = append(l.Words, value)
-		}
-		r.also(&l)
 	}
+}
+
+// nullable returns nil for the null marker.
+func (p *keyed) nullable(text string) *string {
+	if p.nulls && text == p.null {
+		return nil
+	}
+	return &text
 }
 
 // recordsMost bounds what a tool prints at once.
@@ -90,11 +91,11 @@ const recordsMost = 500
 
 // toolConsumer is kafka-console-consumer. It prints what can be read now and ends: a
 // console cannot wait while the world stands still.
-func toolConsumer(r *Runner, o *options) {
+func toolConsumer(r *runner, o *options) {
 	r.outdated(o, "Option --", [2]string{"consumer-property", "command-property"}, [2]string{"consumer.config", "command-config"}, [2]string{"property", "formatter-property"})
 	group, ok := o.get("group")
 	if ok && !o.has("max-messages") && !o.has("timeout-ms") {
-		r.fail(sim.Phrase("in a group it reads on until it is stopped: add --timeout-ms 5000, or let a member join that keeps running: ", "consumer add c9 group="+group+" topics="+or(o.need(r, "topic"), "orders")))
+		r.fail(sim.Phrase("in a group it reads on until it is stopped: add --timeout-ms 5000, or let a member join that keeps running: ", "consumer add c9 group="+group+" topics="+cmp.Or(o.need(r, "topic"), "orders")))
 	}
 	s := r.shown(o)
 	partition, offset := int64(-1), ""
@@ -120,7 +121,7 @@ func toolConsumer(r *Runner, o *options) {
 }
 
 // shown reads how many records are to be printed, and how (DefaultMessageFormatter).
-func (r *Runner) shown(o *options) *shown {
+func (r *runner) shown(o *options) *shown {
 	s := &shown{most: recordsMost}
 	for _, text := range append(o.all("property"), o.all("formatter-property")...) {
 		name, value, _ := strings.Cut(text, "=")
@@ -148,7 +149,7 @@ func (r *Runner) shown(o *options) *shown {
 			r.fail(sim.Phrase("--property ", clip(name), ": here there are ", "print.key, print.offset, print.partition, print.timestamp, print.value, print.headers, print.delivery, print.epoch, key.separator"))
 		}
 	}
-	s.separator = or(s.separator, "\t")
+	s.separator = cmp.Or(s.separator, "\t")
 	if most, ok := o.get("max-messages"); ok {
 		s.most = int(r.number("--max-messages", most, 1, recordsMost))
 	}
@@ -167,14 +168,14 @@ type shown struct {
 
 // printRecords prints records of one partition, or of all with -1, from an offset on:
 // earliest, latest, a number, or -n for the last n.
-func (r *Runner) printRecords(topic string, only int64, from string, committed bool, s *shown) {
+func (r *runner) printRecords(topic string, only int64, from string, committed bool, s *shown) {
 	c := r.admin()
 	if r.err != nil {
 		return
 	}
 	t := c.topic(topic)
 	if t.Code != protocol.None {
-		r.fail(r.noTopic(topic))
+		r.noTopic(topic)
 		return
 	}
 	for p := range t.Partitions {
@@ -242,7 +243,7 @@ func headersText(rec *batch.Record) (text string) {
 	for it := rec.Headers(); it.Next(&h); {
 		text += "," + string([]rune(string(h.Key))) + ":" + nullable(h.Value)
 	}
-	return or(strings.TrimPrefix(text, ","), "NO_HEADERS")
+	return cmp.Or(strings.TrimPrefix(text, ","), "NO_HEADERS")
 }
 
 // fill is kcat's format: %t %p %o %k %s %T, \n and \t. Null is empty.
@@ -259,7 +260,7 @@ func nullable(b []byte) string {
 }
 
 // toolKcat is kcat: -P produces, -C consumes, -L lists.
-func toolKcat(r *Runner, o *options) {
+func toolKcat(r *runner, o *options) {
 	mode, topic, from, count, key := byte(0), "", "end", "", ""
 	partition := int64(-1)
 	s := &shown{most: recordsMost, format: "%s"}
@@ -316,17 +317,17 @@ func toolKcat(r *Runner, o *options) {
 	}
 }
 
-func (r *Runner) kcatList() {
+func (r *runner) kcatList() {
 	c := r.admin()
 	if r.err != nil {
 		return
 	}
-	brokers, topics := c.brokers(), c.topics(nil)
+	brokers, topics := c.brokers(), c.topics()
 	controller := c.request(c.first, &protocol.DescribeCluster{}).Body.(*protocol.DescribeClusterReply).Controller
-	r.say("Metadata for all topics (from broker " + itoa(int64(c.first)) + ": localhost:" + port(c.first) + "/" + itoa(int64(c.first)) + "):")
+	r.say("Metadata for all topics (from broker " + itoa(int64(c.first)) + ": " + r.Cluster.Address(c.first) + "/" + itoa(int64(c.first)) + "):")
 	r.say(" " + itoa(int64(len(brokers))) + " brokers:")
 	for _, b := range brokers {
-		line := "  broker " + itoa(int64(b.ID)) + " at localhost:" + port(b.ID)
+		line := "  broker " + itoa(int64(b.ID)) + " at " + r.Cluster.Address(b.ID)
 		if b.ID == controller {
 			line += " (controller)"
 		}

@@ -1,0 +1,166 @@
+package main
+
+import (
+	"errors"
+	"fmt"
+	"io"
+	"os"
+	"slices"
+	"strconv"
+	"strings"
+	"time"
+	"unicode"
+
+	"github.com/spf13/cobra"
+
+	"partita/engine/tools"
+	"partita/web/remote"
+)
+
+// toolCommand is a command of "partita topics" or "partita groups": one action of one of Kafka's tools
+// (package tools). The action's options are its flags.
+type toolCommand struct {
+	*cobra.Command
+	p       *program
+	cluster *remote.Options
+	action  []string // the tool and its action, as arguments
+	given   []string // the options of the command line, as arguments
+	format  *format  // nil: the command has no --format
+}
+
+// toolCommand gives a command the options of an action as flags, except those that it takes in another way.
+func (p *program) toolCommand(o *remote.Options, cmd *cobra.Command, tool, action string, except ...string) *toolCommand {
+	t := &toolCommand{Command: cmd, p: p, cluster: o, action: []string{tool, "--" + action}}
+	for _, option := range tools.Find(tool).OptionsOf(action) {
+		if slices.Contains(except, option.Name) {
+			continue
+		}
+		flag := cmd.Flags().VarPF(toolFlag{t, option}, option.Name, "", tools.Help(option.Name))
+		if option.Kind == tools.Switch || option.Kind == tools.OptionalValue {
+			flag.NoOptDefVal = "true"
+		}
+	}
+	return t
+}
+
+// toolFlag is a flag that passes its value on to the tool, which checks it.
+type toolFlag struct {
+	of *toolCommand
+	tools.Option
+}
+
+func (f toolFlag) String() string { return "" }
+
+func (f toolFlag) Type() string {
+	if f.Kind == tools.Switch || f.Kind == tools.OptionalValue {
+		return "bool"
+	}
+	return "string"
+}
+
+func (f toolFlag) Set(value string) (err error) {
+	on := true
+	if f.Kind == tools.Switch {
+		on, err = strconv.ParseBool(value)
+	}
+	if f.Kind == tools.Switch || f.Kind == tools.OptionalValue && value == "true" {
+		value = ""
+	}
+	if on {
+		f.of.given = append(f.of.given, "--"+f.Name+"="+value)
+	}
+	return err
+}
+
+// line returns the tool's command line, with an option for each of some values.
+func (t *toolCommand) line(option string, values ...string) []string {
+	line := slices.Concat(t.action, t.given)
+	for _, value := range values {
+		line = append(line, "--"+option+"="+value)
+	}
+	return line
+}
+
+// run runs command lines of tools. If there are several, the brokers first check them all, so that a
+// refusal leaves nothing half done.
+func (t *toolCommand) run(lines ...[]string) error {
+	ctx := t.Context()
+	return withCluster(ctx, t.cluster, func(c *remote.Cluster) error {
+		cluster := c.ForTools(ctx)
+		all := func(out, warnings io.Writer) (failed error) {
+			console := t.console(cluster, out, warnings, &failed)
+			for i := 0; i < len(lines) && failed == nil; i++ {
+				err := console.RunArgs(lines[i]...)
+				failed = errors.Join(failed, err)
+			}
+			return failed
+		}
+		if cluster.ValidateOnly = len(lines) > 1; cluster.ValidateOnly {
+			if err := all(io.Discard, io.Discard); err != nil {
+				return err
+			}
+		}
+		cluster.ValidateOnly = false
+		return all(t.p.out, t.p.errors)
+	})
+}
+
+// console returns a console that writes to a terminal. It keeps the first error of the output in failed.
+func (t *toolCommand) console(cluster tools.Cluster, out, warnings io.Writer, failed *error) *tools.Console {
+	c := &tools.Console{Cluster: cluster, Literal: true,
+		Print: func(line string) bool {
+			if *failed == nil {
+				_, *failed = fmt.Fprintln(out, printable(line))
+			}
+			return *failed == nil
+		},
+		Warn: func(line string) { fmt.Fprintln(warnings, printable(line)) },
+		Hint: func(kind, _ string) string { return "`partita " + kind + "s list` shows the " + kind + "s" },
+		ReadFile: func(name string) (string, error) {
+			text, err := os.ReadFile(name)
+			return string(text), err
+		},
+	}
+	if t.format != nil && t.format.json() {
+		printJSON(c, t.Name() == "describe")
+	}
+	return c
+}
+
+// printable replaces control characters other than tabs and line ends by escapes such as \u001b, which are
+// valid in JSON too. Any client can choose the name of a group, and a terminal would obey these characters.
+func printable(text string) string {
+	var safe strings.Builder
+	for _, c := range text {
+		if unicode.IsControl(c) && c != '\t' && c != '\n' {
+			fmt.Fprintf(&safe, `\u%04x`, c)
+		} else {
+			safe.WriteRune(c)
+		}
+	}
+	return safe.String()
+}
+
+// completer offers the names that a tool lists, and none if the cluster does not answer.
+func completer(o *remote.Options, list ...string) cobra.CompletionFunc {
+	return func(cmd *cobra.Command, _ []string, _ string) (names []string, _ cobra.ShellCompDirective) {
+		quick := *o
+		quick.Timeout = time.Second
+		_ = withCluster(cmd.Context(), &quick, func(c *remote.Cluster) error {
+			console := tools.Console{Cluster: c.ForTools(cmd.Context()), Print: func(name string) bool {
+				names = append(names, printable(name))
+				return true
+			}}
+			return console.RunArgs(list...)
+		})
+		return names, cobra.ShellCompDirectiveNoFileComp
+	}
+}
+
+func topicNames(o *remote.Options) cobra.CompletionFunc {
+	return completer(o, "kafka-topics", "--list", "--exclude-internal")
+}
+
+func groupNames(o *remote.Options) cobra.CompletionFunc {
+	return completer(o, "kafka-consumer-groups", "--list")
+}

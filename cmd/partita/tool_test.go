@@ -1,0 +1,184 @@
+package main
+
+import (
+	"fmt"
+	"os"
+	"path/filepath"
+	"strings"
+	"sync"
+	"testing"
+
+	"github.com/twmb/franz-go/pkg/kerr"
+	"github.com/twmb/franz-go/pkg/kfake"
+	"github.com/twmb/franz-go/pkg/kmsg"
+
+	"partita/web/watch/watchtest"
+)
+
+// frozenCluster has three brokers. Broker n leads orders-n, which has the record "record-n". The returned
+// function freezes broker 1: it accepts connections and answers nothing. Group near has its coordinator
+// elsewhere, and group far on broker 1.
+func frozenCluster(t *testing.T) (servers []string, near, far string, freeze func()) {
+	c, err := kfake.NewCluster(kfake.NumBrokers(3), kfake.SeedTopics(3, "orders"))
+	if err != nil {
+		t.Fatal(err)
+	}
+	t.Cleanup(c.Close)
+	servers = c.ListenAddrs()
+	for n := range int32(3) {
+		if err := c.MoveTopicPartition("orders", n, n); err != nil {
+			t.Fatal(err)
+		}
+		must(t, servers[0], fmt.Sprintln("record-"+fmt.Sprint(n)), "produce", "orders", "--partition", fmt.Sprint(n))
+	}
+	for n := 0; n < 1000 && (near == "" || far == ""); n++ {
+		if name := fmt.Sprint("g", n); c.CoordinatorFor(name) == 1 {
+			far = name
+		} else {
+			near = name
+		}
+	}
+	must(t, servers[0], "", "groups", "reset-offsets", near, far, "--topic", "orders", "--to-earliest", "--execute")
+	return servers, near, far, func() {
+		c.Control(func(kmsg.Request) (kmsg.Response, error, bool) {
+			c.KeepControl()
+			return nil, nil, c.CurrentNode() == 1
+		})
+	}
+}
+
+// outcome is a command line, what its output must have with single blanks, and what its error must have.
+type outcome struct {
+	line    string
+	out     []string
+	failure string
+}
+
+// checkOutcomes runs the lines at once, because each can wait for a timeout.
+func checkOutcomes(t *testing.T, servers string, all []outcome) {
+	var wait sync.WaitGroup
+	defer wait.Wait()
+	for _, want := range all {
+		wait.Go(func() {
+			out, err := command(t, servers, "", strings.Fields(want.line)...)
+			if (err == nil) != (want.failure == "") || err != nil && !strings.Contains(err.Error(), want.failure) {
+				t.Errorf("partita %s: the error is %v, want %q", want.line, err, want.failure)
+			}
+			for _, text := range want.out {
+				if !strings.Contains(strings.Join(strings.Fields(out), " "), text) {
+					t.Errorf("partita %s: no %q in\n%s", want.line, text, out)
+				}
+			}
+		})
+	}
+}
+
+// TestFrozenBroker: a frozen broker costs its own lines, also if it stands first in --bootstrap-server.
+func TestFrozenBroker(t *testing.T) {
+	t.Parallel()
+	servers, near, far, freeze := frozenCluster(t)
+	freeze()
+	all := []outcome{
+		{"topics list", []string{"orders"}, ""},
+		{"topics describe orders", []string{"Partition: 1 Leader: 1"}, ""},
+		{"groups list", []string{near}, "Some groups are missing: Broker 1 "},
+		{"groups describe " + near, []string{"orders 0 0 1 1", "orders 1 0 - -", "orders 2 0 1 1"}, ""},
+		{"groups describe " + far + " " + near, []string{near + " orders 2 0 1 1"}, "did not answer within 4s"},
+		{"groups reset-offsets " + near + " --topic orders --by-duration PT1H", []string{"orders 0 0", "orders 1 -", "orders 2 0"}, `"orders-1" have a leader that does not answer`},
+		{"groups reset-offsets " + near + " --topic orders --to-latest --execute", nil, `"orders-1" have a leader that does not answer`},
+		{"consume orders --last 1", []string{"record-0 record-2"}, "orders-1 was not read: Broker 1 "},
+		{"consume orders --last 1 --partition 2", []string{"record-2"}, ""},
+		{"import --watch 0", []string{"producer add to-orders", "group reset " + near + " orders-2", "not seen: the records and the lag of orders-1", "not seen: some groups"}, ""},
+	}
+	for i := range all {
+		all[i].line += " --timeout 4s"
+	}
+	checkOutcomes(t, servers[1]+","+servers[0], all)
+}
+
+// TestPartitionWithoutLeader: the other partitions are shown, and a reset changes none of them.
+func TestPartitionWithoutLeader(t *testing.T) {
+	t.Parallel()
+	server := serving(t)
+	for _, p := range []string{"0", "1", "2"} {
+		must(t, server, "record-"+p+"\n", "produce", "orders", "--partition", p)
+	}
+	must(t, server, "", "groups", "reset-offsets", "g", "--topic", "orders", "--to-earliest", "--execute")
+	liar := watchtest.NewLiar(t, server)
+	liar.Edit(func(a kmsg.Response) {
+		if m, ok := a.(*kmsg.MetadataResponse); ok {
+			for _, topic := range m.Topics {
+				if len(topic.Partitions) == 3 {
+					topic.Partitions[1].Leader, topic.Partitions[1].ErrorCode = -1, kerr.LeaderNotAvailable.Code
+				}
+			}
+		}
+	})
+	checkOutcomes(t, liar.Addr, []outcome{
+		{"groups reset-offsets g --all-topics --to-latest --execute", nil, `"orders-1" have no leader`},
+		{"groups reset-offsets g --all-topics --to-latest --dry-run", []string{"orders 0 1", "orders 1 -", "orders 2 1"}, `"orders-1" have no leader`},
+		{"consume orders --last 1", []string{"record-0 record-2"}, "orders-1 was not read: There is no leader"},
+		{"import --watch 0", []string{"producer add to-orders", "group reset g orders-2", "orders-1 has no leader there"}, ""},
+	})
+	checkOutcomes(t, liar.Addr, []outcome{{"groups describe g", []string{"orders 0 0 1 1", "orders 1 0 - -", "orders 2 0 1 1"}, ""}})
+}
+
+// TestNothingHalfDone: if one part of a command is refused, no part is done.
+func TestNothingHalfDone(t *testing.T) {
+	t.Parallel()
+	server := serving(t)
+	must(t, server, "", "topics", "create", "aXb")
+	checkOutcomes(t, server, []outcome{
+		{"topics alter orders --partitions 5 --config retention.ms=abc", nil, "Invalid value abc"},
+		{"topics alter orders --partitions 2 --config retention.ms=777", nil, "3 partition"},
+		{"topics create new orders", nil, "already exists"},
+		{"topics delete orders unknown", nil, "Topic 'unknown' does not exist"},
+		{"topics delete a.b", nil, "Topic 'a.b' does not exist"}, // a name is not a pattern
+	})
+	out := must(t, server, "", "topics", "describe")
+	if !strings.Contains(out, "Topic: aXb") || !strings.Contains(out, "PartitionCount: 3") || strings.Contains(out, "retention.ms=777") || strings.Contains(out, "Topic: new") {
+		t.Errorf("a refused command has changed something:\n%s", out)
+	}
+}
+
+// TestOffsetsThroughAFile exports the offsets of groups with odd names, moves them, and restores them.
+func TestOffsetsThroughAFile(t *testing.T) { each(t, testOffsetsThroughAFile) }
+
+func testOffsetsThroughAFile(t *testing.T, c target) {
+	s, file := c.server, filepath.Join(t.TempDir(), "offsets.csv")
+	must(t, s, "a\nb\nc\n", "produce", "orders", "--partition", "0")
+	must(t, s, "", "groups", "reset-offsets", "g", `a,"b"`, "--topic", "orders:0", "--to-offset", "1", "--execute")
+	export := func() string {
+		return must(t, s, "", "groups", "reset-offsets", `a,"b"`, "g", "--all-topics", "--to-current", "--export")
+	}
+	saved := export()
+	if err := os.WriteFile(file, []byte(saved), 0o600); err != nil || saved != "\"a,\"\"b\"\"\",orders,0,1\ng,orders,0,1\n" {
+		t.Fatalf("%q, %v", saved, err)
+	}
+	must(t, s, "", "groups", "reset-offsets", "--all-groups", "--topic", "orders:0", "--to-latest", "--execute")
+	must(t, s, "", "groups", "reset-offsets", "g", `a,"b"`, "--from-file", file, "--execute=false")
+	if export() == saved {
+		t.Error("--all-groups has moved nothing, or --execute=false has executed")
+	}
+	must(t, s, "", "groups", "reset-offsets", "g", `a,"b"`, "--from-file", file, "--execute")
+	if now := export(); now != saved {
+		t.Errorf("--from-file has restored %q, want %q", now, saved)
+	}
+	must(t, s, "", "groups", "delete-offsets", "g", "--topic", "orders")
+	if now := export(); strings.Contains(now, "g,orders") {
+		t.Errorf("delete-offsets has left %q", now)
+	}
+}
+
+// TestControlCharacters: the name of a group cannot give orders to the terminal.
+func TestControlCharacters(t *testing.T) {
+	t.Parallel()
+	server := somebodys(t).server
+	must(t, server, "a\n", "produce", "orders", "--partition", "0")
+	must(t, server, "", "groups", "reset-offsets", "evil\x1b]0;PWNED\x07\u009b", "--topic", "orders", "--to-earliest", "--execute")
+	for _, line := range []string{"groups list", "groups list --state", "groups describe", "groups describe --format json", "import --watch 0"} {
+		if out := must(t, server, "", strings.Fields(line)...); !strings.Contains(out, "PWNED") || strings.ContainsAny(out, "\x1b\x07\u009b") {
+			t.Errorf("partita %s: %q", line, out)
+		}
+	}
+}

@@ -1,0 +1,184 @@
+package tools
+
+import (
+	"strings"
+	"sync"
+
+	"partita/engine/sim"
+)
+
+// Tool is one of Kafka's commands.
+type Tool struct {
+	Name       string // without .sh
+	flags      string // the names of its options, each with the sign of its Kind; empty: the tool reads its own words
+	actions    []action
+	needsModel bool
+	run        func(r *runner, o *options)
+}
+
+// action is an option such as --list, with the options that go with it. "partita topics" and "partita groups"
+// have a command for each action, and make its flags from this list.
+type action struct{ name, options string }
+
+var (
+	catalog     []Tool
+	catalogOnce sync.Once // rooms run side by side
+)
+
+// All returns all tools. The list must not be changed.
+func All() []Tool {
+	catalogOnce.Do(fillCatalog) // not in an init function: a program that runs no tool would carry them all
+	return catalog
+}
+
+// Find returns the tool with a name, or nil.
+func Find(name string) *Tool {
+	for i := range All() {
+		if catalog[i].Name == name {
+			return &catalog[i]
+		}
+	}
+	return nil
+}
+
+func fillCatalog() {
+	catalog = []Tool{
+		{Name: "kafka-topics", run: toolTopics,
+			flags: "create! delete! alter! describe! list! topic partitions replication-factor replica-assignment config* if-exists! if-not-exists! exclude-internal! under-replicated-partitions! unavailable-partitions! under-min-isr-partitions! at-min-isr-partitions! topics-with-overrides! topic-id partition-size-limit-per-response_ delete-config~",
+			actions: []action{
+				{"list", "topic exclude-internal"},
+				{"describe", "topic topic-id if-exists exclude-internal under-replicated-partitions unavailable-partitions under-min-isr-partitions at-min-isr-partitions topics-with-overrides"},
+				{"create", "topic partitions replication-factor replica-assignment config if-not-exists"},
+				{"alter", "topic partitions replica-assignment if-exists"},
+				{"delete", "topic if-exists"},
+			}},
+		{Name: "kafka-configs", run: toolConfigs,
+			flags: "describe! alter! all! entity-type entity-name entity-default! topic broker group broker-defaults! add-config delete-config* add-config-file~ bootstrap-controller~ client~ client-defaults~ user~ user-defaults~ ip~ ip-defaults~ broker-logger~ client-metrics~"},
+		{Name: "kafka-consumer-groups", run: toolGroups,
+			flags: "list! describe! delete! delete-offsets! reset-offsets! group* all-groups! topic* all-topics! members! offsets! state? type? verbose! execute! dry-run! to-earliest! to-latest! to-current! to-offset shift-by to-datetime by-duration timeout_ export! from-file validate-regex~",
+			actions: []action{
+				{"list", "state type"},
+				{"describe", "group all-groups members offsets state verbose"},
+				{"delete", "group all-groups"},
+				{"reset-offsets", "group all-groups topic all-topics execute dry-run export from-file to-earliest to-latest to-current to-offset shift-by to-datetime by-duration"},
+				{"delete-offsets", "group topic"},
+			}},
+		{Name: "kafka-share-groups", run: toolShareGroups,
+			flags: "list! describe! delete! delete-offsets! reset-offsets! group* all-groups! topic* all-topics! members! offsets! state? verbose! execute! dry-run! to-earliest! to-latest! to-current! to-offset to-datetime timeout_ export! from-file"},
+		{Name: "kafka-groups", run: toolAllGroups,
+			flags: "list! group-type protocol consumer! share! streams!"},
+		{Name: "kafka-console-producer", run: toolProducer, needsModel: true,
+			flags: "topic property* reader-property* request-required-acks sync! producer-property* command-property* compression-codec? batch-size_ timeout_ message-send-max-retries_ retry-backoff-ms_ request-timeout-ms_ metadata-expiry-ms_ max-block-ms_ max-memory-bytes_ max-partition-memory-bytes_ socket-buffer-size_ producer.config_ line-reader~ reader-config~"},
+		{Name: "kafka-console-consumer", run: toolConsumer, needsModel: true,
+			flags: "topic partition offset from-beginning! max-messages property* formatter-property* isolation-level group timeout-ms consumer-property* command-property* skip-message-on-error! enable-systest-events! consumer.config_ include~ formatter~ formatter-config~ key-deserializer~ value-deserializer~"},
+		{Name: "kafka-console-share-consumer", run: toolShareConsumer, needsModel: true,
+			flags: "topic group max-messages timeout-ms reject! release! reject-message-on-error! property* formatter-property* consumer-property* command-property* enable-systest-events! consumer-config_ formatter~ formatter-config~ key-deserializer~ value-deserializer~"},
+		{Name: "kafka-leader-election", run: toolElection, needsModel: true,
+			flags: "election-type topic partition all-topic-partitions! admin.config_ path-to-json-file~"},
+		{Name: "kafka-transactions", run: toolTransactions,
+			flags: "transactional-id topic partition broker-id start-offset max-transaction-timeout duration-filter transactional-id-pattern transactionalId producer-id~ producer-epoch~ coordinator-epoch~"},
+		{Name: "kafka-get-offsets", run: toolGetOffsets,
+			flags: "topic partitions topic-partitions time exclude-internal-topics! broker-list~"},
+		{Name: "kafka-log-dirs", run: toolLogDirs, needsModel: true,
+			flags: "describe! topic-list broker-list"},
+		{Name: "kafka-features", run: toolFeatures, needsModel: true,
+			flags: "feature_ release-version_ metadata_ dry-run! unsafe!"},
+		{Name: "kafka-metadata-quorum", run: toolQuorum, needsModel: true,
+			flags: "status! replication! human-readable! bootstrap-controller~"},
+		{Name: "kafka-acls", run: toolACLs, needsModel: true,
+			flags: "add! remove! list! force! allow-principal* deny-principal* allow-host* deny-host* principal* operation* topic* group* cluster! transactional-id* resource-pattern-type producer! consumer! idempotent! delegation-token~ user-principal~"},
+		{Name: "kafka-delete-records", run: toolDeleteRecords, needsModel: true,
+			flags: "offset-json-file"},
+		{Name: "kafka-reassign-partitions", run: toolReassign, needsModel: true,
+			flags: "execute! verify! list! cancel! generate! reassignment-json-file topics-to-move-json-file broker-list throttle_ replica-alter-log-dirs-throttle_ additional! preserve-throttles! disable-rack-aware! timeout_"},
+		{Name: "kcat", run: toolKcat, needsModel: true},
+	}
+}
+
+// Kind says how an option is written. It is the sign behind the option's name in the catalog.
+type Kind byte
+
+// The kinds of option.
+const (
+	Unknown       Kind = 0   // the tool has no such option
+	Value         Kind = '=' // takes a value; the catalog writes no sign
+	Switch        Kind = '!' // takes no value
+	OptionalValue Kind = '?' // can take a value
+	Values        Kind = '*' // takes a value, and can be given again
+	Ignored       Kind = '_' // takes a value that is not read
+	Refused       Kind = '~' // refusedFlags has the reason
+)
+
+// Option is an option of a tool.
+type Option struct {
+	Name string // without dashes
+	Kind Kind   // never Unknown
+}
+
+func parseOption(word string) Option {
+	name := strings.TrimRight(word, "!?*_~")
+	if name == word {
+		return Option{name, Value}
+	}
+	return Option{name, Kind(word[len(name)])}
+}
+
+// Kind returns the kind of an option.
+func (t *Tool) Kind(name string) Kind {
+	for _, word := range strings.Fields(t.flags + everywhere) {
+		if o := parseOption(word); o.Name == name {
+			return o.Kind
+		}
+	}
+	return Unknown
+}
+
+// Options returns the options that help and completion offer. kcat has none.
+func (t *Tool) Options() (list []Option) {
+	for _, word := range strings.Fields(t.flags + " bootstrap-server help!") {
+		if o := parseOption(word); t.flags != "" && o.Kind != Ignored && o.Kind != Refused {
+			list = append(list, o)
+		}
+	}
+	return list
+}
+
+// OptionsOf returns the options that go with an action of kafka-topics or kafka-consumer-groups, such as "list".
+func (t *Tool) OptionsOf(name string) (list []Option) {
+	for _, a := range t.actions {
+		for _, option := range strings.Fields(a.options) {
+			if a.name == name {
+				list = append(list, Option{option, t.Kind(option)})
+			}
+		}
+	}
+	return list
+}
+
+// everywhere are the flags that all tools have. Those of older releases are refused.
+const everywhere = " bootstrap-server command-config broker-list~ zookeeper~"
+
+// refusedFlags says why a flag that Kafka's tool has, or had, is refused here.
+func refusedFlags(name string) string {
+	switch name {
+	case "broker-list":
+		return sim.Words + "--broker-list was removed in Kafka 4.0: use --bootstrap-server localhost:9092"
+	case "zookeeper":
+		return sim.Words + "--zookeeper was removed in Kafka 3.0, and ZooKeeper in 4.0: use --bootstrap-server localhost:9092"
+	case "delete-config":
+		return sim.Phrase("kafka-topics --alter no longer changes settings: use ", "kafka-configs --alter --entity-type topics --entity-name orders --delete-config …")
+	case "bootstrap-controller":
+		return sim.Words + "controllers have no port of their own here: write --bootstrap-server localhost:9092"
+	case "client", "client-defaults", "user", "user-defaults":
+		return sim.Phrase("--", name, ": quotas are set by ", "quota p1 producer_byte_rate=1000", " here")
+	case "ip", "ip-defaults", "broker-logger", "client-metrics":
+		return sim.Phrase("--", name, ": this cluster does not have that, only ", "topics, brokers, groups")
+	case "include":
+		return sim.Words + "one topic can be read at a time here: write --topic orders"
+	case "producer-id", "producer-epoch", "coordinator-epoch":
+		return sim.Phrase("--", name, " is for brokers before 3.0: use --start-offset")
+	case "validate-regex", "line-reader", "formatter", "key-deserializer", "value-deserializer":
+		return sim.Phrase("--", name, " needs Java, which does not run here")
+	}
+	return sim.Phrase("--", name, " needs a file, and there are none behind this console")
+}

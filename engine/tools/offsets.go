@@ -1,0 +1,185 @@
+package tools
+
+import (
+	"slices"
+	"strings"
+
+	"partita/engine/protocol"
+	"partita/engine/reset"
+	"partita/engine/table"
+)
+
+// resetCluster implements reset.Cluster.
+type resetCluster struct{ *admin }
+
+func (c resetCluster) Leaders(topic string) (leaders []bool, err error) {
+	t := c.topic(topic)
+	if t.Code != protocol.UnknownTopicOrPartition && t.Code != protocol.InvalidTopic {
+		c.wrong(groupsFailed, t.Code, "")
+	}
+	for i := range t.Partitions {
+		leaders = append(leaders, t.Partitions[i].Leader >= 0)
+	}
+	return leaders, c.r.err
+}
+
+func (c resetCluster) Offsets(parts []protocol.TopicPartition, timestamp int64) (list []protocol.Offset, err error) {
+	for _, o := range c.Admin.Offsets(parts, timestamp) {
+		if code := Code(o.Err); code.Retriable() || code == protocol.BrokerNotAvailable {
+			o.Offset = reset.Unanswered
+		} else {
+			c.failed(groupsFailed, o.Err)
+		}
+		list = append(list, o.Offset)
+	}
+	return list, c.r.err
+}
+
+// refuseReset fails with an error of package reset, as the tool prints it. It reports whether the line has failed.
+func (r *runner) refuseReset(o *options, err error) bool {
+	switch refusal, _ := err.(*reset.Refusal); {
+	case refusal == nil: // other errors are already the line's
+	case refusal.Topic != "":
+		r.failMissing(o.failed()+refusal.Text, "topic", refusal.Topic)
+	case refusal.Failed:
+		r.fail(o.failed() + refusal.Text)
+	default:
+		r.fail(refusal.Text)
+	}
+	return r.err != nil
+}
+
+// resetRequest reads the options of a reset, or fails.
+func (r *runner) resetRequest(o *options, share bool) *reset.Request {
+	q, err := reset.Parse(o.all, share, r.Cluster.Now())
+	if !r.refuseReset(o, err) && o.has("from-file") {
+		if text := o.file(r, "from-file"); r.err == nil {
+			r.refuseReset(o, q.ReadFile(text, o.all("group")))
+		}
+	}
+	return q
+}
+
+// resetOffsets moves the committed offsets of groups without members. A group that does not exist is created.
+// Each group is reset whole or not at all, and a group that is refused does not stop the others.
+func (r *runner) resetOffsets(c *admin, o *options) {
+	q := r.resetRequest(o, false)
+	if r.err != nil {
+		return
+	}
+	if q.Implied {
+		r.warn("WARN: No action will be performed as the --execute option is missing.")
+	}
+	var plans []reset.Plan
+	for _, name := range o.groups(c) {
+		r.apart(func() {
+			if g := c.find(name); g != nil && !r.refuseReset(o, q.CheckState(name, g.State)) {
+				plans = append(plans, c.resetGroup(o, q, name, c.committed(name))...)
+			}
+		})
+	}
+	r.printReset(o, plans)
+}
+
+// resetGroup plans the reset of a group, and executes it if asked to. It returns the plan if that is to be
+// printed. A dry run is printed even if some partitions cannot be read, and then fails.
+func (c *admin) resetGroup(o *options, q *reset.Request, group string, current []protocol.FetchedOffset) []reset.Plan {
+	if c.r.err != nil {
+		return nil
+	}
+	plan, err := q.Plan(resetCluster{c}, group, current)
+	if c.r.refuseReset(o, err) && (q.Execute || plan.Offsets == nil) {
+		return nil
+	}
+	if q.Execute && len(plan.Offsets) > 0 {
+		cmd := protocol.Command(&protocol.OffsetCommit{Group: group, Generation: -1, Offsets: plan.Offsets})
+		if o.tool.Name == "kafka-share-groups" {
+			cmd = &protocol.AlterShareOffsets{Group: group, Offsets: plan.Offsets}
+		}
+		if c.alterOffsets(o, group, cmd); c.r.err != nil {
+			return nil
+		}
+	}
+	for _, line := range plan.Warnings {
+		if strings.HasPrefix(line, "Warn:") { // Kafka's tool puts an empty line before the warnings that it does not log
+			c.r.warn("")
+		}
+		c.r.warn(line)
+	}
+	return []reset.Plan{plan}
+}
+
+// alterOffsets sends new offsets to a coordinator, and fails if it refuses any of them.
+func (c *admin) alterOffsets(o *options, group string, cmd protocol.Command) {
+	c.r.changed = true
+	reply := c.askGroup(group, cmd)
+	c.wrong(o.failed(), reply.Code, reply.Reason)
+	var codes []protocol.Code
+	switch body := reply.Body.(type) {
+	case *protocol.OffsetCommitReply:
+		codes = body.Codes
+	case *protocol.CodesReply:
+		codes = body.Codes
+	}
+	for _, code := range codes {
+		c.wrong(o.failed(), code, "")
+	}
+}
+
+// printReset prints the new offsets as a table, or with --export as CSV. It prints nothing if all groups were refused.
+func (r *runner) printReset(o *options, plans []reset.Plan) {
+	if plans == nil && (r.err != nil || r.failures != nil) {
+		return
+	}
+	if o.has("export") {
+		for i := range plans {
+			r.lines(plans[i].CSV(len(o.all("group")) != 1))
+		}
+		return
+	}
+	r.row("GROUP", "TOPIC", "PARTITION", "NEW-OFFSET")
+	for i := range plans {
+		for _, to := range plans[i].Offsets {
+			r.row(plans[i].Group, to.Topic, itoa(int64(to.Partition)), table.OrNone(int64(to.Offset)))
+		}
+	}
+	r.say("")
+	r.columns(4, 15, 15, 10)
+}
+
+// deleteOffsets forgets committed offsets of topics that no member subscribes to.
+func (r *runner) deleteOffsets(c *admin, o *options) {
+	if !o.has("group") || !o.has("topic") {
+		r.fail("Option [delete-offsets] takes the following options: [group], [topic]")
+		return
+	}
+	name, _ := o.get("group")
+	parts, err := reset.Partitions(resetCluster{c}, o.all("topic"))
+	r.refuseReset(o, err)
+	table.Sort(parts)
+	cmd := &protocol.OffsetDelete{Group: name, Partitions: slices.Compact(parts)}
+	if r.err != nil {
+		return
+	}
+	r.changed = true
+	reply := c.askGroup(name, cmd)
+	body, ok := reply.Body.(*protocol.CodesReply)
+	if !ok || reply.Code != protocol.None {
+		c.wrong("Error: ", reply.Code, reply.Reason)
+		return
+	}
+	r.row("TOPIC", "PARTITION", "STATUS")
+	for i, at := range cmd.Partitions {
+		status := "Successful"
+		if code := body.Codes[i]; code != protocol.None {
+			status = "Error: " + kafkaSays(code)
+			r.fail("Error: Encountered some partition-level error, see the follow-up details.")
+		}
+		r.row(at.Topic, itoa(int64(at.Partition)), status)
+	}
+	if r.err == nil {
+		r.say("Request succeeded for deleting offsets from group " + name + ".")
+	}
+	r.say("")
+	r.columns(3, 15, 10)
+}

@@ -1,0 +1,219 @@
+package tools
+
+import (
+	"slices"
+	"strings"
+
+	"partita/engine/sim"
+)
+
+// options is a tool's command line.
+type options struct {
+	tool  *Tool
+	verbs []string // words without dashes, as in kafka-transactions list
+	names []string
+	value []string
+	input []string // lines of a here-string, or of echo before a pipe
+}
+
+func (o *options) has(name string) bool { _, ok := o.get(name); return ok }
+
+func (o *options) get(name string) (value string, ok bool) {
+	for i, n := range o.names {
+		if n == name {
+			return o.value[i], true
+		}
+	}
+	return "", false
+}
+
+func (o *options) all(name string) (values []string) {
+	for i, n := range o.names {
+		if n == name {
+			values = append(values, o.value[i])
+		}
+	}
+	return values
+}
+
+// need gives the value of a flag that must be there.
+func (o *options) need(r *runner, name string) string {
+	value, ok := o.get(name)
+	if !ok {
+		r.fail("Missing required argument \"[" + name + "]\"")
+	}
+	return value
+}
+
+// IsLine reports whether a line is meant for one of Kafka's tools.
+func IsLine(line string) bool {
+	name, _ := CutName(line)
+	return strings.HasPrefix(name, "kafka-") || strings.HasPrefix(name, "kcat") || name == "echo"
+}
+
+// CutName cuts off a command's name, without its folder and ending: kafka-topics of
+// kafka/bin/kafka-topics.sh.
+func CutName(line string) (name, rest string) {
+	name, rest, _ = strings.Cut(strings.TrimLeft(line, " \t$"), " ")
+	name = name[strings.LastIndexAny(name, "/\\")+1:]
+	return strings.TrimSuffix(strings.TrimSuffix(name, ".sh"), ".bat"), rest
+}
+
+// readPipe takes the input from "echo … |", and returns the words behind the pipe.
+func (o *options) readPipe(words []shellWord) []shellWord {
+	if len(words) <= 2 || words[0].text != "echo" {
+		return words
+	}
+	pipe := 1
+	for ; pipe < len(words) && !words[pipe].is("|"); pipe++ {
+		o.input = append(o.input, words[pipe].text)
+	}
+	o.input = strings.Split(strings.ReplaceAll(strings.Join(o.input, " "), `\n`, "\n"), "\n")
+	return words[min(pipe+1, len(words)):]
+}
+
+// file returns the text of the file that an option names.
+func (o *options) file(r *runner, option string) string {
+	name, _ := o.get(option)
+	if r.ReadFile == nil {
+		if o.input == nil {
+			r.fail(sim.Phrase("--", option, ": there are no files behind this console. Write what would be in it, between quotes: ", "--"+option+" /dev/stdin <<< 'orders,0,5'"))
+		}
+		return strings.Join(o.input, "\n")
+	}
+	text, err := r.ReadFile(name)
+	if err != nil {
+		r.fail("--" + option + ": " + err.Error())
+	}
+	return text
+}
+
+// changes reports whether a line would change topics, groups, settings or transactions.
+func (o *options) changes() bool {
+	return o.count([]string{"create", "alter", "delete", "delete-offsets", "execute", "cancel", "add", "remove", "election-type", "offset-json-file"}) > 0 ||
+		slices.Contains(o.verbs, "abort") || slices.Contains(o.verbs, "forceTerminateTransaction")
+}
+
+// read takes the flags apart. kcat reads its own.
+func (o *options) read(r *runner, words []shellWord) {
+	for i := 0; i < len(words); i++ {
+		w := words[i].text
+		switch {
+		case words[i].is("<<<"):
+			if i++; i < len(words) {
+				o.input = strings.Split(words[i].text, "\n")
+			}
+		case o.tool.flags == "":
+			o.verbs = append(o.verbs, w)
+		case !strings.HasPrefix(w, "--"):
+			o.verbs = append(o.verbs, w)
+		default:
+			name, value, given := strings.Cut(w[2:], "=")
+			kind := o.tool.Kind(name)
+			switch {
+			case kind == Unknown:
+				r.fail(w + " is not a recognized option of " + o.tool.Name)
+				return
+			case kind == Refused:
+				r.fail(refusedFlags(name))
+				return
+			case kind == Switch, kind == OptionalValue && !given && (i+1 == len(words) || strings.HasPrefix(words[i+1].text, "--")):
+			case !given && i+1 == len(words):
+				r.fail("Option --" + name + " requires an argument")
+				return
+			case !given:
+				i++
+				value = words[i].text
+			}
+			if kind == Value && o.has(name) {
+				r.fail(sim.Phrase("Option --", name, " is given twice"))
+			}
+			o.names, o.value = append(o.names, name), append(o.value, value)
+		}
+	}
+}
+
+// one fails unless exactly one of some actions was given.
+func (o *options) one(r *runner, actions ...string) bool {
+	if o.count(actions) != 1 {
+		r.fail("Command must include exactly one action: --" + strings.Join(actions, ", --"))
+	}
+	return r.err == nil
+}
+
+// atMostOne fails when several of some options go with an action.
+func (o *options) atMostOne(r *runner, action string, names ...string) bool {
+	if o.count(names) > 1 {
+		r.fail("Option [" + action + "] takes at most one of these options: [" + strings.Join(names, "], [") + "]")
+	}
+	return r.err == nil
+}
+
+// only fails when two of some options were given that exclude each other.
+func (o *options) only(r *runner, names []string) bool {
+	first := ""
+	for _, name := range names {
+		if first != "" && o.has(name) {
+			r.fail("Option \"[" + first + "]\" can't be used with option \"[" + name + "]\"")
+		} else if o.has(name) {
+			first = name
+		}
+	}
+	return r.err == nil
+}
+
+func (o *options) count(names []string) (n int) {
+	for _, name := range names {
+		if o.has(name) {
+			n++
+		}
+	}
+	return n
+}
+
+// shellWord is a word of a command line; bare says that no part of it was quoted.
+type shellWord struct {
+	text string
+	bare bool
+}
+
+func (w shellWord) is(sign string) bool { return w.bare && w.text == sign }
+
+// shellWords takes a line apart as a shell would: 'as is', "with \" and \\", \escaped.
+func (r *runner) shellWords(line string) (words []shellWord) {
+	var word []byte
+	open, bare, quote := false, true, byte(0)
+	end := func() {
+		if open {
+			text := string(word)
+			if r.Model != nil {
+				text = r.Model.Whole(text)
+			}
+			words = append(words, shellWord{text, bare})
+		}
+		word, open, bare = nil, false, true
+	}
+	for i := 0; i < len(line); i++ {
+		c := line[i]
+		switch {
+		case quote == 0 && (c == ' ' || c == '\t' || c == '\r' || c == '\n'):
+			end()
+			continue
+		case quote == 0 && (c == '\'' || c == '"'):
+			quote, open, bare = c, true, false
+			continue
+		case quote != 0 && c == quote:
+			quote = 0
+			continue
+		case c == '\\' && quote != '\'' && i+1 < len(line) && (quote == 0 || line[i+1] == '"' || line[i+1] == '\\'):
+			i++
+			c, bare = line[i], false
+		}
+		word, open = append(word, c), true
+	}
+	end()
+	if quote != 0 {
+		r.fail(sim.Words + "a quote is never closed")
+	}
+	return words
+}

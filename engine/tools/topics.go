@@ -1,0 +1,197 @@
+package tools
+
+import (
+	"math"
+	"slices"
+	"strings"
+
+	"partita/engine/lists"
+	"partita/engine/pattern"
+	"partita/engine/protocol"
+	"partita/engine/sim"
+)
+
+// topicFailed begins what kafka-topics says when it cannot go on.
+const topicFailed = "Error while executing topic command : "
+
+// toolTopics is kafka-topics.
+func toolTopics(r *runner, o *options) {
+	action := o.topicsAction(r)
+	if r.err != nil {
+		return
+	}
+	c := r.admin()
+	switch {
+	case r.err != nil:
+	case action == "list":
+		r.listTopics(c, o)
+	case action == "describe":
+		r.describeTopics(c, o)
+	case action == "create":
+		r.createTopic(c, o)
+	case action == "alter":
+		r.addPartitions(c, o)
+	default:
+		for _, t := range c.existing(o) {
+			r.apart(func() { c.change(topicFailed, &protocol.DeleteTopic{Name: t.Name}) })
+		}
+	}
+}
+
+// topicsAction returns the action of a line, and refuses options that do not go with it (TopicCommandOptions).
+func (o *options) topicsAction(r *runner) (name string) {
+	n := 0
+	for _, a := range o.tool.actions {
+		if o.has(a.name) {
+			name, n = a.name, n+1
+		}
+	}
+	if n != 1 {
+		r.fail("Command must include exactly one action: --list, --describe, --create, --alter or --delete")
+	}
+	if name != "list" && name != "describe" {
+		if topic := o.need(r, "topic"); name == "alter" && o.has("config") {
+			r.fail(sim.Phrase("kafka-topics --alter no longer changes settings: use ", "kafka-configs --alter --entity-type topics --entity-name "+topic+" --add-config …"))
+		}
+	}
+	allowed := o.tool.OptionsOf(name)
+	for _, a := range o.tool.actions {
+		for _, option := range o.tool.OptionsOf(a.name) {
+			if !slices.Contains(allowed, option) {
+				o.only(r, []string{option.Name, name})
+			}
+		}
+	}
+	return name
+}
+
+// chosen returns the topics that --topic or --topic-id selects, or all. --topic is a regular expression, or
+// several between commas.
+func (c *admin) chosen(o *options) (list []protocol.TopicMetadata) {
+	like, some := o.get("topic")
+	if some && c.r.Literal {
+		return c.named(o, strings.Split(like, ","))
+	}
+	like = strings.ReplaceAll(strings.ReplaceAll(like, " ", ""), ",", "|")
+	id, byID := o.get("topic-id")
+	for _, t := range c.topics() {
+		fits, ok := pattern.Match(like, t.Name)
+		switch {
+		case some && !ok:
+			c.r.fail(sim.Phrase("", clip(like), " is not a regular expression that is understood here"))
+			return nil
+		case byID && uuidText(c.cluster.TopicUUID(t.Topic)) != id, !byID && some && !fits, t.Internal && o.has("exclude-internal"):
+		default:
+			list = append(list, t)
+		}
+	}
+	return list
+}
+
+// named returns the topics with some names. It fails if one is missing, unless --if-exists or --list allows that.
+func (c *admin) named(o *options, names []string) (list []protocol.TopicMetadata) {
+	lists.SortStrings(names)
+	all, err := c.Topics(slices.Compact(names))
+	c.failed(topicFailed, err)
+	for _, t := range all {
+		switch {
+		case t.Code == protocol.UnknownTopicOrPartition && (o.has("if-exists") || o.has("list")):
+		case t.Code == protocol.UnknownTopicOrPartition:
+			c.r.missingTopic(t.Name)
+		case !c.wrong(topicFailed+clip(t.Name)+": ", t.Code, ""):
+			list = append(list, t)
+		}
+	}
+	return list
+}
+
+func (r *runner) missingTopic(name string) {
+	r.failMissing(topicFailed+"Topic '"+clip(name)+"' does not exist as expected", "topic", name)
+}
+
+// existing is chosen, and fails if no topic was selected, unless --if-exists allows that.
+func (c *admin) existing(o *options) []protocol.TopicMetadata {
+	list := c.chosen(o)
+	name, some := o.get("topic")
+	id, byID := o.get("topic-id")
+	switch {
+	case c.r.err != nil:
+	case len(list) > 0 || o.has("if-exists"):
+		return list
+	case byID:
+		c.r.fail(topicFailed + "TopicId '" + clip(id) + "' does not exist as expected")
+	case some:
+		c.r.missingTopic(name)
+	}
+	return nil
+}
+
+func (r *runner) createTopic(c *admin, o *options) {
+	cmd := &protocol.CreateTopic{Name: o.need(r, "topic"), Partitions: -1, ReplicationFactor: -1, Replicas: r.replicaAssignment(o)}
+	o.only(r, []string{"replica-assignment", "partitions"})
+	o.only(r, []string{"replica-assignment", "replication-factor"})
+	if text, ok := o.get("replication-factor"); ok {
+		n := r.number("--replication-factor", text, math.MinInt32, math.MaxInt32)
+		if cmd.ReplicationFactor = int16(n); n < 1 || n > math.MaxInt16 {
+			r.fail(topicFailed + "The replication factor must be between 1 and 32767 inclusive")
+		}
+	}
+	if text, ok := o.get("partitions"); ok {
+		if cmd.Partitions = int32(r.number("--partitions", text, math.MinInt32, math.MaxInt32)); cmd.Partitions < 1 {
+			r.fail(topicFailed + "The partitions must be greater than 0")
+		}
+	}
+	for _, text := range o.all("config") {
+		cmd.Config = append(cmd.Config, r.configEntry("--config", text))
+	}
+	if r.err != nil {
+		return
+	}
+	if strings.ContainsAny(cmd.Name, "._") {
+		r.say("WARNING: Due to limitations in metric names, topics with a period ('.') or underscore ('_') could collide. To avoid issues it is best to use either, but not both.")
+	}
+	reply := c.request(Controller, cmd)
+	if reply.Code == protocol.TopicAlreadyExists && o.has("if-not-exists") {
+		return
+	}
+	if r.changed = true; !c.wrong(topicFailed, reply.Code, reply.Reason) {
+		r.say("Created topic " + cmd.Name + ".")
+	}
+}
+
+// configEntry reads name=value.
+func (r *runner) configEntry(option, text string) protocol.ConfigEntry {
+	name, value, ok := strings.Cut(text, "=")
+	if !ok {
+		r.fail(sim.Phrase("", option, " ", clip(text), " is not name=value"))
+	}
+	return protocol.ConfigEntry{Name: strings.TrimSpace(name), Value: strings.TrimSpace(value)}
+}
+
+// replicaAssignment reads 101:102,102:103, the brokers of each partition. It returns nil without that option.
+func (r *runner) replicaAssignment(o *options) (replicas [][]int32) {
+	text, ok := o.get("replica-assignment")
+	if !ok {
+		return nil
+	}
+	for _, partition := range strings.Split(text, ",") {
+		var brokers []int32
+		for _, id := range strings.Split(partition, ":") {
+			brokers = append(brokers, r.broker(strings.TrimSpace(id)))
+		}
+		replicas = append(replicas, brokers)
+	}
+	return replicas
+}
+
+func (r *runner) addPartitions(c *admin, o *options) {
+	count := int32(r.number("--partitions", o.need(r, "partitions"), math.MinInt32, math.MaxInt32))
+	replicas := r.replicaAssignment(o)
+	for _, t := range c.existing(o) {
+		cmd := &protocol.CreatePartitions{Name: t.Name, Count: count}
+		if replicas != nil { // the option also lists the partitions that exist
+			cmd.Replicas = replicas[min(len(replicas), len(t.Partitions)):]
+		}
+		r.apart(func() { c.change(topicFailed, cmd) })
+	}
+}

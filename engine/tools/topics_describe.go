@@ -1,0 +1,182 @@
+package tools
+
+import (
+	"strconv"
+	"strings"
+
+	"partita/engine/ascii"
+	"partita/engine/lists"
+	"partita/engine/protocol"
+	"partita/engine/setting"
+)
+
+// Topic is a topic as kafka-topics describes it.
+type Topic struct {
+	*protocol.TopicMetadata                                // its name and partitions
+	ID                      string                         // as Kafka's tools write it
+	Settings                []protocol.DescribedConfig     // all settings; nil in a list
+	moving                  []protocol.OngoingReassignment // the reassignments of this topic
+}
+
+// Moving returns the reassignment of a partition, or the zero value if none is under way.
+func (t *Topic) Moving(partition int) protocol.OngoingReassignment {
+	for i := range t.moving {
+		if int(t.moving[i].Partition) == partition {
+			return t.moving[i]
+		}
+	}
+	return protocol.OngoingReassignment{}
+}
+
+// ReplicationFactor counts the replicas of a partition, without those that a reassignment adds.
+func (t *Topic) ReplicationFactor(partition int) int {
+	if m := t.Moving(partition); len(m.Replicas) > 0 {
+		return len(m.Replicas) - len(m.Adding)
+	} else if partition >= len(t.Partitions) {
+		return 0
+	}
+	return len(t.Partitions[partition].Replicas)
+}
+
+// changedSettings returns the settings that do not come from Kafka's defaults, and min.insync.replicas.
+func (t *Topic) changedSettings() (text string, minISR int) {
+	for i := range t.Settings {
+		s := &t.Settings[i]
+		if s.Source != setting.DefaultConfig {
+			text += "," + s.Name + "=" + s.Value
+		}
+		if s.Name == "min.insync.replicas" {
+			n, _ := ascii.ParseInt(s.Value, 32)
+			minISR = int(n)
+		}
+	}
+	return strings.TrimPrefix(text, ","), minISR
+}
+
+// moving returns the reassignments that are under way. Like Kafka's tool it goes on if they cannot be read.
+func (c *admin) moving() []protocol.OngoingReassignment {
+	if body, ok := c.request(c.first, &protocol.ListReassignments{}).Body.(*protocol.ListReassignmentsReply); ok {
+		return body.Partitions
+	}
+	return nil
+}
+
+// described adds ids and reassignments to the metadata of topics.
+func (c *admin) described(topics []protocol.TopicMetadata) []Topic {
+	moving := map[string][]protocol.OngoingReassignment{}
+	for _, m := range c.moving() {
+		moving[m.Topic] = append(moving[m.Topic], m)
+	}
+	list := make([]Topic, len(topics))
+	for i := range topics {
+		list[i] = Topic{TopicMetadata: &topics[i], ID: uuidText(c.cluster.TopicUUID(topics[i].Topic)), moving: moving[topics[i].Name]}
+	}
+	return list
+}
+
+func (r *runner) listTopics(c *admin, o *options) {
+	topics := c.chosen(o)
+	if r.OnTopic != nil {
+		for _, t := range c.described(topics) {
+			r.OnTopic(&t)
+		}
+		return
+	}
+	for i := range topics {
+		r.say(topics[i].Name)
+	}
+}
+
+// reports are the options that ask for partitions in some trouble.
+var reports = []string{"under-replicated-partitions", "unavailable-partitions", "under-min-isr-partitions", "at-min-isr-partitions"}
+
+// describeTopics prints topics and their partitions, or only what a report asks for.
+func (r *runner) describeTopics(c *admin, o *options) {
+	for _, report := range reports {
+		o.only(r, []string{report, "topics-with-overrides"})
+	}
+	var names []string
+	for _, t := range c.existing(o) {
+		names = append(names, t.Name)
+	}
+	if names == nil {
+		return
+	}
+	live := c.brokers()
+	topics, err := c.metadata(names, true)
+	if c.failed(topicFailed, err) {
+		return
+	}
+	settings := c.Settings(names)
+	for i, t := range c.described(topics) {
+		r.apart(func() {
+			if c.wrong(topicFailed+clip(t.Name)+": ", t.Code, "") {
+				return
+			}
+			if t.Settings = settings[i].Entries; r.OnTopic != nil {
+				r.OnTopic(&t)
+			} else {
+				r.describeTopic(o, &t, live)
+			}
+			c.failed(topicFailed+"The settings of "+clip(t.Name)+" are missing: ", settings[i].Err)
+		})
+	}
+}
+
+func (r *runner) describeTopic(o *options, t *Topic, live []protocol.BrokerMetadata) {
+	troubled, overrides := o.count(reports) > 0, o.has("topics-with-overrides")
+	settings, least := t.changedSettings()
+	if !troubled && (settings != "" || !overrides) {
+		r.say("Topic: " + t.Name + "\tTopicId: " + t.ID + "\tPartitionCount: " + strconv.Itoa(len(t.Partitions)) +
+			"\tReplicationFactor: " + strconv.Itoa(t.ReplicationFactor(0)) + "\tConfigs: " + settings)
+	}
+	for p := range t.Partitions {
+		part := &t.Partitions[p]
+		inSync := len(part.ISR)
+		if !troubled && !overrides ||
+			o.has("under-replicated-partitions") && t.ReplicationFactor(p) > inSync ||
+			o.has("unavailable-partitions") && !lists.Any(len(live), func(i int) bool { return live[i].ID == part.Leader }) ||
+			o.has("under-min-isr-partitions") && (part.Leader < 0 || inSync < least) ||
+			o.has("at-min-isr-partitions") && inSync == least {
+			r.describePartition(t, p)
+		}
+	}
+}
+
+func (r *runner) describePartition(t *Topic, index int) {
+	p, leader := &t.Partitions[index], "none"
+	if p.Leader >= 0 {
+		leader = itoa(int64(p.Leader))
+	}
+	line := "\tTopic: " + t.Name + "\tPartition: " + strconv.Itoa(index) + "\tLeader: " + leader + "\tReplicas: " + ids(p.Replicas) + "\tIsr: " + ids(p.ISR)
+	if m := t.Moving(index); len(m.Replicas) > 0 {
+		line += "\tAdding Replicas: " + ids(m.Adding) + "\tRemoving Replicas: " + ids(m.Removing)
+	}
+	if p.UnknownELR {
+		r.say(line + "\tElr: N/A\tLastKnownElr: N/A")
+		return
+	}
+	r.say(line + "\tElr: " + ids(p.ELR) + "\tLastKnownElr: " + ids(p.LastELR))
+}
+
+func ids(list []int32) string {
+	text := ""
+	for _, id := range list {
+		text += "," + itoa(int64(id))
+	}
+	return strings.TrimPrefix(text, ",")
+}
+
+// uuidText writes an id as Kafka does: base64 for addresses, without padding.
+func uuidText(id [16]byte) string {
+	const signs = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_"
+	text := make([]byte, 0, 22)
+	bits, n := uint32(0), 0
+	for _, b := range id {
+		bits = bits<<8 | uint32(b)
+		for n += 8; n >= 6; n -= 6 {
+			text = append(text, signs[bits>>(n-6)&63])
+		}
+	}
+	return string(append(text, signs[bits<<(6-n)&63]))
+}

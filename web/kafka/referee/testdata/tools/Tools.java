@@ -1,0 +1,34 @@
+import java.io.BufferedReader;
+import java.io.InputStreamReader;
+import java.lang.reflect.InvocationTargetException;
+import org.apache.kafka.common.utils.internals.Exit;
+
+/** Runs each line of the input, which is a tool's class and its arguments, and prints a form feed behind its output. */
+public class Tools {
+    static class Ended extends Error {}
+
+    public static void main(String[] args) throws Exception {
+        var out = System.out;
+        System.setErr(out);
+        Exit.setExitProcedure((status, message) -> {
+            var nowhere = new java.io.PrintStream(java.io.OutputStream.nullOutputStream()); // some tools catch Ended and print it
+            System.setOut(nowhere);
+            System.setErr(nowhere);
+            throw new Ended();
+        });
+        BufferedReader input = new BufferedReader(new InputStreamReader(System.in));
+        for (String line; (line = input.readLine()) != null; ) {
+            int blank = line.indexOf(' ');
+            String[] flags = ("--bootstrap-server " + args[0] + line.substring(blank)).split(" +");
+            try {
+                Class.forName(line.substring(0, blank)).getMethod("main", String[].class).invoke(null, (Object) flags);
+            } catch (InvocationTargetException refusal) {
+                System.out.println(refusal.getCause());
+            }
+            System.setOut(out);
+            System.setErr(out);
+            out.print("\f");
+            out.flush();
+        }
+    }
+}

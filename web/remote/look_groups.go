@@ -1,0 +1,72 @@
+package remote
+
+import (
+	"net"
+	"strconv"
+
+	"github.com/twmb/franz-go/pkg/kadm"
+
+	"partita/engine/protocol"
+	"partita/engine/table"
+)
+
+// The groups that the page of a real cluster shows. It asks about many groups in one request.
+
+// newGroup is a group without its members.
+func newGroup(name, state, assignor string, at kadm.BrokerDetail) *table.Group {
+	return &table.Group{Name: name, State: state, Assignor: assignor, Coordinator: at.NodeID,
+		Address: net.JoinHostPort(at.Host, strconv.Itoa(int(at.Port))), Epoch: -1, Target: -1}
+}
+
+func modernGroup(in *kadm.DescribedConsumerGroup) *table.Group {
+	g := newGroup(in.Group, in.State, in.AssignorName, in.Coordinator)
+	g.Epoch, g.Target = in.Epoch, in.AssignmentEpoch
+	for _, m := range in.Members {
+		g.Members = append(g.Members, table.Member{ID: m.MemberID, Instance: text(m.InstanceID), Host: m.ClientHost, Client: m.ClientID,
+			Epoch: m.MemberEpoch, Now: places(m.Assignment), Next: places(m.TargetAssignment)})
+	}
+	return g
+}
+
+func classicGroup(in *kadm.DescribedGroup) *table.Group {
+	g := newGroup(in.Group, in.State, in.Protocol, in.Coordinator)
+	for _, m := range in.Members {
+		topics := kadm.TopicsSet{}
+		if a, ok := m.Assigned.AsConsumer(); ok {
+			for _, t := range a.Topics {
+				topics.Add(t.Topic, t.Partitions...)
+			}
+		}
+		g.Members = append(g.Members, table.Member{ID: m.MemberID, Instance: text(m.InstanceID), Host: m.ClientHost, Client: m.ClientID, Epoch: -1, Now: places(topics)})
+	}
+	return g
+}
+
+func shareGroup(in *kadm.DescribedShareGroup) *table.Group {
+	g := newGroup(in.GroupID, in.GroupState, in.Assignor, in.Coordinator)
+	g.Epoch, g.Target = in.GroupEpoch, in.AssignmentEpoch
+	for _, m := range in.Members {
+		g.Members = append(g.Members, table.Member{ID: m.MemberID, Host: m.ClientHost, Client: m.ClientID, Epoch: m.MemberEpoch, Now: places(m.Assignment)})
+	}
+	return g
+}
+
+// places lists partitions by topic and number. It leaves out impossible numbers: a client writes the
+// assignment of a classic group, and no broker checks it.
+func places(topics kadm.TopicsSet) (list []protocol.TopicPartition) {
+	topics.Each(func(topic string, partition int32) {
+		if partition >= 0 && partition <= partitionMost {
+			list = append(list, protocol.TopicPartition{Topic: topic, Partition: protocol.Partition(partition)})
+		}
+	})
+	table.Sort(list)
+	return list
+}
+
+// text is what may be null; then it is empty.
+func text(s *string) string {
+	if s == nil {
+		return ""
+	}
+	return *s
+}

@@ -1,0 +1,298 @@
+package remote
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"net"
+	"os"
+	"reflect"
+	"slices"
+	"strconv"
+	"strings"
+	"sync"
+	"time"
+
+	"github.com/twmb/franz-go/pkg/kmsg"
+
+	"partita/engine/protocol"
+	"partita/engine/tools"
+)
+
+// ToolCluster is a real cluster as a tools.Cluster, for one command line. It turns the engine's commands into
+// Kafka's requests and sends them through the gates, so Options.Only and the checks of answers apply. A broker
+// that does not answer costs one timeout, and is not asked again.
+type ToolCluster struct {
+	// ValidateOnly makes brokers check changes of topics and settings without making them.
+	ValidateOnly bool
+
+	c         *Cluster
+	ctx       context.Context
+	first     int32     // the broker that Connect found
+	waitUntil time.Time // when Wait gives up; zero before its first call
+
+	mu        sync.Mutex // brokers are asked at once
+	silent    map[int32]error
+	addresses map[int32]string
+	topics    []seatTopic // the number of a topic is its index plus 1
+	numbers   map[string]protocol.TopicID
+}
+
+// ForTools returns the cluster for one command line, which ends with ctx.
+func (c *Cluster) ForTools(ctx context.Context) *ToolCluster {
+	return &ToolCluster{c: c, ctx: ctx, first: Unknown, silent: map[int32]error{}, addresses: map[int32]string{}, numbers: map[string]protocol.TopicID{}}
+}
+
+// Connect returns the broker that answers first.
+func (t *ToolCluster) Connect() (int32, error) {
+	if t.first != Unknown {
+		return t.first, nil
+	}
+	known := append(t.c.client.DiscoveredBrokers(), t.c.client.SeedBrokers()...)
+	m, _, err := firstAnswer(t.ctx, t.c.opts.Timeout, len(known), func(ctx context.Context, i int) (Metadata, error) {
+		return metadata(ctx, known[i], []string{})
+	})
+	if err != nil {
+		return Unknown, t.c.Explain(err)
+	} else if len(m.Brokers) == 0 {
+		return Unknown, errors.New("the cluster lists no broker: try again when it has started")
+	}
+	first, _, err := firstAnswer(t.ctx, t.c.opts.Timeout, len(m.Brokers), func(ctx context.Context, i int) (int32, error) {
+		_, err := metadata(ctx, t.c.client.Broker(int(m.Brokers[i].ID)), []string{})
+		return m.Brokers[i].ID, err
+	})
+	if err != nil {
+		return Unknown, fmt.Errorf("no broker answers at the address that the cluster gives for it (advertised.listeners): %w", err)
+	}
+	t.first = first
+	return first, nil
+}
+
+// retryAfter is the pause before a request is sent again, as retry.backoff.ms in Java.
+const retryAfter = 100 * time.Millisecond
+
+// Wait pauses. All pauses of a command line end within one Options.Timeout.
+func (t *ToolCluster) Wait() bool {
+	if t.waitUntil.IsZero() {
+		t.waitUntil = time.Now().Add(t.c.opts.Timeout)
+	} else if time.Now().After(t.waitUntil) {
+		return false
+	}
+	select {
+	case <-time.After(retryAfter):
+		return true
+	case <-t.ctx.Done():
+		return false
+	}
+}
+
+// Now returns this machine's time.
+func (t *ToolCluster) Now() int64 { return time.Now().UnixMilli() }
+
+// Address returns the address that the cluster has given for a broker.
+func (t *ToolCluster) Address(broker int32) string {
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	return t.addresses[broker]
+}
+
+func (t *ToolCluster) noteAddress(broker int32, host string, port int32) {
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	t.addresses[broker] = net.JoinHostPort(host, strconv.Itoa(int(port)))
+}
+
+// TopicName returns the name of a topic.
+func (t *ToolCluster) TopicName(number protocol.TopicID) string { return t.topic(number).name }
+
+// TopicUUID returns the id of a topic.
+func (t *ToolCluster) TopicUUID(number protocol.TopicID) [16]byte { return t.topic(number).id }
+
+func (t *ToolCluster) topic(number protocol.TopicID) seatTopic {
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	if number < 1 || int(number) > len(t.topics) {
+		return seatTopic{}
+	}
+	return t.topics[number-1]
+}
+
+// number returns the number of a topic that an answer names.
+func (t *ToolCluster) number(name string, id [16]byte) protocol.TopicID {
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	if t.numbers[name] == 0 {
+		t.topics = append(t.topics, seatTopic{})
+		t.numbers[name] = protocol.TopicID(len(t.topics))
+	}
+	t.topics[t.numbers[name]-1] = seatTopic{name, id}
+	return t.numbers[name]
+}
+
+// Ask asks all brokers at once. The commands for one broker share a request where Kafka's protocol allows it.
+func (t *ToolCluster) Ask(calls []tools.Call) {
+	type batchKey struct {
+		broker    int32
+		kind      reflect.Type
+		timestamp int64
+		single    int // 0 if commands can share a request
+	}
+	batches := map[batchKey][]*tools.Call{}
+	for i := range calls {
+		key := batchKey{broker: calls[i].Broker, kind: reflect.TypeOf(calls[i].Command)}
+		switch cmd := calls[i].Command.(type) {
+		case *protocol.ListOffsets:
+			key.timestamp = cmd.Timestamp
+		case *protocol.DescribeConfigs:
+		default:
+			key.single = i + 1
+		}
+		batches[key] = append(batches[key], &calls[i])
+	}
+	var all Goroutines
+	for _, batch := range batches {
+		all.Go(func() {
+			if err := t.send(batch); err != nil {
+				for _, call := range batch {
+					call.Reply = t.failure(call.Broker, err)
+				}
+			}
+		})
+	}
+	all.Wait()
+}
+
+// send sends commands that share a request, and fills in their replies. An error stands for all of them.
+func (t *ToolCluster) send(batch []*tools.Call) (err error) {
+	call := batch[0]
+	to, r := brokerOf{t, call.Broker}, &call.Reply
+	switch cmd := call.Command.(type) {
+	case *protocol.ListOffsets:
+		return t.listOffsets(to, cmd.Timestamp, batch)
+	case *protocol.DescribeConfigs, *protocol.DescribeBrokerConfigs:
+		return t.describeConfigs(to, batch)
+	case *protocol.DescribeCluster:
+		r.Body, err = t.describeCluster(to)
+	case *protocol.Metadata:
+		r.Body, err = t.describeTopics(to, cmd, call.Full)
+	case *protocol.ListReassignments:
+		r.Body, err = t.listReassignments(to)
+	case *protocol.CreateTopic:
+		return t.createTopic(cmd)
+	case *protocol.DeleteTopic:
+		return t.deleteTopic(cmd)
+	case *protocol.CreatePartitions:
+		return t.createPartitions(cmd)
+	case *protocol.AlterConfig:
+		return t.alterConfig(cmd)
+	case *protocol.FindCoordinator:
+		r.Body, err = t.findCoordinator(to, cmd)
+	case *protocol.ListGroups:
+		r.Body, err = t.listGroups(to, cmd)
+	case *protocol.DescribeGroups:
+		r.Body, err = t.describeClassic(to, cmd)
+	case *protocol.ConsumerGroupDescribe:
+		r.Body, err = t.describeConsumers(to, cmd)
+	case *protocol.ShareGroupDescribe:
+		r.Body, err = t.describeSharers(to, cmd)
+	case *protocol.DeleteGroups:
+		return t.deleteGroup(to, cmd)
+	case *protocol.OffsetFetch:
+		r.Body, err = t.fetchOffsets(to, cmd)
+	case *protocol.OffsetCommit:
+		r.Body, err = t.commitOffsets(to, cmd)
+	case *protocol.OffsetDelete:
+		r.Body, err = t.deleteOffsets(to, cmd)
+	case *protocol.DescribeShareOffsets:
+		r.Body, err = t.shareOffsets(to, cmd)
+	case *protocol.ListTransactions:
+		r.Body, err = t.listTransactions(to, cmd)
+	case *protocol.DescribeTransactions:
+		r.Body, err = t.describeTransaction(to, cmd)
+	case *protocol.DescribeProducers:
+		r.Body, err = t.describeProducers(to, cmd)
+	default:
+		return &tools.Error{Code: protocol.UnsupportedVersion, Reason: "Partita cannot send " + protocol.About(cmd).Name + " to a real cluster."}
+	}
+	return err
+}
+
+// refusal returns the error for a code in an answer, or nil.
+func refusal(code int16, message *string) error {
+	if code == 0 {
+		return nil
+	}
+	return &tools.Error{Code: protocol.Code(code), Reason: text(message)}
+}
+
+// errIncomplete is the error for an answer without the one entry that was asked for.
+var errIncomplete = fmt.Errorf("%w: it leaves out what was asked for", ErrUnreadable)
+
+// failure returns the reply for an error. NetworkException stands for no answer.
+func (t *ToolCluster) failure(broker int32, err error) protocol.Reply {
+	if e, ok := errors.AsType[*tools.Error](err); ok {
+		return protocol.Reply{Code: e.Code, Reason: e.Reason}
+	}
+	if broker == tools.Controller {
+		broker = t.first
+	}
+	who := fmt.Sprintf("Broker %d (%s)", broker, t.Address(broker))
+	switch {
+	case errors.Is(err, context.DeadlineExceeded), errors.Is(err, os.ErrDeadlineExceeded):
+		return protocol.Reply{Code: protocol.NetworkException, Reason: fmt.Sprintf("%s did not answer within %s.", who, t.c.opts.Timeout)}
+	case tooOld(err):
+		return protocol.Reply{Code: protocol.UnsupportedVersion, Reason: who + " does not know this request."}
+	}
+	return protocol.Reply{Code: codeOf(err), Reason: fmt.Sprintf("%s: %v", who, err)}
+}
+
+// tooOld reports whether a broker lacks an API. The client library exports no error for that.
+func tooOld(err error) bool {
+	return strings.Contains(err.Error(), "too old") || strings.Contains(err.Error(), "does not support")
+}
+
+// brokerOf is one broker of a ToolCluster as a kmsg.Requestor.
+type brokerOf struct {
+	t  *ToolCluster
+	id int32
+}
+
+// Request sends a request and waits at most Options.Timeout for its answer.
+func (b brokerOf) Request(ctx context.Context, q kmsg.Request) (a kmsg.Response, err error) {
+	t, key := b.t, kmsg.Key(q.Key())
+	if err := t.c.opts.Only.refuse(requestKind{key: key}); err != nil { // the gate would end a connection that others use
+		return nil, &tools.Error{Code: protocol.ClusterAuthorizationFailed, Reason: err.Error()}
+	}
+	if checkNumbers(reflect.ValueOf(q), "", limit{}) != nil { // the broker would repeat the partition, and its answer would count as false
+		return nil, &tools.Error{Code: protocol.UnknownTopicOrPartition}
+	}
+	t.mu.Lock()
+	err = t.silent[b.id]
+	t.mu.Unlock()
+	if err != nil {
+		return nil, err
+	}
+	ctx, stop := context.WithTimeout(ctx, t.c.opts.Timeout)
+	defer stop()
+	broker := t.c.client.Broker(int(b.id))
+	a, err = broker.Request(ctx, q)
+	if errors.Is(err, io.EOF) && slices.Contains(Reading, key) { // brokers close idle connections
+		a, err = broker.Request(ctx, q)
+	}
+	if down(err) || errors.Is(err, os.ErrDeadlineExceeded) {
+		t.mu.Lock()
+		defer t.mu.Unlock()
+		t.silent[b.id] = err
+	}
+	return a, err
+}
+
+// atMost is a request whose newer versions are not used.
+type atMost struct {
+	kmsg.Request
+	version int16
+}
+
+// MaxVersion returns the newest version that may be sent.
+func (q atMost) MaxVersion() int16 { return q.version }
