@@ -263,6 +263,9 @@ func (c *Consumer) synchronized() {
 		c.doing, c.started = processes, c.now
 		return
 	}
+	if c.doing == commitsBefore { // Without a pause, a client with no latency would fetch and fail for ever at one instant.
+		c.failing.restTo = c.now.Plus(protocol.Time(max(1, c.cfg.RetryBackoffMs)))
+	}
 	for i := range c.hand {
 		if p := c.hand[i].part; p.position != p.processed {
 			c.moveTo(p, p.processed)

@@ -46,7 +46,6 @@ func TestAccountOfRandomClasses(t *testing.T) {
 }
 
 func (c *class) play() {
-	c.script("link latency=10ms")
 	c.arrive()
 	c.run(6_000)
 	c.script("producer add p1 topic=orders rate=20/s keys=truck-1..truck-30")

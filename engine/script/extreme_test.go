@@ -44,3 +44,24 @@ func TestNoClientSettingHoldsTimeStill(t *testing.T) {
 		}
 	}
 }
+
+// TestNoLoopHoldsTimeStill lets a rebalance last while links have no latency. An application that goes back to records
+// after a failed commit must let time pass.
+func TestNoLoopHoldsTimeStill(t *testing.T) {
+	for _, app := range []string{"commit=before", "commit=after", "commit=auto", "commit=after fail.every=3 on.error=retry",
+		"output=copies processing.guarantee=exactly_once", "output=copies commit=after", "commit=after threads=2"} {
+		t.Run(app, func(t *testing.T) {
+			const member = " group=billing topics=orders partition.assignment.strategy=cooperative-sticky process=1ms max.poll.records=2 max.partition.fetch.bytes=1 "
+			run(t, &script.Runner{World: sim.New(sim.Config{Seed: 1}), MaxWork: 200_000}, `link latency=0
+topic create orders partitions=4
+topic create copies
+producer add p1 topic=orders rate=10/s keys=truck-*
+consumer add c1`+member+app+`
+consumer add c2`+member+`
+advance 10s
+consumer stop c2
+consumer add c3`+member+`
+advance 20s`)
+		})
+	}
+}
