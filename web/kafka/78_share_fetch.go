@@ -79,6 +79,7 @@ func (c *call) foreignShares(q *kmsg.ShareFetchRequest) (topics []kmsg.ShareFetc
 		for _, p := range t.Partitions {
 			out := kmsg.NewShareFetchResponseTopicPartition()
 			out.Partition, out.ErrorCode, out.Records = p.Partition, int16(protocol.UnknownTopicID), []byte{}
+			out.CurrentLeader.LeaderID, out.CurrentLeader.LeaderEpoch = -1, -1 // no leader, as in leaderHints.of
 			if len(p.AcknowledgementBatches) > 0 {
 				out.AcknowledgeErrorCode = out.ErrorCode
 			}
