@@ -24,7 +24,7 @@ func (t *Timeline) widestGap() (gap int64) {
 // TestMilestonesStayEven: when memory is short, the milestones that remain are spread over the whole run. Going back
 // does not cost milestones, although only they hold the later records then.
 func TestMilestonesStayEven(t *testing.T) {
-	const limit = 3 << 19
+	const limit = 1_600_000
 	w := New(Config{Seed: 1, LatencyMs: 10})
 	w.Call(&protocol.CreateTopic{Name: "orders", Partitions: 2}, nil)
 	cfg := client.DefaultProducerConfig()
