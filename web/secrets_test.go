@@ -27,6 +27,7 @@ import (
 	"partita/engine/protocol"
 	"partita/engine/room"
 	"partita/engine/scene"
+	"partita/engine/tools"
 	"partita/web/host"
 	"partita/web/kafka"
 	"partita/web/page"
@@ -286,7 +287,10 @@ func pages(t *testing.T, s *Server, cookie string, hear func(by string, text []b
 
 // questions are all words that the console of a real cluster knows, with what may come after them.
 func questions(t *testing.T) (list []string) {
-	words := append(source(t, "watch/console.go", `"([a-z][a-z -]+)"`), source(t, "../engine/script/tool.go", `\{"(k[a-z-]+)", "`)...)
+	words := source(t, "watch/console.go", `"([a-z][a-z -]+)"`)
+	for _, tool := range tools.All() {
+		words = append(words, tool.Name)
+	}
 	slices.Sort(words)
 	for _, word := range slices.Compact(words) {
 		for _, more := range []string{"", " " + secretTopic, " " + secretTopic + "-0 2", " record " + secretTopic + "-0 2", " --describe --topic " + secretTopic,
