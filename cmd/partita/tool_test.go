@@ -1,6 +1,7 @@
 package main
 
 import (
+	"errors"
 	"fmt"
 	"os"
 	"path/filepath"
@@ -10,6 +11,7 @@ import (
 
 	"github.com/twmb/franz-go/pkg/kerr"
 	"github.com/twmb/franz-go/pkg/kfake"
+	"github.com/twmb/franz-go/pkg/kgo"
 	"github.com/twmb/franz-go/pkg/kmsg"
 
 	"partita/web/watch/watchtest"
@@ -179,6 +181,35 @@ func TestControlCharacters(t *testing.T) {
 	for _, line := range []string{"groups list", "groups list --state", "groups describe", "groups describe --format json", "import --watch 0"} {
 		if out := must(t, server, "", strings.Fields(line)...); !strings.Contains(out, "PWNED") || strings.ContainsAny(out, "\x1b\x07\u009b") {
 			t.Errorf("partita %s: %q", line, out)
+		}
+	}
+}
+
+// TestLastRecords: --last reads compressed batches, more than one fetch holds, and stops at an open transaction.
+func TestLastRecords(t *testing.T) {
+	t.Parallel()
+	server := serving(t)
+	must(t, server, "a\nb\nc\n", "produce", "orders", "--partition", "0", "--compression-codec", "zstd")
+	for range 4 {
+		must(t, server, strings.Repeat("x", 400_000)+"\n", "produce", "orders", "--partition", "1", "--compression-codec", "none")
+	}
+	client, err := kgo.NewClient(kgo.SeedBrokers(server), kgo.TransactionalID("open"), kgo.RecordPartitioner(kgo.ManualPartitioner()))
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer client.Close()
+	if err := errors.Join(client.BeginTransaction(), client.ProduceSync(t.Context(), &kgo.Record{Topic: "orders", Value: []byte("d")}).FirstErr()); err != nil {
+		t.Fatal(err)
+	}
+	for flags, want := range map[string]string{
+		"--last 3 --partition 0":                  "1 2 3",
+		"--last 3 --partition 0 --read-committed": "1 2",
+		"--last 9 --partition 1":                  "0 1 2 3",
+		"--last 9 --max-messages 5":               "0 1 2 3 0",
+	} {
+		out := must(t, server, "", append(strings.Fields("consume orders "+flags), "--format", `%o\n`)...)
+		if got := strings.Join(strings.Fields(out), " "); got != want {
+			t.Errorf("%s: offsets %s, want %s", flags, got, want)
 		}
 	}
 }
