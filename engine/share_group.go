@@ -20,14 +20,6 @@ func (h *handler) ShareGroupHeartbeat(c *protocol.ShareGroupHeartbeat, req proto
 		ClientID: c.ClientID, Host: c.Host, RebalanceTimeoutMs: -1, Subscribed: c.Topics != nil, Topics: c.Topics}, req)
 }
 
-// sharing is how far the simple assignor has come.
-type sharing struct {
-	all     []place   // the partitions of all subscribed topics
-	sharers []int     // of each: how many members have it
-	members []*member // in order of their ids
-	got     [][]place
-}
-
 // fairShare deals n things out to parts: each gets the least, and as many as extra one more.
 type fairShare struct{ least, extra int }
 
@@ -42,87 +34,63 @@ func (q *fairShare) take(has int) bool {
 	return has < q.least
 }
 
-// targetShared is the simple assignor: everybody keeps what it has as far as balance
-// allows; then every partition gets a member, and every member a partition, the ones with
-// the fewest first.
+// targetShared is the simple assignor (SimpleAssignor). If all members subscribe to the same topics, it
+// deals the partitions of all topics together. Otherwise it deals each topic among its subscribers.
 func (e *Engine) targetShared(g *group, from protocol.Session) {
-	s := sharing{members: append(g.members[:0:0], g.members...), got: make([][]place, len(g.members))}
-	list := s.members
-	lists.SortBy(len(list), func(i, j int) bool { return list[i].name < list[j].name }, func(i, j int) { list[i], list[j] = list[j], list[i] })
-	for _, t := range g.subscribed {
+	members := append(g.members[:0:0], g.members...)
+	lists.SortBy(len(members), func(i, j int) bool { return members[i].name < members[j].name }, func(i, j int) { members[i], members[j] = members[j], members[i] })
+	same := !lists.Any(len(members), func(i int) bool { return !slices.Equal(members[i].topics, members[0].topics) })
+	got := make([][]place, len(members))
+	var partitions []place
+	for n, t := range g.subscribed {
 		for p := range min(t.partition(), g.initializedOf(t.topic())) {
-			s.all = append(s.all, placeOf(t.topic(), p))
+			partitions = append(partitions, placeOf(t.topic(), p))
 		}
-	}
-	s.sharers = make([]int, len(s.all))
-	if len(s.all) > 0 && len(list) > 0 {
-		e.share(&s)
-	}
-	for i, m := range s.members {
-		sortPlaces(s.got[i])
-		e.setTarget(g, m, s.got[i], from)
-	}
-}
-
-func (e *Engine) share(s *sharing) {
-	pairs := max(len(s.all), len(s.members))
-	forMember, forPlace := fairShareOf(pairs, len(s.members)), fairShareOf(pairs, len(s.all))
-	least := forMember.least
-	may := make([][]bool, len(s.members))
-	for i, m := range s.members {
-		may[i] = e.mayShare(m, s.all)
-		for _, x := range m.target {
-			p, ok := slices.BinarySearch(s.all, x)
-			if left := forPlace; ok && may[i][p] && left.take(s.sharers[p]) && forMember.take(len(s.got[i])) {
-				forPlace = left
-				s.give(i, p)
-			}
-		}
-	}
-	for p := range s.all {
-		if s.sharers[p] > 0 {
+		if same && n < len(g.subscribed)-1 {
 			continue
 		}
-		best := -1
-		for i := range s.members {
-			if may[i][p] && (best < 0 || len(s.got[i]) < len(s.got[best])) {
-				best = i
+		var subscribers []int
+		for i, m := range members {
+			if same || slices.Contains(m.topics, e.TopicName(t.topic())) {
+				subscribers = append(subscribers, i)
 			}
 		}
-		if best >= 0 {
-			s.give(best, p)
+		for i, list := range dealShared(partitions, len(subscribers), func(i int) []place { return members[subscribers[i]].target }) {
+			got[subscribers[i]] = append(got[subscribers[i]], list...)
+		}
+		partitions = nil
+	}
+	for i, m := range members {
+		sortPlaces(got[i])
+		e.setTarget(g, m, got[i], from)
+	}
+}
+
+// dealShared deals sorted partitions to n members. Each partition gets the same number of members: the smallest
+// that gives every member a partition. A member keeps the partitions that it had, as far as balance allows.
+func dealShared(partitions []place, n int, had func(member int) []place) [][]place {
+	if n == 0 || len(partitions) == 0 {
+		return nil
+	}
+	each := (n + len(partitions) - 1) / len(partitions)
+	share, got, sharers := fairShareOf(each*len(partitions), n), make([][]place, n), make([]int, len(partitions))
+	for i := range got {
+		for _, x := range had(i) {
+			if p, ok := slices.BinarySearch(partitions, x); ok && sharers[p] < each && share.take(len(got[i])) {
+				got[i], sharers[p] = append(got[i], x), sharers[p]+1
+			}
 		}
 	}
-	for i := range s.members {
-		for len(s.got[i]) < least {
+	for p, x := range partitions {
+		for ; sharers[p] < each; sharers[p]++ {
 			best := -1
-			for p := range s.all {
-				if may[i][p] && (best < 0 || s.sharers[p] < s.sharers[best]) && !slices.Contains(s.got[i], s.all[p]) {
-					best = p
+			for i := range got {
+				if (best < 0 || len(got[i]) < len(got[best])) && (each == 1 || !slices.Contains(got[i], x)) {
+					best = i
 				}
 			}
-			if best < 0 {
-				break
-			}
-			s.give(i, best)
+			got[best] = append(got[best], x)
 		}
 	}
-}
-
-func (s *sharing) give(i, p int) {
-	s.got[i] = append(s.got[i], s.all[p])
-	s.sharers[p]++
-}
-
-// mayShare tells for each partition whether the member subscribes to its topic.
-func (e *Engine) mayShare(m *member, all []place) []bool {
-	may := make([]bool, len(all))
-	for p, x := range all {
-		if p > 0 && all[p-1].topic() == x.topic() {
-			may[p] = may[p-1]
-		} else {
-			may[p] = slices.Contains(m.topics, e.TopicName(x.topic()))
-		}
-	}
-	return may
+	return got
 }

@@ -139,7 +139,7 @@ func TestWhyAShareGroupBeginsLate(t *testing.T) {
 	run("advance 6s")
 	inOrder(t, answerTo(t, w, "member crew s1"), "Why does it have jobs-0, jobs-1, jobs-2, jobs-3?", "It is the only member of its group")
 	run("clear\ntopic create jobs partitions=2\nshare add s1 group=crew topics=jobs\nshare add s2 group=crew topics=jobs\nshare add s3 group=crew topics=jobs\nadvance 20s")
-	inOrder(t, answerTo(t, w, "member crew s1"), "Why does it have jobs-0?", "members 3 / partitions 2: up to 2 for each partition", "The coordinator assigns (KIP-932).")
+	inOrder(t, answerTo(t, w, "member crew s1"), "Why does it have jobs-0, jobs-1?", "members 3 / partitions 2: up to 2 for each partition", "The coordinator assigns (KIP-932).")
 }
 
 func TestWhyMembersAndMarks(t *testing.T) {
