@@ -65,21 +65,16 @@ func (e *Engine) refusedBesides(from protocol.Session, cmd protocol.Command) (co
 		for i := 0; i < len(c.Topics) && code == protocol.None; i++ {
 			code = e.denied(from, protocol.OpDescribe, protocol.OnTopic, c.Topics[i])
 		}
-	case *protocol.ShareFetch:
-		code = e.deniedParts(from, c.Parts)
-	case *protocol.ShareAcknowledge:
-		code = e.deniedParts(from, c.Parts)
 	}
 	return code
 }
 
-func (e *Engine) deniedParts(from protocol.Session, parts []protocol.SharePart) (code protocol.Code) {
-	for i := 0; i < len(parts) && code == protocol.None; i++ {
-		if name := e.TopicName(parts[i].Topic); name != "" {
-			code = e.denied(from, protocol.OpRead, protocol.OnTopic, name)
-		}
+// deniedRead returns TopicAuthorizationFailed if the session is not allowed to read the topic.
+func (e *Engine) deniedRead(from protocol.Session, id protocol.TopicID) protocol.Code {
+	if !e.access.authorizing || e.topicAt(id) == nil {
+		return protocol.None
 	}
-	return code
+	return e.denied(from, protocol.OpRead, protocol.OnTopic, e.TopicName(id))
 }
 
 // readable marks the partitions that a session may not read.
@@ -88,9 +83,7 @@ func (e *Engine) readable(from protocol.Session, c *protocol.Fetch) *protocol.Fe
 	marked.Parts = append([]protocol.FetchPart(nil), c.Parts...)
 	for i := range marked.Parts {
 		f := &marked.Parts[i]
-		if name := e.TopicName(f.Topic); name != "" {
-			f.Deny(e.denied(from, protocol.OpRead, protocol.OnTopic, name) != protocol.None)
-		}
+		f.Deny(e.deniedRead(from, f.Topic) != protocol.None)
 	}
 	return &marked
 }

@@ -98,7 +98,7 @@ func (e *Engine) keepsShares(broker int32, p *partition) protocol.Code {
 
 // settleParts takes the acknowledgements of a request, and gives one code for each of
 // its partitions, and the writes that the reply has to wait for.
-func (e *Engine) settleParts(g *group, s *shareSession, parts []protocol.SharePart) (codes []protocol.Code, writes []shareWrite) {
+func (e *Engine) settleParts(from protocol.Session, g *group, s *shareSession, parts []protocol.SharePart) (codes []protocol.Code, writes []shareWrite) {
 	codes = make([]protocol.Code, len(parts))
 	for i := range parts {
 		part := &parts[i]
@@ -108,6 +108,9 @@ func (e *Engine) settleParts(g *group, s *shareSession, parts []protocol.SharePa
 			continue
 		}
 		if codes[i] = e.keepsShares(s.at, p); codes[i] != protocol.None || len(part.Acks) == 0 {
+			continue
+		}
+		if codes[i] = e.deniedRead(from, part.Topic); codes[i] != protocol.None {
 			continue
 		}
 		at := placeOf(part.Topic, part.Partition)
@@ -169,7 +172,7 @@ func (h *handler) ShareAcknowledge(c *protocol.ShareAcknowledge, req protocol.Re
 	}
 	body.LockTimeoutMs = int32(e.groupSetting(g.name, setting.GroupShareLockMs))
 	var writes []shareWrite
-	body.Codes, writes = e.settleParts(g, s, c.Parts)
+	body.Codes, writes = e.settleParts(req.From, g, s, c.Parts)
 	if c.SessionEpoch == -1 {
 		e.closeShares(g, s)
 	}
@@ -188,7 +191,7 @@ func (h *handler) ShareFetch(c *protocol.ShareFetch, req protocol.Request) {
 	}
 	least, most := e.fetchLimits(req, c.MinBytes, c.MaxBytes)
 	f := delayedShareFetch{Request: req, group: g.id, member: s.member, limits: shareLimits{least, most, c.MaxRecords, c.BatchSize, c.Strict}}
-	codes, writes := e.settleParts(g, s, c.Parts)
+	codes, writes := e.settleParts(req.From, g, s, c.Parts)
 	for i, code := range codes {
 		part := &c.Parts[i]
 		at := placeOf(part.Topic, part.Partition)
@@ -216,7 +219,7 @@ func (h *handler) ShareFetch(c *protocol.ShareFetch, req protocol.Request) {
 		n = int(s.epoch) % len(s.parts)
 	}
 	f.parts = append(slices.Clone(s.parts[n:]), s.parts[:n]...)
-	if c.MaxWaitMs <= 0 || e.shareReady(g, &f) || e.waits(c) {
+	if allDenied := e.refuseUnreadable(&f); allDenied || c.MaxWaitMs <= 0 || e.shareReady(g, &f) || e.waits(c) {
 		e.answerShare(g, &f, true)
 		return
 	}
@@ -226,6 +229,26 @@ func (h *handler) ShareFetch(c *protocol.ShareFetch, req protocol.Request) {
 	e.shares.delayed = append(e.shares.delayed, f)
 	e.countShares(&f, 1)
 	e.timers.set(timer{at: e.now.Plus(protocol.Time(c.MaxWaitMs)), kind: timerShareFetch, owner: f.id})
+}
+
+// refuseUnreadable answers the partitions that the session is not allowed to read, and removes them from the fetch.
+// Each fetch checks all partitions of its share session, because a right can be taken away. It reports whether
+// every partition was refused.
+func (e *Engine) refuseUnreadable(f *delayedShareFetch) bool {
+	had := len(f.parts)
+	f.parts = lists.RemoveFunc(f.parts, func(x place) bool {
+		code := e.deniedRead(f.From, x.topic())
+		if code == protocol.None {
+			return false
+		}
+		i := lists.Index(len(f.answers), func(i int) bool { return placeOf(f.answers[i].Topic, f.answers[i].Partition) == x })
+		if i < 0 {
+			i, f.answers = len(f.answers), append(f.answers, protocol.SharedPart{Topic: x.topic(), Partition: x.partition()})
+		}
+		f.answers[i].Code = code
+		return true
+	})
+	return had > 0 && len(f.parts) == 0
 }
 
 // forgetShareSessions ends those of a group that is deleted.
