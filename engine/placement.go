@@ -109,18 +109,22 @@ func (e *Engine) wrongReplicas(ids []int32) string {
 	return ""
 }
 
-// wrongPlaces does so of an assignment of n more partitions with factor replicas each; nil is one.
-func (e *Engine) wrongPlaces(places [][]int32, n, factor int) string {
+// wrongPlaces does the same for an assignment of n new partitions with factor replicas each. The first of
+// them has the index first. A nil assignment is right.
+func (e *Engine) wrongPlaces(places [][]int32, first, n, factor int) string {
 	if places != nil && len(places) != n {
 		return "Attempted to add " + strconv.Itoa(n) + " additional partition(s), but only " + strconv.Itoa(len(places)) + " assignment(s) were specified."
 	}
-	for _, ids := range places {
+	for i, ids := range places {
 		if wrong := e.wrongReplicas(ids); wrong != "" {
 			return wrong
 		}
 		if len(ids) != factor {
 			return "The manual partition assignment includes a partition with " + strconv.Itoa(len(ids)) +
 				" replica(s), but this is not consistent with previous partitions, which have " + strconv.Itoa(factor) + " replica(s)."
+		}
+		if len(e.filter(ids)) == 0 {
+			return "All brokers specified in the manual partition assignment for partition " + strconv.Itoa(first+i) + " are fenced or in controlled shutdown."
 		}
 	}
 	return ""

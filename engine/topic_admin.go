@@ -26,7 +26,7 @@ func (h *handler) CreateTopic(c *protocol.CreateTopic, req protocol.Request) {
 	}
 	misplaced := ""
 	if len(c.Replicas) > 0 {
-		misplaced = e.wrongPlaces(c.Replicas, len(c.Replicas), len(c.Replicas[0]))
+		misplaced = e.wrongPlaces(c.Replicas, 0, len(c.Replicas), len(c.Replicas[0]))
 	}
 	switch {
 	case !ValidTopicName(c.Name):
@@ -77,8 +77,8 @@ func (h *handler) CreatePartitions(c *protocol.CreatePartitions, req protocol.Re
 			strconv.Itoa(int(c.Count))+" would not be an increase.")
 	case t.internal || c.Count > protocol.MaxPartitions:
 		e.reply(req, protocol.InvalidPartitions, nil)
-	case e.wrongPlaces(c.Replicas, int(c.Count)-len(t.partitions), t.factor()) != "":
-		e.refuse(req, protocol.InvalidReplicaAssignment, e.wrongPlaces(c.Replicas, int(c.Count)-len(t.partitions), t.factor()))
+	case e.wrongPlaces(c.Replicas, len(t.partitions), int(c.Count)-len(t.partitions), t.factor()) != "":
+		e.refuse(req, protocol.InvalidReplicaAssignment, e.wrongPlaces(c.Replicas, len(t.partitions), int(c.Count)-len(t.partitions), t.factor()))
 	case e.cluster.controller < 0:
 		e.reply(req, protocol.RequestTimedOut, nil)
 	case e.tooMany(0, int(c.Count)-len(t.partitions)) != "":

@@ -105,7 +105,7 @@ func (r *Runner) topicCall(cmd protocol.Command, topic, partitions string) {
 	case protocol.InvalidReplicationFactor:
 		text = sim.Words + "A partition has at most one replica on each broker. Brokers that are down count, too."
 	case protocol.InvalidReplicaAssignment:
-		text = sim.Words + "replicas=101:102,102:103 names different brokers of this cluster for each partition, as many for one as for another"
+		text = sim.Words + "Each partition needs the same number of different brokers, and one of them must be running. Example: replicas=101:102,102:103"
 	case protocol.InvalidConfig:
 		text = or(reason, sim.Words+"a setting is not known to this cluster, or its value is out of range")
 	}

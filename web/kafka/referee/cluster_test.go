@@ -211,6 +211,9 @@ func cluster(p *play, c *trio) {
 // placeWithoutOne creates topics while broker 102 is stopped. Kafka draws the order of the running
 // brokers, so only the place of the stopped one is compared.
 func (p *play) placeWithoutOne() {
+	byHand := newTopic("cluster.nowhere", -1, -1)
+	byHand.ReplicaAssignment = []kmsg.CreateTopicsRequestTopicReplicaAssignment{{Partition: 0, Replicas: []int32{101}}, {Partition: 1, Replicas: []int32{102}}}
+	p.create("create on the stopped broker", false, byHand)
 	for factor := int16(2); factor <= 4; factor++ {
 		name := fmt.Sprint("cluster.placed", factor)
 		p.create("create without one", false, newTopic(name, 3, factor))
