@@ -1,6 +1,9 @@
 package e2e
 
-import "testing"
+import (
+	"strings"
+	"testing"
+)
 
 // TestServerRestarts: the pages say that the room is away, and find their way back.
 func TestServerRestarts(t *testing.T) {
@@ -47,9 +50,18 @@ func TestClassGoesOn(t *testing.T) {
 	s.script("main", "seat protocol consumer", "send orders before key=k")
 	seat.untilText("1 record processed")
 
-	s.script("main", "class restart")
+	presenter := visit(t, s).open("/room/main")
+	presenter.watch.expect("WebSocket connection to")
+	presenter.watch.expect("ERR_CONNECTION_REFUSED")
+	presenter.untilMoving()
+	presenter.line("class restart")
+	s.untilShares(6)
 	s.script("main", "send orders after key=k") // It has the same offset as the first record.
 	seat.untilText("2 records processed")
+	var console string
+	if presenter.eval(&console, `document.querySelector(".console").innerText`); strings.Contains(console, "connection was lost") {
+		t.Errorf("the restart is reported as a failure: %s", console)
+	}
 
 	s.stop()
 	s.again()

@@ -66,8 +66,7 @@ func (h *Host) order(who *room.Visitor, order string) (said string, err error) {
 	case "list":
 		return class.List(h.rooms.lessonsFolder(), rest)
 	case "restart":
-		h.stop(ErrAgain)
-		return "", nil
+		return "", ErrAgain // runScript stops the room after it has answered
 	case "open":
 		if questions, err = class.Questions(h.rooms.lessonsFolder(), strings.TrimSpace(rest)); err != nil {
 			return "", err

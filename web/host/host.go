@@ -206,10 +206,9 @@ func (h *Host) scripted(s room.Session, packet []byte) (done bool, err error) {
 	if !done || err != nil {
 		return done, err
 	}
-	if err = h.runScript(&who, lines); err != nil {
-		return true, err
-	}
-	return true, h.do(func(r *room.Room) { r.Told(s, packet, lines) })
+	return true, h.runScript(&who, lines, func() error {
+		return h.do(func(r *room.Room) { r.Told(s, packet, lines) })
+	})
 }
 
 // Close ends a session. A polite one takes the tab's members out of their groups at once;

@@ -19,16 +19,28 @@ func (h *Host) Script(lines string) (results []room.Result, err error) {
 // Limits.RoomLines let it.
 func (h *Host) ScriptOf(who room.Visitor, lines string) (results []room.Result, err error) {
 	s := room.NewScript(lines)
-	err = h.runScript(&who, s)
+	err = h.runScript(&who, s, func() error { return nil })
 	return s.Results, err
 }
 
-// runScript runs a script, and lets others in between two lines.
-func (h *Host) runScript(who *room.Visitor, s *room.Script) error {
+// runScript runs a script or an order for the class, and then calls answer. An order that ends the room is
+// answered first. Otherwise the presenter's page would report a lost connection.
+func (h *Host) runScript(who *room.Visitor, s *room.Script, answer func() error) error {
 	if order, ok := s.Order(classWord); ok {
-		s.Answer(h.order(who, order))
-		return nil
+		said, err := h.order(who, order)
+		if err == ErrAgain {
+			defer h.stop(ErrAgain)
+			err = nil
+		}
+		s.Answer(said, err)
+	} else if err := h.runLines(who, s); err != nil {
+		return err
 	}
+	return answer()
+}
+
+// runLines runs the lines of a script, and lets others in between two lines.
+func (h *Host) runLines(who *room.Visitor, s *room.Script) error {
 	granted := h.rooms.grantLines(who, int64(s.Len()))
 	for first, done := true, false; !done; first = false {
 		err := h.do(func(r *room.Room) {
