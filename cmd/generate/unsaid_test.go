@@ -18,6 +18,7 @@ var unsaid = []struct{ word, reason string }{
 	{"no heartbeat comes", "see Member.Kind=tab: engine/room/order_crash_test.go"},
 	{"* Member.Muted", "see Member.Kind=tab: engine/room/order_test.go"},
 	{"Ledger.Doubts", "a script has no tabs and no Kafka clients: engine/room/account_test.go"},
+	{"Groups of Kafka clients fetched *", "see Ledger.Doubts"},
 	{"Kafka clients fetched *", "see Ledger.Doubts"},
 	{"Kafka clients wrote {0} without idempotence.*", "see Ledger.Doubts"},
 	{"Tabs got up to {0}*", "see Ledger.Doubts"},

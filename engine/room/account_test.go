@@ -117,7 +117,7 @@ func TestAKafkaClientIsNeverKnownToBeWell(t *testing.T) {
 	app.consumer.Close(a.now)
 	a.wire("next", "")
 	a.run(15_000)
-	a.wantAccount(0, 0, "up to 7 records", "Kafka clients fetched 7 records that their group had got before.")
+	a.wantAccount(0, 0, "up to 7 records", "Groups of Kafka clients fetched 7 records a second time.")
 	a.wantSameAtHome()
 }
 

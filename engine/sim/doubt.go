@@ -110,8 +110,8 @@ func (d *Doubts) Sentences() (list []string) {
 		}
 	}
 	records := func(n int64) string { return Count(n, "record") }
-	say(d.Resent, Phrase("Kafka clients fetched ", records(d.Resent), " that their group had got before."))
 	say(d.Fetched, Phrase("Kafka clients fetched up to ", records(d.Fetched), ". A broker cannot know how often a client processes a record."))
+	say(d.Resent, Phrase("Groups of Kafka clients fetched ", records(d.Resent), " a second time. These may have been processed twice."))
 	say(d.Unreported, Phrase("Tabs got up to ", records(d.Unreported), " and have not reported what they did with them."))
 	names := ""
 	for i, name := range d.Tabs[:min(len(d.Tabs), tabsNamedMost)] {

@@ -20,7 +20,7 @@ export function ledger(frame: Frame, ask: (question: string) => void): TemplateR
     <p>${bad ? html`<b>${verdict(frame.ledger)}</b>` : clean ? words.allWell : words.cannotTell}</p>
     <dl class=${Math.max(sent, acked, failed, lost, skipped, duplicated, disordered) < wide ? "" : "wide"}>${sum(words.sent, sent)}${sum(words.acked, acked)}${failed > 0 ? sum(words.failed, failed) : nothing}
       ${sum(words.lost, lost, true)}${skipped > 0 ? sum(words.skipped, skipped, true) : nothing}${sum(words.twice, duplicated, true)}${sum(words.disordered, disordered, true)}</dl>
-    ${doubts.length === 0 ? nothing : html`<p class="doubts">${words.knownOnly} ${doubts.join(" ")}</p>`}
+    ${doubts.length === 0 ? nothing : html`<div class="doubts">${words.knownOnly}<ul>${doubts.map((doubt) => html`<li>${doubt}</li>`)}</ul></div>`}
     ${
       alarms.length === 0
         ? nothing
@@ -29,6 +29,7 @@ export function ledger(frame: Frame, ask: (question: string) => void): TemplateR
             .reverse()
             .map((alarm) => told(alarm, frame.live, ask))}</ol>`
     }
+    ${alarms.length > alarmsShown ? html`<p class="older">${words.older}</p>` : nothing}
   </section>`;
 }
 

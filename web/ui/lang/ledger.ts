@@ -6,6 +6,7 @@ export const words = pick("ledger", {
   allWell: "Nothing lost, nothing twice, everything in order.",
   cannotTell: "Cannot tell whether every record was processed exactly once.",
   knownOnly: "The numbers count only what is known.",
+  older: "Only the newest cases are listed. The numbers above count all of them.",
   sent: "sent",
   acked: "acknowledged",
   failed: "given up",
