@@ -6,6 +6,8 @@ import (
 	"testing"
 
 	"github.com/twmb/franz-go/pkg/kmsg"
+
+	"partita/engine/sim"
 )
 
 // TestWithoutAcksARefusalEndsTheConnection: a Produce with acks=0 has no response, so that the broker can
@@ -51,7 +53,10 @@ func TestWithoutAcksARefusalEndsTheConnection(t *testing.T) {
 			t.Errorf("%s: %v, want the end of the connection", c.name, err)
 		}
 	}
-	if n := p.records("t"); n != 1 {
-		t.Errorf("%d records are in the log, want 1", n)
-	}
+	p.main().Look(func(w *sim.World) { // The high watermark depends on when the follower crashed.
+		v, _ := w.Engine().Topic("t")
+		if part, _ := w.Engine().Partition(v.ID, 0); part.LogEnd != 1 {
+			t.Errorf("%d records are in the log, want 1", part.LogEnd)
+		}
+	})
 }

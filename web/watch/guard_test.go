@@ -122,6 +122,9 @@ func TestPanicEndsOneRound(t *testing.T) {
 	for name, spoil := range map[string]func(f *fooled){
 		"the poller": func(f *fooled) { f.poller.last = &picture{groups: map[string]*group{"g": nil}} },
 		"a goroutine of a job": func(f *fooled) {
+			if underWay := f.poller.whole.answer; underWay != nil {
+				<-underWay // its goroutine still writes to the job
+			}
 			f.poller.whole = job[wholeAnswer]{}
 			f.poller.whole.start(func() (a wholeAnswer) {
 				var all remote.Goroutines
