@@ -101,7 +101,9 @@ func startPartita() (*target, error) { return startPartitaOf(1) }
 // startPartitaOf does so with a number of brokers, which may have more settings.
 func startPartitaOf(brokers int, more ...protocol.ConfigEntry) (*target, error) {
 	quiet := slog.New(slog.DiscardHandler)
-	rooms, err := host.NewRoomsOf(host.Config{Log: quiet, Brokers: brokers, Settings: slices.Concat(settings, more)})
+	limits := host.Usual
+	limits.Topics = 256 // All acts together make more topics than a usual room has.
+	rooms, err := host.NewRoomsOf(host.Config{Log: quiet, Limits: &limits, Brokers: brokers, Settings: slices.Concat(settings, more)})
 	if err != nil {
 		return nil, err
 	}
