@@ -46,7 +46,7 @@ topic create orders partitions=4
 producer add p1 topic=orders rate=8/s keys=truck-10..truck-21
 consumer add c1 group=billing topics=orders group.protocol=classic process=600ms max.poll.records=5 commit=after auto.offset.reset=earliest partition.assignment.strategy=range
 consumer add c2 group=billing topics=orders group.protocol=classic process=5ms commit=after auto.offset.reset=earliest partition.assignment.strategy=range
-advance 12s
+advance 10s
 consumer add c3 group=billing topics=orders group.protocol=classic process=5ms commit=after auto.offset.reset=earliest partition.assignment.strategy=range
 advance 10s
 consumer add c4 group=billing topics=orders group.protocol=classic process=5ms commit=after auto.offset.reset=earliest partition.assignment.strategy=range
