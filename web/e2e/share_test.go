@@ -85,15 +85,24 @@ func TestPlaygroundMends(t *testing.T) {
 
 // untilUncommitted lets time pass, in a run that stands still, until a member of billing has
 // processed several records that it has not committed: a crash then makes others read them again.
+// It looks 1.8 s after a commit has arrived. The next commit is not on its way then, and cannot arrive after the crash.
 func (b *tab) untilUncommitted(name string) {
 	b.t.Helper()
-	for range 40 {
+	marks := fmt.Sprintf(`partitaTest.frame.marks.filter((m) => m.group === 0 && partitaTest.frame.groups[0].members[m.member]?.name === %q)`, name)
+	committed := func() (offsets string) {
+		b.eval(&offsets, marks+`.map((m) => m.committed).join()`)
+		return offsets
+	}
+	for range 60 {
+		before := committed()
+		if b.play("advance 300ms"); committed() == before {
+			continue
+		}
+		b.play("advance 1800ms")
 		var ready bool
-		b.eval(&ready, fmt.Sprintf(`partitaTest.frame.marks.some((m) => m.group === 0 && m.processed > m.committed + 1 && partitaTest.frame.groups[0].members[m.member]?.name === %q)`, name))
-		if ready {
+		if b.eval(&ready, marks+`.some((m) => m.processed > m.committed + 1)`); ready {
 			return
 		}
-		b.play("advance 300ms")
 	}
 	b.t.Fatalf("%s commits whatever it processes", name)
 }
