@@ -86,7 +86,7 @@ FIRST := install packed
 IN_TURN := types style source generated vet bare race siege kafka smoke e2e
 ENGINE_ASIDE := wasm swarm
 ASIDE := ui newest next fuzz
-SLOW := slow-hosts
+SLOW := slow-kafka slow-hosts
 
 LOGS := bin/check
 SUBMAKE := env MAKEFLAGS= $(MAKE) --no-print-directory --silent
@@ -148,9 +148,15 @@ test-race: #: live rooms under the race detector, with real Kafka clients
 test-siege: #: a server is attacked on all its ports while honest visitors use it
 	$(SUM) $(GOTEST) -tags=siege ./web/siege
 
+# These comparisons run Kafka's tools hundreds of times.
+SLOW_KAFKA := '^Test(ResetOffsets|ToolsEverywhere)$$'
 test-kafka: #: Apache Kafka as referee: its tools, and the same work done there and here
 	$(INSTALL) kafka clients
-	$(SUM) $(GOTEST) $(WAITING) -timeout=9m ./web/kafka/referee
+	$(SUM) $(GOTEST) $(WAITING) -timeout=12m -skip=$(SLOW_KAFKA) ./web/kafka/referee
+
+test-slow-kafka: #: all cases of reset-offsets and of our tools, compared with Kafka's tools
+	$(INSTALL) kafka clients
+	$(SUM) $(GOTEST) $(WAITING) -run=$(SLOW_KAFKA) ./web/kafka/referee
 
 test-smoke: #: the pages in Firefox and WebKit
 	$(INSTALL) other-browsers
@@ -233,7 +239,7 @@ test-change: ## what a change must pass; installs on Debian what that needs: bro
 	@$(SUBMAKE) -j2 with-site engine-aside IN_TURN="$(IN_TURN)"
 	$(call finish,$(FIRST) $(IN_TURN) $(ENGINE_ASIDE) $(ASIDE))
 
-test-all: ## that, and what takes longest: tools of authors that are a thousand packages
+test-all: ## that, and what takes longest: long comparisons with Kafka's tools, and tools of authors
 	@$(SUBMAKE) test-change IN_TURN="$(IN_TURN) $(SLOW)"
 
 lint: ## types, vet, formatting, generated code
