@@ -15,11 +15,11 @@ import (
 // shellBytesMost is what the first page may cost without its engine, in bytes as a browser
 // receives them: brotli, and gzip for the page itself, which is made anew for each visit
 // (1 kB is 1000 bytes). The engine has its budgets in cmd/bundle.
-const shellBytesMost = 62_000
+const shellBytesMost = 60_000
 
 // lessonBytesMost is the same for a lesson of middling length, which loads about as much as the
 // playground; none may have more than that one's budget.
-const lessonBytesMost = 60_300
+const lessonBytesMost = 60_000
 
 // The same for embed.js, and for the page in a figure's frame.
 const (

@@ -113,7 +113,7 @@ func unwatched(ctx context.Context, t *chromedp.Target) (chromedp.Void, error) {
 // before the stage is drawn, and what comes when one first asks about something on it.
 func TestFirstVisitIsLight(t *testing.T) {
 	t.Parallel()
-	const shellMost, panelsMost = 62_000, 40_000
+	const shellMost, panelsMost = 60_000, 40_000
 	b := playground(t)
 	b.click(".member", "c1")
 	b.until("it is told", about("c1"))
