@@ -24,7 +24,7 @@ type mixer struct {
 	tok    protocol.Token
 	asked  map[protocol.Token]string  // what waits for an answer
 	drawn  map[string]int             // commands by kind, if wanted
-	done   map[string]int             // those that were not refused
+	done   map[string]int             // the commands that were not refused
 	bodies map[[2]string]reflect.Type // the types of replies by the names of command and body, if wanted
 	last   []string                   // what was done last, to be told when something is wrong
 }

@@ -48,7 +48,7 @@ func (e *Engine) arrangedBrokers() (ids []int32, racks int) {
 // broker that begins; here it is the next one with each topic.
 //
 // The racks get equal shares of the replicas. A fenced broker gets a replica only when its rack has no
-// other broker for it (StripedReplicaPlacer). Fenced brokers stand last, since the order decides who leads next.
+// other broker for it (StripedReplicaPlacer). Fenced brokers stand last, since the order decides which broker leads next.
 func (e *Engine) placeReplicas(t protocol.TopicID, p protocol.Partition, factor int) []int32 {
 	ids, racks := e.arrangedBrokers()
 	n := len(ids)

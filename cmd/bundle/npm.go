@@ -14,7 +14,7 @@ import (
 // withoutTools ends the stamp of a node_modules that has only the packages which the site imports.
 const withoutTools = " without tools"
 
-// installPackages runs npm ci in web/ui, unless node_modules already has what is needed. The site needs only
+// installPackages runs npm ci in web/ui, unless node_modules already has the needed packages. The site needs only
 // the dependencies. With tools it also installs the devDependencies, which check, format and test the scripts.
 // Tools that were installed once stay installed. A stamp inside node_modules holds the hash of the lock file.
 func installPackages(ui string, tools bool) error {

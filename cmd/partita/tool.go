@@ -28,7 +28,7 @@ type toolCommand struct {
 	format  *format  // nil: the command has no --format
 }
 
-// toolCommand gives a command the options of an action as flags, except those that it takes in another way.
+// toolCommand gives a command the options of an action as flags, except the options that it takes in another way.
 func (p *program) toolCommand(o *remote.Options, cmd *cobra.Command, tool, action string, except ...string) *toolCommand {
 	t := &toolCommand{Command: cmd, p: p, cluster: o, action: []string{tool, "--" + action}}
 	for _, option := range tools.Find(tool).OptionsOf(action) {

@@ -10,7 +10,7 @@ import (
 	"partita/engine/protocol"
 )
 
-// eachCode calls try for every error code, with those that have no name here.
+// eachCode calls try for every error code, including codes that have no name here.
 func eachCode(try func(code protocol.Code)) {
 	for code := protocol.Code(-1); code <= 140; code++ {
 		if code != protocol.None {

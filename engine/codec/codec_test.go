@@ -104,7 +104,7 @@ func filledReplies() []*protocol.Reply {
 	return all
 }
 
-// TestRecorded: the commands of a run come back as they were, and a tab cannot send those that are only for runs.
+// TestRecorded: the commands of a run come back as they were, and a tab cannot send the commands that are only for runs.
 func TestRecorded(t *testing.T) {
 	for _, c := range append(variants(everyOf(newRunCommand)), filledCommands()...) {
 		b, ok := AppendRecorded([]byte("before"), c)

@@ -16,7 +16,7 @@ import "partita/engine/batch"
 // walk says both. Once something does not fit it is bad, and everything reads as zero.
 type wire struct {
 	b    []byte // written so far, or not yet read
-	most int    // what is written may have so many bytes, 0: as many as there are
+	most int    // the most bytes that the output can have; 0: no limit
 	read bool
 	bad  bool
 }
@@ -71,7 +71,7 @@ func (w *wire) text(s *string) {
 	}
 }
 
-// bytes are nullable, and alias what is read.
+// bytes walks a nullable byte slice. A slice that was read shares the memory of the input.
 func (w *wire) bytes(b *[]byte) {
 	n := int64(len(*b)) + 1
 	if *b == nil {

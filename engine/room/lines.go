@@ -132,7 +132,7 @@ func (r *Room) line(number int, line string, left int) Result {
 		result.told = said
 	}
 	if err != nil {
-		if !tools.IsLine(line) { // a tool prints what it could read, and then says what is missing
+		if !tools.IsLine(line) { // a tool prints the rows that it could read, and then names the missing rows
 			result.told = ""
 		}
 		result.Error, result.told = err.Error(), tools.Told(result.told, err)

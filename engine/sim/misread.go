@@ -36,12 +36,12 @@ func (w *World) Misread(group string, id protocol.TopicID, p protocol.Partition,
 }
 
 // missed lists the offsets of the window, from one on, that were committed and never processed,
-// without those that a consumer may still process, and those that no application gets.
+// without the records that a consumer can still process or that no application gets.
 func (w *World) missed(group string, id protocol.TopicID, p protocol.Partition, a *account, from protocol.Offset) stretches {
 	return w.withoutHidden(w.unprocessed(group, id, p, a, from, a.committed), id, p)
 }
 
-// unprocessed is missed for the offsets from first to end, with those that no application gets.
+// unprocessed is missed for the offsets from first to end, including the records that no application gets.
 func (w *World) unprocessed(group string, id protocol.TopicID, p protocol.Partition, a *account, first, end protocol.Offset) stretches {
 	if v, ok := w.engine.Partition(id, p); ok {
 		end = min(end, v.LogEnd) // the log may have been cut back

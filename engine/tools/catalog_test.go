@@ -17,7 +17,7 @@ const readElsewhere = ` all-topics dry-run to-earliest to-latest to-current to-o
 	bootstrap-server help sync compression-codec skip-message-on-error enable-systest-events reject-message-on-error unsafe human-readable force
 	allow-principal deny-principal allow-host deny-host topics-to-move-json-file additional preserve-throttles disable-rack-aware `
 
-// TestOptions names what is missing of an option in the catalog.
+// TestOptions names each missing part of an option in the catalog.
 func TestOptions(t *testing.T) {
 	code := ""
 	files, _ := sources.ReadDir(".")

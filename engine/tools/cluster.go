@@ -6,7 +6,7 @@
 // the tools: it finds leaders and coordinators, and other programs can use it too.
 //
 // A partition, a group or a broker that cannot be read costs only its own line: a tool prints the others,
-// and then says what is missing. A change of one group or topic is made whole or not at all.
+// and then names the missing parts. A change of one group or topic is made whole or not at all.
 package tools
 
 import (

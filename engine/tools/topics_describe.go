@@ -28,7 +28,7 @@ func (t *Topic) Moving(partition int) protocol.OngoingReassignment {
 	return protocol.OngoingReassignment{}
 }
 
-// ReplicationFactor counts the replicas of a partition, without those that a reassignment adds.
+// ReplicationFactor counts the replicas of a partition, without the replicas that a reassignment adds.
 func (t *Topic) ReplicationFactor(partition int) int {
 	if m := t.Moving(partition); len(m.Replicas) > 0 {
 		return len(m.Replicas) - len(m.Adding)

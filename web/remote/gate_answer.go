@@ -33,7 +33,7 @@ const (
 var ErrUnreadable = errors.New("a broker sent an invalid answer")
 
 // answers are what comes back through a gate. Each answer is read whole and checked (gate_check.go), and a
-// false one ends the connection. Records are stripped of what is hidden before other code reads them, so no
+// false one ends the connection. Records are stripped of their hidden parts before other code reads them, so no
 // picture, packet or line of the log can show it.
 type answers struct {
 	shown      *Shown       // nil: records pass as they are
@@ -172,7 +172,7 @@ func decodeAnswer(kind requestKind, b []byte) (a kmsg.Response, body []byte, err
 	return a, body, a.ReadFrom(body)
 }
 
-// strip leaves in an answer to Fetch only what is shown of its records.
+// strip removes the hidden parts of the records in an answer to Fetch.
 func (s *Shown) strip(a *kmsg.FetchResponse) {
 	left := shownMost
 	for i := range a.Topics {

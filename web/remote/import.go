@@ -24,7 +24,7 @@ type Import struct {
 type picture struct {
 	at      time.Time
 	servers string
-	brokers []protocol.BrokerMetadata // also those that are down, if a topic has replicas there
+	brokers []protocol.BrokerMetadata // also the brokers that are down, if a topic has replicas there
 	down    []int32
 	config  []protocol.DescribedConfig // of the first broker
 	topics  []seenTopic

@@ -96,7 +96,7 @@ func (w *walker) array(f *field, b []byte) (rest []byte, ok bool) {
 	return b, true
 }
 
-// tags moves past tagged fields, and walks through those that are known.
+// tags moves past tagged fields, and walks through the known fields.
 func (w *walker) tags(known []field, b []byte) (rest []byte, ok bool) {
 	count, b, ok := uvarint(b)
 	for ; ok && count > 0; count-- {

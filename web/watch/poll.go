@@ -31,7 +31,7 @@ type poller struct {
 	alone   bool // nobody waits for the next picture
 	hour    hour
 
-	unsettled bool // more looks would make clearer what is wrong
+	unsettled bool // more looks would make the trouble clearer
 
 	first     time.Time // when it began to look
 	began     time.Time // of this look

@@ -108,7 +108,7 @@ func TestToolsEverywhere(t *testing.T) {
 	}
 }
 
-// runEverywhere returns what is compared of each line's output. at is nil for a cluster without a port.
+// runEverywhere returns the compared part of each line's output. at is nil for a cluster without a port.
 func runEverywhere(t *testing.T, letter string, at *target, run func(line string) string) (printed []string) {
 	log := "every-" + letter + "-log"
 	run("kafka-topics --create --topic " + log + " --partitions 2")
