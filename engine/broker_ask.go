@@ -14,6 +14,6 @@ func (e *Engine) Ask(at protocol.Time, to int32, from protocol.Session, tok prot
 	case b.state == BrokerSuspended:
 		e.reply(req, protocol.RequestTimedOut, nil)
 	default:
-		e.take(req, cmd)
+		e.receive(req, cmd)
 	}
 }

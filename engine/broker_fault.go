@@ -79,7 +79,7 @@ func (h *handler) StartBroker(c *protocol.StartBroker, req protocol.Request) {
 	e.checkController(false)
 	e.lookAt(b, false)
 	e.sendMetadata(b)
-	e.kick(b.id)
+	e.resumeFetches(b.id)
 	if len(e.topics.byID) > 1 {
 		e.startRetention(b.id)
 		e.watchCleaner(b.id)
@@ -122,7 +122,7 @@ func (h *handler) ResumeBroker(c *protocol.ResumeBroker, req protocol.Request) {
 	e.checkController(false)
 	e.lookAt(b, false)
 	e.sendMetadata(b)
-	e.kick(b.id)
+	e.resumeFetches(b.id)
 }
 
 func (h *handler) SlowBroker(c *protocol.SlowBroker, req protocol.Request) {
@@ -198,7 +198,7 @@ func (e *Engine) changeLinks(req protocol.Request, from, to int32, cut bool) {
 		e.lookAt(b, heard[i])
 		if !cut {
 			e.sendMetadata(b)
-			e.kick(b.id)
+			e.resumeFetches(b.id)
 		}
 	}
 }

@@ -110,7 +110,7 @@ func (e *Engine) fireBroker(t timer) {
 	case timerMetadata:
 		b.sent = -1
 		if e.cluster.controller >= 0 && e.reaches(e.cluster.controller, b.id) {
-			e.learn(b, t.epoch)
+			e.applyMetadataLog(b, t.epoch)
 		}
 	case timerLiveness:
 		e.judge(b)

@@ -35,9 +35,9 @@ const (
 	landReplaced                // a static member that came back may go on
 )
 
-// land does what is to be done when the partition is replicated up to the write's end: now,
+// finishWhenReplicated does what is to be done when the partition is replicated up to the write's end: now,
 // or later, or it fails after some ms. All writes to one log wait equally long.
-func (e *Engine) land(p *partition, w delayedWrite, ms protocol.Time) {
+func (e *Engine) finishWhenReplicated(p *partition, w delayedWrite, ms protocol.Time) {
 	if p.highWatermark() >= w.end {
 		e.landed(p, &w, protocol.None)
 		return
@@ -154,7 +154,7 @@ func (e *Engine) holdReply(p *partition, req protocol.Request, cmd protocol.Comm
 		}
 		w := delayedWrite{end: p.End, reply: *r}
 		e.ready.Replies = lists.RemoveAt(e.ready.Replies, i)
-		e.land(p, w, coordinatorTimeoutMs)
+		e.finishWhenReplicated(p, w, coordinatorTimeoutMs)
 		return
 	}
 }

@@ -47,7 +47,7 @@ type Ready struct {
 // A time before the last one counts as the last one.
 func (e *Engine) Apply(at protocol.Time, from protocol.Session, tok protocol.Token, cmd protocol.Command) {
 	e.Tick(at)
-	e.take(protocol.Request{Token: tok, From: from}, cmd)
+	e.receive(protocol.Request{Token: tok, From: from}, cmd)
 }
 
 // ApplyTo is Apply for a client that has chosen a broker, as Kafka's clients do: a
@@ -60,7 +60,7 @@ func (e *Engine) ApplyTo(at protocol.Time, to int32, from protocol.Session, tok 
 	e.Tick(at)
 	req := protocol.Request{Token: tok, From: from, Broker: to}
 	if to == 0 {
-		e.take(req, cmd)
+		e.receive(req, cmd)
 		return
 	}
 	b := e.brokerAt(to)
@@ -80,7 +80,7 @@ func (e *Engine) ApplyTo(at protocol.Time, to int32, from protocol.Session, tok 
 		b.queued = append(b.queued, queuedCommand{e.now.Plus(b.slow), req, cmd})
 		e.timers.set(timer{at: e.now.Plus(b.slow), kind: timerHeld, owner: uint32(b.id)})
 	default:
-		e.take(req, cmd)
+		e.receive(req, cmd)
 	}
 }
 

@@ -81,7 +81,7 @@ func (h *handler) JoinGroup(c *protocol.JoinGroup, req protocol.Request) {
 		return
 	}
 	w.end = g.log.End
-	e.land(g.log, w, coordinatorTimeoutMs)
+	e.finishWhenReplicated(g.log, w, coordinatorTimeoutMs)
 }
 
 // refuseCreated tells whoever has joined a new group that it could not be stored. The group

@@ -47,7 +47,7 @@ func (e *Engine) replaceStatic(g *group, m *member, id protocol.MemberID, name s
 			return
 		}
 		w.end = g.log.End
-		e.land(g.log, w, coordinatorTimeoutMs)
+		e.finishWhenReplicated(g.log, w, coordinatorTimeoutMs)
 	case g.canRebalance():
 		// While completing, the group leader may already be assigning to the old id.
 		e.rebalance(g, req.From, protocol.CauseStaticReplaced, m.id)

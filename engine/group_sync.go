@@ -73,7 +73,7 @@ func (e *Engine) assign(g *group, c *protocol.SyncGroup, from protocol.Session) 
 		return
 	}
 	w.end = g.log.End
-	e.land(g.log, w, coordinatorTimeoutMs)
+	e.finishWhenReplicated(g.log, w, coordinatorTimeoutMs)
 }
 
 // assigned hands the assignments out when they are stored; if that fails, the group

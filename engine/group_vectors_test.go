@@ -225,7 +225,7 @@ func (w *vectorWorld) run(s *vectorStep) (own *protocol.Reply, completed map[str
 		w.calls[tok] = name
 		w.pending = append(w.pending, name)
 		w.e.Tick(w.now)
-		w.e.take(protocol.Request{Token: tok, From: protocol.Session(w.steps), Unserved: w.closed}, w.command(s))
+		w.e.receive(protocol.Request{Token: tok, From: protocol.Session(w.steps), Unserved: w.closed}, w.command(s))
 	}
 	ready := w.e.Ready()
 	for i := range ready.Events {

@@ -78,7 +78,7 @@ func (e *Engine) createAsked(req protocol.Request, name string) protocol.Code {
 	cmd := protocol.Command(&protocol.CreateTopic{Name: name, Partitions: -1, ReplicationFactor: -1})
 	before := len(e.ready.Replies)
 	e.topics.asked = true
-	if !e.unwelcome(req, &cmd) {
+	if !e.answerIfRefused(req, &cmd) {
 		e.handle(req, cmd)
 	}
 	e.topics.asked = false

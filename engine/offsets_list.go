@@ -105,7 +105,7 @@ func (e *Engine) listOwn(c *protocol.ListOffsets, broker int32, p *partition) (o
 	part := protocol.FetchPart{CheckEpoch: c.CheckEpoch, LeaderEpoch: c.LeaderEpoch}
 	r, code := e.actingFor(broker, p, &part)
 	if c.As == protocol.DebuggingReplica && broker != 0 {
-		held, ok := p.held(broker)
+		held, ok := p.replicaOn(broker)
 		switch {
 		case !ok:
 			return -1, -1, protocol.NotLeaderOrFollower
@@ -118,7 +118,7 @@ func (e *Engine) listOwn(c *protocol.ListOffsets, broker int32, p *partition) (o
 	if code != protocol.None {
 		return -1, -1, code
 	}
-	l := p.own(r)
+	l := p.logOf(r)
 	offset, at = e.offsetAt(&l, c.Timestamp, l.End)
 	return offset, at, protocol.None
 }

@@ -114,8 +114,8 @@ func (e *Engine) served(p *partition) bool {
 	return (p.rep == nil || p.rep.main.lead != nil) && e.brokerAt(p.actingLeader()).runs()
 }
 
-// short: the ISR is smaller than min.insync.replicas, of which no more can be asked than
+// belowMinISR: the ISR is smaller than min.insync.replicas, of which no more can be asked than
 // there are replicas.
-func (p *partition) short(l *leadership) bool {
+func (p *partition) belowMinISR(l *leadership) bool {
 	return int64(len(l.isr)) < min(p.config().Value[setting.MinISR], int64(len(l.followers)+1))
 }

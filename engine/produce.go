@@ -49,7 +49,7 @@ func (e *Engine) produce(req protocol.Request, c *protocol.Produce) (protocol.Of
 		switch {
 		case code != protocol.None:
 			return -1, -1, code
-		case c.Acks < 0 && p.short(r.lead):
+		case c.Acks < 0 && p.belowMinISR(r.lead):
 			return -1, -1, protocol.NotEnoughReplicas
 		case r != p.rep.main:
 			late = r

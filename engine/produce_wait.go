@@ -58,7 +58,7 @@ func (e *Engine) completeProduces(p *partition, r *replica) {
 	for n < len(l.delayed) && l.delayed[n].end <= r.hw {
 		w := l.delayed[n]
 		n++
-		if p.short(l) {
+		if p.belowMinISR(l) {
 			w.fail(protocol.NotEnoughReplicasAfterAppend)
 		}
 		e.ready.Replies = append(e.ready.Replies, w.reply)

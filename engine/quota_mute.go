@@ -80,7 +80,7 @@ func (e *Engine) unmute(s protocol.Session) {
 		case b != nil && !b.up():
 			e.refuseDown(h.Request, h.cmd)
 		default:
-			e.take(h.Request, h.cmd)
+			e.receive(h.Request, h.cmd)
 		}
 	}
 }

@@ -45,8 +45,8 @@ func (p *partition) key(broker int32) uint32 {
 	return uint32(p.index)<<4 | uint32(broker-protocol.FirstBroker)
 }
 
-// travel sends a follower's fetch, or the answer to it.
-func (e *Engine) travel(p *partition, r *replica, from, to int32, state fetchState) {
+// sendFetch sends a follower's fetch, or the answer to it.
+func (e *Engine) sendFetch(p *partition, r *replica, from, to int32, state fetchState) {
 	f := &r.fetch
 	f.state, f.sent, f.due = state, e.now, e.now.Plus(e.delay(from, to))
 	if !e.connected(from, to) || !e.brokerAt(to).up() {
@@ -69,7 +69,7 @@ func (e *Engine) fetchNow(p *partition, r *replica) {
 	case !e.brokerAt(r.broker).runs():
 		r.fetch.state = fetchLost
 	default:
-		e.travel(p, r, r.broker, r.leader, fetchAsking)
+		e.sendFetch(p, r, r.broker, r.leader, fetchAsking)
 	}
 }
 
@@ -89,7 +89,7 @@ func (e *Engine) fetchGoesOn(p *partition, r *replica) {
 			f.state = fetchDelayed
 			e.newsTimer(p, r)
 		case f.answered:
-			e.travel(p, r, f.to, r.broker, fetchAnswer)
+			e.sendFetch(p, r, f.to, r.broker, fetchAnswer)
 		default:
 			e.answerFollower(p, l, r)
 		}
@@ -136,7 +136,7 @@ func (e *Engine) serveFollower(p *partition, l, r *replica) (wait bool) {
 func (e *Engine) answerFollower(p *partition, l, r *replica) {
 	e.readFor(p, l, r)
 	r.fetch.answered = true
-	e.travel(p, r, r.fetch.to, r.broker, fetchAnswer)
+	e.sendFetch(p, r, r.fetch.to, r.broker, fetchAnswer)
 }
 
 // readFor fills in the answer to a follower's fetch.
@@ -257,8 +257,8 @@ func (r *replica) truncationPoint(fork int32, end protocol.Offset) protocol.Offs
 	return min(ownEnd, end, r.leo)
 }
 
-// kick lets fetches go on that were lost or stuck, to and from a broker.
-func (e *Engine) kick(broker int32) {
+// resumeFetches lets fetches go on that were lost or stuck, to and from a broker.
+func (e *Engine) resumeFetches(broker int32) {
 	e.eachPartition(func(p *partition) {
 		if p.rep == nil {
 			return

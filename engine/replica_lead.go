@@ -237,7 +237,7 @@ func (e *Engine) watchISR(p *partition, r *replica) {
 func (e *Engine) advance(p *partition, r *replica) {
 	l := r.lead
 	hw := r.leo
-	if p.short(l) {
+	if p.belowMinISR(l) {
 		return
 	}
 	for i := range l.followers {

@@ -9,8 +9,8 @@ import (
 
 // What brokers do when they hear what the controller has decided.
 
-// learn lets a broker apply the metadata log up to what was decided at a time.
-func (e *Engine) learn(b *broker, until uint64) {
+// applyMetadataLog lets a broker apply the metadata log up to what was decided at a time.
+func (e *Engine) applyMetadataLog(b *broker, until uint64) {
 	loads := b.fresh || b.applied < e.cluster.metadataBase
 	if loads || b.applied < e.metadataSeq() && uint64(e.cluster.metadata[b.applied-e.cluster.metadataBase].at) <= until {
 		e.emit(protocol.Event{Kind: protocol.KindMetadataApplied, Aux: int64(b.id), Offset: protocol.Offset(until)})

@@ -5,8 +5,8 @@ import (
 	"partita/engine/protocol"
 )
 
-// own is the log as one replica has it. It shares the bytes.
-func (p *partition) own(r *replica) commitlog.Log {
+// logOf is the log as one replica has it. It shares the bytes.
+func (p *partition) logOf(r *replica) commitlog.Log {
 	if r == nil || r.tail == nil && r.leo == p.End && r.start == p.Start {
 		return p.Log
 	}
@@ -21,9 +21,9 @@ func (p *partition) own(r *replica) commitlog.Log {
 	return l
 }
 
-// held is a broker's replica of a partition: nil and true for the only one, which needs no
+// replicaOn is a broker's replica of a partition: nil and true for the only one, which needs no
 // replication; false when the broker has none.
-func (p *partition) held(broker int32) (*replica, bool) {
+func (p *partition) replicaOn(broker int32) (*replica, bool) {
 	if p.rep == nil {
 		return nil, broker == p.home
 	}
@@ -39,8 +39,8 @@ func (h *handler) DescribeLogDirs(c *protocol.DescribeLogDirs, req protocol.Requ
 	}
 	body := &protocol.DescribeLogDirsReply{}
 	e.eachPartition(func(p *partition) {
-		if r, ok := p.held(broker); ok {
-			l, high := p.own(r), p.highWatermark()
+		if r, ok := p.replicaOn(broker); ok {
+			l, high := p.logOf(r), p.highWatermark()
 			if r != nil {
 				high = r.hw
 			}

@@ -8,9 +8,9 @@ import (
 
 // The way of a request, from the broker that gets it to the method that handles it.
 
-// take handles a command, if the session may give it, its time has come and there is memory for it.
-func (e *Engine) take(req protocol.Request, cmd protocol.Command) {
-	if (e.access.authorizing || e.access.metering) && e.deferMuted(req, cmd) || e.unwelcome(req, &cmd) {
+// receive handles a command, if the session may give it, its time has come and there is memory for it.
+func (e *Engine) receive(req protocol.Request, cmd protocol.Command) {
+	if (e.access.authorizing || e.access.metering) && e.deferMuted(req, cmd) || e.answerIfRefused(req, &cmd) {
 		return
 	}
 	if e.access.metering {
@@ -35,8 +35,8 @@ func (e *Engine) handleMetered(req protocol.Request, cmd protocol.Command) {
 	e.mute(req, ms, key)
 }
 
-// unwelcome answers a command that its session may not give, or that there is no memory for.
-func (e *Engine) unwelcome(req protocol.Request, cmd *protocol.Command) bool {
+// answerIfRefused answers a command that its session may not give, or that there is no memory for.
+func (e *Engine) answerIfRefused(req protocol.Request, cmd *protocol.Command) bool {
 	return e.access.authorizing && e.refused(req, cmd) || e.memory.most > 0 && e.refusedFull(req, *cmd)
 }
 
@@ -67,7 +67,7 @@ func (e *Engine) handleQueued(b *broker) {
 		h := b.queued[0]
 		b.queued[0].cmd = nil
 		b.queued = b.queued[1:]
-		e.take(h.Request, h.cmd)
+		e.receive(h.Request, h.cmd)
 	}
 	if len(b.queued) == 0 {
 		b.queued = nil

@@ -148,7 +148,7 @@ func (e *Engine) answerStored(req protocol.Request, name string, code protocol.C
 		return
 	}
 	p := e.txnLog(x)
-	e.land(p, delayedWrite{end: x.stored, reply: protocol.Reply{To: req.From, Token: req.Token, Offset: -1, At: -1, Body: body}}, defaultProduceTimeoutMs)
+	e.finishWhenReplicated(p, delayedWrite{end: x.stored, reply: protocol.Reply{To: req.From, Token: req.Token, Offset: -1, At: -1, Body: body}}, defaultProduceTimeoutMs)
 }
 
 // closedTxn is why the coordinator of a transactional id cannot serve a command now, or
@@ -163,7 +163,7 @@ func (e *Engine) closedTxn(broker int32, name string) protocol.Code {
 	switch {
 	case e.pending(e.txnNamed(name)):
 		return protocol.ConcurrentTransactions
-	case p.rep != nil && p.rep.main.lead != nil && p.short(p.rep.main.lead):
+	case p.rep != nil && p.rep.main.lead != nil && p.belowMinISR(p.rep.main.lead):
 		return protocol.CoordinatorNotAvailable // what it makes of NOT_ENOUGH_REPLICAS
 	}
 	return protocol.None

@@ -165,7 +165,7 @@ func output(session int32) (code int32) {
 		return port.Put(frame)
 	}
 	if cells, topic, ok := local.WantsBeside(page); ok {
-		frame = local.Beside(frame[:0], cells, topic)
+		frame = local.AppendComparisonFrame(frame[:0], cells, topic)
 		return port.Put(frame)
 	}
 	if gone {

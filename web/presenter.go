@@ -48,7 +48,7 @@ type presenters struct {
 	pass   string // what the cookie holds: made of the key, which cannot be told from it
 	first  string // the secret of the link for the start
 
-	wrong host.Seldom // keys, in the log
+	wrong host.LogLimiter // keys, in the log
 
 	mu    sync.Mutex
 	links map[string]time.Time // secrets that were not used yet, and until when they work; zero: for ever

@@ -64,11 +64,11 @@ func (s *Single) html(beside ...string) ([]byte, error) {
 		return nil, err
 	}
 	view := page.SingleView{Lang: s.lang, Title: s.Title, Script: s.begins, Lesson: s.lesson, Scripts: []string{string(engine)}}
-	wear, head, script := "figure.css", "figure-head.js", "figure.js"
+	styleSheet, head, script := "figure.css", "figure-head.js", "figure.js"
 	if s.lesson != nil {
-		wear, head, script = "lesson.css", "head.js", "lesson-single.js"
+		styleSheet, head, script = "lesson.css", "head.js", "lesson-single.js"
 	}
-	for _, name := range []string{"style.css", wear} {
+	for _, name := range []string{"style.css", styleSheet} {
 		text, err := static.Read(name)
 		if err != nil {
 			return nil, err

@@ -295,7 +295,7 @@ func (c *Consumer) handle(k *call, r *protocol.Reply) {
 	case callSync:
 		c.synced(r)
 	case callHeartbeat:
-		c.heard(k, r.Code)
+		c.handleHeartbeatReply(k, r.Code)
 	case callLeave:
 		if c.ended != 0 {
 			c.ended = c.endWith
@@ -315,7 +315,7 @@ func (c *Consumer) handle(k *call, r *protocol.Reply) {
 	case callSettle:
 		c.acknowledged(k, r)
 	case callBeat:
-		c.beaten(k, r)
+		c.handleGroupHeartbeatReply(k, r)
 	}
 }
 

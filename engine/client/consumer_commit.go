@@ -251,7 +251,7 @@ func (c *Consumer) ending() {
 	if c.generation < 0 && c.state != alone {
 		kind = FactLost
 	}
-	c.give(kind, func(*part) bool { return true })
+	c.revokePartitions(kind, func(*part) bool { return true })
 	left := c.leave("the consumer is being closed")
 	c.reset(true)
 	c.calls = lists.RemoveFunc(c.calls, func(k call) bool { return k.kind != callLeave })

@@ -54,11 +54,11 @@ func (c *Consumer) prepare() bool {
 	c.leads, c.groupWide = false, nil
 	switch {
 	case c.generation < 0 || c.memberID == "":
-		c.give(FactLost, func(*part) bool { return true })
+		c.revokePartitions(FactLost, func(*part) bool { return true })
 	case c.eager:
-		c.give(FactRevoked, func(*part) bool { return true })
+		c.revokePartitions(FactRevoked, func(*part) bool { return true })
 	default:
-		c.give(FactRevoked, func(p *part) bool { return !slices.Contains(c.subscribed, p.topic) })
+		c.revokePartitions(FactRevoked, func(p *part) bool { return !slices.Contains(c.subscribed, p.topic) })
 	}
 	return true
 }
@@ -80,8 +80,8 @@ func (c *Consumer) commitFirst() bool {
 	return true
 }
 
-// give takes away the partitions for which gone holds.
-func (c *Consumer) give(kind FactKind, gone func(*part) bool) {
+// revokePartitions takes away the partitions for which gone holds.
+func (c *Consumer) revokePartitions(kind FactKind, gone func(*part) bool) {
 	epoch := c.generation
 	if epoch < 0 {
 		epoch = c.lastGeneration
@@ -221,14 +221,14 @@ func (c *Consumer) complete() {
 				kept[c.held(t.Topic, protocol.Partition(index))] = true
 			}
 		}
-		c.give(FactRevoked, func(p *part) bool { return !kept[p] })
+		c.revokePartitions(FactRevoked, func(p *part) bool { return !kept[p] })
 		c.rejoin = c.rejoin || len(c.parts) < before
 	}
 	c.lastGiven, c.lastGeneration = a.Partitions, c.generation
 	c.autoAt = c.now.Plus(protocol.Time(c.cfg.AutoCommitIntervalMs))
 	for _, t := range a.Partitions {
 		for _, index := range t.Partitions {
-			c.take(t.Topic, protocol.Partition(index))
+			c.addPartition(t.Topic, protocol.Partition(index))
 		}
 	}
 	c.watch()
@@ -242,13 +242,13 @@ func (c *Consumer) takeAssigned() {
 	}
 	for _, a := range c.cfg.Assigned {
 		if t, ok := c.topicNamed(a.Topic); ok && int32(a.Partition) < t.count {
-			c.take(a.Topic, a.Partition)
+			c.addPartition(a.Topic, a.Partition)
 		}
 	}
 }
 
-// take adds a partition, unless the consumer holds it already.
-func (c *Consumer) take(topic string, index protocol.Partition) {
+// addPartition adds a partition, unless the consumer holds it already.
+func (c *Consumer) addPartition(topic string, index protocol.Partition) {
 	i, ok := c.find(topic, index)
 	if ok {
 		return

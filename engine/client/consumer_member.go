@@ -143,8 +143,8 @@ func (c *Consumer) startBeating() {
 	c.beatAt = c.now.Plus(protocol.Time(c.cfg.HeartbeatIntervalMs))
 }
 
-// heard takes a heartbeat's answer.
-func (c *Consumer) heard(k *call, code protocol.Code) {
+// handleHeartbeatReply takes a heartbeat's answer.
+func (c *Consumer) handleHeartbeatReply(k *call, code protocol.Code) {
 	if k.generation != c.generation || !c.inGroup() {
 		return
 	}

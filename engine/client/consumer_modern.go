@@ -107,8 +107,8 @@ func (c *Consumer) ownedByID() (list []protocol.OwnedTopic) {
 	return list
 }
 
-// beaten takes a heartbeat's answer.
-func (c *Consumer) beaten(k *call, r *protocol.Reply) {
+// handleGroupHeartbeatReply takes a heartbeat's answer.
+func (c *Consumer) handleGroupHeartbeatReply(k *call, r *protocol.Reply) {
 	body, ok := r.Body.(*protocol.ConsumerGroupHeartbeatReply)
 	if k.generation != c.generation {
 		return
@@ -152,7 +152,7 @@ func (c *Consumer) outOfGroup() {
 // not have, then takes what is new, and tells the coordinator at once.
 func (c *Consumer) reconcile() {
 	if c.lost {
-		c.give(FactLost, func(*part) bool { return true })
+		c.revokePartitions(FactLost, func(*part) bool { return true })
 		c.lost = false
 		c.wake(c.now)
 	}
@@ -178,11 +178,11 @@ func (c *Consumer) reconcile() {
 		return
 	}
 	c.preparing, c.prepareTill = nil, 0
-	c.give(FactRevoked, func(p *part) bool { return !kept[p] })
+	c.revokePartitions(FactRevoked, func(p *part) bool { return !kept[p] })
 	for _, t := range c.target {
 		name := c.nameOf(t.Topic)
 		for _, index := range t.Partitions {
-			c.take(name, index)
+			c.addPartition(name, index)
 		}
 	}
 	if c.autoAt == 0 {

@@ -59,7 +59,7 @@ func (p *Producer) metadata(now protocol.Time, r *protocol.Reply) {
 		t := p.topic(m.Name)
 		switch {
 		case m.Code == protocol.None:
-			p.learn(t, m, now)
+			p.applyMetadata(t, m, now)
 		case reactionTo(callMetadata, m.Code) == givesUp:
 			p.dropEarly(t, len(t.early), now, m.Code)
 		default:
@@ -68,8 +68,8 @@ func (p *Producer) metadata(now protocol.Time, r *protocol.Reply) {
 	}
 }
 
-// learn takes what the cluster says of a topic and places the records that waited.
-func (p *Producer) learn(t *producerTopic, m *protocol.TopicMetadata, now protocol.Time) {
+// applyMetadata takes what the cluster says of a topic and places the records that waited.
+func (p *Producer) applyMetadata(t *producerTopic, m *protocol.TopicMetadata, now protocol.Time) {
 	again := t.known && t.id != m.Topic // deleted, and made once more
 	t.id, t.known, t.fresh, t.count = m.Topic, true, now, int32(len(m.Partitions))
 	for len(t.parts) < len(m.Partitions) {

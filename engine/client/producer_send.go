@@ -213,7 +213,7 @@ func (p *Producer) Reply(now protocol.Time, r *protocol.Reply) {
 		if i < 0 {
 			return
 		}
-		p.answered(p.land(i), now, r)
+		p.answered(p.removeInFlight(i), now, r)
 	}
 	p.Tick(now)
 }
@@ -251,7 +251,7 @@ func (p *Producer) hangUp(broker int32, now protocol.Time) {
 		if i < 0 {
 			return
 		}
-		p.retry(p.land(i), now, protocol.NetworkException)
+		p.retry(p.removeInFlight(i), now, protocol.NetworkException)
 	}
 }
 
@@ -260,8 +260,8 @@ func (p *Producer) outdated(t *producerTopic, now protocol.Time) {
 	t.fresh = min(t.fresh, now-protocol.Time(p.cfg.MetadataMaxAgeMs))
 }
 
-// land takes batch i from those under way.
-func (p *Producer) land(i int) *producerBatch {
+// removeInFlight takes batch i from those under way.
+func (p *Producer) removeInFlight(i int) *producerBatch {
 	b := p.sent[i]
 	p.sent = lists.RemoveAt(p.sent, i)
 	p.view.InFlight -= b.records
@@ -301,7 +301,7 @@ func (p *Producer) expire(now protocol.Time) {
 		if b := p.sent[i]; b.deadline <= now {
 			p.hangUp(b.broker, now)
 		} else {
-			p.overdue(p.land(i), now)
+			p.overdue(p.removeInFlight(i), now)
 		}
 	}
 	for _, t := range p.topics {

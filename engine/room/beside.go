@@ -23,14 +23,14 @@ func (r *Room) openBeside(w *sim.World) (save func() any, load func(any)) {
 	return func() any { return b.Kept() }, func(kept any) { b.Restore(kept.(scene.Kept)) }
 }
 
-// Beside appends a FromBeside packet: the frame of the run that stands beside this one.
+// AppendComparisonFrame appends a FromBeside packet: the frame of the run that stands beside this one.
 // It appends nothing when none does.
-func (r *Room) Beside(dst []byte, cells uint16, topic string) []byte {
+func (r *Room) AppendComparisonFrame(dst []byte, cells uint16, topic string) []byte {
 	if w, _ := r.runner.Other(); w == nil {
 		return dst
 	}
 	f := &r.beside.frame
 	r.head(f)
-	r.beside.builder.Build(f, scene.Viewport{Cells: int(fit(cells)), Topic: topic})
+	r.beside.builder.Build(f, scene.Viewport{Cells: int(cellBucket(cells)), Topic: topic})
 	return scene.AppendFrame(append(dst, FromBeside), f)
 }

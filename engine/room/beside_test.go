@@ -49,7 +49,7 @@ advance 3s`
 	if !differs {
 		t.Errorf("a handler that takes 45 times as long makes no difference: %+v", f.Figures)
 	}
-	here, there := string(r.Frame(nil, 24, "")), string(r.Beside(nil, 24, ""))
+	here, there := string(r.Frame(nil, 24, "")), string(r.AppendComparisonFrame(nil, 24, ""))
 	if there == "" || here[0] != room.FromFrame || there[0] != room.FromBeside || here[1:] == there[1:] {
 		t.Error("the two runs are not drawn apart")
 	}
@@ -60,7 +60,7 @@ advance 3s`
 		t.Errorf("digest %x with a run beside it, %x without", got, want)
 	}
 	r.Script(5000, "compare end")
-	if len(r.Beside(nil, 24, "")) > 0 || r.Picture(24, "").Compared != "" {
+	if len(r.AppendComparisonFrame(nil, 24, "")) > 0 || r.Picture(24, "").Compared != "" {
 		t.Error("the other run is still there")
 	}
 }

@@ -39,7 +39,7 @@ func (r *Room) Submit(now protocol.Time, broker int32, from Session, tok protoco
 	r.Advance(now, packetMost)
 	if what := script.Asks(cmd); what != "" {
 		if who, ok := strings.CutPrefix(r.world.Engine().Principal(from), "User:"); ok {
-			r.world.Tell(sim.Phrase("", who, ": ", what))
+			r.world.Tell(sim.Say("{0}: {1}", who, what))
 		}
 	}
 	r.submit(broker, from, tok, cmd)

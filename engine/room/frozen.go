@@ -52,7 +52,7 @@ func (r *Room) refrozen() {
 			held := t.freeze.held
 			t.freeze = freeze{}
 			r.eachOf(t, func(s *session) {
-				r.tell(s, orderThaw, "", sim.Phrase("", r.order.author(), " lets your consumer go on."))
+				r.tell(s, orderThaw, "", sim.Say("{0} lets your consumer go on.", r.order.author()))
 			})
 			for _, h := range held {
 				if s := r.session(h.from); s != nil {

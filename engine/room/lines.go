@@ -68,7 +68,7 @@ func (r *Room) Script(now protocol.Time, lines string) []Result {
 func (r *Room) Run(now protocol.Time, who *Visitor, s *Script, enough func() bool) (done bool) {
 	r.Advance(now, packetMost)
 	r.world.By(who.signs())
-	r.runner.Participant, r.runner.Muted, r.order.by = who.Standing == Participant, r.order.silenced(who), who.signs()
+	r.runner.Participant, r.runner.Muted, r.order.by = who.Standing == Participant, r.order.whyMuted(who), who.signs()
 	paused := r.paused
 	defer func() {
 		if r.paused != paused {
@@ -97,7 +97,7 @@ func (r *Room) Run(now protocol.Time, who *Visitor, s *Script, enough func() boo
 		}
 	}
 	if s.cut {
-		told := sim.Phrase("nothing from line ", itoa(int32(s.next+1)), " on was run: there were too many lines at once. Wait a minute, and send fewer")
+		told := sim.Say("nothing from line {0} on was run: there were too many lines at once. Wait a minute, and send fewer", itoa(int32(s.next+1)))
 		s.Results = append(s.Results, Result{Line: s.next + 1, Error: sim.Plain(told), told: told})
 		s.cut = false
 	}
@@ -112,7 +112,7 @@ func (s *Script) count(result *Result, cut bool) {
 		return
 	}
 	s.said = max(s.said, scriptSaidMost)
-	told := sim.Phrase("from line ", itoa(int32(result.Line+1)), " on you see only what went wrong: these lines say too much together. They are run all the same")
+	told := sim.Say("from line {0} on you see only what went wrong: these lines say too much together. They are run all the same", itoa(int32(result.Line+1)))
 	s.Results = append(s.Results, Result{Line: result.Line, Output: sim.Plain(told), told: told})
 }
 
@@ -163,8 +163,8 @@ func (r *Room) Scripted(id Session, packet []byte) (who Visitor, lines *Script, 
 	return s.who, NewScript(string(packet[5:])), true
 }
 
-// Told queues the results of such a script.
-func (r *Room) Told(id Session, packet []byte, lines *Script) {
+// AddResults queues the results of such a script.
+func (r *Room) AddResults(id Session, packet []byte, lines *Script) {
 	if s := r.session(id); s != nil {
 		r.told(s, packet[1:5], lines.Results)
 	}

@@ -41,7 +41,7 @@ func (r *Room) open(budget int) error {
 			}
 			o.leaping = false
 		} else if _, err := r.run(o.lines[o.next]); err != nil {
-			return sim.Refusal(sim.Phrase("line ", itoa(int32(o.next+1)), " of the script: ", script.Told(err)))
+			return sim.Refusal(sim.Say("line {0} of the script: {1}", itoa(int32(o.next+1)), script.Told(err)))
 		}
 		left -= 1 + r.world.Worked() - before
 	}

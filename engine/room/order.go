@@ -61,8 +61,8 @@ func (o *order) decide(browser string) *ruling {
 	return &o.rulings[len(o.rulings)-1]
 }
 
-// silenced is why a visitor's records are not taken, as a phrase that says who may undo it; empty: they are.
-func (o *order) silenced(who *Visitor) string {
+// whyMuted is why a visitor's records are not taken, as a phrase that says who may undo it; empty: they are.
+func (o *order) whyMuted(who *Visitor) string {
 	if who.Standing != Participant {
 		return ""
 	}
@@ -74,8 +74,8 @@ func (o *order) silenced(who *Visitor) string {
 
 // author is who gives an order, as a phrase that may begin a sentence.
 func (o *order) author() string {
-	if o.by == "" || o.by == sim.Words+"a presenter" {
-		return sim.Words + "The presenter"
+	if o.by == "" || o.by == sim.Say("a presenter") {
+		return sim.Say("The presenter")
 	}
 	return o.by
 }
@@ -87,14 +87,14 @@ func (o *order) find(name string) (s *session, wrong string) {
 			return s, ""
 		}
 	}
-	return nil, sim.Phrase("nobody called ", sim.Quote(name), " has a seat here")
+	return nil, sim.Say("nobody called {0} has a seat here", sim.Quote(name))
 }
 
 // Remove is script.Seats.
 func (o *order) Remove(name string) string {
 	s, wrong := o.find(name)
 	if s != nil {
-		o.r.takeOut(s, sim.Phrase("", o.author(), " took you out of the group. Press Start again to come back."))
+		o.r.takeOut(s, sim.Say("{0} took you out of the group. Press Start again to come back.", o.author()))
 	}
 	return wrong
 }
@@ -116,7 +116,7 @@ func (o *order) Rename(name, to string) string {
 		to = o.r.config.Name(to)
 	}
 	if to == "" {
-		return sim.Words + "a name has letters: up to four words of them"
+		return sim.Say("a name has letters: up to four words of them")
 	}
 	if to == s.name {
 		return ""
@@ -125,7 +125,7 @@ func (o *order) Rename(name, to string) string {
 	if s.who.Standing == Participant {
 		o.decide(s.who.Browser).name, s.who.Name = to, s.name
 	}
-	o.r.tell(s, orderName, s.name, sim.Phrase("", o.author(), " calls you ", s.name, " now."))
+	o.r.tell(s, orderName, s.name, sim.Say("{0} calls you {1} now.", o.author(), s.name))
 	o.r.leave(s, "it has another name now", true)
 	return ""
 }
@@ -134,7 +134,7 @@ func (o *order) Rename(name, to string) string {
 func (o *order) Mute(name string, muted bool) string {
 	why := ""
 	if muted {
-		why = sim.Phrase("", o.author(), " does not let you send records now. Any presenter can allow it again")
+		why = sim.Say("{0} does not let you send records now. Any presenter can allow it again", o.author())
 	}
 	if name == "" {
 		o.muted = why
@@ -150,12 +150,12 @@ func (o *order) Mute(name string, muted bool) string {
 	case s == nil:
 		return wrong
 	case s.who.Standing != Participant:
-		return sim.Phrase("", s.name, " is no participant's: who may do everything cannot be muted")
+		return sim.Say("{0} is no participant's: who may do everything cannot be muted", s.name)
 	}
 	o.decide(s.who.Browser).muted = why
-	said := sim.Phrase("", why, ".")
+	said := sim.Say("{0}.", why)
 	if !muted {
-		said = sim.Phrase("", o.author(), " lets you send records again.")
+		said = sim.Say("{0} lets you send records again.", o.author())
 	}
 	o.r.tell(s, "", "", said)
 	return ""
@@ -165,7 +165,7 @@ func (o *order) Mute(name string, muted bool) string {
 func (o *order) Poll(name string) string {
 	s, wrong := o.find(name)
 	if s != nil {
-		o.r.tell(s, orderPoll, "", sim.Phrase("", o.author(), " lets you poll again."))
+		o.r.tell(s, orderPoll, "", sim.Say("{0} lets you poll again.", o.author()))
 	}
 	return wrong
 }
@@ -201,6 +201,6 @@ func (r *Room) crowded(s *session, cmd protocol.Command) bool {
 	if seats < r.order.seats {
 		return false
 	}
-	r.tell(s, orderOut, "", sim.Phrase("This browser has ", sim.Count(int64(seats), "seat"), " here already. Close one and press Start again, or ask a presenter to allow more."))
+	r.tell(s, orderOut, "", sim.Say("This browser has {0} here already. Close one and press Start again, or ask a presenter to allow more.", sim.Count(int64(seats), "seat")))
 	return true
 }

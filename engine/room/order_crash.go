@@ -10,7 +10,7 @@ func (o *order) Crash(name string) string {
 	s, wrong := o.find(name)
 	if s != nil {
 		o.r.unfreeze(s.tab)
-		o.r.tell(s, orderCrash, "", sim.Phrase("", o.author(), " let your consumer crash. Press Start again to come back."))
+		o.r.tell(s, orderCrash, "", sim.Say("{0} let your consumer crash. Press Start again to come back.", o.author()))
 	}
 	return wrong
 }

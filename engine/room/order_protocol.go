@@ -10,12 +10,12 @@ const orderProtocol = "protocol"
 // Protocol is script.Seats.
 func (o *order) Protocol(name string) string {
 	if name != "classic" && name != "consumer" {
-		return sim.Words + "group.protocol is classic or consumer (KIP-848)"
+		return sim.Say("group.protocol is classic or consumer (KIP-848)")
 	}
 	o.speaks = name
 	for _, s := range o.r.sessions {
 		if s.tab != nil {
-			o.r.tell(s, orderProtocol, name, sim.Phrase("", o.author(), " has everybody join again, with group.protocol=", name, "."))
+			o.r.tell(s, orderProtocol, name, sim.Say("{0} has everybody join again, with group.protocol={1}.", o.author(), name))
 		}
 	}
 	return ""

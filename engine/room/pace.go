@@ -57,11 +57,11 @@ func (r *Room) Behind() protocol.Time {
 // would help; empty when nothing does.
 func (r *Room) Trouble() string {
 	if line, lines, done := r.Opening(); !done {
-		return sim.Phrase("This run takes long to get to its end: it is at line ", itoa(int32(line+1)), " of ", itoa(int32(lines)), ". Pause stops it there.")
+		return sim.Say("This run takes long to get to its end: it is at line {0} of {1}. Pause stops it there.", itoa(int32(line+1)), itoa(int32(lines)))
 	}
 	behind := r.Behind()
 	if r.world.Full() {
-		return sim.Words + "The memory of this room is full, so it takes nothing new: delete a topic or a group, or set retention.bytes."
+		return sim.Say("The memory of this room is full, so it takes nothing new: delete a topic or a group, or set retention.bytes.")
 	}
 	if behind < behindLeast {
 		return ""
@@ -74,7 +74,7 @@ func (r *Room) Trouble() string {
 	}
 	seconds := itoa(int32(min(behind/1000, 1<<30)))
 	if busy == 0 {
-		return sim.Phrase("This room is ", seconds, " s behind, and is catching up.")
+		return sim.Say("This room is {0} s behind, and is catching up.", seconds)
 	}
-	return sim.Phrase("This room is ", seconds, " s behind, because of ", sim.Count(busy, "producer"), " with ", itoa(int32(rate)), " records a second in all.")
+	return sim.Say("This room is {0} s behind, because of {1} with {2} records a second in all.", seconds, sim.Count(busy, "producer"), itoa(int32(rate)))
 }

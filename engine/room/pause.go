@@ -44,5 +44,5 @@ func (s *Seat) answer(now protocol.Time, reply *protocol.Reply) {
 
 // frozen says by whom the tab is frozen, and for how long.
 func (s *Seat) frozen(now protocol.Time) string {
-	return sim.Phrase("", s.pause.by, " froze your consumer ", sim.Span(int64(now-s.pause.since)), " ago. No heartbeat leaves it until a presenter lets it go on.")
+	return sim.Say("{0} froze your consumer {1} ago. No heartbeat leaves it until a presenter lets it go on.", s.pause.by, sim.Span(int64(now-s.pause.since)))
 }

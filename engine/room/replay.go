@@ -66,12 +66,12 @@ type call struct {
 func replayOf(config Config) (Config, error) {
 	mark, rest, _ := strings.Cut(config.Script, "\n")
 	if strings.TrimSpace(mark)+"\n" != RunMark {
-		return config, sim.Refusal(sim.Words + "This run was saved by another version of Partita, and this version cannot play it. Open it with the version that saved it.")
+		return config, sim.Refusal(sim.Say("This run was saved by another version of Partita, and this version cannot play it. Open it with the version that saved it."))
 	}
 	lines := strings.Split(strings.TrimSpace(rest), "\n")
 	run, at := &replay{}, protocol.Time(-1)
 	wrong := func(line int) (Config, error) {
-		return config, sim.Refusal(sim.Phrase("line ", itoa(int32(line+2)), " of the script: ", sim.Words+"this is no run as Partita saves one"))
+		return config, sim.Refusal(sim.Say("line {0} of the script: {1}", itoa(int32(line+2)), sim.Say("this is no run as Partita saves one")))
 	}
 	head, err := script.Parse(lines[0])
 	if err != nil || len(head.Words) > 0 {

@@ -235,7 +235,7 @@ func (r *Room) Full(full bool) {
 		return
 	}
 	clock{r}.Pause()
-	r.note(r.world.Now(), sim.ToneBad, sim.Words+"The memory of this page is full of records, so time is paused. Delete a topic or set its retention.bytes, then press Play.")
+	r.note(r.world.Now(), sim.ToneBad, sim.Say("The memory of this page is full of records, so time is paused. Delete a topic or set its retention.bytes, then press Play."))
 }
 
 // Deadline is when Advance is next due, in the caller's time; false when nothing is.
@@ -273,7 +273,7 @@ var buckets = [...]uint16{8, 12, 16, 20, 24, 32, 40, 48, 64, 96, 128, 200}
 // (empty: the room's choice). It is made once for all that ask the same between two
 // changes of the world.
 func (r *Room) Frame(dst []byte, cells uint16, topic string) []byte {
-	cells = fit(cells)
+	cells = cellBucket(cells)
 	if r.changed {
 		r.changed = false
 		for i := range r.cached {
@@ -305,8 +305,8 @@ func (r *Room) head(f *scene.Frame) {
 	f.Viewers, f.Tabs = int32(viewers), int32(tabs)
 }
 
-// fit is the largest bucket of cells a log that is not above cells.
-func fit(cells uint16) uint16 {
+// cellBucket is the largest bucket of cells a log that is not above cells.
+func cellBucket(cells uint16) uint16 {
 	best := buckets[0]
 	for _, b := range buckets {
 		if b <= cells {
@@ -355,7 +355,7 @@ func (r *Room) Tab(id Session) (name string, ok bool) {
 // Muted tells the scene whether a presenter has muted the person at a tab.
 func (r *Room) Muted(id Session) bool {
 	s := r.sitting(id)
-	return s != nil && r.order.silenced(&s.who) != ""
+	return s != nil && r.order.whyMuted(&s.who) != ""
 }
 
 // TabPosition is where a tab's last fetch of a partition stood, -1 if unknown.

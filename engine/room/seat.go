@@ -140,7 +140,7 @@ func (s *Seat) Order(now protocol.Time, line string) error {
 	name, value, setting := strings.Cut(line, "=")
 	switch {
 	case s.pause.by != "" && line != "online" && line != "offline" && !strings.HasPrefix(line, "class "):
-		return sim.Refusal(sim.Words + "your consumer is frozen: a presenter can let it go on")
+		return sim.Refusal(sim.Say("your consumer is frozen: a presenter can let it go on"))
 	case strings.HasPrefix(line, "class "):
 		s.out.bytes = append(append(s.out.bytes, ToClass), line[len("class "):]...)
 		s.out.end()
@@ -212,7 +212,7 @@ func (s *Seat) crash(now protocol.Time) {
 	s.look()
 	s.consumer, s.crashed = nil, true
 	s.waiting = s.waiting[:0]
-	s.note(now, sim.ToneBad, sim.Words+"You crashed without leaving the group. The coordinator only notices when your session times out.")
+	s.note(now, sim.ToneBad, sim.Say("You crashed without leaving the group. The coordinator only notices when your session times out."))
 }
 
 func (s *Seat) leave(now protocol.Time) {
@@ -413,7 +413,7 @@ func (s *Seat) Tick(now protocol.Time) protocol.Time {
 		}
 		if s.consumer.Closed() {
 			s.consumer = nil
-			s.note(now, sim.TonePlain, sim.Words+"You left the group. The others share your partitions.")
+			s.note(now, sim.TonePlain, sim.Say("You left the group. The others share your partitions."))
 		}
 	}
 	if s.consumer == nil {

@@ -33,7 +33,7 @@ func (s *Seat) restart(now protocol.Time) {
 		return
 	}
 	s.start()
-	s.note(now, sim.TonePlain, sim.Phrase("A new consumer starts in this tab and asks to join ", s.config.GroupID, "."))
+	s.note(now, sim.TonePlain, sim.Say("A new consumer starts in this tab and asks to join {0}.", s.config.GroupID))
 }
 
 // meet takes the name of the room's cluster. The consumer's positions, leader epochs, topic ids and member id
@@ -41,7 +41,7 @@ func (s *Seat) restart(now protocol.Time) {
 func (s *Seat) meet(now protocol.Time, cluster string) {
 	if s.cluster != "" && s.cluster != cluster && s.consumer != nil {
 		s.outdated = true
-		s.note(now, sim.ToneWarn, sim.Words+"The room has begun again with a new cluster. A new consumer starts in this tab.")
+		s.note(now, sim.ToneWarn, sim.Say("The room has begun again with a new cluster. A new consumer starts in this tab."))
 	}
 	s.cluster = cluster
 }

@@ -137,44 +137,44 @@ func (s *Seat) takeFact(now protocol.Time, f *client.Fact, name string, n int) {
 		}
 	case client.FactJoined:
 		s.looked, s.overslept, s.expelled = 0, false, false
-		s.note(now, sim.ToneGood, sim.Phrase("You are in ", s.config.GroupID, ", generation ", strconv.Itoa(int(f.Epoch)), "."))
+		s.note(now, sim.ToneGood, sim.Say("You are in {0}, generation {1}.", s.config.GroupID, strconv.Itoa(int(f.Epoch))))
 	case client.FactAssigned:
-		text := sim.Phrase("The coordinator gave you ", name, ".")
+		text := sim.Say("The coordinator gave you {0}.", name)
 		if f.Offset >= 0 && n == 1 {
-			text = sim.Phrase("The coordinator gave you ", name, ", starting at committed offset ", strconv.FormatInt(int64(f.Offset), 10), ".")
+			text = sim.Say("The coordinator gave you {0}, starting at committed offset {1}.", name, strconv.FormatInt(int64(f.Offset), 10))
 		}
 		s.note(now, sim.TonePlain, text)
 	case client.FactRevoked:
-		text := sim.Phrase("", name, " was revoked.")
+		text := sim.Say("{0} was revoked.", name)
 		if n > 1 {
-			text = sim.Phrase("", name, " were revoked.")
+			text = sim.Say("{0} were revoked.", name)
 		}
 		s.note(now, sim.TonePlain, text)
 	case client.FactLost:
-		text := sim.Phrase("", name, " was lost: somebody else may own it already.")
+		text := sim.Say("{0} was lost: somebody else may own it already.", name)
 		if n > 1 {
-			text = sim.Phrase("", name, " were lost: others may own them already.")
+			text = sim.Say("{0} were lost: others may own them already.", name)
 		}
 		s.note(now, sim.ToneWarn, text)
 	case client.FactRejoining:
 		s.expel(now, f.Code)
 	case client.FactPollTimeout:
 		s.overslept = true
-		s.note(now, sim.ToneBad, sim.Words+"max.poll.interval.ms passed without a poll: you left the group.")
+		s.note(now, sim.ToneBad, sim.Say("max.poll.interval.ms passed without a poll: you left the group."))
 	case client.FactCommitFailed:
 		if s.expel(now, f.Code) {
 			break // it fails for that reason
 		}
-		s.note(now, sim.ToneBad, sim.Phrase("The commit failed: ", f.Code.String(), "."))
+		s.note(now, sim.ToneBad, sim.Say("The commit failed: {0}.", f.Code.String()))
 	case client.FactTruncated:
-		s.note(now, sim.ToneWarn, sim.Phrase("", name, " was truncated: the new partition leader's log ends before offset ",
-			strconv.FormatInt(int64(f.Offset), 10), "."))
+		s.note(now, sim.ToneWarn, sim.Say("{0} was truncated: the new partition leader's log ends before offset {1}.", name,
+			strconv.FormatInt(int64(f.Offset), 10)))
 	case client.FactAcknowledged:
 		if f.Code != protocol.None {
-			s.note(now, sim.ToneWarn, sim.Phrase("Records of ", name, " could not be acknowledged: ", f.Code.String(), "."))
+			s.note(now, sim.ToneWarn, sim.Say("Records of {0} could not be acknowledged: {1}.", name, f.Code.String()))
 		}
 	case client.FactFatal:
-		s.note(now, sim.ToneBad, sim.Phrase("The consumer stopped: ", f.Code.String(), "."))
+		s.note(now, sim.ToneBad, sim.Say("The consumer stopped: {0}.", f.Code.String()))
 	}
 }
 
@@ -190,9 +190,9 @@ func (s *Seat) expel(now protocol.Time, code protocol.Code) bool {
 	s.expelled = true
 	switch {
 	case s.view.SessionDeadline > 0 && now >= s.view.SessionDeadline:
-		s.note(now, sim.ToneBad, sim.Words+"Your session ran out: the coordinator heard no heartbeat from this tab and gave its partitions to others. It joins again.")
+		s.note(now, sim.ToneBad, sim.Say("Your session ran out: the coordinator heard no heartbeat from this tab and gave its partitions to others. It joins again."))
 	default:
-		s.note(now, sim.ToneBad, sim.Words+"The coordinator took this tab out of the group. It joins again.")
+		s.note(now, sim.ToneBad, sim.Say("The coordinator took this tab out of the group. It joins again."))
 	}
 	return true
 }
@@ -293,45 +293,45 @@ func countdown(deadline, now protocol.Time, total int64) scene.Countdown {
 func (s *Seat) title(now protocol.Time, owned int32) string {
 	switch {
 	case !s.reached(now):
-		return sim.Words + "The room cannot be reached. This tab tries again by itself."
+		return sim.Say("The room cannot be reached. This tab tries again by itself.")
 	case s.pause.by != "":
 		return s.frozen(now)
 	case s.crashed:
-		return sim.Words + "Your consumer crashed. Its partitions wait until the session times out."
+		return sim.Say("Your consumer crashed. Its partitions wait until the session times out.")
 	case s.consumer == nil && s.evicted != "":
 		return s.evicted
 	case s.consumer == nil:
-		return sim.Words + "You left the group. Your partitions belong to the others now."
+		return sim.Say("You left the group. Your partitions belong to the others now.")
 	case s.view.State == client.Fenced:
-		return sim.Words + "Another consumer uses your group.instance.id: this one is fenced."
+		return sim.Say("Another consumer uses your group.instance.id: this one is fenced.")
 	case s.view.State == client.Failed:
-		return sim.Phrase("An error stopped your consumer: ", s.view.Fatal.String(), ". Press Start again to come back.")
+		return sim.Say("An error stopped your consumer: {0}. Press Start again to come back.", s.view.Fatal.String())
 	case s.view.State == client.OutOfGroup && s.overslept:
-		return sim.Words + "You did not poll for max.poll.interval.ms, so you left the group. Press Start again to rejoin."
+		return sim.Say("You did not poll for max.poll.interval.ms, so you left the group. Press Start again to rejoin.")
 	case s.waits != "" && !s.polling:
-		return sim.Words + "The others wait for you: press Poll again."
+		return sim.Say("The others wait for you: press Poll again.")
 	case s.waits != "":
 		return s.waits
 	case s.view.State != client.Stable && owned == 0:
-		return sim.Words + "Joining the group. A rebalance waits until every member has joined."
+		return sim.Say("Joining the group. A rebalance waits until every member has joined.")
 	}
-	own := sim.Phrase("You own ", strconv.Itoa(int(owned)), ".")
+	own := sim.Say("You own {0}.", strconv.Itoa(int(owned)))
 	if s.total >= 0 {
-		own = sim.Phrase("You own ", strconv.Itoa(int(owned)), " of ", sim.Count(int64(s.total), "partition"), ".")
+		own = sim.Say("You own {0} of {1}.", strconv.Itoa(int(owned)), sim.Count(int64(s.total), "partition"))
 	}
 	switch {
 	case s.total == 0:
-		return sim.Words + "There is nothing to read: the topic is gone."
+		return sim.Say("There is nothing to read: the topic is gone.")
 	case owned > 0 && s.unwritten():
-		return sim.Phrase("", own, " There are no records yet: you read them as soon as somebody sends some.")
+		return sim.Say("{0} There are no records yet: you read them as soon as somebody sends some.", own)
 	case owned == 0:
-		return sim.Phrase("", own, " There are more members than partitions, so you are idle.")
+		return sim.Say("{0} There are more members than partitions, so you are idle.", own)
 	case s.members > 2:
-		return sim.Phrase("", own, " ", strconv.Itoa(int(s.members-1)), " other members share the rest.")
+		return sim.Say("{0} {1} other members share the rest.", own, strconv.Itoa(int(s.members-1)))
 	case s.members == 2:
-		return sim.Phrase("", own, " One other member has the rest.")
+		return sim.Say("{0} One other member has the rest.", own)
 	case s.members == 1:
-		return sim.Phrase("", own, " Nobody else is in the group.")
+		return sim.Say("{0} Nobody else is in the group.", own)
 	}
 	return own
 }
@@ -354,16 +354,16 @@ func (s *Seat) part(v *client.PartitionView, drawn bool) scene.SeatPart {
 	lag := max(0, part.HW-max(part.Processed, part.Committed))
 	switch {
 	case v.Paused:
-		part.Detail = sim.Words + "paused"
+		part.Detail = sim.Say("paused")
 	case part.HW < 0:
-		part.Detail = sim.Words + "waiting for the first fetch"
+		part.Detail = sim.Say("waiting for the first fetch")
 	case lag == 0:
-		part.Detail = sim.Words + "caught up"
+		part.Detail = sim.Say("caught up")
 	default:
-		part.Detail = sim.Phrase("lag ", strconv.FormatInt(lag, 10))
+		part.Detail = sim.Say("lag {0}", strconv.FormatInt(lag, 10))
 	}
 	if part.Processed > part.Committed && part.Processed >= 0 {
-		part.Detail = sim.Phrase("", part.Detail, " · next to commit ", strconv.FormatInt(part.Processed, 10))
+		part.Detail = sim.Say("{0} · next to commit {1}", part.Detail, strconv.FormatInt(part.Processed, 10))
 	}
 	return part
 }

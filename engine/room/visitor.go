@@ -31,11 +31,11 @@ type Visitor struct {
 func (v *Visitor) signs() string {
 	switch {
 	case v.Standing == Presenter && v.Name == "":
-		return sim.Words + "a presenter"
+		return sim.Say("a presenter")
 	case v.Standing == Participant && v.Name == "":
-		return sim.Words + "a participant"
+		return sim.Say("a participant")
 	case v.Standing == Presenter:
-		return sim.Phrase("", v.Name, " (presenter)")
+		return sim.Say("{0} (presenter)", v.Name)
 	}
 	return v.Name
 }

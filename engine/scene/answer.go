@@ -79,17 +79,17 @@ func own(f *Frame) string {
 	read, waits := readers(f, &f.Answers[0])
 	switch done, all := len(read), len(read)+len(waits); {
 	case all == 0:
-		return sim.Phrase("Your record is in ", where, ", and stays there: nobody reads it yet.")
+		return sim.Say("Your record is in {0}, and stays there: nobody reads it yet.", where)
 	case all == 1 && done == 1:
-		return sim.Phrase("Your record is in ", where, ". ", read[0], " has read it, and it stays there.")
+		return sim.Say("Your record is in {0}. {1} has read it, and it stays there.", where, read[0])
 	case all == 1:
-		return sim.Phrase("Your record is in ", where, ". ", waits[0], " will read it.")
+		return sim.Say("Your record is in {0}. {1} will read it.", where, waits[0])
 	case done == all:
-		return sim.Phrase("Your record is in ", where, ". Each group has read it, and it stays there.")
+		return sim.Say("Your record is in {0}. Each group has read it, and it stays there.", where)
 	case done > 0:
-		return sim.Phrase("Your record is in ", where, ". ", read[0], " has read it, and ", waits[0], " will.")
+		return sim.Say("Your record is in {0}. {1} has read it, and {2} will.", where, read[0], waits[0])
 	}
-	return sim.Phrase("Your record is in ", where, ". Each group will read it.")
+	return sim.Say("Your record is in {0}. Each group will read it.", where)
 }
 
 // whyOwn asks why a record that a person sent is where it is.
@@ -118,11 +118,11 @@ func whyThere(l *landed, key []byte, partitions int64) string {
 	part := itoa(int64(l.part))
 	switch {
 	case key == nil:
-		return sim.Phrase("No key, so the producer chose partition ", part, ".")
+		return sim.Say("No key, so the producer chose partition {0}.", part)
 	case int64(protocol.PartitionForKey(key, int32(partitions))) != int64(l.part):
-		return sim.Phrase("", string(key), " → partition ", part, ", as you said")
+		return sim.Say("{0} → partition {1}, as you said", string(key), part)
 	}
-	return sim.Phrase("", string(key), " → partition ", part, ": its hash % ", itoa(partitions), " is ", part)
+	return sim.Say("{0} → partition {1}: its hash % {2} is {3}", string(key), part, itoa(partitions), part)
 }
 
 // keyAt reads the key of one record, nil when it has none; false when there is no such record, or

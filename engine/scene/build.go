@@ -114,7 +114,7 @@ func (b *Builder) Build(f *Frame, v Viewport) {
 	b.buildLedger(f)
 	b.buildExchanges(f)
 	f.Fit(more)
-	f.Tame()
+	f.SanitizeNames()
 	f.Notes, f.LastNote = b.notes, b.noted
 	b.answers(f)
 	b.key(f)

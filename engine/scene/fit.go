@@ -32,7 +32,7 @@ func (f *Frame) Fit(groups int) {
 		}
 	}
 	if groups > 0 && f.Trouble == "" {
-		f.Trouble = sim.Phrase("This picture has no room for ", sim.Count(int64(groups), "more group"), ".")
+		f.Trouble = sim.Say("This picture has no room for {0}.", sim.Count(int64(groups), "more group"))
 	}
 }
 
@@ -42,7 +42,7 @@ func (f *Frame) fitMembers() {
 		group := &f.Groups[g]
 		if more := len(group.Members) - members; more > 0 {
 			f.crowd(g, members)
-			group.Detail = sim.Phrase("", sim.Count(int64(more), "more member"))
+			group.Detail = sim.Say("{0}", sim.Count(int64(more), "more member"))
 		}
 		members -= len(group.Members)
 		for i := range group.Members {

@@ -56,7 +56,7 @@ func TestLongNames(t *testing.T) {
 		if seen[g.Name] || len(g.Name) > sim.NameMost || len(g.Members) != 1 {
 			t.Errorf("%d members of %.20s…%s, seen before: %v", len(g.Members), g.Name, g.Name[len(g.Name)-12:], seen[g.Name])
 		}
-		if i%16 == 0 && w.Whole(g.Name) != long(i) {
+		if i%16 == 0 && w.NameOfShown(g.Name) != long(i) {
 			t.Errorf("%.20s… does not lead back to its group", g.Name)
 		}
 		seen[g.Name] = true
@@ -166,7 +166,7 @@ func TestLargestFrame(t *testing.T) {
 		f.Ledger.Alarms = append(f.Ledger.Alarms, scene.Alarm{Client: text(30_000), Group: text(30_000), Partition: text(255), Setting: text(500)})
 	}
 	f.Fit(568)
-	f.Tame()
+	f.SanitizeNames()
 	size := len(scene.AppendFrame(nil, &f))
 	t.Logf("%d bytes", size)
 	if size > scene.FrameMost {

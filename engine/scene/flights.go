@@ -30,15 +30,15 @@ func (b *Builder) buildProducers(f *Frame) {
 
 func keysLine(gen *sim.Generator) string {
 	if gen.Stem != "" {
-		return sim.Phrase("key ", gen.Stem+"*")
+		return sim.Say("key {0}", gen.Stem+"*")
 	}
 	switch keys := gen.Keys; len(keys) {
 	case 0:
-		return sim.Words + "no key"
+		return sim.Say("no key")
 	case 1:
-		return sim.Phrase("key ", keys[0])
+		return sim.Say("key {0}", keys[0])
 	default:
-		return sim.Phrase("key ", keys[0], " … ", keys[len(keys)-1])
+		return sim.Say("key {0} … {1}", keys[0], keys[len(keys)-1])
 	}
 }
 

@@ -131,19 +131,19 @@ func (b *Builder) harm(f *Frame, h *sim.Happening) string {
 	n := sim.Count(records, "record")
 	switch {
 	case h.Verdict == sim.Lost && h.Setting == sim.Retention:
-		return sim.Phrase("", h.Group, " missed ", n, " of ", where, ": deleted before anybody in the group had read that far.")
+		return sim.Say("{0} missed {1} of {2}: deleted before anybody in the group had read that far.", h.Group, n, where)
 	case h.Verdict == sim.Lost && h.Group != "":
-		return sim.Phrase("", h.Group, " missed ", n, " of ", where, ": committed, but never processed.")
+		return sim.Say("{0} missed {1} of {2}: committed, but never processed.", h.Group, n, where)
 	case h.Verdict == sim.Lost:
-		return sim.Phrase("Lost: ", n, " of ", where, " that had been acknowledged.")
+		return sim.Say("Lost: {0} of {1} that had been acknowledged.", n, where)
 	case h.Verdict == sim.Duplicated && h.Group != "" && h.Setting != sim.ByHand:
-		return sim.Phrase("", h.Who, " processes ", n, " of ", where, " again.")
+		return sim.Say("{0} processes {1} of {2} again.", h.Who, n, where)
 	case h.Verdict == sim.Duplicated && h.Group == "":
-		return sim.Phrase("", h.Who, " wrote ", n, " to ", where, " twice.")
+		return sim.Say("{0} wrote {1} to {2} twice.", h.Who, n, where)
 	case h.Verdict == sim.Disordered && h.Group == "":
-		return sim.Phrase("", where, " has ", n, " of ", h.Who, " behind newer ones with the same key.")
+		return sim.Say("{0} has {1} of {2} behind newer ones with the same key.", where, n, h.Who)
 	case h.Verdict == sim.Disordered:
-		return sim.Phrase("", h.Who, " processes ", n, " of ", where, " after newer ones with the same key.")
+		return sim.Say("{0} processes {1} of {2} after newer ones with the same key.", h.Who, n, where)
 	}
 	text, _ := b.world.Told(h)
 	return text
@@ -154,12 +154,12 @@ func cause(h *sim.Happening) string {
 	if h.Setting == "" || h.Setting == sim.ByHand || h.Setting == sim.Retention {
 		return ""
 	}
-	with := sim.Phrase("This can happen with ", h.Setting, ".")
+	with := sim.Say("This can happen with {0}.", h.Setting)
 	switch {
 	case h.Verdict == sim.Duplicated && h.Group != "":
-		return sim.Phrase("These records had been read before, but the committed offset was missing or earlier. ", with)
+		return sim.Say("These records had been read before, but the committed offset was missing or earlier. {0}", with)
 	case h.Verdict == sim.Lost && h.Group == "" && h.Setting == "acks=1":
-		return sim.Phrase("The new partition leader had not copied them yet. ", with)
+		return sim.Say("The new partition leader had not copied them yet. {0}", with)
 	}
 	return with
 }

@@ -83,7 +83,7 @@ func (b *Builder) news(f *Frame, since protocol.Time) {
 			f.Headline.Why = "note " + itoa(h.Note)
 		}
 		if h.What == sim.Breached {
-			f.Headline.Instead, f.Headline.Cause = sim.Instead(h.Setting), cause(h)
+			f.Headline.Instead, f.Headline.Cause = sim.SaferSettings(h.Setting), cause(h)
 			b.outOfSight(f, h)
 		}
 		f.Headline.Tone, f.Headline.Text = b.headlineOf(f, h, list[:best])
@@ -98,9 +98,9 @@ func (b *Builder) news(f *Frame, since protocol.Time) {
 // stands answers a line of which nothing can come before time goes on.
 func (b *Builder) stands() string {
 	if b.world.Branched() {
-		return sim.Words + "The clock stands still. Press play: this run goes another way from here, and the way that it went is kept."
+		return sim.Say("The clock stands still. Press play: this run goes another way from here, and the way that it went is kept.")
 	}
-	return sim.Words + "Done. Time is paused: press Play to see the effect."
+	return sim.Say("Done. Time is paused: press Play to see the effect.")
 }
 
 // weigh says how much a thing that happened matters to somebody who looks; 0 is nothing. What is
@@ -178,9 +178,9 @@ func (b *Builder) headlineOf(f *Frame, h *sim.Happening, before []sim.Happening)
 		case protocol.KindRebalance:
 			switch last := changed(h.Group, before, 1); {
 			case last.came != "":
-				return sim.ToneWarn, sim.Phrase("", last.came, " joins ", h.Group, ". Rebalance: the partitions are dealt out again.")
+				return sim.ToneWarn, sim.Say("{0} joins {1}. Rebalance: the partitions are dealt out again.", last.came, h.Group)
 			case last.went != "":
-				return sim.ToneWarn, sim.Phrase("", last.went, " is gone from ", h.Group, ". Rebalance: the partitions are dealt out again.")
+				return sim.ToneWarn, sim.Say("{0} is gone from {1}. Rebalance: the partitions are dealt out again.", last.went, h.Group)
 			}
 		case protocol.KindLeaderChanged:
 			return b.leaderChanged(f, h, before)
@@ -188,12 +188,12 @@ func (b *Builder) headlineOf(f *Frame, h *sim.Happening, before []sim.Happening)
 			return sim.TonePlain, b.grown(h)
 		case protocol.KindISRChanged:
 			if out := int32(-h.Event.Aux); out > 0 && !isDown(f, out) {
-				return sim.ToneWarn, sim.Phrase("Broker ", itoa(int64(out)), " is too far behind: ", b.partition(f, h.Event.Topic, h.Event.Partition), " does not wait for it any more. It is out of the ISR.")
+				return sim.ToneWarn, sim.Say("Broker {0} is too far behind: {1} does not wait for it any more. It is out of the ISR.", itoa(int64(out)), b.partition(f, h.Event.Topic, h.Event.Partition))
 			}
 		case protocol.KindBrokerChanged:
 			switch name := itoa(h.Event.Aux); protocol.BrokerChange(h.Event.Epoch) {
 			case protocol.BrokerUnfenced:
-				return sim.ToneGood, sim.Phrase("Broker ", name, " is back. It catches up first, and is in sync when it has every record.")
+				return sim.ToneGood, sim.Say("Broker {0} is back. It catches up first, and is in sync when it has every record.", name)
 			}
 		}
 	}
@@ -219,21 +219,21 @@ func (b *Builder) shared(f *Frame, h *sim.Happening, before []sim.Happening) (to
 	last := changed(h.Group, before, 2) // what came before the last rebalance is old news
 	switch {
 	case g.State == "Empty" && last.left:
-		return sim.ToneWarn, sim.Phrase("", last.went, " left ", g.Name, ", and nobody reads for it now. Its committed offsets stay.")
+		return sim.ToneWarn, sim.Say("{0} left {1}, and nobody reads for it now. Its committed offsets stay.", last.went, g.Name)
 	case g.State == "Empty":
-		return sim.TonePlain, sim.Phrase("", g.Name, " has no members now. Its committed offsets stay.")
+		return sim.TonePlain, sim.Say("{0} has no members now. Its committed offsets stay.", g.Name)
 	case last.came != "":
-		return sim.ToneGood, sim.Phrase("", last.came, " joined ", g.Name, ": ", b.shares(g), ".")
+		return sim.ToneGood, sim.Say("{0} joined {1}: {2}.", last.came, g.Name, b.shares(g))
 	case last.silent && lists.Any(len(g.Members), func(i int) bool { return g.Members[i].Name == last.went && g.Members[i].State != MemberGone }):
-		return sim.ToneGood, sim.Phrase("The session of the old ", last.went, " is over. The new one has taken its place: ", b.shares(g), ".")
+		return sim.ToneGood, sim.Say("The session of the old {0} is over. The new one has taken its place: {1}.", last.went, b.shares(g))
 	case last.silent:
-		return sim.ToneWarn, sim.Phrase("", last.went, " was silent for too long, and its session is over: ", b.shares(g), ".")
+		return sim.ToneWarn, sim.Say("{0} was silent for too long, and its session is over: {1}.", last.went, b.shares(g))
 	case last.left:
-		return sim.ToneWarn, sim.Phrase("", last.went, " left ", g.Name, ": ", b.shares(g), ".")
+		return sim.ToneWarn, sim.Say("{0} left {1}: {2}.", last.went, g.Name, b.shares(g))
 	case last.went != "":
-		return sim.ToneWarn, sim.Phrase("", last.went, " is no longer in ", g.Name, ": ", b.shares(g), ".")
+		return sim.ToneWarn, sim.Say("{0} is no longer in {1}: {2}.", last.went, g.Name, b.shares(g))
 	}
-	return sim.TonePlain, sim.Phrase("", g.Name, " shares its partitions anew: ", b.shares(g), ".")
+	return sim.TonePlain, sim.Say("{0} shares its partitions anew: {1}.", g.Name, b.shares(g))
 }
 
 // change is who came into a group or went last: it said so, or was silent until its session ended.
@@ -272,18 +272,18 @@ func (b *Builder) leaderChanged(f *Frame, h *sim.Happening, before []sim.Happeni
 		}
 	}
 	if isDown(f, from) {
-		return sim.ToneWarn, sim.Phrase("Broker ", itoa(int64(to)), " now leads ", parts, ", in place of broker ", itoa(int64(from)), ".")
+		return sim.ToneWarn, sim.Say("Broker {0} now leads {1}, in place of broker {2}.", itoa(int64(to)), parts, itoa(int64(from)))
 	}
-	return sim.TonePlain, sim.Phrase("Broker ", itoa(int64(to)), " now leads ", parts, ".")
+	return sim.TonePlain, sim.Say("Broker {0} now leads {1}.", itoa(int64(to)), parts)
 }
 
 // grown tells of new partitions, and how long it may take until they are read.
 func (b *Builder) grown(h *sim.Happening) string {
 	topic := b.world.Engine().TopicName(h.Event.Topic)
-	text := sim.Phrase("", topic, " has ", sim.Count(h.Event.Aux, "partition"), " now.")
+	text := sim.Say("{0} has {1} now.", topic, sim.Count(h.Event.Aux, "partition"))
 	for _, c := range b.world.Consumers() {
 		if cfg := c.Config(); cfg.Subscribes(topic) {
-			return sim.Phrase("", text, " ", sim.Phrase("", c.Group, " asks for metadata every ", duration(cfg.MetadataMaxAgeMs), ": until then nobody reads what is new."))
+			return sim.Say("{0} {1}", text, sim.Say("{0} asks for metadata every {1}: until then nobody reads what is new.", c.Group, duration(cfg.MetadataMaxAgeMs)))
 		}
 	}
 	return text
@@ -306,27 +306,27 @@ func (b *Builder) shares(g *Group) string {
 	}
 	switch {
 	case members == 0:
-		return sim.Words + "nobody reads"
+		return sim.Say("nobody reads")
 	case members == 1 && all == 0:
-		return sim.Phrase("", one, " has no partition to read yet")
+		return sim.Say("{0} has no partition to read yet", one)
 	case members == 1:
-		return sim.Phrase("", one, " reads ", sim.Count(int64(all), "partition"))
+		return sim.Say("{0} reads {1}", one, sim.Count(int64(all), "partition"))
 	case g.Kind == KindShare && all > partitionsOf(g):
-		return sim.Phrase("", itoa(int64(members)), " members take turns at the records of ", sim.Count(int64(partitionsOf(g)), "partition"))
+		return sim.Say("{0} members take turns at the records of {1}", itoa(int64(members)), sim.Count(int64(partitionsOf(g)), "partition"))
 	case missing != "":
-		return sim.Phrase("", idle, " has nothing to read: there is no topic ", missing)
+		return sim.Say("{0} has nothing to read: there is no topic {1}", idle, missing)
 	case all == 0:
-		return sim.Words + "there is nothing to read"
+		return sim.Say("there is nothing to read")
 	case idle != "" && all < members:
-		return sim.Phrase("", idle, " has nothing to read: ", sim.Count(int64(all), "partition"), ", ", sim.Count(int64(members), "member"))
+		return sim.Say("{0} has nothing to read: {1}, {2}", idle, sim.Count(int64(all), "partition"), sim.Count(int64(members), "member"))
 	case idle != "":
-		return sim.Phrase("", idle, " has nothing to read")
+		return sim.Say("{0} has nothing to read", idle)
 	case least == most && most == 1:
-		return sim.Words + "each member now has one partition"
+		return sim.Say("each member now has one partition")
 	case least == most:
-		return sim.Phrase("each member now has ", sim.Count(int64(most), "partition"))
+		return sim.Say("each member now has {0}", sim.Count(int64(most), "partition"))
 	}
-	return sim.Phrase("each member now has ", itoa(int64(least)), " to ", sim.Count(int64(most), "partition"))
+	return sim.Say("each member now has {0} to {1}", itoa(int64(least)), sim.Count(int64(most), "partition"))
 }
 
 // partitionsOf counts those that somebody in a group reads, each once.
@@ -365,7 +365,7 @@ func partitionName(f *Frame, topic, partition int) string {
 	if shown > 1 && topic < len(f.Topics) {
 		return f.Topics[topic].Name + "-" + strconv.Itoa(partition)
 	}
-	return sim.Phrase("partition ", strconv.Itoa(partition))
+	return sim.Say("partition {0}", strconv.Itoa(partition))
 }
 
 // listed appends to a list that people read: partition 0, then partitions 0, 1.
@@ -374,17 +374,17 @@ func listed(list, one string) string {
 		return one
 	}
 	if all, numbers := sim.Plain(list), sim.Plain(one); strings.HasPrefix(all, "partition") && strings.HasPrefix(numbers, "partition") {
-		return sim.Phrase("partitions ", all[strings.IndexByte(all, ' ')+1:]+", "+numbers[strings.IndexByte(numbers, ' ')+1:])
+		return sim.Say("partitions {0}", all[strings.IndexByte(all, ' ')+1:]+", "+numbers[strings.IndexByte(numbers, ' ')+1:])
 	}
-	return sim.Phrase("", list, ", ", one)
+	return sim.Say("{0}, {1}", list, one)
 }
 
 // duration is a setting in ms as people say it.
 func duration(ms int64) string {
 	if ms%60_000 == 0 {
-		return sim.Phrase("", itoa(ms/60_000), " min")
+		return sim.Say("{0} min", itoa(ms/60_000))
 	}
-	return sim.Phrase("", itoa((ms+999)/1000), " s")
+	return sim.Say("{0} s", itoa((ms+999)/1000))
 }
 
 func itoa(n int64) string { return strconv.FormatInt(n, 10) }

@@ -99,15 +99,15 @@ func (b *Builder) group(f *Frame, v Viewport, name, state string, g engine.Group
 // whyIdle says why a member has nothing. Behind is whether the coordinator has yet to assign for this epoch.
 func (b *Builder) whyIdle(g *Group, m *Member, partitions int, behind bool) string {
 	if missing := b.missingTopic(m); missing != "" {
-		return sim.Phrase("idle: there is no topic ", missing)
+		return sim.Say("idle: there is no topic {0}", missing)
 	}
 	if behind {
-		return sim.Words + "waiting for its assignment"
+		return sim.Say("waiting for its assignment")
 	}
 	if members := len(b.members); partitions < members || g.Protocol == "" {
-		return sim.Phrase("idle: ", sim.Count(int64(partitions), "partition"), ", ", sim.Count(int64(members), "member"))
+		return sim.Say("idle: {0}, {1}", sim.Count(int64(partitions), "partition"), sim.Count(int64(members), "member"))
 	}
-	return sim.Phrase("idle: ", g.Protocol, " gives it nothing")
+	return sim.Say("idle: {0} gives it nothing", g.Protocol)
 }
 
 // missingTopic is why a member of ours has nothing to read, if that is why; else empty.
@@ -121,11 +121,11 @@ func (b *Builder) missingTopic(m *Member) string {
 func groupDetail(g *Group, partitions int) string {
 	switch {
 	case g.State == "Empty" && len(g.Members) == 0:
-		return sim.Words + "nobody is in it; its committed offsets stay"
+		return sim.Say("nobody is in it; its committed offsets stay")
 	case g.State == "PreparingRebalance":
-		return sim.Words + "rebalance: waiting for every member to join"
+		return sim.Say("rebalance: waiting for every member to join")
 	case g.State == "CompletingRebalance":
-		return sim.Words + "rebalance: waiting for the group leader's assignment"
+		return sim.Say("rebalance: waiting for the group leader's assignment")
 	}
 	return ""
 }
@@ -156,13 +156,13 @@ func (b *Builder) member(f *Frame, v Viewport, group *Group, mv *engine.MemberVi
 	}
 	switch {
 	case (mv.AwaitingJoin || mv.AwaitingSync) && len(m.Chips) > 0 && strings.HasPrefix(group.Protocol, "cooperative"):
-		m.Status = sim.Words + "reads on during the rebalance"
+		m.Status = sim.Say("reads on during the rebalance")
 	case mv.AwaitingJoin, mv.AwaitingSync:
-		m.State, m.Status = MemberJoining, sim.Words+"joined, waiting for others"
+		m.State, m.Status = MemberJoining, sim.Say("joined, waiting for others")
 	case group.State == "PreparingRebalance":
-		m.State, m.Status = MemberJoining, sim.Words+"has not rejoined yet"
+		m.State, m.Status = MemberJoining, sim.Say("has not rejoined yet")
 	case group.State == "CompletingRebalance":
-		m.State, m.Status = MemberJoining, sim.Words+"waiting for its assignment"
+		m.State, m.Status = MemberJoining, sim.Say("waiting for its assignment")
 	case len(m.Chips) == 0:
 		m.State = MemberIdle
 	}
@@ -172,7 +172,7 @@ func (b *Builder) member(f *Frame, v Viewport, group *Group, mv *engine.MemberVi
 	}
 	if c != nil && b.world.Outlived(mv.ID) {
 		m.Name, m.Kind, m.Settings = c.Name, MemberSim, c.Settings
-		m.State, m.Status = MemberCrashed, sim.Words+"crashed: its session runs out"
+		m.State, m.Status = MemberCrashed, sim.Say("crashed: its session runs out")
 	} else if c != nil {
 		b.simulated(f, group, m, c)
 	} else {
@@ -184,7 +184,7 @@ func (b *Builder) member(f *Frame, v Viewport, group *Group, mv *engine.MemberVi
 // foreign adds what is known of a member that is not simulated.
 func (b *Builder) foreign(f *Frame, v Viewport, group *Group, m *Member, mv *engine.MemberView) {
 	if trouble.Unheard(mv, b.world.Now()) {
-		m.State, m.Status = MemberCrashed, sim.Words+"no heartbeat comes"
+		m.State, m.Status = MemberCrashed, sim.Say("no heartbeat comes")
 	}
 	if v.Tabs == nil {
 		return
@@ -222,7 +222,7 @@ func (b *Builder) outsider(group *Group, o *sim.Outsider) {
 	}
 	for i := range group.Members {
 		if m := &group.Members[i]; m.ID == o.Member {
-			m.State, m.Status = MemberFrozen, sim.Words+"frozen: no heartbeat leaves it"
+			m.State, m.Status = MemberFrozen, sim.Say("frozen: no heartbeat leaves it")
 			return
 		}
 	}
@@ -233,7 +233,7 @@ func (b *Builder) outsider(group *Group, o *sim.Outsider) {
 		kind = MemberTab
 	}
 	*m = Member{Name: o.Name, ID: o.Member, Host: o.Host, Kind: kind, State: MemberGone,
-		Status: sim.Words + "frozen, then its session timed out", Chips: m.Chips[:0], Revoking: m.Revoking[:0], Awaiting: m.Awaiting[:0], Epoch: -1}
+		Status: sim.Say("frozen, then its session timed out"), Chips: m.Chips[:0], Revoking: m.Revoking[:0], Awaiting: m.Awaiting[:0], Epoch: -1}
 }
 
 // simulated adds what a simulated consumer knows of itself.
@@ -242,13 +242,13 @@ func (b *Builder) simulated(f *Frame, group *Group, m *Member, c *sim.Consumer) 
 	m.Processed = c.Processed()
 	switch c.State() {
 	case sim.Frozen:
-		m.State, m.Status = MemberFrozen, sim.Words+"frozen: no heartbeat leaves it"
+		m.State, m.Status = MemberFrozen, sim.Say("frozen: no heartbeat leaves it")
 		return
 	case sim.Crashed:
-		m.State, m.Status = MemberCrashed, sim.Words+"crashed: its session runs out"
+		m.State, m.Status = MemberCrashed, sim.Say("crashed: its session runs out")
 		return
 	case sim.Left:
-		m.State, m.Status = MemberGone, sim.Words+"left"
+		m.State, m.Status = MemberGone, sim.Say("left")
 		return
 	}
 	b.view = c.View()
@@ -257,7 +257,7 @@ func (b *Builder) simulated(f *Frame, group *Group, m *Member, c *sim.Consumer) 
 	m.Pending = pending(&b.view)
 	m.Poll = b.countdown(b.view.PollDeadline, cfg.MaxPollIntervalMs)
 	if !b.view.Polling && m.State != MemberJoining {
-		m.Status = sim.Words + "stopped polling"
+		m.Status = sim.Say("stopped polling")
 	}
 	b.markBusy(f, c)
 	for i := range b.view.Partitions {
@@ -307,39 +307,39 @@ func (b *Builder) absent(f *Frame, group *Group, c *sim.Consumer) {
 		Settings: c.Settings, Chips: m.Chips[:0], Epoch: -1}
 	switch s := c.State(); {
 	case cfg.Assigned != nil && s == sim.Crashed:
-		m.State, m.Status = MemberCrashed, sim.Words+"crashed: nobody takes over"
+		m.State, m.Status = MemberCrashed, sim.Say("crashed: nobody takes over")
 		return
 	case cfg.Assigned != nil && s == sim.Frozen:
-		m.State, m.Status = MemberFrozen, sim.Words+"frozen: nobody takes over"
+		m.State, m.Status = MemberFrozen, sim.Say("frozen: nobody takes over")
 		return
 	case s == sim.Crashed:
-		m.Status, m.RanOut = sim.Words+"crashed, then its session timed out", ClockSession
+		m.Status, m.RanOut = sim.Say("crashed, then its session timed out"), ClockSession
 		return
 	case s == sim.Frozen:
-		m.Status, m.RanOut = sim.Words+"frozen, then its session timed out", ClockSession
+		m.Status, m.RanOut = sim.Say("frozen, then its session timed out"), ClockSession
 		return
 	}
 	b.view = c.View()
 	switch b.view.State {
 	case client.OutOfGroup:
-		m.Status, m.RanOut = sim.Words+"max.poll.interval.ms passed: it left", ClockPoll
+		m.Status, m.RanOut = sim.Say("max.poll.interval.ms passed: it left"), ClockPoll
 	case client.Fenced:
-		m.Status = sim.Words + "fenced: another consumer has its instance id"
+		m.Status = sim.Say("fenced: another consumer has its instance id")
 	case client.Failed:
-		m.Status = sim.Phrase("stopped by an error: ", b.view.Fatal.String())
+		m.Status = sim.Say("stopped by an error: {0}", b.view.Fatal.String())
 		if b.view.Fatal == protocol.InconsistentGroupProtocol {
-			m.Status = sim.Words + "stopped: it has no assignor in common with the others"
+			m.Status = sim.Say("stopped: it has no assignor in common with the others")
 		}
 	case client.Closed:
-		m.Status = sim.Words + "left"
+		m.Status = sim.Say("left")
 	case client.Closing:
-		m.Status = sim.Words + "leaving"
+		m.Status = sim.Say("leaving")
 	case client.Stable:
-		if m.Status = sim.Words + "out of the group, and does not know it"; cfg.Assigned != nil {
+		if m.Status = sim.Say("out of the group, and does not know it"); cfg.Assigned != nil {
 			b.byHand(f, group, m, c)
 		}
 	default:
-		m.State, m.Status = MemberJoining, sim.Words+"asks to join"
+		m.State, m.Status = MemberJoining, sim.Say("asks to join")
 	}
 }
 
@@ -353,7 +353,7 @@ func (b *Builder) byHand(f *Frame, group *Group, m *Member, c *sim.Consumer) {
 		}
 	}
 	b.simulated(f, group, m, c)
-	m.Status = sim.Words + "reads by hand, outside the group"
+	m.Status = sim.Say("reads by hand, outside the group")
 }
 
 // buildMarks says where every group stands in every partition in view, and from that
@@ -466,8 +466,8 @@ func (b *Builder) addLags(f *Frame, gi int, group *Group) {
 		if m.State != MemberActive || m.Status != "" {
 			continue
 		}
-		if m.Status = sim.Words + "caught up"; m.Lag > 0 {
-			m.Status = sim.Words + "reading"
+		if m.Status = sim.Say("caught up"); m.Lag > 0 {
+			m.Status = sim.Say("reading")
 		}
 	}
 }

@@ -2,9 +2,9 @@ package scene
 
 import "partita/engine/sim"
 
-// Tame makes the names harmless that clients have chosen themselves, wherever a frame has
+// SanitizeNames makes the names harmless that clients have chosen themselves, wherever a frame has
 // them: it is drawn as text, told as sentences and exported as SVG.
-func (f *Frame) Tame() {
+func (f *Frame) SanitizeNames() {
 	for i := range f.Producers {
 		p := &f.Producers[i]
 		p.Name, p.TransactionalID = sim.Name(p.Name), sim.Name(p.TransactionalID)

@@ -58,7 +58,7 @@ func (r *Runner) rule(words []string, a *args) (rule protocol.ACL) {
 				}
 			}
 			if rule.Operation == "" {
-				r.fail(sim.Phrase("", clip(word), " is not an operation: there are ", strings.Join(tools.Operations[:], ", ")))
+				r.fail(sim.Say("{0} is not an operation: there are {1}", clip(word), strings.Join(tools.Operations[:], ", ")))
 			}
 		case 2:
 			kind, name, _ := strings.Cut(word, ":")
@@ -74,7 +74,7 @@ func (r *Runner) rule(words []string, a *args) (rule protocol.ACL) {
 				rule.Name = "kafka-cluster"
 			}
 			if rule.Resource == "" || rule.Name == "" {
-				r.fail(sim.Phrase("", clip(word), " is not a resource: write topic:orders, topic:ord*, group:billing, transactional-id:t1 or cluster"))
+				r.fail(sim.Say("{0} is not a resource: write topic:orders, topic:ord*, group:billing, transactional-id:t1 or cluster", clip(word)))
 			}
 		}
 	}
@@ -147,7 +147,7 @@ func quota(r *Runner, a *args) {
 		cmd.Entries = append(cmd.Entries, q)
 	}
 	if cmd.Entries == nil || user == "" && a.word(0) == "" {
-		r.fail(sim.Words + "quota needs a client or a user, and a limit, as in: quota p1 producer_byte_rate=1000")
+		r.fail(sim.Say("quota needs a client or a user, and a limit, as in: quota p1 producer_byte_rate=1000"))
 	}
 	if r.err == nil {
 		r.codesCall(cmd)

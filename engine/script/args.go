@@ -89,7 +89,7 @@ func (r *Runner) topic(name string) *engine.TopicView {
 }
 
 func (r *Runner) noTopic(name string) string {
-	m := missing{what: sim.Words + "topic", name: name}
+	m := missing{what: sim.Say("topic"), name: name}
 	r.World.Engine().Topics(func(t engine.TopicView) bool {
 		m.is(t.Name)
 		return true
@@ -109,7 +109,7 @@ func (r *Runner) place(text string) *place {
 	}
 	v, ok := r.World.Engine().Partition(t.ID, p)
 	if !ok {
-		r.lack(sim.Phrase("there is no ", clip(text), ": ", name, " has the partitions 0 to ", itoa(int64(t.Partitions)-1)))
+		r.lack(sim.Say("there is no {0}: {1} has the partitions 0 to {2}", clip(text), name, itoa(int64(t.Partitions)-1)))
 		return nil
 	}
 	return &place{protocol.TopicPartition{Topic: name, Partition: p}, t.ID, v}
@@ -126,7 +126,7 @@ func (r *Runner) group(name string) *engine.GroupView {
 }
 
 func (r *Runner) noGroup(name string) string {
-	m := missing{what: sim.Words + "group", name: name}
+	m := missing{what: sim.Say("group"), name: name}
 	r.World.Engine().Groups(func(g engine.GroupView) bool {
 		m.is(g.Name)
 		return true
@@ -137,7 +137,7 @@ func (r *Runner) noGroup(name string) string {
 func (r *Runner) consumer(name string) *sim.Consumer {
 	c := r.World.Consumer(name)
 	if c == nil {
-		m := missing{what: sim.Words + "consumer", name: name}
+		m := missing{what: sim.Say("consumer"), name: name}
 		for _, c := range r.World.Consumers() {
 			m.is(c.Name)
 		}
@@ -152,7 +152,7 @@ func (r *Runner) consumer(name string) *sim.Consumer {
 func (r *Runner) producer(name string) *sim.Producer {
 	p := r.World.Producer(name)
 	if p == nil {
-		m := missing{what: sim.Words + "producer", name: name}
+		m := missing{what: sim.Say("producer"), name: name}
 		for _, p := range r.World.Producers() {
 			m.is(p.Name)
 		}
@@ -177,13 +177,13 @@ func (m *missing) text() string {
 	what, name := m.what, clip(m.name)
 	switch {
 	case m.n == 0:
-		return sim.Phrase("no ", what, " called ", name, ": there are none yet")
+		return sim.Say("no {0} called {1}: there are none yet", what, name)
 	case m.n == 1:
-		return sim.Phrase("no ", what, " called ", name, ": there is ", m.list[2:])
+		return sim.Say("no {0} called {1}: there is {2}", what, name, m.list[2:])
 	case m.n > 12:
-		m.list = sim.Phrase("", m.list[2:], " and more")
+		m.list = sim.Say("{0} and more", m.list[2:])
 	default:
 		m.list = m.list[2:]
 	}
-	return sim.Phrase("no ", what, " called ", name, ": there are ", m.list)
+	return sim.Say("no {0} called {1}: there are {2}", what, name, m.list)
 }

@@ -52,7 +52,7 @@ func cluster(r *Runner, a *args) {
 			cfg.Racks = strings.Split(s.Value, ",")
 		case "latency":
 			if cfg.LatencyMs = r.duration(s.Value); cfg.LatencyMs > maxLatency {
-				r.fail(sim.Words + "latency is at most 1m")
+				r.fail(sim.Say("latency is at most 1m"))
 			}
 		case "date":
 			cfg.Date = protocol.Time(r.date(s.Value)) - r.World.Now()
@@ -66,7 +66,7 @@ func cluster(r *Runner, a *args) {
 	switch {
 	case r.err != nil:
 	case !r.World.SetCluster(cfg):
-		r.fail(sim.Words + "a cluster gets its shape before there is anything in it: clear comes first")
+		r.fail(sim.Say("a cluster gets its shape before there is anything in it: clear comes first"))
 	}
 }
 
@@ -75,7 +75,7 @@ func onBroker(second, form, more, text string, cmd func(a *args) protocol.Comman
 	words := "broker " + second
 	return verb{words: words, form: "b" + form, example: words + " 102" + more, same: same{text: text}, run: func(r *Runner, a *args) {
 		if a.word(1) != "" && a.word(1) != "unsynced" {
-			r.fail(sim.Words + "broker crash knows unsynced only: what was not flushed to its disk is gone")
+			r.fail(sim.Say("broker crash knows unsynced only: what was not flushed to its disk is gone"))
 		}
 		r.brokerCall(cmd(a), second)
 	}}
@@ -84,7 +84,7 @@ func onBroker(second, form, more, text string, cmd func(a *args) protocol.Comman
 func slowBroker(r *Runner, a *args) {
 	ms := r.duration(a.words[1])
 	if ms > maxLatency {
-		r.fail(sim.Words + "a broker is slow by at most 1m")
+		r.fail(sim.Say("a broker is slow by at most 1m"))
 	}
 	r.brokerCall(&protocol.SlowBroker{Broker: a.broker, DelayMs: ms}, "be slow")
 }
@@ -105,9 +105,9 @@ func (r *Runner) brokerCall(cmd protocol.Command, doing string) {
 	text := refuses
 	switch code {
 	case protocol.BrokerNotAvailable, protocol.InvalidRequest:
-		text = sim.Phrase("there is no such broker, or it is not in a state to ", or(doing, "do this"))
+		text = sim.Say("there is no such broker, or it is not in a state to {0}", or(doing, "do this"))
 	case protocol.InvalidConfig:
-		text = sim.Words + "a setting is not known to this cluster, or its value is out of range"
+		text = sim.Say("a setting is not known to this cluster, or its value is out of range")
 	}
 	r.refused(code, or(reason, text))
 }
@@ -124,7 +124,7 @@ func configBroker(r *Runner, a *args) {
 		cmd.Entries = append(cmd.Entries, entry(s))
 	}
 	if cmd.Entries == nil {
-		r.fail(sim.Words + "broker config needs a setting, as in: broker config 102 replica.lag.time.max.ms=10s")
+		r.fail(sim.Say("broker config needs a setting, as in: broker config 102 replica.lag.time.max.ms=10s"))
 	}
 	r.brokerCall(&cmd, "take this")
 }
@@ -185,7 +185,7 @@ func (r *Runner) partitionsCall(cmd protocol.Command) {
 	r.refused(code, refuses)
 	for _, p := range list {
 		if p.Code != protocol.ElectionNotNeeded || len(list) == 1 {
-			r.refused(p.Code, sim.Phrase("", partitionRefusal(p.Code), " (", protocol.TopicPartition{Topic: p.Topic, Partition: p.Partition}.String(), ")"))
+			r.refused(p.Code, sim.Say("{0} ({1})", partitionRefusal(p.Code), protocol.TopicPartition{Topic: p.Topic, Partition: p.Partition}.String()))
 		}
 	}
 }
@@ -193,15 +193,15 @@ func (r *Runner) partitionsCall(cmd protocol.Command) {
 func partitionRefusal(code protocol.Code) string {
 	switch code {
 	case protocol.ElectionNotNeeded:
-		return sim.Words + "the partition leader is the right one already"
+		return sim.Say("the partition leader is the right one already")
 	case protocol.PreferredLeaderNotAvailable:
-		return sim.Words + "the preferred replica is not up and in sync"
+		return sim.Say("the preferred replica is not up and in sync")
 	case protocol.InvalidReplicaAssignment:
-		return sim.Words + "these are not different brokers of this cluster"
+		return sim.Say("these are not different brokers of this cluster")
 	case protocol.NoReassignmentInProgress:
-		return sim.Words + "it is not being reassigned"
+		return sim.Say("it is not being reassigned")
 	}
-	return sim.Words + "no replica that may lead is up"
+	return sim.Say("no replica that may lead is up")
 }
 
 // reassign moves a partition to other replicas; cancel takes that back.
@@ -226,7 +226,7 @@ func deleteRecords(r *Runner, a *args) {
 		if code.Retriable() {
 			r.refused(code, notNow)
 		}
-		r.refused(code, sim.Words+"records go up to an offset between log start and high watermark, and not from a topic that is only compacted")
+		r.refused(code, sim.Say("records go up to an offset between log start and high watermark, and not from a topic that is only compacted"))
 	}
 }
 

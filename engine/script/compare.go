@@ -61,7 +61,7 @@ func (r *Runner) Follow(budget int) bool {
 // inStep is Follow for a line, which fails when the other run does not get there.
 func (r *Runner) inStep() bool {
 	if !r.Follow(r.budget()) {
-		r.fail(sim.Phrase("too much happens in the other run: its time stopped at ", seconds(r.beside.run.World.Now())))
+		r.fail(sim.Say("too much happens in the other run: its time stopped at {0}", seconds(r.beside.run.World.Now())))
 	}
 	return r.err == nil
 }
@@ -69,7 +69,7 @@ func (r *Runner) inStep() bool {
 // compareSet begins a run like this one in which each line has other settings.
 func compareSet(r *Runner, a *args) {
 	if len(a.Settings) == 0 {
-		r.fail(sim.Words + "compare set needs a setting, as in: compare set acks=all")
+		r.fail(sim.Say("compare set needs a setting, as in: compare set acks=all"))
 		return
 	}
 	what := ""
@@ -117,14 +117,14 @@ func (r *Runner) compare(b *beside, branch int) {
 		}
 	})
 	if !there {
-		r.fail(sim.Words + "there is no such fork: fork list shows them")
+		r.fail(sim.Say("there is no such fork: fork list shows them"))
 	}
 	if r.err != nil {
 		return
 	}
 	r.beside = b
 	if r.inStep() && b.change != nil {
-		r.say(sim.Phrase("", sim.Count(int64(differ), "line"), " of this run so far would be different"))
+		r.say(sim.Say("{0} of this run so far would be different", sim.Count(int64(differ), "line")))
 	}
 }
 
@@ -178,13 +178,13 @@ func (r *Runner) inOther(line string) {
 	}
 	if r.inStep() {
 		if _, err := r.beside.do(line); err != nil {
-			r.say(sim.Phrase("in the other run: ", Told(err)))
+			r.say(sim.Say("in the other run: {0}", Told(err)))
 		}
 	}
 }
 
 func (r *Runner) noOther() {
-	r.fail(sim.Words + "there is no second run yet: compare set acks=all starts one, and so does compare begin")
+	r.fail(sim.Say("there is no second run yet: compare set acks=all starts one, and so does compare begin"))
 }
 
 // onlyOther does a line in the other run alone.
@@ -195,7 +195,7 @@ func (r *Runner) onlyOther(line string) {
 		return
 	}
 	if l, err := Parse(line); err == nil && len(l.Words) > 0 && (l.Words[0] == "compare" || l.Words[0] == "other") {
-		r.fail(sim.Words + "only two runs can be compared at a time")
+		r.fail(sim.Say("only two runs can be compared at a time"))
 		return
 	}
 	if !r.inStep() {

@@ -87,14 +87,14 @@ func (r *Runner) mayCome(c *sim.Consumer, second string, from []sim.State) bool 
 			return true
 		}
 	}
-	text := sim.Phrase("first, consumer restart ", c.Name)
+	text := sim.Say("first, consumer restart {0}", c.Name)
 	switch c.State() {
 	case sim.Running:
-		text = sim.Words + "it is already running"
+		text = sim.Say("it is already running")
 	case sim.Frozen:
-		text = sim.Phrase("first, consumer thaw ", c.Name)
+		text = sim.Say("first, consumer thaw {0}", c.Name)
 	}
-	r.fail(sim.Phrase("", c.Name, " is ", sim.Phrase(stateNames[c.State()]), ", so it cannot ", second, ": ", text))
+	r.fail(sim.Say("{0} is {1}, so it cannot {2}: {3}", c.Name, sim.Say(stateNames[c.State()]), second, text))
 	return false
 }
 
@@ -120,7 +120,7 @@ func application(second, text, words string, do func(m *client.Consumer, a *call
 					c.TopicPartition = a.at.TopicPartition
 				}
 				if err := do(m, &c); err != nil {
-					r.fail(sim.Phrase("", a.consumer.Name, ": ", err.Error()))
+					r.fail(sim.Say("{0}: {1}", a.consumer.Name, err.Error()))
 				}
 			})
 		}}
@@ -160,10 +160,10 @@ func (r *Runner) consumerConfig(name string, settings []Setting) (client.Consume
 			case "idempotent":
 				sink = sim.IdempotentSink
 			default:
-				r.fail(sim.Words + "sink is plain or idempotent: what the application does outside the cluster")
+				r.fail(sim.Say("sink is plain or idempotent: what the application does outside the cluster"))
 			}
 		case "client.id", "group.id":
-			r.fail(sim.Words + "client.id is the consumer's name, and group.id is written group=")
+			r.fail(sim.Say("client.id is the consumer's name, and group.id is written group="))
 		case "topics":
 			subscribes = true
 			r.subscribe(&cfg, s.Value)
@@ -175,11 +175,11 @@ func (r *Runner) consumerConfig(name string, settings []Setting) (client.Consume
 	}
 	switch {
 	case cfg.Assigned != nil && (cfg.Share || subscribes):
-		r.fail(sim.Words + "topics= subscribes, and the group shares the partitions out; assign= takes partitions without the group: write one of the two")
+		r.fail(sim.Say("topics= subscribes, and the group shares the partitions out; assign= takes partitions without the group: write one of the two"))
 	case cfg.GroupID == "" || cfg.Topics == nil && cfg.Pattern == "":
-		r.fail(sim.Words + "consumer add needs a group and topics, as in: consumer add c1 group=billing topics=orders")
+		r.fail(sim.Say("consumer add needs a group and topics, as in: consumer add c1 group=billing topics=orders"))
 	case len(cfg.GroupID) > maxGroup:
-		r.fail(sim.Words + "a group's name has at most 255 bytes here")
+		r.fail(sim.Say("a group's name has at most 255 bytes here"))
 	}
 	return cfg, sink
 }
@@ -211,9 +211,9 @@ func (r *Runner) subscribe(cfg *client.ConsumerConfig, text string) {
 	case understood && right == 0 && text != "":
 		cfg.Topics, cfg.Pattern = nil, text
 	case understood && text != "":
-		r.fail(sim.Phrase("", clip(wrong), " is a pattern, which stands alone: write all of it as one, as in topics=orders|rides.*"))
+		r.fail(sim.Say("{0} is a pattern, which stands alone: write all of it as one, as in topics=orders|rides.*", clip(wrong)))
 	default:
-		r.refused(protocol.InvalidTopic, sim.Phrase("", clip(wrong), " cannot be the name of a topic: it has up to 249 letters, digits, dots, _ and -"))
+		r.refused(protocol.InvalidTopic, sim.Say("{0} cannot be the name of a topic: it has up to 249 letters, digits, dots, _ and -", clip(wrong)))
 	}
 }
 
@@ -241,7 +241,7 @@ func addShare(r *Runner, a *args) {
 func setConsumer(r *Runner, a *args) {
 	c := a.consumer
 	if len(a.Settings) == 0 {
-		r.fail(sim.Words + "consumer set needs a setting, as in: consumer set c1 process=2s")
+		r.fail(sim.Say("consumer set needs a setting, as in: consumer set c1 process=2s"))
 		return
 	}
 	all := merged(c.Settings, a.Settings)
@@ -254,7 +254,7 @@ func setConsumer(r *Runner, a *args) {
 	}
 	for _, s := range a.Settings {
 		if s.Name == "group" || s.Name == "topics" || s.Name == "assign" {
-			r.fail(sim.Phrase("", s.Name, " cannot be changed: add another consumer"))
+			r.fail(sim.Say("{0} cannot be changed: add another consumer", s.Name))
 		}
 	}
 	l, _ := Parse(all)

@@ -93,23 +93,23 @@ func (r *Runner) expect(what, of, got, want string) {
 	}
 	what, want = or(look(called[:], what), what), clip(or(want, "none"))
 	if of == "" {
-		r.lack(sim.Phrase("", what, ": ", got, ", expected ", want))
+		r.lack(sim.Say("{0}: {1}, expected {2}", what, got, want))
 	}
-	r.lack(sim.Phrase("", what, " of ", clip(of), ": ", got, ", expected ", want))
+	r.lack(sim.Say("{0} of {1}: {2}, expected {3}", what, clip(of), got, want))
 }
 
 // called says what is counted or looked up under a short name.
 var called = [...][2]string{
-	{"lost", sim.Words + "records lost"}, {"skipped", sim.Words + "records skipped"}, {"duplicates", sim.Words + "records processed again"},
-	{"duplicated", sim.Words + "records duplicated"}, {"disorder", sim.Words + "records out of order"}, {"disordered", sim.Words + "records out of order"},
-	{"sent", sim.Words + "records sent"}, {"acked", sim.Words + "records acknowledged"}, {"failed", sim.Words + "records given up"},
-	{"appended", sim.Words + "records in logs"}, {"revoked", sim.Words + "partitions revoked"}, {"dropped", sim.Words + "partitions taken away"},
-	{"repeats", sim.Words + "effects repeated"}, {"times", sim.Words + "times processed"}, {"idle", sim.Words + "members without a partition"},
-	{"committed", sim.Words + "committed offset"}, {"hw", sim.Words + "high watermark"}, {"leo", sim.Words + "log end offset"},
-	{"lso", sim.Words + "last stable offset"}, {"start", sim.Words + "log start offset"}, {"end", sim.Words + "log end offset"},
-	{"key", sim.Words + "partition of the newest record"}, {"isr", sim.Words + "ISR"}, {"eligible", sim.Words + "eligible leader replicas"}, {"txn", sim.Words + "transaction"},
-	{"alarm", sim.Words + "setting behind the newest alarm"}, {"lag", sim.Words + "lag"}, {"owner", sim.Words + "owner"}, {"state", sim.Words + "state"},
-	{"leader", sim.Words + "leader"}, {"members", sim.Words + "members"}, {"partitions", sim.Words + "partitions"}, {"records", sim.Words + "records"},
+	{"lost", sim.Say("records lost")}, {"skipped", sim.Say("records skipped")}, {"duplicates", sim.Say("records processed again")},
+	{"duplicated", sim.Say("records duplicated")}, {"disorder", sim.Say("records out of order")}, {"disordered", sim.Say("records out of order")},
+	{"sent", sim.Say("records sent")}, {"acked", sim.Say("records acknowledged")}, {"failed", sim.Say("records given up")},
+	{"appended", sim.Say("records in logs")}, {"revoked", sim.Say("partitions revoked")}, {"dropped", sim.Say("partitions taken away")},
+	{"repeats", sim.Say("effects repeated")}, {"times", sim.Say("times processed")}, {"idle", sim.Say("members without a partition")},
+	{"committed", sim.Say("committed offset")}, {"hw", sim.Say("high watermark")}, {"leo", sim.Say("log end offset")},
+	{"lso", sim.Say("last stable offset")}, {"start", sim.Say("log start offset")}, {"end", sim.Say("log end offset")},
+	{"key", sim.Say("partition of the newest record")}, {"isr", sim.Say("ISR")}, {"eligible", sim.Say("eligible leader replicas")}, {"txn", sim.Say("transaction")},
+	{"alarm", sim.Say("setting behind the newest alarm")}, {"lag", sim.Say("lag")}, {"owner", sim.Say("owner")}, {"state", sim.Say("state")},
+	{"leader", sim.Say("leader")}, {"members", sim.Say("members")}, {"partitions", sim.Say("partitions")}, {"records", sim.Say("records")},
 }
 
 // last makes an expectation about the last word of a line.
@@ -129,7 +129,7 @@ func settings(second, form, names, example string, got func(r *Runner, a *args, 
 			r.expect(s.Name, strings.Join(a.words, ", "), got(r, a, s.Name), s.Value)
 		}
 		if a.Settings == nil {
-			r.fail(sim.Phrase("", words, " needs a setting, as in: ", words, " ", example))
+			r.fail(sim.Say("{0} needs a setting, as in: {1} {2}", words, words, example))
 		}
 	}}
 }
@@ -215,7 +215,7 @@ func position(_ *Runner, a *args) string {
 // each key's records were processed in the order in which they were written.
 func expectOrder(r *Runner, a *args) {
 	if n := r.World.Tally(a.group.Name).Disorder; n > 0 {
-		r.lack(sim.Phrase("", plural(n, "record"), " of ", a.group.Name, " came after a later one of the same partition"))
+		r.lack(sim.Say("{0} of {1} came after a later one of the same partition", plural(n, "record"), a.group.Name))
 	}
 }
 
@@ -248,9 +248,9 @@ func (r *Runner) failed(line, code string) {
 	r.err = nil
 	switch {
 	case err == nil:
-		r.fail(sim.Phrase("this was expected to fail, and it worked: ", clip(line)))
+		r.fail(sim.Say("this was expected to fail, and it worked: {0}", clip(line)))
 	case !strings.HasPrefix(err.Error(), code):
-		r.fail(sim.Phrase("this was expected to fail with ", clip(code), ": ", Told(err)))
+		r.fail(sim.Say("this was expected to fail with {0}: {1}", clip(code), Told(err)))
 	default:
 		r.say(err.Error())
 	}

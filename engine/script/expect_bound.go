@@ -38,7 +38,7 @@ func (r *Runner) checkBound(want string) {
 }
 
 func noBound(text string) string {
-	return sim.Phrase("", clip(text), " is not a comparison: <= and >= take a number, as in lag<=5")
+	return sim.Say("{0} is not a comparison: <= and >= take a number, as in lag<=5", clip(text))
 }
 
 // short says what keeps an expectation from holding, as the page reads it: it has the words

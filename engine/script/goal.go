@@ -22,10 +22,10 @@ var goalVerbs = []verb{
 func setGoal(r *Runner, a *args) {
 	second := a.Line.word(2)
 	if second != "expect" && !expects(second) && !strings.Contains(a.Words[1], " ") { // it was forgotten, or its quotes were
-		r.fail(sim.Phrase("a ", a.Words[0], " begins with a sentence in quotes: ", a.Words[0], ` "All is read" group billing lag=0`))
+		r.fail(sim.Say(`a {0} begins with a sentence in quotes: {1} "All is read" group billing lag=0`, a.Words[0], a.Words[0]))
 	}
 	if len(r.World.Goals()) == sim.GoalsMost {
-		r.fail(sim.Words + "there are 32 goals, and a run has no more")
+		r.fail(sim.Say("there are 32 goals, and a run has no more"))
 	}
 	if second == "expect" { // as in a script that checks itself
 		a.Words = slices.Delete(append(a.Words[:0:0], a.Words...), 2, 3)
@@ -66,7 +66,7 @@ const counts = " members generation lag partitions records start end hw lso leo 
 // checkCount fails where something that is counted is never to be what a goal wants.
 func (r *Runner) checkCount(name, want string) {
 	if _, bound := signed(want); strings.Contains(counts, " "+name+" ") && bound != "none" && strings.Trim(bound, "0123456789") != "" {
-		r.fail(sim.Phrase("", clip(want), " is not a number, and ", name, " needs one: this goal could never be reached"))
+		r.fail(sim.Say("{0} is not a number, and {1} needs one: this goal could never be reached", clip(want), name))
 	}
 }
 
@@ -124,6 +124,6 @@ func (r *Runner) towardsGoals(line string) {
 		if g.Reached < 0 || g.Lasting || before[i] || r.trace {
 			continue
 		}
-		r.say(sim.Phrase("", seconds(g.Reached), " ", g.Told()))
+		r.say(sim.Say("{0} {1}", seconds(g.Reached), g.Told()))
 	}
 }

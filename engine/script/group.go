@@ -25,7 +25,7 @@ func deleteGroup(r *Runner, a *args) {
 	})
 	switch {
 	case code == protocol.NonEmptyGroup:
-		r.refused(code, sim.Phrase("", clip(name), " still has members: let them leave first"))
+		r.refused(code, sim.Say("{0} still has members: let them leave first", clip(name)))
 	case code.Retriable():
 		r.refused(code, notNow)
 	default:
@@ -47,7 +47,7 @@ func resetGroup(r *Runner, a *args) {
 	shift, byShift := a.setting("shift")
 	switch to := a.word(2); {
 	case len(a.words) == 3 && len(a.Settings) > 0 || len(a.words) == 2 && len(a.Settings) != 1:
-		r.fail(sim.Words + "group reset needs one of an offset, earliest, latest, time=12s (since the beginning) and shift=-5")
+		r.fail(sim.Say("group reset needs one of an offset, earliest, latest, time=12s (since the beginning) and shift=-5"))
 	case byTime:
 		r.World.Call(&protocol.ListOffsets{Topic: at.id, Partition: at.Partition, Timestamp: r.World.Wall() - int64(r.World.Now()) + r.duration(time)}, func(reply *protocol.Reply) {
 			if offset = reply.Offset; offset < 0 {
@@ -57,7 +57,7 @@ func resetGroup(r *Runner, a *args) {
 	case byShift:
 		by, from := protocol.Offset(r.number("shift", shift, -1<<53, 1<<53)), r.standing(&g, at).committed
 		if from < 0 {
-			r.fail(sim.Phrase("", clip(g.Name), " has no committed offset for ", at.String(), " that could be shifted"))
+			r.fail(sim.Say("{0} has no committed offset for {1} that could be shifted", clip(g.Name), at.String()))
 		}
 		offset = min(max(from+by, at.view.LogStart), at.view.HighWatermark)
 	case to == "earliest":
@@ -67,7 +67,7 @@ func resetGroup(r *Runner, a *args) {
 		offset = protocol.Offset(r.number("an offset", to, int64(offset), int64(at.view.HighWatermark)))
 	}
 	if g.MemberCount > 0 {
-		r.refused(protocol.UnknownMemberID, sim.Phrase("", g.Name, " has members, and only they may commit: let them leave first"))
+		r.refused(protocol.UnknownMemberID, sim.Say("{0} has members, and only they may commit: let them leave first", g.Name))
 	}
 	offsets := []protocol.CommitOffset{{Topic: at.Topic, Partition: at.Partition, Offset: offset, LeaderEpoch: -1}}
 	switch {
@@ -95,10 +95,10 @@ func configGroup(r *Runner, a *args) {
 		cmd.Entries = append(cmd.Entries, entry(s))
 	}
 	if cmd.Entries == nil {
-		r.fail(sim.Words + "group config needs a setting, as in: group config crew share.auto.offset.reset=earliest")
+		r.fail(sim.Say("group config needs a setting, as in: group config crew share.auto.offset.reset=earliest"))
 	}
 	if r.err == nil {
-		r.refused(r.World.Call(&cmd, nil), sim.Words+"a setting is not one of a group, or its value is out of range")
+		r.refused(r.World.Call(&cmd, nil), sim.Say("a setting is not one of a group, or its value is out of range"))
 	}
 }
 

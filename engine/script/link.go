@@ -70,13 +70,13 @@ func (r *Runner) directions(a *args) (out, in bool) {
 	direction, given := a.setting("direction")
 	out, in = direction != "in", direction != "out"
 	if given && out && in {
-		r.fail(sim.Words + "direction is out or in; without it, both")
+		r.fail(sim.Say("direction is out or in; without it, both"))
 	}
 	return out, in
 }
 
 func (r *Runner) noClient(name string) string {
-	m := missing{what: sim.Words + "consumer or producer", name: name}
+	m := missing{what: sim.Say("consumer or producer"), name: name}
 	for _, c := range r.World.Consumers() {
 		m.is(c.Name)
 	}
@@ -115,7 +115,7 @@ func faulty(second, example string, set func(f *sim.Faults, n, by int64)) verb {
 				if second == "drop" {
 					by = 0
 				}
-				r.choose(a, sim.Chosen{Request: last, Broker: broker, DelayMs: by})
+				r.choose(a, sim.RequestFault{Request: last, Broker: broker, DelayMs: by})
 				return
 			}
 			n := int64(0)
@@ -123,13 +123,13 @@ func faulty(second, example string, set func(f *sim.Faults, n, by int64)) verb {
 			case second == "jitter":
 				n = min(r.duration(last), maxLatency)
 			case times:
-				r.fail(sim.Phrase("times= is for requests by their name, as in: ", words, " p1 Produce times=2"))
+				r.fail(sim.Say("times= is for requests by their name, as in: {0} p1 Produce times=2", words))
 			default:
 				n = r.percent(last)
 			}
 			out, in := r.directions(a)
 			if (second == "duplicate" || second == "reorder") && r.World.Outside(a.words[0]) {
-				r.fail(sim.Phrase("TCP brings what ", clip(a.words[0]), " sends once and in order: try link drop, delay, jitter or cut"))
+				r.fail(sim.Say("TCP brings what {0} sends once and in order: try link drop, delay, jitter or cut", clip(a.words[0])))
 			}
 			if r.err == nil && !r.World.SetFaults(a.words[0], broker, out, in, func(f *sim.Faults) { set(f, n, by) }) {
 				r.fail(r.noClient(a.words[0]))
@@ -138,17 +138,17 @@ func faulty(second, example string, set func(f *sim.Faults, n, by int64)) verb {
 }
 
 // choose drops or delays the next requests of a name, or with direction=in the answers.
-func (r *Runner) choose(a *args, next sim.Chosen) {
+func (r *Runner) choose(a *args, next sim.RequestFault) {
 	next.Times = 1
 	if text, ok := a.setting("times"); ok {
 		next.Times = r.number("times", text, 0, 1000)
 	}
 	direction, given := a.setting("direction")
 	if next.Answer = direction == "in"; given && !next.Answer && direction != "out" {
-		r.fail(sim.Words + "direction is out, for a request, or in, for the answer to it")
+		r.fail(sim.Say("direction is out, for a request, or in, for the answer to it"))
 	}
 	if !strings.Contains(" "+sim.Requests+" ", " "+next.Request+" ") {
-		r.fail(sim.Phrase("", clip(next.Request), " is neither a share, as in 10%, nor a request of a client: there are ", sim.Requests))
+		r.fail(sim.Say("{0} is neither a share, as in 10%, nor a request of a client: there are {1}", clip(next.Request), sim.Requests))
 	}
 	if r.err == nil && !r.World.Choose(a.words[0], next) {
 		r.fail(r.noClient(a.words[0]))
@@ -160,7 +160,7 @@ func (r *Runner) percent(text string) int64 {
 	number, _ := strings.CutSuffix(text, "%")
 	n, ok := thousandths(number)
 	if !ok || n > 100_000 {
-		r.fail(sim.Phrase("", clip(text), " is not a share: write 10% or 0%"))
+		r.fail(sim.Say("{0} is not a share: write 10% or 0%", clip(text)))
 	}
 	return n / 100
 }

@@ -89,7 +89,7 @@ func (r *Runner) offsets(t *engine.TopicView) (n int64) {
 func (r *Runner) records(id protocol.TopicID, p protocol.Partition, from protocol.Offset, visit func(o protocol.Offset, at int64, rec *batch.Record) bool) {
 	for {
 		bytes, code := r.World.Engine().Read(id, p, from, 1<<16)
-		if r.refused(code, sim.Phrase("there is no offset ", itoa(int64(from)), " in this partition")) || len(bytes) == 0 {
+		if r.refused(code, sim.Say("there is no offset {0} in this partition", itoa(int64(from)))) || len(bytes) == 0 {
 			return
 		}
 		for len(bytes) > 0 {

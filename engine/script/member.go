@@ -18,9 +18,9 @@ func freezeMember(r *Runner, a *args) {
 	case m == nil:
 	case r.World.MemberConsumer(m.ID) != nil:
 		name := r.World.MemberConsumer(m.ID).Name
-		r.fail(sim.Phrase("", clip(name), " is a consumer of this cluster: use consumer freeze ", name))
+		r.fail(sim.Say("{0} is a consumer of this cluster: use consumer freeze {1}", clip(name), name))
 	case r.World.Held(0, m.Name):
-		r.fail(sim.Phrase("", clip(a.words[1]), " is frozen already"))
+		r.fail(sim.Say("{0} is frozen already", clip(a.words[1])))
 	default:
 		r.World.FreezeOutsider(a.group.Name, m)
 	}
@@ -45,7 +45,7 @@ func (r *Runner) groupOfOutsider(clientID string) (group string) {
 // one of that name, its client id; nil when there is none.
 func (r *Runner) member(g *engine.GroupView, word string) *engine.MemberView {
 	all := r.World.Engine().Members(g.ID, nil)
-	missing := missing{what: sim.Words + "member", name: word}
+	missing := missing{what: sim.Say("member"), name: word}
 	var found *engine.MemberView
 	for i := range all {
 		m := &all[i]
@@ -55,7 +55,7 @@ func (r *Runner) member(g *engine.GroupView, word string) *engine.MemberView {
 			return m
 		case m.ClientID != word:
 		case found != nil:
-			r.fail(sim.Phrase("several members of ", clip(g.Name), " are called ", clip(word), ": use the member id of one"))
+			r.fail(sim.Say("several members of {0} are called {1}: use the member id of one", clip(g.Name), clip(word)))
 			return nil
 		default:
 			found = m
@@ -69,7 +69,7 @@ func (r *Runner) member(g *engine.GroupView, word string) *engine.MemberView {
 
 // thawMember lets one go on. Its group may be gone by now.
 func thawMember(r *Runner, a *args) {
-	missing := missing{what: sim.Words + "frozen member", name: a.words[1]}
+	missing := missing{what: sim.Say("frozen member"), name: a.words[1]}
 	for i, o := range r.World.Outsiders() {
 		if missing.is(o.Name); o.Group == a.words[0] && (o.Member == a.words[1] || o.Name == a.words[1]) {
 			r.World.ThawOutsider(i)

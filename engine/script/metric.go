@@ -20,7 +20,7 @@ func follow(r *Runner, a *args) {
 	name := a.words[0]
 	about, all, ok := sim.MetricOf(name)
 	if !ok {
-		r.fail(sim.Phrase("there is no metric ", clip(name), ": the page can follow ", strings.Join(sim.MetricNames(), ", ")))
+		r.fail(sim.Say("there is no metric {0}: the page can follow {1}", clip(name), strings.Join(sim.MetricNames(), ", ")))
 		return
 	}
 	of := ""
@@ -29,11 +29,11 @@ func follow(r *Runner, a *args) {
 	}
 	switch {
 	case len(r.World.Metrics()) == sim.MetricsMost:
-		r.fail(sim.Words + "there are 8 metrics, and a run has no more")
+		r.fail(sim.Say("there are 8 metrics, and a run has no more"))
 	case about == "" && of != "":
-		r.fail(sim.Phrase("", name, " is of the whole cluster: write only ", "metric "+name))
+		r.fail(sim.Say("{0} is of the whole cluster: write only {1}", name, "metric "+name))
 	case of == "" && !all:
-		r.fail(sim.Phrase("", name, " is of a ", about, ": name it after the metric"))
+		r.fail(sim.Say("{0} is of a {1}: name it after the metric", name, about))
 	case of != "" && (about == "group" && r.group(of) == nil || about == "topic" && r.topic(of) == nil || about == "producer" && r.producer(of) == nil): // who says so
 	default:
 		r.World.Follow(name, of)
@@ -76,5 +76,5 @@ func expectMetric(r *Runner, a *args) {
 			return
 		}
 	}
-	r.fail(sim.Phrase("", clip(a.words[0]), " is not followed: write a line before that begins with ", "metric "+clip(a.words[0])))
+	r.fail(sim.Say("{0} is not followed: write a line before that begins with {1}", clip(a.words[0]), "metric "+clip(a.words[0])))
 }

@@ -44,7 +44,7 @@ func freezing(second, text string, do func(*sim.World, *sim.Producer)) verb {
 				do(r.World, p)
 			}
 		} else if !r.World.FreezeOutside(name, second == "freeze") {
-			r.fail(sim.Phrase("", clip(name), " is so already"))
+			r.fail(sim.Say("{0} is so already", clip(name)))
 		}
 	}
 	return v
@@ -55,7 +55,7 @@ func transaction(second, method string, do func(*client.Producer, protocol.Time)
 	words := "producer " + second
 	return verb{words: words, form: "d", example: words + " p1", same: same{text: "producer." + method + "()"}, run: func(r *Runner, a *args) {
 		if err := r.World.DoProducer(a.producer, do); err != nil {
-			r.fail(sim.Phrase("", a.producer.Name, ": ", err.Error()))
+			r.fail(sim.Say("{0}: {1}", a.producer.Name, err.Error()))
 		}
 	}}
 }
@@ -81,9 +81,9 @@ func (r *Runner) generate(gen *sim.Generator, s Setting) bool {
 	case "rate":
 		var ok bool
 		if gen.Rate, ok = thousandths(strings.TrimSuffix(s.Value, "/s")); !ok {
-			r.fail(sim.Phrase("", clip(s.Value), " is not a rate: write 5/s for five records a second"))
+			r.fail(sim.Say("{0} is not a rate: write 5/s for five records a second", clip(s.Value)))
 		} else if gen.Rate > sim.MaxRate {
-			r.fail(sim.Words + "rate is at most 100000/s")
+			r.fail(sim.Say("rate is at most 100000/s"))
 		}
 	case "keys":
 		stem, every := strings.CutSuffix(s.Value, "*")
@@ -107,7 +107,7 @@ func (r *Runner) generate(gen *sim.Generator, s Setting) bool {
 // short refuses a setting that is too long to be meant.
 func (r *Runner) short(s Setting) {
 	if len(s.Value) > maxValue {
-		r.fail(sim.Phrase("", s.Name, " has at most 1024 bytes"))
+		r.fail(sim.Say("{0} has at most 1024 bytes", s.Name))
 	}
 }
 
@@ -130,14 +130,14 @@ func (r *Runner) producerConfig(name string, settings []Setting) (client.Produce
 		switch {
 		case r.generate(&gen, s):
 		case s.Name == "client.id":
-			r.fail(sim.Words + "client.id is the producer's name")
+			r.fail(sim.Say("client.id is the producer's name"))
 		default:
 			r.short(s)
 			r.check(cfg.Set(s.Name, kafkaValue(s)))
 		}
 	}
 	if gen.Topic == "" {
-		r.fail(sim.Words + "producer add needs a topic, as in: producer add p1 topic=orders")
+		r.fail(sim.Say("producer add needs a topic, as in: producer add p1 topic=orders"))
 	}
 	return cfg, gen
 }

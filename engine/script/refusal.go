@@ -18,7 +18,7 @@ func Told(err error) string {
 }
 
 // notNow is what to say where the broker that would answer is not up.
-var notNow = sim.Words + "the broker in charge cannot answer now. Kafka's own tool would keep asking for a minute: let some time pass, then try again"
+var notNow = sim.Say("the broker in charge cannot answer now. Kafka's own tool would keep asking for a minute: let some time pass, then try again")
 
 // refuses is what to say where a cluster gives no reason.
-var refuses = sim.Words + "the cluster refuses this"
+var refuses = sim.Say("the cluster refuses this")

@@ -74,7 +74,7 @@ acl allow * Describe cluster
 acl allow * DescribeConfigs cluster`
 
 // ForPresenters is why a participant may not do something, and who may.
-var ForPresenters = sim.Words + "only presenters can do this: participants can look, take a seat and send records. Whoever runs the server has the link that makes you a presenter"
+var ForPresenters = sim.Say("only presenters can do this: participants can look, take a seat and send records. Whoever runs the server has the link that makes you a presenter")
 
 // permit sees to it that a participant's line does no more than it may, and gives what ends
 // that.

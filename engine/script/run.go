@@ -128,10 +128,10 @@ func (r *Runner) runAny(line string) {
 		return
 	}
 	for i := range l.Words {
-		l.Words[i] = r.World.Whole(l.Words[i])
+		l.Words[i] = r.World.NameOfShown(l.Words[i])
 	}
 	for i := range l.Settings {
-		l.Settings[i].Value = r.World.Whole(l.Settings[i].Value)
+		l.Settings[i].Value = r.World.NameOfShown(l.Settings[i].Value)
 	}
 	switch {
 	case len(l.Words) > 0 && strings.Contains(looks, " "+l.Words[0]+" "):
@@ -147,7 +147,7 @@ func (r *Runner) runAny(line string) {
 			r.edited(line)
 		}
 	case len(l.Settings) > 0:
-		r.fail(sim.Phrase("a line begins with a command: there are ", nouns()))
+		r.fail(sim.Say("a line begins with a command: there are {0}", nouns()))
 	}
 }
 
@@ -169,7 +169,7 @@ func (r *Runner) Said() string {
 func (r *Runner) Cut() bool { return r.cut }
 
 // TooMuch is what stands in the place of what is left out for its length.
-const TooMuch = sim.Words + "That is too much to show at once: ask for less"
+var TooMuch = sim.Say("That is too much to show at once: ask for less")
 
 // Looked reports whether the last line of Run only looked: the world is as it was.
 func (r *Runner) Looked() bool { return r.looked }
@@ -177,7 +177,7 @@ func (r *Runner) Looked() bool { return r.looked }
 func (r *Runner) do(l *Line) {
 	v := r.find(l)
 	if v != nil && v.time && r.Live {
-		r.fail(sim.Phrase("this room follows the wall clock: ", v.words, " works only in a world of its own"))
+		r.fail(sim.Say("this room follows the wall clock: {0} works only in a world of its own", v.words))
 	}
 	if r.err != nil || !r.permitted(l) {
 		return
@@ -218,7 +218,7 @@ func (r *Runner) refused(code protocol.Code, text string) bool {
 	if r.World.Lacked() {
 		text = sim.NoMemory
 	}
-	r.fail(sim.Phrase("", code.String(), ": ", text))
+	r.fail(sim.Say("{0}: {1}", code.String(), text))
 	return true
 }
 
@@ -254,17 +254,17 @@ func (r *Runner) find(l *Line) *verb {
 	}
 	switch word := meant(noun, nouns()); {
 	case others == "" && (noun == "class" || noun == "seat"): // packages web/class and room see to them
-		r.fail(sim.Phrase("", noun, " works in a live room only, in a line by itself"))
+		r.fail(sim.Say("{0} works in a live room only, in a line by itself", noun))
 	case others == "" && word != "":
-		r.fail(sim.Phrase("no command called ", clip(noun), ": did you mean ", word, "?"))
+		r.fail(sim.Say("no command called {0}: did you mean {1}?", clip(noun), word))
 	case others == "":
-		r.fail(sim.Phrase("no command called ", clip(noun), ". A line is written like this: ", "topic create orders partitions=3", ". Type help for an example of each"))
+		r.fail(sim.Say("no command called {0}. A line is written like this: {1}. Type help for an example of each", clip(noun), "topic create orders partitions=3"))
 	case len(l.Words) == 1:
-		r.fail(sim.Phrase("", noun, " what? There are ", others[2:]))
+		r.fail(sim.Say("{0} what? There are {1}", noun, others[2:]))
 	case near != "":
-		r.fail(sim.Phrase("no ", noun, " ", clip(l.Words[1]), ": did you mean ", noun+" "+near, "?"))
+		r.fail(sim.Say("no {0} {1}: did you mean {2}?", noun, clip(l.Words[1]), noun+" "+near))
 	default:
-		r.fail(sim.Phrase("no ", noun, " ", clip(l.Words[1]), ": there are ", others[2:]))
+		r.fail(sim.Say("no {0} {1}: there are {2}", noun, clip(l.Words[1]), others[2:]))
 	}
 	return nil
 }
@@ -275,17 +275,17 @@ func (r *Runner) checkForm(v *verb, l *Line) {
 	switch n := len(l.Words); {
 	case v.form == anyWords && n > 1:
 	case n < v.count()+len(least):
-		r.fail(sim.Phrase("", v.words, " needs more words, as in: ", v.example))
+		r.fail(sim.Say("{0} needs more words, as in: {1}", v.words, v.example))
 	case n > most && v.same.option(l, most) != "":
-		r.fail(sim.Phrase("write ", v.same.option(l, most), " in place of ", clip(l.Words[most])))
+		r.fail(sim.Say("write {0} in place of {1}", v.same.option(l, most), clip(l.Words[most])))
 	case n > most && strings.ContainsAny(l.Words[most], "<>") && l.Words[0] == "expect":
 		r.fail(noBound(l.Words[most]))
 	case n > most:
-		r.fail(sim.Phrase("", v.words, " does not know what to do with ", clip(l.Words[most]), ". It is written like this: ", v.example))
+		r.fail(sim.Say("{0} does not know what to do with {1}. It is written like this: {2}", v.words, clip(l.Words[most]), v.example))
 	}
 	for _, s := range l.Settings {
 		if v.settings != "*" && !strings.Contains(" "+v.settings+" ", " "+s.Name+" ") {
-			r.fail(sim.Phrase("", v.words, " has no setting ", clip(s.Name), ". It is written like this: ", v.example))
+			r.fail(sim.Say("{0} has no setting {1}. It is written like this: {2}", v.words, clip(s.Name), v.example))
 		}
 	}
 }

@@ -69,7 +69,7 @@ func everybody(name string) string {
 
 func (r *Runner) seats() bool {
 	if r.Seats == nil {
-		r.fail(sim.Words + "only a live room has seats")
+		r.fail(sim.Say("only a live room has seats"))
 	}
 	return r.Seats != nil
 }

@@ -37,7 +37,7 @@ func (r *Runner) record(a *args, t *engine.TopicView) (p protocol.Partition, key
 	}
 	value = []byte(a.word(1))
 	if text, ok := a.setting("value"); ok == (len(a.words) == 2) || ok && text != "null" {
-		r.fail(sim.Words + "send needs one value: a word or \"some words\", or value=null for a tombstone")
+		r.fail(sim.Say("send needs one value: a word or \"some words\", or value=null for a tombstone"))
 	} else if ok {
 		value = nil
 	}
@@ -57,7 +57,7 @@ func (r *Runner) timestamp(text string) int64 {
 		at = r.date(text)
 	}
 	if at < 0 {
-		r.fail(sim.Phrase("timestamp=", clip(text), " is before 1970, and Kafka takes none of those: give the cluster a date first, as in: cluster date=2026-12-18"))
+		r.fail(sim.Say("timestamp={0} is before 1970, and Kafka takes none of those: give the cluster a date first, as in: cluster date=2026-12-18", clip(text)))
 	}
 	return at
 }
@@ -71,7 +71,7 @@ func (r *Runner) date(text string) int64 {
 	}
 	ms, ok := reset.Datetime(whole)
 	if !ok {
-		r.fail(sim.Phrase("", clip(text), " is not a time: write 2026-12-18T09:30:00.000, which is read as UTC"))
+		r.fail(sim.Say("{0} is not a time: write 2026-12-18T09:30:00.000, which is read as UTC", clip(text)))
 	}
 	return ms
 }

@@ -48,7 +48,7 @@ func (r *Runner) Settings(kind, name string) (list []SettingRow, err error) {
 			}
 		}
 	}
-	return nil, refusal(sim.Phrase("there is no ", sim.Words+kind, " ", clip(name), " now"))
+	return nil, refusal(sim.Say("there is no {0} {1} now", sim.Words+kind, clip(name)))
 }
 
 // notKafkas are settings of a consumer's application.

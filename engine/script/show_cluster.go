@@ -96,7 +96,7 @@ func showRecord(r *Runner, a *args) {
 		return false
 	})
 	if !found {
-		r.fail(sim.Phrase("there is no record at offset ", itoa(int64(a.offset)), ": it was compacted away, or is a marker of a transaction, or is not readable yet"))
+		r.fail(sim.Say("there is no record at offset {0}: it was compacted away, or is a marker of a transaction, or is not readable yet", itoa(int64(a.offset))))
 		return
 	}
 	if c, ok := r.World.Custody(a.at.id, a.at.Partition, a.offset); ok {
@@ -190,7 +190,7 @@ func bothWays(f *sim.Fault, much func(f *sim.Faults) string) string {
 }
 
 // chosenLine is the line that chooses requests, as many as are left.
-func chosenLine(client string, k *sim.Chosen) string {
+func chosenLine(client string, k *sim.RequestFault) string {
 	line := "link drop " + client
 	if k.DelayMs > 0 {
 		line = "link delay " + client
@@ -240,7 +240,7 @@ func showBroker(r *Runner, a *args) {
 		if !said {
 			r.say("all of its settings are Kafka's defaults")
 		}
-	}), sim.Words+"there is no such broker")
+	}), sim.Say("there is no such broker"))
 }
 
 func showACLs(r *Runner, _ *args) {

@@ -35,14 +35,14 @@ func (r *Runner) budget() int {
 func advance(r *Runner, a *args) {
 	ms := r.duration(a.words[0])
 	if ms > maxAdvance {
-		r.fail(sim.Words + "one line advances by at most 30 days")
+		r.fail(sim.Say("one line advances by at most 30 days"))
 	}
 	if r.err != nil {
 		return
 	}
 	to := r.World.Now().Plus(protocol.Time(ms))
 	if got := r.World.Advance(to, r.budget()); got < to {
-		r.fail(sim.Phrase("too much happens in one line: time stopped at ", seconds(got), " instead of ", seconds(to)))
+		r.fail(sim.Say("too much happens in one line: time stopped at {0} instead of {1}", seconds(got), seconds(to)))
 	}
 }
 
@@ -59,7 +59,7 @@ func (r *Runner) Leap(line string) (to protocol.Time, ok bool) {
 // settle lets time pass until nothing is left to happen but heartbeats.
 func settle(r *Runner, _ *args) {
 	if done, why := r.World.Settle(r.budget()); !done {
-		r.fail(sim.Phrase("this does not settle: ", why))
+		r.fail(sim.Say("this does not settle: {0}", why))
 	}
 }
 
@@ -67,7 +67,7 @@ func (r *Runner) clock(do func(Clock)) {
 	switch {
 	case r.err != nil:
 	case r.Clock == nil:
-		r.fail(sim.Words + "there is no clock to move here: time goes on by advance and settle")
+		r.fail(sim.Say("there is no clock to move here: time goes on by advance and settle"))
 	default:
 		do(r.Clock)
 	}
@@ -77,7 +77,7 @@ func (r *Runner) clock(do func(Clock)) {
 func playFor(r *Runner, a *args) {
 	ms := r.duration(a.words[0])
 	if ms > maxAdvance {
-		r.fail(sim.Words + "one line advances by at most 30 days")
+		r.fail(sim.Say("one line advances by at most 30 days"))
 	}
 	r.clock(func(c Clock) { c.PlayFor(protocol.Time(ms)) })
 }
@@ -86,7 +86,7 @@ func playFor(r *Runner, a *args) {
 func speed(r *Runner, a *args) {
 	n, ok := thousandths(a.words[0])
 	if !ok || n < 10 || n > 100_000 {
-		r.fail(sim.Phrase("speed is from 0.01 to 100, not ", clip(a.words[0])))
+		r.fail(sim.Say("speed is from 0.01 to 100, not {0}", clip(a.words[0])))
 	}
 	r.clock(func(c Clock) { c.SetSpeed(int32(n)) })
 }
@@ -96,7 +96,7 @@ func trace(r *Runner, a *args) {
 	on := a.words[0] == "on"
 	switch {
 	case !on && a.words[0] != "off":
-		r.fail(sim.Phrase("trace is on or off, not ", clip(a.words[0])))
+		r.fail(sim.Say("trace is on or off, not {0}", clip(a.words[0])))
 	case on == r.trace:
 	case on:
 		r.before = r.World.OnNote
@@ -105,7 +105,7 @@ func trace(r *Runner, a *args) {
 				r.before(at, tone, text)
 			}
 			time := seconds(at)
-			r.say(sim.Phrase("", "         "[min(9, len(time)):]+time, " ", text))
+			r.say(sim.Say("{0} {1}", "         "[min(9, len(time)):]+time, text))
 		}
 		r.trace = true
 	default:
@@ -123,7 +123,7 @@ func link(r *Runner, a *args) {
 	text, _ := a.setting("latency")
 	ms := r.duration(text)
 	if ms > maxLatency {
-		r.fail(sim.Words + "latency is at most 1m")
+		r.fail(sim.Say("latency is at most 1m"))
 	}
 	if r.err == nil {
 		r.World.SetLatency(ms)

@@ -11,7 +11,7 @@ import (
 // may have changed the world.
 func (r *Runner) runTool(line string) (changed bool) {
 	if len(line) > MaxLine {
-		r.fail(sim.Phrase("a line has at most ", itoa(MaxLine), " bytes, this one has ", itoa(int64(len(line)))))
+		r.fail(sim.Say("a line has at most {0} bytes, this one has {1}", itoa(MaxLine), itoa(int64(len(line)))))
 		return false
 	}
 	console := tools.Console{Cluster: toolWorld{r}, Model: toolWorld{r}, Most: r.Most,
@@ -41,7 +41,7 @@ func (w toolWorld) Connect() (int32, error) {
 			return b.ID, nil
 		}
 	}
-	return 0, refusal(sim.Words + "no broker answers: Kafka's own tool would keep trying until one does")
+	return 0, refusal(sim.Say("no broker answers: Kafka's own tool would keep trying until one does"))
 }
 
 func (w toolWorld) Ask(calls []tools.Call) {
@@ -99,7 +99,7 @@ func (w toolWorld) Quorum() engine.Quorum { return w.r.World.Engine().Quorum() }
 
 func (w toolWorld) GroupsWithSettings() []string { return w.r.World.Engine().GroupsWithSettings() }
 
-func (w toolWorld) Whole(word string) string { return w.r.World.Whole(word) }
+func (w toolWorld) Whole(word string) string { return w.r.World.NameOfShown(word) }
 
 func (w toolWorld) Explain(code protocol.Code) string {
 	switch {

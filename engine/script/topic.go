@@ -37,7 +37,7 @@ func createTopic(r *Runner, a *args) {
 			}
 		default:
 			if own := meant(s.Name, "partitions, replication, replicas"); own != "" {
-				r.fail(sim.Phrase("write ", own+"="+s.Value, " in place of ", clip(s.Name)))
+				r.fail(sim.Say("write {0} in place of {1}", own+"="+s.Value, clip(s.Name)))
 			}
 			cmd.Config = append(cmd.Config, entry(s))
 		}
@@ -48,7 +48,7 @@ func createTopic(r *Runner, a *args) {
 func addPartitions(r *Runner, a *args) {
 	cmd := protocol.CreatePartitions{Name: a.words[0], Count: int32(r.number("the number of partitions", a.words[1], 1, protocol.MaxPartitions))}
 	t, _ := r.World.Engine().Topic(cmd.Name)
-	r.topicCall(&cmd, cmd.Name, sim.Phrase("", cmd.Name, " has ", itoa(int64(t.Partitions)), " partitions, and that number can only grow"))
+	r.topicCall(&cmd, cmd.Name, sim.Say("{0} has {1} partitions, and that number can only grow", cmd.Name, itoa(int64(t.Partitions))))
 }
 
 func configTopic(r *Runner, a *args) {
@@ -57,7 +57,7 @@ func configTopic(r *Runner, a *args) {
 		cmd.Entries = append(cmd.Entries, entry(s))
 	}
 	if cmd.Entries == nil {
-		r.fail(sim.Words + "topic config needs a setting, as in: topic config orders retention.ms=60000")
+		r.fail(sim.Say("topic config needs a setting, as in: topic config orders retention.ms=60000"))
 	}
 	r.topicCall(&cmd, cmd.Topic, "")
 }
@@ -78,9 +78,9 @@ func (r *Runner) full() string {
 	})
 	mostTopics, mostPartitions := r.World.Engine().Most()
 	if topics >= mostTopics {
-		return sim.Phrase("there can be at most ", itoa(int64(mostTopics)), " topics: delete one first")
+		return sim.Say("there can be at most {0} topics: delete one first", itoa(int64(mostTopics)))
 	}
-	return sim.Phrase("there can be at most ", itoa(int64(mostPartitions)), " partitions, and there are ", itoa(partitions), " already")
+	return sim.Say("there can be at most {0} partitions, and there are {1} already", itoa(int64(mostPartitions)), itoa(partitions))
 }
 
 // topicCall sends a command about a topic; partitions says why its number was refused.
@@ -93,21 +93,21 @@ func (r *Runner) topicCall(cmd protocol.Command, topic, partitions string) {
 	text := refuses
 	switch code {
 	case protocol.TopicAlreadyExists:
-		text = sim.Phrase("there is already a topic called ", clip(topic))
+		text = sim.Say("there is already a topic called {0}", clip(topic))
 	case protocol.UnknownTopicOrPartition:
 		text = r.noTopic(topic)
 	case protocol.InvalidTopic:
-		text = sim.Phrase("", clip(topic), " cannot be the name here: a topic's name has up to 249 letters, digits, dots, _ and -, and internal topics are left alone")
+		text = sim.Say("{0} cannot be the name here: a topic's name has up to 249 letters, digits, dots, _ and -, and internal topics are left alone", clip(topic))
 	case protocol.InvalidPartitions:
 		text = partitions
 	case protocol.PolicyViolation:
 		text = r.full()
 	case protocol.InvalidReplicationFactor:
-		text = sim.Words + "A partition has at most one replica on each broker. Brokers that are down count, too."
+		text = sim.Say("A partition has at most one replica on each broker. Brokers that are down count, too.")
 	case protocol.InvalidReplicaAssignment:
-		text = sim.Words + "Each partition needs the same number of different brokers, and one of them must be running. Example: replicas=101:102,102:103"
+		text = sim.Say("Each partition needs the same number of different brokers, and one of them must be running. Example: replicas=101:102,102:103")
 	case protocol.InvalidConfig:
-		text = or(reason, sim.Words+"a setting is not known to this cluster, or its value is out of range")
+		text = or(reason, sim.Say("a setting is not known to this cluster, or its value is out of range"))
 	}
 	r.refused(code, text)
 }
@@ -138,7 +138,7 @@ func configText(l *Line, entity string) string {
 func (r *Runner) writable(name string) *engine.TopicView {
 	t := r.topic(name)
 	if t != nil && t.Internal {
-		r.fail(sim.Phrase("", name, " is the cluster's own: nobody else writes to it"))
+		r.fail(sim.Say("{0} is the cluster's own: nobody else writes to it", name))
 		return nil
 	}
 	return t

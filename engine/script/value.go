@@ -25,7 +25,7 @@ func thousandths(text string) (int64, bool) {
 func (r *Runner) duration(text string) int64 {
 	ms, ok := milliseconds(text)
 	if !ok {
-		r.fail(sim.Phrase("", clip(text), " is not a time: write 200ms, 2s, 1m or plain milliseconds"))
+		r.fail(sim.Say("{0} is not a time: write 200ms, 2s, 1m or plain milliseconds", clip(text)))
 	}
 	return ms
 }
@@ -60,7 +60,7 @@ func milliseconds(text string) (int64, bool) {
 func (r *Runner) number(what, text string, min, max int64) int64 {
 	n, err := ascii.ParseInt(text, 64)
 	if err != nil || n < min || n > max {
-		r.fail(sim.Phrase("", what, " is a whole number from ", itoa(min), " to ", itoa(max), ", not ", clip(text)))
+		r.fail(sim.Say("{0} is a whole number from {1} to {2}, not {3}", what, itoa(min), itoa(max), clip(text)))
 		return min
 	}
 	return n
@@ -70,7 +70,7 @@ func (r *Runner) number(what, text string, min, max int64) int64 {
 func (r *Runner) splitPartition(text string) (topic string, p protocol.Partition) {
 	tp, ok := sim.PartitionNamed(text)
 	if !ok {
-		r.fail(sim.Phrase("", clip(text), " is not a partition: write the topic, a dash and the number, as in orders-0"))
+		r.fail(sim.Say("{0} is not a partition: write the topic, a dash and the number, as in orders-0", clip(text)))
 		return "", 0
 	}
 	return tp.Topic, tp.Partition
@@ -92,7 +92,7 @@ func (r *Runner) keys(text string) (list []string) {
 		a, errA := ascii.ParseUint(from[len(stem):], math.MaxInt32)
 		b, errB := ascii.ParseUint(last, math.MaxInt32)
 		if !same || errA != nil || errB != nil || b < a {
-			r.fail(sim.Phrase("keys=", clip(text), " is not a range: both ends share their beginning, as in truck-1..truck-6"))
+			r.fail(sim.Say("keys={0} is not a range: both ends share their beginning, as in truck-1..truck-6", clip(text)))
 			return nil
 		}
 		for ; a <= b && len(list) <= maxKeys; a++ {
@@ -100,7 +100,7 @@ func (r *Runner) keys(text string) (list []string) {
 		}
 	}
 	if len(list) > maxKeys {
-		r.fail(sim.Words + "a producer has at most 10,000 keys")
+		r.fail(sim.Say("a producer has at most 10,000 keys"))
 	}
 	return list
 }
@@ -120,7 +120,7 @@ func kafkaValue(s Setting) string {
 // checkName keeps names to what can be written and shown: Kafka itself takes any.
 func (r *Runner) checkName(name string) string {
 	if name == "" || len(name) > 64 || name == "none" || strings.ContainsAny(name, " ,\t") {
-		r.fail(sim.Phrase("", clip(name), " cannot be a name: use up to 64 bytes without blanks and commas"))
+		r.fail(sim.Say("{0} cannot be a name: use up to 64 bytes without blanks and commas", clip(name)))
 	}
 	return name
 }

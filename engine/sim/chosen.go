@@ -9,8 +9,8 @@ import (
 const Requests = "Produce Fetch Metadata FindCoordinator JoinGroup SyncGroup Heartbeat LeaveGroup OffsetCommit OffsetFetch ListOffsets " +
 	"OffsetForLeaderEpoch InitProducerId TxnOffsetCommit EndTxn ConsumerGroupHeartbeat ShareGroupHeartbeat ShareFetch ShareAcknowledge"
 
-// Chosen is what befalls the next requests of one name on a network, or the answers to them.
-type Chosen struct {
+// RequestFault is what befalls the next requests of one name on a network, or the answers to them.
+type RequestFault struct {
 	Request string // of Requests
 	Broker  int32  // that it goes to; 0: any
 	Answer  bool   // the request arrives, and what comes back is meant
@@ -23,7 +23,7 @@ type Chosen struct {
 }
 
 // chosenFor says what was chosen for a packet, and tells people; Times is 0 where nothing was.
-func (w *World) chosenFor(p *packet, direction int) (k Chosen) {
+func (w *World) chosenFor(p *packet, direction int) (k RequestFault) {
 	c, session, token := p.link.network, protocol.Session(0), protocol.Token(0)
 	if len(c.chosen) == 0 {
 		return k
@@ -48,13 +48,13 @@ func (w *World) chosenFor(p *packet, direction int) (k Chosen) {
 	if k.Answer && direction == Out {
 		k.session, k.token, k.Times = p.link.session, p.token>>wayBits, 1
 		c.chosen = append(c.chosen, k)
-		return Chosen{}
+		return RequestFault{}
 	}
 	w.tellChosen(&k, w.ClientName(p.link.session))
 	return k
 }
 
-func (w *World) tellChosen(k *Chosen, client string) {
+func (w *World) tellChosen(k *RequestFault, client string) {
 	template := "!$X of $W is lost on its way."
 	switch {
 	case k.Answer && k.DelayMs > 0:

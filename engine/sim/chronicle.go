@@ -267,7 +267,7 @@ func (w *World) Act(line string) {
 	w.judge()
 	w.chronicle.line = w.happen(Happening{What: ByLine, Text: line}).Seq
 	if by := w.chronicle.by; by != "" {
-		w.chronicle.signature = Phrase("", by, ": ", clipLine(line))
+		w.chronicle.signature = Say("{0}: {1}", by, clipLine(line))
 	}
 }
 

@@ -51,10 +51,10 @@ type Totals struct {
 // custody follows records of simulated producers from batch to batch. It remembers the
 // newest heldMost batches one by one, and of older ones what they add up to.
 type custody struct {
-	topics   [][]keeping // by TopicID, by partition
-	held     int         // in all partitions
-	totals   Totals      // without the groups'
-	breaches []Breach    // the newest breachesMost
+	topics   [][]partitionCustody // by TopicID, by partition
+	held     int                  // in all partitions
+	totals   Totals               // without the groups'
+	breaches []Breach             // the newest breachesMost
 }
 
 const (
@@ -63,8 +63,8 @@ const (
 	outMost      = 64 // with acks=0
 )
 
-// keeping is one partition.
-type keeping struct {
+// partitionCustody is one partition.
+type partitionCustody struct {
 	hw      protocol.Offset // the highest ever seen
 	unclean bool            // the leader was not of the ISR when it was chosen
 	epoch   int32           // of the newest leader that has written
@@ -145,12 +145,12 @@ func (o *outgoing) is(h *batch.Header) bool {
 		o.pid == h.ProducerID && o.epoch == h.ProducerEpoch && o.seq == h.BaseSequence
 }
 
-func (k *custody) at(id protocol.TopicID, p protocol.Partition) *keeping {
+func (k *custody) at(id protocol.TopicID, p protocol.Partition) *partitionCustody {
 	for int(id) >= len(k.topics) {
 		k.topics = append(k.topics, nil)
 	}
 	for int(p) >= len(k.topics[id]) {
-		k.topics[id] = append(k.topics[id], keeping{})
+		k.topics[id] = append(k.topics[id], partitionCustody{})
 	}
 	return &k.topics[id][p]
 }

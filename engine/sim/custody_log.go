@@ -97,7 +97,7 @@ func (w *World) noteAppended(ev *protocol.Event) {
 
 // follows reports whether a batch is newer than all others of its producer, and
 // remembers it if so.
-func (k *keeping) follows(s serial) bool {
+func (k *partitionCustody) follows(s serial) bool {
 	if s.producer == 0 {
 		return true
 	}
@@ -114,7 +114,7 @@ func (k *keeping) follows(s serial) bool {
 	return true
 }
 
-func (w *World) hold(k *keeping, n held) {
+func (w *World) hold(k *partitionCustody, n held) {
 	if w.custody.held >= heldMost && k.held.n > 0 {
 		gone := 1 + k.held.n/4 // a quarter at a time
 		k.held.dropOldest(gone)
@@ -125,7 +125,7 @@ func (w *World) hold(k *keeping, n held) {
 }
 
 // late counts the records of a batch that come after a later one of the same key.
-func (w *World) late(ev *protocol.Event, k *keeping, n *held) (count int64) {
+func (w *World) late(ev *protocol.Event, k *partitionCustody, n *held) (count int64) {
 	later := map[string]bool{}
 	var r batch.Record
 	for i := range k.held.n {
@@ -185,7 +185,7 @@ func (w *World) noteMarker(ev *protocol.Event, txn uint8) {
 // noteArrival ends a request to produce: with acks=0 nobody else will say that it failed.
 func (w *World) noteArrival(p *packet, came bool) {
 	if c, ok := p.cmd.(*protocol.Produce); ok && c.Acks == 0 && !p.arrived && p.out.producer > 0 {
-		if came && w.keeps(p.link.network.ways[p.way].broker) {
+		if came && w.delaysRequests(p.link.network.ways[p.way].broker) {
 			return // the broker gets to it later
 		}
 		w.custody.totals.Lost += int64(p.out.count)
@@ -194,8 +194,8 @@ func (w *World) noteArrival(p *packet, came bool) {
 	}
 }
 
-// keeps reports whether a broker does not get to what comes at once.
-func (w *World) keeps(broker int32) bool {
+// delaysRequests reports whether a broker does not get to what comes at once.
+func (w *World) delaysRequests(broker int32) bool {
 	w.brokers = w.engine.Brokers(w.brokers[:0])
 	for _, b := range w.brokers {
 		if b.ID == broker {
@@ -229,20 +229,20 @@ func (w *World) noteAcked(p *sender, f *client.Fact) {
 			break
 		}
 	}
-	p.heard(f, crc, int32(count))
+	p.removeAnswered(f, crc, int32(count))
 }
 
 // noteGivenUp takes that a producer has given up a batch, which it may never have sent.
 func (w *World) noteGivenUp(p *sender, f *client.Fact) {
 	w.custody.totals.Failed += int64(f.End)
 	if f.CRC != 0 {
-		p.heard(f, f.CRC, int32(f.End))
+		p.removeAnswered(f, f.CRC, int32(f.End))
 	}
 }
 
-// heard ends what a producer waits for: the answer to the batch with this CRC; 0 stands for
+// removeAnswered ends what a producer waits for: the answer to the batch with this CRC; 0 stands for
 // one that custody does not remember, of so many records.
-func (p *sender) heard(f *client.Fact, crc uint32, count int32) {
+func (p *sender) removeAnswered(f *client.Fact, crc uint32, count int32) {
 	for i := range p.out {
 		if o := &p.out[i]; o.topic == f.ID && o.part == f.Partition && (o.crc == crc || crc == 0 && o.count == count) {
 			p.out = append(p.out[:i], p.out[i+1:]...)
@@ -253,7 +253,7 @@ func (p *sender) heard(f *client.Fact, crc uint32, count int32) {
 
 // adopted takes a batch back that was thought doomed, if the partition's log has it: the
 // new leader got it from the old one before it heard of its election.
-func (w *World) adopted(id protocol.TopicID, part protocol.Partition, k *keeping, o held) bool {
+func (w *World) adopted(id protocol.TopicID, part protocol.Partition, k *partitionCustody, o held) bool {
 	h, err := batch.Parse(w.engine.Peek(id, part, o.base, 1))
 	same := h.CRC == o.crc || h.IsLogAppendTime() && h.ProducerID == o.pid && h.NextOffset() == int64(o.end) // a broker's time changes the CRC
 	if err != nil || h.BaseOffset != int64(o.base) || !same {
@@ -355,7 +355,7 @@ func (w *World) noteTruncated(ev *protocol.Event) {
 }
 
 // lostBy names the setting that permitted an acknowledged batch to go.
-func (w *World) lostBy(id protocol.TopicID, part protocol.Partition, k *keeping, o *held) string {
+func (w *World) lostBy(id protocol.TopicID, part protocol.Partition, k *partitionCustody, o *held) string {
 	w.replicas = w.engine.Replicas(id, part, w.replicas[:0])
 	switch {
 	case o.acks == 0:

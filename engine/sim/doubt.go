@@ -110,9 +110,9 @@ func (d *Doubts) Sentences() (list []string) {
 		}
 	}
 	records := func(n int64) string { return Count(n, "record") }
-	say(d.Fetched, Phrase("Kafka clients fetched up to ", records(d.Fetched), ". A broker cannot know how often a client processes a record."))
-	say(d.Resent, Phrase("Groups of Kafka clients fetched ", records(d.Resent), " a second time. These may have been processed twice."))
-	say(d.Unreported, Phrase("Tabs got up to ", records(d.Unreported), " and have not reported what they did with them."))
+	say(d.Fetched, Say("Kafka clients fetched up to {0}. A broker cannot know how often a client processes a record.", records(d.Fetched)))
+	say(d.Resent, Say("Groups of Kafka clients fetched {0} a second time. These may have been processed twice.", records(d.Resent)))
+	say(d.Unreported, Say("Tabs got up to {0} and have not reported what they did with them.", records(d.Unreported)))
 	names := ""
 	for i, name := range d.Tabs[:min(len(d.Tabs), tabsNamedMost)] {
 		if i > 0 {
@@ -123,8 +123,8 @@ func (d *Doubts) Sentences() (list []string) {
 	if len(d.Tabs) > tabsNamedMost {
 		names += ", …"
 	}
-	say(int64(len(d.Tabs)), Phrase("No report yet from ", names, "."))
-	say(d.Forgotten, Phrase("For ", records(d.Forgotten), ", the ledger does not reach back far enough to count repeats."))
-	say(d.Unnumbered, Phrase("Kafka clients wrote ", records(d.Unnumbered), " without idempotence. A broker cannot tell a retry from a new record."))
+	say(int64(len(d.Tabs)), Say("No report yet from {0}.", names))
+	say(d.Forgotten, Say("For {0}, the ledger does not reach back far enough to count repeats.", records(d.Forgotten)))
+	say(d.Unnumbered, Say("Kafka clients wrote {0} without idempotence. A broker cannot tell a retry from a new record.", records(d.Unnumbered)))
 	return list
 }

@@ -61,12 +61,12 @@ func (w *World) Cut(client string, broker int32, out, in, cut bool) bool {
 
 // Choose decides on the next requests of a client, in the place of what was decided of them
 // before. It reports false when there is no such client.
-func (w *World) Choose(client string, next Chosen) bool {
+func (w *World) Choose(client string, next RequestFault) bool {
 	c := w.networkOf(client)
 	if c == nil {
 		return false
 	}
-	c.chosen = lists.RemoveFunc(c.chosen, func(o Chosen) bool {
+	c.chosen = lists.RemoveFunc(c.chosen, func(o RequestFault) bool {
 		o.DelayMs, o.Times = next.DelayMs, next.Times
 		return o == next
 	})
@@ -138,7 +138,7 @@ type Fault struct {
 	Broker int32 // 0: all that were not named
 	Cut    [2]bool
 	Faults [2]Faults
-	Chosen Chosen // then that is all
+	Chosen RequestFault // then that is all
 }
 
 // FaultsNow lists the networks that are not as they should be.

@@ -79,7 +79,7 @@ func (w *World) SetFull(full bool) {
 func (w *World) Full() bool { return w.full }
 
 // NoMemory is engine.NoMemory as a phrase.
-const NoMemory = Words + "There is no memory left for this. Delete a topic or a group, or set retention.bytes, and try again."
+var NoMemory = Say("There is no memory left for this. Delete a topic or a group, or set retention.bytes, and try again.")
 
 // Lacked tells whether the last Call or Ask was refused because there is no memory left.
 func (w *World) Lacked() bool { return w.reason == engine.NoMemory }

@@ -55,17 +55,17 @@ func (w *World) Lacks(g *Goal) string {
 	if missing := w.Missing(g.Condition); missing != "" || g.missed {
 		return missing
 	}
-	return Words + "this is already true: it counts once it has changed and is true again"
+	return Say("this is already true: it counts once it has changed and is true again")
 }
 
 // Told is the sentence that tells that it is reached.
-func (g *Goal) Told() string { return Phrase("Goal reached: ", g.Says) }
+func (g *Goal) Told() string { return Say("Goal reached: {0}", g.Says) }
 
 // stir notes that something has happened that may reach a goal.
 func (w *World) stir() { w.goals.moved, w.goals.movedAt = len(w.goals.list) > 0, w.now }
 
-// rest looks at the goals before time goes on, unless that was done too often of late.
-func (w *World) rest() (reached bool) {
+// judgeGoalsIfDue looks at the goals before time goes on, unless that was done too often of late.
+func (w *World) judgeGoalsIfDue() (reached bool) {
 	g := &w.goals
 	if !g.moved || g.movedAt.Plus(judgeLead) < g.judgeAt {
 		return false

@@ -15,9 +15,9 @@ var insteads = [...][2]string{
 	{"auto.offset.reset=latest", "auto.offset.reset=earliest"},
 }
 
-// Instead gives settings, as compare set takes them, with which there may be no breach that
+// SaferSettings gives settings, as compare set takes them, with which there may be no breach that
 // setting permits; empty when there are none to try.
-func Instead(setting string) string {
+func SaferSettings(setting string) string {
 	for _, i := range insteads {
 		if strings.HasPrefix(setting, i[0]) {
 			return i[1]

@@ -136,7 +136,7 @@ func (w *World) dispatch(p *packet, direction int) {
 	c := p.link.network
 	y := &c.ways[p.way]
 	f := &y.faults[direction]
-	k := Chosen{}
+	k := RequestFault{}
 	if !y.cut[direction] {
 		k = w.chosenFor(p, direction)
 	}

@@ -107,13 +107,13 @@ func (w *World) watch(before protocol.Time) {
 		w.watched = at
 		w.keepPromises(at)
 		if at%MetricMs == 0 {
-			w.take(at)
+			w.sampleMetrics(at)
 		}
 	}
 }
 
-// take adds a value to each metric that was followed for long enough.
-func (w *World) take(now protocol.Time) {
+// sampleMetrics adds a value to each metric that was followed for long enough.
+func (w *World) sampleMetrics(now protocol.Time) {
 	list := append([]Metric(nil), w.metrics...) // snapshots have the old one
 	for i := range list {
 		m := &list[i]

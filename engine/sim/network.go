@@ -31,7 +31,7 @@ type network struct {
 	faults  [2]Faults     // by direction, of ways not used yet
 	cut     [2]bool       // likewise
 	ways    []way
-	chosen  []Chosen
+	chosen  []RequestFault
 	chance  rand.PCG
 	turn    uint8 // of the brokers that it may ask
 }

@@ -9,22 +9,35 @@ import "strings"
 // with every argument replaced by {0}, {1} and so on it is the key by which a page finds
 // its translation (web/lang).
 const (
-	Words   = "\x01" // begins a phrase: Words + "caught up" is one without arguments
+	Words   = "\x01" // the first character of a phrase
 	argMark = "\x02"
 	argEnd  = "\x03"
 )
 
-// Phrase makes a phrase of fixed words and arguments in turn, beginning with words:
-// Phrase("lag ", "3").
-func Phrase(parts ...string) string {
-	text := Words
-	for i, part := range parts {
-		if i%2 == 1 {
-			part = argument(part)
+// Say returns the phrase for an English template in which {0} to {9} stand for the arguments:
+// Say("Nobody in {0} reads {1}.", group, topic). The template is also the key of its translation,
+// so it must be a string literal whose numbers count up from {0}. Long arguments are shortened.
+func Say(template string, args ...string) string { return fillTemplate(template, args, argument) }
+
+// Fill is Say for a template that is known only at run time. It does not shorten the arguments.
+func Fill(template string, args ...string) string { return fillTemplate(template, args, Enclose) }
+
+// fillTemplate replaces {0} to {9} by the enclosed arguments. A missing argument is empty.
+func fillTemplate(template string, args []string, enclose func(string) string) string {
+	text, from := Words, 0
+	for i := 0; i+2 < len(template); i++ {
+		n := int(template[i+1]) - '0'
+		if template[i] != '{' || template[i+2] != '}' || n < 0 || n > 9 {
+			continue
 		}
-		text += part
+		arg := ""
+		if n < len(args) {
+			arg = args[n]
+		}
+		text += template[from:i] + enclose(arg)
+		from = i + 3
 	}
-	return text
+	return text + template[from:]
 }
 
 // argument encloses a text as one that goes into a phrase.
@@ -37,24 +50,6 @@ func argument(text string) string {
 		text = tame(text)
 	}
 	return argMark + text + argEnd
-}
-
-// Fill makes a phrase of a template in which $1 to $9 stand for arguments. Unlike Phrase it does
-// not shorten the arguments. An argument that is missing is empty.
-func Fill(template string, args ...string) string {
-	text := Words
-	for {
-		i := strings.IndexByte(template, '$')
-		if i < 0 || i+1 == len(template) {
-			return text + template
-		}
-		arg := ""
-		if n := int(template[i+1]) - '1'; n >= 0 && n < len(args) {
-			arg = args[n]
-		}
-		text += template[:i] + Enclose(arg)
-		template = template[i+2:]
-	}
 }
 
 // Enclose marks a phrase, or any other text, as an argument. Words followed by plain text and
@@ -99,7 +94,7 @@ func Count(n int64, what string) string {
 	if n != 1 {
 		what += "s"
 	}
-	return Phrase("", itoa(n), " "+what)
+	return Say("{0} "+what, itoa(n))
 }
 
 // Span is a time in ms as people say it: "4 min 15 s".
@@ -107,11 +102,11 @@ func Span(ms int64) string {
 	s := (ms + 999) / 1000
 	switch {
 	case s < 60:
-		return Phrase("", itoa(s), " s")
+		return Say("{0} s", itoa(s))
 	case s%60 == 0:
-		return Phrase("", itoa(s/60), " min")
+		return Say("{0} min", itoa(s/60))
 	}
-	return Phrase("", itoa(s/60), " min ", itoa(s%60), " s")
+	return Say("{0} min {1} s", itoa(s/60), itoa(s%60))
 }
 
 // Text gives a text in the length that pages and packets have room for: at most TextMost bytes. A

@@ -83,10 +83,10 @@ func (w *World) Producer(name string) *Producer {
 // AddProducer starts a producer. cfg.ClientID is its name.
 func (w *World) AddProducer(cfg client.ProducerConfig, gen Generator, settings string) (*Producer, error) {
 	if w.Producer(cfg.ClientID) != nil {
-		return nil, Refusal(Phrase("there is already a producer called ", cfg.ClientID))
+		return nil, Refusal(Say("there is already a producer called {0}", cfg.ClientID))
 	}
 	if len(w.producers) >= MaxProducers {
-		return nil, Refusal(Words + "there can be at most 50 producers: remove some first")
+		return nil, Refusal(Say("there can be at most 50 producers: remove some first"))
 	}
 	p := w.newProducer(cfg)
 	p.Settings, p.gen, p.value = settings, gen, counting{}

@@ -84,9 +84,9 @@ func (f *words) field(letter byte) string {
 		return itoa(int64(f.epoch))
 	case 'B':
 		if f.n == 0 {
-			return Words + "Every broker"
+			return Say("Every broker")
 		}
-		return Phrase("Broker ", itoa(f.n))
+		return Say("Broker {0}", itoa(f.n))
 	}
 	return itoa(f.n)
 }
@@ -456,7 +456,7 @@ func (l *names) add(topic string, p protocol.Partition) {
 
 func (l *names) text() string {
 	if l.n > namesMost {
-		return Phrase("", l.list, " and ", strconv.Itoa(l.n-namesMost), " more")
+		return Say("{0} and {1} more", l.list, strconv.Itoa(l.n-namesMost))
 	}
 	return l.list
 }

@@ -29,13 +29,13 @@ func (w *World) Settle(budget int) (done bool, why string) {
 		if w.stirred && (!ok || at > w.now) {
 			w.stirred = false
 			if why = w.unsettled(); why == "" {
-				w.rest()
+				w.judgeGoalsIfDue()
 				return true, ""
 			}
 		}
 		if !ok || at > end || budget > 0 && left <= 0 || w.halted() {
 			if at > end {
-				w.rest()
+				w.judgeGoalsIfDue()
 				w.watch(end)
 				w.now = end
 			}

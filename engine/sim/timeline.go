@@ -191,7 +191,7 @@ func (t *Timeline) Seek(to protocol.Time, budget int) error {
 			return err
 		}
 		if to < t.milestones[0].at {
-			return Refusal(Phrase("the timeline starts at ", itoa(int64(t.milestones[0].at)), " ms"))
+			return Refusal(Say("the timeline starts at {0} ms", itoa(int64(t.milestones[0].at))))
 		}
 	}
 	here, best := t.place(), t.best(func(m *milestone) bool { return m.at <= to })
@@ -199,14 +199,14 @@ func (t *Timeline) Seek(to protocol.Time, budget int) error {
 		t.rewind(best)
 	}
 	if got := w.Advance(to, budget); got < to {
-		return Refusal(Phrase("too much happens on the way there: time stopped at ", itoa(int64(got)), " ms"))
+		return Refusal(Say("too much happens on the way there: time stopped at {0} ms", itoa(int64(got))))
 	}
 	return nil
 }
 
 func (t *Timeline) mayGoBack() error {
 	if t.outside {
-		return Refusal(Words + "a client from outside takes part in this cluster, and cannot go back in time with it")
+		return Refusal(Say("a client from outside takes part in this cluster, and cannot go back in time with it"))
 	}
 	return nil
 }
@@ -272,7 +272,7 @@ func (t *Timeline) StepBack() error {
 		return err
 	}
 	if w.moments <= t.milestones[0].state.world.moments {
-		return Refusal(Words + "this is where the timeline starts")
+		return Refusal(Say("this is where the timeline starts"))
 	}
 	target := w.moments - 1
 	t.rewind(t.best(func(m *milestone) bool { return m.state.world.moments < target })) // one in the moment itself may lie behind its beginning
@@ -313,7 +313,7 @@ func (w *World) Branched() bool {
 // end where that comes first.
 func (t *Timeline) Go(branch, budget int) error {
 	if branch < 0 || branch >= len(t.branches) {
-		return Refusal(Words + "there is no such fork")
+		return Refusal(Say("there is no such fork"))
 	}
 	if err := t.mayGoBack(); err != nil {
 		return err

@@ -28,7 +28,7 @@ func (t *Timeline) Next(budget int) error {
 				return err
 			}
 		}
-		return Refusal(Words + "nothing but reading and writing happens in the next ten minutes")
+		return Refusal(Say("nothing but reading and writing happens in the next ten minutes"))
 	}
 	return nil
 }
@@ -45,5 +45,5 @@ func (t *Timeline) Previous(budget int) error {
 			return t.Seek(h.Event.At, budget)
 		}
 	}
-	return Refusal(Words + "there is nothing notable before this")
+	return Refusal(Say("there is nothing notable before this"))
 }

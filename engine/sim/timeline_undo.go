@@ -12,7 +12,7 @@ func (t *Timeline) Undo(budget int) (line string, err error) {
 	b := &t.branches[t.branch]
 	n := t.done - 1
 	if n < t.given {
-		return "", Refusal(Words + "there is nothing left to undo")
+		return "", Refusal(Say("there is nothing left to undo"))
 	}
 	last := b.entries[n]
 	fork := place{last.steps, n, last.at}

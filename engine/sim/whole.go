@@ -6,10 +6,10 @@ import (
 	"partita/engine"
 )
 
-// Whole gives the real name of something that people see under another (Name): what they click is
+// NameOfShown gives the real name of something that people see under another (Name): what they click is
 // said by the name that they see. A name that nothing or more than one thing is shown under stays as
 // it is, and whoever looks for it says that there is no such thing.
-func (w *World) Whole(shown string) string {
+func (w *World) NameOfShown(shown string) string {
 	if !strings.Contains(shown, clipped) && !strings.Contains(shown, "\ufffd") {
 		return shown
 	}

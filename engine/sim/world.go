@@ -259,7 +259,7 @@ func (w *World) Advance(to protocol.Time, budget int) protocol.Time {
 		left -= 1 + w.work - before
 	}
 	if to >= w.now {
-		w.rest()
+		w.judgeGoalsIfDue()
 		w.watch(to)
 		w.now = to
 	}
@@ -280,7 +280,7 @@ func (w *World) halted() bool {
 // step does the one thing that is due next. That may be to see that a goal is reached, before
 // time goes on.
 func (w *World) step(at protocol.Time) {
-	if at > w.now && w.rest() {
+	if at > w.now && w.judgeGoalsIfDue() {
 		return
 	}
 	w.watch(at)

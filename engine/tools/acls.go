@@ -60,7 +60,7 @@ func (r *runner) aclPatterns(o *options) (list []protocol.ACL) {
 		case "literal", "prefixed", "any", "match":
 			kind = strings.ToUpper(kind[:1]) + kind[1:]
 		default:
-			r.fail(sim.Phrase("--resource-pattern-type ", clip(text), ": there are ", "literal, prefixed, match, any"))
+			r.fail(sim.Say("--resource-pattern-type {0}: there are {1}", clip(text), "literal, prefixed, match, any"))
 		}
 	}
 	for _, one := range [...][2]string{{"topic", "Topic"}, {"group", "Group"}, {"transactional-id", "TransactionalId"}} {
@@ -123,7 +123,7 @@ func (r *runner) aclOperations(o *options, resource string) (list []string) {
 	for _, text := range o.all("operation") {
 		i := lists.Index(len(Operations), func(i int) bool { return ascii.Lower(Operations[i]) == ascii.Lower(text) })
 		if i < 0 {
-			r.fail(sim.Phrase("", clip(text), " is not an operation: there are ", strings.Join(Operations[:], ", ")))
+			r.fail(sim.Say("{0} is not an operation: there are {1}", clip(text), strings.Join(Operations[:], ", ")))
 			return nil
 		}
 		add(Operations[i])

@@ -30,7 +30,7 @@ func (c *admin) wrong(before string, code protocol.Code, reason string) bool {
 	}
 	if c.r.Model != nil {
 		if text := c.r.Model.Explain(code); text != "" {
-			c.r.fail(sim.Phrase("", code.String(), ": ", text))
+			c.r.fail(sim.Say("{0}: {1}", code.String(), text))
 		}
 	}
 	c.r.fail(before + cmp.Or(reason, kafkaSays(code)))

@@ -162,23 +162,23 @@ const everywhere = " bootstrap-server command-config broker-list~ zookeeper~"
 func refusedFlags(name string) string {
 	switch name {
 	case "broker-list":
-		return sim.Words + "--broker-list was removed in Kafka 4.0: use --bootstrap-server localhost:9092"
+		return sim.Say("--broker-list was removed in Kafka 4.0: use --bootstrap-server localhost:9092")
 	case "zookeeper":
-		return sim.Words + "--zookeeper was removed in Kafka 3.0, and ZooKeeper in 4.0: use --bootstrap-server localhost:9092"
+		return sim.Say("--zookeeper was removed in Kafka 3.0, and ZooKeeper in 4.0: use --bootstrap-server localhost:9092")
 	case "delete-config":
-		return sim.Phrase("kafka-topics --alter no longer changes settings: use ", "kafka-configs --alter --entity-type topics --entity-name orders --delete-config …")
+		return sim.Say("kafka-topics --alter no longer changes settings: use {0}", "kafka-configs --alter --entity-type topics --entity-name orders --delete-config …")
 	case "bootstrap-controller":
-		return sim.Words + "controllers have no port of their own here: write --bootstrap-server localhost:9092"
+		return sim.Say("controllers have no port of their own here: write --bootstrap-server localhost:9092")
 	case "client", "client-defaults", "user", "user-defaults":
-		return sim.Phrase("--", name, ": quotas are set by ", "quota p1 producer_byte_rate=1000", " here")
+		return sim.Say("--{0}: quotas are set by {1} here", name, "quota p1 producer_byte_rate=1000")
 	case "ip", "ip-defaults", "broker-logger", "client-metrics":
-		return sim.Phrase("--", name, ": this cluster does not have that, only ", "topics, brokers, groups")
+		return sim.Say("--{0}: this cluster does not have that, only {1}", name, "topics, brokers, groups")
 	case "include":
-		return sim.Words + "one topic can be read at a time here: write --topic orders"
+		return sim.Say("one topic can be read at a time here: write --topic orders")
 	case "producer-id", "producer-epoch", "coordinator-epoch":
-		return sim.Phrase("--", name, " is for brokers before 3.0: use --start-offset")
+		return sim.Say("--{0} is for brokers before 3.0: use --start-offset", name)
 	case "validate-regex", "line-reader", "formatter", "key-deserializer", "value-deserializer":
-		return sim.Phrase("--", name, " needs Java, which does not run here")
+		return sim.Say("--{0} needs Java, which does not run here", name)
 	}
-	return sim.Phrase("--", name, " needs a file, and there are none behind this console")
+	return sim.Say("--{0} needs a file, and there are none behind this console", name)
 }

@@ -19,7 +19,7 @@ func toolConfigs(r *runner, o *options) {
 	}
 	kind, name, named := o.entity(r)
 	if kind != "topics" && r.Model == nil {
-		r.fail(sim.Phrase("--entity-type ", kind, ": here there are ", "topics"))
+		r.fail(sim.Say("--entity-type {0}: here there are {1}", kind, "topics"))
 	}
 	c := r.admin()
 	switch {
@@ -60,7 +60,7 @@ func (o *options) entity(r *runner) (kind, name string, named bool) {
 		if !given {
 			r.fail("At least one entity type must be specified")
 		}
-		r.fail(sim.Phrase("--entity-type ", clip(kind), ": here there are ", "topics, brokers, groups"))
+		r.fail(sim.Say("--entity-type {0}: here there are {1}", clip(kind), "topics, brokers, groups"))
 	}
 	name, named = o.get("entity-name")
 	return kind, name, named || o.has("entity-default")

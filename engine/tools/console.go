@@ -73,7 +73,7 @@ func (c *Console) RunArgs(args ...string) error {
 func (r *runner) run(words []shellWord) {
 	o := &options{}
 	if words = o.readPipe(words); len(words) == 0 {
-		r.fail(sim.Words + "echo needs a pipe to one of Kafka's tools, as in: echo hello | kafka-console-producer --topic orders")
+		r.fail(sim.Say("echo needs a pipe to one of Kafka's tools, as in: echo hello | kafka-console-producer --topic orders"))
 		return
 	}
 	name, _ := CutName(words[0].text)
@@ -84,7 +84,7 @@ func (r *runner) run(words []shellWord) {
 				list += ", " + t.Name
 			}
 		}
-		r.fail(sim.Phrase("no tool called ", clip(name), " here: there are ", list[2:]))
+		r.fail(sim.Say("no tool called {0} here: there are {1}", clip(name), list[2:]))
 		return
 	}
 	for _, w := range words[1:] {
@@ -154,7 +154,7 @@ func phrase(err error) string {
 // failMissing fails with Kafka's sentence about a "topic" or "group" that does not exist, and adds the hint.
 func (r *runner) failMissing(text, kind, name string) {
 	if r.Hint != nil {
-		text = sim.Phrase("", text, " (", r.Hint(kind, name), ")")
+		text = sim.Say("{0} ({1})", text, r.Hint(kind, name))
 	}
 	r.fail(text)
 }
@@ -196,7 +196,7 @@ func (r *runner) columns(n int, least ...int) {
 func (r *runner) number(what, text string, least, most int64) int64 {
 	n, err := ascii.ParseInt(text, 64)
 	if err != nil || n < least || n > most {
-		r.fail(sim.Phrase("", what, " is a whole number from ", itoa(least), " to ", itoa(most), ", not ", clip(text)))
+		r.fail(sim.Say("{0} is a whole number from {1} to {2}, not {3}", what, itoa(least), itoa(most), clip(text)))
 		return least
 	}
 	return n

@@ -11,7 +11,7 @@ func toolElection(r *runner, o *options) {
 	kind := ascii.Lower(o.need(r, "election-type"))
 	cmd := &protocol.ElectLeaders{Unclean: kind == "unclean"}
 	if !cmd.Unclean && kind != "preferred" {
-		r.fail(sim.Phrase("--election-type ", clip(kind), ": there are preferred and unclean"))
+		r.fail(sim.Say("--election-type {0}: there are preferred and unclean", clip(kind)))
 	}
 	if !o.has("all-topic-partitions") {
 		cmd.Partitions = []protocol.TopicPartition{o.partition(r)}
@@ -21,7 +21,7 @@ func toolElection(r *runner, o *options) {
 		if t := c.topic(at.Topic); t.Code != protocol.None {
 			r.noTopic(at.Topic)
 		} else if int(at.Partition) >= len(t.Partitions) {
-			r.fail(sim.Phrase("there is no ", clip(at.String()), ": ", at.Topic, " has the partitions 0 to ", itoa(int64(len(t.Partitions))-1)))
+			r.fail(sim.Say("there is no {0}: {1} has the partitions 0 to {2}", clip(at.String()), at.Topic, itoa(int64(len(t.Partitions))-1)))
 		}
 	}
 	if r.err != nil {

@@ -46,7 +46,7 @@ func (r *runner) offsetTime(text string) int64 {
 	}
 	at, err := ascii.ParseInt(text, 64)
 	if err != nil || at < 0 {
-		r.fail(sim.Phrase("--time ", clip(text), ": there are ", "latest, earliest, max-timestamp"))
+		r.fail(sim.Say("--time {0}: there are {1}", clip(text), "latest, earliest, max-timestamp"))
 	}
 	return at
 }
@@ -86,7 +86,7 @@ func (r *runner) matches(rules, topic string, partition int64) bool {
 		}
 		fits, ok := pattern.Match(name, topic)
 		if !ok {
-			r.fail(sim.Phrase("", clip(name), " is not a regular expression that is understood here"))
+			r.fail(sim.Say("{0} is not a regular expression that is understood here", clip(name)))
 		}
 		if (name == "" || fits) && from <= partition && partition < to {
 			return true
@@ -136,7 +136,7 @@ func toolLogDirs(r *runner, o *options) {
 // toolFeatures is kafka-features.
 func toolFeatures(r *runner, o *options) {
 	if len(o.verbs) != 1 || o.verbs[0] != "describe" {
-		r.fail(sim.Phrase("this cluster is as a new one of Kafka 4.4, and stays so: there is ", "kafka-features describe"))
+		r.fail(sim.Say("this cluster is as a new one of Kafka 4.4, and stays so: there is {0}", "kafka-features describe"))
 		return
 	}
 	for _, f := range protocol.Features {
@@ -160,7 +160,7 @@ func wide(text string, n int) string { return text + strings.Repeat(" ", n-len(t
 // toolQuorum is kafka-metadata-quorum.
 func toolQuorum(r *runner, o *options) {
 	if len(o.verbs) != 1 || o.verbs[0] != "describe" || o.has("status") == o.has("replication") {
-		r.fail(sim.Phrase("the brokers are the controllers here, and none comes or goes alone: there is ", "kafka-metadata-quorum describe --status, --replication"))
+		r.fail(sim.Say("the brokers are the controllers here, and none comes or goes alone: there is {0}", "kafka-metadata-quorum describe --status, --replication"))
 		return
 	}
 	c := r.admin()

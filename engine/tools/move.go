@@ -21,7 +21,7 @@ type moveEntry struct {
 func (r *runner) entries(flag, text string) (list []moveEntry) {
 	text = strings.TrimSpace(text)
 	if !strings.HasPrefix(text, "{") {
-		r.fail(sim.Phrase("--", flag, ": there are no files behind this console. Write what would be in it, between quotes: ",
+		r.fail(sim.Say("--{0}: there are no files behind this console. Write what would be in it, between quotes: {1}", flag,
 			`'{"version":1,"partitions":[{"topic":"orders","partition":0,"replicas":[102,103],"offset":5}]}'`))
 		return nil
 	}
@@ -95,7 +95,7 @@ func toolReassign(r *runner, o *options) {
 		return
 	}
 	if o.has("generate") {
-		r.fail(sim.Phrase("--generate draws replicas by chance: say yourself where they are to be, as in: ", "reassign orders-0 102,103"))
+		r.fail(sim.Say("--generate draws replicas by chance: say yourself where they are to be, as in: {0}", "reassign orders-0 102,103"))
 		return
 	}
 	c := r.admin()

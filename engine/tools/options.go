@@ -77,7 +77,7 @@ func (o *options) file(r *runner, option string) string {
 	name, _ := o.get(option)
 	if r.ReadFile == nil {
 		if o.input == nil {
-			r.fail(sim.Phrase("--", option, ": there are no files behind this console. Write what would be in it, between quotes: ", "--"+option+" /dev/stdin <<< 'orders,0,5'"))
+			r.fail(sim.Say("--{0}: there are no files behind this console. Write what would be in it, between quotes: {1}", option, "--"+option+" /dev/stdin <<< 'orders,0,5'"))
 		}
 		return strings.Join(o.input, "\n")
 	}
@@ -126,7 +126,7 @@ func (o *options) read(r *runner, words []shellWord) {
 				value = words[i].text
 			}
 			if kind == Value && o.has(name) {
-				r.fail(sim.Phrase("Option --", name, " is given twice"))
+				r.fail(sim.Say("Option --{0} is given twice", name))
 			}
 			o.names, o.value = append(o.names, name), append(o.value, value)
 		}
@@ -213,7 +213,7 @@ func (r *runner) shellWords(line string) (words []shellWord) {
 	}
 	end()
 	if quote != 0 {
-		r.fail(sim.Words + "a quote is never closed")
+		r.fail(sim.Say("a quote is never closed"))
 	}
 	return words
 }

@@ -57,7 +57,7 @@ func (r *reader) take(part *protocol.FetchedPart) bool {
 				one = r.r.Model.Open(one)
 			}
 			if r.size += len(one); r.size > unpackedMost {
-				r.r.fail(sim.Words + "these records take more than 32 MB: ask for fewer with --max-messages")
+				r.r.fail(sim.Say("these records take more than 32 MB: ask for fewer with --max-messages"))
 				return false
 			}
 			var rec batch.Record
@@ -106,7 +106,7 @@ func (r *runner) readInGroup(group, topic, from string, committed bool, s *shown
 		r.noTopic(topic)
 		return
 	case len(g.Members) > 0:
-		r.fail(sim.Phrase("group ", clip(group), " has members, and would give this one a part of the partitions. Let it join with ", "consumer add c9 group="+group+" topics="+topic))
+		r.fail(sim.Say("group {0} has members, and would give this one a part of the partitions. Let it join with {1}", clip(group), "consumer add c9 group="+group+" topics="+topic))
 		return
 	}
 	before := c.committed(group)

@@ -24,7 +24,7 @@ func toolProducer(r *runner, o *options) {
 			p.null, p.nulls = value, true
 		case "ignore.error":
 		default:
-			r.fail(sim.Phrase("--property ", clip(name), ": here there are ", "parse.key, key.separator, null.marker"))
+			r.fail(sim.Say("--property {0}: here there are {1}", clip(name), "parse.key, key.separator, null.marker"))
 		}
 	}
 	acks := o.all("request-required-acks")
@@ -60,7 +60,7 @@ type keyed struct {
 
 func (r *runner) sendLines(o *options, topic string, partition int64, p *keyed) {
 	if len(o.input) == 0 {
-		r.fail(sim.Phrase("there is no keyboard behind this tool: give it lines as in: echo 'k:v' | ", o.tool.Name, " …, or … <<< 'k:v'"))
+		r.fail(sim.Say("there is no keyboard behind this tool: give it lines as in: echo 'k:v' | {0} …, or … <<< 'k:v'", o.tool.Name))
 	}
 	for _, line := range o.input {
 		key, value := (*string)(nil), line
@@ -95,7 +95,7 @@ func toolConsumer(r *runner, o *options) {
 	r.outdated(o, "Option --", [2]string{"consumer-property", "command-property"}, [2]string{"consumer.config", "command-config"}, [2]string{"property", "formatter-property"})
 	group, ok := o.get("group")
 	if ok && !o.has("max-messages") && !o.has("timeout-ms") {
-		r.fail(sim.Phrase("in a group it reads on until it is stopped: add --timeout-ms 5000, or let a member join that keeps running: ", "consumer add c9 group="+group+" topics="+cmp.Or(o.need(r, "topic"), "orders")))
+		r.fail(sim.Say("in a group it reads on until it is stopped: add --timeout-ms 5000, or let a member join that keeps running: {0}", "consumer add c9 group="+group+" topics="+cmp.Or(o.need(r, "topic"), "orders")))
 	}
 	s := r.shown(o)
 	partition, offset := int64(-1), ""
@@ -146,7 +146,7 @@ func (r *runner) shown(o *options) *shown {
 		case "key.separator":
 			s.separator = value
 		default:
-			r.fail(sim.Phrase("--property ", clip(name), ": here there are ", "print.key, print.offset, print.partition, print.timestamp, print.value, print.headers, print.delivery, print.epoch, key.separator"))
+			r.fail(sim.Say("--property {0}: here there are {1}", clip(name), "print.key, print.offset, print.partition, print.timestamp, print.value, print.headers, print.delivery, print.epoch, key.separator"))
 		}
 	}
 	s.separator = cmp.Or(s.separator, "\t")
@@ -267,13 +267,13 @@ func toolKcat(r *runner, o *options) {
 	for i := 0; i < len(o.verbs); i++ {
 		w := o.verbs[i]
 		if len(w) < 2 || w[0] != '-' {
-			r.fail(sim.Phrase("kcat does not know what to do with ", clip(w)))
+			r.fail(sim.Say("kcat does not know what to do with {0}", clip(w)))
 			return
 		}
 		value := w[2:]
 		if strings.IndexByte("PCLeqDuJ", w[1]) < 0 && value == "" {
 			if i++; i == len(o.verbs) {
-				r.fail(sim.Phrase("kcat: ", w, " needs a value"))
+				r.fail(sim.Say("kcat: {0} needs a value", w))
 				return
 			}
 			value = o.verbs[i]
@@ -295,7 +295,7 @@ func toolKcat(r *runner, o *options) {
 			s.format = value
 		case 'b', 'X', 'e', 'q', 'u':
 		default:
-			r.fail(sim.Phrase("kcat ", w[:2], " is not known here: there are ", "-P, -C, -L, -t, -p, -o, -c, -K, -f"))
+			r.fail(sim.Say("kcat {0} is not known here: there are {1}", w[:2], "-P, -C, -L, -t, -p, -o, -c, -K, -f"))
 			return
 		}
 	}
@@ -306,7 +306,7 @@ func toolKcat(r *runner, o *options) {
 	case mode == 'L':
 		r.kcatList()
 	case topic == "":
-		r.fail(sim.Words + "kcat needs a topic: -t orders")
+		r.fail(sim.Say("kcat needs a topic: -t orders"))
 	case mode == 'P' || mode == 0 && len(o.input) > 0:
 		r.sendLines(o, topic, partition, &keyed{keys: key != "", separator: key})
 	default:

@@ -51,7 +51,7 @@ func (o *options) topicsAction(r *runner) (name string) {
 	}
 	if name != "list" && name != "describe" {
 		if topic := o.need(r, "topic"); name == "alter" && o.has("config") {
-			r.fail(sim.Phrase("kafka-topics --alter no longer changes settings: use ", "kafka-configs --alter --entity-type topics --entity-name "+topic+" --add-config …"))
+			r.fail(sim.Say("kafka-topics --alter no longer changes settings: use {0}", "kafka-configs --alter --entity-type topics --entity-name "+topic+" --add-config …"))
 		}
 	}
 	allowed := o.tool.OptionsOf(name)
@@ -78,7 +78,7 @@ func (c *admin) chosen(o *options) (list []protocol.TopicMetadata) {
 		fits, ok := pattern.Match(like, t.Name)
 		switch {
 		case some && !ok:
-			c.r.fail(sim.Phrase("", clip(like), " is not a regular expression that is understood here"))
+			c.r.fail(sim.Say("{0} is not a regular expression that is understood here", clip(like)))
 			return nil
 		case byID && uuidText(c.cluster.TopicUUID(t.Topic)) != id, !byID && some && !fits, t.Internal && o.has("exclude-internal"):
 		default:
@@ -163,7 +163,7 @@ func (r *runner) createTopic(c *admin, o *options) {
 func (r *runner) configEntry(option, text string) protocol.ConfigEntry {
 	name, value, ok := strings.Cut(text, "=")
 	if !ok {
-		r.fail(sim.Phrase("", option, " ", clip(text), " is not name=value"))
+		r.fail(sim.Say("{0} {1} is not name=value", option, clip(text)))
 	}
 	return protocol.ConfigEntry{Name: strings.TrimSpace(name), Value: strings.TrimSpace(value)}
 }

@@ -36,7 +36,7 @@ func toolTransactions(r *runner, o *options) {
 	case "forceTerminateTransaction":
 		r.terminate(c, o.need(r, "transactionalId"))
 	default:
-		r.fail(sim.Words + "kafka-transactions needs to be told what: list, describe --transactional-id X, describe-producers --topic orders --partition 0, or find-hanging --broker-id 101")
+		r.fail(sim.Say("kafka-transactions needs to be told what: list, describe --transactional-id X, describe-producers --topic orders --partition 0, or find-hanging --broker-id 101"))
 	}
 }
 
@@ -92,7 +92,7 @@ func (r *runner) listTransactions(c *admin, o *options) {
 	for _, t := range list {
 		fits, ok := pattern.Match(like, t.TransactionalID)
 		if some && !ok {
-			r.fail(sim.Phrase("", clip(like), " is not a regular expression that is understood here"))
+			r.fail(sim.Say("{0} is not a regular expression that is understood here", clip(like)))
 		}
 		if !some || fits {
 			r.row(t.TransactionalID, itoa(int64(t.coordinator)), itoa(t.ProducerID), t.State)
@@ -281,7 +281,7 @@ func (r *runner) abortHanging(c *admin, o *options) {
 			continue
 		}
 		for _, t := range c.transactionsOf(p.ProducerID) {
-			r.fail(sim.Phrase("this transaction does not hang, and only its coordinator can end it here: ", "kafka-transactions forceTerminateTransaction --transactionalId "+t.TransactionalID))
+			r.fail(sim.Say("this transaction does not hang, and only its coordinator can end it here: {0}", "kafka-transactions forceTerminateTransaction --transactionalId "+t.TransactionalID))
 		}
 	}
 	r.fail("Could not find any open transactions starting at offset " + itoa(int64(start)) + " on partition " + at.String())

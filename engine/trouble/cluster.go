@@ -86,80 +86,80 @@ func (c *Cluster) Troubles(list []Trouble) []Trouble {
 		}
 		return "partition " + h.Parts[0].String()
 	}
-	add(Leaderless, &c.Gone, of(&c.Gone), sim.Phrase("Nobody can write to or read ", Places(c.Gone.Parts, c.Several), ": there is no partition leader."), c.heirs())
+	add(Leaderless, &c.Gone, of(&c.Gone), sim.Say("Nobody can write to or read {0}: there is no partition leader.", Places(c.Gone.Parts, c.Several)), c.heirs())
 	add(Leaderless, &c.Led, of(&c.Led), c.LeadersSilent(&c.Led),
-		sim.Words+"The controller notices when heartbeats are missing. Then a replica that is in sync leads.")
-	ends := sim.Words + "It ends when another replica has caught up."
+		sim.Say("The controller notices when heartbeats are missing. Then a replica that is in sync leads."))
+	ends := sim.Say("It ends when another replica has caught up.")
 	if len(c.UnderMinISR.Brokers) > 0 {
-		ends = sim.Phrase("It ends when one of these brokers is back: ", c.UnderMinISR.List(), ".")
+		ends = sim.Say("It ends when one of these brokers is back: {0}.", c.UnderMinISR.List())
 	}
-	add(UnderMinISR, &c.UnderMinISR, of(&c.UnderMinISR), sim.Phrase("Producers with acks=all cannot write to ", Places(c.UnderMinISR.Parts, c.Several), ": ", sim.Count(c.InSync, "replica"), " in sync, and min.insync.replicas is ", itoa(c.MinISR), "."), ends)
+	add(UnderMinISR, &c.UnderMinISR, of(&c.UnderMinISR), sim.Say("Producers with acks=all cannot write to {0}: {1} in sync, and min.insync.replicas is {2}.", Places(c.UnderMinISR.Parts, c.Several), sim.Count(c.InSync, "replica"), itoa(c.MinISR)), ends)
 	if len(c.Down.Brokers) > 0 {
 		said, ends := c.down()
 		add(Down, &c.Down, "broker "+itoa(int64(c.Down.Brokers[0])), said, ends)
 	}
 	who := c.Cut.first()
-	text := sim.Phrase("The network between brokers ", c.Cut.List(), " is cut.")
+	text := sim.Say("The network between brokers {0} is cut.", c.Cut.List())
 	if c.Apart != 0 {
 		who = itoa(int64(c.Apart))
-		text = sim.Phrase("Broker ", itoa(int64(c.Apart)), " is cut off from the other brokers.")
+		text = sim.Say("Broker {0} is cut off from the other brokers.", itoa(int64(c.Apart)))
 	}
-	add(Cut, &c.Cut, "broker "+who, text, sim.Words+"Records that have not reached every replica in sync cannot be read, and writes with acks=all wait. Repair the network.")
-	text = sim.Phrase("Broker ", c.Slow.List(), " is slow: each answer takes more than half a second.")
+	add(Cut, &c.Cut, "broker "+who, text, sim.Say("Records that have not reached every replica in sync cannot be read, and writes with acks=all wait. Repair the network."))
+	text = sim.Say("Broker {0} is slow: each answer takes more than half a second.", c.Slow.List())
 	if len(c.Slow.Brokers) > 1 {
-		text = sim.Phrase("Brokers ", c.Slow.List(), " are slow: each answer takes more than half a second.")
+		text = sim.Say("Brokers {0} are slow: each answer takes more than half a second.", c.Slow.List())
 	}
 	add(Slow, &c.Slow, "broker "+c.Slow.first(), text,
-		sim.Words+"Whoever writes or reads there waits. Look at its load, its disk and the network.")
-	text = sim.Phrase("Broker ", c.Late.List(), " is too far behind in ", Places(c.Late.Parts, c.Several), ": it is out of the ISR.")
+		sim.Say("Whoever writes or reads there waits. Look at its load, its disk and the network."))
+	text = sim.Say("Broker {0} is too far behind in {1}: it is out of the ISR.", c.Late.List(), Places(c.Late.Parts, c.Several))
 	if len(c.Late.Brokers) > 1 {
-		text = sim.Phrase("Brokers ", c.Late.List(), " are too far behind in ", Places(c.Late.Parts, c.Several), ": they are out of the ISR.")
+		text = sim.Say("Brokers {0} are too far behind in {1}: they are out of the ISR.", c.Late.List(), Places(c.Late.Parts, c.Several))
 	}
 	add(Late, &c.Late, of(&c.Late), text,
-		sim.Words+"It is in sync again when it has every record. If it does not get closer, its disk or its network is too slow.")
-	text = sim.Phrase("A reassignment moves ", Places(c.Moving.Parts, c.Several), ".")
+		sim.Say("It is in sync again when it has every record. If it does not get closer, its disk or its network is too slow."))
+	text = sim.Say("A reassignment moves {0}.", Places(c.Moving.Parts, c.Several))
 	switch {
 	case len(c.Moving.Brokers) > 1:
-		text = sim.Phrase("A reassignment moves ", Places(c.Moving.Parts, c.Several), ": brokers ", c.Moving.List(), " copy the records.")
+		text = sim.Say("A reassignment moves {0}: brokers {1} copy the records.", Places(c.Moving.Parts, c.Several), c.Moving.List())
 	case len(c.Moving.Brokers) == 1:
-		text = sim.Phrase("A reassignment moves ", Places(c.Moving.Parts, c.Several), ": broker ", c.Moving.List(), " copies the records.")
+		text = sim.Say("A reassignment moves {0}: broker {1} copies the records.", Places(c.Moving.Parts, c.Several), c.Moving.List())
 	}
-	add(Moving, &c.Moving, of(&c.Moving), text, sim.Words+"It ends when the new replica has every record. Until then the old ones stay.")
+	add(Moving, &c.Moving, of(&c.Moving), text, sim.Say("It ends when the new replica has every record. Until then the old ones stay."))
 	return list
 }
 
 // LeadersSilent says what it means that the leaders of some partitions do not answer.
 func (c *Cluster) LeadersSilent(h *Hurt) string {
 	if len(h.Brokers) > 1 {
-		return sim.Phrase("Nobody can write to or read ", Places(h.Parts, c.Several), ": the partition leaders, brokers ", h.List(), ", do not answer.")
+		return sim.Say("Nobody can write to or read {0}: the partition leaders, brokers {1}, do not answer.", Places(h.Parts, c.Several), h.List())
 	}
-	return sim.Phrase("Nobody can write to or read ", Places(h.Parts, c.Several), ": the partition leader, broker ", h.List(), ", does not answer.")
+	return sim.Say("Nobody can write to or read {0}: the partition leader, broker {1}, does not answer.", Places(h.Parts, c.Several), h.List())
 }
 
 // heirs says what gives partitions a leader again.
 func (c *Cluster) heirs() string {
 	switch {
 	case len(c.Gone.Brokers) == 1:
-		return sim.Phrase("Start broker ", c.Gone.List(), ": only a replica that surely has every committed record may lead.")
+		return sim.Say("Start broker {0}: only a replica that surely has every committed record may lead.", c.Gone.List())
 	case len(c.Gone.Brokers) > 1:
-		return sim.Phrase("Start these brokers: ", c.Gone.List(), ". Only a replica that surely has every committed record may lead.")
+		return sim.Say("Start these brokers: {0}. Only a replica that surely has every committed record may lead.", c.Gone.List())
 	case c.NoHeir:
-		return sim.Phrase("No replica surely has every committed record. Choose one yourself: ", "elect unclean "+c.Gone.Parts[0].String(), ".")
+		return sim.Say("No replica surely has every committed record. Choose one yourself: {0}.", "elect unclean "+c.Gone.Parts[0].String())
 	}
-	return sim.Words + "It ends when a replica that has all records is back."
+	return sim.Say("It ends when a replica that has all records is back.")
 }
 
 // down tells of brokers that do not run. Partitions that lack replicas are told with them.
 func (c *Cluster) down() (text, ends string) {
-	text, ends = sim.Phrase("Broker ", c.Down.List(), " is down."), sim.Words+"Start it again: it catches up by itself."
+	text, ends = sim.Say("Broker {0} is down.", c.Down.List()), sim.Say("Start it again: it catches up by itself.")
 	if len(c.Down.Brokers) > 1 {
-		text, ends = sim.Phrase("Brokers ", c.Down.List(), " are down."), sim.Words+"Start them again: they catch up by themselves."
+		text, ends = sim.Say("Brokers {0} are down.", c.Down.List()), sim.Say("Start them again: they catch up by themselves.")
 	}
 	if c.Full != 0 {
-		ends = sim.Phrase("The disk of broker ", itoa(int64(c.Full)), " is full: make room there, then start it again.")
+		ends = sim.Say("The disk of broker {0} is full: make room there, then start it again.", itoa(int64(c.Full)))
 	}
 	if c.Missing > 0 {
-		ends = sim.Phrase("Meanwhile there are fewer replicas of ", sim.Count(int64(c.Missing), "partition"), ". ", ends)
+		ends = sim.Say("Meanwhile there are fewer replicas of {0}. {1}", sim.Count(int64(c.Missing), "partition"), ends)
 	}
 	return text, ends
 }

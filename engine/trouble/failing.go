@@ -22,8 +22,8 @@ func (f *Finder) failing(g *engine.GroupView, parts []part) {
 			}
 			f.add(Trouble{Kind: Stuck, Since: f.firstFailed(g.Name, topic.ID, p.at.Partition, o.Offset),
 				Why:  "record " + p.at.String() + " " + itoa(int64(o.Offset)),
-				Text: sim.Phrase("", g.Name, " is stuck at offset ", itoa(int64(o.Offset)), " of ", p.at.String(), ": ", c.Name, " fails there."),
-				Ends: sim.Phrase("It ends when ", c.Name, " can process that record, or puts it aside.")})
+				Text: sim.Say("{0} is stuck at offset {1} of {2}: {3} fails there.", g.Name, itoa(int64(o.Offset)), p.at.String(), c.Name),
+				Ends: sim.Say("It ends when {0} can process that record, or puts it aside.", c.Name)})
 		}
 	}
 }

@@ -97,12 +97,12 @@ func (f *Finder) unread(g *engine.GroupView, parts []part) {
 	if len(lost) == 0 {
 		return
 	}
-	ends := sim.Phrase("The session ends in ", f.left(until), ". Then the others take over.")
+	ends := sim.Say("The session ends in {0}. Then the others take over.", f.left(until))
 	if !alive {
-		ends = sim.Phrase("The session ends in ", f.left(until), ", and nobody else is there to take over.")
+		ends = sim.Say("The session ends in {0}, and nobody else is there to take over.", f.left(until))
 	}
 	f.add(Trouble{Kind: Unread, Since: since, Ends: ends, Why: memberWhy(g.Name, who[0]),
-		Text: sim.Phrase("Nobody in ", g.Name, " reads ", f.places(lost), ": ", how.why(People(who), len(who) == 1), ".")})
+		Text: sim.Say("Nobody in {0} reads {1}: {2}.", g.Name, f.places(lost), how.why(People(who), len(who) == 1))})
 }
 
 // abandoned finds a group whose members have all broken down. One that they left has done its work.
@@ -119,13 +119,13 @@ func (f *Finder) abandoned(g *engine.GroupView) {
 			text = frozen.why(c.Name, true)
 		case sim.Running:
 			if c.View().State == client.OutOfGroup {
-				text = sim.Phrase("", c.Name, " did not poll in time")
+				text = sim.Say("{0} did not poll in time", c.Name)
 			}
 		}
 		if text != "" {
 			f.add(Trouble{Kind: Unread, Since: c.Since(), Why: memberWhy(g.Name, c.Name),
-				Text: sim.Phrase("Nobody reads for ", g.Name, ": ", text, "."),
-				Ends: sim.Phrase("Start ", c.Name, " again, or add a consumer.")})
+				Text: sim.Say("Nobody reads for {0}: {1}.", g.Name, text),
+				Ends: sim.Say("Start {0} again, or add a consumer.", c.Name)})
 			return
 		}
 	}
@@ -135,9 +135,9 @@ func (f *Finder) abandoned(g *engine.GroupView) {
 func (f *Finder) joins(g *engine.GroupView) {
 	text := func(who string) string {
 		if strings.HasPrefix(g.Protocol, "cooperative") { // they go on with what they have
-			return sim.Phrase("", g.Name, " cannot finish its rebalance: it waits for ", who, ".")
+			return sim.Say("{0} cannot finish its rebalance: it waits for {1}.", g.Name, who)
 		}
-		return sim.Phrase("Nobody in ", g.Name, " reads: its rebalance waits for ", who, ".")
+		return sim.Say("Nobody in {0} reads: its rebalance waits for {1}.", g.Name, who)
 	}
 	f.waits(g, protocol.KindRebalance, text, func(m *engine.MemberView) bool { return !m.AwaitingJoin })
 }
@@ -145,7 +145,7 @@ func (f *Finder) joins(g *engine.GroupView) {
 // syncs finds a group leader that does not say who gets what.
 func (f *Finder) syncs(g *engine.GroupView) {
 	text := func(who string) string {
-		return sim.Phrase("Nobody in ", g.Name, " reads: ", who, ", the group leader, has not assigned the partitions yet.")
+		return sim.Say("Nobody in {0} reads: {1}, the group leader, has not assigned the partitions yet.", g.Name, who)
 	}
 	f.waits(g, protocol.KindGeneration, text, func(m *engine.MemberView) bool { return m.ID == g.Leader && !m.AwaitingSync })
 }
@@ -175,13 +175,13 @@ func (f *Finder) waits(g *engine.GroupView, from protocol.Kind, text func(who st
 		return
 	}
 	names := People(who)
-	ends := sim.Phrase("It goes on when ", names, " polls, or without it in ", f.left(until), ".")
+	ends := sim.Say("It goes on when {0} polls, or without it in {1}.", names, f.left(until))
 	switch {
 	case quiet && session < until:
 		until = session
-		ends = sim.Phrase("No heartbeat comes from ", names, ": it goes on without it in ", f.left(session), ".")
+		ends = sim.Say("No heartbeat comes from {0}: it goes on without it in {1}.", names, f.left(session))
 	case len(who) > 1:
-		ends = sim.Phrase("It goes on when they poll, or without them in ", f.left(until), ".")
+		ends = sim.Say("It goes on when they poll, or without them in {0}.", f.left(until))
 	}
 	f.add(Trouble{Kind: Waiting, Since: since, Text: text(names), Ends: ends, Why: "group " + g.Name, For: whom, Until: until})
 }
@@ -205,8 +205,8 @@ func (f *Finder) revokes(g *engine.GroupView) {
 		}
 		who, until := f.w.MemberName(m.ID), since.Plus(protocol.Time(m.RebalanceTimeoutMs))
 		f.add(Trouble{Kind: Waiting, Since: since, Why: "group " + g.Name, For: []protocol.MemberID{m.ID}, Until: until,
-			Text: sim.Phrase("", g.Name, " waits for ", who, " to give up ", f.places(parts), "."),
-			Ends: sim.Phrase("It goes on when ", who, " polls, or without it in ", f.left(until), ".")})
+			Text: sim.Say("{0} waits for {1} to give up {2}.", g.Name, who, f.places(parts)),
+			Ends: sim.Say("It goes on when {0} polls, or without it in {1}.", who, f.left(until))})
 	}
 }
 
@@ -225,13 +225,13 @@ func (f *Finder) stuck(g *engine.GroupView) {
 		if v.PollDeadline <= 0 || v.Polling && f.w.Now()-polled < stuckMs || len(v.Partitions) == 0 {
 			continue
 		}
-		text := sim.Phrase("", c.Name, " has not polled for long: it still works on the records of its last poll.")
+		text := sim.Say("{0} has not polled for long: it still works on the records of its last poll.", c.Name)
 		if !v.Polling {
-			text = sim.Phrase("", c.Name, " has stopped polling, so nobody in ", g.Name, " reads its partitions.")
+			text = sim.Say("{0} has stopped polling, so nobody in {1} reads its partitions.", c.Name, g.Name)
 		}
 		f.add(Trouble{Kind: Stuck, Since: polled, Text: text, Why: memberWhy(g.Name, c.Name),
 			For: []protocol.MemberID{f.members[i].ID}, Until: v.PollDeadline,
-			Ends: sim.Phrase("It must poll within ", f.left(v.PollDeadline), " (max.poll.interval.ms), or others take over.")})
+			Ends: sim.Say("It must poll within {0} (max.poll.interval.ms), or others take over.", f.left(v.PollDeadline))})
 	}
 }
 
@@ -261,12 +261,12 @@ func (f *Finder) behind(g *engine.GroupView, parts []part) {
 	if len(slow) == 0 {
 		return
 	}
-	ends := sim.Words + "Process faster, add partitions, or spread the keys better. Another consumer would not help: a partition has one reader."
+	ends := sim.Say("Process faster, add partitions, or spread the keys better. Another consumer would not help: a partition has one reader.")
 	if helps {
-		ends = sim.Words + "Add a consumer to share the work, or process faster."
+		ends = sim.Say("Add a consumer to share the work, or process faster.")
 	}
 	f.add(Trouble{Kind: Behind, Since: since, Ends: ends, Why: "group " + g.Name,
-		Text: sim.Phrase("", g.Name, " falls behind in ", f.places(slow), ": records come faster than it reads them.")})
+		Text: sim.Say("{0} falls behind in {1}: records come faster than it reads them.", g.Name, f.places(slow))})
 }
 
 // idle finds members without a partition, where there are more members than partitions, or no topic.
@@ -290,16 +290,16 @@ func (f *Finder) idle(g *engine.GroupView, parts []part) {
 		return
 	}
 	names, one := People(who), len(who) == 1
-	t := Trouble{Kind: Idle, Why: "group " + g.Name, Ends: sim.Words + "One more consumer would be idle, too. More partitions would give them work.",
+	t := Trouble{Kind: Idle, Why: "group " + g.Name, Ends: sim.Say("One more consumer would be idle, too. More partitions would give them work."),
 		Since: f.since(func(h *sim.Happening) bool { return h.Event.Kind == protocol.KindAssigned && h.Group == g.Name })}
-	reason := sim.Phrase("", sim.Count(int64(len(parts)), "partition"), ", ", sim.Count(int64(len(f.members)), "member"))
+	reason := sim.Say("{0}, {1}", sim.Count(int64(len(parts)), "partition"), sim.Count(int64(len(f.members)), "member"))
 	if missing != "" {
-		reason, t.Ends = sim.Phrase("there is no topic ", missing), sim.Words+"Create the topic, or subscribe to another one."
+		reason, t.Ends = sim.Say("there is no topic {0}", missing), sim.Say("Create the topic, or subscribe to another one.")
 	} else if len(parts) == 0 {
-		reason, t.Ends = sim.Words+"no subscribed topic was found", sim.Words+"Create the topic, or subscribe to another one."
+		reason, t.Ends = sim.Say("no subscribed topic was found"), sim.Say("Create the topic, or subscribe to another one.")
 	}
-	if t.Text = sim.Phrase("", names, " have nothing to read: ", reason, "."); one {
-		t.Text = sim.Phrase("", names, " has nothing to read: ", reason, ".")
+	if t.Text = sim.Say("{0} have nothing to read: {1}.", names, reason); one {
+		t.Text = sim.Say("{0} has nothing to read: {1}.", names, reason)
 	}
 	f.add(t)
 }

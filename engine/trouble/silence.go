@@ -66,9 +66,9 @@ func (f *Finder) silent(m *engine.MemberView) (silence, protocol.Time) {
 func (s silence) why(names string, one bool) string {
 	switch {
 	case s == crashed && one:
-		return sim.Phrase("", names, " has crashed")
+		return sim.Say("{0} has crashed", names)
 	case s == frozen && one:
-		return sim.Phrase("", names, " is frozen")
+		return sim.Say("{0} is frozen", names)
 	}
-	return sim.Phrase("no heartbeat comes from ", names)
+	return sim.Say("no heartbeat comes from {0}", names)
 }

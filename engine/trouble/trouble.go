@@ -164,9 +164,9 @@ func Places(list []protocol.TopicPartition, several bool) string {
 	case several:
 		return text
 	case len(list) == 1:
-		return sim.Phrase("partition ", text)
+		return sim.Say("partition {0}", text)
 	}
-	return sim.Phrase("partitions ", text)
+	return sim.Say("partitions {0}", text)
 }
 
 // People names members: "c1, c2".
@@ -190,7 +190,7 @@ func itoa(n int64) string { return strconv.FormatInt(n, 10) }
 func Waits(list []Trouble, group string) string {
 	for i := range list {
 		if t := &list[i]; t.Kind == Waiting && t.Why == "group "+group {
-			return sim.Phrase("", t.Text, " ", t.Ends)
+			return sim.Say("{0} {1}", t.Text, t.Ends)
 		}
 	}
 	return ""

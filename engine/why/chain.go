@@ -55,7 +55,7 @@ func (q *query) chain(h *sim.Happening, steps ...link) {
 // told puts a happening as a cause, if there is a sentence for it.
 func (q *query) told(h *sim.Happening) {
 	if text, tone := q.w.Told(h); text != "" {
-		q.put('c', itoa(h.Event.At), itoa(int32(tone)), "$1", text)
+		q.put('c', itoa(h.Event.At), itoa(int32(tone)), "{0}", text)
 	}
 }
 

@@ -9,10 +9,10 @@ import (
 func (q *query) topic(name string) {
 	t, ok := q.e.Topic(name)
 	if !ok {
-		q.bad = sim.Phrase("there is no ", sim.Words+"topic", " ", name, " now")
+		q.bad = sim.Say("there is no {0} {1} now", sim.Say("topic"), name)
 		return
 	}
-	q.put('t', "topic $1", name)
+	q.put('t', "topic {0}", name)
 	q.put('f', "partitions", itoa(t.Partitions))
 	q.put('f', "replicas", itoa(len(q.e.Replicas(t.ID, 0, nil))))
 	list := q.e.TopicConfigs(name)
@@ -23,7 +23,7 @@ func (q *query) topic(name string) {
 	}
 	for p := range min(t.Partitions, 12) {
 		at := protocol.TopicPartition{Topic: name, Partition: protocol.Partition(p)}.String()
-		q.put('o', Question("partition", at), "$1", at)
+		q.put('o', Question("partition", at), "{0}", at)
 	}
 	if h := q.last(nil, func(o *sim.Happening) bool {
 		return o.What == sim.ByCluster && o.Event.Topic == t.ID && (o.Event.Kind == protocol.KindTopicCreated || o.Event.Kind == protocol.KindPartitionsCreated || o.Event.Kind == protocol.KindConfigAltered)
@@ -36,11 +36,11 @@ func (q *query) topic(name string) {
 func (q *query) producer(name string) {
 	p := q.w.Producer(name)
 	if p == nil {
-		q.bad = sim.Phrase("there is no ", sim.Words+"producer", " ", name, " now")
+		q.bad = sim.Say("there is no {0} {1} now", sim.Say("producer"), name)
 		return
 	}
 	cfg := p.Config()
-	q.put('t', "producer $1", name)
+	q.put('t', "producer {0}", name)
 	q.put('f', "sent", itoa(p.Sent()))
 	if p.Failed() > 0 {
 		q.put('f', "given up", itoa(p.Failed()))
@@ -80,10 +80,10 @@ func (q *query) broker(id int32) {
 		}
 	}
 	if b == nil {
-		q.bad = sim.Phrase("there is no ", sim.Words+"broker", " ", itoa(id), " now")
+		q.bad = sim.Say("there is no {0} {1} now", sim.Say("broker"), itoa(id))
 		return
 	}
-	q.put('t', "broker $1", itoa(id))
+	q.put('t', "broker {0}", itoa(id))
 	if b.State == engine.BrokerDown {
 		q.heirs(q.last(nil, func(h *sim.Happening) bool { return stops(h) && h.Group == "" && h.Event.Aux == int64(id) }))
 	}
@@ -98,7 +98,7 @@ func (q *query) broker(id int32) {
 	case b.State == engine.BrokerSuspended:
 		q.put('n', "Its process gets no time: what is sent to it waits.")
 	case b.SlowMs > 0:
-		q.put('n', "It runs, and everything takes it $1 ms longer.", itoa(b.SlowMs))
+		q.put('n', "It runs, and everything takes it {0} ms longer.", itoa(b.SlowMs))
 	case b.Controller:
 		q.put('n', "It runs, and it is the active controller: it chooses partition leaders and keeps the ISRs.")
 	default:
@@ -121,7 +121,7 @@ func (q *query) broker(id int32) {
 		}
 		return true
 	})
-	q.put('=', "leads $1, follows $2 in sync, $3 out of sync", itoa(leads), itoa(follows), itoa(out))
+	q.put('=', "leads {0}, follows {1} in sync, {2} out of sync", itoa(leads), itoa(follows), itoa(out))
 	if len(brokers) > 1 {
 		q.brokerSettings(id, "broker.session.timeout.ms", "broker.heartbeat.interval.ms", "replica.lag.time.max.ms", "auto.leader.rebalance.enable")
 	}
@@ -137,7 +137,7 @@ func (q *query) broker(id int32) {
 func (q *query) note(n int64) {
 	h := q.last(nil, func(o *sim.Happening) bool { return o.Note == n })
 	if h == nil {
-		q.bad = sim.Words + "this happened before what is remembered"
+		q.bad = sim.Say("this happened before what is remembered")
 		return
 	}
 	q.put('t', "What led to this?")
@@ -180,13 +180,13 @@ func (q *query) explain(h *sim.Happening) {
 	}
 	if name != "" && h.What != sim.ByCluster || ev.Kind == protocol.KindLeaderChanged || ev.Kind == protocol.KindISRChanged || ev.Kind == protocol.KindEligibleChanged {
 		at := q.partOf(ev.Topic, ev.Partition)
-		q.put('o', Question("partition", at), "$1", at)
+		q.put('o', Question("partition", at), "{0}", at)
 	}
 	if h.Group != "" {
 		if _, ok := q.e.Group(h.Group); ok {
-			q.put('o', Question("group", h.Group), "group $1", h.Group)
+			q.put('o', Question("group", h.Group), "group {0}", h.Group)
 			if h.Who != "" {
-				q.put('o', Question("member", h.Group, h.Who), "member $1", h.Who)
+				q.put('o', Question("member", h.Group, h.Who), "member {0}", h.Who)
 			}
 		}
 	}

@@ -22,20 +22,20 @@ func (q *query) failed(f *sim.Failure, group string) {
 	switch f.Remedy {
 	case client.RemedyRetry:
 		if f.Shared {
-			q.put('n', "$1 has tried it $2 times and cannot process it. Each time it is released, and somebody in the group gets it again, as often as share.delivery.count.limit allows.", group, itoa(f.Times))
+			q.put('n', "{0} has tried it {1} times and cannot process it. Each time it is released, and somebody in the group gets it again, as often as share.delivery.count.limit allows.", group, itoa(f.Times))
 			break
 		}
-		q.put('n', "$1 has tried it $2 times and cannot process it. Its consumer goes back to it each time, and everything behind it in the partition waits.", group, itoa(f.Times))
+		q.put('n', "{0} has tried it {1} times and cannot process it. Its consumer goes back to it each time, and everything behind it in the partition waits.", group, itoa(f.Times))
 	case client.RemedyCrash:
-		q.put('n', "$1 cannot process it: nothing catches the error, and the process ends. Whoever gets the partition next fails here, too.", group)
+		q.put('n', "{0} cannot process it: nothing catches the error, and the process ends. Whoever gets the partition next fails here, too.", group)
 	case client.RemedyTopic:
-		q.put('n', "$1 could not process it, wrote it to another topic, and went on.", group)
+		q.put('n', "{0} could not process it, wrote it to another topic, and went on.", group)
 	case client.RemedySkip:
 		if f.Shared {
-			q.put('n', "$1 could not process it, and rejected it: nobody gets it any more.", group)
+			q.put('n', "{0} could not process it, and rejected it: nobody gets it any more.", group)
 			break
 		}
-		q.put('n', "$1 could not process it, and went on with the next one.", group)
+		q.put('n', "{0} could not process it, and went on with the next one.", group)
 	}
 }
 
@@ -46,12 +46,12 @@ func (q *query) letter(f *sim.Failure, group string) {
 		return
 	case protocol.LetterWritten:
 		to := f.To.String()
-		q.put('n', "$1 has given up on it. Its dead letter is in $2, at offset $3.", group, to, itoa(f.Letter))
-		q.put('o', Question("record", to, itoa(f.Letter)), "record $1 of $2", itoa(f.Letter), to)
+		q.put('n', "{0} has given up on it. Its dead letter is in {1}, at offset {2}.", group, to, itoa(f.Letter))
+		q.put('o', Question("record", to, itoa(f.Letter)), "record {0} of {1}", itoa(f.Letter), to)
 	case protocol.LetterRefused:
-		q.put('n', "$1 has given up on it, and topic $2 did not take its dead letter. Kafka tells only the log of a broker.", group, f.Topic)
+		q.put('n', "{0} has given up on it, and topic {1} did not take its dead letter. Kafka tells only the log of a broker.", group, f.Topic)
 	default:
-		q.put('n', "$1 has given up on it, and there is no dead letter: topic $2 took none. Kafka tells only the log of a broker.", group, f.Topic)
+		q.put('n', "{0} has given up on it, and there is no dead letter: topic {1} took none. Kafka tells only the log of a broker.", group, f.Topic)
 		q.topicSettings(f.Topic, "errors.deadletterqueue.group.enable")
 		q.brokerSettings(0, "errors.deadletterqueue.auto.create.topics.enable", "errors.deadletterqueue.topic.name.prefix")
 	}
@@ -68,10 +68,10 @@ func (q *query) fails(c *sim.Consumer) {
 				continue
 			}
 			at := protocol.TopicPartition{Topic: v.Topic, Partition: v.Partition}.String()
-			q.put('h', "Why does it not get past offset $1 of $2?", itoa(f.Offset), at)
+			q.put('h', "Why does it not get past offset {0} of {1}?", itoa(f.Offset), at)
 			q.failed(&f, c.Group)
 			q.consumerSettings(c, "on.error", "on.error.topic", "on.error.backoff.ms")
-			q.put('o', Question("record", at, itoa(f.Offset)), "record $1 of $2", itoa(f.Offset), at)
+			q.put('o', Question("record", at, itoa(f.Offset)), "record {0} of {1}", itoa(f.Offset), at)
 		}
 	}
 }

@@ -15,7 +15,7 @@ func (q *query) flight(kind, who string, p place, sent, due protocol.Time) {
 	if q.bad != "" {
 		return
 	}
-	q.put('t', "records on their way, $1", p.String())
+	q.put('t', "records on their way, {0}", p.String())
 	q.put('h', "What is it?")
 	underway := false
 	switch kind {
@@ -30,11 +30,11 @@ func (q *query) flight(kind, who string, p place, sent, due protocol.Time) {
 		for _, r := range q.e.Replicas(p.id, p.Partition, nil) {
 			if r.Coming > 0 && near(r.Sent, sent) && itoa(r.Broker) == who {
 				underway, sent, due = true, r.Sent, r.Due
-				q.put('n', "Records: $1, from offset $2 on. The partition leader, broker $3, sent them to its follower, broker $4, in answer to a fetch.", itoa(r.Coming), itoa(r.LEO), itoa(r.From), itoa(r.Broker))
+				q.put('n', "Records: {0}, from offset {1} on. The partition leader, broker {2}, sent them to its follower, broker {3}, in answer to a fetch.", itoa(r.Coming), itoa(r.LEO), itoa(r.From), itoa(r.Broker))
 			}
 		}
 	default:
-		q.bad = sim.Phrase("", sim.Quote(kind), " is not how records travel: there are produce, fetch and replica")
+		q.bad = sim.Say("{0} is not how records travel: there are produce, fetch and replica", sim.Quote(kind))
 		return
 	}
 	if !underway {
@@ -51,10 +51,10 @@ func (q *query) flight(kind, who string, p place, sent, due protocol.Time) {
 		q.put('h', "What does it wait for?")
 		q.put('n', "Only for the way between the two brokers. The high watermark may move one fetch later: the partition leader learns from it what the follower has.")
 		q.brokerSettings(0, "replica.fetch.wait.max.ms", "replica.fetch.max.bytes", "replica.lag.time.max.ms")
-		q.put('o', Question("hw", p.String()), "high watermark $1", itoa(p.v.HighWatermark))
-		q.put('o', Question("broker", who), "broker $1", who)
+		q.put('o', Question("hw", p.String()), "high watermark {0}", itoa(p.v.HighWatermark))
+		q.put('o', Question("broker", who), "broker {0}", who)
 	}
-	q.put('o', Question("partition", p.String()), "partition $1", p.String())
+	q.put('o', Question("partition", p.String()), "partition {0}", p.String())
 }
 
 // near says whether two instants are the same one, as far as a picture can tell.
@@ -74,9 +74,9 @@ func carrier(f *sim.Flight) string {
 // travel is when something left and when it is there.
 func (q *query) travel(sent, due protocol.Time) {
 	if left := due - q.w.Now(); left > 0 {
-		q.put('=', "left at $1 + $2 ms on the way = $3 ms: $4 ms from now", itoa(sent), itoa(due-sent), itoa(due), itoa(left))
+		q.put('=', "left at {0} + {1} ms on the way = {2} ms: {3} ms from now", itoa(sent), itoa(due-sent), itoa(due), itoa(left))
 	} else {
-		q.put('=', "left at $1 + $2 ms on the way = $3 ms", itoa(sent), itoa(due-sent), itoa(due))
+		q.put('=', "left at {0} + {1} ms on the way = {2} ms", itoa(sent), itoa(due-sent), itoa(due))
 	}
 }
 
@@ -84,11 +84,11 @@ func (q *query) travel(sent, due protocol.Time) {
 func (q *query) carried(p place, f *sim.Flight) {
 	records, broker := itoa(f.Records), itoa(f.Broker)
 	if f.Consumer != nil {
-		q.put('n', "Records: $1, from offset $2 on. Broker $3 sent them to $4 in answer to a fetch.", records, itoa(f.Offset), broker, f.Consumer.Name)
+		q.put('n', "Records: {0}, from offset {1} on. Broker {2} sent them to {3} in answer to a fetch.", records, itoa(f.Offset), broker, f.Consumer.Name)
 	} else {
-		q.put('n', "Records: $1, in a batch that $2 sent to broker $3. They have no offset yet: the partition leader gives it.", records, carrier(f), broker)
+		q.put('n', "Records: {0}, in a batch that {1} sent to broker {2}. They have no offset yet: the partition leader gives it.", records, carrier(f), broker)
 		if f.Broker != p.v.Leader {
-			q.put('n', "Broker $1 does not lead the partition any more: it will refuse the batch, and the producer asks anew who does and sends again.", broker)
+			q.put('n', "Broker {0} does not lead the partition any more: it will refuse the batch, and the producer asks anew who does and sends again.", broker)
 		}
 	}
 	if f.Key != nil {
@@ -116,12 +116,12 @@ func (q *query) afterProduce(p place, who string) {
 				isr++
 			}
 		}
-		q.put('n', "For the way, and then for the ISR: with acks=all the partition leader answers when all replicas in the ISR have the batch, $1 now.", itoa(isr))
+		q.put('n', "For the way, and then for the ISR: with acks=all the partition leader answers when all replicas in the ISR have the batch, {0} now.", itoa(isr))
 		q.topicSettings(p.Topic, "min.insync.replicas")
 	}
 	if by != nil {
 		q.producerSettings(by, "acks", "linger.ms", "batch.size", "max.in.flight.requests.per.connection", "request.timeout.ms")
-		q.put('o', Question("producer", who), "producer $1", who)
+		q.put('o', Question("producer", who), "producer {0}", who)
 	}
 	q.origin(p, int64(q.w.Now()), who)
 }
@@ -135,8 +135,8 @@ func (q *query) afterFetch(p place, who string) {
 		return
 	}
 	q.consumerSettings(c, "fetch.min.bytes", "fetch.max.wait.ms", "max.partition.fetch.bytes", "max.poll.records", "isolation.level")
-	q.put('o', Question("member", c.Group, who), "member $1", who)
-	q.put('o', Question("place", c.Group, p.String()), "$1 in $2", c.Group, p.String())
+	q.put('o', Question("member", c.Group, who), "member {0}", who)
+	q.put('o', Question("place", c.Group, p.String()), "{0} in {1}", c.Group, p.String())
 	if h := q.line(nil, who); h != nil {
 		q.put('h', "How did it come to this?")
 		q.chain(h)
@@ -153,7 +153,7 @@ func (q *query) exchange(group, client, what string, sent protocol.Time, reply b
 	g, ok := q.e.Group(group)
 	name, settings := request(what)
 	if (!ok || name == "") && q.bad == "" {
-		q.bad = sim.Phrase("there is no ", sim.Quote(what), " in a group called ", sim.Quote(group), " now")
+		q.bad = sim.Say("there is no {0} in a group called {1} now", sim.Quote(what), sim.Quote(group))
 	}
 	if q.bad != "" {
 		return
@@ -165,13 +165,13 @@ func (q *query) exchange(group, client, what string, sent protocol.Time, reply b
 		name = "ShareGroupHeartbeat"
 	}
 	if reply {
-		q.put('t', "answer to $1 of $2", name, client)
+		q.put('t', "answer to {0} of {1}", name, client)
 	} else {
-		q.put('t', "$1 of $2", name, client)
+		q.put('t', "{0} of {1}", name, client)
 	}
 	if i < 0 {
 		q.put('n', "It is not remembered at this instant: it is yet to come, or too many came after it.")
-		q.put('o', Question("group", group), "group $1", group)
+		q.put('o', Question("group", group), "group {0}", group)
 		return
 	}
 	x := &list[i]
@@ -180,22 +180,22 @@ func (q *query) exchange(group, client, what string, sent protocol.Time, reply b
 	q.put('h', "Since when, and when does it arrive?")
 	switch {
 	case x.Due < x.Sent:
-		q.put('=', "left at $1 ms", itoa(sent))
+		q.put('=', "left at {0} ms", itoa(sent))
 		q.put('n', "It was lost on the way: whoever sent it waits for request.timeout.ms, and then sends it again.")
 	default:
 		q.travel(sent, x.Due)
 	}
 	if x.Code != protocol.None {
-		q.put('n', "The coordinator, broker $1, answered $2.", itoa(x.Broker), x.Code.String())
+		q.put('n', "The coordinator, broker {0}, answered {1}.", itoa(x.Broker), x.Code.String())
 	} else {
-		q.put('n', "The coordinator of $1 is broker $2.", group, itoa(x.Broker))
+		q.put('n', "The coordinator of {0} is broker {1}.", group, itoa(x.Broker))
 	}
 	if c := q.w.Consumer(client); c != nil {
 		q.consumerSettings(c, settings...)
-		q.put('o', Question("member", group, client), "member $1", client)
+		q.put('o', Question("member", group, client), "member {0}", client)
 	}
-	q.put('o', Question("group", group), "group $1", group)
-	q.put('o', Question("broker", itoa(x.Broker)), "broker $1", itoa(x.Broker))
+	q.put('o', Question("group", group), "group {0}", group)
+	q.put('o', Question("broker", itoa(x.Broker)), "broker {0}", itoa(x.Broker))
 	h := q.last(nil, func(o *sim.Happening) bool {
 		return o.Event.At <= sent && o.Who == client && o.Group == group && o.What != sim.Breached
 	})

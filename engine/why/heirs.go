@@ -98,9 +98,9 @@ func (q *query) heirsOfMember(stop *sim.Happening) {
 	q.put('h', "Who took over, and when?")
 	for _, h := range list {
 		if h.name == stop.Who {
-			q.put('n', "$1 itself has $2 again: $3 s after it had stopped.", h.name, h.parts, seconds(h.after))
+			q.put('n', "{0} itself has {1} again: {2} s after it had stopped.", h.name, h.parts, seconds(h.after))
 		} else {
-			q.put('n', "$1 took over $2: $3 s after $4 had stopped.", h.name, h.parts, seconds(h.after), stop.Who)
+			q.put('n', "{0} took over {1}: {2} s after {3} had stopped.", h.name, h.parts, seconds(h.after), stop.Who)
 		}
 	}
 	if waiting != "" {
@@ -144,11 +144,11 @@ func (q *query) unread(stop *sim.Happening, parts string) {
 	i := lists.Index(len(members), func(i int) bool { return q.w.MemberName(members[i].ID) == stop.Who })
 	switch {
 	case len(members) == 0:
-		q.put('n', "Nobody: $1 has no other member. $2 wait for one that comes.", stop.Group, parts)
+		q.put('n', "Nobody: {0} has no other member. {1} wait for one that comes.", stop.Group, parts)
 	case i >= 0 && members[i].Deadline > q.w.Now():
-		q.put('n', "Nobody yet: the coordinator counts on $1 until its session runs out, in $2 s. Until then nobody reads $3.", stop.Who, seconds(members[i].Deadline-q.w.Now()), parts)
+		q.put('n', "Nobody yet: the coordinator counts on {0} until its session runs out, in {1} s. Until then nobody reads {2}.", stop.Who, seconds(members[i].Deadline-q.w.Now()), parts)
 	default:
-		q.put('n', "Nobody yet: the group is still assigning $1 again.", parts)
+		q.put('n', "Nobody yet: the group is still assigning {0} again.", parts)
 	}
 }
 
@@ -173,13 +173,13 @@ func (q *query) heirsOfBroker(stop *sim.Happening) {
 	}
 	q.put('h', "Who took over, and when?")
 	for _, h := range list {
-		q.put('n', "Broker $1 took over $2 as partition leader: $3 s after broker $4 had stopped.", h.name, h.parts, seconds(h.after), itoa(stop.Event.Aux))
+		q.put('n', "Broker {0} took over {1} as partition leader: {2} s after broker {3} had stopped.", h.name, h.parts, seconds(h.after), itoa(stop.Event.Aux))
 	}
 	switch {
 	case waits:
 		q.put('n', "Nobody yet: the controller waits for its heartbeats for broker.session.timeout.ms, and then chooses other partition leaders.")
 	case without != "":
-		q.put('n', "Nobody, for $1: no other replica was in the ISR.", without[2:])
+		q.put('n', "Nobody, for {0}: no other replica was in the ISR.", without[2:])
 	}
 }
 

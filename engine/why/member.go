@@ -13,24 +13,24 @@ import (
 func (q *query) group(name string) {
 	g, ok := q.e.Group(name)
 	if !ok {
-		q.bad = sim.Phrase("there is no ", sim.Words+"group", " ", name, " now")
+		q.bad = sim.Say("there is no {0} {1} now", sim.Say("group"), name)
 		return
 	}
 	members := q.e.Members(g.ID, nil)
-	q.put('t', "group $1", name)
+	q.put('t', "group {0}", name)
 	q.put('f', "state", g.State.String())
 	q.put('f', "protocol", g.Kind.String())
 	q.put('h', "Who coordinates it?")
 	hash := protocol.StringHash(name)
 	if topic, ok := q.e.Topic(protocol.OffsetsTopic); ok {
 		at := protocol.CoordinatorPartition(name, topic.Partitions)
-		q.put('=', "abs($1.hashCode() = $2) % $3 = $4", `"`+name+`"`, itoa(hash), itoa(topic.Partitions), itoa(at))
+		q.put('=', "abs({0}.hashCode() = {1}) % {2} = {3}", `"`+name+`"`, itoa(hash), itoa(topic.Partitions), itoa(at))
 		if v, ok := q.e.Partition(topic.ID, protocol.Partition(at)); ok && v.Leader >= 0 {
-			q.put('n', "The partition leader of $1 is its coordinator: broker $2.", q.partOf(topic.ID, protocol.Partition(at)), itoa(v.Leader))
-			q.put('o', Question("broker", itoa(v.Leader)), "broker $1", itoa(v.Leader))
+			q.put('n', "The partition leader of {0} is its coordinator: broker {1}.", q.partOf(topic.ID, protocol.Partition(at)), itoa(v.Leader))
+			q.put('o', Question("broker", itoa(v.Leader)), "broker {0}", itoa(v.Leader))
 		}
 	}
-	q.put('h', "Why is the generation $1?", itoa(g.Generation))
+	q.put('h', "Why is the generation {0}?", itoa(g.Generation))
 	switch {
 	case g.Kind != protocol.GroupClassic:
 		q.put('n', "It is the group epoch: it goes up whenever a member or a topic changes what is to be assigned. Each member then follows at its own pace.")
@@ -51,16 +51,16 @@ func (q *query) group(name string) {
 		}
 	}
 	if sum != "" {
-		q.put('h', "Why is the lag $1?", itoa(lag))
+		q.put('h', "Why is the lag {0}?", itoa(lag))
 		if partitions > 12 {
 			sum += " + …"
 		}
-		q.put('=', "$1 = $2", sum[3:], itoa(lag))
+		q.put('=', "{0} = {1}", sum[3:], itoa(lag))
 		q.put('n', "It is the sum over the partitions of high watermark − committed offset.")
 	}
 	for i := range members {
 		who := q.w.MemberName(members[i].ID)
-		q.put('o', Question("member", name, who), "member $1", who)
+		q.put('o', Question("member", name, who), "member {0}", who)
 	}
 	if h := q.last(nil, func(o *sim.Happening) bool {
 		return o.What == sim.ByCluster && o.Group == name && o.Event.Kind != protocol.KindDenied && o.Event.Kind != protocol.KindAssigned
@@ -83,10 +83,10 @@ func (q *query) member(group, name string) {
 	}
 	c := q.w.Consumer(name)
 	if m == nil && (c == nil || c.Group != group) {
-		q.bad = sim.Phrase("there is no member ", name, " in ", group, " now")
+		q.bad = sim.Say("there is no member {0} in {1} now", name, group)
 		return
 	}
-	q.put('t', "member $1", name)
+	q.put('t', "member {0}", name)
 	silent := c != nil && (c.State() == sim.Crashed || c.State() == sim.Frozen)
 	if m == nil || silent {
 		q.heirs(q.lastStop(group, name))
@@ -113,7 +113,7 @@ func (q *query) member(group, name string) {
 		q.consumerSettings(c, "session.timeout.ms", "heartbeat.interval.ms", "max.poll.interval.ms", "max.poll.records",
 			"partition.assignment.strategy", "group.protocol", "group.instance.id")
 	}
-	q.put('o', Question("group", group), "group $1", group)
+	q.put('o', Question("group", group), "group {0}", group)
 	h := q.last(nil, func(o *sim.Happening) bool {
 		return o.Who == name && o.Group == group && o.What != sim.ByLine && o.What != sim.Breached && (m != nil || o.What != sim.ByCluster || o.Event.Kind != protocol.KindRebalance)
 	})
@@ -139,11 +139,11 @@ func (q *query) outside(c *sim.Consumer) {
 		if cfg := c.Config(); cfg.App.ProcessMs*cfg.MaxPollRecords <= cfg.MaxPollIntervalMs {
 			break // its application stopped polling
 		}
-		q.put('=', "time to process $1 ms × max.poll.records $2 > max.poll.interval.ms $3", itoa(c.Config().App.ProcessMs), itoa(c.Config().MaxPollRecords), itoa(c.Config().MaxPollIntervalMs))
+		q.put('=', "time to process {0} ms × max.poll.records {1} > max.poll.interval.ms {2}", itoa(c.Config().App.ProcessMs), itoa(c.Config().MaxPollRecords), itoa(c.Config().MaxPollIntervalMs))
 	case view.State == client.Fenced:
 		q.put('n', "Another process uses its group.instance.id: the newer one wins.")
 	case view.State == client.Failed:
-		q.put('n', "poll threw an error, and it ended: $1.", view.Fatal.String())
+		q.put('n', "poll threw an error, and it ended: {0}.", view.Fatal.String())
 	case view.State == client.Closed || view.State == client.Closing:
 		q.put('n', "It left.")
 	default:
@@ -196,22 +196,22 @@ func (q *query) share(g *engine.GroupView, members []engine.MemberView, m *engin
 			name = "share.assignment.interval.ms"
 		}
 		q.put('h', "Why is it idle?")
-		q.put('n', "The group had an assignment just before it came. The next one is made with the first heartbeat after $1, so that many who come at once do not cost one each.", name)
+		q.put('n', "The group had an assignment just before it came. The next one is made with the first heartbeat after {0}, so that many who come at once do not cost one each.", name)
 		return
 	case own == 0:
 		q.put('h', "Why is it idle?")
 		if c := q.w.Consumer(q.w.MemberName(m.ID)); c != nil {
 			if topic := q.w.MissingTopic(c); topic != "" {
-				q.put('n', "It subscribes to $1, and there is no such topic.", topic)
+				q.put('n', "It subscribes to {0}, and there is no such topic.", topic)
 				return
 			}
 		}
 		if total < len(members) { // else it is the assignor's doing, which comes below
-			q.put('=', "$1 partitions < $2 members", itoa(total), itoa(len(members)))
+			q.put('=', "{0} partitions < {1} members", itoa(total), itoa(len(members)))
 			q.put('n', "In one group a partition has at most one owner, so whoever comes last finds none. Add partitions, or take the place of somebody who leaves.")
 		}
 	default:
-		q.put('h', "Why does it have $1?", list[2:])
+		q.put('h', "Why does it have {0}?", list[2:])
 	}
 	rank, n := q.rank(members, m)
 	switch assignor := g.Protocol; {
@@ -222,31 +222,31 @@ func (q *query) share(g *engine.GroupView, members []engine.MemberView, m *engin
 		}
 		q.put('n', "range divides each topic by itself: members in the order of their ids get one run each, and the first ones the remainder. With several topics the first members get more of all.")
 	case assignor == "roundrobin":
-		q.put('=', "it is number $1 of $2: partitions $1, $1 + $2, $1 + 2 × $2 … of $3, counted from 0", itoa(rank), itoa(n), itoa(total))
+		q.put('=', "it is number {0} of {1}: partitions {0}, {0} + {1}, {0} + 2 × {1} … of {2}, counted from 0", itoa(rank), itoa(n), itoa(total))
 		q.put('n', "roundrobin deals all partitions out one by one, over the members in the order of their ids.")
 	default:
-		q.evenly(total, n, g.Kind == protocol.GroupShare)
+		q.explainShare(total, n, g.Kind == protocol.GroupShare)
 		if g.Kind == protocol.GroupShare {
-			q.put('n', "The coordinator assigns (KIP-932). Several members may read one partition: each record goes to one of them. The group epoch is $1 and this member's epoch is $2.", itoa(g.Generation), itoa(m.Epoch))
+			q.put('n', "The coordinator assigns (KIP-932). Several members may read one partition: each record goes to one of them. The group epoch is {0} and this member's epoch is {1}.", itoa(g.Generation), itoa(m.Epoch))
 		} else if g.Kind != protocol.GroupClassic {
-			q.put('n', "The coordinator assigns (KIP-848): evenly, and everybody keeps what they had as far as that is even. Its group epoch is $1 and this member's epoch is $2.", itoa(g.Generation), itoa(m.Epoch))
+			q.put('n', "The coordinator assigns (KIP-848): evenly, and everybody keeps what they had as far as that is even. Its group epoch is {0} and this member's epoch is {1}.", itoa(g.Generation), itoa(m.Epoch))
 		} else {
-			q.put('n', "$1 divides evenly, and everybody keeps what they had as far as that is even.", g.Protocol)
+			q.put('n', "{0} divides evenly, and everybody keeps what they had as far as that is even.", g.Protocol)
 		}
 	}
 }
 
-// evenly is how many partitions each of n members gets, or where they share how many read each.
-func (q *query) evenly(partitions, n int, shared bool) {
+// explainShare is how many partitions each of n members gets, or where they share how many read each.
+func (q *query) explainShare(partitions, n int, shared bool) {
 	switch {
 	case n == 1:
 		q.put('n', "It is the only member of its group, and gets all partitions.")
 	case shared && partitions < n:
-		q.put('=', "members $1 / partitions $2: up to $3 for each partition", itoa(n), itoa(partitions), itoa((n+partitions-1)/max(1, partitions)))
+		q.put('=', "members {0} / partitions {1}: up to {2} for each partition", itoa(n), itoa(partitions), itoa((n+partitions-1)/max(1, partitions)))
 	case partitions%n == 0:
-		q.put('=', "$1 partitions / $2 members: $3 each", itoa(partitions), itoa(n), itoa(partitions/n))
+		q.put('=', "{0} partitions / {1} members: {2} each", itoa(partitions), itoa(n), itoa(partitions/n))
 	default:
-		q.put('=', "$1 partitions / $2 members: $3 to $4 each", itoa(partitions), itoa(n), itoa(partitions/n), itoa(partitions/n+1))
+		q.put('=', "{0} partitions / {1} members: {2} to {3} each", itoa(partitions), itoa(n), itoa(partitions/n), itoa(partitions/n+1))
 	}
 }
 
@@ -258,7 +258,7 @@ func (q *query) rangeShare(topic string, partitions int32, rank, n int, m *engin
 	if rank < extra {
 		count++
 	}
-	q.put('=', "$1: $2 / $3 = $4 each, and the first $5 get one more", topic, itoa(partitions), itoa(n), itoa(each), itoa(extra))
+	q.put('=', "{0}: {1} / {2} = {3} each, and the first {4} get one more", topic, itoa(partitions), itoa(n), itoa(each), itoa(extra))
 	text := "none"
 	if count > 0 {
 		text = itoa(first) + "–" + itoa(first+count-1)
@@ -266,7 +266,7 @@ func (q *query) rangeShare(topic string, partitions int32, rank, n int, m *engin
 			text = itoa(first)
 		}
 	}
-	q.put('=', "it is number $1 from 0: $1 × $2 + $3 = $4, so it gets $5", itoa(rank), itoa(each), itoa(min(rank, extra)), itoa(first), text)
+	q.put('=', "it is number {0} from 0: {0} × {1} + {2} = {3}, so it gets {4}", itoa(rank), itoa(each), itoa(min(rank, extra)), itoa(first), text)
 	for _, t := range q.w.Assigned(m.Assignment) {
 		if t.Topic == topic && (len(t.Partitions) != count || count > 0 && int(t.Partitions[0]) != first) {
 			q.put('n', "It has others now: it was assigned when there were other members or partitions, by racks, or not everybody subscribes to the topic.")
@@ -308,7 +308,7 @@ func (q *query) clocks(kind protocol.GroupKind, m *engine.MemberView, c *sim.Con
 	if m.Deadline > 0 && !m.AwaitingJoin {
 		q.put('h', "When would the coordinator give up on it?")
 		last := m.Deadline - protocol.Time(m.SessionTimeoutMs)
-		q.put('=', "last heartbeat $1 + $2 $3 = $4 ms: $5 ms from now", itoa(last), sessionSetting(kind, m.Modern), itoa(m.SessionTimeoutMs), itoa(m.Deadline), itoa(max(m.Deadline-now, 0)))
+		q.put('=', "last heartbeat {0} + {1} {2} = {3} ms: {4} ms from now", itoa(last), sessionSetting(kind, m.Modern), itoa(m.SessionTimeoutMs), itoa(m.Deadline), itoa(max(m.Deadline-now, 0)))
 	}
 	if c == nil {
 		q.put('n', "It is run from elsewhere: only what it tells the coordinator is known here.")
@@ -316,9 +316,9 @@ func (q *query) clocks(kind protocol.GroupKind, m *engine.MemberView, c *sim.Con
 	}
 	view := c.View()
 	if view.PollDeadline > 0 && c.State() == sim.Running {
-		q.put('=', "last poll $1 + max.poll.interval.ms $2 = $3 ms: $4 ms from now", itoa(int64(view.PollDeadline)-c.Config().MaxPollIntervalMs), itoa(c.Config().MaxPollIntervalMs),
+		q.put('=', "last poll {0} + max.poll.interval.ms {1} = {2} ms: {3} ms from now", itoa(int64(view.PollDeadline)-c.Config().MaxPollIntervalMs), itoa(c.Config().MaxPollIntervalMs),
 			itoa(view.PollDeadline), itoa(max(view.PollDeadline-now, 0)))
-		q.put('=', "$1 records in hand × $2 ms each = $3 ms until the next poll", itoa(view.InHand), itoa(c.Config().App.ProcessMs), itoa(int64(view.InHand)*c.Config().App.ProcessMs))
+		q.put('=', "{0} records in hand × {1} ms each = {2} ms until the next poll", itoa(view.InHand), itoa(c.Config().App.ProcessMs), itoa(int64(view.InHand)*c.Config().App.ProcessMs))
 	}
 	switch c.State() {
 	case sim.Frozen:

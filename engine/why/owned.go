@@ -16,13 +16,13 @@ func (q *query) owned(group string, p place, epoch int32) {
 	i := lists.Index(len(eras), func(i int) bool { return eras[i].Epoch == epoch })
 	g, ok := q.e.Group(group)
 	if !ok {
-		q.bad = sim.Phrase("there is no ", sim.Words+"group", " ", group, " now")
+		q.bad = sim.Say("there is no {0} {1} now", sim.Say("group"), group)
 		return
 	}
-	q.put('t', "$1 in $2, generation $3", p.String(), group, itoa(epoch))
+	q.put('t', "{0} in {1}, generation {2}", p.String(), group, itoa(epoch))
 	if i < 0 {
 		q.put('n', "It is not remembered at this instant: it is yet to come, or too many came after it.")
-		q.put('o', Question("group", group), "group $1", group)
+		q.put('o', Question("group", group), "group {0}", group)
 		return
 	}
 	q.put('h', "Who had it?")
@@ -51,7 +51,7 @@ func (q *query) owned(group string, p place, epoch int32) {
 	}
 	if now != nil && now.Paused > 0 {
 		q.put('h', "Why was it paused?")
-		q.put('=', "$1 ms without a reader", itoa(now.Paused))
+		q.put('=', "{0} ms without a reader", itoa(now.Paused))
 		switch {
 		case g.Kind != protocol.GroupClassic:
 			q.put('n', "The old owner gives a partition up with a heartbeat, and the new one learns of it with the next one of its own. All others read on (KIP-848).")
@@ -66,10 +66,10 @@ func (q *query) owned(group string, p place, epoch int32) {
 			q.consumerSettings(c, "partition.assignment.strategy", "group.protocol", "session.timeout.ms", "group.instance.id")
 		}
 		who := q.w.MemberName(now.Member)
-		q.put('o', Question("member", group, who), "member $1", who)
+		q.put('o', Question("member", group, who), "member {0}", who)
 	}
-	q.put('o', Question("place", group, p.String()), "$1 in $2", group, p.String())
-	q.put('o', Question("group", group), "group $1", group)
+	q.put('o', Question("place", group, p.String()), "{0} in {1}", group, p.String())
+	q.put('o', Question("group", group), "group {0}", group)
 	if h := q.last(nil, func(o *sim.Happening) bool {
 		return o.What == sim.ByCluster && o.Group == group && o.Event.Epoch == epoch &&
 			(o.Event.Kind == protocol.KindGeneration || o.Event.Kind == protocol.KindTargetAssigned || o.Event.Kind == protocol.KindAssigned && now != nil && o.Who == q.w.MemberName(now.Member))
@@ -82,13 +82,13 @@ func (q *query) owned(group string, p place, epoch int32) {
 // had says whose a partition was, and whose before.
 func (q *query) had(now *sim.Owner, before string) {
 	who := q.w.MemberName(now.Member)
-	q.put('n', "$1 had it.", who)
+	q.put('n', "{0} had it.", who)
 	switch {
 	case now.Moved && before == "":
 		q.put('n', "It moved, and from whom is not remembered any more.")
 	case now.Moved:
 		q.put('h', "Why did it move?")
-		q.put('n', "Before it was with $1. When somebody comes or goes the assignor divides anew, and this partition fell to $2.", before, who)
+		q.put('n', "Before it was with {0}. When somebody comes or goes the assignor divides anew, and this partition fell to {1}.", before, who)
 	case before == "":
 		q.put('n', "It is the first owner that is remembered.")
 	default:

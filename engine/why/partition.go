@@ -10,30 +10,30 @@ import (
 func (q *query) partition(p place, of string) {
 	switch of {
 	case "hw":
-		q.put('t', "$1, high watermark $2", p.String(), itoa(p.v.HighWatermark))
+		q.put('t', "{0}, high watermark {1}", p.String(), itoa(p.v.HighWatermark))
 		q.watermark(p)
 	case "leo":
-		q.put('t', "$1, log end offset $2", p.String(), itoa(p.v.LogEnd))
+		q.put('t', "{0}, log end offset {1}", p.String(), itoa(p.v.LogEnd))
 		q.logEnd(p)
 	case "lso":
-		q.put('t', "$1, last stable offset $2", p.String(), itoa(p.v.LastStable))
+		q.put('t', "{0}, last stable offset {1}", p.String(), itoa(p.v.LastStable))
 		q.lastStable(p)
 	case "start":
-		q.put('t', "$1, log start offset $2", p.String(), itoa(p.v.LogStart))
+		q.put('t', "{0}, log start offset {1}", p.String(), itoa(p.v.LogStart))
 		q.logStart(p)
 	default:
-		q.put('t', "$1", p.String())
+		q.put('t', "{0}", p.String())
 		q.leader(p)
 		q.watermark(p)
 		for _, one := range []struct {
 			name, text string
 			at         protocol.Offset
-		}{{"leo", "log end offset $1", p.v.LogEnd}, {"hw", "high watermark $1", p.v.HighWatermark}, {"lso", "last stable offset $1", p.v.LastStable}, {"start", "log start offset $1", p.v.LogStart}} {
+		}{{"leo", "log end offset {0}", p.v.LogEnd}, {"hw", "high watermark {0}", p.v.HighWatermark}, {"lso", "last stable offset {0}", p.v.LastStable}, {"start", "log start offset {0}", p.v.LogStart}} {
 			q.put('o', Question(one.name, p.String()), one.text, itoa(one.at))
 		}
 		q.e.Groups(func(g engine.GroupView) bool {
 			if _, ok := q.e.Committed(g.ID, p.Topic, p.Partition); ok {
-				q.put('o', Question("place", g.Name, p.String()), "$1 in $2", g.Name, p.String())
+				q.put('o', Question("place", g.Name, p.String()), "{0} in {1}", g.Name, p.String())
 			}
 			return true
 		})
@@ -47,8 +47,8 @@ func (q *query) leader(p place) {
 		q.put('n', "Nobody: no replica that may lead is up. Nothing can be written or read.")
 		q.topicSettings(p.Topic, "unclean.leader.election.enable")
 	} else {
-		q.put('n', "Broker $1, since leader epoch $2.", itoa(p.v.Leader), itoa(p.v.LeaderEpoch))
-		q.put('o', Question("broker", itoa(p.v.Leader)), "broker $1", itoa(p.v.Leader))
+		q.put('n', "Broker {0}, since leader epoch {1}.", itoa(p.v.Leader), itoa(p.v.LeaderEpoch))
+		q.put('o', Question("broker", itoa(p.v.Leader)), "broker {0}", itoa(p.v.Leader))
 	}
 	q.eligible(p)
 	q.newest(p, protocol.KindLeaderChanged)
@@ -63,7 +63,7 @@ func (q *query) eligible(p place) {
 		}
 	}
 	if list != "" && p.v.Replicas > 1 {
-		q.put('n', "May lead when the ISR is empty: $1. Nothing has been committed since, so no committed record is missing there.", list[2:])
+		q.put('n', "May lead when the ISR is empty: {0}. Nothing has been committed since, so no committed record is missing there.", list[2:])
 		q.topicSettings(p.Topic, "min.insync.replicas")
 	}
 }
@@ -84,13 +84,13 @@ func (q *query) watermark(p place) {
 			least = r.LEO
 		}
 	}
-	q.put('h', "Why is the high watermark $1?", itoa(p.v.HighWatermark))
+	q.put('h', "Why is the high watermark {0}?", itoa(p.v.HighWatermark))
 	if list != "" {
 		q.put('=', "high watermark = min(log end offsets of the ISR)")
-		q.put('=', "min($1) = $2", list[2:], itoa(least))
+		q.put('=', "min({0}) = {1}", list[2:], itoa(least))
 	}
 	if out != "" {
-		q.put('n', "Not in the ISR, so they do not count: $1.", out[2:])
+		q.put('n', "Not in the ISR, so they do not count: {0}.", out[2:])
 	}
 	switch {
 	case len(replicas) == 1:
@@ -98,7 +98,7 @@ func (q *query) watermark(p place) {
 	case list == "":
 		q.put('n', "Nobody is in the ISR: it stays where it is until there is a partition leader again.")
 	case least != p.v.HighWatermark:
-		q.put('n', "It still stands at $1: the partition leader learns what a follower has from its next fetch.", itoa(p.v.HighWatermark))
+		q.put('n', "It still stands at {0}: the partition leader learns what a follower has from its next fetch.", itoa(p.v.HighWatermark))
 	}
 	if len(replicas) > 1 {
 		q.topicSettings(p.Topic, "min.insync.replicas")
@@ -108,20 +108,20 @@ func (q *query) watermark(p place) {
 }
 
 func (q *query) logEnd(p place) {
-	q.put('h', "Why is the log end offset $1?", itoa(p.v.LogEnd))
-	q.put('=', "last offset $1 + 1 = $2", itoa(p.v.LogEnd-1), itoa(p.v.LogEnd))
+	q.put('h', "Why is the log end offset {0}?", itoa(p.v.LogEnd))
+	q.put('=', "last offset {0} + 1 = {1}", itoa(p.v.LogEnd-1), itoa(p.v.LogEnd))
 	q.put('n', "It is where the partition leader writes the next record. Offsets count every record that was ever written, and markers of transactions too.")
 	replicas := q.e.Replicas(p.id, p.Partition, nil)
 	for i := range replicas {
 		if r := &replicas[i]; !r.Leader {
-			q.put('=', "broker $1 has it up to $2: $3 behind", itoa(r.Broker), itoa(r.LEO), itoa(max(p.v.LogEnd-r.LEO, 0)))
+			q.put('=', "broker {0} has it up to {1}: {2} behind", itoa(r.Broker), itoa(r.LEO), itoa(max(p.v.LogEnd-r.LEO, 0)))
 		}
 	}
 	q.newest(p, protocol.KindTruncated, protocol.KindLeaderChanged)
 }
 
 func (q *query) lastStable(p place) {
-	q.put('h', "Why is the last stable offset $1?", itoa(p.v.LastStable))
+	q.put('h', "Why is the last stable offset {0}?", itoa(p.v.LastStable))
 	q.put('=', "last stable offset = min(high watermark, first offset of each open transaction)")
 	list, oldest := itoa(p.v.HighWatermark), int64(-1)
 	for _, t := range q.e.OpenTransactions(p.id, p.Partition) {
@@ -130,12 +130,12 @@ func (q *query) lastStable(p place) {
 			oldest = t.ProducerID
 		}
 	}
-	q.put('=', "min($1) = $2", list, itoa(p.v.LastStable))
+	q.put('=', "min({0}) = {1}", list, itoa(p.v.LastStable))
 	if oldest < 0 {
 		q.put('n', "No transaction is open here: read_committed consumers can read as far as others.")
 		return
 	}
-	q.put('n', "Consumers with isolation.level=read_committed wait here until the transaction of producer id $1 commits, aborts, or is open longer than transaction.timeout.ms.", itoa(oldest))
+	q.put('n', "Consumers with isolation.level=read_committed wait here until the transaction of producer id {0} commits, aborts, or is open longer than transaction.timeout.ms.", itoa(oldest))
 	q.e.Transactions(func(t engine.TransactionView) bool {
 		if t.ProducerID == oldest {
 			q.put('s', "transaction.timeout.ms", itoa(t.TimeoutMs), "60000", "transactional.id "+t.TransactionalID)
@@ -150,7 +150,7 @@ func (q *query) lastStable(p place) {
 }
 
 func (q *query) logStart(p place) {
-	q.put('h', "Why does the log start at $1?", itoa(p.v.LogStart))
+	q.put('h', "Why does the log start at {0}?", itoa(p.v.LogStart))
 	if p.v.LogStart == 0 {
 		q.put('n', "Nothing was deleted so far: the first record ever written is still there, unless compaction took it.")
 	} else {
@@ -165,24 +165,24 @@ func (q *query) logStart(p place) {
 func (q *query) standing(group string, p place) {
 	g, ok := q.e.Group(group)
 	if !ok {
-		q.bad = sim.Phrase("there is no ", sim.Words+"group", " ", group, " now")
+		q.bad = sim.Say("there is no {0} {1} now", sim.Say("group"), group)
 		return
 	}
-	q.put('t', "$1 in $2", group, p.String())
+	q.put('t', "{0} in {1}", group, p.String())
 	committed, given := q.e.Committed(g.ID, p.Topic, p.Partition)
 	lag, end := itoa(p.v.Lag(committed.Offset)), itoa(p.v.HighWatermark)
-	q.put('h', "Why is the lag $1?", lag)
+	q.put('h', "Why is the lag {0}?", lag)
 	if given {
-		q.put('=', "lag = high watermark $1 − committed $2 = $3", end, itoa(committed.Offset), lag)
+		q.put('=', "lag = high watermark {0} − committed {1} = {2}", end, itoa(committed.Offset), lag)
 	} else {
-		q.put('=', "lag = high watermark $1 − log start offset $2 = $3, for nothing is committed", end, itoa(p.v.LogStart), lag)
+		q.put('=', "lag = high watermark {0} − log start offset {1} = {2}, for nothing is committed", end, itoa(p.v.LogStart), lag)
 	}
 	q.put('h', "What is committed, and why?")
 	var steps []link
 	if given {
-		q.put('n', "$1 is the next offset to read: everything before it counts as done.", itoa(committed.Offset))
+		q.put('n', "{0} is the next offset to read: everything before it counts as done.", itoa(committed.Offset))
 		if s := q.commit(p, group); s != nil {
-			steps = append(steps, link{at: s.At, said: []string{"$1 commits $2 of $3.", s.Who, itoa(s.Offset), p.String()}})
+			steps = append(steps, link{at: s.At, said: []string{"{0} commits {1} of {2}.", s.Who, itoa(s.Offset), p.String()}})
 		}
 	} else {
 		q.put('n', "Nothing yet: whoever owns the partition starts where auto.offset.reset says.")
@@ -193,7 +193,7 @@ func (q *query) standing(group string, p place) {
 	} else if c := q.w.MemberConsumer(owner.ID); c != nil {
 		q.position(c, p)
 		q.consumerSettings(c, "enable.auto.commit", "auto.commit.interval.ms", "commit", "auto.offset.reset", "max.poll.records")
-		q.put('o', Question("member", group, c.Name), "member $1", c.Name)
+		q.put('o', Question("member", group, c.Name), "member {0}", c.Name)
 	}
 	h := q.last(nil, func(o *sim.Happening) bool {
 		return o.Group == group && o.Event.Topic == p.id && o.Event.Partition == p.Partition && o.What != sim.ByCluster
@@ -209,7 +209,7 @@ func (q *query) position(c *sim.Consumer, p place) {
 	view := c.View()
 	for i := range view.Partitions {
 		if v := &view.Partitions[i]; v.ID == p.id && v.Partition == p.Partition && v.Position >= 0 {
-			q.put('=', "position $1 − processed up to $2 = $3 in hand", itoa(v.Position), itoa(max(v.Processed, 0)), itoa(max(v.Position-max(v.Processed, 0), 0)))
+			q.put('=', "position {0} − processed up to {1} = {2} in hand", itoa(v.Position), itoa(max(v.Processed, 0)), itoa(max(v.Position-max(v.Processed, 0), 0)))
 		}
 	}
 }

@@ -31,16 +31,16 @@ func (q *query) record(p place, o protocol.Offset) {
 	if q.bad != "" {
 		return
 	}
-	q.put('t', "$1, offset $2", p.String(), itoa(o))
+	q.put('t', "{0}, offset {1}", p.String(), itoa(o))
 	switch {
 	case o >= p.v.LogEnd:
 		q.lostRecord(p, o)
-		q.put('n', "Nothing is here yet: the log end offset is $1, and that is where the next record goes.", itoa(p.v.LogEnd))
-		q.put('o', Question("leo", p.String()), "log end offset $1", itoa(p.v.LogEnd))
+		q.put('n', "Nothing is here yet: the log end offset is {0}, and that is where the next record goes.", itoa(p.v.LogEnd))
+		q.put('o', Question("leo", p.String()), "log end offset {0}", itoa(p.v.LogEnd))
 		return
 	case o < p.v.LogStart:
 		q.put('h', "Why is it gone?")
-		q.put('n', "The log starts at offset $1 now: what was before is deleted.", itoa(p.v.LogStart))
+		q.put('n', "The log starts at offset {0} now: what was before is deleted.", itoa(p.v.LogStart))
 		q.topicSettings(p.Topic, "retention.ms", "retention.bytes", "segment.ms", "cleanup.policy")
 		q.newest(p, protocol.KindRecordsDeleted, protocol.KindLogStartMoved)
 		return
@@ -66,7 +66,7 @@ func (q *query) record(p place, o protocol.Offset) {
 	}
 	if !found {
 		if h.Codec() != batch.None {
-			q.put('n', "Its batch is compressed with $1, which cannot be opened here.", h.Codec().String())
+			q.put('n', "Its batch is compressed with {0}, which cannot be opened here.", h.Codec().String())
 			return
 		}
 		q.compacted(p)
@@ -121,15 +121,15 @@ func (q *query) isLetter(p place, r *batch.Record, producer string) (byBroker bo
 		return false
 	}
 	q.put('h', "Whose dead letter is it?")
-	q.put('n', "$1 has given up on offset $2 of $3.", group, offset, from.String())
-	q.put('o', Question("record", from.String(), offset), "record $1 of $2", offset, from.String())
+	q.put('n', "{0} has given up on offset {1} of {2}.", group, offset, from.String())
+	q.put('o', Question("record", from.String(), offset), "record {0} of {1}", offset, from.String())
 	if producer != "" {
 		return false
 	}
-	q.put('h', "Why is it in partition $1?", itoa(p.Partition))
+	q.put('h', "Why is it in partition {0}?", itoa(p.Partition))
 	t, _ := q.e.Topic(p.Topic)
-	q.put('n', "The broker that leads $1 has written it, to the partition of the same number, as far as there are as many.", from.String())
-	q.put('=', "$1 % $2 partitions = $3", itoa(from.Partition), itoa(t.Partitions), itoa(int32(from.Partition)%t.Partitions))
+	q.put('n', "The broker that leads {0} has written it, to the partition of the same number, as far as there are as many.", from.String())
+	q.put('=', "{0} % {1} partitions = {2}", itoa(from.Partition), itoa(t.Partitions), itoa(int32(from.Partition)%t.Partitions))
 	return true
 }
 
@@ -140,7 +140,7 @@ func (q *query) besides(h *batch.Header, r *batch.Record, producer string) {
 	if producer != "" {
 		q.put('f', "producer", producer)
 		if q.w.Producer(producer) != nil {
-			q.put('o', Question("producer", producer), "producer $1", producer)
+			q.put('o', Question("producer", producer), "producer {0}", producer)
 		}
 	}
 	if h.ProducerID >= 0 {
@@ -168,7 +168,7 @@ func (q *query) origin(p place, at int64, producer string) {
 
 // whyThere is the partitioner's arithmetic.
 func (q *query) whyThere(p place, r *batch.Record, producer string) {
-	q.put('h', "Why is it in partition $1?", itoa(p.Partition))
+	q.put('h', "Why is it in partition {0}?", itoa(p.Partition))
 	t, _ := q.e.Topic(p.Topic)
 	class := "default"
 	by := q.w.Producer(producer)
@@ -191,16 +191,16 @@ func (q *query) whyThere(p place, r *batch.Record, producer string) {
 		}
 		made, _ := client.PartitionerNamed(class, 1, false, 0)
 		to = made.Partition(p.id, r.Key, t.Partitions)
-		q.put('=', "$1($2) % $3 = $4", hash, sim.Quote(shown(r.Key)), itoa(t.Partitions), itoa(to))
+		q.put('=', "{0}({1}) % {2} = {3}", hash, sim.Quote(shown(r.Key)), itoa(t.Partitions), itoa(to))
 		q.put('n', "This client does not hash as Java's does: the same key may go to another partition there.")
 	default:
 		hash := protocol.Murmur2(r.Key)
-		q.put('=', "murmur2($1) = $2", sim.Quote(shown(r.Key)), itoa(hash))
-		q.put('=', "$1 & 0x7fffffff = $2", itoa(hash), itoa(hash&0x7fffffff))
-		q.put('=', "$1 % $2 partitions = $3", itoa(hash&0x7fffffff), itoa(t.Partitions), itoa(to))
+		q.put('=', "murmur2({0}) = {1}", sim.Quote(shown(r.Key)), itoa(hash))
+		q.put('=', "{0} & 0x7fffffff = {1}", itoa(hash), itoa(hash&0x7fffffff))
+		q.put('=', "{0} % {1} partitions = {2}", itoa(hash&0x7fffffff), itoa(t.Partitions), itoa(to))
 	}
 	if r.Key != nil && class != "roundrobin" && protocol.Partition(to) != p.Partition {
-		q.put('n', "So it would go to partition $1 now. It was written when the topic had fewer partitions, or its producer named the partition or hashes in another way.", itoa(to))
+		q.put('n', "So it would go to partition {0} now. It was written when the topic had fewer partitions, or its producer named the partition or hashes in another way.", itoa(to))
 		if by := q.last(nil, func(h *sim.Happening) bool {
 			return h.What == sim.ByCluster && h.Event.Kind == protocol.KindPartitionsCreated && h.Event.Topic == p.id
 		}); by != nil {
@@ -221,16 +221,16 @@ func (q *query) readable(p place, o protocol.Offset, aborted bool) {
 	q.put('h', "Can it be read?")
 	switch {
 	case o >= p.v.HighWatermark:
-		q.put('n', "Not yet: offset $1 is not below the high watermark $2. These replicas in the ISR do not have it, or have not said so:", itoa(o), itoa(p.v.HighWatermark))
+		q.put('n', "Not yet: offset {0} is not below the high watermark {1}. These replicas in the ISR do not have it, or have not said so:", itoa(o), itoa(p.v.HighWatermark))
 		q.watermark(p)
 	case o >= p.v.LastStable:
-		q.put('n', "With isolation.level=read_uncommitted. With read_committed not yet: the last stable offset is $1, where the oldest open transaction begins.", itoa(p.v.LastStable))
+		q.put('n', "With isolation.level=read_uncommitted. With read_committed not yet: the last stable offset is {0}, where the oldest open transaction begins.", itoa(p.v.LastStable))
 	case aborted:
 		q.put('n', "With isolation.level=read_uncommitted only: its transaction was aborted, and read_committed consumers skip it.")
 	default:
-		q.put('n', "Yes: offset $1 is below the high watermark $2, so every replica in the ISR has it.", itoa(o), itoa(p.v.HighWatermark))
+		q.put('n', "Yes: offset {0} is below the high watermark {1}, so every replica in the ISR has it.", itoa(o), itoa(p.v.HighWatermark))
 	}
-	q.put('o', Question("hw", p.String()), "high watermark $1", itoa(p.v.HighWatermark))
+	q.put('o', Question("hw", p.String()), "high watermark {0}", itoa(p.v.HighWatermark))
 }
 
 // inGroup says what a group did with a record.
@@ -242,38 +242,38 @@ func (q *query) inGroup(p place, o protocol.Offset, group string, id protocol.Gr
 	if !ok && times == 0 && len(list) == 0 && !unsure {
 		return
 	}
-	q.put('h', "What did $1 do with it?", group)
+	q.put('h', "What did {0} do with it?", group)
 	failed := q.failure(p, o, group)
 	switch {
 	case times == 0 && failed != nil && failed.Times > 0:
 		q.failed(failed, group)
 	case times == 0 && failed != nil:
 	case unsure && times > 0:
-		q.put('n', "$1 processed it $2 or more times. A consumer got it and has not reported what it did with it.", group, itoa(times))
+		q.put('n', "{0} processed it {1} or more times. A consumer got it and has not reported what it did with it.", group, itoa(times))
 	case unsure:
-		q.put('n', "It is not known whether $1 processed it. A consumer got it and has not reported what it did with it.", group)
+		q.put('n', "It is not known whether {0} processed it. A consumer got it and has not reported what it did with it.", group)
 	case times > 1:
-		q.put('n', "$1 processed it $2 times.", group, itoa(times))
+		q.put('n', "{0} processed it {1} times.", group, itoa(times))
 	case times == 1:
-		q.put('n', "$1 processed it once.", group)
+		q.put('n', "{0} processed it once.", group)
 	case len(list) > 0:
-		q.put('n', "$1 has polled it, and not processed it yet.", group)
+		q.put('n', "{0} has polled it, and not processed it yet.", group)
 	case ok && committed.Offset > o:
-		q.put('n', "$1 has committed past it, and no consumer of ours has processed it.", group)
+		q.put('n', "{0} has committed past it, and no consumer of ours has processed it.", group)
 	default:
-		q.put('n', "$1 has not read it yet.", group)
+		q.put('n', "{0} has not read it yet.", group)
 	}
 	if failed != nil {
 		q.letter(failed, group)
 	}
 	if ok {
 		if committed.Offset > o {
-			q.put('=', "committed $1 > $2: a restart does not read it again", itoa(committed.Offset), itoa(o))
+			q.put('=', "committed {0} > {1}: a restart does not read it again", itoa(committed.Offset), itoa(o))
 		} else {
-			q.put('=', "committed $1 ≤ $2: a restart reads it again", itoa(committed.Offset), itoa(o))
+			q.put('=', "committed {0} ≤ {1}: a restart reads it again", itoa(committed.Offset), itoa(o))
 		}
 	}
-	q.put('o', Question("place", group, p.String()), "$1 in $2", group, p.String())
+	q.put('o', Question("place", group, p.String()), "{0} in {1}", group, p.String())
 	told := false
 	for i := range q.w.Breaches() {
 		if b := &q.w.Breaches()[i]; b.Group == group && b.Topic == p.id && b.Partition == p.Partition && b.Offset >= 0 && o >= b.Offset && o < b.Offset+protocol.Offset(b.Records) {
@@ -297,9 +297,9 @@ func (q *query) polls(p place, o protocol.Offset, group string) (list []link) {
 			committed = s
 		} else if o >= s.Offset && o < s.End {
 			if committed != nil && len(list) > 0 {
-				list = append(list, link{at: committed.At, said: []string{"$1 commits $2 of $3.", committed.Who, itoa(committed.Offset), p.String()}})
+				list = append(list, link{at: committed.At, said: []string{"{0} commits {1} of {2}.", committed.Who, itoa(committed.Offset), p.String()}})
 			}
-			list = append(list, link{at: s.At, said: []string{"$1 polls offsets $2 to $3 of $4.", s.Who, itoa(s.Offset), itoa(s.End - 1), p.String()}})
+			list = append(list, link{at: s.At, said: []string{"{0} polls offsets {1} to {2} of {3}.", s.Who, itoa(s.Offset), itoa(s.End - 1), p.String()}})
 			committed = nil
 		}
 	}
@@ -335,7 +335,7 @@ func (q *query) marker(p place, h *batch.Header, bytes []byte) {
 		}
 	}
 	q.put('h', "Why is there no record?")
-	q.put('n', "It is a marker that the transaction coordinator wrote to $1 the transaction of producer id $2. It takes an offset, and no application ever sees it: that is why lag can stay at 1.", end, itoa(h.ProducerID))
+	q.put('n', "It is a marker that the transaction coordinator wrote to {0} the transaction of producer id {1}. It takes an offset, and no application ever sees it: that is why lag can stay at 1.", end, itoa(h.ProducerID))
 	q.put('f', "producer id, epoch", itoa(h.ProducerID)+", "+itoa(int32(h.ProducerEpoch)))
 	if by := q.last(nil, func(o *sim.Happening) bool {
 		return o.What == sim.ByCluster && o.Event.Aux == h.ProducerID && (o.Event.Kind == protocol.KindTxnPrepareCommit || o.Event.Kind == protocol.KindTxnPrepareAbort)

@@ -15,15 +15,15 @@ func (q *query) verdict(verdict string, p place, o protocol.Offset, group string
 	list := q.w.Breaches()
 	for i := len(list) - 1; i >= 0; i-- {
 		if b := &list[i]; b.Verdict.String() == verdict && b.Topic == p.id && b.Partition == p.Partition && b.Offset == o && b.Group == group {
-			q.put('t', "$1, offset $2", p.String(), itoa(o))
+			q.put('t', "{0}, offset {1}", p.String(), itoa(o))
 			q.breach(b)
 			if o >= 0 {
-				q.put('o', Question("record", p.String(), itoa(o)), "the record at offset $1", itoa(o))
+				q.put('o', Question("record", p.String(), itoa(o)), "the record at offset {0}", itoa(o))
 			}
 			return
 		}
 	}
-	q.bad = sim.Words + "the ledger has no such verdict any more"
+	q.bad = sim.Say("the ledger has no such verdict any more")
 }
 
 // questions are asked of a breach: of the log, and of a group.
@@ -59,7 +59,7 @@ func (q *query) permitted(b *sim.Breach) {
 	if b.Setting == "" {
 		return
 	}
-	q.put('n', "This can happen with $1.", b.Setting)
+	q.put('n', "This can happen with {0}.", b.Setting)
 	name, value, _ := strings.Cut(b.Setting, "=")
 	value, _, _ = strings.Cut(value, " ")
 	if c := q.w.Consumer(b.Client); c != nil && b.Verdict == sim.Skipped {

@@ -5,7 +5,7 @@
 //
 // An answer is text: a line for each part, whose fields are separated by tabs. The first
 // field is one letter that says what the part is. Templates are English sentences in which
-// $1, $2 and so on stand for the fields that follow; whoever shows an answer in another
+// {0}, {1} and so on stand for the fields that follow; whoever shows an answer in another
 // language looks the template up. \t, \n and \\ in a field stand for a tab, a new line and
 // a backslash.
 //
@@ -67,7 +67,7 @@ func (a *Asker) Why(thing string) (answer string, err error) {
 	q := &query{w: a.World, e: a.World.Engine(), open: a.Open}
 	words := append(split(thing), "", "", "", "", "", "")
 	for i := range words {
-		words[i] = a.World.Whole(words[i])
+		words[i] = a.World.NameOfShown(words[i])
 	}
 	switch words[0] {
 	case "record":
@@ -112,7 +112,7 @@ func (a *Asker) Why(thing string) (answer string, err error) {
 			q.owned(words[1], p, int32(q.number(words[3])))
 		}
 	default:
-		q.bad = sim.Phrase("why does not know ", sim.Quote(words[0]), ": ask about a record, a partition, a place, a topic, a group, a member, a producer, a broker, a note, a verdict, a flight, an exchange, or who owned what")
+		q.bad = sim.Say("why does not know {0}: ask about a record, a partition, a place, a topic, a group, a member, a producer, a broker, a note, a verdict, a flight, an exchange, or who owned what", sim.Quote(words[0]))
 	}
 	if q.bad != "" {
 		return "", sim.Refusal(q.bad)
@@ -171,7 +171,7 @@ func (q *query) place(text string) (p place, ok bool) {
 		}
 	}
 	if !ok {
-		q.bad = sim.Phrase("there is no ", sim.Words+"partition", " ", text, " now")
+		q.bad = sim.Say("there is no {0} {1} now", sim.Say("partition"), text)
 	}
 	return p, ok
 }
@@ -179,7 +179,7 @@ func (q *query) place(text string) (p place, ok bool) {
 func (q *query) number(text string) int64 {
 	n, err := ascii.ParseInt(text, 64)
 	if err != nil {
-		q.bad = sim.Phrase("", sim.Quote(text), " is not a number")
+		q.bad = sim.Say("{0} is not a number", sim.Quote(text))
 	}
 	return n
 }
@@ -233,13 +233,13 @@ func Phrases(answer string) (lines []string) {
 		fields = append(fields[1:], "", "", "", "")
 		switch kind {
 		case "f":
-			line = sim.Fill("$1: $2", sim.Fill(fields[0]), fields[1])
+			line = sim.Fill("{0}: {1}", sim.Fill(fields[0]), fields[1])
 		case "s":
-			line = sim.Fill("setting $1=$2 (default $3, $4)", fields...)
+			line = sim.Fill("setting {0}={1} (default {2}, {3})", fields...)
 		case "c":
-			line = sim.Fill("at $1 ms $2", fields[0], sim.Fill(fields[2], fields[3:]...))
+			line = sim.Fill("at {0} ms {1}", fields[0], sim.Fill(fields[2], fields[3:]...))
 		case "l":
-			line = sim.Fill("at $1 ms › $2", fields...)
+			line = sim.Fill("at {0} ms › {1}", fields...)
 		case "o":
 			continue
 		default:

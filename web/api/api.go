@@ -200,7 +200,7 @@ func (h *handler) group(r *http.Request) (any, error) {
 	var view Group
 	found, left := false, rowsMost
 	err = room.Look(func(w *sim.World) {
-		if g, ok := w.Engine().Group(w.Whole(r.PathValue("group"))); ok {
+		if g, ok := w.Engine().Group(w.NameOfShown(r.PathValue("group"))); ok {
 			view, found = viewGroup(w, g, &left), true
 		}
 	})

@@ -103,8 +103,8 @@ func (c *Class) Over() bool { return c.over }
 
 // ErrOrder is what one can tell a class, and ErrNone what one can tell a room in which none is on.
 var (
-	ErrOrder = sim.Refusal(sim.Words + "say class next, see, show, hide, slowly, repair or close; and at any time class hold, pick, look, free or restart")
-	ErrNone  = sim.Refusal(sim.Words + "no lesson is on in this room: class open all begins the course, and class list says what there is")
+	ErrOrder = sim.Refusal(sim.Say("say class next, see, show, hide, slowly, repair or close; and at any time class hold, pick, look, free or restart"))
+	ErrNone  = sim.Refusal(sim.Say("no lesson is on in this room: class open all begins the course, and class list says what there is"))
 )
 
 // Order carries out what a presenter says: next, see, show, hide, slowly, repair or close. After next and see may

@@ -56,7 +56,7 @@ type Typed struct {
 }
 
 // ErrNight is said to who types where no night is on.
-var ErrNight = sim.Refusal(sim.Words + "nobody is on call now: class do is for a night that the room plays together")
+var ErrNight = sim.Refusal(sim.Say("nobody is on call now: class do is for a night that the room plays together"))
 
 // readNight gives a night in all languages; nil when it is a lesson.
 func readNight(folder fs.FS, name string) (*Question, error) {

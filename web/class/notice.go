@@ -23,10 +23,10 @@ const (
 )
 
 // Held is why a participant's lines are not run while a presenter holds the room.
-var Held = sim.Refusal(sim.Words + "the presenter holds the room for a moment: try again when it goes on. Any presenter can let it go on")
+var Held = sim.Refusal(sim.Say("the presenter holds the room for a moment: try again when it goes on. Any presenter can let it go on"))
 
 // ErrNobody is said where nobody can be picked.
-var ErrNobody = sim.Refusal(sim.Words + "nobody has taken a seat yet")
+var ErrNobody = sim.Refusal(sim.Say("nobody has taken a seat yet"))
 
 // things are what one can point at, by their first words.
 var things = []string{"topic", "partition", "group", "member", "broker"}
@@ -39,5 +39,5 @@ func LookAt(thing string) (*Notice, error) {
 			return &Notice{Kind: Look, What: thing}, nil
 		}
 	}
-	return nil, sim.Refusal(sim.Words + "say what to look at, as in: class look member tabs Zoe")
+	return nil, sim.Refusal(sim.Say("say what to look at, as in: class look member tabs Zoe"))
 }

@@ -87,7 +87,7 @@ func chosen(folder fs.FS, wanted string) (names []string, err error) {
 		}
 	}
 	if names == nil {
-		return nil, sim.Refusal(sim.Words + "say which questions, as in: class open at-least-once next-offset; or class open all")
+		return nil, sim.Refusal(sim.Say("say which questions, as in: class open at-least-once next-offset; or class open all"))
 	}
 	return names, nil
 }
@@ -101,7 +101,7 @@ func read(folder fs.FS, name string) (*Question, error) {
 			return nil, err
 		}
 		if err != nil {
-			return nil, sim.Refusal(sim.Phrase("there is no lesson called ", sim.Quote(name), ": class list says which there are"))
+			return nil, sim.Refusal(sim.Say("there is no lesson called {0}: class list says which there are", sim.Quote(name)))
 		}
 		if q.start == nil {
 			q.lesson = one

@@ -40,7 +40,7 @@ func (a *Asker) goesBefore(b *Asker) bool {
 // a port, against Limits.PageConnections and Limits.AddressPageConnections. end is called, on a
 // goroutine of its own, if it has to make room for another one.
 func (rs *Rooms) AdmitRequests(address string, end func()) *Asker {
-	a := &Asker{rooms: rs, home: home(address), since: time.Now(), end: end}
+	a := &Asker{rooms: rs, home: addressKey(address), since: time.Now(), end: end}
 	d := &rs.asking
 	d.mu.Lock()
 	defer d.mu.Unlock()

@@ -25,13 +25,13 @@ type taught struct {
 	notice *class.Notice // nil: there is none
 	lesson string        // which one it is, or was last; see Kept
 	rests  []string      // producers that a presenter's hold has paused
-	told   map[room.Session]told
+	told   map[room.Session]sentState
 	stale  bool      // somebody may have something new to hear
 	at     time.Time // when everybody was told last
 }
 
-// told is what a session knows of the class.
-type told struct {
+// sentState is what a session knows of the class.
+type sentState struct {
 	packet []byte // the last one, without texts
 	text   [2]int // the question and whether it has happened, of the texts that it has
 	keeps  bool   // it has what brings the lesson back
@@ -80,7 +80,7 @@ func (h *Host) order(who *room.Visitor, order string) (said string, err error) {
 			if next, err = class.New(h.now(), questions); err == nil {
 				t.class, t.lesson = next, rand.Text()
 				for s := range t.told { // they have the texts of another lesson
-					t.told[s] = told{}
+					t.told[s] = sentState{}
 				}
 			}
 		case slices.Contains(noticeWords, verb):
@@ -103,7 +103,7 @@ func (h *Host) order(who *room.Visitor, order string) (said string, err error) {
 func (h *Host) heed(s room.Session, text string) error {
 	order, run, _ := strings.Cut(text, "\n")
 	if order == backWord {
-		return h.bring(s, run)
+		return h.restoreLesson(s, run)
 	}
 	words := strings.Fields(order)
 	broken := errors.New("a packet for the class that is none")
@@ -256,7 +256,7 @@ func (h *Host) tell(r *room.Room) {
 		text, kept = t.class.Text(), h.keep()
 	}
 	was := t.told
-	t.told, t.stale, t.at = map[room.Session]told{}, false, time.Now()
+	t.told, t.stale, t.at = map[room.Session]sentState{}, false, time.Now()
 	for i := range guests {
 		g := h.guests[guests[i].Session]
 		if g == nil {
@@ -279,7 +279,7 @@ func (h *Host) tell(r *room.Room) {
 		if !bytes.Equal(packet, knows.packet) {
 			g.peer.Send(view.Packet(text != knows.text))
 		}
-		t.told[guests[i].Session] = told{packet, text, keeps}
+		t.told[guests[i].Session] = sentState{packet, text, keeps}
 	}
 	if t.class == nil && t.notice == nil {
 		t.told = nil

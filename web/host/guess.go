@@ -63,7 +63,7 @@ func (g *Guesses) Look(address, user string, long bool, right func() bool) (ok b
 	g.mu.Lock()
 	defer g.mu.Unlock()
 	now := time.Now()
-	at := &g.slots[maphash.Comparable(g.seed, [2]string{home(address), user})%guessSlots]
+	at := &g.slots[maphash.Comparable(g.seed, [2]string{addressKey(address), user})%guessSlots]
 	if wait = at.until.Sub(now); wait > 0 {
 		return false, wait
 	}

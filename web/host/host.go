@@ -207,7 +207,7 @@ func (h *Host) scripted(s room.Session, packet []byte) (done bool, err error) {
 		return done, err
 	}
 	return true, h.runScript(&who, lines, func() error {
-		return h.do(func(r *room.Room) { r.Told(s, packet, lines) })
+		return h.do(func(r *room.Room) { r.AddResults(s, packet, lines) })
 	})
 }
 

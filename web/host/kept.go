@@ -28,9 +28,9 @@ func (h *Host) keep() []byte {
 	return append([]byte{room.FromKeep}, text...)
 }
 
-// bring takes a lesson back from a page. A room in which one was on since it began knows better, unless it has
+// restoreLesson takes a lesson back from a page. A room in which one was on since it began knows better, unless it has
 // that from another page, which was told less.
-func (h *Host) bring(s room.Session, text string) error {
+func (h *Host) restoreLesson(s room.Session, text string) error {
 	var k class.Kept
 	wrong, wanted := json.Unmarshal([]byte(text), &k), false
 	err := h.do(func(r *room.Room) {

@@ -33,7 +33,7 @@ func (h *Host) notify(r *room.Room, verb, rest string) (err error) {
 			return err
 		}
 	}
-	h.rest(r, verb == "hold")
+	h.pauseProducers(r, verb == "hold")
 	t.notice = notice
 	return nil
 }
@@ -56,8 +56,8 @@ func pick(r *room.Room, last *class.Notice) *class.Notice {
 	return nil
 }
 
-// rest pauses the producers that run while a presenter holds the room, and lets the same go on.
-func (h *Host) rest(r *room.Room, on bool) {
+// pauseProducers pauses the producers that run while a presenter holds the room, and lets the same go on.
+func (h *Host) pauseProducers(r *room.Room, on bool) {
 	t := &h.taught
 	var lines []string
 	if !on {

@@ -24,12 +24,12 @@ type purse struct {
 }
 
 func purseOf(who *room.Visitor) purse {
-	return purse{home(who.Host), who.Standing == room.Presenter}
+	return purse{addressKey(who.Host), who.Standing == room.Presenter}
 }
 
-// home is what counts as one address. Of IPv6 that is a network of 64 bits: one customer, or one
+// addressKey is what counts as one address. Of IPv6 that is a network of 64 bits: one customer, or one
 // machine, has at least as many.
-func home(address string) string {
+func addressKey(address string) string {
 	address = strings.TrimPrefix(address, "/")
 	if ip, err := netip.ParseAddr(address); err == nil && ip.Unmap().Is6() {
 		network, _ := ip.WithZone("").Prefix(64)

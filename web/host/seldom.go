@@ -5,15 +5,15 @@ import (
 	"time"
 )
 
-// Seldom keeps what strangers cause again and again from filling the log: it is said once a second.
-type Seldom struct {
+// LogLimiter keeps what strangers cause again and again from filling the log: it is said once a second.
+type LogLimiter struct {
 	mu     sync.Mutex
 	unsaid int
 	said   time.Time
 }
 
 // Now tells whether something may be logged, and how often it was not since the last time.
-func (s *Seldom) Now() (unsaid int, may bool) {
+func (s *LogLimiter) Now() (unsaid int, may bool) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	now := time.Now()

@@ -215,7 +215,7 @@ func (c *conn) read() (*request, error) {
 		return nil, errGone
 	}
 	q := requests.Get().(*request)
-	q.claim = c.server.memory.take(size, c.hangUp, c.gone)
+	q.claim = c.server.memory.acquire(size, c.hangUp, c.gone)
 	if c.buffer.Buffered() < size {
 		c.net.SetReadDeadline(time.Now().Add(c.server.limits.frame))
 	}

@@ -40,10 +40,10 @@ func newMemory(size int) *memory {
 	return m
 }
 
-// take waits until n bytes are free, or gone is closed: then there is no claim. Small requests
+// acquire waits until n bytes are free, or gone is closed: then there is no claim. Small requests
 // never wait, and have none: they are bounded by the number of connections. stop closes gone,
 // and may take its time.
-func (m *memory) take(n int, stop func(), gone <-chan struct{}) *claim {
+func (m *memory) acquire(n int, stop func(), gone <-chan struct{}) *claim {
 	if n <= smallMost {
 		return nil
 	}
@@ -51,7 +51,7 @@ func (m *memory) take(n int, stop func(), gone <-chan struct{}) *claim {
 	defer m.mu.Unlock()
 	n = min(n, m.all) // one that is larger than the budget comes when there is no other
 	for m.left < n {
-		m.hurry(n - m.left)
+		m.evictSlowest(n - m.left)
 		again := time.AfterFunc(patience, m.free.Broadcast)
 		m.free.Wait()
 		again.Stop()
@@ -67,9 +67,9 @@ func (m *memory) take(n int, stop func(), gone <-chan struct{}) *claim {
 	return c
 }
 
-// hurry hangs up on those whose requests come too slowly, and then on who has held one for
+// evictSlowest hangs up on those whose requests come too slowly, and then on who has held one for
 // longest, until so many bytes are on their way back.
-func (m *memory) hurry(missing int) {
+func (m *memory) evictSlowest(missing int) {
 	now := time.Now()
 	for c := range m.held {
 		on := now.Sub(c.since)
@@ -109,8 +109,8 @@ func (m *memory) arrived(c *claim) {
 	c.arrived, c.since = true, time.Now()
 }
 
-// give gives back what a request held.
-func (m *memory) give(c *claim) {
+// release gives back what a request held.
+func (m *memory) release(c *claim) {
 	if c == nil {
 		return
 	}

@@ -18,15 +18,15 @@ import (
 func TestMemory(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		m := newMemory(1 << 20)
-		c := m.take(1<<20, func() {}, nil)
-		m.take(smallMost, nil, nil)
+		c := m.acquire(1<<20, func() {}, nil)
+		m.acquire(smallMost, nil, nil)
 		waited := false
-		go func() { m.take(smallMost+1, nil, nil); waited = true }()
+		go func() { m.acquire(smallMost+1, nil, nil); waited = true }()
 		time.Sleep(time.Hour)
 		if synctest.Wait(); waited {
 			t.Error("more was taken than there is")
 		}
-		m.give(c)
+		m.release(c)
 		if synctest.Wait(); !waited {
 			t.Error("what was given back was not taken")
 		}
@@ -38,13 +38,13 @@ func TestMemory(t *testing.T) {
 func TestLargerThanBudget(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		m := newMemory(1 << 20)
-		other := m.take(smallMost+1, func() {}, nil)
+		other := m.acquire(smallMost+1, func() {}, nil)
 		came := false
-		go func() { m.give(m.take(requestMost, func() {}, nil)); came = true }()
+		go func() { m.release(m.acquire(requestMost, func() {}, nil)); came = true }()
 		if synctest.Wait(); came {
 			t.Error("it came beside another one")
 		}
-		m.give(other)
+		m.release(other)
 		if synctest.Wait(); !came || m.left != 1<<20 {
 			t.Errorf("it came: %v; %d bytes are left", came, m.left)
 		}
@@ -60,9 +60,9 @@ func TestStalledClaims(t *testing.T) {
 		var gone sync.Map
 		claims := func(name string, pace int) {
 			stopped := make(chan struct{})
-			c := m.take(1<<20, func() { gone.Store(name, true); close(stopped) }, nil)
+			c := m.acquire(1<<20, func() { gone.Store(name, true); close(stopped) }, nil)
 			go func() {
-				defer m.give(c)
+				defer m.release(c)
 				for {
 					select {
 					case <-stopped:
@@ -84,7 +84,7 @@ func TestStalledClaims(t *testing.T) {
 			t.Errorf("%v are gone though nobody waits", keysOf(&gone))
 		}
 		start := time.Now()
-		m.take(3<<20, nil, nil)
+		m.acquire(3<<20, nil, nil)
 		if synctest.Wait(); !slices.Equal(keysOf(&gone), []string{"silent", "silent too", "slow"}) {
 			t.Errorf("%v are gone", keysOf(&gone))
 		}
@@ -95,9 +95,9 @@ func TestStalledClaims(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) { // who claims just before has its time
 		m := newMemory(1 << 20)
 		var c *claim
-		c = m.take(1<<20, func() { m.give(c) }, nil)
+		c = m.acquire(1<<20, func() { m.release(c) }, nil)
 		start := time.Now()
-		m.take(1<<20, nil, nil)
+		m.acquire(1<<20, nil, nil)
 		if took := time.Since(start); took != patience {
 			t.Errorf("one waited %v", took)
 		}
@@ -119,14 +119,14 @@ func TestHeldClaims(t *testing.T) {
 		var gone sync.Map
 		for _, name := range []string{"first", "second", "third", "fourth"} {
 			var c *claim
-			c = m.take(1<<20, func() { gone.Store(name, true); m.give(c) }, nil)
+			c = m.acquire(1<<20, func() { gone.Store(name, true); m.release(c) }, nil)
 			m.arrived(c)
 			time.Sleep(time.Minute)
 		}
 		if synctest.Wait(); len(keysOf(&gone)) > 0 {
 			t.Errorf("%v are gone though nobody waits", keysOf(&gone))
 		}
-		m.take(3<<19, nil, nil)
+		m.acquire(3<<19, nil, nil)
 		if synctest.Wait(); !slices.Equal(keysOf(&gone), []string{"first", "second"}) {
 			t.Errorf("%v are gone", keysOf(&gone))
 		}

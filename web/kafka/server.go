@@ -57,7 +57,7 @@ type Server struct {
 	tls        *tls.Config
 	sessions   fetchSessions
 	guesses    *host.Guesses
-	complaints host.Seldom
+	complaints host.LogLimiter
 	serving    sync.WaitGroup
 	closing    chan struct{} // closed when the server stops
 	trying     chan struct{} // holds one while a call has a copy of its room

@@ -152,7 +152,7 @@ func (c *conn) letGo(q *request) {
 	if q.claim == nil {
 		return
 	}
-	c.server.memory.give(q.claim)
+	c.server.memory.release(q.claim)
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	c.held -= q.claim.size

@@ -23,7 +23,7 @@ const (
 	linePeriod = 20 * time.Second
 )
 
-var errLook = sim.Refusal(sim.Words + "this is a real cluster, and here one only looks: kafka-topics --describe, kafka-consumer-groups --describe --group …")
+var errLook = sim.Refusal(sim.Say("this is a real cluster, and here one only looks: kafka-topics --describe, kafka-consumer-groups --describe --group …"))
 
 // offers are lines to begin with, for completion and help.
 var offers = []struct{ line, hint string }{
@@ -79,7 +79,7 @@ func (r *Room) explain(s *session, packet []byte) {
 	select {
 	case s.lines <- struct{}{}:
 	default:
-		s.peer.Send(result(number, []string{""}, []error{sim.Refusal(sim.Words + "wait for the answer to the line before")}))
+		s.peer.Send(result(number, []string{""}, []error{sim.Refusal(sim.Say("wait for the answer to the line before"))}))
 		return
 	}
 	go func() {
@@ -168,7 +168,7 @@ func (r *Room) answer(question string) (string, error) {
 	case "same":
 		return "", nil
 	}
-	return "", sim.Refusal(sim.Words + "from outside a cluster does not tell why, and its settings are not changed here")
+	return "", sim.Refusal(sim.Say("from outside a cluster does not tell why, and its settings are not changed here"))
 }
 
 // find lists the topics and groups whose names have a text in them, those first that begin with it.

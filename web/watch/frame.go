@@ -32,7 +32,7 @@ func (p *picture) frame(wish string, cells int) *scene.Frame {
 	}
 	f.AddHues()
 	f.Fit(len(readers) - len(f.Groups))
-	f.Tame()
+	f.SanitizeNames()
 	return f
 }
 
@@ -43,15 +43,15 @@ func (p *picture) unseen() bool { return p.trouble != "" && p.brokers == nil }
 func (p *picture) stands() string {
 	switch {
 	case p.unread != nil:
-		return sim.Phrase("Partita could not read the cluster, so this picture may be old or incomplete: ", p.unread.Error())
+		return sim.Say("Partita could not read the cluster, so this picture may be old or incomplete: {0}", p.unread.Error())
 	case p.unseen():
-		return sim.Phrase("The cluster does not answer yet: ", p.trouble)
+		return sim.Say("The cluster does not answer yet: {0}", p.trouble)
 	case p.trouble != "":
-		return sim.Phrase("The cluster does not answer, so this is how it was: ", p.trouble)
+		return sim.Say("The cluster does not answer, so this is how it was: {0}", p.trouble)
 	case len(p.hidden) == 1:
-		return sim.Phrase("This user may not see everything. Left out: ", p.hidden[0], ".")
+		return sim.Say("This user may not see everything. Left out: {0}.", p.hidden[0])
 	case len(p.hidden) > 1:
-		return sim.Phrase("This user may not see everything. Left out: ", p.hidden[0], " and ", sim.Count(int64(len(p.hidden)-1), "other thing"), ".")
+		return sim.Say("This user may not see everything. Left out: {0} and {1}.", p.hidden[0], sim.Count(int64(len(p.hidden)-1), "other thing"))
 	}
 	return ""
 }
@@ -181,15 +181,15 @@ func (p *picture) addGroup(f *scene.Frame, in *group) {
 		}
 		switch {
 		case in.State == "PreparingRebalance" || in.State == "CompletingRebalance":
-			member.State, member.Status = scene.MemberJoining, sim.Words+"in a rebalance"
+			member.State, member.Status = scene.MemberJoining, sim.Say("in a rebalance")
 		case len(m.Now) == 0:
 			member.State = scene.MemberIdle
-			member.Status = sim.Phrase("idle: ", sim.Count(int64(in.owned()), "partition"), ", ", sim.Count(int64(len(in.Members)), "member"))
+			member.Status = sim.Say("idle: {0}, {1}", sim.Count(int64(in.owned()), "partition"), sim.Count(int64(len(in.Members)), "member"))
 		}
 		g.Members = append(g.Members, member)
 	}
 	if more := len(in.Members) - membersMost; more > 0 {
-		g.Detail = sim.Phrase("", sim.Count(int64(more), "more member"))
+		g.Detail = sim.Say("{0}", sim.Count(int64(more), "more member"))
 	}
 	for i := range f.Logs {
 		at := protocol.TopicPartition{Topic: f.Topics[f.Logs[i].Topic].Name, Partition: protocol.Partition(f.Logs[i].Partition)}
@@ -309,10 +309,10 @@ func topicIn(f *scene.Frame, name string) int {
 // says is what a frame shows, in one sentence for when nothing happens.
 func (p *picture) says(f *scene.Frame) string {
 	if len(f.Topics) == 0 && len(p.topics) > 0 {
-		return sim.Words + "This group has read nothing yet."
+		return sim.Say("This group has read nothing yet.")
 	}
 	if len(f.Topics) == 0 {
-		return sim.Words + "This cluster has no topic that this user may see."
+		return sim.Say("This cluster has no topic that this user may see.")
 	}
 	topic := f.Topics[0].Name
 	var worst *scene.Group // of those that somebody is in
@@ -323,14 +323,14 @@ func (p *picture) says(f *scene.Frame) string {
 	}
 	switch {
 	case worst != nil && p.keepsUp(worst.Name) == unclear:
-		return sim.Phrase("", worst.Name, " reads ", topic, " with ", sim.Count(int64(len(worst.Members)), "member"), ".")
+		return sim.Say("{0} reads {1} with {2}.", worst.Name, topic, sim.Count(int64(len(worst.Members)), "member"))
 	case worst != nil && p.keepsUp(worst.Name) == behind:
-		return sim.Phrase("", worst.Name, " reads ", topic, " with ", sim.Count(int64(len(worst.Members)), "member"), " and is ", sim.Count(worst.Lag, "record"), " behind.")
+		return sim.Say("{0} reads {1} with {2} and is {3} behind.", worst.Name, topic, sim.Count(int64(len(worst.Members)), "member"), sim.Count(worst.Lag, "record"))
 	case worst != nil:
-		return sim.Phrase("", worst.Name, " reads ", topic, " with ", sim.Count(int64(len(worst.Members)), "member"), " and keeps up.")
+		return sim.Say("{0} reads {1} with {2} and keeps up.", worst.Name, topic, sim.Count(int64(len(worst.Members)), "member"))
 	}
 	if p.blind {
-		return sim.Phrase("This user may not see who reads ", topic, ".")
+		return sim.Say("This user may not see who reads {0}.", topic)
 	}
-	return sim.Phrase("Nobody reads ", topic, " now.")
+	return sim.Say("Nobody reads {0} now.", topic)
 }

@@ -48,7 +48,7 @@ func (h Hour) hint() string {
 	if !slices.ContainsFunc(h.Events, func(e Event) bool { return e.Over > 0 && e.Tone != sim.TonePlain }) {
 		return ""
 	}
-	return sim.Words + "There was trouble in the last hour: Whole cluster tells what, and when."
+	return sim.Say("There was trouble in the last hour: Whole cluster tells what, and when.")
 }
 
 const (
@@ -153,14 +153,14 @@ func (h *hour) ask(now time.Time) {
 		h.since = now
 	} else if now.Sub(h.tried) > max(pauseLeast, 2*h.every) {
 		h.add(&row{Event: Event{After: h.tried.UnixMilli(), At: now.UnixMilli(), Tone: sim.ToneWarn,
-			Text: sim.Words + "Nobody looked at the cluster: what came and went meanwhile is not known."}, key: "pause"})
+			Text: sim.Say("Nobody looked at the cluster: what came and went meanwhile is not known.")}, key: "pause"})
 	}
 	h.tried = now
 }
 
 // silent notes that the cluster did not answer.
 func (h *hour) silent(now time.Time) Hour {
-	return h.failed(now, sim.Words+"The cluster does not answer: what happens there meanwhile is not known.")
+	return h.failed(now, sim.Say("The cluster does not answer: what happens there meanwhile is not known."))
 }
 
 // failed notes that a look has failed. The text says why, unless the look before has failed, too.

@@ -18,12 +18,12 @@ func (h *hour) changes(was, is *picture, after int64) {
 	}
 	for _, b := range is.brokers {
 		if !was.lives(b.ID) && !slices.Contains(was.hurt.Down.Brokers, b.ID) {
-			tell(sim.ToneGood, sim.Phrase("Broker ", number(b.ID), " is there."), "broker "+number(b.ID))
+			tell(sim.ToneGood, sim.Say("Broker {0} is there.", number(b.ID)), "broker "+number(b.ID))
 		}
 	}
 	for _, b := range was.brokers {
 		if !is.lives(b.ID) && !slices.Contains(is.hurt.Down.Brokers, b.ID) {
-			tell(sim.ToneWarn, sim.Phrase("Broker ", number(b.ID), " is gone."), "broker "+number(b.ID))
+			tell(sim.ToneWarn, sim.Say("Broker {0} is gone.", number(b.ID)), "broker "+number(b.ID))
 		}
 	}
 	if was.listed.Equal(is.listed) {
@@ -42,7 +42,7 @@ func (h *hour) changes(was, is *picture, after int64) {
 		default:
 			moved.note(before, t)
 			if more := len(t.Partitions) - len(before.Partitions); more > 0 {
-				tell(sim.TonePlain, sim.Phrase("", t.Name, " has ", sim.Count(int64(more), "more partition"), "."), "topic "+t.Name)
+				tell(sim.TonePlain, sim.Say("{0} has {1}.", t.Name, sim.Count(int64(more), "more partition")), "topic "+t.Name)
 			}
 		}
 	}
@@ -51,11 +51,11 @@ func (h *hour) changes(was, is *picture, after int64) {
 			gone = append(gone, was.topics[i].Name)
 		}
 	}
-	each(made, func(which, about string) { tell(sim.TonePlain, sim.Phrase("New: ", which, "."), about) })
+	each(made, func(which, about string) { tell(sim.TonePlain, sim.Say("New: {0}.", which), about) })
 	each(again, func(which, about string) {
-		tell(sim.ToneWarn, sim.Phrase("Deleted and made again: ", which, "."), about)
+		tell(sim.ToneWarn, sim.Say("Deleted and made again: {0}.", which), about)
 	})
-	each(gone, func(which, _ string) { tell(sim.ToneWarn, sim.Phrase("Deleted: ", which, "."), "") })
+	each(gone, func(which, _ string) { tell(sim.ToneWarn, sim.Say("Deleted: {0}.", which), "") })
 	if moved.parts != nil {
 		tell(sim.TonePlain, moved.text(), moved.about())
 	}
@@ -71,7 +71,7 @@ func each(topics []string, tell func(which, about string)) {
 		return
 	}
 	for _, name := range topics {
-		tell(sim.Phrase("topic ", name), "topic "+name)
+		tell(sim.Say("topic {0}", name), "topic "+name)
 	}
 }
 
@@ -104,9 +104,9 @@ func (l *led) text() string {
 	}
 	before := trouble.Hurt{Brokers: l.from}
 	if len(l.from) == 1 {
-		return sim.Phrase("Other brokers lead ", which, " now; it was broker ", before.List(), ".")
+		return sim.Say("Other brokers lead {0} now; it was broker {1}.", which, before.List())
 	}
-	return sim.Phrase("Other brokers lead ", which, " now; it was brokers ", before.List(), ".")
+	return sim.Say("Other brokers lead {0} now; it was brokers {1}.", which, before.List())
 }
 
 func (l *led) about() string {

@@ -27,7 +27,7 @@ func news(was, is *picture) (list []item) {
 	}
 	within := strconv.FormatFloat(is.at.Sub(was.at).Seconds(), 'f', 1, 64)
 	tell := func(topic, group string, tone sim.Tone, text string) {
-		text = sim.Phrase("", text, " (seen within ", within, " s)")
+		text = sim.Say("{0} (seen within {1} s)", text, within)
 		list = append(list, item{scene.Note{At: is.at.UnixMilli(), Tone: tone, Text: text}, topic, group})
 	}
 	for _, name := range slices.Sorted(maps.Keys(is.groups)) {
@@ -60,22 +60,22 @@ func ofBrokers(was, is *picture, tell func(tone sim.Tone, text string)) {
 	}
 	for _, id := range is.silent {
 		if !slices.Contains(was.silent, id) {
-			tell(sim.ToneBad, sim.Phrase("Broker ", number(id), " does not answer."))
+			tell(sim.ToneBad, sim.Say("Broker {0} does not answer.", number(id)))
 		}
 	}
 	for _, id := range was.silent {
 		if !slices.Contains(is.silent, id) && lived(is, id) {
-			tell(sim.ToneGood, sim.Phrase("Broker ", number(id), " answers again."))
+			tell(sim.ToneGood, sim.Say("Broker {0} answers again.", number(id)))
 		}
 	}
 	for _, b := range is.brokers {
 		if !lived(was, b.ID) {
-			tell(sim.ToneGood, sim.Phrase("Broker ", number(b.ID), " is there."))
+			tell(sim.ToneGood, sim.Say("Broker {0} is there.", number(b.ID)))
 		}
 	}
 	for _, b := range was.brokers {
 		if !lived(is, b.ID) {
-			tell(sim.ToneBad, sim.Phrase("Broker ", number(b.ID), " is gone."))
+			tell(sim.ToneBad, sim.Say("Broker {0} is gone.", number(b.ID)))
 		}
 	}
 }
@@ -83,7 +83,7 @@ func ofBrokers(was, is *picture, tell func(tone sim.Tone, text string)) {
 // ofTopic tells who leads and who fell behind, in one sentence for what several partitions share.
 func ofTopic(was, is *remote.Topic, tell func(tone sim.Tone, text string)) {
 	if more := len(is.Partitions) - len(was.Partitions); more > 0 {
-		tell(sim.TonePlain, sim.Phrase("", is.Name, " has ", sim.Count(int64(more), "more partition"), "."))
+		tell(sim.TonePlain, sim.Say("{0} has {1}.", is.Name, sim.Count(int64(more), "more partition")))
 	}
 	type change struct{ from, to int32 }
 	led, left, back := map[change][]int{}, map[int32][]int{}, map[int32][]int{}
@@ -102,18 +102,18 @@ func ofTopic(was, is *remote.Topic, tell func(tone sim.Tone, text string)) {
 		}
 	}
 	for _, id := range slices.Sorted(maps.Keys(back)) {
-		tell(sim.ToneGood, sim.Phrase("Broker ", number(id), " is in sync again for ", parts(is.Name, back[id]), "."))
+		tell(sim.ToneGood, sim.Say("Broker {0} is in sync again for {1}.", number(id), parts(is.Name, back[id])))
 	}
 	for _, id := range slices.Sorted(maps.Keys(left)) {
-		tell(sim.ToneWarn, sim.Phrase("Broker ", number(id), " is not in sync any more for ", parts(is.Name, left[id]), "."))
+		tell(sim.ToneWarn, sim.Say("Broker {0} is not in sync any more for {1}.", number(id), parts(is.Name, left[id])))
 	}
 	for _, c := range slices.SortedFunc(maps.Keys(led), func(a, b change) int { return cmp.Or(cmp.Compare(b.to, a.to), cmp.Compare(a.from, b.from)) }) {
 		which := parts(is.Name, led[c])
 		switch {
 		case c.to < 0:
-			tell(sim.ToneBad, sim.Phrase("Nobody leads ", which, ", so nothing can be written there or read."))
+			tell(sim.ToneBad, sim.Say("Nobody leads {0}, so nothing can be written there or read.", which))
 		case c.from < 0:
-			tell(sim.ToneGood, sim.Phrase("Broker ", number(c.to), " leads ", which, " now; nobody did."))
+			tell(sim.ToneGood, sim.Say("Broker {0} leads {1} now; nobody did.", number(c.to), which))
 		default:
 			tell(sim.TonePlain, leads(c.to, which, c.from))
 		}
@@ -122,7 +122,7 @@ func ofTopic(was, is *remote.Topic, tell func(tone sim.Tone, text string)) {
 
 // leads says that partitions have another leader.
 func leads(broker int32, which string, before int32) string {
-	return sim.Phrase("Broker ", number(broker), " leads ", which, " now; it was broker ", number(before), ".")
+	return sim.Say("Broker {0} leads {1} now; it was broker {2}.", number(broker), which, number(before))
 }
 
 // ofGroup tells who came and went, and what that changed.
@@ -136,23 +136,23 @@ func ofGroup(was, is *group, tell func(tone sim.Tone, text string)) {
 			}
 		}
 	}
-	hands := sim.Phrase(" ", sim.Count(moved, "partition"), " changed hands.")
+	hands := sim.Say(" {0} changed hands.", sim.Count(moved, "partition"))
 	if moved == 0 {
 		hands = ""
 	}
 	switch {
 	case len(gone) > 0 && len(is.Members) == 0:
-		tell(sim.ToneWarn, sim.Phrase("", is.Name, " has no member any more, so nobody reads for it."))
+		tell(sim.ToneWarn, sim.Say("{0} has no member any more, so nobody reads for it.", is.Name))
 	case len(gone) == 1 && len(came) == 0:
-		tell(sim.ToneWarn, sentence(sim.Phrase("", gone[0], " is not in ", is.Name, " any more."), hands))
+		tell(sim.ToneWarn, sentence(sim.Say("{0} is not in {1} any more.", gone[0], is.Name), hands))
 	case len(came) == 1 && len(gone) == 0:
-		tell(sim.ToneGood, sentence(sim.Phrase("", came[0], " is in ", is.Name, " now."), hands))
+		tell(sim.ToneGood, sentence(sim.Say("{0} is in {1} now.", came[0], is.Name), hands))
 	case len(came)+len(gone) > 0:
-		tell(sim.TonePlain, sentence(sim.Phrase("", is.Name, " has other members: ", number(int32(len(came))), " came and ", number(int32(len(gone))), " went."), hands))
+		tell(sim.TonePlain, sentence(sim.Say("{0} has other members: {1} came and {2} went.", is.Name, number(int32(len(came))), number(int32(len(gone)))), hands))
 	case moved > 0:
-		tell(sim.TonePlain, sim.Phrase("", is.Name, " shares its work in another way: ", sim.Count(moved, "partition"), " changed hands."))
+		tell(sim.TonePlain, sim.Say("{0} shares its work in another way: {1} changed hands.", is.Name, sim.Count(moved, "partition")))
 	case rebalances(is.State) && !rebalances(was.State):
-		tell(sim.TonePlain, sim.Phrase("", is.Name, " is in a rebalance."))
+		tell(sim.TonePlain, sim.Say("{0} is in a rebalance.", is.Name))
 	}
 }
 
@@ -161,7 +161,7 @@ func sentence(first, second string) string {
 	if second == "" {
 		return first
 	}
-	return sim.Phrase("", first, "", second)
+	return sim.Say("{0}{1}", first, second)
 }
 
 func rebalances(state string) bool {
@@ -187,7 +187,7 @@ func parts(topic string, list []int) string {
 	if len(list) == 1 {
 		return protocol.TopicPartition{Topic: topic, Partition: protocol.Partition(list[0])}.String()
 	}
-	return sim.Phrase("", sim.Count(int64(len(list)), "partition"), " of ", topic)
+	return sim.Say("{0} of {1}", sim.Count(int64(len(list)), "partition"), topic)
 }
 
 func number(n int32) string { return strconv.Itoa(int(n)) }

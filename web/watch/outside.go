@@ -53,29 +53,29 @@ func (o *outside) troubles() []trouble.Trouble {
 		}
 		return "broker " + strconv.Itoa(int(h.Brokers[0]))
 	}
-	ends := sim.Words + "The controller notices when heartbeats are missing. Then a replica that is in sync leads."
+	ends := sim.Say("The controller notices when heartbeats are missing. Then a replica that is in sync leads.")
 	switch {
 	case len(o.headless.Parts) > 0:
-		ends = sim.Words + "There is no controller that could choose other leaders: start these brokers again."
+		ends = sim.Say("There is no controller that could choose other leaders: start these brokers again.")
 	case o.heard:
-		ends = sim.Words + "The controller still hears from there: look whether it hangs, and at the network between here and there."
+		ends = sim.Say("The controller still hears from there: look whether it hangs, and at the network between here and there.")
 	}
 	add(trouble.Leaderless, &o.led, broker(&o.led), o.LeadersSilent(&o.led), ends)
-	add(trouble.Leaderless, &o.orphans, "", sim.Phrase("Nobody can commit or join in ", names(o.groups), ": there is no group coordinator."),
-		sim.Phrase("It ends when these partitions have a leader again: ", trouble.Places(o.orphans.Parts, true), "."))
-	add(trouble.Uncontrolled, &o.headless, "", sim.Words+"No controller answers: no partition gets another leader, and no topic can be made or changed.",
-		sim.Words+"It ends when most of the controllers run and reach each other.")
-	text := sim.Phrase("Broker ", o.silent.List(), " does not answer.")
+	add(trouble.Leaderless, &o.orphans, "", sim.Say("Nobody can commit or join in {0}: there is no group coordinator.", names(o.groups)),
+		sim.Say("It ends when these partitions have a leader again: {0}.", trouble.Places(o.orphans.Parts, true)))
+	add(trouble.Uncontrolled, &o.headless, "", sim.Say("No controller answers: no partition gets another leader, and no topic can be made or changed."),
+		sim.Say("It ends when most of the controllers run and reach each other."))
+	text := sim.Say("Broker {0} does not answer.", o.silent.List())
 	if len(o.silent.Brokers) > 1 {
-		text = sim.Phrase("Brokers ", o.silent.List(), " do not answer.")
+		text = sim.Say("Brokers {0} do not answer.", o.silent.List())
 	}
-	add(trouble.Down, &o.silent, broker(&o.silent), text, sim.Words+"If this lasts, look whether it hangs, and at the network. What only it knows is not drawn.")
-	text = sim.Phrase("A disk of broker ", o.diskless.List(), " has failed or is full: its replicas of ", trouble.Places(o.diskless.Parts, o.Several), " are offline.")
+	add(trouble.Down, &o.silent, broker(&o.silent), text, sim.Say("If this lasts, look whether it hangs, and at the network. What only it knows is not drawn."))
+	text = sim.Say("A disk of broker {0} has failed or is full: its replicas of {1} are offline.", o.diskless.List(), trouble.Places(o.diskless.Parts, o.Several))
 	if len(o.diskless.Brokers) > 1 {
-		text = sim.Phrase("Disks of brokers ", o.diskless.List(), " have failed or are full: their replicas of ", trouble.Places(o.diskless.Parts, o.Several), " are offline.")
+		text = sim.Say("Disks of brokers {0} have failed or are full: their replicas of {1} are offline.", o.diskless.List(), trouble.Places(o.diskless.Parts, o.Several))
 	}
 	add(trouble.Down, &o.diskless, broker(&o.diskless), text,
-		sim.Words+"Make room there or replace the disk, then start the broker again: it catches up by itself.")
+		sim.Say("Make room there or replace the disk, then start the broker again: it catches up by itself."))
 	return list
 }
 
@@ -114,13 +114,13 @@ func (p *picture) orphaned(o *outside) {
 // known of them.
 func (s *stuck) trouble() trouble.Trouble {
 	group := sim.Name(s.group)
-	t := trouble.Trouble{Kind: trouble.Waiting, Since: protocol.Time(s.since.UnixMilli()), Why: "group " + group, Text: sim.Phrase("", group, " cannot finish its rebalance."),
-		Ends: sim.Words + "It goes on when every member has joined again, or without those that are late: session.timeout.ms and max.poll.interval.ms say when."}
+	t := trouble.Trouble{Kind: trouble.Waiting, Since: protocol.Time(s.since.UnixMilli()), Why: "group " + group, Text: sim.Say("{0} cannot finish its rebalance.", group),
+		Ends: sim.Say("It goes on when every member has joined again, or without those that are late: session.timeout.ms and max.poll.interval.ms say when.")}
 	switch {
 	case len(s.waits) == 1 || s.known && len(s.waits) > 0:
-		t.Text = sim.Phrase("", group, " cannot finish its rebalance: it waits for ", trouble.People(s.waits), ".")
+		t.Text = sim.Say("{0} cannot finish its rebalance: it waits for {1}.", group, trouble.People(s.waits))
 	case len(s.waits) > 0:
-		t.Text = sim.Phrase("", group, " cannot finish its rebalance: it waits for one or more of ", trouble.People(s.waits), ".")
+		t.Text = sim.Say("{0} cannot finish its rebalance: it waits for one or more of {1}.", group, trouble.People(s.waits))
 	}
 	return t
 }
@@ -128,17 +128,17 @@ func (s *stuck) trouble() trouble.Trouble {
 // abandoned says that a group has no members, and records wait for it.
 func abandoned(group string, since protocol.Time, longer bool, waits []protocol.TopicPartition) trouble.Trouble {
 	return trouble.Trouble{Kind: trouble.Unread, Since: since, Longer: longer, Why: "group " + group,
-		Text: sim.Phrase("Nobody reads for ", group, ": it has no members, and records wait in ", trouble.Places(waits, true), "."),
-		Ends: sim.Words + "Start its consumers again, or delete the group if nobody needs it."}
+		Text: sim.Say("Nobody reads for {0}: it has no members, and records wait in {1}.", group, trouble.Places(waits, true)),
+		Ends: sim.Say("Start its consumers again, or delete the group if nobody needs it.")}
 }
 
 // late says that records have waited long for a group's commit. Who has their partitions may not be known.
 func late(group string, since protocol.Time, waits []protocol.TopicPartition, who []string) trouble.Trouble {
 	t := trouble.Trouble{Kind: trouble.Behind, Since: since, Longer: true, Why: "group " + group,
-		Text: sim.Phrase("", group, " is behind: records wait for long in ", trouble.Places(waits, true), "."),
-		Ends: sim.Words + "If its lag does not shrink, look at its members: one may hang, fail at a record, or be too slow."}
+		Text: sim.Say("{0} is behind: records wait for long in {1}.", group, trouble.Places(waits, true)),
+		Ends: sim.Say("If its lag does not shrink, look at its members: one may hang, fail at a record, or be too slow.")}
 	if len(who) > 0 {
-		t.Ends = sim.Phrase("If its lag does not shrink, look at ", trouble.People(who), ": does it hang, fail at a record, or is it too slow?")
+		t.Ends = sim.Say("If its lag does not shrink, look at {0}: does it hang, fail at a record, or is it too slow?", trouble.People(who))
 	}
 	return t
 }

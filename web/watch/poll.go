@@ -76,7 +76,7 @@ func (p *poller) look(ctx context.Context, wishes []string) *picture {
 	next.at = time.Now()
 	next.hidden = slices.Clone(p.hidden)
 	if next.blind {
-		next.hidden = append(next.hidden, sim.Words+"groups")
+		next.hidden = append(next.hidden, sim.Say("groups"))
 	}
 	p.follow(next)
 	next.last(p.last)
@@ -94,7 +94,7 @@ func (p *poller) failed(last *picture, why error, now time.Time) *picture {
 	old.trouble, old.unread, old.tried = why.Error(), p.unread, now
 	old.unreachable()
 	if p.unread != nil {
-		old.hour = p.hour.failed(now, sim.Words+"Partita could not read the cluster.")
+		old.hour = p.hour.failed(now, sim.Say("Partita could not read the cluster."))
 	} else {
 		old.hour = p.hour.silent(now)
 	}
@@ -169,7 +169,7 @@ func (p *poller) topics(ctx context.Context, next *picture, now time.Time) error
 	p.hidden = nil
 	for i := range next.topics {
 		partitions += len(next.topics[i].Partitions)
-		p.may(sim.Phrase("topic ", next.topics[i].Name), next.topics[i].Err)
+		p.may(sim.Say("topic {0}", next.topics[i].Name), next.topics[i].Err)
 	}
 	p.topicsDue = now.Add(lookEvery + time.Duration(partitions)*listEach)
 	return nil

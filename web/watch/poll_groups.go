@@ -69,7 +69,7 @@ func (p *poller) lookAtGroups(ctx context.Context, next *picture, peers map[int3
 	for _, b := range next.brokers {
 		if answer, ok := peers[b.ID].groups.take(over); ok {
 			peers[b.ID].groups.silent = remote.Silent(answer.refused)
-			p.may(sim.Words+"groups", answer.refused)
+			p.may(sim.Say("groups"), answer.refused)
 			p.list(b.ID, &answer)
 			p.describe(next, &answer)
 		}
@@ -128,7 +128,7 @@ func (p *poller) list(broker int32, answer *groupsAnswer) {
 // describe takes over what a coordinator tells of its groups.
 func (p *poller) describe(next *picture, answer *groupsAnswer) {
 	for _, g := range answer.described {
-		if !p.may(sim.Phrase("group ", g.Name), g.Err) {
+		if !p.may(sim.Say("group {0}", g.Name), g.Err) {
 			continue // it is as it was: its coordinator may just have moved
 		}
 		one := &group{Group: g, committed: answer.committed[g.Name], asked: answer.asked}

@@ -94,7 +94,7 @@ func (a *asked) poll(ctx context.Context, cluster *remote.Cluster, broker int32)
 		offsets, refused, err := cluster.Offsets(ctx, broker, what, parts)
 		a.failed = a.failed || remote.Silent(err)
 		if err = errors.Join(refused, err); err != nil {
-			a.refused[sim.Words+"offsets"] = err
+			a.refused[sim.Say("offsets")] = err
 		}
 		return offsets
 	}
@@ -110,7 +110,7 @@ func (a *asked) poll(ctx context.Context, cluster *remote.Cluster, broker int32)
 	if behind != nil {
 		var err error
 		if a.txns, err = cluster.Transactions(ctx, behind); err != nil {
-			a.refused[sim.Words+"producers"] = err
+			a.refused[sim.Say("producers")] = err
 		}
 	}
 	if a.tapes != nil {

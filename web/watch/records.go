@@ -52,7 +52,7 @@ func (a *asked) read(ctx context.Context, cluster *remote.Cluster, broker int32)
 	}
 	batches, err := cluster.Read(ctx, broker, parts, max(1, readMost/int32(len(parts))))
 	if err != nil {
-		a.refused[sim.Words+"records"] = err
+		a.refused[sim.Say("records")] = err
 	}
 	for i, from := range parts {
 		a.tapes[from.At] = a.tapes[from.At].with(from.Offset, batches[i])
@@ -129,18 +129,18 @@ func text(b []byte) string {
 func (r *Room) record(ctx context.Context, at protocol.TopicPartition, offset int64) (string, error) {
 	shown := r.cluster.Shown()
 	if !shown.Keys {
-		return "", sim.Refusal(sim.Words + "records of this cluster are not read; partita serve --records keys shows their keys, and --records values all of them")
+		return "", sim.Refusal(sim.Say("records of this cluster are not read; partita serve --records keys shows their keys, and --records values all of them"))
 	}
 	topic := r.newest().topic(at.Topic)
 	if topic == nil || int(at.Partition) >= len(topic.Partitions) {
-		return "", sim.Refusal(sim.Phrase("there is no partition ", at.String()))
+		return "", sim.Refusal(sim.Say("there is no partition {0}", at.String()))
 	}
 	batches, err := r.cluster.Read(ctx, topic.Partitions[at.Partition].Leader, []remote.From{{At: at, Offset: offset}}, 1)
 	if err != nil {
 		return "", r.cluster.Explain(err)
 	}
 	var answer reasons
-	answer.put('t', "$1, offset $2", at.String(), strconv.FormatInt(offset, 10))
+	answer.put('t', "{0}, offset {1}", at.String(), strconv.FormatInt(offset, 10))
 	eachRecord(batches[0], func(o int64, h *batch.Header, rec *batch.Record) {
 		if o != offset {
 			return

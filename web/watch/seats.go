@@ -59,7 +59,7 @@ func (r *Room) takeSeat(id room.Session, s *session, name string) {
 		if !slices.ContainsFunc(r.config.Seats.Topics, func(topic string) bool { return !r.cluster.Shown().Whole(topic) }) {
 			return
 		}
-		text := sim.Words + "Who runs the server hides what is in these records, or a part of it: \u2022\u2022\u2022 stands in its place."
+		text := sim.Say("Who runs the server hides what is in these records, or a part of it: \u2022\u2022\u2022 stands in its place.")
 		s.peer.Send(notes(r.told, sim.TonePlain, text))
 	}
 }

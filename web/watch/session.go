@@ -154,7 +154,7 @@ func welcome(id room.Session, standing room.Standing, name string) []byte {
 // pull notes what a viewer wishes to see. What nobody looked at until now is asked for at once.
 func (r *Room) pull(s *session, v view) {
 	if s.view.wish != v.wish && r.crowded(v.wish) {
-		s.peer.Send(append([]byte{room.FromError}, sim.Words+"as many different topics and groups are looked at as this room can follow: choose one that somebody else sees, or wait"...))
+		s.peer.Send(append([]byte{room.FromError}, sim.Say("as many different topics and groups are looked at as this room can follow: choose one that somebody else sees, or wait")...))
 		v.wish = s.view.wish
 	}
 	if s.view != v {

@@ -149,12 +149,12 @@ func (p *picture) last(was *picture) {
 
 // unreachable puts before all else that nobody answers.
 func (p *picture) unreachable() {
-	t := trouble.Trouble{Kind: trouble.Unreachable, Since: protocol.Time(p.at.UnixMilli()), Text: sim.Words + "The cluster does not answer. This is how it was.",
-		Ends: sim.Words + "It is asked again and again, and shown as soon as it answers."}
+	t := trouble.Trouble{Kind: trouble.Unreachable, Since: protocol.Time(p.at.UnixMilli()), Text: sim.Say("The cluster does not answer. This is how it was."),
+		Ends: sim.Say("It is asked again and again, and shown as soon as it answers.")}
 	if p.unread != nil {
-		t.Text, t.Ends = sim.Words+"Partita could not read the cluster.", sim.Words+"Partita keeps asking. The server's log has the details."
+		t.Text, t.Ends = sim.Say("Partita could not read the cluster."), sim.Say("Partita keeps asking. The server's log has the details.")
 	} else if p.unseen() {
-		t.Text = sim.Words + "The cluster does not answer yet."
+		t.Text = sim.Say("The cluster does not answer yet.")
 	}
 	p.troubles = append([]trouble.Trouble{t}, p.troubles...)
 }

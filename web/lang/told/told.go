@@ -7,6 +7,7 @@ import (
 	"go/ast"
 	"go/parser"
 	"go/token"
+	"go/types"
 	"os"
 	"path/filepath"
 	"regexp"
@@ -18,7 +19,7 @@ import (
 // Tellers are the packages whose Go makes sentences for people.
 var Tellers = []string{"engine/sim", "engine/trouble", "engine/scene", "engine/room", "engine/script", "engine/tools", "engine/why", "web/class", "web/watch"}
 
-// tables are variables whose strings go through sim.Phrase as they are.
+// tables are variables whose strings go through sim.Say as they are.
 var tables = []string{"brokerStates", "stateNames"}
 
 // template is a sentence with its tone, as engine/sim writes them.
@@ -75,33 +76,10 @@ func collect(n ast.Node, found map[string]bool) error {
 		if text, ok := Literal(n); ok && template.MatchString(text) {
 			found[keyOf(text[1:])] = true
 		}
-	case *ast.BinaryExpr: // sim.Words + "caught up"
-		if text, ok := Literal(n.Y); ok && Named(n.X) == "Words" {
-			found[text] = true
-		}
 	case *ast.CallExpr:
 		switch Named(n.Fun) {
-		case "Phrase":
-			key := ""
-			for i, arg := range n.Args {
-				if i%2 == 1 {
-					key += "{" + strconv.Itoa(i/2) + "}"
-					continue
-				}
-				text, ok := Literal(arg)
-				if !ok {
-					if index, ok := arg.(*ast.IndexExpr); ok && len(n.Args) == 1 {
-						if name, ok := index.X.(*ast.Ident); ok && slices.Contains(tables, name.Name) {
-							return nil
-						}
-					}
-					return fmt.Errorf("a phrase is made of words that the catalogue cannot know: %#v", arg)
-				}
-				key += text
-			}
-			if letter.MatchString(argument.ReplaceAllString(key, "")) {
-				found[key] = true
-			}
+		case "Say":
+			return collectSay(n, found)
 		case "Count":
 			if from, ok := n.Fun.(*ast.SelectorExpr); ok && from.X.(*ast.Ident).Name != "sim" {
 				return nil
@@ -124,7 +102,29 @@ func collect(n ast.Node, found map[string]bool) error {
 	return nil
 }
 
-// Named is the name that an expression ends in, such as Phrase of sim.Phrase.
+// collectSay adds the template of a call of Say, and checks the template against the arguments.
+func collectSay(call *ast.CallExpr, found map[string]bool) error {
+	key, ok := Literal(call.Args[0])
+	if !ok {
+		if index, ok := call.Args[0].(*ast.IndexExpr); ok && slices.Contains(tables, Named(index.X)) {
+			return nil
+		}
+		return fmt.Errorf("Say(%s): write the template as a string literal, so that it can be translated", types.ExprString(call.Args[0]))
+	}
+	var want []string
+	for i := range call.Args[1:] {
+		want = append(want, "{"+strconv.Itoa(i)+"}")
+	}
+	if !slices.Equal(argument.FindAllString(key, -1), want) {
+		return fmt.Errorf("Say(%q) has %d arguments: write each of %v once, in this order", key, len(want), want)
+	}
+	if letter.MatchString(argument.ReplaceAllString(key, "")) {
+		found[key] = true
+	}
+	return nil
+}
+
+// Named is the name that an expression ends in, such as Say of sim.Say.
 func Named(e ast.Expr) string {
 	switch f := e.(type) {
 	case *ast.Ident:

@@ -75,7 +75,7 @@ export function parseAnswer(text: string): Answer {
         });
         break;
       case "l":
-        here.causes.push({ at: Number(first), tone: 0, template: "$1", args: [second], line: true });
+        here.causes.push({ at: Number(first), tone: 0, template: "{0}", args: [second], line: true });
         break;
       case "o":
         answer.further.push({ thing: first, template: second, args: fields.slice(2) });

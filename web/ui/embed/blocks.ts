@@ -20,7 +20,7 @@ const extras = "button, .lang, .linenos, .lnt, .hljs-ln-numbers, .copy";
 const lines = ".token-line, .ec-line, tr";
 
 /** The element that a block is on the page, with what its tool has put around it. */
-function whole(found: Element): HTMLElement | null {
+function blockWithWrappers(found: Element): HTMLElement | null {
   let block = (found.closest("pre") ?? found) as HTMLElement;
   if (!block.matches("pre") && !block.querySelector("pre")) return null; // code within a sentence
   for (let up = block.parentElement; up?.matches("div, figure"); up = up.parentElement) {
@@ -71,7 +71,9 @@ function turn(): void {
     figures.delete(block);
   }
   for (const found of document.querySelectorAll(marked)) {
-    const block = [...figures.keys()].some((known) => known.contains(found)) ? null : whole(found);
+    const block = [...figures.keys()].some((known) => known.contains(found))
+      ? null
+      : blockWithWrappers(found);
     if (!block || block.closest("partita-embed, [contenteditable]")) continue;
     const figure = document.createElement("partita-embed");
     const text = document.createElement("pre");

@@ -1,5 +1,5 @@
+import { fill } from "./fill.ts";
 import { pick } from "./lang.ts";
-import { sentence } from "./sentence.ts";
 
 /** Why something is as it is. */
 export const words = pick("why", {
@@ -24,5 +24,5 @@ export const words = pick("why", {
   warn: "warning",
   good: "good",
   /** A sentence that the engine made: a template in English, and what goes into it. */
-  say: sentence,
+  say: (template: string, args: string[]) => fill(template, ...args),
 });

@@ -1,27 +1,27 @@
 /** What the engine says when it is asked why, by its English templates (engine/why). */
 export const reasons: Record<string, string> = {
   // Names.
-  "$1, offset $2": "$1, 오프셋 $2",
-  "$1, high watermark $2": "$1, 하이 워터마크 $2",
-  "$1, log end offset $2": "$1, 로그 끝 오프셋 $2",
-  "$1, last stable offset $2": "$1, 마지막 안정 오프셋 $2",
-  "$1, log start offset $2": "$1, 로그 시작 오프셋 $2",
-  "high watermark $1": "하이 워터마크 $1",
-  "log end offset $1": "로그 끝 오프셋 $1",
-  "last stable offset $1": "마지막 안정 오프셋 $1",
-  "log start offset $1": "로그 시작 오프셋 $1",
-  "$1 in $2": "$2에서 $1",
-  "topic $1": "토픽 $1",
-  "group $1": "컨슈머 그룹 $1",
-  "member $1": "멤버 $1",
-  "producer $1": "프로듀서 $1",
-  "broker $1": "브로커 $1",
-  "the record at offset $1": "오프셋 $1의 레코드",
+  "{0}, offset {1}": "{0}, 오프셋 {1}",
+  "{0}, high watermark {1}": "{0}, 하이 워터마크 {1}",
+  "{0}, log end offset {1}": "{0}, 로그 끝 오프셋 {1}",
+  "{0}, last stable offset {1}": "{0}, 마지막 안정 오프셋 {1}",
+  "{0}, log start offset {1}": "{0}, 로그 시작 오프셋 {1}",
+  "high watermark {0}": "하이 워터마크 {0}",
+  "log end offset {0}": "로그 끝 오프셋 {0}",
+  "last stable offset {0}": "마지막 안정 오프셋 {0}",
+  "log start offset {0}": "로그 시작 오프셋 {0}",
+  "{0} in {1}": "{1}에서 {0}",
+  "topic {0}": "토픽 {0}",
+  "group {0}": "컨슈머 그룹 {0}",
+  "member {0}": "멤버 {0}",
+  "producer {0}": "프로듀서 {0}",
+  "broker {0}": "브로커 {0}",
+  "the record at offset {0}": "오프셋 {0}의 레코드",
 
   // Lines of an answer in the console.
-  "setting $1=$2 (default $3, $4)": "설정 $1=$2 (기본값 $3, $4)",
-  "at $1 ms $2": "$1ms에 $2",
-  "at $1 ms › $2": "$1ms에 › $2",
+  "setting {0}={1} (default {2}, {3})": "설정 {0}={1} (기본값 {2}, {3})",
+  "at {0} ms {1}": "{0}ms에 {1}",
+  "at {0} ms › {1}": "{0}ms에 › {1}",
 
   // Facts.
   key: "키",
@@ -44,144 +44,144 @@ export const reasons: Record<string, string> = {
   // A record.
   "Where does it come from?": "어디서 왔나요?",
   "What else does it carry?": "그 밖에 무엇이 들어 있나요?",
-  "Why is it in partition $1?": "왜 파티션 $1에 있나요?",
+  "Why is it in partition {0}?": "왜 파티션 {0}에 있나요?",
   "Because of its key: a producer sends records with the same key to the same partition.":
     "키 때문입니다. 프로듀서는 키가 같은 레코드를 같은 파티션으로 보냅니다.",
-  "$1 % $2 partitions = $3": "$1 % 파티션 $2개 = $3",
+  "{0} % {1} partitions = {2}": "{0} % 파티션 {1}개 = {2}",
   "partitioner.class=roundrobin: each record goes to the next partition, whatever its key.":
     "partitioner.class=roundrobin: 키와 상관없이 레코드마다 다음 파티션으로 갑니다.",
   "It has no key: the producer stays with one partition until batch.size bytes went there, and then chooses another (KIP-794). Whoever names a partition is obeyed.":
     "키가 없습니다. 프로듀서는 batch.size 바이트를 보낼 때까지 한 파티션에 머문 뒤 다른 파티션을 고릅니다(KIP-794). 파티션을 직접 지정하면 그대로 따릅니다.",
   "This client does not hash as Java's does: the same key may go to another partition there.":
     "이 클라이언트의 해시는 Java 클라이언트와 다릅니다. 같은 키라도 거기서는 다른 파티션으로 갈 수 있습니다.",
-  "So it would go to partition $1 now. It was written when the topic had fewer partitions, or its producer named the partition or hashes in another way.":
-    "그래서 지금이라면 파티션 $1[으로/로] 갑니다. 이 레코드는 파티션이 더 적을 때 기록되었거나, 프로듀서가 파티션을 지정했거나 다른 방식으로 해시합니다.",
+  "So it would go to partition {0} now. It was written when the topic had fewer partitions, or its producer named the partition or hashes in another way.":
+    "그래서 지금이라면 파티션 {0}[으로/로] 갑니다. 이 레코드는 파티션이 더 적을 때 기록되었거나, 프로듀서가 파티션을 지정했거나 다른 방식으로 해시합니다.",
   "Can it be read?": "읽을 수 있나요?",
-  "Yes: offset $1 is below the high watermark $2, so every replica in the ISR has it.":
-    "예. 오프셋 $1[은/는] 하이 워터마크 $2보다 앞이므로 ISR의 모든 복제본이 가지고 있습니다.",
-  "Not yet: offset $1 is not below the high watermark $2. These replicas in the ISR do not have it, or have not said so:":
-    "아직 아닙니다. 오프셋 $1[은/는] 하이 워터마크 $2보다 앞이 아닙니다. ISR의 다음 복제본이 아직 가지고 있지 않거나 알리지 않았습니다.",
-  "With isolation.level=read_uncommitted. With read_committed not yet: the last stable offset is $1, where the oldest open transaction begins.":
-    "isolation.level=read_uncommitted이면 읽을 수 있습니다. read_committed이면 아직 아닙니다. 마지막 안정 오프셋이 $1이고, 가장 오래된 열린 트랜잭션이 거기서 시작합니다.",
+  "Yes: offset {0} is below the high watermark {1}, so every replica in the ISR has it.":
+    "예. 오프셋 {0}[은/는] 하이 워터마크 {1}보다 앞이므로 ISR의 모든 복제본이 가지고 있습니다.",
+  "Not yet: offset {0} is not below the high watermark {1}. These replicas in the ISR do not have it, or have not said so:":
+    "아직 아닙니다. 오프셋 {0}[은/는] 하이 워터마크 {1}보다 앞이 아닙니다. ISR의 다음 복제본이 아직 가지고 있지 않거나 알리지 않았습니다.",
+  "With isolation.level=read_uncommitted. With read_committed not yet: the last stable offset is {0}, where the oldest open transaction begins.":
+    "isolation.level=read_uncommitted이면 읽을 수 있습니다. read_committed이면 아직 아닙니다. 마지막 안정 오프셋이 {0}이고, 가장 오래된 열린 트랜잭션이 거기서 시작합니다.",
   "With isolation.level=read_uncommitted only: its transaction was aborted, and read_committed consumers skip it.":
     "isolation.level=read_uncommitted일 때만 읽을 수 있습니다. 트랜잭션이 중단되어 read_committed 컨슈머는 건너뜁니다.",
-  "What did $1 do with it?": "$1[은/는] 이 레코드로 무엇을 했나요?",
-  "$1 processed it $2 times.": "$1[이/가] $2번 처리했습니다.",
-  "$1 processed it once.": "$1[이/가] 한 번 처리했습니다.",
-  "$1 has polled it, and not processed it yet.": "$1[이/가] 가져갔지만 아직 처리하지 않았습니다.",
-  "$1 has tried it $2 times and cannot process it. Its consumer goes back to it each time, and everything behind it in the partition waits.":
-    "$1[이/가] $2번 시도했지만 처리하지 못했습니다. 컨슈머가 그때마다 이 레코드로 돌아가므로, 파티션에서 그 뒤에 있는 레코드는 모두 기다립니다.",
-  "$1 cannot process it: nothing catches the error, and the process ends. Whoever gets the partition next fails here, too.":
-    "$1[이/가] 처리하지 못합니다. 예외를 아무도 잡지 않아서 프로세스가 끝납니다. 다음에 이 파티션을 맡는 컨슈머도 여기서 실패합니다.",
-  "$1 could not process it, wrote it to another topic, and went on.":
-    "$1[이/가] 처리하지 못해 다른 토픽에 쓰고 넘어갔습니다.",
-  "$1 has tried it $2 times and cannot process it. Each time it is released, and somebody in the group gets it again, as often as share.delivery.count.limit allows.":
-    "$1[이/가] $2번 시도했지만 처리하지 못합니다. 그때마다 반납되고, share.delivery.count.limit이 허용하는 만큼 그룹의 누군가가 다시 받습니다.",
-  "$1 could not process it, and rejected it: nobody gets it any more.":
-    "$1[이/가] 처리하지 못하고 거부했습니다. 이제 아무도 받지 않습니다.",
-  "$1 has given up on it. Its dead letter is in $2, at offset $3.":
-    "$1[이/가] 포기했습니다. 데드 레터는 $2의 오프셋 $3에 있습니다.",
-  "$1 has given up on it, and topic $2 did not take its dead letter. Kafka tells only the log of a broker.":
-    "$1[이/가] 포기했고, 토픽 $2[이/가] 데드 레터를 받지 않았습니다. Kafka는 브로커의 로그에만 알립니다.",
-  "$1 has given up on it, and there is no dead letter: topic $2 took none. Kafka tells only the log of a broker.":
-    "$1[이/가] 포기했고, 데드 레터는 없습니다. 토픽 $2[이/가] 받지 않았습니다. Kafka는 브로커의 로그에만 알립니다.",
+  "What did {0} do with it?": "{0}[은/는] 이 레코드로 무엇을 했나요?",
+  "{0} processed it {1} times.": "{0}[이/가] {1}번 처리했습니다.",
+  "{0} processed it once.": "{0}[이/가] 한 번 처리했습니다.",
+  "{0} has polled it, and not processed it yet.": "{0}[이/가] 가져갔지만 아직 처리하지 않았습니다.",
+  "{0} has tried it {1} times and cannot process it. Its consumer goes back to it each time, and everything behind it in the partition waits.":
+    "{0}[이/가] {1}번 시도했지만 처리하지 못했습니다. 컨슈머가 그때마다 이 레코드로 돌아가므로, 파티션에서 그 뒤에 있는 레코드는 모두 기다립니다.",
+  "{0} cannot process it: nothing catches the error, and the process ends. Whoever gets the partition next fails here, too.":
+    "{0}[이/가] 처리하지 못합니다. 예외를 아무도 잡지 않아서 프로세스가 끝납니다. 다음에 이 파티션을 맡는 컨슈머도 여기서 실패합니다.",
+  "{0} could not process it, wrote it to another topic, and went on.":
+    "{0}[이/가] 처리하지 못해 다른 토픽에 쓰고 넘어갔습니다.",
+  "{0} has tried it {1} times and cannot process it. Each time it is released, and somebody in the group gets it again, as often as share.delivery.count.limit allows.":
+    "{0}[이/가] {1}번 시도했지만 처리하지 못합니다. 그때마다 반납되고, share.delivery.count.limit이 허용하는 만큼 그룹의 누군가가 다시 받습니다.",
+  "{0} could not process it, and rejected it: nobody gets it any more.":
+    "{0}[이/가] 처리하지 못하고 거부했습니다. 이제 아무도 받지 않습니다.",
+  "{0} has given up on it. Its dead letter is in {1}, at offset {2}.":
+    "{0}[이/가] 포기했습니다. 데드 레터는 {1}의 오프셋 {2}에 있습니다.",
+  "{0} has given up on it, and topic {1} did not take its dead letter. Kafka tells only the log of a broker.":
+    "{0}[이/가] 포기했고, 토픽 {1}[이/가] 데드 레터를 받지 않았습니다. Kafka는 브로커의 로그에만 알립니다.",
+  "{0} has given up on it, and there is no dead letter: topic {1} took none. Kafka tells only the log of a broker.":
+    "{0}[이/가] 포기했고, 데드 레터는 없습니다. 토픽 {1}[이/가] 받지 않았습니다. Kafka는 브로커의 로그에만 알립니다.",
   "Whose dead letter is it?": "무엇의 데드 레터인가요?",
-  "$1 has given up on offset $2 of $3.": "$1[이/가] $3의 오프셋 $2[을/를] 포기했습니다.",
-  "The broker that leads $1 has written it, to the partition of the same number, as far as there are as many.":
-    "$1의 리더 브로커가 썼습니다. 파티션이 그만큼 있으면 같은 번호의 파티션에 씁니다.",
-  "$1 could not process it, and went on with the next one.":
-    "$1[이/가] 처리하지 못하고 다음 레코드로 넘어갔습니다.",
-  "Why does it not get past offset $1 of $2?": "왜 $2의 오프셋 $1에서 더 나아가지 못하나요?",
-  "record $1 of $2": "$2의 레코드 $1",
-  "$1 processed it $2 or more times. A consumer got it and has not reported what it did with it.":
-    "$1[이/가] 이 레코드를 $2번 이상 처리했습니다. 이 레코드를 받고도 어떻게 했는지 보고하지 않은 컨슈머가 있습니다.",
-  "It is not known whether $1 processed it. A consumer got it and has not reported what it did with it.":
-    "$1[이/가] 이 레코드를 처리했는지는 알 수 없습니다. 이 레코드를 받고도 어떻게 했는지 보고하지 않은 컨슈머가 있습니다.",
-  "$1 has committed past it, and no consumer of ours has processed it.":
-    "$1[이/가] 그 뒤까지 커밋했지만, 여기 컨슈머 중 아무도 처리하지 않았습니다.",
-  "$1 has not read it yet.": "$1[은/는] 아직 읽지 않았습니다.",
-  "committed $1 > $2: a restart does not read it again": "커밋 $1 > $2: 다시 시작해도 다시 읽지 않습니다",
-  "committed $1 ≤ $2: a restart reads it again": "커밋 $1 ≤ $2: 다시 시작하면 다시 읽습니다",
-  "$1 polls offsets $2 to $3 of $4.": "$1[이/가] $4의 오프셋 $2부터 $3까지 가져갑니다.",
-  "$1 commits $2 of $3.": "$1[이/가] $3의 $2[을/를] 커밋합니다.",
+  "{0} has given up on offset {1} of {2}.": "{0}[이/가] {2}의 오프셋 {1}[을/를] 포기했습니다.",
+  "The broker that leads {0} has written it, to the partition of the same number, as far as there are as many.":
+    "{0}의 리더 브로커가 썼습니다. 파티션이 그만큼 있으면 같은 번호의 파티션에 씁니다.",
+  "{0} could not process it, and went on with the next one.":
+    "{0}[이/가] 처리하지 못하고 다음 레코드로 넘어갔습니다.",
+  "Why does it not get past offset {0} of {1}?": "왜 {1}의 오프셋 {0}에서 더 나아가지 못하나요?",
+  "record {0} of {1}": "{1}의 레코드 {0}",
+  "{0} processed it {1} or more times. A consumer got it and has not reported what it did with it.":
+    "{0}[이/가] 이 레코드를 {1}번 이상 처리했습니다. 이 레코드를 받고도 어떻게 했는지 보고하지 않은 컨슈머가 있습니다.",
+  "It is not known whether {0} processed it. A consumer got it and has not reported what it did with it.":
+    "{0}[이/가] 이 레코드를 처리했는지는 알 수 없습니다. 이 레코드를 받고도 어떻게 했는지 보고하지 않은 컨슈머가 있습니다.",
+  "{0} has committed past it, and no consumer of ours has processed it.":
+    "{0}[이/가] 그 뒤까지 커밋했지만, 여기 컨슈머 중 아무도 처리하지 않았습니다.",
+  "{0} has not read it yet.": "{0}[은/는] 아직 읽지 않았습니다.",
+  "committed {0} > {1}: a restart does not read it again": "커밋 {0} > {1}: 다시 시작해도 다시 읽지 않습니다",
+  "committed {0} ≤ {1}: a restart reads it again": "커밋 {0} ≤ {1}: 다시 시작하면 다시 읽습니다",
+  "{0} polls offsets {1} to {2} of {3}.": "{0}[이/가] {3}의 오프셋 {1}부터 {2}까지 가져갑니다.",
+  "{0} commits {1} of {2}.": "{0}[이/가] {2}의 {1}[을/를] 커밋합니다.",
   "Why is it gone?": "왜 없어졌나요?",
-  "The log starts at offset $1 now: what was before is deleted.":
-    "로그가 이제 오프셋 $1에서 시작합니다. 그 앞은 삭제되었습니다.",
-  "Nothing is here yet: the log end offset is $1, and that is where the next record goes.":
-    "아직 아무것도 없습니다. 로그 끝 오프셋이 $1이고 다음 레코드가 여기에 기록됩니다.",
-  "Its batch is compressed with $1, which cannot be opened here.":
-    "배치가 $1[으로/로] 압축되어 여기서는 열 수 없습니다.",
+  "The log starts at offset {0} now: what was before is deleted.":
+    "로그가 이제 오프셋 {0}에서 시작합니다. 그 앞은 삭제되었습니다.",
+  "Nothing is here yet: the log end offset is {0}, and that is where the next record goes.":
+    "아직 아무것도 없습니다. 로그 끝 오프셋이 {0}이고 다음 레코드가 여기에 기록됩니다.",
+  "Its batch is compressed with {0}, which cannot be opened here.":
+    "배치가 {0}[으로/로] 압축되어 여기서는 열 수 없습니다.",
   "Who runs the server hides values of this topic, or a part of them.":
     "서버 운영자가 이 토픽의 값을 전부 또는 일부 가렸습니다.",
   "Why is there no record?": "왜 레코드가 없나요?",
   "Compaction took it away: a later record has the same key, or it was a tombstone older than delete.retention.ms. Offsets never move, so the gap stays.":
     "컴팩션이 지웠습니다. 나중 레코드가 같은 키를 가지거나, delete.retention.ms보다 오래된 툼스톤이었습니다. 오프셋은 바뀌지 않으므로 빈자리가 남습니다.",
-  "It is a marker that the transaction coordinator wrote to $1 the transaction of producer id $2. It takes an offset, and no application ever sees it: that is why lag can stay at 1.":
-    "트랜잭션 코디네이터가 프로듀서 ID $2의 트랜잭션을 끝내며($1) 남긴 마커입니다. 오프셋을 차지하지만 애플리케이션에는 보이지 않습니다. 그래서 랙이 1로 남을 수 있습니다.",
+  "It is a marker that the transaction coordinator wrote to {0} the transaction of producer id {1}. It takes an offset, and no application ever sees it: that is why lag can stay at 1.":
+    "트랜잭션 코디네이터가 프로듀서 ID {1}의 트랜잭션을 끝내며({0}) 남긴 마커입니다. 오프셋을 차지하지만 애플리케이션에는 보이지 않습니다. 그래서 랙이 1로 남을 수 있습니다.",
 
   // A partition.
   "Who leads it, and why?": "리더는 누구이고, 왜 그런가요?",
   "Nobody: no replica that may lead is up. Nothing can be written or read.":
     "리더가 없습니다. 리더가 될 수 있는 복제본이 떠 있지 않아 쓰지도 읽지도 못합니다.",
-  "Broker $1, since leader epoch $2.": "브로커 $1, 리더 에포크 $2부터.",
-  "Why is the high watermark $1?": "하이 워터마크는 왜 $1인가요?",
+  "Broker {0}, since leader epoch {1}.": "브로커 {0}, 리더 에포크 {1}부터.",
+  "Why is the high watermark {0}?": "하이 워터마크는 왜 {0}인가요?",
   "high watermark = min(log end offsets of the ISR)": "하이 워터마크 = min(ISR의 로그 끝 오프셋)",
-  "May lead when the ISR is empty: $1. Nothing has been committed since, so no committed record is missing there.":
-    "ISR이 비면 리더가 될 수 있습니다: $1. 그 뒤로 커밋된 것이 없으므로, 거기에 빠진 커밋된 레코드는 없습니다.",
+  "May lead when the ISR is empty: {0}. Nothing has been committed since, so no committed record is missing there.":
+    "ISR이 비면 리더가 될 수 있습니다: {0}. 그 뒤로 커밋된 것이 없으므로, 거기에 빠진 커밋된 레코드는 없습니다.",
   "Nobody is in the ISR: it stays where it is until there is a partition leader again.":
     "ISR에 아무도 없습니다. 파티션 리더가 다시 생길 때까지 그대로 있습니다.",
-  "Not in the ISR, so they do not count: $1.": "ISR에 없어서 계산에 들지 않습니다: $1.",
+  "Not in the ISR, so they do not count: {0}.": "ISR에 없어서 계산에 들지 않습니다: {0}.",
   "There is one replica only: whatever it has written can be read at once, and is gone with its disk.":
     "복제본이 하나뿐입니다. 쓴 것은 바로 읽을 수 있고, 디스크와 함께 사라집니다.",
-  "It still stands at $1: the partition leader learns what a follower has from its next fetch.":
-    "아직 $1입니다. 파티션 리더는 팔로워가 어디까지 가졌는지 그다음 fetch에서 알게 됩니다.",
-  "Why is the log end offset $1?": "로그 끝 오프셋은 왜 $1인가요?",
-  "last offset $1 + 1 = $2": "마지막 오프셋 $1 + 1 = $2",
+  "It still stands at {0}: the partition leader learns what a follower has from its next fetch.":
+    "아직 {0}입니다. 파티션 리더는 팔로워가 어디까지 가졌는지 그다음 fetch에서 알게 됩니다.",
+  "Why is the log end offset {0}?": "로그 끝 오프셋은 왜 {0}인가요?",
+  "last offset {0} + 1 = {1}": "마지막 오프셋 {0} + 1 = {1}",
   "It is where the partition leader writes the next record. Offsets count every record that was ever written, and markers of transactions too.":
     "파티션 리더가 다음 레코드를 쓸 자리입니다. 오프셋은 지금까지 기록된 모든 레코드와 트랜잭션 마커까지 셉니다.",
-  "broker $1 has it up to $2: $3 behind": "브로커 $1: $2까지, $3개 뒤처짐",
-  "Why is the last stable offset $1?": "마지막 안정 오프셋은 왜 $1인가요?",
+  "broker {0} has it up to {1}: {2} behind": "브로커 {0}: {1}까지, {2}개 뒤처짐",
+  "Why is the last stable offset {0}?": "마지막 안정 오프셋은 왜 {0}인가요?",
   "last stable offset = min(high watermark, first offset of each open transaction)":
     "마지막 안정 오프셋 = min(하이 워터마크, 열린 트랜잭션마다 첫 오프셋)",
   "No transaction is open here: read_committed consumers can read as far as others.":
     "여기 열린 트랜잭션이 없습니다. read_committed 컨슈머도 다른 컨슈머만큼 읽을 수 있습니다.",
-  "Consumers with isolation.level=read_committed wait here until the transaction of producer id $1 commits, aborts, or is open longer than transaction.timeout.ms.":
-    "isolation.level=read_committed 컨슈머는 프로듀서 ID $1의 트랜잭션이 커밋되거나 중단되거나 transaction.timeout.ms보다 오래 열려 있을 때까지 여기서 기다립니다.",
-  "Why does the log start at $1?": "로그는 왜 $1에서 시작하나요?",
+  "Consumers with isolation.level=read_committed wait here until the transaction of producer id {0} commits, aborts, or is open longer than transaction.timeout.ms.":
+    "isolation.level=read_committed 컨슈머는 프로듀서 ID {0}의 트랜잭션이 커밋되거나 중단되거나 transaction.timeout.ms보다 오래 열려 있을 때까지 여기서 기다립니다.",
+  "Why does the log start at {0}?": "로그는 왜 {0}에서 시작하나요?",
   "Nothing was deleted so far: the first record ever written is still there, unless compaction took it.":
     "아직 삭제된 것이 없습니다. 컴팩션이 지우지 않았다면 처음 기록된 레코드가 그대로 있습니다.",
   "Whole segments older than retention.ms, or beyond retention.bytes, are deleted; or somebody deleted records.":
     "retention.ms보다 오래되었거나 retention.bytes를 넘는 세그먼트는 통째로 삭제됩니다. 아니면 누군가 레코드를 삭제했습니다.",
 
   // A group in a partition.
-  "Why is the lag $1?": "랙은 왜 $1인가요?",
-  "lag = high watermark $1 − committed $2 = $3": "랙 = 하이 워터마크 $1 − 커밋 $2 = $3",
-  "lag = high watermark $1 − log start offset $2 = $3, for nothing is committed":
-    "랙 = 하이 워터마크 $1 − 로그 시작 오프셋 $2 = $3 (커밋 없음)",
+  "Why is the lag {0}?": "랙은 왜 {0}인가요?",
+  "lag = high watermark {0} − committed {1} = {2}": "랙 = 하이 워터마크 {0} − 커밋 {1} = {2}",
+  "lag = high watermark {0} − log start offset {1} = {2}, for nothing is committed":
+    "랙 = 하이 워터마크 {0} − 로그 시작 오프셋 {1} = {2} (커밋 없음)",
   "What is committed, and why?": "무엇이 커밋되었고, 왜 그런가요?",
-  "$1 is the next offset to read: everything before it counts as done.":
-    "$1[은/는] 다음에 읽을 오프셋입니다. 그 앞은 모두 끝난 것으로 칩니다.",
+  "{0} is the next offset to read: everything before it counts as done.":
+    "{0}[은/는] 다음에 읽을 오프셋입니다. 그 앞은 모두 끝난 것으로 칩니다.",
   "Nothing yet: whoever owns the partition starts where auto.offset.reset says.":
     "아직 없습니다. 파티션을 가진 멤버는 auto.offset.reset이 정한 곳에서 시작합니다.",
   "Nobody in the group owns the partition now.": "지금 그룹에서 이 파티션을 가진 멤버가 없습니다.",
-  "position $1 − processed up to $2 = $3 in hand": "포지션 $1 − 처리 $2 = 처리 대기 $3개",
+  "position {0} − processed up to {1} = {2} in hand": "포지션 {0} − 처리 {1} = 처리 대기 {2}개",
   "Who took over, and when?": "누가 언제 이어받았나요?",
-  "$1 took over $2: $3 s after $4 had stopped.":
-    "$1[이/가] $2[을/를] 이어받았습니다. $4[이/가] 멈춘 지 $3초 뒤입니다.",
-  "$1 itself has $2 again: $3 s after it had stopped.":
-    "$1 자신이 $2[을/를] 다시 읽습니다. 멈춘 지 $3초 뒤입니다.",
-  "Nobody: $1 has no other member. $2 wait for one that comes.":
-    "아무도 없습니다. $1에 다른 멤버가 없어서 $2[은/는] 새 멤버를 기다립니다.",
-  "Nobody yet: the coordinator counts on $1 until its session runs out, in $2 s. Until then nobody reads $3.":
-    "아직 아무도 없습니다. 코디네이터는 세션이 만료될 때까지 $2초 더 $1[을/를] 기다립니다. 그동안 $3[은/는] 아무도 읽지 않습니다.",
-  "Nobody yet: the group is still assigning $1 again.":
-    "아직 아무도 없습니다. 컨슈머 그룹이 $1[을/를] 다시 나누고 있습니다.",
-  "Broker $1 took over $2 as partition leader: $3 s after broker $4 had stopped.":
-    "브로커 $1[이/가] $2의 파티션 리더를 이어받았습니다. 브로커 $4[이/가] 멈춘 지 $3초 뒤입니다.",
+  "{0} took over {1}: {2} s after {3} had stopped.":
+    "{0}[이/가] {1}[을/를] 이어받았습니다. {3}[이/가] 멈춘 지 {2}초 뒤입니다.",
+  "{0} itself has {1} again: {2} s after it had stopped.":
+    "{0} 자신이 {1}[을/를] 다시 읽습니다. 멈춘 지 {2}초 뒤입니다.",
+  "Nobody: {0} has no other member. {1} wait for one that comes.":
+    "아무도 없습니다. {0}에 다른 멤버가 없어서 {1}[은/는] 새 멤버를 기다립니다.",
+  "Nobody yet: the coordinator counts on {0} until its session runs out, in {1} s. Until then nobody reads {2}.":
+    "아직 아무도 없습니다. 코디네이터는 세션이 만료될 때까지 {1}초 더 {0}[을/를] 기다립니다. 그동안 {2}[은/는] 아무도 읽지 않습니다.",
+  "Nobody yet: the group is still assigning {0} again.":
+    "아직 아무도 없습니다. 컨슈머 그룹이 {0}[을/를] 다시 나누고 있습니다.",
+  "Broker {0} took over {1} as partition leader: {2} s after broker {3} had stopped.":
+    "브로커 {0}[이/가] {1}의 파티션 리더를 이어받았습니다. 브로커 {3}[이/가] 멈춘 지 {2}초 뒤입니다.",
   "Nobody yet: the controller waits for its heartbeats for broker.session.timeout.ms, and then chooses other partition leaders.":
     "아직 아무도 없습니다. 컨트롤러는 broker.session.timeout.ms 동안 하트비트를 기다린 뒤 다른 파티션 리더를 고릅니다.",
-  "Nobody, for $1: no other replica was in the ISR.":
-    "$1[은/는] 이어받은 브로커가 없습니다. ISR에 다른 복제본이 없었습니다.",
+  "Nobody, for {0}: no other replica was in the ISR.":
+    "{0}[은/는] 이어받은 브로커가 없습니다. ISR에 다른 복제본이 없었습니다.",
   "How did it come to this?": "어떻게 이렇게 되었나요?",
   "What led to this?": "무엇 때문인가요?",
   "The group had no committed offset that is still valid, so it began at the oldest record.":
@@ -215,11 +215,11 @@ export const reasons: Record<string, string> = {
     "먹통입니다. session.timeout.ms 동안 하트비트가 없어 코디네이터가 그룹에서 제외했습니다.",
   "It did not poll for max.poll.interval.ms, and left by itself. Its heartbeats went on all the time: they are another thread's.":
     "max.poll.interval.ms 동안 poll하지 않아 스스로 나갔습니다. 하트비트는 다른 스레드의 일이라 내내 계속되었습니다.",
-  "time to process $1 ms × max.poll.records $2 > max.poll.interval.ms $3":
-    "처리 시간 $1ms × max.poll.records $2 > max.poll.interval.ms $3",
+  "time to process {0} ms × max.poll.records {1} > max.poll.interval.ms {2}":
+    "처리 시간 {0}ms × max.poll.records {1} > max.poll.interval.ms {2}",
   "Another process uses its group.instance.id: the newer one wins.":
     "다른 프로세스가 같은 group.instance.id를 씁니다. 나중에 시작한 쪽이 남습니다.",
-  "poll threw an error, and it ended: $1.": "poll이 오류를 던져 끝났습니다: $1.",
+  "poll threw an error, and it ended: {0}.": "poll이 오류를 던져 끝났습니다: {0}.",
   "It left.": "나갔습니다.",
   "It never asked to join: it chose its partitions by hand, with assign(). So it needs no heartbeats, nothing is taken from it or given to others when it ends, and it may commit only while the group has no members.":
     "그룹에 들어가기를 요청한 적이 없습니다. assign()으로 파티션을 직접 골랐습니다. 그래서 하트비트가 필요 없고, 파티션을 빼앗기지도 않으며, 끝나도 다른 컨슈머가 이어받지 않습니다. 커밋은 그룹에 멤버가 없을 때만 할 수 있습니다.",
@@ -232,42 +232,46 @@ export const reasons: Record<string, string> = {
   "The group rebalances. The coordinator answers nobody until every member has joined again, or its rebalance timeout (max.poll.interval.ms) has passed: all wait for the slowest.":
     "그룹이 리밸런스 중입니다. 코디네이터는 모든 멤버가 다시 들어오거나 리밸런스 타임아웃(max.poll.interval.ms)이 지날 때까지 아무에게도 답하지 않습니다. 모두 가장 느린 멤버를 기다립니다.",
   "Why is it idle?": "왜 놀고 있나요?",
-  "$1 partitions < $2 members": "파티션 $1개 < 멤버 $2명",
-  "It subscribes to $1, and there is no such topic.": "$1 토픽을 구독하지만 그런 토픽이 없습니다.",
-  "The group had an assignment just before it came. The next one is made with the first heartbeat after $1, so that many who come at once do not cost one each.":
-    "이 멤버가 오기 바로 전에 그룹이 할당을 마쳤습니다. 다음 할당은 $1[이/가] 지난 뒤 첫 하트비트 때 합니다. 여럿이 한꺼번에 와도 한 명마다 새로 할당하지 않으려는 것입니다.",
+  "{0} partitions < {1} members": "파티션 {0}개 < 멤버 {1}명",
+  "It subscribes to {0}, and there is no such topic.": "{0} 토픽을 구독하지만 그런 토픽이 없습니다.",
+  "The group had an assignment just before it came. The next one is made with the first heartbeat after {0}, so that many who come at once do not cost one each.":
+    "이 멤버가 오기 바로 전에 그룹이 할당을 마쳤습니다. 다음 할당은 {0}[이/가] 지난 뒤 첫 하트비트 때 합니다. 여럿이 한꺼번에 와도 한 명마다 새로 할당하지 않으려는 것입니다.",
   "The group has just begun: its coordinator first notes from where it reads each partition. Members get them with their next heartbeat.":
     "그룹이 막 시작되었습니다. 코디네이터가 먼저 각 파티션을 어디서부터 읽을지 기록합니다. 멤버는 다음 하트비트 때 파티션을 받습니다.",
   "In one group a partition has at most one owner, so whoever comes last finds none. Add partitions, or take the place of somebody who leaves.":
     "한 그룹에서 파티션의 담당 멤버는 많아야 하나이므로 마지막 멤버에게는 남는 것이 없습니다. 파티션을 늘리거나, 나가는 멤버의 자리를 이어받아야 합니다.",
-  "Why does it have $1?": "왜 $1[을/를] 맡았나요?",
+  "Why does it have {0}?": "왜 {0}[을/를] 맡았나요?",
   "range divides each topic by itself: members in the order of their ids get one run each, and the first ones the remainder. With several topics the first members get more of all.":
     "range는 토픽마다 따로 나눕니다. 멤버 ID 순서로 연속된 구간을 하나씩 받고 앞 멤버가 나머지를 받습니다. 토픽이 여럿이면 토픽마다 앞 멤버가 더 받습니다.",
-  "it is number $1 of $2: partitions $1, $1 + $2, $1 + 2 × $2 … of $3, counted from 0":
-    "멤버 $2명 중 $1번: 전체 $3개 중 $1, $1 + $2, $1 + 2 × $2 … (0부터 셈)",
+  "it is number {0} of {1}: partitions {0}, {0} + {1}, {0} + 2 × {1} … of {2}, counted from 0":
+    "멤버 {1}명 중 {0}번: 전체 {2}개 중 {0}, {0} + {1}, {0} + 2 × {1} … (0부터 셈)",
   "roundrobin deals all partitions out one by one, over the members in the order of their ids.":
     "roundrobin은 멤버 ID 순서로 모든 파티션을 하나씩 돌립니다.",
-  "$1 partitions / $2 members: $3 to $4 each": "파티션 $1개 / 멤버 $2명: 각각 $3–$4개",
-  "$1 partitions / $2 members: $3 each": "파티션 $1개 / 멤버 $2명: 각각 $3개",
-  "members $1 / partitions $2: up to $3 for each partition": "멤버 $1명 / 파티션 $2개: 파티션마다 $3명까지",
+  "{0} partitions / {1} members: {2} to {3} each": "파티션 {0}개 / 멤버 {1}명: 각각 {2}–{3}개",
+  "{0} partitions / {1} members: {2} each": "파티션 {0}개 / 멤버 {1}명: 각각 {2}개",
+  "members {0} / partitions {1}: up to {2} for each partition":
+    "멤버 {0}명 / 파티션 {1}개: 파티션마다 {2}명까지",
   "It is the only member of its group, and gets all partitions.":
     "그룹에 혼자 있으므로 모든 파티션을 맡습니다.",
-  "The coordinator assigns (KIP-932). Several members may read one partition: each record goes to one of them. The group epoch is $1 and this member's epoch is $2.":
-    "코디네이터가 할당합니다(KIP-932). 여러 멤버가 한 파티션을 함께 읽을 수 있고, 레코드마다 그중 하나가 받습니다. 그룹 에포크는 $1, 이 멤버의 에포크는 $2입니다.",
-  "The coordinator assigns (KIP-848): evenly, and everybody keeps what they had as far as that is even. Its group epoch is $1 and this member's epoch is $2.":
-    "코디네이터가 고르게 나누되(KIP-848), 맡고 있던 파티션은 되도록 그대로 둡니다. 그룹 에포크는 $1, 이 멤버의 에포크는 $2입니다.",
-  "$1 divides evenly, and everybody keeps what they had as far as that is even.":
-    "$1[은/는] 고르게 나누되, 맡고 있던 파티션은 되도록 그대로 둡니다.",
-  "$1: $2 / $3 = $4 each, and the first $5 get one more": "$1: $2 / $3 = 각각 $4개, 앞의 멤버 $5명은 하나 더",
-  "it is number $1 from 0: $1 × $2 + $3 = $4, so it gets $5": "0부터 $1번: $1 × $2 + $3 = $4, 그래서 $5",
+  "The coordinator assigns (KIP-932). Several members may read one partition: each record goes to one of them. The group epoch is {0} and this member's epoch is {1}.":
+    "코디네이터가 할당합니다(KIP-932). 여러 멤버가 한 파티션을 함께 읽을 수 있고, 레코드마다 그중 하나가 받습니다. 그룹 에포크는 {0}, 이 멤버의 에포크는 {1}입니다.",
+  "The coordinator assigns (KIP-848): evenly, and everybody keeps what they had as far as that is even. Its group epoch is {0} and this member's epoch is {1}.":
+    "코디네이터가 고르게 나누되(KIP-848), 맡고 있던 파티션은 되도록 그대로 둡니다. 그룹 에포크는 {0}, 이 멤버의 에포크는 {1}입니다.",
+  "{0} divides evenly, and everybody keeps what they had as far as that is even.":
+    "{0}[은/는] 고르게 나누되, 맡고 있던 파티션은 되도록 그대로 둡니다.",
+  "{0}: {1} / {2} = {3} each, and the first {4} get one more":
+    "{0}: {1} / {2} = 각각 {3}개, 앞의 멤버 {4}명은 하나 더",
+  "it is number {0} from 0: {0} × {1} + {2} = {3}, so it gets {4}":
+    "0부터 {0}번: {0} × {1} + {2} = {3}, 그래서 {4}",
   "It has others now: it was assigned when there were other members or partitions, by racks, or not everybody subscribes to the topic.":
     "지금 맡은 것은 이와 다릅니다. 멤버나 파티션이 지금과 다를 때 할당되었거나, 랙(rack)에 따라 나누었거나, 이 토픽을 구독하지 않는 멤버가 있습니다.",
   "When would the coordinator give up on it?": "코디네이터는 언제 이 멤버를 포기하나요?",
-  "last heartbeat $1 + $2 $3 = $4 ms: $5 ms from now": "마지막 하트비트 $1 + $2 $3 = $4ms: 지금부터 $5ms",
-  "last poll $1 + max.poll.interval.ms $2 = $3 ms: $4 ms from now":
-    "마지막 poll $1 + max.poll.interval.ms $2 = $3ms: 지금부터 $4ms",
-  "$1 records in hand × $2 ms each = $3 ms until the next poll":
-    "처리 대기 레코드 $1개 × $2ms = 다음 poll까지 $3ms",
+  "last heartbeat {0} + {1} {2} = {3} ms: {4} ms from now":
+    "마지막 하트비트 {0} + {1} {2} = {3}ms: 지금부터 {4}ms",
+  "last poll {0} + max.poll.interval.ms {1} = {2} ms: {3} ms from now":
+    "마지막 poll {0} + max.poll.interval.ms {1} = {2}ms: 지금부터 {3}ms",
+  "{0} records in hand × {1} ms each = {2} ms until the next poll":
+    "처리 대기 레코드 {0}개 × {1}ms = 다음 poll까지 {2}ms",
   "It is run from elsewhere: only what it tells the coordinator is known here.":
     "다른 곳에서 실행됩니다. 코디네이터에 알린 것만 여기서 알 수 있습니다.",
   "It is frozen: no heartbeat leaves it. If the session runs out first, it is taken out of the group.":
@@ -279,9 +283,9 @@ export const reasons: Record<string, string> = {
 
   // A group.
   "Who coordinates it?": "코디네이터는 누구인가요?",
-  "The partition leader of $1 is its coordinator: broker $2.":
-    "$1의 파티션 리더가 코디네이터입니다: 브로커 $2.",
-  "Why is the generation $1?": "세대는 왜 $1인가요?",
+  "The partition leader of {0} is its coordinator: broker {1}.":
+    "{0}의 파티션 리더가 코디네이터입니다: 브로커 {1}.",
+  "Why is the generation {0}?": "세대는 왜 {0}인가요?",
   "It is the group epoch: it goes up whenever a member or a topic changes what is to be assigned. Each member then follows at its own pace.":
     "그룹 에포크입니다. 멤버나 토픽이 바뀌어 다시 할당해야 할 때마다 올라가고, 멤버는 각자의 속도로 따라갑니다.",
   "It goes up with each rebalance: whenever a member comes, goes, or changes its subscription, all join again.":
@@ -312,7 +316,7 @@ export const reasons: Record<string, string> = {
   "It runs, and it is the active controller: it chooses partition leaders and keeps the ISRs.":
     "떠 있고 활성 컨트롤러입니다. 파티션 리더를 고르고 ISR을 관리합니다.",
   "It runs, and the controller hears its heartbeats.": "떠 있고 컨트롤러가 하트비트를 받고 있습니다.",
-  "leads $1, follows $2 in sync, $3 out of sync": "리더 $1, 동기화된 팔로워 $2, 뒤처진 팔로워 $3",
+  "leads {0}, follows {1} in sync, {2} out of sync": "리더 {0}, 동기화된 팔로워 {1}, 뒤처진 팔로워 {2}",
 
   // What lines equal.
   "no Kafka setting": "Kafka 설정 아님",
@@ -322,7 +326,7 @@ export const reasons: Record<string, string> = {
   "no Kafka setting: your code does not call send() for a while":
     "Kafka 설정 아님: 애플리케이션 코드가 한동안 send()를 부르지 않음",
   "no Kafka setting: your code calls send() again": "Kafka 설정 아님: 애플리케이션 코드가 다시 send()를 부름",
-  "It runs, and everything takes it $1 ms longer.": "실행 중이지만 모든 일에 $1ms씩 더 걸립니다.",
+  "It runs, and everything takes it {0} ms longer.": "실행 중이지만 모든 일에 {0}ms씩 더 걸립니다.",
   "Its disk is full. Kafka ends when it cannot write, and does not start before there is room.":
     "디스크가 가득 찼습니다. Kafka는 쓸 수 없으면 종료하고, 공간이 생기기 전에는 시작하지 않습니다.",
   "no Kafka setting: the disk is full": "Kafka 설정 아님: 디스크가 가득 참",
@@ -331,7 +335,7 @@ export const reasons: Record<string, string> = {
     "Kafka 설정 아님: 느린 디스크나 바쁜 머신",
 
   // Verdicts.
-  "This can happen with $1.": "$1 때문에 생길 수 있는 일입니다.",
+  "This can happen with {0}.": "{0} 때문에 생길 수 있는 일입니다.",
   "Why was it lost?": "왜 유실되었나요?",
   "Why is it in the log twice?": "왜 로그에 두 번 있나요?",
   "Why is it out of order?": "왜 순서가 어긋났나요?",
@@ -363,41 +367,42 @@ export const reasons: Record<string, string> = {
     "커밋과 실제 처리는 별개라 그 사이에 죽을 수 있습니다. 처리한 뒤 커밋하면 최소 한 번, 먼저 커밋하면 최대 한 번입니다.",
 
   // On the way, what is said to coordinators, and who had what.
-  "records on their way, $1": "$1의 이동 중인 레코드",
-  "partition $1": "파티션 $1",
+  "records on their way, {0}": "{0}의 이동 중인 레코드",
+  "partition {0}": "파티션 {0}",
   "What is it?": "무엇인가요?",
-  "Records: $1, from offset $2 on. The partition leader, broker $3, sent them to its follower, broker $4, in answer to a fetch.":
-    "레코드 $1개, 오프셋 $2부터입니다. 파티션 리더인 브로커 $3[이/가] fetch에 대한 응답으로 팔로워인 브로커 $4[으로/로] 보냈습니다.",
+  "Records: {0}, from offset {1} on. The partition leader, broker {2}, sent them to its follower, broker {3}, in answer to a fetch.":
+    "레코드 {0}개, 오프셋 {1}부터입니다. 파티션 리더인 브로커 {2}[이/가] fetch에 대한 응답으로 팔로워인 브로커 {3}[으로/로] 보냈습니다.",
   "It is not on its way any more: it has arrived, or it was lost.":
     "더 이상 이동 중이 아닙니다. 도착했거나 유실되었습니다.",
   "Since when, and when does it arrive?": "언제 떠났고 언제 도착하나요?",
   "Only for the way between the two brokers. The high watermark may move one fetch later: the partition leader learns from it what the follower has.":
     "두 브로커 사이의 이동 시간만 기다립니다. 하이 워터마크는 다음 fetch 때 움직일 수 있습니다. 파티션 리더는 그 fetch를 보고 팔로워가 무엇을 가졌는지 압니다.",
-  "left at $1 + $2 ms on the way = $3 ms: $4 ms from now": "$1에 출발 + 이동 $2ms = $3ms: 지금부터 $4ms 뒤",
-  "left at $1 + $2 ms on the way = $3 ms": "$1에 출발 + 이동 $2ms = $3ms",
-  "left at $1 ms": "$1ms에 출발",
-  "Records: $1, from offset $2 on. Broker $3 sent them to $4 in answer to a fetch.":
-    "레코드 $1개, 오프셋 $2부터입니다. 브로커 $3[이/가] fetch에 대한 응답으로 $4에 보냈습니다.",
-  "Records: $1, in a batch that $2 sent to broker $3. They have no offset yet: the partition leader gives it.":
-    "레코드 $1개입니다. $2[이/가] 브로커 $3[으로/로] 보낸 배치입니다. 아직 오프셋이 없습니다. 오프셋은 파티션 리더가 매깁니다.",
-  "Broker $1 does not lead the partition any more: it will refuse the batch, and the producer asks anew who does and sends again.":
-    "브로커 $1[은/는] 더 이상 이 파티션의 리더가 아닙니다. 배치를 거부하고, 프로듀서는 리더를 다시 알아낸 뒤 재전송합니다.",
+  "left at {0} + {1} ms on the way = {2} ms: {3} ms from now":
+    "{0}에 출발 + 이동 {1}ms = {2}ms: 지금부터 {3}ms 뒤",
+  "left at {0} + {1} ms on the way = {2} ms": "{0}에 출발 + 이동 {1}ms = {2}ms",
+  "left at {0} ms": "{0}ms에 출발",
+  "Records: {0}, from offset {1} on. Broker {2} sent them to {3} in answer to a fetch.":
+    "레코드 {0}개, 오프셋 {1}부터입니다. 브로커 {2}[이/가] fetch에 대한 응답으로 {3}에 보냈습니다.",
+  "Records: {0}, in a batch that {1} sent to broker {2}. They have no offset yet: the partition leader gives it.":
+    "레코드 {0}개입니다. {1}[이/가] 브로커 {2}[으로/로] 보낸 배치입니다. 아직 오프셋이 없습니다. 오프셋은 파티션 리더가 매깁니다.",
+  "Broker {0} does not lead the partition any more: it will refuse the batch, and the producer asks anew who does and sends again.":
+    "브로커 {0}[은/는] 더 이상 이 파티션의 리더가 아닙니다. 배치를 거부하고, 프로듀서는 리더를 다시 알아낸 뒤 재전송합니다.",
   "What does it wait for?": "무엇을 기다리나요?",
   "Only for the way. With acks=0 the producer waits for no answer: if the batch is lost, it never knows.":
     "이동 시간만 기다립니다. acks=0이면 프로듀서는 응답을 기다리지 않으므로 배치가 유실되어도 알지 못합니다.",
   "Only for the way. With acks=1 the partition leader answers as soon as it has the batch, before any follower does.":
     "이동 시간만 기다립니다. acks=1이면 파티션 리더는 팔로워가 받기 전이라도 배치를 기록하는 즉시 응답합니다.",
-  "For the way, and then for the ISR: with acks=all the partition leader answers when all replicas in the ISR have the batch, $1 now.":
-    "이동 시간을 기다린 뒤 ISR을 기다립니다. acks=all이면 ISR의 모든 복제본(지금 $1개)이 배치를 가졌을 때 파티션 리더가 응답합니다.",
+  "For the way, and then for the ISR: with acks=all the partition leader answers when all replicas in the ISR have the batch, {0} now.":
+    "이동 시간을 기다린 뒤 ISR을 기다립니다. acks=all이면 ISR의 모든 복제본(지금 {0}개)이 배치를 가졌을 때 파티션 리더가 응답합니다.",
   "Only for the way. Then the consumer holds the records, and each poll gives its application max.poll.records of them at most.":
     "이동 시간만 기다립니다. 그 뒤 컨슈머가 레코드를 들고 있다가 poll마다 최대 max.poll.records개를 애플리케이션에 넘깁니다.",
-  "answer to $1 of $2": "$2의 $1에 대한 응답",
-  "$1 of $2": "$2의 $1",
+  "answer to {0} of {1}": "{1}의 {0}에 대한 응답",
+  "{0} of {1}": "{1}의 {0}",
   "What is it for?": "무엇을 위한 요청인가요?",
   "It was lost on the way: whoever sent it waits for request.timeout.ms, and then sends it again.":
     "도중에 유실되었습니다. 보낸 쪽은 request.timeout.ms 동안 기다린 뒤 다시 보냅니다.",
-  "The coordinator, broker $1, answered $2.": "코디네이터인 브로커 $1[이/가] $2[으로/로] 응답했습니다.",
-  "The coordinator of $1 is broker $2.": "$1의 코디네이터는 브로커 $2입니다.",
+  "The coordinator, broker {0}, answered {1}.": "코디네이터인 브로커 {0}[이/가] {1}[으로/로] 응답했습니다.",
+  "The coordinator of {0} is broker {1}.": "{0}의 코디네이터는 브로커 {1}입니다.",
   "The member asks to be in the next generation, and says which assignors it knows. The coordinator answers when all members have joined, or the slowest has run out of time.":
     "멤버가 다음 세대에 들어가기를 요청하면서 쓸 수 있는 할당자를 알립니다. 코디네이터는 모든 멤버가 들어오거나 가장 느린 멤버의 시간이 다 되면 응답합니다.",
   "The first heartbeat, with epoch 0: the member asks to come in. The coordinator answers at once, and assigns partitions without stopping the others (KIP-848).":
@@ -414,14 +419,14 @@ export const reasons: Record<string, string> = {
     "파티션마다 다음에 읽을 오프셋을 기록합니다. 나중에 그 파티션을 맡는 멤버가 거기서 시작합니다.",
   "A new owner asks where to start: at the committed offset, or where auto.offset.reset says when there is none.":
     "새 담당 멤버가 어디서 시작할지 묻습니다. 커밋된 오프셋에서, 없으면 auto.offset.reset이 정한 곳에서 시작합니다.",
-  "$1 in $2, generation $3": "$2의 $1, 세대 $3",
+  "{0} in {1}, generation {2}": "{1}의 {0}, 세대 {2}",
   "Who had it?": "누가 맡았나요?",
   "Nobody in this group: no member subscribed to the topic, or nobody was in.":
     "이 그룹에서는 아무도 맡지 않았습니다. 토픽을 구독한 멤버가 없었거나 멤버가 한 명도 없었습니다.",
   "Nobody yet: the old owner had to give it up first. The new one gets it in the next step (KIP-429, KIP-848).":
     "아직 아무도 맡지 않았습니다. 이전 담당 멤버가 먼저 반납해야 하며, 새 담당 멤버는 다음 단계에서 받습니다(KIP-429, KIP-848).",
   "Why was it paused?": "왜 멈춰 있었나요?",
-  "$1 ms without a reader": "$1ms 동안 읽는 멤버 없음",
+  "{0} ms without a reader": "{0}ms 동안 읽는 멤버 없음",
   "The old owner gives a partition up with a heartbeat, and the new one learns of it with the next one of its own. All others read on (KIP-848).":
     "이전 담당 멤버는 하트비트로 파티션을 반납하고, 새 담당 멤버는 자신의 다음 하트비트에서 그것을 압니다. 나머지는 계속 읽습니다(KIP-848).",
   "Cooperative: only what moves is given up, and it waits for a second rebalance. All others read on (KIP-429).":
@@ -432,10 +437,10 @@ export const reasons: Record<string, string> = {
     "이 시점의 기록이 없습니다. 아직 일어나지 않았거나 그 뒤로 너무 많은 일이 있었습니다.",
   "It moved, and from whom is not remembered any more.":
     "옮겨 왔습니다. 누구에게서 왔는지는 기록에 남아 있지 않습니다.",
-  "$1 had it.": "$1[이/가] 맡았습니다.",
+  "{0} had it.": "{0}[이/가] 맡았습니다.",
   "Why did it move?": "왜 옮겨 갔나요?",
-  "Before it was with $1. When somebody comes or goes the assignor divides anew, and this partition fell to $2.":
-    "전에는 $1[이/가] 맡았습니다. 멤버가 들어오거나 나가면 할당자가 다시 나누며, 이 파티션은 $2[으로/로] 넘어갔습니다.",
+  "Before it was with {0}. When somebody comes or goes the assignor divides anew, and this partition fell to {1}.":
+    "전에는 {0}[이/가] 맡았습니다. 멤버가 들어오거나 나가면 할당자가 다시 나누며, 이 파티션은 {1}[으로/로] 넘어갔습니다.",
   "It is the first owner that is remembered.": "기록에 남은 첫 담당 멤버입니다.",
   "It had it before too: the partition did not move.":
     "전에도 이 멤버가 맡았습니다. 파티션은 옮겨 가지 않았습니다.",

@@ -4,11 +4,11 @@ import type { SentenceWords } from "../sentences.ts";
 import { josa } from "./josa.ts";
 import { reasons } from "./reasons.ts";
 
-/** Rewrites a template of `why` as a phrase, whose arguments are numbered in the order of the English. */
+/** Numbers the arguments of a template of `why` in the order of the English, as a phrase does. */
 function asPhrase([english, korean]: [string, string]): [string, string] {
   const slots: string[] = [];
-  const key = english.replace(/\$\d/g, (slot) => `{${slots.push(slot) - 1}}`);
-  return [key, korean.replace(/\$\d/g, (slot) => `{${slots.indexOf(slot)}}`)];
+  const key = english.replace(/\{\d\}/g, (slot) => `{${slots.push(slot) - 1}}`);
+  return [key, korean.replace(/\{\d\}/g, (slot) => `{${slots.indexOf(slot)}}`)];
 }
 
 const korean = new Map([...Object.entries(reasons).map(asPhrase), ...Object.entries(catalogue)]);

@@ -1,4 +1,4 @@
-import { sentence } from "../sentence.ts";
+import { fill } from "../fill.ts";
 import type { words } from "../why.ts";
 import { josa } from "./josa.ts";
 import { reasons } from "./reasons.ts";
@@ -24,5 +24,5 @@ export const why: typeof words = {
   bad: "나쁨",
   warn: "주의",
   good: "좋음",
-  say: (template, args) => josa(sentence(reasons[template] ?? template, args)),
+  say: (template, args) => josa(fill(reasons[template] ?? template, ...args)),
 };
