@@ -1,18 +1,18 @@
-# Everything that one does with Partita. It takes Go 1.26, Node 20 with npm, git and make.
+# Builds, runs and tests Partita. Requires Go 1.26, Node 20 with npm, git and make.
 GO ?= go
 # Flags for "partita serve": make run ARGS="--addr 127.0.0.1:9000"
 ARGS ?=
-# The seeds of "make swarm".
+# The first seed and the number of seeds for "make swarm".
 FROM ?= 1
 SEEDS ?= 2000
-# How long "make soak" goes on.
+# How long each test of "make soak" runs.
 FOR ?= 1h
-# The build is the same wherever the work tree is, whether or not it is clean, and whether or
-# not there is a C compiler.
+# These settings make the build reproducible: it does not depend on the path of the work tree, on its git status,
+# or on an installed C compiler.
 export GOFLAGS := -buildvcs=false -trimpath
 export CGO_ENABLED := 0
 
-# make without a word does not serve.
+# Without a target, make prints the help and does not start the server.
 .DEFAULT_GOAL := help
 
 .PHONY: help run dev build site npm-tools release generate test test-change test-all steps swarm soak lint fmt bench bench-wire size screenshots clean
@@ -35,7 +35,8 @@ build: ## the program with the site inside: bin/partita
 site: npm-tools ## static/dist (scripts, styles and the WASM engine), and the npm packages that tests use
 	$(GO) run ./cmd/bundle
 
-# The type checker, the formatter and what tests import. "make run" and "make build" do not need them.
+# Installs the type checker, the formatter and the npm packages that tests import. "make run" and "make build" do
+# not need them.
 npm-tools:
 	$(GO) run ./cmd/bundle -tools
 
@@ -80,8 +81,9 @@ clean: ## remove everything that was built
 
 # Test steps. "make test-ui" runs one step, and make test STEPS="types go" runs and counts several.
 STEPS ?= site types style source generated vet ui go
-# make test-change builds while it installs. Then the steps that mostly wait run in turn, and the
-# steps that only compute run beside them with the lowest priority. ENGINE_ASIDE needs no site and starts at once.
+# The order of the steps in "make test-change". The FIRST steps install and build in parallel. Then the IN_TURN
+# steps, which mostly wait, run one after another. The CPU-bound ASIDE steps run in parallel with them, at the
+# lowest priority. The ENGINE_ASIDE steps do not need the site, so they start immediately.
 FIRST := install packed
 IN_TURN := types style source generated vet bare race siege kafka smoke e2e
 ENGINE_ASIDE := wasm swarm
@@ -91,12 +93,12 @@ SLOW := slow-kafka slow-hosts
 LOGS := bin/check
 SUBMAKE := env MAKEFLAGS= $(MAKE) --no-print-directory --silent
 INSTALL := sh cmd/check/install.sh
-# Go's test cache is off, because it does not know the files and programs that some tests use.
+# Go's test cache is off (-count=1), because it does not track the files and programs that some tests use.
 SUM := $(GO) tool gotestsum --format pkgname --format-hide-empty-pkg --format-icons text --raw-command --
 GOTEST := $(GO) test -json -count=1 -vet=off -timeout=15m
 # Tests with real clients and browsers mostly wait, so more of them run at once than a machine has cores.
 WAITING := -parallel=4
-# These packages have steps of their own.
+# Filters out the packages that are tested in separate steps.
 OWN_STEP := grep -v -x -e partita/web/e2e -e partita/web/kafka/referee
 
 test-site: npm-tools build #: the site and the program are built
@@ -148,7 +150,7 @@ test-race: #: live rooms under the race detector, with real Kafka clients
 test-siege: #: a server is attacked on all its ports while honest visitors use it
 	$(SUM) $(GOTEST) -tags=siege ./web/siege
 
-# These comparisons run Kafka's tools hundreds of times.
+# These tests start Kafka's command-line tools hundreds of times, so they have a separate step.
 SLOW_KAFKA := '^Test(ResetOffsets|ToolsEverywhere)$$'
 test-kafka: #: Apache Kafka as referee: its tools, and the same work done there and here
 	$(INSTALL) kafka clients
@@ -170,7 +172,7 @@ test-slow-hosts: #: figures in pages of Docusaurus, Slidev and Quarto, which tak
 	$(INSTALL) slow-tools
 	$(SUM) $(GOTEST) -tags=slowhosts -run='TestDocusaurus|TestSlidev|TestQuarto' ./web/e2e
 
-# These tests take minutes as WebAssembly and show nothing new there.
+# These tests are skipped in WebAssembly: they take minutes there and find nothing that the native run misses.
 NATIVE_ONLY := TestTraces|TestWeighTellsTheTruth|Test.*WithTheHeap|TestMixerDrawsEveryCommand|TestFramesOfACrowdedWorldAllocateLittle|TestTimersFire|TestNoClientSettingHoldsTimeStill|TestStepsBothWays|TestEditedPastForks
 # A WebAssembly program has 12 kB for its arguments and environment, so it gets only these variables.
 WASM_ENV := $(foreach v,PATH HOME TMPDIR GOPATH GOCACHE GOMODCACHE GOPROXY GOFLAGS GOTOOLCHAIN PARTITA_VECTORS,$${$v:+"$v=$$$v"})
@@ -213,7 +215,7 @@ aside-%:
 engine-aside:
 	@$(SUBMAKE) $(ENGINE_ASIDE:%=aside-%)
 
-# With two jobs, in-turn keeps one for itself. When it ends, the remaining aside steps get both.
+# Of the two parallel jobs, in-turn occupies one. When in-turn ends, the remaining ASIDE steps use both.
 with-site:
 	@$(SUBMAKE) -j2 $(FIRST:%=logged-%)
 	@$(SUBMAKE) -j2 in-turn $(ASIDE:%=aside-%) IN_TURN="$(IN_TURN)"
@@ -221,7 +223,7 @@ with-site:
 in-turn:
 	@$(SUBMAKE) $(IN_TURN:%=logged-%)
 
-# $(call finish,STEPS) names the steps that are not among STEPS, and prints the closing line.
+# $(call finish,STEPS) lists the steps that were not run, and prints the summary line for STEPS.
 define finish
 @echo; echo "Not run:"
 @for step in $(filter-out $1,$(FIRST) $(IN_TURN) $(ENGINE_ASIDE) $(ASIDE) $(SLOW)); do $(SUBMAKE) steps | grep "^  make test-$$step "; done
