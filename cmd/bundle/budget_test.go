@@ -10,8 +10,8 @@ import (
 	"partita/static/manifest"
 )
 
-// TestEngineBudgets weighs the engines of the packed site, in bytes as a browser receives them
-// (1 kB is 1000 bytes).
+// TestEngineBudgets checks that the WebAssembly files of the packed site stay within their size budgets. It
+// measures the brotli-compressed bytes that a browser downloads.
 func TestEngineBudgets(t *testing.T) {
 	files, err := manifest.Read(os.DirFS(filepath.Join("..", "..", "static", "dist")))
 	if err != nil {
@@ -22,7 +22,7 @@ func TestEngineBudgets(t *testing.T) {
 		case n == 0:
 			t.Errorf("%s is missing or not packed. Run: go run ./cmd/bundle -pack", name)
 		case n > most:
-			t.Errorf("%s has %d bytes compressed, %d at most", name, n, most)
+			t.Errorf("%s has %d bytes compressed, want at most %d. Run make size to see which packages grew, and make them smaller", name, n, most)
 		default:
 			t.Logf("%8d of %d: %s", n, most, name)
 		}

@@ -10,8 +10,8 @@ import (
 
 // engine is a WebAssembly program of the site.
 type engine struct {
-	name    string // logical, in the manifest
-	program string // its package
+	name    string // logical file name in the manifest
+	program string // path of the main package
 }
 
 var engines = []engine{
@@ -19,22 +19,22 @@ var engines = []engine{
 	{"seat.wasm", "./wasm/seat"},
 }
 
-// inlining is off where speed does not matter: every call that is inlined is code to
-// download. It stays on in what runs for each record, and in Go's runtime under it.
+// inlining holds the compiler flags that turn inlining off, because inlined calls make the download larger.
+// Inlining stays on in the packages that run for each record and in Go's runtime, where speed matters.
 var inlining = []string{
 	"-gcflags=all=-l",
 	"-gcflags=runtime=",
 	"-gcflags=internal/runtime/maps=",
-	"-gcflags=internal/runtime/atomic=", // a call for each load, in the collector
+	"-gcflags=internal/runtime/atomic=", // otherwise each atomic load in the garbage collector is a call
 	"-gcflags=internal/runtime/sys=",
 	"-gcflags=internal/runtime/math=",
-	"-gcflags=hash/crc32=", // for each byte of a record, with what it reads them by
+	"-gcflags=hash/crc32=", // the checksum runs for each record byte, and uses byteorder
 	"-gcflags=internal/byteorder=",
 	"-gcflags=partita/engine/batch=",
 }
 
-// compile returns a program as Go's linker writes it, with the names of its functions. It
-// stays in bin, in a folder for each version of Go, where Go sees that it is up to date.
+// compile builds the program and returns the linker's output, which includes function names. The file stays in
+// bin, in one folder per Go version, so that Go can skip the next build if nothing has changed.
 func (e engine) compile(root string) ([]byte, error) {
 	version, err := goEnv("GOVERSION")
 	if err != nil {
@@ -46,8 +46,8 @@ func (e engine) compile(root string) ([]byte, error) {
 	}
 	cmd := exec.Command("go", append(append([]string{"build", "-ldflags=-w", "-o", target}, inlining...), e.program)...)
 	cmd.Dir = root
-	// GOFLAGS are those of this build, whatever else is set for others: without paths the same
-	// source gives the same bytes, and therefore the same file name, on every machine.
+	// Override GOFLAGS from the environment. Without paths in the binary, the same source produces the same bytes,
+	// and so the same hashed file name, on every machine.
 	cmd.Env = append(os.Environ(), "GOOS=js", "GOARCH=wasm", "CGO_ENABLED=0", "GOFLAGS=-trimpath -buildvcs=false")
 	if text, err := cmd.CombinedOutput(); err != nil {
 		return nil, fmt.Errorf("compiling %s: %w\n%s", e.program, err, text)
@@ -55,8 +55,8 @@ func (e engine) compile(root string) ([]byte, error) {
 	return os.ReadFile(target)
 }
 
-// buildEngines compiles the programs one after another, since they share most packages, and
-// packs them if the site is for the network.
+// buildEngines compiles the WebAssembly programs and adds them to the site. They are compiled one after another,
+// because they share most packages. For a packed site they are also made smaller with pack.
 func buildEngines(root string, out *output) error {
 	var add []func() error
 	for _, e := range engines {
@@ -97,7 +97,7 @@ func supportCode() (string, error) {
 	return path, nil
 }
 
-// goEnv is what the Go that compiles everything says of itself: GOROOT, GOVERSION.
+// goEnv returns the output of "go env" for a variable such as GOROOT or GOVERSION.
 func goEnv(name string) (string, error) {
 	text, err := exec.Command("go", "env", name).Output()
 	if err != nil {

@@ -8,23 +8,24 @@ import (
 	"github.com/evanw/esbuild/pkg/api"
 )
 
-// esbuild puts what two entry points share into a chunk of its own, and each import() is
-// an entry point: the page's own code would fall into twenty files, one for each set of
-// lazy parts that share it. So each lazy part that only the app can ask for is told to
-// import the app, which is there by then: whatever the app holds stays in one file.
+// This file keeps the app's code in one output file. esbuild moves code that two entry points share into a
+// separate chunk, and it treats each import() as an entry point. That would split the app into about twenty
+// chunks. To prevent this, a plugin makes each lazy module of the app import the whole app, which is already
+// loaded by then.
 
-// The same goes for the seat and what only it can ask for.
+// The modules that must not be split into chunks: the app, and the seat page. The lazy modules of each get a
+// wrapper that imports it.
 
 const (
 	app      = "app/app.ts"
 	seat     = "seat/seat.ts"
 	seatPage = "seat.ts"
-	withApp  = "with-app" // namespaces of the modules that stand before lazy parts
+	withApp  = "with-app" // esbuild namespaces of the wrappers around lazy modules
 	withSeat = "with-seat"
 )
 
-// keepWhole is the plugin that does so. Elsewhere are the entry points of pages that do
-// without the app.
+// singleChunkPlugin returns the esbuild plugin that keeps the app and the seat page in one file each. elsewhere
+// lists the entry points of the pages that do not load the app.
 func keepWhole(options api.BuildOptions, elsewhere ...string) (api.Plugin, error) {
 	outside, err := reached(options, elsewhere)
 	if err != nil {
@@ -53,7 +54,7 @@ func keepWhole(options api.BuildOptions, elsewhere ...string) (api.Plugin, error
 	}}, nil
 }
 
-// reached is the modules that entry points import without import().
+// staticImports returns the set of modules that the entry points import statically, directly or indirectly.
 func reached(options api.BuildOptions, entries []string) (map[string]bool, error) {
 	options.EntryPoints = entries
 	options.Splitting = false

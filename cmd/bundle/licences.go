@@ -14,18 +14,18 @@ import (
 	"strings"
 )
 
-// licencesName is the logical name of the file with the licences of all that the program and its
-// pages are made of. Most of them ask for that wherever a copy goes.
+// licencesName is the logical name of the file that holds the licences of all code in the program and its pages.
+// Most licences require that their text is included with every copy.
 const licencesName = "licences.txt"
 
-// licenceFile matches the names of files that hold a licence, or a notice that belongs to it.
+// licenceFile matches the names of licence files and notice files.
 var licenceFile = regexp.MustCompile(`(?i)^(un)?(licen[cs]e|copying|copyright|notice)s?([.-].*)?$`)
 
-// licences are texts, and what each is for: "github.com/spf13/cobra v1.10.2".
+// licences maps a licence text to the dependencies that use it, such as "github.com/spf13/cobra v1.10.2".
 type licences map[string][]string
 
-// addFolders notes the licences of a part: the files beside what is used of it, and in the
-// folders above, up to its root.
+// addFolders adds the licence files of a dependency. It searches the used folders and their parents, up to root.
+// It returns an error if it finds no licence.
 func (l licences) addFolders(name, root string, used ...string) error {
 	seen := map[string]bool{}
 	found := false
@@ -62,7 +62,8 @@ func (l licences) add(name, text string) {
 	}
 }
 
-// text is the file: each licence once, under the names of all that it is for.
+// text returns the content of the licences file. Each licence appears once, below the names of the dependencies
+// that use it.
 func (l licences) text() []byte {
 	var b bytes.Buffer
 	b.WriteString("Partita is made of these, each under its own licence.\n")
@@ -78,9 +79,8 @@ func (l licences) text() []byte {
 	return b.Bytes()
 }
 
-// addLicences puts the licences into the site: Partita's own, Go's, those of the modules that are
-// linked into the program, and of the npm packages whose code is in its scripts. parts is what
-// linkedParts gives.
+// addLicences adds the licences file to the site. The file covers Partita, Go, the linked Go modules and the
+// bundled npm packages. parts is the result of linkedParts.
 func addLicences(root string, parts []part, out *output) error {
 	all := licences{}
 	if err := all.addFolders("Partita", root); err != nil {
@@ -106,8 +106,9 @@ func addLicences(root string, parts []part, out *output) error {
 	return out.add(licencesName, all.text())
 }
 
-// addLike gives a part the licence of another one whose name begins so. Some systems install Go
-// without its licence, which its authors' modules have, too.
+// addSameAs gives name the licence of a dependency whose name starts with other, and reports whether it found such
+// a dependency. Some systems install Go without its licence file, but the golang.org/x modules have the same
+// licence.
 func (l licences) addLike(name, other string) bool {
 	for text, names := range l {
 		if slices.ContainsFunc(names, func(n string) bool { return strings.HasPrefix(n, other) }) {
@@ -118,14 +119,14 @@ func (l licences) addLike(name, other string) bool {
 	return false
 }
 
-// part is a package that is linked into the program, of a module that is not Partita's.
+// part is a third-party Go package that is linked into the program.
 type part struct {
-	name string // of the module, with its version
-	root string // its folder
-	used string // the package's
+	name string // module path and version
+	root string // the module's folder
+	used string // the package's folder
 }
 
-// linkedParts asks Go what the program is made of on each of the systems.
+// linkedParts returns the third-party packages that are linked into the program on the given operating systems.
 func linkedParts(root string, systems ...string) ([]part, error) {
 	const format = "{{with .Module}}{{if not .Main}}{{.Path}} {{.Version}}\t{{.Dir}}\t{{$.Dir}}{{end}}{{end}}"
 	var parts []part
@@ -148,8 +149,8 @@ func linkedParts(root string, systems ...string) ([]part, error) {
 	return parts, nil
 }
 
-// systemsOf are those for whose programs a site is built: this machine's, or, for the network, all
-// that programs are published for. They are not made of quite the same.
+// targetSystems returns the operating systems whose dependencies the licences file must cover: this machine's
+// system or, for a packed site, all release systems. The dependencies differ slightly between systems.
 func systemsOf(packed bool) (systems []string) {
 	if !packed {
 		return []string{runtime.GOOS}

@@ -7,7 +7,7 @@ import (
 	"testing"
 )
 
-// files writes files into a folder and gives its path.
+// files writes the named files into a temporary folder and returns its path.
 func files(t *testing.T, named map[string]string) string {
 	t.Helper()
 	dir := t.TempDir()
@@ -23,8 +23,8 @@ func files(t *testing.T, named map[string]string) string {
 	return dir
 }
 
-// TestLicences: the licences of a module are those beside the packages that are used, and above
-// them. Who has the same stands over one text. A part without one stops the build.
+// TestLicences checks that licences are collected from the used packages and their parent folders, that equal
+// texts appear only once, and that a dependency without a licence fails the build.
 func TestLicences(t *testing.T) {
 	one := files(t, map[string]string{
 		"LICENSE": "do as you like\r\n", "NOTICE.txt": "made by One", "license.go": "package one", "used/deep/COPYING": "another's", "not/used/LICENSE": "a secret licence",
@@ -38,25 +38,25 @@ func TestLicences(t *testing.T) {
 	text := string(all.text())
 	for _, want := range []string{"one v1\ntwo v2\n\ndo as you like\n", "one v1\n\nmade by One\n", "one v1\n\nanother's\n"} {
 		if strings.Count(text, want) != 1 {
-			t.Errorf("%q is not there once:\n%s", want, text)
+			t.Errorf("want %q exactly once in the licences file:\n%s", want, text)
 		}
 	}
 	if strings.Contains(text, "secret") || strings.Contains(text, "package one") {
-		t.Errorf("it has more than what is used:\n%s", text)
+		t.Errorf("the licences file includes an unused package's licence or a Go file:\n%s", text)
 	}
 	if string(all.text()) != text {
-		t.Error("the order changes")
+		t.Error("two calls of text returned different results")
 	}
 	if err := all.addFolders("three v3", files(t, map[string]string{"README.md": "ours"})); err == nil || !strings.Contains(err.Error(), "three v3 has no licence") {
-		t.Errorf("without a licence: %v", err)
+		t.Errorf("module without a licence: got error %v, want one that says it has no licence", err)
 	}
 	if !all.addLike("Go", "two") || all.addLike("Go", "golang.org/x/") {
-		t.Error("the licence of another one is not found, or one that is not there")
+		t.Error("addSameAs must return true for a known module and false for an unknown one")
 	}
 }
 
-// TestLinkedParts: the list is of what the program imports, on each system, and not of what tests
-// and the build do.
+// TestLinkedParts checks that the list contains the program's dependencies, but not those of tests and build
+// tools.
 func TestLinkedParts(t *testing.T) {
 	parts, err := linkedParts(filepath.Join("..", ".."), "linux")
 	if err != nil {
@@ -68,7 +68,7 @@ func TestLinkedParts(t *testing.T) {
 	}
 	for name, want := range map[string]bool{"github.com/gorilla/websocket v": true, "github.com/prometheus/common v": true, "github.com/evanw/esbuild": false, "github.com/chromedp": false, "partita": false} {
 		if strings.Contains(names, name) != want {
-			t.Errorf("%s is there: %v, want %v", name, !want, want)
+			t.Errorf("%s is listed: got %v, want %v", name, !want, want)
 		}
 	}
 }

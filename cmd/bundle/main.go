@@ -1,12 +1,10 @@
-// Command bundle builds the site into static/dist: scripts and styles from web/ui and the
-// engine as WebAssembly, each with a hash of its content in its name, and a manifest of it
-// all. Package static embeds the result.
+// Command bundle builds the site into static/dist: scripts and styles from web/ui, the engine as WebAssembly, and
+// a manifest. Each file name contains a hash of the content. Package static embeds the result.
 //
-// That is quick, and right for this machine and those beside it: every file has a copy by gzip.
-// With -pack the site is made for the network: the engines are smaller, and files have a copy by brotli too.
+// The default build is fast and suits a local network: files get a gzip copy. With -pack the site is built for
+// publishing: the engines are smaller, and files also get a brotli copy.
 //
-// It needs what the project needs and nothing else: Go, and Node with npm for the packages
-// that web/ui imports.
+// The command needs only Go, and Node with npm for the packages that web/ui imports.
 package main
 
 import (
@@ -48,8 +46,7 @@ func main() {
 	}
 }
 
-// buildSite builds everything. The engine takes the longest, so it is built beside the
-// scripts.
+// buildSite builds the whole site. The engines take longest, so they are built in parallel with the scripts.
 func buildSite(root, to string, pack bool) error {
 	start := time.Now()
 	out, err := newOutput(to, pack)

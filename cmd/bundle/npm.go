@@ -11,7 +11,7 @@ import (
 	"strings"
 )
 
-// withoutTools ends the stamp of a node_modules that has only the packages which the site imports.
+// withoutTools is the suffix of the stamp file's content when node_modules was installed without devDependencies.
 const withoutTools = " without tools"
 
 // installPackages runs npm ci in web/ui, unless node_modules already has the needed packages. The site needs only

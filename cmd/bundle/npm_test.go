@@ -9,7 +9,8 @@ import (
 	"testing"
 )
 
-// TestInstallPackages follows a work tree through builds and checks, with an npm that only notes its arguments.
+// TestInstallPackages checks when and how npm runs in a sequence of builds and checks. A fake npm records its
+// arguments.
 func TestInstallPackages(t *testing.T) {
 	ui, bin := t.TempDir(), t.TempDir()
 	write := func(path, text string) {

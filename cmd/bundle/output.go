@@ -20,29 +20,29 @@ import (
 	"partita/static/manifest"
 )
 
-// output is the dist folder being written. Its methods may be called at the same time.
+// output is the dist folder that is being written. Its add methods can be called concurrently.
 type output struct {
 	dir    string
-	packed bool // for the network: with copies that took their time to become small
+	packed bool // true if built for publishing, with slow brotli compression
 
 	mu       sync.Mutex
 	names    manifest.Manifest
-	packages map[string]bool // of npm, whose code is in scripts
+	packages map[string]bool // npm packages whose code is bundled into the scripts
 }
 
 func newOutput(dir string, packed bool) (*output, error) {
 	return &output{dir: dir, packed: packed, names: manifest.Manifest{}, packages: map[string]bool{}}, os.MkdirAll(dir, 0o755)
 }
 
-// add writes a file under its logical name with a hash put before the extension.
+// add writes a file. Its name is the logical name with a content hash before the extension.
 func (o *output) add(logical string, data []byte) error {
 	ext := filepath.Ext(logical)
 	base := strings.TrimSuffix(logical, ext) + "." + hash(data)[:8] + ext
 	return o.addNamed(logical, base, data, nil)
 }
 
-// addNamed writes a file whose name already has a hash, and its compressed copies. That by gzip
-// is quick, and always there: a site that was built for this machine is visited from others too.
+// addNamed writes a file whose name already has a hash, and its compressed copies. Even a local build gets the
+// gzip copy, because gzip is fast and other machines may visit the site.
 func (o *output) addNamed(logical, base string, data []byte, imports []string) error {
 	file := manifest.File{Name: base, Hash: hash(data), Raw: len(data), Imports: imports}
 	if err := o.write(base, data); err != nil {
@@ -66,9 +66,9 @@ func (o *output) addNamed(logical, base string, data []byte, imports []string) e
 	return nil
 }
 
-// compressed writes a compressed copy and returns its size, or 0 when the copy would not
-// be smaller. Names carry a hash of the content, so a copy that exists is still right:
-// that saves the seconds that brotli needs for the engine.
+// writeCompressed writes a compressed copy and returns its size, or 0 if the copy would not be smaller. An
+// existing copy is reused, because its name contains a hash of the content. This saves the seconds that brotli
+// needs for the engine.
 func (o *output) compressed(name string, data []byte, pack func([]byte) []byte) (int, error) {
 	if info, err := os.Stat(filepath.Join(o.dir, name)); err == nil && info.Size() > 0 {
 		return int(info.Size()), nil
@@ -80,7 +80,7 @@ func (o *output) compressed(name string, data []byte, pack func([]byte) []byte) 
 	return len(packed), o.write(name, packed)
 }
 
-// write puts a file in place whole: a build that is stopped leaves no half file behind.
+// write writes a file atomically, so that an interrupted build leaves no partial file.
 func (o *output) write(name string, data []byte) error {
 	path := filepath.Join(o.dir, name)
 	if have, err := os.ReadFile(path); err == nil && bytes.Equal(have, data) {
@@ -92,7 +92,7 @@ func (o *output) write(name string, data []byte) error {
 	return os.Rename(path+".tmp", path)
 }
 
-// finish writes the manifest and removes what belongs to earlier builds.
+// finish writes the manifest and removes the files of earlier builds.
 func (o *output) finish() error {
 	text, err := json.MarshalIndent(o.names, "", "\t")
 	if err != nil {
@@ -121,7 +121,8 @@ func (o *output) finish() error {
 	return nil
 }
 
-// report prints the sizes that count in a network, largest first.
+// report prints the number of files and the build time. For a packed site it first prints each file's size,
+// largest first.
 func (o *output) report(w io.Writer, took time.Duration) {
 	defer fmt.Fprintf(w, "bundle: %d files in %.1f s\n", len(o.names), took.Seconds())
 	if !o.packed {
@@ -150,7 +151,7 @@ func hash(data []byte) string {
 
 func brotliBest(data []byte) []byte {
 	var b bytes.Buffer
-	// A window of 16 MB, the widest that browsers take: the engine is larger than the usual 4 MB.
+	// Use a 16 MB window, the largest that browsers accept. The engine is larger than the default window of 4 MB.
 	w := brotli.NewWriterOptions(&b, brotli.WriterOptions{Quality: brotli.BestCompression, LGWin: 24})
 	w.Write(data)
 	w.Close()

@@ -57,7 +57,7 @@ func TestOutput(t *testing.T) {
 	names := build(t, dir, map[string]string{"app.js": long, "tiny.css": "a{}"})
 	app, tiny := names["app.js"], names["tiny.css"]
 	if app.Raw != len(long) || app.Br == 0 || app.Gz == 0 || app.Br >= app.Raw || app.Gz >= app.Raw {
-		t.Errorf("app.js: %+v", app)
+		t.Errorf("app.js: got %+v, want its raw size and smaller brotli and gzip copies", app)
 	}
 	if tiny.Br != 0 || tiny.Gz != 0 || tiny.Brotli() != 3 {
 		t.Errorf("tiny.css kept copies that are larger: %+v", tiny)
@@ -88,7 +88,7 @@ func TestOutputOfTwoBuilds(t *testing.T) {
 	dir := filepath.Join(t.TempDir(), "dist")
 	first := build(t, dir, map[string]string{"app.js": long, "gone.js": long + "gone"})
 	packed := filepath.Join(dir, first["app.js"].Name+".br")
-	// A copy that is there already is kept: this one is recognised by its size.
+	// Overwrite the compressed copy. The second build must reuse it, which the test detects by its size.
 	if err := os.WriteFile(packed, []byte("kept"), 0o644); err != nil {
 		t.Fatal(err)
 	}
@@ -97,10 +97,10 @@ func TestOutputOfTwoBuilds(t *testing.T) {
 	}
 	second := build(t, dir, map[string]string{"app.js": long, "new.js": long + "new"})
 	if second["app.js"].Name != first["app.js"].Name || second["app.js"].Br != len("kept") {
-		t.Errorf("what did not change was made again: %+v", second["app.js"])
+		t.Errorf("the unchanged app.js was built again: %+v", second["app.js"])
 	}
 	if second["new.js"].Hash == first["app.js"].Hash {
-		t.Error("another content has the same hash")
+		t.Error("two files with different content have the same hash")
 	}
 	want := []string{".keep", manifest.FileName}
 	for _, name := range []string{"app.js", "new.js"} {
@@ -122,6 +122,6 @@ func TestOutputRefusesTwoOfOneName(t *testing.T) {
 		t.Fatal(err)
 	}
 	if err := out.add("app.js", []byte("2")); err == nil {
-		t.Error("the second replaced the first")
+		t.Error("adding a second file with the same logical name succeeded, want an error")
 	}
 }

@@ -17,16 +17,14 @@ import (
 	"partita/static/manifest"
 )
 
-// platforms are those that programs are published for, as Go names them.
+// platforms lists the GOOS/GOARCH pairs for which a release has a binary.
 var platforms = []string{"linux/amd64", "linux/arm64", "darwin/amd64", "darwin/arm64", "windows/amd64", "windows/arm64"}
 
-// sumsName is the file of checksums, as sha256sum writes and checks them.
+// sumsName is the name of the checksum file, which has the format of sha256sum.
 const sumsName = "SHA256SUMS"
 
-// release builds everything that is published: a program for each platform, the playground as
-// files for any web server, the licences of what they are made of, and the checksums of them all.
-// These are the same for the same commit and the same Go, wherever and whenever it is built, so
-// that anybody can check what is published.
+// release builds all release files: a binary for each platform, a zip of the static site, the licences and the
+// checksums. The same commit and Go version always produce the same bytes, so users can verify a release.
 func release(root, dir string) error {
 	text, err := exec.Command("git", "-C", root, "describe", "--tags", "--always", "--dirty").Output()
 	if err != nil {
@@ -59,7 +57,7 @@ func release(root, dir string) error {
 	return writeSums(os.Stdout, dir)
 }
 
-// programName is that of a platform's program: partita-v1.2.0-macos-arm64.
+// programName returns the file name of a platform's binary, such as partita-v1.2.0-macos-arm64.
 func programName(version, platform string) string {
 	system, processor, _ := strings.Cut(platform, "/")
 	ending := ""
@@ -72,7 +70,7 @@ func programName(version, platform string) string {
 	return "partita-" + version + "-" + system + "-" + processor + ending
 }
 
-// buildProgram builds the program for a platform. It needs no library of the system's.
+// buildProgram builds the binary for a platform, without cgo, so that it needs no C libraries.
 func buildProgram(root, path, version, platform string) error {
 	path, err := filepath.Abs(path)
 	if err != nil {
@@ -83,7 +81,7 @@ func buildProgram(root, path, version, platform string) error {
 		"build", "-trimpath", "-buildvcs=false", "-ldflags=-s -w -X main.released="+version, "-o", path, "./cmd/partita")
 }
 
-// commitTime is when the commit was made that is built.
+// commitTime returns the commit time of HEAD.
 func commitTime(root string) (time.Time, error) {
 	text, err := exec.Command("git", "-C", root, "log", "-1", "--format=%ct").Output()
 	if err != nil {
@@ -93,7 +91,7 @@ func commitTime(root string) (time.Time, error) {
 	return time.Unix(seconds, 0).UTC(), err
 }
 
-// exportedSite lets the program write the site as files, and packs them.
+// exportSite runs "partita export" and writes the exported site to path as a zip archive.
 func exportedSite(root, path string, at time.Time) error {
 	dir, err := os.MkdirTemp("", "partita-site")
 	if err != nil {
@@ -110,8 +108,8 @@ func exportedSite(root, path string, at time.Time) error {
 	return errors.Join(packFolder(file, os.DirFS(dir), at), file.Close())
 }
 
-// packFolder writes files as a zip archive, in the order of their names. All have the same time,
-// which is not always the same: web servers tell by it whether a file has changed.
+// packFolder writes files as a zip archive, sorted by name. All files get the modification time at. That time must
+// differ between releases, because web servers use it to detect changed files.
 func packFolder(w io.Writer, files fs.FS, at time.Time) error {
 	archive := zip.NewWriter(w)
 	err := fs.WalkDir(files, ".", func(name string, item fs.DirEntry, err error) error {
@@ -134,7 +132,7 @@ func packFolder(w io.Writer, files fs.FS, at time.Time) error {
 	return errors.Join(err, archive.Close())
 }
 
-// copyLicences puts the site's licences beside the programs.
+// copyLicences copies the site's licences file to path.
 func copyLicences(root, path string) error {
 	site := os.DirFS(filepath.Join(root, "static", "dist"))
 	names, err := manifest.Read(site)
@@ -155,7 +153,7 @@ func goCommand(root string, env []string, args ...string) error {
 	return nil
 }
 
-// writeSums writes the checksums of all files in a folder, and says how large they are.
+// writeSums writes the checksum file for all files in dir, and prints their sizes to w.
 func writeSums(w io.Writer, dir string) error {
 	list, err := os.ReadDir(dir)
 	if err != nil {

@@ -18,12 +18,13 @@ func TestProgramNames(t *testing.T) {
 		"windows/arm64": "partita-v1.2.0-windows-arm64.exe",
 	} {
 		if got := programName("v1.2.0", platform); got != want {
-			t.Errorf("%s: %s, want %s", platform, got, want)
+			t.Errorf("program name for %s: got %s, want %s", platform, got, want)
 		}
 	}
 }
 
-// TestArchivesAreTheSame: an archive tells nothing of when and by whom its files were written.
+// TestArchivesAreTheSame checks that an archive does not depend on the modification times and permissions of its
+// files.
 func TestArchivesAreTheSame(t *testing.T) {
 	at := time.Date(2026, 1, 2, 3, 4, 6, 0, time.UTC)
 	var archives [2]bytes.Buffer
@@ -39,7 +40,7 @@ func TestArchivesAreTheSame(t *testing.T) {
 	}
 	z, err := zip.NewReader(bytes.NewReader(archives[0].Bytes()), int64(archives[0].Len()))
 	if err != nil || len(z.File) != 2 || z.File[0].Name != "a.txt" || !z.File[0].Modified.Equal(at) || z.File[1].UncompressedSize64 != uint64(len(long)) {
-		t.Errorf("%+v, %v", z, err)
+		t.Errorf("got archive %+v and error %v, want a.txt and b/index.html with the given time", z, err)
 	}
 }
 
@@ -55,12 +56,12 @@ func TestSums(t *testing.T) {
 		t.Fatal(err)
 	}
 	have, err := os.ReadFile(filepath.Join(dir, sumsName))
-	const want = "ba7816bf8f01cfea414140de5dae2223b00361a396177a9cb410ff61f20015ad  a\n" + // FIPS 180-2, appendix B.1
+	const want = "ba7816bf8f01cfea414140de5dae2223b00361a396177a9cb410ff61f20015ad  a\n" + // test vector from FIPS 180-2, appendix B.1
 		"e3b0c44298fc1c149afbf4c8996fb92427ae41e4649b934ca495991b7852b855  b.zip\n"
 	if err != nil || string(have) != want {
-		t.Errorf("%q, %v; want %q", have, err, want)
+		t.Errorf("checksum file: got %q and error %v, want %q", have, err, want)
 	}
 	if strings.Count(said.String(), " MB  ") != 2 {
-		t.Errorf("it says %q", said.String())
+		t.Errorf("writeSums printed %q, want the sizes of two files", said.String())
 	}
 }

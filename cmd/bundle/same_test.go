@@ -11,8 +11,8 @@ import (
 	"testing"
 )
 
-// TestSameFilesAnywhere builds the site here and in a copy of the work tree that lies deeper: what
-// comes out has the same names and the same bytes.
+// TestSameFilesAnywhere checks that the build does not depend on the path of the work tree. It builds the site
+// here and in a copy, and compares file names and contents.
 func TestSameFilesAnywhere(t *testing.T) {
 	root, err := filepath.Abs(filepath.Join("..", ".."))
 	if err != nil {
@@ -30,15 +30,15 @@ func TestSameFilesAnywhere(t *testing.T) {
 	for _, name := range folder(t, here) {
 		want, _ := os.ReadFile(filepath.Join(here, name))
 		if got, err := os.ReadFile(filepath.Join(there, name)); err != nil || string(got) != string(want) {
-			t.Errorf("%s is another one there: %v", name, err)
+			t.Errorf("%s differs or is missing in the build from another path (error: %v). Keep absolute paths out of the build", name, err)
 		}
 	}
 	if n, m := len(folder(t, here)), len(folder(t, there)); n != m || n < 20 {
-		t.Errorf("%d files here, %d there", n, m)
+		t.Errorf("got %d files in this work tree and %d in the copy, want the same number and at least 20", n, m)
 	}
 }
 
-// copyTree copies what git knows of, and the packages of npm but for the tools among them.
+// copyTree copies the files that git does not ignore, and node_modules without TypeScript and Biome.
 func copyTree(t *testing.T, root, to string) {
 	t.Helper()
 	list, err := exec.Command("git", "-C", root, "ls-files", "-z", "--cached", "--others", "--exclude-standard").Output()
@@ -48,7 +48,7 @@ func copyTree(t *testing.T, root, to string) {
 	put := func(name string) {
 		text, err := os.ReadFile(filepath.Join(root, name))
 		if os.IsNotExist(err) {
-			return // removed, and the removal not committed yet
+			return // the file was deleted, but git still lists it
 		}
 		if err == nil {
 			err = os.MkdirAll(filepath.Dir(filepath.Join(to, name)), 0o755)

@@ -11,14 +11,14 @@ import (
 	"github.com/evanw/esbuild/pkg/api"
 )
 
-// pages are the entry points in web/ui, one a page, the style sheet of them all, and what
-// only seats and figures wear.
+// pages lists the entry points in web/ui that may share chunks: one script for each page, and the style sheets.
 var pages = []string{"playground.ts", "room.ts", "lesson.ts", "night.ts", "seat.ts", "about.ts", "style.css", "seat.css", "lesson.css", "night.css", "text.css", "figure.css"}
 
-// alone are entry points that become one plain script each, without modules: a worker
-// then starts without further requests, the theme is set before anything is drawn, and the
-// words of a language are there before the page's module. A figure may be in a sandbox or a
-// file, where no module loads, and so may a lesson, and embed.js is for pages of others.
+// standaloneScripts lists the entry points that are each bundled into one plain script, not a module:
+//   - workers, so that they start without further requests
+//   - the theme and the translations, which must run before the page's module
+//   - figures and lessons, which may run in a sandbox or from a file, where modules do not load
+//   - embed.js, which runs on third-party pages
 var alone = []string{"source/worker.ts", "source/shared-worker.ts", "head.ts", "lang/ko.ts", "embed.ts", "figure.ts", "figure-head.ts", "lesson-single.ts", "scorm.ts"}
 
 // buildScripts bundles web/ui. Pages are modules that share chunks.
@@ -56,7 +56,7 @@ func buildScripts(ui string, out *output) error {
 	return addAssets(filepath.Join(ui, "asset"), out)
 }
 
-// scriptOptions are shared by pages, workers and tests.
+// scriptOptions returns the esbuild options that pages, workers and tests share.
 func scriptOptions(ui string) (api.BuildOptions, error) {
 	dir, err := filepath.Abs(ui)
 	if err != nil {
@@ -82,16 +82,16 @@ func scriptOptions(ui string) (api.BuildOptions, error) {
 		Loader: map[string]api.Loader{
 			".svg": api.LoaderFile, ".woff2": api.LoaderFile, ".png": api.LoaderFile,
 			".bin":      api.LoaderBinary, // test data
-			".lazy.css": api.LoaderText,   // styles of what is loaded at its first use
+			".lazy.css": api.LoaderText,   // styles of lazily loaded modules
 		},
 		Plugins:  []api.Plugin{withSupport(support)},
 		LogLevel: api.LogLevelSilent,
 	}, nil
 }
 
-// withSupport is the plugin that gives scripts Go's support code as wasm_exec, without its path:
-// esbuild takes paths, as seen from web/ui, into the hashes that name files, and where Go is
-// installed and where the work tree lies must not change these.
+// wasmExecPlugin returns an esbuild plugin that provides Go's wasm_exec.js as the module "wasm_exec". The plugin
+// hides the file's path, because esbuild includes paths in the hashes of file names. These hashes must not depend
+// on the location of Go or of the work tree.
 func withSupport(path string) api.Plugin {
 	const name = "wasm_exec"
 	return api.Plugin{Name: name, Setup: func(build api.PluginBuild) {
@@ -106,7 +106,7 @@ func withSupport(path string) api.Plugin {
 	}}
 }
 
-// metafile is the part of esbuild's own report that says which file came from which.
+// metafile is the part of esbuild's build report that lists the inputs and imports of each output file.
 type metafile struct {
 	Outputs map[string]struct {
 		EntryPoint string `json:"entryPoint"`
@@ -122,8 +122,8 @@ type metafile struct {
 	} `json:"outputs"`
 }
 
-// bundle runs esbuild and adds what it made under logical names: an entry by its own name
-// (playground.ts is "playground.js"), anything else by its hashed one.
+// bundle runs esbuild and adds the output files to out. The logical name of an entry point has no hash
+// (playground.ts becomes "playground.js"). Other files use their hashed name as the logical name.
 func bundle(options api.BuildOptions, out *output) error {
 	result := api.Build(options)
 	if err := failure(result); err != nil {
@@ -133,7 +133,7 @@ func bundle(options api.BuildOptions, out *output) error {
 	if err := json.Unmarshal([]byte(result.Metafile), &meta); err != nil {
 		return err
 	}
-	logical := map[string]string{} // base name of an output: its logical name
+	logical := map[string]string{} // maps an output's base name to its logical name
 	for path, output := range meta.Outputs {
 		for from, part := range output.Inputs {
 			if _, name, ok := strings.Cut(from, "node_modules/"); ok && part.Bytes > 0 {
@@ -142,7 +142,7 @@ func bundle(options api.BuildOptions, out *output) error {
 		}
 		base := filepath.Base(path)
 		logical[base] = base
-		if slices.Contains(options.EntryPoints, output.EntryPoint) { // not one that is imported later
+		if slices.Contains(options.EntryPoints, output.EntryPoint) { // excludes lazily imported modules
 			entry := filepath.Base(output.EntryPoint)
 			logical[base] = strings.TrimSuffix(entry, filepath.Ext(entry)) + filepath.Ext(base)
 		}
@@ -160,7 +160,7 @@ func bundle(options api.BuildOptions, out *output) error {
 	for _, file := range result.OutputFiles {
 		base := filepath.Base(file.Path)
 		name, ok := logical[base]
-		if !ok { // a licence text beside a script
+		if !ok { // a licence file that esbuild extracted from a script
 			name = base
 		}
 		if err := out.addNamed(name, base, file.Contents, imports[base]); err != nil {
@@ -170,7 +170,7 @@ func bundle(options api.BuildOptions, out *output) error {
 	return nil
 }
 
-// packageOf is the npm package of a module below node_modules: @lit/reactive-element.
+// packageOf returns the npm package name, such as @lit/reactive-element, for a path below node_modules.
 func packageOf(module string) string {
 	words := strings.SplitN(module, "/", 3)
 	if strings.HasPrefix(module, "@") {
@@ -179,8 +179,8 @@ func packageOf(module string) string {
 	return words[0]
 }
 
-// failure turns esbuild's messages into one error. A warning fails the build too: each is
-// a mistake that a browser would meet later.
+// buildError returns esbuild's errors and warnings as one error, or nil. Warnings fail the build too, because they
+// point to bugs that would appear in the browser.
 func failure(result api.BuildResult) error {
 	list := append(result.Errors, result.Warnings...)
 	if len(list) == 0 {
@@ -190,7 +190,7 @@ func failure(result api.BuildResult) error {
 	return errors.New("esbuild:\n" + strings.Join(text, ""))
 }
 
-// addAssets adds files that go to the browser as they are: icons.
+// addAssets adds the files in dir, such as icons, to the site unchanged.
 func addAssets(dir string, out *output) error {
 	list, err := os.ReadDir(dir)
 	if err != nil {
@@ -241,7 +241,7 @@ func bundleTests(root, dir string) error {
 	options.Format = api.FormatESModule
 	options.OutExtension = map[string]string{".js": ".mjs"}
 	options.EntryNames = "[name]"
-	options.Conditions = []string{"browser"} // a test may have a page of its own (web/ui/testing/dom.ts)
+	options.Conditions = []string{"browser"} // tests may use a simulated DOM (web/ui/testing/dom.ts)
 	options.MinifyWhitespace, options.MinifyIdentifiers, options.MinifySyntax = false, false, false
 	options.LegalComments = api.LegalCommentsNone
 	return failure(api.Build(options))

@@ -10,7 +10,8 @@ import (
 	"partita/static/manifest"
 )
 
-// sampleUI writes a small web/ui with all that a site needs.
+// sampleUI writes a minimal web/ui folder and returns its path. change replaces or adds files; an empty text omits
+// the file.
 func sampleUI(t *testing.T, change map[string]string) string {
 	t.Helper()
 	files := map[string]string{
@@ -76,7 +77,7 @@ func TestScripts(t *testing.T) {
 	}
 	for _, name := range []string{"playground.js", "room.js", "lesson.js", "seat.js", "about.js", "head.js", "ko.js", "worker.js", "shared-worker.js", "style.css", "seat.css", "lesson.css", "text.css", "icon.svg"} {
 		if file := out.names[name]; file.Raw == 0 || file.Name == name {
-			t.Errorf("%s: %+v", name, file)
+			t.Errorf("%s: got %+v, want a non-empty file with a hash in its name", name, file)
 		}
 	}
 	for _, name := range []string{"playground.js", "room.js"} {
@@ -88,15 +89,15 @@ func TestScripts(t *testing.T) {
 	// A worker is one plain script with Go's support code inside it.
 	worker := text("worker.js")
 	if !strings.Contains(worker, "importObject") || strings.Contains(worker, "import ") || len(out.names["worker.js"].Imports) > 0 {
-		t.Errorf("worker.js is not whole: %.200s", worker)
+		t.Errorf("worker.js must contain Go's support code and have no imports, got %.200s", worker)
 	}
 	if strings.Contains(text("head.js"), "export") {
 		t.Errorf("head.js is a module: %s", text("head.js"))
 	}
 }
 
-// TestScriptNamesFollowContent: a page's name changes when what it imports does, or a
-// browser would keep the old page with the address of a chunk that is gone.
+// TestScriptNamesFollowContent checks that a page's script gets a new name when a module that it imports changes.
+// Otherwise a browser would use the cached script, which refers to a chunk that no longer exists.
 func TestScriptNamesFollowContent(t *testing.T) {
 	names := func(change map[string]string) manifest.Manifest {
 		out, err := newOutput(t.TempDir(), true)
@@ -120,7 +121,7 @@ func TestScriptNamesFollowContent(t *testing.T) {
 		}
 		stands := slices.Contains([]string{"playground.js", "room.js"}, name)
 		if changed := before[name].Name != after[name].Name; changed != stands {
-			t.Errorf("%s: changed %v, want %v", name, changed, stands)
+			t.Errorf("name of %s changed with shared.ts: got %v, want %v", name, changed, stands)
 		}
 	}
 }
@@ -147,8 +148,8 @@ func TestScriptMistakes(t *testing.T) {
 	}
 }
 
-// TestAppStaysWhole: what the app shares with the parts that it loads later stays in one
-// file with it, and a page that does without the app does not load it.
+// TestAppStaysWhole checks that code shared by the app and its lazy modules stays in the app's file, and that the
+// seat page does not load the app.
 func TestAppStaysWhole(t *testing.T) {
 	lazy := func(name string) string {
 		return "import { shared } from '../shared.ts';\nimport { half } from './half.ts';\nexport const " + name + " = (): void => { shared('" + name + "'); half('" + name + "'); };\n"
@@ -174,8 +175,8 @@ func TestAppStaysWhole(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if len(closure) > 4 { // the page, the app, what it shares with the seat, and esbuild's own
-		t.Errorf("the playground needs %v", closure)
+	if len(closure) > 4 { // the page, the app, the chunk shared with the seat page, and esbuild's helpers
+		t.Errorf("the playground loads %v, want at most 4 files", closure)
 	}
 	seat, err := out.names.Closure("seat.js")
 	if err != nil {

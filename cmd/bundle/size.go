@@ -10,14 +10,14 @@ import (
 // largest is how many functions the report lists.
 const largest = 40
 
-// function is a function of the module with its code.
+// function is a function of a WebAssembly module.
 type function struct {
 	name string
 	code []byte
 }
 
-// home is the package of a function. In a module's names every sign that is not a letter,
-// a digit or a point is an underscore: "partita_engine_script.Parse".
+// packageName returns the Go package of the function. In WebAssembly function names, every character except
+// letters, digits and dots is replaced by an underscore: "partita_engine_script.Parse".
 func (f function) home() string {
 	name, _, _ := strings.Cut(f.name, ".")
 	if strings.HasPrefix(name, "type_") || !strings.Contains(f.name, ".") {
@@ -26,9 +26,9 @@ func (f function) home() string {
 	return strings.ReplaceAll(name, "_", "/")
 }
 
-// reportSize compiles each engine with its names and says where its bytes went: first the
-// whole, then for each package its code, raw and compressed on its own. A package costs
-// more than its code: tables of its functions and their places lie in the data.
+// reportSize prints the total size of each engine, the raw and compressed code size of each package, and the
+// largest functions. A package costs more than the size shown, because its function and line tables are in the
+// data section.
 func reportSize(root string, w io.Writer) error {
 	for _, e := range engines {
 		linked, err := e.compile(root)
@@ -50,7 +50,7 @@ func reportSize(root string, w io.Writer) error {
 	return nil
 }
 
-// reportLargest lists the largest functions that are not the runtime's.
+// reportLargest prints the largest functions outside package runtime.
 func reportLargest(all []function, w io.Writer) {
 	slices.SortFunc(all, func(a, b function) int { return len(b.code) - len(a.code) })
 	fmt.Fprintf(w, "\n%9s  function\n", "code")
@@ -88,7 +88,7 @@ func reportPackages(all []function, w io.Writer) {
 	}
 }
 
-// functions lists the functions of a module that was linked with its names.
+// functions returns the functions of a WebAssembly module. The module must have a name section.
 func functions(module []byte) ([]function, error) {
 	all, err := sections(module)
 	if err != nil {
@@ -117,8 +117,8 @@ func functions(module []byte) ([]function, error) {
 	return list, nil
 }
 
-// nameFunctions reads the names section: kind 1 holds the functions' names by number, and
-// imported functions are numbered first.
+// nameFunctions sets the names in list from the name section. Subsection 1 maps function indexes to names.
+// Imported functions have the lowest indexes.
 func nameFunctions(r wasmReader, list []function, imported int) {
 	for len(r.rest) > 0 {
 		kind := r.byte()

@@ -8,10 +8,10 @@ import (
 	"time"
 )
 
-// stillEvery is how often a step that takes long says that it goes on.
+// progressInterval is the time between two progress lines of a long step.
 const stillEvery = 10 * time.Second
 
-// step does a part of the build and says how long it took, and meanwhile that it goes on.
+// step runs one step of the build and prints its duration. While the step runs, it prints progress lines.
 func step(what string, do func() error) error {
 	start := time.Now()
 	took := func() string { return fmt.Sprintf("%.1f s", time.Since(start).Seconds()) }
@@ -32,7 +32,7 @@ func step(what string, do func() error) error {
 	}
 }
 
-// together does all jobs at the same time.
+// runConcurrently runs all jobs in parallel and returns their joined errors.
 func together(jobs ...func() error) error {
 	errs := make([]error, len(jobs))
 	var wait sync.WaitGroup

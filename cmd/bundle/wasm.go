@@ -7,8 +7,8 @@ import (
 	"slices"
 )
 
-// A WebAssembly module is eight bytes and then sections: a number, a length, a body
-// (WebAssembly core specification 2.0, chapter 5).
+// Section ids. A WebAssembly module is an eight-byte header followed by sections, each with an id, a length and a
+// body (WebAssembly core specification 2.0, chapter 5).
 const (
 	wasmCustom    = 0
 	wasmImport    = 2
@@ -19,13 +19,13 @@ const (
 
 var errWasm = errors.New("this is not a WebAssembly module that Go made")
 
-// section is one section of a module; its body aliases the module.
+// section is one section of a WebAssembly module. Its body shares memory with the module.
 type section struct {
 	id   byte
 	body []byte
 }
 
-// wasmReader reads the numbers of a module. After the first mistake it returns zeros.
+// wasmReader decodes values from a WebAssembly module. After the first error it returns zero values.
 type wasmReader struct {
 	rest []byte
 	bad  bool
@@ -77,7 +77,7 @@ func (r *wasmReader) bytes(n int) []byte {
 	return b
 }
 
-// sections takes a module apart.
+// sections splits a WebAssembly module into its sections.
 func sections(module []byte) ([]section, error) {
 	r := wasmReader{rest: module}
 	if string(r.bytes(8)) != "\x00asm\x01\x00\x00\x00" {
@@ -94,22 +94,21 @@ func sections(module []byte) ([]section, error) {
 	return all, nil
 }
 
-// piece is a part of linear memory that is filled before the program starts.
+// piece is a WebAssembly data segment: bytes that are copied into linear memory before the program starts.
 type piece struct {
 	at   int
 	data []byte
 }
 
-// widestGap is how many zeros between two pieces are written out rather than skipped.
+// widestGap is the largest gap between two data segments, in bytes, that is filled with zeros to join them.
 const widestGap = 4096
 
-// pack returns a module that behaves the same and compresses better. It leaves out the custom
-// sections, such as the names of functions, and joins the pieces of data. It does not touch
-// code, and relies on the WebAssembly standard only.
+// pack returns a WebAssembly module that behaves the same but compresses better. It removes the custom sections,
+// such as function names, and joins the data segments. It does not change code, and relies only on the WebAssembly
+// standard.
 //
-// Go's linker leaves out every run of eight zeros, which cuts the data into some 40,000 pieces,
-// each with its own address and length. The zeros cost brotli nothing, and the addresses cost
-// it 9 % of the module.
+// Go's linker omits every run of eight zeros. That splits the data into about 40,000 segments, each with an
+// address and a length. After brotli, the zeros take almost no space, but the addresses make up 9 % of the module.
 func pack(module []byte) ([]byte, error) {
 	all, err := sections(module)
 	if err != nil {
@@ -151,8 +150,8 @@ func readPieces(body []byte) ([]piece, error) {
 	return pieces, nil
 }
 
-// joinPieces sorts pieces by address and joins those that lie close together. Linear memory
-// is zero at first, so the zeros between them change nothing.
+// joinPieces sorts data segments by address and joins those that are close together. It fills the gaps with zeros,
+// which is safe because linear memory starts as zeros.
 func joinPieces(pieces []piece) []piece {
 	slices.SortFunc(pieces, func(a, b piece) int { return a.at - b.at })
 	var joined []piece

@@ -11,7 +11,7 @@ import (
 	"testing"
 )
 
-// memory is what linear memory holds before the program starts.
+// memory returns the initial content of a module's linear memory.
 func memory(t *testing.T, module []byte) []byte {
 	t.Helper()
 	all, err := sections(module)
@@ -37,7 +37,7 @@ func memory(t *testing.T, module []byte) []byte {
 	return m
 }
 
-// testModule makes a module with a custom section, an empty section of code and these pieces of data.
+// testModule returns a module with a custom section, an empty code section and the given data segments.
 func testModule(pieces ...piece) []byte {
 	body := appendPieces(nil, pieces)
 	m := []byte("\x00asm\x01\x00\x00\x00\x00\x02\x01x\x0a\x01\x00")
@@ -50,9 +50,9 @@ func TestPack(t *testing.T) {
 	m := testModule(
 		piece{0, []byte("ab")},
 		piece{63, []byte("c")},
-		piece{64, []byte("d")},                      // touches the one before
-		piece{200_000, long},                        // after a wide gap
-		piece{200_000 + 300 + widestGap, []byte{1}}, // just close enough
+		piece{64, []byte("d")},                      // directly follows the previous segment
+		piece{200_000, long},                        // too far from the other segments to be joined
+		piece{200_000 + 300 + widestGap, []byte{1}}, // the largest gap that is still joined
 		piece{130, []byte("out of order")},
 	)
 	joined, err := pack(m)
@@ -60,7 +60,7 @@ func TestPack(t *testing.T) {
 		t.Fatal(err)
 	}
 	if !bytes.Equal(memory(t, joined), memory(t, m)) {
-		t.Error("memory differs")
+		t.Error("packing changed the initial memory")
 	}
 	all, _ := sections(joined)
 	if len(all) != 2 || all[0].id != wasmCode || string(all[0].body) != "\x00" {
@@ -68,23 +68,23 @@ func TestPack(t *testing.T) {
 	}
 	pieces, _ := readPieces(all[1].body)
 	if len(pieces) != 2 || pieces[0].at != 0 || pieces[1].at != 200_000 {
-		t.Errorf("%d pieces: %v", len(pieces), pieces)
+		t.Errorf("got %d data segments, want 2, at 0 and 200000: %v", len(pieces), pieces)
 	}
 }
 
 func TestPackRefuses(t *testing.T) {
 	m := testModule(piece{8, []byte("ab")})
 	for i := range len(m) {
-		if out, err := pack(m[:i]); err == nil && i != 8 && i != 12 && i != 15 { // these end between sections
-			t.Errorf("cut at %d of %d: %x", i, len(m), out)
+		if out, err := pack(m[:i]); err == nil && i != 8 && i != 12 && i != 15 { // these lengths end at a section boundary, so they are valid
+			t.Errorf("module truncated to %d of %d bytes: got %x, want an error", i, len(m), out)
 		}
 	}
 	if _, err := pack(append(m, wasmDataCount, 1, 1)); err == nil {
-		t.Error("a module that counts its pieces of data was packed")
+		t.Error("pack accepted a module with a data count section, want an error")
 	}
 }
 
-// small compiles the program in testdata.
+// compileSample compiles testdata/small.go.txt and returns the WebAssembly module.
 func small(t *testing.T) []byte {
 	t.Helper()
 	dir := t.TempDir()
@@ -106,11 +106,11 @@ func small(t *testing.T) []byte {
 	return module
 }
 
-// TestPackedProgram runs a real program before and after.
+// TestPackedProgram checks that a real Go program prints the same output before and after packing.
 func TestPackedProgram(t *testing.T) {
 	node, err := exec.LookPath("node")
 	if err != nil {
-		t.Fatal("there is no Node")
+		t.Fatal("node is not in PATH. Install Node.js 20 or newer")
 	}
 	before := small(t)
 	dir := t.TempDir()
@@ -120,7 +120,7 @@ func TestPackedProgram(t *testing.T) {
 		t.Fatal(err)
 	}
 	if !bytes.Equal(memory(t, after), memory(t, before)) {
-		t.Error("memory differs")
+		t.Error("packing changed the initial memory")
 	}
 	os.WriteFile(filepath.Join(dir, "packed.wasm"), after, 0o644)
 	support, err := supportCode()
@@ -135,7 +135,7 @@ func TestPackedProgram(t *testing.T) {
 			want = string(text)
 		}
 		if err != nil || string(text) != want || !strings.HasSuffix(want, "1755\n") {
-			t.Errorf("%s says %q, want %q: %v", name, text, want, err)
+			t.Errorf("%s printed %q, want %q (error: %v)", name, text, want, err)
 		}
 	}
 	names, err := functions(before)
