@@ -10,9 +10,9 @@ import (
 	"testing"
 )
 
-// translators copy between the structs of engine/protocol and Kafka's own messages. They are written by
-// hand, so a new field is easily forgotten there. left lists the fields and whole structs that a translator
-// leaves out on purpose, under the reason. Fields that never leave the process are not checked.
+// translators lists the packages that copy fields between the structs of engine/protocol and Kafka's messages.
+// That code is written by hand, so a new field is easily forgotten. left maps a reason to the fields and structs
+// that are skipped on purpose. Fields that never leave the process are not checked.
 var translators = []struct {
 	pkg, files string
 	left       map[string]string
@@ -33,7 +33,7 @@ var translators = []struct {
 	}},
 }
 
-// TestEveryFieldIsCopied: a translator that uses a message names each of its fields.
+// TestEveryFieldIsCopied checks that a translator package that uses a protocol struct refers to all of its fields.
 func TestEveryFieldIsCopied(t *testing.T) {
 	inRoot(t)
 	for _, translator := range translators {
@@ -64,8 +64,8 @@ func TestEveryFieldIsCopied(t *testing.T) {
 	}
 }
 
-// protocolNames returns the fields that some files of a package name. It also returns the structs of
-// messages that these files use, each with the file that uses it most.
+// protocolNames returns the protocol fields that the files matching pattern refer to. It also maps each protocol
+// struct that these files use to the file that uses it most.
 func (s *source) protocolNames(pattern string) (named map[*types.Var]bool, files map[*types.TypeName]string) {
 	named, files = map[*types.Var]bool{}, map[*types.TypeName]string{}
 	uses, most := map[string]map[*types.TypeName]int{}, map[*types.TypeName]int{}
@@ -97,7 +97,8 @@ func (s *source) protocolNames(pattern string) (named map[*types.Var]bool, files
 	return named, files
 }
 
-// messageParts maps the structs of which commands and replies consist, and their fields, to the struct.
+// messageParts finds all structs that are part of a command or a reply. It maps each struct, and each of its
+// fields, to the struct's type.
 func messageParts(protocol *types.Package) map[types.Object]*types.TypeName {
 	owners := map[types.Object]*types.TypeName{}
 	var add func(t types.Type)

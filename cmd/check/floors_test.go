@@ -10,10 +10,10 @@ import (
 	"testing"
 )
 
-// upward are the calls within a package from a file to one that stands above it, with what each is for.
-// Without them the files stand on floors: whoever reads from the ground up (in the engine timers, partition,
-// replica, coordinator, group; in a world names, chronicle, ledger, consumer, link) needs nothing that
-// comes later.
+// upward lists the allowed calls from a lower file to a higher file of the same package, each with its reason. All
+// other calls between files form layers without cycles, so the files can be read from the bottom up. In engine the
+// order is timers, partition, replica, coordinator, group. In engine/sim it is names, chronicle, ledger, consumer,
+// link.
 var upward = map[string]map[string]string{
 	"engine": {
 		"broker_fault.go clock.go":             "a broker that goes on after a pause fires the timers that were due meanwhile",
@@ -45,8 +45,8 @@ var upward = map[string]map[string]string{
 	},
 }
 
-// TestFloors: no file of the engine's root, or of a world's, calls one that calls it back, directly or by way
-// of others, but for a reason in the table above.
+// TestFloors checks that the calls between the files of engine, and of engine/sim, form no cycle, except through
+// the calls listed in upward.
 func TestFloors(t *testing.T) {
 	for _, s := range engineSources(t) {
 		reasons, held := upward[s.name]
@@ -57,7 +57,7 @@ func TestFloors(t *testing.T) {
 		for arrow, why := range reasons {
 			from, to, _ := strings.Cut(arrow, " ")
 			if len(calls[from][to]) == 0 {
-				t.Errorf("%s: %s calls nothing of %s any more: %q can go", s.name, from, to, why)
+				t.Errorf("%s: %s no longer calls %s. Remove the entry %q from upward in cmd/check/floors_test.go", s.name, from, to, why)
 			}
 			delete(calls[from], to)
 		}
@@ -66,23 +66,23 @@ func TestFloors(t *testing.T) {
 			for i, file := range circle[1:] {
 				what += " calls " + calls[circle[i]][file] + " of " + file + ", which"
 			}
-			t.Errorf("%s: %s closes a circle: move a function to where it belongs, or give the call that runs upward a reason in this file", s.name, strings.TrimSuffix(what, ", which"))
+			t.Errorf("%s: call cycle between files: %s. Move a function to another file, or add the call with a reason to upward in cmd/check/floors_test.go", s.name, strings.TrimSuffix(what, ", which"))
 		}
 		for arrow, why := range reasons {
 			from, to, _ := strings.Cut(arrow, " ")
 			if !reaches(calls, to, from) {
-				t.Errorf("%s: %s stands above %s by now: %q needs no reason", s.name, from, to, why)
+				t.Errorf("%s: the call from %s to %s is no longer part of a cycle. Remove the entry %q from upward in cmd/check/floors_test.go", s.name, from, to, why)
 			}
 		}
 	}
 }
 
-// calls gives, for every file, the files of whose functions it names one, and that function.
+// calls returns the call graph between files: calls[a][b] is the name of a function of file b that file a uses.
 func (s *source) calls() map[string]map[string]string {
 	file := func(n ast.Node) string { return filepath.Base(s.set.Position(n.Pos()).Filename) }
 	home := map[types.Object]string{}
 	for name, object := range s.info.Defs {
-		if f, ok := object.(*types.Func); ok && !ofInterface(f) { // such a method is only named there
+		if f, ok := object.(*types.Func); ok && !ofInterface(f) { // skip interface methods, which have no body
 			home[object] = file(name)
 		}
 	}
@@ -103,7 +103,8 @@ func ofInterface(f *types.Func) bool {
 	return receiver != nil && types.IsInterface(receiver.Type())
 }
 
-// circleIn finds files of which each calls the next, and the last the first; nil when there are none.
+// findCycle returns a cycle in the call graph as a list of files that starts and ends with the same file. It
+// returns nil if the graph has no cycle.
 func circleIn(calls map[string]map[string]string) []string {
 	done := map[string]bool{}
 	var path []string
@@ -133,7 +134,7 @@ func circleIn(calls map[string]map[string]string) []string {
 	return nil
 }
 
-// reaches tells whether one file calls another, perhaps by way of others.
+// reaches reports whether file from calls file to, directly or through other files.
 func reaches(calls map[string]map[string]string, from, to string) bool {
 	seen, next := map[string]bool{from: true}, []string{from}
 	for len(next) > 0 {
@@ -152,14 +153,15 @@ func reaches(calls map[string]map[string]string, from, to string) bool {
 	return false
 }
 
-// TestCircles: a circle is found however long it is, and none where there is none.
+// TestCircles checks that findCycle finds a cycle through several files, and returns nil for a graph without
+// cycles.
 func TestCircles(t *testing.T) {
 	calls := map[string]map[string]string{"a": {"b": "f", "d": "g"}, "b": {"c": "h"}, "c": {}, "d": {"c": "h"}}
 	if circle := circleIn(calls); circle != nil {
-		t.Errorf("there is no circle, and it is %v", circle)
+		t.Errorf("graph without a cycle: got the cycle %v, want nil", circle)
 	}
 	calls["c"]["a"] = "i"
 	if circle := circleIn(calls); !slices.Equal(circle, []string{"a", "b", "c", "a"}) {
-		t.Errorf("the circle is %v", circle)
+		t.Errorf("got the cycle %v, want [a b c a]", circle)
 	}
 }

@@ -1,6 +1,6 @@
 #!/bin/sh
-# Runs every fuzzer for a second, and ends with totals in the form of TAP. The fuzzers are built like
-# other tests: the instrumentation of go test -fuzz takes a minute to compile, and a second is too short to use it.
+# Runs every fuzzer for one second and prints the totals in TAP format. The fuzzers are built without coverage
+# instrumentation: it takes a minute to compile, and a one-second run is too short to benefit from it.
 set -eu
 go=${GO:-go} program="$PWD/bin/fuzz.test" passed=0 failed=0
 corpora="$($go env GOCACHE)/fuzz/partita" # where go test -fuzz keeps them, so that runs add up
@@ -10,7 +10,7 @@ fuzz() {
 		-test.fuzzcachedir="$corpora/$dir" -test.paniconexit0 2>&1)
 }
 
-# Go sometimes reports the end of the fuzz time as a failure. A real finding names its input.
+# Go sometimes reports the end of the fuzz time as a failure. A real failure always prints "Failing input".
 only_timed_out() {
 	case $log in *"Failing input"*) return 1 ;; *"context deadline exceeded"*) return 0 ;; *) return 1 ;; esac
 }

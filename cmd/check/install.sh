@@ -1,9 +1,11 @@
 #!/bin/sh
-# Finds or installs what some tests need beside Go and Node: sh cmd/check/install.sh browser clients
-# Programs come from Debian's packages. A tool that is missing and cannot be installed is an error.
+# Installs the tools that some tests need besides Go and Node, if they are missing. Programs come from Debian
+# packages. The script fails if a missing tool cannot be installed.
+#
+# Example: sh cmd/check/install.sh browser clients
 set -eu
 
-# The tests look in Go's os.UserCacheDir.
+# The tests search for the tools in Go's os.UserCacheDir, so use the same folder.
 case "$(uname)" in
 Darwin) cache="$HOME/Library/Caches/partita" ;;
 *) cache="${XDG_CACHE_HOME:-$HOME/.cache}/partita" ;;
@@ -16,7 +18,7 @@ has() {
 	return 1
 }
 
-# debian "PACKAGES" PROBE... installs the packages unless the probe succeeds.
+# Usage: debian "PACKAGES" PROBE... Installs the Debian packages, unless the command PROBE succeeds.
 debian() {
 	packages=$1
 	shift
@@ -30,7 +32,8 @@ debian() {
 	"$@" >/dev/null || { echo "Installed $packages, but this still fails: $*"; return 1; }
 }
 
-# pip NAME VERSION PROBE... installs a Python package into a folder of its own unless the probe succeeds there.
+# Usage: pip NAME VERSION PROBE... Installs a Python package into a separate folder, unless the command PROBE
+# succeeds in that folder.
 pip() {
 	dir="$cache/$1-$2" requirement="$1==$2"
 	shift 2
@@ -41,7 +44,7 @@ pip() {
 	(cd "$dir" && PYTHONPATH="$dir" "$@") >/dev/null
 }
 
-# jars succeeds if each jar of Apache Kafka has the hash that the list names.
+# jars succeeds if all Apache Kafka jars match the hashes in jars.sha256.
 jars() (
 	list="$PWD/web/kafka/referee/testdata/jars.sha256"
 	cd "$cache/apache-kafka" || exit

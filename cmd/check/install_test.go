@@ -8,7 +8,7 @@ import (
 	"testing"
 )
 
-// TestInstall runs install.sh on a machine whose only programs are stand-ins.
+// TestInstall runs install.sh with a PATH that contains only fake programs, and checks its result.
 func TestInstall(t *testing.T) {
 	const installs = `[ "$1" != install ] || { echo > "$PATH/gcc"; /bin/chmod +x "$PATH/gcc"; }`
 	for name, c := range map[string]struct {

@@ -1,11 +1,11 @@
-// Command check adds up the logs of the Makefile's test steps:
+// Command check summarizes the logs of the Makefile's test steps:
 //
 //	go run ./cmd/check bin/check/types.log bin/check/go.log
 //
-// It repeats the failures of each step, and its last line is "N passed, N failed". It fails if a test
-// failed or was skipped, if a step did not reach its end, or if no test ran.
+// It prints the failures of each step, and then the line "N passed, N failed". It fails if a test failed or was
+// skipped, if a step did not finish, or if no test ran.
 //
-// The tests of this package hold the project to its own rules.
+// The tests of this package enforce the project's coding rules.
 package main
 
 import (
@@ -31,23 +31,23 @@ func (t tally) String() string {
 func (t tally) green() bool { return t.passed > 0 && t.failed == 0 && t.skipped == 0 }
 
 var (
-	// goTotals is gotestsum's last line. It counts subtests and their parents.
+	// goTotals matches gotestsum's summary line, which counts subtests and their parents.
 	goTotals = regexp.MustCompile(`(?m)^DONE (\d+) tests(?:, (\d+) skipped)?(?:, (\d+) failures?)?`)
-	// nodeTotals are the last lines of Node's test runner and of fuzz.sh.
+	// nodeTotals matches the summary lines of Node's test runner and of fuzz.sh.
 	nodeTotals = regexp.MustCompile(`(?m)^[ℹ#] (?:pass (\d+)|(?:skipped|todo) (\d+)|(?:fail|cancelled) (\d+))$`)
-	// succeeded is the Makefile's last line for a step whose commands all succeeded.
+	// succeeded matches the last line that the Makefile logs for a successful step.
 	succeeded = regexp.MustCompile(`== \S+: exit 0 after \d+ s\n$`)
-	// firstFailure is where gotestsum, Node and fuzz.sh begin to list failures.
+	// firstFailure matches the line where gotestsum, Node or fuzz.sh starts to list failures.
 	firstFailure = regexp.MustCompile(`(?m)^(=== (Skipped|Failed|Errors|FAIL:)|✖ failing tests:)`)
 )
 
 // count returns the tally of one step's log.
 func count(log string) (t tally) {
-	number := func(s string) int { n, _ := strconv.Atoi(s); return n } // 0 for a part that is absent
+	number := func(s string) int { n, _ := strconv.Atoi(s); return n } // returns 0 if the regexp group is empty
 	goRuns, nodeLines := goTotals.FindAllStringSubmatch(log, -1), nodeTotals.FindAllStringSubmatch(log, -1)
 	for _, m := range goRuns {
 		all, skipped, failed := number(m[1]), number(m[2]), number(m[3])
-		t.passed += max(0, all-skipped-failed) // a package that does not build is a failure without a test
+		t.passed += max(0, all-skipped-failed) // a build error counts as failed, but not in all
 		t.skipped += skipped
 		t.failed += failed
 	}
@@ -67,7 +67,7 @@ func count(log string) (t tally) {
 	return t
 }
 
-// excerptLines is how many lines of a failed step's log the summary repeats at most.
+// excerptLines is the maximum number of lines that the summary copies from the log of a failed step.
 const excerptLines = 80
 
 // excerpt returns the list of failures in a log, or the end of a log that has no such list.
@@ -80,7 +80,7 @@ func excerpt(log string) string {
 	return strings.Join(lines[max(0, len(lines)-excerptLines):], "")
 }
 
-// summarize writes the failures and the closing line, and returns the sum of all logs.
+// summarize prints the failures and the totals of all logs, and returns the totals.
 func summarize(w io.Writer, paths []string) (total tally) {
 	for _, path := range paths {
 		data, err := os.ReadFile(path)

@@ -8,8 +8,8 @@ import (
 	"testing"
 )
 
-// TestRecipes: what CONTRIBUTING.md tells one to write stands in the project, in the file that it
-// names.
+// TestRecipes checks that every added line in the example diffs of CONTRIBUTING.md exists in the file that the
+// diff names.
 func TestRecipes(t *testing.T) {
 	text, err := os.ReadFile("../../CONTRIBUTING.md")
 	if err != nil {
@@ -30,15 +30,16 @@ func TestRecipes(t *testing.T) {
 				source = flat(string(b))
 			} else if added, ok := strings.CutPrefix(line, "+"); ok {
 				if lines++; !strings.Contains(source, flat(added)) {
-					t.Errorf("%s has no line %q", file, strings.TrimSpace(added))
+					t.Errorf("%s does not contain the line %q. Update the example diff in CONTRIBUTING.md", file, strings.TrimSpace(added))
 				}
 			}
 		}
 	}
 	if lines < 20 {
-		t.Errorf("only %d lines were compared", lines)
+		t.Errorf("found only %d added lines in the diffs of CONTRIBUTING.md, want at least 20. Check that the diff blocks are intact", lines)
 	}
 }
 
-// flat makes one space of all between words, as gofmt moves them.
+// collapseSpaces replaces each run of white space with one space, so that gofmt's alignment does not affect
+// comparisons.
 func flat(text string) string { return strings.Join(strings.Fields(text), " ") }

@@ -17,7 +17,7 @@ import (
 
 // source is one package, parsed and type-checked without its tests.
 type source struct {
-	name  string // "engine/batch"
+	name  string // path inside the project, such as "engine/batch"
 	set   *token.FileSet
 	files []*ast.File
 	info  *types.Info
@@ -30,14 +30,14 @@ func (s *source) check(imports types.Importer) error {
 	return err
 }
 
-// engineSources loads every package below engine, but not what only tests import.
+// engineSources loads all packages under engine, except test support packages.
 func engineSources(t *testing.T) []*source {
 	t.Helper()
 	inRoot(t)
 	return sources(t, "./engine/...")
 }
 
-// sources loads the packages that match a pattern, but not what only tests import.
+// sources loads the packages that match a pattern, except test support packages.
 func sources(t *testing.T, pattern string) []*source {
 	t.Helper()
 	exports := map[string]string{}
@@ -83,7 +83,7 @@ func TestEngineIsDeterministic(t *testing.T) {
 		complain(t, s.mapOrder())
 		complain(t, s.goroutines())
 		complain(t, s.timeSums())
-		// A frame carries wide offsets as float64, for a reader that has no wider number.
+		// Only the core packages must avoid floats. Frames encode 64-bit offsets as float64 for JavaScript.
 		if slices.Contains([]string{"engine", "engine/protocol", "engine/batch", "engine/client", "engine/sim"}, s.name) {
 			complain(t, s.floats())
 		}
@@ -97,9 +97,8 @@ func TestEngineIsDocumented(t *testing.T) {
 	}
 }
 
-// mapOrder finds loops over a map whose order could reach the outside. A loop that only
-// collects what will be sorted is fine when that can be seen from its body alone, or when
-// its line says "// sorted below".
+// mapOrder finds loops whose result could depend on the iteration order of a map. A loop is allowed if its body is
+// a single append, or if its line has the comment "// sorted below".
 func (s *source) mapOrder() (wrong []string) {
 	for _, file := range s.files {
 		sorted := map[int]bool{}
@@ -110,7 +109,7 @@ func (s *source) mapOrder() (wrong []string) {
 				}
 			}
 		}
-		inOrder := map[ast.Node]bool{} // arguments of slices.Sorted and its like
+		inOrder := map[ast.Node]bool{} // arguments of slices.Sorted, SortedFunc and similar
 		ast.Inspect(file, func(n ast.Node) bool {
 			switch n := n.(type) {
 			case *ast.CallExpr:
@@ -133,7 +132,7 @@ func (s *source) mapOrder() (wrong []string) {
 	return wrong
 }
 
-// callee returns the package and name of a called function of another package.
+// callee returns the package path and name of the function in a call of the form x.F(), or empty strings.
 func (s *source) callee(call *ast.CallExpr) (path, name string) {
 	fun := call.Fun
 	if index, ok := fun.(*ast.IndexExpr); ok {
@@ -167,8 +166,7 @@ func collectsKeys(loop *ast.RangeStmt) bool {
 	return ok && fun.Name == "append"
 }
 
-// goroutines finds go statements: the engine does one thing after another. (It has no clock
-// either: package time is not among its imports.)
+// goroutines finds go statements, which are forbidden because the engine is single-threaded.
 func (s *source) goroutines() (wrong []string) {
 	for _, file := range s.files {
 		ast.Inspect(file, func(n ast.Node) bool {
@@ -181,8 +179,8 @@ func (s *source) goroutines() (wrong []string) {
 	return wrong
 }
 
-// timeSums finds sums of type Time that are not made by Plus, and could overflow: a timer
-// that lies in the past is due for ever.
+// timeSums finds additions of Time values that do not use Plus. Such a sum can overflow, and a timer with a
+// deadline in the past would fire forever.
 func (s *source) timeSums() (wrong []string) {
 	for _, file := range s.files {
 		ast.Inspect(file, func(n ast.Node) bool {
@@ -211,8 +209,8 @@ func (s *source) timeSums() (wrong []string) {
 	return wrong
 }
 
-// floats finds every expression that is a floating-point or complex number: a*b+c rounds
-// differently on processors that fuse it.
+// floats finds floating-point and complex expressions. They are not deterministic: a*b+c rounds differently on
+// processors with fused multiply-add.
 func (s *source) floats() (wrong []string) {
 	for expr, typed := range s.info.Types {
 		if basic, ok := typed.Type.Underlying().(*types.Basic); ok && basic.Info()&(types.IsFloat|types.IsComplex) != 0 {
@@ -224,7 +222,7 @@ func (s *source) floats() (wrong []string) {
 	return wrong
 }
 
-// undocumented finds exported names without a comment, and packages without one.
+// undocumented finds exported names and packages that have no comment.
 func (s *source) undocumented() (wrong []string) {
 	described := false
 	for _, file := range s.files {
@@ -250,8 +248,8 @@ func (s *source) undocumented() (wrong []string) {
 	return wrong
 }
 
-// undocumentedNames returns a spec's exported names that have no comment before them,
-// behind them, or, for values declared together, before the group.
+// undocumentedNames returns the exported names of a spec that have neither a doc comment nor a trailing comment.
+// For constants and variables, a comment on the group also counts.
 func undocumentedNames(d *ast.GenDecl, spec ast.Spec) (names []*ast.Ident) {
 	switch s := spec.(type) {
 	case *ast.TypeSpec:
@@ -271,7 +269,7 @@ func undocumentedNames(d *ast.GenDecl, spec ast.Spec) (names []*ast.Ident) {
 	return names
 }
 
-// exportedReceiver reports whether a function is no method, or one of an exported type.
+// exportedReceiver reports whether d is a plain function or a method of an exported type.
 func exportedReceiver(d *ast.FuncDecl) bool {
 	if d.Recv == nil {
 		return true
@@ -291,11 +289,11 @@ func exportedReceiver(d *ast.FuncDecl) bool {
 	}
 }
 
-// notKafka matches words that Kafka does not use for what it has, as words of a name.
+// notKafka matches identifiers that contain a term from other messaging systems, where Kafka has a different term.
 var notKafka = regexp.MustCompile(`(?:^|[a-z0-9_])(Message|Queue|Shard|Cursor|Node|Subscriber)s?(?:$|[A-Z0-9_])`)
 
-// foreignWords finds exported names made of them. Kafka's error codes keep the names that
-// Kafka gave them, MESSAGE_TOO_LARGE among them.
+// foreignWords finds exported names that match notKafka. Kafka's error codes, such as MESSAGE_TOO_LARGE, are
+// exempt.
 func (s *source) foreignWords() (wrong []string) {
 	for name, object := range s.info.Defs {
 		if c, ok := object.(*types.Const); ok && strings.HasSuffix(c.Type().String(), "protocol.Code") {

@@ -20,22 +20,22 @@ func TestSourceIsFormatted(t *testing.T) {
 		}
 		have := read(t, name)
 		if want, err := format.Source(have); err != nil {
-			t.Errorf("%s: %v", name, err)
+			t.Errorf("cannot format %s: %v", name, err)
 		} else if !bytes.Equal(have, want) {
 			t.Errorf("%s is not formatted. Run: make fmt", name)
 		}
 	}
 }
 
-// TestSourceIsGenerated compares the committed code of the pages with what templ makes of them now.
-// It uses templ's packages, because the templ program takes a minute to compile.
+// TestSourceIsGenerated checks that the committed _templ.go files match their templates. It calls templ as a
+// library, because the templ command takes a minute to compile.
 func TestSourceIsGenerated(t *testing.T) {
 	inRoot(t)
-	version := regexp.MustCompile(`// templ: version: .*\n`) // only the program writes this line
+	version := regexp.MustCompile(`// templ: version: .*\n`) // only the templ command writes this line
 	for _, name := range files(t, ".templ") {
 		want, err := generate(name)
 		if err != nil {
-			t.Fatalf("%s: %v", name, err)
+			t.Fatalf("cannot generate code from %s: %v", name, err)
 		}
 		have, err := os.ReadFile(strings.TrimSuffix(name, ".templ") + "_templ.go")
 		if err != nil || !bytes.Equal(version.ReplaceAll(have, nil), want) {

@@ -12,9 +12,8 @@ import (
 	"testing"
 )
 
-// below says which packages each package stands on. A package may import what it stands on
-// and whatever that stands on in turn, and nothing else of the project. A new package is
-// added here, with a thought about its place.
+// allowedImports lists the direct dependencies of each package. A package may import these and their transitive
+// dependencies, but no other package of the project. Every new package must be added here.
 var below = map[string][]string{
 	"engine/batch":     {},
 	"engine/size":      {},
@@ -69,11 +68,11 @@ var below = map[string][]string{
 	"cmd/partita":     {"engine/swarm", "wasm", "web", "web/host", "web/store", "web/kafka", "web/remote", "web/watch"},
 }
 
-// testSupport are packages that only tests may import; they may import anything.
+// testSupport lists the packages that only tests may import. They may import any package of the project.
 var testSupport = []string{"engine/vectortest", "engine/statetest", "engine/trouble/troubletest", "static/statictest", "web/lang/told", "web/e2e", "web/kafka/referee", "web/siege", "web/watch/watchtest"}
 
-// owners says which package may import a third-party module. Tests of the packages in
-// testOwners may too.
+// owners maps each third-party module to the package that may import it. testOwners lists further packages whose
+// tests may import the module.
 var (
 	owners = map[string]string{
 		"github.com/prometheus":             "web/metric",
@@ -94,28 +93,28 @@ var (
 		"github.com/IBM/sarama":             "web/kafka",
 		"github.com/chromedp":               "web/e2e",
 	}
-	// alsoOwners may import a module beside its owner: the server reads requests, and who asks real
-	// clusters writes some that no client of franz-go's makes. Both use package shape.
+	// alsoOwners lists further packages that may import a module. web/remote needs kmsg for requests that
+	// franz-go's client does not build. web/shape needs it because it serves both web/remote and web/kafka.
 	alsoOwners = map[string][]string{"github.com/twmb/franz-go/pkg/kmsg": {"web/remote", "web/shape"}}
 	testOwners = map[string][]string{
-		"github.com/andybalholm/brotli": {"static/statictest"}, // what pages weigh
+		"github.com/andybalholm/brotli": {"static/statictest"}, // measures the compressed size of pages
 		"github.com/gorilla/websocket":  {"web", "web/e2e", "web/siege"},
 		"github.com/twmb/franz-go":      {"web/e2e", "web/kafka", "web/kafka/referee", "web/siege", "web/watch", "cmd/partita"},
-		// The referee asks Apache Kafka and Partita the same, request by request;
-		// attackers send what no client would.
+		// The referee tests send the same raw requests to Apache Kafka and to Partita. The siege tests send
+		// requests that no real client would send.
 		"github.com/twmb/franz-go/pkg/kmsg": {"web/kafka/referee", "web/siege", "web/watch", "web/watch/watchtest", "cmd/partita"},
 		"github.com/chromedp":               {"web/e2e"},
 	}
 )
 
-// notInEngine are packages of the standard library that the engine does without: they are
-// large in a WASM binary, or they know a clock or the outside. The swarm is in no page.
+// notInEngine lists the standard packages that the engine must not import. They make the WASM binary large, or
+// they access the clock or the outside world. engine/swarm is exempt, because it never runs in a browser.
 var notInEngine = []string{
 	"fmt", "encoding/json", "encoding/binary", "reflect", "regexp", "log", "log/slog",
 	"time", "os", "net", "net/http", "syscall", "math/rand", "crypto/rand", "context", "text/template",
 }
 
-// pkg is what go list tells of a package.
+// pkg is a package as printed by go list -json.
 type pkg struct {
 	ImportPath   string
 	Dir          string
@@ -128,7 +127,7 @@ type pkg struct {
 	XTestImports []string
 }
 
-// own is the path inside the project: "engine/batch".
+// relativePath returns the package's path inside the project, such as "engine/batch".
 func (p pkg) own() string { return strings.TrimPrefix(p.ImportPath, "partita/") }
 
 // list runs go list -json.
@@ -154,13 +153,14 @@ func list(t *testing.T, env []string, args ...string) []pkg {
 	}
 }
 
-// project lists the project's packages: as they are here, and wasm as it is there.
+// project returns all packages of the project. The packages under wasm are listed for js/wasm, the others for the
+// host.
 func project(t *testing.T) []pkg {
 	all := slices.DeleteFunc(list(t, nil, "./..."), func(p pkg) bool { return p.own() == "wasm" || strings.HasPrefix(p.own(), "wasm/") })
 	return append(all, list(t, []string{"GOOS=js", "GOARCH=wasm"}, "./wasm/...")...)
 }
 
-// reach returns everything that a package or folder stands on, by an order like below.
+// transitiveDeps adds all direct and indirect dependencies of name in order to seen, and returns seen.
 func reach(order map[string][]string, name string, seen map[string]bool) map[string]bool {
 	for _, b := range order[name] {
 		if !seen[b] {
@@ -171,7 +171,7 @@ func reach(order map[string][]string, name string, seen map[string]bool) map[str
 	return seen
 }
 
-// checkImports returns what is wrong with a package's imports.
+// checkImports returns a message for each import rule that p breaks.
 func checkImports(p pkg) []string {
 	var wrong []string
 	name := p.own()
@@ -202,8 +202,8 @@ func checkImports(p pkg) []string {
 	return wrong
 }
 
-// thirdParty returns the module, as owners calls it, of a path that is neither ours nor of
-// the standard library; a module without an owner is returned by its path.
+// thirdParty returns the key in owners that matches an import path, or the path itself if no key matches. It
+// returns "" for packages of the project and of the standard library.
 func thirdParty(path string) string {
 	first, _, _ := strings.Cut(path, "/")
 	if !strings.Contains(first, ".") {
@@ -236,7 +236,7 @@ func TestCheckImports(t *testing.T) {
 	} {
 		got := strings.Join(checkImports(p), "\n")
 		if (want == "") != (got == "") || !strings.Contains(got, want) {
-			t.Errorf("%v: %q, want %q", p, got, want)
+			t.Errorf("checkImports(%v) = %q, want %q", p, got, want)
 		}
 	}
 }
@@ -248,15 +248,16 @@ func TestImports(t *testing.T) {
 	}
 }
 
-// TestWASMDependencies: fmt, encoding/json and reflect alone are about 240 kB of brotli.
+// TestWASMDependencies checks that the WASM engine uses no third-party module, and not fmt, encoding/json or
+// reflect. These three alone would add about 240 kB after brotli.
 func TestWASMDependencies(t *testing.T) {
 	inRoot(t)
 	for _, p := range list(t, []string{"GOOS=js", "GOARCH=wasm"}, "-deps", "./wasm/...") {
 		if slices.Contains([]string{"fmt", "encoding/json", "reflect"}, p.ImportPath) {
-			t.Errorf("the WASM engine depends on %s (go mod why, or: GOOS=js GOARCH=wasm go list -deps ./wasm)", p.ImportPath)
+			t.Errorf("the WASM engine depends on %s, which is too large. Remove the import. To find it, run: GOOS=js GOARCH=wasm go list -deps ./wasm", p.ImportPath)
 		}
 		if strings.Contains(strings.Split(p.ImportPath, "/")[0], ".") {
-			t.Errorf("the WASM engine depends on %s; it uses only the standard library", p.ImportPath)
+			t.Errorf("the WASM engine depends on %s, but may use only the standard library. Remove the import", p.ImportPath)
 		}
 	}
 }

@@ -8,9 +8,9 @@ import (
 	"testing"
 )
 
-// TestPatternsOfOthers: what others send is compiled by engine/pattern, which has bounds. Go's
-// regexp takes hundreds of megabytes for a text of some kilobytes, so it compiles only what stands
-// in the code.
+// TestPatternsOfOthers checks that package regexp compiles only string literals. Patterns from users must go
+// through engine/pattern, which has limits: regexp can allocate hundreds of megabytes for a pattern of a few
+// kilobytes.
 func TestPatternsOfOthers(t *testing.T) {
 	inRoot(t)
 	for _, name := range files(t, ".go") {
@@ -26,7 +26,7 @@ func TestPatternsOfOthers(t *testing.T) {
 	}
 }
 
-// patterns finds regular expressions that are not written down where they are compiled.
+// patterns finds uses of package regexp that could compile something other than a string literal.
 func patterns(set *token.FileSet, file *ast.File) (wrong []string) {
 	ast.Inspect(file, func(n ast.Node) bool {
 		selector, ok := n.(*ast.SelectorExpr)
@@ -64,7 +64,7 @@ func TestPatternsAreFound(t *testing.T) {
 			t.Fatal(err)
 		}
 		if got := len(patterns(set, file)) > 0; got != want {
-			t.Errorf("%s: %v, want %v", code, got, want)
+			t.Errorf("%s: reported = %v, want %v", code, got, want)
 		}
 	}
 }

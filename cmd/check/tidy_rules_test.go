@@ -11,18 +11,18 @@ import (
 	"testing"
 )
 
-// TestEngineRules shows that each rule finds what it is for and leaves the rest alone.
+// TestEngineRules checks that each lint rule for the engine reports bad sample code and accepts good sample code.
 func TestEngineRules(t *testing.T) {
 	root, err := exec.Command("go", "env", "GOROOT").Output()
 	if err != nil {
 		t.Fatal(err)
 	}
-	build.Default.GOROOT = strings.TrimSpace(string(root)) // a test built with -trimpath does not know it
+	build.Default.GOROOT = strings.TrimSpace(string(root)) // with -trimpath, the test binary has no GOROOT
 	const head = "// Package p is a sample.\npackage p\n"
 	for _, c := range []struct {
 		rule func(*source) []string
 		code string
-		want string // part of the one finding; empty for none
+		want string // substring of the expected finding; empty if the code is fine
 	}{
 		{(*source).mapOrder, `func f(m map[int]int) { for k := range m { println(k) } }`, "a map has no order"},
 		{(*source).mapOrder, `type named map[int]int; func f(m named) { for k := range m { println(k) } }`, "a map has no order"},
@@ -50,7 +50,7 @@ func TestEngineRules(t *testing.T) {
 		{(*source).foreignWords, `type MessageSet int`, "another word"},
 		{(*source).foreignWords, `type T struct { ByNodeID int }`, "another word"},
 		{(*source).foreignWords, `type T struct { Cursors int }`, "another word"},
-		{(*source).foreignWords, `type Code int; const MessageTooLarge Code = 10`, "another word"}, // not the engine's Code
+		{(*source).foreignWords, `type Code int; const MessageTooLarge Code = 10`, "another word"}, // only protocol.Code is exempt
 		{(*source).foreignWords, `type Nodular int; type queue int`, ""},
 	} {
 		s := &source{name: "p", set: token.NewFileSet()}
@@ -69,7 +69,8 @@ func TestEngineRules(t *testing.T) {
 	}
 }
 
-// TestNoSleeps: a test that sleeps is slow on a fast machine and wrong on a slow one.
+// TestNoSleeps checks that no test sleeps. A sleep wastes time on a fast machine and makes the test flaky on a
+// slow one.
 func TestNoSleeps(t *testing.T) {
 	inRoot(t)
 	for _, name := range files(t, "_test.go") {
@@ -82,8 +83,8 @@ func TestNoSleeps(t *testing.T) {
 	}
 }
 
-// sleeps finds calls that wait for wall time. Inside synctest.Test the time is virtual, so
-// there they are fine.
+// sleeps finds calls that sleep in real time. Calls inside synctest.Test are allowed, because time is virtual
+// there.
 func sleeps(set *token.FileSet, file *ast.File) (wrong []string) {
 	var virtual []*ast.CallExpr
 	ast.Inspect(file, func(n ast.Node) bool {
@@ -107,7 +108,7 @@ func sleeps(set *token.FileSet, file *ast.File) (wrong []string) {
 	return wrong
 }
 
-// qualified returns "package.Function" of a call, or "".
+// qualified returns the name of the called function as "package.Function", or "" if the call has another form.
 func qualified(call *ast.CallExpr) string {
 	selector, ok := call.Fun.(*ast.SelectorExpr)
 	if !ok {
@@ -134,7 +135,7 @@ func TestSleepsAreFound(t *testing.T) {
 			t.Fatal(err)
 		}
 		if got := len(sleeps(set, file)) > 0; got != want {
-			t.Errorf("%s: %v, want %v", code, got, want)
+			t.Errorf("%s: reported = %v, want %v", code, got, want)
 		}
 	}
 }

@@ -1,7 +1,7 @@
 package main
 
-// The tests whose files are called tidy_*_test.go hold the project to its own rules. Each
-// says what is wrong and where; the rules themselves stand beside the code that checks them.
+// The tests in tidy_*_test.go enforce the project's coding rules. Each rule is documented at the code that checks
+// it.
 
 import (
 	"bytes"
@@ -16,7 +16,7 @@ import (
 	"testing"
 )
 
-// inRoot makes the project's folder the working folder of the test.
+// inRoot changes the test's working directory to the project root.
 func inRoot(t *testing.T) {
 	t.Helper()
 	t.Chdir("../..")
@@ -25,8 +25,8 @@ func inRoot(t *testing.T) {
 	}
 }
 
-// sourceFiles returns the project's files with one of the given endings, as git sees them:
-// committed or new, but not ignored.
+// sourceFiles returns the project's files that have one of the given suffixes. It includes untracked files, but
+// not files that git ignores.
 func sourceFiles(endings ...string) ([]string, error) {
 	text, err := exec.Command("git", "ls-files", "-z", "--cached", "--others", "--exclude-standard").Output()
 	if err != nil {
@@ -35,7 +35,7 @@ func sourceFiles(endings ...string) ([]string, error) {
 	var list []string
 	for _, name := range strings.Split(strings.TrimRight(string(text), "\x00"), "\x00") {
 		if _, err := os.Stat(name); errors.Is(err, fs.ErrNotExist) {
-			continue // removed, and the removal not committed yet
+			continue // the file was deleted, but git still lists it
 		}
 		for _, ending := range endings {
 			if strings.HasSuffix(name, ending) {
@@ -47,7 +47,7 @@ func sourceFiles(endings ...string) ([]string, error) {
 	return list, nil
 }
 
-// files returns the project's files with the given endings (all for none).
+// files returns the project's files that have one of the given suffixes, or all files if no suffix is given.
 func files(t *testing.T, endings ...string) []string {
 	t.Helper()
 	if len(endings) == 0 {
@@ -72,7 +72,7 @@ func read(t *testing.T, name string) []byte {
 	return data
 }
 
-// maxLines is the most that one file may have; most have 100 to 350.
+// maxLines is the maximum number of lines in a source file. Most files have 100 to 350.
 const maxLines = 500
 
 func TestFileSizes(t *testing.T) {
@@ -86,7 +86,7 @@ func TestFileSizes(t *testing.T) {
 			continue
 		}
 		if lines := bytes.Count(text, []byte("\n")); lines > maxLines {
-			t.Errorf("%s has %d lines, more than %d: it holds more than one subject", name, lines, maxLines)
+			t.Errorf("%s has %d lines, want at most %d. Split the file by subject", name, lines, maxLines)
 		}
 	}
 }
@@ -97,13 +97,13 @@ func TestTopLevel(t *testing.T) {
 	for _, name := range files(t) {
 		top, _, _ := strings.Cut(name, "/")
 		if !strings.HasPrefix(top, ".") && !slices.Contains(allowed, top) {
-			t.Errorf("%s: the top level holds only %s and dotfiles", name, strings.Join(allowed, ", "))
+			t.Errorf("%s: the top level may hold only %s and dotfiles. Move the file into one of the folders", name, strings.Join(allowed, ", "))
 		}
 	}
 }
 
-// foreign matches what ties a file to one machine or to one place to download from. The
-// words are put together here so that this file does not match itself.
+// foreign matches machine-specific paths and the host names of package registries. The strings are split so that
+// this file does not match itself.
 var foreign = func() *regexp.Regexp {
 	parts := []string{
 		"proxy" + `\.golang\.org`, "sum" + `\.golang\.org`, "registry" + `\.npmjs\.org`, "registry" + `\.yarnpkg`,
@@ -124,7 +124,7 @@ func TestForeignPattern(t *testing.T) {
 		"the /room/{code} page":     false,
 	} {
 		if got := foreign.MatchString(text); got != want {
-			t.Errorf("%q: %v, want %v", text, got, want)
+			t.Errorf("%q: matched = %v, want %v", text, got, want)
 		}
 	}
 }
@@ -134,7 +134,7 @@ func TestNoMachineInFiles(t *testing.T) {
 	for _, name := range files(t) {
 		for i, line := range bytes.Split(read(t, name), []byte("\n")) {
 			if found := foreign.Find(line); found != nil {
-				t.Errorf("%s:%d: %q names a machine or a download host", name, i+1, bytes.TrimSpace(found))
+				t.Errorf("%s:%d: %q is a machine-specific path or a download host. Remove it, so that the project builds anywhere", name, i+1, bytes.TrimSpace(found))
 			}
 		}
 	}
@@ -144,13 +144,12 @@ func TestLockNamesNoAddress(t *testing.T) {
 	inRoot(t)
 	for _, name := range files(t, "package-lock.json") {
 		if bytes.Contains(read(t, name), []byte(`"resolved"`)) {
-			t.Errorf("%s has download addresses; web/ui/.npmrc keeps them out, so run npm inside web/ui", name)
+			t.Errorf("%s contains download URLs. Regenerate it by running npm inside web/ui, where .npmrc omits them", name)
 		}
 	}
 }
 
-// TestPagesAskNobody: a page makes no request to anybody else, so no source of a page has
-// an address of another host to load from.
+// TestPagesAskNobody checks that no template, script, style sheet or SVG file loads anything from another host.
 func TestPagesAskNobody(t *testing.T) {
 	inRoot(t)
 	loads := regexp.MustCompile(`(?:src|srcset|action)\s*=\s*["'{]?["']?(?:https?:)?//|url\(\s*["']?(?:https?:)?//|@import\s+["'](?:https?:)?//|(?:fetch|import|Worker|WebSocket)\(\s*["'` + "`" + `](?:https?|wss?):|<link[^>]+href=["'](?:https?:)?//`)
@@ -166,13 +165,13 @@ func TestPagesAskNobody(t *testing.T) {
 	for _, name := range list {
 		for i, line := range bytes.Split(read(t, name), []byte("\n")) {
 			if loads.Match(line) {
-				t.Errorf("%s:%d loads from another host: %s", name, i+1, bytes.TrimSpace(line))
+				t.Errorf("%s:%d loads from another host: %s. Bundle the resource with the site instead", name, i+1, bytes.TrimSpace(line))
 			}
 		}
 	}
 }
 
-// complain reports a list of findings.
+// reportFindings reports each distinct finding as a test error, in sorted order.
 func complain(t *testing.T, findings []string) {
 	t.Helper()
 	slices.Sort(findings)
@@ -181,7 +180,7 @@ func complain(t *testing.T, findings []string) {
 	}
 }
 
-// at formats a finding.
+// formatFinding returns a message with the source position in front.
 func at(where fmt.Stringer, format string, args ...any) string {
 	return where.String() + ": " + fmt.Sprintf(format, args...)
 }

@@ -9,12 +9,12 @@ import (
 	"testing"
 )
 
-// rooms says which folders of web/ui each folder stands on, as below does for packages: it may
-// import those and whatever they stand on, and nothing else. Tests and types are held to it too,
-// so that each room can be read, and tried, without those above it. Pages, which stand beside the
-// folders, may import all, and nobody may import them.
+// uiLayers lists the direct dependencies of each folder of web/ui. A folder may import only these and their
+// transitive dependencies. The rule also applies to tests and type imports, so that each folder can be read and
+// tested without the folders above it. The page scripts directly in web/ui may import any folder, and no folder
+// may import them.
 var rooms = map[string][]string{
-	"shared":  {}, // with Go
+	"shared":  {}, // definitions shared with the Go code
 	"lang":    {"shared"},
 	"source":  {"lang"},
 	"common":  {"source"},
@@ -25,7 +25,7 @@ var rooms = map[string][]string{
 	"run":     {"drawers", "page"},
 	"app":     {"run"},
 	"seat":    {"stage"},
-	"embed":   {"stage"}, // of which it takes how high a figure is
+	"embed":   {"stage"}, // needs the height of a figure from stage
 	"figure":  {"app", "embed"},
 	"learn":   {"figure"},
 	"night":   {"learn"},
@@ -35,16 +35,17 @@ var rooms = map[string][]string{
 	forTests: {"source"},
 }
 
-// forTests is the room that tests may import, and nobody else.
+// forTests is the folder that only tests may import.
 const forTests = "testing"
 
-// pages is the room of the files that stand in web/ui itself.
+// pages is the key in uiLayers for the files directly in web/ui.
 const pages = "the pages"
 
-// importsOf matches what a script names of its own: import … from, export … from and import().
+// importsOf matches relative imports of .ts files: import … from, export … from and import().
 var importsOf = regexp.MustCompile(`(?:\bfrom|\bimport)\s*\(?\s*"(\.[^"]+\.ts)"`)
 
-// checkRooms returns what is wrong with the imports among scripts, given by their paths in web/ui.
+// checkUILayers returns a message for each forbidden import and each import cycle. scripts maps paths in web/ui to
+// source text.
 func checkRooms(scripts map[string]string) (wrong []string) {
 	imports := map[string][]string{}
 	for _, name := range slices.Sorted(maps.Keys(scripts)) {
@@ -72,7 +73,7 @@ func roomOf(name string) string {
 	return pages
 }
 
-// circles returns the ways on which imports lead back to where they begin, each once.
+// importCycles returns one message for each import cycle.
 func circles(imports map[string][]string) (found []string) {
 	done := map[string]bool{}
 	var way []string
@@ -114,7 +115,7 @@ func TestCheckRooms(t *testing.T) {
 	} {
 		got := strings.Join(checkRooms(scripts), "\n")
 		if (want == "") != (got == "") || !strings.Contains(got, want) {
-			t.Errorf("%q, want %q", got, want)
+			t.Errorf("got the findings %q, want %q", got, want)
 		}
 	}
 }
