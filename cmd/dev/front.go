@@ -12,27 +12,26 @@ import (
 	"sync"
 )
 
-// front stands before the server. It passes everything on, and gives every page a script
-// that shows what is new.
+// front is a reverse proxy for the Partita server. It adds a live-reload script to every page.
 type front struct {
 	http.ServeMux
 	mu     sync.RWMutex
-	server *url.URL // nil while none runs
+	server *url.URL // the server's address; nil while no server runs
 	news   []news
-	told   chan struct{} // closed when there is more
+	told   chan struct{} // closed when an event is added to news
 }
 
-// news is what pages are told.
+// reloadEvent tells open pages which part was rebuilt.
 type news string
 
 const (
-	newStyles news = "styles" // which a page takes over as it is
-	newEngine news = "engine" // for pages that run one: those of live rooms wait for the server
-	newServer news = "server" // for pages of live rooms: the others have its engine already
+	newStyles news = "styles" // pages replace their style sheets without reloading
+	newEngine news = "engine" // reloads pages that run the engine; live rooms wait for newServer
+	newServer news = "server" // reloads live rooms; other pages have reloaded at newEngine
 	newPages  news = "pages"
 )
 
-// afterSite is the news when the site was built.
+// afterSite returns the event to send after the site was rebuilt.
 func (c change) afterSite() news {
 	switch {
 	case c.program():
@@ -43,7 +42,7 @@ func (c change) afterSite() news {
 	return newStyles
 }
 
-// afterProgram is the news when another server runs.
+// afterProgram returns the event to send after the server was restarted.
 func (c change) afterProgram() news {
 	if c == (change{engine: true}) {
 		return newServer
@@ -74,7 +73,8 @@ func newFront() *front {
 	return f
 }
 
-// replace stops passing requests on until start has given the address of a new server.
+// replace calls start, which returns the address of a new server, and switches to that server. Requests wait
+// meanwhile.
 func (f *front) replace(start func() (string, error)) error {
 	f.mu.Lock()
 	defer f.mu.Unlock()
@@ -87,7 +87,7 @@ func (f *front) replace(start func() (string, error)) error {
 	return err
 }
 
-// notify lets every open page know.
+// notify sends an event to all open pages.
 func (f *front) notify(n news) {
 	f.mu.Lock()
 	defer f.mu.Unlock()
@@ -96,14 +96,14 @@ func (f *front) notify(n news) {
 	f.told = make(chan struct{})
 }
 
-// since gives the news after the first so many, and what is closed when there is more.
+// eventsSince returns the events from index known on, and a channel that is closed when the next event is added.
 func (f *front) since(known int) ([]news, chan struct{}) {
 	f.mu.RLock()
 	defer f.mu.RUnlock()
 	return f.news[known:], f.told
 }
 
-// events tells one page for as long as it is open.
+// serveEvents streams reload events to one page as server-sent events, until the page closes.
 func (f *front) events(w http.ResponseWriter, r *http.Request) {
 	before, told := f.since(0)
 	known := len(before)
@@ -140,16 +140,16 @@ func (f *front) pass(w http.ResponseWriter, r *http.Request) {
 	proxy := httputil.ReverseProxy{
 		Rewrite: func(p *httputil.ProxyRequest) {
 			p.SetURL(server)
-			p.Out.Host = p.In.Host // pages may only connect to where they come from
+			p.Out.Host = p.In.Host // keep the Host header: pages may connect only to their own origin
 			p.Out.Header.Set("Accept-Encoding", "identity")
-			p.Out.Header.Del("If-Modified-Since") // the server doesn't know when the site was built
+			p.Out.Header.Del("If-Modified-Since") // the server does not know when the site was rebuilt
 		},
 		ModifyResponse: addScript,
 	}
 	proxy.ServeHTTP(w, r)
 }
 
-// addScript puts the script into pages.
+// addScript inserts the live-reload script tag into HTML responses.
 func addScript(r *http.Response) error {
 	if !strings.HasPrefix(r.Header.Get("Content-Type"), "text/html") {
 		return nil

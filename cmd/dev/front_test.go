@@ -39,7 +39,7 @@ func TestFront(t *testing.T) {
 	defer pages.Close()
 
 	if status, body := get(t, pages.URL); status != 503 || !strings.Contains(body, scriptTag) {
-		t.Errorf("while nothing runs: status %d, %q", status, body)
+		t.Errorf("without a server: got status %d and %q, want 503 with the reload script", status, body)
 	}
 	events, err := http.Get(pages.URL + eventsPath)
 	if err != nil {
@@ -50,32 +50,33 @@ func TestFront(t *testing.T) {
 		t.Fatal(err)
 	}
 	heard := bufio.NewScanner(events.Body)
-	for _, n := range []news{newStyles, newPages} { // it stays open for what comes after styles
+	for _, n := range []news{newStyles, newPages} { // the event stream must stay open after newStyles
 		f.notify(n)
 		for heard.Scan() && heard.Text() == "" {
 		}
 		if heard.Text() != "data: "+string(n) {
-			t.Errorf("an open page hears %q, want %s", heard.Text(), n)
+			t.Errorf("got the event %q, want %s", heard.Text(), n)
 		}
 	}
 	if status, body := get(t, pages.URL); status != 200 || body != "<html><head><title>One</title>"+scriptTag+"</head><body></body></html>" {
-		t.Errorf("status %d, %q", status, body)
+		t.Errorf("HTML page: got status %d and %q, want 200 with the reload script", status, body)
 	}
 	if _, body := get(t, pages.URL+"/data"); body != `{"host":"`+strings.TrimPrefix(pages.URL, "http://")+`"}` {
-		t.Errorf("what is no page arrives as %q", body)
+		t.Errorf("non-HTML response: got %q, want it unchanged and with the original host", body)
 	}
 	if status, body := get(t, pages.URL+scriptPath); status != 200 || !strings.Contains(body, eventsPath) {
-		t.Errorf("the script: status %d, %q", status, body)
+		t.Errorf("reload script: got status %d and %q, want 200 and the events path", status, body)
 	}
 	if err := f.replace(func() (string, error) { return "", errors.New("no") }); err == nil {
-		t.Error("no error")
+		t.Error("replace returned no error although the server failed to start")
 	}
 	if status, _ := get(t, pages.URL); status != 503 {
-		t.Errorf("status %d though no server runs", status)
+		t.Errorf("got status %d without a server, want 503", status)
 	}
 }
 
-// TestNews: only another server ends live rooms, and pages with an engine of their own don't wait for it.
+// TestNews checks which reload events each kind of change causes. Live rooms reload only for a new server or new
+// pages. Pages that run the engine do not wait for the server.
 func TestNews(t *testing.T) {
 	for _, c := range []struct {
 		changed []string
@@ -99,7 +100,7 @@ func TestNews(t *testing.T) {
 			got = append(got, string(all.afterProgram()))
 		}
 		if strings.Join(got, " ") != c.want {
-			t.Errorf("%v: %v, want %s", c.changed, got, c.want)
+			t.Errorf("after changing %v: got the events %v, want %s", c.changed, got, c.want)
 		}
 	}
 }
@@ -111,7 +112,7 @@ func TestWithoutAddr(t *testing.T) {
 		{"--brokers 3 --addr=127.0.0.1:1", "127.0.0.1:1", "--brokers 3"},
 	} {
 		if addr, rest := withoutAddr(strings.Fields(c.args)); addr != c.addr || strings.Join(rest, " ") != c.rest {
-			t.Errorf("%s: %s, %v", c.args, addr, rest)
+			t.Errorf("withoutAddr(%s): got the unexpected address %s or flags %v", c.args, addr, rest)
 		}
 	}
 }

@@ -1,7 +1,7 @@
-// Command dev is for work on the project: it serves the site from static/dist, and when a
-// file changes it builds what depends on it and lets every open page load itself again.
+// Command dev is the development server. It serves the site from static/dist. When a source file changes, it
+// rebuilds the affected parts and reloads all open pages.
 //
-// It takes the flags of partita serve: go run ./cmd/dev --addr 127.0.0.1:9000 --brokers 3
+// It accepts the flags of partita serve: go run ./cmd/dev --addr 127.0.0.1:9000 --brokers 3
 package main
 
 import (
@@ -17,7 +17,7 @@ import (
 	"time"
 )
 
-// lookEvery is how often the files are looked at.
+// pollInterval is the time between two scans for changed files.
 const lookEvery = 250 * time.Millisecond
 
 func main() {
@@ -29,8 +29,8 @@ func main() {
 	}
 }
 
-// withoutAddr takes --addr out of a server's flags: that is where the pages are, and the
-// server itself listens elsewhere.
+// withoutAddr separates --addr from the other flags. The proxy listens on that address, and the server on a random
+// port.
 func withoutAddr(args []string) (addr string, rest []string) {
 	addr = "127.0.0.1:8080"
 	for i := 0; i < len(args); i++ {
@@ -76,10 +76,10 @@ func run(ctx context.Context, args []string) error {
 	}
 }
 
-// renew builds what a change asks for, and lets pages know. The server goes on, with its rooms,
-// unless it has to be another one; pages that run an engine of their own don't wait for that.
+// rebuild rebuilds the parts that a change affects and notifies the pages. The server keeps running, with its
+// rooms, unless its binary must be rebuilt. Pages that run the engine are notified before that rebuild.
 func renew(ctx context.Context, c change, front *front, server *backend) error {
-	if c.engine { // its definitions are repeated elsewhere
+	if c.engine { // some code is generated from the engine's types
 		if err := build(ctx, "go run ./cmd/generate"); err != nil {
 			return err
 		}
@@ -108,7 +108,8 @@ func renew(ctx context.Context, c change, front *front, server *backend) error {
 	return nil
 }
 
-// await returns when a file is not as it was seen, with what is there now.
+// waitForChange blocks until the files differ from seen or ctx ends. It returns the new state and the kind of
+// change.
 func await(ctx context.Context, seen files) (files, change, error) {
 	ticker := time.NewTicker(lookEvery)
 	defer ticker.Stop()
@@ -128,7 +129,7 @@ func await(ctx context.Context, seen files) (files, change, error) {
 	}
 }
 
-// build runs a command.
+// build runs a command and prints how long it took.
 func build(ctx context.Context, command string) error {
 	words := strings.Fields(command)
 	cmd := exec.CommandContext(ctx, words[0], words[1:]...)

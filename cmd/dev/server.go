@@ -14,18 +14,18 @@ import (
 	"partita/static"
 )
 
-// backend is the server that runs, if one does.
+// backend manages the "partita serve" child process.
 type backend struct {
-	args []string // of partita serve
-	end  func()   // nil when none runs
+	args []string // flags for "partita serve"
+	end  func()   // stops the server; nil while no server runs
 }
 
-// patience is how long a server may take to end before it is killed.
+// stopTimeout is how long the server may take to exit before it is killed.
 const patience = 3 * time.Second
 
 var address = regexp.MustCompile(`http://[^/\s]+`)
 
-// restart ends the server that runs and starts bin/partita. It returns the new one's address.
+// restart stops the running server, starts bin/partita and returns the new server's address.
 func (b *backend) restart(ctx context.Context) (string, error) {
 	b.stop()
 	ctx, cancel := context.WithCancel(ctx)
@@ -44,11 +44,11 @@ func (b *backend) restart(ctx context.Context) (string, error) {
 	}
 	b.end = func() {
 		cancel()
-		cmd.Wait() // it was told to end: how it does so is no news
+		cmd.Wait() // ignore the exit status: the server was interrupted on purpose
 	}
 	for lines := bufio.NewScanner(out); lines.Scan(); {
 		if at := address.FindString(lines.Text()); at != "" {
-			go io.Copy(os.Stdout, out) // what else it says
+			go io.Copy(os.Stdout, out) // forward the rest of the server's output
 			return at, nil
 		}
 	}

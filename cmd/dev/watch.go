@@ -8,19 +8,19 @@ import (
 	"time"
 )
 
-// watched are the folders whose files end up in the program or in the site.
+// watched lists the folders with the sources of the program and the site.
 var watched = []string{"engine", "wasm", "web", "static", "cmd/partita"}
 
-// files are the source files below a folder, with when each was written.
+// files maps the path of each source file to its modification time.
 type files map[string]time.Time
 
-// look lists them.
+// scanFiles returns the files in the watched folders under root.
 func look(root string) (files, error) {
 	all := files{}
 	for _, dir := range watched {
 		err := filepath.WalkDir(filepath.Join(root, dir), func(path string, d fs.DirEntry, err error) error {
 			if errors.Is(err, fs.ErrNotExist) {
-				return nil // it went while we looked
+				return nil // the file was deleted during the scan
 			}
 			if err != nil {
 				return err
@@ -45,22 +45,22 @@ func look(root string) (files, error) {
 	return all, nil
 }
 
-// change is what files were changed.
+// change records which kinds of source files have changed.
 type change struct {
-	styles    bool // of pages
-	scripts   bool // of pages, and the styles that are in them
-	engine    bool // is in pages and in the server
-	templates bool // Go code of the pages is made of them
-	server    bool // what else is in bin/partita
+	styles    bool // style sheets, except .lazy.css
+	scripts   bool // other files in web/ui or wasm, including .lazy.css
+	engine    bool // engine code, which is part of both the site and the server
+	templates bool // .templ files, from which Go code is generated
+	server    bool // any other source of bin/partita
 }
 
-// site says whether static/dist has to be built again.
+// affectsSite reports whether static/dist must be rebuilt.
 func (c change) site() bool { return c.styles || c.scripts || c.engine }
 
-// program says whether bin/partita has to be built again, and the server that runs to be replaced.
+// affectsProgram reports whether bin/partita must be rebuilt and the server restarted.
 func (c change) program() bool { return c.engine || c.templates || c.server }
 
-// changed compares what is there now.
+// changed returns the kinds of files that were added, modified or removed between f and now.
 func (f files) changed(now files) (c change) {
 	for name, written := range now {
 		if before, known := f[name]; !known || !before.Equal(written) {
@@ -78,7 +78,7 @@ func (f files) changed(now files) (c change) {
 func (c *change) add(name string) {
 	switch {
 	case strings.HasSuffix(name, "_test.go") || strings.HasSuffix(name, ".test.ts"):
-	case strings.HasSuffix(name, "_templ.go"): // made of a .templ
+	case strings.HasSuffix(name, "_templ.go"): // generated from a .templ file, so ignored
 	case strings.HasSuffix(name, ".templ"):
 		c.templates = true
 	case strings.HasPrefix(name, "web/ui/") && strings.HasSuffix(name, ".css") && !strings.HasSuffix(name, ".lazy.css"):
@@ -88,6 +88,6 @@ func (c *change) add(name string) {
 	case strings.HasPrefix(name, "engine/"):
 		c.engine = true
 	default:
-		c.server = true // Go code, or what is embedded in it
+		c.server = true // Go code or embedded files
 	}
 }

@@ -49,16 +49,17 @@ func TestChanges(t *testing.T) {
 		written := seen()
 		for what, got := range map[string]change{"new": empty.changed(made), "written": made.changed(written), "gone": made.changed(empty)} {
 			if got != want {
-				t.Errorf("%s is %s: %+v, want %+v", name, what, got, want)
+				t.Errorf("%s is %s: got the change %+v, want %+v", name, what, got, want)
 			}
 		}
 		if got := made.changed(made); got != (change{}) {
-			t.Errorf("%s: nothing changed, and %+v", name, got)
+			t.Errorf("%s is unchanged: got the change %+v, want none", name, got)
 		}
 	}
 }
 
-// TestBuiltFilesAreNotWatched: or a build would be the reason for the next one.
+// TestBuiltFilesAreNotWatched checks that build output is not watched. Otherwise each build would trigger the next
+// one.
 func TestBuiltFilesAreNotWatched(t *testing.T) {
 	root := t.TempDir()
 	for _, dir := range append(watched, "static/dist", "web/ui/node_modules/lit") {
@@ -72,6 +73,6 @@ func TestBuiltFilesAreNotWatched(t *testing.T) {
 		}
 	}
 	if all, err := look(root); err != nil || len(all) > 0 {
-		t.Errorf("%v, %v", all, err)
+		t.Errorf("got the watched files %v and error %v, want none", all, err)
 	}
 }
