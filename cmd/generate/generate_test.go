@@ -7,7 +7,7 @@ import (
 	"testing"
 )
 
-// definition is a small frame, as engine/scene has a large one.
+// definition is a small sample of the frame types in engine/scene.
 const definition = `package scene
 
 import "strings"
@@ -91,8 +91,8 @@ func TestWhatIsMadeOfADefinition(t *testing.T) {
 	}
 }
 
-// TestVersionFollowsTheDefinition: whatever makes an old page read something else changes it, and
-// comments don't.
+// TestVersionFollowsTheDefinition checks that the frame version changes whenever the encoding changes, but not
+// when only a comment changes.
 func TestVersionFollowsTheDefinition(t *testing.T) {
 	version := func(old, new string) uint32 {
 		if !strings.Contains(definition, old) {
@@ -117,7 +117,7 @@ func TestVersionFollowsTheDefinition(t *testing.T) {
 		"\tCells   []uint32\n\tWords   []string\n": "\tWords   []string\n\tCells   []uint32\n",
 	} {
 		if version(old, new) == as {
-			t.Errorf("the same version with %q", new)
+			t.Errorf("the version did not change after the definition was changed to %q", new)
 		}
 	}
 }
@@ -127,11 +127,11 @@ func TestWhatHasNoRuleIsRefused(t *testing.T) {
 		"[]string":          "map[string]int",
 		"ID    string":      "ID    float64",
 		"State State":       "State missing",
-		"State = iota":      "uint8 = iota", // a type without constants
+		"State = iota":      "uint8 = iota", // leaves the enum type without constants
 		"type Frame struct": "type Picture struct",
 	} {
 		if _, err := layoutOf(t, strings.Replace(definition, old, new, 1)); err == nil {
-			t.Errorf("%q is taken", new)
+			t.Errorf("a definition with %q was accepted, want an error", new)
 		}
 	}
 }
@@ -140,7 +140,7 @@ func TestNamesForThePage(t *testing.T) {
 	for name, want := range map[string]string{"ID": "id", "MinISR": "minIsr", "LeaderEpoch": "leaderEpoch", "LEO": "leo",
 		"TransactionalID": "transactionalId", "HWMark": "hwMark", "First": "first"} {
 		if got := camel(name); got != want {
-			t.Errorf("%s is %s, want %s", name, got, want)
+			t.Errorf("camel(%s) = %s, want %s", name, got, want)
 		}
 	}
 }

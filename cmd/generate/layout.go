@@ -10,13 +10,13 @@ import (
 
 const scenePath = "partita/engine/scene"
 
-// layout is everything that the frame and the seat are made of, in the order in which one comes
-// upon it.
+// layout describes the structs and enums that make up scene.Frame and scene.Seat, in the order in which they are
+// found.
 type layout struct {
 	roots   []string
 	structs []structure
 	enums   []enum
-	cell    []value // the bits of a cell
+	cell    []value // the constants for the bits of a cell
 }
 
 // structure is one struct of package scene.
@@ -28,24 +28,25 @@ type structure struct {
 // field is one field of a struct.
 type field struct {
 	name, comment string
-	kind          string // how encoder and decoder call it: "i32", "text", or "struct" and "enum", with of
-	of            string // the struct, or the enumeration
-	list, text    bool   // text: an enumeration of strings
+	kind          string // codec method such as "i32" or "text", or else "struct" or "enum"
+	of            string // the type's name, if kind is "struct" or "enum"
+	list, text    bool   // list: the field is a slice; text: its enum has string values
 }
 
-// enum is a type with constants.
+// enum is a named type together with its constants.
 type enum struct {
 	name, comment string
 	values        []value
 }
 
-// plain says how encoder and decoder call the types that need no rule of their own.
+// basicCodecs maps each supported basic type to the name of its encoder and decoder method.
 var plain = map[types.BasicKind]string{
 	types.Bool: "flag", types.Uint8: "u8", types.Uint16: "u16", types.Int32: "i32", types.Uint32: "u32",
 	types.Int64: "number", types.String: "text",
 }
 
-// own are types that engine/scene/encode.go and web/ui/source/reader.ts encode by hand.
+// customCodecs maps types with hand-written encoding to their method names in engine/scene/encode.go and
+// web/ui/source/reader.ts.
 var own = map[string]string{"Countdown": "countdown", "Now": "now"}
 
 func readLayout(l *loader, roots ...string) (*layout, error) {
@@ -66,7 +67,7 @@ func readLayout(l *loader, roots ...string) (*layout, error) {
 	return out, err
 }
 
-// add takes in a struct, after those that it consists of.
+// add adds a struct to the layout, after the structs that it contains.
 func (out *layout) add(l *loader, object types.Object) error {
 	if object == nil {
 		return fmt.Errorf("%s lacks the frame or the seat", scenePath)
@@ -90,7 +91,7 @@ func (out *layout) add(l *loader, object types.Object) error {
 		if err := out.resolve(l, &f, t); err != nil {
 			return fmt.Errorf("%s.%s: %w", s.name, f.name, err)
 		}
-		if f.list && f.kind == "u32" { // in place, see the comment of package scene
+		if f.list && f.kind == "u32" { // the page reads []uint32 without copying; see package scene
 			f.kind, f.list = "cells", false
 		}
 		s.fields = append(s.fields, f)
@@ -151,8 +152,8 @@ func (out *layout) addEnum(l *loader, name *types.TypeName, basic *types.Basic) 
 	return nil
 }
 
-// version follows from all that a page must know to read a picture: which fields there are, in
-// which order, and what their values mean.
+// version returns a hash of the encoding: the fields, their order and types, and the enum values. A page can
+// decode a frame only if it has the same version.
 func (out *layout) version(root string) uint32 {
 	h := fnv.New32a()
 	fmt.Fprintln(h, root)
@@ -171,7 +172,8 @@ func (out *layout) version(root string) uint32 {
 	return h.Sum32()
 }
 
-// sharedConstants are those of the session protocol and of sentences.
+// sharedConstants returns the TypeScript source of the constants that the page shares with Go, for the session
+// protocol and for phrases.
 func sharedConstants(l *loader) ([]byte, error) {
 	t := source{}
 	t.line("%s", head("engine/room, engine/sim and web/host"))
@@ -203,7 +205,7 @@ func sharedConstants(l *loader) ([]byte, error) {
 		if err != nil || len(values) != 1 {
 			return nil, fmt.Errorf("%s.%s: there is no such constant (%v)", c.path, c.of, err)
 		}
-		if k := l.packages[c.path].Scope().Lookup(c.of).(*types.Const); k.Val().Kind() == constant.String { // one character
+		if k := l.packages[c.path].Scope().Lookup(c.of).(*types.Const); k.Val().Kind() == constant.String { // a one-character string is written as its byte value
 			values[0].text = fmt.Sprint(constant.StringVal(k.Val())[0])
 		}
 		t.comment("", c.comment)

@@ -13,15 +13,14 @@ import (
 	"unicode"
 )
 
-// loader reads the declarations of the project's packages. Function bodies are left out, and
-// other modules and the standard library are taken for empty: constants and structs do not
-// depend on them, and so it takes no time.
+// loader type-checks the declarations of the project's packages. To be fast, it skips function bodies and treats
+// other modules and the standard library as empty. The constants and structs that it needs do not depend on them.
 type loader struct {
 	root     string
 	files    *token.FileSet
 	packages map[string]*types.Package
-	comments map[token.Pos]string // of a field, a type or a constant, by where its name stands
-	wires    map[token.Pos]string // the text behind "//wire:" in a type's comment, by where the type's name stands
+	comments map[token.Pos]string // comments of fields, types and constants, by position of the name
+	wires    map[token.Pos]string // the text after "//wire:" in a type's comment, by position of the name
 }
 
 func newLoader(root string) *loader {
@@ -60,13 +59,13 @@ func (l *loader) Import(path string) (*types.Package, error) {
 		l.note(f)
 		parsed = append(parsed, f)
 	}
-	config := types.Config{Importer: l, IgnoreFuncBodies: true, Error: func(error) {}} // what is missing is another module's
+	config := types.Config{Importer: l, IgnoreFuncBodies: true, Error: func(error) {}} // ignore errors: external packages are empty
 	p, _ := config.Check(path, l.files, parsed, nil)
 	l.packages[path] = p
 	return p, nil
 }
 
-// note remembers the comments of a file's declarations.
+// recordComments stores the comments of a file's declarations.
 func (l *loader) note(f *ast.File) {
 	keep := func(names []*ast.Ident, groups ...*ast.CommentGroup) {
 		for _, g := range groups {
@@ -96,7 +95,7 @@ func (l *loader) note(f *ast.File) {
 	})
 }
 
-// noteWire remembers the //wire: line in the comment of a type.
+// recordWireLine stores the //wire: line of a type's doc comment.
 func (l *loader) noteWire(name *ast.Ident, doc *ast.CommentGroup) {
 	if doc == nil {
 		return
@@ -108,10 +107,10 @@ func (l *loader) noteWire(name *ast.Ident, doc *ast.CommentGroup) {
 	}
 }
 
-// value is a constant as TypeScript writes it, with its comment.
+// value is a constant's name, its value as TypeScript source, and its comment.
 type value struct{ name, text, comment string }
 
-// constants gives the constants of a package that match, in the order of their declaration.
+// constants returns the matching constants of a package, in declaration order.
 func (l *loader) constants(path string, match func(c *types.Const) bool) ([]value, error) {
 	p, err := l.Import(path)
 	if err != nil {
@@ -140,7 +139,8 @@ func (l *loader) constants(path string, match func(c *types.Const) bool) ([]valu
 	return values, nil
 }
 
-// withPrefix matches constants by how their names begin: ToHello, ToScript.
+// withPrefix returns a filter for constants whose name starts with the word prefix. "To" matches ToHello but not
+// Topic.
 func withPrefix(prefix string) func(c *types.Const) bool {
 	return func(c *types.Const) bool {
 		rest, ok := strings.CutPrefix(c.Name(), prefix)
@@ -148,7 +148,8 @@ func withPrefix(prefix string) func(c *types.Const) bool {
 	}
 }
 
-// camel writes a name as TypeScript does: LeaderEpoch is leaderEpoch, MinISR minIsr, LEO leo.
+// camel converts a Go name to camelCase: LeaderEpoch becomes leaderEpoch, MinISR becomes minIsr, and LEO becomes
+// leo.
 func camel(name string) string {
 	out := []rune(name)
 	for i := range out {
@@ -161,7 +162,7 @@ func camel(name string) string {
 	return string(out)
 }
 
-// trimCommon takes off the word with which all names begin, and writes them as TypeScript does.
+// trimCommon removes the first word of the names if all names share it, and converts the names to camelCase.
 func trimCommon(values []value) {
 	prefix := ""
 	for i, r := range values[0].name {

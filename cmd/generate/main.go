@@ -1,16 +1,15 @@
-// Command generate writes the code that follows from definitions in Go:
+// Command generate generates code from Go definitions:
 //
 //   - from the structs of engine/protocol: the dispatch, the sizes and the codec of Kafka's messages;
 //   - from the frame: its encoder, and the page's types and decoder;
 //   - the constants that the page shares with Go.
 //
-// It also sorts the catalogues of words.
-// Whoever changes a definition runs it:
+// It also sorts the translation files. Run it after changing a definition:
 //
-//	go run ./cmd/generate          # or make generate, which does the templ pages too
-//	go run ./cmd/generate -check   # fails and names the files that it would change
+//	go run ./cmd/generate        # or make generate, which also generates the templ pages
+//	go run ./cmd/generate -check # fails and lists the files that are out of date
 //
-// What it makes is committed, so that a build needs no generator.
+// The generated files are committed, so a build does not need the generator.
 package main
 
 import (
@@ -62,7 +61,7 @@ func run(check bool) error {
 	return nil
 }
 
-// projectRoot is the folder of go.mod, from here upwards.
+// projectRoot returns the nearest folder, at or above the working directory, that contains go.mod.
 func projectRoot() (string, error) {
 	dir, err := os.Getwd()
 	if err != nil {
@@ -80,7 +79,7 @@ func projectRoot() (string, error) {
 	}
 }
 
-// file is one that is generated; its name is relative to the project.
+// file is a generated file. Its name is relative to the project root.
 type file struct {
 	name string
 	text []byte
@@ -124,7 +123,8 @@ func generated(root string) ([]file, error) {
 	return files, nil
 }
 
-// sorted is a catalogue of words by its keys, so that a new one has one place wherever it was added.
+// sortedCatalogue returns a translation file sorted by key, so that the order does not depend on where an entry
+// was added.
 func sorted(path string) ([]byte, error) {
 	text, err := os.ReadFile(path)
 	if err != nil {

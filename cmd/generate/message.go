@@ -27,7 +27,7 @@ type message struct {
 	where string // inTabs, inRuns, or empty for a message that never leaves the process
 }
 
-// messages is everything that package protocol describes. The lists are sorted by name.
+// messages holds all commands and reply bodies of package protocol, sorted by name.
 type messages struct {
 	commands, bodies []message
 	reply            *types.TypeName // the fields that all replies have
@@ -70,7 +70,7 @@ func readMessages(l *loader) (*messages, error) {
 	return all, nil
 }
 
-// addTo reads the text behind "//wire:" into m, and appends m to a list.
+// addTo parses the text after "//wire:" into m, and appends m to a list.
 func (m *message) addTo(list *[]message, line string) error {
 	if line != "" {
 		number, where, _ := strings.Cut(line, " ")
@@ -89,7 +89,7 @@ func (m *message) addTo(list *[]message, line string) error {
 	return nil
 }
 
-// only returns the messages of a list whose //wire: line has one of these words.
+// filterByWire returns the messages whose //wire: line has one of the given words.
 func only(list []message, where ...string) []message {
 	return slices.DeleteFunc(slices.Clone(list), func(m message) bool { return !slices.Contains(where, m.where) })
 }
@@ -111,16 +111,16 @@ func sentFields(s *types.Struct) (sent []*types.Var) {
 	return sent
 }
 
-// tabVersion follows from everything that a tab and a room send to each other.
+// tabVersion returns a hash of the layout of all messages between a browser tab and a room.
 func (all *messages) tabVersion() uint32 {
 	return versionOf(slices.Concat(only(all.commands, inTabs), only(all.bodies, inTabs), []message{{TypeName: all.reply}}))
 }
 
-// runVersion follows from the commands that a saved run can contain. A run has no replies.
+// runVersion returns a hash of the layout of the commands that a saved run can contain. A run has no replies.
 func (all *messages) runVersion() uint32 { return versionOf(only(all.commands, inTabs, inRuns)) }
 
-// versionOf hashes the keys of messages, and the names, types and order of the fields that are sent.
-// Names count because two fields of the same type can change places.
+// versionOf hashes the keys of messages, and the names, types and order of their encoded fields. Names are
+// included so that swapping two fields of the same type changes the hash.
 func versionOf(list []message) uint32 {
 	h := fnv.New32a()
 	for _, m := range list {

@@ -7,14 +7,15 @@ import (
 	"slices"
 )
 
-// walker writes engine/codec/walks.go.
+// walker generates engine/codec/walks.go.
 type walker struct {
 	source
-	structs []*types.TypeName // the structs that need a walk, in the order in which they were met
+	structs []*types.TypeName // structs that need a codec function, in order of discovery
 }
 
-// walks returns engine/codec/walks.go. Each struct gets one walk over its fields, which writes or
-// reads them. The commands of runs have switches of their own, so that seat.wasm does not contain them.
+// walks returns the source of engine/codec/walks.go. Each struct gets one function, its "walk", that both encodes
+// and decodes its fields. The commands of saved runs have separate switch functions, so that seat.wasm does not
+// contain them.
 func (all *messages) walks() ([]byte, error) {
 	w := &walker{structs: []*types.TypeName{all.reply}}
 	w.line("%s\n\npackage codec\n\nimport %q\n", head("engine/protocol"), protocolPath)
@@ -24,7 +25,7 @@ func (all *messages) walks() ([]byte, error) {
 	w.switches("TabCommand", "Command", only(all.commands, inTabs))
 	w.switches("RunCommand", "Command", only(all.commands, inRuns))
 	w.switches("Body", "Body", only(all.bodies, inTabs))
-	for i := 0; i < len(w.structs); i++ { // the list grows meanwhile
+	for i := 0; i < len(w.structs); i++ { // w.walk appends nested structs during the loop
 		s := w.structs[i]
 		w.line("\nfunc (w *wire) %s(m *protocol.%s) {", camel(s.Name()), s.Name())
 		for _, f := range sentFields(fieldsOf(s.Type())) {
@@ -37,8 +38,8 @@ func (all *messages) walks() ([]byte, error) {
 	return format.Source(w.text)
 }
 
-// switches writes two functions for a set of messages: one makes the message of a key, and the other
-// walks a message and returns its key.
+// writeSwitches generates two functions for a set of messages. The first creates an empty message for a key. The
+// second encodes or decodes a message and returns its key.
 func (w *walker) switches(name, kind string, list []message) {
 	w.line("\nfunc new%s(key byte) protocol.%s {\nswitch key {", name, kind)
 	for _, m := range list {
@@ -52,7 +53,7 @@ func (w *walker) switches(name, kind string, list []message) {
 	w.line("}\nreturn 0, false\n}")
 }
 
-// need notes that a struct needs a walk, and returns the name of the walk.
+// requireWalk records that a struct needs a codec function, and returns that function's name.
 func (w *walker) need(s *types.TypeName) string {
 	if !slices.Contains(w.structs, s) {
 		w.structs = append(w.structs, s)
@@ -60,9 +61,9 @@ func (w *walker) need(s *types.TypeName) string {
 	return camel(s.Name())
 }
 
-// walk writes the statement for one value. depth is the number of loops around the value.
+// walk generates the statement that encodes or decodes one value. depth is the number of enclosing loops.
 func (w *walker) walk(value string, t types.Type, depth int) error {
-	named, _ := t.(interface{ Obj() *types.TypeName }) // for an alias, the name is protocol's own
+	named, _ := t.(interface{ Obj() *types.TypeName }) // for an alias, Obj is the alias in package protocol
 	slice, _ := t.(*types.Slice)
 	switch {
 	case types.Identical(t, types.Typ[types.String]):
@@ -91,13 +92,13 @@ func (w *walker) walk(value string, t types.Type, depth int) error {
 	return nil
 }
 
-// isNumber reports whether codec's num takes the type.
+// isNumber reports whether t is an integer type that the codec's num function supports.
 func isNumber(t types.Type) bool {
 	b, ok := t.Underlying().(*types.Basic)
 	return ok && slices.Contains([]types.BasicKind{types.Int8, types.Int16, types.Int32, types.Int64, types.Uint32, types.Uint64}, b.Kind())
 }
 
-// leastBytes returns how many bytes an encoded value has at least: one for each field.
+// leastBytes returns the minimum encoded size of a value: one byte for each field.
 func leastBytes(t types.Type) (n int) {
 	s := fieldsOf(t)
 	if s == nil {

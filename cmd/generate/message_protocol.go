@@ -7,8 +7,8 @@ import (
 	"strings"
 )
 
-// dispatch returns engine/protocol/dispatch.go: the Handler, and the methods that make a struct a
-// Command or a Body.
+// dispatch returns the source of engine/protocol/dispatch.go: the Handler interface, and the methods with which
+// the structs implement Command or Body.
 func (all *messages) dispatch() ([]byte, error) {
 	t := source{}
 	t.line("%s\n\npackage protocol\n", head("the structs of this package"))
@@ -29,11 +29,11 @@ func (all *messages) dispatch() ([]byte, error) {
 	return format.Source(t.text)
 }
 
-// wordSizes are those of a 64-bit machine and of WebAssembly. They are written into the generated
-// file as numbers, so that a cluster weighs the same on every machine.
+// wordSizes gives the type sizes of 64-bit machines and WebAssembly. The generated file contains the sizes as
+// literals, so that a cluster's computed memory use is the same on every machine.
 var wordSizes = types.SizesFor("gc", "amd64")
 
-// sizes returns engine/protocol/sizes.go: how much memory each message takes.
+// sizes returns the source of engine/protocol/sizes.go, which computes the memory use of each message.
 func (all *messages) sizes() ([]byte, error) {
 	t := source{}
 	t.line("%s\n\npackage protocol", head("the structs of this package"))
@@ -57,11 +57,11 @@ func (all *messages) sizes() ([]byte, error) {
 	return format.Source(t.text)
 }
 
-// weigh returns the code that counts the memory to which a value refers: terms of a sum, and loops
-// that add to n. depth is the number of loops around the value.
+// sizeCode returns code that counts the memory that a value refers to: terms of a sum, and loops that add to n.
+// depth is the number of enclosing loops.
 func weigh(value string, t types.Type, depth int) (sum []string, loops string, err error) {
 	switch t := t.Underlying().(type) {
-	case *types.Pointer: // only lent
+	case *types.Pointer: // not counted: the message does not own that memory
 	case *types.Basic:
 		if t.Kind() == types.String {
 			sum = []string{"len(" + value + ")"}

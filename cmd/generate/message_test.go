@@ -7,7 +7,7 @@ import (
 	"testing"
 )
 
-// described is a small package protocol.
+// sampleProtocol is the source of a minimal package protocol.
 const described = `package protocol
 
 type Reply struct{ Code int16 }
@@ -40,11 +40,11 @@ func (*Create) about() {}
 func (*Crash) about()  {}
 `
 
-// messagesWith generates from the small package, after one replacement in its text.
+// messagesWith replaces old with new in sampleProtocol and runs the generator on the result.
 func messagesWith(t *testing.T, old, new string) (*messages, error) {
 	t.Helper()
 	if !strings.Contains(described, old) {
-		t.Fatalf("no %q in the description", old)
+		t.Fatalf("sampleProtocol does not contain %q", old)
 	}
 	root := t.TempDir()
 	dir := filepath.Join(root, "engine", "protocol")
@@ -61,7 +61,8 @@ func messagesWith(t *testing.T, old, new string) (*messages, error) {
 	return all, err
 }
 
-// TestVersionsFollowTheFields: a version changes exactly if its readers would read something else.
+// TestVersionsFollowTheFields checks that the tab version and the run version each change if and only if their
+// encoding changes.
 func TestVersionsFollowTheFields(t *testing.T) {
 	was, err := messagesWith(t, "", "")
 	if err != nil {
@@ -89,12 +90,13 @@ func TestVersionsFollowTheFields(t *testing.T) {
 			t.Fatal(err)
 		}
 		if tabs, runs := now.tabVersion() != was.tabVersion(), now.runVersion() != was.runVersion(); tabs != c.tabs || runs != c.runs {
-			t.Errorf("with %q the version of tabs changes: %v, and that of runs: %v", c.new, tabs, runs)
+			t.Errorf("after the change to %q: tab version changed = %v, run version changed = %v; the test case expects otherwise", c.new, tabs, runs)
 		}
 	}
 }
 
-// TestWrongMessagesAreRefused: the error names the struct and says what to do.
+// TestWrongMessagesAreRefused checks that an invalid message definition causes an error that names the struct and
+// the fix.
 func TestWrongMessagesAreRefused(t *testing.T) {
 	for _, c := range [][3]string{
 		{"19 runs", "19 run", `protocol.Create: //wire:19 run is wrong. Write`},
@@ -109,7 +111,7 @@ func TestWrongMessagesAreRefused(t *testing.T) {
 		{"Broker int32", "Broker map[int32]string", "protocol.Crash: the size of m.Broker cannot be counted"},
 	} {
 		if _, err := messagesWith(t, c[0], c[1]); err == nil || !strings.Contains(err.Error(), c[2]) {
-			t.Errorf("with %q instead of %q: %v", c[1], c[0], err)
+			t.Errorf("with %q instead of %q: got the error %v, want the text in the test case", c[1], c[0], err)
 		}
 	}
 }

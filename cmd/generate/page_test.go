@@ -12,13 +12,14 @@ import (
 	"partita/engine/script"
 )
 
-// unread is what no script of the page reads, with the reason.
+// unreadFields lists the frame fields that the page never reads on purpose, each with a reason.
 var unread = map[string]string{
 	"Frame.room": "a page knows its room; who keeps a frame, as for a report, does not",
 }
 
-// TestPageReadsEverything: a field that no page reads is sent for nothing, or somebody forgot to
-// draw it. The compiler knows: with every field private it names each place that reads one.
+// TestPageReadsEverything checks that the page reads every field of the frame. An unread field is either useless
+// or was forgotten in the UI. The test makes all fields private, so that the TypeScript compiler reports each
+// read.
 func TestPageReadsEverything(t *testing.T) {
 	l, err := readLayout(newLoader("../.."), "Frame", "Seat")
 	if err != nil {
@@ -30,7 +31,7 @@ func TestPageReadsEverything(t *testing.T) {
 	}
 	compiler := filepath.Join(ui, "node_modules/.bin/tsc")
 	if _, err := os.Stat(compiler); err != nil {
-		t.Fatal("make site installs what this test needs: ", err)
+		t.Fatal("the TypeScript compiler is missing. Run make site: ", err)
 	}
 	dir := t.TempDir()
 	copyScripts(t, ui, dir)
@@ -55,7 +56,7 @@ func TestPageReadsEverything(t *testing.T) {
 		}
 	}
 	if len(read) < 50 {
-		t.Fatalf("the compiler names only %d fields that are read", len(read))
+		t.Fatalf("tsc reported reads of only %d fields, want at least 50. Check whether the format of its errors has changed", len(read))
 	}
 	for _, s := range l.structs {
 		for _, f := range s.fields {
@@ -67,7 +68,7 @@ func TestPageReadsEverything(t *testing.T) {
 	}
 }
 
-// TestDrawersEndFaults: whoever looks at a broker or a consumer that is broken finds a button that ends it.
+// TestDrawersEndFaults checks that the inspector has a button to end each fault of a broker or a consumer.
 func TestDrawersEndFaults(t *testing.T) {
 	text, err := os.ReadFile("../../web/ui/drawers/inspector.ts")
 	if err != nil {
@@ -75,20 +76,20 @@ func TestDrawersEndFaults(t *testing.T) {
 	}
 	ofConsumers, ofBrokers, ok := strings.Cut(string(text), "function aboutBroker(")
 	if !ok {
-		t.Fatal("the test does not find the drawer of brokers")
+		t.Fatal("inspector.ts has no function aboutBroker. If it was renamed, update this test")
 	}
 	drawers := map[string]string{"consumer": ofConsumers, "broker": ofBrokers}
 	for _, f := range script.Faults {
 		for line := range strings.Lines(f.Ends) {
 			words := strings.Fields(line)
 			if drawer, has := drawers[words[0]]; has && !regexp.MustCompile(`say\(words\.\w+, "`+words[1]+`"`).MatchString(drawer) {
-				t.Errorf("%s: no button in inspector.ts says %s", f.Line, strings.TrimSpace(line))
+				t.Errorf("fault %s: no button sends %s. Add one in web/ui/drawers/inspector.ts", f.Line, strings.TrimSpace(line))
 			}
 		}
 	}
 }
 
-// copyScripts copies what the compiler reads, without tests: they make frames and read all of them.
+// copyScripts copies the TypeScript and JSON files. It skips tests, because they read every field of a frame.
 func copyScripts(t *testing.T, from, to string) {
 	t.Helper()
 	err := filepath.WalkDir(from, func(path string, d os.DirEntry, err error) error {

@@ -5,14 +5,14 @@ import (
 	"strings"
 )
 
-// source is TypeScript as Biome formats it.
+// source is a buffer for generated code. TypeScript must be written to it in Biome's format.
 type source struct{ text []byte }
 
 func (t *source) line(format string, args ...any) {
 	t.text = append(fmt.Appendf(t.text, format, args...), '\n')
 }
 
-// comment puts a comment above what follows, where there is one.
+// comment writes a JSDoc comment, unless text is empty.
 func (t *source) comment(indent, text string) {
 	if text != "" {
 		t.line("%s/** %s */", indent, text)
@@ -30,7 +30,7 @@ func (t *source) object(name, comment string, values []value) {
 	t.line("} as const;")
 }
 
-// types writes frame.ts: an interface for each struct, an object and a type for each enumeration.
+// types returns the source of frame.ts: an interface for each struct, and an object and a type for each enum.
 func (out *layout) types() []byte {
 	t := source{}
 	t.line("%s", head("engine/scene/frame.go"))
@@ -76,8 +76,8 @@ func (f *field) typeScript() string {
 	return name
 }
 
-// decoder writes fields.ts: a function for each struct. An object literal is evaluated in the
-// order of its fields, which is the encoding's.
+// decoder returns the source of fields.ts, with one read function for each struct. It relies on JavaScript
+// evaluating the fields of an object literal in order, which is the order of the encoding.
 func (out *layout) decoder() []byte {
 	t := source{}
 	t.line("%s", head("engine/scene/frame.go"))

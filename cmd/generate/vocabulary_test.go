@@ -19,22 +19,25 @@ import (
 	"partita/web/lang/told"
 )
 
-// What a frame can say must be said by some script, lesson or seed, and about groups of each kind:
-// else it is dead, or somebody forgot to set it, or no script shows it. Each word is a field
-// ("Broker.Cut"), the value of an enumeration ("Range.Kind=missed"), a kind of event or a reason
-// that one has ("event Cause=topics"), or a sentence. Of groups there are three: "Share Member.Lag".
+// This file checks that everything a frame can show appears in at least one script, lesson or swarm run. An item
+// that never appears is dead code, is never set, or lacks a test script.
+//
+// Each item is called a word. A word is a field ("Broker.Cut"), an enum value ("Range.Kind=missed"), an event's
+// kind or reason ("event Cause=topics"), or a sentence. Words about groups are required once for each of the three
+// group kinds ("Share Member.Lag").
 
-// said are the words that were said.
+// coverage records which fields, enum values, events and sentences have appeared.
 type said struct {
 	words  map[string]bool
-	groups []scene.Group   // of the frame at hand
-	empty  map[string]bool // phrases with an argument that says nothing
+	groups []scene.Group   // the groups of the current frame
+	empty  map[string]bool // phrases that appeared with an empty argument
 }
 
-// ofGroups are the structs that tell of one group.
+// groupStructs lists the frame structs that belong to one group.
 var ofGroups = []string{"Group", "Member", "Mark", "Era", "EraCell"}
 
-// walk notes what a value of the frame says. kind is that of the group that it is about.
+// walk records the non-zero fields and the enum values in a struct of the frame. kind is the kind of the enclosing
+// group.
 func (s *said) walk(l *layout, kind string, v reflect.Value) {
 	t := v.Type()
 	at := slices.IndexFunc(l.structs, func(one structure) bool { return one.name == t.Name() })
@@ -108,7 +111,7 @@ func (s *said) cell(l *layout, cell uint32) {
 	}
 }
 
-// text notes the phrases of a sentence, which may stand in one another.
+// recordText records all phrases in a text, including nested phrases.
 func (s *said) text(text string) {
 	for {
 		_, rest, found := strings.Cut(text, sim.Words)
@@ -119,7 +122,7 @@ func (s *said) text(text string) {
 	}
 }
 
-// phrase notes the phrase that begins, and gives what follows it.
+// recordPhrase records the phrase at the start of text, and returns the remaining text.
 func (s *said) phrase(text string) string {
 	key, args, hollow := "", 0, false
 	defer func() {
@@ -129,7 +132,7 @@ func (s *said) phrase(text string) string {
 	}()
 	for i := 0; i < len(text); i++ {
 		switch text[i] {
-		case 2: // an argument, up to 3
+		case 2: // byte 2 starts an argument, and byte 3 ends it
 			key += fmt.Sprintf("{%d}", args)
 			args++
 			if text = text[i+1:]; strings.HasPrefix(text, sim.Words) {
@@ -148,7 +151,7 @@ func (s *said) phrase(text string) string {
 	return ""
 }
 
-// event notes a kind of event, and the reason that it has.
+// recordEvent records an event's kind and reason.
 func (s *said) event(ev *protocol.Event) {
 	s.words["event Kind="+ev.Kind.String()] = true
 	reason := func(of any) { s.words[fmt.Sprintf("event %s=%d", reflect.TypeOf(of).Name(), of)] = true }
@@ -164,7 +167,7 @@ func (s *said) event(ev *protocol.Event) {
 	}
 }
 
-// play runs lines and looks at the frame again and again.
+// play runs script lines and records a frame after each line, and several frames while time advances.
 func (s *said) play(l *layout, lines []string, latencyMs int64) {
 	r := script.Alone(1, latencyMs)
 	b := scene.NewBuilder(r.World)
@@ -180,13 +183,13 @@ func (s *said) play(l *layout, lines []string, latencyMs int64) {
 		if to, ok := r.Leap(line); ok {
 			for i := range looks {
 				from := r.World.Now()
-				r.World.Advance(to, 1+i) // closely at first
+				r.World.Advance(to, 1+i) // advance only a few steps before the early frames
 				r.World.Advance(from+(to-from)/protocol.Time(looks-i), 0)
 				look()
 			}
 			continue
 		}
-		if _, err := r.Run(line); err != nil { // a goal that is missed is no matter here
+		if _, err := r.Run(line); err != nil { // errors are allowed; record their text too
 			s.text(script.Told(err))
 		}
 		look()
@@ -195,11 +198,11 @@ func (s *said) play(l *layout, lines []string, latencyMs int64) {
 
 const looks = 12
 
-// vocabulary lists every word that there is.
+// vocabulary returns all frame fields, enum values, events and phrases that must appear.
 func vocabulary(t *testing.T, l *layout, loaded *loader) (words []string) {
 	t.Helper()
 	for _, s := range l.structs {
-		if strings.HasPrefix(s.name, "Seat") { // a tab's own picture
+		if strings.HasPrefix(s.name, "Seat") { // skip the structs of a seat's view
 			continue
 		}
 		kinds := []string{""}
@@ -251,7 +254,7 @@ func TestEverythingIsSaid(t *testing.T) {
 	s := &said{words: map[string]bool{}, empty: map[string]bool{}}
 	files, err := filepath.Glob("../../engine/script/testdata/*.txt")
 	if err != nil || len(files) == 0 {
-		t.Fatalf("no scripts: %v", err)
+		t.Fatalf("found no scripts in engine/script/testdata (error: %v)", err)
 	}
 	for _, name := range files {
 		text, err := os.ReadFile(name)
@@ -292,7 +295,7 @@ func TestEverythingIsSaid(t *testing.T) {
 		s.play(l, swarm.Run(seed+1, swarm.Options{Keep: true, Event: s.event}).Script, int64(seed))
 	}
 	for key := range s.empty {
-		t.Errorf("%q is said with nothing in one of its places", key)
+		t.Errorf("the phrase %q was shown with an empty argument. Fix the code that builds it", key)
 	}
 	used := map[string]bool{}
 	for _, word := range vocabulary(t, l, loaded) {
@@ -300,17 +303,17 @@ func TestEverythingIsSaid(t *testing.T) {
 		if why >= 0 {
 			used[unsaid[why].word] = true
 		} else if !s.words[word] {
-			t.Errorf("nobody says %q: show it in a script under engine/script/testdata, delete it, or give a reason in unsaid_test.go", word)
+			t.Errorf("%q never appears. Show it in a script under engine/script/testdata, delete it, or list it with a reason in cmd/generate/unsaid_test.go", word)
 		}
 	}
 	for _, u := range unsaid {
 		if !used[u.word] {
-			t.Errorf("there is no word %q any more: take it out of unsaid_test.go", u.word)
+			t.Errorf("%q no longer exists. Remove it from cmd/generate/unsaid_test.go", u.word)
 		}
 	}
 }
 
-// fits reports whether a word is meant by a pattern with a * at one or both of its ends.
+// matchesPattern reports whether word matches a pattern, which may have a * at one or both ends.
 func fits(pattern, word string) bool {
 	from, open := strings.CutPrefix(pattern, "*")
 	to, ends := strings.CutSuffix(from, "*")
@@ -325,5 +328,5 @@ func fits(pattern, word string) bool {
 	return pattern == word
 }
 
-// seeds is how many runs of the swarm are looked at: they say what nobody thinks of.
+// seeds is the number of swarm runs in the test. Random runs reach states that hand-written scripts miss.
 const seeds = 3
