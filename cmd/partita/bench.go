@@ -20,7 +20,7 @@ func (p *program) bench() *cobra.Command {
 		defer foot.clear()
 		b.Tell = func(stage string, done, of int) {
 			if done == of {
-				foot.clear() // the table comes next
+				foot.clear() // clear the progress line before the result table is printed
 				return
 			}
 			foot.print("%s: %d of %d records", stage, done, of)

@@ -13,11 +13,11 @@ import (
 	"partita/web/remote"
 )
 
-// serversVariable is the environment variable for --bootstrap-server. A server does not read it: it shows
-// a cluster to others only when it is told to.
+// serversVariable is the environment variable that sets the default of --bootstrap-server. "partita serve" ignores
+// it, so that a server never exposes a real cluster without an explicit flag.
 const serversVariable = "PARTITA_BOOTSTRAP_SERVER"
 
-// remoteFlags adds the flags that every command has which talks to a cluster.
+// remoteFlags adds the connection flags to a command that connects to a cluster.
 func remoteFlags(cmd *cobra.Command) *remote.Options {
 	o := &remote.Options{}
 	f := cmd.PersistentFlags()
@@ -34,12 +34,12 @@ func remoteFlags(cmd *cobra.Command) *remote.Options {
 	return o
 }
 
-// offers makes the shell offer the values of a flag.
+// completeFlag registers the values that shell completion offers for a flag.
 func offers(cmd *cobra.Command, flag string, values ...string) {
 	_ = cmd.RegisterFlagCompletionFunc(flag, cobra.FixedCompletions(values, cobra.ShellCompDirectiveNoFileComp))
 }
 
-// asJSON adds --format to a command that prints a table, or JSON for programs.
+// addFormatFlag adds the flag --format, which selects text or JSON output.
 func asJSON(cmd *cobra.Command) *format {
 	f := format("text")
 	cmd.Flags().Var(&f, "format", "text, or json: an object a line")
@@ -47,7 +47,7 @@ func asJSON(cmd *cobra.Command) *format {
 	return &f
 }
 
-// format is text or json.
+// format is the value of --format: "text" or "json".
 type format string
 
 func (f *format) String() string { return string(*f) }
@@ -61,7 +61,7 @@ func (f *format) Set(text string) error {
 	return nil
 }
 
-// withCluster runs one command against a cluster.
+// withCluster connects to a cluster, calls do, and closes the connection.
 func withCluster(ctx context.Context, o *remote.Options, do func(c *remote.Cluster) error, more ...remote.Opt) error {
 	c, err := remote.Dial(ctx, *o, more...)
 	if err != nil {

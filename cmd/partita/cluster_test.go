@@ -11,14 +11,14 @@ import (
 	"github.com/twmb/franz-go/pkg/kfake"
 )
 
-// target is a cluster for the commands to talk to, with a topic orders of three partitions.
+// target is a cluster under test. It has a topic "orders" with three partitions.
 type target struct {
 	name   string
 	server string
-	broker string // the id of its first broker
+	broker string // the id of the cluster's first broker
 }
 
-// each runs a test against a Kafka of somebody else's and against a room of ours.
+// forEachTarget runs a test twice: against kfake and against "partita serve".
 func each(t *testing.T, test func(t *testing.T, s target)) {
 	t.Parallel()
 	for _, c := range []func(t *testing.T) target{somebodys, ours} {
@@ -40,18 +40,18 @@ func somebodys(t *testing.T) target {
 	return target{"kfake", c.ListenAddrs()[0], "0"}
 }
 
-// ours is partita serve, on ports of its own.
+// partitaTarget starts "partita serve" on free ports and returns it as a target.
 func ours(t *testing.T) target {
 	t.Helper()
 	return target{"partita", serving(t), "101"}
 }
 
-// serving runs partita serve until the test is done, and gives its bootstrap server.
+// startKafkaServer runs "partita serve" until the test ends, and returns its bootstrap address.
 func serving(t *testing.T, flags ...string) (server string) {
 	t.Helper()
 	ctx, stop := context.WithCancel(context.Background())
 	ready, ended := make(chan string, 1), make(chan error, 1)
-	log := &bytes.Buffer{} // not written to before it is ready
+	log := &bytes.Buffer{} // read only in the ready callback
 	p := program{in: strings.NewReader(""), out: io.Discard, errors: log, ready: func(string) { ready <- log.String() }}
 	go func() {
 		ended <- p.run(ctx, append([]string{"serve", "--addr", "127.0.0.1:0", "--kafka", "127.0.0.1:0"}, flags...)...)
@@ -71,13 +71,13 @@ func serving(t *testing.T, flags ...string) (server string) {
 		t.Fatalf("partita serve: %v", err)
 	}
 	if len(flags) == 0 {
-		must(t, server, "", "topics", "delete", "orders") // a room's own has six partitions
+		must(t, server, "", "topics", "delete", "orders") // recreate the default topic, which has six partitions
 		must(t, server, "", "topics", "create", "orders", "--partitions", "3")
 	}
 	return server
 }
 
-// command runs one command line with an input against a server.
+// command runs a partita command against a server, with input as stdin, and returns its output.
 func command(t *testing.T, server, input string, args ...string) (output string, err error) {
 	t.Helper()
 	var out, messages bytes.Buffer
@@ -86,7 +86,7 @@ func command(t *testing.T, server, input string, args ...string) (output string,
 	return out.String(), err
 }
 
-// must is command for one that has to succeed.
+// mustRun is like command, but fails the test on an error.
 func must(t *testing.T, server, input string, args ...string) string {
 	t.Helper()
 	out, err := command(t, server, input, args...)
@@ -101,13 +101,13 @@ func TestTopics(t *testing.T) { each(t, testTopics) }
 func testTopics(t *testing.T, c target) {
 	s := c.server
 	if out := must(t, s, "", "topics", "create", "bills", "notes", "--partitions", "2", "--config", "retention.ms=60000"); out != "Created topic bills.\nCreated topic notes.\n" {
-		t.Errorf("create: %q", out)
+		t.Errorf("topics create printed %q, want one line for each topic", out)
 	}
 	if out := must(t, s, "", "topics", "create", "bills", "--if-not-exists"); out != "" {
-		t.Errorf("create again: %q", out)
+		t.Errorf("topics create --if-not-exists printed %q for an existing topic, want nothing", out)
 	}
 	if out := must(t, s, "", "topics", "list"); out != "bills\nnotes\norders\n" {
-		t.Errorf("list: %q", out)
+		t.Errorf("topics list printed %q, want bills, notes and orders", out)
 	}
 	must(t, s, "", "topics", "alter", "bills", "--partitions", "4", "--config", "segment.ms=1000", "--delete-config", "retention.ms")
 	out := must(t, s, "", "topics", "describe", "bills")
@@ -117,10 +117,10 @@ func testTopics(t *testing.T, c target) {
 		t.Errorf("describe:\n%s", out)
 	}
 	if !strings.HasPrefix(lines[4], strings.ReplaceAll("\tTopic: bills\tPartition: 3\tLeader: 0\tReplicas: 0\tIsr: 0\tElr: ", " 0", " "+c.broker)) {
-		t.Errorf("describe: %q", lines[4])
+		t.Errorf("topics describe printed the wrong line for partition 3: %q", lines[4])
 	}
 	if out := must(t, s, "", "topics", "delete", "notes"); out != "" || must(t, s, "", "topics", "list") != "bills\norders\n" {
-		t.Errorf("delete: %q", out)
+		t.Errorf("topics delete printed %q or kept the topic, want no output and the topic deleted", out)
 	}
 }
 
@@ -137,22 +137,22 @@ func testProduceAndConsume(t *testing.T, c target) {
 	}
 	out = must(t, s, "", "consume", "orders", "--from-beginning", "--max-messages", "1", "--format", "json")
 	if !strings.Contains(out, `"topic":"orders","partition":1,"offset":0,`) || !strings.Contains(out, `"key":"k1","value":"none","headers":{"from":"test"}`) {
-		t.Errorf("json: %s", out)
+		t.Errorf("consume --format json printed %s, want the first record of partition 1", out)
 	}
 	must(t, s, "x\ny\n", "produce", "orders", "--acks", "1", "--key", "same", "--rate", "1000")
 	if out := must(t, s, "", "consume", "orders", "--group", "readers", "--from-beginning", "--max-messages", "12", "--format", "key"); strings.Count(out, "same\t") != 2 {
-		t.Errorf("the group read %q", out)
+		t.Errorf("the group read %q, want two records with the key \"same\"", out)
 	}
 	out = must(t, s, "", "groups", "describe", "readers")
 	if !strings.Contains(out, "Consumer group 'readers' has no active members.") || !strings.Contains(out, "GROUP           TOPIC           PARTITION  CURRENT-OFFSET  LOG-END-OFFSET  LAG ") {
 		t.Errorf("describe:\n%s", out)
 	}
 	if fields := strings.Fields(row(out, "orders          1")); len(fields) < 6 || fields[5] != "0" {
-		t.Errorf("the group is behind in partition 1:\n%s", out)
+		t.Errorf("want lag 0 for partition 1, got:\n%s", out)
 	}
 }
 
-// row is the line of a table that holds text.
+// row returns the first line of a table that contains text.
 func row(table, text string) string {
 	for line := range strings.Lines(table) {
 		if strings.Contains(line, text) {
@@ -169,7 +169,7 @@ func testGroups(t *testing.T, c target) {
 	must(t, s, strings.Repeat("record\n", 10), "produce", "orders", "--partition", "0")
 	must(t, s, "", "consume", "orders", "--group", "g", "--from-beginning", "--max-messages", "10")
 	if out := must(t, s, "", "groups", "list", "--state"); !strings.Contains(out, "g                         Empty") {
-		t.Errorf("list: %q", out)
+		t.Errorf("groups list --state printed %q, want group g as Empty", out)
 	}
 	for _, c := range []struct {
 		want string
@@ -177,7 +177,7 @@ func testGroups(t *testing.T, c target) {
 	}{
 		{"0", []string{"--topic", "orders:0", "--to-earliest"}},
 		{"7", []string{"--topic", "orders:0", "--shift-by", "-3"}},
-		{"10", []string{"--topic", "orders:0", "--shift-by", "5"}}, // not past the end
+		{"10", []string{"--topic", "orders:0", "--shift-by", "5"}}, // the offset is clamped to the log end offset
 		{"4", []string{"--topic", "orders:0", "--to-offset", "4"}},
 		{"10", []string{"--all-topics", "--to-current"}},
 		{"0", []string{"--topic", "orders", "--by-duration", "1h"}},
@@ -190,14 +190,14 @@ func testGroups(t *testing.T, c target) {
 	}
 	must(t, s, "", "groups", "reset-offsets", "g", "--topic", "orders", "--to-offset", "4", "--execute")
 	if fields := strings.Fields(row(must(t, s, "", "groups", "describe", "g"), "orders          0")); fields[3] != "4" || fields[5] != "6" {
-		t.Errorf("after the reset: %v", fields)
+		t.Errorf("after the reset: got the row %v, want offset 4 and lag 6", fields)
 	}
 	if out := must(t, s, "", "groups", "delete", "g"); out != "Deletion of requested consumer groups ('g') was successful.\n" {
-		t.Errorf("delete: %q", out)
+		t.Errorf("groups delete printed %q, want Kafka's success message", out)
 	}
 }
 
-// TestCommandErrors: what is wrong is said, with what to do about it.
+// TestCommandErrors checks that the error for each invalid command line explains the mistake and the fix.
 func TestCommandErrors(t *testing.T) { each(t, testCommandErrors) }
 
 func testCommandErrors(t *testing.T, c target) {
@@ -261,11 +261,11 @@ func testCommandErrors(t *testing.T, c target) {
 	} {
 		_, err := command(t, s, "no separator\n", strings.Fields(c.line)...)
 		if err == nil || !strings.Contains(err.Error(), c.want) {
-			t.Errorf("partita %s: %v, want %q", c.line, err, c.want)
+			t.Errorf("partita %s: got the error %v, want %q", c.line, err, c.want)
 		}
 	}
 	if _, err := command(t, "127.0.0.1:1", "", "topics", "list", "--timeout", "2s"); err == nil || !strings.Contains(err.Error(), "Start one with `partita serve`") {
-		t.Errorf("nobody there: %v", err)
+		t.Errorf("unreachable broker: got the error %v, want a hint to run partita serve", err)
 	}
 }
 
@@ -276,7 +276,7 @@ func testBenchCommand(t *testing.T, c target) {
 	out := must(t, s, "", "bench", "--records", "5000", "--partitions", "2", "--latency", "200ms")
 	for _, want := range []string{"RECORDS/S", "produced", "consumed", "p50 ", "p99 "} {
 		if !strings.Contains(out, want) {
-			t.Errorf("no %q in:\n%s", want, out)
+			t.Errorf("want %q in the output of bench:\n%s", want, out)
 		}
 	}
 	if out := must(t, s, "", "topics", "list"); out != "orders\n" {
@@ -291,23 +291,24 @@ func testCompletion(t *testing.T, c target) {
 	var out bytes.Buffer
 	p := program{in: strings.NewReader(""), out: &out, errors: &bytes.Buffer{}}
 	if err := p.run(context.Background(), "__complete", "topics", "describe", "--bootstrap-server", s, "o"); err != nil || !strings.HasPrefix(out.String(), "orders\n") {
-		t.Errorf("%v: %q", err, out.String())
+		t.Errorf("completing a topic name: got error %v and %q, want orders first", err, out.String())
 	}
 	for flag, want := range map[string]string{"--compression-codec": "none\ngzip\n", "--acks": "all\n1\n"} {
 		out.Reset()
 		if err := p.run(context.Background(), "__complete", "produce", "orders", flag, ""); err != nil || !strings.HasPrefix(out.String(), want) {
-			t.Errorf("%s: %v: %q", flag, err, out.String())
+			t.Errorf("completing %s: got error %v and the unexpected values %q", flag, err, out.String())
 		}
 	}
 	for _, shell := range []string{"bash", "zsh", "fish", "powershell"} {
 		out.Reset()
 		if err := p.run(context.Background(), "completion", shell); err != nil || out.Len() < 1000 {
-			t.Errorf("%s: %v, %s", shell, err, fmt.Sprint(out.Len()))
+			t.Errorf("completion script for %s: got error %v and %s bytes, want at least 1000 bytes", shell, err, fmt.Sprint(out.Len()))
 		}
 	}
 }
 
-// TestLast: the last records of each partition come, and nothing else; a variable names the cluster.
+// TestLast checks that --last prints exactly the last records of each partition. It also checks that the
+// environment variable can replace --bootstrap-server.
 func TestLast(t *testing.T) {
 	server := somebodys(t).server
 	input := ""
@@ -333,18 +334,18 @@ func TestLast(t *testing.T) {
 	}
 	got, err := output(t, "consume", "orders", "--last", "2", "--format", "%p %o\n")
 	if err != nil || len(got) == 0 {
-		t.Fatalf("%q, %v", got, err)
+		t.Fatalf("consume --last 2: got %q and error %v, want records", got, err)
 	}
 	for line := range strings.Lines(got) {
 		if !want[line] {
-			t.Errorf("%q is not among the last two", line)
+			t.Errorf("consume --last 2 printed %q, which is not among the last two records of its partition", line)
 		}
 		delete(want, line)
 	}
 	if len(want) > 0 {
-		t.Errorf("these are missing: %v", want)
+		t.Errorf("consume --last 2 did not print these records: %v", want)
 	}
 	if _, err := output(t, "consume", "orders", "--last", "2", "--group", "billing"); err == nil {
-		t.Error("a group starts where it is told, and not where it has committed")
+		t.Error("consume accepted --last with --group, want an error: a group starts at its committed offsets")
 	}
 }

@@ -51,7 +51,8 @@ func (p *program) consume() *cobra.Command {
 		if err != nil {
 			return err
 		}
-		if s.Group != "" { // a closed pipe must not kill the process before the member has left its group
+		// Catch SIGPIPE, so that a closed pipe does not kill the process before the member has left its group.
+		if s.Group != "" {
 			pipe := make(chan os.Signal, 1)
 			signal.Notify(pipe, syscall.SIGPIPE)
 			defer signal.Stop(pipe)
@@ -65,7 +66,7 @@ func (p *program) consume() *cobra.Command {
 	return cmd
 }
 
-// parseSince reads how long ago something was, or when. A time without a zone is local time.
+// parseSince parses a duration before now, or a timestamp. A timestamp without a zone is in local time.
 func parseSince(text string) (time.Time, error) {
 	if ago, err := time.ParseDuration(text); err == nil && ago >= 0 {
 		return time.Now().Add(-ago), nil

@@ -16,7 +16,8 @@ import (
 	"partita/web/watch/watchtest"
 )
 
-// limitedOutput takes a number of bytes. The write that exceeds them returns the result of full.
+// limitedOutput is a writer that accepts at most room bytes. A write beyond that limit returns the error from
+// full.
 type limitedOutput struct {
 	bytes.Buffer
 	room int
@@ -31,10 +32,10 @@ func (o *limitedOutput) Write(p []byte) (int, error) {
 	return n, nil
 }
 
-// lines counts the records that are whole in the output.
+// lines returns the number of complete records in the output.
 func (o *limitedOutput) lines() int64 { return int64(bytes.Count(o.Bytes(), []byte("\n"))) }
 
-// thousandRecords fills orders-0 and returns a client of the cluster.
+// thousandRecords writes 1000 records to orders-0 and returns an admin client for the cluster.
 func thousandRecords(t *testing.T, server string) *kadm.Client {
 	t.Helper()
 	must(t, server, strings.Repeat("a record of 21 bytes\n", 1000), "produce", "orders", "--partition", "0")
@@ -63,8 +64,8 @@ func committedOf(t *testing.T, admin *kadm.Client, group string) int64 {
 	return max(0, offset.At)
 }
 
-// TestConsumeCommitsWhatWasWritten fills the disk at different bytes. The commit must be the number of whole
-// records in the output.
+// TestConsumeCommitsWhatWasWritten simulates a full disk after different numbers of bytes. It checks that the
+// committed offset equals the number of complete records in the output.
 func TestConsumeCommitsWhatWasWritten(t *testing.T) {
 	t.Parallel()
 	server := somebodys(t).server
@@ -78,32 +79,33 @@ func TestConsumeCommitsWhatWasWritten(t *testing.T) {
 	} {
 		group, out := fmt.Sprint("g", i), &limitedOutput{room: c.room, full: func() error { return syscall.ENOSPC }}
 		if err := consumeInto(t.Context(), out, server, group, strings.Fields(c.flags)...); !errors.Is(err, syscall.ENOSPC) {
-			t.Errorf("%v: the error is %v", c, err)
+			t.Errorf("%v: got the error %v, want ENOSPC", c, err)
 		}
 		if got := committedOf(t, admin, group); got != out.lines() {
-			t.Errorf("%v: %d records were written, and %d are committed", c, out.lines(), got)
+			t.Errorf("%v: %d records were written, but the committed offset is %d", c, out.lines(), got)
 		}
 	}
 }
 
-// TestConsumeIntoClosedPipe: records that a closed pipe had accepted may never have been read, so they are not committed.
+// TestConsumeIntoClosedPipe checks that records written to a pipe that then closes are not committed, because the
+// reader may never have read them.
 func TestConsumeIntoClosedPipe(t *testing.T) {
 	t.Parallel()
 	server := somebodys(t).server
 	admin := thousandRecords(t, server)
 	if err := consumeInto(t.Context(), &limitedOutput{room: 100, full: func() error { return syscall.EPIPE }}, server, "g"); !errors.Is(err, syscall.EPIPE) {
-		t.Errorf("the error is %v", err)
+		t.Errorf("got the error %v, want EPIPE", err)
 	}
 	if got := committedOf(t, admin, "g"); got != 0 {
-		t.Errorf("%d records are committed", got)
+		t.Errorf("got the committed offset %d, want 0", got)
 	}
 	if out := must(t, server, "", "groups", "list", "--state"); !strings.Contains(out, "Empty") {
 		t.Errorf("the member did not leave:\n%s", out)
 	}
 }
 
-// TestConsumeWhileOutputBlocks: neither the automatic commit nor the commit after a signal includes records
-// that wait for the output, and the signal ends the command.
+// TestConsumeWhileOutputBlocks checks that records that wait for a blocked output are not committed, either
+// automatically or after an interrupt. It also checks that the interrupt ends the command.
 func TestConsumeWhileOutputBlocks(t *testing.T) {
 	t.Parallel()
 	server := somebodys(t).server
@@ -124,12 +126,12 @@ func TestConsumeWhileOutputBlocks(t *testing.T) {
 	interrupt()
 	watchtest.Until(t, "the command ends", func() bool { return len(ended) > 0 })
 	if got := committedOf(t, admin, "g"); got > written {
-		t.Errorf("%d records were written, and %d are committed", written, got)
+		t.Errorf("only %d records were written, but the committed offset is %d", written, got)
 	}
 }
 
-// TestConsumeDuringRebalance: a second member joins while the first waits for its output, which then fails. The
-// second member must continue exactly behind the last record that was written.
+// TestConsumeDuringRebalance lets a second member join while the first member's output blocks and then fails. It
+// checks that the second member starts right after the last written record.
 func TestConsumeDuringRebalance(t *testing.T) {
 	t.Parallel()
 	server := somebodys(t).server

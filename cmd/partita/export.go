@@ -73,7 +73,8 @@ func (p *program) export() *cobra.Command {
 	return cmd
 }
 
-// figure is one that plays a script's file, or the run of a link.
+// figure returns a single-file figure that plays a script. source is a script file, "-" for stdin, or a link to a
+// run.
 func (p *program) figure(in io.Reader, l lang.Lang, source string) (one *web.Single, err error) {
 	var text string
 	if strings.Contains(source, "#") {
@@ -91,8 +92,8 @@ func (p *program) figure(in io.Reader, l lang.Lang, source string) (one *web.Sin
 	return one, nil
 }
 
-// lessonAlone is a lesson of Partita's by its name, or somebody's own by its file, whose name may
-// have its language: who-decides.ko.md.
+// singleLesson returns a lesson for export as one file. name is the name of a built-in lesson or the path of a
+// Markdown file. A language in the file name, as in who-decides.ko.md, overrides l.
 func lessonAlone(l lang.Lang, name string) (*web.Single, error) {
 	from, own := lesson.Built(), strings.HasSuffix(name, ".md")
 	if own {
@@ -112,12 +113,13 @@ func lessonAlone(l lang.Lang, name string) (*web.Single, error) {
 	return web.SingleLesson(l, one)
 }
 
-// nearestLesson finds the name that is most like one that is none, as cobra does for commands.
+// nearestLesson returns the built-in lesson name that is most similar to name. It uses cobra's command
+// suggestions.
 func nearestLesson(name string) string {
 	var all cobra.Command
 	course, err := lesson.Load(lesson.Built(), "")
 	if err != nil {
-		panic(err) // it is part of the program, and a test reads it
+		panic(err) // the lessons are embedded, and a test loads them
 	}
 	for _, one := range course.Lessons() {
 		all.AddCommand(&cobra.Command{Use: one.Name, Run: func(*cobra.Command, []string) {}})
@@ -130,8 +132,8 @@ func nearestLesson(name string) string {
 	}
 }
 
-// write writes what one file shows, for a browser or for a learning platform, unless it could
-// not be made.
+// writeSingle writes a figure or a lesson as an HTML file or as a SCORM package. If err is not nil, it only
+// returns err.
 func (p *program) write(single, scorm string, one *web.Single, err error) error {
 	if err != nil {
 		return err
@@ -151,11 +153,11 @@ func (p *program) write(single, scorm string, one *web.Single, err error) error 
 	return nil
 }
 
-// toRun is a script's file without what its lines once printed. Its lines keep their numbers.
+// withoutRecordedOutput removes the recorded output from a script. The remaining lines keep their line numbers.
 func toRun(text string) string {
 	lines := make([]string, strings.Count(text, "\n")+1)
 	for _, e := range script.Entries(text) {
-		if e.Number > 0 { // 0: what is indented at the top
+		if e.Number > 0 { // Number is 0 for indented text before the first line
 			lines[e.Number-1] = e.Line
 		}
 	}

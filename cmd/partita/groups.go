@@ -17,7 +17,7 @@ func (p *program) groups() *cobra.Command {
 	return cmd
 }
 
-// groupsCommand returns a command for an action of kafka-consumer-groups, whose arguments are the groups.
+// groupsCommand returns a command that runs one action of kafka-consumer-groups. Its arguments are group names.
 func (p *program) groupsCommand(o *remote.Options, cmd *cobra.Command) *toolCommand {
 	t := p.toolCommand(o, cmd, "kafka-consumer-groups", cmd.Name(), "group")
 	cmd.ValidArgsFunction = groupNames(o)
@@ -25,7 +25,7 @@ func (p *program) groupsCommand(o *remote.Options, cmd *cobra.Command) *toolComm
 	return t
 }
 
-// groupsOrAll wants the name of a group, or --all-groups.
+// groupsOrAll checks that the command line has at least one group name, or --all-groups.
 func groupsOrAll(cmd *cobra.Command, args []string) error {
 	if cmd.Flags().Changed("all-groups") {
 		return nil
@@ -37,7 +37,7 @@ func (p *program) groupsList(o *remote.Options) *cobra.Command {
 	t := p.toolCommand(o, &cobra.Command{Use: "list", Short: "List consumer groups; --state=Stable,Empty lists only groups in these states"}, "kafka-consumer-groups", "list")
 	t.format = asJSON(t.Command)
 	t.RunE = func(_ *cobra.Command, more []string) error {
-		for i, option := range t.given { // --state Stable, as Kafka's tool takes it
+		for i, option := range t.given { // accept "--state Stable" without "=", as Kafka's tool does
 			if strings.HasSuffix(option, "=") && len(more) > 0 {
 				t.given[i], more = option+more[0], more[1:]
 			}

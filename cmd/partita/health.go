@@ -42,7 +42,7 @@ func (p *program) health() *cobra.Command {
 			}
 			switch {
 			case wrong > 0:
-				return logged{errors.New("the cluster is in trouble")} // the lines have said it
+				return logged{errors.New("the cluster is in trouble")} // the details are already printed
 			case len(list) == 0:
 				fmt.Fprintln(p.out, "Nothing is wrong.")
 			}

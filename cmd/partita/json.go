@@ -11,8 +11,8 @@ import (
 	"partita/engine/tools"
 )
 
-// What lists and descriptions are for programs: an object a line, as of records. The names are those of a
-// room's own JSON (package api), and null stands for what nobody knows.
+// These types are the output of --format json, one object per line. The field names match the rooms' JSON API
+// (package api). An unknown value is null.
 
 type jsonTopic struct {
 	Name              string `json:"name"`
@@ -24,13 +24,13 @@ type jsonTopic struct {
 type jsonTopicWhole struct {
 	jsonTopic
 	ID         string            `json:"id"`
-	Configs    map[string]string `json:"configs"` // that the topic sets itself
+	Configs    map[string]string `json:"configs"` // only the configs that are set on the topic itself
 	Partitions []jsonPartition   `json:"partitions"`
 }
 
 type jsonPartition struct {
 	Partition int     `json:"partition"`
-	Leader    *int32  `json:"leader"` // broker id; null: nobody
+	Leader    *int32  `json:"leader"` // broker id; null if the partition has no leader
 	Replicas  []int32 `json:"replicas"`
 	ISR       []int32 `json:"isr"`
 	Adding    []int32 `json:"addingReplicas,omitempty"`
@@ -46,7 +46,7 @@ type jsonGroup struct {
 	jsonListedGroup
 	Assignor    string         `json:"assignor"`
 	Coordinator int32          `json:"coordinator"` // broker id
-	Lag         int64          `json:"lag"`         // of all partitions where it is known
+	Lag         int64          `json:"lag"`         // sum over the partitions whose lag is known
 	Members     []jsonMember   `json:"members"`
 	Partitions  []jsonStanding `json:"partitions"`
 }
@@ -72,7 +72,7 @@ type jsonStanding struct {
 	Owner     *string `json:"owner"` // member id
 }
 
-// known is a number, or nil for a negative one.
+// nilIfNegative returns a pointer to n, or nil if n is negative.
 func known[N int32 | int64](n N) *N {
 	if n < 0 {
 		return nil
@@ -80,10 +80,11 @@ func known[N int32 | int64](n N) *N {
 	return &n
 }
 
-// printJSON makes a console print an object for each topic or group.
+// printJSON makes the console print each topic or group as a JSON object. If whole is false, it prints only the
+// summary fields.
 func printJSON(c *tools.Console, whole bool) {
 	print := func(object any) {
-		line, _ := json.Marshal(object) // these types cannot fail
+		line, _ := json.Marshal(object) // marshalling these types cannot fail
 		c.Print(string(line))
 	}
 	c.OnTopic = func(t *tools.Topic) {
@@ -115,7 +116,7 @@ func topicJSON(t *tools.Topic) jsonTopicWhole {
 	return j
 }
 
-// some is a list that is [] in JSON, and not null, when it is empty.
+// nonNil returns a non-nil copy of list, so that an empty list is encoded as [] and not as null.
 func some[T any](list []T) []T { return append([]T{}, list...) }
 
 func groupJSON(g *table.Group, offsets map[protocol.TopicPartition]table.Offset) jsonGroup {

@@ -8,21 +8,21 @@ import (
 	"partita/engine/lesson"
 )
 
-// TestLessonOfOnesOwn: the first lesson of an author is good, is not written over, and says
-// where it is wrong once it is.
+// TestLessonOfOnesOwn checks that "lesson new" writes a valid lesson and never overwrites a file, and that "lesson
+// check" reports a broken lesson.
 func TestLessonOfOnesOwn(t *testing.T) {
 	t.Chdir(t.TempDir())
 	if _, err := output(t, "lesson", "new", "mine"); err != nil {
 		t.Fatal(err)
 	}
 	if _, err := output(t, "lesson", "new", "mine"); err == nil {
-		t.Error("a second lesson took the place of the first")
+		t.Error("lesson new overwrote an existing file, want an error")
 	}
 	if got, err := output(t, "lesson", "check"); err != nil || got != "mine.md: good\n" {
-		t.Errorf("%q: %v", got, err)
+		t.Errorf("lesson check of a new lesson: got %q and error %v, want \"mine.md: good\"", got, err)
 	}
 	if _, err := output(t, "lesson", "check", "nowhere"); err == nil || !strings.Contains(err.Error(), "nowhere") {
-		t.Errorf("a folder that is not there: %v", err)
+		t.Errorf("lesson check of a missing folder: got the error %v, want the folder's name in it", err)
 	}
 	text, err := os.ReadFile("mine.md")
 	if err != nil {
@@ -33,17 +33,17 @@ func TestLessonOfOnesOwn(t *testing.T) {
 		t.Fatal(err)
 	}
 	if got, err := output(t, "lesson", "check", "."); err == nil || !strings.HasPrefix(got, "mine.md:") {
-		t.Errorf("%q: %v", got, err)
+		t.Errorf("lesson check of a broken lesson: got %q and error %v, want a problem in mine.md", got, err)
 	}
 }
 
-// TestLessonTravels: one of Partita's is found by its name, one's own by its file, in the language
-// that the file has.
+// TestLessonTravels checks that export suggests a similar name for an unknown lesson, and that it takes the
+// language of a lesson file from the file name.
 func TestLessonTravels(t *testing.T) {
 	t.Chdir(t.TempDir())
 	for wrong, near := range map[string]string{"idle-consumr": "idle-consumer", "idle": "idle-consumer", "../retri": "retry"} {
 		if _, err := output(t, "export", "--single", "one.html", "--lesson", wrong); err == nil || !strings.Contains(err.Error(), "did you mean "+near+"?") {
-			t.Errorf("%s: %v", wrong, err)
+			t.Errorf("--lesson %s: got the error %v, want a suggestion of the nearest name", wrong, err)
 		}
 	}
 	if err := os.WriteFile("mine.ko.md", lesson.First, 0o666); err != nil {
@@ -53,6 +53,6 @@ func TestLessonTravels(t *testing.T) {
 		t.Fatal(err)
 	}
 	if page, err := os.ReadFile("one.html"); err != nil || !strings.Contains(string(page[:1000]), `lang="ko"`) {
-		t.Errorf("it is not Korean: %v", err)
+		t.Errorf("the export of mine.ko.md does not have lang=\"ko\" (error: %v)", err)
 	}
 }

@@ -17,8 +17,8 @@ import (
 
 var liarSeeds = flag.Uint64("liar-seeds", 6, "how often TestCommandsSurviveLies runs each command")
 
-// TestCommandsSurviveLies runs each command at a cluster that falsifies its answers. A command can fail, but it
-// must end when it is interrupted, without a panic and without a huge allocation.
+// TestCommandsSurviveLies runs each command against a cluster that corrupts its responses. A command may fail, but
+// it must not panic or allocate huge amounts of memory, and it must stop when it is interrupted.
 func TestCommandsSurviveLies(t *testing.T) {
 	server := serving(t, "--config", "group.initial.rebalance.delay.ms=0")
 	must(t, server, strings.Repeat("record\n", 20), "produce", "orders", "--partition", "0")
@@ -45,7 +45,8 @@ func TestCommandsSurviveLies(t *testing.T) {
 func runAtLiar(t *testing.T, server string, seed uint64, line string) {
 	liar := watchtest.NewLiar(t, server)
 	liar.Lie(seed)
-	ctx, interrupt := context.WithTimeout(t.Context(), 500*time.Millisecond) // clients retry some lies for long
+	// Interrupt the command soon, because the client retries for a long time after some corrupt responses.
+	ctx, interrupt := context.WithTimeout(t.Context(), 500*time.Millisecond)
 	defer interrupt()
 	ended := make(chan error, 1)
 	go func() {

@@ -14,7 +14,7 @@ import (
 	"partita/web/remote"
 )
 
-// until runs a command until its output holds a text.
+// waitForOutput repeats a command until its output contains text, for at most 30 seconds.
 func until(t *testing.T, server, text string, args ...string) string {
 	t.Helper()
 	for limit := time.After(30 * time.Second); ; {
@@ -25,13 +25,13 @@ func until(t *testing.T, server, text string, args ...string) string {
 		select {
 		case <-time.After(50 * time.Millisecond):
 		case <-limit:
-			t.Fatalf("partita %s never said %q: %v\n%s", strings.Join(args, " "), text, err, out)
+			t.Fatalf("partita %s never printed %q; last error: %v\n%s", strings.Join(args, " "), text, err, out)
 		}
 	}
 }
 
-// TestLiveGroups: groups with members, of the classic protocol and of KIP-848's, have
-// Kafka's columns, and their offsets cannot be reset.
+// TestLiveGroups checks groups with active members, for the classic protocol and for KIP-848. Their descriptions
+// must have Kafka's columns, and reset-offsets and delete must fail.
 func TestLiveGroups(t *testing.T) {
 	t.Parallel()
 	s := ours(t).server
@@ -52,21 +52,21 @@ func TestLiveGroups(t *testing.T) {
 		out := until(t, s, want[0], "groups", "describe", group)
 		fields := strings.Fields(row(out, "orders          2"))
 		if len(fields) != 9 || fields[0] != group || fields[2] != "2" || fields[4] != "0" || fields[7] != "/127.0.0.1" || fields[8] != want[0] {
-			t.Errorf("describe %s: %q in\n%s", group, fields, out)
+			t.Errorf("groups describe %s: unexpected row %q for partition 2 in\n%s", group, fields, out)
 		}
 		members := must(t, s, "", "groups", "describe", group, "--members", "--verbose")
 		if fields := strings.Fields(row(members, want[0])); len(fields) != 9 || fields[4] != "3" || fields[6] != "orders:0,1,2" {
-			t.Errorf("members of %s:\n%s", group, members)
+			t.Errorf("groups describe %s --members: want one member with orders:0,1,2, got:\n%s", group, members)
 		}
 		state := strings.Fields(row(must(t, s, "", "groups", "describe", group, "--state"), s))
 		if len(state) != 6 || state[1] != s || state[2] != "(101)" || state[3] != want[1] || state[4] != "Stable" || state[5] != "1" {
-			t.Errorf("state of %s: %q", group, state)
+			t.Errorf("groups describe %s --state: got %q, want Stable with one member", group, state)
 		}
 		if _, err := command(t, s, "", "groups", "reset-offsets", group, "--topic", "orders", "--to-latest", "--execute"); err == nil || !strings.Contains(err.Error(), "is inactive, but the current state is Stable") {
-			t.Errorf("reset of %s while it has a member: %v", group, err)
+			t.Errorf("resetting the offsets of the active group %s: got the error %v, want a refusal", group, err)
 		}
 		if _, err := command(t, s, "", "groups", "delete", group); err == nil || !strings.Contains(err.Error(), "The group is not empty.") {
-			t.Errorf("%s deleted while it has a member: %v", group, err)
+			t.Errorf("deleting the active group %s: got the error %v, want \"The group is not empty.\"", group, err)
 		}
 	}
 	stop()
@@ -78,13 +78,13 @@ func TestLiveGroups(t *testing.T) {
 	}
 }
 
-// TestIdle: a member of a group waits for its partitions before it counts as idle.
+// TestIdle checks that the --idle timeout of a group member starts only after the member has its partitions.
 func TestIdle(t *testing.T) {
 	t.Parallel()
 	s := ours(t).server
 	must(t, s, "one\ntwo\n", "produce", "orders", "--partition", "0", "--file", "-")
 	if out := must(t, s, "", "consume", "orders", "--group", "g", "--from-beginning", "--idle", "2s"); out != "one\ntwo\n" {
-		t.Errorf("it read %q", out)
+		t.Errorf("the first consume read %q, want one and two", out)
 	}
 	file := filepath.Join(t.TempDir(), "lines")
 	if err := os.WriteFile(file, []byte("three\nfour\n"), 0o644); err != nil {
@@ -92,11 +92,11 @@ func TestIdle(t *testing.T) {
 	}
 	must(t, s, "", "produce", "orders", "--partition", "0", "--file", file)
 	if out := must(t, s, "", "consume", "orders", "--group", "g", "--from-beginning", "--idle", "2s"); out != "three\nfour\n" {
-		t.Errorf("then it read %q", out)
+		t.Errorf("the second consume read %q, want three and four", out)
 	}
 }
 
-// TestPasswordVariable: a password comes from the environment, where nobody else sees it.
+// TestPasswordVariable checks that the password can come from the environment, where other users cannot see it.
 func TestPasswordVariable(t *testing.T) {
 	file := filepath.Join(t.TempDir(), "users")
 	if err := os.WriteFile(file, []byte("main secret\n"), 0o600); err != nil {
@@ -108,7 +108,7 @@ func TestPasswordVariable(t *testing.T) {
 	}
 }
 
-// TestUsers: the commands prove who they are, and say what to do when they cannot.
+// TestUsers checks that the commands authenticate with SASL, and that each authentication error suggests a fix.
 func TestUsers(t *testing.T) {
 	t.Parallel()
 	file := filepath.Join(t.TempDir(), "users")
@@ -118,7 +118,7 @@ func TestUsers(t *testing.T) {
 	s := serving(t, "--kafka-users", file, "--kafka-super-users", "main")
 	for _, mechanism := range []string{"PLAIN", "SCRAM-SHA-256", "SCRAM-SHA-512"} {
 		if out := must(t, s, "", "topics", "list", "--user", "main", "--password", "secret", "--sasl-mechanism", mechanism); out != "orders\n" {
-			t.Errorf("%s: %q", mechanism, out)
+			t.Errorf("topics list with %s: got %q, want orders", mechanism, out)
 		}
 	}
 	config := filepath.Join(t.TempDir(), "client.properties")
@@ -126,7 +126,7 @@ func TestUsers(t *testing.T) {
 		t.Fatal(err)
 	}
 	if out := must(t, s, "", "topics", "list", "--command-config", config); out != "orders\n" {
-		t.Errorf("with a file: %q", out)
+		t.Errorf("topics list with --command-config: got %q, want orders", out)
 	}
 	open := ours(t).server
 	for _, c := range []struct{ server, line, want string }{
@@ -137,7 +137,7 @@ func TestUsers(t *testing.T) {
 		{open, "topics list --user main --password secret", "the broker does not know users, or not by PLAIN: leave out --user"},
 	} {
 		if _, err := command(t, c.server, "line\n", append(strings.Fields(c.line), "--timeout", "5s")...); err == nil || !strings.Contains(err.Error(), c.want) {
-			t.Errorf("partita %s: %v, want %q", c.line, err, c.want)
+			t.Errorf("partita %s: got the error %v, want %q", c.line, err, c.want)
 		}
 	}
 }

@@ -1,5 +1,5 @@
-// Command partita is the program: it serves the pages and live rooms, runs scripts, and
-// works with any cluster over the network as Kafka's own tools do.
+// Command partita serves the pages and live rooms, and runs scripts. It is also a command-line client for any
+// Kafka cluster, like Kafka's own tools.
 package main
 
 import (
@@ -26,23 +26,23 @@ func main() {
 	}
 }
 
-// program is one run of partita. Tests make their own, without a process.
+// program holds the input and output of one run of partita, so that tests can run commands without a new process.
 type program struct {
 	in     io.Reader
 	out    io.Writer
 	errors io.Writer
-	screen io.Writer        // where long work shows how far it is; nil: nowhere
-	ready  func(url string) // called when serve listens; may be nil
+	screen io.Writer        // terminal for progress lines; nil turns them off
+	ready  func(url string) // called once the server listens; may be nil
 }
 
-// run runs one command line until it is done or ctx is.
+// run executes one command line. It returns when the command finishes or ctx is cancelled.
 func (p *program) run(ctx context.Context, args ...string) error {
 	root := p.commands()
 	root.SetArgs(args)
 	return root.ExecuteContext(ctx)
 }
 
-// commands are all that there are.
+// commands returns the root command with all subcommands.
 func (p *program) commands() *cobra.Command {
 	root := &cobra.Command{
 		Use:           "partita",

@@ -15,7 +15,7 @@ import (
 	"partita/web/host"
 )
 
-// output runs one command line to its end.
+// output runs a partita command line and returns its stdout.
 func output(t *testing.T, args ...string) (string, error) {
 	t.Helper()
 	var out bytes.Buffer
@@ -27,7 +27,7 @@ func output(t *testing.T, args ...string) (string, error) {
 func TestVersion(t *testing.T) {
 	text, err := output(t, "version")
 	if err != nil || !strings.HasPrefix(text, "partita ") || !strings.Contains(text, "go1.") {
-		t.Errorf("%q, %v", text, err)
+		t.Errorf("partita version: got %q and error %v, want the versions of partita and Go", text, err)
 	}
 }
 
@@ -48,11 +48,11 @@ func TestServe(t *testing.T) {
 		}
 		r.Body.Close()
 		if r.StatusCode != 200 {
-			t.Errorf("status %d", r.StatusCode)
+			t.Errorf("GET /healthz: got status %d, want 200", r.StatusCode)
 		}
 		stop()
 		if err := <-ended; err != nil {
-			t.Errorf("the end: %v", err)
+			t.Errorf("serve returned the error %v at shutdown", err)
 		}
 		if want := "Partita is at " + u + " "; !strings.HasPrefix(out.String(), want) || strings.Count(out.String(), "\n") != 1 {
 			t.Errorf("it printed %q, want one line that begins %q", out.String(), want)
@@ -70,23 +70,23 @@ func TestRun(t *testing.T) {
 	write("# a topic\ntopic create orders partitions=2\nsend orders hello key=a\nadvance 1s\n\nshow topics\nexpect topic orders partitions=2 records=1\n")
 	text, err := output(t, "run", file)
 	if err != nil || !strings.Contains(text, "orders") {
-		t.Errorf("%q, %v", text, err)
+		t.Errorf("partita run: got %q and error %v, want the topic orders in the output", text, err)
 	}
 	write("topic create orders partitions=2\nshow topics\nnonsense\nshow config orders\n")
 	text, err = output(t, "run", file)
 	if err == nil || !strings.Contains(err.Error(), file+":3: ") || strings.Contains(text, "retention.ms") {
-		t.Errorf("a script with a mistake printed %q, %v", text, err)
+		t.Errorf("script with an invalid line 3: got %q and error %v, want it to stop at that line", text, err)
 	}
 	if _, err := output(t, "run", file+"x"); err == nil {
-		t.Error("a file that is not there was run")
+		t.Error("run of a missing file succeeded, want an error")
 	}
 	if _, err := output(t, "run"); err == nil {
-		t.Error("run without a file")
+		t.Error("run without a file succeeded, want an error")
 	}
 }
 
-// TestFlagsWithoutEffect: a flag that changes nothing without another, or beside it, is
-// refused with the reason.
+// TestFlagsWithoutEffect checks that a flag is rejected, with a reason, if another flag that it needs is missing
+// or contradicts it.
 func TestFlagsWithoutEffect(t *testing.T) {
 	users := filepath.Join(t.TempDir(), "users")
 	if err := os.WriteFile(users, []byte("main secret\n"), 0o600); err != nil {
@@ -110,13 +110,13 @@ func TestFlagsWithoutEffect(t *testing.T) {
 		{"topics list --sasl-mechanism PLAIN", "has no effect without its user"},
 	} {
 		if _, err := output(t, strings.Fields(c.line)...); err == nil || !strings.Contains(err.Error(), c.want) {
-			t.Errorf("partita %s: %v, want %s", c.line, err, c.want)
+			t.Errorf("partita %s: got the error %v, want %s", c.line, err, c.want)
 		}
 	}
 }
 
-// TestKafkaPortTaken: a port that was named has to be free; the usual one may be taken by a
-// Kafka that runs already, and pages are served all the same.
+// TestKafkaPortTaken checks that serve fails if a port given with --kafka is in use. If the default port is in
+// use, for example by a running Kafka, serve only logs a warning.
 func TestKafkaPortTaken(t *testing.T) {
 	l, err := net.Listen("tcp", "127.0.0.1:0")
 	if err != nil {
@@ -124,7 +124,7 @@ func TestKafkaPortTaken(t *testing.T) {
 	}
 	defer l.Close()
 	if _, err := output(t, "serve", "--addr", "127.0.0.1:0", "--kafka", l.Addr().String()); err == nil || !strings.Contains(err.Error(), "choose another port with --kafka") {
-		t.Errorf("a port that is taken: %v", err)
+		t.Errorf("--kafka with a port in use: got the error %v, want a hint to choose another port", err)
 	}
 	log := &strings.Builder{}
 	usual := kafkaFlags{addr: l.Addr().String()}
@@ -135,7 +135,7 @@ func TestKafkaPortTaken(t *testing.T) {
 	defer rooms.Stop(t.Context())
 	end, err := usual.serve(rooms, slog.New(slog.NewTextHandler(log, nil)))
 	if err != nil || !strings.Contains(log.String(), "stop what listens there, or choose another port with --kafka") {
-		t.Fatalf("the usual port is taken: %v, %s", err, log)
+		t.Fatalf("default port in use: got the error %v and the log %s, want only a warning", err, log)
 	}
 	end()
 }
@@ -144,7 +144,7 @@ func TestUnknown(t *testing.T) {
 	for _, args := range [][]string{{"fly"}, {"serve", "--fly"}, {"serve", "more"}, {"serve", "--addr", "nowhere"}, {"serve", "--addr", "127.0.0.1:0", "--kafka", "0.0.0.0:0"},
 		{"serve", "--addr", "127.0.0.1:0", "--brokers", "10"}, {"serve", "--addr", "127.0.0.1:0", "--kafka-users", "/nothing"}} {
 		if _, err := output(t, args...); err == nil {
-			t.Errorf("%v went well", args)
+			t.Errorf("partita %v succeeded, want an error", args)
 		}
 	}
 }

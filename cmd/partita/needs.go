@@ -10,15 +10,16 @@ import (
 	"github.com/spf13/pflag"
 )
 
-// needed is how a flag names those without which it has no effect, after the reason.
+// dependencyAnnotation is the key of a flag annotation. Its value is a reason, followed by the flags that the flag
+// depends on.
 const needed = "partita_needs"
 
-// needs notes that a flag has no effect without one of others: given alone it is refused.
+// requireOneOf declares that flag may be used only together with at least one of others. why appears in the error.
 func needs(flags *pflag.FlagSet, flag, why string, others ...string) {
 	_ = flags.SetAnnotation(flag, needed, append([]string{why}, others...))
 }
 
-// checkNeeds sees to it that no flag of a command line is without its effect.
+// checkFlagDependencies returns an error if a flag is set without any of the flags that it depends on.
 func checkNeeds(cmd *cobra.Command) error {
 	missing := map[string]error{}
 	cmd.Flags().Visit(func(f *pflag.Flag) {

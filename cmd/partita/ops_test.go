@@ -10,7 +10,7 @@ import (
 	"time"
 )
 
-// TestHealth: a line for each trouble, and the exit code says whether there is any.
+// TestHealth checks that "partita health" prints one line for each problem, and fails if it finds a problem.
 func TestHealth(t *testing.T) {
 	t.Parallel()
 	begin := func(script string) string {
@@ -21,15 +21,15 @@ func TestHealth(t *testing.T) {
 		return serving(t, "--brokers", "3", "--room-script", file)
 	}
 	if out := must(t, begin("topic create trips partitions=2 replication=3\n"), "", "health"); out != "Nothing is wrong.\n" {
-		t.Errorf("a cluster without trouble: %q", out)
+		t.Errorf("healthy cluster: got %q, want \"Nothing is wrong.\"", out)
 	}
 	out, err := command(t, begin("topic create trips replicas=103\nbroker stop 103\n"), "", "health")
 	lines := strings.Split(out, "\n")
 	if _, told := errors.AsType[logged](err); !told || len(lines) != 3 || !strings.HasPrefix(lines[0], "Nobody can write to or read trips-0: ") || !strings.HasPrefix(lines[1], "Broker 103 is down. ") {
-		t.Errorf("%v: %q", err, out)
+		t.Errorf("with broker 103 down: got error %v and %q, want a failure and two lines", err, out)
 	}
 	if _, err := command(t, "127.0.0.1:1", "", "health", "--timeout", "1s"); err == nil {
-		t.Error("nobody answers, and nothing is wrong")
+		t.Error("health succeeded although no broker is reachable")
 	}
 }
 
@@ -51,7 +51,7 @@ func testJSON(t *testing.T, c target) {
 		for text := range strings.Lines(out) {
 			var one any
 			if err := json.Unmarshal([]byte(text), &one); err != nil {
-				t.Errorf("%s: %v: %s", line, err, text)
+				t.Errorf("%s printed invalid JSON: %v: %s", line, err, text)
 			}
 			got = append(got, one)
 		}
@@ -60,21 +60,21 @@ func testJSON(t *testing.T, c target) {
 			t.Fatal(err)
 		}
 		if !holds(got, wanted) {
-			t.Errorf("%s:\n%s\nis to have\n%s", line, out, want)
+			t.Errorf("%s printed\n%s\nwant it to contain\n%s", line, out, want)
 		}
 	}
 	if out := must(t, s, "", "topics", "describe"); !strings.HasPrefix(out, "Topic: orders\t") {
-		t.Errorf("without a name it is all topics, and not %q", out)
+		t.Errorf("topics describe without a name: got %q, want all topics", out)
 	}
 	for _, line := range []string{"topics list --format yaml", "groups describe g --members --format json"} {
 		if out, err := command(t, s, "", strings.Fields(line)...); err == nil {
-			t.Errorf("%s: %s", line, out)
+			t.Errorf("%s succeeded and printed %s, want an error", line, out)
 		}
 	}
 }
 
-// holds tells whether JSON has at least what is wanted: all fields of an object, and entries of a list that hold
-// those wanted.
+// containsJSON reports whether the decoded JSON value got contains want. Objects may have extra fields, and lists
+// may have extra entries. An empty list matches only an empty list.
 func holds(got, want any) bool {
 	switch want := want.(type) {
 	case map[string]any:
@@ -109,21 +109,21 @@ func testSince(t *testing.T, c target) {
 		t.Fatal(err)
 	}
 	after := time.UnixMilli(ms + 1)
-	for now := range time.Tick(time.Millisecond) { // so that the next record has a later timestamp
+	for now := range time.Tick(time.Millisecond) { // wait, so that the next record has a later timestamp
 		if now.After(after) {
 			break
 		}
 	}
 	must(t, s, "new\n", "produce", "orders", "--partition", "1")
 	if out := must(t, s, "", "consume", "orders", "--since", after.Format(time.RFC3339Nano), "--max-messages", "1"); out != "new\n" {
-		t.Errorf("from %s on there is %q", after, out)
+		t.Errorf("consume --since %s: got %q, want only the new record", after, out)
 	}
 	if out := must(t, s, "", "consume", "orders", "--partition", "1", "--since", "1h", "--max-messages", "2"); out != "old\nnew\n" {
-		t.Errorf("within an hour there is %q", out)
+		t.Errorf("consume --since 1h: got %q, want both records", out)
 	}
 	for _, line := range []string{"consume orders --since yesterday", "consume orders --since -5m", "consume orders --since 5m --last 3", "consume orders --since 5m --group g"} {
 		if out, err := command(t, s, "", strings.Fields(line)...); err == nil || !strings.Contains(err.Error(), "--since") {
-			t.Errorf("%s: %v, %q", line, err, out)
+			t.Errorf("%s: got error %v and output %q, want an error about --since", line, err, out)
 		}
 	}
 }

@@ -58,7 +58,7 @@ func (p *program) produce() *cobra.Command {
 	return cmd
 }
 
-// input is a file, or the standard input for "-".
+// input opens a file, or returns stdin if file is "-".
 func (p *program) input(file string) (io.ReadCloser, error) {
 	if file == "-" {
 		return io.NopCloser(p.in), nil

@@ -7,17 +7,17 @@ import (
 	"time"
 )
 
-// progress is a line at the foot of a terminal that says how far long work has come.
+// progress is a status line at the bottom of a terminal that shows the progress of a long task.
 type progress struct {
-	screen io.Writer // nil: nobody looks
+	screen io.Writer // the terminal; nil turns the status line off
 	told   time.Time
 	shown  bool
 }
 
-// progressEvery is how often the line changes: seldom enough to be read.
+// progressEvery is the minimum time between two updates, so that the line stays readable.
 const progressEvery = 100 * time.Millisecond
 
-// terminal is f where people see it appear, and nil where it goes to a file or another program.
+// terminal returns f if it is a terminal, and nil if it is a file or a pipe.
 func terminal(f *os.File) io.Writer {
 	if info, err := f.Stat(); err == nil && info.Mode()&os.ModeCharDevice != 0 {
 		return f
@@ -25,7 +25,7 @@ func terminal(f *os.File) io.Writer {
 	return nil
 }
 
-// tell replaces the line, unless that was done just now.
+// print replaces the status line, unless the last update was less than progressEvery ago.
 func (g *progress) print(format string, args ...any) {
 	if g.screen == nil || g.shown && time.Since(g.told) < progressEvery {
 		return
@@ -34,7 +34,7 @@ func (g *progress) print(format string, args ...any) {
 	g.told, g.shown = time.Now(), true
 }
 
-// clear takes the line away, for what is printed next.
+// clear erases the status line, so that other output can follow.
 func (g *progress) clear() {
 	if g.shown {
 		fmt.Fprint(g.screen, "\r\x1b[K")

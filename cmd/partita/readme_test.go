@@ -25,8 +25,8 @@ var (
 	figure     = regexp.MustCompile("(?s)```partita[^\n]*\n(.*?)```|<pre>\n(.*?)</pre>|```text\n(topic create .*?)```")
 )
 
-// printed gives the command lines of a page: those of its shell blocks, and those that stand
-// in its sentences. A page's lines are split into words as a shell does it.
+// documentedCommands returns the command lines in a Markdown file: first those in shell blocks, then those in
+// inline code. Each line is split into words as a shell would split it.
 func printed(t *testing.T, page string) (blocks, sentences [][]string) {
 	text, err := os.ReadFile("../../" + page)
 	if err != nil {
@@ -39,7 +39,7 @@ func printed(t *testing.T, page string) (blocks, sentences [][]string) {
 		for len(words) > 0 && assignment.MatchString(words[0]) {
 			words = words[1:]
 		}
-		if i := slices.IndexFunc(words, func(w string) bool { return w == ">" || w == "|" }); i >= 0 { // where the shell puts what is printed
+		if i := slices.IndexFunc(words, func(w string) bool { return w == ">" || w == "|" }); i >= 0 { // drop redirections and pipes
 			words = words[:i]
 		}
 		return words
@@ -57,7 +57,8 @@ func printed(t *testing.T, page string) (blocks, sentences [][]string) {
 	return blocks, sentences
 }
 
-// understood: the program knows the command, its flags, and as many names as there are.
+// checkCommandLine checks, without running the command, that the command exists and accepts the flags and
+// arguments.
 func understood(args []string) error {
 	p := program{in: strings.NewReader(""), out: io.Discard, errors: io.Discard}
 	root := p.commands()
@@ -79,7 +80,7 @@ func understood(args []string) error {
 	return checkNeeds(cmd)
 }
 
-// made: the Makefile has the targets and the variables.
+// checkMakeArgs checks that the Makefile declares the given targets and variables.
 func made(words []string) error {
 	text, err := os.ReadFile("../../Makefile")
 	if err != nil {
@@ -97,11 +98,11 @@ func made(words []string) error {
 	return nil
 }
 
-// pages are those for people that print commands.
+// pages lists the Markdown files whose command lines are tested.
 var pages = []string{"README.md", "CONTRIBUTING.md", "OPERATING.md", "web/README.md", "web/kafka/README.md", "cmd/partita/README.md", "web/watch/README.md", "web/ui/embed/README.md", "web/e2e/BENCHMARKS.md", "engine/BENCHMARKS.md", "engine/lesson/README.md"}
 
-// TestOperatingPage: the service's file starts a server that there is, and the page's figures and the
-// measurements that it names are those of the tests.
+// TestOperatingPage checks that the systemd unit in OPERATING.md has a valid command line, and that the limits in
+// that file match the defaults in the code.
 func TestOperatingPage(t *testing.T) {
 	text, err := os.ReadFile("../../OPERATING.md")
 	if err != nil {
@@ -109,7 +110,7 @@ func TestOperatingPage(t *testing.T) {
 	}
 	starts := regexp.MustCompile(`(?m)^ExecStart=\S*partita (.*)$`).FindSubmatch(text)
 	if starts == nil {
-		t.Fatal("the service starts nothing")
+		t.Fatal("OPERATING.md has no ExecStart line that starts partita. Restore the systemd unit there")
 	}
 	if err := understood(strings.Fields(string(starts[1]))); err != nil {
 		t.Error(err)
@@ -121,23 +122,23 @@ func TestOperatingPage(t *testing.T) {
 		fmt.Sprintf("takes at most %d GB", (usual.Memory()+1e9-1)/1e9),
 	} {
 		if !bytes.Contains(text, []byte(figure)) {
-			t.Errorf("the page does not say: %s", figure)
+			t.Errorf("OPERATING.md does not contain %s. Update it to match the limits in web/host/limits.go", figure)
 		}
 	}
 }
 
-// TestPrintedCommands holds the project's pages to what they print. A line of ours
-// is run when it comes to an end by itself, at a server where it needs one. What serves for
-// ever, writes here or needs certificates is held to the commands and flags that there are, and so is what
-// only stands in a sentence; make to its targets. Programs of others are theirs.
+// TestPrintedCommands checks the command lines in the documentation. It runs the partita commands in shell blocks,
+// against a test server where needed. It only validates the flags and arguments of inline commands, and of
+// commands that run forever, write into this folder or need certificates. For make it checks that the targets
+// exist. Other programs are not checked.
 func TestPrintedCommands(t *testing.T) {
 	server := serving(t, "--brokers", "1")
-	must(t, server, "", "topics", "delete", "orders") // the page makes it
+	must(t, server, "", "topics", "delete", "orders") // a documented command creates this topic
 	input := ""
 	for i := range 60 {
 		input += fmt.Sprintf("truck-%d:hello\n", i)
 	}
-	// These go on until they are told to stop, or for minutes.
+	// Extra flags that limit the commands that would otherwise run forever or for minutes.
 	bounds := map[string][]string{"consume": {"--max-messages", "60"}, "bench": {"--records", "100", "--latency", "0s"}}
 	ran := 0
 	for _, page := range pages {
@@ -168,7 +169,7 @@ func TestPrintedCommands(t *testing.T) {
 					_, err = output(t, "run", "../../"+args[1])
 					break
 				}
-				if args[0] == "export" { // the names of files are the reader's own
+				if args[0] == "export" { // replace the example file names with real paths
 					shown := []string{"../../engine/script/testdata/cooperative.txt"}
 					if args[3] == "--lesson" {
 						shown = args[3:]
@@ -176,23 +177,23 @@ func TestPrintedCommands(t *testing.T) {
 					_, err = output(t, slices.Concat([]string{"export", args[1], filepath.Join(t.TempDir(), "one")}, shown)...)
 					break
 				}
-				if args[0] == "groups" { // it has members no more, and has read all
+				if args[0] == "groups" { // first create the group, with offsets and without members
 					must(t, server, "", "consume", "orders", "--group", args[2], "--from-beginning", "--idle", "1s")
 				}
 				p := program{in: strings.NewReader(input), out: io.Discard, errors: io.Discard}
 				err = p.run(t.Context(), slices.Concat(args, []string{"--bootstrap-server", server}, bounds[args[0]])...)
 			}
 			if err != nil {
-				t.Errorf("%s: %s: %v", page, line, err)
+				t.Errorf("%s: the command %s fails: %v. Fix the command in that file", page, line, err)
 			}
 		}
 	}
 	if ran == 0 {
-		t.Error("the pages print nothing that could be run")
+		t.Error("found no runnable partita command in the documentation. Check the list pages and the pattern shellBlock")
 	}
 }
 
-// TestFigures plays the scripts of figures in our own texts.
+// TestFigures checks that the scripts of the figures in the project's documentation run without errors.
 func TestFigures(t *testing.T) {
 	for page, least := range map[string]int{"README.md": 1, "web/ui/embed/README.md": 1, "web/page/text/article.md": 8, "web/page/text/errors/groups.md": 10, "web/page/text/errors/sending.md": 5} {
 		text, err := os.ReadFile("../../" + page)
@@ -201,12 +202,12 @@ func TestFigures(t *testing.T) {
 		}
 		figures := figure.FindAllStringSubmatch(string(text), -1)
 		if len(figures) < least {
-			t.Errorf("%s has %d figures", page, len(figures))
+			t.Errorf("%s has only %d figures. If figures were removed on purpose, lower the minimum in this test", page, len(figures))
 		}
 		for _, f := range figures {
 			script := f[1] + f[2] + f[3]
 			if err := host.After(script, 1, func(*scene.Frame) {}); err != nil {
-				t.Errorf("%s: %v in\n%s", page, err, script)
+				t.Errorf("%s: a figure fails with %v. Fix its script:\n%s", page, err, script)
 			}
 		}
 	}

@@ -44,14 +44,15 @@ func (p *program) script() *cobra.Command {
 	return cmd
 }
 
-// play runs the lines of a file. With check it compares what they print instead of showing it.
+// play runs the lines of a script. If check is true, it compares their output with the recorded output instead of
+// printing it.
 func (p *program) play(ctx context.Context, file string, lines []script.Entry, seed uint64, check bool, save string) (err error) {
 	runner, foot := script.Alone(seed, latencyMs), progress{screen: p.screen}
 	if save != "" {
 		defer func() { err = errors.Join(err, keep(runner, save)) }()
 	}
 	defer foot.clear()
-	from, to := protocol.Time(0), protocol.Time(0) // of the line at hand, when it lets time pass
+	from, to := protocol.Time(0), protocol.Time(0) // virtual time span of the current line, if it advances time
 	at := script.Entry{}
 	runner.World.Halt = func() bool {
 		now := runner.World.Now()
@@ -78,7 +79,9 @@ func (p *program) play(ctx context.Context, file string, lines []script.Entry, s
 			differ++
 		} else if !check && printed != "" {
 			fmt.Fprintln(p.out, printed)
-		} else if !check && at.Printed != "" { // a script that somebody has indented would do nothing, and not say so
+			// Indented text counts as recorded output. Warn about it, because it may be commands that were indented by
+			// mistake.
+		} else if !check && at.Printed != "" {
 			fmt.Fprintf(p.errors, "%s:%d: what is indented below this line is taken for what it once printed, and not run\n", file, at.Number)
 		}
 		if err != nil {
@@ -91,10 +94,10 @@ func (p *program) play(ctx context.Context, file string, lines []script.Entry, s
 	return nil
 }
 
-// latencyMs is that of the clients of a script.
+// latencyMs is the network latency of the simulated clients in a script.
 const latencyMs = 10
 
-// keep saves a run: its lines with their times, from which a playground makes the same.
+// saveRun writes the run to a file as a script with times, from which the playground can replay it exactly.
 func keep(runner *script.Runner, file string) error {
 	lines, err := runner.Run("show script")
 	if err != nil {
@@ -103,14 +106,15 @@ func keep(runner *script.Runner, file string) error {
 	latency := fmt.Sprintf("link latency=%dms\n", latencyMs)
 	text := latency
 	for line := range strings.Lines(lines + "\n") {
-		if text += line; strings.HasPrefix(line, "cluster") || strings.HasPrefix(line, "clear") { // a new cluster has the playground's latency
+		// A new cluster starts with the playground's latency, so set the latency again.
+		if text += line; strings.HasPrefix(line, "cluster") || strings.HasPrefix(line, "clear") {
 			text += latency
 		}
 	}
 	return os.WriteFile(file, []byte(text), 0o644)
 }
 
-// virtual writes a time of a world, which begins at 0.
+// formatVirtualTime formats a simulated time as the duration since the world's start.
 func virtual(t protocol.Time) string { return (time.Duration(t) * time.Millisecond).String() }
 
 func readFile(name string, in io.Reader) (string, error) {

@@ -12,21 +12,21 @@ import (
 	"partita/engine/room"
 )
 
-// TestRunEveryScript runs all scripts of the engine as people do, and they say what they are
-// recorded to say.
+// TestRunEveryScript runs all of the engine's test scripts with "partita run --check" and expects their recorded
+// output.
 func TestRunEveryScript(t *testing.T) {
 	files, err := filepath.Glob("../../engine/script/testdata/*.txt")
 	if err != nil || len(files) == 0 {
-		t.Fatal("no scripts: ", err)
+		t.Fatal("found no scripts in engine/script/testdata: ", err)
 	}
 	for _, file := range files {
 		if text, err := output(t, "run", "--check", file); err != nil || text != "" {
-			t.Errorf("%s: %v\n%s", file, err, text)
+			t.Errorf("%s does not print its recorded output: %v\n%s", file, err, text)
 		}
 	}
 }
 
-// TestRunRecorded: without --check what was recorded is not run; with it, it is compared.
+// TestRunRecorded checks that recorded output in a script is never run as a command, and that --check compares it.
 func TestRunRecorded(t *testing.T) {
 	file := filepath.Join(t.TempDir(), "recorded.txt")
 	write := func(text string) {
@@ -37,21 +37,21 @@ func TestRunRecorded(t *testing.T) {
 	write("topic create orders partitions=2\nshow topics\n    nonsense\nadvance 1s\nseek 500ms\n")
 	printed, err := output(t, "run", file)
 	if err != nil || !strings.Contains(printed, "orders") || strings.Contains(printed, "nonsense") {
-		t.Errorf("%q, %v", printed, err)
+		t.Errorf("run: got %q and error %v, want the topics and not the recorded output", printed, err)
 	}
 	text, err := output(t, "run", "--check", file)
 	if err == nil || !strings.Contains(err.Error(), "1 of 4 lines") || !strings.Contains(text, file+":2: show topics\n") || !strings.Contains(text, "file:   nonsense\n") {
-		t.Errorf("%q, %v", text, err)
+		t.Errorf("run --check: got %q and error %v, want a difference at line 2", text, err)
 	}
 	write("topic create orders\n    topic create others\n")
 	var told bytes.Buffer
 	p := program{out: io.Discard, errors: &told}
 	if err := p.run(t.Context(), "run", file); err != nil || !strings.Contains(told.String(), file+":1: what is indented") {
-		t.Errorf("an indented line was left out: %q, %v", told.String(), err)
+		t.Errorf("indented command: got stderr %q and error %v, want a warning", told.String(), err)
 	}
 }
 
-// stopper stops a run when it shows how far it is with one line.
+// stopper is a fake terminal that cancels the run when the progress of a given script line is shown.
 type stopper struct {
 	line string
 	stop func()
@@ -64,19 +64,19 @@ func (s *stopper) Write(b []byte) (int, error) {
 	return len(b), nil
 }
 
-// TestRunStops: a line that takes long shows how far it is, and ends when it is told to.
+// TestRunStops checks that a long-running script line shows its progress and stops when the context is cancelled.
 func TestRunStops(t *testing.T) {
 	const producers = "topic create orders partitions=6\nproducer add p1 topic=orders rate=100000/s\nproducer add p2 topic=orders rate=100000/s\n"
 	for _, line := range []string{"advance 30d", "seek 500h"} {
 		ctx, stop := context.WithCancel(t.Context())
 		p := program{in: strings.NewReader(producers + line + "\nnonsense\n"), out: io.Discard, errors: io.Discard, screen: &stopper{line, stop}}
 		if err := p.run(ctx, "run", "-"); err == nil || !strings.Contains(err.Error(), "stopped at ") {
-			t.Errorf("%s: %v", line, err)
+			t.Errorf("%s: got the error %v, want \"stopped at …\"", line, err)
 		}
 	}
 }
 
-// TestBenchTells: people who wait for figures see how far they are.
+// TestBenchTells checks that "partita bench" shows its progress on the terminal.
 func TestBenchTells(t *testing.T) {
 	var screen bytes.Buffer
 	p := program{out: io.Discard, errors: io.Discard, screen: &screen}
@@ -85,12 +85,13 @@ func TestBenchTells(t *testing.T) {
 	}
 	for _, stage := range []string{"producing: 0 of 100 records", "consuming: 0 of 100 records"} {
 		if !strings.Contains(screen.String(), stage) {
-			t.Errorf("%q does not say %q", screen.String(), stage)
+			t.Errorf("the progress output %q does not contain %q", screen.String(), stage)
 		}
 	}
 }
 
-// TestRunSaved: a test that failed is opened in a playground, at the moment in which it did.
+// TestRunSaved checks that a run saved with --save replays in the playground up to the moment at which the script
+// failed.
 func TestRunSaved(t *testing.T) {
 	dir := t.TempDir()
 	bug, saved := filepath.Join(dir, "bug.txt"), filepath.Join(dir, "bug.partita")
@@ -101,7 +102,7 @@ func TestRunSaved(t *testing.T) {
 	}
 	printed, err := output(t, "run", "--save", saved, bug)
 	if err == nil || !strings.Contains(err.Error(), "bug.txt:9") {
-		t.Fatal("it does not fail as it should: ", err)
+		t.Fatal("want the script to fail at bug.txt:9, got: ", err)
 	}
 	text, err := os.ReadFile(saved)
 	if err != nil {
@@ -112,9 +113,9 @@ func TestRunSaved(t *testing.T) {
 		t.Fatal(err)
 	}
 	if digest := r.Script(0, "digest")[0].Output; r.World().Now() != 8000 || !strings.Contains(printed, digest) || digest == "" {
-		t.Errorf("at %d ms the playground has the digest %s, and it was\n%s", r.World().Now(), digest, printed)
+		t.Errorf("the replay is at %d ms with the digest %s, want 8000 ms and the digest in\n%s", r.World().Now(), digest, printed)
 	}
 	if _, err := output(t, "run", "--seed", "7", "--save", saved, bug); err == nil || !strings.Contains(err.Error(), "--save") {
-		t.Errorf("of another seed: %v", err)
+		t.Errorf("--save with --seed 7: got the error %v, want a refusal of --save", err)
 	}
 }

@@ -49,7 +49,7 @@ func (p *program) serve() *cobra.Command {
 				return err
 			}
 			config.Log, config.Limits, config.Brokers = log, budgets.limits(), rooms.brokers
-			if os.Getenv("GOMEMLIMIT") == "" { // who runs the server knows better
+			if os.Getenv("GOMEMLIMIT") == "" { // a limit set by the operator takes precedence
 				debug.SetMemoryLimit(config.Limits.Memory())
 			}
 			if config.Settings, err = rooms.settings(); err != nil {
@@ -96,9 +96,9 @@ func (p *program) serve() *cobra.Command {
 	return cmd
 }
 
-// announce says where the server is, and how one becomes a presenter where others come too.
+// announce prints the server's URLs and, if other users can reach the server, how to become a presenter.
 func (p *program) announce(server *web.Server, log *slog.Logger, format string) {
-	say := func(sentence string, about ...any) { // each with its name before it
+	say := func(sentence string, about ...any) { // about holds key-value pairs, as in slog
 		if format == "json" {
 			log.Info(sentence, about...)
 			return
@@ -132,10 +132,10 @@ func (p *program) announce(server *web.Server, log *slog.Logger, format string) 
 	}
 }
 
-// logged is an error that the log has told already.
+// logged wraps an error that was already reported, so that main does not print it again.
 type logged struct{ error }
 
-// newLogger makes a log of a format.
+// newLogger returns a logger for the format "text" or "json".
 func newLogger(format string, to io.Writer) (*slog.Logger, error) {
 	switch format {
 	case "text":

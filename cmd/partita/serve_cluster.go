@@ -14,11 +14,11 @@ import (
 	"partita/web/watch"
 )
 
-// clusterFlags say which real cluster the server shows.
+// clusterFlags holds the flags that select a real cluster for the server to show.
 type clusterFlags struct {
 	remote.Options
 	watch.Seats
-	file    string // of settings
+	file    string // path of the --command-config file
 	records string
 	masks   []string
 	every   time.Duration
@@ -43,10 +43,10 @@ func (f *clusterFlags) register(flags *pflag.FlagSet) {
 	needs(flags, "command-config", "these settings are for a cluster", "bootstrap-server")
 }
 
-// lookLeast is the shortest --look-every: whoever wants to know more opens the page.
+// minLookInterval is the smallest value of --look-every, the polling interval while no page shows the cluster.
 const lookLeast = 5 * time.Second
 
-// open looks at the cluster; nil without one.
+// open returns the room that shows the real cluster, or nil if --bootstrap-server is not set.
 func (f *clusterFlags) open(ctx context.Context, log *slog.Logger) (*watch.Room, error) {
 	if f.Servers == nil {
 		return nil, nil
@@ -61,7 +61,7 @@ func (f *clusterFlags) open(ctx context.Context, log *slog.Logger) (*watch.Room,
 		if err := f.ReadFile(f.file); err != nil {
 			return nil, fmt.Errorf("--command-config: %w", err)
 		}
-		f.Servers = servers // the file may name others
+		f.Servers = servers // the flag overrides the servers in the file
 	}
 	var err error
 	if f.Shown, err = f.shown(); err != nil {
@@ -82,7 +82,7 @@ func (f *clusterFlags) open(ctx context.Context, log *slog.Logger) (*watch.Room,
 	return r, nil
 }
 
-// shown is what people see of records.
+// recordVisibility returns which parts of records users may see, according to --records and --mask.
 func (f *clusterFlags) shown() (r remote.Shown, err error) {
 	r.Open = kafka.Open
 	switch f.records {

@@ -16,10 +16,10 @@ import (
 	"partita/web/host"
 )
 
-// keyVariable is the environment's name for the presenters' key.
+// keyVariable is the environment variable that holds the presenter key.
 const keyVariable = "PARTITA_PRESENTER_KEY"
 
-// pageFlags say who comes to the pages, and how.
+// pageFlags holds the flags of the HTTP server: addresses, proxies, TLS, the presenter key and lessons.
 type pageFlags struct {
 	addr, public       string
 	hosts, proxies     []string
@@ -88,7 +88,7 @@ func (f *pageFlags) config() (c web.Config, err error) {
 	return c, nil
 }
 
-// check finds a key that opens nothing.
+// check returns an error if a presenter key file is set although only this machine can reach the server.
 func (f *pageFlags) check(server *web.Server) error {
 	if f.keyFile != "" && server.Alone() {
 		return errors.New("--presenter-key-file has no effect: only this machine reaches the server, and whoever uses it may do everything. Others come in with --addr, --allowed-hosts or --public-url")
@@ -96,12 +96,12 @@ func (f *pageFlags) check(server *web.Server) error {
 	return nil
 }
 
-// roomFlags say what a room is like at its start.
+// roomFlags holds the flags for the initial state of rooms.
 type roomFlags struct {
 	brokers int
 	config  []string
-	script  string   // a file, for every room
-	rooms   []string // code=file
+	script  string   // file with the start script for all rooms
+	rooms   []string // start scripts of single rooms, each as code=file
 }
 
 func (f *roomFlags) register(flags *pflag.FlagSet) {
@@ -111,8 +111,8 @@ func (f *roomFlags) register(flags *pflag.FlagSet) {
 	flags.StringArrayVar(&f.config, "config", nil, "`name=value` of a broker's setting, as in server.properties: num.partitions=3; may be given again")
 }
 
-// scripts reads what stands in rooms before anybody comes (host.Config.Scripts), and gives the files that
-// it was in.
+// scripts reads the start scripts of rooms, for host.Config.Scripts. It also returns their file names. Both maps
+// are keyed by room code, and the key "" is for all rooms.
 func (f *roomFlags) scripts() (scripts, files map[string]string, err error) {
 	scripts, files = map[string]string{}, map[string]string{}
 	read := func(flag, code, file string) error {
@@ -163,7 +163,7 @@ func (f *roomFlags) settings() (list []protocol.ConfigEntry, err error) {
 	return list, nil
 }
 
-// budgetFlags are the budgets that operators set; web/host/limits.go has them all.
+// budgetFlags holds the resource limits that operators can set. web/host/limits.go has the full list of limits.
 type budgetFlags struct {
 	host.Limits
 	roomMiB, serverMiB, requestMiB, answerMiB int64

@@ -19,15 +19,15 @@ import (
 	"partita/web/kafka"
 )
 
-// kafkaEnd is how long Kafka clients' connections may take to end.
+// kafkaShutdownTimeout is how long the server waits at shutdown for Kafka connections to close.
 const kafkaEnd = 5 * time.Second
 
-// kafkaFlags say how Kafka clients come in.
+// kafkaFlags holds the flags of the Kafka listener.
 type kafkaFlags struct {
 	addr, users, cert, key string
 	super, advertised      []string
 	open                   bool
-	named                  bool // addr was on the command line
+	named                  bool // true if --kafka was set on the command line
 }
 
 func (k *kafkaFlags) register(flags *pflag.FlagSet) {
@@ -44,7 +44,7 @@ func (k *kafkaFlags) register(flags *pflag.FlagSet) {
 	needs(flags, "kafka-tls-key", "a key is used with its certificate", "kafka-tls-cert")
 }
 
-// check finds flags that contradict each other, so that one would have no effect.
+// check returns an error if flags contradict each other. It also records whether --kafka was set.
 func (k *kafkaFlags) check(flags *pflag.FlagSet) (err error) {
 	k.named = flags.Changed("kafka")
 	flags.Visit(func(f *pflag.Flag) {
@@ -58,10 +58,9 @@ func (k *kafkaFlags) check(flags *pflag.FlagSet) (err error) {
 	return err
 }
 
-// settings are the brokers' settings by which access rules hold: they do as soon as clients
-// have users, or come from other machines. Where super users are named or others come in, these
-// are presenters and the others participants. Whoever types into a room's console may do what
-// pages may.
+// settings returns the broker settings that enable ACLs. ACLs are enabled if users are configured or if other
+// machines can connect. If super users are named or other machines can connect, super users have the rights of
+// presenters, and other users those of participants. Commands in a room's console have the rights of the page.
 func (k *kafkaFlags) settings() []protocol.ConfigEntry {
 	others := !kafka.Alone(k.addr)
 	for _, addr := range k.advertised {
@@ -109,8 +108,8 @@ func (k *kafkaFlags) config(log *slog.Logger) (kafka.Config, error) {
 	return c, nil
 }
 
-// serve lets Kafka clients in and returns what ends that. That the usual port is taken is no
-// reason not to serve pages; whoever names one wants it.
+// serve starts the Kafka listener and returns a function that stops it. If the default port is in use, serve only
+// logs a warning, so that pages are still served. If a port given with --kafka is in use, it returns an error.
 func (k *kafkaFlags) serve(rooms *host.Rooms, log *slog.Logger) (end func(), err error) {
 	if k.addr == "" {
 		return func() {}, nil

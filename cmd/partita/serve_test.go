@@ -14,9 +14,8 @@ import (
 	"testing"
 )
 
-// TestServeOthers: a server that others reach says how one becomes a presenter, with the key
-// that was chosen; its log is for programs, and holds no secret; its brokers have the settings
-// that they were given.
+// TestServeOthers starts a server that other machines can reach. It checks that the given presenter key works,
+// that the JSON log has the presenter link but not the key, and that --config reaches the brokers.
 func TestServeOthers(t *testing.T) {
 	const key = "a key that is long enough"
 	file := filepath.Join(t.TempDir(), "key")
@@ -50,25 +49,25 @@ func TestServeOthers(t *testing.T) {
 	text, _ := io.ReadAll(r.Body)
 	r.Body.Close()
 	if r.StatusCode != 200 || !strings.Contains(string(text), `"failed":0`) {
-		t.Errorf("%d %s", r.StatusCode, text)
+		t.Errorf("script request with the presenter key: got status %d and %s, want 200 and no failed line", r.StatusCode, text)
 	}
 	stop()
 	if err := <-ended; err != nil {
 		t.Error(err)
 	}
 	if want := `"link":"` + at + "/present#"; !strings.Contains(log.String(), want) || out.Len() > 0 {
-		t.Errorf("it printed %q, and the log has no %q", out.String(), want)
+		t.Errorf("got stdout %q, want empty stdout and %q in the log", out.String(), want)
 	}
 	lines := strings.Split(strings.TrimSpace(log.String()), "\n")
 	for _, line := range lines {
 		if !json.Valid([]byte(line)) || strings.Contains(line, "long") {
-			t.Errorf("in the log: %s", line)
+			t.Errorf("this log line is not JSON or contains the presenter key: %s", line)
 		}
 	}
 }
 
-// TestServeBeforeItsCluster: a server starts while the cluster that it is to show is down, says so, and
-// shows it once it is there. Somebody who is refused is told at once.
+// TestServeBeforeItsCluster checks that the server starts even if the real cluster that it should show is down. It
+// must print a notice and still serve the cluster's room.
 func TestServeBeforeItsCluster(t *testing.T) {
 	t.Parallel()
 	taken, err := net.Listen("tcp", "127.0.0.1:0")
@@ -76,7 +75,7 @@ func TestServeBeforeItsCluster(t *testing.T) {
 		t.Fatal(err)
 	}
 	address := taken.Addr().(*net.TCPAddr)
-	taken.Close() // nobody listens there now
+	taken.Close() // nothing listens on this port now
 	ctx, stop := context.WithCancel(t.Context())
 	var out bytes.Buffer
 	url, ended := make(chan string, 1), make(chan error, 1)
@@ -91,7 +90,7 @@ func TestServeBeforeItsCluster(t *testing.T) {
 	case at = <-url:
 	}
 	if !strings.Contains(out.String(), "It does not answer yet") || !strings.Contains(out.String(), "no broker answers at "+address.String()) {
-		t.Errorf("it printed %q", out.String())
+		t.Errorf("serve printed %q, want a notice that the cluster does not answer", out.String())
 	}
 	r, err := http.Get(at + "/room/cluster")
 	if err != nil {
@@ -99,7 +98,7 @@ func TestServeBeforeItsCluster(t *testing.T) {
 	}
 	r.Body.Close()
 	if r.StatusCode != 200 {
-		t.Errorf("the room has status %d", r.StatusCode)
+		t.Errorf("GET /room/cluster: got status %d, want 200", r.StatusCode)
 	}
 	stop()
 	if err := <-ended; err != nil {
@@ -107,13 +106,13 @@ func TestServeBeforeItsCluster(t *testing.T) {
 	}
 }
 
-// TestServeFailsInJSON: a program that reads the log reads also why there is no server.
+// TestServeFailsInJSON checks that with --log-format json a startup error is written to the log as JSON.
 func TestServeFailsInJSON(t *testing.T) {
 	var out, log bytes.Buffer
 	p := program{out: &out, errors: &log}
 	err := p.run(t.Context(), "serve", "--addr", "nowhere", "--kafka=", "--log-format", "json")
 	if _, told := errors.AsType[logged](err); !told || !json.Valid(log.Bytes()) || !strings.Contains(log.String(), `"level":"ERROR"`) || out.Len() > 0 {
-		t.Errorf("%v; it printed %q, and in the log is %q", err, out.String(), log.String())
+		t.Errorf("got error %v, stdout %q and log %q, want only a JSON error in the log", err, out.String(), log.String())
 	}
 }
 
@@ -138,7 +137,7 @@ func TestServeWrong(t *testing.T) {
 		"--allowed-hosts a.example --presenter-key-file /nothing": "--presenter-key-file",
 	} {
 		if _, err := output(t, append([]string{"serve", "--addr", "127.0.0.1:0", "--kafka="}, strings.Fields(line)...)...); err == nil || !strings.Contains(err.Error(), want) {
-			t.Errorf("serve %s: %v, want %s", line, err, want)
+			t.Errorf("serve %s: got the error %v, want %s", line, err, want)
 		}
 	}
 	help, err := output(t, "serve", "--help")
@@ -146,20 +145,21 @@ func TestServeWrong(t *testing.T) {
 		t.Errorf("%v\n%s", err, help)
 	}
 	if text, err := output(t, "--version"); err != nil || text != built() {
-		t.Errorf("%q, %v", text, err)
+		t.Errorf("--version: got %q and error %v, want the version line", text, err)
 	}
 	t.Setenv(keyVariable, "short")
 	if _, err := output(t, "serve", "--addr", "127.0.0.1:0", "--kafka=", "--allowed-hosts", "a.example"); err == nil || !strings.Contains(err.Error(), "16 characters") {
-		t.Errorf("a short key: %v", err)
+		t.Errorf("short presenter key: got the error %v, want a demand for 16 characters", err)
 	}
 }
 
-// TestKafkaRoles: which Kafka clients are presenters follows from who can come in.
+// TestKafkaRoles checks how the ACL default depends on the configured users and on whether other machines can
+// connect.
 func TestKafkaRoles(t *testing.T) {
 	for _, c := range []struct {
 		name  string
 		flags kafkaFlags
-		rules string // allow.everyone.if.no.acl.found; empty where no access rules hold
+		rules string // expected allow.everyone.if.no.acl.found; empty if ACLs are off
 	}{
 		{"only this machine", kafkaFlags{addr: "127.0.0.1:9092"}, ""},
 		{"only this machine, through a forwarder of its own", kafkaFlags{addr: "127.0.0.1:9092", advertised: []string{"localhost:19092"}}, ""},
@@ -176,7 +176,7 @@ func TestKafkaRoles(t *testing.T) {
 			}
 		}
 		if got != c.rules {
-			t.Errorf("%s: %q, want %q", c.name, got, c.rules)
+			t.Errorf("%s: allow.everyone.if.no.acl.found is %q, want %q", c.name, got, c.rules)
 		}
 	}
 }

@@ -17,18 +17,18 @@ import (
 	"partita/web/remote"
 )
 
-// toolCommand is a command of "partita topics" or "partita groups": one action of one of Kafka's tools
-// (package tools). The action's options are its flags.
+// toolCommand is a subcommand of "partita topics" or "partita groups". It runs one action of a Kafka tool from
+// package tools, and offers the action's options as flags.
 type toolCommand struct {
 	*cobra.Command
 	p       *program
 	cluster *remote.Options
-	action  []string // the tool and its action, as arguments
-	given   []string // the options of the command line, as arguments
-	format  *format  // nil: the command has no --format
+	action  []string // the tool's name and action, such as kafka-topics --list
+	given   []string // the options that the user has set, as --name=value
+	format  *format  // nil if the command has no --format flag
 }
 
-// toolCommand gives a command the options of an action as flags, except the options that it takes in another way.
+// toolCommand wraps cmd and adds a flag for each option of the tool's action, except for the options in except.
 func (p *program) toolCommand(o *remote.Options, cmd *cobra.Command, tool, action string, except ...string) *toolCommand {
 	t := &toolCommand{Command: cmd, p: p, cluster: o, action: []string{tool, "--" + action}}
 	for _, option := range tools.Find(tool).OptionsOf(action) {
@@ -43,7 +43,7 @@ func (p *program) toolCommand(o *remote.Options, cmd *cobra.Command, tool, actio
 	return t
 }
 
-// toolFlag is a flag that passes its value on to the tool, which checks it.
+// toolFlag is a flag whose value is passed to the Kafka tool, which validates it.
 type toolFlag struct {
 	of *toolCommand
 	tools.Option
@@ -72,7 +72,7 @@ func (f toolFlag) Set(value string) (err error) {
 	return err
 }
 
-// line returns the tool's command line, with an option for each of some values.
+// line returns the tool's command line, with --option=value appended for each value.
 func (t *toolCommand) line(option string, values ...string) []string {
 	line := slices.Concat(t.action, t.given)
 	for _, value := range values {
@@ -81,8 +81,8 @@ func (t *toolCommand) line(option string, values ...string) []string {
 	return line
 }
 
-// run runs command lines of tools. If there are several, the brokers first check them all, so that a
-// refusal leaves nothing half done.
+// run runs tool command lines against the cluster. If there are several, it first runs all of them in
+// validate-only mode, so that a rejected line does not leave the change half done.
 func (t *toolCommand) run(lines ...[]string) error {
 	ctx := t.Context()
 	return withCluster(ctx, t.cluster, func(c *remote.Cluster) error {
@@ -105,7 +105,8 @@ func (t *toolCommand) run(lines ...[]string) error {
 	})
 }
 
-// console returns a console that writes to a terminal. It keeps the first error of the output in failed.
+// console returns a tools.Console that prints to out and warnings. It stores the first write error of out in
+// *failed.
 func (t *toolCommand) console(cluster tools.Cluster, out, warnings io.Writer, failed *error) *tools.Console {
 	c := &tools.Console{Cluster: cluster, Literal: true,
 		Print: func(line string) bool {
@@ -127,8 +128,8 @@ func (t *toolCommand) console(cluster tools.Cluster, out, warnings io.Writer, fa
 	return c
 }
 
-// printable replaces control characters other than tabs and line ends by escapes such as \u001b, which are
-// valid in JSON too. Any client can choose the name of a group, and a terminal would obey these characters.
+// printable replaces control characters, except tabs and newlines, with escapes such as \u001b, which are also
+// valid in JSON. Otherwise any client could send escape sequences to the user's terminal through a group name.
 func printable(text string) string {
 	var safe strings.Builder
 	for _, c := range text {
@@ -141,7 +142,8 @@ func printable(text string) string {
 	return safe.String()
 }
 
-// completer offers the names that a tool lists, and none if the cluster does not answer.
+// completer returns a shell completion function that offers the names that the tool command list prints. It offers
+// nothing if the cluster does not answer.
 func completer(o *remote.Options, list ...string) cobra.CompletionFunc {
 	return func(cmd *cobra.Command, _ []string, _ string) (names []string, _ cobra.ShellCompDirective) {
 		quick := *o

@@ -17,9 +17,9 @@ import (
 	"partita/web/watch/watchtest"
 )
 
-// frozenCluster has three brokers. Broker n leads orders-n, which has the record "record-n". The returned
-// function freezes broker 1: it accepts connections and answers nothing. Group near has its coordinator
-// elsewhere, and group far on broker 1.
+// frozenCluster starts a fake cluster with three brokers. Broker n leads orders-n, which has the record
+// "record-n". After freeze is called, broker 1 accepts connections but never responds. Broker 1 is the coordinator
+// of the group far, but not of the group near.
 func frozenCluster(t *testing.T) (servers []string, near, far string, freeze func()) {
 	c, err := kfake.NewCluster(kfake.NumBrokers(3), kfake.SeedTopics(3, "orders"))
 	if err != nil {
@@ -49,14 +49,15 @@ func frozenCluster(t *testing.T) (servers []string, near, far string, freeze fun
 	}
 }
 
-// outcome is a command line, what its output must have with single blanks, and what its error must have.
+// outcome is a command line with the expected substrings of its output and of its error. Runs of white space in
+// the output count as one space.
 type outcome struct {
 	line    string
 	out     []string
 	failure string
 }
 
-// checkOutcomes runs the lines at once, because each can wait for a timeout.
+// checkOutcomes runs the command lines in parallel, because each may wait for a timeout, and checks their results.
 func checkOutcomes(t *testing.T, servers string, all []outcome) {
 	var wait sync.WaitGroup
 	defer wait.Wait()
@@ -68,14 +69,15 @@ func checkOutcomes(t *testing.T, servers string, all []outcome) {
 			}
 			for _, text := range want.out {
 				if !strings.Contains(strings.Join(strings.Fields(out), " "), text) {
-					t.Errorf("partita %s: no %q in\n%s", want.line, text, out)
+					t.Errorf("partita %s: want %q in the output:\n%s", want.line, text, out)
 				}
 			}
 		})
 	}
 }
 
-// TestFrozenBroker: a frozen broker costs its own lines, also if it stands first in --bootstrap-server.
+// TestFrozenBroker checks that an unresponsive broker affects only the output about its own partitions and groups,
+// even if it is first in --bootstrap-server.
 func TestFrozenBroker(t *testing.T) {
 	t.Parallel()
 	servers, near, far, freeze := frozenCluster(t)
@@ -98,7 +100,8 @@ func TestFrozenBroker(t *testing.T) {
 	checkOutcomes(t, servers[1]+","+servers[0], all)
 }
 
-// TestPartitionWithoutLeader: the other partitions are shown, and a reset changes none of them.
+// TestPartitionWithoutLeader checks that commands still show the other partitions if one has no leader, and that
+// an offset reset then changes no partition.
 func TestPartitionWithoutLeader(t *testing.T) {
 	t.Parallel()
 	server := serving(t)
@@ -125,7 +128,7 @@ func TestPartitionWithoutLeader(t *testing.T) {
 	checkOutcomes(t, liar.Addr, []outcome{{"groups describe g", []string{"orders 0 0 1 1", "orders 1 0 - -", "orders 2 0 1 1"}, ""}})
 }
 
-// TestNothingHalfDone: if one part of a command is refused, no part is done.
+// TestNothingHalfDone checks that a command changes nothing if any part of it is rejected.
 func TestNothingHalfDone(t *testing.T) {
 	t.Parallel()
 	server := serving(t)
@@ -135,7 +138,7 @@ func TestNothingHalfDone(t *testing.T) {
 		{"topics alter orders --partitions 2 --config retention.ms=777", nil, "3 partition"},
 		{"topics create new orders", nil, "already exists"},
 		{"topics delete orders unknown", nil, "Topic 'unknown' does not exist"},
-		{"topics delete a.b", nil, "Topic 'a.b' does not exist"}, // a name is not a pattern
+		{"topics delete a.b", nil, "Topic 'a.b' does not exist"}, // the name must not match aXb as a regexp
 	})
 	out := must(t, server, "", "topics", "describe")
 	if !strings.Contains(out, "Topic: aXb") || !strings.Contains(out, "PartitionCount: 3") || strings.Contains(out, "retention.ms=777") || strings.Contains(out, "Topic: new") {
@@ -143,7 +146,8 @@ func TestNothingHalfDone(t *testing.T) {
 	}
 }
 
-// TestOffsetsThroughAFile exports the offsets of groups with odd names, moves them, and restores them.
+// TestOffsetsThroughAFile exports group offsets as CSV, changes them, and restores them with --from-file. One
+// group name needs CSV quoting.
 func TestOffsetsThroughAFile(t *testing.T) { each(t, testOffsetsThroughAFile) }
 
 func testOffsetsThroughAFile(t *testing.T, c target) {
@@ -155,12 +159,12 @@ func testOffsetsThroughAFile(t *testing.T, c target) {
 	}
 	saved := export()
 	if err := os.WriteFile(file, []byte(saved), 0o600); err != nil || saved != "\"a,\"\"b\"\"\",orders,0,1\ng,orders,0,1\n" {
-		t.Fatalf("%q, %v", saved, err)
+		t.Fatalf("got the export %q and error %v, want two CSV lines with offset 1", saved, err)
 	}
 	must(t, s, "", "groups", "reset-offsets", "--all-groups", "--topic", "orders:0", "--to-latest", "--execute")
 	must(t, s, "", "groups", "reset-offsets", "g", `a,"b"`, "--from-file", file, "--execute=false")
 	if export() == saved {
-		t.Error("--all-groups has moved nothing, or --execute=false has executed")
+		t.Error("the offsets are the saved ones again: --all-groups had no effect, or --execute=false applied the file")
 	}
 	must(t, s, "", "groups", "reset-offsets", "g", `a,"b"`, "--from-file", file, "--execute")
 	if now := export(); now != saved {
@@ -172,7 +176,7 @@ func testOffsetsThroughAFile(t *testing.T, c target) {
 	}
 }
 
-// TestControlCharacters: the name of a group cannot give orders to the terminal.
+// TestControlCharacters checks that control characters in a group name never reach the terminal.
 func TestControlCharacters(t *testing.T) {
 	t.Parallel()
 	server := somebodys(t).server
@@ -180,12 +184,13 @@ func TestControlCharacters(t *testing.T) {
 	must(t, server, "", "groups", "reset-offsets", "evil\x1b]0;PWNED\x07\u009b", "--topic", "orders", "--to-earliest", "--execute")
 	for _, line := range []string{"groups list", "groups list --state", "groups describe", "groups describe --format json", "import --watch 0"} {
 		if out := must(t, server, "", strings.Fields(line)...); !strings.Contains(out, "PWNED") || strings.ContainsAny(out, "\x1b\x07\u009b") {
-			t.Errorf("partita %s: %q", line, out)
+			t.Errorf("partita %s printed %q, want the group name with its control characters escaped", line, out)
 		}
 	}
 }
 
-// TestLastRecords: --last reads compressed batches, more than one fetch holds, and stops at an open transaction.
+// TestLastRecords checks that --last handles compressed batches and data larger than one fetch, and that with
+// --read-committed it stops at an open transaction.
 func TestLastRecords(t *testing.T) {
 	t.Parallel()
 	server := serving(t)

@@ -68,7 +68,7 @@ func (p *program) topicsDescribe(o *remote.Options) *cobra.Command {
 	return t.Command
 }
 
-// topicsAlter is both kafka-topics --alter and kafka-configs --alter.
+// topicsAlter returns the command "topics alter", which combines kafka-topics --alter and kafka-configs --alter.
 func (p *program) topicsAlter(o *remote.Options) *cobra.Command {
 	t := p.toolCommand(o, &cobra.Command{
 		Use: "alter NAME", Short: "Add partitions, change settings", Args: names(1, 1, "topic"),
@@ -79,7 +79,8 @@ func (p *program) topicsAlter(o *remote.Options) *cobra.Command {
 	unset := t.Flags().StringArray("delete-config", nil, "a setting that goes back to its default")
 	t.RunE = func(_ *cobra.Command, names []string) error {
 		var lines [][]string
-		if len(*set)+len(*unset) > 0 { // settings first: they can be changed back, and partitions cannot
+		// Change the configs first: they can be changed back, but added partitions cannot be removed.
+		if len(*set)+len(*unset) > 0 {
 			lines = append(lines, alterSettings(names[0], *set, *unset))
 		}
 		if t.given != nil {
@@ -93,12 +94,12 @@ func (p *program) topicsAlter(o *remote.Options) *cobra.Command {
 	return t.Command
 }
 
-// alterSettings returns the command line of kafka-configs that changes settings of a topic.
+// alterSettings returns the kafka-configs command line that sets and deletes configs of a topic.
 func alterSettings(topic string, set, unset []string) []string {
 	var entries []string
 	for _, entry := range set {
 		if name, value, ok := strings.Cut(entry, "="); ok {
-			entry = name + "=[" + value + "]" // the value can have commas
+			entry = name + "=[" + value + "]" // the brackets protect commas in the value
 		}
 		entries = append(entries, entry)
 	}

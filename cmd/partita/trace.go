@@ -46,9 +46,9 @@ func (p *program) trace() *cobra.Command {
 	return cmd
 }
 
-// swarm runs seeds up to the first that breaks a promise, and says what it ran.
+// swarm runs consecutive seeds until one violates an invariant, and prints a summary.
 func (p *program) swarm(from, seeds uint64) error {
-	debug.SetGCPercent(1000) // each seed leaves all it had behind
+	debug.SetGCPercent(1000) // collect garbage less often: each seed discards its whole world
 	var steps, events, records, ran int64
 	excused := map[string]int64{}
 	var err error
@@ -70,7 +70,7 @@ func (p *program) swarm(from, seeds uint64) error {
 	for _, setting := range settings {
 		who := setting
 		if who == "" {
-			who = "a client that is gone" // with its settings
+			who = "a client that is gone" // the client was removed, so its setting is unknown
 		}
 		fmt.Fprintf(p.out, "%8d times something was lost, doubled or out of order, as %s permits\n", excused[setting], who)
 	}

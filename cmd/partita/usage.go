@@ -9,8 +9,8 @@ import (
 	"github.com/spf13/pflag"
 )
 
-// names is how many names a command wants: at least least, at most most (-1: any number),
-// of what.
+// requireNames returns a validator that accepts between least and most arguments; most is -1 for no limit. what is
+// the kind of name for error messages, such as "topic".
 func names(least, most int, what string) cobra.PositionalArgs {
 	return func(cmd *cobra.Command, args []string) error {
 		switch n := len(args); {
@@ -23,7 +23,7 @@ func names(least, most int, what string) cobra.PositionalArgs {
 	}
 }
 
-// path is a command without the name of the program: topics create.
+// path returns the command's path without the program name, such as "topics create".
 func path(cmd *cobra.Command) string {
 	_, rest, _ := strings.Cut(cmd.CommandPath(), " ")
 	return rest
@@ -34,8 +34,8 @@ func firstExample(cmd *cobra.Command) string {
 	return line
 }
 
-// family makes a command that is only the first word of others: without one of them it
-// shows which there are, and with a wrong one it says so.
+// parentCommand sets up a command that only groups subcommands. Without arguments it prints its help. With an
+// unknown subcommand it returns an error that lists the valid ones.
 func family(cmd *cobra.Command) *cobra.Command {
 	cmd.Args = cobra.ArbitraryArgs
 	cmd.RunE = func(cmd *cobra.Command, args []string) error {
@@ -53,7 +53,7 @@ func family(cmd *cobra.Command) *cobra.Command {
 	return cmd
 }
 
-// flagError says what is wrong with a flag, and how it is written.
+// flagError rewrites a flag parsing error into a message that shows the correct usage.
 func flagError(cmd *cobra.Command, err error) error {
 	var unknown *pflag.NotExistError
 	var wrong *pflag.InvalidValueError
@@ -82,8 +82,8 @@ func flagError(cmd *cobra.Command, err error) error {
 	return err
 }
 
-// withoutDashes is how a command is written whose user took the dashes from Kafka's tools:
-// topics --list, consume --topic orders.
+// withoutDashes returns the correct command line for a flag of Kafka's tools that is a subcommand or an argument
+// here, such as "topics --list" or "consume --topic orders". It returns "" for other flags.
 func withoutDashes(cmd *cobra.Command, name string) string {
 	for _, c := range cmd.Commands() {
 		if c.Name() == name {
@@ -96,7 +96,8 @@ func withoutDashes(cmd *cobra.Command, name string) string {
 	return ""
 }
 
-// nearest finds the flag whose name begins most like a name that is none.
+// nearestFlag returns the flag that shares the longest prefix with name, or "" if no flag shares at least four
+// characters.
 func nearest(cmd *cobra.Command, name string) (near string) {
 	most := 3
 	cmd.Flags().VisitAll(func(f *pflag.Flag) {
@@ -111,14 +112,14 @@ func nearest(cmd *cobra.Command, name string) (near string) {
 	return near
 }
 
-// groups are the flags of a command that has many, under headings.
+// flagGroups divides a command's flags into sections with headings in the help text.
 type groups struct {
 	cmd   *cobra.Command
 	names []string
 	flags []*pflag.FlagSet
 }
 
-// add begins a group. Its flags are the command's after done.
+// add starts a section and returns its flag set. The command gets these flags when attachFlags is called.
 func (g *groups) add(name string) *pflag.FlagSet {
 	if g.names == nil {
 		usual := g.cmd.UsageFunc()
@@ -138,7 +139,7 @@ func (g *groups) add(name string) *pflag.FlagSet {
 	return g.flags[len(g.flags)-1]
 }
 
-// done gives all flags to the command.
+// attachFlags adds the flags of all sections to the command.
 func (g *groups) done() {
 	for _, f := range g.flags {
 		f.SortFlags = false

@@ -17,10 +17,10 @@ func (p *program) version() *cobra.Command {
 	}
 }
 
-// released is the version of a published program: cmd/bundle sets it when it links one.
+// released is the version of a release binary. cmd/bundle sets it with a linker flag.
 var released string
 
-// built is a line that says what was built.
+// versionLine returns a line with the program's version, the Go version and the platform.
 func built() string {
 	version := released
 	if info, ok := debug.ReadBuildInfo(); version == "" && ok {
