@@ -15,9 +15,9 @@ var (
 		protocol.OpAlterConfigs, protocol.OpIdempotentWrite, "CreateTokens", "DescribeTokens"}
 )
 
-// allowed tells whether a session may do that, as Kafka's StandardAuthorizer decides: a
-// super user may; a rule that denies wins over one that allows; without any rule about
-// the resource allow.everyone.if.no.acl.found decides. Session 0 is the cluster itself.
+// isAllowed reports whether a session may perform an operation on a resource, by the rules of Kafka's
+// StandardAuthorizer. Super users may do everything. A Deny ACL overrides an Allow ACL. If the resource has no
+// ACL, allow.everyone.if.no.acl.found decides. Session 0 is the cluster itself and may do everything.
 func (e *Engine) allowed(from protocol.Session, op, resource, name string) bool {
 	p := e.callerOf(from)
 	if from == 0 || p.super || slices.Contains(strings.Split(e.settings.Text(setting.SuperUsers), ";"), p.principal) {
@@ -44,8 +44,8 @@ func isAbout(a *protocol.ACL, p *caller) bool {
 	return (a.Principal == p.principal || a.Principal == "User:*") && (a.Host == p.host || a.Host == protocol.Wildcard)
 }
 
-// allowedAny tells whether a session may write to some topic at all, which is enough for
-// an idempotent producer to get its id (KIP-679).
+// isAllowedOnAny reports whether a session may perform op on at least one resource of a type. Write access to any
+// topic is enough for an idempotent producer to get a producer id (KIP-679).
 func (e *Engine) allowedAny(from protocol.Session, op, resource string) bool {
 	p := e.callerOf(from)
 	for _, a := range e.access.acls {
@@ -56,7 +56,8 @@ func (e *Engine) allowedAny(from protocol.Session, op, resource string) bool {
 	return e.allowed(from, op, resource, "")
 }
 
-// denied is the code for a session that may not do that, or None; the refusal is an event.
+// checkAuthorization returns None if the session may perform the operation. Otherwise it emits a KindDenied event
+// and returns the authorization error for the resource type.
 func (e *Engine) denied(from protocol.Session, op, resource, name string) protocol.Code {
 	if !e.access.authorizing || e.allowed(from, op, resource, name) {
 		return protocol.None
@@ -75,7 +76,7 @@ func (e *Engine) denied(from protocol.Session, op, resource, name string) protoc
 	return code
 }
 
-// checkACL says what is wrong with a new rule.
+// checkACL returns InvalidRequest if a new ACL is invalid, and None otherwise.
 func checkACL(a *protocol.ACL) protocol.Code {
 	switch {
 	case !slices.Contains(aclResources, a.Resource), !slices.Contains(aclOperations, a.Operation),
@@ -104,7 +105,7 @@ func (h *handler) CreateACLs(c *protocol.CreateACLs, req protocol.Request) {
 	e.reply(req, protocol.None, body)
 }
 
-// setACL adds a rule, or takes it away.
+// setACL adds an ACL if add is true, and removes it otherwise.
 func (e *Engine) setACL(from protocol.Session, a *protocol.ACL, add bool) {
 	at, key := 0, a.Key()
 	for at < len(e.access.acls) && e.access.acls[at].Key() < key {

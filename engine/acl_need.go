@@ -6,7 +6,7 @@ import (
 	"partita/engine/protocol"
 )
 
-// need is what a session must be allowed to do for a whole command; without a name it is nothing.
+// requiredRight returns the permission that a command needs as a whole. An empty Name means that it needs none.
 func (e *Engine) need(cmd protocol.Command) protocol.Right {
 	r := protocol.About(cmd).Right
 	if r.Topic != 0 {
@@ -15,8 +15,8 @@ func (e *Engine) need(cmd protocol.Command) protocol.Right {
 	return r
 }
 
-// refused answers a command that its session may not give. A Fetch that may read some
-// partitions only is replaced by one that knows it.
+// replyIfUnauthorized sends an error reply if the session may not run the command, and reports whether it did. It
+// replaces a Fetch with a copy in which the unreadable partitions are marked.
 func (e *Engine) refused(req protocol.Request, cmd *protocol.Command) bool {
 	n := e.need(*cmd)
 	code := protocol.None
@@ -45,8 +45,8 @@ func (e *Engine) refused(req protocol.Request, cmd *protocol.Command) bool {
 	return true
 }
 
-// refusedBesides is about what a command takes besides: all topics of a subscription, the
-// group of a transaction, the transactional id of records.
+// checkExtraRights checks the additional permissions that some commands need: on all subscribed topics, on the
+// group of a transaction, or on the transactional id of a Produce request.
 func (e *Engine) refusedBesides(from protocol.Session, cmd protocol.Command) (code protocol.Code) {
 	switch c := cmd.(type) {
 	case *protocol.Produce:
@@ -69,7 +69,7 @@ func (e *Engine) refusedBesides(from protocol.Session, cmd protocol.Command) (co
 	return code
 }
 
-// deniedRead returns TopicAuthorizationFailed if the session is not allowed to read the topic.
+// checkReadAccess returns TopicAuthorizationFailed if the session is not allowed to read the topic.
 func (e *Engine) deniedRead(from protocol.Session, id protocol.TopicID) protocol.Code {
 	if !e.access.authorizing || e.topicAt(id) == nil {
 		return protocol.None
@@ -77,7 +77,8 @@ func (e *Engine) deniedRead(from protocol.Session, id protocol.TopicID) protocol
 	return e.denied(from, protocol.OpRead, protocol.OnTopic, e.TopicName(id))
 }
 
-// readable marks the partitions that a session may not read.
+// markUnreadableParts returns a copy of the Fetch in which the partitions that the session may not read are marked
+// as denied.
 func (e *Engine) readable(from protocol.Session, c *protocol.Fetch) *protocol.Fetch {
 	marked := *c
 	marked.Parts = append([]protocol.FetchPart(nil), c.Parts...)
@@ -88,13 +89,13 @@ func (e *Engine) readable(from protocol.Session, c *protocol.Fetch) *protocol.Fe
 	return &marked
 }
 
-// describable tells whether a list may name the resource; nobody is told otherwise.
+// isDescribable reports whether a resource may appear in a listing for the session. It emits no KindDenied event.
 func (e *Engine) describable(from protocol.Session, resource, name string) bool {
 	return !e.access.authorizing || e.allowed(from, protocol.OpDescribe, resource, name)
 }
 
-// Operations are what a session may do with a resource, a bit for each by Kafka's number of
-// the operation (KIP-430).
+// Operations returns the operations that a session may perform on a resource, as a bit set indexed by Kafka's
+// operation codes (KIP-430).
 func (e *Engine) Operations(from protocol.Session, resource, name string) (bits int32) {
 	of := []string{protocol.OpRead, protocol.OpDescribe, protocol.OpDelete, protocol.OpDescribeConfigs, protocol.OpAlterConfigs}
 	switch resource {

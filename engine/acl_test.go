@@ -13,7 +13,8 @@ const (
 	bob   = protocol.Session(22)
 )
 
-// guarded is a cluster with an authorizer, a super user, and a topic.
+// newAuthorizingEngine returns an engine with an authorizer, the sessions admin (a super user), alice and bob, and
+// three topics.
 func guarded(t *testing.T, more ...protocol.ConfigEntry) *Engine {
 	t.Helper()
 	e := New(Config{Seed: 1, Defaults: append([]protocol.ConfigEntry{{Name: "authorizer.class.name", Value: "StandardAuthorizer"},
@@ -34,7 +35,7 @@ func as(t *testing.T, e *Engine, s protocol.Session, cmd protocol.Command) proto
 	e.Apply(e.now, s, 1, cmd)
 	got := drain(e)
 	if len(got) != 1 {
-		t.Fatalf("%T: %d replies", cmd, len(got))
+		t.Fatalf("%T: got %d replies, want 1", cmd, len(got))
 	}
 	return got[0]
 }
@@ -43,7 +44,7 @@ func addRule(t *testing.T, e *Engine, permission, principal, op, resource, name,
 	t.Helper()
 	r := as(t, e, admin, &protocol.CreateACLs{Rules: []protocol.ACL{{Resource: resource, Name: name, Pattern: pattern, Principal: principal, Host: host, Operation: op, Permission: permission}}})
 	if r.Code != protocol.None || r.Body.(*protocol.CodesReply).Codes[0] != protocol.None {
-		t.Fatalf("%v %+v", r.Code, r.Body)
+		t.Fatalf("CreateACLs failed: code %v, body %+v", r.Code, r.Body)
 	}
 }
 
@@ -66,17 +67,18 @@ func TestAuthorizerDecides(t *testing.T) {
 		{admin, protocol.OpDelete, "bills", true}, {0, protocol.OpDelete, "bills", true}, {alice, protocol.OpRead, "new", false},
 	} {
 		if got := e.allowed(c.who, c.op, protocol.OnTopic, c.name); got != c.want {
-			t.Errorf("session %d %s %s: %v", c.who, c.op, c.name, got)
+			t.Errorf("session %d, %s on topic %s: allowed = %v, want the opposite", c.who, c.op, c.name, got)
 		}
 	}
 	open := guarded(t, protocol.ConfigEntry{Name: "allow.everyone.if.no.acl.found", Value: "true"})
 	addRule(t, open, protocol.Allow, "User:bob", protocol.OpRead, protocol.OnTopic, "orders", protocol.Literal, "*")
 	if open.allowed(alice, protocol.OpRead, protocol.OnTopic, "orders") || !open.allowed(alice, protocol.OpRead, protocol.OnTopic, "bills") {
-		t.Error("allow.everyone.if.no.acl.found is about resources without rules")
+		t.Error("allow.everyone.if.no.acl.found must allow access to resources without ACLs, and only to those")
 	}
 }
 
-// TestEachAskedPartIsAuthorized: a request for several partitions answers only for topics that may be described.
+// TestEachAskedPartIsAuthorized checks that ListOffsets and OffsetForLeaderEpoch authorize each partition
+// separately.
 func TestEachAskedPartIsAuthorized(t *testing.T) {
 	e := guarded(t)
 	addRule(t, e, protocol.Allow, "User:alice", protocol.OpDescribe, protocol.OnTopic, "orders", protocol.Literal, "*")
@@ -87,14 +89,14 @@ func TestEachAskedPartIsAuthorized(t *testing.T) {
 		found := as(t, e, alice, cmd).Body.(*protocol.FoundOffsetsReply).Parts
 		for i, code := range want {
 			if found[i].Code != code || (found[i].Offset == 0) != (code == protocol.None) {
-				t.Errorf("%T, partition %d: %+v, want %s", cmd, i, found[i], code)
+				t.Errorf("%T, part %d: got %+v, want the code %s", cmd, i, found[i], code)
 			}
 		}
 	}
 }
 
-// TestEveryCommandAsks: a session without any rights gets an authorization error from
-// every command of the protocol.
+// TestEveryCommandAsks checks that a session without any permissions gets an authorization error for every
+// command.
 func TestEveryCommandAsks(t *testing.T) {
 	e := guarded(t)
 	id := e.topics.byName["orders"]
@@ -120,22 +122,22 @@ func TestEveryCommandAsks(t *testing.T) {
 	} {
 		e.Apply(e.now, alice, 1, c.cmd)
 		if events := e.Ready().Events; len(events) != 1 || events[0].Kind != protocol.KindDenied || events[0].Code != c.want {
-			t.Errorf("%T: events %+v", c.cmd, events)
+			t.Errorf("%T: got the events %+v, want one KindDenied event with the authorization error", c.cmd, events)
 		}
 		if r := drain(e); len(r) != 1 || r[0].Code != c.want {
-			t.Errorf("%T: %+v, want %v", c.cmd, r, c.want)
+			t.Errorf("%T: got the replies %+v, want one with the code %v", c.cmd, r, c.want)
 		}
 	}
 	e.Apply(e.now, alice, 1, &protocol.Produce{Topic: id, Batch: records(0, "v")})
 	if r := drain(e); len(r) != 1 || r[0].Code != protocol.NetworkException {
-		t.Errorf("acks=0: %+v, want that the connection breaks", r)
+		t.Errorf("unauthorized Produce with acks=0: got %+v, want NetworkException (a closed connection)", r)
 	}
 	if v, _ := e.Partition(id, 0); v.LogEnd != 0 {
-		t.Error("a record was appended")
+		t.Error("an unauthorized Produce appended a record")
 	}
 }
 
-// TestPartlyDenied: commands about many things answer for each.
+// TestPartlyDenied checks that a request for several topics or groups authorizes each of them separately.
 func TestPartlyDenied(t *testing.T) {
 	e := guarded(t)
 	addRule(t, e, protocol.Allow, "User:alice", protocol.OpRead, protocol.OnTopic, "orders", protocol.Literal, "*")
@@ -146,42 +148,42 @@ func TestPartlyDenied(t *testing.T) {
 
 	m := as(t, e, alice, &protocol.Metadata{All: true}).Body.(*protocol.MetadataReply)
 	if len(m.Topics) != 1 || m.Topics[0].Name != "orders" {
-		t.Errorf("all topics: %+v", m.Topics)
+		t.Errorf("Metadata for all topics: got %+v, want only orders", m.Topics)
 	}
 	m = as(t, e, alice, &protocol.Metadata{Names: []string{"bills", "orders"}}).Body.(*protocol.MetadataReply)
 	if m.Topics[0].Code != protocol.TopicAuthorizationFailed || len(m.Topics[0].Partitions) != 0 || m.Topics[1].Code != protocol.None {
-		t.Errorf("two topics: %+v", m.Topics)
+		t.Errorf("Metadata for bills and orders: got %+v, want only bills denied", m.Topics)
 	}
 	parts := []protocol.FetchPart{{Topic: bills, MaxBytes: 1000}, {Topic: orders, MaxBytes: 1000}}
 	f := as(t, e, alice, &protocol.Fetch{Parts: parts, MinBytes: 1, MaxBytes: 1000, MaxWaitMs: 500}).Body.(*protocol.FetchReply)
 	if f.Parts[0].Code != protocol.TopicAuthorizationFailed || f.Parts[0].Records != nil || f.Parts[1].Code != protocol.None || f.Parts[1].Records == nil {
-		t.Errorf("fetch: %+v", f.Parts)
+		t.Errorf("Fetch: got %+v, want bills denied and records from orders", f.Parts)
 	}
 	parts[1].Offset = 1
 	e.Apply(e.now, alice, 1, &protocol.Fetch{Parts: parts, MinBytes: 1, MaxBytes: 1000, MaxWaitMs: 500})
 	if len(drain(e)) != 0 {
-		t.Error("a fetch that may read one of two partitions does not wait")
+		t.Error("a Fetch with one denied and one empty partition returned at once, want it to wait")
 	}
 	c := as(t, e, alice, &protocol.OffsetCommit{Group: "mine", Generation: -1, Offsets: []protocol.CommitOffset{{Topic: "bills"}, {Topic: "orders", Offset: 1}}})
 	if codes := c.Body.(*protocol.OffsetCommitReply).Codes; !slices.Equal(codes, []protocol.Code{protocol.TopicAuthorizationFailed, protocol.None}) {
-		t.Errorf("commit: %v", codes)
+		t.Errorf("OffsetCommit: got the codes %v, want only bills denied", codes)
 	}
 	o := as(t, e, alice, &protocol.OffsetFetch{Group: "mine", Partitions: []protocol.TopicPartition{{Topic: "bills", Partition: 0}, {Topic: "orders", Partition: 0}}}).Body.(*protocol.OffsetFetchReply)
 	if o.Offsets[0].Code != protocol.TopicAuthorizationFailed || o.Offsets[1].Offset != 1 {
-		t.Errorf("offsets: %+v", o.Offsets)
+		t.Errorf("OffsetFetch: got %+v, want bills denied and offset 1 for orders", o.Offsets)
 	}
 	as(t, e, admin, &protocol.OffsetCommit{Group: "others", Generation: -1, Offsets: []protocol.CommitOffset{{Topic: "bills"}}})
 	l := as(t, e, alice, &protocol.ListGroups{}).Body.(*protocol.ListGroupsReply)
 	if len(l.Groups) != 1 || l.Groups[0].Group != "mine" {
-		t.Errorf("groups: %+v", l.Groups)
+		t.Errorf("ListGroups: got %+v, want only the group \"mine\"", l.Groups)
 	}
 	d := as(t, e, alice, &protocol.DescribeGroups{Groups: []string{"mine", "others"}}).Body.(*protocol.DescribeGroupsReply)
 	if d.Groups[0].Code != protocol.None || d.Groups[1].Code != protocol.GroupAuthorizationFailed {
-		t.Errorf("described: %+v", d.Groups)
+		t.Errorf("DescribeGroups: got %+v, want only the group \"others\" denied", d.Groups)
 	}
 	x := as(t, e, alice, &protocol.DeleteGroups{Groups: []string{"others", "mine"}}).Body.(*protocol.DeleteGroupsReply)
 	if !slices.Equal(x.Codes, []protocol.Code{protocol.GroupAuthorizationFailed, protocol.None}) {
-		t.Errorf("deleted: %v", x.Codes)
+		t.Errorf("DeleteGroups: got the codes %v, want only the group \"others\" denied", x.Codes)
 	}
 }
 
@@ -192,7 +194,7 @@ func TestRules(t *testing.T) {
 	bad[0].Pattern, bad[1].Principal, bad[2].Operation, bad[3].Permission, bad[4].Resource, bad[5].Name = "Match", "alice", "Look", "", protocol.OnCluster, ""
 	for i, code := range as(t, e, admin, &protocol.CreateACLs{Rules: bad}).Body.(*protocol.CodesReply).Codes {
 		if code != protocol.InvalidRequest {
-			t.Errorf("%+v: %v", bad[i], code)
+			t.Errorf("creating the invalid ACL %+v: got %v, want InvalidRequest", bad[i], code)
 		}
 	}
 	wide := protocol.ACL{Resource: protocol.OnTopic, Name: "or", Pattern: protocol.Prefixed, Principal: "User:bob", Host: "*", Operation: protocol.OpWrite, Permission: protocol.Deny}
@@ -206,17 +208,17 @@ func TestRules(t *testing.T) {
 		{protocol.ACL{Name: "orders", Pattern: protocol.Literal}, []protocol.ACL{good}}, {protocol.ACL{Principal: "User:bob", Permission: protocol.Allow}, []protocol.ACL{group}}, {protocol.ACL{Host: "1.1.1.1"}, nil},
 	} {
 		if got := as(t, e, admin, &protocol.DescribeACLs{Filter: c.filter}).Body.(*protocol.DescribeACLsReply).Rules; !slices.Equal(got, c.want) {
-			t.Errorf("%+v: %+v", c.filter, got)
+			t.Errorf("DescribeACLs with the filter %+v returned the wrong ACLs: %+v", c.filter, got)
 		}
 	}
 	removed := as(t, e, admin, &protocol.DeleteACLs{Filters: []protocol.ACL{{Principal: "User:bob"}}}).Body.(*protocol.DeleteACLsReply).Removed
 	if !slices.Equal(removed, []protocol.ACL{group, wide}) || len(e.access.acls) != 1 {
-		t.Errorf("removed %+v, left %+v", removed, e.access.acls)
+		t.Errorf("DeleteACLs removed %+v and left %+v, want exactly bob's two ACLs removed", removed, e.access.acls)
 	}
 	off, _ := newTopic(t, 1)
 	for _, cmd := range []protocol.Command{&protocol.CreateACLs{}, &protocol.DeleteACLs{}, &protocol.DescribeACLs{}} {
 		if r := request(t, off, 0, cmd); r.Code != protocol.SecurityDisabled {
-			t.Errorf("%T without an authorizer: %v", cmd, r.Code)
+			t.Errorf("%T without an authorizer: got %v, want SecurityDisabled", cmd, r.Code)
 		}
 	}
 }

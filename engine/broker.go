@@ -7,64 +7,68 @@ import (
 	"partita/engine/setting"
 )
 
-// MaxBrokers is the most that an Engine has.
+// MaxBrokers is the maximum number of brokers in a cluster.
 const MaxBrokers = 9
 
 // BrokerState is the state of a broker's process.
 type BrokerState uint8
 
-// The states.
+// The states of a broker's process.
 const (
 	BrokerRunning   BrokerState = iota
-	BrokerShutdown              // a controlled shutdown is under way: it still serves
+	BrokerShutdown              // in controlled shutdown, but still serving requests
 	BrokerDown                  // stopped or crashed
-	BrokerSuspended             // paused: it keeps what comes and handles it later
+	BrokerSuspended             // paused: requests are queued and handled after it resumes
 )
 
-// broker is one broker: its process, its links, and what it knows of the cluster.
+// broker holds the state of one broker: its process, its network links and its view of the cluster metadata.
 type broker struct {
 	id     int32
 	rack   string
 	state  BrokerState
-	fenced bool // for the controller: it neither leads nor is in an ISR
+	fenced bool // fenced by the controller: cannot be a leader or in an ISR
 	brokerFaults
-	epoch uint64        // of the timers about its process: a restart makes them stale
-	since protocol.Time // when it started: its heartbeats count from here
+	epoch uint64        // incremented at each stop and start, to invalidate old timers
+	since protocol.Time // start time of the process; heartbeats are timed from here
 
-	cleanings uint64 // of the one timer of its log cleaner that counts
+	cleanings uint64 // epoch of the current log cleaner timer; older timers are stale
 
-	watch   uint64        // of the one liveness timer that counts
-	heard   protocol.Time // its last heartbeat, while the controller does not hear it; else -1
-	applied uint64        // how much of the metadata log it knows
-	alive   uint16        // bit i: it takes broker i for alive
-	believe int32         // whom it takes for the controller
-	fresh   bool          // it has started and knows nothing
-	unclean bool          // it did not shut down cleanly, and has not registered since
-	coming  protocol.Time // when the metadata sent at the time sent gets to it
+	watch uint64 // epoch of the current liveness timer; older timers are stale
+	// heard is the start of the broker's session timeout: its last heartbeat before the controller lost contact,
+	// or the last change of controller. It is -1 at first.
+	heard   protocol.Time
+	applied uint64        // number of metadata log records that the broker has applied
+	alive   uint16        // bit i is set if this broker considers broker i alive
+	believe int32         // id of the controller, according to this broker's metadata
+	fresh   bool          // true after a start, until the broker has loaded the metadata
+	unclean bool          // true after a crash, until the broker has registered again
+	coming  protocol.Time // arrival time of the latest metadata update, which left at sent
 	sent    protocol.Time
 	queued  []queuedCommand
-	late    []timer          // due while it was paused
-	unsaid  []protocol.Reply // likewise
+	late    []timer          // timers that became due while the broker was paused
+	unsaid  []protocol.Reply // replies that are held back while the broker is paused
 }
 
-// brokerFaults is what can be wrong with a broker until somebody ends it: all zero in a healthy one.
+// brokerFaults holds the injected faults that last until they are removed. All fields are zero for a healthy
+// broker.
 type brokerFaults struct {
-	slow     protocol.Time // how much longer it takes for what comes
-	diskFull bool          // its process cannot run
-	cut      uint16        // bit i: nothing gets from it to broker i
+	slow     protocol.Time // extra delay before the broker handles an incoming request
+	diskFull bool          // the disk is full, so the broker cannot run
+	cut      uint16        // bit i is set if the link from this broker to broker i is cut
 }
 
-// queuedCommand waits at a broker that is paused or slow.
+// queuedCommand is a request that waits at a paused or slow broker.
 type queuedCommand struct {
-	at protocol.Time // not handled before
+	at protocol.Time // earliest time at which the request is handled
 	protocol.Request
 	cmd protocol.Command
 }
 
-// alone: there is one broker, which is right for everything.
+// isSingleBroker reports whether the cluster has only one broker, which has never stopped. That broker is then the
+// right target for every request.
 func (e *Engine) alone() bool { return len(e.cluster.brokers) == 1 && e.cluster.brokers[0].epoch == 0 }
 
-// brokerAt gives the broker of that id, nil when there is none.
+// brokerAt returns the broker with the given id, or nil.
 func (e *Engine) brokerAt(id int32) *broker {
 	if i := int(id - protocol.FirstBroker); i >= 0 && i < len(e.cluster.brokers) {
 		return &e.cluster.brokers[i]
@@ -72,25 +76,25 @@ func (e *Engine) brokerAt(id int32) *broker {
 	return nil
 }
 
-// ms is a broker setting that is a time.
+// ms returns the value of a broker setting that is a duration in milliseconds.
 func (e *Engine) ms(s setting.OfBroker) protocol.Time { return protocol.Time(e.settings.Value[s]) }
 
-// bit is the broker's place in sets of brokers.
+// bit returns the broker's mask in a bit set of brokers.
 func (b *broker) bit() uint16 { return 1 << (b.id - protocol.FirstBroker) }
 
-// runs: its process is there and gets time.
+// isRunning reports whether the broker's process is up and not paused.
 func (b *broker) runs() bool { return b.state == BrokerRunning || b.state == BrokerShutdown }
 
-// up: its process is there, though it may be paused.
+// isUp reports whether the broker's process exists, even if it is paused.
 func (b *broker) up() bool { return b.state != BrokerDown }
 
-// paused: the broker's process is there, and gets no time.
+// isPaused reports whether the broker exists and its process is paused.
 func (e *Engine) paused(broker int32) bool {
 	b := e.brokerAt(broker)
 	return b != nil && b.state == BrokerSuspended
 }
 
-// say sends a reply of a broker: one that is paused sends it when it runs again.
+// say sends a reply from a broker. If the broker is paused, the reply is held back until the broker resumes.
 func (e *Engine) say(broker int32, r protocol.Reply) {
 	if e.paused(broker) {
 		b := e.brokerAt(broker)
@@ -100,23 +104,23 @@ func (e *Engine) say(broker int32, r protocol.Reply) {
 	e.ready.Replies = append(e.ready.Replies, r)
 }
 
-// connected: packets get from one broker to the other.
+// connected reports whether packets can pass from one broker to the other, in that direction.
 func (e *Engine) connected(from, to int32) bool {
 	return from == to || e.brokerAt(from).cut&e.brokerAt(to).bit() == 0
 }
 
-// reaches: both run, and packets get through in both directions.
+// canReach reports whether both brokers are running and connected in both directions.
 func (e *Engine) reaches(a, b int32) bool {
 	return e.brokerAt(a).runs() && e.brokerAt(b).runs() && e.connected(a, b) && e.connected(b, a)
 }
 
-// active: the controller lets the broker lead and be in an ISR.
+// isActive reports whether the controller allows the broker to be a leader or in an ISR.
 func (e *Engine) active(id int32) bool {
 	b := e.brokerAt(id)
 	return b != nil && !b.fenced && b.state != BrokerShutdown
 }
 
-// filter gives those of an ISR that may stay.
+// activeBrokers returns the brokers in isr that are neither fenced nor shutting down.
 func (e *Engine) filter(isr []int32) (kept []int32) {
 	for _, id := range isr {
 		if e.active(id) {
@@ -126,7 +130,7 @@ func (e *Engine) filter(isr []int32) (kept []int32) {
 	return kept
 }
 
-// delay is how long something takes from one broker to be handled at another.
+// delay returns the time from when one broker sends a message until the other broker handles it.
 func (e *Engine) delay(from, to int32) protocol.Time {
 	if from == to {
 		return 0
@@ -134,7 +138,7 @@ func (e *Engine) delay(from, to int32) protocol.Time {
 	return e.cluster.latency.Plus(e.brokerAt(to).slow)
 }
 
-// without gives those of ids that are not in others.
+// without returns the elements of ids that are not in others.
 func without(ids, others []int32) (kept []int32) {
 	for _, id := range ids {
 		if !slices.Contains(others, id) {

@@ -2,9 +2,9 @@ package engine
 
 import "partita/engine/protocol"
 
-// Ask is ApplyTo for somebody for whom time stands still until there is an answer, as for
-// the tools of a console. A broker that is slow answers at once; one that is paused does not
-// answer, and what it was asked is forgotten: RequestTimedOut.
+// Ask is a synchronous variant of ApplyTo, for callers that cannot wait in simulated time, such as the console's
+// tools. A slow broker handles the command without delay. A paused broker drops the command, and the reply is
+// RequestTimedOut.
 func (e *Engine) Ask(at protocol.Time, to int32, from protocol.Session, tok protocol.Token, cmd protocol.Command) {
 	e.Tick(at)
 	req := protocol.Request{Token: tok, From: from, Broker: to}

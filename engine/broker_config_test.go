@@ -7,8 +7,8 @@ import (
 	"partita/engine/protocol"
 )
 
-// TestBrokerDefaultsOfTopics: log.retention.bytes and log.segment.bytes hold for a topic
-// that sets nothing itself, and again once it takes its own value back.
+// TestBrokerDefaultsOfTopics checks that log.retention.bytes and log.segment.bytes apply to a topic without its
+// own value, and apply again after the topic's value is deleted.
 func TestBrokerDefaultsOfTopics(t *testing.T) {
 	e := New(Config{Defaults: []protocol.ConfigEntry{
 		{Name: "log.retention.bytes", Value: "1000"}, {Name: "log.segment.bytes", Value: "2000000"},
@@ -47,19 +47,19 @@ func TestBrokerDefaultsOfTopics(t *testing.T) {
 	}
 	e.Apply(0, 1, 1, &protocol.AlterConfig{Topic: "own", Entries: []protocol.ConfigEntry{{Name: "retention.bytes", Unset: true}}})
 	if got, standard := value("own", "retention.bytes"); got != "1000" || !standard {
-		t.Errorf("taken back it is %s, default %v; want 1000 of the broker", got, standard)
+		t.Errorf("after deleting the topic's retention.bytes: got %s (default: %v), want the broker's default 1000", got, standard)
 	}
 }
 
-// TestBrokersOwnDefaults: what is set for one broker holds for the partitions that it
-// leads, and moves with them.
+// TestBrokersOwnDefaults checks that a per-broker config applies to the partitions that the broker currently
+// leads.
 func TestBrokersOwnDefaults(t *testing.T) {
 	c := startCluster(t, 3, 5)
 	c.must(&protocol.CreateTopic{Name: "orders", Replicas: [][]int32{{101, 102}, {102, 101}}, Partitions: -1, ReplicationFactor: -1})
 	c.wait(1000)
 	c.must(&protocol.AlterBrokerConfig{Broker: 102, Entries: []protocol.ConfigEntry{{Name: "message.max.bytes", Value: "100"}}})
 	if r := c.do(&protocol.AlterBrokerConfig{Broker: 102, Static: true, Entries: []protocol.ConfigEntry{{Name: "message.max.bytes", Value: "100"}}}); r.Code != protocol.InvalidRequest {
-		t.Errorf("server.properties of one broker: %v", r.Code)
+		t.Errorf("static config change for a single broker: got %v, want InvalidRequest", r.Code)
 	}
 	id := c.e.topics.byName["orders"]
 	produce := func(p protocol.Partition) protocol.Code {
@@ -70,7 +70,7 @@ func TestBrokersOwnDefaults(t *testing.T) {
 	want := func(first, second protocol.Code) {
 		t.Helper()
 		if a, b := produce(0), produce(1); a != first || b != second {
-			t.Errorf("codes %v and %v, want %v and %v", a, b, first, second)
+			t.Errorf("Produce to partitions 0 and 1: got %v and %v, want %v and %v", a, b, first, second)
 		}
 	}
 	want(protocol.None, protocol.MessageTooLarge)
@@ -86,7 +86,7 @@ func TestBrokersOwnDefaults(t *testing.T) {
 		tok := c.at(broker, &protocol.DescribeConfigs{Topic: "orders"})
 		for _, d := range c.bodies[tok].Body.(*protocol.DescribeConfigsReply).Entries {
 			if d.Name == "max.message.bytes" && d.Value != value {
-				t.Errorf("broker %d has %s, want %s", broker, d.Value, value)
+				t.Errorf("broker %d reports max.message.bytes=%s, want %s", broker, d.Value, value)
 			}
 		}
 	}
@@ -98,8 +98,8 @@ func TestBrokersOwnDefaults(t *testing.T) {
 	want(protocol.None, protocol.None)
 }
 
-// TestBrokersOwnTimestampLimits: a broker holds its own limits against records of the partitions that
-// it leads.
+// TestBrokersOwnTimestampLimits checks that a per-broker timestamp limit applies only to the partitions that the
+// broker leads.
 func TestBrokersOwnTimestampLimits(t *testing.T) {
 	c := startCluster(t, 2, 5)
 	c.must(&protocol.CreateTopic{Name: "orders", Replicas: [][]int32{{101}, {102}}, Partitions: -1, ReplicationFactor: -1})
@@ -111,7 +111,7 @@ func TestBrokersOwnTimestampLimits(t *testing.T) {
 		b.Add(int64(c.e.wall())+50_000, nil, []byte("from the future"), nil)
 		tok := c.at(0, &protocol.Produce{Topic: c.e.topics.byName["orders"], Partition: protocol.Partition(p), Acks: 1, Batch: b.Finish()})
 		if got := c.codes[tok]; got != want {
-			t.Errorf("partition %d: %v, want %v", p, got, want)
+			t.Errorf("Produce with a future timestamp to partition %d: got %v, want %v", p, got, want)
 		}
 	}
 }

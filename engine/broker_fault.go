@@ -16,7 +16,7 @@ func (h *handler) CrashBroker(c *protocol.CrashBroker, req protocol.Request) {
 	e.reply(req, protocol.None, nil)
 }
 
-// endBroker ends a broker's process: whoever waits for it finds the connection broken.
+// endBroker ends a broker's process. Pending requests fail as if their connections had closed.
 func (e *Engine) endBroker(b *broker, how protocol.BrokerChange) {
 	heard := e.hears(b)
 	b.state = BrokerDown
@@ -33,7 +33,7 @@ func (e *Engine) endBroker(b *broker, how protocol.BrokerChange) {
 	e.dropShares(b.id)
 	e.eachReplica(b.id, func(p *partition, r *replica) { e.stopReplica(p, r, protocol.NetworkException) })
 	if how == protocol.BrokerStopped && e.cluster.controller >= 0 && e.cluster.controller != b.id {
-		e.fence(b) // it said so itself
+		e.fence(b) // after a controlled shutdown, fence without waiting for a timeout
 	}
 	e.lookAt(b, heard)
 	e.checkController(how == protocol.BrokerStopped)
@@ -49,11 +49,11 @@ func (h *handler) StopBroker(c *protocol.StopBroker, req protocol.Request) {
 	e.reply(req, protocol.None, nil)
 	b.state = BrokerShutdown
 	e.emitBroker(req.From, b, protocol.BrokerStopping)
-	// The request to the controller and, with the metadata, its answer.
+	// The shutdown takes one round trip: the request to the controller, and the response with the new metadata.
 	wait := (2 * e.cluster.latency).Plus(b.slow)
 	switch {
 	case b.id == e.cluster.controller:
-		e.checkController(true) // it resigns first, and the next one sees to the rest
+		e.checkController(true) // the controller resigns first; its successor moves the partitions
 		wait = wait.Plus(e.cluster.latency)
 	case e.hears(b):
 		e.leaveAll(b)
@@ -151,7 +151,8 @@ func (h *handler) FillDisk(c *protocol.FillDisk, req protocol.Request) {
 		return
 	}
 	e.emitBroker(req.From, b, protocol.BrokerDiskFull)
-	if b.up() { // it writes the cluster's metadata all the time, and ends when it cannot
+	// A broker writes the metadata log all the time, so a full disk crashes it.
+	if b.up() {
 		e.endBroker(b, protocol.BrokerCrashed)
 	}
 	e.reply(req, protocol.None, nil)

@@ -8,10 +8,10 @@ import (
 	"partita/engine/protocol"
 )
 
-// leader is who leads partition 0, for the controller.
+// leader returns the leader of partition 0 as the controller sees it.
 func (c *testCluster) leader(id protocol.TopicID) int32 { return c.view(id).Leader }
 
-// replica is what a broker has of partition 0.
+// replica returns a broker's replica of partition 0.
 func (c *testCluster) replica(id protocol.TopicID, broker int32) ReplicaView {
 	c.t.Helper()
 	for _, r := range c.e.Replicas(id, 0, nil) {
@@ -30,7 +30,7 @@ func (c *testCluster) isr(id protocol.TopicID) []int32 {
 	return isr
 }
 
-// happened finds the last event of a kind since the event numbered from.
+// lastEventOf returns the last event of a kind at index from or later, or nil.
 func (c *testCluster) happened(kind protocol.Kind, from int) *protocol.Event {
 	for i := len(c.events) - 1; i >= from; i-- {
 		if c.events[i].Kind == kind {
@@ -40,7 +40,7 @@ func (c *testCluster) happened(kind protocol.Kind, from int) *protocol.Event {
 	return nil
 }
 
-// values reads all that consumers may see of partition 0.
+// values returns the values of all records in partition 0 below the high watermark.
 func (c *testCluster) values(id protocol.TopicID) (list []string) {
 	c.t.Helper()
 	for at := c.view(id).LogStart; at < c.view(id).HighWatermark; {
@@ -80,7 +80,7 @@ func TestReplicasArePlacedAroundBrokersAndRacks(t *testing.T) {
 	}
 	for b := protocol.FirstBroker; b < protocol.FirstBroker+4; b++ {
 		if leads[b] != 2 || has[b] != 6 {
-			t.Errorf("broker %d leads %d and has %d", b, leads[b], has[b])
+			t.Errorf("broker %d leads %d partitions and has %d replicas, want 2 and 6", b, leads[b], has[b])
 		}
 	}
 	c = &testCluster{t: t, e: New(Config{Brokers: 6, Racks: []string{"a", "a", "b", "b", "c", "c"}}), codes: map[protocol.Token]protocol.Code{}, bodies: map[protocol.Token]protocol.Reply{}}
@@ -91,7 +91,7 @@ func TestReplicasArePlacedAroundBrokersAndRacks(t *testing.T) {
 			racks[c.e.brokerAt(r.Broker).rack] = true
 		}
 		if len(racks) != 3 {
-			t.Errorf("partition %d is in %d racks", p, len(racks))
+			t.Errorf("the replicas of partition %d are in %d racks, want 3", p, len(racks))
 		}
 	}
 	for _, bad := range []protocol.CreateTopic{
@@ -101,13 +101,13 @@ func TestReplicasArePlacedAroundBrokersAndRacks(t *testing.T) {
 		{Name: "x", Replicas: [][]int32{{101, 102}, {103}}},
 	} {
 		if r := c.do(&bad); r.Code != protocol.InvalidReplicationFactor && r.Code != protocol.InvalidReplicaAssignment {
-			t.Errorf("%+v: %v", bad, r.Code)
+			t.Errorf("CreateTopic %+v: got %v, want InvalidReplicationFactor or InvalidReplicaAssignment", bad, r.Code)
 		}
 	}
 }
 
-// TestCrashOfALeader: nobody notices for broker.session.timeout.ms; then another replica
-// leads, and what was acknowledged by all is still there.
+// TestCrashOfALeader checks that another replica becomes the leader only after broker.session.timeout.ms, and that
+// records acknowledged with acks=all survive the crash.
 func TestCrashOfALeader(t *testing.T) {
 	c := startCluster(t, 3, 5)
 	id := c.topic("orders", 1, 3)
@@ -123,55 +123,57 @@ func TestCrashOfALeader(t *testing.T) {
 	c.code(c.produce(101, id, 1, "d"), protocol.NetworkException)
 	c.code(c.produce(102, id, 1, "d"), protocol.NotLeaderOrFollower)
 	if c.do(&protocol.CrashBroker{Broker: 101}).Code != protocol.BrokerNotAvailable {
-		t.Error("a broker that is down crashes again")
+		t.Error("crashing a broker that is already down did not return BrokerNotAvailable")
 	}
 	start := c.now
 	c.wait(6_000)
 	if c.leader(id) != 101 {
-		t.Fatal("the crash was noticed too early")
+		t.Fatal("the leader changed before the session of the crashed broker timed out")
 	}
-	c.wait(9_000) // the controller was on 101 too: its election comes first
+	// Broker 101 was also the controller, so the wait includes the election of a new controller.
+	c.wait(9_000)
 	if v := c.view(id); v.Leader != 102 || v.LeaderEpoch != 1 || !slices.Equal(c.isr(id), []int32{102, 103}) {
-		t.Fatalf("after %d ms: %+v, ISR %v", c.now-start, v, c.isr(id))
+		t.Fatalf("%d ms after the crash: got %+v and ISR %v, want leader 102 in epoch 1 and ISR [102 103]", c.now-start, v, c.isr(id))
 	}
 	c.wait(1000)
 	if got := c.values(id); !slices.Equal(got, []string{"a", "b"}) && !slices.Equal(got, []string{"a", "b", "c"}) {
-		t.Fatalf("readable: %v", got)
+		t.Fatalf("got records %v after the crash, want [a b] or [a b c]", got)
 	}
 	if m := c.metadata(103, "orders"); m.Leader != 102 || m.LeaderEpoch != 1 {
-		t.Fatalf("metadata of 103: %+v", m)
+		t.Fatalf("broker 103 has the metadata %+v, want leader 102 in epoch 1", m)
 	}
 	c.must(&protocol.StartBroker{Broker: 101})
 	c.wait(1000)
 	if !slices.Equal(c.isr(id), []int32{101, 102, 103}) || c.leader(id) != 102 {
-		t.Fatalf("101 is back: ISR %v, leader %d", c.isr(id), c.leader(id))
+		t.Fatalf("after broker 101 restarted: got ISR %v and leader %d, want all three brokers and leader 102", c.isr(id), c.leader(id))
 	}
-	c.wait(300_000) // auto.leader.rebalance.enable
+	c.wait(300_000) // wait for the automatic leader rebalance (auto.leader.rebalance.enable)
 	if c.leader(id) != 101 {
-		t.Fatal("the preferred replica does not lead again")
+		t.Fatal("the preferred replica did not become the leader again")
 	}
 }
 
-// TestControlledShutdown moves leaders away before the broker ends: nothing fails.
+// TestControlledShutdown checks that a stopping broker serves requests until its partitions have new leaders.
 func TestControlledShutdown(t *testing.T) {
 	c := startCluster(t, 3, 5)
 	id := c.topic("orders", 1, 3)
 	c.must(&protocol.StopBroker{Broker: 101})
 	if tok := c.produce(101, id, 1, "a"); c.codes[tok] != protocol.None {
-		t.Fatal("it does not serve until the end")
+		t.Fatal("the broker rejected a Produce during its controlled shutdown")
 	}
 	c.wait(50)
 	if c.leader(id) != 102 || c.happened(protocol.KindLeaderChanged, 0) == nil {
-		t.Fatalf("leader %d", c.leader(id))
+		t.Fatalf("got leader %d after the shutdown, want 102 and a LeaderChanged event", c.leader(id))
 	}
 	c.code(c.produce(102, id, 1, "b"), protocol.None)
 	c.code(c.produce(101, id, 1, "b"), protocol.NetworkException)
 	if ev := c.happened(protocol.KindBrokerChanged, 0); protocol.BrokerChange(ev.Epoch) != protocol.BrokerFenced && protocol.BrokerChange(ev.Epoch) != protocol.BrokerStopped {
-		t.Errorf("last: %v", ev.Epoch)
+		t.Errorf("the last broker change is %v, want BrokerFenced or BrokerStopped", ev.Epoch)
 	}
 }
 
-// TestControllerShutsDown: the next controller fences it, however quickly packets travel.
+// TestControllerShutsDown checks that the next controller fences a controller that shuts down, with and without
+// network latency.
 func TestControllerShutsDown(t *testing.T) {
 	for _, latency := range []int64{0, 5} {
 		c := startCluster(t, 3, latency)
@@ -179,13 +181,13 @@ func TestControllerShutsDown(t *testing.T) {
 		c.must(&protocol.StopBroker{Broker: b.id})
 		c.wait(100)
 		if b.state != BrokerDown || !b.fenced {
-			t.Errorf("latency %d: state %v, fenced %v", latency, b.state, b.fenced)
+			t.Errorf("latency %d: got state %v and fenced %v, want a broker that is down and fenced", latency, b.state, b.fenced)
 		}
 	}
 }
 
-// TestLeaderThatIsCutOff goes on for acks=1 without knowing that another leads; what it
-// took then is lost, and told.
+// TestLeaderThatIsCutOff checks that an isolated leader still accepts acks=1 writes after it was replaced. When
+// the network heals, the old leader truncates these records and emits an event.
 func TestLeaderThatIsCutOff(t *testing.T) {
 	c := startCluster(t, 3, 5)
 	id := c.must(&protocol.CreateTopic{Name: "orders", Replicas: [][]int32{{103, 101, 102}}}).Body.(*protocol.CreateTopicReply).Topic
@@ -198,18 +200,18 @@ func TestLeaderThatIsCutOff(t *testing.T) {
 	late := c.produce(103, id, -1, "late")
 	c.wait(12_000)
 	if c.leader(id) == 103 {
-		t.Fatal("103 still leads")
+		t.Fatal("the isolated broker 103 is still the leader")
 	}
 	c.pending(late)
-	c.code(c.produce(103, id, 1, "lost 1", "lost 2"), protocol.None) // it does not know
+	c.code(c.produce(103, id, 1, "lost 1", "lost 2"), protocol.None) // 103 still acts as the leader
 	if m := c.metadata(103, "orders"); m.Leader != 103 {
-		t.Fatalf("103 knows: %+v", m)
+		t.Fatalf("the isolated broker 103 has the metadata %+v, want stale metadata with leader 103", m)
 	}
 	tok = c.produce(c.leader(id), id, -1, "new")
 	c.wait(1000)
 	c.code(tok, protocol.None)
 	if r := c.replica(id, 103); r.LEO != 4 || r.Diverged != 1 {
-		t.Fatalf("103: %+v", r)
+		t.Fatalf("the replica on 103 is %+v, want log end 4 and divergence at offset 1", r)
 	}
 	from := len(c.events)
 	c.must(&protocol.HealLink{})
@@ -217,13 +219,13 @@ func TestLeaderThatIsCutOff(t *testing.T) {
 	c.code(late, protocol.NotLeaderOrFollower)
 	ev := c.happened(protocol.KindTruncated, from)
 	if ev == nil || ev.Aux != 103 || ev.Offset != 1 || ev.End != 4 {
-		t.Fatalf("truncation: %+v", ev)
+		t.Fatalf("got the truncation event %+v, want broker 103 to remove offsets 1 to 3", ev)
 	}
 	if got := c.values(id); !slices.Equal(got, []string{"kept", "new"}) || !slices.Equal(c.isr(id), []int32{101, 102, 103}) {
-		t.Fatalf("readable %v, ISR %v", got, c.isr(id))
+		t.Fatalf("got records %v and ISR %v, want [kept new] and all three brokers", got, c.isr(id))
 	}
 	if r := c.replica(id, 103); r.LEO != 2 || r.Diverged != -1 {
-		t.Fatalf("103 in the end: %+v", r)
+		t.Fatalf("the replica on 103 is %+v after the network healed, want log end 2 and no divergence", r)
 	}
 }
 
@@ -245,20 +247,20 @@ func TestPausedAndSlowBrokers(t *testing.T) {
 	c.code(held, protocol.None)
 	c.wait(1000)
 	if c.leader(id) != 103 {
-		t.Fatal("a short pause costs the leadership")
+		t.Fatal("the broker lost its leadership in a pause shorter than its session timeout")
 	}
 	c.must(&protocol.PauseBroker{Broker: 103})
 	held = c.produce(103, id, 1, "lost")
 	c.wait(12_000)
 	if c.leader(id) != 101 {
-		t.Fatalf("leader %d", c.leader(id))
+		t.Fatalf("got leader %d after a long pause of broker 103, want 101", c.leader(id))
 	}
 	c.must(&protocol.ResumeBroker{Broker: 103})
-	c.code(held, protocol.None) // it has not heard yet
+	c.code(held, protocol.None) // 103 has not yet received the metadata with the new leader
 	c.wait(1000)
 	c.code(c.produce(103, id, 1, "c"), protocol.NotLeaderOrFollower)
 	if got := c.values(id); !slices.Equal(got, []string{"a", "b"}) {
-		t.Fatalf("readable %v", got)
+		t.Fatalf("got records %v, want [a b]", got)
 	}
 }
 
@@ -270,20 +272,20 @@ func TestMinInsyncReplicas(t *testing.T) {
 	}
 	tok := c.at(101, &protocol.Produce{Topic: id, Acks: -1, TimeoutMs: 2000, Batch: batchOf(0, "a")})
 	c.wait(2000)
-	c.code(tok, protocol.RequestTimedOut) // the ISR is as it was: the append was accepted
+	c.code(tok, protocol.RequestTimedOut) // the ISR has not shrunk yet, so the leader accepted the append
 	c.wait(10_000)
 	if !slices.Equal(c.isr(id), []int32{101}) {
-		t.Fatalf("ISR %v", c.isr(id))
+		t.Fatalf("got ISR %v after both followers crashed, want [101]", c.isr(id))
 	}
 	c.code(c.produce(101, id, -1, "b"), protocol.NotEnoughReplicas)
 	c.code(c.produce(101, id, 1, "c"), protocol.None)
 	if v := c.view(id); v.HighWatermark != 0 || v.LogEnd != 2 {
-		t.Fatalf("below the minimum: %+v", v)
+		t.Fatalf("below min.insync.replicas: got %+v, want high watermark 0 and log end 2", v)
 	}
 	c.must(&protocol.StartBroker{Broker: 102})
 	c.wait(1000)
 	if v := c.view(id); v.HighWatermark != 2 {
-		t.Fatalf("102 is back: %+v", v)
+		t.Fatalf("after broker 102 restarted: got %+v, want high watermark 2", v)
 	}
 	p := c.e.partitionAt(id, 0)
 	p.rep.main.lead.isr = []int32{101}
@@ -291,15 +293,15 @@ func TestMinInsyncReplicas(t *testing.T) {
 	c.e.await(p, p.rep.main, delayedProduce{end: 1, reply: protocol.Reply{To: 7, Token: 999}}, 1000)
 	c.e.completeProduces(p, p.rep.main)
 	if r := c.e.Ready().Replies; r[len(r)-1].Code != protocol.NotEnoughReplicasAfterAppend {
-		t.Fatalf("the ISR shrank after the append: %v", r[len(r)-1].Code)
+		t.Fatalf("the ISR shrank after the append: got %v, want NotEnoughReplicasAfterAppend", r[len(r)-1].Code)
 	}
 }
 
-// TestUncleanElection: with unclean.leader.election.enable a replica outside of the ISR
-// may lead, and records are lost; without, the partition waits.
+// TestUncleanElection checks both values of unclean.leader.election.enable. With true, a replica outside the ISR
+// becomes the leader and records are lost. With false, the partition stays without a leader.
 func TestUncleanElection(t *testing.T) {
 	for _, unclean := range []string{"false", "true"} {
-		c := startCluster(t, 4, 5) // 104 is not a replica, so that there is a controller
+		c := startCluster(t, 4, 5) // brokers 103 and 104 have no replica and stay up, so a controller exists
 		id := c.must(&protocol.CreateTopic{Name: "orders", Replicas: [][]int32{{101, 102}},
 			Config: []protocol.ConfigEntry{{Name: "unclean.leader.election.enable", Value: unclean}}}).Body.(*protocol.CreateTopicReply).Topic
 		c.wait(1000)
@@ -307,7 +309,7 @@ func TestUncleanElection(t *testing.T) {
 		c.wait(15_000)
 		tok := c.produce(101, id, -1, "a", "b")
 		c.wait(100)
-		c.code(tok, protocol.None) // the ISR is 101 alone
+		c.code(tok, protocol.None) // the ISR contains only broker 101
 		c.must(&protocol.CrashBroker{Broker: 101})
 		c.must(&protocol.StartBroker{Broker: 102})
 		c.wait(30_000)
@@ -319,21 +321,21 @@ func TestUncleanElection(t *testing.T) {
 			c.must(&protocol.StartBroker{Broker: 101})
 			c.wait(2000)
 			if got := c.values(id); !slices.Equal(got, []string{"a", "b"}) {
-				t.Fatalf("readable %v", got)
+				t.Fatalf("got records %v without an unclean election, want [a b]", got)
 			}
 			continue
 		}
 		if ev := c.happened(protocol.KindLeaderChanged, 0); c.leader(id) != 102 || protocol.Election(ev.Aux) != protocol.ElectedUnclean {
-			t.Fatalf("leader %d, %+v", c.leader(id), ev)
+			t.Fatalf("got leader %d and event %+v, want an unclean election of 102", c.leader(id), ev)
 		}
 		c.code(c.produce(102, id, 1, "c"), protocol.None)
 		c.must(&protocol.StartBroker{Broker: 101})
 		c.wait(5000)
 		if got := c.values(id); !slices.Equal(got, []string{"c"}) {
-			t.Fatalf("readable %v", got)
+			t.Fatalf("got records %v after the unclean election, want [c]", got)
 		}
 		if ev := c.happened(protocol.KindTruncated, 0); ev == nil || ev.Aux != 101 || ev.Offset != 0 || ev.End != 2 {
-			t.Fatalf("truncation %+v", ev)
+			t.Fatalf("got the truncation event %+v, want broker 101 to remove offsets 0 and 1", ev)
 		}
 	}
 }
@@ -341,35 +343,35 @@ func TestUncleanElection(t *testing.T) {
 func TestControllerMoves(t *testing.T) {
 	c := startCluster(t, 3, 5)
 	if c.e.cluster.controller != 101 {
-		t.Fatalf("controller %d", c.e.cluster.controller)
+		t.Fatalf("the first controller is %d, want 101", c.e.cluster.controller)
 	}
 	c.must(&protocol.CrashBroker{Broker: 101})
 	if r := c.do(&protocol.CreateTopic{Name: "x", Partitions: 1}); r.Code != protocol.RequestTimedOut {
-		t.Fatalf("without a controller: %v", r.Code)
+		t.Fatalf("CreateTopic without a controller: got %v, want RequestTimedOut", r.Code)
 	}
 	c.wait(2100)
 	ev := c.happened(protocol.KindControllerMoved, 0)
 	if c.e.cluster.controller != 102 || ev.Aux != 102 || ev.Epoch != 1 {
-		t.Fatalf("controller %d, %+v", c.e.cluster.controller, ev)
+		t.Fatalf("got controller %d and event %+v, want 102 in epoch 1", c.e.cluster.controller, ev)
 	}
 	r := c.bodies[c.at(103, &protocol.DescribeCluster{})].Body.(*protocol.DescribeClusterReply)
 	if r.Controller != 102 || len(r.Brokers) != 3 {
-		t.Fatalf("103 says %+v", r)
+		t.Fatalf("DescribeCluster on broker 103: got %+v, want controller 102 and 3 brokers", r)
 	}
 	c.wait(9_100)
 	if r = c.bodies[c.at(103, &protocol.DescribeCluster{})].Body.(*protocol.DescribeClusterReply); len(r.Brokers) != 2 {
-		t.Fatalf("the session is over: %+v", r)
+		t.Fatalf("DescribeCluster after the session of broker 101 timed out: got %+v, want 2 brokers", r)
 	}
-	// One that is cut off from both others resigns.
+	// A controller resigns when it cannot reach the other two brokers.
 	c.must(&protocol.StartBroker{Broker: 101})
 	c.wait(1000)
 	c.must(&protocol.CutLink{From: 102})
 	if c.e.cluster.controller != -1 {
-		t.Fatal("a controller that reaches nobody stays")
+		t.Fatal("the controller did not resign although it reaches no other broker")
 	}
 	c.wait(2100)
 	if c.e.cluster.controller != 101 && c.e.cluster.controller != 103 {
-		t.Fatalf("controller %d", c.e.cluster.controller)
+		t.Fatalf("got controller %d after 102 resigned, want 101 or 103", c.e.cluster.controller)
 	}
 }
 
@@ -384,7 +386,7 @@ func TestReassignment(t *testing.T) {
 		return r.Body.(*protocol.AlterReassignmentsReply).Partitions[0].Code
 	}
 	if move() != protocol.NoReassignmentInProgress || move(101, 101) != protocol.InvalidReplicaAssignment {
-		t.Fatal("nonsense is accepted")
+		t.Fatal("cancelling a reassignment that does not exist, or naming a broker twice, did not return the expected error")
 	}
 	c.must(&protocol.CrashBroker{Broker: 104})
 	if code := move(104, 105); code != protocol.None {
@@ -393,10 +395,10 @@ func TestReassignment(t *testing.T) {
 	c.wait(500)
 	list := c.must(&protocol.ListReassignments{}).Body.(*protocol.ListReassignmentsReply).Partitions
 	if len(list) != 1 || !slices.Equal(list[0].Adding, []int32{104, 105}) || !slices.Equal(list[0].Removing, []int32{101, 102}) {
-		t.Fatalf("under way: %+v", list)
+		t.Fatalf("got the reassignments %+v, want one that adds [104 105] and removes [101 102]", list)
 	}
 	if move() != protocol.None || len(c.must(&protocol.ListReassignments{}).Body.(*protocol.ListReassignmentsReply).Partitions) != 0 {
-		t.Fatal("it cannot be cancelled")
+		t.Fatal("the reassignment could not be cancelled")
 	}
 	c.must(&protocol.StartBroker{Broker: 104})
 	c.wait(500)
@@ -407,17 +409,17 @@ func TestReassignment(t *testing.T) {
 		now = append(now, r.Broker)
 	}
 	if !slices.Equal(now, []int32{104, 105}) || c.leader(id) != 104 || !slices.Equal(c.isr(id), []int32{104, 105}) {
-		t.Fatalf("replicas %v, leader %d, ISR %v", now, c.leader(id), c.isr(id))
+		t.Fatalf("got replicas %v, leader %d and ISR %v, want [104 105], 104 and [104 105]", now, c.leader(id), c.isr(id))
 	}
 	c.wait(1000)
 	if got := c.values(id); !slices.Equal(got, []string{"a", "b"}) || c.e.partitionAt(id, 0).rep.at(101) != nil {
-		t.Fatalf("readable %v", got)
+		t.Fatalf("got records %v after the reassignment, want [a b] and no replica left on broker 101", got)
 	}
 	c.code(c.produce(101, id, 1, "c"), protocol.NotLeaderOrFollower)
 }
 
-// TestCoordinatorMoves: groups and their offsets go on at the next leader of their
-// partition of __consumer_offsets.
+// TestCoordinatorMoves checks that a group and its offsets move to the next leader of the group's partition of
+// __consumer_offsets.
 func TestCoordinatorMoves(t *testing.T) {
 	c := startCluster(t, 3, 5, "offsets.topic.num.partitions=1")
 	c.topic("orders", 1, 3)
@@ -432,7 +434,7 @@ func TestCoordinatorMoves(t *testing.T) {
 	find(103)
 	at := find(103)
 	if at < 0 || find(101) != at {
-		t.Fatalf("coordinator %d", at)
+		t.Fatalf("broker 103 names coordinator %d, want a valid broker id that broker 101 also names", at)
 	}
 	commit := func(broker int32, offset protocol.Offset) protocol.Token {
 		return c.at(broker, &protocol.OffsetCommit{Group: "g", Generation: -1, Offsets: []protocol.CommitOffset{{Topic: "orders", Offset: offset, LeaderEpoch: -1}}})
@@ -444,7 +446,7 @@ func TestCoordinatorMoves(t *testing.T) {
 	c.code(commit(elsewhere, 0), protocol.NotCoordinator)
 	c.produce(101, 1, 1, "a", "b", "c")
 	tok := commit(at, 2)
-	c.pending(tok) // until it is replicated
+	c.pending(tok) // the reply waits until the commit is replicated
 	c.wait(11)
 	c.code(tok, protocol.None)
 	last := commit(at, 3)
@@ -454,10 +456,10 @@ func TestCoordinatorMoves(t *testing.T) {
 	c.wait(15_000)
 	next := find(elsewhere)
 	if next == at || next < 0 {
-		t.Fatalf("coordinator %d then %d", at, next)
+		t.Fatalf("the coordinator was %d before its crash and is %d now, want another broker", at, next)
 	}
 	r := c.bodies[c.at(next, &protocol.OffsetFetch{Group: "g", Partitions: []protocol.TopicPartition{{Topic: "orders", Partition: 0}}})]
 	if r.Code != protocol.None || r.Body.(*protocol.OffsetFetchReply).Offsets[0].Offset != 3 {
-		t.Fatalf("%v %+v", r.Code, r.Body) // the last commit was on its way to the followers
+		t.Fatalf("OffsetFetch on the new coordinator: got %v %+v, want offset 3", r.Code, r.Body) // the last commit was already in flight to the followers at the crash
 	}
 }

@@ -6,32 +6,32 @@ import (
 	"partita/engine/protocol"
 )
 
-// BrokerView is one broker as it is now.
+// BrokerView describes the current state of a broker.
 type BrokerView struct {
 	ID         int32
 	Rack       string
 	State      BrokerState
-	Fenced     bool // the controller takes it for dead
+	Fenced     bool // the controller considers the broker dead
 	Controller bool
 	SlowMs     int64
 	DiskFull   bool
-	Cut        []int32 // nothing gets from it to these
+	Cut        []int32 // the brokers that this broker cannot send to
 }
 
-// Quorum is what the controllers, who are the brokers, agree on.
+// Quorum is the state of the controller quorum. Every broker is a voter.
 type Quorum struct {
-	Leader int32 // -1: none now
+	Leader int32 // the active controller, or -1 for none
 	Epoch  int32
-	Voters []Voter // the leader first
+	Voters []Voter // all voters, with the leader first
 }
 
-// Voter is a broker as a controller.
+// Voter is a broker in its role as a voter of the controller quorum.
 type Voter struct {
 	ID  int32
-	End int64 // of its metadata log; a single broker needs none: -1
+	End int64 // the end of the voter's metadata log; -1 in a cluster of one broker, which needs no such log
 }
 
-// Quorum tells who the controller is, and how much each broker knows of what it has decided.
+// Quorum returns the active controller and how far each broker has replicated the metadata log.
 func (e *Engine) Quorum() Quorum {
 	q := Quorum{Leader: e.cluster.controller, Epoch: e.cluster.controllerEpoch}
 	for i := range e.cluster.brokers {
@@ -49,7 +49,7 @@ func (e *Engine) Quorum() Quorum {
 	return q
 }
 
-// Brokers appends the brokers by id.
+// Brokers appends a view of each broker to dst, sorted by id.
 func (e *Engine) Brokers(dst []BrokerView) []BrokerView {
 	for i := range e.cluster.brokers {
 		b := &e.cluster.brokers[i]
@@ -64,28 +64,29 @@ func (e *Engine) Brokers(dst []BrokerView) []BrokerView {
 	return dst
 }
 
-// ReplicaView is one replica of a partition as it is now, as its own broker knows it.
+// ReplicaView describes the current state of a replica, as the replica's broker sees it.
 type ReplicaView struct {
 	Broker   int32
 	LEO      protocol.Offset
 	HW       protocol.Offset
 	LogStart protocol.Offset
 	Leader   bool
-	InSync   bool // in the ISR
-	Eligible bool // in the eligible leader replicas: it may lead when the ISR is empty
-	Awaited  bool // nobody leads, and this one would if it came back
-	Online   bool // its broker's process is there
-	Adding   bool // by a reassignment under way
+	InSync   bool // the replica is in the ISR
+	Eligible bool // the replica is an eligible leader replica: it can become the leader when the ISR is empty
+	Awaited  bool // the partition has no leader and waits for this replica to return
+	Online   bool // the replica's broker is up
+	Adding   bool // a running reassignment is adding this replica
 	Removing bool
-	Diverged protocol.Offset // its log is its own from here on, and not the leader's; -1: nowhere
-	// Records on their way to it from the leader: from Sent to Due, as many as Coming.
+	Diverged protocol.Offset // the first offset at which this log differs from the leader's log, or -1
+	// The fetch response that is in flight to this replica. Broker From sent it at time Sent, and it arrives at
+	// time Due. Coming is its number of records.
 	From      int32
 	Coming    int64
 	Sent, Due protocol.Time
 }
 
-// Replicas appends the replicas of a partition: in the order of its assignment, the
-// preferred leader first, then those of which a log is left over.
+// Replicas appends a view of each replica of a partition to dst, in the order of the assignment. The preferred
+// leader is first.
 func (e *Engine) Replicas(id protocol.TopicID, index protocol.Partition, dst []ReplicaView) []ReplicaView {
 	p := e.partitionAt(id, index)
 	if p == nil {
@@ -116,8 +117,8 @@ func (e *Engine) Replicas(id protocol.TopicID, index protocol.Partition, dst []R
 	return dst
 }
 
-// LeaderEpochs calls visit for each leader epoch in the log of a partition's replica,
-// with the offset where it begins, until visit returns false.
+// LeaderEpochs calls visit with each leader epoch in a replica's log and the epoch's start offset. It stops when
+// visit returns false.
 func (e *Engine) LeaderEpochs(id protocol.TopicID, index protocol.Partition, broker int32, visit func(epoch int32, start protocol.Offset) bool) {
 	p := e.partitionAt(id, index)
 	if p == nil {

@@ -8,28 +8,29 @@ import (
 	"partita/engine/setting"
 )
 
-// caller is who a session is, and whether it may speak.
+// caller holds the identity of a session and its throttling state.
 type caller struct {
 	session   protocol.Session
 	principal string
-	super     bool // see Authenticate
+	super     bool // the session has all permissions; see protocol.Authenticate
 	host      string
 	clientID  string
-	identity  string                        // see Identity
-	muted     [MaxBrokers + 1]protocol.Time // by muteSlot: until when the broker reads no request of this session
-	held      []mutedCommand
+	identity  string // principal, host and client id in one string; see Engine.Identity
+	// For each broker (indexed by muteSlot), the time until which the broker reads no request of this session.
+	muted [MaxBrokers + 1]protocol.Time
+	held  []mutedCommand
 }
 
-// mutedCommand came while its session was muted.
+// mutedCommand is a command that arrived while a quota muted its session.
 type mutedCommand struct {
 	protocol.Request
 	cmd protocol.Command
 }
 
-// anonymous is the principal of a session that never said who it is.
+// anonymous is the principal of a session that has not authenticated.
 const anonymous = "User:ANONYMOUS"
 
-// callerOf gives what is known of a session.
+// callerOf returns the caller of a session, and adds an anonymous caller if the session is new.
 func (e *Engine) callerOf(s protocol.Session) *caller {
 	at, ok := e.findCaller(s)
 	if !ok {
@@ -38,12 +39,13 @@ func (e *Engine) callerOf(s protocol.Session) *caller {
 	return e.access.callers[at]
 }
 
-// findCaller gives the place of a session in callers, and whether it is there.
+// findCaller returns the index of a session in the sorted list of callers, and whether the session is in the list.
 func (e *Engine) findCaller(s protocol.Session) (at int, ok bool) {
 	return lists.Search(len(e.access.callers), func(i int) int { return cmp.Compare(e.access.callers[i].session, s) })
 }
 
-// Principal is who a session has proved to be, such as User:ann; empty for who never did.
+// Principal returns the authenticated principal of a session, such as User:ann. It returns "" for an anonymous
+// session.
 func (e *Engine) Principal(s protocol.Session) string {
 	for _, p := range e.access.callers {
 		if p.session == s && p.principal != anonymous {
@@ -53,7 +55,7 @@ func (e *Engine) Principal(s protocol.Session) string {
 	return ""
 }
 
-// ClientID is what the client at the end of a session calls itself; empty for who never said it.
+// ClientID returns the client id of a session, or "" if the client has not sent one.
 func (e *Engine) ClientID(s protocol.Session) string {
 	if at, ok := e.findCaller(s); ok {
 		return e.access.callers[at].clientID
@@ -61,7 +63,7 @@ func (e *Engine) ClientID(s protocol.Session) string {
 	return ""
 }
 
-// Connected lists what clients call themselves whose sessions are from one on, each once.
+// ClientIDsFrom returns the sorted, distinct client ids of all sessions whose number is at least from.
 func (e *Engine) Connected(from protocol.Session) (list []string) {
 	at, _ := e.findCaller(from)
 	for _, p := range e.access.callers[at:] {
@@ -80,8 +82,8 @@ func (h *handler) Authenticate(c *protocol.Authenticate, req protocol.Request) {
 	e.reply(req, protocol.None, nil)
 }
 
-// SessionsLike lists the sessions of the same client id and host as one of them, and at
-// least that one: the connections of one client, as far as its brokers can tell.
+// SessionsLike returns s and all other sessions with the same client id, host and principal. To a broker, these
+// sessions look like the connections of one client.
 func (e *Engine) SessionsLike(s protocol.Session) []protocol.Session {
 	list := []protocol.Session{s}
 	for _, p := range e.access.callers {
@@ -97,21 +99,21 @@ func (e *Engine) SessionsLike(s protocol.Session) []protocol.Session {
 	return list
 }
 
-// forgetCaller ends a session, with what it has sent and nobody has handled.
+// forgetCaller removes the caller of a session and drops the session's queued commands.
 func (e *Engine) forgetCaller(s protocol.Session) {
 	if at, ok := e.findCaller(s); ok {
 		e.access.callers = lists.RemoveAt(e.access.callers, at)
 	}
 }
 
-// reguard finds out whether commands must be looked at before they are applied. Nothing
-// of it costs anything while the brokers have no authorizer and clients no quotas.
+// updateAccessFlags sets the flags that turn on authorization and quota checks for commands. The flags make these
+// checks free while the cluster has no authorizer and no quotas.
 func (e *Engine) reguard() {
 	e.access.authorizing = e.settings.Value[setting.Authorizer] != 0
 	e.access.metering = len(e.access.quotas) > 0
 }
 
-// Identity returns a text that is equal for the sessions that SessionsLike lists.
+// Identity returns a string that is equal for all sessions of one client, as defined by SessionsLike.
 func (e *Engine) Identity(s protocol.Session) string {
 	at, ok := e.findCaller(s)
 	if !ok {

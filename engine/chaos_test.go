@@ -12,8 +12,8 @@ import (
 	"partita/engine/statetest"
 )
 
-// chaos runs random faults and load, then heals everything, and checks that no record is
-// lost that all in-sync replicas had acknowledged. It returns the digest.
+// chaos runs random faults and requests, then heals the cluster and checks that no record acknowledged with
+// acks=all is lost. It returns the engine's digest.
 func chaos(t *testing.T, seed uint64, halfway func(*Engine) *Engine) uint64 {
 	c := startCluster(t, 3+int(seed%3), int64(seed%4)*3, "offsets.topic.num.partitions=2", "default.replication.factor=3")
 	random := rand.New(rand.NewPCG(seed, 1))
@@ -63,7 +63,7 @@ func chaos(t *testing.T, seed uint64, halfway func(*Engine) *Engine) uint64 {
 	for _, b := range c.e.Brokers(nil) {
 		c.at(0, &protocol.ResumeBroker{Broker: b.ID})
 	}
-	c.wait(5000) // those that shut down have ended
+	c.wait(5000) // let controlled shutdowns finish
 	for _, b := range c.e.Brokers(nil) {
 		c.at(0, &protocol.StartBroker{Broker: b.ID})
 	}
@@ -77,12 +77,12 @@ func chaos(t *testing.T, seed uint64, halfway func(*Engine) *Engine) uint64 {
 	got := c.values(id)
 	for _, v := range strings.Fields(acked) {
 		if !slices.Contains(got, v) {
-			t.Fatalf("seed %d: %s was acknowledged and is lost; there are %v", seed, v, got)
+			t.Fatalf("seed %d: record %s was acknowledged but is lost; the log has %v", seed, v, got)
 		}
 	}
 	for _, r := range c.e.Replicas(id, 0, nil) {
 		if !r.InSync || r.LEO != c.view(id).LogEnd || r.Diverged >= 0 || c.view(id).HighWatermark != r.LEO {
-			t.Fatalf("seed %d: when all is well again: %+v of %+v", seed, r, c.view(id))
+			t.Fatalf("seed %d: replica %+v has not caught up with partition %+v after all faults were healed", seed, r, c.view(id))
 		}
 	}
 	return c.e.Digest()
@@ -96,13 +96,13 @@ func TestChaos(t *testing.T) {
 			other.Restore(e.Snapshot())
 			return other
 		}); one != two {
-			t.Fatalf("seed %d: %x, and %x through a snapshot", seed, one, two)
+			t.Fatalf("seed %d: the digest is %x without a snapshot and %x with a snapshot restored halfway, want equal digests", seed, one, two)
 		}
 	}
 }
 
-// TestWildChaos adds what may lose records: power failures, unclean elections, retention,
-// deleted records and topics. The state must hold together, and all is well in the end.
+// TestWildChaos is like TestChaos, with faults that can lose records: power failures, unclean elections,
+// retention, and deletion of records and topics. It checks that the invariants hold and that the cluster recovers.
 func TestWildChaos(t *testing.T) {
 	for seed := range statetest.Runs(60) {
 		wild(t, seed)
@@ -177,7 +177,7 @@ func wild(t *testing.T, seed uint64) {
 	for _, b := range c.e.Brokers(nil) {
 		c.at(0, &protocol.ResumeBroker{Broker: b.ID})
 	}
-	c.wait(5000) // those that shut down have ended
+	c.wait(5000) // let controlled shutdowns finish
 	for _, b := range c.e.Brokers(nil) {
 		c.at(0, &protocol.StartBroker{Broker: b.ID})
 		c.at(0, &protocol.SlowBroker{Broker: b.ID})
@@ -185,7 +185,7 @@ func wild(t *testing.T, seed uint64) {
 	c.wait(120_000)
 	for _, r := range c.e.Replicas(id, 0, nil) {
 		if !r.InSync || r.LEO != c.view(id).LogEnd || r.Diverged >= 0 || c.view(id).HighWatermark != r.LEO {
-			t.Fatalf("seed %d: when all is well again: %+v of %+v", seed, r, c.view(id))
+			t.Fatalf("seed %d: replica %+v has not caught up with partition %+v after all faults were healed", seed, r, c.view(id))
 		}
 	}
 	if open := len(c.e.fetches.delayed); open > 0 {

@@ -2,8 +2,8 @@ package engine
 
 import "strconv"
 
-// checks are what Check goes through: each looks at one part of the state. A file
-// check_*.go adds its own, and its invariants to Invariants.
+// checks lists the functions that Check runs. Each function verifies one part of the state. To add a check, write
+// it in a file check_*.go, list it here, and add its invariants to Invariants.
 var checks = [...]func(*Engine) error{
 	(*Engine).checkTimers,
 	(*Engine).checkLogs,
@@ -19,15 +19,15 @@ var checks = [...]func(*Engine) error{
 	(*Engine).checkMemory,
 }
 
-// Check looks whether the state holds together and names the first invariant that
-// does not: the error is a *Broken. It is for tests: it walks everything. Two invariants
-// are about clients as much as about the engine, CommitWithinLog and OneOwner: clients
-// that commit what they have read and assign with Kafka's assignors keep them.
+// Check verifies the engine's invariants and returns a *Broken for the first one that does not hold. It reads the
+// whole state, so it is meant for tests.
+//
+// The invariants CommitWithinLog and OneOwner also depend on the clients. They hold if clients commit only offsets
+// that they have read, and use Kafka's assignors.
 func (e *Engine) Check() error { return e.CheckBut("") }
 
-// CheckBut is Check without one invariant. Where topics are deleted and made again,
-// clients that have not heard of it commit offsets of the old one, for they commit by
-// name: that is CommitWithinLog.
+// CheckExcept is like Check, but ignores one invariant. For example, CommitWithinLog can fail after a topic is
+// deleted and created again: clients commit by topic name, so they can still commit offsets of the old topic.
 func (e *Engine) CheckBut(rule Invariant) error {
 	for _, check := range checks {
 		if err := check(e); err != nil && err.(*Broken).Invariant != rule {
@@ -64,7 +64,7 @@ func (e *Engine) checkTimers() error {
 	return nil
 }
 
-// check looks at a partition's log.
+// check verifies the offset bounds and the log of a partition.
 func (p *partition) check() error {
 	if hw, stable := p.highWatermark(), p.lastStable(); p.Start > stable || stable > hw || hw > p.End {
 		return p.broken(LogBounds, "log start "+itoa(p.Start)+", last stable "+itoa(stable)+", high watermark "+itoa(hw)+", log end "+itoa(p.End))

@@ -7,7 +7,7 @@ import (
 	"partita/engine/setting"
 )
 
-// Invariants of consumer groups.
+// Invariants of consumer groups and share groups. The variable Invariants explains each of them.
 const (
 	OneOwnerAcrossEpochs Invariant = "one-owner-across-epochs"
 	EpochsAscend         Invariant = "epochs-ascend"
@@ -86,7 +86,7 @@ func (e *Engine) checkShares() error {
 				return g.broken(ShareStart, where+": from "+itoa(sp.start)+" to "+itoa(sp.end()))
 			}
 			if p == nil || sp.leaderEpoch != p.epoch || !e.served(p) {
-				continue // nobody keeps its locks
+				continue // no running leader manages the locks of this share-partition
 			}
 			for _, l := range e.shares.letters {
 				if l.group == g.id && l.at == sp.at && l.epoch == sp.leaderEpoch && l.first < sp.start && l.first >= p.Start {
@@ -110,7 +110,7 @@ func (e *Engine) checkShares() error {
 	return nil
 }
 
-// watched: a timer will look whether the member has revoked in time.
+// hasDueTimer reports whether a timer is set for the member's revocation deadline.
 func (e *Engine) watched(g *group, m *member) bool {
 	for i := range e.timers.heap {
 		if t := &e.timers.heap[i]; t.kind == timerDue && t.at == m.due && t.owner == uint32(g.id) && t.key == uint32(m.id) {

@@ -67,7 +67,7 @@ func (e *Engine) checkCommits() error {
 		}
 		for _, o := range g.appendOffsets(nil, true) {
 			if rep := g.log.rep; rep != nil && rep.lossy {
-				break // tombstones may be lost, and what they were about is there again
+				break // the log may have lost tombstones, which brings deleted offsets back
 			}
 			tp := protocol.TopicPartition{Topic: o.Topic, Partition: o.Partition}
 			if p := e.partitionAt(e.topics.byName[o.Topic], o.Partition); p == nil || o.Offset > p.End && (p.rep == nil || !p.rep.lossy) {
@@ -78,7 +78,7 @@ func (e *Engine) checkCommits() error {
 	return nil
 }
 
-// armed: a timer will look at the member's session in time.
+// hasSessionTimer reports whether a session timer for the member fires at or before the member's deadline.
 func (e *Engine) armed(g *group, m *member) bool {
 	if m.timerAt < 0 || m.timerAt > m.deadline {
 		return false
@@ -91,7 +91,7 @@ func (e *Engine) armed(g *group, m *member) bool {
 	return false
 }
 
-// checkOwners: in a Stable group of consumers a partition has at most one owner.
+// checkOwners verifies that each partition has at most one owner in a Stable group of consumers.
 func (g *group) checkOwners() error {
 	if g.state != protocol.GroupStable || g.protocolType != "consumer" {
 		return nil
@@ -100,7 +100,7 @@ func (g *group) checkOwners() error {
 	for _, m := range g.members {
 		a, err := assign.ParseAssignment(m.assignment)
 		if err != nil {
-			continue // not a consumer's assignment: the group leader's business
+			continue // not in the consumer protocol's format, so the owners are unknown
 		}
 		for _, tps := range a.Partitions {
 			for _, p := range tps.Partitions {

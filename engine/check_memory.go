@@ -6,11 +6,11 @@ import (
 	"partita/engine/protocol"
 )
 
-// MemoryCounted is the invariant of what the cluster says that it takes.
+// MemoryCounted is the invariant that the cached memory sizes match the actual state.
 const MemoryCounted Invariant = "memory-counted"
 
-// checkMemory: of groups and transactional ids those are counted again that have changed, and what
-// may have come since the last count was added to it.
+// checkMemory verifies the cached memory size of each group and transactional id. A size that has changed must be
+// marked for recounting.
 func (e *Engine) checkMemory() error {
 	if id := e.groups.tally.forgotten(e.groups.holdsAt); id >= 0 {
 		return broken(MemoryCounted, "group "+strconv.Itoa(id), "it takes "+itoa(protocol.Offset(e.groups.holdsAt(id)))+" bytes, and "+itoa(protocol.Offset(e.groups.tally.each[id]))+" were counted")

@@ -6,7 +6,7 @@ import (
 	"partita/engine/protocol"
 )
 
-// The invariants of brokers and replicas.
+// Invariants of brokers and replicas. The variable Invariants explains each of them.
 const (
 	ISRWithinReplicas  Invariant = "isr-within-replicas"
 	ISRHasCommitted    Invariant = "isr-has-committed"
@@ -16,7 +16,7 @@ const (
 	OneLog             Invariant = "one-log"
 )
 
-// checkReplicas: what replicas have fits the partition's own log.
+// checkReplicas verifies that the replicas of each partition are consistent with the partition's log.
 func (e *Engine) checkReplicas() error {
 	for _, t := range e.topics.byID {
 		if t == nil {
@@ -76,12 +76,13 @@ func (e *Engine) checkCopies(p *partition) error {
 	return nil
 }
 
-// checkCommitted: every member of the ISR that is there, and whoever is eligible, up or down, has what
-// the leader, if it is the one that the controller chose, takes for committed.
+// checkCommitted verifies that certain replicas have all records below the leader's high watermark: each ISR
+// member that is up, and each eligible leader replica, up or down. The ISR is checked only if the acting leader is
+// in the controller's current epoch.
 func (e *Engine) checkCommitted(p *partition) error {
 	reg, main := p.rep.reg(), p.rep.main
 	for _, id := range reg.elr {
-		r, newest := p.rep.at(id), p.epoch == reg.epoch || p.epoch == reg.epoch-1 && reg.leader < 0 // main led last
+		r, newest := p.rep.at(id), p.epoch == reg.epoch || p.epoch == reg.epoch-1 && reg.leader < 0 // main was the last leader
 		if newest && !e.brokerAt(id).unclean && (r == nil || r.shared() < main.hw) {
 			return p.broken(EligibleCommitted, "replica "+itoa(protocol.Offset(id))+" does not have all below the high watermark "+itoa(main.hw))
 		}
@@ -92,7 +93,7 @@ func (e *Engine) checkCommitted(p *partition) error {
 	for _, id := range reg.isr {
 		r := p.rep.at(id)
 		if r != nil && r.epoch < 0 {
-			continue // it has started, perhaps with less, and does not fetch yet
+			continue // the broker has just restarted, may have lost records, and does not fetch yet
 		}
 		if e.brokerAt(id).up() && (r == nil || r.shared() < main.hw) {
 			return p.broken(ISRHasCommitted, "replica "+itoa(protocol.Offset(id))+" does not have all below the high watermark "+itoa(main.hw))

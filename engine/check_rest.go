@@ -7,12 +7,12 @@ import (
 	"partita/engine/protocol"
 )
 
-// CommitInLog holds when nothing is under way.
+// CommitInLog is the invariant that a group's committed offsets match its log. It holds only when no write is in
+// progress.
 const CommitInLog Invariant = "commit-in-log"
 
-// CheckAtRest looks at what holds only when nothing is under way: that the newest record
-// of each committed offset in OffsetsTopic is what the group has. What was committed in
-// transactions it leaves out.
+// CheckAtRest verifies CommitInLog, which holds only when no write is in progress: each committed offset of a
+// group equals its newest record in OffsetsTopic. Offsets committed in transactions are not compared.
 func (e *Engine) CheckAtRest() error {
 	t := e.topicAt(e.groups.topic)
 	if e.groups.topic == 0 || t == nil {
@@ -39,8 +39,8 @@ func commitName(group, topic string, p protocol.Partition) string {
 	return group + "\x00" + topic + "\x00" + strconv.Itoa(int(p))
 }
 
-// newestCommits reads a partition of OffsetsTopic from its start: committed offsets, -1
-// for one that a transaction wrote.
+// newestCommits reads a partition of OffsetsTopic and returns the newest committed offsets, keyed by commitName.
+// An offset that a transaction wrote is returned as -1.
 func (p *partition) newestCommits() map[string]protocol.Offset {
 	newest := map[string]protocol.Offset{}
 	var stored []byte

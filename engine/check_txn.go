@@ -8,7 +8,7 @@ import (
 	"partita/engine/protocol"
 )
 
-// checkProducers: what a partition knows of transactions fits together.
+// checkProducers verifies the producer and transaction state of each partition.
 func (e *Engine) checkProducers() error {
 	for _, t := range e.topics.byID {
 		if t == nil {
@@ -34,7 +34,7 @@ func (e *Engine) checkProducers() error {
 	return nil
 }
 
-// checkTxns looks at what a replica whose log ends at end knows.
+// checkTxns verifies the producer state of a replica whose log end offset is end.
 func (p *partition) checkTxns(ps *commitlog.Producers, end protocol.Offset) error {
 	if rule, what := ps.Check(p.Start, end); rule != "" {
 		return p.broken(Invariant(rule), what)
@@ -42,7 +42,7 @@ func (p *partition) checkTxns(ps *commitlog.Producers, end protocol.Offset) erro
 	return nil
 }
 
-// checkTransactions: every transaction that is not at rest will end.
+// checkTransactions verifies that each unfinished transaction has a timer that will end it.
 func (e *Engine) checkTransactions() error {
 	for _, x := range e.txns.byID {
 		if x == nil {
@@ -61,14 +61,14 @@ func (e *Engine) checkTransactions() error {
 	return nil
 }
 
-// checkStored: a coordinator knows what its log says, and no more.
+// checkStored verifies that the state of each transactional id equals its last record in the transaction log.
 func (e *Engine) checkStored() error {
 	t := e.topicAt(e.txns.topic)
 	if t == nil {
 		return nil
 	}
 	var keys []string
-	newest := map[string][]byte{} // by key: each was looked at when it was the newest
+	newest := map[string][]byte{} // the newest value of each key; earlier calls checked the older values
 	last := map[string]TransactionRecord{}
 	var stored []byte
 	var r batch.Record
@@ -111,7 +111,7 @@ func (e *Engine) txnWatched(x *txn) bool {
 	return false
 }
 
-// checkPending: an offset that waits for the end of a transaction has one to wait for.
+// checkPending verifies that each pending transactional offset belongs to an open transaction.
 func (e *Engine) checkPending() error {
 	for _, g := range e.groups.byID {
 		if g == nil {

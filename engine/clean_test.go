@@ -10,29 +10,29 @@ import (
 	"partita/engine/protocol"
 )
 
-// written is one record as the test knows it.
+// written is the test's copy of a record that it wrote.
 type written struct {
 	key, value string
-	removed    bool // a tombstone
-	open       bool // its transaction has not ended
+	removed    bool // the record is a tombstone
+	open       bool // the record's transaction is still open
 	aborted    bool
 }
 
-// scribe writes one log, sometimes in transactions, and remembers everything.
+// logWriter writes random batches to one log, some of them in transactions, and keeps a copy of every record.
 type scribe struct {
 	t    *testing.T
 	e    *Engine
 	p    *partition
 	r    *rand.Rand
 	all  map[protocol.Offset]written
-	txns map[int64][]protocol.Offset // open ones, by producer
+	txns map[int64][]protocol.Offset // the offsets in each producer's open transaction
 	seq  map[int64]int32
 }
 
 func (s *scribe) write() {
 	var b batch.Builder
 	b.Reset(nil)
-	producer := int64(s.r.IntN(5)) - 2 // negative: none
+	producer := int64(s.r.IntN(5)) - 2 // a negative id means that the batch has no producer id
 	transactional := producer == 2
 	var list []written
 	for range 1 + s.r.IntN(4) {
@@ -64,7 +64,7 @@ func (s *scribe) write() {
 	}
 }
 
-// end writes a marker for the producer that has a transaction open.
+// end writes a commit or abort marker for producer 2, the only transactional producer.
 func (s *scribe) end(commit bool) {
 	for _, o := range s.txns[2] {
 		w := s.all[o]
@@ -77,7 +77,7 @@ func (s *scribe) end(commit bool) {
 	s.e.append(0, s.p, b, &h, false)
 }
 
-// table is what a reader of committed records ends up with.
+// table returns the newest committed value of each key, using only the offsets for which has returns true.
 func (s *scribe) table(has func(protocol.Offset) bool) map[string]string {
 	newest, table := map[string]protocol.Offset{}, map[string]string{}
 	for o := range s.p.End {
@@ -93,7 +93,7 @@ func (s *scribe) table(has func(protocol.Offset) bool) map[string]string {
 	return table
 }
 
-// look compares the log with what was written.
+// checkLog compares the log with the records that were written. It returns the number of records left in the log.
 func (s *scribe) look() (kept int) {
 	s.t.Helper()
 	there := map[protocol.Offset]bool{}
@@ -102,7 +102,7 @@ func (s *scribe) look() (kept int) {
 		for _, r := range b.records {
 			o := protocol.Offset(b.h.BaseOffset) + protocol.Offset(r.OffsetDelta)
 			if o <= last {
-				s.t.Fatalf("offset %d after %d", o, last)
+				s.t.Fatalf("offset %d follows offset %d in the log, want ascending offsets", o, last)
 			}
 			last = o
 			if b.h.IsControl() {
@@ -110,7 +110,7 @@ func (s *scribe) look() (kept int) {
 			}
 			w, ok := s.all[o]
 			if !ok || w.key != string(r.Key) || w.removed != (r.Value == nil) || !w.removed && w.value != string(r.Value) {
-				s.t.Fatalf("at %d there is %q=%q, written was %+v", o, r.Key, r.Value, w)
+				s.t.Fatalf("offset %d has %q=%q, want the written record %+v", o, r.Key, r.Value, w)
 			}
 			there[o] = true
 		}
@@ -123,17 +123,18 @@ func (s *scribe) look() (kept int) {
 		}
 	}
 	if len(got) != len(want) {
-		s.t.Fatalf("a removed key is back: %v, want %v", got, want)
+		s.t.Fatalf("a deleted key is back after compaction: got %v, want %v", got, want)
 	}
 	for o, w := range s.all {
 		if w.open && !there[o] {
-			s.t.Fatalf("the record at %d of an open transaction is gone", o)
+			s.t.Fatalf("compaction removed offset %d, which belongs to an open transaction", o)
 		}
 	}
 	return len(there)
 }
 
-// TestCompactionKeepsTheNewest writes at random, cleans again and again, and looks.
+// TestCompactionKeepsTheNewest writes random records and checks after each compaction that every key still has its
+// newest value.
 func TestCompactionKeepsTheNewest(t *testing.T) {
 	for seed := range uint64(40) {
 		e := New(Config{Seed: seed, Defaults: []protocol.ConfigEntry{{Name: "log.cleaner.backoff.ms", Value: "3000"}}})
@@ -153,7 +154,7 @@ func TestCompactionKeepsTheNewest(t *testing.T) {
 			before := bytes.Clone(lentFrom(s.p, active, 1<<20))
 			e.Tick(e.now + protocol.Time(s.r.IntN(1500)))
 			if !bytes.Equal(lentFrom(s.p, active, 1<<20), before) {
-				t.Fatal("the active segment was touched")
+				t.Fatal("the log cleaner changed the active segment")
 			}
 			if n := len(kinds(e, protocol.KindLogCleaned)); n > 0 {
 				cleanings += n
@@ -164,7 +165,7 @@ func TestCompactionKeepsTheNewest(t *testing.T) {
 			}
 		}
 		if kept := s.look(); cleanings < 10 || kept > len(s.all)/4 {
-			t.Errorf("seed %d: %d cleanings kept %d of %d records", seed, cleanings, kept, len(s.all))
+			t.Errorf("seed %d: %d compactions kept %d of %d records, want at least 10 compactions that keep at most a quarter", seed, cleanings, kept, len(s.all))
 		}
 	}
 }

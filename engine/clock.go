@@ -2,8 +2,8 @@ package engine
 
 import "partita/engine/protocol"
 
-// fire does what a timer is for. That of a broker that is paused waits until it runs again:
-// its process gets no time.
+// fire runs the action of a timer. If the timer belongs to a paused broker, fire queues it until the broker
+// resumes.
 func (e *Engine) fire(t timer) {
 	if e.stale(&t) {
 		return
@@ -39,7 +39,7 @@ func (e *Engine) fire(t timer) {
 		e.unmute(protocol.Session(t.owner))
 	case timerOffsets:
 		e.expireOffsets()
-		e.forgetNames() // of a crowd that has gone
+		e.forgetNames() // free the names of members that have left
 	case timerLogCleaner:
 		e.cleanLogs(int32(t.owner))
 	case timerTxnTimeout, timerTxnMarkers, timerTxnComplete, timerTxnDelayed, timerTxnExpiry:
@@ -57,9 +57,9 @@ func (e *Engine) fire(t timer) {
 	}
 }
 
-// whose is the broker that a timer is for, unless it is stale: each sees to its own
-// requests, logs, groups and transactions. 0 stands for the controller, and for work that
-// looks itself at who runs.
+// brokerOfTimer returns the broker that a timer belongs to. The timer must not be stale. Each broker owns the
+// timers of its requests, logs, groups and transactions. The result is 0 for the controller's timers, and for
+// timers whose action checks the broker's state itself.
 func (e *Engine) whose(t *timer) int32 {
 	switch t.kind {
 	case timerLogRetention, timerSizeRetention, timerLogCleaner:
@@ -119,7 +119,7 @@ func (e *Engine) fireBroker(t timer) {
 	case timerStop:
 		switch {
 		case t.epoch != b.epoch || b.state != BrokerShutdown:
-		case e.cluster.electing: // the next controller has to let it go
+		case e.cluster.electing: // wait for the next controller, which must approve the shutdown
 			t.at = e.now.Plus(max(1, e.cluster.latency))
 			e.timers.set(t)
 		default:
@@ -148,7 +148,7 @@ func (e *Engine) fireReplica(t timer) {
 	}
 }
 
-// fireTxnAt fires a timer of the transaction coordinators, if the one that it is for runs.
+// fireTxnAt fires a transaction timer, unless the coordinator of that transaction is not running.
 func (e *Engine) fireTxnAt(t timer) {
 	if t.kind == timerTxnExpiry || t.kind == timerTxnDelayed || int(t.owner) >= len(e.txns.byID) || e.txns.byID[t.owner] == nil {
 		e.fireTxn(t)

@@ -15,13 +15,13 @@ type parsedBatch struct {
 	records []batch.Record
 }
 
-// lentFrom reads without an end.
+// readToEnd reads batches from offset o with a size limit of limit bytes. It ignores the high watermark.
 func lentFrom(p *partition, o protocol.Offset, limit int64) []byte {
 	bytes, _ := p.Read(o, p.End, limit)
 	return bytes
 }
 
-// headersOf reads a whole log through read, as a consumer would, and checks it.
+// readAllBatches reads a whole log batch by batch, as a consumer would, and verifies each batch.
 func headersOf(t testing.TB, p *partition) (all []parsedBatch) {
 	t.Helper()
 	total := int64(0)
@@ -35,7 +35,7 @@ func headersOf(t testing.TB, p *partition) (all []parsedBatch) {
 			err = batch.CheckCRC(bytes)
 		}
 		if err != nil || h.Size() != len(bytes) || h.LastOffset() < int64(o) {
-			t.Fatalf("batch read at %d: %v %+v", o, err, h)
+			t.Fatalf("the batch read at offset %d is invalid: error %v, header %+v", o, err, h)
 		}
 		b := parsedBatch{h: h}
 		it := batch.Records(bytes)
@@ -43,28 +43,29 @@ func headersOf(t testing.TB, p *partition) (all []parsedBatch) {
 			b.records = append(b.records, r)
 		}
 		if it.Err() != nil || len(b.records) != int(h.Count) {
-			t.Fatalf("batch at %d: %v, %d records of %d", o, it.Err(), len(b.records), h.Count)
+			t.Fatalf("batch at offset %d: got error %v and %d records, want no error and %d records", o, it.Err(), len(b.records), h.Count)
 		}
 		all = append(all, b)
 		total += int64(len(bytes))
 		o = protocol.Offset(h.NextOffset())
 	}
 	if total != p.Bytes {
-		t.Errorf("log counts %d bytes, has %d", p.Bytes, total)
+		t.Errorf("the log reports a size of %d bytes, but its batches have %d bytes", p.Bytes, total)
 	}
 	return all
 }
 
-// clean runs the cleaner on one log, dirty enough or not.
+// clean compacts one log, regardless of its dirty ratio.
 func clean(e *Engine, p *partition) {
 	r := p.Cleanable(p.lastStable(), p.config(), int64(e.now))
 	e.cleanLog(p, &r)
 }
 
-// TestOffsetsLogStaysSmall commits for weeks.
+// TestOffsetsLogStaysSmall checks that compaction keeps __consumer_offsets small during three weeks of commits.
 func TestOffsetsLogStaysSmall(t *testing.T) {
 	e := New(Config{Seed: 1, Defaults: []protocol.ConfigEntry{{Name: "offsets.topic.segment.bytes", Value: "65536"}}})
-	now := protocol.Time(1_700_000_000_000) // from the start: else it is the cleaner's rounds since 1970 that take the time
+	// Use this time from the first request on. Otherwise the test would simulate all cleaner runs since 1970.
+	now := protocol.Time(1_700_000_000_000)
 	request(t, e, now, &protocol.CreateTopic{Name: "orders", Partitions: 4})
 	var g GroupView
 	for i := range 60_000 {
@@ -76,21 +77,21 @@ func TestOffsetsLogStaysSmall(t *testing.T) {
 	g, _ = e.Group("g")
 	p := e.groups.byID[g.ID].log
 	if p.End != 60_000 || p.Bytes > 3*64<<10 {
-		t.Errorf("log ends at %d and takes %d bytes", p.End, p.Bytes)
+		t.Errorf("the log ends at offset %d and has %d bytes, want offset 60000 and at most 3 segments of 64 KiB", p.End, p.Bytes)
 	}
 	newest := map[string]protocol.Offset{}
 	for _, b := range headersOf(t, p) {
 		for _, r := range b.records {
 			rec, err := DecodeOffsetsRecord(r.Key, r.Value)
 			if err != nil || rec.Group != "g" {
-				t.Fatalf("%+v %v", rec, err)
+				t.Fatalf("decoded the record %+v with error %v, want a record of group g", rec, err)
 			}
 			newest[rec.Topic+strconv.Itoa(int(rec.Partition))] = rec.Offset
 		}
 	}
 	for i := range protocol.Partition(4) {
 		if f, _ := e.Committed(g.ID, "orders", i); f.Offset != newest["orders"+strconv.Itoa(int(i))] || f.Offset != protocol.Offset(59_996+int(i)) {
-			t.Errorf("partition %d: %+v, in the log %d", i, f, newest["orders"+strconv.Itoa(int(i))])
+			t.Errorf("partition %d: the committed offset is %+v and the log has %d, want the last commit in both", i, f, newest["orders"+strconv.Itoa(int(i))])
 		}
 	}
 	if err := p.check(); err != nil {
@@ -98,7 +99,7 @@ func TestOffsetsLogStaysSmall(t *testing.T) {
 	}
 }
 
-// TestCompactionLeavesLentBytesAlone reads, cleans, and looks at what was read.
+// TestCompactionLeavesLentBytesAlone checks that compaction does not modify bytes that an earlier read returned.
 func TestCompactionLeavesLentBytesAlone(t *testing.T) {
 	e := New(Config{})
 	topic := e.offsetsTopic()
@@ -118,19 +119,19 @@ func TestCompactionLeavesLentBytesAlone(t *testing.T) {
 	before := slices.Clone(lent)
 	clean(e, p)
 	if !slices.Equal(before, lent) {
-		t.Error("bytes that were lent have changed")
+		t.Error("compaction modified bytes that an earlier read returned")
 	}
 	for _, b := range headersOf(t, p)[:2] {
 		if b.h.Count == 1 && b.h.LastOffsetDelta != 1 {
-			t.Errorf("a shrunk batch ends at %d", b.h.LastOffset())
+			t.Errorf("a batch that lost a record now ends at offset %d, want its original last offset", b.h.LastOffset())
 		}
 		for i := range b.records {
 			if string(b.records[i].Key) == "always" && b.records[i].HeaderCount != 1 {
-				t.Error("headers were lost")
+				t.Error("compaction removed the headers of a record")
 			}
 		}
 	}
 	if lentFrom(p, 0, 1<<20) == nil {
-		t.Error("nothing can be read at an offset that was cleaned away")
+		t.Error("reading at an offset that compaction removed returned nothing, want the next batch")
 	}
 }

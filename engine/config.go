@@ -2,33 +2,33 @@ package engine
 
 import "partita/engine/protocol"
 
-// Config is what an Engine is made from. Equal configs and equal commands give
-// equal events.
+// Config holds the parameters of a new Engine. The same Config and the same commands always produce the same
+// events.
 type Config struct {
-	// Seed feeds the engine's own random numbers (member ids).
+	// Seed is the seed of the engine's random numbers, which are used for member ids.
 	Seed uint64
 
-	// Defaults are broker settings that differ from Kafka's defaults, by Kafka's
-	// names: group.initial.rebalance.delay.ms, group.min.session.timeout.ms,
-	// group.max.session.timeout.ms, group.max.size, offsets.topic.num.partitions,
-	// num.partitions, log.retention.ms and the like. Unknown names panic in New.
+	// Defaults holds the broker settings that differ from Kafka's defaults, under Kafka's names. Examples are
+	// group.initial.rebalance.delay.ms, group.min.session.timeout.ms, group.max.session.timeout.ms,
+	// group.max.size, offsets.topic.num.partitions, num.partitions and log.retention.ms. New panics on an unknown
+	// name.
 	Defaults []protocol.ConfigEntry
 
-	// Brokers is how many there are, 1 to 9; 0 stands for 1. Their ids count up from
-	// FirstBroker. Racks has broker.rack of each, and may be shorter.
+	// Brokers is the number of brokers, 1 to 9; 0 means 1. Broker ids count up from FirstBroker. Racks holds the
+	// broker.rack of each broker and can have fewer entries than there are brokers.
 	Brokers int
 	Racks   []string
 
-	// Topics and Partitions are how many there may be, internal ones not counted; 0 stands
-	// for MaxTopics and MaxPartitions. One more is refused with POLICY_VIOLATION, as by a
-	// broker's create.topic.policy.class.name.
+	// Topics and Partitions limit the number of topics and partitions, not counting internal topics. 0 means
+	// MaxTopics or MaxPartitions. A request that exceeds a limit fails with POLICY_VIOLATION, as with Kafka's
+	// create.topic.policy.class.name.
 	Topics, Partitions int
 
 	// LatencyMs is the one-way latency between brokers.
 	LatencyMs int64
 
-	// Date is what the brokers' wall clocks show when Time is 0, in Unix milliseconds: it is
-	// in whatever is stored, and whatever is compared with a record's timestamp.
+	// Date is the brokers' wall-clock time at Time 0, in Unix milliseconds. The engine uses wall-clock time for
+	// all stored times and for comparisons with record timestamps.
 	Date protocol.Time
 
 	// FirstProducerID is the producer id that the first producer gets, 0 or more.
@@ -43,11 +43,11 @@ type Config struct {
 	//     again. Kafka answers GroupIDNotFound, which ends Java's and librdkafka's consumers.
 	Live bool
 
-	// Open gives a compressed record batch without its codec, or as it is; always the same
-	// of the same. Nil: records of compressed batches are never looked at.
+	// Open decompresses a record batch, or returns it unchanged. It must be deterministic. If Open is nil, the
+	// engine never reads the records of compressed batches.
 	Open func(bytes []byte) []byte
 
-	// Memory gives room for records: an empty slice of that capacity, in bytes. It has no
-	// part in what the engine does. Nil: make.
+	// Memory allocates a buffer for records: it returns an empty slice with a capacity of size bytes. It does not
+	// affect the engine's behavior. If Memory is nil, the engine uses make.
 	Memory func(size int) []byte
 }

@@ -5,7 +5,7 @@ import (
 	"partita/engine/setting"
 )
 
-// hasBroker tells whether there is a broker of that id; 0 stands for all of them.
+// hasBroker reports whether a broker with this id exists. Id 0 means all brokers and is always valid.
 func (e *Engine) hasBroker(id int32) bool { return id == 0 || e.brokerAt(id) != nil }
 
 func (h *handler) AlterBrokerConfig(c *protocol.AlterBrokerConfig, req protocol.Request) {
@@ -51,7 +51,7 @@ func (h *handler) AlterBrokerConfig(c *protocol.AlterBrokerConfig, req protocol.
 	e.reply(req, protocol.None, nil)
 }
 
-// checkBrokerSetting says what speaks against a new value.
+// checkBrokerSetting validates a change of a broker setting. It returns an error code and message, or None.
 func (e *Engine) checkBrokerSetting(c *protocol.AlterBrokerConfig, entry *protocol.ConfigEntry) (code protocol.Code, wrong string) {
 	s, _, wrong := e.settings.Parse(entry)
 	_, ok := setting.BrokerNamed(entry.Name)
@@ -62,7 +62,8 @@ func (e *Engine) checkBrokerSetting(c *protocol.AlterBrokerConfig, entry *protoc
 		return protocol.InvalidRequest, "Cannot update these configs dynamically: [" + entry.Name + "]"
 	case wrong != "":
 		return protocol.InvalidRequest, wrong
-	case s == setting.LeastISR && !c.Static && c.Broker != 0: // the controller has to know it: see eligible
+	// The controller needs one cluster-wide value to compute the ELR; see eligibleReplicas.
+	case s == setting.LeastISR && !c.Static && c.Broker != 0:
 		return protocol.InvalidConfig, "Broker-level min.insync.replicas cannot be altered while ELR is enabled."
 	case s == setting.LeastISR && !c.Static && entry.Unset:
 		return protocol.InvalidConfig, "Cluster-level min.insync.replicas cannot be removed while ELR is enabled."
@@ -72,7 +73,7 @@ func (e *Engine) checkBrokerSetting(c *protocol.AlterBrokerConfig, entry *protoc
 	return protocol.None, ""
 }
 
-// onlyBroker is the broker when there is one, else 0 for all.
+// onlyBroker returns the broker's id in a cluster of one broker. Otherwise it returns 0, which means all brokers.
 func (e *Engine) onlyBroker() int32 {
 	if len(e.cluster.brokers) == 1 {
 		return protocol.FirstBroker
@@ -80,8 +81,8 @@ func (e *Engine) onlyBroker() int32 {
 	return 0
 }
 
-// reconfigure brings the broker's settings into force, and as defaults into topics. With
-// a single broker, its own settings are everybody's.
+// reconfigure applies the current broker settings and updates the topic defaults that derive from them. In a
+// cluster of one broker, that broker's own settings apply to the whole cluster.
 func (e *Engine) reconfigure() {
 	e.settings.Enforce(e.onlyBroker())
 	for _, t := range e.topics.byID {
@@ -101,5 +102,5 @@ func (h *handler) DescribeBrokerConfigs(c *protocol.DescribeBrokerConfigs, req p
 	e.reply(req, protocol.None, &protocol.DescribeConfigsReply{Entries: e.BrokerConfigs(c.Broker)})
 }
 
-// BrokerConfigs lists the settings of a broker by name; 0 stands for all of them.
+// BrokerConfigs returns the settings of a broker, sorted by name. Id 0 returns the cluster-wide settings.
 func (e *Engine) BrokerConfigs(id int32) []protocol.DescribedConfig { return e.settings.Describe(id) }

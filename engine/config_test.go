@@ -8,7 +8,7 @@ import (
 	"partita/engine/setting"
 )
 
-// TestInvalidValues: the sentences are Kafka's.
+// TestInvalidValues checks that invalid topic settings are rejected with Kafka's error messages.
 func TestInvalidValues(t *testing.T) {
 	e, _ := newTopic(t, 1)
 	for _, c := range []struct{ name, value, want string }{
@@ -29,7 +29,7 @@ func TestInvalidValues(t *testing.T) {
 			&protocol.CreateTopic{Name: "t", Partitions: 1, Config: []protocol.ConfigEntry{{Name: c.name, Value: c.value}}},
 		} {
 			if r := request(t, e, 0, cmd); r.Code != protocol.InvalidConfig || r.Reason != c.want {
-				t.Errorf("%s=%s: %v %q, want %q", c.name, c.value, r.Code, r.Reason, c.want)
+				t.Errorf("%s=%s: got %v %q, want InvalidConfig %q", c.name, c.value, r.Code, r.Reason, c.want)
 			}
 		}
 	}
@@ -44,10 +44,10 @@ func TestValuesAsWritten(t *testing.T) {
 		{"preallocate", "TRUE", "true"}, {"retention.ms", " 5 ", "5"},
 	} {
 		if r := request(t, e, 0, &protocol.AlterConfig{Topic: "orders", Entries: []protocol.ConfigEntry{{Name: c.name, Value: c.value}}}); r.Code != protocol.None {
-			t.Errorf("%s=%s: %v %s", c.name, c.value, r.Code, r.Reason)
+			t.Errorf("%s=%s was rejected: %v %s", c.name, c.value, r.Code, r.Reason)
 		}
 		if d := described(t, e, &protocol.DescribeConfigs{Topic: "orders"}, c.name); d.Value != c.want || d.Source != setting.DynamicTopic || d.Default {
-			t.Errorf("%s=%s is described as %+v", c.name, c.value, d)
+			t.Errorf("%s=%s is described as %+v, want the normalized value with source DynamicTopic", c.name, c.value, d)
 		}
 	}
 }
@@ -58,14 +58,14 @@ func described(t *testing.T, e *Engine, cmd protocol.Command, name string) proto
 	found := protocol.DescribedConfig{}
 	for _, d := range request(t, e, e.now, cmd).Body.(*protocol.DescribeConfigsReply).Entries {
 		if d.Name <= before {
-			t.Errorf("%s after %s", d.Name, before)
+			t.Errorf("setting %s is listed after %s, want the settings sorted by name", d.Name, before)
 		}
 		if before = d.Name; d.Name == name {
 			found = d
 		}
 	}
 	if found.Name == "" {
-		t.Fatalf("no setting %s", name)
+		t.Fatalf("the response does not list the setting %s", name)
 	}
 	return found
 }
@@ -78,7 +78,7 @@ func TestBrokerConfigs(t *testing.T) {
 	check := func(cmd protocol.Command, name, value string, source setting.Source) {
 		t.Helper()
 		if d := described(t, e, cmd, name); d.Value != value || d.Source != source {
-			t.Errorf("%s is %s from %d, want %s from %d", name, d.Value, d.Source, value, source)
+			t.Errorf("%s: got %s from source %d, want %s from source %d", name, d.Value, d.Source, value, source)
 		}
 	}
 	alter := func(id int32, name, value string, unset, static bool) protocol.Reply {
@@ -119,7 +119,7 @@ func TestBrokerConfigs(t *testing.T) {
 		{55, "log.retention.ms", "1", false, protocol.InvalidRequest, ""},
 	} {
 		if r := alter(c.broker, c.name, c.value, false, c.static); r.Code != c.code || !strings.Contains(r.Reason, c.what) {
-			t.Errorf("%+v: %v %q", c, r.Code, r.Reason)
+			t.Errorf("AlterBrokerConfig %+v: got %v %q, want the code and message of the test case", c, r.Code, r.Reason)
 		}
 	}
 	check(all, "num.partitions", "4", setting.StaticBroker)
@@ -129,6 +129,6 @@ func TestBrokerConfigs(t *testing.T) {
 		t.Errorf("%+v", r.Body)
 	}
 	if n := len(e.Ready().Events); n != 0 {
-		t.Errorf("%d events left", n)
+		t.Errorf("got %d unhandled events at the end, want 0", n)
 	}
 }

@@ -5,7 +5,8 @@ import (
 	"partita/engine/setting"
 )
 
-// noTopic is the code for a topic that is not there.
+// missingTopicCode returns the error code for a topic that does not exist. The code depends on whether the name is
+// valid.
 func noTopic(name string) protocol.Code {
 	if ValidTopicName(name) {
 		return protocol.UnknownTopicOrPartition
@@ -49,7 +50,7 @@ func (h *handler) DescribeConfigs(c *protocol.DescribeConfigs, req protocol.Requ
 	e.reply(req, protocol.None, &protocol.DescribeConfigsReply{Entries: e.configsAt(req.Broker, t)})
 }
 
-// TopicConfigs lists the settings of a topic by name; nil when there is none.
+// TopicConfigs returns the settings of a topic, sorted by name. It returns nil if the topic does not exist.
 func (e *Engine) TopicConfigs(topic string) (list []protocol.DescribedConfig) {
 	t := e.topicNamed(topic)
 	if t == nil {
@@ -58,7 +59,8 @@ func (e *Engine) TopicConfigs(topic string) (list []protocol.DescribedConfig) {
 	return e.configsAt(0, t)
 }
 
-// configsAt is a topic's settings as one broker has them, or for 0 the cluster.
+// configsAt returns a topic's settings with the defaults of one broker, or with the cluster-wide defaults if
+// broker is 0.
 func (e *Engine) configsAt(broker int32, t *topic) []protocol.DescribedConfig {
 	return t.config.Describe(&e.settings, max(broker, e.onlyBroker()))
 }

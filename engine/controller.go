@@ -2,28 +2,27 @@ package engine
 
 import "partita/engine/protocol"
 
-// registration is what the controller has decided about a partition. It never changes
-// once it is made.
+// registration is the controller's state of a partition: leader, replicas and ISR. It is immutable.
 type registration struct {
-	seq      uint64 // its place in the metadata log
-	leader   int32  // -1: none
+	seq      uint64 // the position of this registration in the metadata log
+	leader   int32  // the leader's broker id, or -1 for none
 	epoch    int32  // leader epoch
-	version  int32  // partition epoch: counts every change
+	version  int32  // partition epoch, incremented on every change
 	replicas []int32
 	isr      []int32
-	elr      []int32 // eligible leader replicas: see eligible
-	last     int32   // while nobody leads, who did last; 0: unknown
-	adding   []int32 // under reassignment
+	elr      []int32 // eligible leader replicas; see eligibleReplicas
+	last     int32   // the last leader while the partition has no leader; 0 if unknown
+	adding   []int32 // the replicas that a running reassignment adds
 	removing []int32
 }
 
-// metadataRecord is one entry of the metadata log: a partition, or what a broker is.
+// metadataRecord is an entry of the metadata log. It describes a change of a partition or of a broker.
 type metadataRecord struct {
 	at        protocol.Time
-	topic     protocol.TopicID // 0: it is about a broker
+	topic     protocol.TopicID // 0 if the record is about a broker
 	partition protocol.Partition
 	broker    int32
-	what      int8 // of a broker: alive, dead, the controller
+	what      int8 // the broker's new state: brokerAlive, brokerDead or brokerLeads
 }
 
 const (
@@ -32,12 +31,13 @@ const (
 	brokerLeads
 )
 
-// metadataSeq is the end of the metadata log.
+// metadataSeq returns the end offset of the metadata log.
 func (e *Engine) metadataSeq() uint64 {
 	return e.cluster.metadataBase + uint64(len(e.cluster.metadata))
 }
 
-// record appends to the metadata log and sends it to the brokers.
+// appendMetadataRecord appends r to the metadata log and sends it to the brokers. It returns the new end of the
+// log.
 func (e *Engine) record(r metadataRecord) uint64 {
 	r.at = e.now
 	least := e.metadataSeq()
@@ -57,7 +57,7 @@ func (e *Engine) record(r metadataRecord) uint64 {
 	return e.metadataSeq()
 }
 
-// sendMetadata lets a broker that the controller reaches know what is decided by now.
+// sendMetadata sends the new records of the metadata log to a broker, if the controller can reach the broker.
 func (e *Engine) sendMetadata(b *broker) {
 	if e.cluster.controller < 0 || b.applied == e.metadataSeq() && !b.fresh || !e.reaches(e.cluster.controller, b.id) {
 		return
@@ -68,15 +68,15 @@ func (e *Engine) sendMetadata(b *broker) {
 	}
 }
 
-// decide appends a registration to the metadata log, and forgets those that no broker
-// needs any more.
+// appendRegistration appends a registration to the metadata log. It drops older registrations that no broker still
+// needs.
 func (e *Engine) decide(p *partition, r *registration) {
 	r.seq = e.record(metadataRecord{topic: p.topic.id, partition: p.index})
 	p.rep.regs = append(p.rep.regs[p.rep.stale(e):], r)
 }
 
-// assignReplicas gives a new partition its replicas. Those whose brokers are there are in sync;
-// the first of these is to lead.
+// assignReplicas sets the replicas of a new partition. The replicas on active brokers form the ISR, and the first
+// of them becomes the leader.
 func (e *Engine) assignReplicas(p *partition, replicas []int32) {
 	reg := &registration{leader: -1, replicas: replicas, isr: e.filter(replicas)}
 	if len(reg.isr) > 0 {
@@ -88,7 +88,7 @@ func (e *Engine) assignReplicas(p *partition, replicas []int32) {
 	e.register(p, reg)
 }
 
-// register gives a new partition what was decided about it.
+// register initializes a new partition from its first registration.
 func (e *Engine) register(p *partition, reg *registration) {
 	p.home = reg.replicas[0]
 	if len(reg.replicas) == 1 && reg.leader == p.home && e.brokerAt(p.home).up() {

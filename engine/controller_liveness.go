@@ -5,15 +5,16 @@ import (
 	"partita/engine/setting"
 )
 
-// Which brokers are there, as the controller sees it; and who is the controller.
+// This file tracks which brokers the controller considers alive, and elects the controller.
 
-// hears: the controller gets this broker's heartbeats.
+// getsHeartbeats reports whether the controller receives the heartbeats of broker b.
 func (e *Engine) hears(b *broker) bool {
 	return e.cluster.controller >= 0 && b.runs() && e.brokerAt(e.cluster.controller).runs() && e.connected(b.id, e.cluster.controller)
 }
 
-// lookAt follows a change of what the controller hears of a broker. Heartbeats are not
-// sent one by one: while they come, nothing happens.
+// updateLiveness sets the timer that fences or unfences a broker, after the broker's heartbeats have stopped or
+// resumed. heard says whether heartbeats arrived until now. The engine does not simulate single heartbeats, so a
+// healthy broker needs no timer.
 func (e *Engine) lookAt(b *broker, heard bool) {
 	b.watch++
 	if heard {
@@ -21,7 +22,7 @@ func (e *Engine) lookAt(b *broker, heard bool) {
 	}
 	hears := e.hears(b)
 	if hears && b.fresh {
-		e.fence(b) // it registers anew: what it led before it ended goes elsewhere
+		e.fence(b) // the broker has restarted, so its partitions get new leaders first
 		if b.unclean {
 			e.distrust(b)
 		}
@@ -29,7 +30,8 @@ func (e *Engine) lookAt(b *broker, heard bool) {
 	t := timer{kind: timerLiveness, owner: uint32(b.id), epoch: b.watch}
 	switch {
 	case hears && b.fenced && b.state == BrokerRunning:
-		// It registers or beats, catches up with the metadata, and says so.
+		// Unfencing takes three trips: the broker registers or sends a heartbeat, receives the metadata, and
+		// confirms it.
 		t.at = e.now.Plus(2 * e.delay(b.id, e.cluster.controller)).Plus(e.delay(e.cluster.controller, b.id))
 	case !hears && !b.fenced && e.cluster.controller >= 0:
 		t.at = max(e.now, b.heard.Plus(e.ms(setting.BrokerSessionMs)))
@@ -39,7 +41,7 @@ func (e *Engine) lookAt(b *broker, heard bool) {
 	e.timers.set(t)
 }
 
-// judge fences a broker that was not heard for its session, or lets one in.
+// fenceOrUnfence fences a broker whose session has timed out, or unfences a broker whose heartbeats have resumed.
 func (e *Engine) judge(b *broker) {
 	switch hears := e.hears(b); {
 	case e.cluster.controller < 0:
@@ -53,7 +55,7 @@ func (e *Engine) judge(b *broker) {
 	}
 }
 
-// fence takes a broker for dead: it leads nothing and leaves every ISR.
+// fence marks a broker as dead. The broker loses its leaderships and leaves every ISR.
 func (e *Engine) fence(b *broker) {
 	if b.fenced {
 		return
@@ -64,19 +66,19 @@ func (e *Engine) fence(b *broker) {
 	e.leaveAll(b)
 }
 
-// leaveAll finds other leaders for what a broker leads, and takes it out of the ISRs.
+// removeFromISRs removes an inactive broker from all ISRs and elects new leaders for the partitions that it led.
 func (e *Engine) leaveAll(b *broker) {
 	e.eachHosted(b.id, func(p *partition) { e.change(p, protocol.ElectedClean) })
 	e.planBalance()
 }
 
-// checkController looks whether the controller still is one, and has another elected if
-// not: at once when it resigns, else when the others have missed it for
+// checkController starts an election if the cluster has no controller, or if the controller has stopped or lost
+// its quorum. The election follows at once if the controller resigns, and otherwise after
 // controller.quorum.fetch.timeout.ms.
 //
-// The quorum's voters are the brokers. Those that are down or paused are not counted:
-// a real quorum has voters on other machines, of which enough are always there. So the
-// controller needs at least half of the brokers that run, and who wants to be it more.
+// The brokers are the voters of the quorum. Brokers that are down or paused do not count, because a real quorum
+// runs on other machines and stays available. The controller must reach at least half of the running brokers, and
+// a candidate must reach more than half.
 func (e *Engine) checkController(resigns bool) {
 	if c := e.cluster.controller; c >= 0 {
 		reach, all := e.votes(c)
@@ -100,7 +102,8 @@ func (e *Engine) checkController(resigns bool) {
 	e.timers.set(timer{at: e.now.Plus(wait), kind: timerController, epoch: e.cluster.elections})
 }
 
-// votes counts the brokers that run, and how many of them one reaches, itself included.
+// votes returns how many running brokers the broker id can reach, including itself, and how many brokers are
+// running.
 func (e *Engine) votes(id int32) (reach, all int) {
 	for i := range e.cluster.brokers {
 		if b := &e.cluster.brokers[i]; b.runs() {
@@ -130,7 +133,7 @@ func (e *Engine) electController(serial uint64) {
 	}
 }
 
-// leadController makes a broker the controller. Every session starts afresh.
+// makeController makes a broker the controller and restarts the session timeouts of all brokers.
 func (e *Engine) leadController(c *broker) {
 	e.cluster.controller = c.id
 	e.cluster.controllerEpoch++

@@ -5,8 +5,8 @@ import (
 	"partita/engine/setting"
 )
 
-// coordinatorFor says which broker coordinates a group, or the transactions of a
-// transactional id, and why it cannot be asked now, or here.
+// coordinatorFor returns the coordinator of a group or transactional id. The error code is None if the given
+// broker can serve as that coordinator now.
 func (e *Engine) coordinatorFor(broker int32, key string, transactional bool) (int32, protocol.Code) {
 	t := e.coordinatorTopic(transactional)
 	p := t.partitions[protocol.CoordinatorPartition(key, int32(len(t.partitions)))]
@@ -26,7 +26,7 @@ func (e *Engine) coordinatorFor(broker int32, key string, transactional bool) (i
 	switch code {
 	case protocol.None:
 		if r != p.rep.main {
-			code = protocol.NotCoordinator // another has taken over, and this one does not know
+			code = protocol.NotCoordinator // this broker is a stale leader: another broker has taken over
 		}
 	case protocol.NotLeaderOrFollower, protocol.UnknownTopicOrPartition:
 		code = protocol.NotCoordinator
@@ -43,7 +43,7 @@ func (e *Engine) coordinatorTopic(transactional bool) *topic {
 	return e.offsetsTopic()
 }
 
-// offsetsTopic is __consumer_offsets, made when a group first needs it.
+// offsetsTopic returns the topic __consumer_offsets and creates it on first use.
 func (e *Engine) offsetsTopic() *topic {
 	if e.groups.topic == 0 {
 		config := e.internalConfig(setting.OffsetsSegmentBytes)
@@ -53,7 +53,7 @@ func (e *Engine) offsetsTopic() *topic {
 	return e.topicAt(e.groups.topic)
 }
 
-// offsetsPartition is where a group's offsets are.
+// offsetsPartition returns the partition of __consumer_offsets that stores a group's offsets.
 func (e *Engine) offsetsPartition(group string) *partition {
 	t := e.offsetsTopic()
 	return t.partitions[protocol.CoordinatorPartition(group, int32(len(t.partitions)))]
@@ -70,8 +70,8 @@ func (h *handler) FindCoordinator(c *protocol.FindCoordinator, req protocol.Requ
 	e.reply(req, protocol.None, &protocol.FindCoordinatorReply{Broker: id})
 }
 
-// answersFor says whether the broker that is asked, if one is, coordinates what is kept in a
-// partition of a coordinator's topic. Others know nothing of it.
+// isCoordinator reports whether a broker leads p, a partition of a coordinator topic, and so coordinates the
+// groups or transactions in p. Broker 0 means any broker and always matches.
 func (e *Engine) answersFor(broker int32, p *partition) bool {
 	switch {
 	case broker == 0:
@@ -82,7 +82,8 @@ func (e *Engine) answersFor(broker int32, p *partition) bool {
 	return p.home == broker
 }
 
-// answersForTxn is answersFor for a transactional id. Before there are any, all do.
+// isTxnCoordinator reports whether a broker coordinates a transactional id. It returns true for every broker until
+// the transaction topic exists.
 func (e *Engine) answersForTxn(broker int32, name string) bool {
 	if e.txns.topic == 0 {
 		return true
@@ -91,8 +92,8 @@ func (e *Engine) answersForTxn(broker int32, name string) bool {
 	return e.answersFor(broker, parts[protocol.CoordinatorPartition(name, int32(len(parts)))])
 }
 
-// coordinatorOf says why the broker that was asked cannot answer about one of several
-// groups.
+// coordinatorError returns an error code if the broker cannot serve as the group's coordinator, and otherwise
+// None. It is for requests that name several groups.
 func (e *Engine) coordinatorOf(broker int32, group string) protocol.Code {
 	if e.alone() {
 		return protocol.None

@@ -5,38 +5,38 @@ import (
 	"partita/engine/protocol"
 )
 
-// What a coordinator writes becomes true for others when it is replicated. It appends,
-// goes on at once, and keeps what is to be done then; when the high watermark does not get
-// there in time, the request fails (CoordinatorRuntime). Nothing is taken back that is in
-// the log: it may yet be replicated.
+// A coordinator's write becomes visible to clients when it is replicated. The coordinator appends the records,
+// stores the action that must follow, and continues without blocking. If the high watermark does not reach the
+// records in time, the request fails (Kafka: CoordinatorRuntime). The records stay in the log, because they can
+// still be replicated later.
 
-// coordinatorTimeoutMs is how long a group coordinator waits for that
+// coordinatorTimeoutMs is how long a group coordinator waits for the replication of a write
 // (offsets.commit.timeout.ms).
 const coordinatorTimeoutMs = 5_000
 
-// delayedWrite is a write that is not replicated yet, and what is to be done then.
+// delayedWrite is a coordinator's write that is not replicated yet, with the action to run after replication.
 type delayedWrite struct {
-	end        protocol.Offset // of its records
+	end        protocol.Offset // the offset after the last record of the write
 	until      protocol.Time
 	then       landing
-	reply      protocol.Reply // of the request that waits
+	reply      protocol.Reply // the reply to the waiting request
 	group      protocol.GroupID
 	generation int32
 	was        *replacedMember
 }
 
-// landing is what follows a write.
+// writeAction is the action that a coordinator runs when a write is replicated or fails.
 type landing uint8
 
 const (
-	landReply    landing = iota // the request is answered
-	landAssigned                // the members of a classic group get their assignments
-	landCreated                 // nothing, unless it fails: a group is not there, and who joined hears of it
-	landReplaced                // a static member that came back may go on
+	landReply    landing = iota // send the reply
+	landAssigned                // send the assignments to the members of a classic group
+	landCreated                 // if storing a new group failed, fail the JoinGroup that created it
+	landReplaced                // answer the JoinGroup of a restarted static member
 )
 
-// finishWhenReplicated does what is to be done when the partition is replicated up to the write's end: now,
-// or later, or it fails after some ms. All writes to one log wait equally long.
+// finishWhenReplicated runs the action of w when p is replicated up to w.end, which can be at once. The write
+// fails after ms milliseconds. All writes to one log must use the same timeout.
 func (e *Engine) finishWhenReplicated(p *partition, w delayedWrite, ms protocol.Time) {
 	if p.highWatermark() >= w.end {
 		e.landed(p, &w, protocol.None)
@@ -47,7 +47,7 @@ func (e *Engine) finishWhenReplicated(p *partition, w delayedWrite, ms protocol.
 	e.watchWrites(p)
 }
 
-// watchWrites sets the one timer that counts for a log's writes.
+// watchWrites sets a timer for the oldest delayed write of a log, unless such a timer is already set.
 func (e *Engine) watchWrites(p *partition) {
 	if rep := p.rep; !rep.timing && len(rep.writes) > 0 {
 		rep.timing = true
@@ -73,7 +73,7 @@ func (p *partition) nextWrite() *delayedWrite {
 	return &w
 }
 
-// writesReplicated follows the high watermark of a coordinator's log.
+// writesReplicated finishes the delayed writes that are now below the high watermark of a coordinator's log.
 func (e *Engine) writesReplicated(p *partition) {
 	for len(p.rep.writes) > 0 && p.rep.writes[0].end <= p.highWatermark() {
 		e.landed(p, p.nextWrite(), protocol.None)
@@ -81,7 +81,8 @@ func (e *Engine) writesReplicated(p *partition) {
 	e.seeOffsets(p)
 }
 
-// dropWrites answers who waits for a coordinator that is no more.
+// dropWrites discards the delayed writes of a coordinator that has lost its partition, and answers the waiting
+// requests with code.
 func (e *Engine) dropWrites(p *partition, code protocol.Code) {
 	if p.rep == nil {
 		return
@@ -114,10 +115,10 @@ func (e *Engine) landed(p *partition, w *delayedWrite, code protocol.Code) {
 	}
 }
 
-// failReply turns a reply into a refusal.
+// failReply turns a reply into an error reply with the given code.
 func failReply(r *protocol.Reply, code protocol.Code) {
 	r.Code = code
-	switch b := r.Body.(type) { // a snapshot may share the body
+	switch b := r.Body.(type) { // replace the body instead of modifying it: a snapshot may share it
 	case *protocol.OffsetCommitReply:
 		r.Body = &protocol.OffsetCommitReply{Codes: refused(b.Codes, code)}
 	case *protocol.DeleteGroupsReply:
@@ -129,7 +130,7 @@ func failReply(r *protocol.Reply, code protocol.Code) {
 	}
 }
 
-// refused has code wherever nothing else was wrong.
+// withErrorCode returns a copy of codes in which every None is replaced by code.
 func refused(codes []protocol.Code, code protocol.Code) []protocol.Code {
 	codes = append(codes[:0:0], codes...)
 	for i := range codes {
@@ -140,9 +141,9 @@ func refused(codes []protocol.Code, code protocol.Code) []protocol.Code {
 	return codes
 }
 
-// holdReply keeps back the reply to a request, which is among those from index n on, until
-// everything that the coordinator has written is replicated: what the reply says may rest
-// on it, even when the request itself has written nothing. Errors are told at once.
+// delayReplyUntilReplicated delays the reply to req until all of the coordinator's writes are replicated. Even the
+// reply to a read can depend on these writes. Error replies are not delayed. The search for the reply starts at
+// index n of the ready replies.
 func (e *Engine) holdReply(p *partition, req protocol.Request, cmd protocol.Command, n int) {
 	if p.highWatermark() >= p.End || !e.served(p) {
 		return
@@ -159,9 +160,9 @@ func (e *Engine) holdReply(p *partition, req protocol.Request, cmd protocol.Comm
 	}
 }
 
-// waitsForWrites tells which requests GroupCoordinatorService schedules as write operations.
-// Classic groups answer JoinGroup and SyncGroup when their members are there, and what only
-// reads goes by what is replicated.
+// waitsForWrites reports whether the reply to cmd must wait for replication. This is true for the requests that
+// Kafka's GroupCoordinatorService schedules as write operations. JoinGroup and SyncGroup of a classic group wait
+// for the other members instead, and read operations use only replicated state.
 func (e *Engine) waitsForWrites(cmd protocol.Command, group string) bool {
 	switch c := cmd.(type) {
 	case *protocol.JoinGroup, *protocol.SyncGroup:

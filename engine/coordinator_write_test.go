@@ -6,8 +6,8 @@ import (
 	"partita/engine/protocol"
 )
 
-// unreplicated is a cluster with a group that has committed offset 1, and __consumer_offsets
-// below its min.insync.replicas until broker away comes back.
+// startBelowMinISR returns a cluster in which group g has committed offset 1. Broker away has crashed, so
+// __consumer_offsets is below min.insync.replicas until that broker restarts.
 func unreplicated(t *testing.T, settings ...string) (c *testCluster, away int32) {
 	c = startCluster(t, 4, 1, append(settings, "offsets.topic.replication.factor=3", "offsets.topic.num.partitions=1", "min.insync.replicas=3")...)
 	id := c.topic("orders", 1, 1)
@@ -25,7 +25,7 @@ func unreplicated(t *testing.T, settings ...string) (c *testCluster, away int32)
 	c.must(&protocol.CrashBroker{Broker: away})
 	c.wait(20_000)
 	if n := len(log.rep.reg().isr); n != 2 {
-		t.Fatalf("%d replicas are in sync", n)
+		t.Fatalf("got %d in-sync replicas after the crash, want 2", n)
 	}
 	return c, away
 }
@@ -38,14 +38,15 @@ func (c *testCluster) committed(group string, stable bool) protocol.Token {
 	return c.at(0, &protocol.OffsetFetch{Group: group, RequireStable: stable, Partitions: []protocol.TopicPartition{{Topic: "orders", Partition: 0}}})
 }
 
-// TestOffsetsCountWhenReplicated: until then OffsetFetch tells the one before, or waits.
+// TestOffsetsCountWhenReplicated checks that OffsetFetch returns the previous offset until a commit is replicated.
+// With RequireStable, OffsetFetch waits.
 func TestOffsetsCountWhenReplicated(t *testing.T) {
 	c, away := unreplicated(t)
 	want := func(tok protocol.Token, offset protocol.Offset) {
 		t.Helper()
 		c.code(tok, protocol.None)
 		if got := c.bodies[tok].Body.(*protocol.OffsetFetchReply).Offsets[0].Offset; got != offset {
-			t.Fatalf("offset %d, want %d", got, offset)
+			t.Fatalf("OffsetFetch returned offset %d, want %d", got, offset)
 		}
 	}
 	first, second := c.commitTo("g", 2), c.commitTo("g", 3)
@@ -58,7 +59,7 @@ func TestOffsetsCountWhenReplicated(t *testing.T) {
 	for _, tok := range []protocol.Token{first, second} {
 		c.code(tok, protocol.CoordinatorNotAvailable)
 		if code := c.bodies[tok].Body.(*protocol.OffsetCommitReply).Codes[0]; code != protocol.CoordinatorNotAvailable {
-			t.Fatalf("the partition has %v", code)
+			t.Fatalf("the commit's partition has error code %v, want CoordinatorNotAvailable", code)
 		}
 	}
 	c.code(stable, protocol.CoordinatorNotAvailable)
@@ -74,15 +75,16 @@ func TestOffsetsCountWhenReplicated(t *testing.T) {
 	want(c.committed("g", false), 0)
 }
 
-// TestGroupIsSeenWhenReplicated: what waits for a write, and what does not.
+// TestGroupIsSeenWhenReplicated checks which group requests wait for replication, and that a new group is not
+// listed before its first record is replicated.
 func TestGroupIsSeenWhenReplicated(t *testing.T) {
 	c, away := unreplicated(t)
 	cmd := joiningGroup("new")
 	cmd.Version = 0
 	join := c.at(0, cmd)
-	c.code(join, protocol.MemberIDRequired) // at once: it tells nothing that could be lost
+	c.code(join, protocol.MemberIDRequired) // this reply does not wait, because it depends on no unreplicated state
 	if r := c.must(&protocol.ListGroups{}).Body.(*protocol.ListGroupsReply); len(r.Groups) != 1 {
-		t.Fatalf("groups %+v", r.Groups)
+		t.Fatalf("before replication: ListGroups returned %+v, want only the old group", r.Groups)
 	}
 	if r := c.must(&protocol.DescribeGroups{Groups: []string{"new"}}).Body.(*protocol.DescribeGroupsReply); r.Groups[0].Code != protocol.GroupIDNotFound {
 		t.Fatalf("%+v", r.Groups)
@@ -109,12 +111,12 @@ func TestGroupIsSeenWhenReplicated(t *testing.T) {
 	c.must(&protocol.StartBroker{Broker: away})
 	c.wait(1000)
 	if r := c.must(&protocol.ListGroups{}).Body.(*protocol.ListGroupsReply); len(r.Groups) != 2 {
-		t.Fatalf("groups %+v", r.Groups)
+		t.Fatalf("after replication: ListGroups returned %+v, want 2 groups", r.Groups)
 	}
 }
 
-// TestStaticMemberIsReplacedWhenStored: if its new member id cannot be stored, the old one
-// goes on.
+// TestStaticMemberIsReplacedWhenStored checks that a static member keeps its old member id if the new id cannot be
+// stored.
 func TestStaticMemberIsReplacedWhenStored(t *testing.T) {
 	c, away := unreplicated(t, "group.initial.rebalance.delay.ms=0")
 	c.must(&protocol.StartBroker{Broker: away})
@@ -138,7 +140,7 @@ func TestStaticMemberIsReplacedWhenStored(t *testing.T) {
 	c.code(again, protocol.CoordinatorNotAvailable)
 	g, _ := c.e.Group("fixed")
 	if m := c.e.Members(g.ID, nil); g.State != protocol.GroupStable || len(m) != 1 || m[0].Name != old {
-		t.Fatalf("%+v %+v, was %s", g, m, old)
+		t.Fatalf("got group %+v with members %+v, want a Stable group with only the old member %s", g, m, old)
 	}
 	again = c.at(0, cmd)
 	c.must(&protocol.StartBroker{Broker: away})
@@ -149,8 +151,8 @@ func TestStaticMemberIsReplacedWhenStored(t *testing.T) {
 	}
 }
 
-// TestJoinFailsWhenTheGroupIsNotStored: a JoinGroup that has made a group fails with it,
-// when the group waits longer for others to join.
+// TestJoinFailsWhenTheGroupIsNotStored checks that the JoinGroup that created a group fails if the group's record
+// times out during the initial rebalance delay.
 func TestJoinFailsWhenTheGroupIsNotStored(t *testing.T) {
 	c, _ := unreplicated(t, "group.initial.rebalance.delay.ms=10000")
 	join := c.at(0, joiningGroup("new"))
@@ -158,11 +160,11 @@ func TestJoinFailsWhenTheGroupIsNotStored(t *testing.T) {
 	c.pending(join)
 	c.wait(1)
 	c.code(join, protocol.CoordinatorNotAvailable)
-	c.wait(20_000) // it is not answered again
+	c.wait(20_000) // the end of the rebalance must not send a second reply
 }
 
-// TestCoordinatorGoesOnInANewLeaderEpoch: when the partition loses a replica for good, its
-// leader stays, and so does who waits for it.
+// TestCoordinatorGoesOnInANewLeaderEpoch checks that a waiting JoinGroup survives when a reassignment removes a
+// replica. The leader epoch increases, but the coordinator stays the same.
 func TestCoordinatorGoesOnInANewLeaderEpoch(t *testing.T) {
 	c := startCluster(t, 4, 1, "offsets.topic.replication.factor=3", "offsets.topic.num.partitions=1")
 	c.at(0, &protocol.FindCoordinator{Key: "g"})
@@ -173,7 +175,7 @@ func TestCoordinatorGoesOnInANewLeaderEpoch(t *testing.T) {
 	c.must(&protocol.AlterReassignments{Partitions: []protocol.Reassignment{{Topic: protocol.OffsetsTopic, Replicas: to}}})
 	c.wait(1000)
 	if p.epoch == was || len(p.rep.reg().replicas) != 2 {
-		t.Fatalf("epoch %d, replicas %v", p.epoch, p.rep.reg().replicas)
+		t.Fatalf("got epoch %d and replicas %v after the reassignment, want a new epoch and 2 replicas", p.epoch, p.rep.reg().replicas)
 	}
 	c.pending(join)
 	c.wait(3000)

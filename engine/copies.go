@@ -7,9 +7,9 @@ import (
 	"partita/engine/lists"
 )
 
-// What a snapshot must not share with the engine that goes on.
+// This file copies the mutable state that a snapshot must not share with the running engine.
 
-// each copies a list of pointers whose elements are copied one by one.
+// copyEach returns a new list with a copy of each element. The function one copies an element.
 func each[P any](list []P, one func(P) P) []P {
 	c := make([]P, len(list))
 	for i, x := range list {
@@ -18,8 +18,8 @@ func each[P any](list []P, one func(P) P) []P {
 	return c
 }
 
-// lent shares a list that is only ever appended to: whoever appends to either copy
-// next to the other's elements gets an array of its own.
+// shareAppendOnly returns an append-only list without its spare capacity, so that two owners can share it. An
+// append to the result allocates a new array.
 func lent[T any](list []T) []T { return list[:len(list):len(list)] }
 
 func (t *topic) copy() *topic {
@@ -52,7 +52,7 @@ func (p *partition) copyTo(c *partition) {
 			c.rep.main = c.rep.replicas[i]
 		}
 	}
-	if c.rep.main == nil { // it was moved elsewhere, and the next leader does not know yet
+	if c.rep.main == nil { // a reassignment removed the old leader, and the new leader has not taken over yet
 		c.rep.main = p.rep.main.copy()
 	}
 }
@@ -75,7 +75,7 @@ func (r *replica) copy() *replica {
 	return &c
 }
 
-// copy copies a group for the engine to, whose topics are already there.
+// copy returns a deep copy of a group for the engine to. The topics of that engine must already be copied.
 func (g *group) copy(to *Engine) *group {
 	if g == nil {
 		return nil
@@ -121,6 +121,6 @@ func (g *group) copy(to *Engine) *group {
 
 func (m *member) copy() *member {
 	c := *m
-	c.protocols = append(m.protocols[:0:0], m.protocols...) // written over when the member joins again
+	c.protocols = append(m.protocols[:0:0], m.protocols...) // a rejoin overwrites this slice in place
 	return &c
 }

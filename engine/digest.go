@@ -10,9 +10,8 @@ const (
 	digestFactor = 0x9fb21c651e98df25
 )
 
-// Digest is a running hash of every event so far. Two runs with equal digests
-// had the same events. Of an appended batch it takes the CRC, which stands for all
-// that the producer sent.
+// Digest returns a running hash of all events so far. Two runs with equal digests had the same events. For an
+// appended batch, the hash includes the batch's CRC instead of its bytes.
 func (e *Engine) Digest() uint64 { return e.digest }
 
 func (e *Engine) digestEvent(ev *protocol.Event) {
@@ -33,15 +32,15 @@ func (e *Engine) digestEvent(ev *protocol.Event) {
 	e.digest = d ^ d>>29
 }
 
-// digestAppended is digestEvent for a batch whose CRC is known.
+// digestAppended is like digestEvent, for an appended batch whose CRC is already known.
 func (e *Engine) digestAppended(ev *protocol.Event, crc uint32) {
 	e.digestRow(ev)
 	d := (e.digest ^ (uint64(len(ev.Bytes))<<32 | uint64(crc))) * digestFactor
 	e.digest = d ^ d>>29
 }
 
-// digestRow takes the fields of an event, but not its bytes. It is written out: in
-// WebAssembly an array or calls cost more than all else here.
+// digestRow adds an event's fields, except Bytes, to the digest. The steps are unrolled, because an array or
+// function calls would dominate the cost in WebAssembly.
 func (e *Engine) digestRow(ev *protocol.Event) {
 	d := (e.digest ^ uint64(ev.At)) * digestFactor
 	d ^= d >> 29

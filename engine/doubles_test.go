@@ -7,8 +7,8 @@ import (
 	"partita/engine/protocol"
 )
 
-// TestDoublesAreAnsweredOnce: whoever names the same things again and again, in a command of any
-// kind, gets no more for it than some numbers each.
+// TestDoublesAreAnsweredOnce checks that a client cannot inflate a reply by repeating names in a command. Each
+// repetition can add only a few bytes to the reply.
 func TestDoublesAreAnsweredOnce(t *testing.T) {
 	const times, eachMost = 1000, 80
 	cluster := func() *mixer {
@@ -56,11 +56,11 @@ func TestDoublesAreAnsweredOnce(t *testing.T) {
 		if once > eachMost {
 			told++
 		}
-		if often > 3*once+times*eachMost*2 { // some draw two names
-			t.Errorf("%s: %d bytes, and %d for the same %d times", kind.name, once, often, times)
+		if often > 3*once+times*eachMost*2 { // some generated commands contain two names
+			t.Errorf("%s: the reply has %d bytes, but %d bytes when the names are repeated %d times. Remove duplicates in the handler with lists.Once", kind.name, once, often, times)
 		}
 	}
 	if told < 10 {
-		t.Errorf("only %d kinds of command were answered with more than some numbers: the cluster has nothing to tell", told)
+		t.Errorf("only %d kinds of command got a large reply, want at least 10. Add more state to the cluster in this test", told)
 	}
 }

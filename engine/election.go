@@ -44,7 +44,7 @@ func (e *Engine) partitionNamed(topic string, index protocol.Partition) *partiti
 	return nil
 }
 
-// electFor elects one partition's leader because somebody asked.
+// electFor runs the election that an ElectLeaders request asks for, for one partition.
 func (e *Engine) electFor(p *partition, unclean bool) protocol.Code {
 	if p.rep == nil {
 		return protocol.ElectionNotNeeded
@@ -65,14 +65,14 @@ func (e *Engine) electFor(p *partition, unclean bool) protocol.Code {
 	return protocol.None
 }
 
-// preferable: the preferred replica does not lead, and could.
+// canElectPreferred reports whether the preferred replica is active and in sync but is not the leader.
 func (e *Engine) preferable(reg *registration) bool {
 	first := reg.replicas[0]
 	return reg.leader != first && e.active(first) && slices.Contains(reg.isr, first)
 }
 
-// planBalance sets a timer for the return of leaders to preferred replicas, when some are
-// elsewhere (auto.leader.rebalance.enable), or not there at all.
+// planBalance schedules a leader rebalance (auto.leader.rebalance.enable) if a partition has no leader, or a
+// leader other than its preferred replica.
 func (e *Engine) planBalance() {
 	if e.cluster.balancing {
 		return
@@ -91,7 +91,7 @@ func (e *Engine) balanceLeaders() {
 		e.eachPartition(func(p *partition) {
 			switch {
 			case p.rep == nil:
-			case p.rep.reg().leader < 0: // unclean.leader.election.enable may have been set
+			case p.rep.reg().leader < 0: // retry: unclean.leader.election.enable may be true by now
 				e.change(p, protocol.ElectedClean)
 			case e.preferable(p.rep.reg()) && e.settings.Value[setting.LeaderBalance] != 0:
 				e.change(p, protocol.ElectedPreferred)

@@ -7,16 +7,17 @@ import (
 	"partita/engine/setting"
 )
 
-// change brings a partition's ISR and leader in line with the brokers that are there, as Kafka's
-// PartitionChangeBuilder: the leader stays while it can, else the first replica follows it that is
-// in sync or, when none is left, eligible.
+// updateLeaderAndISR removes inactive brokers from a partition's ISR and elects a leader if needed, like Kafka's
+// PartitionChangeBuilder. The current leader stays if it can. Otherwise the first in-sync replica becomes the
+// leader, or the first eligible replica if the ISR is empty.
 func (e *Engine) change(p *partition, how protocol.Election) {
 	next := *p.replication().reg()
 	next.isr = e.filter(next.isr)
 	e.elect(p, &next, how)
 }
 
-// elect chooses the leader for next, and commits it if anything is new.
+// elect chooses the leader in the new registration next, and commits next if it differs from the current
+// registration.
 func (e *Engine) elect(p *partition, next *registration, how protocol.Election) {
 	old := p.rep.reg()
 	next.elr = e.eligible(p, old, next)
@@ -58,9 +59,9 @@ func (e *Engine) elect(p *partition, next *registration, how protocol.Election) 
 	e.commit(p, next, how)
 }
 
-// eligible are the replicas that may lead when the ISR is empty (KIP-966): they left it when it
-// was smaller than min.insync.replicas. The high watermark stands still from then on (see advance),
-// so they have all that is committed, for as long as their disks keep it.
+// eligibleReplicas returns the replicas that can become the leader when the ISR is empty (KIP-966). These replicas
+// left the ISR while it was below min.insync.replicas. The high watermark does not advance in that state, so they
+// have all committed records unless their disks lose data.
 func (e *Engine) eligible(p *partition, old, next *registration) (list []int32) {
 	if int64(len(next.isr)) >= min(p.topic.config.Value[setting.MinISR], int64(p.topic.factor())) {
 		return nil
@@ -74,8 +75,9 @@ func (e *Engine) eligible(p *partition, old, next *registration) (list []int32) 
 	return list
 }
 
-// awaited are the brokers that a partition without a leader waits for: who is eligible and has shut
-// down cleanly. When nobody has, all of them have to say so before the last leader may lead again.
+// awaitedBrokers returns the brokers that a partition without a leader waits for: the eligible replicas that shut
+// down cleanly. If no replica shut down cleanly, all eligible replicas must register again before the last leader
+// can be elected.
 func (e *Engine) awaited(reg *registration) (list []int32) {
 	if reg.leader >= 0 {
 		return nil
@@ -91,8 +93,8 @@ func (e *Engine) awaited(reg *registration) (list []int32) {
 	return list
 }
 
-// distrust takes a broker out of what it is eligible for: it has not shut down cleanly, and may
-// have lost records.
+// removeFromELRs removes a broker from the eligible leader replicas of all partitions. The broker did not shut
+// down cleanly and may have lost records.
 func (e *Engine) distrust(b *broker) {
 	e.eachHosted(b.id, func(p *partition) {
 		next := *p.replication().reg()
@@ -102,8 +104,8 @@ func (e *Engine) distrust(b *broker) {
 	b.unclean = false
 }
 
-// forgetEligible follows a change of min.insync.replicas (Kafka's ClearElrRecord): who was
-// eligible by the old value may not be by the new one.
+// forgetEligible clears a partition's eligible leader replicas after min.insync.replicas has changed (Kafka's
+// ClearElrRecord). A replica that was eligible under the old value may not be eligible under the new value.
 func (e *Engine) forgetEligible(p *partition) {
 	if p.rep == nil {
 		return
@@ -113,8 +115,8 @@ func (e *Engine) forgetEligible(p *partition) {
 	e.commit(p, &next, protocol.ElectedClean)
 }
 
-// commit writes a partition's new registration into the metadata log, when it differs.
-// The leader epoch goes up with the leader, and when a replica goes for good.
+// commitRegistration appends a partition's new registration to the metadata log, if it differs from the current
+// one. The leader epoch increases when the leader changes or a replica is removed from the assignment.
 func (e *Engine) commit(p *partition, next *registration, how protocol.Election) {
 	old := p.rep.reg()
 	moved := next.leader != old.leader

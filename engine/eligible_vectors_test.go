@@ -26,8 +26,8 @@ type eligibleCase struct {
 	}
 }
 
-// TestVectorsEligibleLeaders lets brokers stop, crash and come back in every order. Broker 105 is
-// the controller, and has no replica.
+// TestVectorsEligibleLeaders checks the leader, the ISR and the eligible replicas while brokers stop, crash and
+// restart in different orders. Broker 105 is the controller and has no replica.
 func TestVectorsEligibleLeaders(t *testing.T) {
 	vectortest.Each(t, "eligible_leaders", func(t *testing.T, c eligibleCase) {
 		r := startCluster(t, 5, 1, "auto.leader.rebalance.enable=false")
@@ -57,20 +57,20 @@ func TestVectorsEligibleLeaders(t *testing.T) {
 			case "electUnclean":
 				r.must(&protocol.ElectLeaders{Unclean: true, Partitions: []protocol.TopicPartition{{Topic: "t"}}})
 			default:
-				t.Fatalf("step %d: %s is unknown", i+1, s.Op)
+				t.Fatalf("step %d: unknown op %s", i+1, s.Op)
 			}
 			r.wait(30_000)
 			reg, want := p.rep.reg(), &s.Expect
 			isr := slices.Sorted(slices.Values(reg.isr))
 			got := [4]string{itoa(protocol.Offset(reg.leader)), string(brokerList(isr)), string(brokerList(reg.elr)), itoa(protocol.Offset(reg.last))}
 			if expected := [4]string{named(want.Leader), named(want.ISR...), named(want.Eligible...), named(want.LastLeader)}; got != expected {
-				t.Fatalf("step %d, %s %d: leader, ISR, eligible and last leader are %q, not %q", i+1, s.Op, s.Broker, got, expected)
+				t.Fatalf("step %d, %s %d: got leader, ISR, eligible replicas and last leader %q, want %q", i+1, s.Op, s.Broker, got, expected)
 			}
 		}
 	})
 }
 
-// named writes the brokers of a case as the engine calls them; -1 and 0 stay.
+// named formats the broker numbers of a test case as the engine's broker ids. A single -1 or 0 is not converted.
 func named(ids ...int32) string {
 	if len(ids) == 1 && ids[0] <= 0 {
 		return strconv.Itoa(int(ids[0]))

@@ -5,13 +5,13 @@ import (
 	"partita/engine/setting"
 )
 
-// Engine is one cluster. The zero value is not usable; see New. Its state is plain data in
-// parts, and Snapshot copies all of it. Each part has a file part_*.go, which says what it
-// owns and what copies may share; TestParts says which files may touch it.
+// Engine is a simulated Kafka cluster. The zero value is not usable; use New. The state is plain data, and
+// Snapshot copies all of it. The state is divided into parts. Each part has a file part_*.go that documents its
+// data and what copies can share. TestParts lists the files that are allowed to use each part.
 type Engine struct {
-	kernel                   // time, chance, timers, and what goes out
-	settings setting.Brokers // of the brokers
-	writer   recordWriter    // builds what coordinators store
+	kernel   // clock, random numbers, timers, and outgoing events and replies
+	settings setting.Brokers
+	writer   recordWriter // builds the record batches that coordinators write
 
 	cluster cluster
 	topics  topics
@@ -22,7 +22,7 @@ type Engine struct {
 	access  access
 }
 
-// New makes an empty cluster.
+// New returns an empty cluster.
 func New(cfg Config) *Engine {
 	e := &Engine{
 		kernel:   newKernel(&cfg),
@@ -36,26 +36,27 @@ func New(cfg Config) *Engine {
 	return e
 }
 
-// Ready is what the caller has to handle now. It is lent until Advance.
+// Ready holds the events and replies that the caller must handle now. Its slices are valid only until Advance.
 type Ready struct {
 	Events  []protocol.Event
 	Replies []protocol.Reply
 }
 
-// Apply fires the timers due by at, in (deadline, id) order, then applies cmd. It
-// never blocks and never fails: a refusal is a Reply that carries a Kafka error code.
-// A time before the last one counts as the last one.
+// Apply fires all timers that are due at or before at, in (deadline, id) order, and then applies cmd. It never
+// blocks and never fails: a rejected command gets a Reply with a Kafka error code. If at is earlier than Now,
+// Apply uses Now.
 func (e *Engine) Apply(at protocol.Time, from protocol.Session, tok protocol.Token, cmd protocol.Command) {
 	e.Tick(at)
 	e.receive(protocol.Request{Token: tok, From: from}, cmd)
 }
 
-// ApplyTo is Apply for a client that has chosen a broker, as Kafka's clients do: a
-// partition's leader, or a group's coordinator. The wrong one answers
-// NotLeaderOrFollower or NotCoordinator, one that is down NetworkException. One that is
-// paused or slow keeps the command until it gets to it: the caller must leave it alone
-// until it is answered, except for the bytes of a Produce, which are copied; without memory to
-// keep it, it is as if the broker were down. Broker 0 stands for whichever is right.
+// ApplyTo is like Apply, but sends the command to one broker, as Kafka's clients do. If to is 0, the engine
+// chooses the right broker. A broker that is not the partition's leader or the group's coordinator answers
+// NotLeaderOrFollower or NotCoordinator. A broker that is down answers NetworkException.
+//
+// A paused or slow broker queues the command. The caller must not modify cmd until it is answered, except for the
+// batch of a Produce, which is copied. If the broker has no memory to queue the command, it answers as if it were
+// down.
 func (e *Engine) ApplyTo(at protocol.Time, to int32, from protocol.Session, tok protocol.Token, cmd protocol.Command) {
 	e.Tick(at)
 	req := protocol.Request{Token: tok, From: from, Broker: to}
@@ -84,7 +85,7 @@ func (e *Engine) ApplyTo(at protocol.Time, to int32, from protocol.Session, tok 
 	}
 }
 
-// Tick fires the timers due by at.
+// Tick fires all timers that are due at or before at, and moves the clock to at.
 func (e *Engine) Tick(at protocol.Time) {
 	e.dropStale()
 	for len(e.timers.heap) > 0 && e.timers.heap[0].at <= at {
@@ -95,7 +96,7 @@ func (e *Engine) Tick(at protocol.Time) {
 	e.now = max(e.now, at)
 }
 
-// Deadline is the time of the next timer; false when there is none.
+// Deadline returns the time of the next timer, or false if no timer is set.
 func (e *Engine) Deadline() (protocol.Time, bool) {
 	if len(e.timers.heap) == 0 {
 		return 0, false
@@ -103,14 +104,14 @@ func (e *Engine) Deadline() (protocol.Time, bool) {
 	return e.timers.heap[0].at, true
 }
 
-// Now is the time of the last Apply or Tick.
+// Now returns the time of the last Apply or Tick.
 func (e *Engine) Now() protocol.Time { return e.now }
 
-// Ready gives the events and replies since the last Advance.
+// Ready returns the events and replies since the last Advance.
 func (e *Engine) Ready() Ready { return e.ready }
 
-// Advance takes back what Ready lent. The rows are written over, not cleared: what
-// they point to lives a little longer, and nothing is spent on it.
+// Advance discards the events and replies that Ready returned, and reuses their buffers. To save time it does not
+// zero the entries, so the data that they point to stays alive until they are overwritten.
 func (e *Engine) Advance() {
 	e.ready.Events = e.ready.Events[:0]
 	e.ready.Replies = e.ready.Replies[:0]

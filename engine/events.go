@@ -6,7 +6,8 @@ import (
 	"partita/engine/protocol"
 )
 
-// How it is told what has happened. What an event's fields mean for each kind: protocol/event.go.
+// This file has helpers that emit events. protocol/event.go defines the meaning of the fields for each kind of
+// event.
 
 func (e *Engine) emitBroker(from protocol.Session, b *broker, what protocol.BrokerChange) {
 	e.emit(protocol.Event{Kind: protocol.KindBrokerChanged, Session: from, Aux: int64(b.id), Epoch: int32(what), Offset: protocol.Offset(b.slow)})
@@ -68,7 +69,7 @@ func (e *Engine) emitReassignment(p *partition, stage int64, target []int32) {
 	e.emit(protocol.Event{Kind: protocol.KindReassignment, Topic: p.topic.id, Partition: p.index, Aux: stage, Bytes: brokerList(target)})
 }
 
-// emitGroup records a fact about a group that takes these fields.
+// emitGroup emits an event about a group.
 //
 //go:noinline
 func (e *Engine) emitGroup(kind protocol.Kind, from protocol.Session, g *group, m protocol.MemberID, epoch int32, aux int64, bytes []byte) {
@@ -102,7 +103,7 @@ func (e *Engine) emitTxn(from protocol.Session, kind protocol.Kind, x *txn) {
 	e.emit(protocol.Event{Kind: kind, Session: from, Aux: x.producer, Epoch: int32(x.epoch), Bytes: []byte(x.name)})
 }
 
-// brokerList is "101,102".
+// brokerList formats broker ids as a comma-separated list, such as "101,102".
 func brokerList(ids []int32) []byte {
 	var b []byte
 	for i, id := range ids {

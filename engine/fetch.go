@@ -8,15 +8,16 @@ import (
 	"partita/engine/protocol"
 )
 
-// delayedFetch waits for MinBytes or its max wait (Kafka: a delayed fetch in purgatory).
+// delayedFetch is a fetch that waits for MinBytes of data or for MaxWaitMs to pass (Kafka: a delayed fetch in
+// purgatory).
 type delayedFetch struct {
 	id uint32
 	protocol.Request
 	cmd protocol.Fetch
 }
 
-// waitElsewhereMs is for how long a client at most is to ask nothing, in ms, when there is no
-// memory to let its fetch wait here.
+// waitElsewhereMs is the longest throttle time, in ms, for a fetch that the broker has no memory to delay. The
+// client then waits instead of the broker.
 const waitElsewhereMs = 500
 
 func (h *handler) Fetch(c *protocol.Fetch, req protocol.Request) {
@@ -37,7 +38,7 @@ func (h *handler) Fetch(c *protocol.Fetch, req protocol.Request) {
 		r.ThrottleMs = max(r.ThrottleMs, min(c.MaxWaitMs, waitElsewhereMs))
 		return
 	}
-	req.ThrottleMs = 0 // the session serves this time while the fetch waits
+	req.ThrottleMs = 0 // the throttle time passes while the fetch waits
 	e.fetches.serial++
 	delayed := delayedFetch{id: e.fetches.serial, Request: req, cmd: *c}
 	e.fetches.delayed = append(e.fetches.delayed, delayed)
@@ -53,8 +54,8 @@ func (e *Engine) countDelayed(parts []protocol.FetchPart, by int32) {
 	}
 }
 
-// readParts reads every partition of a fetch: the bytes found, and whether a
-// partition failed, which answers the fetch at once.
+// readParts reads every partition of a fetch. It returns the reply and the number of bytes read. If failed is
+// true, a partition had an error and the fetch must be answered at once.
 func (e *Engine) readParts(broker int32, c *protocol.Fetch) (body *protocol.FetchReply, size int64, failed bool) {
 	if body = c.Into; body == nil {
 		body = &protocol.FetchReply{}
@@ -78,7 +79,7 @@ func (e *Engine) readParts(broker int32, c *protocol.Fetch) (body *protocol.Fetc
 			left -= n
 		}
 		if c.Parts[i].Denied() {
-			denied++ // the others may still wait
+			denied++ // the fetch can still wait for the authorized partitions
 			continue
 		}
 		failed = failed || part.Code != protocol.None || part.Preferred != 0
@@ -86,7 +87,7 @@ func (e *Engine) readParts(broker int32, c *protocol.Fetch) (body *protocol.Fetc
 	return body, size, failed || denied > 0 && denied == len(c.Parts)
 }
 
-// readOn reads what follows a part's records, and gives its size.
+// readMoreRecords appends the batches that follow part.Records to part.More, and returns their size in bytes.
 func (e *Engine) readOn(broker int32, c *protocol.Fetch, f *protocol.FetchPart, part *protocol.FetchedPart, left int64) (size int64) {
 	on, last := *f, part.Records
 	for on.MaxBytes -= int32(len(last)); on.MaxBytes > 0 && left > size; on.MaxBytes -= int32(len(last)) {
@@ -111,8 +112,8 @@ func (e *Engine) readOn(broker int32, c *protocol.Fetch, f *protocol.FetchPart, 
 	return size
 }
 
-// readPart reads one partition. The first batch of a reply is sent even when it is
-// larger than the limits, so that a consumer always gets on (KIP-74).
+// readPart reads one partition of a fetch. The first batch of a reply is sent even if it exceeds the size limits,
+// so that a consumer always makes progress (KIP-74).
 func (e *Engine) readPart(broker int32, f *protocol.FetchPart, left int64, first, committed bool, rack string) protocol.FetchedPart {
 	part := protocol.FetchedPart{Topic: f.Topic, Partition: f.Partition, HighWatermark: -1, LastStableOffset: -1, LogStartOffset: -1}
 	p := e.partitionAt(f.Topic, f.Partition)
@@ -164,8 +165,8 @@ func (e *Engine) readPart(broker int32, f *protocol.FetchPart, left int64, first
 	return part
 }
 
-// wakeFetches answers the delayed fetches that look at a partition (or any of a
-// topic, for -1, or any at all, for topic 0) and now have what they waited for.
+// wakeFetches answers the delayed fetches for a partition that now have enough data or an error. An index of -1
+// means all partitions of the topic, and id 0 means all topics.
 func (e *Engine) wakeFetches(id protocol.TopicID, index protocol.Partition) {
 	for i := 0; i < len(e.fetches.delayed); {
 		f := &e.fetches.delayed[i]
@@ -182,8 +183,8 @@ func (e *Engine) wakeFetches(id protocol.TopicID, index protocol.Partition) {
 	}
 }
 
-// hasNews reports whether a change of a partition can end a delayed fetch. It reads only that partition,
-// because an election changes thousands of them one after the other.
+// hasNews reports whether a change of one partition can complete a delayed fetch. It reads only that partition,
+// because an election can change thousands of partitions in a row.
 func (e *Engine) hasNews(f *delayedFetch, id protocol.TopicID, index protocol.Partition) bool {
 	for i := range f.cmd.Parts {
 		switch p := &f.cmd.Parts[i]; {
@@ -198,7 +199,7 @@ func (e *Engine) hasNews(f *delayedFetch, id protocol.TopicID, index protocol.Pa
 	return false
 }
 
-// completeFetch replies to delayed fetch i and forgets it, keeping the others' order.
+// completeFetch answers the delayed fetch at index i and removes it. The other delayed fetches keep their order.
 func (e *Engine) completeFetch(i int, body *protocol.FetchReply) {
 	f := e.takeDelayedFetch(i)
 	e.reply(f.Request, protocol.None, body)
@@ -221,12 +222,12 @@ func (e *Engine) fetchTimedOut(id uint32) {
 	e.completeFetch(i, body)
 }
 
-// delayedFetchAt is the place of a delayed fetch, -1 when it is answered.
+// delayedFetchAt returns the index of a delayed fetch, or -1 if the fetch is already answered.
 func (e *Engine) delayedFetchAt(id uint32) int {
 	return lists.Index(len(e.fetches.delayed), func(i int) bool { return e.fetches.delayed[i].id == id })
 }
 
-// dropFetches answers the fetches that are delayed at a broker whose process has ended.
+// dropFetches fails all delayed fetches of a broker that has stopped or crashed.
 func (e *Engine) dropFetches(broker int32) {
 	for i := 0; i < len(e.fetches.delayed); {
 		if e.fetches.delayed[i].Broker != broker {

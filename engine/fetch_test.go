@@ -16,18 +16,18 @@ func TestFetchParksUntilMinBytes(t *testing.T) {
 	e, id := newTopic(t, 1)
 	one := records(0, "a")
 	if got := replies(e, 0, fetchOf(id, 0, int32(2*len(one)), 500)); len(got) != 0 {
-		t.Fatalf("answered at once: %+v", got)
+		t.Fatalf("a fetch on an empty partition was answered at once: %+v", got)
 	}
 	if got := replies(e, 10, &protocol.Produce{Topic: id, Batch: one}); len(got) != 0 {
-		t.Fatalf("answered with too few bytes: %+v", got)
+		t.Fatalf("the fetch was answered before MinBytes were available: %+v", got)
 	}
 	got := replies(e, 20, &protocol.Produce{Topic: id, Batch: one})
 	if len(got) != 1 || len(got[0].Body.(*protocol.FetchReply).Parts[0].Records) != 2*len(one) {
-		t.Fatalf("replies: %+v", got)
+		t.Fatalf("got replies %+v, want one reply with both batches", got)
 	}
 	e.Tick(1000)
 	if got := drain(e); len(got) != 0 {
-		t.Fatalf("answered twice: %+v", got)
+		t.Fatalf("the fetch was answered a second time: %+v", got)
 	}
 }
 
@@ -35,16 +35,16 @@ func TestFetchGivesUpAfterMaxWait(t *testing.T) {
 	e, id := newTopic(t, 1)
 	replies(e, 0, fetchOf(id, 0, 1, 500))
 	if at, ok := e.Deadline(); !ok || at != 500 {
-		t.Fatalf("deadline %d %v", at, ok)
+		t.Fatalf("Deadline() = %d, %v, want 500, true", at, ok)
 	}
 	e.Tick(499)
 	if got := drain(e); len(got) != 0 {
-		t.Fatalf("early: %+v", got)
+		t.Fatalf("the fetch was answered before MaxWaitMs: %+v", got)
 	}
 	e.Tick(500)
 	got := drain(e)
 	if len(got) != 1 || got[0].Body.(*protocol.FetchReply).Parts[0].Records != nil {
-		t.Fatalf("replies: %+v", got)
+		t.Fatalf("got replies %+v after MaxWaitMs, want one reply without records", got)
 	}
 }
 
@@ -93,7 +93,7 @@ func TestFetchReadsEveryOffsetAcrossSegments(t *testing.T) {
 			got, code := e.Read(id, 0, next, 1)
 			h, err := batch.Parse(got)
 			if code != protocol.None || err != nil || protocol.Offset(h.BaseOffset) > next || protocol.Offset(h.NextOffset()) <= next {
-				t.Fatalf("reading %d: %v %v %+v", next, code, err, h)
+				t.Fatalf("Read at offset %d: got code %v, error %v and header %+v, want the batch with that offset", next, code, err, h)
 			}
 			next = protocol.Offset(h.NextOffset())
 		}
@@ -105,7 +105,7 @@ func TestDeletedTopicAnswersParkedFetch(t *testing.T) {
 	replies(e, 0, fetchOf(id, 0, 1, 60_000))
 	got := replies(e, 1, &protocol.DeleteTopic{Name: "orders"})
 	if len(got) != 2 || got[1].Body.(*protocol.FetchReply).Parts[0].Code != protocol.UnknownTopicOrPartition {
-		t.Fatalf("replies: %+v", got)
+		t.Fatalf("got replies %+v, want the DeleteTopic reply and a fetch reply with UnknownTopicOrPartition", got)
 	}
 }
 
@@ -115,7 +115,7 @@ func TestDisconnectDropsParkedFetches(t *testing.T) {
 	replies(e, 0, &protocol.Disconnect{})
 	e.Tick(10_000)
 	if got := drain(e); len(got) != 0 {
-		t.Fatalf("a dead session was answered: %+v", got)
+		t.Fatalf("a disconnected session got replies: %+v", got)
 	}
 }
 
@@ -133,9 +133,9 @@ func TestProduceAllocatesNothing(t *testing.T) {
 	for range 1000 {
 		run()
 	}
-	// Segments are allocated, 64 kB at a time; nothing else is.
+	// The only expected allocations are log segments, 64 kB at a time.
 	if perBatch := testing.AllocsPerRun(1000, run) / 100; perBatch > 0.05 {
-		t.Errorf("%.3f allocations for each one-record batch", perBatch)
+		t.Errorf("got %.3f allocations per one-record batch, want at most 0.05. Remove the new allocation from the produce path", perBatch)
 	}
 }
 
@@ -156,7 +156,7 @@ func BenchmarkProduce(b *testing.B) {
 			i := 0
 			for b.Loop() {
 				cmd.Partition = protocol.Partition(i % 6)
-				e.Apply(protocol.Time(i), client, 1, cmd) // retention runs each 1,000 batches
+				e.Apply(protocol.Time(i), client, 1, cmd) // retention runs once per 1,000 batches
 				if i++; i%64 == 0 {
 					e.Advance()
 				}

@@ -7,80 +7,80 @@ import (
 	"partita/engine/protocol"
 )
 
-// newMemberJoinTimeoutMs takes out a new member whose JoinGroup is delayed this long:
-// it cannot heartbeat yet, and a broken connection would go unnoticed
-// (group.coordinator: classicGroupNewMemberJoinTimeoutMs).
+// newMemberJoinTimeoutMs is how long a new member's JoinGroup can wait before the member is removed. A new member
+// cannot send heartbeats yet, so without this limit a broken connection would go unnoticed (Kafka:
+// classicGroupNewMemberJoinTimeoutMs).
 const newMemberJoinTimeoutMs = 5 * 60 * 1000
 
-// group is one group of any kind. Classic groups use what is said of JoinGroup and
-// SyncGroup below, the other kinds groupTarget; members are of one type, because a
-// consumer group may have both sorts.
+// group is a classic, consumer or share group. Classic groups use the fields for JoinGroup and SyncGroup, and the
+// other kinds use groupTarget. All members have the same Go type, because a consumer group can mix members of both
+// protocols.
 type group struct {
 	id         protocol.GroupID
 	name       string
 	kind       protocol.GroupKind
-	log        *partition      // where its records go: it has its coordinator
-	born       protocol.Offset // others see it once the log is replicated up to here
+	log        *partition      // the partition that stores the group's records; its leader is the coordinator
+	born       protocol.Offset // the group is visible to clients once the log is replicated up to this offset
 	state      protocol.GroupState
 	previous   protocol.GroupState
 	stateSince protocol.Time
 
-	protocolType string // kept when the group empties; "" for a group that only stores offsets
-	protocol     string // "" unless members agreed on one
-	generation   int32  // of consumer and share groups, the group epoch
+	protocolType string // kept when the group becomes empty; "" for a group that only stores offsets
+	protocol     string // the assignor that the members agreed on, or ""
+	generation   int32  // the generation, or the group epoch of a consumer or share group
 	leader       *member
-	members      []*member          // in join order
-	byName       map[string]*member // by member id; pending ones too
+	members      []*member          // the members, in the order in which they joined
+	byName       map[string]*member // all members by member id, including pending members
 	byInstance   map[string]*member
 	votes        []protocolVotes
-	offsets      []*topicOffsets // by topic name
-	pending      []pendingOffset // of open transactions, in the order of their records
+	offsets      []*topicOffsets // the committed offsets, sorted by topic name
+	pending      []pendingOffset // the offsets of open transactions, in log order
 
-	awaitingJoin int // delayed JoinGroups
-	pendingJoin  int // ids that were given and not used yet (KIP-394)
-	pendingSync  int // members that have not sent SyncGroup in this generation
+	awaitingJoin int // the number of delayed JoinGroup requests
+	pendingJoin  int // the number of member ids that were issued but not used yet (KIP-394)
+	pendingSync  int // the number of members that have not sent SyncGroup in this generation
 
-	joinEpoch      uint64 // of the one join timer that counts
+	joinEpoch      uint64 // identifies the current join timer; timers with another epoch are stale
 	syncEpoch      uint64
-	initial        bool // the join timer is the initial rebalance delay
-	newMemberAdded bool // during the initial delay: extend it
+	initial        bool // the join timer measures the initial rebalance delay
+	newMemberAdded bool // a member joined during the initial delay, so the delay is extended
 	delayMs        int64
-	remainingMs    int64 // how much longer the initial delay may still get
+	remainingMs    int64 // the time by which the initial delay can still be extended
 
 	groupTarget
 }
 
-// member is one member of a group, or a given id that was not used yet (pending).
+// member is a member of a group. A pending member has received its member id but has not joined with it yet.
 type member struct {
 	id                 protocol.MemberID
 	name               string
 	instance           string // group.instance.id of a static member
 	clientID           string
 	host               string
-	session            protocol.Session // that joined with it
+	session            protocol.Session // the session from which the member joined
 	sessionTimeoutMs   int32
 	rebalanceTimeoutMs int32
 	protocols          []protocol.JoinProtocol
 	assignment         []byte
-	given              []byte // by the group leader, and not stored yet
+	given              []byte // the assignment from the group leader, until it is stored
 	join               call
 	sync               call
 	pending            bool
-	isNew              bool // has not been in a generation: its session is the join timeout
+	isNew              bool // not in a generation yet; newMemberJoinTimeoutMs replaces the session timeout
 	pendingSync        bool
-	deadline           protocol.Time // of its session; moves with every heartbeat
-	timerAt            protocol.Time // of the timer that counts, -1 for none; may come before the deadline
-	beatAt             protocol.Time // its last heartbeat in this generation, 0 for none
-	beatsMs            int32         // the longest time between two of late, 0 not known
+	deadline           protocol.Time // when the session times out; every heartbeat extends it
+	timerAt            protocol.Time // when the session timer fires, or -1 for no timer; can be before the deadline
+	beatAt             protocol.Time // the time of the last heartbeat in this generation, or 0
+	beatsMs            int32         // the longest recent interval between two heartbeats, or 0 if unknown
 
 	memberTarget
 }
 
-// call is a request whose reply waits.
+// call is a JoinGroup or SyncGroup request that can wait for its reply.
 type call struct {
 	protocol.Request
 	delayed bool
-	dropped bool // the session ended: the group still counts on the call, nobody reads the reply
+	dropped bool // the client has disconnected: the call still counts as waiting, but gets no reply
 }
 
 type protocolVotes struct {
@@ -88,7 +88,7 @@ type protocolVotes struct {
 	count int
 }
 
-// groupID is 0 when there is no group of that name.
+// groupID returns the id of the named group, or 0 if the group does not exist.
 func (e *Engine) groupID(name string) protocol.GroupID { return e.groups.byName[name] }
 
 func (e *Engine) groupNamed(name string) *group {
@@ -105,18 +105,18 @@ func (e *Engine) groupAt(id protocol.GroupID) *group {
 	return nil
 }
 
-// nameMember makes a member id, as Kafka does: the client id, or the instance id of
-// a static member, a hyphen, and a random UUID.
+// nameMember generates a member id in Kafka's format: the prefix, a hyphen and a random UUID. The prefix is the
+// client id, or the instance id of a static member.
 func (e *Engine) nameMember(prefix string) (protocol.MemberID, string) {
 	name := prefix + "-" + e.random.uuid()
 	return e.numberMember(name), name
 }
 
-// maxName is the longest string of Kafka's protocol, in bytes.
+// maxName is the maximum length of a string in Kafka's protocol, in bytes.
 const maxName = 1<<15 - 1
 
-// closedGroup is why the coordinator does not serve a group, or None. With one broker
-// that is always up, only a bad name is refused.
+// groupError returns the error code with which the coordinator rejects a request for a group, or None. In a
+// cluster of one broker that is always up, only an invalid group id is rejected.
 func closedGroup(r *protocol.Request, group string) protocol.Code {
 	if group == "" || len(group) > maxName {
 		return protocol.InvalidGroupID
@@ -124,7 +124,7 @@ func closedGroup(r *protocol.Request, group string) protocol.Code {
 	return r.Unserved
 }
 
-// member gives the member with that id; nil for a pending one.
+// member returns the member with the given member id, or nil if the id is unknown or pending.
 func (g *group) member(name string) *member {
 	if m := g.byName[name]; m != nil && !m.pending {
 		return m
@@ -132,8 +132,8 @@ func (g *group) member(name string) *member {
 	return nil
 }
 
-// check finds the member that a request names, or says what is wrong: an instance
-// id that nobody has, one that another member id has, an unknown member id.
+// findMember returns the member that a request names. It returns UnknownMemberID for an unknown instance id or
+// member id, and FencedInstanceID if the instance id belongs to another member id.
 func (g *group) check(name, instance string) (*member, protocol.Code) {
 	if instance != "" {
 		m := g.byInstance[instance]
@@ -162,7 +162,7 @@ func (g *group) allJoined() bool {
 	return len(g.members) == g.awaitingJoin && g.pendingJoin == 0
 }
 
-// rebalanceTimeoutMs is the largest of the members'.
+// rebalanceTimeoutMs returns the largest rebalance timeout of all members.
 func (g *group) rebalanceTimeoutMs() int64 {
 	ms := int32(0)
 	for _, m := range g.members {
@@ -171,7 +171,7 @@ func (g *group) rebalanceTimeoutMs() int64 {
 	return int64(ms)
 }
 
-// remove forgets one member, or a pending one.
+// remove removes a member or a pending member from the group.
 func (g *group) remove(m *member) {
 	g.unlink(m)
 	if i := slices.Index(g.members, m); i >= 0 {
@@ -180,7 +180,7 @@ func (g *group) remove(m *member) {
 	g.replaceLeader()
 }
 
-// removeAll forgets the members for whom gone holds, in one pass.
+// removeAll removes all members for which gone returns true, in one pass.
 func (g *group) removeAll(gone func(*member) bool) {
 	g.members = lists.RemoveFunc(g.members, func(m *member) bool {
 		if !gone(m) {
@@ -215,14 +215,14 @@ func (g *group) unlink(m *member) {
 	}
 }
 
-// replaceLeader names the member that joined first, when the group leader is gone.
+// replaceLeader makes the oldest member the leader of a classic group that has no leader.
 func (g *group) replaceLeader() {
 	if g.leader == nil && len(g.members) > 0 && g.kind == protocol.GroupClassic {
 		g.leader = g.members[0]
 	}
 }
 
-// synced notes that a member has sent SyncGroup, or never will.
+// clearPendingSync stops waiting for a member's SyncGroup, because the request has arrived or the member has left.
 func (g *group) synced(m *member) {
 	if m.pendingSync {
 		m.pendingSync = false
@@ -230,12 +230,12 @@ func (g *group) synced(m *member) {
 	}
 }
 
-// vote counts the assignors that a member offers: by is 1 or -1.
+// vote adds a member's assignors to the group's counts if by is 1, and removes them if by is -1.
 func (g *group) vote(m *member, by int) {
 	for i := range m.protocols {
 		name := m.protocols[i].Name
 		if offers(m.protocols[:i], name) {
-			continue // named twice
+			continue // count an assignor only once if the member lists it twice
 		}
 		v := lists.Index(len(g.votes), func(i int) bool { return g.votes[i].name == name })
 		if v < 0 {
@@ -252,7 +252,7 @@ func offers(protocols []protocol.JoinProtocol, name string) bool {
 	return lists.Any(len(protocols), func(i int) bool { return protocols[i].Name == name })
 }
 
-// common reports whether every member of the classic protocol offers the assignor.
+// allOffer reports whether every member of the classic protocol offers the assignor.
 func (g *group) common(name string) bool {
 	n := len(g.members) - g.moderns
 	for i := range g.votes {
@@ -263,7 +263,7 @@ func (g *group) common(name string) bool {
 	return n == 0
 }
 
-// supports reports whether a member with these assignors could be let in.
+// supports reports whether the group can accept a member with this protocol type and these assignors.
 func (g *group) supports(protocolType string, protocols []protocol.JoinProtocol) bool {
 	if g.state == protocol.GroupEmpty {
 		return protocolType != "" && len(protocols) > 0
@@ -272,8 +272,8 @@ func (g *group) supports(protocolType string, protocols []protocol.JoinProtocol)
 		lists.Any(len(protocols), func(i int) bool { return g.common(protocols[i].Name) })
 }
 
-// selectProtocol is the vote: every member votes for the first of its assignors that
-// all offer. A tie goes to the one that was offered first.
+// selectProtocol elects the group's assignor. Each member votes for the first assignor in its list that all
+// members offer. In a tie, the assignor that was offered first wins.
 func (g *group) selectProtocol() string {
 	counts := make([]int, len(g.votes))
 	for _, m := range g.members {
@@ -294,7 +294,7 @@ func (g *group) selectProtocol() string {
 	return g.votes[most].name
 }
 
-// answer replies to a delayed call, if there is one.
+// answer replies to c if c is delayed, and clears c. It reports whether c was delayed.
 func (e *Engine) answer(c *call, code protocol.Code, body protocol.Body) bool {
 	was := *c
 	*c = call{}
@@ -310,8 +310,8 @@ func (e *Engine) answerJoin(g *group, m *member, code protocol.Code, body *proto
 	}
 }
 
-// dropGroupCalls forgets who waits for replies in a session that ended. Its members
-// stay, and count as waiting until the phase ends, as in Kafka.
+// dropGroupCalls suppresses the replies to the JoinGroup and SyncGroup requests of a closed session. As in Kafka,
+// the members stay in the group and count as waiting until the rebalance phase ends.
 func (e *Engine) dropGroupCalls(from protocol.Session) {
 	for _, g := range e.groups.byID {
 		if g == nil {
@@ -324,7 +324,7 @@ func (e *Engine) dropGroupCalls(from protocol.Session) {
 	}
 }
 
-// release frees the partitions that a member has or was giving up.
+// release removes a member's ownership of its assigned partitions and of the partitions that it is revoking.
 //
 //go:noinline
 func (g *group) release(m *member) {

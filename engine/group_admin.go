@@ -21,7 +21,7 @@ func (h *handler) DescribeGroups(c *protocol.DescribeGroups, req protocol.Reques
 		if g := e.groupNamed(name); d.Code != protocol.None {
 			d.State = ""
 		} else if !g.shown() || g.kind != protocol.GroupClassic {
-			d.Code = protocol.GroupIDNotFound // from version 6 on; before it was None
+			d.Code = protocol.GroupIDNotFound // Kafka returns this code since version 6, and None in older versions
 		} else {
 			g.describe(d)
 		}
@@ -29,7 +29,7 @@ func (h *handler) DescribeGroups(c *protocol.DescribeGroups, req protocol.Reques
 	e.reply(req, protocol.None, body)
 }
 
-// shown: others know of the group, for its first record is replicated.
+// isVisible reports whether clients can see the group, which is true once its first record is replicated.
 func (g *group) shown() bool { return g != nil && g.log.highWatermark() >= g.born }
 
 func (g *group) describe(d *protocol.DescribedGroup) {
@@ -63,7 +63,7 @@ func (h *handler) ListGroups(c *protocol.ListGroups, req protocol.Request) {
 	e.reply(req, req.Unserved, body)
 }
 
-// letsThrough tells whether a filter lets a word through; an empty one lets everything.
+// matchesFilter reports whether filter contains word, ignoring case. An empty filter matches every word.
 func letsThrough(filter []string, word string) bool {
 	return len(filter) == 0 || slices.ContainsFunc(filter, func(s string) bool { return ascii.Lower(s) == ascii.Lower(word) })
 }
@@ -129,7 +129,7 @@ func (e *Engine) deleteGroup(from protocol.Session, name string) protocol.Code {
 	case g.state != protocol.GroupEmpty:
 		return protocol.NonEmptyGroup
 	}
-	for _, sp := range g.shares { // its state goes first (DeleteShareGroupState)
+	for _, sp := range g.shares { // a share group's state must be deleted first (DeleteShareGroupState)
 		if !e.served(e.shareLog(g, sp.at)) {
 			return protocol.CoordinatorNotAvailable
 		}

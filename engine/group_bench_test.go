@@ -7,8 +7,8 @@ import (
 	"partita/engine/protocol"
 )
 
-// BenchmarkRebalance is a full rebalance: every member of a Stable group sends
-// JoinGroup, then SyncGroup with the group leader's assignments last.
+// BenchmarkRebalance measures a full rebalance. Every member of a Stable group sends JoinGroup and then SyncGroup.
+// The group leader's SyncGroup with the assignments is last.
 func BenchmarkRebalance(b *testing.B) {
 	for _, n := range []int{10, 100, 1000} {
 		b.Run(strconv.Itoa(n), func(b *testing.B) { benchmarkRebalance(b, n) })
@@ -61,7 +61,7 @@ func benchmarkRebalance(b *testing.B, n int) {
 	}
 	b.ReportMetric(float64(b.Elapsed().Nanoseconds())/float64(b.N*n), "ns/member")
 	if g := l.group(); g.State != protocol.GroupStable || g.MemberCount != n {
-		b.Fatalf("group is %+v", g)
+		b.Fatalf("got group %+v after the benchmark, want a Stable group with all members", g)
 	}
 }
 

@@ -8,11 +8,11 @@ import (
 	"partita/engine/setting"
 )
 
-// Members of a consumer group that speak the classic protocol (KIP-848): it lives on in one group
-// with the new one while clients are updated.
+// This file handles members of a consumer group (KIP-848) that use the classic protocol. Both protocols can
+// coexist in one group while clients are upgraded.
 
-// joinConsumer is JoinGroup to a consumer group: the member is served like the others,
-// and its subscription tells what it owns. It never waits.
+// joinConsumer handles a JoinGroup request for a consumer group. It reconciles the member like any other member,
+// and reads the owned partitions from the subscription. The request does not wait for other members.
 func (e *Engine) joinConsumer(g *group, c *protocol.JoinGroup, req protocol.Request) {
 	m, code := g.admitClassic(c)
 	s, err := assign.Subscription{}, error(nil)
@@ -49,7 +49,7 @@ func (e *Engine) joinConsumer(g *group, c *protocol.JoinGroup, req protocol.Requ
 	e.advanceGroup(g, m, req.From, bump, protocol.CauseMetadata)
 	e.reconcile(g, m, req.From, bump, true, e.placesNamed(s.Owned))
 	body := &protocol.JoinGroupReply{Member: m.name, Generation: m.epoch, ProtocolType: g.protocolType, Protocol: m.protocols[0].Name}
-	if e.mayDowngrade(g) { // it took the place of the last member of the new protocol
+	if e.mayDowngrade(g) { // this member replaced the last member of the new protocol
 		stale := g.assignmentEpoch < g.generation
 		if e.downgrade(g, req.From); stale {
 			e.rebalance(g, req.From, protocol.CauseMetadata, m.id)
@@ -62,8 +62,8 @@ func (e *Engine) joinConsumer(g *group, c *protocol.JoinGroup, req protocol.Requ
 	e.reply(req, protocol.None, body)
 }
 
-// admitClassic finds the member that sends JoinGroup to a consumer group; nil with None
-// for a new one.
+// findJoinSender returns the member that sent a JoinGroup to a consumer group. It returns nil and None for a new
+// member.
 func (g *group) admitClassic(c *protocol.JoinGroup) (*member, protocol.Code) {
 	if c.Instance == "" {
 		return g.member(c.Member), protocol.None
@@ -74,8 +74,8 @@ func (g *group) admitClassic(c *protocol.JoinGroup) (*member, protocol.Code) {
 	return g.check(c.Member, c.Instance)
 }
 
-// updateClassic takes over what a JoinGroup says, and tells whether that changes what
-// the group subscribes to.
+// updateClassic copies the fields of a JoinGroup request to the member. It reports whether the member's
+// subscription has changed.
 func (e *Engine) updateClassic(g *group, m *member, c *protocol.JoinGroup, s *assign.Subscription, from protocol.Session) bool {
 	if m.modern {
 		m.modern = false
@@ -93,7 +93,7 @@ func (e *Engine) updateClassic(g *group, m *member, c *protocol.JoinGroup, s *as
 	return regex != "" || !slices.Equal(was, m.topics)
 }
 
-// syncConsumer is SyncGroup to a consumer group: the member gets what is its own by now.
+// syncConsumer handles a SyncGroup request for a consumer group. The reply has the member's current assignment.
 func (e *Engine) syncConsumer(g *group, c *protocol.SyncGroup) (*protocol.SyncGroupReply, protocol.Code) {
 	m, code := g.checkClassic(c.Member, c.Instance, c.Generation)
 	switch {
@@ -110,10 +110,11 @@ func (e *Engine) syncConsumer(g *group, c *protocol.SyncGroup) (*protocol.SyncGr
 	return &protocol.SyncGroupReply{}, code
 }
 
-// heartbeatConsumer is Heartbeat to a consumer group. The member is sent back to
-// JoinGroup when there is a new assignment, when it has to tell that it has revoked, or when
-// it can get what it waits for. A new epoch alone sends nobody back (since Kafka 4.3): without members
-// of the new protocol, and without the way back to the classic one, nobody makes the assignment.
+// heartbeatConsumer handles a classic Heartbeat request for a consumer group. The member must rejoin if there is a
+// new target assignment, if it must confirm a revocation, or if the partitions that it waits for are free.
+//
+// Since Kafka 4.3, a new group epoch alone does not cause a rejoin. So if the group has only classic members and
+// cannot be downgraded, no request triggers the new assignment.
 func (e *Engine) heartbeatConsumer(g *group, c *protocol.Heartbeat) protocol.Code {
 	m, code := g.checkClassic(c.Member, c.Instance, c.Generation)
 	if code != protocol.None {
@@ -126,8 +127,8 @@ func (e *Engine) heartbeatConsumer(g *group, c *protocol.Heartbeat) protocol.Cod
 	return protocol.None
 }
 
-// leaveConsumer is LeaveGroup to a consumer group. Administrators take out members of either
-// protocol with it.
+// leaveConsumer handles a LeaveGroup request for a consumer group. Administrators use this request to remove
+// members of either protocol.
 func (e *Engine) leaveConsumer(g *group, c *protocol.LeaveGroup, body *protocol.LeaveGroupReply, from protocol.Session) {
 	var gone []*member
 	for i := range c.Members {
@@ -148,8 +149,8 @@ func (e *Engine) leaveConsumer(g *group, c *protocol.LeaveGroup, body *protocol.
 	}
 }
 
-// checkClassic finds the member of the classic protocol that a request to a consumer
-// group names.
+// checkClassic returns the member that a classic request to a consumer group names. It returns an error code
+// unless the member uses the classic protocol and the generation equals its epoch.
 func (g *group) checkClassic(name, instance string, generation int32) (*member, protocol.Code) {
 	m, code := g.check(name, instance)
 	switch {
@@ -162,7 +163,7 @@ func (g *group) checkClassic(name, instance string, generation int32) (*member, 
 	return m, code
 }
 
-// released tells whether nobody else has what the member waits for.
+// isTargetFree reports whether all target partitions that the member still waits for have no owner.
 func (g *group) released(m *member) bool {
 	for _, x := range pick(m.target, m.assigned, false) {
 		if g.owner[x] != 0 {
@@ -172,7 +173,8 @@ func (g *group) released(m *member) bool {
 	return true
 }
 
-// mustRejoin gives a member of the classic protocol its rebalance timeout to rejoin.
+// mustRejoin starts the rebalance timeout of a classic member, unless it is already running, and returns
+// RebalanceInProgress.
 func (e *Engine) mustRejoin(g *group, m *member) protocol.Code {
 	if m.due == 0 {
 		e.setDue(g, m, m.rebalanceTimeoutMs)

@@ -6,13 +6,13 @@ import (
 	"partita/engine/setting"
 )
 
-// groupSettings are those that were set for one group, which need not exist yet.
+// groupSettings holds the settings that were set for one group. The group does not have to exist.
 type groupSettings struct {
 	name string
 	setting.Group
 }
 
-// settingsOf gives what was set for a group, nil for nothing.
+// settingsOf returns the settings that were set for a group, or nil if it has none.
 func (e *Engine) settingsOf(group string) *setting.Group {
 	for _, s := range e.groups.settings {
 		if s.name == group {
@@ -22,7 +22,8 @@ func (e *Engine) settingsOf(group string) *setting.Group {
 	return nil
 }
 
-// GroupsWithSettings lists the groups for which something was set, in the order in which it was.
+// GroupsWithSettings returns the names of the groups that have their own settings. The most recently changed group
+// is last.
 func (e *Engine) GroupsWithSettings() (names []string) {
 	for _, s := range e.groups.settings {
 		names = append(names, s.name)
@@ -30,12 +31,13 @@ func (e *Engine) GroupsWithSettings() (names []string) {
 	return names
 }
 
-// groupSetting is a setting as a group has it.
+// groupSetting returns the effective value of a setting for a group.
 func (e *Engine) groupSetting(group string, s setting.OfGroup) int64 {
 	return e.settingsOf(group).Get(&e.settings, s)
 }
 
-// interval and session of the members of a consumer or share group.
+// timingSettings returns the settings for the heartbeat interval and the session timeout of a consumer or share
+// group.
 func (g *group) rules() (heartbeat, session setting.OfGroup) {
 	if g.kind == protocol.GroupShare {
 		return setting.GroupShareHeartbeat, setting.GroupShareSession
@@ -77,7 +79,7 @@ func (h *handler) AlterGroupConfig(c *protocol.AlterGroupConfig, req protocol.Re
 	e.reply(req, protocol.None, nil)
 }
 
-// GroupConfigs lists the settings of a group, which need not exist.
+// GroupConfigs returns the settings of a group. The group does not have to exist.
 func (e *Engine) GroupConfigs(group string) []protocol.DescribedConfig {
 	return e.settingsOf(group).Describe(&e.settings)
 }

@@ -10,58 +10,59 @@ import (
 	"partita/engine/setting"
 )
 
-// Consumer groups (KIP-848) and the membership of share groups (KIP-932). A heartbeat
-// creates or updates the member; what members subscribe to moves the group epoch; a
-// higher group epoch makes a new target assignment; and each member is taken from what
-// it has to its target, one heartbeat at a time (see group_reconcile.go).
+// This file implements consumer groups (KIP-848) and the membership of share groups (KIP-932). A heartbeat creates
+// or updates its member. A changed subscription increases the group epoch, and a new group epoch causes a new
+// target assignment. Each heartbeat then moves its member one step towards the target (see group_reconcile.go).
 
-// Member epochs of a heartbeat that have a meaning of their own.
+// Special values of the member epoch in a heartbeat.
 const (
 	joinEpoch        int32 = 0
 	leaveEpoch       int32 = -1
-	leaveStaticEpoch int32 = -2 // a static member that will come back
+	leaveStaticEpoch int32 = -2 // a static member leaves temporarily
 )
 
-// Progress is how far a member of a consumer group has come. The numbers are Kafka's, in
+// Progress is the reconciliation state of a member of a consumer group. The values are the same as in Kafka's
 // ConsumerGroupCurrentMemberAssignmentValue.
 type Progress uint8
 
-// The states of a member.
+// The reconciliation states of a member.
 const (
-	ProgressStable     Progress = iota // it has reached its epoch
-	ProgressRevoking                   // it has to give partitions up first: UNREVOKED_PARTITIONS
-	ProgressUnreleased                 // it waits for partitions that others still have: UNRELEASED_PARTITIONS
+	ProgressStable     Progress = iota // the member has the full assignment of its epoch
+	ProgressRevoking                   // the member must revoke partitions first (UNREVOKED_PARTITIONS)
+	ProgressUnreleased                 // the member waits for partitions that other members still own (UNRELEASED_PARTITIONS)
 )
 
-// groupTarget is what a consumer or share group has beside a classic one.
+// groupTarget holds the fields that only consumer groups and share groups use.
 type groupTarget struct {
-	assignmentEpoch int32                       // of the target assignment
-	assignedAt      protocol.Time               // when that was made, by the wall clock; 0: the next one need not wait
-	moderns         int                         // members that do not speak the classic protocol
-	subscribed      []place                     // each existing topic that some member subscribes to, with its partition count
-	topicsSeen      uint64                      // Engine.topicSerial when subscribed was last compared
-	owner           map[place]protocol.MemberID // who has a partition, or has not given it up yet
-	patterns        []resolvedPattern           // the regular expressions of the members; the list is replaced, never changed
-	shares          []*sharePartition           // of a share group, by topic and partition
-	initialized     []place                     // of a share group: each topic that the share coordinator knows of, with how many of its partitions
+	assignmentEpoch int32 // the epoch of the target assignment
+	// The wall-clock time of the target assignment. If it is 0, the next assignment does not have to wait.
+	assignedAt protocol.Time
+	moderns    int                         // the number of members that do not use the classic protocol
+	subscribed []place                     // each existing topic that a member subscribes to, with its partition count
+	topicsSeen uint64                      // the value of topics.serial when subscribed was last updated
+	owner      map[place]protocol.MemberID // the owner of each partition, until its revocation is confirmed
+	patterns   []resolvedPattern           // the members' regular expressions; the list is replaced, never modified
+	shares     []*sharePartition           // a share group's share-partitions, sorted by topic and partition
+	// In a share group: each topic that the share coordinator has initialized, with its initialized partition
+	// count.
+	initialized []place
 }
 
-// memberTarget is what a member of a consumer or share group has beside one of a
-// classic group.
+// memberTarget holds the fields that only members of consumer groups and share groups use.
 type memberTarget struct {
-	modern        bool // it sends ConsumerGroupHeartbeat or ShareGroupHeartbeat
+	modern        bool // the member sends ConsumerGroupHeartbeat or ShareGroupHeartbeat
 	epoch         int32
-	previousEpoch int32 // accepted when the reply with the present one was lost
+	previousEpoch int32 // still accepted, in case the reply with the current epoch was lost
 	progress      Progress
 	rack          string
 	assignor      string
-	topics        []string // that it subscribes to by name, sorted
-	regex         string   // and by expression
+	topics        []string // the topic names that the member subscribes to, sorted
+	regex         string   // the regular expression that the member subscribes to
 	assigned      []place
-	revoking      []place      // given up in its assignment, and not yet confirmed
-	assignedIn    []assignedIn // one for each partition of assigned and revoking, sorted
+	revoking      []place      // partitions removed from the assignment whose revocation is not confirmed yet
+	assignedIn    []assignedIn // the assignment epoch of each partition in assigned and revoking, sorted
 	target        []place
-	due           protocol.Time // when it must have revoked, joined or synced; 0 for nothing to do
+	due           protocol.Time // the deadline for the member to revoke, join or sync; 0 for no deadline
 }
 
 func (h *handler) ConsumerGroupHeartbeat(c *protocol.ConsumerGroupHeartbeat, req protocol.Request) {
@@ -84,7 +85,7 @@ func (e *Engine) heartbeatOf(kind protocol.GroupKind, c *protocol.ConsumerGroupH
 	e.reply(req, code, body)
 }
 
-// checkHeartbeat refuses what makes no sense in itself.
+// checkHeartbeat validates the fields of a heartbeat, without looking at the group's state.
 func checkHeartbeat(c *protocol.ConsumerGroupHeartbeat, kind protocol.GroupKind) protocol.Code {
 	long := max(len(c.Group), len(c.Member), len(c.Instance), len(c.Rack), len(c.ClientID), len(c.Host), len(c.Regex))
 	for _, topic := range c.Topics {
@@ -126,7 +127,7 @@ func (e *Engine) heartbeatModern(kind protocol.GroupKind, c *protocol.ConsumerGr
 		body.Member = e.random.uuid()
 	}
 	m = e.memberFor(g, m, body.Member, c.Instance, from)
-	most := "" // what most members want, where this one changes its mind
+	most := "" // the group's assignor before this request, set only if the member changes its preference
 	if c.Assignor != "" && c.Assignor != m.assignor {
 		most = g.serverAssignor()
 	}
@@ -136,7 +137,7 @@ func (e *Engine) heartbeatModern(kind protocol.GroupKind, c *protocol.ConsumerGr
 	}
 	changed := e.updateModern(g, m, c, from)
 	bump := changed
-	if !bump && most != "" && g.serverAssignor() != most { // since Kafka 4.4 (KAFKA-20434)
+	if !bump && most != "" && g.serverAssignor() != most { // a new majority assignor bumps the epoch since Kafka 4.4 (KAFKA-20434)
 		bump, cause = true, protocol.CauseAssignor
 	}
 	had := m.assigned
@@ -159,9 +160,9 @@ func (e *Engine) heartbeatModern(kind protocol.GroupKind, c *protocol.ConsumerGr
 	return protocol.None
 }
 
-// canServe says whether a heartbeat may go to group g, nil for one that is not there. Classic and
-// consumer groups become each other; a share group is none of them, even when it is empty
-// (GroupMetadataManager's getOrMaybeCreate methods).
+// canServe returns None if group g can accept a heartbeat of this kind, and otherwise an error code. g is nil if
+// the group does not exist. Classic and consumer groups can be converted into each other. A share group is never
+// converted, even when it is empty (Kafka: the getOrMaybeCreate methods of GroupMetadataManager).
 func (e *Engine) canServe(g *group, kind protocol.GroupKind, joining bool) protocol.Code {
 	switch {
 	case g == nil && joining, g != nil && g.kind == kind:
@@ -174,8 +175,8 @@ func (e *Engine) canServe(g *group, kind protocol.GroupKind, joining bool) proto
 	return protocol.GroupIDNotFound
 }
 
-// admit finds the member that a heartbeat comes from. No member and no error: it is a
-// new one. A static member of another name gives its place to the one that joins.
+// findHeartbeatSender returns the member that sent a heartbeat. It returns nil and None for a new member. If a
+// static member joins with a new member id, the result is the old member, which the caller replaces.
 func (g *group) admit(c *protocol.ConsumerGroupHeartbeat) (*member, protocol.Code) {
 	if g == nil {
 		return nil, protocol.None
@@ -201,18 +202,19 @@ func (g *group) admit(c *protocol.ConsumerGroupHeartbeat) (*member, protocol.Cod
 		return nil, protocol.UnknownMemberID
 	}
 	epoch, previous := m.epoch, m.previousEpoch
-	if g.kind == protocol.GroupClassic { // about to be converted
+	if g.kind == protocol.GroupClassic { // a classic group that is about to be converted has no member epochs yet
 		epoch, previous = g.generation, g.generation
 	}
 	lost := c.Epoch == previous && (g.kind == protocol.GroupShare || c.Owns && len(pick(placesOf(c.Owned), m.assigned, false)) == 0)
-	if c.Epoch != epoch && c.Epoch != joinEpoch && (c.Epoch > epoch || !lost) { // who was fenced may join again (KAFKA-19233)
+	// A fenced member is allowed to rejoin with epoch 0 (KAFKA-19233).
+	if c.Epoch != epoch && c.Epoch != joinEpoch && (c.Epoch > epoch || !lost) {
 		return m, protocol.FencedMemberEpoch
 	}
 	return m, protocol.None
 }
 
-// groupOfKind gives the group in the kind that is asked for: a new one, an empty one
-// that changes, a classic one that is upgraded with its members.
+// groupOfKind returns a group of the requested kind. It creates the group if g is nil, converts an empty group, or
+// upgrades a classic group with its members.
 func (e *Engine) groupOfKind(g *group, kind protocol.GroupKind, from protocol.Session, name string) *group {
 	switch {
 	case g == nil:
@@ -233,7 +235,8 @@ func (e *Engine) groupOfKind(g *group, kind protocol.GroupKind, from protocol.Se
 	return g
 }
 
-// memberFor gives the member m under that name, or a new one.
+// memberFor returns the member with the given member id. It adds a new member if m is nil, and renames m if m has
+// another id.
 func (e *Engine) memberFor(g *group, m *member, name, instance string, from protocol.Session) *member {
 	if m != nil && m.name == name {
 		return m
@@ -250,8 +253,8 @@ func (e *Engine) memberFor(g *group, m *member, name, instance string, from prot
 		e.emitGroup(protocol.KindMemberJoined, from, g, id, 0, 0, []byte(name))
 		return m
 	}
-	// A static member comes back under a new id and goes on where it left. A member of the classic protocol
-	// is replaced although it has not left, because that protocol has no goodbye for static members.
+	// A static member returns with a new member id and keeps its assignment. A member of the classic protocol is
+	// replaced even though it has not left, because static members of that protocol send no leave request.
 	e.forgetMember(g, m)
 	e.emitRemoved(from, g, m, protocol.RemovedFenced)
 	e.emitGroup(protocol.KindMemberReplaced, from, g, id, 0, int64(m.id), []byte(name))
@@ -267,18 +270,18 @@ func (e *Engine) memberFor(g *group, m *member, name, instance string, from prot
 	return m
 }
 
-// updateModern takes over what a heartbeat says of its member, and tells whether that
-// changes what the group subscribes to.
+// updateModern copies the fields of a heartbeat to the member. It reports whether the member's subscription has
+// changed.
 func (e *Engine) updateModern(g *group, m *member, c *protocol.ConsumerGroupHeartbeat, from protocol.Session) (bump bool) {
 	was := *m
-	if !m.modern { // it spoke the classic protocol
+	if !m.modern { // the member used the classic protocol until now
 		g.vote(m, -1)
 		m.modern, m.protocols = true, nil
 		g.moderns++
 	}
 	m.session = from
 	for _, said := range [...]struct{ now, was *string }{{&c.ClientID, &m.clientID}, {&c.Host, &m.host}, {&c.Rack, &m.rack}} {
-		if *said.now != "" { // a client says it when it joins
+		if *said.now != "" { // keep the old value: a client may send these fields only when it joins
 			*said.was = *said.now
 		}
 	}
@@ -302,7 +305,7 @@ func (e *Engine) updateModern(g *group, m *member, c *protocol.ConsumerGroupHear
 	return bump
 }
 
-// leaveModern takes a member out, or lets a static one be away for a while.
+// leaveModern removes a member, or marks a static member as temporarily away.
 func (e *Engine) leaveModern(kind protocol.GroupKind, c *protocol.ConsumerGroupHeartbeat, from protocol.Session) protocol.Code {
 	g := e.groupNamed(c.Group)
 	if g == nil || g.kind != kind {
@@ -323,15 +326,15 @@ func (e *Engine) leaveModern(kind protocol.GroupKind, c *protocol.ConsumerGroupH
 		delete(g.owner, x)
 	}
 	m.revoking = nil
-	m.assignedIn = assignedAllIn(m.assigned, joinEpoch) // the member that comes back begins at this epoch
+	m.assignedIn = assignedAllIn(m.assigned, joinEpoch) // the returning member starts at epoch 0
 	e.emitGroup(protocol.KindMemberAway, from, g, m.id, 0, 0, nil)
 	e.writeCurrent(g, m)
 	e.finish(g, from)
 	return protocol.None
 }
 
-// depart takes a member out of a consumer or share group. The next heartbeat of another
-// member makes the new target assignment.
+// removeMembers removes members from a consumer or share group. The next heartbeat of a remaining member computes
+// the new target assignment.
 func (e *Engine) depart(g *group, from protocol.Session, cause protocol.Cause, gone ...*member) {
 	e.writer.begin()
 	for _, m := range gone {
@@ -346,20 +349,21 @@ func (e *Engine) depart(g *group, from protocol.Session, cause protocol.Cause, g
 	}
 	e.compareTopics(g)
 	e.bumpEpoch(g, from, cause, who)
-	if len(g.members) == 0 { // there is nobody to assign anything to
+	if len(g.members) == 0 { // an empty group gets its empty target assignment at once
 		g.assignmentEpoch, g.assignedAt = g.generation, 0
 		e.writeTargetEpoch(g)
 	}
 	e.finish(g, from)
 }
 
-// expire takes out a member whose time is up.
+// expireMember removes a member whose session timeout or rebalance timeout has expired.
 func (e *Engine) expire(g *group, m *member, why protocol.Removal) {
 	e.emitRemoved(0, g, m, why)
 	e.depart(g, 0, protocol.CauseMemberExpired, m)
 }
 
-// finish stores what has changed and says in which state the group is now.
+// flushAndUpdateState writes the buffered records of a consumer or share group and recomputes the group's state.
+// It emits an event if the state changes.
 func (e *Engine) finish(g *group, from protocol.Session) {
 	if !e.writer.used {
 		return
@@ -371,7 +375,7 @@ func (e *Engine) finish(g *group, from protocol.Session) {
 	switch {
 	case len(g.members) == 0:
 		state = protocol.GroupEmpty
-	case g.kind == protocol.GroupShare: // Empty or Stable, nothing else
+	case g.kind == protocol.GroupShare: // a share group with members is always Stable
 	case g.generation > g.assignmentEpoch:
 		state = protocol.GroupAssigning
 	case lists.Any(len(g.members), func(i int) bool {

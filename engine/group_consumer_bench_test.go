@@ -8,7 +8,7 @@ import (
 	"partita/engine/protocol"
 )
 
-// consumerLab has a Stable consumer group of n members that read a topic of 2n partitions.
+// consumerLab returns a lab with a Stable consumer group of n members that subscribe to a topic of 2n partitions.
 func consumerLab(b *testing.B, n int) (*lab, []*modern) {
 	l := newLab(b)
 	l.do(&protocol.CreateTopic{Name: "wide", Partitions: int32(2 * n)})
@@ -22,7 +22,7 @@ func consumerLab(b *testing.B, n int) (*lab, []*modern) {
 	return l, list
 }
 
-// quiet is beat without a Check, which walks everything.
+// beatUnchecked sends a heartbeat like modern.beat, but skips the slow Engine.Check.
 func (l *lab) quiet(m *modern) {
 	c := &protocol.ConsumerGroupHeartbeat{Group: "g", Member: m.id, Epoch: m.epoch, RebalanceTimeoutMs: -1, Owns: true, Owned: m.owned}
 	if m.epoch <= 0 {
@@ -45,8 +45,8 @@ func (l *lab) calm(b *testing.B, list []*modern) {
 	l.e.cleanLogs(protocol.FirstBroker)
 }
 
-// BenchmarkConsumerRebalance is one member that leaves a consumer group and one that
-// joins, until all have what is theirs.
+// BenchmarkConsumerRebalance measures one member that leaves and rejoins a consumer group, until the group is
+// Stable again.
 func BenchmarkConsumerRebalance(b *testing.B) {
 	for _, n := range []int{10, 100, 1000} {
 		b.Run(strconv.Itoa(n), func(b *testing.B) {
@@ -64,7 +64,7 @@ func BenchmarkConsumerRebalance(b *testing.B) {
 	}
 }
 
-// BenchmarkConsumerHeartbeat is a heartbeat in a group of 1000 that is Stable.
+// BenchmarkConsumerHeartbeat measures one heartbeat in a Stable group of 1000 members.
 func BenchmarkConsumerHeartbeat(b *testing.B) {
 	l, list := consumerLab(b, 1000)
 	c := &protocol.ConsumerGroupHeartbeat{Group: "g", Member: list[500].id, Epoch: list[500].epoch, RebalanceTimeoutMs: -1}
@@ -75,8 +75,8 @@ func BenchmarkConsumerHeartbeat(b *testing.B) {
 	}
 }
 
-// BenchmarkCooperativeAssignment is what the group leader of a classic group of 1000
-// computes when one member joins: cooperative-sticky over 2000 partitions.
+// BenchmarkCooperativeAssignment measures the cooperative-sticky assignor when one member joins a classic group,
+// with 1000 members and 2000 partitions.
 func BenchmarkCooperativeAssignment(b *testing.B) {
 	topics := []assign.Topic{{Name: "wide", Partitions: 2000}}
 	var members []assign.Member
@@ -97,7 +97,7 @@ func BenchmarkCooperativeAssignment(b *testing.B) {
 	}
 }
 
-// BenchmarkShareFetch is 100 records that are acquired and accepted.
+// BenchmarkShareFetch measures a ShareFetch that accepts 100 records and acquires the next 100.
 func BenchmarkShareFetch(b *testing.B) {
 	l := shareLab(b, 0)
 	a := l.sharer("a", "orders")

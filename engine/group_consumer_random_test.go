@@ -10,18 +10,19 @@ import (
 	"partita/engine/statetest"
 )
 
-// peer is a consumer of either protocol. It owns what it may be reading.
+// peer is a simulated consumer of the classic or the new protocol. owned holds the partitions that it could be
+// reading.
 type peer struct {
 	w          *peers
 	session    protocol.Session
 	modern     bool
 	id         string
 	instance   string
-	epoch      int32 // or generation
+	epoch      int32 // the member epoch, or the generation in the classic protocol
 	owned      []place
-	told       []place // a new assignment, not yet taken over
+	told       []place // an assignment that the peer has received but not applied yet
 	fresh      bool
-	waiting    protocol.Token // of a request that is not answered
+	waiting    protocol.Token // the token of the unanswered request, or 0
 	since      protocol.Time
 	rejoin     bool
 	down       bool
@@ -29,7 +30,7 @@ type peer struct {
 	epochOwned int32
 }
 
-// peers is a group of them, and checks after every command that no two own a partition.
+// peers is a group of simulated consumers. After every command it checks that no partition has two owners.
 type peers struct {
 	t       *testing.T
 	e       *Engine
@@ -38,10 +39,10 @@ type peers struct {
 	tok     protocol.Token
 	list    []*peer
 	next    int
-	every   func()                // after every step
-	done    func()                // before all calms down
-	brokers bool                  // that come and go
-	seen    map[protocol.Kind]int // how many events of each kind there were
+	every   func()                // an optional hook that runs in every step
+	done    func()                // an optional hook that runs before the group settles at the end
+	brokers bool                  // brokers crash and restart in this run
+	seen    map[protocol.Kind]int // the number of events of each kind
 }
 
 func (w *peers) do(p *peer, c protocol.Command) {
@@ -65,7 +66,7 @@ func (w *peers) after() {
 			if p.session == replies[i].To && p.waiting == replies[i].Token {
 				p.waiting = 0
 				if w.brokers && moves(replies[i].Code) {
-					continue // ask again later
+					continue // the peer retries in a later step
 				}
 				if p.modern {
 					p.beaten(&replies[i])
@@ -78,7 +79,7 @@ func (w *peers) after() {
 	w.disjoint()
 }
 
-// disjoint looks at the peers that the coordinator still counts as members.
+// checkDisjoint fails the test if two peers own the same partition. It ignores peers that are no longer members.
 func (w *peers) disjoint() {
 	g := w.e.groupNamed("g")
 	if g == nil {
@@ -91,7 +92,7 @@ func (w *peers) disjoint() {
 		}
 		for _, x := range p.owned {
 			if o := owner[x]; o != nil {
-				w.t.Fatalf("at %d %s-%d is read by %s and %s", w.now, w.e.TopicName(x.topic()), x.partition(), o.id, p.id)
+				w.t.Fatalf("at time %d, partition %s-%d is owned by both %s and %s", w.now, w.e.TopicName(x.topic()), x.partition(), o.id, p.id)
 			}
 			owner[x] = p
 		}
@@ -117,7 +118,7 @@ func (p *peer) lost(forget bool) {
 
 func (p *peer) step() {
 	if p.waiting != 0 && p.w.brokers && p.w.now-p.since > 40_000 {
-		p.waiting = 0 // the request or its reply is lost
+		p.waiting = 0 // time out: the request or its reply was lost
 	}
 	if p.down || p.waiting != 0 {
 		return
@@ -149,7 +150,7 @@ func (p *peer) beaten(r *protocol.Reply) {
 			p.told, p.fresh = placesOf(body.Assignment), true
 			p.owned = pick(p.owned, p.owned, true)
 			if len(pick(p.owned, p.told, false)) == 0 {
-				p.owned, p.fresh = p.told, false // nothing to revoke
+				p.owned, p.fresh = p.told, false // nothing must be revoked, so apply the assignment at once
 			}
 		}
 	case protocol.FencedMemberEpoch, protocol.UnknownMemberID:
@@ -158,13 +159,13 @@ func (p *peer) beaten(r *protocol.Reply) {
 		p.lost(true)
 		p.down = r.Code != protocol.UnreleasedInstanceID
 	default:
-		p.w.t.Fatalf("%s: %v", p.id, r.Code)
+		p.w.t.Fatalf("the heartbeat of %s got the unexpected error %v", p.id, r.Code)
 	}
 }
 
 func (p *peer) sendJoin() {
 	if p.protocol == "range" {
-		p.owned = nil // eager: it gives up everything first
+		p.owned = nil // an eager assignor revokes all partitions before joining
 	}
 	s := assign.Subscription{Topics: []string{"orders", "other"}, Owned: p.w.e.namedPlaces(p.owned), Generation: p.epochOwned}
 	p.w.do(p, &protocol.JoinGroup{Group: "g", Member: p.id, Instance: p.instance, ClientID: "old", ProtocolType: "consumer", SessionTimeoutMs: 10_000, RebalanceTimeoutMs: 20_000,
@@ -187,7 +188,7 @@ func (p *peer) answered(r *protocol.Reply) {
 			p.lost(true)
 			p.down = true
 		default:
-			p.w.t.Fatalf("join: %v", r.Code)
+			p.w.t.Fatalf("JoinGroup got the unexpected error %v", r.Code)
 		}
 	case *protocol.SyncGroupReply:
 		if r.Code == protocol.None {
@@ -214,11 +215,11 @@ func (p *peer) refused(code protocol.Code) {
 		p.lost(true)
 		p.down = true
 	default:
-		p.w.t.Fatalf("%s: %v", p.id, code)
+		p.w.t.Fatalf("member %s got the unexpected error %v", p.id, code)
 	}
 }
 
-// sendSync assigns, if the peer is the group leader.
+// sendSync sends SyncGroup. If the peer is the group leader, it computes the assignments first.
 func (p *peer) sendSync(body *protocol.JoinGroupReply) {
 	c := &protocol.SyncGroup{Group: "g", Member: p.id, Instance: p.instance, Generation: p.epoch}
 	if len(body.Members) > 0 && !body.SkipAssignment {
@@ -246,8 +247,8 @@ func moves(code protocol.Code) bool {
 	return coordinatorMoves(code) || code == protocol.RequestTimedOut || code == protocol.UnknownServerError
 }
 
-// TestReconciliationWhenBrokersCrash is the same in a cluster whose brokers crash and come
-// back, one at a time: coordinators move, and go on from what was replicated.
+// TestReconciliationWhenBrokersCrash is like TestReconciliationIsSafe, but brokers crash and restart one at a
+// time. Each new coordinator continues from the replicated records.
 func TestReconciliationWhenBrokersCrash(t *testing.T) {
 	crashes := 0
 	for seed := range uint64(16) {
@@ -275,17 +276,17 @@ func TestReconciliationWhenBrokersCrash(t *testing.T) {
 		}
 		w.run(seed)
 		if t.Failed() {
-			t.Fatalf("seed %d", seed)
+			t.Fatalf("the run with seed %d failed", seed)
 		}
 	}
 	if crashes < 50 {
-		t.Errorf("only %d crashes", crashes)
+		t.Errorf("got only %d broker crashes in all runs, want at least 50", crashes)
 	}
 }
 
-// TestReconciliationIsSafe: members of both protocols come and go, and freeze; topics
-// change; and nobody ever reads what somebody else reads. Afterwards all calms down, and
-// every partition has a reader.
+// TestReconciliationIsSafe checks that no partition ever has two owners while members of both protocols join,
+// leave and freeze, and partitions are added. At the end the group must be Stable, and every partition must have
+// an owner.
 func TestReconciliationIsSafe(t *testing.T) {
 	t.Parallel()
 	seen := map[protocol.Kind]int{}
@@ -293,12 +294,12 @@ func TestReconciliationIsSafe(t *testing.T) {
 		w := &peers{t: t, seen: seen, r: rand.New(rand.NewPCG(seed, 848)), e: New(Config{Seed: seed})}
 		w.run(seed)
 		if t.Failed() {
-			t.Fatalf("seed %d", seed)
+			t.Fatalf("the run with seed %d failed", seed)
 		}
 	}
 	for _, kind := range []protocol.Kind{protocol.KindGroupConverted, protocol.KindReconciling, protocol.KindRevoked, protocol.KindMemberRemoved, protocol.KindGeneration, protocol.KindMemberReplaced, protocol.KindMemberAway} {
 		if seen[kind] == 0 {
-			t.Errorf("no event of kind %d: the test does not try what it says", kind)
+			t.Errorf("no run emitted an event of kind %d, so the test no longer covers that case", kind)
 		}
 	}
 }
@@ -312,7 +313,7 @@ func (w *peers) run(seed uint64) {
 	if seed%10 == 0 {
 		most = 50
 	}
-	mix := w.r.IntN(3) // 0: only new ones; 1: only classic at first; 2: mixed
+	mix := w.r.IntN(3) // 0: only the new protocol; 1: only classic in the first half; 2: both protocols
 	for step := range 400 {
 		w.now += protocol.Time(w.r.IntN(1500))
 		w.e.Tick(w.now)
@@ -351,7 +352,7 @@ func (w *peers) leave(i int) {
 	p := w.list[i]
 	w.list = append(w.list[:i], w.list[i+1:]...)
 	if w.r.IntN(3) == 0 || p.waiting != 0 {
-		return // without a word
+		return // disappear without sending a leave request
 	}
 	if p.modern {
 		epoch := int32(-1)
@@ -401,6 +402,6 @@ func (w *peers) calm() {
 		for _, p := range w.list {
 			w.t.Logf("%+v", *p)
 		}
-		w.t.Errorf("after all is calm: %v with %d members of %d, %d of %d partitions are read", g.State, g.MemberCount, up, owned, total)
+		w.t.Errorf("at the end the group is %v with %d members (%d peers are up), and %d of %d partitions are owned; want Stable with all partitions owned", g.State, g.MemberCount, up, owned, total)
 	}
 }

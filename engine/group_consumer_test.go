@@ -9,8 +9,8 @@ import (
 	"partita/engine/protocol"
 )
 
-// modern is a client of the consumer protocol: it owns what it is given, and gives up
-// at once what it is not to have any more, unless it is told to hold on.
+// modern is a test client of the consumer protocol (KIP-848). It applies each new assignment at once, unless
+// delaysRevoking is set.
 type modern struct {
 	l        *lab
 	id       string
@@ -19,7 +19,7 @@ type modern struct {
 	interval int32
 	topics   []string
 	owned    []protocol.OwnedTopic
-	pending  []protocol.OwnedTopic // what it was told to own, when it holds on
+	pending  []protocol.OwnedTopic // the last assignment received; not applied while delaysRevoking is set
 	hold     bool
 }
 
@@ -27,7 +27,7 @@ func (l *lab) modern(id string, topics ...string) *modern {
 	return &modern{l: l, id: id, topics: topics}
 }
 
-// beat sends one heartbeat, a full one to join.
+// beat sends one heartbeat. If the client is not a member yet, the heartbeat has all fields needed to join.
 func (m *modern) beat() protocol.Code {
 	m.l.t.Helper()
 	c := &protocol.ConsumerGroupHeartbeat{Group: "g", Member: m.id, Instance: m.instance, Epoch: m.epoch, ClientID: "c", Host: "/1.2.3.4", RebalanceTimeoutMs: -1}
@@ -81,20 +81,20 @@ func (l *lab) check() {
 	}
 }
 
-// settle lets the members beat in turn until all is quiet.
+// settle sends heartbeats for the members in turn until the group is Stable.
 func (l *lab) settle(members ...*modern) {
 	l.t.Helper()
 	for range 20 {
 		for _, m := range members {
 			if code := m.beat(); code != protocol.None {
-				l.t.Fatalf("%s: %v", m.id, code)
+				l.t.Fatalf("the heartbeat of %s failed with %v", m.id, code)
 			}
 		}
 		if l.group().State == protocol.GroupStable {
 			return
 		}
 	}
-	l.t.Fatalf("the group does not become stable: %+v", l.group())
+	l.t.Fatalf("the group is not Stable after 20 rounds of heartbeats: %+v", l.group())
 }
 
 func TestConsumerGroupOfOne(t *testing.T) {
@@ -119,14 +119,15 @@ func TestConsumerGroupOfOne(t *testing.T) {
 	}
 	l.want(protocol.GroupEmpty, 3, 0)
 	if epoch := l.group().AssignmentEpoch; epoch != 3 {
-		t.Error("the target assignment for nobody is of epoch", epoch)
+		t.Error("the empty group must have assignment epoch 3, got", epoch)
 	}
 	if r := l.do(&protocol.DeleteGroups{Groups: []string{"g"}}); r.Body.(*protocol.DeleteGroupsReply).Codes[0] != protocol.None {
 		t.Error(r)
 	}
 }
 
-// TestRevocationComesFirst: the second member waits for what the first gives up.
+// TestRevocationComesFirst checks that a second member gets its partitions only after the first member has revoked
+// them.
 func TestRevocationComesFirst(t *testing.T) {
 	l := newLab(t)
 	a, b := l.modern("a", "orders"), l.modern("b", "orders")
@@ -136,14 +137,14 @@ func TestRevocationComesFirst(t *testing.T) {
 		t.Fatal(b.epoch, b.has(), l.group().State)
 	}
 	a.hold = true
-	a.beat() // learns that it must revoke
+	a.beat() // the reply asks member a to revoke two partitions
 	if a.epoch != 2 || l.ownedText(a.pending) != "orders-0 orders-1" {
 		t.Fatal(a.epoch, l.ownedText(a.pending))
 	}
 	b.beat()
 	a.beat()
 	if b.has() != "" || a.epoch != 2 {
-		t.Fatal("given out before it was revoked: ", b.has())
+		t.Fatal("partitions were assigned to member b before member a revoked them: ", b.has())
 	}
 	a.hold, a.owned = false, a.pending
 	a.beat()
@@ -167,7 +168,7 @@ func TestMemberThatDoesNotRevokeIsFenced(t *testing.T) {
 		b.beat()
 		l.wait(5000)
 	}
-	l.wait(5000) // 60 s after it was told
+	l.wait(5000) // member a has now failed to revoke for 60 s, its rebalance timeout
 	if code := a.beat(); code != protocol.UnknownMemberID {
 		t.Fatal(code)
 	}
@@ -204,18 +205,18 @@ func TestEpochsThatAreFenced(t *testing.T) {
 		t.Error("ahead:", code)
 	}
 	if code := heartbeat(2, a.owned); code != protocol.None {
-		t.Error("the reply with the new epoch was lost:", code)
+		t.Error("a heartbeat with the previous epoch (after a lost reply) must succeed, got", code)
 	}
 	if code := heartbeat(2, append(slices.Clone(a.owned), b.owned...)); code != protocol.FencedMemberEpoch {
-		t.Error("previous epoch, but it owns more:", code)
+		t.Error("a heartbeat with the previous epoch and extra partitions must get FencedMemberEpoch, got", code)
 	}
 	had := a.has()
 	a.epoch, a.owned = 0, nil
 	if code := a.beat(); code != protocol.None || a.epoch != 3 || a.has() != had {
-		t.Errorf("it joins again under its name: %v, epoch %d, %q, and had %q", code, a.epoch, a.has(), had)
+		t.Errorf("rejoin with the same member id: got %v, epoch %d and partitions %q, want no error, epoch 3 and %q", code, a.epoch, a.has(), had)
 	}
 	if code := heartbeat(0, nil); code != protocol.InvalidRequest {
-		t.Error("joins without a subscription:", code)
+		t.Error("a join without a subscription must get InvalidRequest, got", code)
 	}
 	if code := l.do(&protocol.ConsumerGroupHeartbeat{Group: "g", Member: "z", Epoch: 1}).Code; code != protocol.UnknownMemberID {
 		t.Error(code)
@@ -258,7 +259,7 @@ func TestStaticMemberComesBack(t *testing.T) {
 	}
 	l.wait(44_000)
 	b.beat()
-	l.wait(1_000) // it did not come back
+	l.wait(1_000) // the session of the absent static member times out
 	l.want(protocol.GroupAssigning, 4, 1)
 }
 
@@ -270,7 +271,7 @@ func TestTopicsThatChangeMoveTheEpoch(t *testing.T) {
 	l.do(&protocol.CreateTopic{Name: "unrelated", Partitions: 1})
 	l.settle(a, b)
 	if a.epoch != epoch {
-		t.Error("a topic of no interest moved the epoch")
+		t.Error("creating a topic without subscribers changed the member epoch")
 	}
 	l.do(&protocol.CreatePartitions{Name: "orders", Count: 6})
 	l.settle(a, b)
@@ -304,11 +305,11 @@ func TestSubscriptionByExpression(t *testing.T) {
 	}
 	a.send(&protocol.ConsumerGroupHeartbeat{Group: "g", Member: "a", Epoch: a.epoch, RebalanceTimeoutMs: -1, Subscribed: true})
 	if l.settle(a); a.has() != "orders-eu-0 orders-us-0 orders-us-1" {
-		t.Error("names without an expression take the expression away:", a.has())
+		t.Error("a heartbeat with only topic names must keep the regex subscription, got the partitions", a.has())
 	}
 	a.send(&protocol.ConsumerGroupHeartbeat{Group: "g", Member: "a", Epoch: a.epoch, RebalanceTimeoutMs: -1, Matching: true})
 	if l.settle(a); a.has() != "" {
-		t.Error("an empty expression ends it:", a.has())
+		t.Error("an empty regex must end the subscription, but the member still has", a.has())
 	}
 }
 
@@ -333,7 +334,8 @@ func TestConsumerGroupMaxSize(t *testing.T) {
 	}
 }
 
-// TestModernMemberKeepsItsName: a heartbeat that says no client id again takes none away.
+// TestModernMemberKeepsItsName checks that a member keeps its client id and host when a later heartbeat omits
+// them.
 func TestModernMemberKeepsItsName(t *testing.T) {
 	e := New(Config{Seed: 1})
 	e.Apply(0, client, 1, &protocol.ConsumerGroupHeartbeat{Group: "g", Member: "m", ClientID: "c", Host: "/1.2.3.4", Rack: "a", Subscribed: true, Topics: []string{"t"}, RebalanceTimeoutMs: 1000})
@@ -342,6 +344,6 @@ func TestModernMemberKeepsItsName(t *testing.T) {
 	e.Apply(1000, client, 2, &protocol.ConsumerGroupHeartbeat{Group: "g", Member: reply.Member, Epoch: reply.Epoch, RebalanceTimeoutMs: -1})
 	g, _ := e.Group("g")
 	if m := e.Members(g.ID, nil)[0]; m.ClientID != "c" || m.Host != "/1.2.3.4" {
-		t.Errorf("the member is now called %q at %q", m.ClientID, m.Host)
+		t.Errorf("got client id %q and host %q, want the values from the first heartbeat", m.ClientID, m.Host)
 	}
 }

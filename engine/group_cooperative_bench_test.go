@@ -8,9 +8,9 @@ import (
 	"partita/engine/protocol"
 )
 
-// commune is a classic group of consumers with cooperative-sticky, all that its clients do
-// included: they say what they own, the group leader assigns, and who had to revoke
-// something rejoins, which makes a second round.
+// cooperativeGroup simulates a classic group with the cooperative-sticky assignor, including the clients' work.
+// Members report their partitions and the group leader assigns. Members that must revoke partitions rejoin, which
+// starts a second round.
 type commune struct {
 	l      *lab
 	names  []string
@@ -39,7 +39,7 @@ func (c *commune) join(member string) {
 		SessionTimeoutMs: 1_000_000, RebalanceTimeoutMs: 1_000_000})
 }
 
-// adopt takes the members' ids over, in their order.
+// adopt copies the current member ids from the engine to c.names, in join order.
 func (c *commune) adopt() {
 	c.names = c.names[:0]
 	for _, m := range c.l.e.Members(c.l.group().ID, nil) {
@@ -48,7 +48,7 @@ func (c *commune) adopt() {
 	c.l.e.Advance()
 }
 
-// sync is the second phase of a round. It tells whether anybody had to revoke anything.
+// sync runs the SyncGroup phase of a round. It reports whether any member had to revoke partitions.
 func (c *commune) sync() (revoked bool) {
 	e, g := c.l.e, c.l.group()
 	members := make([]assign.Member, len(c.names))
@@ -79,7 +79,7 @@ func count(list []assign.TopicPartitions) (n int) {
 	return n
 }
 
-// round lets everybody rejoin and sync, until nobody has to revoke anything.
+// round repeats JoinGroup and SyncGroup for all members until no member has to revoke partitions.
 func (c *commune) round() {
 	for {
 		for _, name := range c.names {
@@ -92,8 +92,8 @@ func (c *commune) round() {
 	}
 }
 
-// BenchmarkCooperativeRebalance is one member that joins and one that leaves, in turn: two
-// rebalances of the whole group, the members' work included.
+// BenchmarkCooperativeRebalance measures two rebalances of the whole group, including the clients' work: one
+// member joins and then leaves.
 func BenchmarkCooperativeRebalance(b *testing.B) {
 	for _, n := range []int{10, 100, 1000} {
 		b.Run(strconv.Itoa(n), func(b *testing.B) {
@@ -116,14 +116,14 @@ func BenchmarkCooperativeRebalance(b *testing.B) {
 			}
 			b.ReportMetric(float64(b.Elapsed().Nanoseconds())/float64(2*b.N*n), "ns/member")
 			if g := c.l.group(); g.State != protocol.GroupStable || g.MemberCount != n {
-				b.Fatalf("group is %+v", g)
+				b.Fatalf("got group %+v after the benchmark, want a Stable group with all members", g)
 			}
 			total := 0
 			for _, name := range c.names {
 				total += count(c.owned[name])
 			}
 			if total != 2*n {
-				b.Fatalf("%d of %d partitions are owned", total, 2*n)
+				b.Fatalf("the members own %d partitions, want %d", total, 2*n)
 			}
 		})
 	}

@@ -7,9 +7,9 @@ import (
 	"partita/engine/protocol"
 )
 
-// A member of a consumer group gets a new epoch with each change of the group, and a commit that is
-// on its way has the old one. So the coordinator keeps the epoch in which the member got each partition,
-// and accepts a commit from that epoch on (KIP-1251, ConsumerGroup.validateOffsetCommit).
+// A member of a consumer group gets a new epoch whenever the group changes, so a commit in flight can have an old
+// epoch. The coordinator therefore stores the epoch in which the member got each partition, and accepts commits
+// with that epoch or a later one (KIP-1251, ConsumerGroup.validateOffsetCommit).
 
 // assignedIn is the member epoch in which a member got a partition.
 type assignedIn struct {
@@ -17,7 +17,7 @@ type assignedIn struct {
 	epoch int32
 }
 
-// epochOf finds a partition in a sorted list.
+// epochOf returns the assignment epoch of partition x from a sorted list, or false if x is not in the list.
 func epochOf(list []assignedIn, x place) (epoch int32, ok bool) {
 	i, ok := lists.Search(len(list), func(i int) int { return cmp.Compare(list[i].at, x) })
 	if !ok {
@@ -26,7 +26,7 @@ func epochOf(list []assignedIn, x place) (epoch int32, ok bool) {
 	return list[i].epoch, true
 }
 
-// assignedAllIn gives all partitions of a sorted list the same epoch.
+// assignedAllIn returns an entry with the given epoch for each partition of a sorted list.
 func assignedAllIn(partitions []place, epoch int32) (list []assignedIn) {
 	for _, x := range partitions {
 		list = append(list, assignedIn{x, epoch})
@@ -38,8 +38,9 @@ func sortAssignedIn(list []assignedIn) {
 	lists.SortBy(len(list), func(i, j int) bool { return list[i].at < list[j].at }, func(i, j int) { list[i], list[j] = list[j], list[i] })
 }
 
-// nextAssignedIn returns the assignment epochs of a member that goes on to these partitions in that epoch. A partition
-// that the member had revoked and gets back counts as new (CurrentAssignmentBuilder).
+// nextAssignedIn returns the assignment epochs for a member's next assignment. New partitions get the given epoch,
+// and the other partitions keep their epochs. A partition that the member revoked and gets back counts as new
+// (CurrentAssignmentBuilder).
 func (m *member) nextAssignedIn(assigned, revoking []place, epoch int32) []assignedIn {
 	list := assignedAllIn(joinPlaces(assigned, revoking), epoch)
 	added := pick(assigned, m.assigned, false)
@@ -53,16 +54,18 @@ func (m *member) nextAssignedIn(assigned, revoking []place, epoch int32) []assig
 	return list
 }
 
-// commitKnowsEpochs is the first version of OffsetCommit whose clients know the codes of KIP-848.
+// commitKnowsEpochs is the first version of OffsetCommit that supports the error codes of KIP-848.
 const commitKnowsEpochs = 9
 
-// knowsMemberEpochs reports whether a commit has such a version. Version 0 stands for the newest.
+// knowsMemberEpochs reports whether the version of a commit supports the error codes of KIP-848. Version 0 means
+// the newest version.
 func knowsMemberEpochs(c *protocol.OffsetCommit) bool {
 	return c.Version == 0 || c.Version >= commitKnowsEpochs
 }
 
-// checkCommitEpoch checks the epoch of a commit from a member of a consumer group. An older epoch is accepted
-// if the member has had each partition since then. Offsets that already have a code do not count.
+// checkCommitEpoch checks the epoch of a commit from a member of a consumer group. It accepts an older epoch if
+// the member has owned each committed partition since that epoch. Offsets that already have an error code are
+// ignored.
 func (e *Engine) checkCommitEpoch(m *member, c *protocol.OffsetCommit, codes []protocol.Code, transactional bool) protocol.Code {
 	if !transactional && m.modern && !knowsMemberEpochs(c) {
 		return protocol.UnsupportedVersion

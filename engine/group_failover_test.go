@@ -6,9 +6,8 @@ import (
 	"partita/engine/protocol"
 )
 
-// TestCoordinatorOfConsumerGroupsMoves: the broker that coordinates a consumer group and a
-// share group crashes; another reads their records and goes on, with the members, their
-// epochs and what they own.
+// TestCoordinatorOfConsumerGroupsMoves checks that a consumer group and a share group survive a coordinator crash.
+// The new coordinator must restore the members, their epochs and their partitions from the log.
 func TestCoordinatorOfConsumerGroupsMoves(t *testing.T) {
 	for _, seed := range []uint64{1, 2, 3} {
 		l := &lab{t: t, e: New(Config{Seed: seed, Brokers: 3, Defaults: []protocol.ConfigEntry{{Name: "default.replication.factor", Value: "3"}}})}
@@ -38,7 +37,7 @@ func TestCoordinatorOfConsumerGroupsMoves(t *testing.T) {
 			round()
 		}
 		if l.group().State != protocol.GroupStable || members[0].epoch < 2 || share.member != 3 {
-			t.Fatalf("%+v, share member in epoch %d", l.group(), share.member)
+			t.Fatalf("before the crash: got group %+v and a share member in epoch %d, want a Stable group and epoch 3", l.group(), share.member)
 		}
 		was := []string{members[0].has(), members[1].has()}
 		epoch := members[0].epoch
@@ -49,10 +48,10 @@ func TestCoordinatorOfConsumerGroupsMoves(t *testing.T) {
 			round()
 		}
 		if now := log.rep.main.broker; now == leader {
-			t.Fatal("the coordinator has not moved")
+			t.Fatal("the crashed broker is still the coordinator")
 		}
 		if g := l.group(); g.State != protocol.GroupStable || g.MemberCount != 2 || members[0].epoch != epoch || members[0].has() != was[0] || members[1].has() != was[1] {
-			t.Fatalf("%+v; epochs %d, %d; %q, %q; was %d, %q", g, members[0].epoch, members[1].epoch, members[0].has(), members[1].has(), epoch, was)
+			t.Fatalf("after the crash: got group %+v, member epochs %d and %d, partitions %q and %q; want a Stable group with the old epoch %d and partitions %q", g, members[0].epoch, members[1].epoch, members[0].has(), members[1].has(), epoch, was)
 		}
 		if g, _ := l.e.Group("s"); g.MemberCount != 1 || share.member != 3 {
 			t.Errorf("%+v", g)
@@ -64,7 +63,7 @@ func coordinatorMoves(code protocol.Code) bool {
 	return code == protocol.NetworkException || code == protocol.NotCoordinator || code == protocol.CoordinatorNotAvailable || code == protocol.CoordinatorLoadInProgress
 }
 
-// reply gives the answer to a command, letting up to five seconds pass.
+// reply applies a command and returns its reply. It waits up to five simulated seconds for the reply.
 func (l *lab) reply(c protocol.Command) *protocol.Reply {
 	if r := l.do(c); r != nil {
 		return r
@@ -77,11 +76,11 @@ func (l *lab) reply(c protocol.Command) *protocol.Reply {
 			}
 		}
 	}
-	l.t.Fatalf("no answer to %+v", c)
+	l.t.Fatalf("got no reply to %+v within 5 s", c)
 	return nil
 }
 
-// patient is beat for a cluster in which the coordinator may be away.
+// beatDuringFailover sends a heartbeat like modern.beat, but ignores the errors of an unavailable coordinator.
 func (l *lab) patient(m *modern) {
 	c := &protocol.ConsumerGroupHeartbeat{Group: "g", Member: m.id, Epoch: m.epoch, RebalanceTimeoutMs: -1, Owns: true, Owned: m.owned}
 	if m.epoch <= 0 {
@@ -92,7 +91,7 @@ func (l *lab) patient(m *modern) {
 		return
 	}
 	if r.Code != protocol.None {
-		l.t.Fatalf("%s: %v", m.id, r.Code)
+		l.t.Fatalf("the heartbeat of %s failed with %v", m.id, r.Code)
 	}
 	body := r.Body.(*protocol.ConsumerGroupHeartbeatReply)
 	if m.epoch = body.Epoch; body.Assigned {

@@ -7,8 +7,8 @@ import (
 	"partita/engine/protocol"
 )
 
-// TestAssignmentsKeepTheirDistance: who comes soon after an assignment is a member at once, and gets
-// partitions with the first heartbeat that is late enough.
+// TestAssignmentsKeepTheirDistance checks group.consumer.assignment.interval.ms. A client that joins during the
+// interval becomes a member at once, but the next assignment waits for the first heartbeat after the interval.
 func TestAssignmentsKeepTheirDistance(t *testing.T) {
 	l := newLab(t, protocol.ConfigEntry{Name: "group.consumer.assignment.interval.ms", Value: "1000"})
 	a, b := l.modern("a", "orders"), l.modern("b", "orders")
@@ -18,7 +18,7 @@ func TestAssignmentsKeepTheirDistance(t *testing.T) {
 	b.beat()
 	kinds, _ := l.take()
 	if b.epoch != 2 || b.has() != "" || !slices.Contains(kinds, protocol.KindAssignmentWaits) || slices.Contains(kinds, protocol.KindAssigned) {
-		t.Errorf("b is in epoch %d with %q: %v", b.epoch, b.has(), kinds)
+		t.Errorf("member b has epoch %d and partitions %q, with events %v; want epoch 2, no partitions and KindAssignmentWaits", b.epoch, b.has(), kinds)
 	}
 	l.want(protocol.GroupAssigning, 3, 2)
 	b.beat()
@@ -26,14 +26,14 @@ func TestAssignmentsKeepTheirDistance(t *testing.T) {
 	l.wait(1)
 	b.beat()
 	if b.epoch != 3 {
-		t.Error("b is in epoch", b.epoch)
+		t.Error("member b must have epoch 3 after the interval, got", b.epoch)
 	}
 	l.settle(a, b)
 	l.want(protocol.GroupStable, 3, 2)
 }
 
-// TestUnsubscribingDoesNotWait: a member gives up what it does not want any more, and the group's
-// next assignment may come later. An empty group has none to wait for.
+// TestUnsubscribingDoesNotWait checks that a member loses the partitions of an unsubscribed topic at once, without
+// waiting for the assignment interval. It also checks that the interval does not apply to an empty group.
 func TestUnsubscribingDoesNotWait(t *testing.T) {
 	l := newLab(t, protocol.ConfigEntry{Name: "group.consumer.assignment.interval.ms", Value: "60000"})
 	l.do(&protocol.CreateTopic{Name: "other", Partitions: 1})
@@ -42,21 +42,21 @@ func TestUnsubscribingDoesNotWait(t *testing.T) {
 	was := a.owned
 	a.send(&protocol.ConsumerGroupHeartbeat{Group: "g", Member: "a", Epoch: a.epoch, RebalanceTimeoutMs: 60_000, Subscribed: true, Topics: []string{"other"}, Owns: true, Owned: was})
 	if a.epoch != 2 || a.has() != "other-0" || l.group().AssignmentEpoch != 2 || l.group().Generation != 3 {
-		t.Errorf("a is in epoch %d with %q: %+v", a.epoch, a.has(), l.group())
+		t.Errorf("member a has epoch %d and partitions %q in group %+v; want epoch 2, only other-0 and a delayed assignment", a.epoch, a.has(), l.group())
 	}
 	a.beat()
 	if a.epoch != 2 || a.has() != "other-0" {
-		t.Errorf("a has given the rest up and is in epoch %d with %q", a.epoch, a.has())
+		t.Errorf("after revoking, member a has epoch %d and partitions %q, want epoch 2 and only other-0", a.epoch, a.has())
 	}
 	a.leave(-1)
 	b := l.modern("b", "orders")
 	if b.beat(); b.has() != "orders-0 orders-1 orders-2 orders-3" {
-		t.Errorf("b is alone and has %q", b.has())
+		t.Errorf("member b joined an empty group and got %q, want all partitions at once", b.has())
 	}
 }
 
-// TestClassicMembersAreLeftAlone: where a group may not go back to the classic protocol, its classic
-// members wait for an assignment that only somebody else can bring about, as with Apache Kafka 4.4.
+// TestClassicMembersAreLeftAlone checks a consumer group that has only a classic member left and cannot be
+// downgraded. As in Apache Kafka 4.4, the member gets no new assignment until another member joins.
 func TestClassicMembersAreLeftAlone(t *testing.T) {
 	l := newLab(t, protocol.ConfigEntry{Name: "group.consumer.migration.policy", Value: "upgrade"})
 	a := l.modern("a", "orders")
@@ -72,12 +72,12 @@ func TestClassicMembersAreLeftAlone(t *testing.T) {
 	for range 3 {
 		l.wait(3000)
 		if code := l.do(&protocol.Heartbeat{Group: "g", Member: id, Generation: 3}).Code; code != protocol.None {
-			t.Error("it is told to join again:", code)
+			t.Error("the classic member's heartbeat must succeed while no new assignment exists, got", code)
 		}
 	}
 	l.want(protocol.GroupAssigning, 4, 1)
 	l.modern("b", "orders").beat()
 	if code := l.do(&protocol.Heartbeat{Group: "g", Member: id, Generation: 3}).Code; code != protocol.RebalanceInProgress {
-		t.Error("somebody has joined, and it hears:", code)
+		t.Error("the classic member's heartbeat must get RebalanceInProgress after another member joined, got", code)
 	}
 }

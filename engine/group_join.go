@@ -8,17 +8,16 @@ import (
 	"partita/engine/setting"
 )
 
-// newestJoinVersion is the JoinGroup version that 0 stands for.
+// newestJoinVersion is the JoinGroup version that the engine assumes when a request has Version 0.
 const newestJoinVersion = 9
 
-// tooLong: a string that could not have come over Kafka's protocol, nor go into its
-// records.
+// joinTooLong reports whether a JoinGroup has a string that is too long for Kafka's protocol and records.
 func joinTooLong(c *protocol.JoinGroup) bool {
 	long := max(len(c.Instance), len(c.ClientID), len(c.Host), len(c.ProtocolType))
 	for i := range c.Protocols {
 		long = max(long, len(c.Protocols[i].Name))
 	}
-	return long > maxName-37 // a member id is a client id and a UUID
+	return long > maxName-37 // a member id adds a hyphen and a UUID (37 bytes) to the client id
 }
 
 func (h *handler) JoinGroup(c *protocol.JoinGroup, req protocol.Request) {
@@ -44,7 +43,7 @@ func (h *handler) JoinGroup(c *protocol.JoinGroup, req protocol.Request) {
 			e.joinConsumer(g, c, req)
 			return
 		}
-		e.writer.begin() // empty, it may be of any kind
+		e.writer.begin() // an empty consumer group is converted to a classic group
 		e.groupOfKind(g, protocol.GroupClassic, req.From, c.Group)
 		e.flushRecords(req.From, g)
 		made = true
@@ -76,7 +75,7 @@ func (h *handler) JoinGroup(c *protocol.JoinGroup, req protocol.Request) {
 		return
 	}
 	w := delayedWrite{then: landCreated, group: g.id, reply: protocol.Reply{To: req.From, Token: req.Token}}
-	if code := e.writeGroup(req.From, g, false); code != protocol.None { // a group is in the log as soon as it exists
+	if code := e.writeGroup(req.From, g, false); code != protocol.None { // store a new group at once
 		e.refuseCreated(g, &w, code)
 		return
 	}
@@ -84,8 +83,8 @@ func (h *handler) JoinGroup(c *protocol.JoinGroup, req protocol.Request) {
 	e.finishWhenReplicated(g.log, w, coordinatorTimeoutMs)
 }
 
-// refuseCreated tells whoever has joined a new group that it could not be stored. The group
-// goes on counting on the request, as in Kafka.
+// refuseCreated fails the JoinGroup that created a group, because the group could not be stored. As in Kafka, the
+// group still counts the request as waiting.
 func (e *Engine) refuseCreated(g *group, w *delayedWrite, code protocol.Code) {
 	for _, m := range g.members {
 		if c := &m.join; c.delayed && !c.dropped && c.From == w.reply.To && c.Token == w.reply.Token {
@@ -95,8 +94,8 @@ func (e *Engine) refuseCreated(g *group, w *delayedWrite, code protocol.Code) {
 	}
 }
 
-// accepts enforces group.max.size. While members rejoin, those who wait count, not
-// those who are in: whoever comes last is left out.
+// hasRoomFor reports whether group.max.size allows the named member to join. During a rebalance only the members
+// that have already rejoined count, so the last member to rejoin is rejected.
 func (e *Engine) accepts(g *group, name string) bool {
 	m := g.member(name)
 	switch g.state {
@@ -108,7 +107,7 @@ func (e *Engine) accepts(g *group, name string) bool {
 	return m != nil || int64(len(g.members)) < e.settings.Value[setting.GroupMaxSize]
 }
 
-// joinNew lets in a client that has no member id.
+// joinNew handles a JoinGroup without a member id.
 func (e *Engine) joinNew(g *group, c *protocol.JoinGroup, req protocol.Request) {
 	if c.Instance != "" {
 		id, name := e.nameMember(c.Instance)
@@ -136,7 +135,7 @@ func (e *Engine) joinNew(g *group, c *protocol.JoinGroup, req protocol.Request) 
 // joinKnown handles a JoinGroup with a member id.
 func (e *Engine) joinKnown(g *group, c *protocol.JoinGroup, req protocol.Request) {
 	if m := g.byName[c.Member]; m != nil && m.pending {
-		if c.Instance != "" { // ids are given to dynamic members only
+		if c.Instance != "" { // only dynamic members get a pending member id
 			e.refuseJoin(c, req, protocol.UnknownServerError)
 			return
 		}
@@ -154,13 +153,13 @@ func (e *Engine) joinKnown(g *group, c *protocol.JoinGroup, req protocol.Request
 	leading := g.leader == m
 	switch {
 	case g.state == protocol.GroupStable && leading:
-		// The group leader asks for a new assignment, whether or not its own metadata changed: a
-		// topic has got partitions, for example (classicGroupJoinExistingMember).
+		// A JoinGroup from the group leader always starts a rebalance, even if its metadata is unchanged. For
+		// example, a topic may have new partitions (Kafka: classicGroupJoinExistingMember).
 		e.rejoin(g, m, c, req, protocol.CauseLeaderRejoined)
 	case g.state == protocol.GroupPreparingRebalance || changed:
 		e.rejoin(g, m, c, req, protocol.CauseMetadata)
 	default:
-		// Nothing new: perhaps the reply was lost.
+		// Nothing has changed, so send the current generation again. The first reply may have been lost.
 		e.reply(req, protocol.None, g.joined(m, leading && g.state == protocol.GroupCompletingRebalance))
 	}
 }
@@ -171,7 +170,7 @@ func sameProtocols(a, b []protocol.JoinProtocol) bool {
 	})
 }
 
-// addMember makes m a member, which starts a rebalance.
+// addMember adds m to the group and starts a rebalance.
 func (e *Engine) addMember(g *group, m *member, c *protocol.JoinGroup, req protocol.Request) {
 	m.instance, m.clientID, m.host = c.Instance, c.ClientID, c.Host
 	m.isNew, m.timerAt = true, -1
@@ -195,7 +194,7 @@ func (e *Engine) addMember(g *group, m *member, c *protocol.JoinGroup, req proto
 	e.rebalance(g, req.From, protocol.CauseMemberJoined, m.id)
 }
 
-// rejoin takes a known member into the rebalance under way, or starts one.
+// rejoin adds an existing member to the running rebalance, or starts a rebalance.
 func (e *Engine) rejoin(g *group, m *member, c *protocol.JoinGroup, req protocol.Request, cause protocol.Cause) {
 	g.update(m, c, req)
 	begin := g.canRebalance()

@@ -11,7 +11,7 @@ func (e *Engine) heartbeat(req protocol.Request, c *protocol.Heartbeat) protocol
 	code, g := closedGroup(&req, c.Group), e.groupNamed(c.Group)
 	switch {
 	case code == protocol.CoordinatorLoadInProgress:
-		return protocol.None // nobody shall lose its session over a coordinator's start
+		return protocol.None // members must not lose their sessions while the coordinator loads
 	case code != protocol.None:
 		return code
 	case g == nil:
@@ -72,15 +72,15 @@ func (h *handler) LeaveGroup(c *protocol.LeaveGroup, req protocol.Request) {
 	switch {
 	case who == 0:
 	case g.state == protocol.GroupStable || g.state == protocol.GroupCompletingRebalance:
-		// Also when only a pending member left, as Kafka 4.0 has it.
+		// As in Kafka 4.0, the group rebalances even if only a pending member left.
 		e.rebalance(g, req.From, protocol.CauseMemberLeft, who)
 	default:
 		e.tryCompleteJoin(g, req.From, false)
 	}
 }
 
-// leave takes one member out. An instance id alone is enough: that is how
-// administrators remove static members (KIP-345).
+// leave removes one member. The request can name only an instance id, which is how administrators remove static
+// members (KIP-345).
 func (e *Engine) leave(g *group, l *protocol.LeavingMember, from protocol.Session) (protocol.MemberID, protocol.Code) {
 	m := g.byName[l.Member]
 	if l.Member == "" {
@@ -106,13 +106,13 @@ func (e *Engine) sessionTimer(g *group, m *member) {
 		e.armSession(g, m)
 	case g.state == protocol.GroupDead:
 	case !m.isNew && (m.join.delayed || m.sync.delayed):
-		// It waits for others: its session starts afresh when it is answered.
+		// The member is waiting for a JoinGroup or SyncGroup reply. That reply restarts its session.
 	default:
 		e.sessionEnded(g, m)
 	}
 }
 
-// sessionEnded takes out a member that was not heard of for its session timeout.
+// sessionEnded removes a member whose session has timed out.
 func (e *Engine) sessionEnded(g *group, m *member) {
 	if g.kind != protocol.GroupClassic {
 		e.expire(g, m, protocol.RemovedSessionTimeout)

@@ -5,9 +5,9 @@ import (
 	"partita/engine/protocol"
 )
 
-// loadGroups makes the groups of one partition of OffsetsTopic from its records, for a
-// coordinator that has just become it. What was not replicated is gone. Members go on:
-// their sessions start afresh.
+// loadGroups rebuilds the groups of one partition of OffsetsTopic from its records, when a new coordinator takes
+// over. Changes that were not replicated are lost. Members stay in their groups, and their session timeouts
+// restart.
 func (e *Engine) loadGroups(p *partition) {
 	for _, g := range e.groups.byID {
 		if g != nil && g.log == p {
@@ -39,7 +39,7 @@ func (e *Engine) loadGroups(p *partition) {
 		}
 		e.touch(g.id)
 		g.born = min(g.born, p.End)
-		if g.kind == protocol.GroupClassic && g.state == protocol.GroupDead { // its first record is lost
+		if g.kind == protocol.GroupClassic && g.state == protocol.GroupDead { // even the group's first record was lost
 			delete(e.groups.byName, g.name)
 			e.groups.byID[g.id] = nil
 			e.emit(protocol.Event{Kind: protocol.KindGroupDeleted, Group: g.id, Bytes: []byte(g.name)})
@@ -56,7 +56,8 @@ func (e *Engine) loadGroups(p *partition) {
 	}
 }
 
-// blank forgets what the records will tell. Dead stands for a group without a record.
+// resetForLoad clears the state that loading restores from the log. The group stays Dead if the log has no record
+// of it.
 func (g *group) blank() {
 	*g = group{groupTarget: groupTarget{shares: g.shares}, id: g.id, name: g.name, log: g.log, born: g.born, state: protocol.GroupDead, previous: protocol.GroupDead, stateSince: g.stateSince,
 		byName: map[string]*member{}, byInstance: map[string]*member{}, joinEpoch: g.joinEpoch + 1, syncEpoch: g.syncEpoch + 1}
@@ -102,7 +103,7 @@ func (e *Engine) loadOffset(g *group, h *batch.Header, rec *OffsetsRecord) {
 	}
 }
 
-// loadMembers takes over the metadata record of a blank group.
+// loadMembers applies a group metadata record to a group that resetForLoad has cleared.
 func (e *Engine) loadMembers(g *group, rec *OffsetsRecord) {
 	g.protocolType, g.protocol, g.generation = rec.ProtocolType, rec.Protocol, rec.Generation
 	g.state, g.stateSince = protocol.GroupEmpty, protocol.Time(rec.StateSince)

@@ -8,10 +8,9 @@ import (
 	"partita/engine/protocol"
 )
 
-// What a coordinator reads back when it takes over a log: the records that
-// group_records_modern.go writes.
+// This file reads back the records of group_records_modern.go when a coordinator takes over a log.
 
-// topicID reads an id that TopicUUID has made.
+// readTopicID reads a topic id that TopicUUID wrote. It returns 0 if the bytes are missing.
 func readTopicID(r *message.Reader) protocol.TopicID {
 	if b := r.Take(16); b != nil {
 		return protocol.TopicID(batch.Uint32(b[12:]))
@@ -19,7 +18,8 @@ func readTopicID(r *message.Reader) protocol.TopicID {
 	return 0
 }
 
-// readPlaces reads what appendPlaces wrote. It appends the assignment epochs, if there are any, to epochs.
+// readPlaces reads a list of partitions that appendPlaces wrote. If the list has assignment epochs, readPlaces
+// appends them to epochs.
 func readPlaces(r *message.Reader, epochs []assignedIn) ([]place, []assignedIn) {
 	var list []place
 	for n := r.Elements(); n > 0 && !r.Bad; n-- {
@@ -30,8 +30,8 @@ func readPlaces(r *message.Reader, epochs []assignedIn) ([]place, []assignedIn) 
 		if tagged := r.Uvarint(); tagged == 0 {
 			continue
 		}
-		r.Uvarint() // the tag
-		r.Uvarint() // the size
+		r.Uvarint() // skip the tag of the AssignmentEpochs field
+		r.Uvarint() // skip the field's size
 		r.Elements()
 		for _, x := range list[first:] {
 			epochs = append(epochs, assignedIn{x, r.Int32()})
@@ -40,7 +40,8 @@ func readPlaces(r *message.Reader, epochs []assignedIn) ([]place, []assignedIn) 
 	return list, epochs
 }
 
-// recordKindOf finds what a key of OffsetsTopic is about; false for another kind of group.
+// recordKindOf returns the group kind and the record type for the version number of a key in OffsetsTopic. It
+// returns false if the key does not belong to a consumer or share group.
 func recordKindOf(version int16) (protocol.GroupKind, int, bool) {
 	for kind := protocol.GroupConsumer; kind <= protocol.GroupShare; kind++ {
 		if i := slices.Index(recordKeys[kind], uint16(version)); i >= 0 {
@@ -50,7 +51,7 @@ func recordKindOf(version int16) (protocol.GroupKind, int, bool) {
 	return 0, 0, false
 }
 
-// loadModern takes over one record of a consumer or share group. False: it is none.
+// loadModern applies one record of a consumer or share group. It returns false for any other record.
 func (e *Engine) loadModern(key, value []byte) bool {
 	k := message.Reader{Rest: key}
 	kind, what, ok := recordKindOf(k.Int16())
@@ -95,7 +96,7 @@ func (e *Engine) loadModern(key, value []byte) bool {
 		}
 	case recordInitialized:
 		g.initialized = nil
-		v.Elements() // none are being initialized
+		v.Elements() // skip the list of initializing topics, which is always empty
 		for n := v.Elements(); n > 0 && !v.Bad; n-- {
 			id := readTopicID(&v)
 			v.Compact()
@@ -107,7 +108,7 @@ func (e *Engine) loadModern(key, value []byte) bool {
 		g.loadPattern(k.Text(), &v)
 	case recordTargetEpoch:
 		g.assignmentEpoch, g.assignedAt = v.Int32(), 0
-		if v.Take(3); !v.Bad { // the time is a tagged field
+		if v.Take(3); !v.Bad { // the time is an optional tagged field; skip its 3-byte header
 			g.assignedAt = protocol.Time(v.Int64())
 		}
 	default:
@@ -126,7 +127,7 @@ func (e *Engine) loadModernMember(g *group, what int, name string, removed bool,
 		return
 	case m == nil && removed:
 		return
-	case m == nil: // after compaction the records of a member may come in any order
+	case m == nil: // after compaction, a member's records can be in any order
 		m = &member{id: e.memberNamed(name), name: name, timerAt: -1, memberTarget: memberTarget{modern: true}}
 		g.members = append(g.members, m)
 		g.byName[name] = m
@@ -188,8 +189,8 @@ func (e *Engine) loadMember(g *group, m *member, v *message.Reader) {
 	}
 }
 
-// loadedModern completes a consumer or share group whose records were read. Its members'
-// sessions start afresh.
+// finishLoadModern rebuilds the derived state of a consumer or share group after its records were read. It
+// restarts the session timeouts of all members.
 func (e *Engine) loadedModern(g *group) {
 	if g.kind == protocol.GroupConsumer {
 		g.owner = map[place]protocol.MemberID{}
@@ -210,6 +211,6 @@ func (e *Engine) loadedModern(g *group) {
 	}
 	g.topicsSeen = 0
 	e.writer.begin()
-	e.writer.used = true // nothing to write, but a state to find
+	e.writer.used = true // no records are buffered, but the group's state must be recomputed
 	e.finish(g, 0)
 }

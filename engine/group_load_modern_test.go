@@ -13,7 +13,7 @@ import (
 	"partita/engine/protocol"
 )
 
-// reload forgets the consumer and share groups, and reads them from their records again.
+// reload clears all consumer and share groups and loads them again from their records.
 func reload(t *testing.T, e *Engine) {
 	t.Helper()
 	for _, g := range e.groups.byID {
@@ -23,7 +23,7 @@ func reload(t *testing.T, e *Engine) {
 		}
 	}
 	e.timers.heap = slices.DeleteFunc(e.timers.heap, func(t timer) bool { return t.kind == timerSession || t.kind == timerDue })
-	for i := len(e.timers.heap)/2 - 1; i >= 0; i-- { // a heap again
+	for i := len(e.timers.heap)/2 - 1; i >= 0; i-- { // restore the heap order by sorting
 		slices.SortFunc(e.timers.heap, func(a, b timer) int {
 			if a.before(&b) {
 				return -1
@@ -110,8 +110,8 @@ func (g *group) loaded() loadedGroup {
 	return out
 }
 
-// TestConsumerGroupsAreReadBack: what the records say is what the coordinator knows, at
-// any moment of the random run, and the run goes on with what was read.
+// TestConsumerGroupsAreReadBack reloads a consumer group from its records at random points of a random run. It
+// checks that the loaded state equals the previous state, and continues the run with the loaded state.
 func TestConsumerGroupsAreReadBack(t *testing.T) {
 	reloads := 0
 	for seed := range uint64(12) {
@@ -126,9 +126,9 @@ func TestConsumerGroupsAreReadBack(t *testing.T) {
 			reload(t, w.e)
 			w.e.Advance()
 			if got := w.e.groupNamed("g").loaded(); !reflect.DeepEqual(got, want) {
-				t.Fatalf("seed %d: read\n%+v\nwas\n%+v", seed, got, want)
+				t.Fatalf("seed %d: the reloaded group differs; got\n%+v\nwant\n%+v", seed, got, want)
 			}
-			for _, p := range w.list { // the peers' sessions are known again
+			for _, p := range w.list { // sessions are not stored in the records, so set them again
 				if m := g.member(p.id); m != nil {
 					m.session = p.session
 				}
@@ -137,7 +137,7 @@ func TestConsumerGroupsAreReadBack(t *testing.T) {
 		w.run(seed)
 	}
 	if reloads < 50 {
-		t.Errorf("only %d reloads", reloads)
+		t.Errorf("got only %d reloads in all runs, want at least 50", reloads)
 	}
 }
 

@@ -9,23 +9,23 @@ import (
 	"partita/engine/protocol"
 )
 
-// Members of a consumer group can subscribe by a regular expression (KIP-848). The coordinator finds the
-// topics during a heartbeat, with the rights of that heartbeat's client: a topic that the client is not allowed
-// to describe is left out (TopicRegexResolver).
+// Members of a consumer group can subscribe with a regular expression (KIP-848). The coordinator matches the
+// topics during a heartbeat, with the permissions of that heartbeat's client. It omits topics that the client is
+// not allowed to describe (Kafka: TopicRegexResolver).
 
-// patternRefreshMs is the age at which the coordinator matches again, because rights can have changed
-// (Kafka's internal group.consumer.regex.refresh.interval.ms, KAFKA-18961).
+// patternRefreshMs is how long the matches of a regular expression stay valid. They expire because permissions can
+// change (Kafka's internal group.consumer.regex.refresh.interval.ms, KAFKA-18961).
 const patternRefreshMs = 600_000
 
 // resolvedPattern is a regular expression with the topics that matched it.
 type resolvedPattern struct {
 	regex   string
 	topics  []string
-	created int64         // how many topics had ever been created then
-	at      protocol.Time // by the wall clock
+	created int64         // the number of topic ids in use or retired at the time of the match
+	at      protocol.Time // the wall-clock time of the match
 }
 
-// pattern finds a resolved expression of the group, or returns nil.
+// pattern returns the group's cached matches for a regular expression, or nil.
 func (g *group) pattern(regex string) *resolvedPattern {
 	for i := range g.patterns {
 		if g.patterns[i].regex == regex {
@@ -35,8 +35,8 @@ func (g *group) pattern(regex string) *resolvedPattern {
 	return nil
 }
 
-// resolvePatterns matches all expressions of the group again if m has a new one, a topic was created, or the
-// last result is old. It reports whether it did.
+// resolvePatterns matches all regular expressions of the group again if m has a new expression, a topic was
+// created, or the last result has expired. It reports whether it matched them again.
 func (e *Engine) resolvePatterns(g *group, m *member, from protocol.Session) bool {
 	created := int64(len(e.topics.byID))
 	old := len(g.patterns) > 0 && (g.patterns[0].created != created || e.wall()-g.patterns[0].at > patternRefreshMs)
@@ -60,7 +60,7 @@ func (e *Engine) resolvePatterns(g *group, m *member, from protocol.Session) boo
 	return true
 }
 
-// matchingTopics lists the topics whose whole name matches, and that the session is allowed to describe.
+// matchingTopics returns the topics whose whole name matches regex and that the session is allowed to describe.
 func (e *Engine) matchingTopics(regex string, from protocol.Session) (names []string) {
 	p := pattern.Compile(regex)
 	for _, t := range e.topics.byID {
@@ -71,7 +71,7 @@ func (e *Engine) matchingTopics(regex string, from protocol.Session) (names []st
 	return names
 }
 
-// dropUnusedPatterns forgets the expressions that no member has any more.
+// dropUnusedPatterns removes the regular expressions that no member uses, and writes their tombstones.
 func (e *Engine) dropUnusedPatterns(g *group) {
 	var used []resolvedPattern
 	for _, p := range g.patterns {
@@ -84,7 +84,7 @@ func (e *Engine) dropUnusedPatterns(g *group) {
 	g.patterns = used
 }
 
-// loadPattern reads the record of an expression, or its tombstone.
+// loadPattern applies the record or the tombstone of a regular expression.
 func (g *group) loadPattern(regex string, v *message.Reader) {
 	p := resolvedPattern{regex: regex}
 	for n := v.Elements(); n > 0 && !v.Bad; n-- {

@@ -5,7 +5,7 @@ import (
 	"partita/engine/setting"
 )
 
-// rebalance starts a rebalance, or goes on with the one under way.
+// rebalance starts a rebalance. If the group is already in the join phase, it tries to complete that phase.
 func (e *Engine) rebalance(g *group, from protocol.Session, cause protocol.Cause, who protocol.MemberID) {
 	if g.canRebalance() {
 		e.beginRebalance(g, from, cause, who)
@@ -15,8 +15,8 @@ func (e *Engine) rebalance(g *group, from protocol.Session, cause protocol.Cause
 	}
 }
 
-// beginRebalance sends every member back to JoinGroup: the next heartbeat or delayed
-// SyncGroup tells it.
+// beginRebalance moves the group to PreparingRebalance, so that all members must rejoin. A member finds out from
+// the reply to its next heartbeat or to its delayed SyncGroup.
 func (e *Engine) beginRebalance(g *group, from protocol.Session, cause protocol.Cause, who protocol.MemberID) {
 	if g.state == protocol.GroupCompletingRebalance {
 		e.failSyncs(g, protocol.RebalanceInProgress)
@@ -24,7 +24,7 @@ func (e *Engine) beginRebalance(g *group, from protocol.Session, cause protocol.
 	e.forgetSyncs(g)
 	g.initial = g.state == protocol.GroupEmpty
 	if g.initial {
-		// The group is new: give others time to join before the first assignment.
+		// The group was empty. Give more members time to join before the first assignment.
 		g.delayMs = e.settings.Value[setting.GroupInitialDelayMs]
 		g.remainingMs = max(g.rebalanceTimeoutMs()-g.delayMs, 0)
 		e.setJoinTimer(g, g.delayMs)
@@ -33,8 +33,8 @@ func (e *Engine) beginRebalance(g *group, from protocol.Session, cause protocol.
 	e.emit(protocol.Event{Kind: protocol.KindRebalance, Session: from, Group: g.id, Member: who, Epoch: g.generation, Aux: int64(cause)})
 }
 
-// joinOrWait ends the join phase when everybody has joined, else gives the members
-// the rebalance timeout. The initial rebalance always waits its delay.
+// joinOrWait completes the join phase if all members have joined, and otherwise starts the rebalance timeout. The
+// initial rebalance always waits for its delay.
 func (e *Engine) joinOrWait(g *group, from protocol.Session) {
 	switch {
 	case g.initial:
@@ -45,8 +45,8 @@ func (e *Engine) joinOrWait(g *group, from protocol.Session) {
 	}
 }
 
-// tryCompleteJoin ends the join phase when everybody has joined. The initial one goes on, to
-// give others time, unless somebody is gone: initial says so.
+// tryCompleteJoin completes the join phase if all members have joined. It ends the initial rebalance delay early
+// only if initial is true, which callers pass after a member has timed out.
 func (e *Engine) tryCompleteJoin(g *group, from protocol.Session, initial bool) {
 	if g.state == protocol.GroupPreparingRebalance && (initial || g.previous != protocol.GroupEmpty) && g.allJoined() {
 		e.completeJoin(g, from)
@@ -58,8 +58,8 @@ func (e *Engine) setJoinTimer(g *group, ms int64) {
 	e.timers.set(timer{at: e.now.Plus(protocol.Time(ms)), kind: timerJoin, owner: uint32(g.id), epoch: g.joinEpoch})
 }
 
-// joinTimedOut ends the join phase, or extends the initial delay for those who came
-// during it, up to the rebalance timeout in all.
+// joinTimedOut completes the join phase. If members joined during the initial delay, it extends the delay instead,
+// up to a total of the rebalance timeout.
 func (e *Engine) joinTimedOut(g *group) {
 	if g.initial && g.newMemberAdded && g.remainingMs != 0 {
 		g.newMemberAdded = false
@@ -72,10 +72,10 @@ func (e *Engine) joinTimedOut(g *group) {
 	e.completeJoin(g, 0)
 }
 
-// completeJoin ends the join phase: dynamic members that did not rejoin are out,
-// the rest enters the next generation.
+// completeJoin ends the join phase. It removes the dynamic members that did not rejoin, and moves the other
+// members to the next generation.
 func (e *Engine) completeJoin(g *group, from protocol.Session) {
-	g.joinEpoch++ // whatever join timer is set means nothing any more
+	g.joinEpoch++ // invalidate any pending join timer
 	g.initial = false
 	if g.awaitingJoin < len(g.members) {
 		g.removeAll(func(m *member) bool {
@@ -91,8 +91,8 @@ func (e *Engine) completeJoin(g *group, from protocol.Session) {
 	case g.electLeader():
 		e.nextGeneration(g, from)
 	case len(g.members) > 0:
-		// Only static members, and none has rejoined: wait until their sessions end.
-		// At least a second, else a rebalance timeout of 0 would fire for ever.
+		// Only static members are left, and none has rejoined. Wait until their sessions time out. Wait at least a
+		// second, because a rebalance timeout of 0 would fire the timer endlessly.
 		e.setJoinTimer(g, max(g.rebalanceTimeoutMs(), 1000))
 	default:
 		g.generation++
@@ -103,7 +103,8 @@ func (e *Engine) completeJoin(g *group, from protocol.Session) {
 	}
 }
 
-// electLeader sees to it that the group leader is a member that has joined.
+// electLeader replaces a group leader that has not rejoined with a member that has. It reports whether the group
+// now has a leader that has rejoined.
 func (g *group) electLeader() bool {
 	if g.leader == nil || g.leader.join.delayed {
 		return g.leader != nil
@@ -117,7 +118,8 @@ func (g *group) electLeader() bool {
 	return false
 }
 
-// nextGeneration answers the delayed JoinGroups and waits for SyncGroups.
+// nextGeneration starts a new generation. It answers the delayed JoinGroup requests and starts the SyncGroup
+// timeout.
 func (e *Engine) nextGeneration(g *group, from protocol.Session) {
 	g.generation++
 	g.protocol = g.selectProtocol()
@@ -129,14 +131,14 @@ func (e *Engine) nextGeneration(g *group, from protocol.Session) {
 			e.answerJoin(g, m, protocol.None, g.joined(m, m == g.leader))
 		}
 		e.keepAlive(g, m, m.sessionTimeoutMs)
-		m.isNew, m.pendingSync, m.beatAt = false, true, 0 // it sent no heartbeats while it waited
+		m.isNew, m.pendingSync, m.beatAt = false, true, 0 // clear beatAt: the wait for the rebalance is not a heartbeat interval
 	}
 	g.pendingSync = len(g.members)
 	g.syncEpoch++
 	e.timers.set(timer{at: e.now.Plus(protocol.Time(g.rebalanceTimeoutMs())), kind: timerSync, owner: uint32(g.id), epoch: g.syncEpoch})
 }
 
-// forgetSyncs stops waiting for SyncGroups.
+// forgetSyncs stops waiting for SyncGroup requests.
 func (e *Engine) forgetSyncs(g *group) {
 	g.syncEpoch++
 	if g.pendingSync > 0 {
@@ -147,7 +149,8 @@ func (e *Engine) forgetSyncs(g *group) {
 	}
 }
 
-// joined is the successful reply to a JoinGroup; the group leader's lists the members.
+// joinReply returns the successful JoinGroup reply for m. If list is true, the reply includes all members, as the
+// group leader needs.
 func (g *group) joined(m *member, list bool) *protocol.JoinGroupReply {
 	body := &protocol.JoinGroupReply{Member: m.name, Generation: g.generation, ProtocolType: g.protocolType, Protocol: g.protocol}
 	if g.leader != nil {
@@ -169,9 +172,9 @@ func joinVersion(c *protocol.JoinGroup) int16 {
 	return c.Version
 }
 
-// update takes over what a JoinGroup says and waits it. A JoinGroup that was delayed
-// already is superseded and never answered: so it is in Kafka too (ClassicGroup's
-// updateMember replaces the future), whose client has given up on that connection.
+// update copies the fields of a JoinGroup request to the member and marks the request as delayed. An earlier
+// delayed JoinGroup of the member is never answered, because its client has given up on that connection. Kafka
+// does the same (ClassicGroup.updateMember replaces the future).
 func (g *group) update(m *member, c *protocol.JoinGroup, req protocol.Request) {
 	g.vote(m, -1)
 	m.protocols = append(m.protocols[:0], c.Protocols...)
@@ -183,7 +186,7 @@ func (g *group) update(m *member, c *protocol.JoinGroup, req protocol.Request) {
 	m.join = call{Request: req, delayed: true}
 }
 
-// failSyncs takes back the assignments and answers the delayed SyncGroups with code.
+// failSyncs clears all assignments and answers the delayed SyncGroup requests with code.
 func (e *Engine) failSyncs(g *group, code protocol.Code) {
 	for _, m := range g.members {
 		m.assignment = nil
@@ -191,8 +194,8 @@ func (e *Engine) failSyncs(g *group, code protocol.Code) {
 	}
 }
 
-// answerSync answers a delayed SyncGroup. The session starts afresh: it could lapse
-// unnoticed while the member waited.
+// answerSync answers a member's delayed SyncGroup. It restarts the session timeout, which may have passed while
+// the member waited.
 func (e *Engine) answerSync(g *group, m *member, code protocol.Code, body *protocol.SyncGroupReply) {
 	if e.answer(&m.sync, code, body) {
 		e.keepAlive(g, m, m.sessionTimeoutMs)

@@ -8,8 +8,8 @@ import (
 	"partita/engine/setting"
 )
 
-// advanceGroup moves the group epoch when what its members subscribe to, or the topics
-// themselves, have changed, and makes a target assignment for it.
+// advanceGroup increases the group epoch if the subscriptions or the subscribed topics have changed. It then
+// computes a target assignment for the epoch, unless the assignment interval has not passed yet.
 func (e *Engine) advanceGroup(g *group, m *member, from protocol.Session, bump bool, cause protocol.Cause) {
 	if resolved := e.resolvePatterns(g, m, from); bump || resolved || g.topicsSeen != e.topics.serial {
 		if e.compareTopics(g) && !bump {
@@ -31,8 +31,9 @@ func (e *Engine) advanceGroup(g *group, m *member, from protocol.Session, bump b
 	}
 }
 
-// assignsIn tells how long the next target assignment has to wait, and for which setting: since
-// Kafka 4.3 many members that come at once cost two assignments, not one each.
+// assignmentDelay returns how long the next target assignment must wait, and the name of the setting that causes
+// the wait. Kafka has this interval since 4.3, so that many members joining at once cause two assignments instead
+// of one per member.
 func (e *Engine) assignsIn(g *group) (wait protocol.Time, what string) {
 	s := setting.GroupAssignMs
 	if g.kind == protocol.GroupShare {
@@ -54,8 +55,8 @@ func (e *Engine) bumpEpoch(g *group, from protocol.Session, cause protocol.Cause
 	e.emitGroup(protocol.KindGroupEpoch, from, g, who, g.generation, int64(cause), assignor)
 }
 
-// compareTopics looks which of the topics that members subscribe to exist, with how many
-// partitions, and tells whether that is news.
+// compareTopics updates g.subscribed, the list of existing subscribed topics with their partition counts. It
+// reports whether the list has changed.
 func (e *Engine) compareTopics(g *group) bool {
 	e.dropUnusedPatterns(g)
 	var now []place
@@ -82,7 +83,7 @@ func (e *Engine) compareTopics(g *group) bool {
 	return true
 }
 
-// topicsOf lists the existing topics that a member subscribes to.
+// topicsOf returns the existing topics that a member subscribes to, by name or by regular expression.
 func (e *Engine) topicsOf(g *group, m *member) (names []string) {
 	for _, name := range m.topics {
 		if e.topicNamed(name) != nil {
@@ -99,7 +100,7 @@ func (e *Engine) topicsOf(g *group, m *member) (names []string) {
 	return names
 }
 
-// retarget makes the target assignment of the group epoch.
+// retarget computes the target assignment for the current group epoch.
 func (e *Engine) retarget(g *group, from protocol.Session) {
 	if g.kind == protocol.GroupShare {
 		e.targetShared(g, from)
@@ -133,7 +134,7 @@ func (e *Engine) targetConsumers(g *group, from protocol.Session) {
 	}
 }
 
-// serverAssignor is the one that most members ask for, or the default.
+// serverAssignor returns the server-side assignor that most members request, or the default assignor.
 func (g *group) serverAssignor() string {
 	votes := [len(assign.ServerNames)]int{}
 	best := 0
@@ -150,14 +151,15 @@ func (g *group) serverAssignor() string {
 	return assign.ServerNames[best]
 }
 
-// reconcile takes a member one step towards its target (CurrentAssignmentBuilder of
-// KIP-848). It first gives up what it is not to have, and says so with its owned
-// partitions; then it enters the epoch of the target assignment, and gets from its target
-// what nobody else has any more. Where changed says that it has just subscribed to something
-// else, it gives up what it does not want, even if the next target assignment has to wait.
+// reconcile moves a member one step towards its target assignment (CurrentAssignmentBuilder in KIP-848). First the
+// member revokes the partitions that are not in its target, and confirms this by reporting its owned partitions.
+// Then it moves to the epoch of the target assignment and gets the target partitions that no other member owns.
+//
+// changed is true if the member has just changed its subscription. The member then loses the partitions of
+// unsubscribed topics at once, even if the next target assignment must wait.
 func (e *Engine) reconcile(g *group, m *member, from protocol.Session, changed, owns bool, owned []place) {
 	if !owns {
-		owned = m.everything() // it did not say, so it may have all of it still
+		owned = m.everything() // the heartbeat lists no partitions, so assume that nothing was revoked
 	}
 	there := m.progress == ProgressStable && m.epoch == g.assignmentEpoch
 	if there || m.progress == ProgressRevoking && len(pick(owned, m.revoking, true)) > 0 {
@@ -167,10 +169,10 @@ func (e *Engine) reconcile(g *group, m *member, from protocol.Session, changed, 
 		return
 	}
 	target := m.target
-	if g.assignmentEpoch < g.generation { // it may be older than what the member subscribes to
+	if g.assignmentEpoch < g.generation { // the target may be older than the member's subscription
 		target = e.wanted(g, m, target)
 	}
-	if g.kind == protocol.GroupShare { // several members may have a partition: nothing to wait for
+	if g.kind == protocol.GroupShare { // members of a share group can share a partition, so they never wait
 		e.reach(g, m, from, g.assignmentEpoch, ProgressStable, target, nil)
 		return
 	}
@@ -178,7 +180,7 @@ func (e *Engine) reconcile(g *group, m *member, from protocol.Session, changed, 
 	var free []place
 	progress := ProgressStable
 	for _, x := range pick(target, keep, false) {
-		if who := g.owner[x]; who == 0 || who == m.id { // it has given it up, and gets it back
+		if who := g.owner[x]; who == 0 || who == m.id { // the partition is free, or this member was revoking it and gets it back
 			free = append(free, x)
 		} else {
 			progress = ProgressUnreleased
@@ -191,7 +193,8 @@ func (e *Engine) reconcile(g *group, m *member, from protocol.Session, changed, 
 	e.reach(g, m, from, g.assignmentEpoch, progress, joinPlaces(keep, free), nil)
 }
 
-// unsubscribe takes from a member what it does not subscribe to any more. It stays in its epoch.
+// unsubscribe revokes the partitions of topics that a member no longer subscribes to. The member's epoch does not
+// change.
 func (e *Engine) unsubscribe(g *group, m *member, from protocol.Session, owned []place) {
 	keep := e.wanted(g, m, m.assigned)
 	revoke := joinPlaces(m.revoking, pick(m.assigned, keep, false))
@@ -202,7 +205,7 @@ func (e *Engine) unsubscribe(g *group, m *member, from protocol.Session, owned [
 	e.reach(g, m, from, m.epoch, ProgressRevoking, keep, revoke)
 }
 
-// wanted are those of a list that a member subscribes to now.
+// filterSubscribed returns the partitions in list whose topics the member currently subscribes to.
 func (e *Engine) wanted(g *group, m *member, list []place) (out []place) {
 	names := e.topicsOf(g, m)
 	for _, x := range list {
@@ -213,10 +216,11 @@ func (e *Engine) wanted(g *group, m *member, list []place) (out []place) {
 	return out
 }
 
-// everything is what a member has or was told to give up.
+// ownedPartitions returns the member's assigned partitions and the partitions that it is still revoking.
 func (m *member) everything() []place { return joinPlaces(m.assigned, m.revoking) }
 
-// reach notes how far a member has come, if that is anything new.
+// setCurrentAssignment sets a member's epoch, state and partitions. If anything has changed, it emits events and
+// writes the member's record.
 func (e *Engine) reach(g *group, m *member, from protocol.Session, epoch int32, progress Progress, assigned, revoking []place) {
 	same := slices.Equal(m.assigned, assigned)
 	if same && m.epoch == epoch && m.progress == progress && slices.Equal(m.revoking, revoking) {
@@ -225,7 +229,9 @@ func (e *Engine) reach(g *group, m *member, from protocol.Session, epoch int32, 
 	if gone := pick(m.revoking, revoking, false); len(gone) > 0 {
 		e.emitGroup(protocol.KindRevoked, from, g, m.id, epoch, 0, e.assignmentOf(gone))
 	}
-	waits := m.epoch == joinEpoch && len(assigned) == 0 && g.assignmentEpoch < g.generation // KindAssignmentWaits has said so
+	// A new member that waits for its first assignment gets no event here, because KindAssignmentWaits was already
+	// emitted.
+	waits := m.epoch == joinEpoch && len(assigned) == 0 && g.assignmentEpoch < g.generation
 	g.release(m)
 	if g.kind == protocol.GroupConsumer {
 		m.assignedIn = m.nextAssignedIn(assigned, revoking, epoch)
@@ -256,7 +262,7 @@ func (e *Engine) reach(g *group, m *member, from protocol.Session, epoch int32, 
 	e.writeCurrent(g, m)
 }
 
-// setDue gives a member time to revoke, join or sync.
+// setDue sets the deadline by which a member must revoke, join or sync to ms milliseconds from now.
 //
 //go:noinline
 func (e *Engine) setDue(g *group, m *member, ms int32) {

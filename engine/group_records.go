@@ -7,7 +7,7 @@ import (
 	"partita/engine/setting"
 )
 
-// Versions of the keys and values in OffsetsTopic, by the names of Kafka's schemas.
+// Versions of the keys and values in OffsetsTopic. The constants are named after Kafka's schemas.
 const (
 	offsetCommitKey    = 1
 	offsetCommitValue  = 3
@@ -15,12 +15,12 @@ const (
 	groupMetadataValue = 3
 )
 
-// recordWriter builds batches for OffsetsTopic in buffers that it keeps.
+// recordWriter builds the record batches that coordinators write. It reuses its buffers.
 type recordWriter struct {
 	b                 batch.Builder
-	used              bool // something was written since begin
+	used              bool // a record was added since the last call of begin
 	batch, key, value []byte
-	fails             protocol.Code // what each write fails with, when a test says so
+	fails             protocol.Code // set by tests to make every write fail with this code
 }
 
 func (w *recordWriter) begin() {
@@ -58,8 +58,8 @@ func (w *recordWriter) groupKey(group string) {
 	w.key = message.AppendString(batch.AppendUint16(w.key[:0], groupMetadataKey), group)
 }
 
-// groupValue builds a group's metadata, with the assignments that its leader has just given
-// or with those that hold.
+// groupValue builds the value of a group metadata record. If given is true, it uses the new assignments from the
+// group leader, and otherwise the current assignments.
 func (w *recordWriter) groupValue(g *group, given bool) {
 	v := batch.AppendUint16(w.value[:0], groupMetadataValue)
 	v = message.AppendString(v, g.protocolType)
@@ -85,8 +85,8 @@ func (w *recordWriter) groupValue(g *group, given bool) {
 	w.value = v
 }
 
-// stored are the members that the group's record lists: none before they have
-// agreed on a protocol, for then the record only says that the group exists.
+// storedMembers returns the members to list in the group's record. It returns nil until the members have agreed on
+// a protocol, because until then the record only shows that the group exists.
 func (g *group) stored() []*member {
 	if g.protocol == "" {
 		return nil
@@ -105,13 +105,13 @@ func appendSized(dst, b []byte) []byte {
 	return append(batch.AppendUint32(dst, uint32(len(b))), b...)
 }
 
-// flushRecords appends the batch that was built to the group's log.
+// flushRecords appends the batch in e.writer to the group's log.
 func (e *Engine) flushRecords(from protocol.Session, g *group) protocol.Code {
 	_, code := e.flushTo(from, g.log)
 	return code
 }
 
-// flushTo appends the batch that was built to a coordinator's log.
+// flushTo appends the batch in e.writer to a coordinator's log and returns its base offset.
 func (e *Engine) flushTo(from protocol.Session, p *partition) (protocol.Offset, protocol.Code) {
 	w := &e.writer
 	w.batch = w.b.Finish()
@@ -137,8 +137,9 @@ func (e *Engine) writeGroup(from protocol.Session, g *group, given bool) protoco
 	return e.flushRecords(from, g)
 }
 
-// writeOffsets stores those offsets whose code is None, as part of a transaction when by
-// is one's producer. It refuses metadata that is too long. at is the batch's offset.
+// writeOffsets stores the offsets whose entry in codes is None, and returns the base offset of the batch. If by is
+// not nil, the batch is part of that producer's transaction. An offset whose metadata is too long gets the code
+// OffsetMetadataTooLarge.
 func (e *Engine) writeOffsets(from protocol.Session, g *group, offsets []protocol.CommitOffset, codes []protocol.Code, by *txnProducer) (at protocol.Offset, code protocol.Code) {
 	w, most := &e.writer, e.settings.Value[setting.OffsetMetadataMaxBytes]
 	w.begin()
@@ -164,7 +165,7 @@ func (e *Engine) writeOffsets(from protocol.Session, g *group, offsets []protoco
 	return e.flushTo(from, g.log)
 }
 
-// utf16Len is the length of s as Java counts it.
+// utf16Len returns the length of s in UTF-16 code units, like Java's String.length.
 func utf16Len(s string) int64 {
 	n := int64(0)
 	for _, r := range s {
@@ -175,8 +176,8 @@ func utf16Len(s string) int64 {
 	return n
 }
 
-// storeError is what a coordinator makes of an error of its log
-// (appendGroupMetadataErrorToResponseError).
+// storeError maps an error of a coordinator's log to the error that the client gets (Kafka:
+// appendGroupMetadataErrorToResponseError).
 func storeError(code protocol.Code) protocol.Code {
 	switch code {
 	case protocol.RequestTimedOut, protocol.NotEnoughReplicas, protocol.UnknownTopicOrPartition:
@@ -189,7 +190,7 @@ func storeError(code protocol.Code) protocol.Code {
 	return code
 }
 
-// metadata is what the member sent with the assignor.
+// metadata returns the metadata that the member sent for the given assignor, or nil.
 func (m *member) metadata(groupProtocol string) []byte {
 	for i := range m.protocols {
 		if m.protocols[i].Name == groupProtocol {

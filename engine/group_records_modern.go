@@ -10,18 +10,18 @@ import (
 	"partita/engine/setting"
 )
 
-// Record types in OffsetsTopic of consumer and share groups, by the apiKey of Kafka's
-// schemas (ConsumerGroupMetadataKey and the like). All keys are version-less, all values
-// version 0 and flexible; most have no tagged fields.
+// The record types of consumer and share groups in OffsetsTopic. recordKeys maps them to the apiKey of Kafka's
+// schemas, such as ConsumerGroupMetadataKey. Keys have no version. All values have version 0 and use the flexible
+// encoding, and most have no tagged fields.
 const (
-	recordEpoch       = iota // ...GroupMetadata
-	recordTopics             // ...GroupPartitionMetadata
-	recordMember             // ...GroupMemberMetadata
-	recordTargetEpoch        // ...GroupTargetAssignmentMetadata
-	recordTarget             // ...GroupTargetAssignmentMember
-	recordCurrent            // ...GroupCurrentMemberAssignment
-	recordInitialized        // ...GroupStatePartitionMetadata, of share groups only
-	recordPattern            // ConsumerGroupRegularExpression
+	recordEpoch       = iota // Kafka's ConsumerGroupMetadata or ShareGroupMetadata
+	recordTopics             // Kafka's ConsumerGroupPartitionMetadata or ShareGroupPartitionMetadata
+	recordMember             // Kafka's ConsumerGroupMemberMetadata or ShareGroupMemberMetadata
+	recordTargetEpoch        // Kafka's ConsumerGroupTargetAssignmentMetadata, or the same for share groups
+	recordTarget             // Kafka's ConsumerGroupTargetAssignmentMember, or the same for share groups
+	recordCurrent            // Kafka's ConsumerGroupCurrentMemberAssignment, or the same for share groups
+	recordInitialized        // Kafka's ShareGroupStatePartitionMetadata
+	recordPattern            // Kafka's ConsumerGroupRegularExpression
 )
 
 var recordKeys = [...][]uint16{
@@ -29,8 +29,8 @@ var recordKeys = [...][]uint16{
 	protocol.GroupShare:    {11, 9, 10, 12, 13, 14, 15},
 }
 
-// TopicUUID is the id of a topic in the records of groups, 16 bytes. The engine
-// numbers topics; Kafka draws random ids.
+// TopicUUID returns the 16-byte topic id that group records use. The engine derives it from the topic's number,
+// whereas Kafka generates a random id.
 func TopicUUID(id protocol.TopicID) [16]byte {
 	u := [16]byte{'P', 'a', 'r', 't', 'i', 't', 'a'}
 	batch.PutUint32(u[12:], uint32(id))
@@ -48,7 +48,7 @@ func (e *Engine) put(g *group, kind int, member string, value []byte) {
 	}
 	if value != nil {
 		if w.value = append(value, 0); kind == recordTargetEpoch && g.assignedAt != 0 {
-			w.value = appendInt64(append(value, 1, 0, 8), int64(g.assignedAt)) // a tagged field, the first, of 8 bytes
+			w.value = appendInt64(append(value, 1, 0, 8), int64(g.assignedAt)) // one tagged field: tag 0, 8 bytes
 		}
 		value = w.value
 	}
@@ -60,7 +60,7 @@ func (e *Engine) put(g *group, kind int, member string, value []byte) {
 	w.used = true
 }
 
-// value begins a value of version 0.
+// version0 starts a new record value in the writer's buffer with the version number 0.
 func (w *recordWriter) version0() []byte { return append(w.value[:0], 0, 0) }
 
 //go:noinline
@@ -78,12 +78,13 @@ func (e *Engine) writeSubscribed(g *group) {
 	for _, s := range g.subscribed {
 		v = appendCompact(appendTopicID(v, s.topic()), e.TopicName(s.topic()))
 		v = appendInt32(v, int32(s.partition()))
-		v = append(v, 1, 0) // racks are not stored; no tagged fields
+		v = append(v, 1, 0) // an empty list of racks, and no tagged fields
 	}
 	e.put(g, recordTopics, "", v)
 }
 
-// writeInitialized says nothing of partitions that are being initialized or deleted: that takes no time here.
+// writeInitialized writes the record with a share group's initialized partitions. The lists of initializing and
+// deleting topics are always empty, because both steps are instant in this engine.
 func (e *Engine) writeInitialized(g *group) {
 	v := appendCount(e.writer.version0(), 0)
 	v = appendCount(v, len(g.initialized))
@@ -121,11 +122,11 @@ func (e *Engine) writeMember(g *group, m *member) {
 	e.put(g, recordMember, m.name, v)
 }
 
-// appendClassic appends ClassicMemberMetadata, which is tagged field 0, but for the 0
-// that put adds as the end of the tagged fields of this struct.
+// appendClassic appends ClassicMemberMetadata as tagged field 0. It omits the struct's last byte, a 0 for "no
+// tagged fields", because put appends that byte.
 func appendClassic(v []byte, m *member) []byte {
 	var c []byte
-	c = append(c, 1) // not null
+	c = append(c, 1) // marks the nullable struct as present
 	c = appendInt32(c, int32(m.sessionTimeoutMs))
 	c = appendCount(c, len(m.protocols))
 	for _, p := range m.protocols {
@@ -134,7 +135,7 @@ func appendClassic(v []byte, m *member) []byte {
 		c = append(c, 0)
 	}
 	c = append(c, 0)
-	v = append(v, 1, 0) // one tagged field, the first
+	v = append(v, 1, 0) // one tagged field, with tag 0
 	v = batch.AppendUvarint(v, uint64(len(c)))
 	return append(v, c[:len(c)-1]...)
 }
@@ -180,8 +181,8 @@ func (e *Engine) forgetGroup(g *group) {
 	}
 }
 
-// appendInt32, appendInt64, appendTopicID and appendCount are called, not inlined: there
-// are many of them, and none is in a hurry.
+// appendInt32, appendInt64, appendTopicID and appendCount are not inlined, to keep the code small. They have many
+// callers and are not on a hot path.
 //
 //go:noinline
 func appendInt32(dst []byte, v int32) []byte { return batch.AppendUint32(dst, uint32(v)) }
@@ -210,8 +211,8 @@ func appendCompactNullable(dst []byte, s string) []byte {
 	return appendCompact(dst, s)
 }
 
-// appendPlaces appends an array of topic ids with their partitions. With epochs, each topic has
-// the tagged field AssignmentEpochs.
+// appendPlaces appends an array of topic ids with their partitions. If epochs is not nil, each topic gets the
+// tagged field AssignmentEpochs.
 func appendPlaces(dst []byte, list []place, epochs []assignedIn) []byte {
 	topics := ownedTopics(list)
 	dst = appendCount(dst, len(topics))
@@ -229,7 +230,7 @@ func appendPlaces(dst []byte, list []place, epochs []assignedIn) []byte {
 			epoch, _ := epochOf(epochs, placeOf(t.Topic, p))
 			field = appendInt32(field, epoch)
 		}
-		dst = append(batch.AppendUvarint(append(dst, 1, 0), uint64(len(field))), field...) // one tagged field, tag 0
+		dst = append(batch.AppendUvarint(append(dst, 1, 0), uint64(len(field))), field...) // one tagged field, with tag 0
 	}
 	return dst
 }

@@ -5,7 +5,8 @@ import (
 	"partita/engine/protocol"
 )
 
-// replacedMember is what a static member was before a restart, should that not be stored.
+// replacedMember holds a static member's fields from before its restart. They are restored if the new member id
+// cannot be stored.
 type replacedMember struct {
 	id                                   protocol.MemberID
 	name                                 string
@@ -14,9 +15,9 @@ type replacedMember struct {
 	rebalanceTimeoutMs, sessionTimeoutMs int32
 }
 
-// replaceStatic gives the place of static member m to a client that has come with
-// its group.instance.id and no member id: a restart, as a rule (KIP-345). The old
-// member id is fenced. As in Kafka the client id and the host stay what they were.
+// replaceStatic gives static member m a new member id and fences the old id. It handles a JoinGroup with m's
+// group.instance.id and no member id, which usually means that the client restarted (KIP-345). As in Kafka, the
+// client id and the host are not updated.
 func (e *Engine) replaceStatic(g *group, m *member, id protocol.MemberID, name string, c *protocol.JoinGroup, req protocol.Request) {
 	was := &replacedMember{m.id, m.name, m.session, append(m.protocols[:0:0], m.protocols...), m.rebalanceTimeoutMs, m.sessionTimeoutMs}
 	leaderWas := ""
@@ -30,16 +31,16 @@ func (e *Engine) replaceStatic(g *group, m *member, id protocol.MemberID, name s
 	delete(g.byName, m.name)
 	m.id, m.name = id, name
 	g.byName[name] = m
-	m.isNew, m.timerAt = false, -1 // the old id's timer will find nobody
+	m.isNew, m.timerAt = false, -1 // the session timer of the old member id becomes stale
 	e.keepAlive(g, m, m.sessionTimeoutMs)
 	g.update(m, c, req)
 
 	switch {
 	case g.state == protocol.GroupStable && g.selectProtocol() == g.protocol:
-		// Nothing that was agreed on changes: no rebalance.
+		// The group's protocol stays the same, so no rebalance is needed.
 		body := g.joined(m, g.leader == m && joinVersion(c) >= 9)
 		if body.SkipAssignment = body.Members != nil; joinVersion(c) < 9 {
-			body.Leader = leaderWas // so that an old client does not assign anew
+			body.Leader = leaderWas // name the old leader id, so that an old client does not compute an assignment
 		}
 		w := delayedWrite{then: landReplaced, group: g.id, reply: protocol.Reply{To: req.From, Body: body}, was: was}
 		if code := e.writeGroup(req.From, g, false); code != protocol.None {
@@ -49,14 +50,14 @@ func (e *Engine) replaceStatic(g *group, m *member, id protocol.MemberID, name s
 		w.end = g.log.End
 		e.finishWhenReplicated(g.log, w, coordinatorTimeoutMs)
 	case g.canRebalance():
-		// While completing, the group leader may already be assigning to the old id.
+		// In CompletingRebalance, the group leader may already be assigning partitions to the old member id.
 		e.rebalance(g, req.From, protocol.CauseStaticReplaced, m.id)
 	default:
 		e.tryCompleteJoin(g, req.From, false)
 	}
 }
 
-// returning: a static member has come back, and its new member id is not stored yet.
+// isBeingReplaced reports whether m is a restarted static member whose new member id is not replicated yet.
 func (g *group) returning(m *member) bool {
 	return g.log.rep != nil && lists.Any(len(g.log.rep.writes), func(i int) bool {
 		w := &g.log.rep.writes[i]
@@ -64,13 +65,13 @@ func (g *group) returning(m *member) bool {
 	})
 }
 
-// replacedStatic lets the client go on when its new member id is stored. If that fails, the
-// old one is the member's again.
+// finishReplaceStatic answers the JoinGroup of a restarted static member after its new member id is stored. If
+// storing failed, it restores the old member id.
 func (e *Engine) replacedStatic(g *group, w *delayedWrite, code protocol.Code) {
 	body := w.reply.Body.(*protocol.JoinGroupReply)
 	m := g.member(body.Member)
 	if m == nil {
-		return // another has come since
+		return // the member was replaced again or removed in the meantime
 	}
 	if code == protocol.None {
 		e.answerJoin(g, m, protocol.None, body)

@@ -23,7 +23,7 @@ func (h *handler) SyncGroup(c *protocol.SyncGroup, req protocol.Request) {
 	}
 	g.synced(m)
 	if g.pendingSync == 0 {
-		g.syncEpoch++ // the sync timer has nothing to look for
+		g.syncEpoch++ // all members have synced, so invalidate the sync timer
 	}
 	if g.state == protocol.GroupStable {
 		e.reply(req, protocol.None, g.synchronized(m))
@@ -56,8 +56,8 @@ func (g *group) synchronized(m *member) *protocol.SyncGroupReply {
 	return &protocol.SyncGroupReply{ProtocolType: g.protocolType, Protocol: g.protocol, Assignment: m.assignment}
 }
 
-// assign takes the group leader's assignments and stores the group with them. A member
-// that the group leader left out gets none.
+// storeAssignments writes the group's record with the assignments from the group leader's SyncGroup. A member that
+// the leader omitted gets an empty assignment.
 func (e *Engine) assign(g *group, c *protocol.SyncGroup, from protocol.Session) {
 	for _, m := range g.members {
 		m.given = nil
@@ -76,8 +76,8 @@ func (e *Engine) assign(g *group, c *protocol.SyncGroup, from protocol.Session) 
 	e.finishWhenReplicated(g.log, w, coordinatorTimeoutMs)
 }
 
-// assigned hands the assignments out when they are stored; if that fails, the group
-// rebalances again. Meanwhile it may have begun to rebalance anyway.
+// finishAssignments sends the assignments to the members after they are stored. If storing failed, it starts a new
+// rebalance. It does nothing if another rebalance has started in the meantime.
 func (e *Engine) assigned(g *group, w *delayedWrite, code protocol.Code) {
 	from := w.reply.To
 	if g.state != protocol.GroupCompletingRebalance || g.generation != w.generation {
@@ -97,7 +97,7 @@ func (e *Engine) assigned(g *group, w *delayedWrite, code protocol.Code) {
 	e.emit(protocol.Event{Kind: protocol.KindGroupStable, Session: from, Group: g.id, Epoch: g.generation})
 }
 
-// syncTimedOut takes out the members that have not sent SyncGroup in time.
+// syncTimedOut removes the members that have not sent SyncGroup in time, and starts a rebalance.
 func (e *Engine) syncTimedOut(g *group) {
 	if g.pendingSync == 0 {
 		return

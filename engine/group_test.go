@@ -8,7 +8,7 @@ import (
 	"partita/engine/protocol"
 )
 
-// lab is an engine with one group "g" and helpers that speak for its members.
+// lab is a test engine with helpers that send requests for the members of group "g".
 type lab struct {
 	t   testing.TB
 	e   *Engine
@@ -23,7 +23,7 @@ func newLab(t testing.TB, defaults ...protocol.ConfigEntry) *lab {
 	return l
 }
 
-// do applies a command and gives its reply, or nil while it is delayed.
+// do applies a command and returns its reply, or nil if the reply is delayed.
 func (l *lab) do(cmd protocol.Command) *protocol.Reply {
 	l.t.Helper()
 	l.tok++
@@ -37,7 +37,7 @@ func (l *lab) do(cmd protocol.Command) *protocol.Reply {
 	return own
 }
 
-// take gives what happened since the last take.
+// drainReady returns the event kinds and the replies since its last call.
 func (l *lab) take() (kinds []protocol.Kind, replies []protocol.Reply) {
 	for i := range l.e.Ready().Events {
 		kinds = append(kinds, l.e.Ready().Events[i].Kind)
@@ -63,8 +63,8 @@ func joining(member, instance string) *protocol.JoinGroup {
 		Protocols: []protocol.JoinProtocol{{Name: "range", Metadata: []byte("sub")}}, SessionTimeoutMs: 10_000, RebalanceTimeoutMs: 60_000, Version: 3}
 }
 
-// stable makes a Stable group of as many members, static if instances are given, and
-// gives their ids. The first is the group leader.
+// stable creates a Stable group with the given number of members and returns their member ids. The first members
+// are static and use the given instance ids. The first member is the group leader.
 func (l *lab) stable(members int, instances ...string) []string {
 	l.t.Helper()
 	for i := range members {
@@ -81,7 +81,7 @@ func (l *lab) stable(members int, instances ...string) []string {
 	return l.sync()
 }
 
-// sync lets every member send SyncGroup, the group leader last.
+// sync sends SyncGroup for every member, the group leader last, and returns the member ids.
 func (l *lab) sync() []string {
 	g := l.group()
 	var names []string
@@ -93,7 +93,7 @@ func (l *lab) sync() []string {
 	}
 	l.do(&protocol.SyncGroup{Group: "g", Member: l.e.MemberName(g.Leader), Generation: g.Generation})
 	if g = l.group(); g.State != protocol.GroupStable || g.MemberCount != len(names) {
-		l.t.Fatalf("group is %+v", g)
+		l.t.Fatalf("got group %+v after SyncGroup, want a Stable group with all members", g)
 	}
 	l.take()
 	return names
@@ -125,7 +125,7 @@ func TestLifeOfAGroupInEvents(t *testing.T) {
 	c.Version = 0
 	member := l.do(c).Body.(*protocol.JoinGroupReply).Member
 	if !strings.HasPrefix(member, "c-") || len(member) != 2+36 {
-		t.Errorf("member id %q", member)
+		t.Errorf("got member id %q, want \"c-\" followed by a UUID", member)
 	}
 	c.Member = member
 	l.do(c)
@@ -159,7 +159,7 @@ func TestLifeOfAGroupInEvents(t *testing.T) {
 	}
 	for i := range max(len(got), len(want)) {
 		if i >= len(got) || i >= len(want) {
-			t.Fatalf("%d events, want %d", len(got), len(want))
+			t.Fatalf("got %d events, want %d", len(got), len(want))
 		}
 		g, w := got[i], want[i]
 		if g.Kind != w.Kind || g.Topic != w.Topic || g.Group != w.Group || g.Member != w.Member || g.Epoch != w.Epoch ||
@@ -168,7 +168,7 @@ func TestLifeOfAGroupInEvents(t *testing.T) {
 		}
 		timed := g.Kind == protocol.KindGeneration
 		if g.Kind != protocol.KindTopicCreated && (g.Session == client) == timed {
-			t.Errorf("event %d is by session %d", i, g.Session)
+			t.Errorf("event %d has session %d, want the client's session for all events except the one that a timer caused", i, g.Session)
 		}
 	}
 }
@@ -184,7 +184,7 @@ func TestHeartbeatsCostNoTimer(t *testing.T) {
 		}
 	}
 	if n := len(l.e.timers.heap); n > timers {
-		t.Errorf("%d timers, were %d", n, timers)
+		t.Errorf("got %d timers after the heartbeats, want at most %d", n, timers)
 	}
 	l.wait(9_999)
 	l.want(protocol.GroupStable, 1, 1)
@@ -212,7 +212,7 @@ func TestNewMemberWaitsFiveMinutesAtMost(t *testing.T) {
 	c = joining("", "")
 	c.RebalanceTimeoutMs = 3_600_000
 	if l.do(c) != nil {
-		t.Fatal("the join is not delayed")
+		t.Fatal("the JoinGroup was answered at once, want it delayed")
 	}
 	var replies []protocol.Reply
 	for range 60 {
@@ -220,7 +220,7 @@ func TestNewMemberWaitsFiveMinutesAtMost(t *testing.T) {
 		l.beat(a)
 	}
 	if len(replies) != 1 || replies[0].Code != protocol.UnknownMemberID {
-		t.Errorf("replies: %+v", replies)
+		t.Errorf("got replies %+v after five minutes, want one reply with UnknownMemberID", replies)
 	}
 	l.want(protocol.GroupPreparingRebalance, 1, 1)
 }
@@ -230,20 +230,20 @@ func TestLastToRejoinAFullGroupIsOut(t *testing.T) {
 	names := l.stable(2)
 	l.do(joining(names[0], "")) // the group leader starts a rebalance
 	if r := l.do(joining("", "")); r != nil {
-		t.Fatalf("third member: %+v", r)
+		t.Fatalf("the third member's JoinGroup got the reply %+v, want it delayed", r)
 	}
 	l.take()
 	r := l.do(joining(names[1], ""))
 	if r == nil || r.Code != protocol.GroupMaxSizeReached {
-		t.Fatalf("reply %+v", r)
+		t.Fatalf("the last member to rejoin got %+v, want GroupMaxSizeReached", r)
 	}
 	ev := l.e.Ready().Events[0]
 	if ev.Kind != protocol.KindMemberRemoved || ev.Aux != int64(protocol.RemovedGroupFull) || l.e.MemberName(ev.Member) != names[1] {
-		t.Errorf("event %+v", ev)
+		t.Errorf("got event %+v, want the second member removed with RemovedGroupFull", ev)
 	}
 	l.want(protocol.GroupPreparingRebalance, 1, 2)
 	if replies := l.wait(60_000); len(replies) != 2 {
-		t.Errorf("replies: %+v", replies)
+		t.Errorf("got replies %+v, want 2 JoinGroup replies", replies)
 	}
 	l.want(protocol.GroupCompletingRebalance, 2, 2)
 }
@@ -253,17 +253,17 @@ func TestDisconnectDropsParkedCallsOnly(t *testing.T) {
 	l.stable(2)
 	names := l.rejoinLeader()
 	l.e.Apply(l.now, client, 0, &protocol.Disconnect{})
-	if replies := l.wait(10_000); len(replies) != 0 { // the other member's session ends
-		t.Errorf("replies to a session that ended: %+v", replies)
+	if replies := l.wait(10_000); len(replies) != 0 { // the other member's session times out
+		t.Errorf("a disconnected session got replies: %+v", replies)
 	}
 	l.want(protocol.GroupCompletingRebalance, 2, 1)
 	if members := l.e.Members(l.group().ID, nil); members[0].Name != names[0] {
-		t.Errorf("members: %+v", members)
+		t.Errorf("got members %+v, want the disconnected leader to stay in the group", members)
 	}
 }
 
-// rejoinLeader has the first member of a Stable group send JoinGroup, which waits. It
-// gives the members' ids.
+// rejoinLeader sends a JoinGroup for the first member of a Stable group and checks that the request is delayed. It
+// returns the ids of all members.
 func (l *lab) rejoinLeader() []string {
 	g := l.group()
 	var names []string
@@ -271,7 +271,7 @@ func (l *lab) rejoinLeader() []string {
 		names = append(names, m.Name)
 	}
 	if l.do(joining(names[0], "")) != nil {
-		l.t.Fatal("the join is not delayed")
+		l.t.Fatal("the JoinGroup was answered at once, want it delayed")
 	}
 	l.take()
 	return names
@@ -284,27 +284,27 @@ func TestStaticLeaderRestartsWithAnOldClient(t *testing.T) {
 	c.Version = 8
 	r := l.do(c)
 	if r == nil || r.Code != protocol.None {
-		t.Fatalf("reply %+v", r)
+		t.Fatalf("the restarted static leader got %+v, want an immediate reply without error", r)
 	}
 	body := r.Body.(*protocol.JoinGroupReply)
 	if body.Leader != names[0] || body.Member == names[0] || body.SkipAssignment || len(body.Members) != 0 {
-		t.Errorf("reply %+v", body)
+		t.Errorf("got reply %+v, want a new member id, the old leader id, no members and no SkipAssignment", body)
 	}
 	if l.e.MemberName(l.group().Leader) != body.Member {
-		t.Error("the new id does not lead the group")
+		t.Error("the new member id is not the group leader")
 	}
 	kinds, _ := l.take()
 	if !slices.Equal(kinds, []protocol.Kind{protocol.KindMemberRemoved, protocol.KindMemberReplaced, protocol.KindAppended}) {
-		t.Errorf("events %v", kinds)
+		t.Errorf("got events %v, want MemberRemoved, MemberReplaced and Appended", kinds)
 	}
 	l.want(protocol.GroupStable, 1, 2)
 	if code := l.beat(names[0]); code != protocol.UnknownMemberID {
-		t.Errorf("old id without instance: %v", code)
+		t.Errorf("a heartbeat with the old member id and no instance id got %v, want UnknownMemberID", code)
 	}
 	l.wait(6_000)
 	l.beat(body.Member)
 	l.beat(names[1])
-	l.wait(6_000) // the old id's timer fires and finds nobody
+	l.wait(6_000) // the stale session timer of the old member id must have no effect
 	l.want(protocol.GroupStable, 1, 2)
 }
 
@@ -316,11 +316,11 @@ func TestStaticMemberThatChangesTheVoteRebalances(t *testing.T) {
 	l.do(c)
 	kinds, _ := l.take()
 	if !slices.Contains(kinds, protocol.KindGeneration) {
-		t.Errorf("events %v", kinds)
+		t.Errorf("got events %v, want KindGeneration among them", kinds)
 	}
 	l.want(protocol.GroupCompletingRebalance, 2, 1)
 	if p := l.group().Protocol; p != "sticky" {
-		t.Errorf("protocol %q", p)
+		t.Errorf("got protocol %q, want sticky", p)
 	}
 }
 
@@ -337,7 +337,7 @@ func TestStaticMembersAloneAreWaitedFor(t *testing.T) {
 	l.wait(3000)
 	names := l.sync()
 	l.do(&protocol.LeaveGroup{Group: "g", Members: []protocol.LeavingMember{{Member: names[1]}}})
-	l.wait(60_000) // nobody has rejoined; the static member stays
+	l.wait(60_000) // the rebalance timeout passes without a rejoin, but the static member stays
 	l.want(protocol.GroupPreparingRebalance, 1, 1)
 	l.wait(60_000)
 	l.want(protocol.GroupPreparingRebalance, 1, 1)
@@ -345,7 +345,8 @@ func TestStaticMembersAloneAreWaitedFor(t *testing.T) {
 	l.want(protocol.GroupEmpty, 2, 0)
 }
 
-// TestNoRebalanceTimeoutIsNoEndlessLoop: 0 is a legal rebalance timeout.
+// TestNoRebalanceTimeoutIsNoEndlessLoop checks that a rebalance timeout of 0, which is valid, does not fire the
+// join timer endlessly.
 func TestNoRebalanceTimeoutIsNoEndlessLoop(t *testing.T) {
 	l := newLab(t)
 	for _, instance := range []string{"one", ""} {
@@ -377,7 +378,7 @@ func TestVoteForTheAssignor(t *testing.T) {
 	l.wait(6_000)
 	g := l.group()
 	if g.Protocol != "sticky" {
-		t.Errorf("protocol %q", g.Protocol)
+		t.Errorf("got protocol %q, want sticky", g.Protocol)
 	}
 	c := joining("", "")
 	c.Protocols = []protocol.JoinProtocol{{Name: "odd", Metadata: nil}}
@@ -388,10 +389,10 @@ func TestVoteForTheAssignor(t *testing.T) {
 	d := l.do(&protocol.DescribeGroups{Groups: []string{"g", "none"}}).Body.(*protocol.DescribeGroupsReply).Groups
 	if d[0].State != "Stable" || d[0].Protocol != "sticky" || len(d[0].Members) != 3 || string(d[0].Members[0].Metadata) != "sticky sub" ||
 		d[0].Members[0].ClientID != "c" || d[0].Members[0].Host != "/1.2.3.4" {
-		t.Errorf("described %+v", d[0])
+		t.Errorf("DescribeGroups returned %+v, want a Stable group with the protocol sticky and 3 members", d[0])
 	}
 	if d[1].State != "Dead" || d[1].Code != protocol.GroupIDNotFound {
-		t.Errorf("described %+v", d[1])
+		t.Errorf("DescribeGroups returned %+v for an unknown group, want state Dead and GroupIDNotFound", d[1])
 	}
 }
 
@@ -409,22 +410,23 @@ func TestListAndDeleteGroups(t *testing.T) {
 		return strings.Join(s, ",")
 	}
 	if got := list(); got != "a Empty ,g Stable consumer,z Empty " {
-		t.Errorf("all: %q", got)
+		t.Errorf("ListGroups without a filter returned %q, want the groups a, g and z", got)
 	}
 	if got := list("stable", "Dead"); got != "g Stable consumer" {
-		t.Errorf("stable: %q", got)
+		t.Errorf("ListGroups with a state filter returned %q, want only group g", got)
 	}
 	codes := l.do(&protocol.DeleteGroups{Groups: []string{"g", "a", "a", ""}}).Body.(*protocol.DeleteGroupsReply).Codes
 	if !slices.Equal(codes, []protocol.Code{protocol.NonEmptyGroup, protocol.None, protocol.GroupIDNotFound, protocol.GroupIDNotFound}) {
-		t.Errorf("codes %v", codes)
+		t.Errorf("DeleteGroups returned %v, want NonEmptyGroup, None, GroupIDNotFound and GroupIDNotFound", codes)
 	}
 	if f := l.do(&protocol.OffsetFetch{Group: "a", Partitions: []protocol.TopicPartition{{Topic: "orders", Partition: 0}}}).Body.(*protocol.OffsetFetchReply).Offsets[0]; f.Offset != -1 {
-		t.Errorf("a deleted group has offset %+v", f)
+		t.Errorf("a deleted group still has the offset %+v", f)
 	}
 	l.want(protocol.GroupStable, 1, 1)
 }
 
-// TestGroupThatDoesNotFitIntoItsLog: the assignment is not stored, so it is not given out.
+// TestGroupThatDoesNotFitIntoItsLog checks that members get no assignment if the group's record is too large to
+// store.
 func TestGroupThatDoesNotFitIntoItsLog(t *testing.T) {
 	l := newLab(t)
 	l.do(joining("", ""))
@@ -442,7 +444,7 @@ func TestGroupThatDoesNotFitIntoItsLog(t *testing.T) {
 	}
 	_, replies := l.take()
 	if len(replies) != 3 || replies[1].Code != protocol.UnknownServerError || replies[1].Body.(*protocol.SyncGroupReply).Assignment != nil {
-		t.Errorf("replies %+v", replies)
+		t.Errorf("got replies %+v, want 3 replies, the second with UnknownServerError and no assignment", replies)
 	}
 	l.want(protocol.GroupPreparingRebalance, 1, 2)
 }
@@ -458,7 +460,7 @@ func TestJoinRefusesStringsThatKafkaCannotCarry(t *testing.T) {
 		c := joining("", "")
 		spoil(c)
 		if r := l.do(c); r == nil || r.Code != protocol.InvalidRequest && r.Code != protocol.InvalidGroupID {
-			t.Errorf("%s: %+v", what, r)
+			t.Errorf("JoinGroup with an oversized %s: got %+v, want InvalidRequest or InvalidGroupID", what, r)
 		}
 	}
 }

@@ -2,9 +2,8 @@ package engine
 
 import "partita/engine/protocol"
 
-// keepAlive moves the end of a member's session to ms from now. A timer that fires
-// before that is left to fire: it looks again at the deadline then. So a heartbeat
-// costs no timer.
+// keepAlive sets a member's session deadline to ms milliseconds from now. It keeps an existing timer that fires
+// earlier, because that timer checks the deadline again. So a heartbeat does not need a new timer.
 func (e *Engine) keepAlive(g *group, m *member, ms int32) {
 	m.deadline = e.now.Plus(protocol.Time(ms))
 	if m.timerAt < 0 || m.timerAt > m.deadline {
@@ -16,8 +15,9 @@ func (e *Engine) armSession(g *group, m *member) {
 	m.timerAt = e.timers.set(timer{at: m.deadline, kind: timerSession, owner: uint32(g.id), key: uint32(m.id)})
 }
 
-// beat notes how often a member of the classic protocol sends heartbeats: heartbeat.interval.ms is its
-// own, and it tells nobody. One long rest is forgotten little by little.
+// recordHeartbeat extends the session of a classic member and estimates its heartbeat interval. The client does
+// not send its heartbeat.interval.ms, so the coordinator must measure it. After one long gap, the estimate shrinks
+// by an eighth with each heartbeat.
 func (e *Engine) beat(g *group, m *member) {
 	if m.beatAt > 0 {
 		m.beatsMs = max(int32(min(e.now-m.beatAt, protocol.Time(m.sessionTimeoutMs))), m.beatsMs-m.beatsMs/8)

@@ -7,13 +7,12 @@ import (
 	"partita/engine/setting"
 )
 
-// The way between the two protocols of consumers (KIP-848, "online migration"). A classic
-// group becomes a consumer group when the first member of the new protocol joins, and
-// classic again when the last one has left. group.consumer.migration.policy may forbid
-// either.
+// This file converts groups between the classic protocol and the consumer protocol (KIP-848, "online migration").
+// A classic group becomes a consumer group when the first member of the new protocol joins. It becomes classic
+// again when the last such member leaves. group.consumer.migration.policy can forbid either direction.
 
-// mayUpgrade tells whether a member of the new protocol can join a classic group: its
-// members must be consumers, whose bytes the coordinator can read.
+// mayUpgrade reports whether a classic group can become a consumer group. All members must be consumers whose
+// subscriptions and assignments the coordinator can parse.
 func (e *Engine) mayUpgrade(g *group) bool {
 	if e.settings.Value[setting.Migration]&setting.Upgrade == 0 || g.protocolType != consumerProtocol || g.state == protocol.GroupDead ||
 		int64(len(g.members)) > e.settings.Modern(setting.ModernMaxSize, false) {
@@ -28,19 +27,19 @@ func (e *Engine) mayUpgrade(g *group) bool {
 	return true
 }
 
-// subscription is what a member of the classic protocol says that it wants.
+// subscription parses the subscription of a member that uses the classic protocol.
 func (m *member) subscription() (assign.Subscription, error) {
 	return assign.ParseSubscription(m.protocols[0].Metadata)
 }
 
-// upgrade makes a classic group a consumer group. Everybody keeps its partitions, and
-// the generation goes on as the group epoch.
+// upgrade converts a classic group to a consumer group. The members keep their partitions, and the generation
+// becomes the group epoch.
 func (e *Engine) upgrade(g *group, from protocol.Session) {
 	e.forgetGroup(g)
 	e.forgetSyncs(g)
 	g.joinEpoch++
 	g.initial, g.newMemberAdded, g.pendingJoin = false, false, 0
-	g.byName = make(map[string]*member, len(g.members)) // without the ids that nobody has used
+	g.byName = make(map[string]*member, len(g.members)) // a new map, to drop the pending member ids
 	g.become(protocol.GroupConsumer)
 	g.assignmentEpoch = g.generation
 	e.emitGroup(protocol.KindGroupConverted, from, g, 0, 0, int64(protocol.GroupConsumer), nil)
@@ -55,7 +54,7 @@ func (e *Engine) upgrade(g *group, from protocol.Session) {
 		m.rack = s.Rack
 		a, _ := assign.ParseAssignment(m.assignment)
 		for _, x := range e.placesNamed(a.Partitions) {
-			if g.owner[x] == 0 { // the group leader may have given one out twice
+			if g.owner[x] == 0 { // the group leader may have assigned a partition twice
 				m.assigned = append(m.assigned, x)
 				g.owner[x] = m.id
 			}
@@ -70,13 +69,14 @@ func (e *Engine) upgrade(g *group, from protocol.Session) {
 	e.writeTargetEpoch(g)
 }
 
-// mayDowngrade tells whether only members of the classic protocol are left.
+// mayDowngrade reports whether a consumer group can become a classic group. Only classic members must be left, and
+// the migration policy and group.max.size must allow the change.
 func (e *Engine) mayDowngrade(g *group) bool {
 	return g.kind == protocol.GroupConsumer && g.moderns == 0 && len(g.members) > 0 && e.settings.Value[setting.Migration]&setting.Downgrade != 0 &&
 		int64(len(g.members)) <= e.settings.Value[setting.GroupMaxSize]
 }
 
-// downgrade makes a consumer group a classic one. Its members keep what they have.
+// downgrade converts a consumer group to a classic group. The members keep their partitions.
 func (e *Engine) downgrade(g *group, from protocol.Session) {
 	for _, m := range g.members {
 		e.forgetMember(g, m)
@@ -95,7 +95,7 @@ func (e *Engine) downgrade(g *group, from protocol.Session) {
 	}
 }
 
-// begin makes the group a new one of that kind, which nobody has joined.
+// resetToKind sets the group's kind and resets its generation to that of a new group.
 func (g *group) begin(kind protocol.GroupKind) {
 	g.become(kind)
 	g.generation = 1
@@ -104,7 +104,8 @@ func (g *group) begin(kind protocol.GroupKind) {
 	}
 }
 
-// become makes the group, which has no members or is being converted, one of that kind.
+// setKind changes the kind of a group that is empty or is being converted, and resets the fields that depend on
+// the kind.
 func (g *group) become(kind protocol.GroupKind) {
 	shares := g.shares
 	g.kind, g.groupTarget = kind, groupTarget{}
@@ -119,7 +120,7 @@ func (g *group) become(kind protocol.GroupKind) {
 	}
 }
 
-// subscribe sets the topics that a member asks for by name.
+// subscribe sets the topic names that a member subscribes to, sorted and without duplicates.
 func (m *member) subscribe(topics []string) {
 	m.topics = lists.SortOnce(append(topics[:0:0], topics...))
 }

@@ -8,14 +8,15 @@ import (
 	"partita/engine/protocol"
 )
 
-// oldie is a member of the classic protocol with the cooperative-sticky assignor.
+// classicJoin returns the JoinGroup request of a classic consumer with the cooperative-sticky assignor.
 func oldie(member string, owned []assign.TopicPartitions, generation int32) *protocol.JoinGroup {
 	s := assign.Subscription{Topics: []string{"orders"}, Owned: owned, Generation: generation}
 	return &protocol.JoinGroup{Group: "g", Member: member, ClientID: "old", ProtocolType: "consumer", SessionTimeoutMs: 10_000, RebalanceTimeoutMs: 30_000,
 		Protocols: []protocol.JoinProtocol{{Name: "cooperative-sticky", Metadata: s.Append(nil, 3)}}}
 }
 
-// classicGroup makes a Stable classic group of one that has all of orders.
+// classicGroup creates a Stable classic group with one member that owns all partitions of orders. It returns the
+// member id.
 func (l *lab) classicGroup() string {
 	l.t.Helper()
 	id := l.do(oldie("", nil, -1)).Body.(*protocol.JoinGroupReply).Member
@@ -45,10 +46,10 @@ func TestUpgradeAndBack(t *testing.T) {
 	a := l.modern("a", "orders")
 	a.beat()
 	if g := l.group(); g.Kind != protocol.GroupConsumer || g.Generation != 2 || g.State != protocol.GroupReconciling || a.epoch != 2 || a.has() != "" {
-		t.Fatalf("%+v, new member in epoch %d with %q", g, a.epoch, a.has())
+		t.Fatalf("got group %+v and a new member with epoch %d and partitions %q; want a Reconciling consumer group, epoch 2 and no partitions", g, a.epoch, a.has())
 	}
 	if code := l.do(&protocol.DescribeGroups{Groups: []string{"g"}}).Body.(*protocol.DescribeGroupsReply).Groups[0].Code; code != protocol.GroupIDNotFound {
-		t.Error("DescribeGroups finds a consumer group:", code)
+		t.Error("DescribeGroups must return GroupIDNotFound for a consumer group, got", code)
 	}
 	if code := beat(1); code != protocol.RebalanceInProgress {
 		t.Fatal(code)
@@ -62,7 +63,7 @@ func TestUpgradeAndBack(t *testing.T) {
 	}
 	a.beat()
 	if a.has() != "" {
-		t.Fatal("given out before it was revoked")
+		t.Fatal("the new member got partitions before the classic member revoked them")
 	}
 	if code := beat(1); code != protocol.RebalanceInProgress {
 		t.Fatal(code)
@@ -76,10 +77,10 @@ func TestUpgradeAndBack(t *testing.T) {
 		t.Error(a.has(), beat(2), beat(1))
 	}
 	l.want(protocol.GroupStable, 2, 2)
-	for partition, want := range []protocol.Code{protocol.None, protocol.None, protocol.IllegalGeneration} { // it has kept 0 and 1
+	for partition, want := range []protocol.Code{protocol.None, protocol.None, protocol.IllegalGeneration} { // the member still owns only partitions 0 and 1
 		offsets := []protocol.CommitOffset{{Topic: "orders", Partition: protocol.Partition(partition)}}
 		if code := l.do(&protocol.OffsetCommit{Group: "g", Member: old, Generation: 1, Offsets: offsets}).Code; code != want {
-			t.Errorf("a commit for partition %d with the old generation: %v, want %v", partition, code, want)
+			t.Errorf("commit for partition %d with the old generation: got %v, want %v", partition, code, want)
 		}
 	}
 
@@ -100,7 +101,7 @@ func TestClassicMemberThatDoesNotRejoinIsOut(t *testing.T) {
 	l := newLab(t)
 	old := l.classicGroup()
 	a := l.modern("a", "orders")
-	for range 8 { // 10 s session, 30 s rebalance timeout
+	for range 8 { // run for 40 s, longer than the rebalance timeout of 30 s; heartbeats keep the session alive
 		a.beat()
 		l.do(&protocol.Heartbeat{Group: "g", Member: old, Generation: 1})
 		l.wait(5000)
@@ -117,12 +118,12 @@ func TestUpgradeIsRefused(t *testing.T) {
 	l := newLab(t, protocol.ConfigEntry{Name: "group.consumer.migration.policy", Value: "disabled"})
 	l.classicGroup()
 	if code := l.do(join).Code; code != protocol.GroupIDNotFound {
-		t.Error("by the policy:", code)
+		t.Error("an upgrade that the migration policy forbids must return GroupIDNotFound, got", code)
 	}
 	l = newLab(t)
-	l.stable(1) // its subscription cannot be read
+	l.stable(1) // this member's subscription cannot be parsed
 	if code := l.do(join).Code; code != protocol.GroupIDNotFound {
-		t.Error("malformed subscription:", code)
+		t.Error("an upgrade with a malformed subscription must return GroupIDNotFound, got", code)
 	}
 	if g := l.group(); g.Kind != protocol.GroupClassic || g.State != protocol.GroupStable {
 		t.Errorf("%+v", g)
@@ -146,7 +147,7 @@ func TestClassicMemberJoinsAConsumerGroup(t *testing.T) {
 	}
 	l.settleClassic(a, id)
 	if code := l.do(&protocol.Heartbeat{Group: "g", Member: id, Generation: 3}).Code; code != protocol.RebalanceInProgress {
-		t.Fatal("it is not told that its partitions are free:", code)
+		t.Fatal("the classic member must get RebalanceInProgress when its partitions are free, got", code)
 	}
 	l.do(oldie(id, nil, 3))
 	if has, code := l.syncOf(id, 3); code != protocol.None || has != "orders-2 orders-3" {
@@ -159,16 +160,18 @@ func TestClassicMemberJoinsAConsumerGroup(t *testing.T) {
 		t.Error(code)
 	}
 	if code := l.do(&protocol.Heartbeat{Group: "g", Member: "a", Generation: 3}).Code; code != protocol.UnknownMemberID {
-		t.Error("a member of the new protocol sends Heartbeat:", code)
+		t.Error("a classic Heartbeat from a member of the new protocol must get UnknownMemberID, got", code)
 	}
 	left := l.do(&protocol.LeaveGroup{Group: "g", Members: []protocol.LeavingMember{{Member: "a"}, {Member: id}}}).Body.(*protocol.LeaveGroupReply).Members
-	if left[0].Code != protocol.None || left[1].Code != protocol.None { // Kafka 4.4 asks nobody which protocol they speak
+	// In Kafka 4.4, LeaveGroup removes members of both protocols.
+	if left[0].Code != protocol.None || left[1].Code != protocol.None {
 		t.Errorf("%+v", left)
 	}
 	l.want(protocol.GroupEmpty, 4, 0)
 }
 
-// settleClassic lets a give up what the member of the classic protocol is to have.
+// settleClassic sends heartbeats for both members, so that member a revokes the partitions meant for the classic
+// member id.
 func (l *lab) settleClassic(a *modern, id string) {
 	for range 3 {
 		a.beat()
@@ -189,7 +192,7 @@ func TestEmptyGroupsChangeKind(t *testing.T) {
 		t.Errorf("%+v", g)
 	}
 	if r := l.do(&protocol.OffsetFetch{Group: "g", All: true}).Body.(*protocol.OffsetFetchReply); len(r.Offsets) != 1 {
-		t.Error("the offsets are gone")
+		t.Error("the committed offsets were lost when the group changed its kind")
 	}
 	l.do(&protocol.LeaveGroup{Group: "g", Members: []protocol.LeavingMember{{Member: l.e.MemberName(l.group().Leader)}}})
 	a.epoch = 0
@@ -212,7 +215,7 @@ func TestCommitsCarryTheMemberEpoch(t *testing.T) {
 		want    protocol.Code
 	}{{"a", 2, 9, protocol.None}, {"a", 0, 9, protocol.StaleMemberEpoch}, {"a", 3, 9, protocol.StaleMemberEpoch}, {"a", 2, 8, protocol.UnsupportedVersion}, {"b", 2, 9, protocol.UnknownMemberID}, {"", -1, 9, protocol.UnknownMemberID}} {
 		if code := commit(c.member, c.epoch, c.version); code != c.want {
-			t.Errorf("%+v: %v", c, code)
+			t.Errorf("commit %+v: got %v, want the code of the test case", c, code)
 		}
 	}
 	fetch := func(member string, epoch int32) protocol.Code {
@@ -260,8 +263,8 @@ func joiningGroup(name string) *protocol.JoinGroup {
 	return c
 }
 
-// TestLastNewMemberIsReplacedByAClassicOne: a static member restarts with the old
-// protocol, and the group goes back without a rebalance.
+// TestLastNewMemberIsReplacedByAClassicOne checks that a consumer group becomes classic without a rebalance when
+// its last new-protocol member, a static one, restarts with the classic protocol.
 func TestLastNewMemberIsReplacedByAClassicOne(t *testing.T) {
 	l := newLab(t)
 	a := l.modern("a", "orders")
@@ -281,7 +284,7 @@ func TestLastNewMemberIsReplacedByAClassicOne(t *testing.T) {
 	r := l.do(back)
 	l.check()
 	if g := l.group(); r.Code != protocol.None || g.Kind != protocol.GroupClassic || g.State != protocol.GroupStable || g.Generation != 3 {
-		t.Fatalf("%+v %+v", r, g)
+		t.Fatalf("got reply %+v and group %+v, want no error and a Stable classic group in generation 3", r, g)
 	}
 	body := r.Body.(*protocol.JoinGroupReply)
 	if got, code := l.syncOf(body.Member, body.Generation); code != protocol.None || got != has {

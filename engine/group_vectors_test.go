@@ -13,15 +13,16 @@ import (
 	"partita/engine/vectortest"
 )
 
-// vectorStep is one step of group_coordinator_rows or _scenarios.
+// vectorStep is one step of a test case in the test vectors group_coordinator_rows and
+// group_coordinator_scenarios.
 type vectorStep struct {
 	Op, As, Member, Instance, Call string
 	APIVersion                     int16
 	Protocols                      *[]string
-	ProtocolType                   *string // empty is sent as it is
+	ProtocolType                   *string // nil means the default; an empty string is sent unchanged
 	Protocol                       string
 	Metadata                       string
-	AppendError                    string // writing to the coordinator's log fails with it
+	AppendError                    string // the error that writes to the coordinator's log return in this step
 	GroupID                        *string
 	SessionTimeoutMs               *int32
 	RebalanceTimeoutMs             *int32
@@ -37,11 +38,11 @@ type vectorExpect struct {
 	OK        bool
 	Pending   string
 	Completed []vectorAnswer
-	Group     json.RawMessage // absent, null, or a vectorGroup
+	Group     json.RawMessage // absent: not compared; null: the group must not exist; otherwise a vectorGroup
 	vectorAnswer
 }
 
-// vectorAnswer is a reply; what is nil is not compared.
+// vectorAnswer is an expected reply. Fields that are nil are not compared.
 type vectorAnswer struct {
 	Call           string
 	Error          *string
@@ -53,7 +54,7 @@ type vectorAnswer struct {
 	Protocol       *string
 	SkipAssignment *bool
 	Assignment     *string
-	Members        []json.RawMessage // join: member ids; leave: objects
+	Members        []json.RawMessage // member ids in a JoinGroup reply, or objects in a LeaveGroup reply
 }
 
 type vectorGroup struct {
@@ -75,8 +76,8 @@ type vectorRow struct {
 	Setup    []vectorStep
 	Request  vectorStep
 	Expect   vectorExpect
-	Internal bool     // the state cannot be reached by requests: forceDead reaches it
-	Optional []string // fields not to compare
+	Internal bool     // requests cannot reach this state, so the row uses the op forceDead
+	Optional []string // the fields that are not compared
 }
 
 type vectorScenario struct {
@@ -92,17 +93,17 @@ const (
 	vectorTxn       = "vector-txn"
 )
 
-// vectorWorld runs steps against an engine.
+// vectorWorld runs the steps of a test vector against an engine.
 type vectorWorld struct {
 	t       *testing.T
 	e       *Engine
 	now     protocol.Time
 	steps   int
-	ids     map[string]string // "$A" -> member id
+	ids     map[string]string // maps a placeholder such as "$A" to its member id
 	calls   map[protocol.Token]string
 	pending []string
-	txn     *protocol.InitProducerIDReply // the producer of txnCommit
-	closed  protocol.Code                 // why the coordinator does not serve the group
+	txn     *protocol.InitProducerIDReply // the producer that the op txnCommit uses
+	closed  protocol.Code                 // the error with which the coordinator rejects requests for the group, or None
 }
 
 func newVectorWorld(t *testing.T, config vectorConfig) *vectorWorld {
@@ -123,7 +124,7 @@ func newVectorWorld(t *testing.T, config vectorConfig) *vectorWorld {
 	return w
 }
 
-// codeNamed is the code of an error; None for a name that is none.
+// codeNamed returns the error code with the given name, or None if the name is unknown.
 func codeNamed(name string) protocol.Code {
 	for code := protocol.UnknownServerError; code < 200; code++ {
 		if code.String() == name {
@@ -191,7 +192,7 @@ func (w *vectorWorld) command(s *vectorStep) protocol.Command {
 		return c
 	case "txnCommit":
 		return &protocol.TxnOffsetCommit{TransactionalID: vectorTxn, ProducerID: w.txn.ProducerID, Epoch: w.txn.Epoch, Group: group,
-			Member: member, Instance: s.Instance, Generation: s.Generation, Version: cmp.Or(s.APIVersion, txnCommitEnlists), // as recorded
+			Member: member, Instance: s.Instance, Generation: s.Generation, Version: cmp.Or(s.APIVersion, txnCommitEnlists), // default to the version that the vectors were recorded with
 			Offsets: []protocol.CommitOffset{{Topic: "topic", Offset: 0, LeaderEpoch: -1, Metadata: strings.Repeat("m", s.MetadataBytes)}}}
 	case "commit":
 		return &protocol.OffsetCommit{Group: group, Member: member, Instance: s.Instance, Generation: s.Generation, Version: cmp.Or(s.APIVersion, 8),
@@ -203,8 +204,8 @@ func (w *vectorWorld) command(s *vectorStep) protocol.Command {
 	return nil
 }
 
-// run does one step and gives the answer to its own call (nil while delayed) and the
-// calls that it completed, by name.
+// run executes one step. It returns the reply to the step's own request, or nil if that reply is delayed. It also
+// returns the replies to earlier requests that the step completed, by call name.
 func (w *vectorWorld) run(s *vectorStep) (own *protocol.Reply, completed map[string]protocol.Reply) {
 	w.steps++
 	tok := protocol.Token(w.steps)
@@ -251,13 +252,13 @@ func (w *vectorWorld) run(s *vectorStep) (own *protocol.Reply, completed map[str
 		}
 		i := slices.Index(w.pending, w.calls[r.Token])
 		if i < 0 || r.To != protocol.Session(r.Token) {
-			w.t.Fatalf("reply to a call that does not wait: %+v", r)
+			w.t.Fatalf("got a reply that matches no pending request: %+v", r)
 		}
 		w.pending = slices.Delete(w.pending, i, i+1)
 	}
 	w.e.Advance()
 	if err := w.e.Check(); err != nil {
-		w.t.Errorf("after %s: %v", name, err)
+		w.t.Errorf("an invariant is broken after %s: %v", name, err)
 	}
 	return own, completed
 }
@@ -267,10 +268,10 @@ func (w *vectorWorld) compare(s *vectorStep, x *vectorExpect, own *protocol.Repl
 	at := fmt.Sprintf("step %d (%s)", w.steps, s.Op)
 	switch {
 	case x.Pending != "" && own != nil:
-		w.t.Errorf("%s: answered %v %+v, should be delayed", at, own.Code, own.Body)
+		w.t.Errorf("%s: got the reply %v %+v, want the request to be delayed", at, own.Code, own.Body)
 	case x.Pending != "" || x.OK || x.Error == nil && x.Code == nil:
 	case own == nil:
-		w.t.Errorf("%s: no answer", at)
+		w.t.Errorf("%s: got no reply, want an immediate reply", at)
 	default:
 		w.answer(at, &x.vectorAnswer, own)
 	}
@@ -282,13 +283,13 @@ func (w *vectorWorld) compare(s *vectorStep, x *vectorExpect, own *protocol.Repl
 		if r, ok := completed[c.Call]; ok {
 			w.answer(at+" completes "+c.Call, c, &r)
 		} else {
-			w.t.Errorf("%s: does not complete %s", at, c.Call)
+			w.t.Errorf("%s: the step did not complete the pending call %s", at, c.Call)
 		}
 	}
 	for call, r := range completed {
 		if !slices.Contains(notCompared, call) &&
 			!slices.ContainsFunc(x.Completed, func(c vectorAnswer) bool { return c.Call == call }) {
-			w.t.Errorf("%s: completes %s with %v", at, call, r.Code)
+			w.t.Errorf("%s: the step unexpectedly completed the call %s with %v", at, call, r.Code)
 		}
 	}
 	if x.Group != nil && !slices.Contains(optional, "group") {
@@ -301,24 +302,24 @@ func (w *vectorWorld) group(at string, raw json.RawMessage) {
 	g, ok := w.e.Group(vectorGroupName)
 	if string(raw) == "null" {
 		if ok {
-			w.t.Errorf("%s: the group exists: %+v", at, g)
+			w.t.Errorf("%s: got group %+v, want no group", at, g)
 		}
 		return
 	}
 	var x vectorGroup
 	vectortest.Decode(w.t, raw, &x)
 	if !ok {
-		w.t.Errorf("%s: there is no group", at)
+		w.t.Errorf("%s: the group does not exist", at)
 		return
 	}
 	if x.State != nil && g.State.String() != *x.State {
 		w.t.Errorf("%s: group is %v, want %s", at, g.State, *x.State)
 	}
 	if x.Generation != nil && g.Generation != *x.Generation {
-		w.t.Errorf("%s: group is of generation %d, want %d", at, g.Generation, *x.Generation)
+		w.t.Errorf("%s: got generation %d, want %d", at, g.Generation, *x.Generation)
 	}
 	if x.Leader != nil && w.e.MemberName(g.Leader) != w.id(*x.Leader) {
-		w.t.Errorf("%s: group is led by %q, want %q", at, w.e.MemberName(g.Leader), w.id(*x.Leader))
+		w.t.Errorf("%s: got group leader %q, want %q", at, w.e.MemberName(g.Leader), w.id(*x.Leader))
 	}
 	if x.Protocol != nil && g.Protocol != *x.Protocol {
 		w.t.Errorf("%s: group's protocol is %q, want %q", at, g.Protocol, *x.Protocol)
@@ -341,7 +342,7 @@ func (w *vectorWorld) sorted(names []string) string {
 	return strings.Join(names, " ")
 }
 
-// answer compares a reply with what is expected of it.
+// answer compares a reply with the expected reply x.
 func (w *vectorWorld) answer(at string, x *vectorAnswer, r *protocol.Reply) {
 	w.t.Helper()
 	code, members := r.Code, []string(nil)
@@ -363,16 +364,16 @@ func (w *vectorWorld) answer(at string, x *vectorAnswer, r *protocol.Reply) {
 	case *protocol.LeaveGroupReply:
 		w.left(at, x.Members, body.Members)
 	case *protocol.OffsetCommitReply:
-		code = body.Codes[0] // the partition's own: the answer has no other
+		code = body.Codes[0] // an OffsetCommit response has error codes only per partition
 	case *protocol.DeleteGroupsReply:
 		code = body.Codes[0]
 	}
 	if x.Error != nil && code.String() != *x.Error || x.Code != nil && code != *x.Code {
-		w.t.Errorf("%s: code %v (%d)", at, code, code)
+		w.t.Errorf("%s: got error code %v (%d), which differs from the code in the test vector", at, code, code)
 	}
 	check := func(what string, got, want any) {
 		if got != want {
-			w.t.Errorf("%s: %s %v, want %v", at, what, got, want)
+			w.t.Errorf("%s: got %s %v, want %v", at, what, got, want)
 		}
 	}
 	if x.MemberID != nil {
@@ -411,7 +412,7 @@ func (w *vectorWorld) answer(at string, x *vectorAnswer, r *protocol.Reply) {
 
 func (w *vectorWorld) left(at string, want []json.RawMessage, got []protocol.LeftMember) {
 	if len(got) != len(want) {
-		w.t.Errorf("%s: %d members, want %d", at, len(got), len(want))
+		w.t.Errorf("%s: got %d members in the LeaveGroup reply, want %d", at, len(got), len(want))
 		return
 	}
 	for i, raw := range want {
@@ -426,7 +427,7 @@ func (w *vectorWorld) left(at string, want []json.RawMessage, got []protocol.Lef
 	}
 }
 
-// reach brings the group into a state for rows that name one and have no setup.
+// reach brings the group into the named state. It is used for rows that have no setup steps.
 func (w *vectorWorld) reach(state string) {
 	join := vectorStep{Op: "join", As: "X", APIVersion: 3}
 	steps := map[string][]vectorStep{
@@ -492,6 +493,6 @@ func checkGroupScenario(t *testing.T, c vectorScenario) {
 	compared := func(call string) bool { return slices.Contains(c.NotCompared, call) }
 	pending, want := slices.DeleteFunc(w.pending, compared), slices.DeleteFunc(c.StillPending, compared)
 	if w.sorted(pending) != w.sorted(want) {
-		t.Errorf("still delayed: %v, want %v", pending, want)
+		t.Errorf("got the pending calls %v at the end, want %v", pending, want)
 	}
 }

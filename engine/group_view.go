@@ -5,22 +5,22 @@ import (
 	"partita/engine/protocol"
 )
 
-// GroupView is one group as it is now.
+// GroupView describes the current state of a group.
 type GroupView struct {
 	ID           protocol.GroupID
 	Name         string
 	Kind         protocol.GroupKind
 	State        protocol.GroupState
 	ProtocolType string            // "consumer" for consumers, empty if the group only stores offsets
-	Protocol     string            // the assignor: of a classic group once members agreed on one
-	Generation   int32             // of a consumer or share group, the group epoch
+	Protocol     string            // the assignor; empty in a classic group until the members have agreed on one
+	Generation   int32             // the generation, or the group epoch of a consumer or share group
 	Leader       protocol.MemberID // the group leader, 0 for none
 	MemberCount  int
 
-	AssignmentEpoch int32 // of a consumer or share group: of its target assignment
+	AssignmentEpoch int32 // the epoch of the target assignment in a consumer or share group
 }
 
-// MemberView is one member of a group as it is now.
+// MemberView describes the current state of a group member.
 type MemberView struct {
 	ID                 protocol.MemberID
 	Name               string
@@ -28,25 +28,25 @@ type MemberView struct {
 	ClientID           string
 	Host               string
 	Rack               string           // client.rack, empty for none
-	Session            protocol.Session // that the member joined with
-	Assignment         []byte           // as the group leader gave it; must not be written to
-	SessionTimeoutMs   int32            // of a consumer or share group, the group's
+	Session            protocol.Session // the session from which the member joined
+	Assignment         []byte           // the encoded assignment; callers must not modify it
+	SessionTimeoutMs   int32            // the member's own value, or the group's setting if Modern is true
 	RebalanceTimeoutMs int32
-	HeartbeatMs        int32         // the longest time between its heartbeats of late; 0 not known yet
-	Deadline           protocol.Time // when its session ends unless it is heard of
-	AwaitingJoin       bool          // its JoinGroup is delayed
-	AwaitingSync       bool          // its SyncGroup is delayed
+	HeartbeatMs        int32         // the longest recent interval between heartbeats, or 0 if not known yet
+	Deadline           protocol.Time // when the session times out if no heartbeat arrives
+	AwaitingJoin       bool          // the member waits for a JoinGroup reply
+	AwaitingSync       bool          // the member waits for a SyncGroup reply
 
-	// In a consumer or share group.
-	Modern   bool  // it speaks the group's protocol, not the classic one
-	Epoch    int32 // its member epoch; -2 for a static member that is away for a while
-	Previous int32 // its member epoch before that
+	// The following fields are set only in consumer groups and share groups.
+	Modern   bool  // the member does not use the classic protocol
+	Epoch    int32 // the member epoch; -2 for a static member that has left temporarily
+	Previous int32 // the previous member epoch
 	Progress Progress
-	Target   []protocol.OwnedTopic // what it is to have
-	Revoking []protocol.OwnedTopic // what it has to give up before it gets anything new
+	Target   []protocol.OwnedTopic // the member's partitions in the target assignment
+	Revoking []protocol.OwnedTopic // the partitions that the member must revoke before it gets new ones
 }
 
-// Groups calls visit for every group in the order of creation, until it returns false.
+// Groups calls visit for every group, in the order of creation, until visit returns false.
 func (e *Engine) Groups(visit func(GroupView) bool) {
 	for _, g := range e.groups.byID {
 		if g != nil && !visit(g.view()) {
@@ -55,7 +55,7 @@ func (e *Engine) Groups(visit func(GroupView) bool) {
 	}
 }
 
-// Group gives the group of that name.
+// Group returns the named group, or false if it does not exist.
 func (e *Engine) Group(name string) (GroupView, bool) {
 	if g := e.groupNamed(name); g != nil {
 		return g.view(), true
@@ -63,7 +63,8 @@ func (e *Engine) Group(name string) (GroupView, bool) {
 	return GroupView{}, false
 }
 
-// assignor is the one that members of a classic group have agreed on, or the coordinator's.
+// assignor returns the assignor that the members of a classic group agreed on, or the server-side assignor of
+// other groups.
 func (g *group) assignor() string {
 	switch g.kind {
 	case protocol.GroupConsumer:
@@ -84,13 +85,13 @@ func (g *group) view() GroupView {
 	return v
 }
 
-// Members appends the members of a group in the order in which they joined.
+// Members appends the members of a group to dst, in the order in which they joined.
 func (e *Engine) Members(id protocol.GroupID, dst []MemberView) []MemberView {
 	if g := e.groupAt(id); g != nil {
 		heartbeat, session := g.rules()
 		for _, m := range g.members {
 			timeout, beats := m.sessionTimeoutMs, m.beatsMs
-			if m.modern { // the coordinator's, not its own
+			if m.modern { // in the new protocols, the group's settings define both values
 				timeout, beats = int32(e.groupSetting(g.name, session)), int32(e.groupSetting(g.name, heartbeat))
 			}
 			dst = append(dst, MemberView{ID: m.id, Name: m.name, Instance: m.instance, ClientID: m.clientID,
@@ -103,8 +104,8 @@ func (e *Engine) Members(id protocol.GroupID, dst []MemberView) []MemberView {
 	return dst
 }
 
-// Holder tells whose members a request about a group would speak for: the member ids of who has
-// the member id and of who has the group.instance.id that it names, each empty for nobody.
+// MemberIDsOf returns the members that a request could act for. named is the member with the request's member id,
+// and static is the member with its group.instance.id. Each result is a member id, or "" if no such member exists.
 func (e *Engine) Holder(group, member, instance string) (named, static string) {
 	g := e.groupNamed(group)
 	if g == nil {
@@ -119,8 +120,8 @@ func (e *Engine) Holder(group, member, instance string) (named, static string) {
 	return named, static
 }
 
-// Committed gives the committed offset of one partition, as far as it is replicated; false
-// when there is none.
+// Committed returns the last replicated offset that a group has committed for a partition, or false if there is
+// none.
 func (e *Engine) Committed(id protocol.GroupID, topic string, p protocol.Partition) (protocol.FetchedOffset, bool) {
 	g := e.groupAt(id)
 	if g != nil && g.kind == protocol.GroupShare {
@@ -134,8 +135,8 @@ func (e *Engine) Committed(id protocol.GroupID, topic string, p protocol.Partiti
 	return f, f.Offset >= 0
 }
 
-// Offsets appends all committed offsets of a group, sorted by topic and partition. Those of a
-// share group are its start offsets: what lies before is done with (KIP-932).
+// Offsets appends all committed offsets of a group to dst, sorted by topic and partition. For a share group it
+// appends the start offsets: all records before a start offset are finished (KIP-932).
 func (e *Engine) Offsets(id protocol.GroupID, dst []protocol.FetchedOffset) []protocol.FetchedOffset {
 	g := e.groupAt(id)
 	switch {
@@ -146,7 +147,7 @@ func (e *Engine) Offsets(id protocol.GroupID, dst []protocol.FetchedOffset) []pr
 				dst = append(dst, protocol.FetchedOffset{Topic: p.topic.name, Partition: p.index, Offset: sp.start, LeaderEpoch: sp.leaderEpoch})
 			}
 		}
-	default: // a negative one is none to a consumer: see Committed
+	default: // omit negative offsets, which consumers treat as no commit; see Committed
 		dst = lists.RemoveFunc(g.appendOffsets(dst, false), func(f protocol.FetchedOffset) bool { return f.Offset < 0 })
 	}
 	return dst

@@ -7,7 +7,7 @@ import (
 	"partita/engine/protocol"
 )
 
-// growing is an engine with one topic for a benchmark.
+// growing returns an engine with one topic, and the topic's id.
 func growing(b *testing.B, partitions int32, config ...protocol.ConfigEntry) (*Engine, protocol.TopicID) {
 	b.Helper()
 	e := New(Config{Seed: 1})
@@ -17,8 +17,8 @@ func growing(b *testing.B, partitions int32, config ...protocol.ConfigEntry) (*E
 	return e, id
 }
 
-// BenchmarkGrowthPartitions appends to one partition after another: what a record costs
-// with ever more of them.
+// BenchmarkGrowthPartitions measures how the cost of an append grows with the number of partitions. It appends to
+// the partitions in turn.
 func BenchmarkGrowthPartitions(b *testing.B) {
 	for _, n := range []int32{10, 100, 1000, 10_000} {
 		b.Run(fmt.Sprint(n), func(b *testing.B) {
@@ -37,8 +37,8 @@ func BenchmarkGrowthPartitions(b *testing.B) {
 	}
 }
 
-// BenchmarkGrowthRetained fetches the newest records of a partition that retains ever
-// more, and takes a snapshot of it.
+// BenchmarkGrowthRetained measures how the cost of a fetch of the newest records, and of a snapshot, grows with
+// the size of the log.
 func BenchmarkGrowthRetained(b *testing.B) {
 	for _, n := range []int{1_000, 10_000, 100_000, 1_000_000} {
 		e, id := growing(b, 1)
@@ -62,7 +62,7 @@ func BenchmarkGrowthRetained(b *testing.B) {
 		b.Run(fmt.Sprint("snapshot/", n), func(b *testing.B) {
 			for b.Loop() {
 				if e.Snapshot() == nil {
-					b.Fatal("no snapshot")
+					b.Fatal("Snapshot returned nil")
 				}
 			}
 		})

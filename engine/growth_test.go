@@ -10,8 +10,7 @@ import (
 	"partita/engine/protocol"
 )
 
-// counted has how many elements the lists and maps of a state have, by the field that
-// holds them.
+// sizeCounter counts the elements of all slices and maps in a value, by the name of the field that holds them.
 type counted struct {
 	n    map[string]int
 	seen map[uintptr]bool
@@ -50,15 +49,15 @@ func (c *counted) value(v reflect.Value, name string) {
 	}
 }
 
-// grows are what may: the records, buffers, and the records in flight in a share group, up
-// to group.share.partition.max.record.locks. Numbers of topics, groups and transactional
-// ids are never used again: their places stay, and are empty.
+// grows lists the fields that are allowed to grow: log segments, buffers, and a share group's in-flight records
+// (up to group.share.partition.max.record.locks). Lists indexed by id need no entry: ids of topics, groups and
+// transactional ids are never reused, but their empty slots are not counted.
 var grows = map[string]bool{"Log.segments": true, "Engine.kernel.ready": true, "Engine.writer": true, "sharePartition.records": true}
 
-// spare is how many may be left of what is forgotten when there is twice as much as needed.
+// spare is the number of stale entries allowed in lists that are cleaned up only after they have doubled in size.
 var spare = map[string]int{"kernel.timers.heap": 2 * spareTimers, "groups.names.list": 2 * spareNames}
 
-// crowd is many clients that come, ask for something and go.
+// crowd simulates many clients that connect, send requests and disconnect.
 type crowd struct {
 	t     *testing.T
 	e     *Engine
@@ -67,7 +66,7 @@ type crowd struct {
 	topic protocol.TopicID
 }
 
-// ask gives a command and its reply, if there is one at once.
+// request applies a command and returns its reply, or the zero Reply if the reply is delayed.
 func (c *crowd) request(from protocol.Session, cmd protocol.Command) (r protocol.Reply) {
 	c.e.Apply(c.now, from, 1, cmd)
 	for _, one := range c.e.Ready().Replies {
@@ -85,8 +84,8 @@ func (c *crowd) pass(ms protocol.Time) {
 	c.e.Advance()
 }
 
-// visit is what one client does: requests of all kinds that wait, and come to nothing or
-// are answered.
+// visit simulates one client. The client sends many kinds of requests that can wait, and disconnects whether or
+// not they were answered.
 func (c *crowd) visit() {
 	c.turn++
 	n := strconv.Itoa(c.turn)
@@ -119,7 +118,8 @@ func (c *crowd) visit() {
 	c.request(from, &protocol.Disconnect{})
 }
 
-// count lets a while pass, in which all is forgotten that Kafka forgets.
+// count advances the clock until all of Kafka's expiration times have passed, and returns the sizes of the
+// engine's slices and maps.
 func (c *crowd) count() map[string]int {
 	for range 400 {
 		c.pass(60_000)
@@ -130,7 +130,8 @@ func (c *crowd) count() map[string]int {
 	return n.n
 }
 
-// TestNothingPilesUp: after five times as many clients the state is no larger.
+// TestNothingPilesUp checks for memory leaks: the engine's state must not grow after five times as many clients
+// have connected and left.
 func TestNothingPilesUp(t *testing.T) {
 	cfg := Config{Seed: 1, Brokers: 3, LatencyMs: 1}
 	for _, s := range []string{"offsets.topic.num.partitions=1", "transaction.state.log.num.partitions=1", "share.coordinator.state.topic.num.partitions=1",
@@ -151,7 +152,7 @@ func TestNothingPilesUp(t *testing.T) {
 	}
 	for name, n := range c.count() {
 		if n > before[name]+max(100, spare[name]) {
-			t.Errorf("%s had %d, and has %d", name, before[name], n)
+			t.Errorf("%s grew from %d to %d elements. Remove the entries of clients that have left, or add the field to grows in growth_test.go", name, before[name], n)
 		}
 	}
 }

@@ -1,6 +1,6 @@
 package engine
 
-// handler is the engine as commands see it: each method that is called like a command does what
-// that asks for, and answers it, now or later. It has no other methods, so that only these are
-// described in the WebAssembly.
+// handler is the Engine as a protocol.Handler. Each method executes the command of the same name and replies, at
+// once or later. It is a separate type with no other methods, so that the WebAssembly binary has type metadata
+// only for these methods.
 type handler Engine

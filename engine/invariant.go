@@ -7,10 +7,10 @@ import (
 	"partita/engine/protocol"
 )
 
-// Invariant is the name of something that always holds.
+// Invariant is the name of a condition that the engine's state always satisfies.
 type Invariant string
 
-// The invariants that Check looks at.
+// Invariants that Check verifies. The variable Invariants explains each of them.
 const (
 	TimersInOrder      Invariant = "timers-in-order"
 	LogBounds          Invariant = "log-bounds"
@@ -31,7 +31,7 @@ const (
 	PendingOffsets     Invariant = "pending-offsets"
 )
 
-// Invariants has one sentence for each, for people.
+// Invariants lists every invariant with a one-sentence explanation for users.
 var Invariants = []struct {
 	Name Invariant
 	Says string
@@ -70,14 +70,14 @@ var Invariants = []struct {
 	{PendingOffsets, "An offset that was committed in a transaction waits only while that transaction is open."},
 }
 
-// Broken is an invariant that does not hold, and where.
+// Broken is the error for a violated invariant. It says where and how the invariant is violated.
 type Broken struct {
 	Invariant Invariant
-	Where     string // a topic partition, a group
+	Where     string // the affected object, such as a topic partition or a group
 	What      string
 }
 
-// Error is a line like "one-owner: group billing: orders-1 in generation 3".
+// Error returns a line like "one-owner: group billing: orders-1 in generation 3".
 func (b *Broken) Error() string { return string(b.Invariant) + ": " + b.Where + ": " + b.What }
 
 func broken(rule Invariant, where, what string) error { return &Broken{rule, where, what} }

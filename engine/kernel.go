@@ -2,15 +2,15 @@ package engine
 
 import "partita/engine/protocol"
 
-// kernel is what every part needs: the time, chance, the timers, and what goes out, with
-// its digest. Engine embeds it, so that anybody writes e.now.
+// kernel holds the state that all parts of the engine need: the clock, the random numbers, the timers, the
+// outgoing events and replies, and the digest. Engine embeds it, so that code can write e.now.
 type kernel struct {
 	now    protocol.Time
-	date   protocol.Time // Config.Date
-	live   bool          // Config.Live
+	date   protocol.Time // the wall-clock time at Time 0 (Config.Date)
+	live   bool          // the cluster runs in real time (Config.Live)
 	random random
 	timers timers
-	seq    uint64 // of the last event
+	seq    uint64 // the sequence number of the last event
 	digest uint64
 	ready  Ready
 	memory memory
@@ -22,13 +22,13 @@ func newKernel(cfg *Config) kernel {
 
 func (k *kernel) unshare() {
 	k.timers.heap = append(k.timers.heap[:0:0], k.timers.heap...)
-	k.ready = Ready{} // a buffer
+	k.ready = Ready{} // an output buffer, not state, so the copy starts empty
 }
 
-// wall is what the brokers' wall clocks show. Timers and deadlines go by now.
+// wall returns the brokers' wall-clock time. Timers and deadlines use e.now instead.
 func (e *Engine) wall() protocol.Time { return e.now.Plus(e.date) }
 
-// emit records one fact. It fills Seq and At.
+// emit adds an event to Ready and to the digest. It sets the event's Seq and At.
 func (e *Engine) emit(ev protocol.Event) {
 	if ev.Group != 0 {
 		e.touch(ev.Group)
@@ -40,11 +40,12 @@ func (e *Engine) emit(ev protocol.Event) {
 	e.digestEvent(row)
 }
 
-// touch notes that a group has to be counted again. What changes one is told as an event or stored:
-// so that is where it is called, and by the few who change one without a word.
+// touch marks a group's memory size as stale, so that it is counted again. Emitting a group's event or writing its
+// record calls touch. Code that changes a group in another way must call touch itself.
 func (e *Engine) touch(g protocol.GroupID) { e.groups.tally.touch(uint32(g)) }
 
-// nextReply makes room for one more reply, with whatever the row held before.
+// nextReply appends an entry to the ready replies and returns it. The entry can contain old data, which the caller
+// must overwrite.
 func (e *Engine) nextReply() *protocol.Reply {
 	n := len(e.ready.Replies)
 	if n < cap(e.ready.Replies) {
@@ -55,8 +56,8 @@ func (e *Engine) nextReply() *protocol.Reply {
 	return &e.ready.Replies[n]
 }
 
-// nextEvent makes room for one more event, numbered and timed, with whatever else the
-// row held before.
+// nextEvent appends an entry to the ready events and sets its Seq and At. The other fields can contain old data,
+// which the caller must overwrite.
 func (e *Engine) nextEvent() *protocol.Event {
 	e.seq++
 	n := len(e.ready.Events)
@@ -70,7 +71,7 @@ func (e *Engine) nextEvent() *protocol.Event {
 	return row
 }
 
-// reply answers a command.
+// reply adds the reply to a request to Ready. A fetch reply is counted against the client's quota.
 func (e *Engine) reply(req protocol.Request, code protocol.Code, body protocol.Body) {
 	e.ready.Replies = append(e.ready.Replies, protocol.Reply{To: req.From, Token: req.Token, Code: code, Offset: -1, At: -1, ThrottleMs: req.ThrottleMs, Body: body})
 	if e.access.metering {
@@ -80,8 +81,8 @@ func (e *Engine) reply(req protocol.Request, code protocol.Code, body protocol.B
 	}
 }
 
-// refusalOf is the code with which a command is refused. A Produce with acks=0 has no response that could
-// say what is wrong: the broker closes the connection instead (KafkaApis.handleProduceRequest).
+// refusalOf returns the error code for a rejected command. A Produce with acks=0 has no response that could carry
+// the code, so the broker closes the connection instead (KafkaApis.handleProduceRequest).
 func refusalOf(cmd protocol.Command, code protocol.Code) protocol.Code {
 	if c, ok := cmd.(*protocol.Produce); ok && c.Acks == 0 {
 		return protocol.NetworkException
@@ -89,7 +90,7 @@ func refusalOf(cmd protocol.Command, code protocol.Code) protocol.Code {
 	return code
 }
 
-// refuse answers with a code and a sentence about it, in Kafka's words.
+// refuse replies with an error code and an error message in Kafka's wording.
 func (e *Engine) refuse(req protocol.Request, code protocol.Code, why string) {
 	e.reply(req, code, nil)
 	e.ready.Replies[len(e.ready.Replies)-1].Reason = why

@@ -11,7 +11,7 @@ import (
 
 const client = protocol.Session(7)
 
-// records builds one batch of values, a millisecond apart from at.
+// records returns a batch with one record per value. The timestamps start at at and are 1 ms apart.
 func records(at int64, values ...string) []byte {
 	var b batch.Builder
 	b.Reset(nil)
@@ -21,12 +21,12 @@ func records(at int64, values ...string) []byte {
 	return b.Finish()
 }
 
-// ask applies one command and gives its reply; it fails when there is none.
+// request applies a command and returns its reply. It fails the test unless there is exactly one reply.
 func request(t *testing.T, e *Engine, at protocol.Time, cmd protocol.Command) protocol.Reply {
 	t.Helper()
 	replies := replies(e, at, cmd)
 	if len(replies) != 1 {
-		t.Fatalf("%T: %d replies, want 1", cmd, len(replies))
+		t.Fatalf("%T: got %d replies, want 1", cmd, len(replies))
 	}
 	return replies[0]
 }
@@ -47,7 +47,7 @@ func newTopic(t *testing.T, partitions int32, config ...protocol.ConfigEntry) (*
 	e := New(Config{Seed: 1})
 	r := request(t, e, 0, &protocol.CreateTopic{Name: "orders", Partitions: partitions, ReplicationFactor: 1, Config: config})
 	if r.Code != protocol.None {
-		t.Fatalf("create: %v", r.Code)
+		t.Fatalf("CreateTopic failed with %v", r.Code)
 	}
 	return e, r.Body.(*protocol.CreateTopicReply).Topic
 }
@@ -71,7 +71,7 @@ func TestCreateTopicRefusals(t *testing.T) {
 		{protocol.CreateTopic{Name: "t", Partitions: -1}, protocol.None},
 	} {
 		if got := request(t, e, 0, &c.cmd).Code; got != c.want {
-			t.Errorf("%+v: %v, want %v", c.cmd, got, c.want)
+			t.Errorf("CreateTopic %+v: got %v, want %v", c.cmd, got, c.want)
 		}
 	}
 }
@@ -81,12 +81,12 @@ func TestProduceAssignsOffsetsAndStampsThem(t *testing.T) {
 	for i, want := range []protocol.Offset{0, 2, 4} {
 		r := request(t, e, protocol.Time(i), &protocol.Produce{Topic: id, Partition: 1, Acks: -1, Batch: records(10, "a", "b")})
 		if r.Code != protocol.None || r.Offset != want || r.At != -1 {
-			t.Fatalf("produce %d: %+v, want offset %d", i, r, want)
+			t.Fatalf("produce %d: got %+v, want offset %d", i, r, want)
 		}
 	}
 	view, _ := e.Partition(id, 1)
 	if view.LogStart != 0 || view.LogEnd != 6 || view.HighWatermark != 6 {
-		t.Fatalf("partition: %+v", view)
+		t.Fatalf("got partition %+v, want log start 0, log end 6 and high watermark 6", view)
 	}
 	got, code := e.Read(id, 1, 2, 1)
 	if code != protocol.None {
@@ -94,7 +94,7 @@ func TestProduceAssignsOffsetsAndStampsThem(t *testing.T) {
 	}
 	h, err := batch.Check(got)
 	if err != nil || h.BaseOffset != 2 || h.LastOffset() != 3 || h.LeaderEpoch != 0 {
-		t.Fatalf("the stored batch: %+v, %v", h, err)
+		t.Fatalf("the stored batch has header %+v and error %v, want offsets 2 to 3 in leader epoch 0", h, err)
 	}
 }
 
@@ -116,21 +116,21 @@ func TestProduceRefusals(t *testing.T) {
 		"empty":             {protocol.Produce{Topic: id, Acks: 1}, protocol.CorruptMessage},
 	} {
 		if got := request(t, e, 0, &c.cmd).Code; got != c.want {
-			t.Errorf("%s: %v, want %v", name, got, c.want)
+			t.Errorf("%s: got %v, want %v", name, got, c.want)
 		}
 	}
 	if view, _ := e.Partition(id, 0); view.LogEnd != 0 {
-		t.Errorf("a refused batch was appended: %+v", view)
+		t.Errorf("a rejected batch was appended to the partition: %+v", view)
 	}
 }
 
 func TestAcksZeroHasNoReply(t *testing.T) {
 	e, id := newTopic(t, 1)
 	if got := replies(e, 0, &protocol.Produce{Topic: id, Batch: records(0, "a")}); len(got) != 0 {
-		t.Fatalf("replies: %+v", got)
+		t.Fatalf("a Produce with acks=0 got the replies %+v, want none", got)
 	}
 	if view, _ := e.Partition(id, 0); view.LogEnd != 1 {
-		t.Fatalf("the record is not there: %+v", view)
+		t.Fatalf("the record with acks=0 was not appended to the partition: %+v", view)
 	}
 }
 
@@ -138,18 +138,18 @@ func TestLogAppendTime(t *testing.T) {
 	e, id := newTopic(t, 1, protocol.ConfigEntry{Name: "message.timestamp.type", Value: "LogAppendTime"})
 	r := request(t, e, 500, &protocol.Produce{Topic: id, Acks: 1, Batch: records(3, "a", "b")})
 	if r.At != 500 {
-		t.Fatalf("append time %d, want 500", r.At)
+		t.Fatalf("got append time %d, want 500", r.At)
 	}
 	got, _ := e.Read(id, 0, 0, 1)
 	if h, err := batch.Check(got); err != nil || !h.IsLogAppendTime() || h.MaxTimestamp != 500 {
-		t.Fatalf("%+v, %v", h, err)
+		t.Fatalf("the stored batch has header %+v and error %v, want LogAppendTime and MaxTimestamp 500", h, err)
 	}
 }
 
 func TestListOffsets(t *testing.T) {
 	e, id := newTopic(t, 1)
-	request(t, e, 0, &protocol.Produce{Topic: id, Acks: 1, Batch: records(100, "a", "b", "c")}) // 100, 101, 102
-	request(t, e, 0, &protocol.Produce{Topic: id, Acks: 1, Batch: records(50, "d", "e")})       // late: 50, 51
+	request(t, e, 0, &protocol.Produce{Topic: id, Acks: 1, Batch: records(100, "a", "b", "c")}) // timestamps 100, 101, 102
+	request(t, e, 0, &protocol.Produce{Topic: id, Acks: 1, Batch: records(50, "d", "e")})       // out-of-order timestamps 50, 51
 	request(t, e, 0, &protocol.Produce{Topic: id, Acks: 1, Batch: records(200, "f")})
 	for _, c := range []struct {
 		at     int64
@@ -161,7 +161,7 @@ func TestListOffsets(t *testing.T) {
 	} {
 		r := request(t, e, 0, &protocol.ListOffsets{Topic: id, Timestamp: c.at})
 		if r.Offset != c.offset || r.At != c.time || r.Code != protocol.None {
-			t.Errorf("at %d: offset %d time %d, want %d and %d", c.at, r.Offset, r.At, c.offset, c.time)
+			t.Errorf("ListOffsets for timestamp %d: got offset %d and time %d, want %d and %d", c.at, r.Offset, r.At, c.offset, c.time)
 		}
 	}
 }
@@ -175,16 +175,16 @@ func TestRetentionMovesTheLogStart(t *testing.T) {
 	e.Tick(300_000)
 	view, _ := e.Partition(id, 0)
 	if view.LogStart == 0 || view.LogEnd != 10 || view.Bytes >= before.Bytes || view.Bytes < 300 {
-		t.Fatalf("after retention: %+v, before: %+v", view, before)
+		t.Fatalf("got partition %+v after retention and %+v before, want a later log start and a smaller log of at least 300 bytes", view, before)
 	}
 	last := e.Ready().Events[len(e.Ready().Events)-1]
 	if last.Kind != protocol.KindLogStartMoved || last.Offset != 0 || last.End != view.LogStart {
-		t.Fatalf("event: %+v", last)
+		t.Fatalf("the last event is %+v, want KindLogStartMoved from 0 to the new log start", last)
 	}
 	e.Advance()
 	r := request(t, e, 300_001, &protocol.Fetch{Parts: []protocol.FetchPart{{Topic: id, Offset: 0, MaxBytes: 1000}}, MaxBytes: 1000})
 	if got := r.Body.(*protocol.FetchReply).Parts[0]; got.Code != protocol.OffsetOutOfRange || got.LogStartOffset != view.LogStart {
-		t.Fatalf("a fetch below the log start: %+v", got)
+		t.Fatalf("a fetch below the log start got %+v, want OffsetOutOfRange with the log start offset", got)
 	}
 }
 
@@ -197,7 +197,7 @@ func TestReadersKeepWhatTheyWereLent(t *testing.T) {
 		request(t, e, 0, &protocol.Produce{Topic: id, Acks: 1, Batch: records(0, "more")})
 	}
 	if !bytes.Equal(lent, want) {
-		t.Fatal("lent bytes changed")
+		t.Fatal("later appends modified the bytes that Read returned")
 	}
 }
 
@@ -210,16 +210,16 @@ func TestTimestampLimits(t *testing.T) {
 		b := batch.Builder{}
 		b.Reset(nil)
 		b.Add(c.at, nil, []byte("v"), nil)
-		if c.at >= 0 { // the limits hold for each record
+		if c.at >= 0 { // add a second, later record: the limits apply to every record
 			b.Add(c.at+1, nil, []byte("v"), nil)
 		}
 		if r := request(t, e, 10_000, &protocol.Produce{Topic: id, Acks: 1, Batch: b.Finish()}); r.Code != c.want {
-			t.Errorf("a record of %d at 10000: %v, want %v", c.at, r.Code, c.want)
+			t.Errorf("a record with timestamp %d, produced at time 10000: got %v, want %v", c.at, r.Code, c.want)
 		}
 	}
 	request(t, e, 10_000, &protocol.AlterConfig{Topic: "orders", Entries: []protocol.ConfigEntry{{Name: "message.timestamp.type", Value: "LogAppendTime"}}})
 	if r := request(t, e, 10_000, &protocol.Produce{Topic: id, Acks: 1, Batch: records(1, "v")}); r.Code != protocol.None {
-		t.Errorf("with LogAppendTime: %v", r.Code)
+		t.Errorf("an old timestamp with LogAppendTime: got %v, want no error", r.Code)
 	}
 }
 
@@ -230,9 +230,9 @@ func TestCompactedTopicsWantKeys(t *testing.T) {
 	b.Add(1, []byte("k"), []byte("v"), nil)
 	b.Add(1, nil, []byte("v"), nil)
 	if r := request(t, e, 0, &protocol.Produce{Topic: id, Acks: 1, Batch: b.Finish()}); r.Code != protocol.InvalidRecord {
-		t.Errorf("a record without a key: %v", r.Code)
+		t.Errorf("a record without a key: got %v, want InvalidRecord", r.Code)
 	}
 	if r := request(t, e, 0, &protocol.Produce{Topic: id, Acks: 1, Batch: records(1, "v")}); r.Code != protocol.None {
-		t.Errorf("records with keys: %v", r.Code)
+		t.Errorf("records with keys: got %v, want no error", r.Code)
 	}
 }

@@ -7,12 +7,12 @@ import (
 	"partita/engine/protocol"
 )
 
-// memberNames has Kafka's member ids by their dense numbers: of all members, and of some
-// that are gone or never were any.
+// memberNames maps the engine's member numbers to Kafka's member ids. It has all current members, and some ids of
+// members that have left or never joined.
 type memberNames struct {
-	list []memberName // by id
+	list []memberName // the names, sorted by member number
 	last protocol.MemberID
-	kept int // of the list, when names were forgotten last
+	kept int // the length of list after the last call of forgetNames
 }
 
 type memberName struct {
@@ -20,11 +20,11 @@ type memberName struct {
 	name string
 }
 
-// spareNames is how many names may outlast their members, whatever the number of members.
+// spareNames is the number of newest names that are kept even if their members have left.
 const spareNames = 64
 
-// MemberName is Kafka's member id of a member, and for a while after it is gone; then it is
-// empty.
+// MemberName returns Kafka's member id for a member number. The id stays available for a while after the member
+// has left. After that, MemberName returns "".
 func (e *Engine) MemberName(id protocol.MemberID) string {
 	list := e.groups.names.list
 	if i, ok := lists.Search(len(list), func(i int) int { return cmp.Compare(list[i].id, id) }); ok {
@@ -33,7 +33,7 @@ func (e *Engine) MemberName(id protocol.MemberID) string {
 	return ""
 }
 
-// numberMember gives a member id its number.
+// numberMember assigns the next member number to a member id.
 func (e *Engine) numberMember(name string) protocol.MemberID {
 	if names := &e.groups.names; len(names.list) >= 2*(names.kept+spareNames) {
 		e.forgetNames()
@@ -43,8 +43,8 @@ func (e *Engine) numberMember(name string) protocol.MemberID {
 	return e.groups.names.last
 }
 
-// memberNamed is the number of a member id that may have been seen before, the last ones
-// first: it was given out just now, or its member comes back.
+// memberNamed returns the number of a member id, and assigns a new number if the id is unknown. It searches from
+// the end, because the id was usually issued recently.
 func (e *Engine) memberNamed(name string) protocol.MemberID {
 	for i := len(e.groups.names.list) - 1; i >= 0; i-- {
 		if one := &e.groups.names.list[i]; one.name == name {
@@ -54,14 +54,15 @@ func (e *Engine) memberNamed(name string) protocol.MemberID {
 	return e.numberMember(name)
 }
 
-// forgetSpareNames is forgetNames for an owner who is short of memory, if there may be some to forget.
+// forgetSpareNames calls forgetNames if enough names were added since its last call. It is used when memory is
+// low.
 func (e *Engine) forgetSpareNames() {
 	if names := &e.groups.names; len(names.list) > names.kept+2*spareNames {
 		e.forgetNames()
 	}
 }
 
-// forgetNames leaves the names of those who are still there, and the newest ones.
+// forgetNames removes the names of members that have left, except for the newest spareNames names.
 func (e *Engine) forgetNames() {
 	var ids []protocol.MemberID
 	for _, g := range e.groups.byID {

@@ -6,7 +6,7 @@ import (
 	"partita/engine/setting"
 )
 
-// liveBrokers lists those that a broker takes for alive.
+// liveBrokers returns the brokers that b considers alive. If b is nil, it returns the controller's view.
 func (e *Engine) liveBrokers(b *broker) (list []protocol.BrokerMetadata) {
 	for i := range e.cluster.brokers {
 		o := &e.cluster.brokers[i]
@@ -17,7 +17,7 @@ func (e *Engine) liveBrokers(b *broker) (list []protocol.BrokerMetadata) {
 	return list
 }
 
-// controllerFor is whom a broker takes for the controller.
+// controllerFor returns the controller according to broker b, or the actual controller if b is nil.
 func (e *Engine) controllerFor(b *broker) int32 {
 	if b == nil {
 		return e.cluster.controller
@@ -65,9 +65,9 @@ func (h *handler) Metadata(c *protocol.Metadata, req protocol.Request) {
 	e.reply(req, protocol.None, body)
 }
 
-// createAsked makes a topic because a client asks about it (auto.create.topics.enable), if nothing
-// speaks against it. The client hears that there is none: Kafka's broker answers before the controller
-// has made it, and clients ask again.
+// autoCreateTopic tries to create a topic that a Metadata request names (auto.create.topics.enable). Even on
+// success it returns UnknownTopicOrPartition, and the client retries. Kafka's broker also answers before the
+// controller has created the topic.
 func (e *Engine) createAsked(req protocol.Request, name string) protocol.Code {
 	if !ValidTopicName(name) {
 		return protocol.InvalidTopic
@@ -87,14 +87,14 @@ func (e *Engine) createAsked(req protocol.Request, name string) protocol.Code {
 		i++
 	}
 	code := e.ready.Replies[i].Code
-	e.ready.Replies = lists.RemoveAt(e.ready.Replies, i) // nobody has asked for a topic
+	e.ready.Replies = lists.RemoveAt(e.ready.Replies, i) // drop the CreateTopic reply: the client did not send that request
 	if code == protocol.TopicAuthorizationFailed {
 		return code
 	}
 	return protocol.UnknownTopicOrPartition
 }
 
-// tells: the broker has heard of the topic.
+// knowsTopic reports whether the metadata of topic t has reached broker b.
 func (e *Engine) tells(b *broker, t *topic) bool {
 	rep := t.partitions[0].rep
 	return e.now >= t.told && (b == nil || rep == nil || rep.known(b) != nil)

@@ -9,7 +9,7 @@ import (
 	"partita/engine/statetest"
 )
 
-// commandKinds are the names of all commands: whatever has a handler.
+// commandKinds returns the names of all commands, which are the methods of protocol.Handler.
 func commandKinds() (kinds []string) {
 	for m := range reflect.TypeFor[protocol.Handler]().Methods() {
 		kinds = append(kinds, m.Name)
@@ -17,8 +17,8 @@ func commandKinds() (kinds []string) {
 	return kinds
 }
 
-// TestMixerDrawsEveryCommand: none is left out of the fuzzing, and each of them has been
-// more than a refusal. The replies to the commands of tabs can be sent to a tab.
+// TestMixerDrawsEveryCommand checks that the fuzzer sends every kind of command, and that each kind succeeds at
+// least once. It also checks that the replies to commands from browser tabs can be encoded.
 func TestMixerDrawsEveryCommand(t *testing.T) {
 	t.Parallel()
 	drawn, done := map[string]int{}, map[string]int{}
@@ -27,7 +27,7 @@ func TestMixerDrawsEveryCommand(t *testing.T) {
 		m := newMixer(t, randomBytes(seed, 4000))
 		m.drawn, m.done, m.bodies = drawn, done, bodies
 		m.begin()
-		if seed%4 == 0 { // by chance there are hardly ever rules of access that let somebody in
+		if seed%4 == 0 { // set up an authorizer with super users, because random commands rarely do
 			m.own(&protocol.AlterBrokerConfig{Static: true, Entries: []protocol.ConfigEntry{{Name: "authorizer.class.name", Value: "StandardAuthorizer"}, {Name: "super.users", Value: "User:a;User:b"}}})
 		}
 		m.run(1000)
@@ -36,7 +36,7 @@ func TestMixerDrawsEveryCommand(t *testing.T) {
 		if drawn[kind] == 0 {
 			t.Errorf("the fuzzers never send %s. Add a row to mixerKinds in engine/mixer_kinds_test.go", kind)
 		} else if done[kind] == 0 && kind != "Disconnect" {
-			t.Errorf("%s was refused each of %d times. Give it values that make sense in engine/mixer_kinds_test.go", kind, drawn[kind])
+			t.Errorf("%s was rejected in all %d attempts. Give it valid values in engine/mixer_kinds_test.go", kind, drawn[kind])
 		}
 	}
 	for names, body := range bodies {
@@ -44,12 +44,12 @@ func TestMixerDrawsEveryCommand(t *testing.T) {
 		cmd := reflect.New(method.Type.In(0).Elem()).Interface().(protocol.Command)
 		reply := &protocol.Reply{Body: reflect.New(body).Interface().(protocol.Body)}
 		if !panics(func() { codec.AppendCommand(nil, cmd) }) && panics(func() { codec.AppendReply(nil, reply) }) {
-			t.Errorf("tabs send %s, and cannot get its %s. Write //wire:KEY tabs above that struct, and run make generate", names[0], names[1])
+			t.Errorf("browser tabs can send %s, but its reply %s cannot be encoded for them. Write //wire:KEY tabs above that struct, and run make generate", names[0], names[1])
 		}
 	}
 	for _, one := range mixerKinds {
 		if got := typeName(one.draw(newMixer(t, nil))); got != one.name {
-			t.Errorf("%s draws a %s", one.name, got)
+			t.Errorf("the row %s of mixerKinds generates a %s. Correct the row in engine/mixer_kinds_test.go", one.name, got)
 		}
 	}
 }
@@ -60,13 +60,14 @@ func panics(f func()) (did bool) {
 	return false
 }
 
-// TestMendEndsEveryFault: each fault that a command can bring on a broker is met, and mend ends it.
+// TestMendEndsEveryFault checks that the mixer's commands cause every kind of broker fault, and that healAll
+// clears each of them.
 func TestMendEndsEveryFault(t *testing.T) {
 	t.Parallel()
 	met := map[string]bool{}
 	for _, one := range mixerKinds {
 		for seed := range uint64(20) {
-			m := newMixer(t, append([]byte{2}, randomBytes(seed, 40)...)) // three brokers
+			m := newMixer(t, append([]byte{2}, randomBytes(seed, 40)...)) // the first byte selects a cluster of three brokers
 			m.own(one.draw(m))
 			for i := range m.e.cluster.brokers {
 				faults := reflect.ValueOf(m.e.cluster.brokers[i].brokerFaults)
@@ -77,20 +78,20 @@ func TestMendEndsEveryFault(t *testing.T) {
 			m.mend()
 			for i := range m.e.cluster.brokers {
 				if b := &m.e.cluster.brokers[i]; b.brokerFaults != (brokerFaults{}) {
-					t.Fatalf("%s: mend, in mixer_test.go, leaves broker %d with %+v", one.name, b.id, b.brokerFaults)
+					t.Fatalf("after %s, healAll leaves broker %d with the faults %+v. Clear the fault in healAll in engine/mixer_test.go", one.name, b.id, b.brokerFaults)
 				}
 			}
 		}
 	}
 	for f := range reflect.TypeFor[brokerFaults]().Fields() {
 		if !met[f.Name] {
-			t.Errorf("no command of the mixer's brings about %s", f.Name)
+			t.Errorf("no command of the mixer causes the fault %s. Add such a command to mixerKinds in engine/mixer_kinds_test.go", f.Name)
 		}
 	}
 }
 
-// FuzzApply applies any commands to a cluster, and checks it after each. Half way it
-// goes on from a snapshot as well.
+// FuzzApply applies random commands to a cluster and checks the invariants after each command. Halfway through, it
+// restores a snapshot into a second engine. Both engines must end with the same digest.
 func FuzzApply(f *testing.F) {
 	for seed := range statetest.Runs(40) {
 		f.Add(randomBytes(seed, 3000))
@@ -104,7 +105,7 @@ func FuzzApply(f *testing.F) {
 		m.run(200)
 		again.run(200)
 		if m.e.Digest() != again.e.Digest() {
-			t.Errorf("digest %x, and from a snapshot %x", m.e.Digest(), again.e.Digest())
+			t.Errorf("the original engine has the digest %x and the engine restored from a snapshot has %x, want equal digests", m.e.Digest(), again.e.Digest())
 		}
 	})
 }

@@ -2,7 +2,8 @@ package engine
 
 import "partita/engine/protocol"
 
-// mixerKinds draws a command of each kind; those that many others need come twice.
+// mixerKinds lists a generator for each kind of command. Commands that many others depend on are listed several
+// times, so that they are chosen more often.
 var mixerKinds = []struct {
 	name string
 	draw func(m *mixer) protocol.Command

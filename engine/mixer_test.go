@@ -14,22 +14,22 @@ import (
 	"partita/engine/protocol"
 )
 
-// mixer turns bytes into commands of every kind to a cluster, most of them sensible: it
-// looks into the engine for what a client would know.
+// mixer turns fuzz input bytes into commands of every kind. Most commands are valid, because the mixer reads the
+// ids and epochs that a client would know from the engine.
 type mixer struct {
 	t      *testing.T
 	e      *Engine
 	in     []byte
 	now    protocol.Time
 	tok    protocol.Token
-	asked  map[protocol.Token]string  // what waits for an answer
-	drawn  map[string]int             // commands by kind, if wanted
-	done   map[string]int             // the commands that were not refused
-	bodies map[[2]string]reflect.Type // the types of replies by the names of command and body, if wanted
-	last   []string                   // what was done last, to be told when something is wrong
+	asked  map[protocol.Token]string  // the names of the commands that wait for a reply
+	drawn  map[string]int             // optional: the number of commands sent, by kind
+	done   map[string]int             // optional: the number of successful commands, by kind
+	bodies map[[2]string]reflect.Type // optional: the reply body types, keyed by command name and body name
+	last   []string                   // the most recent commands, printed when a check fails
 }
 
-// mixed is the cluster that the first bytes choose.
+// mixerConfig returns the cluster configuration that the first four input bytes select.
 func mixed(in []byte) Config {
 	b := append(slices.Clone(in[:min(4, len(in))]), 0, 0, 0, 0)
 	cfg := Config{Seed: uint64(b[3]), Brokers: []int{1, 2, 3, 3, 4}[b[0]%5], LatencyMs: int64(b[1]%4) * 7, Racks: []string{"a", "b"}}
@@ -61,17 +61,17 @@ func (m *mixer) byte() int {
 	return int(b)
 }
 
-// pick takes one of the words.
+// pick returns one of the words, selected by the next input byte.
 func (m *mixer) pick(words ...string) string { return words[m.byte()%len(words)] }
 
-// begin makes what most commands need.
+// begin creates the topic and the share group setting that most commands need.
 func (m *mixer) begin() {
 	m.do(0, &protocol.CreateTopic{Name: "orders", Partitions: 2, ReplicationFactor: int16(min(3, len(m.e.cluster.brokers))),
 		Config: []protocol.ConfigEntry{{Name: "internal.segment.bytes", Value: "400"}}})
 	m.do(0, &protocol.AlterGroupConfig{Group: "s", Entries: []protocol.ConfigEntry{{Name: "share.auto.offset.reset", Value: "earliest"}}})
 }
 
-// run does all that the bytes say, at most so many steps.
+// run executes steps until the input is used up or the given number of steps is reached.
 func (m *mixer) run(steps int) {
 	for ; steps > 0 && len(m.in) > 0; steps-- {
 		m.step()
@@ -100,14 +100,14 @@ func (m *mixer) step() {
 	}
 }
 
-// mend brings all brokers and links back. The cluster itself may do so, whoever else is
-// denied it.
+// healAll clears all faults of brokers and links. It sends the commands as the cluster itself, so that ACLs cannot
+// deny them.
 func (m *mixer) mend() {
 	m.own(&protocol.HealLink{})
 	for i := range m.e.cluster.brokers {
 		m.own(&protocol.ResumeBroker{Broker: m.e.cluster.brokers[i].id})
 	}
-	m.tick(m.now + 5_000) // those that shut down have ended
+	m.tick(m.now + 5_000) // let controlled shutdowns finish
 	for i := range m.e.cluster.brokers {
 		m.own(&protocol.FillDisk{Broker: m.e.cluster.brokers[i].id})
 		m.own(&protocol.StartBroker{Broker: m.e.cluster.brokers[i].id})
@@ -135,18 +135,18 @@ func (m *mixer) do(to int32, cmd protocol.Command) {
 	if m.drawn != nil {
 		m.drawn[typeName(cmd)]++
 	}
-	m.e.Tick(m.now) // what is due comes before it
+	m.e.Tick(m.now) // fire the due timers first, so that they are checked separately
 	m.after()
 	m.last = append(m.last[max(0, len(m.last)-20):], fmt.Sprintf("%d: to %d %s %+v", m.now, to, typeName(cmd), cmd))
 	from := protocol.Session(1 + int(m.tok)%3)
 	m.e.ApplyTo(m.now, to, from, m.tok, cmd)
 	if _, ok := cmd.(*protocol.Disconnect); ok {
-		clear(m.asked) // whoever it was waits no more
+		clear(m.asked) // the requests of a disconnected session get no replies
 	}
 	m.after()
 }
 
-// after takes the replies and checks the engine.
+// after consumes the engine's replies, and checks the invariants and the memory accounting.
 func (m *mixer) after() {
 	for _, r := range m.e.Ready().Replies {
 		if kind := m.asked[r.Token]; m.done != nil && r.Code == protocol.None {
@@ -163,15 +163,15 @@ func (m *mixer) after() {
 		err = fmt.Errorf("%d bytes have come since %d were counted, and %d were announced", now-was.held, was.held, was.since)
 	}
 	if err != nil {
-		m.t.Fatalf("at %d: %v, after\n%s", m.now, err, strings.Join(m.last, "\n"))
+		m.t.Fatalf("a check failed at time %d: %v. The last commands were:\n%s", m.now, err, strings.Join(m.last, "\n"))
 	}
 }
 
-// plenty is more memory than a test needs, and unannounced what may come without a command that
-// adds to the cluster.
+// plenty is a memory limit that no test reaches. unannounced is the number of bytes by which the state can grow
+// beyond the engine's estimate.
 const plenty, unannounced = 1 << 50, 100
 
-// copy gives a mixer that goes on the same way with another engine.
+// copy returns a mixer that sends the same remaining commands to engine e.
 func (m *mixer) copy(e *Engine) *mixer {
 	c := *m
 	c.e, c.asked = e, maps.Clone(m.asked)
@@ -188,7 +188,7 @@ func (m *mixer) tp() protocol.TopicPartition {
 	return protocol.TopicPartition{Topic: m.topic(), Partition: protocol.Partition(m.byte() % 3)}
 }
 
-// partition is one that there is, or nil.
+// partition returns partition 0 or 1 of the topic orders, or nil if it does not exist.
 func (m *mixer) partition() *partition {
 	tp := protocol.TopicPartition{Topic: "orders", Partition: protocol.Partition(m.byte() % 2)}
 	return m.e.named(tp)
@@ -200,7 +200,7 @@ func (m *mixer) replicas() []int32 {
 	return m.e.placeReplicas(protocol.TopicID(m.byte()+1), 0, 1+m.byte()%len(m.e.cluster.brokers))
 }
 
-// producing is a transactional id with what its client would know of it.
+// producer returns a transactional id and its current state. Sometimes it returns a stale epoch.
 func (m *mixer) producer() (name string, x txn) {
 	name = m.pick("ta", "tb")
 	x.producer, x.epoch = -1, -1
@@ -257,7 +257,7 @@ func (m *mixer) offsets() (list []protocol.CommitOffset) {
 	return list
 }
 
-// member is one that a classic group has, or a new one.
+// member returns a random member of a group. Sometimes it returns an empty member id, as a new client would send.
 func (m *mixer) member(group string) (name, instance string, generation int32) {
 	g := m.e.groupNamed(group)
 	if g == nil || m.byte()%8 == 0 {
@@ -301,14 +301,15 @@ func (m *mixer) sync() protocol.Command {
 	if g.leader != nil && m.byte()%2 == 0 {
 		c.Member, c.Instance = g.leader.name, g.leader.instance
 	}
-	for i, one := range g.members { // a partition to each
+	for i, one := range g.members { // assign one partition to each member
 		a := assign.Assignment{Partitions: []assign.TopicPartitions{{Topic: "orders", Partitions: []int32{int32(i)}}}}
 		c.Assignments = append(c.Assignments, protocol.MemberAssignment{Member: one.name, Bytes: a.Append(nil, 1)})
 	}
 	return c
 }
 
-// beat is a heartbeat of a consumer or share group: its member's epoch, what it owns.
+// beat returns the member id, epoch and owned partitions for a heartbeat to a consumer or share group. Sometimes
+// the epoch is wrong or means that the member leaves.
 func (m *mixer) beat(group string) (name string, epoch int32, owned []protocol.OwnedTopic) {
 	name = m.pick("a", "b", "c")
 	g := m.e.groupNamed(group)
@@ -354,7 +355,8 @@ func (m *mixer) shareBeat() protocol.Command {
 	return c
 }
 
-// shareSession is one that there is, with the epoch that its next request has.
+// shareSession returns the member and the next epoch of a share session. Sometimes it returns the epoch that opens
+// a session (0) or closes it (-1).
 func (m *mixer) shareSession() (member string, epoch int32) {
 	if n := len(m.e.shares.sessions); n > 0 && m.byte()%6 > 0 {
 		s := m.e.shares.sessions[m.byte()%n]
@@ -385,5 +387,5 @@ func (m *mixer) sharePart(acks bool) protocol.SharePart {
 	return part
 }
 
-// typeName is the name of the type that a command points to.
+// typeName returns the name of the type that v points to.
 func typeName(v any) string { return reflect.TypeOf(v).Elem().Name() }

@@ -2,26 +2,26 @@ package engine
 
 import "partita/engine/protocol"
 
-// What happens to a partition, and who waits to hear of it: fetches of consumers, produces with
-// acks=all, what coordinators have stored, transactions that end. Logs and replicas know none of
-// them, and tell it here.
+// This file passes the changes of a partition to the operations that wait for them: consumer fetches, produces
+// with acks=all, writes of coordinators, and transactions that are ending. The code of logs and replicas does not
+// depend on these operations. It only calls the functions here.
 
-// changed: there is more to read in a partition, or less, or at another broker.
+// notifyReaders wakes the delayed fetches of a partition after its readable records or its leader have changed.
 func (e *Engine) changed(p *partition) {
 	if p.waiting > 0 {
 		e.wake(p.topic.id, p.index)
 	}
 }
 
-// wake answers who waits to read from a partition, or from any of a topic, for -1, or any at all, for
-// topic 0.
+// wakeReaders answers the delayed Fetch and ShareFetch requests of a partition that can now complete. Index -1
+// means all partitions of the topic, and topic id 0 means all topics.
 func (e *Engine) wake(id protocol.TopicID, index protocol.Partition) {
 	e.wakeFetches(id, index)
 	e.wakeShares(id, index)
 }
 
-// watermarkMoved: the leader r knows of more that all in-sync replicas have. The offsets are
-// the last stable one and the high watermark, as they were before.
+// watermarkMoved resumes the waiting operations after the leader r has advanced its high watermark. stable is the
+// previous last stable offset, and was is the previous high watermark.
 func (e *Engine) watermarkMoved(p *partition, r *replica, stable, was protocol.Offset) {
 	if r == p.rep.main {
 		e.settleTxns(p, stable, was)
@@ -31,7 +31,8 @@ func (e *Engine) watermarkMoved(p *partition, r *replica, stable, was protocol.O
 	e.changed(p)
 }
 
-// replicated lets coordinators go on, and transactions, that wait for a partition's replicas.
+// resumeReplicationWaiters resumes the coordinator writes, dead letters and transactions that wait for the
+// replication of a partition.
 func (e *Engine) replicated(p *partition) {
 	if p.topic.internal {
 		e.writesReplicated(p)
@@ -55,19 +56,22 @@ func (e *Engine) replicated(p *partition) {
 	}
 }
 
-// leaderCame: r leads the partition from now on; goesOn says that it did so before.
+// handleLeaderStart runs when replica r becomes the partition leader. It loads the coordinator's state if the
+// topic is internal. goesOn is true if r was also the leader in the previous epoch.
 func (e *Engine) leaderCame(p *partition, r *replica, goesOn bool) {
-	if p.topic.internal && r == p.rep.main && !(goesOn && p.topic.id == e.groups.topic) { // a group coordinator that is active stays so (CoordinatorRuntime)
+	// A group coordinator that is already active does not load its state again (CoordinatorRuntime).
+	if p.topic.internal && r == p.rep.main && !(goesOn && p.topic.id == e.groups.topic) {
 		if !goesOn {
-			e.unloadPartition(p, protocol.NotCoordinator) // another that is cut off may not know yet
+			// The previous coordinator may be cut off, and may not have unloaded its state yet.
+			e.unloadPartition(p, protocol.NotCoordinator)
 		}
 		e.loadPartition(p)
 	}
 	e.changed(p)
 }
 
-// leaderGone: r leads no more, and l is what it knew as a leader. The code is why, for those
-// whom it kept waiting.
+// handleLeaderStop runs when replica r stops being the partition leader. l is its former leader state. The
+// requests that wait at r fail with code.
 func (e *Engine) leaderGone(p *partition, r *replica, l *leadership, code protocol.Code) {
 	e.failProduces(r, l, code)
 	e.changed(p)
@@ -79,20 +83,21 @@ func (e *Engine) leaderGone(p *partition, r *replica, l *leadership, code protoc
 	}
 }
 
-// loadPartition makes the broker that now leads a partition of a coordinator's topic the
-// coordinator of what is in it.
+// loadPartition loads the coordinator's state from a partition of an internal topic, after the partition has got a
+// new leader.
 func (e *Engine) loadPartition(p *partition) {
 	if p.topic.id == e.groups.topic {
 		e.loadGroups(p)
 	} else if p.topic.id == e.txns.topic {
 		e.loadTransactions(p.index)
 	} else if p.topic.id == e.shares.topic {
-		e.timers.set(timer{at: e.now, kind: timerShareRewrite, owner: uint32(p.index)}) // once the broker knows all
+		// Use a timer, so that the broker first applies all of its new metadata.
+		e.timers.set(timer{at: e.now, kind: timerShareRewrite, owner: uint32(p.index)})
 	}
 }
 
-// unloadPartition forgets what the coordinator of a partition knew, and answers whom it
-// kept waiting.
+// unloadPartition drops the coordinator's state for a partition of an internal topic, and fails the requests that
+// wait for that coordinator.
 func (e *Engine) unloadPartition(p *partition, code protocol.Code) {
 	switch p.topic.id {
 	case e.txns.topic:

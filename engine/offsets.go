@@ -13,9 +13,10 @@ func (h *handler) OffsetCommit(c *protocol.OffsetCommit, req protocol.Request) {
 	e.reply(req, e.commitOffsets(c, req, body.Codes, nil), body)
 }
 
-// commitOffsets stores what it can, for good or until the transaction of a producer
-// ends. A code that it returns is about the whole group and is that of every offset,
-// unless the offset's partition is unknown anyway.
+// commitOffsets stores the valid offsets of a commit, and sets an error in codes for each of the others. If by is
+// not nil, the offsets stay pending until that producer's transaction ends.
+//
+// The returned code applies to the whole group. It is also set for every offset that has no error of its own.
 func (e *Engine) commitOffsets(c *protocol.OffsetCommit, req protocol.Request, codes []protocol.Code, by *txnProducer) protocol.Code {
 	known := 0
 	for i := range c.Offsets {
@@ -30,10 +31,10 @@ func (e *Engine) commitOffsets(c *protocol.OffsetCommit, req protocol.Request, c
 		}
 	}
 	if known == 0 {
-		return protocol.None // the coordinator is not even asked
+		return protocol.None // no offset is left to pass to the coordinator
 	}
 	code, g, m := req.Unserved, e.groupNamed(c.Group), (*member)(nil)
-	if len(c.Group) > maxName { // an empty name is accepted here, for old clients
+	if len(c.Group) > maxName { // Kafka accepts an empty group id here, for old clients
 		code = protocol.InvalidGroupID
 	}
 	if code == protocol.None {
@@ -48,7 +49,7 @@ func (e *Engine) commitOffsets(c *protocol.OffsetCommit, req protocol.Request, c
 	at := protocol.Offset(-1)
 	if code == protocol.None {
 		if g == nil {
-			g = e.makeGroup(req.From, c.Group) // it only stores offsets
+			g = e.makeGroup(req.From, c.Group) // a group without members, only for its offsets
 		}
 		if m != nil && g.kind == protocol.GroupClassic && (g.state == protocol.GroupStable || g.state == protocol.GroupPreparingRebalance) {
 			e.keepAlive(g, m, m.sessionTimeoutMs)
@@ -76,9 +77,9 @@ func (e *Engine) commitOffsets(c *protocol.OffsetCommit, req protocol.Request, c
 	return code
 }
 
-// checkCommit says whether the group takes these offsets. Members must be of the
-// generation; others only while the group has no members. A transactional commit is
-// not bound to the group's state.
+// checkCommit returns the member that commits, and an error code if the group rejects the commit. A member must
+// have the current generation. A client that is not a member can commit only while the group is empty. A
+// transactional commit does not depend on the group's state.
 func (g *group) checkCommit(c *protocol.OffsetCommit, transactional bool) (*member, protocol.Code) {
 	switch {
 	case g == nil && c.Generation < 0:
@@ -94,7 +95,7 @@ func (g *group) checkCommit(c *protocol.OffsetCommit, transactional bool) (*memb
 	case c.Generation < 0 && g.state == protocol.GroupEmpty:
 		return nil, protocol.None
 	case g.kind == protocol.GroupConsumer && c.Member != "":
-		return g.check(c.Member, "") // checkCommitEpoch has the rest
+		return g.check(c.Member, "") // checkCommitEpoch checks the member epoch later
 	case c.Generation < 0 && c.Member == "" && c.Instance == "":
 		if transactional {
 			return nil, protocol.None
@@ -112,7 +113,8 @@ func (g *group) checkCommit(c *protocol.OffsetCommit, transactional bool) (*memb
 	return m, code
 }
 
-// checkFetch returns why a member is not told the offsets of its group, or None. g can be nil.
+// checkFetch returns the error code for an OffsetFetch of a member, or None if the member is allowed to read the
+// offsets. g can be nil.
 func (g *group) checkFetch(c *protocol.OffsetFetch) protocol.Code {
 	if g == nil || g.kind != protocol.GroupConsumer || c.Member == "" {
 		return protocol.None
@@ -158,8 +160,9 @@ func (h *handler) OffsetFetch(c *protocol.OffsetFetch, req protocol.Request) {
 	e.reply(req, protocol.None, body)
 }
 
-// fetched is what the group (nil: none) has committed for one partition, as others see it,
-// or as the coordinator knows it, who answers only when that is replicated.
+// fetchedOffset returns the group's committed offset for one partition, or offset -1 if it has none. g can be nil.
+// The result is the last replicated commit. With newest it is the latest commit, and the coordinator delays its
+// reply until that commit is replicated.
 func (g *group) fetched(topic string, p protocol.Partition, newest bool) protocol.FetchedOffset {
 	f := protocol.FetchedOffset{Topic: topic, Partition: p, Offset: -1, LeaderEpoch: -1}
 	if g != nil {
@@ -176,7 +179,7 @@ func (c *committed) copyTo(f *protocol.FetchedOffset) {
 	f.Offset, f.LeaderEpoch, f.Metadata = c.offset, c.leaderEpoch, c.metadata
 }
 
-// appendOffsets appends all committed offsets by topic and partition.
+// appendOffsets appends all committed offsets of the group to dst, ordered by topic and partition.
 func (g *group) appendOffsets(dst []protocol.FetchedOffset, newest bool) []protocol.FetchedOffset {
 	for _, t := range g.offsets {
 		list := t.known(newest)
@@ -191,8 +194,8 @@ func (g *group) appendOffsets(dst []protocol.FetchedOffset, newest bool) []proto
 	return dst
 }
 
-// forgetTopic drops the committed offsets of a deleted topic in every group, and those of
-// open transactions.
+// removeTopicFromGroups removes a deleted topic from every group: its committed offsets, its offsets in open
+// transactions, and its share state.
 func (e *Engine) forgetTopic(id protocol.TopicID, name string) {
 	for _, g := range e.groups.byID {
 		if g == nil {
@@ -218,7 +221,8 @@ func (e *Engine) forgetTopic(id protocol.TopicID, name string) {
 		}
 		e.touch(g.id)
 		if rep := g.log.rep; rep != nil {
-			rep.lossy = true // a coordinator that never gets the tombstones will know the offsets still
+			// If the tombstones are not replicated, the next coordinator still has the offsets.
+			rep.lossy = true
 		}
 		e.flushRecords(0, g)
 		if !ok {
@@ -235,8 +239,8 @@ func (e *Engine) forgetTopic(id protocol.TopicID, name string) {
 	}
 }
 
-// enlistOffsets makes sure that the group's partition is in the transaction, and that
-// the producer was not fenced there.
+// enlistOffsets makes sure that the group's partition of OffsetsTopic is part of the transaction, and that the
+// producer is not fenced in that partition.
 func (e *Engine) enlistOffsets(req protocol.Request, group string, by *txnProducer) protocol.Code {
 	p := e.offsetsPartition(group)
 	if code := e.enlist(req, p, by.name, by.id, by.epoch, by.add); code != protocol.None {
@@ -250,5 +254,6 @@ type txnProducer struct {
 	name  string // transactional id
 	id    int64
 	epoch int16
-	add   bool // enlist the group's partition; else it must be in the transaction
+	// If add is true, the group's partition is added to the transaction. Otherwise it must already be part of it.
+	add bool
 }

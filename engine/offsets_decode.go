@@ -5,27 +5,27 @@ import (
 	"partita/engine/protocol"
 )
 
-// OffsetsRecord is a record of OffsetsTopic as people can read it: a committed
-// offset if Topic is set, else the metadata of a group.
+// OffsetsRecord is a decoded record of OffsetsTopic. It holds a committed offset if Topic is set, and otherwise
+// the metadata of a group.
 type OffsetsRecord struct {
 	Group   string
-	Removed bool // a tombstone: what follows Topic and Partition is zero
+	Removed bool // a tombstone; only Group, Topic and Partition can be set
 
-	// A committed offset.
+	// The fields of a committed offset.
 	Topic       string
 	Partition   protocol.Partition
 	Offset      protocol.Offset
-	LeaderEpoch int32 // -1 if not known
+	LeaderEpoch int32 // leader epoch of the committed offset; -1 if unknown
 	Metadata    string
-	CommittedAt int64 // Unix milliseconds
-	ExpiresAt   int64 // Unix milliseconds; -1 for the broker's retention, as nearly always
+	CommittedAt int64 // time of the commit, in Unix milliseconds
+	ExpiresAt   int64 // expiry in Unix milliseconds; usually -1: the broker's retention applies
 
-	// A group.
+	// The fields of a group's metadata.
 	ProtocolType string
 	Protocol     string
 	Generation   int32
 	Leader       string
-	StateSince   int64 // Unix milliseconds, -1 if not known
+	StateSince   int64 // time of the last state change, in Unix milliseconds; -1 if unknown
 	Members      []OffsetsRecordMember
 }
 
@@ -41,9 +41,9 @@ type OffsetsRecordMember struct {
 	Assignment         []byte
 }
 
-// DecodeOffsetsRecord reads a key and a value of OffsetsTopic in any version before
-// the flexible ones: OffsetCommitKey 0 and 1, OffsetCommitValue 0 to 3,
-// GroupMetadataKey 2, GroupMetadataValue 0 to 3. The error is message.ErrMalformed.
+// DecodeOffsetsRecord decodes the key and the value of a record of OffsetsTopic. It supports all versions before
+// the flexible versions: OffsetCommitKey 0 and 1, OffsetCommitValue 0 to 3, GroupMetadataKey 2, and
+// GroupMetadataValue 0 to 3. For any other input it returns message.ErrMalformed.
 func DecodeOffsetsRecord(key, value []byte) (OffsetsRecord, error) {
 	k := message.Reader{Rest: key}
 	version := k.Int16()

@@ -9,9 +9,8 @@ import (
 	"partita/engine/setting"
 )
 
-// expireOffsets forgets committed offsets that nobody has used for
-// offsets.retention.minutes, and groups that are empty and have none left. It runs every
-// offsets.retention.check.interval.ms.
+// expireOffsets removes the committed offsets that have been unused for offsets.retention.minutes, and deletes
+// empty groups that have no offsets left. It runs every offsets.retention.check.interval.ms.
 func (e *Engine) expireOffsets() {
 	e.timers.set(timer{at: e.now.Plus(protocol.Time(e.settings.Value[setting.OffsetsCheckMs])), kind: timerOffsets})
 	before := e.wall() - protocol.Time(e.settings.Value[setting.OffsetsRetentionMinutes]*60_000)
@@ -32,11 +31,12 @@ func (e *Engine) expireOffsets() {
 // consumerProtocol is the protocol type of consumers.
 const consumerProtocol = "consumer"
 
-// unusedSince is when the time of a committed offset began to run (KIP-211): with the
-// commit, or when the group became empty. While members rebalance none expires.
+// unusedSince returns the start of a committed offset's retention period (KIP-211): the time of the commit, or the
+// time when the group became empty. expires is false if the offset cannot expire now, for example during a
+// rebalance.
 func (g *group) unusedSince(c *committed) (since protocol.Time, expires bool) {
 	switch {
-	case g.kind != protocol.GroupClassic || g.protocolType == "": // consumers without a group, for one
+	case g.kind != protocol.GroupClassic || g.protocolType == "": // for example, consumers that use assign()
 	case g.state == protocol.GroupEmpty:
 		return g.stateSince, true
 	case g.protocolType != consumerProtocol || g.state != protocol.GroupStable:
@@ -45,8 +45,8 @@ func (g *group) unusedSince(c *committed) (since protocol.Time, expires bool) {
 	return c.time, true
 }
 
-// subscribes tells whether members of the group subscribe to a topic. A group of
-// consumers that have not agreed on an assignor yet may subscribe to anything.
+// subscribes reports whether any member of the group subscribes to a topic. If the consumers of a classic group
+// have not agreed on an assignor yet, they count as subscribed to every topic.
 func (e *Engine) subscribes(g *group, topic string) bool {
 	if g.kind != protocol.GroupClassic {
 		return lists.Any(len(g.subscribed), func(i int) bool { return g.subscribed[i].topic() == e.topicID(topic) })
@@ -67,8 +67,7 @@ func (g *group) isPending(topic string, p protocol.Partition) bool {
 	return lists.Any(len(g.pending), func(i int) bool { return g.pending[i].Topic == topic && g.pending[i].Partition == p })
 }
 
-// removeOffsets writes tombstones for the committed offsets for which gone holds and
-// forgets them.
+// removeOffsets removes the committed offsets for which gone returns true, and writes a tombstone for each.
 func (e *Engine) removeOffsets(g *group, from protocol.Session, kind protocol.Kind, gone func(topic string, p protocol.Partition, c *committed) bool) {
 	w := &e.writer
 	w.begin()

@@ -34,7 +34,8 @@ func (h *handler) OffsetForLeaderEpoch(c *protocol.OffsetForLeaderEpoch, req pro
 	e.reply(req, protocol.None, &protocol.OffsetForLeaderEpochReply{Epoch: found.Epoch, End: found.Offset})
 }
 
-// findOffsets answers a request about several partitions. Each partition needs the right to describe its topic.
+// findOffsets answers a request about several partitions by calling find for each. The client needs the Describe
+// permission on the topic of each partition.
 func (e *Engine) findOffsets(req protocol.Request, parts []protocol.AskedPart, find func(p protocol.AskedPart) protocol.FoundOffset) {
 	body := &protocol.FoundOffsetsReply{Parts: make([]protocol.FoundOffset, len(parts))}
 	refusal := protocol.None
@@ -71,7 +72,7 @@ func (e *Engine) epochEnd(asked protocol.AskedPart, check bool, broker int32) pr
 	return found
 }
 
-// listOffset answers a ListOffsets for one partition.
+// listOffset returns the result of a ListOffsets request for one partition.
 func (e *Engine) listOffset(c *protocol.ListOffsets, broker int32) (offset protocol.Offset, at int64, code protocol.Code) {
 	p := e.partitionAt(c.Topic, c.Partition)
 	if p == nil {
@@ -83,7 +84,8 @@ func (e *Engine) listOffset(c *protocol.ListOffsets, broker int32) (offset proto
 	part := protocol.FetchPart{CheckEpoch: c.CheckEpoch, LeaderEpoch: c.LeaderEpoch}
 	r, code := e.actingFor(broker, p, &part)
 	if code == protocol.None && r != nil && c.Timestamp != protocol.TimestampEarliest && r.hw < r.lead.start {
-		code = protocol.OffsetNotAvailable // KIP-207: an earlier leader may have shown what is beyond it
+		// An earlier leader may have exposed a higher offset than this high watermark (KIP-207).
+		code = protocol.OffsetNotAvailable
 	}
 	if code != protocol.None {
 		return -1, -1, code
@@ -99,8 +101,8 @@ func (e *Engine) listOffset(c *protocol.ListOffsets, broker int32) (offset proto
 	return offset, at, protocol.None
 }
 
-// listOwn answers a ListOffsets that comes as from a replica: such a one sees a log to its end
-// (Partition.fetchOffsetForTimestamp without an isolation level).
+// listReplicaOffset returns the result of a ListOffsets request that has a replica id. Such a request sees the log
+// up to its end offset (Partition.fetchOffsetForTimestamp without an isolation level).
 func (e *Engine) listOwn(c *protocol.ListOffsets, broker int32, p *partition) (offset protocol.Offset, at int64, code protocol.Code) {
 	part := protocol.FetchPart{CheckEpoch: c.CheckEpoch, LeaderEpoch: c.LeaderEpoch}
 	r, code := e.actingFor(broker, p, &part)
@@ -123,8 +125,8 @@ func (e *Engine) listOwn(c *protocol.ListOffsets, broker int32, p *partition) (o
 	return offset, at, protocol.None
 }
 
-// offsetAt finds what a ListOffsets asks for in a log of which whoever asks sees no more than up
-// to end.
+// offsetAt returns the offset and the timestamp that a ListOffsets request asks for. It considers only the records
+// before end.
 func (e *Engine) offsetAt(l *commitlog.Log, timestamp int64, end protocol.Offset) (offset protocol.Offset, at int64) {
 	switch timestamp {
 	case protocol.TimestampLatest:

@@ -2,20 +2,22 @@ package engine
 
 import "partita/engine/protocol"
 
-// Offsets that are committed in a transaction: records in OffsetsTopic with the
-// producer's id, which count when the commit marker follows (KIP-98).
+// This file handles offsets that are committed in a transaction. They are stored in OffsetsTopic with the
+// producer's id, and take effect when the commit marker follows (KIP-98).
 
-// pendingOffset is one that waits for the end of its transaction.
+// pendingOffset is an offset commit that waits for the end of its transaction.
 type pendingOffset struct {
 	protocol.CommitOffset
 	producer int64
-	at       protocol.Offset // of its record's batch
+	at       protocol.Offset // offset of the commit's batch in OffsetsTopic
 	time     protocol.Time
 }
 
-// endOffsets makes a producer's pending offsets valid, or forgets them: its marker, which ends at
-// end, was written to a partition of OffsetsTopic, or is read there by a coordinator that has just
-// become it. Then nobody is told again. An offset that was committed later stays.
+// completePendingOffsets commits or drops the pending offsets of a producer when its transaction marker is in
+// partition p of OffsetsTopic. end is the offset after the marker. A pending offset never replaces an offset that
+// was committed later.
+//
+// again is true when a new coordinator replays the marker from the log. No events are emitted then.
 func (e *Engine) endOffsets(p *partition, producer int64, commit bool, end protocol.Offset, again bool) {
 	if p.topic.id != e.groups.topic {
 		return
@@ -44,7 +46,7 @@ func (e *Engine) endOffsets(p *partition, producer int64, commit bool, end proto
 	}
 }
 
-// dropPending forgets the pending offsets for which gone holds.
+// dropPending removes the pending offsets for which gone returns true.
 func (g *group) dropPending(gone func(*pendingOffset) bool) {
 	kept := g.pending[:0]
 	for i := range g.pending {
@@ -56,7 +58,7 @@ func (g *group) dropPending(gone func(*pendingOffset) bool) {
 	g.pending = kept
 }
 
-// hideUnstable takes back the offsets of partitions that a transaction may yet change
+// hideUnstable replaces each offset that an open transaction can still change with the error UnstableOffsetCommit
 // (KIP-447).
 func (g *group) hideUnstable(offsets []protocol.FetchedOffset) {
 	for i := range offsets {

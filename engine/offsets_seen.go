@@ -7,29 +7,29 @@ import (
 	"partita/engine/protocol"
 )
 
-// topicOffsets are a group's committed offsets of one topic, by partition.
+// topicOffsets holds a group's committed offsets for one topic, indexed by partition.
 type topicOffsets struct {
 	name       string
 	partitions []committed
-	seen       []committed // as others see them; nil: the same
+	seen       []committed // the replicated offsets, which clients see; nil if equal to partitions
 }
 
-// committed is one committed offset. The zero value is none.
+// committed is one committed offset. The zero value means that no offset is committed.
 type committed struct {
-	offset      protocol.Offset // whatever the client said: Kafka keeps negative ones as well
+	offset      protocol.Offset // the value that the client sent; Kafka also stores negative offsets
 	leaderEpoch int32
 	metadata    string
-	at          protocol.Offset // of its record's batch in OffsetsTopic
-	time        protocol.Time   // of the commit
+	at          protocol.Offset // offset of the commit's batch in OffsetsTopic
+	time        protocol.Time   // time of the commit
 	there       bool
-	gone        bool // only while offsets are removed
+	gone        bool // marked for removal; used only inside removeOffsets
 }
 
 func (g *group) topicOffsets(name string) (int, bool) {
 	return lists.Search(len(g.offsets), func(i int) int { return strings.Compare(g.offsets[i].name, name) })
 }
 
-// committedAt gives the place of one partition's offset, or nil.
+// committedAt returns a pointer to the committed offset of one partition, or nil if it has none.
 func (g *group) committedAt(topic string, p protocol.Partition) *committed {
 	if i, ok := g.topicOffsets(topic); ok && p >= 0 && int(p) < len(g.offsets[i].partitions) {
 		if c := &g.offsets[i].partitions[p]; c.there {
@@ -39,8 +39,8 @@ func (g *group) committedAt(topic string, p protocol.Partition) *committed {
 	return nil
 }
 
-// commit takes over an offset whose record is in the batch at offset at; what makes it valid
-// ends at end.
+// commit applies an offset commit whose record is in the batch at offset at. Clients see the commit when the high
+// watermark of OffsetsTopic reaches end.
 func (g *group) commit(c *protocol.CommitOffset, at, end protocol.Offset, time protocol.Time) {
 	i, ok := g.topicOffsets(c.Topic)
 	if !ok {
@@ -49,19 +49,20 @@ func (g *group) commit(c *protocol.CommitOffset, at, end protocol.Offset, time p
 	g.set(g.offsets[i], c.Partition, committed{there: true, offset: c.Offset, leaderEpoch: c.LeaderEpoch, metadata: c.Metadata, at: at, time: time}, end)
 }
 
-// Committed offsets as others see them: OffsetFetch answers as of the last replicated
-// record (OffsetMetadataManager.fetchOffsets), and so does everything that shows them.
+// Clients see a committed offset only after its record is replicated. This is true for OffsetFetch
+// (OffsetMetadataManager.fetchOffsets) and for every view that shows offsets.
 
 // unseenOffset is a committed offset that is not replicated yet.
 type unseenOffset struct {
-	end       protocol.Offset // of its record
+	end       protocol.Offset // clients see the offset when the high watermark reaches end
 	group     protocol.GroupID
 	topic     string
 	partition protocol.Partition
 	value     committed
 }
 
-// set notes what was committed for one partition, in a record that ends at end.
+// setOffset stores the committed offset of one partition. Clients see the new value when the high watermark of the
+// group's log reaches end.
 func (g *group) set(t *topicOffsets, p protocol.Partition, value committed, end protocol.Offset) {
 	t.partitions = grown(t.partitions, p)
 	if g.log.highWatermark() >= end {
@@ -78,8 +79,8 @@ func (g *group) set(t *topicOffsets, p protocol.Partition, value committed, end 
 	t.partitions[p] = value
 }
 
-// unset forgets the offset of one partition, for everybody at once: as with groups and topics
-// that are deleted, it is not waited for its tombstone.
+// removeOffset removes the committed offset of one partition. Clients see the removal at once, before its
+// tombstone is replicated. The same is true when a group or a topic is deleted.
 func (g *group) unset(t *topicOffsets, p protocol.Partition) {
 	if int(p) < len(t.partitions) {
 		t.partitions[p] = committed{}
@@ -103,7 +104,8 @@ func grown(list []committed, p protocol.Partition) []committed {
 	return list
 }
 
-// known are the offsets that others see, or the newest.
+// byPartition returns the replicated offsets, which clients see. With newest it returns the latest offsets,
+// replicated or not.
 func (t *topicOffsets) known(newest bool) []committed {
 	if t.seen != nil && !newest {
 		return t.seen
@@ -111,7 +113,7 @@ func (t *topicOffsets) known(newest bool) []committed {
 	return t.partitions
 }
 
-// seeOffsets lets others see what is replicated by now.
+// publishReplicatedOffsets makes the commits that are now below the high watermark of p visible to clients.
 func (e *Engine) seeOffsets(p *partition) {
 	list, n := p.rep.unseen, 0
 	for ; n < len(list) && list[n].end <= p.highWatermark(); n++ {

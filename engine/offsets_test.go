@@ -8,18 +8,18 @@ import (
 	"partita/engine/protocol"
 )
 
-// Kafka keeps whatever offset a client commits: kafkajs notes with -2 that a group begins with the
-// earliest record. A consumer takes a negative one for none.
+// TestNegativeOffsetsAreKept checks that the coordinator stores negative offsets, as Kafka does. kafkajs commits
+// -2 to mean that a group starts at the earliest record. A consumer treats a negative offset as no offset.
 func TestNegativeOffsetsAreKept(t *testing.T) {
 	l := newLab(t)
 	for _, o := range []protocol.Offset{-1, -2, -9} {
 		l.do(&protocol.OffsetCommit{Group: "g", Generation: -1, Offsets: []protocol.CommitOffset{{Topic: "orders", Partition: 1, Offset: o, LeaderEpoch: -1, Metadata: "why"}}})
 		want := []protocol.FetchedOffset{{Topic: "orders", Partition: 1, Offset: o, LeaderEpoch: -1, Metadata: "why"}}
 		if got := l.do(&protocol.OffsetFetch{Group: "g", All: true}).Body.(*protocol.OffsetFetchReply).Offsets; !slices.Equal(got, want) {
-			t.Errorf("committed %d, fetched %+v", o, got)
+			t.Errorf("committed offset %d, but OffsetFetch returned %+v", o, got)
 		}
 		if got := l.e.Offsets(l.group().ID, nil); len(got) != 0 {
-			t.Errorf("shown: %+v", got)
+			t.Errorf("the view shows the offsets %+v, want no negative offset", got)
 		}
 	}
 }
@@ -32,10 +32,10 @@ func TestCommitAndFetchOffsets(t *testing.T) {
 		return r.Code, r.Body.(*protocol.OffsetCommitReply).Codes
 	}
 	if code, codes := commit(protocol.CommitOffset{Topic: "nowhere"}); code != protocol.None || !slices.Equal(codes, []protocol.Code{protocol.UnknownTopicOrPartition}) {
-		t.Errorf("unknown topic: %v %v", code, codes)
+		t.Errorf("a commit for an unknown topic returned %v %v, want no group error and UnknownTopicOrPartition", code, codes)
 	}
 	if _, ok := l.e.Group("g"); ok {
-		t.Error("a commit to nowhere made a group")
+		t.Error("a commit for an unknown topic created a group")
 	}
 	tall := strings.Repeat("\U0001d11e", 2048) // 4,096 UTF-16 units, 8,192 bytes
 	code, codes := commit(
@@ -45,7 +45,7 @@ func TestCommitAndFetchOffsets(t *testing.T) {
 		protocol.CommitOffset{Topic: "alpha", Partition: 0, Offset: 7, LeaderEpoch: -1},
 		protocol.CommitOffset{Topic: "orders", Partition: 0, Offset: 0, LeaderEpoch: -1})
 	if code != protocol.None || !slices.Equal(codes, []protocol.Code{protocol.None, protocol.UnknownTopicOrPartition, protocol.OffsetMetadataTooLarge, protocol.None, protocol.None}) {
-		t.Errorf("codes %v %v", code, codes)
+		t.Errorf("the commit returned %v %v, want errors only for the unknown partition and the oversized metadata", code, codes)
 	}
 	commit(protocol.CommitOffset{Topic: "orders", Partition: 0, Offset: 5, LeaderEpoch: -1})
 	all := []protocol.FetchedOffset{
@@ -54,24 +54,24 @@ func TestCommitAndFetchOffsets(t *testing.T) {
 		{Topic: "orders", Partition: 3, Offset: 30, LeaderEpoch: 2, Metadata: tall},
 	}
 	if got := l.do(&protocol.OffsetFetch{Group: "g", All: true}).Body.(*protocol.OffsetFetchReply).Offsets; !slices.Equal(got, all) {
-		t.Errorf("all: %+v", got)
+		t.Errorf("OffsetFetch for all partitions returned %+v, want the three valid commits", got)
 	}
 	if got := l.e.Offsets(l.group().ID, nil); !slices.Equal(got, all) {
-		t.Errorf("view: %+v", got)
+		t.Errorf("Engine.Offsets returned %+v, want the three valid commits", got)
 	}
 	want := []protocol.FetchedOffset{all[2], {Topic: "orders", Partition: 1, Offset: -1, LeaderEpoch: -1}, {Topic: "no", Partition: -1, Offset: -1, LeaderEpoch: -1}}
 	some := []protocol.TopicPartition{{Topic: "orders", Partition: 3}, {Topic: "orders", Partition: 1}, {Topic: "no", Partition: -1}}
 	if got := l.do(&protocol.OffsetFetch{Group: "g", Partitions: some}).Body.(*protocol.OffsetFetchReply).Offsets; !slices.Equal(got, want) {
-		t.Errorf("some: %+v", got)
+		t.Errorf("OffsetFetch for three partitions returned %+v, want offsets 30, -1 and -1", got)
 	}
 	if r := l.do(&protocol.OffsetFetch{Group: "unknown", Partitions: some[:1]}); r.Code != protocol.None || r.Body.(*protocol.OffsetFetchReply).Offsets[0].Offset != -1 {
-		t.Errorf("unknown group: %+v", r)
+		t.Errorf("OffsetFetch for an unknown group returned %+v, want no error and offset -1", r)
 	}
 	if f, ok := l.e.Committed(l.group().ID, "orders", 0); !ok || f.Offset != 5 {
-		t.Errorf("committed %+v", f)
+		t.Errorf("Engine.Committed returned %+v, want offset 5", f)
 	}
 	if _, ok := l.e.Committed(99, "orders", 0); ok {
-		t.Error("a group that is not there has an offset")
+		t.Error("Engine.Committed found an offset for an unknown group")
 	}
 }
 
@@ -91,10 +91,10 @@ func TestDeletedTopicTakesItsOffsetsAlong(t *testing.T) {
 		}
 	}
 	if len(removed) != 4 || removed[0].Topic != 1 || removed[1].Partition != 2 || removed[2].Group != removed[0].Group+1 {
-		t.Errorf("events %+v", removed)
+		t.Errorf("got removal events %+v, want two partitions of orders for each of the two groups", removed)
 	}
 	if got := l.e.Offsets(l.group().ID, nil); len(got) != 1 || got[0].Topic != "other" {
-		t.Errorf("offsets left: %+v", got)
+		t.Errorf("got offsets %+v after orders was deleted, want only the offset of other", got)
 	}
 	tombstones := 0
 	for _, rec := range l.log() {
@@ -103,7 +103,7 @@ func TestDeletedTopicTakesItsOffsetsAlong(t *testing.T) {
 		}
 	}
 	if tombstones != 2 {
-		t.Errorf("%d tombstones of g", tombstones)
+		t.Errorf("got %d tombstones for group g, want 2", tombstones)
 	}
 }
 
@@ -114,7 +114,7 @@ func (l *lab) log() (all []OffsetsRecord) {
 		for _, r := range b.records {
 			rec, err := DecodeOffsetsRecord(r.Key, r.Value)
 			if err != nil {
-				l.t.Fatalf("record %x=%x: %v", r.Key, r.Value, err)
+				l.t.Fatalf("cannot decode record %x=%x: %v", r.Key, r.Value, err)
 			}
 			if rec.Group == "g" {
 				all = append(all, rec)
@@ -135,27 +135,27 @@ func TestRecordsOfAGroup(t *testing.T) {
 	l.do(&protocol.DeleteTopic{Name: "orders"})
 	log := l.log()
 	if len(log) != 5 {
-		t.Fatalf("%d records: %+v", len(log), log)
+		t.Fatalf("got %d records, want 5: %+v", len(log), log)
 	}
 	if r := log[0]; r.ProtocolType != "consumer" || r.Generation != 0 || r.Protocol != "" || len(r.Members) != 0 || r.StateSince != 1_000_000 {
-		t.Errorf("new group: %+v", r)
+		t.Errorf("wrong record for the new group: %+v", r)
 	}
 	r := log[1]
 	if r.Generation != 1 || r.Protocol != "range" || r.Leader != names[0] || len(r.Members) != 2 || r.StateSince != int64(stableSince) {
-		t.Errorf("stable group: %+v", r)
+		t.Errorf("wrong record for the stable group: %+v", r)
 	} else if m := r.Members[0]; m.Member != names[0] || m.Instance != "one" || m.ClientID != "c" || m.Host != "/1.2.3.4" ||
 		m.RebalanceTimeoutMs != 60_000 || m.SessionTimeoutMs != 10_000 || string(m.Subscription) != "sub" || len(m.Assignment) != 0 {
-		t.Errorf("member: %+v", m)
+		t.Errorf("wrong first member in the record of the stable group: %+v", m)
 	}
 	if r := log[2]; r.Topic != "orders" || r.Partition != 3 || r.Offset != 1 || r.LeaderEpoch != 4 || r.Metadata != "m" ||
 		r.CommittedAt != int64(stableSince) || r.ExpiresAt != -1 || r.Removed {
-		t.Errorf("commit: %+v", r)
+		t.Errorf("wrong record for the offset commit: %+v", r)
 	}
 	if r := log[3]; r.Generation != 2 || r.ProtocolType != "consumer" || r.Protocol != "" || r.Leader != "" || len(r.Members) != 0 {
-		t.Errorf("empty group: %+v", r)
+		t.Errorf("wrong record for the empty group: %+v", r)
 	}
 	if r := log[4]; !r.Removed || r.Topic != "orders" || r.Partition != 3 {
-		t.Errorf("tombstone: %+v", r)
+		t.Errorf("got last record %+v, want a tombstone for orders-3", r)
 	}
 }
 
@@ -165,25 +165,25 @@ func TestDecodeOffsetsRecordRefusesGarbage(t *testing.T) {
 	w.commitValue(&protocol.CommitOffset{Offset: 9, Metadata: "m"}, 5)
 	good, err := DecodeOffsetsRecord(w.key, w.value)
 	if err != nil || good.Offset != 9 || good.Metadata != "m" {
-		t.Fatalf("%+v %v", good, err)
+		t.Fatalf("a valid record decoded as %+v with error %v, want offset 9 and metadata m", good, err)
 	}
 	for n := range w.value {
 		if _, err := DecodeOffsetsRecord(w.key, w.value[:n:n]); err == nil {
-			t.Errorf("a value of %d bytes was accepted", n)
+			t.Errorf("a value truncated to %d bytes was accepted", n)
 		}
 	}
 	for n := range w.key {
 		if _, err := DecodeOffsetsRecord(w.key[:n], w.value); err == nil {
-			t.Errorf("a key of %d bytes was accepted", n)
+			t.Errorf("a key truncated to %d bytes was accepted", n)
 		}
 	}
-	// OffsetCommitValue version 1 has an expiry instead of the epoch.
+	// Version 1 of OffsetCommitValue has an expiry time and no leader epoch.
 	v1 := []byte{0, 1, 0, 0, 0, 0, 0, 0, 0, 9, 0, 1, 'm', 0, 0, 0, 0, 0, 0, 0, 5, 0, 0, 0, 0, 0, 0, 0, 6}
 	if rec, err := DecodeOffsetsRecord(w.key, v1); err != nil || rec.Offset != 9 || rec.ExpiresAt != 6 || rec.LeaderEpoch != -1 {
-		t.Errorf("version 1: %+v %v", rec, err)
+		t.Errorf("a value of version 1 decoded as %+v with error %v, want offset 9, expiry 6 and leader epoch -1", rec, err)
 	}
 	if _, err := DecodeOffsetsRecord([]byte{0, 3, 0, 1, 'g'}, nil); err == nil {
-		t.Error("a key of another kind was accepted")
+		t.Error("a key with the unsupported version 3 was accepted")
 	}
 }
 
@@ -196,6 +196,6 @@ func TestCommitAllocatesOnlyItsReply(t *testing.T) {
 		l.e.Advance()
 	})
 	if n > 2 {
-		t.Errorf("a commit allocates %v times", n)
+		t.Errorf("a commit allocates %v times, want at most 2 (the reply); remove the new allocation from commitOffsets", n)
 	}
 }

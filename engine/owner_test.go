@@ -6,13 +6,13 @@ import (
 	"partita/engine/protocol"
 )
 
-// TestOnlyTheCoordinatorTells: each group and transaction is listed by one broker, and any
-// other says of it that it is not the coordinator, whatever it was asked besides.
+// TestOnlyTheCoordinatorTells checks that exactly one broker lists each group and each transaction. In a describe
+// request for several ids, a broker must answer NotCoordinator for each id that it does not coordinate.
 func TestOnlyTheCoordinatorTells(t *testing.T) {
 	c := startCluster(t, 3, 1)
 	c.topic("orders", 1, 3)
 	names := []string{"a", "b", "c", "d", "e", "f", "g", "h"}
-	c.at(0, &protocol.FindCoordinator{Key: "a", Transactional: true}) // makes the coordinators' topics
+	c.at(0, &protocol.FindCoordinator{Key: "a", Transactional: true}) // creates the coordinators' internal topics
 	c.at(0, &protocol.FindCoordinator{Key: "a"})
 	c.wait(1000)
 	for _, name := range names {
@@ -40,21 +40,21 @@ func TestOnlyTheCoordinatorTells(t *testing.T) {
 				return protocol.NotCoordinator
 			}
 			if got := told[i].Code; got != want(true) {
-				t.Errorf("%d says of the transaction %s %v", b, name, got)
+				t.Errorf("broker %d described transaction %s with %v, want None at the coordinator and NotCoordinator elsewhere", b, name, got)
 			}
 			if got := described[i].Code; got != want(false) {
-				t.Errorf("%d says of the group %s %v", b, name, got)
+				t.Errorf("broker %d described group %s with %v, want None at the coordinator and NotCoordinator elsewhere", b, name, got)
 			}
 		}
 	}
 	for _, name := range names {
 		if txns[name] != 1 || groups[name] != 1 {
-			t.Errorf("%d brokers list the transaction %s, %d the group", txns[name], name, groups[name])
+			t.Errorf("%d brokers list transaction %s and %d list the group of that name, want 1 each", txns[name], name, groups[name])
 		}
 	}
 }
 
-// TestEveryReplicaTellsItsProducers: DescribeProducers asks a log, not a leader.
+// TestEveryReplicaTellsItsProducers checks that every replica answers DescribeProducers, not only the leader.
 func TestEveryReplicaTellsItsProducers(t *testing.T) {
 	c := startCluster(t, 3, 1)
 	id := c.topic("orders", 1, 2)
@@ -70,9 +70,9 @@ func TestEveryReplicaTellsItsProducers(t *testing.T) {
 		}
 		switch {
 		case !has && r.Code != protocol.NotLeaderOrFollower:
-			t.Errorf("%d has no replica, and answers %v", b, r.Code)
+			t.Errorf("broker %d has no replica and answered %v, want NotLeaderOrFollower", b, r.Code)
 		case has && (body == nil || len(body.Producers) != 1 || body.Producers[0].LastSequence != 1):
-			t.Errorf("%d answers %v %+v", b, r.Code, body)
+			t.Errorf("broker %d has a replica and answered %v %+v, want one producer with last sequence 1", b, r.Code, body)
 		}
 	}
 }

@@ -5,18 +5,19 @@ import (
 	"partita/engine/size"
 )
 
-// access is who the sessions are, what they may do (ACLs), and how much (quotas).
+// access holds the identity of each session, the ACLs and the quotas.
 type access struct {
-	callers     []*caller         // by session
-	acls        []*protocol.ACL   // in order
-	authorizing bool              // authorizer.class.name is set
-	quotas      []*protocol.Quota // in order
-	rates       []*rate           // by key
-	metering    bool              // there are quotas
+	callers     []*caller         // sorted by session
+	acls        []*protocol.ACL   // kept sorted
+	authorizing bool              // true if authorizer.class.name is set
+	quotas      []*protocol.Quota // sorted by quotaKey
+	rates       []*rate           // sorted by key
+	metering    bool              // true if any quota is set
 }
 
 func (a *access) unshare() {
-	a.acls, a.quotas = append(a.acls[:0:0], a.acls...), append(a.quotas[:0:0], a.quotas...) // neither a rule nor a quota changes
+	// A shallow copy is enough, because ACLs and quotas are never modified in place.
+	a.acls, a.quotas = append(a.acls[:0:0], a.acls...), append(a.quotas[:0:0], a.quotas...)
 	a.callers = each(a.callers, func(p *caller) *caller {
 		one := *p
 		one.held = append(p.held[:0:0], p.held...)

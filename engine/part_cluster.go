@@ -5,23 +5,23 @@ import (
 	"partita/engine/size"
 )
 
-// cluster is the brokers, the links between them, and the controller with its metadata log:
-// who lives, who leads, who is in sync. Each broker knows that log as far as it has heard
-// (broker.applied). The replicas of a partition are the partition's own (see replication).
+// cluster holds the brokers, the links between them, and the controller with its metadata log. That log records
+// live brokers, partition leaders and ISRs. Each broker has applied the log up to broker.applied. Replicas are
+// stored with their partition (see replication).
 type cluster struct {
-	brokers []broker      // by id from FirstBroker
-	latency protocol.Time // one way, between brokers
+	brokers []broker      // indexed by broker id minus FirstBroker
+	latency protocol.Time // one-way network latency between brokers
 
-	controller      int32 // -1: none now
+	controller      int32 // broker id of the controller; -1 if there is no controller
 	controllerEpoch int32
-	electing        bool // a timer is set for the next election of a controller
+	electing        bool // a timer is set for the next controller election
 	elections       uint64
-	balancing       bool // a timer is set for the next look at preferred leaders
+	balancing       bool // a timer is set for the next check of preferred leaders
 
 	metadata     []metadataRecord
-	metadataBase uint64 // how many entries before metadata are not needed any more
+	metadataBase uint64 // number of old entries that were dropped from the start of metadata
 
-	manual bool // followers fetch when a test says so
+	manual bool // for tests: followers fetch only when the test triggers a fetch
 }
 
 func newCluster(cfg *Config) cluster {
@@ -46,7 +46,7 @@ func (c *cluster) unshare() {
 	}
 }
 
-// heldEmpty is about what a partition without records takes, in bytes.
+// emptyPartitionBytes returns the approximate memory use of a partition without records.
 func (c *cluster) heldEmpty() int64 {
 	if len(c.brokers) == 1 {
 		return size.Partition

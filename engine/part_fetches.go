@@ -1,15 +1,15 @@
 package engine
 
-// fetches is those of consumers that wait for records, at the brokers that were asked.
+// fetches holds the consumer fetches that wait for records, for all brokers.
 type fetches struct {
 	delayed []delayedFetch
-	serial  uint32 // the id of the last one
+	serial  uint32 // id of the most recent delayed fetch
 }
 
 func (f *fetches) unshare() {
 	f.delayed = append(f.delayed[:0:0], f.delayed...)
 	for i := range f.delayed {
-		f.delayed[i].cmd.Into = nil // lent by its client
+		f.delayed[i].cmd.Into = nil // the buffer belongs to the client, so the copy must not use it
 	}
 }
 

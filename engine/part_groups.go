@@ -7,33 +7,34 @@ import (
 	"partita/engine/size"
 )
 
-// groups is the groups of all kinds with their members and committed offsets: what their
-// coordinators know, and have written to OffsetsTopic.
+// groups holds the groups of all types with their members and committed offsets. It is the state of the group
+// coordinators, which they also write to OffsetsTopic.
 type groups struct {
-	byID     []*group // index 0 is unused, nil after a delete
+	byID     []*group // index 0 is unused; the entry of a deleted group is nil
 	byName   map[string]protocol.GroupID
 	names    memberNames
-	settings []*groupSettings // in the order in which they were first set
-	topic    protocol.TopicID // OffsetsTopic, 0 until first needed
-	// The highest share.delivery.count.limit that a group has had for itself: a lower one
-	// comes too late for records that were given out before.
+	settings []*groupSettings // per-group settings, in the order in which they were first set
+	topic    protocol.TopicID // id of OffsetsTopic; 0 until the topic is first needed
+	// mostDeliveries is the highest share.delivery.count.limit that was ever set for a single group. Check needs
+	// it, because records that were delivered before a limit was lowered can be above the new limit.
 	mostDeliveries int64
-	tally          tally // of byID
+	tally          tally // cached memory use of the groups in byID
 }
 
 func newGroups() groups {
 	return groups{byID: make([]*group, 1), byName: map[string]protocol.GroupID{}}
 }
 
-// unshare copies the groups for the engine to, whose topics are already there.
+// unshare copies the groups for the engine to. The topics of that engine must already be copied.
 func (g *groups) unshare(to *Engine) {
 	g.byID = each(g.byID, func(one *group) *group { return one.copy(to) })
 	g.byName, g.tally = maps.Clone(g.byName), tally{}
 	g.names.list = lent(g.names.list)
-	g.settings = append(g.settings[:0:0], g.settings...) // those of a group are replaced, never changed
+	// A shallow copy is enough, because a group's settings are replaced and never modified in place.
+	g.settings = append(g.settings[:0:0], g.settings...)
 }
 
-// holdsAt is what the group of that number takes, 0 when it is gone.
+// groupBytes returns the memory use of the group with that id, or 0 if the group is deleted.
 func (g *groups) holdsAt(id int) int64 {
 	if one := g.byID[id]; one != nil {
 		return one.holds()

@@ -5,16 +5,16 @@ import (
 	"partita/engine/size"
 )
 
-// shares is the share sessions of share groups, their fetches that wait for records, and the
-// replies that wait until what they say is stored in ShareStateTopic, and dead letters under way. The groups are among
-// the others, and have their share-partitions.
+// shares holds the requests of share groups that are in progress: share sessions, fetches that wait for records,
+// replies that wait for a write to ShareStateTopic, and pending dead letters. The share groups themselves, with
+// their share-partitions, are in groups.
 type shares struct {
-	topic    protocol.TopicID // ShareStateTopic, 0 until first needed
+	topic    protocol.TopicID // id of ShareStateTopic; 0 until the topic is first needed
 	sessions []*shareSession
 	delayed  []delayedShareFetch
 	replies  []delayedShareReply
 	letters  []*deadLetters
-	serial   uint32 // the id of the last of these
+	serial   uint32 // last id given to a delayed fetch, a delayed reply or dead letters
 	waking   bool
 }
 

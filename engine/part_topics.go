@@ -8,18 +8,18 @@ import (
 	"partita/engine/size"
 )
 
-// topics is the topics with their partitions, which hold the logs, the replicas and what
-// each knows of producers. Internal topics are among them.
+// topics holds all topics, including the internal topics. Each partition holds its log, its replicas and its
+// producer state.
 type topics struct {
-	byID   []*topic // index 0 is unused, nil after a delete
+	byID   []*topic // index 0 is unused; the entry of a deleted topic is nil
 	byName map[string]protocol.TopicID
-	serial uint64 // counts topics made, deleted and grown
-	asked  bool   // the topic being made is one that a client asked about
+	serial uint64 // incremented when a topic is created, is deleted or gets more partitions
+	asked  bool   // true while a Metadata request auto-creates a topic
 
-	most, mostPartitions int // Config.Topics, Config.Partitions
+	most, mostPartitions int // limits from Config.Topics and Config.Partitions
 
-	open   func(bytes []byte) []byte // Config.Open
-	memory func(size int) []byte     // Config.Memory
+	open   func(bytes []byte) []byte // the callback Config.Open
+	memory func(size int) []byte     // the allocator Config.Memory
 }
 
 func newTopics(cfg *Config) topics {

@@ -7,18 +7,18 @@ import (
 	"partita/engine/size"
 )
 
-// txns is what the transaction coordinators know, and have written to TransactionsTopic, and
-// who gets a producer id. What a partition knows of its producers is the partition's own.
+// txns holds the state of the transaction coordinators, which they also write to TransactionsTopic. It also
+// allocates producer ids. The producer state of a partition is stored with that partition.
 type txns struct {
-	byID     []*txn // nil when forgotten
+	byID     []*txn // the entry of an expired transactional id is nil
 	byName   map[string]uint32
-	topic    protocol.TopicID // TransactionsTopic, 0 until first needed
+	topic    protocol.TopicID // id of TransactionsTopic; 0 until the topic is first needed
 	delayed  []delayedTxnCommand
-	expiring bool // a timer will look for transactional ids to forget
+	expiring bool // a timer is set to expire transactional ids
 
-	nextProducerID    int64 // the first id that was not given out
-	expiringProducers bool  // a timer will look for producers to forget
-	tally             tally // of byID
+	nextProducerID    int64 // the next unused producer id
+	expiringProducers bool  // a timer is set to expire idle producers
+	tally             tally // cached memory use of the entries in byID
 }
 
 func newTxns(cfg *Config) txns {
@@ -37,8 +37,8 @@ func (t *txns) unshare() {
 	t.byName, t.delayed, t.tally = maps.Clone(t.byName), append(t.delayed[:0:0], t.delayed...), tally{}
 }
 
-// holdsAt is what the transactional id of that number takes, 0 when it is forgotten. What a
-// transaction needs while it ends is counted with its partitions.
+// txnBytes returns the memory use of the transactional id at that index, or 0 if it has expired. The partition
+// list counts three times, to cover the lists that the transaction needs while it ends.
 func (t *txns) holdsAt(id int) int64 {
 	if x := t.byID[id]; x != nil {
 		return size.Txn + int64(len(x.name)) + 3*size.List(x.partitions)

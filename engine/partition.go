@@ -7,22 +7,25 @@ import (
 	"partita/engine/setting"
 )
 
-// partition is a log, and what its replicas have of it.
+// partition is the log of one topic partition, together with the state of its replicas.
 type partition struct {
 	topic *topic
 	index protocol.Partition
 	commitlog.Log
-	epoch   int32        // leader epoch of what is appended
-	home    int32        // the broker of the only replica, while there is no rep
-	waiting int32        // delayed fetches that look at this partition
-	rep     *replication // nil: one replica, whose broker was always there
+	epoch   int32        // leader epoch for new batches
+	home    int32        // broker of the only replica; used while rep is nil
+	waiting int32        // number of delayed fetches that wait for this partition
+	rep     *replication // nil if the partition has one replica and its broker was never down
 
-	producers commitlog.Producers // of idempotent producers and transactions, as main knows them
+	// producers is the state of idempotent and transactional producers at the main replica.
+	producers commitlog.Producers
 
-	local *setting.Topic // the topic's settings where the leader's broker has defaults of its own; else nil
+	// local is the topic's settings with the defaults of the leader's broker. It is nil if that broker overrides
+	// no default.
+	local *setting.Topic
 }
 
-// config is the topic's settings, as the partition's leader has them.
+// config returns the topic's settings as they apply at the partition leader.
 func (p *partition) config() *setting.Topic {
 	if p.local != nil {
 		return p.local
@@ -30,9 +33,9 @@ func (p *partition) config() *setting.Topic {
 	return &p.topic.config
 }
 
-// localize finds out whether the broker that leads a partition has settings of its own
-// which are defaults of topics (log.retention.ms of one broker). Followers in Kafka go by
-// their own broker's; here there is one copy of the bytes, and the leader's count.
+// applyLeaderDefaults updates p.local with the topic defaults that the leader's broker overrides, such as
+// log.retention.ms of one broker. In Kafka each follower uses the defaults of its own broker. Here all replicas
+// share one copy of the log, so only the leader's defaults apply.
 func (e *Engine) localize(p *partition) {
 	p.local = p.topic.config.At(&e.settings, p.actingLeader())
 }
@@ -41,8 +44,7 @@ func (p *partition) name() protocol.TopicPartition {
 	return protocol.TopicPartition{Topic: p.topic.name, Partition: p.index}
 }
 
-// highWatermark is the end of what consumers may read. With one replica every
-// record is replicated as soon as it is written.
+// highWatermark returns the offset up to which consumers can read. With one replica, it is the log end offset.
 func (p *partition) highWatermark() protocol.Offset {
 	if p.rep != nil {
 		return p.rep.main.hw
@@ -50,13 +52,13 @@ func (p *partition) highWatermark() protocol.Offset {
 	return p.End
 }
 
-// lastStable is the end of what read_committed consumers may read.
+// lastStable returns the last stable offset, up to which read_committed consumers can read.
 func (p *partition) lastStable() protocol.Offset {
 	return p.producers.StableBelow(p.highWatermark(), p.Start)
 }
 
-// actingLeader is the broker that acts as the leader: after its last leader was cut off and
-// fenced, that may be one that does not know it.
+// actingLeader returns the broker of the main replica, which became leader most recently. That broker can still
+// act as the leader after it was cut off and fenced, because it has not received the change.
 func (p *partition) actingLeader() int32 {
 	if p.rep == nil {
 		return p.home
@@ -64,8 +66,8 @@ func (p *partition) actingLeader() int32 {
 	return p.rep.main.broker
 }
 
-// append writes one whole batch at the end of the log; keep says that the bytes may be the log's
-// from now on.
+// append writes one whole batch at the end of the log. If keep is true, the log can retain bytes without copying
+// them.
 func (e *Engine) append(from protocol.Session, p *partition, bytes []byte, h *batch.Header, keep bool) (protocol.Offset, protocol.Time, protocol.Code) {
 	if p.rep != nil && p.rep.main.lead == nil {
 		return -1, -1, protocol.NotLeaderOrFollower
@@ -79,9 +81,9 @@ func (e *Engine) append(from protocol.Session, p *partition, bytes []byte, h *ba
 		e.segmentBegan(p, base, began)
 	}
 	if p.topic.internal {
-		e.memory.since += int64(len(stored)) // take has counted those of clients
+		e.memory.since += int64(len(stored)) // batches of clients were already counted in receive
 	}
-	ev := e.nextEvent() // in place: this is the hot path
+	ev := e.nextEvent() // fill the event in place, because this is the hot path
 	ev.Kind, ev.Code, ev.Session, ev.Topic, ev.Partition = protocol.KindAppended, protocol.None, from, p.topic.id, p.index
 	ev.Epoch, ev.Group, ev.Member = p.epoch, 0, 0
 	ev.Offset, ev.End, ev.Aux, ev.Bytes = base, p.End, maxTime, stored
@@ -98,7 +100,8 @@ func (e *Engine) append(from protocol.Session, p *partition, bytes []byte, h *ba
 	return base, at, protocol.None
 }
 
-// segmentBegan follows a batch that begins a segment of its own.
+// segmentBegan runs after a batch has started a new segment. It picks the segment's jitter, and emits an event if
+// an older segment was rolled.
 func (e *Engine) segmentBegan(p *partition, at protocol.Offset, why commitlog.Rolled) {
 	c := p.config()
 	if jitter := c.Value[setting.SegmentJitterMs]; jitter > 0 {
@@ -109,13 +112,14 @@ func (e *Engine) segmentBegan(p *partition, at protocol.Offset, why commitlog.Ro
 	}
 }
 
-// served: the partition's own log has a leader that runs. A coordinator's is there.
+// isServed reports whether the partition's main replica is a leader on a running broker. For an internal topic,
+// this means that the coordinator is available.
 func (e *Engine) served(p *partition) bool {
 	return (p.rep == nil || p.rep.main.lead != nil) && e.brokerAt(p.actingLeader()).runs()
 }
 
-// belowMinISR: the ISR is smaller than min.insync.replicas, of which no more can be asked than
-// there are replicas.
+// belowMinISR reports whether the ISR is smaller than min.insync.replicas. The setting is capped at the number of
+// replicas.
 func (p *partition) belowMinISR(l *leadership) bool {
 	return int64(len(l.isr)) < min(p.config().Value[setting.MinISR], int64(len(l.followers)+1))
 }

@@ -7,8 +7,8 @@ import (
 	"testing"
 )
 
-// touches says which files may name a part's own fields. Everybody else asks its methods.
-// The kernel and the brokers' settings are everybody's.
+// partFiles lists, for each part of the engine's state, the files that are allowed to access its fields. All other
+// files must use methods. Every file can access the kernel and the broker settings.
 var touches = map[string]string{
 	"cluster": "broker*.go config_alter.go controller*.go election*.go metadata.go placement.go reassign.go replica*.go topic_*.go",
 	"topics":  "topic*.go broker_fault.go config_alter.go group_pattern.go group_reconcile.go metadata.go offsets_list.go partition.go produce.go replica*.go retention.go share_partition.go view.go",
@@ -19,10 +19,11 @@ var touches = map[string]string{
 	"access":  "acl*.go caller.go quota*.go",
 }
 
-// overseers see to what comes in and goes out, and to the timers, copies, checks and news of all parts.
+// crossPartFiles lists the files that can access every part. They handle requests, timers, snapshots, checks and
+// notifications for all parts.
 const overseers = "engine.go kernel.go request.go snapshot.go clock.go stale.go check*.go weigh*.go coordinator.go news.go"
 
-// TestParts holds each part of the engine's state to the files that are about it.
+// TestParts checks that only the files in partFiles and crossPartFiles access a part of the engine's state.
 func TestParts(t *testing.T) {
 	used := map[string]bool{}
 	for name, text := range sources(t) {
@@ -38,14 +39,14 @@ func TestParts(t *testing.T) {
 				}
 			}
 			if !mine {
-				t.Errorf("%s names e.%s.%s: give the part a method for it in %s, or the file a place in this list", name, m[1], m[2], allowed)
+				t.Errorf("%s accesses e.%s.%s directly; add a method for it in one of %s, or add the file to partFiles in parts_test.go", name, m[1], m[2], allowed)
 			}
 		}
 	}
 	for part, allowed := range touches {
 		for _, pattern := range strings.Fields(allowed) {
 			if !used[part+pattern] {
-				t.Errorf("%s does not need e.%s any more", pattern, part)
+				t.Errorf("%s no longer accesses e.%s; remove it from partFiles in parts_test.go", pattern, part)
 			}
 		}
 	}

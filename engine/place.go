@@ -7,7 +7,7 @@ import (
 	"partita/engine/lists"
 )
 
-// place is one partition in one number, so that a set of partitions is a sorted list.
+// place packs a topic id and a partition index into one number, so that a set of partitions can be a sorted slice.
 type place uint64
 
 func placeOf(t protocol.TopicID, p protocol.Partition) place { return place(t)<<32 | place(uint32(p)) }
@@ -15,7 +15,8 @@ func placeOf(t protocol.TopicID, p protocol.Partition) place { return place(t)<<
 func (x place) topic() protocol.TopicID       { return protocol.TopicID(x >> 32) }
 func (x place) partition() protocol.Partition { return protocol.Partition(uint32(x)) }
 
-// pick gives those of a that are in b, or with in false those that are not.
+// filterPlaces returns the elements of a that are in b. If in is false, it returns the elements that are not in b.
+// Both lists must be sorted.
 func pick(a, b []place, in bool) (out []place) {
 	for _, x := range a {
 		for len(b) > 0 && b[0] < x {
@@ -28,7 +29,7 @@ func pick(a, b []place, in bool) (out []place) {
 	return out
 }
 
-// joinPlaces is all of a and b, which have nothing in common.
+// joinPlaces returns the sorted union of a and b, which must be disjoint.
 //
 //go:noinline
 func joinPlaces(a, b []place) []place {
@@ -45,7 +46,7 @@ func sortPlaces(list []place) {
 	lists.SortBy(len(list), func(i, j int) bool { return list[i] < list[j] }, func(i, j int) { list[i], list[j] = list[j], list[i] })
 }
 
-// placesOf sorts what a client says that it owns.
+// placesOf converts the partitions that a client reports as owned to a sorted list of places.
 //
 //go:noinline
 func placesOf(owned []protocol.OwnedTopic) (out []place) {
@@ -58,7 +59,7 @@ func placesOf(owned []protocol.OwnedTopic) (out []place) {
 	return out
 }
 
-// ownedTopics puts places into the form of the protocol.
+// ownedTopics converts sorted places to the protocol's lists of partitions by topic.
 func ownedTopics(list []place) (out []protocol.OwnedTopic) {
 	for _, x := range list {
 		if n := len(out); n == 0 || out[n-1].Topic != x.topic() {
@@ -70,7 +71,7 @@ func ownedTopics(list []place) (out []protocol.OwnedTopic) {
 	return out
 }
 
-// namedPlaces puts places into the form of assignors; topics that are gone are left out.
+// namedPlaces converts places to the format that assignors use. It omits deleted topics.
 func (e *Engine) namedPlaces(list []place) (out []assign.TopicPartitions) {
 	for i, x := range list {
 		if i == 0 || list[i-1].topic() != x.topic() {
@@ -89,7 +90,7 @@ func (e *Engine) namedPlaces(list []place) (out []assign.TopicPartitions) {
 	return out[:n]
 }
 
-// placesNamed is the other way round.
+// placesNamed converts partitions from the format of assignors to sorted places. It omits unknown topics.
 func (e *Engine) placesNamed(list []assign.TopicPartitions) (out []place) {
 	for _, tp := range list {
 		id := e.topicID(tp.Topic)
@@ -103,8 +104,8 @@ func (e *Engine) placesNamed(list []assign.TopicPartitions) (out []place) {
 	return out
 }
 
-// assignmentOf puts places into the form in which clients of the classic protocol and
-// viewers read them.
+// assignmentOf encodes places as an assignment of the classic consumer protocol. Classic clients and views read
+// this format.
 func (e *Engine) assignmentOf(list []place) []byte {
 	a := assign.Assignment{Partitions: e.namedPlaces(list)}
 	return a.Append(nil, 1)

@@ -8,9 +8,9 @@ import (
 	"partita/engine/protocol"
 )
 
-// arrangedBrokers lists the brokers that are not fenced, so that neighbours are in different racks as far as
-// possible (Kafka's AdminUtils): the first of each rack, the second of each, and so on. If all brokers are
-// fenced, it lists them all.
+// arrangedBrokers returns the unfenced brokers, ordered so that neighbours are in different racks where possible
+// (Kafka's AdminUtils): the first broker of each rack, then the second of each, and so on. If all brokers are
+// fenced, it returns them all.
 func (e *Engine) arrangedBrokers() (ids []int32, racks int) {
 	var usable []*broker
 	some := lists.Any(len(e.cluster.brokers), func(i int) bool { return !e.cluster.brokers[i].fenced })
@@ -43,12 +43,13 @@ func (e *Engine) arrangedBrokers() (ids []int32, racks int) {
 	return ids, len(names)
 }
 
-// placeReplicas chooses the brokers of partition p of a topic. Leaders go round, and the followers of each
-// next round are shifted by one more, so that no two brokers share all of their partitions. Kafka draws the
-// broker that begins; here it is the next one with each topic.
+// placeReplicas chooses the brokers for partition p of a topic. Leaders are assigned round-robin. In each round
+// the followers are shifted by one more position, so that no two brokers share all of their partitions. Kafka
+// picks the first broker at random. Here each new topic starts at the next broker.
 //
-// The racks get equal shares of the replicas. A fenced broker gets a replica only when its rack has no
-// other broker for it (StripedReplicaPlacer). Fenced brokers stand last, since the order decides which broker leads next.
+// The racks get equal shares of the replicas. A fenced broker gets a replica only when its rack has no other
+// broker for it (StripedReplicaPlacer). Fenced brokers are last in the result, because the order decides the next
+// leader.
 func (e *Engine) placeReplicas(t protocol.TopicID, p protocol.Partition, factor int) []int32 {
 	ids, racks := e.arrangedBrokers()
 	n := len(ids)
@@ -81,7 +82,7 @@ func (e *Engine) placeReplicas(t protocol.TopicID, p protocol.Partition, factor 
 	return append(running, fenced...)
 }
 
-// countInRack returns how many of the brokers ids are in the rack of another broker.
+// countInRack returns how many brokers in ids are in the same rack as the broker other.
 func (e *Engine) countInRack(ids []int32, other int32) (n int) {
 	for _, id := range ids {
 		if e.brokerAt(id).rack == e.brokerAt(other).rack {
@@ -91,8 +92,8 @@ func (e *Engine) countInRack(ids []int32, other int32) (n int) {
 	return n
 }
 
-// wrongReplicas says in Kafka's words what speaks against an assignment that somebody made by hand: each
-// broker has to exist, and to stand there once.
+// replicaListError validates the replica list of a manual assignment: each broker must exist and appear only once.
+// It returns Kafka's error message, or "" if the list is valid.
 func (e *Engine) wrongReplicas(ids []int32) string {
 	const begin = "The manual partition assignment includes "
 	if len(ids) == 0 {
@@ -109,8 +110,8 @@ func (e *Engine) wrongReplicas(ids []int32) string {
 	return ""
 }
 
-// wrongPlaces does the same for an assignment of n new partitions with factor replicas each. The first of
-// them has the index first. A nil assignment is right.
+// manualAssignmentError validates a manual assignment of n new partitions with factor replicas each. first is the
+// index of the first new partition. It returns Kafka's error message, or "" if the assignment is valid or nil.
 func (e *Engine) wrongPlaces(places [][]int32, first, n, factor int) string {
 	if places != nil && len(places) != n {
 		return "Attempted to add " + strconv.Itoa(n) + " additional partition(s), but only " + strconv.Itoa(len(places)) + " assignment(s) were specified."

@@ -39,11 +39,12 @@ func (e *Engine) produce(req protocol.Request, c *protocol.Produce) (protocol.Of
 	if why := commitlog.CheckSize(p.config(), len(c.Batch)); why != 0 {
 		return -1, -1, protocol.Code(why)
 	}
-	var h batch.Header // read in place: in WebAssembly it costs to hand on so much
+	// Read the header in place, because copying a large struct is slow in WebAssembly.
+	var h batch.Header
 	if h.Read(c.Batch) != nil || !h.Whole(len(c.Batch)) {
 		return -1, -1, protocol.CorruptMessage
 	}
-	late := (*replica)(nil) // leads no more, and does not know
+	late := (*replica)(nil) // set if a replaced leader, which still acts as leader, handles the request
 	if p.rep != nil {
 		r, code := e.acting(req.Broker, p)
 		switch {
@@ -66,7 +67,8 @@ func (e *Engine) produce(req protocol.Request, c *protocol.Produce) (protocol.Of
 	return e.appendNew(req, p, c, &h)
 }
 
-// produceLate appends a client's batch to the log of a leader that is late.
+// produceLate appends a client's batch to the log of a late leader: a replica that was replaced but still acts as
+// the leader.
 func (e *Engine) produceLate(req protocol.Request, p *partition, r *replica, c *protocol.Produce, h *batch.Header) (protocol.Offset, protocol.Time, protocol.Code) {
 	was := p.swapInLog(r)
 	base, at, code := e.appendNew(req, p, c, h)
@@ -77,13 +79,13 @@ func (e *Engine) produceLate(req protocol.Request, p *partition, r *replica, c *
 	return base, at, code
 }
 
-// appendNew appends a client's batch, unless it is there already or must not come now.
+// appendNew appends a client's batch, unless the batch is a duplicate or fails the producer checks.
 func (e *Engine) appendNew(req protocol.Request, p *partition, c *protocol.Produce, h *batch.Header) (protocol.Offset, protocol.Time, protocol.Code) {
 	if !h.IsPlain() {
 		if dup, code := e.admit(req, p, c, h); dup != nil {
 			e.emit(protocol.Event{Kind: protocol.KindDuplicateBatch, Session: req.From, Topic: c.Topic, Partition: c.Partition, Epoch: int32(h.ProducerEpoch),
 				Offset: dup.Base, End: dup.Base + protocol.Offset(h.Count), Aux: h.ProducerID})
-			return dup.Base, protocol.Time(dup.At), protocol.None // acknowledged again
+			return dup.Base, protocol.Time(dup.At), protocol.None // a duplicate is acknowledged with its original offset
 		} else if code != protocol.None {
 			return -1, -1, code
 		}
@@ -91,10 +93,11 @@ func (e *Engine) appendNew(req protocol.Request, p *partition, c *protocol.Produ
 	return e.append(req.From, p, c.Batch, h, c.Keep)
 }
 
-// admit decides on a client's batch that has a producer id or ought to have one.
+// admit checks the producer id, epoch, sequence and transaction of a client's batch. If the batch is a duplicate,
+// admit returns the batch that was stored earlier.
 func (e *Engine) admit(req protocol.Request, p *partition, c *protocol.Produce, h *batch.Header) (dup *commitlog.ProducerBatch, code protocol.Code) {
 	if h.IsControl() || h.ProducerID < 0 || h.BaseSequence < 0 {
-		return nil, protocol.InvalidRecord // LogValidator
+		return nil, protocol.InvalidRecord // as in Kafka's LogValidator
 	}
 	if h.ProducerEpoch < 0 {
 		return nil, protocol.InvalidProducerEpoch
@@ -108,25 +111,23 @@ func (e *Engine) admit(req protocol.Request, p *partition, c *protocol.Produce, 
 	return dup, protocol.Code(why)
 }
 
-// checkRecords refuses a batch with records that the topic's settings do not allow, as the partition
-// leader has them.
+// checkRecords returns an error code if a batch has records that the topic's settings at the leader do not allow.
 func (e *Engine) checkRecords(p *partition, bytes []byte, h *batch.Header) protocol.Code {
 	c := &p.config().Value
 	if c[setting.CleanupPolicy]&setting.Compact == 0 && (c[setting.TimestampType] != setting.CreateTime ||
 		c[setting.TimestampBeforeMaxMs] == math.MaxInt64 && h.MaxTimestamp-int64(e.wall()) <= c[setting.TimestampAfterMaxMs]) {
-		return protocol.None // nearly always, and so found out without a call
+		return protocol.None // fast path for nearly all batches: no record needs to be read
 	}
 	rules := commitlog.RulesOf(p.config(), int64(e.wall()))
 	return protocol.Code(rules.Check(bytes, h, e.topics.open))
 }
 
-// RefusedRecord is one record for which its whole batch was refused.
+// RefusedRecord describes a record that caused the rejection of its whole batch.
 type RefusedRecord = commitlog.RefusedRecord
 
-// RefusedRecords lists the records that a partition does not take from a batch, for a
-// Produce that was answered with InvalidRecord or InvalidTimestamp (KIP-467). Empty: the
-// batch as a whole was at fault. The list has the first of them, up to most, and count says how
-// many there are.
+// RefusedRecords returns the invalid records of a batch whose Produce failed with InvalidRecord or
+// InvalidTimestamp (KIP-467). The list is empty if the error concerns the batch as a whole. The parameter most
+// limits the length of the list, and count is the total number of invalid records.
 func (e *Engine) RefusedRecords(topic protocol.TopicID, part protocol.Partition, bytes []byte, most int) (list []RefusedRecord, count int) {
 	p := e.partitionAt(topic, part)
 	if p == nil {

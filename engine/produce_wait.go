@@ -5,20 +5,21 @@ import (
 	"partita/engine/protocol"
 )
 
-// Produces with acks=all that wait for the in-sync replicas (Kafka: delayed produces in purgatory).
+// This file handles produces with acks=all that wait for the in-sync replicas. Kafka keeps such delayed produces
+// in its purgatory.
 
-// defaultProduceTimeoutMs stands for Produce.TimeoutMs 0 (request.timeout.ms of clients).
+// defaultProduceTimeoutMs is used when Produce.TimeoutMs is 0. It is the clients' default for request.timeout.ms.
 const defaultProduceTimeoutMs = 30_000
 
-// delayedProduce is a reply that is held back until the high watermark reaches end.
+// delayedProduce is a Produce reply that is delayed until the high watermark reaches end.
 type delayedProduce struct {
 	end   protocol.Offset
 	until protocol.Time
 	reply protocol.Reply
 }
 
-// awaitProduce holds back the reply to an acks=all produce until all in-sync replicas
-// have its records. False: they have.
+// awaitProduce delays the reply to an acks=all produce until all in-sync replicas have its records. It returns
+// false if they already have the records, and the caller must then reply.
 func (e *Engine) awaitProduce(req protocol.Request, c *protocol.Produce, base protocol.Offset, at protocol.Time) bool {
 	p := e.partitionAt(c.Topic, c.Partition)
 	if p.rep == nil {
@@ -38,15 +39,15 @@ func (e *Engine) awaitProduce(req protocol.Request, c *protocol.Produce, base pr
 	return true
 }
 
-// await holds back a reply until the high watermark of the leader reaches end.
+// delayProduceReply delays a reply until the leader's high watermark reaches w.end, or until the timeout.
 func (e *Engine) await(p *partition, r *replica, w delayedProduce, timeoutMs int64) {
 	w.until = e.now.Plus(protocol.Time(timeoutMs))
 	r.lead.delayed = append(r.lead.delayed, w)
 	e.watchProduces(p, r, w.until)
 }
 
-// watchProduces sees to it that a timer looks at who waits, at a time at the latest. There
-// is one for all, however many are answered before it.
+// watchProduces makes sure that the timeout timer for delayed produces fires no later than until. All delayed
+// produces of a leader share one timer.
 func (e *Engine) watchProduces(p *partition, r *replica, until protocol.Time) {
 	if l := r.lead; l.wakes == 0 || until < l.wakes {
 		l.wakes = e.timers.set(timer{at: until, kind: timerProduce, owner: uint32(p.topic.id), key: p.key(r.broker)})
@@ -77,15 +78,15 @@ func (e *Engine) failProduces(r *replica, l *leadership, code protocol.Code) {
 	l.delayed = nil
 }
 
-// fail turns a reply into a refusal.
+// fail turns the delayed reply into an error reply.
 func (w *delayedProduce) fail(code protocol.Code) {
 	w.reply.Code, w.reply.Offset, w.reply.At = code, -1, -1
 }
 
-// producesTimedOut refuses those that have waited as long as they were to.
+// expireProduces fails the delayed produces whose deadline has passed, with RequestTimedOut.
 func (e *Engine) producesTimedOut(p *partition, r *replica) {
 	l, next := r.lead, protocol.Forever
-	var left []delayedProduce // a new list: a snapshot may have the old one
+	var left []delayedProduce // a new slice, because a snapshot may share the old slice
 	for _, w := range l.delayed {
 		if w.until > e.now {
 			next = min(next, w.until)

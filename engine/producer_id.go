@@ -5,15 +5,15 @@ import (
 	"partita/engine/setting"
 )
 
-// newProducerID gives an id that no producer has had. Kafka's brokers take them from
-// the controller in blocks of 1000; here they are given one after the other.
+// newProducerID returns an unused producer id. Kafka's brokers get ids from the controller in blocks of 1000. Here
+// all ids come from one counter.
 func (e *Engine) newProducerID() int64 {
 	id := e.txns.nextProducerID
 	e.txns.nextProducerID++
 	return id
 }
 
-// watchProducers sets the timer that looks for producers to forget.
+// watchProducers sets the timer that expires idle producers, unless it is already set.
 func (e *Engine) watchProducers() {
 	if !e.txns.expiringProducers {
 		e.txns.expiringProducers = true
@@ -21,8 +21,8 @@ func (e *Engine) watchProducers() {
 	}
 }
 
-// expireProducers forgets the producers that a partition has not heard of for
-// producer.id.expiration.ms, and tells whether any partition knows one still.
+// expireProducers removes from each partition the producers that have been idle there for
+// producer.id.expiration.ms. It reports whether any partition still has producer state.
 func (e *Engine) expireProducers(now protocol.Time) (left bool) {
 	e.eachPartition(func(p *partition) {
 		ms, _ := e.settings.At(p.actingLeader(), setting.ProducerExpirationMs)

@@ -7,7 +7,7 @@ import (
 	"partita/engine/protocol"
 )
 
-// producing is a producer with an id, as a test's batches name it.
+// testProducer holds the producer id, epoch and sequence that a test writes into its batches.
 type producing struct {
 	id    int64
 	epoch int16
@@ -37,12 +37,12 @@ func TestProducerIDsAreNeverGivenTwice(t *testing.T) {
 		r := request(t, e, 0, &protocol.InitProducerID{ProducerID: -1, Epoch: -1})
 		body := r.Body.(*protocol.InitProducerIDReply)
 		if r.Code != protocol.None || body.Epoch != 0 || seen[body.ProducerID] {
-			t.Errorf("%+v %+v", r, body)
+			t.Errorf("InitProducerID returned %+v %+v, want no error, epoch 0 and an unused id", r, body)
 		}
 		seen[body.ProducerID] = true
 	}
 	if r := request(t, e, 0, &protocol.InitProducerID{Transactional: true, ProducerID: -1, Epoch: -1}); r.Code != protocol.InvalidRequest {
-		t.Errorf("an empty transactional id: %v", r.Code)
+		t.Errorf("InitProducerID with an empty transactional id returned %v, want InvalidRequest", r.Code)
 	}
 }
 
@@ -56,35 +56,35 @@ func TestIdempotentProduce(t *testing.T) {
 	for i := range 6 {
 		sent = append(sent, p.batch(0, "a", "b"))
 		if r := send(sent[i]); r.Code != protocol.None || r.Offset != protocol.Offset(2*i) {
-			t.Fatalf("batch %d: %+v", i, r)
+			t.Fatalf("batch %d got the reply %+v, want no error and the next offset", i, r)
 		}
 	}
 	for i := 1; i < 6; i++ {
 		if r := send(sent[i]); r.Code != protocol.None || r.Offset != protocol.Offset(2*i) {
-			t.Errorf("batch %d again: %v at %d, want its old offset", i, r.Code, r.Offset)
+			t.Errorf("the retry of batch %d returned %v at offset %d, want its original offset", i, r.Code, r.Offset)
 		}
 	}
 	e.Apply(0, client, 1, &protocol.Produce{Topic: id, Acks: 1, Batch: sent[3]})
 	if ev := e.Ready().Events[0]; ev.Kind != protocol.KindDuplicateBatch || ev.Offset != 6 || ev.End != 8 || ev.Aux != 9 {
-		t.Errorf("the event of a duplicate: %+v", ev)
+		t.Errorf("got event %+v for a duplicate, want KindDuplicateBatch from offset 6 to 8 for producer 9", ev)
 	}
 	e.Advance()
 	if r := send(sent[0]); r.Code != protocol.OutOfOrderSequenceNumber {
-		t.Errorf("a batch that is no longer remembered: %v", r.Code)
+		t.Errorf("the retry of a batch older than the last five returned %v, want OutOfOrderSequenceNumber", r.Code)
 	}
 	if view, _ := e.Partition(id, 0); view.LogEnd != 12 {
-		t.Errorf("a duplicate was appended: %+v", view)
+		t.Errorf("a duplicate was appended: got %+v, want log end 12", view)
 	}
 	p.seq++
 	if r := send(p.batch(0, "c")); r.Code != protocol.OutOfOrderSequenceNumber {
-		t.Errorf("a gap: %v", r.Code)
+		t.Errorf("a batch after a sequence gap returned %v, want OutOfOrderSequenceNumber", r.Code)
 	}
 	next := producing{id: 9, epoch: 1}
 	if r := send(next.batch(0, "c")); r.Code != protocol.None {
-		t.Errorf("the next epoch: %v", r.Code)
+		t.Errorf("the first batch of the next epoch returned %v, want no error", r.Code)
 	}
 	if r := send(sent[5]); r.Code != protocol.InvalidProducerEpoch {
-		t.Errorf("the old epoch: %v", r.Code)
+		t.Errorf("a batch of the old epoch returned %v, want InvalidProducerEpoch", r.Code)
 	}
 }
 
@@ -95,13 +95,13 @@ func TestProduceRefusesBadProducers(t *testing.T) {
 	noID := producing{id: -1, txn: true}
 	for name, b := range map[string][]byte{"a control batch": control, "no sequence": noSeq.batch(0, "a"), "a transaction without id": noID.batch(0, "a")} {
 		if r := request(t, e, 0, &protocol.Produce{Topic: id, Acks: 1, Batch: b}); r.Code != protocol.InvalidRecord {
-			t.Errorf("%s: %v", name, r.Code)
+			t.Errorf("%s: got %v, want InvalidRecord", name, r.Code)
 		}
 	}
 }
 
-// A partition forgets a producer that is silent for producer.id.expiration.ms; the
-// timer stops when there is none left.
+// TestProducersExpire checks that a partition removes a producer that is idle for producer.id.expiration.ms, and
+// that the expiry timer stops when no producer is left.
 func TestProducersExpire(t *testing.T) {
 	e, id := newTopic(t, 1)
 	p := producing{id: 9}
@@ -109,7 +109,7 @@ func TestProducersExpire(t *testing.T) {
 	p.seq = 7
 	e.Tick(86_399_999)
 	if r := request(t, e, 86_399_999, &protocol.Produce{Topic: id, Acks: 1, Batch: p.batch(0, "a")}); r.Code != protocol.OutOfOrderSequenceNumber {
-		t.Errorf("too early: %v", r.Code)
+		t.Errorf("a sequence gap before the producer expired returned %v, want OutOfOrderSequenceNumber", r.Code)
 	}
 	e.Tick(86_400_000)
 	if len(e.partitionAt(id, 0).producers.List) != 0 || e.txns.expiringProducers {
@@ -117,7 +117,7 @@ func TestProducersExpire(t *testing.T) {
 	}
 	p.seq = 7
 	if r := request(t, e, 86_400_000, &protocol.Produce{Topic: id, Acks: 1, Batch: p.batch(86_400_000, "a")}); r.Code != protocol.None || !e.txns.expiringProducers {
-		t.Errorf("after that any sequence is taken: %v", r.Code)
+		t.Errorf("a batch after the producer expired returned %v, want no error and a new expiry timer", r.Code)
 	}
 }
 
@@ -131,7 +131,8 @@ func BenchmarkProduceIdempotent(b *testing.B) {
 	i := 0
 	for b.Loop() {
 		cmd.Partition = protocol.Partition(i % 6)
-		batch.PutUint32(cmd.Batch[53:], uint32(i/6)) // the sequence; the caller vouches for the CRC
+		// Set the base sequence. The CRC can stay stale, because the engine does not verify it.
+		batch.PutUint32(cmd.Batch[53:], uint32(i/6))
 		e.Apply(protocol.Time(i), client, 1, cmd)
 		if i++; i%64 == 0 {
 			if r := e.Ready().Replies[63]; r.Code != protocol.None {

@@ -10,7 +10,7 @@ import (
 	"partita/engine/vectortest"
 )
 
-// seqStep is one step at one partition.
+// seqStep is one step of a test vector: an operation on a partition and its expected result.
 type seqStep struct {
 	Op               string
 	ProducerID       *int64
@@ -41,13 +41,13 @@ type seqStep struct {
 	}
 }
 
-// seqRun plays the steps against one partition.
+// seqRun runs the steps of a test vector against one partition.
 type seqRun struct {
 	t    *testing.T
 	e    *Engine
 	p    *partition
 	now  protocol.Time
-	high protocol.Offset // the high watermark, if the steps move it
+	high protocol.Offset // the high watermark, for vectors whose steps set it
 	auto bool
 }
 
@@ -88,7 +88,8 @@ func (r *seqRun) marker(s *seqStep) (protocol.Offset, protocol.Code) {
 	if r.auto {
 		return r.e.writeMarker(r.p, *s.ProducerID, s.Epoch, m), protocol.None
 	}
-	bytes := batch.AppendEndTxn(nil, *s.ProducerID, s.Epoch, int64(r.now), m) // not replicated yet
+	// Append the marker directly, because it must not count as replicated yet.
+	bytes := batch.AppendEndTxn(nil, *s.ProducerID, s.Epoch, int64(r.now), m)
 	h, _ := batch.Parse(bytes)
 	base, _, code := r.e.append(client, r.p, bytes, &h, false)
 	return base, code
@@ -108,7 +109,7 @@ func (r *seqRun) step(s *seqStep) {
 	case "highWatermark":
 		r.high = s.Offset
 	default:
-		t.Fatalf("op %q", s.Op)
+		t.Fatalf("unknown op %q in the test vector", s.Op)
 	}
 	if r.auto {
 		r.high = r.p.End
@@ -121,10 +122,10 @@ func (r *seqRun) step(s *seqStep) {
 		got = "DUPLICATE"
 	}
 	if got != want.Result || want.Code != 0 && want.Code != code {
-		t.Errorf("%s: %v, want %s", s.Op, code, want.Result)
+		t.Errorf("%s returned %v, want %s", s.Op, code, want.Result)
 	}
 	if want.BaseOffset != nil && base != *want.BaseOffset || want.LastOffset != nil && base+protocol.Offset(s.Count)-1 != *want.LastOffset {
-		t.Errorf("base offset %d of %d records, want %+v", base, s.Count, *want.BaseOffset)
+		t.Errorf("got base offset %d for %d records, want base offset %+v and a matching last offset", base, s.Count, *want.BaseOffset)
 	}
 	if r.p.End != want.LogEndOffset || r.high != want.HighWatermark || r.p.producers.StableBelow(r.high, r.p.Start) != want.LastStableOffset {
 		t.Errorf("log end %d, high watermark %d, last stable %d; want %+v", r.p.End, r.high, r.p.producers.StableBelow(r.high, r.p.Start), want)
@@ -137,18 +138,18 @@ func (r *seqRun) step(s *seqStep) {
 		}
 		if p == nil || p.Epoch != w.Epoch || p.LastSequence() != w.LastSequence || int(p.Count) != w.CachedBatches ||
 			p.CoordinatorEpoch != w.CoordinatorEpoch || p.TxnFirst != first {
-			t.Errorf("producer %+v, want %+v (first offset %d)", p, w, first)
+			t.Errorf("got producer state %+v, want %+v (first offset of the transaction %d)", p, w, first)
 		}
 	}
 }
 
-// rebuilt checks that the log alone gives the same state.
+// checkRebuild checks that rebuilding the producer state from the log gives the same state.
 func (r *seqRun) rebuilt() {
 	was := r.p.producers
 	r.p.producers.Rebuild(&r.p.Log)
 	now := &r.p.producers
 	if !slices.Equal(was.List, now.List) || !slices.Equal(was.Open, now.Open) || !slices.Equal(was.Aborted, now.Aborted) {
-		r.t.Errorf("rebuilt from the log:\n%+v\nwas\n%+v", *now, was)
+		r.t.Errorf("the producer state rebuilt from the log is\n%+v\nwant\n%+v", *now, was)
 	}
 }
 
@@ -168,7 +169,7 @@ func TestVectorsProducerSequence(t *testing.T) {
 	})
 }
 
-// read is what a vector's consumer gets.
+// txnRead is a fetch in a test vector, with the result that the consumer must get.
 type txnRead struct {
 	Isolation           string
 	FetchOffset         protocol.Offset
@@ -214,20 +215,20 @@ func TestVectorsTransactionLog(t *testing.T) {
 				}
 				if want.Offset != protocol.Offset(h.BaseOffset)+protocol.Offset(n) || want.ProducerID != h.ProducerID || control != want.Control ||
 					!h.IsControl() && want.Transactional != h.IsTransactional() {
-					t.Errorf("offset %d: %+v %s, want %+v", next, h, control, want)
+					t.Errorf("offset %d: got batch %+v with marker type [%s], want %+v", next, h, control, want)
 				}
 				next++
 			}
 		}
 		if int(next) != len(c.Log) {
-			t.Errorf("%d records, want %d", next, len(c.Log))
+			t.Errorf("got %d records in the log, want %d", next, len(c.Log))
 		}
 		if len(r.p.producers.Aborted) != len(c.AbortedIndex) {
-			t.Errorf("aborted index %+v, want %+v", r.p.producers.Aborted, c.AbortedIndex)
+			t.Errorf("got aborted index %+v, want %+v", r.p.producers.Aborted, c.AbortedIndex)
 		}
 		for i, a := range r.p.producers.Aborted {
 			if w := c.AbortedIndex[i]; a != (commitlog.IndexedTxn{Producer: w.ProducerID, First: w.FirstOffset, Marker: w.LastOffset, Stable: w.LastStableOffset}) {
-				t.Errorf("aborted %+v, want %+v", a, w)
+				t.Errorf("got aborted transaction %+v, want %+v", a, w)
 			}
 		}
 		for i := range c.Reads {
@@ -245,23 +246,23 @@ func checkRead(t *testing.T, r *seqRun, want *txnRead) {
 	committed := want.Isolation == "read_committed"
 	part := r.e.readPart(0, &protocol.FetchPart{Topic: r.p.topic.id, Offset: want.FetchOffset, MaxBytes: 1 << 20}, 1<<20, true, committed, "")
 	if part.Code != protocol.None || committed && part.LastStableOffset != want.LastStableOffset {
-		t.Errorf("read %+v: %v, last stable %d", want, part.Code, part.LastStableOffset)
+		t.Errorf("fetch %+v: got code %v and last stable offset %d, want no error and the vector's offset", want, part.Code, part.LastStableOffset)
 	}
 	if len(part.Aborted) != len(want.AbortedTransactions) {
-		t.Errorf("read %+v: aborted %+v", want, part.Aborted)
+		t.Errorf("fetch %+v: wrong number of aborted transactions in %+v", want, part.Aborted)
 	}
 	for i, a := range part.Aborted {
 		if w := want.AbortedTransactions[i]; a != (protocol.AbortedTxn{ProducerID: w.ProducerID, First: w.FirstOffset}) {
-			t.Errorf("read %+v: aborted %+v", want, part.Aborted)
+			t.Errorf("fetch %+v: got different aborted transactions %+v", want, part.Aborted)
 		}
 	}
 	if got := visible(part, want.FetchOffset); !slices.Equal(got, want.VisibleOffsets) {
-		t.Errorf("read %+v: visible %v", want, got)
+		t.Errorf("fetch %+v: got different visible offsets %v", want, got)
 	}
 }
 
-// visible is what a consumer makes of a fetched partition, as Kafka's Fetcher does:
-// without control batches, and without what is in an aborted transaction.
+// visibleOffsets returns the offsets that a consumer delivers from a fetched partition. Like Kafka's Fetcher, it
+// skips control batches and the records of aborted transactions.
 func visible(part protocol.FetchedPart, from protocol.Offset) (offsets []protocol.Offset) {
 	aborted, todo := map[int64]bool{}, slices.Clone(part.Aborted)
 	slices.SortFunc(todo, func(a, b protocol.AbortedTxn) int { return int(a.First - b.First) })

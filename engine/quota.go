@@ -7,7 +7,7 @@ import (
 	"partita/engine/protocol"
 )
 
-// Keys of quotas.
+// The quota keys, and the entity name that selects a default quota.
 const (
 	produceRate  = "producer_byte_rate"
 	consumeRate  = "consumer_byte_rate"
@@ -16,11 +16,12 @@ const (
 	defaultEntity = "<default>"
 )
 
-// quotaLevels are the kinds of entities in Kafka's order of precedence: how the user and
-// how the client id is named, 0 not at all, 1 itself, 2 by the default.
+// quotaLevels lists the quota entities in Kafka's order of precedence. Each entry is a pair for the user and the
+// client id: 0 means absent, 1 means the exact name, and 2 means the default entity.
 var quotaLevels = [...][2]uint8{{1, 1}, {1, 2}, {1, 0}, {2, 1}, {2, 2}, {2, 0}, {0, 1}, {0, 2}}
 
-// quotaFor finds the quota that holds for a session, and whose rate it bounds.
+// quotaFor returns the quota that applies to a session, or nil. The second result is the key of the rate that the
+// quota limits. Sessions with the same rate key share the quota.
 func (e *Engine) quotaFor(p *caller, key string) (q *protocol.Quota, of string) {
 	user := strings.TrimPrefix(p.principal, "User:")
 	for _, level := range quotaLevels {
@@ -73,7 +74,8 @@ func (h *handler) AlterQuotas(c *protocol.AlterQuotas, req protocol.Request) {
 	e.reply(req, protocol.None, body)
 }
 
-// quotaAt finds the quota with the same names and key, or its place.
+// quotaAt returns the index of the quota with the same user, client id and key as q. If ok is false, at is the
+// index at which to insert q.
 func (e *Engine) quotaAt(q *protocol.Quota) (at int, ok bool) {
 	key := quotaKey(q)
 	for at < len(e.access.quotas) && quotaKey(e.access.quotas[at]) < key {
@@ -84,7 +86,7 @@ func (e *Engine) quotaAt(q *protocol.Quota) (at int, ok bool) {
 
 func quotaKey(q *protocol.Quota) string { return q.User + "\x00" + q.ClientID + "\x00" + q.Key }
 
-// quotaWords are for people.
+// quotaLabel returns a readable description of a quota's entity and key, for events.
 func quotaWords(q *protocol.Quota) []byte {
 	s := ""
 	if q.User != "" {

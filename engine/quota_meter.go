@@ -7,15 +7,15 @@ import (
 	"partita/engine/setting"
 )
 
-// A client over its quota is slow, and it gets every record. A reply to a fetch has either
-// all the records that were read for it, or none and a throttle time.
+// A quota slows a client down, but the client still gets every record. A fetch reply has either all the records
+// that were read for it, or no records and a throttle time.
 
-// requestMicros is the cost of one request for request_percentage. The engine has no processor
-// whose time it could measure.
+// requestMicros is the fixed cost of one request for request_percentage, in microseconds. The engine has no real
+// CPU time to measure.
 const requestMicros = 100
 
-// meterRequest counts a request, and the bytes of a Produce. It returns for how many ms the session
-// is over a quota, and the key of that quota.
+// meterRequest counts a request, and the bytes of a Produce, against the session's quotas. It returns the throttle
+// time in ms, and the key of the quota that causes it.
 func (e *Engine) meterRequest(req protocol.Request, cmd protocol.Command) (ms int64, key string) {
 	if c, ok := cmd.(*protocol.Produce); ok && len(c.Batch) > 0 {
 		bytes := e.usageOf(req, produceRate)
@@ -24,7 +24,7 @@ func (e *Engine) meterRequest(req protocol.Request, cmd protocol.Command) (ms in
 	}
 	time := e.usageOf(req, requestShare)
 	time.count(requestMicros)
-	// This quota throttles for one window at most (KIP-124).
+	// request_percentage throttles for at most one window (KIP-124).
 	if share := min(time.throttleMs(requestMicros), e.settings.Value[setting.QuotaWindowSeconds]*1000); share > ms {
 		return share, requestShare
 	}
@@ -38,8 +38,8 @@ func (e *Engine) windowBytes(u usage) int64 {
 	return int64(protocol.Time(v[setting.QuotaWindowSeconds]).Times(v[setting.QuotaWindows] - 1).Times(u.bound))
 }
 
-// fetchLimits cuts the MinBytes and MaxBytes of a Fetch or ShareFetch to the window of the session's quota.
-// A larger reply would be over the quota at each try (KAFKA-9677).
+// fetchLimits caps the MinBytes and MaxBytes of a Fetch or ShareFetch at the bytes that the session's quota allows
+// in all its windows. A larger reply would exceed the quota on every retry (KAFKA-9677).
 func (e *Engine) fetchLimits(req protocol.Request, minBytes, maxBytes int32) (least, most int32) {
 	u := e.usageOf(req, consumeRate)
 	if u.rate == nil {
@@ -49,11 +49,11 @@ func (e *Engine) fetchLimits(req protocol.Request, minBytes, maxBytes int32) (le
 	return min(minBytes, most), most
 }
 
-// meterFetch counts the records of a fetch reply. If they would put the session over a quota, it
-// removes them and counts nothing: the client fetches them again after the throttle time.
+// meterFetch counts the records of a fetch reply against the session's quota. If they would exceed the quota, it
+// removes them and counts nothing. The client fetches them again after the throttle time.
 //
-// A single batch can be larger than the window. Kafka never sends such a batch. Here it is sent
-// when the session is within its quota, and the next fetch is throttled for it.
+// A single batch can be larger than the quota window allows. Kafka never sends such a batch. Here the batch is
+// sent when the session is within its quota, and the next fetch is throttled instead.
 func (e *Engine) meterFetch(req protocol.Request, r *protocol.Reply, body *protocol.FetchReply) {
 	n := body.RecordBytes()
 	if n == 0 {
@@ -72,11 +72,11 @@ func (e *Engine) meterFetch(req protocol.Request, r *protocol.Reply, body *proto
 	r.ThrottleMs = max(r.ThrottleMs, e.mute(req, ms, consumeRate))
 }
 
-// admitShareFetch returns how many bytes of records a ShareFetch can acquire now. Over a quota that is 0,
-// and req gets the throttle time.
+// admitShareFetch returns how many bytes of records a ShareFetch can acquire now. If the session is over a quota,
+// it returns 0 and sets the throttle time in req.
 //
-// Kafka acquires first and then leaves the records out of a throttled reply. They stay locked and use up
-// a delivery, so that a slow member can lose them. Here the broker looks at the quota first.
+// Kafka acquires the records first, and then omits them from a throttled reply. Those records stay locked and use
+// up a delivery attempt, so a throttled member can lose them. Here the broker checks the quota first.
 func (e *Engine) admitShareFetch(req *protocol.Request) int64 {
 	u := e.usageOf(*req, consumeRate)
 	req.ThrottleMs = max(req.ThrottleMs, e.mute(*req, u.throttleMs(0), consumeRate))
@@ -89,8 +89,8 @@ func (e *Engine) admitShareFetch(req *protocol.Request) int64 {
 	return max(1, u.left())
 }
 
-// meterShareFetch counts the records of a reply. The last batch can be over the quota. The next ShareFetch
-// is throttled for that, after the broker has taken its acknowledgements.
+// meterShareFetch counts the records of a ShareFetch reply against the session's quota. The last batch can exceed
+// the quota. The broker then throttles the next ShareFetch, after it has applied that request's acknowledgements.
 func (e *Engine) meterShareFetch(req protocol.Request, body *protocol.ShareFetchReply) {
 	u := e.usageOf(req, consumeRate)
 	for i := range body.Parts {

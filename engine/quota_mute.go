@@ -8,10 +8,10 @@ import (
 	"partita/engine/protocol"
 )
 
-// A broker mutes the connection of a client that is over a quota: it replies at once, and reads
-// no further request for the throttle time (KIP-219). The client's connections to other brokers go on.
+// A broker mutes the connection of a client that is over a quota: it replies at once, and reads no further request
+// during the throttle time (KIP-219). The client's connections to other brokers are not affected.
 
-// muteSlot is a broker's index in caller.muted. Requests that name no broker have slot 0.
+// muteSlot returns a broker's index in caller.muted. Requests that name no broker use slot 0.
 func muteSlot(broker int32) int32 {
 	if slot := broker - protocol.FirstBroker + 1; slot > 0 && slot <= MaxBrokers {
 		return slot
@@ -19,7 +19,8 @@ func muteSlot(broker int32) int32 {
 	return 0
 }
 
-// mute mutes the connection of a request for ms, which can be 0. It returns the throttle time for the reply.
+// mute mutes the connection of a request for ms milliseconds, and returns the throttle time for the reply. It does
+// nothing if ms is 0.
 func (e *Engine) mute(req protocol.Request, ms int64, key string) (throttleMs int32) {
 	if ms <= 0 {
 		return 0
@@ -33,8 +34,8 @@ func (e *Engine) mute(req protocol.Request, ms int64, key string) (throttleMs in
 	return int32(min(ms, math.MaxInt32))
 }
 
-// deferMuted keeps a command for later if its connection is muted, and reports whether it did.
-// Commands for a group coordinator use a connection of their own, as in Kafka's consumer.
+// deferMuted queues a command if its connection is muted, and reports whether it took over the command. Commands
+// for a group coordinator are never queued, because Kafka's consumer sends them on a separate connection.
 func (e *Engine) deferMuted(req protocol.Request, cmd protocol.Command) bool {
 	p := e.callerOf(req.From)
 	if p.muted[muteSlot(req.Broker)] <= e.now && !lists.Any(len(p.held), func(i int) bool { return p.held[i].Broker == req.Broker }) {
@@ -60,8 +61,8 @@ func (e *Engine) deferMuted(req protocol.Request, cmd protocol.Command) bool {
 	return true
 }
 
-// unmute handles the commands that a session sent while it was muted, in order. A command whose
-// connection is still muted, or muted again, stays.
+// unmute handles, in order, the commands that a session sent while it was muted. A command stays queued if its
+// connection is still muted or is muted again.
 func (e *Engine) unmute(s protocol.Session) {
 	at, ok := e.findCaller(s)
 	if !ok {

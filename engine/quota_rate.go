@@ -12,19 +12,20 @@ import (
 // (ClientQuotaManager.INACTIVE_SENSOR_EXPIRATION_TIME_SECONDS).
 const idleRateMs = 3_600_000
 
-// rate is the recent use of one quota at one broker: sums in windows of
-// quota.window.size.seconds (Kafka: a Rate with a SampledStat).
+// rate is the recent usage of one quota at one broker, summed in windows of quota.window.size.seconds. It
+// corresponds to Kafka's Rate with a SampledStat.
 type rate struct {
 	key     string
 	windows []rateWindow // oldest first
 }
 
 type rateWindow struct {
-	start, last protocol.Time // the times of the first and the last count
+	start, last protocol.Time // times of the first and the last measurement in the window
 	sum         int64
 }
 
-// rateOf returns a broker's rate with that key. A new rate replaces the rates that are idle.
+// rateOf returns a broker's rate with that key, and creates it if needed. When it creates a rate, it also removes
+// all idle rates.
 func (e *Engine) rateOf(broker int32, key string) *rate {
 	key = string(rune(broker)) + key
 	i := 0
@@ -41,8 +42,8 @@ func (e *Engine) rateOf(broker int32, key string) *rate {
 	return r
 }
 
-// measure moves the windows on to now. It returns their sum, and the time over which
-// the sum counts as spread (Rate.windowSize).
+// measure advances the windows to now. It returns the sum of all windows, and the time span by which to divide
+// that sum (Rate.windowSize).
 func (r *rate) measure(b *setting.Brokers, now protocol.Time) (sum int64, span protocol.Time) {
 	size, count := protocol.Time(b.Value[setting.QuotaWindowSeconds]*1000), b.Value[setting.QuotaWindows]
 	for len(r.windows) > 0 && now-r.windows[0].last >= size.Times(count) {
@@ -59,16 +60,17 @@ func (r *rate) measure(b *setting.Brokers, now protocol.Time) (sum int64, span p
 		sum += w.sum
 	}
 	span = now - r.windows[0].start
-	if full := int64(span / size); full < count-1 { // a young rate counts as if empty windows came before it
+	// Pad a new rate with empty earlier windows, so that the first requests do not look like a very high rate.
+	if full := int64(span / size); full < count-1 {
 		span = span.Plus(size.Times(count - 1 - full))
 	}
 	return sum, max(span, 1)
 }
 
-// usage is a session's use of one quota at one moment. The zero usage has no quota.
+// usage is a session's usage of one quota at one moment. The zero value means that no quota applies.
 type usage struct {
 	rate  *rate
-	bound int64 // the quota, in units a second
+	bound int64 // the quota, in units per second
 	sum   int64
 	span  protocol.Time
 }
@@ -98,8 +100,8 @@ func (u usage) count(n int64) {
 	}
 }
 
-// throttleMs returns how long the client must wait until the sum and n more units are
-// within the quota, or 0 (QuotaUtils.throttleTime).
+// throttleMs returns how long the client must wait until its usage plus n more units is within the quota
+// (QuotaUtils.throttleTime). It returns 0 if the client need not wait.
 func (u usage) throttleMs(n int64) int64 {
 	if u.rate == nil {
 		return 0
@@ -107,5 +109,5 @@ func (u usage) throttleMs(n int64) int64 {
 	return max(0, ((u.sum+n)*1000+u.bound/2)/u.bound-int64(u.span))
 }
 
-// left returns how many more units are within the quota now. It is negative over the quota.
+// remaining returns how many more units the quota allows now. The result is negative if the quota is exceeded.
 func (u usage) left() int64 { return int64(u.span.Times(u.bound))/1000 - u.sum }

@@ -2,14 +2,15 @@ package engine
 
 import "math/rand/v2"
 
-// random is the engine's only source of chance: seeded, and a plain value to copy.
+// random is the engine's only source of randomness. It is seeded, and it is a plain value, so a snapshot can copy
+// it.
 type random struct{ pcg rand.PCG }
 
 func newRandom(seed uint64) random {
 	return random{*rand.NewPCG(seed, 0x9e3779b97f4a7c15)}
 }
 
-// uuid gives 36 characters in the form of a random (version 4) UUID.
+// uuid returns a random (version 4) UUID as a string of 36 characters.
 func (r *random) uuid() string {
 	const digits = "0123456789abcdef"
 	var b [36]byte

@@ -8,7 +8,7 @@ import (
 	"partita/engine/protocol"
 )
 
-// Stages of a reassignment (Aux of KindReassignment).
+// The stages of a reassignment, reported in the Aux field of a KindReassignment event.
 const (
 	reassignBegun = iota + 1
 	reassignComplete
@@ -41,8 +41,8 @@ func (h *handler) AlterReassignments(c *protocol.AlterReassignments, req protoco
 	e.reply(req, protocol.None, body)
 }
 
-// reassign begins to move a partition to other replicas, or cancels that (KIP-455). Until
-// all new ones are in sync there are the old ones too.
+// reassign starts moving a partition to the target replicas, or cancels the move if target is nil (KIP-455). The
+// old replicas stay until all new replicas are in sync.
 func (e *Engine) reassign(p *partition, target []int32) protocol.Code {
 	if target != nil && e.wrongReplicas(target) != "" {
 		return protocol.InvalidReplicaAssignment
@@ -70,7 +70,7 @@ func (e *Engine) reassign(p *partition, target []int32) protocol.Code {
 	return protocol.None
 }
 
-// completeReassignment drops the old replicas once all new ones are in sync.
+// completeReassignment removes the old replicas from next if all new replicas are in sync.
 func (e *Engine) completeReassignment(p *partition, next *registration) {
 	if len(next.adding)+len(next.removing) == 0 {
 		return

@@ -13,11 +13,11 @@ import (
 	"partita/engine/protocol"
 )
 
-// A command, a timer, a setting or a kind of event has a place or two besides its own. What is
-// forgotten there builds, and does nothing: so these tests name the place. That somebody has
-// decided who may give a command is TestRightsOfCommands in package script.
+// A new command, timer, setting or event kind must also be added in one or two other places. If such a place is
+// forgotten, the code compiles but has no effect. The tests in this file name the missing place.
+// TestRightsOfCommands in package script checks that each command has a permission.
 
-// sources is the engine's own text, by file, with that of the log and of the protocol.
+// sources returns the source code of the packages engine, commitlog and protocol by file name, without tests.
 func sources(t *testing.T) map[string]string {
 	files, err := filepath.Glob("*.go")
 	if err != nil {
@@ -44,25 +44,26 @@ func sources(t *testing.T) map[string]string {
 	return all
 }
 
-// declared lists the constants of a file whose names begin with a word.
+// declaredConstants returns the sorted names of the constants in file that begin with prefix.
 func declared(t *testing.T, file, prefix string) []string {
 	var names []string
 	for _, m := range regexp.MustCompile(`(?m)^\t(`+prefix+`[A-Z]\w*)(?:$|[ ,])`).FindAllStringSubmatch(file, -1) {
 		names = append(names, m[1])
 	}
 	if slices.Sort(names); len(names) < 10 {
-		t.Fatalf("%d constants begin with %s: the test does not see them", len(names), prefix)
+		t.Fatalf("found only %d constants that begin with %s, want at least 10; fix the pattern in declaredConstants", len(names), prefix)
 	}
 	return slices.Compact(names)
 }
 
-// TestCommandsOfGroups: a command with a group is for the group's coordinator, and takes a
+// TestCommandsOfGroups checks that each command with a group id goes to the group's coordinator and requires a
 // permission on the group.
 func TestCommandsOfGroups(t *testing.T) {
-	// Every broker answers these: settings travel with the metadata, and records of share groups
-	// are with the partition leaders.
+	// Any broker can answer these commands. Group settings are part of the cluster metadata, and partition leaders
+	// serve the records of share groups.
 	anywhere := " AlterGroupConfig DescribeGroupConfig ShareFetch ShareAcknowledge "
-	// These look at each group that they are about, or at a transactional id first.
+	// The handlers of these commands check the permission for each group themselves, or check a transactional id
+	// first.
 	byThemselves := " DescribeGroups ConsumerGroupDescribe ShareGroupDescribe DeleteGroups TxnOffsetCommit AddOffsetsToTxn "
 	e, seen := New(Config{}), 0
 	for _, kind := range mixerKinds {
@@ -78,38 +79,39 @@ func TestCommandsOfGroups(t *testing.T) {
 		seen++
 		name := " " + v.Type().Name() + " "
 		if !protocol.About(cmd).Coordinated && !strings.Contains(anywhere+" AddOffsetsToTxn ", name) {
-			t.Errorf("protocol/about.go says of%s that any broker may answer it", name)
+			t.Errorf("command%shas a group but does not go to the coordinator; set Coordinated for it in protocol/about.go", name)
 		}
 		if n := e.need(cmd); (n.Resource != protocol.OnGroup || n.Name != "billing") && !strings.Contains(byThemselves, name) {
-			t.Errorf("protocol/about.go says of%s that anybody may give it", name)
+			t.Errorf("command%shas a group but needs no permission on it; set its Right in protocol/about.go", name)
 		}
 	}
 	if seen < 15 {
-		t.Errorf("%d commands have a group: the test does not see them", seen)
+		t.Errorf("found only %d commands with a group, want at least 15; check mixerKinds and the field names in this test", seen)
 	}
 }
 
-// TestTimersFire: each kind of timer is set somewhere, and does something when its time comes.
+// TestTimersFire checks that each timer kind is set somewhere and is handled when it fires.
 func TestTimersFire(t *testing.T) {
 	all := sources(t)
 	whole := strings.Join(slices.Collect(maps.Values(all)), "\n")
 	for _, name := range declared(t, all["timers.go"], "timer") {
 		if !regexp.MustCompile(`(case [^\n:]*|== )` + name + `\b`).MatchString(whole) {
-			t.Errorf("%s: nothing happens when its time comes; see fire in clock.go", name)
+			t.Errorf("%s is not handled when it fires; add a case for it to the timer switch in clock.go", name)
 		}
 		if !regexp.MustCompile(`(kind: |, )` + name + `\b`).MatchString(whole) {
-			t.Errorf("%s is never set", name)
+			t.Errorf("%s is never set; set it, or remove it from timers.go", name)
 		}
 	}
 }
 
-// TestSettingsAreObeyed: something goes by each setting. That each has a rule is a test of package
-// setting.
+// TestSettingsAreObeyed checks that the engine reads every setting. A test in package setting checks that every
+// setting has a validation rule.
 func TestSettingsAreObeyed(t *testing.T) {
-	// Files and their compression are not modelled, so these change nothing that anybody sees.
+	// The engine does not model files or their compression, so these settings have no visible effect.
 	unseen := " CompressionGzip CompressionLz4 CompressionType CompressionZstd FileDeleteDelayMs MaxOpenedBytes Preallocate "
 	all := sources(t)
-	maps.DeleteFunc(all, func(name, _ string) bool { return strings.HasPrefix(name, "check") }) // who checks obeys nothing
+	// A setting that only the consistency checks read has no effect, so skip those files.
+	maps.DeleteFunc(all, func(name, _ string) bool { return strings.HasPrefix(name, "check") })
 	whole := strings.Join(slices.Collect(maps.Values(all)), "\n")
 	for _, file := range []string{"topic.go", "broker.go", "group.go"} {
 		text, err := os.ReadFile("setting/" + file)
@@ -118,33 +120,33 @@ func TestSettingsAreObeyed(t *testing.T) {
 		}
 		rules := regexp.MustCompile(`(?m)^\t(\w+): +\{`).FindAllStringSubmatch(string(text), -1)
 		if len(rules) < 5 {
-			t.Errorf("%d rules in setting/%s: the test does not see them", len(rules), file)
+			t.Errorf("found only %d rules in setting/%s, want at least 5; fix the pattern in this test", len(rules), file)
 		}
 		for _, r := range rules {
 			if !regexp.MustCompile(`setting\.`+r[1]+`\b`).MatchString(whole) && !strings.Contains(unseen+obeyedByTheirRules, " "+r[1]+" ") {
-				t.Errorf("nothing goes by setting.%s: a setting that does nothing is to be refused", r[1])
+				t.Errorf("the engine never reads setting.%s; implement the setting, or make package setting reject it", r[1])
 			}
 		}
 	}
 }
 
-// obeyedByTheirRules are settings that package setting itself goes by: those of share groups are
-// found by their distance from those of consumer groups (Brokers.Modern), one is a part of
-// Topic.MaxSegmentMs, and one is Group.Letters.
+// obeyedByTheirRules lists the settings that only package setting reads by name. Brokers.Modern finds the share
+// group settings at a fixed offset from the consumer group settings. Topic.MaxSegmentMs and Group.Letters each
+// read another setting of this list.
 const obeyedByTheirRules = " InternalSegmentBytes ModernAssignMs ShareAssignMs GroupLetterTopic ShareHeartbeat ShareMaxSize ShareSession ShareLocks ShareLockMs ShareDeliveries ModernHeartbeat ModernSession MaxCompactionLagMs "
 
-// TestEventsHappen: each kind of event is emitted somewhere.
+// TestEventsHappen checks that each event kind is emitted somewhere.
 func TestEventsHappen(t *testing.T) {
 	all := sources(t)
 	used := uses(all)
 	for _, name := range declared(t, all["protocol/event.go"], "Kind") {
 		if used[name] < 2 {
-			t.Errorf("%s is never emitted", name)
+			t.Errorf("%s is never emitted; emit it, or remove it from protocol/event.go", name)
 		}
 	}
 }
 
-// uses counts the words of sources.
+// countWords returns how often each word occurs in the given sources.
 func uses(all map[string]string) map[string]int {
 	n := map[string]int{}
 	for _, text := range all {
@@ -155,7 +157,7 @@ func uses(all map[string]string) map[string]int {
 	return n
 }
 
-// TestTour: what doc.go leads a newcomer to is where it says.
+// TestTour checks that each function in the code tour of doc.go exists in the file that the tour names.
 func TestTour(t *testing.T) {
 	all := sources(t)
 	text := strings.ReplaceAll(all["doc.go"], "\n// ", " ")
@@ -163,11 +165,11 @@ func TestTour(t *testing.T) {
 	for _, stop := range stops {
 		for _, name := range stop[1:3] {
 			if name != "" && !regexp.MustCompile(`(?m)^func (?:\([^)]*\) )?`+name+`\(`).MatchString(all[stop[3]]) {
-				t.Errorf("%s has no function %s", stop[3], name)
+				t.Errorf("%s has no function %s; update the tour in doc.go", stop[3], name)
 			}
 		}
 	}
 	if len(stops) < 20 {
-		t.Errorf("the tour has %d stops: the test does not see them", len(stops))
+		t.Errorf("found only %d references of the form name (file.go) in doc.go, want at least 20; fix the tour or the pattern in this test", len(stops))
 	}
 }

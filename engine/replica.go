@@ -8,47 +8,50 @@ import (
 	"partita/engine/setting"
 )
 
-// replication is what a partition has beyond one log, when it has several replicas or
+// replication is the replication state of a partition. It exists only if the partition has several replicas, or if
 // its broker was ever down.
 //
-// There is one copy of the bytes. The partition's own log is that of main, the replica
-// that became leader last. Every other replica's is the same up to where its own tail
-// begins, or, without a tail, up to its log end offset. A replica gets a tail when
-// another with less, or something else, becomes leader; it loses it by truncation.
+// All replicas share one copy of the bytes. The partition's log is the log of main, the replica that became leader
+// most recently. Every other replica has the same records up to the start of its tail, or up to its log end offset
+// if it has no tail. A tail holds records that are not in the partition's log. A replica gets a tail when a
+// replica with fewer or different records becomes leader. Truncation removes the tail.
 type replication struct {
-	regs     []*registration // what the controller decided; as old as some broker still needs
-	replicas []*replica      // in no order that means anything
+	regs     []*registration // the controller's decisions, back to the oldest that a broker still needs
+	replicas []*replica      // in no particular order
 	main     *replica
-	writes   []delayedWrite // of a coordinator, by end
-	unseen   []unseenOffset // by end
-	late     bool           // the log of a late leader stands for the partition's own: see swapInLog
-	timing   bool           // a timer looks for writes that take too long
-	timers   uint64         // how many there were: the last one counts
-	lossy    bool           // an unclean election or a power failure took records that may have been committed
+	writes   []delayedWrite // coordinator writes that wait for replication, sorted by end
+	unseen   []unseenOffset // committed offsets that are not replicated yet, sorted by end
+	late     bool           // true while swapInLog has replaced the partition's log with a late leader's log
+	timing   bool           // a timer is set for the timeout of coordinator writes
+	timers   uint64         // number of write timers set so far; only the latest is valid
+	lossy    bool           // committed records may be lost (unclean election or power failure)
 }
 
 // replica is one broker's copy of a partition.
 type replica struct {
 	broker int32
 	leo    protocol.Offset // log end offset
-	hw     protocol.Offset // high watermark, as this broker knows it
+	hw     protocol.Offset // high watermark at this replica
 	start  protocol.Offset // log start offset
 	epochs commitlog.EpochCache
-	tail   *commitlog.Log // nil: none
-	cuts   uint32         // how often it was truncated
+	tail   *commitlog.Log // records that are not in the partition's log; nil if there are none
+	cuts   uint32         // number of truncations of this replica's log
 
-	producers *commitlog.Producers // as it knows them, while it leads and is not main; else main's, as far as its log goes
+	// producers is the replica's own producer state. It is set only while the replica acts as leader and is not
+	// main. Otherwise the producer state of main applies, up to the end of this replica's log.
+	producers *commitlog.Producers
 
-	epoch  int32       // leader epoch that its broker knows; -1 after a start
-	leader int32       // whom it takes for the leader, -1 for none
-	lead   *leadership // it acts as leader
+	epoch  int32       // latest leader epoch that the broker has applied; -1 after a start
+	leader int32       // the leader according to this broker's metadata; -1 for none
+	lead   *leadership // leader state; nil unless the replica acts as leader
 	fetch  replicaFetch
 }
 
-// reg is the partition's registration now.
+// reg returns the partition's current registration: the controller's latest decision.
 func (rep *replication) reg() *registration { return rep.regs[len(rep.regs)-1] }
 
-// leader is the broker that leads the partition, -1 for none.
+// leader returns the broker that the controller has made the partition leader, or -1 if the partition has no
+// leader.
 func (p *partition) leader() int32 {
 	if p.rep == nil {
 		return p.home
@@ -56,7 +59,7 @@ func (p *partition) leader() int32 {
 	return p.rep.reg().leader
 }
 
-// at is the replica of a broker, nil when it has none.
+// at returns the replica on a broker, or nil if the broker has none.
 func (rep *replication) at(broker int32) *replica {
 	for _, r := range rep.replicas {
 		if r.broker == broker {
@@ -66,13 +69,14 @@ func (rep *replication) at(broker int32) *replica {
 	return nil
 }
 
-// isLeader: the broker acts as the partition's leader.
+// isLeader reports whether a broker acts as the partition's leader.
 func (rep *replication) isLeader(broker int32) bool {
 	r := rep.at(broker)
 	return r != nil && r.lead != nil
 }
 
-// known is the partition's registration as a broker knows it; nil: it does not.
+// regKnownTo returns the newest registration of the partition that a broker has applied, or nil if it has applied
+// none.
 func (rep *replication) known(b *broker) *registration {
 	for i := len(rep.regs) - 1; i >= 0; i-- {
 		if rep.regs[i].seq <= b.applied {
@@ -82,7 +86,7 @@ func (rep *replication) known(b *broker) *registration {
 	return nil
 }
 
-// stale counts the registrations that no broker needs any more.
+// staleRegCount returns the number of old registrations that no broker needs any more.
 func (rep *replication) stale(e *Engine) int {
 	n := 0
 	for ; n+1 < len(rep.regs); n++ {
@@ -95,7 +99,7 @@ func (rep *replication) stale(e *Engine) int {
 	return n
 }
 
-// replication gives what it has, making it for a partition that did not need it so far.
+// replication returns the partition's replication state, and creates it on first use.
 func (p *partition) replication() *replication {
 	if p.rep == nil {
 		only := []int32{p.home}
@@ -107,7 +111,7 @@ func (p *partition) replication() *replication {
 	return p.rep
 }
 
-// eachPartition visits all partitions, by topic and index.
+// eachPartition calls visit for every partition, ordered by topic id and index.
 func (e *Engine) eachPartition(visit func(p *partition)) {
 	for _, t := range e.topics.byID {
 		if t == nil {
@@ -119,7 +123,7 @@ func (e *Engine) eachPartition(visit func(p *partition)) {
 	}
 }
 
-// eachHosted visits the partitions that have a replica on a broker.
+// eachHosted calls visit for every partition that the controller has assigned to a broker.
 func (e *Engine) eachHosted(broker int32, visit func(p *partition)) {
 	e.eachPartition(func(p *partition) {
 		if p.rep == nil && p.home == broker || p.rep != nil && slices.Contains(p.rep.reg().replicas, broker) {
@@ -128,7 +132,7 @@ func (e *Engine) eachHosted(broker int32, visit func(p *partition)) {
 	})
 }
 
-// eachReplica visits the logs that a broker has.
+// eachReplica calls visit for every replica whose log is on a broker.
 func (e *Engine) eachReplica(broker int32, visit func(p *partition, r *replica)) {
 	e.eachPartition(func(p *partition) {
 		if p.rep == nil && p.home != broker {
@@ -140,7 +144,7 @@ func (e *Engine) eachReplica(broker int32, visit func(p *partition, r *replica))
 	})
 }
 
-// shared is where a replica's log ceases to be the partition's.
+// sharedEnd returns the offset up to which the replica's log equals the partition's log.
 func (r *replica) shared() protocol.Offset {
 	if r.tail != nil {
 		return r.tail.Start
@@ -148,8 +152,8 @@ func (r *replica) shared() protocol.Offset {
 	return r.leo
 }
 
-// takeOver makes r's log the partition's own. What others have beyond it they keep for
-// themselves.
+// makeMain makes r the main replica, so that its log becomes the partition's log. Other replicas keep the records
+// that r does not have in their tails.
 func (p *partition) takeOver(r *replica) {
 	cut := r.shared()
 	for _, o := range p.rep.replicas {
@@ -166,7 +170,7 @@ func (p *partition) takeOver(r *replica) {
 	other := cut < p.End || r.tail != nil
 	p.Log.Truncate(cut)
 	if r.tail != nil {
-		if r.start > cut { // nothing that they share is left
+		if r.start > cut { // r has already deleted all records that it shared with the partition's log
 			p.Log = commitlog.Log{Start: r.start, End: r.start, Cleaned: r.start}
 		}
 		p.Log.Take(r.tail, cut, r.leo)
@@ -185,8 +189,8 @@ func (p *partition) takeOver(r *replica) {
 	}
 }
 
-// truncateReplica cuts a replica's log at an offset. Even where there is nothing to cut,
-// an epoch without records goes.
+// truncateReplica truncates a replica's log at an offset. Even if no record is removed, it drops a last leader
+// epoch that has no records.
 func (e *Engine) truncateReplica(p *partition, r *replica, to protocol.Offset, why protocol.Code) {
 	was := r.leo
 	to = min(to, was)
@@ -207,16 +211,16 @@ func (e *Engine) truncateReplica(p *partition, r *replica, to protocol.Offset, w
 		Offset: to, End: was, Aux: int64(r.broker)})
 }
 
-// unsyncedMs is how long a record may be in memory only where flush.ms does not say less:
-// a broker leaves it to the operating system when the disk gets it.
+// unsyncedMs is how long a record can stay only in the page cache, unless flush.ms is lower. By default a broker
+// lets the operating system decide when to write to disk.
 const unsyncedMs = 5_000
 
-// loseUnsynced takes away what a machine without power had not written to its disk.
+// loseUnsynced simulates a power failure: it removes the records that a broker had not yet written to disk.
 func (e *Engine) loseUnsynced(b *broker) {
 	e.eachReplica(b.id, func(p *partition, r *replica) {
 		to, c := r.leo, &p.config().Value
 		since := int64(e.wall()) - min(unsyncedMs, c[setting.FlushMs])
-		least := to - protocol.Offset(c[setting.FlushRecords]-1) // more are never unsynced
+		least := to - protocol.Offset(c[setting.FlushRecords]-1) // flush.messages limits the number of unsynced records
 		if r.tail != nil {
 			to = r.tail.Unsynced(to, least, since)
 		}
@@ -227,11 +231,12 @@ func (e *Engine) loseUnsynced(b *broker) {
 			r.start = max(r.start, p.Start)
 		}
 		p.rep.lossy = p.rep.lossy || to < r.leo
-		e.truncateReplica(p, r, max(to, r.start), protocol.KafkaStorageError) // the log start is on the disk
+		// The log start offset is stored on disk, so never truncate below it.
+		e.truncateReplica(p, r, max(to, r.start), protocol.KafkaStorageError)
 	})
 }
 
-// leads: the replica whose log is the partition's leads it now.
+// isLedByMain reports whether the main replica is the elected leader of the partition and its broker is running.
 func (e *Engine) leads(p *partition) bool {
 	return e.served(p) && p.actingLeader() == p.leader()
 }

@@ -6,46 +6,46 @@ import (
 	"partita/engine/setting"
 )
 
-// fetchState is where a follower's one fetch is.
+// fetchState is the stage of a follower's current fetch. A follower has at most one fetch in flight.
 type fetchState uint8
 
 const (
 	fetchNone    fetchState = iota
-	fetchAsking             // on its way to the leader
-	fetchDelayed            // the leader has nothing new
-	fetchAnswer             // on its way back
-	fetchBackoff            // refused: it waits before it asks again
-	fetchLost               // on a broken link or to a broker that is down: it goes on when that is mended
-	fetchStuck              // has come to a broker that is paused: the leader's, or its own with the answer
+	fetchAsking             // the request is on its way to the leader
+	fetchDelayed            // the request waits at the leader for new records
+	fetchAnswer             // the response is on its way to the follower
+	fetchBackoff            // the fetch failed, and the follower waits before it retries
+	fetchLost               // a link is cut or a broker is down; the fetch restarts after the repair
+	fetchStuck              // the request or the response has arrived at a paused broker
 )
 
-// replicaFetch is a follower's fetch, as it travels.
+// replicaFetch holds the request, the response and the state of a follower's current fetch.
 type replicaFetch struct {
 	state  fetchState
-	serial uint32 // of the timers that count
-	to     int32  // broker
+	serial uint32 // a timer for this fetch is valid only if it carries this number
+	to     int32  // the broker that receives the request
 	sent   protocol.Time
 	due    protocol.Time
 	offset protocol.Offset // the follower's log end offset
-	last   int32           // its latest epoch
-	epoch  int32           // the leader epoch that it knows
+	last   int32           // the latest leader epoch in the follower's log
+	epoch  int32           // the current leader epoch according to the follower
 
-	answered bool // what follows is there
+	answered bool // true if the response fields below are set
 	code     protocol.Code
-	end      protocol.Offset // of the records
+	end      protocol.Offset // offset after the last record in the response
 	hw       protocol.Offset
 	start    protocol.Offset
-	cuts     uint32          // of the leader's log
-	forkAt   protocol.Offset // the logs differ: where the largest epoch that the leader has in common ends; else -1
-	fork     int32           // that epoch
+	cuts     uint32          // truncation count of the leader's log when it was read
+	forkAt   protocol.Offset // if the logs diverge, the end of epoch fork at the leader; else -1
+	fork     int32           // if the logs diverge, the leader's largest epoch that is not above last
 }
 
-// key names one replica of a partition in timers.
+// timerKey returns the key that identifies one replica of the partition in a timer.
 func (p *partition) key(broker int32) uint32 {
 	return uint32(p.index)<<4 | uint32(broker-protocol.FirstBroker)
 }
 
-// sendFetch sends a follower's fetch, or the answer to it.
+// sendFetch sends a follower's fetch request, or the leader's response, from one broker to another.
 func (e *Engine) sendFetch(p *partition, r *replica, from, to int32, state fetchState) {
 	f := &r.fetch
 	f.state, f.sent, f.due = state, e.now, e.now.Plus(e.delay(from, to))
@@ -61,7 +61,7 @@ func (e *Engine) fetchTimer(p *partition, r *replica, at protocol.Time) {
 	e.timers.set(timer{at: at, kind: timerReplica, owner: uint32(p.topic.id), key: p.key(r.broker), epoch: uint64(r.fetch.serial)})
 }
 
-// fetchNow lets a follower ask its leader for what comes next.
+// startFetch starts a follower's next fetch from its leader.
 func (e *Engine) fetchNow(p *partition, r *replica) {
 	r.fetch = replicaFetch{serial: r.fetch.serial + 1, to: r.leader, offset: r.leo, last: r.epochs.Latest(), epoch: r.epoch, forkAt: -1}
 	switch {
@@ -73,7 +73,7 @@ func (e *Engine) fetchNow(p *partition, r *replica) {
 	}
 }
 
-// fetchGoesOn takes a fetch to its next stage.
+// advanceFetch moves a follower's fetch to its next stage.
 func (e *Engine) fetchGoesOn(p *partition, r *replica) {
 	f := &r.fetch
 	here := e.brokerAt(r.broker)
@@ -107,8 +107,9 @@ func (e *Engine) fetchGoesOn(p *partition, r *replica) {
 	}
 }
 
-// newsTimer: a delayed fetch is answered after replica.fetch.wait.max.ms, and sent again.
-// While there is no news, that is left out.
+// scheduleFetchTimeout sets the timer that answers a follower's delayed fetch after replica.fetch.wait.max.ms. It
+// sets the timer only if the leader has a new high watermark or log start offset. Empty responses that change
+// nothing are not simulated.
 func (e *Engine) newsTimer(p *partition, r *replica) {
 	f, wait := &r.fetch, e.ms(setting.ReplicaFetchWaitMs)
 	if l := p.rep.at(f.to); l != nil && (l.hw != r.hw || l.start > r.start) {
@@ -116,8 +117,8 @@ func (e *Engine) newsTimer(p *partition, r *replica) {
 	}
 }
 
-// serveFollower is the leader's part of a follower's fetch. It reports whether there is
-// nothing to answer yet.
+// serveFollower handles the fetch of follower r at the leader l. It reports whether the fetch must wait because
+// the leader has nothing new.
 func (e *Engine) serveFollower(p *partition, l, r *replica) (wait bool) {
 	f := &r.fetch
 	e.readFor(p, l, r)
@@ -125,21 +126,22 @@ func (e *Engine) serveFollower(p *partition, l, r *replica) (wait bool) {
 		if r.tail != nil {
 			r.mirror(l, r.leo)
 		}
-		e.followed(p, l, r.broker, f.offset) // after its answer has the high watermark of before
+		// Record the fetch only now, so that the response has the previous high watermark.
+		e.followed(p, l, r.broker, f.offset)
 		wait = f.end == f.offset && l.start <= r.start
 	}
 	f.answered = !wait
 	return wait
 }
 
-// answerFollower sends a delayed fetch what there is now.
+// answerFollower answers a follower's delayed fetch with the current state of the leader's log.
 func (e *Engine) answerFollower(p *partition, l, r *replica) {
 	e.readFor(p, l, r)
 	r.fetch.answered = true
 	e.sendFetch(p, r, r.fetch.to, r.broker, fetchAnswer)
 }
 
-// readFor fills in the answer to a follower's fetch.
+// fillFetchResponse reads the log of the leader l and fills in the response to the fetch of follower r.
 func (e *Engine) readFor(p *partition, l, r *replica) {
 	f := &r.fetch
 	f.code, f.forkAt, f.end = protocol.None, -1, f.offset
@@ -169,8 +171,8 @@ func (e *Engine) readFor(p *partition, l, r *replica) {
 	}
 }
 
-// readEnd is where the batches of a replica end that fit into limit bytes, but at least
-// one.
+// readEnd returns the end offset of a read from replica l that starts at from. The read includes as many batches
+// as fit into limit bytes, but at least one batch.
 func (p *partition) readEnd(l *replica, from protocol.Offset, limit int64) protocol.Offset {
 	f := commitlog.Fill{End: from, Room: limit}
 	p.Fill(&f, l.shared())
@@ -180,7 +182,8 @@ func (p *partition) readEnd(l *replica, from protocol.Offset, limit int64) proto
 	return f.End
 }
 
-// takeAnswer is the follower's part: it appends, or truncates, and asks again.
+// handleFetchResponse applies the leader's response at the follower: it appends or truncates, and then fetches
+// again.
 func (e *Engine) takeAnswer(p *partition, r *replica) {
 	f, l := &r.fetch, p.rep.at(r.fetch.to)
 	switch {
@@ -192,7 +195,8 @@ func (e *Engine) takeAnswer(p *partition, r *replica) {
 		return
 	case f.forkAt >= 0:
 		e.truncateReplica(p, r, r.truncationPoint(f.fork, f.forkAt), protocol.None)
-	case l != nil && l.cuts == f.cuts: // else what was sent is not there to be copied any more
+	// If the leader's log was truncated after the read, the records can no longer be copied from it.
+	case l != nil && l.cuts == f.cuts:
 		e.appendFollower(p, l, r)
 	}
 	e.fetchNow(p, r)
@@ -211,10 +215,10 @@ func (e *Engine) appendFollower(p *partition, l, r *replica) {
 	if f.end > was {
 		e.emit(protocol.Event{Kind: protocol.KindFollowerAppended, Topic: p.topic.id, Partition: p.index, Epoch: r.epoch, Offset: was, End: f.end, Aux: int64(r.broker)})
 	}
-	e.changed(p) // consumers may read here (KIP-392)
+	e.changed(p) // consumers can fetch from this follower (KIP-392)
 }
 
-// mirror makes a follower's log the leader's up to an offset: so far they are the same.
+// copyTail sets the follower's tail so that its log equals the log of the leader l up to offset end.
 func (r *replica) mirror(l *replica, end protocol.Offset) {
 	r.tail = nil
 	if l.tail != nil && end > l.tail.Start {
@@ -223,8 +227,8 @@ func (r *replica) mirror(l *replica, end protocol.Offset) {
 	}
 }
 
-// restartLog is what a follower does whose log end offset is not in the leader's log: it
-// cuts what it has too much, or starts again where the leader's log starts.
+// handleOutOfRange repairs a follower whose log end offset is outside the leader's log. The follower truncates to
+// the leader's log end, or starts with an empty log at the leader's log start.
 func (e *Engine) restartLog(p *partition, r *replica) {
 	f := &r.fetch
 	switch {
@@ -236,28 +240,28 @@ func (e *Engine) restartLog(p *partition, r *replica) {
 	}
 }
 
-// beginAt empties a replica's log.
+// resetLog empties a replica's log, which then starts at the given offset.
 func (r *replica) beginAt(at protocol.Offset) {
 	r.tail, r.epochs = nil, nil
 	r.start, r.leo, r.hw = at, at, at
 	r.cuts++
 }
 
-// truncationPoint is where to cut, so that the log ends with an epoch that the leader has
-// too: it answered that its largest epoch not above ours is fork and ends at end (KIP-101,
-// KIP-595).
+// truncationPoint returns the offset at which a follower must truncate, so that its log ends with an epoch that
+// the leader also has (KIP-101, KIP-595). The arguments come from the leader's response: fork is the leader's
+// largest epoch that is not above the follower's last epoch, and end is the end offset of that epoch.
 func (r *replica) truncationPoint(fork int32, end protocol.Offset) protocol.Offset {
 	own, ownEnd := r.epochs.EndFor(fork, r.leo)
 	switch {
 	case own < 0:
 		return min(end, r.leo)
 	case own != fork:
-		return min(ownEnd, r.leo) // ask again from there
+		return min(ownEnd, r.leo) // the follower lacks that epoch, so it must check again in the next fetch
 	}
 	return min(ownEnd, end, r.leo)
 }
 
-// resumeFetches lets fetches go on that were lost or stuck, to and from a broker.
+// resumeFetches resumes the lost or stuck follower fetches to and from a broker.
 func (e *Engine) resumeFetches(broker int32) {
 	e.eachPartition(func(p *partition) {
 		if p.rep == nil {

@@ -2,11 +2,11 @@ package engine
 
 import "partita/engine/commitlog"
 
-// A leader that has been replaced and does not know it: what it appends goes to its own
-// tail, and what it knows of producers is its own. Every other replica has a part of the
-// partition's log, and so of what main knows.
+// A late leader is a replica that was replaced as leader but has not received that change yet. It appends to its
+// own tail and has its own producer state. Every other replica has a prefix of the partition's log, and uses the
+// producer state of main.
 
-// producersOf is what a replica knows of producers; nil stands for the only one.
+// producersOf returns the producer state of replica r. r is nil for a partition without replication state.
 func (p *partition) producersOf(r *replica) *commitlog.Producers {
 	if r != nil && r.producers != nil {
 		return r.producers
@@ -14,8 +14,8 @@ func (p *partition) producersOf(r *replica) *commitlog.Producers {
 	return &p.producers
 }
 
-// learnProducers makes what a replica knows of producers from its own log (Kafka's
-// ProducerStateManager does so when a log is loaded).
+// rebuildProducers builds a replica's producer state from its own log, as Kafka's ProducerStateManager does when a
+// log is loaded.
 func (p *partition) learnProducers(r *replica) { r.producers = p.replayed(r) }
 
 func (p *partition) replayed(r *replica) *commitlog.Producers {
@@ -27,7 +27,7 @@ func (p *partition) replayed(r *replica) *commitlog.Producers {
 	return known
 }
 
-// swappedLog is what a partition has of the replica whose log is its own.
+// swappedLog saves the partition's main replica, log, epoch and producer state between swapInLog and swapBackLog.
 type swappedLog struct {
 	main      *replica
 	log       commitlog.Log
@@ -35,7 +35,7 @@ type swappedLog struct {
 	producers commitlog.Producers
 }
 
-// swapInLog lets a late leader's log be the partition's own until swapBackLog.
+// swapInLog temporarily replaces the partition's log with the log of a late leader. swapBackLog undoes this.
 func (p *partition) swapInLog(r *replica) (was swappedLog) {
 	was = swappedLog{p.rep.main, p.Log, p.epoch, p.producers}
 	p.rep.main, p.epoch, p.producers, p.rep.late = r, r.epoch, *r.producers, true

@@ -6,9 +6,8 @@ import (
 	"partita/engine/protocol"
 )
 
-// TestProducersAreEachReplicasOwn: a leader that is cut off goes on with the sequence
-// numbers that it has appended, the new one with those that it has; after the truncation
-// the old one knows what its log says.
+// TestProducersAreEachReplicasOwn checks that a leader that is cut off and its successor each track producer
+// sequences from their own log. After the old leader truncates its log, its sequences must match that log again.
 func TestProducersAreEachReplicasOwn(t *testing.T) {
 	c := startCluster(t, 3, 1)
 	id := c.must(&protocol.CreateTopic{Name: "orders", Replicas: [][]int32{{103, 101, 102}}}).Body.(*protocol.CreateTopicReply).Topic
@@ -29,22 +28,22 @@ func TestProducersAreEachReplicasOwn(t *testing.T) {
 	c.wait(100)
 	c.must(&protocol.CutLink{From: 103})
 	c.must(&protocol.CutLink{To: 103})
-	send(103, 1, protocol.None) // nobody else gets it
+	send(103, 1, protocol.None) // no follower receives this batch
 	c.wait(12_000)
 	now := c.leader(id)
 	if now == 103 {
-		t.Fatal("103 still leads")
+		t.Fatal("broker 103 is still the leader after it was cut off")
 	}
 	send(103, 2, protocol.None)
 	send(now, 3, protocol.OutOfOrderSequenceNumber)
 	send(now, 1, protocol.None)
-	send(103, 2, protocol.None) // it comes again
+	send(103, 2, protocol.None) // a duplicate
 	send(103, 3, protocol.None)
 	if a, b := sequenceAt(103), sequenceAt(now); a != 3 || b != 1 {
-		t.Fatalf("the last sequence is %d at the late leader, %d at the new one", a, b)
+		t.Fatalf("the last sequence is %d at the late leader and %d at the new leader, want 3 and 1", a, b)
 	}
 	if r := c.replica(id, 103); r.LEO != 4 {
-		t.Fatalf("103: %+v", r)
+		t.Fatalf("the replica on broker 103 is %+v, want log end offset 4", r)
 	}
 
 	c.must(&protocol.HealLink{})
@@ -52,14 +51,14 @@ func TestProducersAreEachReplicasOwn(t *testing.T) {
 	c.must(&protocol.ElectLeaders{})
 	c.wait(1000)
 	if c.leader(id) != 103 {
-		t.Fatal("103 does not lead again")
+		t.Fatal("broker 103 is not the leader again after the preferred election")
 	}
 	send(103, 4, protocol.OutOfOrderSequenceNumber)
 	send(103, 2, protocol.None)
 }
 
-// TestLateLeaderHasFollowers: a leader and a follower that are cut off from the others go on, but
-// nothing that they have is committed.
+// TestLateLeaderHasFollowers checks that a leader and a follower that are cut off from the other brokers continue
+// to replicate, but do not advance the high watermark.
 func TestLateLeaderHasFollowers(t *testing.T) {
 	c := startCluster(t, 5, 1)
 	id := c.must(&protocol.CreateTopic{Name: "orders", Replicas: [][]int32{{103, 102, 104}}}).Body.(*protocol.CreateTopicReply).Topic
@@ -86,7 +85,7 @@ func TestLateLeaderHasFollowers(t *testing.T) {
 	}
 	for _, broker := range []int32{103, 102} {
 		if r := c.replica(id, broker); r.LEO != 4 || r.HW != 1 || r.LogStart != 0 {
-			t.Errorf("%d: %+v", broker, r)
+			t.Errorf("the replica on broker %d is %+v, want log end offset 4, high watermark 1 and log start 0", broker, r)
 		}
 	}
 }

@@ -7,33 +7,32 @@ import (
 	"partita/engine/setting"
 )
 
-// leadership is what a replica knows as the partition's leader.
+// leadership is the state that a replica has while it is the partition leader.
 type leadership struct {
-	isr       []int32         // as the controller has acknowledged it
-	version   int32           // partition epoch of that
-	proposed  []int32         // the ISR that it has asked the controller for; nil: none
-	start     protocol.Offset // where its leader epoch begins
+	isr       []int32         // the ISR that the controller has confirmed
+	version   int32           // partition epoch of the confirmed ISR
+	proposed  []int32         // the ISR in the pending AlterPartition request; nil if none is pending
+	start     protocol.Offset // first offset of this leader epoch
 	followers []follower
-	delayed   []delayedProduce // by end
-	wakes     protocol.Time    // when a timer looks for those that have waited too long; 0: none does
-	watching  bool             // a timer looks for lagging followers
+	delayed   []delayedProduce // acks=all produces that wait for the high watermark, sorted by end
+	wakes     protocol.Time    // when the timeout timer for delayed produces fires; 0 if it is not set
+	watching  bool             // a timer is set to check for lagging followers
 }
 
-// follower is a follower as the partition leader sees it: what its fetches told
-// (Kafka's ReplicaState).
+// follower is the leader's view of one follower, based on that follower's fetches (Kafka's ReplicaState).
 type follower struct {
 	broker    int32
-	leo       protocol.Offset // it has everything before; -1: not heard of yet
-	caughtUp  protocol.Time   // when it last had everything
-	fetched   protocol.Time   // its last fetch
-	leaderEnd protocol.Offset // the leader's log end offset then
+	leo       protocol.Offset // log end offset from the last fetch; -1 before the first fetch
+	caughtUp  protocol.Time   // when the follower last had all of the leader's records
+	fetched   protocol.Time   // time of the follower's last fetch
+	leaderEnd protocol.Offset // the leader's log end offset at the time of the last fetch
 }
 
-// lead makes a replica the partition's leader.
+// becomeLeader makes a replica the partition's leader.
 func (e *Engine) lead(p *partition, r *replica, reg *registration) {
 	r.fetch = replicaFetch{serial: r.fetch.serial + 1}
 	goesOn := r.lead != nil && r == p.rep.main
-	if reg.epoch > p.epoch { // else another was chosen since, and this one is late
+	if reg.epoch > p.epoch { // otherwise a newer leader exists, and r becomes a late leader
 		p.takeOver(r)
 		p.epoch = reg.epoch
 		e.localize(p)
@@ -62,7 +61,7 @@ func (e *Engine) lead(p *partition, r *replica, reg *registration) {
 	e.leaderCame(p, r, goesOn)
 }
 
-// relead takes over a registration of the same leader epoch.
+// applyRegistration updates the leader's ISR and followers from a registration of its current leader epoch.
 func (e *Engine) relead(p *partition, r *replica, reg *registration) {
 	l := r.lead
 	l.isr, l.version, l.proposed = reg.isr, reg.version, nil
@@ -75,8 +74,8 @@ func (e *Engine) relead(p *partition, r *replica, reg *registration) {
 		if old := l.follower(id); old != nil {
 			f = *old
 		} else if o := p.rep.at(id); o != nil && o.fetch.state == fetchDelayed && o.fetch.to == r.broker && o.fetch.epoch == r.epoch {
-			// It has asked before this broker heard that it is a follower, as after a pause. Its
-			// fetch is not sent again while nothing is new.
+			// The follower's fetch arrived before this broker knew the follower, for example after a pause. Count
+			// that fetch now, because the follower does not repeat it while the log is unchanged.
 			f.leo, f.fetched, f.leaderEnd = o.fetch.offset, e.now, r.leo
 			if f.leo >= r.leo {
 				f.caughtUp = e.now
@@ -99,27 +98,29 @@ func (l *leadership) follower(broker int32) *follower {
 	return nil
 }
 
-// caught: the follower has everything, or had not long ago (replica.lag.time.max.ms).
+// isCaughtUp reports whether a follower has all records of the leader r, or had them within the last
+// replica.lag.time.max.ms.
 func (e *Engine) caught(f *follower, r *replica) bool {
 	return f.leo == r.leo || e.now-f.caughtUp <= e.ms(setting.ReplicaLagMaxMs)
 }
 
-// appended follows an append to a replicated log.
+// handleLeaderAppend updates the main replica and notifies its followers after an append to a replicated log.
 func (e *Engine) appended(p *partition) {
 	if p.rep.late {
-		return // produceLate goes on when the partition has its own log again
+		return // produceLate notifies the followers after it has restored the partition's log
 	}
 	r := p.rep.main
 	r.leo = p.End
 	e.spread(p, r)
 }
 
-// spread tells the followers of what the leader r has appended.
+// notifyFollowers answers the delayed follower fetches after the leader r has appended records. It also tries to
+// advance the high watermark.
 func (e *Engine) spread(p *partition, r *replica) {
 	for _, o := range p.rep.replicas {
 		if o.fetch.state == fetchDelayed && o.fetch.to == r.broker {
 			if f := r.lead.follower(o.broker); f != nil {
-				f.caughtUp = e.now // until now it had everything
+				f.caughtUp = e.now // the follower had all records until this append
 			}
 			e.answerFollower(p, r, o)
 		}
@@ -128,7 +129,8 @@ func (e *Engine) spread(p *partition, r *replica) {
 	e.watchISR(p, r)
 }
 
-// followed takes in what a follower's fetch says: that it has everything before offset.
+// recordFollowerFetch records at the leader r that a follower has all records before offset. It then updates the
+// ISR and the high watermark.
 func (e *Engine) followed(p *partition, r *replica, broker int32, offset protocol.Offset) {
 	f := r.lead.follower(broker)
 	if f == nil {
@@ -143,11 +145,11 @@ func (e *Engine) followed(p *partition, r *replica, broker int32, offset protoco
 	f.leo, f.fetched, f.leaderEnd = offset, e.now, r.leo
 	e.expandISR(p, r)
 	e.advance(p, r)
-	e.watchISR(p, r) // the controller may not be there to be asked
+	e.watchISR(p, r) // check again later, in case the controller was unreachable
 }
 
-// mayJoin: the follower fetches, and has all that is committed, and all that was there
-// when this leader epoch began.
+// canJoinISR reports whether a follower outside the ISR can join it. The follower must be fetching, and its log
+// must reach both the high watermark and the start of the leader's epoch.
 func (e *Engine) mayJoin(p *partition, r *replica, f *follower) bool {
 	if o := p.rep.at(f.broker); f.fetched != e.now && (o == nil || o.fetch.state != fetchDelayed || o.fetch.to != r.broker) {
 		return false
@@ -166,7 +168,8 @@ func (e *Engine) expandISR(p *partition, r *replica) {
 	e.askISR(p, r, next)
 }
 
-// shrinkISR asks to take out who has not caught up for replica.lag.time.max.ms.
+// shrinkISR asks the controller to remove from the ISR the followers that have not caught up for
+// replica.lag.time.max.ms.
 func (e *Engine) shrinkISR(p *partition, r *replica) {
 	l := r.lead
 	next := make([]int32, 0, len(l.isr))
@@ -178,7 +181,8 @@ func (e *Engine) shrinkISR(p *partition, r *replica) {
 	e.askISR(p, r, next)
 }
 
-// askISR sends AlterPartition to the controller, one at a time.
+// proposeISR sends an AlterPartition request with a new ISR to the controller. At most one such request is in
+// flight.
 func (e *Engine) askISR(p *partition, r *replica, next []int32) {
 	if l := r.lead; l.proposed == nil && len(next) != len(l.isr) && e.cluster.controller >= 0 && e.reaches(r.broker, e.cluster.controller) {
 		l.proposed = next
@@ -187,8 +191,8 @@ func (e *Engine) askISR(p *partition, r *replica, next []int32) {
 	}
 }
 
-// alterISR is the controller's part: it refuses what rests on old knowledge. The leader
-// learns the answer from the metadata.
+// alterISR handles an AlterPartition request at the controller. It rejects a request that is based on stale
+// metadata. The leader receives the new ISR through the metadata log.
 func (e *Engine) alterISR(p *partition, r *replica) {
 	l, reg := r.lead, p.rep.reg()
 	if e.cluster.controller < 0 || !e.reaches(r.broker, e.cluster.controller) || reg.leader != r.broker ||
@@ -212,8 +216,8 @@ func (e *Engine) allActive(ids []int32) bool {
 	return true
 }
 
-// watchISR sets a timer when some follower is behind: no follower, no timer. Kafka looks
-// every half of replica.lag.time.max.ms, counted from the start of the broker.
+// watchISR sets a timer for the next ISR check if a follower in the ISR lags, or if another follower can join.
+// Kafka checks at intervals of half of replica.lag.time.max.ms, counted from the start of the broker.
 func (e *Engine) watchISR(p *partition, r *replica) {
 	l := r.lead
 	if l.watching {
@@ -231,8 +235,8 @@ func (e *Engine) watchISR(p *partition, r *replica) {
 	}
 }
 
-// advance moves the leader's high watermark to what every member of the ISR has, and
-// followers that are about to join it. Below min.insync.replicas it stays where it is
+// advanceWatermark moves the leader's high watermark to the lowest log end offset among the ISR and the followers
+// that are about to join it. While the ISR is smaller than min.insync.replicas, the high watermark does not move
 // (KIP-966).
 func (e *Engine) advance(p *partition, r *replica) {
 	l := r.lead

@@ -7,15 +7,15 @@ import (
 	"partita/engine/protocol"
 )
 
-// What brokers do when they hear what the controller has decided.
+// This file applies the controller's decisions at the brokers.
 
-// applyMetadataLog lets a broker apply the metadata log up to what was decided at a time.
+// applyMetadataLog applies at a broker the records of the metadata log that were written up to the time until.
 func (e *Engine) applyMetadataLog(b *broker, until uint64) {
 	loads := b.fresh || b.applied < e.cluster.metadataBase
 	if loads || b.applied < e.metadataSeq() && uint64(e.cluster.metadata[b.applied-e.cluster.metadataBase].at) <= until {
 		e.emit(protocol.Event{Kind: protocol.KindMetadataApplied, Aux: int64(b.id), Offset: protocol.Offset(until)})
 	}
-	if loads { // a snapshot
+	if loads { // load the current metadata as a snapshot
 		b.fresh, b.applied, b.alive, b.believe = false, e.metadataSeq(), 0, e.cluster.controller
 		for i := range e.cluster.brokers {
 			if !e.cluster.brokers[i].fenced {
@@ -41,7 +41,7 @@ func (e *Engine) applyMetadataLog(b *broker, until uint64) {
 		switch r.what {
 		case brokerAlive:
 			b.alive |= bit
-			e.eachPartition(func(p *partition) { // its followers may be in ISRs again
+			e.eachPartition(func(p *partition) { // the followers on the unfenced broker can rejoin ISRs
 				if p.rep != nil && p.rep.isLeader(b.id) {
 					e.expandISR(p, p.rep.at(b.id))
 				}
@@ -54,7 +54,8 @@ func (e *Engine) applyMetadataLog(b *broker, until uint64) {
 	}
 }
 
-// learnPartition lets a broker act on what it knows of a partition now.
+// applyPartitionMetadata creates, deletes or updates a broker's replica of a partition, according to the metadata
+// that the broker has applied.
 func (e *Engine) learnPartition(b *broker, p *partition) {
 	if p.rep == nil {
 		return
@@ -84,8 +85,9 @@ func (e *Engine) learnPartition(b *broker, p *partition) {
 	}
 }
 
-// stopReplica ends what a replica does, answering whom it keeps waiting: another leads, or
-// its broker ends, or the partition is deleted. It has to learn its role anew.
+// stopReplica stops a replica's fetching or leadership, and fails the requests that wait for it. It is called when
+// the leader changes, the broker stops, or the partition is deleted. The replica has no role until its broker
+// applies the partition's metadata again.
 func (e *Engine) stopReplica(p *partition, r *replica, code protocol.Code) {
 	r.fetch = replicaFetch{serial: r.fetch.serial + 1}
 	r.epoch, r.leader = -1, -1
@@ -95,7 +97,7 @@ func (e *Engine) stopReplica(p *partition, r *replica, code protocol.Code) {
 	}
 }
 
-// dropReplica deletes a log that was moved elsewhere.
+// dropReplica deletes a replica that was reassigned to another broker.
 func (e *Engine) dropReplica(p *partition, r *replica) {
 	e.stopReplica(p, r, protocol.NotLeaderOrFollower)
 	p.rep.replicas = lists.RemoveFunc(p.rep.replicas, func(o *replica) bool { return o == r })

@@ -5,7 +5,7 @@ import (
 	"partita/engine/protocol"
 )
 
-// logOf is the log as one replica has it. It shares the bytes.
+// logOf returns the log of one replica. The result shares its bytes with the partition's log.
 func (p *partition) logOf(r *replica) commitlog.Log {
 	if r == nil || r.tail == nil && r.leo == p.End && r.start == p.Start {
 		return p.Log
@@ -21,8 +21,8 @@ func (p *partition) logOf(r *replica) commitlog.Log {
 	return l
 }
 
-// replicaOn is a broker's replica of a partition: nil and true for the only one, which needs no
-// replication; false when the broker has none.
+// replicaOn returns a broker's replica of the partition, and whether the broker has a replica. For a partition
+// without replication state, the returned replica is always nil.
 func (p *partition) replicaOn(broker int32) (*replica, bool) {
 	if p.rep == nil {
 		return nil, broker == p.home

@@ -6,8 +6,8 @@ import (
 	"partita/engine/protocol"
 )
 
-// TestOwnLogEnd: a debugging consumer is told where each replica's log ends, a consumer only
-// what all in-sync replicas have, and of the leader.
+// TestOwnLogEnd checks that ListOffsets with the debugging replica id returns the log end offset of any replica. A
+// consumer gets only the high watermark, and only from the leader.
 func TestOwnLogEnd(t *testing.T) {
 	c := startCluster(t, 3, 5)
 	id := c.topic("orders", 1, 3)
@@ -32,14 +32,14 @@ func TestOwnLogEnd(t *testing.T) {
 		{103, protocol.DebuggingReplica, protocol.None, 2},
 	} {
 		if r := ask(want.broker, want.as, protocol.TimestampLatest); r.Code != want.code || r.Code == protocol.None && r.Offset != want.offset {
-			t.Errorf("%d asked as %d: %v, %d, want %v, %d", want.broker, want.as, r.Code, r.Offset, want.code, want.offset)
+			t.Errorf("ListOffsets at broker %d as asker %d returned %v, %d, want %v, %d", want.broker, want.as, r.Code, r.Offset, want.code, want.offset)
 		}
 	}
 	if r := ask(103, protocol.DebuggingReplica, later); r.Offset != -1 {
-		t.Errorf("the replica that has no such record finds it at %d", r.Offset)
+		t.Errorf("the replica that is cut off found the timestamp at offset %d, want -1", r.Offset)
 	}
 	if r := ask(102, protocol.DebuggingReplica, later); r.Offset != 2 {
-		t.Errorf("a follower finds the record at %d", r.Offset)
+		t.Errorf("the follower found the timestamp at offset %d, want 2", r.Offset)
 	}
 
 	held := func(broker int32) protocol.HeldReplica {
@@ -53,6 +53,6 @@ func TestOwnLogEnd(t *testing.T) {
 	}
 	all, less := held(101), held(103)
 	if all.Bytes != c.view(id).Bytes || held(102).Bytes != all.Bytes || less.Bytes <= 0 || less.Bytes >= all.Bytes {
-		t.Errorf("the leader has %d bytes of %d, and who is cut off %d", all.Bytes, c.view(id).Bytes, less.Bytes)
+		t.Errorf("the leader has %d of %d bytes and the cut-off replica has %d, want all bytes at 101 and 102 and a part at 103", all.Bytes, c.view(id).Bytes, less.Bytes)
 	}
 }

@@ -7,8 +7,8 @@ import (
 	"partita/engine/setting"
 )
 
-// acting is the replica that serves the command at hand as the partition's leader, or
-// why none does.
+// leaderReplica returns the replica that handles a request to a broker as the partition leader, or an error code.
+// Broker 0 means the current leader.
 func (e *Engine) acting(broker int32, p *partition) (*replica, protocol.Code) {
 	r := p.rep.main
 	if broker == 0 {
@@ -32,9 +32,9 @@ func (e *Engine) acting(broker int32, p *partition) (*replica, protocol.Code) {
 	return r, protocol.None
 }
 
-// source is the replica that a consumer's fetch is to read from: the leader, or, when
-// the client says which epoch or rack it goes by, a follower too (KIP-392). Nil: the only
-// one.
+// fetchSource returns the replica from which a consumer's fetch reads. This is the leader, but it can be a
+// follower if the client sends a leader epoch or a rack (KIP-392). The replica is nil for a partition without
+// replication state.
 func (e *Engine) source(broker int32, p *partition, f *protocol.FetchPart, rack string) (*replica, protocol.Code) {
 	if p.rep != nil && broker != 0 && (rack != "" || f.CheckEpoch) {
 		if r := p.rep.at(broker); r != nil && r.epoch >= 0 {
@@ -44,8 +44,8 @@ func (e *Engine) source(broker int32, p *partition, f *protocol.FetchPart, rack 
 	return e.actingFor(broker, p, f)
 }
 
-// actingFor is acting for a client that may know a leader epoch; the replica is nil when
-// it is the only one.
+// checkedLeader is like leaderReplica, but also checks the leader epoch that the client has sent. The replica is
+// nil for a partition without replication state.
 func (e *Engine) actingFor(broker int32, p *partition, f *protocol.FetchPart) (*replica, protocol.Code) {
 	if p.rep == nil {
 		if broker != 0 && broker != p.home {
@@ -60,7 +60,8 @@ func (e *Engine) actingFor(broker int32, p *partition, f *protocol.FetchPart) (*
 	return r, code
 }
 
-// checkEpoch compares the leader epoch that a client knows with the broker's (KIP-320).
+// checkEpoch compares the leader epoch in a client's request with the broker's epoch, and returns an error code if
+// they differ (KIP-320).
 func checkEpoch(f *protocol.FetchPart, epoch int32) protocol.Code {
 	switch {
 	case f.CheckEpoch && f.LeaderEpoch < epoch:
@@ -71,9 +72,9 @@ func checkEpoch(f *protocol.FetchPart, epoch int32) protocol.Code {
 	return protocol.None
 }
 
-// preferred is the follower that a consumer in a rack should read from: in sync, in the
-// same rack, with the offset, and of those the one that has most; 0 when that is the
-// leader itself, or nobody (KIP-392, RackAwareReplicaSelector).
+// preferredReadReplica returns the follower from which a consumer in a rack should read (KIP-392,
+// RackAwareReplicaSelector). Among the in-sync followers in that rack that have reached offset, it picks the
+// follower with the highest log end offset. It returns 0 if the consumer should stay with the leader.
 func (e *Engine) preferred(p *partition, r *replica, rack string, offset protocol.Offset) int32 {
 	if r.lead == nil || e.settings.Value[setting.ReplicaSelector] == 0 || e.brokerAt(r.broker).rack == rack {
 		return 0
@@ -89,8 +90,8 @@ func (e *Engine) preferred(p *partition, r *replica, rack string, offset protoco
 	return best
 }
 
-// readReplica reads from a replica's log, or from that of the only one. The end is at
-// most its high watermark.
+// readReplica reads from the log of replica r, or from the partition's log if r is nil. end must not be above the
+// replica's high watermark.
 func (p *partition) readReplica(r *replica, o, end protocol.Offset, limit int64) ([]byte, protocol.Offset) {
 	if r != nil && r.tail != nil && o >= r.tail.Start {
 		return r.tail.Read(o, end, limit)
@@ -98,7 +99,8 @@ func (p *partition) readReplica(r *replica, o, end protocol.Offset, limit int64)
 	return p.Log.Read(o, end, limit)
 }
 
-// tellLeader adds to a refused fetch who leads, as far as the broker knows (KIP-951).
+// addLeaderHint adds the current leader, according to the broker's metadata, to a fetch response that has a
+// leadership error (KIP-951).
 func (e *Engine) tellLeader(broker int32, p *partition, part *protocol.FetchedPart) {
 	if p.rep == nil {
 		return

@@ -18,7 +18,7 @@ type testCluster struct {
 	events []protocol.Event
 	codes  map[protocol.Token]protocol.Code
 	bodies map[protocol.Token]protocol.Reply
-	silent map[protocol.Token]bool // acks=0
+	silent map[protocol.Token]bool // tokens of acks=0 produces, which get no reply on success
 }
 
 func startCluster(t testing.TB, brokers int, latency int64, settings ...string) *testCluster {
@@ -30,7 +30,7 @@ func startCluster(t testing.TB, brokers int, latency int64, settings ...string) 
 	return &testCluster{t: t, e: New(cfg), codes: map[protocol.Token]protocol.Code{}, bodies: map[protocol.Token]protocol.Reply{}}
 }
 
-// take collects what Ready has, and checks the state.
+// collectReady collects the events and replies from Ready, and checks the engine's state.
 func (c *testCluster) take() {
 	c.t.Helper()
 	ready := c.e.Ready()
@@ -40,17 +40,17 @@ func (c *testCluster) take() {
 	}
 	for _, r := range ready.Replies {
 		if _, twice := c.codes[r.Token]; twice {
-			c.t.Fatalf("command %d is answered twice", r.Token)
+			c.t.Fatalf("command %d was answered twice", r.Token)
 		}
 		c.codes[r.Token], c.bodies[r.Token] = r.Code, r
 	}
 	c.e.Advance()
 	if err := c.e.Check(); err != nil {
-		c.t.Fatalf("at %d: %v", c.now, err)
+		c.t.Fatalf("the state check failed at %d ms: %v", c.now, err)
 	}
 }
 
-// at gives a command to a broker and returns its token.
+// at sends a command to a broker and returns the command's token.
 func (c *testCluster) at(broker int32, cmd protocol.Command) protocol.Token {
 	c.t.Helper()
 	c.token++
@@ -65,13 +65,14 @@ func (c *testCluster) at(broker int32, cmd protocol.Command) protocol.Token {
 	return c.token
 }
 
-// do gives a command to whichever broker is right; it must be answered at once.
+// do sends a command to the responsible broker and returns the reply. The test fails if the reply is not
+// immediate.
 func (c *testCluster) do(cmd protocol.Command) protocol.Reply {
 	c.t.Helper()
 	tok := c.at(0, cmd)
 	r, ok := c.bodies[tok]
 	if !ok {
-		c.t.Fatalf("%T is not answered", cmd)
+		c.t.Fatalf("%T got no immediate reply", cmd)
 	}
 	return r
 }
@@ -80,12 +81,12 @@ func (c *testCluster) must(cmd protocol.Command) protocol.Reply {
 	c.t.Helper()
 	r := c.do(cmd)
 	if r.Code != protocol.None {
-		c.t.Fatalf("%T: %v", cmd, r.Code)
+		c.t.Fatalf("%T failed with %v", cmd, r.Code)
 	}
 	return r
 }
 
-// wait lets time pass, timer by timer.
+// wait advances the time by ms, one timer at a time.
 func (c *testCluster) wait(ms protocol.Time) {
 	c.t.Helper()
 	to := c.now + ms
@@ -95,7 +96,7 @@ func (c *testCluster) wait(ms protocol.Time) {
 			break
 		}
 		if steps > 100_000 {
-			c.t.Fatal("the engine does not come to rest")
+			c.t.Fatal("more than 100,000 timer steps in one wait; a timer probably keeps setting itself again")
 		}
 		c.now = max(c.now, at)
 		c.e.Tick(c.now)
@@ -106,7 +107,7 @@ func (c *testCluster) wait(ms protocol.Time) {
 	c.take()
 }
 
-// topic makes a topic and waits until every broker knows it.
+// topic creates a topic and waits until every broker has its metadata.
 func (c *testCluster) topic(name string, partitions int32, factor int16, settings ...protocol.ConfigEntry) protocol.TopicID {
 	c.t.Helper()
 	id := c.must(&protocol.CreateTopic{Name: name, Partitions: partitions, ReplicationFactor: factor, Config: settings}).Body.(*protocol.CreateTopicReply).Topic
@@ -136,19 +137,19 @@ func (c *testCluster) view(id protocol.TopicID) PartitionView {
 func (c *testCluster) code(tok protocol.Token, want protocol.Code) {
 	c.t.Helper()
 	if got, ok := c.codes[tok]; !ok || got != want {
-		c.t.Fatalf("at %d: command %d is answered %v %v, want %v", c.now, tok, ok, got, want)
+		c.t.Fatalf("at %d ms: command %d: answered=%v with code %v, want a reply with %v", c.now, tok, ok, got, want)
 	}
 }
 
 func (c *testCluster) pending(tok protocol.Token) {
 	c.t.Helper()
 	if code, ok := c.codes[tok]; ok {
-		c.t.Fatalf("at %d: command %d is answered already: %v", c.now, tok, code)
+		c.t.Fatalf("at %d ms: command %d was answered with %v, want it still pending", c.now, tok, code)
 	}
 }
 
-// TestAcksAllWaitsForFollowers: two legs of latency to get the records, two for the next
-// fetch to say so.
+// TestAcksAllWaitsForFollowers checks that an acks=all produce takes two network delays: the records travel to the
+// followers, and their next fetch travels back to the leader.
 func TestAcksAllWaitsForFollowers(t *testing.T) {
 	c := startCluster(t, 3, 5)
 	id := c.topic("orders", 1, 3)
@@ -156,18 +157,18 @@ func TestAcksAllWaitsForFollowers(t *testing.T) {
 	tok := c.produce(101, id, -1, "a", "b")
 	c.pending(tok)
 	if v := c.view(id); v.LogEnd != 2 || v.HighWatermark != 0 {
-		t.Fatalf("after the append: %+v", v)
+		t.Fatalf("after the append the partition is %+v, want log end 2 and high watermark 0", v)
 	}
 	c.wait(9)
 	c.pending(tok)
 	c.wait(1)
 	c.code(tok, protocol.None)
 	if v := c.view(id); v.HighWatermark != 2 || c.now-start != 10 {
-		t.Fatalf("then: %+v at %d", v, c.now-start)
+		t.Fatalf("the partition is %+v after %d ms, want high watermark 2 after 10 ms", v, c.now-start)
 	}
 	c.code(c.produce(102, id, -1, "c"), protocol.NotLeaderOrFollower)
 	if tok := c.produce(101, id, 1, "d"); c.codes[tok] != protocol.None {
-		t.Fatal("acks=1 waits")
+		t.Fatal("a produce with acks=1 failed, want no error")
 	}
 }
 
@@ -179,8 +180,8 @@ func mustParse(b []byte) batch.Header {
 	return h
 }
 
-// TestFetchFromFollower: the leader names the follower in the client's rack, which serves
-// up to its own high watermark; epochs are checked everywhere.
+// TestFetchFromFollower checks that the leader redirects a client to the follower in the client's rack, and that
+// this follower serves records up to its own high watermark. Both leader and follower must check the leader epoch.
 func TestFetchFromFollower(t *testing.T) {
 	c := startCluster(t, 3, 5, "replica.selector.class=org.apache.kafka.common.replica.RackAwareReplicaSelector")
 	for i, rack := range []string{"a", "b", "c"} {
@@ -195,33 +196,33 @@ func TestFetchFromFollower(t *testing.T) {
 		return c.bodies[c.at(broker, cmd)].Body.(*protocol.FetchReply).Parts[0]
 	}
 	if p := fetch(101, "b", 0); p.Preferred != 102 || len(p.Records) > 0 {
-		t.Fatalf("the leader says %+v", p)
+		t.Fatalf("the leader returned %+v, want preferred replica 102 and no records", p)
 	}
 	if p := fetch(102, "b", 0); p.Code != protocol.None || len(p.Records) == 0 || p.HighWatermark != 1 {
-		t.Fatalf("the follower says %+v", p)
+		t.Fatalf("the follower returned %+v, want records and high watermark 1", p)
 	}
 	if p := fetch(101, "a", 0); p.Preferred != 0 || len(p.Records) == 0 {
-		t.Fatalf("in the leader's rack: %+v", p)
+		t.Fatalf("a client in the leader's rack got %+v, want records and no preferred replica", p)
 	}
 	if p := fetch(102, "", -1); p.Code != protocol.NotLeaderOrFollower || p.Leader != 101 {
-		t.Fatalf("an old client at a follower: %+v", p)
+		t.Fatalf("a fetch without rack or epoch at a follower returned %+v, want NotLeaderOrFollower with leader 101", p)
 	}
 	if p := fetch(102, "b", 1); p.Code != protocol.UnknownLeaderEpoch {
-		t.Fatalf("a newer epoch: %+v", p)
+		t.Fatalf("a fetch with a newer epoch returned %+v, want UnknownLeaderEpoch", p)
 	}
 	c.must(&protocol.StopBroker{Broker: 101})
 	c.wait(1000)
 	if p := fetch(102, "", 0); p.Code != protocol.FencedLeaderEpoch || p.Leader != 102 || p.LeaderEpoch != 1 {
-		t.Fatalf("an older epoch: %+v", p)
+		t.Fatalf("a fetch with an older epoch returned %+v, want FencedLeaderEpoch with leader 102 and epoch 1", p)
 	}
 	r := c.bodies[c.at(102, &protocol.OffsetForLeaderEpoch{Topic: id, Epoch: 0, CheckEpoch: true, Current: 1})]
 	if b := r.Body.(*protocol.OffsetForLeaderEpochReply); b.Epoch != 0 || b.End != 1 {
-		t.Fatalf("epoch 0: %+v", b)
+		t.Fatalf("OffsetForLeaderEpoch for epoch 0 returned %+v, want epoch 0 and end 1", b)
 	}
 }
 
-// TestPowerFailure: one broker alone loses what the disk did not have yet; replicas that
-// are up keep it.
+// TestPowerFailure checks that a power failure loses the records that are not on disk yet, unless other replicas
+// have them.
 func TestPowerFailure(t *testing.T) {
 	for _, factor := range []int16{1, 3} {
 		c := startCluster(t, 3, 5)
@@ -243,12 +244,13 @@ func TestPowerFailure(t *testing.T) {
 			want = want[:1]
 		}
 		if got := c.values(id); !slices.Equal(got, want) {
-			t.Fatalf("%d replicas: readable %v", factor, got)
+			t.Fatalf("with %d replicas the readable values are %v, want old, and young only if it was replicated", factor, got)
 		}
 	}
 }
 
-// TestRolledSegmentsAreOnDisk: a machine without power loses nothing of them, however young they are.
+// TestRolledSegmentsAreOnDisk checks that a power failure loses no record of a rolled segment, even if the record
+// is recent.
 func TestRolledSegmentsAreOnDisk(t *testing.T) {
 	c := startCluster(t, 1, 5)
 	id := c.topic("orders", 1, 1, protocol.ConfigEntry{Name: "segment.ms", Value: "100"})
@@ -262,8 +264,8 @@ func TestRolledSegmentsAreOnDisk(t *testing.T) {
 	}
 }
 
-// TestFollowerLearnsHighWatermark: at the latest replica.fetch.wait.max.ms after its
-// fetch was delayed; and idle followers have no timers.
+// TestFollowerLearnsHighWatermark checks that a follower gets the new high watermark at most
+// replica.fetch.wait.max.ms after its fetch was delayed. It also checks that idle followers have no timers.
 func TestFollowerLearnsHighWatermark(t *testing.T) {
 	c := startCluster(t, 3, 5)
 	id := c.topic("orders", 1, 3)
@@ -279,7 +281,7 @@ func TestFollowerLearnsHighWatermark(t *testing.T) {
 	c.wait(1000)
 	for _, timer := range c.e.timers.heap {
 		if timer.at < c.now+10_000 && timer.kind != timerLogCleaner && timer.kind != timerISR {
-			t.Errorf("a timer of kind %d in an idle cluster", timer.kind)
+			t.Errorf("an idle cluster has a timer of kind %d that fires within 10 s, want none", timer.kind)
 		}
 	}
 }

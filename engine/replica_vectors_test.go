@@ -10,7 +10,7 @@ import (
 	"partita/engine/vectortest"
 )
 
-// replState is what a case says of the partition; what is nil is not compared.
+// replState is the partition state that a test case expects. Nil fields are not compared.
 type replState struct {
 	Leader             *int32
 	LeaderEpoch        *int32
@@ -56,16 +56,16 @@ type replStep struct {
 	Replica            int32
 	Ms                 protocol.Time
 	Broker             int32
-	To                 int32 // the broker that is asked; 0: whom the client or follower takes for the leader
+	To                 int32 // target broker; 0 means the leader according to the client or follower
 	Offset             protocol.Offset
 	CurrentLeaderEpoch *int32
-	Epoch, LeaderEpoch *int32 // which epoch offsetForLeaderEpoch asks about: either name
+	Epoch, LeaderEpoch *int32 // the epoch for offsetForLeaderEpoch; vectors use either name
 	Expect             struct {
 		replAnswer
 		Ok               bool
 		Offset           *protocol.Offset
 		Pending          string
-		NoResponse       bool // nobody is there who would answer
+		NoResponse       bool // no broker is available to answer
 		Epoch            *int32
 		LeaderEpoch      *int32
 		EndOffset        *protocol.Offset
@@ -85,8 +85,7 @@ type replStep struct {
 	}
 }
 
-// replRun plays one case. Followers fetch only when a step says so, and broker 104 is the
-// controller, which never fails.
+// replRun runs one test case. Followers fetch only in a fetch step. Broker 104 is the controller and never fails.
 type replRun struct {
 	*testCluster
 	id    protocol.TopicID
@@ -105,7 +104,7 @@ func checkReplication(t *testing.T, c replCase) {
 	r := &replRun{testCluster: startCluster(t, 4, 0, "auto.leader.rebalance.enable=false"), calls: map[string]protocol.Token{}, seen: map[protocol.Token]bool{}}
 	r.e.cluster.manual = true
 	r.e.cluster.controller = protocol.FirstBroker + 3
-	r.e.cluster.brokers[3].since = -1 // its heartbeats are not looked at
+	r.e.cluster.brokers[3].since = -1 // offsets the controller's heartbeat times, which this test does not check
 	ids := slices.Clone(c.Config.Replicas)
 	for i := range ids {
 		ids[i] += replBroker
@@ -127,7 +126,7 @@ func checkReplication(t *testing.T, c replCase) {
 	}
 }
 
-// preset gives the replicas the logs that the case begins with.
+// presetLogs gives each replica the initial log of the test case.
 func (r *replRun) preset(c replCase) {
 	in := c.Config.Initial
 	rep := r.p.rep
@@ -174,7 +173,8 @@ func (r *replRun) preset(c replCase) {
 			o.tail.Take(&all.Log, protocol.Offset(same), o.leo)
 		}
 	}
-	for _, o := range slices.Clone(rep.replicas) { // of a single replica the metadata log says nothing
+	// Apply the metadata directly, because the metadata log has no record for a partition with one replica.
+	for _, o := range slices.Clone(rep.replicas) {
 		r.e.learnPartition(r.e.brokerAt(o.broker), r.p)
 	}
 }
@@ -199,7 +199,7 @@ func (r *replRun) step(i int, s *replStep) {
 		reply, answered = r.bodies[tok]
 		r.calls[s.Call], r.seen[tok] = tok, true
 		if want.Pending == "" && want.BaseOffset != nil && reply.Offset != *want.BaseOffset {
-			r.t.Fatalf("%s: base offset %d", at, reply.Offset)
+			r.t.Fatalf("%s: got base offset %d, which differs from the vector", at, reply.Offset)
 		}
 	case "fetch":
 		r.fetch(at, s)
@@ -220,7 +220,7 @@ func (r *replRun) step(i int, s *replStep) {
 			b = b[h.Size():]
 		}
 		if want.Records != nil && n != *want.Records || want.HighWatermark != nil && got.HighWatermark != *want.HighWatermark {
-			r.t.Fatalf("%s: %d records, high watermark %d", at, n, got.HighWatermark)
+			r.t.Fatalf("%s: got %d records and high watermark %d, which differs from the vector", at, n, got.HighWatermark)
 		}
 	case "advance":
 		r.now += s.Ms
@@ -238,7 +238,7 @@ func (r *replRun) step(i int, s *replStep) {
 	case "listOffsetsLatest":
 		reply, answered = r.request(s.To, &protocol.ListOffsets{Topic: r.id, Timestamp: protocol.TimestampLatest})
 		if want.Offset != nil && reply.Offset != *want.Offset {
-			r.t.Fatalf("%s: offset %d", at, reply.Offset)
+			r.t.Fatalf("%s: got offset %d, which differs from the vector", at, reply.Offset)
 		}
 	case "offsetForLeaderEpoch":
 		c := &protocol.OffsetForLeaderEpoch{Topic: r.id}
@@ -257,7 +257,7 @@ func (r *replRun) step(i int, s *replStep) {
 		}
 		for _, epoch := range []*int32{want.Epoch, want.LeaderEpoch} {
 			if epoch != nil && got.Epoch != *epoch {
-				r.t.Fatalf("%s: %v, epoch %d, want %d", at, reply.Code, got.Epoch, *epoch)
+				r.t.Fatalf("%s: got %v with epoch %d, want epoch %d", at, reply.Code, got.Epoch, *epoch)
 			}
 		}
 		for _, end := range []*protocol.Offset{want.EndOffset, want.Offset} {
@@ -266,25 +266,26 @@ func (r *replRun) step(i int, s *replStep) {
 			}
 		}
 	default:
-		r.t.Fatalf("%s: unknown", at)
+		r.t.Fatalf("%s: unknown op in the test vector", at)
 	}
 	r.settle()
 	if waits := want.Pending != "" || want.NoResponse; s.Op != "fetch" && waits == answered {
-		r.t.Fatalf("%s: answered %v", at, answered)
+		r.t.Fatalf("%s: got answered=%v, want the opposite", at, answered)
 	}
 	if s.Op != "fetch" && answered && want.Error != "" && (reply.Code != want.Code && want.Code != 0 || reply.Code.String() != want.Error) {
-		r.t.Fatalf("%s: %v, want %s", at, reply.Code, want.Error)
+		r.t.Fatalf("%s: got %v, want %s", at, reply.Code, want.Error)
 	}
 	for _, done := range want.Completed {
 		got, ok := r.bodies[r.calls[done.Call]]
 		if !ok || got.Code.String() != done.Error || done.BaseOffset != nil && got.Offset != *done.BaseOffset {
-			r.t.Fatalf("%s: call %s: %v, %+v", at, done.Call, ok, got)
+			r.t.Fatalf("%s: call %s: got answered=%v with reply %+v, which differs from the vector", at, done.Call, ok, got)
 		}
 	}
 	r.compare(at, want.State)
 }
 
-// broker is the engine's name of a case's broker; 0 is whichever is right.
+// broker converts a broker id of the test case to the engine's broker id. The id 0, which means the responsible
+// broker, is unchanged.
 func (r *replRun) broker(id int32) int32 {
 	if id == 0 {
 		return 0
@@ -292,15 +293,15 @@ func (r *replRun) broker(id int32) int32 {
 	return id + replBroker
 }
 
-// ask is do for what may stay without an answer.
+// request sends a command, and returns the reply and whether the reply came at once.
 func (r *replRun) request(to int32, cmd protocol.Command) (reply protocol.Reply, answered bool) {
 	r.t.Helper()
 	reply, answered = r.bodies[r.at(r.broker(to), cmd)]
 	return reply, answered
 }
 
-// fetch lets one follower fetch and take the answer. There is none when it, or whom it asks,
-// is down, or when it knows nobody to ask.
+// fetch runs one fetch of a follower and applies the response. No response is expected if the follower or its
+// target is down, or if the follower has no leader.
 func (r *replRun) fetch(at string, s *replStep) {
 	r.t.Helper()
 	o := r.p.rep.at(s.Replica + replBroker)
@@ -308,7 +309,7 @@ func (r *replRun) fetch(at string, s *replStep) {
 	f := &o.fetch
 	want := &s.Expect
 	if want.FetchOffset != nil && f.offset != *want.FetchOffset || want.LastFetchedEpoch != nil && f.last != *want.LastFetchedEpoch {
-		r.t.Fatalf("%s: asks for %d after epoch %d", at, f.offset, f.last)
+		r.t.Fatalf("%s: the follower fetches offset %d with last epoch %d, which differs from the vector", at, f.offset, f.last)
 	}
 	if s.To != 0 {
 		f.to = r.broker(s.To)
@@ -319,24 +320,24 @@ func (r *replRun) fetch(at string, s *replStep) {
 	there := r.e.brokerAt(f.to)
 	if silent := there == nil || !there.up() || !r.e.brokerAt(o.broker).up(); silent || want.NoResponse {
 		if silent != want.NoResponse {
-			r.t.Fatalf("%s: no response is %v", at, silent)
+			r.t.Fatalf("%s: got noResponse=%v, want the opposite", at, silent)
 		}
 		return
 	}
 	r.e.serveFollower(r.p, r.p.rep.at(f.to), o)
 	switch {
 	case want.Error != "" && f.code.String() != want.Error, f.code != want.Code && want.Code != protocol.None:
-		r.t.Fatalf("%s: %v", at, f.code)
+		r.t.Fatalf("%s: got error code %v, which differs from the vector", at, f.code)
 	case want.Records != nil && f.end-f.offset != protocol.Offset(*want.Records), want.ResponseHW != nil && f.hw != *want.ResponseHW:
-		r.t.Fatalf("%s: %d records, high watermark %d", at, f.end-f.offset, f.hw)
+		r.t.Fatalf("%s: got %d records and high watermark %d, which differs from the vector", at, f.end-f.offset, f.hw)
 	case (f.forkAt >= 0) != (want.DivergingEpoch != nil):
-		r.t.Fatalf("%s: logs differ at %d", at, f.forkAt)
+		r.t.Fatalf("%s: got divergence at offset %d (-1 is none), but the vector disagrees on whether the logs diverge", at, f.forkAt)
 	case f.forkAt >= 0 && (f.fork != want.DivergingEpoch.Epoch || f.forkAt != want.DivergingEpoch.EndOffset):
-		r.t.Fatalf("%s: logs differ: epoch %d ends at %d", at, f.fork, f.forkAt)
+		r.t.Fatalf("%s: got diverging epoch %d with end offset %d, which differs from the vector", at, f.fork, f.forkAt)
 	}
 	r.e.takeAnswer(r.p, o)
 	if want.TruncatedTo != nil && o.leo != *want.TruncatedTo {
-		r.t.Fatalf("%s: truncated to %d", at, o.leo)
+		r.t.Fatalf("%s: the follower truncated to offset %d, which differs from the vector", at, o.leo)
 	}
 }
 
@@ -353,7 +354,7 @@ func (r *replRun) compare(at string, want replState) {
 	}
 	slices.Sort(isr)
 	if want.Leader != nil && leader != *want.Leader || want.LeaderEpoch != nil && reg.epoch != *want.LeaderEpoch || want.ISR != nil && !slices.Equal(isr, want.ISR) {
-		r.t.Fatalf("%s: leader %d, epoch %d, ISR %v", at, leader, reg.epoch, isr)
+		r.t.Fatalf("%s: got leader %d, epoch %d and ISR %v, which differs from the vector", at, leader, reg.epoch, isr)
 	}
 	if want.ConsumerVisibleEnd != nil && r.p.highWatermark() != *want.ConsumerVisibleEnd {
 		r.t.Fatalf("%s: consumers see up to %d, want %d", at, r.p.highWatermark(), *want.ConsumerVisibleEnd)
@@ -366,7 +367,7 @@ func (r *replRun) compare(at string, want replState) {
 			epochs = append(epochs, [2]int64{int64(s.Epoch), int64(s.Start)})
 		}
 		if w.LogEndOffset != nil && o.leo != *w.LogEndOffset || w.HighWatermark != nil && o.hw != *w.HighWatermark || w.Epochs != nil && !slices.Equal(epochs, w.Epochs) {
-			r.t.Fatalf("%s: replica %s ends at %d, high watermark %d, epochs %v", at, name, o.leo, o.hw, epochs)
+			r.t.Fatalf("%s: replica %s has log end %d, high watermark %d and epochs %v, which differs from the vector", at, name, o.leo, o.hw, epochs)
 		}
 	}
 }

@@ -6,9 +6,9 @@ import (
 	"partita/engine/protocol"
 )
 
-// The way of a request, from the broker that gets it to the method that handles it.
+// This file routes a request from the broker that receives it to its handler method.
 
-// receive handles a command, if the session may give it, its time has come and there is memory for it.
+// receive handles a command, unless its connection is muted, the session lacks the permission, or memory is short.
 func (e *Engine) receive(req protocol.Request, cmd protocol.Command) {
 	if (e.access.authorizing || e.access.metering) && e.deferMuted(req, cmd) || e.answerIfRefused(req, &cmd) {
 		return
@@ -20,8 +20,8 @@ func (e *Engine) receive(req protocol.Request, cmd protocol.Command) {
 	e.handle(req, cmd)
 }
 
-// handleMetered counts a command for the session's quotas, and handles it. The reply goes out
-// without delay and says for how long the connection is muted (KIP-219).
+// handleMetered counts a command against the session's quotas, and handles it. The reply is not delayed. It
+// carries the throttle time, during which the connection is muted (KIP-219).
 func (e *Engine) handleMetered(req protocol.Request, cmd protocol.Command) {
 	ms, key := e.meterRequest(req, cmd)
 	req.ThrottleMs = int32(min(ms, math.MaxInt32))
@@ -35,13 +35,14 @@ func (e *Engine) handleMetered(req protocol.Request, cmd protocol.Command) {
 	e.mute(req, ms, key)
 }
 
-// answerIfRefused answers a command that its session may not give, or that there is no memory for.
+// answerIfRefused replies with an error if the session lacks the permission for a command, or if memory is short.
+// It reports whether it replied.
 func (e *Engine) answerIfRefused(req protocol.Request, cmd *protocol.Command) bool {
 	return e.access.authorizing && e.refused(req, cmd) || e.memory.most > 0 && e.refusedFull(req, *cmd)
 }
 
-// handle applies a command. Those for a coordinator are refused by any other broker, and
-// most replies wait until what it has stored is replicated.
+// handle passes a command to its handler. A command for a group coordinator fails at any other broker. Most
+// replies of a coordinator wait until its writes are replicated.
 func (e *Engine) handle(req protocol.Request, cmd protocol.Command) {
 	if e.alone() {
 		protocol.Dispatch(cmd, (*handler)(e), req)
@@ -61,7 +62,7 @@ func (e *Engine) handle(req protocol.Request, cmd protocol.Command) {
 	}
 }
 
-// handleQueued lets a broker handle what it kept, in order, as far as its time has come.
+// handleQueued handles, in order, the queued commands of a broker that are now due.
 func (e *Engine) handleQueued(b *broker) {
 	for b.runs() && len(b.queued) > 0 && b.queued[0].at <= e.now {
 		h := b.queued[0]
@@ -74,14 +75,14 @@ func (e *Engine) handleQueued(b *broker) {
 	}
 }
 
-// refuseDown answers for a broker that is not there: the connection breaks.
+// refuseDown replies with NetworkException, as if the connection to the broker had broken.
 func (e *Engine) refuseDown(req protocol.Request, cmd protocol.Command) {
 	if _, bye := cmd.(*protocol.Disconnect); !bye {
 		e.reply(req, protocol.NetworkException, nil)
 	}
 }
 
-// dropQueued answers what a broker kept when its process ends.
+// dropQueued fails all queued commands of a broker when its process ends.
 func (e *Engine) dropQueued(b *broker) {
 	for i := range b.queued {
 		e.refuseDown(b.queued[i].Request, b.queued[i].cmd)
@@ -109,7 +110,7 @@ func (h *handler) Disconnect(c *protocol.Disconnect, req protocol.Request) {
 	e.forgetCaller(req.From)
 }
 
-// tellPaused keeps a command for the brokers that are paused: they notice when they run.
+// queueAtPausedBrokers queues a command at each paused broker. The broker handles the command when it resumes.
 func (e *Engine) tellPaused(from protocol.Session, c protocol.Command) {
 	for i := range e.cluster.brokers {
 		if b := &e.cluster.brokers[i]; e.paused(b.id) {

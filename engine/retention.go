@@ -6,8 +6,8 @@ import (
 	"partita/engine/setting"
 )
 
-// retainLogs deletes old segments of the logs that a broker leads and that are not
-// compacted (log.retention.check.interval.ms). The cleaner looks after the others.
+// retainLogs applies retention to the uncompacted logs that a broker leads. It runs every
+// log.retention.check.interval.ms. cleanLogs handles the compacted logs.
 func (e *Engine) retainLogs(broker int32) {
 	e.eachPartition(func(p *partition) {
 		if p.actingLeader() == broker && !p.config().Has(setting.Compact) {
@@ -17,7 +17,8 @@ func (e *Engine) retainLogs(broker int32) {
 	e.watchRetention(broker, timerLogRetention, e.ms(setting.LogRetentionCheckMs))
 }
 
-// retainSizes is retainLogs without retention.ms, so records with old timestamps stay (Config.Live).
+// retainSizes is like retainLogs, but ignores retention.ms, so records with old timestamps are kept (see
+// Config.Live).
 func (e *Engine) retainSizes(broker int32) {
 	e.eachPartition(func(p *partition) {
 		if p.actingLeader() == broker && !p.config().Has(setting.Compact) {
@@ -27,9 +28,8 @@ func (e *Engine) retainSizes(broker int32) {
 	e.watchRetention(broker, timerSizeRetention, sizeRetentionMs)
 }
 
-// Retain deletes old segments and cleans compacted logs now, without waiting for
-// log.retention.check.interval.ms and log.cleaner.backoff.ms: for an owner who is short of memory.
-// What it did is in Ready.
+// Retain deletes old segments and cleans compacted logs now, without waiting for log.retention.check.interval.ms
+// and log.cleaner.backoff.ms. Call it when memory is short. The resulting events are in Ready.
 func (e *Engine) Retain() {
 	e.snapshotShares()
 	e.eachPartition(func(p *partition) {
@@ -65,9 +65,8 @@ func (e *Engine) deleteSegments(p *partition, hw protocol.Offset, why commitlog.
 	e.moveLogStart(0, p, was)
 }
 
-// cleanLogs is a round of one broker's log cleaner (log.cleaner.backoff.ms): it cleans the
-// logs that the broker leads and that are dirty enough, and then deletes the old segments
-// of compacted topics.
+// cleanLogs runs one round of a broker's log cleaner, every log.cleaner.backoff.ms. For each compacted log that
+// the broker leads, it compacts the log if it is dirty enough, and then deletes old segments.
 func (e *Engine) cleanLogs(broker int32) {
 	e.eachPartition(func(p *partition) {
 		if p.config().Has(setting.Compact) && p.actingLeader() == broker {
@@ -85,15 +84,15 @@ func (e *Engine) cleanIfDirty(p *partition) {
 	}
 }
 
-// leastBackoffMs is how long the cleaner rests at least, in ms: a run of days would consist of nothing
-// but its looks otherwise.
+// leastBackoffMs is the minimum pause between two rounds of the log cleaner. Without it, a simulation of several
+// days would spend nearly all its time in cleaner rounds.
 const leastBackoffMs = 1000
 
 func (e *Engine) cleanLog(p *partition, r *commitlog.Cleanable) {
 	c := p.config()
 	if p.topic.internal && e.memory.most > 0 {
-		// Whoever takes a coordinator's place here has the same log, so that tombstones tell nobody
-		// anything. With delete.retention.ms they could fill a cluster for a day.
+		// Drop tombstones at once. The next coordinator reads the same log, so it does not need them. If they
+		// stayed for delete.retention.ms, they could fill the cluster's memory for a day.
 		own := *c
 		own.Value[setting.DeleteRetentionMs] = commitlog.KeepNoTombstones
 		c = &own
@@ -102,7 +101,8 @@ func (e *Engine) cleanLog(p *partition, r *commitlog.Cleanable) {
 	e.emit(protocol.Event{Kind: protocol.KindLogCleaned, Topic: p.topic.id, Partition: p.index, Offset: r.From, End: r.To, Aux: freed})
 }
 
-// moveLogStart tells that the log start offset has moved, if it has.
+// moveLogStart emits an event and wakes delayed fetches if the log start offset differs from its previous value,
+// was.
 func (e *Engine) moveLogStart(from protocol.Session, p *partition, was protocol.Offset) {
 	if p.Start == was {
 		return
@@ -138,7 +138,7 @@ func (h *handler) DeleteRecords(c *protocol.DeleteRecords, req protocol.Request)
 		e.reply(req, code, nil)
 		return
 	}
-	if was := p.Start; before > was { // the segments below it go when retention looks next
+	if was := p.Start; before > was { // the next retention check deletes the segments below the new start
 		p.Start = before
 		e.emit(protocol.Event{Kind: protocol.KindRecordsDeleted, Session: req.From, Topic: p.topic.id, Partition: p.index, Offset: was, End: before})
 		e.moveLogStart(req.From, p, was)

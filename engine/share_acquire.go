@@ -9,14 +9,14 @@ import (
 	"partita/engine/setting"
 )
 
-// Which records a ShareFetch acquires (SharePartition.acquire).
+// This file decides which records a ShareFetch acquires (SharePartition.acquire).
 //
-// Records that are first acquired together form an in-flight batch, and are delivered again together. A
-// record that crashes its consumer would so use up the deliveries of the whole batch. Therefore the parts
-// get smaller as the delivery count rises, and each record has its last delivery alone.
+// Records that are first acquired together form an in-flight batch, and are redelivered together. One record that
+// crashes its consumer could therefore use up the delivery attempts of the whole batch. To prevent this, the batch
+// is redelivered in smaller parts as the delivery count rises, and each record is alone in its last delivery.
 
-// shareLocks is how many records of a partition a share group may have in flight: fewer than it is
-// set to, but as many as Kafka lets one set at least, when there is no memory left.
+// shareLocks returns how many records of a partition a share group can have in flight. If the engine is out of
+// memory, it returns the lowest value that Kafka allows instead of the configured value.
 func (e *Engine) shareLocks(g *group) int {
 	if e.Full() {
 		return leastShareLocks
@@ -26,14 +26,14 @@ func (e *Engine) shareLocks(g *group) int {
 
 const leastShareLocks = 100
 
-// batchWalk goes forward through the record batches that a fetch has read.
+// batchWalk iterates over the record batches that a fetch has read.
 type batchWalk struct {
 	rest   []byte
 	header batch.Header    // header of the current record batch
 	end    protocol.Offset // end of the current record batch; 0 before the first
 }
 
-// seek moves to the first record batch that ends after an offset, and reports whether such a batch was read.
+// seek moves to the first record batch that ends after offset o. It returns false if no such batch is left.
 func (w *batchWalk) seek(o protocol.Offset) bool {
 	for w.end <= o {
 		h, err := batch.Parse(w.rest)
@@ -45,22 +45,22 @@ func (w *batchWalk) seek(o protocol.Offset) bool {
 	return true
 }
 
-// acquisition is the work of one ShareFetch on one share-partition.
+// acquisition holds the state of one ShareFetch while it acquires records from one share-partition.
 type acquisition struct {
 	sp     *sharePartition
 	p      *partition
-	limits shareLimits // maxRecords is reduced by each acquired record
-	lock   shareRecord // the state, member and lock end of acquired records
-	locks  int         // share.partition.max.record.locks
-	most   int16       // share.delivery.count.limit
+	limits shareLimits // the fetch's limits; maxRecords decreases with each acquired record
+	lock   shareRecord // the state, member and lock expiry to set on acquired records
+	locks  int         // value of share.partition.max.record.locks
+	most   int16       // value of share.delivery.count.limit
 	walk   batchWalk
-	aborts bool // records of aborted transactions are skipped
-	hidden bool // some offsets were archived because they have no record for members
+	aborts bool // true if records of aborted transactions must be skipped
+	hidden bool // true if offsets without a deliverable record were archived
 	list   []protocol.Acquired
 }
 
-// acquire gives a member available records from the record batches that were read for it. It returns the
-// acquired offsets, and the record batches up to the last of them.
+// acquire locks available records for member m, from the record batches in read. It returns the record batches up
+// to the last acquired offset, and the acquired offset ranges.
 func (e *Engine) acquire(g *group, sp *sharePartition, m protocol.MemberID, read *protocol.FetchedPart, limits shareLimits) ([]byte, []protocol.Acquired) {
 	a := acquisition{sp: sp, p: e.partitionAt(sp.at.topic(), sp.at.partition()), limits: limits, walk: batchWalk{rest: read.Records}, aborts: len(read.Aborted) > 0,
 		lock: shareRecord{state: ShareAcquired, member: m, due: e.lockEnd(g)}, locks: e.shareLocks(g), most: int16(e.groupSetting(g.name, setting.GroupShareDeliveries))}
@@ -86,8 +86,8 @@ func (e *Engine) acquire(g *group, sp *sharePartition, m protocol.MemberID, read
 	return read.Records[:len(read.Records)-len(needed.rest)], a.list
 }
 
-// run acquires from one in-flight batch after another, beginning at an offset. It returns the end of the
-// offsets that it has looked at.
+// acquireFrom acquires records from one in-flight batch after another, starting at offset o. It returns the offset
+// after the last offset that it has examined.
 func (a *acquisition) run(o protocol.Offset) protocol.Offset {
 	for sp := a.sp; a.limits.maxRecords > 0; {
 		i, there := sp.batchAt(o)
@@ -106,7 +106,8 @@ func (a *acquisition) run(o protocol.Offset) protocol.Offset {
 		}
 		records := sp.records[first-sp.start : o-sp.start]
 		often := slices.ContainsFunc(records, a.deliveredOften)
-		if often && len(a.list) > 0 { // Such records never come with records of another batch.
+		// Records with a high delivery count are never delivered together with another batch.
+		if often && len(a.list) > 0 {
 			break
 		}
 		if a.take(records, first, sp.batches[i]); often {
@@ -116,9 +117,9 @@ func (a *acquisition) run(o protocol.Offset) protocol.Offset {
 	return o
 }
 
-// examine goes through the offsets [o, end) as far as they were read, and returns where it has stopped. It
-// archives offsets that have no record for members. For a new in-flight batch it adds the records to the
-// share-partition, and stops behind the record batch that brings enough of them.
+// scanOffsets scans the offsets in [o, end) that the fetch has read, and returns the offset at which it stopped.
+// It archives offsets that have no deliverable record. If fresh is true, it adds the records of a new in-flight
+// batch to the share-partition, and stops after the record batch that reaches the wanted count.
 func (a *acquisition) examine(o, end protocol.Offset, fresh bool) protocol.Offset {
 	sp, w, wanted := a.sp, &a.walk, a.limits.maxRecords
 	if !a.limits.strict && a.limits.batchSize > 0 {
@@ -145,13 +146,13 @@ func (a *acquisition) examine(o, end protocol.Offset, fresh bool) protocol.Offse
 	return o
 }
 
-// hides: control records are for nobody, and neither are those of aborted transactions, when
-// the list of these is read.
+// hidesBatch reports whether a batch must not be delivered to members. This is true for control batches and, if
+// aborted is set, for batches of aborted transactions.
 func (p *partition) hides(h *batch.Header, aborted bool) bool {
 	return h.IsControl() || aborted && h.IsTransactional() && p.producers.HasAborted(h.ProducerID, protocol.Offset(h.BaseOffset))
 }
 
-// oftenFrom is the delivery count from which an in-flight batch is delivered in parts: half the limit,
+// splitThreshold returns the delivery count from which an in-flight batch is delivered in parts: half the limit,
 // rounded up, and at least 2 (SharePartition.throttleRecordsDeliveryLimit).
 func (a *acquisition) oftenFrom() int16 { return max(2, (a.most+1)/2) }
 
@@ -159,9 +160,10 @@ func (a *acquisition) deliveredOften(r shareRecord) bool {
 	return r.state == ShareAvailable && r.deliveries >= a.oftenFrom()
 }
 
-// take acquires the available ones among records of one in-flight batch, which begin at offset first. The
-// first record that was delivered often limits the part to half of the batch, and each further delivery
-// halves it again. Only a strict fetch stops at its maxRecords (SharePartition.acquireSubsetBatchRecords).
+// lockRecords acquires the available records of one in-flight batch. first is the offset of records[0]. When a
+// record's delivery count reaches splitThreshold, at most half of the batch is acquired, and each further delivery
+// halves that number again. Only a strict fetch stops at its maxRecords
+// (SharePartition.acquireSubsetBatchRecords).
 func (a *acquisition) take(records []shareRecord, first protocol.Offset, b inFlightBatch) {
 	taken, part := protocol.Offset(0), protocol.Offset(0)
 	for i := range records {
@@ -185,7 +187,7 @@ func (a *acquisition) take(records []shareRecord, first protocol.Offset, b inFli
 	}
 }
 
-// note adds an acquired offset to the list for the reply.
+// addAcquired adds an acquired offset to the list for the reply.
 func (a *acquisition) note(o protocol.Offset, deliveries int16) {
 	a.limits.maxRecords--
 	if n := len(a.list); n > 0 && a.list[n-1].Last == o-1 && a.list[n-1].Deliveries == deliveries {

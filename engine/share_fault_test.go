@@ -14,7 +14,7 @@ type faultyShares struct {
 	epochs      map[int32]int32 // next session epoch, by broker
 }
 
-// startFaultyShares writes six records, which the member then acquires.
+// startFaultyShares starts the cluster and writes six records, which the member then acquires.
 func startFaultyShares(t *testing.T) *faultyShares {
 	c := &faultyShares{epochs: map[int32]int32{}, testCluster: startCluster(t, 5, 10, "share.coordinator.state.topic.num.partitions=1",
 		"share.coordinator.state.topic.replication.factor=2", "offsets.topic.num.partitions=1", "group.share.session.timeout.ms=600000",
@@ -29,14 +29,14 @@ func startFaultyShares(t *testing.T) *faultyShares {
 	id := c.must(&protocol.CreateTopic{Name: "orders", Partitions: -1, ReplicationFactor: -1, Replicas: [][]int32{others}}).Body.(*protocol.CreateTopicReply).Topic
 	c.data = c.e.partitionAt(id, 0)
 	c.at(0, &protocol.AlterGroupConfig{Group: "s", Entries: []protocol.ConfigEntry{{Name: "share.auto.offset.reset", Value: "earliest"}}})
-	for range 3 { // the first heartbeat makes the group coordinator's topic
+	for range 3 { // the first heartbeat creates the group coordinator's topic
 		c.wait(1000)
 		c.at(0, &protocol.ShareGroupHeartbeat{Group: "s", Member: "a", Topics: []string{"orders"}})
 		c.produce(0, id, 1, "a", "b")
 	}
 	c.wait(1000)
 	if got := c.answer(c.fetch(c.data.leader(), 0), 100); len(got.Acquired) != 1 || got.Acquired[0].Last != 5 {
-		t.Fatalf("the first fetch gets %+v", got)
+		t.Fatalf("the first fetch returned %+v, want one acquired range up to offset 5", got)
 	}
 	return c
 }
@@ -48,7 +48,7 @@ func (c *faultyShares) fetch(broker, waitMs int32, acks ...protocol.ShareAck) pr
 		MaxRecords: 10, Parts: []protocol.SharePart{{Topic: c.data.topic.id, Acks: acks}}})
 }
 
-// answer lets ms pass and returns what the reply to a fetch says about the partition.
+// answer waits for ms and returns the partition's result from the reply to a fetch.
 func (c *faultyShares) answer(fetch protocol.Token, ms protocol.Time) (part protocol.SharedPart) {
 	c.t.Helper()
 	c.wait(ms)
@@ -67,19 +67,20 @@ func accept(first, last protocol.Offset) protocol.ShareAck {
 	return protocol.ShareAck{First: first, Last: last, Types: []protocol.AckType{protocol.AckAccept}}
 }
 
-// TestAcknowledgementNeedsTwoReplicas: a write that only the share coordinator has is not confirmed,
-// because a power cut of that one broker would lose it.
+// TestAcknowledgementNeedsTwoReplicas checks that an acknowledgement fails if only the share coordinator's own
+// replica has stored it. A power failure of that one broker would lose the write.
 func TestAcknowledgementNeedsTwoReplicas(t *testing.T) {
 	c := startFaultyShares(t)
 	c.at(0, &protocol.StopBroker{Broker: followerOf(c.state)})
 	c.wait(5000)
 	if got := c.answer(c.fetch(c.data.leader(), 0, accept(0, 5)), shareWriteMs); got.AckCode != protocol.CoordinatorNotAvailable {
-		t.Errorf("the acknowledgement is answered with %v", got.AckCode)
+		t.Errorf("the acknowledgement returned %v, want CoordinatorNotAvailable", got.AckCode)
 	}
 }
 
-// TestLostAcknowledgementIsNotConfirmed: the fetch that carried the acknowledgement still waits for records
-// when the coordinator crashes. The next coordinator's log then grows past the offset of the lost write.
+// TestLostAcknowledgementIsNotConfirmed checks that an acknowledgement fails if its write is lost in a coordinator
+// crash. The fetch that carried it is still waiting for records, and the next coordinator's log grows past the
+// offset of the lost write.
 func TestLostAcknowledgementIsNotConfirmed(t *testing.T) {
 	c := startFaultyShares(t)
 	coordinator := c.state.leader()
@@ -90,11 +91,12 @@ func TestLostAcknowledgementIsNotConfirmed(t *testing.T) {
 	c.wait(20_000)
 	c.at(0, &protocol.StartBroker{Broker: coordinator})
 	if got := c.answer(fetch, 20_000); got.AckCode != protocol.CoordinatorNotAvailable {
-		t.Errorf("the acknowledgement is answered with %v", got.AckCode)
+		t.Errorf("the lost acknowledgement returned %v, want CoordinatorNotAvailable", got.AckCode)
 	}
 }
 
-// TestOnlyReplicatedSnapshotsReplaceOlderState: the next coordinator may lack the newest snapshot.
+// TestOnlyReplicatedSnapshotsReplaceOlderState checks that older share state is deleted only when a newer snapshot
+// is replicated. Until then, the next coordinator may lack that snapshot.
 func TestOnlyReplicatedSnapshotsReplaceOlderState(t *testing.T) {
 	c := startFaultyShares(t)
 	replicated := c.share().snapshotAt
@@ -102,12 +104,12 @@ func TestOnlyReplicatedSnapshotsReplaceOlderState(t *testing.T) {
 	c.share().updates = shareUpdatesPerSnapshot
 	c.fetch(c.data.leader(), 0, accept(2, 3))
 	if c.share().snapshotAt < c.state.highWatermark() || c.state.Start != replicated {
-		t.Errorf("the log starts at %d, its snapshots are at %d and %d, its high watermark is %d", c.state.Start, replicated, c.share().snapshotAt, c.state.highWatermark())
+		t.Errorf("the log starts at %d, with snapshots at %d and %d and high watermark %d; want it to start at the first snapshot while the second is unreplicated", c.state.Start, replicated, c.share().snapshotAt, c.state.highWatermark())
 	}
 }
 
-// TestShareStateFollowsATruncatedLog: after an unclean election new records get the offsets of records that
-// were acknowledged. The stored state must not say that the new records are done.
+// TestShareStateFollowsATruncatedLog checks the stored share state after an unclean election. New records then
+// reuse the offsets of acknowledged records, and must not count as acknowledged.
 func TestShareStateFollowsATruncatedLog(t *testing.T) {
 	c := startFaultyShares(t)
 	leader, follower := c.data.leader(), followerOf(c.data)
@@ -128,8 +130,8 @@ func TestShareStateFollowsATruncatedLog(t *testing.T) {
 	}
 }
 
-// TestFormerLeaderLeavesLocksAlone: the member closes its session at the former leader after it has
-// acquired the records again from the new leader.
+// TestFormerLeaderLeavesLocksAlone checks that closing a share session at the former leader does not release the
+// records that the member has acquired again from the new leader.
 func TestFormerLeaderLeavesLocksAlone(t *testing.T) {
 	c := startFaultyShares(t)
 	former, next := c.data.leader(), followerOf(c.data)
@@ -137,18 +139,19 @@ func TestFormerLeaderLeavesLocksAlone(t *testing.T) {
 	c.at(0, &protocol.CutLink{To: former})
 	c.wait(20_000)
 	if got := c.answer(c.fetch(next, 0), 100); len(got.Acquired) != 1 {
-		t.Fatalf("the new leader answers %+v", got)
+		t.Fatalf("the new leader returned %+v, want one acquired range", got)
 	}
 	if got := c.answer(c.fetch(former, 0, accept(0, 1)), 100); got.AckCode != protocol.NotLeaderOrFollower || got.Code != protocol.NotLeaderOrFollower {
-		t.Errorf("the former leader answers %+v", got)
+		t.Errorf("the former leader returned %+v, want NotLeaderOrFollower for the fetch and the acknowledgement", got)
 	}
 	c.at(former, &protocol.ShareAcknowledge{Group: "s", Member: "a", SessionEpoch: -1})
 	if got := c.answer(c.fetch(next, 0, accept(2, 5)), 100); got.AckCode != protocol.None {
-		t.Errorf("the new leader answers the acknowledgement with %v", got.AckCode)
+		t.Errorf("the acknowledgement at the new leader returned %v, want no error", got.AckCode)
 	}
 }
 
-// TestSnapshotKeepsDeliveryCounts: a record is acquired for the third time while a snapshot is written.
+// TestSnapshotKeepsDeliveryCounts checks that a snapshot keeps the earlier deliveries of a record that is
+// currently acquired for the third time.
 func TestSnapshotKeepsDeliveryCounts(t *testing.T) {
 	l := shareLab(t, 1)
 	a := l.sharer("a", "orders")

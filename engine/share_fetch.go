@@ -8,14 +8,14 @@ import (
 	"partita/engine/setting"
 )
 
-// shareSession is what a member fetches from, so that its requests name only what
-// changes. It lives in the brokers' memory.
+// shareSession holds the partitions that a member fetches from one broker, so that its requests need to list only
+// the changes. A session exists only in the broker's memory.
 type shareSession struct {
 	group  protocol.GroupID
 	member protocol.MemberID
 	from   protocol.Session
-	at     int32 // the broker that it is with; 0: whichever is right
-	epoch  int32 // that the next request must carry
+	at     int32 // the session's broker; 0 means the leader of each partition
+	epoch  int32 // the session epoch that the next request must carry
 	parts  []place
 }
 
@@ -26,19 +26,19 @@ type delayedShareFetch struct {
 	group   protocol.GroupID
 	member  protocol.MemberID
 	parts   []place
-	answers []protocol.SharedPart // to the acknowledgements that came with it
-	writes  []shareWrite          // that these wait for
+	answers []protocol.SharedPart // results of the acknowledgements in the request
+	writes  []shareWrite          // state writes that must be replicated before the reply is sent
 	limits  shareLimits
 }
 
-// shareLimits is how much a ShareFetch wants.
+// shareLimits holds the size limits of a ShareFetch request.
 type shareLimits struct {
 	minBytes, maxBytes, maxRecords, batchSize int32
 	strict                                    bool
 }
 
-// shareSessionOf opens, finds or closes a session. Of the codes, GroupIDNotFound and
-// UnknownMemberID are ours: in Kafka the partition's leader asks nobody who is a member.
+// shareSessionOf opens (epoch 0), closes (epoch -1) or finds a share session. The errors GroupIDNotFound and
+// UnknownMemberID differ from Kafka, where the partition leader does not check group membership.
 func (e *Engine) shareSessionOf(req protocol.Request, groupName, name string, epoch int32, opens bool) (*group, *shareSession, protocol.Code) {
 	g := e.groupNamed(groupName)
 	if g == nil || g.kind != protocol.GroupShare {
@@ -85,8 +85,8 @@ func (e *Engine) shareSessionOf(req protocol.Request, groupName, name string, ep
 	return g, s, protocol.None
 }
 
-// keepsShares returns None if a broker keeps the share groups' state of a partition, and otherwise the error
-// for a request. A replaced leader is refused even if it has not heard of its successor: in Kafka the share
+// checkShareLeader returns None if a broker manages the share state of a partition, and otherwise the error for
+// the request. A replaced leader gets an error even if it still acts as leader, because in Kafka the share
 // coordinator fences its leader epoch.
 func (e *Engine) keepsShares(broker int32, p *partition) protocol.Code {
 	r, code := e.actingFor(broker, p, &protocol.FetchPart{})
@@ -96,8 +96,8 @@ func (e *Engine) keepsShares(broker int32, p *partition) protocol.Code {
 	return code
 }
 
-// settleParts takes the acknowledgements of a request, and gives one code for each of
-// its partitions, and the writes that the reply has to wait for.
+// applyAcks applies the acknowledgements of a request. It returns one code for each partition, and the state
+// writes that the reply must wait for.
 func (e *Engine) settleParts(from protocol.Session, g *group, s *shareSession, parts []protocol.SharePart) (codes []protocol.Code, writes []shareWrite) {
 	codes = make([]protocol.Code, len(parts))
 	for i := range parts {
@@ -131,7 +131,7 @@ func (e *Engine) settleParts(from protocol.Session, g *group, s *shareSession, p
 	return codes, writes
 }
 
-// closeShares gives back the records that the member of a closed session has acquired from the session's broker.
+// closeShares releases the records that the member of a closed session has acquired from the session's broker.
 func (e *Engine) closeShares(g *group, s *shareSession) {
 	for _, sp := range g.shares {
 		if p := e.partitionAt(sp.at.topic(), sp.at.partition()); p != nil && slices.Contains(s.parts, sp.at) && e.keepsShares(s.at, p) == protocol.None {
@@ -141,8 +141,9 @@ func (e *Engine) closeShares(g *group, s *shareSession) {
 	}
 }
 
-// endShares forgets the delayed ShareFetches of a connection that has ended, and closes its
-// sessions, at the brokers that notice (ShareSessionCache has a ConnectionDisconnectListener).
+// endShares drops the delayed ShareFetches of a closed connection and closes its share sessions. It does so only
+// at the brokers for which notices returns true. Kafka's ShareSessionCache does this in its
+// ConnectionDisconnectListener.
 func (e *Engine) endShares(from protocol.Session, notices func(broker int32) bool) {
 	for i := len(e.shares.delayed) - 1; i >= 0; i-- {
 		if f := &e.shares.delayed[i]; f.From == from && notices(f.Broker) {
@@ -203,7 +204,7 @@ func (h *handler) ShareFetch(c *protocol.ShareFetch, req protocol.Request) {
 		} else if code != protocol.None {
 			f.answers = append(f.answers, protocol.SharedPart{Topic: part.Topic, Partition: part.Partition, Code: code})
 		}
-		if !slices.Contains(s.parts, at) { // also one that this broker has yet to hear of
+		if !slices.Contains(s.parts, at) { // add the partition even if this broker has no metadata for it yet
 			s.parts = append(slices.Clip(s.parts), at)
 		}
 	}
@@ -213,7 +214,7 @@ func (h *handler) ShareFetch(c *protocol.ShareFetch, req protocol.Request) {
 		e.answerShare(g, &f, false)
 		return
 	}
-	// Begin with another partition each time, so that none starves.
+	// Start at a different partition in each fetch, so that no partition starves.
 	n := 0
 	if len(s.parts) > 0 {
 		n = int(s.epoch) % len(s.parts)
@@ -223,7 +224,7 @@ func (h *handler) ShareFetch(c *protocol.ShareFetch, req protocol.Request) {
 		e.answerShare(g, &f, true)
 		return
 	}
-	f.ThrottleMs = 0 // the session serves this time while the fetch waits
+	f.ThrottleMs = 0 // the throttle time passes while the fetch waits
 	e.shares.serial++
 	f.id = e.shares.serial
 	e.shares.delayed = append(e.shares.delayed, f)
@@ -231,9 +232,9 @@ func (h *handler) ShareFetch(c *protocol.ShareFetch, req protocol.Request) {
 	e.timers.set(timer{at: e.now.Plus(protocol.Time(c.MaxWaitMs)), kind: timerShareFetch, owner: f.id})
 }
 
-// refuseUnreadable answers the partitions that the session is not allowed to read, and removes them from the fetch.
-// Each fetch checks all partitions of its share session, because a right can be taken away. It reports whether
-// every partition was refused.
+// refuseUnreadable sets an error for each partition that the client is not allowed to read, and removes it from
+// the fetch. It reports whether every partition was refused. Each fetch checks all partitions of its share
+// session, because a permission can be revoked at any time.
 func (e *Engine) refuseUnreadable(f *delayedShareFetch) bool {
 	had := len(f.parts)
 	f.parts = lists.RemoveFunc(f.parts, func(x place) bool {
@@ -251,12 +252,12 @@ func (e *Engine) refuseUnreadable(f *delayedShareFetch) bool {
 	return had > 0 && len(f.parts) == 0
 }
 
-// forgetShareSessions ends those of a group that is deleted.
+// forgetShareSessions removes the share sessions of a deleted group.
 func (e *Engine) forgetShareSessions(id protocol.GroupID) {
 	e.shares.sessions = lists.RemoveFunc(e.shares.sessions, func(s *shareSession) bool { return s.group == id })
 }
 
-// pickParts leaves out the partitions that a session is to forget.
+// withoutForgotten returns parts without the partitions that the request lists in forget.
 func pickParts(parts []place, forget []protocol.OwnedTopic) []place {
 	if len(forget) == 0 {
 		return parts
@@ -279,7 +280,7 @@ func (e *Engine) countShares(f *delayedShareFetch, by int32) {
 	}
 }
 
-// readShare reads a partition from the first record on that a member could have.
+// readShare reads a partition for a share group, starting at the first record that a member could acquire.
 func (e *Engine) readShare(broker int32, g *group, at place, limit int64, first bool) (*sharePartition, protocol.FetchedPart) {
 	p := e.partitionAt(at.topic(), at.partition())
 	if p == nil {
@@ -300,7 +301,8 @@ func (e *Engine) readShare(broker int32, g *group, at place, limit int64, first 
 		e.groupSetting(g.name, setting.GroupShareIsolation) == setting.Committed, "")
 }
 
-// shareReady tells whether a ShareFetch gets as much as it asks for.
+// shareReady reports whether a ShareFetch can be answered now, because minBytes are available or a partition has
+// an error.
 func (e *Engine) shareReady(g *group, f *delayedShareFetch) bool {
 	size := 0
 	for _, x := range f.parts {
@@ -312,7 +314,7 @@ func (e *Engine) shareReady(g *group, f *delayedShareFetch) bool {
 	return f.limits.minBytes <= 0
 }
 
-// answerShare acquires what there is, if it is to, and replies.
+// answerShare replies to a ShareFetch. If fetch is true, it first acquires the available records.
 func (e *Engine) answerShare(g *group, f *delayedShareFetch, fetch bool) {
 	body := &protocol.ShareFetchReply{Parts: slices.Clone(f.answers), LockTimeoutMs: int32(e.groupSetting(g.name, setting.GroupShareLockMs))}
 	left, limits, any := min(int64(f.limits.maxBytes), e.admitShareFetch(&f.Request)), f.limits, false
@@ -344,15 +346,16 @@ func (e *Engine) answerShare(g *group, f *delayedShareFetch, fetch bool) {
 	e.replyShare(f.Request, body, f.writes)
 }
 
-// wakeShares answers the delayed ShareFetches that look at a partition (or any of a topic,
-// for -1, or any at all, for topic 0) and now get what they want.
+// wakeShares answers the delayed ShareFetches of a partition that can now complete. Index -1 means all partitions
+// of the topic, and topic id 0 means all topics.
 func (e *Engine) wakeShares(id protocol.TopicID, index protocol.Partition) {
-	if e.shares.waking || len(e.shares.delayed) == 0 { // whoever wakes looks at all of them again after each answer
+	// A nested call can return, because the outer call scans all fetches again after each reply.
+	if e.shares.waking || len(e.shares.delayed) == 0 {
 		return
 	}
 	e.shares.waking = true
 	defer func() { e.shares.waking = false }()
-	single := id != 0 && index >= 0 // Only one partition has changed, until a fetch is answered.
+	single := id != 0 && index >= 0 // True while only one partition has changed.
 	for i := 0; i < len(e.shares.delayed); i++ {
 		f := &e.shares.delayed[i]
 		looks := lists.Any(len(f.parts), func(i int) bool {
@@ -370,7 +373,7 @@ func (e *Engine) wakeShares(id protocol.TopicID, index protocol.Partition) {
 		if g == nil || e.shareReady(g, f) {
 			e.completeShareFetch(i, true)
 			single = false
-			i = -1 // an answer may settle other records, which wakes others
+			i = -1 // restart the scan: a reply can change records that other fetches wait for
 		}
 	}
 }
@@ -384,7 +387,7 @@ func (e *Engine) completeShareFetch(i int, answer bool) {
 	}
 	if g := e.groupAt(f.group); g != nil {
 		e.answerShare(g, &f, true)
-	} else { // deleted meanwhile
+	} else { // the group was deleted while the fetch waited
 		e.reply(f.Request, protocol.GroupIDNotFound, &protocol.ShareFetchReply{})
 	}
 }
@@ -393,13 +396,12 @@ func (e *Engine) shareTimedOut(id uint32) {
 	e.completeShareFetch(e.delayedShareFetchAt(id), true)
 }
 
-// delayedShareFetchAt is the place of a delayed ShareFetch, -1 when it is answered.
+// delayedShareFetchAt returns the index of the delayed ShareFetch with that id, or -1 if it was already answered.
 func (e *Engine) delayedShareFetchAt(id uint32) int {
 	return lists.Index(len(e.shares.delayed), func(i int) bool { return e.shares.delayed[i].id == id })
 }
 
-// dropShares forgets the sessions at a broker whose process has ended, and answers the
-// fetches that are delayed there.
+// dropShares removes the share sessions of a broker whose process has ended, and fails its delayed ShareFetches.
 func (e *Engine) dropShares(broker int32) {
 	e.shares.sessions = lists.RemoveFunc(e.shares.sessions, func(s *shareSession) bool { return s.at == broker })
 	for i := len(e.shares.delayed) - 1; i >= 0; i-- {

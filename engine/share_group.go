@@ -7,11 +7,11 @@ import (
 	"partita/engine/protocol"
 )
 
-// Share groups (KIP-932): members join as in a consumer group, by heartbeats, and the
-// coordinator assigns; but a partition may be assigned to several members, who share its
-// records one by one.
+// This file implements the membership of share groups (KIP-932). As in a consumer group, members join with
+// heartbeats and the coordinator assigns the partitions. But a partition can be assigned to several members, which
+// then share its records.
 
-// simpleAssignor is the only assignor of share groups, by the name that Kafka gives it.
+// simpleAssignor is Kafka's name for the only assignor of share groups.
 const simpleAssignor = "simple"
 
 func (h *handler) ShareGroupHeartbeat(c *protocol.ShareGroupHeartbeat, req protocol.Request) {
@@ -20,12 +20,14 @@ func (h *handler) ShareGroupHeartbeat(c *protocol.ShareGroupHeartbeat, req proto
 		ClientID: c.ClientID, Host: c.Host, RebalanceTimeoutMs: -1, Subscribed: c.Topics != nil, Topics: c.Topics}, req)
 }
 
-// fairShare deals n things out to parts: each gets the least, and as many as extra one more.
+// fairShare divides items evenly among recipients. Every recipient gets least items, and extra is the number of
+// recipients that get one more.
 type fairShare struct{ least, extra int }
 
 func fairShareOf(n, parts int) fairShare { return fairShare{n / parts, n % parts} }
 
-// take tells whether one more may be had by who has that many, and counts it.
+// tryAddOne reports whether a recipient that already has the given number of items can get one more. If that item
+// is an extra item, it decrements extra.
 func (q *fairShare) take(has int) bool {
 	if has == q.least && q.extra > 0 {
 		q.extra--
@@ -34,8 +36,9 @@ func (q *fairShare) take(has int) bool {
 	return has < q.least
 }
 
-// targetShared is the simple assignor (SimpleAssignor). If all members subscribe to the same topics, it
-// deals the partitions of all topics together. Otherwise it deals each topic among its subscribers.
+// assignShareTargets computes the target assignment of a share group (SimpleAssignor). If all members subscribe to
+// the same topics, it distributes the partitions of all topics together. Otherwise it distributes each topic among
+// its subscribers.
 func (e *Engine) targetShared(g *group, from protocol.Session) {
 	members := append(g.members[:0:0], g.members...)
 	lists.SortBy(len(members), func(i, j int) bool { return members[i].name < members[j].name }, func(i, j int) { members[i], members[j] = members[j], members[i] })
@@ -66,8 +69,9 @@ func (e *Engine) targetShared(g *group, from protocol.Session) {
 	}
 }
 
-// dealShared deals sorted partitions to n members. Each partition gets the same number of members: the smallest
-// that gives every member a partition. A member keeps the partitions that it had, as far as balance allows.
+// distributeShared distributes sorted partitions among n members. Each partition gets the same number of members:
+// the smallest number that gives every member a partition. A member keeps its previous partitions as far as the
+// balance allows.
 func dealShared(partitions []place, n int, had func(member int) []place) [][]place {
 	if n == 0 || len(partitions) == 0 {
 		return nil

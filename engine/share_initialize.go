@@ -5,13 +5,13 @@ import (
 	"partita/engine/protocol"
 )
 
-// initializeShares has the share coordinator make the state of partitions that are new to the group
-// (InitializeShareGroupState). Members get them only after that, in the next epoch, so the first member
-// of a new group has nothing until its second heartbeat.
+// initializeShares initializes the share state of the partitions that are new to the group
+// (InitializeShareGroupState). Members get these partitions only in the next group epoch. The first member of a
+// new group therefore has no partitions until its second heartbeat.
 //
-// It returns the new partitions of topics that the group knows already. Those begin at offset 0, whatever
-// share.auto.offset.reset says (GroupMetadataManager.buildInitializeShareGroupStateRequest, since Kafka 4.4).
-// The caller passes them to startAtZero when the group's records are written.
+// It returns the new partitions of topics that the group has used before. These partitions start at offset 0,
+// regardless of share.auto.offset.reset (GroupMetadataManager.buildInitializeShareGroupStateRequest, since Kafka
+// 4.4). The caller passes them to startAtZero after the group's records are written.
 func (e *Engine) initializeShares(g *group, from protocol.Session) (added []place) {
 	known := g.initialized[:0:0]
 	for _, t := range g.initialized {
@@ -24,7 +24,7 @@ func (e *Engine) initializeShares(g *group, from protocol.Session) (added []plac
 		had := g.initializedOf(t.topic())
 		n := max(had, t.partition())
 		if n > had && g.knows(t.topic()) {
-			if e.Full() { // The new partitions wait until there is memory for their state.
+			if e.Full() { // Out of memory: initialize the new partitions later.
 				n = had
 			}
 			for p := had; p < n; p++ {
@@ -45,12 +45,13 @@ func (e *Engine) initializeShares(g *group, from protocol.Session) (added []plac
 	return added
 }
 
-// knows reports whether a member has subscribed to a topic before, or an offset in the topic was set.
+// hasUsedTopic reports whether a member of the group has subscribed to a topic before, or an offset was set for
+// the topic.
 func (g *group) knows(id protocol.TopicID) bool {
 	return g.initializedOf(id) > 0 || lists.Any(len(g.shares), func(i int) bool { return g.shares[i].moved && g.shares[i].at.topic() == id })
 }
 
-// startAtZero stores the start offset 0 for those of the partitions that have no start offset yet.
+// startAtZero stores the start offset 0 for each of the partitions that has no start offset yet.
 func (e *Engine) startAtZero(g *group, partitions []place) {
 	for _, at := range partitions {
 		if _, there := g.shared(at); !there {
@@ -59,7 +60,7 @@ func (e *Engine) startAtZero(g *group, partitions []place) {
 	}
 }
 
-// initializedOf is how many partitions of a topic the share coordinator knows of.
+// initializedOf returns how many partitions of a topic are initialized for the share group.
 func (g *group) initializedOf(id protocol.TopicID) protocol.Partition {
 	for _, t := range g.initialized {
 		if t.topic() == id {
@@ -69,8 +70,8 @@ func (g *group) initializedOf(id protocol.TopicID) protocol.Partition {
 	return 0
 }
 
-// uninitialize forgets that the share coordinator knew of a topic, which is gone, or whose offsets
-// somebody has deleted.
+// uninitializeTopic removes a topic from the share group's initialized topics. It is called when the topic or the
+// group's offsets for it are deleted.
 func (e *Engine) uninitialize(g *group, id protocol.TopicID, from protocol.Session) {
 	if g.initializedOf(id) == 0 {
 		return

@@ -6,12 +6,13 @@ import (
 	"partita/engine/setting"
 )
 
-// Dead letters (KIP-1191): records that a share group has given up on go to its dead letter topic, as
-// records that say where they were. Until that is done they are in the state ShareArchiving. It is the
-// leader of their partition that writes the letters; the next leader begins anew with those that it
-// finds in that state, so that a letter may come twice.
+// This file implements dead letters (KIP-1191). When a share group gives up on a record, a dead letter with the
+// record's origin is written to the group's dead letter topic. Until then the record is in the state
+// ShareArchiving. The leader of the record's partition writes the letter. A new leader starts again with all
+// records in that state, so a letter can be written twice.
 
-// deadLetters is some records of a share-partition in the state ShareArchiving, with the same past.
+// deadLetters is a range of records in a share-partition that wait for their dead letters. All of them are in the
+// state ShareArchiving, with the same delivery count and the same reason.
 type deadLetters struct {
 	id         uint32
 	group      protocol.GroupID
@@ -19,18 +20,18 @@ type deadLetters struct {
 	first, end protocol.Offset
 	deliveries int16
 	rejected   bool
-	epoch      int32           // leader epoch of their partition
-	stored     protocol.Offset // where the record of their state ends, in its log
+	epoch      int32           // leader epoch of the source partition
+	stored     protocol.Offset // the records' state is replicated when ShareStateTopic's high watermark reaches this offset
 	tries      int32
-	// Once they are written, or as many as fit into a batch:
+	// The remaining fields are set when a batch of letters is written.
 	to      place
 	toEpoch int32
-	next    protocol.Offset // the first record whose letter is not
-	written protocol.Offset // where they end; 0: not yet
+	next    protocol.Offset // first source offset that has no letter yet
+	written protocol.Offset // end offset of the batch in the dead letter topic; 0 before the write
 }
 
-// archiving is the state of records that a group gives up on: with a dead letter topic they are not
-// done with yet.
+// giveUpState returns the state for records that a group gives up on: ShareArchiving if the group has a dead
+// letter topic, and otherwise ShareArchived.
 func (e *Engine) archiving(g *group) ShareState {
 	if e.settingsOf(g.name).Letters() != "" {
 		return ShareArchiving
@@ -38,7 +39,8 @@ func (e *Engine) archiving(g *group) ShareState {
 	return ShareArchived
 }
 
-// giveUp has the dead letters of some records written, once their state is stored.
+// queueLetters schedules dead letters for the records in [first, end). The letters are written after the records'
+// state is stored.
 func (e *Engine) giveUp(g *group, sp *sharePartition, first, end protocol.Offset, deliveries int16, rejected bool) {
 	e.shares.serial++
 	l := &deadLetters{id: e.shares.serial, group: g.id, at: sp.at, first: first, end: end, deliveries: deliveries, rejected: rejected,
@@ -51,7 +53,7 @@ func (e *Engine) tryLetters(id uint32, at protocol.Time) {
 	e.timers.set(timer{at: at, kind: timerLetters, owner: id})
 }
 
-// resumeLetters begins anew with what an earlier leader has left.
+// resumeLetters schedules the dead letters that an earlier partition leader did not finish.
 func (e *Engine) resumeLetters(g *group, sp *sharePartition) {
 	e.shares.letters = lists.RemoveFunc(e.shares.letters, func(l *deadLetters) bool { return l.group == g.id && l.at == sp.at })
 	limit := e.groupSetting(g.name, setting.GroupShareDeliveries)
@@ -62,7 +64,7 @@ func (e *Engine) resumeLetters(g *group, sp *sharePartition) {
 	})
 }
 
-// lettered: somebody writes the record's dead letter.
+// hasPendingLetter reports whether a dead letter is pending for the record at offset o.
 func (e *Engine) lettered(g *group, sp *sharePartition, o protocol.Offset) bool {
 	return lists.Any(len(e.shares.letters), func(i int) bool {
 		l := e.shares.letters[i]
@@ -74,7 +76,7 @@ func (e *Engine) lettersAt(id uint32) int {
 	return lists.Index(len(e.shares.letters), func(i int) bool { return e.shares.letters[i].id == id })
 }
 
-// lettersReplicated goes on with the letters that wait for a partition's replicas.
+// lettersReplicated resumes the dead letters that wait for the replication of partition p.
 func (e *Engine) lettersReplicated(p *partition) {
 	for _, l := range e.shares.letters {
 		if l.written > 0 && l.to == placeOf(p.topic.id, p.index) || l.written == 0 && p.topic.id == e.shares.topic {

@@ -10,7 +10,8 @@ import (
 	"partita/engine/vectortest"
 )
 
-// letterCase is a record that a share group of Kafka's was given, and the dead letters that came of it.
+// letterCase is a test vector recorded from Apache Kafka: how a share group acknowledged one record, and the dead
+// letters that resulted.
 type letterCase struct {
 	ID, Note, Source string
 	Topic, Group     string
@@ -19,7 +20,7 @@ type letterCase struct {
 	Limit            int
 	Acks             []string
 	Copy             bool
-	Letters, Prefix  string // the topic
+	Letters, Prefix  string // name of the dead letter topic, and the required name prefix
 	LetterPartitions int32
 	Enabled, Create  bool
 	Expect           []letterOf
@@ -32,7 +33,7 @@ type letterOf struct {
 	Headers    [][2]string
 }
 
-// TestDeadLetterVectors does what was done at Apache Kafka.
+// TestDeadLetterVectors checks that the engine writes the same dead letters as Apache Kafka did.
 func TestDeadLetterVectors(t *testing.T) {
 	for _, raw := range vectortest.Load(t, "dead_letters") {
 		var c letterCase
@@ -48,7 +49,7 @@ func (c *letterCase) run(t *testing.T) {
 		t.Helper()
 		r := l.do(cmd)
 		if r.Code != protocol.None {
-			t.Fatalf("%T: %v %s", cmd, r.Code, r.Reason)
+			t.Fatalf("%T failed with %v %s", cmd, r.Code, r.Reason)
 		}
 		return r
 	}
@@ -75,10 +76,10 @@ func (c *letterCase) run(t *testing.T) {
 	}
 	l.wait(1)
 	if v := l.e.SharePartitions(l.e.groupNamed(c.Group).id, nil); v[c.Partition%protocol.Partition(len(v))].Start != 1 {
-		t.Errorf("the group is not done with the record: %+v", v)
+		t.Errorf("got share-partitions %+v, want start offset 1 after the last acknowledgement", v)
 	}
 	if got := l.letters(c.Letters); !slices.EqualFunc(got, c.Expect, letterOf.equal) {
-		t.Errorf("letters %+v, want %+v", got, c.Expect)
+		t.Errorf("got dead letters %+v, want %+v", got, c.Expect)
 	}
 }
 
@@ -87,7 +88,7 @@ func (l letterOf) equal(o letterOf) bool {
 	return l.Partition == o.Partition && same(l.Key, o.Key) && same(l.Value, o.Value) && slices.Equal(l.Headers, o.Headers)
 }
 
-// letters are the records of a topic.
+// letters returns all records of the dead letter topic with that name.
 func (l *lab) letters(name string) (list []letterOf) {
 	t := l.e.topicNamed(name)
 	if t == nil {

@@ -10,24 +10,26 @@ import (
 	"partita/engine/setting"
 )
 
-// Headers of a dead letter, in their order.
+// letterHeaders lists the header keys of a dead letter, in order.
 var letterHeaders = [...]string{"__dlq.errors.topic", "__dlq.errors.partition", "__dlq.errors.offset", "__dlq.errors.group",
 	"__dlq.errors.delivery.count", "__dlq.errors.message"}
 
-// Reasons, as the last header has them.
+// The values of the header __dlq.errors.message.
 const (
 	letterRejected = "Offset rejected by client."
 	letterLimit    = "Offset delivery count exceeded the threshold."
 )
 
-// How often a letter is tried, and how long the first wait is, which doubles each time.
+// The number of retries for a dead letter, and the first and the longest backoff. The backoff doubles with each
+// retry.
 const (
 	letterTries  = 5
 	letterWaitMs = 1_000
 	letterMostMs = 30_000
 )
 
-// letterOf finds what letters are about; nil when their partition is gone, or who led it.
+// letterSource returns the group and the share-partition of pending dead letters. It returns nil if either is
+// deleted, or if the leader of the source partition has changed or is down.
 func (e *Engine) letterOf(l *deadLetters) (*group, *sharePartition) {
 	g, p := e.groupAt(l.group), e.partitionAt(l.at.topic(), l.at.partition())
 	if g == nil || p == nil || p.epoch != l.epoch || !e.served(p) {
@@ -39,12 +41,12 @@ func (e *Engine) letterOf(l *deadLetters) (*group, *sharePartition) {
 	return nil, nil
 }
 
-// goOnWithLetters does the next thing that can be done for some letters.
+// advanceLetters runs the next possible step for the pending dead letters with that id.
 func (e *Engine) goOnWithLetters(id uint32) {
 	i := e.lettersAt(id)
 	l := e.shares.letters[i]
 	g, sp := e.letterOf(l)
-	if g == nil { // the next leader sees to it, if there is one
+	if g == nil { // a new leader of the partition starts these letters again
 		e.shares.letters = lists.RemoveAt(e.shares.letters, i)
 		return
 	}
@@ -54,7 +56,7 @@ func (e *Engine) goOnWithLetters(id uint32) {
 	}
 	log := e.shareLog(g, sp.at)
 	if sp.dirty {
-		return // rewriteShares stores it
+		return // wait until rewriteShares has stored the state
 	}
 	if l.stored = min(l.stored, log.End); log.highWatermark() < l.stored {
 		return
@@ -75,7 +77,7 @@ func (e *Engine) goOnWithLetters(id uint32) {
 	e.writeLetters(g, sp, l, t.partitions[int(l.at.partition())%len(t.partitions)])
 }
 
-// noLetters says why a topic takes no dead letters; 0: it does.
+// checkLetterTopic returns the reason why a topic cannot receive dead letters, or 0 if it can.
 func (e *Engine) noLetters(topic string) protocol.LetterFate {
 	t := e.topicNamed(topic)
 	switch {
@@ -91,17 +93,17 @@ func (e *Engine) noLetters(topic string) protocol.LetterFate {
 	return 0
 }
 
-// makeLetterTopic makes a dead letter topic with the brokers' defaults.
+// makeLetterTopic creates a dead letter topic with the brokers' default partition count and replication factor.
 func (e *Engine) makeLetterTopic(name string) protocol.Code {
 	n := len(e.ready.Replies)
 	(*handler)(e).CreateTopic(&protocol.CreateTopic{Name: name, Partitions: -1, ReplicationFactor: -1, Config: []protocol.ConfigEntry{
 		{Name: "errors.deadletterqueue.group.enable", Value: "true"}, {Name: "message.timestamp.type", Value: "CreateTime"}}}, protocol.Request{})
 	code := e.ready.Replies[n].Code
-	e.ready.Replies = e.ready.Replies[:n] // nobody has asked
+	e.ready.Replies = e.ready.Replies[:n] // drop the reply, because no client sent this request
 	return code
 }
 
-// writeLetters writes them to their topic.
+// writeLetters writes a batch of dead letters to partition p of the dead letter topic.
 func (e *Engine) writeLetters(g *group, sp *sharePartition, l *deadLetters, p *partition) {
 	from := e.partitionAt(l.at.topic(), l.at.partition()).actingLeader()
 	if to := p.leader(); to < 0 || !e.leads(p) || !e.reaches(from, to) {
@@ -120,12 +122,13 @@ func (e *Engine) writeLetters(g *group, sp *sharePartition, l *deadLetters, p *p
 	e.awaitLetters(g, sp, l)
 }
 
-// awaitLetters ends it when the letters are replicated, or have not been for long enough.
+// awaitLetters checks a written batch of dead letters. It finishes the letters if they are replicated or their
+// topic is deleted, and retries them if the leader has changed.
 func (e *Engine) awaitLetters(g *group, sp *sharePartition, l *deadLetters) {
 	switch p := e.partitionAt(l.to.topic(), l.to.partition()); {
 	case p == nil:
 		e.endLetters(g, sp, l, protocol.LetterRefused, protocol.UnknownTopicOrPartition)
-	case p.epoch != l.toEpoch: // they may be lost
+	case p.epoch != l.toEpoch: // the leader has changed, so the letters may be lost
 		l.written = 0
 		e.retryLetters(g, sp, l, protocol.NotLeaderOrFollower)
 	case p.highWatermark() >= l.written:
@@ -133,7 +136,8 @@ func (e *Engine) awaitLetters(g *group, sp *sharePartition, l *deadLetters) {
 	}
 }
 
-// retryLetters tries them again later, a few times.
+// retryLetters schedules another attempt to write dead letters, with backoff. After letterTries retries it gives
+// up.
 func (e *Engine) retryLetters(g *group, sp *sharePartition, l *deadLetters, code protocol.Code) {
 	if l.tries++; l.tries > letterTries {
 		e.endLetters(g, sp, l, protocol.LetterRefused, code)
@@ -142,8 +146,8 @@ func (e *Engine) retryLetters(g *group, sp *sharePartition, l *deadLetters, code
 	e.tryLetters(l.id, e.now.Plus(min(protocol.Time(letterWaitMs)<<(l.tries-1), letterMostMs)))
 }
 
-// endLetters is done with records, whatever became of their letters: Kafka tells only a broker's log
-// of those that could not be written.
+// endLetters archives the source records, whether or not their dead letters were written. Kafka reports a failed
+// dead letter only in the broker's log file.
 func (e *Engine) endLetters(g *group, sp *sharePartition, l *deadLetters, fate protocol.LetterFate, code protocol.Code) {
 	ev := protocol.Event{Kind: protocol.KindDeadLetter, Code: code, Group: g.id, Topic: l.at.topic(), Partition: l.at.partition(), Offset: l.first, End: l.end,
 		Epoch: int32(fate), Aux: -1, Bytes: []byte(e.settingsOf(g.name).Letters())}
@@ -165,8 +169,9 @@ func (e *Engine) endLetters(g *group, sp *sharePartition, l *deadLetters, fate p
 	e.stored(g, sp, ev.Offset, ev.End)
 }
 
-// lettersOf makes a batch of about most bytes: a letter for each record, which says where that was,
-// and with errors.deadletterqueue.copy.record.enable has its key and value.
+// buildLetterBatch builds a batch of dead letters, limited to about most bytes. The headers of each letter
+// identify its source record. With errors.deadletterqueue.copy.record.enable, a letter also has the record's key
+// and value.
 func (e *Engine) lettersOf(g *group, l *deadLetters, most int64) []byte {
 	why := letterLimit
 	if l.rejected {
@@ -187,7 +192,9 @@ func (e *Engine) lettersOf(g *group, l *deadLetters, most int64) []byte {
 			r = e.recordAt(l.at.topic(), l.at.partition(), l.next)
 		}
 		if l.next == l.first {
-			b.Add(int64(e.wall()), r.Key, r.Value, headers) // whatever its size: the topic refuses it
+			// Add the first record even if it is too large: the topic then rejects the batch, and the group
+			// reports why.
+			b.Add(int64(e.wall()), r.Key, r.Value, headers)
 		} else if b.AddWithin(most, &batch.Entry{Timestamp: int64(e.wall()), Key: r.Key, Value: r.Value, Headers: headers}) == 0 {
 			break
 		}

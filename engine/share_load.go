@@ -8,19 +8,19 @@ import (
 	"partita/engine/protocol"
 )
 
-// A new share coordinator reads the records that share_state.go has written.
+// This file reads back the records of share_state.go when a share coordinator takes over a log.
 
-// maxInFlight is the most that group.share.partition.max.record.locks can be.
+// maxInFlight is the highest allowed value of group.share.partition.max.record.locks.
 const maxInFlight = 10_000
 
 // storedShares is the state of share-partitions in one partition of ShareStateTopic.
 type storedShares struct {
 	keys  []string                   // record keys without their type, in the order of the log
-	state map[string]*sharePartition // by key; nil after a tombstone
+	state map[string]*sharePartition // state by record key; nil after a tombstone
 }
 
-// loadShares reads a partition of ShareStateTopic. Locks are not stored: acquired records are read
-// as available.
+// loadShares reads the share state from a partition of ShareStateTopic. Locks are not stored, so acquired records
+// are loaded as available.
 func loadShares(p *partition) storedShares {
 	s := storedShares{state: map[string]*sharePartition{}}
 	var stored []byte
@@ -40,7 +40,8 @@ func loadShares(p *partition) storedShares {
 			case kind == shareSnapshotKey:
 				sp = &sharePartition{snapshotAt: protocol.Offset(h.BaseOffset)}
 				sp.load(r.Value, true)
-			case sp != nil: // Without its snapshot an update is obsolete: a later snapshot follows.
+			// Skip an update whose snapshot was deleted, because a later snapshot replaces both.
+			case sp != nil:
 				sp.load(r.Value, false)
 			}
 			s.state[string(k.Rest)] = sp
@@ -49,18 +50,18 @@ func loadShares(p *partition) storedShares {
 	return s
 }
 
-// load applies the value of a snapshot to an empty share-partition, or the value of an update. An update
-// never moves the start offset back (ShareCoordinatorShard.generateShareStateRecord).
+// load applies the value of a snapshot record or an update record to the share-partition. For a snapshot, sp must
+// be empty. An update never moves the start offset back (ShareCoordinatorShard.generateShareStateRecord).
 func (sp *sharePartition) load(value []byte, snapshot bool) {
 	v := message.Reader{Rest: value}
 	v.Int16()
 	if sp.snapshots = v.Int32(); snapshot {
-		v.Int32() // state epoch
+		v.Int32() // skip the state epoch
 	}
 	sp.leaderEpoch = v.Int32()
 	start := max(protocol.Offset(v.Int64()), sp.start)
 	if snapshot {
-		v.Take(16) // two timestamps
+		v.Take(16) // skip two timestamps
 	} else {
 		sp.updates++
 	}
@@ -81,7 +82,8 @@ func (sp *sharePartition) load(value []byte, snapshot bool) {
 }
 
 // rewriteShares runs when a partition of ShareStateTopic has a new leader. It writes a snapshot of each
-// share-partition, because the log may lack the latest writes, and a tombstone for each deleted one.
+// share-partition, because the log may lack the latest writes. It also writes a tombstone for each deleted
+// share-partition.
 func (e *Engine) rewriteShares(p *partition) {
 	if !e.served(p) {
 		return
@@ -110,12 +112,12 @@ func (e *Engine) rewriteShares(p *partition) {
 			e.appendShare(p, nil)
 		}
 	}
-	e.lettersReplicated(p) // a log with one replica has it already
+	e.lettersReplicated(p) // with a single replica, the new snapshots already count as replicated
 }
 
-// lostWithLeader reports whether a share-partition's state in memory belongs to a former leader of the
-// partition, so that only the stored state is left. State that was never written, and a start offset that
-// the group coordinator has set, are kept: in Kafka their writers try again.
+// lostWithLeader reports whether a share-partition's state in memory belongs to a former partition leader, so that
+// the stored state must replace it. It returns false for unwritten state and for a start offset that the group
+// coordinator has set, because Kafka retries those writes.
 func (e *Engine) lostWithLeader(sp *sharePartition) bool {
 	p := e.partitionAt(sp.at.topic(), sp.at.partition())
 	if p == nil || sp.dirty || sp.moved {

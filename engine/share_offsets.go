@@ -60,7 +60,8 @@ func (h *handler) AlterShareOffsets(c *protocol.AlterShareOffsets, req protocol.
 	e.reply(req, protocol.None, body)
 }
 
-// movable: somebody may move the offsets of a share group, which has no members.
+// checkAlterShareOffsets returns None if the group's offsets can be altered or deleted. The group must be a share
+// group without members.
 func (g *group) movable() protocol.Code {
 	switch {
 	case g.kind != protocol.GroupShare:
@@ -98,8 +99,8 @@ func (h *handler) DeleteShareOffsets(c *protocol.DeleteShareOffsets, req protoco
 	e.reply(req, protocol.None, body)
 }
 
-// sharedPlaces are the partitions of the topics that somebody subscribes to, and of those that the
-// group has fetched from, and those that somebody has moved it to, in order.
+// sharedPlaces returns the sorted partitions that DescribeShareOffsets lists. These are all partitions of the
+// topics that the group subscribes to or has fetched from, and the partitions whose offset was altered.
 func (e *Engine) sharedPlaces(g *group) (all []place) {
 	for _, sp := range g.shares {
 		if all = append(all, sp.at); !sp.moved {
@@ -109,7 +110,7 @@ func (e *Engine) sharedPlaces(g *group) (all []place) {
 		}
 	}
 	for _, t := range g.subscribed {
-		for i := range t.partition() { // the number of its partitions
+		for i := range t.partition() { // in g.subscribed, partition() is the topic's partition count
 			all = append(all, placeOf(t.topic(), i))
 		}
 	}
@@ -117,8 +118,8 @@ func (e *Engine) sharedPlaces(g *group) (all []place) {
 	return slices.Compact(all)
 }
 
-// shareOffset tells where the group stands in a partition. Before anything was acknowledged Kafka
-// has stored no offset: where the group begins is only known to the partition's leader.
+// shareOffset returns the group's start offset and lag in a partition. Both are -1 before the first
+// acknowledgement, because until then only the partition leader knows the start offset in Kafka.
 func (g *group) shareOffset(at place, p *partition) protocol.ShareOffset {
 	out := protocol.ShareOffset{TopicPartition: protocol.TopicPartition{Topic: p.topic.name, Partition: p.index}, Topic: p.topic.id, Start: -1, LeaderEpoch: p.epoch, Lag: -1}
 	for _, sp := range g.shares {

@@ -6,16 +6,16 @@ import (
 	"partita/engine/setting"
 )
 
-// shareOf gives the state of a partition in a share group. It begins where
-// share.auto.offset.reset says, when the partition is first fetched; nil while that is a
-// time since which nothing was written.
+// shareOf returns a group's share-partition, and creates it on the first fetch at the offset that
+// share.auto.offset.reset selects. With by_duration it returns nil until the log has a record that is recent
+// enough.
 func (e *Engine) shareOf(g *group, at place, p *partition) *sharePartition {
 	i, there := g.shared(at)
 	if !there {
 		sp := &sharePartition{at: at, start: p.highWatermark(), leaderEpoch: p.epoch}
 		if reset := e.groupSetting(g.name, setting.GroupShareReset); reset == setting.Earliest {
 			sp.start = p.Start
-		} else if reset < 0 { // by_duration, by the broker's clock
+		} else if reset < 0 { // by_duration, measured with the broker's clock
 			if sp.start, _ = p.FirstSince(int64(e.wall())+1+reset, sp.start, e.topics.open); sp.start < 0 {
 				return nil
 			}
@@ -27,18 +27,18 @@ func (e *Engine) shareOf(g *group, at place, p *partition) *sharePartition {
 	sp := g.shares[i]
 	sp.moved = false
 	e.followLeader(g, sp, p)
-	if sp.start > p.End && len(sp.records) == 0 { // somebody has moved it there
+	if sp.start > p.End && len(sp.records) == 0 { // the offset was altered to a position beyond the log end
 		e.moveShare(g, p, p.End)
 	}
-	if p.Start > sp.start { // retention has taken records away
+	if p.Start > sp.start { // retention has deleted in-flight records
 		e.moveShareStart(g, sp, p.Start)
 		e.writeShare(g, sp, sp.start, sp.start)
 	}
 	return sp
 }
 
-// followLeader hands a share-partition to the partition's new leader, if the leader epoch has changed. The new
-// leader knows no locks, and its log may be shorter.
+// followLeader moves a share-partition to the partition's new leader, if the leader epoch has changed. The new
+// leader has no locks, and its log may be shorter.
 func (e *Engine) followLeader(g *group, sp *sharePartition, p *partition) {
 	if sp.leaderEpoch == p.epoch {
 		return
@@ -47,14 +47,15 @@ func (e *Engine) followLeader(g *group, sp *sharePartition, p *partition) {
 	if sp.end() > p.End {
 		sp.start = min(sp.start, p.End)
 		sp.records = append(sp.records[:0:0], sp.records[:p.End-sp.start]...)
-		sp.dirty = true // Only a snapshot removes stored states and moves the start offset back.
+		// Force a snapshot: an update cannot remove stored states or move the start offset back.
+		sp.dirty = true
 		e.writeShare(g, sp, sp.start, sp.start)
 	}
 	e.forgetLocks(g, sp)
 	e.resumeLetters(g, sp)
 }
 
-// moveShare has a group begin at an offset, as if nothing had been given out.
+// resetShare sets a group's start offset in a partition, and drops all of its in-flight records.
 func (e *Engine) moveShare(g *group, p *partition, to protocol.Offset) {
 	at := placeOf(p.topic.id, p.index)
 	i, there := g.shared(at)
@@ -64,13 +65,13 @@ func (e *Engine) moveShare(g *group, p *partition, to protocol.Offset) {
 	sp := g.shares[i]
 	was := sp.start
 	sp.start, sp.records, sp.batches, sp.leaderEpoch, sp.dirty = to, nil, nil, p.epoch, true
-	sp.snapshots, sp.moved = max(sp.snapshots, 1), true // see shareOffset
+	sp.snapshots, sp.moved = max(sp.snapshots, 1), true // the write below then counts as a stored offset in shareOffset
 	e.resumeLetters(g, sp)
 	e.emitShare(protocol.KindShareStart, g, sp, 0, was, to, 0)
 	e.writeShare(g, sp, to, to)
 }
 
-// moveShareStart moves the start offset to least, and past what is done with.
+// moveShareStart advances the start offset to least, and then past all acknowledged and archived records.
 func (e *Engine) moveShareStart(g *group, sp *sharePartition, least protocol.Offset) {
 	was, n := sp.start, int(max(least-sp.start, 0))
 	for n < len(sp.records) && sp.records[n].state.done() {
@@ -86,7 +87,8 @@ func (e *Engine) moveShareStart(g *group, sp *sharePartition, least protocol.Off
 	e.emitShare(protocol.KindShareStart, g, sp, 0, was, sp.start, 0)
 }
 
-// acknowledge settles records that a member has acquired, all of them or none.
+// acknowledge applies a member's acknowledgements to a share-partition. If any of them is invalid, it applies none
+// and returns an error code.
 func (e *Engine) acknowledge(g *group, sp *sharePartition, m protocol.MemberID, acks []protocol.ShareAck) protocol.Code {
 	for i := range acks {
 		a := &acks[i]
@@ -107,7 +109,7 @@ func (e *Engine) acknowledge(g *group, sp *sharePartition, m protocol.MemberID, 
 		if a.Last >= sp.end() {
 			return protocol.InvalidRequest
 		}
-		for o := max(a.First, sp.start); o <= a.Last; o++ { // what lies before is done with anyway
+		for o := max(a.First, sp.start); o <= a.Last; o++ { // records below the start offset are already finished
 			if r := &sp.records[o-sp.start]; r.state != ShareAcquired || r.member != m {
 				return protocol.InvalidRecordState
 			}
@@ -132,13 +134,13 @@ func (e *Engine) acknowledge(g *group, sp *sharePartition, m protocol.MemberID, 
 			o = end
 		}
 	}
-	if settled { // locks are not written down
+	if settled { // a request with only renewals needs no write, because locks are not stored
 		e.stored(g, sp, acks[0].First, acks[len(acks)-1].Last+1)
 	}
 	return protocol.None
 }
 
-// renew makes the locks of acquired records last as long as new ones do.
+// renewLocks restarts the lock duration of the acquired records in [from, to).
 func (e *Engine) renew(g *group, sp *sharePartition, from, to protocol.Offset) {
 	due := e.lockEnd(g)
 	for o := from; o < to; o++ {
@@ -147,19 +149,19 @@ func (e *Engine) renew(g *group, sp *sharePartition, from, to protocol.Offset) {
 	e.watchLocks(g, sp, due)
 }
 
-// lockEnd is when a lock ends that begins now.
+// lockEnd returns the expiry time of a lock that starts now.
 func (e *Engine) lockEnd(g *group) protocol.Time {
 	return e.now.Plus(protocol.Time(e.groupSetting(g.name, setting.GroupShareLockMs)))
 }
 
-// watchLocks has somebody look at a partition's locks when some end.
+// watchLocks sets a timer that expires the locks of a share-partition at the time due.
 func (e *Engine) watchLocks(g *group, sp *sharePartition, due protocol.Time) {
 	e.timers.set(timer{at: due, kind: timerShareLock, owner: uint32(g.id), key: uint32(sp.at.topic()), epoch: uint64(sp.at.partition())})
 }
 
-// settleShared takes acquired records of a member (0 for anyone) from it. One that was
-// given out as often as share.delivery.count.limit allows does not become available
-// again. A limit that was lowered meanwhile counts here, not when records are acquired.
+// settleShared moves the records in [from, to) that member m has acquired to a new state. m is 0 for any member. A
+// released record that has reached share.delivery.count.limit is archived instead of becoming available. A lowered
+// limit therefore takes effect here, not when records are acquired.
 func (e *Engine) settleShared(g *group, sp *sharePartition, from, to protocol.Offset, m protocol.MemberID, state ShareState) {
 	sp.runs(from, to, sameShare, func(first, end protocol.Offset, r *shareRecord) {
 		if r.state != ShareAcquired || m != 0 && r.member != m {
@@ -182,18 +184,20 @@ func (e *Engine) settleShared(g *group, sp *sharePartition, from, to protocol.Of
 	})
 }
 
-// stored writes what has changed, moves the start offset past what is done with, and
-// lets those in that wait for records.
+// storeShareChanges advances the start offset past finished records, writes the state of the records in [from,
+// to), and wakes the delayed ShareFetches.
 func (e *Engine) stored(g *group, sp *sharePartition, from, to protocol.Offset) {
 	told := sp.start
 	e.moveShareStart(g, sp, sp.start)
 	e.writeShare(g, sp, from, to)
-	sp.told = told // Kafka stores what has changed before it moves the offset, and moves it with what changes next
+	// Keep reporting the old start offset. Kafka writes the state before it moves the offset, so its coordinator
+	// gets the new offset only with the next write.
+	sp.told = told
 	e.wakeShares(sp.at.topic(), sp.at.partition())
 }
 
-// closeShare gives back what a member has acquired whose session ends. It was delivered, so that a
-// record that kills whoever takes it is archived in the end (KAFKA-19972).
+// releaseMemberRecords releases the records that a member has acquired, when its share session ends. The delivery
+// still counts, so a record that crashes every consumer is eventually archived (KAFKA-19972).
 func (e *Engine) closeShare(g *group, sp *sharePartition, m protocol.MemberID) {
 	any := false
 	sp.runs(sp.start, sp.end(), sameShare, func(first, end protocol.Offset, r *shareRecord) {
@@ -208,8 +212,8 @@ func (e *Engine) closeShare(g *group, sp *sharePartition, m protocol.MemberID) {
 	}
 }
 
-// forgetLocks gives back what anybody has acquired, for a new leader, which knows of no locks and
-// not of these deliveries: nothing was written down of them.
+// forgetLocks releases all acquired records after a leader change. Their current delivery does not count, because
+// locks are not stored and the new leader has no record of them.
 func (e *Engine) forgetLocks(g *group, sp *sharePartition) {
 	any := false
 	sp.runs(sp.start, sp.end(), sameShare, func(first, end protocol.Offset, r *shareRecord) {
@@ -229,8 +233,8 @@ func (e *Engine) forgetLocks(g *group, sp *sharePartition) {
 	}
 }
 
-// shareLockTimer looks at the locks of a partition, which its leader keeps: with one that
-// has ended they are gone.
+// shareLockTimer handles a timerShareLock. It does nothing while the partition has no running leader, because
+// locks exist only in the leader's memory.
 func (e *Engine) shareLockTimer(t timer) {
 	at := placeOf(protocol.TopicID(t.key), protocol.Partition(t.epoch))
 	if g, p := e.groups.byID[t.owner], e.partitionAt(at.topic(), at.partition()); g != nil && p != nil && e.served(p) {
@@ -238,9 +242,10 @@ func (e *Engine) shareLockTimer(t timer) {
 	}
 }
 
-// expireLocks gives back the records whose locks have ended.
+// expireLocks releases the records whose locks have expired.
 func (e *Engine) expireLocks(g *group, p *partition) {
-	i, _ := g.shared(placeOf(p.topic.id, p.index)) // The timer is stale if the share-partition is gone.
+	// The share-partition exists, because the timer would otherwise be stale.
+	i, _ := g.shared(placeOf(p.topic.id, p.index))
 	sp, any := g.shares[i], false
 	e.followLeader(g, sp, p)
 	sp.runs(sp.start, sp.end(), sameShare, func(first, end protocol.Offset, r *shareRecord) {

@@ -8,59 +8,61 @@ import (
 	"partita/engine/protocol"
 )
 
-// ShareState is the state of a record in a share group. The numbers are those of Kafka's
-// share state records.
+// ShareState is the state of a record in a share group. The values are the same as in Kafka's share state records.
 type ShareState int8
 
-// The states.
+// The states of a record in a share group.
 const (
-	ShareAvailable    ShareState = iota // may be given out
-	ShareAcquired                       // a member has it, for as long as its lock lasts
-	ShareAcknowledged                   // processed
-	ShareArchiving                      // to be archived, once its dead letter is written
-	ShareArchived                       // never given out again: rejected, no record there, or delivered too often
+	ShareAvailable    ShareState = iota // a member can acquire the record
+	ShareAcquired                       // a member holds the record until its lock expires
+	ShareAcknowledged                   // a member has processed the record
+	ShareArchiving                      // the record is archived after its dead letter is written
+	ShareArchived                       // never delivered again: rejected, not a data record, or at the delivery limit
 )
 
-// done: the group has nothing more to do with the record.
+// done reports whether the state is final: acknowledged or archived.
 func (s ShareState) done() bool { return s == ShareAcknowledged || s == ShareArchived }
 
-// sharePartition is what a share group knows of one partition: its in-flight records,
-// from the share-partition start offset (SPSO) to its end offset (SPEO). What lies before
-// is done with, what lies after has not been given out yet.
+// sharePartition is a share group's state for one partition. It holds the in-flight records, from the
+// share-partition start offset (SPSO) to the end offset (SPEO). Earlier records are finished, and later records
+// have not been delivered yet.
 type sharePartition struct {
 	at          place
-	start       protocol.Offset // SPSO
+	start       protocol.Offset // share-partition start offset (SPSO)
 	records     []shareRecord
-	batches     []inFlightBatch // in order; records that were never delivered may be in none
-	leaderEpoch int32           // of the partition, when the state was last used
-	moved       bool            // and nothing was given out since
-	told        protocol.Offset // the start offset that its coordinator tells
-	// Of its records in the share state topic.
-	snapshots  int32           // how many snapshots were written
-	updates    int32           // since the last one
+	batches     []inFlightBatch // sorted by offset; an undelivered record can be outside every batch
+	leaderEpoch int32           // the partition's leader epoch when the state was last used
+	moved       bool            // the start offset was reset, and no member has fetched since then
+	told        protocol.Offset // the start offset that the share coordinator reports
+	// The remaining fields describe the share-partition's records in ShareStateTopic.
+	snapshots  int32           // number of snapshots written
+	updates    int32           // number of updates since the last snapshot
 	snapshotAt protocol.Offset // offset of the last snapshot
 	neededFrom protocol.Offset // offset of the last snapshot that is known to be replicated
-	dirty      bool            // something could not be written
+	dirty      bool            // the stored state is out of date, so the next write must be a snapshot
 }
 
 type shareRecord struct {
 	state      ShareState
 	deliveries int16
-	member     protocol.MemberID // who acquired it
-	due        protocol.Time     // when its lock ends
+	member     protocol.MemberID // the member that has acquired the record
+	due        protocol.Time     // when the record's lock expires
 }
 
-// inFlightBatch is the offsets [first, end). It keeps its size while the start offset moves through it.
+// inFlightBatch is a range of offsets [first, end) that were acquired together. The range stays the same while the
+// start offset moves through it.
 type inFlightBatch struct{ first, end protocol.Offset }
 
-// batchAt returns the index of the in-flight batch that has an offset, or the index for a new batch there.
+// batchAt returns the index of the in-flight batch that contains offset o. If no batch contains it, batchAt
+// returns false and the index at which to insert a new batch.
 func (sp *sharePartition) batchAt(o protocol.Offset) (i int, there bool) {
 	i, _ = slices.BinarySearchFunc(sp.batches, o+1, func(b inFlightBatch, end protocol.Offset) int { return cmp.Compare(b.end, end) })
 	return i, i < len(sp.batches) && sp.batches[i].first <= o
 }
 
-// regroup makes the in-flight batches of a new partition leader. The share coordinator stores neighbours
-// with the same state and delivery count as one batch, and stores nothing about undelivered records.
+// rebuildBatches rebuilds the in-flight batches as a new partition leader would load them. The share coordinator
+// stores adjacent records with the same state and delivery count as one batch, and stores nothing about
+// undelivered records.
 func (sp *sharePartition) regroup() {
 	sp.batches = nil
 	sp.runs(sp.start, sp.end(), sameState, func(first, end protocol.Offset, r *shareRecord) {
@@ -70,15 +72,17 @@ func (sp *sharePartition) regroup() {
 	})
 }
 
-// shared is the place of what the group knows of a partition, or where that belongs.
+// findShare returns the index of a partition in g.shares. If the partition is missing, it returns false and the
+// index at which to insert it.
 func (g *group) shared(at place) (i int, there bool) {
 	return lists.Search(len(g.shares), func(i int) int { return cmp.Compare(g.shares[i].at, at) })
 }
 
-// end is the offset after the last in-flight record.
+// end returns the offset after the last in-flight record.
 func (sp *sharePartition) end() protocol.Offset { return sp.start + protocol.Offset(len(sp.records)) }
 
-// next is the first offset that may be given out: one that is available, or the end.
+// next returns the first offset that a member can acquire: the first available in-flight record, or else the end
+// offset.
 func (sp *sharePartition) next() protocol.Offset {
 	for i := range sp.records {
 		if sp.records[i].state == ShareAvailable {
@@ -88,8 +92,7 @@ func (sp *sharePartition) next() protocol.Offset {
 	return sp.end()
 }
 
-// runs calls visit for every longest run of offsets in [from, to) that are equal to each
-// other, as far as same tells.
+// eachRun calls visit for each maximal run of consecutive records in [from, to) that are equal according to same.
 func (sp *sharePartition) runs(from, to protocol.Offset, same func(a, b *shareRecord) bool, visit func(first, end protocol.Offset, r *shareRecord)) {
 	from, to = max(from, sp.start), min(to, sp.end())
 	for from < to {

@@ -6,8 +6,8 @@ import (
 	"partita/engine/protocol"
 )
 
-// TestShareLocksAreRenewed: a member that goes on with a record says so, and keeps it beyond
-// the first lock without another delivery (KIP-1222). What was given back cannot be renewed.
+// TestShareLocksAreRenewed checks that a member can renew a lock and keep the record without another delivery
+// (KIP-1222). An expired lock, or the lock of another member, cannot be renewed.
 func TestShareLocksAreRenewed(t *testing.T) {
 	l := shareLab(t, 1)
 	a, b := l.sharer("a", "orders"), l.sharer("b", "orders")
@@ -29,19 +29,19 @@ func TestShareLocksAreRenewed(t *testing.T) {
 		t.Fatal(code)
 	}
 	if code := b.ack(protocol.AckRenew, 0, 0); code != protocol.InvalidRecordState {
-		t.Error("another member renews:", code)
+		t.Error("renewing another member's lock must return InvalidRecordState, got", code)
 	}
-	wait(20_000) // 30 s after the fetch the lock of record 1 has ended
+	wait(20_000) // the lock of record 1 expires 30 s after the fetch
 	l.wantShares("0: A1 .1")
 	if code := a.ack(protocol.AckRenew, 1, 1); code != protocol.InvalidRecordState {
-		t.Error("a lock that has ended is renewed:", code)
+		t.Error("renewing an expired lock must return InvalidRecordState, got", code)
 	}
 	wait(10_000)
 	l.wantShares("0: .1 .1")
 }
 
-// TestShareRecordLimit: strictly, no more records are given out than were asked for, where else
-// whole batches are (KIP-1206). What is left of the batch is for whoever asks next.
+// TestShareRecordLimit checks that a strict fetch acquires at most MaxRecords records instead of whole batches
+// (KIP-1206). The next fetch of any member gets the rest of the batch.
 func TestShareRecordLimit(t *testing.T) {
 	l := shareLab(t, 3)
 	a, b := l.sharer("a", "orders"), l.sharer("b", "orders")
@@ -60,15 +60,15 @@ func TestShareRecordLimit(t *testing.T) {
 	l.wantShares("0: A1 A1 A1 A1 A1 A1")
 }
 
-// TestShareLimitsOfOneGroup: a group may have fewer records in flight than the brokers allow, and may
-// forbid that locks are renewed (Kafka 4.3 and 4.4).
+// TestShareLimitsOfOneGroup checks that a group's settings can lower the limit of in-flight records and can
+// disable lock renewal (Kafka 4.3 and 4.4).
 func TestShareLimitsOfOneGroup(t *testing.T) {
 	l := shareLab(t, 75)
 	set := func(name, value string, want protocol.Code) {
 		t.Helper()
 		r := l.do(&protocol.AlterGroupConfig{Group: "s", Entries: []protocol.ConfigEntry{{Name: name, Value: value}}})
 		if r.Code != want {
-			t.Errorf("%s=%s: %v %s", name, value, r.Code, r.Reason)
+			t.Errorf("setting %s=%s returned the unexpected code %v: %s", name, value, r.Code, r.Reason)
 		}
 	}
 	set("share.partition.max.record.locks", "99", protocol.InvalidConfig)
@@ -76,22 +76,22 @@ func TestShareLimitsOfOneGroup(t *testing.T) {
 	set("share.partition.max.record.locks", "100", protocol.None)
 	a, b := l.sharer("a", "orders"), l.sharer("b", "orders")
 	if a.fetch(500); len(a.has) != 100 {
-		t.Errorf("a has %d records, not 100", len(a.has))
+		t.Errorf("member a acquired %d records, want 100", len(a.has))
 	}
 	b.fetch(500)
 	b.want()
 	set("share.renew.acknowledge.enable", "false", protocol.None)
 	if code := a.ack(protocol.AckRenew, 0, 0); code != protocol.InvalidRecordState {
-		t.Error("a lock is renewed though the group forbids it:", code)
+		t.Error("renewing a lock while the group disables renewal must return InvalidRecordState, got", code)
 	}
 	a.ack(protocol.AckAccept, 0, 49)
 	if b.fetch(500); len(b.has) != 50 {
-		t.Errorf("b has %d records, not the 50 that there is room for", len(b.has))
+		t.Errorf("member b acquired %d records, want 50, the number of free locks", len(b.has))
 	}
 }
 
-// TestShareOffsetsAreMoved: a group without members begins where somebody says, also behind the end, and
-// without what it had given out; with -1 it is a new one.
+// TestShareOffsetsAreMoved checks that AlterShareOffsets sets the start offset of an empty group, even beyond the
+// log end, and drops its in-flight records. After offset -1, the group starts like a new group.
 func TestShareOffsetsAreMoved(t *testing.T) {
 	l := shareLab(t, 3)
 	move := func(to protocol.Offset) protocol.Code {
@@ -110,7 +110,7 @@ func TestShareOffsetsAreMoved(t *testing.T) {
 	a.fetch(1)
 	a.want(3)
 	if code := move(0); code != protocol.NonEmptyGroup {
-		t.Error("with a member:", code)
+		t.Error("AlterShareOffsets for a group with a member must return NonEmptyGroup, got", code)
 	}
 	a.ack(protocol.AckRelease, 3, 3)
 	a.member, a.session = -1, 0

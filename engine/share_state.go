@@ -10,21 +10,20 @@ import (
 	"partita/engine/setting"
 )
 
-// ShareStateTopic is the internal topic in which share groups keep what they know of
-// their partitions (KIP-932).
+// ShareStateTopic is the internal topic that stores the share-partition state of share groups (KIP-932).
 const ShareStateTopic = "__share_group_state"
 
-// Types of its records (apiKey of Kafka's schemas ShareSnapshotKey and ShareUpdateKey),
-// and how many updates follow a snapshot (share.coordinator.snapshot.update.records.per.snapshot).
+// The record types in ShareStateTopic (the apiKey of Kafka's schemas ShareSnapshotKey and ShareUpdateKey), and the
+// number of updates between two snapshots (share.coordinator.snapshot.update.records.per.snapshot).
 const (
 	shareSnapshotKey        = 0
 	shareUpdateKey          = 1
 	shareUpdatesPerSnapshot = 500
 )
 
-// shareStateTopic is made when a share group first needs it. It is not compacted, for an
-// update says only what has changed; in Kafka too its old records are deleted once there
-// is a newer snapshot of each partition.
+// shareStateTopic returns ShareStateTopic, and creates it on first use. The topic is not compacted, because an
+// update record holds only the changes. As in Kafka, old records are deleted when every share-partition has a
+// newer snapshot.
 func (e *Engine) shareStateTopic() *topic {
 	if e.shares.topic == 0 {
 		c := e.internalConfig(setting.ShareSegmentBytes)
@@ -37,8 +36,8 @@ func (e *Engine) shareStateTopic() *topic {
 	return e.topicAt(e.shares.topic)
 }
 
-// shareLog is where the state of one partition of a share group goes: the coordinator's
-// key is group, topic id and partition.
+// shareLog returns the partition of ShareStateTopic that stores the state of one share-partition. The coordinator
+// key consists of the group id, the topic id and the partition.
 func (e *Engine) shareLog(g *group, at place) *partition {
 	t := e.shareStateTopic()
 	id := TopicUUID(at.topic())
@@ -46,7 +45,7 @@ func (e *Engine) shareLog(g *group, at place) *partition {
 	return t.partitions[protocol.CoordinatorPartition(key, int32(len(t.partitions)))]
 }
 
-// base64URL is how Kafka writes topic ids: without padding.
+// base64URL encodes b as URL-safe base64 without padding, which is Kafka's format for topic ids.
 func base64URL(b []byte) string {
 	const digits = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_"
 	var out []byte
@@ -63,12 +62,14 @@ func base64URL(b []byte) string {
 	return string(out)
 }
 
-// writeShare stores the start offset and the states from one offset to another: as an
-// update, or as a snapshot of everything when there has been none for a while.
+// writeShare writes an update record with the start offset and the states of the records in [from, to). It writes
+// a full snapshot instead for the first write, for dirty state, and after shareUpdatesPerSnapshot updates.
 func (e *Engine) writeShare(g *group, sp *sharePartition, from, to protocol.Offset) {
 	sp.told = sp.start
 	if log := e.shareLog(g, sp.at); !e.served(log) {
-		if !sp.dirty { // rewriteShares does it: a broker that was paused has no news of its leadership, and goes on with its timers
+		// Let rewriteShares write the state later. A timer is needed, because a paused coordinator resumes without
+		// a leader change and only runs its timers.
+		if !sp.dirty {
 			sp.dirty = true
 			e.timers.set(timer{at: e.now, kind: timerShareRewrite, owner: uint32(log.index)})
 		}
@@ -89,14 +90,15 @@ func (e *Engine) writeShare(g *group, sp *sharePartition, from, to protocol.Offs
 	v = appendInt32(v, int32(sp.leaderEpoch))
 	v = appendInt64(v, int64(sp.start))
 	if kind == shareSnapshotKey {
-		v = appendInt64(v, int64(e.wall())) // made
-		v = appendInt64(v, int64(e.wall())) // written
+		v = appendInt64(v, int64(e.wall())) // creation timestamp
+		v = appendInt64(v, int64(e.wall())) // write timestamp
 	}
 	n := 0
 	var list []byte
 	sp.runs(from, to, sameState, func(first, end protocol.Offset, r *shareRecord) {
 		state, deliveries := r.state, r.deliveries
-		if state == ShareAcquired { // Locks are not stored: the record is stored as it was before this delivery.
+		// Locks are not stored, so store the record as it was before this delivery.
+		if state == ShareAcquired {
 			state, deliveries = ShareAvailable, deliveries-1
 		}
 		if state == ShareAvailable && deliveries == 0 {
@@ -114,9 +116,10 @@ func (e *Engine) writeShare(g *group, sp *sharePartition, from, to protocol.Offs
 	}
 }
 
-// pruneShares deletes obsolete records from the log to which a snapshot of written was just appended. Each
-// share-partition needs its last replicated snapshot and all later records, because the next coordinator may
-// lack a newer snapshot. Kafka prunes every share.coordinator.state.topic.prune.interval.ms.
+// pruneShares deletes obsolete records from a log of ShareStateTopic, after a snapshot of the share-partition
+// written was appended to it. Each share-partition needs its last replicated snapshot and all later records,
+// because the next coordinator may lack a newer snapshot. Kafka prunes every
+// share.coordinator.state.topic.prune.interval.ms.
 func (e *Engine) pruneShares(g *group, written *sharePartition) {
 	p := e.shareLog(g, written.at)
 	written.noteReplicated(p)
@@ -150,12 +153,12 @@ func (sp *sharePartition) noteReplicated(log *partition) {
 	}
 }
 
-// sharesLogMost is from how many bytes on a log of ShareStateTopic is worth a snapshot of all that
-// keeps it from being pruned.
+// sharesLogMost is the size in bytes above which a log of ShareStateTopic triggers snapshots of idle
+// share-partitions, so that the log can be pruned.
 const sharesLogMost = 4 << 20
 
-// snapshotShares writes snapshots of share-partitions to which nothing happens, where they keep old
-// updates of others from going (share.coordinator.cold.partition.snapshot.interval.ms).
+// snapshotShares writes new snapshots of idle share-partitions whose old snapshots prevent the log from being
+// pruned (share.coordinator.cold.partition.snapshot.interval.ms).
 func (e *Engine) snapshotShares() {
 	if e.shares.topic == 0 || !lists.Any(len(e.shareStateTopic().partitions), func(i int) bool { return e.shareStateTopic().partitions[i].Bytes > sharesLogMost }) {
 		return
@@ -163,7 +166,8 @@ func (e *Engine) snapshotShares() {
 	least := protocol.Offset(shareUpdatesPerSnapshot)
 	for _, g := range e.groups.byID {
 		if g != nil {
-			least += 2 * protocol.Offset(len(g.shares)) // else the snapshots themselves would be worth new ones
+			// Allow for the snapshots written below, so that they do not trigger further snapshots.
+			least += 2 * protocol.Offset(len(g.shares))
 		}
 	}
 	for _, g := range e.groups.byID {
@@ -182,7 +186,7 @@ func (e *Engine) putShare(g *group, sp *sharePartition, kind uint16, value []byt
 	e.appendShare(e.shareLog(g, sp.at), value)
 }
 
-// shareKey makes a record's key, in the writer.
+// shareKey builds the record key of a share-partition in the engine's record writer, and returns it.
 func (e *Engine) shareKey(g *group, sp *sharePartition, kind uint16) []byte {
 	w := &e.writer
 	id := TopicUUID(sp.at.topic())
@@ -191,7 +195,7 @@ func (e *Engine) shareKey(g *group, sp *sharePartition, kind uint16) []byte {
 	return w.key
 }
 
-// appendShare appends a record with the writer's key.
+// appendShare appends one record to log. The key is the current key of the engine's record writer.
 func (e *Engine) appendShare(log *partition, value []byte) {
 	w := &e.writer
 	w.begin()
@@ -200,7 +204,7 @@ func (e *Engine) appendShare(log *partition, value []byte) {
 	e.append(0, log, w.batch, &w.b.Header, false)
 }
 
-// forgetShares drops the state of a share group that is deleted, or that of one topic.
+// forgetShares removes a group's share-partitions of one topic, or of all topics if topic is 0.
 func (e *Engine) forgetShares(g *group, topic protocol.TopicID) {
 	e.forgetShared(g, func(sp *sharePartition) bool { return topic == 0 || sp.at.topic() == topic })
 }

@@ -10,9 +10,8 @@ import (
 	"partita/engine/statetest"
 )
 
-// TestSharing is a random run: members come, fetch, settle, freeze and go. Nobody ever
-// holds what another holds, no record is given out more often than allowed, and when all
-// is calm every record is settled.
+// TestSharing lets members join, fetch, acknowledge, stall and disappear at random. It checks that no two members
+// hold the same record, that no record exceeds the delivery limit, and that every record is finished in the end.
 func TestSharing(t *testing.T) {
 	for seed := range statetest.Runs(40) {
 		r := rand.New(rand.NewPCG(seed, 932))
@@ -28,7 +27,7 @@ func TestSharing(t *testing.T) {
 				list = append(list, l.sharer("m"+strconv.Itoa(names), "orders"))
 			case n == 1 && len(list) > 0:
 				i := r.IntN(len(list))
-				list = append(list[:i], list[i+1:]...) // without a word
+				list = append(list[:i], list[i+1:]...) // the member disappears without leaving the group
 			case n < 5:
 				l.fill(1)
 				produced += 2
@@ -61,13 +60,13 @@ func TestSharing(t *testing.T) {
 		}
 		l.wantShares(strconv.Itoa(int(produced)) + ":")
 		if t.Failed() {
-			t.Fatalf("seed %d", seed)
+			t.Fatalf("the random run with seed %d failed", seed)
 		}
 	}
 }
 
-// TestShareReadCommitted: records of aborted transactions are for nobody, those of open
-// ones wait.
+// TestShareReadCommitted checks that a read_committed share group never delivers the records of aborted
+// transactions, and waits for open transactions to end.
 func TestShareReadCommitted(t *testing.T) {
 	l := shareLab(t, 1)
 	l.do(&protocol.AlterGroupConfig{Group: "s", Entries: []protocol.ConfigEntry{{Name: "share.isolation.level", Value: "read_committed"}}})
@@ -100,15 +99,15 @@ func TestShareReadCommitted(t *testing.T) {
 	l.fill(1)
 	a.fetch(10)
 	a.want(6, 7)
-	send() // 8
+	send() // offset 8
 	end(false)
-	send() // 10: what the producer commits after an abort is seen, also when both are read at once
+	send() // offset 10; delivered even if one fetch reads it together with the aborted record
 	end(true)
 	a.fetch(10)
 	a.want(10)
 }
 
-// transactional is a batch of one record.
+// transactional returns a transactional batch with one record.
 func transactional(producer int64, epoch int16, sequence int32) []byte {
 	var b batch.Builder
 	b.Reset(nil)
@@ -118,8 +117,7 @@ func transactional(producer int64, epoch int16, sequence int32) []byte {
 	return b.Finish()
 }
 
-// TestShareLeaderCrashes: the new leader of the partition knows of no locks, and of what
-// was acknowledged all.
+// TestShareLeaderCrashes checks that a new partition leader has all acknowledgements but no locks.
 func TestShareLeaderCrashes(t *testing.T) {
 	l := &lab{t: t, e: New(Config{Seed: 1, Brokers: 3, Defaults: []protocol.ConfigEntry{{Name: "default.replication.factor", Value: "3"}}})}
 	l.now = 1000
@@ -143,25 +141,25 @@ func TestShareLeaderCrashes(t *testing.T) {
 	p := l.e.partitionAt(orders, 0)
 	was := p.rep.main.broker
 	l.do(&protocol.CrashBroker{Broker: was})
-	for range 14 { // a lock lasts 30 s
+	for range 14 { // 14 s, so the 30 s locks do not expire
 		l.wait(1000)
 	}
 	if p.rep.main.broker == was {
-		t.Fatal("the leader has not moved")
+		t.Fatal("the partition has no new leader 14 s after the crash")
 	}
 	a.fetch(10)
 	a.want(3, 4, 5)
 	l.wantShares("3: A1 A1 A1")
 }
 
-// TestAcknowledgementsAwaitReplication: the answer comes when the state is replicated, and
-// without a share coordinator that can write there is none but CoordinatorNotAvailable.
+// TestAcknowledgementsAwaitReplication checks that the reply to an acknowledgement waits until the share state is
+// replicated. If the share coordinator cannot write the state, the reply is CoordinatorNotAvailable.
 func TestAcknowledgementsAwaitReplication(t *testing.T) {
 	c := startCluster(t, 3, 10, "share.coordinator.state.topic.num.partitions=1", "offsets.topic.num.partitions=1")
 	id := c.topic("orders", 1, 1)
 	c.at(0, &protocol.AlterGroupConfig{Group: "s", Entries: []protocol.ConfigEntry{{Name: "share.auto.offset.reset", Value: "earliest"}}})
 	c.must(&protocol.Produce{Topic: id, Acks: -1, Batch: records(0, "a", "b", "c", "d")})
-	for range 2 { // the first makes the coordinator's topic
+	for range 2 { // the first heartbeat creates the group coordinator's topic
 		c.at(0, &protocol.ShareGroupHeartbeat{Group: "s", Member: "a", Topics: []string{"orders"}})
 		c.wait(1000)
 	}
@@ -177,7 +175,7 @@ func TestAcknowledgementsAwaitReplication(t *testing.T) {
 	c.wait(1000)
 	tok := acknowledge(0)
 	if _, ok := c.codes[tok]; ok {
-		t.Fatal("it is answered before anything can be replicated")
+		t.Fatal("the acknowledgement was answered before its state could be replicated")
 	}
 	c.wait(100)
 	if _, ok := c.codes[tok]; !ok || code(tok) != protocol.None {
@@ -190,17 +188,17 @@ func TestAcknowledgementsAwaitReplication(t *testing.T) {
 	tok = acknowledge(1)
 	c.wait(shareWriteMs + 100)
 	if _, ok := c.codes[tok]; !ok || code(tok) != protocol.CoordinatorNotAvailable {
-		t.Fatalf("nobody replicates it: %+v", c.bodies[tok])
+		t.Fatalf("got reply %+v while the state cannot be replicated, want CoordinatorNotAvailable", c.bodies[tok])
 	}
 	c.at(0, &protocol.HealLink{})
 	c.wait(5000)
 	tok = acknowledge(2)
 	c.at(0, &protocol.CrashBroker{Broker: p.actingLeader()})
 	if _, ok := c.codes[tok]; !ok || code(tok) != protocol.CoordinatorNotAvailable {
-		t.Fatalf("the coordinator is gone: %+v", c.bodies[tok])
+		t.Fatalf("got reply %+v after the share coordinator crashed, want CoordinatorNotAvailable", c.bodies[tok])
 	}
 	if tok = acknowledge(3); code(tok) != protocol.CoordinatorNotAvailable || p.actingLeader() == leader {
-		t.Fatalf("without a coordinator: %+v", c.bodies[tok])
+		t.Fatalf("got reply %+v without a share coordinator, want CoordinatorNotAvailable", c.bodies[tok])
 	}
 	c.wait(20_000)
 	again := New(Config{Brokers: 3})
@@ -210,7 +208,7 @@ func TestAcknowledgementsAwaitReplication(t *testing.T) {
 	g.shares = nil
 	reloadShares(again)
 	if len(g.shares) != 1 || g.shares[0].start != want || want < 3 {
-		t.Errorf("what could not be written is not written later: %+v, want a start of %d", g.shares, want)
+		t.Errorf("the failed writes were not repeated: loaded %+v, want start offset %d and at least 3", g.shares, want)
 	}
 }
 
@@ -218,7 +216,7 @@ func TestShareGroupThatIsDeletedUnderAFetch(t *testing.T) {
 	l := shareLab(t, 0)
 	a := l.sharer("a", "orders")
 	if code := l.do(&protocol.ShareGroupHeartbeat{Group: "s", Member: "b", Topics: []string{}}).Code; code != protocol.InvalidRequest {
-		t.Error("a member joins without topics:", code)
+		t.Error("a join without topics must return InvalidRequest, got", code)
 	}
 	l.do(&protocol.ShareFetch{Group: "s", Member: "a", MaxWaitMs: 500, MinBytes: 1, MaxBytes: 1000, MaxRecords: 10, Parts: []protocol.SharePart{{Topic: l.e.topics.byName["orders"]}}})
 	a.member = -1
@@ -231,7 +229,7 @@ func TestShareGroupThatIsDeletedUnderAFetch(t *testing.T) {
 	}
 }
 
-// TestShareStateLogIsPruned: what lies before the last snapshot of each partition goes.
+// TestShareStateLogIsPruned checks that the records before the last snapshot of each share-partition are deleted.
 func TestShareStateLogIsPruned(t *testing.T) {
 	l := shareLab(t, 0, protocol.ConfigEntry{Name: "share.coordinator.state.topic.num.partitions", Value: "1"},
 		protocol.ConfigEntry{Name: "share.coordinator.state.topic.segment.bytes", Value: "20000"})
@@ -244,14 +242,14 @@ func TestShareStateLogIsPruned(t *testing.T) {
 	}
 	p := l.e.partitionAt(l.e.shares.topic, 0)
 	if p.Start != 501 || p.End != 701 {
-		t.Errorf("the log goes from %d to %d", p.Start, p.End)
+		t.Errorf("the state log has the offsets %d to %d, want 501 to 701", p.Start, p.End)
 	}
-	for range 10 { // retention takes the segments below, the members' sessions go on
+	for range 10 { // keep sending heartbeats until retention deletes the pruned segments
 		l.wait(30_000)
 		a.beat()
 	}
 	if p.Bytes > 60_000 {
-		t.Errorf("the log takes %d bytes", p.Bytes)
+		t.Errorf("the state log has %d bytes after retention, want at most 60,000", p.Bytes)
 	}
 	reload(t, l.e)
 	l.wantShares("1400:")

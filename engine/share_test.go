@@ -14,8 +14,8 @@ import (
 type sharer struct {
 	l       *lab
 	id      string
-	member  int32 // epoch
-	session int32 // epoch
+	member  int32 // member epoch
+	session int32 // share session epoch
 	parts   []protocol.OwnedTopic
 	has     []protocol.Offset
 	counts  []int16
@@ -26,7 +26,7 @@ func (l *lab) sharer(id string, topics ...string) *sharer {
 	s := &sharer{l: l, id: id}
 	s.beat(topics...)
 	if len(s.parts) == 0 {
-		s.beat() // the first member of a group has to wait for what the share coordinator does
+		s.beat() // a new group assigns partitions only in the second heartbeat
 	}
 	return s
 }
@@ -43,7 +43,7 @@ func (s *sharer) beat(topics ...string) protocol.Code {
 	return r.Code
 }
 
-// fetch acquires up to most records of orders-0.
+// fetch sends a ShareFetch for orders-0 with MaxRecords set to most.
 func (s *sharer) fetch(most int32, acks ...protocol.ShareAck) *protocol.Reply {
 	s.l.t.Helper()
 	orders := s.l.e.topics.byName["orders"]
@@ -86,11 +86,13 @@ func (s *sharer) ack(t protocol.AckType, first, last protocol.Offset) protocol.C
 func (s *sharer) want(offsets ...protocol.Offset) {
 	s.l.t.Helper()
 	if !slices.Equal(s.has, offsets) {
-		s.l.t.Errorf("%s has %v, want %v", s.id, s.has, offsets)
+		s.l.t.Errorf("member %s acquired the offsets %v, want %v", s.id, s.has, offsets)
 	}
 }
 
-// shares is the state of orders-0 in one line: start, then each record.
+// shares formats the share state of orders-0 as one line: the start offset, then the state and the delivery count
+// of each in-flight record. The states are . (available), A (acquired), + (acknowledged), ? (archiving) and x
+// (archived).
 func (l *lab) shares() string {
 	g, _ := l.e.Group("s")
 	for _, v := range l.e.SharePartitions(g.ID, nil) {
@@ -110,12 +112,12 @@ func (l *lab) shares() string {
 func (l *lab) wantShares(want string) {
 	l.t.Helper()
 	if got := l.shares(); got != want {
-		l.t.Errorf("state %q, want %q", got, want)
+		l.t.Errorf("got share state %q, want %q", got, want)
 	}
 }
 
-// shareLab has a share group that reads orders from the beginning, and so many batches of
-// two records in orders-0.
+// shareLab returns a lab whose share group reads orders from the earliest offset. It writes the given number of
+// batches to orders-0, with two records each.
 func shareLab(t testing.TB, batches int, defaults ...protocol.ConfigEntry) *lab {
 	l := newLab(t, defaults...)
 	l.do(&protocol.AlterGroupConfig{Group: "s", Entries: []protocol.ConfigEntry{{Name: "share.auto.offset.reset", Value: "earliest"}}})
@@ -132,7 +134,7 @@ func (l *lab) fill(batches int) {
 func TestShareRecordsAreGivenOutOnce(t *testing.T) {
 	l := shareLab(t, 3)
 	a, b := l.sharer("a", "orders"), l.sharer("b", "orders")
-	a.fetch(1) // to the end of its batch
+	a.fetch(1) // the fetch is rounded up to a whole batch
 	a.want(0, 1)
 	b.fetch(10)
 	b.want(2, 3, 4, 5)
@@ -142,10 +144,10 @@ func TestShareRecordsAreGivenOutOnce(t *testing.T) {
 	}
 	l.wantShares("2: A1 A1 +1 +1")
 	if code := a.ack(protocol.AckAccept, 2, 2); code != protocol.InvalidRecordState {
-		t.Error("another member's record:", code)
+		t.Error("acknowledging another member's record must return InvalidRecordState, got", code)
 	}
 	if code := b.ack(protocol.AckAccept, 3, 4); code != protocol.InvalidRecordState {
-		t.Error("one of two is settled already:", code)
+		t.Error("acknowledging a range with an already acknowledged record must return InvalidRecordState, got", code)
 	}
 	l.wantShares("2: A1 A1 +1 +1")
 	b.ack(protocol.AckRelease, 2, 2)
@@ -154,7 +156,7 @@ func TestShareRecordsAreGivenOutOnce(t *testing.T) {
 	a.fetch(10)
 	a.want(2)
 	if a.counts[0] != 2 {
-		t.Error("delivery count", a.counts)
+		t.Error("a redelivered record must have the delivery count 2, got", a.counts)
 	}
 	a.fetch(10, protocol.ShareAck{First: 2, Last: 2, Types: []protocol.AckType{protocol.AckAccept}})
 	l.wantShares("6:")
@@ -173,7 +175,7 @@ func TestShareDeliveryCountHasALimit(t *testing.T) {
 			t.Fatal(a.counts)
 		}
 		l.take()
-		for range 3 { // nothing is heard of the record; of the member, heartbeats
+		for range 3 { // the member sends heartbeats but no acknowledgement, so the lock expires
 			l.now += 10_000
 			l.e.Tick(l.now)
 			a.beat()
@@ -188,8 +190,8 @@ func TestShareDeliveryCountHasALimit(t *testing.T) {
 	l.wantShares("2:")
 }
 
-// TestShareGroupHasItsOwnDeliveryLimit: a group's limit may lie above and below the brokers'. One
-// that is lowered counts when a record comes back.
+// TestShareGroupHasItsOwnDeliveryLimit checks that a group's delivery limit can be above or below the broker's
+// limit. A lowered limit takes effect when a record is released.
 func TestShareGroupHasItsOwnDeliveryLimit(t *testing.T) {
 	l := shareLab(t, 1)
 	limit := func(entry protocol.ConfigEntry) protocol.Code {
@@ -213,7 +215,7 @@ func TestShareGroupHasItsOwnDeliveryLimit(t *testing.T) {
 		l.wantShares(want)
 	}
 	releaseUntil("0: .7 .5")
-	limit(protocol.ConfigEntry{Value: "2"}) // A lower limit counts when a record is released.
+	limit(protocol.ConfigEntry{Value: "2"}) // A lower limit takes effect when a record is released.
 	releaseUntil("1: .5")
 	releaseUntil("2:")
 
@@ -257,7 +259,7 @@ func TestShareFetchWaitsForRecords(t *testing.T) {
 	_, replies := l.take()
 	i := slices.IndexFunc(replies, func(r protocol.Reply) bool { return r.Token == l.tok-1 })
 	if i < 0 {
-		t.Fatal("records do not wake it")
+		t.Fatal("new records did not complete the delayed ShareFetch")
 	}
 	a.take(&replies[i])
 	a.want(0, 1)
@@ -308,12 +310,13 @@ func TestShareSessions(t *testing.T) {
 	if r.Code != protocol.None {
 		t.Error(r.Code)
 	}
-	l.wantShares("1: .1") // released, and it was delivered
+	l.wantShares("1: .1") // closing the session released the record, and its delivery counts
 	l.check()
 }
 
-// TestShareSessionKeepsWhatIsYetUnknown: a member names a partition once. A broker that does not know
-// it yet says so, and gives out its records when it does (ShareSession.update keeps both kinds).
+// TestShareSessionKeepsWhatIsYetUnknown checks that a share session keeps a partition that the broker does not
+// know yet, because a member lists each partition only once. The broker first returns an error, and delivers
+// records when the partition exists (ShareSession.update).
 func TestShareSessionKeepsWhatIsYetUnknown(t *testing.T) {
 	l := shareLab(t, 0)
 	l.sharer("a", "orders")
@@ -323,7 +326,7 @@ func TestShareSessionKeepsWhatIsYetUnknown(t *testing.T) {
 		r := l.do(&protocol.ShareFetch{Group: "s", Member: "a", SessionEpoch: epoch, MaxBytes: 1000, MaxRecords: 1, Parts: parts})
 		got, _ := r.Body.(*protocol.ShareFetchReply)
 		if r.Code != protocol.None || got == nil || len(got.Parts) != 1 {
-			t.Fatalf("%v %+v", r.Code, r.Body)
+			t.Fatalf("ShareFetch returned %v %+v, want no error and one partition", r.Code, r.Body)
 		}
 		return got.Parts[0]
 	}
@@ -352,7 +355,7 @@ func TestShareAcknowledgementsThatMakeNoSense(t *testing.T) {
 		{{First: 0, Last: 1, Types: []protocol.AckType{protocol.AckAccept}}, {First: 1, Last: 2, Types: []protocol.AckType{protocol.AckAccept}}}, {{First: 3, Last: 4, Types: []protocol.AckType{protocol.AckAccept}}},
 	} {
 		if code := ack(acks...); code != protocol.InvalidRequest {
-			t.Errorf("%v: %v", acks, code)
+			t.Errorf("the invalid acknowledgements %v returned %v, want InvalidRequest", acks, code)
 		}
 	}
 	l.wantShares("0: A1 A1 A1 A1")
@@ -361,7 +364,7 @@ func TestShareAcknowledgementsThatMakeNoSense(t *testing.T) {
 	}
 	l.wantShares("2: .1 x1")
 	if code := ack(protocol.ShareAck{First: 0, Last: 1, Types: []protocol.AckType{protocol.AckAccept}}); code != protocol.None {
-		t.Error("what is done with may be settled again:", code)
+		t.Error("acknowledging records below the start offset must succeed, got", code)
 	}
 }
 
@@ -427,7 +430,7 @@ func TestShareGroupMembership(t *testing.T) {
 	}
 	for p, n := range shared {
 		if n != 2 {
-			t.Errorf("partition %d has %d members", p, n)
+			t.Errorf("partition %d is assigned to %d members, want 2", p, n)
 		}
 	}
 	d := l.do(&protocol.ShareGroupDescribe{Groups: []string{"s"}}).Body.(*protocol.ConsumerGroupDescribeReply).Groups[0]

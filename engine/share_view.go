@@ -2,26 +2,26 @@ package engine
 
 import "partita/engine/protocol"
 
-// SharePartitionView is what a share group knows of one partition.
+// SharePartitionView describes a share group's state for one partition.
 type SharePartitionView struct {
 	Topic     protocol.TopicID
 	Partition protocol.Partition
-	Start     protocol.Offset // share-partition start offset: what lies before is done with
-	End       protocol.Offset // share-partition end offset: nothing from here on was given out yet
+	Start     protocol.Offset // share-partition start offset; all earlier records are finished
+	End       protocol.Offset // share-partition end offset; no record from here on was delivered yet
 	Runs      []ShareRun
 }
 
-// ShareRun is some in-flight records that are in the same state.
+// ShareRun is a range of consecutive in-flight records with the same state.
 type ShareRun struct {
 	First, End protocol.Offset
 	State      ShareState
 	Deliveries int16
-	Member     protocol.MemberID // who has acquired them, 0 for nobody
-	Due        protocol.Time     // when the member's lock on them ends
+	Member     protocol.MemberID // the member that has acquired the records; 0 for none
+	Due        protocol.Time     // when the member's lock on the records expires
 }
 
-// SharePartitions appends the partitions of a share group that were fetched so far, by
-// topic and partition.
+// SharePartitions appends to dst the share-partitions of a group, ordered by topic and partition. A partition
+// appears after its first fetch, or after its offset was set.
 func (e *Engine) SharePartitions(id protocol.GroupID, dst []SharePartitionView) []SharePartitionView {
 	g := e.groupAt(id)
 	if g == nil {

@@ -7,35 +7,35 @@ import (
 	"partita/engine/protocol"
 )
 
-// Writing the state of share groups takes replication, as everything: the reply to an
-// acknowledgement waits until what it stored in ShareStateTopic is replicated. Kafka takes
-// back in memory what could not be written; here it stays, the client is told
-// CoordinatorNotAvailable, and the state is written once there is a leader again.
+// The reply to an acknowledgement waits until its write to ShareStateTopic is replicated. If the write fails, the
+// client gets CoordinatorNotAvailable. Kafka then rolls back the state in memory. Here the state is kept, and is
+// written again when the log has a leader.
 
-// shareWriteMs is how long a write may take (share.coordinator.write.timeout.ms).
+// shareWriteMs is the timeout for a write of share state (share.coordinator.write.timeout.ms).
 const shareWriteMs = 5_000
 
-// shareWrite is a record in a log of ShareStateTopic that a reply waits for.
+// shareWrite is a write to ShareStateTopic that must be replicated before a reply is sent.
 type shareWrite struct {
 	log  protocol.Partition
-	end  protocol.Offset // where the record ends
-	part int             // which of the request's partitions it is about
+	end  protocol.Offset // offset after the written record
+	part int             // index of the affected partition in the reply
 }
 
-// delayedShareReply is a reply that is held back.
+// delayedShareReply is a reply that waits for writes to ShareStateTopic.
 type delayedShareReply struct {
 	id     uint32
-	at     int32 // the broker that holds it back
+	at     int32 // the broker that sends the reply
 	reply  protocol.Reply
 	writes []shareWrite
 }
 
-// writable: the partition's leader reaches the share coordinator, who can write.
+// canWriteShareState reports whether the share coordinator of log is running, and the leader of partition p can
+// reach it.
 func (e *Engine) writable(p, log *partition) bool {
 	return e.leads(log) && e.reaches(p.actingLeader(), log.actingLeader())
 }
 
-// replyShare answers when everything is replicated that was written for it.
+// replyShare sends a reply as soon as all of the given writes are replicated.
 func (e *Engine) replyShare(req protocol.Request, body protocol.Body, writes []shareWrite) {
 	w := delayedShareReply{at: req.Broker, reply: protocol.Reply{To: req.From, Token: req.Token, Offset: -1, At: -1, ThrottleMs: req.ThrottleMs, Body: body}, writes: e.unwritten(writes)}
 	if len(w.writes) == 0 {
@@ -48,12 +48,12 @@ func (e *Engine) replyShare(req protocol.Request, body protocol.Body, writes []s
 	e.timers.set(timer{at: e.now.Plus(shareWriteMs), kind: timerShareWrite, owner: w.id})
 }
 
-// delayedShareReplyAt is the place of a reply that is held back, -1 when it was sent.
+// delayedShareReplyAt returns the index of the delayed reply with that id, or -1 if it was already sent.
 func (e *Engine) delayedShareReplyAt(id uint32) int {
 	return lists.Index(len(e.shares.replies), func(i int) bool { return e.shares.replies[i].id == id })
 }
 
-// unwritten leaves out what is replicated.
+// unreplicatedWrites returns the writes that are not replicated yet.
 func (e *Engine) unwritten(writes []shareWrite) (left []shareWrite) {
 	for _, w := range writes {
 		if e.topicAt(e.shares.topic).partitions[w.log].highWatermark() < w.end {
@@ -63,8 +63,9 @@ func (e *Engine) unwritten(writes []shareWrite) (left []shareWrite) {
 	return left
 }
 
-// sharesWritten looks again at the replies that are held back: all writes to one log
-// fail, or for -1 those of the reply numbered id, or what is replicated now is.
+// completeShareReplies sends the delayed replies whose writes have all been replicated or have failed. It fails
+// the pending writes to the log partition failed (-1 for none), and the pending writes of the reply with that id
+// (0 for none).
 func (e *Engine) sharesWritten(failed protocol.Partition, id uint32) {
 	list := e.shares.replies
 	e.shares.replies = nil
@@ -88,14 +89,14 @@ func (e *Engine) sharesWritten(failed protocol.Partition, id uint32) {
 	}
 }
 
-// failShareWrites fails the acknowledgements that wait for a log whose leader is gone. The next leader may
-// write other records at their offsets, so its high watermark says nothing about them.
+// failShareWrites fails the acknowledgements that wait for a log that has lost its leader. The next leader may
+// write other records at the same offsets, so its high watermark does not prove that these writes survived.
 func (e *Engine) failShareWrites(log protocol.Partition) {
 	e.sharesWritten(log, 0)
 	for i := range e.shares.delayed {
 		f := &e.shares.delayed[i]
 		waiting := e.unwritten(f.writes)
-		f.writes, f.answers = nil, slices.Clone(f.answers) // a snapshot shares both lists
+		f.writes, f.answers = nil, slices.Clone(f.answers) // do not modify the slices in place, because a snapshot shares them
 		for _, w := range waiting {
 			if w.log == log {
 				f.answers[w.part].AckCode = protocol.CoordinatorNotAvailable
@@ -106,8 +107,8 @@ func (e *Engine) failShareWrites(log protocol.Partition) {
 	}
 }
 
-// failShare says of one partition that its state could not be stored. A snapshot may have
-// the body too.
+// withFailedAck returns a copy of a reply body in which the acknowledgement for one partition has failed with
+// CoordinatorNotAvailable. It copies the body because a snapshot may share it.
 func failShare(body protocol.Body, part int) protocol.Body {
 	switch b := body.(type) {
 	case *protocol.ShareAcknowledgeReply:

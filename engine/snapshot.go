@@ -2,44 +2,43 @@ package engine
 
 import "partita/engine/size"
 
-// Snapshot is the whole state of an Engine at one instant. It does not change, and any
-// number of engines can be restored from it.
+// Snapshot is the whole state of an Engine at one instant. It is immutable, and any number of engines can be
+// restored from it.
 type Snapshot struct{ state *Engine }
 
-// Snapshot captures the state. Take it after Advance: what Ready holds is not part of
-// it. It shares the bytes of the logs, which are written once, and costs about as much
-// as the rest of the state is large.
+// Snapshot captures the engine's state. Call it after Advance, because the contents of Ready are not included. The
+// snapshot shares the immutable bytes of the logs, so its cost is proportional to the rest of the state.
 func (e *Engine) Snapshot() *Snapshot { return &Snapshot{e.copy()} }
 
-// Restore makes the engine what it was when the snapshot was taken, its digest, its
-// random numbers and its timers included. The snapshot may come from another engine.
+// Restore resets the engine to the state of the snapshot, including the digest, the random number generator and
+// the timers. The snapshot can come from another engine.
 func (e *Engine) Restore(s *Snapshot) { *e = *s.state.copy() }
 
-// copy is a deep copy: plain values come along with the struct, and each part replaces what a
-// copy must not share. TestSnapshotCopiesEveryField knows every field of the state that holds
-// a reference, and fails when a new one is not decided on.
+// copy returns a deep copy of the engine. It copies the struct, and each part then replaces the references that
+// must not be shared. TestSnapshotCopiesEveryField fails if a reference field is missing from its list.
 func (e *Engine) copy() *Engine {
 	c := *e
 	c.kernel.unshare()
 	c.settings.Unshare()
-	c.writer = recordWriter{} // buffers
+	c.writer = recordWriter{} // the writer holds only scratch buffers
 	c.cluster.unshare()
 	c.topics.unshare()
 	c.fetches.unshare()
 	c.txns.unshare()
 	c.shares.unshare()
 	c.access.unshare()
-	c.groups.unshare(&c) // whose topics are there by now
+	c.groups.unshare(&c) // last, because groups point to the copied partitions
 	return &c
 }
 
-// Size is about what the snapshot takes by itself, in bytes. That is what Weigh counts, without the
-// parts that never change and are therefore shared: records, rules, quotas, settings and assignments.
+// Size returns the approximate memory use of the snapshot in bytes. It counts the same data as Weigh, except the
+// immutable data that snapshots share: records, ACLs, quotas, settings and assignments.
 func (s *Snapshot) Size() int64 {
 	e := *s.state
 	n := size.Of[Engine]() + size.List(e.access.acls) + size.List(e.access.quotas) + size.List(e.groups.settings)
 	e.access.acls, e.access.quotas, e.groups.settings = nil, nil, nil
-	e.groups.tally, e.txns.tally = tally{}, tally{} // counting writes to them, and a snapshot does not change
+	// Use fresh caches, because counting writes to them and a snapshot must not change.
+	e.groups.tally, e.txns.tally = tally{}, tally{}
 	n += e.holds()
 	e.eachPartition(func(p *partition) { n += p.CopyHolds() - p.Log.Holds() })
 	for _, g := range e.groups.byID {
@@ -50,11 +49,11 @@ func (s *Snapshot) Size() int64 {
 	return n
 }
 
-// Blocks is Engine.Blocks for the snapshot.
+// Blocks is like Engine.Blocks, but visits the logs of the snapshot.
 func (s *Snapshot) Blocks(visit func(id any, bytes int64)) { s.state.Blocks(visit) }
 
-// Blocks calls visit for each array of the logs that snapshots can share, with its size in bytes. Two engines
-// that share an array pass the same id, which is a pointer.
+// Blocks calls visit for each log array that snapshots can share, with the array's size in bytes. The id is a
+// pointer, so two engines that share an array pass the same id.
 func (e *Engine) Blocks(visit func(id any, bytes int64)) {
 	e.eachPartition(func(p *partition) { p.Log.Blocks(visit) })
 }

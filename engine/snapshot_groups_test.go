@@ -1,6 +1,7 @@
 package engine
 
-// Sets of partitions and topics are made anew, never changed in place.
+// This init function adds the fields of consumer groups and share groups to snapshotFields. Their sets of
+// partitions and topics can be shared, because they are replaced and never modified in place.
 func init() {
 	for name, how := range map[string]string{
 		"group.groupTarget.subscribed":   shared,
@@ -9,7 +10,7 @@ func init() {
 		"group.groupTarget.shares":       copied,
 		"sharePartition.batches":         copied,
 		"sharePartition.records":         copied,
-		"Engine.groups.settings":         shared, // the list is copied
+		"Engine.groups.settings":         shared, // the slice is copied, and its elements are shared
 		"Engine.shares.sessions":         copied,
 		"Engine.shares.delayed":          copied,
 		"Engine.shares.replies":          copied,

@@ -10,7 +10,7 @@ import (
 	"partita/engine/statetest"
 )
 
-// How Snapshot treats a field that holds a reference.
+// The ways in which Snapshot can treat a field that holds a reference.
 const (
 	copied = statetest.Copied
 	listed = statetest.Listed
@@ -18,8 +18,8 @@ const (
 	buffer = statetest.Buffer
 )
 
-// snapshotFields has a line for every field of the state that holds a reference: new
-// state needs one here, and code in snapshot.go where it says Copied.
+// snapshotFields lists every field of the state that holds a reference. Add each new field of that kind here. A
+// field that is marked as copied also needs code that copies it (see Engine.copy in snapshot.go).
 var snapshotFields = statetest.Fields{
 	"Engine.kernel.timers.heap":   copied,
 	"Engine.topics.byID":          copied,
@@ -28,7 +28,7 @@ var snapshotFields = statetest.Fields{
 	"Engine.txns.byName":          copied,
 	"txn.partitions":              copied,
 	"Engine.txns.delayed":         copied,
-	"delayedTxnCommand.cmd":       shared, // the engine's own
+	"delayedTxnCommand.cmd":       shared, // the engine's private copy of the command
 	"delayedTxnCommand.timedOut":  shared,
 	"txn.written":                 copied,
 	"txn.markers":                 copied,
@@ -41,20 +41,20 @@ var snapshotFields = statetest.Fields{
 	"Engine.settings.own":         copied,
 	"Engine.settings.texts":       shared,
 	"Engine.writer":               buffer,
-	"Engine.groups.tally":         buffer, // counted anew
+	"Engine.groups.tally":         buffer, // a cache that is rebuilt
 	"Engine.txns.tally":           buffer,
 	"Engine.kernel.ready":         buffer,
-	"Engine.topics.open":          buffer, // a function
-	"delayedFetch.cmd.Parts":      shared, // a client that delayed a fetch leaves it alone
+	"Engine.topics.open":          buffer, // a callback, not state
+	"delayedFetch.cmd.Parts":      shared, // a client does not modify a fetch while it is delayed
 	"topic.partitions":            copied,
 	"partition.topic":             copied,
 	"partition.Log.segments":      listed,
 	"partition.rep":               copied,
-	"partition.local":             shared, // replaced, never written to
-	"replication.regs":            shared, // with lent; a registration never changes
+	"partition.local":             shared, // replaced, never modified in place
+	"replication.regs":            shared, // the slice is append-only, and a registration never changes
 	"replication.replicas":        copied,
 	"replication.main":            copied,
-	"replica.epochs":              shared, // replaced, never written to
+	"replica.epochs":              shared, // replaced, never modified in place
 	"replica.tail":                copied,
 	"replica.lead":                copied,
 	"Log.segments":                listed,
@@ -64,16 +64,16 @@ var snapshotFields = statetest.Fields{
 	"leadership.delayed":          copied,
 	"delayedProduce.reply.Body":   shared,
 	"Engine.cluster.brokers":      copied,
-	"Engine.topics.memory":        buffer, // a function
+	"Engine.topics.memory":        buffer, // a callback, not state
 	"delayedFetch.cmd.Into":       buffer,
-	"Engine.cluster.metadata":     shared, // with lent
+	"Engine.cluster.metadata":     shared, // the slice is append-only
 	"broker.queued":               copied,
 	"broker.late":                 copied,
 	"broker.unsaid":               copied,
 	"Reply.Body":                  shared,
 	"Engine.access.callers":       copied,
-	"Engine.access.acls":          shared, // the list is copied; a rule does not change
-	"Engine.access.quotas":        shared, // the list is copied; a quota does not change
+	"Engine.access.acls":          shared, // the slice is copied; an ACL never changes
+	"Engine.access.quotas":        shared, // the slice is copied; a quota never changes
 	"Engine.access.rates":         copied,
 	"caller.held":                 copied,
 	"mutedCommand.cmd":            shared,
@@ -93,7 +93,7 @@ var snapshotFields = statetest.Fields{
 	"replication.writes":          copied,
 	"replication.unseen":          copied,
 	"delayedWrite.reply.Body":     shared,
-	"delayedWrite.was":            shared, // it does not change
+	"delayedWrite.was":            shared, // never modified
 	"topicOffsets.seen":           copied,
 	"member.given":                shared,
 	"group.log":                   copied,
@@ -122,8 +122,8 @@ func randomBytes(seed uint64, n int) []byte {
 	return in
 }
 
-// TestSnapshotAnyInstant runs random commands of every kind, takes a snapshot somewhere,
-// goes on, and then goes on from the snapshot once more.
+// TestSnapshotAnyInstant takes a snapshot at a random point in a run of random commands. It checks that an engine
+// restored from the snapshot reaches the same state as the original engine, and that the snapshot never changes.
 func TestSnapshotAnyInstant(t *testing.T) {
 	t.Parallel()
 	for seed := range statetest.Runs(500) {
@@ -133,24 +133,24 @@ func TestSnapshotAnyInstant(t *testing.T) {
 		s := f.e.Snapshot()
 		then := snapshotFields.Dump(f.e)
 		if got := snapshotFields.Dump(s.state); got != then {
-			t.Fatalf("seed %d: the snapshot differs from the engine:\n%s", seed, statetest.Difference(then, got))
+			t.Fatalf("seed %d: the snapshot differs from the engine; check how Engine.copy copies this field:\n%s", seed, statetest.Difference(then, got))
 		}
 		snapshotFields.Apart(t, f.e, s.state)
 		again := f.copy(New(Config{}))
 		f.run(1000)
 		if got := snapshotFields.Dump(s.state); got != then {
-			t.Fatalf("seed %d: the snapshot changed afterwards:\n%s", seed, statetest.Difference(then, got))
+			t.Fatalf("seed %d: the snapshot changed while the engine ran on; copy this field in Engine.copy:\n%s", seed, statetest.Difference(then, got))
 		}
 		again.e.Restore(s)
 		again.run(1000)
 		if a, b := f.e.Digest(), again.e.Digest(); a != b {
-			t.Fatalf("seed %d: digest %x, and from the snapshot %x", seed, a, b)
+			t.Fatalf("seed %d: the original engine has digest %x and the restored engine %x, want them equal", seed, a, b)
 		}
 		if a, b := snapshotFields.Dump(f.e), snapshotFields.Dump(again.e); a != b {
-			t.Fatalf("seed %d: another state from the snapshot:\n%s", seed, statetest.Difference(a, b))
+			t.Fatalf("seed %d: the restored engine reached a different state than the original engine:\n%s", seed, statetest.Difference(a, b))
 		}
 		if got := snapshotFields.Dump(s.state); got != then {
-			t.Fatalf("seed %d: the snapshot changed by being restored:\n%s", seed, statetest.Difference(then, got))
+			t.Fatalf("seed %d: the snapshot changed while the restored engine ran; copy this field in Engine.copy:\n%s", seed, statetest.Difference(then, got))
 		}
 		if t.Failed() {
 			t.Fatal("seed", seed)

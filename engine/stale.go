@@ -2,14 +2,14 @@ package engine
 
 import "partita/engine/protocol"
 
-// Owners do not cancel timers: a timer tells by what it carries that it means nothing any
-// more. Here is how, for all kinds, so that such timers neither do anything nor pile up.
+// Timers are never cancelled. Instead, a timer is stale when its fields no longer match the state of its owner.
+// This file detects stale timers of all kinds, so that they neither fire nor accumulate.
 
-// spareTimers is how many may be stale, whatever the number of those that are not.
+// spareTimers is added to the threshold of dropStale, so that a small timer heap is never scanned.
 const spareTimers = 1000
 
-// dropStale forgets the timers that mean nothing any more, each time that there are twice
-// as many as it left (Kafka purges its purgatories in the same way).
+// dropStale removes the stale timers whenever the heap has about doubled since the last removal. Kafka purges its
+// purgatories in the same way.
 func (e *Engine) dropStale() {
 	ts := &e.timers
 	if len(ts.heap) < 2*(ts.kept+spareTimers) {
@@ -25,7 +25,7 @@ func (e *Engine) dropStale() {
 	ts.kept = len(ts.heap)
 }
 
-// stale: what the timer was set for has happened, or is gone.
+// isStale reports whether a timer is obsolete, because its operation has completed or its owner is gone.
 func (e *Engine) stale(t *timer) bool {
 	switch t.kind {
 	case timerFetch:
@@ -98,7 +98,7 @@ func (g *group) stale(t *timer, name string) bool {
 	return m == nil || m.pending || m.timerAt != t.at
 }
 
-// locks: some record's lock ends with the timer.
+// hasDueLock reports whether any record lock of the timer's share-partition has expired when the timer fires.
 func (e *Engine) locks(t *timer) bool {
 	g, at := e.groups.byID[t.owner], placeOf(protocol.TopicID(t.key), protocol.Partition(t.epoch))
 	for i := 0; g != nil && i < len(g.shares); i++ {

@@ -20,12 +20,12 @@ func TestSumsOfTimesSaturate(t *testing.T) {
 		}
 	}
 	if protocol.Time(3).Times(4) != 12 || protocol.Time(1000).Times(math.MaxInt64) != protocol.Forever || protocol.Time(5).Times(0) != 0 {
-		t.Error("a product does not saturate")
+		t.Error("Time.Times returned a wrong product; it must saturate at Forever on overflow")
 	}
 }
 
-// TestNoSettingHoldsTimeStill: with every setting at the ends of what it may be, time
-// passes, and not too much happens in it.
+// TestNoSettingHoldsTimeStill sets each broker setting to extreme values. It checks that time still advances, and
+// that the engine does not set too many timers.
 func TestNoSettingHoldsTimeStill(t *testing.T) {
 	for seed, s := range New(Config{}).BrokerConfigs(0) {
 		for _, value := range []string{"-1", "0", "1", "2147483647", "9223372036854775807"} {
@@ -51,11 +51,12 @@ func holdTime(t *testing.T, seed uint64, entry protocol.ConfigEntry) {
 		m.tick(max(m.now, at))
 	}
 	if n := m.e.timers.next - set; n > 50_000 {
-		t.Errorf("%d timers in 5 s", n)
+		t.Errorf("the engine set %d timers in 5 s, want at most 50,000; enforce a minimum interval for this setting", n)
 	}
 }
 
-// TestCleanerGoesOnWithAnotherBackoff: one that was to wait for ever is not lost.
+// TestCleanerGoesOnWithAnotherBackoff checks that a log cleaner with an infinite backoff runs again when the
+// backoff is lowered.
 func TestCleanerGoesOnWithAnotherBackoff(t *testing.T) {
 	c := startCluster(t, 1, 0)
 	id := c.topic("table", 1, 1, protocol.ConfigEntry{Name: "cleanup.policy", Value: "compact"}, protocol.ConfigEntry{Name: "segment.ms", Value: "1"},
@@ -72,11 +73,11 @@ func TestCleanerGoesOnWithAnotherBackoff(t *testing.T) {
 		c.wait(100_000)
 	}
 	if c.happened(protocol.KindLogCleaned, 0) != nil {
-		t.Fatal("it did not wait")
+		t.Fatal("the cleaner ran despite an infinite backoff")
 	}
 	backoff("100")
 	c.wait(2_000)
 	if c.happened(protocol.KindLogCleaned, 0) == nil {
-		t.Error("it still waits")
+		t.Error("the cleaner did not run after the backoff was lowered to 100 ms")
 	}
 }

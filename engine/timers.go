@@ -2,17 +2,16 @@ package engine
 
 import "partita/engine/protocol"
 
-// A timer is a value, not a closure: the collector has nothing to walk and a
-// snapshot is a copy. Owners do not cancel timers; fire checks whether one still
-// means anything.
+// A timer is a value, not a closure, so the garbage collector has no pointers to scan and a snapshot can simply
+// copy it. Timers are never cancelled. Instead, fire skips stale timers.
 type timer struct {
 	at    protocol.Time
 	id    uint64
 	kind  timerKind
-	chain uint16 // how many timers before it have fired at its instant, each setting the next
-	owner uint32 // GroupID for group timers, fetch id for fetch timers
-	key   uint32 // MemberID for member timers
-	epoch uint64 // what the owner counted when it set the timer; stale when it moved on
+	chain uint16 // number of earlier timers at the same instant, each of which set the next
+	owner uint32 // the owner's id, such as a GroupID or a fetch id; see timerKind
+	key   uint32 // a second id, such as a MemberID; see timerKind
+	epoch uint64 // the owner's counter when the timer was set; the timer is stale if it differs
 }
 
 type timerKind uint8
@@ -22,52 +21,52 @@ const (
 	timerSession                            // owner=group, key=member: check the session's deadline
 	timerJoin                               // owner=group: the join phase may end
 	timerSync                               // owner=group: the sync phase has lasted too long
-	timerPending                            // owner=group, key=member: a given member id was never used
+	timerPending                            // owner=group, key=member: a new member id was not used to join in time
 	timerLogRetention                       // owner=broker: log.retention.check.interval.ms has passed
 	timerSizeRetention                      // owner=broker: sizeRetentionMs has passed
 	timerProducers                          // producer.id.expiration.check.interval.ms has passed
-	timerDue                                // owner=group, key=member: it should have revoked, joined or synced
-	timerShareLock                          // owner=group, key=topic, epoch=partition: locks of records may have ended
+	timerDue                                // owner=group, key=member: the member's deadline to revoke, join or sync
+	timerShareLock                          // owner=group, key=topic, epoch=partition: record locks may have expired
 	timerShareFetch                         // owner=fetch: a delayed ShareFetch reached its max wait
-	timerUnmute                             // owner=session: it was over a quota, and may speak again
+	timerUnmute                             // owner=session: the throttle time of a muted connection has passed
 	timerOffsets                            // offsets.retention.check.interval.ms has passed
 	timerLogCleaner                         // owner=broker: log.cleaner.backoff.ms has passed
-	timerTxnTimeout                         // owner=txn: its transaction has been open for transaction.timeout.ms
-	timerTxnMarkers                         // owner=txn: markers can be written
-	timerTxnComplete                        // owner=txn: the coordinator knows that its markers are written
-	timerTxnDelayed                         // commands that wait for a transaction's record may be handled
+	timerTxnTimeout                         // owner=txn: the transaction has been open for transaction.timeout.ms
+	timerTxnMarkers                         // owner=txn, key=broker: write the markers there; key 0 checks the progress
+	timerTxnComplete                        // owner=txn: all markers are replicated, so the transaction completes
+	timerTxnDelayed                         // retry the commands that wait for a write to TransactionsTopic
 	timerTxnExpiry                          // transaction.remove.expired.transaction.cleanup.interval.ms has passed
-	timerReplica                            // owner=topic, key=partition and replica: its fetch arrives, or its answer
-	timerISR                                // owner=topic, key=partition and replica: look for lagging followers
-	timerProduce                            // owner=topic, key=partition and replica: an acks=all produce has waited too long
-	timerAlterISR                           // owner=topic, key=partition and replica: a partition leader asks the controller
-	timerMetadata                           // owner=broker: it gets the metadata log up to epoch
-	timerLiveness                           // owner=broker: the controller fences it or lets it in
-	timerController                         // the controller role may move
-	timerHeld                               // owner=broker: a slow one handles the next command
-	timerStop                               // owner=broker: the end of a controlled shutdown
+	timerReplica                            // owner=topic, key=replica: the next stage of a follower's fetch is due
+	timerISR                                // owner=topic, key=replica: the leader checks for lagging followers
+	timerProduce                            // owner=topic, key=replica: an acks=all produce has timed out
+	timerAlterISR                           // owner=topic, key=replica: an AlterPartition request reaches the controller
+	timerMetadata                           // owner=broker, epoch=time: the broker applies the metadata log up to that time
+	timerLiveness                           // owner=broker: the controller decides whether to fence or unfence the broker
+	timerController                         // a controller election is due
+	timerHeld                               // owner=broker: a slow broker handles its next queued command
+	timerStop                               // owner=broker: a controlled shutdown completes
 	timerBalance                            // leader.imbalance.check.interval.seconds has passed
-	timerShareWrite                         // owner=reply: the state of a share group was not replicated in time
-	timerWrites                             // owner=topic, key=partition: the writes of its coordinator may take too long
-	timerShareRewrite                       // owner=partition of ShareStateTopic: it has a new leader
-	timerLetters                            // owner=dead letters: they may be written, or are
+	timerShareWrite                         // owner=delayed reply: a write of share state was not replicated in time
+	timerWrites                             // owner=topic, key=partition: a coordinator write may have timed out
+	timerShareRewrite                       // owner=partition of ShareStateTopic: rewrite the share state in that partition
+	timerLetters                            // owner=dead letters: write the letters, or check whether they are replicated
 )
 
-// timers is a binary heap ordered by (at, id): equal times fire in the order set.
+// timers is a binary heap ordered by (at, id). Timers with the same time fire in the order in which they were set.
 type timers struct {
 	heap  []timer
 	next  uint64
-	at    protocol.Time // of the timer that fired last
-	chain uint16        // its links
-	kept  int           // how many dropStale left
+	at    protocol.Time // time of the timer that fired last
+	chain uint16        // chain length of the timer that fired last
+	kept  int           // number of timers that remained after the last dropStale
 }
 
-// maxChain is how many timers may follow from one another without time passing. With no
-// latency a follower gets all it lacks at one instant; but nothing can hold time still.
+// maxChain is the maximum number of timers that can trigger each other at one instant. With zero latency, such a
+// chain lets a follower catch up at once. The limit guarantees that time still advances.
 const maxChain = 100
 
-// set sets a timer and gives its time, which is a millisecond later than t.at at the end of
-// a chain. One for Forever is never due.
+// set schedules a timer and returns the time at which it fires. If the timer would exceed maxChain, it fires one
+// millisecond after the last timer instead of at t.at. A timer at Forever is not scheduled.
 func (ts *timers) set(t timer) protocol.Time {
 	if t.at >= protocol.Forever {
 		return t.at

@@ -9,7 +9,7 @@ type topic struct {
 	id         protocol.TopicID
 	name       string
 	internal   bool
-	told       protocol.Time // Metadata has it from then on
+	told       protocol.Time // the time from which Metadata replies include the topic
 	config     setting.Topic
 	partitions []*partition
 }
@@ -21,7 +21,7 @@ func (e *Engine) topicNamed(name string) *topic {
 	return nil
 }
 
-// topicID is 0 when there is no topic of that name.
+// topicID returns the id of the topic with that name, or 0 if no such topic exists.
 func (e *Engine) topicID(name string) protocol.TopicID { return e.topics.byName[name] }
 
 func (e *Engine) topicAt(id protocol.TopicID) *topic {
@@ -42,7 +42,7 @@ func (e *Engine) partitionAt(id protocol.TopicID, p protocol.Partition) *partiti
 	return t.partitions[p]
 }
 
-// factor is how many replicas a new partition gets: as many as the first one has
+// factor returns the replication factor for a new partition, which is the replica count of partition 0
 // (ReplicationControlManager).
 func (t *topic) factor() int {
 	if rep := t.partitions[0].rep; rep != nil {

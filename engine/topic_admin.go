@@ -45,7 +45,7 @@ func (h *handler) CreateTopic(c *protocol.CreateTopic, req protocol.Request) {
 		code, wrong = protocol.InvalidReplicationFactor, "Unable to replicate the partition "+n+" time(s): The target replication factor of "+n+
 			" cannot be reached because only "+strconv.Itoa(len(e.cluster.brokers))+" broker(s) are registered or some brokers have all their log directories cordoned."
 	case e.cluster.controller < 0:
-		code, wrong = protocol.RequestTimedOut, "" // nobody decides
+		code, wrong = protocol.RequestTimedOut, "" // no controller is available to create the topic
 	case wrong != "":
 		code = protocol.InvalidConfig
 	case misplaced != "":
@@ -106,7 +106,7 @@ func (h *handler) DeleteTopic(c *protocol.DeleteTopic, req protocol.Request) {
 		e.reply(req, protocol.InvalidTopic, nil)
 		return
 	case e.cluster.controller < 0:
-		e.reply(req, protocol.RequestTimedOut, nil) // nobody decides
+		e.reply(req, protocol.RequestTimedOut, nil) // no controller is available to delete the topic
 		return
 	}
 	e.topics.serial++
@@ -118,8 +118,8 @@ func (h *handler) DeleteTopic(c *protocol.DeleteTopic, req protocol.Request) {
 	e.topicGone(t)
 }
 
-// ValidTopicName reports whether Kafka would take name: 1 to 249 characters of
-// a-z, A-Z, 0-9, dot, underscore and hyphen, and neither "." nor "..".
+// ValidTopicName reports whether Kafka accepts name as a topic name: 1 to 249 characters of a-z, A-Z, 0-9, dot,
+// underscore and hyphen, and neither "." nor "..".
 func ValidTopicName(name string) bool {
 	if name == "" || len(name) > 249 || name == "." || name == ".." {
 		return false
@@ -133,7 +133,7 @@ func ValidTopicName(name string) bool {
 	return true
 }
 
-// WrongTopicName says why there can be no topic of a name that is not valid.
+// TopicNameError returns Kafka's error message for an invalid topic name.
 func WrongTopicName(name string) string {
 	switch {
 	case name == "":
@@ -146,8 +146,8 @@ func WrongTopicName(name string) string {
 	return "Topic name is invalid: '" + name + "' contains one or more characters other than ASCII alphanumerics, '.', '_' and '-'"
 }
 
-// collision finds a topic whose name differs only in dots and underscores: the names of
-// Kafka's metrics could not tell the two apart.
+// collidingTopic returns the name of a topic that differs from name only in dots versus underscores, or "". Kafka
+// rejects such a pair, because both topics would have the same metric names.
 func (e *Engine) collision(name string) string {
 	for _, t := range e.topics.byID {
 		if t != nil && t.name != name && strings.ReplaceAll(t.name, ".", "_") == strings.ReplaceAll(name, ".", "_") {
@@ -157,7 +157,8 @@ func (e *Engine) collision(name string) string {
 	return ""
 }
 
-// tooMany says why so many more topics and partitions may not be made; empty: they may.
+// topicLimitError returns an error message if the given numbers of new topics and partitions would exceed the
+// cluster's limits. Otherwise it returns "".
 func (e *Engine) tooMany(topics, partitions int) string {
 	for _, t := range e.topics.byID {
 		if t != nil && !t.internal {
@@ -173,15 +174,15 @@ func (e *Engine) tooMany(topics, partitions int) string {
 	return ""
 }
 
-// Most is how many topics and partitions there may be.
+// TopicLimits returns the maximum numbers of topics and partitions in the cluster. Internal topics do not count.
 func (e *Engine) Most() (topics, partitions int) { return e.topics.most, e.topics.mostPartitions }
 
-// topicGone: a topic is deleted, with all its partitions.
+// stopDeletedTopic stops all replicas of a deleted topic, and answers the requests that wait for its partitions.
 func (e *Engine) topicGone(t *topic) {
 	for _, p := range t.partitions {
 		for i := 0; p.rep != nil && i < len(p.rep.replicas); i++ {
 			e.stopReplica(p, p.rep.replicas[i], protocol.UnknownTopicOrPartition)
 		}
 	}
-	e.wake(t.id, -1) // those of partitions with a single replica too
+	e.wake(t.id, -1) // also wake the fetches of partitions without replication state
 }

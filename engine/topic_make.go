@@ -5,12 +5,13 @@ import (
 	"partita/engine/setting"
 )
 
-// askedMs is how long it takes until the controller has made a topic that a broker was asked for, and the broker
-// knows of it. Clients that look twice in a row count on that: kafka-go takes what it sees then for old.
+// autoCreateMs is the delay until an auto-created topic appears in Metadata replies. Clients that send two
+// Metadata requests in a row rely on this delay: kafka-go treats a topic that it sees at that point as an old
+// topic.
 const askedMs = 50
 
-// makeTopic makes a topic. It has factor replicas of each partition, at most as many as
-// there are brokers, or those that were placed by hand.
+// makeTopic creates a topic. If placed is set, it holds the replicas of each partition. Otherwise each partition
+// gets factor replicas, but not more than the number of brokers.
 func (e *Engine) makeTopic(from protocol.Session, name string, partitions int32, factor int64, placed [][]int32, config setting.Topic, internal bool) *topic {
 	t := &topic{id: protocol.TopicID(len(e.topics.byID)), name: name, internal: internal, config: config}
 	e.topics.serial++
@@ -31,8 +32,8 @@ func (e *Engine) makeTopic(from protocol.Session, name string, partitions int32,
 	return t
 }
 
-// internalConfig is that of the coordinators' topics: compacted, in segments of their own
-// size.
+// internalConfig returns the settings for a coordinator's internal topic: compaction, and the segment size from
+// the broker setting segmentBytes.
 func (e *Engine) internalConfig(segmentBytes setting.OfBroker) setting.Topic {
 	c := *e.settings.TopicDefaults()
 	c.Set(setting.CleanupPolicy, setting.Compact)
@@ -40,7 +41,8 @@ func (e *Engine) internalConfig(segmentBytes setting.OfBroker) setting.Topic {
 	return c
 }
 
-// grow adds partitions, up to a total, with so many replicas each or with those given.
+// growTopic adds partitions until the topic has the given total. Each new partition gets the given replicas or, if
+// replicas is nil, factor automatically placed replicas.
 func (e *Engine) grow(t *topic, partitions int32, factor int, replicas []int32) {
 	for int32(len(t.partitions)) < partitions {
 		p := &partition{topic: t, index: protocol.Partition(len(t.partitions)), home: protocol.FirstBroker}
@@ -55,7 +57,7 @@ func (e *Engine) grow(t *topic, partitions int32, factor int, replicas []int32) 
 	}
 }
 
-// watchLogs sets the timers of retention and of the cleaner.
+// watchLogs sets the retention timers and the log cleaner timer of every broker.
 func (e *Engine) watchLogs() {
 	for i := range e.cluster.brokers {
 		e.startRetention(e.cluster.brokers[i].id)
@@ -63,13 +65,14 @@ func (e *Engine) watchLogs() {
 	}
 }
 
-// Times of retention with Config.Live, in milliseconds.
+// The delay of the first retention check, and the interval of the size checks, in milliseconds. Both apply only
+// with Config.Live.
 const (
 	firstRetentionMs = 30_000 // Kafka's log.initial.task.delay.ms
 	sizeRetentionMs  = 10_000
 )
 
-// startRetention sets the timers of retention for a broker that has started.
+// startRetention sets the retention timers of a broker that has started.
 func (e *Engine) startRetention(broker int32) {
 	first := e.ms(setting.LogRetentionCheckMs)
 	if e.live {
@@ -83,8 +86,8 @@ func (e *Engine) watchRetention(broker int32, kind timerKind, after protocol.Tim
 	e.timers.set(timer{at: e.now.Plus(after), kind: kind, owner: uint32(broker), epoch: e.brokerAt(broker).epoch})
 }
 
-// watchCleaner sets the timer of a broker's next round. One that was set before means
-// nothing any more: with other settings the cleaner starts anew (LogCleaner.reconfigure).
+// watchCleaner sets the timer for the next round of a broker's log cleaner. Any earlier cleaner timer becomes
+// stale, because a change of settings restarts the cleaner (LogCleaner.reconfigure).
 func (e *Engine) watchCleaner(broker int32) {
 	backoff, _ := e.settings.At(broker, setting.LogCleanerBackoffMs)
 	b := e.brokerAt(broker)

@@ -5,29 +5,29 @@ import (
 	"partita/engine/setting"
 )
 
-// TransactionsTopic is the internal topic of the transaction coordinators' state.
+// TransactionsTopic is the internal topic that stores the state of the transaction coordinators.
 const TransactionsTopic = "__transaction_state"
 
-// TxnState is the state of a transactional id, with Kafka's numbers.
+// TxnState is the state of a transactional id. The values are the same as in Kafka.
 type TxnState uint8
 
-// The states, by Kafka's names.
+// The states of a transactional id, named as in Kafka.
 const (
-	TxnEmpty             TxnState = iota // no transaction yet, or a new producer came
-	TxnOngoing                           // partitions are added
-	TxnPrepareCommit                     // decided; markers are being written
-	TxnPrepareAbort                      // decided; markers are being written
-	TxnCompleteCommit                    // all markers are written
-	TxnCompleteAbort                     // all markers are written
-	TxnDead                              // not used for transactional.id.expiration.ms
-	TxnPrepareEpochFence                 // the coordinator fences the producer, to abort for it
+	TxnEmpty             TxnState = iota // no transaction has started since InitProducerID
+	TxnOngoing                           // a transaction is open, and partitions can be added to it
+	TxnPrepareCommit                     // the commit is decided, and markers are being written
+	TxnPrepareAbort                      // the abort is decided, and markers are being written
+	TxnCompleteCommit                    // all commit markers are written
+	TxnCompleteAbort                     // all abort markers are written
+	TxnDead                              // the id was unused for transactional.id.expiration.ms
+	TxnPrepareEpochFence                 // the coordinator fences the producer and aborts its transaction
 	txnStates
 )
 
 var txnStateNames = [txnStates]string{"Empty", "Ongoing", "PrepareCommit", "PrepareAbort",
 	"CompleteCommit", "CompleteAbort", "Dead", "PrepareEpochFence"}
 
-// String gives Kafka's word.
+// String returns Kafka's name for the state.
 func (s TxnState) String() string { return txnStateNames[s] }
 
 const (
@@ -35,7 +35,7 @@ const (
 	preparing = 1<<TxnPrepareCommit | 1<<TxnPrepareAbort
 )
 
-// txnBefore has, for each state, a bit for each state that it may follow
+// txnBefore holds, for each state, the bit set of its valid previous states
 // (TransactionMetadata.validPreviousStates).
 var txnBefore = [txnStates]uint8{
 	TxnEmpty:             rested,
@@ -48,52 +48,51 @@ var txnBefore = [txnStates]uint8{
 	TxnPrepareEpochFence: 1 << TxnOngoing,
 }
 
-// in tells whether s is one of a set of states, a bit for each.
+// in reports whether s is in a set of states. The set has one bit for each state.
 func (s TxnState) in(set uint8) bool { return set>>s&1 != 0 }
 
-// mayFollow tells whether a transactional id may go from one state to another. Since
-// KIP-890 a producer may also abort a transaction to which nothing was added.
+// mayFollow reports whether the transition from the state before to s is valid. With bumps (KIP-890), a producer
+// can also abort a transaction that has no partitions.
 func (s TxnState) mayFollow(before TxnState, bumps bool) bool {
 	return before.in(txnBefore[s]) || bumps && s == TxnPrepareAbort && before.in(rested)
 }
 
-// lastEpoch is the largest epoch that a producer is given; one more is left for
-// fencing it. After that it gets a new producer id.
+// lastEpoch is the highest epoch that a producer can get. The next value is reserved for fencing. A producer that
+// has used all epochs gets a new producer id.
 const lastEpoch = 1<<15 - 2
 
-// txnAbortRetryMs is how long a coordinator whose log has too few in-sync replicas waits
-// before it tries again to abort a transaction that has timed out
-// (transaction.abort.timed.out.transaction.cleanup.interval.ms).
+// txnAbortRetryMs is the interval at which a coordinator retries the abort of a timed-out transaction while its
+// log has too few in-sync replicas (transaction.abort.timed.out.transaction.cleanup.interval.ms).
 const txnAbortRetryMs = 10_000
 
-// txn is one transactional id, as Kafka's TransactionMetadata.
+// txn is the state of one transactional id (Kafka's TransactionMetadata).
 type txn struct {
-	id    uint32 // its place in Engine.txns
+	id    uint32 // index in txns.byID
 	name  string
-	log   protocol.Partition // of TransactionsTopic: its leader is the coordinator
+	log   protocol.Partition // partition of TransactionsTopic; its leader is the coordinator
 	state TxnState
-	bumps bool // its transactions end with a new epoch: transaction.version 2
+	bumps bool // each transaction ends with an epoch bump (transaction.version 2)
 
 	producer  int64
-	previous  int64 // the producer id before the last change of state
-	next      int64 // the producer id after this transaction, when epochs are exhausted; else -1
-	epoch     int16 // -1: no producer yet
-	before    int16 // the epoch before it, for a producer that asks again; else -1
+	previous  int64 // the producer id before the last state change
+	next      int64 // the producer id after this transaction if the epochs are exhausted; else -1
+	epoch     int16 // producer epoch; -1 before the first InitProducerID
+	before    int16 // the previous epoch, used to recognize a retry; -1 for none
 	timeoutMs int32
 
-	start      protocol.Time // of the transaction, -1 for none
+	start      protocol.Time // start time of the transaction; -1 for none
 	updated    protocol.Time
-	serial     uint64                    // of the one timer that counts
-	partitions []protocol.TopicPartition // by topic and partition
-	stored     protocol.Offset           // what is written of it in TransactionsTopic ends here
-	markers    []protocol.TopicPartition // those without a marker yet
+	serial     uint64                    // a timer for this id is valid only if it carries this number
+	partitions []protocol.TopicPartition // sorted by topic and partition
+	stored     protocol.Offset           // end offset of this id's last record in TransactionsTopic
+	markers    []protocol.TopicPartition // partitions that still need a marker
 	written    []writtenMarker           // markers that may not be replicated yet
-	told       bool                      // that the outcome is decided: what is stored of it is replicated
-	requested  uint16                    // brokers that a request for markers is on its way to
-	retryAt    protocol.Time             // when a timer goes on by itself
+	told       bool                      // the decision is replicated, and its event was emitted
+	requested  uint16                    // bit set of the brokers with a marker request in flight
+	retryAt    protocol.Time             // when the retry timer for the markers fires
 }
 
-// transactionsTopic is __transaction_state, made when a transactional id first comes.
+// transactionsTopic returns __transaction_state, and creates it on first use.
 func (e *Engine) transactionsTopic() *topic {
 	if e.txns.topic == 0 {
 		config := e.internalConfig(setting.TxnSegmentBytes)
@@ -120,20 +119,20 @@ func (e *Engine) makeTxn(name string) *txn {
 	return x
 }
 
-// txnLog is where the state of a transactional id is stored.
+// txnLog returns the partition of TransactionsTopic that stores the state of x.
 func (e *Engine) txnLog(x *txn) *partition { return e.topicAt(e.txns.topic).partitions[x.log] }
 
-// pending: what was stored last is not replicated yet. Until it is, nothing else can be
-// decided (Kafka's pendingState).
+// hasPendingWrite reports whether the last record of a transactional id is not replicated yet. Until it is, the
+// coordinator makes no further state change (Kafka's pendingState).
 func (e *Engine) pending(x *txn) bool { return x != nil && e.txnLog(x).highWatermark() < x.stored }
 
-// again makes older timers of a transactional id stale and sets one.
+// resetTxnTimer sets a timer for a transactional id, and makes all of its earlier timers stale.
 func (e *Engine) again(x *txn, kind timerKind, at protocol.Time) {
 	x.serial++
 	e.timers.set(timer{at: at, kind: kind, owner: x.id, epoch: x.serial})
 }
 
-// watchTxns sets the timer that looks for transactional ids to forget.
+// watchTxns sets the timer that expires unused transactional ids, unless it is already set.
 func (e *Engine) watchTxns() {
 	if !e.txns.expiring {
 		e.txns.expiring = true
@@ -147,8 +146,7 @@ func (e *Engine) dropTxn(x *txn) {
 	e.txns.tally.touch(x.id)
 }
 
-// add puts partitions into the transaction, in order, and returns those that were not
-// in it.
+// add adds partitions to the transaction's sorted list, and returns the partitions that were new.
 func (x *txn) add(tps []protocol.TopicPartition) (added []protocol.TopicPartition) {
 	for _, tp := range tps {
 		if i, ok := x.find(tp); !ok {
@@ -170,9 +168,9 @@ func (x *txn) find(tp protocol.TopicPartition) (int, bool) {
 	return len(x.partitions), false
 }
 
-// settleTxns forgets the ends of transactions that are replicated, and says how far
-// that brought read_committed consumers. It is called when a marker was written and
-// when the high watermark moved, with both offsets as they were before.
+// settleTxns completes in a partition the transactions whose markers are replicated, and emits an event if that
+// has advanced the last stable offset. It is called after a marker is written and after the high watermark moves.
+// stable and hw are the previous last stable offset and high watermark.
 func (e *Engine) settleTxns(p *partition, stable, hw protocol.Offset) {
 	p.producers.Settle(p.highWatermark(), p.Start)
 	if moved := p.lastStable(); stable < hw && moved > stable {

@@ -6,13 +6,15 @@ import (
 	"partita/engine/setting"
 )
 
-// admits says whether a producer may work on the transaction.
+// checkProducer returns None if the producer with that id and epoch can add to the transaction now, and otherwise
+// an error code. x can be nil.
 func (x *txn) admits(producer int64, epoch int16) protocol.Code {
 	switch {
 	case x == nil:
 		return protocol.InvalidProducerIDMapping
 	case x.state.in(preparing) && producer == x.next:
-		return protocol.ConcurrentTransactions // already the next id, whose time has not come
+		// The producer already uses its next id, but the last transaction is not complete yet.
+		return protocol.ConcurrentTransactions
 	case x.producer != producer:
 		return protocol.InvalidProducerIDMapping
 	case x.epoch != epoch:
@@ -23,8 +25,9 @@ func (x *txn) admits(producer int64, epoch int16) protocol.Code {
 	return protocol.None
 }
 
-// addPartitions enlists partitions. The first begins the transaction, and its time. Who has them
-// enlisted by writing to them ends transactions with a new epoch (bumps, KIP-890).
+// addPartitions adds partitions to a transaction. The first partition begins the transaction and starts its
+// timeout. bumps is true if the partition is added implicitly by a write. Such a transaction ends with an epoch
+// bump (KIP-890).
 func (e *Engine) addPartitions(from protocol.Session, name string, producer int64, epoch int16, tps []protocol.TopicPartition, bumps bool) protocol.Code {
 	x := e.txnNamed(name)
 	if code := x.admits(producer, epoch); code != protocol.None {
@@ -39,7 +42,8 @@ func (e *Engine) addPartitions(from protocol.Session, name string, producer int6
 		x.start, x.bumps = e.wall(), bumps
 	}
 	if begins {
-		e.again(x, timerTxnTimeout, e.now.Plus(protocol.Time(x.timeoutMs)).Plus(1)) // it must be exceeded
+		// Add 1 ms, because a transaction times out only when its timeout is exceeded.
+		e.again(x, timerTxnTimeout, e.now.Plus(protocol.Time(x.timeoutMs)).Plus(1))
 	}
 	e.enter(from, x, TxnOngoing, x.producer)
 	if begins {
@@ -59,7 +63,8 @@ func (h *handler) AddPartitionsToTxn(c *protocol.AddPartitionsToTxn, req protoco
 	e.answerStored(req, c.TransactionalID, code, body)
 }
 
-// tryAddPartitions gives a code for each partition, and one that is about all of them.
+// tryAddPartitions handles AddPartitionsToTxn. It sets a code for each partition in codes, and returns the code
+// for the whole request.
 func (e *Engine) tryAddPartitions(c *protocol.AddPartitionsToTxn, req protocol.Request, codes []protocol.Code) protocol.Code {
 	unknown := false
 	for i, tp := range c.Partitions {
@@ -116,10 +121,9 @@ func (h *handler) AddOffsetsToTxn(c *protocol.AddOffsetsToTxn, req protocol.Requ
 	e.answerStored(req, c.TransactionalID, code, nil)
 }
 
-// enlist makes sure that a partition is part of the producer's transaction before a
-// first batch of it is appended: it adds the partition, or for older clients asks the
-// coordinator whether it was added (KIP-890). Without that a late batch could begin a
-// transaction that nobody ends.
+// enlist makes sure that a partition is part of the producer's transaction before the first batch is appended
+// (KIP-890). If add is true, it adds the partition. For older clients it only verifies with the coordinator that
+// the partition was added. Without this check, a delayed batch could open a transaction that never ends.
 func (e *Engine) enlist(req protocol.Request, p *partition, name string, producer int64, epoch int16, add bool) protocol.Code {
 	if known := p.producers.Lookup(producer); known != nil && known.TxnFirst >= 0 && known.Epoch == epoch {
 		return protocol.None
@@ -129,7 +133,7 @@ func (e *Engine) enlist(req protocol.Request, p *partition, name string, produce
 	}
 	x := e.txnNamed(name)
 	if e.pending(x) && x.state == TxnOngoing && x.admits(producer, epoch) == protocol.None {
-		return notYet // another partition is being added
+		return notYet // wait, because an earlier added partition is not replicated yet
 	}
 	code, tp := e.reachTxn(req.Broker, name), p.name()
 	switch {
@@ -143,17 +147,18 @@ func (e *Engine) enlist(req protocol.Request, p *partition, name string, produce
 	}
 	switch {
 	case code == protocol.ProducerFenced:
-		return protocol.InvalidProducerEpoch // what clients expect from Produce
+		return protocol.InvalidProducerEpoch // clients expect this code from Produce
 	case code == protocol.None && e.pending(x):
 		return notYet
 	}
 	return code
 }
 
-// newestProduceVersion is the Produce version that 0 stands for.
+// newestProduceVersion is the version that applies when Produce.Version is 0.
 const newestProduceVersion = 12
 
-// enlisted is enlist for Produce, with the codes that clients of that version know.
+// enlistProduce calls enlist for a Produce request, and converts the result to an error code that clients of that
+// Produce version understand.
 func (e *Engine) enlisted(req protocol.Request, p *partition, c *protocol.Produce, h *batch.Header) protocol.Code {
 	if c.TransactionalID == "" {
 		return protocol.TransactionalIDAuthorizationFailed
@@ -167,7 +172,7 @@ func (e *Engine) enlisted(req protocol.Request, p *partition, c *protocol.Produc
 		return protocol.InvalidTxnState
 	case code == protocol.ConcurrentTransactions && version < newestProduceVersion,
 		code == protocol.NotCoordinator, code == protocol.CoordinatorNotAvailable, code == protocol.NetworkException:
-		return protocol.NotEnoughReplicas // retriable, without looking for a leader
+		return protocol.NotEnoughReplicas // the client retries this error without looking for a new leader
 	default:
 		return code
 	}

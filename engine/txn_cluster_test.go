@@ -9,8 +9,8 @@ import (
 	"partita/engine/protocol"
 )
 
-// clusterTxn is a transactional producer against several brokers: it asks again as
-// Kafka's clients do.
+// clusterTxn is a transactional producer for a cluster of several brokers. It retries requests as Kafka's clients
+// do.
 type clusterTxn struct {
 	c    *testCluster
 	name string
@@ -18,7 +18,7 @@ type clusterTxn struct {
 	seqs map[protocol.Partition]int32
 }
 
-// try gives a command until it is answered with a code that is not retriable.
+// sendWithRetries sends a command again and again until the reply has no retriable error, and returns that reply.
 func (c *testCluster) try(cmd protocol.Command) protocol.Reply {
 	c.t.Helper()
 	for range 2000 {
@@ -31,14 +31,14 @@ func (c *testCluster) try(cmd protocol.Command) protocol.Reply {
 		}
 		r, ok := c.bodies[tok]
 		if !ok {
-			c.t.Fatalf("%T is not answered", cmd)
+			c.t.Fatalf("%T got no reply within 40 s", cmd)
 		}
 		if !r.Code.Retriable() {
 			return r
 		}
 		c.wait(100)
 	}
-	c.t.Fatalf("%T fails for ever", cmd)
+	c.t.Fatalf("%T still fails with a retriable error after 2,000 attempts", cmd)
 	return protocol.Reply{}
 }
 
@@ -53,7 +53,7 @@ func (x *clusterTxn) init() {
 	x.c.t.Helper()
 	r := x.c.try(&protocol.InitProducerID{TransactionalID: x.name, TimeoutMs: 20_000, ProducerID: -1, Epoch: -1})
 	if r.Code != protocol.None {
-		x.c.t.Fatalf("init: %v", r.Code)
+		x.c.t.Fatalf("InitProducerID failed with %v", r.Code)
 	}
 	x.take(r.Body.(*protocol.InitProducerIDReply).ProducerID, r.Body.(*protocol.InitProducerIDReply).Epoch)
 }
@@ -87,29 +87,29 @@ func (c *testCluster) readCommitted(id protocol.TopicID, p protocol.Partition) [
 	return w.values(p, 1<<20)
 }
 
-// With latency between brokers the markers are under way for a while, and a decision
-// counts when it is replicated.
+// TestMarkersTravel checks the timing of a commit with network latency. The decision takes effect only when it is
+// replicated, and the markers then need time to reach the partitions.
 func TestMarkersTravel(t *testing.T) {
 	c := startCluster(t, 3, 20, "transaction.state.log.num.partitions=3")
 	id := c.topic("orders", 3, 3)
 	x := c.producer("tx")
 	for p := range protocol.Partition(3) {
 		if code := x.produce(id, p, "a"); code != protocol.None {
-			t.Fatalf("produce: %v", code)
+			t.Fatalf("Produce failed with %v", code)
 		}
 	}
 	begun, asked := len(c.events), c.e.now
 	tok := c.at(0, &protocol.EndTxn{TransactionalID: "tx", ProducerID: x.p.id, Epoch: x.p.epoch, Commit: true})
 	if _, ok := c.bodies[tok]; ok {
-		t.Error("EndTxn is answered before its record is replicated")
+		t.Error("EndTxn was answered before its record was replicated")
 	}
 	c.wait(10)
 	if s := c.e.txnNamed("tx").state; s != TxnPrepareCommit || len(c.readCommitted(id, 0)) != 0 {
-		t.Errorf("at first: %v", s)
+		t.Errorf("10 ms after EndTxn the state is %v, want PrepareCommit and no readable records", s)
 	}
 	c.wait(2000)
 	if c.codes[tok] != protocol.None || c.e.txnNamed("tx").state != TxnCompleteCommit {
-		t.Fatalf("later: %v, %v", c.codes[tok], c.e.txnNamed("tx").state)
+		t.Fatalf("2 s after EndTxn got code %v and state %v, want no error and CompleteCommit", c.codes[tok], c.e.txnNamed("tx").state)
 	}
 	at := map[protocol.Kind][]protocol.Time{}
 	for _, ev := range c.events[begun:] {
@@ -117,16 +117,17 @@ func TestMarkersTravel(t *testing.T) {
 	}
 	if prepared, marked, done := at[protocol.KindTxnPrepareCommit][0], at[protocol.KindCommitMarker], at[protocol.KindTxnCommitted][0]; len(marked) != 3 ||
 		prepared <= asked || marked[0] < prepared || done <= slices.Max(marked)+20 {
-		t.Errorf("asked at %d, decided at %d, marked at %v, complete at %d", asked, prepared, marked, done)
+		t.Errorf("got EndTxn at %d, decision at %d, markers at %v and completion at %d; want this order, 3 markers and over 20 ms before completion", asked, prepared, marked, done)
 	}
 	for p := range protocol.Partition(3) {
 		if got := c.readCommitted(id, p); !slices.Equal(got, []string{"a"}) {
-			t.Errorf("partition %d: %v", p, got)
+			t.Errorf("partition %d has the committed values %v, want [a]", p, got)
 		}
 	}
 }
 
-// The coordinator crashes when the outcome is decided: the next one finishes.
+// TestCoordinatorCrashes checks that the next coordinator completes a transaction if its coordinator crashes after
+// the commit decision.
 func TestCoordinatorCrashes(t *testing.T) {
 	c := startCluster(t, 3, 20, "transaction.state.log.num.partitions=1")
 	id := c.topic("orders", 3, 3)
@@ -142,12 +143,12 @@ func TestCoordinatorCrashes(t *testing.T) {
 		c.wait(1)
 	}
 	if s := c.e.txnNamed("tx").state; c.codes[tok] != protocol.None || s != TxnPrepareCommit {
-		t.Fatalf("%v, %v", c.codes[tok], s)
+		t.Fatalf("EndTxn returned %v in state %v, want no error and PrepareCommit", c.codes[tok], s)
 	}
 	old := c.e.txnLog(c.e.txnNamed("tx")).leader()
 	c.must(&protocol.CrashBroker{Broker: old})
 	if c.e.txnNamed("tx") != nil {
-		t.Error("the transaction is known without a coordinator")
+		t.Error("the transaction is still in memory after its coordinator crashed")
 	}
 	c.wait(60_000)
 	now := c.e.txnNamed("tx")
@@ -156,16 +157,17 @@ func TestCoordinatorCrashes(t *testing.T) {
 	}
 	for p := range protocol.Partition(3) {
 		if got := c.readCommitted(id, p); !slices.Equal(got, []string{"a"}) {
-			t.Errorf("partition %d: %v", p, got)
+			t.Errorf("partition %d has the committed values %v, want [a]", p, got)
 		}
 	}
 	if code := x.end(true); code != protocol.None {
-		t.Errorf("EndTxn again: %v", code)
+		t.Errorf("the retry of EndTxn returned %v, want no error", code)
 	}
 }
 
-// The coordinator is cut off with an outcome that nobody else has. Another one goes on without it, and
-// writes just as much: nobody may take that for the outcome.
+// TestLostOutcomeIsNotAnswered cuts off a coordinator before its commit decision is replicated. The next
+// coordinator then writes other records at the same offsets. The test checks that the lost decision is not
+// reported as a success.
 func TestLostOutcomeIsNotAnswered(t *testing.T) {
 	c := startCluster(t, 3, 20, "transaction.state.log.num.partitions=1")
 	id := c.topic("orders", 1, 3)
@@ -183,18 +185,18 @@ func TestLostOutcomeIsNotAnswered(t *testing.T) {
 		other.init()
 	}
 	if r, ok := c.bodies[tok]; ok && r.Code != protocol.NotCoordinator {
-		t.Errorf("the lost outcome is answered with %v", r.Code)
+		t.Errorf("EndTxn with a lost decision returned %v, want NotCoordinator or no reply", r.Code)
 	}
 	if code := x.end(true); code != protocol.None {
-		t.Errorf("EndTxn again: %v", code)
+		t.Errorf("the retry of EndTxn returned %v, want no error", code)
 	}
 	if got := c.readCommitted(id, 0); !slices.Equal(got, []string{"a"}) {
 		t.Error(got)
 	}
 }
 
-// Brokers crash and come back under transactions; with acks=all and clean elections
-// every transaction that was answered as committed is there, and no other.
+// TestTransactionsSurviveCrashes crashes, pauses and disconnects brokers during transactions. With acks=all and
+// clean elections, consumers must see exactly the transactions whose commit succeeded.
 func TestTransactionsSurviveCrashes(t *testing.T) {
 	for seed := range uint64(20) {
 		c := startCluster(t, 3, int64(seed%3)*15, "transaction.state.log.num.partitions=2", "offsets.topic.num.partitions=2")
@@ -205,7 +207,7 @@ func TestTransactionsSurviveCrashes(t *testing.T) {
 		down := int32(0)
 		for round := range 14 {
 			switch r.IntN(6) {
-			case 4: // paused for a while, perhaps long enough to be taken for dead
+			case 4: // pause a broker, possibly long enough to be fenced
 				if b := protocol.FirstBroker + int32(r.IntN(3)); down == 0 {
 					c.must(&protocol.PauseBroker{Broker: b})
 					c.wait(protocol.Time(r.IntN(15_000)))
@@ -252,7 +254,7 @@ func TestTransactionsSurviveCrashes(t *testing.T) {
 					}
 				}
 			} else {
-				tx.init() // timed out meanwhile: the coordinator has aborted it
+				tx.init() // the transaction has timed out, and the coordinator has aborted it
 			}
 		}
 		if down != 0 {
@@ -261,22 +263,22 @@ func TestTransactionsSurviveCrashes(t *testing.T) {
 		c.wait(120_000)
 		for p := range protocol.Partition(3) {
 			if got := c.readCommitted(id, p); !slices.Equal(got, want[p]) {
-				t.Fatalf("seed %d, partition %d: %v\nwant %v", seed, p, got, want[p])
+				t.Fatalf("seed %d, partition %d: got committed values %v\nwant %v", seed, p, got, want[p])
 			}
 			if v, _ := c.e.Partition(id, p); v.LastStable != v.HighWatermark {
-				t.Errorf("seed %d, partition %d: %+v", seed, p, v)
+				t.Errorf("seed %d, partition %d: a transaction is still open: %+v", seed, p, v)
 			}
 		}
 	}
 }
 
-// A batch is not written before its partition is part of the transaction on all in-sync
-// replicas of the coordinator's log: if that is lost, nothing hangs.
+// TestProduceWaitsForItsPartition checks that a transactional batch is appended only after the coordinator has
+// replicated the record that adds its partition. If that record is lost, no transaction must be left hanging.
 func TestProduceWaitsForItsPartition(t *testing.T) {
 	for _, crash := range []bool{false, true} {
 		c := startCluster(t, 3, 20, "transaction.state.log.num.partitions=1", "offsets.topic.num.partitions=1")
 		id := c.topic("orders", 1, 3)
-		c.try(&protocol.FindCoordinator{Key: "g"}) // makes the topic
+		c.try(&protocol.FindCoordinator{Key: "g"}) // creates __consumer_offsets
 		c.wait(1000)
 		c.try(&protocol.OffsetCommit{Group: "g", Generation: -1, Offsets: []protocol.CommitOffset{{Topic: "orders", LeaderEpoch: -1}}})
 		x := c.producer("tx")
@@ -287,7 +289,7 @@ func TestProduceWaitsForItsPartition(t *testing.T) {
 			Offsets: []protocol.CommitOffset{{Topic: "orders", Offset: 1, LeaderEpoch: -1}}})
 		log := c.e.txnLog(c.e.txnNamed("tx"))
 		if v, _ := c.e.Partition(id, 0); v.LogEnd != 0 || c.e.pending(c.e.txnNamed("tx")) != true || len(c.bodies) != 0 && c.codes[first] != 0 {
-			t.Fatalf("at once: %+v", v)
+			t.Fatalf("right after the produce the partition is %+v, want an empty log and a pending coordinator write", v)
 		}
 		if crash {
 			c.must(&protocol.CrashBroker{Broker: log.leader()})
@@ -296,30 +298,30 @@ func TestProduceWaitsForItsPartition(t *testing.T) {
 		if !crash {
 			for _, tok := range []protocol.Token{first, second, offsets} {
 				if r, ok := c.bodies[tok]; !ok || r.Code != protocol.None {
-					t.Errorf("command %d: %+v", tok, r)
+					t.Errorf("command %d got the reply %+v, want no error", tok, r)
 				}
 			}
 			if s := c.e.txnNamed("tx"); len(s.partitions) != 2 {
 				t.Errorf("%+v", s)
 			}
 			if code := x.end(true); code != protocol.None {
-				t.Errorf("EndTxn: %v", code)
+				t.Errorf("EndTxn failed with %v", code)
 			}
 		}
 		c.wait(120_000)
 		if v, _ := c.e.Partition(id, 0); v.LastStable != v.HighWatermark {
-			t.Errorf("crash %v: a transaction hangs: %+v", crash, v)
+			t.Errorf("crash=%v: a transaction is still open: %+v", crash, v)
 		}
 		for _, tok := range []protocol.Token{first, second, offsets} {
 			if _, ok := c.bodies[tok]; !ok {
-				t.Errorf("crash %v: command %d is never answered", crash, tok)
+				t.Errorf("crash=%v: command %d was never answered", crash, tok)
 			}
 		}
 	}
 }
 
-// With fewer in-sync replicas than transaction.state.log.min.isr the coordinator decides
-// nothing: a decision could be lost.
+// TestCoordinatorNeedsItsReplicas checks that the coordinator decides no transaction while its log has fewer
+// in-sync replicas than transaction.state.log.min.isr, because the decision could be lost.
 func TestCoordinatorNeedsItsReplicas(t *testing.T) {
 	c := startCluster(t, 3, 0, "transaction.state.log.num.partitions=1")
 	id := c.topic("orders", 1, 3)
@@ -337,20 +339,20 @@ func TestCoordinatorNeedsItsReplicas(t *testing.T) {
 	tok := c.at(0, &protocol.EndTxn{TransactionalID: "tx", ProducerID: x.p.id, Epoch: x.p.epoch, Commit: true})
 	c.wait(3000)
 	if c.codes[tok] != protocol.CoordinatorNotAvailable || len(c.readCommitted(id, 0)) > 0 {
-		t.Errorf("it is decided by one broker alone: %v", c.codes[tok])
+		t.Errorf("EndTxn with only one in-sync replica returned %v, want CoordinatorNotAvailable and no committed records", c.codes[tok])
 	}
 	c.must(&protocol.StartBroker{Broker: down[0]})
 	if code := x.end(true); code != protocol.None {
-		t.Errorf("EndTxn again: %v", code)
+		t.Errorf("the retry of EndTxn returned %v, want no error", code)
 	}
 	c.wait(10_000)
 	if s := c.e.txnNamed("tx"); s == nil || s.state != TxnCompleteCommit {
-		t.Errorf("afterwards: %+v", s)
+		t.Errorf("after the retry the transaction is %+v, want state CompleteCommit", s)
 	}
 }
 
-// TestTransactionIsAbortedWhenThatCanBeStored: with too few in-sync replicas of
-// __transaction_state a transaction that has timed out stays open.
+// TestTransactionIsAbortedWhenThatCanBeStored checks that a timed-out transaction stays open while
+// __transaction_state has too few in-sync replicas, and is aborted when a replica returns.
 func TestTransactionIsAbortedWhenThatCanBeStored(t *testing.T) {
 	c := startCluster(t, 4, 1, "transaction.state.log.num.partitions=1", "transaction.state.log.min.isr=3")
 	c.topic("orders", 1, 1)
@@ -366,7 +368,7 @@ func TestTransactionIsAbortedWhenThatCanBeStored(t *testing.T) {
 	c.must(&protocol.CrashBroker{Broker: away})
 	c.wait(60_000)
 	if got := state(); got != "Ongoing" || log.rep.main.hw != log.End {
-		t.Fatalf("%s, and the log is replicated to %d of %d", got, log.rep.main.hw, log.End)
+		t.Fatalf("got state %s with high watermark %d and log end %d, want Ongoing and a fully replicated log", got, log.rep.main.hw, log.End)
 	}
 	c.must(&protocol.StartBroker{Broker: away})
 	c.wait(15_000)

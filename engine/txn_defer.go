@@ -2,23 +2,23 @@ package engine
 
 import "partita/engine/protocol"
 
-// notYet is no code of Kafka's: a command waits until the coordinator's record, that a
-// partition was added, is replicated. Records that came before it could be of a
-// transaction that nobody knows of.
+// notYet is an internal code, not a Kafka error. It means that a command must wait until the coordinator has
+// replicated the record that adds the partition to the transaction. If that record were lost, records written
+// earlier would belong to a transaction that no coordinator ends.
 const notYet protocol.Code = -2
 
-// delayedTxnCommand is a command that waits for that.
+// delayedTxnCommand is a command that waits until a record in TransactionsTopic is replicated.
 type delayedTxnCommand struct {
-	log   protocol.Partition // of TransactionsTopic
-	end   protocol.Offset    // where the record ends
+	log   protocol.Partition // the partition of TransactionsTopic that has the record
+	end   protocol.Offset    // offset after the record
 	until protocol.Time
 	protocol.Request
 	cmd      protocol.Command
-	timedOut protocol.Body // the body of a refusal
+	timedOut protocol.Body // the reply body to send on a timeout
 }
 
-// postpone keeps a command, which is the engine's own copy, for when what is stored of a
-// transactional id is replicated.
+// postponeTxnCommand delays a command until the last record of a transactional id is replicated. cmd must be a
+// copy that the engine owns.
 func (e *Engine) postpone(req protocol.Request, name string, timeoutMs int32, cmd protocol.Command, timedOut protocol.Body) {
 	if timeoutMs <= 0 {
 		timeoutMs = defaultProduceTimeoutMs
@@ -42,8 +42,8 @@ func (e *Engine) postponeTxnCommit(c *protocol.TxnOffsetCommit, req protocol.Req
 	e.postpone(req, c.TransactionalID, 0, &own, &protocol.OffsetCommitReply{Codes: make([]protocol.Code, len(c.Offsets))})
 }
 
-// retryDelayed sees to it that the commands that wait are looked at after ms at the
-// latest. One timer is enough: each look sets the next.
+// retryDelayed makes sure that the delayed commands are retried within ms. One timer is enough, because each retry
+// sets the timer for the next.
 func (e *Engine) retryDelayed(ms protocol.Time) {
 	for i := range e.timers.heap {
 		if t := &e.timers.heap[i]; t.kind == timerTxnDelayed && t.at <= e.now.Plus(ms) {
@@ -53,8 +53,8 @@ func (e *Engine) retryDelayed(ms protocol.Time) {
 	e.timers.set(timer{at: e.now.Plus(ms), kind: timerTxnDelayed})
 }
 
-// applyDelayed handles the commands whose time has come, in their order. Without a
-// coordinator they fail at once.
+// applyDelayed handles, in order, the delayed commands whose record is replicated, and fails the commands that
+// have timed out. If the coordinator is unavailable, its commands fail at once.
 func (e *Engine) applyDelayed() {
 	list := e.txns.delayed
 	e.txns.delayed = nil

@@ -2,7 +2,7 @@ package engine
 
 import "testing"
 
-// TestOneTimerForDeferred: looks at commands that wait do not multiply.
+// TestOneTimerForDeferred checks that retryDelayed sets no new timer if an existing timer fires early enough.
 func TestOneTimerForDeferred(t *testing.T) {
 	e := New(Config{})
 	for range 5 {
@@ -17,6 +17,6 @@ func TestOneTimerForDeferred(t *testing.T) {
 		}
 	}
 	if count != 2 {
-		t.Errorf("%d timers, want one for soon and one for later", count)
+		t.Errorf("got %d retry timers, want 2: one at once and one after txnRetryMs", count)
 	}
 }

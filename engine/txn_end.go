@@ -5,7 +5,7 @@ import (
 	"partita/engine/setting"
 )
 
-// newestEndTxnVersion is the EndTxn version that 0 stands for.
+// newestEndTxnVersion is the version that applies when EndTxn.Version is 0.
 const newestEndTxnVersion = 5
 
 func (h *handler) EndTxn(c *protocol.EndTxn, req protocol.Request) {
@@ -27,8 +27,8 @@ func (h *handler) EndTxn(c *protocol.EndTxn, req protocol.Request) {
 	e.answerStored(req, c.TransactionalID, code, body)
 }
 
-// tryEndTxn ends the transaction. From version 5 a request that is sent again is known by its
-// epoch, the one before; until 4 it has the same epoch as the next transaction's.
+// tryEndTxn validates an EndTxn request and ends the transaction. From version 5, a retry can be recognized
+// because it carries the previous epoch. Up to version 4, a retry has the same epoch as the next transaction.
 func (e *Engine) tryEndTxn(c *protocol.EndTxn, from protocol.Session, x *txn) protocol.Code {
 	bumps := c.Version == 0 || c.Version >= newestEndTxnVersion
 	overflowed, bumped := false, false
@@ -51,7 +51,7 @@ func (e *Engine) tryEndTxn(c *protocol.EndTxn, from protocol.Session, x *txn) pr
 			return protocol.ConcurrentTransactions
 		}
 		return protocol.InvalidTxnState
-	case bumps && !retry && !c.Commit: // nothing was added, which does not matter
+	case bumps && !retry && !c.Commit: // an abort is valid even if no partition was added
 		x.start = e.wall()
 		e.endTxn(from, x, false, true)
 		return protocol.None
@@ -61,8 +61,8 @@ func (e *Engine) tryEndTxn(c *protocol.EndTxn, from protocol.Session, x *txn) pr
 	return protocol.InvalidTxnState
 }
 
-// endTxn decides a transaction. With bumps the epoch goes up, so that nothing late can
-// get into the next transaction (KIP-890).
+// endTxn commits or aborts a transaction. With bumps it also increments the epoch, so that a delayed request
+// cannot become part of the next transaction (KIP-890).
 func (e *Engine) endTxn(from protocol.Session, x *txn, commit, bumps bool) {
 	if x.bumps = bumps; bumps {
 		if x.epoch >= lastEpoch {
@@ -73,8 +73,8 @@ func (e *Engine) endTxn(from protocol.Session, x *txn, commit, bumps bool) {
 	e.prepareEnd(from, x, commit)
 }
 
-// prepareEnd stores the outcome. Once that is replicated it cannot change, and the markers
-// follow.
+// prepareEnd stores the decision to commit or abort. When that record is replicated, the decision is final and the
+// markers are sent.
 func (e *Engine) prepareEnd(from protocol.Session, x *txn, commit bool) {
 	to := TxnPrepareAbort
 	if commit {
@@ -84,7 +84,7 @@ func (e *Engine) prepareEnd(from protocol.Session, x *txn, commit bool) {
 	e.sendMarkers(x)
 }
 
-// completeTxn ends a transaction for good, when all its markers are written.
+// completeTxn moves a transaction to its final state after all of its markers are written.
 func (e *Engine) completeTxn(x *txn) {
 	to, kind := TxnCompleteAbort, protocol.KindTxnAborted
 	if x.state == TxnPrepareCommit {
@@ -92,15 +92,15 @@ func (e *Engine) completeTxn(x *txn) {
 	}
 	e.emitTxn(0, kind, x)
 	producer := x.producer
-	if x.next >= 0 { // epochs are exhausted: the producer goes on with another id
+	if x.next >= 0 { // the epochs are exhausted, so the producer continues with a new id
 		producer, x.next, x.epoch = x.next, -1, 0
 	}
 	e.enter(0, x, to, producer)
-	x.serial++ // no timer counts any more
+	x.serial++ // makes all timers of the transaction stale
 }
 
-// expireTxns forgets transactional ids that were not used for
-// transactional.id.expiration.ms; an open transaction is use.
+// expireTxns removes the transactional ids that have been unused for transactional.id.expiration.ms. An id with an
+// open transaction does not expire.
 func (e *Engine) expireTxns() {
 	e.txns.expiring = false
 	for _, x := range e.txns.byID {

@@ -5,8 +5,8 @@ import (
 	"partita/engine/setting"
 )
 
-// initTxn gives a transactional id's producer its id and epoch (TransactionCoordinator's
-// handleInitProducerId).
+// initTxn assigns a producer id and an epoch to the producer of a transactional id
+// (TransactionCoordinator.handleInitProducerId).
 func (e *Engine) initTxn(c *protocol.InitProducerID, req protocol.Request) (*txn, protocol.Code) {
 	if c.TimeoutMs <= 0 || int64(c.TimeoutMs) > e.settings.Value[setting.TxnMaxTimeoutMs] {
 		return nil, protocol.InvalidTransactionTimeout
@@ -26,7 +26,8 @@ func (e *Engine) initTxn(c *protocol.InitProducerID, req protocol.Request) (*txn
 	case x.state.in(preparing):
 		return nil, protocol.ConcurrentTransactions
 	case x.state == TxnOngoing:
-		// The epoch that fences is given to nobody: the client asks again and gets the next.
+		// Fence the old producer with an epoch that no client gets. This client retries and then gets the next
+		// epoch.
 		e.fenceTxn(req.From, x)
 		return nil, protocol.ConcurrentTransactions
 	}
@@ -42,7 +43,7 @@ func (e *Engine) initTxn(c *protocol.InitProducerID, req protocol.Request) (*txn
 		x.epoch, x.before = x.epoch+1, -1
 	case x.epoch < 0 || c.Epoch == x.epoch:
 		x.epoch, x.before = x.epoch+1, x.epoch
-	case c.Epoch == x.before: // it asks again: the answer was lost
+	case c.Epoch == x.before: // a retry after a lost reply; keep the current epoch
 	default:
 		return nil, protocol.ProducerFenced
 	}
@@ -52,23 +53,21 @@ func (e *Engine) initTxn(c *protocol.InitProducerID, req protocol.Request) (*txn
 	return x, protocol.None
 }
 
-// knows tells whether a producer that recovers may be the one that has the transactional
-// id (KIP-360): by its id, or by the one before when that had no more epochs.
+// canRecover reports whether a recovering producer can be the owner of the transactional id (KIP-360). It must
+// have the current producer id, or the previous id with an exhausted epoch.
 func (x *txn) knows(producer int64, epoch int16) bool {
 	return x.epoch < 0 || producer == x.producer || producer == x.previous && epoch >= lastEpoch
 }
 
-// fenceTxn raises the epoch, so that the producer of an open transaction can write no more to it,
-// and aborts for it. Its own abort then counts as one that was asked for twice, if its transactions
-// end with a new epoch: it goes on with the next (TransactionCoordinator.endTxnEpochBumped).
+// fenceTxn aborts an open transaction and increments the epoch, so that its producer cannot write to it any more.
+// If the producer uses epoch bumps, its own abort then counts as a retry, and it continues with the new epoch
+// (TransactionCoordinator.endTxnEpochBumped).
 func (e *Engine) fenceTxn(from protocol.Session, x *txn) {
 	x.epoch, x.before = x.epoch+1, -1
 	e.enter(from, x, TxnPrepareEpochFence, x.producer)
 	e.emitTxn(from, protocol.KindTxnFenced, x)
 	e.prepareEnd(from, x, false)
 }
-
-// Producer ids: who gets one, and when partitions forget one.
 
 func (h *handler) InitProducerID(c *protocol.InitProducerID, req protocol.Request) {
 	e := (*Engine)(h)

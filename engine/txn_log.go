@@ -6,15 +6,15 @@ import (
 	"partita/engine/protocol"
 )
 
-// enter changes the state and stores it. With a producer id that is not the one so far
-// the epoch must have been set for it.
+// setTxnState changes the state of a transactional id and writes it to the log. If producer is a new producer id,
+// the caller must already have set the epoch for it.
 func (e *Engine) enter(from protocol.Session, x *txn, to TxnState, producer int64) {
 	if !to.mayFollow(x.state, x.bumps) {
 		panic("engine: " + x.name + " from " + x.state.String() + " to " + to.String())
 	}
 	x.state, x.previous, x.producer, x.updated = to, x.producer, producer, e.wall()
 	if to == TxnPrepareEpochFence {
-		return // only on the way to PrepareAbort: never stored
+		return // this state only leads to PrepareAbort, and is never stored
 	}
 	if !to.in(1<<TxnOngoing | preparing) {
 		x.partitions = nil
@@ -23,14 +23,14 @@ func (e *Engine) enter(from protocol.Session, x *txn, to TxnState, producer int6
 	x.stored = e.txnLog(x).End
 }
 
-// Versions of the keys and values in TransactionsTopic, by the names of Kafka's
-// schemas. Version 1 of the value has tagged fields (KIP-890).
+// The versions of the key and the value in TransactionsTopic, named after Kafka's schemas. Version 1 of the value
+// has tagged fields (KIP-890).
 const (
 	transactionLogKey   = 0
 	transactionLogValue = 1
 )
 
-// Tags of the value's tagged fields.
+// The tags of the tagged fields in a TransactionLogValue.
 const (
 	tagPreviousProducer = iota
 	tagNextProducer
@@ -38,7 +38,7 @@ const (
 	txnTags
 )
 
-// writeTxn stores the state of a transactional id; Dead as a tombstone.
+// writeTxn writes the state of a transactional id to TransactionsTopic. For the state Dead it writes a tombstone.
 func (e *Engine) writeTxn(from protocol.Session, x *txn) {
 	w := &e.writer
 	w.begin()
@@ -86,7 +86,7 @@ func (x *txn) appendTo(v []byte) []byte {
 	return v
 }
 
-// tagDefault is the value of a tagged field that is not written.
+// tagDefault returns the default value of a tagged field. A field with its default value is not written.
 func tagDefault(tag int) int64 {
 	if tag == tagClientVersion {
 		return 0
@@ -94,7 +94,8 @@ func tagDefault(tag int) int64 {
 	return -1
 }
 
-// appendPartitions writes the partitions by topic: null when Empty.
+// appendPartitions appends the transaction's partitions to v, grouped by topic. In the state Empty it appends a
+// null array.
 func (x *txn) appendPartitions(v []byte) []byte {
 	if x.state == TxnEmpty {
 		return append(v, 0)
@@ -127,24 +128,24 @@ func (x *txn) firstOfTopic(i int) bool {
 	return i == 0 || x.partitions[i].Topic != x.partitions[i-1].Topic
 }
 
-// TransactionRecord is a record of TransactionsTopic as people can read it.
+// TransactionRecord is a decoded record of TransactionsTopic.
 type TransactionRecord struct {
 	TransactionalID string
-	Removed         bool // a tombstone: the rest is zero
+	Removed         bool // a tombstone; only TransactionalID is set
 	State           TxnState
 	ProducerID      int64
-	Previous        int64 // the producer id before it, -1 for none
-	Next            int64 // the producer id after this transaction, -1 when it stays
+	Previous        int64 // the previous producer id; -1 for none
+	Next            int64 // the producer id after this transaction; -1 if it does not change
 	Epoch           int16
 	TimeoutMs       int32
 	Partitions      []protocol.TopicPartition
 	Updated         protocol.Time
-	Start           protocol.Time // -1: none
-	Version         int16         // transaction.version of the client that ended it: 2 raises the epoch
+	Start           protocol.Time // start time of the transaction; -1 for none
+	Version         int16         // the client's transaction.version; 2 means that the epoch is bumped
 }
 
-// DecodeTransactionRecord reads a key and a value of TransactionsTopic, as version 1 of
-// the value has it. The error is message.ErrMalformed.
+// DecodeTransactionRecord decodes the key and the value of a record of TransactionsTopic. It supports only version
+// 1 of the value. For any other input it returns message.ErrMalformed.
 func DecodeTransactionRecord(key, value []byte) (TransactionRecord, error) {
 	k, v := message.Reader{Rest: key}, message.Reader{Rest: value}
 	k.Bad = k.Int16() != transactionLogKey
@@ -165,12 +166,12 @@ func (rec *TransactionRecord) read(v *message.Reader) {
 		rec.State = TxnState(state[0])
 	}
 	v.Bad = v.Bad || rec.State >= txnStates
-	for n := v.Uvarint() - 1; n > 0 && !v.Bad; n-- { // a null array is 0, and so no topic
+	for n := v.Uvarint() - 1; n > 0 && !v.Bad; n-- { // a null array is encoded as 0, and has no topics
 		topic := string(v.Take(v.Uvarint() - 1))
 		for m := v.Uvarint() - 1; m > 0 && !v.Bad; m-- {
 			rec.Partitions = append(rec.Partitions, protocol.TopicPartition{Topic: topic, Partition: protocol.Partition(v.Int32())})
 		}
-		v.Bad = v.Bad || v.Uvarint() != 0 // no tags are known here
+		v.Bad = v.Bad || v.Uvarint() != 0 // a topic entry must have no tagged fields
 	}
 	rec.Updated, rec.Start = protocol.Time(v.Int64()), protocol.Time(v.Int64())
 	rec.Previous, rec.Next = -1, -1
@@ -189,8 +190,8 @@ func (rec *TransactionRecord) read(v *message.Reader) {
 	}
 }
 
-// unloadTransactions forgets the transactions of one partition of TransactionsTopic: its
-// leader is no more, and what it had is in the log.
+// unloadTransactions removes from memory the transactions of one partition of TransactionsTopic, when its
+// coordinator stops. Their state remains in the log.
 func (e *Engine) unloadTransactions(index protocol.Partition) {
 	for _, x := range e.txns.byID {
 		if x != nil && x.log == index {
@@ -199,8 +200,8 @@ func (e *Engine) unloadTransactions(index protocol.Partition) {
 	}
 }
 
-// loadTransactions makes the transactions of one partition of TransactionsTopic from its
-// records, for a coordinator that has just become it, and goes on where it stopped.
+// loadTransactions rebuilds the transactions of one partition of TransactionsTopic from its records, for a new
+// coordinator. It restarts the timeouts of open transactions, and resends the markers of decided transactions.
 func (e *Engine) loadTransactions(index protocol.Partition) {
 	e.unloadTransactions(index)
 	var stored []byte

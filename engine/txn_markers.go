@@ -5,23 +5,23 @@ import (
 	"partita/engine/protocol"
 )
 
-// txnRetryMs is how long a coordinator waits before it tries again what a broker that
-// is not there, or replicas that are behind, keep it from.
+// txnRetryMs is how long a coordinator waits before it retries a step that is blocked by an unreachable broker or
+// by lagging replicas.
 const txnRetryMs = 100
 
-// writtenMarker is a marker in a partition's log.
+// writtenMarker is a transaction marker that was written to a partition's log, but may not be replicated yet.
 type writtenMarker struct {
 	protocol.TopicPartition
-	topic protocol.TopicID // another may have its name by now
-	end   protocol.Offset  // it is replicated when the high watermark is here
-	epoch int32            // leader epoch that it was written in
+	topic protocol.TopicID // detects a topic that was deleted and created again with the same name
+	end   protocol.Offset  // the marker is replicated when the high watermark reaches this offset
+	epoch int32            // the leader epoch in which the marker was written
 }
 
 func (e *Engine) named(tp protocol.TopicPartition) *partition {
 	return e.partitionAt(e.topicID(tp.Topic), tp.Partition)
 }
 
-// sendMarkers begins to send the markers to the leaders of all partitions.
+// sendMarkers starts sending a transaction's markers to the leaders of all its partitions.
 func (e *Engine) sendMarkers(x *txn) {
 	x.markers, x.written = append([]protocol.TopicPartition(nil), x.partitions...), nil
 	x.serial++
@@ -29,9 +29,9 @@ func (e *Engine) sendMarkers(x *txn) {
 	e.goOn(x)
 }
 
-// goOn does what can be done to end a transaction that is decided: once the decision is
-// replicated, a request goes to the leader of every partition without a marker; when
-// all markers are replicated, the transaction is complete. There is always a timer.
+// advanceTxnEnd runs the next step in ending a decided transaction. When the decision is replicated, it sends a
+// request to the leader of each partition that has no marker yet. When all markers are replicated, it schedules
+// the completion. It always leaves a timer set for the next step.
 func (e *Engine) goOn(x *txn) {
 	waits := e.pending(x)
 	if !waits {
@@ -49,7 +49,7 @@ func (e *Engine) goOn(x *txn) {
 	}
 }
 
-// tellDecision says once how a transaction ends.
+// emitDecision emits the event for a transaction's commit or abort decision, at most once.
 func (e *Engine) tellDecision(x *txn) {
 	if x.told {
 		return
@@ -62,17 +62,18 @@ func (e *Engine) tellDecision(x *txn) {
 	e.emitTxn(0, kind, x)
 }
 
-// later sets a timer to write the markers at one broker, or, for 0, to go on.
+// setMarkerTimer sets a timer that writes a transaction's markers at one broker. For broker 0, the timer calls
+// advanceTxnEnd instead.
 func (e *Engine) later(x *txn, broker int32, ms protocol.Time) {
 	e.timers.set(timer{at: e.now.Plus(ms), kind: timerTxnMarkers, owner: x.id, key: uint32(broker), epoch: x.serial})
 }
 
-// requestMarkers sends a request to each broker that leads some of the partitions, if
-// none is on its way there.
+// requestMarkers sends a marker request to each broker that leads a partition without a marker, unless a request
+// to that broker is already in flight.
 func (e *Engine) requestMarkers(x *txn) {
 	c := e.txnLog(x).actingLeader()
 	for _, tp := range x.markers {
-		to := c // for a partition that is gone
+		to := c // the coordinator itself handles a deleted partition
 		if p := e.named(tp); p != nil {
 			to = p.leader()
 		}
@@ -83,8 +84,8 @@ func (e *Engine) requestMarkers(x *txn) {
 	}
 }
 
-// writeMarkers writes the markers of the partitions that a broker leads. A partition
-// that is gone needs none.
+// writeMarkers writes a transaction's markers to the partitions that a broker leads. A deleted partition needs no
+// marker.
 func (e *Engine) writeMarkers(x *txn, broker int32) {
 	if broker == 0 {
 		e.goOn(x)
@@ -108,14 +109,14 @@ func (e *Engine) writeMarkers(x *txn, broker int32) {
 	if c := e.txnLog(x).actingLeader(); len(left) < len(x.markers) {
 		answer = e.delay(broker, c)
 	} else {
-		answer = txnRetryMs // nothing could be written
+		answer = txnRetryMs // no marker could be written, so retry later
 	}
 	x.markers = left
 	e.later(x, 0, answer)
 }
 
-// checkWritten forgets markers that are replicated, and sends those anew whose partition
-// has another leader meanwhile: they may be lost.
+// checkWritten removes the replicated markers from x.written. If the leader of a partition has changed, its marker
+// may be lost, so checkWritten queues that marker again.
 func (e *Engine) checkWritten(x *txn) {
 	left := x.written[:0:0]
 	for _, w := range x.written {
@@ -139,8 +140,8 @@ func (x *txn) waitsFor(p *partition) bool {
 	return false
 }
 
-// answerStored replies when what was written for a transactional id is replicated
-// (acks=all): at once when it is, or when nothing was to be done.
+// replyWhenTxnStored sends a reply when the last record of a transactional id is replicated (acks=all). It replies
+// at once if code is an error or no write is pending.
 func (e *Engine) answerStored(req protocol.Request, name string, code protocol.Code, body protocol.Body) {
 	x := e.txnNamed(name)
 	if code != protocol.None || !e.pending(x) {
@@ -151,8 +152,8 @@ func (e *Engine) answerStored(req protocol.Request, name string, code protocol.C
 	e.finishWhenReplicated(p, delayedWrite{end: x.stored, reply: protocol.Reply{To: req.From, Token: req.Token, Offset: -1, At: -1, Body: body}}, defaultProduceTimeoutMs)
 }
 
-// closedTxn is why the coordinator of a transactional id cannot serve a command now, or
-// this broker cannot.
+// txnCoordinatorError returns the reason why a broker cannot handle a command for a transactional id now, or None
+// if it can.
 func (e *Engine) closedTxn(broker int32, name string) protocol.Code {
 	_, code := e.coordinatorFor(broker, name, true)
 	if code != protocol.None {
@@ -164,12 +165,13 @@ func (e *Engine) closedTxn(broker int32, name string) protocol.Code {
 	case e.pending(e.txnNamed(name)):
 		return protocol.ConcurrentTransactions
 	case p.rep != nil && p.rep.main.lead != nil && p.belowMinISR(p.rep.main.lead):
-		return protocol.CoordinatorNotAvailable // what it makes of NOT_ENOUGH_REPLICAS
+		return protocol.CoordinatorNotAvailable // Kafka's coordinator maps NOT_ENOUGH_REPLICAS to this code
 	}
 	return protocol.None
 }
 
-// reachTxn is closedTxn for a partition leader, which asks the coordinator.
+// reachTxnCoordinator is like txnCoordinatorError, but for a partition leader that must contact the coordinator on
+// another broker.
 func (e *Engine) reachTxn(broker int32, name string) protocol.Code {
 	id, code := e.coordinatorFor(broker, name, true)
 	switch {
@@ -184,9 +186,8 @@ func (e *Engine) reachTxn(broker int32, name string) protocol.Code {
 	return e.closedTxn(broker, name)
 }
 
-// writeMarker appends the control batch that ends a producer's transaction in one
-// partition, and gives its offset. Offsets that were committed in it are now valid, or
-// gone.
+// writeMarker appends the control batch that ends a producer's transaction in one partition, and returns its
+// offset. It also commits or drops the transaction's pending offsets in that partition.
 func (e *Engine) writeMarker(p *partition, id int64, epoch int16, m batch.EndTxn) protocol.Offset {
 	stable, hw := p.lastStable(), p.highWatermark()
 	w := &e.writer

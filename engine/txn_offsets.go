@@ -2,11 +2,11 @@ package engine
 
 import "partita/engine/protocol"
 
-// The versions of TxnOffsetCommit from which a rule holds. Version 0 stands for the newest.
+// The first versions of TxnOffsetCommit that have each feature. Version 0 in a command means the newest version.
 const (
-	txnCommitAbortable   = 4 // the client knows TRANSACTION_ABORTABLE (KIP-890)
+	txnCommitAbortable   = 4 // the client understands TRANSACTION_ABORTABLE (KIP-890)
 	txnCommitEnlists     = 5 // the request adds the group's partition to the transaction (KIP-890)
-	txnCommitKnowsEpochs = 6 // the client knows STALE_MEMBER_EPOCH and GROUP_ID_NOT_FOUND (KIP-1319)
+	txnCommitKnowsEpochs = 6 // the client understands STALE_MEMBER_EPOCH and GROUP_ID_NOT_FOUND (KIP-1319)
 )
 
 func (h *handler) TxnOffsetCommit(c *protocol.TxnOffsetCommit, req protocol.Request) {

@@ -32,13 +32,13 @@ func TestTransactionalOffsets(t *testing.T) {
 		b.must(&protocol.OffsetCommit{Group: "g", Generation: -1, Offsets: []protocol.CommitOffset{{Topic: "orders", Offset: 1, LeaderEpoch: -1}}})
 		b.must(x.commit("g", 4))
 		if f := b.committed("g", false); f.Offset != 1 {
-			t.Errorf("before the end: %+v", f)
+			t.Errorf("OffsetFetch during the transaction returned %+v, want the old offset 1", f)
 		}
 		if f := b.committed("g", true); f.Code != protocol.UnstableOffsetCommit || f.Offset != -1 {
-			t.Errorf("require_stable: %+v", f)
+			t.Errorf("OffsetFetch with RequireStable returned %+v, want UnstableOffsetCommit and offset -1", f)
 		}
 		if r := b.must(&protocol.OffsetFetch{Group: "g", All: true, RequireStable: true}); r.Body.(*protocol.OffsetFetchReply).Offsets[0].Code != protocol.UnstableOffsetCommit {
-			t.Errorf("require_stable for all: %+v", r.Body)
+			t.Errorf("OffsetFetch for all partitions with RequireStable returned %+v, want UnstableOffsetCommit", r.Body)
 		}
 		x.ended(b.request(x.end(commit)))
 		b.tick(b.now)
@@ -47,12 +47,13 @@ func TestTransactionalOffsets(t *testing.T) {
 			want = 4
 		}
 		if f := b.committed("g", true); f.Code != protocol.None || f.Offset != want {
-			t.Errorf("commit %v: %+v, want %d", commit, f, want)
+			t.Errorf("commit=%v: OffsetFetch after the transaction returned %+v, want offset %d", commit, f, want)
 		}
 	}
 }
 
-// An offset that was committed after the transaction's own stays (KAFKA-5600).
+// TestLaterCommitWins checks that a transaction's offset does not replace an offset that was committed later
+// (KAFKA-5600).
 func TestLaterCommitWins(t *testing.T) {
 	b := newBank(t)
 	b.fill(9)
@@ -82,7 +83,7 @@ func TestTransactionalOffsetsRefusals(t *testing.T) {
 	for version, want := range map[int16]protocol.Code{3: protocol.InvalidTxnState, 4: protocol.TransactionAbortable} {
 		old.Version = version
 		if r := b.request(old); r.Code != want || r.Body.(*protocol.OffsetCommitReply).Codes[0] != want {
-			t.Errorf("version %d without AddOffsetsToTxn: %v %v", version, r.Code, r.Body)
+			t.Errorf("version %d without AddOffsetsToTxn returned %v %v, want InvalidTxnState in version 3 and TransactionAbortable in 4", version, r.Code, r.Body)
 		}
 	}
 	b.must(&protocol.AddOffsetsToTxn{TransactionalID: "tx", ProducerID: x.p.id, Epoch: x.p.epoch, Group: "g"})
@@ -93,12 +94,12 @@ func TestTransactionalOffsetsRefusals(t *testing.T) {
 	wrong := x.commit("g", 1)
 	wrong.Generation, wrong.Member = 5, "nobody"
 	if r := b.request(wrong); r.Code != protocol.UnknownMemberID && r.Code != protocol.IllegalGeneration {
-		t.Errorf("a member that is none: %v", r.Code)
+		t.Errorf("a commit by an unknown member returned %v, want UnknownMemberID or IllegalGeneration", r.Code)
 	}
 	unknown := x.commit("g", 1)
 	unknown.Offsets[0].Topic = "none"
 	if r := b.request(unknown); r.Body.(*protocol.OffsetCommitReply).Codes[0] != protocol.UnknownTopicOrPartition {
-		t.Errorf("an unknown topic: %+v", r.Body)
+		t.Errorf("a commit for an unknown topic returned %+v, want UnknownTopicOrPartition", r.Body)
 	}
 }
 
@@ -111,13 +112,13 @@ func TestDescribeProducers(t *testing.T) {
 	got := b.must(&protocol.DescribeProducers{Topic: b.topic}).Body.(*protocol.DescribeProducersReply).Producers
 	want := []protocol.DescribedProducer{{ProducerID: x.p.id, Epoch: 0, LastSequence: 1, LastTimestamp: 0, CoordinatorEpoch: -1, TxnStart: 0}, {ProducerID: 900, Epoch: 0, LastSequence: 0, LastTimestamp: 7, CoordinatorEpoch: -1, TxnStart: -1}}
 	if !slices.Equal(got, want) {
-		t.Errorf("%+v, want %+v", got, want)
+		t.Errorf("DescribeProducers returned %+v, want %+v", got, want)
 	}
 	if r := b.request(&protocol.DescribeProducers{Topic: b.topic, Partition: 9}); r.Code != protocol.UnknownTopicOrPartition {
 		t.Errorf("%v", r.Code)
 	}
 	if open := b.e.OpenTransactions(b.topic, 0); !slices.Equal(open, []TxnRange{{x.p.id, 0, -1}}) {
-		t.Errorf("open: %+v", open)
+		t.Errorf("got open transactions %+v, want one that starts at offset 0", open)
 	}
 	y := b.producer("idle")
 	for _, c := range []struct {
@@ -134,7 +135,7 @@ func TestDescribeProducers(t *testing.T) {
 			names = append(names, one.TransactionalID)
 		}
 		if !slices.Equal(names, c.want) {
-			t.Errorf("%+v: %v", c.cmd, names)
+			t.Errorf("ListTransactions with the filter %+v returned the wrong ids %v", c.cmd, names)
 		}
 	}
 }

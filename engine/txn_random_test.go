@@ -11,7 +11,7 @@ import (
 	"partita/engine/statetest"
 )
 
-// fate is what the world knows of a transaction from replies alone.
+// txnOutcome is the outcome of a transaction, as the test derives it from replies alone.
 type fate int
 
 const (
@@ -20,16 +20,16 @@ const (
 	aborting
 )
 
-// randomTxns runs transactional producers that crash, time out and fence one another,
-// and remembers what became of each record.
+// randomTxns runs transactional producers that crash, time out and fence each other. It tracks the transaction and
+// the outcome of each record.
 type randomTxns struct {
 	b        *bank
 	r        *rand.Rand
 	txns     []*transactor
-	of       []int          // the transaction that each producer is in, -1 for none
-	fates    []fate         // by transaction
-	records  map[string]int // value -> transaction; -1 for a plain record
-	written  [3]int         // records, by partition
+	of       []int          // index of each producer's open transaction; -1 for none
+	fates    []fate         // outcome of each transaction
+	records  map[string]int // transaction index by record value; -1 for a non-transactional record
+	written  [3]int         // number of records in each partition
 	lastSeen [3][]string
 }
 
@@ -41,8 +41,8 @@ func (w *randomTxns) begin(i int) int {
 	return w.of[i]
 }
 
-// restart is a new process with the same transactional id: what the old one had open is
-// aborted.
+// restart simulates a new producer process with the same transactional id. This aborts the open transaction of the
+// old process.
 func (w *randomTxns) restart(i int) {
 	x := w.txns[i]
 	init := &protocol.InitProducerID{TransactionalID: x.id, TimeoutMs: int32(w.r.IntN(5000) + 1000), ProducerID: -1, Epoch: -1}
@@ -52,7 +52,7 @@ func (w *randomTxns) restart(i int) {
 		r = w.b.request(init)
 	}
 	if r.Code != protocol.None {
-		w.b.t.Fatalf("init: %v", r.Code)
+		w.b.t.Fatalf("InitProducerID failed with %v", r.Code)
 	}
 	body := r.Body.(*protocol.InitProducerIDReply)
 	x.take(body.ProducerID, body.Epoch)
@@ -69,19 +69,19 @@ func (w *randomTxns) step() {
 		w.b.tick(w.b.now + protocol.Time(w.r.IntN(3000)))
 	case 1:
 		w.restart(i)
-	case 2: // a plain record between them
+	case 2: // a non-transactional record between the transactions
 		p := protocol.Partition(w.r.IntN(3))
 		v := "plain" + strconv.Itoa(len(w.records))
 		w.records[v] = -1
 		w.b.must(&protocol.Produce{Topic: w.b.topic, Partition: p, Acks: 1, Batch: records(int64(w.b.now), v)})
 	case 3, 4, 5:
 		w.end(i, w.r.IntN(3) > 0)
-	case 6: // a zombie: an epoch that somebody else left behind
+	case 6: // a zombie producer writes with the previous epoch
 		if x.p.epoch > 0 {
 			old := *x
 			old.p.epoch--
 			if r := w.b.request(old.produce(w.b.topic, 0, "zombie")); r.Code == protocol.None {
-				w.b.t.Fatal("a zombie was heard")
+				w.b.t.Fatal("a produce with an old epoch was accepted, want the zombie fenced")
 			}
 		}
 	default:
@@ -98,7 +98,7 @@ func (w *randomTxns) produce(i int) {
 		w.records[v] = w.begin(i)
 	case protocol.ConcurrentTransactions:
 		x.seqs[protocol.TopicPartition{Topic: "", Partition: p}] = seqs
-	default: // fenced: by the timeout
+	default: // the producer was fenced because its transaction timed out
 		if w.of[i] >= 0 {
 			w.fates[w.of[i]], w.of[i] = aborting, -1
 		}
@@ -131,7 +131,7 @@ func (w *randomTxns) end(i int, commit bool) {
 	}
 }
 
-// values reads a partition as a read_committed consumer does, to the end.
+// values returns the record values that a read_committed consumer reads from a whole partition.
 func (w *randomTxns) values(p protocol.Partition, limit int32) (values []string) {
 	for at := protocol.Offset(0); ; {
 		part := w.b.e.readPart(0, &protocol.FetchPart{Topic: w.b.topic, Partition: p, Offset: at, MaxBytes: limit}, int64(limit), true, true, "")
@@ -152,27 +152,28 @@ func (w *randomTxns) values(p protocol.Partition, limit int32) (values []string)
 	}
 }
 
-// look checks what read_committed consumers see now: only records of transactions that
-// are committed, and never less than before.
+// checkVisible checks that read_committed consumers see no records of open or aborted transactions, and that they
+// still see every record that they saw before.
 func (w *randomTxns) look() {
 	for p := range protocol.Partition(3) {
 		values := w.values(p, int32(w.r.IntN(2000)+1))
 		for i, v := range values {
 			if txn, ok := w.records[v]; !ok || txn >= 0 && w.fates[txn] != committing {
-				w.b.t.Fatalf("partition %d shows %s of transaction %d", p, v, txn)
+				w.b.t.Fatalf("partition %d shows record %s of transaction %d, which is not committed", p, v, txn)
 			}
 			if i < len(w.lastSeen[p]) && w.lastSeen[p][i] != v {
-				w.b.t.Fatalf("partition %d shows %s where %s was", p, v, w.lastSeen[p][i])
+				w.b.t.Fatalf("partition %d now shows record %s in the position of %s", p, v, w.lastSeen[p][i])
 			}
 		}
 		if len(values) < len(w.lastSeen[p]) {
-			w.b.t.Fatalf("partition %d shows %d records, and showed %d", p, len(values), len(w.lastSeen[p]))
+			w.b.t.Fatalf("partition %d shows %d records, fewer than the %d that it showed before", p, len(values), len(w.lastSeen[p]))
 		}
 		w.lastSeen[p] = values
 	}
 }
 
-// rebuilds makes everything anew from the logs, in a copy, and compares.
+// checkRebuild rebuilds the producer and transaction state from the logs in a copy of the engine, and checks that
+// it equals the original state.
 func (w *randomTxns) rebuilds() {
 	was := w.b.e
 	now := was.Snapshot().state.copy()
@@ -182,7 +183,7 @@ func (w *randomTxns) rebuilds() {
 			p.producers.Rebuild(&p.Log)
 			if !slices.Equal(p.producers.List, o.producers.List) || !slices.Equal(p.producers.Open, o.producers.Open) ||
 				!slices.Equal(p.producers.Aborted, o.producers.Aborted) || p.lastStable() != o.lastStable() {
-				w.b.t.Fatalf("%v from its log: %+v, was %+v", p.name(), p.producers, o.producers)
+				w.b.t.Fatalf("the producer state of %v rebuilt from its log is %+v, want %+v", p.name(), p.producers, o.producers)
 			}
 		}
 	}
@@ -198,11 +199,11 @@ func (w *randomTxns) rebuilds() {
 		y.id, y.before, y.serial, y.markers, y.partitions = same.id, same.before, same.serial, nil, nil
 		same.markers, same.partitions = nil, nil
 		if !slices.Equal(now.txnNamed(x.name).partitions, x.partitions) || !sameTxn(&y, &same) {
-			w.b.t.Fatalf("%s from its records: %+v, was %+v", x.name, y, same)
+			w.b.t.Fatalf("transaction %s loaded from its records is %+v, want %+v", x.name, y, same)
 		}
 	}
 	if now.txns.nextProducerID > was.txns.nextProducerID {
-		w.b.t.Fatalf("the next producer id is %d, was %d", now.txns.nextProducerID, was.txns.nextProducerID)
+		w.b.t.Fatalf("the next producer id after loading is %d, want at most %d", now.txns.nextProducerID, was.txns.nextProducerID)
 	}
 }
 
@@ -218,7 +219,7 @@ func runRandomTxns(t *testing.T, seed uint64) uint64 {
 		w.txns = append(w.txns, &transactor{t: t, e: b.e, id: "tx" + string(rune('a'+i)), now: &b.now})
 		w.of = append(w.of, -1)
 		w.restart(i)
-		if seed%4 == 0 { // the producer ids are used up soon
+		if seed%4 == 0 { // start near the last epoch, so that the producer soon needs a new id
 			x := b.e.txnNamed(w.txns[i].id)
 			x.epoch = lastEpoch - 3
 			b.e.writeTxn(0, x)
@@ -230,7 +231,7 @@ func runRandomTxns(t *testing.T, seed uint64) uint64 {
 		w.look()
 	}
 	w.rebuilds()
-	b.tick(b.now + 100_000) // whatever is open times out
+	b.tick(b.now + 100_000) // all open transactions time out
 	for i, f := range w.fates {
 		if f == undecided {
 			w.fates[i] = aborting
@@ -248,19 +249,19 @@ func runRandomTxns(t *testing.T, seed uint64) uint64 {
 		}
 	}
 	if seen != want {
-		t.Fatalf("seed %d: %d records are shown, %d were committed", seed, seen, want)
+		t.Fatalf("seed %d: consumers see %d records, want the %d committed records", seed, seen, want)
 	}
 	w.rebuilds()
 	return b.e.Digest()
 }
 
-// A read_committed consumer never sees a record of a transaction that is not committed,
-// and in the end all of those that are; and what the logs hold is the whole state.
+// TestRandomTransactions checks that a read_committed consumer never sees a record of an uncommitted transaction,
+// and eventually sees all committed records. It also checks that the state can be rebuilt from the logs alone.
 func TestRandomTransactions(t *testing.T) {
 	t.Parallel()
 	for seed := range statetest.Runs(150) {
 		if a, b := runRandomTxns(t, seed), runRandomTxns(t, seed); a != b {
-			t.Fatalf("seed %d: digests %x and %x", seed, a, b)
+			t.Fatalf("seed %d: two runs have the digests %x and %x, want them equal; the engine must be deterministic", seed, a, b)
 		}
 	}
 }

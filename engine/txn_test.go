@@ -8,7 +8,7 @@ import (
 	"partita/engine/protocol"
 )
 
-// transactor is a transactional producer against an engine: what a client would do.
+// transactor is a minimal transactional producer that builds the requests of a real client.
 type transactor struct {
 	t    *testing.T
 	e    *Engine
@@ -18,7 +18,7 @@ type transactor struct {
 	seqs map[protocol.TopicPartition]int32
 }
 
-// bank is a cluster for transactions.
+// txnCluster is a test cluster with one topic, for the tests of transactions.
 type bank struct {
 	t     *testing.T
 	e     *Engine
@@ -41,12 +41,12 @@ func (b *bank) request(cmd protocol.Command) protocol.Reply {
 	return r
 }
 
-// must is ask, where nothing but None is expected.
+// must sends a request and fails the test if the reply has an error code.
 func (b *bank) must(cmd protocol.Command) protocol.Reply {
 	b.t.Helper()
 	r := b.request(cmd)
 	if r.Code != protocol.None {
-		b.t.Fatalf("%T: %v", cmd, r.Code)
+		b.t.Fatalf("%T failed with %v", cmd, r.Code)
 	}
 	return r
 }
@@ -68,7 +68,7 @@ func (b *bank) producer(id string) *transactor {
 	return x
 }
 
-// take starts with another id or epoch, and sequences from 0.
+// setIdentity sets the producer id and epoch, and restarts all sequence numbers at 0.
 func (x *transactor) take(id int64, epoch int16) {
 	x.p, x.seqs = producing{id: id, epoch: epoch, txn: true}, map[protocol.TopicPartition]int32{}
 }
@@ -85,12 +85,12 @@ func (x *transactor) end(commit bool) *protocol.EndTxn {
 	return &protocol.EndTxn{TransactionalID: x.id, ProducerID: x.p.id, Epoch: x.p.epoch, Commit: commit}
 }
 
-// ended takes over what the reply to EndTxn says.
+// applyEndTxnReply copies the new producer id and epoch from an EndTxn reply. It fails the test on an error.
 func (x *transactor) ended(r protocol.Reply) {
 	x.t.Helper()
 	body, ok := r.Body.(*protocol.EndTxnReply)
 	if r.Code != protocol.None || !ok {
-		x.t.Fatalf("EndTxn: %v", r.Code)
+		x.t.Fatalf("EndTxn failed with %v", r.Code)
 	}
 	x.take(body.ProducerID, body.Epoch)
 }
@@ -100,7 +100,7 @@ func (b *bank) state(id string) protocol.DescribedTransaction {
 	return b.must(&protocol.DescribeTransactions{TransactionalIDs: []string{id}}).Body.(*protocol.DescribeTransactionsReply).Transactions[0]
 }
 
-// stateNow looks without letting timers fire.
+// stateNow returns the state of a transaction without sending a request, so no timers fire.
 func (b *bank) stateNow(id string) TxnState { return b.e.txnNamed(id).state }
 
 func (b *bank) read(partition protocol.Partition) []protocol.Offset {
@@ -123,32 +123,32 @@ func TestTransactionCommits(t *testing.T) {
 		t.Fatalf("%+v", d)
 	}
 	if v := b.view(1); v.LastStable != 0 || v.HighWatermark != 2 || len(b.read(1)) != 0 {
-		t.Errorf("the open transaction can be read: %+v", v)
+		t.Errorf("the open transaction must block read_committed consumers: got %+v, want last stable offset 0 and high watermark 2", v)
 	}
 	for committed, want := range map[bool]protocol.Offset{true: 0, false: 2} {
 		if r := b.must(&protocol.ListOffsets{Topic: b.topic, Partition: 1, Timestamp: protocol.TimestampLatest, Committed: committed}); r.Offset != want {
-			t.Errorf("ListOffsets, committed %v: %d, want %d", committed, r.Offset, want)
+			t.Errorf("ListOffsets with read_committed=%v: got offset %d, want %d", committed, r.Offset, want)
 		}
 	}
 	fetch := &protocol.Fetch{Parts: []protocol.FetchPart{{Topic: b.topic, Partition: 1, MaxBytes: 1000}}, MinBytes: 1, MaxBytes: 1000, MaxWaitMs: 60_000, Committed: true}
 	if got := replies(b.e, b.now, fetch); len(got) != 0 {
-		t.Fatalf("the read_committed fetch does not wait: %+v", got)
+		t.Fatalf("the read_committed fetch was answered during the open transaction: got %+v, want no reply", got)
 	}
 	r := b.request(x.end(true))
 	if b.stateNow("tx") != TxnPrepareCommit {
-		t.Errorf("after EndTxn: %v", b.stateNow("tx"))
+		t.Errorf("state after EndTxn: got %v, want PrepareCommit", b.stateNow("tx"))
 	}
 	x.ended(r)
-	b.e.Tick(b.now) // the markers
+	b.e.Tick(b.now) // writes the transaction markers
 	got := drain(b.e)
 	if len(got) != 1 || len(got[0].Body.(*protocol.FetchReply).Parts[0].Records) == 0 {
-		t.Errorf("the waiting fetch: %+v", got)
+		t.Errorf("replies after the commit: got %+v, want one fetch reply with records", got)
 	}
 	if d := b.state("tx"); d.State != "CompleteCommit" || len(d.Partitions) != 0 || d.Epoch != 1 {
 		t.Errorf("%+v", d)
 	}
 	if v := b.view(1); v.LastStable != 3 || !slices.Equal(b.read(1), []protocol.Offset{0, 1}) || !slices.Equal(b.read(0), []protocol.Offset{0, 1}) {
-		t.Errorf("%+v, visible %v and %v", v, b.read(0), b.read(1))
+		t.Errorf("after the commit: got partition %+v and visible offsets %v and %v, want last stable offset 3 and [0 1] twice", v, b.read(0), b.read(1))
 	}
 }
 
@@ -159,22 +159,22 @@ func TestTransactionAborts(t *testing.T) {
 	b.must(&protocol.Produce{Topic: b.topic, Acks: 1, Batch: records(0, "plain")})
 	x.ended(b.request(x.end(false)))
 	b.tick(b.now)
-	b.must(x.produce(b.topic, 0, "c")) // sequence 0 of the next epoch
+	b.must(x.produce(b.topic, 0, "c")) // The new epoch starts again at sequence number 0.
 	x.ended(b.request(x.end(true)))
 	b.tick(b.now)
 	if got := b.read(0); !slices.Equal(got, []protocol.Offset{2, 4}) {
-		t.Errorf("visible: %v", got)
+		t.Errorf("offsets visible with read_committed: got %v, want [2 4]", got)
 	}
 	want := []TxnRange{{x.p.id, 0, 3}}
 	if got := b.e.AbortedTransactions(b.topic, 0, 0, 6); !slices.Equal(got, want) {
-		t.Errorf("aborted: %+v", got)
+		t.Errorf("aborted transactions: got %+v, want one from offset 0 to 3", got)
 	}
 	if got := b.e.AbortedTransactions(b.topic, 0, 4, 6); len(got) != 0 {
-		t.Errorf("aborted after its marker: %+v", got)
+		t.Errorf("aborted transactions after the abort marker: got %+v, want none", got)
 	}
 }
 
-// What a learner sees of a transaction, in this order.
+// TestTransactionEvents checks the kinds and the order of the events that a transaction emits.
 func TestTransactionEvents(t *testing.T) {
 	b := newBank(t)
 	var kinds []protocol.Kind
@@ -197,48 +197,48 @@ func TestTransactionEvents(t *testing.T) {
 	watch(x.end(true))
 	want := []protocol.Kind{protocol.KindProducerID, protocol.KindTxnBegun, protocol.KindTxnPartition, protocol.KindTxnPartition, protocol.KindOffsetPending,
 		protocol.KindTxnPrepareCommit, protocol.KindCommitMarker, protocol.KindLastStableMoved, protocol.KindOffsetCommitted, protocol.KindCommitMarker, protocol.KindLastStableMoved, protocol.KindTxnCommitted}
-	// The partitions are marked in order: __consumer_offsets before orders.
+	// Markers are written in partition order: __consumer_offsets before orders.
 	want[8], want[7] = want[7], want[8]
 	if len(kinds) != len(want) {
-		t.Fatalf("%v\nwant %v", kinds, want)
+		t.Fatalf("wrong number of events: got %v\nwant %v", kinds, want)
 	}
 	slices.Sort(kinds[6:11])
 	slices.Sort(want[6:11])
 	if !slices.Equal(kinds, want) {
-		t.Errorf("%v\nwant %v", kinds, want)
+		t.Errorf("event kinds: got %v\nwant %v", kinds, want)
 	}
 }
 
-// A second process with the same transactional id fences the first.
+// TestZombieIsFenced checks that a second producer with the same transactional id fences the first producer.
 func TestZombieIsFenced(t *testing.T) {
 	b := newBank(t)
 	old := b.producer("tx")
 	b.must(old.produce(b.topic, 0, "a"))
 	init := &protocol.InitProducerID{TransactionalID: "tx", TimeoutMs: 60_000, ProducerID: -1, Epoch: -1}
 	if r := b.request(init); r.Code != protocol.ConcurrentTransactions || b.stateNow("tx") != TxnPrepareAbort {
-		t.Fatalf("while the old transaction is open: %v, %v", r.Code, b.stateNow("tx"))
+		t.Fatalf("InitProducerID during the old transaction: got %v and state %v, want CONCURRENT_TRANSACTIONS and PrepareAbort", r.Code, b.stateNow("tx"))
 	}
 	b.tick(b.now)
 	r := b.must(init)
 	if body := r.Body.(*protocol.InitProducerIDReply); body.ProducerID != old.p.id || body.Epoch != 2 {
-		t.Errorf("%+v, want an epoch after the one that fenced", body)
+		t.Errorf("second InitProducerID: got %+v, want the same producer id and epoch 2 (epoch 1 fenced the zombie)", body)
 	}
 	if r := b.request(old.produce(b.topic, 0, "zombie")); r.Code != protocol.InvalidProducerEpoch {
-		t.Errorf("the zombie's Produce: %v", r.Code)
+		t.Errorf("the zombie's Produce: got %v, want INVALID_PRODUCER_EPOCH", r.Code)
 	}
 	if r := b.request(old.end(true)); r.Code != protocol.ProducerFenced {
-		t.Errorf("the zombie's EndTxn: %v", r.Code)
+		t.Errorf("the zombie's EndTxn: got %v, want PRODUCER_FENCED", r.Code)
 	}
 	if r := b.request(&protocol.AddOffsetsToTxn{TransactionalID: "tx", ProducerID: old.p.id, Epoch: old.p.epoch, Group: "g"}); r.Code != protocol.ProducerFenced {
-		t.Errorf("the zombie's AddOffsetsToTxn: %v", r.Code)
+		t.Errorf("the zombie's AddOffsetsToTxn: got %v, want PRODUCER_FENCED", r.Code)
 	}
 	commit := &protocol.TxnOffsetCommit{TransactionalID: "tx", Group: "g", ProducerID: old.p.id, Epoch: old.p.epoch, Generation: -1,
 		Offsets: []protocol.CommitOffset{{Topic: "orders", Offset: 1}}}
 	if r := b.request(commit); r.Code != protocol.InvalidProducerEpoch {
-		t.Errorf("the zombie's TxnOffsetCommit: %v", r.Code)
+		t.Errorf("the zombie's TxnOffsetCommit: got %v, want INVALID_PRODUCER_EPOCH", r.Code)
 	}
 	if got := b.read(0); len(got) != 0 {
-		t.Errorf("the zombie's records can be read: %v", got)
+		t.Errorf("the zombie's records are visible with read_committed: got offsets %v, want none", got)
 	}
 }
 
@@ -248,30 +248,30 @@ func TestTransactionTimesOut(t *testing.T) {
 	b.must(x.produce(b.topic, 0, "a"))
 	b.tick(60_000)
 	if b.stateNow("tx") != TxnOngoing {
-		t.Fatalf("too early: %v", b.stateNow("tx"))
+		t.Fatalf("state before the timeout has passed: got %v, want Ongoing", b.stateNow("tx"))
 	}
 	b.tick(60_001)
 	if b.stateNow("tx") != TxnCompleteAbort || len(b.read(0)) != 0 || b.view(0).LastStable != 2 {
-		t.Errorf("%v, %+v", b.stateNow("tx"), b.view(0))
+		t.Errorf("after the timeout: got state %v and partition %+v, want CompleteAbort, no visible records and last stable offset 2", b.stateNow("tx"), b.view(0))
 	}
 	if r := b.request(x.end(true)); r.Code != protocol.InvalidTxnState {
-		t.Errorf("a commit afterwards: %v", r.Code)
+		t.Errorf("commit after the timeout: got %v, want INVALID_TXN_STATE", r.Code)
 	}
-	x.ended(b.request(x.end(false))) // it goes on with the next transaction
+	x.ended(b.request(x.end(false))) // After an abort, the producer can start its next transaction.
 	b.must(x.produce(b.topic, 0, "b"))
 	x.ended(b.request(x.end(true)))
 	if b.tick(b.now); b.stateNow("tx") != TxnCompleteCommit || len(b.read(0)) != 1 {
-		t.Errorf("the next transaction: %v, %v", b.stateNow("tx"), b.read(0))
+		t.Errorf("transaction after the timeout: got state %v and visible offsets %v, want CompleteCommit and one offset", b.stateNow("tx"), b.read(0))
 	}
 	for _, ms := range []int32{0, -1, 900_001} {
 		if r := b.request(&protocol.InitProducerID{TransactionalID: "other", TimeoutMs: ms, ProducerID: -1, Epoch: -1}); r.Code != protocol.InvalidTransactionTimeout {
-			t.Errorf("transaction.timeout.ms=%d: %v", ms, r.Code)
+			t.Errorf("transaction.timeout.ms=%d: got %v, want INVALID_TRANSACTION_TIMEOUT", ms, r.Code)
 		}
 	}
 }
 
-// Older clients must add a partition before they write to it (KIP-890); without
-// verification a late batch begins a transaction that nobody ends.
+// TestTransactionVerification checks that older clients must add a partition to the transaction before they write
+// to it (KIP-890). Without this verification, a late batch starts a transaction that never ends.
 func TestTransactionVerification(t *testing.T) {
 	for _, c := range []struct {
 		version int16
@@ -283,11 +283,11 @@ func TestTransactionVerification(t *testing.T) {
 		cmd := x.produce(b.topic, 0, "a")
 		cmd.Version = c.version
 		if r := b.request(cmd); r.Code != c.want {
-			t.Errorf("version %d, verification %s: %v, want %v", c.version, c.enabled, r.Code, c.want)
+			t.Errorf("Produce version %d, verification %s: got %v, want %v", c.version, c.enabled, r.Code, c.want)
 		}
 		if c.enabled == "false" {
 			if b.tick(10_000_000); b.view(0).LastStable != 0 {
-				t.Errorf("the hanging transaction ended: %+v", b.view(0))
+				t.Errorf("the hanging transaction ended: got %+v, want last stable offset 0", b.view(0))
 			}
 			continue
 		}
@@ -301,7 +301,7 @@ func TestTransactionVerification(t *testing.T) {
 	cmd := x.produce(b.topic, 0, "a")
 	cmd.TransactionalID = ""
 	if r := b.request(cmd); r.Code != protocol.TransactionalIDAuthorizationFailed {
-		t.Errorf("without a transactional id: %v", r.Code)
+		t.Errorf("Produce without a transactional id: got %v, want TRANSACTIONAL_ID_AUTHORIZATION_FAILED", r.Code)
 	}
 }
 
@@ -320,19 +320,19 @@ func TestAddPartitionsRefusals(t *testing.T) {
 		"good":                 {add("tx", x.p.id, 0, good), []protocol.Code{protocol.None}},
 	} {
 		if !slices.Equal(c.got, c.want) {
-			t.Errorf("%s: %v, want %v", name, c.got, c.want)
+			t.Errorf("%s: got codes %v, want %v", name, c.got, c.want)
 		}
 	}
 	plain := producing{id: x.p.id, seq: 0}
 	b.must(x.produce(b.topic, 0, "a"))
 	plain.seq = 1
 	if r := b.request(&protocol.Produce{Topic: b.topic, Acks: 1, Batch: plain.batch(0, "b")}); r.Code != protocol.InvalidTxnState {
-		t.Errorf("outside of the open transaction: %v", r.Code)
+		t.Errorf("non-transactional Produce during an open transaction: got %v, want INVALID_TXN_STATE", r.Code)
 	}
 }
 
-// From version 5 EndTxn raises the epoch; when epochs are used up, the producer goes on
-// with another id. A request whose reply was lost is answered again.
+// TestEndTxnRaisesTheEpoch checks that EndTxn v5 raises the epoch, and that the producer gets a new id after the
+// last epoch. A retried EndTxn gets the same reply.
 func TestEndTxnRaisesTheEpoch(t *testing.T) {
 	b := newBank(t)
 	x := b.producer("tx")
@@ -343,31 +343,31 @@ func TestEndTxnRaisesTheEpoch(t *testing.T) {
 		b.must(x.produce(b.topic, 0, "a"))
 		end := x.end(true)
 		x.ended(b.request(end))
-		b.e.Apply(b.now-1, client, 2, end) // timers do not fire: the markers are not written
+		b.e.Apply(b.now-1, client, 2, end) // Retry with an earlier time, so that no timer writes the markers.
 		b.tick(b.now)
 		if r := b.request(end); r.Code != protocol.None || r.Body.(*protocol.EndTxnReply).ProducerID != x.p.id || r.Body.(*protocol.EndTxnReply).Epoch != x.p.epoch {
-			t.Errorf("again: %v %+v, want %d/%d", r.Code, r.Body, x.p.id, x.p.epoch)
+			t.Errorf("retried EndTxn: got %v %+v, want producer id %d and epoch %d", r.Code, r.Body, x.p.id, x.p.epoch)
 		}
 		if r := b.request(&protocol.EndTxn{TransactionalID: "tx", ProducerID: end.ProducerID, Epoch: end.Epoch}); r.Code != protocol.InvalidTxnState {
-			t.Errorf("again with another outcome: %v", r.Code)
+			t.Errorf("EndTxn retried as an abort: got %v, want INVALID_TXN_STATE", r.Code)
 		}
 	}
 	if x.p.epoch != 0 || b.e.txnNamed("tx").previous == x.p.id {
-		t.Errorf("after the last epoch: %+v", x.p)
+		t.Errorf("producer after the last epoch: got %+v, want a new id with epoch 0", x.p)
 	}
 	b.must(x.produce(b.topic, 0, "a"))
 	if got := b.read(0); !slices.Equal(got, []protocol.Offset{0, 2}) {
-		t.Errorf("visible: %v", got)
+		t.Errorf("offsets visible with read_committed: got %v, want [0 2]", got)
 	}
-	// Nothing was added: aborting is no mistake, committing is one.
+	// An empty transaction can be aborted, but not committed.
 	x.ended(b.request(x.end(true)))
 	b.tick(b.now)
 	if r := b.request(x.end(true)); r.Code != protocol.InvalidTxnState {
-		t.Errorf("commit of nothing: %v", r.Code)
+		t.Errorf("commit of an empty transaction: got %v, want INVALID_TXN_STATE", r.Code)
 	}
 	x.ended(b.request(x.end(false)))
 	if b.tick(b.now); b.stateNow("tx") != TxnCompleteAbort || x.p.epoch != 2 {
-		t.Errorf("abort of nothing: %v, epoch %d", b.stateNow("tx"), x.p.epoch)
+		t.Errorf("abort of an empty transaction: got state %v and epoch %d, want CompleteAbort and 2", b.stateNow("tx"), x.p.epoch)
 	}
 }
 
@@ -380,7 +380,7 @@ func TestTransactionalIDExpires(t *testing.T) {
 	b.must(x.produce(b.topic, 0, "a"))
 	b.tick(604_799_999)
 	if r := b.request(&protocol.ListTransactions{}); len(r.Body.(*protocol.ListTransactionsReply).Transactions) != 2 {
-		t.Errorf("too early: %+v", r.Body)
+		t.Errorf("transactional ids before the expiry: got %+v, want two", r.Body)
 	}
 	b.tick(604_800_000)
 	if d := b.state("tx"); d.Code != protocol.TransactionalIDNotFound {
@@ -391,14 +391,15 @@ func TestTransactionalIDExpires(t *testing.T) {
 	var r batch.Record
 	it := batch.Records(bytes)
 	if it.Next(&r); r.Value != nil {
-		t.Errorf("its last record is no tombstone")
+		t.Errorf("the last record of the expired transactional id is not a tombstone")
 	}
 	if d := b.state("used"); d.Code != protocol.None {
 		t.Errorf("%+v", d)
 	}
 }
 
-// The last record of a transactional id is what Kafka's kafka-dump-log would show.
+// TestTransactionRecords checks that the last log record of a transactional id has Kafka's format, as
+// kafka-dump-log would show it.
 func TestTransactionRecords(t *testing.T) {
 	b := newBank(t)
 	x := b.producer("tx")
@@ -409,26 +410,26 @@ func TestTransactionRecords(t *testing.T) {
 	it := batch.Records(lentFrom(p, p.End-1, 1))
 	it.Next(&r)
 	if got, want := string(r.Key), "\x00\x00\x00\x02tx"; got != want {
-		t.Errorf("key %q, want %q", got, want)
+		t.Errorf("record key: got %q, want %q", got, want)
 	}
-	want := "\x00\x01" + "\x00\x00\x00\x00\x00\x00\x00\x00" + "\x00\x00" + "\x00\x00\xea\x60" + "\x01" + // id, epoch, timeout, Ongoing
-		"\x02\x07orders\x03\x00\x00\x00\x00\x00\x00\x00\x02\x00" + // one topic, two partitions, no tags
-		"\x00\x00\x00\x00\x00\x00\x00\x00" + "\x00\x00\x00\x00\x00\x00\x00\x00" + "\x02\x00\x08\x00\x00\x00\x00\x00\x00\x00\x00" + "\x02\x02\x00\x02" // updated, start, tags 0 and 2
+	want := "\x00\x01" + "\x00\x00\x00\x00\x00\x00\x00\x00" + "\x00\x00" + "\x00\x00\xea\x60" + "\x01" + // version, producer id, epoch, timeout, state Ongoing
+		"\x02\x07orders\x03\x00\x00\x00\x00\x00\x00\x00\x02\x00" + // one topic with two partitions, no tagged fields
+		"\x00\x00\x00\x00\x00\x00\x00\x00" + "\x00\x00\x00\x00\x00\x00\x00\x00" + "\x02\x00\x08\x00\x00\x00\x00\x00\x00\x00\x00" + "\x02\x02\x00\x02" // update time, start time, tagged fields 0 and 2
 	if string(r.Value) != want {
-		t.Errorf("value\n%q, want\n%q", r.Value, want)
+		t.Errorf("record value: got\n%q, want\n%q", r.Value, want)
 	}
 	rec, err := DecodeTransactionRecord(r.Key, r.Value)
 	if err != nil || rec.State != TxnOngoing || rec.Previous != 0 || rec.Next != -1 || !slices.Equal(rec.Partitions, []protocol.TopicPartition{{Topic: "orders", Partition: 0}, {Topic: "orders", Partition: 2}}) {
-		t.Errorf("%+v, %v", rec, err)
+		t.Errorf("DecodeTransactionRecord: got %+v, %v; want an ongoing transaction on orders-0 and orders-2", rec, err)
 	}
 	for n := range r.Value {
 		if _, err := DecodeTransactionRecord(r.Key, r.Value[:n]); err == nil {
-			t.Errorf("the first %d bytes are accepted", n)
+			t.Errorf("DecodeTransactionRecord accepted a value truncated to %d bytes, want an error", n)
 		}
 	}
 }
 
-// A coordinator that has just become it finishes what the last one had decided.
+// TestLoadTransactions checks that a new coordinator completes a commit that its predecessor prepared.
 func TestLoadTransactions(t *testing.T) {
 	b := newBank(t)
 	x := b.producer("tx")
@@ -440,18 +441,18 @@ func TestLoadTransactions(t *testing.T) {
 		b.e.loadTransactions(p)
 	}
 	if b.stateNow("tx") != TxnPrepareCommit || b.stateNow("open") != TxnOngoing {
-		t.Fatalf("%v, %v", b.stateNow("tx"), b.stateNow("open"))
+		t.Fatalf("states after loading: got %v and %v, want PrepareCommit and Ongoing", b.stateNow("tx"), b.stateNow("open"))
 	}
 	b.tick(b.now)
 	if b.stateNow("tx") != TxnCompleteCommit || !slices.Equal(b.read(0), []protocol.Offset{0}) {
-		t.Errorf("%v, visible %v", b.stateNow("tx"), b.read(0))
+		t.Errorf("prepared transaction: got state %v and visible offsets %v, want CompleteCommit and [0]", b.stateNow("tx"), b.read(0))
 	}
 	if b.tick(60_001); b.stateNow("open") != TxnCompleteAbort {
-		t.Errorf("the open transaction: %v", b.stateNow("open"))
+		t.Errorf("open transaction after its timeout: got %v, want CompleteAbort", b.stateNow("open"))
 	}
 }
 
-// A topic may go while a transaction writes to it.
+// TestTopicIsDeletedInTransaction checks that a transaction still commits after its topic is deleted.
 func TestTopicIsDeletedInTransaction(t *testing.T) {
 	b := newBank(t)
 	x := b.producer("tx")
@@ -467,7 +468,7 @@ func TestTopicIsDeletedInTransaction(t *testing.T) {
 	}
 }
 
-// One transaction: two batches in two partitions, commit, markers.
+// BenchmarkTransaction measures one transaction: a batch to each of two partitions, the commit and the markers.
 func BenchmarkTransaction(b *testing.B) {
 	e := New(Config{Defaults: []protocol.ConfigEntry{{Name: "log.retention.check.interval.ms", Value: "1000"}}})
 	e.Apply(0, client, 1, &protocol.CreateTopic{Name: "orders", Partitions: 2, Config: []protocol.ConfigEntry{{Name: "retention.bytes", Value: "1000000"}}})
@@ -481,7 +482,7 @@ func BenchmarkTransaction(b *testing.B) {
 	for i := 0; b.Loop(); i++ {
 		for part := range protocol.Partition(2) {
 			cmd.Partition = part
-			batch.PutUint64(cmd.Batch[43:], uint64(end.ProducerID)) // the caller vouches for the CRC
+			batch.PutUint64(cmd.Batch[43:], uint64(end.ProducerID)) // The engine does not check the CRC, so it may be stale.
 			batch.PutUint16(cmd.Batch[51:], uint16(end.Epoch))
 			e.Apply(protocol.Time(i), client, 1, cmd)
 		}

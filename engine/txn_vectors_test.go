@@ -12,7 +12,7 @@ import (
 	"partita/engine/vectortest"
 )
 
-// coordStep is one step at the transaction coordinator.
+// coordStep is one step of a test vector for the transaction coordinator.
 type coordStep struct {
 	Op              string
 	TransactionalID *string
@@ -45,7 +45,7 @@ type coordStep struct {
 	}
 }
 
-// coordCase is one case of any kind.
+// coordCase is one test vector: a state transition, an error mapping or a scenario.
 type coordCase struct {
 	What               string
 	From, To           string
@@ -59,8 +59,8 @@ type coordCase struct {
 	Code               protocol.Code
 }
 
-// coordRun plays the steps. It holds the timers that write markers back: the vectors
-// say when these are written.
+// coordRun runs the steps of a scenario. It defers the timers that write transaction markers, because the test
+// vector has its own step for writing them.
 type coordRun struct {
 	t    *testing.T
 	e    *Engine
@@ -69,7 +69,7 @@ type coordRun struct {
 	held []timer
 }
 
-// tick is Engine.Tick without the markers.
+// tick is like Engine.Tick, but defers the timers that write transaction markers.
 func (r *coordRun) tick(at protocol.Time) {
 	ts := &r.e.timers
 	for len(ts.heap) > 0 && ts.heap[0].at <= at {
@@ -129,14 +129,14 @@ func (r *coordRun) step(s *coordStep) {
 		}
 		reply = r.request(&protocol.InitProducerID{TransactionalID: name, Transactional: true, TimeoutMs: timeout, ProducerID: id, Epoch: epoch})
 		if body, ok := reply.Body.(*protocol.InitProducerIDReply); want.ProducerID != nil && (!ok || body.ProducerID != *want.ProducerID || body.Epoch != want.ProducerEpoch) {
-			t.Errorf("%s: %+v, want %d and %d", s.Op, reply.Body, *want.ProducerID, want.ProducerEpoch)
+			t.Errorf("%s: got %+v, want producer id %d and epoch %d", s.Op, reply.Body, *want.ProducerID, want.ProducerEpoch)
 		}
 	case "addPartitions", "verifyPartitions":
 		reply = r.request(&protocol.AddPartitionsToTxn{TransactionalID: name, ProducerID: id, Epoch: s.ProducerEpoch, Partitions: tps(t, s.Partitions), VerifyOnly: s.Op[0] == 'v'})
 		for i, p := range s.Partitions {
 			got := reply.Body.(*protocol.CodesReply).Codes[i]
 			if w, ok := want.PartitionErrors[p]; ok && got.String() != w || !ok && got != reply.Code {
-				t.Errorf("%s: %s has %v", s.Op, p, got)
+				t.Errorf("%s: partition %s has the unexpected code %v", s.Op, p, got)
 			}
 		}
 	case "endTxn":
@@ -146,7 +146,7 @@ func (r *coordRun) step(s *coordStep) {
 		}
 		reply = r.request(cmd)
 		if body := reply.Body.(*protocol.EndTxnReply); want.ProducerID != nil && (body.ProducerID != *want.ProducerID || body.Epoch != want.ProducerEpoch) {
-			t.Errorf("%s: %+v, want %d and %d", s.Op, body, *want.ProducerID, want.ProducerEpoch)
+			t.Errorf("%s: got %+v, want producer id %d and epoch %d", s.Op, body, *want.ProducerID, want.ProducerEpoch)
 		}
 	case "advance":
 		r.now += s.Ms
@@ -160,10 +160,10 @@ func (r *coordRun) step(s *coordStep) {
 		}
 		r.e.Tick(r.now)
 	default:
-		t.Fatalf("op %q", s.Op)
+		t.Fatalf("unknown op %q in the test vector", s.Op)
 	}
 	if reply.Code.String() != want.Error || reply.Code != want.Code {
-		t.Errorf("%s: %v, want %s", s.Op, reply.Code, want.Error)
+		t.Errorf("%s: got %v, want %s", s.Op, reply.Code, want.Error)
 	}
 	r.checkEvents(s, r.e.ready.Events[before:])
 	r.checkState(s, name)
@@ -184,20 +184,20 @@ func (r *coordRun) checkEvents(s *coordStep, events []protocol.Event) {
 			marked = append(marked, protocol.TopicPartition{Topic: r.e.TopicName(ev.Topic), Partition: ev.Partition}.String())
 			bytes, _ := r.e.Read(ev.Topic, ev.Partition, ev.Offset, 1)
 			if h, err := batch.Check(bytes); err != nil || !h.IsControl() || h.ProducerID != id || int32(h.ProducerEpoch) != epoch {
-				r.t.Errorf("the marker's batch: %+v, %v", h, err)
+				r.t.Errorf("marker batch: got %+v, %v; want a control batch with the event's producer id and epoch", h, err)
 			}
 		}
 	}
 	if !slices.Equal(timedOut, s.Expect.TimedOut) {
-		r.t.Errorf("%s: timed out %v, want %v", s.Op, timedOut, s.Expect.TimedOut)
+		r.t.Errorf("%s: got timed-out transactions %v, want %v", s.Op, timedOut, s.Expect.TimedOut)
 	}
 	if w := s.Expect.Markers; w != nil {
 		if kind != map[string]protocol.Kind{"COMMIT": protocol.KindCommitMarker, "ABORT": protocol.KindAbortMarker}[w.Type] ||
 			id != w.ProducerID || int16(epoch) != w.ProducerEpoch || !slices.Equal(marked, w.Partitions) {
-			r.t.Errorf("markers %d of %d/%d on %v, want %+v", kind, id, epoch, marked, w)
+			r.t.Errorf("got markers of kind %d, producer id %d, epoch %d on %v, want %+v", kind, id, epoch, marked, w)
 		}
 	} else if len(marked) > 0 {
-		r.t.Errorf("%s: markers on %v", s.Op, marked)
+		r.t.Errorf("%s: got markers on %v, want none", s.Op, marked)
 	}
 }
 
@@ -209,7 +209,7 @@ func (r *coordRun) checkState(s *coordStep, name string) {
 	reply := r.request(&protocol.DescribeTransactions{TransactionalIDs: []string{name}})
 	d := reply.Body.(*protocol.DescribeTransactionsReply).Transactions[0]
 	if d.Code != protocol.None || d.State != w.State || d.ProducerID != w.ProducerID || d.Epoch != w.ProducerEpoch || !slices.Equal(d.Partitions, tps(r.t, w.Partitions)) {
-		r.t.Errorf("%s: coordinator %+v, want %+v", s.Op, d, w)
+		r.t.Errorf("%s: got coordinator state %+v, want %+v", s.Op, d, w)
 	}
 }
 
@@ -222,13 +222,13 @@ func TestVectorsTransactionCoordinator(t *testing.T) {
 		switch c.What {
 		case "transition":
 			if got := states[c.To].mayFollow(states[c.From], false); got != c.Allowed {
-				t.Errorf("from %s to %s: %v", c.From, c.To, got)
+				t.Errorf("transition from %s to %s: got allowed=%v, want the opposite", c.From, c.To, got)
 			}
 		case "mapping":
 			for name, version := range c.Below {
 				key := map[string]int16{"AddPartitionsToTxn": 24, "AddOffsetsToTxn": 25, "EndTxn": 26, "InitProducerId": 22}[name]
 				if got := c.Code.For(key, version-1); c.Code.String() != c.Error || got.String() != c.SentAs || c.Code.For(key, version) != c.Code {
-					t.Errorf("%s: %v before version %d", name, got, version)
+					t.Errorf("%s: the error mapping differs from the test vector: got %v before version %d", name, got, version)
 				}
 			}
 		case "scenario", "scenario-v2":
@@ -253,7 +253,7 @@ func TestVectorsTransactionCoordinator(t *testing.T) {
 				r.step(&c.Steps[i])
 			}
 		default:
-			t.Fatalf("what %q", c.What)
+			t.Fatalf("unknown kind of test vector %q", c.What)
 		}
 	})
 }

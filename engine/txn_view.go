@@ -7,21 +7,20 @@ import (
 	"partita/engine/protocol"
 )
 
-// TransactionView is one transactional id as it is now.
+// TransactionView is the current state of one transactional id.
 type TransactionView struct {
 	TransactionalID string
 	State           TxnState
 	ProducerID      int64
 	Epoch           int16
 	TimeoutMs       int32
-	Start           protocol.Time             // of the transaction, -1 for none
-	Partitions      []protocol.TopicPartition // lent
-	Unmarked        []protocol.TopicPartition // lent: those that wait for their marker
-	Coordinator     protocol.Partition        // of TransactionsTopic: its leader coordinates
+	Start           protocol.Time             // start time of the transaction, or -1 if there is none
+	Partitions      []protocol.TopicPartition // the transaction's partitions; shares the engine's memory
+	Unmarked        []protocol.TopicPartition // partitions that still need a marker; shares the engine's memory
+	Coordinator     protocol.Partition        // the partition of TransactionsTopic whose leader is the coordinator
 }
 
-// Transactions calls visit for every transactional id in the order of their coming,
-// until it returns false.
+// Transactions calls visit for every transactional id in order of creation, until visit returns false.
 func (e *Engine) Transactions(visit func(TransactionView) bool) {
 	for _, x := range e.txns.byID {
 		if x != nil && !visit(TransactionView{x.name, x.state, x.producer, x.epoch, x.timeoutMs, x.start,
@@ -31,14 +30,14 @@ func (e *Engine) Transactions(visit func(TransactionView) bool) {
 	}
 }
 
-// TxnRange is where a producer's transaction lies in a partition.
+// TxnRange is the range of offsets that a producer's transaction covers in a partition.
 type TxnRange struct {
 	ProducerID int64
 	First      protocol.Offset
-	Marker     protocol.Offset // of the marker that ended it; -1 while it is open
+	Marker     protocol.Offset // offset of the commit or abort marker; -1 while the transaction is open
 }
 
-// OpenTransactions lists the open transactions of a partition by their first offsets.
+// OpenTransactions returns the open transactions of a partition, ordered by first offset.
 func (e *Engine) OpenTransactions(id protocol.TopicID, index protocol.Partition) (list []TxnRange) {
 	if p := e.partitionAt(id, index); p != nil {
 		for _, o := range p.producers.Open {
@@ -48,8 +47,8 @@ func (e *Engine) OpenTransactions(id protocol.TopicID, index protocol.Partition)
 	return list
 }
 
-// AbortedTransactions lists the aborted transactions of a partition that reach into
-// [from, to), by their markers.
+// AbortedTransactions returns the aborted transactions of a partition that overlap the offsets [from, to), ordered
+// by marker offset.
 func (e *Engine) AbortedTransactions(id protocol.TopicID, index protocol.Partition, from, to protocol.Offset) (list []TxnRange) {
 	if p := e.partitionAt(id, index); p != nil {
 		for _, a := range p.producers.Aborted {
@@ -69,7 +68,8 @@ func (h *handler) DescribeProducers(c *protocol.DescribeProducers, req protocol.
 		return
 	}
 	r, code := e.actingFor(req.Broker, p, &protocol.FetchPart{})
-	if code == protocol.NotLeaderOrFollower && p.rep != nil { // a follower answers too, from its own log
+	// A follower also answers DescribeProducers, from its own log.
+	if code == protocol.NotLeaderOrFollower && p.rep != nil {
 		r = p.rep.at(req.Broker)
 	}
 	if code != protocol.None && r == nil {

@@ -7,8 +7,8 @@ import (
 	"partita/engine/vectortest"
 )
 
-// vectorFields are small cases for what vectors may say and those in testdata do not, with
-// the answers of Kafka's rules.
+// vectorFields holds small test vectors for fields that the vector format allows but the files in testdata do not
+// use. The expected results follow Kafka's rules.
 var vectorFields = []struct {
 	name  string
 	check func(t *testing.T, raw json.RawMessage)
@@ -16,14 +16,15 @@ var vectorFields = []struct {
 }{
 	{"group: a transactional commit of a stranger", of(checkGroupRow), `{"given":{"state":"Stable"},"request":{"op":"txnCommit","member":"m","generation":1},
 		"expect":{"error":"UNKNOWN_MEMBER_ID","code":25}}`},
-	// Kafka's ClassicGroup.supportsProtocols and validation: no type, no member.
+	// Kafka rejects a member without a protocol type (ClassicGroup.supportsProtocols and request validation).
 	{"group: an empty protocol type", of(checkGroupRow), `{"given":{"state":"Empty"},"request":{"op":"join","protocolType":""},
 		"expect":{"error":"INCONSISTENT_GROUP_PROTOCOL","code":23}}`},
 	{"group: a partition's own code", of(checkGroupRow), `{"given":{"state":"Empty"},"request":{"op":"commit","generation":-1,"metadataBytes":4097},
 		"expect":{"error":"OFFSET_METADATA_TOO_LARGE","code":12}}`},
 	{"group: a transactional commit's own code", of(checkGroupRow), `{"given":{"state":"Empty"},"request":{"op":"txnCommit","generation":-1,"metadataBytes":4097},
 		"expect":{"error":"OFFSET_METADATA_TOO_LARGE","code":12}}`},
-	// CoordinatorOperationExceptionHelper and appendGroupMetadataErrorToResponseError.
+	// Kafka maps failed writes to these error codes in CoordinatorOperationExceptionHelper and
+	// appendGroupMetadataErrorToResponseError.
 	{"group: a commit that cannot be written", of(checkGroupRow), `{"given":{"state":"Empty"},"request":{"op":"commit","generation":-1,"appendError":"NOT_ENOUGH_REPLICAS"},
 		"expect":{"error":"COORDINATOR_NOT_AVAILABLE","code":15}}`},
 	{"group: a disk that fails", of(checkGroupRow), `{"given":{"state":"Empty"},"request":{"op":"commit","generation":-1,"appendError":"KAFKA_STORAGE_ERROR"},
@@ -43,13 +44,13 @@ var vectorFields = []struct {
 		{"op":"offsetForLeaderEpoch","epoch":2,"expect":{"error":"NONE","epoch":1,"endOffset":2}},
 		{"op":"offsetForLeaderEpoch","leaderEpoch":3,"currentLeaderEpoch":4,"expect":{"error":"NONE","leaderEpoch":3,"endOffset":3}},
 		{"op":"offsetForLeaderEpoch","epoch":3,"currentLeaderEpoch":3,"expect":{"error":"FENCED_LEADER_EPOCH","code":74}}]}`},
-	// A timeout of a moment that never comes: the clock stands still.
+	// The timeout of 1 ms never expires, because "advance" without "ms" does not move the clock.
 	{"replication: the clock stands still", of(checkReplication), `{"config":{"replicas":[1,2]},"steps":[
 		{"op":"produce","acks":-1,"count":1,"call":"p1","timeoutMs":1,"expect":{"pending":"p1"}},{"op":"advance","expect":{"ok":true}},
 		{"op":"fetch","replica":2},{"op":"fetch","replica":2,"expect":{"completed":[{"call":"p1","error":"NONE","baseOffset":0}]}}]}`},
 }
 
-// elections loses the only in-sync replica.
+// elections returns a test vector in which the only in-sync replica goes down, with the expected new leader.
 func elections(unclean, leader string) string {
 	return `{"config":{"replicas":[1,2],"uncleanLeaderElection":` + unclean + `,"initial":{"leader":1,"leaderEpoch":0,"isr":[1],"logs":{"1":[0],"2":[]},"highWatermarks":{"1":1,"2":0}}},
 		"steps":[{"op":"brokerDown","broker":1,"expect":{"ok":true,"state":{"leader":` + leader + `}}}]}`

@@ -6,10 +6,10 @@ import (
 	"partita/engine/setting"
 )
 
-// The methods below look at the cluster without changing it: no event, no reply.
-// They serve viewers, and the checks in tests.
+// The methods in this file read the cluster's state without changing it, and emit no events or replies. Viewers
+// and tests use them.
 
-// TopicView is one topic as it is now.
+// TopicView is the current state of one topic.
 type TopicView struct {
 	ID         protocol.TopicID
 	Name       string
@@ -18,23 +18,23 @@ type TopicView struct {
 	MinISR     int64 // min.insync.replicas
 }
 
-// PartitionView is one partition as it is now.
+// PartitionView is the current state of one partition.
 type PartitionView struct {
 	LogStart      protocol.Offset
 	HighWatermark protocol.Offset
 	LastStable    protocol.Offset
 	LogEnd        protocol.Offset
-	Cleaned       protocol.Offset // compaction came as far as this
-	Leader        int32           // -1: none now
+	Cleaned       protocol.Offset // the offset up to which the log is compacted
+	Leader        int32           // the leader's broker id, or -1 if there is no leader
 	LeaderEpoch   int32
-	Replicas      int32 // as it is assigned
-	InSync        int32 // how many of them are in the ISR
-	Bytes         int64 // of all its record batches
+	Replicas      int32 // number of assigned replicas
+	InSync        int32 // number of replicas in the ISR
+	Bytes         int64 // total size of the partition's record batches
 }
 
-// Lag is how many offsets a group has before it: from its committed offset, or with -1 from
-// the log start offset, to the high watermark. That is the end of which ListOffsets tells
-// consumers (Partition.fetchOffsetForTimestamp); nobody can read what lies beyond it.
+// Lag returns the number of offsets from a group's committed offset to the high watermark. If committed is -1, it
+// counts from the log start offset. Consumers cannot read past the high watermark, and ListOffsets reports it to
+// them as the end (Partition.fetchOffsetForTimestamp).
 func (v *PartitionView) Lag(committed protocol.Offset) int64 {
 	if committed < 0 {
 		committed = v.LogStart
@@ -42,7 +42,7 @@ func (v *PartitionView) Lag(committed protocol.Offset) int64 {
 	return int64(max(0, v.HighWatermark-committed))
 }
 
-// Topics calls visit for every topic in the order of creation, until it returns false.
+// Topics calls visit for every topic in order of creation, until visit returns false.
 func (e *Engine) Topics(visit func(TopicView) bool) {
 	for _, t := range e.topics.byID {
 		if t != nil && !visit(t.view()) {
@@ -51,7 +51,7 @@ func (e *Engine) Topics(visit func(TopicView) bool) {
 	}
 }
 
-// Topic gives the topic of that name.
+// Topic returns the topic with the given name, and reports whether it exists.
 func (e *Engine) Topic(name string) (TopicView, bool) {
 	if t := e.topicNamed(name); t != nil {
 		return t.view(), true
@@ -59,7 +59,7 @@ func (e *Engine) Topic(name string) (TopicView, bool) {
 	return TopicView{}, false
 }
 
-// TopicName is the name of a topic, empty when it is gone.
+// TopicName returns the name of a topic, or "" if the topic was deleted.
 func (e *Engine) TopicName(id protocol.TopicID) string {
 	if t := e.topicAt(id); t != nil {
 		return t.name
@@ -71,7 +71,7 @@ func (t *topic) view() TopicView {
 	return TopicView{ID: t.id, Name: t.name, Partitions: int32(len(t.partitions)), Internal: t.internal, MinISR: t.config.Value[setting.MinISR]}
 }
 
-// Partition gives one partition; false when there is none.
+// Partition returns one partition of a topic, and reports whether it exists.
 func (e *Engine) Partition(id protocol.TopicID, index protocol.Partition) (PartitionView, bool) {
 	p := e.partitionAt(id, index)
 	if p == nil {
@@ -96,9 +96,9 @@ func (e *Engine) Partition(id protocol.TopicID, index protocol.Partition) (Parti
 	return v, true
 }
 
-// Read gives whole record batches of one partition from the one that holds offset
-// on, up to limit bytes but at least one batch; nothing past the high watermark.
-// They alias the log and must not be written to.
+// Read returns whole record batches of a partition, starting with the batch that contains offset. It returns up to
+// limit bytes but at least one batch, and nothing past the high watermark. The result aliases the log and must not
+// be modified.
 func (e *Engine) Read(id protocol.TopicID, index protocol.Partition, offset protocol.Offset, limit int) ([]byte, protocol.Code) {
 	p := e.partitionAt(id, index)
 	switch {
@@ -111,8 +111,8 @@ func (e *Engine) Read(id protocol.TopicID, index protocol.Partition, offset prot
 	return records, protocol.None
 }
 
-// Peek is Read up to the leader's log end, for pictures: what is not replicated yet may
-// still go.
+// Peek is like Read, but reads up to the leader's log end offset, for display. Records that are not yet replicated
+// can still be truncated.
 func (e *Engine) Peek(id protocol.TopicID, index protocol.Partition, offset protocol.Offset, limit int) []byte {
 	p := e.partitionAt(id, index)
 	if p == nil || offset < p.Start || offset > p.End {
@@ -122,7 +122,7 @@ func (e *Engine) Peek(id protocol.TopicID, index protocol.Partition, offset prot
 	return records
 }
 
-// recordAt reads one record; without key and value when it is not there any more.
+// recordAt returns the record at offset o, or a record without key and value if it no longer exists.
 func (e *Engine) recordAt(id protocol.TopicID, index protocol.Partition, o protocol.Offset) (r batch.Record) {
 	bytes := e.Peek(id, index, o, 1)
 	h, err := batch.Parse(bytes)

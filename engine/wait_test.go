@@ -6,7 +6,8 @@ import (
 	"partita/engine/protocol"
 )
 
-// TestDeletedTopicAnswersWhoWaits: as DelayedProduce does when its partition is gone.
+// TestDeletedTopicAnswersWhoWaits checks that deleting a topic fails its pending produce and fetch requests, as
+// Kafka's DelayedProduce does.
 func TestDeletedTopicAnswersWhoWaits(t *testing.T) {
 	c := startCluster(t, 3, 10)
 	id := c.topic("orders", 1, 3)
@@ -17,19 +18,19 @@ func TestDeletedTopicAnswersWhoWaits(t *testing.T) {
 	waits := []protocol.Token{c.produce(lead, id, -1, "a"), c.produce(0, id, -1, "b"), fetch()}
 	for _, tok := range waits {
 		if _, ok := c.codes[tok]; ok {
-			t.Fatal("answered at once")
+			t.Fatal("a request was answered immediately, want it to wait")
 		}
 	}
 	c.must(&protocol.DeleteTopic{Name: "orders"})
 	c.code(waits[0], protocol.UnknownTopicOrPartition)
 	c.code(waits[1], protocol.UnknownTopicOrPartition)
 	if part := c.bodies[waits[2]].Body.(*protocol.FetchReply).Parts[0]; part.Code != protocol.UnknownTopicOrPartition {
-		t.Errorf("the fetch is told %v", part.Code)
+		t.Errorf("pending fetch after the topic was deleted: got %v, want UNKNOWN_TOPIC_OR_PARTITION", part.Code)
 	}
 }
 
-// TestPausedBrokerAnswersNothing: whatever waits at it waits on, and what was due is done
-// when its process gets time again.
+// TestPausedBrokerAnswersNothing checks that a paused broker answers none of its pending requests, and answers the
+// overdue requests when it resumes.
 func TestPausedBrokerAnswersNothing(t *testing.T) {
 	for _, brokers := range []int{1, 3} {
 		c := startCluster(t, brokers, 1, "group.initial.rebalance.delay.ms=100")
@@ -56,30 +57,30 @@ func TestPausedBrokerAnswersNothing(t *testing.T) {
 			}
 		}
 		if home != lead {
-			t.Fatal("no group has its coordinator there")
+			t.Fatal("test setup: the partition leader coordinates none of the candidate groups")
 		}
 		waits["a join"] = c.at(lead, &protocol.JoinGroup{Group: group, Version: 3, ProtocolType: "consumer", Protocols: []protocol.JoinProtocol{{Name: "range"}}, SessionTimeoutMs: 6000, RebalanceTimeoutMs: 6000})
 		for what, tok := range waits {
 			if _, ok := c.codes[tok]; ok {
-				t.Fatalf("%s is answered at once", what)
+				t.Fatalf("%s was answered immediately, want it to wait", what)
 			}
 		}
 		c.must(&protocol.PauseBroker{Broker: lead})
 		if brokers > 1 {
-			c.wait(2500) // another is the controller
+			c.wait(2500) // long enough for another broker to become the controller
 			c.must(&protocol.DeleteTopic{Name: "gone"})
 		}
 		c.wait(1500)
 		for what, tok := range waits {
 			if r, ok := c.bodies[tok]; ok {
-				t.Errorf("%d brokers: while its broker is paused, %s is answered %v", brokers, what, r.Code)
+				t.Errorf("%d brokers: %s was answered with %v while its broker was paused", brokers, what, r.Code)
 			}
 		}
 		c.must(&protocol.ResumeBroker{Broker: lead})
 		c.wait(200)
 		for what, tok := range waits {
 			if _, ok := c.codes[tok]; !ok && (brokers > 1 || what != "a fetch of a topic that goes") {
-				t.Errorf("%d brokers: %s is never answered", brokers, what)
+				t.Errorf("%d brokers: %s was not answered after its broker resumed", brokers, what)
 			}
 		}
 	}

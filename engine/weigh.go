@@ -5,29 +5,33 @@ import (
 	"partita/engine/size"
 )
 
-// What the cluster takes of memory, and may take. Its owner counts it now and then (Weigh). In
-// between, what commands may bring is added to the last count before they are applied (take), so
-// that no flood gets past it; and what adds to a cluster that has no memory left is refused there,
-// whoever asks for it and however he came.
+// This file limits the memory of a cluster. The engine's caller measures the usage periodically with Weigh.
+// Between two measurements, the estimated growth of each command is added before the command is applied, so a
+// flood of requests cannot bypass the limit. A full cluster refuses commands that add state, from any client and
+// over any transport.
 
-// memory is in bytes.
+// memory holds the cluster's memory limit and usage, in bytes.
 type memory struct {
-	most  int64 // that the cluster may take; 0: nobody bounds it
-	held  int64 // when it was counted last
-	since int64 // that may have come since then
-	full  bool  // nothing new comes in until an eighth is free
+	most  int64 // the limit; 0 means no limit
+	held  int64 // usage at the last measurement
+	since int64 // estimated growth since the last measurement
+	full  bool  // whether new state is refused, until an eighth of the limit is free
 }
 
-// NoMemory is the reason for a refusal by a cluster that has no memory left.
+// NoMemory is the reason in the reply when a cluster refuses a request because it is out of memory.
 const NoMemory = "There is no memory left for this. Delete a topic or a group, or set retention.bytes, and try again."
 
-// Weigh counts about how much memory the cluster takes, in bytes, and says how much it may take
-// until the next call; 0 is without a bound. Beyond it whatever is new is refused, with the reason
-// NoMemory: records with KafkaStorageError, as by a broker whose disk is full; topics, rules and
-// settings with PolicyViolation; members, offsets and transactions with CoordinatorNotAvailable, as
-// by a coordinator that cannot write. Clients try again after the first and the last. Who is there
-// goes on: with heartbeats, fetches, rebalances, commits of offsets that are there; and everybody
-// may leave and delete. It looks at all of the state, so it is not for every command.
+// Weigh returns the cluster's approximate memory usage in bytes, and sets the limit to most until the next call. 0
+// means no limit. Weigh scans the whole state, so do not call it for every command.
+//
+// At the limit, the cluster refuses new state with the reason NoMemory and one of these codes:
+//   - records: KafkaStorageError, like a broker with a full disk. Clients retry.
+//   - topics, rules and settings: PolicyViolation.
+//   - members, offsets and transactions: CoordinatorNotAvailable, like a coordinator that cannot write. Clients
+//     retry.
+//
+// Existing clients can still send heartbeats, fetch, rebalance and update committed offsets. Leaving a group and
+// deleting are always allowed.
 func (e *Engine) Weigh(most int64) (bytes int64) {
 	was, held := e.memory.full, e.holds()
 	full := most > 0 && (held >= most-most/64 || was && held > most-most/8)
@@ -35,18 +39,19 @@ func (e *Engine) Weigh(most int64) (bytes int64) {
 	return held
 }
 
-// Full tells whether what is new is refused, until the owner finds an eighth of the memory free.
+// Full reports whether the cluster refuses new state. It stays full until Weigh finds an eighth of the limit free.
 func (e *Engine) Full() bool { return e.memory.full }
 
-// lacks tells whether there is no memory for so many bytes more. An eighth beyond the bound is a
-// reserve for what is not fresh.
+// lacksMemory reports whether adding bytes would exceed the memory limit. Updates of existing state (fresh is
+// false) may exceed the limit by an eighth.
 func (e *Engine) lacks(bytes int64, fresh bool) bool {
 	m := &e.memory
 	bytes += m.held + m.since
 	return m.most > 0 && (fresh && (m.full || bytes > m.most) || bytes > m.most+m.most/8)
 }
 
-// waits notes a request that is kept until later, and tells whether there is no memory for it.
+// lacksMemoryToWait reports whether the cluster lacks the memory to keep cmd as a pending request. If there is
+// enough memory, it adds the size of cmd to the usage.
 func (e *Engine) waits(cmd protocol.Command) (lacks bool) {
 	if e.memory.most == 0 {
 		return false
@@ -59,7 +64,7 @@ func (e *Engine) waits(cmd protocol.Command) (lacks bool) {
 	return false
 }
 
-// holds counts everything.
+// memoryBytes returns the estimated size of the engine's whole state.
 func (e *Engine) holds() int64 {
 	return size.List(e.timers.heap) + e.settings.Holds() +
 		e.cluster.holds() + e.topics.holds() + e.fetches.holds() + e.groups.holds() + e.txns.holds() + e.shares.holds() + e.access.holds()

@@ -6,7 +6,8 @@ import (
 	"partita/engine/size"
 )
 
-// refusedFull answers a command that needs more memory than there is.
+// refuseIfFull replies with an error if the command needs more memory than is left, and reports whether it did.
+// Otherwise it adds the command's estimated growth to the usage.
 func (e *Engine) refusedFull(req protocol.Request, cmd protocol.Command) bool {
 	bytes, fresh := e.adds(cmd)
 	if bytes <= 0 {
@@ -22,7 +23,7 @@ func (e *Engine) refusedFull(req protocol.Request, cmd protocol.Command) bool {
 		code = protocol.KafkaStorageError
 	case *protocol.Authenticate:
 	default:
-		if !protocol.About(cmd).Participants { // what administrators do
+		if !protocol.About(cmd).Participants { // an admin request
 			code = protocol.PolicyViolation
 		}
 	}
@@ -30,17 +31,17 @@ func (e *Engine) refusedFull(req protocol.Request, cmd protocol.Command) bool {
 	return true
 }
 
-// usualSize is how many bytes something may take that is there without being new: names and settings
-// of a usual size, so that rebalances and commits go on in a cluster that has no memory left.
+// usualSize is the size in bytes up to which existing state can grow without counting as new. It covers typical
+// names and settings, so rebalances and commits still work in a full cluster.
 const usualSize = 1 << 10
 
-// outgrows tells whether something gets larger than it was, and than is usual.
+// outgrows reports whether the size now exceeds both the previous size and usualSize.
 func outgrows(now, was int64) bool { return now > max(was, usualSize) }
 
-// adds is about how many bytes a command brings that stay, and whether they are for something
-// new: that is refused when there is no memory left. What goes on with what is there may use the
-// reserve. 0 bytes: nothing stays, or less than before. A command that has no case here, and is not Light
-// by its facts, is taken to stay as a whole.
+// estimateGrowth returns about how many bytes a command adds to the state, or 0 if the state does not grow. fresh
+// reports whether the bytes are for new state, which a full cluster refuses. Updates of existing state may use the
+// reserve above the limit. A command without a case here counts with its full size, unless protocol.About marks it
+// as Light.
 func (e *Engine) adds(cmd protocol.Command) (bytes int64, fresh bool) {
 	switch c := cmd.(type) {
 	case *protocol.Fetch, *protocol.Heartbeat, *protocol.ListOffsets, *protocol.Metadata, *protocol.OffsetFetch, *protocol.LeaveGroup, *protocol.EndTxn, *protocol.FindCoordinator, *protocol.Disconnect:
@@ -49,7 +50,8 @@ func (e *Engine) adds(cmd protocol.Command) (bytes int64, fresh bool) {
 		return int64(len(c.Batch)), true
 	case *protocol.OffsetCommit:
 		return e.addsOffsets(c.Group, c.Offsets)
-	case *protocol.TxnOffsetCommit: // until the transaction ends, they are there besides
+	// Until the transaction ends, the pending offsets are stored in addition to the committed offsets.
+	case *protocol.TxnOffsetCommit:
 		bytes, _ = e.addsOffsets(c.Group, c.Offsets)
 		return bytes + sizeOf(c), true
 	case *protocol.JoinGroup:
@@ -86,7 +88,7 @@ func (e *Engine) adds(cmd protocol.Command) (bytes int64, fresh bool) {
 	return e.addsSettings(cmd)
 }
 
-// addsSettings is the rest of adds: topics, and what administrators do.
+// estimateAdminGrowth is the part of estimateGrowth that handles topic and admin commands.
 func (e *Engine) addsSettings(cmd protocol.Command) (bytes int64, fresh bool) {
 	switch c := cmd.(type) {
 	case *protocol.CreateTopic:
@@ -111,7 +113,7 @@ func (e *Engine) addsSettings(cmd protocol.Command) (bytes int64, fresh bool) {
 		return size.Group + int64(len(c.Offsets))*(size.Share+int64(len(c.Group))), true
 	case *protocol.AlterGroupConfig:
 		for i := range c.Entries {
-			bytes += int64(len(c.Entries[i].Value)) // a topic's name, of which there may be much
+			bytes += int64(len(c.Entries[i].Value)) // A value can be a topic name, which may be long.
 		}
 		return size.Of[groupSettings]() + int64(len(c.Group)) + bytes, e.settingsOf(c.Group) == nil || outgrows(bytes, 0)
 	case *protocol.AlterBrokerConfig:
@@ -123,7 +125,8 @@ func (e *Engine) addsSettings(cmd protocol.Command) (bytes int64, fresh bool) {
 	return sizeOf(cmd), true
 }
 
-// addsMember is what a member brings that wants so much, and has names so long.
+// estimateMemberGrowth returns the bytes that a joining member adds. wants is the size of its subscription, and
+// names is the size of its client id, host and similar strings.
 func (e *Engine) addsMember(group, name, instance string, wants, names int64) (bytes int64, fresh bool) {
 	g := e.groupNamed(group)
 	if g == nil {
@@ -139,7 +142,7 @@ func (e *Engine) addsMember(group, name, instance string, wants, names int64) (b
 	return wants, outgrows(wants, m.varies())
 }
 
-// addsAssignments is what a group leader hands out.
+// estimateAssignmentGrowth returns the bytes that the assignments in a group leader's SyncGroup add.
 func (e *Engine) addsAssignments(c *protocol.SyncGroup) (bytes int64, fresh bool) {
 	g := e.groupNamed(c.Group)
 	for i := 0; g != nil && i < len(c.Assignments); i++ {
@@ -152,7 +155,8 @@ func (e *Engine) addsAssignments(c *protocol.SyncGroup) (bytes int64, fresh bool
 	return bytes, fresh
 }
 
-// addsOffsets is what committed offsets take: for those that are there it is only the record.
+// estimateOffsetGrowth returns the bytes that an offset commit adds. For a partition that already has an offset,
+// it counts only the log record.
 func (e *Engine) addsOffsets(group string, offsets []protocol.CommitOffset) (bytes int64, fresh bool) {
 	g := e.groupNamed(group)
 	if g == nil {
@@ -161,7 +165,7 @@ func (e *Engine) addsOffsets(group string, offsets []protocol.CommitOffset) (byt
 	for i := range offsets {
 		o := &offsets[i]
 		if e.partitionAt(e.topicID(o.Topic), o.Partition) == nil {
-			continue // it is refused
+			continue // A commit to an unknown partition is refused anyway.
 		}
 		bytes += size.Of[committed]() + int64(len(o.Metadata))
 		there := 0
@@ -180,7 +184,8 @@ func (e *Engine) addsOffsets(group string, offsets []protocol.CommitOffset) (byt
 	return bytes, fresh
 }
 
-// addsShares is what a share group is to know of partitions that it has not read yet.
+// estimateShareGrowth returns the bytes that a ShareFetch adds: the request, and the share state of each partition
+// that the group has not read before.
 func (e *Engine) addsShares(c *protocol.ShareFetch) (bytes int64, fresh bool) {
 	g := e.groupNamed(c.Group)
 	for i := 0; g != nil && i < len(c.Parts); i++ {

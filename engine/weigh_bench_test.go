@@ -7,7 +7,7 @@ import (
 	"partita/engine/protocol"
 )
 
-// BenchmarkWeigh counts a cluster with many small things, which are what takes longest for its size.
+// BenchmarkWeigh measures a cluster with many small groups, the slowest case for a given amount of memory.
 func BenchmarkWeigh(b *testing.B) {
 	e := New(Config{})
 	e.Apply(0, 1, 1, &protocol.CreateTopic{Name: "orders", Partitions: 10})

@@ -9,8 +9,8 @@ import (
 	"partita/engine/protocol"
 )
 
-// full is a cluster that has no memory left, with a member of each kind of group, offsets, and a
-// transactional id.
+// newFullEngine returns a cluster that is at its memory limit. It has a member in each kind of group, committed
+// offsets and a transactional id.
 func full(t *testing.T) *Engine {
 	t.Helper()
 	e := New(Config{Seed: 1})
@@ -25,14 +25,14 @@ func full(t *testing.T) *Engine {
 	} {
 		e.Apply(0, 1, 1, cmd)
 	}
-	e.Tick(5000) // the first rebalance delay is over
+	e.Tick(5000) // ends the initial rebalance delay
 	e.Advance()
 	e.Weigh(e.Weigh(0))
 	return e
 }
 
-// TestFullRefusesWhatIsNew: whatever adds to a full cluster is refused with the same sentence, and
-// with a code of which clients make the right thing.
+// TestFullRefusesWhatIsNew checks that a full cluster refuses every command that adds state. The reason is
+// NoMemory, and the error code makes clients react correctly.
 func TestFullRefusesWhatIsNew(t *testing.T) {
 	long := strings.Repeat("x", 30_000)
 	for _, cmd := range []protocol.Command{
@@ -72,20 +72,21 @@ func TestFullRefusesWhatIsNew(t *testing.T) {
 			want = protocol.PolicyViolation
 		}
 		if r.Code != want || r.Reason != NoMemory {
-			t.Errorf("%s: %v, %q; want %v", typeName(cmd), r.Code, r.Reason, want)
+			t.Errorf("%s: got %v with reason %q, want %v with reason NoMemory", typeName(cmd), r.Code, r.Reason, want)
 		}
 		if after := e.Weigh(0); after != before {
-			t.Errorf("%s was refused, and the cluster takes %d bytes more", typeName(cmd), after-before)
+			t.Errorf("%s was refused, but the memory usage grew by %d bytes", typeName(cmd), after-before)
 		}
 	}
 	e := full(t)
 	e.Apply(5000, 1, 1, &protocol.Produce{Topic: 1, Batch: records(0, "a")})
 	if v, _ := e.Partition(1, 0); len(e.Ready().Replies) != 1 || e.Ready().Replies[0].Code != protocol.NetworkException || v.LogEnd > 0 {
-		t.Errorf("a produce without acks: %+v, the log ends at %d", e.Ready().Replies, v.LogEnd)
+		t.Errorf("produce with acks=0: got replies %+v and log end offset %d, want one NETWORK_EXCEPTION and an empty log", e.Ready().Replies, v.LogEnd)
 	}
 }
 
-// TestFullGoesOn: who is there goes on, and everybody may make room; then there is some.
+// TestFullGoesOn checks that existing clients keep working in a full cluster, and that deleting groups and topics
+// frees memory for new members.
 func TestFullGoesOn(t *testing.T) {
 	e := full(t)
 	g, _ := e.Group("classic")
@@ -110,17 +111,17 @@ func TestFullGoesOn(t *testing.T) {
 		&protocol.DeleteTopic{Name: "orders"},
 	} {
 		if r := request(t, e, now, cmd); r.Code != protocol.None {
-			t.Errorf("%s: %v, %s", typeName(cmd), r.Code, r.Reason)
+			t.Errorf("%s failed in a full cluster: %v, %s", typeName(cmd), r.Code, r.Reason)
 		}
 	}
 	e.Weigh(e.memory.most)
 	if r := request(t, e, now, &protocol.ConsumerGroupHeartbeat{Group: "new", Member: "n", RebalanceTimeoutMs: 1000, Subscribed: true, Topics: []string{"orders"}}); r.Code != protocol.None {
-		t.Errorf("there is room again, but not for a member: %v", r.Code)
+		t.Errorf("a new member was refused with %v after memory was freed", r.Code)
 	}
 }
 
-// TestFullBetweenTwoCounts: what comes before the owner counts again is counted by what it says of
-// itself, be it many requests or a large one.
+// TestFullBetweenTwoCounts checks that the memory limit also holds between two calls of Weigh, for many small
+// requests and for one large request.
 func TestFullBetweenTwoCounts(t *testing.T) {
 	const most = 1 << 20
 	for _, one := range fillings {
@@ -131,19 +132,20 @@ func TestFullBetweenTwoCounts(t *testing.T) {
 			e.Apply(0, protocol.Session(i%50+1), 1, one.more(strconv.Itoa(i)+strings.Repeat("x", i%4000), i))
 			e.Advance()
 		}
-		if held := e.Weigh(most); held > most*5/4+10*64<<10 { // each log has a piece of memory that is not full
-			t.Errorf("%s: the cluster takes %d bytes, and was to take %d", one.what, held, most)
+		// Allow for one partly filled 64 KiB block in each of the 10 logs.
+		if held := e.Weigh(most); held > most*5/4+10*64<<10 {
+			t.Errorf("%s: the cluster uses %d bytes, far above its limit of %d", one.what, held, most)
 		}
 	}
 	e := full(t)
 	e.Weigh(e.Weigh(0) + 100_000)
 	if r := request(t, e, 5000, &protocol.JoinGroup{Group: "g", ProtocolType: "consumer", Instance: "x", SessionTimeoutMs: 10_000, RebalanceTimeoutMs: 60_000, Protocols: []protocol.JoinProtocol{{Name: "range", Metadata: make([]byte, 200_000)}}}); r.Reason != NoMemory {
-		t.Errorf("a member with more than there is room for: %v", r.Code)
+		t.Errorf("join of a member larger than the free memory: got %v, want a refusal with reason NoMemory", r.Code)
 	}
 }
 
-// TestFloodsEnd: what goes on in a full cluster writes to the coordinators' logs, and so does making
-// room. They are cleaned in time.
+// TestFloodsEnd checks that the coordinators' logs are cleaned before they fill the memory. Requests that a full
+// cluster still accepts, including deletions, write to these logs.
 func TestFloodsEnd(t *testing.T) {
 	long := strings.Repeat("x", 10_000)
 	for _, flood := range []struct {
@@ -185,12 +187,12 @@ func TestFloodsEnd(t *testing.T) {
 			}
 		}
 		if held := e.Weigh(most); held > most || refused > 100 {
-			t.Errorf("%s: %d bytes are held, and %d requests were refused", flood.what, held, refused)
+			t.Errorf("%s: got %d bytes in use and %d refused requests, want at most 4 MiB and 100", flood.what, held, refused)
 		}
 	}
 }
 
-// TestSizeOfCommands: whatever a command carries counts while it waits.
+// TestSizeOfCommands checks that sizeOf counts every string and slice field of every command.
 func TestSizeOfCommands(t *testing.T) {
 	const letters = 10_000
 	seen := map[string]bool{}
@@ -229,14 +231,14 @@ func TestSizeOfCommands(t *testing.T) {
 		seen[cmd.Elem().Type().Name()] = true
 		fill(cmd.Elem(), cmd.Elem().Type().Name(), func(path string) {
 			if got := sizeOf(cmd.Interface().(protocol.Command)); got < letters/3 {
-				t.Errorf("%s has %d bytes, and the command counts as %d", path, letters, got)
+				t.Errorf("%s has %d bytes, but sizeOf returns only %d for the command. Run make generate to update protocol.SizeOfCommand", path, letters, got)
 			}
 		})
 	}
 }
 
-// TestCheckFindsWhatIsNotCounted plants what the mixer and the fuzzers are to find: a change of a
-// group that nobody has told.
+// TestCheckFindsWhatIsNotCounted checks that Check detects a group that changed without being marked for a memory
+// recount. The mixer and the fuzz tests rely on this check.
 func TestCheckFindsWhatIsNotCounted(t *testing.T) {
 	e := full(t)
 	if err := e.Check(); err != nil {
@@ -244,6 +246,6 @@ func TestCheckFindsWhatIsNotCounted(t *testing.T) {
 	}
 	e.groupNamed("modern").members[0].rack = "somewhere else"
 	if err, ok := e.Check().(*Broken); !ok || err.Invariant != MemoryCounted {
-		t.Errorf("Check says %v", err)
+		t.Errorf("Check: got %v, want a violation of MemoryCounted", err)
 	}
 }

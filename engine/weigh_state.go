@@ -35,7 +35,7 @@ func (g *group) holds() int64 {
 		bytes += m.holds()
 	}
 	if g.pendingJoin > 0 {
-		bytes += int64(g.pendingJoin) * size.Member // their names are in memberNames
+		bytes += int64(g.pendingJoin) * size.Member // The names of pending members are stored in memberNames.
 	}
 	for _, t := range g.offsets {
 		bytes += size.Entry + int64(len(t.name)) + size.List(t.partitions) + size.List(t.seen)
@@ -63,13 +63,15 @@ func (m *member) holds() int64 {
 	return size.Member + int64(len(m.instance)+len(m.clientID)+len(m.host)) + m.varies()
 }
 
-// varies is what a member takes that changes while it is there: what it wants, and what it has.
+// variableSize returns the bytes of a member's state that can change during its membership: its subscription and
+// its assignment.
 func (m *member) varies() int64 {
 	return int64(len(m.rack)+len(m.assignor)+len(m.regex)+len(m.assignment)+len(m.given)) + size.Texts(m.topics) + protocolsHold(m.protocols) +
 		(size.Owned+size.Owner)*m.partitionCount()
 }
 
-// partitionCount returns how many partitions a member has or is to have, whichever is more.
+// partitionCount returns the number of partitions that the member owns or has in its target assignment, whichever
+// is larger.
 func (m *member) partitionCount() int64 {
 	return int64(max(len(m.assigned)+len(m.revoking), len(m.target)))
 }

@@ -1,15 +1,15 @@
 package engine
 
-// tally is what many things of one kind take together, in bytes, by their numbers. Only those are
-// counted again that are new or have changed, for there may be hundreds of thousands. Who changes
-// one says so (touch); Check finds who forgets it.
+// tally caches the total size in bytes of many objects of one kind, indexed by id. Only new or changed objects are
+// measured again, because there can be hundreds of thousands. Code that changes an object must call touch; Check
+// detects a missing call.
 type tally struct {
 	bytes   int64
-	each    []int64  // negative: it has changed, and took so much less one
-	changed []uint32 // those
+	each    []int64  // size of each object; -size-1 if it has changed since it was measured
+	changed []uint32 // ids of the objects that have changed
 }
 
-// touch notes that something has changed, or is gone.
+// touch marks an object as changed or removed, so that sum measures it again.
 func (t *tally) touch(id uint32) {
 	if int(id) < len(t.each) && t.each[id] >= 0 {
 		t.each[id] = -t.each[id] - 1
@@ -17,7 +17,7 @@ func (t *tally) touch(id uint32) {
 	}
 }
 
-// sum counts what has changed among the first n things.
+// sum returns the total size of the first n objects. It measures only the new and changed objects.
 func (t *tally) sum(n int, holds func(id int) int64) int64 {
 	for _, id := range t.changed {
 		now := holds(int(id))
@@ -33,7 +33,7 @@ func (t *tally) sum(n int, holds func(id int) int64) int64 {
 	return t.bytes
 }
 
-// forgotten finds something that has changed and was not touched, or -1.
+// findUntouched returns the id of an object whose size changed without a call of touch, or -1.
 func (t *tally) forgotten(holds func(id int) int64) int {
 	for id, bytes := range t.each {
 		if bytes >= 0 && bytes != holds(id) {

@@ -15,8 +15,8 @@ import (
 	"partita/engine/statetest"
 )
 
-// scales find out by reflection what a state takes: whatever it points to, once, by the field that
-// it hangs on.
+// memoryMeter measures the memory of a state by reflection. It counts each allocation once, under the name of the
+// field that points to it.
 type scales struct {
 	seen map[unsafe.Pointer]bool
 	by   map[string]int64
@@ -45,7 +45,8 @@ func (s *scales) value(v reflect.Value, name string) {
 		}
 	case reflect.Struct:
 		for i := range v.NumField() {
-			if field := v.Type().Name() + "." + v.Type().Field(i).Name; field != "kernel.ready" && field != "Engine.writer" { // buffers
+			// Skip these two fields: they are only buffers.
+			if field := v.Type().Name() + "." + v.Type().Field(i).Name; field != "kernel.ready" && field != "Engine.writer" {
 				s.value(v.Field(i), field)
 			}
 		}
@@ -68,7 +69,7 @@ func (s *scales) value(v reflect.Value, name string) {
 	}
 }
 
-// truth is what a cluster takes, with the largest parts of it as text.
+// measureMemory returns the real memory usage of a cluster, and a text that lists the largest fields.
 func truth(e *Engine) (bytes int64, parts string) {
 	s := &scales{map[unsafe.Pointer]bool{}, map[string]int64{}}
 	s.value(reflect.ValueOf(e).Elem(), "")
@@ -81,8 +82,8 @@ func truth(e *Engine) (bytes int64, parts string) {
 	return bytes, parts
 }
 
-// TestWeighTellsTheTruth: what the cluster says that it takes is about what it takes, whatever it is
-// full of. A part that nobody counts, or a field that is new, shows here.
+// TestWeighTellsTheTruth checks that the estimate of Weigh is close to the real memory usage, for every kind of
+// state. It fails if a large part of the state or a new field is not counted.
 func TestWeighTellsTheTruth(t *testing.T) {
 	long := strings.Repeat("x", 10_000)
 	for _, one := range fillings {
@@ -99,7 +100,7 @@ func TestWeighTellsTheTruth(t *testing.T) {
 			}
 			said := e.Weigh(0)
 			if is, parts := truth(e); said < is/2 || said > is*2+100_000 {
-				t.Errorf("it says %d, and takes %d:%s", said, is, parts)
+				t.Errorf("Weigh estimates %d bytes, but the real usage is %d. Correct the estimate in weigh_state.go or part_*.go. Largest fields:%s", said, is, parts)
 			}
 		})
 	}
@@ -108,12 +109,12 @@ func TestWeighTellsTheTruth(t *testing.T) {
 		f.begin()
 		f.run(rand.New(rand.NewPCG(seed, 9)).IntN(300))
 		if is, parts := truth(f.e); f.e.Weigh(0) < is/2 || f.e.Weigh(0) > is*2+100_000 {
-			t.Errorf("seed %d: it says %d, and takes %d:%s", seed, f.e.Weigh(0), is, parts)
+			t.Errorf("seed %d: Weigh estimates %d bytes, but the real usage is %d. Correct the estimate in weigh_state.go or part_*.go. Largest fields:%s", seed, f.e.Weigh(0), is, parts)
 		}
 	}
 }
 
-// fillings are ways to fill a cluster, each with its next command.
+// fillings lists ways to fill a cluster's memory. Each has a function that returns the i-th command.
 var fillings = []struct {
 	what string
 	more func(name string, i int) protocol.Command
