@@ -1,14 +1,15 @@
-// Package ascii reads numbers and words as Kafka writes them. The tables of strconv and strings for
-// everything else would be a part of what a page loads.
+// Package ascii parses numbers and lowercases words in ASCII, which is all that Kafka needs. It replaces strconv
+// and strings, whose Unicode tables would enlarge the WebAssembly binary.
 package ascii
 
 import "errors"
 
 var errNumber = errors.New("not a whole number that fits")
 
-// ParseUint reads a decimal number without a sign up to most, which is at least 9. It and
-// ParseInt do what strconv does. But strconv's errors quote what they refuse, and the tables for
-// that are a hundredth of what a page loads; nobody here shows them.
+// ParseUint parses an unsigned decimal number of at most most, which must be at least 9.
+//
+// ParseUint and ParseInt replace the functions of strconv. The errors of strconv quote the input, and the tables
+// for quoting would be about 1% of the page's download. The engine never shows these errors.
 func ParseUint(text string, most uint64) (n uint64, err error) {
 	if text == "" {
 		return 0, errNumber
@@ -23,7 +24,8 @@ func ParseUint(text string, most uint64) (n uint64, err error) {
 	return n, nil
 }
 
-// ParseInt reads a decimal number with or without a sign that fits into bits bits, 8 to 64.
+// ParseInt parses a decimal number with an optional sign. The number must fit into the given number of bits, 8 to
+// 64.
 func ParseInt(text string, bits int) (int64, error) {
 	most := uint64(1)<<(bits-1) - 1
 	if text != "" && text[0] == '-' {
@@ -37,8 +39,8 @@ func ParseInt(text string, bits int) (int64, error) {
 	return int64(n), err
 }
 
-// Lower is a text with A to Z as small letters, which is all that words of Kafka's have. The
-// package strings knows every alphabet, and its tables are a part of what a page loads.
+// Lower returns text with A to Z in lower case, which is enough for Kafka's keywords. strings.ToLower would add
+// its Unicode tables to the WebAssembly binary.
 func Lower(text string) string {
 	b := []byte(text)
 	for i, c := range b {

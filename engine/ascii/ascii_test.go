@@ -19,7 +19,7 @@ func FuzzParseInt(f *testing.F) {
 			got, err := ParseInt(text, bits)
 			want, wrong := strconv.ParseInt(text, 10, bits)
 			if (err == nil) != (wrong == nil) || err == nil && got != want {
-				t.Errorf("%q in %d bits: %d, %v; want %d, %v", text, bits, got, err, want, wrong)
+				t.Errorf("ParseInt(%q, %d) = %d, %v; want %d, %v as from strconv", text, bits, got, err, want, wrong)
 			}
 		}
 	})
