@@ -1,6 +1,6 @@
-// Package assign divides partitions among the members of a group: as Kafka's clients do it in
-// a classic group, and as the group coordinator does it in a consumer group (KIP-848). It also
-// has the bytes by which members tell each other what they want and what they get.
+// Package assign divides partitions among the members of a group. It implements the assignors of Kafka's clients
+// for classic groups, and those of the group coordinator for consumer groups (KIP-848). It also encodes and
+// decodes the subscriptions and assignments that members exchange.
 package assign
 
 import (
@@ -10,8 +10,8 @@ import (
 	"partita/engine/lists"
 )
 
-// Assignor is one of Kafka's client-side assignors, which the group leader of a
-// classic group runs over everybody's subscriptions.
+// Assignor is one of Kafka's client-side assignors. The leader of a classic group runs it on the subscriptions of
+// all members.
 type Assignor uint8
 
 // The assignors of the Java client.
@@ -24,22 +24,22 @@ const (
 
 var assignorNames = [...]string{"range", "roundrobin", "sticky", "cooperative-sticky"}
 
-// Named finds an assignor by the name that it has in JoinGroup and in
-// partition.assignment.strategy.
+// Named returns the assignor with the given name, as used in JoinGroup and in partition.assignment.strategy, and
+// reports whether it exists.
 func Named(name string) (Assignor, bool) {
 	i := slices.Index(assignorNames[:], name)
 	return Assignor(max(i, 0)), i >= 0
 }
 
-// Name is the assignor's name in JoinGroup.
+// Name returns the assignor's name in JoinGroup.
 func (a Assignor) Name() string { return assignorNames[a] }
 
-// Cooperative tells whether members keep their partitions through a rebalance and
-// give up only those that the assignment takes from them (KIP-429).
+// Cooperative reports whether members keep their partitions during a rebalance and revoke only the partitions that
+// move (KIP-429).
 func (a Assignor) Cooperative() bool { return a == CooperativeSticky }
 
-// UserData is what a member that was last given the partitions owned, in a
-// generation (-1 if never), adds to its subscription for this assignor; nil is null.
+// UserData returns the user data that a member adds to its subscription for this assignor; nil encodes null. owned
+// is the member's last assignment, and generation is the generation of that assignment, or -1 if it has none.
 func (a Assignor) UserData(owned []TopicPartitions, generation int32) []byte {
 	switch {
 	case a == Sticky && generation >= 0:
@@ -51,34 +51,31 @@ func (a Assignor) UserData(owned []TopicPartitions, generation int32) []byte {
 	return nil
 }
 
-// Member is a member as the assignor sees it.
+// Member is the assignor's input for one group member.
 type Member struct {
 	ID           string
 	Instance     string // group instance id; empty for a dynamic member
 	Subscription Subscription
 }
 
-// Topic is an existing topic. Topics that nobody subscribes to may be there.
+// Topic is the assignor's input for one existing topic. Topics without subscribers are allowed.
 type Topic struct {
 	Name       string
 	Partitions int32
-	Racks      [][]string // of the replicas of each partition; nil if not known
+	Racks      [][]string // racks of each partition's replicas; nil if unknown
 }
 
-// MemberPartitions is what an assignor gives to one member, sorted by topic and
-// partition.
+// MemberPartitions holds the partitions assigned to one member, sorted by topic and partition.
 type MemberPartitions struct {
 	Member     string
 	Partitions []TopicPartitions
 }
 
-// Assign divides the partitions of all subscribed topics among the members. The
-// result is sorted by member id, holds every member, and depends on no order in the
-// arguments, which are not changed.
+// Assign divides the partitions of all subscribed topics among the members. The result contains every member and
+// is sorted by member id. It does not depend on the order of the arguments, and Assign does not modify them.
 //
-// With the cooperative sticky assignor a partition that must first be revoked from
-// another member is given to nobody: it is assigned in the rebalance that follows its
-// revocation.
+// The cooperative sticky assignor leaves a partition unassigned if another member must first revoke it. The next
+// rebalance then assigns that partition.
 func (a Assignor) Assign(members []Member, topics []Topic) []MemberPartitions {
 	pl := newPlan(members, topics)
 	switch a {
@@ -92,17 +89,17 @@ func (a Assignor) Assign(members []Member, topics []Topic) []MemberPartitions {
 	return pl.result()
 }
 
-// nobody owns a partition that is not assigned.
+// noOwner is the owner of an unassigned partition.
 const nobody int32 = -1
 
-// plan is an assignment in the making. Members, topics and partitions are small
-// numbers in a fixed order, so that nothing depends on the order of the input.
+// plan is an assignment under construction. Members, topics and partitions are indexes in a sorted order, so the
+// result does not depend on the order of the input.
 type plan struct {
-	members []Member  // as Kafka orders them: see compareMembers
-	topics  []Topic   // those that exist and have subscribers, by name
-	subs    [][]int32 // the subscribers of each topic, ascending
-	start   []int32   // where each topic begins in owner; its end is the next one's start
-	owner   []int32   // of each partition of each topic; nobody if unassigned
+	members []Member  // sorted in Kafka's order: see compareMembers
+	topics  []Topic   // existing topics with subscribers, sorted by name
+	subs    [][]int32 // member indexes of each topic's subscribers, ascending
+	start   []int32   // topic t has the partitions owner[start[t]:start[t+1]]
+	owner   []int32   // member index for each partition, or noOwner
 }
 
 func newPlan(members []Member, topics []Topic) *plan {
@@ -115,7 +112,8 @@ func newPlan(members []Member, topics []Topic) *plan {
 		m := int32(i)
 		for _, name := range pl.members[i].Subscription.Topics {
 			t, ok := pl.topicNamed(name)
-			if ok && (len(subs[t]) == 0 || subs[t][len(subs[t])-1] != m) { // may be listed twice
+			// A subscription can list a topic twice.
+			if ok && (len(subs[t]) == 0 || subs[t][len(subs[t])-1] != m) {
 				subs[t] = append(subs[t], m)
 			}
 		}
@@ -138,9 +136,9 @@ func newPlan(members []Member, topics []Topic) *plan {
 	return pl
 }
 
-// compareMembers puts static members first, by instance id, then the others by
-// member id, as AbstractPartitionAssignor.MemberInfo does. A restarted static member
-// has a new id and so gets its old partitions again.
+// compareMembers orders static members first, by instance id, then dynamic members by member id, as
+// AbstractPartitionAssignor.MemberInfo does. So a restarted static member gets its old partitions again, although
+// its member id is new.
 func compareMembers(a, b *Member) int {
 	switch {
 	case a.Instance == "" && b.Instance != "":
@@ -157,7 +155,7 @@ func (pl *plan) topicNamed(name string) (int, bool) {
 	return lists.Search(len(pl.topics), func(i int) int { return strings.Compare(pl.topics[i].Name, name) })
 }
 
-// nobodies are n partitions without an owner.
+// unassignedOwners returns a list of n owners, all set to noOwner.
 func nobodies(n int) []int32 {
 	list := make([]int32, n)
 	for i := range list {
@@ -166,7 +164,7 @@ func nobodies(n int) []int32 {
 	return list
 }
 
-// owners is the part of owner that belongs to topic t.
+// owners returns the owner of each partition of topic t, as a subslice of pl.owner.
 func (pl *plan) owners(t int) []int32 { return pl.owner[pl.start[t]:pl.start[t+1]] }
 
 func (pl *plan) subscribed(m int32, t int) bool {
@@ -174,8 +172,8 @@ func (pl *plan) subscribed(m int32, t int) bool {
 	return ok
 }
 
-// assignRoundRobin deals the partitions out one by one, skipping members that do not
-// subscribe to the topic at hand.
+// assignRoundRobin assigns the partitions to the members in turn. It skips members that do not subscribe to the
+// partition's topic.
 func (pl *plan) assignRoundRobin() {
 	next := 0
 	for t, subs := range pl.subs {
@@ -188,7 +186,7 @@ func (pl *plan) assignRoundRobin() {
 	}
 }
 
-// result turns the plan into lists.
+// result returns the partitions of each member, sorted by member id.
 func (pl *plan) result() []MemberPartitions {
 	out := make([]MemberPartitions, len(pl.members))
 	for m := range out {

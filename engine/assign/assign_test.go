@@ -8,8 +8,8 @@ import (
 	"testing"
 )
 
-// randomGroup makes a group of members with claims left from an earlier rebalance,
-// some of them stale, void or about topics that are gone.
+// randomGroup returns random members and topics. The members claim partitions from an earlier rebalance; some
+// claims are stale, conflict, or name partitions that do not exist.
 func randomGroup(r *rand.Rand, a Assignor, members, topics, partitions int, uniform bool) ([]Member, []Topic) {
 	var ts []Topic
 	for i := range topics {
@@ -48,7 +48,7 @@ func randomGroup(r *rand.Rand, a Assignor, members, topics, partitions int, unif
 	return ms, ts
 }
 
-// TestAssignorsIgnoreOrder gives each assignor the same group in other orders.
+// TestAssignorsIgnoreOrder checks that each assignor returns the same result when its input is shuffled.
 func TestAssignorsIgnoreOrder(t *testing.T) {
 	r := rand.New(rand.NewPCG(1, 2))
 	for a := range Assignor(len(assignorNames)) {
@@ -61,7 +61,7 @@ func TestAssignorsIgnoreOrder(t *testing.T) {
 				}
 				return 1
 			}) {
-				t.Fatalf("%s: not sorted by member: %v", a.Name(), want)
+				t.Fatalf("%s: the result is not sorted by member id: %v", a.Name(), want)
 			}
 			r.Shuffle(len(members), func(i, j int) { members[i], members[j] = members[j], members[i] })
 			r.Shuffle(len(topics), func(i, j int) { topics[i], topics[j] = topics[j], topics[i] })
@@ -78,18 +78,17 @@ func TestAssignorsIgnoreOrder(t *testing.T) {
 			}
 			before := slices.Clone(members)
 			if got := a.Assign(members, topics); !reflect.DeepEqual(got, want) {
-				t.Fatalf("%s: %v\nin another order %v", a.Name(), want, got)
+				t.Fatalf("%s: the result depends on the input order: first %v\nafter shuffling %v", a.Name(), want, got)
 			}
 			if !reflect.DeepEqual(before, members) {
-				t.Fatalf("%s: the arguments were changed", a.Name())
+				t.Fatalf("%s: Assign modified its arguments", a.Name())
 			}
 		}
 	}
 }
 
-// TestStickyRandom checks what the sticky assignor promises on random groups: every
-// partition to one subscriber, no improving move, and, where subscriptions are
-// equal, as few moves as can be.
+// TestStickyRandom checks the sticky assignor on random groups. Every partition must go to one subscriber, and no
+// single move may improve the balance. With equal subscriptions, as few partitions as possible must move.
 func TestStickyRandom(t *testing.T) {
 	r := rand.New(rand.NewPCG(3, 4))
 	for i := range 400 {
@@ -106,7 +105,7 @@ func TestStickyRandom(t *testing.T) {
 		for topic := range s.topics {
 			for p, m := range s.owners(topic) {
 				if m == nobody || !s.subscribed(m, topic) {
-					t.Fatalf("%s-%d goes to %d", s.topics[topic].Name, p, m)
+					t.Fatalf("partition %s-%d is assigned to member %d, want a subscriber of the topic", s.topics[topic].Name, p, m)
 				}
 				load[m]++
 				if c := claim[int(s.start[topic])+p]; c >= 0 {
@@ -121,12 +120,12 @@ func TestStickyRandom(t *testing.T) {
 			for _, from := range s.owners(topic) {
 				for _, to := range s.subs[topic] {
 					if load[to] <= load[from]-2 {
-						t.Fatalf("a partition of %s could move from %d to %d", s.topics[topic].Name, load[from], load[to])
+						t.Fatalf("unbalanced: a partition of %s could move from a member with %d partitions to a member with %d", s.topics[topic].Name, load[from], load[to])
 					}
 				}
 			}
 		}
-		if !uniform || racks { // racks come before stickiness
+		if !uniform || racks { // Rack alignment has priority over stickiness.
 			continue
 		}
 		quota, extra := len(s.owner)/len(members), len(s.owner)%len(members)
@@ -139,13 +138,13 @@ func TestStickyRandom(t *testing.T) {
 			}
 		}
 		if kept != want {
-			t.Fatalf("%d partitions stay, %d could", kept, want)
+			t.Fatalf("got %d partitions that stay with their owner, want %d", kept, want)
 		}
 	}
 }
 
-// TestCooperativeRandom follows random groups through their rebalances: nobody is
-// given what another member has, and it soon ends, with every partition assigned.
+// TestCooperativeRandom checks repeated cooperative rebalances of random groups. No member may get a partition
+// that another member still owns, and all partitions must be assigned within four rounds.
 func TestCooperativeRandom(t *testing.T) {
 	const a = CooperativeSticky
 	r := rand.New(rand.NewPCG(5, 6))
@@ -157,14 +156,14 @@ func TestCooperativeRandom(t *testing.T) {
 			s.assignSticky(a)
 			for id, m := range s.owner {
 				if c := claim[id]; m != nobody && c != nobody && c != m {
-					t.Fatalf("round %d: partition %d goes to %d while %d has it", round, id, m, c)
+					t.Fatalf("round %d: partition %d is assigned to member %d while member %d still owns it", round, id, m, c)
 				}
 			}
 			if !slices.Contains(s.owner, nobody) {
 				break
 			}
 			if round == 4 {
-				t.Fatal("not settled after four rounds")
+				t.Fatal("some partitions are still unassigned after four rounds")
 			}
 			for _, given := range a.Assign(members, topics) {
 				i := slices.IndexFunc(members, func(m Member) bool { return m.ID == given.Member })
@@ -177,29 +176,29 @@ func TestCooperativeRandom(t *testing.T) {
 func TestAssignorUserData(t *testing.T) {
 	owned := []TopicPartitions{{"t", []int32{1}}}
 	if b := Sticky.UserData(owned, -1); b != nil {
-		t.Errorf("sticky, never assigned: %x", b)
+		t.Errorf("sticky user data before the first assignment: got %x, want nil", b)
 	}
 	if back, generation, err := ParseStickyUserData(Sticky.UserData(owned, 3)); err != nil || generation != 3 || !reflect.DeepEqual(back, owned) {
-		t.Errorf("sticky: %v of %d, %v", back, generation, err)
+		t.Errorf("parsed sticky user data: got %v, generation %d, error %v; want t-1 and generation 3", back, generation, err)
 	}
 	if b := CooperativeSticky.UserData(owned, 258); !slices.Equal(b, []byte{0, 0, 1, 2}) {
-		t.Errorf("cooperative-sticky: %x", b)
+		t.Errorf("cooperative-sticky user data: got %x, want 00000102", b)
 	}
 	if b := Range.UserData(owned, 3); b != nil {
-		t.Errorf("range: %x", b)
+		t.Errorf("range user data: got %x, want nil", b)
 	}
 	if _, ok := Named("uniform"); ok {
-		t.Error("uniform is not a client-side assignor")
+		t.Error("Named found \"uniform\", which is not a client-side assignor")
 	}
-	// A member that speaks version 1 tells its generation in the user data (KIP-429).
+	// With subscription version 1, a member sends its generation in the user data (KIP-429).
 	old := Subscription{Owned: owned, Generation: -1, UserData: []byte{0, 0, 0, 7}}
 	if _, generation := CooperativeSticky.ownedBy(&old); generation != 7 {
-		t.Errorf("generation %d, want 7", generation)
+		t.Errorf("generation from the user data: got %d, want 7", generation)
 	}
 }
 
-// stickyGroup is a group of n members with ten partitions each, in ten topics. Shares
-// are even but for a tenth of the members, which have just joined.
+// stickyGroup returns a group of n members and ten topics with n partitions each. A tenth of the members have just
+// joined; the other members own the partitions evenly.
 func stickyGroup(n int, uniform bool) ([]Member, []Topic) {
 	const topics = 10
 	members := make([]Member, n)

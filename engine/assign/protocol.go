@@ -5,31 +5,31 @@ import (
 	"partita/engine/message"
 )
 
-// The bytes that consumers put into JoinGroup (a Subscription) and SyncGroup (an
-// Assignment): Kafka's ConsumerProtocol, and the user data of its sticky assignors.
-// The group coordinator does not look into them; members of any client do.
+// This file encodes Kafka's ConsumerProtocol: the Subscription in JoinGroup, the Assignment in SyncGroup, and the
+// user data of the sticky assignors. The group coordinator treats these bytes as opaque, but members that use any
+// Kafka client must be able to read them.
 
-// ProtocolVersion is the newest version written and understood. Versions 0
-// to 3 of a subscription each add fields at its end; of an assignment they are alike.
+// ProtocolVersion is the newest ConsumerProtocol version that this package reads and writes. Each subscription
+// version from 1 to 3 appends fields. All assignment versions have the same layout.
 const ProtocolVersion int16 = 3
 
-// TopicPartitions is some partitions of one topic.
+// TopicPartitions lists partitions of one topic.
 type TopicPartitions struct {
 	Topic      string
 	Partitions []int32
 }
 
-// Subscription is what a member tells the group leader when it joins.
+// Subscription is the data that a joining member sends to the group leader.
 type Subscription struct {
 	Topics     []string
-	UserData   []byte            // of the assignor; nil is null
-	Owned      []TopicPartitions // from version 1: what a cooperative member holds (KIP-429)
-	Generation int32             // from version 2: when it was given Owned; -1 if unknown (KIP-792)
-	Rack       string            // from version 3: client.rack, empty for none (KIP-881)
+	UserData   []byte            // assignor-specific data; nil encodes null
+	Owned      []TopicPartitions // since version 1: partitions that a cooperative member owns (KIP-429)
+	Generation int32             // since version 2: generation of Owned; -1 if unknown (KIP-792)
+	Rack       string            // since version 3: client.rack, empty if not set (KIP-881)
 }
 
-// Append appends the subscription's bytes at a version from 0 to
-// ProtocolVersion; older versions leave out the newer fields.
+// Append appends the encoded subscription to dst, in a version from 0 to ProtocolVersion. Older versions omit the
+// newer fields.
 func (s *Subscription) Append(dst []byte, version int16) []byte {
 	dst = batch.AppendUint16(dst, uint16(version))
 	dst = batch.AppendUint32(dst, uint32(len(s.Topics)))
@@ -52,8 +52,8 @@ func (s *Subscription) Append(dst []byte, version int16) []byte {
 	return dst
 }
 
-// ParseSubscription reads a subscription of any version, of which a newer one is
-// read as far as it is known. The error is message.ErrMalformed.
+// ParseSubscription decodes a subscription of any version, and ignores the unknown fields of newer versions. The
+// only error is message.ErrMalformed.
 func ParseSubscription(b []byte) (Subscription, error) {
 	r := message.Reader{Rest: b}
 	s := Subscription{Generation: -1}
@@ -77,21 +77,20 @@ func ParseSubscription(b []byte) (Subscription, error) {
 	return s, nil
 }
 
-// Assignment is what the group leader's assignor gives to one member.
+// Assignment is the data that the group leader sends to one member.
 type Assignment struct {
 	Partitions []TopicPartitions
-	UserData   []byte // nil is null
+	UserData   []byte // assignor-specific data; nil encodes null
 }
 
-// Append appends the assignment's bytes at a version from 0 to ProtocolVersion.
+// Append appends the encoded assignment to dst, in a version from 0 to ProtocolVersion.
 func (a *Assignment) Append(dst []byte, version int16) []byte {
 	dst = batch.AppendUint16(dst, uint16(version))
 	return message.AppendBytes(appendTopicPartitions(dst, a.Partitions), a.UserData)
 }
 
-// ParseAssignment reads an assignment of any version. No bytes at all, which a
-// coordinator hands to a member that was given nothing, are an empty assignment. The
-// error is message.ErrMalformed.
+// ParseAssignment decodes an assignment of any version. Empty input is an empty assignment: the coordinator sends
+// it to a member that was assigned nothing. The only error is message.ErrMalformed.
 func ParseAssignment(b []byte) (Assignment, error) {
 	if len(b) == 0 {
 		return Assignment{}, nil
@@ -105,16 +104,14 @@ func ParseAssignment(b []byte) (Assignment, error) {
 	return a, nil
 }
 
-// AppendStickyUserData appends the user data by which a member of the sticky
-// assignor tells what it was last given, and in which generation (-1 if unknown):
-// StickyAssignorUserData version 1.
+// AppendStickyUserData appends the sticky assignor's user data (StickyAssignorUserData version 1): the member's
+// last assignment and its generation, or -1 if unknown.
 func AppendStickyUserData(dst []byte, owned []TopicPartitions, generation int32) []byte {
 	return batch.AppendUint32(appendTopicPartitions(dst, owned), uint32(generation))
 }
 
-// ParseStickyUserData reads user data of version 1 or of version 0, which has no
-// generation: -1. The bytes do not say which they are. The error is
-// message.ErrMalformed.
+// ParseStickyUserData decodes sticky user data of version 0 or 1; the bytes contain no version number. Version 0
+// has no generation, so it returns -1. The only error is message.ErrMalformed.
 func ParseStickyUserData(b []byte) (owned []TopicPartitions, generation int32, err error) {
 	r := message.Reader{Rest: b}
 	owned = readTopicPartitions(&r)

@@ -6,8 +6,8 @@ import (
 	"partita/engine/lists"
 )
 
-// A member can name its rack (client.rack). The range and sticky assignors then give it partitions with a
-// replica in that rack, as far as that costs no balance (KIP-881). The roundrobin assignor ignores racks.
+// A member can set its rack (client.rack). The range and sticky assignors then prefer partitions with a replica in
+// that rack, as long as the assignment stays balanced (KIP-881). The roundrobin assignor ignores racks.
 
 // racksMatter reports whether racks can make a difference: one of the members is in a rack that has
 // replicas, and not every partition is in all racks (AbstractPartitionAssignor.useRackAwareAssignment).
@@ -28,7 +28,8 @@ func (pl *plan) racksMatter(members []int32, partitions [][]string) bool {
 
 func (pl *plan) rackOf(m int32) string { return pl.members[m].Subscription.Rack }
 
-// rackPlan deals the partitions of a sticky plan a second time, with each member's share already known.
+// rackPlan reassigns the partitions of a sticky plan by rack. The number of partitions per member is already
+// known.
 type rackPlan struct {
 	*stickyPlan
 	racks [][]string // the racks of each partition's replicas
@@ -36,8 +37,8 @@ type rackPlan struct {
 	extra int32      // how many members can still get one more than their share
 }
 
-// alignRacks replaces a balanced assignment by one that is as balanced and follows the racks. As in Kafka's
-// AbstractStickyAssignor, a member gives up a partition of another rack if a member in that rack has room.
+// alignRacks replaces a balanced assignment with an equally balanced assignment that matches the racks. As in
+// Kafka's AbstractStickyAssignor, a member loses a partition of another rack if a member in that rack has room.
 func (s *stickyPlan) alignRacks() {
 	r := rackPlan{stickyPlan: s, share: s.load}
 	everybody := make([]int32, len(s.members))
@@ -50,7 +51,8 @@ func (s *stickyPlan) alignRacks() {
 	if !s.racksMatter(everybody, r.racks) {
 		return
 	}
-	if len(s.classes) == 1 { // equal subscriptions: any member can have one of the remaining partitions
+	// All subscriptions are equal, so any member can get one of the extra partitions.
+	if len(s.classes) == 1 {
 		subscribers := int32(len(s.classes[0].members))
 		for _, m := range s.classes[0].members {
 			r.share[m] = int32(len(s.owner)) / subscribers
@@ -71,7 +73,7 @@ func (r *rackPlan) hasRoom(m int32) bool {
 	return r.load[m] < r.share[m] || r.load[m] == r.share[m] && r.extra > 0
 }
 
-// giveWithinShare gives a partition to a member that has room.
+// assignWithinShare assigns a partition to a member that has room.
 func (r *rackPlan) giveWithinShare(id, m int32) {
 	if r.load[m] == r.share[m] {
 		r.extra--
@@ -79,8 +81,8 @@ func (r *rackPlan) giveWithinShare(id, m int32) {
 	r.give(id, m)
 }
 
-// keepClaims gives free partitions back to the members that had them. With sameRack it leaves out the
-// partitions that have no replica in the member's rack.
+// restoreClaims assigns free partitions to their previous owners, if these have room. With sameRack it skips
+// partitions that have no replica in the owner's rack.
 func (r *rackPlan) keepClaims(sameRack bool) {
 	for t := range r.topics {
 		for id := r.start[t]; id < r.start[t+1]; id++ {
@@ -95,8 +97,8 @@ func (r *rackPlan) keepClaims(sameRack bool) {
 	}
 }
 
-// dealByRack gives each free partition to the emptiest member in one of its racks. The partitions with the
-// fewest such members come first.
+// assignByRack assigns each free partition to the least loaded member in one of the partition's racks. Partitions
+// with the fewest such members are assigned first.
 func (r *rackPlan) dealByRack() {
 	var free []int32
 	nearby := make([][]int32, len(r.owner))

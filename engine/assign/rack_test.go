@@ -8,8 +8,8 @@ import (
 	"testing"
 )
 
-// TestStickyFollowsRacks gives each rack members and partitions in the same proportion, with random claims. Each
-// member must end with partitions of its own rack, and one more rebalance must change nothing.
+// TestStickyFollowsRacks checks that each member gets only partitions of its own rack, and that another rebalance
+// changes nothing. All racks have the same number of members and partitions, and the initial claims are random.
 func TestStickyFollowsRacks(t *testing.T) {
 	r := rand.New(rand.NewPCG(8, 81))
 	for i := range 200 {
@@ -30,14 +30,14 @@ func TestStickyFollowsRacks(t *testing.T) {
 			}
 			return result
 		}
-		rebalance(10) // the cooperative assignor revokes first
+		rebalance(10) // In this first round, the cooperative assignor only revokes moving partitions.
 		if settled := rebalance(11); !reflect.DeepEqual(settled, rebalance(12)) {
-			t.Fatalf("%s changes a settled assignment: %v", a.Name(), settled)
+			t.Fatalf("%s: another rebalance changed the stable assignment %v", a.Name(), settled)
 		}
 		for _, m := range members {
 			owned := m.Subscription.Owned[0].Partitions
 			if len(owned) != int(topic.Partitions)/len(members) || slices.ContainsFunc(owned, func(p int32) bool { return topic.Racks[p][0] != m.Subscription.Rack }) {
-				t.Fatalf("%s gives %v to a member in rack %s; the partitions are in %v", a.Name(), owned, m.Subscription.Rack, topic.Racks)
+				t.Fatalf("%s assigned partitions %v to a member in rack %s, want an equal share from that rack; the partitions' racks are %v", a.Name(), owned, m.Subscription.Rack, topic.Racks)
 			}
 		}
 	}

@@ -6,18 +6,18 @@ import (
 	"partita/engine/lists"
 )
 
-// The range assignor: in each topic every subscriber gets one contiguous range, the
-// first ones get the remainder. Where members and replicas have racks, it gives each
-// member what is on its own rack first, as far as that costs no balance, and keeps
-// equal topics co-partitioned (KIP-881, RangeAssignor.java).
+// This file implements the range assignor. Each subscriber gets one contiguous range of each topic, and the first
+// subscribers get the remainder. If members and replicas have racks, each member first gets partitions in its own
+// rack, as long as the assignment stays balanced. Topics with the same partition count and subscribers stay
+// co-partitioned (KIP-881, RangeAssignor.java).
 
-// rangeTopic is how far a topic has been divided.
+// rangeTopic tracks the progress of the range assignment for one topic.
 type rangeTopic struct {
 	pl    *plan
 	t     int
-	least int32   // for everybody
-	extra int32   // how many may still have one more
-	given []int32 // to each subscriber
+	least int32   // minimum number of partitions per subscriber
+	extra int32   // number of subscribers that can still get one extra partition
+	given []int32 // number of partitions assigned to each subscriber so far
 }
 
 func (pl *plan) assignRange() {
@@ -33,7 +33,7 @@ func (pl *plan) assignRange() {
 		if !aware || done[t] {
 			continue
 		}
-		var equal []*rangeTopic // topics with as many partitions and the same subscribers
+		var equal []*rangeTopic // topics with the same partition count and subscribers as t
 		for u := t; u < len(states); u++ {
 			if pl.topics[u].Partitions == pl.topics[t].Partitions && slices.Equal(pl.subs[u], pl.subs[t]) {
 				equal = append(equal, &states[u])
@@ -55,18 +55,18 @@ func (r *rangeTopic) needsRacks() bool {
 	return r.pl.racksMatter(r.pl.subs[r.t], r.pl.topics[r.t].Racks)
 }
 
-// onRack tells whether partition p has a replica on the rack of the i-th subscriber;
-// one without a rack takes any.
+// onRack reports whether partition p has a replica in the rack of the i-th subscriber. A subscriber without a rack
+// matches every partition.
 func (r *rangeTopic) onRack(i, p int) bool {
 	rack := r.pl.members[r.pl.subs[r.t][i]].Subscription.Rack
 	racks := r.pl.topics[r.t].Racks
 	return rack == "" || p < len(racks) && slices.Contains(racks[p], rack)
 }
 
-// room is how many more partitions the i-th subscriber may get.
+// room returns how many more partitions the i-th subscriber can get.
 func (r *rangeTopic) room(i int) int32 { return r.least + min(r.extra, 1) - r.given[i] }
 
-// give records n more partitions for the i-th subscriber.
+// addAssigned records that the i-th subscriber got n more partitions.
 func (r *rangeTopic) give(i int, n int32) {
 	r.given[i] += n
 	if n > 0 && r.given[i] > r.least {
@@ -74,10 +74,11 @@ func (r *rangeTopic) give(i int, n int32) {
 	}
 }
 
-// assign gives each subscriber in turn the first free partitions that it may have.
+// assign assigns the first free partitions to each subscriber in turn, up to its share. With onRack it uses only
+// partitions in the subscriber's rack.
 func (r *rangeTopic) assign(onRack bool) {
 	owners := r.pl.owners(r.t)
-	first := 0 // no free partition lies before it
+	first := 0 // All partitions before this index are assigned.
 	for i, m := range r.pl.subs[r.t] {
 		room, n := r.room(i), int32(0)
 		for p := first; p < len(owners) && n < room; p++ {
@@ -93,8 +94,8 @@ func (r *rangeTopic) assign(onRack bool) {
 	}
 }
 
-// assignCoPartitioned gives the same partition of all topics to the first subscriber
-// that has room in each and a replica of each on its rack.
+// assignCoPartitioned assigns partition p of all topics to the same member: the first subscriber that, for every
+// topic, has room and has a replica of p in its rack.
 func assignCoPartitioned(topics []*rangeTopic) {
 	subs := topics[0].pl.subs[topics[0].t]
 	for p := range topics[0].pl.owners(topics[0].t) {

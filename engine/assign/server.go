@@ -2,9 +2,9 @@ package assign
 
 import "errors"
 
-// The assignors that the group coordinator runs itself (KIP-848). Uniform balances over
-// all topics and moves as little as it can; range divides each topic by itself, so that
-// equal partitions of several topics meet at one member.
+// This file has the assignors that the group coordinator runs (KIP-848). The uniform assignor balances across all
+// topics and moves as few partitions as possible. The range assignor divides each topic separately, so one member
+// gets the same partition numbers of several topics.
 
 // ServerNames are the values of group.consumer.assignors, the default first.
 var ServerNames = [...]string{"uniform", "range"}
@@ -14,21 +14,22 @@ const (
 	serverRange
 )
 
-// uniform is the sticky algorithm with what the coordinator knows of the
-// members' partitions, not what they claim.
+// uniform is the sticky algorithm, run on the coordinator's record of each member's partitions instead of the
+// members' claims.
 const uniform = CooperativeSticky + 1
 
-// What OnServer refuses.
+// Errors that OnServer returns.
 var (
 	ErrAssignor = errors.New("there is no such assignor")
 	ErrTopic    = errors.New("a member subscribes to a topic that does not exist")
 )
 
-// OnServer divides the partitions among the members as the group coordinator does:
-// name is uniform or range. What a member has now is its Subscription.Owned. The error is
-// ErrAssignor for another name, and ErrTopic when a member subscribes to a topic that is
-// not there, which fails the whole assignment. The result
-// is as that of Assignor.Assign.
+// OnServer divides the partitions among the members as the group coordinator does. name is "uniform" or "range",
+// and Subscription.Owned holds each member's current partitions. The result has the same form as that of
+// Assignor.Assign.
+//
+// OnServer returns ErrAssignor for any other name. It returns ErrTopic, and no assignment, if a member subscribes
+// to a topic that does not exist.
 func OnServer(name string, members []Member, topics []Topic) ([]MemberPartitions, error) {
 	if name != ServerNames[serverUniform] && name != ServerNames[serverRange] {
 		return nil, ErrAssignor
@@ -43,7 +44,7 @@ func OnServer(name string, members []Member, topics []Topic) ([]MemberPartitions
 	}
 	if name == ServerNames[serverRange] {
 		for t := range pl.topics {
-			pl.topics[t].Racks = nil // the server's range does not look at racks
+			pl.topics[t].Racks = nil // The server-side range assignor ignores racks.
 		}
 		pl.assignRange()
 	} else {

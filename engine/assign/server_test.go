@@ -26,7 +26,7 @@ func TestVectorsAssignorServerRange(t *testing.T) {
 		members, topics := c.input(t, uniform)
 		got, err := OnServer("range", members, topics)
 		if (err == ErrTopic) != (c.ExpectedError == "unknown-topic") || c.ExpectedError == "" && err != nil {
-			t.Fatalf("%v, want %q", err, c.ExpectedError)
+			t.Fatalf("OnServer: got error %v, want %q", err, c.ExpectedError)
 		}
 		if c.ExpectedError != "" {
 			return
@@ -35,7 +35,7 @@ func TestVectorsAssignorServerRange(t *testing.T) {
 			sortNames(list)
 		}
 		if names := named(got); !reflect.DeepEqual(names, c.Expected) {
-			t.Errorf("assigned %v\nwant     %v", names, c.Expected)
+			t.Errorf("got assignment %v\nwant %v", names, c.Expected)
 		}
 	})
 }

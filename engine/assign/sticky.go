@@ -7,31 +7,31 @@ import (
 	"partita/engine/message"
 )
 
-// The sticky assignors: everybody keeps what it has as far as balance allows. The
-// algorithm is our own, deterministic one; it keeps the properties of Kafka's
-// AbstractStickyAssignor, not its choices among equals.
+// This file implements the sticky assignors: each member keeps its partitions as far as balance allows. The
+// algorithm is our own and deterministic. It has the same guarantees as Kafka's AbstractStickyAssignor, but can
+// break ties differently. It has three steps:
 //
-//  1. A valid claim keeps its partition.
-//  2. Free partitions go to the subscriber with the fewest, those of the topics with
-//     the fewest subscribers first.
-//  3. The fullest member gives partitions to the emptiest subscriber of their topics
-//     until no single move from a member with n to one with n-2 or fewer is left.
+//   - A member with a valid claim keeps the partition.
+//   - Each free partition goes to the subscriber with the fewest partitions. Topics with the fewest subscribers
+//     are assigned first.
+//   - The most loaded member passes partitions to the least loaded subscriber of their topics. This stops when no
+//     partition can move from a member with n partitions to a member with n-2 or fewer.
 //
-// Where all subscriptions are equal this moves as few partitions as can be. Racks come before
-// stickiness, and after balance: see alignRacks.
+// If all subscriptions are equal, this moves as few partitions as possible. Balance has priority over racks, and
+// racks have priority over stickiness: see alignRacks.
 
 // claimVoid marks a partition that several members claim in the same generation.
 const claimVoid int32 = -2
 
-// subscribers are the members that subscribe to a topic, shared by all topics that
-// have the same. It finds the one with the fewest partitions.
+// subscribers is a set of members, shared by all topics with exactly these subscribers. It caches the search for
+// the member with the fewest partitions.
 type subscribers struct {
 	members []int32
-	floor   int32 // no member has fewer partitions
-	next    int   // no member before it has as few as floor
+	floor   int32 // lower bound for the partition count of every member
+	next    int   // Members before this index have more than floor partitions.
 }
 
-// least is the member with the fewest partitions, in turn among equals.
+// leastLoaded returns the member with the fewest partitions. Members with equal counts take turns.
 func (s *subscribers) least(load []int32) int32 {
 	for {
 		for ; s.next < len(s.members); s.next++ {
@@ -46,15 +46,15 @@ func (s *subscribers) least(load []int32) int32 {
 	}
 }
 
-// stickyPlan is a plan with its partitions numbered through all topics.
+// stickyPlan is the state of a sticky assignment. Partitions are numbered consecutively across all topics.
 type stickyPlan struct {
 	*plan
-	claim   []int32 // of each partition: who has it by now, nobody or claimVoid
-	classOf []int32 // of each partition: the index of its subscribers in classes
+	claim   []int32 // each partition's current owner, noOwner or claimVoid
+	classOf []int32 // for each partition, the index of its subscribers in classes
 	classes []subscribers
-	within  [][]int32 // of each member: the classes that it is in
-	held    [][]int32 // of each member: its partitions, dearest first
-	load    []int32   // of each member: how many it holds
+	within  [][]int32 // for each member, the indexes of the classes that contain it
+	held    [][]int32 // each member's partitions; the last ones are moved first
+	load    []int32   // each member's number of partitions
 }
 
 func (pl *plan) assignSticky(a Assignor) {
@@ -70,9 +70,9 @@ func (pl *plan) assignSticky(a Assignor) {
 	}
 }
 
-// ownedBy is what a member says it has, and since which generation. The sticky
-// assignor is eager and asks its user data; the cooperative one the subscription,
-// and only for a generation before version 2 its user data.
+// ownedBy returns the partitions that a member claims, and the generation of the claim. The eager sticky assignor
+// reads both from the user data. The cooperative assignor reads them from the subscription, but before version 2
+// the generation is in the user data.
 func (a Assignor) ownedBy(s *Subscription) ([]TopicPartitions, int32) {
 	if a == Sticky {
 		owned, generation, _ := ParseStickyUserData(s.UserData)
@@ -85,8 +85,8 @@ func (a Assignor) ownedBy(s *Subscription) ([]TopicPartitions, int32) {
 	return s.Owned, s.Generation
 }
 
-// claims finds who has each partition: of several members that claim one, the one
-// with the highest generation, or none of them if that is a tie.
+// claims returns the current owner of each partition. If several members claim a partition, the highest generation
+// wins, and a tie results in claimVoid.
 func (s *stickyPlan) claims(a Assignor) []int32 {
 	claim := nobodies(len(s.owner))
 	since := make([]int32, len(s.owner))
@@ -96,7 +96,7 @@ func (s *stickyPlan) claims(a Assignor) []int32 {
 			t, ok := s.topicNamed(tp.Topic)
 			for _, p := range tp.Partitions {
 				if !ok || p < 0 || p >= s.topics[t].Partitions {
-					continue // deleted meanwhile
+					continue // The topic or partition no longer exists.
 				}
 				switch id := s.start[t] + p; {
 				case claim[id] == nobody || generation > since[id]:
@@ -110,7 +110,7 @@ func (s *stickyPlan) claims(a Assignor) []int32 {
 	return claim
 }
 
-// classify finds the topics that have the same subscribers.
+// classify groups the topics that have the same subscribers into classes.
 func (s *stickyPlan) classify() {
 	s.within = make([][]int32, len(s.members))
 	s.held = make([][]int32, len(s.members))
@@ -130,14 +130,14 @@ func (s *stickyPlan) classify() {
 	}
 }
 
-// give makes m, which does not hold it, the owner of a partition.
+// addPartition makes member m the owner of partition id. The member must not own it already.
 func (s *stickyPlan) give(id, m int32) {
 	s.owner[id] = m
 	s.held[m] = append(s.held[m], id)
 	s.load[m]++
 }
 
-// take undoes the i-th of m's holdings and returns it.
+// removePartition removes the i-th partition from member m and returns that partition.
 func (s *stickyPlan) take(m int32, i int) int32 {
 	id := s.held[m][i]
 	s.held[m] = lists.RemoveAt(s.held[m], i)
@@ -156,7 +156,8 @@ func (s *stickyPlan) take(m int32, i int) int32 {
 	return id
 }
 
-// keep gives each partition to the member whose claim to it holds.
+// applyClaims assigns each partition to the member with a valid claim, if that member still subscribes to the
+// topic.
 func (s *stickyPlan) keep() {
 	for t := range s.topics {
 		for id := s.start[t]; id < s.start[t+1]; id++ {
@@ -167,7 +168,7 @@ func (s *stickyPlan) keep() {
 	}
 }
 
-// fill gives the free partitions away.
+// assignFreePartitions assigns each partition without an owner to the least loaded subscriber.
 func (s *stickyPlan) fill() {
 	order := make([]int, len(s.topics))
 	for t := range order {
@@ -189,8 +190,8 @@ func (s *stickyPlan) fill() {
 	}
 }
 
-// balance moves partitions until no single move improves the balance. Each move
-// makes the sum of the squared loads smaller, so it ends.
+// balance moves partitions until no single move improves the balance. The loop terminates because each move
+// reduces the sum of the squared loads.
 func (s *stickyPlan) balance() {
 	for moved := true; moved; {
 		moved = false
@@ -214,8 +215,8 @@ func (s *stickyPlan) balance() {
 	}
 }
 
-// donate moves one of donor's partitions, the least dear of those that can go
-// farthest down, to the emptiest subscriber, if that improves the balance.
+// donate moves one partition from donor to the least loaded member that can take one, and reports whether it did.
+// It moves only if the balance improves, and prefers the partition that donor got last.
 func (s *stickyPlan) donate(donor int32) bool {
 	held := s.held[donor]
 	best, to, last := -1, nobody, nobody
@@ -240,8 +241,8 @@ func (s *stickyPlan) donate(donor int32) bool {
 	return true
 }
 
-// withhold takes back what somebody else still has. Its owner learns from its
-// assignment that it must revoke the partition, and joins again.
+// withhold unassigns each partition that another member still owns. That member finds the partition missing in its
+// assignment, revokes it and rejoins the group.
 func (s *stickyPlan) withhold() {
 	for id, claim := range s.claim {
 		if claim != nobody && claim != s.owner[id] {

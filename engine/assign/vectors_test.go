@@ -44,7 +44,7 @@ func TestVectorsAssignorRoundRobin(t *testing.T) { vectorsAssignorExact(t, "assi
 func vectorsAssignorExact(t *testing.T, file string) {
 	vectortest.Each(t, file, func(t *testing.T, c assignorCase) {
 		if c.Match != "exact" {
-			t.Fatalf("match %q", c.Match)
+			t.Fatalf("the test vector has match %q, want \"exact\"", c.Match)
 		}
 		a := c.assignor(t)
 		members, topics := c.input(t, a)
@@ -53,7 +53,7 @@ func vectorsAssignorExact(t *testing.T, file string) {
 			sortNames(list)
 		}
 		if !reflect.DeepEqual(got, c.Expected) {
-			t.Errorf("assigned %v\nwant     %v", got, c.Expected)
+			t.Errorf("got assignment %v\nwant %v", got, c.Expected)
 		}
 	})
 }
@@ -78,21 +78,21 @@ func TestVectorsAssignorCooperativeSticky(t *testing.T) {
 				given += len(list)
 				for _, name := range list {
 					if owner, owned := owners[name]; owned && owner != id {
-						t.Errorf("round %d: %s goes to %s while %q has it", round, name, id, owner)
+						t.Errorf("round %d: %s is assigned to %s while %q still owns it", round, name, id, owner)
 					}
 				}
 			}
 			if c.withheldNone(given) {
 				if round > max(c.Rounds, 1) {
-					t.Errorf("%d rounds, Kafka needs %d", round, c.Rounds)
+					t.Errorf("the rebalance took %d rounds, want at most %d as in Kafka", round, c.Rounds)
 				}
 				c.checkProperties(t, got)
 				return
 			}
 			if round > 5 {
-				t.Fatal("does not come to an end")
+				t.Fatal("some partitions are still unassigned after six rounds")
 			}
-			// Everybody revokes what it was not given, and joins again with the rest.
+			// Each member revokes the partitions that it lost, and rejoins with its new assignment.
 			owners = map[string]string{}
 			for i := range members {
 				s := &members[i].Subscription
@@ -109,13 +109,14 @@ func (c *assignorCase) assignor(t *testing.T) Assignor {
 	t.Helper()
 	a, ok := Named(c.Assignor)
 	if !ok || a.Name() != c.Assignor {
-		t.Fatalf("no assignor %q", c.Assignor)
+		t.Fatalf("unknown assignor %q in the test vector", c.Assignor)
 	}
 	return a
 }
 
-// input turns the case into arguments. What members own goes where the assignor's
-// own clients put it: into user data, or into the subscription, through its bytes.
+// input converts the test case into the arguments of Assign. As in real clients, owned partitions go into the user
+// data for the sticky assignor, and into the subscription otherwise. Each subscription is encoded and decoded
+// once.
 func (c *assignorCase) input(t *testing.T, a Assignor) (members []Member, topics []Topic) {
 	t.Helper()
 	for name, n := range c.Topics {
@@ -141,8 +142,8 @@ func (c *assignorCase) input(t *testing.T, a Assignor) (members []Member, topics
 	return members, topics
 }
 
-// owners is who has each partition before the rebalance: the claim of the highest
-// generation counts, "" stands for a tie.
+// owners returns the owner of each partition before the rebalance. The claim with the highest generation wins, and
+// "" marks a tie.
 func (c *assignorCase) owners() map[string]string {
 	owners, since := map[string]string{}, map[string]int32{}
 	for _, m := range c.Members {
@@ -175,7 +176,7 @@ func (c *assignorCase) subscribers(topic string) (ids []string) {
 	return ids
 }
 
-// withheldNone tells whether as many partitions were given as can be.
+// allAssigned reports whether given equals the number of partitions of all subscribed topics.
 func (c *assignorCase) withheldNone(given int) bool {
 	for topic, n := range c.Topics {
 		if len(c.subscribers(topic)) > 0 {
@@ -189,7 +190,7 @@ func (c *assignorCase) checkProperties(t *testing.T, got map[string][]string) {
 	t.Helper()
 	p := c.Properties
 	if c.Match != "properties" || !p.Valid || !p.NoImprovingMove {
-		t.Fatalf("match %q, properties %+v", c.Match, p)
+		t.Fatalf("the test vector has match %q and properties %+v, want \"properties\" with Valid and NoImprovingMove", c.Match, p)
 	}
 	if len(got) != len(c.Members) {
 		t.Errorf("%d members assigned, want %d", len(got), len(c.Members))
@@ -200,24 +201,24 @@ func (c *assignorCase) checkProperties(t *testing.T, got map[string][]string) {
 		for _, name := range list {
 			topic, partition := splitName(name)
 			if owner[name] != "" || partition >= c.Topics[topic] || !slices.Contains(c.subscribers(topic), id) {
-				t.Errorf("%s must not have %s (also given to %q)", id, name, owner[name])
+				t.Errorf("%s must not get %s: the partition is unknown, not subscribed, or also assigned to %q", id, name, owner[name])
 			}
 			owner[name] = id
 		}
 	}
 	if !c.withheldNone(len(owner)) {
-		t.Errorf("only %d partitions were assigned", len(owner))
+		t.Errorf("only %d partitions were assigned, want all partitions of the subscribed topics", len(owner))
 	}
 	for name, from := range owner {
 		topic, _ := splitName(name)
 		for _, to := range c.subscribers(topic) {
 			if len(got[to]) <= len(got[from])-2 {
-				t.Errorf("%s could move from %s with %d to %s with %d", name, from, len(got[from]), to, len(got[to]))
+				t.Errorf("unbalanced: %s could move from %s with %d partitions to %s with %d", name, from, len(got[from]), to, len(got[to]))
 			}
 		}
 	}
 	if p.MaxSpread != nil && most-fewest > *p.MaxSpread {
-		t.Errorf("spread %d, want at most %d", most-fewest, *p.MaxSpread)
+		t.Errorf("the members' partition counts differ by %d, want at most %d", most-fewest, *p.MaxSpread)
 	}
 	moved, kept, owned := 0, map[string]int{}, map[string]int{}
 	for name, from := range c.owners() {
@@ -234,7 +235,7 @@ func (c *assignorCase) checkProperties(t *testing.T, got map[string][]string) {
 	if p.KeepsAtLeastMinQuotaOfOwn {
 		for _, m := range c.Members {
 			if quota := min(owned[m.ID], len(owner)/len(c.Members)); kept[m.ID] < quota {
-				t.Errorf("%s keeps %d of its %d, want %d", m.ID, kept[m.ID], owned[m.ID], quota)
+				t.Errorf("%s keeps %d of its %d partitions, want at least %d", m.ID, kept[m.ID], owned[m.ID], quota)
 			}
 		}
 	}
@@ -250,7 +251,7 @@ func deref(p *int) int {
 	return *p
 }
 
-// named lists an assignment as the vectors do.
+// partitionNames converts an assignment to the format of the test vectors: "topic-partition" names by member id.
 func named(list []MemberPartitions) map[string][]string {
 	out := map[string][]string{}
 	for _, m := range list {
