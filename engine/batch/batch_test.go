@@ -6,7 +6,7 @@ import (
 	"testing"
 )
 
-// three is a plain batch of three records, the middle one with headers.
+// threeRecords returns an uncompressed batch of three records. The second record has headers.
 func three() []byte {
 	var b Builder
 	b.Reset(nil)
@@ -16,8 +16,8 @@ func three() []byte {
 	return b.Finish()
 }
 
-// resealed applies edit to a copy of the batch and computes the CRC anew, so that a
-// check beyond the CRC has to notice it.
+// resealed returns an edited copy of a batch with a recomputed length and CRC, so that only the checks after the
+// CRC can detect the edit.
 func resealed(b []byte, edit func([]byte) []byte) []byte {
 	b = edit(bytes.Clone(b))
 	Seal(b)
@@ -32,7 +32,7 @@ func TestBuilder(t *testing.T) {
 	}
 	if h.BaseTimestamp != 1000 || h.MaxTimestamp != 1005 || h.Count != 3 || h.LastOffsetDelta != 2 ||
 		h.LeaderEpoch != -1 || h.ProducerID != -1 || h.ProducerEpoch != -1 || h.BaseSequence != -1 || h.BaseOffset != 0 {
-		t.Errorf("header %+v", h)
+		t.Errorf("unexpected batch header %+v", h)
 	}
 	it, r := Records(data), Record{}
 	want := []Record{
@@ -46,11 +46,11 @@ func TestBuilder(t *testing.T) {
 		}
 		if r.OffsetDelta != w.OffsetDelta || r.TimestampDelta != w.TimestampDelta || !same(r.Key, w.Key) ||
 			!same(r.Value, w.Value) || r.HeaderCount != w.HeaderCount {
-			t.Errorf("record %d: %+v", i, r)
+			t.Errorf("record %d differs from the record that was added: got %+v", i, r)
 		}
 	}
 	if it.Next(&r) || it.Err() != nil {
-		t.Error("a fourth record:", it.Err())
+		t.Error("want the end of the batch after three records, got another record or an error:", it.Err())
 	}
 }
 
@@ -58,7 +58,7 @@ func TestBuilderSizes(t *testing.T) {
 	var b Builder
 	b.Reset(make([]byte, 7))
 	if b.Size() != HeaderSize || b.Count() != 0 {
-		t.Errorf("empty: %d bytes, %d records", b.Size(), b.Count())
+		t.Errorf("empty builder: got %d bytes and %d records, want HeaderSize and 0", b.Size(), b.Count())
 	}
 	for i, key := range [][]byte{nil, {}, make([]byte, 63), make([]byte, 64), make([]byte, 8191), make([]byte, 8192)} {
 		headers := []RecordHeader{{key, nil}, {nil, key}}
@@ -66,10 +66,10 @@ func TestBuilderSizes(t *testing.T) {
 		other.Add(e.Timestamp, key, key, headers)
 		want := other.Size()
 		if b.AddWithin(int64(want-1), &e) > 0 || b.Size() == want || b.Count() != i {
-			t.Errorf("%d bytes, %d records after one that was too large", b.Size(), b.Count())
+			t.Errorf("AddWithin must reject a record over the limit: got %d bytes and %d records", b.Size(), b.Count())
 		}
 		if b.AddWithin(int64(want), &e) != want || b.Size() != want || b.Count() != i+1 {
-			t.Errorf("%d bytes, %d records; want %d, %d", b.Size(), b.Count(), want, i+1)
+			t.Errorf("after AddWithin: got %d bytes and %d records, want %d and %d", b.Size(), b.Count(), want, i+1)
 		}
 	}
 	if out := b.Finish()[7:]; len(out) != int(Uint32(out[atLength:]))+overhead {
@@ -84,17 +84,17 @@ func TestStampKeepsCRC(t *testing.T) {
 	Stamp(data, 1<<40, 77)
 	h, err := Check(data)
 	if err != nil || h.BaseOffset != 1<<40 || h.LeaderEpoch != 77 || h.LastOffset() != 1<<40+2 {
-		t.Errorf("%+v, %v", h, err)
+		t.Errorf("after Stamp: got %+v, %v; want a valid batch with base offset 1<<40 and leader epoch 77", h, err)
 	}
 	StampAppendTime(data, 5000)
 	h, err = Check(data)
 	it, r := Records(data), Record{}
 	if it.Next(&r); err != nil || !h.IsLogAppendTime() || h.Timestamp(&r) != 5000 {
-		t.Errorf("%+v, %v", h, err)
+		t.Errorf("after StampAppendTime: got %+v, %v; want a valid batch with log append time 5000", h, err)
 	}
 }
 
-// TestMalformed gives Check one broken batch for each error that it can return.
+// TestMalformed checks that Check returns the right error for each kind of malformed batch.
 func TestMalformed(t *testing.T) {
 	good := three()
 	put := func(at int, v ...byte) func([]byte) []byte {
@@ -142,13 +142,13 @@ func TestMalformed(t *testing.T) {
 		{"header count of millions", resealed(oneRecord(0xfe, 0xff, 0xff, 0xff, 0x0f), put(0)), ErrRecord},
 	} {
 		if _, err := Check(c.data); err != c.want {
-			t.Errorf("%s: %v, want %v", c.name, err, c.want)
+			t.Errorf("%s: got %v, want %v", c.name, err, c.want)
 		}
 	}
 }
 
-// oneRecord is a batch of one record with null key and value, whose header section
-// is the given bytes.
+// oneRecord returns a batch of one record with a null key and value. The given bytes are the record's header
+// section.
 func oneRecord(headers ...byte) []byte {
 	h := Header{Count: 1}
 	record := append([]byte{0, 0, 0, 1, 1}, headers...)
@@ -159,10 +159,10 @@ func TestCompressedIsOpaque(t *testing.T) {
 	for codec := Gzip; codec <= Zstd; codec++ {
 		data := resealed(three(), func(b []byte) []byte { b[atAttributes+1] = byte(codec); return b })
 		if h, err := Check(data); err != nil || h.Codec() != codec {
-			t.Errorf("%v: %v", codec, err)
+			t.Errorf("Check of a %v batch: got a wrong codec or the error %v", codec, err)
 		}
 		if it := Records(data); it.Next(new(Record)) || it.Err() != ErrCompressed {
-			t.Errorf("%v: Records gives %v", codec, it.Err())
+			t.Errorf("Records of a %v batch: got %v, want ErrCompressed", codec, it.Err())
 		}
 	}
 }
@@ -173,10 +173,10 @@ func TestEmptiedBatch(t *testing.T) {
 	Seal(data)
 	got, err := Parse(data)
 	if err != nil || got.LastOffset() != 59 || CheckCRC(data) != nil {
-		t.Errorf("%+v, %v", got, err)
+		t.Errorf("batch without records: got %+v, %v; want last offset 59 and a valid CRC", got, err)
 	}
 	if ms, ok := got.DeleteHorizon(); !ok || ms != 123 {
-		t.Errorf("delete horizon %d, %v", ms, ok)
+		t.Errorf("DeleteHorizon() = %d, %v; want 123, true", ms, ok)
 	}
 	if it := Records(data); it.Next(new(Record)) || it.Err() != nil {
 		t.Error(it.Err())
@@ -187,23 +187,23 @@ func TestVarints(t *testing.T) {
 	for _, v := range []int64{0, -1, 1, 63, -64, 64, -65, 8191, 8192, math.MaxInt32, math.MinInt32, math.MaxInt64, math.MinInt64} {
 		b := AppendVarint(nil, v)
 		if len(b) != VarintSize(v) {
-			t.Errorf("%d: %d bytes, VarintSize says %d", v, len(b), VarintSize(v))
+			t.Errorf("%d is encoded in %d bytes, but VarintSize returns %d", v, len(b), VarintSize(v))
 		}
 		if got, n := Varlong(append(b, 0xff)); got != v || n != len(b) {
-			t.Errorf("%d: read %d in %d bytes", v, got, n)
+			t.Errorf("Varlong does not round-trip %d: got %d from %d bytes", v, got, n)
 		}
 		if got, n := Varint(b); v == int64(int32(v)) && (int64(got) != v || n != len(b)) {
-			t.Errorf("%d: read %d in %d bytes", v, got, n)
+			t.Errorf("Varint does not round-trip %d: got %d from %d bytes", v, got, n)
 		}
 		if _, n := Varlong(b[:len(b)-1]); n != 0 {
-			t.Errorf("%d cut: n %d, want 0", v, n)
+			t.Errorf("Varlong of the truncated encoding of %d: got n = %d, want 0", v, n)
 		}
 	}
 	if b := AppendVarint(nil, -3); !bytes.Equal(b, []byte{5}) {
-		t.Errorf("-3 is %x", b)
+		t.Errorf("encoding of -3: got %x, want 05", b)
 	}
 	if v, n := Uvarint(AppendUvarint(nil, math.MaxUint32)); v != math.MaxUint32 || n != 5 {
-		t.Errorf("Uvarint: %d in %d bytes", v, n)
+		t.Errorf("Uvarint: got %d from %d bytes, want MaxUint32 from 5", v, n)
 	}
 }
 
@@ -224,7 +224,7 @@ func TestBigEndian(t *testing.T) {
 func TestAddSequence(t *testing.T) {
 	for _, c := range [][3]int32{{0, 5, 5}, {math.MaxInt32, 1, 0}, {math.MaxInt32 - 1, 3, 1}, {7, math.MaxInt32, 6}} {
 		if got := AddSequence(c[0], c[1]); got != c[2] {
-			t.Errorf("%d + %d = %d, want %d", c[0], c[1], got, c[2])
+			t.Errorf("AddSequence(%d, %d) = %d, want %d", c[0], c[1], got, c[2])
 		}
 	}
 }
@@ -235,12 +235,12 @@ func TestEndTxn(t *testing.T) {
 		h, err := Check(data)
 		if err != nil || !h.IsControl() || !h.IsTransactional() || h.ProducerID != 9 || h.ProducerEpoch != 2 ||
 			h.BaseSequence != -1 || h.MaxTimestamp != 1234 {
-			t.Errorf("%+v, %v", h, err)
+			t.Errorf("got header %+v, %v; want a transactional control batch of producer 9, epoch 2, at time 1234", h, err)
 		}
 		it, r := Records(data), Record{}
 		it.Next(&r)
 		if got, err := ParseEndTxn(&r); got != want || err != nil {
-			t.Errorf("%+v, %v", got, err)
+			t.Errorf("the marker does not round-trip: got %+v, %v", got, err)
 		}
 	}
 	for _, r := range []Record{
@@ -248,12 +248,12 @@ func TestEndTxn(t *testing.T) {
 		{Key: []byte{255, 0, 0, 1}, Value: make([]byte, 6)}, {Key: []byte{0, 0, 0}, Value: make([]byte, 6)},
 	} {
 		if m, err := ParseEndTxn(&r); err != ErrControl {
-			t.Errorf("%+v: %+v, %v", r, m, err)
+			t.Errorf("ParseEndTxn(%+v) = %+v, %v; want ErrControl", r, m, err)
 		}
 	}
 }
 
-// TestNoAllocation covers the produce path and the read path with reused buffers.
+// TestNoAllocation checks that building and reading a batch do not allocate when the buffer is reused.
 func TestNoAllocation(t *testing.T) {
 	key, value := []byte("key-1"), make([]byte, 100)
 	headers := []RecordHeader{{[]byte("h"), []byte("1")}}
@@ -266,7 +266,7 @@ func TestNoAllocation(t *testing.T) {
 		}
 		buf = b.Finish()
 	}); n != 0 {
-		t.Errorf("building allocates %v times", n)
+		t.Errorf("building a batch allocates %v times, want 0", n)
 	}
 	if n := testing.AllocsPerRun(100, func() {
 		if _, err := Check(buf); err != nil {
@@ -279,7 +279,7 @@ func TestNoAllocation(t *testing.T) {
 		}
 		Stamp(buf, 5, 5)
 	}); n != 0 {
-		t.Errorf("reading allocates %v times", n)
+		t.Errorf("reading a batch allocates %v times, want 0", n)
 	}
 }
 
@@ -314,7 +314,7 @@ func BenchmarkCheck100(b *testing.B) {
 	}
 }
 
-// TestSkip passes over records, and is not fooled by lengths that lead nowhere.
+// TestSkip checks that Skip skips the right number of records, and does not panic on corrupt lengths.
 func TestSkip(t *testing.T) {
 	var b Builder
 	b.Reset(nil)
@@ -327,7 +327,7 @@ func TestSkip(t *testing.T) {
 		it.Skip(n)
 		ok := it.Next(&r)
 		if ok != (n < 20) || ok && (int64(r.OffsetDelta) != n || r.Key[0] != byte('a'+n)) {
-			t.Errorf("after %d: %v %+v %v", n, ok, r, it.Err())
+			t.Errorf("wrong record after Skip(%d): got ok=%v, record %+v, error %v", n, ok, r, it.Err())
 		}
 	}
 	for cut := HeaderSize; cut < len(data); cut++ {

@@ -1,9 +1,9 @@
 package batch
 
-// noBytes is a null key or value where its length is written.
+// noBytes is the length that encodes a null key or value.
 const noBytes = -1
 
-// lengthOf is what a length field says of b: -1 for nil, which is null.
+// lengthOf returns the value of the length field for b: len(b), or -1 if b is nil.
 func lengthOf(b []byte) int64 {
 	if b == nil {
 		return noBytes
@@ -18,7 +18,7 @@ type Entry struct {
 	Headers    []RecordHeader
 }
 
-// headerSize is the number of bytes of a record's headers, after their count.
+// headerSize returns the encoded size of the record's headers in bytes, without the header count.
 func (e *Entry) headerSize() (n int) {
 	for i := range e.Headers {
 		h := &e.Headers[i]
@@ -27,9 +27,8 @@ func (e *Entry) headerSize() (n int) {
 	return n
 }
 
-// appendTo writes the record at the end of dst. Where it takes more than most bytes it
-// gives nil. It is one function, and stores by index, because it runs for each record of
-// everybody: to grow a slice by each byte would look at its capacity each time.
+// appendTo appends the encoded record to dst. It returns nil if the record needs more than most bytes. This is a
+// hot path, so it is one function and writes by index: append would check the capacity for every byte.
 func (e *Entry) appendTo(dst []byte, most int, timestampDelta int64, offsetDelta int32) []byte {
 	body := 1 + VarintSize(timestampDelta) + VarintSize(int64(offsetDelta)) +
 		VarintSize(lengthOf(e.Key)) + len(e.Key) + VarintSize(lengthOf(e.Value)) + len(e.Value) +
@@ -65,7 +64,7 @@ func (e *Entry) appendTo(dst []byte, most int, timestampDelta int64, offsetDelta
 	return dst
 }
 
-// putVarint is AppendVarint at a place in b; it gives the place after it.
+// putVarint writes v as a zigzag varint at b[at:], and returns the index after it.
 func putVarint(b []byte, at int, v int64) int {
 	u := uint64(v)<<1 ^ uint64(v>>63)
 	for ; u >= 0x80; u >>= 7 {
@@ -76,8 +75,8 @@ func putVarint(b []byte, at int, v int64) int {
 	return at + 1
 }
 
-// put is copy, without a call for a few bytes: in WebAssembly that takes longer than they
-// do.
+// put is like copy, but copies short slices in a loop. In WebAssembly, calling copy costs more than copying a few
+// bytes.
 func put(b, v []byte) int {
 	if len(v) > 16 {
 		return copy(b, v)
@@ -89,24 +88,23 @@ func put(b, v []byte) int {
 	return len(v)
 }
 
-// AppendRecord appends one uncompressed record. A nil key or value is null. It
-// serves those who lay out a batch themselves (Header.Append, records, Seal);
-// others use a Builder.
+// AppendRecord appends one uncompressed record. A nil key or value is null. Use it to build a batch by hand
+// (Header.Append, the records, then Seal). Most callers should use a Builder.
 func AppendRecord(dst []byte, offsetDelta int32, timestampDelta int64, key, value []byte, headers []RecordHeader) []byte {
 	e := Entry{Key: key, Value: value, Headers: headers}
 	return e.appendTo(dst, MaxSize, timestampDelta, offsetDelta)
 }
 
-// Builder writes one batch at the end of a buffer. It keeps no memory of its own:
-// reused with the same buffer it allocates nothing.
+// Builder appends one batch to a buffer. It has no buffer of its own, so it does not allocate when the caller
+// reuses the buffer.
 //
 //	b.Reset(buf[:0])
 //	b.Add(now, key, value, nil)
 //	buf = b.Finish()
 type Builder struct {
-	// Header is Reset to what a producer without an id sends. Attributes (but not
-	// a codec), ProducerID, ProducerEpoch, BaseSequence, BaseOffset and LeaderEpoch
-	// may be set until Finish, which fills in the rest.
+	// Header is the batch header. Reset sets it to the values of a producer without an id. Before Finish, the
+	// caller may set Attributes (except a codec), ProducerID, ProducerEpoch, BaseSequence, BaseOffset and
+	// LeaderEpoch. The builder sets the other fields.
 	Header Header
 	dst    []byte
 	start  int
@@ -120,13 +118,13 @@ func (b *Builder) Reset(dst []byte) {
 	b.dst = b.Header.Append(dst)
 }
 
-// Count is the number of records added since Reset.
+// Count returns the number of records added since Reset.
 func (b *Builder) Count() int { return int(b.Header.Count) }
 
-// Size is the length of the batch as it stands, in bytes.
+// Size returns the current size of the batch in bytes.
 func (b *Builder) Size() int { return len(b.dst) - b.start }
 
-// delta is the timestamp relative to the first record's.
+// delta returns the timestamp relative to the timestamp of the batch's first record.
 func (b *Builder) delta(timestamp int64) int64 {
 	if b.Header.Count == 0 {
 		return 0
@@ -140,9 +138,8 @@ func (b *Builder) Add(timestamp int64, key, value []byte, headers []RecordHeader
 	b.AddWithin(MaxSize, &Entry{Timestamp: timestamp, Key: key, Value: value, Headers: headers})
 }
 
-// AddWithin appends a record, whose bytes are copied, and gives the length of the batch
-// with it. It adds nothing and gives 0 where that would be more than limit, as batch.size
-// and max.request.size have it.
+// AddWithin appends a copy of a record and returns the new size of the batch. If that size would exceed limit
+// (batch.size or max.request.size), it adds nothing and returns 0.
 func (b *Builder) AddWithin(limit int64, e *Entry) (size int) {
 	h := &b.Header
 	dst := e.appendTo(b.dst, int(limit)-b.Size(), b.delta(e.Timestamp), h.Count)
@@ -159,17 +156,17 @@ func (b *Builder) AddWithin(limit int64, e *Entry) (size int) {
 	return b.Size()
 }
 
-// Finish completes the batch and returns the buffer that Reset was given, grown by
-// it. The builder must be Reset before it is used again.
+// Finish completes the batch and returns the buffer from Reset with the batch appended. Call Reset before using
+// the builder again.
 func (b *Builder) Finish() []byte {
 	dst := b.dst
-	b.Header.Append(dst[:b.start]) // in place: Reset made the room
+	b.Header.Append(dst[:b.start]) // overwrites the placeholder header that Reset wrote
 	Seal(dst[b.start:])
 	b.dst = nil
 	return dst
 }
 
-// Clone is a builder with the same records in a buffer of its own.
+// Clone returns a copy of the builder with its own buffer.
 func (b *Builder) Clone() Builder {
 	c := *b
 	c.dst = append([]byte(nil), b.dst...)

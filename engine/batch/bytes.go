@@ -1,9 +1,8 @@
 package batch
 
-// Big-endian integers and zigzag varints, as Kafka's protocol writes them. They
-// are shared by the other engine packages, which leave encoding/binary out of the
-// WASM binary. Reading or putting a fixed-size integer panics, as indexing does,
-// when the slice is too short: check the length first.
+// This file encodes big-endian integers and zigzag varints as in Kafka's protocol. Other engine packages use it
+// too, to keep encoding/binary out of the WASM binary. The functions for fixed-size integers panic if the slice is
+// too short, so check the length first.
 
 // Uint16 reads two bytes, big-endian.
 func Uint16(b []byte) uint16 { return uint16(b[1]) | uint16(b[0])<<8 }
@@ -66,7 +65,7 @@ func AppendUvarint(dst []byte, v uint64) []byte {
 	return append(dst, byte(v))
 }
 
-// VarintSize is the number of bytes that AppendVarint writes for v.
+// VarintSize returns the number of bytes that AppendVarint writes for v.
 func VarintSize(v int64) int {
 	n := 1
 	for u := uint64(v)<<1 ^ uint64(v>>63); u >= 0x80; u >>= 7 {
@@ -75,31 +74,31 @@ func VarintSize(v int64) int {
 	return n
 }
 
-// Varint reads a zigzag varint of at most 5 bytes, an int32, and the number of
-// bytes it took: 0 when b ends too early, and -1 when the varint is too long.
+// Varint decodes a zigzag varint of at most 5 bytes. n is the number of bytes read, 0 if b is too short, or -1 if
+// the varint is too long.
 func Varint(b []byte) (v int32, n int) {
-	if len(b) > 0 && b[0] < 0x80 { // most lengths and deltas
+	if len(b) > 0 && b[0] < 0x80 { // fast path: most lengths and deltas fit into one byte
 		return int32(b[0]>>1) ^ -int32(b[0]&1), 1
 	}
 	u, n := uvarint(b, 5)
 	return int32(uint32(u)>>1) ^ -int32(u&1), n
 }
 
-// Varlong is Varint for an int64, of at most 10 bytes.
+// Varlong is like Varint, but decodes an int64 of at most 10 bytes.
 func Varlong(b []byte) (v int64, n int) {
 	u, n := uvarint(b, 10)
 	return int64(u>>1) ^ -int64(u&1), n
 }
 
-// Uvarint reads an unsigned varint of at most 5 bytes, as compact lengths and
-// tagged fields of the protocol have them; n is as for Varint.
+// Uvarint decodes an unsigned varint of at most 5 bytes, as used in compact lengths and tagged fields. n has the
+// same meaning as in Varint.
 func Uvarint(b []byte) (v uint32, n int) {
 	u, n := uvarint(b, 5)
 	return uint32(u), n
 }
 
-// uvarint reads base-128 groups, at most most of them. Bits beyond the 64th (and,
-// for its callers, beyond the 32nd) are dropped, as Kafka does.
+// uvarint decodes an unsigned varint of up to most bytes. As in Kafka, overflowing bits are dropped: beyond 64
+// bits here, and beyond 32 bits in the 32-bit callers.
 func uvarint(b []byte, most int) (v uint64, n int) {
 	for n < len(b) && n < most {
 		c := b[n]

@@ -2,8 +2,8 @@ package batch
 
 import "hash/crc32"
 
-// CheckCRC compares the checksum of the one batch that b is with its bytes. The
-// batch must have passed Parse.
+// CheckCRC returns ErrCRC if the batch's checksum does not match its bytes. b must be exactly one batch that has
+// passed Parse.
 func CheckCRC(b []byte) error {
 	if Uint32(b[atCRC:]) != crc32.Checksum(b[atAttributes:], castagnoli) {
 		return ErrCRC
@@ -11,17 +11,16 @@ func CheckCRC(b []byte) error {
 	return nil
 }
 
-// CRC is the checksum that the batch at the start of b carries; it must have passed Parse.
+// CRC returns the checksum stored in the batch at the start of b. The batch must have passed Parse.
 func CRC(b []byte) uint32 { return Uint32(b[atCRC:]) }
 
-// Check is what a broker asks of the bytes that a producer sends to a partition:
-// exactly one batch, a right CRC, a known codec, at least one record, and as many
-// as the last offset delta says. Uncompressed records are walked and must be
-// numbered from 0 without gaps. (Kafka numbers uncompressed records anew and so
-// never looks at that; every client numbers them like this.)
+// Check validates the bytes that a producer sends to a partition, as a broker does. They must be exactly one batch
+// with a correct CRC and a known codec. The record count must be positive and match the last offset delta.
+// Uncompressed records must be numbered from 0 without gaps. (Kafka renumbers uncompressed records instead of
+// checking this, but every client numbers them this way.)
 //
-// What depends on the partition is left to the engine: control batches, sequence
-// numbers, keys for compacted topics, max.message.bytes.
+// The engine does the checks that depend on the partition: control batches, sequence numbers, keys for compacted
+// topics and max.message.bytes.
 func Check(b []byte) (Header, error) {
 	h, err := Parse(b)
 	if err != nil {
@@ -42,7 +41,7 @@ func Check(b []byte) (Header, error) {
 	if h.Codec() != None || numbered(b[HeaderSize:], h.Count) {
 		return h, nil
 	}
-	it, r := Records(b), Record{} // finds out what is wrong
+	it, r := Records(b), Record{} // slow path: decode the records to find the exact error
 	for n := int32(0); it.Next(&r); n++ {
 		if r.OffsetDelta != n {
 			return h, ErrOffsetDelta
@@ -51,25 +50,23 @@ func Check(b []byte) (Header, error) {
 	return h, it.Err()
 }
 
-// Stamp sets what a broker sets when it appends a batch: the offset of its first
-// record and the epoch of the partition leader. Both lie before the CRC's reach.
-// The batch must have passed Parse.
+// Stamp sets the base offset and the partition leader epoch, as a broker does when it appends a batch. The CRC
+// does not cover these two fields. The batch must have passed Parse.
 func Stamp(b []byte, baseOffset int64, leaderEpoch int32) {
 	PutUint64(b[atBaseOffset:], uint64(baseOffset))
 	PutUint32(b[atLeaderEpoch:], uint32(leaderEpoch))
 }
 
-// StampAppendTime makes now the timestamp of every record, as a broker does for
-// message.timestamp.type=LogAppendTime, and computes the CRC of the one batch that
-// b is anew. The batch must have passed Parse.
+// StampAppendTime sets the timestamp of every record to now and recomputes the CRC, as a broker does for
+// message.timestamp.type=LogAppendTime. b must be exactly one batch that has passed Parse.
 func StampAppendTime(b []byte, now int64) {
 	PutUint16(b[atAttributes:], Uint16(b[atAttributes:])|uint16(LogAppendTime))
 	PutUint64(b[atMaxTimestamp:], uint64(now))
 	Seal(b)
 }
 
-// Seal sets the length field and the CRC of the one batch that b is, header and
-// records, at most MaxSize bytes.
+// Seal sets the length field and the CRC of a batch. b must be exactly one batch (header and records) of at most
+// MaxSize bytes.
 func Seal(b []byte) {
 	PutUint32(b[atLength:], uint32(len(b)-overhead))
 	PutUint32(b[atCRC:], crc32.Checksum(b[atAttributes:], castagnoli))

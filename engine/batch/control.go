@@ -2,12 +2,12 @@ package batch
 
 // EndTxn is the marker that ends a producer's transaction in a partition.
 type EndTxn struct {
-	Commit           bool  // else abort
-	CoordinatorEpoch int32 // of the transaction coordinator that wrote it
+	Commit           bool  // true for a commit, false for an abort
+	CoordinatorEpoch int32 // epoch of the transaction coordinator that wrote the marker
 }
 
-// AppendEndTxn appends a control batch with one end-of-transaction marker, dated
-// timestamp. Base offset and leader epoch are stamped as for any other batch.
+// AppendEndTxn appends a control batch with one end-of-transaction marker and the given timestamp. Use Stamp to
+// set the base offset and leader epoch, as for any other batch.
 func AppendEndTxn(dst []byte, producerID int64, producerEpoch int16, timestamp int64, m EndTxn) []byte {
 	key := [4]byte{} // int16 version 0, int16 type
 	if m.Commit {
@@ -23,8 +23,8 @@ func AppendEndTxn(dst []byte, producerID int64, producerEpoch int16, timestamp i
 	return b.Finish()
 }
 
-// ParseEndTxn reads the marker from the record of a control batch. Later versions
-// of key and value may be longer. Any other control record gives ErrControl.
+// ParseEndTxn decodes the marker in the record of a control batch. It accepts longer keys and values from later
+// versions, and returns ErrControl for any other control record.
 func ParseEndTxn(r *Record) (EndTxn, error) {
 	if len(r.Key) < 4 || len(r.Value) < 6 || int16(Uint16(r.Key)) < 0 || int16(Uint16(r.Value)) < 0 {
 		return EndTxn{}, ErrControl

@@ -1,15 +1,12 @@
 // Package batch reads and writes Kafka's RecordBatch, message format v2 (KIP-98).
 //
-// The engine treats a batch as opaque bytes: it reads the 61-byte header, stamps
-// the base offset and the partition leader epoch, which lie before the CRC's
-// reach, and stores the rest as it came. Records are decoded only for those who
-// look at them.
+// The engine treats a batch as opaque bytes. It reads the 61-byte header, and sets the base offset and the
+// partition leader epoch, which the CRC does not cover. It stores the rest unchanged. Records are decoded only on
+// demand.
 //
-// Bytes handed in are never trusted. Every malformed input gives one of the
-// errors of this package and none panics, except where a function says that it
-// wants a batch that Parse has accepted.
+// Input is never trusted. Malformed input results in one of this package's errors and never in a panic, except in
+// functions that require a batch that has passed Parse.
 //
-// Slices handed out alias the bytes they were read from. Writing follows append:
-// each function takes the slice to grow and returns it, so that a caller who
-// reuses its buffers allocates nothing for a record.
+// Returned slices alias the input. Functions that write work like append: they take a slice and return the
+// extended slice. A caller that reuses its buffers therefore does not allocate per record.
 package batch

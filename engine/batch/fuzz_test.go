@@ -5,9 +5,8 @@ import (
 	"testing"
 )
 
-// FuzzBatch reads arbitrary bytes as a batch. Nothing may panic, and whatever reads
-// as a whole batch must mean the same after it has been encoded anew. The seed
-// corpus in testdata holds good and broken batches.
+// FuzzBatch parses arbitrary bytes as a batch. No function may panic, and a valid batch must have the same records
+// after it is re-encoded. The seed corpus in testdata has valid and malformed batches.
 func FuzzBatch(f *testing.F) {
 	f.Add(three())
 	f.Add(AppendEndTxn(nil, 1, 2, 3, EndTxn{Commit: true}))
@@ -16,10 +15,10 @@ func FuzzBatch(f *testing.F) {
 		h, err := Parse(data)
 		if err != nil {
 			if _, again := Check(data); again != err {
-				t.Fatalf("Parse: %v, Check: %v", err, again)
+				t.Fatalf("Parse returned %v but Check returned %v, want the same error", err, again)
 			}
 			if it := Records(data); it.Next(new(Record)) || it.Err() != err {
-				t.Fatalf("Parse: %v, Records: %v", err, it.Err())
+				t.Fatalf("Parse returned %v but Records returned %v, want the same error", err, it.Err())
 			}
 			return
 		}
@@ -35,16 +34,16 @@ func FuzzBatch(f *testing.F) {
 			n++
 		}
 		if h.Codec() == None && h.Count >= 0 && numbered(b[HeaderSize:], h.Count) != (inOrder && it.Err() == nil) {
-			t.Fatalf("numbered says %v of records that give %v", !(inOrder && it.Err() == nil), it.Err())
+			t.Fatalf("numbered returned %v, which disagrees with the record iterator (error %v)", !(inOrder && it.Err() == nil), it.Err())
 		}
 		if it.Err() != nil {
 			if checked == nil && it.Err() != ErrCompressed {
-				t.Fatalf("Check accepts records that give %v", it.Err())
+				t.Fatalf("Check accepted a batch whose records fail to decode with %v", it.Err())
 			}
 			return
 		}
 		if n != h.Count {
-			t.Fatalf("%d records, header says %d", n, h.Count)
+			t.Fatalf("decoded %d records, but the header's count is %d", n, h.Count)
 		}
 		Seal(anew)
 		compare(t, b, anew)
@@ -57,32 +56,32 @@ func headersOf(t *testing.T, r *Record) (headers []RecordHeader) {
 		headers = append(headers, h)
 	}
 	if len(headers) != int(r.HeaderCount) {
-		t.Fatalf("%d headers, record says %d", len(headers), r.HeaderCount)
+		t.Fatalf("decoded %d headers, but the record's header count is %d", len(headers), r.HeaderCount)
 	}
 	return headers
 }
 
-// compare checks that two encodings hold the same records: the bytes may differ
-// only by longer varints and other negative lengths.
+// checkSameRecords checks that two batches hold the same records. Their bytes may differ only in overlong varints
+// and in the negative lengths that encode null.
 func compare(t *testing.T, a, b []byte) {
 	ia, ib := Records(a), Records(b)
 	ra, rb := Record{}, Record{}
 	for ia.Next(&ra) {
 		if !ib.Next(&rb) {
-			t.Fatalf("encoded anew: %v", ib.Err())
+			t.Fatalf("the re-encoded batch has too few records: error %v", ib.Err())
 		}
 		if ra.OffsetDelta != rb.OffsetDelta || ra.TimestampDelta != rb.TimestampDelta ||
 			!same(ra.Key, rb.Key) || !same(ra.Value, rb.Value) {
-			t.Fatalf("%+v became %+v", ra, rb)
+			t.Fatalf("record %+v became %+v after re-encoding", ra, rb)
 		}
 		ha, hb := headersOf(t, &ra), headersOf(t, &rb)
 		for i := range ha {
 			if !bytes.Equal(ha[i].Key, hb[i].Key) || !same(ha[i].Value, hb[i].Value) {
-				t.Fatalf("header %q became %q", ha[i], hb[i])
+				t.Fatalf("header %q became %q after re-encoding", ha[i], hb[i])
 			}
 		}
 	}
 	if ib.Next(&rb) || ib.Err() != nil {
-		t.Fatalf("encoded anew: %v", ib.Err())
+		t.Fatalf("the re-encoded batch has extra records or is malformed: error %v", ib.Err())
 	}
 }

@@ -2,10 +2,10 @@ package batch
 
 import "hash/crc32"
 
-// HeaderSize is the length of a batch's header; the records start there.
+// HeaderSize is the size of a batch header in bytes. The records follow the header.
 const HeaderSize = 61
 
-// Where the fields of the header lie.
+// Byte offsets of the fields in the batch header.
 const (
 	atBaseOffset      = 0
 	atLength          = 8
@@ -21,11 +21,11 @@ const (
 	atBaseSequence    = 53
 	atCount           = 57
 
-	// overhead is what the length field does not count: the base offset and itself.
+	// overhead is the size of the base offset and the length field, which the length does not include.
 	overhead = 12
 )
 
-// MaxSize bounds a whole batch: its length field is an int32.
+// MaxSize is the maximum size of a batch in bytes, because its length field is an int32.
 const MaxSize = 1<<31 - 1
 
 var castagnoli = crc32.MakeTable(crc32.Castagnoli)
@@ -33,18 +33,18 @@ var castagnoli = crc32.MakeTable(crc32.Castagnoli)
 // Attributes are the bits of a batch's attributes field.
 type Attributes int16
 
-// The bits above the three of the codec.
+// Attribute flags. The lowest three bits hold the codec.
 const (
-	LogAppendTime    Attributes = 1 << 3 // else the producer's create time
+	LogAppendTime    Attributes = 1 << 3 // if not set, timestamps are the producer's create time
 	Transactional    Attributes = 1 << 4
 	Control          Attributes = 1 << 5
-	HasDeleteHorizon Attributes = 1 << 6 // KIP-534; the base timestamp is the horizon
+	HasDeleteHorizon Attributes = 1 << 6 // the base timestamp holds the delete horizon (KIP-534)
 )
 
-// Codec is how the records of a batch are compressed.
+// Codec is the compression algorithm of a batch's records.
 type Codec uint8
 
-// Kafka's codecs. Values 5 to 7 fit the bits and mean nothing.
+// Kafka's compression codecs. The three bits also allow 5 to 7, which are undefined.
 const (
 	None Codec = iota
 	Gzip
@@ -53,7 +53,7 @@ const (
 	Zstd
 )
 
-// String is Kafka's name for the codec, as in compression.type.
+// String returns Kafka's name for the codec, as in compression.type.
 func (c Codec) String() string {
 	switch c {
 	case None:
@@ -72,39 +72,37 @@ func (c Codec) String() string {
 
 // Header is the decoded 61-byte header of a batch. Times are Unix milliseconds.
 type Header struct {
-	BaseOffset      int64 // of the first record; set by the broker
-	Length          int32 // bytes after this field; see Size
-	LeaderEpoch     int32 // partition leader epoch; set by the broker, -1 from a producer
+	BaseOffset      int64 // offset of the first record; set by the broker
+	Length          int32 // number of bytes after this field; see Size
+	LeaderEpoch     int32 // partition leader epoch; a producer sends -1, the broker sets it
 	CRC             uint32
 	Attributes      Attributes
-	LastOffsetDelta int32 // kept by compaction, so it can exceed the last record's
-	BaseTimestamp   int64 // record timestamps are relative to it; -1 if there are none
-	MaxTimestamp    int64 // with LogAppendTime, the timestamp of every record
-	ProducerID      int64 // -1 if none
-	ProducerEpoch   int16 // -1 if none
-	BaseSequence    int32 // of the first record; -1 if none
-	Count           int32 // records; 0 for a batch that compaction emptied
+	LastOffsetDelta int32 // unchanged by compaction, even if the last record is removed
+	BaseTimestamp   int64 // base of the records' timestamp deltas; -1 if there are none
+	MaxTimestamp    int64 // largest timestamp; with LogAppendTime, that of every record
+	ProducerID      int64 // -1 if the producer has no id
+	ProducerEpoch   int16 // -1 if the producer has no id
+	BaseSequence    int32 // sequence number of the first record; -1 if none
+	Count           int32 // number of records; 0 if compaction removed them all
 }
 
-// Size is the length of the whole batch in bytes.
+// Size returns the size of the whole batch in bytes.
 func (h *Header) Size() int { return int(h.Length) + overhead }
 
-// Codec is how the records are compressed.
+// Codec returns the compression codec of the records.
 func (h *Header) Codec() Codec { return Codec(h.Attributes & 7) }
 
-// IsLogAppendTime tells whether MaxTimestamp, the broker's time, is the timestamp
-// of every record.
+// IsLogAppendTime reports whether every record has the broker's append time, MaxTimestamp, as its timestamp.
 func (h *Header) IsLogAppendTime() bool { return h.Attributes&LogAppendTime != 0 }
 
-// IsTransactional tells whether the batch belongs to a transaction.
+// IsTransactional reports whether the batch belongs to a transaction.
 func (h *Header) IsTransactional() bool { return h.Attributes&Transactional != 0 }
 
-// IsControl tells whether the batch holds a control record, never seen by
-// applications.
+// IsControl reports whether the batch holds a control record. Applications never see control records.
 func (h *Header) IsControl() bool { return h.Attributes&Control != 0 }
 
-// DeleteHorizon is the time at which compaction may remove the batch's tombstones
-// or its marker, once compaction has set it (KIP-534).
+// DeleteHorizon returns the time from which compaction may remove the batch's tombstones or transaction marker
+// (KIP-534). ok is false if compaction has not set this time yet.
 func (h *Header) DeleteHorizon() (ms int64, ok bool) {
 	if h.Attributes&HasDeleteHorizon == 0 {
 		return 0, false
@@ -112,14 +110,13 @@ func (h *Header) DeleteHorizon() (ms int64, ok bool) {
 	return h.BaseTimestamp, true
 }
 
-// LastOffset is the offset of the batch's last record, be it still there or
-// compacted away.
+// LastOffset returns the offset of the batch's last record, even if compaction has removed that record.
 func (h *Header) LastOffset() int64 { return h.BaseOffset + int64(h.LastOffsetDelta) }
 
-// NextOffset is the offset after the batch.
+// NextOffset returns the first offset after the batch.
 func (h *Header) NextOffset() int64 { return h.LastOffset() + 1 }
 
-// LastSequence is the sequence number of the last record, or -1 if there is none.
+// LastSequence returns the sequence number of the last record, or -1 if the batch has no sequence numbers.
 func (h *Header) LastSequence() int32 {
 	if h.BaseSequence < 0 {
 		return -1
@@ -127,11 +124,11 @@ func (h *Header) LastSequence() int32 {
 	return AddSequence(h.BaseSequence, h.LastOffsetDelta)
 }
 
-// AddSequence is the sequence number n >= 0 records after seq; numbers wrap from
-// 2147483647 to 0.
+// AddSequence returns the sequence number n records after seq, for n >= 0. Sequence numbers wrap from 2147483647
+// to 0.
 func AddSequence(seq, n int32) int32 { return int32((uint32(seq) + uint32(n)) & (1<<31 - 1)) }
 
-// Timestamp is the timestamp of a record of this batch.
+// Timestamp returns the timestamp of a record in this batch.
 func (h *Header) Timestamp(r *Record) int64 {
 	if h.IsLogAppendTime() {
 		return h.MaxTimestamp
@@ -139,7 +136,7 @@ func (h *Header) Timestamp(r *Record) int64 {
 	return h.BaseTimestamp + r.TimestampDelta
 }
 
-// TimestampType names what the timestamps are: CreateTime or LogAppendTime.
+// TimestampType returns "CreateTime" or "LogAppendTime".
 func (h *Header) TimestampType() string {
 	if h.IsLogAppendTime() {
 		return "LogAppendTime"
@@ -147,21 +144,21 @@ func (h *Header) TimestampType() string {
 	return "CreateTime"
 }
 
-// Parse decodes the header of the batch at the start of b, which may be followed
-// by others. It checks magic and length and that b holds the whole batch. It
-// checks neither the CRC nor the records.
+// Parse decodes the header of the first batch in b. It checks the magic byte, the length, and that b holds the
+// whole batch. It does not check the CRC or the records.
 func Parse(b []byte) (h Header, err error) {
 	err = h.Read(b)
 	return h, err
 }
 
-// Read is Parse into h, which is as it was after an error.
+// Read is like Parse, but decodes into h. On an error, h is unchanged.
 func (h *Header) Read(b []byte) error {
 	if len(b) <= atMagic {
 		return ErrShort
 	}
 	if b[atMagic] != 2 {
-		return ErrMagic // before all else: older formats lay the rest out otherwise
+		// Check the magic byte first, because older formats have a different layout.
+		return ErrMagic
 	}
 	length := int32(Uint32(b[atLength:]))
 	if length < HeaderSize-overhead || length > MaxSize-overhead {
@@ -186,20 +183,18 @@ func (h *Header) Read(b []byte) error {
 	return nil
 }
 
-// Whole tells whether the header is of a batch of size bytes that has records, and all
-// of those that its offsets have room for.
+// IsComplete reports whether the batch has exactly size bytes, at least one record, and a record for every offset
+// in its range.
 func (h *Header) Whole(size int) bool {
 	return h.Size() == size && h.Count >= 1 && h.LastOffsetDelta == h.Count-1
 }
 
-// IsPlain tells whether the batch has no producer id, is in no transaction and is no
-// control batch.
+// IsPlain reports whether the batch has no producer id and is neither transactional nor a control batch.
 func (h *Header) IsPlain() bool {
 	return h.ProducerID < 0 && h.Attributes&(Transactional|Control) == 0
 }
 
-// Append appends the header as bytes. Seal sets the length and the CRC once the
-// records follow.
+// Append appends the encoded header to dst. After appending the records, call Seal to set the length and the CRC.
 func (h *Header) Append(dst []byte) []byte {
 	dst = AppendUint64(dst, uint64(h.BaseOffset))
 	dst = AppendUint32(dst, uint32(h.Length))

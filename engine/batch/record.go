@@ -2,29 +2,28 @@ package batch
 
 // Record is one record of an uncompressed batch. Its slices alias the batch.
 type Record struct {
-	OffsetDelta    int32  // to the batch's base offset
-	TimestampDelta int64  // ms to the batch's base timestamp; see Header.Timestamp
-	Key, Value     []byte // nil is null, and a null value a tombstone; empty is not nil
+	OffsetDelta    int32  // offset relative to the batch's base offset
+	TimestampDelta int64  // ms since the batch's base timestamp; see Header.Timestamp
+	Key, Value     []byte // nil means null, unlike empty; a null value is a tombstone
 	HeaderCount    int32
 	headers        []byte
 }
 
 // RecordHeader is a header of a record. Keys may repeat and may be empty.
 type RecordHeader struct {
-	Key, Value []byte // a nil value is null; a key is never null
+	Key, Value []byte // A nil Value means null. A header key is never null.
 }
 
-// Headers iterates over the record's headers.
+// Headers returns an iterator over the record's headers.
 func (r *Record) Headers() HeaderIterator { return HeaderIterator{r.headers, r.HeaderCount} }
 
-// HeaderIterator walks the headers of a record, whose form Iterator.Next has
-// checked.
+// HeaderIterator iterates over the headers of a record. Iterator.Next has already validated them.
 type HeaderIterator struct {
 	b    []byte
 	left int32
 }
 
-// Next stores the next header in h, or returns false after the last.
+// Next stores the next header in h. It returns false when no header is left.
 func (it *HeaderIterator) Next(h *RecordHeader) bool {
 	if it.left <= 0 {
 		return false
@@ -36,14 +35,14 @@ func (it *HeaderIterator) Next(h *RecordHeader) bool {
 	return true
 }
 
-// Iterator walks the records of one batch without allocating.
+// Iterator iterates over the records of one batch without allocating.
 type Iterator struct {
 	f    fields
 	left int32
 }
 
-// Records starts an iteration over the records of the batch at the start of b. A
-// bad header, or records that are compressed, leave it empty with an error.
+// Records returns an iterator over the records of the first batch in b. If the header is invalid or the records
+// are compressed, the iterator is empty and Err returns the error.
 func Records(b []byte) Iterator {
 	h, err := Parse(b)
 	switch {
@@ -60,12 +59,11 @@ func Records(b []byte) Iterator {
 	return Iterator{f: fields{err: err}}
 }
 
-// Err is what ended the iteration: nil when every record was read and no byte was
-// left over.
+// Err returns the error that ended the iteration, or nil if all records were read and no bytes are left.
 func (it *Iterator) Err() error { return it.f.err }
 
-// Next stores the next record in r. It returns false after the last and at the
-// first malformed one; Err tells which.
+// Next stores the next record in r. It returns false at the end of the batch or at a malformed record; check Err
+// to distinguish the two.
 func (it *Iterator) Next(r *Record) bool {
 	f := &it.f
 	if f.err != nil || it.left == 0 {
@@ -75,7 +73,7 @@ func (it *Iterator) Next(r *Record) bool {
 		return false
 	}
 	if f.at == len(f.b) {
-		f.err = ErrCount // fewer records than the header says
+		f.err = ErrCount // The batch has fewer records than the header's count.
 		return false
 	}
 	it.left--
@@ -83,7 +81,7 @@ func (it *Iterator) Next(r *Record) bool {
 	if f.err != nil {
 		return false
 	}
-	one.byte() // the record's attributes, all unused
+	one.byte() // skip the record's attributes, which are unused
 	r.TimestampDelta = one.varlong()
 	r.OffsetDelta = one.varint()
 	r.Key = one.bytes()
@@ -106,7 +104,7 @@ func (it *Iterator) Next(r *Record) bool {
 	return f.err == nil
 }
 
-// Skip passes over the next n records and reads no more of them than their lengths.
+// Skip skips the next n records. It reads only their lengths.
 func (it *Iterator) Skip(n int64) {
 	for ; n > 0 && it.left > 0 && it.f.err == nil; n-- {
 		it.f.record()
@@ -116,15 +114,15 @@ func (it *Iterator) Skip(n int64) {
 	}
 }
 
-// fields reads the fields of a record one by one. The first that does not fit
-// sets err, after which all read as zero.
+// fields decodes the fields of a record in order. The first malformed field sets err, and all later reads return
+// zero.
 type fields struct {
 	b   []byte
-	at  int // the next one's place in b
+	at  int // index of the next field in b
 	err error
 }
 
-// fail ends the reading.
+// fail records the first error and discards the remaining input.
 func (f *fields) fail(err error) {
 	if f.err == nil {
 		f.err = err
@@ -132,7 +130,7 @@ func (f *fields) fail(err error) {
 	f.b, f.at = nil, 0
 }
 
-// took moves past n bytes, or sets err from the n of a failed varint.
+// advance skips n bytes. If n <= 0, which signals a failed varint read, it sets the matching error.
 func (f *fields) took(n int) {
 	switch {
 	case n > 0:
@@ -144,7 +142,7 @@ func (f *fields) took(n int) {
 	}
 }
 
-// varint is mostly of one byte, and small enough then to be part of its caller.
+// varint reads a zigzag int32. It handles only the common one-byte case itself, to stay small enough for inlining.
 func (f *fields) varint() int32 {
 	if uint(f.at) < uint(len(f.b)) && f.b[f.at] < 0x80 {
 		f.at++
@@ -161,20 +159,19 @@ func (f *fields) varlong() int64 {
 	return f.varintOn(10)
 }
 
-// varintOn reads a zigzag varint of at most so many bytes.
+// varintSlow reads a zigzag varint of up to most bytes.
 func (f *fields) varintOn(most int) int64 {
 	u, n := uvarint(f.b[f.at:], most)
 	f.took(n)
 	if most == 5 {
-		u = uint64(uint32(u)) // what does not fit is dropped
+		u = uint64(uint32(u)) // drop the bits that do not fit into an int32
 	}
 	return int64(u>>1) ^ -int64(u&1)
 }
 
 func (f *fields) byte() { f.took(min(1, len(f.b)-f.at)) }
 
-// bytes reads a length and as many bytes. Any negative length is null, as Kafka
-// has it.
+// bytes reads a length-prefixed byte slice. As in Kafka, any negative length means null.
 func (f *fields) bytes() []byte {
 	n := int(f.varint())
 	if f.err != nil || n < 0 {
@@ -188,7 +185,7 @@ func (f *fields) bytes() []byte {
 	return f.b[f.at-n : f.at : f.at]
 }
 
-// record reads a length and as many bytes, which are never null.
+// record reads one length-prefixed record. A negative length is an error.
 func (f *fields) record() []byte {
 	n := int(f.varint())
 	if f.err == nil && (n < 0 || n > len(f.b)-f.at) {

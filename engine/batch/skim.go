@@ -1,29 +1,29 @@
 package batch
 
-// numbered tells whether b is count well-formed records whose offset deltas count from 0,
-// and nothing else. It is Iterator without the records: a broker looks at every record
-// that producers send, so this is a large part of what it does for one.
+// numbered reports whether b holds exactly count well-formed records with the offset deltas 0, 1, 2 and so on. It
+// is a faster form of Iterator that decodes no records. Speed matters because a broker checks every produced
+// record, and this is a large part of its cost per record.
 func numbered(b []byte, count int32) bool {
 	i := 0
 	for n := int32(0); n < count; n++ {
 		var v uint32
 		if v, i = skim(b, i); v&1 != 0 || int(v>>1) > len(b)-i {
-			return false // also after the last byte, where i lies beyond
+			return false // also catches a truncated length, for which i > len(b)
 		}
 		record := b[:i+int(v>>1)]
-		i = skip(record, i+1) // the attributes and the timestamp delta
+		i = skip(record, i+1) // skip the attributes and the timestamp delta
 		if v, i = skim(record, i); v != uint32(n)<<1 {
 			return false
 		}
-		i = skimBytes(record, i) // the key
-		i = skimBytes(record, i) // the value
+		i = skimBytes(record, i) // skip the key
+		i = skimBytes(record, i) // skip the value
 		if v, i = skim(record, i); v != 0 {
 			if v&1 != 0 {
 				return false
 			}
 			for ; v > 0 && i <= len(record); v -= 2 {
 				if i < len(record) && record[i]&1 != 0 {
-					return false // the key of a header is never null
+					return false // A header key must not be null.
 				}
 				i = skimBytes(record, i)
 				i = skimBytes(record, i)
@@ -36,8 +36,8 @@ func numbered(b []byte, count int32) bool {
 	return i == len(b)
 }
 
-// skim reads a varint of at most 5 bytes as it is, without undoing the zigzag, and gives
-// the place after it: beyond the end of b if there is none.
+// skim reads a varint of at most 5 bytes at b[i], without zigzag decoding. next is the index after the varint, or
+// greater than len(b) if the varint is malformed.
 func skim(b []byte, i int) (v uint32, next int) {
 	if uint(i) < uint(len(b)) && b[i] < 0x80 {
 		return uint32(b[i]), i + 1
@@ -57,7 +57,7 @@ func skimOn(b []byte, i int) (v uint32, next int) {
 	return 0, len(b) + 1
 }
 
-// skip moves past a varlong of at most 10 bytes.
+// skip returns the index after the varlong at b[i], or len(b)+1 if it is truncated or longer than 10 bytes.
 func skip(b []byte, i int) (next int) {
 	for most := i + 10; uint(i) < uint(len(b)) && i < most; i++ {
 		if b[i] < 0x80 {
@@ -67,7 +67,7 @@ func skip(b []byte, i int) (next int) {
 	return len(b) + 1
 }
 
-// skimBytes moves past a length and as many bytes; any negative length is null.
+// skimBytes returns the index after the length-prefixed bytes at b[i]. Any negative length means null.
 func skimBytes(b []byte, i int) (next int) {
 	v, i := skim(b, i)
 	switch {

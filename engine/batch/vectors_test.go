@@ -37,15 +37,15 @@ type vectorBatch struct {
 type vectorRecord struct {
 	Offset           int64
 	Timestamp        int64
-	Key, Value       []byte // base64 in JSON; null stays nil and "" does not
+	Key, Value       []byte // base64 in JSON; null decodes to nil, "" to an empty slice
 	Headers          []vectorHeader
 	ControlType      string
 	CoordinatorEpoch int32
 }
 
 type vectorHeader struct {
-	Key   string // as it is
-	Value []byte // base64
+	Key   string // plain text in JSON
+	Value []byte // base64 in JSON
 }
 
 type vectorCase struct {
@@ -64,13 +64,13 @@ func TestVectorsRecordBatches(t *testing.T) {
 		for i := range c.Batches {
 			want := &c.Batches[i]
 			if want.Magic < 2 {
-				// Formats 0 and 1 are refused by name: this is all that is asked of them.
+				// Message formats 0 and 1 are not supported. Check only that they fail with ErrMagic.
 				t.Logf("magic %d: expecting ErrMagic", want.Magic)
 				if _, err := Parse(rest); err != ErrMagic {
-					t.Errorf("Parse: %v, want ErrMagic", err)
+					t.Errorf("Parse: got %v, want ErrMagic", err)
 				}
 				if it := Records(rest); it.Next(new(Record)) || it.Err() != ErrMagic {
-					t.Errorf("Records: %v, want ErrMagic", it.Err())
+					t.Errorf("Records: got %v, want ErrMagic", it.Err())
 				}
 				rest = rest[want.SizeInBytes:]
 				continue
@@ -87,17 +87,17 @@ func TestVectorsRecordBatches(t *testing.T) {
 			checkHeader(t, &h, want)
 			if want.Compression != "none" {
 				if it := Records(b); it.Next(new(Record)) || it.Err() != ErrCompressed {
-					t.Errorf("Records: %v, want ErrCompressed", it.Err())
+					t.Errorf("Records: got %v, want ErrCompressed", it.Err())
 				}
 				continue
 			}
 			encoded := checkRecords(t, b, &h, want)
 			if c.EncodeExact && !bytes.Equal(encoded, b) {
-				t.Errorf("encoded anew:\n%x\nwant\n%x", encoded, b)
+				t.Errorf("re-encoded batch: got\n%x\nwant\n%x", encoded, b)
 			}
 		}
 		if len(rest) > 0 {
-			t.Errorf("%d bytes left over", len(rest))
+			t.Errorf("%d bytes are left after the last batch, want 0", len(rest))
 		}
 	})
 }
@@ -109,7 +109,7 @@ func checkHeader(t *testing.T, h *Header, want *vectorBatch) {
 		BaseTimestamp: want.BaseTimestamp, MaxTimestamp: want.MaxTimestamp, ProducerID: want.ProducerID,
 		ProducerEpoch: want.ProducerEpoch, BaseSequence: want.BaseSequence, Count: want.RecordCount}
 	if *h != wantHeader {
-		t.Errorf("header %+v\nwant   %+v", *h, wantHeader)
+		t.Errorf("got header %+v\nwant %+v", *h, wantHeader)
 	}
 	if h.Size() != want.SizeInBytes || h.LastOffset() != want.LastOffset || h.NextOffset() != want.NextOffset ||
 		h.LastSequence() != want.LastSequence {
@@ -119,16 +119,15 @@ func checkHeader(t *testing.T, h *Header, want *vectorBatch) {
 	}
 	if h.Codec().String() != want.Compression || h.IsLogAppendTime() != (want.TimestampType == "LogAppendTime") ||
 		h.IsTransactional() != want.IsTransactional || h.IsControl() != want.IsControlBatch {
-		t.Errorf("attributes %b: %v, %v, %v, %v", h.Attributes, h.Codec(), h.IsLogAppendTime(), h.IsTransactional(), h.IsControl())
+		t.Errorf("attributes %b differ from the test vector: got codec %v, log append time %v, transactional %v, control %v", h.Attributes, h.Codec(), h.IsLogAppendTime(), h.IsTransactional(), h.IsControl())
 	}
 	if ms, ok := h.DeleteHorizon(); ok != (want.DeleteHorizonMs != nil) || ok && ms != *want.DeleteHorizonMs {
-		t.Errorf("delete horizon %d %v", ms, ok)
+		t.Errorf("DeleteHorizon() = %d, %v, which differs from the test vector", ms, ok)
 	}
 }
 
-// checkRecords compares the records with the vector's and returns the batch encoded
-// anew from the vector. Only the timestamp deltas are the bytes' own where the
-// vector does not tell them: under log append time.
+// checkRecords compares the records with the test vector, and returns the batch re-encoded from the vector. With
+// LogAppendTime the vector has no timestamp deltas, so these are copied from the original batch.
 func checkRecords(t *testing.T, b []byte, h *Header, want *vectorBatch) []byte {
 	t.Helper()
 	anew := Header{BaseOffset: want.BaseOffset, LeaderEpoch: want.PartitionLeaderEpoch, Attributes: want.Attributes,
@@ -140,13 +139,13 @@ func checkRecords(t *testing.T, b []byte, h *Header, want *vectorBatch) []byte {
 	for i := range want.Records {
 		w := &want.Records[i]
 		if !it.Next(&r) {
-			t.Fatalf("record %d: %v", i, it.Err())
+			t.Fatalf("cannot read record %d: %v", i, it.Err())
 		}
 		if offset := h.BaseOffset + int64(r.OffsetDelta); offset != w.Offset || h.Timestamp(&r) != w.Timestamp {
 			t.Errorf("record %d: offset %d, timestamp %d; want %d, %d", i, offset, h.Timestamp(&r), w.Offset, w.Timestamp)
 		}
 		if !same(r.Key, w.Key) || !same(r.Value, w.Value) {
-			t.Errorf("record %d: %q=%q, want %q=%q", i, r.Key, r.Value, w.Key, w.Value)
+			t.Errorf("record %d: got key and value %q=%q, want %q=%q", i, r.Key, r.Value, w.Key, w.Value)
 		}
 		headers := vectorHeaders(w)
 		n, hs := 0, r.Headers()
@@ -174,7 +173,7 @@ func checkRecords(t *testing.T, b []byte, h *Header, want *vectorBatch) []byte {
 		encoded = AppendRecord(encoded, int32(w.Offset-want.BaseOffset), delta, w.Key, w.Value, headers)
 	}
 	if it.Next(&r) || it.Err() != nil {
-		t.Errorf("after the last record: %v", it.Err())
+		t.Errorf("want the end of the batch after the last expected record, got another record or the error %v", it.Err())
 	}
 	Seal(encoded)
 	return encoded
