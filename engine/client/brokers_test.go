@@ -11,7 +11,7 @@ import (
 	"partita/engine/protocol"
 )
 
-// newCluster is a world of several brokers, 5 ms from everywhere.
+// newCluster returns a world with several brokers and 5 ms of latency between clients and brokers.
 func newCluster(t *testing.T, brokers int) *world {
 	w := newWorld(t)
 	w.e = engine.New(engine.Config{Seed: 1, Brokers: brokers, LatencyMs: 1, Racks: []string{"a", "b", "c"},
@@ -21,7 +21,7 @@ func newCluster(t *testing.T, brokers int) *world {
 	return w
 }
 
-// replicated makes orders with three replicas of each partition.
+// createReplicatedTopic creates the topic orders with replication factor 3 and min.insync.replicas=2.
 func (w *world) replicated(partitions int32) {
 	w.t.Helper()
 	r := w.do(&protocol.CreateTopic{Name: "orders", Partitions: partitions, ReplicationFactor: 3,
@@ -29,7 +29,8 @@ func (w *world) replicated(partitions int32) {
 	w.topics["orders"] = r.Body.(*protocol.CreateTopicReply).Topic
 }
 
-// feed sends numbered records, one every 20 ms, keyed by their partition, and runs.
+// feed produces the numbered records from to to-1, one every 20 ms, while it runs the world. Each record's key is
+// its partition number.
 func (w *world) feed(m *member, from, to int, partitions int32) {
 	for i := from; i < to; i++ {
 		p := int32(i) % partitions
@@ -47,7 +48,8 @@ func (w *world) leader(p protocol.Partition) int32 {
 	return v.Leader
 }
 
-// once checks that records 0 to n-1 were each processed once, by partition in order.
+// checkProcessedOnce checks that the records 0 to n-1 were each processed once, and in order within each
+// partition.
 func (w *world) once(m *member, n int, partitions int) {
 	w.t.Helper()
 	last := make([]int, partitions)
@@ -57,19 +59,19 @@ func (w *world) once(m *member, n int, partitions int) {
 	for _, v := range m.values {
 		i, _ := strconv.Atoi(v)
 		if i <= last[i%partitions] {
-			w.t.Errorf("record %d after %d", i, last[i%partitions])
+			w.t.Errorf("out of order: record %d was processed after record %d", i, last[i%partitions])
 		}
 		last[i%partitions] = i
 	}
 	got := slices.Sorted(slices.Values(m.values))
 	want := slices.Sorted(slices.Values(numbers(n)))
 	if !slices.Equal(got, want) {
-		w.t.Errorf("processed %d of %d records: %v", len(got), n, m.values)
+		w.t.Errorf("processed %d records, want each of %d exactly once: %v", len(got), n, m.values)
 	}
 }
 
-// TestClientsOutliveBrokers: whatever broker goes away, every acknowledged record is
-// processed, once and in order.
+// TestClientsOutliveBrokers checks that every acknowledged record is processed once and in order while each broker
+// in turn crashes and restarts.
 func TestClientsOutliveBrokers(t *testing.T) {
 	for seed := range 3 {
 		w := newCluster(t, 3)
@@ -89,16 +91,17 @@ func TestClientsOutliveBrokers(t *testing.T) {
 		}
 		w.run(w.now + 20_000)
 		if v := producer.p.View(); v.Acked != 180 || v.Failed != 0 || !producer.p.Idle() {
-			t.Errorf("producer: %+v", v)
+			t.Errorf("got producer %+v, want it idle with 180 acknowledged and no failed records", v)
 		}
 		w.once(consumer, 180, 3)
 		if consumer.see().State != client.Stable {
-			t.Errorf("consumer: %+v\n%v", consumer.see(), consumer.facts)
+			t.Errorf("got consumer %+v, want state Stable; facts:\n%v", consumer.see(), consumer.facts)
 		}
 	}
 }
 
-// TestASuspendedBrokerIsWaitedForAndThenLeft: its sockets stay open and say nothing.
+// TestASuspendedBrokerIsWaitedForAndThenLeft checks that clients time out and switch to other brokers when a
+// broker is paused. A paused broker keeps its connections open but never responds.
 func TestASuspendedBrokerIsWaitedForAndThenLeft(t *testing.T) {
 	w := newCluster(t, 3)
 	w.replicated(3)
@@ -111,7 +114,7 @@ func TestASuspendedBrokerIsWaitedForAndThenLeft(t *testing.T) {
 	w.feed(producer, 60, 90, 3)
 	w.run(w.now + 20_000)
 	if v := producer.p.View(); v.Acked != 90 || v.Failed != 0 {
-		t.Errorf("producer: %+v", v)
+		t.Errorf("got producer %+v, want 90 acknowledged and no failed records", v)
 	}
 	w.once(consumer, 90, 3)
 }
@@ -133,12 +136,12 @@ func TestNotEnoughReplicasIsTriedAgain(t *testing.T) {
 	w.feed(producer, 5, 10, 1)
 	w.run(w.now + 5_000)
 	if v := producer.p.View(); v.Acked != 5 || v.Failed != 0 {
-		t.Errorf("with one of three replicas in sync: %+v", v)
+		t.Errorf("with one of three replicas in sync: got %+v, want 5 acknowledged and no failed records", v)
 	}
 	w.do(&protocol.StartBroker{Broker: others[0]})
 	w.run(w.now + 20_000)
 	if v := producer.p.View(); v.Acked != 10 || v.Failed != 0 {
-		t.Errorf("with two: %+v", v)
+		t.Errorf("with two of three replicas in sync: got %+v, want 10 acknowledged and no failed records", v)
 	}
 }
 
@@ -161,22 +164,23 @@ func TestAFollowerInTheSameRackIsFetchedFrom(t *testing.T) {
 	w.run(w.now + 2_000)
 	w.once(consumer, 50, 1)
 	if fetched[w.leader(0)] > 2 || fetched[want] < 5 {
-		t.Errorf("fetches by broker: %v; the leader is %d, the rack's is %d", fmt.Sprint(fetched), w.leader(0), want)
+		t.Errorf("fetches per broker: got %v, want at most 2 from leader %d and at least 5 from broker %d in the client's rack", fmt.Sprint(fetched), w.leader(0), want)
 	}
 }
 
-// TestWithoutAcksRecordsWaitForALeader: nobody answers, and yet the producer leaves a broker that is gone,
-// and keeps what it has until there is another. Only what was under way is lost.
+// TestWithoutAcksRecordsWaitForALeader checks that a producer with acks=0 detects a lost broker, although it gets
+// no responses. The producer must queue its records until there is a new leader, and lose only the records in
+// flight.
 func TestWithoutAcksRecordsWaitForALeader(t *testing.T) {
 	crash := func(broker int32) protocol.Command { return &protocol.CrashBroker{Broker: broker} }
 	pause := func(broker int32) protocol.Command { return &protocol.PauseBroker{Broker: broker} }
 	leave := func(broker int32) protocol.Command { return &protocol.StopBroker{Broker: broker} }
 	for _, c := range []struct {
 		name    string
-		before  int // records
+		before  int // number of records sent before the failure
 		trouble func(broker int32) protocol.Command
-		waits   bool // for somebody to lead
-		lost    int  // records, at most
+		waits   bool // whether records must queue up until there is a new leader
+		lost    int  // maximum number of lost records
 	}{
 		{"the leader crashes", 10, crash, true, 1},
 		{"it has crashed before the first record", 0, crash, true, 0},
@@ -191,7 +195,7 @@ func TestWithoutAcksRecordsWaitForALeader(t *testing.T) {
 		total := c.before + 100
 		w.feed(producer, c.before, total, 1)
 		if v := producer.p.View(); (v.Queued > 10) != c.waits {
-			t.Errorf("%s: soon after it %+v", c.name, v)
+			t.Errorf("%s: wrong number of queued records shortly after the failure: %+v", c.name, v)
 		}
 		w.run(w.now + 40_000)
 		log, _ := w.e.Partition(w.topics["orders"], 0)
@@ -199,7 +203,7 @@ func TestWithoutAcksRecordsWaitForALeader(t *testing.T) {
 			t.Errorf("%s: %d of %d records are lost, want at most %d", c.name, lost, total, c.lost)
 		}
 		if v := producer.p.View(); v.Acked != int64(total) || producer.acked["orders-0"] != total || !producer.p.Idle() {
-			t.Errorf("%s: in the end %+v, %v", c.name, v, producer.acked)
+			t.Errorf("%s: got producer %+v and acknowledgements %v, want an idle producer with all records acknowledged", c.name, v, producer.acked)
 		}
 	}
 }

@@ -1,9 +1,9 @@
 package client
 
-// Choices lists what a setting of a consumer may be; nil for numbers and free text.
+// Choices returns the allowed values of a consumer setting, or nil if it takes a number or free text.
 func (c *ConsumerConfig) Choices(name string) []string { return choicesOf(c.options(), name) }
 
-// Choices lists what a setting of a producer may be; nil for numbers and free text.
+// Choices returns the allowed values of a producer setting, or nil if it takes a number or free text.
 func (c *ProducerConfig) Choices(name string) []string { return choicesOf(c.options(), name) }
 
 func choicesOf(options []option, name string) []string {
@@ -25,7 +25,7 @@ func (o *option) choices() []string {
 
 var truths = []string{"true", "false"}
 
-// choices are the words of options that are kept in a form of their own.
+// choices returns the allowed values of a special option, which is not stored as a plain number, string or bool.
 func choices(special uint8) []string {
 	switch special {
 	case isAssignors:

@@ -4,11 +4,11 @@ import (
 	"partita/engine/protocol"
 )
 
-// A clone shares with its original only what nobody changes any more: commands on
-// their way, fetched bytes, replies, and lists that are replaced whole.
+// A clone shares only immutable data with its original: commands in flight, fetched bytes, replies, and slices
+// that are replaced instead of modified.
 
-// twins copies what pointers point to, each once, so that the copies hang together as
-// the originals do.
+// copier copies each pointed-to value only once, so pointers that are equal in the original are also equal in the
+// clone.
 type twins[T any] struct {
 	known map[*T]*T
 	made  []*T
@@ -39,7 +39,7 @@ func (s *twins[T]) list(l []*T) []*T {
 	return l
 }
 
-// Clone is a copy that goes on by itself from the same state.
+// Clone returns an independent copy of the consumer in its current state.
 func (c *Consumer) Clone() *Consumer {
 	d := *c
 	var parts twins[part]
@@ -82,7 +82,7 @@ func (c *Consumer) Clone() *Consumer {
 	return &d
 }
 
-// Clone is a copy that goes on by itself from the same state.
+// Clone returns an independent copy of the producer in its current state.
 func (p *Producer) Clone() *Producer {
 	d := *p
 	var topics twins[producerTopic]
@@ -116,7 +116,7 @@ func cloneRequests(l []Request) []Request {
 	return l
 }
 
-// cloneCommand copies a command that a producer uses again after Sent.
+// cloneCommand copies the commands that a producer reuses after Sent. It returns other commands unchanged.
 func cloneCommand(cmd protocol.Command) protocol.Command {
 	switch c := cmd.(type) {
 	case *protocol.Produce:

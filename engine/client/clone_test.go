@@ -11,9 +11,8 @@ import (
 	"partita/engine/protocol"
 )
 
-// shared are the types that a clone may share with its original, because nobody
-// changes what is in there: commands are made anew or copied, replies are kept and
-// lists of texts replaced whole.
+// shared lists the element types of slices that a clone may share with its original. These slices are never
+// modified: commands are rebuilt or copied, replies are read-only, and string lists are replaced as a whole.
 var shared = map[reflect.Type]bool{
 	reflect.TypeFor[string]():                     true,
 	reflect.TypeFor[assign.TopicPartitions]():     true,
@@ -29,17 +28,18 @@ var shared = map[reflect.Type]bool{
 	reflect.TypeFor[protocol.TopicPartition]():    true,
 }
 
-// mayShare are byte slices and pointers that may be shared, by the path to them.
+// mayShare reports whether a clone may share the slice or pointer at the given field path with its original.
 func mayShare(path string, v reflect.Value) bool {
 	if v.Kind() == reflect.Slice && shared[v.Type().Elem()] {
 		return true
 	}
 	switch pathless(path) {
-	case "Producer.topics.early.Entry.Key", "Producer.topics.early.Entry.Value": // copied when they were accepted
+	case "Producer.topics.early.Entry.Key", "Producer.topics.early.Entry.Value": // immutable copies that Send made
 		return true
 	}
 	root := pathless(path)
-	if len(root) > 9 && root[:9] == "Consumer." { // records fetched, assignments, and commands made anew
+	// A consumer never modifies fetched records, assignments or sent commands.
+	if len(root) > 9 && root[:9] == "Consumer." {
 		if v.Kind() == reflect.Slice && v.Type().Elem().Kind() == reflect.Uint8 {
 			return true
 		}
@@ -75,10 +75,10 @@ func pathless(path string) string {
 	return out
 }
 
-// notCloned are fields that a clone has no need of.
+// notCloned lists the fields that Clone does not need to copy.
 var notCloned = map[string]bool{"Producer.spare": true, "Consumer.output.out.spare": true}
 
-// comparer walks an original and its clone together.
+// comparer compares an original with its clone, field by field.
 type comparer struct {
 	t     *testing.T
 	twins map[unsafe.Pointer]unsafe.Pointer
@@ -93,16 +93,16 @@ func (c *comparer) same(path string, a, b reflect.Value) {
 		switch {
 		case a.IsNil() || b.IsNil():
 			if a.IsNil() != b.IsNil() {
-				c.t.Errorf("%s: forgotten", path)
+				c.t.Errorf("%s: nil in only one of original and clone. Copy the field in clone.go", path)
 			}
 		case a.Pointer() == b.Pointer():
 			if !mayShare(path, a) {
-				c.t.Errorf("%s: shared", path)
+				c.t.Errorf("%s: the clone shares this pointer with the original. Copy it in clone.go, or allow it in mayShare if it is immutable", path)
 			}
 		default:
 			if twin, ok := c.twins[a.UnsafePointer()]; ok {
 				if twin != b.UnsafePointer() {
-					c.t.Errorf("%s: two copies of one thing", path)
+					c.t.Errorf("%s: one object of the original has two copies in the clone. Use one copier for all pointers to it in clone.go", path)
 				}
 				return
 			}
@@ -111,12 +111,12 @@ func (c *comparer) same(path string, a, b reflect.Value) {
 		}
 	case reflect.Slice:
 		if a.Len() != b.Len() {
-			c.t.Errorf("%s: forgotten: %d and %d elements", path, a.Len(), b.Len())
+			c.t.Errorf("%s: the original has %d elements, the clone has %d. Copy the field in clone.go", path, a.Len(), b.Len())
 			return
 		}
 		if a.Len() > 0 && a.Pointer() == b.Pointer() {
 			if !mayShare(path, a) {
-				c.t.Errorf("%s: shared", path)
+				c.t.Errorf("%s: the clone shares this slice with the original. Copy it in clone.go, or allow it in mayShare if it is immutable", path)
 			}
 			return
 		}
@@ -129,18 +129,18 @@ func (c *comparer) same(path string, a, b reflect.Value) {
 		}
 	case reflect.Interface:
 		if a.IsNil() != b.IsNil() {
-			c.t.Errorf("%s: forgotten", path)
+			c.t.Errorf("%s: nil in only one of original and clone. Copy the field in clone.go", path)
 		} else if !a.IsNil() {
 			c.same(path, a.Elem(), b.Elem())
 		}
 	default:
 		if !a.Equal(b) {
-			c.t.Errorf("%s: forgotten", path)
+			c.t.Errorf("%s: the clone has a different value than the original. Copy the field in clone.go", path)
 		}
 	}
 }
 
-// filler gives every field a value of its own, unexported ones too.
+// filler fills every field of a value with test data, including unexported fields.
 type filler struct {
 	n     uint64
 	depth int
@@ -167,7 +167,8 @@ func (f *filler) fill(v reflect.Value) {
 		}
 	case reflect.Struct:
 		for i := range v.NumField() {
-			if v.Type().Field(i).Type != reflect.TypeFor[*producerTopic]() { // see the test
+			// Skip pointers back to the topic: TestClonesForgetAndShareNothing sets them.
+			if v.Type().Field(i).Type != reflect.TypeFor[*producerTopic]() {
 				f.fill(v.Field(i))
 			}
 		}

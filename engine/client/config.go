@@ -8,57 +8,56 @@ import (
 	"partita/engine/protocol"
 )
 
-// ConsumerConfig is a consumer's settings, each by its Kafka name through Set.
-// Times are milliseconds.
+// ConsumerConfig holds a consumer's settings. Set changes a setting by its Kafka name. Times are in milliseconds.
 type ConsumerConfig struct {
 	ClientID string   // client.id; shown as the consumer's name
-	Host     string   // shown by describe; a real broker takes it from the socket
+	Host     string   // host in group descriptions; a real broker reads it from the socket
 	Topics   []string // subscribed topics
-	Pattern  string   // instead of Topics: those whose whole name fits this regular expression, also later ones
+	// Pattern replaces Topics: it subscribes to all current and future topics whose whole name matches this
+	// regular expression.
+	Pattern string
 
-	// Assigned are partitions that the application chooses by itself, with assign(): it reads
-	// them whoever else does, is no member of the group, and commits in its name. Topics has
-	// their topics.
+	// Assigned lists the partitions that the application chose with assign(). The consumer then does not join the
+	// group, and reads them even if other consumers do. It still commits offsets under the group id. Topics lists
+	// the topics of these partitions.
 	Assigned []protocol.TopicPartition
 
 	GroupID              string   // group.id
-	GroupInstanceID      string   // group.instance.id; empty: a dynamic member
+	GroupInstanceID      string   // group.instance.id; empty for a dynamic member
 	Assignors            []string // partition.assignment.strategy, in order of preference
 	AutoOffsetReset      string   // auto.offset.reset: earliest, latest, none or by_duration:PT1H (KIP-1106)
 	EnableAutoCommit     bool     // enable.auto.commit
 	AutoCommitIntervalMs int64    // auto.commit.interval.ms
 	MaxPollRecords       int64    // max.poll.records
-	MaxPollIntervalMs    int64    // max.poll.interval.ms, and the group's rebalance timeout
+	MaxPollIntervalMs    int64    // max.poll.interval.ms; also used as the rebalance timeout
 	SessionTimeoutMs     int64    // session.timeout.ms
 	HeartbeatIntervalMs  int64    // heartbeat.interval.ms
 	FetchMinBytes        int64    // fetch.min.bytes
 	FetchMaxWaitMs       int64    // fetch.max.wait.ms
 	FetchMaxBytes        int64    // fetch.max.bytes
 	PartitionFetchBytes  int64    // max.partition.fetch.bytes
-	MetadataMaxAgeMs     int64    // metadata.max.age.ms: how soon new partitions are noticed
+	MetadataMaxAgeMs     int64    // metadata.max.age.ms: how soon new partitions are detected
 	AllowAutoCreate      bool     // allow.auto.create.topics
 	RetryBackoffMs       int64    // retry.backoff.ms
 	RequestTimeoutMs     int64    // request.timeout.ms
 	ReadCommitted        bool     // isolation.level=read_committed
 	GroupProtocol        string   // group.protocol: classic or consumer (KIP-848)
-	GroupRemoteAssignor  string   // group.remote.assignor; empty: the coordinator's choice
-	Share                bool     // share=true: a member of a share group (KIP-932)
+	GroupRemoteAssignor  string   // group.remote.assignor; if empty, the coordinator chooses
+	Share                bool     // share=true: the consumer joins a share group (KIP-932)
 	ShareExplicit        bool     // share.acknowledgement.mode=explicit
-	given                uint8    // settings that only one group.protocol allows, and were set
-	ClientRack           string   // client.rack: a follower there may be preferred (KIP-392)
-	Seed                 uint64   // of chance: how long exactly to back off
+	given                uint8    // bit set of explicitly set options that need one group.protocol
+	ClientRack           string   // client.rack: allows fetching from a follower in this rack (KIP-392)
+	Seed                 uint64   // seed for random values, such as backoff jitter
 
-	// Runs says that whoever takes the facts takes FactProcessed of several records in a
-	// row: those of one batch, where they are processed at once and nothing is done with
-	// each.
+	// Runs allows one FactProcessed to cover a run of consecutive records from one batch. The consumer reports
+	// runs only if processing takes no time and does nothing per record.
 	Runs bool
 
 	App AppConfig
 }
 
-// Subscribes tells whether a topic that exists is one of those subscribed to. A pattern takes
-// none of the cluster's own (exclude.internal.topics), and whoever reads by hand subscribes to
-// nothing.
+// Subscribes reports whether the consumer subscribes to an existing topic. A pattern never matches internal topics
+// (exclude.internal.topics). A consumer that uses assign() has no subscription.
 func (c *ConsumerConfig) Subscribes(topic string) bool {
 	if c.Pattern == "" {
 		return c.Assigned == nil && slices.Contains(c.Topics, topic)
@@ -67,67 +66,71 @@ func (c *ConsumerConfig) Subscribes(topic string) bool {
 	return fits && !strings.HasPrefix(topic, "__")
 }
 
-// AppConfig is the application around the consumer: its poll loop.
+// AppConfig configures the simulated application that runs the consumer's poll loop.
 type AppConfig struct {
-	ProcessMs int64        // how long one record takes to process
-	Commit    CommitPolicy // who commits, and when
+	ProcessMs int64        // processing time per record
+	Commit    CommitPolicy // when offsets are committed
 
-	// Output is the topic that gets a record for each one processed: the application
-	// then has a producer and commits by itself.
+	// Output is a topic to which the application writes one record for each processed record. If it is set, the
+	// application has a producer and commits offsets itself.
 	Output               string
-	ExactlyOnce          bool       // processing.guarantee: with transactions
-	TransactionalID      string     // transactional.id of the producer; empty: the client id
+	ExactlyOnce          bool       // processing.guarantee=exactly_once: use transactions
+	TransactionalID      string     // the producer's transactional.id; defaults to the client id
 	TransactionTimeoutMs int64      // transaction.timeout.ms
-	CrashAt              CrashPoint // crash.at
+	CrashAt              CrashPoint // crash.at: the step at which the application crashes
 
-	Threads       int64 // threads that process, when more than 1, while poll goes on
-	ByRecord      bool  // threads.order=record: any of them takes the next one
-	CommitHighest bool  // threads.commit=highest: unsafe
-	SpreadMs      int64 // process.spread: threads take up to so much longer, by chance
+	Threads       int64 // threads: above 1, a worker pool processes while polling continues
+	ByRecord      bool  // threads.order=record: any free thread takes the next record
+	CommitHighest bool  // threads.commit=highest: commit past unfinished records (unsafe)
+	SpreadMs      int64 // process.spread: maximum random extra processing time in a thread
 
-	FailKey        string // fail.key: records with this key cannot be processed
-	FailEvery      int64  // fail.every: nor can every so manieth of a partition, by its offset
-	FailTimes      int64  // fail.times: so often, and then they can; 0: never
-	OnError        Remedy // on.error, without ErrorTopic
+	FailKey        string // fail.key: processing fails for records with this key
+	FailEvery      int64  // fail.every: processing fails for every n-th offset of a partition
+	FailTimes      int64  // fail.times: failures before a record succeeds; 0: it always fails
+	OnError        Remedy // on.error: reaction to a failed record, unless ErrorTopic is set
 	ErrorBackoffMs int64  // on.error.backoff.ms
-	ErrorTopic     string // on.error.topic
-	ErrorCopy      bool   // on.error.copy: with key and value; else only headers that say where the record is
+	ErrorTopic     string // on.error.topic: dead-letter topic for failed records
+	// ErrorCopy (on.error.copy) copies the key and value to the dead-letter record. Otherwise that record has only
+	// headers that locate the original.
+	ErrorCopy bool
 
-	DeployMs     int64 // deploy.every: a new process takes its place so often; 0: never
-	DeployCloses bool  // deploy.close: the old one leaves the group first; else it is killed
+	DeployMs     int64 // deploy.every: interval between restarts of the process; 0: never
+	DeployCloses bool  // deploy.close: close the old process instead of killing it
 
-	Acknowledge uint8 // acknowledge: an protocol.AckType for what a share consumer processed; 0: none is sent
+	// Acknowledge (acknowledge) is the protocol.AckType that a share consumer sends for processed records. With 0,
+	// it sends no acknowledgement.
+	Acknowledge uint8
 }
 
-// CommitPolicy says when an application commits by hand.
+// CommitPolicy defines when an application commits offsets.
 type CommitPolicy uint8
 
-// The commit policies. By hand means enable.auto.commit=false.
+// The commit policies. All except CommitAuto imply enable.auto.commit=false.
 const (
 	CommitAuto   CommitPolicy = iota // enable.auto.commit=true: inside poll, every auto.commit.interval.ms
-	CommitAfter                      // commitSync after the records of a poll are processed: at least once
-	CommitBefore                     // commitSync before they are processed: at most once
-	CommitNone                       // only when somebody asks (Consumer.Commit)
+	CommitAfter                      // commitSync after processing a poll's records: at least once
+	CommitBefore                     // commitSync before processing a poll's records: at most once
+	CommitNone                       // commit only when Consumer.Commit is called
 )
 
-// ProducerConfig is a producer's settings, each by its Kafka name through Set.
+// ProducerConfig holds a producer's settings. Set changes a setting by its Kafka name.
 type ProducerConfig struct {
 	ClientID              string // client.id
 	Acks                  int16  // acks: 0, 1 or -1 (all)
 	LingerMs              int64  // linger.ms
 	BatchSize             int64  // batch.size, bytes
 	MaxRequestSize        int64  // max.request.size, bytes
-	BufferMemory          int64  // buffer.memory, bytes; Send refuses beyond it
+	BufferMemory          int64  // buffer.memory, bytes; Send fails when it is used up
 	MaxInFlight           int64  // max.in.flight.requests.per.connection
 	Retries               int64  // retries
 	RetryBackoffMs        int64  // retry.backoff.ms
 	RequestTimeoutMs      int64  // request.timeout.ms
 	DeliveryTimeoutMs     int64  // delivery.timeout.ms
 	MetadataMaxAgeMs      int64  // metadata.max.age.ms
-	Partitioner           string // default (murmur2 by key, sticky without), roundrobin, or one registered by the owner
+	Partitioner           string // partitioner.class: one of the names in Partitioners
 	PartitionerIgnoreKeys bool   // partitioner.ignore.keys
 	EnableIdempotence     bool   // enable.idempotence
-	IdempotenceSet        bool   // and it was set, not left at its default
-	TransactionalID       string // transactional.id; empty: no transactions
+	IdempotenceSet        bool   // whether enable.idempotence was set explicitly
+	TransactionalID       string // transactional.id; empty disables transactions
 	TransactionTimeoutMs  int64  // transaction.timeout.ms
 }

@@ -6,30 +6,27 @@ import (
 	"partita/engine/protocol"
 )
 
-// reconnectMs and reconnectMaxMs are reconnect.backoff.ms and its maximum;
-// retryMaxMs is retry.backoff.max.ms.
+// Kafka's defaults for reconnect.backoff.ms, reconnect.backoff.max.ms and retry.backoff.max.ms.
 const (
 	reconnectMs    = 50
 	reconnectMaxMs = 1_000
 	retryMaxMs     = 1_000
 )
 
-// connections are what a client knows of its own: which brokers it leaves alone for a while
-// because the last connection broke.
+// connections tracks a client's broker connections, including the backoff after a connection breaks.
 type connections struct {
 	chance rand.PCG
 	conns  []conn
 }
 
-// conn is the connection to a broker. A consumer has a second one to its coordinator,
-// as Java does, so that what waits there for the group holds up no records: its number
-// is negative.
+// conn is the connection to one broker. Like the Java client, a consumer has a separate connection to its
+// coordinator, so pending group requests do not delay fetches. For that connection, to is the negated broker id.
 type conn struct {
 	to       int32
-	at       protocol.Time // not before
+	at       protocol.Time // earliest time to use the connection again
 	failures int
-	open     bool           // with acks=0: see Producer.reaches
-	opening  protocol.Token // of the request that is to prove it
+	open     bool           // whether it is established; only for acks=0, see Producer.canReach
+	opening  protocol.Token // token of the pending request that establishes the connection
 }
 
 func (all *connections) conn(to int32) *conn {
@@ -42,17 +39,18 @@ func (all *connections) conn(to int32) *conn {
 	return &all.conns[len(all.conns)-1]
 }
 
-// usableAt is when a connection may be tried again.
+// usableAt returns the earliest time at which a connection may be used again.
 func (all *connections) usableAt(to int32) protocol.Time { return all.conn(to).at }
 
-// broken notes that a connection broke.
+// markBroken records that a connection broke, and starts its reconnect backoff.
 func (all *connections) broken(to int32, now protocol.Time) {
 	c := all.conn(to)
 	c.at = now.Plus(all.backoff(reconnectMs, reconnectMaxMs, &c.failures))
 }
 
-// works notes that a reply came. A client over its quota sends nothing on that connection for the
-// reply's throttle time (KIP-219): the broker would not read it, and the request would time out.
+// markWorking records that a reply arrived on a connection. If the reply has a throttle time, the client sends
+// nothing on that connection for that long (KIP-219). The broker would not read the request, and it would time
+// out.
 func (all *connections) works(to int32, now protocol.Time, r *protocol.Reply) {
 	c := all.conn(to)
 	c.failures = 0
@@ -61,8 +59,8 @@ func (all *connections) works(to int32, now protocol.Time, r *protocol.Reply) {
 	}
 }
 
-// backoff is how long to wait after so many failures in a row: doubled each time up to
-// a maximum, and up to a fifth longer or shorter by chance (KIP-580).
+// backoff counts one more consecutive failure and returns the delay before the next attempt. The delay starts at
+// ms and doubles per failure up to most, with a random jitter of 20% (KIP-580).
 func (all *connections) backoff(ms, most int64, failures *int) protocol.Time {
 	most = max(ms, most)
 	for i := 0; i < *failures && ms < most; i++ {
@@ -72,16 +70,16 @@ func (all *connections) backoff(ms, most int64, failures *int) protocol.Time {
 	return protocol.Time(max(1, min(most, ms*int64(800+draw(&all.chance, 401))/1_000)))
 }
 
-// leader is a partition's leader as the client knows it.
+// leader is the client's cached information about a partition's leader.
 type leader struct {
-	broker int32 // -1: none, or not known
-	epoch  int32 // -1: not known
+	broker int32 // -1 if there is no leader or it is unknown
+	epoch  int32 // leader epoch; -1 if unknown
 }
 
-// unknownLeader is before any metadata.
+// unknownLeader is the leader of a partition before any metadata has arrived.
 var unknownLeader = leader{-1, -1}
 
-// learn takes what metadata says, unless it is older than what is known (KIP-320).
+// applyMetadata updates the leader from metadata, unless the metadata has an older leader epoch (KIP-320).
 func (l *leader) learn(m *protocol.PartitionMetadata) {
 	if m.LeaderEpoch >= l.epoch {
 		l.broker, l.epoch = m.Leader, m.LeaderEpoch
@@ -91,8 +89,8 @@ func (l *leader) learn(m *protocol.PartitionMetadata) {
 	}
 }
 
-// hint takes what a broker says that is not the leader any more (KIP-951). It reports
-// whether that was news.
+// applyHint updates the leader from the hint in a former leader's response (KIP-951). It reports whether the hint
+// was newer than the cached leader.
 func (l *leader) hint(broker, epoch int32) bool {
 	if broker <= 0 || epoch <= l.epoch {
 		return false
@@ -101,8 +99,8 @@ func (l *leader) hint(broker, epoch int32) bool {
 	return true
 }
 
-// requestEnds is when a request that is sent now has waited for its timeout. It takes time,
-// even where a setting says none: else it would be sent again and again at one instant.
+// requestDeadline returns the time at which a request sent now times out. The timeout is at least 1 ms. With 0,
+// the client would retry forever while the simulated time never advances.
 func requestEnds[T int32 | int64](now protocol.Time, timeoutMs T) protocol.Time {
 	return now.Plus(protocol.Time(max(1, timeoutMs)))
 }

@@ -8,17 +8,15 @@ import (
 	"partita/engine/protocol"
 )
 
-// Consumer is a consumer of a classic group together with its application, as the
-// Java client would run it: the application's thread polls, processes and commits,
-// and a background thread sends heartbeats.
+// Consumer models the Java consumer together with its application. The application thread polls, processes and
+// commits, and a background thread sends heartbeats.
 //
-// What the background thread learns, the application acts on only in its next poll:
-// partitions are revoked there, and the group is joined again there, so a slow
-// application delays everybody's rebalance.
+// The application reacts to heartbeat responses only in its next poll, where it revokes partitions and rejoins the
+// group. So one slow application delays the rebalance of the whole group.
 type Consumer struct {
 	cfg ConsumerConfig
 	now protocol.Time
-	due protocol.Time // when to call Tick; 0 is at once
+	due protocol.Time // time of the next Tick; 0 means immediately
 
 	requests []Request
 	calls    []call
@@ -36,24 +34,24 @@ type Consumer struct {
 	failing
 	pool
 	commits     []*commit
-	autoAt      protocol.Time // the next auto commit
-	parts       []*part       // assigned, sorted by topic and partition
-	queue       []*part       // those with records fetched and not yet returned by poll
-	turn        int           // rotates the partitions of a Fetch
-	fetchAt     protocol.Time // not before: after a failure, or when there was nothing
+	autoAt      protocol.Time // time of the next auto commit
+	parts       []*part       // assigned partitions, sorted by topic and partition
+	queue       []*part       // partitions with fetched records that poll has not returned yet
+	turn        int           // rotates the order of the partitions in Fetch requests
+	fetchAt     protocol.Time // earliest time of the next Fetch, after a failure or an empty reply
 	fetchFail   int
-	offsetsAt   protocol.Time // OffsetFetch, likewise
+	offsetsAt   protocol.Time // earliest time of the next OffsetFetch, after a failure
 	offsetsFail int
 
 	fatal   protocol.Code
-	ended   ConsumerState // Closing, and then what it ends as: Closed, Failed or Fenced
+	ended   ConsumerState // 0 while running, then Closing, then the final state endWith
 	endWith ConsumerState
 }
 
-// never is later than any time that is waited for.
+// never is a time later than any deadline.
 const never protocol.Time = maxInt64
 
-// NewConsumer makes a consumer that joins its group with the first Tick.
+// NewConsumer returns a consumer that starts to join its group at the first Tick.
 func NewConsumer(cfg ConsumerConfig) *Consumer {
 	c := &Consumer{cfg: cfg}
 	c.chance.Seed(cfg.Seed, uint64(placeFNV1a([]byte(cfg.ClientID), maxInt32)))
@@ -65,14 +63,14 @@ func NewConsumer(cfg ConsumerConfig) *Consumer {
 	})
 	c.subscribe(cfg.Topics)
 	if cfg.Assigned != nil {
-		c.cfg.GroupInstanceID = "" // the group never hears of it
+		c.cfg.GroupInstanceID = "" // With assign(), the consumer is not a group member.
 		c.joinedAs = c.membership.metadata(&c.cfg)
 	}
 	c.startOutput()
 	return c
 }
 
-// SetClock sets the wall clock of the consumer and of the producer that it may have.
+// SetClock sets the wall clock skew of the consumer, and of its application's producer if there is one.
 func (c *Consumer) SetClock(ahead protocol.Time) {
 	c.clock.SetClock(ahead)
 	if c.out != nil {
@@ -80,17 +78,16 @@ func (c *Consumer) SetClock(ahead protocol.Time) {
 	}
 }
 
-// Tick does what is due. It returns at most the records of one poll to the
-// application; Deadline tells when there is more to do.
+// Tick runs the work that is due at now. It passes at most one poll's records to the application. Deadline returns
+// when to call Tick again.
 func (c *Consumer) Tick(now protocol.Time) {
 	c.now = max(c.now, now)
 	c.expire()
 	c.step()
 }
 
-// Reply takes the answer to a request; answers to requests given up are ignored. The
-// reply's body is kept, and so are the record bytes of a fetch: nobody may write to
-// them any more.
+// Reply handles the reply to a request, and ignores replies to abandoned requests. The consumer retains the
+// reply's body and the fetched record bytes, so the caller must not modify them afterwards.
 func (c *Consumer) Reply(now protocol.Time, r *protocol.Reply) {
 	c.now = max(c.now, now)
 	if r.Token&outTokens != 0 {
@@ -112,30 +109,29 @@ func (c *Consumer) Reply(now protocol.Time, r *protocol.Reply) {
 	c.step()
 }
 
-// Deadline is when Tick is to be called at the latest, which may be a time that has
-// passed; false when only a reply can change anything.
+// Deadline returns the latest time at which Tick must be called, which can be in the past. It returns false if the
+// consumer is only waiting for replies.
 func (c *Consumer) Deadline() (protocol.Time, bool) { return c.due, c.due != never }
 
-// Requests are the commands to send, in this order. They are lent until Sent.
+// Requests returns the requests to send, in order. The slice is valid until Sent is called.
 func (c *Consumer) Requests() []Request { return c.requests }
 
-// Sent says that the requests are on their way.
+// Sent clears the list of requests. Call it after sending them.
 func (c *Consumer) Sent() {
 	clear(c.requests)
 	c.requests = c.requests[:0]
 }
 
-// Facts are what the consumer did since ClearFacts.
+// Facts returns the events that the consumer has recorded since the last ClearFacts.
 func (c *Consumer) Facts() []Fact { return c.facts }
 
-// ClearFacts forgets the facts.
+// ClearFacts clears the list of facts.
 func (c *Consumer) ClearFacts() {
 	clear(c.facts)
 	c.facts = c.facts[:0]
 }
 
-// step lets everybody do what they can at this time: the network, the background
-// thread, the application.
+// step runs all work that is possible now: network requests, the heartbeat thread and the application.
 func (c *Consumer) step() {
 	c.due = never
 	if c.crashed {
@@ -147,7 +143,7 @@ func (c *Consumer) step() {
 	} else {
 		c.refresh()
 		switch {
-		case c.cfg.Assigned != nil: // it owes nobody a heartbeat
+		case c.cfg.Assigned != nil: // With assign(), the consumer sends no heartbeats.
 		case c.isModern():
 			c.beat()
 		default:
@@ -168,7 +164,7 @@ func (c *Consumer) step() {
 	c.drive()
 }
 
-// wake sees to it that step runs again at that time.
+// wake schedules the next step no later than the given time.
 func (c *Consumer) wake(at protocol.Time) { c.due = min(c.due, at) }
 
 func (c *Consumer) fact(f Fact) {
@@ -176,21 +172,21 @@ func (c *Consumer) fact(f Fact) {
 	c.facts = append(c.facts, f)
 }
 
-// call is a request whose answer is waited for.
+// call is a request that is waiting for its reply.
 type call struct {
 	token      protocol.Token
-	to         int32 // the connection: a broker's id, or minus it for the one to the coordinator; 0 for any broker
+	to         int32 // broker id; negated for the coordinator connection; 0 for any broker
 	kind       callKind
 	sent       protocol.Time
 	deadline   protocol.Time
-	generation int32           // that it was sent in
-	commit     *commit         // callCommit
-	fetch      *protocol.Fetch // callFetch, of these parts
+	generation int32           // the consumer's generation when the request was sent
+	commit     *commit         // for callCommit: the commit that the request belongs to
+	fetch      *protocol.Fetch // for callFetch: the request, in the same order as parts
 	parts      []*part
-	acks       []protocol.SharePart // callShare, callSettle: of these parts
+	acks       []protocol.SharePart // for callShare and callSettle: the acknowledgements for parts
 }
 
-// callKind is a kind of request of a consumer or a producer.
+// callKind is the kind of a consumer's or producer's request.
 type callKind uint8
 
 const (
@@ -217,8 +213,8 @@ const (
 	callEndTxn
 )
 
-// send sends a request. k says what the answer is for; its deadline, if 0, becomes
-// request.timeout.ms from now.
+// send queues a request and registers k to handle its reply. If k has no deadline, it gets request.timeout.ms from
+// now.
 func (c *Consumer) send(k call, cmd protocol.Command) {
 	c.tokens++
 	k.token, k.sent, k.generation = c.tokens, c.now, c.generation
@@ -233,13 +229,13 @@ func (c *Consumer) waiting(kind callKind) bool {
 	return lists.Any(len(c.calls), func(i int) bool { return c.calls[i].kind == kind })
 }
 
-// forget ignores the answers to requests of a kind.
+// abandonCalls drops the pending calls of one kind, so their replies are ignored.
 func (c *Consumer) forget(kind callKind) {
 	c.calls = lists.RemoveFunc(c.calls, func(k call) bool { return k.kind == kind })
 }
 
-// expire closes the connections on which an answer is missing after
-// request.timeout.ms, as Java does.
+// expireCalls fails the requests that have passed their deadline, and closes their connections as the Java client
+// does.
 func (c *Consumer) expire() {
 	for {
 		i := lists.Index(len(c.calls), func(i int) bool { return c.calls[i].deadline <= c.now })
@@ -252,7 +248,7 @@ func (c *Consumer) expire() {
 	}
 }
 
-// hangUp ends every request on a connection.
+// handleDisconnect fails all pending requests on a connection with NetworkException.
 func (c *Consumer) hangUp(to int32) {
 	for to != 0 {
 		i := lists.Index(len(c.calls), func(i int) bool { return c.calls[i].to == to })
@@ -265,7 +261,8 @@ func (c *Consumer) hangUp(to int32) {
 	}
 }
 
-// answered takes an answer, or what stands for it when there will be none.
+// completeCall handles the reply to a call and updates the connection's state. For a timeout, r is a synthetic
+// NetworkException.
 func (c *Consumer) answered(k *call, r *protocol.Reply) {
 	if r.Code == protocol.NetworkException {
 		c.broken(k.to, c.now)
@@ -291,7 +288,7 @@ func (c *Consumer) handle(k *call, r *protocol.Reply) {
 		c.learn(r)
 	case callJoin:
 		c.joinReply = *r
-		c.joinAnswered = true // looked at in poll
+		c.joinAnswered = true // The next poll handles the reply.
 	case callSync:
 		c.synced(r)
 	case callHeartbeat:
@@ -319,7 +316,7 @@ func (c *Consumer) handle(k *call, r *protocol.Reply) {
 	}
 }
 
-// retryAt is when to try again after so many failures in a row (retry.backoff.ms).
+// retryAt counts one more consecutive failure and returns the time of the next attempt (retry.backoff.ms).
 func (c *Consumer) retryAt(failures *int) protocol.Time {
 	return c.now.Plus(c.backoff(c.cfg.RetryBackoffMs, retryMaxMs, failures))
 }

@@ -5,42 +5,42 @@ import (
 	"partita/engine/protocol"
 )
 
-// application is the thread around the consumer: it polls, processes what poll
-// returned, and commits where it does so by hand.
+// application is the state of the application thread. It polls, processes the returned records, and commits
+// offsets if auto commit is off.
 type application struct {
 	doing    doing
-	stopped  bool // told not to poll
+	stopped  bool // whether StopPolling has stopped the poll loop
 	lastPoll protocol.Time
-	hand     []handed // what the last poll returned
-	handAt   int      // the record being processed
-	records  int64    // in hand, in all
-	handFrom int32    // the generation it was polled in
+	hand     []handed // records that the last poll returned
+	handAt   int      // index in hand of the record being processed
+	records  int64    // number of records in hand, counting every record of a run
+	handFrom int32    // generation in which the records were polled
 	started  protocol.Time
-	syncing  *commit // commitSync, while doing commitsBefore or commitsAfter
+	syncing  *commit // the pending commitSync, in the phases commitsBefore and commitsAfter
 }
 
 type doing uint8
 
 const (
-	polls doing = iota // or is about to, or would if it were not told to stop
+	polls doing = iota // in poll or about to poll, unless polling is stopped
 	processes
 	commitsBefore
 	commitsAfter
-	begins  // waits until the producer can start a transaction
-	flushes // waits until what it wrote is acknowledged
-	offsets // in a transaction: waits until they are stored
-	ends    // waits for the commit
-	aborts  // and for the end of a transaction that failed
-	settles // waits for the answers to ShareAcknowledge
+	begins  // waiting until the producer can begin a transaction
+	flushes // waiting until the output records are acknowledged
+	offsets // waiting until the offsets are added to the transaction
+	ends    // waiting for the transaction to commit
+	aborts  // waiting for a failed transaction to abort
+	settles // waiting for the replies to ShareAcknowledge
 )
 
-// handed is a record in the application's hands, or a run of them.
+// polledRecord is a record, or a run of consecutive records, that poll returned to the application.
 type handed struct {
 	part *part
 	fetched
 }
 
-// epoch is the generation of a record, or in a share group how often it was given out.
+// epoch returns the record's delivery count in a share group, and the given generation otherwise.
 func (f *fetched) epoch(generation int32) int32 {
 	if f.deliveries > 0 {
 		return int32(f.deliveries)
@@ -49,22 +49,21 @@ func (f *fetched) epoch(generation int32) int32 {
 }
 
 type fetched struct {
-	id         protocol.TopicID // of the topic that it was read from: another may have its name by now
+	id         protocol.TopicID // id of the source topic; its name may belong to a new topic by now
 	offset     protocol.Offset
-	end        protocol.Offset // offset+1, or after a run
+	end        protocol.Offset // the offset after the record or run
 	key, value []byte
-	run        []byte // the batch that has the run
-	deliveries int16  // in a share group: how often it was given out
-	failed     bool   // and the application could not process it
+	run        []byte // for a run: the batch that contains its records
+	deliveries int16  // delivery count, in a share group
+	failed     bool   // whether processing failed, in a share group
 }
 
-// inPoll reports whether the application is inside poll, which then goes on until
-// there are records.
+// inPoll reports whether the application is inside poll. A poll blocks until it can return records.
 func (c *Consumer) inPoll() bool {
 	return c.doing == polls && !c.stopped && c.ended == 0 && !c.rests()
 }
 
-// run lets the application go on: at most one poll.
+// runApplication advances the application thread by at most one poll.
 func (c *Consumer) run() {
 	if (c.doing == commitsBefore || c.doing == commitsAfter) && c.syncing.done {
 		c.synchronized()
@@ -95,12 +94,12 @@ func (c *Consumer) run() {
 	c.poll()
 	if c.doing == processes && !c.crashed {
 		if c.process(); c.doing == polls {
-			c.wake(c.now) // for the next poll
+			c.wake(c.now) // schedule the next poll
 		}
 	}
 }
 
-// poll is one look of KafkaConsumer.poll at everything that it may do.
+// poll runs one iteration of the loop inside KafkaConsumer.poll.
 func (c *Consumer) poll() {
 	c.lastPoll, c.stale = c.now, false
 	if c.cfg.Share {
@@ -123,13 +122,14 @@ func (c *Consumer) poll() {
 		return
 	}
 	if c.preparing != nil && (c.eager || c.isModern()) {
-		return // about to be revoked: nothing may get ahead of what was just committed
+		// The partitions are about to be revoked. Return no records beyond the offsets being committed.
+		return
 	}
 	returned := c.collect()
 	if c.ended != 0 {
 		return
 	}
-	c.fetch() // even with records in hand: the next ones come while these are processed
+	c.fetch() // prefetch the next records while the application processes these
 	if !returned {
 		return
 	}
@@ -150,7 +150,8 @@ func (c *Consumer) poll() {
 	}
 }
 
-// collect takes up to max.poll.records records out of what was fetched.
+// collectRecords moves up to max.poll.records fetched records to the application, and reports whether there were
+// any.
 func (c *Consumer) collect() bool {
 	c.hand, c.records = c.hand[:0], 0
 	for _, p := range c.parts {
@@ -173,7 +174,7 @@ func (c *Consumer) collect() bool {
 				Offset: c.hand[before].offset, End: p.position, Epoch: c.generation})
 		}
 		if p.buffered() {
-			break // there are enough
+			break // max.poll.records is reached
 		}
 		p.forgetFetched()
 	}
@@ -181,16 +182,14 @@ func (c *Consumer) collect() bool {
 	return len(c.hand) > 0
 }
 
-// atOnce reports whether the application is through with all that poll returns before
-// anything else happens, and does nothing with each record, so that its owner may hear of
-// runs of them.
+// reportsRuns reports whether the consumer can report processed records as runs. This requires that processing
+// takes no time and has no effect per record.
 func (c *Consumer) atOnce() bool {
 	a := &c.cfg.App
 	return c.cfg.Runs && a.ProcessMs == 0 && a.Commit != CommitBefore && a.CrashAt == CrashNever && c.out == nil && !c.pooled() && !a.fails()
 }
 
-// process finishes the records whose time is over. The time of each starts when the
-// one before is finished.
+// process finishes each record whose processing time has elapsed. Records are processed one after another.
 func (c *Consumer) process() {
 	for ; c.handAt < len(c.hand); c.handAt++ {
 		if done := c.started.Plus(protocol.Time(c.cfg.App.ProcessMs)); done > c.now {
@@ -215,9 +214,9 @@ func (c *Consumer) process() {
 		c.effect(h)
 	}
 	for _, p := range c.parts {
-		p.processed = p.position // which may lie behind a gap that compaction left
+		p.processed = p.position // The position can be past a gap left by compaction.
 	}
-	none := c.handAt == 0 // the first of them failed
+	none := c.handAt == 0 // true if the first record failed, so nothing was processed
 	c.putDown()
 	switch {
 	case c.settling:
@@ -231,7 +230,7 @@ func (c *Consumer) process() {
 	}
 }
 
-// putDown ends with what the last poll returned.
+// clearPolledRecords discards the records of the last poll and returns the application to polling.
 func (c *Consumer) putDown() {
 	clear(c.hand)
 	c.hand, c.handAt, c.doing = c.hand[:0], 0, polls
@@ -251,8 +250,8 @@ func (c *Consumer) commitSync(while doing) {
 	}
 }
 
-// synchronized goes on after commitSync. An application that commits before it
-// processes goes back to records that it could not commit, without processing them.
+// finishCommitSync resumes the application after commitSync. With commit=before, a failed commit rewinds to the
+// polled records without processing them.
 func (c *Consumer) synchronized() {
 	m := c.syncing
 	c.syncing = nil
@@ -263,7 +262,9 @@ func (c *Consumer) synchronized() {
 		c.doing, c.started = processes, c.now
 		return
 	}
-	if c.doing == commitsBefore { // Without a pause, a client with no latency would fetch and fail for ever at one instant.
+	// Back off after a failed commit. Otherwise a client with zero latency would fetch and fail forever while the
+	// simulated time never advances.
+	if c.doing == commitsBefore {
 		c.failing.restTo = c.now.Plus(protocol.Time(max(1, c.cfg.RetryBackoffMs)))
 	}
 	for i := range c.hand {

@@ -10,8 +10,8 @@ import (
 	"partita/engine/protocol"
 )
 
-// spread is a coordinator by hand with partitions led by several brokers: leaders[i]
-// leads partition i, in epochs[i].
+// newMultiBrokerCoordinator returns a fake cluster whose partitions have different leaders. Partition i has the
+// leader leaders[i] and the leader epoch epochs[i].
 func spread(t *testing.T, leaders, epochs []int32, pairs ...string) *coordinator {
 	k := newCoordinator(t, pairs...)
 	k.epoch = 1
@@ -38,7 +38,7 @@ func spread(t *testing.T, leaders, epochs []int32, pairs ...string) *coordinator
 	return k
 }
 
-// to lists where requests of a kind went, with partitions for fetches.
+// destinations returns the broker that each request of a kind was sent to. For fetches it appends the partitions.
 func (k *coordinator) to(kind string) (list []string) {
 	for i, s := range k.saw {
 		if s != kind {
@@ -61,7 +61,7 @@ func (k *coordinator) to(kind string) (list []string) {
 func (k *coordinator) expect(kind string, want ...string) {
 	k.t.Helper()
 	if got := k.to(kind); !slices.Equal(got, want) {
-		k.t.Errorf("%s went to %v, want %v", kind, got, want)
+		k.t.Errorf("%s requests went to brokers %v, want %v", kind, got, want)
 	}
 }
 
@@ -73,14 +73,14 @@ func TestOneFetchForEachLeader(t *testing.T) {
 	got := k.to("Fetch")
 	slices.Sort(got)
 	if fmt.Sprint(got) != "[101[0 2] 102[1] 103[3]]" {
-		t.Errorf("fetches: %v", got)
+		t.Errorf("got fetches %v, want one per leader: [101[0 2] 102[1] 103[3]]", got)
 	}
 	k.expect("Metadata", "0")
 	k.expect("FindCoordinator", "0")
 	k.expect("JoinGroup", "103")
 	k.expect("OffsetFetch", "103")
 	if n := k.seen("OffsetForLeaderEpoch"); n != 0 {
-		t.Errorf("%d positions were validated, but they came without the epoch of a commit", n)
+		t.Errorf("got %d OffsetForLeaderEpoch requests, want 0: the committed offsets have no leader epoch", n)
 	}
 }
 
@@ -125,19 +125,19 @@ func TestTruncationIsDetected(t *testing.T) {
 		state    client.ConsumerState
 	}{
 		{"earliest", 10, 1, 10, client.Stable},
-		{"earliest", 7, 0, 7, client.Stable}, // where the logs diverge
+		{"earliest", 7, 0, 7, client.Stable}, // The position moves back to where the logs diverge.
 		{"none", 7, 0, 0, client.Failed},
-		{"earliest", -1, -1, 0, client.Stable}, // nobody knows: auto.offset.reset
+		{"earliest", -1, -1, 0, client.Stable}, // unknown epoch: auto.offset.reset applies
 	} {
 		k := spread(t, []int32{101}, []int32{5}, "auto.offset.reset="+c.reset)
 		k.answers["OffsetForLeaderEpoch"] = found(c.epoch, c.end)
 		k.run(1_000)
 		if k.state() != c.state || k.fact(client.FactTruncated, protocol.None) != (c.end < 10) {
-			t.Errorf("%+v: state %d, facts %+v", c, k.state(), k.facts)
+			t.Errorf("%+v: wrong state or truncation report: got state %d, facts %+v", c, k.state(), k.facts)
 		}
 		var v client.ConsumerView
 		if k.c.View(&v); c.state == client.Stable && v.Partitions[0].Position != c.position {
-			t.Errorf("%+v: position %d", c, v.Partitions[0].Position)
+			t.Errorf("%+v: got the wrong position %d", c, v.Partitions[0].Position)
 		}
 	}
 }
@@ -158,14 +158,14 @@ func TestThePreferredReplicaIsFetchedFromForAWhile(t *testing.T) {
 	}
 	k.run(400)
 	if to := k.to("Fetch"); to[0] != "101[0]" || to[1] != "102[0]" || to[len(to)-1] != "102[0]" || k.seen("ListOffsets") != 0 {
-		t.Errorf("fetches: %v", to[:5])
+		t.Errorf("got fetches %v, want the first from leader 101 and the rest from replica 102, without an offset reset", to[:5])
 	}
 	if f := k.sent[slices.Index(k.saw, "Fetch")].Command.(*protocol.Fetch); f.Rack != "b" {
-		t.Errorf("rack %q", f.Rack)
+		t.Errorf("rack in the Fetch request: got %q, want \"b\"", f.Rack)
 	}
-	k.run(600) // what a follower says is out of range is asked of the leader again
+	k.run(600) // After OFFSET_OUT_OF_RANGE from a follower, the leader is tried again.
 	if to := k.to("Fetch"); slices.Index(to[1:], "101[0]") < 0 || k.seen("ListOffsets") != 0 {
-		t.Errorf("fetches: %v", to[len(to)-9:])
+		t.Errorf("got fetches %v, want a return to leader 101 without an offset reset", to[len(to)-9:])
 	}
 }
 
@@ -190,15 +190,15 @@ func TestTheCoordinatorMoves(t *testing.T) {
 func TestASilentBrokersConnectionIsClosed(t *testing.T) {
 	k := spread(t, []int32{101, 102}, []int32{1, 1}, "request.timeout.ms=2000")
 	k.answers["FindCoordinator"] = with(&protocol.FindCoordinatorReply{Broker: 101})
-	k.answers["Fetch"] = nil // nobody answers
+	k.answers["Fetch"] = nil // Fetch requests get no reply.
 	k.run(4_900)
 	if to := k.to("Fetch"); len(to) != 6 {
-		t.Errorf("fetches: %v", to)
+		t.Errorf("got fetches %v, want 6: three attempts for each of the two brokers", to)
 	}
 	if n := k.seen("Metadata"); n < 2 {
-		t.Errorf("%d Metadata: a lost connection asks for it", n)
+		t.Errorf("got %d Metadata requests, want at least 2: a lost connection must refresh the metadata", n)
 	}
 	if n := k.seen("JoinGroup"); n != 1 {
-		t.Errorf("%d joins: the connection to the coordinator is another one", n)
+		t.Errorf("got %d JoinGroup requests, want 1: fetch timeouts must not close the coordinator connection", n)
 	}
 }

@@ -7,37 +7,37 @@ import (
 	"partita/engine/protocol"
 )
 
-// apiTimeout is default.api.timeout.ms: how long commitSync tries; closeTimeout is
-// how long close does. Milliseconds.
+// apiTimeout (default.api.timeout.ms) limits the retries of commitSync, and closeTimeout limits the commit during
+// close. Both are in milliseconds.
 const (
 	apiTimeout   = 60_000
 	closeTimeout = 30_000
 )
 
-// commit is one commit of offsets, with its retries.
+// commit is the state of one offset commit, across all its retries.
 type commit struct {
 	why      commitReason
 	offsets  []protocol.CommitOffset
 	deadline protocol.Time
 	retryAt  protocol.Time
 	failures int
-	sent     bool          // an answer is waited for
-	done     bool          // and if code is None, it went well
-	code     protocol.Code // what went wrong last
+	sent     bool          // whether a request is in flight
+	done     bool          // whether the commit has ended; it succeeded if code is None
+	code     protocol.Code // error of the last attempt
 }
 
 type commitReason uint8
 
 const (
-	commitAuto    commitReason = iota // inside poll: not waited for, not tried again
+	commitAuto    commitReason = iota // auto commit inside poll: asynchronous and not retried
 	commitPrepare                     // auto commit before partitions are revoked
-	commitApp                         // commitSync by the application's policy
-	commitAsked                       // commitSync because somebody asked
+	commitApp                         // commitSync required by the application's commit policy
+	commitAsked                       // commitSync requested with Consumer.Commit
 	commitClose                       // auto commit before the consumer closes
 )
 
-// Commit commits what the application has processed, as commitSync with those
-// offsets would. How it went is a FactCommitted or FactCommitFailed.
+// Commit commits the offsets of the records that the application has processed, like commitSync with explicit
+// offsets. The result is reported as FactCommitted or FactCommitFailed.
 func (c *Consumer) Commit(now protocol.Time) error {
 	c.now = max(c.now, now)
 	switch {
@@ -52,8 +52,8 @@ func (c *Consumer) Commit(now protocol.Time) error {
 	return nil
 }
 
-// autoCommit commits the positions every auto.commit.interval.ms, in poll: so they
-// cover what earlier polls returned.
+// autoCommit commits the positions every auto.commit.interval.ms. It runs inside poll, so the commit covers the
+// records that earlier polls returned.
 func (c *Consumer) autoCommit() {
 	switch {
 	case !c.commitsInPoll() || !c.mayCommit():
@@ -66,14 +66,14 @@ func (c *Consumer) autoCommit() {
 	}
 }
 
-// commitPositions starts to commit. It is nil when there is nothing to commit.
+// commitPositions starts a commit and returns it, or nil if there is nothing to commit.
 func (c *Consumer) commitPositions(why commitReason) *commit {
 	m := &commit{why: why, deadline: c.now.Plus(apiTimeout), offsets: c.consumed(why)}
 	switch {
 	case len(m.offsets) == 0:
 		return nil
 	case why == commitPrepare:
-		m.deadline = never // prepare has a limit of its own
+		m.deadline = never // commitBeforeRevoking applies its own time limit
 	case why == commitClose:
 		m.deadline = c.now.Plus(closeTimeout)
 	}
@@ -82,8 +82,8 @@ func (c *Consumer) commitPositions(why commitReason) *commit {
 	return m
 }
 
-// consumed is where every partition is: how far poll returned records, or for
-// somebody who interrupts the application, how far it has processed them.
+// offsetsToCommit returns the offset to commit for each partition, normally its position. It uses the processed
+// offset instead for Commit and Close, which can interrupt processing, and for a thread pool without auto commit.
 func (c *Consumer) consumed(why commitReason) (list []protocol.CommitOffset) {
 	for _, p := range c.parts {
 		o := p.position
@@ -97,9 +97,8 @@ func (c *Consumer) consumed(why commitReason) (list []protocol.CommitOffset) {
 	return list
 }
 
-// attempt sends a commit, the first time or again. Outside a stable generation it
-// fails without being sent: Java's CommitFailedException, or while the group
-// rebalances RebalanceInProgressException.
+// sendCommit sends or retries a commit. Outside a stable generation, the commit fails without being sent. Java
+// then throws CommitFailedException, or RebalanceInProgressException during a rebalance.
 func (c *Consumer) attempt(m *commit) {
 	switch {
 	case m.done || m.sent:
@@ -126,7 +125,7 @@ func (c *Consumer) commitFailed(m *commit, code protocol.Code) {
 	c.wake(c.now)
 }
 
-// committed takes the answer to an OffsetCommit.
+// handleCommitReply handles the reply to an OffsetCommit.
 func (c *Consumer) committed(k *call, r *protocol.Reply) {
 	m := k.commit
 	m.sent = false
@@ -141,18 +140,18 @@ func (c *Consumer) committed(k *call, r *protocol.Reply) {
 		c.wake(c.now)
 	case code == protocol.FencedInstanceID && current,
 		m.why == commitApp && (code == protocol.GroupAuthorizationFailed || code == protocol.TopicAuthorizationFailed ||
-			c.state == alone && code == protocol.UnknownMemberID): // others join again, and go on
+			c.state == alone && code == protocol.UnknownMemberID): // fatal only with assign(): a member can rejoin
 		c.commitFailed(m, code)
-		c.fail(Fact{Code: code}) // commitSync throws that
+		c.fail(Fact{Code: code}) // Java's commitSync throws these errors.
 	case code == protocol.StaleMemberEpoch && (c.state != stable || m.why == commitAuto):
-		c.commitFailed(m, code) // Only a member that has a newer epoch can try again.
+		c.commitFailed(m, code) // A retry can succeed only with a newer member epoch.
 	case r.again():
 		c.commitLater(m)
 		if r == findsCoordinator {
 			c.lostCoordinator()
 		}
 	case r != rejoins || !current || c.isModern() || c.state == alone:
-		c.commitFailed(m, code) // heartbeats find out what it means
+		c.commitFailed(m, code) // Membership changes are left to the heartbeats.
 	case code == protocol.RebalanceInProgress:
 		c.rejoin = true
 		c.commitFailed(m, code)
@@ -162,7 +161,7 @@ func (c *Consumer) committed(k *call, r *protocol.Reply) {
 	}
 }
 
-// commitLater is for errors that may pass.
+// scheduleCommitRetry schedules another attempt after a retriable commit error.
 func (c *Consumer) commitLater(m *commit) {
 	if m.code.RefreshMetadata() {
 		c.outdated()
@@ -173,12 +172,13 @@ func (c *Consumer) commitLater(m *commit) {
 		c.autoAt = m.retryAt
 		c.commitFailed(m, m.code)
 	case commitPrepare, commitClose:
-		m.offsets = c.consumed(m.why) // a topic may have been deleted
+		m.offsets = c.consumed(m.why) // Recompute the offsets: a topic may have been deleted.
 		m.done = len(m.offsets) == 0
 	}
 }
 
-// noteCommitted keeps what was committed, and gives the first error.
+// recordCommitted stores and reports the offsets that were committed successfully. It returns the first error code
+// in the reply.
 func (c *Consumer) noteCommitted(k *call, r *protocol.Reply) protocol.Code {
 	body, ok := r.Body.(*protocol.OffsetCommitReply)
 	if r.Code != protocol.None {
@@ -205,9 +205,9 @@ func (c *Consumer) noteCommitted(k *call, r *protocol.Reply) protocol.Code {
 	return first
 }
 
-// Close leaves the group politely, as KafkaConsumer.close does: with auto commit it
-// first commits what the application has processed; records in hand are not
-// processed any more. Go on until Closed.
+// Close starts a graceful shutdown that leaves the group, like KafkaConsumer.close. With auto commit, it first
+// commits the processed offsets. Polled records that are not yet processed are dropped. Keep calling Tick and
+// Reply until Closed returns true.
 func (c *Consumer) Close(now protocol.Time) {
 	c.now = max(c.now, now)
 	if c.ended == 0 {
@@ -215,14 +215,13 @@ func (c *Consumer) Close(now protocol.Time) {
 	}
 }
 
-// Closed reports whether the consumer has left.
+// Closed reports whether a graceful Close has finished.
 func (c *Consumer) Closed() bool { return c.ended == Closed }
 
-// Ended reports whether nothing more will come of the consumer: it has left, or an
-// error has stopped it for good.
+// Ended reports whether the consumer has stopped permanently, because it was closed or had a fatal error.
 func (c *Consumer) Ended() bool { return c.ended != 0 && c.ended != Closing }
 
-// end starts to close.
+// startClosing begins the shutdown of the consumer, which will end in the given state.
 func (c *Consumer) end(as ConsumerState) {
 	c.ended, c.endWith = Closing, as
 	c.putDown()
@@ -241,7 +240,8 @@ func (c *Consumer) end(as ConsumerState) {
 	c.due = 0
 }
 
-// ending goes on closing: the commit, the goodbye, the end.
+// continueClosing advances the shutdown. It waits for the last commit, then revokes the partitions and leaves the
+// group.
 func (c *Consumer) ending() {
 	if c.ended != Closing || c.waiting(callLeave) || c.waiting(callSettle) || c.preparing != nil && !c.preparing.done ||
 		c.out != nil && !c.out.Idle() && c.out.state != FatalError {

@@ -13,16 +13,16 @@ import (
 	"partita/engine/protocol"
 )
 
-// coordinator answers one consumer by hand, so that every error can be had.
+// coordinator is a fake cluster for one consumer. Its replies are scripted, so a test can inject any error.
 type coordinator struct {
 	t       *testing.T
 	c       *client.Consumer
 	now     protocol.Time
-	saw     []string         // types of the requests
-	sent    []client.Request // all of them
+	saw     []string         // type name of each request, in the order sent
+	sent    []client.Request // all requests, in the order sent
 	facts   []client.Fact
-	epoch   int32                                                // see spread
-	answers map[string]func(cmd protocol.Command) protocol.Reply // by type; nil is no answer
+	epoch   int32                                                // leader epoch of committed offsets, for newMultiBrokerCoordinator
+	answers map[string]func(cmd protocol.Command) protocol.Reply // handlers by request type; nil: no reply
 }
 
 func newCoordinator(t *testing.T, pairs ...string) *coordinator {
@@ -53,12 +53,12 @@ func with(body protocol.Body) func(protocol.Command) protocol.Reply {
 	return func(protocol.Command) protocol.Reply { return protocol.Reply{Body: body} }
 }
 
-// found answers a ListOffsets or an OffsetForLeaderEpoch for one partition.
+// found returns a handler that answers ListOffsets or OffsetForLeaderEpoch for one partition.
 func found(epoch int32, offset protocol.Offset) func(protocol.Command) protocol.Reply {
 	return with(&protocol.FoundOffsetsReply{Parts: []protocol.FoundOffset{{Epoch: epoch, Offset: offset}}})
 }
 
-// once answers the next request of a type with a code or body, and then as before.
+// replyOnce answers the next request of a type with r, and then restores the previous handler.
 func (k *coordinator) once(kind string, r protocol.Reply) {
 	usual := k.answers[kind]
 	k.answers[kind] = func(protocol.Command) protocol.Reply {
@@ -67,16 +67,16 @@ func (k *coordinator) once(kind string, r protocol.Reply) {
 	}
 }
 
-// fetch answers the next fetch with bytes.
+// fetch answers the next Fetch request with the given records.
 func (k *coordinator) fetch(records []byte) {
 	k.once("Fetch", protocol.Reply{Body: &protocol.FetchReply{Parts: []protocol.FetchedPart{{Topic: 1, Records: records, HighWatermark: 1000}}}})
 }
 
-// run lets time pass, up to a time.
+// run runs the consumer and answers its requests until the given time.
 func (k *coordinator) run(to protocol.Time) {
 	for steps := 0; ; steps++ {
 		if steps > 100_000 {
-			k.t.Fatalf("time stands still at %d", k.now)
+			k.t.Fatalf("the consumer is in a busy loop: simulated time does not advance past %d", k.now)
 		}
 		requests := append([]client.Request(nil), k.c.Requests()...)
 		k.c.Sent()
@@ -104,7 +104,7 @@ func (k *coordinator) run(to protocol.Time) {
 	}
 }
 
-// late answers the last request of a type, which was not answered in time.
+// replyLate answers the most recent request of a type, which was left unanswered before.
 func (k *coordinator) late(kind string, r protocol.Reply) {
 	for i := len(k.saw) - 1; i >= 0; i-- {
 		if k.saw[i] == kind {
@@ -115,7 +115,7 @@ func (k *coordinator) late(kind string, r protocol.Reply) {
 	k.c.Reply(k.now, &r)
 }
 
-// keep lets requests of a type go unanswered; the function that it gives ends that.
+// withholdReplies leaves requests of a type unanswered until the returned function is called.
 func (k *coordinator) keep(kind string) (end func()) {
 	usual := k.answers[kind]
 	k.answers[kind] = nil
@@ -149,7 +149,7 @@ func (k *coordinator) state() client.ConsumerState {
 func TestCommitErrors(t *testing.T) {
 	for _, c := range []struct {
 		code          protocol.Code
-		commits       int // requests in 3 s
+		commits       int // expected number of OffsetCommit requests in 3 s
 		failed, again bool
 		state         client.ConsumerState
 	}{
@@ -174,13 +174,13 @@ func TestCommitErrors(t *testing.T) {
 			k.once("OffsetCommit", protocol.Reply{Body: &protocol.OffsetCommitReply{Codes: []protocol.Code{c.code}}})
 			k.run(4_000)
 			if n := k.seen("OffsetCommit"); n != c.commits {
-				t.Errorf("%d commits, want %d", n, c.commits)
+				t.Errorf("got %d OffsetCommit requests, want %d", n, c.commits)
 			}
 			if k.fact(client.FactCommitFailed, c.code) != c.failed || k.fact(client.FactCommitted, protocol.None) == c.failed {
-				t.Errorf("facts: %+v", k.facts)
+				t.Errorf("the facts report the wrong outcome of the commit: %+v", k.facts)
 			}
 			if again := k.seen("JoinGroup") > joins; again != c.again || k.state() != c.state {
-				t.Errorf("joined again: %v; state %d", again, k.state())
+				t.Errorf("wrong reaction to the commit error: got rejoined=%v and state %d", again, k.state())
 			}
 		})
 	}
@@ -190,7 +190,7 @@ func TestJoinAndSyncErrors(t *testing.T) {
 	for _, c := range []struct {
 		kind  string
 		code  protocol.Code
-		after protocol.Time // by when it is in the group all the same; 0: never
+		after protocol.Time // time by which the consumer has joined despite the error; 0: never
 		state client.ConsumerState
 	}{
 		{"JoinGroup", protocol.CoordinatorLoadInProgress, 200, client.Stable},
@@ -211,7 +211,7 @@ func TestJoinAndSyncErrors(t *testing.T) {
 		k.once(c.kind, protocol.Reply{Code: c.code})
 		k.run(max(c.after, 1_000))
 		if k.state() != c.state || k.fact(client.FactFatal, c.code) != (c.after == 0) {
-			t.Errorf("%s %v: state %d, facts %+v", c.kind, c.code, k.state(), k.facts)
+			t.Errorf("wrong reaction to %s error %v: got state %d, facts %+v", c.kind, c.code, k.state(), k.facts)
 		}
 	}
 }
@@ -241,10 +241,10 @@ func TestHeartbeatErrors(t *testing.T) {
 			}
 		}
 		if keeps := c.code != protocol.UnknownMemberID; c.joins > 1 && (member == "m") != keeps {
-			t.Errorf("%v: joins again as %q", c.code, member)
+			t.Errorf("%v: the consumer rejoined with member id %q, want a cleared id only after UNKNOWN_MEMBER_ID", c.code, member)
 		}
 		if n := k.seen("JoinGroup"); n != c.joins || k.state() != c.state || k.fact(client.FactLost, protocol.None) != c.lost {
-			t.Errorf("%v: %d joins, state %d, facts %+v", c.code, n, k.state(), k.facts)
+			t.Errorf("wrong reaction to heartbeat error %v: got %d joins, state %d, facts %+v", c.code, n, k.state(), k.facts)
 		}
 	}
 }
@@ -253,7 +253,7 @@ func TestPositionAndFetchErrors(t *testing.T) {
 	for _, c := range []struct {
 		name, kind string
 		reply      protocol.Reply
-		again      string // what is sent once more
+		again      string // type of the request that the error must trigger
 		fatal      protocol.Code
 	}{
 		{"offsets unstable", "OffsetFetch", protocol.Reply{Body: &protocol.OffsetFetchReply{Offsets: []protocol.FetchedOffset{{Topic: "orders", Code: protocol.UnstableOffsetCommit}}}}, "OffsetFetch", 0},
@@ -269,16 +269,16 @@ func TestPositionAndFetchErrors(t *testing.T) {
 			k.once(c.kind, c.reply)
 			k.run(0)
 			before := 0
-			switch c.again { // what the start needs anyway
+			switch c.again { // The consumer sends these two requests once at startup anyway.
 			case "OffsetFetch", "Metadata":
 				before = 1
 			}
 			k.run(1_000)
 			if c.again != "" && k.seen(c.again) <= before {
-				t.Errorf("requests: %v", k.saw)
+				t.Errorf("the error did not trigger the expected request: got requests %v", k.saw)
 			}
 			if c.fatal != 0 && (k.state() != client.Failed || !k.fact(client.FactFatal, c.fatal)) {
-				t.Errorf("state %d, facts %+v", k.state(), k.facts)
+				t.Errorf("got state %d and facts %+v, want Failed with a fatal error", k.state(), k.facts)
 			}
 		})
 	}
@@ -288,7 +288,7 @@ func fetchCode(code protocol.Code) protocol.Reply {
 	return protocol.Reply{Body: &protocol.FetchReply{Parts: []protocol.FetchedPart{{Topic: 1, Code: code}}}}
 }
 
-// numbered is a batch of n records from an offset on.
+// numbered returns a batch of n records that starts at offset base.
 func numbered(base int64, n int) []byte {
 	var b batch.Builder
 	b.Reset(nil)
@@ -305,7 +305,7 @@ func TestRecordsOfEveryKindOfBatch(t *testing.T) {
 	batch.PutUint16(control[21:], uint16(batch.Control))
 	compressed := numbered(6, 3)
 	batch.PutUint16(compressed[21:], uint16(batch.Gzip))
-	thinned := numbered(20, 2) // compaction has left two of six
+	thinned := numbered(20, 2) // simulates a compacted batch: two of six records are left
 	batch.PutUint32(thinned[23:], 5)
 	var all []byte
 	for _, b := range [][]byte{numbered(0, 2), numbered(2, 3), control, compressed, thinned} {
@@ -322,7 +322,7 @@ func TestRecordsOfEveryKindOfBatch(t *testing.T) {
 		}
 	}
 	if want := "[1 2 3 4 6 7 8 20 21]"; fmt.Sprint(got) != want {
-		t.Errorf("processed %v, want %s", got, want)
+		t.Errorf("got processed offsets %v, want %s", got, want)
 	}
 	var v client.ConsumerView
 	k.c.View(&v)
@@ -341,7 +341,7 @@ func TestCorruptRecordsAreFatal(t *testing.T) {
 		k.fetch(bytes)
 		k.run(1_000)
 		if k.state() != client.Failed || !k.fact(client.FactFatal, protocol.CorruptMessage) {
-			t.Errorf("%d bytes: state %d", len(bytes), k.state())
+			t.Errorf("after %d corrupt bytes: got state %d, want Failed with CORRUPT_MESSAGE", len(bytes), k.state())
 		}
 	}
 }
@@ -351,7 +351,7 @@ func TestAutoCommitThatFailsIsTriedAgainSoon(t *testing.T) {
 	k.once("OffsetCommit", protocol.Reply{Code: protocol.NotCoordinator})
 	k.run(5_500)
 	if n := k.seen("OffsetCommit"); n != 2 {
-		t.Errorf("%d commits, want the one at 5000 and one soon after", n)
+		t.Errorf("got %d commits, want 2: the auto commit at 5000 ms and its retry", n)
 	}
 }
 
@@ -364,7 +364,7 @@ func TestAnswersFromBeforeARebalanceCountForNothing(t *testing.T) {
 	k.run(3_500)
 	restart()
 	if k.seen("JoinGroup") != 2 {
-		t.Fatalf("requests: %v", k.saw)
+		t.Fatalf("got requests %v, want two JoinGroup requests", k.saw)
 	}
 	k.late("SyncGroup", k.answers["SyncGroup"](nil))
 	k.saw[slices.Index(k.saw, "OffsetFetch")] = "the first OffsetFetch"
@@ -373,7 +373,7 @@ func TestAnswersFromBeforeARebalanceCountForNothing(t *testing.T) {
 	k.run(40_000)
 	var v client.ConsumerView
 	if k.c.View(&v); v.Partitions[0].Position != 0 {
-		t.Errorf("starts at %d, which another owner may have passed meanwhile", v.Partitions[0].Position)
+		t.Errorf("got position %d, want 0: an OffsetFetch reply from before the rebalance is stale and must be ignored", v.Partitions[0].Position)
 	}
 }
 
@@ -384,13 +384,13 @@ func TestPartitionsAboutToBeRevokedReturnNothing(t *testing.T) {
 	k.once("Heartbeat", protocol.Reply{Code: protocol.RebalanceInProgress})
 	k.run(3_500)
 	if k.seen("OffsetCommit") != 1 || k.seen("JoinGroup") != 1 {
-		t.Fatalf("requests: %v", k.saw)
+		t.Fatalf("got requests %v, want one OffsetCommit and one JoinGroup", k.saw)
 	}
 	k.late("Fetch", protocol.Reply{Body: &protocol.FetchReply{Parts: []protocol.FetchedPart{{Topic: 1, Records: numbered(0, 2)}}}})
 	k.late("OffsetCommit", protocol.Reply{Body: &protocol.OffsetCommitReply{Codes: make([]protocol.Code, 1)}})
 	k.run(4_000)
 	if k.fact(client.FactPolled, protocol.None) || !k.fact(client.FactRevoked, protocol.None) || k.seen("JoinGroup") != 2 {
-		t.Errorf("facts: %+v", k.facts)
+		t.Errorf("got facts %+v, want a revocation and a rejoin without polled records", k.facts)
 	}
 }
 
@@ -400,15 +400,14 @@ func TestRecordsThatCannotBeCommittedFirstAreNotProcessed(t *testing.T) {
 	k.fetch(numbered(0, 5))
 	k.run(1_000)
 	if k.fact(client.FactProcessed, protocol.None) || !k.fact(client.FactCommitFailed, protocol.RebalanceInProgress) {
-		t.Errorf("facts: %+v", k.facts)
+		t.Errorf("got facts %+v, want a failed commit and no processed records", k.facts)
 	}
 	if k.seen("JoinGroup") != 2 {
-		t.Errorf("requests: %v", k.saw)
+		t.Errorf("got requests %v, want two JoinGroup requests", k.saw)
 	}
 }
 
-// TestNonsenseFromTheOtherEnd: whatever comes out of the socket, nothing panics and
-// time goes on.
+// TestNonsenseFromTheOtherEnd checks that random invalid replies never cause a panic or a busy loop.
 func TestNonsenseFromTheOtherEnd(t *testing.T) {
 	chance := rand.New(rand.NewPCG(1, 2))
 	bodies := []protocol.Body{nil, &protocol.MetadataReply{}, &protocol.FetchReply{Parts: make([]protocol.FetchedPart, 3)},
@@ -438,7 +437,7 @@ func TestNonsenseFromTheOtherEnd(t *testing.T) {
 		k.c.Close(k.now)
 		k.run(80_000)
 		if s := k.state(); s != client.Closed && s != client.Failed && s != client.Fenced {
-			t.Fatalf("after closing it is in state %d", s)
+			t.Fatalf("state after Close: got %d, want Closed, Failed or Fenced", s)
 		}
 	}
 }

@@ -5,21 +5,21 @@ import (
 	"partita/engine/protocol"
 )
 
-// Remedy is what an application does about a record that it cannot process.
+// Remedy is an application's reaction to a record that it fails to process.
 type Remedy uint8
 
-// The remedies. All but RemedyTopic are words of on.error; that one is on.error.topic.
+// The remedies. Setting on.error.topic selects RemedyTopic. The others are the values of on.error.
 const (
-	RemedyRetry Remedy = iota // seek back to it, and try again after on.error.backoff.ms; in a share group: release it
-	RemedySkip                // go on with the next one; in a share group: reject it
-	RemedyCrash               // let the process end
-	RemedyTopic               // write it to another topic, and go on
+	RemedyRetry Remedy = iota // retry after on.error.backoff.ms; a share consumer releases the record
+	RemedySkip                // skip the record; a share consumer rejects it
+	RemedyCrash               // crash the process
+	RemedyTopic               // write the record to a dead-letter topic and continue
 )
 
 var remedies = []string{"retry", "skip", "crash"}
 
-// Headers of a record that was handed to another topic: where it was, and who gave up on it.
-// They have the names that Kafka's share groups use for theirs (KIP-1191).
+// Headers of a dead-letter record: the location of the original record, and the group that failed to process it.
+// Kafka's share groups use the same names (KIP-1191).
 const (
 	HeaderTopic     = "__dlq.errors.topic"
 	HeaderPartition = "__dlq.errors.partition"
@@ -27,10 +27,10 @@ const (
 	HeaderGroup     = "__dlq.errors.group"
 )
 
-// failing is an application that waits before it tries a record again: until then it does not poll.
+// failing holds the application's backoff before it retries a failed record. It does not poll until restTo.
 type failing struct{ restTo protocol.Time }
 
-// Remedy is what the application does about a record that it cannot process.
+// Remedy returns the application's reaction to a record that it fails to process.
 func (a *AppConfig) Remedy() Remedy {
 	if a.ErrorTopic != "" {
 		return RemedyTopic
@@ -38,10 +38,10 @@ func (a *AppConfig) Remedy() Remedy {
 	return a.OnError
 }
 
-// fails reports whether there are records that the application cannot process.
+// canFail reports whether the application is configured to fail on some records.
 func (a *AppConfig) fails() bool { return a.FailKey != "" || a.FailEvery > 0 }
 
-// cannot reports whether the application fails at a record now.
+// attemptFails reports whether this attempt to process a record fails, and counts failed attempts.
 func (c *Consumer) cannot(h *handed) bool {
 	a := &c.cfg.App
 	if !(a.FailKey != "" && string(h.key) == a.FailKey || a.FailEvery > 0 && (int64(h.offset)+1)%a.FailEvery == 0) {
@@ -61,8 +61,8 @@ func (c *Consumer) cannot(h *handed) bool {
 	return true
 }
 
-// mend does what the application does about a record that it cannot process. What it has in hand
-// of other partitions it processes all the same.
+// handleFailedRecord applies the configured Remedy to a record that failed. Unless it crashes, the application
+// still processes the polled records of other partitions.
 func (c *Consumer) mend(h *handed) {
 	tries := h.part.tries
 	if c.cfg.Share {
@@ -70,14 +70,14 @@ func (c *Consumer) mend(h *handed) {
 	}
 	c.fact(Fact{Kind: FactFailed, Topic: h.part.topic, ID: h.id, Partition: h.part.index, Offset: h.offset, End: h.end, Epoch: tries, Key: h.key})
 	if remedy := c.cfg.App.Remedy(); c.cfg.Share && remedy != RemedyCrash {
-		c.delivered[c.handAt].failed = true // see settleProcessed
+		c.delivered[c.handAt].failed = true // acknowledgeProcessed releases or rejects it
 		return
 	}
 	switch c.cfg.App.Remedy() {
 	case RemedyRetry:
 		c.failing.restTo = c.now.Plus(protocol.Time(c.cfg.App.ErrorBackoffMs))
 		c.goTo(h.part, h.part.processed)
-		c.handAt-- // what stands there now is of another partition
+		c.handAt-- // seekTo removed the record, so the loop must revisit this index
 		return
 	case RemedyCrash:
 		c.crash(CrashPolled)
@@ -97,5 +97,5 @@ func (c *Consumer) mend(h *handed) {
 	h.part.processed = h.end
 }
 
-// rests reports whether the application waits before it tries a record again.
+// isBackingOff reports whether the application is waiting to retry a failed record.
 func (c *Consumer) rests() bool { return c.failing.restTo > c.now }

@@ -8,8 +8,8 @@ import (
 	"partita/engine/client"
 )
 
-// TestNothingIsLostWhereAConsumerFails: every third record cannot be processed, and the process
-// crashes at one step after another. Each record gives a result, or lies in the other topic.
+// TestNothingIsLostWhereAConsumerFails checks that every record is processed or written to the dead-letter topic.
+// Every third record fails, and the test crashes the application at each possible step.
 func TestNothingIsLostWhereAConsumerFails(t *testing.T) {
 	for _, guarantee := range []string{"at_least_once", "exactly_once"} {
 		for _, remedy := range []string{"on.error.topic=done", "fail.times=2"} {
@@ -25,26 +25,26 @@ func TestNothingIsLostWhereAConsumerFails(t *testing.T) {
 				p.run(p.now + 40_000)
 				never, once, again := times(p.results(), 40)
 				if never > 0 || guarantee == "exactly_once" && once != 40 {
-					t.Errorf("%s: %d never, %d once, %d more than once", name, never, once, again)
+					t.Errorf("%s: %d records have no result, %d have one, %d have several; want none lost, and no duplicates with exactly_once", name, never, once, again)
 				}
 				if at := p.committedAt("orders", 0) + p.committedAt("orders", 1); at != 40 {
-					t.Errorf("%s: committed offsets add up to %d", name, at)
+					t.Errorf("%s: the committed offsets add up to %d, want 40", name, at)
 				}
 			}
 		}
 	}
 }
 
-// TestFailingKeepsThePollLoopAlive: a consumer that goes back to a record for longer than
-// max.poll.interval.ms stays in its group, for it polls in between.
+// TestFailingKeepsThePollLoopAlive checks that a consumer stays in its group while it retries a record for longer
+// than max.poll.interval.ms, because it polls between retries.
 func TestFailingKeepsThePollLoopAlive(t *testing.T) {
 	p := newPipeline(t, "commit=after", "fail.every=1", "max.poll.interval.ms=5000")
 	p.start("never")
 	p.run(p.now + 30_000)
 	if s := p.worker.see(); s.State != client.Stable {
-		t.Errorf("it is in state %d", s.State)
+		t.Errorf("got consumer state %d, want Stable", s.State)
 	}
 	if facts := strings.Join(p.worker.facts, "\n"); len(p.worker.values) > 0 || strings.Contains(facts, "poll timeout") {
-		t.Errorf("nothing can be processed, and yet %v:\n%s", p.worker.values, facts)
+		t.Errorf("got processed records %v, want none and no poll timeout; facts:\n%s", p.worker.values, facts)
 	}
 }

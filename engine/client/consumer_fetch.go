@@ -7,11 +7,11 @@ import (
 	"partita/engine/protocol"
 )
 
-// reachable reports whether a request about a partition can go to a broker now, and
-// sees to it that it can later.
+// canSendTo reports whether a request for a partition can be sent to a broker now. If not, it schedules a retry or
+// a metadata refresh.
 func (c *Consumer) reachable(p *part, broker int32) bool {
 	if broker < 0 {
-		c.outdated() // there is no leader, as far as is known
+		c.outdated() // The partition has no known leader.
 		return false
 	}
 	at := max(p.retryAt, c.usableAt(broker))
@@ -21,8 +21,9 @@ func (c *Consumer) reachable(p *part, broker int32) bool {
 	return at <= c.now
 }
 
-// partFailed tries a partition again later, or ends the consumer. The partitions of one answer share
-// retryAt, which is 0 at first: a pause of its own for each would cost a poll and a request for each.
+// handlePartitionError schedules a retry for a partition, or fails the consumer if the error is not retriable. All
+// partitions of one reply share retryAt, which starts as 0. Separate backoffs would cost one poll and one request
+// per partition.
 func (c *Consumer) partFailed(kind callKind, p *part, code protocol.Code, retryAt *protocol.Time) {
 	if code != protocol.None && !reactionTo(kind, code).again() {
 		c.fail(Fact{Code: code, Topic: p.topic, ID: p.id, Partition: p.index, Offset: p.position})
@@ -34,7 +35,7 @@ func (c *Consumer) partFailed(kind callKind, p *part, code protocol.Code, retryA
 	c.retryPart(p, retryAt)
 }
 
-// retryPart has a partition wait until retryAt, which it sets if that is 0.
+// retryPart delays a partition's next request until *retryAt. If *retryAt is 0, it first sets it from the backoff.
 func (c *Consumer) retryPart(p *part, retryAt *protocol.Time) {
 	if *retryAt == 0 {
 		*retryAt = c.retryAt(&p.failures)
@@ -44,9 +45,8 @@ func (c *Consumer) retryPart(p *part, retryAt *protocol.Time) {
 	p.retryAt = *retryAt
 }
 
-// fetch asks for the next records of every partition of which none wait for poll: one
-// Fetch for each broker, and one at a time. It is sent in poll only, so no partition
-// ever has more than one fetch ahead.
+// fetch sends Fetch requests for all partitions without buffered records, with at most one request in flight per
+// broker. Only poll calls it, so a partition is never more than one fetch ahead of the application.
 func (c *Consumer) fetch() {
 	if len(c.parts) == 0 {
 		return
@@ -79,7 +79,7 @@ func (c *Consumer) fetch() {
 	}
 }
 
-// busyBrokers lists the brokers that have not answered a request of two kinds.
+// busyBrokers returns the brokers that have a pending request of kind a or b.
 func (c *Consumer) busyBrokers(a, b callKind) (busy []int32) {
 	for i := range c.calls {
 		if k := &c.calls[i]; k.kind == a || k.kind == b {
@@ -89,7 +89,7 @@ func (c *Consumer) busyBrokers(a, b callKind) (busy []int32) {
 	return busy
 }
 
-// addPart adds a partition to the one call that a list has for a broker.
+// addPart adds a partition to the call for broker to, and appends that call to calls if it is missing.
 func addPart(calls []call, kind callKind, to int32, p *part) []call {
 	at := lists.Index(len(calls), func(i int) bool { return calls[i].to == to })
 	if at < 0 {
@@ -99,8 +99,8 @@ func addPart(calls []call, kind callKind, to int32, p *part) []call {
 	return calls
 }
 
-// source is the broker to fetch from: the partition leader, or for a while the replica
-// that it prefers for this client.rack (KIP-392).
+// fetchSource returns the broker to fetch from: the preferred read replica for client.rack until it expires
+// (KIP-392), otherwise the partition leader.
 func (c *Consumer) source(p *part) int32 {
 	if p.preferred != 0 && c.now < p.preferTill {
 		return p.preferred
@@ -109,15 +109,15 @@ func (c *Consumer) source(p *part) int32 {
 	return p.seen.broker
 }
 
-// fetched takes the answer to a Fetch. It says nothing to partitions that were
-// revoked or moved since.
+// handleFetchReply handles the reply to a Fetch. It ignores partitions that were revoked or whose position changed
+// after the request was sent.
 func (c *Consumer) fetched(k *call, r *protocol.Reply) {
 	body, ok := r.Body.(*protocol.FetchReply)
 	if r.Code != protocol.None || !ok {
 		for _, p := range k.parts {
 			p.preferred = 0
 		}
-		if r.Code != protocol.NetworkException { // that has a pause of its own
+		if r.Code != protocol.NetworkException { // A network error has its own reconnect backoff.
 			c.fetchAt = c.retryAt(&c.fetchFail)
 		}
 		return
@@ -144,7 +144,7 @@ func (c *Consumer) fetched(k *call, r *protocol.Reply) {
 				p.bytes, p.aborted, p.from = got.Records, got.Aborted, k.fetch.Parts[i].Topic
 				c.queue, p.queued = append(c.queue, p), true
 			}
-		case p.preferred != 0: // the follower cannot help: the leader can
+		case p.preferred != 0: // The follower returned an error: fall back to the leader.
 			p.preferred = 0
 			if got.Code.RefreshMetadata() {
 				c.outdated()
@@ -153,7 +153,7 @@ func (c *Consumer) fetched(k *call, r *protocol.Reply) {
 			c.resetPosition(p)
 		case !p.lead.hint(got.Leader, got.LeaderEpoch):
 			c.partFailed(callFetch, p, got.Code, &retryAt)
-		default: // it goes on with the new leader at once
+		default: // The reply named the new leader, so no backoff is needed.
 			c.outdated()
 		}
 		if c.ended != 0 {
@@ -161,6 +161,7 @@ func (c *Consumer) fetched(k *call, r *protocol.Reply) {
 		}
 	}
 	if empty && k.sent == c.now {
-		c.fetchAt = c.now.Plus(1) // no time has passed: with fetch.max.wait.ms=0 none ever would
+		// Wait 1 ms. Otherwise fetch.max.wait.ms=0 would loop forever without advancing the simulated time.
+		c.fetchAt = c.now.Plus(1)
 	}
 }

@@ -26,7 +26,7 @@ func TestThreeConsumersShareSixPartitions(t *testing.T) {
 		}
 		for _, m := range []*member{a, b, c} {
 			if len(m.log) != 20 || m.did[client.FactJoined] == 0 {
-				t.Errorf("%s processed %d records", m.name, len(m.log))
+				t.Errorf("%s processed %d records, want 20 after joining the group", m.name, len(m.log))
 			}
 		}
 	}
@@ -43,13 +43,13 @@ func TestLeaveRebalancesAtOnce(t *testing.T) {
 	w.produce("orders", 5, 7)
 	w.run(11_000)
 	c.c.Close(w.now)
-	w.run(15_000) // two heartbeats of the others: far below the session timeout
+	w.run(15_000) // enough for the others' heartbeats, far below the session timeout
 	if !c.c.Closed() || c.see().State != client.Closed {
-		t.Errorf("c is in state %d", c.see().State)
+		t.Errorf("state of c after Close: got %d, want Closed", c.see().State)
 	}
 	w.divided(6, 3, 3)
 	if at := w.committedAt("orders", 5); at != 7 {
-		t.Errorf("closing committed %d, not the 7 records processed", at)
+		t.Errorf("Close committed offset %d, want 7, the number of processed records", at)
 	}
 	w.count("orders", 5, 7, 0, 0)
 }
@@ -64,12 +64,12 @@ func TestCrashIsNoticedAfterTheSessionTimeout(t *testing.T) {
 	w.crash(a)
 	w.run(deadline - 1)
 	if got := len(b.see().Partitions); got != 3 {
-		t.Errorf("before the session ended b owned %d", got)
+		t.Errorf("b owns %d partitions before a's session has expired, want 3", got)
 	}
 	w.run(deadline + 4_000)
 	w.divided(6, 6)
 	if fmt.Sprint(w.removed) != "[1]" {
-		t.Errorf("removals: %v, want one session timeout", w.removed)
+		t.Errorf("got removal reasons %v, want one session timeout", w.removed)
 	}
 }
 
@@ -77,17 +77,17 @@ func TestFrozenConsumerFindsItsPartitionsLost(t *testing.T) {
 	w := newWorld(t)
 	w.topic("orders", 2)
 	a, b := w.start("a", "session.timeout.ms=6000"), w.start("b", "session.timeout.ms=6000")
-	w.run(10_300) // a's fetch has just been answered
+	w.run(10_300) // just after a's fetch was answered
 	w.lose = func(m *member, _ protocol.Command) (bool, bool) { return m == a, m == a }
 	for len(w.flights) > 0 {
 		w.land()
 	}
-	w.do1(a.session) // nothing arrives while it is frozen
+	w.do1(a.session) // disconnect a, so that it gets no replies while frozen
 	a.frozen = true
 	w.run(30_000)
 	w.lose = nil
 	if got := b.owns(); got != "orders-0 orders-1" {
-		t.Errorf("b owns %q", got)
+		t.Errorf("b owns %q while a is frozen, want both partitions", got)
 	}
 	a.frozen = false
 	w.run(45_000)
@@ -106,21 +106,21 @@ func TestSlowHandlerIsPutOutAfterMaxPollInterval(t *testing.T) {
 	other := w.start("other", "max.poll.interval.ms=10000")
 	w.run(11_900)
 	if len(other.see().Partitions) != 0 || other.see().State != client.Joining {
-		t.Error("the slow handler did not delay the rebalance")
+		t.Error("the other member finished joining, want the slow member to delay the rebalance")
 	}
 	w.run(14_000)
 	if s := slow.see(); s.State != client.OutOfGroup || s.Generation != -1 || s.InHand == 0 {
-		t.Errorf("slow: %+v", s)
+		t.Errorf("got slow member %+v, want it out of the group and still processing records", s)
 	}
 	slow.has(t, "12000 poll timeout")
 	if got := other.owns(); got != "orders-0 orders-1" {
-		t.Errorf("other owns %q", got)
+		t.Errorf("the other member owns %q, want both partitions", got)
 	}
 	w.run(40_000)
 	slow.has(t, "commit failed UNKNOWN_MEMBER_ID")
 	slow.has(t, "lost NONE orders-0")
 	w.divided(2, 1, 1)
-	w.count("orders", 0, 5, 0, 5) // other did them all, and slow as well
+	w.count("orders", 0, 5, 0, 5) // Both members processed all five records.
 }
 
 func TestSlowStaticMemberIsMissedOnlyAfterItsSession(t *testing.T) {
@@ -132,11 +132,11 @@ func TestSlowStaticMemberIsMissedOnlyAfterItsSession(t *testing.T) {
 	w.run(30_000)
 	slow.has(t, "12000 poll timeout")
 	if n := len(w.group("g").Members); n != 1 {
-		t.Errorf("a static member said goodbye: %d members", n)
+		t.Errorf("got %d members, want 1: a static member must not leave at a poll timeout", n)
 	}
 	w.run(60_000)
 	if n := len(w.group("g").Members); n != 0 {
-		t.Errorf("a static member without heartbeats is still there")
+		t.Errorf("the static member is still in the group after its session timeout")
 	}
 }
 
@@ -149,7 +149,7 @@ func TestStoppedPollingStillBeats(t *testing.T) {
 	w.produce("orders", 0, 3)
 	w.run(24_000)
 	if v := a.see(); v.State != client.Stable || v.Polling || len(a.log) != 0 {
-		t.Errorf("%+v after %d records", v, len(a.log))
+		t.Errorf("got %+v and %d processed records, want a stable member that does not poll or process", v, len(a.log))
 	}
 	w.run(26_000)
 	if v := a.see(); v.State != client.OutOfGroup {
@@ -173,7 +173,7 @@ func TestStaticMemberRestartsWithoutARebalance(t *testing.T) {
 	again := w.start("a", "group.instance.id=one")
 	w.run(20_000)
 	if w.rebalances != before || again.owns() != owned || b.did[client.FactRevoked] != kept {
-		t.Errorf("%d rebalances, %s instead of %s", w.rebalances-before, again.owns(), owned)
+		t.Errorf("restart of a static member: got %d rebalances and partitions %s, want no rebalance and %s", w.rebalances-before, again.owns(), owned)
 	}
 }
 
@@ -191,7 +191,8 @@ func TestFencedByAnotherInstance(t *testing.T) {
 	w.divided(2, 2)
 }
 
-// TestEagerAgainstCooperative counts what members give up when one more joins.
+// TestEagerAgainstCooperative checks how many partitions eager and cooperative members revoke when a new member
+// joins.
 func TestEagerAgainstCooperative(t *testing.T) {
 	revoked := func(assignor string) (int, *world) {
 		w := newWorld(t)
@@ -208,13 +209,13 @@ func TestEagerAgainstCooperative(t *testing.T) {
 	}
 	for _, eager := range []string{"range", "roundrobin", "sticky", "range,cooperative-sticky"} {
 		if n, _ := revoked(eager); n != 6 {
-			t.Errorf("%s: %d revoked, want all 6", eager, n)
+			t.Errorf("%s: got %d revoked partitions, want all 6", eager, n)
 		}
 	}
 	if n, w := revoked("cooperative-sticky"); n != 2 {
-		t.Errorf("cooperative-sticky: %d revoked, want the 2 that move", n)
+		t.Errorf("cooperative-sticky: got %d revoked partitions, want only the 2 that move", n)
 	} else if g := w.group("g"); g.Protocol != "cooperative-sticky" {
-		t.Errorf("the group uses %s", g.Protocol)
+		t.Errorf("got group protocol %s, want cooperative-sticky", g.Protocol)
 	}
 }
 
@@ -231,17 +232,17 @@ func TestCooperativeKeepsProcessingDuringARebalance(t *testing.T) {
 	if slow.owns() == "orders-1" {
 		slowPart, freePart = 1, 0
 	}
-	w.produce("orders", slowPart, 1) // slow is busy for 8 s: the rebalance waits for it
+	w.produce("orders", slowPart, 1) // This record keeps slow busy for 8 s, which delays the rebalance.
 	w.run(10_100)
 	w.start("c", strategy)
 	w.run(14_000)
 	if a.see().State != client.Joining {
-		t.Fatalf("a is in state %d", a.see().State)
+		t.Fatalf("state of a: got %d, want Joining", a.see().State)
 	}
 	w.produce("orders", freePart, 5)
 	w.run(15_000)
 	if len(a.log) != 5 {
-		t.Errorf("during the rebalance a processed %d records of 5", len(a.log))
+		t.Errorf("member a processed %d records during the rebalance, want 5", len(a.log))
 	}
 	w.run(30_000)
 	w.divided(2, 0, 1, 1)
@@ -255,13 +256,13 @@ func TestMixedAssignors(t *testing.T) {
 	w.run(10_000)
 	w.divided(4, 2, 2)
 	if g := w.group("g"); g.Protocol != "range" {
-		t.Errorf("agreed on %s", g.Protocol)
+		t.Errorf("got group protocol %s, want range, the only assignor that both members support", g.Protocol)
 	}
 	c := w.start("c", "partition.assignment.strategy=sticky")
 	w.run(20_000)
 	c.has(t, "fatal INCONSISTENT_GROUP_PROTOCOL")
 	if c.see().State != client.Failed {
-		t.Errorf("c is in state %d", c.see().State)
+		t.Errorf("state of c: got %d, want Failed", c.see().State)
 	}
 	w.divided(4, 2, 2)
 }
@@ -294,8 +295,8 @@ func TestTopicDeletedWhileConsuming(t *testing.T) {
 		w := newWorld(t)
 		w.topic("orders", 2)
 		w.topic("bills", 2)
-		// The group leader may not consume the topic: then only the age of its metadata
-		// makes it look.
+		// The group leader may own no partition of the deleted topic. It then detects the deletion only after
+		// metadata.max.age.ms, so keep that short.
 		a := w.start("a", "topics=orders,bills", "metadata.max.age.ms=5000", "allow.auto.create.topics=false", "partition.assignment.strategy="+strategy)
 		b := w.start("b", "topics=orders,bills", "metadata.max.age.ms=5000", "allow.auto.create.topics=false", "partition.assignment.strategy="+strategy)
 		w.run(10_000)
@@ -334,7 +335,7 @@ func TestSubscriptionChanges(t *testing.T) {
 		a.c.SetTopics([]string{"bills"})
 		w.run(20_000)
 		if got := a.owns(); got != "bills-0 bills-1" {
-			t.Errorf("%s: a owns %q", strategy, got)
+			t.Errorf("%s: a owns %q after the subscription change, want bills-0 bills-1", strategy, got)
 		}
 	}
 }
@@ -358,7 +359,7 @@ func TestFiftyMembersSettle(t *testing.T) {
 		}
 		w.divided(60, want...)
 		if g := w.group("g"); g.State != "Stable" || len(g.Members) != 50 || g.Protocol != strategy {
-			t.Errorf("%s: %s with %d members", g.Protocol, g.State, len(g.Members))
+			t.Errorf("got protocol %s, state %s and %d members; want the chosen assignor, Stable and 50", g.Protocol, g.State, len(g.Members))
 		}
 	}
 }
@@ -371,7 +372,7 @@ func TestLostRequestsAreSentAgain(t *testing.T) {
 		kind := fmt.Sprintf("%T", cmd)
 		if first := !lost[kind]; first && !strings.Contains(kind, "JoinGroup") {
 			lost[kind] = true
-			return len(lost)%2 == 0, len(lost)%2 == 1 // the request, or only its reply
+			return len(lost)%2 == 0, len(lost)%2 == 1 // lose the request or only its reply, alternately
 		}
 		return false, false
 	}
@@ -381,6 +382,6 @@ func TestLostRequestsAreSentAgain(t *testing.T) {
 	w.divided(2, 2)
 	w.count("orders", 0, 10, 0, 0)
 	if len(lost) < 6 {
-		t.Errorf("only %v were lost", lost)
+		t.Errorf("lost only the request types %v, want at least 6 types", lost)
 	}
 }

@@ -2,9 +2,9 @@ package client
 
 import "partita/engine/protocol"
 
-// Holds calls visit for the records that the consumer has fetched and may still process: those of a
-// partition from an offset on. It can visit a partition several times, and visits partitions that were
-// revoked while the application still works on their records. It visits nothing after Close.
+// VisitFetched calls visit for the records that the consumer has fetched and may still process. Each call stands
+// for the records of a partition from an offset on, and a partition can be visited several times. Revoked
+// partitions are included while the application still processes their records. After Close, nothing is visited.
 func (c *Consumer) Holds(visit func(id protocol.TopicID, index protocol.Partition, from protocol.Offset)) {
 	if c.ended != 0 {
 		return
@@ -29,5 +29,5 @@ func (c *Consumer) Holds(visit func(id protocol.TopicID, index protocol.Partitio
 	}
 }
 
-// Reads reports whether the consumer can still take records from a reply: it has not begun to end.
+// IsReading reports whether the consumer still accepts fetched records, which it does until it starts to close.
 func (c *Consumer) Reads() bool { return c.ended == 0 }

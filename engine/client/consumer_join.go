@@ -9,13 +9,12 @@ import (
 	"partita/engine/protocol"
 )
 
-// joinLapse is how much longer than the rebalance timeout a JoinGroup may take
-// (Java's JOIN_GROUP_TIMEOUT_LAPSE), in milliseconds.
+// joinLapse is how many milliseconds a JoinGroup may take beyond the rebalance timeout (Java's
+// JOIN_GROUP_TIMEOUT_LAPSE).
 const joinLapse = 5_000
 
-// coordinate is the group's part of poll: it takes over an assignment that has come,
-// and joins again when that is needed. It goes on until there is something to wait
-// for.
+// ensureActiveGroup runs the classic group protocol inside poll. It applies a received assignment, and rejoins the
+// group if needed. It returns when it has to wait for a reply or a backoff.
 func (c *Consumer) coordinate() {
 	for c.ended == 0 {
 		if c.joinAnswered {
@@ -29,7 +28,8 @@ func (c *Consumer) coordinate() {
 			c.complete()
 			continue
 		}
-		known := c.coordinated() // the first time it is looked for while metadata is fetched
+		// Call this first, so the initial coordinator lookup runs in parallel with the metadata request.
+		known := c.coordinated()
 		switch {
 		case !c.rejoin, !c.known, !known, c.waiting(callJoin), c.waiting(callSync):
 			return
@@ -43,9 +43,9 @@ func (c *Consumer) coordinate() {
 	}
 }
 
-// prepare gives up partitions before JoinGroup (Java's onJoinPrepare): all of them if
-// eager, else only those of topics not subscribed to any more. With auto commit it
-// commits first, and waits for that. It returns false while it waits.
+// prepareJoin revokes partitions before JoinGroup (Java's onJoinPrepare). An eager member revokes all partitions,
+// a cooperative member only those of unsubscribed topics. With auto commit it commits first, and returns false
+// while that commit is pending.
 func (c *Consumer) prepare() bool {
 	if !c.commitFirst() {
 		return false
@@ -63,8 +63,8 @@ func (c *Consumer) prepare() bool {
 	return true
 }
 
-// commitFirst is the auto commit before partitions change hands. It returns false while
-// it waits for that, for at most max.poll.interval.ms.
+// commitBeforeRevoking runs the auto commit before partitions are revoked. It returns false while the commit is
+// pending, for at most max.poll.interval.ms.
 func (c *Consumer) commitFirst() bool {
 	if c.commitsInPoll() && c.prepareTill == 0 {
 		c.prepareTill = c.now.Plus(protocol.Time(c.cfg.MaxPollIntervalMs))
@@ -80,7 +80,8 @@ func (c *Consumer) commitFirst() bool {
 	return true
 }
 
-// revokePartitions takes away the partitions for which gone holds.
+// revokePartitions removes the partitions for which gone returns true, and reports each with a fact of the given
+// kind.
 func (c *Consumer) revokePartitions(kind FactKind, gone func(*part) bool) {
 	epoch := c.generation
 	if epoch < 0 {
@@ -96,10 +97,10 @@ func (c *Consumer) revokePartitions(kind FactKind, gone func(*part) bool) {
 	})
 	c.queue = lists.RemoveFunc(c.queue, func(p *part) bool { return p.revoked })
 	c.tasks = lists.RemoveFunc(c.tasks, func(h handed) bool { return h.part.revoked })
-	c.forget(callOffsets) // it may ask for them: the answer would be out of date
+	c.forget(callOffsets) // A pending OffsetFetch could return stale offsets for these partitions.
 }
 
-// join sends JoinGroup.
+// sendJoinGroup sends a JoinGroup request with a subscription for each configured assignor.
 func (c *Consumer) join() {
 	c.state, c.joinedWith = joining, c.subscribed
 	cmd := &protocol.JoinGroup{
@@ -117,7 +118,7 @@ func (c *Consumer) join() {
 	c.send(call{kind: callJoin, to: -c.coordinator, deadline: c.now.Plus(protocol.Time(patience))}, cmd)
 }
 
-// owned lists the partitions that the consumer holds.
+// ownedPartitions returns the consumer's assigned partitions, grouped by topic.
 func (c *Consumer) owned() (list []assign.TopicPartitions) {
 	for _, p := range c.parts {
 		if n := len(list); n == 0 || list[n-1].Topic != p.topic {
@@ -129,8 +130,8 @@ func (c *Consumer) owned() (list []assign.TopicPartitions) {
 	return list
 }
 
-// joined looks at JoinGroup's answer, which only poll does: between polls nobody
-// reads it, because there are no heartbeats to be sent.
+// handleJoinReply handles the stored JoinGroup reply. Only poll calls it: the heartbeat thread is idle during a
+// join, so no thread reads the reply between polls.
 func (c *Consumer) joined() {
 	r := c.joinReply
 	c.joinReply, c.joinAnswered = protocol.Reply{}, false
@@ -154,7 +155,7 @@ func (c *Consumer) joined() {
 	}
 }
 
-// joinFailed takes an error of JoinGroup or SyncGroup.
+// handleJoinError handles an error from JoinGroup or SyncGroup.
 func (c *Consumer) joinFailed(kind callKind, code protocol.Code) {
 	switch r := reactionTo(kind, code); {
 	case r == givesUp:
@@ -168,7 +169,7 @@ func (c *Consumer) joinFailed(kind callKind, code protocol.Code) {
 	}
 }
 
-// sync sends SyncGroup: the group leader's with everybody's assignment.
+// sendSyncGroup sends a SyncGroup request. The group leader includes the assignments of all members.
 func (c *Consumer) sync(joined *protocol.JoinGroupReply) {
 	cmd := &protocol.SyncGroup{Group: c.cfg.GroupID, Member: c.memberID, Instance: c.cfg.GroupInstanceID,
 		Generation: c.generation, ProtocolType: "consumer", Protocol: c.protocol}
@@ -178,7 +179,7 @@ func (c *Consumer) sync(joined *protocol.JoinGroupReply) {
 	c.send(call{kind: callSync, to: -c.coordinator}, cmd)
 }
 
-// synced takes SyncGroup's answer. The assignment waits for poll.
+// handleSyncReply handles the reply to SyncGroup. It stores the assignment for the next poll.
 func (c *Consumer) synced(r *protocol.Reply) {
 	body, ok := r.Body.(*protocol.SyncGroupReply)
 	code := r.Code
@@ -193,9 +194,8 @@ func (c *Consumer) synced(r *protocol.Reply) {
 	c.sessionFrom = c.now
 }
 
-// complete takes over the assignment (Java's onJoinComplete). A cooperative member
-// that has to give up partitions does so now, and joins once more so that others get
-// them (KIP-429).
+// completeJoin applies the received assignment (Java's onJoinComplete). A cooperative member revokes the
+// partitions that it lost, and then rejoins so that other members can get them (KIP-429).
 func (c *Consumer) complete() {
 	bytes := c.assignment
 	c.assignment, c.assigned = nil, false
@@ -208,7 +208,7 @@ func (c *Consumer) complete() {
 	c.joinedAs = c.membership.metadata(&c.cfg)
 	c.fact(Fact{Kind: FactJoined, Epoch: c.generation})
 	for _, t := range a.Partitions {
-		if !slices.Contains(c.subscribed, t.Topic) { // the subscription has changed since
+		if !slices.Contains(c.subscribed, t.Topic) { // The subscription changed after the join.
 			c.rejoin = true
 			return
 		}
@@ -234,8 +234,8 @@ func (c *Consumer) complete() {
 	c.watch()
 }
 
-// takeAssigned is what poll does instead of joining a group: it takes the partitions that
-// were assigned by hand, each as soon as there is one.
+// applyManualAssignment replaces the group join for a consumer that uses assign(). It adds each requested
+// partition as soon as the metadata contains it.
 func (c *Consumer) takeAssigned() {
 	if c.known && c.state != alone {
 		c.state, c.autoAt = alone, c.now.Plus(protocol.Time(c.cfg.AutoCommitIntervalMs))
@@ -247,7 +247,7 @@ func (c *Consumer) takeAssigned() {
 	}
 }
 
-// addPartition adds a partition, unless the consumer holds it already.
+// addPartition adds a partition to the assignment, unless the consumer already owns it.
 func (c *Consumer) addPartition(topic string, index protocol.Partition) {
 	i, ok := c.find(topic, index)
 	if ok {
@@ -269,7 +269,7 @@ func (c *Consumer) find(topic string, index protocol.Partition) (int, bool) {
 	})
 }
 
-// held returns a partition that the consumer holds, or nil.
+// ownedPart returns an assigned partition, or nil if the consumer does not own it.
 func (c *Consumer) held(topic string, index protocol.Partition) *part {
 	if i, ok := c.find(topic, index); ok {
 		return c.parts[i]

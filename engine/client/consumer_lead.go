@@ -8,9 +8,10 @@ import (
 	"partita/engine/protocol"
 )
 
-// The group leader of a classic group runs the assignor for all members, and watches their topics.
+// This file implements the leader of a classic group. The leader runs the assignor for all members, and watches
+// the metadata of their topics.
 
-// subscriptions parses what the members of a JoinGroup reply want, and lists all their topics, sorted.
+// subscriptions parses the members' subscriptions in a JoinGroup reply. It also returns all their topics, sorted.
 func subscriptions(joined *protocol.JoinGroupReply) (members []assign.Member, topics []string, err error) {
 	for i := range joined.Members {
 		m := &joined.Members[i]
@@ -24,15 +25,15 @@ func subscriptions(joined *protocol.JoinGroupReply) (members []assign.Member, to
 	return members, lists.SortOnce(topics), nil
 }
 
-// readyToLead reports whether the reply to JoinGroup can be handled now. A group leader first fetches the
-// metadata of topics that only other members subscribe to. Otherwise those members would get nothing, and
-// a second rebalance would follow (ConsumerCoordinator.updateGroupSubscription).
+// readyToLead reports whether the JoinGroup reply can be handled now. A group leader first fetches the metadata of
+// topics that only other members subscribe to. Otherwise those members would get no partitions, and a second
+// rebalance would follow (ConsumerCoordinator.updateGroupSubscription).
 func (c *Consumer) readyToLead() bool {
 	joined, ok := c.joinReply.Body.(*protocol.JoinGroupReply)
 	if !ok || c.joinReply.Code != protocol.None || joined.Leader != joined.Member {
 		return true
 	}
-	_, topics, _ := subscriptions(joined) // lead reports the error
+	_, topics, _ := subscriptions(joined) // computeAssignments reports a parse error later
 	c.groupWide = topics
 	for _, name := range topics {
 		_, asked := slices.BinarySearch(c.learnedOf, name)
@@ -47,8 +48,8 @@ func (c *Consumer) readyToLead() bool {
 	return true
 }
 
-// lead runs the assignor that the group agreed on. A returning static group leader can be
-// told to skip that (KIP-814).
+// computeAssignments runs the group's assignor and returns the assignment of each member. The coordinator can ask
+// a returning static leader to skip this step (KIP-814).
 func (c *Consumer) lead(joined *protocol.JoinGroupReply) (list []protocol.MemberAssignment) {
 	members, _, err := subscriptions(joined)
 	if err != nil {
@@ -75,7 +76,7 @@ func (c *Consumer) lead(joined *protocol.JoinGroupReply) (list []protocol.Member
 	return list
 }
 
-// groupTopics lists the existing topics of all members.
+// groupTopics returns the existing topics that any member of the group subscribes to.
 func (c *Consumer) groupTopics() (list []topic) {
 	for _, name := range c.groupWide {
 		if t, ok := c.topicNamed(name); ok {
@@ -85,7 +86,8 @@ func (c *Consumer) groupTopics() (list []topic) {
 	return list
 }
 
-// rackOf returns a broker's rack. Metadata has no rack for a broker that is down.
+// rackOf returns a broker's rack and reports whether the broker is up. The metadata has no rack for a broker that
+// is down.
 func (t *topic) rackOf(broker int32) (rack string, up bool) {
 	for _, b := range t.brokers {
 		if b.ID == broker {
@@ -95,7 +97,7 @@ func (t *topic) rackOf(broker int32) (rack string, up bool) {
 	return "", false
 }
 
-// racksOf lists the known racks of a partition's replicas.
+// racksOf returns the known racks of a partition's replicas.
 func (t *topic) racksOf(partition int) (racks []string) {
 	for _, id := range t.leaders[partition].Replicas {
 		if rack, _ := t.rackOf(id); rack != "" {
@@ -105,8 +107,9 @@ func (t *topic) racksOf(partition int) (racks []string) {
 	return racks
 }
 
-// sameForAssignor reports whether a topic needs no new assignment. With client.rack, a partition that has
-// moved to another rack needs one. A broker that goes down or comes back does not (ConsumerCoordinator.MetadataSnapshot).
+// sameForAssignor reports whether two snapshots of a topic's metadata are equal for the assignor, so no rebalance
+// is needed. With client.rack, a partition that moved to another rack needs a rebalance. A broker that stops or
+// restarts does not (ConsumerCoordinator.MetadataSnapshot).
 func (c *Consumer) sameForAssignor(a, b topic) bool {
 	if a.name != b.name || a.count != b.count {
 		return false
@@ -114,8 +117,8 @@ func (c *Consumer) sameForAssignor(a, b topic) bool {
 	return c.cfg.ClientRack == "" || !lists.Any(int(a.count), func(p int) bool { return a.hasOtherRack(&b, p) || b.hasOtherRack(&a, p) })
 }
 
-// hasOtherRack reports whether a partition has a replica in a rack in which it has none in other.
-// A replica that other has on a broker that is down does not count.
+// hasOtherRack reports whether a partition has a replica in a rack in snapshot t, but none in that rack in
+// snapshot other. It ignores replicas whose broker is down in other.
 func (t *topic) hasOtherRack(other *topic, partition int) bool {
 	return slices.ContainsFunc(t.leaders[partition].Replicas, func(id int32) bool {
 		rack, _ := t.rackOf(id)

@@ -6,40 +6,40 @@ import (
 	"partita/engine/assign"
 )
 
-// membership is the consumer's place in its group.
+// membership is the state of the consumer's group membership.
 type membership struct {
 	state      memberState
 	memberID   string
-	generation int32 // -1 outside a generation
+	generation int32 // -1 if the consumer is not part of a generation
 	protocol   string
-	eager      bool // all partitions are revoked before a rebalance (KIP-429)
+	eager      bool // whether a rebalance revokes all partitions first (KIP-429)
 	everJoined bool
 
-	rejoin       bool // the next poll joins again
-	needsPrepare bool // and before that gives up partitions
+	rejoin       bool // whether the next poll must rejoin the group
+	needsPrepare bool // whether partitions must be revoked before the rejoin
 	prepareTill  protocol.Time
 	preparing    *commit        // the auto commit before partitions are revoked
-	joinReply    protocol.Reply // answered JoinGroup, until poll looks at it
+	joinReply    protocol.Reply // the JoinGroup reply, stored until poll handles it
 	joinAnswered bool
-	joinAt       protocol.Time // not before
+	joinAt       protocol.Time // earliest time of the next JoinGroup
 	joinFail     int
-	assignment   []byte // given by SyncGroup, until poll takes it over
-	assigned     bool   // there is one
+	assignment   []byte // the assignment from SyncGroup, stored until poll applies it
+	assigned     bool   // whether an assignment is waiting for poll
 
 	leads   bool
-	divided []topic // what the group leader's last assignment was made from
+	divided []topic // the topic metadata that the group leader last assigned from
 
-	lastGiven      []assign.TopicPartitions // what sticky assignors remember
+	lastGiven      []assign.TopicPartitions // the last assignment, for the sticky assignors' user data
 	lastGeneration int32
 
-	joinedAs    GroupMetadata // as of the last assignment that poll took over
-	coordinator int32         // the group coordinator's broker; -1 not known
+	joinedAs    GroupMetadata // group metadata at the time of the last applied assignment
+	coordinator int32         // broker id of the group coordinator; -1 if unknown
 	findAt      protocol.Time
 	findFail    int
 
-	beatAt      protocol.Time // the next heartbeat
+	beatAt      protocol.Time // time of the next heartbeat
 	beatFail    int
-	sessionFrom protocol.Time // when the coordinator was last heard of
+	sessionFrom protocol.Time // when the coordinator last confirmed the session
 }
 
 // memberState is Java's AbstractCoordinator.MemberState.
@@ -47,20 +47,20 @@ type memberState uint8
 
 const (
 	unjoined   memberState = iota
-	alone                  // in no group: its partitions were assigned by hand
-	joining                // JoinGroup is under way, or its answer was not looked at
-	completing             // SyncGroup is under way
+	alone                  // not in a group: the partitions were chosen with assign()
+	joining                // JoinGroup is in flight, or poll has not handled its reply yet
+	completing             // SyncGroup is in flight
 	stable
 )
 
-// inGroup reports whether the background thread has work: after JoinGroup's answer.
+// inGroup reports whether JoinGroup has succeeded, so the heartbeat thread is active.
 func (m *membership) inGroup() bool { return m.state >= completing }
 
-// mayCommit reports whether a commit can go well now.
+// mayCommit reports whether the member's state allows an offset commit.
 func (m *membership) mayCommit() bool { return m.state == stable || m.state == alone }
 
-// background is Java's heartbeat thread. It finds out that the application has not
-// polled for max.poll.interval.ms, and leaves the group.
+// runHeartbeatThread models Java's heartbeat thread for a classic group. It sends heartbeats, and leaves the group
+// if the application has not polled for max.poll.interval.ms.
 func (c *Consumer) background() {
 	if c.inPoll() {
 		c.lastPoll = c.now
@@ -78,7 +78,7 @@ func (c *Consumer) background() {
 	}
 }
 
-// backgroundAt is when the background thread has something to do next.
+// heartbeatThreadDeadline returns the time of the heartbeat thread's next action.
 func (c *Consumer) backgroundAt() protocol.Time {
 	at := never
 	if !c.inGroup() {
@@ -97,8 +97,8 @@ func (c *Consumer) pollDeadline() protocol.Time {
 	return c.lastPoll.Plus(protocol.Time(c.cfg.MaxPollIntervalMs))
 }
 
-// coordinated reports whether the coordinator is known and may be talked to; if not it
-// is looked for.
+// ensureCoordinator reports whether the coordinator is known and its connection is usable. If the coordinator is
+// unknown, it sends FindCoordinator.
 func (c *Consumer) coordinated() bool {
 	at := c.findAt
 	if c.coordinator >= 0 {
@@ -115,7 +115,7 @@ func (c *Consumer) coordinated() bool {
 	return false
 }
 
-// found takes the answer to FindCoordinator.
+// handleFindCoordinatorReply stores the coordinator from the reply, or handles the error.
 func (c *Consumer) found(r *protocol.Reply) {
 	body, ok := r.Body.(*protocol.FindCoordinatorReply)
 	switch {
@@ -128,7 +128,7 @@ func (c *Consumer) found(r *protocol.Reply) {
 	}
 }
 
-// lostCoordinator is Java's markCoordinatorUnknown: its connection is closed.
+// markCoordinatorUnknown forgets the coordinator and closes its connection, like the Java method of the same name.
 func (c *Consumer) lostCoordinator() {
 	if to := c.coordinator; to >= 0 {
 		c.coordinator = -1
@@ -136,14 +136,14 @@ func (c *Consumer) lostCoordinator() {
 	}
 }
 
-// startBeating is what JoinGroup's success does to the background thread.
+// startHeartbeats resets the heartbeat timers after a successful JoinGroup.
 func (c *Consumer) startBeating() {
 	c.forget(callHeartbeat)
 	c.sessionFrom, c.lastPoll, c.beatFail = c.now, c.now, 0
 	c.beatAt = c.now.Plus(protocol.Time(c.cfg.HeartbeatIntervalMs))
 }
 
-// handleHeartbeatReply takes a heartbeat's answer.
+// handleHeartbeatReply handles the reply to a heartbeat in a classic group.
 func (c *Consumer) handleHeartbeatReply(k *call, code protocol.Code) {
 	if k.generation != c.generation || !c.inGroup() {
 		return
@@ -166,16 +166,15 @@ func (c *Consumer) handleHeartbeatReply(k *call, code protocol.Code) {
 	}
 }
 
-// thrownOut is that the coordinator does not know the member, or its generation: the
-// next poll finds its partitions lost and joins again. Of an old generation the
-// member id is still good.
+// handleLostMembership handles an error for an unknown member or generation. The next poll reports the partitions
+// as lost and rejoins. After ILLEGAL_GENERATION, the member keeps its id.
 func (c *Consumer) thrownOut(code protocol.Code) {
 	c.fact(Fact{Kind: FactRejoining, Code: code, Epoch: c.generation})
 	c.reset(code != protocol.IllegalGeneration)
 }
 
-// reset is Java's resetStateAndRejoin: what it owned is lost, and poll is to see to that
-// even if it has prepared to join before.
+// resetMembership is Java's resetStateAndRejoin. The next poll reports all partitions as lost and rejoins, even if
+// it has already prepared a join. With memberToo, the member id is cleared as well.
 func (c *Consumer) reset(memberToo bool) {
 	c.state, c.generation, c.protocol = unjoined, -1, ""
 	c.rejoin, c.needsPrepare, c.joinAnswered, c.assigned = true, true, false, false
@@ -189,8 +188,8 @@ func (c *Consumer) reset(memberToo bool) {
 	c.forget(callBeat)
 }
 
-// leave says goodbye, which only dynamic members do (KIP-345). It reports whether
-// there is an answer to wait for.
+// leave sends a request to leave the group, and reports whether it did. In a classic group, static members do not
+// send LeaveGroup (KIP-345).
 func (c *Consumer) leave(reason string) bool {
 	if c.isModern() {
 		return c.leaveModern()
@@ -203,9 +202,8 @@ func (c *Consumer) leave(reason string) bool {
 	return true
 }
 
-// fail ends the consumer with an error that Java's poll would throw: the application
-// closes it and ends. f says what was wrong. A fenced consumer cannot even say
-// goodbye.
+// fail stops the consumer with the fatal error f, which Java's poll would throw. The application then closes the
+// consumer and exits. A fenced consumer closes without leaving the group.
 func (c *Consumer) fail(f Fact) {
 	if c.ended != 0 {
 		return

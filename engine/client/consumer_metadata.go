@@ -8,18 +8,18 @@ import (
 	"partita/engine/protocol"
 )
 
-// catalogue is what the consumer knows of topics.
+// catalogue holds the consumer's subscription and its cache of topic metadata.
 type catalogue struct {
-	subscribed []string // sorted
-	joinedWith []string // that, when it last joined
-	groupWide  []string // of all members, while this one is the group leader; sorted
-	askedFor   []string // the names in the last Metadata request; sorted
-	learnedOf  []string // the names in the last one that was answered
-	topics     []topic  // that exist, by name
-	known      bool     // there was an answer at all
-	wanted     bool     // something is missing, or was found to be out of date
+	subscribed []string // subscribed topics, sorted
+	joinedWith []string // subscribed topics at the time of the last join
+	groupWide  []string // topics of all members, sorted; set only for the group leader
+	askedFor   []string // topics in the last Metadata request, sorted
+	learnedOf  []string // topics in the last Metadata request that was answered
+	topics     []topic  // existing topics, sorted by name
+	known      bool     // whether any Metadata reply has arrived
+	wanted     bool     // whether a refresh is needed, because metadata is missing or stale
 	learnedAt  protocol.Time
-	askAt      protocol.Time // not before: retry.backoff.ms
+	askAt      protocol.Time // earliest time of the next Metadata request (retry.backoff.ms)
 	askFail    int
 }
 
@@ -28,21 +28,22 @@ type topic struct {
 	id      protocol.TopicID
 	count   int32
 	leaders []protocol.PartitionMetadata
-	brokers []protocol.BrokerMetadata // the brokers that were up in the same reply
+	brokers []protocol.BrokerMetadata // the live brokers from the same Metadata reply
 }
 
-// subscribe makes topics the subscription.
+// subscribe replaces the subscription and requests a metadata refresh.
 func (c *Consumer) subscribe(topics []string) {
 	c.subscribed = lists.SortOnce(append(topics[:0:0], topics...))
 	c.wanted, c.askFail, c.askAt = true, 0, 0
 }
 
-// watched are the topics to ask for: the group leader looks after all of the group's.
+// metadataTopics returns the topics to request metadata for. For the group leader, they include the topics of all
+// members.
 func (c *Consumer) watched() []string {
 	return lists.SortOnce(append(append(c.subscribed[:0:0], c.subscribed...), c.groupWide...))
 }
 
-// topicNamed finds a topic that exists.
+// topicNamed returns the cached metadata of a topic, and reports whether the topic exists.
 func (c *Consumer) topicNamed(name string) (topic, bool) {
 	i, ok := lists.Search(len(c.topics), func(i int) int { return strings.Compare(c.topics[i].name, name) })
 	if !ok {
@@ -51,7 +52,8 @@ func (c *Consumer) topicNamed(name string) (topic, bool) {
 	return c.topics[i], true
 }
 
-// refresh asks for metadata when it is wanted or older than metadata.max.age.ms.
+// refreshMetadata sends a Metadata request if a refresh was requested or the cache is older than
+// metadata.max.age.ms.
 func (c *Consumer) refresh() {
 	at := protocol.Time(0)
 	if c.known && !c.wanted {
@@ -68,8 +70,8 @@ func (c *Consumer) refresh() {
 	}
 }
 
-// learn takes a Metadata reply. A topic that does not exist is asked for again soon,
-// so that it is noticed when it appears.
+// applyMetadata handles a Metadata reply. If a topic does not exist, it schedules another request soon, to detect
+// when the topic is created.
 func (c *Consumer) learn(r *protocol.Reply) {
 	body, ok := r.Body.(*protocol.MetadataReply)
 	if r.Code != protocol.None || !ok {
@@ -109,8 +111,8 @@ func (c *Consumer) learn(r *protocol.Reply) {
 	c.watch()
 }
 
-// match finds the topics that fit the pattern, as Java's client does for classic groups; for
-// those of KIP-848 the coordinator does. With others than it joined with, it joins again.
+// matchPattern subscribes to the topics that match the pattern, as the Java client does in a classic group. With
+// KIP-848 the coordinator does the matching. If the topics change, rejoinIfTopicsChanged triggers a rejoin.
 func (c *Consumer) match() {
 	var names []string
 	for i := range c.topics {
@@ -121,11 +123,12 @@ func (c *Consumer) match() {
 	c.subscribed = names
 }
 
-// outdated asks for metadata again, after an error that says that it is old.
+// invalidateMetadata requests a metadata refresh, after a sign that the cache is stale.
 func (c *Consumer) outdated() { c.wanted = true }
 
-// place looks up the topic of a partition. One that metadata does not have is newer than that: Java's
-// client asks again before it looks for a position there, and does not wait for metadata.max.age.ms.
+// updatePartMetadata updates a partition's topic id and leader from the cached metadata. A partition that is
+// missing there may be newer than the cache. Like the Java client, the consumer then refreshes the metadata at
+// once instead of waiting for metadata.max.age.ms.
 func (c *Consumer) place(p *part) {
 	t, ok := c.topicNamed(p.topic)
 	p.gone = !ok || int32(p.index) >= t.count
@@ -133,15 +136,15 @@ func (c *Consumer) place(p *part) {
 		c.outdated()
 		return
 	}
-	if p.id != t.id { // or it was deleted and made again
+	if p.id != t.id { // first lookup, or the topic was deleted and recreated
 		c.renamed(p, p.id)
 		p.id, p.lead, p.epoch = t.id, unknownLeader, -1
 	}
 	p.lead.learn(&t.leaders[p.index])
 }
 
-// watch lets a member join again that subscribes to other topics now, by its pattern, and
-// the group leader when the topics are not those any more that it divided up.
+// rejoinIfTopicsChanged triggers a rejoin if the member's pattern now matches different topics. The group leader
+// also rejoins if the topic metadata has changed since its last assignment.
 func (c *Consumer) watch() {
 	if c.state == stable && !c.rejoin && c.cfg.Pattern != "" && !slices.Equal(c.joinedWith, c.subscribed) && !c.isModern() {
 		c.rejoin = true

@@ -4,25 +4,24 @@ import (
 	"partita/engine/protocol"
 )
 
-// modern is the consumer's place in a group of KIP-848 (group.protocol=consumer): the
-// coordinator makes the assignment, and heartbeats carry all there is to say. The
-// generation is then the member epoch.
+// modern is the membership state for group.protocol=consumer (KIP-848). The coordinator computes the assignment,
+// and all group communication uses heartbeats. The field generation then holds the member epoch.
 type modern struct {
-	target   []protocol.OwnedTopic // given, and not taken over yet
+	target   []protocol.OwnedTopic // the assignment from the coordinator, until poll applies it
 	targeted bool
-	tell     bool // the next heartbeat says everything again
-	owns     bool // and what is owned
-	hurry    bool // it goes at once
-	lost     bool // the partitions are lost, as soon as poll sees it
-	stale    bool // left because max.poll.interval.ms passed: joins again in poll
+	tell     bool // whether the next heartbeat resends the subscription and settings
+	owns     bool // whether the next heartbeat lists the owned partitions
+	hurry    bool // whether the next heartbeat is sent immediately
+	lost     bool // whether the next poll must report the partitions as lost
+	stale    bool // whether the member left after a poll timeout; poll then rejoins
 }
 
 func (c *Consumer) isModern() bool {
 	return c.cfg.GroupProtocol == "consumer" && c.cfg.Assigned == nil || c.cfg.Share
 }
 
-// newMemberID makes a member id as Kafka's Uuid does: 16 bytes as base64. Without a seed
-// the coordinator makes it, as it did for the first version of the protocol.
+// newMemberID returns a random member id in the format of Kafka's Uuid: 16 bytes in base64. A consumer group
+// member without a seed returns "". The coordinator then creates the id, as in the first version of the protocol.
 func (c *Consumer) newMemberID() string {
 	if c.cfg.Seed == 0 && !c.cfg.Share {
 		return ""
@@ -35,8 +34,8 @@ func (c *Consumer) newMemberID() string {
 	return string(id[:])
 }
 
-// beat is the background thread: it sends heartbeats, and leaves when the application
-// has not polled for max.poll.interval.ms.
+// runModernHeartbeatThread models the background thread for KIP-848 and share groups. It sends heartbeats, and
+// leaves the group if the application has not polled for max.poll.interval.ms.
 func (c *Consumer) beat() {
 	if c.inPoll() {
 		c.lastPoll, c.stale = c.now, false
@@ -83,11 +82,12 @@ func (c *Consumer) sendBeat() {
 		cmd.Owned = c.ownedByID()
 	}
 	c.tell, c.owns, c.hurry = false, false, false
-	c.beatAt = c.now.Plus(protocol.Time(c.cfg.HeartbeatIntervalMs)) // until the coordinator says another
+	c.beatAt = c.now.Plus(protocol.Time(c.cfg.HeartbeatIntervalMs)) // until the reply sets the interval
 	c.send(call{kind: callBeat, to: -c.coordinator}, c.beatCommand(cmd))
 }
 
-// beatCommand makes a heartbeat that of a share group, where it is one.
+// heartbeatCommand converts a heartbeat to a ShareGroupHeartbeat for a share consumer, and returns it unchanged
+// otherwise.
 func (c *Consumer) beatCommand(cmd *protocol.ConsumerGroupHeartbeat) protocol.Command {
 	if !c.cfg.Share {
 		return cmd
@@ -107,7 +107,7 @@ func (c *Consumer) ownedByID() (list []protocol.OwnedTopic) {
 	return list
 }
 
-// handleGroupHeartbeatReply takes a heartbeat's answer.
+// handleGroupHeartbeatReply handles the reply to a ConsumerGroupHeartbeat or ShareGroupHeartbeat.
 func (c *Consumer) handleGroupHeartbeatReply(k *call, r *protocol.Reply) {
 	body, ok := r.Body.(*protocol.ConsumerGroupHeartbeatReply)
 	if k.generation != c.generation {
@@ -129,11 +129,12 @@ func (c *Consumer) handleGroupHeartbeatReply(k *call, r *protocol.Reply) {
 	case reactionTo(callBeat, code) == rejoins:
 		c.fact(Fact{Kind: FactRejoining, Code: code, Epoch: c.generation})
 		c.outOfGroup()
-		if k.sent == c.now { // no time has passed, and none would while it is refused
+		// Wait 1 ms. Otherwise repeated refusals would loop forever without advancing the simulated time.
+		if k.sent == c.now {
 			c.beatAt++
 		}
 	case code == protocol.None || reactionTo(callBeat, code).again():
-		c.tell, c.owns = true, c.generation > 0 // it may not have heard the last one
+		c.tell, c.owns = true, c.generation > 0 // The last heartbeat may be lost: resend all fields.
 		c.beatAt = c.retryAt(&c.beatFail)
 	default:
 		c.outOfGroup()
@@ -141,15 +142,15 @@ func (c *Consumer) handleGroupHeartbeatReply(k *call, r *protocol.Reply) {
 	}
 }
 
-// outOfGroup is that the member is none any more: its partitions are lost.
+// markOutOfGroup resets the membership after the member has left or was removed. Its partitions are lost.
 func (c *Consumer) outOfGroup() {
 	c.reset(false)
 	c.modern = modern{lost: len(c.parts) > 0}
 	c.beatAt = c.now
 }
 
-// reconcile is the group's part of poll: it gives up what the target assignment does
-// not have, then takes what is new, and tells the coordinator at once.
+// reconcile applies the target assignment inside poll. It revokes the partitions that are not in the target, adds
+// the new partitions, and schedules an immediate heartbeat to confirm them.
 func (c *Consumer) reconcile() {
 	if c.lost {
 		c.revokePartitions(FactLost, func(*part) bool { return true })
@@ -163,7 +164,7 @@ func (c *Consumer) reconcile() {
 	for _, t := range c.target {
 		name := c.nameOf(t.Topic)
 		if name == "" {
-			c.outdated() // a topic that metadata does not have yet
+			c.outdated() // The cached metadata does not have this topic id yet.
 			return
 		}
 		count += len(t.Partitions)
@@ -202,7 +203,8 @@ func (c *Consumer) nameOf(id protocol.TopicID) string {
 	return ""
 }
 
-// leaveModern says goodbye with a heartbeat: a static member for a while only.
+// leaveModern sends the heartbeat that leaves the group, and reports whether it did. A static member sends epoch
+// -2, which means that it leaves only temporarily.
 func (c *Consumer) leaveModern() bool {
 	if c.memberID == "" || c.generation <= 0 || c.coordinator < 0 {
 		return false

@@ -31,7 +31,7 @@ func TestModernGroupDividesAndRebalances(t *testing.T) {
 		w.run(90_000)
 		w.divided(6, 3, 3)
 		if !b.c.Closed() {
-			t.Error("b has not left")
+			t.Error("b has not finished closing")
 		}
 		w.crash(c)
 		w.run(200_000)
@@ -39,15 +39,15 @@ func TestModernGroupDividesAndRebalances(t *testing.T) {
 		for p := range protocol.Partition(6) {
 			for o := range 50 {
 				if w.times[fmt.Sprintf("orders-%d@%d", p, o)] != 1 {
-					t.Errorf("%s: record %d of orders-%d was processed %d times", assignor, o, p, w.times[fmt.Sprintf("orders-%d@%d", p, o)])
+					t.Errorf("%s: record %d of orders-%d was processed %d times, want once", assignor, o, p, w.times[fmt.Sprintf("orders-%d@%d", p, o)])
 				}
 			}
 			if got := w.committedAt("orders", p); got != 50 {
-				t.Errorf("orders-%d is committed at %d", p, got)
+				t.Errorf("committed offset of orders-%d: got %d, want 50", p, got)
 			}
 		}
 		if strings.Contains(strings.Join(a.facts, " "), "lost") || a.did[client.FactCommitFailed] > 0 {
-			t.Errorf("a: %v", a.facts)
+			t.Errorf("member a lost partitions or had a failed commit; facts: %v", a.facts)
 		}
 	}
 }
@@ -62,10 +62,10 @@ func TestModernMemberThatDoesNotPollIsOutAndComesBack(t *testing.T) {
 	a.c.StopPolling(true)
 	w.run(40_000)
 	if got := b.owns(); got != "orders-0 orders-1" {
-		t.Errorf("b owns %q", got)
+		t.Errorf("b owns %q after a stopped polling, want both partitions", got)
 	}
 	if a.did[client.FactPollTimeout] != 1 || a.see().State != client.OutOfGroup {
-		t.Errorf("a: state %d, %v", a.see().State, a.facts)
+		t.Errorf("member a: got state %d and facts %v, want OutOfGroup after one poll timeout", a.see().State, a.facts)
 	}
 	a.c.StopPolling(false)
 	w.run(70_000)
@@ -103,7 +103,7 @@ func TestModernStaticMemberComesBackToItsPartitions(t *testing.T) {
 	w.run(40_000)
 	w.divided(4, 2, 2)
 	if again.owns() != had {
-		t.Errorf("it owns %s, it had %s", again.owns(), had)
+		t.Errorf("the restarted static member owns %s, want its previous partitions %s", again.owns(), had)
 	}
 }
 
@@ -116,12 +116,12 @@ func TestModernSubscriptionChanges(t *testing.T) {
 	a.c.SetTopics([]string{"others"})
 	w.run(20_000)
 	if got := a.owns(); got != "others-0" {
-		t.Errorf("it owns %s", got)
+		t.Errorf("the member owns %s after the subscription change, want others-0", got)
 	}
 }
 
-// TestModernNewPartition: the coordinator knows of a new partition before its member does, which then
-// asks at once: with metadata.max.age.ms it would read nothing for five minutes.
+// TestModernNewPartition checks that a member refreshes its metadata at once when it is assigned an unknown
+// partition. If it waited for metadata.max.age.ms, it would read nothing there for five minutes.
 func TestModernNewPartition(t *testing.T) {
 	w := newWorld(t)
 	w.topic("orders", 1)
@@ -131,7 +131,7 @@ func TestModernNewPartition(t *testing.T) {
 	w.produce("orders", 1, 3)
 	w.run(25_000)
 	if got := w.committedAt("orders", 1); got != 3 {
-		t.Errorf("orders-1 is committed at %d, and a owns %s", got, a.owns())
+		t.Errorf("committed offset of orders-1: got %d, want 3; the member owns %s", got, a.owns())
 	}
 }
 
@@ -160,11 +160,11 @@ func TestModernHeartbeatErrors(t *testing.T) {
 		k.once("ConsumerGroupHeartbeat", protocol.Reply{Code: c.code})
 		k.run(10_000)
 		if k.state() != c.state || k.fact(client.FactFatal, c.code) != (c.state == client.Failed) {
-			t.Errorf("%v: state %d, facts %+v", c.code, k.state(), k.facts)
+			t.Errorf("wrong reaction to heartbeat error %v: got state %d, facts %+v", c.code, k.state(), k.facts)
 		}
 		var v client.ConsumerView
 		if k.c.View(&v); c.state == client.Stable && len(v.Partitions) != 1 {
-			t.Errorf("%v: %+v", c.code, v)
+			t.Errorf("after %v: got %+v, want one assigned partition", c.code, v)
 		}
 	}
 }
@@ -190,7 +190,7 @@ func TestGroupProtocolSettings(t *testing.T) {
 			err = cfg.Check()
 		}
 		if got := fmt.Sprint(err); got != c.want && !(err == nil && c.want == "") {
-			t.Errorf("%s: %q, want %q", c.settings, got, c.want)
+			t.Errorf("%s: got error %q, want %q", c.settings, got, c.want)
 		}
 	}
 }

@@ -5,42 +5,41 @@ import (
 	"partita/engine/protocol"
 )
 
-// output is what the application does with a record beyond processing it: it writes
-// another one to a topic.
+// output is the state of an application that writes a record to another topic for each record it processes.
 type output struct {
-	out       *Producer     // nil: it produces nothing
-	rewind    bool          // something went wrong: go back to what is committed
-	crashed   bool          // by crash.at, or on.error=crash
-	unsettled int           // records sent and not acknowledged or given up
-	blocked   protocol.Time // until then sendOffsetsToTransaction waits
+	out       *Producer     // the application's producer; nil if it writes nothing
+	rewind    bool          // whether a write failed, so the last poll's records must be read again
+	crashed   bool          // whether the application crashed (crash.at or on.error=crash)
+	unsettled int           // number of output records that are neither acknowledged nor failed
+	blocked   protocol.Time // deadline of sendOffsetsToTransaction
 }
 
-// outTokens marks the tokens of requests that the application's producer makes.
+// outTokens is the token bit that marks requests from the application's producer.
 const outTokens protocol.Token = 1 << 50
 
-// maxBlockMs is the producer's max.block.ms: Java's sendOffsetsToTransaction gives up after it, also
-// where the coordinator says again and again that a topic is not there, for it was deleted.
+// maxBlockMs is the producer's max.block.ms, after which Java's sendOffsetsToTransaction fails. This also ends the
+// retries when the coordinator keeps rejecting the offsets of a deleted topic.
 const maxBlockMs = 60_000
 
-// CrashPoint is a step of the application, for crash.at: there its process ends.
+// CrashPoint is the step at which the application crashes (crash.at).
 type CrashPoint uint8
 
 // The steps of an application that polls, processes, writes and commits.
 const (
 	CrashNever      CrashPoint = iota
-	CrashPolled                // records were polled and none is processed
-	CrashProcessed             // the first is processed, and nothing is written of it
-	CrashWritten               // all are written, and nothing of that is committed
-	CrashOffsets               // in a transaction: offsets are in it too
-	CrashCommitting            // the request to commit is on its way
-	CrashCommitted             // the commit is known to have gone well
+	CrashPolled                // after poll, before any record is processed
+	CrashProcessed             // after processing the first record, before writing its output
+	CrashWritten               // after writing all output, before the commit
+	CrashOffsets               // after adding the offsets to the transaction
+	CrashCommitting            // while the commit request is in flight
+	CrashCommitted             // after the commit has succeeded
 )
 
 var crashPoints = []string{"never", "polled", "processed", "written", "offsets", "committing", "committed"}
 
 var guarantees = []string{"at_least_once", "exactly_once"}
 
-// startOutput makes the producer of an application that has an output topic.
+// startOutput creates the application's producer, if an output topic or a dead-letter topic is configured.
 func (c *Consumer) startOutput() {
 	if c.cfg.App.Output == "" && c.cfg.App.ErrorTopic == "" {
 		return
@@ -54,25 +53,24 @@ func (c *Consumer) startOutput() {
 		}
 		c.cfg.ReadCommitted = true
 	}
-	// It commits by itself, with the transaction or after what it wrote is acknowledged.
+	// The application commits offsets itself: in the transaction, or after its output is acknowledged.
 	c.cfg.EnableAutoCommit, c.cfg.App.Commit = false, CommitNone
 	c.out = NewProducer(cfg, c.cfg.Seed)
 }
 
-// GroupMetadata is what a producer needs to store this consumer's offsets in a
-// transaction (Producer.SendOffsets).
-// While the group rebalances that is who the consumer was before, so that offsets of
-// partitions which are lost are refused.
+// GroupMetadata returns the member identity that Producer.SendOffsets needs to commit this consumer's offsets in a
+// transaction. During a rebalance it returns the previous identity, so the coordinator rejects offsets of lost
+// partitions.
 func (c *Consumer) GroupMetadata() GroupMetadata { return c.joinedAs }
 
 func (m *membership) metadata(cfg *ConsumerConfig) GroupMetadata {
 	return GroupMetadata{Group: cfg.GroupID, Member: m.memberID, Instance: cfg.GroupInstanceID, Generation: m.generation}
 }
 
-// Crashed reports whether the process has ended by crash.at or on.error=crash, without a goodbye.
+// Crashed reports whether the application has crashed (crash.at or on.error=crash), without leaving the group.
 func (c *Consumer) Crashed() bool { return c.crashed }
 
-// crashes ends the process if this is the step of crash.at.
+// maybeCrash crashes the application if crash.at names this step. It reports whether the application has crashed.
 func (c *Consumer) crashes(at CrashPoint) bool {
 	if c.cfg.App.CrashAt == at && !c.crashed {
 		c.crash(at)
@@ -86,14 +84,14 @@ func (c *Consumer) crash(at CrashPoint) {
 	c.fact(Fact{Kind: FactCrashed, Offset: protocol.Offset(at), Epoch: c.generation})
 }
 
-// effect does what the application does with one record.
+// writeOutput writes a processed record to the output topic, if one is configured.
 func (c *Consumer) effect(h *handed) {
 	if c.cfg.App.Output != "" {
 		c.write(c.cfg.App.Output, h, nil)
 	}
 }
 
-// write sends a record on to a topic.
+// write produces a polled record's key and value to a topic.
 func (c *Consumer) write(topic string, h *handed, headers []batch.RecordHeader) {
 	if c.out.Send(c.now, topic, -1, h.key, h.value, headers) != nil {
 		c.rewind = true
@@ -102,7 +100,7 @@ func (c *Consumer) write(topic string, h *handed, headers []batch.RecordHeader) 
 	c.unsettled++
 }
 
-// drive lets the application's producer work, and takes what it has to say.
+// runProducer ticks the application's producer, and forwards its facts and requests through the consumer.
 func (c *Consumer) drive() {
 	if c.out == nil || c.crashed {
 		return
@@ -141,8 +139,8 @@ func (c *Consumer) drive() {
 	}
 }
 
-// begin starts what is done with the records of one poll: a transaction, once the
-// producer is ready for one. It returns false while it waits.
+// beginTransaction starts the transaction for one poll's records, if exactly_once is set. It returns false while
+// the producer is not ready.
 func (c *Consumer) begin() bool {
 	if c.out == nil || !c.cfg.App.ExactlyOnce {
 		return true
@@ -150,8 +148,8 @@ func (c *Consumer) begin() bool {
 	return c.out.Begin(c.now) == nil
 }
 
-// conclude goes on after the records of a poll are processed, step by step, until all
-// is committed, or undone.
+// finishOutput advances the steps after a poll's records are processed, until the output is committed or rolled
+// back. It returns when a step has to wait.
 func (c *Consumer) conclude() {
 	for c.out != nil && c.ended == 0 {
 		before := c.doing
@@ -167,7 +165,7 @@ func (c *Consumer) conclude() {
 	}
 }
 
-// concludeWrites waits until everything is written, and commits then: at least once.
+// finishWrites commits the offsets after all output records are acknowledged, for at-least-once processing.
 func (c *Consumer) concludeWrites() {
 	if c.doing != flushes || c.unsettled > 0 || c.crashes(CrashWritten) {
 		return
@@ -180,9 +178,8 @@ func (c *Consumer) concludeWrites() {
 	c.commitSync(commitsAfter)
 }
 
-// concludeTransaction puts the offsets into the transaction and commits it: exactly
-// once. A transaction that cannot be committed is aborted, and its records are read
-// again.
+// finishTransaction adds the offsets to the transaction and commits it, for exactly-once processing. If the
+// transaction cannot be committed, it is aborted and its input records are read again.
 func (c *Consumer) concludeTransaction() {
 	p := c.out
 	switch {
@@ -194,7 +191,7 @@ func (c *Consumer) concludeTransaction() {
 		if p.Abort(c.now) == nil {
 			c.doing = aborts
 		}
-	case c.doing == flushes && c.generation < 0: // it is not a member any more
+	case c.doing == flushes && c.generation < 0: // The consumer is no longer a group member.
 		c.rewind = true
 		c.wake(c.now)
 	case c.doing == flushes && c.unsettled == 0:
@@ -226,7 +223,7 @@ func (c *Consumer) concludeTransaction() {
 	}
 }
 
-// goBack reads again what the last poll returned.
+// rewindLastPoll moves each partition back to its position before the last poll, so the records are read again.
 func (c *Consumer) goBack() {
 	c.rewind, c.unsettled = false, 0
 	for _, p := range c.parts {

@@ -8,62 +8,62 @@ import (
 	"partita/engine/protocol"
 )
 
-// part is one assigned partition.
+// part is the consumer's state for one assigned partition.
 type part struct {
 	topic     string
 	index     protocol.Partition
 	id        protocol.TopicID
-	gone      bool // its topic does not exist, as far as is known
-	revoked   bool // not assigned any more
+	gone      bool // whether the partition is missing from the cached metadata
+	revoked   bool // whether the partition is no longer assigned
 	paused    bool
-	queued    bool // it is in Consumer.queue
+	queued    bool // whether the partition is in Consumer.queue
 	state     positionState
-	finding   bool            // ListOffsets or OffsetForLeaderEpoch is under way
-	retryAt   protocol.Time   // not before: fetch and these
-	failures  int             // in a row
-	missed    int32           // replies in a row that had no room for its records
-	position  protocol.Offset // next to be returned by poll; -1 not known
+	finding   bool            // whether ListOffsets or OffsetForLeaderEpoch is in flight
+	retryAt   protocol.Time   // earliest time of the next fetch or offset request
+	failures  int             // number of consecutive failed requests
+	missed    int32           // consecutive fetch replies with no room for this partition's records
+	position  protocol.Offset // next offset that poll returns; -1 if unknown
 	processed protocol.Offset
 	began     protocol.Offset // position before the last poll
 	committed protocol.Offset
 	hw        protocol.Offset
-	failedAt  protocol.Offset // the record that the application could not process last
-	tries     int32           // and how often it has tried
-	epoch     int32           // leader epoch of the last record returned; -1
+	failedAt  protocol.Offset // offset of the last record that failed processing
+	tries     int32           // number of failed attempts for the record at failedAt
+	epoch     int32           // leader epoch of the last returned record; -1 if unknown
 
-	lead       leader // by metadata
-	seen       leader // the one that the position is good for; behind lead until validated
-	preferred  int32  // fetch from this replica (KIP-392); 0: the leader
+	lead       leader // the leader according to the metadata
+	seen       leader // the leader for which the position is valid; can lag behind lead
+	preferred  int32  // preferred read replica (KIP-392); 0 means the leader
 	preferTill protocol.Time
 
-	// What was fetched and not returned: the batch being read, and those after it.
+	// Fetched data that poll has not returned yet: the current batch and the batches after it.
 	bytes      []byte
-	from       protocol.TopicID // that they come from
+	from       protocol.TopicID // id of the topic that the data was fetched from
 	at         []byte           // the batch being read
 	header     batch.Header
 	records    batch.Iterator
-	left       int32                 // records of the batch at hand
-	aborted    []protocol.AbortedTxn // of a read_committed fetch, those not come to
-	unfinished []protocol.Offset     // in the pool, oldest first
-	shared     []fetched             // in a share group: acquired, and not returned by poll
-	acks       []protocol.ShareAck   // and to be sent
-	skipped    []int64               // producer ids whose transactions were aborted, until their markers
+	left       int32                 // number of unread records in the current batch
+	aborted    []protocol.AbortedTxn // aborted transactions not yet reached (read_committed only)
+	unfinished []protocol.Offset     // offsets that are queued or running in the thread pool, oldest first
+	shared     []fetched             // share group: acquired records that poll has not returned
+	acks       []protocol.ShareAck   // share group: acknowledgements waiting to be sent
+	skipped    []int64               // producer ids whose batches are skipped until their abort marker
 }
 
-// positionState says where the position of a partition comes from.
+// positionState is the state of the lookup of a partition's position.
 type positionState uint8
 
 const (
-	fromCommitted positionState = iota // OffsetFetch will tell
-	fromReset                          // ListOffsets will tell, by auto.offset.reset
+	fromCommitted positionState = iota // waiting for the committed offset (OffsetFetch)
+	fromReset                          // waiting for the offset of auto.offset.reset (ListOffsets)
 	positioned
-	validating // OffsetForLeaderEpoch will tell
+	validating // waiting for validation (OffsetForLeaderEpoch)
 )
 
-// buffered reports whether there may be something fetched that poll did not return.
+// buffered reports whether the partition may have fetched records that poll has not returned.
 func (p *part) buffered() bool { return p.left > 0 || len(p.bytes) > 0 }
 
-// drop forgets what was fetched, and takes the partition out of the queue.
+// discardFetched discards a partition's buffered records and removes the partition from the queue.
 func (c *Consumer) drop(p *part) {
 	if p.queued {
 		c.queue = lists.RemoveFunc(c.queue, func(q *part) bool { return q == p })
@@ -71,12 +71,12 @@ func (c *Consumer) drop(p *part) {
 	p.forgetFetched()
 }
 
-// forgetFetched is drop for a caller that updates the queue itself.
+// forgetFetched is like discardFetched, but leaves the update of the queue to the caller.
 func (p *part) forgetFetched() {
 	p.bytes, p.at, p.left, p.aborted, p.skipped, p.shared, p.queued = nil, nil, 0, nil, nil, nil, false
 }
 
-// moveTo sets the position from outside.
+// setPosition moves a partition's position to o, and discards its buffered and queued records.
 func (c *Consumer) moveTo(p *part, o protocol.Offset) {
 	c.drop(p)
 	c.withdraw(p)
@@ -84,8 +84,8 @@ func (c *Consumer) moveTo(p *part, o protocol.Offset) {
 	p.failures, p.retryAt = 0, 0
 }
 
-// handOver moves records from what was fetched into the application's hands, and the
-// position with them. It returns false for bytes that are no records.
+// deliverRecords moves a partition's buffered records to the application and advances the position. It returns
+// false if the fetched bytes are corrupt.
 func (c *Consumer) handOver(p *part) bool {
 	var r batch.Record
 	atOnce := c.atOnce()
@@ -115,8 +115,8 @@ func (c *Consumer) handOver(p *part) bool {
 	return true
 }
 
-// handRun hands over what is left of a batch, as far as one poll returns it, without a
-// look at the records: a batch that has all its offsets has them in order.
+// deliverRun delivers the rest of the current batch as one run, up to max.poll.records. It does not decode the
+// records, because a batch without gaps has consecutive offsets.
 func (c *Consumer) handRun(p *part) {
 	after := protocol.Offset(p.header.NextOffset())
 	next := after - protocol.Offset(p.left)
@@ -132,7 +132,7 @@ func (c *Consumer) handRun(p *part) {
 	}
 }
 
-// open starts with the next batch.
+// openNextBatch starts reading the next buffered batch. It returns false if the batch is corrupt.
 func (p *part) open() bool {
 	h, err := batch.Parse(p.bytes)
 	if err != nil || h.Count < 0 {
@@ -142,7 +142,7 @@ func (p *part) open() bool {
 	p.records = batch.Records(p.bytes)
 	p.at, p.bytes = p.bytes[:h.Size()], p.bytes[h.Size():]
 	if p.hidden() || h.IsControl() {
-		p.left = 0 // applications never see what is in there
+		p.left = 0 // Applications never see aborted records or control records.
 	}
 	if p.left == 0 {
 		p.passed()
@@ -150,8 +150,8 @@ func (p *part) open() bool {
 	return true
 }
 
-// hidden reports whether the batch belongs to an aborted transaction. The fetch names
-// those (only for read_committed); a marker ends each.
+// isAborted reports whether the current batch belongs to an aborted transaction. A read_committed fetch reply
+// lists where these transactions start, and each ends at its marker.
 func (p *part) hidden() bool {
 	h := &p.header
 	if h.ProducerID < 0 {
@@ -173,12 +173,12 @@ func (p *part) hidden() bool {
 	return i >= 0 && h.IsTransactional()
 }
 
-// passed moves the position past the batch, whose last records compaction may have
-// removed.
+// advancePastBatch moves the position to the end of the current batch. This is needed because compaction may have
+// removed the batch's last records.
 func (p *part) passed() { p.position = max(p.position, protocol.Offset(p.header.NextOffset())) }
 
-// next reads a record. Those of a compressed batch, which cannot be opened here, have
-// offsets, but neither key nor value.
+// nextRecord reads the next record of the current batch. This client cannot decompress, so the records of a
+// compressed batch have an offset but no key or value.
 func (p *part) next(r *batch.Record) bool {
 	p.left--
 	if p.header.Codec() != batch.None {
@@ -188,15 +188,16 @@ func (p *part) next(r *batch.Record) bool {
 	return p.records.Next(r)
 }
 
-// countMissed notes whether a reply left out records that the partition has.
+// countMissed counts the consecutive fetch replies that had no records for the partition although records were
+// available.
 func (p *part) countMissed(got *protocol.FetchedPart) {
 	if p.missed++; len(got.Records) > 0 || p.position >= got.LastStableOffset {
 		p.missed = 0
 	}
 }
 
-// putMissedFirst orders the partitions of a Fetch by how long they have waited for records. A reply has
-// a limit, by fetch.max.bytes or by a quota, and a busy partition must not starve the others (KIP-74).
+// putMissedFirst moves the partitions that have waited longest for records to the front of a Fetch. The reply's
+// size is limited by fetch.max.bytes or a quota, and a busy partition must not starve the others (KIP-74).
 func putMissedFirst(parts []*part) {
 	if !lists.Any(len(parts), func(i int) bool { return parts[i].missed > 0 }) {
 		return

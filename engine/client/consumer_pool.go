@@ -7,22 +7,23 @@ import (
 	"partita/engine/protocol"
 )
 
-// pool is the threads of an application that processes elsewhere than it polls
-// (threads=4): poll goes on and hands its records over. Threads that each keep to
-// partitions of their own keep the order. With threads.order=record whoever is free
-// takes the next record, so that later ones may be finished first; then it matters what
-// is committed: threads.commit=lowest, up to the first record that is not finished, or
-// highest, which loses records when the process ends.
+// pool models the worker threads of an application (threads > 1). The poll loop passes its records to the workers
+// and keeps polling.
+//
+// By default, only one thread at a time works on a partition, which preserves the order. With
+// threads.order=record, any free thread takes the next record, so records can finish out of order.
+// threads.commit=lowest then commits up to the first unfinished record. threads.commit=highest commits past
+// unfinished records, which a crash then loses.
 type pool struct {
-	tasks   []handed // waiting, oldest first
+	tasks   []handed // records waiting for a thread, oldest first
 	working []task
 }
 
-// task is a record that a thread works on.
+// task is a record that a worker thread is processing.
 type task struct {
 	handed
 	until      protocol.Time
-	generation int32 // that it was polled in
+	generation int32 // generation in which the record was polled
 }
 
 var (
@@ -30,15 +31,15 @@ var (
 	commits = []string{"lowest", "highest"}
 )
 
-// pooled reports whether the application has threads.
+// usesPool reports whether the application processes records in worker threads.
 func (c *Consumer) pooled() bool { return c.cfg.App.Threads > 1 }
 
-// commits reports whether poll commits now and then, and before partitions go.
+// commitsInPoll reports whether poll commits offsets periodically and before partitions are revoked.
 func (c *Consumer) commitsInPoll() bool {
 	return c.cfg.EnableAutoCommit || c.pooled() && c.cfg.App.Commit == CommitAfter
 }
 
-// handToPool takes over what poll returned.
+// handToPool queues the records of the last poll for the worker threads.
 func (c *Consumer) handToPool() {
 	c.tasks = append(c.tasks, c.hand...)
 	for i := range c.hand {
@@ -50,13 +51,13 @@ func (c *Consumer) handToPool() {
 	c.wake(c.now)
 }
 
-// full reports whether a partition has so many records in the pool that poll is not to
-// return more of it for now.
+// poolIsFull reports whether a partition has max.poll.records unfinished records in the pool. Poll then returns no
+// more records of that partition.
 func (c *Consumer) full(p *part) bool {
 	return c.pooled() && int64(len(p.unfinished)) >= c.cfg.MaxPollRecords
 }
 
-// work lets threads finish records, and take others.
+// runWorkers finishes the tasks that are due, and starts waiting tasks on the free threads.
 func (c *Consumer) work() {
 	for {
 		at := lists.Index(len(c.working), func(i int) bool { return c.working[i].until <= c.now })
@@ -90,12 +91,13 @@ func (c *Consumer) work() {
 	}
 }
 
-// mayStart keeps the records of a partition in order, if that is asked for.
+// mayStart reports whether a thread can start a record. Unless threads.order=record is set, only one record per
+// partition runs at a time.
 func (c *Consumer) mayStart(h *handed) bool {
 	return c.cfg.App.ByRecord || !lists.Any(len(c.working), func(i int) bool { return c.working[i].part == h.part })
 }
 
-// processTime is how long the next record takes.
+// processTime returns the processing time of the next record, including the random process.spread.
 func (c *Consumer) processTime() protocol.Time {
 	ms := c.cfg.App.ProcessMs
 	if spread := c.cfg.App.SpreadMs; spread > 0 {
@@ -110,7 +112,9 @@ func (c *Consumer) finish(t *task) {
 		Epoch: t.generation, Key: t.key, Value: t.value})
 	i := slices.Index(p.unfinished, t.offset)
 	if p.revoked || i < 0 {
-		return // another consumer has it now: the work was for nothing, or is done twice
+		// The partition was revoked or its position was moved, so this record is not committed and may be
+		// processed twice.
+		return
 	}
 	p.unfinished = lists.RemoveAt(p.unfinished, i)
 	switch {
@@ -124,8 +128,7 @@ func (c *Consumer) finish(t *task) {
 	c.crashes(CrashProcessed)
 }
 
-// withdraw takes the records of a partition from the pool, but for those that a thread
-// works on.
+// removeQueuedTasks removes a partition's waiting records from the pool. Records that a thread is processing stay.
 func (c *Consumer) withdraw(p *part) {
 	if len(p.unfinished) == 0 {
 		return

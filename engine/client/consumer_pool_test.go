@@ -9,7 +9,7 @@ import (
 	"partita/engine/protocol"
 )
 
-// disorder counts the records that were processed after a later one of their partition.
+// countOutOfOrder returns how many records were processed after a later record of the same partition.
 func (m *member) disorder() (n int) {
 	last := map[string]int{}
 	for _, record := range m.log {
@@ -23,7 +23,7 @@ func (m *member) disorder() (n int) {
 	return n
 }
 
-// pooledWorld has two partitions with 40 records each, and one consumer with threads.
+// pooledWorld returns a world with two partitions of 40 records each, and one consumer with the given settings.
 func pooledWorld(t *testing.T, pairs ...string) (*world, *member) {
 	w := newWorld(t)
 	w.topic("orders", 2)
@@ -41,11 +41,11 @@ func TestThreadsKeepOrWreckTheOrder(t *testing.T) {
 		w.count("orders", 0, 40, 0, 0)
 		w.count("orders", 1, 40, 0, 0)
 		if n := m.disorder(); n > 0 != (order == "record") {
-			t.Errorf("threads.order=%s: %d records out of order", order, n)
+			t.Errorf("threads.order=%s: got %d records out of order, want some with record and none with partition", order, n)
 		}
 		for p := range protocol.Partition(2) {
 			if got := w.committedAt("orders", p); got != 40 {
-				t.Errorf("threads.order=%s: orders-%d is committed at %d", order, p, got)
+				t.Errorf("threads.order=%s: committed offset of orders-%d: got %d, want 40", order, p, got)
 			}
 		}
 	}
@@ -61,12 +61,12 @@ func TestThreadsAreFaster(t *testing.T) {
 	}
 	one, two, eight := at(), at("threads=2"), at("threads=8", "threads.order=record")
 	if two > one*6/10 || eight > one*2/10 {
-		t.Errorf("80 records take %d ms, with two threads %d, with eight %d", one, two, eight)
+		t.Errorf("80 records take %d ms with one thread, %d with two and %d with eight; want at most 0.6 and 0.2 of the first time", one, two, eight)
 	}
 }
 
-// TestWhatThreadsMayCommit: after a crash, records that were not finished are processed
-// again, unless the highest finished one was committed: then they are lost.
+// TestWhatThreadsMayCommit checks that unfinished records are processed again after a crash with
+// threads.commit=lowest, and are lost with threads.commit=highest.
 func TestWhatThreadsMayCommit(t *testing.T) {
 	for _, mark := range []string{"lowest", "highest"} {
 		w, m := pooledWorld(t, "threads=8", "threads.order=record", "threads.commit="+mark, "auto.commit.interval.ms=100")
@@ -83,7 +83,7 @@ func TestWhatThreadsMayCommit(t *testing.T) {
 			}
 		}
 		if lost > 0 != (mark == "highest") {
-			t.Errorf("threads.commit=%s: %d records are lost", mark, lost)
+			t.Errorf("threads.commit=%s: got %d lost records, want some with highest and none with lowest", mark, lost)
 		}
 	}
 }
@@ -95,7 +95,7 @@ func TestThreadsThroughARebalance(t *testing.T) {
 	w.run(60_000)
 	w.divided(2, 1, 1)
 	if len(w.times) != 80 {
-		t.Errorf("%d of 80 records were processed", len(w.times))
+		t.Errorf("%d records were processed, want all 80", len(w.times))
 	}
 }
 
@@ -104,7 +104,7 @@ func TestThreadSettings(t *testing.T) {
 	cfg.Set("threads", "4")
 	cfg.Set("commit", "before")
 	if cfg.Check() == nil {
-		t.Error("threads and commit=before")
+		t.Error("Check accepted threads=4 with commit=before, want an error")
 	}
 	if err := cfg.Set("threads", "0"); err == nil {
 		t.Error("threads=0")

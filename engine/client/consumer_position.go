@@ -7,8 +7,9 @@ import (
 	"partita/engine/setting"
 )
 
-// positions finds out where to start: at the committed offset, or where auto.offset.reset says. It also has
-// positions validated. Each broker gets one request for all its partitions, as from Java's OffsetFetcher.
+// updatePositions requests the start position of each partition that has none: the committed offset, or the offset
+// of auto.offset.reset. It also validates positions after a leader change. Like Java's OffsetFetcher, it sends one
+// request per broker for all of that broker's partitions.
 func (c *Consumer) positions() {
 	var committed []protocol.TopicPartition
 	var resets, validations []call
@@ -47,7 +48,7 @@ func (c *Consumer) positions() {
 	}
 }
 
-// resetTimestamp is auto.offset.reset as a timestamp for ListOffsets.
+// resetTimestamp returns the ListOffsets timestamp that corresponds to auto.offset.reset.
 func (c *Consumer) resetTimestamp() int64 {
 	if ms, ok := setting.ByDuration(c.cfg.AutoOffsetReset); ok {
 		return int64(c.Wall(c.now - protocol.Time(ms)))
@@ -58,7 +59,8 @@ func (c *Consumer) resetTimestamp() int64 {
 	return protocol.TimestampLatest
 }
 
-// ask lists partitions for a ListOffsets or an OffsetForLeaderEpoch, and marks them as asked for.
+// startOffsetLookup returns the partition list for a ListOffsets or OffsetForLeaderEpoch request, and marks each
+// lookup as in flight.
 func ask(parts []*part) []protocol.AskedPart {
 	asked := make([]protocol.AskedPart, len(parts))
 	for i, p := range parts {
@@ -68,8 +70,8 @@ func ask(parts []*part) []protocol.AskedPart {
 	return asked
 }
 
-// offsetsFound takes the answer to a ListOffsets or an OffsetForLeaderEpoch. The partitions that failed
-// are tried again at the same time, so that they share one request again.
+// handleOffsetLookupReply handles the reply to ListOffsets or OffsetForLeaderEpoch. All failed partitions get the
+// same retry time, so the retry is again a single request.
 func (c *Consumer) offsetsFound(k *call, r *protocol.Reply) {
 	body, _ := r.Body.(*protocol.FoundOffsetsReply)
 	var retryAt protocol.Time
@@ -82,7 +84,7 @@ func (c *Consumer) offsetsFound(k *call, r *protocol.Reply) {
 		switch {
 		case c.ended != 0, p.revoked, k.kind == callReset && p.state != fromReset, k.kind == callValidate && p.state != validating:
 		case k.kind == callValidate && found.Code == protocol.UnsupportedVersion:
-			p.state = positioned // an old broker: nothing can be known
+			p.state = positioned // An old broker cannot validate the position, so accept it.
 		case found.Code != protocol.None:
 			c.partFailed(k.kind, p, found.Code, &retryAt)
 		case k.kind == callReset:
@@ -113,10 +115,10 @@ func (c *Consumer) offsetsFetched(r *protocol.Reply) {
 		p := c.parts[at]
 		switch {
 		case reactionTo(callOffsets, o.Code).again():
-			c.offsetsAt = c.retryAt(&c.offsetsFail) // UNSTABLE_OFFSET_COMMIT: asked for again
+			c.offsetsAt = c.retryAt(&c.offsetsFail) // retry, for example after UNSTABLE_OFFSET_COMMIT
 		case o.Code == protocol.None && o.Offset >= 0:
 			c.moveTo(p, o.Offset)
-			p.committed, p.epoch, p.seen = o.Offset, o.LeaderEpoch, unknownLeader // to be validated
+			p.committed, p.epoch, p.seen = o.Offset, o.LeaderEpoch, unknownLeader // unknownLeader triggers validation
 		case o.Code != protocol.None:
 			c.fail(Fact{Code: o.Code, Topic: p.topic, ID: p.id, Partition: p.index})
 			return
@@ -126,8 +128,8 @@ func (c *Consumer) offsetsFetched(r *protocol.Reply) {
 	}
 }
 
-// resetPosition lets auto.offset.reset decide. With none, Java's poll throws
-// NoOffsetForPartitionException or OffsetOutOfRangeException.
+// resetPosition starts an offset reset according to auto.offset.reset. With "none" the consumer fails, as Java's
+// poll throws NoOffsetForPartitionException or OffsetOutOfRangeException.
 func (c *Consumer) resetPosition(p *part) {
 	if c.cfg.AutoOffsetReset == "none" {
 		c.fail(Fact{Code: protocol.OffsetOutOfRange, Topic: p.topic, ID: p.id, Partition: p.index, Offset: p.position})
@@ -137,14 +139,15 @@ func (c *Consumer) resetPosition(p *part) {
 	p.state, p.retryAt, p.failures = fromReset, 0, 0
 }
 
-// positionFound takes the offset that ListOffsets has found for a partition.
+// applyResetOffset sets a partition's position to the offset that ListOffsets returned.
 func (c *Consumer) positionFound(p *part, found protocol.FoundOffset) {
-	if found.Offset < 0 { // nothing was written since then: OffsetFetcherUtils leaves it until request.timeout.ms has passed
+	// No record exists at or after the timestamp. Like Java's OffsetFetcherUtils, retry after request.timeout.ms.
+	if found.Offset < 0 {
 		p.retryAt = requestEnds(c.now, c.cfg.RequestTimeoutMs)
 		return
 	}
 	f := Fact{Kind: FactOffsetReset, Topic: p.topic, ID: p.id, Partition: p.index, Offset: found.Offset, End: p.position, Epoch: c.generation}
 	c.moveTo(p, found.Offset)
-	p.seen, c.turn = p.lead, -1 // The next Fetch lists the partitions from the first one on.
+	p.seen, c.turn = p.lead, -1 // The next Fetch starts with the first partition.
 	c.fact(f)
 }

@@ -9,8 +9,8 @@ import (
 	"partita/engine/protocol"
 )
 
-// crashAmidst lets a consumer with a commit policy crash in the middle of ten records
-// and another one take over.
+// crashWhileProcessing crashes a consumer with the given commit policy after four of ten records, and then starts
+// a second consumer.
 func crashAmidst(t *testing.T, policy string) *world {
 	w := newWorld(t)
 	w.topic("orders", 1)
@@ -19,7 +19,7 @@ func crashAmidst(t *testing.T, policy string) *world {
 	w.produce("orders", 0, 10)
 	w.run(5_500)
 	if len(a.log) != 4 || a.see().InHand != 6 {
-		t.Fatalf("before the crash %d records are processed, %d in hand", len(a.log), a.see().InHand)
+		t.Fatalf("before the crash: got %d processed and %d unprocessed records, want 4 and 6", len(a.log), a.see().InHand)
 	}
 	w.crash(a)
 	w.run(7_000)
@@ -30,9 +30,9 @@ func crashAmidst(t *testing.T, policy string) *world {
 
 func TestCommitPoliciesAtACrash(t *testing.T) {
 	for policy, want := range map[string]struct{ never, again int }{
-		"after":  {0, 4}, // nothing was committed yet: at least once
-		"before": {6, 0}, // all ten were committed: at most once
-		"auto":   {0, 4}, // the commit of the next poll never came
+		"after":  {0, 4}, // nothing was committed before the crash: at least once
+		"before": {6, 0}, // all ten records were committed first: at most once
+		"auto":   {0, 4}, // the crash came before the next poll could auto-commit
 		"none":   {0, 4},
 	} {
 		t.Run(policy, func(t *testing.T) {
@@ -47,19 +47,19 @@ func TestAutoCommitCoversEarlierPolls(t *testing.T) {
 	w.start("a", "process=1s", "max.poll.records=2", "auto.commit.interval.ms=3000")
 	w.run(1_000)
 	w.produce("orders", 0, 10)
-	// Polls at 1000, 3000, 5000: the interval passes at 3000, so the poll then commits
-	// what the first one returned.
+	// The polls happen at 1000, 3000 and 5000 ms. The auto commit is due at 3000 ms, so the second poll commits
+	// the records of the first poll.
 	w.run(2_999)
 	if at := w.committedAt("orders", 0); at > 0 {
-		t.Errorf("committed %d before the interval passed", at)
+		t.Errorf("offset %d was committed before auto.commit.interval.ms had passed", at)
 	}
 	w.run(3_000)
 	if at := w.committedAt("orders", 0); at != 2 {
-		t.Errorf("committed %d at the second poll, want 2", at)
+		t.Errorf("committed offset at the second poll: got %d, want 2", at)
 	}
 	w.run(30_000)
 	if at := w.committedAt("orders", 0); at != 10 {
-		t.Errorf("committed %d in the end", at)
+		t.Errorf("final committed offset: got %d, want 10", at)
 	}
 }
 
@@ -75,15 +75,15 @@ func TestCommitOnRequest(t *testing.T) {
 	}
 	w.run(3_600)
 	if at := w.committedAt("orders", 0); at != 2 || a.see().Partitions[0].Committed != 2 || a.did[client.FactCommitted] != 1 {
-		t.Errorf("committed %d, want the 2 records processed", at)
+		t.Errorf("committed offset: got %d, want 2, the number of processed records", at)
 	}
 	a.c.Close(w.now)
 	w.run(4_000)
 	if at := w.committedAt("orders", 0); at != 2 {
-		t.Errorf("closing committed %d without auto commit", at)
+		t.Errorf("committed offset after Close: got %d, want 2, because Close must not commit without auto commit", at)
 	}
 	if a.c.Commit(w.now) == nil || a.c.Seek(w.now, "orders", 0, 1) == nil {
-		t.Error("a closed consumer commits and seeks")
+		t.Error("Commit or Seek succeeded on a closed consumer, want an error")
 	}
 }
 
@@ -97,7 +97,7 @@ func TestAutoOffsetReset(t *testing.T) {
 		w.produce("orders", 0, 2)
 		w.run(10_000)
 		if len(a.log) != want || a.did[client.FactOffsetReset] != 1 {
-			t.Errorf("%s: %d records, %d resets", policy, len(a.log), a.did[client.FactOffsetReset])
+			t.Errorf("auto.offset.reset=%s: got %d records and %d resets, want one reset and 5 records (earliest) or 2 (latest)", policy, len(a.log), a.did[client.FactOffsetReset])
 		}
 	}
 	w := newWorld(t)
@@ -136,7 +136,7 @@ func TestCommittedOffsetIsWhereTheNextOneStarts(t *testing.T) {
 	b := w.start("b")
 	w.run(10_000)
 	if len(b.log) != 4 || b.log[0] != "orders-0@8" || b.did[client.FactOffsetReset] != 0 {
-		t.Errorf("b processed %v", b.log)
+		t.Errorf("b processed %v, want four records from the committed offset 8 on, without a reset", b.log)
 	}
 }
 
@@ -154,11 +154,11 @@ func TestSeekPutsRecordsInHandDown(t *testing.T) {
 	}
 	w.run(6_000)
 	if want := []string{"orders-0@0", "orders-0@1", "orders-0@2", "orders-0@1", "orders-0@2"}; !slices.Equal(a.log, want) {
-		t.Errorf("processed %v", a.log)
+		t.Errorf("processed %v, want offsets 0, 1, 2 and after the seek 1, 2", a.log)
 	}
 	for _, err := range []error{a.c.Seek(w.now, "orders", 0, -1), a.c.Seek(w.now, "orders", 7, 0), a.c.Pause(w.now, "bills", 0)} {
 		if err == nil {
-			t.Error("a wrong seek or pause is accepted")
+			t.Error("Seek or Pause accepted a negative offset or an unassigned partition, want an error")
 		}
 	}
 }
@@ -171,7 +171,7 @@ func TestPause(t *testing.T) {
 	if err := a.c.Pause(w.now, "orders", 0); err != nil {
 		t.Error(err)
 	}
-	w.produce("orders", 0, 3) // a fetch for it is under way: its records wait
+	w.produce("orders", 0, 3) // A pending fetch returns these records, but they stay buffered.
 	w.produce("orders", 1, 3)
 	w.run(5_000)
 	w.produce("orders", 0, 2)
@@ -191,7 +191,7 @@ func TestPause(t *testing.T) {
 func TestMaxPollRecordsAndPrefetch(t *testing.T) {
 	w := newWorld(t)
 	w.topic("orders", 2)
-	w.produce("orders", 0, 7) // one batch, of which polls take pieces
+	w.produce("orders", 0, 7) // a single batch, which several polls return in parts
 	w.produce("orders", 1, 7)
 	var fetches [2]int
 	w.lose = func(_ *member, cmd protocol.Command) (bool, bool) {
@@ -205,12 +205,12 @@ func TestMaxPollRecordsAndPrefetch(t *testing.T) {
 	a := w.start("a", "max.poll.records=4", "process=100ms")
 	w.run(450)
 	if len(a.log) != 4 || a.see().InHand != 4 {
-		t.Errorf("%d processed and %d in hand", len(a.log), a.see().InHand)
+		t.Errorf("got %d processed and %d unprocessed records, want 4 and 4", len(a.log), a.see().InHand)
 	}
-	// The second poll has emptied partition 0, which is fetched ahead while its last
-	// records are processed. Partition 1 still has records waiting.
+	// The second poll emptied the buffer of partition 0, so that partition is prefetched during processing.
+	// Partition 1 still has buffered records and is not fetched again.
 	if fetches != [2]int{2, 1} {
-		t.Errorf("partitions were fetched %v times", fetches)
+		t.Errorf("fetches per partition: got %v, want [2 1]", fetches)
 	}
 	w.produce("orders", 0, 1)
 	w.run(20_000)
@@ -225,7 +225,7 @@ func TestMaxPollRecordsAndPrefetch(t *testing.T) {
 		}
 	}
 	if !slices.IsSorted(zero) || !slices.IsSorted(one) {
-		t.Errorf("out of order: %v", a.log)
+		t.Errorf("records were processed out of order: %v", a.log)
 	}
 }
 
@@ -249,7 +249,7 @@ func TestOneTickProcessesAtMostOnePoll(t *testing.T) {
 		most, before = max(most, len(a.log)-before), len(a.log)
 	}
 	if before != 1000 || most != 10 {
-		t.Errorf("%d records, at most %d at a time", before, most)
+		t.Errorf("got %d records and up to %d per step, want 1000 and 10", before, most)
 	}
 }
 
@@ -258,7 +258,7 @@ func TestFetchWithoutWaitingLetsTimePass(t *testing.T) {
 	w.topic("orders", 1)
 	w.start("a", "fetch.max.wait.ms=0", "fetch.min.bytes=0", "retry.backoff.ms=0")
 	w.start("b", "topics=missing", "retry.backoff.ms=0")
-	w.run(2_000) // run fails when time stands still
+	w.run(2_000) // run fails the test if the simulated time stops advancing
 }
 
 func TestInHand(t *testing.T) {
@@ -270,21 +270,21 @@ func TestInHand(t *testing.T) {
 	var got []protocol.Offset
 	a.c.InHand(w.topics["orders"], 0, func(o protocol.Offset, key, value []byte) bool {
 		if string(key) != "k" || string(value) != fmt.Sprint(o) {
-			t.Errorf("record %d is %s=%s", o, key, value)
+			t.Errorf("record %d: got %s=%s, want key k and the offset as value", o, key, value)
 		}
 		got = append(got, o)
 		return len(got) < 2
 	})
 	if !slices.Equal(got, []protocol.Offset{2, 3}) {
-		t.Errorf("in hand: %v", got)
+		t.Errorf("InHand visited offsets %v, want [2 3]", got)
 	}
 	a.c.SetProcess(0)
 	w.run(2_501)
 	w.count("orders", 0, 5, 0, 0)
 }
 
-// TestDigest fixes a run with everything in it: the same commands natively and in
-// WebAssembly, today and tomorrow. A change of behaviour changes the number.
+// TestDigest checks that a run with many consumer features is deterministic, natively and in WebAssembly. Any
+// change in the commands that the consumers send changes the digest.
 func TestDigest(t *testing.T) {
 	w := newWorld(t)
 	w.latency = 7
@@ -308,6 +308,6 @@ func TestDigest(t *testing.T) {
 	w.run(60_000)
 	const want = 0x2130d90b45173935
 	if got := w.e.Digest(); got != want {
-		t.Errorf("the digest is %#x, not %#x", got, uint64(want))
+		t.Errorf("got digest %#x, want %#x. If the change in behaviour is intended, update the constant want in TestDigest", got, uint64(want))
 	}
 }

@@ -8,24 +8,24 @@ import (
 	"partita/engine/protocol"
 )
 
-// sharing is the consumer as a member of a share group (KIP-932, share=true): it joins
-// as a modern one does, but records are given out one by one, to whoever asks, for as
-// long as a lock lasts, and each is accepted, released or rejected.
+// sharing is the state of a share group member (KIP-932, share=true). The member joins as in KIP-848. The broker
+// locks individual records for a limited time for the member that fetches them. The member then accepts, releases
+// or rejects each record.
 type sharing struct {
 	sessions  []shareSession
-	delivered []handed // what the last poll returned, for implicit acknowledgement
-	settling  bool     // acknowledgements of the last poll are to be sent before the next
+	delivered []handed // records of the last poll, kept until they are acknowledged
+	settling  bool     // whether acknowledgements must be sent before the next poll
 }
 
-// shareSession is what a broker remembers of the consumer's fetches.
+// shareSession is the consumer's copy of its share session on one broker.
 type shareSession struct {
 	broker int32
-	epoch  int32 // 0: none is open
+	epoch  int32 // share session epoch; 0 if no session is open
 	parts  []*part
-	gone   []protocol.OwnedTopic // in the session, and to be taken out of it
+	gone   []protocol.OwnedTopic // partitions that the next ShareFetch must remove from the session
 }
 
-// acknowledgements are the words of the setting of that name.
+// acknowledgements lists the values of the setting "acknowledge", indexed by protocol.AckType.
 var acknowledgements = []string{"lose", "accept", "release", "reject"}
 
 func (s *sharing) session(broker int32) *shareSession {
@@ -38,7 +38,7 @@ func (s *sharing) session(broker int32) *shareSession {
 	return &s.sessions[len(s.sessions)-1]
 }
 
-// answered moves a session on after a request, or gives it up.
+// advanceOrReset increments the session epoch after a successful request, and resets the session after a failure.
 func (s *shareSession) answered(ok bool) {
 	switch {
 	case !ok:
@@ -50,7 +50,7 @@ func (s *shareSession) answered(ok bool) {
 	}
 }
 
-// acknowledge notes how records are settled, in the order of their offsets.
+// acknowledge queues an acknowledgement for the offsets first to last. The queue stays sorted by offset.
 func (p *part) acknowledge(first, last protocol.Offset, t protocol.AckType) {
 	i := len(p.acks)
 	for i > 0 && p.acks[i-1].First > first {
@@ -63,7 +63,7 @@ func (p *part) acknowledge(first, last protocol.Offset, t protocol.AckType) {
 	p.acks = lists.InsertAt(p.acks, i, protocol.ShareAck{First: first, Last: last, Types: []protocol.AckType{t}})
 }
 
-// pollShare is one look of KafkaShareConsumer.poll at everything that it may do.
+// pollShare runs one iteration of the loop inside KafkaShareConsumer.poll.
 func (c *Consumer) pollShare() {
 	if c.reconcile(); c.ended != 0 {
 		return
@@ -103,8 +103,8 @@ func (c *Consumer) collectShare() bool {
 	return len(c.hand) > 0
 }
 
-// shareFetch asks every leader for records, and takes along what is to be acknowledged
-// there.
+// shareFetch sends a ShareFetch to each available partition leader, with the pending acknowledgements for its
+// partitions.
 func (c *Consumer) shareFetch() {
 	for _, k := range c.byLeader() {
 		s := c.session(k.to)
@@ -114,7 +114,7 @@ func (c *Consumer) shareFetch() {
 		added, removed := missing(k.parts, s.parts), missing(s.parts, k.parts)
 		for _, p := range k.parts {
 			if s.epoch == 0 {
-				p.acks = nil // there is nothing acquired in a new session
+				p.acks = nil // A new session has no acquired records to acknowledge.
 			}
 			if len(p.acks) > 0 || added[p] {
 				named = append(named, p)
@@ -132,8 +132,8 @@ func (c *Consumer) shareFetch() {
 	}
 }
 
-// missing returns the partitions of a list that another list lacks. A partition from an earlier assignment
-// counts as the same.
+// missing returns the set of partitions that are in list but not in other. It compares topic id and index, so a
+// partition from an earlier assignment still matches.
 func missing(list, other []*part) map[*part]bool {
 	if slices.Equal(list, other) {
 		return nil
@@ -149,8 +149,8 @@ func missing(list, other []*part) map[*part]bool {
 	return lacking
 }
 
-// renamed: the name of the partition's topic is another topic's now. What was to be
-// settled is of the old one, and sessions have to hear of the new one.
+// handleTopicIDChange handles a topic that was recreated under the same name. It discards the old topic's records
+// and acknowledgements, and removes the old topic id from the share sessions.
 func (c *Consumer) renamed(p *part, was protocol.TopicID) {
 	p.acks, p.shared = nil, nil
 	for i := range c.sessions {
@@ -168,7 +168,7 @@ func (p *part) takeAcks() protocol.SharePart {
 	return protocol.SharePart{Topic: p.id, Partition: p.index, Acks: acks}
 }
 
-// byLeader lists the leaders that may be asked now, each with its partitions.
+// shareCallsByLeader returns one call for each leader that can get a request now, with that leader's partitions.
 func (c *Consumer) byLeader() (asked []call) {
 	busy := c.busyBrokers(callShare, callSettle)
 	for _, p := range c.parts {
@@ -179,7 +179,7 @@ func (c *Consumer) byLeader() (asked []call) {
 	return asked
 }
 
-// shared takes the answer to a ShareFetch.
+// handleShareFetchReply handles the reply to a ShareFetch.
 func (c *Consumer) shareFetched(k *call, r *protocol.Reply) {
 	body, ok := r.Body.(*protocol.ShareFetchReply)
 	ok = ok && r.Code == protocol.None
@@ -209,7 +209,7 @@ func (c *Consumer) shareFetched(k *call, r *protocol.Reply) {
 	for i := range body.Parts {
 		got := &body.Parts[i]
 		switch p := c.heldByID(got.Topic, got.Partition); {
-		case p == nil: // not assigned any more: the lock will time out
+		case p == nil: // The partition is no longer assigned; its record locks will expire.
 		case got.Code != protocol.None:
 			c.partFailed(callShare, p, got.Code, &retryAt)
 		default:
@@ -221,7 +221,7 @@ func (c *Consumer) shareFetched(k *call, r *protocol.Reply) {
 	}
 }
 
-// heldByID returns a partition that the consumer holds, or nil.
+// ownedPartByID returns an assigned partition by topic id, or nil if the consumer does not own it.
 func (c *Consumer) heldByID(id protocol.TopicID, index protocol.Partition) *part {
 	if p := c.held(c.nameOf(id), index); p != nil && p.id == id {
 		return p
@@ -229,8 +229,8 @@ func (c *Consumer) heldByID(id protocol.TopicID, index protocol.Partition) *part
 	return nil
 }
 
-// unpack takes the records that were acquired. Offsets without a record are settled as
-// gaps.
+// bufferAcquired buffers the acquired records of a reply, and acknowledges acquired offsets without a record as
+// gaps. It returns false if the bytes are corrupt.
 func (c *Consumer) unpack(p *part, got *protocol.SharedPart) bool {
 	var r batch.Record
 	runs := got.Acquired
@@ -273,8 +273,8 @@ func (c *Consumer) unpack(p *part, got *protocol.SharedPart) bool {
 	return true
 }
 
-// settle sends the acknowledgements of explicit mode (commitSync), and reports whether
-// there is an answer to wait for. With close the sessions end.
+// sendAcknowledgements sends the pending acknowledgements with ShareAcknowledge (commitSync in explicit mode), and
+// reports whether a reply is pending. If end is true, it also closes the share sessions.
 func (c *Consumer) settle(end bool) bool {
 	for i := range c.sessions {
 		s := &c.sessions[i]
@@ -297,7 +297,7 @@ func (c *Consumer) settle(end bool) bool {
 	return c.waiting(callSettle)
 }
 
-// acknowledged takes the answer to a ShareAcknowledge.
+// handleAcknowledgeReply handles the reply to a ShareAcknowledge.
 func (c *Consumer) acknowledged(k *call, r *protocol.Reply) {
 	body, ok := r.Body.(*protocol.ShareAcknowledgeReply)
 	s := c.session(k.to)
@@ -313,7 +313,7 @@ func (c *Consumer) acknowledged(k *call, r *protocol.Reply) {
 	var retryAt protocol.Time
 	for i, p := range k.parts {
 		if s.epoch > 0 && !p.revoked && p.id == k.acks[i].Topic && reactionTo(callSettle, code(i)).again() {
-			for _, a := range k.acks[i].Acks { // The next request to that broker takes them along.
+			for _, a := range k.acks[i].Acks { // Queue them again for the next request to this broker.
 				p.acknowledge(a.First, a.Last, a.Types[0])
 			}
 			c.retryPart(p, &retryAt)
@@ -322,8 +322,8 @@ func (c *Consumer) acknowledged(k *call, r *protocol.Reply) {
 	c.settled(k, code)
 }
 
-// settled tells how the acknowledgements of a request fared: InvalidRecordState says
-// that the lock was lost.
+// reportAcknowledgements emits a FactAcknowledged with the result of each acknowledgement in a request.
+// InvalidRecordState means that the record's lock was lost.
 func (c *Consumer) settled(k *call, code func(i int) protocol.Code) {
 	for i, p := range k.parts {
 		for _, a := range k.acks[i].Acks {
@@ -336,7 +336,7 @@ func (c *Consumer) settled(k *call, code func(i int) protocol.Code) {
 	}
 }
 
-// settleProcessed acknowledges what the application has processed, in explicit mode.
+// acknowledgeProcessed acknowledges the records that the application has processed, in explicit mode.
 func (c *Consumer) settleProcessed() {
 	for i := range c.delivered {
 		h, t := &c.delivered[i], protocol.AckType(c.cfg.App.Acknowledge)

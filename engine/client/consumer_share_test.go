@@ -9,8 +9,8 @@ import (
 	"partita/engine/protocol"
 )
 
-// newShares is a world with records in orders and a share group that reads them from
-// the beginning.
+// newShares returns a world with records in the topic orders, and a share group that is configured to read them
+// from the beginning.
 func newShares(t *testing.T, partitions int32, each int) *world {
 	w := newWorld(t)
 	w.latency = 2
@@ -18,14 +18,14 @@ func newShares(t *testing.T, partitions int32, each int) *world {
 	w.do(&protocol.AlterGroupConfig{Group: "g", Entries: []protocol.ConfigEntry{{Name: "share.auto.offset.reset", Value: "earliest"},
 		{Name: "share.assignment.interval.ms", Value: "0"}, {Name: "share.record.lock.duration.ms", Value: "15000"}}})
 	for p := range protocol.Partition(partitions) {
-		for range each { // a batch each: batches are given out whole
+		for range each { // one batch per record, because a broker delivers whole batches
 			w.produce("orders", p, 1)
 		}
 	}
 	return w
 }
 
-// processed counts records of the world by how often they were processed.
+// processed returns how many of total records were processed never, once and more than once.
 func (w *world) processed(total int) (never, once, again int) {
 	for _, n := range w.times {
 		if n == 1 {
@@ -46,14 +46,14 @@ func TestShareGroupDividesRecordsNotPartitions(t *testing.T) {
 		}
 		w.run(60_000)
 		if never, once, again := w.processed(60); once != 60 {
-			t.Errorf("%s: %d never, %d once, %d more than once", mode, never, once, again)
+			t.Errorf("%s: %d records were processed never, %d once, %d more than once; want all 60 once", mode, never, once, again)
 		}
 		for _, m := range members {
 			if len(m.log) < 10 {
-				t.Errorf("%s: %s processed %d of 60 records of one partition: %v", mode, m.name, len(m.log), m.facts)
+				t.Errorf("%s: %s processed %d of the partition's 60 records, want at least 10; facts: %v", mode, m.name, len(m.log), m.facts)
 			}
 			if m.see().State != client.Stable {
-				t.Errorf("%s is in state %d", m.name, m.see().State)
+				t.Errorf("state of %s: got %d, want Stable", m.name, m.see().State)
 			}
 		}
 		for _, m := range members {
@@ -62,13 +62,13 @@ func TestShareGroupDividesRecordsNotPartitions(t *testing.T) {
 		w.run(w.now + 2_000)
 		for _, m := range members {
 			if !m.c.Closed() {
-				t.Errorf("%s has not left", m.name)
+				t.Errorf("%s has not finished closing", m.name)
 			}
 		}
 		g, _ := w.e.Group("g")
 		for _, v := range w.e.SharePartitions(g.ID, nil) {
 			if v.Start != 60 {
-				t.Errorf("%s: orders-%d starts at %d: %+v", mode, v.Partition, v.Start, v.Runs)
+				t.Errorf("%s: share start offset of orders-%d: got %d, want 60; record states: %+v", mode, v.Partition, v.Start, v.Runs)
 			}
 		}
 	}
@@ -78,13 +78,13 @@ func TestShareRecordsThatAreReleasedComeAgain(t *testing.T) {
 	w := newShares(t, 1, 3)
 	m := w.start("s", "share=true", "share.acknowledgement.mode=explicit", "acknowledge=release", "process=10")
 	w.run(60_000)
-	for o := range 3 { // group.share.delivery.count.limit is 5
+	for o := range 3 { // Each record is delivered 5 times (group.share.delivery.count.limit).
 		if n := w.times[fmt.Sprintf("orders-0@%d", o)]; n != 5 {
-			t.Errorf("record %d was processed %d times", o, n)
+			t.Errorf("record %d was processed %d times, want 5", o, n)
 		}
 	}
 	if m.did[client.FactAcknowledged] == 0 {
-		t.Error("nothing was acknowledged")
+		t.Error("the consumer reported no FactAcknowledged")
 	}
 }
 
@@ -93,7 +93,7 @@ func TestShareRecordsThatAreRejectedDoNot(t *testing.T) {
 	w.start("s", "share=true", "share.acknowledgement.mode=explicit", "acknowledge=reject", "process=10")
 	w.run(60_000)
 	if never, once, again := w.processed(3); once != 3 {
-		t.Errorf("%d never, %d once, %d more than once", never, once, again)
+		t.Errorf("%d records were processed never, %d once, %d more than once; want all 3 once", never, once, again)
 	}
 }
 
@@ -103,10 +103,10 @@ func TestShareLocksAreLost(t *testing.T) {
 	w.start("next", "share=true", "process=20000")
 	w.run(90_000)
 	if w.times["orders-0@0"] < 2 {
-		t.Errorf("processed %v", w.times)
+		t.Errorf("got processing counts %v, want a redelivery after the lock expired", w.times)
 	}
 	if !strings.Contains(strings.Join(slow.facts, "\n"), "INVALID_RECORD_STATE") {
-		t.Errorf("facts of the slow one: %v", slow.facts)
+		t.Errorf("the slow member did not get INVALID_RECORD_STATE for its expired lock; facts: %v", slow.facts)
 	}
 }
 
@@ -115,13 +115,13 @@ func TestShareMemberThatCrashesGivesItsRecordsBack(t *testing.T) {
 	a := w.start("a", "share=true", "crash.at=polled")
 	w.run(10_000)
 	if !a.c.Crashed() {
-		t.Fatal("it did not crash")
+		t.Fatal("the consumer did not crash with crash.at=polled")
 	}
 	w.crash(a)
 	w.start("b", "share=true", "process=10")
 	w.run(120_000)
 	if never, once, again := w.processed(40); once != 40 {
-		t.Errorf("%d never, %d once, %d more than once %v %v", never, once, again, w.times, w.members[1].facts)
+		t.Errorf("%d records were processed never, %d once, %d more than once; want all 40 once; counts: %v, facts: %v", never, once, again, w.times, w.members[1].facts)
 	}
 }
 
@@ -139,7 +139,7 @@ func TestShareGroupOutlivesItsBrokers(t *testing.T) {
 	w.feed(producer, 60, 90, 3)
 	w.run(w.now + 60_000)
 	if never, _, again := times(consumer.values, 90); never > 0 || again > 10 {
-		t.Errorf("%d never, %d more than once; %v", never, again, consumer.facts)
+		t.Errorf("%d records were never processed and %d more than once, want 0 and at most 10; facts: %v", never, again, consumer.facts)
 	}
 }
 
@@ -152,7 +152,7 @@ func TestShareSettings(t *testing.T) {
 		}
 	}
 	if cfg.Check() == nil {
-		t.Error("in implicit mode nothing can be rejected")
+		t.Error("Check accepted acknowledge=reject in implicit mode, want an error")
 	}
 	cfg.Set("share.acknowledgement.mode", "explicit")
 	if err := cfg.Check(); err != nil {

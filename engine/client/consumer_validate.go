@@ -2,10 +2,9 @@ package client
 
 import "partita/engine/protocol"
 
-// noticeLeader looks whether a partition has got another leader, or the same one in a new
-// leader epoch. Its log may then end before the position, because an unclean election, or
-// acks below all, let records go. So the leader is asked where the epoch of the last
-// record ends (KIP-320).
+// checkLeaderChange starts to validate a partition's position if its leader or leader epoch has changed. The new
+// leader's log can end before the position, because an unclean election or acks below all can lose records. The
+// consumer therefore asks the leader for the end offset of the last record's epoch (KIP-320).
 func (c *Consumer) noticeLeader(p *part) {
 	if p.lead == p.seen || p.lead.broker < 0 {
 		return
@@ -17,7 +16,8 @@ func (c *Consumer) noticeLeader(p *part) {
 	}
 }
 
-// validated takes the end of an epoch that OffsetForLeaderEpoch has found for a partition.
+// applyEpochEnd compares a partition's position with the end offset from OffsetForLeaderEpoch, and handles a
+// truncated log.
 func (c *Consumer) validated(p *part, end protocol.FoundOffset) {
 	if end.Offset >= p.position {
 		p.state = positioned
@@ -31,6 +31,6 @@ func (c *Consumer) validated(p *part, end protocol.FoundOffset) {
 		return
 	}
 	c.fact(f)
-	c.moveTo(p, end.Offset) // where the logs diverge
+	c.moveTo(p, end.Offset) // the first offset at which the logs diverge
 	p.epoch = end.Epoch
 }

@@ -10,14 +10,14 @@ import (
 
 var errEnded = errors.New("the consumer is closed")
 
-// Size is about how much memory the consumer takes, in bytes. Fetched records are not counted: they alias
-// the logs. The lists that are used again count by their capacity, which grows with the partitions.
+// Size returns the consumer's approximate memory usage in bytes. It excludes fetched records, which alias the
+// logs. Reused slices count with their capacity, which grows with the number of partitions.
 func (c *Consumer) Size() int64 {
 	return size.Consumer + size.Assigned*int64(len(c.parts)) +
 		size.List(c.facts[:cap(c.facts)]) + size.List(c.calls[:cap(c.calls)]) + size.List(c.requests[:cap(c.requests)])
 }
 
-// View fills v with the consumer as it is now, and uses its memory again.
+// View fills v with the consumer's current state, reusing the memory of v.
 func (c *Consumer) View(v *ConsumerView) {
 	parts := v.Partitions[:0]
 	for _, p := range c.parts {
@@ -52,9 +52,8 @@ func (c *Consumer) viewState() ConsumerState {
 	return Starting
 }
 
-// InHand calls visit for the records of a partition that the application holds and
-// has not processed, oldest first, until it returns false. Key and value are lent
-// until the next Tick or Reply.
+// InHand calls visit for each record of a partition that poll has returned and the application has not processed,
+// oldest first, until visit returns false. Key and value are valid only until the next Tick or Reply.
 func (c *Consumer) InHand(id protocol.TopicID, index protocol.Partition, visit func(o protocol.Offset, key, value []byte) bool) {
 	for i := range c.working {
 		h := &c.working[i]
@@ -76,7 +75,7 @@ func (c *Consumer) InHand(id protocol.TopicID, index protocol.Partition, visit f
 	}
 }
 
-// Processing names the record that the application works on; false when it has none.
+// Processing returns the record that the application is processing, or false if there is none.
 func (c *Consumer) Processing() (id protocol.TopicID, index protocol.Partition, o protocol.Offset, ok bool) {
 	if len(c.working) > 0 {
 		h := &c.working[0]
@@ -89,24 +88,25 @@ func (c *Consumer) Processing() (id protocol.TopicID, index protocol.Partition, 
 	return h.part.id, h.part.index, h.offset, true
 }
 
-// Config is what the consumer was made from, and changed to since.
+// Config returns the consumer's current settings.
 func (c *Consumer) Config() *ConsumerConfig { return &c.cfg }
 
-// StopPolling tells the application not to call poll any more, after what it does
-// now, or to poll again. Heartbeats go on, until max.poll.interval.ms has passed.
+// StopPolling(true) makes the application stop calling poll after its current work, and StopPolling(false) resumes
+// polling. Heartbeats continue until max.poll.interval.ms has passed.
 func (c *Consumer) StopPolling(stop bool) { c.stopped, c.due = stop, 0 }
 
-// SetProcess changes how long a record takes, also the one at hand. Milliseconds.
+// SetProcess sets the processing time per record in milliseconds. It also applies to the current record.
 func (c *Consumer) SetProcess(ms int64) { c.cfg.App.ProcessMs, c.due = max(0, ms), 0 }
 
-// SetTopics changes the subscription: the next poll joins the group with it.
+// SetTopics changes the subscription. The next poll rejoins the group with the new topics.
 func (c *Consumer) SetTopics(topics []string) {
 	c.cfg.Topics = topics
 	c.subscribe(topics)
 	c.rejoin, c.tell, c.hurry, c.due = true, true, true, 0
 }
 
-// Seek makes poll go on at an offset. Records of the partition in hand are put down.
+// Seek sets the offset from which poll continues in a partition. The partition's polled but unprocessed records
+// are discarded.
 func (c *Consumer) Seek(now protocol.Time, topic string, index protocol.Partition, o protocol.Offset) error {
 	p, err := c.assignedPart(now, topic, index)
 	if err != nil || o < 0 {
@@ -119,19 +119,19 @@ func (c *Consumer) Seek(now protocol.Time, topic string, index protocol.Partitio
 	return nil
 }
 
-// goTo moves a partition's position, and puts down what is in hand of it.
+// seekTo moves a partition's position, and discards its polled but unprocessed records.
 func (c *Consumer) goTo(p *part, o protocol.Offset) {
 	c.moveTo(p, o)
 	rest := lists.RemoveFunc(c.hand[c.handAt:], func(h handed) bool { return h.part == p })
 	c.hand = c.hand[:c.handAt+len(rest)]
 }
 
-// Pause keeps poll from returning records of a partition; it stays assigned.
+// Pause stops poll from returning records of a partition. The partition stays assigned.
 func (c *Consumer) Pause(now protocol.Time, topic string, index protocol.Partition) error {
 	return c.setPaused(now, topic, index, true)
 }
 
-// Resume ends a Pause.
+// Resume lets poll return records of a paused partition again.
 func (c *Consumer) Resume(now protocol.Time, topic string, index protocol.Partition) error {
 	return c.setPaused(now, topic, index, false)
 }
@@ -144,8 +144,8 @@ func (c *Consumer) setPaused(now protocol.Time, topic string, index protocol.Par
 	return err
 }
 
-// assignedPart finds a partition for a call of the application. Java throws
-// IllegalStateException for one that is not assigned.
+// assignedPart returns the partition for Seek, Pause or Resume. It returns an error if the partition is not
+// assigned, where Java throws IllegalStateException.
 func (c *Consumer) assignedPart(now protocol.Time, topic string, index protocol.Partition) (*part, error) {
 	c.now, c.due = max(c.now, now), 0
 	if c.ended != 0 {

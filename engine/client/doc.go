@@ -1,9 +1,8 @@
-// Package client holds the two machines that use a cluster, a Consumer and a
-// Producer, as Kafka's Java client would: without I/O. Requests come out, replies
-// go in, and a deadline says when to call again. The same machines serve the
-// simulator, a browser tab and the tests.
+// Package client implements a Consumer and a Producer that behave like Kafka's Java clients, as state machines
+// without I/O. The caller sends their requests, passes in the replies, and calls them again at their deadline. The
+// simulator, browser tabs and tests all use these clients.
 //
-// The owner's loop, for either machine m:
+// The caller's loop, for a consumer or producer m:
 //
 //	m.Tick(now)                      // at m.Deadline() or later
 //	for _, r := range m.Requests() { // send each, in this order
@@ -11,31 +10,29 @@
 //	}
 //	m.Sent()
 //	...
-//	m.Reply(now, &reply)             // each reply, as it comes
+//	m.Reply(now, &reply)             // each reply, as it arrives
 //
-// A machine that is not ticked is frozen; one that is dropped has crashed: nothing
-// leaves a group by itself. To leave politely call Close and go on until Closed.
+// To simulate a frozen process, stop calling Tick. To simulate a crash, drop the client: it does not leave its
+// group. For a graceful shutdown, call Close and continue the loop until Closed returns true.
 //
-// The application is part of the machine, because when it polls, processes and
-// commits is what the lessons are about: AppConfig says how long a record takes, when
-// offsets are committed, whether it processes in threads, what it writes and where it
-// crashes. A Consumer is a member of a classic group, of a group of KIP-848
-// (group.protocol=consumer) or of a share group (share=true); with an output topic it
-// has a Producer of its own, and with processing.guarantee=exactly_once transactions.
+// A Consumer includes its application, because the lessons are about when an application polls, processes and
+// commits. AppConfig sets the processing time, the commit policy, worker threads, output and crashes. A Consumer
+// joins a classic group, a KIP-848 group (group.protocol=consumer) or a share group (share=true). With an output
+// topic it has its own Producer, which uses transactions with processing.guarantee=exactly_once.
 //
-// A machine can be cloned at any time; the clone goes on by itself.
+// A client can be cloned at any time, and the clone runs independently.
 //
-// What is not modelled: compression (batches of other clients that are compressed have
-// offsets here, but no keys and values), interceptors, max.request.size for a request of
-// several batches, and partitioner.adaptive.partitioning.enable.
+// These features are not modelled: compression, interceptors, max.request.size for a request with several batches,
+// and partitioner.adaptive.partitioning.enable. Records in compressed batches from other clients have offsets
+// here, but no keys or values.
 package client
 
 import "partita/engine/protocol"
 
-// Request is one command for the cluster. A Producer lends it until Sent; a Consumer
-// makes each command anew and does not change it any more.
+// Request is one command for the cluster. A Producer's command is valid only until Sent. A Consumer allocates each
+// command and never modifies it afterwards.
 type Request struct {
 	Token   protocol.Token
-	Broker  int32 // where it goes; 0: any broker that is up
+	Broker  int32 // id of the destination broker; 0 means any live broker
 	Command protocol.Command
 }

@@ -10,9 +10,8 @@ import (
 	"partita/engine/statetest"
 )
 
-// TestExactlyOnceUnderFire: brokers crash and pause, workers crash and come back, the
-// network loses requests and replies. When all that is over, every record in has given
-// one record out.
+// TestExactlyOnceUnderFire checks that every input record results in exactly one output record, while brokers and
+// workers crash and restart and the network loses requests and replies.
 func TestExactlyOnceUnderFire(t *testing.T) {
 	for seed := range statetest.Runs(20) {
 		underFaults(t, seed)
@@ -75,7 +74,7 @@ func underFaults(t *testing.T, seed uint64) {
 		w.run(w.now + 10_000)
 		for i, m := range workers {
 			if s := m.see().State; s == client.Failed || s == client.Fenced {
-				workers[i] = hire() // whoever looks after the workers starts another
+				workers[i] = hire() // replace the failed worker, as a supervisor would
 			}
 		}
 	}
@@ -83,7 +82,7 @@ func underFaults(t *testing.T, seed uint64) {
 	w.run(w.now + 30_000)
 	never, once, again := times(reader.values, total)
 	if v := producer.p.View(); once != total || v.Acked != int64(total) {
-		t.Errorf("seed %d: of %d records %d gave nothing, %d one, %d more than one; producer %+v", seed, total, never, once, again, v)
+		t.Errorf("seed %d: of %d input records, %d have no output, %d have one, %d have several; want exactly one each; producer %+v", seed, total, never, once, again, v)
 		for _, m := range workers {
 			t.Logf("%s %+v", m.name, m.see())
 		}

@@ -9,14 +9,15 @@ import (
 	"partita/engine/ascii"
 )
 
-// option is a setting by Kafka's name and where it is kept: in one of the pointers.
+// option maps the Kafka name of a setting to the config field that stores it: num, text or flag. Options with
+// special set need their own conversion.
 type option struct {
 	name    string
 	num     *int64
 	min     int64
 	max     int64
 	text    *string
-	words   []string // what text may be; nil for anything but nothing
+	words   []string // allowed values of text; nil allows any non-empty string
 	flag    *bool
 	special uint8
 }
@@ -73,7 +74,7 @@ func (o *option) set(value string) error {
 	return nil
 }
 
-// word is the place of value among words.
+// wordIndex returns the index of value in words, or an error that lists the allowed values.
 func (o *option) word(words []string, value string) (int, error) {
 	i := slices.Index(words, value)
 	if i < 0 {
@@ -82,12 +83,13 @@ func (o *option) word(words []string, value string) (int, error) {
 	return i, nil
 }
 
-// refuse words an error as Kafka's ConfigException does.
+// invalidValueError returns an error with the same text as Kafka's ConfigException.
 func (o *option) refuse(value, why string) error {
 	return errors.New("Invalid value " + value + " for configuration " + o.name + ": " + why)
 }
 
-// Duration reads 200ms, 2s or 1m, or a number of milliseconds, from 0 to a day.
+// Duration parses a duration such as 200ms, 2s or 1m, or a plain number of milliseconds. The range is 0 to one
+// day.
 func Duration(text string) (ms int64, err error) {
 	number, unit := text, int64(1)
 	for _, u := range [...]struct {

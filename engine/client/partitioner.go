@@ -7,34 +7,34 @@ import (
 	"partita/engine/protocol"
 )
 
-// Partitioner chooses a partition for a record: partitioner.class. Own ones may be
-// given to NewProducerWith.
+// Partitioner chooses the partition for a record (partitioner.class). Pass a custom implementation to
+// NewProducerWith.
 type Partitioner interface {
-	// Partition is called for each record that names no partition itself. The answer is
-	// from 0 to partitions-1.
+	// Partition returns a partition from 0 to partitions-1. It is called for each record without an explicit
+	// partition.
 	Partition(topic protocol.TopicID, key []byte, partitions int32) int32
 
-	// Wrote tells where the record went, by how many bytes the batch there grew, and
-	// whether it is full now. It is called with 0 bytes first when the record would
-	// begin another batch: then true has Partition called once more.
+	// Wrote is called after a record was added to partition p, with the bytes that the batch grew by and whether
+	// it is now full. It is also called with 0 bytes before a record starts a new batch. If that call returns
+	// true, the producer calls Partition again.
 	Wrote(topic protocol.TopicID, p protocol.Partition, bytes int, full bool, partitions int32) bool
 
-	// Clone is a copy that goes on by itself from the same state.
+	// Clone returns an independent copy of the partitioner in its current state.
 	Clone() Partitioner
 }
 
-// Partitioners lists the names that partitioner.class may have here: Kafka's own and
-// those of two other clients that people meet.
+// Partitioners lists the supported values of partitioner.class: Kafka's partitioners, and the defaults of
+// librdkafka and Sarama.
 var Partitioners = []string{"default", "sticky", "roundrobin", "consistent_random", "sarama-hash"}
 
-// PartitionerNamed makes one of Partitioners; false for any other name.
+// PartitionerNamed returns the partitioner with a name from Partitioners, or false for any other name.
 //
-//   - default: murmur2 by key; without a key one partition until batch.size bytes went
-//     there, then another by chance (KIP-794, since Kafka 3.3).
-//   - sticky: the same, but another partition for each batch (KIP-480, Kafka 2.4).
-//   - roundrobin: each record the next partition, whatever its key.
-//   - consistent_random: librdkafka's default, CRC-32 by key, by chance without one.
-//   - sarama-hash: Sarama's default, FNV-1a by key, by chance without one.
+//   - default: murmur2 of the key. Records without a key go to one partition for batch.size bytes, then to a
+//     random partition (KIP-794, since Kafka 3.3).
+//   - sticky: like default, but switches the partition for each new batch (KIP-480, Kafka 2.4).
+//   - roundrobin: the next partition for each record, regardless of the key.
+//   - consistent_random: librdkafka's default. CRC-32 of the key, or random without a key.
+//   - sarama-hash: Sarama's default. FNV-1a of the key, or random without a key.
 func PartitionerNamed(name string, batchSize int64, ignoreKeys bool, seed uint64) (Partitioner, bool) {
 	chance := *rand.NewPCG(seed, 0x853c49e6748fea9b)
 	switch name {
@@ -56,13 +56,13 @@ func draw(chance *rand.PCG, n int32) int32 {
 	return int32(chance.Uint64() % uint64(n))
 }
 
-// sticky is murmur2 by key, and for records without a key one partition for a while.
+// sticky hashes keys with murmur2, and sends consecutive records without a key to the same partition.
 type sticky struct {
 	chance      rand.PCG
-	switchBytes int64 // 0: another partition for each batch
+	switchBytes int64 // bytes per partition before a switch; 0 switches for each batch
 	ignoreKeys  bool
-	keyed       bool    // the last record had a key that counted
-	topics      []stuck // by TopicID
+	keyed       bool    // whether the last record was partitioned by its key
+	topics      []stuck // the current partition of each topic, indexed by TopicID
 }
 
 type stuck struct {
@@ -91,10 +91,9 @@ func (s *sticky) reach(topic protocol.TopicID) {
 	}
 }
 
-// Wrote follows Java's BuiltInPartitioner: another partition by chance once batch.size
-// bytes went to this one, headers of batches included, but not while a batch there is
-// open, unless twice as much has gone there. KIP-480 has another for each batch, and
-// never the same again.
+// Wrote follows Java's BuiltInPartitioner. It switches to a random partition after batch.size bytes, including
+// batch headers. While a batch is still open, it waits until twice that size. The KIP-480 variant switches for
+// each new batch, always to a different partition.
 func (s *sticky) Wrote(topic protocol.TopicID, p protocol.Partition, bytes int, full bool, partitions int32) bool {
 	if int(topic) >= len(s.topics) || !s.topics[topic].chosen || s.topics[topic].part != int32(p) {
 		return false
@@ -128,8 +127,8 @@ func (s *sticky) Clone() Partitioner {
 	return &d
 }
 
-// roundRobin ignores keys.
-type roundRobin struct{ next []uint32 } // by TopicID
+// roundRobin uses the partitions in turn and ignores keys.
+type roundRobin struct{ next []uint32 } // indexed by TopicID
 
 func (r *roundRobin) Partition(topic protocol.TopicID, _ []byte, partitions int32) int32 {
 	for int(topic) >= len(r.next) {
@@ -144,7 +143,8 @@ func (r *roundRobin) Wrote(protocol.TopicID, protocol.Partition, int, bool, int3
 
 func (r *roundRobin) Clone() Partitioner { return &roundRobin{next: append(r.next[:0:0], r.next...)} }
 
-// hashed is another client's way: a hash by key, chance without one.
+// hashed is the partitioner of librdkafka and Sarama. It hashes the key, and picks a random partition if there is
+// no key.
 type hashed struct {
 	chance rand.PCG
 	place  func(key []byte, partitions int32) int32

@@ -9,10 +9,11 @@ import (
 	"partita/engine/size"
 )
 
-// Producer is a producer. With idempotence, its default, records of one partition keep
-// their order and are written once; where the first batches to a new partition change places
-// on their way, those that come late are given up (KAFKA-15591). Without idempotence, a batch
-// that is sent again may be written twice, and behind a later one unless
+// Producer models the Java producer. With idempotence, the default, the records of a partition are written once
+// and in order. If the first batches to a new partition are reordered in transit, the late batches fail
+// (KAFKA-15591).
+//
+// Without idempotence, a retried batch can be written twice. It can also be written after a later batch, unless
 // max.in.flight.requests.per.connection is 1.
 type Producer struct {
 	cfg   ProducerConfig
@@ -21,11 +22,11 @@ type Producer struct {
 	connections
 	transactions
 	topics   []*producerTopic
-	recent   *producerTopic // that of the record before
+	recent   *producerTopic // topic of the previous record, cached to save a lookup
 	spare    []*producerBatch
-	sent     []*producerBatch // under way, oldest first
-	rounds   []round          // the requests that they are part of
-	serial   uint64           // of rounds
+	sent     []*producerBatch // batches in flight, oldest first
+	rounds   []round          // the produce requests that contain the batches in flight
+	serial   uint64           // counter for the serial numbers of rounds
 	requests []Request
 	facts    []Fact
 	token    protocol.Token
@@ -36,48 +37,49 @@ type Producer struct {
 	view     ProducerView
 }
 
-// ProducerView counts records.
+// ProducerView holds a producer's record counts and its transaction state.
 type ProducerView struct {
-	Queued   int64 // accepted and not sent
-	InFlight int64 // sent and not answered
+	Queued   int64 // records accepted by Send and not yet sent
+	InFlight int64 // records sent and waiting for a reply
 	Acked    int64
 	Failed   int64
 
 	State      TxnState
-	ProducerID int64 // -1 before it has one, and without idempotence
+	ProducerID int64 // -1 without idempotence, or before an id is assigned
 	Epoch      int16
-	Fault      protocol.Code // why State is AbortableError or FatalError
+	Fault      protocol.Code // the error that caused the state AbortableError or FatalError
 }
 
-// producerTopic is what the producer knows of a topic. Records sent before its
-// metadata came wait in early.
+// producerTopic is the producer's state for one topic. Records sent before the topic's metadata has arrived wait
+// in early.
 type producerTopic struct {
 	name  string
 	id    protocol.TopicID
 	known bool
-	fresh protocol.Time  // when its metadata came
-	count int32          // partitions now
-	parts []producerPart // never shrinks: batches under way may name the last one
+	fresh protocol.Time  // time when the topic's metadata last arrived
+	count int32          // current number of partitions
+	parts []producerPart // never shrinks, because batches in flight may refer to any index
 	early []earlyRecord
 
-	// busy lists the partitions that have batches or unsettled sequences, ascending. Each Tick looks at these only.
+	// busy lists the partitions that have batches or unresolved sequence numbers, in ascending order. Tick checks
+	// only these partitions.
 	busy []protocol.Partition
 }
 
 type producerPart struct {
-	queue    []*producerBatch // oldest first; the last may be open
+	queue    []*producerBatch // batches to send, oldest first; the last batch may still be open
 	inFlight int64
 	lead     leader
 
-	// What an idempotent producer keeps of a partition.
-	id         int64 // that the sequences are of, with epoch
+	// State of an idempotent producer for this partition.
+	id         int64 // producer id that, with epoch, the sequence numbers belong to
 	epoch      int16
-	next       int32 // sequence of the next record that is sent the first time
-	acked      int32 // sequence of the last record acknowledged; -1 none
-	batches    int64 // that got a sequence
-	unresolved bool  // a batch was given up and nobody knows whether it was written
-	expected   int32 // the sequence after that batch
-	rewrite    bool  // its sequences start anew in the next epoch
+	next       int32 // sequence number for the next new record
+	acked      int32 // sequence number of the last acknowledged record; -1 if none
+	batches    int64 // number of batches that were assigned a sequence number
+	unresolved bool  // whether a failed batch may or may not have been written
+	expected   int32 // the sequence number after the unresolved batch
+	rewrite    bool  // whether the sequence numbers must restart in the next epoch
 }
 
 type earlyRecord struct {
@@ -86,61 +88,61 @@ type earlyRecord struct {
 	accepted  protocol.Time
 }
 
-// producerBatch is one batch, open or closed. Batches are used again.
+// producerBatch is one record batch, open or closed. Finished batches are reused through Producer.spare.
 type producerBatch struct {
 	topic    *producerTopic
 	part     protocol.Partition
 	build    batch.Builder
 	bytes    []byte
 	open     bool
-	size     int // while open, with what it holds
+	size     int // current size in bytes, while the batch is open
 	records  int64
-	memory   int64         // what its records take of buffer.memory
-	created  protocol.Time // when its first record was accepted
-	notUntil protocol.Time // retry.backoff.ms
-	deadline protocol.Time // request.timeout.ms, while under way
+	memory   int64         // bytes of buffer.memory that the batch's records use
+	created  protocol.Time // time when the batch's first record was accepted
+	notUntil protocol.Time // earliest time of the next retry (retry.backoff.ms)
+	deadline protocol.Time // deadline of the request in flight (request.timeout.ms)
 	attempts int64
 	token    protocol.Token
-	broker   int32  // where it is under way
-	round    uint64 // and as part of which request
-	sealed   bool   // bytes are those of the whole batch
-	split    bool   // came of a batch that was too large
+	broker   int32  // broker that the batch is in flight to
+	round    uint64 // serial number of the request that contains the batch
+	sealed   bool   // whether bytes holds the finished batch
+	split    bool   // whether the batch is part of a split, oversized batch
 	cmd      protocol.Produce
 
-	sequenced bool // it was sent with a sequence, which it keeps
-	reset     bool // its sequence was given anew in a new epoch
+	sequenced bool // whether the batch has a sequence number, which retries reuse
+	reset     bool // whether the sequence number was reassigned in a new epoch
 	seq       int32
-	nth       int64 // of the partition's batches
+	nth       int64 // index of the batch among the partition's sequenced batches
 	id        int64
 	epoch     int16
 }
 
-// round is one ProduceRequest: batches of different partitions for one broker. Kafka
-// counts these, not batches, for max.in.flight.requests.per.connection.
+// round is one ProduceRequest, with batches of different partitions for one broker.
+// max.in.flight.requests.per.connection limits these requests, not the batches.
 type round struct {
 	serial uint64
 	broker int32
-	left   int // batches not answered
+	left   int // number of batches that still wait for a reply
 }
 
-// askedMetadata is the one Metadata request that may be under way.
+// askedMetadata is the state of the producer's Metadata request. At most one is in flight.
 type askedMetadata struct {
-	token    protocol.Token // 0: none
+	token    protocol.Token // 0 if no request is in flight
 	deadline protocol.Time
 	notUntil protocol.Time
 	failures int
 	cmd      protocol.Metadata
 }
 
-// Errors of Send.
+// Errors that Send returns.
 var (
 	ErrBufferFull     = errors.New("buffer.memory is used up: the producer is faster than the cluster")
 	ErrRecordTooLarge = errors.New("the record is larger than max.request.size")
 	ErrClosed         = errors.New("the producer is closed")
 )
 
-// NewProducer makes a producer; seed feeds its random numbers. An unknown
-// partitioner.class counts as default; ProducerConfig.Set refuses it earlier.
+// NewProducer returns a producer whose partitioner uses the given random seed. An unknown partitioner.class is
+// treated as "default", but ProducerConfig.Set already rejects unknown names.
 func NewProducer(cfg ProducerConfig, seed uint64) *Producer {
 	p, ok := PartitionerNamed(cfg.Partitioner, cfg.BatchSize, cfg.PartitionerIgnoreKeys, seed)
 	if !ok {
@@ -149,7 +151,7 @@ func NewProducer(cfg ProducerConfig, seed uint64) *Producer {
 	return NewProducerWith(cfg, p)
 }
 
-// NewProducerWith makes a producer with a partitioner of one's own.
+// NewProducerWith returns a producer with a custom partitioner.
 func NewProducerWith(cfg ProducerConfig, p Partitioner) *Producer {
 	made := &Producer{cfg: cfg, parts: p}
 	made.chance.Seed(1, uint64(placeFNV1a([]byte(cfg.ClientID), maxInt32)))
@@ -157,14 +159,13 @@ func NewProducerWith(cfg ProducerConfig, p Partitioner) *Producer {
 	return made
 }
 
-// Send accepts one record: for a partition, or for the partitioner's choice with -1.
-// A nil key or value is null. The bytes are copied. The record is on its way only
-// after Tick.
+// Send queues a copy of one record for a partition. With partition -1, the partitioner chooses. A nil key or value
+// is null. The record is not sent before the next Tick.
 func (p *Producer) Send(now protocol.Time, topic string, partition int32, key, value []byte, headers []batch.RecordHeader) error {
 	return p.SendEntry(now, topic, partition, &batch.Entry{Timestamp: int64(p.Wall(now)), Key: key, Value: value, Headers: headers})
 }
 
-// SendEntry is Send for those who have a record with its timestamp, which stays theirs.
+// SendEntry is like Send, but takes a record with its own timestamp. It does not retain e.
 func (p *Producer) SendEntry(now protocol.Time, topic string, partition int32, e *batch.Entry) error {
 	size := charge(e)
 	switch {
@@ -198,10 +199,10 @@ func (p *Producer) SendEntry(now protocol.Time, topic string, partition int32, e
 	return nil
 }
 
-// charge is what a record takes of buffer.memory, until it is acknowledged or given up.
+// bufferBytes returns how many bytes of buffer.memory a record uses until it is acknowledged or fails.
 func charge(e *batch.Entry) int64 { return int64(len(e.Key) + len(e.Value) + 32) }
 
-// cloneBytes copies and keeps the difference between null and empty.
+// cloneBytes returns a copy of b, preserving the difference between nil and empty.
 func cloneBytes(b []byte) []byte {
 	if b == nil {
 		return nil
@@ -228,8 +229,8 @@ func (p *Producer) topic(name string) *producerTopic {
 	return t
 }
 
-// add puts a record into the open batch of its partition, or begins another. Before
-// that the partitioner may choose again, as Java's RecordAccumulator lets it.
+// add appends a record to the open batch of its partition, or starts a new batch. Before a new batch starts, the
+// partitioner may choose again, as in Java's RecordAccumulator.
 func (p *Producer) add(t *producerTopic, now protocol.Time, partition int32, e *batch.Entry) {
 	chosen := partition
 	if chosen < 0 {
@@ -257,8 +258,8 @@ func (p *Producer) add(t *producerTopic, now protocol.Time, partition int32, e *
 	}
 }
 
-// put puts a record into the open batch of a partition, which is so long then; nil where
-// there is none. If the record does not fit, the batch is closed.
+// put appends a record to a partition's open batch, and returns the batch and its new size. It returns nil if no
+// batch is open. If the record does not fit, it closes the batch and returns nil.
 func (p *Producer) put(part *producerPart, e *batch.Entry) (b *producerBatch, size int) {
 	last := len(part.queue) - 1
 	if last < 0 || !part.queue[last].open {
@@ -286,39 +287,39 @@ func (p *Producer) newBatch(t *producerTopic, part protocol.Partition, now proto
 	return b
 }
 
-// Flush sends what is queued without waiting for linger.ms.
+// Flush sends the queued records without waiting for linger.ms.
 func (p *Producer) Flush(now protocol.Time) {
 	p.flushing = true
 	p.Tick(now)
 }
 
-// Close sends what is queued and accepts nothing more.
+// Close sends the queued records and rejects any new records.
 func (p *Producer) Close(now protocol.Time) {
 	p.closing = true
 	p.Flush(now)
 }
 
-// Idle reports whether nothing is queued or under way.
+// Idle reports whether no records are queued or in flight, and no transaction is committing or aborting.
 func (p *Producer) Idle() bool {
 	return p.view.Queued == 0 && p.view.InFlight == 0 && p.state != Committing && p.state != Aborting
 }
 
-// Config is the producer's settings, to look at.
+// Config returns the producer's settings. The caller must not modify them.
 func (p *Producer) Config() *ProducerConfig { return &p.cfg }
 
-// View counts the producer's records.
+// View returns the producer's record counts and transaction state.
 func (p *Producer) View() ProducerView {
 	v := p.view
 	v.State, v.ProducerID, v.Epoch, v.Fault = p.state, p.id, p.epoch, p.fault
 	return v
 }
 
-// Size is about how much memory the producer takes, in bytes: records that were not
-// acknowledged yet, and what is kept to be used again.
+// Size returns the producer's approximate memory usage in bytes: unacknowledged records, and batches kept for
+// reuse.
 func (p *Producer) Size() int64 {
 	batches := len(p.sent) + len(p.spare)
 	for _, t := range p.topics {
-		batches += len(t.early) // each may become one
+		batches += len(t.early) // Each record that waits for metadata may need its own batch.
 		for _, i := range t.busy {
 			batches += len(t.parts[i].queue)
 		}
@@ -326,17 +327,17 @@ func (p *Producer) Size() int64 {
 	return p.memory + size.Batch*int64(batches)
 }
 
-// Requests gives the commands to send now, in order; lent until Sent.
+// Requests returns the requests to send, in order. They are valid until Sent is called.
 func (p *Producer) Requests() []Request { return p.requests }
 
-// Sent tells that Requests were sent.
+// Sent clears the list of requests. Call it after sending them.
 func (p *Producer) Sent() {
 	clear(p.requests)
 	p.requests = p.requests[:0]
 }
 
-// Facts gives what happened since ClearFacts: FactSent and FactSendFailed.
+// Facts returns the events since the last ClearFacts, such as FactSent and FactSendFailed.
 func (p *Producer) Facts() []Fact { return p.facts }
 
-// ClearFacts takes the facts back.
+// ClearFacts clears the list of facts.
 func (p *Producer) ClearFacts() { p.facts = p.facts[:0] }

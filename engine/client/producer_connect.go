@@ -2,16 +2,16 @@ package client
 
 import "partita/engine/protocol"
 
-// With acks=0 no answer tells whether a broker is still there. Kafka's client knows it by its connection:
-// records wait while there is none, and only what was under way when it broke is lost. Here a connection
-// is open from the answer to its first request on, as Kafka's begin with ApiVersions, until a request to
-// that broker ends with NetworkException.
+// With acks=0, a producer gets no replies that would show whether a broker is alive. Kafka's client uses the
+// connection state instead: records wait while there is no connection, and only records in flight are lost when it
+// breaks. Here a connection is open once its first request is answered, like Kafka's ApiVersions handshake. It
+// closes when a request to that broker fails with NetworkException.
 
 // connectMs is socket.connection.setup.timeout.ms.
 const connectMs = 10_000
 
-// brokerBits is where a token names the broker that the request went to: of a Produce with acks=0
-// nothing else is kept.
+// brokerBits is the bit position of the destination broker's id in a token. The producer keeps no other state for
+// a Produce with acks=0.
 const brokerBits = 40
 
 func tokenFor(broker int32, tok protocol.Token) protocol.Token {
@@ -20,13 +20,14 @@ func tokenFor(broker int32, tok protocol.Token) protocol.Token {
 
 func brokerIn(tok protocol.Token) int32 { return int32(tok >> brokerBits) }
 
-// reaches tells whether records may go to a broker now. With acks=0 it opens the connection if there is none.
+// canReach reports whether records can be sent to a broker now. With acks=0, it starts to open the connection if
+// necessary.
 func (p *Producer) reaches(broker int32, now protocol.Time) bool {
 	c := p.conn(broker)
 	if c.at > now || c.open || p.cfg.Acks != 0 {
 		return c.at <= now
 	}
-	if c.opening != 0 { // no answer for so long
+	if c.opening != 0 { // The connection setup has timed out.
 		c.opening = 0
 		p.hangUp(broker, now)
 		return false
@@ -37,11 +38,11 @@ func (p *Producer) reaches(broker int32, now protocol.Time) bool {
 	return false
 }
 
-// connection takes what shows that a connection is open, or has broken.
+// updateConnection marks a broker's connection as open or broken, depending on the reply.
 func (p *Producer) connection(now protocol.Time, r *protocol.Reply) {
 	c := p.conn(brokerIn(r.Token))
 	switch {
-	case !c.open && r.Token != c.opening: // of a connection that is known to have broken
+	case !c.open && r.Token != c.opening: // Ignore late replies from a connection that already broke.
 	case r.Code == protocol.NetworkException:
 		c.open, c.opening = false, 0
 		p.hangUp(c.to, now)

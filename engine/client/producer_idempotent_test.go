@@ -17,7 +17,7 @@ func idempotentConfig() client.ProducerConfig {
 	return cfg
 }
 
-// oneByOne sends n records, each in a batch of its own, and lets time pass.
+// sendOneByOne sends n numbered records, 1 ms apart and each in its own batch.
 func (b *bench) oneByOne(from, n int, at protocol.Time) {
 	for i := range n {
 		b.send(at+protocol.Time(i), "", strconv.Itoa(from+i))
@@ -25,7 +25,7 @@ func (b *bench) oneByOne(from, n int, at protocol.Time) {
 	}
 }
 
-// until runs until a time in steps of 10 ms.
+// runBetween runs the producer from one time to another in steps of 10 ms.
 func (b *bench) until(from, to protocol.Time) {
 	for at := from; at <= to; at += 10 {
 		b.run(at)
@@ -67,12 +67,13 @@ func TestIdempotenceWritesOnceAndInOrder(t *testing.T) {
 		b.until(10, 30_000)
 		b.wrote(numbers(10))
 		if v := b.p.View(); v.Acked != 10 || v.State != client.Ready || v.ProducerID < 0 || v.Epoch != 0 {
-			t.Errorf("%s: %+v", c.name, v)
+			t.Errorf("%s: got %+v, want 10 acknowledged records, state Ready, a producer id and epoch 0", c.name, v)
 		}
 	}
 }
 
-// TestNoIdempotenceGetsItWrong is the same without: it shows what idempotence is for.
+// TestNoIdempotenceGetsItWrong checks that without idempotence, lost requests and replies cause duplicates or
+// reordering.
 func TestNoIdempotenceGetsItWrong(t *testing.T) {
 	cfg := idempotentConfig()
 	cfg.EnableIdempotence = false
@@ -87,7 +88,7 @@ func TestNoIdempotenceGetsItWrong(t *testing.T) {
 	b.oneByOne(0, 5, 0)
 	b.until(10, 70_000)
 	if _, values := b.log(0); slices.Equal(values, numbers(5)) || len(values) < 5 {
-		t.Errorf("the log has %v", values)
+		t.Errorf("the log has %v, want at least five records, with duplicates or out of order", values)
 	}
 }
 
@@ -125,7 +126,7 @@ func TestRecordsWaitForTheProducerID(t *testing.T) {
 	}
 	b.oneByOne(0, 3, 0)
 	if b.produced != 0 {
-		t.Error("records without a producer id")
+		t.Error("the producer sent records before it had a producer id")
 	}
 	b.until(10, 62_000)
 	b.wrote(numbers(3))
@@ -136,7 +137,7 @@ func TestBatchesThatAreTooLargeAreSplit(t *testing.T) {
 		cfg := idempotentConfig()
 		cfg.EnableIdempotence, cfg.LingerMs, cfg.BatchSize = idempotent, 5, 100_000
 		if !idempotent {
-			cfg.MaxInFlight = 1 // or the halves overtake each other
+			cfg.MaxInFlight = 1 // Otherwise the parts of a split batch could be reordered.
 		}
 		b := newBench(t, cfg, 1)
 		b.e.Apply(0, 1, 1, &protocol.AlterConfig{Topic: "orders", Entries: []protocol.ConfigEntry{{Name: "max.message.bytes", Value: "300"}}})
@@ -149,13 +150,13 @@ func TestBatchesThatAreTooLargeAreSplit(t *testing.T) {
 		b.until(10, 100)
 		b.wrote(numbers(100))
 		if v := b.p.View(); v.Acked != 100 || v.Epoch > 0 {
-			t.Errorf("idempotent %v: %+v", idempotent, v)
+			t.Errorf("idempotent=%v: got %+v, want 100 acknowledged records and no epoch bump", idempotent, v)
 		}
 		one := strings.Repeat("x", 400)
 		b.send(200, "", one)
 		b.until(200, 300)
 		if v := b.p.View(); v.Failed != 1 {
-			t.Errorf("one record that is too large cannot be split: %+v", v)
+			t.Errorf("got %+v, want one failed record: a single oversized record cannot be split", v)
 		}
 	}
 }
@@ -208,7 +209,7 @@ func TestProducerFollowsTheLeader(t *testing.T) {
 		answer(true)
 	}
 	if want := "101:0 101:1 101:2"; strings.Join(log, " ") != want || len(waiting) != 2 {
-		t.Fatalf("%v, %d under way, want %s: max.in.flight is 2", log, len(waiting), want)
+		t.Fatalf("got requests (broker:sequence) %v with %d in flight, want %s with 2 in flight (max.in.flight)", log, len(waiting), want)
 	}
 	for _, r := range waiting {
 		p.Reply(now, &protocol.Reply{Token: r.Token, Code: protocol.NotLeaderOrFollower})
@@ -221,7 +222,7 @@ func TestProducerFollowsTheLeader(t *testing.T) {
 	}
 	log = slices.DeleteFunc(log, func(s string) bool { return s[:3] != "102" })
 	if want := "102:1 102:2 102:3"; strings.Join(log, " ") != want || !p.Idle() {
-		t.Errorf("%v, want %s", log, want)
+		t.Errorf("requests (broker:sequence) to the new leader: got %v, want %s", log, want)
 	}
 }
 
@@ -246,14 +247,14 @@ func TestIdempotenceSettings(t *testing.T) {
 			got = err.Error()
 		}
 		if got != c.want {
-			t.Errorf("%s: %q, want %q", c.settings, got, c.want)
+			t.Errorf("%s: got error %q, want %q", c.settings, got, c.want)
 		}
 	}
 	cfg := client.DefaultProducerConfig()
 	if err := cfg.Set("compression.type", "gzip"); err == nil || !strings.Contains(err.Error(), "not modelled") {
-		t.Errorf("gzip: %v", err)
+		t.Errorf("compression.type=gzip: got %v, want a \"not modelled\" error", err)
 	}
 	if err := cfg.Set("compression.type", "zip"); err == nil || err.Error() != "Invalid value zip for configuration compression.type: String must be one of: none, gzip, snappy, lz4, zstd" {
-		t.Errorf("zip: %v", err)
+		t.Errorf("compression.type=zip: got %v, want Kafka's error for an invalid value", err)
 	}
 }

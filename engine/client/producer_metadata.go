@@ -6,7 +6,7 @@ import (
 	"partita/engine/protocol"
 )
 
-// dropEarly gives up the first n records of a topic that waited for its metadata.
+// failEarlyRecords fails the first n records that are waiting for the metadata of topic t.
 func (p *Producer) dropEarly(t *producerTopic, n int, now protocol.Time, code protocol.Code) {
 	if n == 0 {
 		return
@@ -21,7 +21,8 @@ func (p *Producer) dropEarly(t *producerTopic, n int, now protocol.Time, code pr
 		Offset: -1, End: protocol.Offset(n)})
 }
 
-// refresh asks for the metadata of topics that are unknown or whose answer is old.
+// refreshMetadata requests metadata for topics whose metadata is stale, and for unknown topics that have waiting
+// records.
 func (p *Producer) refresh(now protocol.Time) {
 	a := &p.asked
 	if a.token != 0 && now >= a.deadline {
@@ -68,9 +69,9 @@ func (p *Producer) metadata(now protocol.Time, r *protocol.Reply) {
 	}
 }
 
-// applyMetadata takes what the cluster says of a topic and places the records that waited.
+// applyMetadata stores a topic's metadata and adds the records that waited for it to batches.
 func (p *Producer) applyMetadata(t *producerTopic, m *protocol.TopicMetadata, now protocol.Time) {
-	again := t.known && t.id != m.Topic // deleted, and made once more
+	again := t.known && t.id != m.Topic // the topic was deleted and created again
 	t.id, t.known, t.fresh, t.count = m.Topic, true, now, int32(len(m.Partitions))
 	for len(t.parts) < len(m.Partitions) {
 		t.parts = append(t.parts, producerPart{lead: unknownLeader, id: -1, epoch: -1, acked: -1})

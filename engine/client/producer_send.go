@@ -6,14 +6,14 @@ import (
 	"partita/engine/protocol"
 )
 
-// Tick asks for metadata, gives up what took too long and sends what is ready.
+// Tick refreshes metadata, expires requests and batches that have timed out, and sends the batches that are ready.
 func (p *Producer) Tick(now protocol.Time) {
 	p.expire(now)
 	p.refresh(now)
 	p.transact(now)
 	for p.drain(now) {
 	}
-	p.transact(now) // what came to its end by that
+	p.transact(now) // sending may have finished the last batch of a transaction
 	for _, t := range p.topics {
 		t.busy = lists.RemoveFunc(t.busy, func(i protocol.Partition) bool {
 			part := &t.parts[i]
@@ -25,7 +25,7 @@ func (p *Producer) Tick(now protocol.Time) {
 	}
 }
 
-// Deadline is when Tick is next due; false when nothing is.
+// Deadline returns the time when Tick must next be called. It returns false if no work is pending.
 func (p *Producer) Deadline() (at protocol.Time, ok bool) {
 	soonest := func(t protocol.Time) {
 		if !ok || t < at {
@@ -67,7 +67,7 @@ func (a *askedMetadata) next() protocol.Time {
 	return a.notUntil
 }
 
-// readyAt is when the oldest batch of a partition may be sent.
+// readyAt returns the earliest time when the oldest batch of a partition may be sent.
 func (p *Producer) readyAt(part *producerPart) protocol.Time {
 	b := part.queue[0]
 	if !b.open || p.flushing || p.state == Committing {
@@ -76,8 +76,8 @@ func (p *Producer) readyAt(part *producerPart) protocol.Time {
 	return b.created.Plus(protocol.Time(p.cfg.LingerMs))
 }
 
-// mayGo holds back a partition whose broker has too many requests under way, or whose
-// next batch must not be sent yet for its sequence.
+// canSendBatch reports whether the next batch of a partition may be sent. It returns false if the leader has too
+// many requests in flight, or if the batch must wait to keep the sequence order.
 func (p *Producer) mayGo(part *producerPart) bool {
 	n := int64(0)
 	for i := range p.rounds {
@@ -88,8 +88,8 @@ func (p *Producer) mayGo(part *producerPart) bool {
 	return n < p.cfg.MaxInFlight && (p.cfg.MaxInFlight > 1 || part.inFlight == 0) && p.inSequence(part)
 }
 
-// drain sends one request to each broker: the oldest batch of every partition that is
-// ready. It reports whether there was one.
+// drain sends at most one request to each broker, with the oldest batch of every partition that is ready. It
+// reports whether it sent any request.
 func (p *Producer) drain(now protocol.Time) bool {
 	before := p.serial
 	for _, t := range p.topics {
@@ -124,11 +124,11 @@ func (p *Producer) drain(now protocol.Time) bool {
 
 func newRound(serial uint64, broker int32) round { return round{serial: serial, broker: broker} }
 
-// shortQueue is the length up to which batches are moved up when the oldest one goes.
+// shortQueue is the longest queue in which pop moves the remaining batches to the front.
 const shortQueue = 32
 
-// pop takes the oldest batch of a partition. Nearly always there are few, and the same
-// memory serves for ever; a producer that is faster than the cluster may have a million.
+// pop removes and returns the oldest batch of a partition. A short queue is shifted, so that its array is reused.
+// A long queue is resliced, because a producer that is faster than the cluster can queue a million batches.
 func (part *producerPart) pop() *producerBatch {
 	b := part.queue[0]
 	if len(part.queue) <= shortQueue {
@@ -165,7 +165,8 @@ func (p *Producer) dispatch(t *producerTopic, part *producerPart, r *round, now 
 	p.sent = append(p.sent, b)
 }
 
-// acked ends a batch that the cluster has, at base (-1 when it does not say).
+// completeBatch counts a batch as acknowledged and releases it. base is the batch's first offset, or -1 if
+// unknown.
 func (p *Producer) acked(b *producerBatch, now protocol.Time, base protocol.Offset) {
 	p.view.Acked += b.records
 	p.facts = append(p.facts, Fact{At: now, Kind: FactSent, Topic: b.topic.name, ID: b.topic.id,
@@ -185,11 +186,11 @@ func (p *Producer) failed(b *producerBatch, now protocol.Time, code protocol.Cod
 	p.release(b)
 }
 
-// spareMost bounds the batches that are kept to be used again.
+// maxSpareBatches limits how many finished batches are kept for reuse.
 const spareMost = 256
 
-// release gives a batch's memory back. With acks=0 the request is lent until Sent, so
-// its bytes must not be used again yet; such batches are left to the collector.
+// release returns a batch's memory to buffer.memory and keeps the batch for reuse. With acks=0 the batch is not
+// reused, because the request refers to its bytes until Sent is called.
 func (p *Producer) release(b *producerBatch) {
 	p.memory -= b.memory
 	if p.cfg.Acks != 0 && b.sealed && len(p.spare) < spareMost {
@@ -197,7 +198,7 @@ func (p *Producer) release(b *producerBatch) {
 	}
 }
 
-// Reply takes the answer to one request. Answers to requests given up are ignored.
+// Reply handles the reply to a request. It ignores replies to requests that the producer has abandoned.
 func (p *Producer) Reply(now protocol.Time, r *protocol.Reply) {
 	switch {
 	case r.Token == 0:
@@ -218,7 +219,7 @@ func (p *Producer) Reply(now protocol.Time, r *protocol.Reply) {
 	p.Tick(now)
 }
 
-// answered takes the answer to a batch.
+// handleProduceReply completes, splits or retries a batch, depending on the code of the reply.
 func (p *Producer) answered(b *producerBatch, now protocol.Time, r *protocol.Reply) {
 	if r.Code == protocol.NetworkException {
 		p.hangUp(b.broker, now)
@@ -240,7 +241,8 @@ func (p *Producer) answered(b *producerBatch, now protocol.Time, r *protocol.Rep
 	}
 }
 
-// hangUp ends all that is under way to a broker whose connection broke.
+// handleDisconnect handles a broken connection to a broker. It marks all metadata as stale, and retries or fails
+// the batches in flight to that broker.
 func (p *Producer) hangUp(broker int32, now protocol.Time) {
 	p.broken(broker, now)
 	for _, t := range p.topics {
@@ -255,12 +257,12 @@ func (p *Producer) hangUp(broker int32, now protocol.Time) {
 	}
 }
 
-// outdated has a topic's metadata asked for again.
+// markMetadataStale makes the producer request the topic's metadata again.
 func (p *Producer) outdated(t *producerTopic, now protocol.Time) {
 	t.fresh = min(t.fresh, now-protocol.Time(p.cfg.MetadataMaxAgeMs))
 }
 
-// removeInFlight takes batch i from those under way.
+// removeInFlight removes batch i from the in-flight list and returns it.
 func (p *Producer) removeInFlight(i int) *producerBatch {
 	b := p.sent[i]
 	p.sent = lists.RemoveAt(p.sent, i)
@@ -274,7 +276,8 @@ func (p *Producer) removeInFlight(i int) *producerBatch {
 	return b
 }
 
-// retry puts a batch back into its queue, or gives it up.
+// retry puts a batch back into its queue. If the batch has timed out, has no retries left or cannot be retried
+// after this error, retry fails it instead.
 func (p *Producer) retry(b *producerBatch, now protocol.Time, code protocol.Code) {
 	if code.RefreshMetadata() {
 		p.outdated(b.topic, now)
@@ -289,8 +292,7 @@ func (p *Producer) retry(b *producerBatch, now protocol.Time, code protocol.Code
 	p.requeue(b)
 }
 
-// expire handles requests without an answer and batches older than
-// delivery.timeout.ms.
+// expire handles requests that have timed out and batches that are older than delivery.timeout.ms.
 func (p *Producer) expire(now protocol.Time) {
 	limit := protocol.Time(p.cfg.DeliveryTimeoutMs)
 	for {
@@ -321,8 +323,8 @@ func (p *Producer) expire(now protocol.Time) {
 	}
 }
 
-// overdue gives up a batch that is older than delivery.timeout.ms. One that was sent
-// before may have been written or not.
+// expireBatch fails a batch that is older than delivery.timeout.ms. If the batch was already retried, the broker
+// may have written it, so the partition's sequence is marked as unresolved.
 func (p *Producer) overdue(b *producerBatch, now protocol.Time) {
 	if b.sequenced && b.attempts > 1 {
 		part := &b.topic.parts[b.part]

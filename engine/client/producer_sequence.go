@@ -6,19 +6,19 @@ import (
 	"partita/engine/protocol"
 )
 
-// Sequences, after Java's TransactionManager and RecordAccumulator. Without idempotence
-// none of this does anything.
+// This file manages the sequence numbers of an idempotent producer. It follows Java's TransactionManager and
+// RecordAccumulator. A producer without idempotence has no sequence numbers.
 
 func addSequence(seq int32, n int64) int32 { return batch.AddSequence(seq, int32(n)) }
 
-// follows reports whether sequence b comes after a; they wrap around after 2^31-1.
+// follows reports whether sequence number b comes after a. Sequence numbers wrap around after 2^31-1.
 func follows(a, b int32) bool {
 	d := uint32(b-a) & maxInt32
 	return d > 0 && d < 1<<30
 }
 
-// inSequence reports whether the next batch of a partition may be sent, now that the
-// ones before it are where they are.
+// inSequence reports whether the next batch of a partition can be sent without breaking the order of sequence
+// numbers.
 func (p *Producer) inSequence(part *producerPart) bool {
 	if !p.idempotent {
 		return true
@@ -28,20 +28,21 @@ func (p *Producer) inSequence(part *producerPart) bool {
 	}
 	b := part.queue[0]
 	first := p.firstUnderWay(part)
-	if b.sequenced { // sent again: only when everything before it has been answered
+	// Resend a batch only when no earlier batch is unfinished.
+	if b.sequenced {
 		return first == nil || !follows(first.seq, b.seq)
 	}
 	stale := part.id != p.id || part.epoch != p.epoch
 	return !part.unresolved && (first == nil || !stale && part.batches-first.nth < min(window, p.cfg.MaxInFlight))
 }
 
-// window is how many batches of a partition a broker remembers. None may be sent while
-// one so far back is not answered. Over TCP, where answers stay in order, Java need not
-// think of that, but a simulated network may lose one alone.
+// window is the number of batches that a broker remembers for each producer and partition. The producer sends no
+// new batch that is this far ahead of an unanswered batch. Java needs no such check, because TCP keeps responses
+// in order. The simulated network, however, can lose a single response.
 const window = 5
 
-// firstUnderWay is the batch with the lowest sequence that was sent and is not done,
-// be it under way or waiting to be sent again.
+// firstUnfinishedBatch returns the batch with the lowest sequence number that is in flight or waits for a retry.
+// It returns nil if the partition has no such batch.
 func (p *Producer) firstUnderWay(part *producerPart) (first *producerBatch) {
 	look := func(b *producerBatch) {
 		if b.sequenced && &b.topic.parts[b.part] == part && (first == nil || follows(b.seq, first.seq)) {
@@ -60,7 +61,8 @@ func (p *Producer) firstUnderWay(part *producerPart) (first *producerBatch) {
 	return first
 }
 
-// seal finishes a batch before it is sent, the first time with its sequence.
+// seal encodes a batch before it is sent. An idempotent producer also assigns the sequence number on the first
+// send.
 func (p *Producer) seal(part *producerPart, b *producerBatch) {
 	if p.idempotent && !b.sequenced {
 		if part.id != p.id || part.epoch != p.epoch {
@@ -86,8 +88,8 @@ func (p *Producer) seal(part *producerPart, b *producerBatch) {
 	b.bytes = b.build.Finish()
 }
 
-// resequence gives a batch that has a sequence another one. What came of splitting a
-// larger one is not sealed yet.
+// resequence gives a batch a new producer id, epoch and sequence number. A batch that results from a split is not
+// sealed yet, so it has no encoded header to update.
 func (b *producerBatch) resequence(id int64, epoch int16, seq int32) {
 	b.id, b.epoch, b.seq, b.reset = id, epoch, seq, true
 	if !b.sealed {
@@ -99,7 +101,7 @@ func (b *producerBatch) resequence(id int64, epoch int16, seq int32) {
 	batch.Seal(b.bytes)
 }
 
-// noteAcked keeps the last sequence that is known to be written.
+// noteAcked records the partition's last acknowledged sequence number.
 func (p *Producer) noteAcked(b *producerBatch) {
 	part := &b.topic.parts[b.part]
 	if last := addSequence(b.seq, b.records-1); b.sequenced && b.epoch == part.epoch && (part.acked < 0 || follows(part.acked, last)) {
@@ -107,7 +109,7 @@ func (p *Producer) noteAcked(b *producerBatch) {
 	}
 }
 
-// mayRetry is Java's canRetry: whether a batch may be sent again after an error.
+// mayRetry reports whether a batch may be sent again after an error, like Java's canRetry.
 func (p *Producer) mayRetry(b *producerBatch, code protocol.Code) bool {
 	part := &b.topic.parts[b.part]
 	switch {
@@ -122,10 +124,12 @@ func (p *Producer) mayRetry(b *producerBatch, code protocol.Code) bool {
 		}
 	case code == protocol.OutOfOrderSequenceNumber:
 		if !part.unresolved && (b.reset || addSequence(part.acked, 1) != b.seq) {
-			return true // it is not its turn: the one before it is sent again too
+			return true // an earlier batch is missing and will be retried too
 		}
 		if part.acked < 0 && part.inFlight > 0 {
-			return true // a later one came first, and over TCP that would be known by now
+			// A later batch may have reached the broker first. Over TCP the producer would already have that
+			// response.
+			return true
 		}
 		if p.cfg.TransactionalID == "" {
 			p.bumpFor(part)
@@ -135,7 +139,8 @@ func (p *Producer) mayRetry(b *producerBatch, code protocol.Code) bool {
 	return reactionTo(callProduce, code).again()
 }
 
-// requeue puts a batch back: by its sequence, or else at the head.
+// requeue puts a batch back into its queue, in sequence order. A batch without a sequence number goes to the
+// front.
 func (p *Producer) requeue(b *producerBatch) {
 	part := &b.topic.parts[b.part]
 	at := 0
@@ -146,13 +151,13 @@ func (p *Producer) requeue(b *producerBatch) {
 	p.view.Queued += b.records
 }
 
-// bumpFor asks for a new epoch because of a partition whose sequences are broken.
+// requestEpochBump schedules a new producer epoch, because the partition's sequence numbers are broken.
 func (p *Producer) bumpFor(part *producerPart) {
 	p.bump, part.rewrite = true, true
 }
 
-// giveUp fails a batch. What comes behind it must not be held up by the gap it leaves:
-// without transactions the epoch rises, with them the transaction is to be aborted.
+// abandonBatch fails a batch and keeps the resulting sequence gap from blocking later batches. An idempotent
+// producer bumps its epoch if adjust is true. A transactional producer must abort its transaction.
 func (p *Producer) giveUp(b *producerBatch, now protocol.Time, code protocol.Code, adjust bool) {
 	part := &b.topic.parts[b.part]
 	if p.idempotent {
@@ -169,9 +174,9 @@ func (p *Producer) giveUp(b *producerBatch, now protocol.Time, code protocol.Cod
 	p.failed(b, now, code)
 }
 
-// resolve lets partitions go on in which it was unknown whether a batch was written,
-// once nothing of them is under way; and then raises the epoch where that is needed,
-// which an idempotent producer does by itself.
+// resolveSequences unblocks partitions in which an expired batch may or may not have been written. It waits until
+// the partition has no unfinished batch. Then it bumps the epoch if necessary, which an idempotent producer does
+// without a request.
 func (p *Producer) resolve(now protocol.Time) {
 	for _, t := range p.topics {
 		for _, i := range t.busy {
@@ -179,7 +184,7 @@ func (p *Producer) resolve(now protocol.Time) {
 			switch {
 			case !part.unresolved || p.firstUnderWay(part) != nil:
 				continue
-			case addSequence(part.acked, 1) == part.expected: // it was written after all
+			case addSequence(part.acked, 1) == part.expected: // the expired batch was written
 			case p.cfg.TransactionalID != "":
 				p.abortable(now, protocol.RequestTimedOut)
 			default:
@@ -193,9 +198,9 @@ func (p *Producer) resolve(now protocol.Time) {
 	}
 	p.bump = false
 	if p.cfg.TransactionalID != "" {
-		return // the end of the transaction raises it
+		return // ending the transaction bumps the epoch
 	}
-	if p.epoch++; p.epoch < 0 { // after 32767: another producer id
+	if p.epoch++; p.epoch < 0 { // the epoch overflowed after 32767: get a new producer id
 		p.id, p.epoch, p.state = -1, -1, Uninitialized
 	}
 	for _, t := range p.topics {
@@ -207,8 +212,8 @@ func (p *Producer) resolve(now protocol.Time) {
 	}
 }
 
-// rewrite starts the sequences of a partition at 0 in the new epoch, also those of
-// batches that wait to be sent again.
+// rewriteSequences restarts a partition's sequence numbers at 0 in the new epoch. It also renumbers the batches
+// that wait for a retry.
 func (p *Producer) rewrite(part *producerPart) {
 	part.rewrite, part.unresolved = false, false
 	part.id, part.epoch, part.next, part.acked = p.id, p.epoch, 0, -1
@@ -223,8 +228,8 @@ func (p *Producer) rewrite(part *producerPart) {
 	}
 }
 
-// splitUp sends a batch that was too large again in smaller ones: of batch.size first,
-// and then each time of half the size.
+// splitBatch splits a batch that the broker rejected as too large, and queues the parts. The first split aims at
+// batch.size. Each further split halves the size.
 func (p *Producer) splitUp(big *producerBatch) {
 	target := p.cfg.BatchSize
 	h, _ := batch.Parse(big.bytes)

@@ -19,13 +19,13 @@ func producerConfig() client.ProducerConfig {
 	}
 }
 
-// bench is one producer and one cluster, joined without latency.
+// bench connects one producer to one cluster, without latency.
 type bench struct {
 	t        testing.TB
 	e        *engine.Engine
 	p        *client.Producer
 	topic    protocol.TopicID
-	produced int // Produce commands that reached the cluster
+	produced int // number of Produce commands that reached the cluster
 	lose     func(cmd protocol.Command) (request, reply bool)
 }
 
@@ -48,7 +48,8 @@ func (b *bench) send(at protocol.Time, key, value string) {
 	}
 }
 
-// run ticks both sides at one instant until neither has anything to say.
+// run exchanges requests and replies at the given time until the producer and the cluster have nothing more to
+// send.
 func (b *bench) run(at protocol.Time) {
 	b.call(func(p *client.Producer) { p.Tick(at) })
 	for {
@@ -81,24 +82,24 @@ func (b *bench) run(at protocol.Time) {
 	}
 }
 
-// call calls the producer, and a clone of it before: the clone must say the same, and
-// the producer must not notice.
+// call runs do on a clone of the producer and then on the producer itself. It checks that both have the same
+// requests and facts afterwards.
 func (b *bench) call(do func(p *client.Producer)) {
 	clone := b.p.Clone()
 	do(clone)
 	do(b.p)
 	if !reflect.DeepEqual(clone.Requests(), b.p.Requests()) || !reflect.DeepEqual(clone.Facts(), b.p.Facts()) {
-		b.t.Errorf("the clone of the producer differs:\n%+v\n%+v", b.p.Requests(), clone.Requests())
+		b.t.Errorf("the producer and its clone have different requests or facts; requests of each:\n%+v\n%+v", b.p.Requests(), clone.Requests())
 	}
 }
 
-// log reads the values of a partition, in order.
+// log returns the keys and values of a partition, in order.
 func (b *bench) log(p protocol.Partition) (keys, values []string) {
 	view, _ := b.e.Partition(b.topic, p)
 	for o := view.LogStart; o < view.LogEnd; {
 		bytes, code := b.e.Read(b.topic, p, o, 1<<20)
 		if code != protocol.None || len(bytes) == 0 {
-			b.t.Fatalf("read at %d: %v", o, code)
+			b.t.Fatalf("reading at offset %d: got code %v or no bytes, want a batch", o, code)
 		}
 		for len(bytes) > 0 {
 			h, err := batch.Parse(bytes)
@@ -130,18 +131,18 @@ func TestProducerKeepsEachKeyInItsPartitionAndOrder(t *testing.T) {
 		last := map[string]int{}
 		for i, key := range keys {
 			if protocol.PartitionForKey([]byte(key), 6) != int32(p) {
-				t.Errorf("%s is in partition %d", key, p)
+				t.Errorf("key %s is in partition %d, want the partition that PartitionForKey returns", key, p)
 			}
 			n, _ := strconv.Atoi(values[i])
 			if before, seen := last[key]; seen && before >= n {
-				t.Errorf("%s: %d after %d", key, n, before)
+				t.Errorf("key %s is out of order: value %d comes after %d", key, n, before)
 			}
 			last[key] = n
 		}
 		total += len(keys)
 	}
 	if v := b.p.View(); total != 300 || v.Acked != 300 || !b.p.Idle() {
-		t.Errorf("%d records, view %+v", total, v)
+		t.Errorf("got %d records in the log and view %+v, want 300 acknowledged records and an idle producer", total, v)
 	}
 }
 
@@ -151,11 +152,11 @@ func TestProducerLingerFillsBatches(t *testing.T) {
 		cfg.LingerMs = int64(c.linger)
 		b := newBench(t, cfg, 1)
 		b.run(0)
-		b.p.Send(0, "orders", 0, nil, nil, nil) // learns the topic
+		b.p.Send(0, "orders", 0, nil, nil, nil) // makes the producer fetch the topic's metadata
 		b.run(0)
 		b.run(1000)
 		b.produced = 0
-		for i := range 20 { // one record a millisecond
+		for i := range 20 { // one record per millisecond
 			b.send(protocol.Time(1000+i), "", "x")
 			b.run(protocol.Time(1000 + i))
 		}
@@ -174,13 +175,14 @@ func TestProducerClosesBatchesAtBatchSize(t *testing.T) {
 	for range 100 {
 		b.send(0, "k", "twenty bytes of text")
 	}
-	b.run(0) // metadata, then every full batch; the last one lingers
+	// This fetches metadata and sends every full batch. The last batch waits for linger.ms.
+	b.run(0)
 	view, _ := b.e.Partition(b.topic, 0)
 	if b.produced < 15 || view.LogEnd == 100 || view.LogEnd < 90 {
-		t.Errorf("%d batches, log end %d", b.produced, view.LogEnd)
+		t.Errorf("got %d batches and log end offset %d, want at least 15 batches and a log end offset from 90 to 99", b.produced, view.LogEnd)
 	}
 	if at, ok := b.p.Deadline(); !ok || at != 1_000_000 {
-		t.Errorf("deadline %d %v, want linger.ms", at, ok)
+		t.Errorf("Deadline() = %d, %v; want the end of linger.ms, true", at, ok)
 	}
 }
 
@@ -190,7 +192,7 @@ func TestProducerSendsAgainAndDuplicatesWithoutIdempotence(t *testing.T) {
 	b.lose = func(cmd protocol.Command) (bool, bool) {
 		if _, ok := cmd.(*protocol.Produce); ok && lost == 0 {
 			lost++
-			return false, true // written, but the answer is lost
+			return false, true // the batch is written, but the reply is lost
 		}
 		return false, false
 	}
@@ -198,12 +200,12 @@ func TestProducerSendsAgainAndDuplicatesWithoutIdempotence(t *testing.T) {
 	b.run(0)
 	b.run(5)
 	if b.p.Idle() {
-		t.Fatal("idle although the answer was lost")
+		t.Fatal("the producer is idle, want it to wait for the lost reply")
 	}
-	b.run(30_005) // request.timeout.ms
-	b.run(30_125) // retry.backoff.ms, and up to a fifth more
+	b.run(30_005) // request.timeout.ms has passed
+	b.run(30_125) // retry.backoff.ms plus up to 20% jitter has passed
 	if _, values := b.log(0); len(values) != 2 || !b.p.Idle() {
-		t.Errorf("log %v, view %+v: without idempotence a lost answer makes a duplicate", values, b.p.View())
+		t.Errorf("got log %v and view %+v, want the record twice: without idempotence a lost reply causes a duplicate", values, b.p.View())
 	}
 }
 
@@ -221,7 +223,7 @@ func TestProducerGivesUpAfterDeliveryTimeout(t *testing.T) {
 	facts := b.p.Facts()
 	if len(facts) != 1 || facts[0].Kind != client.FactSendFailed || facts[0].Code != protocol.RequestTimedOut ||
 		facts[0].At > 150_000 || b.p.View().Failed != 1 {
-		t.Errorf("facts %+v, view %+v", facts, b.p.View())
+		t.Errorf("got facts %+v and view %+v, want one record failed with REQUEST_TIMED_OUT within 150 s", facts, b.p.View())
 	}
 }
 
@@ -234,7 +236,7 @@ func TestProducerAcksZeroNeverWaits(t *testing.T) {
 		b.run(protocol.Time(i))
 	}
 	if _, values := b.log(0); len(values) != 50 || !b.p.Idle() {
-		t.Errorf("%d records, view %+v", len(values), b.p.View())
+		t.Errorf("got %d records in the log and view %+v, want 50 records and an idle producer", len(values), b.p.View())
 	}
 }
 
@@ -243,7 +245,7 @@ func TestProducerRefusals(t *testing.T) {
 	cfg.BufferMemory, cfg.MaxRequestSize = 2000, 1000
 	b := newBench(t, cfg, 1)
 	if err := b.p.Send(0, "orders", -1, nil, make([]byte, 1000), nil); err != client.ErrRecordTooLarge {
-		t.Errorf("a large record: %v", err)
+		t.Errorf("Send of a record above max.request.size: got %v, want ErrRecordTooLarge", err)
 	}
 	var err error
 	for range 100 {
@@ -252,15 +254,15 @@ func TestProducerRefusals(t *testing.T) {
 		}
 	}
 	if err != client.ErrBufferFull {
-		t.Errorf("a full buffer: %v", err)
+		t.Errorf("Send with a full buffer: got %v, want ErrBufferFull", err)
 	}
 	b.run(0)
 	b.run(5)
 	if err := b.p.Send(5, "orders", -1, nil, []byte("room again"), nil); err != nil {
-		t.Errorf("after it was sent: %v", err)
+		t.Errorf("Send after the buffer was drained: got %v, want no error", err)
 	}
 	if err := b.p.Send(5, "orders", 9, nil, nil, nil); err == nil {
-		t.Error("partition 9 of 1 was taken")
+		t.Error("Send accepted partition 9 of a topic with one partition, want an error")
 	}
 }
 
@@ -286,11 +288,11 @@ func TestPartitioners(t *testing.T) {
 }
 
 func TestOtherClientsPlaceKeysElsewhere(t *testing.T) {
-	// CRC-32 of "123456789" is 0xcbf43926, FNV-1a of "a" is 0xe40c292c: the check
-	// values of those hashes.
+	// The expected values come from the standard check values of the hashes: CRC-32 of "123456789" is 0xcbf43926,
+	// and FNV-1a of "a" is 0xe40c292c.
 	crc, _ := client.PartitionerNamed("consistent_random", 0, false, 1)
 	if got, want := crc.Partition(1, []byte("123456789"), 1000), int32(0xcbf43926%1000); got != want {
-		t.Errorf("librdkafka: %d, want %d", got, want)
+		t.Errorf("librdkafka's partitioner: got partition %d, want %d", got, want)
 	}
 	sum := uint32(0xe40c292c)
 	want := int32(sum) % 1000
@@ -299,7 +301,7 @@ func TestOtherClientsPlaceKeysElsewhere(t *testing.T) {
 	}
 	sarama, _ := client.PartitionerNamed("sarama-hash", 0, false, 1)
 	if got := sarama.Partition(1, []byte("a"), 1000); got != want {
-		t.Errorf("Sarama: %d, want %d", got, want)
+		t.Errorf("Sarama's partitioner: got partition %d, want %d", got, want)
 	}
 }
 
@@ -338,6 +340,6 @@ func TestProducerAllocatesNothingPerRecord(t *testing.T) {
 		run()
 	}
 	if perRecord := testing.AllocsPerRun(200, run) / 100; perRecord > 0.05 {
-		t.Errorf("%.3f allocations a record", perRecord)
+		t.Errorf("got %.3f allocations per record, want at most 0.05. Remove the new allocation from the producer's send path", perRecord)
 	}
 }

@@ -6,11 +6,11 @@ import (
 	"partita/engine/protocol"
 )
 
-// TxnState is where an idempotent or transactional producer is, as Java's
-// TransactionManager names it.
+// TxnState is the state of an idempotent or transactional producer. The states are named as in Java's
+// TransactionManager.
 type TxnState uint8
 
-// The states. An idempotent producer knows the first three and FatalError only.
+// The values of TxnState. A producer that is only idempotent uses just the first three and FatalError.
 const (
 	Uninitialized TxnState = iota
 	Initializing
@@ -18,32 +18,31 @@ const (
 	InTransaction
 	Committing
 	Aborting
-	AbortableError // Abort is all that may be done
-	FatalError     // Close is all that may be done
+	AbortableError // only Abort is allowed
+	FatalError     // only Close is allowed
 )
 
 var txnStates = [...]string{"UNINITIALIZED", "INITIALIZING", "READY", "IN_TRANSACTION",
 	"COMMITTING_TRANSACTION", "ABORTING_TRANSACTION", "ABORTABLE_ERROR", "FATAL_ERROR"}
 
-// String is Java's name for the state.
+// String returns Java's name for the state.
 func (s TxnState) String() string { return txnStates[s] }
 
-// transactions is the part of a producer that talks to the transaction coordinator. A
-// transaction is as in Kafka 4 (KIP-890): batches and offsets enlist themselves, and
-// each end raises the epoch.
+// transactions holds the producer's state for talking to the transaction coordinator. Transactions work as in
+// Kafka 4 (KIP-890): partitions and offsets are added implicitly, and every commit or abort bumps the epoch.
 type transactions struct {
 	idempotent bool
 	state      TxnState
-	id         int64 // producer id; -1 none
+	id         int64 // producer id, or -1
 	epoch      int16
 	fault      protocol.Code
-	bump       bool // an idempotent producer must raise its epoch
-	refused    bool // InitProducerId was not allowed, and is sent again only when records wait
-	started    bool // something was sent in this transaction
+	bump       bool // the idempotent producer must bump its epoch
+	refused    bool // InitProducerId was denied; resend it only when records are waiting
+	started    bool // records or offsets were sent in this transaction
 	offsets    []groupOffsets
 
-	coordinator int32 // of the transactional id; -1 not known
-	groupAt     int32 // the coordinator of the group whose offsets are to be stored
+	coordinator int32 // broker id of the transaction coordinator; -1 if unknown
+	groupAt     int32 // coordinator of the group whose offsets are sent next; -1 if unknown
 	txnToken    protocol.Token
 	txnKind     callKind
 	txnBroker   int32
@@ -52,7 +51,7 @@ type transactions struct {
 	txnFailures int
 }
 
-// GroupMetadata is who consumes, for Producer.SendOffsets: Consumer.GroupMetadata.
+// GroupMetadata identifies a group member for Producer.SendOffsets. Consumer.GroupMetadata returns it.
 type GroupMetadata struct {
 	Group, Member, Instance string
 	Generation              int32
@@ -68,7 +67,7 @@ func (p *Producer) start() {
 	p.id, p.epoch, p.coordinator, p.groupAt = -1, -1, -1, -1
 }
 
-// maySend reports whether Send is allowed in this state.
+// maySend reports whether Send is allowed in the producer's current state.
 func (p *Producer) maySend() bool {
 	return p.state != FatalError && (p.cfg.TransactionalID == "" || p.state == InTransaction)
 }
@@ -88,7 +87,8 @@ var (
 	errNoTransactional = errors.New("Cannot use transactional methods without enabling transactions by setting the transactional.id configuration property")
 )
 
-// move changes the state at the application's call.
+// transitionTo changes the state on a call by the application. It returns Java's error if the current state is not
+// listed in from.
 func (p *Producer) move(to TxnState, from ...TxnState) error {
 	switch {
 	case p.cfg.TransactionalID == "":
@@ -106,13 +106,13 @@ func (p *Producer) move(to TxnState, from ...TxnState) error {
 		p.state.String() + " to state " + to.String())
 }
 
-// InitTransactions gets the producer its id and epoch, and fences whoever used the
-// transactional id before. It is done when the state is Ready: FactProducerID.
+// InitTransactions requests a producer id and epoch, and fences earlier producers with the same transactional id.
+// On success the state becomes Ready and the producer reports FactProducerID.
 func (p *Producer) InitTransactions(now protocol.Time) error {
 	return p.call(now, p.move(Initializing, Uninitialized))
 }
 
-// Begin starts a transaction. The cluster hears of it with the first batch.
+// Begin starts a transaction. It sends no request: the transaction starts in the cluster with the first batch.
 func (p *Producer) Begin(now protocol.Time) error {
 	err := p.move(InTransaction, Ready)
 	if err == nil {
@@ -122,13 +122,13 @@ func (p *Producer) Begin(now protocol.Time) error {
 	return err
 }
 
-// Commit sends what is queued and commits the transaction: FactTxnCommitted, or
-// FactTxnError and the transaction is to be aborted.
+// Commit sends the queued records and commits the transaction. The result is FactTxnCommitted or FactTxnError.
+// After FactTxnError the application must abort the transaction.
 func (p *Producer) Commit(now protocol.Time) error {
 	return p.call(now, p.move(Committing, InTransaction))
 }
 
-// Abort drops what was not sent and aborts the transaction: FactTxnAborted.
+// Abort drops the unsent records and aborts the transaction. The producer reports FactTxnAborted when it is done.
 func (p *Producer) Abort(now protocol.Time) error {
 	err := p.move(Aborting, InTransaction, AbortableError)
 	if err == nil {
@@ -159,7 +159,7 @@ func (p *Producer) txnFact(now protocol.Time, kind FactKind) {
 	p.facts = append(p.facts, Fact{At: now, Kind: kind, Code: p.fault, Offset: protocol.Offset(p.id), Epoch: int32(p.epoch)})
 }
 
-// abortable is an error after which the transaction has to be aborted.
+// setAbortableError handles an error after which the application must abort the transaction.
 func (p *Producer) abortable(now protocol.Time, code protocol.Code) {
 	if p.state == InTransaction || p.state == Committing {
 		p.state, p.fault, p.offsets = AbortableError, code, nil
@@ -168,7 +168,7 @@ func (p *Producer) abortable(now protocol.Time, code protocol.Code) {
 	}
 }
 
-// fatal is an error after which the producer can only be closed.
+// setFatalError handles an error after which the producer can only be closed.
 func (p *Producer) fatal(now protocol.Time, code protocol.Code) {
 	if p.state == FatalError {
 		return
@@ -178,8 +178,8 @@ func (p *Producer) fatal(now protocol.Time, code protocol.Code) {
 	p.dropUnsent(now, code)
 }
 
-// dropUnsent gives up the batches that were never sent; after a fatal error all that
-// are not under way.
+// dropUnsent fails the batches that were never sent. After a fatal error it also fails the batches that wait for a
+// retry.
 func (p *Producer) dropUnsent(now protocol.Time, code protocol.Code) {
 	for _, t := range p.topics {
 		p.dropEarly(t, len(t.early), now, code)
@@ -200,7 +200,8 @@ func (p *Producer) dropUnsent(now protocol.Time, code protocol.Code) {
 	}
 }
 
-// wants is what has to be asked next, and of whom: a broker, 0 for any.
+// nextTxnRequest returns the kind of the next coordinator request and the broker to send it to. Broker 0 means any
+// broker.
 func (p *Producer) wants() (kind callKind, broker int32) {
 	switch {
 	case !p.idempotent || p.state == FatalError:
@@ -228,7 +229,7 @@ func (p *Producer) wants() (kind callKind, broker int32) {
 	return kind, p.coordinator
 }
 
-// transactAt is when transact has something to do.
+// txnRequestDue returns the time when sendTxnRequest next has work to do, or false if it has none.
 func (p *Producer) transactAt() (protocol.Time, bool) {
 	if p.txnToken != 0 {
 		return p.txnDeadline, true
@@ -237,7 +238,7 @@ func (p *Producer) transactAt() (protocol.Time, bool) {
 	return max(p.txnNotUntil, p.usableAt(broker)), kind != callNone
 }
 
-// transact sends the next request to a coordinator. There is one at a time.
+// sendTxnRequest sends the next request to a coordinator. At most one such request is in flight.
 func (p *Producer) transact(now protocol.Time) {
 	if !p.idempotent {
 		return
@@ -251,7 +252,7 @@ func (p *Producer) transact(now protocol.Time) {
 		return
 	}
 	if kind == callEndTxn && !p.started {
-		p.ended(now) // nothing was sent: the cluster has never heard of it
+		p.ended(now) // the transaction is empty, so no EndTxn is needed
 		return
 	}
 	if at, _ := p.transactAt(); at > now {
@@ -283,7 +284,7 @@ func (p *Producer) txnCommand(kind callKind) protocol.Command {
 	return &protocol.EndTxn{TransactionalID: name, ProducerID: p.id, Epoch: p.epoch, Commit: p.state == Committing}
 }
 
-// txnAnswered takes the answer of a coordinator, by the rules of Java's handlers.
+// handleTxnReply handles a coordinator's reply by the rules of Java's response handlers.
 func (p *Producer) txnAnswered(now protocol.Time, r *protocol.Reply) {
 	p.txnToken = 0
 	code := r.Code
@@ -320,7 +321,8 @@ func (p *Producer) txnAnswered(now protocol.Time, r *protocol.Reply) {
 	}
 }
 
-// txnAgain asks again later. With moved it looks for the coordinator first.
+// scheduleTxnRetry retries the request after a backoff. If moved is true, the producer first looks up the
+// coordinator again.
 func (p *Producer) txnAgain(now protocol.Time, moved bool) {
 	if moved {
 		if p.txnKind == callTxnOffsets {
@@ -345,7 +347,7 @@ func (p *Producer) txnDone(now protocol.Time, r *protocol.Reply) {
 		p.txnFact(now, FactProducerID)
 	case *protocol.OffsetCommitReply:
 		if len(p.offsets) == 0 {
-			return // aborted meanwhile
+			return // the transaction was aborted while the request was in flight
 		}
 		for _, o := range p.offsets[0].offsets {
 			p.facts = append(p.facts, Fact{At: now, Kind: FactTxnOffset, Topic: o.Topic, Partition: o.Partition, Offset: o.Offset, Epoch: int32(p.epoch)})
@@ -358,7 +360,7 @@ func (p *Producer) txnDone(now protocol.Time, r *protocol.Reply) {
 	}
 }
 
-// ended is the end of a transaction.
+// finishTxn reports that the transaction was committed or aborted, and returns to the state Ready.
 func (p *Producer) ended(now protocol.Time) {
 	kind := FactTxnCommitted
 	if p.state == Aborting {

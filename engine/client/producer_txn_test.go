@@ -10,7 +10,7 @@ import (
 	"partita/engine/protocol"
 )
 
-// transactional is a bench with a producer that has initialized its transactions.
+// transactional returns a bench whose producer has completed InitTransactions.
 func transactional(t *testing.T, id string) *bench {
 	cfg := idempotentConfig()
 	cfg.TransactionalID, cfg.RequestTimeoutMs = id, 2_000
@@ -18,7 +18,7 @@ func transactional(t *testing.T, id string) *bench {
 	b.must(b.p.InitTransactions(0))
 	b.until(0, 200)
 	if b.state() != client.Ready {
-		t.Fatalf("after initTransactions: %+v", b.p.View())
+		t.Fatalf("after InitTransactions: got %+v, want state READY", b.p.View())
 	}
 	return b
 }
@@ -32,21 +32,21 @@ func (b *bench) must(err error) {
 
 func (b *bench) state() client.TxnState { return b.p.View().State }
 
-// read gives the values of orders-0 that a consumer sees.
+// read returns the values of orders-0 that a consumer with the given isolation level sees.
 func (b *bench) read(isolation string) (values []string) {
 	w := &world{t: b.t, e: b.e, now: b.e.Now(), topics: map[string]protocol.TopicID{"orders": b.topic}, times: map[string]int{}, anyValue: true}
 	m := w.start("reader", "isolation.level="+isolation, "group.id="+isolation)
 	w.run(w.now + 5_000)
 	v := m.see()
 	if end := v.Partitions[0].Position; isolation == "read_uncommitted" && end != b.end() {
-		b.t.Errorf("the position is %d and not the log end %d", end, b.end())
+		b.t.Errorf("got position %d, want the log end offset %d", end, b.end())
 	}
 	return m.values
 }
 
 func (b *bench) end() protocol.Offset { v, _ := b.e.Partition(b.topic, 0); return v.LogEnd }
 
-// factKinds are the kinds of the facts that are about transactions.
+// factKinds returns the kinds of the producer's transaction facts, separated by spaces.
 func (b *bench) factKinds() string {
 	var list []string
 	names := map[client.FactKind]string{client.FactProducerID: "id", client.FactTxnBegun: "begun", client.FactTxnCommitted: "committed",
@@ -75,7 +75,7 @@ func TestTransactionsCommitAndAbort(t *testing.T) {
 		}
 		b.until(at+2, at+200)
 		if b.state() != client.Ready {
-			t.Fatalf("transaction %d: %+v", i, b.p.View())
+			t.Fatalf("after transaction %d: got %+v, want state READY", i, b.p.View())
 		}
 		at += 1_000
 	}
@@ -83,13 +83,13 @@ func TestTransactionsCommitAndAbort(t *testing.T) {
 		t.Errorf("read_committed reads %v, want %v", got, want)
 	}
 	if got := b.read("read_uncommitted"); len(got) != 12 {
-		t.Errorf("read_uncommitted reads %v", got)
+		t.Errorf("read_uncommitted reads %v, want 12 records", got)
 	}
 	if v := b.p.View(); v.Epoch != 6 || v.Acked != 12 {
-		t.Errorf("%+v: each end raises the epoch (KIP-890)", v)
+		t.Errorf("got %+v, want 12 acknowledged records and epoch 6: every commit or abort bumps the epoch (KIP-890)", v)
 	}
 	if got := b.factKinds(); got != "id begun committed begun aborted begun committed begun committed begun aborted begun committed" {
-		t.Errorf("facts: %s", got)
+		t.Errorf("got facts [%s], want a producer id and six transactions, with the second and fifth aborted", got)
 	}
 }
 
@@ -99,7 +99,7 @@ func TestAnOpenTransactionIsNotReadYet(t *testing.T) {
 	b.send(300, "", "0")
 	b.until(300, 400)
 	if got := b.read("read_committed"); len(got) != 0 {
-		t.Errorf("read_committed reads %v", got)
+		t.Errorf("read_committed reads %v from an open transaction, want nothing", got)
 	}
 }
 
@@ -109,7 +109,7 @@ func TestAnEmptyTransactionCostsNothing(t *testing.T) {
 	b.must(b.p.Begin(300))
 	b.must(b.p.Commit(300))
 	if b.state() != client.Ready || b.end() != before {
-		t.Errorf("%+v, log end %d", b.p.View(), b.end())
+		t.Errorf("after an empty transaction: got %+v and log end offset %d, want state READY and an unchanged log", b.p.View(), b.end())
 	}
 }
 
@@ -127,7 +127,7 @@ func TestTransactionCallsInTheWrongState(t *testing.T) {
 		{b.p.InitTransactions(0), nil},
 	} {
 		if fmt.Sprint(c.got) != fmt.Sprint(c.want) {
-			t.Errorf("%v, want %v", c.got, c.want)
+			t.Errorf("got error %v, want %v", c.got, c.want)
 		}
 	}
 	b.until(0, 300)
@@ -136,7 +136,7 @@ func TestTransactionCallsInTheWrongState(t *testing.T) {
 		{b.p.Commit(0), fmt.Errorf("TransactionalId t: Invalid transition attempted from state READY to state COMMITTING_TRANSACTION")},
 	} {
 		if fmt.Sprint(c.got) != fmt.Sprint(c.want) {
-			t.Errorf("%v, want %v", c.got, c.want)
+			t.Errorf("got error %v, want %v", c.got, c.want)
 		}
 	}
 }
@@ -160,14 +160,14 @@ func TestAZombieIsFenced(t *testing.T) {
 	b.must(b.p.Commit(2_000))
 	b.until(2_000, 2_500)
 	if v := b.p.View(); v.State != client.FatalError || v.Fault != protocol.ProducerFenced {
-		t.Errorf("the zombie: %+v", v)
+		t.Errorf("the old producer has view %+v, want FATAL_ERROR with PRODUCER_FENCED", v)
 	}
 	if err := b.p.Begin(2_500); err == nil || err.Error() != "Cannot execute transactional method because we are in an error state" {
 		t.Errorf("%v", err)
 	}
 	b.p = fresh
 	if got := b.read("read_committed"); !slices.Equal(got, []string{"new"}) {
-		t.Errorf("read_committed reads %v", got)
+		t.Errorf("read_committed reads %v, want [new]", got)
 	}
 }
 
@@ -185,7 +185,7 @@ func TestARecordThatFailsMakesTheTransactionAbortable(t *testing.T) {
 		t.Fatalf("%+v", v)
 	}
 	if err := b.p.Commit(400); err == nil {
-		t.Error("it may be committed")
+		t.Error("Commit succeeded after a record failed, want an error")
 	}
 	b.must(b.p.Abort(400))
 	b.until(400, 600)
@@ -194,7 +194,7 @@ func TestARecordThatFailsMakesTheTransactionAbortable(t *testing.T) {
 	b.must(b.p.Commit(600))
 	b.until(600, 900)
 	if got := b.read("read_committed"); !slices.Equal(got, []string{"again"}) {
-		t.Errorf("read_committed reads %v", got)
+		t.Errorf("read_committed reads %v, want [again]", got)
 	}
 }
 
@@ -221,7 +221,8 @@ func TestTransactionsThroughALossyNetwork(t *testing.T) {
 		}
 		b.until(at+1, at+25_000)
 		at += 25_000
-		if commit && b.state() == client.AbortableError { // the first batch was lost, and the second one taken: do it again
+		// The first batch was lost and the broker accepted the second. Abort and repeat the transaction.
+		if commit && b.state() == client.AbortableError {
 			b.must(b.p.Abort(at))
 			b.until(at, at+25_000)
 			at += 25_000
@@ -229,7 +230,7 @@ func TestTransactionsThroughALossyNetwork(t *testing.T) {
 			i--
 		}
 		if b.state() != client.Ready {
-			t.Fatalf("transaction %d: %+v", i, b.p.View())
+			t.Fatalf("after transaction %d: got %+v, want state READY", i, b.p.View())
 		}
 	}
 	b.lose = nil
@@ -257,7 +258,7 @@ func TestOffsetsAreCommittedWithTheTransaction(t *testing.T) {
 		got := b.e.Ready().Replies[0].Body.(*protocol.OffsetFetchReply).Offsets[0]
 		b.e.Advance()
 		if want := map[bool]protocol.Offset{false: -1, true: 11}[commit]; got.Offset != want || got.Code != protocol.None {
-			t.Errorf("committed %v: %+v", commit, got)
+			t.Errorf("commit=%v: OffsetFetch returned %+v, want offset 11 after a commit and -1 after an abort", commit, got)
 		}
 	}
 }

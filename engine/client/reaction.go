@@ -6,26 +6,26 @@ import (
 	"partita/engine/protocol"
 )
 
-// reaction is what a client does about an error code in an answer.
+// reaction is the way a client handles an error code in a response.
 type reaction uint8
 
 const (
 	givesUp          reaction = iota // The application gets the error.
 	retries                          // The client sends the request again after retry.backoff.ms.
-	findsCoordinator                 // The client retries at a coordinator that it looks for anew.
+	findsCoordinator                 // The client looks up the coordinator again and retries.
 	rejoins                          // The consumer joins its group again.
-	abortsTxn                        // The producer can go on after it has aborted the transaction.
+	abortsTxn                        // The producer can continue after it aborts the transaction.
 )
 
-// again reports whether the request is sent again.
+// isRetry reports whether the client sends the request again.
 func (r reaction) again() bool { return r == retries || r == findsCoordinator }
 
-// reactionTo decides for every request and every error code, as the response handlers of Kafka 4.4's
-// Java client do. For Fetch and ShareFetch the code is that of a partition, because an error of the
-// whole response is always retried.
+// reactionTo returns the reaction to an error code for a kind of request. It follows the response handlers of
+// Kafka 4.4's Java client. For Fetch and ShareFetch, code is a partition's code, because an error of the whole
+// response is always retried.
 //
-// One rule is wider than Java's: a retriable code is retried after every request. Some of Java's handlers
-// list only the retriable codes that a broker can send them.
+// Unlike Java, reactionTo retries every retriable code by default. Some of Java's handlers list only the retriable
+// codes that a broker can send them.
 func reactionTo(kind callKind, code protocol.Code) reaction {
 	if r, ok := ownReaction(kind, code); ok {
 		return r
@@ -39,23 +39,24 @@ func reactionTo(kind callKind, code protocol.Code) reaction {
 	return givesUp
 }
 
-// ownReaction returns the rules that hold for one kind of request only. Each case names Java's class.
+// specificReaction returns the reaction if a special rule for this kind of request applies. The comment on each
+// case names the Java class that has the rule.
 func ownReaction(kind callKind, code protocol.Code) (r reaction, ok bool) {
 	is := func(codes ...protocol.Code) bool { return slices.Contains(codes, code) }
 	outOfGeneration := is(protocol.UnknownMemberID, protocol.IllegalGeneration, protocol.RebalanceInProgress)
 	switch kind {
-	case callMetadata: // Metadata; the code is that of a topic
+	case callMetadata: // Java's Metadata; code is a topic's error code
 		return retries, !is(protocol.InvalidTopic, protocol.TopicAuthorizationFailed)
-	case callJoin, callSync: // AbstractCoordinator
+	case callJoin, callSync: // Java's AbstractCoordinator
 		return rejoins, outOfGeneration || kind == callJoin && code == protocol.MemberIDRequired
-	case callHeartbeat: // AbstractCoordinator.HeartbeatThread
+	case callHeartbeat: // Java's AbstractCoordinator.HeartbeatThread
 		if outOfGeneration {
 			return rejoins, true
 		}
 		return retries, !code.Retriable() && code != protocol.FencedInstanceID
-	case callBeat: // AbstractHeartbeatRequestManager; GroupIDNotFound is fatal there
+	case callBeat: // Java's AbstractHeartbeatRequestManager, where GroupIDNotFound is fatal
 		return rejoins, is(protocol.FencedMemberEpoch, protocol.UnknownMemberID)
-	case callCommit: // ConsumerCoordinator, CommitRequestManager
+	case callCommit: // Java's ConsumerCoordinator and CommitRequestManager
 		switch code {
 		case protocol.RequestTimedOut:
 			return findsCoordinator, true
@@ -63,16 +64,18 @@ func ownReaction(kind callKind, code protocol.Code) (r reaction, ok bool) {
 			return retries, true
 		}
 		return rejoins, outOfGeneration
-	case callOffsets: // CommitRequestManager; the next heartbeat repairs the membership
+	case callOffsets: // Java's CommitRequestManager; the next heartbeat repairs the membership
 		return retries, is(protocol.StaleMemberEpoch, protocol.UnknownMemberID)
-	case callReset, callValidate: // OffsetFetcherUtils, OffsetsForLeaderEpochUtils
+	case callReset, callValidate: // Java's OffsetFetcherUtils and OffsetsForLeaderEpochUtils
 		return retries, code != protocol.TopicAuthorizationFailed
-	case callFetch, callShare: // FetchCollector, ShareFetchCollector
+	case callFetch, callShare: // Java's FetchCollector and ShareFetchCollector
 		return retries, code == protocol.UnknownServerError
-	case callSettle: // ShareConsumeRequestManager: the records' locks have ended with the session or the leader
+	// Java's ShareConsumeRequestManager. A retry is useless, because record locks are lost when the share session
+	// ends or the leader changes.
+	case callSettle:
 		return givesUp, is(protocol.NetworkException, protocol.ShareSessionNotFound, protocol.InvalidShareSessionEpoch,
 			protocol.NotLeaderOrFollower, protocol.FencedLeaderEpoch, protocol.UnknownTopicOrPartition, protocol.UnknownTopicID)
-	case callInitProducer: // TransactionManager, also for the next three
+	case callInitProducer: // Java's TransactionManager, as are the next three cases
 		return abortsTxn, is(protocol.TransactionAbortable, protocol.ClusterAuthorizationFailed, protocol.TransactionalIDAuthorizationFailed)
 	case callFindTxn, callFindGroup:
 		return abortsTxn, is(protocol.TransactionAbortable, protocol.GroupAuthorizationFailed)
@@ -85,5 +88,6 @@ func ownReaction(kind callKind, code protocol.Code) (r reaction, ok bool) {
 	case callEndTxn:
 		return abortsTxn, is(protocol.TransactionAbortable, protocol.UnknownProducerID)
 	}
-	return givesUp, false // FindCoordinator, and Produce apart from its sequences (see mayRetry)
+	// FindCoordinator and Produce have no special rule here. mayRetry handles the sequence errors of Produce.
+	return givesUp, false
 }

@@ -10,7 +10,7 @@ import (
 	"partita/engine/protocol"
 )
 
-// eachCode calls try for every error code, including codes that have no name here.
+// eachCode calls try for every error code, including codes that package protocol does not define.
 func eachCode(try func(code protocol.Code)) {
 	for code := protocol.Code(-1); code <= 140; code++ {
 		if code != protocol.None {
@@ -19,15 +19,15 @@ func eachCode(try func(code protocol.Code)) {
 	}
 }
 
-// among reports whether a code is in a list of Kafka's names. The word "retriable" stands for the subclasses
-// of RetriableException, and "all" for every code. A name after "-" is an exception.
+// among reports whether a code is in a list of Kafka's error names. The word "retriable" matches the subclasses of
+// RetriableException, and "all" matches every code. A name with the prefix "-" is excluded.
 func among(list string, code protocol.Code) bool {
 	words := strings.Fields(list)
 	return !slices.Contains(words, "-"+code.String()) &&
 		(slices.Contains(words, code.String()) || slices.Contains(words, "all") || slices.Contains(words, "retriable") && code.Retriable())
 }
 
-// newAnyCoordinator is newCoordinator for all kinds of group.
+// newAnyCoordinator is like newCoordinator, but also answers the requests of consumer groups and share groups.
 func newAnyCoordinator(t *testing.T, pairs ...string) *coordinator {
 	k := newCoordinator(t, pairs...)
 	beat := func(cmd protocol.Command) protocol.Reply {
@@ -40,8 +40,8 @@ func newAnyCoordinator(t *testing.T, pairs ...string) *coordinator {
 	return k
 }
 
-// TestConsumerReactsToEveryCode answers each request once with each code. After the codes that Kafka 4.4's
-// Java consumer survives, the request comes again. Every other code ends the consumer.
+// TestConsumerReactsToEveryCode answers each kind of request once with each error code. It checks that the
+// consumer resends the request if Kafka 4.4's Java consumer survives that code, and stops otherwise.
 func TestConsumerReactsToEveryCode(t *testing.T) {
 	whole := func(code protocol.Code) protocol.Reply { return protocol.Reply{Code: code} }
 	ofPartition := func(code protocol.Code) protocol.Reply {
@@ -81,15 +81,16 @@ func TestConsumerReactsToEveryCode(t *testing.T) {
 			}
 			k.once(c.kind, c.reply(code))
 			k.run(2_000)
-			again := k.seen(c.kind) > 1 || c.kind == "OffsetForLeaderEpoch" && code == protocol.UnsupportedVersion // It fetches unchecked.
+			again := k.seen(c.kind) > 1 || c.kind == "OffsetForLeaderEpoch" && code == protocol.UnsupportedVersion // the consumer fetches without validating its position
 			if want := among(c.survives, code); k.c.Ended() == want || want && !again {
-				t.Errorf("%s with %s: the consumer should go on: %v; it has ended: %v; requests: %v", c.kind, code, want, k.c.Ended(), k.saw)
+				t.Errorf("%s with %s: want the consumer to retry and continue: %v; got ended: %v; requests: %v", c.kind, code, want, k.c.Ended(), k.saw)
 			}
 		})
 	}
 }
 
-// TestCommitIsRetriedForEveryCode: commitSync sends a commit again after these codes and no others.
+// TestCommitIsRetriedForEveryCode checks after which error codes commitSync retries, and after which it looks up
+// the coordinator again.
 func TestCommitIsRetriedForEveryCode(t *testing.T) {
 	for _, groupProtocol := range []string{"classic", "consumer"} {
 		eachCode(func(code protocol.Code) {
@@ -104,13 +105,14 @@ func TestCommitIsRetriedForEveryCode(t *testing.T) {
 				t.Errorf("%s, %s: committed: %v, want %v", groupProtocol, code, got, want)
 			}
 			if got, want := k.seen("FindCoordinator") > 1, among("NOT_COORDINATOR COORDINATOR_NOT_AVAILABLE REQUEST_TIMED_OUT", code); got != want {
-				t.Errorf("%s, %s: the coordinator was looked for: %v, want %v", groupProtocol, code, got, want)
+				t.Errorf("%s, %s: looked up the coordinator again: %v, want %v", groupProtocol, code, got, want)
 			}
 		})
 	}
 }
 
-// TestAcknowledgementsAreRetriedForEveryCode: they are sent again unless the session or the leader is gone.
+// TestAcknowledgementsAreRetriedForEveryCode checks that acknowledgements are resent after a retriable error,
+// unless the share session or the leader is gone.
 func TestAcknowledgementsAreRetriedForEveryCode(t *testing.T) {
 	const retried = "retriable -NETWORK_EXCEPTION -SHARE_SESSION_NOT_FOUND -INVALID_SHARE_SESSION_EPOCH " +
 		"-NOT_LEADER_OR_FOLLOWER -FENCED_LEADER_EPOCH -UNKNOWN_TOPIC_OR_PARTITION -UNKNOWN_TOPIC_ID"
@@ -134,8 +136,8 @@ func TestAcknowledgementsAreRetriedForEveryCode(t *testing.T) {
 	})
 }
 
-// transact lets a producer send a record, in a transaction with offsets if it has a transactional id.
-// The first request of a kind is answered with a code, and the others succeed.
+// transact runs a producer that sends records. If id is not empty, the producer uses a transaction with offsets.
+// The first request of the given kind fails with code, and all other requests succeed.
 func transact(id, kind string, code protocol.Code) *client.Producer {
 	cfg := idempotentConfig()
 	cfg.TransactionalID = id
@@ -178,8 +180,8 @@ func transact(id, kind string, code protocol.Code) *client.Producer {
 	return p
 }
 
-// TestTransactionReactsToEveryCode: a transaction is committed after the codes that Java's producer retries,
-// can be aborted after some others, and ends the producer after the rest.
+// TestTransactionReactsToEveryCode checks the producer's state after each error code. The transaction commits if
+// Java's producer retries the code. Every other code is an abortable or a fatal error.
 func TestTransactionReactsToEveryCode(t *testing.T) {
 	for _, c := range []struct{ kind, commits, aborts string }{
 		{"FindCoordinator", "retriable", ""},
@@ -204,7 +206,8 @@ func TestTransactionReactsToEveryCode(t *testing.T) {
 	}
 }
 
-// TestIdempotentProducerReactsToEveryCode: of two records both are written, or only the second, or none.
+// TestIdempotentProducerReactsToEveryCode sends two records. For each error code it checks whether both records
+// are written, only the second, or neither.
 func TestIdempotentProducerReactsToEveryCode(t *testing.T) {
 	for _, c := range []struct{ kind, both, second string }{
 		{"Metadata", "all -INVALID_TOPIC_EXCEPTION -TOPIC_AUTHORIZATION_FAILED", "all"},

@@ -10,19 +10,19 @@ import (
 	"partita/engine/setting"
 )
 
-// Setting is one setting for a panel: Kafka's name, the value now, the default, and what
-// it may be: words, or a number from Min to Max, or any text where both are 0.
+// Setting describes a client setting for the settings panel. Name is Kafka's name. A valid value is one of Words,
+// or a number from Min to Max, or any text if Min and Max are both 0.
 type Setting struct {
 	Name, Value, Default string
 	Words                []string
 	Min, Max             int64
 }
 
-// unsaidProtocol is the group.protocol of a consumer that does not set it. Kafka 5.0 makes it consumer
-// (KIP-1274), and this is the place to do so. Until then "make test-next" tries what that breaks.
+// unsaidProtocol is the default of group.protocol. Change it to "consumer" for Kafka 5.0 (KIP-1274). Until then,
+// "make test-next" shows what that change would break.
 var unsaidProtocol = "classic"
 
-// DefaultConsumerConfig is a consumer as Kafka 4.4 starts it, with nothing said.
+// DefaultConsumerConfig returns the default consumer settings of Kafka 4.4.
 func DefaultConsumerConfig() ConsumerConfig {
 	return ConsumerConfig{
 		Assignors:            []string{"range", "cooperative-sticky"},
@@ -46,7 +46,7 @@ func DefaultConsumerConfig() ConsumerConfig {
 	}
 }
 
-// DefaultProducerConfig is a producer as Kafka 4.4 starts it, with nothing said.
+// DefaultProducerConfig returns the default producer settings of Kafka 4.4.
 func DefaultProducerConfig() ProducerConfig {
 	return ProducerConfig{
 		Acks:              -1,
@@ -72,7 +72,7 @@ const (
 	maxInt64 = 1<<63 - 1
 )
 
-// Options that are kept in a form of their own.
+// Values of option.special, for settings that need their own code to parse and format them.
 const (
 	_ uint8 = iota
 	isAssignors
@@ -178,19 +178,19 @@ func (c *ProducerConfig) options() []option {
 	}
 }
 
-// Set changes one setting by its Kafka name. More are about the application: output,
-// the topic that it writes to, with processing.guarantee (at_least_once, exactly_once);
-// crash.at, a CrashPoint; share, a member of a share group, with acknowledge (accept,
-// release, reject, lose: what it does to each record in explicit mode); threads, with
-// threads.order, threads.commit and process.spread; fail.key, fail.every and fail.times,
-// which records cannot be processed, and on.error (retry, skip, crash), on.error.backoff.ms,
-// on.error.topic and on.error.copy, what is done about them;
-// deploy.every, how often a new process takes the old one's place, and deploy.close, whether that leaves first;
-// process, how long one record takes (200ms, 2s, 1m, or a number of ms), and commit
-// (auto, after, before, none), which goes with enable.auto.commit. A value that Kafka
-// would refuse is refused in Kafka's words, and changes nothing. What several
-// settings have to agree on, Check looks at. Settings about sockets, classes and metrics
-// are accepted and change nothing.
+// Set changes a setting by its Kafka name. An invalid value returns Kafka's error text and changes nothing. Check
+// validates combinations. Settings for sockets, classes and metrics are ignored. These additional settings
+// describe the simulated application:
+//   - process: the time per record (200ms, 2s, 1m, or a number of ms)
+//   - commit: auto, after, before or none; it also sets enable.auto.commit
+//   - output, processing.guarantee: the topic for results; at_least_once or exactly_once
+//   - crash.at: the CrashPoint at which the process ends
+//   - share: the consumer is a member of a share group
+//   - acknowledge: accept, release, reject or lose each record, in explicit mode
+//   - threads, threads.order, threads.commit, process.spread: parallel processing
+//   - fail.key, fail.every, fail.times: which records fail
+//   - on.error (retry, skip, crash), on.error.backoff.ms, on.error.topic, on.error.copy: error handling
+//   - deploy.every, deploy.close: how often the process is replaced; whether it leaves the group first
 func (c *ConsumerConfig) Set(name, value string) (err error) {
 	if done, err := given(name, value); done {
 		return err
@@ -278,9 +278,8 @@ func (c *ConsumerConfig) Set(name, value string) (err error) {
 	return err
 }
 
-// Set changes one setting by its Kafka name. A value that Kafka would refuse is
-// refused in Kafka's words, and changes nothing. What several settings have to agree
-// on, Check looks at.
+// Set changes a setting by its Kafka name. An invalid value returns Kafka's error text and changes nothing. Check
+// validates combinations of settings.
 func (c *ProducerConfig) Set(name, value string) error {
 	if done, err := given(name, value); done {
 		return err
@@ -310,17 +309,17 @@ func (c *ProducerConfig) Set(name, value string) error {
 	return err
 }
 
-// protocolOnly are settings that only the classic protocol has, and at last the one
-// that only the other has.
+// protocolOnly lists the settings that only one group protocol supports. The first three are for the classic
+// protocol, and the last is for the consumer protocol.
 var protocolOnly = []string{"partition.assignment.strategy", "heartbeat.interval.ms", "session.timeout.ms", "group.remote.assignor"}
 
-// Has tells whether a setting is one of the consumer's own: members of newer groups leave some to the brokers.
+// Has reports whether a setting applies to the consumer's group protocol.
 func (c *ConsumerConfig) Has(name string) bool {
 	i := slices.Index(protocolOnly, name)
 	return i < 0 || (i < 3) != (c.GroupProtocol == "consumer" || c.Share)
 }
 
-// Check says whether the settings agree with each other, once all are set.
+// Check returns an error if the settings contradict each other. Call it after the last Set.
 func (c *ConsumerConfig) Check() error {
 	modern := c.GroupProtocol == "consumer"
 	var wrong []string
@@ -370,7 +369,7 @@ func (c *ConsumerConfig) Check() error {
 	return nil
 }
 
-// Check says whether the settings agree with each other, once all are set.
+// Check returns an error if the settings contradict each other. Call it after the last Set.
 func (c *ProducerConfig) Check() error {
 	if c.DeliveryTimeoutMs < c.LingerMs+c.RequestTimeoutMs {
 		return errors.New("delivery.timeout.ms (" + itoa(c.DeliveryTimeoutMs) +
@@ -392,13 +391,13 @@ func (c *ProducerConfig) Check() error {
 	return errors.New(why)
 }
 
-// Idempotent reports whether the producer is idempotent: unless that was asked for,
-// settings that forbid it turn it off, as in Kafka.
+// Idempotent reports whether the producer is idempotent. As in Kafka, conflicting acks or retries turn idempotence
+// off. If enable.idempotence was set explicitly, Check rejects the conflict.
 func (c *ProducerConfig) Idempotent() bool {
 	return c.EnableIdempotence && c.Acks == -1 && c.Retries > 0
 }
 
-// Settings lists every setting by name.
+// Settings returns all consumer settings, sorted by name.
 func (c *ConsumerConfig) Settings() []Setting {
 	defaults := DefaultConsumerConfig()
 	now, before := c.options(), defaults.options()
@@ -410,7 +409,7 @@ func (c *ConsumerConfig) Settings() []Setting {
 	return list
 }
 
-// Settings lists every setting by name.
+// Settings returns all producer settings, sorted by name.
 func (c *ProducerConfig) Settings() []Setting {
 	defaults := DefaultProducerConfig()
 	now, before := c.options(), defaults.options()
@@ -456,7 +455,7 @@ func (c *ConsumerConfig) value(o *option) string {
 	return o.value()
 }
 
-// choice is the second word if it is so.
+// choice returns words[1] if second is true, and words[0] otherwise.
 func choice(words []string, second bool) string {
 	if second {
 		return words[1]
@@ -476,13 +475,13 @@ func (c *ProducerConfig) value(o *option) string {
 	return itoa(int64(c.Acks))
 }
 
-// setAssignors takes a list of assignors, by their own names or Java's class names.
+// setAssignors parses a comma-separated list of assignor names or Java class names.
 func (c *ConsumerConfig) setAssignors(value string) error {
 	var list []string
 	for _, name := range strings.Split(value, ",") {
 		name = strings.TrimSpace(name)
 		if class, ok := strings.CutSuffix(strings.TrimPrefix(name, "org.apache.kafka.clients.consumer."), "Assignor"); ok {
-			name = ascii.Lower(strings.Replace(class, "eS", "e-S", 1)) // CooperativeSticky
+			name = ascii.Lower(strings.Replace(class, "eS", "e-S", 1)) // CooperativeSticky becomes cooperative-sticky
 		}
 		if _, ok := assign.Named(name); !ok {
 			return (&option{name: "partition.assignment.strategy"}).refuse(value, "String must be one of: "+strings.Join(assignors, ", "))

@@ -12,10 +12,10 @@ func TestConsumerSettings(t *testing.T) {
 	c := client.DefaultConsumerConfig()
 	for _, s := range c.Settings() {
 		if s.Value != s.Default {
-			t.Errorf("%s is %q at first, its default is %q", s.Name, s.Value, s.Default)
+			t.Errorf("%s starts as %q, want its default %q", s.Name, s.Value, s.Default)
 		}
 		if err := c.Set(s.Name, s.Default); err != nil && s.Default != "" {
-			t.Errorf("%s=%s, its default: %v", s.Name, s.Default, err)
+			t.Errorf("setting %s to its default %s failed: %v", s.Name, s.Default, err)
 		}
 	}
 	for _, set := range [][2]string{
@@ -30,13 +30,13 @@ func TestConsumerSettings(t *testing.T) {
 	if c.MaxPollRecords != 10 || !c.ReadCommitted || c.App.ProcessMs != 2000 || c.GroupID != "billing" ||
 		!slices.Equal(c.Assignors, []string{"sticky", "cooperative-sticky"}) ||
 		c.App.Commit != client.CommitBefore || c.EnableAutoCommit {
-		t.Errorf("after Set: %+v", c)
+		t.Errorf("the config does not have all values that were set: %+v", c)
 	}
 	if c.Set("enable.auto.commit", "true"); c.App.Commit != client.CommitAuto {
-		t.Error("enable.auto.commit=true leaves another commit policy")
+		t.Error("enable.auto.commit=true did not set the commit policy to auto")
 	}
 	if c.Set("enable.auto.commit", "false"); c.App.Commit != client.CommitNone {
-		t.Error("enable.auto.commit=false leaves the auto policy")
+		t.Error("enable.auto.commit=false did not set the commit policy to none")
 	}
 }
 
@@ -44,15 +44,15 @@ func TestProducerSettings(t *testing.T) {
 	c := client.DefaultProducerConfig()
 	for _, s := range c.Settings() {
 		if s.Value != s.Default {
-			t.Errorf("%s is %q at first, its default is %q", s.Name, s.Value, s.Default)
+			t.Errorf("%s starts as %q, want its default %q", s.Name, s.Value, s.Default)
 		}
 		if err := c.Set(s.Name, s.Default); err != nil && s.Default != "" {
-			t.Errorf("%s=%s, its default: %v", s.Name, s.Default, err)
+			t.Errorf("setting %s to its default %s failed: %v", s.Name, s.Default, err)
 		}
 	}
 	for value, want := range map[string]int16{"0": 0, "1": 1, "all": -1, "-1": -1} {
 		if err := c.Set("acks", value); err != nil || c.Acks != want {
-			t.Errorf("acks=%s is %d: %v", value, c.Acks, err)
+			t.Errorf("acks=%s was parsed wrongly: got Acks %d and error %v", value, c.Acks, err)
 		}
 	}
 }
@@ -80,12 +80,12 @@ func TestSettingsRefuse(t *testing.T) {
 		{producer.Set, "group.id", "g", "not a setting of a producer"},
 	} {
 		if err := c.set(c.name, c.value); err == nil || !strings.Contains(err.Error(), c.want) {
-			t.Errorf("%s=%s: %v, want %q", c.name, c.value, err, c.want)
+			t.Errorf("%s=%s: got error %v, want an error that contains %q", c.name, c.value, err, c.want)
 		}
 	}
 	for _, s := range append(consumer.Settings(), producer.Settings()...) {
 		if s.Value != s.Default {
-			t.Errorf("%s became %s although it was refused", s.Name, s.Value)
+			t.Errorf("%s changed to %s although Set rejected the value", s.Name, s.Value)
 		}
 	}
 	consumer.Set("session.timeout.ms", "3000")

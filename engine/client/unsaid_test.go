@@ -4,8 +4,9 @@ import (
 	"testing"
 )
 
-// TestUnsaidProtocol: one place decides what a consumer speaks that does not say so. With Kafka 5.0 that
-// turns (KIP-1274), and with it how such a consumer joins, and which settings it may have.
+// TestUnsaidProtocol checks that unsaidProtocol alone decides the protocol of a consumer that does not set
+// group.protocol. Kafka 5.0 changes this default (KIP-1274). That changes how such a consumer joins and which
+// settings are valid.
 func TestUnsaidProtocol(t *testing.T) {
 	was := unsaidProtocol
 	t.Cleanup(func() { unsaidProtocol = was })
@@ -22,18 +23,18 @@ func TestUnsaidProtocol(t *testing.T) {
 			}
 		}
 		if got := NewConsumer(cfg).isModern(); got != c.modern {
-			t.Errorf("%+v: it joins by a heartbeat: %v", c, got)
+			t.Errorf("%+v: uses the consumer group protocol: got %v, want the opposite", c, got)
 		}
 		for _, s := range cfg.Settings() {
 			if s.Name == "group.protocol" && s.Default != c.unsaid {
-				t.Errorf("%+v: a panel calls %s the default", c, s.Default)
+				t.Errorf("%+v: Settings reports %s as the default of group.protocol, want the value of unsaid", c, s.Default)
 			}
 		}
 		if err := cfg.Set("session.timeout.ms", "10000"); err != nil {
 			t.Fatal(err)
 		}
 		if err := cfg.Check(); (err != nil) != c.modern {
-			t.Errorf("%+v: a session of its own: %v", c, err)
+			t.Errorf("%+v: Check with session.timeout.ms returned %v, want an error exactly for the consumer group protocol", c, err)
 		}
 	}
 }

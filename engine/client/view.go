@@ -2,51 +2,51 @@ package client
 
 import "partita/engine/protocol"
 
-// ConsumerState is where a consumer is in its life.
+// ConsumerState is the lifecycle state of a consumer.
 type ConsumerState uint8
 
-// The states.
+// The values of ConsumerState.
 const (
-	Starting   ConsumerState = iota // looks for its topics and coordinator
-	Joining                         // JoinGroup is on its way or delayed
-	Syncing                         // SyncGroup is on its way or delayed
-	Stable                          // has an assignment, maybe empty, or one made by hand
-	OutOfGroup                      // left because max.poll.interval.ms passed; joins again at the next poll
-	Fenced                          // another process uses its group.instance.id: fatal
-	Closing                         // leaving
-	Closed                          // left
-	Failed                          // poll threw an error and the application ended: Fatal
-	Crashed                         // its process ended at crash.at or by on.error=crash, without a goodbye
+	Starting   ConsumerState = iota // the consumer is looking up its topics and its coordinator
+	Joining                         // a JoinGroup request is in flight or delayed
+	Syncing                         // a SyncGroup request is in flight or delayed
+	Stable                          // the consumer has an assignment, possibly empty or from assign()
+	OutOfGroup                      // max.poll.interval.ms expired; the consumer rejoins at the next poll
+	Fenced                          // fatal: another process uses the same group.instance.id
+	Closing                         // the consumer is leaving its group
+	Closed                          // the consumer has left its group and stopped
+	Failed                          // poll threw an error and the application ended; see ConsumerView.Fatal
+	Crashed                         // crash.at or on.error=crash ended the process, without leaving the group
 )
 
-// ConsumerView is a consumer as it is now, for a picture. Times are absolute.
+// ConsumerView is a snapshot of a consumer's state, for display. Times are absolute.
 type ConsumerView struct {
 	State           ConsumerState
 	Member          string        // member id, empty before the first join
-	Generation      int32         // -1 outside a group
+	Generation      int32         // group generation; -1 outside a group
 	Protocol        string        // the assignor in use
-	Polling         bool          // false: the application was told to stop polling
-	InHand          int32         // records of the last poll not yet processed
-	Committing      bool          // commitSync is under way: the application waits
-	Fatal           protocol.Code // why it is Fenced or Failed
-	SessionDeadline protocol.Time // when the coordinator gives up on it, as far as it knows
-	PollDeadline    protocol.Time // when max.poll.interval.ms has passed; 0: no poll yet
+	Polling         bool          // false if the application was told to stop polling
+	InHand          int32         // number of polled records that are not yet processed
+	Committing      bool          // the application is waiting for commitSync
+	Fatal           protocol.Code // the error that caused the state Fenced or Failed
+	SessionDeadline protocol.Time // the consumer's estimate of when its session expires
+	PollDeadline    protocol.Time // when max.poll.interval.ms expires; 0 before the first poll
 	Partitions      []PartitionView
 }
 
-// PartitionView is one assigned partition of a ConsumerView, sorted by topic and partition.
+// PartitionView describes one assigned partition. A ConsumerView lists them sorted by topic and partition.
 type PartitionView struct {
 	Topic         string
 	ID            protocol.TopicID
 	Partition     protocol.Partition
-	Position      protocol.Offset // next to be returned by poll; -1 not known yet
-	Processed     protocol.Offset // one past the last record the application finished
-	Committed     protocol.Offset // as the consumer knows it; -1 none
-	HighWatermark protocol.Offset // of the last fetch; -1 not known yet
+	Position      protocol.Offset // the next offset that poll returns; -1 if not yet known
+	Processed     protocol.Offset // the offset after the last record that the application processed
+	Committed     protocol.Offset // the committed offset known to the consumer, or -1
+	HighWatermark protocol.Offset // the high watermark from the last fetch; -1 if not yet known
 	Paused        bool
 }
 
-// Fact is one thing that a machine did that its owner may show or count.
+// Fact is an event that a consumer or producer reports to its caller, for display or counting.
 type Fact struct {
 	At        protocol.Time
 	Kind      FactKind
@@ -54,42 +54,78 @@ type Fact struct {
 	Topic     string
 	ID        protocol.TopicID
 	Partition protocol.Partition
-	Offset    protocol.Offset // first
-	End       protocol.Offset // one past the last
-	Epoch     int32           // generation
-	CRC       uint32          // FactSendFailed: of the batch as it was sent last; 0: it never was
-	Key       []byte          // FactProcessed: lent until ClearFacts
-	Value     []byte          // FactProcessed: lent until ClearFacts
-	Batch     []byte          // FactProcessed of a run (ConsumerConfig.Runs): the batch that has it, not compressed; lent
+	Offset    protocol.Offset // the first offset
+	End       protocol.Offset // the offset after the last record
+	Epoch     int32           // the group generation, unless the FactKind says otherwise
+	CRC       uint32          // FactSendFailed: CRC of the batch as last sent; 0 if never sent
+	Key       []byte          // FactProcessed: the record's key, valid until ClearFacts
+	Value     []byte          // FactProcessed: the record's value, valid until ClearFacts
+	// Batch is the uncompressed batch of the records, if a FactProcessed covers several records
+	// (ConsumerConfig.Runs). It is valid until ClearFacts.
+	Batch []byte
 }
 
-// FactKind says what a Fact is about.
+// FactKind is the type of a Fact.
 type FactKind uint8
 
-// The kinds, with the fields that each one fills.
+// The values of FactKind. Each comment lists the fields of Fact that the kind sets.
 const (
-	FactPolled       FactKind = iota + 1 // one partition's records of a poll: ID, Topic, Partition, Offset, End
-	FactProcessed                        // one record: Topic, ID, Partition, Offset, End=Offset+1, Key, Value, Epoch (in a share group: how often it was given out); or a run: Batch, and neither Key nor Value
-	FactAssigned                         // one partition came: Offset=start position or -1, Epoch
-	FactRevoked                          // one partition went in good order: Epoch
-	FactLost                             // one partition went without a chance to commit: Epoch
-	FactCommitted                        // one partition: Offset
-	FactCommitFailed                     // Code
-	FactOffsetReset                      // auto.offset.reset was used: Offset=new position, End=the old one, which was not in the log; -1: there was none
-	FactPollTimeout                      // max.poll.interval.ms passed: left the group
-	FactJoined                           // Epoch=generation
-	FactRejoining                        // Code=what the coordinator said
-	FactFatal                            // Code: the consumer or producer stops
-	FactSent                             // producer, one batch acknowledged: ID, Partition, Offset=-1 where nobody says it, End=Offset+records
-	FactSendFailed                       // producer, records given up: Code, ID, Partition, End=how many, CRC
-	FactProducerID                       // producer, it has an id: Offset=producer id, Epoch
-	FactTxnBegun                         // producer: Offset=producer id, Epoch
-	FactTxnOffset                        // producer, one committed offset is part of the transaction: Topic, Partition, Offset, Epoch
-	FactTxnCommitted                     // producer: Offset=producer id, Epoch
-	FactTxnAborted                       // producer: Offset=producer id, Epoch
-	FactTxnError                         // producer: Code: the transaction must be aborted
-	FactCrashed                          // the process ended at crash.at: Offset=CrashPoint
-	FactAcknowledged                     // share consumer, records settled: ID, Topic, Partition, Offset, End, Epoch=protocol.AckType; Code: INVALID_RECORD_STATE when the lock was lost
-	FactFailed                           // one record could not be processed: ID, Topic, Partition, Offset, End, Key, Epoch=how often now; see AppConfig.Remedy
-	FactTruncated                        // one partition: the log lost what was read (KIP-320): ID, Topic, Partition, Offset=old position, End=where the logs diverge and it goes on, or -1: auto.offset.reset decides
+	// FactPolled means that poll returned records of a partition. Fields: ID, Topic, Partition, Offset, End.
+	FactPolled FactKind = iota + 1
+	// FactProcessed means that the application processed a record. Fields: Topic, ID, Partition, Offset,
+	// End=Offset+1, Key, Value, Epoch (in a share group, the delivery count). A fact that covers several records
+	// has Batch instead of Key and Value.
+	FactProcessed
+	// FactAssigned means that a partition was assigned. Fields: Offset=start position or -1, Epoch.
+	FactAssigned
+	// FactRevoked means that a partition was revoked normally. Fields: Epoch.
+	FactRevoked
+	// FactLost means that the consumer lost a partition without a chance to commit. Fields: Epoch.
+	FactLost
+	// FactCommitted means that a partition's offset was committed. Fields: Offset.
+	FactCommitted
+	// FactCommitFailed means that an offset commit failed. Fields: Code.
+	FactCommitFailed
+	// FactOffsetReset means that auto.offset.reset was applied. Fields: Offset=new position, End=old position,
+	// which was outside the log, or -1 if the consumer had none.
+	FactOffsetReset
+	// FactPollTimeout means that the consumer left its group because max.poll.interval.ms expired.
+	FactPollTimeout
+	// FactJoined means that the consumer joined its group. Fields: Epoch=generation.
+	FactJoined
+	// FactRejoining means that the consumer must join its group again. Fields: Code=the coordinator's error.
+	FactRejoining
+	// FactFatal means that the consumer or producer stops because of an error. Fields: Code.
+	FactFatal
+	// FactSent means that a producer's batch was acknowledged. Fields: ID, Partition, Offset=base offset or -1 if
+	// unknown, End=Offset plus the number of records.
+	FactSent
+	// FactSendFailed means that a producer failed to send records. Fields: Code, ID, Partition, End=number of
+	// records, CRC.
+	FactSendFailed
+	// FactProducerID means that a producer received its id. Fields: Offset=producer id, Epoch.
+	FactProducerID
+	// FactTxnBegun means that a producer began a transaction. Fields: Offset=producer id, Epoch.
+	FactTxnBegun
+	// FactTxnOffset means that a consumer offset was added to the transaction. Fields: Topic, Partition, Offset,
+	// Epoch.
+	FactTxnOffset
+	// FactTxnCommitted means that a transaction was committed. Fields: Offset=producer id, Epoch.
+	FactTxnCommitted
+	// FactTxnAborted means that a transaction was aborted. Fields: Offset=producer id, Epoch.
+	FactTxnAborted
+	// FactTxnError means that the producer must abort its transaction. Fields: Code.
+	FactTxnError
+	// FactCrashed means that the process ended at crash.at. Fields: Offset=CrashPoint.
+	FactCrashed
+	// FactAcknowledged means that a share consumer acknowledged records. Fields: ID, Topic, Partition, Offset,
+	// End, Epoch=protocol.AckType, Code=INVALID_RECORD_STATE if the lock was lost.
+	FactAcknowledged
+	// FactFailed means that the application could not process a record; see AppConfig.Remedy. Fields: ID, Topic,
+	// Partition, Offset, End, Key, Epoch=number of failed attempts so far.
+	FactFailed
+	// FactTruncated means that the log was truncated below the consumer's position (KIP-320). Fields: ID, Topic,
+	// Partition, Offset=old position, End=the offset where the logs diverge and the consumer continues, or -1 if
+	// auto.offset.reset decides.
+	FactTruncated
 )

@@ -10,7 +10,7 @@ import (
 	"partita/engine/protocol"
 )
 
-// pipeline is orders with records in it, done for what workers write, and one worker.
+// pipeline is a test world with an input topic "orders" that has records, an output topic "done", and one worker.
 type pipeline struct {
 	*world
 	pairs  []string
@@ -29,19 +29,19 @@ func newPipeline(t *testing.T, pairs ...string) *pipeline {
 	return p
 }
 
-// start starts a worker process, with crash.at for the first of them.
+// start starts a worker process with crash.at set to crash.
 func (p *pipeline) start(crash string) {
 	p.worker = p.world.start("worker", append(p.pairs, "crash.at="+crash)...)
 }
 
-// results reads done, as a read_committed consumer does.
+// results returns the values in the topic "done" that a read_committed consumer sees.
 func (p *pipeline) results() []string {
 	reader := p.world.start("reader", "group.id=results", "topics=done", "isolation.level=read_committed")
 	p.run(p.now + 20_000)
 	return reader.values
 }
 
-// times counts how often each of n records is in a list: never, once, again.
+// times counts how many of the values 0 to n-1 appear in list never, once, and more than once.
 func times(list []string, n int) (never, once, again int) {
 	for i := range n {
 		switch c := len(slices.DeleteFunc(slices.Clone(list), func(s string) bool { return s != strconv.Itoa(i) })); c {
@@ -58,15 +58,15 @@ func times(list []string, n int) (never, once, again int) {
 
 var steps = []string{"never", "polled", "processed", "written", "offsets", "committing", "committed"}
 
-// TestExactlyOnceInsideTheCluster: wherever the worker crashes, each record in gives one
-// record out, for those who read committed ones.
+// TestExactlyOnceInsideTheCluster checks that a read_committed consumer sees exactly one output record for each
+// input record, at whichever step the worker crashes.
 func TestExactlyOnceInsideTheCluster(t *testing.T) {
 	for _, step := range steps {
 		p := newPipeline(t, "output=done", "processing.guarantee=exactly_once", "transactional.id=worker")
 		p.start(step)
 		p.run(p.now + 3_000)
 		if crashed := p.worker.c.Crashed(); crashed != (step != "never") {
-			t.Fatalf("%s: crashed %v; %+v", step, crashed, p.worker.facts)
+			t.Fatalf("crash.at=%s: got crashed=%v, want the opposite; facts: %+v", step, crashed, p.worker.facts)
 		}
 		if step != "never" {
 			p.crash(p.worker)
@@ -75,15 +75,16 @@ func TestExactlyOnceInsideTheCluster(t *testing.T) {
 		p.run(p.now + 30_000)
 		list := p.results()
 		if never, once, again := times(list, 40); once != 40 {
-			t.Errorf("%s: %d never, %d once, %d more than once", step, never, once, again)
+			t.Errorf("crash.at=%s: got %d records missing, %d written once and %d duplicated, want all 40 once", step, never, once, again)
 		}
 		if at := p.committedAt("orders", 0) + p.committedAt("orders", 1); at != 40 {
-			t.Errorf("%s: committed offsets add up to %d", step, at)
+			t.Errorf("crash.at=%s: committed offsets add up to %d, want 40", step, at)
 		}
 	}
 }
 
-// TestAtLeastOnce: nothing is missing, and after some crashes a poll's records come twice.
+// TestAtLeastOnce checks that no record is lost when the worker crashes, and that a crash between writing and
+// committing causes duplicates.
 func TestAtLeastOnce(t *testing.T) {
 	for _, step := range steps {
 		p := newPipeline(t, "output=done")
@@ -91,22 +92,22 @@ func TestAtLeastOnce(t *testing.T) {
 		p.run(p.now + 3_000)
 		if step != "never" && step != "offsets" {
 			if !p.worker.c.Crashed() {
-				t.Fatalf("%s: it did not crash", step)
+				t.Fatalf("crash.at=%s: the worker did not crash", step)
 			}
 			p.crash(p.worker)
 			p.start("never")
 		}
 		p.run(p.now + 30_000)
 		never, once, again := times(p.results(), 40)
-		twice := step == "written" // and what was committing has arrived
+		twice := step == "written" // with crash.at=committing the commit still reaches the broker
 		if never != 0 || again > 0 != twice || once+again != 40 {
-			t.Errorf("%s: %d never, %d once, %d more than once", step, never, once, again)
+			t.Errorf("crash.at=%s: got %d records missing, %d written once and %d duplicated, want none missing and duplicates only for crash.at=written", step, never, once, again)
 		}
 	}
 }
 
-// TestWorkersShareTheWorkThroughRebalances: workers come and go, and the network loses
-// things; with transactions each record still gives one.
+// TestWorkersShareTheWorkThroughRebalances checks that transactions write each output record exactly once while
+// workers join, crash and leave on a lossy network.
 func TestWorkersShareTheWorkThroughRebalances(t *testing.T) {
 	p := newPipeline(t, "output=done", "processing.guarantee=exactly_once", "max.poll.interval.ms=10000")
 	n := 0
@@ -126,9 +127,9 @@ func TestWorkersShareTheWorkThroughRebalances(t *testing.T) {
 	p.lose = nil
 	p.run(p.now + 60_000)
 	if never, once, again := times(p.results(), 40); once != 40 {
-		t.Errorf("%d never, %d once, %d more than once", never, once, again)
+		t.Errorf("got %d records missing, %d written once and %d duplicated, want all 40 once", never, once, again)
 	}
 	if s := workers[1].see().State; s != client.Closed {
-		t.Errorf("the closed worker is in state %d", s)
+		t.Errorf("the closed worker is in state %d, want Closed", s)
 	}
 }

@@ -15,29 +15,29 @@ import (
 	"partita/engine/protocol"
 )
 
-// world is a cluster and its consumers in virtual time. Everything travels as bytes,
-// as through a socket, and takes latency each way.
+// world runs a cluster and its clients in virtual time. Requests and replies are copied, as if sent through a
+// socket, and each is delayed by latency.
 type world struct {
 	t       testing.TB
 	e       *engine.Engine
 	now     protocol.Time
 	latency protocol.Time
 	seen    func(broker int32, cmd protocol.Command)
-	flights []flight // ordered by time, then as sent
+	flights []flight // messages in flight, ordered by arrival time and then by send order
 	members []*member
 	topics  map[string]protocol.TopicID
 	lose    func(m *member, cmd protocol.Command) (request, reply bool)
 
 	calls      int
-	rebalances int            // KindGeneration events
-	anyValue   bool           // values are not offsets
-	removed    []string       // why members were removed
+	rebalances int            // number of KindGeneration events
+	anyValue   bool           // skip the check that each record's value equals its offset
+	removed    []string       // the reason for each removal of a member
 	times      map[string]int // how often each record was processed
 }
 
 type flight struct {
 	at      protocol.Time
-	to      *member // a reply; nil for a request
+	to      *member // the receiver of a reply; nil for a request
 	session protocol.Session
 	token   protocol.Token
 	broker  int32
@@ -45,8 +45,8 @@ type flight struct {
 	reply   protocol.Reply
 }
 
-// kept is a command as it comes out at the other end of a socket, for those of
-// consumers; a producer's is copied.
+// copyCommand returns a command as the broker would receive it from a socket. It encodes and decodes a consumer's
+// command, copies a Produce, and returns transaction commands unchanged.
 func kept(cmd protocol.Command) protocol.Command {
 	switch c := cmd.(type) {
 	case *protocol.Produce:
@@ -75,7 +75,7 @@ func keptReply(r *protocol.Reply) protocol.Reply {
 	return got
 }
 
-// machine is what the clients have in common.
+// machine is the interface that Consumer and Producer share.
 type machine interface {
 	Tick(now protocol.Time)
 	Reply(now protocol.Time, r *protocol.Reply)
@@ -86,7 +86,7 @@ type machine interface {
 	ClearFacts()
 }
 
-// cloned is a clone of a machine.
+// cloned returns a clone of a consumer or producer.
 func cloned(m machine) machine {
 	switch m := m.(type) {
 	case *client.Consumer:
@@ -103,14 +103,14 @@ type member struct {
 	c       *client.Consumer
 	p       *client.Producer
 	machine machine
-	acked   map[string]int // of a producer, records by partition
+	acked   map[string]int // a producer's number of acknowledged records, by partition
 	session protocol.Session
 	crashed bool
 	frozen  bool
 	facts   []string
 	did     map[client.FactKind]int
-	log     []string // records processed
-	values  []string // and their values
+	log     []string // the processed records, as topic-partition@offset
+	values  []string // the values of the processed records
 	lost    map[protocol.Token]bool
 	view    client.ConsumerView
 }
@@ -120,14 +120,14 @@ func newWorld(t testing.TB) *world {
 		e: engine.New(engine.Config{Seed: 1, Defaults: []protocol.ConfigEntry{{Name: "group.initial.rebalance.delay.ms", Value: "0"}}})}
 }
 
-// topic makes a topic.
+// topic creates a topic.
 func (w *world) topic(name string, partitions int32) {
 	w.t.Helper()
 	r := w.do(&protocol.CreateTopic{Name: name, Partitions: partitions, ReplicationFactor: -1})
 	w.topics[name] = r.Body.(*protocol.CreateTopicReply).Topic
 }
 
-// do applies a command from outside and gives its reply.
+// do applies a command directly to the cluster and returns the reply. It fails the test on an error code.
 func (w *world) do(cmd protocol.Command) protocol.Reply {
 	w.t.Helper()
 	w.e.Apply(w.now, 1, 999, cmd)
@@ -139,12 +139,12 @@ func (w *world) do(cmd protocol.Command) protocol.Reply {
 	}
 	w.handle()
 	if answer.Code != protocol.None {
-		w.t.Fatalf("%T: %v", cmd, answer.Code)
+		w.t.Fatalf("%T failed with %v", cmd, answer.Code)
 	}
 	return answer
 }
 
-// produce writes n records of one batch to a partition; values are their offsets.
+// produce writes a batch of n records to a partition. Each record's value is its offset.
 func (w *world) produce(topic string, p protocol.Partition, n int) {
 	w.t.Helper()
 	view, _ := w.e.Partition(w.topics[topic], p)
@@ -156,7 +156,7 @@ func (w *world) produce(topic string, p protocol.Partition, n int) {
 	w.do(&protocol.Produce{Topic: w.topics[topic], Partition: p, Acks: -1, Batch: b.Finish()})
 }
 
-// settings are what most tests start from: a member notices things within seconds.
+// settings returns the consumer config that most tests use, changed by the given name=value pairs.
 func settings(pairs ...string) client.ConsumerConfig {
 	cfg := client.DefaultConsumerConfig()
 	cfg.GroupID, cfg.Topics, cfg.AutoOffsetReset = "g", []string{"orders"}, "earliest"
@@ -171,7 +171,7 @@ func settings(pairs ...string) client.ConsumerConfig {
 	return cfg
 }
 
-// start starts a consumer process; pairs are settings.
+// start starts a consumer process with the given name=value settings.
 func (w *world) start(name string, pairs ...string) *member {
 	cfg := settings(pairs...)
 	cfg.ClientID = name
@@ -181,7 +181,7 @@ func (w *world) start(name string, pairs ...string) *member {
 	return m
 }
 
-// join puts a machine into the world.
+// join adds a consumer or producer to the world.
 func (w *world) join(name string, machine machine) *member {
 	m := &member{name: name, machine: machine, session: protocol.Session(10 + len(w.members)),
 		did: map[client.FactKind]int{}, lost: map[protocol.Token]bool{}, acked: map[string]int{}}
@@ -216,7 +216,7 @@ func (w *world) do1(session protocol.Session) {
 	w.handle()
 }
 
-// settle takes from a machine what it has to say.
+// collectOutput records a client's facts and sends its pending requests.
 func (w *world) settle(m *member) {
 	for _, f := range m.machine.Facts() {
 		m.did[f.Kind]++
@@ -226,7 +226,7 @@ func (w *world) settle(m *member) {
 			record := tp + "@" + strconv.Itoa(int(f.Offset))
 			m.values = append(m.values, string(f.Value))
 			if !w.anyValue && f.Value != nil && string(f.Value) != strconv.Itoa(int(f.Offset)) {
-				w.t.Errorf("%s: record %s has the value %q", m.name, record, f.Value)
+				w.t.Errorf("%s: record %s has the value %q, want its offset", m.name, record, f.Value)
 			}
 			w.times[record]++
 			m.log = append(m.log, record)
@@ -264,7 +264,7 @@ func (w *world) fly(f flight) {
 	w.flights = slices.Insert(w.flights, i, f)
 }
 
-// handle sends the cluster's replies on their way.
+// handle records the cluster's events and puts its replies in flight.
 func (w *world) handle() {
 	ready := w.e.Ready()
 	for i := range ready.Events {
@@ -286,12 +286,12 @@ func (w *world) handle() {
 	w.e.Advance()
 }
 
-// run lets time pass up to a time.
+// run advances virtual time to the given time and runs everything that is due on the way.
 func (w *world) run(to protocol.Time) {
 	w.t.Helper()
 	for steps := 0; ; steps++ {
 		if steps > 3_000_000 {
-			w.t.Fatalf("time stands still at %d", w.now)
+			w.t.Fatalf("virtual time is stuck at %d after 3 million steps", w.now)
 		}
 		at, m := w.next()
 		if at > to {
@@ -311,7 +311,8 @@ func (w *world) run(to protocol.Time) {
 	w.now = to
 }
 
-// next is what is due next: the cluster, then what is under way, then a member.
+// next returns the time of the next step, and the member if that step is a member's tick. At equal times the
+// cluster goes first, then messages in flight, then members.
 func (w *world) next() (at protocol.Time, who *member) {
 	at = 1 << 62
 	if d, ok := w.e.Deadline(); ok {
@@ -344,14 +345,14 @@ func (w *world) land() {
 		return
 	}
 	if f.to.frozen {
-		w.t.Fatal("a reply for a frozen member: the tests do not need it")
+		w.t.Fatal("a frozen member received a reply, which this test world does not support")
 	}
 	r := f.reply
 	w.call(f.to, func(c machine) { c.Reply(w.now, &r) })
 }
 
-// call calls a consumer, and now and then a clone of it before: the clone must say the
-// same, and the consumer must not notice.
+// call runs do on a client. On every fifth call it first runs do on a clone, and checks that both have the same
+// requests and facts afterwards.
 func (w *world) call(m *member, do func(c machine)) {
 	w.calls++
 	if w.calls%5 == 0 {
@@ -359,7 +360,7 @@ func (w *world) call(m *member, do func(c machine)) {
 		do(clone)
 		do(m.machine)
 		if !reflect.DeepEqual(clone.Requests(), m.machine.Requests()) || !reflect.DeepEqual(clone.Facts(), m.machine.Facts()) {
-			w.t.Errorf("at %d %s and its clone differ:\n%+v\n%+v", w.now, m.name, m.machine.Requests(), clone.Requests())
+			w.t.Errorf("at %d ms, %s and its clone have different requests or facts; requests of each:\n%+v\n%+v", w.now, m.name, m.machine.Requests(), clone.Requests())
 		}
 	} else {
 		do(m.machine)
@@ -367,13 +368,13 @@ func (w *world) call(m *member, do func(c machine)) {
 	w.settle(m)
 }
 
-// see is the member's view now.
+// see returns the member's current view.
 func (m *member) see() *client.ConsumerView {
 	m.c.View(&m.view)
 	return &m.view
 }
 
-// owns is what a member holds, as orders-0 orders-1.
+// owns returns the member's assigned partitions as text, such as "orders-0 orders-1".
 func (m *member) owns() string {
 	var list []string
 	for _, p := range m.see().Partitions {
@@ -382,7 +383,8 @@ func (m *member) owns() string {
 	return strings.Join(list, " ")
 }
 
-// divided checks who owns how much, and that every partition has one owner.
+// wantPartitionCounts checks how many partitions each running consumer owns, and that every partition has exactly
+// one owner.
 func (w *world) divided(total int, want ...int) {
 	w.t.Helper()
 	var got []int
@@ -396,12 +398,12 @@ func (w *world) divided(total int, want ...int) {
 			continue
 		}
 		if v.State != client.Stable {
-			w.t.Errorf("%s is in state %d at %d", m.name, v.State, w.now)
+			w.t.Errorf("%s is in state %d at %d ms, want Stable", m.name, v.State, w.now)
 		}
 		got = append(got, len(v.Partitions))
 		for _, tp := range strings.Fields(m.owns()) {
 			if other := owners[tp]; other != "" {
-				w.t.Errorf("%s belongs to %s and %s", tp, other, m.name)
+				w.t.Errorf("%s is assigned to both %s and %s", tp, other, m.name)
 			}
 			owners[tp] = m.name
 		}
@@ -409,23 +411,24 @@ func (w *world) divided(total int, want ...int) {
 	slices.Sort(got)
 	slices.Sort(want)
 	if !slices.Equal(got, want) || len(owners) != total {
-		w.t.Errorf("at %d the %d partitions are divided %v, want %d as %v", w.now, len(owners), got, total, want)
+		w.t.Errorf("at %d ms: got %d assigned partitions with counts %v per member, want %d with counts %v", w.now, len(owners), got, total, want)
 	}
 }
 
-// group is the coordinator's view of the group.
+// group returns the coordinator's description of a group.
 func (w *world) group(name string) protocol.DescribedGroup {
 	r := w.do(&protocol.DescribeGroups{Groups: []string{name}})
 	return r.Body.(*protocol.DescribeGroupsReply).Groups[0]
 }
 
-// committedAt is the committed offset of a partition.
+// committedAt returns the offset that group "g" has committed for a partition.
 func (w *world) committedAt(topic string, p protocol.Partition) protocol.Offset {
 	r := w.do(&protocol.OffsetFetch{Group: "g", Partitions: []protocol.TopicPartition{{Topic: topic, Partition: p}}})
 	return r.Body.(*protocol.OffsetFetchReply).Offsets[0].Offset
 }
 
-// count checks how many records were processed never, once and again.
+// count checks how many of a partition's first n records were never processed, and how many were processed more
+// than once.
 func (w *world) count(topic string, p protocol.Partition, n, never, again int) {
 	w.t.Helper()
 	gotNever, gotAgain := 0, 0
@@ -442,10 +445,10 @@ func (w *world) count(topic string, p protocol.Partition, n, never, again int) {
 	}
 }
 
-// has checks that the member's facts contain something.
+// has checks that the member's facts contain text.
 func (m *member) has(t testing.TB, text string) {
 	t.Helper()
 	if !strings.Contains(strings.Join(m.facts, "\n"), text) {
-		t.Errorf("%s did not %q:\n%s", m.name, text, strings.Join(m.facts, "\n"))
+		t.Errorf("%s has no fact that contains %q; its facts:\n%s", m.name, text, strings.Join(m.facts, "\n"))
 	}
 }
