@@ -10,7 +10,7 @@ import (
 	"partita/engine/protocol"
 )
 
-// everyOf returns one empty message for each key that a switch of the codec knows.
+// everyOf returns an empty message for each key that the constructor function of accepts.
 func everyOf[T comparable](of func(key byte) T) (all []T) {
 	var none T
 	for key := range 256 {
@@ -21,11 +21,10 @@ func everyOf[T comparable](of func(key byte) T) (all []T) {
 	return all
 }
 
-// filler gives every field of a struct another value, so that fields which are
-// forgotten or exchanged show.
+// filler sets every field of a struct to a different value, so that a test notices omitted or swapped fields.
 type filler struct {
 	n     int64
-	empty bool // lists and bytes are given, but empty
+	empty bool // make all slices empty but not nil
 }
 
 func (f *filler) fill(v reflect.Value) {
@@ -63,17 +62,17 @@ func (f *filler) fill(v reflect.Value) {
 	}
 }
 
-// typeName is the name of the type that a command or body points to.
+// typeName returns the name of the type that v points to.
 func typeName(v any) string { return reflect.TypeOf(v).Elem().Name() }
 
-// TestCodecChangesNothing: a consumer's connection carries nothing that changes topics,
-// brokers or other groups.
+// TestCodecChangesNothing checks that a tab's connection cannot carry commands that change topics, brokers, ACLs
+// or other groups.
 func TestCodecChangesNothing(t *testing.T) {
 	for _, c := range []protocol.Command{new(protocol.CreateTopic), new(protocol.DeleteGroups), new(protocol.CrashBroker), new(protocol.CreateACLs), new(protocol.Authenticate)} {
 		func() {
 			defer func() {
 				if recover() == nil {
-					t.Errorf("%s has a codec", typeName(c))
+					t.Errorf("a tab can send %s, which it must not. Remove \"tabs\" from its //wire: line in engine/protocol and run make generate", typeName(c))
 				}
 			}()
 			AppendCommand(nil, c)
@@ -104,7 +103,8 @@ func filledReplies() []*protocol.Reply {
 	return all
 }
 
-// TestRecorded: the commands of a run come back as they were, and a tab cannot send the commands that are only for runs.
+// TestRecorded checks that the commands of a saved run survive a round trip, and that a tab cannot send commands
+// that are only for saved runs.
 func TestRecorded(t *testing.T) {
 	for _, c := range append(variants(everyOf(newRunCommand)), filledCommands()...) {
 		b, ok := AppendRecorded([]byte("before"), c)
@@ -114,11 +114,11 @@ func TestRecorded(t *testing.T) {
 		}
 		everyCut(t, typeName(c), b, func(b []byte) error { _, err := DecodeRecorded(b); return err })
 		if _, err := DecodeCommand(b); err == nil && newRunCommand(b[0]) != nil {
-			t.Errorf("a tab can send %s", typeName(c))
+			t.Errorf("DecodeCommand accepts %s from a tab, but the command is only for saved runs", typeName(c))
 		}
 	}
 	if b, ok := AppendRecorded([]byte("before"), new(protocol.CrashBroker)); ok || string(b) != "before" {
-		t.Errorf("a command without a //wire: line is written as %q", b)
+		t.Errorf("a command without a //wire: line was encoded as %q, want false and an unchanged buffer", b)
 	}
 }
 
@@ -145,24 +145,25 @@ func TestReplyRoundTrip(t *testing.T) {
 	var to protocol.Reply
 	to.To = 9
 	if got, err := DecodeReply(AppendReply(nil, &to)); err != nil || got.To != 0 {
-		t.Errorf("To is not sent, but %v arrived: %v", got.To, err)
+		t.Errorf("Reply.To must not be encoded: got To=%v and error %v, want 0 and no error", got.To, err)
 	}
 }
 
-// everyCut expects an error from every prefix, and from one byte more.
+// everyCut checks that decode rejects every proper prefix of b, and also b with one extra byte.
 func everyCut(t *testing.T, what string, b []byte, decode func([]byte) error) {
 	t.Helper()
 	for n := range b {
 		if decode(b[:n]) == nil {
-			t.Errorf("%s: the first %d of %d bytes are accepted", what, n, len(b))
+			t.Errorf("%s: decoding the first %d of %d bytes succeeded, want an error", what, n, len(b))
 		}
 	}
 	if decode(append(bytes.Clone(b), 0)) == nil {
-		t.Errorf("%s: a byte too many is accepted", what)
+		t.Errorf("%s: decoding with one extra byte succeeded, want an error", what)
 	}
 }
 
-// TestCodecBytes fixes how values are written, because the generated versions do not follow from that.
+// TestCodecBytes pins the encoding of basic values, because the generated version numbers do not change when this
+// encoding changes.
 func TestCodecBytes(t *testing.T) {
 	var w wire
 	n, yes, text := int32(-65), true, "é"
@@ -182,21 +183,21 @@ func TestCodecBytes(t *testing.T) {
 
 func TestCodecAllocates(t *testing.T) {
 	huge := AppendCommand(nil, &protocol.DescribeGroups{})
-	huge = append(huge[:1], 0x80, 0x80, 0x80, 0x01) // claims a million names
+	huge = append(huge[:1], 0x80, 0x80, 0x80, 0x01) // a list length of a million, without any elements
 	before := testing.AllocsPerRun(10, func() {
 		if _, err := DecodeCommand(huge); err == nil {
-			t.Error("a list longer than its packet is accepted")
+			t.Error("decoding a list that is longer than its packet succeeded, want an error")
 		}
 	})
 	if before > 3 {
-		t.Errorf("a false length costs %v allocations", before)
+		t.Errorf("decoding a false list length took %v allocations, want at most 3", before)
 	}
 	produce, reply := &protocol.Produce{Batch: make([]byte, 100)}, &protocol.Reply{Token: 9, Offset: 1}
 	var dst []byte
 	if n := testing.AllocsPerRun(100, func() {
 		dst = AppendReply(AppendCommand(dst[:0], produce), reply)
 	}); n != 0 {
-		t.Errorf("writing costs %v allocations", n)
+		t.Errorf("encoding took %v allocations, want 0", n)
 	}
 }
 
@@ -211,7 +212,7 @@ func FuzzDecodeCommand(f *testing.F) {
 		}
 		again, err := DecodeCommand(AppendCommand(nil, c))
 		if err != nil || !reflect.DeepEqual(again, c) {
-			t.Fatalf("%v: %+v became %+v", err, c, again)
+			t.Fatalf("the round trip changed the command (error %v): %+v became %+v", err, c, again)
 		}
 	})
 }
@@ -227,7 +228,7 @@ func FuzzDecodeReply(f *testing.F) {
 		}
 		again, err := DecodeReply(AppendReply(nil, &r))
 		if err != nil || !reflect.DeepEqual(again, r) {
-			t.Fatalf("%v: %+v became %+v", err, r, again)
+			t.Fatalf("the round trip changed the reply (error %v): %+v became %+v", err, r, again)
 		}
 	})
 }

@@ -6,13 +6,13 @@ import (
 	"partita/engine/protocol"
 )
 
-// ErrCodec: the bytes are no command or no reply.
+// ErrCodec is returned for bytes that are not a valid command or reply.
 var ErrCodec = errors.New("malformed command or reply")
 
 // noBody is the key of a reply without a body.
 const noBody = 0
 
-// AppendCommand appends a command of a tab. It panics for a command that tabs do not send.
+// AppendCommand appends the encoding of a command that a tab sends. It panics for any other command.
 func AppendCommand(dst []byte, c protocol.Command) []byte {
 	w := wire{b: append(dst, 0)}
 	key, known := w.tabCommand(c)
@@ -23,9 +23,8 @@ func AppendCommand(dst []byte, c protocol.Command) []byte {
 	return w.b
 }
 
-// DecodeCommand reads what AppendCommand wrote. Fields of bytes alias b. It trusts
-// nothing: whatever b claims, no more is allocated than a small multiple of its
-// length. The error is ErrCodec.
+// DecodeCommand decodes the output of AppendCommand, or returns ErrCodec. Byte slices in the result alias b. It is
+// safe for untrusted input: it allocates at most a small multiple of len(b).
 func DecodeCommand(b []byte) (protocol.Command, error) {
 	key, w := reader(b)
 	c := newTabCommand(key)
@@ -49,7 +48,7 @@ func AppendRecorded(dst []byte, c protocol.Command) ([]byte, bool) {
 	return w.b, true
 }
 
-// DecodeRecorded reads what AppendRecorded wrote, as DecodeCommand does.
+// DecodeRecorded decodes the output of AppendRecorded, with the same guarantees as DecodeCommand.
 func DecodeRecorded(b []byte) (protocol.Command, error) {
 	key, w := reader(b)
 	c := newRunCommand(key)
@@ -62,14 +61,15 @@ func DecodeRecorded(b []byte) (protocol.Command, error) {
 	return c, nil
 }
 
-// AppendReply appends a reply to a tab. It panics for a body that tabs do not get.
+// AppendReply appends the encoding of a reply for a tab. It panics if the body is of a type that tabs never
+// receive.
 func AppendReply(dst []byte, r *protocol.Reply) []byte {
 	dst, _ = AppendReplyWithin(dst, r, 0)
 	return dst
 }
 
-// AppendReplyWithin is AppendReply for a reply of at most most bytes; 0 is no limit. For a longer
-// reply it returns dst and false.
+// AppendReplyWithin is like AppendReply, but returns dst and false if the encoded reply is longer than most bytes.
+// If most is 0, the length is not limited.
 func AppendReplyWithin(dst []byte, r *protocol.Reply, most int) ([]byte, bool) {
 	w := wire{b: append(dst, noBody)}
 	if most > 0 {
@@ -89,7 +89,7 @@ func AppendReplyWithin(dst []byte, r *protocol.Reply, most int) ([]byte, bool) {
 	return w.b, true
 }
 
-// DecodeReply reads what AppendReply wrote, as DecodeCommand does.
+// DecodeReply decodes the output of AppendReply, with the same guarantees as DecodeCommand.
 func DecodeReply(b []byte) (protocol.Reply, error) {
 	var r protocol.Reply
 	key, w := reader(b)

@@ -1,30 +1,29 @@
-// Package codec writes and reads commands and replies as bytes, for tabs and for saved runs.
+// Package codec encodes and decodes commands and replies, for tabs and for saved runs.
 //
-// The format is Partita's own, not Kafka's. A message is one byte for its kind, which is Kafka's
-// protocol key, and then its fields in the order of its struct. Integers are zigzag varints. A text
-// begins with its length. Bytes and lists begin with their length plus one, or with zero for nil:
-// Kafka often tells "not given" from "given but empty".
+// The format is Partita's own, not Kafka's. A message is one byte with Kafka's protocol key, followed by its
+// fields in struct order. Integers are zigzag varints. A string begins with its length. Byte slices and lists
+// begin with their length plus one, or with zero for nil, because Kafka often distinguishes null from empty.
 //
-// Package protocol says which messages have a form as bytes; walks.go is generated from it. The
-// versions there do not follow from this file: if you change how a value is written here, raise
+// The //wire: lines in package protocol mark the messages that can be encoded, and walks.go is generated from
+// them. The versions in walks.go do not depend on this file. If you change how a value is encoded here, raise
 // room.Version and change room.RunMark.
 package codec
 
 import "partita/engine/batch"
 
-// wire walks the fields of a command or reply, to write them or to read them: one
-// walk says both. Once something does not fit it is bad, and everything reads as zero.
+// wire encodes or decodes the fields of a command or reply, so that one walk over the fields serves both
+// directions. After the first error, bad is true and every read returns zero.
 type wire struct {
-	b    []byte // written so far, or not yet read
-	most int    // the most bytes that the output can have; 0: no limit
+	b    []byte // the output so far, or the remaining input
+	most int    // size limit of the output in bytes; 0 means no limit
 	read bool
 	bad  bool
 }
 
-// fail marks the bytes as bad.
+// fail marks the input as malformed.
 func (w *wire) fail() { w.bad, w.b = true, nil }
 
-// room reports whether n more bytes may be written. Once they may not, nothing is.
+// hasRoom reports whether n more bytes fit within the size limit. After it returns false, nothing more is written.
 func (w *wire) room(n int) bool {
 	w.bad = w.bad || w.most > 0 && len(w.b)+n > w.most
 	return !w.bad
@@ -34,7 +33,7 @@ type integer interface {
 	~int8 | ~int16 | ~int32 | ~int64 | ~uint32 | ~uint64
 }
 
-// num is an integer.
+// num encodes or decodes an integer.
 func num[T integer](w *wire, v *T) {
 	if !w.read {
 		if w.room(0) {
@@ -71,7 +70,7 @@ func (w *wire) text(s *string) {
 	}
 }
 
-// bytes walks a nullable byte slice. A slice that was read shares the memory of the input.
+// bytes encodes or decodes a nullable byte slice. A decoded slice aliases the input.
 func (w *wire) bytes(b *[]byte) {
 	n := int64(len(*b)) + 1
 	if *b == nil {
@@ -90,7 +89,7 @@ func (w *wire) bytes(b *[]byte) {
 	}
 }
 
-// flag is true or false.
+// flag encodes or decodes a boolean.
 func (w *wire) flag(v *bool) {
 	n := int16(0)
 	if *v {
@@ -101,8 +100,8 @@ func (w *wire) flag(v *bool) {
 	w.bad = w.bad || n>>1 != 0
 }
 
-// list walks the length of *s, and returns the elements for the caller to walk. Each element has at
-// least least bytes, so a length that cannot be true is refused before memory is set aside.
+// list encodes or decodes the length of *s, and returns the elements for the caller to walk. least is the minimum
+// size of an element in bytes. list uses it to reject an impossible length before allocating.
 func list[T any](w *wire, s *[]T, least int) []T {
 	n := int64(len(*s)) + 1
 	if *s == nil {
@@ -133,7 +132,7 @@ func nums[T integer](w *wire, s *[]T) {
 	}
 }
 
-// reader starts to read b after its first byte, the kind.
+// reader returns the message kind, which is the first byte of b, and a wire that decodes the rest.
 func reader(b []byte) (kind byte, w wire) {
 	if len(b) == 0 {
 		return 0, wire{read: true, bad: true}
@@ -141,5 +140,5 @@ func reader(b []byte) (kind byte, w wire) {
 	return b[0], wire{b: b[1:], read: true}
 }
 
-// done reports whether everything was read, and nothing is left.
+// done reports whether the whole input was decoded without an error.
 func (w *wire) done() bool { return !w.bad && len(w.b) == 0 }
