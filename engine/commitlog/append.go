@@ -6,26 +6,29 @@ import (
 	"partita/engine/size"
 )
 
-// Rolled says why a new segment was started.
+// Rolled is the reason why a new segment was started.
 type Rolled int64
 
-// Reasons to start a segment: the log had none, or the active one was rolled.
+// The values of Rolled.
 const (
 	_           Rolled = iota
-	RolledSize         // segment.bytes
-	RolledTime         // segment.ms, or max.compaction.lag.ms of a compacted topic
-	RolledIndex        // segment.index.bytes
-	Began              // there was no segment
+	RolledSize         // the segment would exceed segment.bytes
+	RolledTime         // segment.ms has passed, or max.compaction.lag.ms in a compacted topic
+	RolledIndex        // the offset index has reached segment.index.bytes
+	Began              // the log had no segment yet
 )
 
-// indexEntryBytes is what an entry of the offset index takes.
+// indexEntryBytes is the size of one entry in the offset index.
 const indexEntryBytes = 8
 
-// Append writes one whole batch with the header h at the end of the log, with its offset, a
-// leader epoch, and where the topic wants it (message.timestamp.type) the time now. With keep the
-// bytes may be the log's from now on; else memory gives room for them, or make if it is nil. It
-// returns the batch as it is stored, its largest timestamp, and why it begins a segment, 0 if it
-// does not: such a segment waits for its Jitter.
+// Append appends a batch with header h to the log. It sets the batch's base offset and leader epoch. If
+// message.timestamp.type is LogAppendTime, it also sets the timestamp to now.
+//
+// If keep is true, the log may take ownership of bytes. Otherwise it copies them into a buffer from memory, or
+// from make if memory is nil.
+//
+// Append returns the stored batch, its largest timestamp, and the reason why the batch starts a new segment, or 0.
+// For a new segment the caller sets the jitter with SetJitter.
 func (l *Log) Append(bytes []byte, h *batch.Header, epoch int32, c *setting.Topic, now int64, keep bool, memory func(int) []byte) (stored []byte, maxTime int64, began Rolled) {
 	stamp := c.Value[setting.TimestampType] == setting.LogAppendTime
 	if maxTime = h.MaxTimestamp; stamp {
@@ -54,10 +57,10 @@ func (l *Log) Append(bytes []byte, h *batch.Header, epoch int32, c *setting.Topi
 	return stored, maxTime, began
 }
 
-// full tells whether a batch of size bytes has to go to a new segment, as Kafka's
-// LogSegment.shouldRoll: by size; by the time between the largest timestamps of the
-// segment's first batch and of this one (by the clock, where there are no timestamps);
-// or because the segment's index is full.
+// rollReason returns why a batch of size bytes needs a new segment, or 0. Like Kafka's LogSegment.shouldRoll, it
+// checks the segment's size, its age and whether its index is full. The age is the difference between the largest
+// timestamps of the new batch and the segment's first batch. Without timestamps, the age is the time since the
+// segment was created.
 func (s *segment) full(c *setting.Topic, size, maxTime, now int64) Rolled {
 	bytes := s.before + int64(len(s.data))
 	waited := maxTime - s.first
@@ -77,8 +80,9 @@ func (s *segment) full(c *setting.Topic, size, maxTime, now int64) Rolled {
 	return 0
 }
 
-// segmentFor gives the piece of the active segment that a batch of size bytes goes to. A
-// new piece has no room yet when the batch's own bytes are to be kept.
+// segmentFor returns the piece of the active segment to which a batch of size bytes is appended. It starts a new
+// piece or segment if necessary. If keep is true, a new piece gets no buffer, because it will use the batch's
+// bytes.
 func (l *Log) segmentFor(size int, maxTime int64, c *setting.Topic, now int64, keep bool, memory func(int) []byte) (*segment, Rolled) {
 	n := len(l.segments)
 	var before *segment
@@ -91,7 +95,7 @@ func (l *Log) segmentFor(size int, maxTime int64, c *setting.Topic, now int64, k
 		}
 	}
 	s := &segment{base: l.End, first: maxTime, maxTime: -1, created: now}
-	if before != nil { // the log is in use: make room once, not by doubling
+	if before != nil { // size the buffers like the previous piece, to avoid regrowing them
 		if room := max(size, min(len(before.data), chunkBytes)); !keep {
 			s.room = int32(room)
 			if memory != nil {
@@ -104,17 +108,17 @@ func (l *Log) segmentFor(size int, maxTime int64, c *setting.Topic, now int64, k
 	}
 	l.segments = append(l.segments, s)
 	l.holds += s.holds()
-	if why == 0 { // the same segment goes on in another piece of memory
+	if why == 0 { // the new piece continues the same segment
 		s.first, s.created, s.jitterMs = before.first, before.created, before.jitterMs
 		s.before, s.indexed, s.unindexed = before.before+int64(len(before.data)), before.indexed, before.unindexed
 	}
 	return s, why
 }
 
-// Jitter lets the active segment be rolled so many ms earlier (segment.jitter.ms).
+// SetJitter makes the active segment roll ms milliseconds earlier (segment.jitter.ms).
 func (l *Log) Jitter(ms int64) { l.segments[len(l.segments)-1].jitterMs = ms }
 
-// index notes a batch in the offset index: one entry for each index.interval.bytes.
+// index counts a batch for the offset index, which gets one entry per index.interval.bytes.
 func (s *segment) index(size, interval int64) {
 	if s.unindexed > interval {
 		s.indexed, s.unindexed = s.indexed+1, 0
@@ -122,7 +126,7 @@ func (s *segment) index(size, interval int64) {
 	s.unindexed += size
 }
 
-// activeSegment is the place of the first piece of the active segment.
+// activeSegment returns the index of the first piece of the active segment.
 func (l *Log) activeSegment() int {
 	i := len(l.segments) - 1
 	for i > 0 && l.segments[i].before > 0 {
@@ -131,7 +135,7 @@ func (l *Log) activeSegment() int {
 	return max(i, 0)
 }
 
-// nextSegment is the place after the last piece of the segment that starts at i.
+// nextSegment returns the index after the last piece of the segment that starts at piece i.
 func (l *Log) nextSegment(i int) int {
 	for i++; i < len(l.segments) && l.segments[i].before > 0; {
 		i++

@@ -6,24 +6,26 @@ import (
 	"partita/engine/batch"
 )
 
-// What Check of a log or of producers looks at, by the names of the engine's invariants.
+// The names of the invariants that Log.Check and Producers.Check verify.
 const (
-	OffsetsContiguous = "offsets-contiguous" // the offsets of a log go up one by one; only cleaning leaves gaps
-	LogIndex          = "log-index"          // what the index says of batches is what their headers say
-	SequencesKnown    = "sequences-known"    // producers are in order, and so are their batches
-	OpenTransactions  = "open-transactions"  // every open transaction is known, and the last stable offset before it
-	AbortedIndex      = "aborted-index"      // aborted transactions are in the order of their markers
+	OffsetsContiguous = "offsets-contiguous" // offsets increase by one; only compaction leaves gaps
+	LogIndex          = "log-index"          // the batch index matches the batch headers
+	SequencesKnown    = "sequences-known"    // producers are sorted by id, and their batches by offset
+	// OpenTransactions requires that every open transaction is listed and that the last stable offset is not
+	// beyond its start.
+	OpenTransactions = "open-transactions"
+	AbortedIndex     = "aborted-index" // aborted transactions are sorted by marker offset
 )
 
 func itoa(o Offset) string { return strconv.FormatInt(int64(o), 10) }
 
-// Check walks a log: offsets are contiguous, or in a compacted log ascending, the
-// batches carry them, and the sums are right. It names the rule that is broken, and says how; no
-// rule when all is well.
+// Check verifies the log's offsets, its batch index and its byte counts. Offsets must be contiguous, or at least
+// ascending in a compacted log. Check returns the name of the first violated invariant and a description, or empty
+// strings.
 func (l *Log) Check() (rule, what string) {
 	compacted := l.Cleaned > 0
 	next, bytes := l.Start, int64(0)
-	if len(l.segments) > 0 && l.segments[0].base < next { // the log may start within a segment
+	if len(l.segments) > 0 && l.segments[0].base < next { // the log start offset can lie inside the first segment
 		next = l.segments[0].base
 	}
 	for i, s := range l.segments {
@@ -62,8 +64,8 @@ func (l *Log) Check() (rule, what string) {
 	return "", ""
 }
 
-// Check looks whether what a replica knows of producers fits together, whose log goes from start to
-// end. It answers as a log's Check does.
+// Check verifies that the producer state is consistent for a log with offsets from start to end. Its results are
+// the same as for Log.Check.
 func (ps *Producers) Check(start, end Offset) (rule, what string) {
 	open := 0
 	for i := range ps.List {

@@ -5,38 +5,40 @@ import (
 	"partita/engine/setting"
 )
 
-// forever is later than any time: it is protocol.Forever.
+// forever is later than any time. It equals protocol.Forever.
 const forever = 1 << 61
 
-// cleaner is one cleaning of one log, as Kafka's Cleaner: the newest offset of each
-// key in the dirty part, then what is to be kept of everything. Compressed batches that
-// nobody can open stay as they are, and so do older values of their keys. Of the others
-// what is kept is written without a codec, unless it is everything.
+// cleaner holds the state of one compaction of a log, like Kafka's Cleaner. The first pass finds the newest offset
+// of each key in the dirty part. The second pass copies the records to retain.
+//
+// A batch that cannot be decompressed stays unchanged, and so do older values of its keys. Any other compressed
+// batch is written uncompressed if the cleaner changes it.
 type cleaner struct {
 	now       int64
 	open      Opener
 	config    *setting.Topic
-	newest    map[string]int // by key, a place in offsets
+	newest    map[string]int // maps a key to its index in offsets
 	offsets   []int64
 	producers *Producers
 	out       []*segment
-	kept      int64        // bytes in out
-	header    batch.Header // of the batch in buf
+	kept      int64        // total size of out, in bytes
+	header    batch.Header // header of the batch in buf
 	buf       []byte
 
-	aborted []AbortedTxn // that the walk has not come to, by first offset
+	aborted []AbortedTxn // aborted transactions not yet reached, sorted by first offset
 	within  []walkedTxn
-	live    []AbortedTxn // that still have records below the end of the cleaning
+	live    []AbortedTxn // aborted transactions that still have records in the cleaned range
 }
 
-// walkedTxn is a transaction that the walk through the log is in.
+// walkedTxn is a transaction that is open at the cleaner's current position in the log.
 type walkedTxn struct {
 	AbortedTxn
 	aborted bool
-	seen    bool // a batch of it is still there
+	seen    bool // the log still has a batch of this transaction
 }
 
-// begin notes a transaction; a producer has one at a time.
+// begin records an open transaction. It replaces the producer's previous transaction, because a producer has only
+// one at a time.
 func (c *cleaner) begin(t walkedTxn) {
 	if was := c.txn(t.ProducerID); was != nil {
 		*was = t
@@ -45,7 +47,7 @@ func (c *cleaner) begin(t walkedTxn) {
 	}
 }
 
-// txn finds a producer's transaction in the walk.
+// txn returns the producer's open transaction at the cleaner's position, or nil.
 func (c *cleaner) txn(producer int64) *walkedTxn {
 	for i := range c.within {
 		if c.within[i].ProducerID == producer {
@@ -55,9 +57,9 @@ func (c *cleaner) txn(producer int64) *walkedTxn {
 	return nil
 }
 
-// walk takes note of a batch and tells whether its records may go: those of an aborted
-// transaction, and the marker of a transaction that has left nothing else in the log
-// (Kafka: CleanedTransactionMetadata).
+// walk updates the transaction state with a batch and reports whether the batch's records can be discarded. That
+// is true for the records of an aborted transaction, and for the marker of a transaction with no records left. It
+// follows Kafka's CleanedTransactionMetadata.
 func (c *cleaner) walk(h *batch.Header, bytes []byte) (discard bool) {
 	for len(c.aborted) > 0 && int64(c.aborted[0].First) <= h.LastOffset() {
 		c.begin(walkedTxn{AbortedTxn: c.aborted[0], aborted: true})
@@ -77,12 +79,12 @@ func (c *cleaner) walk(h *batch.Header, bytes []byte) (discard bool) {
 	return t.aborted
 }
 
-// walkMarker ends a producer's transaction in the walk.
+// walkMarker closes transaction t at its marker and reports whether the marker can be discarded.
 func (c *cleaner) walkMarker(t *walkedTxn, bytes []byte) (discard bool) {
 	var r batch.Record
 	it := batch.Records(bytes)
 	if !it.Next(&r) {
-		return true // an earlier cleaning has emptied it
+		return true // an earlier compaction emptied this control batch
 	}
 	m, err := batch.ParseEndTxn(&r)
 	if err != nil {
@@ -99,7 +101,7 @@ func (c *cleaner) walkMarker(t *walkedTxn, bytes []byte) (discard bool) {
 	return discard
 }
 
-// index notes the offsets of the keys of a segment from an offset on.
+// index records the newest offset of each key in a segment, starting at offset from.
 func (c *cleaner) index(s *segment, from Offset) {
 	for i := range s.batches {
 		if s.batches[i].last < from {
@@ -117,7 +119,7 @@ func (c *cleaner) index(s *segment, from Offset) {
 				continue
 			}
 			at, ok := c.newest[string(r.Key)]
-			if !ok { // only now the key is copied
+			if !ok { // copy the key only the first time it appears
 				at = len(c.offsets)
 				c.newest[string(r.Key)] = at
 				c.offsets = append(c.offsets, 0)
@@ -127,8 +129,8 @@ func (c *cleaner) index(s *segment, from Offset) {
 	}
 }
 
-// keep tells whether a record stays: it has a key, is the newest with it, and if it
-// is a tombstone its time has not come.
+// shouldRetain reports whether a record survives compaction. Markers always do. A data record must be the newest
+// record with its key, and must not be an expired tombstone.
 func (c *cleaner) keep(h *batch.Header, r *batch.Record) bool {
 	if h.IsControl() {
 		return true
@@ -142,10 +144,10 @@ func (c *cleaner) keep(h *batch.Header, r *batch.Record) bool {
 	return r.Value != nil || !c.expired(h)
 }
 
-// KeepNoTombstones in place of delete.retention.ms lets a cleaning take tombstones away at once.
+// KeepNoTombstones is a special value of delete.retention.ms that makes compaction remove tombstones immediately.
 const KeepNoTombstones = -1
 
-// expired tells whether the batch has a delete horizon, and it is reached.
+// expired reports whether the batch's delete horizon has been reached.
 func (c *cleaner) expired(h *batch.Header) bool {
 	if c.config.Value[setting.DeleteRetentionMs] == KeepNoTombstones {
 		return true
@@ -154,18 +156,18 @@ func (c *cleaner) expired(h *batch.Header) bool {
 	return set && c.now >= horizon
 }
 
-// lastOfProducer tells whether a batch says what an active producer wrote last: then at
-// least its header stays.
+// lastOfProducer reports whether a batch is the last batch of an active producer. Compaction retains at least the
+// header of such a batch.
 func (c *cleaner) lastOfProducer(h *batch.Header) bool {
 	p := c.producers.Lookup(h.ProducerID)
-	if p == nil || p.Count == 0 { // it has written nothing but a marker in its epoch
+	if p == nil || p.Count == 0 { // the producer has written at most a marker in its epoch
 		return p != nil && h.IsControl() && p.Epoch == h.ProducerEpoch
 	}
 	b := &p.batches[p.Count-1]
 	return h.LastOffset() == int64(b.Base)+int64(uint32(b.last-b.first)&(1<<31-1))
 }
 
-// rewrite copies what is kept of a segment to the output.
+// rewrite copies the retained records of a segment to the output.
 func (c *cleaner) rewrite(s *segment) {
 	for i := range s.batches {
 		stored := s.batch(i)
@@ -200,9 +202,8 @@ func (c *cleaner) rewrite(s *segment) {
 	c.out[len(c.out)-1].modified = s.modified
 }
 
-// shrink encodes what is kept of a batch. Its base offset and last offset stay; a
-// batch that keeps tombstones, or an idle marker, for the first time gets its delete
-// horizon (KIP-534).
+// shrink encodes a batch with only its retained records. The base offset and the last offset do not change. If
+// stamp is true, the batch gets a delete horizon for its tombstones or its obsolete marker (KIP-534).
 func (c *cleaner) shrink(bytes []byte, h *batch.Header, stamp bool, kept int32) []byte {
 	n := *h
 	if stamp {
@@ -229,10 +230,10 @@ func (c *cleaner) shrink(bytes []byte, h *batch.Header, stamp bool, kept int32) 
 		n.MaxTimestamp = h.MaxTimestamp
 	}
 	if kept == 0 {
-		n.Attributes &^= 7 | batch.HasDeleteHorizon // nothing is compressed, nothing waits
+		n.Attributes &^= 7 | batch.HasDeleteHorizon // an empty batch has no codec and no delete horizon
 		n.BaseTimestamp = -1
 	}
-	n.Append(dst[:0]) // in place, now that the largest timestamp is known
+	n.Append(dst[:0]) // overwrite the header, now that the largest timestamp is known
 	batch.Seal(dst)
 	c.buf, c.header = dst, n
 	return dst

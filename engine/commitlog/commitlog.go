@@ -1,60 +1,56 @@
-// Package commitlog is the log of a partition, without the cluster around it: record batches in
-// segments, leader epochs, and what the log says of producers and transactions. Kafka calls it
-// UnifiedLog. It knows no broker, no topic and no clock. Whoever owns a log says what the topic's
-// settings are and what time it is, and tells others what has happened.
+// Package commitlog implements the log of a partition, like Kafka's UnifiedLog: record batches in segments, leader
+// epochs, and the state of producers and transactions. It has no brokers, topics or clock. The caller passes in
+// the topic's settings and the time, and publishes any events.
 //
 // # Offsets
 //
-// Offsets go up one by one from the log start offset, Log.Start, to the log end offset, Log.End,
-// which the next record gets. Only cleaning leaves gaps. The first segment may begin before the
-// log start offset, for only whole segments are deleted. Where consumers may read to is not
-// known here: the high watermark comes with each question.
+// Offsets increase by one from the log start offset, Log.Start, to the log end offset, Log.End, which the next
+// record gets. Only compaction leaves gaps. The first segment may begin before the log start offset, because only
+// whole segments are deleted. The log does not store the high watermark: the caller passes it where it is needed.
 //
 // # Bytes
 //
-// A record batch that was appended never changes and never moves. So readers, copies of a log and
-// other replicas' logs share the bytes. Only the end of the active segment is written to; whatever
-// else changes a log (Truncate, Clean, DeleteOld) puts new segments in the place of old ones, or
-// leaves them out.
+// An appended record batch never changes and never moves. Therefore readers, copies of a log and the logs of other
+// replicas can share the bytes. Only the end of the active segment is written to. Truncate, Clean and DeleteOld
+// replace or drop segments instead of modifying them.
 //
 // # Leader epochs
 //
-// EpochCache says which leader epoch wrote what, so that a follower finds where its log and its
-// leader's part (KIP-101, LeaderEpochFileCache).
+// EpochCache records the offset at which each leader epoch begins. A follower uses it to find where its log
+// diverges from the leader's (KIP-101, LeaderEpochFileCache).
 //
 // # Producers
 //
-// Producers is made from the log alone, so that whoever has the log knows the same
-// (ProducerStateManager, ProducerAppendInfo):
+// Producers is derived from the log alone, so every replica with the same log has the same state
+// (ProducerStateManager, ProducerAppendInfo). Its rules are:
 //
-//   - the last five batches of each producer id are remembered, and are not appended again;
-//   - a producer's next batch goes on with its sequence numbers, or begins at 0 in a new epoch;
-//   - an epoch never goes down, and neither does that of the coordinator that writes markers;
-//   - a producer that was forgotten, or never seen, may begin with any sequence number;
-//   - the last stable offset is that of the first record whose transaction is open, or ended by a
-//     marker that is not below the high watermark yet.
+//   - The last five batches of each producer id are remembered and are not appended again.
+//   - A producer's next batch continues its sequence numbers, or begins at 0 in a new epoch.
+//   - Neither the producer epoch nor the coordinator epoch in markers ever decreases.
+//   - An expired or unknown producer may begin with any sequence number.
+//   - The last stable offset is the first offset of a transaction that is open, or whose marker is not yet below
+//     the high watermark.
 //
 // # Time
 //
-// Times are what the broker's clock shows, in Unix milliseconds, like timestamps of records.
+// Times come from the broker's clock and are Unix milliseconds, like record timestamps.
 package commitlog
 
-// Offset is a position in a partition: the n-th record ever written to it,
-// from 0. -1 stands for "none" wherever that can be.
+// Offset is the position of a record in a partition, counted from 0. The value -1 means no offset.
 type Offset int64
 
-// Log is a run of record batches: a partition's, or what one replica has for itself. The zero
-// value is an empty log from offset 0 on.
+// Log is a sequence of record batches. It holds a partition's log, or the batches that only one replica has. The
+// zero value is an empty log that starts at offset 0.
 type Log struct {
-	Start    Offset // log start offset: nobody reads what is before it
+	Start    Offset // log start offset; earlier records cannot be read
 	End      Offset // log end offset
-	Cleaned  Offset // the first offset that compaction has not seen
-	Bytes    int64  // in all segments
-	holds    int64  // see Holds
+	Cleaned  Offset // the first offset that has not been compacted yet
+	Bytes    int64  // total size of all segments
+	holds    int64  // estimated memory use in bytes; see MemoryBytes
 	segments []*segment
 }
 
-// segmentAt gives the index of the segment that holds offset o, or len(segments).
+// segmentAt returns the index of the segment that contains offset o, or len(segments).
 func (l *Log) segmentAt(o Offset) int {
 	lo, hi := 0, len(l.segments)
 	for lo < hi {
@@ -68,7 +64,7 @@ func (l *Log) segmentAt(o Offset) int {
 	return lo
 }
 
-// endOf is one past the last offset of segment i.
+// endOf returns the offset after the last offset of segment i.
 func (l *Log) endOf(i int) Offset {
 	if i+1 < len(l.segments) {
 		return l.segments[i+1].base
@@ -76,7 +72,7 @@ func (l *Log) endOf(i int) Offset {
 	return l.End
 }
 
-// measure gives the bytes and the largest timestamp of the pieces of segments from i to next.
+// measure returns the total size and the largest timestamp of segments[i:next].
 func (l *Log) measure(i, next int) (bytes, newest int64) {
 	newest = -1
 	for _, s := range l.segments[i:next] {
@@ -86,11 +82,10 @@ func (l *Log) measure(i, next int) (bytes, newest int64) {
 	return bytes, newest
 }
 
-// Read gives whole batches from the one that holds offset o on, out of one segment, and
-// none that reaches end. The first batch may start before o: consumers skip what they
-// have. In a compacted log there may be nothing at o: then it is the next batch after
-// it. next is the offset after the batches. At least one batch comes, even when it has more
-// than limit bytes (KIP-74).
+// Read returns whole batches from one segment, and the offset after them. It starts with the batch that contains
+// offset o, so the first batch may begin before o. If compaction removed o, it starts with the next batch. It
+// returns only batches that lie entirely below end. The result has at most limit bytes, but the first batch is
+// returned even if it is larger (KIP-74).
 func (l *Log) Read(o, end Offset, limit int64) (batches []byte, next Offset) {
 	for i := l.segmentAt(o); i < len(l.segments); i++ {
 		s := l.segments[i]
@@ -101,16 +96,16 @@ func (l *Log) Read(o, end Offset, limit int64) (batches []byte, next Offset) {
 	return nil, end
 }
 
-// Fill is how far an answer with whole batches gets that has room for so many bytes.
+// Fill tracks how many whole batches fit into a response of limited size.
 type Fill struct {
-	End  Offset // so far, and where it goes on
-	Room int64  // bytes
-	some bool   // the first batch fits always
+	End  Offset // the offset after the batches that fit so far
+	Room int64  // bytes still available in the response
+	some bool   // a batch was added; the first batch may exceed Room
 	full bool
 }
 
-// Fill takes what there is before offset stop into an answer, as far as there is room. An answer
-// that is not full has then got to stop: it can go on in another log.
+// Fill advances f over the batches below offset stop, as long as they fit. If all of them fit, f.End reaches stop,
+// and the caller can continue with f in another log.
 func (l *Log) Fill(f *Fill, stop Offset) {
 	for i := l.segmentAt(f.End); i < len(l.segments) && f.End < stop && !f.full; i++ {
 		s := l.segments[i]
@@ -127,18 +122,18 @@ func (l *Log) Fill(f *Fill, stop Offset) {
 	}
 }
 
-// Batches goes through the batches of a log:
+// Batches iterates over the batches of a log:
 //
 //	for it := l.Batches(); it.Next(&stored); {
 type Batches struct {
 	rest []*segment
-	next int // in the first of rest
+	next int // index of the next batch in rest[0]
 }
 
-// Batches begins with the first batch, even if that is before the log start offset.
+// Batches returns an iterator that starts at the first batch, even if that batch is below the log start offset.
 func (l *Log) Batches() Batches { return Batches{rest: l.segments} }
 
-// Next gives the bytes of the next batch, which must not be written to; false at the end.
+// Next sets *stored to the next batch, or returns false at the end. The caller must not modify the bytes.
 func (it *Batches) Next(stored *[]byte) bool {
 	for len(it.rest) > 0 {
 		if s := it.rest[0]; it.next < len(s.batches) {

@@ -7,18 +7,17 @@ import (
 	"partita/engine/setting"
 )
 
-// Cleanable is the part of a log that a cleaning would take, as Kafka's
-// LogCleanerManager finds it.
+// Cleanable is the range of a log that compaction would process, as Kafka's LogCleanerManager computes it.
 type Cleanable struct {
-	From, To     Offset // the first dirty offset, and where the cleaning would end
-	pieces       int    // segments before it are below To
-	clean, dirty int64  // bytes
-	oldest       int64  // the smallest timestamp of a first batch that is dirty, 0 for none
+	From, To     Offset // the first dirty offset, and the offset where compaction would stop
+	pieces       int    // number of segment pieces below To
+	clean, dirty int64  // sizes of the clean and the dirty part, in bytes
+	oldest       int64  // earliest first-batch timestamp of any dirty segment, or 0
 }
 
-// Cleanable looks at all segments but the active one. The cleaning ends at the last stable offset,
-// where a transaction may still be open, and before the first segment with a record younger than
-// min.compaction.lag.ms.
+// Cleanable returns the range that can be compacted now. The range excludes the active segment. It ends at the
+// last stable offset, because later transactions may be open. It also ends before the first segment with a record
+// younger than min.compaction.lag.ms.
 func (l *Log) Cleanable(stable Offset, c *setting.Topic, now int64) Cleanable {
 	r := Cleanable{From: l.Cleaned}
 	if r.From < l.Start || r.From > l.End {
@@ -53,7 +52,7 @@ func (l *Log) Cleanable(stable Offset, c *setting.Topic, now int64) Cleanable {
 	return r
 }
 
-// Worthwhile tells whether there is something to clean, and the dirty part is large enough
+// Worthwhile reports whether the range should be compacted: its dirty part is large enough
 // (min.cleanable.dirty.ratio) or has waited too long (max.compaction.lag.ms).
 func (r *Cleanable) Worthwhile(c *setting.Topic, now int64) bool {
 	if r.dirty*setting.Million > c.Value[setting.MinDirtyRatio]*(r.clean+r.dirty) {
@@ -62,10 +61,9 @@ func (r *Cleanable) Worthwhile(c *setting.Topic, now int64) bool {
 	return r.dirty > 0 && r.oldest > 0 && now-r.oldest > c.Value[setting.MaxCompactionLagMs]
 }
 
-// Clean keeps the newest record of each key in the cleanable part, and gives how many bytes that
-// took away. What is kept keeps its offset; the active segment is not touched. Segments that were
-// lent stay as they are: what is kept goes into new ones. Transactions without records leave the
-// aborted index. What lies before r.To is clean then.
+// Clean compacts the log up to r.To and returns the number of bytes freed. It retains the newest record of each
+// key, at its original offset. It writes the result to new segments, because readers may still use the old ones.
+// It also removes transactions without remaining records from the aborted index.
 func (l *Log) Clean(r *Cleanable, ps *Producers, config *setting.Topic, now int64, open Opener) (freed int64) {
 	if r.pieces == 0 {
 		return 0
@@ -98,15 +96,15 @@ func (l *Log) Clean(r *Cleanable, ps *Producers, config *setting.Topic, now int6
 	return was - c.kept
 }
 
-// abortedFrom lists the aborted transactions that reach into [from, to), by first offset.
+// abortedFrom returns the aborted transactions that overlap [from, to), sorted by first offset.
 func (ps *Producers) abortedFrom(from, to Offset) []AbortedTxn {
 	list := ps.AbortedIn(from, to)
 	lists.SortBy(len(list), func(i, j int) bool { return list[i].First < list[j].First }, func(i, j int) { list[i], list[j] = list[j], list[i] })
 	return list
 }
 
-// forgetAborted takes transactions out of the aborted index whose markers are below an
-// offset, all but those that still have records.
+// forgetAborted removes a transaction from the aborted index if its marker is below the given offset and it is not
+// in live, the transactions that still have records.
 func (ps *Producers) forgetAborted(below Offset, live []AbortedTxn) {
 	kept := ps.Aborted[:0:0]
 	for _, a := range ps.Aborted {

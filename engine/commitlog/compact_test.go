@@ -22,7 +22,7 @@ type compactionCase struct {
 	}
 	Now                    int64
 	FirstDirtyOffset       Offset
-	LastStableOffset       *Offset // nothing from there on is cleaned
+	LastStableOffset       *Offset // compaction stops at this offset
 	Segments               []compactionSegment
 	AbortedTransactions    []struct{ ProducerID, FirstOffset int64 }
 	ActiveProducers        map[string]struct{ LastDataOffset int64 }
@@ -58,8 +58,8 @@ type compactionRecord struct {
 	Control    string
 }
 
-// is reports whether a record that was kept is the one that the case expects. Of a marker the
-// case has words instead of key and value, and its kind.
+// is reports whether a retained record equals the expected record c. For a marker it compares only the offset and
+// the kind (commit or abort), because test cases have placeholders for a marker's key and value.
 func (c *compactionRecord) is(offset int64, h *batch.Header, r *batch.Record) bool {
 	if h.IsControl() {
 		kind := c.Control
@@ -81,9 +81,9 @@ func bytesOf(s *string) []byte {
 	return []byte(*s)
 }
 
-// configure sets the topic as the case has it.
+// configure applies the test case's topic settings to config.
 func (c *compactionCase) configure(config *setting.Topic) {
-	if ms := c.Config.DeleteRetentionMs; ms != nil { // 0 is not "not set"
+	if ms := c.Config.DeleteRetentionMs; ms != nil { // a pointer, because 0 is a valid value
 		config.Value[setting.DeleteRetentionMs] = *ms
 	}
 	if ms := c.Config.MaxCompactionLagMs; ms != nil {
@@ -95,7 +95,7 @@ func (c *compactionCase) configure(config *setting.Topic) {
 	config.Value[setting.MinCompactionLagMs] = c.Config.MinCompactionLagMs
 }
 
-// log lays the case's segments out.
+// log builds a log from the test case's segments.
 func (c *compactionCase) log() *Log {
 	p := &Log{Cleaned: c.FirstDirtyOffset}
 	for _, cs := range c.Segments {
@@ -134,7 +134,7 @@ func (c *compactionCase) log() *Log {
 	return p
 }
 
-// markerBytes is a control batch for the case's header.
+// markerBytes returns a control batch with the offset and producer of h, and sets h to that batch's header.
 func markerBytes(h *batch.Header, r compactionRecord, control string) []byte {
 	bytes := batch.AppendEndTxn(nil, h.ProducerID, h.ProducerEpoch, r.Timestamp, batch.EndTxn{Commit: strings.EqualFold(control, "COMMIT")})
 	got, _ := batch.Parse(bytes)
@@ -148,11 +148,11 @@ func markerBytes(h *batch.Header, r compactionRecord, control string) []byte {
 	return out
 }
 
-// producers is what the case says of producers.
+// producers builds the producer state of the test case.
 func (c *compactionCase) producers() *Producers {
 	ps := &Producers{}
 	for _, a := range c.AbortedTransactions {
-		marker := Offset(-1) // the first that follows
+		marker := Offset(-1) // offset of the producer's next abort marker
 		for _, s := range c.Segments {
 			for _, b := range s.Batches {
 				if marker < 0 && strings.EqualFold(b.Control, "ABORT") && b.ProducerID != nil && *b.ProducerID == a.ProducerID && b.Records[0].Offset >= a.FirstOffset {
@@ -205,10 +205,10 @@ func (c *compactionCase) compaction(t *testing.T) {
 		for _, r := range h.records {
 			offset := h.h.BaseOffset + int64(r.OffsetDelta)
 			if at := h.h.Timestamp(&r); at != times[offset] {
-				t.Errorf("timestamp at %d is %d, was %d", offset, at, times[offset])
+				t.Errorf("the timestamp at offset %d is %d after compaction, want the original %d", offset, at, times[offset])
 			}
 			if n := len(kept); x.Records != nil && (n >= len(x.Records) || !x.Records[n].is(offset, &h.h, &r)) {
-				t.Errorf("kept %d: %q=%q", offset, r.Key, r.Value)
+				t.Errorf("compaction retained an unexpected record at offset %d: %q=%q", offset, r.Key, r.Value)
 			}
 			kept = append(kept, offset)
 		}
@@ -250,7 +250,7 @@ func (c *compactionCase) selection(t *testing.T) {
 		r.oldest = 1
 	}
 	if got := r.Worthwhile(config, 1+c.OldestDirtyRecordAgeMs); c.Expect.Cleaned == nil || got != *c.Expect.Cleaned {
-		t.Errorf("cleaned %v", got)
+		t.Errorf("Worthwhile() = %v, which is not the case's expect.cleaned", got)
 	}
 }
 
@@ -264,7 +264,7 @@ type parsedBatch struct {
 	records []batch.Record
 }
 
-// allOf reads a whole log, one batch after the other.
+// allOf returns all batches of a log, after checking their CRCs and the log's byte count.
 func allOf(t *testing.T, l *Log) (all []parsedBatch) {
 	t.Helper()
 	total := int64(0)
@@ -278,7 +278,7 @@ func allOf(t *testing.T, l *Log) (all []parsedBatch) {
 			err = batch.CheckCRC(stored)
 		}
 		if err != nil || h.Size() != len(stored) || h.LastOffset() < int64(o) {
-			t.Fatalf("batch read at %d: %v %+v", o, err, h)
+			t.Fatalf("the batch read at offset %d is invalid: error %v, header %+v", o, err, h)
 		}
 		b := parsedBatch{h: h}
 		for it, r := batch.Records(stored), (batch.Record{}); it.Next(&r); {
@@ -287,16 +287,16 @@ func allOf(t *testing.T, l *Log) (all []parsedBatch) {
 		all, total, o = append(all, b), total+int64(len(stored)), Offset(h.NextOffset())
 	}
 	if total != l.Bytes {
-		t.Errorf("log counts %d bytes, has %d", l.Bytes, total)
+		t.Errorf("Log.Bytes is %d, but the batches have %d bytes", l.Bytes, total)
 	}
 	return all
 }
 
-// compactionFields are small cases for what vectors may say and those in testdata do not, with
-// the answers of Kafka's rules.
+// compactionFields holds small cases for fields of the test vector format that the files in testdata do not use.
+// The expected results follow Kafka's rules.
 var compactionFields = []struct{ name, text string }{
-	// With delete.retention.ms=0 a tombstone gets its horizon in the first cleaning, and a
-	// horizon that has passed lets it go.
+	// With delete.retention.ms=0, the first compaction only sets a tombstone's delete horizon. A later compaction
+	// removes the tombstone.
 	{"deleteRetentionMs 0", `{"what":"compaction","config":{"deleteRetentionMs":0},"now":5000,"segments":[
 		{"baseOffset":0,"batches":[{"records":[{"offset":0,"key":"a","value":null,"timestamp":1000}]}]},{"baseOffset":1,"batches":[]}],
 		"expect":{"cleanedUpTo":1,"keptOffsets":[0],"deleteHorizons":[{"batchLastOffset":0,"deleteHorizonMs":5000}]}}`},
@@ -308,7 +308,7 @@ var compactionFields = []struct{ name, text string }{
 	{"both kinds of marker", markers("COMMIT", "ABORT")},
 }
 
-// markers is a log with two transactions that end as the case has it.
+// markers returns a test case with two transactions. first and second are the marker kinds that it expects.
 func markers(first, second string) string {
 	return strings.NewReplacer("FIRST", first, "SECOND", second).Replace(`{"what":"compaction","now":5000,"abortedTransactions":[{"producerId":6,"firstOffset":2}],"segments":[{"baseOffset":0,"batches":[
 		{"transactional":true,"producerId":5,"producerEpoch":0,"records":[{"offset":0,"key":"a","value":"1","timestamp":1000}]},

@@ -1,16 +1,16 @@
 package commitlog
 
-// EpochStart says at which offset a leader epoch begins in a log.
+// EpochStart is the offset at which a leader epoch begins in a log.
 type EpochStart struct {
 	Epoch int32
 	Start Offset
 }
 
-// EpochCache lists the leader epochs of one replica's log in order, as Kafka's
-// LeaderEpochFileCache (KIP-101). It is never written to: each change gives another.
+// EpochCache lists the leader epochs of a replica's log in order, like Kafka's LeaderEpochFileCache (KIP-101). It
+// is immutable: methods that change it return a new value.
 type EpochCache []EpochStart
 
-// Latest is the newest epoch, -1 when there is none.
+// Latest returns the newest epoch, or -1 if the cache is empty.
 func (c EpochCache) Latest() int32 {
 	if n := len(c); n > 0 {
 		return c[n-1].Epoch
@@ -18,8 +18,8 @@ func (c EpochCache) Latest() int32 {
 	return -1
 }
 
-// Assign notes that an epoch begins at an offset. An epoch that goes on keeps its
-// start; entries that this one contradicts, or that are empty, go.
+// Assign records that an epoch begins at offset start. If the epoch is already the latest, it keeps its earlier
+// start. Assign removes entries that conflict with the new entry or have no records.
 func (c EpochCache) Assign(epoch int32, start Offset) EpochCache {
 	if n := len(c); n > 0 && c[n-1].Epoch == epoch && c[n-1].Start <= start {
 		return c
@@ -27,11 +27,11 @@ func (c EpochCache) Assign(epoch int32, start Offset) EpochCache {
 	for n := len(c); n > 0 && (c[n-1].Epoch >= epoch || c[n-1].Start >= start); n-- {
 		c = c[:n-1]
 	}
-	return append(c[:len(c):len(c)], EpochStart{epoch, start}) // a snapshot may share it
+	return append(c[:len(c):len(c)], EpochStart{epoch, start}) // copy, because a snapshot may share the array
 }
 
-// EndFor is the largest epoch not larger than the one asked for, and where it ends in a
-// log that ends at end; -1 and -1 when the log cannot say.
+// EndFor returns the largest epoch that is at most the given epoch, and its end offset. end is the log end offset.
+// EndFor returns -1, -1 if the given epoch is negative or newer than the latest.
 func (c EpochCache) EndFor(epoch int32, end Offset) (int32, Offset) {
 	if epoch < 0 || epoch > c.Latest() {
 		return -1, -1
@@ -49,7 +49,7 @@ func (c EpochCache) EndFor(epoch int32, end Offset) (int32, Offset) {
 	return c[i-1].Epoch, c[i].Start
 }
 
-// CutEnd forgets what begins at end or later.
+// CutEnd removes the epochs that begin at or after offset end.
 func (c EpochCache) CutEnd(end Offset) EpochCache {
 	n := len(c)
 	for n > 0 && c[n-1].Start >= end {
@@ -58,7 +58,7 @@ func (c EpochCache) CutEnd(end Offset) EpochCache {
 	return c[:n]
 }
 
-// CutStart forgets what ends at or before start, the new log start offset.
+// CutStart removes the epochs that end at or before start, the new log start offset.
 func (c EpochCache) CutStart(start Offset) EpochCache {
 	i := 0
 	for i+1 < len(c) && c[i+1].Start <= start {
@@ -72,7 +72,7 @@ func (c EpochCache) CutStart(start Offset) EpochCache {
 	return cut
 }
 
-// Follow takes over the epochs of the records from..to of another log.
+// Follow copies from another log's cache the epochs that cover the offsets [from, to).
 func (c EpochCache) Follow(other EpochCache, from, to Offset) EpochCache {
 	for i := range other {
 		if last := i+1 == len(other); other[i].Start < to && (last || other[i+1].Start > from) {

@@ -2,16 +2,16 @@ package commitlog
 
 import "partita/engine/size"
 
-// CopyHolds is about how much memory a copy of the log takes beside its original, in bytes. The two
-// share their records.
+// CopyMemoryBytes estimates the additional memory that a copy of the log needs. The copy shares its records with
+// the original.
 func (l *Log) CopyHolds() int64 {
 	return size.List(l.segments) + min(1, int64(len(l.segments)))*size.Of[segment]()
 }
 
-// Holds is about how much memory the log takes, in bytes.
+// MemoryBytes returns the log's estimated memory use.
 func (l *Log) Holds() int64 { return l.holds }
 
-// weight counts anew what Holds gives.
+// countMemoryBytes recomputes the value that MemoryBytes returns.
 func (l *Log) weight() (bytes int64) {
 	for _, s := range l.segments {
 		bytes += s.holds()
@@ -19,13 +19,13 @@ func (l *Log) weight() (bytes int64) {
 	return bytes
 }
 
-// holds is what a piece takes. It goes by what was asked for, not by what there is, so that copies
-// of a log count the same.
+// memoryBytes estimates the memory use of a segment piece. It counts the requested size, not the slice capacity,
+// so that all copies of a log report the same number.
 func (s *segment) holds() int64 {
 	return size.Piece + max(int64(s.room), int64(len(s.data))) + size.List(s.batches)
 }
 
-// Holds is about how much memory it takes to know the producers, in bytes.
+// MemoryBytes estimates the memory use of the producer state.
 func (ps *Producers) Holds() int64 {
 	return size.Sequence*int64(len(ps.List)) + size.List(ps.Open) + size.List(ps.decided) + size.List(ps.Aborted)
 }

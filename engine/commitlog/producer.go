@@ -3,67 +3,65 @@ package commitlog
 import "partita/engine/batch"
 
 const (
-	// rememberedBatches is how many batches of a producer a partition can tell from
-	// new ones when they come again: max.in.flight.requests.per.connection may be that
-	// much with idempotence (ProducerStateEntry).
+	// rememberedBatches is how many recent batches a partition remembers per producer to detect duplicates
+	// (ProducerStateEntry). It is also the limit of max.in.flight.requests.per.connection with idempotence.
 	rememberedBatches = 5
 
 	// noSequence is the last sequence of a producer that wrote nothing in its epoch.
 	noSequence = -1
 )
 
-// Producers is what a partition knows of idempotent producers and transactions. It is
-// made from the log alone, so that a leader that only has the log knows the same
-// (Kafka's ProducerStateManager). The zero value knows none.
+// Producers holds a partition's state of idempotent producers and transactions, like Kafka's ProducerStateManager.
+// A new leader can rebuild it from the log alone. The zero value is empty.
 type Producers struct {
-	List    []Producer   // by producer id
-	Open    []OpenTxn    // by first offset
-	decided []OpenTxn    // their markers are written, but not below the high watermark
-	Aborted []IndexedTxn // the aborted index, by marker
+	List    []Producer   // the producers, sorted by id
+	Open    []OpenTxn    // open transactions, sorted by first offset
+	decided []OpenTxn    // ended transactions whose marker is not yet below the high watermark
+	Aborted []IndexedTxn // the aborted index, sorted by marker offset
 }
 
-// Producer is one producer id in one partition.
+// Producer is the state of one producer id in one partition.
 type Producer struct {
 	ID               int64
-	LastTime         int64  // largest timestamp of its last batch, for expiry
-	TxnFirst         Offset // of its open transaction, -1 for none
-	CoordinatorEpoch int32  // of its last marker, -1 for none
+	LastTime         int64  // largest timestamp of the last batch, used for expiry
+	TxnFirst         Offset // first offset of the open transaction, or -1
+	CoordinatorEpoch int32  // coordinator epoch of the last marker, or -1
 	Epoch            int16
-	Count            int8 // of the batches that are remembered, oldest first
+	Count            int8 // number of used entries in batches, which is ordered oldest first
 	batches          [rememberedBatches]ProducerBatch
 }
 
-// ProducerBatch is one remembered batch.
+// ProducerBatch describes a recent batch of a producer, for detecting duplicates.
 type ProducerBatch struct {
 	first, last int32 // sequence numbers
 	Base        Offset
 	At          int64 // log append time, or -1
 }
 
-// OpenTxn is a transaction with records in the partition; Marker is the offset of the
-// marker that ended it, and means nothing before.
+// OpenTxn is a transaction with records in the partition. Marker is the offset of its end marker, and is valid
+// only after the transaction has ended.
 type OpenTxn struct {
 	Producer      int64
 	First, Marker Offset
 }
 
-// AbortedTxn is one aborted transaction: records of ProducerID from First on to its
-// abort marker are not for read_committed consumers.
+// AbortedTxn is an aborted transaction. A read_committed consumer skips the records of ProducerID from offset
+// First to the abort marker.
 type AbortedTxn struct {
 	ProducerID int64
 	First      Offset
 }
 
-// IndexedTxn is a line of the aborted index. Stable is the last stable offset when the
-// marker had been written: nothing before it can be aborted later.
+// IndexedTxn is an entry of the aborted index. Stable is the last stable offset just after the marker was written.
+// No record below Stable can be aborted later.
 type IndexedTxn struct {
 	Producer      int64
 	First, Marker Offset
 	Stable        Offset
 }
 
-// find gives the place of a producer id in the list, and whether it is there. Most
-// often it is near the end: ids grow.
+// find returns the index of a producer id in List, or the index at which to insert it, and whether the id was
+// found.
 func (ps *Producers) find(id int64) (int, bool) {
 	lo, hi := 0, len(ps.List)
 	for lo < hi {
@@ -77,7 +75,7 @@ func (ps *Producers) find(id int64) (int, bool) {
 	return lo, lo < len(ps.List) && ps.List[lo].ID == id
 }
 
-// Lookup gives what is known of a producer, or nil.
+// Lookup returns the state of a producer, or nil if the id is unknown.
 func (ps *Producers) Lookup(id int64) *Producer {
 	if i, ok := ps.find(id); ok {
 		return &ps.List[i]
@@ -85,7 +83,7 @@ func (ps *Producers) Lookup(id int64) *Producer {
 	return nil
 }
 
-// LastSequence is the number of the last record in the producer's epoch, -1 for none.
+// LastSequence returns the sequence number of the producer's last record in its current epoch, or -1.
 func (p *Producer) LastSequence() int32 {
 	if p.Count == 0 {
 		return noSequence
@@ -93,9 +91,9 @@ func (p *Producer) LastSequence() int32 {
 	return p.batches[p.Count-1].last
 }
 
-// Admit tells whether a client's batch may be appended: dup is the same batch, if it
-// is one of the last five. A first batch may have any sequence: the producer may have
-// been forgotten (so Kafka no longer sends UNKNOWN_PRODUCER_ID).
+// Admit checks whether a client's batch may be appended. If the batch duplicates one of the producer's last five,
+// dup is the original. An unknown producer may start at any sequence number, because its state may have expired.
+// For this reason Kafka no longer sends UNKNOWN_PRODUCER_ID.
 func (ps *Producers) Admit(h *batch.Header) (dup *ProducerBatch, why Refusal) {
 	p := ps.Lookup(h.ProducerID)
 	if p == nil {
@@ -119,7 +117,7 @@ func (ps *Producers) Admit(h *batch.Header) (dup *ProducerBatch, why Refusal) {
 	return nil, p.checkTxn(h)
 }
 
-// checkTxn refuses records outside of the transaction that the producer has open.
+// checkTxn rejects a non-transactional batch while the producer has an open transaction.
 func (p *Producer) checkTxn(h *batch.Header) Refusal {
 	if p.TxnFirst >= 0 && !h.IsTransactional() {
 		return InvalidTxnState
@@ -127,8 +125,8 @@ func (p *Producer) checkTxn(h *batch.Header) Refusal {
 	return 0
 }
 
-// CheckMarker tells whether a coordinator may write a marker: not with an epoch that
-// the producer has left behind, nor from a coordinator that was replaced.
+// CheckMarker checks whether a coordinator may write a marker. It rejects a stale producer epoch and a stale
+// coordinator epoch.
 func (ps *Producers) CheckMarker(id int64, epoch int16, coordinatorEpoch int32) Refusal {
 	switch p := ps.Lookup(id); {
 	case p == nil:
@@ -140,8 +138,8 @@ func (ps *Producers) CheckMarker(id int64, epoch int16, coordinatorEpoch int32) 
 	return 0
 }
 
-// Update takes note of a batch that was appended at base, with the log append time or -1. It
-// asks no questions: what is in the log has happened.
+// Update records a batch that was appended at offset base. at is the log append time, or -1. Update validates
+// nothing, because the batch is already in the log.
 func (ps *Producers) Update(h *batch.Header, stored []byte, base Offset, at int64) {
 	i, ok := ps.find(h.ProducerID)
 	if !ok {
@@ -151,7 +149,8 @@ func (ps *Producers) Update(h *batch.Header, stored []byte, base Offset, at int6
 	}
 	p := &ps.List[i]
 	if p.Epoch != h.ProducerEpoch || h.BaseSequence == 0 && p.Count > 0 && batch.AddSequence(p.LastSequence(), 1) != 0 {
-		p.Epoch, p.Count = h.ProducerEpoch, 0 // within an epoch only a producer that was forgotten begins again
+		// Forget the old batches. A sequence restarts within an epoch only if the producer's state had expired.
+		p.Epoch, p.Count = h.ProducerEpoch, 0
 	}
 	if p.LastTime = h.MaxTimestamp; at >= 0 {
 		p.LastTime = at
@@ -172,8 +171,8 @@ func (ps *Producers) Update(h *batch.Header, stored []byte, base Offset, at int6
 	}
 }
 
-// end closes the transaction that a marker is about. One without records here leaves
-// no trace but the coordinator's epoch.
+// closeTxn applies a marker to the producer's open transaction. If the transaction has no records in this
+// partition, only the coordinator epoch is updated.
 func (ps *Producers) end(p *Producer, stored []byte, at Offset) {
 	m, ok := ReadMarker(stored)
 	if !ok {
@@ -213,8 +212,8 @@ func ReadMarker(stored []byte) (batch.EndTxn, bool) {
 	return m, err == nil
 }
 
-// Expire forgets producers that were last heard of before a time (producer.id.expiration.ms),
-// but none with an open transaction. It tells whether any is left.
+// Expire removes producers whose last batch is not newer than before (producer.id.expiration.ms), unless they have
+// an open transaction. It reports whether any producer remains.
 func (ps *Producers) Expire(before int64) bool {
 	kept := ps.List[:0]
 	for i := range ps.List {
@@ -226,7 +225,7 @@ func (ps *Producers) Expire(before int64) bool {
 	return len(kept) > 0
 }
 
-// Copy shares nothing.
+// Copy returns a deep copy.
 func (ps *Producers) Copy() Producers {
 	return Producers{append(ps.List[:0:0], ps.List...), append(ps.Open[:0:0], ps.Open...), append(ps.decided[:0:0], ps.decided...), append(ps.Aborted[:0:0], ps.Aborted...)}
 }

@@ -8,13 +8,12 @@ import (
 	"partita/engine/setting"
 )
 
-// Refusal says why a record batch or a marker does not come into a log: it is the number of Kafka's
-// error, as in the protocol, and 0 for one that may come.
+// Refusal is the Kafka error code with which a log rejects a record batch or a marker. 0 means accepted.
 type Refusal int16
 
-// What a log refuses.
+// The values of Refusal.
 const (
-	TooLarge                     Refusal = 10 // than max.message.bytes
+	TooLarge                     Refusal = 10 // the batch exceeds max.message.bytes
 	LargerThanSegment            Refusal = 18
 	InvalidTimestamp             Refusal = 32
 	OutOfOrderSequenceNumber     Refusal = 45
@@ -24,7 +23,7 @@ const (
 	InvalidRecord                Refusal = 87
 )
 
-// CheckSize refuses a batch that has more bytes than max.message.bytes, or than any segment.
+// CheckSize rejects a batch that is larger than max.message.bytes or than the maximum segment size.
 func CheckSize(c *setting.Topic, bytes int) Refusal {
 	switch size := int64(bytes); {
 	case size > c.Value[setting.MaxBatchBytes]:
@@ -35,16 +34,15 @@ func CheckSize(c *setting.Topic, bytes int) Refusal {
 	return 0
 }
 
-// RecordRules are what a topic asks of each record, besides what a batch must be:
-// timestamps not too far from the broker's time (message.timestamp.before.max.ms and
-// after.max.ms), which only matter where the producer's count, and in a compacted topic a
-// key.
+// RecordRules holds a topic's requirements for each record. With CreateTime, a timestamp must be close to the
+// broker's time (message.timestamp.before.max.ms and message.timestamp.after.max.ms). In a compacted topic, a
+// record must have a key.
 type RecordRules struct {
 	oldest, newest int64
 	keyed          bool
 }
 
-// RulesOf gives the rules that hold now.
+// RulesOf returns the record rules of a topic at the time now.
 func RulesOf(c *setting.Topic, now int64) RecordRules {
 	r := RecordRules{oldest: math.MinInt64, newest: math.MaxInt64, keyed: c.Has(setting.Compact)}
 	if c.Value[setting.TimestampType] == setting.CreateTime {
@@ -58,7 +56,7 @@ func RulesOf(c *setting.Topic, now int64) RecordRules {
 	return r
 }
 
-// one decides on one record; a negative timestamp is none.
+// checkRecord validates one record. A negative timestamp means that the record has no timestamp.
 func (l *RecordRules) one(at int64, key []byte) Refusal {
 	switch {
 	case l.keyed && key == nil:
@@ -69,9 +67,8 @@ func (l *RecordRules) one(at int64, key []byte) Refusal {
 	return 0
 }
 
-// Check refuses a batch with records that the rules do not allow. As in Kafka INVALID_TIMESTAMP
-// comes before INVALID_RECORD. Of a compressed batch that nobody can open only the header is
-// looked at.
+// Check rejects a batch if any record violates the rules. As in Kafka, INVALID_TIMESTAMP takes precedence over
+// INVALID_RECORD. If the batch cannot be decompressed, only its header is checked.
 func (l *RecordRules) Check(bytes []byte, h *batch.Header, open Opener) (why Refusal) {
 	if h.MaxTimestamp > l.newest || h.Codec() != batch.None && h.BaseTimestamp >= 0 && h.BaseTimestamp < l.oldest {
 		return InvalidTimestamp
@@ -88,14 +85,14 @@ func (l *RecordRules) Check(bytes []byte, h *batch.Header, open Opener) (why Ref
 	return why
 }
 
-// RefusedRecord is one record for which its whole batch was refused.
+// RefusedRecord is a record that caused its whole batch to be rejected.
 type RefusedRecord struct {
-	Index int32  // in the batch
-	Why   string // in Kafka's words
+	Index int32  // position of the record in the batch
+	Why   string // Kafka's error message
 }
 
-// Refused lists the records of a batch that the rules do not allow, the first of them up to most,
-// and counts all. The partition goes by its name in what they say.
+// Refused returns the records of a batch that violate the rules, and their total count. The list is cut off after
+// most records. partition is the name to use in the error messages.
 func (l *RecordRules) Refused(bytes []byte, partition string, open Opener, most int) (list []RefusedRecord, count int) {
 	bytes = open.Opened(bytes)
 	h, err := batch.Parse(bytes)

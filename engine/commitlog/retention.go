@@ -2,21 +2,20 @@ package commitlog
 
 import "partita/engine/setting"
 
-// Deletion says why old segments went.
+// Deletion is the reason why old segments were deleted.
 type Deletion int32
 
-// Reasons to delete segments, in the order in which Kafka looks.
+// The values of Deletion, in the order in which Kafka checks them.
 const (
-	DeletedStart Deletion = iota + 1 // all below the log start offset
-	DeletedSize                      // retention.bytes
-	DeletedTime                      // retention.ms
+	DeletedStart Deletion = iota + 1 // the whole segment is below the log start offset
+	DeletedSize                      // the log exceeds retention.bytes
+	DeletedTime                      // the segment is older than retention.ms
 )
 
-// DeleteOld drops whole segments from the old end of the log, as long as there is
-// that reason to (Kafka: UnifiedLog.deleteOldSegments). None goes that reaches beyond the
-// high watermark. The active one may go as well: the next record starts a new one. It gives the
-// offsets that the segments had, from -1 when none went, and their bytes. The log start offset goes
-// along.
+// DeleteOld deletes the oldest segments for as long as the given reason applies, and advances the log start offset
+// (Kafka's UnifiedLog.deleteOldSegments). It never deletes a segment that extends beyond the high watermark. It
+// may delete the active segment; the next append then starts a new segment. It returns the deleted offset range
+// and the bytes freed. from is -1 if nothing was deleted.
 func (l *Log) DeleteOld(why Deletion, hw Offset, c *setting.Topic, now int64) (from, end Offset, freed int64) {
 	from = -1
 	for len(l.segments) > 0 {
@@ -46,7 +45,8 @@ func (l *Log) DeleteOld(why Deletion, hw Offset, c *setting.Topic, now int64) (f
 	return from, end, freed
 }
 
-// deletable tells whether the oldest segment, the pieces before next, may go.
+// deletable reports whether the oldest segment, which consists of segments[:next], may be deleted for the given
+// reason.
 func (l *Log) deletable(next int, end Offset, size, newest int64, why Deletion, c *setting.Topic, now int64) bool {
 	switch why {
 	case DeletedStart:

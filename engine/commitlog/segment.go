@@ -1,42 +1,41 @@
 package commitlog
 
-// chunkBytes bounds a piece of a segment in memory: small pieces keep the live log in
-// the processor's cache and let snapshots work in small steps.
+// chunkBytes limits the size of a segment piece in memory. Small pieces keep the active end of the log in the CPU
+// cache and let snapshots work in small steps.
 const chunkBytes = 64 << 10
 
-// keptLeast is the size in bytes of a batch from which on it pays to keep the caller's bytes
-// instead of a copy.
+// minZeroCopyBytes is the smallest batch size at which Append keeps the caller's bytes instead of copying them.
 const keptLeast = chunkBytes / 2
 
-// segment is a run of whole record batches. Bytes once written never change and
-// never move: readers and snapshots alias them. A segment in Kafka's sense, a file of
-// up to segment.bytes, is one of these and those after it that have before > 0.
+// segment is one in-memory piece of a Kafka segment and holds whole record batches. Written bytes never change or
+// move, because readers and snapshots alias them. A Kafka segment (a file of up to segment.bytes) is a piece with
+// before == 0 and the following pieces with before > 0.
 type segment struct {
-	base     Offset // of the first record
+	base     Offset // offset of the first record
 	data     []byte
-	room     int32 // bytes of memory that data was given at first; 0: what it needs
+	room     int32 // capacity preallocated for data, in bytes; 0 if none
 	batches  []batchEntry
 	maxTime  int64
 	modified int64 // when the last batch was appended
 
-	// The whole segment's, carried on from piece to piece.
-	before    int64 // bytes in earlier pieces
-	first     int64 // the largest timestamp of the first batch, for segment.ms; -1: none
+	// These fields describe the whole Kafka segment and are copied to each new piece.
+	before    int64 // bytes in the segment's earlier pieces
+	first     int64 // largest timestamp of the first batch, for segment.ms; -1 if none
 	created   int64
-	jitterMs  int64 // rolled that much earlier (segment.jitter.ms)
-	indexed   int64 // entries in the offset index
-	unindexed int64 // bytes since the last entry
+	jitterMs  int64 // how much earlier the segment rolls (segment.jitter.ms)
+	indexed   int64 // number of entries in the offset index
+	unindexed int64 // bytes appended since the last index entry
 }
 
-// batchEntry finds a batch in its segment. Equal-sized flat rows: nothing to collect.
+// batchEntry locates a batch in its segment. It has no pointers, so the garbage collector does not scan it.
 type batchEntry struct {
-	last    Offset // offset of its last record
+	last    Offset // offset of the batch's last record
 	maxTime int64
 	pos     int32
 	count   int32
 }
 
-// find gives the index of the batch that holds offset o, or len(batches).
+// find returns the index of the batch that contains offset o, or len(batches).
 func (s *segment) find(o Offset) int {
 	lo, hi := 0, len(s.batches)
 	for lo < hi {
@@ -50,14 +49,14 @@ func (s *segment) find(o Offset) int {
 	return lo
 }
 
-// from gives whole batches from index i on, up to index to: as many as fit in limit
-// bytes, but at least one (KIP-74). next is the offset after them.
+// from returns as many whole batches of batches[i:to] as fit in limit bytes, but at least one (KIP-74). next is
+// the offset after the returned batches.
 func (s *segment) from(i, to int, limit int64) (batches []byte, next Offset) {
 	if i >= to {
 		return nil, 0
 	}
 	start := s.batches[i].pos
-	lo, hi := i+1, to // the answer ends where batch lo starts
+	lo, hi := i+1, to // binary search for the first batch that does not fit
 	for lo < hi {
 		mid := int(uint(lo+hi+1) / 2)
 		if int64(s.end(mid)-start) <= limit {
@@ -70,7 +69,7 @@ func (s *segment) from(i, to int, limit int64) (batches []byte, next Offset) {
 	return s.data[start:end:end], s.batches[lo-1].last + 1
 }
 
-// end is where the first n batches end.
+// end returns the byte position after the first n batches.
 func (s *segment) end(n int) int32 {
 	if n == len(s.batches) {
 		return int32(len(s.data))
@@ -78,12 +77,12 @@ func (s *segment) end(n int) int32 {
 	return s.batches[n].pos
 }
 
-// batch gives the bytes of batch i.
+// batch returns the bytes of batch i.
 func (s *segment) batch(i int) []byte {
 	return s.data[s.batches[i].pos:s.end(i+1)]
 }
 
-// offset is where batch i begins.
+// offset returns the offset at which batch i begins.
 func (s *segment) offset(i int) Offset {
 	if i == 0 {
 		return s.base
@@ -91,7 +90,7 @@ func (s *segment) offset(i int) Offset {
 	return s.batches[i-1].last + 1
 }
 
-// part is a segment of batches a to b, with the same bytes.
+// part returns a segment with batches[a:b] that shares the bytes of s.
 func (s *segment) part(a, b int) *segment {
 	lo, hi := s.end(a), s.end(b)
 	n := *s

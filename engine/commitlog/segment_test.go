@@ -46,7 +46,7 @@ type segmentsCase struct {
 	}
 }
 
-// roll appends a batch of which only the size and the time of the case count.
+// roll checks whether a batch with the test case's size and timestamp starts a new segment.
 func (c *segmentsCase) roll(t *testing.T) {
 	config := topicDefaults()
 	config.Value[setting.SegmentBytes], config.Value[setting.SegmentMs] = c.Config.SegmentBytes, c.Config.SegmentMs
@@ -67,20 +67,20 @@ func (c *segmentsCase) roll(t *testing.T) {
 	}
 	s, began := l.segmentFor(int(c.Append.BatchBytes), c.Append.MaxTimestamp, config, c.Append.Now, false, nil)
 	if rolls := began != 0; rolls != (len(l.segments) == 2) || rolls != c.Expect.Roll || rolls && s.base != c.Expect.NewBaseOffset {
-		t.Fatalf("rolls %v to %d, want %v to %d", rolls, s.base, c.Expect.Roll, c.Expect.NewBaseOffset)
+		t.Fatalf("got roll=%v with base offset %d, want roll=%v with base offset %d", rolls, s.base, c.Expect.Roll, c.Expect.NewBaseOffset)
 	}
 	if why := []string{"", "size", "time", "offset index full"}[began]; why != c.Expect.Reason {
-		t.Errorf("rolls because of %s, want %s", why, c.Expect.Reason)
+		t.Errorf("got roll reason [%s], want [%s]", why, c.Expect.Reason)
 	}
 }
 
-// retention looks at the bases of the segments before and after.
+// retention applies retention to the test case's log, and checks the remaining segments and the log start offset.
 func (c *segmentsCase) retention(t *testing.T) {
 	config := topicDefaults()
 	config.Value[setting.RetentionMs], config.Value[setting.RetentionBytes] = c.Config.RetentionMs, c.Config.RetentionBytes
 	l := &Log{Start: c.LogStartOffset, End: c.LogEndOffset}
 	for _, s := range c.Segments {
-		if s.Size > 0 { // an active segment without records is none here: the next record starts it
+		if s.Size > 0 { // a Log has no empty active segment: the next append creates it
 			l.segments = append(l.segments, &segment{base: s.BaseOffset, data: make([]byte, s.Size), maxTime: s.LargestTimestamp})
 			l.Bytes += int64(s.Size)
 		}
@@ -98,7 +98,7 @@ func (c *segmentsCase) retention(t *testing.T) {
 		left = append(left, l.End)
 	}
 	if !slices.Equal(left, c.Expect.RemainingSegments) || l.Start != c.Expect.LogStartOffset {
-		t.Errorf("left %v from %d, want %v from %d", left, l.Start, c.Expect.RemainingSegments, c.Expect.LogStartOffset)
+		t.Errorf("got segments %v and log start offset %d, want %v and %d", left, l.Start, c.Expect.RemainingSegments, c.Expect.LogStartOffset)
 	}
 }
 

@@ -5,12 +5,12 @@ import (
 	"partita/engine/lists"
 )
 
-// The last stable offset and the aborted index: what read_committed consumers may
-// see of a partition.
+// This file maintains the last stable offset and the aborted index. They decide which records read_committed
+// consumers see.
 
-// StableBelow is the last stable offset of a replica with that high watermark and log
-// start: the first record of a transaction that is open, or whose marker is not replicated
-// yet.
+// StableBelow returns the last stable offset of a replica with the given high watermark and log start offset. That
+// is the first offset of the earliest transaction that is open or whose marker is not yet replicated. Without such
+// a transaction it is the high watermark.
 func (ps *Producers) StableBelow(hw, start Offset) Offset {
 	stable := hw
 	if len(ps.Open) > 0 {
@@ -24,8 +24,8 @@ func (ps *Producers) StableBelow(hw, start Offset) Offset {
 	return min(hw, max(stable, start))
 }
 
-// Settle forgets the ends of transactions that are below the high watermark, and aborted ones
-// that are before the log start offset.
+// Settle stops tracking ended transactions whose marker is below the high watermark. It also removes entries below
+// the log start offset from the aborted index.
 func (ps *Producers) Settle(hw, start Offset) {
 	kept := ps.decided[:0]
 	for _, d := range ps.decided {
@@ -39,7 +39,7 @@ func (ps *Producers) Settle(hw, start Offset) {
 	}
 }
 
-// AbortedIn lists the aborted transactions with records in [from, to).
+// AbortedIn returns the aborted transactions that overlap the offsets [from, to).
 func (ps *Producers) AbortedIn(from, to Offset) []AbortedTxn {
 	var found []AbortedTxn
 	for i := range ps.Aborted {
@@ -51,7 +51,7 @@ func (ps *Producers) AbortedIn(from, to Offset) []AbortedTxn {
 	return found
 }
 
-// HasAborted tells whether what a producer wrote at an offset is of an aborted transaction.
+// HasAborted reports whether the producer's record at the given offset belongs to an aborted transaction.
 func (ps *Producers) HasAborted(producer int64, at Offset) bool {
 	return lists.Any(len(ps.Aborted), func(i int) bool {
 		a := &ps.Aborted[i]
@@ -59,13 +59,12 @@ func (ps *Producers) HasAborted(producer int64, at Offset) bool {
 	})
 }
 
-// Rebuild makes the state from the log, for a leader that has just become it, and after a
-// truncation. Producers whose records are all gone from the log's beginning are kept, as Kafka
-// keeps them in its snapshot files.
+// Rebuild recomputes the state from the log, for a new leader and after a truncation. It keeps producers whose
+// records were all deleted from the start of the log, as Kafka does with its snapshot files.
 func (ps *Producers) Rebuild(l *Log) {
 	was := ps.List
 	*ps = Producers{}
-	first := l.Start // the log may start within a segment
+	first := l.Start // the log start offset can lie inside the first segment
 	if len(l.segments) > 0 {
 		first = l.segments[0].base
 	}
@@ -77,7 +76,7 @@ func (ps *Producers) Rebuild(l *Log) {
 	ps.Replay(l, l.End)
 }
 
-// Replay takes note of every batch in a log up to an offset.
+// Replay updates the state with every batch of the log below offset end.
 func (ps *Producers) Replay(l *Log, end Offset) {
 	for _, s := range l.segments {
 		for i := range s.find(end) {
@@ -86,7 +85,7 @@ func (ps *Producers) Replay(l *Log, end Offset) {
 			if err != nil || h.ProducerID < 0 {
 				continue
 			}
-			at := int64(-1) // what the reply to the producer said
+			at := int64(-1) // the log append time, as in the original Produce reply
 			if h.IsLogAppendTime() {
 				at = h.MaxTimestamp
 			}

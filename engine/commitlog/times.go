@@ -2,10 +2,12 @@ package commitlog
 
 import "partita/engine/batch"
 
-// Opener gives a compressed record batch without its codec, or as it is. Nil opens none.
+// Opener decompresses a record batch. It returns the batch unchanged if it cannot. A nil Opener decompresses
+// nothing.
 type Opener func(bytes []byte) []byte
 
-// Opened gives a batch with records that can be read, if it can be opened.
+// Decompress returns the decompressed batch. It returns bytes unchanged if the batch is not compressed or cannot
+// be decompressed.
 func (open Opener) Opened(bytes []byte) []byte {
 	if h, err := batch.Parse(bytes); open != nil && err == nil && h.Codec() != batch.None {
 		return open(bytes[:h.Size()])
@@ -13,8 +15,8 @@ func (open Opener) Opened(bytes []byte) []byte {
 	return bytes
 }
 
-// FirstSince finds the first record before end whose timestamp is at least ts, in Unix
-// milliseconds: its offset and timestamp, -1 and -1 for none.
+// FirstSince returns the offset and timestamp of the first record below end whose timestamp is at least ts (Unix
+// milliseconds). It returns -1, -1 if no record matches.
 func (l *Log) FirstSince(ts int64, end Offset, open Opener) (Offset, int64) {
 	for _, s := range l.segments {
 		if s.maxTime < ts {
@@ -36,7 +38,8 @@ func (l *Log) FirstSince(ts int64, end Offset, open Opener) (Offset, int64) {
 	return -1, -1
 }
 
-// Latest finds the first record with the largest timestamp, as FirstSince does.
+// Latest returns the offset and timestamp of the first record with the log's largest timestamp. It returns -1, -1
+// if that record is not below end.
 func (l *Log) Latest(end Offset, open Opener) (Offset, int64) {
 	_, largest := l.measure(0, len(l.segments))
 	if largest < 0 {
@@ -45,8 +48,9 @@ func (l *Log) Latest(end Offset, open Opener) (Offset, int64) {
 	return l.FirstSince(largest, end, open)
 }
 
-// timeIn looks into one batch. Of one that nobody can open the first record from start on
-// stands for all of it, as for batches before Kafka 0.10.
+// timeIn searches one batch for the first record at or after offset start whose timestamp is at least ts. For a
+// batch that is still compressed, it returns the first such offset and the batch's largest timestamp, as for
+// batches before Kafka 0.10.
 func timeIn(bytes []byte, ts int64, start Offset) (Offset, int64) {
 	h, err := batch.Parse(bytes)
 	if err != nil || Offset(h.LastOffset()) < start {

@@ -1,7 +1,7 @@
 package commitlog
 
-// CopyTo shares all segments but the active one, the only one that is written to.
-// Whoever has to change another one (truncation) must put a copy in its place first.
+// CopyTo makes c a copy of the log. The two logs share all segment pieces except the last, which is the only piece
+// that is written to. Code that changes another piece, such as Truncate, must first replace it with a copy.
 func (l *Log) CopyTo(c *Log) {
 	*c = *l
 	c.segments = append(l.segments[:0:0], l.segments...)
@@ -12,8 +12,8 @@ func (l *Log) CopyTo(c *Log) {
 	}
 }
 
-// Truncate drops what begins at or after an offset. Segments are replaced, not written
-// to: snapshots may share them.
+// Truncate removes all records at or after offset to. It replaces segments instead of modifying them, because
+// snapshots may share them.
 func (l *Log) Truncate(to Offset) {
 	if to >= l.End {
 		return
@@ -29,7 +29,7 @@ func (l *Log) Truncate(to Offset) {
 		l.Bytes -= int64(len(s.data))
 		s = s.part(0, s.find(to))
 		l.Bytes += int64(len(s.data))
-		if l.segments[n-1] = s; len(s.batches) == 0 { // the log start offset was in its only batch
+		if l.segments[n-1] = s; len(s.batches) == 0 { // the truncation point was inside the piece's first batch
 			l.segments = l.segments[:n-1]
 		}
 	}
@@ -38,7 +38,7 @@ func (l *Log) Truncate(to Offset) {
 	l.Start = min(l.Start, to)
 }
 
-// Take appends the batches from..to of another log, without copying their bytes.
+// AppendRange appends the batches at offsets [from, to) of another log, without copying their bytes.
 func (l *Log) Take(other *Log, from, to Offset) {
 	for i := other.segmentAt(from); i < len(other.segments); i++ {
 		s := other.segments[i]
@@ -52,9 +52,11 @@ func (l *Log) Take(other *Log, from, to Offset) {
 	l.End = to
 }
 
-// Unsynced is the offset, up to end and not before least, from which on batches are
-// younger than a time in Unix milliseconds. Only the active segment has such: a segment is flushed when it
-// is rolled, so that no compaction leaves out what a newer record that is lost had replaced.
+// FirstUnsynced returns the offset from which the batches below end are not yet flushed to disk. A batch is
+// unflushed if it is newer than since (Unix milliseconds) and does not begin before offset least.
+//
+// Only the active segment can have such batches, because a segment is flushed when it rolls. Otherwise compaction
+// could remove a record in favor of a newer record that is then lost.
 func (l *Log) Unsynced(end, least Offset, since int64) Offset {
 	if len(l.segments) == 0 {
 		return end
