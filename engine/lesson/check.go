@@ -9,13 +9,15 @@ import (
 	"partita/engine/sim"
 )
 
-// patience is how long a learner would wait for the goals after the solution, in virtual ms.
+// goalTimeout is how long Check waits for the goals after the solution has run, in virtual milliseconds.
 const patience protocol.Time = 5 * 60_000
 
-// Check proves a lesson: its lines run, exactly one answer of each question is right, the
-// goals are not reached before the solution and are after it, whatever names a learner
-// chooses, and code in the text that looks like a line of script is one. File is the
-// lesson's, for the problems; nil is a good lesson.
+// Check verifies a lesson and returns its problems, or nil. file is the file name to use in the problems. The
+// rules are:
+//   - All script lines run without an error.
+//   - Each question has exactly one right answer.
+//   - The goals are reached after the solution and not before, whatever names the learner chooses.
+//   - Inline code that looks like a script line runs without an error.
 func (l *Lesson) Check(file string) (problems []Problem) {
 	c := checker{lesson: l, file: file}
 	c.shown()
@@ -24,7 +26,7 @@ func (l *Lesson) Check(file string) (problems []Problem) {
 			c.choice(l.Recall, world)
 		}
 	}
-	if learner, well := c.run(l.Start, l.Ask.Lines); well { // or else all that follows would be wrong, too
+	if learner, well := c.run(l.Start, l.Ask.Lines); well { // if these lines fail, all later checks would fail too
 		c.sees(&l.Ask, learner)
 		c.choice(&l.Ask, learner)
 		if c.open() && c.solved(l.Solution, "the solution does not reach this goal: ") {
@@ -42,14 +44,15 @@ type checker struct {
 	problems []Problem
 }
 
-// wrong notes a problem once: lines run in several worlds.
+// addProblem records a problem unless it is a duplicate. Duplicates occur because the same lines run in several
+// worlds.
 func (c *checker) wrong(line int, what string) {
 	if one := (Problem{c.file, line, what}); !slices.Contains(c.problems, one) {
 		c.problems = append(c.problems, one)
 	}
 }
 
-// run does lines in a world of their own, and tells whether all of them work.
+// run runs script lines in a new world and reports whether all of them succeeded.
 func (c *checker) run(blocks ...[]Line) (r *script.Runner, well bool) {
 	r, well = script.Alone(1, 0), true
 	for _, lines := range blocks {
@@ -63,7 +66,7 @@ func (c *checker) run(blocks ...[]Line) (r *script.Runner, well bool) {
 	return r, well
 }
 
-// choice finds the right answers of a question: there has to be one.
+// checkChoice checks that a question has exactly one right answer.
 func (c *checker) choice(q *Choice, r *script.Runner) {
 	var right []string
 	var instead []Line
@@ -91,7 +94,7 @@ func (c *checker) choice(q *Choice, r *script.Runner) {
 	}
 }
 
-// Expectation is the condition of a goal as a line that looks.
+// Expectation converts a goal line into an expect line with the same condition.
 func Expectation(goal Line) string {
 	l, err := script.Parse(goal.Text)
 	if err != nil || len(l.Words) < 2 {
@@ -101,8 +104,9 @@ func Expectation(goal Line) string {
 	return l.String()
 }
 
-// open makes sure that there is something to do: without a trial each goal is open at first,
-// since it counts only after it was false; with one, some are missed in it.
+// checkUnsolved checks that the learner has something to do. Without a trial, every goal must be false at the
+// start, because a goal counts only after it was false. With a trial, at least one goal must be false after the
+// trial.
 func (c *checker) open() (well bool) {
 	l := c.lesson
 	r, well := c.run(l.Start, l.Ask.Lines, l.Trial)
@@ -125,7 +129,7 @@ func (c *checker) open() (well bool) {
 	return well
 }
 
-// solved plays a solution, and waits for the goals as a learner would.
+// checkSolution runs a solution and reports whether it reaches all goals. wrong is the prefix of the problem text.
 func (c *checker) solved(solution []Line, wrong string) (well bool) {
 	l := c.lesson
 	if l.Trial != nil {
@@ -154,8 +158,8 @@ func (c *checker) solved(solution []Line, wrong string) (well bool) {
 	return well && !slices.ContainsFunc(r.World.Goals(), open)
 }
 
-// otherNames plays the solution with other names for what it adds, where the learner was
-// not told any: buttons choose names, and people do.
+// checkOtherNames runs the solution with different names for the things that it adds, unless the lesson's text
+// gives the name. The goals must not depend on such names, because buttons and learners choose their own.
 func (c *checker) otherNames() {
 	l := c.lesson
 	told := l.Intro.Markdown + l.Before.Markdown + l.Seen.Markdown
@@ -176,7 +180,7 @@ func (c *checker) otherNames() {
 	}
 }
 
-// replaceWord replaces a word of a line of script, not parts of others.
+// replaceWord replaces a whole word in a script line.
 func replaceWord(line, word, with string) string {
 	words := strings.Split(line, " ")
 	for i := range words {
@@ -187,8 +191,8 @@ func replaceWord(line, word, with string) string {
 	return strings.Join(words, " ")
 }
 
-// code looks for lines of script in the text, which are buttons on the page. Each has to
-// work when it is the learner's turn, or after the solution.
+// checkInlineCode checks the script lines that appear as inline code in the text, because the page turns them into
+// buttons. Each line must work either on the learner's turn or after the solution.
 func (c *checker) code() {
 	l := c.lesson
 	for _, text := range l.texts() {

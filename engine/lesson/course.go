@@ -10,39 +10,39 @@ import (
 //go:embed course
 var built embed.FS
 
-// Built is the folder with the lessons that Partita brings.
+// Built returns the folder with Partita's built-in lessons.
 func Built() fs.FS {
 	dir, err := fs.Sub(built, "course")
 	if err != nil {
-		panic(err) // it is embedded above
+		panic(err) // cannot happen: the folder is embedded above
 	}
 	return dir
 }
 
-// orderFile lists the lessons of a folder: a name a line, and above those of each part its
-// title after a #, with # ko: before it in Korean. There is no other order.
+// orderFile is the file that defines the order of a folder's lessons, with one lesson name per line. A line "#
+// Title" starts a part of the course. A following line "# ko: Title" gives the part's Korean title.
 const orderFile = "ORDER"
 
-// Course is the lessons of a folder in one language, in their order.
+// Course holds the lessons of a folder in one language, in order.
 type Course struct {
 	Parts []Part
-	Bad   []Bad // files that are no lessons yet; the others are not worse for them
+	Bad   []Bad // files that could not be parsed; they do not affect the other lessons
 }
 
 // Bad is a file that cannot be read as a lesson.
 type Bad struct {
-	Name     string // of the lesson
+	Name     string // the lesson's name
 	Problems Problems
 }
 
-// Part is some lessons under a title, and after them nights on call.
+// Part is a titled section of a course, with lessons followed by nights (on-call exercises).
 type Part struct {
 	Title   string
 	Lessons []*Lesson
 	Nights  []*Night
 }
 
-// Lessons lists all of them.
+// Lessons returns the lessons of all parts.
 func (c *Course) Lessons() (all []*Lesson) {
 	for _, p := range c.Parts {
 		all = append(all, p.Lessons...)
@@ -50,7 +50,7 @@ func (c *Course) Lessons() (all []*Lesson) {
 	return all
 }
 
-// Nights lists the nights on call.
+// Nights returns the nights of all parts.
 func (c *Course) Nights() (all []*Night) {
 	for _, p := range c.Parts {
 		all = append(all, p.Nights...)
@@ -58,10 +58,11 @@ func (c *Course) Nights() (all []*Night) {
 	return all
 }
 
-// Load reads a folder. The lesson idle-consumer is idle-consumer.md, in Korean
-// idle-consumer.ko.md; where a language (two letters, or empty) has no file, the lesson is
-// in English. Without ORDER the lessons are in the order of their names. The error is about the
-// folder; files that are wrong are among Bad.
+// Load reads the course in a folder. language is a two-letter code, or empty for English. The lesson idle-consumer
+// is in idle-consumer.md, and its Korean version in idle-consumer.ko.md. A lesson without a translation is loaded
+// in English. Without an ORDER file, lessons are sorted by name.
+//
+// Load returns an error only if the folder itself is unusable. Invalid files are listed in Course.Bad.
 func Load(dir fs.FS, language string) (*Course, error) {
 	order, err := fs.ReadFile(dir, orderFile)
 	if err != nil {
@@ -95,7 +96,7 @@ func Load(dir fs.FS, language string) (*Course, error) {
 	return c, nil
 }
 
-// namesIn is an order for a folder without one.
+// namesIn returns the default content of the ORDER file: all lesson names, sorted.
 func namesIn(dir fs.FS) (order []byte, err error) {
 	files, err := fs.Glob(dir, "*.md")
 	for _, file := range files {
@@ -106,7 +107,7 @@ func namesIn(dir fs.FS) (order []byte, err error) {
 	return order, err
 }
 
-// add reads a file of a folder into the last part.
+// add parses a lesson or night from the folder and appends it to the last part.
 func (c *Course) add(dir fs.FS, name, language string) error {
 	f, err := read(dir, name, language)
 	if err != nil {
@@ -133,8 +134,8 @@ func (c *Course) add(dir fs.FS, name, language string) error {
 	return nil
 }
 
-// Read reads one lesson of a folder, as Load does, with its pictures. The error is Problems when the
-// file is wrong.
+// Read reads one lesson from a folder and embeds its pictures, as Load does. If the file is invalid, the error is
+// of type Problems.
 func Read(dir fs.FS, name, language string) (*Lesson, error) {
 	f, err := read(dir, name, language)
 	if err != nil {
@@ -147,7 +148,7 @@ func Read(dir fs.FS, name, language string) (*Lesson, error) {
 	return l, nil
 }
 
-// ReadNight reads one night on call of a folder, as Load does; nil when the file is a lesson.
+// ReadNight reads one night from a folder, as Load does. It returns nil if the file is a lesson.
 func ReadNight(dir fs.FS, name, language string) (*Night, error) {
 	f, err := read(dir, name, language)
 	if err != nil || !nightBegins(f.text) {
@@ -160,13 +161,13 @@ func ReadNight(dir fs.FS, name, language string) (*Night, error) {
 	return n, nil
 }
 
-// file is one of a lesson, with its pictures in its text.
+// file is a lesson file whose pictures are already embedded in its text.
 type file struct {
 	name, text string
-	problems   Problems // of its pictures
+	problems   Problems // problems found while embedding the pictures
 }
 
-// read reads the file of a lesson in a language, or else in English.
+// read reads a lesson's file in the given language, or in English if no translation exists.
 func read(dir fs.FS, name, language string) (f file, err error) {
 	f.name = name + "." + language + ".md"
 	text, err := fs.ReadFile(dir, f.name)
@@ -180,7 +181,7 @@ func read(dir fs.FS, name, language string) (f file, err error) {
 	return f, nil
 }
 
-// with is what is wrong with a file, beside what its parser says.
+// mergeProblems combines the parser's error with the problems of the file's pictures, sorted by line.
 func (f *file) with(err error) error {
 	bad, ok := err.(Problems)
 	if f.problems == nil || err != nil && !ok {

@@ -7,8 +7,7 @@ import (
 	"testing/fstest"
 )
 
-// TestCourse proves every lesson that Partita brings, and that its translations have the same
-// lines of script.
+// TestCourse checks every built-in lesson, and that each translation has the same script lines as its original.
 func TestCourse(t *testing.T) {
 	err := Prove(Built(), func(file string, problems []Problem) {
 		for _, problem := range problems {
@@ -20,12 +19,12 @@ func TestCourse(t *testing.T) {
 	}
 }
 
-// broken is the first lesson with something else in the place of some of its text.
+// broken returns the starter lesson First with the given old, new pairs of text replaced.
 func broken(pairs ...string) []byte {
 	return []byte(strings.NewReplacer(pairs...).Replace(string(First)))
 }
 
-// proved gives what an author reads, a line for each problem.
+// proved runs Prove on a folder and returns the problems as an author sees them, one per line.
 func proved(t *testing.T, dir fstest.MapFS) string {
 	t.Helper()
 	text := ""
@@ -36,13 +35,13 @@ func proved(t *testing.T, dir fstest.MapFS) string {
 	return text
 }
 
-// TestAllIsTold: every problem of a file is told at once, each with its line, and with what
-// happened instead.
+// TestAllIsTold checks that all problems of a file are reported together, each with its line number and the actual
+// result.
 func TestAllIsTold(t *testing.T) {
 	line := func(of string) string {
 		before, _, found := strings.Cut(string(First), of)
 		if !found {
-			t.Fatalf("the first lesson has no %q", of)
+			t.Fatalf("first.md no longer contains %q. Update this test to match first.md", of)
 		}
 		return ":" + strconv.Itoa(strings.Count(before, "\n")+1) + ": "
 	}
@@ -67,7 +66,7 @@ func TestAllIsTold(t *testing.T) {
 		"e.md" + line("goal \"Partition 2") + "the solution does not reach this goal: end is 0, goal: >=1",
 	} {
 		if !strings.Contains(got, want) {
-			t.Errorf("nobody says %s", want)
+			t.Errorf("this problem was not reported: %s", want)
 		}
 	}
 	if t.Failed() {
@@ -75,7 +74,8 @@ func TestAllIsTold(t *testing.T) {
 	}
 }
 
-// TestNotShown: what a page would leave out is told, prices and links are not.
+// TestNotShown checks that formulas and HTML, which a page cannot show, are reported, but prices and links are
+// not.
 func TestNotShown(t *testing.T) {
 	for text, want := range map[string]string{
 		"The hash is $h \\bmod 3$.": "no formulas", "$$x$$": "no formulas", "a<br>b": "leaves HTML out", `<img src="x.png">`: "leaves HTML out",
@@ -88,7 +88,7 @@ func TestNotShown(t *testing.T) {
 	}
 }
 
-// TestPictures: a picture beside the file is in the page.
+// TestPictures checks that a picture file in the lesson's folder is embedded in the text as a data URL.
 func TestPictures(t *testing.T) {
 	dir := fstest.MapFS{"x.md": {Data: broken("Write here", "`![no](code)` ![a map](img/map.png) Write here")}, "img/map.png": {Data: []byte("PNG")}}
 	l, err := Read(dir, "x", "")
@@ -96,11 +96,11 @@ func TestPictures(t *testing.T) {
 		t.Fatal(err)
 	}
 	if want := "`![no](code)` ![a map](data:image/png;base64,UE5H) Write"; !strings.Contains(l.Intro.Markdown, want) {
-		t.Errorf("the text is %s", l.Intro.Markdown)
+		t.Errorf("got text %s, want the picture as a data URL and the inline code unchanged", l.Intro.Markdown)
 	}
 }
 
-// TestFirst: what an author begins with is a good lesson.
+// TestFirst checks that the starter lesson for authors is valid.
 func TestFirst(t *testing.T) {
 	files := 0
 	err := Prove(fstest.MapFS{"first.md": {Data: First}}, func(file string, problems []Problem) {
@@ -110,6 +110,6 @@ func TestFirst(t *testing.T) {
 		}
 	})
 	if err != nil || files != 1 {
-		t.Errorf("%d files: %v", files, err)
+		t.Errorf("Prove checked %d files and returned %v, want 1 file and no error", files, err)
 	}
 }

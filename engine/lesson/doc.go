@@ -1,38 +1,37 @@
-// Package lesson is the lesson file: Markdown that reads well anywhere, with a world in it
-// that one tries things in. The engine marks what a learner does; there is no answer key.
+// Package lesson parses and checks lesson files. A lesson is ordinary Markdown with script blocks that drive a
+// simulated cluster. The engine evaluates the learner's answers and actions, so a lesson has no answer key.
 //
-// A lesson begins with its front matter, and then has these parts in this order. Code fences
-// begin with ```partita and the name of the part; text stands around them.
+// A lesson begins with front matter, followed by the parts below in this order. Each part is a code fence that
+// begins with ```partita and the part's name. Text goes between the parts.
 //
 //	---
-//	question: How many consumers can share the work?      its name in the list: it gives no answer away
-//	claim: A slow group gets faster with every consumer.   what people believe, and is wrong; may be left out
+//	question: How many consumers can share the work?       the title in the list; must not reveal the answer
+//	claim: A slow group gets faster with every consumer.   optional: a common but wrong belief
 //	learned: Partitions bound how many members can work.   one sentence, shown at the end
 //	minutes: 4
-//	drawer: settings                                       opened when it is the learner's turn; may be left out
+//	drawer: settings                                       optional: the drawer to open on the learner's turn
 //	---
-//	the situation
-//	start      lines that run at once, to their end; then the clock stands
-//	           a question, the last paragraph before:
-//	ask        lines that run when the learner has chosen, then each answer: ? It waits.
-//	           and below it the expect lines that hold if it is the right one. Before the answers
-//	           may stand what one must see then, on a phone too: see repeated orders-0
-//	           what was seen, and as the last paragraph what the learner is to do:
+//	(text)     the situation
+//	start      lines that run immediately; then the clock stops
+//	(text)     ends with the question
+//	ask        lines that run after the learner has chosen an answer. Then optional see lines, which name
+//	           things that must be visible even on a phone: see repeated orders-0
+//	           Then the answers ("? It waits."), each followed by expect lines that are true if it is right
+//	(text)     describes the result, and ends with the learner's task
 //	goal       goal lines, each with its sentence
 //	> [!TIP]   hints, shown one at a time
-//	trial      may be left out: lines that are played before the goals are looked at ("now the
-//	           broker dies"). With it the clock stands while the learner changes something; Try it
-//	           plays the lines, and the next try begins from where the clock stood
-//	solution   lines after which the goals are reached
-//	           more about it, shown afterwards
-//	recall     may be left out: lines of a world of its own and answers, as for ask, about an
-//	           earlier lesson
+//	trial      optional: lines that run before the goals are checked ("now the broker dies"). The clock
+//	           is stopped while the learner makes changes. The button "Try it" runs the lines, and
+//	           the next try starts again from the stopped state
+//	solution   lines that reach the goals
+//	(text)     further explanation, shown afterwards
+//	recall     optional: a question about an earlier lesson, written like ask, that runs in its own world
 //
-// Between the --- lines, those that begin with # are remarks. Text may have tables, and pictures that
-// stand beside the file: ![what one sees](picture.png).
+// In the front matter, lines that begin with # are comments. Text may contain tables, and pictures from the
+// lesson's folder: ![description](picture.png).
 //
-// A night on call is a file of the same kind: see Night.
+// A night (an on-call exercise) has a similar file format: see Night.
 //
-// Parse reads one, Check proves that it can be solved and is not solved already, and Course
-// reads a folder of them.
+// Parse reads a lesson. Check verifies that the lesson can be solved and is not already solved. Load reads a
+// folder of lessons.
 package lesson

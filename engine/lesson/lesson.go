@@ -7,63 +7,63 @@ import (
 
 // Lesson is one lesson in one language.
 type Lesson struct {
-	Name     string // of its file, without language and ending: idle-consumer
+	Name     string // file name without language and extension, such as idle-consumer
 	Question string
-	Claim    string // empty: none
+	Claim    string // a common but wrong belief; may be empty
 	Learned  string
 	Minutes  int
-	Drawer   string // of the page, opened when it is the learner's turn; empty: none
+	Drawer   string // the page's drawer to open on the learner's turn; may be empty
 
-	Intro    Text // the situation
+	Intro    Text // describes the situation
 	Start    []Line
-	Before   Text // ends with the question
+	Before   Text // text that ends with the question
 	Ask      Choice
-	Seen     Text // ends with what the learner is to do
+	Seen     Text // text that ends with the learner's task
 	Goals    []Line
 	Hints    []Text
-	Trial    []Line // none: the goals are looked at all the time
+	Trial    []Line // if empty, the goals are checked continuously
 	Solution []Line
 	After    Text
-	Recall   *Choice // nil: none
+	Recall   *Choice // optional question about an earlier lesson
 }
 
-// Text is Markdown, and where it begins in the file.
+// Text is a piece of Markdown with its position in the file.
 type Text struct {
-	Number   int // of its first line, from 1
+	Number   int // number of the first line, from 1
 	Markdown string
 }
 
-// Line is a line of script, and where it stands in the file.
+// Line is a script line with its line number in the file.
 type Line struct {
 	Number int
 	Text   string
 }
 
-// Choice is a question with answers, of which the engine finds the right one.
+// Choice is a multiple-choice question. The engine determines the right answer by running the script.
 type Choice struct {
-	Lines   []Line // that run first
-	Sees    []Line // what must be in sight then: see.go
+	Lines   []Line // lines that run before the answers are evaluated
+	Sees    []Line // things that must be visible after Lines have run (see.go)
 	Options []Option
 }
 
-// Option is one answer.
+// Option is one answer of a Choice.
 type Option struct {
 	Number     int
 	Says       string
-	Conditions []Line // all of them hold if it is the right one
+	Conditions []Line // expect lines that are all true if this answer is right
 }
 
-// Problem is something wrong with a lesson, and where.
+// Problem is an error in a lesson file, with its location.
 type Problem struct {
 	File string
-	Line int // from 1; 0: the file as a whole
+	Line int // line number from 1, or 0 for the whole file
 	What string
 }
 
-// Problems are all that is wrong with a file, or with several.
+// Problems is a list of problems from one or more files.
 type Problems []Problem
 
-// Error has a line for each.
+// Error returns one line for each problem.
 func (p Problems) Error() string {
 	text := ""
 	for _, one := range p {
@@ -72,7 +72,7 @@ func (p Problems) Error() string {
 	return strings.TrimPrefix(text, "\n")
 }
 
-// Error is file:line: what is wrong and what to write.
+// Error formats the problem as "file:line: description".
 func (p Problem) Error() string {
 	if p.Line == 0 {
 		return p.File + ": " + p.What

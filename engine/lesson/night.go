@@ -4,30 +4,30 @@ import (
 	"strings"
 )
 
-// Night is a night on call, in one language: something is wrong, one sees what an engineer sees, and the
-// engine says when the service is well again. Its file is like a lesson's:
+// Night is an on-call exercise in one language. A service has a fault, and the learner sees only what an engineer
+// would see. The engine decides when the service has recovered. The file format is similar to a lesson's:
 //
 //	---
-//	night: Receipts come late.          the complaint, its name in the list
-//	again: Receipts are on time again.  said when it is
-//	cause: One key, one partition.      what was wrong, told then
+//	night: Receipts come late.          the complaint, which is also the title in the list
+//	again: Receipts are on time again.  shown when the service has recovered
+//	cause: One key, one partition.      the root cause, shown after the recovery
 //	minutes: 8
-//	look: kafka-topics --list           what is typed first in the console; may be left out
+//	look: kafka-topics --list           optional: the first command to type in the console
 //	---
-//	who complains, and what they say: quotes
-//	start      lines that run at once, to their end: with "metric" what one can see, and with "promise"
-//	           what the service promises. One of them is broken
+//	(text)     the complaints, as quotes with their speakers
+//	start      lines that run immediately. "metric" lines choose the visible metrics, and "promise" lines
+//	           state the service's guarantees. At least one promise must be broken
 //	> [!TIP]   hints, shown one at a time
-//	way        lines after which the service is well again, below a title: # A key for each truck
-//	trap       lines that don't help, or do harm; also with a title. Any number of both
-//	           more about it, shown afterwards
+//	way        a title ("# A key for each truck"), then lines that fix the service; may be repeated
+//	trap       a title, then lines that do not help or that do harm; may be repeated
+//	(text)     further explanation, shown afterwards
 type Night struct {
-	Name      string // of its file, without language and ending: late-receipts
+	Name      string // file name without language and extension, such as late-receipts
 	Complaint string
 	Again     string
 	Cause     string
 	Minutes   int
-	Look      string // a line for the console; empty: none
+	Look      string // the first console command; may be empty
 
 	Calls Text
 	Start []Line
@@ -37,19 +37,20 @@ type Night struct {
 	After Text
 }
 
-// Way is something that one could do.
+// Way is a titled list of script lines that an engineer might try: a fix or a trap.
 type Way struct {
 	Title Line
 	Lines []Line
 }
 
-// nightBegins tells a night from a lesson, by its front matter.
+// isNightFile reports whether a file's front matter is that of a night and not of a lesson.
 func nightBegins(text string) bool {
 	head, _, _ := strings.Cut(strings.TrimPrefix(text, "---"), "\n---")
 	return strings.Contains(head, "\nnight:")
 }
 
-// ParseNight reads a night. File is its name, as errors say it. An error is all Problems of the file.
+// ParseNight parses a night. file is the file name to use in errors. The error is of type Problems and lists every
+// problem found.
 func ParseNight(file, text string) (*Night, error) {
 	n, s := &Night{Name: nameOf(file)}, scan(file, text)
 	if s.front("night:, again:, cause:, minutes: and look:", func(name, value string) bool {
@@ -81,7 +82,7 @@ func ParseNight(file, text string) (*Night, error) {
 	return n, nil
 }
 
-// part reads what stands up to the next block or hint, and that.
+// part parses the next piece of text, and the script block or hint that follows it.
 func (n *Night) part(s *scanner) {
 	switch t := s.text(); {
 	case t.Markdown == "" || s.lost:
@@ -118,7 +119,7 @@ func (n *Night) part(s *scanner) {
 	}
 }
 
-// complete looks whether anything is missing.
+// checkComplete adds a problem for each required part that is missing.
 func (n *Night) complete(s *scanner) {
 	if s.lost {
 		return
@@ -134,10 +135,10 @@ func (n *Night) complete(s *scanner) {
 	}
 }
 
-// Says is the title of a way.
+// Says returns the way's title without the leading "# ".
 func (w *Way) Says() string { return strings.TrimPrefix(w.Title.Text, "# ") }
 
-// lines are all lines of script, with an empty one for each title.
+// lines returns all script lines of the night, with an empty line in place of each title.
 func (n *Night) lines() (all []Line) {
 	all = append(all, n.Start...)
 	for _, w := range append(n.Ways[:len(n.Ways):len(n.Ways)], n.Traps...) {

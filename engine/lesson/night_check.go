@@ -9,11 +9,11 @@ import (
 	"partita/engine/sim"
 )
 
-// repaired is how long an engineer would wait for a service to be well again, in virtual ms.
+// recoveryTimeout is how long Check waits for a service to recover, in virtual milliseconds.
 const repaired protocol.Time = 20 * 60_000
 
-// Check proves a night: something is wrong when it begins and stays so while nobody does anything, each
-// way makes the service well again and breaks no promise, and no trap does both.
+// Check verifies a night and returns its problems. A promise must be broken at the start and must stay broken
+// without intervention. Each way must lead to a recovery with no broken promise, and no trap may do so.
 func (n *Night) Check(file string) []Problem {
 	c := checker{file: file}
 	begin, well := c.run(n.Start)
@@ -50,7 +50,8 @@ func (n *Night) Check(file string) []Problem {
 	return c.problems
 }
 
-// wait lets time pass until the service is well again, and reports whether it is.
+// waitForRecovery advances time until the service recovers or recoveryTimeout passes. It reports whether the
+// service recovered.
 func (c *checker) wait(r *script.Runner) bool {
 	for end := r.World.Now().Plus(repaired); r.World.Well() < 0 && r.World.Now() < end; {
 		if _, err := r.Run("advance 10s"); err != nil {
@@ -60,7 +61,7 @@ func (c *checker) wait(r *script.Runner) bool {
 	return r.World.Well() >= 0
 }
 
-// brokenPromise is the first promise that is broken, and what is missing.
+// brokenPromise describes the first broken promise and its unmet condition. It returns "" if no promise is broken.
 func brokenPromise(r *script.Runner) string {
 	goals := r.World.Goals()
 	for i := range goals {

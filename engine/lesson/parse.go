@@ -6,7 +6,7 @@ import (
 	"strings"
 )
 
-// Kinds of the parts, in the order in which a lesson has them.
+// The kinds of script blocks, in the order in which they appear in a lesson.
 const (
 	start = iota
 	ask
@@ -18,21 +18,22 @@ const (
 
 var kinds = [...]string{start: "start", ask: "ask", goal: "goal", trial: "trial", solution: "solution", recall: "recall"}
 
-// needed are the kinds that every lesson has.
+// needed lists the kinds of blocks that every lesson must have.
 var needed = [...]int{start, ask, goal, solution}
 
-// minutesMost is longer than anybody stays with one idea.
+// minutesMost is the maximum duration of a lesson. No learner spends longer on one idea.
 const minutesMost = 15
 
 // parser reads a lesson.
 type parser struct {
 	scanner
 	into *Lesson
-	seen [len(kinds)]int // where a part begins, from 1; 0: not yet
-	last int             // kind of the newest part, -1 before the first
+	seen [len(kinds)]int // line number at which each kind of block begins; 0 if not seen yet
+	last int             // kind of the most recent block; -1 before the first
 }
 
-// Parse reads a lesson. File is its name, as errors say it. An error is all Problems of the file.
+// Parse parses a lesson. file is the file name to use in errors. The error is of type Problems and lists every
+// problem found.
 func Parse(file, text string) (*Lesson, error) {
 	p := parser{scanner: scan(file, text), into: &Lesson{Name: nameOf(file)}, last: -1}
 	if p.frontMatter() {
@@ -47,14 +48,14 @@ func Parse(file, text string) (*Lesson, error) {
 	return p.into, nil
 }
 
-// nameOf takes the folder, the ending and the language from the name of a file.
+// nameOf returns a file's name without folder, language and extension.
 func nameOf(file string) string {
 	file = file[strings.LastIndexByte(file, '/')+1:]
 	name, _, _ := strings.Cut(file, ".")
 	return name
 }
 
-// frontMatter reads the lines between two ---. A file without them is none that could be read on.
+// frontMatter parses the lines between the two "---" lines. It reports whether parsing can continue.
 func (p *parser) frontMatter() bool {
 	l := p.into
 	more := p.front("question:, claim:, learned:, minutes: and drawer:", func(name, value string) bool {
@@ -80,7 +81,7 @@ func (p *parser) frontMatter() bool {
 	return more
 }
 
-// part reads what stands up to the next fence or hint, and that.
+// part parses the next piece of text, and the script block or hint that follows it.
 func (p *parser) part() {
 	p.text(p.scanner.text())
 	switch {
@@ -95,7 +96,7 @@ func (p *parser) part() {
 	}
 }
 
-// text puts a piece of text where it belongs, after the parts that were there.
+// text stores a piece of text in the lesson. The preceding script block decides which field gets it.
 func (p *parser) text(t Text) {
 	if t.Markdown == "" {
 		return
@@ -122,7 +123,7 @@ func (p *parser) text(t Text) {
 	}
 }
 
-// fence reads a block of script.
+// fence parses a script block.
 func (p *parser) fence() {
 	from := p.at + 1
 	word, lines, ends := p.scanner.fence()
@@ -148,7 +149,7 @@ func (p *parser) fence() {
 	}
 }
 
-// keep puts the lines of a block into the lesson.
+// storePart stores the lines of a script block in the lesson.
 func (p *parser) keep(kind int, lines []Line) {
 	l := p.into
 	switch kind {
@@ -173,7 +174,7 @@ func (p *parser) keep(kind int, lines []Line) {
 	}
 }
 
-// choice takes lines apart into those that run, and the answers.
+// choice parses an ask or recall block into its script lines, see lines and answers.
 func (p *parser) choice(lines []Line) (c Choice) {
 	for _, line := range lines {
 		says, answer := strings.CutPrefix(line.Text, "? ")
@@ -202,7 +203,7 @@ func (p *parser) choice(lines []Line) (c Choice) {
 	return c
 }
 
-// complete looks whether anything is missing.
+// checkComplete adds a problem for each required block or text that is missing.
 func (p *parser) complete() {
 	if p.lost {
 		return

@@ -8,15 +8,15 @@ import (
 	"strings"
 )
 
-// A picture stands beside the lesson's file, and travels inside the page: a lesson is one file when it
-// is exported, and a page loads nothing from other hosts.
+// Pictures are files in the lesson's folder, and are embedded in the text as data URLs. That keeps an exported
+// lesson in a single file, and the page loads nothing from other hosts.
 
-// pictureMost is how many bytes one may have.
+// pictureMost is the maximum size of a picture, in bytes.
 const pictureMost = 1 << 20
 
 var pictureKinds = map[string]string{".png": "png", ".jpg": "jpeg", ".jpeg": "jpeg", ".gif": "gif", ".webp": "webp", ".svg": "svg+xml"}
 
-// pictures puts each picture into the text that shows it as ![what one sees](file.png).
+// embedPictures replaces the path in each ![description](file.png) with a data URL.
 func pictures(dir fs.FS, file, text string) (string, Problems) {
 	var problems Problems
 	lines := strings.Split(text, "\n")
@@ -32,7 +32,7 @@ func pictures(dir fs.FS, file, text string) (string, Problems) {
 			continue
 		}
 		parts := strings.Split(line, "`")
-		for j := 0; j < len(parts); j += 2 { // the others are code
+		for j := 0; j < len(parts); j += 2 { // parts with an odd index are inline code
 			shown := strings.Split(parts[j], "![")
 			for k := 1; k < len(shown); k++ {
 				alt, rest, closed := strings.Cut(shown[k], "](")
@@ -53,7 +53,7 @@ func pictures(dir fs.FS, file, text string) (string, Problems) {
 	return strings.Join(lines, "\n"), problems
 }
 
-// picture reads one as an address that has all of it, or says what is wrong.
+// pictureDataURL reads a picture file and returns it as a data URL, or returns an error message.
 func picture(dir fs.FS, address string) (data, wrong string) {
 	kind := pictureKinds[strings.ToLower(path.Ext(address))]
 	switch {

@@ -6,19 +6,19 @@ import (
 	"strings"
 )
 
-// First is a first lesson for an author to change. It passes its check, and says what its parts are.
+// First is a starter lesson for authors to modify. It passes Check and explains its own parts.
 //
 //go:embed first.md
 var First []byte
 
-// FirstNight is the same for a night on call.
+// FirstNight is a starter night for authors to modify.
 //
 //go:embed course/late-receipts.md
 var FirstNight []byte
 
-// Prove checks all lessons of a folder, and that their translations (NAME.ko.md) have the
-// same lines of script. It hands out each file with its problems; nil is a good one. The
-// error is that of a folder that cannot be read.
+// Prove checks all lessons and nights of a folder. It also checks that each translation (NAME.ko.md) has the same
+// script lines as its original. It calls each for every file, with nil problems for a valid file. It returns an
+// error only if the folder cannot be read.
 func Prove(dir fs.FS, each func(file string, problems []Problem)) error {
 	course, err := Load(dir, "")
 	if err != nil {
@@ -45,7 +45,8 @@ func Prove(dir fs.FS, each func(file string, problems []Problem)) error {
 	return nil
 }
 
-// translations checks those of a lesson or a night, which is nil while it cannot be read itself.
+// checkTranslations checks the translations of a lesson or night. The parameter of is the original, or nil if the
+// original could not be parsed.
 func translations(dir fs.FS, name string, of scripted, each func(file string, problems []Problem)) error {
 	files, err := fs.Glob(dir, name+".*.md")
 	if err != nil {
@@ -67,7 +68,7 @@ func translations(dir fs.FS, name string, of scripted, each func(file string, pr
 	return nil
 }
 
-// only is the one lesson or night of a course that has no more.
+// only returns the single lesson or night of a course that contains exactly one.
 func (c *Course) only() scripted {
 	if nights := c.Nights(); nights != nil {
 		return nights[0]

@@ -2,7 +2,7 @@ package lesson
 
 import "strings"
 
-// scripted is a lesson or a night: text with lines of script in it.
+// scripted is the interface that Lesson and Night share for comparing translations.
 type scripted interface {
 	lines() []Line
 	hints() int
@@ -11,8 +11,8 @@ type scripted interface {
 func (l *Lesson) hints() int { return len(l.Hints) }
 func (n *Night) hints() int  { return len(n.Hints) }
 
-// differs says where a translation has other lines of script than the lesson itself: only
-// sentences may differ. Nil is a good translation, of which file is the name.
+// compareScripts returns the first difference between the script lines of a translation and its original, or nil.
+// Only the sentences may differ. file is the translation's file name.
 func differs(file string, translated, from scripted) (problems []Problem) {
 	here, there := translated.lines(), from.lines()
 	for i, line := range here {
@@ -33,7 +33,7 @@ func differs(file string, translated, from scripted) (problems []Problem) {
 	return nil
 }
 
-// lines are all lines of script, with an empty one for each answer.
+// lines returns all script lines of the lesson, with an empty line in place of each answer.
 func (l *Lesson) lines() (all []Line) {
 	all = append(all, l.Start...)
 	all = l.Ask.lines(all)
@@ -52,7 +52,7 @@ func (c *Choice) lines(all []Line) []Line {
 	return all
 }
 
-// worded is a line without the sentence of a goal or promise.
+// withoutSentence removes the quoted sentence from a goal or promise line. It returns other lines unchanged.
 func worded(line string) string {
 	if before, rest, ok := strings.Cut(line, ` "`); ok && (before == "goal" || before == "promise") {
 		_, rest, _ = strings.Cut(rest, `"`)

@@ -5,14 +5,14 @@ import (
 	"strings"
 )
 
-// scanner goes through a file line by line: front matter, text, hints and blocks of script.
+// scanner reads a lesson or night line by line: front matter, text, hints and script blocks.
 type scanner struct {
 	file  string
 	lines []string
-	at    int // the line at hand, from 0
+	at    int // index of the current line
 
 	problems Problems
-	lost     bool // a block was no part: what stands around it cannot be judged
+	lost     bool // a block was invalid, so skip errors that may only follow from it
 }
 
 func scan(file, text string) scanner {
@@ -23,8 +23,8 @@ func (s *scanner) wrong(line int, what string) {
 	s.problems = append(s.problems, Problem{s.file, line, what})
 }
 
-// front reads the lines between two ---, each a name and a value for set, which reports whether there is
-// such a name. It is false for a file that could not be read on.
+// front parses the front matter and calls set for each name and value. set reports whether it knows the name.
+// front reports whether parsing can continue.
 func (s *scanner) front(names string, set func(name, value string) bool) bool {
 	if s.lines[0] != "---" {
 		s.wrong(1, "a lesson begins with a line ---, then question: and learned:, then --- again")
@@ -32,7 +32,7 @@ func (s *scanner) front(names string, set func(name, value string) bool) bool {
 	}
 	for s.at = 1; s.at < len(s.lines) && s.lines[s.at] != "---"; s.at++ {
 		name, value, _ := strings.Cut(s.lines[s.at], ":")
-		if name == "" || name[0] == '#' { // a remark for authors
+		if name == "" || name[0] == '#' { // a comment line
 			continue
 		}
 		if !set(name, strings.TrimSpace(value)) {
@@ -40,14 +40,14 @@ func (s *scanner) front(names string, set func(name, value string) bool) bool {
 		}
 	}
 	if s.at++; s.at > len(s.lines) {
-		s.problems = nil // the lesson itself was read as this part
+		s.problems = nil // these problems came from parsing the body as front matter
 		s.wrong(1, "the --- that ends this part is missing")
 		return false
 	}
 	return s.at < len(s.lines)
 }
 
-// needs says which names of the front matter are missing.
+// requireKeys adds a problem for each required name that is missing from the front matter.
 func (s *scanner) needs(names []string, there []bool) {
 	for i, name := range names {
 		if !there[i] {
@@ -56,7 +56,7 @@ func (s *scanner) needs(names []string, there []bool) {
 	}
 }
 
-// minutes reads how long something takes.
+// minutes parses the value of "minutes:" and checks its range.
 func (s *scanner) minutes(value string) int {
 	n, err := strconv.Atoi(value)
 	if err != nil || n < 1 || n > minutesMost {
@@ -66,7 +66,7 @@ func (s *scanner) minutes(value string) int {
 	return n
 }
 
-// text reads what stands up to the next block or hint.
+// text reads the Markdown up to the next script block or hint.
 func (s *scanner) text() Text {
 	t := Text{Number: s.at + 1}
 	from := s.at
@@ -84,7 +84,7 @@ func (s *scanner) text() Text {
 func (s *scanner) block() bool  { return strings.HasPrefix(s.lines[s.at], "```partita") }
 func (s *scanner) hinted() bool { return strings.HasPrefix(s.lines[s.at], "> [!TIP]") }
 
-// hint reads the hint that begins at the line at hand.
+// hint reads the hint that begins at the current line.
 func (s *scanner) hint() Text {
 	hint := Text{Number: s.at + 2}
 	var lines []string
@@ -98,8 +98,8 @@ func (s *scanner) hint() Text {
 	return hint
 }
 
-// fence reads the block of script that begins at the line at hand: the word behind ```partita, and its
-// lines. It is false for one that does not end.
+// fence reads the script block that begins at the current line. It returns the word after ```partita and the
+// block's lines. ends is false if the closing fence is missing.
 func (s *scanner) fence() (word string, lines []Line, ends bool) {
 	from := s.at + 1
 	word = strings.TrimSpace(strings.TrimPrefix(s.lines[s.at], "```partita"))

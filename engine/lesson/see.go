@@ -9,17 +9,17 @@ import (
 	"partita/engine/script"
 )
 
-// A question may say what one has to see when its answer falls, for that is what the text speaks of
-// and where the clock stands: "see repeated orders-0". Check holds the lesson to it on a phone, which
-// shows least.
+// A see line, such as "see repeated orders-0", names something that must be visible when a question's answer is
+// revealed. The clock stops at that moment, and the text refers to the picture. Check verifies see lines for a
+// phone, which shows the fewest records.
 
-// How many records of a partition a phone shows: the names of brokers take room.
+// The number of records per partition that a phone shows.
 const (
 	phoneCells       = 7
-	phoneCellsCopied = 4 // of a partition with several replicas
+	phoneCellsCopied = 4 // with several replicas, whose broker names need space
 )
 
-// marks are what can be seen below records, by the word of a see line.
+// marks maps the word in a see line to the kind of mark that is drawn below records.
 var marks = map[string]scene.RangeKind{
 	"open": scene.RangeOpen, "aborted": scene.RangeAborted, "lost": scene.RangeLost, "taken": scene.RangeAcquired,
 	"repeated": scene.RangeRepeated, "missed": scene.RangeMissed, "overtaken": scene.RangeOvertaken,
@@ -27,7 +27,7 @@ var marks = map[string]scene.RangeKind{
 	"failed": scene.RangeFailed, "reordered": scene.RangeReordered,
 }
 
-// sees makes sure that everything is in sight that a question promises.
+// checkSeeLines checks that everything in a question's see lines is visible on a phone.
 func (c *checker) sees(q *Choice, r *script.Runner) {
 	if len(q.Sees) == 0 {
 		return
@@ -41,7 +41,7 @@ func (c *checker) sees(q *Choice, r *script.Runner) {
 	}
 }
 
-// inSight says why something cannot be seen in a frame; empty when it can.
+// whyNotVisible returns why the subject of a see line is not visible in a frame, or "" if it is visible.
 func inSight(f *scene.Frame, what []string) string {
 	if len(what) < 2 {
 		return "see takes what and where, as in: see repeated orders-0, see record orders-0 3, see member c2, see broker 101"

@@ -2,18 +2,18 @@ package lesson
 
 import "strings"
 
-// texts are all pieces of a lesson's text.
+// texts returns all pieces of the lesson's Markdown.
 func (l *Lesson) texts() []Text {
 	return append([]Text{l.Intro, l.Before, l.Seen, l.After}, l.Hints...)
 }
 
-// shown finds what a page would not show as it was meant: formulas, and HTML.
+// checkMarkup adds a problem for formulas and HTML in the text, because the page cannot render them.
 func (c *checker) shown() {
 	for _, text := range c.lesson.texts() {
 		for i, line := range strings.Split(text.Markdown, "\n") {
 			for j, part := range strings.Split(line, "`") {
 				switch {
-				case j%2 == 1: // code
+				case j%2 == 1: // inline code may contain anything
 				case formula(part):
 					c.wrong(text.Number+i, "a page shows no formulas: write it in words, or as code: `hash % 3`")
 				case tag(part):
@@ -24,7 +24,8 @@ func (c *checker) shown() {
 	}
 }
 
-// formula reports whether a text has one as TeX writes it: $x^2$, $$…$$, \(…\). $5 and $6 are prices.
+// hasFormula reports whether text contains a TeX formula: $x^2$, $$…$$ or \(…\). Prices such as "$5 and $6" do not
+// count.
 func formula(text string) bool {
 	if strings.Contains(text, "$$") || strings.Contains(text, `\(`) || strings.Contains(text, `\[`) {
 		return true
@@ -38,7 +39,7 @@ func formula(text string) bool {
 	return false
 }
 
-// tag reports whether a text has an element of HTML; <https://…> is a link.
+// hasHTMLTag reports whether text contains an HTML tag. A link such as <https://…> does not count.
 func tag(text string) bool {
 	for _, part := range strings.Split(text, "<")[1:] {
 		name := strings.TrimLeft(strings.TrimPrefix(part, "/"), "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789-")
