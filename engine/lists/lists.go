@@ -1,9 +1,9 @@
-// Package lists changes and sorts slices. The standard library does the same, with a copy of its
-// code for each type of element, and a page loads them all. For the same reason lists are cloned by
-// append(list[:0:0], list...) in what a page loads, and not by slices.Clone.
+// Package lists modifies and sorts slices with little compiled code. The standard library's generic functions add
+// a copy of their code for each element type, and the browser must download every copy. For the same reason, code
+// that runs in the browser clones slices with append(list[:0:0], list...) instead of slices.Clone.
 package lists
 
-// InsertAt puts v into list at index i.
+// InsertAt inserts v into list at index i.
 func InsertAt[T any](list []T, i int, v T) []T {
 	list = append(list, v)
 	copy(list[i+1:], list[i:])
@@ -11,14 +11,14 @@ func InsertAt[T any](list []T, i int, v T) []T {
 	return list
 }
 
-// RemoveAt takes the element at index i out of list.
+// RemoveAt removes the element at index i from list.
 func RemoveAt[T any](list []T, i int) []T {
 	copy(list[i:], list[i+1:])
 	clear(list[len(list)-1:])
 	return list[:len(list)-1]
 }
 
-// RemoveFunc takes those for which gone holds out of list. It asks once for each, in order.
+// RemoveFunc removes the elements for which gone returns true. It calls gone once for each element, in order.
 func RemoveFunc[T any](list []T, gone func(v T) bool) []T {
 	n := 0
 	for _, v := range list {
@@ -31,7 +31,7 @@ func RemoveFunc[T any](list []T, gone func(v T) bool) []T {
 	return list[:n]
 }
 
-// Once gives the first of each string in a list, in their order. It leaves the list as it is.
+// Unique returns the strings of list without duplicates, in order of first appearance. It does not modify list.
 func Once(list []string) []string {
 	if len(list) < 2 {
 		return list
@@ -46,8 +46,8 @@ func Once(list []string) []string {
 	return first
 }
 
-// Index is the first number below n for which is holds, -1 when there is none: like
-// slices.IndexFunc, with one copy of the code for all types, and of no element.
+// Index returns the first i below n for which is(i) is true, or -1. Unlike slices.IndexFunc, it needs only one
+// copy of its code for all types and copies no elements.
 func Index(n int, is func(i int) bool) int {
 	for i := range n {
 		if is(i) {
@@ -57,9 +57,9 @@ func Index(n int, is func(i int) bool) int {
 	return -1
 }
 
-// Search finds a place in something sorted of length n: compare says of one place whether it comes
-// before what is looked for (negative), is it (0), or comes after. It gives the first place that does
-// not come before, and whether that is it: like slices.BinarySearchFunc.
+// Search does a binary search in a sorted sequence of length n, like slices.BinarySearchFunc. compare(i) is
+// negative if element i is before the target, 0 if it matches, and positive otherwise. Search returns the first
+// index that is not before the target, and whether that element matches.
 func Search(n int, compare func(i int) int) (int, bool) {
 	lo, hi := 0, n
 	for lo < hi {
@@ -72,10 +72,10 @@ func Search(n int, compare func(i int) int) (int, bool) {
 	return lo, lo < n && compare(lo) == 0
 }
 
-// Any tells whether is holds for some number below n.
+// Any reports whether is(i) is true for some i below n.
 func Any(n int, is func(i int) bool) bool { return Index(n, is) >= 0 }
 
-// SortOnce sorts strings and keeps one of each. It writes to the list.
+// SortUnique sorts list in place and returns it without duplicates.
 func SortOnce(list []string) []string {
 	SortStrings(list)
 	n := 0

@@ -8,7 +8,7 @@ import (
 	"testing"
 )
 
-// TestAsSlicesDoes compares each function with the standard library's.
+// TestAsSlicesDoes checks that each function gives the same result as its counterpart in package slices.
 func TestAsSlicesDoes(t *testing.T) {
 	r := rand.New(rand.NewPCG(1, 2))
 	for range 200 {
@@ -18,23 +18,23 @@ func TestAsSlicesDoes(t *testing.T) {
 		}
 		sorted, want := slices.Clone(list), slices.Sorted(slices.Values(list))
 		if SortStrings(sorted); !slices.Equal(sorted, want) {
-			t.Fatalf("%v is sorted as %v", list, sorted)
+			t.Fatalf("SortStrings(%v) gave %v, which differs from slices.Sorted", list, sorted)
 		}
 		at := r.IntN(len(list) + 1)
 		longer := InsertAt(slices.Clone(list), at, "new")
 		if !slices.Equal(longer, slices.Insert(slices.Clone(list), at, "new")) {
-			t.Fatalf("%v with one more at %d is %v", list, at, longer)
+			t.Fatalf("InsertAt(%v, %d) = %v, which differs from slices.Insert", list, at, longer)
 		}
 		if shorter := RemoveAt(longer, at); !slices.Equal(shorter, list) {
-			t.Fatalf("%v without the one at %d is %v", longer, at, shorter)
+			t.Fatalf("RemoveAt(%v, %d) = %v, want the list as it was before InsertAt", longer, at, shorter)
 		}
 		word := strconv.Itoa(r.IntN(30))
 		i, ok := Search(len(sorted), func(i int) int { return strings.Compare(sorted[i], word) })
 		if j, there := slices.BinarySearch(want, word); i != j || ok != there {
-			t.Fatalf("%s is at %d of %v, %v", word, i, sorted, ok)
+			t.Fatalf("Search for %s returned index %d in %v and found=%v, which differs from slices.BinarySearch", word, i, sorted, ok)
 		}
 		if once := SortOnce(slices.Clone(list)); !slices.Equal(once, slices.Compact(want)) {
-			t.Fatalf("%v with one of each is %v", list, once)
+			t.Fatalf("SortUnique(%v) = %v, want a sorted list without duplicates", list, once)
 		}
 		first := slices.Clone(list)
 		for i := len(first) - 1; i >= 0; i-- {
@@ -43,11 +43,11 @@ func TestAsSlicesDoes(t *testing.T) {
 			}
 		}
 		if once := Once(list); !slices.Equal(once, first) {
-			t.Fatalf("%v with the first of each is %v", list, once)
+			t.Fatalf("Unique(%v) = %v, want the first occurrence of each string", list, once)
 		}
 		small := func(s string) bool { return len(s) == 1 }
 		if got := RemoveFunc(slices.Clone(list), small); !slices.Equal(got, slices.DeleteFunc(slices.Clone(list), small)) {
-			t.Fatalf("%v without short ones is %v", list, got)
+			t.Fatalf("RemoveFunc(%v, small) = %v, which differs from slices.DeleteFunc", list, got)
 		}
 	}
 }

@@ -1,8 +1,8 @@
 package lists
 
-// SortBy puts n things in order, by heap sort: less compares two of them by index and
-// swap exchanges them. It is not stable, so less must be a total order. The slices
-// package would do the same, at 10 kB of code for each type of element.
+// SortBy sorts n elements with heap sort. less compares two elements by index, and swap exchanges them. The sort
+// is not stable, so less must be a total order. SortBy avoids package slices, which adds 10 kB of code for each
+// element type.
 func SortBy(n int, less func(i, j int) bool, swap func(i, j int)) {
 	for i := n/2 - 1; i >= 0; i-- {
 		siftDown(i, n, less, swap)
@@ -13,7 +13,7 @@ func SortBy(n int, less func(i, j int) bool, swap func(i, j int)) {
 	}
 }
 
-// SortStrings puts strings in order.
+// SortStrings sorts list in ascending order.
 func SortStrings(list []string) {
 	SortBy(len(list), func(i, j int) bool { return list[i] < list[j] }, func(i, j int) { list[i], list[j] = list[j], list[i] })
 }
