@@ -1,5 +1,5 @@
-// Package message writes and reads the types that Kafka's messages and the records of its
-// coordinators consist of: numbers, strings, bytes and arrays, classic and compact.
+// Package message encodes and decodes the primitive types in Kafka's messages and coordinator records: numbers,
+// strings, bytes and arrays, in classic and compact form.
 package message
 
 import (
@@ -8,15 +8,15 @@ import (
 	"partita/engine/batch"
 )
 
-// ErrMalformed: the bytes are not what they should be.
+// ErrMalformed is returned for bytes that do not have the expected format.
 var ErrMalformed = errors.New("malformed bytes")
 
-// AppendString appends a string with its length, an int16.
+// AppendString appends a string with an int16 length prefix.
 func AppendString(dst []byte, s string) []byte {
 	return append(batch.AppendUint16(dst, uint16(len(s))), s...)
 }
 
-// AppendBytes appends bytes with their length, an int32; nil is null.
+// AppendBytes appends b with an int32 length prefix. A nil slice is encoded as null.
 func AppendBytes(dst, b []byte) []byte {
 	if b == nil {
 		return batch.AppendUint32(dst, 0xffffffff)
@@ -24,14 +24,14 @@ func AppendBytes(dst, b []byte) []byte {
 	return append(batch.AppendUint32(dst, uint32(len(b))), b...)
 }
 
-// Reader reads the big-endian fields of Rest one by one. Once one does not fit it is Bad, and
-// everything reads as zero.
+// Reader reads big-endian fields from Rest, one after another. After a truncated or invalid field, Bad is true and
+// later reads return zero.
 type Reader struct {
 	Rest []byte
 	Bad  bool
 }
 
-// Take reads n bytes, which alias the message.
+// Next returns the next n bytes. The result aliases the input.
 func (r *Reader) Take(n int) []byte {
 	if r.Bad || n < 0 || n > len(r.Rest) {
 		r.Bad = true
@@ -42,7 +42,7 @@ func (r *Reader) Take(n int) []byte {
 	return b
 }
 
-// Int16 reads two bytes.
+// Int16 reads a big-endian int16.
 func (r *Reader) Int16() int16 {
 	if b := r.Take(2); b != nil {
 		return int16(batch.Uint16(b))
@@ -50,7 +50,7 @@ func (r *Reader) Int16() int16 {
 	return 0
 }
 
-// Int32 reads four bytes.
+// Int32 reads a big-endian int32.
 func (r *Reader) Int32() int32 {
 	if b := r.Take(4); b != nil {
 		return int32(batch.Uint32(b))
@@ -58,7 +58,7 @@ func (r *Reader) Int32() int32 {
 	return 0
 }
 
-// Int64 reads eight bytes.
+// Int64 reads a big-endian int64.
 func (r *Reader) Int64() int64 {
 	if b := r.Take(8); b != nil {
 		return int64(batch.Uint64(b))
@@ -66,15 +66,15 @@ func (r *Reader) Int64() int64 {
 	return 0
 }
 
-// Uvarint reads an unsigned varint, as compact lengths and tags are.
+// Uvarint reads an unsigned varint, the encoding of compact lengths and tags.
 func (r *Reader) Uvarint() int {
 	v, n := batch.Uvarint(r.Rest)
-	r.Take(n) // -1 when it is too long
+	r.Take(n) // n is -1 if the varint is too long, which sets Bad
 	r.Bad = r.Bad || n == 0
 	return int(v)
 }
 
-// Text reads a string, or a null one as empty.
+// Text reads a string with an int16 length. It returns "" for null.
 func (r *Reader) Text() string {
 	if n := r.Int16(); n != -1 {
 		return string(r.Take(int(n)))
@@ -82,7 +82,7 @@ func (r *Reader) Text() string {
 	return ""
 }
 
-// Bytes reads nullable bytes into a copy.
+// Bytes reads a nullable byte array and returns a copy.
 func (r *Reader) Bytes() []byte {
 	n := r.Int32()
 	if n == -1 || r.Bad {
@@ -95,9 +95,8 @@ func (r *Reader) Bytes() []byte {
 	return append([]byte{}, b...)
 }
 
-// Count reads the length of an array whose elements take at least size bytes each,
-// so that a length which cannot be true is noticed before anything is stored. A null
-// array is an empty one.
+// Count reads the length of an array whose elements have at least size bytes each. An impossible length sets Bad
+// before the caller allocates anything. Count returns 0 for a null array.
 func (r *Reader) Count(size int) int {
 	n := int(r.Int32())
 	if n > len(r.Rest)/size || n < -1 {
@@ -109,7 +108,7 @@ func (r *Reader) Count(size int) int {
 	return n
 }
 
-// Compact reads a compact string, or a null one as empty.
+// Compact reads a compact string. It returns "" for null.
 func (r *Reader) Compact() string {
 	if n := r.Uvarint(); n > 0 {
 		return string(r.Take(n - 1))
@@ -117,7 +116,7 @@ func (r *Reader) Compact() string {
 	return ""
 }
 
-// Elements reads the length of a compact array whose elements take at least a byte.
+// Elements reads the length of a compact array whose elements have at least one byte each.
 func (r *Reader) Elements() int {
 	n := r.Uvarint() - 1
 	if n > len(r.Rest) {
