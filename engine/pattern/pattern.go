@@ -1,24 +1,25 @@
-// Package pattern matches names of topics with regular expressions, as subscriptions by
-// pattern do (KIP-848). Go's own regexp would double what a page has to load.
+// Package pattern matches topic names against regular expressions, for subscriptions by pattern (KIP-848). It
+// replaces package regexp, which would double the download size of the page.
 package pattern
 
 import (
 	"unicode/utf8"
 )
 
-// Pattern is a regular expression over names, as a list of instructions for a machine
-// that is in many places at once: time and memory grow with the name, never worse. It
-// knows what people write into subscriptions: characters, dot, classes, groups, |, the
-// repeats * + ? and {n,m}, the anchors, and \d \w \s \. and their like. Kafka uses RE2/J;
-// what else that knows is refused.
+// Pattern is a regular expression compiled to NFA instructions. Matching tracks all states at once, so its cost is
+// linear in the length of the name.
+//
+// Pattern supports the syntax that is common in subscriptions: characters, dot, classes, groups, |, the repeats *
+// + ? and {n,m}, anchors, and escapes such as \d \w \s \. Kafka uses RE2/J, whose other features are rejected
+// here.
 type Pattern struct{ code []step }
 
-// step is one instruction. A character class is its characters of ASCII, a bit for each, and an
-// interval list of others, from to from to.
+// step is one instruction. A character class is stored as a bitmap of its ASCII characters (ascii) and as lo, hi
+// pairs for all other characters (set).
 type step struct {
 	op    stepOp
 	neg   bool
-	a, b  int // where to go on
+	a, b  int // jump targets of a stepSplit
 	ascii [2]uint64
 	set   []rune
 }
@@ -27,32 +28,32 @@ type stepOp uint8
 
 const (
 	stepSet   stepOp = iota // consume one character of the set
-	stepSplit               // go on at a and at b
-	stepStart               // only at the beginning
-	stepEnd                 // only at the end
+	stepSplit               // continue at both a and b
+	stepStart               // match only at the start of the name
+	stepEnd                 // match only at the end of the name
 	stepDone
 )
 
-// What a pattern may cost, for it may come from anybody. maxText bounds its text, in bytes: a
-// parenthesis within another takes a call within another. maxPattern bounds the instructions:
-// repeats of repeats multiply. maxOthers bounds the intervals of a class beyond ASCII.
+// These limits bound the cost of a pattern, which is untrusted input. maxText limits the length in bytes, and with
+// it the recursion depth of nested parentheses. maxPattern limits the number of instructions, which nested repeats
+// multiply. maxOthers limits the number of non-ASCII ranges in a class.
 const (
 	maxText    = 16 << 10
 	maxPattern = 2000
 	maxOthers  = 32
 )
 
-// maxRepeats bounds counts, and counts within counts multiplied, as RE2 does.
+// maxRepeats limits a repeat count, and the product of nested repeat counts, as in RE2.
 const maxRepeats = 1000
 
-// Match tells whether all of a name fits a regular expression; ok is false for an
-// expression that is wrong or not understood.
+// Match reports whether the regular expression s matches the whole name. ok is false if s is invalid or
+// unsupported.
 func Match(s, name string) (fits, ok bool) {
 	p := Compile(s)
 	return p.Match(name), p != nil
 }
 
-// Compile gives nil for an expression that is wrong or not understood.
+// Compile compiles a regular expression. It returns nil if the expression is invalid or unsupported.
 func Compile(s string) *Pattern {
 	if len(s) > maxText {
 		return nil
@@ -70,7 +71,7 @@ type compiler struct {
 	rest []rune
 	code []step
 	bad  bool
-	deep int // how often the last piece is repeated by counts within counts
+	deep int // product of the nested repeat counts in the last compiled piece
 }
 
 //go:noinline
@@ -110,7 +111,7 @@ func (c *compiler) next() rune {
 	return r
 }
 
-// chars compiles a character class: intervals, from to from to.
+// chars emits a character class. set holds the class's ranges as lo, hi pairs.
 func (c *compiler) chars(neg bool, set ...rune) {
 	s := step{op: stepSet, neg: neg}
 	for i := 0; i < len(set); i += 2 {
@@ -125,7 +126,7 @@ func (c *compiler) chars(neg bool, set ...rune) {
 	c.emit(s)
 }
 
-// insert puts an instruction before those from at on, which move by one.
+// insert inserts an instruction at index at, and adjusts the jump targets of the instructions that move.
 func (c *compiler) insert(at int, s step) {
 	c.emit(step{})
 	if c.bad {
@@ -138,7 +139,7 @@ func (c *compiler) insert(at int, s step) {
 	c.code[at] = s
 }
 
-// shift moves where an instruction goes on, if that is at or after from.
+// shift adds by to each jump target that is at least from.
 func (s *step) shift(from, by int) {
 	if s.op == stepSplit {
 		if s.a >= from {
@@ -150,7 +151,7 @@ func (s *step) shift(from, by int) {
 	}
 }
 
-// either compiles alternatives: one|other.
+// alternatives compiles one or more sequences separated by |.
 func (c *compiler) either() {
 	at := len(c.code)
 	c.sequence()
@@ -186,7 +187,7 @@ func (c *compiler) sequence() {
 func (c *compiler) one() {
 	switch r := c.next(); r {
 	case '(':
-		if c.accept('?') && !c.accept(':') { // lookaround, flags, names
+		if c.accept('?') && !c.accept(':') { // lookaround, flags and named groups are not supported
 			c.bad = true
 		}
 		c.either()
@@ -201,21 +202,22 @@ func (c *compiler) one() {
 		c.emit(step{op: stepEnd})
 	case '\\':
 		c.escape()
-	case '*', '+', '?', '{': // what is to be repeated?
+	case '*', '+', '?', '{': // a repeat operator with nothing to repeat
 		c.bad = true
 	default:
 		c.chars(false, r, r)
 	}
 }
 
-// escape compiles what follows a backslash.
+// escape compiles an escape sequence, after its backslash.
 func (c *compiler) escape() {
 	set, neg, bad := escaped(c.next(), c.bad)
 	c.bad = bad
 	c.chars(neg, set...)
 }
 
-// escaped is the set that a letter after a backslash stands for.
+// escaped returns the character ranges for the escape sequence \r, where r is the given rune. wrong is true if the
+// escape is unsupported or if bad is already true.
 func escaped(r rune, bad bool) (set []rune, neg, wrong bool) {
 	switch r {
 	case 'd', 'D':
@@ -231,7 +233,7 @@ func escaped(r rune, bad bool) (set []rune, neg, wrong bool) {
 	return set, r < 'a', bad
 }
 
-// class compiles [...] after its first bracket.
+// class compiles a character class, after its opening bracket.
 func (c *compiler) class() {
 	neg, all := c.accept('^'), []rune(nil)
 	for first := true; first || c.peek() != ']'; first = false {
@@ -239,7 +241,7 @@ func (c *compiler) class() {
 		if c.bad {
 			return
 		}
-		if lo == '[' && c.peek() == ':' { // [:alpha:]
+		if lo == '[' && c.peek() == ':' { // POSIX classes such as [:alpha:] are not supported
 			c.bad = true
 			return
 		}
@@ -266,8 +268,8 @@ func (c *compiler) class() {
 	c.chars(neg, all...)
 }
 
-// repeats compiles what follows the piece that begins at at. A ? after a repeat changes
-// which match is found first, not whether there is one.
+// repeats compiles the repeat operator, if any, for the instructions from index at. It ignores the ? of a lazy
+// repeat, because laziness does not change whether a name matches.
 func (c *compiler) repeats(at int) {
 	least, most := 1, 1
 	switch {
@@ -308,8 +310,8 @@ func (c *compiler) number() int {
 	return n
 }
 
-// multiply repeats the piece that begins at at least times, and then up to most times,
-// -1 for without end.
+// multiply repeats the instructions from index at, between least and most times. If most is -1, the repeat has no
+// upper limit.
 func (c *compiler) multiply(at, least, most int) {
 	piece := append([]step(nil), c.code[at:]...)
 	c.code = c.code[:at]
@@ -342,7 +344,7 @@ func (c *compiler) multiply(at, least, most int) {
 	}
 }
 
-// Work bounds what it takes to match a name, in steps of some nanoseconds.
+// Work returns an upper bound on the steps needed to match name. A step takes a few nanoseconds.
 func (p *Pattern) Work(name string) int {
 	if p == nil {
 		return 0
@@ -350,7 +352,7 @@ func (p *Pattern) Work(name string) int {
 	return len(p.code) * (len(name) + 1)
 }
 
-// Match tells whether all of s fits; nothing fits a nil pattern.
+// Match reports whether the pattern matches all of s. A nil pattern matches nothing.
 func (p *Pattern) Match(s string) bool {
 	if p == nil {
 		return false
@@ -370,8 +372,8 @@ func (p *Pattern) Match(s string) bool {
 	return now[len(now)-1]
 }
 
-// enter notes that the machine may be at pc, and wherever it gets from there without
-// consuming anything.
+// enter marks instruction pc as active, and also every instruction that is reachable from pc without consuming a
+// character.
 func (p *Pattern) enter(at []bool, pc, pos, end int) {
 	if at[pc] {
 		return

@@ -15,12 +15,12 @@ func TestMatchesAsRegexpDoes(t *testing.T) {
 		"(a*)*", "(a|a?)+", "^", "$", "a^", `\D\D`, `[.]`, "x.y", "é", "[à-ä]b"} {
 		p, want := Compile(s), regexp.MustCompile("^(?:"+s+")$")
 		if p == nil {
-			t.Errorf("%q is refused", s)
+			t.Errorf("Compile(%q) = nil, want a pattern", s)
 			continue
 		}
 		for _, name := range names {
 			if p.Match(name) != want.MatchString(name) {
-				t.Errorf("%q on %q: %v", s, name, p.Match(name))
+				t.Errorf("pattern %q on name %q: got match=%v, but package regexp says the opposite", s, name, p.Match(name))
 			}
 		}
 	}
@@ -30,12 +30,13 @@ func TestRefuses(t *testing.T) {
 	for _, s := range []string{"(", ")", "a)", "(a", "[a", "[", "*", "+a", "a**", "a{", "a{2", "a{3,2}", "a{,2}", "a{1001}", `\`, `a\`, `\b`, `\1`, `\pL`, `\Qa\E`,
 		"(?i)a", "(?=a)", "(?!a)", "(?P<n>a)", "[b-a]", "[[:alpha:]]", "((a{100}){100}){100}", "?", "{0}", "a|{2}"} {
 		if Compile(s) != nil {
-			t.Errorf("%q is accepted", s)
+			t.Errorf("Compile(%q) succeeded, want nil", s)
 		}
 	}
 }
 
-// What strangers send is compiled while others wait, and beside what they send themselves.
+// TestEvilPatternsCostLittle checks that hostile patterns need little memory and time. Patterns are untrusted
+// input, and other clients wait while a pattern is compiled.
 func TestEvilPatternsCostLittle(t *testing.T) {
 	for name, s := range map[string]string{
 		"repeats":            strings.Repeat("x{1000}", 3000),
@@ -55,14 +56,14 @@ func TestEvilPatternsCostLittle(t *testing.T) {
 		p.Match(strings.Repeat("a", 249))
 		runtime.ReadMemStats(&after)
 		if took := after.TotalAlloc - before.TotalAlloc; took > 4<<20 {
-			t.Errorf("%s: %d bytes", name, took)
+			t.Errorf("%s: compiling and matching allocated %d bytes, want at most 4 MiB", name, took)
 		}
 		if most := maxPattern * 250; p.Work(strings.Repeat("a", 249)) > most {
-			t.Errorf("%s: %d steps for a topic's name", name, p.Work(strings.Repeat("a", 249)))
+			t.Errorf("%s: matching the longest topic name takes %d steps, want at most 250 * maxPattern", name, p.Work(strings.Repeat("a", 249)))
 		}
 	}
 	if !Compile("[" + strings.Repeat("a-z", 5000) + "]+").Match("orders") {
-		t.Error("a long class matches nothing")
+		t.Error("a class with 5000 ranges a-z does not match \"orders\", want a match")
 	}
 }
 
@@ -75,9 +76,9 @@ func FuzzPattern(f *testing.F) {
 			return
 		}
 		if want, err := regexp.Compile("^(?:" + s + ")$"); err != nil {
-			t.Errorf("%q is accepted; regexp says %v", s, err)
+			t.Errorf("Compile accepts %q, but package regexp rejects it: %v", s, err)
 		} else if p.Match(name) != want.MatchString(name) {
-			t.Errorf("%q on %q: %v", s, name, p.Match(name))
+			t.Errorf("pattern %q on name %q: got match=%v, but package regexp says the opposite", s, name, p.Match(name))
 		}
 	})
 }
