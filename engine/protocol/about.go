@@ -1,43 +1,43 @@
 package protocol
 
-// Facts are what there is to know of a command without handling it. Each command says them once,
-// below; one that does not say them does not build.
+// Facts holds the properties of a command that are known without handling it. Each command defines them in its
+// about method below. A command without that method does not compile.
 type Facts struct {
-	// Name is Kafka's of the request. Commands that are none have it too.
+	// Name is Kafka's name for the request. Commands that are not Kafka requests also have a name.
 	Name string
 
-	// Participants of a room that others come to may ask for it: it is what a producer, a consumer
-	// and tools that only describe would. The rest is for presenters.
+	// Participants is true if any participant of a shared room may send the command. That covers the requests of
+	// producers, consumers and read-only tools. All other commands are only for presenters.
 	Participants bool
 
-	// Coordinated commands are for the coordinator of Group, and any other broker refuses them.
-	// One about several groups goes by the first. Those about transactions ask for their
-	// coordinator themselves.
+	// Coordinated is true if only the coordinator of Group handles the command; other brokers reject it. For a
+	// command about several groups, Group is the first. Transaction commands check their coordinator in their own
+	// handlers.
 	Coordinated bool
 	Group       string
 
-	// Light commands bring nothing that stays, so a cluster without memory takes them. What the others
-	// bring, Engine.adds says.
+	// Light is true if the command adds no lasting data, so a cluster that is out of memory still accepts it. For
+	// other commands, Engine.adds estimates the memory needed.
 	Light bool
 
-	// Exchange is what it asks of a group coordinator, in a word for people: join, sync,
-	// heartbeat, commit, leave, offsets. Empty for what members do not ask.
+	// Exchange is a short label for a member's request to its group coordinator: join, sync, heartbeat, commit,
+	// leave or offsets. It is empty for other commands.
 	Exchange string
 
-	// Right is what the session must be allowed to do for the whole command, by Kafka's table of
-	// operations and resources in protocols. None: nothing, or the command looks at each of the
-	// many things that it is about.
+	// Right is the permission that the session needs for the whole command, from Kafka's table of operations and
+	// resources in protocols. It is zero if the command needs no permission or checks each of its resources
+	// separately.
 	Right Right
 }
 
-// Right is an operation on a resource, in the words of access rules.
+// Right is an operation on a resource, in the terms of Kafka's ACLs.
 type Right struct {
 	Operation, Resource string
-	Name                string  // of the resource
-	Topic               TopicID // in its place, where a command has the topic's number
+	Name                string  // the resource's name
+	Topic               TopicID // set instead of Name if the command identifies its topic by id
 }
 
-// About gives the facts of a command.
+// About returns the facts of a command.
 func About(c Command) Facts { return c.about() }
 
 func onTopic(op, name string) Right        { return Right{Operation: op, Resource: OnTopic, Name: name} }
@@ -46,12 +46,12 @@ func onGroup(op, name string) Right        { return Right{Operation: op, Resourc
 func onTxn(op, id string) Right            { return Right{Operation: op, Resource: OnTransactionalID, Name: id} }
 func onCluster(op string) Right            { return Right{Operation: op, Resource: OnCluster, Name: ClusterName} }
 
-// member is a request of a group's member to the group's coordinator.
+// member returns the facts of a request that a group member sends to its coordinator.
 func member(name, exchange, group string) Facts {
 	return Facts{Name: name, Participants: true, Coordinated: true, Group: group, Exchange: exchange, Right: onGroup(OpRead, group)}
 }
 
-// beat says what a heartbeat of KIP-848's kind asks for, by its member epoch.
+// heartbeatExchange returns the Exchange label of a KIP-848 heartbeat with the given member epoch.
 func beat(epoch int32) string {
 	switch {
 	case epoch == 0:
@@ -62,7 +62,8 @@ func beat(epoch int32) string {
 	return "heartbeat"
 }
 
-// groups is a question about groups, which looks at the rights to each.
+// groups returns the facts of a request about a list of groups. Right is zero, because the handler authorizes each
+// group separately.
 func groups(name string, list []string, participants bool) Facts {
 	f := Facts{Name: name, Light: true, Participants: participants}
 	if len(list) > 0 {
@@ -71,7 +72,7 @@ func groups(name string, list []string, participants bool) Facts {
 	return f
 }
 
-// Records.
+// Commands about records.
 
 func (c *Produce) about() Facts {
 	return Facts{Name: "Produce", Participants: true, Right: onTopicID(OpWrite, c.Topic)}
@@ -87,7 +88,7 @@ func (c *DeleteRecords) about() Facts {
 	return Facts{Name: "DeleteRecords", Light: true, Right: onTopicID(OpDelete, c.Topic)}
 }
 
-// Topics.
+// Commands about topics.
 
 func (c *Metadata) about() Facts { return Facts{Name: "Metadata", Participants: true} }
 func (c *CreateTopic) about() Facts {
@@ -106,7 +107,7 @@ func (c *DescribeConfigs) about() Facts {
 	return Facts{Name: "DescribeConfigs", Light: true, Participants: true, Right: onTopic(OpDescribeConfigs, c.Topic)}
 }
 
-// Groups.
+// Commands about groups.
 
 func (c *JoinGroup) about() Facts    { return member("JoinGroup", "join", c.Group) }
 func (c *SyncGroup) about() Facts    { return member("SyncGroup", "sync", c.Group) }
@@ -124,7 +125,7 @@ func (c *OffsetFetch) about() Facts {
 	f.Right.Operation = OpDescribe
 	return f
 }
-func (c *ShareFetch) about() Facts { // the partition leader has the group's records
+func (c *ShareFetch) about() Facts { // not Coordinated: the partition leader handles it
 	return Facts{Name: "ShareFetch", Participants: true, Right: onGroup(OpRead, c.Group)}
 }
 func (c *ShareAcknowledge) about() Facts {
@@ -149,14 +150,14 @@ func (c *DeleteShareOffsets) about() Facts {
 func (c *OffsetDelete) about() Facts {
 	return Facts{Name: "OffsetDelete", Light: true, Coordinated: true, Group: c.Group, Right: onGroup(OpDelete, c.Group)}
 }
-func (c *AlterGroupConfig) about() Facts { // every broker knows settings
+func (c *AlterGroupConfig) about() Facts { // not Coordinated: every broker has the settings
 	return Facts{Name: "IncrementalAlterConfigs", Right: onGroup(OpAlterConfigs, c.Group)}
 }
 func (c *DescribeGroupConfig) about() Facts {
 	return Facts{Name: "DescribeConfigs", Light: true, Participants: true, Right: onGroup(OpDescribeConfigs, c.Group)}
 }
 
-// Transactions.
+// Commands about transactions.
 
 func (c *FindCoordinator) about() Facts {
 	f := Facts{Name: "FindCoordinator", Participants: true, Right: onGroup(OpDescribe, c.Key)}
@@ -196,7 +197,7 @@ func (c *ListTransactions) about() Facts {
 	return Facts{Name: "ListTransactions", Light: true, Participants: true}
 }
 
-// Brokers.
+// Commands about brokers.
 
 func (c *DescribeCluster) about() Facts {
 	return Facts{Name: "DescribeCluster", Light: true, Participants: true}
@@ -220,7 +221,7 @@ func (c *ListReassignments) about() Facts {
 	return Facts{Name: "ListPartitionReassignments", Light: true, Participants: true, Right: onCluster(OpDescribe)}
 }
 
-// Access and quotas.
+// Commands about ACLs and quotas.
 
 func (c *CreateACLs) about() Facts { return Facts{Name: "CreateAcls", Right: onCluster(OpAlter)} }
 func (c *DeleteACLs) about() Facts {
@@ -236,8 +237,8 @@ func (c *DescribeQuotas) about() Facts {
 	return Facts{Name: "DescribeClientQuotas", Light: true, Participants: true, Right: onCluster(OpDescribeConfigs)}
 }
 
-// What has no protocol key. What an operator does to machines takes no permission, for it is not
-// the brokers' to give.
+// Commands without a Kafka protocol key. Faults of machines and networks need no ACL permission, because brokers
+// do not control them.
 
 func (c *Authenticate) about() Facts { return Facts{Name: "Authenticate"} }
 func (c *Disconnect) about() Facts   { return Facts{Name: "Disconnect", Participants: true} }

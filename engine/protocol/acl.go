@@ -4,7 +4,7 @@ import (
 	"strings"
 )
 
-// Words of access rules, Kafka's.
+// Kafka's names for the resource types, operations, pattern types and permissions of ACLs.
 const (
 	OnTopic           = "Topic"
 	OnGroup           = "Group"
@@ -32,7 +32,7 @@ const (
 	ClusterName = "kafka-cluster"
 )
 
-// Covers tells whether a rule is about the resource of that name.
+// Covers reports whether the rule applies to the resource with the given name.
 func (a *ACL) Covers(name string) bool {
 	if a.Pattern == Prefixed {
 		return strings.HasPrefix(name, a.Name)
@@ -40,8 +40,8 @@ func (a *ACL) Covers(name string) bool {
 	return a.Name == name || a.Name == Wildcard
 }
 
-// Means tells whether a rule is about an operation. Who may read, write, delete or alter
-// may also describe; but who may not, may still describe.
+// CoversOperation reports whether the rule applies to an operation. Allowing Read, Write, Delete or Alter also
+// allows Describe, and allowing AlterConfigs also allows DescribeConfigs. A Deny rule has no such implications.
 func (a *ACL) Means(op string) bool {
 	switch {
 	case a.Operation == op || a.Operation == OpAll:
@@ -54,12 +54,12 @@ func (a *ACL) Means(op string) bool {
 	return op == OpDescribeConfigs && a.Operation == OpAlterConfigs
 }
 
-// Key orders rules.
+// Key returns a string by which rules can be sorted.
 func (a *ACL) Key() string {
 	return a.Resource + "\x00" + a.Name + "\x00" + a.Pattern + "\x00" + a.Principal + "\x00" + a.Host + "\x00" + a.Operation + "\x00" + a.Permission
 }
 
-// Words are for people.
+// Words returns the rule as readable text, such as "Allow User:alice Read Topic orders".
 func (a *ACL) Words() []byte {
 	s := a.Permission + " " + a.Principal + " " + a.Operation + " " + a.Resource + " " + a.Name
 	if a.Pattern == Prefixed {
@@ -71,7 +71,7 @@ func (a *ACL) Words() []byte {
 	return []byte(s)
 }
 
-// Matches tells whether a rule passes a filter, in which empty words stand for any.
+// Matches reports whether rule a matches the filter f. An empty field in the filter matches any value.
 func (f *ACL) Matches(a *ACL) bool {
 	is := func(filter, word string) bool { return filter == "" || filter == "Any" || filter == word }
 	if !is(f.Resource, a.Resource) || !is(f.Principal, a.Principal) || !is(f.Host, a.Host) || !is(f.Operation, a.Operation) || !is(f.Permission, a.Permission) {

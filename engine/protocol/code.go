@@ -117,7 +117,7 @@ const (
 // Flags of a code.
 const (
 	retriable = 1 << iota // the same request may succeed later
-	refresh               // ask for metadata before trying again
+	refresh               // the client should refresh its metadata before it retries
 )
 
 var codes = [...]struct {
@@ -241,8 +241,8 @@ func (c Code) row() int {
 	return -1
 }
 
-// String gives Kafka's name, for example UNKNOWN_MEMBER_ID; the number for a code
-// that Partita does not know.
+// String returns Kafka's name for the code, for example UNKNOWN_MEMBER_ID. For an unknown code it returns "error"
+// and the number.
 func (c Code) String() string {
 	if i := c.row(); i >= 0 {
 		return codes[i].name
@@ -262,8 +262,8 @@ func (c Code) RefreshMetadata() bool {
 	return i >= 0 && codes[i].flags&refresh != 0
 }
 
-// For is the code as clients of an older version of an API know it: a fenced producer
-// was told InvalidProducerEpoch before KIP-588.
+// For returns the code that a client expects for the given API key and version. Versions before KIP-588 get
+// InvalidProducerEpoch instead of ProducerFenced.
 func (c Code) For(key, version int16) Code {
 	if c == ProducerFenced && (key >= 24 && key <= 26 && version < 2 || key == 22 && version < 4) {
 		return InvalidProducerEpoch

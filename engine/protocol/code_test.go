@@ -16,7 +16,7 @@ func TestVectorsErrorCodes(t *testing.T) {
 	}) {
 		code := protocol.Code(c.Code)
 		if code.String() != c.Name {
-			t.Errorf("%d is %s, want %s", c.Code, code, c.Name)
+			t.Errorf("code %d is named %s, want %s", c.Code, code, c.Name)
 		}
 		if code.Retriable() != c.Retriable || code.RefreshMetadata() != c.RefreshMetadata {
 			t.Errorf("%s: retriable %v, refresh metadata %v; want %v, %v",

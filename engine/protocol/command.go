@@ -1,25 +1,23 @@
 package protocol
 
-// A Command is one request to the cluster. The set is sealed: the types below, as
-// pointers, so that a connection can reuse its own. The engine keeps no reference to
-// a command or to its bytes after Apply returns, unless a field says otherwise.
-// Strings may be kept.
+// A Command is one request to the cluster. Only pointers to this package's command structs implement it, so a
+// connection can reuse its structs. After Apply returns, the engine keeps no reference to a command or its bytes,
+// unless a field's comment says otherwise. The engine may keep strings.
 type Command interface {
 	dispatch(h Handler, r Request)
 	about() Facts
 }
 
 type (
-	// CreateTopic makes a topic (protocol key 19). Reply body: *CreateTopicReply.
-	// Codes: TopicAlreadyExists, InvalidTopic, InvalidPartitions,
-	// InvalidReplicationFactor, InvalidConfig.
+	// CreateTopic creates a topic (protocol key 19). Reply body: *CreateTopicReply. Error codes:
+	// TopicAlreadyExists, InvalidTopic, InvalidPartitions, InvalidReplicationFactor, InvalidConfig.
 	//wire:19 runs
 	CreateTopic struct {
 		Name              string
 		Partitions        int32 // 1 to MaxPartitions; -1 for the broker's default
 		ReplicationFactor int16 // -1 for the broker's default; at most the number of brokers
-		// Replicas, when given, places each partition by hand: Partitions and
-		// ReplicationFactor are then -1. The first of each is the preferred leader.
+		// Replicas optionally lists the brokers of each partition, with the preferred leader first. If it is set,
+		// Partitions and ReplicationFactor must be -1.
 		Replicas [][]int32
 		Config   []ConfigEntry
 	}
@@ -29,14 +27,13 @@ type (
 	//wire:20 runs
 	DeleteTopic struct{ Name string }
 
-	// CreatePartitions raises a topic's partition count (protocol key 37).
-	// Codes: UnknownTopicOrPartition, InvalidPartitions when Count does not grow,
-	// InvalidReplicaAssignment.
+	// CreatePartitions raises a topic's partition count (protocol key 37). Error codes: UnknownTopicOrPartition,
+	// InvalidReplicaAssignment, and InvalidPartitions if Count is not above the current count.
 	//wire:37 runs
 	CreatePartitions struct {
 		Name     string
-		Count    int32     // the new total
-		Replicas [][]int32 // of each new partition; nil: the cluster's choice
+		Count    int32     // the new total number of partitions
+		Replicas [][]int32 // the brokers of each new partition; nil lets the cluster choose
 	}
 
 	// AlterConfig changes topic settings (protocol key 44, IncrementalAlterConfigs).
@@ -52,49 +49,50 @@ type (
 	// Metadata describes topics (protocol key 3). Body: *MetadataReply.
 	//wire:3 tabs
 	Metadata struct {
-		All    bool     // every topic; Names is not read
-		Names  []string // an unknown name is answered with its own code
-		Create bool     // topics that are not there are made, if auto.create.topics.enable says so
+		All    bool     // describe every topic and ignore Names
+		Names  []string // each unknown name gets its own error code in the reply
+		Create bool     // create missing topics if auto.create.topics.enable is true
 	}
 
-	// Produce appends one RecordBatch v2 to one partition (protocol key 0). The
-	// caller has checked the CRC (batch.Verify); the engine copies the bytes.
-	// Reply: Offset is the base offset, At the log append time or -1; no body.
-	// With Acks 0 there is a reply only where the records are refused: NetworkException, as
-	// the broker closes the connection. Codes: UnknownTopicOrPartition,
-	// MessageTooLarge, CorruptMessage, InvalidRequiredAcks, InvalidTimestamp; with a
-	// producer id OutOfOrderSequenceNumber, InvalidProducerEpoch, InvalidTxnState; in a
-	// transaction what AddPartitionsToTxn answers. A batch that is one of the producer's
-	// last five is acknowledged again with its old offset.
+	// Produce appends one RecordBatch v2 to one partition (protocol key 0). The caller must have checked the CRC
+	// (batch.Verify). The engine copies the bytes.
+	//
+	// The reply has no body. Its Offset is the base offset, and At is the log append time or -1. A duplicate of
+	// one of the producer's last five batches is acknowledged with its original offset. With Acks 0, only a
+	// rejected batch gets a reply: NetworkException, because Kafka closes the connection.
+	//
+	// Error codes: UnknownTopicOrPartition, MessageTooLarge, CorruptMessage, InvalidRequiredAcks,
+	// InvalidTimestamp. A batch with a producer id can also get OutOfOrderSequenceNumber, InvalidProducerEpoch and
+	// InvalidTxnState. A transactional batch can also get the codes of AddPartitionsToTxn.
 	//wire:0 tabs
 	Produce struct {
 		Topic     TopicID
 		Partition Partition
 		Acks      int16 // 0, 1 or -1 (all)
 		Batch     []byte
-		Keep      bool  `wire:"-"` // Batch is the engine's from now on: a large one is not copied
-		TimeoutMs int32 // how long acks=all may wait for the ISR; 0 is 30 s
-		// TransactionalID of a transactional producer.
+		Keep      bool  `wire:"-"` // the engine takes ownership of Batch and need not copy it
+		TimeoutMs int32 // how long acks=all may wait for the ISR; 0 means 30 s
+		// TransactionalID is set only by a transactional producer.
 		TransactionalID string
-		// Version is the Produce version the client speaks: from 12 a transactional batch
-		// enlists its partition (KIP-890), before it AddPartitionsToTxn must have come
-		// first. 0 stands for the newest, 12.
+		// Version is the client's Produce version; 0 means the newest, 12. From version 12, a transactional batch
+		// adds its partition to the transaction (KIP-890). Older clients must send AddPartitionsToTxn first.
 		Version int16
 	}
 
-	// Fetch reads record batches (protocol key 1). It waits until MinBytes are
-	// there or MaxWaitMs have passed. Body: *FetchReply.
+	// Fetch reads record batches (protocol key 1). It waits until MinBytes are available or MaxWaitMs have passed.
+	// Body: *FetchReply.
 	//wire:1 tabs
 	Fetch struct {
-		Parts     []FetchPart // kept while delayed
+		Parts     []FetchPart // the engine keeps this slice while the fetch waits
 		MinBytes  int32
-		MaxBytes  int32 // of the whole reply; the first batch is always sent
+		MaxBytes  int32 // limit for the whole reply; the first batch is always sent
 		MaxWaitMs int32
 		Committed bool // isolation.level=read_committed
-		// On reads on behind Records, into FetchedPart.More: the log lies in pieces.
+		// On lets the fetch read beyond one in-memory piece of the log. The further pieces go into
+		// FetchedPart.More.
 		On   bool        `wire:"-"`
-		Into *FetchReply `wire:"-"` // the reply's body, to be written over; nil: a new one
-		Rack string      // client.rack: a follower in it may be preferred (KIP-392)
+		Into *FetchReply `wire:"-"` // a reply body to reuse; nil allocates a new body
+		Rack string      // client.rack; the broker may suggest a follower in this rack (KIP-392)
 	}
 
 	// FetchPart is one partition of a Fetch.
@@ -103,16 +101,16 @@ type (
 		Partition Partition
 		Offset    Offset
 		MaxBytes  int32
-		// With CheckEpoch, LeaderEpoch is the one the client knows (KIP-320): an older one
-		// is FencedLeaderEpoch, a newer one UnknownLeaderEpoch.
+		// CheckEpoch makes the broker compare LeaderEpoch with its own leader epoch (KIP-320). An older epoch gets
+		// FencedLeaderEpoch, and a newer epoch gets UnknownLeaderEpoch.
 		CheckEpoch  bool
 		LeaderEpoch int32
 
-		denied bool // see Deny
+		denied bool // the session may not read the topic; see Deny
 	}
 
-	// ListOffsets finds an offset by time (protocol key 2). Reply.Offset is the
-	// offset or -1, Reply.At the timestamp or -1; no body.
+	// ListOffsets finds an offset by time (protocol key 2). The reply has no body. Reply.Offset is the offset or
+	// -1, and Reply.At is the timestamp or -1.
 	//wire:2 tabs
 	ListOffsets struct {
 		Topic     TopicID
@@ -120,13 +118,13 @@ type (
 		Timestamp int64 // TimestampLatest, TimestampEarliest, TimestampMax or Unix milliseconds
 		Committed bool
 
-		CheckEpoch  bool // as in FetchPart
+		CheckEpoch  bool // validate LeaderEpoch, as FetchPart.CheckEpoch does
 		LeaderEpoch int32
 
 		As Asker
 
-		// Parts asks about several partitions at once, in place of Topic, Partition and the leader
-		// epoch above. Body: *FoundOffsetsReply.
+		// Parts queries several partitions at once, and replaces Topic, Partition and LeaderEpoch. The reply then
+		// has the body *FoundOffsetsReply.
 		Parts []AskedPart
 	}
 
@@ -134,52 +132,52 @@ type (
 	AskedPart struct {
 		Topic     TopicID
 		Partition Partition
-		Current   int32 // the leader epoch that the client knows; -1 is not checked
-		Epoch     int32 // OffsetForLeaderEpoch: the epoch whose end is wanted
+		Current   int32 // the client's current leader epoch; -1 skips the check
+		Epoch     int32 // OffsetForLeaderEpoch only: the epoch whose end offset is requested
 	}
 
-	// JoinGroup enters or re-enters a classic group (protocol key 11). It waits
-	// until the rebalance's join phase ends. Body: *JoinGroupReply.
+	// JoinGroup joins or rejoins a classic group (protocol key 11). The reply comes when the join phase of the
+	// rebalance ends. Body: *JoinGroupReply.
 	//wire:11 tabs
 	JoinGroup struct {
 		Group              string
 		Member             string // empty for a new member
-		Instance           string // group.instance.id: a static member (KIP-345)
+		Instance           string // group.instance.id of a static member (KIP-345)
 		ClientID           string
 		Host               string
 		ProtocolType       string // "consumer" for consumers
 		Protocols          []JoinProtocol
 		SessionTimeoutMs   int32
 		RebalanceTimeoutMs int32
-		// Version is the JoinGroup version the client speaks; behaviour follows it:
-		// from 4 a new member is first handed its id (KIP-394), from 9 a restarted
-		// static group leader is told to skip the assignment (KIP-814).
-		// 0 stands for the newest, 9; an older client sends 1 to 8.
+		// Version is the client's JoinGroup version, 1 to 9; 0 means the newest, 9. From version 4, a new member
+		// first receives its id and must join again (KIP-394). From version 9, a restarted static group leader is
+		// told to skip the assignment (KIP-814).
 		Version int16
 	}
 
 	// JoinProtocol is one assignor that a member offers, with its subscription.
 	JoinProtocol struct {
 		Name     string
-		Metadata []byte // kept
+		Metadata []byte // the engine keeps this slice
 	}
 
-	// SyncGroup hands out or waits for assignments (protocol key 14). Body: *SyncGroupReply.
+	// SyncGroup distributes the group leader's assignments, or waits for them (protocol key 14). Body:
+	// *SyncGroupReply.
 	//wire:14 tabs
 	SyncGroup struct {
 		Group        string
 		Member       string
 		Instance     string
 		Generation   int32
-		ProtocolType string // empty: not checked (before version 5)
-		Protocol     string // empty: not checked
+		ProtocolType string // not checked if empty, as before version 5
+		Protocol     string // not checked if empty
 		Assignments  []MemberAssignment
 	}
 
-	// MemberAssignment is the group leader's decision for one member.
+	// MemberAssignment is the assignment that the group leader computed for one member.
 	MemberAssignment struct {
 		Member string
-		Bytes  []byte // kept
+		Bytes  []byte // the engine keeps this slice
 	}
 
 	// Heartbeat keeps a member's session alive (protocol key 12). No body.
@@ -191,7 +189,7 @@ type (
 		Generation int32
 	}
 
-	// LeaveGroup takes members out of a group (protocol key 13). Body: *LeaveGroupReply.
+	// LeaveGroup removes members from a group (protocol key 13). Body: *LeaveGroupReply.
 	//wire:13 tabs
 	LeaveGroup struct {
 		Group   string
@@ -202,12 +200,12 @@ type (
 	LeavingMember struct {
 		Member   string
 		Instance string
-		Reason   string // KIP-800: shown to people, otherwise without meaning
+		Reason   string // free text that is only displayed (KIP-800)
 	}
 
-	// OffsetCommit stores committed offsets (protocol key 8). Body: *OffsetCommitReply;
-	// a code about the whole group is also that of the reply.
-	// Generation -1 with an empty member is a client outside group management.
+	// OffsetCommit stores committed offsets (protocol key 8). Body: *OffsetCommitReply. An error that affects the
+	// whole group is also in Reply.Code. A client outside group management sends Generation -1 and an empty
+	// Member.
 	//wire:8 tabs
 	OffsetCommit struct {
 		Group      string
@@ -215,18 +213,17 @@ type (
 		Instance   string
 		Generation int32
 		Offsets    []CommitOffset
-		// Version is the OffsetCommit version the client speaks; from 9 an unknown
-		// group is GroupIDNotFound, before it was IllegalGeneration. 0 stands for the
-		// newest, 9.
+		// Version is the client's OffsetCommit version; 0 means the newest, 9. An unknown group gets
+		// GroupIDNotFound from version 9, and IllegalGeneration in older versions.
 		Version int16
 	}
 
-	// CommitOffset is the next offset to read of one partition.
+	// CommitOffset is an offset to commit for one partition: the next offset to read.
 	CommitOffset struct {
 		Topic       string
 		Partition   Partition
 		Offset      Offset
-		LeaderEpoch int32 // -1: not known
+		LeaderEpoch int32 // -1 if unknown
 		Metadata    string
 	}
 
@@ -234,52 +231,53 @@ type (
 	//wire:9 tabs
 	OffsetFetch struct {
 		Group string
-		// Member and Epoch come from version 9 on. Only a consumer group of KIP-848 checks them, and
-		// only if Member is given (ConsumerGroup.validateOffsetFetch). Codes: UnknownMemberID,
-		// StaleMemberEpoch; IllegalGeneration for a member that speaks the classic protocol.
+		// Member and Epoch exist since version 9. Only a KIP-848 consumer group checks them, and only if Member is
+		// set (ConsumerGroup.validateOffsetFetch). Error codes: UnknownMemberID, StaleMemberEpoch, and
+		// IllegalGeneration for a member that uses the classic protocol.
 		Member     string
 		Epoch      int32
-		All        bool // every partition with a committed offset
+		All        bool // fetch every partition that has a committed offset
 		Partitions []TopicPartition
-		// RequireStable answers UnstableOffsetCommit for a partition whose offset is part
-		// of an open transaction (KIP-447).
+		// RequireStable makes the reply contain UnstableOffsetCommit for a partition whose offset is part of an
+		// open transaction (KIP-447).
 		RequireStable bool
 	}
 
-	// DescribeGroups shows groups whole (protocol key 15). Body: *DescribeGroupsReply.
+	// DescribeGroups describes groups with their members (protocol key 15). Body: *DescribeGroupsReply.
 	//wire:15 tabs
 	DescribeGroups struct{ Groups []string }
 
 	// ListGroups lists groups (protocol key 16). Body: *ListGroupsReply.
 	ListGroups struct {
-		States []string // Kafka's state names; empty for all
-		Types  []string // Classic, Consumer, Share; empty for all
+		States []string // filter by Kafka's state names; empty for all states
+		Types  []string // filter by Classic, Consumer or Share; empty for all types
 	}
 
 	// DeleteGroups removes groups without members (protocol key 42). Body: *DeleteGroupsReply.
 	DeleteGroups struct{ Groups []string }
 
-	// Disconnect ends a session: its delayed requests are dropped. Members of
-	// groups are not touched: as in Kafka only a leave or a timeout removes them.
-	// There is no reply.
+	// Disconnect ends a session and drops its delayed requests. It has no reply. The session's group members
+	// remain: as in Kafka, only a leave request or a timeout removes them.
 	//wire:255 runs
 	Disconnect struct{}
 )
 
-// Deny notes whether the session may not read the topic. Brokers say so, and no client can.
+// Deny marks whether the session lacks permission to read the topic. Only the broker sets this flag; a client
+// cannot send it.
 func (p *FetchPart) Deny(denied bool) { p.denied = denied }
 
-// Denied tells what Deny has noted.
+// Denied reports whether Deny marked the partition as not readable.
 func (p *FetchPart) Denied() bool { return p.denied }
 
-// Asker is as whom a ListOffsets comes.
+// Asker is the kind of client that sends a ListOffsets request.
 type Asker int8
 
-// Consumers see a log up to the high watermark or the last stable offset, the others to its end.
+// The values of Asker. A consumer sees a log up to the high watermark or the last stable offset. A replica sees it
+// up to the log end offset.
 const (
-	AConsumer        Asker = iota // replica id -1
-	AReplica                      // a broker's id
-	DebuggingReplica              // -2: asks any broker for its own replica, leader or not
+	AConsumer        Asker = iota // a consumer: replica id -1
+	AReplica                      // a follower: the replica id is its broker id
+	DebuggingReplica              // replica id -2: any broker answers from its own replica
 )
 
 // Special values of ListOffsets.Timestamp.
@@ -289,9 +287,9 @@ const (
 	TimestampMax      int64 = -3 // KIP-734: the record with the largest timestamp
 )
 
-// MaxTopics and MaxPartitions bound the topics of a cluster, and the partitions of all of
-// them, unless Config says otherwise; one topic never has more than MaxPartitions. Kafka has
-// no such limits; a picture does.
+// MaxTopics and MaxPartitions are the default limits on a cluster's topics and total partitions; Config can change
+// them. A single topic never has more than MaxPartitions. Kafka has no such limits, but Partita must be able to
+// draw the cluster.
 const (
 	MaxTopics     = 64
 	MaxPartitions = 10_000

@@ -1,13 +1,13 @@
 package protocol
 
-// Commands about access, quotas and old records.
+// Commands about ACLs, quotas, and deleting records and offsets.
 type (
-	// DeleteRecords moves the log start offset forward (protocol key 21). Reply.Offset is
-	// the new one. Codes: OffsetOutOfRange, PolicyViolation on a topic that is only compacted.
+	// DeleteRecords advances the log start offset (protocol key 21). Reply.Offset is the new log start offset.
+	// Error codes: OffsetOutOfRange, and PolicyViolation for a topic with only cleanup.policy=compact.
 	DeleteRecords struct {
 		Topic     TopicID
 		Partition Partition
-		Before    Offset // -1: the high watermark
+		Before    Offset // the new log start offset; -1 means the high watermark
 	}
 
 	// OffsetDelete removes committed offsets of a group (protocol key 47). Body:
@@ -17,14 +17,14 @@ type (
 		Partitions []TopicPartition
 	}
 
-	// Authenticate says who a session is, once SASL or TLS has proved it. A session that
-	// never says so is User:ANONYMOUS. There is no protocol key: brokers do this themselves.
+	// Authenticate sets a session's principal after SASL or TLS has verified it. A session without this command is
+	// User:ANONYMOUS. It is not a Kafka request: brokers do this step internally.
 	//wire:36 runs
 	Authenticate struct {
-		Principal string // User:alice
+		Principal string // for example User:alice
 		Host      string
 		ClientID  string
-		Super     bool // it may do everything, whatever it is called and super.users says
+		Super     bool // allow everything, even if super.users does not list the principal
 	}
 
 	// CreateACLs adds access rules (protocol key 30). Body: *CodesReply.
@@ -37,13 +37,13 @@ type (
 	// DescribeACLs lists the rules that match (protocol key 29). Body: *DescribeACLsReply.
 	DescribeACLs struct{ Filter ACL }
 
-	// ACL is a rule, or a filter, in which empty words stand for any.
+	// ACL is an access rule, or a filter for rules. In a filter, an empty field matches any value.
 	ACL struct {
 		Resource   string // Topic, Group, Cluster, TransactionalId, DelegationToken, User
-		Name       string // "*" for all
+		Name       string // resource name, or "*" for all resources
 		Pattern    string // Literal, Prefixed; in a filter also Match or Any
 		Principal  string // User:alice, User:*
-		Host       string // "*" for all
+		Host       string // client host, or "*" for all hosts
 		Operation  string // All, Read, Write, Create, Delete, Alter, Describe, ClusterAction, DescribeConfigs, AlterConfigs, IdempotentWrite
 		Permission string // Allow, Deny
 	}
@@ -54,8 +54,9 @@ type (
 	// DescribeQuotas lists all quotas (protocol key 48). Body: *DescribeQuotasReply.
 	DescribeQuotas struct{}
 
-	// Quota is one limit: producer_byte_rate or consumer_byte_rate, in bytes a second, or
-	// request_percentage. "<default>" stands for all users or clients, empty for none named.
+	// Quota is one limit. Key is producer_byte_rate or consumer_byte_rate (bytes per second), or
+	// request_percentage. In User and ClientID, "<default>" means the default for all users or clients, and ""
+	// means that the quota does not depend on that field.
 	Quota struct {
 		User     string
 		ClientID string
@@ -66,7 +67,7 @@ type (
 )
 
 type (
-	// DeleteACLsReply lists what was removed.
+	// DeleteACLsReply lists the removed rules.
 	DeleteACLsReply struct{ Removed []ACL }
 
 	// DescribeACLsReply lists rules in a fixed order.

@@ -1,33 +1,30 @@
 package protocol
 
-// Commands about brokers, and about how they reach one another. The first group is
-// Kafka's own administration; the second is what an operator, or bad luck, does to
-// machines and networks, and has no protocol key.
+// Commands about brokers and the network between them. The first group are Kafka's admin requests. The second
+// group simulates operator actions and failures of machines and networks, and has no protocol keys.
 type (
-	// ElectLeaders moves leadership (protocol key 43): to the preferred replica, or,
-	// when Unclean, to any live replica where no in-sync one is left. Body:
-	// *ElectLeadersReply. Codes of a partition: ElectionNotNeeded,
-	// PreferredLeaderNotAvailable, EligibleLeadersNotAvailable.
+	// ElectLeaders elects the preferred replica as leader (protocol key 43). With Unclean, it instead elects any
+	// live replica if no in-sync replica is left. Body: *ElectLeadersReply. Error codes per partition:
+	// ElectionNotNeeded, PreferredLeaderNotAvailable, EligibleLeadersNotAvailable.
 	ElectLeaders struct {
 		Unclean    bool
-		Partitions []TopicPartition // empty: all
+		Partitions []TopicPartition // empty means all partitions
 	}
 
-	// AlterReassignments moves partitions to other replicas (protocol key 45, KIP-455).
-	// Body: *AlterReassignmentsReply. Codes of a partition: InvalidReplicaAssignment,
-	// NoReassignmentInProgress.
+	// AlterReassignments moves partitions to other replicas (protocol key 45, KIP-455). Body:
+	// *AlterReassignmentsReply. Error codes per partition: InvalidReplicaAssignment, NoReassignmentInProgress.
 	AlterReassignments struct{ Partitions []Reassignment }
 
-	// Reassignment is the target of one partition. Nil Replicas cancels.
+	// Reassignment holds the target replicas of one partition. If Replicas is nil, the ongoing reassignment is
+	// cancelled.
 	Reassignment struct {
 		Topic     string
 		Partition Partition
 		Replicas  []int32
 	}
 
-	// ListReassignments shows partitions under way (protocol key 46). Body:
-	// *ListReassignmentsReply.
-	ListReassignments struct{ Partitions []TopicPartition } // empty: all
+	// ListReassignments lists the reassignments in progress (protocol key 46). Body: *ListReassignmentsReply.
+	ListReassignments struct{ Partitions []TopicPartition } // empty means all partitions
 
 	// OffsetForLeaderEpoch finds where an epoch ends in the leader's log (protocol key
 	// 23). Body: *OffsetForLeaderEpochReply. Codes: FencedLeaderEpoch, UnknownLeaderEpoch.
@@ -36,21 +33,25 @@ type (
 		Topic      TopicID
 		Partition  Partition
 		Epoch      int32
-		CheckEpoch bool  // CurrentEpoch is the one the client knows
-		Current    int32 // current leader epoch
+		CheckEpoch bool  // validate Current against the broker's leader epoch
+		Current    int32 // the client's current leader epoch
 
-		// Parts asks about several partitions at once, in place of the fields above. Body: *FoundOffsetsReply.
+		// Parts queries several partitions at once, and replaces the fields above. The reply then has the body
+		// *FoundOffsetsReply.
 		Parts []AskedPart
 	}
 
 	// DescribeCluster lists the brokers (protocol key 60). Body: *DescribeClusterReply.
 	DescribeCluster struct{}
 
-	// AlterBrokerConfig changes settings of one broker, or of all for Broker 0 (protocol
-	// key 44). All entries are applied, or none. Static settings are those of all brokers'
-	// server.properties: read-only ones can only be changed there. In Kafka a change of the
-	// file needs a restart of each broker; here it holds at once. Codes: InvalidConfig,
-	// InvalidRequest for an unknown broker or a setting that cannot change like that.
+	// AlterBrokerConfig changes the settings of one broker, or of all brokers if Broker is 0 (protocol key 44).
+	// All entries are applied, or none.
+	//
+	// With Static it changes server.properties on all brokers, which is the only way to change a read-only
+	// setting. Kafka would need a restart of each broker; here the change applies immediately.
+	//
+	// Error codes: InvalidConfig, and InvalidRequest for an unknown broker or a setting that cannot be changed
+	// this way.
 	AlterBrokerConfig struct {
 		Broker  int32
 		Static  bool
@@ -63,70 +64,71 @@ type (
 )
 
 type (
-	// CrashBroker ends a broker's process without a goodbye. With LoseUnsynced the
-	// machine loses power: records after the last flush are gone when it starts again.
-	// Codes of all commands below: BrokerNotAvailable when there is no such broker or it
-	// is in the wrong state for it.
+	// CrashBroker kills a broker's process without a controlled shutdown. With LoseUnsynced the machine loses
+	// power, so the records since the last flush are lost.
+	//
+	// All commands in this group return BrokerNotAvailable if the broker does not exist or is in the wrong state.
 	CrashBroker struct {
 		Broker       int32
 		LoseUnsynced bool
 	}
 
-	// StopBroker is a controlled shutdown: leaders move away first.
+	// StopBroker performs a controlled shutdown, which first moves leadership to other brokers.
 	StopBroker struct{ Broker int32 }
 
 	// StartBroker starts a broker that is down.
 	StartBroker struct{ Broker int32 }
 
-	// PauseBroker freezes a broker's process, as SIGSTOP or a long pause of its collector
-	// do: what is sent to it waits. ResumeBroker lets it go on.
+	// PauseBroker freezes a broker's process, like SIGSTOP or a long GC pause. Requests to the broker wait until
+	// ResumeBroker.
 	PauseBroker struct{ Broker int32 }
 
-	// ResumeBroker ends a pause.
+	// ResumeBroker resumes a broker that PauseBroker froze.
 	ResumeBroker struct{ Broker int32 }
 
-	// SlowBroker makes a broker take DelayMs longer to handle what comes from another
-	// broker or a client; 0 ends it.
+	// SlowBroker adds DelayMs to a broker's handling of every message from a client or another broker. A DelayMs
+	// of 0 removes the delay.
 	SlowBroker struct {
 		Broker  int32
 		DelayMs int64
 	}
 
-	// FillDisk makes the disk of a broker full, or frees it. Kafka stops using a log directory that it
-	// cannot write to, and ends when it has no other. It starts again (KafkaStorageError) only when there
-	// is room.
+	// FillDisk fills a broker's disk, or frees it again. Kafka stops using a log directory that it cannot write
+	// to, and shuts down if it has no other directory. Until the disk is freed, starting the broker fails with
+	// KafkaStorageError.
 	FillDisk struct {
 		Broker int32
 		Full   bool
 	}
 
-	// CutLink breaks the network from one broker to another, in that direction only;
-	// what is on its way is lost. HealLink mends it. Broker 0 is every broker.
+	// CutLink breaks the network from one broker to another, in that direction only. Messages in flight are lost.
+	// Broker id 0 means every broker.
 	CutLink struct{ From, To int32 }
 
-	// HealLink mends what CutLink broke.
+	// HealLink restores a link that CutLink broke.
 	HealLink struct{ From, To int32 }
 )
 
 type (
-	// ElectLeadersReply has one entry for each partition, in the order asked, or by name.
+	// ElectLeadersReply has one entry for each partition, in request order. If the request named no partitions,
+	// the entries are sorted by name.
 	ElectLeadersReply struct{ Partitions []PartitionResult }
 
-	// PartitionResult is how one partition fared.
+	// PartitionResult is the result of a request for one partition.
 	PartitionResult struct {
 		Topic     string
 		Partition Partition
 		Code      Code
-		Why       string // what is wrong in Kafka's words, where the code alone does not say
+		Why       string // Kafka's error message, if the code alone is not enough
 	}
 
-	// AlterReassignmentsReply has one entry for each partition, in the order asked.
+	// AlterReassignmentsReply has one entry for each partition, in request order.
 	AlterReassignmentsReply struct{ Partitions []PartitionResult }
 
-	// ListReassignmentsReply lists what moves, by topic and partition.
+	// ListReassignmentsReply lists the ongoing reassignments, sorted by topic and partition.
 	ListReassignmentsReply struct{ Partitions []OngoingReassignment }
 
-	// OngoingReassignment is one partition under way.
+	// OngoingReassignment describes a partition whose reassignment is in progress.
 	OngoingReassignment struct {
 		Topic     string
 		Partition Partition
@@ -135,22 +137,23 @@ type (
 		Removing  []int32
 	}
 
-	// OffsetForLeaderEpochReply is the end of the largest epoch that is not larger than
-	// the one asked for; -1 and -1 when there is none.
+	// OffsetForLeaderEpochReply holds the largest epoch that is at most the requested epoch, and its end offset.
+	// Both are -1 if no such epoch exists.
 	//wire:23 tabs
 	OffsetForLeaderEpochReply struct {
 		Epoch int32
 		End   Offset
 	}
 
-	// FoundOffsetsReply answers the Parts of a ListOffsets or an OffsetForLeaderEpoch, in their order.
+	// FoundOffsetsReply has one entry for each of the Parts of a ListOffsets or OffsetForLeaderEpoch request, in
+	// request order.
 	//wire:2 tabs
 	FoundOffsetsReply struct{ Parts []FoundOffset }
 
 	// FoundOffset is the answer for one AskedPart.
 	FoundOffset struct {
 		Code   Code
-		Offset Offset // -1: none was found
+		Offset Offset // -1 if no offset was found
 		Epoch  int32  // OffsetForLeaderEpoch: the epoch that ends at Offset
 	}
 
@@ -168,18 +171,18 @@ type (
 )
 
 type (
-	// DescribeLogDirs says how much the broker that it is sent to holds of each partition
-	// (protocol key 35); without a broker, the controller. Body: *DescribeLogDirsReply.
+	// DescribeLogDirs returns the size of each replica on the broker that receives it (protocol key 35). If the
+	// request names no broker, the controller answers. Body: *DescribeLogDirsReply.
 	DescribeLogDirs struct{}
 
-	// DescribeLogDirsReply has the replicas of one broker, by topic and partition.
+	// DescribeLogDirsReply lists the replicas of one broker, sorted by topic and partition.
 	DescribeLogDirsReply struct{ Replicas []HeldReplica }
 
 	// HeldReplica is one replica in a broker's log directory.
 	HeldReplica struct {
 		Topic     TopicID
 		Partition Partition
-		Bytes     int64 // of its segments
-		Lag       int64 // how many offsets its log ends before the high watermark
+		Bytes     int64 // total size of the replica's segments
+		Lag       int64 // how far the replica's log end offset is behind the high watermark
 	}
 )

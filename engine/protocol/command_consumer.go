@@ -2,40 +2,40 @@ package protocol
 
 // Commands of the consumer group protocol of KIP-848 and of share groups (KIP-932).
 type (
-	// ConsumerGroupHeartbeat joins, stays in and leaves a consumer group (protocol key
-	// 68). Body: *ConsumerGroupHeartbeatReply. Codes: UnknownMemberID, FencedMemberEpoch,
+	// ConsumerGroupHeartbeat joins a consumer group, keeps the membership alive, or leaves the group (protocol key
+	// 68). Body: *ConsumerGroupHeartbeatReply. Error codes: UnknownMemberID, FencedMemberEpoch,
 	// UnreleasedInstanceID, UnsupportedAssignor, GroupMaxSizeReached, InvalidRegularExpression.
 	//wire:68 tabs
 	ConsumerGroupHeartbeat struct {
 		Group              string
-		Member             string // made by the client from version 1 on
-		Epoch              int32  // 0 joins, -1 leaves, -2 leaves for a while (static member)
+		Member             string // member id; the client generates it since version 1
+		Epoch              int32  // 0 to join, -1 to leave, -2 to leave temporarily (static member)
 		Instance           string
 		Rack               string
 		ClientID           string
 		Host               string
-		RebalanceTimeoutMs int32 // -1: unchanged
-		Subscribed         bool  // Topics are given
+		RebalanceTimeoutMs int32 // -1 if unchanged
+		Subscribed         bool  // true if Topics is set
 		Topics             []string
-		Matching           bool // Regex is given; an empty one ends the subscription by pattern
+		Matching           bool // true if Regex is set; an empty Regex ends the pattern subscription
 		Regex              string
-		Assignor           string // empty: unchanged, or the broker's choice
-		Owns               bool   // Owned is given
+		Assignor           string // empty keeps the current assignor or lets the broker choose
+		Owns               bool   // true if Owned is set
 		Owned              []OwnedTopic
 	}
 
-	// OwnedTopic is partitions of one topic.
+	// OwnedTopic is a set of partitions of one topic.
 	OwnedTopic struct {
 		Topic      TopicID
 		Partitions []Partition
 	}
 
-	// ConsumerGroupDescribe shows groups of KIP-848 (protocol key 69). Body:
+	// ConsumerGroupDescribe describes KIP-848 consumer groups (protocol key 69). Body:
 	// *ConsumerGroupDescribeReply.
 	//wire:69 tabs
 	ConsumerGroupDescribe struct{ Groups []string }
 
-	// ShareGroupHeartbeat joins, stays in and leaves a share group (protocol key 76).
+	// ShareGroupHeartbeat joins a share group, keeps the membership alive, or leaves the group (protocol key 76).
 	// Body: *ConsumerGroupHeartbeatReply.
 	//wire:76 tabs
 	ShareGroupHeartbeat struct {
@@ -45,15 +45,16 @@ type (
 		Rack     string
 		ClientID string
 		Host     string
-		Topics   []string // nil: unchanged
+		Topics   []string // subscribed topics; nil if unchanged
 	}
 
-	// AlterGroupConfig changes settings of a group, which need not exist
-	// (IncrementalAlterConfigs of a GROUP resource): consumer.session.timeout.ms,
-	// consumer.heartbeat.interval.ms, share.session.timeout.ms,
+	// AlterGroupConfig changes the settings of a group, which need not exist (IncrementalAlterConfigs for a GROUP
+	// resource). All entries are applied, or none. Error codes: InvalidConfig, and InvalidRequest for an empty
+	// group name.
+	//
+	// The settings include consumer.session.timeout.ms, consumer.heartbeat.interval.ms, share.session.timeout.ms,
 	// share.heartbeat.interval.ms, share.record.lock.duration.ms, share.delivery.count.limit,
-	// share.auto.offset.reset (latest, earliest, by_duration:PT1H), share.isolation.level. All entries are
-	// applied, or none. Codes: InvalidRequest without a name, InvalidConfig.
+	// share.isolation.level and share.auto.offset.reset (latest, earliest, by_duration:PT1H).
 	AlterGroupConfig struct {
 		Group   string
 		Entries []ConfigEntry
@@ -62,8 +63,8 @@ type (
 	// DescribeGroupConfig lists the settings of a group. Body: *DescribeConfigsReply.
 	DescribeGroupConfig struct{ Group string }
 
-	// ShareFetch acquires records (protocol key 78), after it has taken the
-	// acknowledgements that come with it. Body: *ShareFetchReply.
+	// ShareFetch applies the acknowledgements in the request and then acquires records (protocol key 78). Body:
+	// *ShareFetchReply.
 	//wire:78 tabs
 	ShareFetch struct {
 		Group        string
@@ -73,10 +74,10 @@ type (
 		MinBytes     int32
 		MaxBytes     int32
 		MaxRecords   int32
-		BatchSize    int32        // new records are split into in-flight batches of about this many; 0: they are not split
-		Strict       bool         // never acquire more than MaxRecords, not even to the end of a batch (KIP-1206)
-		Parts        []SharePart  // new in the session, or with acknowledgements
-		Forget       []OwnedTopic // leave the session
+		BatchSize    int32        // approximate number of records per in-flight batch; 0 disables splitting
+		Strict       bool         // never exceed MaxRecords, even to complete a batch (KIP-1206)
+		Parts        []SharePart  // partitions that are new in the session or have acknowledgements
+		Forget       []OwnedTopic // partitions to remove from the session
 	}
 
 	// SharePart is one partition of a ShareFetch or ShareAcknowledge.
@@ -86,15 +87,15 @@ type (
 		Acks      []ShareAck
 	}
 
-	// ShareAck settles records. Types has one entry for each offset, or one for all.
+	// ShareAck acknowledges the records from First to Last. Types has one entry per offset, or a single entry for
+	// all offsets.
 	ShareAck struct {
 		First, Last Offset
 		Types       []AckType
 	}
 
-	// ShareAcknowledge settles records without fetching (protocol key 79). Body:
-	// *ShareAcknowledgeReply. Codes of a partition: InvalidRecordState,
-	// InvalidShareSessionEpoch, ShareSessionNotFound.
+	// ShareAcknowledge acknowledges records without fetching (protocol key 79). Body: *ShareAcknowledgeReply.
+	// Error codes per partition: InvalidRecordState, InvalidShareSessionEpoch, ShareSessionNotFound.
 	//wire:79 tabs
 	ShareAcknowledge struct {
 		Group        string
@@ -109,34 +110,34 @@ type (
 	ShareGroupDescribe struct{ Groups []string }
 )
 
-// AckType is how a share consumer settles a record.
+// AckType is the type of a share consumer's acknowledgement.
 type AckType int8
 
-// The ways to settle a record.
+// The values of AckType.
 const (
-	AckGap     AckType = iota // there is no record at that offset
-	AckAccept                 // processed
-	AckRelease                // give it out again
-	AckReject                 // never give it out again
-	AckRenew                  // the member goes on with it: its lock lasts anew (KIP-1222)
+	AckGap     AckType = iota // the offset has no record
+	AckAccept                 // the record was processed
+	AckRelease                // deliver the record again
+	AckReject                 // never deliver the record again
+	AckRenew                  // the member is still processing the record: renew its lock (KIP-1222)
 )
 
 type (
-	// ConsumerGroupHeartbeatReply tells a member where it stands.
+	// ConsumerGroupHeartbeatReply holds a member's id, epoch and assignment.
 	//wire:68 tabs
 	ConsumerGroupHeartbeatReply struct {
 		Member              string
 		Epoch               int32
 		HeartbeatIntervalMs int32
-		Assigned            bool // Assignment is given; else it is unchanged
+		Assigned            bool // true if Assignment is set; otherwise the assignment is unchanged
 		Assignment          []OwnedTopic
 	}
 
-	// ConsumerGroupDescribeReply has one entry for each group, in the order asked.
+	// ConsumerGroupDescribeReply has one entry for each group, in request order.
 	//wire:69 tabs
 	ConsumerGroupDescribeReply struct{ Groups []ConsumerGroupDescription }
 
-	// ConsumerGroupDescription is one group.
+	// ConsumerGroupDescription describes one consumer group or share group.
 	ConsumerGroupDescription struct {
 		Code            Code
 		Group           string
@@ -147,7 +148,7 @@ type (
 		Members         []ConsumerMemberDescription
 	}
 
-	// ConsumerMemberDescription is one member.
+	// ConsumerMemberDescription describes one member of a consumer group or share group.
 	ConsumerMemberDescription struct {
 		Member     string
 		Instance   string
@@ -157,80 +158,82 @@ type (
 		Epoch      int32
 		Topics     []string
 		Regex      string
-		Assignment []OwnedTopic // what it has
-		Target     []OwnedTopic // what it is to have
-		Classic    bool         // it speaks the classic protocol
+		Assignment []OwnedTopic // the member's current assignment
+		Target     []OwnedTopic // the member's target assignment
+		Classic    bool         // the member uses the classic protocol
 	}
 
-	// ShareFetchReply has one entry for each partition that has something to say.
+	// ShareFetchReply has one entry for each partition with a result to report.
 	//wire:78 tabs
 	ShareFetchReply struct {
 		Parts         []SharedPart
 		LockTimeoutMs int32
 	}
 
-	// SharedPart is what one partition gave. Records alias a log segment; only those in
-	// Acquired are the member's.
+	// SharedPart is the result of a ShareFetch for one partition. Records aliases a log segment. The member has
+	// acquired only the records that Acquired lists.
 	SharedPart struct {
 		Topic     TopicID
 		Partition Partition
 		Code      Code
-		AckCode   Code // of the acknowledgements that came with the fetch
+		AckCode   Code // the result of the acknowledgements in the request
 		Records   []byte
 		Acquired  []Acquired
 	}
 
-	// Acquired is a run of records that were given out.
+	// Acquired is a range of records that a member has acquired.
 	Acquired struct {
 		First, Last Offset
-		Deliveries  int16 // how often they have been given out, with this time
+		Deliveries  int16 // delivery count, including this delivery
 	}
 
-	// ShareAcknowledgeReply has one code for each partition, in the order asked.
+	// ShareAcknowledgeReply has one code for each partition, in request order.
 	//wire:79 tabs
 	ShareAcknowledgeReply struct {
 		Codes         []Code
-		LockTimeoutMs int32 // of locks that begin now, renewed ones too
+		LockTimeoutMs int32 // duration of new and renewed record locks
 	}
 )
 
 type (
-	// DescribeShareOffsets tells where a share group stands (protocol key 90). Body:
-	// *ShareOffsetsReply. Codes: GroupIDNotFound.
+	// DescribeShareOffsets returns a share group's start offsets and lag (protocol key 90). Body:
+	// *ShareOffsetsReply. Error codes: GroupIDNotFound.
 	DescribeShareOffsets struct{ Group string }
 
-	// AlterShareOffsets has a share group without members begin again at other offsets (protocol key 91);
-	// one that is not there is made. -1 is as if it had never read the partition. Body: *CodesReply, a
-	// code for each offset. Codes: NonEmptyGroup, GroupIDNotFound for a group of another kind.
+	// AlterShareOffsets resets the start offsets of a share group that has no members (protocol key 91). It
+	// creates the group if necessary. Offset -1 resets a partition as if the group had never read it. Body:
+	// *CodesReply, with one code per offset. Error codes: NonEmptyGroup, and GroupIDNotFound for a group of
+	// another type.
 	//wire:91 runs
 	AlterShareOffsets struct {
 		Group   string
-		Offsets []CommitOffset // Topic, Partition and Offset
+		Offsets []CommitOffset // only Topic, Partition and Offset are used
 	}
 
-	// DeleteShareOffsets forgets what a share group without members knows of topics (protocol key 92).
-	// Body: *CodesReply, a code for each topic: UnknownTopicOrPartition also when there is nothing to
-	// forget. Codes: NonEmptyGroup, GroupIDNotFound.
+	// DeleteShareOffsets deletes the state of topics from a share group that has no members (protocol key 92).
+	// Body: *CodesReply, with one code per topic. A topic without state also gets UnknownTopicOrPartition. Error
+	// codes: NonEmptyGroup, GroupIDNotFound.
 	DeleteShareOffsets struct {
 		Group  string
 		Topics []string
 	}
 
-	// ShareOffsetsReply lists the partitions that the group reads, or has read, by topic and
-	// partition.
+	// ShareOffsetsReply lists the partitions that the group reads or has read, sorted by topic and partition.
 	ShareOffsetsReply struct{ Offsets []ShareOffset }
 
-	// ShareOffset is where a share group stands in one partition.
+	// ShareOffset is a share group's progress in one partition.
 	ShareOffset struct {
 		TopicPartition
-		Topic       TopicID
-		Start       Offset // share-partition start offset: what lies before is done with; -1: nothing is stored yet
+		Topic TopicID
+		// Start is the share-partition start offset: all earlier records are finished. It is -1 if no offset is
+		// stored yet.
+		Start       Offset
 		LeaderEpoch int32
-		Lag         int64 // readable records that are not done with (KIP-1226); -1 with Start
+		Lag         int64 // number of readable, unfinished records (KIP-1226); -1 if Start is -1
 	}
 )
 
-// TypeAt is how the record at an offset, First to Last, is settled.
+// TypeAt returns the acknowledgement type for offset o, which must be between First and Last.
 func (a *ShareAck) TypeAt(o Offset) AckType {
 	if len(a.Types) == 1 {
 		return a.Types[0]

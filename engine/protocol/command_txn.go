@@ -10,34 +10,34 @@ type (
 		Transactional bool
 	}
 
-	// InitProducerID gives a producer its id and epoch (protocol key 22). Without a
-	// TransactionalID it is only idempotent. With one it ends what an earlier producer of
-	// that id left open, and fences it. Body: *InitProducerIDReply. Codes:
-	// InvalidTransactionTimeout, ConcurrentTransactions, ProducerFenced.
+	// InitProducerID assigns a producer id and epoch (protocol key 22). Without a TransactionalID, the producer is
+	// only idempotent. With a TransactionalID, the coordinator fences the previous producer with that id and ends
+	// its open transaction. Body: *InitProducerIDReply. Error codes: InvalidTransactionTimeout,
+	// ConcurrentTransactions, ProducerFenced.
 	//wire:22 runs
 	InitProducerID struct {
 		TransactionalID string
-		Transactional   bool  // a TransactionalID was given; an empty one is then InvalidRequest
+		Transactional   bool  // TransactionalID is not null; an empty id then gets InvalidRequest
 		TimeoutMs       int32 // transaction.timeout.ms
-		ProducerID      int64 // KIP-360: of a producer that recovers, with its Epoch; else -1
-		Epoch           int16 // -1 without a ProducerID
+		ProducerID      int64 // the current id of a producer that recovers (KIP-360), or -1
+		Epoch           int16 // the current epoch, or -1 if ProducerID is -1
 	}
 
-	// AddPartitionsToTxn enlists partitions (protocol key 24). Body: *CodesReply, one for
-	// each partition. Codes: InvalidProducerIDMapping, ProducerFenced,
-	// ConcurrentTransactions, OperationNotAttempted.
+	// AddPartitionsToTxn adds partitions to a transaction (protocol key 24). Body: *CodesReply, with one code per
+	// partition. Error codes: InvalidProducerIDMapping, ProducerFenced, ConcurrentTransactions,
+	// OperationNotAttempted.
 	//wire:24 runs
 	AddPartitionsToTxn struct {
 		TransactionalID string
 		ProducerID      int64
 		Epoch           int16
 		Partitions      []TopicPartition
-		// VerifyOnly asks whether the partitions are in the transaction, as partition
-		// leaders do (KIP-890); TransactionAbortable for one that is not.
+		// VerifyOnly checks that the partitions are in the transaction, without adding them. Partition leaders use
+		// it (KIP-890). A missing partition gets TransactionAbortable.
 		VerifyOnly bool
 	}
 
-	// AddOffsetsToTxn enlists a group's offsets (protocol key 25).
+	// AddOffsetsToTxn adds a group's offsets to a transaction (protocol key 25).
 	//wire:25 runs
 	AddOffsetsToTxn struct {
 		TransactionalID string
@@ -46,8 +46,8 @@ type (
 		Group           string
 	}
 
-	// EndTxn commits or aborts (protocol key 26). Body: *EndTxnReply. From version 5 the
-	// epoch is raised with each transaction (KIP-890). Version 0 stands for 5.
+	// EndTxn commits or aborts a transaction (protocol key 26). Body: *EndTxnReply. From version 5, every EndTxn
+	// bumps the producer epoch (KIP-890). Version 0 means 5.
 	//wire:26 runs
 	EndTxn struct {
 		TransactionalID string
@@ -69,8 +69,8 @@ type (
 		Instance        string
 		Generation      int32
 		Offsets         []CommitOffset
-		// Version is the TxnOffsetCommit version: from 5 it enlists the group's offsets
-		// itself (KIP-890), before it AddOffsetsToTxn must have come first. 0 stands for 5.
+		// Version is the client's TxnOffsetCommit version; 0 means 5. From version 5, the request adds the group's
+		// offsets to the transaction (KIP-890). Older clients must send AddOffsetsToTxn first.
 		Version int16
 	}
 
@@ -88,27 +88,27 @@ type (
 	// ListTransactions lists transactional ids (protocol key 66). Body:
 	// *ListTransactionsReply.
 	ListTransactions struct {
-		States      []string // empty: all
-		ProducerIDs []int64  // empty: all
-		OlderThanMs int64    // at least 0: only transactions open this long (KIP-994); -1 and 0: all
+		States      []string // filter by state; empty for all states
+		ProducerIDs []int64  // filter by producer id; empty for all producers
+		OlderThanMs int64    // if positive, list only transactions open longer than this (KIP-994)
 	}
 )
 
 type (
-	// FindCoordinatorReply names a broker.
+	// FindCoordinatorReply holds the coordinator's broker id.
 	//wire:10 tabs
 	FindCoordinatorReply struct{ Broker int32 }
 
-	// InitProducerIDReply is what the producer writes into its batches.
+	// InitProducerIDReply holds the id and epoch that the producer writes into its batches.
 	InitProducerIDReply struct {
 		ProducerID int64
 		Epoch      int16
 	}
 
-	// CodesReply has one code for each thing that was asked about, in their order.
+	// CodesReply has one code for each item of the request, in request order.
 	CodesReply struct{ Codes []Code }
 
-	// EndTxnReply is the producer's id and epoch for its next transaction.
+	// EndTxnReply holds the producer's id and epoch for its next transaction.
 	EndTxnReply struct {
 		ProducerID int64
 		Epoch      int16
@@ -117,35 +117,35 @@ type (
 	// DescribeProducersReply lists producers by id.
 	DescribeProducersReply struct{ Producers []DescribedProducer }
 
-	// DescribedProducer is a producer as one partition knows it.
+	// DescribedProducer is a producer's state in one partition.
 	DescribedProducer struct {
 		ProducerID       int64
 		Epoch            int16
 		LastSequence     int32
 		LastTimestamp    int64
 		CoordinatorEpoch int32
-		TxnStart         Offset // -1: no open transaction
+		TxnStart         Offset // first offset of the open transaction, or -1
 	}
 
-	// DescribeTransactionsReply has one entry for each id, in the order asked.
+	// DescribeTransactionsReply has one entry for each id, in request order.
 	DescribeTransactionsReply struct{ Transactions []DescribedTransaction }
 
-	// DescribedTransaction is one transactional id.
+	// DescribedTransaction describes the state of one transactional id.
 	DescribedTransaction struct {
 		Code            Code
 		TransactionalID string
 		State           string // Empty, Ongoing, PrepareCommit, PrepareAbort, CompleteCommit, CompleteAbort, PrepareEpochFence, Dead
 		TimeoutMs       int32
-		Start           Time // -1: none
+		Start           Time // when the transaction began, or -1
 		ProducerID      int64
 		Epoch           int16
 		Partitions      []TopicPartition
 	}
 
-	// ListTransactionsReply lists transactional ids by name.
+	// ListTransactionsReply lists transactional ids, sorted by name.
 	ListTransactionsReply struct{ Transactions []ListedTransaction }
 
-	// ListedTransaction is one line of a ListTransactionsReply.
+	// ListedTransaction is one entry of a ListTransactionsReply.
 	ListedTransaction struct {
 		TransactionalID string
 		ProducerID      int64

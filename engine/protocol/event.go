@@ -1,185 +1,317 @@
 package protocol
 
-// An Event is one engine fact, as a flat row: one binary layout for the digest, for
-// viewers and for a journal. Fields that a kind does not name are zero.
+// An Event records one thing that happened in the engine. All kinds share one flat layout, which serves the
+// digest, viewers and a journal. Fields that a kind does not use are zero.
 type Event struct {
-	Seq       uint64 // counts from 1
+	Seq       uint64 // sequence number, from 1
 	At        Time
 	Kind      Kind
 	Code      Code
-	Session   Session // who caused it; 0 for a timer
+	Session   Session // the session that caused the event; 0 for a timer
 	Topic     TopicID
 	Partition Partition
-	Epoch     int32 // leader epoch of records; generation of a group
+	Epoch     int32 // leader epoch or group generation, unless the Kind says otherwise
 	Group     GroupID
 	Member    MemberID
 	Offset    Offset
-	End       Offset // one past the last offset, so that neighbours merge exactly
+	End       Offset // exclusive end offset, so that adjacent ranges can be merged
 	Aux       int64
-	Bytes     []byte // lent until Advance
+	Bytes     []byte // valid only until the next Advance
 }
 
-// Kind says what an Event is about.
+// Kind is the type of an Event.
 type Kind uint8
 
-// The kinds, with the fields that each one fills.
+// The values of Kind. Each comment says what happened and lists the fields of Event that the kind sets.
 const (
-	_                       Kind = iota
-	KindTopicCreated             // Topic, Bytes=name, Aux=partitions, Epoch=1 when it was made because Session asked about it
-	KindTopicDeleted             // Topic, Bytes=name
-	KindPartitionsCreated        // Topic, Aux=new total
-	KindConfigAltered            // Topic, Bytes="name=value" or "name" when unset
-	KindAppended                 // Topic, Partition, Epoch, Offset, End, Aux=max timestamp, Bytes=the batch
-	KindLogStartMoved            // Topic, Partition, Offset=old, End=new log start offset
-	KindGroupCreated             // Group, Bytes=name
-	KindGroupDeleted             // Group, Bytes=name
-	KindMemberIDGiven            // Group, Member, Bytes=member id: KIP-394's first round trip
-	KindMemberJoined             // Group, Member, Bytes=member id: now counted as a member
-	KindMemberRejoined           // Group, Member: a known member sent JoinGroup in a rebalance
-	KindMemberReplaced           // Group, Member=new, Aux=old MemberID, Bytes=member id: a static member restarted (the old one was just removed)
-	KindMemberLeft               // Group, Member, Bytes=reason (KIP-800)
-	KindMemberRemoved            // Group, Member, Aux=Removal
-	KindRebalance                // Group, Member=who caused it, Epoch=generation that ends, Aux=Cause
-	KindGeneration               // Group, Epoch=new generation, Member=group leader, Bytes=protocol, Aux=member count
-	KindAssigned                 // Group, Member, Epoch, Bytes=assignment as the group leader gave it, or what a member of a consumer group may use now
-	KindGroupStable              // Group, Epoch
-	KindGroupEmpty               // Group, Epoch
-	KindOffsetCommitted          // Group, Member (0 outside the group), Topic, Partition, Offset
-	KindOffsetRemoved            // Group, Topic, Partition: the committed offset is gone (topic deleted)
-	KindLogCleaned               // Topic, Partition, Offset=first dirty, End=cleaned up to here, Aux=bytes freed: compaction
-	KindProducerID               // Aux=producer id, Epoch=its epoch, Bytes=transactional id, empty for a producer that is only idempotent
-	KindTxnBegun                 // Aux=producer id, Epoch, Bytes=transactional id: the first partition is added next
-	KindTxnPartition             // Aux=producer id, Epoch, Bytes=transactional id, Topic, Partition: added to the transaction
-	KindTxnPrepareCommit         // Aux=producer id, Epoch, Bytes=transactional id: the outcome is decided
-	KindTxnPrepareAbort          // the same
-	KindTxnCommitted             // Aux=producer id, Epoch, Bytes=transactional id: every marker is written
-	KindTxnAborted               // the same
-	KindTxnTimedOut              // Aux=producer id, Epoch=of the producer, Bytes=transactional id: open longer than transaction.timeout.ms
-	KindTxnFenced                // Aux=producer id, Epoch=new epoch, Bytes=transactional id: whoever has an older epoch is fenced
-	KindTxnForgotten             // Aux=producer id, Bytes=transactional id: not used for transactional.id.expiration.ms
-	KindCommitMarker             // Topic, Partition, Offset, End, Aux=producer id, Epoch=of the producer: the control batch was appended
-	KindAbortMarker              // the same
-	KindLastStableMoved          // Topic, Partition, Offset=old, End=new last stable offset: a transaction's end let it move
-	KindOffsetPending            // Group, Topic, Partition, Offset, Aux=producer id, Epoch: committed in a transaction that is open
-	KindOffsetDropped            // the same: the transaction was aborted
-	KindGroupConverted           // Group, Aux=GroupKind: it follows another protocol from now on
-	KindGroupEpoch               // Group, Member=who caused it (0 for topics), Epoch=new group epoch, Aux=Cause, Bytes=the assignor for CauseAssignor
-	KindGroupState               // Group, Epoch=group epoch, Aux=GroupState: Assigning or Reconciling
-	KindTargetAssigned           // Group, Epoch=assignment epoch, Aux=member count: there is a new target assignment
-	KindMemberTarget             // Group, Member, Epoch=assignment epoch, Bytes=its new target (an Assignment)
-	KindReconciling              // Group, Member, Epoch=member epoch, Bytes=what it has to revoke (an Assignment), Aux=partitions of its target that others still have
-	KindRevoked                  // Group, Member, Epoch, Bytes=what it has given up (an Assignment)
-	KindMemberStable             // Group, Member, Epoch: it has what its target assignment gives it
-	KindMemberFenced             // Group, Member, Epoch=as the member sent it: FencedMemberEpoch
-	KindGroupConfig              // Bytes="group: name=value", or "group: name" when unset, Offset=length of the group's name
-	KindShareStart               // Group, Topic, Partition, Offset=old (-1 at first), End=new share-partition start offset
-	KindShareAcquired            // Group, Member, Topic, Partition, Offset, End, Aux=delivery count
-	KindShareAcknowledged        // Group, Member, Topic, Partition, Offset, End, Aux=AckType
-	KindShareReleased            // Group, Member, Topic, Partition, Offset, End, Aux=delivery count: its share session ended, or the partition's leader changed
-	KindShareLockExpired         // Group, Member, Topic, Partition, Offset, End, Aux=delivery count: not acknowledged in time
-	KindShareArchived            // Group, Member, Topic, Partition, Offset, End, Aux=delivery count: the limit is reached, nobody gets it again; Epoch=1 when dead letters follow
-	KindMemberAway               // Group, Member: a static member leaves for a while
-	KindSegmentRolled            // Topic, Partition, Offset=base of the new segment, Aux=reason: 1 segment.bytes, 2 segment.ms, 3 segment.index.bytes
-	KindSegmentsDeleted          // Topic, Partition, Offset=first offset, End=one past the last, Aux=bytes freed, Epoch=reason: 1 below the log start, 2 retention.bytes, 3 retention.ms
-	KindRecordsDeleted           // Topic, Partition, Offset=old, End=new log start offset: somebody asked for it (DeleteRecords)
-	KindBrokerConfigAltered      // Aux=broker, 0 for all, Epoch=1 when static, Bytes="name=value" or "name" when unset
-	KindOffsetExpired            // Group, Topic, Partition, Offset: not used for offsets.retention.minutes
-	KindDenied                   // Session, Code, Topic (0: none), Group (0: none), Bytes="User:alice Read Topic orders"
-	KindACLAdded                 // Session, Bytes="Allow User:alice Read Topic orders", Offset=length of the principal, End=of the resource's name, Aux=1 for a prefix
-	KindACLRemoved               // the same
-	KindQuotaAltered             // Session, Aux=value, -1 when removed, Bytes="user alice client-id app key", Offset=length of the user's name, End=of the client id
-	KindThrottled                // Session, Aux=ms, Bytes=the quota's key: replies wait, the session is muted
-	KindBrokerChanged            // Aux=broker, Epoch=BrokerChange, Offset=delay in ms for BrokerSlowed
-	KindControllerMoved          // Aux=broker (-1: none now), Epoch=controller epoch
-	KindLinkChanged              // Offset=from broker, End=to broker, Aux=1 cut, 0 healed
-	KindLeaderChanged            // Topic, Partition, Epoch=new leader epoch, Offset=old leader, End=new leader (-1: none), Aux=Election
-	KindISRChanged               // Topic, Partition, Epoch, Aux=broker that came in, or its negative when it went out, Bytes="101,102": the ISR now
-	KindHighWatermarkMoved       // Topic, Partition, Epoch, Offset=old, End=new, Aux=broker of the partition leader: replicated partitions only
-	KindFollowerAppended         // Topic, Partition, Epoch, Offset, End=its log end offset now, Aux=broker
-	KindTruncated                // Topic, Partition, Epoch, Offset=its log end offset now, End=before, Aux=broker: its records between are gone, Code=KafkaStorageError when its machine lost them
-	KindReassignment             // Topic, Partition, Aux=1 begun, 2 complete, 3 cancelled, Bytes="102,103": the replicas aimed at
-	KindDuplicateBatch           // Topic, Partition, Offset, End=where the batch is, Aux=producer id, Epoch: it came again and is not appended again
-	KindRegistered               // Topic, Partition, Epoch=leader epoch, Offset=partition leader (-1: none), End=partition epoch, Aux=Election, Bytes="101,102;101;;": replicas, ISR, adding and removing replicas: what the controller has decided (KRaft's PartitionRecord)
-	KindMetadataApplied          // Aux=broker, Offset=until when: it knows now what the controller had decided by then
-	KindLeading                  // Topic, Partition, Epoch, Offset=its high watermark, End=its log end offset, Aux=broker: it knows that it leads, and does
-	KindReplicaRestarted         // Topic, Partition, Offset=its log start and end offset now, End=log end offset before, Aux=broker: it begins again where the leader's log starts
-	KindEligibleChanged          // Topic, Partition, Epoch, Aux=broker that may lead though it has left the ISR, or its negative when it may not any more as it did not shut down cleanly, Bytes="102,103": the eligible leader replicas now
-	KindAssignmentWaits          // Group, Epoch=new group epoch, Aux=ms, Bytes=the setting: its target assignment has to wait that long
-	KindDeadLetter               // Group, Topic, Partition, Offset, End, Epoch=LetterFate, Code for LetterRefused, Aux=offset of the first letter, Bytes="dlq.jobs-0", or the topic's name when there is no letter: the group is done with the records
+	_ Kind = iota
+	// A topic was created. Fields: Topic, Bytes=name, Aux=partitions, Epoch=1 if Session's request created it
+	// automatically.
+	KindTopicCreated
+	// A topic was deleted. Fields: Topic, Bytes=name.
+	KindTopicDeleted
+	// Partitions were added to a topic. Fields: Topic, Aux=new total.
+	KindPartitionsCreated
+	// A topic setting changed. Fields: Topic, Bytes="name=value", or "name" if the setting was unset.
+	KindConfigAltered
+	// A batch was appended. Fields: Topic, Partition, Epoch, Offset, End, Aux=max timestamp, Bytes=the batch.
+	KindAppended
+	// The log start offset moved. Fields: Topic, Partition, Offset=old value, End=new value.
+	KindLogStartMoved
+	// A group was created. Fields: Group, Bytes=name.
+	KindGroupCreated
+	// A group was deleted. Fields: Group, Bytes=name.
+	KindGroupDeleted
+	// A new member received its id in the first JoinGroup round trip (KIP-394). Fields: Group, Member,
+	// Bytes=member id.
+	KindMemberIDGiven
+	// A new member joined the group. Fields: Group, Member, Bytes=member id.
+	KindMemberJoined
+	// An existing member sent JoinGroup during a rebalance. Fields: Group, Member.
+	KindMemberRejoined
+	// A restarted static member replaced its old member, which was just removed. Fields: Group, Member=new member,
+	// Aux=old MemberID, Bytes=member id.
+	KindMemberReplaced
+	// A member left the group. Fields: Group, Member, Bytes=reason (KIP-800).
+	KindMemberLeft
+	// The coordinator removed a member. Fields: Group, Member, Aux=Removal.
+	KindMemberRemoved
+	// A rebalance began. Fields: Group, Member=the member that caused it, Epoch=the ending generation, Aux=Cause.
+	KindRebalance
+	// A new generation began. Fields: Group, Epoch=new generation, Member=group leader, Bytes=protocol, Aux=member
+	// count.
+	KindGeneration
+	// A member received an assignment. Fields: Group, Member, Epoch, Bytes=the assignment from the group leader,
+	// or in a consumer group the partitions that the member may use now.
+	KindAssigned
+	// The group became stable. Fields: Group, Epoch.
+	KindGroupStable
+	// The group became empty. Fields: Group, Epoch.
+	KindGroupEmpty
+	// An offset was committed. Fields: Group, Member (0 for a client outside the group), Topic, Partition, Offset.
+	KindOffsetCommitted
+	// A committed offset was removed, for example because its topic was deleted. Fields: Group, Topic, Partition.
+	KindOffsetRemoved
+	// A log was compacted. Fields: Topic, Partition, Offset=first dirty offset, End=end of the compacted range,
+	// Aux=bytes freed.
+	KindLogCleaned
+	// A producer received its id. Fields: Aux=producer id, Epoch=producer epoch, Bytes=transactional id, or empty
+	// for a producer that is only idempotent.
+	KindProducerID
+	// A transaction began; the next event adds its first partition. Fields: Aux=producer id, Epoch,
+	// Bytes=transactional id.
+	KindTxnBegun
+	// A partition was added to a transaction. Fields: Aux=producer id, Epoch, Bytes=transactional id, Topic,
+	// Partition.
+	KindTxnPartition
+	// The coordinator decided to commit a transaction. Fields: Aux=producer id, Epoch, Bytes=transactional id.
+	KindTxnPrepareCommit
+	// The coordinator decided to abort a transaction. Fields: Aux=producer id, Epoch, Bytes=transactional id.
+	KindTxnPrepareAbort
+	// All commit markers of a transaction are written. Fields: Aux=producer id, Epoch, Bytes=transactional id.
+	KindTxnCommitted
+	// All abort markers of a transaction are written. Fields: Aux=producer id, Epoch, Bytes=transactional id.
+	KindTxnAborted
+	// A transaction exceeded transaction.timeout.ms. Fields: Aux=producer id, Epoch=producer epoch,
+	// Bytes=transactional id.
+	KindTxnTimedOut
+	// Producers with an older epoch were fenced. Fields: Aux=producer id, Epoch=new epoch, Bytes=transactional id.
+	KindTxnFenced
+	// An unused transactional id expired (transactional.id.expiration.ms). Fields: Aux=producer id,
+	// Bytes=transactional id.
+	KindTxnForgotten
+	// A commit marker was appended. Fields: Topic, Partition, Offset, End, Aux=producer id, Epoch=producer epoch.
+	KindCommitMarker
+	// An abort marker was appended. Fields: Topic, Partition, Offset, End, Aux=producer id, Epoch=producer epoch.
+	KindAbortMarker
+	// The last stable offset moved because a transaction ended. Fields: Topic, Partition, Offset=old value,
+	// End=new value.
+	KindLastStableMoved
+	// An offset was committed in a transaction that is still open. Fields: Group, Topic, Partition, Offset,
+	// Aux=producer id, Epoch.
+	KindOffsetPending
+	// A pending offset was dropped because its transaction aborted. Fields: Group, Topic, Partition, Offset,
+	// Aux=producer id, Epoch.
+	KindOffsetDropped
+	// The group switched to another protocol. Fields: Group, Aux=GroupKind.
+	KindGroupConverted
+	// The group epoch increased. Fields: Group, Member=the member that caused it (0 for a topic change), Epoch=new
+	// group epoch, Aux=Cause, Bytes=the assignor for CauseAssignor.
+	KindGroupEpoch
+	// The group began assigning or reconciling. Fields: Group, Epoch=group epoch, Aux=GroupState.
+	KindGroupState
+	// The group has a new target assignment. Fields: Group, Epoch=assignment epoch, Aux=member count.
+	KindTargetAssigned
+	// A member has a new target assignment. Fields: Group, Member, Epoch=assignment epoch, Bytes=the target (an
+	// Assignment).
+	KindMemberTarget
+	// A member is moving toward its target assignment. Fields: Group, Member, Epoch=member epoch, Bytes=partitions
+	// to revoke (an Assignment), Aux=number of target partitions that other members still own.
+	KindReconciling
+	// A member revoked partitions. Fields: Group, Member, Epoch, Bytes=the revoked partitions (an Assignment).
+	KindRevoked
+	// A member reached its target assignment. Fields: Group, Member, Epoch.
+	KindMemberStable
+	// A member got FencedMemberEpoch. Fields: Group, Member, Epoch=the epoch that the member sent.
+	KindMemberFenced
+	// A group setting changed. Fields: Bytes="group: name=value", or "group: name" if the setting was unset;
+	// Offset=length of the group's name.
+	KindGroupConfig
+	// The share-partition start offset moved. Fields: Group, Topic, Partition, Offset=old value (-1 at first),
+	// End=new value.
+	KindShareStart
+	// A share consumer acquired records. Fields: Group, Member, Topic, Partition, Offset, End, Aux=delivery count.
+	KindShareAcquired
+	// A share consumer acknowledged records. Fields: Group, Member, Topic, Partition, Offset, End, Aux=AckType.
+	KindShareAcknowledged
+	// Records were released because the member's share session ended or the partition leader changed. Fields:
+	// Group, Member, Topic, Partition, Offset, End, Aux=delivery count.
+	KindShareReleased
+	// The lock on records expired before they were acknowledged. Fields: Group, Member, Topic, Partition, Offset,
+	// End, Aux=delivery count.
+	KindShareLockExpired
+	// Records reached the delivery limit and are not delivered again. Fields: Group, Member, Topic, Partition,
+	// Offset, End, Aux=delivery count, Epoch=1 if dead letters follow.
+	KindShareArchived
+	// A static member left temporarily. Fields: Group, Member.
+	KindMemberAway
+	// A new segment was started. Fields: Topic, Partition, Offset=its base offset, Aux=reason (1 segment.bytes, 2
+	// segment.ms, 3 segment.index.bytes).
+	KindSegmentRolled
+	// Old segments were deleted. Fields: Topic, Partition, Offset=first offset, End=exclusive end offset,
+	// Aux=bytes freed, Epoch=reason (1 below the log start offset, 2 retention.bytes, 3 retention.ms).
+	KindSegmentsDeleted
+	// A DeleteRecords request moved the log start offset. Fields: Topic, Partition, Offset=old value, End=new
+	// value.
+	KindRecordsDeleted
+	// A broker setting changed. Fields: Aux=broker (0 for all), Epoch=1 if static, Bytes="name=value", or "name"
+	// if the setting was unset.
+	KindBrokerConfigAltered
+	// A committed offset expired (offsets.retention.minutes). Fields: Group, Topic, Partition, Offset.
+	KindOffsetExpired
+	// The authorizer denied a request. Fields: Session, Code, Topic or 0, Group or 0, Bytes="User:alice Read Topic
+	// orders".
+	KindDenied
+	// An ACL was added. Fields: Session, Bytes="Allow User:alice Read Topic orders", Offset=length of the
+	// principal, End=length of the resource name, Aux=1 for a prefixed rule.
+	KindACLAdded
+	// An ACL was removed. Fields: Session, Bytes=the rule as text, Offset=length of the principal, End=length of
+	// the resource name, Aux=1 for a prefixed rule.
+	KindACLRemoved
+	// A quota changed. Fields: Session, Aux=value (-1 if removed), Bytes="user alice client-id app key",
+	// Offset=length of the user name, End=length of the client id.
+	KindQuotaAltered
+	// A session exceeded a quota, so it is muted and its replies wait. Fields: Session, Aux=ms, Bytes=the quota's
+	// key.
+	KindThrottled
+	// A broker's state changed. Fields: Aux=broker, Epoch=BrokerChange, Offset=delay in ms for BrokerSlowed.
+	KindBrokerChanged
+	// The active controller changed. Fields: Aux=broker, or -1 for no controller; Epoch=controller epoch.
+	KindControllerMoved
+	// A network link was cut or healed. Fields: Offset=source broker, End=target broker, Aux=1 if cut, 0 if
+	// healed.
+	KindLinkChanged
+	// A partition's leader changed. Fields: Topic, Partition, Epoch=new leader epoch, Offset=old leader, End=new
+	// leader or -1, Aux=Election.
+	KindLeaderChanged
+	// The ISR changed. Fields: Topic, Partition, Epoch, Aux=the broker that joined (negated if it left), Bytes=the
+	// new ISR ("101,102").
+	KindISRChanged
+	// The high watermark of a replicated partition moved. Fields: Topic, Partition, Epoch, Offset=old value,
+	// End=new value, Aux=the leader's broker.
+	KindHighWatermarkMoved
+	// A follower appended records. Fields: Topic, Partition, Epoch, Offset, End=its new log end offset,
+	// Aux=broker.
+	KindFollowerAppended
+	// A replica's log was truncated. Fields: Topic, Partition, Epoch, Offset=new log end offset, End=old log end
+	// offset, Aux=broker, Code=KafkaStorageError if the machine lost the records.
+	KindTruncated
+	// A reassignment changed state. Fields: Topic, Partition, Aux=state (1 begun, 2 complete, 3 cancelled),
+	// Bytes=the target replicas ("102,103").
+	KindReassignment
+	// A duplicate batch arrived and was not appended again. Fields: Topic, Partition, Offset and End=range of the
+	// original batch, Aux=producer id, Epoch.
+	KindDuplicateBatch
+	// The controller recorded a partition's new state (KRaft's PartitionRecord). Fields: Topic, Partition,
+	// Epoch=leader epoch, Offset=leader or -1, End=partition epoch, Aux=Election, Bytes=replicas, ISR, adding and
+	// removing replicas ("101,102;101;;").
+	KindRegistered
+	// A broker applied the controller's metadata log. Fields: Aux=broker, Offset=the time up to which it applied
+	// the log.
+	KindMetadataApplied
+	// A broker learned that it is the leader and began to lead. Fields: Topic, Partition, Epoch, Offset=its high
+	// watermark, End=its log end offset, Aux=broker.
+	KindLeading
+	// A follower discarded its log and restarted at the leader's log start offset. Fields: Topic, Partition,
+	// Offset=new log start and end offset, End=old log end offset, Aux=broker.
+	KindReplicaRestarted
+	// The eligible leader replicas (ELR) changed. Fields: Topic, Partition, Epoch, Aux=the broker that became
+	// eligible (negated if it lost eligibility by an unclean shutdown), Bytes=the new ELR ("102,103").
+	KindEligibleChanged
+	// A group's next target assignment is delayed. Fields: Group, Epoch=new group epoch, Aux=delay in ms,
+	// Bytes=the setting that causes the delay.
+	KindAssignmentWaits
+	// A share group finished with records after trying to write their dead letters. Fields: Group, Topic,
+	// Partition, Offset, End, Epoch=LetterFate, Code for LetterRefused, Aux=offset of the first dead letter,
+	// Bytes=its partition ("dlq.jobs-0"), or only the topic name if nothing was written.
+	KindDeadLetter
 )
 
-// LetterFate is what became of the dead letters of a share group's records (Epoch of KindDeadLetter).
+// LetterFate is the result of writing a share group's dead letters (Epoch of KindDeadLetter).
 type LetterFate int32
 
-// The fates.
+// The values of LetterFate.
 const (
-	_                LetterFate = iota
-	LetterWritten               // and replicated
-	LetterNoTopic               // errors.deadletterqueue.topic.name is not there, and is not made
-	LetterNotEnabled            // its errors.deadletterqueue.group.enable is false
-	LetterPrefix                // its name begins otherwise than errors.deadletterqueue.topic.name.prefix
-	LetterRefused               // the topic's brokers did not take it
+	_             LetterFate = iota
+	LetterWritten            // the dead letters were written and replicated
+	// LetterNoTopic means that the topic in errors.deadletterqueue.topic.name does not exist and was not created.
+	LetterNoTopic
+	LetterNotEnabled // the topic has errors.deadletterqueue.group.enable=false
+	LetterPrefix     // the topic's name lacks errors.deadletterqueue.topic.name.prefix
+	LetterRefused    // the topic's brokers rejected the write
 )
 
-// Removal says why the coordinator took a member out (Aux of KindMemberRemoved).
+// Removal is the reason why the coordinator removed a member (Aux of KindMemberRemoved).
 type Removal int64
 
 // Reasons for a removal.
 const (
 	_                       Removal = iota
 	RemovedSessionTimeout           // no heartbeat for session.timeout.ms
-	RemovedRebalanceTimeout         // did not rejoin within the rebalance timeout
-	RemovedSyncTimeout              // did not send SyncGroup in time (KIP-394's sync expiry)
-	RemovedFenced                   // another process took its group.instance.id
-	RemovedPending                  // was handed a member id and never joined with it
-	RemovedGroupFull                // rejoined last when group.max.size was reached
+	RemovedRebalanceTimeout         // the member did not rejoin within the rebalance timeout
+	RemovedSyncTimeout              // the member did not send SyncGroup in time (KIP-394's sync expiry)
+	RemovedFenced                   // another process joined with the same group.instance.id
+	RemovedPending                  // the member received an id but never joined with it
+	RemovedGroupFull                // the member rejoined after group.max.size was reached
 )
 
-// Cause says why a group rebalances (Aux of KindRebalance).
+// Cause is the reason why a group rebalances (Aux of KindRebalance).
 type Cause int64
 
 // Causes of a rebalance.
 const (
 	_                   Cause = iota
-	CauseMemberJoined         // a new member
-	CauseMemberLeft           // LeaveGroup
-	CauseMemberExpired        // a session or rebalance timeout
+	CauseMemberJoined         // a new member joined
+	CauseMemberLeft           // a member sent LeaveGroup
+	CauseMemberExpired        // a member's session timeout or rebalance timeout expired
 	CauseMetadata             // a member's subscription or assignors changed
-	CauseLeaderRejoined       // the group leader asks for a new assignment
-	CauseStaticReplaced       // a static member came back with other metadata
-	CauseNotStored            // the assignment could not be stored in OffsetsTopic: too few in-sync replicas, or too large
-	CauseTopics               // topics came, went or got partitions (consumer groups)
-	CauseAssignor             // most members want another assignor (consumer groups)
-	CauseInitialized          // the share coordinator knows of new partitions (share groups)
+	CauseLeaderRejoined       // the group leader rejoined to request a new assignment
+	CauseStaticReplaced       // a static member rejoined with different metadata
+	// CauseNotStored means that the assignment could not be written to OffsetsTopic, because it was too large or
+	// too few replicas were in sync.
+	CauseNotStored
+	CauseTopics      // topics were created, deleted or got more partitions (consumer groups)
+	CauseAssignor    // most members now prefer another assignor (consumer groups)
+	CauseInitialized // the share coordinator initialized new partitions (share groups)
 )
 
-// BrokerChange says what happened to a broker (Epoch of KindBrokerChanged).
+// BrokerChange is a change of a broker's state (Epoch of KindBrokerChanged).
 type BrokerChange int32
 
-// What happens to brokers.
+// The values of BrokerChange.
 const (
 	_              BrokerChange = iota
-	BrokerStarted               // the process runs
-	BrokerUnfenced              // the controller lets it lead and be in ISRs
-	BrokerFenced                // the controller takes it for dead (broker.session.timeout.ms), or it shut down
+	BrokerStarted               // the broker's process has started
+	BrokerUnfenced              // the controller allows the broker to lead and to join ISRs
+	BrokerFenced                // the broker missed broker.session.timeout.ms or shut down
 	BrokerStopping              // a controlled shutdown has begun
-	BrokerStopped               // it has ended
+	BrokerStopped               // the controlled shutdown has finished
 	BrokerCrashed
 	BrokerPaused
 	BrokerResumed
-	BrokerSlowed // Offset=ms; 0: not any more
+	BrokerSlowed // Offset is the delay in ms; 0 means that the delay was removed
 	BrokerDiskFull
 	BrokerDiskFree
 )
 
-// Election says how a partition leader was chosen (Aux of KindLeaderChanged).
+// Election is the way a partition leader was chosen (Aux of KindLeaderChanged).
 type Election int64
 
-// Elections.
+// The values of Election.
 const (
-	ElectedClean     Election = iota // from the ISR
-	ElectedUnclean                   // from outside of it: records may be lost
-	ElectedPreferred                 // the first of the replicas, by request or balancing
-	ElectedEligible                  // from the eligible leader replicas: it was not in sync any more, and has all that is committed
-	ElectedLast                      // who led last: all others may lack records, too
+	ElectedClean     Election = iota // the leader was in the ISR
+	ElectedUnclean                   // the leader was outside the ISR, so records may be lost
+	ElectedPreferred                 // the preferred replica was elected, on request or by auto-balancing
+	ElectedEligible                  // an eligible leader replica: outside the ISR, but has all committed records
+	ElectedLast                      // the last known leader was elected, since any replica may lack records
 )

@@ -2,7 +2,7 @@ package protocol
 
 import "strings"
 
-// kindNames are the names of the kinds in their order, with blanks between.
+// kindNames lists the names of the kinds in order, separated by spaces.
 const kindNames = "" +
 	"TopicCreated TopicDeleted PartitionsCreated ConfigAltered Appended LogStartMoved " +
 	"GroupCreated GroupDeleted MemberIDGiven MemberJoined MemberRejoined MemberReplaced " +
@@ -18,7 +18,7 @@ const kindNames = "" +
 	"ISRChanged HighWatermarkMoved FollowerAppended Truncated Reassignment DuplicateBatch " +
 	"Registered MetadataApplied Leading ReplicaRestarted EligibleChanged AssignmentWaits DeadLetter"
 
-// String is the kind's name without its first word, as in Appended.
+// String returns the kind's name without the prefix Kind, for example "Appended".
 func (k Kind) String() string {
 	n := Kind(1)
 	for _, name := range strings.Fields(kindNames) {

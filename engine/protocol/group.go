@@ -3,14 +3,14 @@ package protocol
 // GroupState is the state of a group.
 type GroupState uint8
 
-// The states, by Kafka's names. The two Rebalance ones are of classic groups, the last
-// two of consumer groups.
+// The group states, with Kafka's names. Only classic groups use the two Rebalance states. Only consumer groups use
+// Assigning and Reconciling.
 const (
 	GroupEmpty               GroupState = iota // no members; committed offsets may remain
 	GroupPreparingRebalance                    // waiting for members to send JoinGroup
 	GroupCompletingRebalance                   // waiting for the group leader's SyncGroup
 	GroupStable                                // every member has its assignment
-	GroupDead                                  // gone
+	GroupDead                                  // the group was deleted or does not exist
 	GroupAssigning                             // the group epoch is ahead of the target assignment
 	GroupReconciling                           // some member has not reached its target assignment
 )
@@ -22,15 +22,15 @@ type GroupKind uint8
 
 // The kinds of groups.
 const (
-	GroupClassic  GroupKind = iota // JoinGroup and SyncGroup; the group leader assigns
-	GroupConsumer                  // KIP-848: the group coordinator assigns
+	GroupClassic  GroupKind = iota // classic protocol: the group leader assigns partitions
+	GroupConsumer                  // KIP-848: the group coordinator assigns partitions
 	GroupShare                     // KIP-932: members share partitions
 )
 
 var groupKindNames = [...]string{"Classic", "Consumer", "Share"}
 
-// String gives Kafka's word, as in ListGroups.
+// String returns Kafka's name for the group type, as used in ListGroups.
 func (k GroupKind) String() string { return groupKindNames[k] }
 
-// String gives Kafka's word.
+// String returns Kafka's name for the state.
 func (s GroupState) String() string { return groupStateNames[s] }

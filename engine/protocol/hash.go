@@ -1,7 +1,7 @@
 package protocol
 
-// Murmur2 is the hash that Kafka's Java client takes of a record's key: MurmurHash2
-// of 32 bits with seed 0x9747b28c (org.apache.kafka.common.utils.Utils).
+// Murmur2 returns the hash that Kafka's Java client computes for a record's key: 32-bit MurmurHash2 with seed
+// 0x9747b28c (org.apache.kafka.common.utils.Utils).
 func Murmur2(key []byte) int32 {
 	const m = 0x5bd1e995
 	h := uint32(0x9747b28c) ^ uint32(len(key))
@@ -25,8 +25,8 @@ func Murmur2(key []byte) int32 {
 	return int32(h ^ h>>15)
 }
 
-// PartitionForKey is the partition, below partitions (at least 1), where the Java
-// client's default partitioner puts a record with this key.
+// PartitionForKey returns the partition that the Java client's default partitioner chooses for a key. partitions
+// must be at least 1.
 func PartitionForKey(key []byte, partitions int32) int32 {
 	return Murmur2(key) & 0x7fffffff % partitions
 }
@@ -45,16 +45,15 @@ func StringHash(s string) int32 {
 	return h
 }
 
-// CoordinatorPartition is the partition of __consumer_offsets, or for a
-// transactional id of __transaction_state, whose leader coordinates the group or
-// the transactions called id. The topic has partitions of them, at least 1.
+// CoordinatorPartition returns the partition whose leader coordinates a group id or transactional id. The topic is
+// __consumer_offsets or __transaction_state, and partitions is its partition count, at least 1.
 func CoordinatorPartition(id string, partitions int32) int32 {
 	h := StringHash(id)
 	if h < 0 {
 		h = -h
 	}
 	if h < 0 {
-		h = 0 // -2^31 has no positive counterpart; Kafka takes 0
+		h = 0 // negating -2^31 overflows; Kafka uses 0
 	}
 	return h % partitions
 }

@@ -38,7 +38,7 @@ func TestVectorsCoordinatorPartition(t *testing.T) {
 func checkPartitions(t *testing.T, want map[string]int32, partition func(int32) int32) {
 	t.Helper()
 	if len(want) == 0 {
-		t.Error("the case names no partition")
+		t.Error("the test case has no expected partitions")
 	}
 	for count, p := range want {
 		n, err := strconv.ParseInt(count, 10, 32)
@@ -46,7 +46,7 @@ func checkPartitions(t *testing.T, want map[string]int32, partition func(int32) 
 			t.Fatal(err)
 		}
 		if got := partition(int32(n)); got != p {
-			t.Errorf("of %d partitions: %d, want %d", n, got, p)
+			t.Errorf("with %d partitions: got partition %d, want %d", n, got, p)
 		}
 	}
 }

@@ -5,24 +5,24 @@ import (
 	"partita/engine/setting"
 )
 
-// A Reply answers one command. It is lent until Advance.
+// A Reply answers one command. It is valid only until the next Advance.
 type Reply struct {
-	To     Session `wire:"-"` // a tab's connection says whom the reply is for
+	To     Session `wire:"-"` // the receiver; not encoded, because a tab's connection implies it
 	Token  Token
 	Code   Code
 	Offset Offset // Produce: base offset; ListOffsets: the offset found
 	At     Time   // Produce: log append time or -1; ListOffsets: timestamp or -1
-	// ThrottleMs is how long the client is over its quota (KIP-124).
+	// ThrottleMs is how long the client is throttled for exceeding its quota (KIP-124).
 	ThrottleMs int32
-	Reason     string // what is wrong in Kafka's words, where the code alone does not say; often empty
-	Body       Body   `wire:"-"` // nil where the command's comment names none; the codec writes it by its key
+	Reason     string // Kafka's error message, if the code alone is not enough; often empty
+	Body       Body   `wire:"-"` // nil if the command has no reply body; the codec encodes it separately
 }
 
-// Body is the sealed set of reply bodies: pointers to the structs whose names end in Reply.
+// Body is the body of a reply. Only pointers to this package's structs whose names end in Reply implement it.
 type Body interface{ body() }
 
 type (
-	// CreateTopicReply says what was made.
+	// CreateTopicReply holds the id and the partition count of the new topic.
 	CreateTopicReply struct {
 		Topic      TopicID
 		Partitions int32
@@ -31,15 +31,15 @@ type (
 	// DescribeConfigsReply lists every setting of a topic, sorted by name.
 	DescribeConfigsReply struct{ Entries []DescribedConfig }
 
-	// DescribedConfig is one setting with its value now, and what it may be.
+	// DescribedConfig is one setting with its current value and its valid values.
 	DescribedConfig = setting.Described
 
-	// MetadataReply describes topics: in the order asked, or by name for All.
+	// MetadataReply describes topics, in request order, or sorted by name for Metadata.All.
 	//wire:3 tabs
 	MetadataReply struct {
 		Topics     []TopicMetadata
-		Brokers    []BrokerMetadata // those that are up, by id
-		Controller int32            // -1: none now
+		Brokers    []BrokerMetadata // the live brokers, sorted by id
+		Controller int32            // the active controller, or -1
 	}
 
 	// TopicMetadata is one topic of a MetadataReply.
@@ -51,24 +51,24 @@ type (
 		Partitions []PartitionMetadata
 	}
 
-	// PartitionMetadata says who leads a partition.
+	// PartitionMetadata holds the leader and the replicas of a partition.
 	PartitionMetadata struct {
-		Code        Code  // LeaderNotAvailable while there is none
-		Leader      int32 // -1: none now
+		Code        Code  // LeaderNotAvailable if the partition has no leader
+		Leader      int32 // the leader's broker id, or -1
 		LeaderEpoch int32
 		Replicas    []int32
 		ISR         []int32
 		ELR         []int32 // eligible leader replicas
-		LastELR     []int32 // who led last, while nobody does
-		UnknownELR  bool    // whoever was asked does not say
+		LastELR     []int32 // the last known leader, while the partition has no leader
+		UnknownELR  bool    // the answering broker did not report ELR and LastELR
 	}
 
-	// FetchReply has one entry for each partition of the Fetch, in its order.
+	// FetchReply has one entry for each partition of the Fetch, in request order.
 	//wire:1 tabs
 	FetchReply struct{ Parts []FetchedPart }
 
-	// FetchedPart is what one partition gave. Records alias a log segment: they
-	// may be read after Advance and must not be written to.
+	// FetchedPart is the result of a Fetch for one partition. Records aliases a log segment. It stays readable
+	// after Advance and must not be modified.
 	FetchedPart struct {
 		Topic            TopicID
 		Partition        Partition
@@ -76,29 +76,29 @@ type (
 		HighWatermark    Offset
 		LastStableOffset Offset
 		LogStartOffset   Offset
-		From             Offset       `wire:"-"` // the offset that was asked for; the first batch can begin before it
+		From             Offset       `wire:"-"` // the requested offset; the first batch can begin before it
 		Records          []byte       // whole record batches
-		More             [][]byte     `wire:"-"` // and those after them, if Fetch.On
-		Aborted          []AbortedTxn // for read_committed: what to leave out
+		More             [][]byte     `wire:"-"` // the batches after Records, if Fetch.On is set
+		Aborted          []AbortedTxn // aborted transactions that a read_committed consumer must skip
 		Preferred        int32        // KIP-392: the replica to fetch from instead, or 0
-		LeaderEpoch      int32        // with NotLeaderOrFollower: the current one (KIP-951)
-		Leader           int32        // and the current leader, or 0 when not known
+		LeaderEpoch      int32        // with NotLeaderOrFollower: the current leader epoch (KIP-951)
+		Leader           int32        // with NotLeaderOrFollower: the current leader, or 0 if unknown
 	}
 
-	// AbortedTxn is one aborted transaction: records of ProducerID from First on to its
-	// abort marker are not for read_committed consumers.
+	// AbortedTxn is an aborted transaction. A read_committed consumer skips the records of ProducerID from offset
+	// First to the abort marker.
 	AbortedTxn = commitlog.AbortedTxn
 
 	// JoinGroupReply ends the join phase for one member.
 	//wire:11 tabs
 	JoinGroupReply struct {
-		Member         string // the id to use from now on
+		Member         string // the member id to use in later requests
 		Generation     int32
 		ProtocolType   string
 		Protocol       string
 		Leader         string
-		SkipAssignment bool         // KIP-814
-		Members        []JoinMember // for the group leader only
+		SkipAssignment bool         // the group leader must not compute a new assignment (KIP-814)
+		Members        []JoinMember // all members; set only in the group leader's reply
 	}
 
 	// JoinMember is one member as the group leader sees it.
@@ -108,7 +108,7 @@ type (
 		Metadata []byte
 	}
 
-	// SyncGroupReply gives a member its assignment.
+	// SyncGroupReply holds a member's assignment.
 	//wire:14 tabs
 	SyncGroupReply struct {
 		ProtocolType string
@@ -120,23 +120,23 @@ type (
 	//wire:13 tabs
 	LeaveGroupReply struct{ Members []LeftMember }
 
-	// LeftMember says how one leave went.
+	// LeftMember is the result of a LeaveGroup for one member.
 	LeftMember struct {
 		Member   string
 		Instance string
 		Code     Code
 	}
 
-	// OffsetCommitReply has one code for each committed offset, in their order.
+	// OffsetCommitReply has one code for each offset, in request order.
 	//wire:8 tabs
 	OffsetCommitReply struct{ Codes []Code }
 
-	// OffsetFetchReply lists committed offsets: in the order asked, or by topic and
-	// partition for All.
+	// OffsetFetchReply lists committed offsets in request order, or sorted by topic and partition for
+	// OffsetFetch.All.
 	//wire:9 tabs
 	OffsetFetchReply struct{ Offsets []FetchedOffset }
 
-	// FetchedOffset is one committed offset; Offset is -1 when there is none.
+	// FetchedOffset is the committed offset of one partition. Offset is -1 if nothing was committed.
 	FetchedOffset struct {
 		Topic       string
 		Partition   Partition
@@ -146,18 +146,18 @@ type (
 		Metadata    string
 	}
 
-	// DescribeGroupsReply has one entry for each group asked about, in that order.
+	// DescribeGroupsReply has one entry for each group, in request order.
 	//wire:15 tabs
 	DescribeGroupsReply struct{ Groups []DescribedGroup }
 
-	// DescribedGroup is one group. An unknown group is Dead, has no members and has
-	// the code GroupIDNotFound (which DescribeGroups before version 6 did not say).
+	// DescribedGroup describes one group. An unknown group has the state Dead, no members and the code
+	// GroupIDNotFound. Kafka sends that code only since DescribeGroups version 6.
 	DescribedGroup struct {
 		Code         Code
 		Group        string
 		State        string // Empty, PreparingRebalance, CompletingRebalance, Stable, Dead
 		ProtocolType string
-		Protocol     string // empty unless Stable
+		Protocol     string // the chosen assignor; empty unless the group is Stable
 		Generation   int32
 		Leader       string
 		Members      []DescribedMember
@@ -173,10 +173,10 @@ type (
 		Assignment []byte
 	}
 
-	// ListGroupsReply lists groups by name.
+	// ListGroupsReply lists groups, sorted by name.
 	ListGroupsReply struct{ Groups []ListedGroup }
 
-	// ListedGroup is one line of a ListGroupsReply.
+	// ListedGroup is one entry of a ListGroupsReply.
 	ListedGroup struct {
 		Group        string
 		ProtocolType string
@@ -184,7 +184,7 @@ type (
 		Type         string // Classic, Consumer or Share
 	}
 
-	// DeleteGroupsReply has one code for each group, in the order asked.
+	// DeleteGroupsReply has one code for each group, in request order.
 	DeleteGroupsReply struct{ Codes []Code }
 )
 
@@ -203,7 +203,7 @@ func (r *FetchReply) RecordBytes() (n int64) {
 func (r *FetchReply) RemoveRecords() {
 	for i := range r.Parts {
 		p := &r.Parts[i]
-		clear(p.More) // the list is used again, and must not keep deleted segments alive
+		clear(p.More) // the slice is reused and must not keep deleted segments alive
 		p.Records, p.More, p.Aborted = nil, p.More[:0], nil
 	}
 }

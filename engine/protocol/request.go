@@ -1,14 +1,14 @@
 package protocol
 
-// Request is who asks for something, and where. It is handed on to whoever has to know, and
-// kept with what waits.
+// Request identifies the sender of a command and the broker that received it. The engine passes it to the handler
+// and stores it with delayed operations.
 type Request struct {
 	Token      Token
 	From       Session
-	Broker     int32 // that was asked; 0: whichever is right
-	ThrottleMs int32 // how long its session is throttled for it
-	Unserved   Code  // why the broker cannot answer about the group that it is for
+	Broker     int32 // the broker that received the command; 0 means the responsible broker
+	ThrottleMs int32 // how long the session is throttled because of this request
+	Unserved   Code  // the error to return if this broker cannot serve the request's group
 }
 
-// Dispatch calls the method of h that is named like the command.
+// Dispatch calls the method of h that has the same name as the command's type.
 func Dispatch(c Command, h Handler, r Request) { c.dispatch(h, r) }

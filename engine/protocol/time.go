@@ -1,19 +1,19 @@
 package protocol
 
-// Time is virtual time in milliseconds. A server passes Unix milliseconds, a
-// simulation starts at 0. Sums are made by Plus.
+// Time is virtual time in milliseconds. A server uses Unix milliseconds, and a simulation starts at 0. Use Plus to
+// add times, because it cannot overflow.
 type Time int64
 
 const (
-	// Forever is later than anything that happens: a timer for then is never due.
+	// Forever is later than any real time. A timer set to Forever never fires.
 	Forever Time = 1 << 61
 
-	// never is long before any time.
+	// Never is earlier than any real time.
 	Never Time = -1 << 61
 )
 
-// Plus is the time that is ms later, Forever at the latest: no setting and no request can
-// make a sum that lies in the past.
+// Plus returns t plus ms, capped at Forever. The cap keeps a huge value from a setting or request from overflowing
+// into the past.
 func (t Time) Plus(ms Time) Time {
 	if t >= Forever || ms >= Forever-t {
 		return Forever
@@ -21,7 +21,7 @@ func (t Time) Plus(ms Time) Time {
 	return max(t, Never) + max(ms, Never)
 }
 
-// Times is ms n times over, Forever at most; neither is negative.
+// Times returns t multiplied by n, capped at Forever. t and n must not be negative.
 func (t Time) Times(n int64) Time {
 	if n > 0 && t >= Forever/Time(n) {
 		return Forever

@@ -8,21 +8,20 @@ import (
 )
 
 type (
-	// Offset is a position in a partition: the n-th record ever written to it,
-	// from 0. -1 stands for "none" wherever that can be.
+	// Offset is the position of a record in a partition, counted from 0. The value -1 means no offset.
 	Offset = commitlog.Offset
 
 	// Partition is the index of a partition in its topic, from 0.
 	Partition int32
 
-	// TopicID is the dense number of a topic. It is never used again after a delete.
+	// TopicID is the sequential number of a topic. It is not reused after the topic is deleted.
 	TopicID uint32
 
-	// GroupID is the dense number of a consumer group, never used again after a delete.
+	// GroupID is the sequential number of a group. It is not reused after the group is deleted.
 	GroupID uint32
 
-	// MemberID is the dense number of a member of any group, from 1; 0 is nobody.
-	// Kafka's own member id, a string, is Engine.MemberName(id).
+	// MemberID is the sequential number of a member across all groups, from 1; 0 means no member.
+	// Engine.MemberName returns the member id string that Kafka uses.
 	MemberID uint32
 
 	// Session is one client's connection: a socket, a browser tab or a simulated client.
@@ -32,7 +31,7 @@ type (
 	Token uint64
 )
 
-// ConfigEntry is one setting by its Kafka name.
+// ConfigEntry is a setting's Kafka name and its value.
 type ConfigEntry = setting.Entry
 
 // TopicPartition names one partition as Kafka's tools print it: topic-partition.
@@ -41,7 +40,7 @@ type TopicPartition struct {
 	Partition Partition
 }
 
-// String gives "orders-0".
+// String returns the topic and partition in the form "orders-0".
 func (tp TopicPartition) String() string {
 	return tp.Topic + "-" + strconv.Itoa(int(tp.Partition))
 }

@@ -1,17 +1,16 @@
 package protocol
 
-// TopicUUIDIn is the id of a cluster's topic for its clients (KIP-516): the same for as long
-// as the topic lives, and another one in every cluster. Its last four bytes are the engine's
-// number.
+// TopicUUIDIn returns the topic id that a cluster reports to its clients (KIP-516). The id is stable for the
+// topic's lifetime and differs between clusters. Its last four bytes are the TopicID.
 func TopicUUIDIn(cluster string, id TopicID) (uuid [16]byte) {
-	h := uint64(14695981039346656037) // FNV-1a
+	h := uint64(14695981039346656037) // FNV-1a hash of the cluster name
 	for i := range len(cluster) {
 		h = (h ^ uint64(cluster[i])) * 1099511628211
 	}
 	for i := range 8 {
 		uuid[i] = byte(h >> (56 - 8*i))
 	}
-	uuid[6] = uuid[6]&0x0f | 0x40 // version 4, as Kafka's random ones are
+	uuid[6] = uuid[6]&0x0f | 0x40 // mark it as a version 4 UUID, like Kafka's random ids
 	uuid[8] = 0x80
 	for i := range 4 {
 		uuid[12+i] = byte(id >> (24 - 8*i))
