@@ -1,4 +1,4 @@
-// Package record writes down what happens in a live room, so that a playground can do it again.
+// Package record records the input of a live room, so that a playground can replay it.
 package record
 
 import (
@@ -14,72 +14,75 @@ import (
 	"partita/engine/size"
 )
 
-// The same commands at the same times give the same events. So a live room is written down as what came into
-// it: lines, and the commands of tabs and Kafka clients. A page that plays them has the room again, and can go
-// to any instant of it. A run's file is text:
+// The engine is deterministic: the same commands at the same times produce the same events. A recording therefore
+// holds only a room's input: script lines, and the commands of tabs and Kafka clients. A page can replay the input
+// to any point in time. The file is text, and each entry begins with the milliseconds since the previous entry:
 //
-//	partita run 2-1a2b3c4d           the version of the format; see room.RunMark
-//	seed=7 date=1766336625000 …      what its cluster is made of; see head
-//	0 topic create orders partitions=6        a line, so many milliseconds after the one before
-//	300 !16777216 0 0a1f…            a command: its session, its broker, and its bytes
-//	300 #0                           the first of these commands again
-//	50 =p 3 1 4 120 2 0              a tab has processed two records: see sim.Reading
-//	90000 .                          the end; at=60000 in the second line: where it opens
+//	partita run 2-1a2b3c4d               the format version; see room.RunMark
+//	seed=7 date=1766336625000 …          the cluster's configuration (see head); at=60000 opens the run at that time
+//	0 topic create orders partitions=6   a script line
+//	300 !16777216 0 0a1f…                a command: session, broker and encoded bytes
+//	300 #0                               a repeat of command number 0
+//	50 =p 3 1 4 120 2 0                  a tab has processed two records; see sim.Reading
+//	90000 .                              the end of the run
 
-// recordedMost bounds what a room keeps of itself, in bytes: a class of thirty for some hours.
+// recordedMost is the size limit of a recording, in bytes. It is enough for a class of thirty for several hours.
 const recordedMost = 16 << 20
 
-// partBytes is how much of it lies together, and afterMost what an entry has besides its words.
+// partBytes is the size of one chunk of the recording. afterMost is the maximum size of an entry's time prefix and
+// separators.
 const partBytes, afterMost = 64 << 10, 24
 
-// callsMost is how many commands are remembered, to be named by their number.
+// callsMost is how many distinct commands are remembered, so that a repeat can be recorded as a number.
 const callsMost = 1 << 14
 
-// Run is what has come into a live room since it began, or since everything was cleared. It is a
-// room.Recorder.
+// Run is the recorded input of a live room since it started or was last cleared. It implements room.Recorder.
 type Run struct {
 	world *sim.World
 	code  string
-	from  protocol.Time // when it begins
-	last  protocol.Time // of the newest entry
-	parts [][]byte      // the text. What was written never changes, so that whoever takes it home shares it
-	size  int           // of the text, in bytes
+	from  protocol.Time // start time of the recording
+	last  protocol.Time // time of the newest entry
+	parts [][]byte      // the text in chunks; append-only, so File can share them without copying
+	size  int           // total length of the text, in bytes
 	calls map[string]int
-	named int    // commands so far
-	call  []byte // a buffer: of the one at hand
-	bytes []byte // likewise, its bytes
-	ended bool   // it did not fit, or the cluster ran out of memory
+	named int    // number of commands written in full so far
+	call  []byte // reused buffer for the current entry
+	bytes []byte // reused buffer for the current encoded command
+	ended bool   // recording has stopped, for example at the size limit
 
 	forgotten bool
 }
 
 var _ room.Recorder = (*Run)(nil)
 
-// Begin forgets what was recorded, and goes on with a world that is empty now.
+// Begin discards the recording and starts a new recording of w, which must be empty.
 func (r *Run) Begin(w *sim.World, code string) {
 	*r = Run{world: w, code: code, from: w.Now(), last: w.Now(), calls: map[string]int{}}
 }
 
-// Line writes down a line that has changed the world.
+// Line records a script line that has changed the world.
 func (r *Run) Line(text string) {
-	if !strings.HasPrefix(text, "seat ") && text != "clear" { // seats are tabs, whose commands follow; clear begins anew
+	// Skip seat lines, because the tabs' commands are recorded. Skip clear, because it starts a new recording.
+	if !strings.HasPrefix(text, "seat ") && text != "clear" {
 		r.add(text)
 	}
 }
 
-// Command writes down a command of a client from outside.
+// Command records a command from an external client.
 func (r *Run) Command(broker int32, from protocol.Session, tok protocol.Token, cmd protocol.Command) {
 	if r.ended || onlyAsks(cmd) {
 		return
 	}
 	var fits bool
 	if r.bytes, fits = codec.AppendRecorded(r.bytes[:0], cmd); !fits {
-		r.ended = true // presenters seldom change settings and rights with Kafka's tools, so a run cannot contain that
+		// The command has no encoding, so the recording ends here. That is rare: it happens when a presenter
+		// changes settings or ACLs with Kafka's tools.
+		r.ended = true
 		return
 	}
 	r.call = strconv.AppendInt(append(r.call[:0], '!'), int64(from), 10)
 	if tok == 0 {
-		r.call = append(r.call, '-') // nobody waits for the answer
+		r.call = append(r.call, '-') // the sender expects no reply
 	} else {
 		r.call = append(r.call, ' ')
 	}
@@ -96,7 +99,7 @@ func (r *Run) Command(broker int32, from protocol.Session, tok protocol.Token, c
 	r.enter(r.call)
 }
 
-// Reading writes down what became known about the records of a tab or a Kafka client.
+// Reading records an update about the records that a tab or a Kafka client consumes.
 func (r *Run) Reading(reading *sim.Reading) {
 	if !r.ended {
 		r.call = reading.AppendText(append(r.call[:0], '='))
@@ -122,7 +125,7 @@ func (r *Run) enter(entry []byte) {
 	r.size += len(text)
 }
 
-// onlyAsks tells whether a command leaves a cluster as it is.
+// isReadOnly reports whether a command leaves the cluster's state unchanged.
 func onlyAsks(cmd protocol.Command) bool {
 	if c, is := cmd.(*protocol.Metadata); is {
 		return !c.Create
@@ -131,7 +134,7 @@ func onlyAsks(cmd protocol.Command) bool {
 	return strings.HasPrefix(name, "Describe") || strings.HasPrefix(name, "List") || strings.HasSuffix(name, "Describe") || strings.HasSuffix(name, "Fetch") && name != "ShareFetch" || name == "OffsetForLeaderEpoch"
 }
 
-// head says what the cluster of a run is made of.
+// head returns the header line with the cluster's configuration.
 func (r *Run) head() string {
 	c := r.world.Config()
 	text := "name=" + sim.Quote(r.code) + " seed=" + strconv.FormatUint(c.Seed, 10) + " live=" + strconv.FormatUint(uint64(c.LiveID), 10) +
@@ -146,8 +149,8 @@ func (r *Run) head() string {
 	return text + "\n"
 }
 
-// File is the run so far, as a playground opens it, in pieces, and from when until when it goes. Nothing of it
-// is copied: its room stands still meanwhile.
+// File returns the recording so far as chunks of a file that a playground can open, with its start and end time.
+// File does not copy the text, because the room is blocked during the call.
 func (r *Run) File() (pieces [][]byte, from, to protocol.Time) {
 	pieces, to = append([][]byte{[]byte(room.RunMark + r.head())}, r.parts...), r.last
 	if !r.ended {
@@ -157,17 +160,17 @@ func (r *Run) File() (pieces [][]byte, from, to protocol.Time) {
 	return pieces, r.from, to
 }
 
-// Size is what the recording takes, in bytes.
+// Size returns the recording's memory use, in bytes.
 func (r *Run) Size() int64 {
 	return int64(max(r.size, len(r.parts)*partBytes)) + int64(len(r.calls))*size.Command
 }
 
-// Forget gives the memory back that the recording takes: there is none to take home any more, until
-// everything is cleared.
+// Forget discards the recording to free its memory. No recording is available until the room is cleared.
 func (r *Run) Forget() { r.parts, r.size, r.calls, r.ended, r.forgotten = nil, 0, nil, true, true }
 
-// Forgotten tells whether it was.
+// Forgotten reports whether Forget has discarded the recording.
 func (r *Run) Forgotten() bool { return r.forgotten }
 
-// End ends it: from now on something happens that no command says, such as a lack of memory.
+// End stops recording. Call it when something happens that a replay cannot reproduce, such as running out of
+// memory.
 func (r *Run) End() { r.ended = true }
