@@ -23,7 +23,8 @@ func (p *Plan) CSV(withGroup bool) (lines []string) {
 	return lines
 }
 
-// csvCell quotes a name where Kafka's tool does (Jackson's CsvEncoder): if it is long, or has a sign below the hyphen.
+// csvCell quotes a name as Kafka's tool does (Jackson's CsvEncoder): if it is longer than 24 bytes or has a
+// character below '-' in ASCII.
 func csvCell(name string) string {
 	if len(name) <= 24 && !strings.ContainsFunc(name, func(c rune) bool { return c < '-' }) {
 		return name
@@ -31,8 +32,8 @@ func csvCell(name string) string {
 	return `"` + strings.ReplaceAll(name, `"`, `""`) + `"`
 }
 
-// ReadFile reads the text of --from-file, which has the lines of --export. groups are the values of --group:
-// lines without a group need exactly one. The error is a *Refusal.
+// ReadFile parses the text of --from-file, which has the format of --export. groups holds the values of --group.
+// Lines without a group column require exactly one --group. The error is a *Refusal.
 func (q *Request) ReadFile(text string, groups []string) error {
 	q.file = map[string]map[protocol.TopicPartition]protocol.Offset{}
 	for n, line := range strings.Split(strings.TrimRight(text, "\r\n"), "\n") {

@@ -9,14 +9,14 @@ import (
 	"partita/engine/table"
 )
 
-// Cluster answers what a reset needs to know. Its errors are passed on unchanged.
+// Cluster provides the partition data that a reset needs. Its errors are returned to the caller unchanged.
 type Cluster interface {
-	// Leaders reports for each partition of a topic whether it has a leader. It returns none for a topic that
+	// Leaders reports for each partition of a topic whether it has a leader. It returns an empty list if the topic
 	// does not exist.
 	Leaders(topic string) ([]bool, error)
-	// Offsets returns for each partition what ListOffsets answers for a timestamp, which can be
-	// protocol.TimestampEarliest or protocol.TimestampLatest (the high watermark). It is -1 where no record is as late,
-	// and Unanswered for a partition that cannot be read now.
+	// Offsets returns the ListOffsets result of each partition for a timestamp, which can also be
+	// protocol.TimestampEarliest or protocol.TimestampLatest (the high watermark). The result is -1 if no record
+	// is at or after the timestamp, and Unanswered if the partition cannot be read now.
 	Offsets(parts []protocol.TopicPartition, timestamp int64) ([]protocol.Offset, error)
 }
 
@@ -25,15 +25,17 @@ const Unanswered protocol.Offset = -2
 
 // Plan is the result of a reset.
 type Plan struct {
-	Group    string                  // whose offsets these are
-	Offsets  []protocol.CommitOffset // by topic and partition
-	Warnings []string                // one sentence for each offset that is not the one that was asked for
+	Group    string                  // the group whose offsets are reset
+	Offsets  []protocol.CommitOffset // the new offsets, sorted by topic and partition
+	Warnings []string                // one warning for each offset that differs from the requested offset
 }
 
-// Plan returns the new offsets of a group. current has its committed offsets, or the start offsets of a share
-// group; a negative one counts as none. If one partition cannot be reset, none may be: the error is a *Refusal,
-// or the cluster's. If the only reason is that partitions cannot be read, the plan is returned with the error,
-// to be shown. These partitions have the offset Unanswered.
+// Plan computes the new offsets of a group. current holds its committed offsets, or a share group's start offsets.
+// Negative offsets in current are ignored.
+//
+// If any partition cannot be reset, the whole reset fails with a *Refusal or the cluster's error. If the only
+// problem is unreadable partitions, Plan also returns the plan for display. Those partitions have the offset
+// Unanswered.
 func (q *Request) Plan(c Cluster, group string, current []protocol.FetchedOffset) (plan Plan, err error) {
 	plan.Group = group
 	committed := map[protocol.TopicPartition]protocol.Offset{}
@@ -75,7 +77,7 @@ func (q *Request) Plan(c Cluster, group string, current []protocol.FetchedOffset
 	return plan, refusePartitions(silent, "have a leader that does not answer")
 }
 
-// partitions returns the partitions that are reset, in order. A file overrules --topic and --all-topics.
+// partitions returns the partitions to reset, sorted. --from-file overrides --topic and --all-topics.
 func (q *Request) partitions(c Cluster, group string, committed map[protocol.TopicPartition]protocol.Offset) (parts []protocol.TopicPartition, err error) {
 	chosen := committed
 	if q.scenario == fromFile {
@@ -93,13 +95,15 @@ func (q *Request) partitions(c Cluster, group string, committed map[protocol.Top
 	return parts, err
 }
 
-// log has the log start offset, the high watermark, and the first offset at the request's time (-1: none).
+// log holds a partition's log start offset, its high watermark, and the first offset at or after the requested
+// time (or -1).
 type log struct{ start, end, atTime protocol.Offset }
 
 func (q *Request) logs(c Cluster, parts []protocol.TopicPartition) ([]log, error) {
 	timestamps := []int64{protocol.TimestampEarliest, protocol.TimestampLatest}
 	if q.scenario == toDatetime || q.scenario == byDuration {
-		// The end is asked for first. Otherwise a record that comes between the two answers would be skipped.
+		// Query the timestamp after the log end. In the opposite order, a record that arrives between the two
+		// queries would be skipped.
 		timestamps = append(timestamps, q.number)
 	}
 	logs := make([]log, len(parts))
@@ -118,8 +122,8 @@ func (q *Request) logs(c Cluster, parts []protocol.TopicPartition) ([]log, error
 	return logs, nil
 }
 
-// target returns the new offset of one partition. Only --to-offset, --shift-by and --from-file are moved into the log:
-// --to-current keeps an offset that lies outside.
+// target returns the new offset of one partition. The results of --to-offset, --shift-by and --from-file are
+// clamped to the log's range. --to-current keeps an offset even if it is out of range.
 func (q *Request) target(group string, at protocol.TopicPartition, l log, now protocol.Offset, committed bool) (to protocol.Offset, warning string) {
 	switch q.scenario {
 	case toEarliest:
@@ -139,7 +143,7 @@ func (q *Request) target(group string, at protocol.TopicPartition, l log, now pr
 	}
 	asked := protocol.Offset(q.number)
 	if q.scenario == shiftBy {
-		asked += now // overflows as Java's long does
+		asked += now // may overflow, like Java's long
 	} else if q.scenario == fromFile {
 		asked = q.file[group][at]
 	}
@@ -153,8 +157,9 @@ func (q *Request) target(group string, at protocol.TopicPartition, l log, now pr
 	return to, warning
 }
 
-// Partitions returns the partitions that the values of --topic name: orders for all of a topic, or orders:0,1.
-// It does not check that partitions with a number exist. The error is a *Refusal, or the cluster's.
+// Partitions returns the partitions that the values of --topic select: "orders" for a whole topic, or
+// "orders:0,1". It does not check that listed partition numbers exist. The error is a *Refusal or the cluster's
+// error.
 func Partitions(c Cluster, topics []string) (parts []protocol.TopicPartition, err error) {
 	whole := map[string]bool{}
 	for _, text := range topics {
@@ -188,7 +193,7 @@ func Partitions(c Cluster, topics []string) (parts []protocol.TopicPartition, er
 	return parts, nil
 }
 
-// leadersOf is Cluster.Leaders, and refuses a topic that does not exist.
+// leadersOf calls Cluster.Leaders and returns a *Refusal if the topic does not exist.
 func leadersOf(c Cluster, topic string) ([]bool, error) {
 	leaders, err := c.Leaders(topic)
 	if err == nil && len(leaders) == 0 {
@@ -197,8 +202,8 @@ func leadersOf(c Cluster, topic string) ([]bool, error) {
 	return leaders, err
 }
 
-// checkPartitions refuses partitions that do not exist or are named twice, and returns the names of those
-// without a leader. parts is sorted.
+// checkPartitions rejects partitions that do not exist or are listed twice. It returns the names of the partitions
+// without a leader. parts must be sorted.
 func checkPartitions(c Cluster, parts []protocol.TopicPartition) (leaderless []string, err error) {
 	var leaders []bool
 	var missing, twice []string
@@ -223,7 +228,7 @@ func checkPartitions(c Cluster, parts []protocol.TopicPartition) (leaderless []s
 	return leaderless, refusePartitions(twice, "are named twice")
 }
 
-// refusePartitions returns a *Refusal, or nil if there are no names.
+// refusePartitions returns a *Refusal that lists the named partitions, or nil if names is nil.
 func refusePartitions(names []string, why string) error {
 	if names == nil {
 		return nil

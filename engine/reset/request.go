@@ -1,6 +1,6 @@
-// Package reset decides to which offsets --reset-offsets moves a group, and when it refuses. Package tools
-// uses it for consumer groups and share groups. The rules are those of Kafka 4.4
-// (ConsumerGroupCommand, ShareGroupCommand, GroupOffsetsResetter). The package changes nothing: its caller commits.
+// Package reset computes the new offsets for --reset-offsets, or the reason why the reset is rejected. Package
+// tools uses it for consumer groups and share groups. The rules are those of Kafka 4.4 (ConsumerGroupCommand,
+// ShareGroupCommand, GroupOffsetsResetter). The package changes nothing: the caller commits the offsets.
 package reset
 
 import (
@@ -10,10 +10,10 @@ import (
 	"partita/engine/protocol"
 )
 
-// Refusal is why nothing is reset.
+// Refusal is the error that explains why a reset is rejected.
 type Refusal struct {
-	Text string // Kafka's sentence, where its tool has one
-	// Failed is true if Kafka's tool prints Text behind "Executing … command failed due to".
+	Text string // the message; the same as Kafka's, if Kafka's tool has such a message
+	// Failed is true if Kafka's tool prints Text after "Executing … command failed due to".
 	Failed bool
 	// Topic is the topic that does not exist, if that is the reason.
 	Topic string
@@ -22,7 +22,7 @@ type Refusal struct {
 // Error returns Text.
 func (r *Refusal) Error() string { return r.Text }
 
-// The flags that say where to. Kafka's tools call them scenarios.
+// The flags that select the new offsets. Kafka's tools call them scenarios.
 const (
 	toOffset   = "to-offset"
 	toDatetime = "to-datetime"
@@ -39,25 +39,25 @@ var (
 	shareScenarios = []string{fromFile, toCurrent, toDatetime, toEarliest, toLatest, toOffset}
 )
 
-// Flags returns the values of a flag, which is named without dashes: one value for each time that it was given.
+// Flags returns the values of a command-line flag, one for each occurrence. name has no leading dashes.
 type Flags func(name string) []string
 
 func (f Flags) has(name string) bool { return len(f(name)) > 0 }
 
-// Request is a command line that was found valid.
+// Request is a validated --reset-offsets command line.
 type Request struct {
-	Execute bool // the offsets are to be committed, not only shown
+	Execute bool // commit the offsets instead of only showing them
 	Implied bool // neither --execute nor --dry-run was given, which counts as --dry-run
 
 	share    bool
-	topics   []string // the values of --topic; nil: all partitions for which the group has offsets
+	topics   []string // the values of --topic; nil means all partitions with committed offsets
 	scenario string
 	number   int64                                                  // the offset, the shift, or the time in Unix milliseconds
 	file     map[string]map[protocol.TopicPartition]protocol.Offset // the offsets of --from-file, by group
 }
 
-// Parse reads the flags of kafka-consumer-groups, or with share those of kafka-share-groups. now is the
-// cluster's time in Unix milliseconds. The error is a *Refusal. With --from-file, call ReadFile next.
+// Parse parses the flags of kafka-consumer-groups, or of kafka-share-groups if share is true. now is the cluster's
+// time in Unix milliseconds. The error is a *Refusal. With --from-file, call ReadFile next.
 func Parse(flags Flags, share bool, now int64) (*Request, error) {
 	q := &Request{Execute: flags.has("execute"), Implied: !flags.has("execute") && !flags.has("dry-run"), share: share}
 	topics, all, file := flags.has("topic"), flags.has("all-topics"), flags.has(fromFile)
@@ -109,8 +109,8 @@ func (q *Request) chooseScenario(flags Flags) error {
 	return nil
 }
 
-// datedFrom is a year after 1970, in milliseconds. An earlier clock is that of a simulated cluster without a
-// date: it starts at 0, and a duration that reaches further back means its start.
+// datedFrom is one year after 1970, in Unix milliseconds. A clock below this value belongs to a simulated cluster
+// that started at time 0. In such a cluster, a --by-duration that reaches before time 0 is clamped to 0.
 const datedFrom = 365 * 86_400_000
 
 // readValue reads the value of the scenario's flag.
@@ -142,8 +142,8 @@ func (q *Request) readValue(values []string, now int64) error {
 	return &Refusal{Text: "--" + q.scenario + " " + value + ": " + want}
 }
 
-// CheckState refuses a group that is in use, also for a dry run. state is Kafka's name, such as Stable; it is
-// empty for a group that does not exist, which can be reset.
+// CheckState rejects the reset of an active group, even for a dry run. state is Kafka's name for the group state,
+// such as Stable. It is empty if the group does not exist; such a group can be reset.
 func (q *Request) CheckState(group, state string) error {
 	switch {
 	case state == "" || state == "Empty" || state == "Dead":

@@ -8,7 +8,8 @@ import (
 	"partita/engine/protocol"
 )
 
-// threeLogs has the topic t. Its logs go from 3 to 10, offset n has the timestamp n seconds, and partition 2 has no leader.
+// threeLogs is a fake Cluster with one topic t of three partitions. Each log runs from offset 3 to 10, and offset
+// n has the timestamp n seconds. Partition 2 has no leader.
 type threeLogs struct{}
 
 func (threeLogs) Leaders(topic string) ([]bool, error) {
@@ -31,7 +32,8 @@ func (threeLogs) Offsets(parts []protocol.TopicPartition, timestamp int64) (list
 	return list, nil
 }
 
-// TestPlan resets a group that has committed 50 in t-0, at second 10. The referee has the long table.
+// TestPlan checks reset plans at time 10 s for a group that has committed offset 50 in t-0. The referee tests
+// compare many more cases with Kafka.
 func TestPlan(t *testing.T) {
 	for line, want := range map[string]string{
 		"topic=t:0,1 to-current":                              "50 10",

@@ -7,12 +7,12 @@ import (
 	"partita/engine/setting"
 )
 
-// Datetime returns the Unix milliseconds of a text such as 2026-12-18T09:30:00.000, as Kafka's Utils.getDateTime
-// reads it. It is UTC unless a zone follows: Z, +09, +0900 or +09:00. Every field must be there, with any
-// number of digits: .5 is 5 ms. It reports false for any other text, and for a day that the month does not have.
+// Datetime parses a time such as 2026-12-18T09:30:00.000 into Unix milliseconds, like Kafka's Utils.getDateTime.
+// The time is UTC unless a zone follows: Z, +09, +0900 or +09:00. Every field is required and may have any number
+// of digits, so .5 means 5 ms. ok is false for any other text, and for a day that the month does not have.
 func Datetime(text string) (ms int64, ok bool) {
 	const separators = "--T::."
-	var n [7]int64 // from the year to the milliseconds
+	var n [7]int64 // year, month, day, hour, minute, second, millisecond
 	for i, most := range [...]uint64{9999, 12, 31, 23, 59, 59, 999} {
 		rest := strings.TrimLeft(text, "0123456789")
 		field, err := ascii.ParseUint(text[:len(text)-len(rest)], most)
@@ -31,8 +31,8 @@ func Datetime(text string) (ms int64, ok bool) {
 	return (((day*24+n[3])*60+n[4]-zone)*60+n[5])*1000 + n[6], ok
 }
 
-// zoneMinutes returns how far a zone is ahead of UTC. Kafka ignores what follows the zone. It also ignores
-// minutes without a colon, so +0530 is five hours.
+// zoneMinutes parses a time zone and returns its offset from UTC in minutes. Like Kafka, it ignores text after the
+// zone. It also ignores minutes without a colon, so +0530 is five hours.
 func zoneMinutes(text string) (minutes int64, ok bool) {
 	if text == "" || text[0] == 'Z' {
 		return 0, true
@@ -53,8 +53,8 @@ func zoneMinutes(text string) (minutes int64, ok bool) {
 	return minutes, err == nil
 }
 
-// daysTo counts the days from 1970 to a date of the Gregorian calendar. Month 13 is January of the next year.
-// Years begin in March here, so that the leap day comes last.
+// daysTo returns the number of days from 1970-01-01 to a Gregorian date. Month 13 is January of the next year. The
+// formula starts each year in March, so that the leap day comes last.
 func daysTo(year, month, day int64) int64 {
 	if month -= 3; month < 0 {
 		month += 12
