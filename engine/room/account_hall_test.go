@@ -11,20 +11,22 @@ import (
 	"partita/engine/sim"
 )
 
-// place names one record of the topic orders.
+// place identifies one record of the topic orders.
 type place struct {
 	partition protocol.Partition
 	offset    protocol.Offset
 }
 
-// audit is a hall with Kafka clients and simulated consumers, and knows what each consumer really processed.
+// audit extends the test room (hall) with Kafka clients and simulated consumers, and tracks which records each
+// consumer really processed.
 type audit struct {
 	*hall
 	wires  []*wired
 	others map[place]int // how often Kafka clients and simulated consumers processed each record
 }
 
-// wired is a Kafka client: a consumer that speaks in commands and reports nothing.
+// wired simulates an external Kafka client: a consumer that sends commands but, unlike a tab, never reports what
+// it processed.
 type wired struct {
 	consumer *client.Consumer
 	session  room.Session
@@ -58,7 +60,7 @@ func (a *audit) connect(id string) room.Session {
 	return s
 }
 
-// wire starts a Kafka client in the group tabs. Settings are name=value, separated by spaces.
+// wire starts a Kafka client in the group "tabs". settings holds name=value pairs, separated by spaces.
 func (a *audit) wire(id, settings string) *wired {
 	a.t.Helper()
 	cfg := client.DefaultConsumerConfig()
@@ -75,7 +77,7 @@ func (a *audit) wire(id, settings string) *wired {
 	return w
 }
 
-// run lets time pass for the seats and the Kafka clients.
+// run advances time by ms and serves the seats and the Kafka clients.
 func (a *audit) run(ms int64) {
 	a.t.Helper()
 	for end := a.now + protocol.Time(ms); a.now < end; {
@@ -108,14 +110,15 @@ func (a *audit) serve(w *wired) {
 	w.consumer.Sent()
 }
 
-// sit takes a seat with a key, as a page does. Settings are separated by spaces.
+// sit adds a seat with a key that identifies its tab, as a page does. settings holds name=value pairs, separated
+// by spaces.
 func (a *audit) sit(name, settings string) *chair {
 	a.t.Helper()
 	return a.takeSeat("name=" + name + "\nkey=" + name + strings.Repeat("k", room.KeyLeast) + "\n" + strings.ReplaceAll(settings, " ", "\n"))
 }
 
-// closeTab closes a tab as a browser does: the seat has time for one more order. A seat that a presenter
-// has frozen refuses the order and reports nothing.
+// closeTab closes a tab as a browser does: the seat can still run a final "close" order, which sends its report. A
+// seat that a presenter has frozen rejects the order and reports nothing.
 func (a *audit) closeTab(c *chair) (reported bool) {
 	reported = c.seat.Order(a.now, "close") == nil
 	a.exchange(c)
@@ -124,7 +127,8 @@ func (a *audit) closeTab(c *chair) (reported bool) {
 	return reported
 }
 
-// truth returns how often each record was processed, by the seats' own files and the facts of the others.
+// truth returns how often each record was really processed, and the total number of repeats. It uses each seat's
+// own history and the facts of all other consumers.
 func (a *audit) truth() (times map[place]int, again int64) {
 	times = map[place]int{}
 	for at, n := range a.others {
@@ -145,19 +149,19 @@ func (a *audit) truth() (times map[place]int, again int64) {
 	return times, again
 }
 
-// books returns the account of a world as a text.
+// accountText returns a world's record totals and doubts as text, for comparison.
 func books(w *sim.World) string { return fmt.Sprintf("%+v %+v", w.Totals(), w.Doubts()) }
 
-// wantSameAtHome checks that the recorded run has the room's account.
+// wantSameInReplay checks that a replay of the recorded run has the same totals and doubts as the live room.
 func (a *audit) wantSameAtHome() {
 	a.t.Helper()
 	pieces, _, _ := a.record.File()
 	if got, want := books(opened(a.t, bytes.Join(pieces, nil)).World()), books(a.r.World()); got != want {
-		a.t.Errorf("the recorded run has the account\n%s\nand the room has\n%s", got, want)
+		a.t.Errorf("the replay has the totals and doubts\n%s\nbut the live room has\n%s", got, want)
 	}
 }
 
-// shows returns what a line of the console prints, in English.
+// shows runs a console line and returns its output in English.
 func (a *audit) shows(line string) string {
 	a.t.Helper()
 	result := a.r.Script(a.now, line)[0]

@@ -14,19 +14,20 @@ import (
 
 var accountSeeds = flag.Int("account-seeds", 12, "how many classes TestAccountOfRandomClasses plays")
 
-// class is a seeded class in which consumers of every kind come, fail and go.
+// class is a seeded random test run in which consumers of every kind join, fail and leave.
 type class struct {
 	*audit
 	dice     *rand.Rand
 	kind     string         // the setting that chooses the group's protocol
-	silent   bool           // some consumers never report: Kafka clients, and tabs that are killed
-	passed   map[place]bool // records that the group had committed past at some time, while nobody had processed them
-	wasCut   bool           // a tab has reported late, on a new connection
+	silent   bool           // some consumers never report: Kafka clients and killed tabs
+	passed   map[place]bool // records that were unprocessed when the group committed past them
+	wasCut   bool           // a tab lost its connection and reported late on a new connection
 	arrivals int
 }
 
-// TestAccountOfRandomClasses compares the room's account with what the consumers really processed. The account never
-// claims more than happened, names every record that it is not sure of, and is exact when every tab has reported.
+// TestAccountOfRandomClasses compares the room's count of lost and duplicated records with what the consumers
+// really processed. The room must never count too much, must mark every record that it is unsure about, and must
+// be exact once every tab has reported.
 func TestAccountOfRandomClasses(t *testing.T) {
 	var sum sim.Totals
 	var doubts sim.Doubts
@@ -41,7 +42,7 @@ func TestAccountOfRandomClasses(t *testing.T) {
 		})
 	}
 	if t.Logf("%+v %+v", sum, doubts); min(sum.Duplicated, sum.Lost, sum.Skipped, doubts.Unreported, doubts.Fetched, doubts.Resent) == 0 {
-		t.Error("the classes do not show every verdict and every doubt")
+		t.Error("a total or a doubt in the log line above is 0, so the random runs do not cover every outcome. Raise -account-seeds or extend disturb")
 	}
 }
 
@@ -64,24 +65,24 @@ func (c *class) play() {
 		}
 	}
 	for _, consumer := range slices.Clone(c.r.World().Consumers()) {
-		c.r.Script(c.now, "consumer remove "+consumer.Name) // the losses of a simulated consumer count when it lets go
+		c.r.Script(c.now, "consumer remove "+consumer.Name) // a simulated consumer's losses count only after it releases its partitions
 	}
 	c.run(2_000)
 	missed := c.compare()
 	got, d := c.r.World().Totals(), c.r.World().Doubts()
 	if got.Lost+got.Skipped < missed {
-		c.t.Errorf("%d records were committed and never processed, and the account has %+v", missed, got)
+		c.t.Errorf("%d records were committed but never processed; the room counts fewer as lost or skipped: %+v", missed, got)
 	}
-	// After a late report, the order of its records can stay unknown.
+	// After a late report, the room may never learn the order in which those records were processed.
 	if _, again := c.truth(); !c.silent && (got.Duplicated != again || len(d.Tabs) > 0 || d.Unknown() > 0 && !c.wasCut) {
-		c.t.Errorf("every tab has reported, and %d records were processed again; the account has %+v and %+v", again, got, d)
+		c.t.Errorf("every tab has reported, so want exactly %d duplicates and no doubts; got %+v and %+v", again, got, d)
 	}
 	c.wantSameAtHome()
 }
 
 func (c *class) pick(list ...string) string { return list[c.dice.IntN(len(list))] }
 
-// settings returns those of a new consumer.
+// settings returns random settings for a new consumer.
 func (c *class) settings() string {
 	if c.kind == "share=true" {
 		return c.kind + " process=" + c.pick("1ms", "150ms")
@@ -94,7 +95,7 @@ func (c *class) arrive() {
 	c.sit(fmt.Sprint("tab", c.arrivals), c.settings())
 }
 
-// disturb does one thing to the class.
+// disturb performs one random action, such as adding, freezing or crashing a consumer.
 func (c *class) disturb() {
 	seat := c.seats[c.dice.IntN(len(c.seats))]
 	switch n := c.dice.IntN(14); {
@@ -129,7 +130,7 @@ func (c *class) disturb() {
 	case n == 11:
 		c.r.Script(c.now, c.pick("member freeze tabs ", "member thaw tabs ")+fmt.Sprint("tab", 1+c.dice.IntN(c.arrivals)))
 	default:
-		_ = seat.seat.Order(c.now, c.pick("crash", "crash", "leave", "restart", "restart")) // not every order fits every state
+		_ = seat.seat.Order(c.now, c.pick("crash", "crash", "leave", "restart", "restart")) // the seat may reject the order in its current state
 	}
 }
 
@@ -141,7 +142,7 @@ func (c *class) reconnect(seat *chair) {
 // reset empties the group and moves its offsets, as a presenter does.
 func (c *class) reset() {
 	c.mend()
-	c.run(100) // the seats hear that they are thawed
+	c.run(100) // let the thaw orders reach the seats
 	for _, seat := range c.seats {
 		_ = seat.seat.Order(c.now, "leave")
 	}
@@ -160,7 +161,7 @@ func (c *class) reset() {
 	c.mend()
 }
 
-// mend lets every consumer run again.
+// resumeAll thaws, reconnects and restarts the seats, and thaws the Kafka clients.
 func (c *class) mend() {
 	for i := 1; i <= c.arrivals; i++ {
 		c.r.Script(c.now, fmt.Sprint("member thaw tabs tab", i))
@@ -179,7 +180,7 @@ func (c *class) mend() {
 	}
 }
 
-// eachRecord calls visit for each record, and tells it whether the group has committed past the record.
+// eachRecord calls visit for each record. committed is true if the group has committed past the record.
 func (c *class) eachRecord(visit func(at place, committed bool)) {
 	e := c.r.World().Engine()
 	g, _ := e.Group(room.TabsGroup)
@@ -202,11 +203,12 @@ func (c *class) notePassed() {
 	})
 }
 
-// compare checks the account against the truth. It returns the number of records that are known to be missed.
+// compare checks the room's counts against what the consumers really processed. It returns the number of records
+// that the room must know were committed but never processed.
 func (c *class) compare() (missed int64) {
 	c.t.Helper()
 	for _, seat := range c.seats {
-		c.exchange(seat) // reports that are on their way arrive
+		c.exchange(seat) // deliver the reports that are in flight
 	}
 	c.notePassed()
 	w := c.r.World()
@@ -215,7 +217,7 @@ func (c *class) compare() (missed int64) {
 	c.eachRecord(func(at place, committed bool) {
 		n, unsure := w.Processed(room.TabsGroup, topic.ID, at.partition, at.offset), w.Unsure(room.TabsGroup, topic.ID, at.partition, at.offset)
 		if n > times[at] || n < times[at] && !unsure {
-			c.t.Fatalf("%v was processed %d times; the account says %d, unsure: %v", at, times[at], n, unsure)
+			c.t.Fatalf("record %v was processed %d times, but the room counts %d (unsure: %v)", at, times[at], n, unsure)
 		}
 		if committed && times[at] == 0 && !unsure {
 			missed++
@@ -223,10 +225,10 @@ func (c *class) compare() (missed int64) {
 	})
 	got, d := w.Totals(), w.Doubts()
 	if got.Duplicated > again || got.Duplicated < again && d.Unknown() == 0 {
-		c.t.Fatalf("%d records were processed again; the account has %+v and %+v", again, got, d)
+		c.t.Fatalf("got %d real duplicates, but the room has the totals %+v and the doubts %+v", again, got, d)
 	}
 	if got.Lost+got.Skipped > int64(len(c.passed)) {
-		c.t.Fatalf("%d records were missed; the account has %+v", len(c.passed), got)
+		c.t.Fatalf("only %d records were really missed, but the room counts more as lost or skipped: %+v", len(c.passed), got)
 	}
 	return missed
 }

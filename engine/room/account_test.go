@@ -11,7 +11,8 @@ import (
 	"partita/engine/sim"
 )
 
-// wantAccount checks the counts of the frame's ledger, and that its doubts contain each of some texts.
+// wantAccount checks the numbers of lost and duplicated records in the frame's ledger. It also checks that the
+// frame and the console show each of the given doubts.
 func (a *audit) wantAccount(lost, duplicated int64, doubts ...string) {
 	a.t.Helper()
 	l := a.r.Picture(24, "").Ledger
@@ -52,13 +53,14 @@ func TestAFrozenSeatIsCounted(t *testing.T) {
 		a.run(10_000)
 		_, after := a.truth()
 		if a.wantAccount(0, after); before == 0 || after <= before {
-			t.Errorf("%q: %d records were processed again while ann was frozen, and %d in the end", kind, before, after)
+			t.Errorf("%q: got %d duplicates while ann was frozen and %d at the end, want at least one while frozen and more at the end", kind, before, after)
 		}
 		a.wantSameAtHome()
 	}
 }
 
-// TestASeatCrashesAfterItsCommit: with commit=before, the records in hand are lost. A killed tab cannot say so.
+// TestASeatCrashesAfterItsCommit checks that with commit=before, a crashed seat's unprocessed records count as
+// lost. A killed tab cannot report, so its records count only as doubts.
 func TestASeatCrashesAfterItsCommit(t *testing.T) {
 	for _, killed := range []bool{false, true} {
 		a := newAudit(newHall(t))
@@ -78,18 +80,19 @@ func TestASeatCrashesAfterItsCommit(t *testing.T) {
 		record := a.shows("show record " + protocol.TopicPartition{Topic: "orders", Partition: truck}.String() + " 4")
 		why, _ := a.r.Ask("why record " + protocol.TopicPartition{Topic: "orders", Partition: truck}.String() + " 4")
 		if strings.Contains(record, "processed in tabs: 0 or more") != killed || strings.Contains(why, "It is not known whether") != killed {
-			t.Errorf("killed: %v, and the last record is shown as\n%s\n%s", killed, record, why)
+			t.Errorf("killed=%v: the last record must be shown as uncertain only if the tab was killed; got\n%s\n%s", killed, record, why)
 		}
 		if killed {
 			a.wantAccount(0, 0, "Tabs got up to 3 records")
 		} else if a.wantAccount(3, 0); !strings.Contains(a.shows("show ledger"), "commit=before") {
-			t.Errorf("the setting is not named: %s", a.shows("show ledger"))
+			t.Errorf("show ledger does not mention commit=before: %s", a.shows("show ledger"))
 		}
 		a.wantSameAtHome()
 	}
 }
 
-// TestASeatProcessesLate: a seat with commit=before wakes up and processes its records after newer records of their key.
+// TestASeatProcessesLate checks that records count as out of order when a thawed seat with commit=before processes
+// them after newer records with the same key.
 func TestASeatProcessesLate(t *testing.T) {
 	a := newAudit(newHall(t))
 	a.send(8)
@@ -121,7 +124,8 @@ func TestAKafkaClientIsNeverKnownToBeWell(t *testing.T) {
 	a.wantSameAtHome()
 }
 
-// TestTwoGroupsWithOneClientID: a fetch names no group, so the room does not take the second group's fetch for a repeat.
+// TestTwoGroupsWithOneClientID checks that the room does not count a second group's fetch as a repeat. A Fetch
+// request names no group, and both clients have the same client id.
 func TestTwoGroupsWithOneClientID(t *testing.T) {
 	a := newAudit(newHall(t))
 	a.wire("rdkafka", "")
@@ -141,7 +145,7 @@ func TestAKafkaClientCommitsWithoutFetching(t *testing.T) {
 	if err := app.consumer.Pause(a.now, "orders", truck); err != nil {
 		t.Fatal(err)
 	}
-	a.run(1_000) // its last fetch ends
+	a.run(1_000) // let the pending fetch finish
 	a.send(5)
 	if err := app.consumer.Seek(a.now, "orders", truck, 7); err != nil {
 		t.Fatal(err)
@@ -161,10 +165,11 @@ func TestAProducerWithoutIdempotenceIsADoubt(t *testing.T) {
 	a.wantAccount(0, 0, "wrote 1 record without idempotence")
 }
 
-// claim is a ToReport packet in which a tab says that it processed runs of the topic orders: partition, first offset, count.
+// claim builds a ToReport packet in which a tab reports processed records of the topic orders. Each run is
+// {partition, first offset, count}.
 func claim(before uint64, runs ...[3]uint64) []byte {
 	packet := append([]byte{room.ToReport}, make([]byte, 14)...)
-	packet[9] = 1 // more runs follow, so the tab keeps its records
+	packet[9] = 1 // flag: more runs follow, so the tab still holds its other records
 	packet = append(binary.LittleEndian.AppendUint64(packet, before), byte(len(runs)))
 	for _, run := range runs {
 		packet = binary.LittleEndian.AppendUint32(binary.LittleEndian.AppendUint32(packet, 1), uint32(run[0]))
@@ -173,7 +178,8 @@ func claim(before uint64, runs ...[3]uint64) []byte {
 	return packet
 }
 
-// TestAGuestReportsOnlyWhatItGot: a report counts for records that were sent to that tab, once for each delivery.
+// TestAGuestReportsOnlyWhatItGot checks that a tab's report counts only for records that were sent to that tab,
+// and only once per delivery.
 func TestAGuestReportsOnlyWhatItGot(t *testing.T) {
 	a := newAudit(newHall(t))
 	a.sit("ann", "")
@@ -203,16 +209,17 @@ func TestAGuestReportsOnlyWhatItGot(t *testing.T) {
 		eve.request(fetch)
 	}
 	if n := len(a.r.World().Loans()); n > 4096 {
-		t.Errorf("the room keeps %d loans", n)
+		t.Errorf("the room tracks %d unreported deliveries (Loans), want at most 4096", n)
 	}
 	for _, broken := range [][]byte{{room.ToReport}, claim(0, all)[:30], append(claim(0), 1), claim(0, make([][3]uint64, 9)...)} {
 		if a.r.Receive(a.now, eve.session, broken) == nil {
-			t.Errorf("the room takes the report %x", broken)
+			t.Errorf("the room accepted the malformed report %x, want an error", broken)
 		}
 	}
 }
 
-// TestRepeatsBeyondTheWindow: a ledger remembers 65,536 offsets of a partition. It does not call older records new.
+// TestRepeatsBeyondTheWindow checks that the ledger, which remembers 65,536 offsets per partition, counts repeats
+// of older records as doubts and not as first deliveries.
 func TestRepeatsBeyondTheWindow(t *testing.T) {
 	p := newTape(t)
 	for _, line := range []string{"pause", "topic create orders partitions=1", "consumer add c1 group=billing topics=orders auto.offset.reset=earliest",
@@ -221,6 +228,6 @@ func TestRepeatsBeyondTheWindow(t *testing.T) {
 	}
 	l, d := p.r.Picture(24, "").Ledger, p.r.World().Doubts()
 	if l.Duplicated != 65_536 || l.Duplicated+d.Forgotten != l.Acked || len(l.Doubts) != 1 {
-		t.Errorf("%+v, %+v", l, d)
+		t.Errorf("got ledger %+v and doubts %+v, want 65,536 duplicates and all other records as Forgotten", l, d)
 	}
 }

@@ -10,21 +10,20 @@ import (
 	"partita/engine/why"
 )
 
-// questionMost bounds a question, in bytes.
+// questionMost is the maximum size of a question, in bytes.
 const questionMost = 8192
 
-// Ask answers a question of a page, which changes nothing. An answer is text: a line for
-// each part, fields separated by tabs.
+// Ask answers a read-only question from a page. The answer is text, with one line per item and tabs between
+// fields. The questions are:
 //
-//	why THING          why it is as it is; package why says what there is and how it answers
-//	other why THING    the same about the run that stands beside the room's own
-//	complete LINE      how its last word may go on: that word, then a line for each way, with
-//	                   what it does
-//	same LINE          what one would tell Kafka's own tools or client; empty for nothing
-//	waits GROUP        for whom its rebalance waits, and how long at most; empty for nobody
-//	members GROUP      how many members the group has; 0 for a group that does not exist
-//	settings KIND NAME of a consumer, producer, topic or broker: name, value, default, what is
-//	                   valid, and flags: k of Kafka's, l cannot change now
+//	why THING          an explanation of THING's state; see package why for the things and the answer format
+//	other why THING    the same for the comparison run
+//	complete LINE      the last word of LINE, then one line per completion, with a hint
+//	same LINE          the equivalent of LINE in Kafka's own tools or client; empty if none exists
+//	waits GROUP        the members that the group's rebalance waits for, and the longest wait; may be empty
+//	members GROUP      the number of members; 0 if the group does not exist
+//	settings KIND NAME the settings of a consumer, producer, topic or broker: name, value, default,
+//	                   valid values and flags (k: a Kafka setting, l: cannot be changed now)
 func (r *Room) Ask(question string) (answer string, err error) {
 	verb, rest, _ := strings.Cut(question, " ")
 	world := r.world

@@ -6,14 +6,14 @@ import (
 	"partita/engine/sim"
 )
 
-// besides is what a room keeps for the picture of the run that stands beside its own.
+// besides holds the state for drawing the comparison run, which runs next to the room's own run.
 type besides struct {
 	builder *scene.Builder
 	frame   scene.Frame
 }
 
-// openBeside makes ready for the picture of another run. It gives what that run's timeline
-// keeps beside the world.
+// openBeside sets up the frame builder for a comparison run. It returns the functions with which that run's
+// timeline saves and restores the builder's state.
 func (r *Room) openBeside(w *sim.World) (save func() any, load func(any)) {
 	b := scene.NewBuilder(w)
 	b.Open = r.config.Open
@@ -23,8 +23,8 @@ func (r *Room) openBeside(w *sim.World) (save func() any, load func(any)) {
 	return func() any { return b.Kept() }, func(kept any) { b.Restore(kept.(scene.Kept)) }
 }
 
-// AppendComparisonFrame appends a FromBeside packet: the frame of the run that stands beside this one.
-// It appends nothing when none does.
+// AppendComparisonFrame appends a FromBeside packet with the frame of the comparison run. It appends nothing if no
+// comparison is running.
 func (r *Room) AppendComparisonFrame(dst []byte, cells uint16, topic string) []byte {
 	if w, _ := r.runner.Other(); w == nil {
 		return dst

@@ -8,8 +8,8 @@ import (
 	"partita/engine/room"
 )
 
-// TestBeside: a second run goes in step with the room's own and is drawn apart; lines go
-// to both, and the room's own run is none the wiser.
+// TestBeside checks that a comparison run advances in step with the room's own run and has its own frame. Script
+// lines must reach both runs, and the comparison must not change the room's own run.
 func TestBeside(t *testing.T) {
 	const script = `topic create orders partitions=2
 producer add p1 topic=orders rate=5/s keys=truck-1..truck-4 acks=1
@@ -40,27 +40,27 @@ advance 3s`
 	}
 	f := r.Picture(24, "")
 	if f.Compared != "process=900ms" || len(f.Figures) == 0 {
-		t.Fatalf("compared %q with %d figures", f.Compared, len(f.Figures))
+		t.Fatalf("got comparison %q with %d figures, want process=900ms and at least one figure", f.Compared, len(f.Figures))
 	}
 	differs := false
 	for _, d := range f.Figures {
 		differs = differs || d.Here != d.There
 	}
 	if !differs {
-		t.Errorf("a handler that takes 45 times as long makes no difference: %+v", f.Figures)
+		t.Errorf("the figures of both runs are equal, although processing takes 45 times as long in the comparison run: %+v", f.Figures)
 	}
 	here, there := string(r.Frame(nil, 24, "")), string(r.AppendComparisonFrame(nil, 24, ""))
 	if there == "" || here[0] != room.FromFrame || there[0] != room.FromBeside || here[1:] == there[1:] {
-		t.Error("the two runs are not drawn apart")
+		t.Error("want a FromFrame packet and a FromBeside packet with different frames")
 	}
 	if !strings.Contains(there, "c2") {
-		t.Error("the line did not reach the other run")
+		t.Error("consumer c2 is missing from the comparison run's frame: the script line did not reach that run")
 	}
 	if got, want := r.World().Engine().Digest(), alone.World().Engine().Digest(); got != want {
-		t.Errorf("digest %x with a run beside it, %x without", got, want)
+		t.Errorf("got digest %x with a comparison run, want %x as without it", got, want)
 	}
 	r.Script(5000, "compare end")
 	if len(r.AppendComparisonFrame(nil, 24, "")) > 0 || r.Picture(24, "").Compared != "" {
-		t.Error("the other run is still there")
+		t.Error("the comparison run still exists after \"compare end\"")
 	}
 }

@@ -6,18 +6,18 @@ import (
 	"partita/engine/script"
 )
 
-// What a server needs of a room to ask a class something in it (web/class).
+// This file has the parts of Room that the server uses to run a lesson with a class (web/class).
 
-// Guest is who a session is.
+// Guest describes the user of a session.
 type Guest struct {
 	Visitor
 	Session Session
-	Seat    string // by which its tab is known, also after a reload; empty for a page that looks
-	Person  string // who sits there: a participant's browser has many tabs, and one voice
-	Called  string // as the room calls it
+	Seat    string // identifies the tab, also across reloads; empty for a page without a seat
+	Person  string // identifies the person, so that several tabs of one browser have one vote
+	Called  string // the display name in the room
 }
 
-// Guests lists the sessions that have said hello.
+// Guests returns the guests of all sessions that have sent their hello packet.
 func (r *Room) Guests() (all []Guest) {
 	for _, s := range r.sessions {
 		if s.hello {
@@ -27,7 +27,8 @@ func (r *Room) Guests() (all []Guest) {
 	return all
 }
 
-// Guest is one of them.
+// Guest returns the guest of a session. ok is false if the session does not exist or has not sent its hello
+// packet.
 func (r *Room) Guest(id Session) (g Guest, ok bool) {
 	s := r.session(id)
 	if s == nil || !s.hello {
@@ -40,7 +41,7 @@ func (s *session) guest() Guest {
 	g := Guest{Visitor: s.who, Session: s.id, Called: s.name}
 	switch {
 	case s.tab == nil:
-	case s.tab.key == "": // it does not come back
+	case s.tab.key == "": // a tab without a key cannot reconnect
 		g.Seat = "session " + itoa(int32(s.id))
 	default:
 		g.Seat = s.tab.key
@@ -51,7 +52,7 @@ func (s *session) guest() Guest {
 	return g
 }
 
-// Order gives what stands after a word, where a script is one line that begins with it.
+// Order reports whether the script is a single line that begins with word, and returns the rest of that line.
 func (s *Script) Order(word string) (rest string, ok bool) {
 	if len(s.lines) != 1 {
 		return "", false
@@ -60,7 +61,7 @@ func (s *Script) Order(word string) (rest string, ok bool) {
 	return strings.TrimSpace(rest), first == word
 }
 
-// Answer ends a script that is one line, which somebody else has carried out.
+// Answer finishes a one-line script that the caller has executed itself, with the given output or error.
 func (s *Script) Answer(said string, err error) {
 	result := Result{Line: 1, Text: strings.TrimSpace(s.lines[0]), Output: said, told: said}
 	if err != nil {

@@ -7,8 +7,8 @@ import (
 	"partita/engine/room"
 )
 
-// TestSeatKeepsItsQuestion: a phone that was away for a moment goes on where it was, for what somebody does
-// there is not to be lost; when the lesson is over meanwhile, it learns that, too.
+// TestSeatKeepsItsQuestion checks that a seat keeps the class's question across a short reconnect, so that the
+// participant's work is not lost. If the lesson ended during the disconnect, the seat must clear the question.
 func TestSeatKeepsItsQuestion(t *testing.T) {
 	seat, err := room.NewSeat("room=main\ngroup.id=tabs\ntopics=orders")
 	if err != nil {
@@ -35,14 +35,14 @@ func TestSeatKeepsItsQuestion(t *testing.T) {
 	at(5200, asked+"{2}")
 	at(9000)
 	if len(told) != 2 || told[1] != "{2}" {
-		t.Fatalf("its page hears %q", told)
+		t.Fatalf("the page received the questions %q, want {1} and {2}", told)
 	}
 	at(20_000, welcome)
 	at(21_000)
 	if len(told) != 2 {
-		t.Error("the page forgets the question before the room could say it again")
+		t.Error("the seat cleared the question before the room had time to resend it")
 	}
 	if at(23_000); len(told) != 3 || told[2] != "" {
-		t.Errorf("the lesson is over, and its page hears %q", told)
+		t.Errorf("after the lesson ended, the page received %q, want an empty third message", told)
 	}
 }

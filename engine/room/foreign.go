@@ -8,24 +8,24 @@ import (
 	"partita/engine/sim"
 )
 
-// WireBase is the first session of a client that speaks in commands instead of packets: a
-// Kafka client that came over TCP. The room knows nothing of it but its number, so the
-// number is all that such a session costs.
+// WireBase is the start of the session ids for Kafka clients that connect over TCP. These clients submit commands
+// instead of packets. The room stores no state for such a session, so the session costs only its id.
 const WireBase Session = sim.WireBase
 
-// OpenWire begins the session of a client that speaks in commands. Its replies go to
-// OnWire; its members of groups show the address and the client id that they join with.
+// OpenWire returns a new session for a Kafka client. The session's replies go to OnWire. Its group members are
+// shown with the address and client id that they joined with.
 func (r *Room) OpenWire() Session {
 	r.wires++
 	return WireBase + r.wires
 }
 
-// CloseWire ends such a session. As in Kafka its members stay until they leave or time out.
+// CloseWire ends the session of a Kafka client. As in Kafka, its group members remain until they leave or time
+// out.
 func (r *Room) CloseWire(now protocol.Time, id Session) {
 	r.Submit(now, 0, id, 0, &protocol.Disconnect{})
 }
 
-// submit gives the world a command of a client from outside, and writes it down.
+// submit records a command from an external client and passes it to the world.
 func (r *Room) submit(broker int32, from Session, tok protocol.Token, cmd protocol.Command) {
 	if r.due(); r.config.Recorder != nil {
 		r.config.Recorder.Command(broker, from, tok, cmd)
@@ -33,8 +33,8 @@ func (r *Room) submit(broker int32, from Session, tok protocol.Token, cmd protoc
 	r.world.SubmitTo(broker, from, tok, cmd)
 }
 
-// Submit applies a command of a client that speaks in commands, at one broker (0 for
-// whichever is right). What it answers at once has gone to OnWire on return.
+// Submit applies a Kafka client's command at the given broker; 0 means the responsible broker. Immediate replies
+// are passed to OnWire before Submit returns.
 func (r *Room) Submit(now protocol.Time, broker int32, from Session, tok protocol.Token, cmd protocol.Command) {
 	r.Advance(now, packetMost)
 	if what := script.Asks(cmd); what != "" {

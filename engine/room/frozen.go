@@ -7,29 +7,31 @@ import (
 	"partita/engine/sim"
 )
 
-// A presenter can freeze a tab's consumer as any other client from elsewhere ("member freeze"). Its page stands
-// still then and says who it was. What it asks for its members all the same waits here, so that no page goes on
-// in secret; and one that is loaded again is frozen still.
+// A presenter can freeze a tab's consumer with "member freeze", like any other external client. The tab's page
+// then pauses and shows which presenter froze it. If the page still sends commands for its members, the room
+// buffers them, so a page cannot ignore the freeze. A tab stays frozen after a reload.
 
-// What a tab hears of that, the first word of a FromOrder packet.
+// The orders that freeze and thaw a tab. Each is the first word of a FromOrder packet.
 const (
-	orderFreeze = "freeze" // for so many milliseconds already
+	orderFreeze = "freeze" // its argument is the milliseconds since the freeze began
 	orderThaw   = "thaw"
 )
 
-// heldMost bounds what waits of a frozen tab: it may have had some requests under way.
+// maxFrozenCommands limits the commands that are buffered for a frozen tab. A few requests may have been in flight
+// when the tab was frozen.
 const heldMost = 16
 
-// returnsMost is for how long a frozen tab that was closed may be one that is loaded again, in milliseconds.
+// reloadTimeoutMs is how long the room remembers a frozen tab after it was closed, in case the page is being
+// reloaded.
 const returnsMost = 60_000
 
-// freeze is what a room knows of a frozen tab.
+// freeze is the state of a frozen tab.
 type freeze struct {
-	member string // Kafka's member id, with which it was frozen; empty: it runs
-	by     string // who it was, as a phrase
+	member string // Kafka's member id of the frozen member; empty if the tab is not frozen
+	by     string // a phrase that names the presenter who froze the tab
 	since  protocol.Time
-	closed protocol.Time // its last connection
-	held   []request     // that came meanwhile
+	closed protocol.Time // when the tab's last connection closed
+	held   []request     // commands that arrived while the tab was frozen
 }
 
 // request is a command that a session has sent.
@@ -38,9 +40,10 @@ type request struct {
 	body []byte
 }
 
-// refrozen hears that clients were frozen, or thawed.
+// syncFrozenTabs runs when external clients were frozen or thawed. It notifies the affected tabs, and applies the
+// buffered commands of thawed tabs.
 func (r *Room) refrozen() {
-	for _, t := range slices.Clone(r.tabs) { // what has waited may end some
+	for _, t := range slices.Clone(r.tabs) { // clone the list, because buffered commands may remove tabs
 		at := slices.IndexFunc(r.world.Outsiders(), func(o sim.Outsider) bool {
 			return o.Member == t.freeze.member || t.freeze.member == "" && t.has(o.Member)
 		})
@@ -56,7 +59,7 @@ func (r *Room) refrozen() {
 			})
 			for _, h := range held {
 				if s := r.session(h.from); s != nil {
-					_ = r.command(s, h.body) // it was read before it was held
+					_ = r.command(s, h.body) // the command was already validated before it was buffered
 				}
 			}
 		}
@@ -66,7 +69,7 @@ func (r *Room) refrozen() {
 	}
 }
 
-// eachOf does something for each open session of a tab.
+// eachSessionOf calls do for each open session of a tab.
 func (r *Room) eachOf(t *tab, do func(s *session)) {
 	for _, s := range r.sessions {
 		if s.tab == t {
@@ -75,18 +78,19 @@ func (r *Room) eachOf(t *tab, do func(s *session)) {
 	}
 }
 
-// tellFrozen tells a tab that it is frozen, by whom, and since when.
+// sendFreezeOrder tells a tab that it is frozen, for how long it has been frozen, and which presenter froze it.
 func (r *Room) tellFrozen(s *session) {
 	f := &s.tab.freeze
 	r.tell(s, orderFreeze, itoa(int32(r.world.Now()-f.since)), f.by)
 }
 
-// returns tells whether a closed tab is kept because it was frozen, and may come back.
+// awaitsReload reports whether a closed tab must be kept, because it is frozen and may still be reloaded.
 func (r *Room) returns(t *tab) bool {
 	return t.freeze.member != "" && r.world.Now()-t.freeze.closed < returnsMost
 }
 
-// holds keeps a command of a frozen tab that speaks for a member, until it goes on.
+// bufferIfFrozen reports whether a command must not run now, because the tab is frozen and the command acts for a
+// group member. It buffers such a command until the thaw, or drops it if the buffer is full.
 func (t *tab) holds(from Session, body []byte, cmd protocol.Command) bool {
 	if _, members, _ := Speaks(cmd); t.freeze.member == "" || len(members) == 0 {
 		return false
@@ -97,7 +101,7 @@ func (t *tab) holds(from Session, body []byte, cmd protocol.Command) bool {
 	return true
 }
 
-// unfreeze forgets that a tab is frozen: its consumer is no more.
+// unfreeze clears a tab's frozen state after its consumer has ended.
 func (r *Room) unfreeze(t *tab) {
 	if member := t.freeze.member; member != "" {
 		t.freeze = freeze{}

@@ -10,38 +10,37 @@ import (
 	"partita/engine/tools"
 )
 
-// Result is what one script line gave.
+// Result is the outcome of one script line.
 type Result struct {
-	Line   int    // from 1
-	Text   string // the line
-	Output string // empty if it had nothing to say
-	Error  string // empty if it went well
-	told   string // the output or the error, as a phrase
+	Line   int    // line number, starting at 1
+	Text   string // the text of the line
+	Output string // empty if the line printed nothing
+	Error  string // empty if the line succeeded
+	told   string // the output or the error in translatable form (see sim.Say)
 }
 
-// Told is the output or the error, as a phrase, which each page tells in its own language.
+// Phrase returns the output or the error in translatable form, so that each page can show it in its own language.
 func (r *Result) Told() string { return r.told }
 
-// Script is lines that run one after another. It goes on after a line that fails. Blank
-// lines and comments have no result.
+// Script is a list of lines that run in order. It continues after a line that fails. Blank lines and comments have
+// no result.
 type Script struct {
 	Results []Result
-	Denied  int // lines that only presenters may run
+	Denied  int // number of lines refused because only presenters may run them
 	lines   []string
 	next    int
-	looked  bool // so far it did nothing else
-	cut     bool // there were more
-	said    int  // bytes, so far
+	looked  bool // true if all lines so far were read-only
+	cut     bool // true if Cut removed lines
+	said    int  // bytes of output and errors so far
 }
 
-// Where lines come from others, saidMost bounds what one of them says, and scriptSaidMost what all
-// of a script say together, in bytes.
+// Output limits in a live room, in bytes: saidMost for one line, and scriptSaidMost for a whole script.
 const (
 	saidMost       = 512 << 10
 	scriptSaidMost = 2 << 20
 )
 
-// NewScript makes a script of the lines of a text.
+// NewScript splits a text into the lines of a script. It keeps at most linesMost lines.
 func NewScript(text string) *Script {
 	s := &Script{lines: strings.Split(text, "\n"), looked: true}
 	if len(s.lines) > linesMost {
@@ -50,21 +49,21 @@ func NewScript(text string) *Script {
 	return s
 }
 
-// Len is the number of lines.
+// Len returns the number of lines.
 func (s *Script) Len() int { return len(s.lines) }
 
-// Cut takes away all lines after the first n. The result of the next one says so.
+// Cut removes all lines after the first n. Run then adds a result that says that these lines were not run.
 func (s *Script) Cut(n int) { s.lines, s.cut = s.lines[:n], true }
 
-// Script runs lines of whose room it is.
+// Script runs lines with the rights of the room's owner and returns their results.
 func (r *Room) Script(now protocol.Time, lines string) []Result {
 	s := NewScript(lines)
 	r.Run(now, &Visitor{}, s, nil)
 	return s.Results
 }
 
-// Run goes on with a visitor's script until it is done, or until enough says so between two
-// lines.
+// Run continues a visitor's script and reports whether the script is finished. If enough is not nil, Run calls it
+// after each line and stops early when it returns true.
 func (r *Room) Run(now protocol.Time, who *Visitor, s *Script, enough func() bool) (done bool) {
 	r.Advance(now, packetMost)
 	r.world.By(who.signs())
@@ -104,8 +103,8 @@ func (r *Room) Run(now protocol.Time, who *Visitor, s *Script, enough func() boo
 	return true
 }
 
-// count counts what a line has said. cut: it had more to say. When there is no room for more, the
-// result of one more line says so.
+// countOutput adds the size of a line's output to the script's total. cut is true if that output was truncated.
+// When the total reaches scriptSaidMost, countOutput adds a result that says that further output is hidden.
 func (s *Script) count(result *Result, cut bool) {
 	left := scriptSaidMost - s.said
 	if s.said += len(result.Output) + len(result.Error); left <= 0 || s.said < scriptSaidMost && (!cut || left >= saidMost) {
@@ -116,7 +115,7 @@ func (s *Script) count(result *Result, cut bool) {
 	s.Results = append(s.Results, Result{Line: result.Line, Output: sim.Plain(told), told: told})
 }
 
-// line runs one line, which may say so many bytes in a live room.
+// runScriptLine runs one line and returns its result. In a live room, the output is limited to left bytes.
 func (r *Room) line(number int, line string, left int) Result {
 	result := Result{Line: number, Text: line}
 	if r.config.Live {
@@ -132,7 +131,7 @@ func (r *Room) line(number int, line string, left int) Result {
 		result.told = said
 	}
 	if err != nil {
-		if !tools.IsLine(line) { // a tool prints the rows that it could read, and then names the missing rows
+		if !tools.IsLine(line) { // A Kafka tool keeps its partial output before the error.
 			result.told = ""
 		}
 		result.Error, result.told = err.Error(), tools.Told(result.told, err)
@@ -140,7 +139,7 @@ func (r *Room) line(number int, line string, left int) Result {
 	return result
 }
 
-// Looked reports whether the last script only looked: nobody has anything new to see.
+// WasReadOnly reports whether the last script changed nothing, so that viewers need no new frame.
 func (r *Room) Looked() bool { return r.looked }
 
 func (r *Room) runScript(now protocol.Time, s *session, body []byte) error {
@@ -153,8 +152,8 @@ func (r *Room) runScript(now protocol.Time, s *session, body []byte) error {
 	return nil
 }
 
-// Scripted reads a packet of a session that is a script, for an owner who runs it piece by
-// piece and then gives the packet to Told; ok is false for any other packet.
+// ParseScriptPacket returns the script in a session's ToScript packet, and the visitor that sent it. ok is false
+// for any other packet. The caller can run the script in steps and then pass the packet to AddResults.
 func (r *Room) Scripted(id Session, packet []byte) (who Visitor, lines *Script, ok bool) {
 	s := r.session(id)
 	if s == nil || !s.hello || len(packet) < 5 || packet[0] != ToScript {
@@ -163,14 +162,14 @@ func (r *Room) Scripted(id Session, packet []byte) (who Visitor, lines *Script, 
 	return s.who, NewScript(string(packet[5:])), true
 }
 
-// AddResults queues the results of such a script.
+// AddResults queues the results of a script from ParseScriptPacket for the session that sent the packet.
 func (r *Room) AddResults(id Session, packet []byte, lines *Script) {
 	if s := r.session(id); s != nil {
 		r.told(s, packet[1:5], lines.Results)
 	}
 }
 
-// told queues results under the number of the packet that asked for them.
+// queueResults queues a FromResult packet. number is the request number from the ToScript packet.
 func (r *Room) told(s *session, number []byte, results []Result) {
 	packet := append(append(s.out.bytes, FromResult), number...)
 	for i := range results {
@@ -185,7 +184,7 @@ func (r *Room) told(s *session, number []byte, results []Result) {
 	r.queued(s)
 }
 
-// clock is the room's own clock, for the verbs play, pause and speed.
+// clock lets the script commands play, pause and speed control the room's time.
 type clock struct{ r *Room }
 
 func (c clock) Play() { c.r.paused, c.r.until, c.r.changed = false, protocol.Forever, true }
@@ -197,5 +196,5 @@ func (c clock) PlayFor(ms protocol.Time) {
 
 func (c clock) Pause() { c.r.paused, c.r.changed = true, true }
 
-// SetSpeed sets virtual time against the caller's, in thousandths.
+// SetSpeed sets the ratio of simulated time to the caller's time, in thousandths.
 func (c clock) SetSpeed(thousandths int32) { c.r.speed, c.r.changed = int64(thousandths), true }

@@ -5,7 +5,7 @@ import (
 	"testing"
 )
 
-// TestLooking: a line that only looks leaves the frames of all viewers as they are.
+// TestLooking checks that a read-only line does not invalidate the cached frames.
 func TestLooking(t *testing.T) {
 	r, err := New(Config{Code: "own", Seed: 1, Script: "topic create orders\nproducer add p1 topic=orders rate=5/s\nconsumer add c1 group=billing topics=orders\nadvance 9s"})
 	if err != nil {
@@ -28,19 +28,19 @@ func TestLooking(t *testing.T) {
 		before := r.World().Engine().Digest()
 		for _, result := range r.Script(0, c.lines) {
 			if result.Error != "" {
-				t.Errorf("%s: %s", result.Text, result.Error)
+				t.Errorf("line %s failed: %s", result.Text, result.Error)
 			}
 		}
 		if r.changed == c.looked || r.Looked() != c.looked {
-			t.Errorf("%q: the frames are kept: %v, want %v", c.lines, !r.changed, c.looked)
+			t.Errorf("%q: cached frames kept = %v, want %v", c.lines, !r.changed, c.looked)
 		}
 		if c.looked && r.World().Engine().Digest() != before {
-			t.Errorf("%q changed the world", c.lines)
+			t.Errorf("%q changed the digest, want it to be read-only", c.lines)
 		}
 	}
 }
 
-// TestFull: a room without memory stands still and says so once, until somebody plays on.
+// TestFull checks that a room pauses when its memory is full, shows one note about it, and continues after "play".
 func TestFull(t *testing.T) {
 	r, err := New(Config{Code: "own", Seed: 1, Script: "topic create orders\nproducer add p1 topic=orders rate=5/s"})
 	if err != nil {
@@ -59,17 +59,16 @@ func TestFull(t *testing.T) {
 		}
 	}
 	if !f.Paused || f.Time != int64(stood) || told != 1 {
-		t.Errorf("paused %v at %d, told %d times", f.Paused, f.Time, told)
+		t.Errorf("with full memory: got paused=%v at %d ms and %d notes about memory, want a pause and 1 note", f.Paused, f.Time, told)
 	}
 	r.Script(6_000, "play")
 	r.Advance(7_000, 0)
 	if now := r.World().Now(); now == stood {
-		t.Errorf("played on: %d", now)
+		t.Errorf("after play: the time is still %d ms, want it to advance", now)
 	}
 }
 
-// BenchmarkFrame is what a viewer's frame costs after a line that looks and after one that
-// changes something.
+// BenchmarkFrame measures the cost of a frame after a read-only line and after a line that changes the room.
 func BenchmarkFrame(b *testing.B) {
 	for name, line := range map[string]string{"looked": "kafka-topics --describe --topic orders", "changed": "pause"} {
 		b.Run(name, func(b *testing.B) {

@@ -8,35 +8,35 @@ import (
 	"partita/engine/sim"
 )
 
-// TabsGroup is the consumer group that a tab joins when it takes a seat, and TabsTopic the
-// topic that it reads.
+// TabsGroup is the consumer group that a tab joins when it takes a seat. TabsTopic is the topic that the tab
+// reads.
 const (
 	TabsGroup = "tabs"
 	TabsTopic = "orders"
 
-	// TabsPartitions is how many that topic has at first.
+	// TabsPartitions is the initial number of partitions of TabsTopic.
 	TabsPartitions = 6
 )
 
 const (
-	// liveLatencyMs is the one-way latency of simulated clients in a live room: enough to see
-	// records fly. That between its brokers is brokerLatencyMs.
+	// One-way latencies in a live room. liveLatencyMs applies to simulated clients, and is long enough to see
+	// records move on the stage. brokerLatencyMs applies between brokers.
 	liveLatencyMs, brokerLatencyMs = 150, 1
-	// warmUp is how long a room's brokers have been at work before it opens, in
-	// milliseconds: they hear of topics and elect coordinators.
+	// warmUp is how long the brokers run before a room opens, in milliseconds. They need this time to receive
+	// topic metadata and to elect coordinators.
 	warmUp = 2000
 )
 
-// liveBroker is what a live room's broker sets apart from Kafka's defaults: a topic
-// that says nothing else keeps 8 MiB a partition, so that a producer may run for days in little
-// memory (see also engine.Config.Live). A class does not wait 45 s for a session.
+// liveBroker holds the broker settings of a live room that differ from Kafka's defaults. By default a partition
+// retains 8 MiB, so that a producer can run for days in little memory (see also engine.Config.Live). Session
+// timeouts are short, so that a class does not have to wait 45 s.
 var liveBroker = []protocol.ConfigEntry{
 	{Name: "log.retention.bytes", Value: "8388608"},
 	{Name: "log.segment.bytes", Value: "1048576"},
 	{Name: "offsets.topic.segment.bytes", Value: "1048576"},
 	{Name: "transaction.state.log.segment.bytes", Value: "1048576"},
 	{Name: "share.coordinator.state.topic.segment.bytes", Value: "1048576"},
-	// As for tabs (NewSeat): who comes or goes is seen soon.
+	// Short timeouts, as in NewSeat, so that users soon see a member join or leave.
 	{Name: "group.consumer.session.timeout.ms", Value: "10000"},
 	{Name: "group.consumer.heartbeat.interval.ms", Value: "500"},
 	{Name: "group.share.session.timeout.ms", Value: "10000"},
@@ -48,12 +48,12 @@ func liveID(seed uint64, start protocol.Time) uint32 {
 	return max(1, uint32(rand.NewPCG(seed, uint64(start)).Uint64()))
 }
 
-// NewLive makes a live room as it is at first, on a server and in the tabs of a browser: with
-// the topic and the group of the tabs. config.Script runs after the topic is there, and
-// config.Broker comes on top of what live rooms set.
+// NewLive creates a live room with TabsTopic and TabsGroup. Both the server and the browser use it. config.Script
+// runs after the topic is created, and config.Broker overrides the settings in liveBroker.
 func NewLive(config Config) (*Room, error) { return newLive(config, nil) }
 
-// newLive is NewLive for a room that somebody may prepare, who then makes the topic.
+// newLive implements NewLive. If prepare is not nil, newLive calls it during the warm-up, and prepare must create
+// TabsTopic.
 func newLive(config Config, prepare func(r *Room, now protocol.Time) error) (*Room, error) {
 	now := config.Start
 	config.Live, config.Start = true, now-warmUp
@@ -64,7 +64,7 @@ func newLive(config Config, prepare func(r *Room, now protocol.Time) error) (*Ro
 	}
 	r, err := New(config)
 	if err == nil && prepare != nil {
-		err = prepare(r, now-warmUp/2) // the brokers are there by then
+		err = prepare(r, now-warmUp/2) // The brokers are up by this time.
 	}
 	if err != nil {
 		return nil, err
@@ -72,20 +72,20 @@ func newLive(config Config, prepare func(r *Room, now protocol.Time) error) (*Ro
 	return r, r.openGroup(now)
 }
 
-// tabsTopic is the line that makes the topic of the tabs.
+// tabsTopic returns the script line that creates TabsTopic.
 func tabsTopic(config *Config) string {
 	replicas := min(3, max(1, config.Cluster.Brokers))
 	return "topic create " + TabsTopic + " partitions=" + itoa(TabsPartitions) + " replication=" + itoa(int32(replicas)) + "\n"
 }
 
-// openGroup makes the tabs' group, so that it is there to see before anybody joins: as in
-// Kafka, a group without members is one that has committed offsets.
+// openGroup creates TabsGroup, so that the group is visible before the first tab joins. It commits offsets
+// because, as in Kafka, a group without members exists only if it has committed offsets.
 func (r *Room) openGroup(now protocol.Time) error {
-	r.submit(0, sim.AdminSession, 0, &protocol.FindCoordinator{Key: TabsGroup}) // the brokers make its topic
+	r.submit(0, sim.AdminSession, 0, &protocol.FindCoordinator{Key: TabsGroup}) // creates __consumer_offsets
 	r.Advance(now, 0)
 	topic, _ := r.world.Engine().Topic(TabsTopic)
 	if _, there := r.world.Engine().Group(TabsGroup); there || topic.Partitions == 0 {
-		return nil // somebody has prepared it otherwise
+		return nil // The room's script has created the group or deleted the topic.
 	}
 	commit := &protocol.OffsetCommit{Group: TabsGroup, Generation: -1}
 	for p := range protocol.Partition(topic.Partitions) {

@@ -9,8 +9,8 @@ import (
 	"partita/engine/room"
 )
 
-// TestLiveRetention: a live room deletes by size within 10 s. It deletes by time when Kafka does: 30 s after
-// the start of a broker, and then every 5 minutes.
+// TestLiveRetention checks that a live room applies size-based retention within 10 s. Time-based retention follows
+// Kafka's schedule: 30 s after a broker starts, and then every 5 minutes.
 func TestLiveRetention(t *testing.T) {
 	const start, year = 1_800_000_000_000, 365 * 24 * 3_600_000
 	r, err := room.NewLive(room.Config{Code: "main", Start: start, Script: "topic create small partitions=1 retention.bytes=1048576\n"})
@@ -32,7 +32,7 @@ func TestLiveRetention(t *testing.T) {
 		}
 		topic, _ := r.World().Engine().Topic(name)
 		if p, _ := r.World().Engine().Partition(topic.ID, 0); p.LogStart != first {
-			t.Errorf("after %d s %s begins at %d, want %d", seconds, name, p.LogStart, first)
+			t.Errorf("after %d s: log start offset of %s is %d, want %d", seconds, name, p.LogStart, first)
 		}
 	}
 	write("orders", now-year, 1)

@@ -8,9 +8,9 @@ import (
 	"partita/engine/room"
 )
 
-// BenchmarkMillion is a playground in which a million records a second of its time are
-// produced, stored, fetched and processed, with its past kept and a frame made every
-// 16 ms. It reports the nanoseconds that one record takes, end to end.
+// BenchmarkMillion produces, stores, fetches and processes a million records per simulated second in a playground.
+// The room keeps its timeline and builds a frame every 16 ms. The benchmark reports the end-to-end nanoseconds per
+// record.
 func BenchmarkMillion(b *testing.B) {
 	lines := "topic create orders partitions=64\n"
 	for i := range 10 {

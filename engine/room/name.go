@@ -2,11 +2,11 @@ package room
 
 import "strings"
 
-// friendly are the names of tabs that did not say one.
+// friendly lists the names for tabs that do not ask for a name.
 var friendly = strings.Fields(`Otter Heron Lynx Wren Badger Puffin Koala Finch Moose Gecko Llama Falcon Panda Beaver Swan Tiger
 	Walrus Robin Bison Raven Dolphin Hare Zebra Owl Camel Seal Crane Hedgehog Stork Turtle Fox Penguin`)
 
-// freeName gives a tab a name that nobody else has.
+// freeName returns an unused name for a tab, based on wanted. For other sessions it returns wanted unchanged.
 func (r *Room) freeName(wanted string, s *session) string {
 	if s.role != RoleTab {
 		return wanted
@@ -14,8 +14,8 @@ func (r *Room) freeName(wanted string, s *session) string {
 	return FreeName(wanted, func(name string) bool { return r.taken(name, s) })
 }
 
-// taken tells whether somebody else than a session is called so: another tab, a presenter, or a simulated
-// client.
+// isNameTaken reports whether session s must not use a name because another tab, a presenter or a simulated client
+// has it.
 func (r *Room) taken(name string, s *session) bool {
 	same := r.config.Same
 	if same == nil {
@@ -32,8 +32,8 @@ func (r *Room) taken(name string, s *session) bool {
 	return r.world.Consumer(name) != nil || r.world.Producer(name) != nil
 }
 
-// Suggest gives a name that is free, for somebody who is about to take a seat: each time another one, so
-// that a class that sits down at once has as many.
+// SuggestName returns an unused name for a user who is about to take a seat. It rotates through the names, so that
+// users who join at the same time get different suggestions.
 func (r *Room) Suggest() string {
 	for range friendly {
 		r.suggested++
@@ -44,8 +44,8 @@ func (r *Room) Suggest() string {
 	return r.freeName("", &session{role: RoleTab})
 }
 
-// FreeName is the name that somebody asks for, with a number where it is taken; without a wish it is a
-// friendly one.
+// FreeName returns wanted, with a number appended if that name is taken. If wanted is empty, FreeName picks an
+// unused animal name.
 func FreeName(wanted string, taken func(name string) bool) string {
 	if wanted != "" && !taken(wanted) {
 		return wanted

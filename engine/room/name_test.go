@@ -6,8 +6,8 @@ import (
 	"partita/engine/room"
 )
 
-// TestFriendlyNames: who says no name has one that nobody else has, and so has who is only about to sit
-// down, however many do at once.
+// TestFriendlyNames checks that tabs without a name get unique names, and that users who ask at the same time get
+// different suggestions.
 func TestFriendlyNames(t *testing.T) {
 	h := newHall(t)
 	suggested := map[string]bool{}
@@ -15,7 +15,7 @@ func TestFriendlyNames(t *testing.T) {
 		suggested[h.r.Suggest()] = true
 	}
 	if len(suggested) != 30 || suggested[""] {
-		t.Errorf("thirty people are suggested %d names: %v", len(suggested), suggested)
+		t.Errorf("got %d distinct suggestions, want 30: %v", len(suggested), suggested)
 	}
 	seats := map[string]bool{}
 	for range 70 {
@@ -25,12 +25,12 @@ func TestFriendlyNames(t *testing.T) {
 		seats[name] = true
 	}
 	if len(seats) != 70 || !seats["Otter"] || !seats["Otter 2"] || seats[""] {
-		t.Errorf("seventy seats have %d names: %v", len(seats), seats)
+		t.Errorf("got %d distinct seat names, want 70, including Otter and Otter 2: %v", len(seats), seats)
 	}
 	if name := h.r.Suggest(); seats[name] {
-		t.Errorf("%s is suggested, and taken", name)
+		t.Errorf("the suggested name %s is already taken", name)
 	}
 	if got := room.FreeName("Kim", func(name string) bool { return name == "Kim" || name == "Kim 2" }); got != "Kim 3" {
-		t.Errorf("a third Kim is called %s", got)
+		t.Errorf("got name %s for a third Kim, want Kim 3", got)
 	}
 }

@@ -6,25 +6,26 @@ import (
 	"partita/engine/sim"
 )
 
-// opening is the script that a room begins with. One that takes long goes on while the room
-// is looked at already: an advance in pieces, and between any two lines.
+// opening is the progress of a room's initial script. A long script continues to run while the room is already
+// shown. It can be interrupted between two lines, and in the middle of an "advance" line.
 type opening struct {
 	lines   []string
 	next    int
-	leaping bool          // on with an advance
-	to      protocol.Time // of that
-	halted  bool          // somebody has paused it
+	leaping bool          // true while an "advance" line is partly done
+	to      protocol.Time // the target time of that "advance" line
+	halted  bool          // true while a user has paused the script
 }
 
-// Opening reports how far a script is that takes long, in lines; done is true after the last.
+// OpeningProgress returns how many lines of the opening script have run, and the total. done is true after the
+// last line.
 func (r *Room) Opening() (line, lines int, done bool) {
 	return r.opening.next, len(r.opening.lines), r.opening.next == len(r.opening.lines)
 }
 
-// Failed says which line of the opening script was wrong, nil if none was so far.
+// OpeningError returns the error of the opening script, with its line number, or nil if no line has failed so far.
 func (r *Room) Failed() error { return r.failed }
 
-// open goes on with the opening script, for about budget pieces of work; 0 is all of it.
+// runOpening continues the opening script for about budget units of work. A budget of 0 means no limit.
 func (r *Room) open(budget int) error {
 	o := &r.opening
 	for left := int64(budget); o.next < len(o.lines); o.next++ {
@@ -50,18 +51,18 @@ func (r *Room) open(budget int) error {
 		t.Given()
 	}
 	if r.config.run != nil {
-		clock{r}.Pause() // nobody is there to go on with it
+		clock{r}.Pause() // A recorded run has no further input from its clients.
 	}
 	return nil
 }
 
-// run runs a line after all that is due by then.
+// runLine runs a script line after the work that is already due.
 func (r *Room) run(line string) (output string, err error) {
 	r.due()
 	return r.runner.Run(line)
 }
 
-// unfold is Advance while the opening script is not done.
+// advanceOpening replaces Advance until the opening script is done.
 func (r *Room) unfold(now protocol.Time, budget int) (more bool) {
 	r.clock = max(r.clock, now)
 	if r.opening.halted || r.failed != nil {

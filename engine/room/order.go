@@ -7,39 +7,39 @@ import (
 	"partita/engine/sim"
 )
 
-// seatsUsual is how many seats the browser of one participant may have, unless a presenter says
-// otherwise: enough to see a group share its partitions.
+// seatsUsual is the default limit of seats for one participant's browser. It is enough to see a group share its
+// partitions. A presenter can change the limit.
 const seatsUsual = 3
 
-// rulingsMost bounds how many people presenters decide about; the oldest decisions are forgotten.
+// rulingsMost is the maximum number of rulings that a room stores. The oldest rulings are dropped first.
 const rulingsMost = 1000
 
-// What a presenter has a tab do, the first word of a FromOrder packet.
+// Orders that a presenter can send to a tab. The order is the first word of a FromOrder packet.
 const (
-	orderOut  = "out"  // stop the consumer: it is out of its group
-	orderPoll = "poll" // poll again
-	orderName = "name" // be called as the rest says
+	orderOut  = "out"  // stop the consumer, which was removed from its group
+	orderPoll = "poll" // resume polling
+	orderName = "name" // use the name that follows
 )
 
-// order is what presenters have decided about participants. It goes by their browser, so it holds for all
-// its tabs, and when they are loaded again.
+// order holds the presenters' decisions about participants. Decisions are stored per browser, so they apply to all
+// tabs of that browser and survive a reload.
 type order struct {
 	r       *Room
-	by      string // who writes the lines at hand, as a phrase
-	seats   int    // that a participant's browser may have
-	speaks  string // the group.protocol of tabs; empty: each tab's own
-	muted   string // why nobody's records are taken, as a phrase; empty: they are
+	by      string // the author of the running script, as translatable text
+	seats   int    // seat limit for one participant's browser
+	speaks  string // the group.protocol for all tabs; empty: each tab chooses
+	muted   string // why all participants are muted, as translatable text; empty: not muted
 	rulings []ruling
 }
 
-// ruling is what was decided about one person.
+// ruling holds the presenters' decisions about one browser.
 type ruling struct {
 	browser string
-	name    string // as it is called from now on; empty: as it likes
-	muted   string // why its records are not taken, as a phrase; empty: they are
+	name    string // the name that a presenter assigned; empty: the user chooses
+	muted   string // why the user cannot send records, as translatable text; empty: not muted
 }
 
-// about gives what was decided about somebody; nil: nothing.
+// findRuling returns the ruling for a browser, or nil if it has none.
 func (o *order) about(browser string) *ruling {
 	for i := range o.rulings {
 		if o.rulings[i].browser == browser && browser != "" {
@@ -49,7 +49,7 @@ func (o *order) about(browser string) *ruling {
 	return nil
 }
 
-// decide is about for a new decision.
+// ensureRuling returns the ruling for a browser, and creates it if necessary.
 func (o *order) decide(browser string) *ruling {
 	if r := o.about(browser); r != nil {
 		return r
@@ -61,7 +61,8 @@ func (o *order) decide(browser string) *ruling {
 	return &o.rulings[len(o.rulings)-1]
 }
 
-// whyMuted is why a visitor's records are not taken, as a phrase that says who may undo it; empty: they are.
+// whyMuted returns translatable text that says why a visitor cannot send records and that a presenter can undo
+// this. It returns "" if the visitor is not muted.
 func (o *order) whyMuted(who *Visitor) string {
 	if who.Standing != Participant {
 		return ""
@@ -72,7 +73,8 @@ func (o *order) whyMuted(who *Visitor) string {
 	return o.muted
 }
 
-// author is who gives an order, as a phrase that may begin a sentence.
+// author returns the name of the presenter who runs the current script, as translatable text that can begin a
+// sentence.
 func (o *order) author() string {
 	if o.by == "" || o.by == sim.Say("a presenter") {
 		return sim.Say("The presenter")
@@ -80,7 +82,8 @@ func (o *order) author() string {
 	return o.by
 }
 
-// find gives the tab that is called so. Its name is shown as others see it, which may be shorter.
+// findTab returns the session of the tab with the given name, or an error message. It also accepts the displayed
+// form of the name, which can be shortened.
 func (o *order) find(name string) (s *session, wrong string) {
 	for _, s := range o.r.sessions {
 		if s.tab != nil && (s.name == name || sim.Name(s.name) == name || sim.Short(sim.Name(s.name)) == name) {
@@ -90,7 +93,7 @@ func (o *order) find(name string) (s *session, wrong string) {
 	return nil, sim.Say("nobody called {0} has a seat here", sim.Quote(name))
 }
 
-// Remove is script.Seats.
+// Remove implements script.Seats. It removes the named tab from its groups.
 func (o *order) Remove(name string) string {
 	s, wrong := o.find(name)
 	if s != nil {
@@ -99,14 +102,16 @@ func (o *order) Remove(name string) string {
 	return wrong
 }
 
-// takeOut ends what a tab is in its groups, and tells its page why.
+// removeFromGroups stops a tab's consumer, removes its members from their groups, and shows the reason on its
+// page.
 func (r *Room) takeOut(s *session, why string) {
 	r.unfreeze(s.tab)
 	r.tell(s, orderOut, "", why)
 	r.leave(s, "a presenter took it out", true)
 }
 
-// Rename is script.Seats. Kafka's members keep the client id with which they came, so the tab's joins anew.
+// Rename implements script.Seats. A Kafka member cannot change its client id, so the tab leaves the group and
+// joins again.
 func (o *order) Rename(name, to string) string {
 	s, wrong := o.find(name)
 	if s == nil {
@@ -130,7 +135,8 @@ func (o *order) Rename(name, to string) string {
 	return ""
 }
 
-// Mute is script.Seats.
+// Mute implements script.Seats. It forbids or allows a participant to send records. An empty name means all
+// participants.
 func (o *order) Mute(name string, muted bool) string {
 	why := ""
 	if muted {
@@ -161,7 +167,7 @@ func (o *order) Mute(name string, muted bool) string {
 	return ""
 }
 
-// Poll is script.Seats.
+// Poll implements script.Seats. It orders the named tab to resume polling.
 func (o *order) Poll(name string) string {
 	s, wrong := o.find(name)
 	if s != nil {
@@ -170,19 +176,20 @@ func (o *order) Poll(name string) string {
 	return wrong
 }
 
-// Limit is script.Seats.
+// Limit implements script.Seats. It sets the maximum number of seats for one participant's browser.
 func (o *order) Limit(seats int) { o.seats = seats }
 
 var _ script.Seats = (*order)(nil)
 
-// tell gives a tab an order, and its person a sentence.
+// sendOrder queues a FromOrder packet for a tab. rest is the order's argument, and sentence is shown to the user.
 func (r *Room) tell(s *session, order, rest, sentence string) {
 	s.out.bytes = append(append(s.out.bytes, FromOrder), order+" "+rest+"\n"+sentence...)
 	r.queued(s)
 	r.changed = true
 }
 
-// crowded tells whether a tab would be one too many of its browser in groups, and says so to its page.
+// refuseExtraSeat reports whether a join request would exceed the seat limit of a participant's browser. If so, it
+// also orders the tab to stop and shows the reason on its page.
 func (r *Room) crowded(s *session, cmd protocol.Command) bool {
 	if s.who.Standing != Participant || len(s.tab.members) > 0 {
 		return false
@@ -193,7 +200,8 @@ func (r *Room) crowded(s *session, cmd protocol.Command) bool {
 		return false
 	}
 	seats := 0
-	for i, o := range r.sessions { // a tab that has come back may have two for a while
+	// Count each tab once: a tab that has reconnected can have two sessions for a while.
+	for i, o := range r.sessions {
 		if o.tab != nil && o.tab != s.tab && o.who.Browser == s.who.Browser && len(o.tab.members) > 0 && !lists.Any(i, func(j int) bool { return r.sessions[j].tab == o.tab }) {
 			seats++
 		}

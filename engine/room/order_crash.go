@@ -2,10 +2,10 @@ package room
 
 import "partita/engine/sim"
 
-// orderCrash has a tab's consumer stop without a word: the others see what a crash is.
+// orderCrash stops a tab's consumer without leaving the group, to show the effect of a crash.
 const orderCrash = "crash"
 
-// Crash is script.Seats.
+// Crash implements script.Seats. It orders the named tab to crash its consumer.
 func (o *order) Crash(name string) string {
 	s, wrong := o.find(name)
 	if s != nil {

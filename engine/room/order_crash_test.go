@@ -6,28 +6,29 @@ import (
 	"partita/engine/sim"
 )
 
-// TestPresenterCrashesASeat: nobody says goodbye, so the others wait for the session of who has crashed.
+// TestPresenterCrashesASeat checks that a crashed seat does not leave its group, so the other members wait for its
+// session timeout.
 func TestPresenterCrashesASeat(t *testing.T) {
 	h := newHall(t)
 	his := h.sits(student, "a", "Bo")
 	h.sits(student, "b", "Ann")
 	h.wantOwned(3, 3)
 	if wrong := h.says(student, "seat crash Ann"); wrong == "" {
-		t.Error("a participant lets others crash")
+		t.Error("a participant could crash another seat, want a refusal")
 	}
 	if wrong := h.says(teacher, "seat crash Bo"); wrong != "" {
 		t.Fatal(wrong)
 	}
 	h.run(2000)
 	if !his.reads("let your consumer crash") || h.names() != "Bo,Ann," {
-		t.Errorf("after 2 s the group has %s, and his page says %q", h.names(), his.page)
+		t.Errorf("2 s after the crash: got members %s and page %q, want both members and a crash notice", h.names(), his.page)
 	}
 	h.run(6000)
 	if m := h.r.Picture(24, "").Groups[0].Members[0]; sim.Plain(m.Status) != "no heartbeat comes" {
-		t.Errorf("after 8 s it is said of %s: %s", m.Name, sim.Plain(m.Status))
+		t.Errorf("8 s after the crash: status of %s is %s, want \"no heartbeat comes\"", m.Name, sim.Plain(m.Status))
 	}
 	h.run(6000)
 	if h.names() != "Ann," {
-		t.Errorf("his session is over, and the group has %s", h.names())
+		t.Errorf("after the session timeout: got members %s, want only Ann", h.names())
 	}
 }

@@ -4,10 +4,10 @@ import (
 	"partita/engine/sim"
 )
 
-// orderProtocol has a tab's consumer join with the group.protocol that follows.
+// orderProtocol makes a tab's consumer join again with the group.protocol in the order's argument.
 const orderProtocol = "protocol"
 
-// Protocol is script.Seats.
+// Protocol implements script.Seats. It sets the group.protocol of all current and future tabs.
 func (o *order) Protocol(name string) string {
 	if name != "classic" && name != "consumer" {
 		return sim.Say("group.protocol is classic or consumer (KIP-848)")
@@ -21,7 +21,8 @@ func (o *order) Protocol(name string) string {
 	return ""
 }
 
-// speak has the tab's consumer join anew with another group.protocol.
+// setProtocol changes the seat's group.protocol and marks the consumer for replacement. Share consumers are not
+// affected.
 func (s *Seat) speak(name string) {
 	if s.config.GroupProtocol != name && !s.config.Share && s.config.Set("group.protocol", name) == nil {
 		s.outdated = true

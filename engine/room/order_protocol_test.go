@@ -7,8 +7,8 @@ import (
 	"partita/engine/room"
 )
 
-// TestPresenterChoosesTheProtocol: all tabs join again with it, those that come later have it, too, and
-// the way back is open.
+// TestPresenterChoosesTheProtocol checks that all tabs join again with the group.protocol that a presenter sets.
+// Tabs that open later use it too, and the presenter can switch back.
 func TestPresenterChoosesTheProtocol(t *testing.T) {
 	h := newHall(t)
 	his := h.sits(student, "a", "Tom")
@@ -24,10 +24,10 @@ func TestPresenterChoosesTheProtocol(t *testing.T) {
 		return n
 	}
 	if n := modern(); n != 0 {
-		t.Errorf("%d tabs are of the newer protocol at first", n)
+		t.Errorf("at the start, %d tabs use the consumer protocol, want 0", n)
 	}
 	if wrong := h.says(student, "seat protocol consumer"); wrong == "" {
-		t.Error("a participant may choose")
+		t.Error("a participant could change the protocol, want a refusal")
 	}
 	if wrong := h.says(teacher, "seat protocol eager"); wrong != "group.protocol is classic or consumer (KIP-848)" {
 		t.Error(wrong)
@@ -36,17 +36,17 @@ func TestPresenterChoosesTheProtocol(t *testing.T) {
 		t.Fatal(wrong)
 	}
 	told := false
-	for range 20 { // much happens then, and the page shows the newest sentences
+	for range 20 { // Check often, because newer notes soon replace this one.
 		h.run(50)
 		told = told || his.reads("Frau Weber (presenter) has everybody join again, with group.protocol=consumer.")
 	}
 	if !told {
-		t.Error("he isn't told who it was")
+		t.Error("the page never showed which presenter changed the protocol")
 	}
 	h.run(4000)
 	h.wantOwned(3, 3)
 	if g, _ := h.r.World().Engine().Group("tabs"); modern() != 2 || g.Kind != protocol.GroupConsumer || g.MemberCount != 2 {
-		t.Errorf("%d of %d tabs are of the newer protocol", modern(), g.MemberCount)
+		t.Errorf("%d of %d tabs use the consumer protocol, want 2 of 2 in a consumer group", modern(), g.MemberCount)
 	}
 
 	t.Log("somebody comes later; another crashes, and is missed after 10 s and not after 45")
@@ -54,7 +54,7 @@ func TestPresenterChoosesTheProtocol(t *testing.T) {
 	h.run(3000)
 	h.wantOwned(2, 2, 2)
 	if modern() != 3 {
-		t.Errorf("%d of 3 tabs are of the newer protocol", modern())
+		t.Errorf("%d tabs use the consumer protocol, want 3", modern())
 	}
 	if err := other.seat.Order(h.now, "crash"); err != nil {
 		t.Fatal(err)
@@ -68,7 +68,7 @@ func TestPresenterChoosesTheProtocol(t *testing.T) {
 	}
 	h.run(6000)
 	if modern() != 0 {
-		t.Errorf("%d tabs are still of the newer protocol", modern())
+		t.Errorf("after the switch to classic, %d tabs use the consumer protocol, want 0", modern())
 	}
 	h.wantOwned(3, 3)
 }

@@ -18,7 +18,7 @@ var (
 	student = room.Visitor{Host: "/10.0.0.2", Standing: room.Participant, Browser: "his"}
 )
 
-// says runs one line for a visitor, and gives what was wrong with it.
+// runAs runs one script line as a visitor and returns its error message, or "" on success.
 func (h *hall) says(who room.Visitor, line string) string {
 	h.t.Helper()
 	s := room.NewScript(line)
@@ -26,7 +26,7 @@ func (h *hall) says(who room.Visitor, line string) string {
 	return s.Results[0].Error
 }
 
-// sits gives a visitor a seat.
+// seatVisitor opens a seat for a visitor and lets 3 s pass. The tab's key is made by repeating key.
 func (h *hall) sits(who room.Visitor, key, name string) *chair {
 	h.t.Helper()
 	seat, err := room.NewSeat("room=main\ngroup.id=tabs\ntopics=orders\nkey=" + strings.Repeat(key, room.KeyLeast) + "\nname=" + name)
@@ -42,10 +42,10 @@ func (h *hall) sits(who room.Visitor, key, name string) *chair {
 	return c
 }
 
-// reads tells whether the tab's page has a sentence, as people see it.
+// showsPlainText reports whether the tab's page contains a text after translation to English.
 func (c *chair) reads(text string) bool { return strings.Contains(sim.Plain(c.page), text) }
 
-// names are the client ids in the tabs' group, as Kafka's tools show them.
+// names returns the client ids of the members of the group "tabs", each followed by a comma.
 func (h *hall) names() string {
 	e, names := h.r.World().Engine(), ""
 	g, _ := e.Group("tabs")
@@ -55,8 +55,8 @@ func (h *hall) names() string {
 	return names
 }
 
-// TestPresentersKeepOrder: a participant is taken out, called otherwise, muted and made to poll; his page
-// says who it was, and what he may do about it.
+// TestPresentersKeepOrder checks that a presenter can remove, rename and mute a participant, and make a seat poll
+// again. The participant's page must name the presenter and say what to do next.
 func TestPresentersKeepOrder(t *testing.T) {
 	h := newHall(t)
 	his, other := h.sits(student, "a", "Donkey"), h.sits(room.Visitor{Standing: room.Participant, Browser: "theirs"}, "b", "Ann")
@@ -68,7 +68,7 @@ func TestPresentersKeepOrder(t *testing.T) {
 	}
 	h.run(1500)
 	if h.names() != "Ann," || !his.reads("Frau Weber (presenter) took you out of the group. Press Start again to come back.") {
-		t.Errorf("%s are there, and his page says %q", h.names(), his.page)
+		t.Errorf("after seat remove: got members %s and page %q, want only Ann and a removal notice", h.names(), his.page)
 	}
 	if err := his.seat.Order(h.now, "restart"); err != nil {
 		t.Fatal(err)
@@ -82,11 +82,11 @@ func TestPresentersKeepOrder(t *testing.T) {
 	}
 	h.run(4000)
 	if got := h.names(); !strings.Contains(got, "Tom,") || strings.Contains(got, "Donkey") || !his.reads("Frau Weber (presenter) calls you Tom now.") {
-		t.Errorf("%s are there, and his page says %q", got, his.page)
+		t.Errorf("after seat rename: got members %s and page %q, want the new name Tom in both", got, his.page)
 	}
 	again := h.sits(student, "c", "Donkey")
 	if name, _ := h.r.Tab(again.session); name != "Tom 2" {
-		t.Errorf("his next seat is called %s", name)
+		t.Errorf("the next seat of the renamed browser is called %s, want Tom 2", name)
 	}
 
 	t.Log("muted, he is told who refuses his records and who can undo that; the others send on")
@@ -95,22 +95,22 @@ func TestPresentersKeepOrder(t *testing.T) {
 	}
 	for _, line := range []string{"send orders rude", "echo rude | kafka-console-producer --bootstrap-server localhost:9092 --topic orders"} {
 		if wrong := h.says(student, line); wrong != "Frau Weber (presenter) does not let you send records now. Any presenter can allow it again" {
-			t.Errorf("%s: %q", line, wrong)
+			t.Errorf("%s by a muted participant: got %q, want a refusal that names the presenter", line, wrong)
 		}
 	}
 	if wrong := h.says(room.Visitor{Standing: room.Participant, Browser: "theirs"}, "send orders kind"); wrong != "" {
-		t.Error("somebody else: ", wrong)
+		t.Error("a participant who is not muted could not send: ", wrong)
 	}
 	if picture := h.r.Picture(24, ""); !picture.Groups[0].Members[0].Muted && !picture.Groups[0].Members[1].Muted {
-		t.Error("the presenter does not see whom she has muted")
+		t.Error("the frame marks no member as muted, want one")
 	}
 	h.says(teacher, "seat unmute Tom")
 	if wrong := h.says(student, "send orders sorry"); wrong != "" {
-		t.Error("allowed again, he hears ", wrong)
+		t.Error("the participant could not send after seat unmute: ", wrong)
 	}
 	h.says(teacher, "seat mute all")
 	if h.says(student, "send orders a") == "" || h.says(teacher, "send orders a") != "" {
-		t.Error("with all participants muted, exactly the presenter can send")
+		t.Error("after seat mute all, want a refusal for the participant and none for the presenter")
 	}
 
 	t.Log("somebody has stopped polling, and the presenter wakes them")
@@ -120,24 +120,25 @@ func TestPresentersKeepOrder(t *testing.T) {
 	h.says(teacher, "seat poll Ann")
 	h.run(500)
 	if !other.reads("Frau Weber (presenter) lets you poll again") {
-		t.Errorf("Ann's page says %q", other.page)
+		t.Errorf("after seat poll: got page %q, want a notice that Ann can poll again", other.page)
 	}
 }
 
-// TestNobodyElseKeepsOrder: a participant tries the same, and what the room refuses by other ways.
+// TestNobodyElseKeepsOrder checks that a participant cannot use the seat commands or send a Produce request, and
+// that seat commands with wrong arguments fail.
 func TestNobodyElseKeepsOrder(t *testing.T) {
 	h := newHall(t)
 	h.sits(room.Visitor{Standing: room.Participant, Browser: "theirs"}, "b", "Ann")
 	for _, line := range []string{"seat remove Ann", "seat rename Ann Cow", "seat mute all", "seat unmute all", "seat poll Ann", "seat limit 99"} {
 		if wrong := h.says(student, line); !strings.Contains(wrong, "only presenters can do this") {
-			t.Errorf("%s: %q", line, wrong)
+			t.Errorf("%s by a participant: got %q, want a refusal", line, wrong)
 		}
 	}
 	for line, want := range map[string]string{
 		"seat remove Nobody": `nobody called "Nobody" has a seat here`, `seat rename Ann ""`: "a name has letters", "seat limit x": "how many seats",
 	} {
 		if wrong := h.says(teacher, line); !strings.Contains(wrong, want) {
-			t.Errorf("%s: %q, want %q", line, wrong, want)
+			t.Errorf("%s: got error %q, want %q", line, wrong, want)
 		}
 	}
 	if h.names() != "Ann," {
@@ -153,12 +154,12 @@ func TestNobodyElseKeepsOrder(t *testing.T) {
 	}
 	reply, err := codec.DecodeReply(h.r.Next(cheat.session)[1:])
 	if err != nil || reply.Code != protocol.TopicAuthorizationFailed {
-		t.Errorf("a seat that writes is answered %v, %v", reply.Code, err)
+		t.Errorf("Produce request of a participant's seat: got %v (error %v), want TOPIC_AUTHORIZATION_FAILED", reply.Code, err)
 	}
 }
 
-// TestSeatsOfOneBrowser: a participant has three, then one more when one is closed, or when a presenter
-// allows it. Presenters have as many as they like.
+// TestSeatsOfOneBrowser checks that a participant's browser can have three seats. It gets another seat when one is
+// closed or when a presenter raises the limit. Presenters have no limit.
 func TestSeatsOfOneBrowser(t *testing.T) {
 	h := newHall(t)
 	var seats []*chair
@@ -166,7 +167,7 @@ func TestSeatsOfOneBrowser(t *testing.T) {
 		seats = append(seats, h.sits(student, key, "Tom"))
 	}
 	if h.names() != "Tom,Tom 2,Tom 3," || !seats[3].reads("This browser has 3 seats here already") {
-		t.Fatalf("%s are there, and the fourth reads %q", h.names(), sim.Plain(seats[3].page))
+		t.Fatalf("got members %s and fourth page %q, want three members and a notice about the limit", h.names(), sim.Plain(seats[3].page))
 	}
 	seats[0].gone = true
 	h.r.Close(h.now, seats[0].session, true)
@@ -175,7 +176,7 @@ func TestSeatsOfOneBrowser(t *testing.T) {
 	}
 	h.run(3000)
 	if h.names() != "Tom 2,Tom 3,Tom 4," {
-		t.Errorf("one was closed, and %s are there", h.names())
+		t.Errorf("after one seat was closed: got members %s, want Tom 2, Tom 3 and Tom 4", h.names())
 	}
 	h.says(teacher, "seat limit 4")
 	h.sits(student, "e", "Tim")
@@ -183,6 +184,6 @@ func TestSeatsOfOneBrowser(t *testing.T) {
 		h.sits(teacher, key, "Weber")
 	}
 	if got := strings.Count(h.names(), ","); got != 9 {
-		t.Errorf("%d seats are taken: %s", got, h.names())
+		t.Errorf("got %d seats, want 9: %s", got, h.names())
 	}
 }

@@ -5,24 +5,23 @@ import (
 	"partita/engine/sim"
 )
 
-// catchUp is how fast the clock of a live room goes that has fallen behind, against the
-// caller's, once it can: faster, and members' sessions would run out between two heartbeats.
+// catchUp is the speed, as a multiple of the caller's clock, at which a live room catches up after it has fallen
+// behind. At a higher speed, the sessions of members would time out between two heartbeats.
 const catchUp = 2
 
-// owedMost is how much of its time a room that is behind may make up for at once, in
-// milliseconds.
+// owedMost is the largest time step of a room that is catching up, in milliseconds.
 const owedMost = 100
 
-// packetMost is how much work a room does before it looks at a packet, as Advance counts it:
-// what is due nearly always. A room with more to do may be a little late then.
+// packetMost is the budget for Advance before a room handles a packet. It is nearly always enough for all work
+// that is due. A busier room handles the packet while its clock is slightly behind.
 const packetMost = 500
 
-// behindLeast is from when on a room says that it is behind, in milliseconds.
+// behindLeast is the smallest delay that a room reports to its users, in milliseconds.
 const behindLeast = 1000
 
-// follow lets a live room's time pass up to the caller's. A room that has more to do than
-// the budget lets it falls behind: what it could not do in time it does not do in one leap
-// later, but goes on from where it is, at twice the pace once it has less to do.
+// advanceLive advances a live room to the caller's time, and reports whether work is left. If the budget is too
+// small, the room falls behind. It does not jump ahead later, but catches up at twice the normal speed when the
+// load drops.
 func (r *Room) follow(now protocol.Time, budget int) bool {
 	late, was, elapsed := r.world.Now() < r.clock, r.goal, max(0, now-r.clock)
 	r.clock = r.clock.Plus(elapsed)
@@ -35,8 +34,8 @@ func (r *Room) follow(now protocol.Time, budget int) bool {
 	return reached < r.goal
 }
 
-// comes is when a live room gets to something that is due at a time of its own clock, in
-// the caller's time.
+// callerTime converts a time on a live room's clock to the caller's time at which the room will reach it. The two
+// differ while the room is catching up.
 func (r *Room) comes(at protocol.Time) protocol.Time {
 	if r.goal == r.clock || at <= r.goal {
 		return at
@@ -45,7 +44,7 @@ func (r *Room) comes(at protocol.Time) protocol.Time {
 	return r.clock.Plus(left.Plus(catchUp-1) / catchUp)
 }
 
-// Behind is how far a live room's clock is behind the caller's, in milliseconds.
+// BehindMs returns how far a live room's clock is behind the caller's clock, in milliseconds.
 func (r *Room) Behind() protocol.Time {
 	if !r.config.Live {
 		return 0
@@ -53,8 +52,8 @@ func (r *Room) Behind() protocol.Time {
 	return r.clock - r.world.Now()
 }
 
-// Trouble says in one sentence what keeps the room from going on as it should, and what
-// would help; empty when nothing does.
+// Trouble returns a message that says why the room is not running normally and what would help. It returns "" if
+// the room runs normally.
 func (r *Room) Trouble() string {
 	if line, lines, done := r.Opening(); !done {
 		return sim.Say("This run takes long to get to its end: it is at line {0} of {1}. Pause stops it there.", itoa(int32(line+1)), itoa(int32(lines)))

@@ -9,8 +9,8 @@ import (
 	"partita/engine/protocol"
 )
 
-// slow makes a live room with ten producers of 10,000 records a second, on a computer that
-// does so much work a millisecond.
+// newSlowRoom creates a live room with ten producers of 10,000 records per second each. The returned function
+// advances the room by ms milliseconds, with a budget of work units for each millisecond.
 func slow(t *testing.T) (r *Room, run func(ms, work int)) {
 	t.Helper()
 	now := protocol.Time(1_000_000)
@@ -31,44 +31,44 @@ func slow(t *testing.T) (r *Room, run func(ms, work int)) {
 	}
 }
 
-// TestFallsBehind: a room with more to do than its computer can falls behind, says so, and
-// catches up at twice the pace when there is less to do.
+// TestFallsBehind checks that an overloaded room falls behind, reports this, and catches up at twice the normal
+// speed when the load drops.
 func TestFallsBehind(t *testing.T) {
 	r, run := slow(t)
 	run(1000, 1000)
 	if r.Behind() != 0 || r.Trouble() != "" {
-		t.Fatalf("a room that keeps pace is %d ms behind: %q", r.Behind(), r.Trouble())
+		t.Fatalf("with enough budget: got %d ms behind and trouble %q, want neither", r.Behind(), r.Trouble())
 	}
 	run(10_000, 50)
 	behind := r.Behind()
 	if behind < 4000 || !strings.Contains(r.Trouble(), "producer") {
-		t.Fatalf("with half of the time that it needs the room is %d ms behind after 10 s: %q", behind, r.Trouble())
+		t.Fatalf("after 10 s with half the budget: got %d ms behind and trouble %q, want at least 4000 ms and a message about producers", behind, r.Trouble())
 	}
 	for i := range 9 {
 		r.Script(0, "producer pause p"+itoa(int32(i)))
 	}
 	run(1000, 1000)
 	if got := r.Behind(); got < behind-1000-owedMost || got > behind-900 {
-		t.Errorf("one second later it has gone from %d to %d ms, which is not twice the pace", behind, got)
+		t.Errorf("in one second the delay went from %d to %d ms, want about 1000 ms less", behind, got)
 	}
 	run(int(behind), 1000)
 	if r.Behind() != 0 || r.Trouble() != "" {
-		t.Errorf("at last it is %d ms behind: %q", r.Behind(), r.Trouble())
+		t.Errorf("after catching up: got %d ms behind and trouble %q, want neither", r.Behind(), r.Trouble())
 	}
 }
 
-// TestPacketsDoNotCatchUp: whoever sends a packet does little of what the room is late with.
+// TestPacketsDoNotCatchUp checks that handling a script runs only a small part of the room's overdue work.
 func TestPacketsDoNotCatchUp(t *testing.T) {
 	r, _ := slow(t)
 	before := r.World().Now()
 	r.Script(before+60_000, "show topics")
 	if got := r.World().Now() - before; got > 100 {
-		t.Errorf("a line of script let %d ms of the minute pass that the room was late", got)
+		t.Errorf("one script line advanced a late room by %d ms, want at most 100", got)
 	}
 }
 
-// TestLongOpening: a script that takes long goes on while the room is looked at, says how far
-// it is, stops and goes on, and comes to the same end.
+// TestLongOpening checks that a long opening script runs in steps, reports its progress, and can be paused and
+// resumed. It must end in the same state as a script that runs at once.
 func TestLongOpening(t *testing.T) {
 	script := "topic create orders partitions=2\nproducer add p1 topic=orders rate=1000/s\nadvance 10s\nadvance 20s\nproducer pause p1\nadvance 5s\npause"
 	whole, err := New(Config{Script: script, Seed: 1})
@@ -85,33 +85,33 @@ func TestLongOpening(t *testing.T) {
 		tick()
 	}
 	if line, lines, done := r.Opening(); done || line != 2 || lines != 7 || !strings.Contains(r.Trouble(), "line") {
-		t.Fatalf("after a moment it is at line %d of %d: %q", line+1, lines, r.Trouble())
+		t.Fatalf("after 5 ticks: got line %d of %d and trouble %q, want line 3 of 7 and a progress message", line+1, lines, r.Trouble())
 	}
 	r.Script(now, "pause")
 	at := r.World().Now()
 	if tick() || r.World().Now() != at {
-		t.Error("a pause does not stop it")
+		t.Error("the opening script continued after pause, want it to stop")
 	}
 	r.Script(now, "play")
 	for ticks := 0; tick(); ticks++ {
 		if ticks > 1000 {
-			t.Fatal("it never ends")
+			t.Fatal("the opening script did not finish within 1000 ticks")
 		}
 	}
 	if r.Trouble() != "" || r.World().Engine().Digest() != whole.World().Engine().Digest() {
-		t.Errorf("in pieces it ends at %d with another state than at once, at %d: %q", r.World().Now(), whole.World().Now(), r.Trouble())
+		t.Errorf("the run in steps ended at %d ms and the run at once at %d ms, with trouble %q; want equal digests and no trouble", r.World().Now(), whole.World().Now(), r.Trouble())
 	}
 
 	r, _ = New(Config{Script: "topic create orders partitions=2\nproducer add p1 topic=orders rate=1000/s\nadvance 10s\nnonsense", Patience: 100})
 	for r.Advance(0, 2000) {
 	}
 	if err := r.Failed(); err == nil || !strings.Contains(err.Error(), "line 4") {
-		t.Errorf("a late line that is wrong: %v", err)
+		t.Errorf("got opening error %v, want an error for line 4", err)
 	}
 }
 
-// TestFullRoom: a room without memory answers producers as a broker with a full disk does,
-// and takes their records again when there is some.
+// TestFullRoom checks that a room with full memory answers Produce requests like a broker with a full disk, and
+// accepts records again when memory is free.
 func TestFullRoom(t *testing.T) {
 	r, err := New(Config{Live: true, Script: "topic create orders partitions=1"})
 	if err != nil {
@@ -129,10 +129,10 @@ func TestFullRoom(t *testing.T) {
 		r.World().SetFull(full)
 		r.Submit(1, 0, wire, protocol.Token(i+1), &protocol.Produce{Topic: topic.ID, Acks: 1, Batch: records})
 		if full != (r.Trouble() != "") {
-			t.Errorf("full=%t, and the room says %q", full, r.Trouble())
+			t.Errorf("full=%t: got trouble %q, want a message only while the memory is full", full, r.Trouble())
 		}
 	}
 	if want := []protocol.Code{protocol.None, protocol.KafkaStorageError, protocol.None}; !slices.Equal(codes, want) {
-		t.Errorf("the answers are %v, want %v", codes, want)
+		t.Errorf("got reply codes %v, want %v", codes, want)
 	}
 }

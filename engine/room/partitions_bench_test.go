@@ -10,7 +10,8 @@ import (
 	"partita/engine/room"
 )
 
-// growths are things that happen to a topic of # partitions. The setup is not measured.
+// growths lists the benchmark scenarios. In their scripts, # is replaced with the number of partitions. Only work
+// is measured, not setup.
 var growths = []struct{ name, setup, work string }{
 	{"join", "", "consumer add c1 group=g topics=t\nadvance 6s"},
 	{"cooperative", "consumer add c1 group=g topics=t partition.assignment.strategy=cooperative-sticky\nadvance 6s",
@@ -28,7 +29,7 @@ var growths = []struct{ name, setup, work string }{
 	{"leave", "consumer add c1 group=g topics=t\nadvance 6s", "consumer leave c1\nadvance 1s"},
 }
 
-// fifty returns the lines that add fifty consumers with some settings.
+// fiftyConsumers returns the script lines that add fifty consumers with the given settings.
 func fifty(settings string) (lines string) {
 	for i := range 50 {
 		lines += "consumer add c" + strconv.Itoa(i) + " group=g topics=t " + settings + "\n"
@@ -36,7 +37,8 @@ func fifty(settings string) (lines string) {
 	return lines
 }
 
-// grow runs the setup of a growth with a number of partitions, and returns the room and the work.
+// grow runs the setup script in a room with the given number of partitions. It returns the room and a function
+// that runs the work script.
 func grow(t testing.TB, setup, work string, partitions int) (r *room.Room, run func()) {
 	sized := func(text string) string { return strings.ReplaceAll(text, "#", strconv.Itoa(partitions)) }
 	r, err := room.New(room.Config{Seed: 1, LatencyMs: 10, Script: sized("cluster brokers=3\ntopic create t partitions=# replication=2\nadvance 1s\n" + setup)})
@@ -53,8 +55,8 @@ func grow(t testing.TB, setup, work string, partitions int) (r *room.Room, run f
 	}
 }
 
-// BenchmarkPartitions measures each growth with 250, 1,000 and 4,000 partitions. An exponent of 1 says that
-// the cost is linear since the size before, and 2 that it is quadratic.
+// BenchmarkPartitions measures each scenario with 250, 1,000 and 4,000 partitions. The metric "exponent" compares
+// the cost with that of the previous size: 1 means linear growth, 2 means quadratic growth.
 func BenchmarkPartitions(b *testing.B) {
 	for _, g := range growths {
 		var before time.Duration

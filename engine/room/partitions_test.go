@@ -9,9 +9,9 @@ import (
 	"partita/engine/room"
 )
 
-// TestRequestsDoNotGrowWithPartitions: a consumer sends one request to each broker, however many partitions
-// that broker leads. Each answer costs a poll, which looks at all partitions. So a request for each partition
-// would make the cost quadratic.
+// TestRequestsDoNotGrowWithPartitions checks that a consumer sends one request per broker, not one per partition.
+// Each response causes a poll, which visits all partitions. One request per partition would therefore make the
+// cost quadratic.
 func TestRequestsDoNotGrowWithPartitions(t *testing.T) {
 	const one = "consumer add c1 group=g topics=t,u auto.offset.reset=earliest "
 	for _, c := range []struct{ name, setup, work string }{
@@ -33,12 +33,13 @@ func TestRequestsDoNotGrowWithPartitions(t *testing.T) {
 			}
 		}
 		if steps[1] > steps[0]+steps[0]/4 {
-			t.Errorf("%s: %d steps with 12 partitions, %d with 96", c.name, steps[0], steps[1])
+			t.Errorf("%s: got %d steps with 12 partitions and %d with 96, want at most a quarter more", c.name, steps[0], steps[1])
 		}
 	}
 }
 
-// TestTabAsksForEachPartitionOnce: one packet cannot make the room search the same log thousands of times.
+// TestTabAsksForEachPartitionOnce checks that one packet cannot make the room search the same log thousands of
+// times.
 func TestTabAsksForEachPartitionOnce(t *testing.T) {
 	h := newHall(t)
 	c := h.takeSeat("")
@@ -50,12 +51,12 @@ func TestTabAsksForEachPartitionOnce(t *testing.T) {
 	} {
 		packet := codec.AppendCommand(append([]byte{room.ToCommand}, make([]byte, 9)...), cmd)
 		if err := h.r.Receive(h.now, c.session, packet); err == nil {
-			t.Errorf("%T was accepted", cmd)
+			t.Errorf("%T with repeated partitions was accepted, want an error", cmd)
 		}
 	}
 }
 
-// TestSeatReadsManyPartitions: a tab may fetch all partitions of a large topic in one request.
+// TestSeatReadsManyPartitions checks that a tab can fetch all partitions of a large topic in one request.
 func TestSeatReadsManyPartitions(t *testing.T) {
 	const last = 1199
 	h := newHall(t)

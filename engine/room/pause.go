@@ -7,22 +7,22 @@ import (
 	"partita/engine/sim"
 )
 
-// pause is what a tab knows of being frozen by a presenter. Its consumer does nothing meanwhile, as a process
-// that was stopped; the tab goes on to hear the room, or nobody could let it go on.
+// pause is the state of a seat that a presenter has frozen. The consumer does nothing, like a stopped process. The
+// seat still receives packets from the room, because it must receive the order to thaw.
 type pause struct {
-	by      string // who it was, as a phrase; empty: it runs
+	by      string // the presenter's name, as translatable text; empty: not frozen
 	since   protocol.Time
-	old     bool              // the room has not said so on this connection
-	replies []*protocol.Reply // that came meanwhile: to the few requests that were under way
+	old     bool              // true until the room confirms the freeze on the current connection
+	replies []*protocol.Reply // replies received while frozen, for the few requests that were in flight
 }
 
-// freeze stops the consumer. It has been frozen for some milliseconds when its page is loaded again.
+// freeze stops the consumer. ms is how long the tab has already been frozen, which matters after a page reload.
 func (s *Seat) freeze(now protocol.Time, ms, by string) {
 	n, _ := strconv.Atoi(ms)
 	s.pause.by, s.pause.since, s.pause.old, s.drawn = by, now-protocol.Time(n), false, 0
 }
 
-// thaw lets it go on: first it finds what came in the meantime.
+// thaw resumes the consumer and delivers the replies that arrived while it was frozen.
 func (s *Seat) thaw(now protocol.Time) {
 	replies := s.pause.replies
 	s.pause = pause{}
@@ -31,7 +31,8 @@ func (s *Seat) thaw(now protocol.Time) {
 	}
 }
 
-// answer gives the consumer a reply, now or when it runs again.
+// deliverReply passes a reply to the consumer, or stores it while the consumer is frozen. It drops replies for an
+// earlier consumer.
 func (s *Seat) answer(now protocol.Time, reply *protocol.Reply) {
 	switch {
 	case s.pause.by != "":
@@ -42,7 +43,7 @@ func (s *Seat) answer(now protocol.Time, reply *protocol.Reply) {
 	}
 }
 
-// frozen says by whom the tab is frozen, and for how long.
+// frozenTitle returns the message that says which presenter froze the tab, and how long ago.
 func (s *Seat) frozen(now protocol.Time) string {
 	return sim.Say("{0} froze your consumer {1} ago. No heartbeat leaves it until a presenter lets it go on.", s.pause.by, sim.Span(int64(now-s.pause.since)))
 }

@@ -6,17 +6,17 @@ import (
 	"partita/engine/protocol"
 )
 
-// WrongLine is a line of the script with which a room is to begin that cannot be run.
+// WrongLine is the error for a line that fails in the script of a prepared room.
 type WrongLine struct {
-	Line int    // from 1
-	Why  string // a sentence without its dot
+	Line int    // line number, starting at 1
+	Why  string // the reason, as a sentence without a final period
 }
 
-// Error names the line.
+// Error returns the line number and the reason.
 func (w *WrongLine) Error() string { return "line " + itoa(int32(w.Line)) + ": " + w.Why }
 
-// NewPrepared is NewLive for a room in which there is something before anybody comes: what the lines of a
-// script make. If they make the tabs' topic, nobody else does. The first wrong one is a *WrongLine.
+// NewPrepared is like NewLive, but runs a script before the room opens. It creates TabsTopic only if the script
+// does not. If a line fails, the error is a *WrongLine for the first such line.
 func NewPrepared(config Config, lines string) (*Room, error) {
 	r, err := newLive(config, func(r *Room, now protocol.Time) error {
 		r.Advance(now, 0)
@@ -36,7 +36,7 @@ func NewPrepared(config Config, lines string) (*Room, error) {
 	return r, err
 }
 
-// makesTopic tells whether a script makes the tabs' topic.
+// makesTopic reports whether a script creates TabsTopic.
 func makesTopic(script string) bool {
 	for line := range strings.SplitSeq(script, "\n") {
 		if words := strings.Fields(line); len(words) > 2 && words[0] == "topic" && words[1] == "create" && words[2] == TabsTopic {

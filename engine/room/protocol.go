@@ -1,52 +1,54 @@
-// Package room is sessions around one world: script lines and client commands come
-// in, frames, results and replies go out. It deals in bytes only, so every transport
-// (a Worker, a SharedWorker, a WebSocket) is a few lines.
+// Package room connects sessions to one world. It receives script lines and client commands, and sends frames,
+// results and replies. Its input and output are plain bytes, so a transport (Worker, SharedWorker, WebSocket)
+// needs only a few lines of code.
 //
 // # The session protocol
 //
-// Both ways a session carries packets: one byte that names the type, then fields.
-// Integers are little-endian; text is UTF-8 to the end of the packet unless it says
-// otherwise. A packet longer than MaxPacket is refused and ends the session.
+// A session carries packets in both directions. A packet is one type byte followed by fields. Integers are
+// little-endian. Text is UTF-8 and extends to the end of the packet, unless stated otherwise. A packet longer than
+// MaxPacket is refused and ends the session.
 //
 // From the page or tab to the room:
 //
 //	ToHello    version uint8, role uint8 (RoleViewer, RoleTab), for RoleTab codec.TabVersion uint32,
-//	           length uint8, key (so many bytes), name text. By its key a tab reaches the members that
-//	           it joined before it lost its connection: KeyLeast to KeyMost random bytes, or none
+//	           length uint8, key (length bytes), name text. The key is empty or has KeyLeast to KeyMost
+//	           random bytes. With the same key, a tab keeps its group members after a reconnect
 //	ToScript   number uint32, script text (lines)
-//	ToCommand  token uint64, broker uint8 (0: any), command (codec.AppendCommand): RoleTab only
-//	ToPull     cells uint16 (how many fit on a log), topic text (empty: the room's choice)
-//	ToBeside   nothing: a pull, with the viewport of the last one, for the run that stands
-//	           beside the room's own; it is answered only while one does
-//	ToBye      nothing: a polite end; a tab's members leave their groups
-//	ToUnpack   nothing: frames may come as FromPacked from now on; each pull then says that the
-//	           last frame has come. Live rooms only
-//	ToAsk      number uint32, question text: see Room.Ask
-//	ToClass    what a tab answers where its class is asked something, or what a presenter's page has kept
-//	           of it, text: see web/host. Rooms of servers only
-//	ToReport   which records the tab has processed, and which it still holds: see report.go. RoleTab only
+//	ToCommand  token uint64, broker uint8 (0: any), command (codec.AppendCommand). RoleTab only
+//	ToPull     cells uint16 (how many fit on a log), topic text (empty: the room chooses).
+//	           Requests one frame
+//	ToBeside   no fields. Requests one frame of the comparison run, with the viewport of the
+//	           last ToPull. It is answered only while a comparison run exists
+//	ToBye      no fields. The tab's members leave their groups
+//	ToUnpack   no fields. Allows the room to send frames as FromPacked. From then on, each
+//	           ToPull also acknowledges the previous frame. Live rooms only
+//	ToAsk      number uint32, question text. See Room.Ask
+//	ToClass    text: a tab's answer to a class question, or the lesson state that a presenter's
+//	           page has stored. See web/host. Rooms on a server only
+//	ToReport   the records that the tab has processed or still holds. See report.go. RoleTab only
 //
 // From the room:
 //
-//	FromWelcome  session uint32, time float64 (ms), standing uint8 (Standing), name text (as given, or made up)
+//	FromWelcome  session uint32, time float64 (ms), standing uint8 (Standing), name text (as given, or generated)
 //	FromResult   number uint32, then for each line: failed uint8, line uint32, length uint32, text
 //	FromReply    reply (codec.AppendReply)
 //	FromFrame    scene.AppendFrame
-//	FromNotes    seq float64 of the last one, then text: a line a sentence, each after
-//	             a digit, its tone (sim.TonePlain and so on); for tabs
-//	FromBeside   scene.AppendFrame of the run that stands beside the room's own
-//	FromPacked   parts uint8, then a whole FromFrame packet compressed by DEFLATE (RFC 1951). With
-//	             parts it refers to the bytes of the last FromFrame packet that the session got:
-//	             both are cut into so many, and for each come length uint32 and its bytes, which
-//	             stand in the stream behind the same part of the last packet (see Part)
-//	FromError    text: what was wrong and what to do; the session may go on
-//	FromOrder    text: "out", "crash", "poll", "thaw", "name" and the new one, "protocol" and a
-//	             group.protocol, "freeze" and for how many ms it is so already, or nothing; after the line's end
-//	             a sentence that says who wants it, if anybody is to know, or with "freeze" only who: for tabs,
-//	             from presenters
+//	FromNotes    seq float64 of the last note, then text with one note per line. Each line begins
+//	             with a digit for its tone (sim.TonePlain and so on). For tabs
+//	FromBeside   scene.AppendFrame of the comparison run
+//	FromPacked   parts uint8, then a whole FromFrame packet compressed with DEFLATE (RFC 1951). If
+//	             parts is not 0, the data refers to the session's previous FromFrame packet. Both
+//	             packets are split into that many parts (see Part). Each part is sent as length
+//	             uint32 and bytes. In the DEFLATE stream it follows the same part of the previous packet
+//	FromError    text: what was wrong and what to do. The session can continue
+//	FromOrder    text: a presenter's order to a tab. The first line is empty or one of "out", "crash",
+//	             "poll", "thaw", "name NAME", "protocol GROUP.PROTOCOL", "cluster NAME" and "freeze MS"
+//	             (the time already frozen). The second line is an optional message for the user;
+//	             for "freeze" it is the presenter's name
 //	FromAnswer   number uint32, failed uint8, text
-//	FromClass    what the class is asked, as JSON (web/class); nothing when that is over
-//	FromKeep     what a presenter's page is to keep of that and to bring back, text; nothing when it is over
+//	FromClass    the current question for the class, as JSON (web/class); empty when it has ended
+//	FromKeep     text: lesson state that a presenter's page stores and later sends back; empty
+//	             when the lesson has ended
 package room
 
 import (
@@ -55,15 +57,15 @@ import (
 	"partita/engine/codec"
 )
 
-// Version of the session protocol; ToHello carries it. Raise it when a packet changes. Frames, commands
-// and replies have versions of their own, which follow from their fields.
+// Version is the version of the session protocol, sent in ToHello. Increase it when a packet changes. Frames,
+// commands and replies have their own versions, which are derived from their fields.
 const Version uint8 = 5
 
-// MaxPacket bounds a packet from a page or tab, in bytes: a 1 MiB record with room
-// around it.
+// MaxPacket is the maximum size of a packet from a page or tab, in bytes. It is enough for a 1 MiB record and its
+// headers.
 const MaxPacket = 1<<20 + 64<<10
 
-// Packet types towards the room.
+// Types of packets that are sent to the room.
 const (
 	ToHello uint8 = iota + 1
 	ToScript
@@ -77,7 +79,7 @@ const (
 	ToReport
 )
 
-// Packet types from the room.
+// Types of packets that the room sends.
 const (
 	FromWelcome uint8 = iota + 65
 	FromResult
@@ -95,8 +97,8 @@ const (
 
 // Roles of a session.
 const (
-	RoleViewer uint8 = iota // draws the stage, sends script
-	RoleTab                 // is a consumer: sends commands too
+	RoleViewer uint8 = iota // a page that draws the stage and sends script lines
+	RoleTab                 // a tab that is a consumer and also sends commands
 )
 
 // Hello is the body of a ToHello packet.
@@ -105,8 +107,8 @@ type Hello struct {
 	Key, Name string
 }
 
-// ErrOutdated ends the session of a page that was loaded from another version of the server. The page
-// shows it behind its own advice to reload.
+// ErrOutdated ends the session of a page that was loaded from another version of the server. The page shows this
+// error after its own advice to reload.
 var ErrOutdated = errors.New("the server has been updated since you opened this page")
 
 // ReadHello reads the body of a ToHello packet. The error says why the session must end.
@@ -114,7 +116,7 @@ func ReadHello(body []byte) (h Hello, err error) {
 	if len(body) == 0 || body[0] != Version {
 		return h, ErrOutdated
 	}
-	at := 2 // where the key's length stands
+	at := 2 // index of the key's length byte
 	if len(body) > 1 && body[1] == RoleTab {
 		at += 4
 	}
@@ -141,7 +143,7 @@ func AppendHello(dst []byte, h Hello) []byte {
 	return append(append(append(dst, byte(len(h.Key))), h.Key...), h.Name...)
 }
 
-// Part is part i of a packet that FromPacked has cut, or that it refers to.
+// Part splits a packet into equal parts, as FromPacked does, and returns part i.
 func Part(packet []byte, i, parts int) []byte {
 	return packet[len(packet)*i/parts : len(packet)*(i+1)/parts]
 }

@@ -8,24 +8,25 @@ import (
 	"partita/engine/sim"
 )
 
-// A room tells its world which records it sends to tabs and to Kafka clients, and what tabs report about
-// them. The world checks each report against what was sent: see sim.NoteReading.
+// A room notifies its world of the records that it sends to tabs and to Kafka clients, and passes on the tabs'
+// reports about these records. The world checks each report against the records that were sent: see
+// sim.NoteReading.
 
-// reader is the consumers of one page, over all its connections. A page that is loaded again is a new reader.
+// reader represents all consumers of one page, across reconnects. A reloaded page is a new reader.
 type reader struct {
-	id      Session // its first session
-	session Session // its newest session
-	key     string  // of its tab
-	page    uint64  // see report
-	group   string  // the group that it joined last; empty: not known
-	counted uint64  // records of its reports so far
-	idle    bool    // see reportIdle
+	id      Session // the page's first session
+	session Session // the page's newest session
+	key     string  // the tab's key (see Hello)
+	page    uint64  // the page id from report.page
+	group   string  // the group that the page joined last; empty: not known
+	counted uint64  // number of records that the page has reported so far
+	idle    bool    // true if the last report had the flag reportIdle
 }
 
-// absentMost bounds the readers without a connection that may still come back and report.
+// absentMost is the maximum number of disconnected readers that a room keeps in case they reconnect.
 const absentMost = 256
 
-// noteReading passes a reading on to the world, and records it if it changed anything.
+// noteReading passes a reading to the world. If the reading changed the world, it also goes to the Recorder.
 func (r *Room) noteReading(reading sim.Reading) {
 	if r.reading = reading; !r.world.NoteReading(&r.reading) {
 		return
@@ -35,7 +36,8 @@ func (r *Room) noteReading(reading sim.Reading) {
 	}
 }
 
-// readerOf returns the reader of a session. On a new connection, the tab's key and page find the old reader.
+// readerOf returns the reader of a session. After a reconnect, it finds the existing reader by the tab's key and
+// the page id.
 func (r *Room) readerOf(s *session, page uint64) *reader {
 	if s.reader != nil {
 		return s.reader
@@ -50,7 +52,8 @@ func (r *Room) readerOf(s *session, page uint64) *reader {
 	return s.reader
 }
 
-// forgetReaders gives up on the readers that cannot come back, and on the oldest of too many absent readers.
+// forgetReaders removes disconnected readers that have no key and so cannot reconnect. It also removes the oldest
+// disconnected readers beyond absentMost.
 func (r *Room) forgetReaders() {
 	absent := len(r.readers) - len(r.sessions)
 	r.readers = slices.DeleteFunc(r.readers, func(o *reader) bool {
@@ -63,11 +66,11 @@ func (r *Room) forgetReaders() {
 	})
 }
 
-// replyNumber orders the replies to a reader over all its connections.
+// replyNumber returns a sequence number that orders the replies to a reader across all its connections.
 func replyNumber(s Session, replies uint32) uint64 { return uint64(s)<<32 | uint64(replies) }
 
-// noteClientReply tells the world of the records in a reply to a Kafka client. The cluster has events for
-// the records of share groups.
+// noteClientReply notifies the world of the records in a Fetch reply to a Kafka client. Share fetches are skipped,
+// because the cluster emits events for their records.
 func (r *Room) noteClientReply(reply *protocol.Reply) {
 	if _, ok := reply.Body.(*protocol.FetchReply); ok {
 		delivered(reply, func(span sim.Offsets) {
@@ -76,7 +79,7 @@ func (r *Room) noteClientReply(reply *protocol.Reply) {
 	}
 }
 
-// noteTabReply tells the world of the records in a reply to a tab.
+// noteTabReply notifies the world of the records in a reply to a tab.
 func (r *Room) noteTabReply(s *session, reply *protocol.Reply) {
 	s.replies++
 	delivered(reply, func(span sim.Offsets) {
@@ -85,14 +88,14 @@ func (r *Room) noteTabReply(s *session, reply *protocol.Reply) {
 			o.group = s.tab.members[n-1].group
 		}
 		if o.idle || o.session != s.id || o.group == "" {
-			return // nobody reads the reply, or nobody reads it for a group
+			return // No consumer reads this reply, or its group is not known.
 		}
 		r.noteReading(sim.Reading{Kind: sim.TabNamed, Reader: o.id, Group: o.group, Name: s.name})
 		r.noteReading(sim.Reading{Kind: sim.TabFetched, Reader: o.id, Offsets: span, Reply: replyNumber(s.id, s.replies)})
 	})
 }
 
-// takeReport takes a ToReport packet.
+// handleReport handles the body of a ToReport packet.
 func (r *Room) takeReport(s *session, body []byte) error {
 	if s.role != RoleTab {
 		return errors.New("only a tab that is a consumer sends reports")
@@ -104,9 +107,9 @@ func (r *Room) takeReport(s *session, body []byte) error {
 	r.due()
 	o := r.readerOf(s, p.page)
 	if o.group == "" && p.flags&reportTabs != 0 {
-		o.group = TabsGroup // after a restart of the server, a seat fetches before it has joined again
+		o.group = TabsGroup // After a server restart, a seat fetches before it has joined again.
 	}
-	if p.before > o.counted { // reports were lost
+	if p.before > o.counted { // Some reports were lost.
 		r.noteReading(sim.Reading{Kind: sim.TabGone, Reader: o.id})
 	}
 	reading := sim.Reading{Kind: sim.TabProcessed, Reader: o.id, Commit: p.commit}
@@ -115,7 +118,8 @@ func (r *Room) takeReport(s *session, body []byte) error {
 	}
 	for _, run := range p.runs {
 		n := uint64(run.End - run.First)
-		run.First += protocol.Offset(min(n, o.counted-min(o.counted, p.before))) // these were counted before
+		// Skip the records that an earlier report has already counted.
+		run.First += protocol.Offset(min(n, o.counted-min(o.counted, p.before)))
 		p.before, reading.Offsets = p.before+n, run
 		r.noteReading(reading)
 	}
@@ -127,7 +131,8 @@ func (r *Room) takeReport(s *session, body []byte) error {
 	return nil
 }
 
-// dropLoans ends the loans of records that a tab has received and no longer holds.
+// dropLoans notifies the world of records that a tab has received but no longer holds, and so will not process.
+// The world tracks received records as loans.
 func (r *Room) dropLoans(o *reader, p *report) {
 	holds := map[sim.Offsets]protocol.Offset{}
 	for _, h := range p.holds {

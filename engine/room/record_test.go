@@ -11,7 +11,8 @@ import (
 	"partita/engine/sim"
 )
 
-// story is all that a world remembers, with times from an instant on, and how it stands.
+// describeWorld returns a world's cluster events and current state as text, for comparison. Event times are
+// relative to from.
 func story(w *sim.World, from protocol.Time) (text string) {
 	for _, h := range w.Happenings() {
 		if h.What == sim.ByCluster {
@@ -32,7 +33,7 @@ func story(w *sim.World, from protocol.Time) (text string) {
 	return text
 }
 
-// opened is a run's file in a playground.
+// opened loads the file of a recorded run into a new playground.
 func opened(t *testing.T, file []byte) *room.Room {
 	t.Helper()
 	r, err := room.New(room.Config{Code: "playground", Seed: 99, Script: string(file)})
@@ -42,8 +43,8 @@ func opened(t *testing.T, file []byte) *room.Room {
 	return r
 }
 
-// TestRunsAreTakenHome: what a class did happens again in a playground, event by event; one goes back in it,
-// asks why, changes the past, and saves that.
+// TestRunsAreTakenHome checks that a playground replays a recorded live room event by event. The user can then
+// seek back, ask "why", change the past, and save the result.
 func TestRunsAreTakenHome(t *testing.T) {
 	h := newHall(t)
 	h.says(teacher, "producer add p1 topic=orders rate=20/s keys=truck-*")
@@ -63,7 +64,7 @@ func TestRunsAreTakenHome(t *testing.T) {
 	pieces, from, to := h.record.File()
 	file := bytes.Join(pieces, nil)
 	if to != h.now || len(file) == 0 {
-		t.Fatalf("%d bytes are recorded until %d, and it is %d", len(file), to, h.now)
+		t.Fatalf("got a recording of %d bytes that ends at %d, want a non-empty one that ends at %d", len(file), to, h.now)
 	}
 	t.Logf("%d bytes for %d s", len(file), (to-from)/1000)
 
@@ -71,7 +72,7 @@ func TestRunsAreTakenHome(t *testing.T) {
 	want, got := strings.Split(story(h.r.World(), from), "\n"), strings.Split(story(r.World(), 0), "\n")
 	for i := range want {
 		if i >= len(got) || got[i] != want[i] {
-			t.Fatalf("the playground goes another way at %d of %d:\n%s\nwas\n%s", i, len(want), got[min(i, len(got)-1)], want[i])
+			t.Fatalf("the replay differs at line %d of %d: got\n%s\nwant\n%s", i, len(want), got[min(i, len(got)-1)], want[i])
 		}
 	}
 	end := r.World().Now()
@@ -85,28 +86,29 @@ func TestRunsAreTakenHome(t *testing.T) {
 	}
 	run("seek 9s")
 	if names := fmt.Sprint(r.Picture(24, "").Groups[0].Members); !strings.Contains(names, "Hana") {
-		t.Errorf("after nine seconds there are %s", names)
+		t.Errorf("at 9 s: got members %s, want Hana under her old name", names)
 	}
 	if answer, err := r.Ask("why group tabs"); err != nil || answer == "" {
-		t.Errorf("why: %q, %v", answer, err)
+		t.Errorf("why group tabs: got %q and error %v, want an answer", answer, err)
 	}
 	again := opened(t, []byte(run("show script")))
 	if again.World().Now() != 9000 {
-		t.Errorf("saved at 9 s, it opens at %d ms", again.World().Now())
+		t.Errorf("a run saved at 9 s opens at %d ms, want 9000", again.World().Now())
 	}
 	run(fmt.Sprintf("seek %dms", end))
 	if now := strings.Split(story(r.World(), 0), "\n"); strings.Join(now, "\n") != strings.Join(got, "\n") {
-		t.Error("back at the end, it is another one")
+		t.Error("after seeking back to the end, the events differ from the first replay")
 	}
 	run("seek 9s")
 	run("topic create more partitions=1")
 	run("advance 1s")
 	if saved := opened(t, []byte(run("show script"))); !strings.Contains(saved.Script(0, "show topics")[0].Output, "more") {
-		t.Error("what was changed in the past is not in the file")
+		t.Error("the saved run lacks the topic that was created at 9 s")
 	}
 }
 
-// TestBrokenRuns: a file that was changed by hand is refused with its line, whatever it says.
+// TestBrokenRuns checks that a damaged run file either loads into a consistent cluster or is refused with a line
+// number.
 func TestBrokenRuns(t *testing.T) {
 	h := newHall(t)
 	h.sits(student, "a", "Hana")
@@ -118,9 +120,9 @@ func TestBrokenRuns(t *testing.T) {
 			changed := append([]string{}, lines...)
 			changed[i] = wrong
 			if r, err := room.New(room.Config{Script: strings.Join(changed, "\n")}); err == nil && r.World().Engine().Check() != nil {
-				t.Errorf("line %d as %q breaks the cluster", i+1, wrong)
+				t.Errorf("with line %d replaced by %q, the file loads but the cluster fails its Check", i+1, wrong)
 			} else if err != nil && !strings.Contains(err.Error(), "of the script") {
-				t.Errorf("line %d as %q: %v", i+1, wrong, err)
+				t.Errorf("with line %d replaced by %q: got error %v, want one with a line number", i+1, wrong, err)
 			}
 		}
 	}

@@ -12,48 +12,49 @@ import (
 	"partita/engine/sim"
 )
 
-// RunMark is the first line of a run that was recorded in a live room: see package record. The first part of
-// the version is changed by hand when the lines of the file change. The second part follows from the fields
-// of the commands.
+// RunMark is the first line of the file of a recorded run (see package record). Increase the first part of the
+// version when the file format changes. The second part is derived from the fields of the commands.
 const RunMark = runWords + "2-" + codec.RunVersion + "\n"
 
-// runWords begin a run of any version.
+// runWords is the prefix of a run's file in every version.
 const runWords = "partita run "
 
-// Recorder writes down what comes into a live room: what makes it happen again.
+// Recorder records all input of a live room, so that the run can be replayed.
 type Recorder interface {
-	// Begin is called with a world that has nothing in it yet, and again when everything is cleared.
+	// Begin is called with an empty world: at the start, and again after the world is cleared.
 	Begin(w *sim.World, code string)
-	// Line is one that has changed the world, Command what a client from outside asks of the cluster: each
-	// after all that was due by then.
+	// Line records a script line that changed the world. Command records a request of an external client. Both are
+	// called after the work that was due at that time.
 	Line(text string)
 	Command(broker int32, from Session, tok protocol.Token, cmd protocol.Command)
-	// Reading is what the world was told about the records of a tab or a Kafka client.
+	// Reading records what a tab or a Kafka client has fetched, processed or dropped.
 	Reading(r *sim.Reading)
 }
 
-// due does what is due now, so that what comes next comes after it, here and when it is played.
+// runDueWork runs the work that is due now, if the room is being recorded. The next input then comes after that
+// work, both live and in the replay.
 func (r *Room) due() {
 	if r.config.Recorder != nil {
 		r.world.Advance(r.world.Now(), 0)
 	}
 }
 
-// replay is a run that was recorded in a live room, as it is played.
+// replay is the parsed file of a run that was recorded in a live room.
 type replay struct {
 	head  string
-	to    protocol.Time // when it ends
+	to    protocol.Time // the end time of the run
 	lines []replayed
 	calls []call
 }
 
-// replayed is what came in at a time: a line, # and the number of a command, or = and a reading.
+// replayLine is one recorded input and its time. line is a script line, or "#" and the index of a call, or "=" and
+// a reading.
 type replayed struct {
 	at   protocol.Time
 	line string
 }
 
-// call is a command of a client from outside, as a file has it and as it is.
+// call is a recorded command of an external client. It holds both the text from the file and the parsed fields.
 type call struct {
 	text   string
 	from   Session
@@ -62,7 +63,7 @@ type call struct {
 	cmd    []byte
 }
 
-// replayOf reads a run's file into what a room of one's own is made from.
+// parseReplay parses the recorded run in config.Script and returns the Config of a playground that replays it.
 func replayOf(config Config) (Config, error) {
 	mark, rest, _ := strings.Cut(config.Script, "\n")
 	if strings.TrimSpace(mark)+"\n" != RunMark {
@@ -83,7 +84,7 @@ func replayOf(config Config) (Config, error) {
 		switch s.Name {
 		case "at":
 			at = protocol.Time(n)
-			continue // it is said anew
+			continue // Not copied to run.head: replay.file writes a new value.
 		case "name":
 			config.Code, err = s.Value, nil
 		case "seed":
@@ -160,7 +161,7 @@ func readCall(text string) (c call, ok bool) {
 	return call{text, Session(from), int32(at), text[end] == ' ', raw}, err == nil && err2 == nil && err3 == nil && whole && Session(from) >= sim.AdminSession
 }
 
-// play puts a run before a room's timeline, on which it happens by itself.
+// startReplay schedules the inputs of a recorded run on the room's timeline, which runs them as time advances.
 func (r *Room) play(run *replay) {
 	again, tokens := &script.Runner{World: r.world}, protocol.Token(0)
 	tape := sim.NewTimeline(r.world, timelineBytes, func(line string) {
@@ -179,7 +180,8 @@ func (r *Room) play(run *replay) {
 			tokens++
 			tok = tokens
 		}
-		cmd, _ := codec.DecodeRecorded(append([]byte(nil), c.cmd...)) // the engine keeps some of its bytes
+		// Decode a copy, because the engine keeps references to the command's bytes.
+		cmd, _ := codec.DecodeRecorded(append([]byte(nil), c.cmd...))
 		r.world.SubmitTo(c.broker, c.from, tok, cmd)
 	}, func() any { return r.builder.Kept() }, func(kept any) { r.builder.Restore(kept.(scene.Kept)) })
 	for _, l := range run.lines {
@@ -188,7 +190,7 @@ func (r *Room) play(run *replay) {
 	r.runner.Whole = func() string { return run.file(r.world) }
 }
 
-// file is the run with what somebody has done in it since, and opens where it is now.
+// file returns the run's file, including the user's later edits. The file opens at the world's current time.
 func (run *replay) file(w *sim.World) string {
 	text, last, named := []byte(RunMark+run.head+"at="+strconv.Itoa(int(w.Now()))+"\n"), protocol.Time(0), make([]bool, len(run.calls))
 	w.Tape().Edits(-1, func(at protocol.Time, line string) {

@@ -7,15 +7,15 @@ import (
 	"partita/engine/sim"
 )
 
-// report is the body of a ToReport packet: what a tab did with the records that it has fetched.
+// report is the body of a ToReport packet. It says what a tab did with the records that it has fetched.
 type report struct {
-	page    uint64 // the same in all reports of one page, on any connection
+	page    uint64 // id of the page; it stays the same after a reconnect
 	flags   uint8
 	commit  uint8         // the consumer's client.CommitPolicy
-	replies uint32        // FromReply packets that the tab has received on this connection
-	before  uint64        // records that the page processed before the first run
-	runs    []sim.Offsets // processed records, in their order; at most runsMost
-	holds   []sim.Offsets // of each partition, the First offset that the tab may still process; End is not sent
+	replies uint32        // number of FromReply packets received on this connection
+	before  uint64        // number of records that the page processed before runs[0]
+	runs    []sim.Offsets // ranges of processed offsets, in processing order; at most runsMost
+	holds   []sim.Offsets // per partition, the first offset that the tab may still process; End is not sent
 }
 
 // Flags of a report.
@@ -26,7 +26,7 @@ const (
 	reportTabs                    // the tab's group.id is TabsGroup
 )
 
-// runsMost bounds the runs of one report, and so the work that one packet can cause.
+// runsMost is the maximum number of offset ranges in one report. It limits the work that one packet can cause.
 const runsMost = 8
 
 // Sizes of a report's parts, in bytes.

@@ -11,55 +11,55 @@ import (
 	"partita/engine/sim"
 )
 
-// Config is what a Room is made from.
+// Config holds the settings of a new Room.
 type Config struct {
-	Code     string        // shown to people
-	Live     bool          // the caller's clock is the wall clock and never stands still
-	Seed     uint64        // of everything random
-	Start    protocol.Time // the caller's time now
+	Code     string        // the room's name, as shown to users
+	Live     bool          // if true, the room follows the wall clock and cannot be paused
+	Seed     uint64        // seed for all random choices
+	Start    protocol.Time // the caller's current time
 	Script   string        // lines to run at the start
-	Recorder Recorder      // of a live room; nil: nobody writes it down
-	run      *replay       // that happens by itself; see replayOf
-	liveID   uint32        // sim.Config.LiveID
-	// Patience is how much work New may do for them, as Advance counts it; Advance does the rest
-	// then, and Failed tells of a line that is wrong. 0: New does all.
+	Recorder Recorder      // records the input of a live room; nil: no recording
+	run      *replay       // the recorded run to replay, or nil; see parseReplay
+	liveID   uint32        // passed to sim.Config.LiveID
+	// Patience is the work budget of New for Script, in the units of Advance. Later calls of Advance run the
+	// remaining lines, and OpeningError reports a line that fails. If Patience is 0, New runs the whole script.
 	Patience int
 
-	LatencyMs int64                  // one way, of simulated clients
+	LatencyMs int64                  // one-way latency of simulated clients
 	Broker    []protocol.ConfigEntry // broker settings, by Kafka's names
-	Cluster   sim.Cluster            // how many brokers there are, and how they are joined
-	Buffer    int64                  // sim.Config.Buffer
+	Cluster   sim.Cluster            // the number of brokers and the network between them
+	Buffer    int64                  // passed to sim.Config.Buffer
 
-	Topics, Partitions int                   // engine.Config.Topics, engine.Config.Partitions
-	Memory             func(size int) []byte // engine.Config.Memory
+	Topics, Partitions int                   // limits, passed to engine.Config.Topics and Partitions
+	Memory             func(size int) []byte // allocator for records, passed to engine.Config.Memory
 
-	// Name makes of the name that a tab asks for one that can stand beside others' names. Nil: a
-	// tab is called as it likes.
+	// Name cleans up the name that a tab asks for, so that it is safe to show to other users. If Name is nil,
+	// names are used unchanged.
 	Name func(string) string
-	// Same tells whether two names look alike, so that one of them gets a number. Nil: when they are equal.
+	// Same reports whether two names look alike, in which case the later name gets a number. If Same is nil, only
+	// equal names match.
 	Same func(a, b string) bool
-	// Open gives compressed record batches without their codec, or as they are: for viewers
-	// and tabs, which have no codecs, and for the cleaner. Nil: nothing is opened.
+	// Open decompresses record batches, or returns them unchanged if it cannot. Viewers, tabs and the log cleaner
+	// need it because they have no codecs. If Open is nil, batches stay compressed.
 	Open func(batches []byte) []byte
 }
 
-// linesMost bounds one script, in lines.
+// linesMost is the maximum number of lines in one script.
 const linesMost = 10_000
 
-// timelineBytes bounds what a room with its own clock keeps of its past.
+// timelineBytes is the memory limit for the timeline of a room that is not live.
 const timelineBytes = 32 << 20
 
-// leapMost is the longest step of a room with its own clock, in milliseconds: a page
-// that was hidden goes on where it was instead of leaping ahead.
+// leapMost is the longest time step of a room that is not live, in milliseconds. With this limit, a page that was
+// hidden continues where it stopped instead of jumping ahead.
 const leapMost = 500
 
-// Room is one world and the sessions that look at it. It is not safe for concurrent
-// use.
+// Room is one world and the sessions that are connected to it. It is not safe for concurrent use.
 type Room struct {
-	// OnWire gets the replies to sessions from WireBase on; lent for the call, their bodies
-	// to keep.
+	// OnWire receives the replies to Kafka clients, whose sessions are numbered from WireBase. The reply is valid
+	// only during the call, but the callback can keep its body.
 	OnWire func(reply *protocol.Reply)
-	// OnFrozen hears what sim.Hooks.OnFrozen does.
+	// OnFrozen is called after a client was frozen or thawed (see sim.Hooks.OnFrozen).
 	OnFrozen func()
 
 	config  Config
@@ -70,26 +70,26 @@ type Room struct {
 	beside  besides
 	order   order
 	opening opening
-	failed  error // the opening
+	failed  error // the error of the opening script
 
 	sessions      []*session
 	tabs          []*tab
 	readers       []*reader
-	reading       sim.Reading // a buffer, so that a fetch allocates nothing
+	reading       sim.Reading // a reused buffer, so that a fetch allocates nothing
 	nextSession   Session
-	wires         Session // sessions from WireBase on, so far
-	suggested     int     // names, so far
+	wires         Session // number of sessions opened for Kafka clients so far
+	suggested     int     // position of SuggestName in the list of names
 	dirty, lent   []Session
 	memberScratch []engine.MemberView
 
 	clock   protocol.Time // the caller's time at the last Advance
-	goal    protocol.Time // how far a live room may have come by then; see follow
-	credit  int64         // thousandths of virtual milliseconds not yet run
-	speed   int64         // thousandths: virtual time for caller's time
+	goal    protocol.Time // the target time of a live room's last Advance; see advanceLive
+	credit  int64         // simulated time that is due but has not run yet, in microseconds
+	speed   int64         // ratio of simulated time to the caller's time, in thousandths
 	paused  bool
-	until   protocol.Time // of the world's own: then the clock stands
-	changed bool          // since the frames were cached
-	looked  bool          // the last script did nothing else
+	until   protocol.Time // the simulated time at which the room pauses ("play for")
+	changed bool          // true if the cached frames are stale
+	looked  bool          // true if the last script was read-only
 	cached  []cachedFrame
 }
 
@@ -99,7 +99,7 @@ type cachedFrame struct {
 	bytes []byte
 }
 
-// New makes a room and runs its script.
+// New creates a room and runs config.Script in it.
 func New(config Config) (*Room, error) {
 	if !config.Live && strings.HasPrefix(config.Script, runWords) {
 		var err error
@@ -155,14 +155,14 @@ func New(config Config) (*Room, error) {
 	return r, nil
 }
 
-// World is the room's world, to look at.
+// World returns the room's world, for reading only.
 func (r *Room) World() *sim.World { return r.world }
 
-// Code is the room's name.
+// Code returns the room's name.
 func (r *Room) Code() string { return r.config.Code }
 
-// Cluster names the room's cluster. The cluster id and the topic ids are made from this name. A live room
-// that begins again gets another name, so that clients do not take it for the cluster that they knew.
+// Cluster returns the name from which the cluster id and the topic ids are derived. A live room gets a new name
+// when it restarts, so that clients do not mistake it for the previous cluster.
 func (r *Room) Cluster() string {
 	if r.config.liveID == 0 {
 		return r.config.Code
@@ -186,8 +186,8 @@ func (r *Room) note(at protocol.Time, tone sim.Tone, text string) {
 	}
 }
 
-// Advance runs the world up to now, the caller's time in milliseconds, at most
-// budget steps (0: no limit); true says that work is left.
+// Advance runs the world up to now, which is the caller's time in milliseconds. It runs at most budget steps (0
+// means no limit) and reports whether work is left.
 func (r *Room) Advance(now protocol.Time, budget int) bool {
 	if r.config.Live {
 		return r.follow(now, budget)
@@ -205,7 +205,7 @@ func (r *Room) Advance(now protocol.Time, budget int) bool {
 	if step == 0 {
 		return false
 	}
-	if !r.runner.Follow(budget) { // the two go in step
+	if !r.runner.Follow(budget) { // The comparison run must catch up first.
 		return true
 	}
 	was := r.world.Now()
@@ -214,7 +214,7 @@ func (r *Room) Advance(now protocol.Time, budget int) bool {
 	r.credit -= int64(reached-was) * 1000
 	r.changed = true
 	if reached < was.Plus(protocol.Time(step)) {
-		r.credit = min(r.credit, leapMost*r.speed) // too much to do: time runs slower
+		r.credit = min(r.credit, leapMost*r.speed) // The room is overloaded, so let time run slower.
 		return true
 	}
 	if reached >= r.until {
@@ -224,8 +224,8 @@ func (r *Room) Advance(now protocol.Time, budget int) bool {
 	return !r.runner.Follow(budget)
 }
 
-// Full tells the room whether there is memory for more records. Without it a live room's
-// producers wait; a room with its own clock stops that: whoever sees it can make room and go on.
+// SetFull sets whether the memory for records is full. While it is full, the producers of a live room wait. Any
+// other room pauses, so that the user can free memory and continue.
 func (r *Room) Full(full bool) {
 	if r.config.Live {
 		r.world.SetFull(full)
@@ -238,7 +238,8 @@ func (r *Room) Full(full bool) {
 	r.note(r.world.Now(), sim.ToneBad, sim.Say("The memory of this page is full of records, so time is paused. Delete a topic or set its retention.bytes, then press Play."))
 }
 
-// Deadline is when Advance is next due, in the caller's time; false when nothing is.
+// Deadline returns the caller's time at which Advance must be called next. It returns false if nothing is
+// scheduled.
 func (r *Room) Deadline() (protocol.Time, bool) {
 	at, ok := r.world.Next()
 	if r.config.Live {
@@ -265,13 +266,12 @@ func (r *Room) Deadline() (protocol.Time, bool) {
 	return r.clock.Plus(protocol.Time(max(0, left+r.speed-1) / r.speed)), true
 }
 
-// buckets are the numbers of cells a log that frames are made for, so that many
-// viewers share one frame.
+// buckets lists the log widths, in cells, for which frames are built. Requests are rounded down to these widths,
+// so that many viewers share one frame.
 var buckets = [...]uint16{8, 12, 16, 20, 24, 32, 40, 48, 64, 96, 128, 200}
 
-// Frame appends a FromFrame packet with at most cells cells a log, of one topic
-// (empty: the room's choice). It is made once for all that ask the same between two
-// changes of the world.
+// Frame appends a FromFrame packet to dst. The frame shows at most cells cells per log of the given topic. If
+// topic is empty, the room chooses the topics. The packet is cached for each viewport until the world changes.
 func (r *Room) Frame(dst []byte, cells uint16, topic string) []byte {
 	cells = cellBucket(cells)
 	if r.changed {
@@ -287,8 +287,8 @@ func (r *Room) Frame(dst []byte, cells uint16, topic string) []byte {
 	return append(dst, c.bytes...)
 }
 
-// Picture is the frame with at most cells cells a log before it is encoded: for a page
-// whose first state is drawn by the server. It is lent until the next Picture or Frame.
+// Picture is like Frame, but returns the frame without encoding it. The server uses it to render a page's initial
+// state. The frame is valid until the next call of Picture or Frame.
 func (r *Room) Picture(cells uint16, topic string) *scene.Frame {
 	r.head(&r.frame)
 	r.builder.Build(&r.frame, scene.Viewport{Cells: int(cells), Topic: topic, Tabs: r})
@@ -297,7 +297,7 @@ func (r *Room) Picture(cells uint16, topic string) *scene.Frame {
 	return &r.frame
 }
 
-// head fills in what a frame says of the room.
+// fillHeader sets the fields of a frame that describe the room rather than the cluster.
 func (r *Room) head(f *scene.Frame) {
 	f.Room, f.Live = r.config.Code, r.config.Live
 	f.Paused, f.Speed, f.Trouble = r.paused, int32(r.speed), r.Trouble()
@@ -305,7 +305,7 @@ func (r *Room) head(f *scene.Frame) {
 	f.Viewers, f.Tabs = int32(viewers), int32(tabs)
 }
 
-// cellBucket is the largest bucket of cells a log that is not above cells.
+// cellBucket rounds cells down to a width in buckets. The result is at least the smallest width.
 func cellBucket(cells uint16) uint16 {
 	best := buckets[0]
 	for _, b := range buckets {
@@ -316,7 +316,7 @@ func cellBucket(cells uint16) uint16 {
 	return best
 }
 
-// cachedMost bounds the viewports that frames are kept for.
+// cachedMost is the maximum number of viewports for which frames are cached.
 const cachedMost = 16
 
 func (r *Room) cacheFor(cells uint16, topic string) *cachedFrame {
@@ -332,7 +332,7 @@ func (r *Room) cacheFor(cells uint16, topic string) *cachedFrame {
 	return &r.cached[len(r.cached)-1]
 }
 
-// Visitors counts the pages that look, and those that have a seat.
+// Visitors returns the number of connected viewers and the number of connected seats.
 func (r *Room) Visitors() (viewers, tabs int) {
 	for _, s := range r.sessions {
 		if s.hello && s.role == RoleTab {
@@ -344,7 +344,8 @@ func (r *Room) Visitors() (viewers, tabs int) {
 	return viewers, tabs
 }
 
-// Tab tells the scene about a browser tab: its name and whether it is connected.
+// Tab implements scene.Tabs. It returns the name of the tab with the given session, and false if that tab is not
+// connected.
 func (r *Room) Tab(id Session) (name string, ok bool) {
 	if s := r.sitting(id); s != nil {
 		return s.name, true
@@ -352,13 +353,13 @@ func (r *Room) Tab(id Session) (name string, ok bool) {
 	return "", false
 }
 
-// Muted tells the scene whether a presenter has muted the person at a tab.
+// Muted implements scene.Tabs. It reports whether a presenter has muted the user of a tab.
 func (r *Room) Muted(id Session) bool {
 	s := r.sitting(id)
 	return s != nil && r.order.whyMuted(&s.who) != ""
 }
 
-// TabPosition is where a tab's last fetch of a partition stood, -1 if unknown.
+// TabPosition returns the offset of a tab's last fetch from a partition, or -1 if it is not known.
 func (r *Room) TabPosition(id Session, topic protocol.TopicID, p protocol.Partition) protocol.Offset {
 	if s := r.sitting(id); s != nil {
 		if offset, ok := s.reads[placeKey(topic, p)]; ok {

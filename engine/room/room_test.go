@@ -14,7 +14,7 @@ import (
 	"partita/engine/sim"
 )
 
-// hall is a live room and the seats in it, joined without latency, in virtual time.
+// hall is a test fixture: a live room and its seats, connected without latency and driven by a fake clock.
 type hall struct {
 	record record.Run
 	t      *testing.T
@@ -28,12 +28,12 @@ type chair struct {
 	session room.Session
 	frozen  bool
 	gone    bool
-	cut     bool   // nothing comes through, and nobody says so
-	pages   int    // pictures made
-	page    string // the last one
-	dead    int    // connections given up
+	cut     bool   // if true, all packets are dropped without an error
+	pages   int    // number of ToPage packets so far
+	page    string // the last ToPage packet
+	dead    int    // number of connections that the seat declared dead
 
-	largest int // the bytes of the largest packet from the room
+	largest int // size of the largest packet from the room, in bytes
 }
 
 const mainScript = "topic create orders partitions=6\n"
@@ -55,7 +55,7 @@ func (h *hall) takeSeat(settings string) *chair {
 	h.t.Helper()
 	timeouts := "session.timeout.ms=10s\nheartbeat.interval.ms=3000\n"
 	if strings.Contains(settings, "group.protocol") {
-		timeouts = "" // these are the coordinator's then
+		timeouts = "" // With group.protocol=consumer, the coordinator sets the timeouts.
 	}
 	seat, err := room.NewSeat("room=main\ngroup.id=tabs\ntopics=orders\n" + timeouts + settings)
 	if err != nil {
@@ -69,7 +69,7 @@ func (h *hall) takeSeat(settings string) *chair {
 	return c
 }
 
-// run lets ms pass in steps of 50.
+// run advances the room and its seats by ms milliseconds, in steps of 50 ms.
 func (h *hall) run(ms int64) {
 	h.t.Helper()
 	for end := h.now + protocol.Time(ms); h.now < end; {
@@ -113,7 +113,7 @@ func (h *hall) exchange(c *chair) {
 	})
 }
 
-// owned counts the partitions of each member of the group tabs, in join order.
+// owned returns the number of partitions of each member of the group "tabs", in join order.
 func (h *hall) owned() []int {
 	e := h.r.World().Engine()
 	g, _ := e.Group("tabs")
@@ -136,11 +136,11 @@ func (h *hall) wantOwned(want ...int) {
 	h.t.Helper()
 	got := h.owned()
 	if len(got) != len(want) {
-		h.t.Fatalf("partitions by member: %v, want %v", got, want)
+		h.t.Fatalf("got %v partitions per member, want %v", got, want)
 	}
 	for i := range want {
 		if got[i] != want[i] {
-			h.t.Fatalf("partitions by member: %v, want %v", got, want)
+			h.t.Fatalf("got %v partitions per member, want %v", got, want)
 		}
 	}
 }
@@ -164,7 +164,7 @@ func TestTabsShareAGroup(t *testing.T) {
 	h.run(10_000)
 	h.wantOwned(6)
 	if text := h.notes(); !strings.Contains(text, "session") {
-		t.Errorf("no sentence says why:\n%s", text)
+		t.Errorf("no note in the frame mentions the session timeout:\n%s", text)
 	}
 
 	t.Log("thawed, it joins again")
@@ -172,7 +172,7 @@ func TestTabsShareAGroup(t *testing.T) {
 	h.run(10_000)
 	h.wantOwned(3, 3)
 	if a.pages == 0 {
-		t.Error("a seat made no picture")
+		t.Error("the seat sent no ToPage packet, want at least one")
 	}
 }
 
@@ -212,7 +212,7 @@ func TestTabsProcessEveryRecordOnceInOrder(t *testing.T) {
 		total += int(view.LogEnd)
 	}
 	if total < 1500 || len(seen) != total {
-		t.Errorf("%d records, %d different ones processed", total, len(seen))
+		t.Errorf("%d records were written and %d distinct records processed, want equal counts of at least 1500", total, len(seen))
 	}
 }
 
@@ -220,12 +220,12 @@ func (h *hall) script(lines string) {
 	h.t.Helper()
 	for _, result := range h.r.Script(h.now, lines) {
 		if result.Error != "" {
-			h.t.Fatalf("%s: %s", result.Text, result.Error)
+			h.t.Fatalf("line %s failed: %s", result.Text, result.Error)
 		}
 	}
 }
 
-// notes asks for a frame and gives its sentences, found as plain text in the bytes.
+// notes returns an encoded frame as a string, so that a test can search it for the text of notes.
 func (h *hall) notes() string {
 	return string(h.r.Frame(nil, 24, ""))
 }
@@ -255,7 +255,7 @@ func TestPacketsThatBreakTheProtocol(t *testing.T) {
 			}
 		}
 		if err == nil {
-			t.Errorf("%s: taken", name)
+			t.Errorf("%s: the packets were accepted, want an error", name)
 		}
 		h.r.Close(h.now, s, false)
 	}
@@ -274,7 +274,7 @@ func TestScriptPacketAnswersEachLine(t *testing.T) {
 	})
 	text := string(results)
 	if !strings.Contains(text, "INVALID_TOPIC_EXCEPTION") || !strings.Contains(text, "nonsense") || results[1] != 7 {
-		t.Errorf("results: %q", text)
+		t.Errorf("got results %q, want request number 7 and an error for each of the two wrong lines", text)
 	}
 	if _, ok := h.r.World().Engine().Topic("fine"); !ok {
 		t.Error("the line after a failed one did not run")
@@ -292,15 +292,15 @@ func TestFrameIsSharedUntilTheWorldChanges(t *testing.T) {
 	h := newHall(t)
 	first := h.r.Frame(nil, 25, "")
 	if string(h.r.Frame(nil, 24, "")) != string(first) {
-		t.Error("two viewers of one size got different frames")
+		t.Error("viewports of 24 and 25 cells got different frames, want the same cached frame")
 	}
 	if first[0] != room.FromFrame || binary.LittleEndian.Uint32(first[1:]) != scene.FrameVersion {
-		t.Errorf("frame begins %v", first[:5])
+		t.Errorf("the frame packet begins with %v, want FromFrame and FrameVersion", first[:5])
 	}
 	h.script("send orders hello key=truck-7")
 	h.run(1000)
 	if string(h.r.Frame(nil, 24, "")) == string(first) {
-		t.Error("the frame did not change")
+		t.Error("the frame did not change after a record was sent")
 	}
 }
 
@@ -318,18 +318,18 @@ func TestPlaygroundClock(t *testing.T) {
 		return results[0].Error
 	}
 	if got := step(100); got != 100 {
-		t.Errorf("1x: %d", got)
+		t.Errorf("at speed 1: got time %d, want 100", got)
 	}
 	if got := step(60_000); got != 600 {
-		t.Errorf("a hidden page leaps: %d", got)
+		t.Errorf("after a long gap between calls: got time %d, want 600 (one step of at most 500 ms)", got)
 	}
 	line("speed 10")
 	if got := step(60_100); got != 1600 {
-		t.Errorf("10x: %d", got)
+		t.Errorf("at speed 10: got time %d, want 1600", got)
 	}
 	line("pause")
 	if got := step(60_200); got != 1600 {
-		t.Errorf("paused: %d", got)
+		t.Errorf("while paused: got time %d, want 1600", got)
 	}
 	line("play")
 	line("speed 0.01")
@@ -337,10 +337,10 @@ func TestPlaygroundClock(t *testing.T) {
 		step(at)
 	}
 	if got := r.World().Now(); got != 1601 && got != 1602 {
-		t.Errorf("0.01x: %d", got)
+		t.Errorf("at speed 0.01: got time %d, want 1601 or 1602", got)
 	}
 	if line("speed 1000") == "" {
-		t.Error("speed 1000 was taken")
+		t.Error("speed 1000 was accepted, want an error")
 	}
 }
 
@@ -370,8 +370,8 @@ func FuzzReceive(f *testing.F) {
 	})
 }
 
-// TestAsk asks about every sentence of a run: the numbers that frames give them are those
-// that the world knows.
+// TestAsk asks "why" about every note of a run. It checks that the note numbers in the frame match those in the
+// world.
 func TestAsk(t *testing.T) {
 	r, err := room.New(room.Config{Script: mainScript + "\nconsumer add c1 group=g topics=orders process=10ms\nadvance 10s\nconsumer crash c1\nadvance 60s\nseek 5s\nseek 70s"})
 	if err != nil {
@@ -381,7 +381,7 @@ func TestAsk(t *testing.T) {
 	if err := r.Receive(0, id, []byte{room.ToHello, room.Version, room.RoleViewer, 0}); err != nil {
 		t.Fatal(err)
 	}
-	r.Next(id) // the welcome
+	r.Next(id) // discard the FromWelcome packet
 	ask := func(question string) (failed bool, answer string) {
 		t.Helper()
 		if err := r.Receive(0, id, append([]byte{room.ToAsk, 7, 0, 0, 0}, question...)); err != nil {
@@ -389,30 +389,30 @@ func TestAsk(t *testing.T) {
 		}
 		packet := r.Next(id)
 		if len(packet) < 6 || packet[0] != room.FromAnswer || packet[1] != 7 {
-			t.Fatalf("answered by %q", packet)
+			t.Fatalf("got packet %q, want FromAnswer with request number 7", packet)
 		}
 		return packet[5] != 0, string(packet[6:])
 	}
 	notes := r.Picture(24, "").Notes
 	if len(notes) < 5 {
-		t.Fatalf("only %d notes", len(notes))
+		t.Fatalf("got %d notes, want at least 5", len(notes))
 	}
 	for _, n := range notes {
 		failed, answer := ask("why note " + strconv.FormatInt(n.Seq, 10))
 		if failed || !strings.Contains(answer, "\t{0}\t"+n.Text+"\n") {
-			t.Errorf("%q is answered: %s", n.Text, answer)
+			t.Errorf("the answer about note %q failed or does not quote the note: %s", n.Text, answer)
 		}
 	}
 	if failed, answer := ask("why nothing"); !failed || answer == "" {
-		t.Errorf("answered: %s", answer)
+		t.Errorf("why nothing: got %s, want a failure with a message", answer)
 	}
 	if failed, _ := ask("what"); !failed {
-		t.Error("an unknown question was answered")
+		t.Error("an unknown question was answered, want a failure")
 	}
 }
 
-// TestAskAboutTabs: members that are browser tabs are known by the names that frames give
-// them, also after they froze and were taken out.
+// TestAskAboutTabs checks that questions can refer to tabs by the names shown in frames. It also asks about the
+// group after a frozen tab has timed out.
 func TestAskAboutTabs(t *testing.T) {
 	h := newHall(t)
 	a := h.takeSeat("")
@@ -423,42 +423,42 @@ func TestAskAboutTabs(t *testing.T) {
 	for _, m := range h.r.Picture(24, "").Groups[0].Members {
 		answer, err := h.r.Ask("why member tabs " + m.Name)
 		if err != nil || !strings.Contains(answer, "3 / 2") && !strings.Contains(answer, "\t6\t2\t3\t0") || !strings.Contains(answer, m.Name+" joins tabs.") && !strings.Contains(answer, "joins") {
-			t.Errorf("%s: %v %s", m.Name, err, answer)
+			t.Errorf("why member %s: got error %v and answer %s, want an explanation of its join and its share of partitions", m.Name, err, answer)
 		}
 	}
 	a.frozen = true
 	h.run(15_000)
 	answer, err := h.r.Ask("why group tabs")
 	if err != nil || !strings.Contains(answer, "within its session timeout") {
-		t.Errorf("%v %s", err, answer)
+		t.Errorf("why group: got error %v and answer %s, want a mention of the session timeout", err, answer)
 	}
 	answer, err = h.r.Ask("settings topic orders")
 	if err != nil || !strings.Contains(answer, "min.insync.replicas\t1\t1\t[1,...]\tk\n") {
-		t.Errorf("%v %s", err, answer)
+		t.Errorf("settings topic: got error %v and answer %s, want a row for min.insync.replicas", err, answer)
 	}
 	if answer, err := h.r.Ask("complete kafka-topics --des"); err != nil || !strings.HasPrefix(answer, "--des\n--describe\t") {
-		t.Errorf("%v %s", err, answer)
+		t.Errorf("complete: got error %v and answer %s, want --describe", err, answer)
 	}
 	if answer, err := h.r.Ask("same topic delete orders"); err != nil || !strings.HasSuffix(answer, "--delete --topic orders") {
-		t.Errorf("%v %s", err, answer)
+		t.Errorf("same: got error %v and answer %s, want the kafka-topics command that deletes orders", err, answer)
 	}
 	if err := h.r.Receive(h.now, a.session, append([]byte{room.ToAsk, 1, 0, 0, 0}, strings.Repeat("x", 20_000)...)); err != nil {
-		t.Errorf("a long question ends a session: %v", err)
+		t.Errorf("a very long question ended the session with %v, want no error", err)
 	}
 }
 
-// TestGoalsReachThePage: in a live room as in one with its own clock.
+// TestGoalsReachThePage checks that the frames of a live room show goals and their progress.
 func TestGoalsReachThePage(t *testing.T) {
 	h := newHall(t)
 	h.script("goal \"Two tabs share the work\" group tabs members=2 state=Stable idle=0")
 	h.takeSeat("name=ann")
 	h.run(3000)
 	if g := h.r.Picture(24, "").Goals; len(g) != 1 || g[0].Reached != -1 || sim.Plain(g[0].Missing) != "members is 1, goal: 2" {
-		t.Errorf("with one tab: %+v", g)
+		t.Errorf("with one tab: got goals %+v, want one open goal that lacks a member", g)
 	}
 	h.takeSeat("name=bob")
 	h.run(9000)
 	if g := h.r.Picture(24, "").Goals; len(g) != 1 || g[0].Reached < 1_003_000 || g[0].Missing != "" {
-		t.Errorf("with two: %+v", g)
+		t.Errorf("with two tabs: got goals %+v, want one reached goal", g)
 	}
 }

@@ -8,8 +8,8 @@ import (
 	"partita/engine/protocol"
 )
 
-// TestScriptsSaySoMuch: in a room where others are, a line and a script say only so much, and that
-// there was more. Every line is run all the same, and what goes wrong is told.
+// TestScriptsSaySoMuch checks that a live room limits the output of a line and of a script, and says that it did
+// so. All lines must still run, and errors must still be reported.
 func TestScriptsSaySoMuch(t *testing.T) {
 	r, err := NewLive(Config{Code: "main", Seed: 1, Start: 10_000})
 	if err != nil {
@@ -27,23 +27,23 @@ func TestScriptsSaySoMuch(t *testing.T) {
 		}
 	}
 	if first := results[0].Output; len(first) < saidMost/2 || len(first) > saidMost+200 || !strings.HasSuffix(first, "ask for less") {
-		t.Errorf("the first line says %d bytes, and then %q", len(first), first[max(0, len(first)-80):])
+		t.Errorf("the first output has %d bytes and ends with %q, want about saidMost bytes and a truncation notice", len(first), first[max(0, len(first)-80):])
 	}
 	if size < scriptSaidMost/2 || size > scriptSaidMost+10_000 || notes != 1 {
-		t.Errorf("all say %d bytes, and %d times that there was more", size, notes)
+		t.Errorf("got %d bytes of output and %d truncation notices, want about scriptSaidMost bytes and 1 notice", size, notes)
 	}
 	if last := results[len(results)-1]; last.Error == "" {
-		t.Error("what went wrong at the end is not told")
+		t.Error("the last line has no error, want errors to be reported beyond the output limit")
 	}
 	if _, there := r.World().Engine().Topic("later"); !there {
-		t.Error("a line at the end was not run")
+		t.Error("a line beyond the output limit was not run")
 	}
 	if results := r.Script(13_000, "show topics"); len(results) != 1 || !strings.Contains(results[0].Output, "later") {
-		t.Errorf("the next script says %+v", results)
+		t.Errorf("the next script returned %+v, want the full list of topics", results)
 	}
 }
 
-// TestLargeReplies: a reply that is larger than a packet may be is a refusal.
+// TestLargeReplies checks that a reply that exceeds MaxPacket is replaced with POLICY_VIOLATION.
 func TestLargeReplies(t *testing.T) {
 	r, err := NewLive(Config{Code: "main", Seed: 1, Start: 10_000})
 	if err != nil {
@@ -61,7 +61,7 @@ func TestLargeReplies(t *testing.T) {
 				return
 			}
 			if len(packet) > MaxPacket+1 {
-				t.Errorf("a reply has %d bytes", len(packet))
+				t.Errorf("a reply has %d bytes, want at most MaxPacket+1", len(packet))
 			}
 			if reply, err = codec.DecodeReply(packet[1:]); err != nil {
 				t.Error(err)
@@ -77,6 +77,6 @@ func TestLargeReplies(t *testing.T) {
 		many = append(many, itoa(int32(i)))
 	}
 	if reply := ask(many...); reply.Code != protocol.PolicyViolation || reply.Token != 7 || reply.Reason == "" {
-		t.Errorf("%v, token %d", reply.Code, reply.Token)
+		t.Errorf("got %v with token %d, want POLICY_VIOLATION with token 7 and a reason", reply.Code, reply.Token)
 	}
 }

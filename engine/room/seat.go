@@ -15,61 +15,59 @@ import (
 
 // Types of packets that a Seat makes for its own tab, not for the room.
 const (
-	ToPage   uint8 = 128 + iota // a picture
-	ToSocket                    // nothing: the connection is dead, and another may do
-	ToAsked                     // what the class is asked, as JSON (web/class); nothing when that is over
+	ToPage   uint8 = 128 + iota // the picture to draw (scene.AppendSeat)
+	ToSocket                    // no fields: the connection is dead, and the page must reconnect
+	ToAsked                     // the current question for the class, as JSON (web/class); empty when it has ended
 )
 
-// ownTokens marks the tokens of requests that the seat makes for itself, beside
-// those of its consumer.
+// ownTokens is the token bit that marks a request of the seat itself rather than of its consumer.
 const ownTokens protocol.Token = 1 << 63
 
-// lookEvery is how often a seat asks about its group, in milliseconds.
+// lookEvery is the interval at which a seat queries the state of its group, in milliseconds.
 const lookEvery = 2_000
 
-// After quietMs without a word from the room a seat asks for one. If none comes within
-// silentMs it says that the room cannot be reached, for a socket does not notice for minutes
-// that nothing comes through; after deadMs it gives the connection up for a new one.
+// Timeouts that detect a dead connection, because a socket can take minutes to notice it. After quietMs without a
+// packet from the room, the seat sends a probe. If no packet arrives within silentMs, the seat shows that the room
+// is unreachable. After deadMs, it asks for a new connection.
 const (
 	quietMs  = 500
 	silentMs = 900
 	deadMs   = 8_000
 )
 
-// Seat is the tab's end of a session: the consumer that the tab is, and the packets
-// to and from the room. It keeps no clock; heartbeats go out only if Tick is called,
-// so a frozen tab is frozen for the group as well.
+// Seat is the tab's end of a session. It holds the tab's consumer and exchanges packets with the room. It has no
+// timer: heartbeats are sent only when Tick is called, so a frozen tab also stops sending heartbeats.
 type Seat struct {
 	config    client.ConsumerConfig
 	room      string
-	key       string // by which the room knows this tab again
+	key       string // identifies this tab to the room after a reconnect
 	consumer  *client.Consumer
 	crashed   bool
 	polling   bool
 	online    bool
 	greeted   bool
-	overslept bool   // the consumer left because it did not poll, and has not joined since
-	expelled  bool   // the coordinator took it out, and it has not joined since
-	evicted   string // who took it out, or why it did not come in, as a phrase; empty: nobody
-	pause     pause  // a presenter has frozen it
+	overslept bool   // the consumer exceeded max.poll.interval.ms and has not joined again
+	expelled  bool   // the coordinator removed the member, and it has not joined again
+	evicted   string // why the room removed or refused the seat, as translatable text; may be empty
+	pause     pause  // set while a presenter has frozen the seat
 
-	cluster  string         // the name of the room's cluster; empty before the room has said it
-	starts   protocol.Token // the number of the consumer, in startBits
-	outdated bool           // the consumer has another protocol or another cluster than the room
+	cluster  string         // the name of the room's cluster; empty until the room sends it
+	starts   protocol.Token // the number of the current consumer, shifted into startBits
+	outdated bool           // the protocol or the cluster has changed, so the consumer must be replaced
 
-	taught bool          // its class is asked something
-	untold protocol.Time // since when the room has not said so on a new connection; 0: it has
+	taught bool          // the page shows a question for the class
+	untold protocol.Time // time of the reconnect, until the room sends the question again; otherwise 0
 
-	heard    protocol.Time // the room's last packet
-	inquired protocol.Time // when it was asked for a word and has not given one since; 0: it has
+	heard    protocol.Time // when the last packet from the room arrived
+	inquired protocol.Time // when the unanswered probe was sent; 0: no probe is pending
 
 	out     outbox
-	waiting []protocol.Token // sent and not answered
-	tokens  protocol.Token   // of the seat's own requests
+	waiting []protocol.Token // tokens of the requests in flight
+	tokens  protocol.Token   // counter for the tokens of the seat's own requests
 	looked  protocol.Time
-	members int32  // how many the group had when the room last answered; 0: unknown
-	total   int32  // partitions of the topics
-	waits   string // for whom the group waits, as a phrase; empty: for nobody
+	members int32  // the group's size in the room's last answer; 0: unknown
+	total   int32  // number of partitions of all subscribed topics; -1: unknown
+	waits   string // translatable text about the members that the group waits for; may be empty
 
 	reporter reporter
 
@@ -82,19 +80,22 @@ type Seat struct {
 	drawn   protocol.Time
 }
 
-// NewSeat makes a seat from lines of name=value: room, name, topics and key (see Hello), and any
-// setting of a consumer by its Kafka name.
+// NewSeat creates a seat from name=value lines. The names are room, name, topics, key (see Hello), and the Kafka
+// names of consumer settings.
 func NewSeat(settings string) (*Seat, error) {
 	s := &Seat{config: client.DefaultConsumerConfig(), polling: true, total: -1}
 	s.config.AutoOffsetReset = "earliest"
-	// People look at the others' tabs: who comes, goes or adds a partition is seen there soon. A
-	// session of 10 s was Kafka's default up to 2.8; today's 45 s are long in front of a class. In a real
-	// cluster only classic members may choose that, as Kafka's clients still are unless told otherwise;
-	// "seat protocol consumer" changes it for a room.
+	// Use short intervals, so that users soon see a member join or leave, or a new partition. A session timeout of
+	// 10 s was Kafka's default up to 2.8; today's 45 s is too long for a class. Only classic members can choose
+	// their timeouts, and classic is still the default of Kafka's clients. "seat protocol consumer" changes the
+	// protocol for a room.
 	s.config.SessionTimeoutMs, s.config.HeartbeatIntervalMs, s.config.MetadataMaxAgeMs = 10_000, 300, 3_000
-	s.config.AllowAutoCreate = false    // whoever runs the room deletes a topic to make another
-	s.config.MaxPollRecords = 5         // it joins again when it polls, after these
-	s.config.MaxPollIntervalMs = 60_000 // so long does a class wait for one who does not poll; Kafka's 5 min are a lesson's end
+	// Do not re-create a topic that the presenter has deleted in order to replace it.
+	s.config.AllowAutoCreate = false
+	// Poll few records at a time, because the consumer can rejoin only at its next poll.
+	s.config.MaxPollRecords = 5
+	// Kafka's default of 5 min is too long for a class to wait for a member that has stopped polling.
+	s.config.MaxPollIntervalMs = 60_000
 	for _, line := range strings.Split(settings, "\n") {
 		name, value, _ := strings.Cut(line, "=")
 		var err error
@@ -113,7 +114,7 @@ func NewSeat(settings string) (*Seat, error) {
 			s.config.Topics = strings.Split(value, ",")
 		default:
 			if ms, bad := client.Duration(value); bad == nil && strings.HasSuffix(name, ".ms") {
-				value = strconv.FormatInt(ms, 10) // people may write 10s, as in scripts
+				value = strconv.FormatInt(ms, 10) // Durations such as 10s are allowed, as in scripts.
 			}
 			err = s.config.Set(name, value)
 		}
@@ -133,9 +134,8 @@ func NewSeat(settings string) (*Seat, error) {
 	return s, nil
 }
 
-// Order carries out one line from the page: online, offline, commit, stop, poll,
-// crash, restart, leave, close, an answer for the class (class vote 3 2), or a setting as name=value
-// (process=200ms).
+// Order executes one command from the page: online, offline, commit, stop, poll, crash, restart, leave or close.
+// The line can also be an answer to a class question ("class vote 3 2") or a setting ("process=200ms").
 func (s *Seat) Order(now protocol.Time, line string) error {
 	name, value, setting := strings.Cut(line, "=")
 	switch {
@@ -185,15 +185,15 @@ func (s *Seat) Order(now protocol.Time, line string) error {
 	return nil
 }
 
-// hello greets the room on a new socket.
+// sendHello queues the ToHello packet for a new connection.
 func (s *Seat) hello() {
 	s.pause.old = true
 	s.out.bytes = AppendHello(s.out.bytes, Hello{RoleTab, s.key, s.config.ClientID})
 	s.out.end()
 }
 
-// lostRoom answers what is under way with NETWORK_EXCEPTION, as a client does whose
-// connection broke, so that the consumer tries again when there is a socket.
+// handleDisconnect fails the consumer's requests in flight with NETWORK_EXCEPTION, as a Kafka client does when its
+// connection breaks. The consumer then retries them after the reconnect.
 func (s *Seat) lostRoom(now protocol.Time) {
 	s.online = false
 	waiting := s.waiting
@@ -230,7 +230,7 @@ func (s *Seat) note(now protocol.Time, tone sim.Tone, text string) {
 	s.drawn = 0
 }
 
-// Receive takes one packet from the room.
+// Receive handles one packet from the room.
 func (s *Seat) Receive(now protocol.Time, packet []byte) error {
 	if len(packet) == 0 {
 		return errors.New("an empty packet came from the room")
@@ -241,7 +241,8 @@ func (s *Seat) Receive(now protocol.Time, packet []byte) error {
 	case FromWelcome:
 		return s.welcome(now, body)
 	case FromReply:
-		reply, err := codec.DecodeReply(append(body[:0:0], body...)) // a fetch reply aliases its bytes
+		// Decode a copy, because a fetch reply keeps references to its bytes.
+		reply, err := codec.DecodeReply(append(body[:0:0], body...))
 		if err != nil {
 			return err
 		}
@@ -264,7 +265,7 @@ func (s *Seat) Receive(now protocol.Time, packet []byte) error {
 	return nil
 }
 
-// asked tells the page what the class is asked.
+// showQuestion sends the current class question to the page. Empty JSON removes the question.
 func (s *Seat) asked(json []byte) {
 	s.taught, s.untold = len(json) > 0, 0
 	s.out.bytes = append(append(s.out.bytes, ToAsked), json...)
@@ -278,21 +279,21 @@ func (s *Seat) welcome(now protocol.Time, body []byte) error {
 	s.online = true
 	s.reporter.connect(readUint32(body), now)
 	if s.taught {
-		s.untold = now // what the page shows stays until the room has had time to say so again
+		s.untold = now // Keep showing the question until the room has had time to send it again.
 	}
 	s.config.ClientID = string(body[13:])
 	if s.consumer == nil && !s.crashed && !s.greeted {
 		s.start()
 	}
 	s.greeted = true
-	if s.pause.old && s.pause.by != "" { // somebody has let it go on while it was away
+	if s.pause.old && s.pause.by != "" { // The seat was thawed while it was offline.
 		s.thaw(now)
 	}
 	s.Tick(now)
 	return nil
 }
 
-// obey does what a presenter wants of this tab.
+// handleOrder executes the order in a FromOrder packet.
 func (s *Seat) obey(now protocol.Time, order string) {
 	order, why, _ := strings.Cut(order, "\n")
 	order, rest, _ := strings.Cut(order, " ")
@@ -306,7 +307,7 @@ func (s *Seat) obey(now protocol.Time, order string) {
 		s.pause = pause{}
 		s.consumer, s.crashed, s.evicted = nil, false, why
 		s.waiting = s.waiting[:0]
-		s.out.bytes = append(s.out.bytes, ToBye) // it may be joining at this moment
+		s.out.bytes = append(s.out.bytes, ToBye) // Leave the group, in case a join is in flight.
 		s.out.end()
 	case orderCrash:
 		s.pause = pause{}
@@ -327,7 +328,7 @@ func (s *Seat) obey(now protocol.Time, order string) {
 	}
 }
 
-// hear keeps the room's sentences, one a line, each after a byte with its tone.
+// addNotes stores the notes of a FromNotes packet. Each line is one note, and its first byte is the tone.
 func (s *Seat) hear(now protocol.Time, lines string) {
 	for _, line := range strings.Split(lines, "\n") {
 		if len(line) > 1 {
@@ -353,12 +354,13 @@ func (s *Seat) reply(now protocol.Time, reply *protocol.Reply) {
 	}
 }
 
-// reached reports whether the room answers.
+// isRoomReachable reports whether the seat is online and no probe is overdue.
 func (s *Seat) reached(now protocol.Time) bool {
 	return s.online && (s.inquired == 0 || now-s.inquired < silentMs)
 }
 
-// listen asks for a word from a room that has been quiet, and gives up a dead connection.
+// probeRoom sends a Metadata request if the room has been silent for quietMs. It asks the page to reconnect if no
+// packet arrives within deadMs.
 func (s *Seat) listen(now protocol.Time) {
 	switch {
 	case s.inquired == 0 && now-s.heard >= quietMs:
@@ -371,8 +373,9 @@ func (s *Seat) listen(now protocol.Time) {
 	}
 }
 
-// request sends what the consumer asks for; without a connection it hears so at once, as a client
-// does, and goes on with what it has in hand.
+// sendRequests sends the consumer's pending requests. While the seat is offline, they fail at once with
+// NETWORK_EXCEPTION, as in a Kafka client, and the consumer continues with the records that it has already
+// fetched.
 func (s *Seat) request(now protocol.Time) {
 	var unsent []protocol.Token
 	for _, request := range s.consumer.Requests() {
@@ -388,7 +391,7 @@ func (s *Seat) request(now protocol.Time) {
 	}
 }
 
-// Tick runs what is due and gives the time of the next call; 0 stands for at once.
+// Tick runs the work that is due and returns the time of the next call. 0 means immediately.
 func (s *Seat) Tick(now protocol.Time) protocol.Time {
 	next := now.Plus(lookEvery)
 	if s.untold != 0 && now-s.untold >= lookEvery {
@@ -408,7 +411,7 @@ func (s *Seat) Tick(now protocol.Time) protocol.Time {
 		}
 		if s.consumer.Crashed() {
 			s.crash(now)
-			s.config.App.CrashAt = client.CrashNever // the next process does not
+			s.config.App.CrashAt = client.CrashNever // The next consumer must not crash again.
 			return next
 		}
 		if s.consumer.Closed() {
@@ -421,7 +424,8 @@ func (s *Seat) Tick(now protocol.Time) protocol.Time {
 	}
 	if s.online && now-s.looked >= lookEvery {
 		s.looked = now
-		if !s.config.Share { // members of a share group can read the same partition, so the page does not count them
+		// Members of a share group can read the same partition, so the page does not show their number.
+		if !s.config.Share {
 			s.ask(askedMembers, "members ")
 		}
 		s.sendOwn(&protocol.Metadata{Names: s.config.Topics})
@@ -430,7 +434,8 @@ func (s *Seat) Tick(now protocol.Time) protocol.Time {
 	return next
 }
 
-// askWaits asks for whom the group waits, unless this tab is at work.
+// askWaits asks the room which members the group is waiting for. It skips the question if this tab has no
+// consumer, or is stable and polling.
 func (s *Seat) askWaits() {
 	s.look()
 	if s.consumer == nil || s.polling && s.view.State == client.Stable {
@@ -440,7 +445,7 @@ func (s *Seat) askWaits() {
 	s.ask(askedWaits, "waits ")
 }
 
-// The numbers of a seat's questions, which the answers repeat.
+// Request numbers of a seat's ToAsk packets. The room repeats the number in its answer.
 const (
 	askedWaits = iota
 	askedMembers
@@ -452,7 +457,7 @@ func (s *Seat) ask(number uint32, verb string) {
 	s.out.end()
 }
 
-// answered takes the body of a FromAnswer packet. A refusal changes nothing.
+// handleAnswer handles the body of a FromAnswer packet. It ignores failed answers.
 func (s *Seat) answered(body []byte) {
 	switch {
 	case len(body) < 5 || body[4] != 0:
@@ -476,6 +481,6 @@ func (s *Seat) send(token protocol.Token, broker int32, cmd protocol.Command) {
 	s.out.end()
 }
 
-// Output gives the next packet to send, nil when there is none; lent until the next
-// call. Packets of type ToPage and ToAsked are for the page, all others for the room.
+// Output returns the next packet to send, or nil. The packet is valid until the next call. Packets of type ToPage,
+// ToSocket and ToAsked are for the page; all others are for the room.
 func (s *Seat) Output() []byte { return s.out.next() }

@@ -2,13 +2,13 @@ package room_test
 
 import "testing"
 
-// TestSeatTrafficDoesNotGrowWithGroup weighs the largest packet that a seat gets in a stable group.
-// The seat shows how many members its group has, but must not get their list for that.
+// TestSeatTrafficDoesNotGrowWithGroup checks that the largest packet to a seat in a stable group does not grow
+// with the group. The seat shows the number of members, but must not fetch the member list for that.
 func TestSeatTrafficDoesNotGrowWithGroup(t *testing.T) {
 	for _, settings := range []string{"", "group.protocol=consumer", "share=true"} {
 		small, large := largestPacket(t, settings, 3), largestPacket(t, settings, 24)
-		if small == 0 || large > small+8 { // a few numbers take one more byte
-			t.Errorf("%q: a seat gets up to %d bytes at once among 3 seats, and %d among 24", settings, small, large)
+		if small == 0 || large > small+8 { // A few encoded numbers need one more byte.
+			t.Errorf("%q: the largest packet has %d bytes with 3 seats and %d with 24, want at most 8 more", settings, small, large)
 		}
 	}
 }
@@ -25,7 +25,7 @@ func largestPacket(t *testing.T, settings string, seats int) int {
 	return last.largest
 }
 
-// TestSeatCountsMembers: the number on a seat's page follows the group, with both protocols.
+// TestSeatCountsMembers checks that a seat's page shows the current number of members, with both group protocols.
 func TestSeatCountsMembers(t *testing.T) {
 	for _, settings := range []string{"", "group.protocol=consumer"} {
 		h := newHall(t)
@@ -40,19 +40,20 @@ func TestSeatCountsMembers(t *testing.T) {
 				h.r.Close(h.now, step.leaves.session, true)
 			}
 			if h.run(15_000); !a.says(step.want) {
-				t.Errorf("%q: the seat does not say %q", settings, step.want)
+				t.Errorf("settings %q: the seat's page does not contain %q", settings, step.want)
 			}
 		}
 	}
 }
 
-// TestShareSeatIsNotToldThatItIsAlone: members of a share group read the same partitions, so there is no "rest".
+// TestShareSeatIsNotToldThatItIsAlone checks that a share consumer's page says nothing about other members. They
+// read the same partitions, so they do not own "the rest".
 func TestShareSeatIsNotToldThatItIsAlone(t *testing.T) {
 	h := newHall(t)
 	h.r.Script(h.now, "producer add p1 topic=orders rate=20/s keys=k1..k50")
 	a := h.takeSeat("share=true")
 	h.takeSeat("share=true")
 	if h.run(20_000); !a.says("You own") || a.says("Nobody else") || a.says("the rest") {
-		t.Errorf("the seat says %q", a.page)
+		t.Errorf("got page %q, want \"You own\" and nothing about other members", a.page)
 	}
 }

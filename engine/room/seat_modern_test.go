@@ -6,8 +6,8 @@ import (
 	"partita/engine/protocol"
 )
 
-// TestTabsOfOtherGroups: tabs may be consumers of KIP-848 or share consumers, and a
-// closed tab leaves at once there too.
+// TestTabsOfOtherGroups checks that tabs can be KIP-848 consumers or share consumers, and that a closed tab leaves
+// such a group at once.
 func TestTabsOfOtherGroups(t *testing.T) {
 	for _, settings := range []string{"\ngroup.protocol=consumer", "\nshare=true\nshare.acknowledgement.mode=explicit"} {
 		h := newHall(t)
@@ -23,13 +23,13 @@ func TestTabsOfOtherGroups(t *testing.T) {
 			return g.MemberCount
 		}
 		if n := members(); n != 3 || kind == protocol.GroupClassic {
-			t.Fatalf("%q: %d members, kind %d", settings, n, kind)
+			t.Fatalf("%q: got %d members and group kind %d, want 3 members in a group that is not classic", settings, n, kind)
 		}
 		sitters[2].gone = true
 		h.r.Close(h.now, sitters[2].session, true)
 		h.run(2_000)
 		if n := members(); n != 2 {
-			t.Errorf("%q: %d members after one has left", settings, n)
+			t.Errorf("%q: got %d members after one tab was closed, want 2", settings, n)
 		}
 	}
 }

@@ -9,23 +9,24 @@ import (
 	"partita/engine/sim"
 )
 
-// runsKept bounds the runs that a seat can repeat after it has lost its connection. If more reports were
-// lost, the room notices the gap and counts the records as unknown.
+// runsKept is the number of processed offset ranges that a seat keeps to send again after a reconnect. If more
+// were lost, the room detects the gap and counts those records as unknown.
 const runsKept = 256
 
-// reporter tells the room what the seat's consumer does with its records.
+// reporter holds the state of a seat's ToReport packets, which say what the consumer did with its records.
 type reporter struct {
 	page    uint64
-	runs    []sim.Offsets // the newest processed records
-	total   uint64        // records processed
-	told    uint64        // records reported on this connection
-	replies uint32        // FromReply packets on this connection
-	due     bool          // records have arrived since the last report
-	last    report        // its flags and holds are what the room knows
-	holds   []sim.Offsets // a buffer
+	runs    []sim.Offsets // the most recently processed offset ranges
+	total   uint64        // number of records processed
+	told    uint64        // number of records reported on this connection
+	replies uint32        // number of FromReply packets on this connection
+	due     bool          // true if records have arrived since the last report
+	last    report        // the last report sent, to detect changes of flags and holds
+	holds   []sim.Offsets // reused buffer for report.holds
 }
 
-// connect begins a connection. Reports on the old connection may have been lost, so all runs are sent again.
+// connect resets the reporter for a new connection. Reports on the old connection may have been lost, so all
+// stored offset ranges are sent again.
 func (p *reporter) connect(session uint32, now protocol.Time) {
 	if p.page == 0 {
 		p.page = uint64(now)<<20 | uint64(session)&(1<<20-1) | 1<<63
@@ -33,7 +34,8 @@ func (p *reporter) connect(session uint32, now protocol.Time) {
 	p.told, p.replies, p.due, p.last.flags = 0, 0, true, reportAgain
 }
 
-// received counts a reply. The consumer may discard the records of a reply at once, which it must report.
+// countReply counts a reply from the room. If the reply has records, a report becomes due, because the consumer
+// may discard them at once.
 func (p *reporter) received(reply *protocol.Reply) {
 	p.replies++
 	delivered(reply, func(sim.Offsets) { p.due = true })
@@ -50,8 +52,8 @@ func (p *reporter) processed(f *client.Fact) {
 	p.runs = append(p.runs, sim.Offsets{Topic: f.ID, Partition: f.Partition, First: f.Offset, End: f.End})
 }
 
-// report tells the room what has changed. It must run after the consumer's facts were taken and before its
-// requests are sent, so that the room knows what was processed when a commit arrives.
+// sendReport sends ToReport packets if anything has changed. It must run after handleFacts and before
+// sendRequests, so that the room knows which records were processed when a commit arrives.
 func (s *Seat) report() {
 	p := &s.reporter
 	if !s.online || s.pause.by != "" {
@@ -94,7 +96,8 @@ func (s *Seat) report() {
 	}
 }
 
-// hold adds an offset that the consumer may still process. Offsets of one partition mostly come in a row.
+// addHold adds an offset that the consumer may still process. Consecutive calls for the same partition, which are
+// the usual case, are merged into the lowest offset.
 func (p *report) hold(id protocol.TopicID, index protocol.Partition, from protocol.Offset) {
 	if n := len(p.holds) - 1; n >= 0 && p.holds[n].Topic == id && p.holds[n].Partition == index {
 		p.holds[n].First = min(p.holds[n].First, from)
@@ -103,7 +106,7 @@ func (p *report) hold(id protocol.TopicID, index protocol.Partition, from protoc
 	p.holds = append(p.holds, sim.Offsets{Topic: id, Partition: index, First: from})
 }
 
-// delivered calls visit for the offsets of the records that a reply gives to its client.
+// visitDelivered calls visit for each range of offsets that a Fetch or ShareFetch reply delivers.
 func delivered(reply *protocol.Reply, visit func(sim.Offsets)) {
 	switch body := reply.Body.(type) {
 	case *protocol.FetchReply:

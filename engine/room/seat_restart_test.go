@@ -24,19 +24,19 @@ func (h *hall) restart() {
 	}
 	for _, c := range h.seats {
 		c.seat.Order(h.now, "offline")
-		for c.seat.Output() != nil { // these packets were for the old room
+		for c.seat.Output() != nil { // Discard the packets for the old room.
 		}
 		c.session = h.r.Open(room.Visitor{})
 		c.seat.Order(h.now, "online")
 	}
 }
 
-// must runs lines as a presenter.
+// must runs script lines as a presenter and stops the test if one fails.
 func (h *hall) must(lines ...string) {
 	h.t.Helper()
 	for _, line := range lines {
 		if wrong := h.says(teacher, line); wrong != "" {
-			h.t.Fatalf("%s: %s", line, wrong)
+			h.t.Fatalf("line %s failed: %s", line, wrong)
 		}
 	}
 }
@@ -49,8 +49,8 @@ func (h *hall) fill(key string, count int) {
 	}
 }
 
-// wantRead waits until the group has a member for each seat, and the seats have processed count records with a key
-// of each partition.
+// wantRead waits until every seat is a member of the group, and the seats have processed count records with the
+// given key from each partition. It stops the test after 15 s.
 func (h *hall) wantRead(key string, count int) {
 	h.t.Helper()
 	read, members := map[string]bool{}, 0
@@ -69,16 +69,16 @@ func (h *hall) wantRead(key string, count int) {
 		}
 	}
 	if len(read) != 6*count || members != len(h.seats) {
-		h.t.Fatalf("%s: %d of %d records were read, and the group has %d members", key, len(read), 6*count, members)
+		h.t.Fatalf("key %s: got %d of %d records and %d members, want all records and one member per seat", key, len(read), 6*count, members)
 	}
 	for _, c := range h.seats {
 		if c.reads("The consumer stopped") {
-			h.t.Fatalf("%s: a consumer has stopped", key)
+			h.t.Fatalf("key %s: a consumer stopped with a fatal error", key)
 		}
 	}
 }
 
-// group is the name of the seats' group.
+// group returns the name of the seats' group.
 func (h *hall) group() string {
 	if _, ok := h.r.World().Engine().Group("sharers"); ok {
 		return "sharers"
@@ -86,8 +86,9 @@ func (h *hall) group() string {
 	return "tabs"
 }
 
-// TestSeatsJoinAgain: seats read every record after restarts and changes of the protocol, in every order. The new
-// cluster has more records than the old one, so an old position would skip some. Its leader epochs are lower.
+// TestSeatsJoinAgain checks that seats read every record after room restarts and protocol changes, in every order.
+// The new cluster has more records and lower leader epochs than the old one, so a stale position would skip
+// records.
 func TestSeatsJoinAgain(t *testing.T) {
 	steps := []string{"restart", "consumer", "classic"}
 	for order := range 27 {
@@ -115,7 +116,7 @@ func playRestarts(t *testing.T, settings string, plan []string) {
 	for _, name := range []string{"a", "b"} {
 		h.takeSeat("heartbeat.interval.ms=300\nname=" + name + "\n" + strings.ReplaceAll(settings, "#", name))
 	}
-	h.must("broker stop 102") // raises leader epochs
+	h.must("broker stop 102") // This increases the leader epochs.
 	h.run(1000)
 	h.fill("first", 1)
 	h.wantRead("first", 1)
@@ -131,7 +132,8 @@ func playRestarts(t *testing.T, settings string, plan []string) {
 	}
 }
 
-// TestFrozenSeatFollowsTheProtocol: the protocol changes while a seat is frozen, and its member is removed.
+// TestFrozenSeatFollowsTheProtocol checks that a thawed seat uses the protocol that was set while it was frozen,
+// even after its member has timed out.
 func TestFrozenSeatFollowsTheProtocol(t *testing.T) {
 	h := &hall{t: t, now: 1_000_000}
 	h.restart()
@@ -145,11 +147,12 @@ func TestFrozenSeatFollowsTheProtocol(t *testing.T) {
 	h.fill("thawed", 1)
 	h.wantRead("thawed", 1)
 	if g, _ := h.r.World().Engine().Group("tabs"); g.Kind != protocol.GroupClassic {
-		t.Error("the thawed seat has made the group a consumer group again")
+		t.Error("the group is not classic after the thaw, want the seat to join with the classic protocol")
 	}
 }
 
-// TestSeatOutlivesItsGroup: a tab sleeps until its member is removed and its group is deleted.
+// TestSeatOutlivesItsGroup checks that a tab reads again after it was frozen for so long that its member was
+// removed and its group deleted.
 func TestSeatOutlivesItsGroup(t *testing.T) {
 	h := &hall{t: t, now: 1_000_000}
 	h.restart()
@@ -163,7 +166,8 @@ func TestSeatOutlivesItsGroup(t *testing.T) {
 	h.wantRead("awake", 1)
 }
 
-// TestNewConsumerGetsNoOldReplies: the room still holds a fetch and a join of the consumer that crashed.
+// TestNewConsumerGetsNoOldReplies checks that a restarted consumer uses new tokens. The room can still answer a
+// fetch or a join of the consumer that crashed.
 func TestNewConsumerGetsNoOldReplies(t *testing.T) {
 	h := newHall(t)
 	c := h.takeSeat("")
@@ -185,7 +189,8 @@ func TestNewConsumerGetsNoOldReplies(t *testing.T) {
 	}
 }
 
-// TestStoppedSeatSaysSoAndStartsAgain: a fatal error ends the consumer, but not the seat.
+// TestStoppedSeatSaysSoAndStartsAgain checks that the page shows a consumer's fatal error, and that the seat can
+// start a new consumer.
 func TestStoppedSeatSaysSoAndStartsAgain(t *testing.T) {
 	h := newHall(t)
 	h.must("kafka-consumer-groups --reset-offsets --group tabs --topic orders --to-earliest --execute", "kafka-consumer-groups --delete --group tabs")
@@ -200,7 +205,8 @@ func TestStoppedSeatSaysSoAndStartsAgain(t *testing.T) {
 	h.wantOwned(6)
 }
 
-// TestEachLiveRoomIsANewCluster: no id that a client holds means something else in the next room.
+// TestEachLiveRoomIsANewCluster checks that live rooms with different start times share no topic id, member id or
+// producer id. A client could otherwise use a stale id in the new room.
 func TestEachLiveRoomIsANewCluster(t *testing.T) {
 	ids := func(start protocol.Time) (all []string) {
 		h := &hall{t: t, now: start}
@@ -224,9 +230,9 @@ func TestEachLiveRoomIsANewCluster(t *testing.T) {
 	}
 	first, same, next := ids(1_000_000), ids(1_000_000), ids(1_000_001)
 	if !slices.Equal(first, same) {
-		t.Errorf("the same seed and start give other ids: %v, %v", first, same)
+		t.Errorf("two rooms with the same seed and start time have ids %v and %v, want equal ids", first, same)
 	}
 	if all := slices.Sorted(slices.Values(slices.Concat(first, next))); len(slices.Compact(all)) != 8 {
-		t.Errorf("some ids are used twice: %v, %v", first, next)
+		t.Errorf("two rooms with different start times have ids %v and %v, want 8 distinct ids", first, next)
 	}
 }

@@ -6,14 +6,14 @@ import (
 	"partita/engine/sim"
 )
 
-// A seat outlives its consumers. It starts a new consumer when its person asks for one, when a presenter
-// changes the protocol, and when the room has begun again.
+// A seat outlives its consumers. It starts a new consumer when the user asks for it, when a presenter changes the
+// protocol, and when the room has restarted.
 
-// orderCluster tells a tab the name of the room's cluster (Room.Cluster), on each new connection.
+// orderCluster sends the name of the room's cluster (Room.Cluster) to a tab on each new connection.
 const orderCluster = "cluster"
 
-// The tokens of a consumer's requests carry the number of that consumer in these bits. The room may still answer
-// an earlier consumer, and every consumer counts its tokens from 1.
+// startBits are the bits of a request token that hold the number of the consumer. They are needed because every
+// consumer counts its tokens from 1, and the room can still answer an earlier consumer.
 const (
 	startShift                = 52
 	startBits  protocol.Token = (1<<11 - 1) << startShift
@@ -27,7 +27,7 @@ func (s *Seat) start() {
 	s.crashed, s.polling, s.evicted, s.outdated = false, true, "", false
 }
 
-// restart starts a consumer, unless one runs.
+// restart starts a new consumer, unless a consumer is still running.
 func (s *Seat) restart(now protocol.Time) {
 	if s.consumer != nil && !s.consumer.Ended() {
 		return
@@ -36,8 +36,8 @@ func (s *Seat) restart(now protocol.Time) {
 	s.note(now, sim.TonePlain, sim.Say("A new consumer starts in this tab and asks to join {0}.", s.config.GroupID))
 }
 
-// meet takes the name of the room's cluster. The consumer's positions, leader epochs, topic ids and member id
-// mean nothing in another cluster, so the consumer is replaced then.
+// setCluster stores the name of the room's cluster. If the name has changed, it marks the consumer for
+// replacement, because its positions, leader epochs, topic ids and member id are invalid in the new cluster.
 func (s *Seat) meet(now protocol.Time, cluster string) {
 	if s.cluster != "" && s.cluster != cluster && s.consumer != nil {
 		s.outdated = true
@@ -46,8 +46,8 @@ func (s *Seat) meet(now protocol.Time, cluster string) {
 	s.cluster = cluster
 }
 
-// renew replaces a consumer that is outdated. A frozen consumer is replaced when it is thawed, and a consumer
-// that is leaving the group is not replaced.
+// replaceIfOutdated replaces a consumer that has an old protocol or cluster. A frozen consumer is replaced after
+// the thaw. A consumer that is leaving the group is not replaced.
 func (s *Seat) renew() {
 	if !s.outdated || s.consumer == nil || s.pause.by != "" || !s.online {
 		return

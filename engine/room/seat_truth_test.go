@@ -7,7 +7,7 @@ import (
 	"partita/engine/room"
 )
 
-// seated is a seat as its page makes it, with no settings but its own.
+// takeDefaultSeat opens a seat with the default timeouts, as a real page does.
 func (h *hall) seated(name string) *chair {
 	h.t.Helper()
 	seat, err := room.NewSeat("room=main\ngroup.id=tabs\ntopics=orders\nprocess=100ms\nname=" + name)
@@ -24,13 +24,15 @@ func (h *hall) seated(name string) *chair {
 
 func (c *chair) says(text string) bool { return strings.Contains(c.page, text) }
 
-// TestSeatsSeeEachOtherSoon holds seats to what reads as cause and effect in a class.
+// TestSeatsSeeEachOtherSoon checks that seats react to changes within seconds, so that a class can connect cause
+// and effect.
 func TestSeatsSeeEachOtherSoon(t *testing.T) {
 	h := newHall(t)
 	a, b := h.seated("Ada"), h.seated("Ben")
 	h.run(10_000)
 	h.wantOwned(3, 3)
-	h.script("producer add p1 topic=orders rate=40/s keys=truck-1..truck-40") // twice what they can do: both are busy
+	// Produce twice as fast as the two seats can process, so that both are busy.
+	h.script("producer add p1 topic=orders rate=40/s keys=truck-1..truck-40")
 	h.run(5_000)
 
 	t.Log("one is closed: the other has its partitions within a second")
@@ -39,7 +41,7 @@ func TestSeatsSeeEachOtherSoon(t *testing.T) {
 	h.run(1_000)
 	h.wantOwned(6)
 	if !a.says("You own \x026\x03 of ") {
-		t.Errorf("the page does not say so: %q", a.page)
+		t.Errorf("got page %q, want it to say that the seat owns 6 partitions", a.page)
 	}
 
 	t.Log("new partitions are taken within five")
@@ -48,24 +50,25 @@ func TestSeatsSeeEachOtherSoon(t *testing.T) {
 	h.wantOwned(8)
 }
 
-// TestSeatWithoutNetwork: nothing comes through any more, and the socket does not notice.
+// TestSeatWithoutNetwork checks that a seat detects a connection that silently drops all packets, and joins again
+// on a new connection.
 func TestSeatWithoutNetwork(t *testing.T) {
 	const unreachable, ranOut, overslept = "The room cannot be reached.", "Your session ran out", "max.poll.interval.ms"
 	h := newHall(t)
 	a, b := h.seated("Ada"), h.seated("Ben")
 	h.run(10_000)
 	if a.says(unreachable) {
-		t.Fatal("a seat without work cannot reach its room")
+		t.Fatal("an idle seat with a working connection says that the room cannot be reached")
 	}
 	a.cut = true
 	h.run(2_000)
 	if !a.says(unreachable) || b.says(unreachable) {
-		t.Errorf("after two seconds: %q", a.page)
+		t.Errorf("2 s after the cut: got page %q, want only this seat to say that the room cannot be reached", a.page)
 	}
 	h.run(13_000)
 	h.wantOwned(6)
 	if a.dead == 0 {
-		t.Error("the dead connection is kept")
+		t.Error("the seat did not ask for a new connection within 15 s")
 	}
 	t.Log("it comes back, on another connection")
 	h.r.Close(h.now, a.session, false)
@@ -80,7 +83,7 @@ func TestSeatWithoutNetwork(t *testing.T) {
 	h.run(5_000)
 	h.wantOwned(3, 3)
 	if !a.says(ranOut) || a.says(overslept) || a.says("UNKNOWN_MEMBER_ID") || a.says(unreachable) || !a.says("You own \x023\x03 of ") {
-		t.Errorf("afterwards: %q", a.page)
+		t.Errorf("after the reconnect: got page %q, want 3 partitions, a note about the session timeout and no other error", a.page)
 	}
 }
 
@@ -90,13 +93,13 @@ func TestTwoOfOneName(t *testing.T) {
 	twin := h.seated("李雷")
 	h.run(5_000)
 	if !twin.says("李雷 2") {
-		t.Errorf("two of one name: %q", twin.page)
+		t.Errorf("second seat with the same name: got page %q, want the name with a 2 appended", twin.page)
 	}
 	members := h.r.Picture(24, "").Groups[0].Members
 	if len(members) != 2 || members[0].Name != "李雷" || members[1].Name != "李雷 2" {
-		t.Errorf("the stage shows %+v", members)
+		t.Errorf("got members %+v in the frame, want the name once without and once with a 2", members)
 	}
 	if answer, err := h.r.Ask(`why member tabs "李雷 2"`); err != nil || !strings.Contains(answer, "李雷 2") {
-		t.Errorf("%v %s", err, answer)
+		t.Errorf("why member: got error %v and answer %s, want an answer about the second seat", err, answer)
 	}
 }

@@ -11,28 +11,29 @@ import (
 	"partita/engine/table"
 )
 
-// drawEvery bounds how often a seat makes a picture, in milliseconds.
+// drawEvery is the minimum interval between two pictures of a seat, in milliseconds.
 const drawEvery = 33
 
-// drawnMost is of how many partitions a seat draws records; the others are told.
+// drawnMost is the maximum number of partitions whose records a seat draws. Further partitions are shown as text
+// only.
 const drawnMost = 256
 
-// tapeKept is how many processed cells a seat shows for each partition.
+// tapeKept is the number of processed records that a seat shows for each partition.
 const tapeKept = 12
 
-// tape is the newest records of one partition that the application finished.
+// tape holds the cells of the most recently processed records of one partition.
 type tape struct {
 	id        protocol.TopicID
 	partition protocol.Partition
-	processed protocol.Offset // one past the last
+	processed protocol.Offset // the offset after the last processed record
 	cells     []uint32
 	offsets   []protocol.Offset
 }
 
-// historyKept bounds what a tab remembers of the records that it processed.
+// historyKept is the maximum number of records in a seat's history.
 const historyKept = 1 << 17
 
-// history is every record that the tab processed, oldest first, for download.
+// history lists the first historyKept records that the tab processed, oldest first. The user can download it.
 type history struct {
 	rows []processed
 	keys []byte
@@ -44,7 +45,7 @@ type processed struct {
 	partition protocol.Partition
 	offset    protocol.Offset
 	epoch     int32
-	keyStart  int32 // -1: no key
+	keyStart  int32 // index into history.keys; -1: null key
 	keyEnd    int32
 }
 
@@ -61,9 +62,8 @@ func (h *history) add(f *client.Fact) {
 	h.rows = append(h.rows, row)
 }
 
-// AppendHistory appends the records that this tab processed as lines of
-// comma-separated values (RFC 4180): at,topic,partition,offset,generation,key. Nothing
-// stands for no key, and quotes for an empty one.
+// AppendHistory appends the records that this tab processed as CSV (RFC 4180). The columns are at, topic,
+// partition, offset, generation and key. A null key is an empty field, and an empty key is "".
 func (s *Seat) AppendHistory(dst []byte) []byte {
 	dst = append(dst, "at,topic,partition,offset,generation,key\n"...)
 	for i := range s.history.rows {
@@ -97,11 +97,11 @@ func (s *Seat) takeFacts(now protocol.Time) {
 	s.consumer.ClearFacts()
 }
 
-// namedMost is how many partitions one sentence names.
+// namedMost is the maximum number of partitions that one note lists.
 const namedMost = 50
 
-// together names the partitions that came or went with the first fact, and counts the facts that
-// are told as one.
+// groupFacts returns the number of leading facts that share one note, and a list of their partitions. Only
+// consecutive facts of the same kind (assigned, revoked or lost) are grouped.
 func together(facts []client.Fact) (names string, n int) {
 	for i := range facts {
 		f := &facts[i]
@@ -121,7 +121,8 @@ func together(facts []client.Fact) (names string, n int) {
 	return names, n
 }
 
-// takeFact takes what happened, n times with the partitions that name lists.
+// handleFact updates the seat for a fact of its consumer. f is the first of n grouped facts, and name lists their
+// partitions.
 func (s *Seat) takeFact(now protocol.Time, f *client.Fact, name string, n int) {
 	switch f.Kind {
 	case client.FactProcessed:
@@ -163,7 +164,7 @@ func (s *Seat) takeFact(now protocol.Time, f *client.Fact, name string, n int) {
 		s.note(now, sim.ToneBad, sim.Say("max.poll.interval.ms passed without a poll: you left the group."))
 	case client.FactCommitFailed:
 		if s.expel(now, f.Code) {
-			break // it fails for that reason
+			break // The note about the removal also explains the failed commit.
 		}
 		s.note(now, sim.ToneBad, sim.Say("The commit failed: {0}.", f.Code.String()))
 	case client.FactTruncated:
@@ -178,8 +179,8 @@ func (s *Seat) takeFact(now protocol.Time, f *client.Fact, name string, n int) {
 	}
 }
 
-// expel says once why the coordinator does not know the member any more, if that is what the code
-// means. The view is that of before.
+// noteIfExpelled reports whether an error code means that the coordinator has removed the member. If so, it adds a
+// note with the reason, once per removal. It relies on s.view still having the state from before the error.
 func (s *Seat) expel(now protocol.Time, code protocol.Code) bool {
 	if code != protocol.UnknownMemberID && code != protocol.FencedMemberEpoch {
 		return false
@@ -216,14 +217,14 @@ func (s *Seat) dropTape(id protocol.TopicID, p protocol.Partition) {
 	}
 }
 
-// look fills the view of the consumer, if there is one.
+// refreshView copies the consumer's state to s.view, if the seat has a consumer.
 func (s *Seat) look() {
 	if s.consumer != nil {
 		s.consumer.View(&s.view)
 	}
 }
 
-// Draw queues a picture for the page, unless the last one is younger than drawEvery.
+// Draw queues a picture for the page, unless the last picture was queued less than drawEvery ms ago.
 func (s *Seat) Draw(now protocol.Time) {
 	if now-s.drawn < drawEvery && s.drawn != 0 {
 		return
@@ -289,7 +290,7 @@ func countdown(deadline, now protocol.Time, total int64) scene.Countdown {
 	return scene.Countdown{Left: int32(max(0, min(int64(deadline-now), total))), Total: int32(min(total, 1<<31-1))}
 }
 
-// title says in one or two sentences where the tab stands.
+// title returns one or two sentences that describe the tab's state.
 func (s *Seat) title(now protocol.Time, owned int32) string {
 	switch {
 	case !s.reached(now):
@@ -336,12 +337,12 @@ func (s *Seat) title(now protocol.Time, owned int32) string {
 	return own
 }
 
-// unwritten tells whether nobody has written anything yet that this tab would read.
+// hasNoRecords reports whether the high watermark is 0 in all partitions that the tab owns.
 func (s *Seat) unwritten() bool {
 	return !lists.Any(len(s.view.Partitions), func(i int) bool { return s.view.Partitions[i].HighWatermark != 0 })
 }
 
-// part shows one partition, with its records if they are drawn.
+// part returns the display data of one partition. It includes the records only if drawn is true.
 func (s *Seat) part(v *client.PartitionView, drawn bool) scene.SeatPart {
 	part := scene.SeatPart{
 		Label:     protocol.TopicPartition{Topic: v.Topic, Partition: v.Partition}.String(),
@@ -368,7 +369,8 @@ func (s *Seat) part(v *client.PartitionView, drawn bool) scene.SeatPart {
 	return part
 }
 
-// drawCells adds what the tab has processed of a partition, and what it has in hand.
+// drawCells adds cells for a partition's recently processed records, and for the polled records that are not yet
+// processed.
 func (s *Seat) drawCells(part *scene.SeatPart, v *client.PartitionView) {
 	t := s.tapeOf(v.ID, v.Partition)
 	if len(t.cells) > 0 {

@@ -12,14 +12,14 @@ import (
 	"partita/engine/script"
 )
 
-// busy writes one batch for each record, so that custody is full after three minutes.
+// busy is a script that writes one batch per record, so that custody reaches its size limit after three minutes.
 const busy = `link latency=30ms
 topic create orders partitions=6
 producer add p1 topic=orders rate=200/s keys=truck-1..truck-60 linger.ms=0
 consumer add c1 group=billing topics=orders
 consumer add c2 group=billing topics=orders`
 
-// played returns a playground that has run a script for some seconds.
+// played returns a playground that has run a script and then the given number of seconds.
 func played(t testing.TB, lines string, seconds int) *tape {
 	t.Helper()
 	p := newTape(t)
@@ -34,13 +34,14 @@ func played(t testing.TB, lines string, seconds int) *tape {
 	return p
 }
 
-// seekCost is the cost of seeks to random instants. Events do not depend on the machine.
+// seekCost is the mean and the worst cost of seeks to random times. Unlike the durations, the event counts do not
+// depend on the machine.
 type seekCost struct {
 	events, mostEvents int64
 	took, longest      time.Duration
 }
 
-// seekAround seeks to n random instants of a run of some seconds, and returns the mean and the worst cost.
+// seekAround seeks to n random times within the first seconds of a run, and returns the mean and the worst cost.
 func (p *tape) seekAround(seconds, n int) (c seekCost) {
 	w, events := p.r.World(), int64(0)
 	heard := w.OnEvent
@@ -57,8 +58,8 @@ func (p *tape) seekAround(seconds, n int) (c seekCost) {
 	return c
 }
 
-// BenchmarkSeekByLength seeks in runs of three lengths. "exponent" says how the events of a seek grow from the
-// length before: 0 is not at all, 1 is like the length.
+// BenchmarkSeekByLength measures seeks in runs of three lengths. The metric "exponent" compares the events per
+// seek with those of the previous length: 0 means no growth, 1 means linear growth.
 func BenchmarkSeekByLength(b *testing.B) {
 	for _, run := range [][2]string{{"opening", script.Opening}, {"busy", busy}} {
 		var before seekCost
@@ -82,11 +83,12 @@ func BenchmarkSeekByLength(b *testing.B) {
 	}
 }
 
-// TestSeeksDoNotGrowWithTheRun: while the milestones fit into memory, a seek in a longer run repeats no more events.
+// TestSeeksDoNotGrowWithTheRun checks that a seek replays about as many events in a long run as in a short run, as
+// long as the timeline's snapshots fit in memory.
 func TestSeeksDoNotGrowWithTheRun(t *testing.T) {
 	short, long := played(t, busy, 40).seekAround(40, 20), played(t, busy, 240).seekAround(240, 20)
 	if long.mostEvents > 2*short.mostEvents {
-		t.Errorf("a seek repeats up to %d events after 40 s, and up to %d after 240 s", short.mostEvents, long.mostEvents)
+		t.Errorf("a seek replays up to %d events in a run of 40 s and up to %d in a run of 240 s, want at most twice as many", short.mostEvents, long.mostEvents)
 	}
 }
 
@@ -97,7 +99,8 @@ func heap() int64 {
 	return int64(m.HeapAlloc)
 }
 
-// TestTimelineBytesMatchTheHeap compares Timeline.Bytes with the memory that is freed when the milestones go.
+// TestTimelineBytesMatchTheHeap checks that Timeline.Bytes is close to the heap memory that is freed when the
+// timeline's snapshots are dropped.
 func TestTimelineBytesMatchTheHeap(t *testing.T) {
 	for _, run := range []struct {
 		name, lines   string
@@ -118,7 +121,7 @@ func TestTimelineBytesMatchTheHeap(t *testing.T) {
 		counted -= p.r.World().Tape().Bytes()
 		freed := before - heap()
 		if t.Logf("%s: counted %d, freed %d", run.name, counted, freed); counted < freed*4/5 || counted > freed*5/4 {
-			t.Errorf("%s: the timeline counted %d bytes, and %d were freed", run.name, counted, freed)
+			t.Errorf("%s: Timeline.Bytes counted %d bytes and the heap shrank by %d, want a ratio between 0.8 and 1.25", run.name, counted, freed)
 		}
 		runtime.KeepAlive(p)
 	}

@@ -11,10 +11,10 @@ import (
 	"partita/engine/scene"
 )
 
-// Session numbers a page or tab in its room.
+// Session identifies the connection of a page or tab within its room.
 type Session = protocol.Session
 
-// session is one page or tab.
+// session is the room's state for one connected page or tab.
 type session struct {
 	id     Session
 	who    Visitor
@@ -23,24 +23,24 @@ type session struct {
 	hello  bool
 	dirty  bool
 	out    outbox
-	cells  uint16 // of the last pull
+	cells  uint16 // cells per log, from the last ToPull
 	topic  string
-	credit bool // a pull that no frame has answered yet
-	beside bool // likewise one for the run that stands beside
+	credit bool // true if a ToPull is waiting for its frame
+	beside bool // true if a ToBeside is waiting for a frame of the comparison run
 
-	tab   *tab                       // nil for a page that only looks
-	reads map[uint64]protocol.Offset // the offsets of its last fetch, by placeKey: its positions, as far as the room can know
+	tab   *tab                       // nil for a viewer
+	reads map[uint64]protocol.Offset // offsets of the tab's last fetch, by placeKey; used as its positions
 
-	reader  *reader // nil until the tab gets records or reports
-	replies uint32  // FromReply packets so far
+	reader  *reader // nil until the tab receives records or sends a report
+	replies uint32  // number of FromReply packets sent so far
 }
 
-// placeKey is a partition as a key of a map.
+// placeKey combines a topic and a partition into a map key.
 func placeKey(topic protocol.TopicID, p protocol.Partition) uint64 {
 	return uint64(topic)<<32 | uint64(uint32(p))
 }
 
-// Open begins the session of a visitor.
+// Open starts a session for a visitor and returns its id.
 func (r *Room) Open(who Visitor) Session {
 	s := &session{id: r.nextSession, who: who}
 	r.nextSession++
@@ -57,9 +57,8 @@ func (r *Room) session(id Session) *session {
 	return nil
 }
 
-// Close ends a session. A polite end is what a consumer's close() does: the tab's
-// dynamic members leave their groups at once. After any other end only the session
-// timeout finds out, as with Kafka.
+// Close ends a session. If polite is true, the tab's dynamic members leave their groups at once, as after a
+// consumer's close(). Otherwise they stay until their session timeout, as in Kafka.
 func (r *Room) Close(now protocol.Time, id Session, polite bool) {
 	s := r.session(id)
 	if s == nil {
@@ -84,17 +83,17 @@ func (r *Room) Close(now protocol.Time, id Session, polite bool) {
 	r.changed = true
 }
 
-// leaveAll takes a tab's dynamic members out of their groups, unless the tab has come back: the
-// end of its old connection may be heard late. A frozen consumer says no goodbye.
+// leaveAll removes a tab's dynamic members from their groups. It does nothing if the tab is frozen, or if the tab
+// has already reconnected and the room only now sees the old connection close.
 func (r *Room) leaveAll(s *session) {
 	if s.tab != nil && s.tab.freeze.member == "" && !r.isOpen(s.tab, s) {
 		r.leave(s, "the tab was closed", false)
 	}
 }
 
-// leave takes a tab's members out of their groups, and the static ones, too, if they are to go for good.
+// leave removes a tab's dynamic members from their groups. If static is true, it also removes the static members.
 func (r *Room) leave(s *session, reason string, static bool) {
-	for _, m := range slices.Clone(s.tab.members) { // those that leave are taken off it
+	for _, m := range slices.Clone(s.tab.members) { // Iterate over a copy, because leaving changes the list.
 		if m.instance != "" && !static || !m.joined {
 			continue
 		}
@@ -110,9 +109,9 @@ func (r *Room) leave(s *session, reason string, static bool) {
 	}
 }
 
-// Receive takes one packet from a session. An error means that the session broke the
-// protocol: the transport ends it with the error's text. What a person got wrong is
-// answered in the session instead.
+// Receive handles one packet from a session. An error means that the session violated the protocol, and the
+// transport must close it with the error's text. A user's mistake is not an error: the room answers it with a
+// packet.
 func (r *Room) Receive(now protocol.Time, id Session, packet []byte) error {
 	s := r.session(id)
 	switch {
@@ -125,7 +124,8 @@ func (r *Room) Receive(now protocol.Time, id Session, packet []byte) error {
 	case !s.hello && packet[0] != ToHello:
 		return errors.New("the first packet must be a hello")
 	}
-	if packet[0] != ToPull && packet[0] != ToBeside { // who looks takes the world as it is, and waits for nothing
+	// A request for a frame does not advance the world, so that a viewer never waits for due work.
+	if packet[0] != ToPull && packet[0] != ToBeside {
 		r.Advance(now, packetMost)
 	}
 	body := packet[1:]
@@ -169,7 +169,7 @@ func (r *Room) hello(s *session, body []byte) error {
 		s.tab = r.tabOf(hello.Key)
 	}
 	if s.who.Browser == "" {
-		s.who.Browser = hello.Key // it is known by less, then
+		s.who.Browser = hello.Key // Without a browser id, fall back to the tab's key.
 	}
 	name := hello.Name
 	if r.config.Name != nil {
@@ -186,10 +186,10 @@ func (r *Room) hello(s *session, body []byte) error {
 		r.tell(s, orderCluster, r.Cluster(), "")
 	}
 	if s.tab != nil && s.tab.freeze.member != "" {
-		r.tellFrozen(s) // before it goes on, which it does otherwise
+		r.tellFrozen(s) // Send this before FromWelcome, or the seat would thaw itself.
 	}
 	if s.tab != nil && r.order.speaks != "" {
-		r.tell(s, orderProtocol, r.order.speaks, "") // before its consumer starts
+		r.tell(s, orderProtocol, r.order.speaks, "") // Send this before FromWelcome starts the consumer.
 	}
 	packet := append(s.out.bytes, FromWelcome)
 	packet = appendUint32(packet, uint32(s.id))
@@ -200,7 +200,7 @@ func (r *Room) hello(s *session, body []byte) error {
 	return nil
 }
 
-// queued ends the packet that was appended to a session's outbox.
+// endPacket completes the packet that was appended to a session's outbox, and marks the session as dirty.
 func (r *Room) queued(s *session) {
 	s.out.end()
 	if !s.dirty {
@@ -209,8 +209,8 @@ func (r *Room) queued(s *session) {
 	}
 }
 
-// Dirty lists the sessions with something in their outbox since the last call; lent
-// until the next one.
+// DirtySessions returns the sessions for which packets were queued since the last call. The slice is valid until
+// the next call.
 func (r *Room) Dirty() []Session {
 	list := append(r.lent[:0], r.dirty...)
 	r.lent, r.dirty = list, r.dirty[:0]
@@ -222,7 +222,7 @@ func (r *Room) Dirty() []Session {
 	return list
 }
 
-// Outbox drains what waits for a session; each packet is lent for its call.
+// DrainOutbox calls send for each packet that is queued for a session. A packet is valid only during its call.
 func (r *Room) Outbox(id Session, send func(packet []byte)) {
 	if s := r.session(id); s != nil {
 		for packet := s.out.next(); packet != nil; packet = s.out.next() {
@@ -231,8 +231,8 @@ func (r *Room) Outbox(id Session, send func(packet []byte)) {
 	}
 }
 
-// Next gives the oldest packet that waits for a session, nil when there is none; it
-// is lent until the next call.
+// NextPacket removes and returns the oldest packet that is queued for a session, or nil. The packet is valid until
+// the next call.
 func (r *Room) Next(id Session) []byte {
 	if s := r.session(id); s != nil {
 		return s.out.next()
@@ -240,8 +240,8 @@ func (r *Room) Next(id Session) []byte {
 	return nil
 }
 
-// Wants takes a session's pull credit: the viewport that it asked for. ok is false
-// until the next ToPull.
+// ConsumePull returns the viewport of a session's pending ToPull and marks that request as answered. ok is false
+// if no ToPull is pending.
 func (r *Room) Wants(id Session) (cells uint16, topic string, ok bool) {
 	s := r.session(id)
 	if s == nil || !s.credit {
@@ -251,8 +251,8 @@ func (r *Room) Wants(id Session) (cells uint16, topic string, ok bool) {
 	return s.cells, s.topic, true
 }
 
-// WantsBeside is Wants for the run that stands beside the room's own, which has the same
-// viewport.
+// ConsumeComparisonPull is like ConsumePull for a pending ToBeside. ok is also false if the room has no comparison
+// run.
 func (r *Room) WantsBeside(id Session) (cells uint16, topic string, ok bool) {
 	s := r.session(id)
 	if w, _ := r.runner.Other(); s == nil || !s.beside || w == nil {
@@ -270,7 +270,8 @@ func (r *Room) command(s *session, body []byte) error {
 		return errors.New("a command that is too short")
 	}
 	token := protocol.Token(readUint64(body))
-	cmd, err := codec.DecodeCommand(slices.Clone(body[9:])) // the engine keeps some of its bytes
+	// Decode a copy, because the engine keeps references to the command's bytes.
+	cmd, err := codec.DecodeCommand(slices.Clone(body[9:]))
 	if err != nil {
 		return err
 	}
@@ -279,7 +280,8 @@ func (r *Room) command(s *session, body []byte) error {
 	}
 	code := r.refusal(s.tab, cmd)
 	if _, writes := cmd.(*protocol.Produce); writes && s.who.Standing == Participant {
-		code = protocol.TopicAuthorizationFailed // a seat reads: what participants write are lines, which are counted
+		// Participants can produce only through script lines, because those are counted against their limit.
+		code = protocol.TopicAuthorizationFailed
 	}
 	if code == protocol.None && r.crowded(s, cmd) {
 		code = protocol.GroupMaxSizeReached
@@ -291,7 +293,7 @@ func (r *Room) command(s *session, body []byte) error {
 	if !r.fits(cmd) {
 		return errors.New("a request for too many partitions")
 	}
-	switch c := cmd.(type) { // what the room knows of a tab is not the tab's to say
+	switch c := cmd.(type) { // Do not trust the host, client id and size limit that the tab sent.
 	case *protocol.JoinGroup:
 		c.Host, c.ClientID = s.who.Host, s.name
 	case *protocol.ConsumerGroupHeartbeat:
@@ -308,15 +310,16 @@ func (r *Room) command(s *session, body []byte) error {
 	return nil
 }
 
-// Bounds of one fetch of a tab: its partitions (see fits), and the bytes of its reply, as a
-// broker's own fetch.max.bytes does. The first record batch is always sent.
+// Limits for one fetch of a tab. fetchPartsMost limits the partitions (see isWithinPartitionLimit). fetchBytesMost
+// limits the size of the reply, like a broker's fetch.max.bytes. The first record batch is always sent.
 const (
 	fetchPartsMost = 1000
 	fetchBytesMost = 1 << 20
 )
 
-// fits reports whether a tab's command names no more partitions than a consumer needs: at most fetchPartsMost
-// more than the room has. A ListOffsets names each partition once, because a search by time can open a batch.
+// isWithinPartitionLimit reports whether a tab's command lists at most fetchPartsMost more partitions than the
+// room has. A ListOffsets must also list each partition only once, because a search by timestamp can decompress a
+// batch.
 func (r *Room) fits(cmd protocol.Command) bool {
 	n := 0
 	switch c := cmd.(type) {
@@ -352,7 +355,7 @@ func (s *session) follow(c *protocol.Fetch) {
 	}
 }
 
-// deliver queues a reply for the tab that asked.
+// deliver queues a reply for the tab that sent the request. Replies to Kafka clients go to OnWire.
 func (r *Room) deliver(reply *protocol.Reply) {
 	if reply.To >= WireBase {
 		if r.noteClientReply(reply); r.OnWire != nil && reply.Token != 0 {
@@ -374,7 +377,7 @@ func (r *Room) deliver(reply *protocol.Reply) {
 	most := MaxPacket
 	switch reply.Body.(type) {
 	case *protocol.FetchReply, *protocol.ShareFetchReply:
-		most = 0 // the first record batch is always sent
+		most = 0 // No limit here, because the first record batch is always sent.
 	}
 	s.out.bytes = append(s.out.bytes, FromReply)
 	packet, fits := codec.AppendReplyWithin(s.out.bytes, reply, most)
@@ -386,7 +389,8 @@ func (r *Room) deliver(reply *protocol.Reply) {
 	r.queued(s)
 }
 
-// opened gives record batches without a codec, which tabs do not have, up to so many bytes that are left. The tab asks for the others again, and for those that cannot be opened now.
+// opened decompresses record batches for a tab, which has no codecs. It subtracts their size from *left. It stops
+// when *left is used up or a batch cannot be decompressed now; the tab then fetches the remaining batches again.
 func opened(open func(batches []byte) []byte, records []byte, left *int) (all []byte) {
 	if !compressed(records) {
 		return records
@@ -429,7 +433,7 @@ func (r *Room) instanceOf(ev *protocol.Event) string {
 	return ""
 }
 
-// tell sends a sentence to every tab of the room.
+// notifyTabs sends a note to every tab of the room.
 func (r *Room) notifyTabs(note *scene.Note) {
 	for _, s := range r.sessions {
 		if s.role != RoleTab || !s.hello {

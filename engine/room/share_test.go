@@ -9,7 +9,7 @@ import (
 	"partita/engine/room"
 )
 
-// TestScriptAgain: the lines of a run, done again from nothing, give an equal digest.
+// TestScriptAgain checks that the output of "show script" gives the same digest when it runs in a new room.
 func TestScriptAgain(t *testing.T) {
 	for seed := range uint64(20) {
 		random := rand.New(rand.NewPCG(seed, 1))
@@ -36,15 +36,15 @@ func TestScriptAgain(t *testing.T) {
 		text := p.do("show script")
 		again, err := room.New(room.Config{Code: "own", Seed: 3, Script: text})
 		if err != nil {
-			t.Fatalf("%v in\n%s", err, text)
+			t.Fatalf("got error %v for the saved script:\n%s", err, text)
 		}
 		if a, b := p.r.World().Engine().Digest(), again.World().Engine().Digest(); a != b {
-			t.Errorf("seed %d: digests %x and %x of\n%s", seed, a, b, text)
+			t.Errorf("seed %d: the original run has digest %x and the replay has %x, want equal digests. Script:\n%s", seed, a, b, text)
 		}
 	}
 }
 
-// TestWrongScript: what is wrong with a script is said with its line.
+// TestWrongScript checks that the error for a wrong script includes the line number.
 func TestWrongScript(t *testing.T) {
 	_, err := room.New(room.Config{Script: "topic create orders partitions=3\n\nnonsense here\n"})
 	if err == nil || !strings.HasPrefix(err.Error(), "line 3 of the script: no command called nonsense") {

@@ -7,50 +7,50 @@ import (
 	"partita/engine/protocol"
 )
 
-// A tab acts for the members that it joined itself, and for nobody else's. In Kafka whoever may
-// read for a group may also speak for its members: that is for clients that trust each other, and
-// a class does not.
+// A tab can send requests only for the group members that it created itself. In Kafka, any client with read access
+// to a group can send requests for all its members. That assumes that clients trust each other, which is not true
+// in a class.
 
-// KeyLeast and KeyMost bound the key by which a tab proves that it is the one that was here
-// before, in bytes.
+// KeyLeast and KeyMost are the minimum and maximum length of a tab's key, in bytes. The key identifies the tab
+// after a reconnect.
 const (
 	KeyLeast = 16
 	KeyMost  = 64
 )
 
-// membersMost bounds what a tab is remembered to have joined: the newest. It is one consumer, and
-// has more members than that one only as long as the sessions of earlier ones last.
+// membersMost is the maximum number of memberships that the room stores for a tab; it keeps the newest. A tab is
+// one consumer, so it has several members only until the sessions of its earlier members time out.
 const membersMost = 64
 
-// assignmentMost bounds what a tab assigns as a group's leader, in bytes: enough for a thousand members
-// and all the partitions that a room may have.
+// assignmentMost is the maximum size of the assignment that a tab sends as group leader, in bytes. It is enough
+// for a thousand members and all partitions that a room can have.
 const assignmentMost = 256 << 10
 
-// tab is a consumer at the other end of a session, and of the next one when it has lost its
-// connection. It makes its key itself and shows it to nobody but the room.
+// tab is the room's state for a browser tab that is a consumer. It survives reconnects. The tab generates its own
+// key and sends it only to the room.
 type tab struct {
-	key     string // empty: it does not come back
+	key     string // empty: the tab cannot be recognized after a reconnect
 	members []membership
 	freeze  freeze
 }
 
-// membership is one member of a group that a tab has joined, or may join with a member id that it
-// was given.
+// membership is a group member that belongs to a tab. The member has either joined, or has only received its
+// member id so far.
 type membership struct {
 	group    string
 	id       protocol.MemberID
 	member   string // Kafka's member id
 	instance string
-	session  Session // that it joined with
+	session  Session // the session on which the member joined
 	joined   bool
 }
 
-// has reports whether a member is the tab's own.
+// has reports whether a member id belongs to the tab.
 func (t *tab) has(member string) bool {
 	return slices.ContainsFunc(t.members, func(m membership) bool { return m.member == member })
 }
 
-// tabOf gives the tab with a key, a new one if nobody has come with it yet.
+// tabOf returns the tab with the given key. It creates a new tab if the key is empty or unknown.
 func (r *Room) tabOf(key string) *tab {
 	for _, t := range r.tabs {
 		if key != "" && t.key == key {
@@ -62,7 +62,8 @@ func (r *Room) tabOf(key string) *tab {
 	return t
 }
 
-// sitting is the session of a tab by that number, or by the one that it had when it joined a group.
+// tabSession returns the open session of a tab, or nil. id is either that session or an earlier session on which
+// the tab joined a group.
 func (r *Room) sitting(id Session) *session {
 	if s := r.session(id); s != nil {
 		if s.tab == nil {
@@ -78,12 +79,13 @@ func (r *Room) sitting(id Session) *session {
 	return nil
 }
 
-// isOpen reports whether a tab has a session besides one.
+// isOpen reports whether a tab has an open session other than besides.
 func (r *Room) isOpen(t *tab, besides *session) bool {
 	return slices.ContainsFunc(r.sessions, func(s *session) bool { return s.tab == t && s != besides })
 }
 
-// forgetTabs drops those that have gone and left nobody behind.
+// forgetTabs removes the tabs that have no open session. It keeps a tab with a key while the tab has members, or
+// is frozen and may be reloaded.
 func (r *Room) forgetTabs() {
 	var gone []*tab
 	r.tabs = slices.DeleteFunc(r.tabs, func(t *tab) bool {
@@ -98,7 +100,7 @@ func (r *Room) forgetTabs() {
 	}
 }
 
-// joined notes whose a new member is.
+// addMembership records that a new member belongs to the tab whose session created it.
 func (r *Room) joined(ev *protocol.Event) {
 	s := r.session(ev.Session)
 	if s == nil || s.tab == nil {
@@ -113,7 +115,7 @@ func (r *Room) joined(ev *protocol.Event) {
 	s.tab.members = s.tab.members[max(0, len(s.tab.members)-membersMost):]
 }
 
-// left forgets whose a member was that is in its group no more.
+// removeMembership removes a member that has left its group from the tab that owned it.
 func (r *Room) left(id protocol.MemberID) {
 	for _, t := range r.tabs {
 		t.members = slices.DeleteFunc(t.members, func(m membership) bool { return m.id == id })
@@ -121,11 +123,11 @@ func (r *Room) left(id protocol.MemberID) {
 	r.forgetTabs()
 }
 
-// ActsFor is one member that a command speaks for, by its member id, its group.instance.id, or both.
+// ActsFor identifies a member on whose behalf a command is sent: by member id, by group.instance.id, or by both.
 type ActsFor struct{ Member, Instance string }
 
-// Speaks gives whom a tab's command speaks for, and in which group; nobody for one that only asks or
-// reads. known is false for a command that does not stand here: no tab sends it.
+// Speaks returns the group and the members on whose behalf a tab's command is sent. The list is empty for commands
+// that name no member. known is false for commands that tabs never send.
 func Speaks(cmd protocol.Command) (group string, list []ActsFor, known bool) {
 	switch c := cmd.(type) {
 	case *protocol.JoinGroup:
@@ -158,8 +160,8 @@ func Speaks(cmd protocol.Command) (group string, list []ActsFor, known bool) {
 	return "", nil, false
 }
 
-// refusal is why a tab may not send a command, with Kafka's codes: a consumer that hears
-// UNKNOWN_MEMBER_ID joins anew. None: it may.
+// refusal returns the Kafka error code with which the room refuses a tab's command, or None if the command is
+// allowed. A member of another client gives UNKNOWN_MEMBER_ID, which makes a consumer join again.
 func (r *Room) refusal(t *tab, cmd protocol.Command) protocol.Code {
 	group, list, known := Speaks(cmd)
 	if !known {
@@ -175,7 +177,7 @@ func (r *Room) refusal(t *tab, cmd protocol.Command) protocol.Code {
 		}
 	}
 	switch c := cmd.(type) {
-	case *protocol.SyncGroup: // to Kafka a group leader's assignment is any bytes
+	case *protocol.SyncGroup: // Kafka accepts any bytes as an assignment, so limit the size here.
 		size := 0
 		for i := range c.Assignments {
 			size += len(c.Assignments[i].Member) + len(c.Assignments[i].Bytes)
@@ -183,11 +185,11 @@ func (r *Room) refusal(t *tab, cmd protocol.Command) protocol.Code {
 		if size > assignmentMost {
 			return protocol.MessageTooLarge
 		}
-	case *protocol.OffsetCommit: // Kafka takes it from anybody while the group is empty
+	case *protocol.OffsetCommit: // Kafka would accept this commit from any client while the group is empty.
 		if c.Member == "" && c.Instance == "" {
 			return protocol.GroupAuthorizationFailed
 		}
-	case *protocol.Produce: // tabs have no producer ids, so this one is somebody else's
+	case *protocol.Produce: // Tabs have no producer id, so any id here belongs to another client.
 		if h, err := batch.Parse(c.Batch); err == nil && h.ProducerID >= 0 || c.TransactionalID != "" {
 			return protocol.ClusterAuthorizationFailed
 		}

@@ -13,7 +13,7 @@ import (
 	"partita/engine/scene"
 )
 
-// guest is a tab whose packets are written by hand.
+// guest is a tab without a Seat: the test builds its packets directly.
 type guest struct {
 	h       *hall
 	session room.Session
@@ -29,7 +29,7 @@ func (h *hall) guest(name, key string) *guest {
 	return g
 }
 
-// ask sends a command and gives its answer; nil while there is none.
+// request sends a command and returns its reply, or nil if the room has not answered yet.
 func (g *guest) request(cmd protocol.Command) (answer *protocol.Reply) {
 	g.h.t.Helper()
 	g.token++
@@ -53,14 +53,14 @@ func (g *guest) request(cmd protocol.Command) (answer *protocol.Reply) {
 	return answer
 }
 
-// members are those of the group tabs.
+// members returns the members of the group "tabs".
 func (h *hall) members() []engine.MemberView {
 	g, _ := h.r.World().Engine().Group("tabs")
 	return h.r.World().Engine().Members(g.ID, nil)
 }
 
-// TestNobodyActsForOthers: a guest who knows the ids of a class's members, which everybody sees, can
-// not speak for one of them, whatever the command.
+// TestNobodyActsForOthers checks that a tab cannot send any command on behalf of another tab's member, even though
+// all member ids are public.
 func TestNobodyActsForOthers(t *testing.T) {
 	for _, kind := range []string{"", "group.protocol=consumer\n", "share=true\n"} {
 		h := newHall(t)
@@ -87,7 +87,7 @@ func TestNobodyActsForOthers(t *testing.T) {
 				&protocol.ShareAcknowledge{Group: "tabs", Member: m.Name, SessionEpoch: -1},
 			} {
 				if r := guest.request(cmd); r == nil || r.Code != protocol.UnknownMemberID {
-					t.Errorf("%q: %T for %s: %+v", kind, cmd, m.Name, r)
+					t.Errorf("%q: %T for the foreign member %s: got %+v, want UNKNOWN_MEMBER_ID", kind, cmd, m.Name, r)
 				}
 			}
 			if m.Instance == "" {
@@ -99,18 +99,19 @@ func TestNobodyActsForOthers(t *testing.T) {
 				&protocol.ConsumerGroupHeartbeat{Group: "tabs", Member: "new", Instance: m.Instance, RebalanceTimeoutMs: 1000, Subscribed: true, Topics: []string{"orders"}, Owns: true},
 			} {
 				if r := guest.request(cmd); r == nil || r.Code != protocol.FencedInstanceID {
-					t.Errorf("%q: %T for instance %s: %+v", kind, cmd, m.Instance, r)
+					t.Errorf("%q: %T for the foreign instance %s: got %+v, want FENCED_INSTANCE_ID", kind, cmd, m.Instance, r)
 				}
 			}
 		}
 		h.run(3_000)
 		if after := h.owned(); !reflect.DeepEqual(before, after) {
-			t.Errorf("%q: partitions by member were %v and are %v", kind, before, after)
+			t.Errorf("%q: partitions per member changed from %v to %v, want no change", kind, before, after)
 		}
 	}
 }
 
-// TestOffsetsOfAnEmptyGroup: they are not a guest's to set, though Kafka takes them from anybody.
+// TestOffsetsOfAnEmptyGroup checks that a tab cannot commit offsets for an empty group, although Kafka accepts
+// such a commit from any client.
 func TestOffsetsOfAnEmptyGroup(t *testing.T) {
 	h := newHall(t)
 	commit := &protocol.OffsetCommit{Group: "tabs", Generation: -1, Offsets: []protocol.CommitOffset{{Topic: "orders", Offset: 7}}}
@@ -119,8 +120,8 @@ func TestOffsetsOfAnEmptyGroup(t *testing.T) {
 	}
 }
 
-// TestTheRoomNamesItsTabs: a tab that joins under another name than the room gave it is called as the
-// room does, by all who look and in every sentence.
+// TestTheRoomNamesItsTabs checks that frames and notes use the name that the room gave to a tab, even if the tab
+// joins with another client id.
 func TestTheRoomNamesItsTabs(t *testing.T) {
 	h := newHall(t)
 	eve := h.guest("eve", "")
@@ -141,7 +142,7 @@ func TestTheRoomNamesItsTabs(t *testing.T) {
 	for i := range f.Groups {
 		for _, m := range f.Groups[i].Members {
 			if joined++; m.Name != "eve" {
-				t.Errorf("a member of %s is called %q", f.Groups[i].Name, m.Name)
+				t.Errorf("a member of %s is called %q, want eve", f.Groups[i].Name, m.Name)
 			}
 		}
 	}
@@ -150,12 +151,12 @@ func TestTheRoomNamesItsTabs(t *testing.T) {
 	}
 	for _, n := range append(f.Notes, scene.Note{Text: f.Headline.Text}) {
 		if strings.Contains(n.Text, "Kim") {
-			t.Errorf("the room says %q", n.Text)
+			t.Errorf("the note %q contains the false name from the tab's request", n.Text)
 		}
 	}
 }
 
-// comeBack gives a chair a new connection; the room has not noticed the end of the old one.
+// comeBack reconnects a seat and returns its old session, which stays open in the room.
 func (h *hall) comeBack(c *chair) (old room.Session) {
 	h.t.Helper()
 	old = c.session
@@ -168,9 +169,8 @@ func (h *hall) comeBack(c *chair) (old room.Session) {
 	return old
 }
 
-// TestATabComesBack: a tab that has lost its connection goes on as the member that it was, without a
-// rebalance and under its name, also when the room hears late of the old connection's end; and
-// somebody with another key does not.
+// TestATabComesBack checks that a tab that reconnects keeps its member and its name, without a rebalance. This
+// must also hold if the old connection closes late. A tab with another key cannot act for that member.
 func TestATabComesBack(t *testing.T) {
 	h := newHall(t)
 	a := h.takeSeat("name=ann\nkey=" + strings.Repeat("a", 22))
@@ -183,14 +183,14 @@ func TestATabComesBack(t *testing.T) {
 	h.run(20_000)
 	after := h.members()
 	if len(after) != 2 || after[0].Name != before[0].Name || after[1].Name != before[1].Name {
-		t.Errorf("the members were %+v and are %+v", before, after)
+		t.Errorf("the members changed from %+v to %+v after the reconnect, want the same members", before, after)
 	}
 	if f := h.r.Picture(24, ""); f.Groups[0].Members[0].Name != "ann" || f.Groups[0].Members[0].Kind != scene.MemberTab {
-		t.Errorf("she is shown as %+v", f.Groups[0].Members[0])
+		t.Errorf("got member %+v in the frame, want the tab ann", f.Groups[0].Members[0])
 	}
 	eve := h.guest("eve", strings.Repeat("e", 22))
 	if r := eve.request(&protocol.LeaveGroup{Group: "tabs", Members: []protocol.LeavingMember{{Member: before[0].Name}}}); r == nil || r.Code != protocol.UnknownMemberID {
-		t.Errorf("another key: %+v", r)
+		t.Errorf("LeaveGroup from a tab with another key: got %+v, want UNKNOWN_MEMBER_ID", r)
 	}
 	h.r.Close(h.now, a.session, true)
 	a.gone = true
@@ -198,8 +198,8 @@ func TestATabComesBack(t *testing.T) {
 	h.wantOwned(6)
 }
 
-// TestAStaticMemberIsLoadedAgain: a page that is loaded again is a new consumer. By its key the room
-// knows whose group.instance.id it has.
+// TestAStaticMemberIsLoadedAgain checks that a reloaded page, which is a new consumer, can use its
+// group.instance.id again. A tab with another key must be fenced.
 func TestAStaticMemberIsLoadedAgain(t *testing.T) {
 	for _, groupProtocol := range []string{"classic", "consumer"} {
 		h := newHall(t)
@@ -216,23 +216,23 @@ func TestAStaticMemberIsLoadedAgain(t *testing.T) {
 		other := h.takeSeat(static + strings.Repeat("e", 22))
 		h.run(2_000)
 		if page := other.page; !strings.Contains(page, "group.instance.id") {
-			t.Errorf("%s: somebody else takes the place of desk-7", groupProtocol)
+			t.Errorf("%s: a tab with another key used the instance id desk-7 and was not fenced", groupProtocol)
 		}
 		again := h.takeSeat(static + strings.Repeat("a", 22))
 		h.run(10_000)
 		if got := h.members(); len(got) != 1 || !strings.Contains(again.page, "You own") {
-			t.Errorf("%s: loaded again, she is not in the group: %+v", groupProtocol, got)
+			t.Errorf("%s: after the reload: got members %+v, want only ann, with partitions", groupProtocol, got)
 		}
 	}
 }
 
-// TestEveryCommandSaysWhomItSpeaksFor: a command of tabs that names a member stands in Speaks with it,
-// so that a new one cannot pass by.
+// TestEveryCommandSaysWhomItSpeaksFor checks that Speaks returns every member id and instance id in every command
+// that tabs can send. A new command then cannot bypass the ownership check.
 func TestEveryCommandSaysWhomItSpeaksFor(t *testing.T) {
 	seen := 0
 	for kind := range 256 {
 		cmd, err := codec.DecodeCommand(append([]byte{byte(kind)}, make([]byte, 0)...))
-		for n := 0; cmd == nil && n < 64; n++ { // as many zeros as its fields take
+		for n := 0; cmd == nil && n < 64; n++ { // Try more zero bytes until the command decodes.
 			cmd, err = codec.DecodeCommand(append([]byte{byte(kind)}, make([]byte, n)...))
 		}
 		if cmd == nil {
@@ -261,10 +261,10 @@ func TestEveryCommandSaysWhomItSpeaksFor(t *testing.T) {
 			}
 		}
 		if !known || names != 0 {
-			t.Errorf("%T: known %v, %d ids of members are not checked", cmd, known, names)
+			t.Errorf("%T: Speaks returned known=%v and missed %d member ids. Add or fix its case in Speaks (engine/room/tab.go)", cmd, known, names)
 		}
 	}
 	if seen < 19 {
-		t.Errorf("only %d commands were tried", seen)
+		t.Errorf("only %d commands could be decoded, want at least 19", seen)
 	}
 }

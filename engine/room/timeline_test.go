@@ -14,7 +14,7 @@ import (
 	"partita/engine/statetest"
 )
 
-// lesson is ten minutes of a class: what somebody says, and when (in seconds).
+// lesson is a script of ten minutes. Each line has the time at which it runs, in seconds.
 var lesson = []struct {
 	at   int
 	line string
@@ -63,7 +63,7 @@ func (p *tape) do(line string) string {
 	p.t.Helper()
 	result := p.r.Script(0, line)[0]
 	if result.Error != "" {
-		p.t.Fatalf("%s: %s", line, result.Error)
+		p.t.Fatalf("line %s failed: %s", line, result.Error)
 	}
 	return result.Output
 }
@@ -72,7 +72,7 @@ func (p *tape) seek(ms int) { p.t.Helper(); p.do(fmt.Sprintf("seek %dms", ms)) }
 
 func (p *tape) frame() []byte { return p.r.Frame(nil, 40, "") }
 
-// play plays the lesson from the start and hands out the instants wanted, in order.
+// play runs the lesson from the start and calls look at each of the sorted times in instants.
 func (p *tape) play(instants []int, look func(ms int)) {
 	p.t.Helper()
 	for i := 0; i <= len(lesson); i++ {
@@ -92,8 +92,8 @@ func (p *tape) play(instants []int, look func(ms int)) {
 	}
 }
 
-// TestSeekShowsTheSameFrame plays ten minutes, and then jumps to 200 instants in any
-// order: the frame is the one that was there when they were first played.
+// TestSeekShowsTheSameFrame plays ten minutes and then seeks to 200 times in random order. It checks that each
+// frame equals the frame from the first pass.
 func TestSeekShowsTheSameFrame(t *testing.T) {
 	chance := rand.New(rand.NewPCG(1, 2))
 	instants := make([]int, statetest.Runs(200))
@@ -110,26 +110,27 @@ func TestSeekShowsTheSameFrame(t *testing.T) {
 	for _, ms := range instants {
 		p.seek(ms)
 		if got := p.frame(); !bytes.Equal(got, first[ms]) {
-			t.Fatalf("at %d ms another frame than when it was played", ms)
+			t.Fatalf("after a seek to %d ms, the frame differs from the first pass", ms)
 		}
 	}
 	p.seek(lessonEnd * 1000)
 	if got := p.r.World().Engine().Digest(); got != digest || !bytes.Equal(p.frame(), end) {
-		t.Errorf("after all that the end differs: digest %x, want %x", got, digest)
+		t.Errorf("after all seeks, the final frame or digest differs: got digest %x, want %x", got, digest)
 	}
 	if got := p.do("fork list"); strings.Contains(got, "\n") || !strings.HasSuffix(got, "(here)") {
-		t.Errorf("going back and forth made forks:\n%s", got)
+		t.Errorf("seeking created forks, want none:\n%s", got)
 	}
 	if n := p.r.World().Tape().Bytes(); n > 32<<20 {
-		t.Errorf("the timeline takes %d bytes", n)
+		t.Errorf("the timeline uses %d bytes, want at most 32 MiB", n)
 	}
 }
 
-// TestStepsBothWays steps through a rebalance and back: each moment looks as it did.
+// TestStepsBothWays steps forward through a rebalance and back again. It checks that each step shows the same
+// frame in both directions.
 func TestStepsBothWays(t *testing.T) {
 	p := newTape(t)
 	p.play(nil, nil)
-	p.seek(69_000) // the session of c2 runs out at 70 s
+	p.seek(69_000) // The session of c2 times out at 70 s.
 	var frames [][]byte
 	for range statetest.Runs(300) {
 		frames = append(frames, p.frame())
@@ -138,13 +139,13 @@ func TestStepsBothWays(t *testing.T) {
 	for i := len(frames) - 1; i > 0; i-- {
 		p.do("step back")
 		if !bytes.Equal(p.frame(), frames[i]) {
-			t.Fatalf("step %d back shows something else", len(frames)-i)
+			t.Fatalf("after %d steps back, the frame differs from the one on the way forward", len(frames)-i)
 		}
 	}
 }
 
-// TestActsWhileTimeStands: what somebody does while the clock stands still is answered, though
-// nothing can come of it yet.
+// TestActsWhileTimeStands checks that the headline confirms a command while the room is paused, although the
+// command has no effect yet.
 func TestActsWhileTimeStands(t *testing.T) {
 	p := newTape(t)
 	says := func() string { return sim.Plain(p.r.Picture(24, "").Headline.Text) }
@@ -152,21 +153,21 @@ func TestActsWhileTimeStands(t *testing.T) {
 	p.do("pause")
 	p.do("consumer add c1 group=billing topics=orders")
 	if got := says(); !strings.HasPrefix(got, "Done. Time is paused") {
-		t.Errorf("after a line: %q", got)
+		t.Errorf("after a command while paused: got headline %q, want \"Done. Time is paused\"", got)
 	}
 	p.seek(20_000)
 	if got := says(); !strings.Contains(got, "c1") {
-		t.Errorf("after 20 s: %q", got)
+		t.Errorf("after 20 s: got headline %q, want one about c1", got)
 	}
 	p.seek(10_000)
 	p.do("send orders hello key=a")
 	if got := says(); !strings.Contains(got, "another way") {
-		t.Errorf("after a line in the past: %q", got)
+		t.Errorf("after a command in the past: got headline %q, want one about the new branch", got)
 	}
 }
 
-// TestForgottenPast: nobody goes back behind where a timeline was made to start, what came after
-// that does not come again, and the run can be done again from nothing all the same.
+// TestForgottenPast checks that "fork forget" starts the timeline at the current time. Seeks before that time
+// fail, and lines after it are dropped. "show script" still includes the earlier lines.
 func TestForgottenPast(t *testing.T) {
 	p := newTape(t)
 	p.do("topic create early")
@@ -177,21 +178,22 @@ func TestForgottenPast(t *testing.T) {
 	p.do("topic create late")
 	p.seek(10_000)
 	if !bytes.Equal(p.frame(), here) {
-		t.Error("the start is not as it was")
+		t.Error("after a seek to the new start, the frame differs from the first pass")
 	}
 	p.do("fork forget")
 	p.seek(20_000)
 	if script := p.do("show script"); !strings.Contains(script, "topic create early") || strings.Contains(script, "late") {
-		t.Errorf("the script is\n%s", script)
+		t.Errorf("want a script that creates topic early but not topic late, got:\n%s", script)
 	}
 	for _, line := range []string{"seek 9s", "seek 10s\nstep back"} {
 		if results := p.r.Script(0, line); results[len(results)-1].Error == "" {
-			t.Errorf("%s went behind the start, to %d", line, p.r.World().Now())
+			t.Errorf("%s went before the start of the timeline, to %d ms, want an error", line, p.r.World().Now())
 		}
 	}
 }
 
-// TestEditedPastForks changes the past, and goes back to what was.
+// TestEditedPastForks checks that a command in the past creates a fork, and that the user can switch between the
+// branches.
 func TestEditedPastForks(t *testing.T) {
 	p := newTape(t)
 	p.play(nil, nil)
@@ -204,9 +206,9 @@ func TestEditedPastForks(t *testing.T) {
 	}
 	p.seek(300_000)
 	if world.Consumer("c1") != nil || len(world.Producers()) != 1 {
-		t.Error("what was said after the fork was done on the other way")
+		t.Error("the new branch has c1 or a second producer, want no effect of the original branch's later lines")
 	}
-	p.do("producer pause p1") // nothing comes after this: no fork
+	p.do("producer pause p1") // No fork, because this is the end of the branch.
 	other := p.frame()
 	p.seek(290_000)
 	p.do("consumer crash m1")
@@ -215,35 +217,35 @@ func TestEditedPastForks(t *testing.T) {
 	}
 	p.do("fork go 1")
 	if world.Now() != 290_000 || world.Consumer("c1") == nil {
-		t.Errorf("the first way at %d", world.Now())
+		t.Errorf("after fork go 1: got time %d, want 290000 and consumer c1 present", world.Now())
 	}
 	p.seek(lessonEnd * 1000)
 	if world.Engine().Digest() != digest || !bytes.Equal(p.frame(), end) {
-		t.Error("the first way ends differently now")
+		t.Error("branch 1 ends with another digest or frame than before the fork")
 	}
 	p.do("fork go 2")
 	p.seek(300_000)
 	if !bytes.Equal(p.frame(), other) {
-		t.Error("the second way looks different now")
+		t.Error("branch 2 shows another frame at 300 s than before")
 	}
 	for _, line := range []string{"fork go 9", "seek 1x", "step sideways"} {
 		if result := p.r.Script(0, line)[0]; result.Error == "" {
-			t.Errorf("%s is taken", line)
+			t.Errorf("%s was accepted, want an error", line)
 		}
 	}
 }
 
-// TestLiveRoomsDoNotGoBack: their time is the wall clock's.
+// TestLiveRoomsDoNotGoBack checks that a live room refuses seek, step and fork, because it follows the wall clock.
 func TestLiveRoomsDoNotGoBack(t *testing.T) {
 	h := newHall(t)
 	for _, line := range []string{"seek 1s", "step", "step back", "fork list", "fork go 1"} {
 		if result := h.r.Script(h.now, line)[0]; !strings.Contains(result.Error, "wall clock") {
-			t.Errorf("%s: %q", line, result.Error)
+			t.Errorf("%s: got error %q, want one that mentions the wall clock", line, result.Error)
 		}
 	}
 }
 
-// BenchmarkSeek jumps to any instant of a lesson of ten minutes.
+// BenchmarkSeek measures seeks to random times in a run of ten minutes.
 func BenchmarkSeek(b *testing.B) {
 	p := newTape(b)
 	p.play(nil, nil)
@@ -258,8 +260,8 @@ func BenchmarkSeek(b *testing.B) {
 	b.ReportMetric(float64(p.r.World().Tape().Bytes()), "bytes-kept")
 }
 
-// TestPlaysForAWhile: the clock goes on for as long as it was told, whatever its speed is, and
-// stands then, also where nothing is due.
+// TestPlaysForAWhile checks that "play for 6s" advances the world by exactly 6 s and then pauses. This must hold
+// at any speed, and also if no work is scheduled.
 func TestPlaysForAWhile(t *testing.T) {
 	for _, first := range []string{"topic create orders partitions=2", "topic create orders partitions=2\nproducer add p1 topic=orders rate=50/s"} {
 		p := newTape(t)
@@ -273,7 +275,7 @@ func TestPlaysForAWhile(t *testing.T) {
 				p.r.Advance(at, 0)
 			}
 			if got := p.r.World().Now() - from; got != 6000 {
-				t.Errorf("%s: %s: it went on for %d ms", first, speed, got)
+				t.Errorf("%s: %s: the world advanced by %d ms, want 6000", first, speed, got)
 			}
 		}
 	}

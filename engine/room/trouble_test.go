@@ -10,15 +10,15 @@ import (
 	"partita/engine/trouble"
 )
 
-// TestWhoIsWaitedForHasAName: one tab stops polling and another one comes. Nobody in the class reads
-// until the first one is back, and everybody is told whose turn it is.
+// TestWhoIsWaitedForHasAName stops the polling of one tab and lets another tab join, which blocks the rebalance.
+// It checks that the headline and the seats name the tab that the group waits for.
 func TestWhoIsWaitedForHasAName(t *testing.T) {
 	h := newHall(t)
 	a := h.takeSeat("client.id=Hana\n")
 	b := h.takeSeat("")
 	h.run(5000)
 	if !a.says("There are no records yet") {
-		t.Errorf("who has nothing to read is not told why: %q", a.page)
+		t.Errorf("got page %q, want it to say that the topic has no records yet", a.page)
 	}
 	if err := a.seat.Order(h.now, "stop"); err != nil {
 		t.Fatal(err)
@@ -28,25 +28,25 @@ func TestWhoIsWaitedForHasAName(t *testing.T) {
 	h.run(9000)
 	f := h.r.Picture(24, "")
 	if got := sim.Plain(f.Headline.Text); !strings.HasPrefix(got, "Nobody in tabs reads: its rebalance waits for Hana") || !strings.Contains(sim.Plain(f.Troubles[0].Ends), "or without it in 52 s") {
-		t.Errorf("%q: %+v", got, f.Troubles)
+		t.Errorf("got headline %q and troubles %+v, want the rebalance to wait for Hana for another 52 s", got, f.Troubles)
 	}
 	if !b.says("its rebalance waits for \x02Hana") || !b.says("or without it in ") || !a.says("The others wait for you: press Poll again.") {
-		t.Errorf("the seats do not say who waits for whom: %q, %q", b.page, a.page)
+		t.Errorf("got pages %q and %q, want both to say that the group waits for Hana", b.page, a.page)
 	}
 	if err := a.seat.Order(h.now, "poll"); err != nil {
 		t.Fatal(err)
 	}
 	h.run(8000)
 	if f := h.r.Picture(24, ""); len(f.Troubles) != 0 {
-		t.Errorf("Hana is back, and %+v", f.Troubles)
+		t.Errorf("after Hana polls again: got troubles %+v, want none", f.Troubles)
 	}
 	if b.says("waits for") || a.says("wait for you") {
-		t.Errorf("Hana is back, and the seats still wait: %q, %q", b.page, a.page)
+		t.Errorf("after Hana polls again: got pages %q and %q, want no message about waiting", b.page, a.page)
 	}
 }
 
-// TestSilenceIsToldSoon: a tab's consumer crashes without a word. Tabs send a heartbeat every 300 ms, so
-// the room need not wait for most of the session of 10 s to say who is missing.
+// TestSilenceIsToldSoon checks that the room names a crashed tab within 2.5 s. Tabs send a heartbeat every 300 ms,
+// so the room does not have to wait for most of the 10 s session timeout.
 func TestSilenceIsToldSoon(t *testing.T) {
 	for _, protocol := range []string{"classic", "consumer"} {
 		t.Run(protocol, func(t *testing.T) {
@@ -62,28 +62,28 @@ func TestSilenceIsToldSoon(t *testing.T) {
 			}
 			h.run(1500)
 			if f := h.r.Picture(24, ""); len(f.Troubles) != 0 {
-				t.Errorf("a network may stand still for so long, and %+v", f.Troubles)
+				t.Errorf("1.5 s after the crash: got troubles %+v, want none, because a network can stall for that long", f.Troubles)
 			}
 			h.run(1000)
 			f := h.r.Picture(24, "")
 			if got := sim.Plain(f.Headline.Text); !strings.HasPrefix(got, "Nobody in tabs reads partitions ") || !strings.HasSuffix(got, ": no heartbeat comes from Hana.") ||
 				!strings.HasPrefix(sim.Plain(f.Troubles[0].Ends), "The session ends in 8 s.") {
-				t.Errorf("%q: %+v", got, f.Troubles)
+				t.Errorf("2.5 s after the crash: got headline %q and troubles %+v, want Hana's missing heartbeat and 8 s left", got, f.Troubles)
 			}
 			for _, m := range f.Groups[0].Members {
 				if silent := m.State == scene.MemberCrashed; silent != (m.Name == "Hana") {
-					t.Errorf("%s has state %d: %s", m.Name, m.State, sim.Plain(m.Status))
+					t.Errorf("%s has state %d (%s), want only Hana to be shown as crashed", m.Name, m.State, sim.Plain(m.Status))
 				}
 			}
 			h.run(9000)
 			if f := h.r.Picture(24, ""); len(f.Troubles) != 0 || len(f.Groups[0].Members) != 2 {
-				t.Errorf("the others have taken over, and %+v", f.Troubles)
+				t.Errorf("after the session timeout: got troubles %+v, want none and 2 members", f.Troubles)
 			}
 		})
 	}
 }
 
-// TestSlowHeartbeatsAreNoSilence: Kafka's clients send one every 3 s.
+// TestSlowHeartbeatsAreNoSilence checks that a heartbeat every 3 s, Kafka's default, is not reported as a trouble.
 func TestSlowHeartbeatsAreNoSilence(t *testing.T) {
 	h := newHall(t)
 	h.takeSeat("")
@@ -96,8 +96,8 @@ func TestSlowHeartbeatsAreNoSilence(t *testing.T) {
 	}
 }
 
-// TestBacklogIsNotFallingBehind: records came while nobody sat there, and a group that works them off does
-// not fall behind. One that does is not said to have done so while there was nothing to read.
+// TestBacklogIsNotFallingBehind checks that a group that reduces an old backlog is not reported as falling behind.
+// If a group does fall behind, the reported start must not include an earlier idle period.
 func TestBacklogIsNotFallingBehind(t *testing.T) {
 	h := newHall(t)
 	behind := func() *trouble.Trouble {
@@ -129,7 +129,7 @@ func TestBacklogIsNotFallingBehind(t *testing.T) {
 	}
 	for range 60 {
 		if h.run(500); behind() != nil {
-			t.Fatalf("they work off what came before them, and %+v", behind())
+			t.Fatalf("while the group reduces its backlog: got trouble %+v, want none", behind())
 		}
 	}
 
@@ -138,13 +138,13 @@ func TestBacklogIsNotFallingBehind(t *testing.T) {
 	h.script("producer set p1 rate=60/s\nproducer resume p1")
 	rush := h.now
 	if h.run(20_000); behind() == nil || behind().Since < rush {
-		t.Errorf("more comes than they can read since %d: %+v", rush, behind())
+		t.Errorf("the group is overloaded since %d: got trouble %+v, want Behind since that time or later", rush, behind())
 	}
 	h.script("producer set p1 rate=6/s")
 	if h.run(11_000); behind() != nil {
-		t.Errorf("they catch up, and %+v", behind())
+		t.Errorf("while the group catches up: got trouble %+v, want none", behind())
 	}
 	if f := h.r.Picture(24, ""); f.Groups[0].Lag < 100 {
-		t.Errorf("a lag of %d proves nothing", f.Groups[0].Lag)
+		t.Errorf("got lag %d, want at least 100, or the previous check proves nothing", f.Groups[0].Lag)
 	}
 }

@@ -14,7 +14,7 @@ import (
 	"partita/engine/sim"
 )
 
-// TestOldRunsAreRefused: a run of another version is neither played wrongly nor taken for a script.
+// TestOldRunsAreRefused checks that a run file of another version is refused, not replayed or run as a script.
 func TestOldRunsAreRefused(t *testing.T) {
 	h := newHall(t)
 	h.sits(student, "a", "Hana")
@@ -28,34 +28,35 @@ func TestOldRunsAreRefused(t *testing.T) {
 		"partita run 1",
 	} {
 		if _, err := room.New(room.Config{Script: old}); err == nil || !strings.Contains(err.Error(), "saved by another version of Partita") {
-			t.Errorf("%.30q: %v", old, err)
+			t.Errorf("file %.30q: got error %v, want a refusal because of its version", old, err)
 		}
 	}
 }
 
-// TestOldTabsAreRefused: a tab whose commands have other fields is told so before it sends a command.
+// TestOldTabsAreRefused checks that ReadHello refuses a tab of another version, so that the tab never sends
+// commands with other fields.
 func TestOldTabsAreRefused(t *testing.T) {
 	want := room.Hello{Role: room.RoleTab, Key: "a key of sixteen", Name: "Hana"}
 	hello := room.AppendHello(nil, want)[1:]
 	if got, err := room.ReadHello(hello); err != nil || got != want {
-		t.Fatalf("a hello of this version is read as %+v, %v", got, err)
+		t.Fatalf("ReadHello returned %+v and error %v, want the hello that was encoded", got, err)
 	}
 	for n := range len(hello) - len(want.Name) {
 		if _, err := room.ReadHello(hello[:n]); err == nil {
-			t.Errorf("the first %d bytes of a hello are accepted", n)
+			t.Errorf("a hello that was truncated to %d bytes was accepted, want an error", n)
 		}
 	}
 	otherFields := bytes.Clone(hello)
 	otherFields[5]++
 	for _, old := range [][]byte{otherFields, {4, room.RoleTab, 0, 'H'}} {
 		if _, err := room.ReadHello(old); !errors.Is(err, room.ErrOutdated) {
-			t.Errorf("%v: %v", old, err)
+			t.Errorf("hello %v: got error %v, want ErrOutdated", old, err)
 		}
 	}
 }
 
-// TestEveryCommandHasItsPlace: a room knows whom each command of a tab speaks for, and nothing that a
-// participant sends ends the recording of a run.
+// TestEveryCommandHasItsPlace checks that Speaks covers exactly the commands that tabs can send. It also checks
+// that every command of a participant can be recorded, because any other command ends the recording of a run.
 func TestEveryCommandHasItsPlace(t *testing.T) {
 	for m := range reflect.TypeFor[protocol.Handler]().Methods() {
 		cmd := reflect.New(m.Type.In(0).Elem()).Interface().(protocol.Command)

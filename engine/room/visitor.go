@@ -2,32 +2,33 @@ package room
 
 import "partita/engine/sim"
 
-// Standing is what somebody may do in a room.
+// Standing is a visitor's permission level in a room.
 type Standing uint8
 
 const (
-	// Owner is alone with the room, or with others who may do as much: a page with a room of
-	// its own, a server that only its own machine reaches.
+	// Owner can do everything, in a room where all visitors have the same rights. Examples are a room inside a
+	// page, and a server that only its own machine can reach.
 	Owner Standing = iota
-	// Presenter may do everything, and the others see who it was.
+	// Presenter can do everything. Other visitors see the presenter's name next to each action.
 	Presenter
-	// Participant may look, take a seat and send records.
+	// Participant can watch, take a seat and send records.
 	Participant
-	// Watcher looks at a real cluster, where nobody may change anything.
+	// Watcher views a real cluster and cannot change anything.
 	Watcher
 )
 
-// Visitor is who a session is, or who sends a script without one.
+// Visitor is the user behind a session, or the sender of a script that has no session.
 type Visitor struct {
-	Host string // where it comes from, as Kafka shows a member's host
-	Name string // empty: nobody says
-	// Browser is the same for all pages and tabs of one browser, and for nobody else's; empty: not known.
+	Host string // the client's address, in the form that Kafka shows for a member's host
+	Name string // empty: not known
+	// Browser is an id that is unique to one browser and shared by all its pages and tabs. It is empty if not
+	// known.
 	Browser string
 	Standing
 }
 
-// signs is how a visitor is called beside what it does, as a phrase; empty for an owner
-// without a name.
+// signature returns the name that is shown next to a visitor's actions, as translatable text. It is empty for an
+// owner without a name.
 func (v *Visitor) signs() string {
 	switch {
 	case v.Standing == Presenter && v.Name == "":

@@ -2,7 +2,7 @@ package room
 
 import "math"
 
-// The fields of packets, little-endian.
+// Helpers that write and read the little-endian fields of packets.
 
 func appendUint32(dst []byte, v uint32) []byte {
 	return append(dst, byte(v), byte(v>>8), byte(v>>16), byte(v>>24))
@@ -26,17 +26,17 @@ func readUint64(b []byte) uint64 {
 	return uint64(readUint32(b)) | uint64(readUint32(b[4:]))<<32
 }
 
-// outbox is packets that wait to be sent, end to end in one buffer.
+// outbox is a queue of packets to send, stored back to back in one buffer.
 type outbox struct {
 	bytes []byte
 	ends  []int
 	taken int
 }
 
-// add begins and ends one packet that build appends to.
+// end marks the bytes that were appended since the last call as one packet.
 func (o *outbox) end() { o.ends = append(o.ends, len(o.bytes)) }
 
-// next gives the oldest packet, or nil; the bytes are lent until the next add.
+// next removes and returns the oldest packet, or nil. The packet is valid until the next call.
 func (o *outbox) next() []byte {
 	if o.taken == len(o.ends) {
 		o.bytes, o.ends, o.taken = o.bytes[:0], o.ends[:0], 0
