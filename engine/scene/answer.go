@@ -8,15 +8,16 @@ import (
 	"partita/engine/sim"
 )
 
-// What became of a record that a person sent is said where it stands.
+// This file explains, next to a record that a user sent, why the record is in its partition.
 
-// answerMs is how long an answer stays, answersMost how many there are at one time.
+// answerMs is how long the explanation of a user's record is shown. answersMost is the maximum number of such
+// records that a Builder remembers.
 const (
 	answerMs    = 12_000
 	answersMost = 3
 )
 
-// landed is a record that a person sent, once its partition leader has it.
+// landed is the position of a record that a user sent, and the time at which the send succeeded.
 type landed struct {
 	at     protocol.Time
 	topic  protocol.TopicID
@@ -24,7 +25,8 @@ type landed struct {
 	offset protocol.Offset
 }
 
-// Sent takes what producers do (sim.Hooks.OnSent): the console's is a person.
+// NoteSent is the callback for sim.Hooks.OnSent. It remembers the records of the console producer, because a user
+// sent those.
 func (b *Builder) Sent(p *sim.Producer, f *client.Fact) {
 	if f.Kind != client.FactSent || f.Offset < 0 || !b.world.ByHand(p) {
 		return
@@ -35,7 +37,8 @@ func (b *Builder) Sent(p *sim.Producer, f *client.Fact) {
 	b.landed = append(b.landed, landed{at: b.world.Now(), topic: f.ID, part: f.Partition, offset: f.End - 1})
 }
 
-// Forget drops the answers: what a lesson has done before it begins did not come from who looks.
+// ForgetAnswers drops the remembered user records and marks the current time as the start of a lesson. Records and
+// script lines from a lesson's setup must not be shown as the user's own.
 func (b *Builder) Forget() {
 	b.landed = b.landed[:0]
 	if list := b.world.Happenings(); len(list) > 0 {
@@ -43,7 +46,7 @@ func (b *Builder) Forget() {
 	}
 }
 
-// answers fills in the frame's answers; the newest one stands for its partition.
+// buildAnswers sets f.Answers to the explanation of the newest user record that is in view.
 func (b *Builder) answers(f *Frame) {
 	f.Answers = f.Answers[:0]
 	for i := range b.landed {
@@ -58,14 +61,15 @@ func (b *Builder) answers(f *Frame) {
 		}
 		key, there := b.keyAt(l.topic, l.part, l.offset)
 		if !there || handedOver(&f.Logs[log], int64(l.offset)) {
-			continue // compaction or retention took the record away, or there is more to say of it
+			continue // The record was deleted, or a mark already shows its fate.
 		}
-		// One is read at a time.
+		// Show only one answer at a time: the newest.
 		f.Answers = append(f.Answers[:0], Answer{Log: uint16(log), Offset: int64(l.offset), Text: whyThere(l, key, int64(f.Topics[topic].Partitions))})
 	}
 }
 
-// handedOver: a group could not process the record, and there is a mark that says where it went.
+// isHandedOver reports whether the log marks offset o as a record that a group could not process and has moved to
+// another topic or given up.
 func handedOver(s *Log, o int64) bool {
 	return lists.Any(len(s.Ranges), func(i int) bool {
 		r := &s.Ranges[i]
@@ -73,7 +77,8 @@ func handedOver(s *Log, o int64) bool {
 	})
 }
 
-// own tells a person where the record went that came from them, and who has read it since.
+// sentRecordHeadline returns the headline that says in which partition a user's record is, and which groups have
+// read it.
 func own(f *Frame) string {
 	where := logName(f, int(f.Answers[0].Log))
 	read, waits := readers(f, &f.Answers[0])
@@ -92,13 +97,14 @@ func own(f *Frame) string {
 	return sim.Say("Your record is in {0}. Each group will read it.", where)
 }
 
-// whyOwn asks why a record that a person sent is where it is.
+// sentRecordQuestion returns the argument of a "why" question about a record that a user sent.
 func (b *Builder) whyOwn(l *landed) string {
 	where := protocol.TopicPartition{Topic: b.world.Engine().TopicName(l.topic), Partition: l.part}
 	return "record " + where.String() + " " + itoa(int64(l.offset))
 }
 
-// readers are the groups that read a record's partition: those that are done with it, and those that wait.
+// readers returns the groups that read the partition of a record, split into groups that have processed the record
+// and groups that have not.
 func readers(f *Frame, a *Answer) (read, waits []string) {
 	for i := range f.Marks {
 		switch m := &f.Marks[i]; {
@@ -112,8 +118,8 @@ func readers(f *Frame, a *Answer) (read, waits []string) {
 	return read, waits
 }
 
-// whyThere says why a record is in its partition: by the hash of its key, as Kafka's
-// clients do it, or because somebody chose it.
+// explainPartition returns text that says why a record is in its partition. The reason is the hash of its key, as
+// in Kafka's clients, or the choice of the user or the producer.
 func whyThere(l *landed, key []byte, partitions int64) string {
 	part := itoa(int64(l.part))
 	switch {
@@ -125,8 +131,8 @@ func whyThere(l *landed, key []byte, partitions int64) string {
 	return sim.Say("{0} → partition {1}: its hash % {2} is {3}", string(key), part, itoa(partitions), part)
 }
 
-// keyAt reads the key of one record, nil when it has none; false when there is no such record, or
-// it cannot be read.
+// keyAt returns the key of the record at an offset, or nil for a null key. It returns false if the record does not
+// exist or cannot be read.
 func (b *Builder) keyAt(topic protocol.TopicID, part protocol.Partition, offset protocol.Offset) ([]byte, bool) {
 	bytes := b.world.Engine().Peek(topic, part, offset, 1)
 	h, err := batch.Parse(bytes)
@@ -146,8 +152,8 @@ func (b *Builder) keyAt(topic protocol.TopicID, part protocol.Partition, offset 
 	return nil, false
 }
 
-// key finds an example of a key in view, to explain what stands in a cell: the first by what
-// stands there, so that it is the same one for long.
+// buildKey sets f.Key to a visible record's key, as an example that explains the label of a cell. It picks the
+// cell with the lowest hue and label, so that the example rarely changes.
 func (b *Builder) key(f *Frame) {
 	f.Key = Key{}
 	log, at := -1, 0

@@ -8,11 +8,11 @@ import (
 	"partita/engine/trouble"
 )
 
-// Builder makes frames of one world. It remembers the cells that it has decoded and
-// the notes, so that a frame costs little however long the logs are.
+// Builder builds the frames of one world. It stores the notes and caches decoded cells, so that the cost of a
+// frame does not depend on the length of the logs.
 type Builder struct {
-	// Open gives compressed record batches without their codec, or as they are; nil: they
-	// stay closed, and their records are gaps.
+	// Open decompresses record batches, or returns them unchanged if it cannot. If Open is nil, compressed records
+	// are shown as gaps.
 	Open func(batches []byte) []byte
 
 	world *sim.World
@@ -27,67 +27,66 @@ type Builder struct {
 	brokers  []engine.BrokerView
 	replicas []engine.ReplicaView
 	reading  []reading
-	topicAt  []protocol.TopicID // by index into Frame.Topics
-	groupAt  []protocol.GroupID // by index into Frame.Groups
+	topicAt  []protocol.TopicID // the id of each topic in Frame.Topics
+	groupAt  []protocol.GroupID // the id of each group in Frame.Groups
 
 	trouble trouble.Finder
 
-	landed []landed      // records that a person sent
-	begun  protocol.Time // when somebody began to look
-	seen   int64         // Seq of what had happened until then
-	theirs int64         // Seq of the last line that came from a lesson
-	asks   protocol.Time // when that was: it asks what comes then
+	landed []landed      // the newest records that a user sent
+	begun  protocol.Time // the time of the last ShowWelcome call
+	seen   int64         // Seq of the last happening before ShowWelcome
+	theirs int64         // Seq of the last happening in a lesson's setup
+	asks   protocol.Time // when that setup ended and the lesson asks its question
 }
 
-// Tabs tells a Builder about clients from outside that are browser tabs.
+// Tabs gives a Builder information about external clients that are browser tabs.
 type Tabs interface {
-	// Tab gives a tab's name; false when the session is no tab, or gone.
+	// Tab returns a tab's name. It returns false if the session is not a tab or has ended.
 	Tab(s protocol.Session) (name string, ok bool)
-	// Muted tells whether the records of the person there are refused.
+	// Muted reports whether a presenter has forbidden the tab's user to send records.
 	Muted(s protocol.Session) bool
-	// TabPosition is where a tab stands in a partition, -1 if that is not known.
+	// TabPosition returns a tab's position in a partition, or -1 if it is not known.
 	TabPosition(s protocol.Session, topic protocol.TopicID, p protocol.Partition) protocol.Offset
 }
 
-// Viewport is what a viewer can see.
+// Viewport selects the part of a world that a frame shows.
 type Viewport struct {
-	Cells int    // at most so many cells a log
-	Topic string // its logs only; empty: every topic that is not internal
-	Tabs  Tabs   // nil: there are none
+	Cells int    // maximum number of cells per log
+	Topic string // the only topic to show; empty: all topics that are not internal
+	Tabs  Tabs   // nil if no client is a browser tab
 }
 
-// logsMost bounds the logs of one frame; topics that do not fit are left out of
-// view, and the first one is cut.
+// logsMost is the maximum number of logs in a frame. A topic whose partitions do not all fit is not shown, except
+// for the first topic, which is truncated.
 const logsMost = 64
 
-// NewBuilder makes a Builder for a world.
+// NewBuilder returns a Builder for a world.
 func NewBuilder(w *sim.World) *Builder { return &Builder{world: w} }
 
-// Clear forgets what belonged to a world that was cleared.
+// Clear drops the cached cells and the remembered user records. Call it after the world was cleared.
 func (b *Builder) Clear() { b.tapes, b.landed = b.tapes[:0], b.landed[:0] }
 
-// Kept is what a Builder has that the world does not: the newest notes, and what it told
-// of them. A timeline keeps
-// it with each state of the world.
+// Kept is the state of a Builder that cannot be derived from the world: the newest notes and user records. A
+// timeline stores it with each snapshot of the world.
 type Kept struct {
 	notes  []Note
 	noted  int64
 	landed []landed
 }
 
-// Kept captures it.
+// Snapshot returns a copy of the Builder's own state, for Restore.
 func (b *Builder) Kept() Kept {
 	return Kept{append(b.notes[:0:0], b.notes...), b.noted, append(b.landed[:0:0], b.landed...)}
 }
 
-// Restore takes back what was kept, for a world that was restored too.
+// Restore resets the Builder to a snapshot. The caller must restore the world to the same point.
 func (b *Builder) Restore(k Kept) {
 	b.Clear()
 	b.notes, b.noted = append(b.notes[:0], k.notes...), k.noted
 	b.landed = append(b.landed[:0], k.landed...)
 }
 
-// Note adds a sentence to the frames from now on. The result is lent.
+// Note adds a note to all later frames. The returned pointer is valid until the next call.
 func (b *Builder) Note(at protocol.Time, tone sim.Tone, text string) *Note {
 	if len(b.notes) == NotesMost {
 		b.notes = append(b.notes[:0], b.notes[1:]...)
@@ -97,8 +96,8 @@ func (b *Builder) Note(at protocol.Time, tone sim.Tone, text string) *Note {
 	return &b.notes[len(b.notes)-1]
 }
 
-// Build fills a frame; what it points to is lent until the next Build. Room, Live,
-// Paused, Speed, Viewers and Tabs are the caller's.
+// Build fills f. The slices in f are valid until the next Build. The caller must set Room, Live, Paused, Speed,
+// Viewers and Tabs.
 func (b *Builder) Build(f *Frame, v Viewport) {
 	w := b.world
 	f.Time = int64(w.Now())
@@ -184,8 +183,8 @@ func (b *Builder) log(f *Frame, id protocol.TopicID, p protocol.Partition, part 
 	}
 }
 
-// extend makes room for one more element and keeps what the element held before, so
-// that its slices are used again.
+// extend grows a slice by one element. If capacity is left, the element keeps its old contents, so that its slices
+// can be reused.
 func extend[T any](list []T) []T {
 	if len(list) < cap(list) {
 		return list[:len(list)+1]
@@ -203,7 +202,7 @@ func (b *Builder) topicIndex(name string, f *Frame) int {
 	return -1
 }
 
-// logIndex finds the log of a partition, -1 when it is not in view.
+// logIndex returns the index of a partition in f.Logs, or -1 if the partition is not in view.
 func (b *Builder) logIndex(f *Frame, topic int, p protocol.Partition) int {
 	if topic < 0 || p < 0 || !f.Topics[topic].InView {
 		return -1

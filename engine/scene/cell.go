@@ -6,13 +6,12 @@ import (
 	"partita/engine/sim"
 )
 
-// hues is how many colours there are for keys.
+// hues is the number of colours for keys.
 const hues = 6
 
-// Cell draws one record by what tells its key from others: the number at its end, of at most
-// two digits, or its first character. The hue follows from that, so that a number has always
-// one colour, and neighbours in a series (truck-11, truck-12) have different ones. A record
-// without a key has neither.
+// Cell encodes the look of one record. Its label is the number at the end of the key (at most two digits), or else
+// the key's first character. The hue is derived from the label, so equal labels have the same colour and
+// neighbours (truck-11, truck-12) have different colours. A record without a key has no label and no hue.
 func Cell(key, value []byte) uint32 {
 	var cell uint32
 	if value == nil {

@@ -40,7 +40,7 @@ func (b *Builder) buildReplicas(s *Log, id protocol.TopicID, p protocol.Partitio
 	}
 }
 
-// replicaFlights adds the records that are on their way from partition leaders.
+// addReplicaFlights adds the records that are in flight from partition leaders to followers.
 func (b *Builder) replicaFlights(f *Frame) {
 	for i := range f.Logs {
 		s := &f.Logs[i]
@@ -61,7 +61,8 @@ func (b *Builder) replicaFlights(f *Frame) {
 	}
 }
 
-// formerLeader is the broker that led a partition until a moment ago; -1 for none.
+// formerLeader returns the previous leader of a partition if the leader changed within the last formerMs, and -1
+// otherwise.
 func (b *Builder) formerLeader(id protocol.TopicID, p protocol.Partition) int32 {
 	list := b.world.Happenings()
 	for i := len(list) - 1; i >= 0 && b.world.Now()-list[i].Event.At <= formerMs; i-- {
@@ -72,7 +73,7 @@ func (b *Builder) formerLeader(id protocol.TopicID, p protocol.Partition) int32 
 	return -1
 }
 
-// ranges adds what the transactions of a partition cover, and what it has lost.
+// addRanges adds a partition's open transactions, aborted transactions and lost records to s.Ranges.
 func (b *Builder) ranges(s *Log, id protocol.TopicID, p protocol.Partition) {
 	e := b.world.Engine()
 	for _, t := range e.OpenTransactions(id, p) {
@@ -88,7 +89,7 @@ func (b *Builder) ranges(s *Log, id protocol.TopicID, p protocol.Partition) {
 	}
 }
 
-// buildShares adds what share groups have in flight.
+// buildShares adds ranges for the in-flight records of share groups.
 func (b *Builder) buildShares(f *Frame) {
 	for gi := range f.Groups {
 		if f.Groups[gi].Kind != KindShare {
@@ -154,7 +155,7 @@ func (b *Builder) buildExchanges(f *Frame) {
 	}
 }
 
-// tally adds a group's part of the ledger, and who owned what.
+// addTally adds a group's counts of duplicated, lost and reordered records, and its history of partition owners.
 func (b *Builder) tally(f *Frame, g *Group) {
 	t := b.world.Tally(g.Name)
 	g.Duplicates, g.Lost, g.Disorder, g.Effects, g.Repeats = t.Duplicates, t.Lost, t.KeyDisorder, t.Effects, t.Repeats
@@ -171,7 +172,8 @@ func (b *Builder) tally(f *Frame, g *Group) {
 	b.unread(f, g)
 }
 
-// unread adds to the newest era for how long nobody reads a partition already.
+// addUnreadTime updates the group's newest era for partitions that no member is reading now. It adds the time
+// since reading stopped to EraCell.Paused.
 func (b *Builder) unread(f *Frame, g *Group) {
 	if len(g.Eras) == 0 {
 		return
@@ -192,14 +194,15 @@ func (b *Builder) unread(f *Frame, g *Group) {
 	}
 }
 
-// modern adds what a member of a consumer or share group is to give up and to get.
+// addReconciliation sets the epoch of a member of a consumer or share group. It also lists the partitions that the
+// member must revoke and the partitions that it is waiting for.
 func (b *Builder) modern(m *Member, mv *engine.MemberView) {
 	m.Epoch = mv.Epoch
 	m.Revoking = b.owned(m.Revoking, mv.Revoking, nil)
 	m.Awaiting = b.owned(m.Awaiting, mv.Target, m.Chips)
 }
 
-// owned appends the chips of partitions, without those that are there already.
+// appendChips appends a chip to dst for each partition in list that is not in without.
 func (b *Builder) owned(dst []Chip, list []protocol.OwnedTopic, without []Chip) []Chip {
 	for _, t := range list {
 		for i, id := range b.topicAt {
@@ -220,7 +223,7 @@ func (b *Builder) owned(dst []Chip, list []protocol.OwnedTopic, without []Chip) 
 	return dst
 }
 
-// pending is the number of records that are processed and not committed.
+// countUncommitted returns the number of records that a consumer has processed but not committed.
 func pending(v *client.ConsumerView) (n int64) {
 	for i := range v.Partitions {
 		if p := &v.Partitions[i]; p.Committed >= 0 {

@@ -2,8 +2,8 @@ package scene
 
 import "partita/engine/sim"
 
-// Compare adds to a frame what its run and the one that stands beside it have come to;
-// other is nil when none does.
+// Compare adds the statistics of this run and of the comparison run to a frame. other is the world of the
+// comparison run, or nil. what describes how that run differs.
 func (b *Builder) Compare(f *Frame, other *sim.World, what string) {
 	f.Compared, f.Figures = what, f.Figures[:0]
 	if other == nil {

@@ -6,10 +6,9 @@ import (
 	"partita/engine/sim"
 )
 
-// AppendFrame appends the encoded frame to dst; the package comment describes the
-// bytes. Slices longer than 65,535 elements are cut, as are long strings: see text.
-// It allocates nothing when dst has room and the frame has at most 768 different
-// strings.
+// AppendFrame appends the encoded frame to dst. The package comment describes the format. Slices are truncated to
+// 65,535 elements, and long strings are shortened (see encoder.text). AppendFrame does not allocate if dst has
+// enough capacity and the frame has at most 768 distinct strings.
 func AppendFrame(dst []byte, f *Frame) []byte {
 	e := encoder{out: appendU32(dst, FrameVersion), start: len(dst)}
 	e.openTable()
@@ -29,22 +28,22 @@ func AppendSeat(dst []byte, s *Seat) []byte {
 	return e.out
 }
 
-// encoder walks a frame twice. The first walk writes the table of strings, the second
-// the fields, so that one description of the order serves both.
+// encoder walks a frame twice. The first pass writes the string table and the second pass writes the fields, so
+// the field order is defined only once.
 type encoder struct {
 	out     []byte
-	start   int // where the frame begins in out
+	start   int // index in out at which the frame begins
 	writing bool
-	count   int   // strings in the table
-	time    int64 // of the frame, 0 in a seat
-	table   int   // where the table's count stands in out
+	count   int   // number of strings in the table
+	time    int64 // the frame's time; 0 when encoding a seat
+	table   int   // index in out of the string table's count
 	few     [slotsFew]slot
-	many    []slot // instead of few when that is full
+	many    []slot // the hash table once it has outgrown few
 }
 
-// slot is a place in a hash table with open addressing: a string that lies in out.
+// slot is an entry of an open-addressing hash table. It refers to a string in encoder.out.
 type slot struct {
-	at   int32 // of its first byte in out, from start; 0 marks a free slot
+	at   int32 // offset of the string from encoder.start; 0: the slot is free
 	rank uint16
 	size uint16
 }
@@ -54,7 +53,7 @@ const (
 	most     = 1<<16 - 1
 )
 
-// tableMost is from how many bytes on the table of strings takes no more long ones: see sim.Short.
+// tableMost is the size of the string table, in bytes, beyond which new strings are shortened with sim.Short.
 const tableMost = 128 << 10
 
 func (e *encoder) openTable() {
@@ -68,8 +67,8 @@ func (e *encoder) closeTable() {
 	e.writing = true
 }
 
-// text puts a string into the table or, on the second walk, writes its index. Long ones are clipped
-// (sim.Text), and the more there are, the shorter: see tableMost.
+// text adds a string to the table in the first pass, and writes its index in the second pass. Long strings are
+// truncated with sim.Text, and further once the table exceeds tableMost.
 func (e *encoder) text(s string) {
 	if len(s) > sim.TextMost {
 		s = sim.Text(s)
@@ -83,7 +82,8 @@ func (e *encoder) text(s string) {
 	}
 }
 
-// add puts a string into the table, in a free slot. On the second walk all are there: the short one too.
+// add inserts a string at the free slot place and returns the string's slot. In the second pass it inserts
+// nothing: a missing string was shortened in the first pass, so add returns the slot of the short form.
 func (e *encoder) add(s string, place *slot) *slot {
 	if e.writing || len(e.out)-e.start > tableMost {
 		s = sim.Short(s)
@@ -102,7 +102,7 @@ func (e *encoder) add(s string, place *slot) *slot {
 	return place
 }
 
-// find returns the slot of s: where it is, or the free one where it belongs.
+// find returns the slot that holds s, or the free slot into which s would be inserted.
 func (e *encoder) find(s string) *slot {
 	slots := e.many
 	if slots == nil {
@@ -175,14 +175,14 @@ func appendU32(dst []byte, v uint32) []byte {
 
 func (e *encoder) i32(v int32) { e.u32(uint32(v)) }
 
-// number writes an integer as float64, which a page reads without BigInt.
+// number writes an integer as a float64, so that JavaScript can read it without BigInt.
 func (e *encoder) number(v int64) {
 	bits := math.Float64bits(float64(v))
 	e.u32(uint32(bits))
 	e.u32(uint32(bits >> 32))
 }
 
-// cells writes the count, zero bytes up to a multiple of four, and the cells.
+// cells writes the number of cells, zero padding up to a multiple of four bytes, and then the cells.
 func (e *encoder) cells(cells []uint32) {
 	if !e.writing {
 		return
@@ -196,7 +196,7 @@ func (e *encoder) cells(cells []uint32) {
 	}
 }
 
-// now is the time of a frame, which its countdowns need.
+// now writes the frame's time, and stores it to encode countdowns.
 func (e *encoder) now(v Now) {
 	e.time = v
 	e.number(v)

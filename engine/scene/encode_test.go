@@ -17,13 +17,13 @@ import (
 
 var rewrite = flag.Bool("rewrite", false, "write the golden files anew")
 
-// decoder reads what AppendFrame wrote by the rules of the package comment alone: it
-// knows the structs only through reflection, so it also proves the order of the fields.
+// decoder reads the output of AppendFrame using only the rules in the package comment. It finds the struct fields
+// by reflection, so it also verifies their order.
 type decoder struct {
 	data    []byte
 	at      int
 	strings []string
-	time    int64 // of the frame, 0 in a seat
+	time    int64 // the frame's time; 0 when decoding a seat
 }
 
 func (d *decoder) take(n int) []byte {
@@ -61,7 +61,7 @@ func (d *decoder) value(v reflect.Value) {
 			d.value(v.Index(i))
 		}
 	case reflect.Struct:
-		if c, ok := v.Addr().Interface().(*Countdown); ok { // when it ends, not what is left
+		if c, ok := v.Addr().Interface().(*Countdown); ok { // A countdown is encoded as its end time.
 			due := int64(0)
 			d.value(reflect.ValueOf(&due).Elem())
 			if d.value(reflect.ValueOf(&c.Total).Elem()); c.Total != 0 {
@@ -89,14 +89,14 @@ func decode(t *testing.T, data []byte, version uint32, into any) {
 	for range d.u16() {
 		s := string(d.take(d.u16()))
 		if seen[s] {
-			t.Errorf("string %q stands twice in the table", s)
+			t.Errorf("string %q appears twice in the string table", s)
 		}
 		seen[s] = true
 		d.strings = append(d.strings, s)
 	}
 	d.value(reflect.ValueOf(into).Elem())
 	if d.at != len(data) {
-		t.Errorf("%d bytes left over", len(data)-d.at)
+		t.Errorf("%d bytes are left after decoding, want 0", len(data)-d.at)
 	}
 }
 
@@ -104,7 +104,7 @@ func TestFrameRoundTrip(t *testing.T) {
 	for _, kind := range sampleKinds {
 		t.Run(kind, func(t *testing.T) {
 			want := sampleFrame(kind, 7)
-			// What stands before the frame must not shift the alignment of the cells.
+			// A prefix in dst must not change the alignment of the cells.
 			data := AppendFrame([]byte("abc"), want)[3:]
 			var got Frame
 			decode(t, data, FrameVersion, &got)
@@ -124,7 +124,8 @@ func TestSeatRoundTrip(t *testing.T) {
 	}
 }
 
-// More strings than the table on the stack holds, and one that is too long.
+// TestManyStrings checks a frame with more strings than the stack-allocated hash table holds, and a frame with a
+// string that is too long.
 func TestManyStrings(t *testing.T) {
 	want := &Frame{Room: "many"}
 	for i := range 5000 {
@@ -133,16 +134,16 @@ func TestManyStrings(t *testing.T) {
 	var got Frame
 	decode(t, AppendFrame(nil, want), FrameVersion, &got)
 	if !reflect.DeepEqual(&got, want) {
-		t.Error("a frame with 5,000 strings does not come back")
+		t.Error("a frame with 5,000 strings differs after encoding and decoding")
 	}
 	long := &Frame{Room: strings.Repeat("ä", 40000)}
 	decode(t, AppendFrame(nil, long), FrameVersion, &got)
 	if !strings.HasPrefix(got.Room, strings.Repeat("ä", 900)+"ä") || len(got.Room) > sim.TextMost || !utf8.ValidString(got.Room) {
-		t.Errorf("a string of 80,000 bytes came back with %d", len(got.Room))
+		t.Errorf("a string of 80,000 bytes was decoded with %d bytes, want a valid UTF-8 prefix of at most sim.TextMost bytes", len(got.Room))
 	}
 }
 
-// The golden files are what the page's own decoder is tested with.
+// TestGolden checks that the golden files match the encoder. The tests of the page's decoder read the same files.
 func TestGolden(t *testing.T) {
 	for name, data := range map[string][]byte{
 		"frame.bin": AppendFrame(nil, sampleFrame("words", 3)),
@@ -159,7 +160,7 @@ func TestGolden(t *testing.T) {
 			t.Fatal(err)
 		}
 		if string(data) != string(want) {
-			t.Errorf("%s is out of date: the encoding changed (go test ./engine/scene -rewrite)", name)
+			t.Errorf("%s is out of date because the encoding changed. Run: go test ./engine/scene -rewrite", name)
 		}
 	}
 }
@@ -168,15 +169,15 @@ func TestAppendFrameAllocatesNothing(t *testing.T) {
 	f := sampleFrame("crowd", 3)
 	buf := AppendFrame(nil, f)
 	if n := testing.AllocsPerRun(20, func() { buf = AppendFrame(buf[:0], f) }); n != 0 {
-		t.Errorf("%v allocations a frame", n)
+		t.Errorf("AppendFrame made %v allocations, want 0", n)
 	}
 	s := sampleSeat(3)
 	if n := testing.AllocsPerRun(20, func() { buf = AppendSeat(buf[:0], s) }); n != 0 {
-		t.Errorf("%v allocations a seat", n)
+		t.Errorf("AppendSeat made %v allocations, want 0", n)
 	}
 }
 
-// 64 logs of 200 cells, 50 members.
+// BenchmarkAppendFrame encodes a frame with 64 logs of 200 cells and 50 members.
 func BenchmarkAppendFrame(b *testing.B) {
 	f := sampleFrame("crowd", 3)
 	for i := range f.Logs {

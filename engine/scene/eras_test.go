@@ -6,7 +6,7 @@ import (
 	"partita/engine/scene"
 )
 
-// rebalanced is a group of two that a third one has joined.
+// rebalanced returns a group after a third consumer has joined its first two members.
 func rebalanced(t *testing.T, strategy string) scene.Group {
 	const settings = " group=billing topics=orders process=20ms auto.offset.reset=earliest session.timeout.ms=6000 heartbeat.interval.ms=1000 partition.assignment.strategy="
 	s := newStage(t, `topic create orders partitions=6
@@ -19,7 +19,8 @@ advance 20s`)
 	return s.f.Groups[0]
 }
 
-// pausedAndMoved sums the eras that followed the one that both members had settled in.
+// pausedAndMoved counts the paused and the moved partitions, and sums the pause times, in all eras after epoch
+// from.
 func pausedAndMoved(g scene.Group, from int32) (paused, moved int, ms int32) {
 	for _, era := range g.Eras {
 		if era.Epoch <= from {
@@ -38,23 +39,23 @@ func pausedAndMoved(g scene.Group, from int32) (paused, moved int, ms int32) {
 	return paused, moved, ms
 }
 
-// TestEagerPausesAllCooperativeWhatMoves counts what a third member costs a group of six
-// partitions.
+// TestEagerPausesAllCooperativeWhatMoves checks that a third member pauses all six partitions in an eager
+// rebalance, but only the two moved partitions in a cooperative rebalance.
 func TestEagerPausesAllCooperativeWhatMoves(t *testing.T) {
 	eager := rebalanced(t, "roundrobin")
 	paused, moved, ms := pausedAndMoved(eager, eager.Generation-1)
 	if paused != 6 || moved == 0 || ms < 6*200 {
-		t.Errorf("eager: %d partitions paused, %d moved: %+v", paused, moved, eager.Eras)
+		t.Errorf("eager: got %d paused and %d moved partitions, want 6 paused and some moved: %+v", paused, moved, eager.Eras)
 	}
 	cooperative := rebalanced(t, "cooperative-sticky")
 	paused, moved, ms = pausedAndMoved(cooperative, cooperative.Generation-2)
 	if paused != 2 || moved != 2 || ms < 2*200 {
-		t.Errorf("cooperative: %d partitions paused, %d moved: %+v", paused, moved, cooperative.Eras)
+		t.Errorf("cooperative: got %d paused and %d moved partitions, want 2 and 2: %+v", paused, moved, cooperative.Eras)
 	}
 }
 
-// TestACrashPausesUntilTheNextOwner: nobody reads what a crashed member owned, from the
-// crash until somebody else gets it; the newest era counts it meanwhile.
+// TestACrashPausesUntilTheNextOwner checks that a crashed member's partition counts as paused from the crash until
+// another member receives it. Meanwhile the pause grows in the newest era.
 func TestACrashPausesUntilTheNextOwner(t *testing.T) {
 	const settings = " group=billing topics=orders process=20ms auto.offset.reset=earliest session.timeout.ms=6000 heartbeat.interval.ms=1000 partition.assignment.strategy=cooperative-sticky"
 	s := newStage(t, "topic create orders partitions=2\nconsumer add c1"+settings+"\nconsumer add c2"+settings+"\nadvance 12s")
@@ -75,24 +76,25 @@ func TestACrashPausesUntilTheNextOwner(t *testing.T) {
 	before := at(lost).Paused
 	s.run("consumer crash c2\nadvance 3s")
 	if c := at(lost); c.Owner != "c2" || c.Paused != before+3000 {
-		t.Errorf("3 s after the crash: %+v, before it %d ms", c, before)
+		t.Errorf("3 s after the crash: got %+v, want owner c2 and a pause of %d + 3000 ms", c, before)
 	}
 	if c := at(1 - lost); c.Owner != "c1" {
-		t.Errorf("the other one: %+v", c)
+		t.Errorf("the other partition: got %+v, want owner c1", c)
 	}
 	s.run("advance 10s")
 	c := at(lost)
 	if c.Owner != "c1" || !c.Moved || c.Paused < 5000 || c.Paused > 10000 {
-		t.Errorf("after the session ran out: %+v", c)
+		t.Errorf("after the session timeout: got %+v, want a move to c1 after a pause of 5 to 10 s", c)
 	}
 	paused := c.Paused
 	s.run("advance 5s")
 	if at(lost).Paused != paused {
-		t.Errorf("it is read, and %d ms became %d ms", paused, at(lost).Paused)
+		t.Errorf("the pause changed from %d ms to %d ms while the partition was read, want no change", paused, at(lost).Paused)
 	}
 }
 
-// TestClocksThatRanOut: a member that is out says by which clock.
+// TestClocksThatRanOut checks that a removed member shows which timeout expired: the session timeout or
+// max.poll.interval.ms.
 func TestClocksThatRanOut(t *testing.T) {
 	s := newStage(t, `topic create orders partitions=2
 consumer add c1 group=billing topics=orders session.timeout.ms=6000
@@ -102,14 +104,15 @@ consumer freeze c1
 consumer stop c2
 advance 14s`)
 	if m := s.member("billing", "c1"); m.RanOut != scene.ClockSession {
-		t.Errorf("c1: %+v", m)
+		t.Errorf("frozen consumer: got %+v, want RanOut = ClockSession", m)
 	}
 	if m := s.member("audit", "c2"); m.RanOut != scene.ClockPoll {
-		t.Errorf("c2: %+v", m)
+		t.Errorf("consumer that stopped polling: got %+v, want RanOut = ClockPoll", m)
 	}
 }
 
-// TestCommittedTransactionsAreRanges: from the first record to the marker.
+// TestCommittedTransactionsAreRanges checks that the range of a committed transaction extends from its first
+// record through its commit marker.
 func TestCommittedTransactionsAreRanges(t *testing.T) {
 	s := newStage(t, `topic create orders partitions=1
 producer add p1 topic=orders rate=0/s transactional.id=t1

@@ -7,8 +7,8 @@ import (
 	"partita/engine/sim"
 )
 
-// borne are the faults that leave nobody worse off for long, and why. Each other one is a trouble, for as
-// long as it lasts (engine/trouble).
+// harmlessFaults maps each fault that causes no lasting harm to the reason. Package trouble must report every
+// other fault.
 var borne = map[string]string{
 	"link duplicate c1 10%": "requests that come twice have their effect once",
 	"link reorder c1 10%":   "a request that is overtaken is a little later",
@@ -16,7 +16,8 @@ var borne = map[string]string{
 	"consumer leave c1":     "the others have its partitions at once",
 }
 
-// TestFaultsAreTroubles: whatever one can break stands above the stage while it is so.
+// TestFaultsAreTroubles checks that every fault in script.Faults appears in Frame.Troubles within a minute, unless
+// it is listed in harmlessFaults.
 func TestFaultsAreTroubles(t *testing.T) {
 	for _, fault := range script.Faults {
 		s := newStage(t, `cluster brokers=3 latency=2ms
@@ -37,9 +38,9 @@ advance 20s`)
 		why, known := borne[fault.Line]
 		switch told := len(s.f.Troubles) > 0; {
 		case told && known:
-			t.Errorf("%s: %q, so it needs no reason any more", fault.Line, sim.Plain(s.f.Troubles[0].Text))
+			t.Errorf("%s is now reported as %q. Remove it from harmlessFaults in this file", fault.Line, sim.Plain(s.f.Troubles[0].Text))
 		case !told && why == "":
-			t.Errorf("%s: nothing is said of it for a minute. Who suffers is told by engine/trouble; or borne, in this test, says why nobody does", fault.Line)
+			t.Errorf("%s: no trouble was reported within a minute. Report the fault in engine/trouble, or add it with a reason to harmlessFaults in this file", fault.Line)
 		}
 	}
 }

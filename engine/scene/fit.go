@@ -7,22 +7,25 @@ import (
 	"partita/engine/sim"
 )
 
-// A frame has a largest size, whatever is in the room: FrameMost, in bytes. It follows from the bounds
-// below, from those of strings (encode.go) and from what a cluster may have. What does not fit is what
-// one sees least, and where somebody would miss it the frame says so.
+// FrameMost is the maximum size of an encoded frame, in bytes. It follows from the limits below, the string limits
+// in encode.go, and the limits of a cluster. The least visible parts are dropped first, and the frame says so if
+// groups or members are missing.
 const FrameMost = 1 << 20
 
 const (
-	// groupsMost bounds the groups: those with members come first. See Builder.onStage.
+	// groupsMost is the maximum number of groups in a frame. Groups with members have priority. See
+	// Builder.visibleGroups.
 	groupsMost = 32
-	// membersMost bounds the members of all groups together; owners of partitions in view come first.
+	// membersMost is the maximum number of members in all groups together. Owners of partitions in view have
+	// priority.
 	membersMost = 500
-	chipsMost   = 10_000 // of all members
-	eraCells    = 4096   // of all groups: their oldest eras go
-	rangesMost  = 2048   // of all logs: committed transactions go first
+	chipsMost   = 10_000 // limit for the chips of all members together
+	eraCells    = 4096   // limit for all groups together; the oldest eras are dropped
+	rangesMost  = 2048   // limit for all logs together; committed transactions are dropped first
 )
 
-// Fit leaves out what is too much for a frame, of which groups were left out before.
+// Fit truncates a frame to the limits above. groups is the number of groups that the caller has already left out,
+// which the frame then mentions.
 func (f *Frame) Fit(groups int) {
 	f.fitMembers()
 	f.fitEras()
@@ -55,7 +58,8 @@ func (f *Frame) fitMembers() {
 	}
 }
 
-// crowd leaves a group so many members: those that own something in view, and the first ones.
+// limitMembers reduces a group to most members. It keeps the owners of partitions in view first, and then the
+// earliest other members.
 func (f *Frame) crowd(group, most int) {
 	members := f.Groups[group].Members
 	owns := make([]bool, len(members))
@@ -64,7 +68,7 @@ func (f *Frame) crowd(group, most int) {
 			owns[m.Member] = true
 		}
 	}
-	to, kept := make([]int32, len(members)), 0 // where each one is then; -1: left out
+	to, kept := make([]int32, len(members)), 0 // new index of each member; -1: dropped
 	for _, first := range [...]bool{true, false} {
 		for i := range members {
 			if owns[i] != first {
@@ -86,7 +90,8 @@ func (f *Frame) crowd(group, most int) {
 	f.renumber(group, to)
 }
 
-// renumber follows members of a group to their new places.
+// renumber updates all references to a group's members. to maps each old index to the new index, or to -1 for a
+// dropped member.
 func (f *Frame) renumber(group int, to []int32) {
 	for i := range f.Marks {
 		if m := &f.Marks[i]; int(m.Group) == group && m.Member >= 0 {
@@ -134,7 +139,8 @@ func (s *Log) fitRanges(most int) {
 	s.Ranges = s.Ranges[:min(len(s.Ranges), most)]
 }
 
-// onStage gives the groups that a frame has, in the order of creation, and how many more there are.
+// visibleGroups returns the groups that fit in a frame, in creation order, and the number of groups that were left
+// out.
 func (b *Builder) onStage() (list []engine.GroupView, more int) {
 	list, busy := b.groups[:0], 0
 	b.world.Engine().Groups(func(g engine.GroupView) bool {

@@ -11,8 +11,8 @@ import (
 	"partita/engine/sim"
 )
 
-// crowd fills a world with what clients from outside may bring: groups with long names that begin alike,
-// and members that do.
+// crowd creates groups and members as external clients would, with names from the name function. For each group it
+// also creates an empty group that only has a committed offset.
 func crowd(t testing.TB, w *sim.World, groups, members int, name func(i int) string) {
 	t.Helper()
 	if code := w.Call(&protocol.CreateTopic{Name: "orders", Partitions: 6, ReplicationFactor: 1}, nil); code != protocol.None {
@@ -40,33 +40,33 @@ func build(w *sim.World) (f scene.Frame, size int) {
 	return f, len(scene.AppendFrame(nil, &f))
 }
 
-// TestLongNames: 600 groups with names of 30,000 letters make a small frame, in which two that begin
-// alike are two, and which says how many are missing.
+// TestLongNames checks that 600 groups with names of 30,000 characters give a small frame. Shortened names must
+// stay distinct, and the frame must say how many groups were left out.
 func TestLongNames(t *testing.T) {
 	w := sim.New(sim.Config{})
 	crowd(t, w, 300, 1, long)
 	f, size := build(w)
 	t.Logf("%d bytes", size)
 	if size > 200<<10 {
-		t.Errorf("the frame has %d bytes", size)
+		t.Errorf("the frame has %d bytes, want at most 200 KiB", size)
 	}
 	seen := map[string]bool{}
 	for i := range f.Groups {
 		g := &f.Groups[i]
 		if seen[g.Name] || len(g.Name) > sim.NameMost || len(g.Members) != 1 {
-			t.Errorf("%d members of %.20s…%s, seen before: %v", len(g.Members), g.Name, g.Name[len(g.Name)-12:], seen[g.Name])
+			t.Errorf("got %d members in group %.20s…%s (duplicate name: %v), want 1 member and a short, unique name", len(g.Members), g.Name, g.Name[len(g.Name)-12:], seen[g.Name])
 		}
 		if i%16 == 0 && w.NameOfShown(g.Name) != long(i) {
-			t.Errorf("%.20s… does not lead back to its group", g.Name)
+			t.Errorf("NameOfShown(%.20s…) does not return the group's full name", g.Name)
 		}
 		seen[g.Name] = true
 	}
 	if !strings.Contains(sim.Plain(f.Trouble), "568 more groups") {
-		t.Errorf("it says %q", f.Trouble)
+		t.Errorf("got Trouble %q, want it to mention 568 more groups", f.Trouble)
 	}
 }
 
-// TestCrowd: a group of a thousand members is shown with those who own something in view.
+// TestCrowd checks that the frame of a group with a thousand members keeps the owners of the partitions in view.
 func TestCrowd(t *testing.T) {
 	w := sim.New(sim.Config{})
 	crowd(t, w, 1, 1000, func(i int) string { return "client-" + strings.Repeat("x", 230) + string(rune('0'+i)) })
@@ -75,7 +75,7 @@ func TestCrowd(t *testing.T) {
 	assigned := make([]protocol.MemberAssignment, len(list))
 	for i := range list {
 		var a assign.Assignment
-		if i >= len(list)-6 { // the last ones have the partitions
+		if i >= len(list)-6 { // Assign the partitions to the last six members.
 			a.Partitions = []assign.TopicPartitions{{Topic: "orders", Partitions: []int32{int32(i - len(list) + 6)}}}
 		}
 		assigned[i] = protocol.MemberAssignment{Member: list[i].Name, Bytes: a.Append(nil, 3)}
@@ -85,7 +85,7 @@ func TestCrowd(t *testing.T) {
 	f, size := build(w)
 	t.Logf("%d members, %d bytes", len(list), size)
 	if len(list) != 1000 || len(f.Groups[0].Members) != 500 || size > 400<<10 || !strings.Contains(sim.Plain(f.Groups[0].Detail), "500 more members") {
-		t.Errorf("%d of %d members are shown in %d bytes: %q", len(f.Groups[0].Members), len(list), size, f.Groups[0].Detail)
+		t.Errorf("got %d of %d members in %d bytes with detail %q, want 500 of 1000 in at most 400 KiB and \"500 more members\"", len(f.Groups[0].Members), len(list), size, f.Groups[0].Detail)
 	}
 	owned := 0
 	for _, m := range f.Marks {
@@ -93,21 +93,21 @@ func TestCrowd(t *testing.T) {
 			continue
 		}
 		if m.Member < 0 {
-			t.Errorf("partition %d has nobody", f.Logs[m.Log].Partition)
+			t.Errorf("partition %d has no owner in the frame", f.Logs[m.Log].Partition)
 			continue
 		}
 		if c := f.Groups[0].Members[m.Member].Chips; len(c) != 1 || c[0].Partition != f.Logs[m.Log].Partition {
-			t.Errorf("partition %d belongs to %+v", f.Logs[m.Log].Partition, c)
+			t.Errorf("the owner of partition %d has chips %+v, want only that partition", f.Logs[m.Log].Partition, c)
 		}
 		owned++
 	}
 	if owned != 6 {
-		t.Errorf("%d partitions are owned", owned)
+		t.Errorf("got %d partitions with an owner, want 6", owned)
 	}
 }
 
-// TestAssignmentOfNonsense: a group leader may assign what does not exist, and the same thing many
-// times. No frame has it.
+// TestAssignmentOfNonsense checks that a frame omits unknown and repeated partitions, which a group leader is free
+// to put in an assignment.
 func TestAssignmentOfNonsense(t *testing.T) {
 	w := sim.New(sim.Config{})
 	crowd(t, w, 1, 1, long)
@@ -122,14 +122,14 @@ func TestAssignmentOfNonsense(t *testing.T) {
 	w.Advance(w.Now()+1000, 0)
 	f, size := build(w)
 	if chips := f.Groups[0].Members[0].Chips; len(chips) != 6 || size > 64<<10 {
-		t.Errorf("%d partitions in %d bytes", len(chips), size)
+		t.Errorf("got %d partitions in a frame of %d bytes, want 6 partitions and at most 64 KiB", len(chips), size)
 	}
 }
 
-// TestLargestFrame: with as much of everything as there can be, a frame is not larger than FrameMost.
+// TestLargestFrame checks that a frame with the maximum of everything is not larger than FrameMost.
 func TestLargestFrame(t *testing.T) {
 	n := 0
-	text := func(most int) string { // another one each time
+	text := func(most int) string { // Each call returns a different string.
 		n++
 		return strconv.Itoa(n) + strings.Repeat("x", most)
 	}
@@ -170,6 +170,6 @@ func TestLargestFrame(t *testing.T) {
 	size := len(scene.AppendFrame(nil, &f))
 	t.Logf("%d bytes", size)
 	if size > scene.FrameMost {
-		t.Errorf("it has %d bytes, at most %d are allowed", size, scene.FrameMost)
+		t.Errorf("the largest frame has %d bytes, want at most %d. Lower a limit in engine/scene/fit.go", size, scene.FrameMost)
 	}
 }

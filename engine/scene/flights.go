@@ -49,7 +49,7 @@ func acksText(acks int16) string {
 	return strconv.Itoa(int(acks))
 }
 
-// flightsMost bounds the records that a frame shows on their way.
+// flightsMost is the maximum number of record batches that a frame shows in flight.
 const flightsMost = 500
 
 func (b *Builder) buildFlights(f *Frame) {

@@ -1,23 +1,22 @@
-// Package scene makes the frame: a picture of the visible part of a cluster, ready
-// to draw. Go decides everything that a viewer shows; a page only draws.
+// Package scene builds the frame: the data for one picture of the visible part of a cluster. The Go code decides
+// everything that a viewer shows, and the page only draws it.
 //
 // # Encoding
 //
-// AppendFrame writes a frame as little-endian bytes, field by field in the order of
-// the structs below, without padding:
+// AppendFrame writes a frame as little-endian bytes, field by field in the order of the structs below, without
+// padding:
 //
 //   - bool and uint8 are one byte, uint16 two, int32 and uint32 four;
 //   - times, offsets and counts of type int64 are float64, exact up to 2^53;
-//   - string is a uint16 index into the table of strings;
-//   - a slice is a uint16 count and its elements, one after another.
+//   - string is a uint16 index into the string table;
+//   - a slice is a uint16 count followed by its elements.
 //
-// A frame starts with FrameVersion, a uint32, then the table of strings: a uint16
-// count and for each string a uint16 length and its UTF-8 bytes. Then comes Frame.
-// The cells of a log, []uint32, start at a multiple of 4 bytes from the start of
-// the frame (0 to 3 zero bytes before them), so that a page can read them in place.
+// A frame starts with FrameVersion, a uint32. The string table follows: a uint16 count, and for each string a
+// uint16 length and its UTF-8 bytes. The fields of Frame come last. The cells of a log ([]uint32) are aligned to 4
+// bytes from the start of the frame with zero padding, so that a page can read them in place.
 //
-// This file and seat.go are the only definition: the encoder (fields.go), the versions, and the page's
-// types and decoder (web/ui/source) are made of it by go generate.
+// This file and seat.go are the only definition of the format. go generate derives the encoder (fields.go), the
+// versions, and the page's types and decoder (web/ui/source) from them.
 package scene
 
 import (
@@ -27,128 +26,128 @@ import (
 
 //go:generate go run partita/cmd/generate
 
-// Now is the time of a frame, in ms. Its countdowns are told from it.
+// Now is the time of a frame, in ms. The frame's countdowns are relative to this time.
 type Now = int64
 
-// Frame is what a stage shows.
+// Frame is the data for one picture of the stage.
 type Frame struct {
 	Room      string
-	Live      bool // wall clock: cannot be paused
+	Live      bool // the room follows the wall clock and cannot be paused
 	Paused    bool
-	Speed     int32  // thousandths: 1000 is 1x
-	Time      Now    // in a live room Unix time
-	Viewers   int32  // pages that look at this room
-	Tabs      int32  // browser tabs that are consumers
-	Trouble   string // what keeps the room from going on as it should; empty: nothing does
+	Speed     int32  // playback speed in thousandths: 1000 is 1x
+	Time      Now    // simulated time; Unix time in a live room
+	Viewers   int32  // number of pages that show this room
+	Tabs      int32  // number of browser tabs that are consumers
+	Trouble   string // a problem of the room itself, such as full memory; may be empty
 	Brokers   []Broker
 	Topics    []Topic
 	Producers []Producer
-	Logs      []Log // of the topics in view, by topic then partition
+	Logs      []Log // the partitions in view, sorted by topic and partition
 	Groups    []Group
 	Marks     []Mark
 	Flights   []Flight
 	Notes     []Note // newest last; at most NotesMost
-	LastNote  int64  // Seq of the newest note ever
+	LastNote  int64  // Seq of the newest note
 	Ledger    Ledger
-	Exchanges []Exchange // of group coordinators, oldest first; at most ExchangesMost
+	Exchanges []Exchange // requests to group coordinators, oldest first; at most ExchangesMost
 
-	Compared string       // how the run that stands beside this one differs; empty without one
-	Figures  []Difference // what the two have come to; none without another run
+	Compared string       // how the comparison run differs from this run; empty without one
+	Figures  []Difference // statistics of this run and the comparison run; empty without one
 
-	Headline Headline  // the first thing to read, for somebody who sees Kafka for the first time
-	Troubles []Trouble // what is wrong in the cluster now, in view or not, the gravest first; at most TroublesMost
-	Answers  []Answer  // what became of records that a person sent, newest last
-	Key      Key       // one that is in view, to explain what stands in a cell
-	Goals    []Goal    // in the order in which they were set
-	Metrics  []Metric  // in the order in which one began to follow them
-	Well     int64     // since when a service that was in trouble is well again, in ms; -1: it is not
+	Headline Headline  // the main message, written for a user who is new to Kafka
+	Troubles []Trouble // current problems of the whole cluster, most severe first; at most TroublesMost
+	Answers  []Answer  // explanations of records that a user sent, newest last
+	Key      Key       // a key in view, as an example that explains the label of a cell
+	Goals    []Goal    // the goals, in the order in which they were set
+	Metrics  []Metric  // the tracked metrics, in the order in which they were added
+	Well     int64     // the time since which a broken service is healthy again, in ms; otherwise -1
 }
 
-// Metric is a figure over time, by the name that Kafka gives it. A value comes every 5 s.
+// Metric is a time series with one value every 5 s. Name is Kafka's name for the metric.
 type Metric struct {
 	Name   string
-	Of     string  // a group, topic or producer; empty: the whole cluster
-	Rate   bool    // its values are thousandths a second
-	Values []int64 // oldest first, the last ten minutes; -1: nobody reported it then
+	Of     string  // the group, topic or producer that is measured; empty: the whole cluster
+	Rate   bool    // if true, Values are rates in thousandths per second
+	Values []int64 // the last ten minutes, oldest first; -1: no value was reported
 }
 
-// Goal is something that people are to bring about.
+// Goal is a condition that the users must reach.
 type Goal struct {
-	Says    string // for people, in the words of whoever has set it
-	Reached int64  // ms; -1: it is open. A promise may be open again
-	Missing string // until it is reached
+	Says    string // the description for users, as written by the goal's author
+	Reached int64  // when the goal was reached, in ms; -1: not reached, or a promise that is broken again
+	Missing string // the part of the condition that is not met yet; empty once reached
 }
 
-// Headline is the one sentence that a stage says large: what is wrong now, for as long as that
-// lasts; else what just happened, for as long as one reads; else the welcome. See Builder.headline.
+// Headline is the large sentence on the stage. It shows a current problem, or else a recent event, or else the
+// welcome. See Builder.buildHeadline.
 type Headline struct {
-	Seq     int64 // changes with the sentence; 0 is the welcome, which has no text
+	Seq     int64 // changes when the headline changes; 0 is the welcome, which has no Text
 	Tone    sim.Tone
 	Text    string
-	Why     string // what to ask "why" of to be told more: "note 12"; else empty
-	Cause   string // what permitted harm, in a sentence; empty: nothing did
-	Instead string // what to try where a setting permitted harm: "acks=all"; else empty
-	News    string // what just happened, where what is wrong now has the headline; else empty
+	Why     string // the argument of a "why" question for more details, such as "note 12"; may be empty
+	Cause   string // a sentence about the setting that allowed records to be lost, duplicated or reordered
+	Instead string // safer settings to try, such as "acks=all"; may be empty
+	News    string // a recent event, shown below a headline about a current problem; may be empty
 }
 
-// Trouble is something that is wrong now: see package trouble.
+// Trouble is a current problem of the cluster. See package trouble.
 type Trouble struct {
-	Since  int64  // ms
-	Text   string // who suffers, and why
-	Ends   string // what would end it
-	Longer bool   // it was so already when one began to look at a real cluster
+	Since  int64  // when the problem began, in ms
+	Text   string // says which clients are affected, and why
+	Ends   string // says how the problem can end
+	Longer bool   // the problem is older than Since, which is when Partita began to watch a real cluster
 }
 
-const TroublesMost = 16 // of a frame
+const TroublesMost = 16 // maximum number of troubles in a frame
 
-// Answer explains one record where it stands.
+// Answer explains why a record that a user sent is in its partition.
 type Answer struct {
 	Log    uint16 // index into Logs
 	Offset int64
 	Text   string // "alice → partition 0: its hash % 3 is 0"
 }
 
-// Key is a record's key beside its cell.
+// Key is an example of a record's key and the cell that is drawn for it.
 type Key struct {
 	Cell uint32
-	Text string // empty: no record in view has a key
+	Text string // the key; empty if no record in view has a key
 }
 
-// Difference is one figure of two runs.
+// Difference is one statistic, with its value in this run (Here) and in the comparison run (There).
 type Difference struct {
 	Name        string
 	Here, There int64
 }
 
-// ExchangesMost bounds the exchanges of a frame, ErasMost the eras of one group.
+// ExchangesMost is the maximum number of exchanges in a frame. ErasMost is the maximum number of eras per group.
 const (
 	ExchangesMost = 64
 	ErasMost      = 8
 )
 
-// NotesMost bounds the notes of a frame.
+// NotesMost is the maximum number of notes in a frame.
 const NotesMost = 12
 
-// Broker is one broker.
+// Broker is the displayed state of one broker.
 type Broker struct {
 	ID         int32
 	Up         bool
-	Cut        bool // some broker or client does not reach it, since that link is cut
+	Cut        bool // a link between this broker and another broker or a client is cut
 	State      engine.BrokerState
-	Fenced     bool // the controller takes it for dead: it leads nothing
+	Fenced     bool // the controller considers the broker dead, so it leads no partition
 	Controller bool
 	Rack       string // broker.rack
-	SlowMs     int32  // how much longer it takes for everything
-	DiskFull   bool   // it cannot be started
+	SlowMs     int32  // extra delay of everything that the broker does, in ms
+	DiskFull   bool   // the disk is full, so the broker cannot start
 }
 
-// Topic is one topic, in view or not. Internal topics are left out.
+// Topic is one topic, whether in view or not. An internal topic is included only if the viewport selects it.
 type Topic struct {
 	Name       string
 	Partitions int32
 	InView     bool
-	Records    int64 // in all partitions, from log start to log end
-	Replicas   int32 // of each partition
+	Records    int64 // sum of log end offset minus log start offset over all partitions
+	Replicas   int32 // the replication factor
 	MinISR     int32 // min.insync.replicas
 }
 
@@ -156,16 +155,16 @@ type Topic struct {
 type Producer struct {
 	Name   string
 	Topic  string
-	Lines  []string // what stands on its card: "key truck-*", "acks=1"
-	Rate   int32    // records a second, thousandths
+	Lines  []string // the text lines on the producer's card: "key truck-*", "acks=1"
+	Rate   int32    // records per second, in thousandths
 	Sent   int64
 	Failed int64
 	Paused bool
 
-	TransactionalID string      // empty: it is not transactional
-	Txn             string      // where its transaction is, as Java's client says it; empty: none
-	ProducerID      int64       // -1: none
-	Epoch           int32       // of the producer id
+	TransactionalID string      // empty if the producer is not transactional
+	Txn             string      // the transaction state, named as in the Java client; empty if not transactional
+	ProducerID      int64       // -1 if the producer has no id
+	Epoch           int32       // the producer epoch
 	State           MemberState // active, frozen or crashed
 }
 
@@ -173,118 +172,120 @@ type Producer struct {
 type Log struct {
 	Topic       uint16 // index into Topics
 	Partition   uint16
-	Leader      int32 // broker id
+	Leader      int32 // the id of the leader broker
 	LeaderEpoch int32
-	Led         int32 // which broker led it before, for some seconds after that changed; -1 none
+	Led         int32 // the previous leader, for a few seconds after a change; otherwise -1
 	LogStart    int64
 	HW          int64 // high watermark
 	LSO         int64 // last stable offset
 	LEO         int64 // log end offset
 	First       int64 // offset of the first cell
 	Cells       []uint32
-	Replicas    []Replica // the preferred leader first
-	Ranges      []Range   // of offsets from First on
+	Replicas    []Replica // all replicas, with the preferred leader first
+	Ranges      []Range   // marked offset ranges, such as transactions or lost records
 }
 
-// Replica is one replica of a partition, as its broker knows it.
+// Replica is the state of one replica of a partition on its broker.
 type Replica struct {
 	Broker   int32
 	LEO      int64
 	LogStart int64
-	InSync   bool // in the ISR
+	InSync   bool // the replica is in the ISR
 	State    ReplicaState
-	Diverged int64 // its log differs from the leader's from here on; -1 nowhere
+	Diverged int64 // the first offset at which the log differs from the leader's log; -1: none
 }
 
-// ReplicaState is how a replica stands to its partition leader.
+// ReplicaState is the role or condition of a replica in its partition.
 type ReplicaState uint8
 
 // States of a replica.
 const (
 	ReplicaFollows ReplicaState = iota
 	ReplicaLeads
-	ReplicaCatchesUp // not in the ISR
-	ReplicaOffline   // its broker is down
-	ReplicaAdded     // by a reassignment under way
-	ReplicaRemoved   // likewise
-	ReplicaSilent    // its broker does not answer who looks at a real cluster
-	ReplicaDiskless  // its broker runs, and the disk has failed
+	ReplicaCatchesUp // the replica is not in the ISR
+	ReplicaOffline   // the replica's broker is down
+	ReplicaAdded     // a running reassignment is adding the replica
+	ReplicaRemoved   // a running reassignment is removing the replica
+	ReplicaSilent    // in a real cluster, the broker does not answer Partita's requests
+	ReplicaDiskless  // the broker is running, but the replica's disk has failed
 )
 
-// Range is offsets of a log that have something in common.
+// Range marks consecutive offsets of a log. Kind says what the mark means.
 type Range struct {
 	Kind   RangeKind
 	First  int64
-	End    int64  // one past the last
-	Group  uint16 // of what a group did: index into Groups
-	Member int32  // RangeAcquired: index into the group's Members, -1
-	Count  int32  // RangeAcquired and RangeAvailable: how often they were given out; RangeRepeated: processed; RangeFailed: tried; RangeHandedOver: index into Topics of that topic, -1 when it is not there
+	End    int64  // the offset after the last one in the range
+	Group  uint16 // index into Groups, for the kinds that concern a group
+	Member int32  // for RangeAcquired, the index into the group's Members; otherwise -1
+	// Count depends on Kind. It is the delivery count for RangeAcquired and RangeAvailable, the times processed
+	// for RangeRepeated, and the attempts for RangeFailed. For RangeHandedOver it is the index into Topics of the
+	// target topic, or -1 if that topic is missing.
+	Count int32
 }
 
-// RangeKind is what the offsets of a range have in common.
+// RangeKind says why a range of offsets is marked.
 type RangeKind uint8
 
 // Kinds of range.
 const (
-	RangeOpen         RangeKind = iota // of a transaction under way
-	RangeAborted                       // of one that was aborted
-	RangeLost                          // acknowledged records that the log has lost; later ones may stand there now
-	RangeAcquired                      // a share group's member has them
-	RangeAvailable                     // given out before, and to be given out again
-	RangeAcknowledged                  // settled, behind records that are not
-	RangeArchived                      // rejected, or given out too often
-	RangeCommitted                     // of a transaction that was committed
-	RangeRepeated                      // processed several times in a group
-	RangeMissed                        // committed by a group, and processed by nobody in it
-	RangeOvertaken                     // processed by a group after a later record of the same key
-	RangeUnread                        // deleted before a group had read that far: before the log start offset
-	RangeDuplicated                    // in the log already: their producer sent them again
-	RangeReordered                     // written after later records of the same key
-	RangeFailed                        // a group's consumer cannot process it, and goes back to it again and again
-	RangeHandedOver                    // nor this one: it was written to another topic
-	RangeArchiving                     // its dead letter is under way
-	RangeGivenUp                       // nor a share group these, and their dead letters could not be written
+	RangeOpen         RangeKind = iota // records of an open transaction
+	RangeAborted                       // records of an aborted transaction
+	RangeLost                          // acknowledged records that the log lost; newer records may have these offsets now
+	RangeAcquired                      // records that a member of a share group has acquired
+	RangeAvailable                     // records that a share group delivered before and will deliver again
+	RangeAcknowledged                  // records that a share group has acknowledged, after older unacknowledged records
+	RangeArchived                      // records that a share group rejected or delivered too often
+	RangeCommitted                     // records of a committed transaction
+	RangeRepeated                      // records that a group processed more than once
+	RangeMissed                        // records that a group committed but never processed
+	RangeOvertaken                     // records that a group processed after a later record with the same key
+	RangeUnread                        // records that were deleted before a group read them; below the log start offset
+	RangeDuplicated                    // duplicates in the log, because the producer sent the records again
+	RangeReordered                     // records that were written after later records with the same key
+	RangeFailed                        // a record that a consumer cannot process and keeps retrying
+	RangeHandedOver                    // a record that a group could not process and wrote to another topic
+	RangeArchiving                     // records whose dead letter is being written
+	RangeGivenUp                       // records that a share group gave up on, and whose dead letters could not be written
 )
 
-// A cell is one offset of a log: bits 0-15 the end of its key, bits 16-19 the hue 1-6
-// (0 for a record without a key), bits 20-27 flags. The end of a key is a character (a
-// UTF-16 code unit, 0 for none) or, from CellNumber on, where no character is, a number of
-// two digits.
+// A cell is a uint32 that describes one offset of a log. Bits 0-15 hold the label from the record's key, bits
+// 16-19 the hue (1-6, or 0 without a key), and bits 20-27 the flags. The label is a UTF-16 code unit (0 for none),
+// or CellNumber plus a two-digit number. CellNumber is in the surrogate range, so it is never a character.
 const (
-	CellLetter   uint32 = 0xffff // the end of the key
-	CellNumber   uint32 = 0xd800 // and 0 to 99
+	CellLetter   uint32 = 0xffff // mask for the label
+	CellNumber   uint32 = 0xd800 // a label of CellNumber+n is the number n, from 0 to 99
 	CellHueShift uint32 = 16
-	CellHueMask  uint32 = 0xf // after the shift
+	CellHueMask  uint32 = 0xf // mask for the hue, after shifting by CellHueShift
 
-	CellGap       uint32 = 1 << 20 // no record at this offset any more
-	CellBusy      uint32 = 1 << 21 // being processed by a consumer now
-	CellDone      uint32 = 1 << 22 // processed (seat only)
-	CellTombstone uint32 = 1 << 24 // null value
-	CellCommit    uint32 = 1 << 25 // no record: a transaction's commit marker
-	CellAbort     uint32 = 1 << 26 // no record: an abort marker
+	CellGap       uint32 = 1 << 20 // the offset no longer has a record
+	CellBusy      uint32 = 1 << 21 // a consumer is processing the record now
+	CellDone      uint32 = 1 << 22 // the record was processed; used only in a Seat
+	CellTombstone uint32 = 1 << 24 // the record's value is null
+	CellCommit    uint32 = 1 << 25 // the offset holds a transaction's commit marker
+	CellAbort     uint32 = 1 << 26 // the offset holds a transaction's abort marker
 )
 
 // Group is one consumer group.
 type Group struct {
 	Name       string
-	State      string // Kafka's word
+	State      string // Kafka's name for the group's state, such as "Stable"
 	Generation int32
 	Protocol   string // the assignor; empty unless Stable
-	Hue        uint8  // 1-6
+	Hue        uint8  // the group's colour, from 1 to 6
 	Lag        int64
-	Detail     string // one line in plain words, may be empty
+	Detail     string // one line that explains the group's state; may be empty
 	Members    []Member
 
 	Kind       GroupKind
-	Duplicates int64 // records processed again
-	Lost       int64 // committed past, processed by nobody
-	Disorder   int64 // processed after a later one of the same key
-	Effects    int64 // outside the cluster, of consumers with a sink
-	Repeats    int64 // effects of a record that had one before
-	Eras       []Era // who owned what, oldest first; at most ErasMost
+	Duplicates int64 // number of records processed more than once
+	Lost       int64 // number of records committed but never processed
+	Disorder   int64 // number of records processed after a later record with the same key
+	Effects    int64 // number of side effects outside the cluster, by consumers with a sink
+	Repeats    int64 // number of side effects that were repeated for the same record
+	Eras       []Era // the history of partition owners, oldest first; at most ErasMost
 }
 
-// GroupKind is the type of a group, in Kafka's word. Real clusters have others besides.
+// GroupKind is Kafka's name for the type of a group. Real clusters can have types that are not listed below.
 type GroupKind string
 
 // Kinds of groups.
@@ -294,7 +295,7 @@ const (
 	KindShare    GroupKind = "Share"    // KIP-932
 )
 
-// Era is one generation of a group, or one epoch: who owned what.
+// Era lists the owners of a group's partitions during one generation or epoch.
 type Era struct {
 	Epoch int32
 	At    int64
@@ -304,118 +305,118 @@ type Era struct {
 // EraCell is the owner of one partition that is in view.
 type EraCell struct {
 	Log    uint16 // index into Logs
-	Owner  string // empty: nobody
-	Moved  bool   // it was somebody else before
-	Paused int32  // ms that nobody read it before this owner did; in the newest era it may still grow
+	Owner  string // the member's name; empty if the partition has no owner
+	Moved  bool   // the partition had another owner before
+	Paused int32  // ms without a reader before this owner took over; can still grow in the newest era
 }
 
-// Member is one member, or a consumer of ours that is not a member now.
+// Member is a member of a group, or a known consumer that is currently not a member.
 type Member struct {
-	Name     string // client id, or what a person called it
+	Name     string // the client id, or the name that a user gave to the consumer
 	ID       string // Kafka's member id, may be empty
 	Instance string // group.instance.id, may be empty
 	Host     string
 	Rack     string // client.rack, may be empty
-	Leader   bool   // group leader
+	Leader   bool   // the member is the group leader
 	Kind     MemberKind
 	State    MemberState
 	Status   string // "reading", "caught up", "idle: 6 partitions for 7 members", "timed out"
 	Lag      int64
-	Session  Countdown // until the session times out
-	Poll     Countdown // until max.poll.interval.ms has passed
-	Awaited  Countdown // its group waits for its next poll, and goes on without it then
-	InHand   int32     // records of the last poll not yet processed
-	Chips    []Chip    // its partitions
-	Settings string    // script settings for people: "commit=auto process=200ms"
+	Session  Countdown // time until the session timeout
+	Poll     Countdown // time until max.poll.interval.ms expires
+	Awaited  Countdown // time until the group stops waiting for this member and continues without it
+	InHand   int32     // number of records from the last poll that are not yet processed
+	Chips    []Chip    // the assigned partitions
+	Settings string    // the consumer's script settings, for display: "commit=auto process=200ms"
 
-	Epoch    int32  // member epoch (KIP-848, share groups); -1 none
-	Revoking []Chip // what it is to give up
-	Awaiting []Chip // what it is to have, and others have not given up yet
-	Pending  int64  // records processed and not committed
-	RanOut   Clock  // which one took it out of the group
+	Epoch    int32  // the member epoch in a KIP-848 or share group; otherwise -1
+	Revoking []Chip // partitions that the member must revoke
+	Awaiting []Chip // partitions that the member will get once other members have revoked them
+	Pending  int64  // number of records processed but not committed
+	RanOut   Clock  // the timeout that removed the member from the group
 
-	Processed int64 // records in all, those that came again too; 0 for who is not simulated
-	Muted     bool  // a presenter refuses the records of whoever sits there
+	Processed int64 // number of records processed, including repeats; 0 unless simulated
+	Muted     bool  // a presenter has forbidden this tab's user to send records
 }
 
-// MemberKind is where a member's process runs.
+// MemberKind says where a member's process runs.
 type MemberKind uint8
 
 // Kinds of member.
 const (
-	MemberSim     MemberKind = iota // a consumer of the script
+	MemberSim     MemberKind = iota // a simulated consumer, created by a script
 	MemberTab                       // a browser tab
-	MemberForeign                   // somebody else's client
+	MemberForeign                   // an external Kafka client
 )
 
-// Clock is one of a member's clocks that may run out.
+// Clock identifies a timeout that can remove a member from its group.
 type Clock uint8
 
-// Clocks of a member.
+// Timeouts of a member: none, the session timeout, and max.poll.interval.ms.
 const (
 	ClockNone Clock = iota
 	ClockSession
 	ClockPoll
 )
 
-// MemberState is the state of a member, for its look.
+// MemberState is the state that decides how a member is drawn.
 type MemberState uint8
 
 // States of a member.
 const (
 	MemberActive  MemberState = iota
-	MemberJoining             // waits for the rebalance
-	MemberIdle                // in the group, without a partition
-	MemberFrozen              // not running, its session runs out
-	MemberCrashed             // gone without a goodbye, as far as anybody knows: its session runs out
-	MemberGone                // left, timed out or fenced; shown for a while
+	MemberJoining             // the member is waiting for a rebalance to finish
+	MemberIdle                // the member is in the group but has no partition
+	MemberFrozen              // the process is suspended, and its session will time out
+	MemberCrashed             // the process seems to have died without leaving, and its session will time out
+	MemberGone                // the member has left, timed out or was fenced; it is still shown for a while
 )
 
-// Countdown is a draining clock; Total 0 means there is none. What is encoded instead of Left
-// is the time when it will be 0, as float64: that stays the same from frame to frame.
+// Countdown is the time left until a timeout. Total is 0 if no timeout is running. The encoding replaces Left with
+// the end time, as a float64, because that value stays the same from frame to frame.
 type Countdown struct {
-	Left  int32 // ms
-	Total int32 // ms
+	Left  int32 // remaining time, in ms
+	Total int32 // full length of the timeout, in ms
 }
 
-// Chip is one assigned partition on a member.
+// Chip is one partition that is assigned to a member, shown as a small label on the member's card.
 type Chip struct {
 	Topic     uint16 // index into Topics
 	Partition uint16
 	Paused    bool
 }
 
-// Mark is where one group stands in one partition that is in view.
+// Mark is the progress of one group in one partition that is in view.
 type Mark struct {
 	Log       uint16 // index into Logs
 	Group     uint16 // index into Groups
-	Member    int32  // owner, index into the group's Members; -1 nobody
-	Committed int64  // -1 none
-	Position  int64  // -1 not known
+	Member    int32  // the owner's index into the group's Members; -1: no owner
+	Committed int64  // the committed offset; -1: none
+	Position  int64  // the owner's position; -1: not known
 	Lag       int64  // see engine.PartitionView.Lag
-	Processed int64  // one past the last record that the owner finished; -1 not known
-	From      string // who owned it before, for some seconds after that changed
+	Processed int64  // the offset after the last record that the owner processed; -1: not known
+	From      string // the previous owner, for a few seconds after a change; otherwise empty
 }
 
-// Flight is one record batch between two places.
+// Flight is one record batch in transit between a client and a broker, or between two brokers.
 type Flight struct {
 	Kind     FlightKind
 	Producer uint16 // FlightProduce: index into Producers, or ByHand
 	Log      uint16 // index into Logs
 	Group    uint16 // FlightFetch: index into Groups
 	Member   uint16 // FlightFetch: index into the group's Members
-	Progress uint16 // 0 at the start to 65535 at the goal
-	Records  uint16 // in the batch
-	Cell     uint32 // its first record
-	Broker   int32  // that it comes from or goes to; FlightReplica: the leader's; 0 not known
-	To       int32  // FlightReplica: the follower's
-	Lasts    uint32 // ms from the start to the goal, so that a viewer draws it between two frames
+	Progress uint16 // from 0 at the sender to 65535 at the receiver
+	Records  uint16 // number of records in the batch
+	Cell     uint32 // the cell of the batch's first record
+	Broker   int32  // the broker that sends or receives the batch (FlightReplica: the leader); 0: not known
+	To       int32  // FlightReplica: the follower's broker id
+	Lasts    uint32 // total transit time in ms, so that a page can animate between two frames
 }
 
-// ByHand is the producer of a flight when a person sent the record.
+// ByHand is the value of Flight.Producer for a record that a user sent.
 const ByHand uint16 = 65535
 
-// FlightKind is what is on its way.
+// FlightKind says whether a batch is being produced, fetched or replicated.
 type FlightKind uint8
 
 // Kinds of flight.
@@ -425,48 +426,48 @@ const (
 	FlightReplica // from the partition leader to a follower
 )
 
-// Ledger is the custody of all records: what went wrong in logs and in groups together.
+// Ledger sums up the custody of all records, over all logs and groups.
 type Ledger struct {
-	Sent       int64 // records that left producers
+	Sent       int64 // number of records that producers have sent
 	Acked      int64
-	Failed     int64 // given up by producers
+	Failed     int64 // number of records that producers gave up on
 	Lost       int64
-	Skipped    int64 // by groups that started to read behind them
+	Skipped    int64 // number of records that groups skipped by starting at a later offset
 	Duplicated int64
 	Disordered int64
 	Alarms     []Alarm  // newest last; at most NotesMost
-	Clean      bool     // it is known that nothing was lost, skipped, duplicated or out of order
-	Doubts     []string // sentences on what cannot be known; with any, the counts are lower bounds
+	Clean      bool     // true if it is certain that nothing was lost, skipped, duplicated or reordered
+	Doubts     []string // sentences about gaps in the tracking; if there are any, the counts are lower bounds
 }
 
-// Alarm is a verdict that turned bad.
+// Alarm reports records that were lost, duplicated or reordered.
 type Alarm struct {
 	At        int64
 	Verdict   string // lost, duplicated or disordered
-	Client    string // whose settings permitted it
-	Group     string // empty: it is about the log
-	Partition string // orders-0
-	Offset    int64  // -1: never had one
+	Client    string // the client whose settings allowed the problem
+	Group     string // the affected group; empty if the problem is in the log itself
+	Partition string // topic and partition, such as "orders-0"
+	Offset    int64  // the first affected offset; -1 if the records never had an offset
 	Records   int64
-	Setting   string // that permitted it
+	Setting   string // the setting that allowed the problem
 }
 
-// Exchange is one request to a group coordinator, or its answer.
+// Exchange is one request to a group coordinator, or one response from it.
 type Exchange struct {
 	Client string
 	Group  string
 	What   string // join, sync, heartbeat, commit, leave, offsets
 	Reply  bool
-	Code   string // of a reply, empty when all is well
+	Code   string // the error code of a response; empty on success
 	Sent   int64
-	Due    int64 // when it arrives, or has arrived
+	Due    int64 // the arrival time, in the future or in the past
 	Broker int32
 }
 
 // Note is one plain sentence about something that happened.
 type Note struct {
-	Seq  int64 // counts from 1
-	At   int64 // ms
+	Seq  int64 // sequence number, starting at 1
+	At   int64 // time of the event, in ms
 	Tone sim.Tone
 	Text string
 }

@@ -9,10 +9,12 @@ import (
 	"partita/engine/sim"
 )
 
-// misreadMost bounds how much of a partition is marked for one group: the newest.
+// misreadMost is the maximum number of repeated or missed ranges that are marked per group and partition. The
+// newest ranges are kept.
 const misreadMost = 32
 
-// buildMisread marks what groups processed several times, or never though they committed it.
+// buildMisread marks the records that a group processed more than once, committed without processing, or failed to
+// process.
 func (b *Builder) buildMisread(f *Frame) {
 	for i := range f.Marks {
 		m := &f.Marks[i]
@@ -33,9 +35,9 @@ func (b *Builder) buildMisread(f *Frame) {
 			case o.Fate != 0:
 				r.Kind = RangeGivenUp
 			case o.Remedy == client.RemedySkip:
-				continue // it is missed, or a share group says that it is archived
+				continue // The record is already marked as missed or archived.
 			}
-			// Where a group is stuck, one may have to look for the record.
+			// Keep a RangeFailed even if it is out of view, because the group is stuck at that record.
 			if r.Kind == RangeFailed || r.First >= s.First {
 				s.Ranges = append(s.Ranges, r)
 			}
@@ -43,8 +45,8 @@ func (b *Builder) buildMisread(f *Frame) {
 	}
 }
 
-// buildBreaches marks where in view promises were broken: what custody knows besides lost and misread
-// records.
+// buildBreaches marks the other problems that custody has found in the partitions in view: records that were
+// reordered, written twice, or deleted before a group read them.
 func (b *Builder) buildBreaches(f *Frame) {
 	for i := range b.world.Breaches() {
 		a := &b.world.Breaches()[i]
@@ -61,11 +63,10 @@ func (b *Builder) buildBreaches(f *Frame) {
 	}
 }
 
-// unreadNear is how far before the log start offset records still are of interest that were deleted
-// before a group had read them.
+// unreadNear is how many offsets below the log start offset a RangeUnread can end and still be shown.
 const unreadNear = 8
 
-// breachKind is how a broken promise is marked, if nothing else marks it.
+// breachKind returns the kind of range that marks a breach. ok is false if other code marks that breach.
 func breachKind(a *sim.Breach) (kind RangeKind, ok bool) {
 	switch {
 	case a.Verdict == sim.Lost && a.Setting == sim.Retention:
@@ -80,7 +81,8 @@ func breachKind(a *sim.Breach) (kind RangeKind, ok bool) {
 	return 0, false
 }
 
-// outOfSight marks the records that the headline speaks of where they are further left than a tape reaches.
+// markOutOfView adds ranges for the records that the headline is about, if those records are older than the first
+// visible cell.
 func (b *Builder) outOfSight(f *Frame, h *sim.Happening) {
 	for i := range b.world.Breaches() {
 		a := &b.world.Breaches()[i]
@@ -113,19 +115,20 @@ func (b *Builder) outOfSight(f *Frame, h *sim.Happening) {
 	}
 }
 
-// together tells whether a breach belongs to what a headline tells as one.
+// isSameIncident reports whether a breach belongs in the headline for h. It must have the same verdict, group and
+// topic, and be within headlineMs of h.
 func together(a *sim.Breach, h *sim.Happening) bool {
 	return a.Verdict == h.Verdict && a.Group == h.Group && a.Topic == h.Event.Topic && max(a.At-h.Event.At, h.Event.At-a.At) <= headlineMs
 }
 
-// logOf is where in a frame a promise was broken; -1: not in view.
+// logOf returns the index in f.Logs of a breach's partition, or -1 if the partition is not in view.
 func (b *Builder) logOf(f *Frame, a *sim.Breach) int {
 	return lists.Index(len(f.Logs), func(i int) bool {
 		return b.topicAt[f.Logs[i].Topic] == a.Topic && f.Logs[i].Partition == uint16(a.Partition)
 	})
 }
 
-// harm tells of records that were lost, read twice or out of order.
+// harmText returns the headline for records that were lost, duplicated or reordered.
 func (b *Builder) harm(f *Frame, h *sim.Happening) string {
 	records, where := b.harmed(f, h)
 	n := sim.Count(records, "record")
@@ -149,7 +152,8 @@ func (b *Builder) harm(f *Frame, h *sim.Happening) string {
 	return text
 }
 
-// cause says how harm came about, and which setting permitted it.
+// causeText returns sentences that say why records were lost, duplicated or reordered, and which setting allowed
+// it. It returns "" if no setting is to blame.
 func cause(h *sim.Happening) string {
 	if h.Setting == "" || h.Setting == sim.ByHand || h.Setting == sim.Retention {
 		return ""
@@ -164,8 +168,8 @@ func cause(h *sim.Happening) string {
 	return with
 }
 
-// harmed counts the records of one harm, which may have come in several partitions of a topic, and may
-// have grown since it was told.
+// countHarmed returns the number of records in one incident, and the name of their partition, or of their topic if
+// several partitions are affected. The count can have grown since h was recorded.
 func (b *Builder) harmed(f *Frame, h *sim.Happening) (records int64, where string) {
 	one := true
 	for list, i := b.world.Breaches(), len(b.world.Breaches())-1; i >= 0; i-- {

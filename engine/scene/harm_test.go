@@ -9,7 +9,7 @@ import (
 	"partita/engine/scene"
 )
 
-// played is a lesson of the course after its question was answered.
+// played runs a built-in lesson through the lines that follow its question, and returns the stage.
 func played(t *testing.T, name string) *stage {
 	t.Helper()
 	l, err := lesson.Read(lesson.Built(), name, "")
@@ -34,21 +34,22 @@ func misread(f *scene.Frame) (list []scene.Range) {
 	return list
 }
 
-// TestLessonsShowWhatWentWrong: what a lesson says of its records is marked on them.
+// TestLessonsShowWhatWentWrong checks that the records that a lesson describes as repeated or missed are marked in
+// the frame.
 func TestLessonsShowWhatWentWrong(t *testing.T) {
 	for name, want := range map[string]scene.Range{
 		"at-least-once": {Kind: scene.RangeRepeated, First: 0, End: 3, Member: -1, Count: 2},
 		"commit-first":  {Kind: scene.RangeMissed, First: 3, End: 6, Member: -1},
 	} {
 		if got := misread(&played(t, name).f); !slices.Equal(got, []scene.Range{want}) {
-			t.Errorf("%s: %+v, want %+v", name, got, want)
+			t.Errorf("lesson %s: got ranges %+v, want %+v", name, got, want)
 		}
 	}
 }
 
-// TestInHandIsNotMissed: who commits first has records in hand that are committed and not
-// processed; they are lost when it crashes, and not before. Markers and aborted records are
-// nobody's, and another group did nothing wrong.
+// TestInHandIsNotMissed checks a consumer that commits before it processes. Its polled records must be marked as
+// missed only after it crashes. Transaction markers and aborted records must never be marked, and neither must
+// another group.
 func TestInHandIsNotMissed(t *testing.T) {
 	s := newStage(t, `topic create orders partitions=1
 producer add p1 topic=orders rate=0 transactional.id=t1
@@ -68,16 +69,17 @@ consumer add a1 group=audit topics=orders auto.offset.reset=earliest isolation.l
 consumer add c1 group=billing topics=orders auto.offset.reset=earliest isolation.level=read_committed commit=before process=2s session.timeout.ms=6s
 advance 5s`)
 	if got := misread(&s.f); len(got) != 0 {
-		t.Fatalf("nothing has gone wrong, and %+v (processed %+v)", got, s.f.Marks)
+		t.Fatalf("before the crash: got ranges %+v, want none (marks: %+v)", got, s.f.Marks)
 	}
 	s.run("consumer crash c1")
 	billing := uint16(slices.IndexFunc(s.f.Groups, func(g scene.Group) bool { return g.Name == "billing" }))
 	if got := misread(&s.f); len(got) != 1 || got[0].Kind != scene.RangeMissed || got[0].Group != billing || got[0].End != 5 || got[0].First < 3 {
-		t.Errorf("c1 had records in hand: %+v, of %+v", got, s.f.Logs[0])
+		t.Errorf("after the crash: got ranges %+v, want one RangeMissed of billing that ends at 5 (log: %+v)", got, s.f.Logs[0])
 	}
 }
 
-// TestMarksOfHarmAreBounded: every second record is read again, and a frame stays small.
+// TestMarksOfHarmAreBounded checks that a frame has a limited number of ranges after a consumer seeks back a
+// hundred times.
 func TestMarksOfHarmAreBounded(t *testing.T) {
 	s := newStage(t, "topic create orders partitions=1\nconsumer add c1 group=billing topics=orders process=0 auto.offset.reset=earliest\nadvance 5s")
 	for range 200 {
@@ -89,6 +91,6 @@ func TestMarksOfHarmAreBounded(t *testing.T) {
 	}
 	s.b.Build(&s.f, scene.Viewport{Cells: 200})
 	if n := len(misread(&s.f)); n == 0 || n > 32 {
-		t.Errorf("%d marks", n)
+		t.Errorf("got %d ranges of repeated or missed records, want 1 to 32", n)
 	}
 }

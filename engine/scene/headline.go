@@ -10,31 +10,30 @@ import (
 	"partita/engine/trouble"
 )
 
-// The headline is told from what the world remembers of its past and from how things are, so
-// it is the same whenever one comes back to an instant. It sums up what belongs together,
-// however many events that took.
+// The headline is computed from the world's history and its current state, so a seek to the same time always gives
+// the same headline. One headline can summarize several related events.
 
-// headlineMs is how long something weightier keeps its place before what came after it.
+// headlineMs is how long an important event keeps the headline against less important, newer events.
 const headlineMs = 2500
 
-// oldMs is after how long a thing that is over is no news any more, at the speed of a clock on a wall.
+// oldMs is how long a past event can stay in the headline, in wall-clock milliseconds.
 const oldMs = 40_000
 
-// lossMs is for how long lost records are told before what came after them, in ms.
+// lossMs is like headlineMs for lost records, which keep the headline longer.
 const lossMs = 15_000
 
-// headlinesMost bounds how far back a headline is looked for, in things that happened.
+// headlinesMost is the maximum number of happenings that are searched for a headline.
 const headlinesMost = 200
 
-// Weights of what happened; 0 is nothing to tell.
+// Priorities of events for the headline, from low to high. An event with priority 0 is not shown.
 const (
 	weightNote uint8 = 1 + iota
 	weightShared
 	weightHarm
 )
 
-// Begin makes the headline the welcome until something else happens: for a run that nobody
-// has seen yet.
+// ShowWelcome hides all earlier events from the headline, so that it shows the welcome until the next event. Call
+// it before a user first sees a run.
 func (b *Builder) Begin() {
 	b.begun = b.world.Now()
 	if list := b.world.Happenings(); len(list) > 0 {
@@ -42,19 +41,20 @@ func (b *Builder) Begin() {
 	}
 }
 
-// news makes the headline what happened last, from an instant on; what was lost stays lost.
+// setNewsHeadline sets the headline to the most important recent event. It ignores events before since, except for
+// lost, duplicated or reordered records.
 func (b *Builder) news(f *Frame, since protocol.Time) {
 	list := b.world.Happenings()
 	n := len(list) - 1
 	for n >= 0 && list[n].What == sim.ByLine && strings.HasPrefix(list[n].Text, "goal ") {
-		n-- // nothing comes of a goal
+		n-- // A goal line has no effect to report.
 	}
 	if f.Paused && n >= 0 && list[n].What == sim.ByLine && list[n].Event.At == b.world.Now() && list[n].Seq > max(b.seen, b.theirs) {
 		f.Headline = Headline{Seq: list[n].Seq, Tone: sim.TonePlain, Text: b.stands()}
 		return
 	}
 	best, weight, newest := -1, uint8(0), int64(-1)
-	if len(f.Answers) > 0 && !(f.Live && f.Viewers > 1) { // it is one person's record, and others look, too
+	if len(f.Answers) > 0 && !(f.Live && f.Viewers > 1) { // Skip a user's own record if other users watch the room too.
 		weight, newest = weightShared, int64(b.landed[len(b.landed)-1].at)
 	}
 	for i := len(list) - 1; i >= max(0, len(list)-headlinesMost); i-- {
@@ -75,7 +75,7 @@ func (b *Builder) news(f *Frame, since protocol.Time) {
 	}
 	switch {
 	case best >= 0 && int64(b.world.Now()-list[best].Event.At) > oldMs*max(1000, int64(f.Speed))/1000:
-		f.Headline = Headline{} // it is over
+		f.Headline = Headline{} // The event is too old.
 	case best >= 0:
 		h := &list[best]
 		f.Headline = Headline{Seq: h.Seq}
@@ -95,7 +95,7 @@ func (b *Builder) news(f *Frame, since protocol.Time) {
 	}
 }
 
-// stands answers a line of which nothing can come before time goes on.
+// pausedText returns the headline for a command that has no effect until the user resumes time.
 func (b *Builder) stands() string {
 	if b.world.Branched() {
 		return sim.Say("The clock stands still. Press play: this run goes another way from here, and the way that it went is kept.")
@@ -103,14 +103,16 @@ func (b *Builder) stands() string {
 	return sim.Say("Done. Time is paused: press Play to see the effect.")
 }
 
-// weigh says how much a thing that happened matters to somebody who looks; 0 is nothing. What is
-// still wrong is told as trouble, for as long as it lasts.
+// weigh returns the priority of an event for the headline, or 0 if the event is not to be shown. A problem that
+// still exists gets 0, because it is shown as a trouble.
 func (b *Builder) weigh(f *Frame, h *sim.Happening) uint8 {
 	switch {
 	case h.What == sim.SendError && (h.Event.Code == protocol.UnknownTopicOrPartition || h.Event.Code == protocol.NotLeaderOrFollower):
-		return weightShared // it comes of a topic that is deleted, or of a leader that has changed: that is the older news
+		// A topic deletion or a leader change caused this error. Give the error the same priority as a leader
+		// change.
+		return weightShared
 	case h.Event.Topic != 0 && b.world.Engine().TopicName(h.Event.Topic) == "":
-		return 0 // it is deleted since
+		return 0 // The topic has been deleted since.
 	case h.What == sim.Breached:
 		return weightHarm
 	case h.What == sim.Crash || h.What == sim.Freeze:
@@ -127,13 +129,13 @@ func (b *Builder) weigh(f *Frame, h *sim.Happening) uint8 {
 			return 0
 		case protocol.KindDeadLetter, protocol.KindShareArchived:
 			if h.Event.Kind == protocol.KindShareArchived && h.Event.Epoch != 0 {
-				return 0 // a dead letter follows
+				return 0 // The event for the dead letter follows.
 			}
 			return weightHarm
 		case protocol.KindPartitionsCreated:
 			return weightShared
 		case protocol.KindLeaderChanged:
-			if h.Event.End < 0 || h.Event.End == h.Event.Offset { // the same one goes on, in another epoch
+			if h.Event.End < 0 || h.Event.End == h.Event.Offset { // No leader, or the same leader in a new epoch.
 				return 0
 			}
 			return weightShared
@@ -141,7 +143,7 @@ func (b *Builder) weigh(f *Frame, h *sim.Happening) uint8 {
 			return weightShared
 		case protocol.KindLinkChanged:
 			if h.Event.Aux != 0 {
-				return 0 // a trouble, too
+				return 0 // A cut link is shown as a trouble.
 			}
 		case protocol.KindBrokerChanged:
 			switch protocol.BrokerChange(h.Event.Epoch) {
@@ -152,7 +154,7 @@ func (b *Builder) weigh(f *Frame, h *sim.Happening) uint8 {
 					return 0
 				}
 			default:
-				return 0 // what is wrong with it is a trouble, and told for as long as it lasts
+				return 0 // A broker's problem is shown as a trouble while it lasts.
 			}
 		}
 	}
@@ -166,7 +168,7 @@ func isDown(f *Frame, broker int32) bool {
 	return lists.Any(len(f.Brokers), func(i int) bool { return f.Brokers[i].ID == broker && !f.Brokers[i].Up })
 }
 
-// tell makes a headline of one thing that happened; before is what came before it.
+// headlineOf returns the tone and the text of the headline for an event. before holds the earlier events.
 func (b *Builder) headlineOf(f *Frame, h *sim.Happening, before []sim.Happening) (tone sim.Tone, text string) {
 	switch {
 	case h.What == sim.Breached:
@@ -201,7 +203,7 @@ func (b *Builder) headlineOf(f *Frame, h *sim.Happening, before []sim.Happening)
 	return tone, text
 }
 
-// stopped reports whether a member that has partitions stopped without a word.
+// isStoppedOwner reports whether the named member has crashed or is frozen, and still owns partitions.
 func stopped(f *Frame, name string) bool {
 	return lists.Any(len(f.Groups), func(i int) bool {
 		members := f.Groups[i].Members
@@ -212,11 +214,12 @@ func stopped(f *Frame, name string) bool {
 	})
 }
 
-// shared tells who came or went, and how the partitions are shared since.
+// assignmentHeadline returns the headline that says which member joined or left a group, and how the partitions
+// are distributed now.
 func (b *Builder) shared(f *Frame, h *sim.Happening, before []sim.Happening) (tone sim.Tone, text string) {
 	i := lists.Index(len(f.Groups), func(i int) bool { return f.Groups[i].Name == h.Group })
 	g := &f.Groups[i]
-	last := changed(h.Group, before, 2) // what came before the last rebalance is old news
+	last := changed(h.Group, before, 2) // Ignore changes from before the last rebalance.
 	switch {
 	case g.State == "Empty" && last.left:
 		return sim.ToneWarn, sim.Say("{0} left {1}, and nobody reads for it now. Its committed offsets stay.", last.went, g.Name)
@@ -236,13 +239,15 @@ func (b *Builder) shared(f *Frame, h *sim.Happening, before []sim.Happening) (to
 	return sim.TonePlain, sim.Say("{0} shares its partitions anew: {1}.", g.Name, b.shares(g))
 }
 
-// change is who came into a group or went last: it said so, or was silent until its session ended.
+// change describes the last change of a group's members. Either came or went holds the member's name. left means
+// that the member left on its own, and silent means that its session timed out.
 type change struct {
 	came, went   string
 	left, silent bool
 }
 
-// changed finds the last change of a group, so many rebalances back at most.
+// lastChange returns the last change of a group's members. It searches back through at most the given number of
+// rebalances.
 func changed(group string, before []sim.Happening, rebalances int) change {
 	for j := len(before) - 1; j >= max(0, len(before)-headlinesMost) && rebalances > 0; j-- {
 		o := &before[j]
@@ -262,11 +267,13 @@ func changed(group string, before []sim.Happening, rebalances int) change {
 	return change{}
 }
 
-// leaderChanged tells who leads partitions now, and in whose place.
+// leaderHeadline returns the headline that names the new leader of one or more partitions. It also names the old
+// leader if that broker is down.
 func (b *Builder) leaderChanged(f *Frame, h *sim.Happening, before []sim.Happening) (tone sim.Tone, text string) {
 	from, to := int32(h.Event.Offset), int32(h.Event.End)
 	parts := b.partition(f, h.Event.Topic, h.Event.Partition)
-	for j := len(before) - 1; j >= 0 && before[j].Event.At == h.Event.At; j-- { // all that changed at once
+	// Include all partitions that moved to this broker at the same time.
+	for j := len(before) - 1; j >= 0 && before[j].Event.At == h.Event.At; j-- {
 		if o := &before[j].Event; before[j].What == sim.ByCluster && o.Kind == h.Event.Kind && o.End == h.Event.End {
 			parts = listed(b.partition(f, o.Topic, o.Partition), parts)
 		}
@@ -277,7 +284,8 @@ func (b *Builder) leaderChanged(f *Frame, h *sim.Happening, before []sim.Happeni
 	return sim.TonePlain, sim.Say("Broker {0} now leads {1}.", itoa(int64(to)), parts)
 }
 
-// grown tells of new partitions, and how long it may take until they are read.
+// newPartitionsText returns the headline for new partitions of a topic, including how long consumers can take to
+// discover them.
 func (b *Builder) grown(h *sim.Happening) string {
 	topic := b.world.Engine().TopicName(h.Event.Topic)
 	text := sim.Say("{0} has {1} now.", topic, sim.Count(h.Event.Aux, "partition"))
@@ -289,7 +297,7 @@ func (b *Builder) grown(h *sim.Happening) string {
 	return text
 }
 
-// shares says how a group's partitions are spread over its members.
+// distributionText returns text that says how a group's partitions are distributed over its members.
 func (b *Builder) shares(g *Group) string {
 	least, most, all, members := 1<<30, 0, 0, 0
 	idle, one, missing := "", "", ""
@@ -329,7 +337,7 @@ func (b *Builder) shares(g *Group) string {
 	return sim.Say("each member now has {0} to {1}", itoa(int64(least)), sim.Count(int64(most), "partition"))
 }
 
-// partitionsOf counts those that somebody in a group reads, each once.
+// partitionsOf returns the number of distinct partitions that are assigned to a group's members.
 func partitionsOf(g *Group) int {
 	var seen []Chip
 	for i := range g.Members {
@@ -342,7 +350,7 @@ func partitionsOf(g *Group) int {
 	return len(seen)
 }
 
-// partition is one as a headline says it.
+// partition returns the name of a partition for use in a headline.
 func (b *Builder) partition(f *Frame, id protocol.TopicID, p protocol.Partition) string {
 	if topic := b.topicIndex(b.world.Engine().TopicName(id), f); topic >= 0 {
 		return partitionName(f, topic, int(p))
@@ -354,7 +362,7 @@ func logName(f *Frame, log int) string {
 	return partitionName(f, int(f.Logs[log].Topic), int(f.Logs[log].Partition))
 }
 
-// partitionName has the topic only where there are several in view.
+// partitionName returns "orders-0" if several topics are in view, and "partition 0" otherwise.
 func partitionName(f *Frame, topic, partition int) string {
 	shown := 0
 	for i := range f.Topics {
@@ -368,7 +376,8 @@ func partitionName(f *Frame, topic, partition int) string {
 	return sim.Say("partition {0}", strconv.Itoa(partition))
 }
 
-// listed appends to a list that people read: partition 0, then partitions 0, 1.
+// appendToList appends a partition's name to a list for display. "partition 0" and "partition 1" become
+// "partitions 0, 1".
 func listed(list, one string) string {
 	if list == "" {
 		return one
@@ -379,7 +388,7 @@ func listed(list, one string) string {
 	return sim.Say("{0}, {1}", list, one)
 }
 
-// duration is a setting in ms as people say it.
+// duration formats milliseconds as whole minutes if possible, and otherwise as seconds, rounded up.
 func duration(ms int64) string {
 	if ms%60_000 == 0 {
 		return sim.Say("{0} min", itoa(ms/60_000))

@@ -10,19 +10,20 @@ import (
 	"partita/engine/sim"
 )
 
-// says runs lines, and wants a sentence to be in the headline after them.
+// wantHeadline runs script lines and checks that the headline then contains want.
 func (s *stage) says(lines, want string) {
 	s.t.Helper()
 	s.run(lines)
 	if got := sim.Plain(s.f.Headline.Text); !strings.Contains(got, want) {
-		s.t.Errorf("after %s: %q, not %q", lines, got, want)
+		s.t.Errorf("after %s: got headline %q, want it to contain %q", lines, got, want)
 	}
 }
 
-// TestHeadlines: what happens is said in words that one understands without knowing Kafka.
+// TestHeadlines checks the headlines for an ISR change, a rebalance and a missing topic. They must be clear to a
+// user who does not know Kafka.
 func TestHeadlines(t *testing.T) {
 	s := newStage(t, "cluster brokers=3 latency=2ms replica.lag.time.max.ms=300 auto.create.topics.enable=false")
-	s.w.OnNote = func(protocol.Time, sim.Tone, string) {} // somebody reads the sentences
+	s.w.OnNote = func(protocol.Time, sim.Tone, string) {} // The world creates notes only if OnNote is set.
 	s.run(`topic create orders partitions=1 replication=3
 producer add p1 topic=orders rate=10/s acks=all
 advance 1s
@@ -38,7 +39,7 @@ advance 3s`)
 	}
 }
 
-// TestMembersWithoutPartitions: no headline counts "0 partitions" when a subscription finds no topic.
+// TestMembersWithoutPartitions checks that no headline says "0 partitions" when a subscription matches no topic.
 func TestMembersWithoutPartitions(t *testing.T) {
 	for _, protocolName := range []string{"classic", "consumer"} {
 		for _, topics := range []string{"ordres", "rides.*", "orders"} {
@@ -50,7 +51,7 @@ func TestMembersWithoutPartitions(t *testing.T) {
 				for range 160 {
 					s.run("advance 50ms")
 					if got := sim.Plain(s.f.Headline.Text + " " + s.f.Headline.News); strings.Contains(got, "0 partitions") {
-						t.Fatalf("%s, %s, after %s: %q", protocolName, topics, line, got)
+						t.Fatalf("protocol %s, topics %s, after %s: got headline %q, want no \"0 partitions\"", protocolName, topics, line, got)
 					}
 				}
 			}
@@ -58,7 +59,8 @@ func TestMembersWithoutPartitions(t *testing.T) {
 	}
 }
 
-// TestSilentMember: who only crashed is not said to have a successor; who has started again has one.
+// TestSilentMember checks the headline after a session timeout. It must mention a replacement only if the crashed
+// consumer was restarted.
 func TestSilentMember(t *testing.T) {
 	s := newStage(t, "cluster")
 	s.w.OnNote = func(protocol.Time, sim.Tone, string) {}
@@ -68,7 +70,8 @@ func TestSilentMember(t *testing.T) {
 	s.says("consumer crash c2\nconsumer restart c2\nadvance 50s", "The session of the old c2 is over. The new one has taken its place")
 }
 
-// TestOwnRecordIsFollowed: who sends a record is told who will read it, and then who has.
+// TestOwnRecordIsFollowed checks that the headline tells a user which groups will read their record, and later
+// which groups have read it.
 func TestOwnRecordIsFollowed(t *testing.T) {
 	s := newStage(t, "cluster")
 	s.w.OnNote = func(protocol.Time, sim.Tone, string) {}
@@ -85,8 +88,8 @@ func TestOwnRecordIsFollowed(t *testing.T) {
 	}
 }
 
-// TestDeadLetterIsTold: that a share group gives up on a record matters more than who has joined, and
-// than where the record is.
+// TestDeadLetterIsTold checks that the headline reports a record that a share group gave up on. That event has
+// priority over a join and over the position of the user's record.
 func TestDeadLetterIsTold(t *testing.T) {
 	s := newStage(t, "cluster")
 	s.w.OnNote = func(protocol.Time, sim.Tone, string) {}
@@ -98,23 +101,22 @@ share add s2 group=crew topics=photos fail.key=truck-7
 advance 3s`)
 	s.says("send photos half key=truck-7\nadvance 3s", "crew gives up on offset 0 of photos-0, and writes a dead letter to dlq.photos-0.")
 	if len(s.f.Answers) != 0 {
-		t.Errorf("besides, one is told %+v", s.f.Answers)
+		t.Errorf("got answers %+v, want none for a record with a dead letter", s.f.Answers)
 	}
 	i := slices.IndexFunc(s.f.Logs[0].Ranges, func(r scene.Range) bool { return r.Kind == scene.RangeHandedOver })
 	if i < 0 || s.f.Topics[s.f.Logs[0].Ranges[i].Count].Name != "dlq.photos" {
-		t.Errorf("the record's marks: %+v", s.f.Logs[0].Ranges)
+		t.Errorf("got ranges %+v, want a RangeHandedOver that refers to dlq.photos", s.f.Logs[0].Ranges)
 	}
 	s.run("group config crew errors.deadletterqueue.topic.name=")
 	s.says("send photos half key=truck-7\nadvance 3s", "crew gives up on offset 1 of photos-0: it was delivered 5 times.")
 	s.run("group config crew errors.deadletterqueue.topic.name=dlq.photos\ntopic delete dlq.photos")
 	s.says("send photos half key=truck-7\nadvance 3s", "crew gives up on 1 record of photos-0 without a dead letter: there is no topic dlq.photos.")
 	if n := len(s.f.Logs[0].Ranges); n != 3 || s.f.Logs[0].Ranges[0].Count != -1 || s.f.Logs[0].Ranges[2].Kind != scene.RangeGivenUp {
-		t.Errorf("the marks are now %+v", s.f.Logs[0].Ranges)
+		t.Errorf("after dlq.photos was deleted: got ranges %+v, want 3, the first with Count -1 and the last a RangeGivenUp", s.f.Logs[0].Ranges)
 	}
 }
 
-// TestHarmCanBeTriedAgain: a headline about records that were read twice has the settings with
-// which they are not.
+// TestHarmCanBeTriedAgain checks that a headline about records that were processed twice suggests safer settings.
 func TestHarmCanBeTriedAgain(t *testing.T) {
 	s := newStage(t, "cluster")
 	s.w.OnNote = func(protocol.Time, sim.Tone, string) {}
@@ -132,11 +134,11 @@ advance 6s`)
 		s.run("advance 500ms")
 	}
 	if got, text := s.f.Headline.Instead, sim.Plain(s.f.Headline.Text); got != "auto.commit.interval.ms=100 max.poll.records=1" || !strings.Contains(text, " again.") {
-		t.Errorf("after %q one is to try %q", text, got)
+		t.Errorf("got headline %q with suggestion %q, want one about repeated records that suggests more frequent commits", text, got)
 	}
 }
 
-// TestTroubleThatIsOver: a headline says what is wrong only as long as it is.
+// TestTroubleThatIsOver checks that the headline shows a problem only while the problem lasts.
 func TestTroubleThatIsOver(t *testing.T) {
 	s := newStage(t, "cluster brokers=3 latency=2ms broker.session.timeout.ms=5s")
 	s.w.OnNote = func(protocol.Time, sim.Tone, string) {}
@@ -145,19 +147,20 @@ func TestTroubleThatIsOver(t *testing.T) {
 	s.says("broker start 101\nadvance 8s", "Broker 101 now leads partition 0")
 }
 
-// TestAnswerGoesWithItsRecord: nothing is said of a record that compaction took away.
+// TestAnswerGoesWithItsRecord checks that the explanation of a user's record disappears when compaction removes
+// the record.
 func TestAnswerGoesWithItsRecord(t *testing.T) {
 	s := newStage(t, "cluster log.cleaner.backoff.ms=1s")
 	s.w.OnNote = func(protocol.Time, sim.Tone, string) {}
 	s.run("topic create places partitions=1 cleanup.policy=compact segment.ms=1s min.cleanable.dirty.ratio=0.01\nsend places one key=truck-1\nadvance 500ms")
 	if len(s.f.Answers) != 1 {
-		t.Fatal("there is no answer")
+		t.Fatal("the frame has no answer for the user's record, want one")
 	}
 	s.run("producer add p1 topic=places rate=10/s keys=truck-1 value=two")
 	for range 20 {
 		s.run("advance 500ms")
 	}
 	if len(s.f.Answers) != 0 {
-		t.Errorf("%q is told of a record that is gone", s.f.Answers[0].Text)
+		t.Errorf("got answer %q for a record that compaction removed, want none", s.f.Answers[0].Text)
 	}
 }

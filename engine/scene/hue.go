@@ -2,15 +2,16 @@ package scene
 
 import "partita/engine/lists"
 
-// groupHues is how many colours there are for groups.
+// groupHues is the number of colours for groups.
 const groupHues = 6
 
-// AddHues colours the groups of a frame. A group has its colour from its name, so that it keeps it whoever else
-// comes and goes; where two would have the same, the later one has the next that is free.
+// AddHues assigns a colour to each group of a frame. The colour is derived from the group's name, so that it does
+// not change when other groups appear or disappear. If two groups collide, the later group gets the next free
+// colour.
 func (f *Frame) AddHues() {
 	var taken [groupHues + 1]bool
 	for i := range f.Groups {
-		sum := 1 // so that the group of most examples is blue
+		sum := 1 // Starting at 1 makes the group of most examples blue.
 		for _, letter := range []byte(f.Groups[i].Name) {
 			sum += int(letter)
 		}

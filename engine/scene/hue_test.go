@@ -7,7 +7,8 @@ import (
 	"partita/engine/scene"
 )
 
-// TestGroupsKeepTheirColours: whoever else comes and goes; and two that are there together differ.
+// TestGroupsKeepTheirColours checks that a group keeps its colour when another group is deleted, and that groups
+// in one frame get different colours.
 func TestGroupsKeepTheirColours(t *testing.T) {
 	hue := func(f *scene.Frame, name string) (hue uint8) {
 		for i := range f.Groups {
@@ -21,18 +22,18 @@ func TestGroupsKeepTheirColours(t *testing.T) {
 	both := hue(&s.f, "billing")
 	s.run("consumer leave a1\nadvance 1s\ngroup delete audit\nadvance 10s")
 	if alone := hue(&s.f, "billing"); alone != both || alone == 0 || s.f.Groups[0].Name != "billing" {
-		t.Errorf("billing had colour %d, and %d after audit went", both, alone)
+		t.Errorf("the colour of billing changed from %d to %d when audit was deleted, want no change", both, alone)
 	}
 	f := scene.Frame{Groups: make([]scene.Group, 9)}
 	seen := map[uint8]bool{}
 	for i := range f.Groups {
-		f.Groups[i].Name = fmt.Sprint("group-", i%2) // two names, again and again
+		f.Groups[i].Name = fmt.Sprint("group-", i%2) // Repeat two names to force collisions.
 	}
 	f.AddHues()
 	for i := range f.Groups {
 		seen[f.Groups[i].Hue] = true
 	}
 	if len(seen) != 6 || seen[0] {
-		t.Errorf("nine groups have the colours %v", seen)
+		t.Errorf("nine groups got the colours %v, want all six", seen)
 	}
 }

@@ -11,17 +11,17 @@ import (
 	"partita/engine/trouble"
 )
 
-// reading is what the scene knows of one consumer's place in its partitions.
+// reading is one consumer's position in one partition.
 type reading struct {
 	group  int // index into Frame.Groups
 	member int
 	topic  protocol.TopicID
 	part   protocol.Partition
 	offset protocol.Offset
-	done   protocol.Offset // one past the last record processed, -1
+	done   protocol.Offset // the offset after the last processed record; -1: not known
 }
 
-// buildGroups adds the groups, and gives how many there is no room for.
+// buildGroups adds the groups to a frame and returns the number of groups that did not fit.
 func (b *Builder) buildGroups(f *Frame, v Viewport) (more int) {
 	e := b.world.Engine()
 	f.Groups, f.Marks = f.Groups[:0], f.Marks[:0]
@@ -30,7 +30,8 @@ func (b *Builder) buildGroups(f *Frame, v Viewport) (more int) {
 	for _, g := range list {
 		b.group(f, v, g.Name, g.State.String(), g)
 	}
-	for _, c := range b.world.Consumers() { // of groups that the coordinator does not know yet, or any more
+	// Add the groups of consumers whose group does not exist on the coordinator yet, or no longer exists.
+	for _, c := range b.world.Consumers() {
 		if _, known := e.Group(c.Group); !known && b.world.Shown(c) {
 			more += b.goneGroup(f, v, c.Group)
 		}
@@ -45,7 +46,8 @@ func (b *Builder) buildGroups(f *Frame, v Viewport) (more int) {
 	return more
 }
 
-// goneGroup adds a group that no coordinator knows, and gives 1 if there is no room for it.
+// addGoneGroup adds a group that does not exist on any coordinator, in state Dead. It returns 1 if the group does
+// not fit in the frame, and 0 otherwise.
 func (b *Builder) goneGroup(f *Frame, v Viewport, name string) int {
 	switch {
 	case b.groupIndex(f, name) >= 0:
@@ -96,7 +98,8 @@ func (b *Builder) group(f *Frame, v Viewport, name, state string, g engine.Group
 	}
 }
 
-// whyIdle says why a member has nothing. Behind is whether the coordinator has yet to assign for this epoch.
+// whyIdle returns text that says why a member has no partitions. behind is true if the coordinator has not yet
+// computed the assignment for the current epoch.
 func (b *Builder) whyIdle(g *Group, m *Member, partitions int, behind bool) string {
 	if missing := b.missingTopic(m); missing != "" {
 		return sim.Say("idle: there is no topic {0}", missing)
@@ -110,7 +113,7 @@ func (b *Builder) whyIdle(g *Group, m *Member, partitions int, behind bool) stri
 	return sim.Say("idle: {0} gives it nothing", g.Protocol)
 }
 
-// missingTopic is why a member of ours has nothing to read, if that is why; else empty.
+// missingTopic returns the name of the missing topic that keeps a simulated member idle, or "".
 func (b *Builder) missingTopic(m *Member) string {
 	if c := b.world.Consumer(m.Name); c != nil {
 		return b.world.MissingTopic(c)
@@ -143,7 +146,8 @@ func (b *Builder) isMember(c *sim.Consumer) bool {
 	return false
 }
 
-// member adds one member as the coordinator sees it, with what its own process knows.
+// addMember adds one member to a group. It combines the coordinator's view with the state of the member's own
+// process.
 func (b *Builder) member(f *Frame, v Viewport, group *Group, mv *engine.MemberView, leader protocol.MemberID) *Member {
 	group.Members = extend(group.Members)
 	m := &group.Members[len(group.Members)-1]
@@ -168,7 +172,7 @@ func (b *Builder) member(f *Frame, v Viewport, group *Group, mv *engine.MemberVi
 	}
 	c := b.world.MemberConsumer(mv.ID)
 	if c != nil {
-		m.Rack = c.Config().ClientRack // of a classic group's members the coordinator does not know it
+		m.Rack = c.Config().ClientRack // The coordinator does not know the rack of a classic member.
 	}
 	if c != nil && b.world.Outlived(mv.ID) {
 		m.Name, m.Kind, m.Settings = c.Name, MemberSim, c.Settings
@@ -181,7 +185,7 @@ func (b *Builder) member(f *Frame, v Viewport, group *Group, mv *engine.MemberVi
 	return m
 }
 
-// foreign adds what is known of a member that is not simulated.
+// fillForeign sets the state and name of a member that is not simulated: a browser tab or an external client.
 func (b *Builder) foreign(f *Frame, v Viewport, group *Group, m *Member, mv *engine.MemberView) {
 	if trouble.Unheard(mv, b.world.Now()) {
 		m.State, m.Status = MemberCrashed, sim.Say("no heartbeat comes")
@@ -195,7 +199,8 @@ func (b *Builder) foreign(f *Frame, v Viewport, group *Group, m *Member, mv *eng
 	}
 }
 
-// countdown is a clock that the engine or a machine keeps; none for a time not set.
+// countdown returns the Countdown to a deadline. It returns the zero value if the deadline or the total is not
+// set.
 func (b *Builder) countdown(deadline protocol.Time, total int64) Countdown {
 	if deadline <= 0 || total <= 0 {
 		return Countdown{}
@@ -214,8 +219,8 @@ func (b *Builder) chips(f *Frame, m *Member, assignment []byte) {
 	}
 }
 
-// outsider marks a client from elsewhere that is frozen, or adds it where the coordinator
-// does not count it as a member any more.
+// addOutsider marks the member of a frozen external client as frozen. If the coordinator has already removed that
+// member, addOutsider adds it as gone.
 func (b *Builder) outsider(group *Group, o *sim.Outsider) {
 	if o.Group != group.Name {
 		return
@@ -236,7 +241,7 @@ func (b *Builder) outsider(group *Group, o *sim.Outsider) {
 		Status: sim.Say("frozen, then its session timed out"), Chips: m.Chips[:0], Revoking: m.Revoking[:0], Awaiting: m.Awaiting[:0], Epoch: -1}
 }
 
-// simulated adds what a simulated consumer knows of itself.
+// fillSimulated completes a member with the state of its simulated consumer.
 func (b *Builder) simulated(f *Frame, group *Group, m *Member, c *sim.Consumer) {
 	m.Name, m.Kind, m.Settings = c.Name, MemberSim, c.Settings
 	m.Processed = c.Processed()
@@ -271,7 +276,7 @@ func (b *Builder) simulated(f *Frame, group *Group, m *Member, c *sim.Consumer) 
 	}
 }
 
-// markBusy rings the record that a consumer works on.
+// markBusy sets CellBusy on the record that a consumer is processing.
 func (b *Builder) markBusy(f *Frame, c *sim.Consumer) {
 	id, p, o, ok := c.Processing()
 	if !ok {
@@ -299,7 +304,7 @@ func (b *Builder) tab(f *Frame, tabs Tabs, group *Group, m *Member, s protocol.S
 	}
 }
 
-// absent adds a simulated consumer that the coordinator does not count as a member.
+// addNonMember adds a simulated consumer that is currently not a member of its group on the coordinator.
 func (b *Builder) absent(f *Frame, group *Group, c *sim.Consumer) {
 	group.Members = extend(group.Members)
 	m, cfg := &group.Members[len(group.Members)-1], c.Config()
@@ -343,8 +348,8 @@ func (b *Builder) absent(f *Frame, group *Group, c *sim.Consumer) {
 	}
 }
 
-// byHand adds what a consumer reads that chose its partitions itself. It is shown beside the
-// members, and is none.
+// fillManualAssignment fills in a consumer that chose its partitions with assign(). The consumer is shown next to
+// the group's members, although it is not a member.
 func (b *Builder) byHand(f *Frame, group *Group, m *Member, c *sim.Consumer) {
 	m.State = MemberActive
 	for i := range b.view.Partitions {
@@ -356,8 +361,8 @@ func (b *Builder) byHand(f *Frame, group *Group, m *Member, c *sim.Consumer) {
 	m.Status = sim.Say("reads by hand, outside the group")
 }
 
-// buildMarks says where every group stands in every partition in view, and from that
-// what each member lags.
+// buildMarks adds each group's progress in each partition in view, and computes the lag of groups and members from
+// it.
 func (b *Builder) buildMarks(f *Frame) {
 	e := b.world.Engine()
 	for gi := range f.Groups {
@@ -377,11 +382,12 @@ func (b *Builder) buildMarks(f *Frame) {
 	}
 }
 
-// formerMs is how long it is news that a partition changed hands.
+// formerMs is how long a frame shows the previous owner or leader of a partition after a change.
 const formerMs = 6000
 
-// addFormer says who owned what before, of what has just changed hands. In a newer group that is not when
-// its epoch began: the new owner waits until the old one has given the partition up.
+// addFormer sets Mark.From for partitions whose owner changed within the last formerMs. In a KIP-848 group the
+// change comes later than the start of the epoch, because the new owner waits until the old owner has revoked the
+// partition.
 func (b *Builder) addFormer(f *Frame, gi int) {
 	eras := b.world.Eras(f.Groups[gi].Name)
 	if len(eras) < 2 {
@@ -406,13 +412,14 @@ func (b *Builder) addFormer(f *Frame, gi int) {
 	}
 }
 
-// ownedMarks marks the partitions that a member owns, committed or not.
+// addOwnedMarks adds a mark for each partition that a member owns, even if the partition has no committed offset.
 func (b *Builder) ownedMarks(f *Frame, gi int) {
 	members := f.Groups[gi].Members
 	for mi := range members {
 		for _, chip := range members[mi].Chips {
 			if log := b.logIndex(f, int(chip.Topic), protocol.Partition(chip.Partition)); log >= 0 {
-				if mark := b.markOf(f, gi, log); mark.Member < 0 || members[mi].ID != "" { // a member goes before who reads by hand
+				// A group member has priority over a consumer that uses assign().
+				if mark := b.markOf(f, gi, log); mark.Member < 0 || members[mi].ID != "" {
 					mark.Member = int32(mi)
 				}
 			}

@@ -9,8 +9,8 @@ import (
 	"partita/engine/sim"
 )
 
-// TestNamesFromOutside: a client id, a group and a key with characters that would turn a
-// sentence round or break an SVG are harmless in frames and sentences.
+// TestNamesFromOutside checks that control characters in a client id, a group name or a key never reach frames or
+// notes. Such characters could reverse the text direction or break an SVG.
 func TestNamesFromOutside(t *testing.T) {
 	const evil = "a\u202eb\x05c\x01d\x03e\nf\u2066"
 	w := sim.New(sim.Config{})
@@ -25,18 +25,18 @@ func TestNamesFromOutside(t *testing.T) {
 	var f scene.Frame
 	scene.NewBuilder(w).Build(&f, scene.Viewport{Cells: 8})
 	if len(f.Groups) == 0 || len(f.Groups[0].Members) == 0 || len(told) == 0 {
-		t.Fatalf("nobody is there to look at: %+v, %d sentences", f.Groups, len(told))
+		t.Fatalf("got groups %+v and %d notes, want a group with a member and at least one note", f.Groups, len(told))
 	}
 	told = append(told, f.Groups[0].Name, f.Groups[0].Members[0].Name, f.Groups[0].Members[0].ID)
 	for _, text := range told {
 		if strings.ContainsAny(text, "\u202e\u2066\x05\n") {
-			t.Errorf("%q can change how others are shown", text)
+			t.Errorf("%q still contains a control or text direction character", text)
 		}
 		if !strings.HasPrefix(text, sim.Words) && strings.ContainsAny(text, "\x01\x02\x03") {
-			t.Errorf("%q passes for a sentence of ours", text)
+			t.Errorf("%q contains the control bytes of a sim.Say phrase, want them removed", text)
 		}
 	}
 	if c := scene.Cell([]byte("\u202ek"), nil); rune(c&0xffff) != '?' {
-		t.Errorf("the letter of a key that turns text round is %q", rune(c&0xffff))
+		t.Errorf("a key that begins with a text direction character has the label %q, want '?'", rune(c&0xffff))
 	}
 }

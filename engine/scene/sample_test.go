@@ -10,12 +10,12 @@ import (
 	"partita/engine/sim"
 )
 
-// The samples are pictures without a cluster behind them: enough to test the encoding
-// and to look at a page while nothing else runs.
+// sampleKinds names the sample frames, which are built without a cluster. They are used to test the encoding, and
+// to view a page without running the engine.
 var sampleKinds = []string{"empty", "three", "tabs", "crowd", "words"}
 
-// TestWriteSamples writes the samples, 600 steps each, to the folder PARTITA_SAMPLES:
-// for each step its length as a uint32 and the frame at a multiple of four bytes.
+// TestWriteSamples writes 600 steps of each sample to the folder $PARTITA_SAMPLES. Each step is a uint32 length
+// and the frame, padded to a multiple of four bytes.
 func TestWriteSamples(t *testing.T) {
 	dir := os.Getenv("PARTITA_SAMPLES")
 	if dir == "" {
@@ -43,7 +43,7 @@ func TestWriteSamples(t *testing.T) {
 	write("seat", func(step int) []byte { return AppendSeat(nil, sampleSeat(step)) })
 }
 
-// sampleFrame is step/60 seconds after the start of a made-up run.
+// sampleFrame returns the frame of a made-up run, about step/60 seconds after its start.
 func sampleFrame(kind string, step int) *Frame {
 	f := &Frame{Room: "main", Speed: 1000, Time: int64(step) * 16, Viewers: 1}
 	switch kind {
@@ -172,7 +172,7 @@ func sampleMember(name string, state MemberState, status string, lag int64, chip
 	return m
 }
 
-// sampleMarks lets every group read every log, each at its own distance from the end.
+// sampleMarks adds a mark for every group in every log. Each group is at a different distance from the log's end.
 func sampleMarks(f *Frame, step int) {
 	for g := range f.Groups {
 		for i := range f.Logs {

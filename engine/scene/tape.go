@@ -6,24 +6,24 @@ import (
 	"partita/engine/protocol"
 )
 
-// tapeCells is how many cells of a partition are kept: the most that a log shows.
-// A power of two.
+// tapeCells is the number of cells that are cached per partition, which is also the most that a log can show. It
+// must be a power of two.
 const tapeCells = 256
 
-// readBytes bounds one read of new records.
+// readBytes is the maximum size of one read from a log.
 const readBytes = 256 << 10
 
-// tape is the newest cells of one partition, by offset modulo tapeCells.
+// tape is a ring buffer that caches the newest cells of one partition, indexed by offset modulo tapeCells.
 type tape struct {
 	id    protocol.TopicID
 	part  protocol.Partition
-	drawn protocol.Offset // the oldest cell: nobody has looked at those before it
-	next  protocol.Offset // one past the newest cell
-	clean protocol.Offset // compaction had come as far as this when they were read
-	epoch int32           // leader epoch that they were read in
+	drawn protocol.Offset // the oldest offset whose cell has been decoded
+	next  protocol.Offset // the offset after the newest cell
+	clean protocol.Offset // the partition's compaction progress when the cells were read
+	epoch int32           // the leader epoch in which the cells were read
 	cells [tapeCells]uint32
-	open  []span // transactions that began here and have not ended
-	done  []span // that were committed, the newest spansMost
+	open  []span // open transactions in this partition
+	done  []span // the newest committed transactions; at most spansMost
 }
 
 func (b *Builder) tapeOf(id protocol.TopicID, p protocol.Partition) *tape {
@@ -43,23 +43,25 @@ func (t *tape) at(o protocol.Offset) uint32 {
 	return t.cells[o&(tapeCells-1)]
 }
 
-// span is what one transaction wrote to a partition, its marker included when it has ended.
+// span is the offset range of one transaction in a partition. Once the transaction has ended, the range includes
+// its marker.
 type span struct {
 	producer   int64
 	first, end protocol.Offset
 }
 
-// spansMost bounds the committed transactions that a tape remembers.
+// spansMost is the maximum number of committed transactions that a tape stores.
 const spansMost = 64
 
-// follow takes in the batches since the last call, the newest tapeCells offsets at most,
-// and draws the cells from first on: of a fast partition few are ever seen.
+// update reads the batches that were appended since the last call, limited to the newest tapeCells offsets. It
+// decodes cells only from offset first on, because few records of a fast partition are ever shown.
 func (t *tape) follow(e *engine.Engine, part *engine.PartitionView, first protocol.Offset, open func([]byte) []byte) {
 	if t.next > part.LogEnd || t.epoch != part.LeaderEpoch {
-		t.drawn, t.next, t.epoch = 0, 0, part.LeaderEpoch // the log was cut, or began again, or is another's
+		// The log was truncated or re-created, or it has a new leader. Start again.
+		t.drawn, t.next, t.epoch = 0, 0, part.LeaderEpoch
 		t.open, t.done = t.open[:0], t.done[:0]
 	}
-	if t.clean != part.Cleaned { // what is in view is drawn anew: some of it may be gone
+	if t.clean != part.Cleaned { // Compaction may have removed records, so decode the cells again.
 		t.clean, t.drawn = part.Cleaned, t.next
 	}
 	start := max(t.next, part.LogStart, part.LogEnd-tapeCells)
@@ -75,14 +77,14 @@ func (t *tape) follow(e *engine.Engine, part *engine.PartitionView, first protoc
 			at = t.draw(h, bytes, at, open)
 		}
 	})
-	if first = max(first, t.next-tapeCells); first < t.drawn { // more of it is in view now
+	if first = max(first, t.next-tapeCells); first < t.drawn { // The view now includes older offsets.
 		at = first
 		t.walk(e, first, t.drawn, func(h *batch.Header, bytes []byte) { at = t.draw(h, bytes, at, open) })
 		t.drawn = first
 	}
 }
 
-// walk visits the batches that have offsets in a range.
+// walk calls visit for each batch that has offsets in the range [from, end).
 func (t *tape) walk(e *engine.Engine, from, end protocol.Offset, visit func(h *batch.Header, bytes []byte)) {
 	for from < end {
 		bytes := e.Peek(t.id, t.part, from, readBytes)
@@ -100,7 +102,7 @@ func (t *tape) walk(e *engine.Engine, from, end protocol.Offset, visit func(h *b
 	}
 }
 
-// take follows transactions.
+// trackTransaction updates the tape's open and committed transactions for one batch.
 func (t *tape) take(h *batch.Header, bytes []byte) {
 	if commit, ok := marker(h, bytes); ok {
 		t.end(h, commit)
@@ -109,9 +111,8 @@ func (t *tape) take(h *batch.Header, bytes []byte) {
 	}
 }
 
-// draw fills the cells of one batch, and of what is missing before it, from an offset on,
-// and gives the offset after it. Offsets without a record, in a batch that stays
-// compressed or after compaction, are gaps.
+// draw decodes the cells from offset from to the end of a batch, and returns the offset after the batch. An offset
+// becomes a gap if compaction removed its record, or if its batch cannot be decompressed.
 func (t *tape) draw(h *batch.Header, bytes []byte, from protocol.Offset, open func([]byte) []byte) protocol.Offset {
 	end := protocol.Offset(h.NextOffset())
 	from = max(from, end-tapeCells)
@@ -132,7 +133,7 @@ func (t *tape) draw(h *batch.Header, bytes []byte, from protocol.Offset, open fu
 	}
 	var r batch.Record
 	it := batch.Records(bytes)
-	if int64(h.Count) == h.NextOffset()-h.BaseOffset { // nothing was cleaned away: one record an offset
+	if int64(h.Count) == h.NextOffset()-h.BaseOffset { // The batch has no gaps, so skip by count.
 		it.Skip(int64(from) - h.BaseOffset)
 	}
 	for it.Next(&r) {
@@ -143,7 +144,7 @@ func (t *tape) draw(h *batch.Header, bytes []byte, from protocol.Offset, open fu
 	return max(from, end)
 }
 
-// marker reads whether a batch ends a transaction, and how.
+// parseMarker reports whether a batch is a transaction marker (ok), and whether the marker is a commit.
 func marker(h *batch.Header, bytes []byte) (commit, ok bool) {
 	if !h.IsControl() {
 		return false, false
@@ -157,7 +158,7 @@ func marker(h *batch.Header, bytes []byte) (commit, ok bool) {
 	return commit, ok
 }
 
-// begin remembers where a transaction wrote first.
+// begin records the first offset of a transaction, unless the producer already has an open transaction.
 func (t *tape) begin(h *batch.Header) {
 	for i := range t.open {
 		if t.open[i].producer == h.ProducerID {
@@ -167,7 +168,7 @@ func (t *tape) begin(h *batch.Header) {
 	t.open = append(t.open, span{producer: h.ProducerID, first: protocol.Offset(h.BaseOffset)})
 }
 
-// end is the end of a transaction, at its marker.
+// end closes a producer's open transaction at its marker. It keeps the span if the transaction was committed.
 func (t *tape) end(h *batch.Header, committed bool) {
 	for i, s := range t.open {
 		if s.producer != h.ProducerID {

@@ -5,7 +5,8 @@ import (
 	"partita/engine/trouble"
 )
 
-// troubles adds what is wrong now, and gives the gravest; nil when all is well.
+// buildTroubles adds the cluster's current problems to a frame. It returns the most severe problem, or nil if the
+// cluster is healthy.
 func (b *Builder) troubles(f *Frame) *trouble.Trouble {
 	f.Troubles = f.Troubles[:0]
 	list := b.trouble.Find(b.world)
@@ -14,7 +15,7 @@ func (b *Builder) troubles(f *Frame) *trouble.Trouble {
 		f.Troubles = append(f.Troubles, Trouble{Since: int64(t.Since), Text: t.Text, Ends: t.Ends, Longer: t.Longer})
 		b.awaited(f, t)
 		if b.theirs > 0 && b.asks == b.world.Now() {
-			f.Troubles[i].Ends = "" // a lesson may ask just that, until time goes on
+			f.Troubles[i].Ends = "" // Hide the remedy while a lesson may be asking for it.
 		}
 	}
 	if len(list) == 0 {
@@ -23,7 +24,7 @@ func (b *Builder) troubles(f *Frame) *trouble.Trouble {
 	return &list[0]
 }
 
-// awaited marks the members that a trouble is about, for as long as their group waits for them.
+// markAwaited sets Member.Awaited for the members that a trouble's group is waiting for.
 func (b *Builder) awaited(f *Frame, t *trouble.Trouble) {
 	for _, id := range t.For {
 		name := b.world.Engine().MemberName(id)
@@ -37,10 +38,11 @@ func (b *Builder) awaited(f *Frame, t *trouble.Trouble) {
 	}
 }
 
-// headline fills in the frame's headline. The frame is otherwise complete. There is one order: what is
-// wrong now, then what just happened, then the welcome; only that records were lost or read twice goes
-// before trouble that has harmed nobody yet. Below what is wrong stands what has happened since; what
-// happened before is no news any more, and may be the contrary.
+// buildHeadline sets the headline of an otherwise complete frame. A current problem has priority over a recent
+// event, and a recent event over the welcome. The exception is that lost or duplicated records have priority over
+// a problem that has caused no harm yet.
+//
+// The line below a problem shows only events since the problem began, because older events may contradict it.
 func (b *Builder) headline(f *Frame, wrong *trouble.Trouble) {
 	if wrong == nil {
 		b.news(f, 0)
@@ -48,7 +50,7 @@ func (b *Builder) headline(f *Frame, wrong *trouble.Trouble) {
 	}
 	since := wrong.Since
 	if wrong.Kind == trouble.Late || wrong.Kind == trouble.Moving {
-		since++ // how it began says the same
+		since++ // Skip the event that began the problem: it says the same.
 	}
 	if b.news(f, since); f.Headline.Tone == sim.ToneBad && wrong.Kind.Tone() != sim.ToneBad {
 		return

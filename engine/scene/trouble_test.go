@@ -12,15 +12,15 @@ import (
 	"partita/engine/why"
 )
 
-// TestTroubleStaysInSight: each trouble of the table is marked where it is, and it is the headline for as
-// long as it lasts, whatever one looks at, and no longer.
+// TestTroubleStaysInSight checks each trouble in troubletest.Rows. The trouble must be marked on the stage and be
+// the headline exactly as long as it lasts. It must also be listed when another topic is in view.
 func TestTroubleStaysInSight(t *testing.T) {
-	said, ran := "", 0 // by all rows, at any time
+	said, ran := "", 0 // said collects the text of all rows at all times.
 	for _, row := range troubletest.Rows {
 		t.Run(row.Name, func(t *testing.T) {
 			ran++
 			s := newStage(t, "")
-			s.w.OnNote = func(protocol.Time, sim.Tone, string) {} // somebody reads the sentences
+			s.w.OnNote = func(protocol.Time, sim.Tone, string) {} // The world creates notes only if OnNote is set.
 			for line := range strings.Lines(row.Begin) {
 				s.run(strings.TrimSpace(line))
 				said += sim.Plain(s.f.Headline.Text) + "\n" + beside(&s.f)
@@ -31,16 +31,16 @@ func TestTroubleStaysInSight(t *testing.T) {
 					ends = sim.Plain(s.f.Troubles[0].Ends)
 				}
 				if got := sim.Plain(h.Text); !strings.HasPrefix(got, row.Says) || !strings.Contains(ends, row.Ends) || h.Why == "" {
-					t.Fatalf("after %d s: %q (%q)", second, got, ends)
+					t.Fatalf("after %d s: got headline %q and remedy %q, want the row's Says and Ends and a Why", second, got, ends)
 				}
 				if _, err := (&why.Asker{World: s.w}).Why(h.Why); err != nil {
-					t.Fatalf("%q has no answer: %v", h.Why, err)
+					t.Fatalf("the headline's question %q failed: %v", h.Why, err)
 				}
 				if !row.Stage(&s.f) {
-					t.Fatalf("after %d s nothing on the stage shows %q", second, row.Says)
+					t.Fatalf("after %d s the stage has no mark for %q", second, row.Says)
 				}
 				if also := beside(&s.f); row.Never != "" && strings.Contains(also, row.Never) {
-					t.Fatalf("after %d s %q, and beside it:\n%s", second, row.Says, also)
+					t.Fatalf("after %d s the headline is %q, but the other text contains the row's Never:\n%s", second, row.Says, also)
 				}
 				s.run("advance 1s")
 			}
@@ -48,12 +48,12 @@ func TestTroubleStaysInSight(t *testing.T) {
 				s.run("topic create elsewhere partitions=1\nadvance 1ms")
 				s.b.Build(&s.f, scene.Viewport{Cells: 8, Topic: "elsewhere"})
 				if len(s.f.Troubles) == 0 {
-					t.Error("who looks at another topic sees nothing of it")
+					t.Error("the frame lists no trouble when another topic is in view")
 				}
 			}
 			s.run(row.Mend)
 			if got := sim.Plain(s.f.Headline.Text); strings.HasPrefix(got, row.Says) {
-				t.Errorf("it is over, and still %q", got)
+				t.Errorf("after the repair: got headline %q, want the trouble to be gone", got)
 			}
 			for range 10 {
 				said += sim.Plain(s.f.Headline.Text) + "\n" + beside(&s.f)
@@ -63,12 +63,12 @@ func TestTroubleStaysInSight(t *testing.T) {
 	}
 	for _, row := range troubletest.Rows {
 		if ran == len(troubletest.Rows) && !strings.Contains(said, row.Never) {
-			t.Errorf("%s: nobody ever says %q, so it proves nothing that nobody does meanwhile", row.Name, row.Never)
+			t.Errorf("%s: the text %q never appears in any row, so its absence proves nothing. Update Never in troubletest.Rows", row.Name, row.Never)
 		}
 	}
 }
 
-// beside is what stands below the headline, and on the cards of members.
+// secondaryText returns the line below the headline and the status lines of all members.
 func beside(f *scene.Frame) string {
 	text := sim.Plain(f.Headline.News) + "\n"
 	for _, g := range f.Groups {
@@ -79,7 +79,8 @@ func beside(f *scene.Frame) string {
 	return text
 }
 
-// TestLostRecordsGoFirst: that audit falls behind has harmed nobody yet; that it missed records has.
+// TestLostRecordsGoFirst checks that a headline about missed records has priority over the trouble that the group
+// falls behind.
 func TestLostRecordsGoFirst(t *testing.T) {
 	s := newStage(t, "")
 	s.w.OnNote = func(protocol.Time, sim.Tone, string) {}
@@ -99,10 +100,10 @@ advance 40s`)
 		}
 		s.run("advance 1s")
 	}
-	t.Errorf("audit missed records, and the headline is %q", sim.Plain(s.f.Headline.Text))
+	t.Errorf("got headline %q, want one about the records that audit missed", sim.Plain(s.f.Headline.Text))
 }
 
-// TestLessonsAskFirst: what would end a trouble is not said while a lesson asks for it.
+// TestLessonsAskFirst checks that a frame hides the remedy of a trouble while a lesson asks its question.
 func TestLessonsAskFirst(t *testing.T) {
 	s := newStage(t, "topic create orders partitions=1\nconsumer add c1 group=billing topics=orders\nconsumer add c2 group=billing topics=orders\nadvance 10s")
 	if len(s.f.Troubles) != 1 || s.f.Troubles[0].Ends == "" {
@@ -110,14 +111,15 @@ func TestLessonsAskFirst(t *testing.T) {
 	}
 	s.b.Forget()
 	if s.run("show brokers"); len(s.f.Troubles) != 1 || s.f.Troubles[0].Ends != "" {
-		t.Errorf("the lesson asks, and %+v", s.f.Troubles)
+		t.Errorf("while the lesson asks: got troubles %+v, want one with an empty Ends", s.f.Troubles)
 	}
 	if s.run("advance 1s"); s.f.Troubles[0].Ends == "" {
-		t.Error("it is answered, and nothing is said")
+		t.Error("Ends is still empty after time has advanced, want the remedy")
 	}
 }
 
-// TestStaticMemberKeepsItsWork: a static member that comes back has what it had, and is not idle.
+// TestStaticMemberKeepsItsWork checks that a restarted static member keeps its partition and is not reported as a
+// trouble.
 func TestStaticMemberKeepsItsWork(t *testing.T) {
 	s := newStage(t, "topic create orders partitions=1\nconsumer add c1 group=billing topics=orders group.instance.id=one\nadvance 10s\nconsumer crash c1\nconsumer restart c1\nadvance 5s")
 	if len(s.f.Troubles) != 0 {
@@ -125,13 +127,13 @@ func TestStaticMemberKeepsItsWork(t *testing.T) {
 	}
 }
 
-// TestOpeningIsCalm: nothing is wrong in the cluster that the playground begins with, nor once somebody
-// joins: what a newcomer does is the news.
+// TestOpeningIsCalm checks that the playground's initial cluster has no troubles, even after a consumer joins. A
+// new user's own action must get the headline.
 func TestOpeningIsCalm(t *testing.T) {
 	s := newStage(t, script.Opening)
 	for second := range 600 {
 		if s.run("advance 1s"); len(s.f.Troubles) != 0 {
-			t.Fatalf("after %d s: %+v", second+1, s.f.Troubles)
+			t.Fatalf("after %d s: got troubles %+v, want none", second+1, s.f.Troubles)
 		}
 		if second == 300 {
 			s.run("consumer add c3 group=billing topics=orders")
