@@ -22,14 +22,14 @@ func accessVerbs() []verb {
 	}
 }
 
-// user says who a client is, as its broker knows after SASL or TLS.
+// user sets the principal of a client, as if the client had authenticated with SASL or TLS.
 func user(r *Runner, a *args) {
 	if !r.World.SetUser(a.words[0], principal(a.words[1])) {
 		r.fail(r.noClient(a.words[0]))
 	}
 }
 
-// principal completes a name: alice is User:alice.
+// principal adds the prefix "User:" to a name that lacks it.
 func principal(name string) string {
 	if strings.HasPrefix(name, "User:") {
 		return name
@@ -41,7 +41,7 @@ var (
 	resources = [...]string{"topic:Topic", "group:Group", "cluster:Cluster", "transactional-id:TransactionalId"}
 )
 
-// rule reads alice Read topic:orders; a name that ends with * is a prefix.
+// parseACL parses words such as "alice Read topic:orders". A resource name that ends with * is a prefix pattern.
 func (r *Runner) rule(words []string, a *args) (rule protocol.ACL) {
 	rule = protocol.ACL{Host: "*", Pattern: "Literal"}
 	if host, ok := a.setting("host"); ok {
@@ -107,7 +107,7 @@ func permit(second, permission string) verb {
 		}}
 }
 
-// codesCall sends a command that is answered with codes, and fails with the first refusal.
+// callForCodes sends a command whose reply is a list of error codes. The line fails with the first error.
 func (r *Runner) codesCall(cmd protocol.Command) {
 	r.refused(r.World.Call(cmd, func(reply *protocol.Reply) {
 		if body, ok := reply.Body.(*protocol.CodesReply); ok {
@@ -118,7 +118,8 @@ func (r *Runner) codesCall(cmd protocol.Command) {
 	}), refuses)
 }
 
-// removeACLs takes away the rules that match: all, those of a principal, and so on.
+// removeACLs deletes the ACLs that match the line's principal, operation and resource. A missing word matches
+// everything.
 func removeACLs(r *Runner, a *args) {
 	filter := r.rule(a.words, a)
 	if filter.Resource == "" {
@@ -132,7 +133,7 @@ func removeACLs(r *Runner, a *args) {
 	}
 }
 
-// quota sets limits of a client, by its name, or of a user; an empty value takes one away.
+// quota sets quotas for a client id, a user, or both. An empty value removes a quota.
 func quota(r *Runner, a *args) {
 	cmd := &protocol.AlterQuotas{}
 	user, _ := a.setting("user")

@@ -6,11 +6,11 @@ import (
 	"partita/engine/sim"
 )
 
-// args is what a line is about: the words after its verb, looked up as the verb's form
-// says. All that the form asks for is there when a verb runs.
+// args holds the arguments of a line, resolved according to its verb's form. When a verb runs, all arguments that
+// its form requires are set.
 type args struct {
 	*Line
-	words    []string // after the verb
+	words    []string // the words after the verb
 	topic    *engine.TopicView
 	group    *engine.GroupView
 	at       *place
@@ -20,18 +20,18 @@ type args struct {
 	broker   int32
 }
 
-// place is one partition.
+// place is a partition with its topic id and current state.
 type place struct {
 	protocol.TopicPartition
 	id   protocol.TopicID
 	view engine.PartitionView
 }
 
-// What a verb's form has a letter for: each stands for a word, and those after | may
-// be left out. Any other letter is a word that the verb reads itself.
+// The letters of a verb's form. Each letter gives the type of one argument, and arguments after | are optional.
+// The verb itself parses an argument with any other letter.
 const (
 	isTopic     = 't'
-	isPartition = 'p' // orders-0
+	isPartition = 'p' // written as orders-0
 	isConsumer  = 'c'
 	isProducer  = 'd'
 	isGroup     = 'g'
@@ -39,7 +39,7 @@ const (
 	isBroker    = 'b'
 )
 
-// look looks up the words of a line; it fails where one names nothing.
+// resolveArgs looks up the arguments of a line. The line fails if an argument names something that does not exist.
 func (r *Runner) look(v *verb, l *Line) *args {
 	a := &args{Line: l, words: l.Words[v.count():]}
 	if v.form == anyWords {
@@ -70,7 +70,7 @@ func (r *Runner) look(v *verb, l *Line) *args {
 	return a
 }
 
-// word gives the i-th word after the verb, empty when there are fewer.
+// word returns the i-th word after the verb, or "" if the line has fewer words.
 func (a *args) word(i int) string {
 	if i < len(a.words) {
 		return a.words[i]
@@ -78,7 +78,7 @@ func (a *args) word(i int) string {
 	return ""
 }
 
-// topic finds a topic by name; nil when there is none.
+// topic returns the topic with the given name. If it does not exist, the line fails and topic returns nil.
 func (r *Runner) topic(name string) *engine.TopicView {
 	t, ok := r.World.Engine().Topic(name)
 	if !ok {
@@ -97,7 +97,8 @@ func (r *Runner) noTopic(name string) string {
 	return m.text()
 }
 
-// place finds a partition written as orders-0; nil when there is none.
+// place returns the partition that is written as "orders-0". If it does not exist, the line fails and place
+// returns nil.
 func (r *Runner) place(text string) *place {
 	name, p := r.splitPartition(text)
 	if name == "" {
@@ -115,7 +116,7 @@ func (r *Runner) place(text string) *place {
 	return &place{protocol.TopicPartition{Topic: name, Partition: p}, t.ID, v}
 }
 
-// group finds a group by name; nil when there is none.
+// group returns the group with the given name. If it does not exist, the line fails and group returns nil.
 func (r *Runner) group(name string) *engine.GroupView {
 	g, ok := r.World.Engine().Group(name)
 	if !ok {
@@ -161,7 +162,7 @@ func (r *Runner) producer(name string) *sim.Producer {
 	return p
 }
 
-// missing says that there is nothing of that name, and what there is.
+// missing builds the error message for an unknown name. The message lists up to 12 names that do exist.
 type missing struct {
 	what, name, list string
 	n                int

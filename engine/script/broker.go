@@ -40,8 +40,8 @@ func brokerVerbs() []verb {
 	}
 }
 
-// cluster makes the cluster what it says, before there is anything in it. brokers=,
-// racks= and latency= are its shape; all other settings are those of every broker.
+// cluster configures a cluster that is still empty. The settings brokers, racks, latency and date describe the
+// cluster itself. All other settings apply to every broker.
 func cluster(r *Runner, a *args) {
 	cfg := sim.Cluster{Brokers: 1}
 	for _, s := range a.Settings {
@@ -70,7 +70,7 @@ func cluster(r *Runner, a *args) {
 	}
 }
 
-// onBroker makes a verb that does something to a broker.
+// brokerVerb returns the verb "broker <second>", which sends the command from cmd for one broker.
 func onBroker(second, form, more, text string, cmd func(a *args) protocol.Command) verb {
 	words := "broker " + second
 	return verb{words: words, form: "b" + form, example: words + " 102" + more, same: same{text: text}, run: func(r *Runner, a *args) {
@@ -95,7 +95,7 @@ func fillDisk(words string, full bool, text string) verb {
 	}}
 }
 
-// brokerCall sends a command about a broker; doing says what it cannot do.
+// brokerCall sends a command about a broker. doing names the action for the error message, such as "stop".
 func (r *Runner) brokerCall(cmd protocol.Command, doing string) {
 	if r.err != nil {
 		return
@@ -112,7 +112,7 @@ func (r *Runner) brokerCall(cmd protocol.Command, doing string) {
 	r.refused(code, or(reason, text))
 }
 
-// allBrokers stands for every broker in a line.
+// allBrokers is the word that selects every broker in a line.
 const allBrokers = "all"
 
 func configBroker(r *Runner, a *args) {
@@ -137,12 +137,12 @@ func sameBrokerConfig(l *Line) string {
 	return configText(l, "brokers"+entity)
 }
 
-// broker reads the id of a broker.
+// broker parses a broker id.
 func (r *Runner) broker(text string) int32 {
 	return int32(r.number("a broker", text, int64(protocol.FirstBroker), int64(protocol.FirstBroker)+maxBrokers-1))
 }
 
-// brokers reads 101,102.
+// brokers parses a comma-separated list of broker ids, such as 101,102.
 func (r *Runner) brokers(text string) (list []int32) {
 	for _, id := range strings.Split(text, ",") {
 		list = append(list, r.broker(id))
@@ -170,8 +170,8 @@ func elect(second string, unclean bool) verb {
 		}}
 }
 
-// partitionsCall sends a command that is answered for each partition, and fails with
-// the first refusal. An election that was not needed is none.
+// partitionsCall sends a command whose reply has one result per partition. The line fails with the first error.
+// ELECTION_NOT_NEEDED counts as an error only if the reply has a single partition.
 func (r *Runner) partitionsCall(cmd protocol.Command) {
 	var list []protocol.PartitionResult
 	code := r.World.Call(cmd, func(reply *protocol.Reply) {
@@ -204,7 +204,7 @@ func partitionRefusal(code protocol.Code) string {
 	return sim.Say("no replica that may lead is up")
 }
 
-// reassign moves a partition to other replicas; cancel takes that back.
+// reassign moves a partition to other replicas. The argument "cancel" cancels a running reassignment.
 func reassign(r *Runner, a *args) {
 	move := protocol.Reassignment{Topic: a.at.Topic, Partition: a.at.Partition}
 	if a.words[1] != "cancel" {
@@ -215,7 +215,7 @@ func reassign(r *Runner, a *args) {
 	}
 }
 
-// deleteRecords moves a log start offset; latest stands for the high watermark.
+// deleteRecords advances a partition's log start offset. The argument "latest" means the high watermark.
 func deleteRecords(r *Runner, a *args) {
 	cmd := protocol.DeleteRecords{Topic: a.at.id, Partition: a.at.Partition, Before: -1}
 	if a.words[1] != "latest" {

@@ -15,20 +15,22 @@ func compareVerbs() []verb {
 		{words: "show events", time: true, run: showEvents, example: "show events"},
 		{words: "compare end", time: true, run: func(r *Runner, _ *args) { r.beside = nil }, example: "compare end"},
 		{words: "other", form: anyWords, settings: "*", time: true, example: "other broker crash 102",
-			run: func(r *Runner, _ *args) { r.noOther() }}, // Run takes it before it is parsed
+			// Run handles "other" itself, before it parses the line.
+			run: func(r *Runner, _ *args) { r.noOther() }},
 	}
 }
 
-// besideBytes bounds what the other run keeps of its past.
+// besideBytes is the memory limit for the timeline of the comparison run.
 const besideBytes = 16 << 20
 
-// beside is a second run that stands beside the first, in step with it. Lines go to both.
+// beside is the comparison run: a second world whose time is kept equal to that of the main run. Script lines run
+// in both worlds.
 type beside struct {
 	run    *Runner
-	what   string    // how it differs
-	change []Setting // that each line of it has instead
-	forked bool      // it began as another branch
-	only   []timed   // lines for it alone
+	what   string    // describes how this run differs from the main run
+	change []Setting // settings that override those of each line in this run
+	forked bool      // true if this run was started from a fork of the timeline
+	only   []timed   // lines that ran only in this run, sorted by time
 }
 
 type timed struct {
@@ -36,8 +38,8 @@ type timed struct {
 	line string
 }
 
-// Other is the world of the run that stands beside this one and how it differs; nil
-// without one.
+// Other returns the world of the comparison run and a description of how it differs. The world is nil if no
+// comparison is active.
 func (r *Runner) Other() (w *sim.World, what string) {
 	if r.beside == nil {
 		return nil, ""
@@ -45,8 +47,8 @@ func (r *Runner) Other() (w *sim.World, what string) {
 	return r.beside.run.World, r.beside.what
 }
 
-// Follow brings the run that stands beside this one to the same time, with at most about
-// budget pieces of work; false when it is not there yet.
+// SyncOther moves the comparison run to the time of this run, with about budget units of work at most. It reports
+// whether the comparison run has reached that time.
 func (r *Runner) Follow(budget int) bool {
 	if r.beside == nil {
 		return true
@@ -58,7 +60,8 @@ func (r *Runner) Follow(budget int) bool {
 	return w.Advance(now, budget) == now
 }
 
-// inStep is Follow for a line, which fails when the other run does not get there.
+// syncOtherOrFail calls SyncOther with the budget of one line. The line fails if the comparison run does not reach
+// the current time.
 func (r *Runner) inStep() bool {
 	if !r.Follow(r.budget()) {
 		r.fail(sim.Say("too much happens in the other run: its time stopped at {0}", seconds(r.beside.run.World.Now())))
@@ -66,7 +69,7 @@ func (r *Runner) inStep() bool {
 	return r.err == nil
 }
 
-// compareSet begins a run like this one in which each line has other settings.
+// compareSet starts a comparison run that repeats this run's lines with the given settings changed.
 func compareSet(r *Runner, a *args) {
 	if len(a.Settings) == 0 {
 		r.fail(sim.Say("compare set needs a setting, as in: compare set acks=all"))
@@ -90,7 +93,8 @@ func compareFork(r *Runner, a *args) {
 	}
 }
 
-// compare does the lines of a branch again in a world of their own, up to now.
+// compare starts a comparison run. It replays the lines of a timeline branch in a new world, up to the current
+// time.
 func (r *Runner) compare(b *beside, branch int) {
 	t := r.tape()
 	if t == nil {
@@ -128,7 +132,8 @@ func (r *Runner) compare(b *beside, branch int) {
 	}
 }
 
-// do does a line in the other run, with its settings where the line can have them.
+// runRewritten runs a line in the comparison run, with the changed settings if the line accepts them. changed
+// reports whether the rewritten line was used.
 func (b *beside) do(line string) (changed bool, err error) {
 	if other, certain := b.rewrite(line); other != line {
 		if _, err = b.run.Run(other); err == nil || certain {
@@ -139,8 +144,8 @@ func (b *beside) do(line string) (changed bool, err error) {
 	return false, err
 }
 
-// rewrite gives a line the settings of the other run: certain when it has had one of
-// them before, else it may turn out that it cannot have them.
+// rewrite applies the comparison run's settings to a line. certain is true if a setting that the line already had
+// was replaced. Otherwise the settings were only added, and the line's verb may reject them.
 func (b *beside) rewrite(line string) (other string, certain bool) {
 	l, err := Parse(line)
 	if err != nil || len(b.change) == 0 || len(l.Words) == 0 || tools.IsLine(line) {
@@ -170,7 +175,7 @@ func (b *beside) rewrite(line string) (other string, certain bool) {
 	return other, certain
 }
 
-// inOther does a line that has changed this world in the other one too.
+// runInOther repeats a line that changed this world in the comparison run. "clear" ends the comparison instead.
 func (r *Runner) inOther(line string) {
 	if line == "clear" {
 		r.beside = nil
@@ -187,7 +192,7 @@ func (r *Runner) noOther() {
 	r.fail(sim.Say("there is no second run yet: compare set acks=all starts one, and so does compare begin"))
 }
 
-// onlyOther does a line in the other run alone.
+// runOnlyInOther runs a line in the comparison run only.
 func (r *Runner) onlyOther(line string) {
 	b := r.beside
 	if b == nil {
@@ -211,7 +216,7 @@ func (r *Runner) onlyOther(line string) {
 	}
 }
 
-// keep remembers a line for the other run alone, in the order of their times.
+// addExclusiveLine records a line that ran only in the comparison run. It keeps b.only sorted by time.
 func (b *beside) keep(t timed) {
 	i := len(b.only)
 	for i > 0 && b.only[i-1].at > t.at {
@@ -220,8 +225,8 @@ func (b *beside) keep(t timed) {
 	b.only = append(b.only[:i], append([]timed{t}, b.only[i:]...)...)
 }
 
-// lines are those that begin the comparison again, and those for the other run alone;
-// empty when no line does.
+// lines returns the script line that starts this comparison again, and the lines that ran only in the comparison
+// run. Both are empty if b is nil or was started from a fork.
 func (b *beside) lines() (begin string, only []timed) {
 	switch {
 	case b == nil || b.forked:
@@ -233,7 +238,7 @@ func (b *beside) lines() (begin string, only []timed) {
 	return set.String(), b.only
 }
 
-// compareShow prints what the two runs have come to.
+// compareShow prints the statistics of both runs side by side.
 func compareShow(r *Runner, _ *args) {
 	if r.beside == nil {
 		r.noOther()

@@ -12,18 +12,18 @@ import (
 	"partita/engine/tools"
 )
 
-// Candidate is one way to go on with a line.
+// Candidate is one possible completion of the last word of a line.
 type Candidate struct {
-	Text string // of the word at hand, whole; a setting ends in =
-	Hint string // what it does, or what its default is
+	Text string // the whole completed word; the name of a setting ends in "="
+	Hint string // what the command or option does, or the setting's default
 }
 
-// candidatesMost bounds a completion.
+// candidatesMost is the maximum number of candidates that Complete returns.
 const candidatesMost = 60
 
-// Complete lists how the last word of a line may go on, best known first; word is what
-// stands there now. It knows verbs and tools, what there is in the world, and the names
-// and words of settings.
+// Complete returns the last word of a line as typed so far, and the possible completions of that word. It
+// completes verbs, Kafka's tools, the names of things in the world (topics, groups, clients, brokers), and the
+// names and values of settings.
 func (r *Runner) Complete(line string) (word string, list []Candidate) {
 	learn.Do(learnVerbs)
 	c := completion{r: r, e: r.World.Engine()}
@@ -31,7 +31,7 @@ func (r *Runner) Complete(line string) (word string, list []Candidate) {
 	tool := tools.IsLine(line)
 	plain, open := withoutQuotes(line, tool)
 	if open {
-		return "", nil // in the midst of a text
+		return "", nil // the line ends inside quotes: nothing to complete
 	}
 	words := strings.FieldsFunc(plain, func(c rune) bool { return c < 0x80 && blank(byte(c)) })
 	if line != "" && !blank(plain[len(plain)-1]) {
@@ -49,17 +49,17 @@ func (r *Runner) Complete(line string) (word string, list []Candidate) {
 	return c.word, c.list
 }
 
-// Begins reports whether a text begins as a line does that does something: a word that this
-// language knows, or one of Kafka's tools, and more after it.
+// LooksLikeCommand reports whether text begins like a script line: a known command or one of Kafka's tools,
+// followed by more text.
 func Begins(text string) bool {
 	learn.Do(learnVerbs)
 	first, rest, _ := strings.Cut(text, " ")
 	return rest != "" && (tools.IsLine(text) || lists.Any(len(verbs), func(i int) bool { return verbs[i].noun() == first }))
 }
 
-// withoutQuotes is a line of the same length in which nothing quoted, with its quotes, ends
-// a word or is a sign; open says that the line ends within quotes. A tool's line is a
-// shell's, where ' is a quote too.
+// maskQuoted returns the line with each byte of quoted text, including the quotes, replaced by "_". Quoted blanks
+// and signs then have no special meaning. open reports whether the line ends inside quotes. The line of a Kafka
+// tool follows shell rules, so single quotes count there too.
 func withoutQuotes(line string, tool bool) (plain string, open bool) {
 	bytes, quote := []byte(line), byte(0)
 	for i := 0; i < len(bytes); i++ {
@@ -80,8 +80,8 @@ func withoutQuotes(line string, tool bool) (plain string, open bool) {
 	return string(bytes), quote != 0
 }
 
-// look finds a word in a table; empty when it is not there. A table that is no map costs
-// nothing until somebody looks.
+// tableValue returns the value for word in a table of key-value pairs, or "" if the key is missing. The tables are
+// not maps because a map would have to be built at startup.
 func look(table [][2]string, word string) string {
 	for i := range table {
 		if table[i][0] == word {
@@ -91,15 +91,15 @@ func look(table [][2]string, word string) string {
 	return ""
 }
 
-// completion is a completion in the making.
+// completion holds the state of one call to Complete.
 type completion struct {
 	r    *Runner
 	e    *engine.Engine
-	word string // so far
+	word string // the last word of the line, as typed so far
 	list []Candidate
 }
 
-// add takes what begins with the word at hand, once.
+// add adds text as a candidate if it extends the typed word and is not in the list yet.
 func (c *completion) add(text, hint string) {
 	if text = sim.Name(text); !strings.HasPrefix(text, c.word) || text == c.word || len(c.list) == candidatesMost {
 		return
@@ -127,9 +127,9 @@ func (c *completion) nouns() {
 	}
 }
 
-// verb completes a line of this language.
+// completeVerb completes a script line that is not a call of a Kafka tool.
 func (c *completion) verb(words []string) {
-	if words[0] == "goal" && len(words) > 1 { // after its sentence it goes on like expect
+	if words[0] == "goal" && len(words) > 1 { // after its sentence, a goal has the same syntax as expect
 		words = words[1:]
 		words[0] = "expect"
 	}
@@ -171,12 +171,12 @@ func (c *completion) verb(words []string) {
 	}
 }
 
-// Kinds of words beyond those that the forms of verbs know.
+// These kinds of words are used only for completion. They extend the letters of verb.form (see args.go).
 const (
 	isClient    = 'x' // a consumer or a producer
 	isPlace     = 'y' // a client or a broker
 	isChosen    = 'q' // a broker or a request
-	isNew       = 'n' // a name that is free
+	isNew       = 'n' // a name that is not in use yet
 	isSwitch    = '!'
 	isNoun      = 'h'
 	isWhy       = '?'
@@ -184,18 +184,19 @@ const (
 	isResource  = ':'
 )
 
-// wordKinds says what the words of some verbs are that their forms do not know.
+// wordKinds holds the kinds of a verb's arguments, one letter each, where verb.form is not precise enough for
+// completion.
 var wordKinds = [...][2]string{
 	{"topic delete", "t"}, {"topic partitions", "t"}, {"topic config", "t"}, {"group delete", "g"}, {"group reset", "gp"}, {"broker config", "b"},
 	{"consumer add", "n"}, {"producer add", "n"}, {"producer freeze", "d"}, {"producer thaw", "d"}, {"share add", "n"}, {"link cut", "yy"}, {"link heal", "yy"}, {"link drop", "xqq"}, {"link duplicate", "xb"}, {"link reorder", "xb"},
 	{"link delay", "xqq"}, {"link jitter", "xb"}, {"skew", "x"}, {"user", "x"}, {"quota", "x"}, {"trace", "!"}, {"help", "h"}, {"why", "?"}, {"acl allow", "w@:"}, {"acl deny", "w@:"}, {"acl remove", "w@:"},
 }
 
-// whyKinds says what follows the first word of why.
+// whyKinds holds the kinds of the arguments for each question of the why command, one letter each.
 var whyKinds = [...][2]string{{"record", "p"}, {"partition", "p"}, {"hw", "p"}, {"leo", "p"}, {"lso", "p"}, {"start", "p"}, {"place", "gp"}, {"group", "g"}, {"member", "gc"}, {"owned", "gp"},
 	{"topic", "t"}, {"producer", "d"}, {"broker", "b"}}
 
-// names lists what a word may name.
+// addNames adds as candidates all names of the given kind, such as all topics or all brokers.
 func (c *completion) names(kind byte, noun string) {
 	w := c.r.World
 	switch kind {
@@ -267,7 +268,7 @@ func (c *completion) names(kind byte, noun string) {
 	}
 }
 
-// free is the next free name of a kind: c3, p2.
+// nextFreeName returns the first unused client name for a noun, such as c3 for "consumer" or p2 for "producer".
 func (c *completion) free(noun string) string {
 	for n := int64(1); ; n++ {
 		name := noun[:1] + itoa(n)
@@ -277,7 +278,7 @@ func (c *completion) free(noun string) string {
 	}
 }
 
-// settings completes name=value.
+// completeSettings completes the name or the value of a name=value setting.
 func (c *completion) settings(v *verb, given []string) {
 	name, value, is := strings.Cut(c.word, "=")
 	if is {
@@ -296,13 +297,15 @@ func (c *completion) settings(v *verb, given []string) {
 	})
 }
 
-// ours are the settings of verbs that are not Kafka's; the rest of "*" is.
+// nonKafkaSettings lists, for each verb, the settings that exist only in Partita. All other settings of these
+// verbs are Kafka settings.
 var ours = [...][2]string{
 	{"consumer add", "group topics assign process commit sink host"}, {"share add", "group topics process acknowledge"},
 	{"producer add", "topic rate keys value transaction"}, {"topic create", "partitions replication replicas"}, {"cluster", "brokers racks latency date"},
 }
 
-// keys calls visit for the settings of a verb: its own, then Kafka's with their defaults.
+// visitSettings calls visit for each setting of a verb: first Partita's own settings, then the Kafka settings with
+// their defaults.
 func (c *completion) keys(v *verb, visit func(name, hint string)) {
 	if v.settings != "*" {
 		for _, name := range strings.Fields(v.settings) {
@@ -318,7 +321,8 @@ func (c *completion) keys(v *verb, visit func(name, hint string)) {
 
 const noKafkaSetting = "no Kafka setting"
 
-// kafka calls visit for Kafka's settings of something, with their defaults.
+// visitKafkaSettings calls visit with the name and default of each Kafka setting of a consumer, producer, topic or
+// broker, as selected by noun.
 func (c *completion) kafka(noun string, visit func(name, hint string)) {
 	switch noun {
 	case "consumer", "share":
@@ -342,7 +346,7 @@ func (c *completion) kafka(noun string, visit func(name, hint string)) {
 	}
 }
 
-// values lists what a setting may be; before is what stands before each.
+// addValues adds the possible values of a setting as candidates. Each candidate gets the prefix before.
 func (c *completion) values(noun, name, before string) {
 	was := c.word
 	rest := strings.TrimPrefix(c.word, before)

@@ -9,7 +9,7 @@ import (
 	"partita/engine/sim"
 )
 
-// texts are the candidates for a line, without their hints.
+// texts returns the completion candidates for a line, without their hints.
 func texts(r *script.Runner, line string) (list []string) {
 	_, all := r.Complete(line)
 	for _, c := range all {
@@ -26,7 +26,8 @@ func TestComplete(t *testing.T) {
 			t.Fatal(line, err)
 		}
 	}
-	for line, want := range map[string]string{ // some that must be there; all of them after =
+	// Each value lists candidates that must be offered. A value that begins with "=" is the complete list.
+	for line, want := range map[string]string{
 		"":                                       "topic send consumer kafka-topics kcat help",
 		"to":                                     "= topic",
 		"kafka-con":                              "= kafka-configs kafka-consumer-groups kafka-console-producer kafka-console-consumer kafka-console-share-consumer",
@@ -110,36 +111,36 @@ func TestComplete(t *testing.T) {
 		}
 		for _, w := range list {
 			if !slices.Contains(got, w) {
-				t.Errorf("%q: %q is not among %q", line, w, got)
+				t.Errorf("completing %q: candidate %q is missing, got %q", line, w, got)
 			}
 		}
 		if exact && len(got) != len(list) {
-			t.Errorf("%q: %q, want %q", line, got, list)
+			t.Errorf("completing %q: got %q, want %q", line, got, list)
 		}
 	}
 	if word, all := r.Complete("producer add p2 lin"); word != "lin" || len(all) != 1 || all[0].Hint != "5" {
-		t.Errorf("%q %v", word, all)
+		t.Errorf("got word %q and candidates %v, want the word lin and one candidate with the hint 5", word, all)
 	}
 	if digest := r.World.Engine().Digest(); digest == 0 {
-		t.Error("no digest")
+		t.Error("the digest is 0, want a hash of the events so far")
 	}
 }
 
-// TestToolHelp: each tool says what it can do, and knows each flag that it lists.
+// TestToolHelp checks that each tool prints a help text, and that the text describes every flag that it lists.
 func TestToolHelp(t *testing.T) {
 	r := &script.Runner{World: sim.New(sim.Config{Seed: 1})}
 	for _, tool := range []string{"kafka-topics", "kafka-configs", "kafka-consumer-groups", "kafka-console-producer", "kafka-console-consumer", "kafka-leader-election", "kafka-transactions", "kcat"} {
 		text, err := r.Run(tool + " --help")
 		if err != nil || !strings.HasPrefix(text, tool+": ") {
-			t.Errorf("%s: %v %s", tool, err, text)
+			t.Errorf("%s --help: got error %v and output %s, want a text that begins with the tool's name", tool, err, text)
 		}
 		for line := range strings.Lines(text) {
 			if fields := strings.Fields(line); strings.HasPrefix(line, "--") && len(fields) < 2 {
-				t.Errorf("%s: nobody says what %s is", tool, line)
+				t.Errorf("%s --help has no description for %s: add one to the help texts in engine/tools", tool, line)
 			}
 		}
 		if again, _ := r.Run("help " + tool); again != text {
-			t.Errorf("help %s: %s", tool, again)
+			t.Errorf("help %s differs from the output of --help, got: %s", tool, again)
 		}
 	}
 }
@@ -156,7 +157,7 @@ func FuzzComplete(f *testing.F) {
 		word, list := r.Complete(line)
 		for _, c := range list {
 			if !strings.HasPrefix(c.Text, word) || !strings.HasSuffix(line, word) {
-				t.Fatalf("%q: %q goes on with %q", line, word, c.Text)
+				t.Fatalf("completing %q: got word %q and candidate %q, want a word that ends the line and begins the candidate", line, word, c.Text)
 			}
 		}
 	})

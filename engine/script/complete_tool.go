@@ -7,7 +7,7 @@ import (
 	"partita/engine/tools"
 )
 
-// tool completes a line of one of Kafka's tools, which a pipe may feed.
+// completeTool completes the command line of a Kafka tool. The line may begin with "echo … |".
 func (c *completion) tool(words []string) {
 	if words[0] == "echo" {
 		pipe := 1
@@ -27,7 +27,7 @@ func (c *completion) tool(words []string) {
 		return
 	}
 	for i, w := range words {
-		if w == "<<<" { // its text is no flag; more flags may follow it
+		if w == "<<<" { // skip the here-string, which is not a flag; more flags may follow it
 			if i+1 == len(words) {
 				return
 			}
@@ -74,7 +74,7 @@ func (c *completion) flags(t *tools.Tool, given []string) {
 	}
 }
 
-// flagValue completes what follows a flag.
+// completeFlagValue completes the value of a command-line flag.
 func (c *completion) flagValue(flag string, given []string) {
 	after := func(name string) string {
 		for i, w := range given {
@@ -133,7 +133,7 @@ func (c *completion) flagValue(flag string, given []string) {
 	}
 }
 
-// configs completes name=value, or several of them.
+// completeConfigs completes a flag value that is a comma-separated list of name=value settings.
 func (c *completion) configs(flag, noun string) {
 	if flag == "producer-property" || flag == "consumer-property" {
 		noun = strings.TrimSuffix(flag, "-property")

@@ -6,9 +6,8 @@ import (
 	"testing"
 )
 
-// concepts names the goldens that show each thing people are told about Kafka, and each
-// case in which it goes wrong. A golden that stands nowhere here shows nothing that
-// anybody looks for.
+// concepts maps each Kafka concept or failure case to the golden scripts in testdata that demonstrate it. Every
+// golden script must be listed here, so that readers can find it by its topic.
 var concepts = []struct{ concept, goldens string }{
 	{"a topic that clients ask for is made: auto.create.topics.enable", "auto_create"},
 	{"a topic has partitions, and offsets count up from 0 in each", "topics topic_again definitions new_partitions"},
@@ -87,13 +86,13 @@ func TestEveryConceptHasItsGolden(t *testing.T) {
 		for name := range strings.FieldsSeq(c.goldens) {
 			named = append(named, name)
 			if !slices.Contains(there, name) {
-				t.Errorf("%s: there is no golden called %s", c.concept, name)
+				t.Errorf("the concept \"%s\" names the golden script %s, which does not exist: add it to testdata, or correct concepts in concepts_test.go", c.concept, name)
 			}
 		}
 	}
 	for _, name := range there {
 		if !slices.Contains(named, name) {
-			t.Errorf("the golden %s shows nothing that the table names", name)
+			t.Errorf("the golden script %s belongs to no concept: add it to concepts in concepts_test.go", name)
 		}
 	}
 }

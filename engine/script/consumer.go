@@ -52,7 +52,8 @@ func consumerVerbs() []verb {
 var consoleConsumer = same{text: "kafka-console-consumer" + server, props: " --consumer-property ",
 	flags: "topics=--topic group=--group process= host= sink="}
 
-// sameConsumerAdd: the console consumer cannot have partitions of its own and a group.
+// sameConsumerAdd returns the Kafka equivalent of "consumer add". With assign= it returns a Java call, because
+// kafka-console-consumer cannot combine manually assigned partitions with a group.
 func sameConsumerAdd(l *Line) string {
 	text, ok := l.setting("assign")
 	if !ok {
@@ -66,11 +67,11 @@ func sameConsumerAdd(l *Line) string {
 	return "consumer.assign(List.of(" + list[2:] + "))"
 }
 
-// The states of a process, as scripts write them.
+// stateNames holds the name that scripts use for each state of a process.
 var stateNames = [...]string{sim.Running: "running", sim.Frozen: "frozen", sim.Crashed: "crashed", sim.Left: "left"}
 
-// process makes a verb that does something to a consumer's process, from some of its
-// states.
+// processVerb returns a verb that acts on a consumer's process, such as "consumer crash". The verb fails unless
+// the process is in one of the states in from.
 func process(second, text string, do func(*sim.World, *sim.Consumer), from ...sim.State) verb {
 	words := "consumer " + second
 	return verb{words: words, form: "c", example: words + " c1", same: same{text: text}, run: func(r *Runner, a *args) {
@@ -80,7 +81,7 @@ func process(second, text string, do func(*sim.World, *sim.Consumer), from ...si
 	}}
 }
 
-// mayCome fails where a consumer is in none of some states.
+// checkState reports whether a consumer is in one of the states in from. If not, it fails the line.
 func (r *Runner) mayCome(c *sim.Consumer, second string, from []sim.State) bool {
 	for _, s := range from {
 		if c.State() == s {
@@ -98,15 +99,15 @@ func (r *Runner) mayCome(c *sim.Consumer, second string, from []sim.State) bool 
 	return false
 }
 
-// call is what an application gives to its consumer.
+// call holds the arguments that an application passes to a method of its consumer.
 type call struct {
 	now protocol.Time
 	protocol.TopicPartition
 	offset protocol.Offset
 }
 
-// application makes a verb that calls a running consumer as its own application
-// would: with nothing, with a partition, or with a partition and an offset.
+// applicationVerb returns a verb that calls a method of a running consumer, as its application would. The example
+// arguments in words determine what the verb takes: nothing, a partition, or a partition and an offset.
 func application(second, text, words string, do func(m *client.Consumer, a *call) error) verb {
 	form := "cpo"[:1+strings.Count(words, " ")]
 	return verb{words: "consumer " + second, form: form, example: "consumer " + second + " c1" + words, same: same{text: text},
@@ -126,10 +127,10 @@ func application(second, text, words string, do func(m *client.Consumer, a *call
 		}}
 }
 
-const maxGroup = 255 // bytes of a group's name
+const maxGroup = 255 // maximum length of a group name, in bytes
 
-// addConsumer: process and commit are about the application around the consumer, host
-// is shown by describe; everything else is a setting of Kafka's consumer.
+// addConsumer runs "consumer add". Settings such as process and commit configure the application around the
+// consumer, and host appears in group descriptions. The other settings go to the Kafka consumer.
 func addConsumer(r *Runner, a *args) {
 	cfg, sink := r.consumerConfig(a.words[0], a.Settings)
 	if r.check(cfg.Check()) {
@@ -140,7 +141,7 @@ func addConsumer(r *Runner, a *args) {
 	}
 }
 
-// consumerConfig reads the settings of a consumer.
+// consumerConfig builds the configuration of a consumer from the settings of a line.
 func (r *Runner) consumerConfig(name string, settings []Setting) (client.ConsumerConfig, sim.Sink) {
 	cfg := client.DefaultConsumerConfig()
 	sink := sim.NoSink
@@ -155,7 +156,7 @@ func (r *Runner) consumerConfig(name string, settings []Setting) (client.Consume
 			cfg.Host = s.Value
 		case "sink":
 			switch s.Value {
-			case "plain", "": // which is what a reset writes
+			case "plain", "": // resetting the setting writes an empty value
 				sink = sim.PlainSink
 			case "idempotent":
 				sink = sim.IdempotentSink
@@ -184,7 +185,7 @@ func (r *Runner) consumerConfig(name string, settings []Setting) (client.Consume
 	return cfg, sink
 }
 
-// assign takes partitions for a consumer that is no member of its group.
+// assign parses the assign= setting: the partitions that a consumer reads without joining its group.
 func (r *Runner) assign(cfg *client.ConsumerConfig, s Setting) {
 	for _, text := range strings.Split(s.Value, ",") {
 		topic, p := r.splitPartition(text)
@@ -194,7 +195,8 @@ func (r *Runner) assign(cfg *client.ConsumerConfig, s Setting) {
 	}
 }
 
-// subscribe takes names of topics, or a pattern: whatever has characters that no name has.
+// subscribe parses the topics= setting, which is a list of topic names or a pattern. The text is a pattern if it
+// has characters that are not allowed in a topic name.
 func (r *Runner) subscribe(cfg *client.ConsumerConfig, text string) {
 	cfg.Topics, cfg.Pattern = strings.Split(text, ","), ""
 	wrong, right := "", 0
@@ -217,8 +219,8 @@ func (r *Runner) subscribe(cfg *client.ConsumerConfig, text string) {
 	}
 }
 
-// addShare is consumer add for a member of a share group. Whoever says what it does to
-// each record acknowledges explicitly.
+// addShare runs "share add", which is "consumer add" for a member of a share group. The settings acknowledge,
+// fail.key and fail.every switch the consumer to explicit acknowledgement.
 func addShare(r *Runner, a *args) {
 	line := *a.Line
 	line.Settings = append(line.Settings[:len(line.Settings):len(line.Settings)], Setting{Name: "share", Value: "true"})
@@ -235,9 +237,9 @@ func addShare(r *Runner, a *args) {
 	addConsumer(r, &b)
 }
 
-// setConsumer changes settings. How long a record takes changes at once; for all else
-// Kafka needs a new process, and so does this: the old one leaves, and another starts. An
-// empty value goes back to the default.
+// setConsumer runs "consumer set". A change of only the processing time takes effect at once. Any other change
+// restarts the consumer, as in Kafka: the old process leaves and a new process starts. An empty value restores the
+// default.
 func setConsumer(r *Runner, a *args) {
 	c := a.consumer
 	if len(a.Settings) == 0 {
@@ -274,7 +276,7 @@ func sameConsumer(l *Line) string {
 	return "consumer.properties: " + configsText(l) + ", and a new process"
 }
 
-// configsText writes settings as a file of properties has them.
+// configsText formats the settings of a line as Kafka properties, separated by commas.
 func configsText(l *Line) string {
 	list := ""
 	for _, s := range l.Settings {

@@ -10,11 +10,11 @@ import (
 	"partita/engine/table"
 )
 
-// eventsMost bounds the events of one output.
+// eventsMost is the maximum number of events that "show events" prints.
 const eventsMost = 100_000
 
-// showEvents prints every event of this run, from nothing up to now, as a table with tabs
-// between its columns: for a file. The run is done again for it.
+// showEvents prints all events of this run as a tab-separated table, for export to a file. It gets the events by
+// replaying the run in a new world.
 func showEvents(r *Runner, _ *args) {
 	t := r.tape()
 	if t == nil {
@@ -79,7 +79,8 @@ func appendEvent(out []byte, w *sim.World, ev *protocol.Event) []byte {
 	return append(out, '\n')
 }
 
-// printable is text as it is, and anything else as its length: a record batch, say.
+// printable returns b as a string if it is printable text. For other data, such as a record batch, it returns the
+// length.
 func printable(b []byte) string {
 	if !utf8.Valid(b) || strings.ContainsFunc(string(b), func(c rune) bool { return c < ' ' || c == 0x7f }) {
 		return itoa(int64(len(b))) + " bytes"

@@ -9,24 +9,24 @@ import (
 	"partita/engine/sim"
 )
 
-// Each expectation looks and compares; nothing changes. An expectation that does not
-// hold is an error that says what was found. It compares with the last word of its
-// line, or with each of its settings.
+// expectVerbs returns the "expect" verbs for groups, topics and clients. An expectation changes nothing. It
+// compares a current value with the last word of its line, or with each of its settings. A mismatch is an error
+// that includes the value found.
 func expectVerbs() []verb {
 	return []verb{
-		// Without group= it is the group of the consumer named, or else every group; none
-		// stands for nobody.
+		// Without group=, this checks the group of the named consumer, or all groups if no such consumer exists.
+		// The owner "none" means that the partition is unassigned.
 		{words: "expect owner", form: "pw", settings: "group", run: expectOwner, example: "expect owner orders-0 c1 group=billing"},
-		// idle are the members that own no partition.
+		// The setting idle is the number of members that own no partition.
 		settings("group", "g", "state generation members protocol leader lag idle type",
 			"billing state=Stable type=Classic generation=2 members>=3 protocol=range leader=c1 lag<=5 idle=0", groupNow),
-		// Of the whole group, or of one partition.
+		// Checks the lag of the whole group, or of one partition.
 		last("lag", "gw|w", "billing orders-0 3", lagNow),
-		// The next offset to read, or none.
+		// Checks the committed offset, which is the next offset to read, or "none".
 		last("committed", "gpw", "billing orders-0 5", func(r *Runner, a *args) string {
 			return offset(r.standing(a.group, a.at).committed)
 		}),
-		// The next offset that poll returns, or none.
+		// Checks the consumer's position, which is the next offset that poll returns, or "none".
 		last("position", "cpw", "c1 orders-0 5", position),
 		settings("topic", "t", "partitions records", "orders partitions=3 records=12", func(r *Runner, a *args, name string) string {
 			if name == "records" {
@@ -47,11 +47,11 @@ func expectVerbs() []verb {
 			}
 			return offset(a.at.view.LogEnd)
 		}),
-		// The partition of the newest record with a key, or none.
+		// Checks which partition has the newest record with the given key, or "none".
 		last("key", "tww", "orders truck-1 2", func(r *Runner, a *args) string { return r.newest(a.topic, a.words[1]) }),
-		// How many records have a key.
+		// Checks how many records have the given key.
 		last("records", "tww", "orders truck-1 2", func(r *Runner, a *args) string { return itoa(r.count(a.topic, a.words[1])) }),
-		// How often consumers of a group processed one record.
+		// Checks how many times the consumers of a group processed the given record.
 		settings("processed", "gpo", "times", "billing orders-0 5 times=2", func(r *Runner, a *args, _ string) string {
 			return itoa(int64(r.World.Processed(a.group.Name, a.at.id, a.at.Partition, a.offset)))
 		}),
@@ -62,9 +62,9 @@ func expectVerbs() []verb {
 		tally("dropped", func(t *sim.Tally) int64 { return t.Dropped }),
 		{words: "expect order", form: "g", run: expectOrder, example: "expect order billing"},
 		{words: "expect idle", form: "c", run: expectIdle, example: "expect idle c4"},
-		// running, frozen, crashed or left, or, of a running consumer, starting, joining,
-		// syncing, stable, out-of-group or closing; of one that has ended, left, fenced or
-		// failed.
+		// Checks the state of a consumer. A process is running, frozen, crashed or left. A running consumer is
+		// also starting, joining, syncing, stable, out-of-group or closing. A consumer that has ended is left,
+		// fenced or failed.
 		last("state", "cw", "c2 crashed", func(_ *Runner, a *args) string {
 			if a.words[1] == stateNames[sim.Running] && a.consumer.State() == sim.Running {
 				return a.words[1]
@@ -78,11 +78,11 @@ func expectVerbs() []verb {
 
 var failVerbs = []verb{{words: "fails", form: anyWords, settings: "*", run: fails, example: "fails topic create orders"}}
 
-// anyWords is the form of a verb that takes whatever follows.
+// anyWords is the form of a verb that accepts any number of arguments.
 const anyWords = "*"
 
-// expect compares what was found with what was expected of something; empty stands for the
-// whole world.
+// expect fails the line unless got satisfies want. In the error, what names the value and of names its subject,
+// such as a group. An empty of means the whole world.
 func (r *Runner) expect(what, of, got, want string) {
 	if r.checkBound(want); r.err != nil || holds(got, want) {
 		return
@@ -98,7 +98,7 @@ func (r *Runner) expect(what, of, got, want string) {
 	r.lack(sim.Say("{0} of {1}: {2}, expected {3}", what, clip(of), got, want))
 }
 
-// called says what is counted or looked up under a short name.
+// displayNames maps the short name of a value, such as "hw", to the name that error messages use.
 var called = [...][2]string{
 	{"lost", sim.Say("records lost")}, {"skipped", sim.Say("records skipped")}, {"duplicates", sim.Say("records processed again")},
 	{"duplicated", sim.Say("records duplicated")}, {"disorder", sim.Say("records out of order")}, {"disordered", sim.Say("records out of order")},
@@ -112,7 +112,7 @@ var called = [...][2]string{
 	{"leader", sim.Say("leader")}, {"members", sim.Say("members")}, {"partitions", sim.Say("partitions")}, {"records", sim.Say("records")},
 }
 
-// last makes an expectation about the last word of a line.
+// lastWordExpectation returns an "expect" verb that compares the result of got with the last word of the line.
 func last(second, form, example string, got func(r *Runner, a *args) string) verb {
 	words := "expect " + second
 	return verb{words: words, form: form, example: words + " " + example, run: func(r *Runner, a *args) {
@@ -121,7 +121,7 @@ func last(second, form, example string, got func(r *Runner, a *args) string) ver
 	}}
 }
 
-// settings makes an expectation about the settings of a line.
+// settingsExpectation returns an "expect" verb that compares the result of got with each setting of the line.
 func settings(second, form, names, example string, got func(r *Runner, a *args, name string) string) verb {
 	words := "expect " + second
 	return verb{words: words, form: form, settings: names, example: words + " " + example, run: func(r *Runner, a *args) {
@@ -134,7 +134,7 @@ func settings(second, form, names, example string, got func(r *Runner, a *args, 
 	}}
 }
 
-// tally makes an expectation about a group's ledger.
+// tallyExpectation returns an "expect" verb that checks one counter of a group, such as its lost records.
 func tally(second string, of func(*sim.Tally) int64) verb {
 	return last(second, "gw", "billing 2", func(r *Runner, a *args) string {
 		t := r.World.Tally(a.group.Name)
@@ -211,24 +211,24 @@ func position(_ *Runner, a *args) string {
 	return offset(got)
 }
 
-// expectOrder: no owner processed a record after a later one of the same partition, so
-// each key's records were processed in the order in which they were written.
+// expectOrder checks that no consumer processed a record after a later record of the same partition. The records
+// of each key were then processed in the order in which they were written.
 func expectOrder(r *Runner, a *args) {
 	if n := r.World.Tally(a.group.Name).Disorder; n > 0 {
 		r.lack(sim.Say("{0} of {1} came after a later one of the same partition", plural(n, "record"), a.group.Name))
 	}
 }
 
-// expectIdle: a member of its group, without a partition.
+// expectIdle checks that a consumer is a stable member of its group and owns no partition.
 func expectIdle(r *Runner, a *args) {
 	c := a.consumer
 	r.expect("state", c.Name, state(c), machineStates[client.Stable])
 	r.expect("number of partitions", c.Name, itoa(int64(len(c.View().Partitions))), "0")
 }
 
-// fails runs the rest of its line, prints why it was refused, and is itself an error when it
-// was not. Kafka's name of an error code before the rest is the only one that will do. An
-// expectation fails when it does not hold, not when it cannot be looked at.
+// fails runs the rest of its line and prints the error. It is itself an error if the rest succeeds. If a Kafka
+// error code comes first, the rest must fail with that code. A malformed expectation does not count as the
+// expected failure.
 func fails(r *Runner, a *args) {
 	rest, code := Line{Words: a.Words[1:], Settings: a.Settings}, ""
 	if first := rest.Words[0]; len(rest.Words) > 1 && !strings.ContainsAny(first, "abcdefghijklmnopqrstuvwxyz") {
@@ -241,8 +241,8 @@ func fails(r *Runner, a *args) {
 	r.failed(rest.String(), code)
 }
 
-// failed takes back the error of the line at hand, and is an error without one, or with
-// another than was expected.
+// requireFailure prints and clears the error of the current line. It fails the line if no error occurred, or if
+// the error does not begin with code.
 func (r *Runner) failed(line, code string) {
 	err := r.err
 	r.err = nil

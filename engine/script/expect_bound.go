@@ -7,9 +7,11 @@ import (
 	"partita/engine/sim"
 )
 
-// An expectation wants a word, or a bound: lag<=5, members>=3, leader!=c1.
+// This file compares values for "expect". An expected value is an exact word or a comparison, as in lag<=5,
+// members>=3 or leader!=c1.
 
-// holds compares what was found with what is wanted. No bound holds for what is not there.
+// satisfies reports whether got matches want, which is an exact word or a comparison. The value "none" satisfies
+// no comparison.
 func holds(got, want string) bool {
 	sign, bound := signed(want)
 	if sign == 0 {
@@ -20,7 +22,8 @@ func holds(got, want string) bool {
 	return sign == '!' && got != bound && got != "none" || err == nil && (sign == '<' && n <= limit || sign == '>' && n >= limit)
 }
 
-// signed takes the sign from what is wanted: <, > or !, and 0 for a word.
+// splitSign splits an expected value such as "<=5" into its sign ('<', '>' or '!') and its operand. The sign is 0
+// for an exact word.
 func signed(want string) (sign byte, bound string) {
 	if len(want) > 1 && want[1] == '=' && strings.IndexByte("<>!", want[0]) >= 0 {
 		return want[0], want[2:]
@@ -28,8 +31,8 @@ func signed(want string) (sign byte, bound string) {
 	return 0, want
 }
 
-// checkBound fails for signs that compare nothing, as in >5, and where a number is to be compared
-// with what is none.
+// checkBound fails the line if want has an unsupported operator, as in >5, or if <= or >= is not followed by a
+// number.
 func (r *Runner) checkBound(want string) {
 	sign, bound := signed(want)
 	if sign == 0 && len(want) > 1 && strings.IndexByte("<>=!", want[0]) >= 0 || sign != 0 && sign != '!' && strings.Trim(bound, "0123456789") != "" {
@@ -41,6 +44,6 @@ func noBound(text string) string {
 	return sim.Say("{0} is not a comparison: <= and >= take a number, as in lag<=5", clip(text))
 }
 
-// short says what keeps an expectation from holding, as the page reads it: it has the words
-// for people (web/ui/lang/goals.ts).
+// shortfallText describes why a goal is not reached yet. The page parses this format and turns it into a sentence
+// for users (web/ui/lang/goals.ts).
 func short(name, got, want string) string { return name + " is " + got + ", goal: " + want }

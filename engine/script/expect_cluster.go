@@ -8,7 +8,7 @@ import (
 	"partita/engine/sim"
 )
 
-// clusterExpectations are those about brokers, replicas, transactions and custody.
+// clusterExpectations returns the "expect" verbs for brokers, replicas, transactions and custody.
 func clusterExpectations() []verb {
 	return []verb{
 		last("leader", "pw", "orders-0 102", func(_ *Runner, a *args) string { return brokerText(a.at.view.Leader) }),
@@ -29,9 +29,9 @@ func clusterExpectations() []verb {
 			}
 			return "none"
 		}),
-		// A transactional id, as its coordinator knows it.
+		// Checks the transaction coordinator's state for a transactional id.
 		settings("txn", "w", "state epoch partitions", "t1 state=Ongoing epoch=0 partitions=2", txnNow),
-		// What a producer's client says of its transaction: Java's names for its states.
+		// Checks the transaction state in the producer. The states have the names that the Java client uses.
 		last("producer", "dw", "p1 IN_TRANSACTION", func(_ *Runner, a *args) string { return a.producer.View().State.String() }),
 		settings("custody", "po", "producer acked replicated aborted copy late", "orders-0 5 producer=p1 acked=true replicated=true", custodyNow),
 		settings("ledger", "", "sent acked failed appended lost skipped duplicated disordered unknown", "lost=0 duplicated=0 disordered=0", ledgerNow),
@@ -42,7 +42,7 @@ func clusterExpectations() []verb {
 	}
 }
 
-// brokerText writes a broker's id, none for -1.
+// brokerText formats a broker id. It returns "none" for -1.
 func brokerText(id int32) string { return offset(protocol.Offset(id)) }
 
 func (r *Runner) replicas(at *place, which func(v *engine.ReplicaView) bool) string {
@@ -58,7 +58,8 @@ func (r *Runner) replicas(at *place, which func(v *engine.ReplicaView) bool) str
 
 func eligibleReplica(v *engine.ReplicaView) bool { return v.Eligible }
 
-// inSync is whether a replica is in the ISR, or may lead without.
+// inSyncText returns "true" if a replica is in the ISR, "eligible" if it is an eligible leader replica, and
+// "false" otherwise.
 func inSync(v *engine.ReplicaView) string {
 	if v.Eligible {
 		return "eligible"
@@ -179,8 +180,8 @@ func ledgerNow(r *Runner, _ *args, name string) string {
 	return itoa(t.Disordered)
 }
 
-// expectAlarm compares with the setting behind the newest verdict that turned bad, or
-// none.
+// expectAlarm checks which setting allowed the newest breach, such as a lost or duplicated record. The value is
+// "none" if no breach has occurred.
 func expectAlarm(r *Runner, a *args) {
 	got := "none"
 	if list := r.World.Breaches(); len(list) > 0 {

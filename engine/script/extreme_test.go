@@ -9,8 +9,8 @@ import (
 	"partita/engine/sim"
 )
 
-// TestNoClientSettingHoldsTimeStill: with every setting of a client at the ends of what it
-// may be, time passes, and not too much happens in it.
+// TestNoClientSettingHoldsTimeStill sets each client setting to extreme values. It checks that simulated time
+// still advances within a limited amount of work.
 func TestNoClientSettingHoldsTimeStill(t *testing.T) {
 	consumer, producer := client.DefaultConsumerConfig(), client.DefaultProducerConfig()
 	for _, kind := range []struct {
@@ -35,18 +35,18 @@ func TestNoClientSettingHoldsTimeStill(t *testing.T) {
 					}
 				}
 				if run(kind.line+s.Name+"="+value) != nil {
-					continue // it may not have that value
+					continue // the setting does not accept this value
 				}
 				if err := run("advance 10s"); err != nil {
-					t.Errorf("%s%s=%s: %v", kind.line, s.Name, value, err)
+					t.Errorf("after %s%s=%s, time does not advance by 10 s: %v", kind.line, s.Name, value, err)
 				}
 			}
 		}
 	}
 }
 
-// TestNoLoopHoldsTimeStill lets a rebalance last while links have no latency. An application that goes back to records
-// after a failed commit must let time pass.
+// TestNoLoopHoldsTimeStill checks that simulated time advances during a long rebalance with zero latency. An
+// application that re-reads records after a failed commit must not loop within one instant.
 func TestNoLoopHoldsTimeStill(t *testing.T) {
 	for _, app := range []string{"commit=before", "commit=after", "commit=auto", "commit=after fail.every=3 on.error=retry",
 		"output=copies processing.guarantee=exactly_once", "output=copies commit=after", "commit=after threads=2"} {

@@ -1,11 +1,11 @@
 package script
 
-// Fault is a line that breaks something, and the lines that end that.
+// Fault is a script line that injects a fault, together with the lines that end the fault.
 type Fault struct{ Line, Ends string }
 
-// Faults are the lines that break a broker, what lies between it and others, or a consumer: here broker 102
-// and c1. The swarm breaks and mends brokers by this table, and tests ask of each line whether it is true,
-// whether Why tells, and whether the swarm ever meets it.
+// Faults lists the faults of brokers, network links and consumers, using broker 102 and consumer c1 as examples.
+// The swarm uses this table to break and repair brokers. Tests check that each fault has an effect, that Why
+// explains it, and that the swarm injects it.
 var Faults = [...]Fault{
 	{"broker crash 102", "broker start 102"},
 	{"broker crash 102 unsynced", "broker start 102"},

@@ -9,15 +9,15 @@ import (
 	"partita/engine/sim"
 )
 
-// sound are the verbs about brokers, links and consumers that break nothing: settings, who there is, and
-// what an application asks of its consumer.
+// harmlessVerbs lists the broker, link and consumer verbs that inject no fault. They change settings, add or
+// remove consumers, or call a consumer's methods.
 var sound = []string{
 	"broker config", "link", "consumer add", "consumer set", "consumer remove",
 	"consumer commit", "consumer seek", "consumer pause", "consumer resume",
 }
 
-// TestFaultsHaveAnEnd: each verb about a broker, a link or a consumer is in the table of faults, as what breaks
-// something or as what ends that, or it is sound.
+// TestFaultsHaveAnEnd checks that each broker, link and consumer verb either starts or ends a fault in Faults, or
+// is listed in harmlessVerbs.
 func TestFaultsHaveAnEnd(t *testing.T) {
 	learn.Do(learnVerbs)
 	known := slices.Clone(sound)
@@ -32,12 +32,12 @@ func TestFaultsHaveAnEnd(t *testing.T) {
 			continue
 		}
 		if !slices.Contains(known, words) {
-			t.Errorf("%s: if it breaks something, Faults (fault.go) has to say what ends that; if not, this test that it is sound", words)
+			t.Errorf("the verb %s is not classified: if it injects a fault, add it to Faults in fault.go with the line that ends the fault; otherwise add it to harmlessVerbs in fault_test.go", words)
 		}
 	}
 }
 
-// TestFaults: each line of the table breaks something, and what ends it does.
+// TestFaults checks that each line in Faults breaks something, and that its Ends lines restore the earlier state.
 func TestFaults(t *testing.T) {
 	for _, f := range Faults {
 		r := Runner{World: sim.New(sim.Config{Seed: 1})}
@@ -45,7 +45,7 @@ func TestFaults(t *testing.T) {
 			t.Helper()
 			for line := range strings.Lines(lines) {
 				if _, err := r.Run(strings.TrimSpace(line)); err != nil {
-					t.Fatalf("%s: %s: %v", f.Line, line, err)
+					t.Fatalf("fault %s: the line %s failed: %v", f.Line, line, err)
 				}
 			}
 		}
@@ -53,16 +53,16 @@ func TestFaults(t *testing.T) {
 		well := health(r.World)
 		run(f.Line + "\nadvance 10s")
 		if health(r.World) == well {
-			t.Errorf("%s breaks nothing: %s", f.Line, well)
+			t.Errorf("the fault %s has no effect, the state is still: %s", f.Line, well)
 		}
 		run(f.Ends + "\nadvance 30s")
 		if now := health(r.World); now != well {
-			t.Errorf("%s does not end %s:\n%s\nbefore:\n%s", strings.ReplaceAll(f.Ends, "\n", ", "), f.Line, now, well)
+			t.Errorf("%s does not end the fault %s, got state:\n%s\nwant:\n%s", strings.ReplaceAll(f.Ends, "\n", ", "), f.Line, now, well)
 		}
 	}
 }
 
-// health is how brokers, networks and consumers are, whoever is the controller.
+// health returns the state of all brokers, links and consumers as text. It ignores which broker is the controller.
 func health(w *sim.World) string {
 	brokers := w.Engine().Brokers(nil)
 	for i := range brokers {

@@ -7,18 +7,18 @@ import (
 	"partita/engine/sim"
 )
 
-// Entry is one line of a script file, and what it printed when the file was written: that
-// stands below it, indented by four spaces.
+// Entry is one line of a script file together with its recorded output. In the file, the output follows the line
+// and is indented by four spaces.
 type Entry struct {
-	Number  int // of the line, from 1
+	Number  int // line number in the file, starting at 1
 	Line    string
-	Printed string // without the indentation; empty when nothing stands there
+	Printed string // the recorded output without its indentation; may be empty
 }
 
 const indent = "    "
 
-// Entries reads a script file. What is indented at its top belongs to a line 0 that says
-// nothing.
+// Entries parses a script file. Indented text at the top of the file becomes the output of an empty entry with the
+// number 0.
 func Entries(text string) (list []Entry) {
 	if text == "" {
 		return nil
@@ -40,7 +40,7 @@ func Entries(text string) (list []Entry) {
 	return list
 }
 
-// String writes an entry as a file has it.
+// String returns the entry in the format of a script file.
 func (e *Entry) String() string {
 	text := e.Line + "\n"
 	if e.Printed != "" {
@@ -49,8 +49,8 @@ func (e *Entry) String() string {
 	return text
 }
 
-// Differs compares what the line has printed now with what stands in the file: the first
-// line of each that is not the same. A side that has ended gives "(nothing)".
+// Differs compares printed with the recorded output, and returns the first line that differs from each. If one
+// output has no such line, "(nothing)" is returned in its place.
 func (e *Entry) Differs(printed string) (now, had string, differs bool) {
 	if printed == e.Printed {
 		return "", "", false
@@ -69,12 +69,12 @@ func (e *Entry) Differs(printed string) (now, had string, differs bool) {
 	return at(a), at(b), true
 }
 
-// past is how much memory the past of a file's world may take, in bytes.
+// maxHistoryBytes is the memory limit for the timeline of a standalone runner.
 const past = 8 << 20
 
-// Alone gives a runner an empty world with its past kept, and with somebody who reads its
-// sentences. From each client to the cluster it takes latencyMs: 10 in the world that a script
-// file is written for, none in a page's.
+// NewStandalone returns a runner with an empty world that records its timeline and generates its explanatory
+// sentences. latencyMs is the one-way latency between clients and the cluster. Script files are written for 10,
+// and the page uses 0.
 func Alone(seed uint64, latencyMs int64) *Runner {
 	r := &Runner{World: sim.New(sim.Config{Seed: seed, LatencyMs: latencyMs})}
 	r.World.OnNote = func(protocol.Time, sim.Tone, string) {}

@@ -8,11 +8,11 @@ import (
 	"partita/engine/sim"
 )
 
-// TestFull: lines and Kafka's tools say why they are refused by a cluster without memory, and may
-// make room.
+// TestFull checks that script lines and Kafka's tools report the reason when the cluster is out of memory, and
+// that deleting a topic still works.
 func TestFull(t *testing.T) {
 	if sim.Plain(sim.NoMemory) != engine.NoMemory {
-		t.Error("people are told something else than clients")
+		t.Error("sim.NoMemory and engine.NoMemory differ: give both the same text")
 	}
 	w := sim.New(sim.Config{Seed: 1})
 	r := &Runner{World: w}
@@ -27,7 +27,7 @@ func TestFull(t *testing.T) {
 		"kafka-topics --create --topic more", "kafka-consumer-groups --reset-offsets --group audit --topic orders --to-earliest --execute",
 	} {
 		if out, err := r.Run(line); !strings.Contains(out, engine.NoMemory) && (err == nil || !strings.Contains(err.Error(), engine.NoMemory)) {
-			t.Errorf("%s: %v %s", line, err, out)
+			t.Errorf("%s: got error %v and output %s, want the out-of-memory message", line, err, out)
 		}
 	}
 	if _, err := r.Run("topic delete orders"); err != nil {

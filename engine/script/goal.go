@@ -9,9 +9,9 @@ import (
 	"partita/engine/sim"
 )
 
-// A goal is a sentence for people, and what expect would take: it is reached when that holds,
-// after it did not (sim.Goal says it exactly). Until then it says what is still missing. A promise
-// has to hold all the time.
+// goalVerbs are the verbs for goals and promises. A goal is a sentence for the user plus a condition in the syntax
+// of expect. It is reached when the condition changes from false to true (see sim.Goal). Until then it reports
+// what is missing. A promise is a goal whose condition must stay true.
 var goalVerbs = []verb{
 	{words: "goal", form: anyWords, settings: "*", run: setGoal, example: `goal "Three consumers share the partitions" group billing members=3 state=Stable`},
 	{words: "promise", form: anyWords, settings: "*", run: setGoal, example: `promise "No record is lost" ledger lost=0`},
@@ -21,16 +21,17 @@ var goalVerbs = []verb{
 
 func setGoal(r *Runner, a *args) {
 	second := a.Line.word(2)
-	if second != "expect" && !expects(second) && !strings.Contains(a.Words[1], " ") { // it was forgotten, or its quotes were
+	// The sentence is missing, or the quotes around it are.
+	if second != "expect" && !expects(second) && !strings.Contains(a.Words[1], " ") {
 		r.fail(sim.Say(`a {0} begins with a sentence in quotes: {1} "All is read" group billing lag=0`, a.Words[0], a.Words[0]))
 	}
 	if len(r.World.Goals()) == sim.GoalsMost {
 		r.fail(sim.Say("there are 32 goals, and a run has no more"))
 	}
-	if second == "expect" { // as in a script that checks itself
+	if second == "expect" { // allow an optional "expect" before the condition
 		a.Words = slices.Delete(append(a.Words[:0:0], a.Words...), 2, 3)
 	}
-	r.checkBound(a.Words[len(a.Words)-1]) // also of what is not there yet
+	r.checkBound(a.Words[len(a.Words)-1]) // check the syntax even if the group or topic does not exist yet
 	for i := range a.Settings {
 		r.checkBound(a.Settings[i].Value)
 		r.checkCount(a.Settings[i].Name, a.Settings[i].Value)
@@ -44,7 +45,8 @@ func setGoal(r *Runner, a *args) {
 	}
 	says, l := a.Words[1], *a.Line
 	l.Words = append([]string{"expect"}, l.Words[2:]...)
-	judge := &Runner{World: r.World, aims: true} // it is asked while another runner is at work
+	// Goals need their own runner, because they are evaluated while r runs a line.
+	judge := &Runner{World: r.World, aims: true}
 	if judge.do(&l); !judge.unmet {
 		r.check(judge.err)
 	}
@@ -60,17 +62,18 @@ func wellAfter(r *Runner, a *args) {
 	}
 }
 
-// counts are what is compared with a number.
+// counts lists the names whose values are numbers.
 const counts = " members generation lag partitions records start end hw lso leo epoch times committed position duplicates lost skipped revoked dropped sent failed acked duplicated disordered disorder "
 
-// checkCount fails where something that is counted is never to be what a goal wants.
+// checkCount fails the line if a goal compares a numeric value with text, because that goal could never be
+// reached.
 func (r *Runner) checkCount(name, want string) {
 	if _, bound := signed(want); strings.Contains(counts, " "+name+" ") && bound != "none" && strings.Trim(bound, "0123456789") != "" {
 		r.fail(sim.Say("{0} is not a number, and {1} needs one: this goal could never be reached", clip(want), name))
 	}
 }
 
-// expects reports whether a word may follow expect.
+// isExpectation reports whether "expect" followed by word is a verb.
 func expects(word string) bool {
 	return lists.Any(len(verbs), func(i int) bool {
 		first, second, _ := strings.Cut(verbs[i].words, " ")
@@ -78,7 +81,8 @@ func expects(word string) bool {
 	})
 }
 
-// missing says what keeps a condition from holding, as a phrase; empty: it holds.
+// whyUnmet returns a translatable phrase that says why a condition is false. It returns "" if the condition is
+// true.
 func (r *Runner) missing(condition string) string {
 	r.err = nil
 	l, err := Parse(condition)
@@ -91,7 +95,7 @@ func (r *Runner) missing(condition string) string {
 	return Told(r.err)
 }
 
-// showGoals prints the goals in their order, and what is missing.
+// showGoals prints each goal, whether it is reached, and what is still missing.
 func showGoals(r *Runner, _ *args) {
 	r.row("", "goal", "reached", "missing")
 	goals := r.World.Goals()
@@ -110,7 +114,8 @@ func showGoals(r *Runner, _ *args) {
 	r.table(4)
 }
 
-// towardsGoals does a line, and says which goals were reached meanwhile, unless trace has.
+// runAndReportGoals runs a line and prints the goals that were reached during it. With trace on it prints no
+// goals, because the trace already shows them.
 func (r *Runner) towardsGoals(line string) {
 	var before [sim.GoalsMost]bool
 	goals := r.World.Goals()

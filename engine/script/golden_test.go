@@ -16,9 +16,9 @@ var goldens embed.FS
 
 var rewrite = flag.Bool("rewrite", false, "write what the goldens print now; commit only what you understand")
 
-// TestGoldens runs every script of testdata and compares what each line prints with
-// what stands indented below it. The digest at the end of each covers every event, so
-// that the same file passing natively and under js/wasm means equal bytes.
+// TestGoldens runs every script in testdata and compares the output of each line with the indented text below it.
+// Each script ends with a digest of all events. So if a script passes both natively and under js/wasm, both builds
+// produce identical events.
 func TestGoldens(t *testing.T) {
 	files, err := goldens.ReadDir("testdata")
 	if err != nil {
@@ -40,7 +40,7 @@ func TestGoldens(t *testing.T) {
 					t.Fatal(err)
 				}
 			case !t.Failed():
-				t.Errorf("%s is not written as -rewrite writes it", name)
+				t.Errorf("%s is not in the canonical format: run go test ./engine/script -run TestGoldens -rewrite", name)
 			}
 		})
 	}
@@ -53,10 +53,10 @@ func play(t *testing.T, name, text string) string {
 	for _, e := range script.Entries(text) {
 		printed, err := runner.Run(e.Line)
 		if err != nil {
-			t.Errorf("%s:%d: %s\n%s", name, e.Number, e.Line, err)
+			t.Errorf("%s:%d: the line %s failed:\n%s", name, e.Number, e.Line, err)
 		}
 		if now, had, differs := e.Differs(printed); differs && !*rewrite {
-			t.Errorf("%s:%d: %s\nprinted: %s\n    had: %s\nSee it all with -rewrite and git diff.", name, e.Number, e.Line, now, had)
+			t.Errorf("%s:%d: %s\n got: %s\nwant: %s\nTo see all differences, run go test ./engine/script -run TestGoldens -rewrite, then git diff.", name, e.Number, e.Line, now, had)
 		}
 		e.Printed = printed
 		out.WriteString(e.String())
@@ -65,7 +65,7 @@ func play(t *testing.T, name, text string) string {
 		}
 	}
 	if last != "digest" {
-		t.Errorf("%s does not end with digest", name)
+		t.Errorf("%s does not end with digest: add that line, then run go test ./engine/script -run TestGoldens -rewrite", name)
 	}
 	if err := runner.World.Engine().Check(); err != nil {
 		t.Error(err)

@@ -33,9 +33,9 @@ func deleteGroup(r *Runner, a *args) {
 	}
 }
 
-// resetGroup moves a committed offset of a group without members: to a number, or to
-// the earliest or latest offset there is. The group may be one that nobody has seen yet: so
-// it is prepared for its first start.
+// resetGroup runs "group reset", which sets a committed offset of a group without members. The target is an
+// offset, earliest, latest, a time or a shift. The group need not exist yet, so this can also prepare its first
+// start.
 func resetGroup(r *Runner, a *args) {
 	g, there := r.World.Engine().Group(a.words[0])
 	if !there {
@@ -51,7 +51,7 @@ func resetGroup(r *Runner, a *args) {
 	case byTime:
 		r.World.Call(&protocol.ListOffsets{Topic: at.id, Partition: at.Partition, Timestamp: r.World.Wall() - int64(r.World.Now()) + r.duration(time)}, func(reply *protocol.Reply) {
 			if offset = reply.Offset; offset < 0 {
-				offset = at.view.HighWatermark // there is nothing as late as that
+				offset = at.view.HighWatermark // no record is at or after that time
 			}
 		})
 	case byShift:
@@ -79,9 +79,9 @@ func resetGroup(r *Runner, a *args) {
 	}
 }
 
-// forgetOffset deletes a committed offset of a group that does not use its topic now.
+// forgetOffset deletes a committed offset. The group must not be subscribed to the topic.
 func forgetOffset(r *Runner, a *args) {
-	if a.group.Kind == protocol.GroupShare { // it forgets whole topics
+	if a.group.Kind == protocol.GroupShare { // a share group can only delete the offsets of a whole topic
 		r.codesCall(&protocol.DeleteShareOffsets{Group: a.group.Name, Topics: []string{a.at.Topic}})
 		return
 	}

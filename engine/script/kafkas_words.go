@@ -2,15 +2,16 @@ package script
 
 import "strings"
 
-// People know Kafka's tools and its documentation, and write --partitions, num.partitions or
-// replication.factor. A setting by such a name is taken as the one that it stands for here.
+// This file accepts Kafka's names for script settings. Users who know Kafka's tools and documentation write
+// --partitions, num.partitions or replication.factor, and get the matching script setting.
 
-// understand gives settings that Kafka's tools have as options the names that they have here.
+// normalizeSettings replaces Kafka's option names in the settings of a line with the script's names.
 func (s *same) understand(l *Line) {
 	for i := range l.Settings {
 		set := &l.Settings[i]
 		name := s.own(set.Name)
-		if name == "replicas" && len(set.Value) == 1 { // how many; a broker's id has three digits
+		// A single digit is a replication factor, because broker ids have three digits.
+		if name == "replicas" && len(set.Value) == 1 {
 			name = "replication"
 		}
 		if _, twice := l.setting(name); name != "" && !twice {
@@ -19,8 +20,8 @@ func (s *same) understand(l *Line) {
 	}
 }
 
-// own is the setting behind an option of Kafka's tools, or behind the broker's default for it; empty
-// for anything else.
+// scriptName returns the script setting that matches an option of a Kafka tool (--partitions) or a broker default
+// (num.partitions). It returns "" if no setting matches.
 func (s *same) own(name string) string {
 	name = strings.TrimPrefix(strings.TrimPrefix(strings.TrimLeft(name, "-"), "num."), "default.")
 	name = strings.ReplaceAll(name, ".", "-")
@@ -32,8 +33,8 @@ func (s *same) own(name string) string {
 	return ""
 }
 
-// option is what to write for --partitions 3, which stands at a place of a line; empty when that is
-// no option.
+// settingForOption returns the script form of the option at word index at, such as "partitions=3" for
+// "--partitions 3". It returns "" if that word is not a known option.
 func (s *same) option(l *Line, at int) string {
 	word := l.Words[at]
 	if own := s.own(word); own != "" && strings.HasPrefix(word, "--") {

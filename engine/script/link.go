@@ -17,7 +17,7 @@ func linkVerbs() []verb {
 		faulty("duplicate", "10%", func(f *sim.Faults, n, _ int64) { f.Duplicate = n }),
 		faulty("reorder", "10%", func(f *sim.Faults, n, _ int64) { f.Reorder = n }),
 		faulty("delay", "10% by=500ms", func(f *sim.Faults, n, by int64) {
-			if f.Delay, f.DelayMs = n, by; n == 0 { // it is over, and no fault is left
+			if f.Delay, f.DelayMs = n, by; n == 0 { // 0% ends the fault, so clear the delay too
 				f.DelayMs = 0
 			}
 		}),
@@ -27,8 +27,8 @@ func linkVerbs() []verb {
 	}
 }
 
-// cutLink cuts, or heals, what joins two brokers or a client and the brokers. out is
-// from the first that is named to the second, in is back.
+// cutLink runs "link cut" and "link heal", between two brokers or between a client and brokers. The direction
+// "out" is from the first named end to the second, and "in" is the reverse.
 func cutLink(r *Runner, a *args) {
 	cut := a.Words[1] == "cut"
 	out, in := r.directions(a)
@@ -64,8 +64,8 @@ func cutLink(r *Runner, a *args) {
 	}
 }
 
-// directions tells what direction= is about: out is requests, in the answers to them; without it,
-// both.
+// directions parses the direction= setting: "out" selects requests and "in" selects responses. Without the
+// setting, both are selected.
 func (r *Runner) directions(a *args) (out, in bool) {
 	direction, given := a.setting("direction")
 	out, in = direction != "in", direction != "out"
@@ -89,8 +89,9 @@ func (r *Runner) noClient(name string) string {
 	return m.text()
 }
 
-// faulty makes a verb that sets one kind of fault of a client's links, to all brokers or
-// to one, both ways or one. 0 ends it. Two of them may choose the next requests of a name instead.
+// faultVerb returns a verb that sets one kind of fault on a client's links. The fault applies to one broker or
+// all, in one direction or both, and the value 0 ends it. "link drop" and "link delay" also accept a request name
+// instead of a percentage.
 func faulty(second, example string, set func(f *sim.Faults, n, by int64)) verb {
 	words := "link " + second
 	known, chooses := "direction", second == "drop" || second == "delay"
@@ -137,7 +138,8 @@ func faulty(second, example string, set func(f *sim.Faults, n, by int64)) verb {
 		}}
 }
 
-// choose drops or delays the next requests of a name, or with direction=in the answers.
+// setRequestFault drops or delays a client's next requests with a given name. With direction=in it drops or delays
+// their responses instead.
 func (r *Runner) choose(a *args, next sim.RequestFault) {
 	next.Times = 1
 	if text, ok := a.setting("times"); ok {
@@ -155,7 +157,7 @@ func (r *Runner) choose(a *args, next sim.RequestFault) {
 	}
 }
 
-// percent reads 10% or 2.5% as thousandths.
+// percent parses a percentage such as 10% or 2.5% and returns it in thousandths.
 func (r *Runner) percent(text string) int64 {
 	number, _ := strings.CutSuffix(text, "%")
 	n, ok := thousandths(number)
@@ -165,7 +167,7 @@ func (r *Runner) percent(text string) int64 {
 	return n / 100
 }
 
-// skew sets a client's clock ahead, or behind.
+// skew sets a client's wall clock ahead or behind by a duration.
 func skew(r *Runner, a *args) {
 	text, behind := strings.CutPrefix(a.words[1], "-")
 	ms := r.duration(strings.TrimPrefix(text, "+"))

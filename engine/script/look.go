@@ -10,16 +10,17 @@ import (
 	"partita/engine/sim"
 )
 
-// standing is where a group stands in one partition.
+// groupPartition is the state of a consumer group in one partition.
 type standing struct {
 	protocol.TopicPartition
-	owner     string          // empty: nobody
-	committed protocol.Offset // -1: none
-	end       protocol.Offset // that a consumer is told: the high watermark
+	owner     string          // the member that owns the partition; empty if unassigned
+	committed protocol.Offset // -1 if the group has no committed offset
+	end       protocol.Offset // the high watermark, which consumers see as the end of the log
 	lag       int64           // see engine.PartitionView.Lag
 }
 
-// standings lists what a group owns or has committed: topics in the order of creation.
+// groupPartitions returns the partitions that a group owns or has a committed offset for. Topics are in the order
+// of their creation.
 func (r *Runner) standings(g *engine.GroupView) (list []standing) {
 	e := r.World.Engine()
 	members := e.Members(g.ID, nil)
@@ -46,7 +47,7 @@ func (r *Runner) standings(g *engine.GroupView) (list []standing) {
 	return list
 }
 
-// standing is where a group stands in one partition; the owner is left out.
+// groupPartitionAt returns the state of a group in one partition, without the owner.
 func (r *Runner) standing(g *engine.GroupView, at *place) standing {
 	s := standing{TopicPartition: at.TopicPartition, committed: -1}
 	if o, ok := r.World.Engine().Committed(g.ID, at.Topic, at.Partition); ok {
@@ -64,7 +65,7 @@ func (r *Runner) lag(g *engine.GroupView) (lag int64) {
 	return lag
 }
 
-// idle names the members of a group that own no partition.
+// idleMembers returns the names of the group members that own no partition.
 func (r *Runner) idle(g *engine.GroupView) (names []string) {
 	members := r.World.Engine().Members(g.ID, nil)
 	for i := range members {
@@ -75,7 +76,7 @@ func (r *Runner) idle(g *engine.GroupView) (names []string) {
 	return names
 }
 
-// offsets is the number of offsets of a topic from log start to log end.
+// offsetCount returns the number of offsets between log start and log end, summed over all partitions of a topic.
 func (r *Runner) offsets(t *engine.TopicView) (n int64) {
 	for p := range t.Partitions {
 		v, _ := r.World.Engine().Partition(t.ID, protocol.Partition(p))
@@ -84,8 +85,7 @@ func (r *Runner) offsets(t *engine.TopicView) (n int64) {
 	return n
 }
 
-// records calls visit for the records of a partition from an offset on, until it
-// returns false.
+// visitRecords calls visit for each record of a partition, starting at the offset from, until visit returns false.
 func (r *Runner) records(id protocol.TopicID, p protocol.Partition, from protocol.Offset, visit func(o protocol.Offset, at int64, rec *batch.Record) bool) {
 	for {
 		bytes, code := r.World.Engine().Read(id, p, from, 1<<16)
@@ -110,12 +110,13 @@ func (r *Runner) records(id protocol.TopicID, p protocol.Partition, from protoco
 	}
 }
 
-// seenMost is how many of the newest offsets of a partition a goal looks at, and how many of its
-// oldest records: compaction keeps those of a key for which nothing newer came.
+// seenMost limits how much of a partition a goal about a key reads: this many of the newest offsets, and this many
+// of the oldest records. The oldest records matter because compaction keeps a record until its key is written
+// again.
 const seenMost = 256
 
-// newest finds the partition of the newest record with a key, by timestamp, or none.
-// Of equal times the higher partition counts. A goal asks that often: see seenMost.
+// partitionOfKey returns the partition of the record with the given key and the newest timestamp, or "none". On a
+// tie the higher partition wins. Goals call this often, so they read only part of the log (see seenMost).
 func (r *Runner) newest(t *engine.TopicView, key string) string {
 	found, latest := protocol.Offset(-1), int64(0)
 	r.keyed(t, key, func(p protocol.Partition, at int64) {
@@ -126,13 +127,13 @@ func (r *Runner) newest(t *engine.TopicView, key string) string {
 	return offset(found)
 }
 
-// count finds how many records have a key; a goal sees as many as newest does.
+// countKey returns the number of records with the given key. Goals read only part of the log (see seenMost).
 func (r *Runner) count(t *engine.TopicView, key string) (n int64) {
 	r.keyed(t, key, func(protocol.Partition, int64) { n++ })
 	return n
 }
 
-// keyed visits the records of a topic with a key, with their partitions and timestamps.
+// visitKey calls visit with the partition and timestamp of each record in a topic that has the given key.
 func (r *Runner) keyed(t *engine.TopicView, key string, visit func(p protocol.Partition, at int64)) {
 	for p := range protocol.Partition(t.Partitions) {
 		v, _ := r.World.Engine().Partition(t.ID, p)
@@ -155,7 +156,7 @@ func (r *Runner) keyed(t *engine.TopicView, key string, visit func(p protocol.Pa
 	}
 }
 
-// offset writes an offset, and none for -1.
+// offset formats an offset. It returns "none" for a negative offset.
 func offset(o protocol.Offset) string {
 	if o < 0 {
 		return "none"
@@ -163,7 +164,7 @@ func offset(o protocol.Offset) string {
 	return itoa(int64(o))
 }
 
-// text shows bytes of a key or value, null for nil.
+// text returns a record's key or value as shortened text, or "null" for nil.
 func text(b []byte) string {
 	if b == nil {
 		return "null"
@@ -171,11 +172,11 @@ func text(b []byte) string {
 	return clip(string([]rune(string(b))))
 }
 
-// row adds cells to the table at hand.
+// row adds cells to the table that r.table prints next.
 func (r *Runner) row(cells ...string) { r.cells = append(r.cells, cells...) }
 
-// table prints the table at hand, whose first row is a title, in columns: numbers to
-// the right.
+// table prints the cells collected by row in aligned columns. The first row is the header. Numeric columns are
+// aligned to the right.
 func (r *Runner) table(columns int) {
 	width := make([]int, columns)
 	for i, cell := range r.cells {

@@ -2,8 +2,8 @@ package script
 
 import "strings"
 
-// meant finds the word of a list, separated by ", ", that somebody may have meant: one letter is
-// wrong, too much, missing, or in the place of its neighbour. Empty: there is none.
+// spellingSuggestion returns the entry of list that differs from word by one typo, or "" if none does. A typo is a
+// wrong, extra or missing letter, or two swapped neighbours. The entries of list are separated by ", ".
 func meant(word, list string) string {
 	for one := range strings.SplitSeq(list, ", ") {
 		if slip(word, one) {

@@ -5,13 +5,14 @@ import (
 	"partita/engine/sim"
 )
 
-// memberVerbs are about members of groups that are run from elsewhere.
+// memberVerbs are the verbs for group members that are not simulated: real Kafka clients and browser tabs.
 var memberVerbs = []verb{
 	{words: "member freeze", form: "gw", run: freezeMember, example: "member freeze billing kcat", same: same{text: "kill -STOP, of the process of @3"}},
 	{words: "member thaw", form: "ww", run: thawMember, example: "member thaw billing kcat", same: same{text: "kill -CONT, of the process of @3"}},
 }
 
-// freezeMember holds back what a client from elsewhere, or a browser tab, asks of the brokers.
+// freezeMember runs "member freeze": the brokers stop answering the requests of a real Kafka client or a browser
+// tab.
 func freezeMember(r *Runner, a *args) {
 	m := r.member(a.group, a.words[1])
 	switch {
@@ -26,8 +27,8 @@ func freezeMember(r *Runner, a *args) {
 	}
 }
 
-// groupOfOutsider is the group in which a client from elsewhere has that client id; empty
-// when there is none.
+// groupOfOutsider returns the group of the external (not simulated) member with the given client id, or "" if no
+// such member exists.
 func (r *Runner) groupOfOutsider(clientID string) (group string) {
 	e := r.World.Engine()
 	e.Groups(func(g engine.GroupView) bool {
@@ -41,8 +42,8 @@ func (r *Runner) groupOfOutsider(clientID string) (group string) {
 	return group
 }
 
-// member finds a member by its member id, its group.instance.id or, where it is the only
-// one of that name, its client id; nil when there is none.
+// member finds a group member by its member id, group.instance.id or client id. A client id must be unique in the
+// group. If the lookup fails, member fails the line and returns nil.
 func (r *Runner) member(g *engine.GroupView, word string) *engine.MemberView {
 	all := r.World.Engine().Members(g.ID, nil)
 	missing := missing{what: sim.Say("member"), name: word}
@@ -67,7 +68,7 @@ func (r *Runner) member(g *engine.GroupView, word string) *engine.MemberView {
 	return found
 }
 
-// thawMember lets one go on. Its group may be gone by now.
+// thawMember runs "member thaw", which resumes a frozen member. The member's group may no longer exist.
 func thawMember(r *Runner, a *args) {
 	missing := missing{what: sim.Say("frozen member"), name: a.words[1]}
 	for i, o := range r.World.Outsiders() {

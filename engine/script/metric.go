@@ -6,7 +6,7 @@ import (
 	"partita/engine/sim"
 )
 
-// Metrics have the names that Kafka's clients and brokers report them by.
+// metricVerbs returns the verbs for metrics. A metric has the same name as in Kafka's clients and brokers.
 func metricVerbs() []verb {
 	return []verb{
 		{words: "metric", form: "w|w", run: follow, example: "metric records-lag-max billing"},
@@ -34,13 +34,15 @@ func follow(r *Runner, a *args) {
 		r.fail(sim.Say("{0} is of the whole cluster: write only {1}", name, "metric "+name))
 	case of == "" && !all:
 		r.fail(sim.Say("{0} is of a {1}: name it after the metric", name, about))
-	case of != "" && (about == "group" && r.group(of) == nil || about == "topic" && r.topic(of) == nil || about == "producer" && r.producer(of) == nil): // who says so
+	// The lookup has already failed the line if the group, topic or producer does not exist.
+	case of != "" && (about == "group" && r.group(of) == nil || about == "topic" && r.topic(of) == nil || about == "producer" && r.producer(of) == nil):
 	default:
 		r.World.Follow(name, of)
 	}
 }
 
-// newest is the newest value of a metric, in whole numbers; none while nobody reports it.
+// newestValue returns the newest value of a metric, rounded to an integer, or "none" if the metric has no current
+// value.
 func newest(m *sim.Metric) string {
 	if len(m.Values) == 0 || m.Values[len(m.Values)-1] == sim.NoValue {
 		return "none"

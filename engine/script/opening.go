@@ -1,11 +1,12 @@
 package script
 
-// Opening is the script of the playground as a visitor finds it: three partitions in
-// motion, one group that shares the work and one that is some records behind. Latency is long,
-// so that records are seen on their way, and timeouts are short, so that nobody waits
-// for them. The six keys lie two in each of three partitions, and one in each of six.
-// A poll takes ten records, so that a consumer with a backlog still polls within max.poll.interval.ms.
-// It ends with the clock past the first rebalances.
+// Opening is the script that sets up the playground for a new visitor. It has a topic with three active
+// partitions, one group that shares the work, and one group that lags a little.
+//
+// Latency is high, so that records are visible in transit. Timeouts are short, so that visitors need not wait for
+// them. The six keys spread evenly over three partitions, and also over six. A poll returns at most ten records,
+// so that a consumer with a backlog still polls within max.poll.interval.ms. The last line advances the clock past
+// the first rebalances.
 const Opening = `cluster group.consumer.session.timeout.ms=8s group.consumer.heartbeat.interval.ms=2s
 link latency=400ms
 topic create orders partitions=3

@@ -8,24 +8,24 @@ import (
 	"partita/engine/sim"
 )
 
-// Bounds of one line.
+// These constants limit the size of one script line.
 const (
 	MaxLine     = 64 << 10 // bytes
 	MaxSettings = 64
 	maxWords    = 64
 )
 
-// Line is one parsed line: words, then settings, each in its order.
+// Line is a parsed script line: its words and its settings, both in the order written.
 type Line struct {
 	Words    []string
 	Settings []Setting
 }
 
-// Setting is name=value.
+// Setting is one name=value pair of a line.
 type Setting struct{ Name, Value string }
 
-// Parse takes a line apart. A line that says nothing has no words. Errors begin with
-// the column, in characters from 1, at which something is wrong.
+// Parse splits a line into words and settings. A blank line or a comment has no words. A syntax error begins with
+// its column, counted in characters from 1.
 func Parse(text string) (Line, error) {
 	p := parser{text: text}
 	var l Line
@@ -69,7 +69,7 @@ type parser struct {
 	at   int
 }
 
-// skipBlanks moves to the next word; false at the end of the line or a comment.
+// skipBlanks moves to the next word. It returns false at the end of the line or at a comment.
 func (p *parser) skipBlanks() bool {
 	for p.at < len(p.text) && blank(p.text[p.at]) {
 		p.at++
@@ -79,8 +79,8 @@ func (p *parser) skipBlanks() bool {
 
 func blank(c byte) bool { return c == ' ' || c == '\t' || c == '\r' }
 
-// token reads a word, or the value of a setting together with its name. A bound without a
-// name, as in expect lag billing <=5, is a word.
+// token reads the next word or setting. For a setting it returns the value in word, and the name. A comparison
+// without a name, such as <=5 in "expect lag billing <=5", is a word.
 func (p *parser) token() (word, name string, err error) {
 	start := p.at
 	for p.at < len(p.text) {
@@ -92,7 +92,7 @@ func (p *parser) token() (word, name string, err error) {
 		case c == '=':
 			end := p.at
 			p.at++
-			if strings.IndexByte("<>!", p.text[end-1]) >= 0 { // lag<=5: the sign is part of the value
+			if strings.IndexByte("<>!", p.text[end-1]) >= 0 { // in lag<=5, the operator is part of the value
 				end--
 				p.at = end
 			}
@@ -124,7 +124,7 @@ func (p *parser) value() (string, error) {
 	return p.text[start:p.at], nil
 }
 
-// quoted reads up to the closing quote. \" and \\ stand for themselves.
+// quoted reads a string up to its closing quote. A backslash escapes a quote or another backslash.
 func (p *parser) quoted() (string, error) {
 	open := p.at
 	var out []byte
@@ -153,7 +153,7 @@ func (p *parser) fail(at int, text string) error {
 	return refusal(sim.Say("column {0}: {1}", strconv.Itoa(p.column(at)), text))
 }
 
-// clip shortens what somebody wrote, for an error that quotes it.
+// clip shortens user input to 40 characters, for use in an error message.
 func clip(s string) string {
 	const most = 40
 	if utf8.RuneCountInString(s) <= most {
@@ -162,7 +162,7 @@ func clip(s string) string {
 	return string([]rune(s)[:most]) + "…"
 }
 
-// word gives the i-th word, empty when there are fewer.
+// word returns the i-th word of the line, or "" if the line is shorter.
 func (l *Line) word(i int) string {
 	if i < len(l.Words) {
 		return l.Words[i]
@@ -170,7 +170,7 @@ func (l *Line) word(i int) string {
 	return ""
 }
 
-// setting finds a setting by name.
+// setting returns the value of the named setting, and whether the line has that setting.
 func (l *Line) setting(name string) (string, bool) {
 	for _, s := range l.Settings {
 		if s.Name == name {
@@ -180,7 +180,7 @@ func (l *Line) setting(name string) (string, bool) {
 	return "", false
 }
 
-// String writes a line as Parse reads it, with quotes where they are needed.
+// String formats the line so that Parse can read it back. It adds quotes where they are needed.
 func (l *Line) String() string {
 	var out []byte
 	for i, w := range l.Words {

@@ -34,7 +34,8 @@ func onProducer(second, text string, do func(*sim.World, *sim.Producer)) verb {
 	return verb{words: words, form: "d", example: words + " p1", same: same{text: text}, run: func(r *Runner, a *args) { do(r.World, a.producer) }}
 }
 
-// freezing is onProducer for Kafka clients from elsewhere, too, by their client id.
+// freezeVerb returns the verb "producer freeze" or "producer thaw". Unlike other producer verbs, these also accept
+// the client id of a real Kafka client.
 func freezing(second, text string, do func(*sim.World, *sim.Producer)) verb {
 	v := onProducer(second, text, do)
 	v.form, v.run = "w", func(r *Runner, a *args) {
@@ -50,7 +51,7 @@ func freezing(second, text string, do func(*sim.World, *sim.Producer)) verb {
 	return v
 }
 
-// transaction makes a verb that calls a producer as its application would.
+// transactionVerb returns a verb that calls a transaction method of a producer, as its application would.
 func transaction(second, method string, do func(*client.Producer, protocol.Time) error) verb {
 	words := "producer " + second
 	return verb{words: words, form: "d", example: words + " p1", same: same{text: "producer." + method + "()"}, run: func(r *Runner, a *args) {
@@ -60,7 +61,7 @@ func transaction(second, method string, do func(*client.Producer, protocol.Time)
 	}}
 }
 
-// sendBy writes one record with a producer of ours, as send does with the console's.
+// sendBy runs "producer send", which writes one record through the named simulated producer.
 func sendBy(r *Runner, a *args) {
 	topic := a.producer.Generator().Topic
 	if t := r.writable(topic); t != nil {
@@ -70,9 +71,10 @@ func sendBy(r *Runner, a *args) {
 	}
 }
 
-const maxValue = 1024 // bytes of a setting and of a producer's value pattern
+const maxValue = 1024 // maximum length in bytes of a setting's value, including a producer's value pattern
 
-// generate takes a setting that says what a producer makes; false for any other.
+// applyGeneratorSetting applies a setting that controls which records a producer generates, such as rate or keys.
+// It returns false for any other setting.
 func (r *Runner) generate(gen *sim.Generator, s Setting) bool {
 	switch s.Name {
 	case "topic":
@@ -104,15 +106,15 @@ func (r *Runner) generate(gen *sim.Generator, s Setting) bool {
 	return true
 }
 
-// short refuses a setting that is too long to be meant.
+// checkLength fails the line if the value of a setting is longer than maxValue.
 func (r *Runner) short(s Setting) {
 	if len(s.Value) > maxValue {
 		r.fail(sim.Say("{0} has at most 1024 bytes", s.Name))
 	}
 }
 
-// addProducer: topic, rate, keys and value say what it makes; everything else is a
-// setting of Kafka's producer.
+// addProducer runs "producer add". The settings topic, rate, keys, value and transaction control the generated
+// records. The other settings go to the Kafka producer.
 func addProducer(r *Runner, a *args) {
 	cfg, gen := r.producerConfig(a.words[0], a.Settings)
 	if r.check(cfg.Check()) {
@@ -121,7 +123,7 @@ func addProducer(r *Runner, a *args) {
 	}
 }
 
-// producerConfig reads the settings of a producer, and what it makes.
+// producerConfig builds the configuration of a producer and its record generator from the settings of a line.
 func (r *Runner) producerConfig(name string, settings []Setting) (client.ProducerConfig, sim.Generator) {
 	gen := sim.Generator{Rate: 1000, Value: "{n}"}
 	cfg := client.DefaultProducerConfig()
@@ -142,8 +144,8 @@ func (r *Runner) producerConfig(name string, settings []Setting) (client.Produce
 	return cfg, gen
 }
 
-// setProducer changes what a producer makes, at once; for a setting of Kafka's it takes a
-// new process, as with Kafka. An empty value goes back to the default.
+// setProducer runs "producer set". A change to the generated records takes effect at once. A change to a Kafka
+// setting restarts the producer, as in Kafka. An empty value restores the default.
 func setProducer(r *Runner, a *args) {
 	p := a.producer
 	all := merged(p.Settings, a.Settings)
@@ -164,7 +166,7 @@ func setProducer(r *Runner, a *args) {
 	}
 }
 
-// generates reports whether a line changes only what a producer makes.
+// changesOnlyGenerator reports whether a line only sets values of the record generator, such as rate or keys.
 func generates(l *Line) bool {
 	for _, s := range l.Settings {
 		if !strings.Contains(" "+look(ours[:], "producer add")+" ", " "+s.Name+" ") || s.Value == "" {
@@ -181,7 +183,8 @@ func sameProducer(l *Line) string {
 	return "producer.properties: " + configsText(l) + ", and a new process"
 }
 
-// merged is a settings text with some settings changed; those with an empty value are gone.
+// mergeSettings applies the changed settings to a text of name=value pairs and returns the new text. A change with
+// an empty value removes the setting.
 func merged(text string, changed []Setting) string {
 	old, _ := Parse(text)
 	for _, s := range changed {

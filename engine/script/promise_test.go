@@ -16,18 +16,19 @@ metric records-lag-max billing
 advance 30s
 promise "Nobody waits" wait billing <=3`
 
-// watched is all that somebody on call sees.
+// watched returns, as text, the state that an on-call exercise shows: metrics, goals and the time of recovery.
 func watched(w *sim.World) string {
 	return fmt.Sprintf("%+v %v %d", w.Metrics(), w.Goals(), w.Well())
 }
 
-// TestFiguresAreTheSameInSlices: however time is cut up, and after going back.
+// TestFiguresAreTheSameInSlices checks that metrics and promises are the same whether the world advances in one
+// step, in many small steps, or again after seeking back.
 func TestFiguresAreTheSameInSlices(t *testing.T) {
 	whole := newRunner()
 	run(t, whole, onCall+"\nadvance 10s\nconsumer set c1 process=10ms\nadvance 2m")
 	want := watched(whole.World)
 	if len(whole.World.Metrics()[0].Values) != 31 || whole.World.Well() < 45_000 {
-		t.Fatalf("one sees %s", want)
+		t.Fatalf("got %s, want 31 values of the first metric and a recovery at 45000 or later", want)
 	}
 	slices := newRunner()
 	run(t, slices, onCall)
@@ -43,44 +44,45 @@ func TestFiguresAreTheSameInSlices(t *testing.T) {
 		}
 	}
 	if got := watched(slices.World); got != want {
-		t.Errorf("in slices one sees\n%s\nand at once\n%s", got, want)
+		t.Errorf("advancing in small steps: got\n%s\nwant, as in one step:\n%s", got, want)
 	}
 	run(t, whole, "seek 20s\nseek 165s")
 	if got := watched(whole.World); got != want {
-		t.Errorf("after going back and forth one sees\n%s\nand before\n%s", got, want)
+		t.Errorf("after seeking back and forward: got\n%s\nwant\n%s", got, want)
 	}
 }
 
-// TestPromisesCanBeBrokenAgain: a goal stays reached, and a promise does not.
+// TestPromisesCanBeBrokenAgain checks that a kept promise can be broken again, unlike a goal, which stays reached.
 func TestPromisesCanBeBrokenAgain(t *testing.T) {
 	r := newRunner()
 	run(t, r, onCall)
 	if at := r.World.Goals()[0].Reached; at != -1 {
-		t.Fatalf("a group that is too slow keeps its promise since %d", at)
+		t.Fatalf("the group is too slow: got the promise kept since %d, want -1", at)
 	}
 	run(t, r, "consumer set c1 process=10ms\nadvance 30s")
 	kept := r.World.Goals()[0].Reached
 	if kept < 35_000 || r.World.Well() != -1 {
-		t.Errorf("kept since %d, and well since %d: half a minute has not passed", kept, r.World.Well())
+		t.Errorf("got the promise kept since %d and Well() = %d, want 35000 or later and -1, because 30 s have not passed yet", kept, r.World.Well())
 	}
 	run(t, r, "advance 30s")
 	if r.World.Well() != kept {
-		t.Errorf("kept since %d, and well since %d", kept, r.World.Well())
+		t.Errorf("the promise is kept since %d, but Well() = %d, want the same time", kept, r.World.Well())
 	}
 	run(t, r, "consumer crash c1\nadvance 10s")
 	if g := r.World.Goals()[0]; g.Reached != -1 || r.World.Well() != -1 {
-		t.Errorf("nobody reads, and the promise is kept since %d", g.Reached)
+		t.Errorf("after the only consumer crashed: got the promise kept since %d, want -1 for the promise and for Well()", g.Reached)
 	}
 }
 
-// TestTimesOfWeeks: a run may last for as long as offsets are kept, and one goes back in it.
+// TestTimesOfWeeks checks that a run can last for weeks, longer than offsets are retained, and that seeking back
+// still works.
 func TestTimesOfWeeks(t *testing.T) {
 	r := newRunner()
 	run(t, r, "advance 15d\nadvance 1m\nseek 1296000000ms")
 	if now := r.World.Now(); now != 15*86_400_000 {
-		t.Errorf("after 15 days it is %d", now)
+		t.Errorf("after seeking to day 15: got time %d, want 1296000000", now)
 	}
 	if _, err := r.Run("advance 999999999999d"); err == nil {
-		t.Error("a time that no number holds is taken")
+		t.Error("advance accepted a duration that overflows int64, want an error")
 	}
 }

@@ -6,8 +6,8 @@ import (
 	"testing"
 )
 
-// TestOverQuotaGetsEveryRecord reads a backlog over a quota with each kind of consumer. The consumer
-// must be slow, and must process each record once and in order.
+// TestOverQuotaGetsEveryRecord checks that each kind of consumer can read a backlog under a fetch quota. The
+// consumer must be throttled, and must process each record once and in order.
 func TestOverQuotaGetsEveryRecord(t *testing.T) {
 	readers := map[string]string{
 		"classic":  "consumer add c1 group=g topics=orders auto.offset.reset=earliest group.protocol=classic",
@@ -16,7 +16,8 @@ func TestOverQuotaGetsEveryRecord(t *testing.T) {
 		"share":    "group config g share.auto.offset.reset=earliest\nshare add c1 group=g topics=orders",
 	}
 	for name, reader := range readers {
-		for _, batches := range []string{"linger.ms=0", "linger.ms=2s", "linger.ms=20s batch.size=60000"} { // the last is larger than the window
+		// The last setting makes batches that are larger than the quota allows in one window.
+		for _, batches := range []string{"linger.ms=0", "linger.ms=2s", "linger.ms=20s batch.size=60000"} {
 			for _, quota := range []string{"consumer_byte_rate=1000", "consumer_byte_rate=1000 request_percentage=1"} {
 				t.Run(name+" "+batches+" "+quota, func(t *testing.T) {
 					r := newRunner()
@@ -41,7 +42,8 @@ advance 10m`)
 	}
 }
 
-// TestQuotaStarvesNoPartition writes faster than the quota lets a consumer read. Each partition gets its turn.
+// TestQuotaStarvesNoPartition checks that a throttled consumer reads from every partition, even if records arrive
+// faster than its quota allows.
 func TestQuotaStarvesNoPartition(t *testing.T) {
 	for partitions := 2; partitions <= 6; partitions++ {
 		for _, reader := range []string{"consumer add c1 auto.offset.reset=earliest", "share add c1"} {

@@ -6,10 +6,10 @@ import (
 	"partita/engine/sim"
 )
 
-// refusal is why a line did not work, as a phrase.
+// refusal is the error of a failed line. Its text is a translatable phrase (see sim.Say).
 type refusal = sim.Refusal
 
-// Told is an error of Run as a phrase, for those who show it in another language.
+// ErrorPhrase returns an error from Run as a translatable phrase, for callers that show it in the user's language.
 func Told(err error) string {
 	if e, ok := errors.AsType[refusal](err); ok {
 		return string(e)
@@ -17,8 +17,8 @@ func Told(err error) string {
 	return err.Error()
 }
 
-// notNow is what to say where the broker that would answer is not up.
+// notNow is the error text for a request whose responsible broker is not available.
 var notNow = sim.Say("the broker in charge cannot answer now. Kafka's own tool would keep asking for a minute: let some time pass, then try again")
 
-// refuses is what to say where a cluster gives no reason.
+// refuses is the error text for a request that the cluster rejects without a reason.
 var refuses = sim.Say("the cluster refuses this")

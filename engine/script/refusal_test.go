@@ -9,7 +9,7 @@ import (
 	"partita/engine/statetest"
 )
 
-// TestRefusals checks that what is wrong is said, and what to do.
+// TestRefusals checks that the error for a bad line says what is wrong and what to do.
 func TestRefusals(t *testing.T) {
 	r := newRunner()
 	for _, line := range []string{
@@ -60,7 +60,7 @@ func TestRefusals(t *testing.T) {
 		{"group delete audit", "GROUP_ID_NOT_FOUND: no group called audit"},
 		{"expect owner orders c1", "orders is not a partition: write the topic, a dash and the number"},
 		{"expect ledger", "expect ledger needs a setting, as in: expect ledger lost=0"},
-		{"fails expect ledger", "expect ledger needs a setting"}, // badly written is not untrue
+		{"fails expect ledger", "expect ledger needs a setting"}, // a syntax error does not satisfy "fails"
 		{"expect owner orders-7 c1", "there is no orders-7: orders has the partitions 0 to 2"},
 		{"advance", "advance needs more words, as in: advance 500ms"},
 		{"advance 40d", "one line advances by at most 30 days"},
@@ -77,13 +77,13 @@ func TestRefusals(t *testing.T) {
 	r.Live = true
 	for _, line := range []string{"advance 1s", "settle", "play", "pause", "speed 2"} {
 		if _, err := r.Run(line); err == nil || !strings.HasPrefix(err.Error(), "this room follows the wall clock") {
-			t.Errorf("%s in a live room: %v", line, err)
+			t.Errorf("%s in a live room: got error %v, want one that begins with \"this room follows the wall clock\"", line, err)
 		}
 	}
 }
 
-// TestKafkasWords: what Kafka's tools and its documentation call a setting is understood, and three
-// replicas are no broker 3.
+// TestKafkasWords checks that "topic create" accepts the setting names of Kafka's tools and documentation. It also
+// checks that replicas=3 means three replicas, not broker 3.
 func TestKafkasWords(t *testing.T) {
 	for _, settings := range []string{
 		"replicas=3 partitions=2", "replication.factor=3 num.partitions=2", "--replication-factor=3 --partitions=2",
@@ -95,12 +95,12 @@ func TestKafkasWords(t *testing.T) {
 			"expect replicas orders-1 102,103,101",
 		} {
 			if _, err := r.Run(line); err != nil {
-				t.Errorf("%s: %s: %v", settings, line, err)
+				t.Errorf("with the settings %s, the line %s failed: %v", settings, line, err)
 			}
 		}
 	}
 	if got := script.Equivalent("topic create orders replicas=3"); !strings.HasSuffix(got, " --topic orders --replication-factor 3") {
-		t.Errorf("Kafka's tool would be told %s", got)
+		t.Errorf("got the Kafka equivalent %s, want one that ends with --replication-factor 3", got)
 	}
 }
 
@@ -108,7 +108,7 @@ func TestOpening(t *testing.T) {
 	r := newRunner()
 	for _, line := range strings.Split(script.Opening, "\n") {
 		if _, err := r.Run(line); err != nil {
-			t.Fatalf("%s: %v", line, err)
+			t.Fatalf("the line %s of Opening failed: %v", line, err)
 		}
 	}
 	for _, line := range []string{
@@ -118,7 +118,7 @@ func TestOpening(t *testing.T) {
 		"expect duplicates billing 0",
 	} {
 		if _, err := r.Run(line); err != nil {
-			t.Errorf("%s: %v", line, err)
+			t.Errorf("after Opening, %s failed: %v", line, err)
 		}
 	}
 	flights := 0
@@ -127,11 +127,11 @@ func TestOpening(t *testing.T) {
 		r.World.Flights(func(*sim.Flight) { flights++ })
 	}
 	if flights < 100 {
-		t.Errorf("only %d flights were seen in 6 s", flights)
+		t.Errorf("got %d sightings of records in transit in 6 s, want at least 100", flights)
 	}
 }
 
-// TestTenThousandLines runs a long script in which clients come and go.
+// TestTenThousandLines checks that a long script that keeps adding and removing clients runs without errors.
 func TestTenThousandLines(t *testing.T) {
 	r := newRunner()
 	lines := []string{"topic create orders partitions=3"}
@@ -147,8 +147,9 @@ func TestTenThousandLines(t *testing.T) {
 			"consumer remove c2",
 			"producer remove p1",
 			"settle",
-			"advance 10s",                       // the session of c1 runs out
-			"expect partition orders-0 start=0") // billing comes and goes: a group without members and offsets does not last
+			"advance 10s", // let the session of c1 expire
+			// Check a partition and not the group: a group without members and offsets is deleted.
+			"expect partition orders-0 start=0")
 	}
 	for n, line := range lines {
 		if _, err := r.Run(line); err != nil {

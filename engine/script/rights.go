@@ -7,19 +7,21 @@ import (
 	"partita/engine/sim"
 )
 
-// Who may do what in a room that others come to. Presenters may do everything. Participants
-// look, take a seat and send records; what that means stands here: for lines and for Kafka
-// clients. What they and Kafka's tools may ask the cluster stands in protocol/about.go.
+// This file defines the permissions in a shared room, for script lines and for Kafka clients. Presenters may do
+// everything. Participants may look, take a seat and send records. engine/protocol/about.go defines which requests
+// participants may send, also through Kafka's tools.
 
-// Lines by their first words: those of participants, and those that are for presenters only.
+// These lists hold the first words of the lines that participants may run, and of the lines that only presenters
+// may run.
 const (
 	participantsLines = " digest expect help send show why "
 	presentersLines   = " acl advance broker clear cluster compare consumer elect fails fork goal group link member metric next other pause" +
 		" play producer promise quota reassign records seat seek settle share skew speed step topic trace undo user well "
 )
 
-// Asks says what a presenter asks a cluster for, as the beginning of a line that does the same, or
-// else by Kafka's name of the request. It is empty for what participants may ask, and for what no client can.
+// PresenterAction describes a request that only presenters may send. It returns the beginning of the equivalent
+// script line, or else Kafka's name for the request. It returns "" if participants may send the request, or if no
+// client can.
 func Asks(cmd protocol.Command) string {
 	switch c := cmd.(type) {
 	case *protocol.CreateTopic:
@@ -59,10 +61,9 @@ func Asks(cmd protocol.Command) string {
 	return ""
 }
 
-// ParticipantsRules are lines that let Kafka clients do the same where access rules hold and
-// only what a rule allows may be done. Presenters are the brokers' super.users. As in Kafka, who may Read
-// a group may speak for every member of it, and so may take tabs out of theirs; tabs may not (package
-// room).
+// ParticipantsRules is a script that creates the ACLs for participants' Kafka clients, in a cluster that denies by
+// default. Presenters are the brokers' super.users. As in Kafka, a client with Read on a group can act for any
+// member, so it can remove a tab from its group. Tabs cannot do that (see package room).
 const ParticipantsRules = `acl allow * Read topic:*
 acl allow * Write topic:*
 acl allow * DescribeConfigs topic:*
@@ -73,11 +74,11 @@ acl allow * IdempotentWrite cluster
 acl allow * Describe cluster
 acl allow * DescribeConfigs cluster`
 
-// ForPresenters is why a participant may not do something, and who may.
+// ForPresenters is the error text for a participant who tries something that only presenters may do.
 var ForPresenters = sim.Say("only presenters can do this: participants can look, take a seat and send records. Whoever runs the server has the link that makes you a presenter")
 
-// permit sees to it that a participant's line does no more than it may, and gives what ends
-// that.
+// restrictCommands makes the world reject the commands that participants may not send. It returns a function that
+// removes the restriction.
 func (r *Runner) permit() (end func()) {
 	r.World.Permit = func(cmd protocol.Command) bool {
 		if !protocol.About(cmd).Participants {
@@ -88,7 +89,7 @@ func (r *Runner) permit() (end func()) {
 	return func() { r.World.Permit = nil }
 }
 
-// mayWrite tells whether whoever has written a line may send records, and fails if not.
+// mayWrite fails the line if its author is muted. It reports whether the line is still free of errors.
 func (r *Runner) mayWrite() bool {
 	if r.Muted != "" {
 		r.fail(r.Muted)
@@ -96,7 +97,8 @@ func (r *Runner) mayWrite() bool {
 	return r.err == nil
 }
 
-// permitted tells whether whoever has written a line may run it, and fails if not.
+// permitted fails the line if its author is not allowed to run it. It reports whether the line is still free of
+// errors.
 func (r *Runner) permitted(l *Line) bool {
 	if r.Participant && !strings.Contains(participantsLines, " "+l.Words[0]+" ") {
 		r.fail(ForPresenters)

@@ -11,7 +11,8 @@ import (
 	"partita/engine/sim"
 )
 
-// TestRightsOfLines: every verb stands in one of the two lists, and nothing else does.
+// TestRightsOfLines checks that every verb is in exactly one of participantsLines and presentersLines, and that
+// the lists contain only verbs.
 func TestRightsOfLines(t *testing.T) {
 	learn.Do(learnVerbs)
 	nouns := map[string]bool{}
@@ -19,18 +20,18 @@ func TestRightsOfLines(t *testing.T) {
 		noun := verbs[i].noun()
 		nouns[noun] = true
 		if strings.Contains(participantsLines, " "+noun+" ") == strings.Contains(presentersLines, " "+noun+" ") {
-			t.Errorf("%s has to be participants' or presenters' in rights.go", noun)
+			t.Errorf("%s must be in exactly one of participantsLines and presentersLines: edit rights.go", noun)
 		}
 	}
 	for _, noun := range strings.Fields(participantsLines + presentersLines) {
 		if !nouns[noun] {
-			t.Errorf("rights.go speaks of %s, which is no verb", noun)
+			t.Errorf("%s is not a verb: remove it from the lists in rights.go", noun)
 		}
 	}
 }
 
-// aboutOrders fills a command so that it is about something that exists: each name is "orders", each topic is
-// the first one, and each list has one element. Rights are checked before the other values.
+// aboutOrders fills a command so that it refers to things that exist: each name is "orders", each topic id is 1,
+// and each list has one element. The other values do not matter, because permissions are checked first.
 func aboutOrders(v reflect.Value) {
 	switch {
 	case !v.CanSet():
@@ -48,11 +49,11 @@ func aboutOrders(v reflect.Value) {
 	}
 }
 
-// machines are commands that no client can give: only lines do.
+// machines lists the commands that only script lines can issue. No client can send them.
 const machines = " Authenticate CrashBroker StopBroker StartBroker PauseBroker ResumeBroker SlowBroker FillDisk CutLink HealLink "
 
-// TestRightsOfCommands: there is a decision about every command of the engine, and the access
-// rules of Kafka clients say the same.
+// TestRightsOfCommands checks that, for every engine command, the ACLs in ParticipantsRules agree with the
+// Participants flag in engine/protocol/about.go.
 func TestRightsOfCommands(t *testing.T) {
 	w := sim.New(sim.Config{Broker: []protocol.ConfigEntry{{Name: "authorizer.class.name", Value: "StandardAuthorizer"}, {Name: "super.users", Value: sim.Admin}}})
 	r := &Runner{World: w}
@@ -61,7 +62,8 @@ func TestRightsOfCommands(t *testing.T) {
 			t.Fatal(line, err)
 		}
 	}
-	commands := []protocol.Command{&protocol.InitProducerID{}} // without a transactional id it takes another right
+	// InitProducerID needs a different permission without a transactional id, so test that case too.
+	commands := []protocol.Command{&protocol.InitProducerID{}}
 	for m := range reflect.TypeFor[protocol.Handler]().Methods() {
 		if cmd := reflect.New(m.Type.In(0).Elem()); !strings.Contains(machines, " "+m.Name+" ") {
 			aboutOrders(cmd.Elem())
@@ -77,14 +79,14 @@ func TestRightsOfCommands(t *testing.T) {
 		w.OnReply = func(reply *protocol.Reply) { code = denial(reply) }
 		w.Submit(sim.ExternalBase, 1, cmd)
 		if denied := code != protocol.None; denied == participants || (Asks(cmd) == "") != participants {
-			t.Errorf("%s has Participants: %v, the access rules of participants answer %v, and it is told as %q. Correct its Right or Participants "+
+			t.Errorf("%s has Participants: %v, but ParticipantsRules give the code %v and PresenterAction returns %q. Correct its Right or Participants "+
 				"in engine/protocol/about.go. If no client can send it, add it to machines in engine/script/rights_test.go", name, participants, code, Asks(cmd))
 		}
 	}
 }
 
-// TestParticipant: a participant's lines do what they may, Kafka's tools among them, and leave
-// the cluster as it was where they may not.
+// TestParticipant checks that a participant can run the permitted script lines and Kafka tools. All other lines
+// must fail and leave the cluster unchanged.
 func TestParticipant(t *testing.T) {
 	r := &Runner{World: sim.New(sim.Config{})}
 	for _, line := range []string{"topic create orders partitions=2", "consumer add c1 group=billing topics=orders", "settle"} {
@@ -97,7 +99,7 @@ func TestParticipant(t *testing.T) {
 		"kafka-topics --list", "kafka-topics --describe --topic orders", "kafka-configs --describe --entity-type topics --entity-name orders", "kafka-consumer-groups --describe --group billing",
 		"kafka-transactions list", "echo hello | kafka-console-producer --topic orders", "kafka-console-consumer --topic orders --from-beginning", "kcat -L"} {
 		if _, err := r.Run(line); err != nil {
-			t.Errorf("%s: %v", line, err)
+			t.Errorf("a participant ran %s: got error %v, want success", line, err)
 		}
 	}
 	before := r.World.Engine().Digest()
@@ -107,20 +109,19 @@ func TestParticipant(t *testing.T) {
 		"kafka-consumer-groups --delete-offsets --group billing --topic orders", "kafka-transactions forceTerminateTransaction --transactionalId t",
 		"kafka-leader-election --election-type preferred --all-topic-partitions"} {
 		if _, err := r.Run(line); err == nil || !strings.Contains(err.Error(), "only presenters") {
-			t.Errorf("%s: %v", line, err)
+			t.Errorf("a participant ran %s: got error %v, want \"only presenters\"", line, err)
 		}
 	}
 	if r.World.Engine().Digest() != before {
-		t.Error("something has changed")
+		t.Error("the digest changed, want no effect from a participant's rejected lines")
 	}
 	r.Participant = false
 	if _, err := r.Run("kafka-topics --delete --topic orders"); err != nil {
-		t.Error("a presenter after a participant:", err)
+		t.Error("a presenter cannot delete a topic after a participant used the runner:", err)
 	}
 }
 
-// denial is the code with which a reply refuses for lack of a right, wherever it stands; None
-// if it does not.
+// denial searches all fields of a reply for an authorization error and returns its code, or None.
 func denial(reply *protocol.Reply) (found protocol.Code) {
 	var walk func(v reflect.Value)
 	walk = func(v reflect.Value) {
@@ -151,7 +152,8 @@ func denial(reply *protocol.Reply) (found protocol.Code) {
 	return found
 }
 
-// fromPages tells whether a page's consumer can send a command: whether it has a codec.
+// fromPages reports whether a consumer in a browser tab can send a command, which requires that the command has a
+// codec.
 func fromPages(cmd protocol.Command) (can bool) {
 	defer func() { can = recover() == nil }()
 	codec.AppendCommand(nil, cmd)

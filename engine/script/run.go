@@ -9,65 +9,66 @@ import (
 	"partita/engine/tools"
 )
 
-// Clock is the clock of a room that has one of its own, which people can stop.
+// Clock controls the clock of a room whose time users can start, stop and speed up.
 type Clock interface {
 	Play()
-	PlayFor(ms protocol.Time) // and stand then
+	PlayFor(ms protocol.Time) // runs the clock for ms, then pauses it
 	Pause()
-	SetSpeed(thousandths int32) // 1000 is 1x
+	SetSpeed(thousandths int32) // 1000 is normal speed
 }
 
-// Runner runs lines against a world.
+// Runner runs script lines against a world.
 type Runner struct {
 	World   *sim.World
-	Cluster string // the cluster's name, of which the ids of its topics are made
-	// Open gives compressed record batches without their codec, or as they are; nil: none is
-	// opened.
+	Cluster string // the cluster's name, from which topic ids are derived
+	// Open decompresses record batches, and returns uncompressed batches unchanged. If Open is nil, no batch is
+	// decompressed.
 	Open  func(batches []byte) []byte
-	Live  bool  // the world follows the wall clock: verbs that move time are refused
-	Clock Clock // for play, pause and speed; nil: those are refused
-	// Participant says that the lines to come are a participant's: see rights.go.
+	Live  bool  // if true, the world follows the wall clock, and verbs that move time fail
+	Clock Clock // used by play, pause and speed; if nil, these verbs fail
+	// Participant restricts the following lines to the permissions of a participant (see rights.go).
 	Participant bool
-	// Muted is why whoever writes the lines to come may not send records, as a phrase; empty: they may.
+	// Muted is the reason why the author of the following lines may not send records, as a translatable phrase. It
+	// is empty if sending is allowed.
 	Muted string
-	Seats Seats // of a live room; nil: there are none
-	// MaxWork bounds one line, in pieces of work as World.Advance counts them; 0
-	// stands for 100 million.
+	Seats Seats // the seats of a live room; nil outside a live room
+	// MaxWork limits the work of one line, in the units of World.Advance. 0 means 100 million.
 	MaxWork int64
-	// Most bounds what one line says, in bytes, where lines come from others; 0: nothing does. The
-	// rest is left out, and the last sentence says so.
+	// Most limits the output of one line, in bytes, for lines from untrusted users. 0 means no limit. Longer
+	// output is truncated and ends with the notice TooMuch.
 	Most int
-	// Beside hears of the world of a run that is to stand beside this one; what it gives is
-	// as for Record. It may be nil.
+	// Beside is called with the second world when a comparison starts. It returns the save and load functions for
+	// that world's timeline (see Record). It may be nil.
 	Beside func(w *sim.World) (save func() any, load func(any))
 
-	// Edited hears of each line that has changed the world; it may be nil.
+	// Edited is called with each line that has changed the world. It may be nil.
 	Edited func(line string)
-	// Whole gives the run as a file where its lines alone do not make it again; nil: they do.
+	// Whole returns the text for "show script" when the recorded lines alone cannot reproduce the run. Otherwise
+	// Whole is nil.
 	Whole func() string
 
-	beside  *beside // what this run is compared with; nil: nothing
-	looked  bool    // the line at hand only looks
-	aims    bool    // it judges goals: an expectation that does not hold says what is missing
-	unmet   bool    // the line at hand is refused for how things are, not for how it is written
-	err     error   // the first thing that is wrong with the line at hand
+	beside  *beside // the second run of a comparison, or nil
+	looked  bool    // true if the current line only reads the world
+	aims    bool    // true if this runner evaluates goals: a failed expectation then reports what is missing
+	unmet   bool    // true if the current line failed because of the world's state, not its syntax
+	err     error   // the first error of the current line
 	out     []byte
-	cut     bool     // there was more to say than Most
-	cells   []string // of the table at hand
+	cut     bool     // true if the output was truncated at Most bytes
+	cells   []string // the cells of the table that is being built
 	trace   bool
-	phrased bool                                               // out has phrases in it
-	before  func(at protocol.Time, tone sim.Tone, text string) // World.OnNote without the trace
+	phrased bool                                               // true if out contains translatable phrases
+	before  func(at protocol.Time, tone sim.Tone, text string) // the value of World.OnNote before "trace on"
 }
 
-// verb is one form of a line.
+// verb describes one script command, such as "topic create".
 type verb struct {
-	words    string // its first word or two
-	form     string // what words follow: see args
-	settings string // the names of those it knows; "*" for any
-	example  string // of how it is written, for help and for errors
-	time     bool   // moves time
+	words    string // the one or two words that name the command
+	form     string // the kinds of its arguments, one letter each (see args.go)
+	settings string // the names of the accepted settings; "*" accepts any
+	example  string // an example line, for help and for error messages
+	time     bool   // true if the command moves time, which a live room does not allow
 	run      func(r *Runner, a *args)
-	same     same // what Kafka's own tools or client would be told
+	same     same // the equivalent in Kafka's tools or Java client
 }
 
 var (
@@ -75,16 +76,16 @@ var (
 	learn sync.Once
 )
 
-// learnVerbs fills verbs. Not in an init function: a program that runs no script would
-// carry them all.
+// loadVerbs fills verbs. It is not an init function, because then a program that runs no script would still link
+// all verbs.
 func learnVerbs() {
 	for _, list := range [...][]verb{topicVerbs, sendVerbs, producerVerbs(), consumerVerbs(), groupVerbs, memberVerbs, ofSeats(), brokerVerbs(), linkVerbs(), accessVerbs(), timeVerbs, timelineVerbs, compareVerbs(), goalVerbs, metricVerbs(), clusterShows, showVerbs, expectVerbs(), clusterExpectations(), failVerbs} {
 		verbs = append(verbs, list...)
 	}
 }
 
-// Run does one line. Its output is for people and may have several lines; the error is
-// a sentence that says what is wrong and what to do. A line that says nothing does nothing.
+// Run runs one script line. The output is meant for users and may have several lines. The error is a sentence that
+// says what is wrong and what to do. A blank line or a comment does nothing.
 func (r *Runner) Run(line string) (output string, err error) {
 	learn.Do(learnVerbs)
 	r.out, r.cells, r.err, r.looked, r.cut, r.phrased = r.out[:0], r.cells[:0], nil, false, false, false
@@ -99,16 +100,16 @@ func (r *Runner) Run(line string) (output string, err error) {
 	return sim.Plain(r.Said()), r.err
 }
 
-// runAny does a line of this language, or one of Kafka's tools.
+// runAny runs a line, which is either a script command or a call of a Kafka tool.
 func (r *Runner) runAny(line string) {
 	if tool, fails := strings.CutPrefix(line, "fails "); tools.IsLine(tool) {
 		r.World.Act(tool)
 		before := r.World.Engine().Digest()
 		sent := r.runTool(tool)
-		moved := r.World.Engine().Digest() != before // asking for a coordinator can create its topic
+		moved := r.World.Engine().Digest() != before // even a read can change the cluster: FindCoordinator may create a topic
 		touched, partly := sent || moved, sent && moved && r.err != nil && !r.Participant
 		r.World.Acted(touched && r.err == nil || partly)
-		if partly { // some groups or topics were changed, and others refused
+		if partly { // the tool changed some groups or topics and failed for others
 			r.edited("fails " + tool)
 		} else if touched && r.err == nil {
 			r.edited(tool)
@@ -151,7 +152,7 @@ func (r *Runner) runAny(line string) {
 	}
 }
 
-// Said returns the output of the last line of Run. It is a phrase if the line printed one.
+// Said returns the output of the last call to Run. The result is a translatable phrase if the output contains one.
 func (r *Runner) Said() string {
 	said := strings.TrimRight(string(r.out), "\n")
 	switch {
@@ -165,13 +166,13 @@ func (r *Runner) Said() string {
 	return said
 }
 
-// Cut reports whether the last line of Run had more to say than Most.
+// Cut reports whether the output of the last call to Run was truncated at Most bytes.
 func (r *Runner) Cut() bool { return r.cut }
 
-// TooMuch is what stands in the place of what is left out for its length.
+// TooMuch is the notice that replaces the truncated part of an output.
 var TooMuch = sim.Say("That is too much to show at once: ask for less")
 
-// Looked reports whether the last line of Run only looked: the world is as it was.
+// Looked reports whether the last call to Run only read the world and changed nothing.
 func (r *Runner) Looked() bool { return r.looked }
 
 func (r *Runner) do(l *Line) {
@@ -187,21 +188,22 @@ func (r *Runner) do(l *Line) {
 	}
 }
 
-// fail keeps the first error of a line. What looks things up for a verb calls it and
-// then gives nil or zero; the verb need not pass it on.
+// fail records an error for the current line, unless the line already has one. Lookup helpers call fail and return
+// nil or zero, so verbs need not pass errors on.
 func (r *Runner) fail(text string) {
 	if r.err == nil {
 		r.err = refusal(text)
 	}
 }
 
-// lack is fail for what is not there, or not so: a goal may be about that.
+// failUnmet is like fail, for errors caused by the world's state, such as a missing topic. A goal treats such an
+// error as "not reached yet".
 func (r *Runner) lack(text string) {
 	r.unmet = r.unmet || r.err == nil
 	r.fail(text)
 }
 
-// check keeps the first error of a line, and reports whether all is well.
+// check records err unless the current line already has an error. It reports whether the line is free of errors.
 func (r *Runner) check(err error) bool {
 	if r.err == nil {
 		r.err = err
@@ -209,8 +211,8 @@ func (r *Runner) check(err error) bool {
 	return r.err == nil
 }
 
-// refused fails with a sentence that begins with Kafka's name for an error code; it
-// reports false, and does nothing, for None.
+// failWithCode fails the line with the name of a Kafka error code followed by text, and returns true. For the code
+// None it does nothing and returns false.
 func (r *Runner) refused(code protocol.Code, text string) bool {
 	if code == protocol.None {
 		return false
@@ -222,7 +224,7 @@ func (r *Runner) refused(code protocol.Code, text string) bool {
 	return true
 }
 
-// say adds one line to the output, as long as there is room. The text is a phrase, or plain.
+// say appends one line to the output, unless that would exceed r.Most. The text is plain or a translatable phrase.
 func (r *Runner) say(text string) {
 	if strings.HasPrefix(text, sim.Words) {
 		text, r.phrased = sim.Enclose(text), true
@@ -232,7 +234,7 @@ func (r *Runner) say(text string) {
 	}
 }
 
-// find looks up the verb of a line, and fails where its form is wrong.
+// find returns the verb of a line. It fails the line if the verb is unknown or the arguments do not fit.
 func (r *Runner) find(l *Line) *verb {
 	noun, others := l.Words[0], ""
 	for i := range verbs {
@@ -253,7 +255,7 @@ func (r *Runner) find(l *Line) *verb {
 		near = meant(l.Words[1], others[2:])
 	}
 	switch word := meant(noun, nouns()); {
-	case others == "" && (noun == "class" || noun == "seat"): // packages web/class and room see to them
+	case others == "" && (noun == "class" || noun == "seat"): // packages web/class and room handle these lines
 		r.fail(sim.Say("{0} works in a live room only, in a line by itself", noun))
 	case others == "" && word != "":
 		r.fail(sim.Say("no command called {0}: did you mean {1}?", clip(noun), word))
@@ -290,7 +292,7 @@ func (r *Runner) checkForm(v *verb, l *Line) {
 	}
 }
 
-// nouns lists the first words of all verbs.
+// nouns returns the distinct first words of all verbs, separated by commas.
 func nouns() string {
 	list := ""
 	for i := range verbs {
@@ -301,7 +303,7 @@ func nouns() string {
 	return list[2:]
 }
 
-// count is the number of the verb's own words.
+// count returns the number of words in the verb's name.
 func (v *verb) count() int { return 1 + strings.Count(v.words, " ") }
 
 func (v *verb) noun() string {

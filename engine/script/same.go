@@ -7,21 +7,21 @@ import (
 	"partita/engine/protocol"
 )
 
-// same says how one would tell Kafka's own tools or client the same thing.
+// same describes how to translate a script line into the equivalent Kafka tool command or Java call.
 type same struct {
-	// text has @2 for the third word of the line, %3 for a partition as topic:number
-	// and $3 for one as Java has it.
+	// text is the template of the translation. @N inserts word N of the line, counted from 0. %N inserts that word
+	// as topic:partition, and $N inserts it as a Java TopicPartition.
 	text  string
-	flags string // what becomes of settings, as in topics=--topic; nothing behind = leaves one out
-	props string // stands before each setting that flags do not name, as name=value
-	tail  string // stands before all of those
+	flags string // maps settings to options, as in topics=--topic; a setting without an option is omitted
+	props string // the prefix for each name=value setting that is not in flags
+	tail  string // text inserted once, before the settings that use props
 	write func(l *Line) string
 }
 
 const server = " --bootstrap-server localhost:9092"
 
-// Equivalent is what one would tell Kafka's own tools or client to the same effect;
-// empty when there is nothing like it, or the line is wrong.
+// Equivalent returns the Kafka tool command or Java call that has the same effect as a script line. It returns ""
+// if Kafka has no equivalent or the line is invalid.
 func Equivalent(line string) string {
 	learn.Do(learnVerbs)
 	var r Runner
@@ -39,8 +39,8 @@ func Equivalent(line string) string {
 	return v.same.expand(&l)
 }
 
-// Equivalent is that in a world, where a share group has a tool of its own. It cannot shift offsets, and forgets
-// whole topics.
+// Equivalent is like the function Equivalent, but uses kafka-share-groups if the line names a share group in r's
+// world. That tool cannot shift offsets, and deletes offsets only for whole topics.
 func (r *Runner) Equivalent(line string) string {
 	text := Equivalent(line)
 	if !strings.HasPrefix(text, "kafka-consumer-groups ") {
@@ -111,10 +111,10 @@ func (s *same) options(l *Line) (out string) {
 	return out + s.tail + rest
 }
 
-// arg writes a word as a shell takes it.
+// arg returns s as one shell argument, in quotes if necessary.
 func arg(s string) string {
 	for i := range len(s) {
-		c := s[i] | 0x20 // letters in lower case
+		c := s[i] | 0x20 // converts an ASCII letter to lower case
 		if !(c >= 'a' && c <= 'z' || s[i] >= '0' && s[i] <= '9' || strings.IndexByte("._-,=:/", s[i]) >= 0) {
 			return shellQuoted(s)
 		}

@@ -25,9 +25,9 @@ func TestParse(t *testing.T) {
 	} {
 		l, err := script.Parse(c.line)
 		if err != nil {
-			t.Errorf("%q: %v", c.line, err)
+			t.Errorf("Parse(%q) failed: %v", c.line, err)
 		} else if got := l.String(); got != c.want {
-			t.Errorf("%q reads as %q, want %q", c.line, got, c.want)
+			t.Errorf("Parse(%q).String() = %q, want %q", c.line, got, c.want)
 		}
 	}
 }
@@ -51,11 +51,11 @@ func TestParseErrors(t *testing.T) {
 		{strings.Repeat("a", script.MaxLine+1), "a line has at most 65536 bytes"},
 	} {
 		if _, err := script.Parse(c.line); err == nil || !strings.HasPrefix(err.Error(), c.want) {
-			t.Errorf("%.40q: %v, want %q", c.line, err, c.want)
+			t.Errorf("Parse(%.40q): got error %v, want %q", c.line, err, c.want)
 		}
 	}
 	if _, err := script.Parse(many); err == nil || !strings.Contains(err.Error(), "at most 64 settings") && !strings.Contains(err.Error(), "set twice") {
-		t.Errorf("too many settings: %v", err)
+		t.Errorf("parsing a line with too many settings: got error %v, want \"at most 64 settings\" or \"set twice\"", err)
 	}
 }
 
@@ -92,13 +92,14 @@ func TestEquivalent(t *testing.T) {
 	}
 }
 
-// TestEquivalentOfShares: a share group has a tool of its own, which takes what it is told.
+// TestEquivalentOfShares checks that lines about a share group translate to kafka-share-groups, and that this tool
+// accepts the translations.
 func TestEquivalentOfShares(t *testing.T) {
 	r := newRunner()
 	run := func(line string) {
 		t.Helper()
 		if _, err := r.Run(line); err != nil {
-			t.Fatalf("%s: %v", line, err)
+			t.Fatalf("the line %s failed: %v", line, err)
 		}
 	}
 	for _, line := range []string{"topic create jobs", "send jobs a", "share add s1 group=crew topics=jobs", "advance 8s", "consumer leave s1", "advance 1s"} {
@@ -123,12 +124,12 @@ func TestEquivalentOfShares(t *testing.T) {
 		}
 	}
 	if got := r.Equivalent("group reset billing jobs-0 1"); !strings.HasPrefix(got, "kafka-consumer-groups") {
-		t.Errorf("a group that is not there yet: %s", got)
+		t.Errorf("for a group that does not exist yet: got %s, want a kafka-consumer-groups command", got)
 	}
 }
 
-// TestHelp checks that every verb's example is a line that its verb takes, and that
-// the grammar of doc.go shows every verb.
+// doc is the source of doc.go. TestHelp checks that it shows every verb, and that each verb accepts its own
+// example.
 //
 //go:embed doc.go
 var doc string
@@ -149,7 +150,7 @@ func TestHelp(t *testing.T) {
 	for _, example := range strings.Split(out, "\n") {
 		_, err := r.Run(example)
 		if err != nil && (strings.Contains(err.Error(), "needs more words") || strings.Contains(err.Error(), "no setting") || strings.Contains(err.Error(), "know what to do")) {
-			t.Errorf("the example %s: %v", example, err)
+			t.Errorf("the example %s does not fit its own verb: %v. Correct the verb's example or form", example, err)
 		}
 		words := strings.Fields(example)
 		head := words[0]
@@ -157,13 +158,13 @@ func TestHelp(t *testing.T) {
 			head += " " + words[1]
 		}
 		if !strings.Contains(doc, head) {
-			t.Errorf("doc.go does not show %s", head)
+			t.Errorf("doc.go does not show the verb %s: add an example line to engine/script/doc.go", head)
 		}
 	}
 }
 
-// FuzzScript runs arbitrary lines: nothing panics, work is bounded, the cluster stays
-// sound, and what is refused is refused in one clear line.
+// FuzzScript runs arbitrary lines. It checks that nothing panics, work is limited, the cluster's invariants hold,
+// and every error is a single line of valid UTF-8.
 func FuzzScript(f *testing.F) {
 	f.Add(script.Opening)
 	files, _ := goldens.ReadDir("testdata")
@@ -184,13 +185,13 @@ func FuzzScript(f *testing.F) {
 		for _, line := range lines[:min(len(lines), 60)] {
 			out, err := r.Run(line)
 			if !utf8.ValidString(out) {
-				t.Fatalf("%q prints what is not UTF-8", line)
+				t.Fatalf("the output of %q is not valid UTF-8", line)
 			}
 			if err == nil {
 				continue
 			}
 			if s := err.Error(); s == "" || strings.Contains(s, "\n") || !utf8.ValidString(s) || len(s) > 4000 {
-				t.Fatalf("%q is refused with %q", line, s)
+				t.Fatalf("%q: got error %q, want one non-empty line of valid UTF-8 with at most 4000 bytes", line, s)
 			}
 		}
 		if err := r.World.Engine().Check(); err != nil {

@@ -2,33 +2,34 @@ package script
 
 import "partita/engine/sim"
 
-// Seats are the browser tabs that are consumers in a live room, and the people behind them. Each of its
-// methods gives what was wrong, as a phrase; empty when all went well.
+// Seats controls the browser tabs that are consumers in a live room, and their users. The result wrong is an error
+// text as a translatable phrase, or "" on success.
 type Seats interface {
-	// Remove takes a tab out of its group. It comes back when the person says so.
+	// Remove removes a tab from its group. The tab rejoins only when its user chooses to.
 	Remove(name string) (wrong string)
-	// Rename calls a person otherwise, and as long as the room is there.
+	// Rename changes a user's name for as long as the room exists.
 	Rename(name, to string) (wrong string)
-	// Mute refuses the records of a person, or takes them again; of all participants without a name.
+	// Mute rejects a user's records, or accepts them again if muted is false. An empty name means all
+	// participants.
 	Mute(name string, muted bool) (wrong string)
-	// Poll lets a tab poll again that has stopped.
+	// Poll makes a tab that has stopped polling poll again.
 	Poll(name string) (wrong string)
-	// Crash ends a tab's consumer without a goodbye: its session runs out.
+	// Crash stops a tab's consumer without leaving the group, so its session times out.
 	Crash(name string) (wrong string)
-	// Limit says how many seats one participant's browser may have.
+	// Limit sets the maximum number of seats for one participant's browser.
 	Limit(seats int)
-	// Protocol has all tabs join anew with a group.protocol, and those that come later, too.
+	// Protocol sets group.protocol for all current and future tabs. Current tabs rejoin their group.
 	Protocol(name string) (wrong string)
 }
 
-// ofSeats gives the lines that keep order in a live room. Pages have nobody to keep in order, so their engine
-// goes without.
+// enabledSeatVerbs returns the "seat" verbs once EnableSeatVerbs was called, and nil before. The engine that runs
+// in a page has no other users to moderate, so it leaves these verbs out.
 var ofSeats = func() []verb { return nil }
 
-// KeepOrder lets lines keep order among people. A server calls it before the first line is run.
+// EnableSeatVerbs enables the "seat" verbs. A server must call it before the first line runs.
 func KeepOrder() { ofSeats = seatVerbs }
 
-// seatVerbs keep order in a live room.
+// seatVerbs returns the verbs with which a presenter moderates a live room.
 func seatVerbs() []verb {
 	return []verb{
 		onSeat("seat remove", "w", "seat remove Hana", func(s Seats, a *args) string { return s.Remove(a.words[0]) }),
@@ -46,7 +47,7 @@ func seatVerbs() []verb {
 	}
 }
 
-// ofRooms is what Kafka has for it.
+// seatEquivalent is the text that Equivalent returns for the seat verbs, which have no counterpart in Kafka.
 const ofRooms = "nothing in Kafka: this keeps order among the people in a room"
 
 func onSeat(words, form, example string, do func(s Seats, a *args) (wrong string)) verb {
@@ -59,7 +60,7 @@ func onSeat(words, form, example string, do func(s Seats, a *args) (wrong string
 	}}
 }
 
-// everybody is how all participants are called together.
+// muteTarget converts the name "all" to "", which Seats.Mute reads as all participants.
 func everybody(name string) string {
 	if name == "all" {
 		return ""

@@ -4,12 +4,12 @@ import "testing"
 
 func init() { KeepOrder() }
 
-// TestSeatsAreOfRooms: a world of its own has nobody to keep in order, and says so.
+// TestSeatsAreOfRooms checks that the seat verbs fail with a clear error outside a live room.
 func TestSeatsAreOfRooms(t *testing.T) {
 	r := Alone(1, 10)
 	for _, line := range []string{"seat remove Hana", "seat mute all", "seat limit 3"} {
 		if _, err := r.Run(line); err == nil || err.Error() != "only a live room has seats" {
-			t.Errorf("%s: %v", line, err)
+			t.Errorf("%s: got error %v, want \"only a live room has seats\"", line, err)
 		}
 	}
 }

@@ -10,8 +10,8 @@ import (
 	"partita/engine/sim"
 )
 
-// send writes one record from the console's own producer. key=null, or no key at all,
-// is a null key; value=null instead of a value is a tombstone.
+// sendVerbs holds the verb "send", which writes one record through the console's producer. The key is null if it
+// is omitted or written as key=null. value=null in place of a value writes a tombstone.
 var sendVerbs = []verb{
 	{words: "send", form: "t|w", settings: "key partition value timestamp", run: send, same: same{write: sameSend},
 		example: "send orders \"a value\" key=truck-7 partition=1"},
@@ -25,8 +25,9 @@ func send(r *Runner, a *args) {
 	}
 }
 
-// record reads the record of a line: its second word, or value=null, key=, partition= and
-// timestamp=, which is -1 where the client's clock says it.
+// record parses the record that a line describes: the value (the second argument, or value=null) and the settings
+// key, partition and timestamp. p and at are -1 if not set; the producer then chooses the partition and uses its
+// own clock.
 func (r *Runner) record(a *args, t *engine.TopicView) (p protocol.Partition, key, value []byte, at int64) {
 	p, at = -1, -1
 	if text, ok := a.setting("timestamp"); ok {
@@ -47,7 +48,7 @@ func (r *Runner) record(a *args, t *engine.TopicView) (p protocol.Partition, key
 	return p, key, value, at
 }
 
-// timestamp reads 2026-12-18T09:30, -8d (before now) or Unix milliseconds.
+// timestamp parses a date (2026-12-18T09:30), a time before now (-8d) or a number, and returns Unix milliseconds.
 func (r *Runner) timestamp(text string) int64 {
 	at, err := ascii.ParseInt(text, 64)
 	switch ago, before := strings.CutPrefix(text, "-"); {
@@ -62,7 +63,8 @@ func (r *Runner) timestamp(text string) int64 {
 	return at
 }
 
-// date reads a day, or an instant: what is missing of its time is 0.
+// date parses a UTC date with an optional time of day, and returns Unix milliseconds. Missing parts of the time
+// are 0.
 func (r *Runner) date(text string) int64 {
 	const rest = "2026-12-18T00:00:00.000"
 	whole := strings.TrimSuffix(text, "Z")

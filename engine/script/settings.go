@@ -10,16 +10,16 @@ import (
 	"partita/engine/sim"
 )
 
-// SettingRow is one setting of something, for a panel.
+// SettingRow is one setting of a client, topic or broker, as the settings panel shows it.
 type SettingRow struct {
 	Name, Value, Default string
-	Valid                string // as Kafka's documentation writes it: [0,...,10] or [a, b]
-	Kafka                bool   // else it is about the application, and no setting of Kafka's
-	Locked               bool   // it cannot change while it runs, or at all
+	Valid                string // the valid values, in the notation of Kafka's documentation: [0,...,10] or [a, b]
+	Kafka                bool   // true for a Kafka setting, false for a setting of the simulated application
+	Locked               bool   // true if the setting cannot be changed at run time
 }
 
-// Settings lists the settings of a consumer, a producer, a topic or a broker (all: of all
-// brokers), by kind and name.
+// Settings returns the settings of the named consumer, producer, topic or broker, as selected by kind. The broker
+// name "all" returns the settings that apply to all brokers.
 func (r *Runner) Settings(kind, name string) (list []SettingRow, err error) {
 	w := r.World
 	switch kind {
@@ -51,7 +51,8 @@ func (r *Runner) Settings(kind, name string) (list []SettingRow, err error) {
 	return nil, refusal(sim.Say("there is no {0} {1} now", sim.Words+kind, clip(name)))
 }
 
-// notKafkas are settings of a consumer's application.
+// applicationSettings lists the settings that configure the application around a consumer, not the Kafka consumer
+// itself.
 const notKafkas = "acknowledge commit crash.at deploy.close deploy.every fail.every fail.key fail.times on.error on.error.backoff.ms on.error.copy on.error.topic output process process.spread processing.guarantee share threads threads.commit threads.order transaction.timeout.ms transactional.id"
 
 func clientRows(settings []client.Setting, locked, others string) (list []SettingRow) {
@@ -75,7 +76,7 @@ func configRows(configs []protocol.DescribedConfig) (list []SettingRow) {
 	return list
 }
 
-// valid says what a setting may be, as Kafka's documentation does.
+// validValuesText formats the valid values of a setting in the notation of Kafka's documentation.
 func valid(words []string, min, max int64) string {
 	switch {
 	case words != nil:

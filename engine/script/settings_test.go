@@ -8,8 +8,8 @@ import (
 	"partita/engine/sim"
 )
 
-// TestSetNeedsANewProcess changes settings of clients that run: as with Kafka it takes a
-// new process, and what is illegal is refused in Kafka's words.
+// TestSetNeedsANewProcess checks that the settings of running clients can be changed, which restarts the clients
+// as in Kafka. Invalid values must fail with Kafka's error messages.
 func TestSetNeedsANewProcess(t *testing.T) {
 	w := sim.New(sim.Config{Seed: 1})
 	r := &script.Runner{World: w}
@@ -54,13 +54,13 @@ expect group billing members=1 state=Stable`)
 		t.Error(got)
 	}
 	if c := w.Consumer("c1"); strings.Contains(c.Settings, "session") || !strings.Contains(c.Settings, "process=7ms") || !strings.Contains(c.Settings, "max.poll.records=7") {
-		t.Errorf("its settings are said to be %s", c.Settings)
+		t.Errorf("got the settings %s for c1, want process=7ms, max.poll.records=7 and no session.timeout.ms", c.Settings)
 	}
 	sent := w.Producer("p1").Sent()
 	run("producer set p1 acks=1 linger.ms=20ms\nadvance 5s")
 	p := w.Producers()[1]
 	if p.Name != "p1" || p.Sent() < sent+40 || p.Config().Acks != 1 || p.Config().LingerMs != 20 || len(p.Generator().Keys) != 2 || w.Totals().Lost != 0 {
-		t.Errorf("%s sent %d after %d, %+v", p.Name, p.Sent(), sent, p.Config())
+		t.Errorf("producer %s has sent %d records (%d before the change) with config %+v, want p1 with at least 40 more records, acks=1, linger.ms=20, two keys and no loss", p.Name, p.Sent(), sent, p.Config())
 	}
 	if got := value("topic", "orders", "min.insync.replicas"); got != "1 1 [1,...]" {
 		t.Error(got)
@@ -69,7 +69,7 @@ expect group billing members=1 state=Stable`)
 		t.Error(got)
 	}
 	if _, err := r.Settings("broker", "109"); err == nil {
-		t.Error("a broker that is not there has settings")
+		t.Error("Settings succeeded for broker 109, which does not exist; want an error")
 	}
 	for line, want := range map[string]string{
 		"topic config orders cleanup.policy=never":                   "INVALID_CONFIG: Invalid value never for configuration cleanup.policy: String must be one of: compact, delete",
@@ -81,7 +81,7 @@ expect group billing members=1 state=Stable`)
 		"producer set p1 enable.idempotence=true acks=all retries=0": "Must set retries to non-zero when using the idempotent producer.",
 	} {
 		if _, err := r.Run(line); err == nil || !strings.HasPrefix(err.Error(), want) {
-			t.Errorf("%s: %v, want %s", line, err, want)
+			t.Errorf("%s: got error %v, want %s", line, err, want)
 		}
 	}
 }

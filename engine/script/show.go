@@ -28,7 +28,8 @@ var showVerbs = []verb{
 	{words: "help", form: "|ww", run: help, example: "help consumer"},
 }
 
-// showGroup prints what kafka-consumer-groups --describe would, and who is idle.
+// showGroup prints the same information as kafka-consumer-groups --describe, and lists the members without a
+// partition.
 func showGroup(r *Runner, a *args) {
 	g := a.group
 	title := g.Name + " is " + g.State.String() + ", generation " + itoa(int64(g.Generation)) + ", " + plural(int64(g.MemberCount), "member")
@@ -57,7 +58,8 @@ func showGroups(r *Runner, _ *args) {
 	r.table(5)
 }
 
-// showTopic prints a row for each partition. Who is eligible to lead stands there once somebody is.
+// showTopic prints one row for each partition. The column "eligible" appears only if some partition has eligible
+// leader replicas.
 func showTopic(r *Runner, a *args) {
 	t := a.topic
 	var eligible []string
@@ -105,8 +107,7 @@ func showConfig(r *Runner, a *args) {
 
 const maxRecords = 50
 
-// showRecords prints up to 50 records of a partition, from an offset or from its log
-// start offset on.
+// showRecords prints up to 50 records of a partition, starting at the given offset or at the log start offset.
 func showRecords(r *Runner, a *args) {
 	at := a.at
 	from := max(a.offset, at.view.LogStart)
@@ -129,7 +130,7 @@ var machineStates = [...]string{client.Starting: "starting", client.Joining: "jo
 	client.Stable: "stable", client.OutOfGroup: "out-of-group", client.Fenced: "fenced", client.Closing: "closing",
 	client.Closed: "left", client.Failed: "failed"}
 
-// state is what a consumer is doing, in one word.
+// state returns the state of a consumer as one word, such as "joining" or "crashed".
 func state(c *sim.Consumer) string {
 	if s := c.State(); s == sim.Frozen || s == sim.Crashed {
 		return stateNames[s]
@@ -150,7 +151,8 @@ func showConsumer(r *Runner, a *args) {
 	r.table(5)
 }
 
-// showLog prints what a consumer's application would have logged of late, in English as logs are.
+// showLog prints the last 20 messages that a consumer's application would have logged. Like real logs, they are
+// always in English.
 func showLog(r *Runner, a *args) {
 	const most = 20
 	list := r.World.Happenings()
@@ -176,14 +178,14 @@ func showProducers(r *Runner, _ *args) {
 	r.table(4)
 }
 
-// digest prints a hash of every event so far: two runs with the same digest had the
-// same events.
+// digest prints a hash of all events so far. Two runs with the same digest had the same events.
 func digest(r *Runner, _ *args) {
 	text := strconv.FormatUint(r.World.Engine().Digest(), 16)
 	r.say("0000000000000000"[len(text):] + text)
 }
 
-// help prints an example of every verb, or of those of one noun.
+// help prints an example of every verb, or only of the verbs that begin with the given words. For a Kafka tool it
+// prints the tool's --help.
 func help(r *Runner, a *args) {
 	if tools.Find(a.word(0)) != nil {
 		r.runTool(a.word(0) + " --help")

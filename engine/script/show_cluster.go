@@ -40,7 +40,7 @@ func showBrokers(r *Runner, _ *args) {
 	r.table(4)
 }
 
-// condition is a broker's state with the faults that it has besides.
+// condition returns a broker's state as text, followed by its faults (slow, disk full).
 func condition(b *engine.BrokerView) string {
 	text := brokerStates[b.State]
 	if b.SlowMs > 0 {
@@ -52,8 +52,7 @@ func condition(b *engine.BrokerView) string {
 	return text
 }
 
-// showReplicas prints a row for each replica, the preferred leader of its partition
-// first.
+// showReplicas prints one row for each replica of a topic. In each partition, the preferred leader comes first.
 func showReplicas(r *Runner, a *args) {
 	r.row("partition", "broker", "state", "in sync", "start", "end", "high watermark", "diverges at")
 	for p := range protocol.Partition(a.topic.Partitions) {
@@ -76,7 +75,8 @@ func showTransactions(r *Runner, _ *args) {
 	r.table(5)
 }
 
-// showRecord prints one record whole, with what is known of its life.
+// showRecord prints one record in full, with its producer, its replication state and how often each group
+// processed it.
 func showRecord(r *Runner, a *args) {
 	found, by := false, "from outside"
 	r.records(a.at.id, a.at.Partition, a.offset, func(o protocol.Offset, at int64, rec *batch.Record) bool {
@@ -88,7 +88,7 @@ func showRecord(r *Runner, a *args) {
 			var h batch.RecordHeader
 			for it := rec.Headers(); it.Next(&h); {
 				if string(h.Key) == client.HeaderTopic {
-					by = "a broker" // or a consumer of ours
+					by = "a broker" // a dead letter; a simulated consumer may also have written it
 				}
 				r.say("header " + string(h.Key) + ": " + whole(h.Value))
 			}
@@ -114,7 +114,7 @@ func showRecord(r *Runner, a *args) {
 	})
 }
 
-// whole is a key or value in full, null for nil.
+// fullText returns a record's key or value as text without shortening it, or "null" for nil.
 func whole(b []byte) string {
 	if b == nil {
 		return "null"
@@ -139,9 +139,9 @@ func showLedger(r *Runner, _ *args) {
 		b := &list[i]
 		by := or(b.Setting, "nothing")
 		if b.Verdict == sim.Skipped && b.Client == "" {
-			by = "somebody" // who moved the committed offset
+			by = "somebody" // a user or tool moved the committed offset
 		} else if b.Group != "" && b.Setting == "" {
-			by = "unknown" // the settings of a tab or a Kafka client
+			by = "unknown" // the settings of tabs and real Kafka clients are not known
 		}
 		r.row(seconds(b.At), b.Verdict.String(), itoa(b.Records), protocol.TopicPartition{Topic: r.World.Engine().TopicName(b.Topic), Partition: b.Partition}.String(),
 			offset(b.Offset), or(b.Client, "-"), or(b.Group, "-"), by)
@@ -180,7 +180,8 @@ func showLinks(r *Runner, _ *args) {
 	}
 }
 
-// bothWays is how much of a fault befalls requests and replies, once if that is the same.
+// bothWays formats the amount of a link fault as "requests/responses", or as one value if both directions are
+// equal.
 func bothWays(f *sim.Fault, much func(f *sim.Faults) string) string {
 	out, in := much(&f.Faults[sim.Out]), much(&f.Faults[sim.In])
 	if out == in {
@@ -189,7 +190,8 @@ func bothWays(f *sim.Fault, much func(f *sim.Faults) string) string {
 	return out + "/" + in
 }
 
-// chosenLine is the line that chooses requests, as many as are left.
+// requestFaultLine returns the script line that sets the request fault k. times= is the number of requests still
+// to be affected.
 func chosenLine(client string, k *sim.RequestFault) string {
 	line := "link drop " + client
 	if k.DelayMs > 0 {
@@ -215,7 +217,7 @@ func cutText(cut bool) string {
 	return "whole"
 }
 
-// share writes thousandths as a percentage.
+// percentText formats thousandths as a percentage.
 func share(n int64) string {
 	if n%10 == 0 {
 		return itoa(n/10) + "%"
@@ -223,7 +225,7 @@ func share(n int64) string {
 	return itoa(n/10) + "." + itoa(n%10) + "%"
 }
 
-// showBroker prints the settings of a broker that are not Kafka's defaults.
+// showBroker prints the settings of a broker that differ from Kafka's defaults.
 func showBroker(r *Runner, a *args) {
 	r.refused(r.World.Call(&protocol.DescribeBrokerConfigs{Broker: a.broker}, func(reply *protocol.Reply) {
 		body, ok := reply.Body.(*protocol.DescribeConfigsReply)

@@ -19,7 +19,7 @@ var timeVerbs = []verb{
 }
 
 const (
-	maxAdvance  = 30 * 24 * 3_600_000 // ms of one line
+	maxAdvance  = 30 * 24 * 3_600_000 // the longest time that one line may advance, in ms
 	maxLatency  = 60_000              // ms
 	defaultWork = 100_000_000
 )
@@ -31,7 +31,7 @@ func (r *Runner) budget() int {
 	return defaultWork
 }
 
-// advance lets time pass.
+// advance moves simulated time forward by the given duration.
 func advance(r *Runner, a *args) {
 	ms := r.duration(a.words[0])
 	if ms > maxAdvance {
@@ -46,7 +46,8 @@ func advance(r *Runner, a *args) {
 	}
 }
 
-// Leap reads a line that only lets time pass, for who does that in pieces: up to when.
+// ParseAdvance returns the target time of a valid "advance" line, for callers that advance the world in small
+// steps. ok is false for any other line.
 func (r *Runner) Leap(line string) (to protocol.Time, ok bool) {
 	words := strings.Fields(line)
 	if len(words) != 2 || words[0] != "advance" {
@@ -56,7 +57,7 @@ func (r *Runner) Leap(line string) (to protocol.Time, ok bool) {
 	return r.World.Now().Plus(protocol.Time(ms)), ok && ms >= 0 && ms <= maxAdvance
 }
 
-// settle lets time pass until nothing is left to happen but heartbeats.
+// settle advances time until only heartbeats are left to happen.
 func settle(r *Runner, _ *args) {
 	if done, why := r.World.Settle(r.budget()); !done {
 		r.fail(sim.Say("this does not settle: {0}", why))
@@ -73,7 +74,8 @@ func (r *Runner) clock(do func(Clock)) {
 	}
 }
 
-// playFor lets the clock go on for a while, and stand then: it is advance, but one sees it.
+// playFor runs the room's clock for a duration and then pauses it. Unlike with advance, the user can watch the
+// time pass.
 func playFor(r *Runner, a *args) {
 	ms := r.duration(a.words[0])
 	if ms > maxAdvance {
@@ -82,7 +84,7 @@ func playFor(r *Runner, a *args) {
 	r.clock(func(c Clock) { c.PlayFor(protocol.Time(ms)) })
 }
 
-// speed takes times as fast: 1 is the speed of the wall clock.
+// speed sets the speed of the room's clock as a factor. 1 is real time.
 func speed(r *Runner, a *args) {
 	n, ok := thousandths(a.words[0])
 	if !ok || n < 10 || n > 100_000 {
@@ -91,7 +93,7 @@ func speed(r *Runner, a *args) {
 	r.clock(func(c Clock) { c.SetSpeed(int32(n)) })
 }
 
-// trace prints a sentence for each interesting fact, from now on.
+// trace turns tracing on or off. While tracing is on, each notable event prints a sentence.
 func trace(r *Runner, a *args) {
 	on := a.words[0] == "on"
 	switch {
@@ -113,12 +115,12 @@ func trace(r *Runner, a *args) {
 	}
 }
 
-// seconds writes 12300 as 12.300.
+// seconds formats a time in milliseconds as seconds: 12300 becomes "12.300".
 func seconds(t protocol.Time) string {
 	return itoa(int64(t)/1000) + "." + itoa(int64(t)%1000 + 1000)[1:]
 }
 
-// link sets how long a request or reply of every simulated client takes, one way.
+// link sets the one-way latency between all simulated clients and the brokers.
 func link(r *Runner, a *args) {
 	text, _ := a.setting("latency")
 	ms := r.duration(text)

@@ -18,18 +18,18 @@ var timelineVerbs = []verb{
 	{words: "fork go", form: "w", time: true, run: forkGo, example: "fork go 2"},
 }
 
-// looks are the nouns of lines that a timeline does not have to do again: they only look,
-// or only move time.
+// unrecordedNouns lists the first words of the lines that the timeline does not record for replay. These lines
+// only read the world or move time.
 const looks = " show why expect digest help fails trace advance settle play pause speed seek step next undo fork compare "
 
-// Record starts a timeline of the world, which then goes back and forth by seek, step
-// and fork. See sim.NewTimeline.
+// Record starts recording the world's timeline, which the verbs seek, step and fork need. For the arguments, see
+// sim.NewTimeline.
 func (r *Runner) Record(limit int64, save func() any, load func(any)) {
 	again := &Runner{World: r.World}
 	sim.NewTimeline(r.World, limit, func(line string) { again.Run(line) }, save, load)
 }
 
-// tape is the timeline; without one the line fails.
+// tape returns the world's timeline. If the world has none, tape fails the line and returns nil.
 func (r *Runner) tape() *sim.Timeline {
 	t := r.World.Tape()
 	if t == nil {
@@ -38,7 +38,7 @@ func (r *Runner) tape() *sim.Timeline {
 	return t
 }
 
-// quietly moves through time without printing again what trace has printed.
+// moveWithoutTrace calls move with tracing suspended, so that replayed events are not printed again.
 func (r *Runner) quietly(move func() error) {
 	if r.trace {
 		traced := r.World.OnNote
@@ -48,7 +48,7 @@ func (r *Runner) quietly(move func() error) {
 	r.check(move())
 }
 
-// seek goes to an instant, counted from the beginning of virtual time.
+// seek moves the world forward or back to a time, counted from the start of the simulation.
 func seek(r *Runner, a *args) {
 	to := protocol.Time(r.duration(a.words[0]))
 	t := r.tape()
@@ -60,7 +60,7 @@ func seek(r *Runner, a *args) {
 	}
 }
 
-// goTo moves through time to where something worth a notice happens.
+// goTo runs "next" or "next back": it calls move to jump to the next or previous notable event.
 func (r *Runner) goTo(move func(t *sim.Timeline, budget int) error) {
 	if t := r.tape(); t != nil {
 		r.quietly(func() error { return move(t, r.budget()) })
@@ -79,7 +79,7 @@ func stepBack(r *Runner, _ *args) {
 	}
 }
 
-// undo takes back the last line that has changed the world.
+// undo reverts the last line that changed the world.
 func undo(r *Runner, _ *args) {
 	if t := r.tape(); t != nil {
 		r.quietly(func() error {
@@ -92,7 +92,7 @@ func undo(r *Runner, _ *args) {
 	}
 }
 
-// forkList prints the ways that the world went: a line for each.
+// forkList prints one line for each fork of the timeline.
 func forkList(r *Runner, _ *args) {
 	t := r.tape()
 	if t == nil {
@@ -124,7 +124,7 @@ func forkGo(r *Runner, a *args) {
 	}
 }
 
-// forkForget makes now the start of the timeline.
+// forkForget discards the history, so that the timeline starts at the current time.
 func forkForget(r *Runner, _ *args) {
 	if t := r.tape(); t != nil {
 		t.Begin()
@@ -134,7 +134,7 @@ func forkForget(r *Runner, _ *args) {
 	}
 }
 
-// showScript prints the lines that do this run again from nothing, up to where it is now.
+// showScript prints a script that reproduces this run from an empty world up to the current time.
 func showScript(r *Runner, _ *args) {
 	t := r.tape()
 	if t == nil {
@@ -176,7 +176,8 @@ func showScript(r *Runner, _ *args) {
 	until(now)
 }
 
-// edited tells the timeline of a line that has changed the world, and the run beside it.
+// recordEdit adds a line that has changed the world to the timeline and passes it to r.Edited. During a comparison
+// it also runs the line in the second world.
 func (r *Runner) edited(line string) {
 	r.World.Tape().Edit(line)
 	if r.Edited != nil {

@@ -31,8 +31,8 @@ func (r *Runner) runTool(line string) (changed bool) {
 	return changed
 }
 
-// toolWorld is a simulated or live cluster as a tools.Cluster and a tools.Model. Time stands still while a
-// tool asks: where Java's client would try again later, the tool gives up and says so.
+// toolWorld implements tools.Cluster and tools.Model for a world. Time does not advance while a tool runs. So
+// where the Java client would retry later, the tool fails with an explanation.
 type toolWorld struct{ r *Runner }
 
 func (w toolWorld) Connect() (int32, error) {
@@ -59,7 +59,7 @@ func (w toolWorld) Wait() bool { return false }
 
 func (w toolWorld) Now() int64 { return w.r.World.Wall() }
 
-// Address returns the port that a server gives each broker.
+// Address returns the host and port of a broker, numbered as a server does by default: from localhost:9092 up.
 func (w toolWorld) Address(broker int32) string {
 	return "localhost:" + itoa(9092+int64(broker-protocol.FirstBroker))
 }
@@ -70,7 +70,7 @@ func (w toolWorld) TopicUUID(id protocol.TopicID) [16]byte {
 	return protocol.TopicUUIDIn(w.r.Cluster, id)
 }
 
-// Send runs a line of script, which checks the rights of a participant.
+// Send writes a record by running a "send" line, so that the permission checks for participants apply.
 func (w toolWorld) Send(topic string, partition int64, key, value *string) error {
 	l := Line{Words: []string{"send", topic}}
 	if key != nil {

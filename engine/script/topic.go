@@ -21,8 +21,8 @@ var topicVerbs = []verb{
 		same: same{write: sameConfig}},
 }
 
-// createTopic: partitions=, replication= and replicas= belong to the request, all other
-// settings are the topic's own.
+// createTopic runs "topic create". The settings partitions, replication and replicas become fields of the request.
+// All other settings become the topic's configuration.
 func createTopic(r *Runner, a *args) {
 	cmd := protocol.CreateTopic{Name: a.words[0], Partitions: -1, ReplicationFactor: -1}
 	for _, s := range a.Settings {
@@ -62,12 +62,12 @@ func configTopic(r *Runner, a *args) {
 	r.topicCall(&cmd, cmd.Topic, "")
 }
 
-// entry is a setting of a topic; an empty value goes back to the default.
+// entry converts a script setting to a config entry. An empty value restores the default.
 func entry(s Setting) protocol.ConfigEntry {
 	return protocol.ConfigEntry{Name: s.Name, Value: kafkaValue(s), Unset: s.Value == ""}
 }
 
-// full says of what a world holds as much as it can: topics, or their partitions.
+// limitMessage returns the error text for a world that has reached its maximum number of topics or partitions.
 func (r *Runner) full() string {
 	topics, partitions := 0, int64(0)
 	r.World.Engine().Topics(func(t engine.TopicView) bool {
@@ -83,7 +83,8 @@ func (r *Runner) full() string {
 	return sim.Say("there can be at most {0} partitions, and there are {1} already", itoa(int64(mostPartitions)), itoa(partitions))
 }
 
-// topicCall sends a command about a topic; partitions says why its number was refused.
+// topicCall sends a command about a topic, and fails the line with an explanation if the cluster rejects it.
+// partitions is the explanation for INVALID_PARTITIONS.
 func (r *Runner) topicCall(cmd protocol.Command, topic, partitions string) {
 	if r.err != nil {
 		return
@@ -114,7 +115,7 @@ func (r *Runner) topicCall(cmd protocol.Command, topic, partitions string) {
 
 func sameConfig(l *Line) string { return configText(l, "topics --entity-name "+arg(l.Words[2])) }
 
-// configText is what kafka-configs would be told to change settings of something.
+// configText returns the kafka-configs command that applies the settings of a line to an entity, such as a topic.
 func configText(l *Line, entity string) string {
 	set, unset := "", ""
 	for _, s := range l.Settings {
@@ -134,7 +135,7 @@ func configText(l *Line, entity string) string {
 	return text
 }
 
-// writable finds a topic that people may write to.
+// writableTopic returns the named topic. It fails the line and returns nil if the topic is missing or internal.
 func (r *Runner) writable(name string) *engine.TopicView {
 	t := r.topic(name)
 	if t != nil && t.Internal {
@@ -144,7 +145,7 @@ func (r *Runner) writable(name string) *engine.TopicView {
 	return t
 }
 
-// settingsText writes settings as people gave them.
+// settingsText formats settings as name=value pairs in script syntax.
 func settingsText(settings []Setting) string {
 	return strings.TrimLeft(string(appendSettings(nil, settings)), " ")
 }

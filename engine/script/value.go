@@ -10,7 +10,8 @@ import (
 	"partita/engine/sim"
 )
 
-// thousandths reads a decimal number such as 2, 0.5 or 12.25, at most a billion.
+// thousandths parses a decimal number such as 2, 0.5 or 12.25 and returns it multiplied by 1000. The number may
+// have up to three decimals, and its integer part may be at most 10^12.
 func thousandths(text string) (int64, bool) {
 	whole, part, dot := strings.Cut(text, ".")
 	n, err := ascii.ParseUint(whole, 1_000_000_000_000)
@@ -21,7 +22,8 @@ func thousandths(text string) (int64, bool) {
 	return int64(n*1000 + m), err == nil
 }
 
-// duration reads 200ms, 2s, 1.5s, 1m, 2h, 7d or plain milliseconds.
+// duration parses a duration such as 200ms, 1.5s, 1m, 2h or 7d and returns milliseconds. A plain number means
+// milliseconds.
 func (r *Runner) duration(text string) int64 {
 	ms, ok := milliseconds(text)
 	if !ok {
@@ -56,7 +58,7 @@ func milliseconds(text string) (int64, bool) {
 	return n * unit / 1000, true
 }
 
-// number reads a whole number from min to max.
+// number parses an integer from min to max. For any other text it fails the line and returns min.
 func (r *Runner) number(what, text string, min, max int64) int64 {
 	n, err := ascii.ParseInt(text, 64)
 	if err != nil || n < min || n > max {
@@ -66,7 +68,7 @@ func (r *Runner) number(what, text string, min, max int64) int64 {
 	return n
 }
 
-// splitPartition reads orders-0.
+// splitPartition splits a name such as orders-0 into topic and partition.
 func (r *Runner) splitPartition(text string) (topic string, p protocol.Partition) {
 	tp, ok := sim.PartitionNamed(text)
 	if !ok {
@@ -78,7 +80,7 @@ func (r *Runner) splitPartition(text string) (topic string, p protocol.Partition
 
 const maxKeys = 10_000
 
-// keys reads truck-1..truck-6, a,b,c or null.
+// keys parses the keys= setting: a range (truck-1..truck-6), a list (a,b,c) or null.
 func (r *Runner) keys(text string) (list []string) {
 	if text == "null" || text == "" {
 		return nil
@@ -107,7 +109,8 @@ func (r *Runner) keys(text string) (list []string) {
 
 func itoa(n int64) string { return strconv.FormatInt(n, 10) }
 
-// kafkaValue takes times in words for Kafka's settings in milliseconds.
+// kafkaValue returns the value of a setting as Kafka expects it. For a setting whose name ends in .ms, it converts
+// a duration such as 2s to milliseconds.
 func kafkaValue(s Setting) string {
 	if strings.HasSuffix(s.Name, ".ms") {
 		if ms, ok := milliseconds(s.Value); ok {
@@ -117,7 +120,8 @@ func kafkaValue(s Setting) string {
 	return s.Value
 }
 
-// checkName keeps names to what can be written and shown: Kafka itself takes any.
+// checkName returns name, and fails the line if the name would be hard to type or display. Kafka itself accepts
+// any name.
 func (r *Runner) checkName(name string) string {
 	if name == "" || len(name) > 64 || name == "none" || strings.ContainsAny(name, " ,\t") {
 		r.fail(sim.Say("{0} cannot be a name: use up to 64 bytes without blanks and commas", clip(name)))
@@ -125,7 +129,7 @@ func (r *Runner) checkName(name string) string {
 	return name
 }
 
-// plural gives "1 member", "3 members".
+// plural returns a count with its noun, as in "1 member" or "3 members".
 func plural(n int64, what string) string {
 	if n == 1 {
 		return "1 " + what

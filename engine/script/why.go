@@ -2,7 +2,8 @@ package script
 
 import "partita/engine/why"
 
-// askWhy prints why something is as it is.
+// askWhy runs the "why" command, which explains the state of a record, partition, member or similar (see package
+// why).
 func askWhy(r *Runner, a *args) {
 	answer, err := (&why.Asker{World: r.World}).Why(why.Question(a.words...))
 	if r.check(err) {
