@@ -2,14 +2,14 @@ package setting
 
 import "math"
 
-// mostPartitions is how many a topic may have (protocol.MaxPartitions).
+// mostPartitions is the maximum number of partitions in a topic. It equals protocol.MaxPartitions.
 const mostPartitions = 10_000
 
-// OfBroker numbers the broker settings that the engine obeys. After those of
-// brokerRules come the defaults of topics, in the order of topicRules.
+// OfBroker identifies a broker setting that the engine implements. The settings in brokerRules come first. The
+// broker-level defaults of topic settings follow, in the order of topicRules.
 type OfBroker uint8
 
-// Their names in Kafka stand in brokerRules.
+// These are the broker settings. brokerRules has their Kafka names.
 const (
 	LogRetentionCheckMs OfBroker = iota
 	LogCleanerBackoffMs
@@ -33,7 +33,9 @@ const (
 	OffsetsReplication
 	OffsetsSegmentBytes
 
-	ModernAssignMs // of consumer groups; those of share groups follow, see Brokers.Modern
+	// Four settings of consumer groups, followed by the same four for share groups. Brokers.Modern relies on this
+	// order.
+	ModernAssignMs
 	ModernHeartbeat
 	ModernMaxSize
 	ModernSession
@@ -78,18 +80,18 @@ const (
 	ofBrokers
 	AllOfBrokers = ofBrokers + OfBroker(ofTopics)
 
-	LeastISR = ofBrokers + OfBroker(MinISR) // min.insync.replicas of all brokers
+	LeastISR = ofBrokers + OfBroker(MinISR) // the broker-level min.insync.replicas
 )
 
-// brokerRules are the broker settings that are not defaults of topics. Those without
-// ruleDynamic are read-only in Kafka: they are set before a broker starts.
+// brokerRules defines the broker settings that are not defaults for topics. A setting without ruleDynamic is
+// read-only in Kafka: it must be set before the broker starts.
 var brokerRules = [ofBrokers]rule{
 	LogRetentionCheckMs: {name: "log.retention.check.interval.ms", value: 300_000, min: 1, max: math.MaxInt64},
 	LogCleanerBackoffMs: {name: "log.cleaner.backoff.ms", value: 15_000, max: math.MaxInt64, flags: ruleDynamic},
 	NumPartitions:       {name: "num.partitions", value: 1, min: 1, max: math.MaxInt32},
 	AutoCreate:          {name: "auto.create.topics.enable", value: 1, words: boolWords},
 
-	// Access and quotas. With any authorizer, access is checked as by the StandardAuthorizer.
+	// Authorization and quotas. Every accepted authorizer class behaves like the StandardAuthorizer.
 	Authorizer:         {name: "authorizer.class.name", words: []string{"", "StandardAuthorizer", "org.apache.kafka.metadata.authorizer.StandardAuthorizer"}},
 	SuperUsers:         {name: "super.users", flags: ruleText},
 	AllowIfNoACL:       {name: "allow.everyone.if.no.acl.found", words: boolWords},
@@ -155,21 +157,21 @@ var brokerRules = [ofBrokers]rule{
 	TxnVerification:      {name: "transaction.partition.verification.enable", value: 1, words: boolWords, flags: ruleDynamic},
 }
 
-// texts are the defaults of texts: a rule's value is a place here.
+// texts holds the default values of free-text settings. The value field of such a rule is an index into texts.
 var texts = []string{"", "dlq."}
 
-// migrationPolicies are the values of group.consumer.migration.policy; the index of one
-// has the bits below.
+// migrationPolicies lists the values of group.consumer.migration.policy. The index of a value is its combination
+// of the bits Upgrade and Downgrade.
 var migrationPolicies = []string{"disabled", "upgrade", "downgrade", "bidirectional"}
 
-// Bits of group.consumer.migration.policy.
+// Upgrade and Downgrade are the bits of group.consumer.migration.policy.
 const (
 	Upgrade = 1 << iota
 	Downgrade
 )
 
-// Modern is a setting that consumer groups and share groups both have, one of ModernHeartbeat,
-// ModernMaxSize and ModernSession.
+// Modern returns the value of a setting that exists for both consumer groups and share groups. s is
+// ModernHeartbeat, ModernMaxSize or ModernSession. If share is true, Modern returns the share group variant.
 func (c *Brokers) Modern(s OfBroker, share bool) int64 {
 	if share {
 		s += ShareHeartbeat - ModernHeartbeat
@@ -177,11 +179,11 @@ func (c *Brokers) Modern(s OfBroker, share bool) int64 {
 	return c.Value[s]
 }
 
-// selectorWords are the classes of replica.selector.class: none, which is the leader
-// always, and the one of KIP-392.
+// selectorWords lists the values of replica.selector.class. With the empty value, consumers always fetch from the
+// leader. The other value is the rack-aware selector of KIP-392.
 var selectorWords = []string{"", "org.apache.kafka.common.replica.RackAwareReplicaSelector"}
 
-// rule gives the setting's rule and the broker's name for it.
+// rule returns the rule of a setting and the setting's name at the broker level.
 func (s OfBroker) rule() (*rule, string) {
 	if s < ofBrokers {
 		r := &brokerRules[s]
@@ -191,12 +193,12 @@ func (s OfBroker) rule() (*rule, string) {
 	return r, r.broker
 }
 
-// Dynamic tells whether it may change while brokers run: all defaults of topics may.
+// IsDynamic reports whether the setting can change while the brokers run. All defaults of topic settings can.
 func (s OfBroker) Dynamic() bool {
 	return s >= ofBrokers || brokerRules[s].flags&ruleDynamic != 0
 }
 
-// BrokerNamed finds a setting of brokers by Kafka's name.
+// BrokerNamed returns the broker setting with the given Kafka name, and whether that setting exists.
 func BrokerNamed(name string) (OfBroker, bool) {
 	for s := range AllOfBrokers {
 		if _, is := s.rule(); is == name && name != "" {

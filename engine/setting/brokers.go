@@ -8,24 +8,24 @@ import (
 	"partita/engine/lists"
 )
 
-// Brokers is the brokers' settings. All brokers are started with the same ones.
+// Brokers holds the settings of all brokers. Every broker starts with the same static settings.
 type Brokers struct {
-	Value  [AllOfBrokers]int64 // in force for all brokers
+	Value  [AllOfBrokers]int64 // the effective cluster-wide values
 	static [AllOfBrokers]int64
-	source [AllOfBrokers]Source // of the static values
+	source [AllOfBrokers]Source // where each static value comes from
 	own    []ownSetting         // dynamic settings, in the order in which they were first set
-	texts  []string             // values of texts; the defaults come first
+	texts  []string             // the values of free-text settings, with the defaults first
 }
 
-// ownSetting is a dynamic setting.
+// ownSetting is a dynamic setting of one broker or of all brokers.
 type ownSetting struct {
-	broker  int32 // that has it for itself; 0 for all
+	broker  int32 // the broker that the value applies to; 0 means all brokers
 	setting OfBroker
 	value   int64
 }
 
-// NewBrokers is what brokers are started with: entries, and else Kafka's defaults. It panics where
-// CheckDefaults finds something wrong.
+// NewBrokers returns the startup settings of the brokers: Kafka's defaults, overridden by entries. It panics if
+// CheckDefaults would reject the entries.
 func NewBrokers(entries []Entry) Brokers {
 	c := Brokers{texts: slices.Clone(texts)}
 	for s := range AllOfBrokers {
@@ -40,16 +40,19 @@ func NewBrokers(entries []Entry) Brokers {
 		}
 		c.Value[s], c.static[s], c.source[s] = v, v, StaticBroker
 	}
-	c.Set(0, LeastISR, c.static[LeastISR], false) // a new cluster has it from the file of its first controller (KIP-966)
+	// A new cluster copies min.insync.replicas from the static config of its first controller into a dynamic
+	// setting (KIP-966).
+	c.Set(0, LeastISR, c.static[LeastISR], false)
 	return c
 }
 
-// Unshare makes a copy one that shares nothing that changes.
+// Unshare detaches a shallow copy from its original, so that changes to either do not affect the other.
 func (c *Brokers) Unshare() {
 	c.own, c.texts = append(c.own[:0:0], c.own...), slices.Clip(c.texts)
 }
 
-// CheckDefaults says what is wrong with entries for Config.Defaults; empty when nothing is.
+// CheckDefaults validates broker settings for engine.Config.Defaults. It returns the first error text, or "" if
+// all entries are valid.
 func CheckDefaults(entries []Entry) string {
 	var c Brokers
 	for i := range entries {
@@ -60,8 +63,8 @@ func CheckDefaults(entries []Entry) string {
 	return ""
 }
 
-// longer are names of settings that say the same in a longer unit; they are read-only in
-// Kafka, and yield to the one in milliseconds.
+// longerUnitNames lists the settings in hours or minutes that are aliases of a setting in milliseconds. In Kafka
+// they are read-only, and the setting in milliseconds takes precedence.
 var longer = [...]struct {
 	name, ms string
 	unit     int64
@@ -70,7 +73,7 @@ var longer = [...]struct {
 	{"log.roll.hours", "log.roll.ms", 3_600_000}, {"log.roll.jitter.hours", "log.roll.jitter.ms", 3_600_000},
 }
 
-// Parse reads an entry, or says what is wrong with it.
+// Parse returns the setting and the value of an entry. If the entry is invalid, wrong is the error text.
 func (c *Brokers) Parse(entry *Entry) (s OfBroker, v int64, wrong string) {
 	for _, l := range longer {
 		if l.name != entry.Name {
@@ -101,7 +104,7 @@ func (c *Brokers) Parse(entry *Entry) (s OfBroker, v int64, wrong string) {
 	return s, v, wrong
 }
 
-// Holds is about how much memory the texts take, in bytes.
+// TextBytes returns the approximate memory use of the free-text values, in bytes.
 func (c *Brokers) Holds() (bytes int64) {
 	for _, text := range c.texts {
 		bytes += int64(len(text))
@@ -109,7 +112,7 @@ func (c *Brokers) Holds() (bytes int64) {
 	return bytes
 }
 
-// DropTexts forgets the texts that no setting has any more.
+// DropTexts frees the free-text values that no setting refers to any more.
 func (c *Brokers) DropTexts() {
 	kept := slices.Clone(texts)
 	keep := func(v *int64) {
@@ -133,7 +136,8 @@ func (c *Brokers) DropTexts() {
 	c.texts = kept
 }
 
-// At is a setting as one broker has it, or for broker 0 as all do.
+// At returns the value of a setting on one broker, and the source of that value. Broker 0 means the cluster-wide
+// value.
 func (c *Brokers) At(broker int32, s OfBroker) (v int64, from Source) {
 	v, from = c.static[s], c.source[s]
 	for i := range c.own {
@@ -148,7 +152,8 @@ func (c *Brokers) At(broker int32, s OfBroker) (v int64, from Source) {
 	return v, from
 }
 
-// Set changes a dynamic setting of one broker, or for 0 of all; unset takes it back.
+// Set sets a dynamic setting for one broker, or for all brokers if broker is 0. If unset is true, it removes the
+// dynamic setting.
 func (c *Brokers) Set(broker int32, s OfBroker, v int64, unset bool) {
 	i := lists.Index(len(c.own), func(i int) bool { return c.own[i].broker == broker && c.own[i].setting == s })
 	switch {
@@ -161,14 +166,14 @@ func (c *Brokers) Set(broker int32, s OfBroker, v int64, unset bool) {
 	}
 }
 
-// TopicDefaults is what a topic has that sets nothing itself.
+// TopicDefaults returns the settings of a topic that overrides nothing.
 func (c *Brokers) TopicDefaults() *Topic {
 	d := &Topic{}
 	copy(d.Value[:], c.Value[ofBrokers:])
 	return d
 }
 
-// SetStatic changes what all brokers were started with, as after a restart with another file.
+// SetStatic changes a static setting of all brokers, as a restart with an edited config file would.
 func (c *Brokers) SetStatic(s OfBroker, v int64, unset bool) {
 	if c.static[s], c.source[s] = v, StaticBroker; unset {
 		r, _ := s.rule()
@@ -176,23 +181,23 @@ func (c *Brokers) SetStatic(s OfBroker, v int64, unset bool) {
 	}
 }
 
-// Enforce brings what was set into force. With a single broker, only, its own settings are
-// everybody's; else only is 0.
+// Enforce recomputes Value from the static and dynamic settings. In a cluster with one broker, only is that
+// broker's id, and its own settings count as cluster-wide. Otherwise only is 0.
 func (c *Brokers) Enforce(only int32) {
 	for s := range AllOfBrokers {
 		c.Value[s], _ = c.At(only, s)
 	}
 }
 
-// Text is the value of a setting that may be anything.
+// Text returns the value of a free-text setting.
 func (c *Brokers) Text(s OfBroker) string { return c.texts[c.Value[s]] }
 
-// Describe lists the settings of a broker by name; 0 stands for all of them.
+// Describe returns the settings of a broker, sorted by name. Broker 0 means the cluster-wide settings.
 func (c *Brokers) Describe(broker int32) (l []Described) {
 	for s := range AllOfBrokers {
 		r, name := s.rule()
 		if name == "" {
-			continue // of topics alone
+			continue // this topic setting has no broker-level default
 		}
 		v, source := c.At(broker, s)
 		text := ""

@@ -6,31 +6,33 @@ import (
 	"partita/engine/lists"
 )
 
-// Described is one setting with its value now, and what it may be.
+// Described is a setting with its current value and its valid values.
 type Described struct {
-	Name      string
-	Value     string
-	Default   bool   // not set on the topic; of a broker, neither on it nor in its file
-	Kafka     string // what Kafka has when nobody says anything
-	Broker    string // of a topic's or group's setting: the broker's that is its default; a group's own name where there is none
+	Name    string
+	Value   string
+	Default bool   // true if not set on the topic or group; for a broker, neither set on it nor in its config file
+	Kafka   string // Kafka's built-in default
+	// For a topic or group setting, Broker names the broker setting that supplies the default. A group setting
+	// without a broker default has its own name here.
+	Broker    string
 	Source    Source
-	ReadOnly  bool // a broker's setting that cannot change while it runs
-	Sensitive bool // never true: the engine keeps no secrets
+	ReadOnly  bool // true for a broker setting that cannot change at run time
+	Sensitive bool // always false: the engine stores no secrets
 	Type      Type
-	Min, Max  int64    // of numbers; a fraction's are in millionths
-	Words     []string // what it may be, or be made of; nil for numbers and free text
+	Min, Max  int64    // the valid range of a number; in millionths for a fraction
+	Words     []string // the valid values or list elements; nil for numbers and free text
 }
 
-// describe fills in what a setting may be.
+// describe returns the description of the rule's setting, with the given name, value and source.
 func (r *rule) describe(name, value string, from Source) Described {
 	return Described{Name: name, Value: value, Kafka: r.fallback(), Default: from == DynamicDefaultBroker || from == DefaultConfig, Source: from,
 		Type: r.kind(), Min: r.min, Max: r.max, Words: r.words}
 }
 
-// Type is how a setting's value is written, by Kafka's protocol numbers.
+// Type is the data type of a setting. The numbers are those of the Kafka protocol.
 type Type int16
 
-// The types that occur.
+// These are the config types that the engine uses.
 const (
 	Boolean Type = 1
 	String  Type = 2
@@ -40,45 +42,46 @@ const (
 	List    Type = 7
 )
 
-// Source says where a setting's value comes from, by Kafka's protocol numbers.
+// Source is the origin of a setting's value. The numbers are those of the Kafka protocol.
 type Source int16
 
-// The sources, by Kafka's names.
+// These are the config sources, named as in Kafka.
 const (
 	DynamicTopic         Source = 1 // set on the topic
-	DynamicBroker        Source = 2 // set on this broker while it ran
-	DynamicDefaultBroker Source = 3 // set for all brokers while they ran
-	StaticBroker         Source = 4 // what the brokers were started with
+	DynamicBroker        Source = 2 // set on this broker at run time
+	DynamicDefaultBroker Source = 3 // set for all brokers at run time
+	StaticBroker         Source = 4 // set in the brokers' startup configuration
 	DefaultConfig        Source = 5
 	DynamicGroup         Source = 8 // set for the group
 )
 
-// sourceNames are Kafka's names of where settings come from (Entry.Source).
+// sourceNames holds Kafka's name for each Source.
 var sourceNames = [...]string{DynamicTopic: "DYNAMIC_TOPIC_CONFIG", DynamicBroker: "DYNAMIC_BROKER_CONFIG",
 	DynamicDefaultBroker: "DYNAMIC_DEFAULT_BROKER_CONFIG", StaticBroker: "STATIC_BROKER_CONFIG",
 	DefaultConfig: "DEFAULT_CONFIG", DynamicGroup: "DYNAMIC_GROUP_CONFIG"}
 
-// String is Kafka's name for the source.
+// String returns Kafka's name for the source.
 func (s Source) String() string { return sourceNames[s] }
 
-// Synonym is one place that a value comes from or could come from.
+// Synonym is the value that a setting has at one level of the config hierarchy, such as topic, broker or default.
 type Synonym struct {
 	Name, Value string
 	Source      Source
 }
 
-// Own tells whether a setting was set on the resource itself.
+// IsSetOnResource reports whether the value was set on the described topic, group or broker itself, and not
+// inherited.
 func (s *Described) Own() bool {
 	return s.Source == DynamicGroup || s.Source == DynamicTopic || s.Broker == "" && (s.Source == DynamicBroker || s.Source == DynamicDefaultBroker)
 }
 
-// inLongerUnits are settings of brokers that Kafka leaves without a default: those in a longer
-// unit decide.
+// inLongerUnits lists the broker settings that have no default in Kafka, because Kafka falls back to another
+// setting, such as log.retention.hours.
 var inLongerUnits = []string{"log.retention.ms", "log.roll.ms", "log.roll.jitter.ms", "log.flush.interval.ms"}
 
-// Synonyms are where a value comes from and could come from, the nearest first (KIP-226):
-// the resource's own setting, that of the broker that is asked, of which brokers are all
-// settings, and Kafka's default.
+// Synonyms returns the values of the setting at each level, in order of precedence (KIP-226): the resource's own
+// value, the broker's value, and Kafka's default. brokers holds all settings of the broker that answers the
+// request.
 func (s *Described) Synonyms(brokers []Described) (list []Synonym) {
 	if brokers == nil || s.Own() {
 		list = append(list, Synonym{s.Name, s.Value, s.Source})
@@ -95,7 +98,7 @@ func (s *Described) Synonyms(brokers []Described) (list []Synonym) {
 		if !slices.Contains(inLongerUnits, name) {
 			list = append(list, Synonym{name, b.Kafka, DefaultConfig})
 		}
-	} else if s.Broker == s.Name { // brokers have no such setting, only groups do
+	} else if s.Broker == s.Name { // a group setting that has no broker-level default
 		list = append(list, Synonym{name, s.Kafka, DefaultConfig})
 	}
 	return list

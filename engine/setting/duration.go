@@ -6,12 +6,12 @@ import (
 	"strings"
 )
 
-// byDuration begins a value of auto.offset.reset and share.auto.offset.reset that says how
-// far back to start: by_duration:PT20S (KIP-1106).
+// byDuration is the prefix of a value of auto.offset.reset or share.auto.offset.reset that says how far back to
+// start reading, as in by_duration:PT20S (KIP-1106).
 const byDuration = "by_duration:"
 
-// ByDuration reads such a value: the milliseconds from 0 to 2^53, fractions cut off. False
-// for any other text, and for a negative duration, which Kafka refuses.
+// ByDuration parses a value such as by_duration:PT20S and returns whole milliseconds from 0 to 2^53. ok is false
+// for any other text, and for a negative duration, which Kafka rejects.
 func ByDuration(text string) (ms int64, ok bool) {
 	text, ok = strings.CutPrefix(text, byDuration)
 	if !ok {
@@ -21,8 +21,8 @@ func ByDuration(text string) (ms int64, ok bool) {
 	return ms, ok && ms >= 0
 }
 
-// ISODuration reads PnDTnHnMn.nS as Java's Duration.parse does: each part may be missing and
-// may have a sign, and letters may be small. It returns milliseconds from -2^53 to 2^53.
+// ISODuration parses PnDTnHnMn.nS like Java's Duration.parse. Each part is optional and may have a sign, and
+// letters may be lower case. It returns milliseconds from -2^53 to 2^53.
 func ISODuration(text string) (ms int64, ok bool) {
 	text = ascii.Lower(text)
 	sign := int64(1)
@@ -54,8 +54,8 @@ func ISODuration(text string) (ms int64, ok bool) {
 	return sign * ms, days == "" && rest == "" && ms <= 1<<53 && ms >= -1<<53
 }
 
-// thousandth reads a number with up to nine digits after the point, if it may have them, in
-// thousandths.
+// parseThousandths parses a number and returns it multiplied by 1000. If fraction is true, the number may have up
+// to nine decimals.
 func thousandth(text string, fraction bool) (int64, bool) {
 	whole, part, point := strings.Cut(strings.Replace(text, ",", ".", 1), ".")
 	n, err := ascii.ParseInt(whole, 48)
@@ -73,7 +73,8 @@ func thousandth(text string, fraction bool) (int64, bool) {
 	return n*1_000 + f, err == nil
 }
 
-// durationText writes a duration as Java's Duration does: PT1H2M3.004S.
+// durationText formats milliseconds as a by_duration value in the notation of Java's Duration, as in
+// by_duration:PT1H2M3.004S.
 func durationText(ms int64) string {
 	text := ""
 	if h := ms / 3_600_000; h > 0 {

@@ -14,13 +14,13 @@ func TestByDuration(t *testing.T) {
 	} {
 		ms, ok := ByDuration("by_duration:" + c.text)
 		if ok != (c.ms >= 0) || ok && ms != c.ms {
-			t.Errorf("%s: %d, %v", c.text, ms, ok)
+			t.Errorf("ByDuration for %s returned %d, %v; want the milliseconds in the table, or false where the table has -1", c.text, ms, ok)
 		}
 		if again, _ := ByDuration(durationText(ms)); ok && again != ms {
-			t.Errorf("%s is written as %s", c.text, durationText(ms))
+			t.Errorf("%s is formatted as %s, which parses to a different duration", c.text, durationText(ms))
 		}
 	}
 	if _, ok := ByDuration("PT5S"); ok {
-		t.Error("a duration without by_duration: is accepted")
+		t.Error("ByDuration accepted a value without the prefix by_duration:, want false")
 	}
 }

@@ -7,17 +7,17 @@ import (
 	"partita/engine/lists"
 )
 
-// OfGroup numbers the settings that a group may have for itself (KIP-848, KIP-932, KIP-1191 and
-// KIP-1240), by Kafka's names. A group without one has the broker's.
+// OfGroup identifies a setting that can be set for a single group (KIP-848, KIP-932, KIP-1191 and KIP-1240). If a
+// group does not set it, the matching broker setting or the default applies.
 type OfGroup uint8
 
-// Their names in Kafka stand in groupRules.
+// These are the group settings. groupRules has their Kafka names.
 const (
 	GroupAssignMs OfGroup = iota
 	GroupHeartbeat
 	GroupSession
 	GroupLetterCopy
-	GroupLetterTopic // see Group.Letters
+	GroupLetterTopic // a free-text value; read it with Group.DeadLetterTopic
 	GroupShareAssignMs
 	GroupShareReset
 	GroupShareDeliveries
@@ -30,7 +30,7 @@ const (
 	ofGroups
 )
 
-// Values of share.auto.offset.reset and of share.isolation.level that are not the default.
+// Earliest and Committed are the non-default values of share.auto.offset.reset and share.isolation.level.
 const (
 	Earliest  = 1
 	Committed = 1
@@ -45,7 +45,7 @@ const (
 	sessionHigh, lockUp = 60_000, 60_000
 )
 
-// String is Kafka's name of the setting.
+// String returns Kafka's name for the setting.
 func (s OfGroup) String() string { return groupRules[s].name }
 
 type groupRule struct {
@@ -70,15 +70,15 @@ var groupRules = [ofGroups]groupRule{
 	GroupShareSession:    {rule{name: "share.session.timeout.ms", min: sessionLow, max: sessionHigh}, ShareSession},
 }
 
-// Group is the settings that were set for one group.
+// Group holds the settings that were set for one group.
 type Group struct {
 	set     [ofGroups]bool
 	value   [ofGroups]int64
 	letters string
 }
 
-// Letters is the topic that a share group's dead letters go to (errors.deadletterqueue.topic.name);
-// empty for none.
+// DeadLetterTopic returns the dead letter topic of a share group (errors.deadletterqueue.topic.name), or "" if the
+// group has none.
 func (g *Group) Letters() string {
 	if g == nil {
 		return ""
@@ -86,10 +86,11 @@ func (g *Group) Letters() string {
 	return g.letters
 }
 
-// Empty: nothing is set.
+// Empty reports whether the group has no settings of its own.
 func (g *Group) Empty() bool { return g.set == [ofGroups]bool{} }
 
-// With gives g changed by entries, or says in Kafka's words what is wrong with one.
+// With returns a copy of g with the entries applied. If an entry is invalid, the second result is Kafka's error
+// message.
 func (g Group) With(entries []Entry) (Group, string) {
 	for i := range entries {
 		entry := &entries[i]
@@ -107,7 +108,9 @@ func (g Group) With(entries []Entry) (Group, string) {
 			}
 		} else if !entry.Unset {
 			r, wrong := groupRules[s].rule, ""
-			if r.words == nil { // the brokers' bounds, which Kafka tells in other words than a type's
+			// Parse with a wider range first. Kafka checks the brokers' limits separately, with a different error
+			// message.
+			if r.words == nil {
 				switch r.max = math.MaxInt32; OfGroup(s) {
 				case GroupShareLocks, GroupShareDeliveries:
 				case GroupShareLockMs:
@@ -128,7 +131,7 @@ func (g Group) With(entries []Entry) (Group, string) {
 	return g, ""
 }
 
-// Get is a setting as the group has it: its own, or else the brokers'.
+// Get returns the effective value of a setting: the group's own value, else the brokers' value, else the default.
 func (g *Group) Get(b *Brokers, s OfGroup) int64 {
 	if g != nil && g.set[s] {
 		return g.value[s]
@@ -139,7 +142,7 @@ func (g *Group) Get(b *Brokers, s OfGroup) int64 {
 	return groupRules[s].value
 }
 
-// Describe lists the settings by name.
+// Describe returns all settings of the group, sorted by name.
 func (g *Group) Describe(b *Brokers) (list []Described) {
 	for i := range groupRules {
 		r := &groupRules[i]

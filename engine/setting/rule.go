@@ -1,5 +1,5 @@
-// Package setting has the settings of topics, brokers and groups by Kafka's names: their defaults,
-// what they may be, and which value is in force. It knows nothing of what they do.
+// Package setting defines the settings of topics, brokers and groups under their Kafka names: their defaults,
+// their valid values, and which value takes precedence. It does not implement their effects.
 package setting
 
 import (
@@ -11,12 +11,12 @@ import (
 	"partita/engine/ascii"
 )
 
-// rule is one setting: Kafka's name, its default, and what it may be. Values are kept
-// as integers: a word as its index, a list of words as bits, a fraction in millionths,
-// a text as its place in Brokers.texts.
+// rule defines one setting: its Kafka name, its default and its valid values. Every value is stored as an integer:
+// a word as its index in words, a list of words as a bit set, a fraction in millionths, and free text as an index
+// into Brokers.texts.
 type rule struct {
 	name     string
-	broker   string // of a topic's setting: the broker's setting that is its default, or empty
+	broker   string // for a topic setting, the broker setting that supplies its default; may be empty
 	value    int64
 	min, max int64
 	words    []string
@@ -26,20 +26,20 @@ type rule struct {
 type ruleFlags uint8
 
 const (
-	ruleList     ruleFlags = 1 << iota // several words, separated by commas
-	ruleFraction                       // between 0 and 1
-	ruleText                           // anything
-	ruleDynamic                        // of a broker's setting: may change while it runs
-	ruleDuration                       // besides words by_duration:PT20S, whose value is -1 minus the milliseconds
+	ruleList     ruleFlags = 1 << iota // the value is a comma-separated list of words
+	ruleFraction                       // the value is a fraction between 0 and 1
+	ruleText                           // the value is free text
+	ruleDynamic                        // the broker setting can change at run time
+	ruleDuration                       // also accepts by_duration:PT20S, stored as -1 minus the milliseconds
 	ruleInternal                       // the setting is listed only where it is set (ConfigDef.defineInternal)
 )
 
-// Million is what fractions are counted in.
+// Million is the scale of fractional settings: 1.0 is stored as Million.
 const Million = 1_000_000
 
 var (
 	policyWords = []string{"delete", "compact"}
-	// The default comes first.
+	// The first word of each list is the default.
 	compressionWords = []string{"producer", "gzip", "snappy", "lz4", "zstd", "uncompressed"}
 	timeTypeWords    = []string{"CreateTime", "LogAppendTime"}
 	boolWords        = []string{"false", "true"}
@@ -63,7 +63,7 @@ func (r *rule) kind() Type {
 
 func (r *rule) isBool() bool { return r.words != nil && &r.words[0] == &boolWords[0] }
 
-// parse reads a value, or says what is wrong with it in Kafka's words.
+// parse parses a value of the setting. If the value is invalid, wrong is Kafka's error message.
 func (r *rule) parse(text string) (v int64, wrong string) {
 	switch {
 	case r.isBool():
@@ -72,7 +72,7 @@ func (r *rule) parse(text string) (v int64, wrong string) {
 		}
 		return v, ""
 	case r.flags&ruleList != 0 && strings.TrimSpace(text) == "":
-		return 0, "" // since Kafka 4.2: records stay
+		return 0, "" // since Kafka 4.2, cleanup.policy may be empty, which keeps all records
 	case r.words != nil:
 		for rest, more := text, true; more; {
 			word := rest
@@ -97,7 +97,8 @@ func (r *rule) parse(text string) (v int64, wrong string) {
 	return r.parseNumber(text)
 }
 
-// notOne says that a word is none of those that may be there. Kafka lists most the other way round.
+// invalidWordMessage returns Kafka's error message for a word that is not a valid value. For most settings, Kafka
+// lists the valid values in the reverse order of r.words.
 func (r *rule) notOne(word string) string {
 	if r.flags&ruleDuration != 0 {
 		return "Invalid value `" + word + "` for configuration " + r.name + ". The value must be either 'earliest', 'latest' or of the format 'by_duration:<PnDTnHnMn.nS>'."
@@ -130,7 +131,7 @@ func (r *rule) parseNumber(text string) (v int64, wrong string) {
 	return v, ""
 }
 
-// parseMillionths reads a decimal number; more than six digits after the point are cut.
+// parseMillionths parses a decimal number and returns it in millionths. It ignores decimals after the sixth.
 func parseMillionths(text string) (int64, error) {
 	whole, part, _ := strings.Cut(text, ".")
 	if whole == "" && part != "" {
@@ -147,7 +148,8 @@ func parseMillionths(text string) (int64, error) {
 	return n, err
 }
 
-// text writes a value as it is read. A text's value says nothing without its broker.
+// text formats a value so that parse can read it back. It does not work for free-text settings, whose values are
+// in Brokers.texts.
 func (r *rule) text(v int64) string {
 	switch {
 	case r.flags&ruleList != 0:
@@ -176,14 +178,14 @@ func (r *rule) text(v int64) string {
 	return strconv.FormatInt(v, 10)
 }
 
-// Entry is one setting by its Kafka name.
+// Entry is the Kafka name of a setting together with a value.
 type Entry struct {
 	Name  string
 	Value string
-	Unset bool // in AlterConfig: go back to the default
+	Unset bool // in AlterConfig, true restores the default
 }
 
-// Bytes are name=value, or the name alone when it is unset.
+// Bytes returns the entry as name=value, or only the name if the entry is unset.
 func (c *Entry) Bytes() []byte {
 	text := c.Name
 	if !c.Unset {
@@ -192,7 +194,7 @@ func (c *Entry) Bytes() []byte {
 	return []byte(text)
 }
 
-// fallback is the default of Kafka itself.
+// defaultText returns Kafka's built-in default as text.
 func (r *rule) fallback() string {
 	if r.flags&ruleText != 0 {
 		return texts[r.value]
@@ -200,7 +202,7 @@ func (r *rule) fallback() string {
 	return r.text(r.value)
 }
 
-// invalidValue is Kafka's sentence about a value that a setting may not have.
+// invalidValue returns Kafka's error message for an invalid value. wrong is the reason.
 func invalidValue(entry *Entry, wrong string) string {
 	return "Invalid value " + entry.Value + " for configuration " + entry.Name + ": " + wrong
 }

@@ -8,10 +8,10 @@ import (
 	"partita/engine/lists"
 )
 
-// OfTopic numbers the topic settings that the engine obeys, sorted by Kafka's name.
+// OfTopic identifies a topic setting that the engine implements. The constants are sorted by Kafka name.
 type OfTopic uint8
 
-// Their names in Kafka stand in topicRules.
+// These are the topic settings. topicRules has their Kafka names.
 const (
 	CleanupPolicy OfTopic = iota
 	CompressionGzip
@@ -45,13 +45,13 @@ const (
 	ofTopics
 )
 
-// Bits of cleanup.policy.
+// Delete and Compact are the bits of cleanup.policy.
 const (
 	Delete  = 1 << 0
 	Compact = 1 << 1
 )
 
-// Values of message.timestamp.type.
+// CreateTime and LogAppendTime are the values of message.timestamp.type.
 const (
 	CreateTime = iota
 	LogAppendTime
@@ -61,16 +61,17 @@ const (
 	weekMs = 604_800_000
 	dayMs  = 86_400_000
 
-	noLimit = math.MaxInt32 - 8 // of max.decompressed.message.bytes
+	noLimit = math.MaxInt32 - 8 // the value of max.decompressed.message.bytes that means "no limit"
 )
 
-// topicRules are the topic settings, each with the broker's setting that is its default.
-// Limits and defaults are those of Kafka 4.4. A segment that is small enough to be
-// watched needs internal.segment.bytes, as in Kafka's own tests. What concerns files alone
-// (file.delete.delay.ms, preallocate) is accepted, for there are none. compression.type and
-// the levels are kept and shown, as definitions of topics have them; nothing here compresses,
-// so batches stay as their producers wrote them, and max.decompressed.message.bytes has no other
-// value than Kafka's own, which is no limit.
+// topicRules defines the topic settings, each with the broker setting that supplies its default. Limits and
+// defaults are those of Kafka 4.4. Segments that are small enough to watch need internal.segment.bytes, as in
+// Kafka's own tests.
+//
+// Some settings are accepted but have no effect. The engine has no files, so it ignores file.delete.delay.ms and
+// preallocate. It stores and shows compression.type and the compression levels, because real topic definitions
+// contain them, but it never compresses a batch. max.decompressed.message.bytes accepts only Kafka's default,
+// which means no limit.
 var topicRules = [ofTopics]rule{
 	CleanupPolicy:        {name: "cleanup.policy", broker: "log.cleanup.policy", value: Delete, words: policyWords, flags: ruleList},
 	CompressionGzip:      {name: "compression.gzip.level", broker: "compression.gzip.level", value: -1, min: -1, max: 9},
@@ -78,12 +79,12 @@ var topicRules = [ofTopics]rule{
 	CompressionType:      {name: "compression.type", broker: "compression.type", words: compressionWords},
 	CompressionZstd:      {name: "compression.zstd.level", broker: "compression.zstd.level", value: 3, min: -131_072, max: 22},
 	DeleteRetentionMs:    {name: "delete.retention.ms", broker: "log.cleaner.delete.retention.ms", value: dayMs, max: math.MaxInt64},
-	TakesLetters:         {name: "errors.deadletterqueue.group.enable", words: boolWords}, // KIP-1191: no broker has a default
+	TakesLetters:         {name: "errors.deadletterqueue.group.enable", words: boolWords}, // KIP-1191; has no broker-level default
 	FileDeleteDelayMs:    {name: "file.delete.delay.ms", broker: "log.segment.delete.delay.ms", value: 60_000, max: math.MaxInt64},
 	FlushRecords:         {name: "flush.messages", broker: "log.flush.interval.messages", value: math.MaxInt64, min: 1, max: math.MaxInt64},
 	FlushMs:              {name: "flush.ms", broker: "log.flush.interval.ms", value: math.MaxInt64, max: math.MaxInt64},
 	IndexIntervalBytes:   {name: "index.interval.bytes", broker: "log.index.interval.bytes", value: 4096, max: math.MaxInt32},
-	InternalSegmentBytes: {name: "internal.segment.bytes", min: 14, max: math.MaxInt32, flags: ruleInternal}, // 0: not set
+	InternalSegmentBytes: {name: "internal.segment.bytes", min: 14, max: math.MaxInt32, flags: ruleInternal}, // 0 means not set
 	MaxCompactionLagMs:   {name: "max.compaction.lag.ms", broker: "log.cleaner.max.compaction.lag.ms", value: math.MaxInt64, min: 1, max: math.MaxInt64},
 	MaxOpenedBytes:       {name: "max.decompressed.message.bytes", broker: "max.decompressed.message.bytes", value: noLimit, min: noLimit, max: noLimit},
 	MaxBatchBytes:        {name: "max.message.bytes", broker: "message.max.bytes", value: 1_048_588, max: math.MaxInt32},
@@ -103,8 +104,9 @@ var topicRules = [ofTopics]rule{
 	UncleanElection:      {name: "unclean.leader.election.enable", broker: "unclean.leader.election.enable", words: boolWords},
 }
 
-// tiered gives the default of a setting of tiered storage, which is not modelled, or nothing. The
-// defaults say that there is none, and stand in many definitions of topics: those are accepted.
+// tieredDefault returns the default of a tiered storage setting, or "" for any other name. The engine does not
+// model tiered storage. It accepts these defaults because they turn the feature off and appear in many topic
+// definitions.
 func tiered(name string) string {
 	switch name {
 	case "remote.storage.enable", "remote.log.copy.disable", "remote.log.delete.on.disable":
@@ -115,16 +117,17 @@ func tiered(name string) string {
 	return ""
 }
 
-// Topic is a topic's settings: its own where set, else the defaults.
+// Topic holds the effective settings of a topic: its own values where set, and the defaults elsewhere.
 type Topic struct {
 	Value [ofTopics]int64
 	set   [ofTopics]bool
 }
 
-// Has tells whether cleanup.policy has that word, Delete or Compact.
+// Has reports whether cleanup.policy includes the given policy, Delete or Compact.
 func (c *Topic) Has(policy int64) bool { return c.Value[CleanupPolicy]&policy != 0 }
 
-// MaxSegmentBytes is internal.segment.bytes if the topic has it, else segment.bytes (LogConfig.segmentSize).
+// MaxSegmentBytes returns internal.segment.bytes if it is set, and segment.bytes otherwise
+// (LogConfig.segmentSize).
 func (c *Topic) MaxSegmentBytes() int64 {
 	if bytes := c.Value[InternalSegmentBytes]; bytes > 0 {
 		return bytes
@@ -132,8 +135,8 @@ func (c *Topic) MaxSegmentBytes() int64 {
 	return c.Value[SegmentBytes]
 }
 
-// MaxSegmentMs is segment.ms, or max.compaction.lag.ms if that is shorter in a log that
-// is compacted (KIP-354).
+// MaxSegmentMs returns segment.ms. For a compacted topic it returns max.compaction.lag.ms if that is shorter
+// (KIP-354).
 func (c *Topic) MaxSegmentMs() int64 {
 	ms := c.Value[SegmentMs]
 	if c.Has(Compact) {
@@ -142,10 +145,10 @@ func (c *Topic) MaxSegmentMs() int64 {
 	return ms
 }
 
-// Set gives a topic a value of its own.
+// Set overrides one setting for the topic.
 func (c *Topic) Set(s OfTopic, v int64) { c.Value[s], c.set[s] = v, true }
 
-// Default brings the brokers' defaults into force where the topic sets nothing itself.
+// ApplyDefaults copies the brokers' current defaults into every setting that the topic does not override.
 func (c *Topic) Default(b *Brokers) {
 	for i := range c.Value {
 		if !c.set[i] {
@@ -154,8 +157,8 @@ func (c *Topic) Default(b *Brokers) {
 	}
 }
 
-// At is the settings as one broker has them, which may have defaults of its own; nil: as they
-// are.
+// At returns the topic's settings on one broker, with that broker's own defaults applied. It returns nil if no
+// such default applies; the caller then uses c.
 func (c *Topic) At(b *Brokers, broker int32) (local *Topic) {
 	for _, o := range b.own {
 		if o.broker == 0 || o.broker != broker || o.setting < ofBrokers || c.set[o.setting-ofBrokers] {
@@ -170,7 +173,7 @@ func (c *Topic) At(b *Brokers, broker int32) (local *Topic) {
 	return local
 }
 
-// Describe lists the settings by name, as one broker has them, or for 0 the cluster.
+// Describe returns the topic's settings on one broker, sorted by name. Broker 0 means the cluster-wide defaults.
 func (c *Topic) Describe(b *Brokers, broker int32) (list []Described) {
 	for i := range topicRules {
 		r := &topicRules[i]
@@ -189,9 +192,9 @@ func (c *Topic) Describe(b *Brokers, broker int32) (list []Described) {
 	return list
 }
 
-// With gives c changed by entries, or c as it was and what is wrong with them. A setting
-// that the engine does not obey is refused, never kept without effect. An entry that is
-// unset falls back to the defaults.
+// With returns a copy of c with the entries applied. If an entry is invalid, it returns c unchanged and an error
+// text. Unknown settings and settings that are not modelled are errors. An unset entry restores the value from
+// defaults.
 func (c Topic) With(entries []Entry, defaults *Topic) (changed Topic, wrong string) {
 	changed = c
 	for e := range entries {
@@ -223,7 +226,7 @@ func (c Topic) With(entries []Entry, defaults *Topic) (changed Topic, wrong stri
 	return changed, ""
 }
 
-// TopicRules lists the settings that a topic may have, with Kafka's defaults.
+// TopicRules returns all public topic settings with Kafka's defaults.
 func TopicRules() (list []Described) {
 	for i := range topicRules {
 		if r := &topicRules[i]; r.flags&ruleInternal == 0 {
