@@ -7,31 +7,33 @@ import (
 	"partita/engine/protocol"
 )
 
-// window is how many offsets of a partition a ledger remembers one by one.
+// window is the number of offsets per partition for which a ledger keeps individual processing counts.
 const window = 65_536
 
-// account is one partition of a ledger.
+// account records what one consumer group has processed in one partition. A ledger holds the accounts of a group.
 type account struct {
 	opened    bool
-	base      protocol.Offset // the oldest offset remembered
-	end       protocol.Offset // one past the newest
-	counts    ring            // how often each was processed; empty while each was once, and none left out
+	base      protocol.Offset // the oldest offset in the window
+	end       protocol.Offset // one past the newest offset in the window
+	counts    ring            // processing count per offset; empty while every offset was processed exactly once
 	committed protocol.Offset
-	skipped   int64 // records that left the window committed and unprocessed, and are not yet counted as lost
+	skipped   int64 // committed but unprocessed records that left the window and are not yet counted as lost
 	last      protocol.Offset
-	by        *Consumer // who processed last; nil after a new start
-	owner     *Consumer // who had the partition last
-	moved     bool      // to owner, whose position is not known yet
-	told      stretches // records that were counted as lost or skipped
+	by        *Consumer // the consumer that processed the last record; nil after an assignment or offset reset
+	owner     *Consumer // the consumer that the partition was last assigned to
+	moved     bool      // true if the partition has a new owner whose position is not known yet
+	told      stretches // records that were already counted as lost or skipped
 	handed    stretches // records that were written to an error topic instead of being processed
-	unknown   stretches // records that may have been processed more often than counts says
-	sent      stretches // records that Kafka clients of the group have fetched; the newest stretches
-	pending   bool      // a Kafka client has committed an offset in a transaction that is open
-	back      string    // the setting that sent the group back behind what it had committed, until it reads something new
-	unread    bool      // nobody has it since then: it was taken away, or its owner does not run
-	since     protocol.Time
-	progress  progress
-	failures  []Failure // oldest first
+	unknown   stretches // records that may have been processed more often than counts shows
+	sent      stretches // the newest ranges of records that real Kafka clients of the group have fetched
+	pending   bool      // true if a real Kafka client has committed an offset in a transaction that is still open
+	// back names the setting or tool option that moved the group back before its committed offset. It is cleared
+	// when the group reads a new record.
+	back     string
+	unread   bool // true if the partition was revoked or its owner stopped; the field since holds the time
+	since    protocol.Time
+	progress progress
+	failures []Failure // records that the application failed to process, oldest first
 }
 
 // find returns the account of a partition, or nil if it has none. The ledger may be nil.
@@ -42,7 +44,7 @@ func (l *ledger) find(id protocol.TopicID, p protocol.Partition) *account {
 	return &l.topics[id][p]
 }
 
-// open starts remembering at the first offset that was ever polled.
+// open starts the window at the given offset, which is the first one ever polled. Later calls do nothing.
 func (a *account) open(at protocol.Offset) {
 	if !a.opened {
 		a.opened, a.base, a.end = true, at, at
@@ -70,18 +72,18 @@ func (a *account) unseen(first, end protocol.Offset) (list stretches) {
 	return list.add(max(first, a.end), end)
 }
 
-// doubt marks offsets as unknown, and returns how many of them were not marked before.
+// markUnknown marks the offsets in [first, end) as unknown, and returns how many of them were not marked before.
 func (a *account) doubt(first, end protocol.Offset) int64 {
 	before := a.unknown.count()
 	a.unknown = a.unknown.cover(first, end)
 	return a.unknown.count() - before
 }
 
-// add counts one record, and moves the window when it is newer than the newest.
+// add counts the record at offset o as processed once more. If o is beyond the window, the window moves forward.
 func (a *account) add(o protocol.Offset) {
 	a.open(o)
 	if o < a.base {
-		return // too old to remember
+		return // the offset has already left the window
 	}
 	if a.follows(o, o+1) {
 		return
@@ -94,19 +96,20 @@ func (a *account) add(o protocol.Offset) {
 	}
 }
 
-// addRun counts records that are all newer than the newest.
+// addRun counts the records in [first, end) as processed once. first must not be below a.end.
 func (a *account) addRun(first, end protocol.Offset) {
 	a.open(first)
 	if a.follows(first, end) {
 		return
 	}
-	a.reach(first + 1) // which may be far ahead
+	a.reach(first + 1) // skip the gap before first, which may be large
 	a.reach(end)
 	a.once(first, end)
 }
 
-// follows counts records of an account where all is in order, if it still is with them.
-// Else the account has a ring from now on; most never need one.
+// extendInOrder is the fast path for accounts in which every record was processed once and in order. If [first,
+// end) continues that sequence, it extends the window and returns true. Otherwise it makes sure that the ring of
+// counts exists, and returns false. Most accounts never need the ring.
 func (a *account) follows(first, end protocol.Offset) bool {
 	if a.counts.len() > 0 {
 		return false
@@ -122,7 +125,7 @@ func (a *account) follows(first, end protocol.Offset) bool {
 	return false
 }
 
-// once says of offsets in the ring that each was processed once.
+// markProcessedOnce sets the processing count of each offset in [first, end) to 1.
 func (a *account) once(first, end protocol.Offset) {
 	for o := first; o < end; {
 		span := a.counts.span(o, end)
@@ -133,8 +136,8 @@ func (a *account) once(first, end protocol.Offset) {
 	}
 }
 
-// cut forgets what was processed from an offset on: the log lost it, and other records get
-// those offsets.
+// truncate removes all state for the offsets from end on. The log was truncated there, so new records will reuse
+// these offsets.
 func (a *account) cut(end protocol.Offset) {
 	a.mended(end, math.MaxInt64)
 	for _, list := range [...]*stretches{&a.told, &a.handed, &a.unknown, &a.sent} {
@@ -145,12 +148,12 @@ func (a *account) cut(end protocol.Offset) {
 	}
 	if a.counts.len() > 0 && end > a.base {
 		a.end = end
-		return // reach clears what is behind the end
+		return // extendWindow clears the stale counts beyond the new end
 	}
 	a.base, a.end, a.counts = min(a.base, end), end, ring{}
 }
 
-// mended forgets failures of records that were processed.
+// removeFailures removes the recorded processing failures for the offsets in [first, end).
 func (a *account) mended(first, end protocol.Offset) {
 	if len(a.failures) > 0 {
 		a.failures = lists.RemoveFunc(a.failures, func(f Failure) bool { return f.Offset >= first && f.Offset < end })
@@ -158,7 +161,7 @@ func (a *account) mended(first, end protocol.Offset) {
 }
 
 func (a *account) reach(end protocol.Offset) {
-	if end-a.end > window { // a seek far ahead: nothing older stays in the window
+	if end-a.end > window { // after a seek far ahead, no old offset stays in the window
 		a.base, a.end = end-1, end-1
 		a.counts = ring{}
 	}

@@ -2,7 +2,7 @@ package sim
 
 import "partita/engine/protocol"
 
-// due is one thing to do, as a value: a million of them are nothing to collect.
+// due is one scheduled action. It is stored by value, so that scheduling does not create garbage.
 type due struct {
 	at     protocol.Time
 	id     uint64
@@ -16,12 +16,12 @@ type dueKind uint8
 const (
 	dueRequest  dueKind = iota // a packet reaches the cluster
 	dueReply                   // a packet reaches the client
-	dueWake                    // a client's own deadline
-	dueGenerate                // a producer makes its next record
+	dueWake                    // a client's timer expires
+	dueGenerate                // a producer generates its next record
 	dueDeploy                  // a consumer's process is replaced
 )
 
-// agenda is a binary heap ordered by (at, id).
+// agenda is the queue of scheduled actions: a binary min-heap ordered by (at, id).
 type agenda struct {
 	heap []due
 	next uint64

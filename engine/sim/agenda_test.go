@@ -25,7 +25,7 @@ func TestAgendaKeepsOrder(t *testing.T) {
 			}
 		}
 		if got := a.pop(); got.id != want[i].id {
-			t.Fatalf("popped %d at %d, want %d at %d", got.id, got.at, want[i].id, want[i].at)
+			t.Fatalf("pop returned id %d at time %d, want id %d at time %d", got.id, got.at, want[i].id, want[i].at)
 		}
 		want = slices.Delete(want, i, i+1)
 	}
@@ -39,12 +39,13 @@ func TestAccountCountsAndForgets(t *testing.T) {
 	a.add(12)
 	a.add(12)
 	if a.count(9) != 0 || a.count(10) != 1 || a.count(12) != 3 || a.count(20) != 0 {
-		t.Fatalf("counts %d %d %d %d", a.count(9), a.count(10), a.count(12), a.count(20))
+		t.Fatalf("got counts %d %d %d %d for offsets 9, 10, 12 and 20, want 0 1 3 0", a.count(9), a.count(10), a.count(12), a.count(20))
 	}
 	a.committed = 40
-	a.add(10 + window + 5) // 10 to 15 leave the window, and 20 to the new one were skipped
+	// Offsets 10 to 15 leave the window. The offsets between 19 and the new record are skipped.
+	a.add(10 + window + 5)
 	if a.base != 16 || a.count(15) != 0 || a.count(16) != 1 || a.count(10+window+5) != 1 {
-		t.Fatalf("base %d, counts %d %d %d", a.base, a.count(15), a.count(16), a.count(10+window+5))
+		t.Fatalf("after the window moved: got base %d and counts %d %d %d, want base 16 and counts 0 1 1", a.base, a.count(15), a.count(16), a.count(10+window+5))
 	}
 	a.add(3)
 	if a.base != 16 || a.count(3) != 0 {
@@ -52,15 +53,16 @@ func TestAccountCountsAndForgets(t *testing.T) {
 	}
 	a.add(a.end + 10*window)
 	if a.end-a.base > window || a.count(a.end-1) != 1 || a.count(a.end-2) != 0 {
-		t.Fatalf("after a long seek: base %d, end %d", a.base, a.end)
+		t.Fatalf("after a long seek: got base %d and end %d, want at most one window between them, with only the last offset counted", a.base, a.end)
 	}
 }
 
-// TestCopiedAccountsGoTheirOwnWay: pages are shared until one of both writes.
+// TestCopiedAccountsGoTheirOwnWay checks that an account and its copy do not affect each other, although they
+// share copy-on-write pages.
 func TestCopiedAccountsGoTheirOwnWay(t *testing.T) {
 	a := account{committed: -1}
 	a.addRun(0, 3*pageSize)
-	a.add(7) // again: from now on there is a ring
+	a.add(7) // a duplicate forces the account to allocate its ring of counts
 	b := a
 	b.counts = a.counts.share()
 	a.add(5)
@@ -77,7 +79,7 @@ func TestCopiedAccountsGoTheirOwnWay(t *testing.T) {
 		{"a", &a, 3 * pageSize, 1}, {"a", &a, 3*pageSize + 1, 0}, {"b", &b, 3*pageSize + 1, 1}, {"b", &b, 5*pageSize - 1, 1},
 	} {
 		if got := c.of.count(c.at); got != c.want {
-			t.Errorf("%s at %d: %d, want %d", c.name, c.at, got, c.want)
+			t.Errorf("account %s, offset %d: got count %d, want %d", c.name, c.at, got, c.want)
 		}
 	}
 }
@@ -89,6 +91,6 @@ func TestLostCountsWhatWasCommittedAndNeverProcessed(t *testing.T) {
 	a.add(5)
 	a.add(7)
 	if missed := w.missed("g", 1, 0, &a, 0); !slices.Equal(missed, stretches{{6, 7}, {8, 15}}) {
-		t.Fatalf("missed %v", missed)
+		t.Fatalf("got missed offsets %v, want [6, 7) and [8, 15)", missed)
 	}
 }

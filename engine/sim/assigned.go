@@ -6,9 +6,9 @@ import (
 	"partita/engine/assign"
 )
 
-// Assigned reads what a group leader has assigned to a member: the partitions that there are, each
-// once. Kafka stores whatever bytes the leader sends; a partition that does not exist is nobody's, and a
-// foreign protocol's assignment has none.
+// Assigned parses the assignment that a group leader sent for a member, and returns the partitions in it that
+// exist. Kafka stores whatever bytes the leader sends, so the bytes may name missing partitions or belong to
+// another protocol. Assigned returns nil if it cannot parse them.
 func (w *World) Assigned(bytes []byte) (list []assign.TopicPartitions) {
 	a, err := assign.ParseAssignment(bytes)
 	if err != nil {
@@ -26,7 +26,7 @@ func (w *World) Assigned(bytes []byte) (list []assign.TopicPartitions) {
 			at, list = len(list), append(list, assign.TopicPartitions{Topic: given.Topic})
 		}
 		all := append(list[at].Partitions, parts...)
-		if len(all) > int(t.Partitions) { // some stand there more than once
+		if len(all) > int(t.Partitions) { // more entries than partitions: remove the duplicates
 			slices.Sort(all)
 			all = slices.Compact(all)
 		}

@@ -5,24 +5,25 @@ import (
 	"partita/engine/protocol"
 )
 
-// Requests are those that clients of ours send, by Kafka's names.
+// Requests lists the Kafka names of the requests that simulated clients send, separated by spaces.
 const Requests = "Produce Fetch Metadata FindCoordinator JoinGroup SyncGroup Heartbeat LeaveGroup OffsetCommit OffsetFetch ListOffsets " +
 	"OffsetForLeaderEpoch InitProducerId TxnOffsetCommit EndTxn ConsumerGroupHeartbeat ShareGroupHeartbeat ShareFetch ShareAcknowledge"
 
-// RequestFault is what befalls the next requests of one name on a network, or the answers to them.
+// RequestFault drops or delays a client's next requests with a given name, or the responses to them.
 type RequestFault struct {
-	Request string // of Requests
-	Broker  int32  // that it goes to; 0: any
-	Answer  bool   // the request arrives, and what comes back is meant
-	DelayMs int64  // it comes so much later; 0: it is lost
-	Times   int64  // how many are left
+	Request string // a request name from Requests
+	Broker  int32  // the broker that the request goes to; 0 means any
+	Answer  bool   // if true, the request arrives and the fault affects its response
+	DelayMs int64  // the extra delay; 0 drops the packet
+	Times   int64  // how many more requests are affected
 
-	// The request whose answer is meant, once it is on its way.
+	// session and token identify a request that was already sent and whose response will be affected.
 	session protocol.Session
 	token   protocol.Token
 }
 
-// chosenFor says what was chosen for a packet, and tells people; Times is 0 where nothing was.
+// applyRequestFault returns the fault that affects a packet, counts it as used, and reports it to the user. If no
+// fault affects the packet, Times is 0 in the result.
 func (w *World) chosenFor(p *packet, direction int) (k RequestFault) {
 	c, session, token := p.link.network, protocol.Session(0), protocol.Token(0)
 	if len(c.chosen) == 0 {

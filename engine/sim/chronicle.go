@@ -8,23 +8,24 @@ import (
 	"partita/engine/protocol"
 )
 
-// A chronicle is what a world remembers of its past for those who ask why: the lines
-// that people wrote, what the cluster and the clients did that a sentence tells, and how
-// far each group came. It goes back and forth with the world, and is bounded.
+// A chronicle is the recent history of a world, from which package why builds its explanations. It holds the
+// script lines, the notable events of the cluster and the clients, and each group's polls and commits. Its size is
+// limited, and it is restored with the world's snapshots.
 type chronicle struct {
-	happened  []Happening // oldest first; only appended to, so that snapshots share it
-	footsteps []footstep  // likewise
-	names     []string    // of clients and groups with footsteps, each once; likewise
-	texts     int64       // bytes of texts in happened and of names, so far; see trim
-	seq       int64       // of the newest happening
-	line      int64       // the happening that is the line at work; 0: none is
-	notes     int64       // sentences told so far
-	notable   int64       // those of them that are more than plain
-	by        string      // who writes lines; empty: nobody says
-	signature string      // of the line at work, until it is told
+	happened  []Happening // oldest first; append-only, so that snapshots can share it
+	footsteps []footstep  // polls and commits, oldest first; append-only
+	names     []string    // the distinct client and group names in footsteps; append-only
+	texts     int64       // running total of the text bytes in happened and names (see trim)
+	seq       int64       // Seq of the newest happening
+	line      int64       // Seq of the script line that is running, or 0
+	notes     int64       // the number of sentences passed to OnNote so far
+	notable   int64       // the number of those sentences whose tone is not TonePlain
+	by        string      // the author of the script lines; empty if anonymous
+	signature string      // the "author: line" sentence of the running line, until it is announced
 }
 
-// Bounds of a chronicle: at most twice as many, at least so many.
+// These constants limit the size of a chronicle. The lists of happenings and footsteps grow to twice their limit,
+// and are then cut back to it.
 const (
 	happeningsMost = 1024
 	footstepsMost  = 2048
@@ -32,62 +33,63 @@ const (
 	walkersMost    = 5 * footstepsMost
 )
 
-// What says what kind of thing happened.
+// What is the kind of a Happening.
 type What uint8
 
-// The kinds.
+// These are the kinds of happenings.
 const (
-	ByCluster What = iota // Event is the cluster's
-	ByLine                // somebody wrote a line of script: Text
-	ByClient              // a client of ours: Fact
-	Crash                 // of a client of ours
+	ByCluster What = iota // an event of the cluster, in Event
+	ByLine                // a user ran the script line in Text
+	ByClient              // a simulated client reported Fact
+	Crash                 // a simulated client crashed
 	Freeze
 	Thaw
 	Restart
-	Moved     // a partition came to another owner, who knows where it starts: Event.Offset
-	Breached  // a verdict turned bad: Verdict; Event.Offset, Event.Aux records, Text the setting
-	SendError // a producer gave records up: Event.Aux of them
+	Moved     // a partition moved to a new owner, which starts at Event.Offset
+	Breached  // Verdict applies to Event.Aux records from Event.Offset on; Setting allowed it
+	SendError // a producer gave up on sending Event.Aux records
 	Achieved  // a goal was reached
-	Chance    // a chosen request was lost, or delayed
+	Chance    // a RequestFault dropped or delayed a request or its response
 )
 
-// Happening is one thing that a chronicle remembers.
+// Happening is one entry of a world's history.
 type Happening struct {
-	Seq     int64 // counts from 1
-	Line    int64 // Seq of the line that did it at once; 0: it came later, by itself
-	Note    int64 // the sentence that told it, counted from 1; 0: none did
+	Seq     int64 // sequence number, starting at 1
+	Line    int64 // Seq of the script line during which this happened, or 0
+	Note    int64 // number of the sentence that reported it, starting at 1; 0 if not reported
 	What    What
 	Fact    client.FactKind
 	Verdict Verdict
-	Event   protocol.Event // At always; else what What says, as far as it applies
-	Who     string         // a client
+	Event   protocol.Event // Event.At is always set; the other fields depend on What
+	Who     string         // the name of the client involved
 	Group   string
-	Text    string // a line; or a sentence, where Told cannot make it again
+	Text    string // the script line, or the sentence if SentenceFor cannot rebuild it from Event
 	Tone    Tone
-	Setting string // of Breached
+	Setting string // for Breached, the setting that allowed the breach
 }
 
-// Footstep is a poll or a commit of a group in one partition.
+// Footstep is one poll or one commit of a group in a partition.
 type Footstep struct {
 	At     protocol.Time
 	Who    string
-	Offset protocol.Offset // the first polled, or the one committed
-	End    protocol.Offset // one past the last polled
+	Offset protocol.Offset // the first polled offset, or the committed offset
+	End    protocol.Offset // one past the last polled offset
 	Commit bool
 }
 
-// footstep is how it is kept: there are thousands in a second of a fast world, so there is
-// nothing in it for the garbage collector to follow.
+// footstep is the stored form of a Footstep. A busy world creates thousands per second, so it has no pointers for
+// the garbage collector to scan.
 type footstep struct {
 	at          protocol.Time
 	offset, end protocol.Offset
 	topic       protocol.TopicID
 	part        protocol.Partition
-	who, group  int32 // places among the names
+	who, group  int32 // indexes into chronicle.names
 	commit      bool
 }
 
-// remember adds to a list that snapshots may share: nothing in it is written again.
+// appendBounded appends x to a list. When the list has 2*most elements, only the newest most are kept, in a new
+// array. It never overwrites an element, because snapshots may share the list.
 func remember[T any](list []T, x T, most int) []T {
 	if len(list) >= 2*most {
 		list = slices.Clone(list[len(list)-most:])
@@ -95,7 +97,7 @@ func remember[T any](list []T, x T, most int) []T {
 	return append(list, x)
 }
 
-// happen writes into the chronicle. The result is good until the next call.
+// addHappening appends h to the chronicle. The returned pointer is valid only until the next call.
 func (w *World) happen(h Happening) *Happening {
 	c := &w.chronicle
 	c.seq++
@@ -111,8 +113,8 @@ func (w *World) happen(h Happening) *Happening {
 	return &c.happened[len(c.happened)-1]
 }
 
-// trim makes room for texts: what people wrote, and how they call things, may be long or many.
-// While that is more than textsMost, the older half of everything is forgotten.
+// trim makes room for the given number of text bytes, because users can write long lines and use many names. While
+// the texts exceed textsMost, it drops the older half of the happenings and footsteps.
 func (c *chronicle) trim(bytes int) {
 	if c.texts += int64(bytes); c.texts <= textsMost && len(c.names) <= walkersMost {
 		return
@@ -123,8 +125,8 @@ func (c *chronicle) trim(bytes int) {
 	c.texts += int64(bytes)
 }
 
-// count finds out what the texts take, and drops the names that nothing has any more. Snapshots may
-// share the lists, so there are new ones.
+// recountTexts recomputes the size of the texts, and removes the names that no footstep uses. It copies the lists,
+// because snapshots may share them.
 func (c *chronicle) count() {
 	c.happened = slices.Clone(c.happened)
 	steps, names := slices.Clone(c.footsteps), c.names
@@ -132,7 +134,7 @@ func (c *chronicle) count() {
 	for i := range c.happened {
 		c.texts += int64(c.happened[i].length())
 	}
-	places := make([]int32, len(names)) // of those that are left, plus one
+	places := make([]int32, len(names)) // for each old index, the new index plus one; 0 if not used yet
 	for i := range steps {
 		for _, at := range [...]*int32{&steps[i].who, &steps[i].group} {
 			if places[*at] == 0 {
@@ -145,10 +147,11 @@ func (c *chronicle) count() {
 	}
 }
 
-// length is that of its texts, in bytes.
+// length returns the total size of the happening's texts, in bytes.
 func (h *Happening) length() int { return len(h.Text) + len(h.Event.Bytes) + len(h.Who) + len(h.Group) }
 
-// chronicleEvent remembers an event of the cluster, if a sentence tells it.
+// chronicleEvent records a cluster event if the event has a sentence for users, and returns the new happening or
+// nil. An offset commit is recorded as a footstep instead.
 func (w *World) chronicleEvent(ev *protocol.Event) *Happening {
 	if ev.Kind == protocol.KindOffsetCommitted {
 		if ev.Topic != 0 {
@@ -169,8 +172,8 @@ func (w *World) chronicleEvent(ev *protocol.Event) *Happening {
 	return w.happen(h)
 }
 
-// chronicleFacts remembers what a consumer did: how far it polled, and what a sentence
-// tells.
+// chronicleFacts records a consumer's polls as footsteps. If text is not empty, it also records a happening with
+// that sentence.
 func (w *World) chronicleFacts(c *Consumer, facts []client.Fact, text string, tone Tone) {
 	f := &facts[len(facts)-1]
 	if f.Kind == client.FactPolled {
@@ -193,20 +196,20 @@ func (w *World) footstep(who, group string, f footstep) {
 	c := &w.chronicle
 	c.trim(len(who) + len(group))
 	f.at, f.who, f.group = w.now, c.name(who), c.name(group)
-	for i := len(c.footsteps) - 1; i >= max(0, len(c.footsteps)-16); i-- { // neighbours are one
+	for i := len(c.footsteps) - 1; i >= max(0, len(c.footsteps)-16); i-- { // search the last 16 footsteps for the same commit
 		o := &c.footsteps[i]
 		if o.topic != f.topic || o.part != f.part || o.group != f.group || o.commit != f.commit {
 			continue
 		}
 		if f.commit && o.offset == f.offset && o.who == f.who {
-			return // it is committed again each few seconds
+			return // skip it: consumers commit the same offset every few seconds
 		}
 		break
 	}
 	c.footsteps = remember(c.footsteps, f, footstepsMost)
 }
 
-// name is the place of a name.
+// nameIndex returns the index of a name in c.names, and adds the name if it is new.
 func (c *chronicle) name(of string) int32 {
 	i := slices.Index(c.names, of)
 	if i < 0 {
@@ -216,7 +219,7 @@ func (c *chronicle) name(of string) int32 {
 	return int32(i)
 }
 
-// spoke remembers what no event of the cluster tells, and says it.
+// publishHappening records a happening that is not a cluster event, and passes its sentence to OnNote.
 func (w *World) spoke(h *Happening) {
 	h = w.happen(*h)
 	if w.OnNote != nil {
@@ -228,7 +231,8 @@ func (w *World) sayOf(c *Consumer, what What, template string) {
 	w.say(Happening{What: what}, template, &words{who: c.Name, group: c.Group})
 }
 
-// say passes on a sentence that no event of the cluster tells.
+// say fills a template and publishes the sentence as a happening that is not a cluster event. While w.working is
+// set, it queues the happening for later.
 func (w *World) say(h Happening, template string, f *words) {
 	h.Text, h.Tone = f.fill(template)
 	h.Who, h.Group = f.who, f.group
@@ -239,7 +243,7 @@ func (w *World) say(h Happening, template string, f *words) {
 	w.spoke(&h)
 }
 
-// tell says a sentence, and remembers which one it was.
+// addNote passes a sentence to OnNote. If h is not nil, it stores the sentence's number and tone in h.
 func (w *World) addNote(h *Happening, at protocol.Time, tone Tone, text string) {
 	w.sign()
 	w.chronicle.notes++
@@ -252,7 +256,7 @@ func (w *World) addNote(h *Happening, at protocol.Time, tone Tone, text string) 
 	w.OnNote(at, tone, text)
 }
 
-// forget begins anew with the line at work.
+// dropHistory removes all footsteps and happenings, except for the script line that is running.
 func (c *chronicle) forget() {
 	n := len(c.happened)
 	if c.line == 0 || n == 0 || c.happened[n-1].Seq != c.line {
@@ -261,8 +265,7 @@ func (c *chronicle) forget() {
 	c.happened, c.footsteps = c.happened[min(n-1, len(c.happened)):], nil
 }
 
-// Act says that a line of script is at work from now on: what happens until Acted is
-// its doing.
+// BeginLine marks the start of a script line. Everything that happens until EndLine is attributed to that line.
 func (w *World) Act(line string) {
 	w.judge()
 	w.chronicle.line = w.happen(Happening{What: ByLine, Text: line}).Seq
@@ -271,18 +274,19 @@ func (w *World) Act(line string) {
 	}
 }
 
-// By says who writes the lines to come, as a phrase: each that changes something is told with
-// its name. Empty: nobody says.
+// SetAuthor sets the author of the following script lines, as a translatable phrase. Each line that changes the
+// world is then announced with that name. An empty name turns the announcements off.
 func (w *World) By(who string) { w.chronicle.by = who }
 
-// Tell puts a sentence into the story that nothing else tells.
+// Announce passes a sentence to OnNote without recording a happening.
 func (w *World) Tell(text string) {
 	if w.OnNote != nil {
 		w.addNote(nil, w.now, TonePlain, text)
 	}
 }
 
-// sign says who has written the line at work, before anything else is said of it.
+// announceAuthor reports the running line and its author to OnNote. It does so once, before any other sentence
+// about the line.
 func (w *World) sign() {
 	if text := w.chronicle.signature; text != "" && w.OnNote != nil {
 		w.chronicle.signature = ""
@@ -290,7 +294,7 @@ func (w *World) sign() {
 	}
 }
 
-// signedMost is how much of a line is said with who has written it, in bytes.
+// signedMost is the maximum number of bytes of a script line that are shown when its author is announced.
 const signedMost = 120
 
 func clipLine(line string) string {
@@ -300,7 +304,8 @@ func clipLine(line string) string {
 	return strings.ToValidUTF8(line[:signedMost], "") + "…"
 }
 
-// Acted ends Act. A line that changed nothing is forgotten, if nothing came of it.
+// EndLine ends the line that BeginLine started. If the line changed nothing and caused no happening, EndLine
+// removes it from the chronicle.
 func (w *World) Acted(changed bool) {
 	c := &w.chronicle
 	if changed {
@@ -316,12 +321,10 @@ func (w *World) Acted(changed bool) {
 	c.line = 0
 }
 
-// Happenings lists what the world remembers of its past, oldest first; lent, and not to
-// be written to.
+// Happenings returns the world's recent history, oldest first. The caller must not modify or keep the slice.
 func (w *World) Happenings() []Happening { return w.chronicle.happened }
 
-// Footsteps lists the polls and commits of a group in a partition that the world
-// remembers, oldest first.
+// Footsteps returns the recent polls and commits of a group in one partition, oldest first.
 func (w *World) Footsteps(group string, id protocol.TopicID, part protocol.Partition) (list []Footstep) {
 	c := &w.chronicle
 	for i := range c.footsteps {
@@ -332,7 +335,7 @@ func (w *World) Footsteps(group string, id protocol.TopicID, part protocol.Parti
 	return list
 }
 
-// Happening gives one by its number; nil when it is forgotten.
+// Happening returns the happening with the given sequence number, or nil if the chronicle no longer has it.
 func (w *World) Happening(seq int64) *Happening {
 	list := w.chronicle.happened
 	if len(list) > 0 {
@@ -343,7 +346,7 @@ func (w *World) Happening(seq int64) *Happening {
 	return nil
 }
 
-// Told is the sentence about a happening, empty when none tells it.
+// SentenceFor returns the sentence that describes a happening to users, or "" if the happening has none.
 func (w *World) Told(h *Happening) (text string, tone Tone) {
 	if h.What == ByCluster {
 		return Sentence(w, &h.Event)

@@ -8,7 +8,8 @@ import (
 	"partita/engine/sim"
 )
 
-// told is the chronicle as text: a line for each happening, with the line that did it.
+// told returns one string for each happening in the chronicle: its sentence, followed by the script line that
+// caused it.
 func told(w *sim.World) (list []string) {
 	for i := range w.Happenings() {
 		h := &w.Happenings()[i]
@@ -41,7 +42,7 @@ consumer crash c1
 kafka-topics --list
 advance 20s`)
 	if _, err := r.Run("consumer leave nobody"); err == nil {
-		t.Fatal("nobody left")
+		t.Fatal("consumer leave succeeded for an unknown consumer, want an error")
 	}
 	before := told(w)
 	text := sim.Plain(strings.Join(before, "\n"))
@@ -51,27 +52,27 @@ advance 20s`)
 		"No heartbeat from c1 within its session timeout: the coordinator removes it from billing.\n",
 	} {
 		if !strings.Contains(text, want) {
-			t.Errorf("%q is not in\n%s", want, text)
+			t.Errorf("the chronicle lacks %q, got:\n%s", want, text)
 		}
 	}
 	for _, not := range []string{"nobody", "kafka-topics", "__consumer_offsets-"} {
 		if strings.Contains(text, not) {
-			t.Errorf("%q is in\n%s", not, text)
+			t.Errorf("the chronicle must not contain %q, got:\n%s", not, text)
 		}
 	}
 	topic, _ := w.Engine().Topic("orders")
 	steps := w.Footsteps("billing", topic.ID, 0)
 	if len(steps) != 2 || steps[0].Commit || steps[0].End != 1 || !steps[1].Commit || steps[1].Offset != 1 || steps[1].Who != "c1" {
-		t.Errorf("footsteps %+v", steps)
+		t.Errorf("got footsteps %+v, want one poll up to offset 1, then a commit of offset 1 by c1", steps)
 	}
 
-	// It goes back with the world, and comes out the same the second time.
+	// Seeking back also rewinds the chronicle, and seeking forward rebuilds the same chronicle.
 	run("seek 10s")
 	if got := sim.Plain(strings.Join(told(w), "\n")); strings.Contains(got, "within its session timeout") {
-		t.Error("the future is in the past:\n" + got)
+		t.Error("after seek 10s, the chronicle still has the later session timeout:\n" + got)
 	}
 	run("seek 30s")
 	if got := sim.Plain(strings.Join(told(w), "\n")); got != text {
-		t.Errorf("another past:\n%s\nbefore:\n%s", got, text)
+		t.Errorf("after seeking back and forward, got the chronicle:\n%s\nwant:\n%s", got, text)
 	}
 }

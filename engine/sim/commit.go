@@ -8,26 +8,27 @@ import (
 	"partita/engine/protocol"
 )
 
-// What a world learns from commits, and from the fetches of Kafka clients.
+// This file updates the ledgers from offset commits, and from the fetches of real Kafka clients.
 //
-// A broker never learns what a Kafka client does with a record. So each record that a Kafka client of a group
-// may have got is a doubt for good. Two things are known all the same: that a record was sent again, and that a
-// group has committed past a record which no Kafka client had fetched.
+// A broker cannot see what a Kafka client does with a record. So every record that such a client may have received
+// is permanently marked as unknown. Two facts can still be detected: a record was sent again, or a group committed
+// past a record that no Kafka client had fetched.
 
-// groupClient is a Kafka client that reads a topic for a group. A fetch names no group, so it is attributed
-// by the client's user, address and client id.
+// groupClient is a real Kafka client that reads a topic for a group. A fetch request has no group id, so fetches
+// are matched to a group by the client's user, address and client id.
 type groupClient struct {
 	identity string
 	group    string
 	topic    protocol.TopicID
-	member   protocol.MemberID // 0: the client commits without being a member
-	left     bool              // the member is out of the group, but its process may still fetch
+	member   protocol.MemberID // 0 if the client commits without being a group member
+	left     bool              // true if the member has left the group; its process may still fetch
 }
 
-// groupClientsMost bounds the Kafka clients that a world remembers; it keeps the newest.
+// groupClientsMost is the maximum number of entries in outside.clients. When the list is full, the oldest entry is
+// dropped.
 const groupClientsMost = 1024
 
-// noteGroupClient remembers that the Kafka client of a session reads a topic for a group.
+// noteGroupClient records that the Kafka client of a session reads a topic for a group.
 func (w *World) noteGroupClient(from protocol.Session, group string, topic protocol.TopicID, member protocol.MemberID) {
 	c := groupClient{identity: w.engine.Identity(from), group: group, topic: topic, member: member}
 	o := &w.outside
@@ -43,7 +44,7 @@ func (w *World) noteGroupClient(from protocol.Session, group string, topic proto
 	o.clients = append(o.clients, c)
 }
 
-// noteClientAssigned follows the topics that are assigned to a Kafka client.
+// noteClientAssigned records which topics a group has assigned to a real Kafka client.
 func (w *World) noteClientAssigned(ev *protocol.Event) {
 	m := w.named(ev.Member)
 	if m == nil || m.session < WireBase {
@@ -63,8 +64,9 @@ func (o *outside) noteLeft(member protocol.MemberID) {
 	}
 }
 
-// noteClientFetch enters records that a broker sent to a Kafka client. They are in doubt in every group
-// that the client may belong to. They count as sent again only if the client can belong to just one group.
+// noteClientFetch updates the ledgers for records that a broker sent to a real Kafka client. It marks the records
+// as unknown in every group that the client may belong to. It counts them as resent only if the client matches
+// exactly one group.
 func (w *World) noteClientFetch(r *Reading) {
 	k := w.custody.at(r.Topic, r.Partition)
 	k.fetched = k.fetched.cover(r.First, r.End)
@@ -93,8 +95,8 @@ func (w *World) noteClientFetch(r *Reading) {
 	}
 }
 
-// countResent counts the records of a fetch that a Kafka client of the group got before, or that the group has
-// processed.
+// countResent counts the records of a fetch as resent if a Kafka client of the group has fetched them before, or
+// if the group has already processed them.
 func (w *World) countResent(a *account, s *Offsets) {
 	fresh := stretches{{s.First, s.End}}
 	again := fresh.minus(a.unseen(s.First, s.End).minus(a.sent))
@@ -105,8 +107,8 @@ func (w *World) countResent(a *account, s *Offsets) {
 	a.sent = a.sent[max(0, len(a.sent)-stretchesMost):]
 }
 
-// noteClientAcquired enters records that a share group gave to a Kafka client. The broker counts these
-// deliveries itself.
+// noteClientAcquired marks the records that a share group delivered to a real Kafka client as unknown. It uses the
+// broker's delivery count to detect records that were sent again.
 func (w *World) noteClientAcquired(ev *protocol.Event) {
 	if m := w.named(ev.Member); m == nil || m.session < WireBase {
 		return
@@ -119,9 +121,9 @@ func (w *World) noteClientAcquired(ev *protocol.Event) {
 	}
 }
 
-// noteClientCommit follows a Kafka client that commits an offset, at once or in a transaction. The client may have
-// fetched under another name, or before it was known to read for the group. So the records that it commits past are in
-// doubt if any Kafka client has fetched them.
+// noteClientCommit handles an offset commit of a real Kafka client, direct or in a transaction. It marks the newly
+// committed records as unknown if any Kafka client has fetched them. The reason: this client may have fetched
+// under another name, or before it was matched to the group.
 func (w *World) noteClientCommit(ev *protocol.Event) {
 	l := w.ledgerAt(ev.Group)
 	if ev.Session < ExternalBase || ev.Topic == 0 || l == nil {
@@ -137,7 +139,7 @@ func (w *World) noteClientCommit(ev *protocol.Event) {
 	end := ev.Offset
 	if ev.Kind == protocol.KindOffsetPending {
 		a.pending = true
-	} else if ev.Member == 0 { // with assign(), the first commit is the first sign of the group
+	} else if ev.Member == 0 { // a client that uses assign() reveals its group only by committing
 		w.noteGroupClient(ev.Session, l.group, ev.Topic, 0)
 		end = math.MaxInt64
 	}
@@ -146,7 +148,7 @@ func (w *World) noteClientCommit(ev *protocol.Event) {
 	}
 }
 
-// noteCommit follows a group's committed offset.
+// noteCommit updates a group's ledger when the group commits an offset.
 func (w *World) noteCommit(ev *protocol.Event) {
 	l := w.ledgerAt(ev.Group)
 	if l == nil || ev.Topic == 0 {
@@ -164,7 +166,8 @@ func (w *World) noteCommit(ev *protocol.Event) {
 		w.passOver(l, a, ev.Offset, &b)
 	}
 	a.committed = ev.Offset
-	if ev.Session >= ExternalBase || ev.Session == 0 && a.pending { // a simulated consumer is judged when it lets go: noteLoss
+	// For simulated consumers, noteLoss does this check when they give up the partition.
+	if ev.Session >= ExternalBase || ev.Session == 0 && a.pending {
 		if a.pending = false; before >= 0 && ev.Offset > before && !byTool {
 			a.open(before)
 		}

@@ -6,18 +6,18 @@ import (
 	"partita/engine/protocol"
 )
 
-// State is what a simulated process is doing.
+// State is the state of a simulated process.
 type State uint8
 
 // The states of a Consumer.
 const (
 	Running State = iota
-	Frozen        // stopped running; its session runs out
-	Crashed       // gone without a goodbye
-	Left          // ended by itself: closed, or stopped for good by an error
+	Frozen        // not running for now, so its session times out
+	Crashed       // ended without leaving its group
+	Left          // closed, or stopped permanently by an error
 )
 
-// Bounds of a world.
+// The maximum numbers of simulated clients in a world.
 const (
 	MaxConsumers = 200
 	MaxProducers = 50
@@ -28,9 +28,9 @@ const goneShownMs = 10_000
 
 // Consumer is one simulated consumer.
 type Consumer struct {
-	Name     string // its client id
+	Name     string // the client id
 	Group    string
-	Settings string // as people gave them, for people
+	Settings string // the settings as the user typed them, for display
 
 	cfg        client.ConsumerConfig
 	machine    *client.Consumer
@@ -41,41 +41,43 @@ type Consumer struct {
 	state      State
 	since      protocol.Time
 	member     protocol.MemberID
-	inGroup    bool          // the coordinator counts member as a member
-	memberGone protocol.Time // when it stopped to
-	moving     int           // partitions that came from another and have no position yet
+	inGroup    bool          // the coordinator has this member in the group
+	memberGone protocol.Time // when the coordinator removed the member
+	moving     int           // partitions taken over from another consumer that have no position yet
 	sink       Sink
-	processed  int64         // records, by all of its processes
-	sender                   // of what it writes to its output topic
-	inTxn      []processed   // in the transaction at hand
-	ending     protocol.Kind // how that is to end, KindTxnPrepareCommit or KindTxnPrepareAbort; 0: not decided
-	producerID int64         // of the newest decision
-	epoch      int32         // of the newest decision
-	removing   bool          // out of the picture as soon as it has left
-	again      bool          // a new process starts as soon as it has left
+	processed  int64       // records processed, across all restarts
+	sender                 // tracks the batches written to the output topic
+	inTxn      []processed // records processed in the current transaction
+	// The outcome of the current transaction: KindTxnPrepareCommit, KindTxnPrepareAbort, or 0 if undecided.
+	ending     protocol.Kind
+	producerID int64 // producer id of the last decided transaction
+	epoch      int32 // producer epoch of the last decided transaction
+	removing   bool  // remove the consumer as soon as it has left its group
+	again      bool  // restart the consumer as soon as it has left its group
 }
 
-// State is what the process is doing.
+// State returns the state of the consumer's process.
 func (c *Consumer) State() State { return c.state }
 
-// Since is when State began.
+// Since returns when the consumer entered its current state.
 func (c *Consumer) Since() protocol.Time { return c.since }
 
-// View is the machine as it is now; a crashed one as it was when it crashed.
-// Its partitions are lent until the next call.
+// View returns the current state of the consumer's client, or its last state if the consumer has crashed. The list
+// of partitions is valid only until the next call.
 func (c *Consumer) View() client.ConsumerView {
 	c.machine.View(&c.view)
 	return c.view
 }
 
-// Processed is how many records it has processed, in all; one that came again counts again.
+// Processed returns how many records the consumer has processed in total. A record that was processed twice counts
+// twice.
 func (c *Consumer) Processed() int64 { return c.processed }
 
-// Config is what the consumer was made from, and changed to since.
+// Config returns the consumer's current configuration.
 func (c *Consumer) Config() client.ConsumerConfig { return c.cfg }
 
-// MissingTopic is a topic to which c subscribes and which is not there, when there is none that it could
-// read; else empty.
+// MissingTopic returns the first topic that c subscribes to, if none of its subscribed topics exists. Otherwise it
+// returns "".
 func (w *World) MissingTopic(c *Consumer) string {
 	for _, name := range c.cfg.Topics {
 		if _, there := w.engine.Topic(name); there {
@@ -88,17 +90,17 @@ func (w *World) MissingTopic(c *Consumer) string {
 	return c.cfg.Topics[0]
 }
 
-// Sink is where what it does for a record goes.
+// Sink returns the kind of side effect that the consumer's application has for each record.
 func (c *Consumer) Sink() Sink { return c.sink }
 
-// InHand calls visit for the records of a partition that the application holds and
-// has not processed, until it returns false.
+// InHand calls visit for each record of a partition that the application has polled but not yet processed. It
+// stops when visit returns false.
 func (c *Consumer) InHand(id protocol.TopicID, p protocol.Partition, visit func(o protocol.Offset, key, value []byte) bool) {
 	c.machine.InHand(id, p, visit)
 }
 
-// Processing names the record that the application works on; false when it has none,
-// or does not run.
+// Processing returns the record that the application is processing. ok is false if the application is idle or the
+// consumer is not running.
 func (c *Consumer) Processing() (id protocol.TopicID, p protocol.Partition, o protocol.Offset, ok bool) {
 	if c.state != Running {
 		return 0, 0, -1, false
@@ -106,18 +108,18 @@ func (c *Consumer) Processing() (id protocol.TopicID, p protocol.Partition, o pr
 	return c.machine.Processing()
 }
 
-// Member is its newest member of the group, 0 before the first; in says whether the
-// coordinator counts it as a member now.
+// Member returns the consumer's latest member id, or 0 if it has never joined. in reports whether the coordinator
+// currently has that member in the group.
 func (c *Consumer) Member() (id protocol.MemberID, in bool) { return c.member, c.inGroup }
 
-// Hidden reports whether its time in the picture is over: 10 s after its member is gone. It
+// Hidden reports whether a consumer ended, and was removed from its group, at least 10 s ago. A hidden consumer
 // can still be restarted.
 func (w *World) Hidden(c *Consumer) bool {
 	return (c.state == Crashed || c.state == Left) && !c.inGroup &&
 		w.now >= max(c.memberGone, c.since).Plus(goneShownMs)
 }
 
-// broke reports whether it crashed, or was stopped for good by an error.
+// hasFailed reports whether the consumer crashed, or was stopped permanently by an error.
 func (c *Consumer) broke() bool {
 	if c.state != Left {
 		return c.state == Crashed
@@ -126,8 +128,8 @@ func (c *Consumer) broke() bool {
 	return state == client.Failed || state == client.Fenced
 }
 
-// Shown reports whether it is in the picture. Who broke last in a group stays there, and so does the
-// last one of all: somebody may want to start it again.
+// Shown reports whether a consumer is in the picture. Two hidden consumers of a group stay there, so that the user
+// can restart them: the last consumer that failed, and the very last consumer of the group.
 func (w *World) Shown(c *Consumer) bool {
 	if !w.Hidden(c) {
 		return true
@@ -144,10 +146,10 @@ func (w *World) Shown(c *Consumer) bool {
 	return true
 }
 
-// Consumers gives the simulated consumers in the order of creation, hidden ones too.
+// Consumers returns all simulated consumers, including hidden ones, in the order of creation.
 func (w *World) Consumers() []*Consumer { return w.consumers }
 
-// Consumer finds one by name, nil when there is none.
+// Consumer returns the consumer with the given name, or nil.
 func (w *World) Consumer(name string) *Consumer {
 	for _, c := range w.consumers {
 		if c.Name == name {
@@ -157,8 +159,7 @@ func (w *World) Consumer(name string) *Consumer {
 	return nil
 }
 
-// AddConsumer starts a consumer. cfg.ClientID is its name. A hidden consumer of that
-// name makes way.
+// AddConsumer starts a consumer named cfg.ClientID. It replaces a hidden consumer of the same name.
 func (w *World) AddConsumer(cfg client.ConsumerConfig, settings string) (*Consumer, error) {
 	if old := w.Consumer(cfg.ClientID); old != nil {
 		if !w.Hidden(old) {
@@ -194,7 +195,7 @@ func (w *World) start(c *Consumer) {
 	}
 }
 
-// deploy replaces a consumer's process, if it still runs.
+// deploy simulates a deployment: it restarts the consumer's process if that process is still running.
 func (w *World) deploy(l *link) {
 	switch c := l.consumer; {
 	case !l.open || c.state != Running:
@@ -206,10 +207,10 @@ func (w *World) deploy(l *link) {
 	}
 }
 
-// Close makes a consumer leave: it commits, says goodbye and ends. Crashed and frozen
-// ones cannot.
+// Close shuts a consumer down cleanly: the consumer commits, leaves its group and ends. A crashed or frozen
+// consumer cannot be closed.
 func (w *World) Close(c *Consumer) {
-	c.again = false // it was leaving to start with other settings
+	c.again = false // cancel a pending restart with new settings
 	w.leave(c)
 }
 
@@ -218,7 +219,7 @@ func (w *World) leave(c *Consumer) {
 	w.settleUp(c.link)
 }
 
-// Crash ends a consumer's process without a goodbye.
+// Crash ends a consumer's process abruptly, without leaving the group.
 func (w *World) Crash(c *Consumer) {
 	text := "!$W crashes without leaving: $G only finds out when its session times out."
 	if c.cfg.Assigned != nil {
@@ -248,9 +249,9 @@ func (w *World) end(c *Consumer, state State) {
 	}
 }
 
-// Reconfigure gives a consumer other settings. One that runs leaves its group, and a new
-// process starts with them; so does one that an error has stopped, for that is what people do
-// with an application that would not run. Any other has them when it starts again.
+// Reconfigure changes a consumer's settings. A running consumer leaves its group and restarts with them. A
+// consumer that an error has stopped also restarts, as an operator would restart it after a fix. Any other
+// consumer uses the new settings at its next start.
 func (w *World) Reconfigure(c *Consumer, cfg client.ConsumerConfig, settings string) {
 	c.cfg, c.Settings = cfg, settings
 	switch {
@@ -262,7 +263,7 @@ func (w *World) Reconfigure(c *Consumer, cfg client.ConsumerConfig, settings str
 	}
 }
 
-// Restart starts a new process with the same settings; one that still runs crashes.
+// Restart starts a new process with the same settings. If the old process still exists, it crashes first.
 func (w *World) Restart(c *Consumer) {
 	if c.link.open {
 		w.Crash(c)
@@ -271,7 +272,7 @@ func (w *World) Restart(c *Consumer) {
 	w.sayOf(c, Restart, ".A new process of $W starts.")
 }
 
-// Freeze stops a consumer from running, as a long pause of its machine would.
+// Freeze suspends a consumer's process, as a long pause of its host would.
 func (w *World) Freeze(c *Consumer) {
 	c.state, c.since, c.link.frozen = Frozen, w.now, true
 	w.pauseAll(c, true)
@@ -282,7 +283,7 @@ func (w *World) Freeze(c *Consumer) {
 	w.sayOf(c, Freeze, text)
 }
 
-// Thaw lets a frozen consumer run again: first it finds what came in the meantime.
+// Thaw resumes a frozen consumer. The consumer then receives the responses that arrived while it was frozen.
 func (w *World) Thaw(c *Consumer) {
 	c.state, c.since = Running, w.now
 	w.pauseAll(c, false)
@@ -290,7 +291,7 @@ func (w *World) Thaw(c *Consumer) {
 	w.thaw(c.link)
 }
 
-// Remove takes a consumer out of the picture; one that runs leaves its group first.
+// Remove deletes a consumer from the world. A running consumer leaves its group first.
 func (w *World) Remove(c *Consumer) {
 	switch {
 	case c.state == Running:
@@ -305,25 +306,28 @@ func (w *World) Remove(c *Consumer) {
 }
 
 func (w *World) dropConsumer(c *Consumer) {
-	w.endTxn(c, c.ending == protocol.KindTxnPrepareCommit) // nobody follows it any more
+	// Count or discard the open transaction now, because it is no longer tracked after the removal.
+	w.endTxn(c, c.ending == protocol.KindTxnPrepareCommit)
 	w.consumers = lists.RemoveFunc(w.consumers, func(o *Consumer) bool { return o == c })
 }
 
-// Do calls a consumer's machine, as its application would, and handles what comes of it.
+// Do calls a function on a consumer's client, as the application would. It then handles the resulting requests and
+// facts.
 func (w *World) Do(c *Consumer, call func(m *client.Consumer, now protocol.Time)) {
 	call(c.machine, w.now)
 	w.settleUp(c.link)
 }
 
-// afterConsumer ends a process whose machine has ended: closed, or stopped for good by
-// an error, which its view tells.
+// endConsumerIfStopped ends a consumer's process if its client was closed, has crashed, or was stopped permanently
+// by an error. View returns that error.
 func (w *World) afterConsumer(c *Consumer) {
 	if c.moving > 0 {
 		w.noteMoves(c)
 	}
 	switch {
 	case !c.link.open || !c.machine.Ended():
-	case c.machine.Crashed(): // where crash.at says; the next process does not
+	// The client has crashed at the point set by crash.at. The next process must not crash again.
+	case c.machine.Crashed():
 		c.cfg.App.CrashAt = client.CrashNever
 		w.Crash(c)
 	default:
@@ -331,12 +335,12 @@ func (w *World) afterConsumer(c *Consumer) {
 	}
 }
 
-// SetSink says what a consumer's application does outside the cluster.
+// SetSink sets the side effect that a consumer's application has outside the cluster.
 func (w *World) SetSink(c *Consumer, s Sink) { c.sink = s }
 
 // SetProcess changes how long a record takes to process, from the next record on.
 func (w *World) SetProcess(c *Consumer, ms int64, settings string) {
-	c.cfg.App.ProcessMs, c.Settings = ms, settings // for a restart
+	c.cfg.App.ProcessMs, c.Settings = ms, settings // keep the value for the next restart
 	c.machine.SetProcess(ms)
 	w.settleUp(c.link)
 }

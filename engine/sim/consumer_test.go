@@ -28,8 +28,8 @@ func settle(t testing.TB, w *sim.World) {
 	}
 }
 
-// TestFrozenConsumerFindsItsRepliesLater checks that a frozen process neither sends nor
-// reads, and that what came in the meantime waits for it.
+// TestFrozenConsumerFindsItsRepliesLater checks that a frozen consumer neither sends nor receives, and that it
+// gets the buffered responses after the thaw.
 func TestFrozenConsumerFindsItsRepliesLater(t *testing.T) {
 	w := newWorld(t, 100)
 	c := addConsumer(t, w, "c1")
@@ -39,27 +39,27 @@ func TestFrozenConsumerFindsItsRepliesLater(t *testing.T) {
 	if err := w.Send("orders", 0, nil, []byte("a"), -1); err != nil {
 		t.Fatal(err)
 	}
-	w.Advance(w.Now()+350, 0) // the record is in the log, its fetch reply on the way
+	w.Advance(w.Now()+350, 0) // the record is in the log, and the fetch response is in flight
 	w.Freeze(c)
 	w.Advance(w.Now()+3_000, 0)
 	if len(facts) != 0 || c.State() != sim.Frozen {
-		t.Fatalf("a frozen consumer did %v", facts)
+		t.Fatalf("got facts %v while frozen, want none and the state Frozen", facts)
 	}
 	w.Thaw(c)
 	settle(t, w)
 	if len(facts) == 0 || facts[0] != client.FactPolled {
-		t.Errorf("after the thaw it did %v", facts)
+		t.Errorf("got facts %v after the thaw, want FactPolled first", facts)
 	}
 	if _, in := c.Member(); !in {
-		t.Error("it was taken out though its session had not run out")
+		t.Error("the consumer was removed from its group before its session timed out")
 	}
 	if n := w.Processed("billing", 1, 0, 0); n != 1 {
-		t.Errorf("the record was processed %d times", n)
+		t.Errorf("the record was processed %d times, want 1", n)
 	}
 }
 
-// TestGoneConsumersLeaveThePicture checks when a crashed consumer is hidden, that it
-// can still be restarted, and that its name is free again.
+// TestGoneConsumersLeaveThePicture checks when a crashed consumer becomes hidden, that it can still be restarted,
+// and that its name can be reused.
 func TestGoneConsumersLeaveThePicture(t *testing.T) {
 	w := newWorld(t, 10)
 	c := addConsumer(t, w, "c1")
@@ -67,32 +67,32 @@ func TestGoneConsumersLeaveThePicture(t *testing.T) {
 	w.Crash(c)
 	w.Advance(w.Now()+5_000, 0)
 	if _, in := c.Member(); !in || w.Hidden(c) {
-		t.Error("its session has not run out yet")
+		t.Error("5 s after the crash: want the consumer still in its group and not hidden")
 	}
 	w.Advance(w.Now()+5_000, 0)
 	if _, in := c.Member(); in || w.Hidden(c) {
-		t.Error("its session ran out, and it is to be seen for ten more seconds")
+		t.Error("10 s after the crash: want the consumer out of its group, but not hidden yet")
 	}
 	w.Advance(w.Now()+10_000, 0)
 	if !w.Hidden(c) || w.Consumer("c1") != c {
-		t.Error("it is still to be seen, or not to be found")
+		t.Error("20 s after the crash: want the consumer hidden, but still found by name")
 	}
 	if !w.Shown(c) {
-		t.Error("the last one of a group is not to be seen any more: who would start it again?")
+		t.Error("the last consumer of a group must stay shown, so that the user can restart it")
 	}
 	w.Restart(c)
 	settle(t, w)
 	if w.Hidden(c) || c.State() != sim.Running || c.View().State != client.Stable {
-		t.Error("it did not come back")
+		t.Error("after Restart: want the consumer visible, running and stable")
 	}
 	if _, err := w.AddConsumer(c.Config(), ""); err == nil {
-		t.Error("two consumers of one name")
+		t.Error("AddConsumer accepted a second consumer with the same name")
 	}
 	w.Close(c)
 	settle(t, w)
 	w.Advance(w.Now()+10_000, 0)
 	if again := addConsumer(t, w, "c1"); again == c || len(w.Consumers()) != 1 {
-		t.Error("the old one did not make way")
+		t.Error("AddConsumer did not replace the hidden consumer of the same name")
 	}
 }
 
@@ -104,19 +104,19 @@ func TestRemoveLeavesTheGroup(t *testing.T) {
 	settle(t, w)
 	g, _ := w.Engine().Group("billing")
 	if len(w.Consumers()) != 1 || g.MemberCount != 1 {
-		t.Errorf("%d consumers and %d members", len(w.Consumers()), g.MemberCount)
+		t.Errorf("after removing a running consumer: got %d consumers and %d members, want 1 and 1", len(w.Consumers()), g.MemberCount)
 	}
 	w.Freeze(c2)
 	w.Remove(c2)
 	w.Advance(w.Now()+10_000, 0)
 	g, _ = w.Engine().Group("billing")
 	if len(w.Consumers()) != 0 || g.MemberCount != 0 {
-		t.Errorf("%d consumers and %d members", len(w.Consumers()), g.MemberCount)
+		t.Errorf("after removing a frozen consumer: got %d consumers and %d members, want 0 and 0", len(w.Consumers()), g.MemberCount)
 	}
 }
 
-// TestMembersFromOutsideHaveNames checks that sentences call a live client by its
-// client id and never by its member id.
+// TestMembersFromOutsideHaveNames checks that the sentences shown to users name an external client by its client
+// id, never by its member id.
 func TestMembersFromOutsideHaveNames(t *testing.T) {
 	w := newWorld(t, 10)
 	var notes []string
@@ -136,15 +136,15 @@ func TestMembersFromOutsideHaveNames(t *testing.T) {
 	text := sim.Plain(strings.Join(notes, "\n"))
 	for _, want := range []string{"tab-7 joins billing.", "No heartbeat from tab-7 within its session timeout: the coordinator removes it from billing."} {
 		if !strings.Contains(text, want) {
-			t.Errorf("nobody says: %s\n%s", want, text)
+			t.Errorf("missing sentence %s; got:\n%s", want, text)
 		}
 	}
 	if strings.Contains(text, member) || member == "" {
-		t.Errorf("the member id %q is shown:\n%s", member, text)
+		t.Errorf("the member id %q is empty or appears in the sentences:\n%s", member, text)
 	}
 }
 
-// TestFlightsOfFetches checks that fetched records are seen on their way to a consumer.
+// TestFlightsOfFetches checks that Flights reports fetched records while they are in flight to a consumer.
 func TestFlightsOfFetches(t *testing.T) {
 	w := newWorld(t, 200)
 	c := addConsumer(t, w, "c1")
@@ -161,16 +161,16 @@ func TestFlightsOfFetches(t *testing.T) {
 			}
 			seen = true
 			if f.Consumer != c || f.Partition != 2 || f.Offset != 0 || f.Records != 1 || !f.Tombstone || string(f.Key) != "truck-10" {
-				t.Errorf("a flight looks like this: %+v", *f)
+				t.Errorf("got flight %+v, want one tombstone with key truck-10 at offset 0 of partition 2, to c1", *f)
 			}
 		})
 	}
 	if !seen {
-		t.Error("no fetch was seen on its way")
+		t.Error("Flights never reported a fetch response")
 	}
 }
 
-// outsider runs a consumer of billing from elsewhere until it has left again.
+// outsider runs an external consumer in the group "billing", and closes it at the time leave.
 func outsider(t *testing.T, w *sim.World, leave protocol.Time) {
 	t.Helper()
 	cfg := client.DefaultConsumerConfig()
@@ -180,7 +180,7 @@ func outsider(t *testing.T, w *sim.World, leave protocol.Time) {
 	w.OnReply = func(r *protocol.Reply) { replies = append(replies, *r) }
 	for end := w.Now() + 60_000; !m.Closed(); {
 		if w.Now() > end {
-			t.Fatal("it does not leave")
+			t.Fatal("the external consumer did not close within 60 s")
 		}
 		m.Tick(w.Now())
 		for _, r := range m.Requests() {
@@ -200,8 +200,8 @@ func outsider(t *testing.T, w *sim.World, leave protocol.Time) {
 	}
 }
 
-// TestOthersProcessToo checks that records which a client from elsewhere has processed are
-// not called lost when the partition comes back to one of ours.
+// TestOthersProcessToo checks that records consumed by an external client do not count as lost when the partition
+// returns to a simulated consumer.
 func TestOthersProcessToo(t *testing.T) {
 	w := newWorld(t, 1)
 	write := func() {
@@ -228,6 +228,6 @@ func TestOthersProcessToo(t *testing.T) {
 		t.Errorf("%+v", got)
 	}
 	if d := w.Doubts(); d.Unknown() != 5 {
-		t.Errorf("the other client committed past 5 records, and the doubts are %+v", d)
+		t.Errorf("got doubts %+v, want 5 unknown records: the external client committed past them", d)
 	}
 }

@@ -2,21 +2,20 @@ package sim
 
 import "strconv"
 
-// counter in a generator's value stands for the number of the record.
+// counter is the placeholder for the record's number in Generator.Value.
 const counter = "{n}"
 
-// counting is the value of a producer's newest record. The next one has another number
-// at the same places, and mostly only another last digit: so it is counted up where it
-// stands, which takes a tenth of the time of writing it anew.
+// counting holds the value of a producer's last record. The next value differs only in the record number, usually
+// in its last digit. Incrementing the number in place takes a tenth of the time of formatting the value again.
 type counting struct {
 	bytes  []byte
-	ends   []int // of the numbers in it
-	digits int   // of each
-	n      int64 // what they say; 0 before the first
+	ends   []int // end index of each number in bytes
+	digits int   // length of each number
+	n      int64 // the current record number; 0 before the first record
 }
 
-// up makes the value that of the n-th record, if the one before is the record before. It
-// is false, with nothing of use left, where that takes another digit: then write does it.
+// increment changes the value of record n-1 in place to the value of record n. It returns false if the current
+// value is not that of record n-1, or if n needs one more digit. The caller must then call format.
 func (c *counting) up(n int64) bool {
 	if c.n == 0 || n != c.n+1 {
 		return false
@@ -35,7 +34,7 @@ func (c *counting) up(n int64) bool {
 	return true
 }
 
-// write makes the value of the n-th record from its template.
+// format builds the value of record n from the template.
 func (c *counting) write(template string, n int64) {
 	c.n, c.bytes, c.ends = n, c.bytes[:0], c.ends[:0]
 	for {

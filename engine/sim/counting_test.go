@@ -15,14 +15,14 @@ func TestCounting(t *testing.T) {
 				c.write(template, n)
 			}
 			if string(c.bytes) != want {
-				t.Fatalf("%q, record %d: %q, want %q", template, n, c.bytes, want)
+				t.Fatalf("template %q, record %d: got %q, want %q", template, n, c.bytes, want)
 			}
 		}
 		for n := range int64(1200) {
 			look(n + 1)
 		}
-		look(1200)    // the same again
-		look(999_998) // a jump
+		look(1200)    // the same number twice
+		look(999_998) // a number that does not follow the previous one
 		look(999_999)
 		look(1_000_000)
 	}

@@ -5,95 +5,95 @@ import (
 	"partita/engine/protocol"
 )
 
-// Verdict says what became of a record.
+// Verdict is the outcome for a record: for example lost, duplicated or out of order.
 type Verdict uint8
 
-// The verdicts.
+// The possible verdicts. Live means that nothing went wrong.
 const (
 	Live       Verdict = iota
-	Lost               // acknowledged, and gone; or committed by a group, and processed by nobody
-	Duplicated         // twice in the log; or processed again in a group
-	Disordered         // after a later record of the same key
-	Skipped            // passed over by a group, because of where it started to read
+	Lost               // acknowledged but no longer in the log, or committed but never processed
+	Duplicated         // written twice to the log, or processed twice in a group
+	Disordered         // written or processed after a later record of the same key
+	Skipped            // never read, because the group started at a later offset
 )
 
-// String gives the word that scripts use.
+// String returns the verdict's name in scripts.
 func (v Verdict) String() string {
 	return [...]string{"live", "lost", "duplicated", "disordered", "skipped"}[v]
 }
 
-// Breach is a verdict that has turned bad, for one or more records in a row.
+// Breach describes one or more consecutive records that were lost, duplicated, reordered or skipped.
 type Breach struct {
 	At        protocol.Time
 	Verdict   Verdict
-	Client    string // whose settings permitted it; may be empty
-	Group     string // empty: the verdict is about the log, not about a group
+	Client    string // the client whose settings allowed the breach; may be empty
+	Group     string // the affected group; empty if the breach is in the log itself
 	Topic     protocol.TopicID
 	Partition protocol.Partition
-	Offset    protocol.Offset // of the first; -1 when it never had one
+	Offset    protocol.Offset // offset of the first record; -1 if unknown or never assigned
 	Records   int64
-	Setting   string // that permitted it, as Kafka or a script writes it; empty: none does
+	Setting   string // the setting that allowed the breach, as in Kafka or a script; may be empty
 }
 
-// Totals is what the custody of all records adds up to. Its verdicts are those about logs
-// and those about groups together, as Breaches lists them.
+// Totals counts what became of all records. Like Breaches, it covers both the breaches in logs and the breaches in
+// groups.
 type Totals struct {
-	Sent       int64 // records of producers that left for the cluster
-	Acked      int64 // acknowledged, or with acks=0 believed to be
-	Failed     int64 // given up by their producers
-	Appended   int64 // in logs, copies included
+	Sent       int64 // records that simulated producers have sent
+	Acked      int64 // records acknowledged, or sent with acks=0
+	Failed     int64 // records that their producers gave up on
+	Appended   int64 // records appended to logs, including duplicates
 	Lost       int64
 	Skipped    int64
 	Duplicated int64
 	Disordered int64
 }
 
-// custody follows records of simulated producers from batch to batch. It remembers the
-// newest heldMost batches one by one, and of older ones what they add up to.
+// custody tracks what becomes of each batch of the simulated producers. It stores the newest heldMost batches
+// individually. Older batches remain only in the totals.
 type custody struct {
-	topics   [][]partitionCustody // by TopicID, by partition
-	held     int                  // in all partitions
-	totals   Totals               // without the groups'
-	breaches []Breach             // the newest breachesMost
+	topics   [][]partitionCustody // indexed by TopicID, then by partition
+	held     int                  // number of tracked batches in all partitions
+	totals   Totals               // excludes the counts of groups, which are in the ledgers
+	breaches []Breach             // the newest breaches, at most breachesMost
 }
 
 const (
-	heldMost     = 1 << 15 // batches of all partitions: some 2 MB
+	heldMost     = 1 << 15 // tracked batches in all partitions together: about 2 MB
 	breachesMost = 64
-	outMost      = 64 // with acks=0
+	outMost      = 64 // sent batches remembered for a producer with acks=0
 )
 
-// partitionCustody is one partition.
+// partitionCustody tracks the batches of one partition.
 type partitionCustody struct {
-	hw      protocol.Offset // the highest ever seen
-	unclean bool            // the leader was not of the ISR when it was chosen
-	epoch   int32           // of the newest leader that has written
-	doomed  []held          // written by leaders that were none any more
+	hw      protocol.Offset // the last high watermark seen
+	unclean bool            // the leader was elected from outside the ISR
+	epoch   int32           // epoch of the newest leader
+	doomed  []held          // batches written by a leader that had already been replaced
 	held    heldList
-	newest  []serial  // of each producer
-	fetched stretches // records that were sent to any Kafka client
+	newest  []serial  // the highest serial of each producer
+	fetched stretches // offsets that were sent to any external Kafka client
 }
 
-// serial is the place of a batch among those that a producer has for a partition.
+// serial identifies a batch by its producer and its position in that producer's send order.
 type serial struct {
 	producer uint32
 	n        uint32
 }
 
-// held is one batch in a log.
+// trackedBatch is a batch in a log whose outcome is being tracked.
 type held struct {
 	serial
 	base, end protocol.Offset
 	pid       int64
-	crc       uint32 // with the serial, which batch it is
+	crc       uint32 // identifies the batch, together with the serial
 	acks      int8
 	acked     bool
-	again     bool // the log has it a second time
-	late      bool // a later one of a key came before it
+	again     bool // the batch is a duplicate of an earlier batch in the log
+	late      bool // a later record of the same key was appended first
 	txn       uint8
 }
 
-// Parts of a transaction's life.
+// The states of the transaction that a batch belongs to.
 const (
 	txnNone uint8 = iota
 	txnOpen
@@ -101,11 +101,11 @@ const (
 	txnAborted
 )
 
-// sender is whoever writes records: a producer, or a consumer with an output topic.
+// sender tracks the batches sent by a producer, or by a consumer with an output topic.
 type sender struct {
-	number  uint32     // counts the senders of a world from 1
-	serials uint32     // batches sent
-	out     []outgoing // sent and not heard of
+	number  uint32     // unique in the world, starting at 1
+	serials uint32     // number of batches sent
+	out     []outgoing // batches sent but not yet answered
 }
 
 func (w *World) newSender() sender {
@@ -113,7 +113,7 @@ func (w *World) newSender() sender {
 	return sender{number: w.senders}
 }
 
-// sender is who writes records through a link; nil for nobody of ours.
+// sender returns the sender of the link's producer or consumer, or nil if the link has neither.
 func (l *link) sender() *sender {
 	switch {
 	case l.producer != nil:
@@ -124,22 +124,22 @@ func (l *link) sender() *sender {
 	return nil
 }
 
-// outgoing is a batch that a producer has sent and not heard of.
+// outgoing is a batch that a producer has sent and that has no response yet.
 type outgoing struct {
 	serial
 	topic protocol.TopicID
 	part  protocol.Partition
 	acks  int8
-	crc   uint32 // of all that the producer wrote, times and sequence numbers included: the same when it is sent again
+	crc   uint32 // covers timestamps and sequence numbers too; unchanged in a retry
 	count int32
 
-	pid   int64 // of an idempotent producer, -1 for another
+	pid   int64 // producer id; -1 without idempotence
 	epoch int16
 	seq   int32
 }
 
-// is tells whether a batch in a log is this one. A broker that stamps its own time makes
-// another CRC of it: then the sequence number tells, if there is one.
+// matches reports whether h is the header of this batch in a log. With LogAppendTime the broker changes the CRC,
+// so the producer id, epoch and sequence number are compared instead.
 func (o *outgoing) is(h *batch.Header) bool {
 	return o.crc == h.CRC || h.IsLogAppendTime() && o.count == h.Count &&
 		o.pid == h.ProducerID && o.epoch == h.ProducerEpoch && o.seq == h.BaseSequence
@@ -155,8 +155,8 @@ func (k *custody) at(id protocol.TopicID, p protocol.Partition) *partitionCustod
 	return &k.topics[id][p]
 }
 
-// breach tells of a verdict that has turned bad. Records that follow the last breach
-// of the same kind are part of it.
+// reportBreach records a breach and announces it. If b directly continues a recent breach of the same kind, it
+// only extends that breach.
 func (w *World) breach(b *Breach) {
 	b.At = w.now
 	list := w.custody.breaches
@@ -197,10 +197,10 @@ func (w *World) breach(b *Breach) {
 		n: b.Records, at: b.Offset, text: b.Setting})
 }
 
-// Breaches lists the newest verdicts that turned bad, at most 64; lent.
+// Breaches returns the newest breaches, at most 64. The slice is valid until the world changes.
 func (w *World) Breaches() []Breach { return w.custody.breaches }
 
-// Totals is what the custody of all records adds up to.
+// Totals returns the counts of what became of all records.
 func (w *World) Totals() Totals {
 	t := w.custody.totals
 	for _, l := range w.ledgers {
@@ -229,18 +229,18 @@ func (w *World) producerName(number uint32) string {
 	return ""
 }
 
-// Custody is the life of one record so far.
+// Custody describes what has happened to one record so far.
 type Custody struct {
-	Producer   string // empty: from outside, or gone
+	Producer   string // empty if the producer is external or was removed
 	Acked      bool
-	Replicated bool // below the high watermark: every member of the ISR has it
-	Aborted    bool // its transaction was
-	Copy       bool // the log has it a second time: this is the later one
-	Late       bool // its batch came after a later one
+	Replicated bool // below the high watermark, so every replica in the ISR has the record
+	Aborted    bool // the record's transaction was aborted
+	Copy       bool // the record is a duplicate of an earlier record in the log
+	Late       bool // the record's batch was appended after a batch that was sent later
 }
 
-// Custody tells the life of the record at an offset; false when it is too old to be
-// remembered, or there is none.
+// Custody returns what has happened to the record at an offset. ok is false if the record does not exist or is too
+// old to be tracked.
 func (w *World) Custody(id protocol.TopicID, part protocol.Partition, at protocol.Offset) (c Custody, ok bool) {
 	k := w.custody.at(id, part)
 	for i := k.held.n - 1; i >= 0 && !ok; i-- {
@@ -253,7 +253,7 @@ func (w *World) Custody(id protocol.TopicID, part protocol.Partition, at protoco
 	return c, ok
 }
 
-// forget ends the custody of a topic that was deleted.
+// removeTopic stops tracking the batches of a deleted topic.
 func (k *custody) forget(id protocol.TopicID) {
 	if int(id) < len(k.topics) {
 		for i := range k.topics[id] {

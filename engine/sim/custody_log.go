@@ -9,7 +9,7 @@ import (
 	"partita/engine/protocol"
 )
 
-// noteProduce follows a batch as it leaves its producer, the first time or again.
+// noteProduce records that a producer sends a batch, for the first time or as a retry.
 func (w *World) noteProduce(p *sender, c *protocol.Produce) outgoing {
 	o := outgoing{topic: c.Topic, part: c.Partition, acks: int8(c.Acks)}
 	h, err := batch.Parse(c.Batch)
@@ -19,13 +19,13 @@ func (w *World) noteProduce(p *sender, c *protocol.Produce) outgoing {
 	o.crc, o.count, o.pid, o.epoch, o.seq = h.CRC, h.Count, h.ProducerID, h.ProducerEpoch, h.BaseSequence
 	for i := range p.out {
 		if q := &p.out[i]; q.part == o.part && q.crc == o.crc {
-			q.topic = o.topic // another has its name by now
+			q.topic = o.topic // the topic may have been recreated with a new id
 			return *q
 		}
 	}
 	p.serials++
 	o.serial = serial{p.number, p.serials}
-	for i := range p.out { // a part of a batch that was too large takes its place
+	for i := range p.out { // the parts of a split batch keep its serial number
 		if q := &p.out[i]; o.pid >= 0 && q.pid == o.pid && q.epoch == o.epoch && q.part == o.part && q.count > o.count &&
 			o.seq >= q.seq && o.seq < q.seq+q.count {
 			o.n = q.n
@@ -34,7 +34,7 @@ func (w *World) noteProduce(p *sender, c *protocol.Produce) outgoing {
 	w.custody.totals.Sent += int64(o.count)
 	if c.Acks == 0 {
 		w.custody.totals.Acked += int64(o.count)
-		for len(p.out) > outMost { // nobody says when it is over
+		for len(p.out) > outMost { // acks=0 has no response, so drop the oldest entries
 			p.out = append(p.out[:0], p.out[1:]...)
 		}
 	}
@@ -42,10 +42,10 @@ func (w *World) noteProduce(p *sender, c *protocol.Produce) outgoing {
 	return o
 }
 
-// noteAppended follows a batch into the log.
+// noteAppended tracks a batch that was appended to a log, and detects duplicates and reordering.
 func (w *World) noteAppended(ev *protocol.Event) {
 	if strings.HasPrefix(w.engine.TopicName(ev.Topic), "__") {
-		return // the cluster's own
+		return // internal topics are not tracked
 	}
 	h, _ := batch.Parse(ev.Bytes)
 	k := w.custody.at(ev.Topic, ev.Partition)
@@ -68,7 +68,7 @@ func (w *World) noteAppended(ev *protocol.Event) {
 		n.serial, n.crc, n.acks = o.serial, o.crc, o.acks
 		n.acked = n.acks == 0
 	}
-	if ev.Epoch < k.epoch { // a leader that does not know yet that it is none
+	if ev.Epoch < k.epoch { // written by a leader that has already been replaced
 		k.doomed = append(k.doomed, n)
 		return
 	}
@@ -95,8 +95,8 @@ func (w *World) noteAppended(ev *protocol.Event) {
 	w.hold(k, n)
 }
 
-// follows reports whether a batch is newer than all others of its producer, and
-// remembers it if so.
+// advanceSerial reports whether a batch is newer than all other batches of its producer. If so, it stores the
+// serial.
 func (k *partitionCustody) follows(s serial) bool {
 	if s.producer == 0 {
 		return true
@@ -116,7 +116,7 @@ func (k *partitionCustody) follows(s serial) bool {
 
 func (w *World) hold(k *partitionCustody, n held) {
 	if w.custody.held >= heldMost && k.held.n > 0 {
-		gone := 1 + k.held.n/4 // a quarter at a time
+		gone := 1 + k.held.n/4 // drop the oldest quarter of the partition's batches
 		k.held.dropOldest(gone)
 		w.custody.held -= gone
 	}
@@ -124,7 +124,7 @@ func (w *World) hold(k *partitionCustody, n held) {
 	w.custody.held++
 }
 
-// late counts the records of a batch that come after a later one of the same key.
+// countLateRecords counts the records of a batch that were appended after a later record of the same key.
 func (w *World) late(ev *protocol.Event, k *partitionCustody, n *held) (count int64) {
 	later := map[string]bool{}
 	var r batch.Record
@@ -146,10 +146,10 @@ func (w *World) late(ev *protocol.Event, k *partitionCustody, n *held) (count in
 	return count
 }
 
-// outgoing finds what a producer sent in a batch that is in a log now; nil for somebody
-// else's.
+// findOutgoing returns the sent batch that matches a newly appended batch, or nil if no simulated client sent it.
 func (w *World) outgoing(ev *protocol.Event, h *batch.Header) *outgoing {
-	// Before it gets to a command, a broker may handle one that it held, of the same client.
+	// The batch may not belong to the current request: a broker can first handle a delayed request of the same
+	// client.
 	if p := w.applying; p != nil && p.out.producer > 0 && p.link.session == ev.Session &&
 		p.out.topic == ev.Topic && p.out.part == ev.Partition && p.out.is(h) {
 		p.arrived = true
@@ -169,7 +169,7 @@ func (w *World) outgoing(ev *protocol.Event, h *batch.Header) *outgoing {
 	return nil
 }
 
-// noteMarker ends a transaction's part in a partition.
+// noteMarker marks the batches of a transaction in one partition as committed or aborted.
 func (w *World) noteMarker(ev *protocol.Event, txn uint8) {
 	k := w.custody.at(ev.Topic, ev.Partition)
 	for i := k.held.n - 1; i >= 0; i-- {
@@ -182,11 +182,12 @@ func (w *World) noteMarker(ev *protocol.Event, txn uint8) {
 	}
 }
 
-// noteArrival ends a request to produce: with acks=0 nobody else will say that it failed.
+// noteArrival counts a batch with acks=0 as lost if its request did not reach the log. No response reports that
+// failure.
 func (w *World) noteArrival(p *packet, came bool) {
 	if c, ok := p.cmd.(*protocol.Produce); ok && c.Acks == 0 && !p.arrived && p.out.producer > 0 {
 		if came && w.delaysRequests(p.link.network.ways[p.way].broker) {
-			return // the broker gets to it later
+			return // the broker handles the request later
 		}
 		w.custody.totals.Lost += int64(p.out.count)
 		w.breach(&Breach{Verdict: Lost, Client: w.producerName(p.out.producer), Topic: c.Topic, Partition: c.Partition,
@@ -194,7 +195,7 @@ func (w *World) noteArrival(p *packet, came bool) {
 	}
 }
 
-// delaysRequests reports whether a broker does not get to what comes at once.
+// delaysRequests reports whether a broker delays new requests because it is paused or slow.
 func (w *World) delaysRequests(broker int32) bool {
 	w.brokers = w.engine.Brokers(w.brokers[:0])
 	for _, b := range w.brokers {
@@ -205,7 +206,7 @@ func (w *World) delaysRequests(broker int32) bool {
 	return false
 }
 
-// noteAcked takes what a producer heard: its batch is at an offset.
+// noteAcked records that a producer has received the acknowledgement of a batch.
 func (w *World) noteAcked(p *sender, f *client.Fact) {
 	id, part, base, count := f.ID, f.Partition, f.Offset, int64(f.End-f.Offset)
 	w.custody.totals.Acked += count
@@ -232,7 +233,7 @@ func (w *World) noteAcked(p *sender, f *client.Fact) {
 	p.removeAnswered(f, crc, int32(count))
 }
 
-// noteGivenUp takes that a producer has given up a batch, which it may never have sent.
+// noteGivenUp records that a producer has given up on a batch. The batch may never have been sent.
 func (w *World) noteGivenUp(p *sender, f *client.Fact) {
 	w.custody.totals.Failed += int64(f.End)
 	if f.CRC != 0 {
@@ -240,8 +241,8 @@ func (w *World) noteGivenUp(p *sender, f *client.Fact) {
 	}
 }
 
-// removeAnswered ends what a producer waits for: the answer to the batch with this CRC; 0 stands for
-// one that custody does not remember, of so many records.
+// removeAnswered removes the batch with this CRC from the unanswered batches. If crc is 0, the batch is no longer
+// tracked, and the first batch with count records is removed.
 func (p *sender) removeAnswered(f *client.Fact, crc uint32, count int32) {
 	for i := range p.out {
 		if o := &p.out[i]; o.topic == f.ID && o.part == f.Partition && (o.crc == crc || crc == 0 && o.count == count) {
@@ -251,11 +252,11 @@ func (p *sender) removeAnswered(f *client.Fact, crc uint32, count int32) {
 	}
 }
 
-// adopted takes a batch back that was thought doomed, if the partition's log has it: the
-// new leader got it from the old one before it heard of its election.
+// restoreIfInLog tracks a batch of a replaced leader again if the partition's log contains it, and reports whether
+// it did. This happens when the new leader copied the batch before it learned of its election.
 func (w *World) adopted(id protocol.TopicID, part protocol.Partition, k *partitionCustody, o held) bool {
 	h, err := batch.Parse(w.engine.Peek(id, part, o.base, 1))
-	same := h.CRC == o.crc || h.IsLogAppendTime() && h.ProducerID == o.pid && h.NextOffset() == int64(o.end) // a broker's time changes the CRC
+	same := h.CRC == o.crc || h.IsLogAppendTime() && h.ProducerID == o.pid && h.NextOffset() == int64(o.end) // LogAppendTime changes the CRC
 	if err != nil || h.BaseOffset != int64(o.base) || !same {
 		return false
 	}
@@ -269,15 +270,15 @@ func (w *World) adopted(id protocol.TopicID, part protocol.Partition, k *partiti
 	return true
 }
 
-// cutCustody ends the custody of what stood in a log from an offset on: the log of its
-// leader does not have it any more.
+// truncateCustody stops tracking the batches from offset end on, because the leader's log no longer has them.
+// Acknowledged records among them count as lost.
 func (w *World) cutCustody(id protocol.TopicID, part protocol.Partition, end protocol.Offset) {
 	k := w.custody.at(id, part)
 	n := k.held.n
 	for n > 0 && k.held.at(n-1).end > end {
 		n--
 	}
-	if n == k.held.n { // nearly always
+	if n == k.held.n { // the usual case: no batch is affected
 		k.hw = min(k.hw, end)
 		return
 	}
@@ -288,7 +289,7 @@ func (w *World) cutCustody(id protocol.TopicID, part protocol.Partition, end pro
 	}
 	k.fetched = k.fetched.within(0, end)
 	w.outside.cutLoans(id, part, end)
-	b := Breach{} // of neighbours, one
+	b := Breach{} // adjacent lost batches are merged into one breach
 	for i := n; i < k.held.n; i++ {
 		o := k.held.at(i)
 		if !o.acked || o.txn == txnAborted {
@@ -315,9 +316,8 @@ func (w *World) cutCustody(id protocol.TopicID, part protocol.Partition, end pro
 	k.hw = min(k.hw, end)
 }
 
-// noteLeader follows a partition to a new leader. Where the old one is gone, the new log
-// is what counts from now on; an old leader that still runs is followed until the new one
-// writes.
+// noteLeader handles a leader change. If the old leader is down or fenced, custody switches to the new leader's
+// log at once. Otherwise it tracks the old leader's log until the new leader writes.
 func (w *World) noteLeader(ev *protocol.Event) {
 	k := w.custody.at(ev.Topic, ev.Partition)
 	if ev.End < 0 {
@@ -340,21 +340,21 @@ func (w *World) noteLeader(ev *protocol.Event) {
 	}
 }
 
-// noteTruncated ends what a replica had and the leader has not.
+// noteTruncated stops tracking the batches that a replica has truncated, unless the leader still has them.
 func (w *World) noteTruncated(ev *protocol.Event) {
 	end, led := ev.Offset, false
 	w.replicas = w.engine.Replicas(ev.Topic, ev.Partition, w.replicas[:0])
 	for i := range w.replicas {
 		if r := &w.replicas[i]; r.Leader && r.Online {
 			end, led = max(ev.Offset, r.LEO), true
-		} else if (r.InSync || r.Awaited) && !led { // one of these is to lead
+		} else if (r.InSync || r.Awaited) && !led { // without a leader, one of these replicas will be elected
 			end = max(end, r.LEO)
 		}
 	}
 	w.cutCustody(ev.Topic, ev.Partition, end)
 }
 
-// lostBy names the setting that permitted an acknowledged batch to go.
+// settingBehindLoss returns the setting that allowed an acknowledged batch to be lost.
 func (w *World) lostBy(id protocol.TopicID, part protocol.Partition, k *partitionCustody, o *held) string {
 	w.replicas = w.engine.Replicas(id, part, w.replicas[:0])
 	switch {
@@ -366,7 +366,7 @@ func (w *World) lostBy(id protocol.TopicID, part protocol.Partition, k *partitio
 		const setting = "unclean.leader.election.enable"
 		for _, c := range w.engine.TopicConfigs(w.engine.TopicName(id)) {
 			if c.Name == setting && c.Value != "true" {
-				return "--election-type=unclean" // somebody had it done
+				return "--election-type=unclean" // an operator requested the unclean election
 			}
 		}
 		return setting + "=true"

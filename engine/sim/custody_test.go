@@ -8,7 +8,7 @@ import (
 	"partita/engine/sim"
 )
 
-// verdicts collects the breaches of a world.
+// verdicts returns a list that collects all future breaches of a world.
 func verdicts(w *sim.World) *[]sim.Breach {
 	var list []sim.Breach
 	w.OnBreach = func(b *sim.Breach) { list = append(list, *b) }
@@ -20,7 +20,7 @@ func TestCustodyOfRecordsSentAgain(t *testing.T) {
 	list := verdicts(w)
 	w.Advance(500, 0)
 	if len(*list) > 0 {
-		t.Fatalf("breach without a fault: %+v", *list)
+		t.Fatalf("got breaches before any fault, want none: %+v", *list)
 	}
 	w.Cut("p1", 0, false, true, true)
 	w.Advance(3_000, 0)
@@ -29,10 +29,10 @@ func TestCustodyOfRecordsSentAgain(t *testing.T) {
 	w.Settle(0)
 	total := w.Totals()
 	if total.Duplicated == 0 || total.Duplicated != total.Appended-total.Sent {
-		t.Errorf("%+v: every record in the log more than once is a duplicate", total)
+		t.Errorf("got %+v, want Duplicated > 0 and equal to Appended - Sent", total)
 	}
 	if total.Acked != total.Sent || total.Lost != 0 {
-		t.Errorf("%+v: all that was sent was acknowledged in the end", total)
+		t.Errorf("got %+v, want Acked == Sent and nothing lost", total)
 	}
 	if len(*list) == 0 || (*list)[0].Verdict != sim.Duplicated || (*list)[0].Setting != "enable.idempotence=false" {
 		t.Errorf("%+v", *list)
@@ -40,7 +40,7 @@ func TestCustodyOfRecordsSentAgain(t *testing.T) {
 	topic, _ := w.Engine().Topic("orders")
 	c, ok := w.Custody(topic.ID, 0, end(w)-1)
 	if !ok || c.Producer != "p1" || !c.Acked || !c.Replicated {
-		t.Errorf("the last record: %+v %v", c, ok)
+		t.Errorf("custody of the last record: got %+v, %v, want an acknowledged and replicated record of p1", c, ok)
 	}
 }
 
@@ -59,7 +59,7 @@ func TestCustodyWithoutAcks(t *testing.T) {
 	w.Settle(0)
 	total := w.Totals()
 	if total.Lost == 0 || total.Lost != total.Sent-total.Appended {
-		t.Errorf("%+v: what was sent and is not in the log is lost", total)
+		t.Errorf("got %+v, want Lost > 0 and equal to Sent - Appended", total)
 	}
 	if len(*list) == 0 || (*list)[0].Verdict != sim.Lost || (*list)[0].Setting != "acks=0" {
 		t.Errorf("%+v", *list)
@@ -87,8 +87,8 @@ func TestCustodyOfOrder(t *testing.T) {
 	}
 }
 
-// TestCustodyOfTwoWorlds: what becomes of a record in one world does not in another that was
-// made from the same snapshot.
+// TestCustodyOfTwoWorlds checks that a change to a record's custody does not affect an earlier snapshot, or a
+// world restored from it.
 func TestCustodyOfTwoWorlds(t *testing.T) {
 	w := cabled(t)
 	topic, _ := w.Engine().Topic("orders")
@@ -102,7 +102,7 @@ func TestCustodyOfTwoWorlds(t *testing.T) {
 	}
 	for at := protocol.Time(1); custody().Acked; at++ {
 		if w.Advance(at, 0); at == 10_000 {
-			t.Fatal("each record is acknowledged as soon as it is in the log")
+			t.Fatal("found no moment at which a record is in the log but not yet acknowledged")
 		}
 	}
 	v, _ := w.Engine().Partition(topic.ID, 0)
@@ -111,11 +111,11 @@ func TestCustodyOfTwoWorlds(t *testing.T) {
 	for range 2 {
 		w.Advance(w.Now()+2_000, 0)
 		if c, ok := w.Custody(topic.ID, 0, last); !ok || !c.Acked {
-			t.Errorf("two seconds later: %+v %v", c, ok)
+			t.Errorf("custody after 2 s: got %+v, %v, want an acknowledged record", c, ok)
 		}
 		w.Restore(was)
 		if c, ok := w.Custody(topic.ID, 0, last); !ok || c.Acked {
-			t.Errorf("back again: %+v %v", c, ok)
+			t.Errorf("custody after Restore: got %+v, %v, want an unacknowledged record", c, ok)
 		}
 	}
 }

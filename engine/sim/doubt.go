@@ -8,20 +8,20 @@ import (
 	"partita/engine/protocol"
 )
 
-// Doubts counts what a world cannot know. Totals counts only what is known: with doubts, more records can be
-// lost, duplicated or out of order. The first three fields count offsets, once in each group, so they include
-// transaction markers and the gaps of compaction.
+// Doubts counts the records whose outcome a world cannot know. Totals counts only known outcomes, so these records
+// may be lost, duplicated or out of order in addition. The first three fields count offsets, once per group, so
+// they include transaction markers and the gaps left by compaction.
 type Doubts struct {
-	Unreported int64 // records that were sent to tabs, which have not reported what they did with them
+	Unreported int64 // records sent to tabs that have not reported whether they processed them
 	Fetched    int64 // records that were sent to Kafka clients
-	Forgotten  int64 // records that were processed, and are too old for the ledger to know whether for the first time
-	Unnumbered int64 // records that Kafka clients wrote without sequence numbers: any of them can be a retry
+	Forgotten  int64 // processed records that are too old for the ledger to detect a repeat
+	Unnumbered int64 // records that Kafka clients wrote without sequence numbers; each may be a retry
 
-	Resent int64    // known: deliveries to Kafka clients of records that their group had got before
-	Tabs   []string // the tabs that can still report, sorted
+	Resent int64    // records delivered again to a group of Kafka clients; this count is certain
+	Tabs   []string // sorted names of the tabs that can still report
 }
 
-// Unknown is the number of records whose fate is not known.
+// Unknown returns the number of records whose outcome is not known.
 func (d *Doubts) Unknown() int64 { return d.Unreported + d.Fetched + d.Forgotten + d.Unnumbered }
 
 // Clean reports whether it is known that no record was lost, skipped, duplicated or out of order.
@@ -29,8 +29,9 @@ func Clean(t *Totals, d *Doubts) bool {
 	return t.Lost+t.Skipped+t.Duplicated+t.Disordered+d.Unknown()+d.Resent == 0
 }
 
-// Doubts returns what the world cannot know now. A loan is in doubt only if its report can change a
-// verdict: the group has committed past its records, has processed them, or has lent them twice.
+// Doubts counts the records whose outcome is currently unknown. Records that a tab has not reported on count only
+// if the report can change a verdict: the group has committed past them, has processed them, or has received them
+// twice.
 func (w *World) Doubts() Doubts {
 	d, loans := w.outside.doubts, append(w.outside.loans[:0:0], w.outside.loans...)
 	order := func(a, b *Loan) int {
@@ -55,7 +56,8 @@ func (w *World) Doubts() Doubts {
 	return d
 }
 
-// contested returns the offsets in doubt among the loans of one account, which are sorted by their first offset.
+// offsetsInDoubt returns the offsets of the loans whose verdict depends on a tab's report. The loans must belong
+// to one group and partition, and be sorted by their first offset.
 func (w *World) contested(loans []Loan) (list stretches) {
 	a := w.ledgerNamed(loans[0].group).find(loans[0].Topic, loans[0].Partition)
 	if a == nil {
@@ -74,7 +76,8 @@ func (w *World) contested(loans []Loan) (list stretches) {
 	}
 	g, _ := w.engine.Group(loans[0].group)
 	for _, s := range once {
-		if g.Kind != protocol.GroupShare { // behind a processed record, a record is processed twice or late
+		// A record before a processed or committed offset can become a duplicate, late or lost.
+		if g.Kind != protocol.GroupShare {
 			list = list.add(s.first, min(s.end, max(a.end, a.committed)))
 			continue
 		}
@@ -96,7 +99,7 @@ func (w *World) Unsure(group string, id protocol.TopicID, p protocol.Partition, 
 	return a != nil && (a.unknown.has(o) || len(w.withoutLoans(stretches{{o, o + 1}}, group, id, p)) == 0)
 }
 
-// tabsNamedMost bounds the tabs that one sentence names.
+// tabsNamedMost is the maximum number of tab names in one sentence.
 const tabsNamedMost = 3
 
 // Sentences returns one phrase for each kind of doubt, and none if everything is known.

@@ -6,8 +6,8 @@ import (
 	"partita/engine/protocol"
 )
 
-// keyInTurn is the key of a producer's n-th record, where each partition of its topic is to have one. The
-// keys are made anew when partitions are added.
+// keyInTurn returns the key of a producer's n-th record. The keys rotate so that every partition of the topic gets
+// records. They are generated again when partitions are added.
 func (w *World) keyInTurn(g *Generator, n int64) string {
 	t, _ := w.engine.Topic(g.Topic)
 	if count := max(1, int(t.Partitions)); len(g.Keys) != keysEach*count {
@@ -16,11 +16,11 @@ func (w *World) keyInTurn(g *Generator, n int64) string {
 	return g.Keys[n%int64(len(g.Keys))]
 }
 
-// keysEach is how many keys each partition has, so that one sees several in one.
+// keysEach is the number of keys per partition. With two, the user sees that a partition holds several keys.
 const keysEach = 2
 
-// keysOf gives keys for each partition, the first that Kafka's default partitioner sends there: one of each
-// partition, and then another one of each.
+// keysOf returns keysEach keys per partition. They are the first of stem1, stem2, … that Kafka's default
+// partitioner maps to that partition. Key i belongs to partition i % partitions.
 func keysOf(stem string, partitions int) []string {
 	keys := make([]string, keysEach*partitions)
 	for n, left := 1, len(keys); left > 0; n++ {

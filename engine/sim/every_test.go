@@ -9,8 +9,8 @@ import (
 	"partita/engine/sim"
 )
 
-// TestAKeyForEachPartition: nobody stays without records, however many partitions there are, and those that
-// come later have some soon.
+// TestAKeyForEachPartition checks that keys=truck-* sends records to every partition, including partitions that
+// are added later.
 func TestAKeyForEachPartition(t *testing.T) {
 	w := sim.New(sim.Config{Seed: 1})
 	r := script.Runner{World: w}
@@ -32,14 +32,14 @@ func TestAKeyForEachPartition(t *testing.T) {
 	run("producer add p1 topic=orders rate=30/s keys=truck-* metadata.max.age.ms=3s")
 	run("advance 3s")
 	if list := ends(); len(list) != 30 || slices.Min(list) == 0 || slices.Max(list)-slices.Min(list) > 1 {
-		t.Errorf("after three seconds the partitions have %v records", list)
+		t.Errorf("records per partition after 3 s: got %v, want 30 nonzero counts that differ by at most 1", list)
 	}
 	run("topic partitions orders 47")
 	run("advance 8s")
 	if list := ends(); len(list) != 47 || slices.Min(list) == 0 {
-		t.Errorf("partitions were added, and have %v records", list)
+		t.Errorf("records per partition after adding partitions: got %v, want 47 nonzero counts", list)
 	}
 	run("producer set p1 keys=null")
-	run("producer set p1 keys=*,a") // a list, of which one is a star
+	run("producer set p1 keys=*,a") // in a list, * is an ordinary key
 	run("advance 1s")
 }

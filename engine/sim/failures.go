@@ -12,27 +12,27 @@ import (
 // Failure is a record that a simulated consumer could not process.
 type Failure struct {
 	Offset protocol.Offset
-	Times  int32         // that it was tried
-	Remedy client.Remedy // what the consumer did about it last
-	Shared bool          // in a share group, where it goes to somebody else, or nobody gets it any more
-	Topic  string        // that it is written to, or was to be
+	Times  int32         // number of failed attempts
+	Remedy client.Remedy // how the consumer handled the last failure
+	Shared bool          // the group is a share group, which redelivers or discards the record
+	Topic  string        // the error topic or dead-letter topic, even if the write failed
 	Fate   protocol.LetterFate
-	To     protocol.TopicPartition // where its dead letter is, for LetterWritten
+	To     protocol.TopicPartition // partition of the dead letter, if Fate is LetterWritten
 	Letter protocol.Offset
 }
 
-// failuresMost bounds what an account remembers: the newest.
+// failuresMost is how many of the newest failures an account stores.
 const failuresMost = 16
 
-// SkipSetting and ErrorTopic are the settings by which a group misses a record that it could not
-// process, and gets it behind later ones.
+// SkipSetting and ErrorTopic name the settings for a record that cannot be processed. With SkipSetting the group
+// loses the record. With ErrorTopic the record is processed after later records.
 const (
 	SkipSetting = "on.error=skip"
 	ErrorTopic  = "on.error.topic"
 )
 
-// noteFailed remembers a record that a consumer could not process. Who skips it has lost it for
-// the group; who hands it to another topic has not.
+// noteFailed stores a record that a consumer could not process. A skipped record counts as lost for the group. A
+// record that is written to an error topic does not.
 func (w *World) noteFailed(c *Consumer, l *ledger, f *client.Fact) {
 	a := l.account(f.ID, f.Partition)
 	app := &c.machine.Config().App
@@ -41,7 +41,7 @@ func (w *World) noteFailed(c *Consumer, l *ledger, f *client.Fact) {
 	known = known && failure.Remedy == remedy
 	failure.Times, failure.Remedy, failure.Topic, failure.Shared = failure.Times+1, remedy, app.ErrorTopic, c.cfg.Share
 	switch {
-	case known, c.cfg.Share: // others get it, or a dead letter says that it was there
+	case known, c.cfg.Share: // already counted, or the share group redelivers or dead-letters it
 	case remedy == client.RemedySkip:
 		a.told = a.told.cover(f.Offset, f.End)
 		l.counts.Lost++
@@ -52,7 +52,8 @@ func (w *World) noteFailed(c *Consumer, l *ledger, f *client.Fact) {
 	}
 }
 
-// failure is what is known of a record that could not be processed, and whether anything was before.
+// failure returns the Failure entry for an offset, and creates it if needed. known reports whether the entry
+// existed.
 func (a *account) failure(o protocol.Offset) (f *Failure, known bool) {
 	i := lists.Index(len(a.failures), func(i int) bool { return a.failures[i].Offset == o })
 	if i >= 0 {
@@ -65,7 +66,7 @@ func (a *account) failure(o protocol.Offset) (f *Failure, known bool) {
 	return &a.failures[len(a.failures)-1], false
 }
 
-// noteLetter remembers what became of records that a share group has given up on.
+// noteLetter stores the dead-letter outcome of records that a share group has given up on.
 func (w *World) noteLetter(ev *protocol.Event) {
 	a := w.ledgers[ev.Group].account(ev.Topic, ev.Partition)
 	for o := max(ev.Offset, ev.End-failuresMost); o < ev.End; o++ {
@@ -78,7 +79,7 @@ func (w *World) noteLetter(ev *protocol.Event) {
 	}
 }
 
-// PartitionNamed reads orders-0: what stands after the last dash is the partition.
+// PartitionNamed parses a name such as "orders-0". The partition number follows the last dash.
 func PartitionNamed(text string) (tp protocol.TopicPartition, ok bool) {
 	i := strings.LastIndexByte(text, '-')
 	n, err := ascii.ParseUint(text[i+1:], 1<<31-1)
@@ -88,8 +89,8 @@ func PartitionNamed(text string) (tp protocol.TopicPartition, ok bool) {
 	return protocol.TopicPartition{Topic: text[:i], Partition: protocol.Partition(n)}, true
 }
 
-// Failures lists the newest records of a partition that a group could not process, and has not
-// processed since; lent.
+// Failures returns the newest records of a partition that a group failed to process and has not processed since.
+// The slice is valid until the world changes.
 func (w *World) Failures(group string, id protocol.TopicID, p protocol.Partition) []Failure {
 	if a := w.ledgerNamed(group).find(id, p); a != nil {
 		return a.failures

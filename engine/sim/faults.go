@@ -5,9 +5,9 @@ import (
 	"partita/engine/protocol"
 )
 
-// What people do to the network of a client, which they call by its name.
+// This file injects faults into the network of a client, which is identified by its name.
 
-// networkOf finds the network of a client by its name, nil when there is none.
+// networkOf returns the network of the named client, or nil if no such client exists.
 func (w *World) networkOf(name string) *network {
 	if c := w.Consumer(name); c != nil {
 		return c.network
@@ -21,8 +21,8 @@ func (w *World) networkOf(name string) *network {
 	return nil
 }
 
-// SetFaults changes what befalls packets between a client and a broker, or all brokers
-// for 0, in some directions. It reports false when there is no such client.
+// SetFaults calls set to change the packet faults between a client and a broker; broker 0 means all brokers. out
+// selects requests and in selects responses. It returns false if no such client exists.
 func (w *World) SetFaults(client string, broker int32, out, in bool, set func(f *Faults)) bool {
 	c := w.networkOf(client)
 	if c != nil {
@@ -39,8 +39,8 @@ func (w *World) SetFaults(client string, broker int32, out, in bool, set func(f 
 	return c != nil
 }
 
-// Cut breaks the network between a client and a broker, or all brokers for 0, in some
-// directions, or mends it. It reports false when there is no such client.
+// Cut cuts or restores the network between a client and a broker; broker 0 means all brokers. out selects requests
+// and in selects responses. It returns false if no such client exists.
 func (w *World) Cut(client string, broker int32, out, in, cut bool) bool {
 	c := w.networkOf(client)
 	if c == nil {
@@ -59,8 +59,8 @@ func (w *World) Cut(client string, broker int32, out, in, cut bool) bool {
 	return true
 }
 
-// Choose decides on the next requests of a client, in the place of what was decided of them
-// before. It reports false when there is no such client.
+// SetRequestFault drops or delays the next requests of one type from a client. It replaces an earlier fault for
+// the same requests. It returns false if no such client exists.
 func (w *World) Choose(client string, next RequestFault) bool {
 	c := w.networkOf(client)
 	if c == nil {
@@ -77,7 +77,7 @@ func (w *World) Choose(client string, next RequestFault) bool {
 	return true
 }
 
-// Mend takes all faults and cuts away from every client's network.
+// HealNetworks removes all faults and cuts from every client's network.
 func (w *World) Mend() {
 	mend := func(c *network) {
 		c.chosen = nil
@@ -88,15 +88,14 @@ func (w *World) Mend() {
 	w.stirred = true
 }
 
-// Severed reports whether something is cut between a broker and some client.
+// IsCutFromClient reports whether the network between a broker and any client is cut.
 func (w *World) Severed(broker int32) (severed bool) {
 	w.eachNetwork(func(_ string, c *network) { severed = severed || c.severed(broker) })
 	return severed
 }
 
-// SetSkew sets a client's wall clock ahead of the world's, or behind it. That changes the
-// timestamps of its records, and never how long it waits. It reports false when there is no
-// such client.
+// SetSkew sets a client's wall clock ms ahead of the world's clock, or behind it if ms is negative. The skew
+// changes record timestamps, but no timeouts. It returns false if no such simulated client exists.
 func (w *World) SetSkew(client string, ms int64) bool {
 	if w.Outside(client) {
 		return false
@@ -113,8 +112,8 @@ func (w *World) SetSkew(client string, ms int64) bool {
 	return c != nil
 }
 
-// SetUser says who a client is: its connections, and those of its next processes. It
-// reports false when there is no such client.
+// SetUser sets the principal of a client, for its current process and for later ones. It returns false if no such
+// simulated client exists.
 func (w *World) SetUser(client, principal string) bool {
 	if w.Outside(client) {
 		return false
@@ -132,16 +131,16 @@ func (w *World) SetUser(client, principal string) bool {
 	return true
 }
 
-// Fault is one fault or cut of a network, as it is now, for people.
+// Fault describes a current fault or cut in a client's network, for display.
 type Fault struct {
 	Client string
-	Broker int32 // 0: all that were not named
+	Broker int32 // 0 means all brokers without an entry of their own
 	Cut    [2]bool
 	Faults [2]Faults
-	Chosen RequestFault // then that is all
+	Chosen RequestFault // if set, only this field and Client are used
 }
 
-// FaultsNow lists the networks that are not as they should be.
+// FaultsNow returns the current faults and cuts in all clients' networks.
 func (w *World) FaultsNow() (list []Fault) {
 	w.eachNetwork(func(name string, c *network) {
 		for i := -1; i < len(c.ways); i++ {

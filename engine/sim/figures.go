@@ -7,12 +7,12 @@ import (
 
 // Figure is one number by which two runs are compared.
 type Figure struct {
-	Name  string // what it counts
+	Name  string // the label of the number, such as "records sent"
 	Value int64
 }
 
-// Figures counts what people compare two runs by: always the same list, so that a figure
-// stands at the same place for each run.
+// Figures returns the numbers by which users compare two runs. The list always has the same entries in the same
+// order.
 func (w *World) Figures() []Figure {
 	t := w.Totals()
 	var rebalances, revoked, dropped, paused, behind int64
@@ -22,7 +22,7 @@ func (w *World) Figures() []Figure {
 			revoked, dropped, paused = revoked+l.counts.Revoked, dropped+l.counts.Dropped, paused+int64(l.paused)
 			for _, parts := range l.topics {
 				for i := range parts {
-					if a := &parts[i]; a.unread { // and still is
+					if a := &parts[i]; a.unread { // add the current period without a reader
 						paused += int64(w.now - a.since)
 					}
 				}
@@ -40,7 +40,7 @@ func (w *World) Figures() []Figure {
 	}
 }
 
-// behind is the lag of a group, over all partitions for which it has committed.
+// groupLag returns a group's total lag over all partitions that have a committed offset.
 func (w *World) behind(g *engine.GroupView) (sum int64) {
 	w.offsets = w.engine.Offsets(g.ID, w.offsets[:0])
 	for i := range w.offsets {
@@ -65,7 +65,7 @@ func (w *World) Processed(group string, id protocol.TopicID, p protocol.Partitio
 	return 0
 }
 
-// Tally is the ledger of a group.
+// Tally returns the totals of a group's ledger.
 func (w *World) Tally(group string) Tally {
 	if l := w.ledgerNamed(group); l != nil {
 		return l.counts

@@ -5,24 +5,23 @@ import (
 	"partita/engine/protocol"
 )
 
-// Flight is records on their way: a batch to the cluster, or a fetched part to a
-// consumer.
+// Flight describes records in transit: a batch sent to a broker, or one partition's records in a fetch response.
 type Flight struct {
-	Producer  *Producer // nil for a fetch; the console's has the name "console"
-	Consumer  *Consumer // nil for a produce
+	Producer  *Producer // nil for a fetch; the console's producer is named "console"
+	Consumer  *Consumer // nil for a Produce request
 	Topic     protocol.TopicID
 	Partition protocol.Partition
 	Records   int
-	Offset    protocol.Offset // of the first record; -1 when it has none yet
-	Key       []byte          // of the first record, lent; nil is null
+	Offset    protocol.Offset // offset of the first record; -1 if not assigned yet
+	Key       []byte          // key of the first record, valid only during visit; nil is a null key
 	Tombstone bool            // the first record's value is null
-	Broker    int32           // that it goes to or comes from
+	Broker    int32           // the destination or source broker
 	Sent      protocol.Time
 	Arrives   protocol.Time
 }
 
-// Flights calls visit for everything that carries records now. Their order means
-// nothing. The flight is lent.
+// Flights calls visit for each set of records that is in transit now, in no particular order. f is valid only
+// during the call.
 func (w *World) Flights(visit func(f *Flight)) {
 	f := Flight{}
 	for _, p := range w.underway {
@@ -53,7 +52,8 @@ func (w *World) Flights(visit func(f *Flight)) {
 	}
 }
 
-// load counts the records of whole batches, at most 65,535, and looks at the first.
+// readBatches fills f with the number of records (at most 65,535) and with the offset and key of the first record.
+// It reports whether bytes contains any record.
 func (f *Flight) load(bytes []byte) bool {
 	f.Records, f.Key, f.Tombstone = 0, nil, false
 	var r batch.Record

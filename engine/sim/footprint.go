@@ -5,18 +5,18 @@ import "partita/engine/size"
 // footprint counts the memory of a set of snapshots. A block that several snapshots share counts once.
 type footprint struct {
 	own    int64          // bytes that belong to one snapshot alone
-	shared int64          // bytes of all blocks
-	blocks map[any]*block // by the address of their first element
+	shared int64          // total bytes of all blocks
+	blocks map[any]*block // keyed by the address of the block's first element
 	newest int64          // the number of blocks in the snapshot that was added last
-	pass   int32          // counts the calls of beyond
+	pass   int32          // number of calls of extraBytes so far
 }
 
-// block is an array that snapshots can share: a piece of a log, a page of custody or of counts, or a list of the
-// chronicle.
+// block is an array that snapshots can share: a piece of a log, a page of tracked batches or of counts, or a list
+// of past events.
 type block struct {
-	bytes int64 // the most that any snapshot sees of the array
+	bytes int64 // the largest size of the array in any snapshot
 	users int32
-	pass  int32 // the last call of beyond that met the block
+	pass  int32 // the last call of extraBytes that visited the block
 }
 
 func (f *footprint) add(s *Snapshot) {
@@ -47,8 +47,8 @@ func (f *footprint) remove(s *Snapshot) {
 	})
 }
 
-// beyond returns the bytes that the snapshots take in addition to a world and to one of the snapshots, which
-// may be nil. It also returns the bytes of the blocks that those two hold.
+// extraBytes returns as extra the bytes that the snapshots use beyond the blocks of w and of kept, which may be
+// nil. held is the size of the blocks that the snapshots share with w or kept.
 func (f *footprint) beyond(w *World, kept *Snapshot) (extra, held int64) {
 	f.pass++
 	visit := func(id any, _ int64) {
@@ -69,12 +69,12 @@ func (s *Snapshot) blocks(visit func(id any, bytes int64)) {
 	s.world.blocks(visit)
 }
 
-// blocks calls visit for each block of a world, without those of its engine.
+// blocks calls visit for each block of a world, except the blocks of its engine.
 func (w *World) blocks(visit func(id any, bytes int64)) {
 	if list := w.chronicle.happened; len(list) > 0 {
 		visit(&list[0], size.Happening*int64(len(list)))
 	}
-	if list := w.chronicle.footsteps; len(list) > 0 { // append leaves an eighth unused on average
+	if list := w.chronicle.footsteps; len(list) > 0 { // on average, append leaves an eighth of the array unused
 		visit(&list[0], size.List(list)*9/8)
 	}
 	for _, parts := range w.custody.topics {

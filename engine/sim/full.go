@@ -6,10 +6,12 @@ import (
 	"partita/engine/size"
 )
 
-// Weigh counts about how much memory the world takes, in bytes: the cluster, records that are with
-// producers or on their way, and what is remembered of groups and of the past. Until the next call
-// it may take as much as most; 0 is without a bound. Beyond that the cluster refuses whatever is
-// new (engine.Weigh), and simulated producers make no records: as in Java, send() waits for memory.
+// Weigh returns the approximate memory of the world, in bytes. This includes the cluster, records in producers or
+// in flight, the ledgers and the history.
+//
+// It also sets most as the memory limit until the next call; 0 means no limit. Above the limit the cluster rejects
+// new data (engine.Weigh), and simulated producers create no records, just as Java's send() blocks when it has no
+// memory.
 func (w *World) Weigh(most int64) (bytes int64) {
 	beside := w.beside()
 	if w.most = most; most > 0 {
@@ -25,7 +27,7 @@ func (w *World) Weigh(most int64) (bytes int64) {
 	return bytes
 }
 
-// beside is what the world holds besides its cluster, in bytes.
+// bytesOutsideCluster returns the memory of the world without its cluster, in bytes.
 func (w *World) beside() int64 {
 	c := &w.chronicle
 	bytes := w.unshared() + w.books + size.Of[held]()*int64(w.custody.held) + size.Happening*int64(len(c.happened)) + size.List(c.footsteps) + c.texts
@@ -41,8 +43,8 @@ func (w *World) beside() int64 {
 	return bytes
 }
 
-// unshared returns the bytes of the parts that a world and each of its snapshots have for themselves, without
-// the cluster and the ledgers.
+// unsharedBytes returns the size of the parts that every snapshot copies in full. It excludes the cluster and the
+// ledgers.
 func (w *World) unshared() int64 {
 	bytes := size.Producer*int64(len(w.producers)) + size.Of[link]()*int64(len(w.links)) + size.List(w.agenda.heap) +
 		size.List(w.members) + size.List(w.exchanges) + size.List(w.custody.breaches) + size.List(w.outside.loans) + size.List(w.outside.clients)
@@ -63,7 +65,7 @@ func (w *World) unshared() int64 {
 	return bytes
 }
 
-// SetFull tells whether there is no memory for anything new, for an owner who does not count it.
+// SetFull sets whether the world is out of memory. It is for callers that do not set a limit with Weigh.
 func (w *World) SetFull(full bool) {
 	if full == w.full {
 		return
@@ -75,23 +77,22 @@ func (w *World) SetFull(full bool) {
 	w.Weigh(most)
 }
 
-// Full tells whether what is new is refused.
+// Full reports whether the world is out of memory and rejects new data.
 func (w *World) Full() bool { return w.full }
 
-// NoMemory is engine.NoMemory as a phrase.
+// NoMemory is the text of engine.NoMemory as a translatable phrase.
 var NoMemory = Say("There is no memory left for this. Delete a topic or a group, or set retention.bytes, and try again.")
 
-// Lacked tells whether the last Call or Ask was refused because there is no memory left.
+// RefusedForMemory reports whether the last Call or Ask was refused because no memory was left.
 func (w *World) Lacked() bool { return w.reason == engine.NoMemory }
 
-// Retain deletes old records now, and cleans compacted logs: what the cluster would do when it
-// looks next.
+// Retain runs retention and log compaction now, without waiting for the cluster's next check.
 func (w *World) Retain() {
 	w.engine.Retain()
 	w.handleReady()
 }
 
-// weighLedger follows what a ledger takes.
+// weighLedger recomputes the memory of a ledger, and updates the total for all ledgers.
 func (w *World) weighLedger(l *ledger) {
 	now := size.Of[ledger]() + int64(len(l.group)) + size.List(l.topics) + size.Of[account]()*int64(l.accounts) + size.List(l.eras)
 	for i := range l.eras {
@@ -101,8 +102,9 @@ func (w *World) weighLedger(l *ledger) {
 	l.weight = now
 }
 
-// forgetLedgers lets go of what is known of groups that were deleted, but of the last ones: people
-// may ask about them, and they may come back. Of the others what simulated consumers did stays.
+// forgetLedgers records that a group was deleted, and frees the ledger of an older deleted group. The last
+// namesKept ledgers stay, because users may ask about those groups or recreate them. A ledger with nonzero totals
+// also stays.
 func (w *World) forgetLedgers(closed protocol.GroupID) {
 	w.closed = append(w.closed, closed)
 	if len(w.closed) <= namesKept {

@@ -2,40 +2,39 @@ package sim
 
 import "partita/engine/protocol"
 
-// Bounds of goals.
+// Limits on the number of goals and on how often they are checked.
 const (
 	GoalsMost               = 32
-	judgeMs   protocol.Time = 10  // between two looks at them, on the whole
-	judgeLead protocol.Time = 500 // but so much may be used up at once
+	judgeMs   protocol.Time = 10  // minimum average time between two checks of the goals
+	judgeLead protocol.Time = 500 // burst allowance: checks may run this far ahead of that rate
 )
 
-// Goal is something that people are to bring about.
+// Goal is a condition that the user must make true.
 //
-// It counts only after it was false: a goal that holds when it is set is open until it has
-// been otherwise and holds again, for nobody has brought it about yet. What is not there, such
-// as a group that nobody has joined, does not hold. Once reached it stays reached, unless
-// somebody goes back to before that.
+// A goal counts only after its condition has been false. If the condition already holds when the goal is set, it
+// must become false and then true again. A condition about something that does not exist, such as a group that no
+// member has joined, is false. A reached goal stays reached, unless the user goes back in time.
 //
-// What counts is how things are after each line of script, and whenever virtual time goes on
-// to another millisecond; in a world where something happens in nearly every one, a hundred
-// times a second. That depends on what happens only, so a goal is reached at the same instant
-// however a run is cut into slices, and each time that one comes back to it.
+// Goals are checked after each script line, and whenever virtual time moves to another millisecond. In a busy
+// world they are checked about 100 times per second. The checks depend only on events. So a goal is reached at the
+// same instant in every replay, however the run is split into calls of Advance.
 type Goal struct {
-	Says      string        // for people, in the words of whoever has set it
-	Condition string        // Hooks.Missing knows what it means
-	Reached   protocol.Time // -1: it is open
-	Lasting   bool          // it is a promise: see Promise
-	missed    bool          // it was false since it was set; of a promise: when it was given
+	Says      string        // the description shown to users, as the author wrote it
+	Condition string        // the condition, which Hooks.Missing evaluates
+	Reached   protocol.Time // when the goal was reached; -1 while it is open
+	Lasting   bool          // the condition must hold all the time; see Promise
+	// The condition has been false since the goal was set. For a promise: it was false when the promise was added.
+	missed bool
 }
 
-// goals are those of a world, and when to look at them.
+// goals holds the goals of a world, and the state that decides when to check them.
 type goals struct {
-	list    []Goal        // never written to: snapshots share it
-	moved   bool          // something was done since the last look
-	movedAt protocol.Time // when
-	judgeAt protocol.Time // what the looks have used up: see rest
+	list    []Goal        // never changed in place, because snapshots share it
+	moved   bool          // the world has changed since the last check
+	movedAt protocol.Time // time of the last change
+	judgeAt protocol.Time // state of the rate limit in judgeGoalsIfDue
 
-	wellAfter protocol.Time // see WellAfter
+	wellAfter protocol.Time // see SetRecoveryTime
 }
 
 // SetGoal adds a goal.
@@ -44,10 +43,10 @@ func (w *World) SetGoal(says, condition string) {
 	w.goals.list = append(w.goals.list[:n:n], Goal{Says: says, Condition: condition, Reached: -1, missed: w.Missing(condition) != ""})
 }
 
-// Goals lists the goals in the order in which they were set; lent, and not to be written to.
+// Goals returns the goals in the order in which they were set. The caller must not modify the slice.
 func (w *World) Goals() []Goal { return w.goals.list }
 
-// Lacks says what is missing until a goal is reached, as a phrase; empty: nothing is.
+// MissingForGoal returns a phrase that says what is still needed to reach a goal, or "" if nothing is needed.
 func (w *World) Lacks(g *Goal) string {
 	if g.Reached >= 0 || w.Missing == nil {
 		return ""
@@ -58,13 +57,14 @@ func (w *World) Lacks(g *Goal) string {
 	return Say("this is already true: it counts once it has changed and is true again")
 }
 
-// Told is the sentence that tells that it is reached.
+// ReachedSentence returns the sentence that announces that the goal is reached.
 func (g *Goal) Told() string { return Say("Goal reached: {0}", g.Says) }
 
-// stir notes that something has happened that may reach a goal.
+// markGoalsStale records that the world has changed, so the goals must be checked again.
 func (w *World) stir() { w.goals.moved, w.goals.movedAt = len(w.goals.list) > 0, w.now }
 
-// judgeGoalsIfDue looks at the goals before time goes on, unless that was done too often of late.
+// judgeGoalsIfDue checks the goals before time advances, unless the rate limit forbids it. It reports whether a
+// goal was reached.
 func (w *World) judgeGoalsIfDue() (reached bool) {
 	g := &w.goals
 	if !g.moved || g.movedAt.Plus(judgeLead) < g.judgeAt {
@@ -74,7 +74,8 @@ func (w *World) judgeGoalsIfDue() (reached bool) {
 	return w.judge()
 }
 
-// judge looks which goals are reached, if anything has happened since it last did.
+// judgeGoals checks the goals if the world has changed since the last check. It reports whether a goal was
+// reached.
 func (w *World) judge() (reached bool) { return w.goals.moved && w.Missing != nil && w.reach() }
 
 func (w *World) reach() (any bool) {
@@ -93,7 +94,7 @@ func (w *World) reach() (any bool) {
 		default:
 			continue
 		}
-		w.goals.list = append([]Goal(nil), w.goals.list...) // snapshots have the old one
+		w.goals.list = append([]Goal(nil), w.goals.list...) // copy the list, because snapshots share it
 		w.goals.list[i] = g
 	}
 	return any

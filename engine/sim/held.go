@@ -4,17 +4,17 @@ package sim
 // then copies each page that it writes to; this size keeps the sum of both small.
 const heldPageSize = 128
 
-// heldList is the batches in the custody of one partition, oldest first. A copy shares its pages with the
-// original until one of the two writes to a page.
+// heldList is the list of tracked batches of one partition, oldest first. It is copy-on-write: a copy shares each
+// page with the original until either list writes to that page.
 type heldList struct {
-	pages []heldPage // all but the last are full
+	pages []heldPage // all pages except the last are full
 	first int        // batches at the start of the first page that are no longer in the list
 	n     int
 }
 
 type heldPage struct {
 	batches []held
-	own     bool // no copy has this page
+	own     bool // the page is not shared with a copy
 }
 
 // at returns batch i for reading.
@@ -35,7 +35,7 @@ func (p *heldPage) unshare() {
 	}
 }
 
-// insert puts a batch at place i, which is l.n or close to it.
+// insert inserts a batch at index i. It is fast only if i is near the end of the list.
 func (l *heldList) insert(i int, h held) {
 	if l.first+l.n == len(l.pages)*heldPageSize {
 		l.pages = append(l.pages, heldPage{own: true})
@@ -44,7 +44,7 @@ func (l *heldList) insert(i int, h held) {
 	last.unshare()
 	if n := len(last.batches); n == cap(last.batches) {
 		room := heldPageSize
-		if len(l.pages) == 1 { // most partitions of a large topic have few batches
+		if len(l.pages) == 1 { // grow slowly: most partitions of a large topic have few batches
 			room = min(2*n+1, heldPageSize)
 		}
 		last.batches = append(make([]held, 0, room), last.batches...)
@@ -65,7 +65,7 @@ func (l *heldList) dropOldest(n int) {
 	l.pages, l.first = l.pages[gone:], l.first%heldPageSize
 }
 
-// keep removes all but the first n batches.
+// truncate removes all but the first n batches.
 func (l *heldList) keep(n int) {
 	end := l.first + n
 	pages := (end + heldPageSize - 1) / heldPageSize
@@ -76,8 +76,8 @@ func (l *heldList) keep(n int) {
 	}
 }
 
-// share returns a copy. It writes nothing to a list that is itself an unchanged copy, so several goroutines
-// can copy one snapshot.
+// share returns a copy that shares the pages. It does not write to l if l is itself an unchanged copy, so several
+// goroutines can copy the same snapshot.
 func (l *heldList) share() heldList {
 	for i := range l.pages {
 		if l.pages[i].own {

@@ -6,8 +6,8 @@ import (
 	"testing"
 )
 
-// TestHeldListsShareSafely changes lists and their copies at random. Each must stay equal to a plain slice that
-// got the same changes.
+// TestHeldListsShareSafely changes lists and their copies at random, and checks that each list stays equal to a
+// plain slice with the same changes.
 func TestHeldListsShareSafely(t *testing.T) {
 	type pair struct {
 		list  heldList

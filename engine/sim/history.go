@@ -5,25 +5,25 @@ import (
 	"partita/engine/protocol"
 )
 
-// Bounds of what a world remembers for pictures.
+// Limits on the history that a world stores for the picture.
 const (
-	exchangesMost = 64 // requests to group coordinators, and their answers
-	erasMost      = 8  // generations, or epochs, of one group
+	exchangesMost = 64 // requests to group coordinators, and their responses
+	erasMost      = 8  // generations or epochs per group
 )
 
-// Exchange is one request of a simulated client to a group coordinator, or its answer.
+// Exchange is one request of a simulated client to a group coordinator, or the response to it.
 type Exchange struct {
 	Client, Group string
-	What          string // join, sync, heartbeat, commit, leave, offsets
+	What          string // the request type: join, sync, heartbeat, commit, leave or offsets
 	Reply         bool
 	Code          protocol.Code
-	Sent, Due     protocol.Time // when it left and when it arrives; Due is before Sent for one that is lost
+	Sent, Due     protocol.Time // send time and arrival time; Due is before Sent if the packet is lost
 	Broker        int32
 	token         protocol.Token
 	session       protocol.Session
 }
 
-// noteExchange remembers a packet on its way, when it is to a group coordinator or from it.
+// noteExchange stores a packet as an Exchange if it goes to or comes from a group coordinator.
 func (w *World) noteExchange(p *packet, direction int) {
 	s := Exchange{Sent: w.now, Due: p.arrives, Broker: p.link.network.ways[p.way].broker, token: p.token, session: p.link.session}
 	if direction == Out {
@@ -47,7 +47,7 @@ func (w *World) noteExchange(p *packet, direction int) {
 	w.exchanges = append(w.exchanges, s)
 }
 
-// asked finds the exchange that a reply answers, nil when it is forgotten.
+// findRequestExchange returns the request that belongs to a response, or nil if the request is not stored.
 func (w *World) asked(p *packet) *Exchange {
 	for i := range w.exchanges {
 		if s := &w.exchanges[i]; !s.Reply && s.token>>wayBits == p.reply.Token && s.session == p.link.session {
@@ -57,27 +57,27 @@ func (w *World) asked(p *packet) *Exchange {
 	return nil
 }
 
-// Exchanges lists the newest requests to group coordinators and their answers, oldest
-// first; lent.
+// Exchanges returns the newest requests to group coordinators and their responses, oldest first. The slice is
+// valid until the world changes.
 func (w *World) Exchanges() []Exchange { return w.exchanges }
 
-// Era is one generation of a classic group, or one epoch of another: who owned what.
+// Era holds the partition owners in one generation of a classic group, or in one epoch of any other group.
 type Era struct {
 	Epoch  int32
 	At     protocol.Time
-	Owners []Owner // by topic and partition
+	Owners []Owner // one entry for each assigned partition
 }
 
 // Owner is the owner of one partition.
 type Owner struct {
 	protocol.TopicPartition
 	Member protocol.MemberID
-	At     protocol.Time // since when; in a newer group others may have theirs earlier
-	Moved  bool          // it was somebody else before
-	Paused protocol.Time // how long nobody read it before this owner did
+	At     protocol.Time // when the member got the partition; may differ per member in non-classic groups
+	Moved  bool          // the partition had a different owner before
+	Paused protocol.Time // how long the partition had no reader before this owner
 }
 
-// noteAssigned writes an assignment into the history of a group.
+// noteAssigned adds an assignment to the history of a group.
 func (w *World) noteAssigned(ev *protocol.Event) {
 	l := w.ledgerAt(ev.Group)
 	if l == nil {
@@ -85,12 +85,12 @@ func (w *World) noteAssigned(ev *protocol.Event) {
 	}
 	n, epoch, newer := len(l.eras), ev.Epoch, false
 	if g, ok := w.engine.Group(l.group); ok && g.Kind != protocol.GroupClassic {
-		epoch, newer = g.AssignmentEpoch, true // its members come to it one after the other
+		epoch, newer = g.AssignmentEpoch, true // members reach the new assignment one at a time
 	}
 	if n == 0 || l.eras[n-1].Epoch != epoch {
 		era := Era{Epoch: epoch, At: ev.At}
 		if newer && n > 0 {
-			era.Owners = append(era.Owners, l.eras[n-1].Owners...) // others keep what they have
+			era.Owners = append(era.Owners, l.eras[n-1].Owners...) // the other members keep their partitions
 			for i := range era.Owners {
 				era.Owners[i].Moved, era.Owners[i].Paused = false, 0
 			}
@@ -110,7 +110,7 @@ func (w *World) noteAssigned(ev *protocol.Event) {
 			kept = append(kept, o)
 		}
 	}
-	first, fresh := len(kept), map[protocol.TopicPartition]int{} // fresh has the index in kept of each new partition
+	first, fresh := len(kept), map[protocol.TopicPartition]int{} // fresh maps each new partition to its index in kept
 	for _, t := range w.Assigned(ev.Bytes) {
 		for _, p := range t.Partitions {
 			tp := protocol.TopicPartition{Topic: t.Topic, Partition: protocol.Partition(p)}
@@ -123,12 +123,12 @@ func (w *World) noteAssigned(ev *protocol.Event) {
 		if o.Member != ev.Member {
 			continue
 		}
-		if at, ok := fresh[o.TopicPartition]; ok { // The member is told again.
+		if at, ok := fresh[o.TopicPartition]; ok { // the member already has this partition
 			kept[at], before[at-first] = o, ev.Member
 			delete(fresh, o.TopicPartition)
 		}
 	}
-	// A cooperative rebalance leaves a partition to nobody for one generation, so older eras count too.
+	// A cooperative rebalance leaves a partition without an owner for one generation, so search older eras too.
 	l.lastOwners(n-1, fresh, func(e *Era, i, at int) {
 		last := e.Owners[i].Member
 		before[at-first], kept[at].Moved = last, w.MemberName(last) != w.MemberName(ev.Member)
@@ -136,14 +136,14 @@ func (w *World) noteAssigned(ev *protocol.Event) {
 	for i, o := range kept[first:] {
 		if topic, there := w.engine.Topic(o.Topic); there && before[i] != ev.Member {
 			if a := l.progressOf(topic.ID, o.Partition); a != nil {
-				*a = progress{} // what came while nobody read it says nothing of the new owner
+				*a = progress{} // lag that built up without a reader is not the new owner's fault
 			}
 		}
 	}
 	era.Owners = kept
 }
 
-// Owner is who owned a partition, nil for nobody.
+// Owner returns the owner of a partition in this era, or nil if it had none.
 func (e *Era) Owner(tp protocol.TopicPartition) *Owner {
 	for i := range e.Owners {
 		if e.Owners[i].TopicPartition == tp {
@@ -153,8 +153,9 @@ func (e *Era) Owner(tp protocol.TopicPartition) *Owner {
 	return nil
 }
 
-// lastOwners finds the newest entry of each wanted partition in the first n eras, in one pass. It calls found with
-// the era, the index in its Owners and the value from wanted, and deletes the partition from wanted.
+// lastOwners finds the newest owner of each wanted partition in the first n eras, in one pass. For each owner it
+// calls found with the era, the index in Owners and the value from wanted. It deletes the found partitions from
+// wanted.
 func (l *ledger) lastOwners(n int, wanted map[protocol.TopicPartition]int, found func(e *Era, i, value int)) {
 	for n--; n >= 0; n-- {
 		e := &l.eras[n]
@@ -167,14 +168,14 @@ func (l *ledger) lastOwners(n int, wanted map[protocol.TopicPartition]int, found
 	}
 }
 
-// pause notes that nobody reads a partition from now on, if it was the consumer that did.
+// markUnread records that the partition has no reader from now on, if c is its owner.
 func (a *account) pause(c *Consumer, now protocol.Time) {
 	if a.owner == c && !a.unread {
 		a.unread, a.since = true, now
 	}
 }
 
-// pauseAll notes that a consumer does not read any more, or that it does again.
+// setUnread records that a consumer has stopped reading its partitions, or that it reads them again.
 func (w *World) pauseAll(c *Consumer, stopped bool) {
 	if c.ledger == nil {
 		return
@@ -190,7 +191,7 @@ func (w *World) pauseAll(c *Consumer, stopped bool) {
 	}
 }
 
-// noteResumed notes for how long nobody had read the partitions that a consumer has just been assigned.
+// noteResumed records how long the partitions that were just assigned to a consumer had no reader.
 func (w *World) noteResumed(c *Consumer, assigned []client.Fact) {
 	l := c.ledger
 	if l == nil || c.cfg.Assigned != nil {
@@ -209,14 +210,14 @@ func (w *World) noteResumed(c *Consumer, assigned []client.Fact) {
 	var copied *Era
 	l.lastOwners(len(l.eras), wanted, func(e *Era, i, at int) {
 		if e != copied {
-			e.Owners, copied = append(e.Owners[:0:0], e.Owners...), e // a snapshot may share it
+			e.Owners, copied = append(e.Owners[:0:0], e.Owners...), e // copy the list, because a snapshot may share it
 		}
 		e.Owners[i].Paused = e.Owners[i].Paused.Plus(pauses[at])
 	})
 }
 
-// Unread is since when nobody in a group reads a partition that somebody in it has read;
-// false while somebody does.
+// Unread returns the time since which a partition has had no reader in a group. The boolean is false if the
+// partition has a reader, or never had one.
 func (w *World) Unread(group string, id protocol.TopicID, p protocol.Partition) (protocol.Time, bool) {
 	if a := w.ledgerNamed(group).find(id, p); a != nil {
 		return a.since, a.unread
@@ -224,7 +225,7 @@ func (w *World) Unread(group string, id protocol.TopicID, p protocol.Partition) 
 	return 0, false
 }
 
-// Eras lists the newest generations of a group, oldest first; lent.
+// Eras returns the newest generations of a group, oldest first. The slice is valid until the world changes.
 func (w *World) Eras(group string) []Era {
 	if l := w.ledgerNamed(group); l != nil {
 		return l.eras

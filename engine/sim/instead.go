@@ -2,10 +2,10 @@ package sim
 
 import "strings"
 
-// insteads are other settings than those that permit a breach, by how Breach.Setting begins.
+// saferSettingsByPrefix maps a prefix of Breach.Setting to settings that may prevent the breach.
 var insteads = [...][2]string{
 	{"acks=", "acks=all"},
-	{"enable.auto.commit=true", "auto.commit.interval.ms=100 max.poll.records=1"}, // it commits when it polls
+	{"enable.auto.commit=true", "auto.commit.interval.ms=100 max.poll.records=1"}, // auto-commit happens only in poll
 	{"enable.auto.commit=false", "commit=after"},
 	{"commit after", "max.poll.records=1"},
 	{"commit before", "commit=after"},
@@ -15,8 +15,8 @@ var insteads = [...][2]string{
 	{"auto.offset.reset=latest", "auto.offset.reset=earliest"},
 }
 
-// SaferSettings gives settings, as compare set takes them, with which there may be no breach that
-// setting permits; empty when there are none to try.
+// SaferSettings returns settings that may prevent the breach that setting allows, in the syntax of the command
+// "compare set". It returns "" if it has no suggestion.
 func SaferSettings(setting string) string {
 	for _, i := range insteads {
 		if strings.HasPrefix(setting, i[0]) {

@@ -10,30 +10,29 @@ import (
 	"partita/engine/protocol"
 )
 
-// ledger counts how often each record was processed in one group. It knows what simulated
-// consumers do and what tabs report (report.go). Of Kafka clients it sees fetches and commits (commit.go).
+// ledger counts how often each record was processed in one group. Its sources are the simulated consumers and the
+// reports of tabs (report.go). For real Kafka clients it sees only fetches and commits (commit.go).
 type ledger struct {
 	group    string
-	topics   [][]account // by TopicID, by partition
-	accounts int         // in topics, those that are gone included
+	topics   [][]account // indexed by TopicID, then by partition
+	accounts int         // number of accounts, including those of deleted topics
 	counts   Tally
-	eras     []Era         // who owned what, oldest first
-	paused   protocol.Time // for how long partitions had nobody who read them, together
-	weight   int64         // in bytes; see weighLedger
+	eras     []Era         // history of partition owners, oldest first
+	paused   protocol.Time // time without a reader, summed over all partitions
+	weight   int64         // memory in bytes; see weighLedger
 }
 
-// Sink says what an application does outside the cluster with each record.
+// Sink is the kind of side effect that an application has outside the cluster for each record.
 type Sink uint8
 
-// The sinks.
+// The kinds of side effect.
 const (
 	NoSink         Sink = iota
-	PlainSink           // an effect each time, as a mail is sent
-	IdempotentSink      // it keeps the offset with the effect, and has none a second time
+	PlainSink           // one effect each time a record is processed, like sending an email
+	IdempotentSink      // stores the offset with the effect, so a repeat has no effect
 )
 
-// account gives the account of a partition, made when missing. The pointer is good
-// until the next call.
+// account returns the account of a partition, and creates it if needed. The pointer is valid until the next call.
 func (l *ledger) account(id protocol.TopicID, p protocol.Partition) *account {
 	for int(id) >= len(l.topics) {
 		l.topics = append(l.topics, nil)
@@ -65,8 +64,8 @@ func (w *World) openLedger(id protocol.GroupID, name string) {
 	}
 }
 
-// closeLedger ends a group's generations and its committed offsets. What it has processed stays
-// written: the next group of its name is the same application, and may do it again.
+// closeLedger clears the generations and committed offsets of a deleted group. The counts of processed records
+// stay, because a new group of the same name is the same application and may process the records again.
 func (w *World) closeLedger(id protocol.GroupID) {
 	l := w.ledgerAt(id)
 	if l == nil {
@@ -85,7 +84,8 @@ func (w *World) closeLedger(id protocol.GroupID) {
 	w.forgetLedgers(id)
 }
 
-// ledgerNamed is the ledger of a group. One that is deleted has it still, and may come back.
+// ledgerNamed returns the ledger of a group, or nil. A deleted group keeps its ledger, because it may be created
+// again.
 func (w *World) ledgerNamed(group string) *ledger {
 	for _, list := range [...][]*ledger{w.early, w.ledgers} {
 		for i := len(list) - 1; i >= 0; i-- {
@@ -97,7 +97,8 @@ func (w *World) ledgerNamed(group string) *ledger {
 	return nil
 }
 
-// passOver tells of records that a group will not read, because it goes on behind them.
+// countPassedOver reports the unread records before offset to as lost or skipped, because the group continues at
+// that offset.
 func (w *World) passOver(l *ledger, a *account, to protocol.Offset, b *Breach) {
 	from := max(a.end, a.committed)
 	list := w.withoutLoans(stretches{}.add(from, to).minus(a.told).minus(a.unknown), l.group, b.Topic, b.Partition)
@@ -116,8 +117,9 @@ func (w *World) passOver(l *ledger, a *account, to protocol.Offset, b *Breach) {
 	w.breach(b)
 }
 
-// expect has the groups that read a topic already count the records of its new partitions
-// from the first on: what is written before a consumer hears of a partition is for it too.
+// openNewPartitions starts counting at offset 0 of a topic's new partitions, for every group that subscribes to
+// the topic. A group is expected to read even the records that are written before its consumers discover a
+// partition.
 func (w *World) expect(topic protocol.TopicID, partitions int64) {
 	name := w.engine.TopicName(topic)
 	for _, c := range w.consumers {
@@ -133,15 +135,15 @@ func (w *World) expect(topic protocol.TopicID, partitions int64) {
 	}
 }
 
-// processed is a record that was processed in a transaction which is open.
+// processed identifies a record that was processed in a transaction that is still open.
 type processed struct {
 	id   protocol.TopicID
 	part protocol.Partition
 	at   protocol.Offset
 }
 
-// noteRun counts records of one batch. Those that are later than all before them are in
-// good order together; others are looked at one by one, with their keys.
+// noteRun counts processed records of one batch. If they are newer than all records processed so far, it counts
+// them at once. Otherwise it checks each record and its key.
 func (w *World) noteRun(c *Consumer, l *ledger, a *account, f *client.Fact) {
 	n := int64(f.End - f.Offset)
 	if f.Offset >= a.end && n <= window && !w.handsOver {
@@ -164,7 +166,7 @@ func (w *World) noteRun(c *Consumer, l *ledger, a *account, f *client.Fact) {
 	}
 }
 
-// noteProcessed counts one record, and looks whether it was its turn.
+// noteProcessed counts one processed record, and reports a breach if the record is a duplicate or out of order.
 func (w *World) noteProcessed(c *Consumer, l *ledger, a *account, f *client.Fact) {
 	w.work++
 	again := a.count(f.Offset) > 0
@@ -179,7 +181,7 @@ func (w *World) noteProcessed(c *Consumer, l *ledger, a *account, f *client.Fact
 	case again:
 		l.counts.Duplicates++
 		if c.sink == IdempotentSink {
-			break // it does no harm
+			break // a duplicate does no harm in an idempotent sink
 		}
 		if c.sink == PlainSink {
 			l.counts.Repeats++
@@ -197,7 +199,7 @@ func (w *World) noteProcessed(c *Consumer, l *ledger, a *account, f *client.Fact
 		b.Verdict, b.Setting = Disordered, ErrorTopic
 	}
 	if b.Verdict != Live {
-		told := b // so that nothing is allocated for records in good order
+		told := b // only this copy escapes, so normal records allocate nothing
 		w.breach(&told)
 	}
 	if a.by == c && f.Offset <= a.last {
@@ -210,8 +212,8 @@ func (w *World) noteProcessed(c *Consumer, l *ledger, a *account, f *client.Fact
 	a.add(f.Offset)
 }
 
-// handedOver reports whether a record comes from another topic, where a consumer of ours could not
-// process it, and a later one of its key was processed there since.
+// isLateFromErrorTopic reports whether a record in an error topic is out of order. That is the case if a later
+// record of the same key was already processed in the original topic.
 func (w *World) handedOver(f *client.Fact) (late bool) {
 	if !w.handsOver || f.Key == nil {
 		return false
@@ -253,17 +255,18 @@ func (w *World) handedOver(f *client.Fact) (late bool) {
 	return w.overtaken(l.account(t.ID, from.Partition), &from)
 }
 
-// ByHand stands for a setting where a partition has a reader that the group did not choose.
+// ByHand is the value of Breach.Setting when a consumer reads a partition with assign(), outside the group's
+// assignment.
 const ByHand = "assign()"
 
 // shareLimit is the setting that lets a share group deliver a record again.
 const shareLimit = "share.delivery.count.limit"
 
-// Retention stands for the settings by which a log deletes its oldest records, read or not.
+// Retention is the value of Breach.Setting when retention deleted records before the group read them.
 const Retention = "retention"
 
-// besides reports whether another consumer reads the partition of a fact in the group's name,
-// and one of the two has it by hand.
+// sharesPartitionByAssign reports whether another consumer of c's group also reads the partition of f, because one
+// of the two consumers uses assign().
 func (w *World) besides(c *Consumer, f *client.Fact) bool {
 	name := w.engine.TopicName(f.ID)
 	at := protocol.TopicPartition{Topic: name, Partition: f.Partition}
@@ -273,7 +276,8 @@ func (w *World) besides(c *Consumer, f *client.Fact) bool {
 	})
 }
 
-// disorders names what let a consumer process a record after a later one of the same key.
+// settingBehindDisorder returns the setting that let a consumer process a record after a later record of the same
+// key.
 func (c *Consumer) disorders(a *account) string {
 	switch {
 	case c.cfg.App.Threads > 1:
@@ -285,15 +289,14 @@ func (c *Consumer) disorders(a *account) string {
 	case c.View().State == client.OutOfGroup:
 		return "max.poll.interval.ms"
 	}
-	return "session.timeout.ms" // its partition is another's already, and it does not know
+	return "session.timeout.ms" // the partition has a new owner, and c has not noticed
 }
 
-// permittedBy are the settings behind a record that is processed again, or not at all.
+// permittedBy maps a commit policy to the setting that explains a duplicated or lost record.
 var permittedBy = [...]string{client.CommitAuto: "enable.auto.commit=true", client.CommitAfter: "commit=after",
 	client.CommitBefore: "commit=before", client.CommitNone: "enable.auto.commit=false"}
 
-// permits names the setting behind a record that a consumer processes again, or not at
-// all.
+// settingBehindBreach returns the setting that lets the consumer process a record twice, or lose it.
 func (c *Consumer) permits() string {
 	switch {
 	case c.cfg.Share:
@@ -302,13 +305,13 @@ func (c *Consumer) permits() string {
 		return "threads.commit=highest"
 	case c.cfg.App.Output != "" && !c.cfg.App.ExactlyOnce:
 		return "processing.guarantee=at_least_once"
-	case c.cfg.App.ErrorTopic != "": // it commits when that is acknowledged
+	case c.cfg.App.ErrorTopic != "": // it commits after the write to the error topic is acknowledged
 		return permittedBy[client.CommitAfter]
 	}
 	return permittedBy[c.cfg.App.Commit]
 }
 
-// overtaken reports whether a later record of the same key was processed already.
+// isOvertaken reports whether a later record of the same key has already been processed.
 func (w *World) overtaken(a *account, f *client.Fact) (found bool) {
 	if f.Key == nil {
 		return false
@@ -329,8 +332,8 @@ func (w *World) overtaken(a *account, f *client.Fact) (found bool) {
 	return found
 }
 
-// noteLoss tells of records that nobody will process, once a consumer has let go of a
-// partition: the group has committed past them.
+// noteLoss is called when a consumer gives up a partition. It reports as lost the records that the group has
+// committed past without processing them.
 func (w *World) noteLoss(c *Consumer, id protocol.TopicID, p protocol.Partition) {
 	if c.ledger == nil {
 		return
@@ -351,8 +354,7 @@ func (w *World) noteLoss(c *Consumer, id protocol.TopicID, p protocol.Partition)
 	w.breach(&b)
 }
 
-// noteMoves tells of partitions that came from another consumer, as soon as it is
-// known where their new owner starts.
+// noteMoves announces each partition that c took over from another consumer, as soon as c's start offset is known.
 func (w *World) noteMoves(c *Consumer) {
 	c.moving = 0
 	view := c.View()
@@ -375,8 +377,8 @@ func (w *World) noteMoves(c *Consumer) {
 	}
 }
 
-// noteOffsetGone follows a group that loses a committed offset: it may read again what it has
-// processed, for that reason.
+// noteOffsetGone records that a group's committed offset expired or was deleted. If the group then reads records
+// again, the breach names this cause.
 func (w *World) noteOffsetGone(ev *protocol.Event) {
 	l := w.ledgerAt(ev.Group)
 	if l == nil || ev.Topic == 0 || int(ev.Topic) >= len(l.topics) {
@@ -388,15 +390,15 @@ func (w *World) noteOffsetGone(ev *protocol.Event) {
 	}
 }
 
-// Tally is what a ledger adds up to.
+// Tally holds the totals of one group's ledger.
 type Tally struct {
-	Duplicates  int64 // times that a record was processed again
-	Lost        int64 // records that the group has committed past and nobody processed, once nobody holds them any more
-	Skipped     int64 // records that the group passed over, because of where it started to read
-	Disorder    int64 // records that an owner processed after a later one of the same partition
-	KeyDisorder int64 // those among them that came after a later one of the same key
-	Effects     int64 // outside the cluster, of consumers with a sink
-	Repeats     int64 // effects of a record that had one before
-	Revoked     int64 // partitions taken from members in good order
-	Dropped     int64 // partitions taken from members without a chance to commit
+	Duplicates  int64 // how many times a record was processed again
+	Lost        int64 // records committed but never processed, and no longer in any consumer
+	Skipped     int64 // records never read, because the group started at a later offset
+	Disorder    int64 // records that a consumer processed after a later record of the partition
+	KeyDisorder int64 // records processed after a later record of the same key
+	Effects     int64 // side effects outside the cluster, by consumers with a sink
+	Repeats     int64 // side effects that were repeated for the same record
+	Revoked     int64 // partitions that members gave up in an orderly way
+	Dropped     int64 // partitions that members lost without a chance to commit
 }

@@ -6,7 +6,7 @@ import (
 	"partita/engine/protocol"
 )
 
-// transactionalID is the one of what a consumer writes.
+// transactionalID returns the transactional.id that a consumer uses for its output topic.
 func (c *Consumer) transactionalID() string {
 	if id := c.cfg.App.TransactionalID; id != "" {
 		return id
@@ -14,8 +14,7 @@ func (c *Consumer) transactionalID() string {
 	return c.Name
 }
 
-// transacting reports whether the transaction that a consumer left behind is still to be
-// ended, one way or the other.
+// hasOpenTxn reports whether the transaction of a consumer's previous process has yet to be committed or aborted.
 func (w *World) transacting(c *Consumer) (open bool) {
 	if len(c.inTxn) == 0 || c.ending != 0 {
 		return len(c.inTxn) > 0
@@ -27,9 +26,9 @@ func (w *World) transacting(c *Consumer) (open bool) {
 	return open
 }
 
-// noteTxnDecided remembers how a consumer's transaction ends. A next coordinator decides
-// the same again while markers are missing, and the consumer may be in another transaction
-// by then: each has an epoch of its own (KIP-890).
+// noteTxnDecided stores whether a consumer's transaction commits or aborts. A new coordinator repeats the decision
+// if markers are missing, and the consumer may be in its next transaction by then. The repeat is recognized by its
+// epoch, because each transaction has its own (KIP-890).
 func (w *World) noteTxnDecided(ev *protocol.Event) {
 	for _, c := range w.consumers {
 		ended := c.ending == 0 && c.producerID == ev.Aux && c.epoch == ev.Epoch
@@ -39,9 +38,9 @@ func (w *World) noteTxnDecided(ev *protocol.Event) {
 	}
 }
 
-// noteTxnHeard ends a transaction whose consumer has heard the outcome. If the coordinator stops right
-// after its answer, only the next coordinator reports the commit, with the epoch that follows the
-// transaction's. That report must not end the consumer's next transaction.
+// noteTxnOutcome ends a transaction when the consumer receives its outcome. If the coordinator stops right after
+// its response, only the next coordinator reports the commit, with the transaction's epoch plus one. That late
+// report must not end the consumer's next transaction.
 func (w *World) noteTxnHeard(c *Consumer, f *client.Fact) {
 	committed := f.Kind == client.FactTxnCommitted
 	if committed && len(c.inTxn) > 0 {
@@ -50,8 +49,8 @@ func (w *World) noteTxnHeard(c *Consumer, f *client.Fact) {
 	w.endTxn(c, committed)
 }
 
-// noteTxnMarked ends a transaction whose first marker is written, which happens only when
-// the decision is replicated. Its consumer may have heard that and have begun the next.
+// noteTxnMarked ends a transaction when its first marker is written, which proves that the decision is replicated.
+// The consumer may already have received the outcome and begun its next transaction.
 func (w *World) noteTxnMarked(producerID int64) {
 	for _, c := range w.consumers {
 		if c.ending != 0 && c.producerID == producerID {
@@ -60,8 +59,8 @@ func (w *World) noteTxnMarked(producerID int64) {
 	}
 }
 
-// endTxn counts what a consumer with an output topic did in a transaction that is
-// committed, and forgets what it did in one that is aborted.
+// endTxn counts the records that a consumer processed in a transaction if the transaction was committed. If it was
+// aborted, endTxn discards them.
 func (w *World) endTxn(c *Consumer, committed bool) {
 	for i := range c.inTxn {
 		if p := &c.inTxn[i]; committed && c.ledger != nil {

@@ -6,7 +6,7 @@ import (
 	"partita/engine/protocol"
 )
 
-// machine is what a producer and a consumer have in common.
+// machine is the interface that the producer and the consumer of package client both implement.
 type machine interface {
 	Size() int64
 	Tick(now protocol.Time)
@@ -19,35 +19,34 @@ type machine interface {
 	SetClock(ahead protocol.Time)
 }
 
-// link joins one client process to the cluster: one session, and one machine at its
-// end. Whoever restarts gets a new link; what is under way on the old one is lost.
+// link connects one client process to the cluster, with one session. A restarted client gets a new link, and
+// responses in flight on the old link are lost.
 type link struct {
 	session  protocol.Session
 	machine  machine
-	consumer *Consumer // one of these two
+	consumer *Consumer // either consumer or producer is set
 	producer *Producer
 	network  *network
-	wakes    []protocol.Time // on the agenda, the latest first
-	open     bool            // false: nobody is at the other end any more
+	wakes    []protocol.Time // scheduled wake-up times, latest first
+	open     bool            // false after the client's process has ended
 	frozen   bool
-	waiting  []*packet // replies that came while frozen
+	waiting  []*packet // responses that arrived while the client was frozen
 }
 
-// packet is one request on its way to the cluster, or one reply on its way back.
-// Packets are used again, with the memory of their batch.
+// packet is one request or one response in flight. Packets are reused, together with their batch buffer.
 type packet struct {
 	link    *link
-	way     int32 // of the link's network
-	broker  int32 // as the client asked for it; 0: any
+	way     int32 // index in link.network.ways
+	broker  int32 // the broker that the client addressed; 0 means any
 	token   protocol.Token
-	cmd     protocol.Command // nil for a reply
+	cmd     protocol.Command // the request; nil for a response
 	reply   protocol.Reply
-	produce protocol.Produce // the storage of cmd, when it is one
-	out     outgoing         // the batch of a simulated producer in it
-	arrived bool             // a log has it
+	produce protocol.Produce // storage for cmd if it is a Produce request
+	out     outgoing         // identifies the batch in a Produce request
+	arrived bool             // the batch was appended to a log
 	sent    protocol.Time
 	arrives protocol.Time
-	index   int32 // in World.underway
+	index   int32 // position in World.underway
 }
 
 func (w *World) newLink(m machine, c *network) *link {
@@ -58,7 +57,7 @@ func (w *World) newLink(m machine, c *network) *link {
 	return l
 }
 
-// authenticate lets the brokers know who is at the end of a link.
+// authenticate sends the principal and client id of a link to the brokers.
 func (w *World) authenticate(l *link) {
 	who := l.network.user
 	if who == "" {
@@ -68,18 +67,18 @@ func (w *World) authenticate(l *link) {
 	w.handleReady()
 }
 
-// closeLink takes the client away. The cluster notices the closed connection when
-// the news has travelled there; requests under way still arrive.
+// closeLink ends a client's process. The cluster notices the closed connection after the network latency. Requests
+// in flight still arrive.
 func (w *World) closeLink(l *link) {
 	l.open = false
 	for _, p := range l.waiting {
 		w.free(p)
 	}
 	l.waiting = nil
-	// Its sockets close, and that travels even where nothing else does.
+	// The disconnect always reaches the brokers, even if the network is cut or drops packets.
 	p := w.newPacket(l)
 	p.way = int32(l.network.way(w.broker(l.network)))
-	p.cmd, p.broker = &protocol.Disconnect{}, 0 // 0 is every broker; a reused packet still names its last one
+	p.cmd, p.broker = &protocol.Disconnect{}, 0 // 0 means all brokers; a reused packet still has its old broker
 	y := &l.network.ways[p.way]
 	y.last[Out] = max(y.last[Out], w.now.Plus(l.network.latency))
 	p.arrives = y.last[Out]
@@ -112,10 +111,11 @@ func (w *World) free(p *packet) {
 	w.spare = append(w.spare, p)
 }
 
-// wayBits of a request's token name the way it took, for the reply.
+// wayBits is the number of low bits in a request's token that hold its index in network.ways. The response takes
+// the same route.
 const wayBits = 4
 
-// send puts a request on its way to a broker; 0 stands for any that is up.
+// send sends a request to a broker. Broker 0 means any broker that is up.
 func (w *World) send(l *link, broker int32, tok protocol.Token, cmd protocol.Command) {
 	p := w.newPacket(l)
 	p.broker = broker
@@ -131,7 +131,7 @@ func (w *World) send(l *link, broker int32, tok protocol.Token, cmd protocol.Com
 	w.dispatch(p, Out)
 }
 
-// dispatch puts a packet on its way, in one direction.
+// dispatch applies the network's faults to a packet, and schedules its arrival unless it is dropped.
 func (w *World) dispatch(p *packet, direction int) {
 	c := p.link.network
 	y := &c.ways[p.way]
@@ -177,8 +177,8 @@ func (w *World) dispatch(p *packet, direction int) {
 	}
 }
 
-// broker picks one that a client asks who may ask any: each in turn that is up and that
-// its network leads to.
+// pickBroker chooses the broker for a request that any broker can answer. It rotates through the brokers that are
+// up and reachable.
 func (w *World) broker(c *network) int32 {
 	w.brokers = w.engine.Brokers(w.brokers[:0])
 	n := len(w.brokers)
@@ -192,8 +192,8 @@ func (w *World) broker(c *network) int32 {
 	return protocol.FirstBroker
 }
 
-// keep holds a command until it arrives. A producer uses its own again after Sent, so
-// those are copied; a consumer makes each anew.
+// storeCommand stores a request in the packet. It copies Produce and Metadata requests, because a producer reuses
+// them after Sent. A consumer allocates each request, so other types need no copy.
 func (p *packet) keep(cmd protocol.Command) {
 	p.cmd = cmd
 	switch c := cmd.(type) {
@@ -207,7 +207,7 @@ func (p *packet) keep(cmd protocol.Command) {
 	}
 }
 
-// carry puts a reply on its way to a client. Its body is the client's to keep.
+// sendReply sends a response to a simulated client. The client may keep the response's body.
 func (w *World) carry(l *link, r *protocol.Reply) {
 	p := w.newPacket(l)
 	p.reply = *r
@@ -216,7 +216,7 @@ func (w *World) carry(l *link, r *protocol.Reply) {
 	w.dispatch(p, In)
 }
 
-// deliver hands a reply to a client, or keeps it for one that is frozen.
+// deliver passes a response to a client, or buffers it if the client is frozen.
 func (w *World) deliver(p *packet) {
 	l := p.link
 	if l.frozen && l.open {
@@ -225,18 +225,19 @@ func (w *World) deliver(p *packet) {
 	}
 	if l.open {
 		if _, asked := p.reply.Body.(*protocol.MetadataReply); asked && l.producer != nil {
-			w.work += l.producer.View().Queued // records that waited for it
+			w.work += l.producer.View().Queued // count the records that were waiting for metadata
 		}
 		l.machine.Reply(w.now, &p.reply)
 		if _, fetched := p.reply.Body.(*protocol.FetchReply); !fetched && p.reply.Body != nil {
-			w.stirred = true // others tell by facts
+			w.stirred = true // a fetch response sets this flag through its facts instead
 		}
 	}
 	w.free(p)
 	w.settleUp(l)
 }
 
-// settleUp takes from a machine what it wants done after it was called.
+// drainMachine handles a client's new facts, sends its new requests, and schedules its next wake-up. Call it after
+// every call of the client's state machine.
 func (w *World) settleUp(l *link) {
 	if !l.open {
 		return
@@ -257,9 +258,9 @@ func (w *World) settleUp(l *link) {
 	}
 }
 
-// wakeBy sees to it that a link is woken at a time or before. One that is woken too early
-// looks and plans again: so a busy client, whose next deadline is near and whose timeouts are
-// far, has two or three wakes on the agenda and not one for every request that it ever sent.
+// scheduleWake makes sure that a link is woken no later than at. It adds nothing if an earlier wake-up is
+// scheduled, because the link schedules again when it wakes. So a busy client has two or three wake-ups on the
+// agenda, not one for the timeout of every request.
 func (w *World) wakeBy(l *link, at protocol.Time) {
 	if n := len(l.wakes); n > 0 && l.wakes[n-1] <= at {
 		return
@@ -268,7 +269,7 @@ func (w *World) wakeBy(l *link, at protocol.Time) {
 	w.agenda.add(due{at: at, kind: dueWake, link: l})
 }
 
-// wake ticks a machine whose deadline has come.
+// wake calls Tick on a link's state machine if its deadline has passed.
 func (w *World) wake(l *link) {
 	if !l.open {
 		return

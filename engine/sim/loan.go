@@ -7,10 +7,12 @@ import (
 	"partita/engine/protocol"
 )
 
-// loansMost bounds the loans of a world. A seat has two or three for each partition that it lags in.
+// loansMost is the maximum number of loans in a world. A tab has two or three loans for each partition in which it
+// lags.
 const loansMost = 4096
 
-// Loans returns the open loans of all tabs, oldest first. The list is valid until the next reading.
+// Loans returns the records that tabs have received but not reported on, oldest first. The slice is valid until
+// the next NoteReading.
 func (w *World) Loans() []Loan { return w.outside.loans }
 
 func (w *World) tabAt(id protocol.Session) int {
@@ -32,7 +34,7 @@ func (w *World) nameTab(r *Reading) bool {
 	return true
 }
 
-// forgetTab turns the loans of a tab into records whose fate stays unknown.
+// forgetTab removes a tab, and reports whether it existed. The outcome of its unreported records stays unknown.
 func (w *World) forgetTab(id protocol.Session) bool {
 	i := w.tabAt(id)
 	if i < 0 {
@@ -43,7 +45,7 @@ func (w *World) forgetTab(id protocol.Session) bool {
 	return true
 }
 
-// writeOff ends the loans of a tab without a report.
+// writeOffLoans removes all loans of a tab, and counts their records as unreported.
 func (w *World) writeOff(id protocol.Session) {
 	w.outside.loans = slices.DeleteFunc(w.outside.loans, func(l Loan) bool {
 		if l.Reader == id {
@@ -66,7 +68,8 @@ func (w *World) accountOf(group string, s *Offsets) (*ledger, *account) {
 	return l, a
 }
 
-// lend opens a loan. When the world has too many loans, those of the tab with the most are written off.
+// addLoan records that a range of offsets was sent to a tab. If the world then has too many loans, it writes off
+// the loans of the tab that has the most.
 func (w *World) lend(r *Reading) bool {
 	o, i := &w.outside, w.tabAt(r.Reader)
 	if i < 0 {
@@ -96,8 +99,8 @@ func (w *World) boundLoans() {
 	w.writeOff(most)
 }
 
-// takeLoans removes each offset of a reading from the oldest loan of its tab that contains the offset. It
-// returns the parts that it removed.
+// removeLoans removes each offset in r from the tab's oldest loan that contains the offset. It returns the removed
+// parts.
 func (w *World) takeLoans(r *Reading) (taken []Loan) {
 	loans, wanted := w.outside.loans, stretches{{r.First, r.End}}
 	for i := 0; i < len(loans) && len(wanted) > 0; i++ {

@@ -5,41 +5,40 @@ import (
 	"partita/engine/protocol"
 )
 
-// What an engineer on call looks at: figures over time, and what a service promises. Both are looked at
-// as time goes on to another second, so they are the same however a run is cut into slices.
+// Metrics and promises are what an on-call engineer monitors. Both are evaluated only at whole seconds of virtual
+// time, so the results do not depend on how a run is split into calls of Advance.
 const (
 	watchMs protocol.Time = 1000
 	// MetricMs is the time from one value of a metric to the next, in ms.
 	MetricMs protocol.Time = 5 * watchMs
-	// MetricValuesMost bounds the values of a metric: the last ten minutes.
+	// MetricValuesMost is how many values a metric stores: the last ten minutes.
 	MetricValuesMost = 120
-	// MetricsMost bounds the metrics of a run.
+	// MetricsMost is the maximum number of metrics in a run.
 	MetricsMost = 8
-	// NoValue is the value of a metric while nobody reports it.
+	// NoValue is the value of a metric while no client or broker reports it.
 	NoValue = -1
 )
 
-// Metric is a figure that is followed over time, under the name by which Kafka's clients and brokers
-// report it.
+// Metric is a time series. It has the name that Kafka's clients and brokers use for the same metric.
 type Metric struct {
 	Name   string
-	Of     string  // a group, topic or producer; empty: the whole cluster
-	Rate   bool    // its values are thousandths a second
-	Values []int64 // oldest first, one every MetricMs; never written to: snapshots share them
-	total  int64   // what a rate has counted up to the newest value
+	Of     string  // name of a group, topic or producer; empty for the whole cluster
+	Rate   bool    // the values are rates, in thousandths per second
+	Values []int64 // one per MetricMs, oldest first; read-only, because snapshots share them
+	total  int64   // for a rate: the counter at the last sample
 	since  protocol.Time
 }
 
-// measure is how a metric is taken. One that is a rate counts from the beginning.
+// measure defines how a metric is computed. For a rate, read returns a cumulative counter.
 type measure struct {
 	name string
-	of   string // what it is about: "group", "topic", "producer"; empty: the whole cluster
+	of   string // the scope: "group", "topic", "producer", or empty for the whole cluster
 	rate bool
 	take func(w *World, of string) int64
 }
 
-// Names and meanings: Kafka's documentation, "Monitoring". Lag and consumption are of all consumers of a
-// group together.
+// Names and meanings come from "Monitoring" in Kafka's documentation. The lag and the consumption rate cover all
+// consumers of a group together.
 var measures = [...]measure{
 	{"records-lag-max", "group", false, (*World).lagMost},
 	{"records-consumed-rate", "group", true, (*World).consumed},
@@ -58,7 +57,7 @@ var measures = [...]measure{
 	}},
 }
 
-// MetricNames lists the metrics that can be followed.
+// MetricNames returns the names that AddMetric accepts.
 func MetricNames() []string {
 	names := make([]string, len(measures))
 	for i := range measures {
@@ -67,8 +66,9 @@ func MetricNames() []string {
 	return names
 }
 
-// MetricOf is what a metric is about: "group", "topic" or "producer"; empty for the whole cluster. One of
-// topics is also there for all of them together. It is false for a metric that there is not.
+// MetricOf returns the scope of a metric: "group", "topic", "producer", or "" for the whole cluster. all reports
+// whether the metric is available for the whole cluster, as topic metrics also are. ok is false for an unknown
+// name.
 func MetricOf(name string) (of string, all, ok bool) {
 	if m := measureNamed(name); m != nil {
 		return m.of, m.of == "" || m.of == "topic", true
@@ -85,17 +85,18 @@ func measureNamed(name string) *measure {
 	return nil
 }
 
-// Follow follows a metric from now on.
+// AddMetric starts sampling a metric for the group, topic or producer named of.
 func (w *World) Follow(name, of string) {
 	m := measureNamed(name)
 	n := len(w.metrics)
 	w.metrics = append(w.metrics[:n:n], Metric{Name: name, Of: of, Rate: m.rate, total: m.take(w, of), since: w.now})
 }
 
-// Metrics lists what is followed, in the order in which that began; lent, and not to be written to.
+// Metrics returns the sampled metrics in the order in which they were added. The caller must not modify the slice.
 func (w *World) Metrics() []Metric { return w.metrics }
 
-// watch looks at metrics and promises at each second that has passed whole before a time.
+// checkMetricsAndPromises checks the promises and samples the due metrics for each whole second before the given
+// time that is not handled yet.
 func (w *World) watch(before protocol.Time) {
 	if len(w.metrics) == 0 && len(w.goals.list) == 0 {
 		return
@@ -112,9 +113,9 @@ func (w *World) watch(before protocol.Time) {
 	}
 }
 
-// sampleMetrics adds a value to each metric that was followed for long enough.
+// sampleMetrics appends a value to each metric that was added at least MetricMs ago.
 func (w *World) sampleMetrics(now protocol.Time) {
-	list := append([]Metric(nil), w.metrics...) // snapshots have the old one
+	list := append([]Metric(nil), w.metrics...) // copy the list, because snapshots share it
 	for i := range list {
 		m := &list[i]
 		if now-m.since < MetricMs {
@@ -130,7 +131,7 @@ func (w *World) sampleMetrics(now protocol.Time) {
 	w.metrics = list
 }
 
-// lagMost is how far the last consumer of a group is behind in one of its partitions.
+// maxLag returns the largest lag of any running consumer of a group in any of its partitions, or NoValue.
 func (w *World) lagMost(group string) int64 {
 	most := int64(NoValue)
 	for _, c := range w.consumers {
@@ -181,7 +182,7 @@ func (w *World) ofProducer(name string, count func(*Producer) int64) int64 {
 	return 0
 }
 
-// partitions counts those of all topics, Kafka's own too, for which something holds.
+// countPartitions counts the partitions for which holds returns true. It includes internal topics.
 func (w *World) partitions(holds func(*engine.TopicView, *engine.PartitionView) bool) (n int64) {
 	w.engine.Topics(func(t engine.TopicView) bool {
 		for p := range protocol.Partition(t.Partitions) {

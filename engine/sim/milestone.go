@@ -2,16 +2,16 @@ package sim
 
 import "partita/engine/lists"
 
-// due makes a milestone when enough was done since the last one. A milestone costs time for each block
-// of the world, so a world with many blocks gets milestones less often.
+// addMilestoneIfDue takes a snapshot (a milestone) if enough work and time have passed since the last one. Its
+// cost grows with the number of shared memory blocks, so a large world takes snapshots less often.
 func (t *Timeline) due() {
 	if t != nil && t.world.Worked()-t.lastWork >= max(milestoneWork, blockWork*t.footprint.newest) && t.world.now-t.lastMilestone >= milestoneMs {
 		t.milestone()
 	}
 }
 
-// milestone captures the state, and drops the milestones that are worth least when there are too
-// many. A place that has a milestone already gets no second one.
+// addMilestone takes a snapshot of the world, unless the timeline already has one near this position. If a limit
+// is then exceeded, it drops the least useful milestones.
 func (t *Timeline) milestone() {
 	here := t.place()
 	t.lastWork, t.lastMilestone = t.world.Worked(), t.world.now
@@ -44,10 +44,9 @@ func (t *Timeline) Bytes() int64 {
 	return extra
 }
 
-// tooLarge reports whether the milestones take too much memory. The state at the end of the run does not count after
-// the world has gone back: the world took that memory before, and takes it again on its way there. The milestones of
-// a long run keep the custody of every batch, which takes at most half of what the logs take; so the limit grows with
-// the logs.
+// tooLarge reports whether the milestones use too much memory. After a seek backwards, the state at the end of the
+// run does not count, because the world needs that memory again when it replays. The limit grows with the logs,
+// because the milestones of a long run track every batch, which takes up to half the size of the logs.
 func (t *Timeline) tooLarge() bool {
 	var end *Snapshot
 	if last := t.best(func(*milestone) bool { return true }); last.worked > t.world.Worked() {
@@ -57,12 +56,14 @@ func (t *Timeline) tooLarge() bool {
 	return extra > t.limit+min(held/2, 2*t.limit)
 }
 
-// nearPart says how far milestones lie closer together: within this fraction (1/n) of the run from where the world is.
+// nearPart defines where milestones are kept closer together: within 1/nearPart of the run's length from the
+// current position.
 const nearPart = 16
 
-// leastUseful returns the milestone to drop: one of another branch if there is one, else the one that leaves the
-// smallest gap. Near the world a gap counts for more, so that stepping back is quick. Elsewhere the gaps become equal,
-// which keeps the longest seek short. The start, the end and the newest milestone stay; it returns -1 if only they are left.
+// leastUseful returns the index of the milestone to drop. It prefers a milestone of another branch, and then the
+// milestone whose removal leaves the smallest gap. Gaps near the current position weigh more, so that stepping
+// back is fast. Elsewhere the gaps become equal, which keeps the longest seek short. The first, the last and the
+// most recently added milestone are never dropped; if only these remain, it returns -1.
 func (t *Timeline) leastUseful() int {
 	newest := len(t.milestones) - 1
 	order := make([]int, len(t.milestones))

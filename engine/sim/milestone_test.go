@@ -8,7 +8,7 @@ import (
 	"partita/engine/protocol"
 )
 
-// widestGap returns the most work that a seek can have to repeat.
+// widestGap returns the largest amount of work between two adjacent milestones. A seek replays at most that much.
 func (t *Timeline) widestGap() (gap int64) {
 	var worked []int64
 	for i := range t.milestones {
@@ -21,8 +21,8 @@ func (t *Timeline) widestGap() (gap int64) {
 	return gap
 }
 
-// TestMilestonesStayEven: when memory is short, the milestones that remain are spread over the whole run. Going back
-// does not cost milestones, although only they hold the later records then.
+// TestMilestonesStayEven checks that the milestones stay spread over the whole run when memory is short. A seek
+// backwards must not drop milestones, although the later records then exist only in them.
 func TestMilestonesStayEven(t *testing.T) {
 	const limit = 1_600_000
 	w := New(Config{Seed: 1, LatencyMs: 10})
@@ -37,14 +37,14 @@ func TestMilestonesStayEven(t *testing.T) {
 	all, n := w.Worked(), int64(len(tape.milestones))
 	t.Logf("%d milestones for %d pieces of work in %d bytes; the widest gap is %d", n, all, tape.Bytes(), tape.widestGap())
 	if n >= all/milestoneWork*3/4 || tape.Bytes() > 3*limit {
-		t.Fatal("the limit has no effect")
+		t.Fatal("the memory limit did not reduce the number and size of the milestones enough")
 	}
 	for _, to := range []protocol.Time{400_000, 1_000, 30_000, 200_000, 100_000} {
 		if err := tape.Seek(to, 0); err != nil {
 			t.Fatal(err)
 		}
 		if w.Advance(to+10_000, 0); tape.widestGap() > 3*all/n {
-			t.Errorf("after a seek to %d ms, %d milestones leave a gap of %d", to, len(tape.milestones), tape.widestGap())
+			t.Errorf("after a seek to %d ms, %d milestones leave a gap of %d, want at most three times the average gap", to, len(tape.milestones), tape.widestGap())
 		}
 	}
 }

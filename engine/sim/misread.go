@@ -5,21 +5,21 @@ import (
 	"partita/engine/protocol"
 )
 
-// Stretch is offsets in a row that a group treated alike.
+// Stretch is a range of offsets that a group processed the same number of times.
 type Stretch struct {
-	First, End protocol.Offset // one past the last
-	Times      int             // that each was processed, at most 255
+	First, End protocol.Offset // End is exclusive
+	Times      int             // how often each record was processed, at most 255
 }
 
-// Misread lists what a group did not process exactly once, from an offset on: records that it
-// processed several times, and those that it has committed past and nobody processed. It knows
-// what simulated consumers do and what tabs report, for the last 65,536 offsets.
+// Misread returns the offsets, starting at from, that a group did not process exactly once. These records were
+// processed several times, or committed without being processed. It covers simulated consumers and the reports of
+// tabs, for the last 65,536 offsets.
 func (w *World) Misread(group string, id protocol.TopicID, p protocol.Partition, from protocol.Offset) (list []Stretch) {
 	a := w.ledgerNamed(group).find(id, p)
 	if a == nil {
 		return nil
 	}
-	if a.counts.len() > 0 { // else each was processed once
+	if a.counts.len() > 0 { // without counts, every record was processed once
 		for o := max(from, a.base); o < a.end; o++ {
 			n := int(a.count(o))
 			if last := len(list) - 1; last >= 0 && list[last].End == o && list[last].Times == n {
@@ -35,16 +35,17 @@ func (w *World) Misread(group string, id protocol.TopicID, p protocol.Partition,
 	return list
 }
 
-// missed lists the offsets of the window, from one on, that were committed and never processed,
-// without the records that a consumer can still process or that no application gets.
+// missedOffsets returns the tracked offsets, starting at from, that were committed but never processed. It
+// excludes records that a consumer can still process, and offsets that are never delivered to an application.
 func (w *World) missed(group string, id protocol.TopicID, p protocol.Partition, a *account, from protocol.Offset) stretches {
 	return w.withoutHidden(w.unprocessed(group, id, p, a, from, a.committed), id, p)
 }
 
-// unprocessed is missed for the offsets from first to end, including the records that no application gets.
+// unprocessed is like missedOffsets for the range from first to end. It includes offsets that are never delivered,
+// such as transaction markers.
 func (w *World) unprocessed(group string, id protocol.TopicID, p protocol.Partition, a *account, first, end protocol.Offset) stretches {
 	if v, ok := w.engine.Partition(id, p); ok {
-		end = min(end, v.LogEnd) // the log may have been cut back
+		end = min(end, v.LogEnd) // the log may have been truncated
 	}
 	if !a.opened {
 		return nil
@@ -63,8 +64,8 @@ func (w *World) unprocessed(group string, id protocol.TopicID, p protocol.Partit
 	return list
 }
 
-// withoutHidden takes out the offsets that no application gets: markers, records of aborted
-// transactions, and what compaction has taken.
+// withoutHidden removes the offsets that are never delivered to an application: transaction markers, aborted
+// records, and records removed by compaction.
 func (w *World) withoutHidden(list stretches, id protocol.TopicID, p protocol.Partition) stretches {
 	v, ok := w.engine.Partition(id, p)
 	if !ok || len(list) == 0 {
@@ -87,7 +88,7 @@ func (w *World) withoutHidden(list stretches, id protocol.TopicID, p protocol.Pa
 				list = list.without(first, end)
 			}
 		}
-		if int64(h.Count) < int64(end-first) && h.Codec() == batch.None { // a part of it is left
+		if int64(h.Count) < int64(end-first) && h.Codec() == batch.None { // compaction has removed part of the batch
 			var r batch.Record
 			for it := batch.Records(w.engine.Peek(id, p, next, 1)); it.Next(&r); {
 				o := protocol.Offset(h.BaseOffset) + protocol.Offset(r.OffsetDelta)

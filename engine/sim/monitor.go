@@ -6,7 +6,8 @@ import (
 	"partita/engine/protocol"
 )
 
-// The invariants that Check cannot see, for they are about what happened over time.
+// The invariants that Monitor checks. They depend on history, so Engine.Check cannot verify them from the current
+// state.
 const (
 	WatermarkRises  engine.Invariant = "watermark-rises"
 	AckedReplicated engine.Invariant = "acked-replicated"
@@ -22,7 +23,7 @@ const (
 	ExactlyOnce     engine.Invariant = "exactly-once"
 )
 
-// Invariants has one sentence for each, for people.
+// Invariants describes each invariant in one sentence, for display.
 var Invariants = []struct {
 	Name engine.Invariant
 	Says string
@@ -41,35 +42,35 @@ var Invariants = []struct {
 	{CommitOfMember, "Offsets are committed by members of the group. A member with an older epoch commits only for partitions that it still has."},
 }
 
-// flushing permits that a machine which loses power forgets records.
+// flushing is the setting that allows a broker to lose unflushed records in a power failure.
 const flushing = "log.flush.interval.messages"
 
-// Monitor watches a world and notes the first invariant that does not hold. What a
-// setting permits to go wrong is not a failure; Excused counts it by that setting.
+// Monitor observes a world and records the first invariant violation. A loss, duplicate or reordering that a
+// setting allows is not a violation. Excused counts these cases per setting.
 type Monitor struct {
 	Excused map[string]int64
-	// Promised says that nobody moves committed offsets by hand, and nothing takes
-	// records away before they are read: then processing.guarantee=exactly_once is kept.
+	// Promised says that committed offsets are never changed manually and that no record is deleted before it is
+	// read. The monitor then enforces processing.guarantee=exactly_once.
 	Promised bool
 
 	world   *World
 	err     error
-	unclean bool     // there was an unclean election
-	claimed []Breach // verdicts whose settings are to be looked at
+	unclean bool     // an unclean election has happened in some partition
+	claimed []Breach // breaches that checkBreach has not verified yet
 	parts   map[topicPart]*watched
 	owners  map[ownership]string
-	groups  map[protocol.GroupID]int32 // the generation of each
+	groups  map[protocol.GroupID]int32 // the current generation of each group
 }
 
-// watched is what a monitor knows of a partition.
+// monitoredPartition is the monitor's state for one partition.
 type watched struct {
-	elected  int32           // the epoch of a new leader whose high watermark has not moved yet
-	hw       protocol.Offset // now
-	highest  protocol.Offset // ever
-	unclean  bool            // some leader was not of the ISR
+	elected  int32           // epoch of a new leader whose high watermark has not moved yet
+	hw       protocol.Offset // the current high watermark
+	highest  protocol.Offset // the highest high watermark so far
+	unclean  bool            // a leader was once elected from outside the ISR
 	unsynced bool            // a broker has lost records that it had not flushed
 	leading  int32           // epoch of the newest leader that has written
-	epochs   map[int64]int16 // of producers, in what it has written
+	epochs   map[int64]int16 // latest epoch of each producer id, in the current leader's writes
 	open     map[int64]protocol.Offset
 	aborted  []span
 }
@@ -90,7 +91,8 @@ type ownership struct {
 	generation int32
 }
 
-// NewMonitor watches a world from now on. It joins the functions that the world calls.
+// NewMonitor returns a monitor that observes w from now on. It wraps the world's callbacks, and the existing
+// callbacks still run.
 func NewMonitor(w *World) *Monitor {
 	m := &Monitor{world: w, Excused: map[string]int64{}, parts: map[topicPart]*watched{},
 		owners: map[ownership]string{}, groups: map[protocol.GroupID]int32{}}
@@ -143,8 +145,8 @@ func (m *Monitor) named(id protocol.TopicID, p protocol.Partition) protocol.Topi
 	return protocol.TopicPartition{Topic: m.world.engine.TopicName(id), Partition: p}
 }
 
-// part gives what is known of a partition, as it is now. Not while events are told: the cluster is
-// ahead of those that are still to come.
+// checkWatermark checks that a partition's high watermark has not fallen, and returns the updated state. Do not
+// call it from OnEvent, because the cluster's state is then ahead of the events that are still pending.
 func (m *Monitor) part(id protocol.TopicID, p protocol.Partition) (*watched, protocol.TopicPartition) {
 	s, at := m.known(id, p), m.named(id, p)
 	v, ok := m.world.engine.Partition(id, p)
@@ -154,7 +156,7 @@ func (m *Monitor) part(id protocol.TopicID, p protocol.Partition) (*watched, pro
 	if v.HighWatermark < s.hw && v.Leader >= 0 {
 		switch {
 		case s.elected > 0 && v.LogEnd >= s.highest:
-			// It has everything, and learns from its followers that they do too (KIP-207).
+			// The new leader has all records. Its high watermark catches up when its followers fetch (KIP-207).
 		case s.unclean:
 			m.Excused["unclean.leader.election.enable=true"]++
 		case s.unsynced:
@@ -168,5 +170,5 @@ func (m *Monitor) part(id protocol.TopicID, p protocol.Partition) (*watched, pro
 	return s, at
 }
 
-// Unclean reports whether any partition has had a leader that was not of the ISR.
+// Unclean reports whether any partition has had a leader from outside the ISR.
 func (m *Monitor) Unclean() bool { return m.unclean }

@@ -32,7 +32,7 @@ func (m *Monitor) event(ev *protocol.Event) {
 		}
 	case protocol.KindOffsetCommitted:
 		m.committed(ev)
-	case protocol.KindGroupDeleted, protocol.KindGroupConverted: // of an Empty group, another may take the name
+	case protocol.KindGroupDeleted, protocol.KindGroupConverted: // a new group may reuse the name of an Empty group
 		delete(m.groups, ev.Group)
 		name := m.world.GroupName(ev.Group)
 		if ev.Kind == protocol.KindGroupDeleted {
@@ -55,7 +55,7 @@ func (m *Monitor) event(ev *protocol.Event) {
 	}
 }
 
-// committed looks at the request that a commit came with.
+// checkCommit checks that an accepted commit came from a member with the current generation or epoch.
 func (m *Monitor) committed(ev *protocol.Event) {
 	p := m.world.applying
 	if p == nil {
@@ -67,20 +67,20 @@ func (m *Monitor) committed(ev *protocol.Event) {
 	}
 	g, _ := m.world.engine.Group(c.Group)
 	if g.Kind == protocol.GroupShare || ev.Group != g.ID || ev.Session != p.link.session {
-		return // perhaps of a command that a broker held until now
+		return // the event may belong to an earlier request that the broker delayed
 	}
 	epoch := int32(-1)
 	for _, member := range m.world.engine.Members(g.ID, nil) {
 		switch {
 		case member.Name != c.Member:
 		case member.Modern && c.Generation < member.Epoch && m.has(&member, ev):
-			return // KIP-1251
+			return // an older epoch is valid for a partition that the member still owns (KIP-1251)
 		case member.Modern:
 			epoch = member.Epoch
 		case g.Kind == protocol.GroupClassic:
 			epoch = g.Generation
 		default:
-			return // a classic member of a consumer group
+			return // a classic member of a KIP-848 group is not checked
 		}
 	}
 	if c.Generation != epoch {
@@ -88,7 +88,7 @@ func (m *Monitor) committed(ev *protocol.Event) {
 	}
 }
 
-// has reports whether the partition of an event is assigned to a member, or is still to be revoked by it.
+// ownsPartition reports whether the event's partition is assigned to a member, or the member has yet to revoke it.
 func (m *Monitor) has(member *engine.MemberView, ev *protocol.Event) bool {
 	revokes := func(t protocol.OwnedTopic) bool {
 		return t.Topic == ev.Topic && slices.Contains(t.Partitions, ev.Partition)
@@ -100,20 +100,20 @@ func (m *Monitor) has(member *engine.MemberView, ev *protocol.Event) bool {
 	return slices.ContainsFunc(member.Revoking, revokes) || slices.ContainsFunc(m.world.Assigned(member.Assignment), owns)
 }
 
-// leaving: the group has another coordinator already, which has not heard of it yet.
+// coordinatorIsMoving reports whether a new coordinator was elected for the group but has not taken over yet.
 func (m *Monitor) leaving(group string) bool {
 	t, ok := m.world.engine.Topic(protocol.OffsetsTopic)
 	return ok && m.known(t.ID, protocol.Partition(protocol.CoordinatorPartition(group, t.Partitions))).elected > 0
 }
 
-// forgetGroups: another coordinator may not know the newest generation, which is stored
-// only when it is complete.
+// forgetGroups clears the recorded generations and owners. A new coordinator may not know the newest generation,
+// because a generation is stored only after its rebalance completes.
 func (m *Monitor) forgetGroups() {
 	clear(m.groups)
 	clear(m.owners)
 }
 
-// appended follows transactions through a log.
+// checkAppend checks the producer epoch of an appended batch, and tracks open and aborted transactions.
 func (m *Monitor) appended(ev *protocol.Event) {
 	s, at := m.known(ev.Topic, ev.Partition), m.named(ev.Topic, ev.Partition)
 	h, err := batch.Parse(ev.Bytes)
@@ -126,7 +126,7 @@ func (m *Monitor) appended(ev *protocol.Event) {
 		s.cut(ev.Offset)
 	}
 	if ev.Epoch < s.leading {
-		return // of a leader that does not know yet that it is none: its log does not count
+		return // ignore writes of a leader that has already been replaced
 	}
 	if was, ok := s.epochs[h.ProducerID]; ok && h.ProducerEpoch < was {
 		m.broken(ZombiesFenced, at.String(), "epoch "+itoa(int64(h.ProducerEpoch))+" of producer "+itoa(h.ProducerID)+" after "+itoa(int64(was)))
@@ -151,11 +151,12 @@ func (m *Monitor) appended(ev *protocol.Event) {
 	}
 }
 
-// cut forgets what transactions did from an offset on: the new leader writes there, so it did not have that.
+// cut forgets the transaction state from an offset on. A new leader writes at that offset, so its log never had
+// the old records.
 func (s *watched) cut(from protocol.Offset) {
 	maps.DeleteFunc(s.open, func(_ int64, first protocol.Offset) bool { return first >= from })
 	s.aborted = lists.RemoveFunc(s.aborted, func(a span) bool {
-		if a.end >= from && a.first < from { // the marker is gone, and the transaction open again
+		if a.end >= from && a.first < from { // the abort marker is lost, so the transaction is open again
 			s.open[a.producer] = a.first
 		}
 		return a.end >= from
@@ -175,12 +176,12 @@ func (m *Monitor) fact(c *Consumer, f *client.Fact) {
 	switch f.Kind {
 	case client.FactAssigned:
 		if c.cfg.Share || c.cfg.Assigned != nil {
-			break // partitions are shared there
+			break // share groups and assign() allow several readers per partition
 		}
 		o := ownership{c.Group, protocol.TopicPartition{Topic: f.Topic, Partition: f.Partition}, f.Epoch}
 		who := c.Name
 		if c.cfg.GroupInstanceID != "" {
-			who = c.cfg.GroupInstanceID // another process takes its place and its partitions
+			who = c.cfg.GroupInstanceID // a static member's new process inherits its partitions
 		}
 		if other, ok := m.owners[o]; ok && other != who {
 			m.broken(OneOwner, o.at.String(), "generation "+itoa(int64(f.Epoch))+" of "+c.Group+" gives it to "+other+" and "+who)
@@ -195,7 +196,7 @@ func (m *Monitor) fact(c *Consumer, f *client.Fact) {
 
 func (m *Monitor) processed(c *Consumer, f *client.Fact) {
 	if m.world.engine.TopicName(f.ID) != f.Topic {
-		return // the topic is gone
+		return // the topic was deleted
 	}
 	s, at := m.part(f.ID, f.Partition)
 	if f.Offset >= s.highest {
@@ -207,7 +208,7 @@ func (m *Monitor) processed(c *Consumer, f *client.Fact) {
 	bytes, code := m.world.engine.Read(f.ID, f.Partition, f.Offset, 1)
 	h, err := batch.Parse(bytes)
 	if code != protocol.None || err != nil || !h.IsTransactional() || h.BaseOffset > int64(f.Offset) {
-		return // compaction has taken it meanwhile
+		return // not transactional, or already removed by compaction
 	}
 	if first, open := s.open[h.ProducerID]; open && f.Offset >= first {
 		m.broken(ReadCommitted, at.String(), c.Name+" has offset "+itoa(int64(f.Offset))+" of a transaction that is open")
@@ -219,8 +220,8 @@ func (m *Monitor) processed(c *Consumer, f *client.Fact) {
 	}
 }
 
-// Look compares the partitions with what they were. Call it after every step, or every
-// few.
+// Check verifies all high watermarks and all new breaches, and returns the first violation so far. Call it after
+// every step, or every few steps.
 func (m *Monitor) Look() error {
 	m.world.engine.Topics(func(t engine.TopicView) bool {
 		for p := range protocol.Partition(t.Partitions) {
@@ -235,11 +236,11 @@ func (m *Monitor) Look() error {
 	return m.err
 }
 
-// examine finds out whether the setting that is said to permit a breach is really set
-// so. Then it is counted, else an invariant is broken.
+// checkBreach checks that the configuration really allows a breach. If so, it counts the breach in Excused.
+// Otherwise it records a violation.
 func (m *Monitor) examine(b *Breach) {
 	rule, permitted := AckedKept, false
-	acks, idempotent := int16(-1), true // of the console, and of whoever is gone
+	acks, idempotent := int16(-1), true // defaults for the console and for removed producers
 	if p := m.world.Producer(b.Client); p != nil {
 		acks, idempotent = p.machine.Config().Acks, p.machine.Config().Idempotent()
 	}
@@ -250,11 +251,11 @@ func (m *Monitor) examine(b *Breach) {
 	case m.promised(b):
 		rule = ExactlyOnce
 	case b.Group != "" || name == "" || b.Client == "":
-		permitted = true // what consumers lose or do twice is told by settings of theirs; or it is not known whose it was
+		permitted = true // a consumer's settings explain it, or the topic or client is unknown
 	case b.Verdict == Duplicated:
 		rule, permitted = WrittenOnce, !idempotent
 		if p := m.world.Producer(b.Client); p != nil && p.failed > 0 {
-			permitted, setting = true, "delivery.timeout.ms" // it gave records up, and began anew with others
+			permitted, setting = true, "delivery.timeout.ms" // the producer gave up on records and restarted its sequence
 		}
 	case b.Verdict == Disordered:
 		rule, permitted = KeysInOrder, !idempotent
@@ -275,11 +276,11 @@ func (m *Monitor) examine(b *Breach) {
 		b.Verdict.String()+" at offset "+itoa(int64(b.Offset))+" of "+b.Client+", as "+b.Setting+" is said to permit")
 }
 
-// promised reports whether a verdict about a group breaks exactly once.
+// breaksExactlyOnce reports whether a breach in a group violates processing.guarantee=exactly_once.
 func (m *Monitor) promised(b *Breach) bool {
 	c := m.world.Consumer(b.Client)
 	if v, _ := m.world.engine.Partition(b.Topic, b.Partition); v.LogStart > 0 || b.Verdict == Skipped {
-		return false // nobody knows any more what stood there, and retention may have taken it
+		return false // cannot be judged: retention may have deleted the records
 	}
 	return m.Promised && !m.unclean && b.Group != "" && c != nil && c.cfg.App.ExactlyOnce && b.Verdict != Disordered &&
 		b.Setting != "retention" && b.Setting != SkipSetting

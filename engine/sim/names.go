@@ -5,19 +5,19 @@ import (
 	"partita/engine/protocol"
 )
 
-// memberName is what people call a member of a group.
+// memberName holds the display name of a group member.
 type memberName struct {
 	id       protocol.MemberID
 	name     string
-	consumer *Consumer        // nil for a client from outside
-	session  protocol.Session // of the process that joined
+	consumer *Consumer        // nil for an external client
+	session  protocol.Session // session of the process that joined
 }
 
 // uuidLength is the length of "-" and a UUID at the end of a member id.
 const uuidLength = 37
 
-// MemberName is what people call a member: its consumer's name, or the client id that
-// its member id begins with. "somebody" for 0 and for ids never given.
+// MemberName returns the display name of a member: the name of its consumer, or the client id at the start of its
+// member id. It returns "somebody" for 0 and for unknown ids.
 func (w *World) MemberName(id protocol.MemberID) string {
 	if m := w.named(id); m != nil {
 		return m.name
@@ -25,7 +25,7 @@ func (w *World) MemberName(id protocol.MemberID) string {
 	return "somebody"
 }
 
-// MemberConsumer is the simulated consumer behind a member, nil for one from outside.
+// MemberConsumer returns the simulated consumer of a member, or nil for an external client.
 func (w *World) MemberConsumer(id protocol.MemberID) *Consumer {
 	if m := w.named(id); m != nil {
 		return m.consumer
@@ -33,14 +33,14 @@ func (w *World) MemberConsumer(id protocol.MemberID) *Consumer {
 	return nil
 }
 
-// Outlived reports whether the process that joined as a member has ended, and its consumer runs as
-// another one since: the coordinator waits for the old one until its session ends.
+// Outlived reports whether a member's consumer has restarted since it joined. The coordinator keeps the old member
+// until its session times out.
 func (w *World) Outlived(id protocol.MemberID) bool {
 	m := w.named(id)
 	return m != nil && m.consumer != nil && m.session != m.consumer.link.session
 }
 
-// ClientName is what people call the client of a session.
+// ClientName returns the name of the simulated client of a session, or "a client".
 func (w *World) ClientName(s protocol.Session) string {
 	if l := w.linkOf(s); l != nil && l.consumer != nil {
 		return l.consumer.Name
@@ -50,7 +50,7 @@ func (w *World) ClientName(s protocol.Session) string {
 	return "a client"
 }
 
-// linkOf is the link of a session, nil when it is closed or not ours.
+// linkOf returns the link of a session, or nil if the session is closed or external.
 func (w *World) linkOf(s protocol.Session) *link {
 	if i := int(s) - int(firstSession); i >= 0 && i < len(w.links) {
 		return w.links[i]
@@ -58,7 +58,7 @@ func (w *World) linkOf(s protocol.Session) *link {
 	return nil
 }
 
-// GroupName is the name of a group, also after it was deleted.
+// GroupName returns the name of a group, even after the group was deleted.
 func (w *World) GroupName(id protocol.GroupID) string {
 	if l := w.ledgerAt(id); l != nil {
 		return l.group
@@ -66,7 +66,7 @@ func (w *World) GroupName(id protocol.GroupID) string {
 	return ""
 }
 
-// PersonName is what to call the owner of a Kafka member id.
+// PersonName returns a Kafka member id without its UUID suffix.
 func PersonName(member string) string {
 	if n := len(member) - uuidLength; n > 0 {
 		return member[:n]
@@ -74,10 +74,11 @@ func PersonName(member string) string {
 	return member
 }
 
-// namesKept is how many names outlast their members at least: sentences still tell of them.
+// namesKept is the minimum number of member names that stay after the members are gone, because sentences may
+// still mention them.
 const namesKept = 500
 
-// named finds a member; nil for one that was never there, or is long forgotten.
+// findMember returns the name entry of a member, or nil if the member is unknown or its entry was dropped.
 func (w *World) named(id protocol.MemberID) *memberName {
 	i, ok := lists.Search(len(w.members), func(i int) int { return int(w.members[i].id) - int(id) })
 	if !ok {
@@ -86,7 +87,7 @@ func (w *World) named(id protocol.MemberID) *memberName {
 	return &w.members[i]
 }
 
-// forgetMembers leaves the names of those that the cluster knows, and the newest.
+// forgetMembers drops the names of former members, except for the newest namesKept entries.
 func (w *World) forgetMembers() {
 	last := len(w.members) - namesKept
 	kept := w.members[:0:0]

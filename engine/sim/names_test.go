@@ -7,8 +7,8 @@ import (
 	"partita/engine/protocol"
 )
 
-// TestNamesAreForgotten: however many clients come and go, a world remembers those that are there and
-// some of the others.
+// TestNamesAreForgotten checks that the list of member names stays bounded when many clients join and leave, and
+// that current members keep their names.
 func TestNamesAreForgotten(t *testing.T) {
 	w := New(Config{Seed: 1})
 	w.Submit(WireBase, 1, &protocol.CreateTopic{Name: "orders", Partitions: 1})
@@ -21,7 +21,7 @@ func TestNamesAreForgotten(t *testing.T) {
 	w.Settle(0)
 	id, in := c.Member()
 	if !in {
-		t.Fatal("the consumer is in no group")
+		t.Fatal("the consumer did not join its group")
 	}
 	for i := range 20 * namesKept {
 		w.Submit(WireBase+1, protocol.Token(i+1), &protocol.JoinGroup{Group: "crowd", ClientID: "stranger", ProtocolType: "consumer",
@@ -31,15 +31,15 @@ func TestNamesAreForgotten(t *testing.T) {
 		}
 	}
 	if n := len(w.members); n > 5*namesKept {
-		t.Errorf("%d names are kept", n)
+		t.Errorf("got %d stored names, want at most 5*namesKept", n)
 	}
 	if name := w.MemberName(id); name != "c1" || w.MemberConsumer(id) != c {
-		t.Errorf("the member that was always there is called %q", name)
+		t.Errorf("the permanent member is named %q, want c1 with its consumer", name)
 	}
 	if newest := w.members[len(w.members)-1]; w.MemberName(newest.id) != "stranger" {
-		t.Errorf("the newest is called %q", w.MemberName(newest.id))
+		t.Errorf("the newest member is named %q, want stranger", w.MemberName(newest.id))
 	}
 	if w.MemberName(id+2) != "somebody" {
-		t.Errorf("one long gone is called %q", w.MemberName(id+2))
+		t.Errorf("a member that left long ago is named %q, want somebody", w.MemberName(id+2))
 	}
 }

@@ -6,40 +6,40 @@ import (
 	"partita/engine/protocol"
 )
 
-// Faults is what befalls packets on a network: in thousandths of them, and milliseconds.
+// Faults configures the packet faults of a network. Probabilities are in thousandths, and times in milliseconds.
 type Faults struct {
-	Drop      int64 // lost: TCP gave up, and the request or reply never comes
-	Duplicate int64 // comes twice
-	Reorder   int64 // comes later than what was sent after it
-	Delay     int64 // comes DelayMs later, and holds up what comes behind it
+	Drop      int64 // probability that TCP gives up and the packet never arrives
+	Duplicate int64 // probability that a packet arrives twice
+	Reorder   int64 // probability that a packet arrives after later packets
+	Delay     int64 // probability that a packet is DelayMs late, and blocks later packets
 	DelayMs   int64
-	JitterMs  int64 // every packet takes up to so much longer
+	JitterMs  int64 // maximum random delay added to every packet
 }
 
 // Directions of a network, from the client's side.
 const (
-	Out = iota // requests
-	In         // replies
+	Out = iota // from the client to the broker: requests
+	In         // from the broker to the client: responses
 )
 
-// network is all that lies between one client and the brokers. It stays when the
-// client's process is replaced by a new one.
+// network holds the latency, faults and identity of one client's connection to the brokers. It survives a restart
+// of the client's process.
 type network struct {
 	latency protocol.Time
 	skew    protocol.Time // the client's wall clock minus the world's
-	user    string        // its principal; empty: nobody said
-	faults  [2]Faults     // by direction, of ways not used yet
-	cut     [2]bool       // likewise
+	user    string        // the client's principal; empty if not set
+	faults  [2]Faults     // initial faults of each new way, per direction
+	cut     [2]bool       // initial cuts of each new way, per direction
 	ways    []way
 	chosen  []RequestFault
 	chance  rand.PCG
-	turn    uint8 // of the brokers that it may ask
+	turn    uint8 // round-robin position for pickBroker
 }
 
-// way is the part of a network that leads to one broker.
+// way is the route from a client to one broker.
 type way struct {
 	broker int32
-	last   [2]protocol.Time // when the last packet arrives: no packet overtakes another
+	last   [2]protocol.Time // arrival time of the last packet per direction; keeps packets in order
 	cut    [2]bool
 	faults [2]Faults
 }
@@ -51,7 +51,7 @@ func (w *World) newNetwork() *network {
 	return c
 }
 
-// way gives the index of the way to a broker, made when missing.
+// way returns the index of the way to a broker, and creates the way if needed.
 func (c *network) way(broker int32) int {
 	for i := range c.ways {
 		if c.ways[i].broker == broker {
@@ -62,7 +62,8 @@ func (c *network) way(broker int32) int {
 	return len(c.ways) - 1
 }
 
-// each calls do for the way to one broker, or, for 0, for all there are and will be.
+// each calls do for the way to one broker. For broker 0 it calls do for all ways, and for the defaults of future
+// ways.
 func (c *network) each(broker int32, do func(f *[2]Faults, cut *[2]bool)) {
 	if broker == 0 {
 		do(&c.faults, &c.cut)
@@ -76,12 +77,12 @@ func (c *network) each(broker int32, do func(f *[2]Faults, cut *[2]bool)) {
 	}
 }
 
-// happens decides by chance, thousandths of all times.
+// happens returns true with the given probability, in thousandths.
 func (c *network) happens(thousandths int64) bool {
 	return thousandths > 0 && c.below(1000) < thousandths
 }
 
-// below draws from 0 to n-1.
+// randomBelow returns a random number from 0 to n-1.
 func (c *network) below(n int64) int64 { return int64(c.chance.Uint64() % uint64(n)) }
 
 func (c *network) severed(broker int32) bool {

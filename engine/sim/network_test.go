@@ -9,7 +9,7 @@ import (
 	"partita/engine/sim"
 )
 
-// cabled is a world with a producer of ten records a second.
+// cabled returns a world with one non-idempotent producer that sends ten records per second.
 func cabled(t *testing.T) *sim.World {
 	t.Helper()
 	w := sim.New(sim.Config{Seed: 7, LatencyMs: 10})
@@ -34,18 +34,18 @@ func TestCutAndMend(t *testing.T) {
 	w.Advance(1_000, 0)
 	before := end(w)
 	if before < 5 {
-		t.Fatalf("only %d records in a second", before)
+		t.Fatalf("got %d records in the first second, want at least 5", before)
 	}
 	w.Cut("p1", 0, true, false, true)
 	w.Advance(6_000, 0)
 	if got := end(w); got > before+1 {
-		t.Errorf("%d records came through a network that was cut", got-before)
+		t.Errorf("%d records arrived while the network was cut, want at most 1", got-before)
 	}
 	w.Mend()
 	w.SetPaused(w.Producer("p1"), true)
 	w.Settle(0)
 	if got, want := end(w), protocol.Offset(w.Producer("p1").Sent()); got != want {
-		t.Errorf("%d records in the log and %d acknowledged once the network was mended", got, want)
+		t.Errorf("after healing the network: got %d records in the log, want the %d acknowledged records", got, want)
 	}
 }
 
@@ -58,7 +58,7 @@ func TestRepliesLostMeanDuplicates(t *testing.T) {
 	w.SetPaused(w.Producer("p1"), true)
 	w.Settle(0)
 	if got, sent := end(w), protocol.Offset(w.Producer("p1").Sent()); got <= sent {
-		t.Errorf("%d records in the log of %d sent: batches were to be sent again", got, sent)
+		t.Errorf("got %d records in the log for %d sent, want more: retries must cause duplicates", got, sent)
 	}
 }
 
@@ -73,10 +73,10 @@ func TestFaultsAreSeeded(t *testing.T) {
 	}
 	a, n := run()
 	if b, _ := run(); a != b {
-		t.Error("two runs of the same seed differ")
+		t.Error("two runs with the same seed have different digests")
 	}
 	if n < 100 {
-		t.Errorf("only %d records came through", n)
+		t.Errorf("got %d records in the log, want at least 100", n)
 	}
 }
 
@@ -88,6 +88,6 @@ func TestSkewMovesTimestamps(t *testing.T) {
 	bytes, _ := w.Engine().Read(topic.ID, 0, 0, 1<<16)
 	h, err := batch.Parse(bytes)
 	if err != nil || h.BaseTimestamp < 3_600_000 || h.BaseTimestamp > 3_601_000 {
-		t.Errorf("timestamp %d, %v: the producer's clock is an hour ahead", h.BaseTimestamp, err)
+		t.Errorf("got timestamp %d (error %v), want about 3600000: the producer's clock is an hour ahead", h.BaseTimestamp, err)
 	}
 }

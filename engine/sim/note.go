@@ -5,9 +5,10 @@ import (
 	"partita/engine/protocol"
 )
 
-// What a world hears, and who in it keeps what: facts of its clients, and events of the cluster.
+// This file dispatches the facts of simulated clients and the events of the cluster to the ledgers, custody and
+// history.
 
-// takeFacts passes on what a machine did.
+// handleFacts processes and clears the facts that a link's client has reported.
 func (w *World) takeFacts(l *link) {
 	facts := l.machine.Facts()
 	if len(facts) == 0 {
@@ -43,12 +44,12 @@ func (w *World) takeConsumerFacts(c *Consumer, facts []client.Fact) {
 	}
 }
 
-// noteFact keeps what the ledger must know of a simulated consumer's fact.
+// noteFact updates the group's ledger with a fact of a simulated consumer.
 func (w *World) noteFact(c *Consumer, f *client.Fact) {
 	if c.ledger == nil || f.Kind == client.FactJoined {
 		c.ledger = w.ledgerNamed(c.Group)
 	}
-	if c.ledger == nil && c.cfg.Assigned != nil { // the first commit makes the group
+	if c.ledger == nil && c.cfg.Assigned != nil { // with assign(), the group exists only after the first commit
 		c.ledger = &ledger{group: c.Group}
 		w.early = append(w.early, c.ledger)
 	}
@@ -61,7 +62,7 @@ func (w *World) noteFact(c *Consumer, f *client.Fact) {
 		l.account(f.ID, f.Partition).open(f.Offset)
 	case client.FactProcessed:
 		c.processed += int64(f.End - f.Offset)
-		if c.cfg.App.ExactlyOnce { // it counts when its transaction commits
+		if c.cfg.App.ExactlyOnce { // count the record only when its transaction commits
 			c.inTxn = append(c.inTxn, processed{f.ID, f.Partition, f.Offset})
 			w.work++
 			break
@@ -73,11 +74,11 @@ func (w *World) noteFact(c *Consumer, f *client.Fact) {
 		}
 	case client.FactFailed:
 		w.noteFailed(c, l, f)
-	case client.FactProducerID: // what the process before has left open is ended by now
+	case client.FactProducerID: // the previous process's transaction has ended by now
 		if !w.transacting(c) {
-			c.inTxn = c.inTxn[:0] // the cluster never heard of it, or no broker that knew is left
+			c.inTxn = c.inTxn[:0] // the transaction never reached the cluster, or its state was lost
 		}
-	case client.FactTxnCommitted, client.FactTxnAborted: // the cluster may never have heard of one without records
+	case client.FactTxnCommitted, client.FactTxnAborted: // the cluster may never see a transaction without records
 		w.noteTxnHeard(c, f)
 	case client.FactSent:
 		if f.Offset >= 0 {
@@ -97,9 +98,9 @@ func (w *World) noteFact(c *Consumer, f *client.Fact) {
 		a := l.account(f.ID, f.Partition)
 		if c.cfg.Assigned != nil {
 			a.by = nil
-			break // it owns nothing: others may read it too
+			break // assign() gives no ownership: other consumers may read it too
 		}
-		a.moved = a.owner != nil && a.owner != c && !c.cfg.Share // members of a share group read it together
+		a.moved = a.owner != nil && a.owner != c && !c.cfg.Share // members of a share group share the partition
 		if a.moved {
 			c.moving++
 		}
@@ -118,7 +119,7 @@ func (w *World) noteFact(c *Consumer, f *client.Fact) {
 	}
 }
 
-// noteEvent keeps what the world must remember of an event.
+// noteEvent updates the world's ledgers, custody and names with an event of the cluster.
 func (w *World) noteEvent(ev *protocol.Event) {
 	w.stirred = true
 	switch ev.Kind {
@@ -162,7 +163,7 @@ func (w *World) noteEvent(ev *protocol.Event) {
 	case protocol.KindAbortMarker:
 		w.noteMarker(ev, txnAborted)
 		w.noteTxnMarked(ev.Aux)
-	case protocol.KindTxnCommitted, protocol.KindTxnAborted: // without partitions there was no marker
+	case protocol.KindTxnCommitted, protocol.KindTxnAborted: // a transaction without partitions has no marker
 		w.noteTxnMarked(ev.Aux)
 	case protocol.KindOffsetCommitted:
 		w.noteCommit(ev)

@@ -6,12 +6,12 @@ import (
 	"partita/engine/protocol"
 )
 
-// outside is what a world knows of the consumers that it does not simulate.
+// outside holds the world's state for external consumers: tabs and real Kafka clients.
 type outside struct {
 	tabs    []tabReader
 	loans   []Loan // oldest first
 	clients []groupClient
-	doubts  Doubts // without the loans, which Doubts adds
+	doubts  Doubts // excludes the open loans, which World.Doubts adds
 }
 
 // tabReader is a browser tab that has fetched records.
@@ -20,15 +20,15 @@ type tabReader struct {
 	group, name string
 }
 
-// A Loan is records that were sent to a tab, which has not yet reported whether it processed them.
+// A Loan is a range of records that was sent to a tab. The tab has not yet reported whether it processed them.
 type Loan struct {
 	Offsets
 	Reader protocol.Session
-	Reply  uint64 // see Reading
+	Reply  uint64 // the number of the fetch response; see Reading.Reply
 	group  string
 }
 
-// withoutLoans takes the offsets out of a list that a tab of the group may still process, or may have processed.
+// withoutLoans removes from list the offsets that a tab of the group has received but not yet reported on.
 func (w *World) withoutLoans(list stretches, group string, id protocol.TopicID, p protocol.Partition) stretches {
 	for i := 0; i < len(w.outside.loans) && len(list) > 0; i++ {
 		if l := &w.outside.loans[i]; l.Topic == id && l.Partition == p && l.group == group {
@@ -38,8 +38,8 @@ func (w *World) withoutLoans(list stretches, group string, id protocol.TopicID, 
 	return list
 }
 
-// cutLoans ends the loans of a partition from an offset on, because other records get these offsets.
-// Partition -1 stands for all partitions of the topic.
+// cutLoans removes the offsets from end on from a partition's loans, because new records will reuse these offsets.
+// Partition -1 means all partitions of the topic.
 func (o *outside) cutLoans(id protocol.TopicID, p protocol.Partition, end protocol.Offset) {
 	for i := range o.loans {
 		if l := &o.loans[i]; l.Topic == id && (p < 0 || l.Partition == p) {

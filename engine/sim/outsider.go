@@ -8,28 +8,27 @@ import (
 	"partita/engine/protocol"
 )
 
-// WireBase is the first session of a client that is run from elsewhere: a Kafka client
-// that came over TCP.
+// WireBase is the first session id for real Kafka clients, which connect over TCP.
 const WireBase protocol.Session = 1 << 28
 
-// Outsider is a client from elsewhere that somebody froze by its member of a group. Its
-// process runs on, but the brokers answer nothing that it asks until it is thawed, so that
-// its session runs out. A browser tab stands still itself, too (package room).
+// Outsider is an external client that a user has frozen by selecting its group member. Its process keeps running,
+// but the brokers do not answer its requests until it is thawed, so its session times out. A browser tab also
+// stops running (see package room).
 type Outsider struct {
 	Group  string
-	Member string // its member id
-	Name   string // its client id
+	Member string // the member id
+	Name   string // the client id
 	Host   string
 	Tab    bool
 
-	sessions []protocol.Session // its connections, as far as they can be told from others
+	sessions []protocol.Session // the connections that are known to belong to this client
 }
 
-// Outsiders are the clients from elsewhere that are frozen; lent.
+// Outsiders returns the frozen external clients. The slice is valid until the world changes.
 func (w *World) Outsiders() []Outsider { return w.outsiders }
 
-// Held reports whether a request must wait for its client to be thawed: it came in this
-// session, or in the name of this member. Empty stands for no member.
+// BlocksRequest reports whether a request must wait because its client is frozen. The client is identified by the
+// session or by the member id, which is empty if the request has none.
 func (w *World) Held(s protocol.Session, member string) bool {
 	for i := range w.outsiders {
 		if o := &w.outsiders[i]; o.Member == member || slices.Contains(o.sessions, s) {
@@ -39,9 +38,9 @@ func (w *World) Held(s protocol.Session, member string) bool {
 	return false
 }
 
-// FreezeOutsider freezes the client behind a member that is not simulated: all its connections,
-// or, where another member has the same client id and address, the one that it joined with and
-// whatever names the member. A tab has one, and is known by it to its room.
+// FreezeOutsider freezes the external client of a member, with all its connections. If another member has the same
+// client id and host, it freezes only the connection that joined and the requests with this member id. A tab has a
+// single connection, by which its room identifies it.
 func (w *World) FreezeOutsider(group string, m *engine.MemberView) {
 	o := Outsider{Group: group, Member: m.Name, Name: m.ClientID, Host: m.Host, Tab: m.Session < WireBase, sessions: []protocol.Session{m.Session}}
 	if !o.Tab && !w.hasTwin(m) {
@@ -52,7 +51,7 @@ func (w *World) FreezeOutsider(group string, m *engine.MemberView) {
 	w.frozenChanged()
 }
 
-// hasTwin reports whether another member has the same client id and address.
+// hasTwin reports whether another member has the same client id and host as m.
 func (w *World) hasTwin(m *engine.MemberView) (found bool) {
 	var members []engine.MemberView
 	w.engine.Groups(func(g engine.GroupView) bool {
@@ -66,7 +65,7 @@ func (w *World) hasTwin(m *engine.MemberView) (found bool) {
 	return found
 }
 
-// ThawOutsider lets the i-th of Outsiders go on: first it finds what it asked meanwhile.
+// ThawOutsider resumes the client at index i of Outsiders. Its blocked requests are then answered.
 func (w *World) ThawOutsider(i int) {
 	o := w.outsiders[i]
 	w.outsiders = lists.RemoveAt(w.outsiders, i)
@@ -74,7 +73,7 @@ func (w *World) ThawOutsider(i int) {
 	w.frozenChanged()
 }
 
-// ForgetOutsider takes a frozen client off the list that is no more: it has crashed, or was closed.
+// ForgetOutsider removes a frozen client from the list after it has crashed or was closed.
 func (w *World) ForgetOutsider(member string) {
 	w.outsiders = slices.DeleteFunc(w.outsiders, func(o Outsider) bool { return o.Member == member })
 	w.frozenChanged()

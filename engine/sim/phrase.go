@@ -2,12 +2,11 @@ package sim
 
 import "strings"
 
-// Sentences for people are English. So that a page can show them in another language, a
-// phrase keeps its fixed words apart from what is put into them: it begins with
-// Words, and each argument stands between argMark and argEnd. An argument may be a
-// phrase in turn. Without those three characters the phrase is its English text (Plain);
-// with every argument replaced by {0}, {1} and so on it is the key by which a page finds
-// its translation (web/lang).
+// A phrase is an English sentence with markers that let the page translate it. It begins with Words, and each
+// argument is enclosed in argMark and argEnd. An argument may itself be a phrase.
+//
+// Removing the three markers gives the English text (Plain). Replacing the arguments with {0}, {1} and so on gives
+// the translation key (web/lang).
 const (
 	Words   = "\x01" // the first character of a phrase
 	argMark = "\x02"
@@ -40,10 +39,10 @@ func fillTemplate(template string, args []string, enclose func(string) string) s
 	return text + template[from:]
 }
 
-// argument encloses a text as one that goes into a phrase.
+// argument encloses text in the argument markers. Text that is not a phrase is sanitized and shortened first.
 func argument(text string) string {
 	if !strings.HasPrefix(text, Words) {
-		text = Plain(text) // what others wrote cannot close the argument
+		text = Plain(text) // strip markers, so that untrusted text cannot end the argument
 		if len(text) > NameMost {
 			text = listed(text)
 		}
@@ -52,16 +51,16 @@ func argument(text string) string {
 	return argMark + text + argEnd
 }
 
-// Enclose marks a phrase, or any other text, as an argument. Words followed by plain text and
-// enclosed phrases is a phrase too: a page translates the enclosed phrases and keeps the rest.
+// Enclose encloses a phrase or plain text in the argument markers. Use it to build a phrase from Words, plain text
+// and other phrases: the page translates the enclosed phrases and leaves the rest unchanged.
 func Enclose(text string) string {
 	if !strings.HasPrefix(text, Words) {
-		text = Plain(text) // what others wrote cannot close the argument
+		text = Plain(text) // strip markers, so that untrusted text cannot end the argument
 	}
 	return argMark + text + argEnd
 }
 
-// listed clips the names of a list, and the list: "orders-0, orders-1".
+// clipList shortens each name in a list such as "orders-0, orders-1", and then the whole list.
 func listed(text string) string {
 	names := strings.Split(text, ", ")
 	for i := range names {
@@ -70,7 +69,7 @@ func listed(text string) string {
 	return clip(strings.Join(names, ", "), TextMost)
 }
 
-// Plain is the English text of a phrase, and any other text as it is.
+// Plain returns the English text of a phrase, without markers. Other text is returned unchanged.
 func Plain(text string) string {
 	if strings.IndexByte(text, Words[0]) < 0 && strings.IndexByte(text, argMark[0]) < 0 && strings.IndexByte(text, argEnd[0]) < 0 {
 		return text
@@ -83,13 +82,13 @@ func Plain(text string) string {
 	}, text)
 }
 
-// Refusal is an error that says a phrase; its Error is the English text.
+// Refusal is an error whose message is a translatable phrase.
 type Refusal string
 
-// Error is the phrase in English.
+// Error returns the English text of the phrase.
 func (e Refusal) Error() string { return Plain(string(e)) }
 
-// Count is a phrase such as "1 member" or "3 members".
+// Count returns a phrase such as "1 member" or "3 members".
 func Count(n int64, what string) string {
 	if n != 1 {
 		what += "s"
@@ -97,7 +96,7 @@ func Count(n int64, what string) string {
 	return Say("{0} "+what, itoa(n))
 }
 
-// Span is a time in ms as people say it: "4 min 15 s".
+// Span formats a duration in ms as a phrase such as "4 min 15 s", rounded up to seconds.
 func Span(ms int64) string {
 	s := (ms + 999) / 1000
 	switch {
@@ -109,8 +108,8 @@ func Span(ms int64) string {
 	return Say("{0} min {1} s", itoa(s/60), itoa(s%60))
 }
 
-// Text gives a text in the length that pages and packets have room for: at most TextMost bytes. A
-// phrase that is longer loses its marks, so it stays English.
+// Text shortens s to at most TextMost bytes, the limit for pages and packets. A shortened phrase loses its
+// markers, so it is not translated.
 func Text(s string) string {
 	if len(s) <= TextMost {
 		return s
@@ -118,7 +117,7 @@ func Text(s string) string {
 	return clip(Plain(s), TextMost)
 }
 
-// Short is a name or a text where there are very many: in at most 48 bytes.
+// Short shortens s to at most 48 bytes, for places that show very many names or texts.
 func Short(s string) string {
 	if len(s) <= shortMost {
 		return s

@@ -14,7 +14,7 @@ func TestPhrase(t *testing.T) {
 		{"not a phrase", "not a phrase", "not a phrase"},
 	} {
 		if c.phrase != c.want || Plain(c.phrase) != c.plain {
-			t.Errorf("%q reads %q, want %q and %q", c.phrase, Plain(c.phrase), c.want, c.plain)
+			t.Errorf("got phrase %q with plain text %q, want %q and %q", c.phrase, Plain(c.phrase), c.want, c.plain)
 		}
 	}
 }

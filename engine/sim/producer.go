@@ -10,30 +10,30 @@ import (
 	"partita/engine/protocol"
 )
 
-// MaxRate bounds a producer: thousandths of a record a second.
+// MaxRate is the highest rate of a producer, in thousandths of a record per second.
 const MaxRate = 100_000_000
 
-// Generator says what records a producer makes.
+// Generator describes the records that a simulated producer creates.
 type Generator struct {
 	Topic  string
-	Rate   int64    // thousandths of a record a second; 0 makes none
-	Keys   []string // each record takes one of these by chance (seeded); empty: null keys
-	Stem   string   // not empty: it begins keys for each partition, however many there are, and they take turns
-	PerTxn int64    // a transactional producer makes transactions of so many records; 0: somebody else does
-	Value  string   // "{n}" in it counts the producer's records from 1
+	Rate   int64    // in thousandths of a record per second; 0 creates no records
+	Keys   []string // each record gets a random key from this list (seeded); empty means null keys
+	Stem   string   // if set, the prefix of generated keys that rotate through all partitions
+	PerTxn int64    // records per transaction; 0 if the caller begins and commits transactions
+	Value  string   // template for the value; "{n}" becomes the record number, from 1
 }
 
 // Producer is one simulated producer.
 type Producer struct {
-	Name     string // its client id
-	Settings string // as people gave them, for people
+	Name     string // the client id
+	Settings string // the settings as the user typed them, for display
 
 	gen     Generator
 	paused  bool
 	state   State
-	retired bool  // goes as soon as nothing is under way
+	retired bool  // close the link as soon as all records are sent
 	made    int64 // records generated
-	inTxn   int64 // of them in the transaction at hand
+	inTxn   int64 // records generated in the current transaction
 	sent    int64
 	failed  int64
 	machine *client.Producer
@@ -41,36 +41,36 @@ type Producer struct {
 	link    *link
 	network *network
 	chance  rand.PCG
-	// Each change of pace starts a new count of records.
+	// The start time and record count of the current rate. Both are reset when the rate changes.
 	began protocol.Time
 	count int64
-	next  protocol.Time // on the agenda; -1 none
+	next  protocol.Time // when the next record is scheduled; -1 if none is
 	key   []byte
 	value counting
 }
 
-// Generator is what the producer makes.
+// Generator returns the description of the records that the producer creates.
 func (p *Producer) Generator() Generator { return p.gen }
 
-// Config is its settings, to look at.
+// Config returns the producer's settings. The caller must not modify them.
 func (p *Producer) Config() *client.ProducerConfig { return p.machine.Config() }
 
-// Paused reports whether it makes nothing for now.
+// Paused reports whether the producer is paused and creates no records.
 func (p *Producer) Paused() bool { return p.paused }
 
-// Sent and Failed count the records acknowledged and given up.
+// Sent returns the number of acknowledged records.
 func (p *Producer) Sent() int64 { return p.sent }
 
-// Failed counts the records given up.
+// Failed returns the number of records that the producer gave up on.
 func (p *Producer) Failed() int64 { return p.failed }
 
-// Busy reports whether it goes on making records.
+// Busy reports whether the producer is currently generating records.
 func (p *Producer) Busy() bool { return !p.paused && p.gen.Rate > 0 && p.state == Running }
 
-// Producers gives the simulated producers in the order of creation, without the console.
+// Producers returns the simulated producers in the order of creation, without the console's producer.
 func (w *World) Producers() []*Producer { return w.producers }
 
-// Producer finds one by name, nil when there is none.
+// Producer returns the producer with the given name, or nil.
 func (w *World) Producer(name string) *Producer {
 	for _, p := range w.producers {
 		if p.Name == name {
@@ -80,7 +80,7 @@ func (w *World) Producer(name string) *Producer {
 	return nil
 }
 
-// AddProducer starts a producer. cfg.ClientID is its name.
+// AddProducer starts a producer named cfg.ClientID.
 func (w *World) AddProducer(cfg client.ProducerConfig, gen Generator, settings string) (*Producer, error) {
 	if w.Producer(cfg.ClientID) != nil {
 		return nil, Refusal(Say("there is already a producer called {0}", cfg.ClientID))
@@ -92,7 +92,7 @@ func (w *World) AddProducer(cfg client.ProducerConfig, gen Generator, settings s
 	p.Settings, p.gen, p.value = settings, gen, counting{}
 	w.producers = append(w.producers, p)
 	if cfg.TransactionalID != "" {
-		_ = w.DoProducer(p, (*client.Producer).InitTransactions) // the first call of all cannot be wrong
+		_ = w.DoProducer(p, (*client.Producer).InitTransactions) // cannot fail on a new producer
 	}
 	w.pace(p)
 	return p, nil
@@ -114,14 +114,14 @@ func (w *World) newProducer(cfg client.ProducerConfig) *Producer {
 	return p
 }
 
-// SetGenerator changes what a producer makes, from now on.
+// SetGenerator changes the records that a producer creates from now on.
 func (w *World) SetGenerator(p *Producer, gen Generator, settings string) {
 	p.gen, p.Settings, p.value = gen, settings, counting{}
 	w.pace(p)
 }
 
-// ReconfigureProducer gives a producer other settings: a new process with them takes its
-// place. What the old one has sent still arrives.
+// ReconfigureProducer replaces a producer with a new process that has the new settings. Records that the old
+// process has sent still arrive.
 func (w *World) ReconfigureProducer(p *Producer, cfg client.ProducerConfig, gen Generator, settings string) error {
 	i := slices.Index(w.producers, p)
 	w.RemoveProducer(p)
@@ -133,13 +133,13 @@ func (w *World) ReconfigureProducer(p *Producer, cfg client.ProducerConfig, gen 
 	return err
 }
 
-// SetPaused stops a producer from making records, or lets it go on.
+// SetPaused pauses or resumes a producer's generation of records.
 func (w *World) SetPaused(p *Producer, paused bool) {
 	p.paused = paused
 	w.pace(p)
 }
 
-// RemoveProducer takes a producer out of the picture. What it has sent still arrives.
+// RemoveProducer deletes a producer from the world. Records that it has already sent still arrive.
 func (w *World) RemoveProducer(p *Producer) {
 	p.paused = true
 	w.pace(p)
@@ -147,9 +147,9 @@ func (w *World) RemoveProducer(p *Producer) {
 	w.producers = lists.RemoveFunc(w.producers, func(o *Producer) bool { return o == p })
 }
 
-// Send writes one record from the console, with nil for a null key or value and -1
-// for the partitioner's choice; at is its timestamp, and the client's clock says it for -1.
-// When topics have changed it is a new console, which knows of that.
+// Send writes one record with the console's producer. A nil key or value is null. If p is -1, the partitioner
+// chooses the partition. at is the timestamp, or -1 for the client's clock. After topics have changed, Send starts
+// a new producer so that its metadata is fresh.
 func (w *World) Send(topic string, p protocol.Partition, key, value []byte, at int64) error {
 	if w.console != nil && w.consoleStale {
 		w.retire(w.console)
@@ -161,10 +161,10 @@ func (w *World) Send(topic string, p protocol.Partition, key, value []byte, at i
 	return w.SendBy(w.console, topic, p, key, value, at)
 }
 
-// ByHand tells whether a producer is the console's, behind which a person sits.
+// ByHand reports whether p is the console's producer, which sends the records that a user types.
 func (w *World) ByHand(p *Producer) bool { return p.Name == consoleName && p == w.console }
 
-// SendBy writes one record with a producer, as Send does with the console's.
+// SendBy is like Send, but uses the producer p.
 func (w *World) SendBy(p *Producer, topic string, part protocol.Partition, key, value []byte, at int64) error {
 	if at < 0 {
 		at = int64(p.machine.Wall(w.now))
@@ -174,22 +174,21 @@ func (w *World) SendBy(p *Producer, topic string, part protocol.Partition, key, 
 	return err
 }
 
-// View is what its client says of a producer.
+// View returns the current state of the producer's client.
 func (p *Producer) View() client.ProducerView { return p.machine.View() }
 
-// State is what the process is doing.
+// State returns the state of the producer's process.
 func (p *Producer) State() State { return p.state }
 
-// DoProducer calls a producer's machine, as its application would.
+// DoProducer calls a function on a producer's client, as the application would.
 func (w *World) DoProducer(p *Producer, call func(m *client.Producer, now protocol.Time) error) error {
 	err := call(p.machine, w.now)
 	w.settleUp(p.link)
 	return err
 }
 
-// CrashProducer ends a producer's process: what it has not sent is gone, and an open
-// transaction stays open until its timeout or until a producer of the same
-// transactional.id comes.
+// CrashProducer ends a producer's process abruptly. Unsent records are lost. An open transaction stays open until
+// it times out, or until another producer starts with the same transactional.id.
 func (w *World) CrashProducer(p *Producer) {
 	w.say(Happening{What: Crash}, "!$W crashes: what it had not sent is gone.", &words{who: p.Name})
 	w.freezeProducer(p, Crashed)
@@ -199,8 +198,8 @@ func (w *World) CrashProducer(p *Producer) {
 	w.producers = lists.RemoveFunc(w.producers, func(o *Producer) bool { return o == p })
 }
 
-// FreezeProducer stops a producer from running; ThawProducer lets it go on, as if
-// nothing had happened: a zombie, if another took its place.
+// FreezeProducer suspends a producer's process until ThawProducer. If another producer takes its transactional.id
+// in the meantime, it resumes as a zombie.
 func (w *World) FreezeProducer(p *Producer) {
 	w.say(Happening{What: Freeze}, "~$W freezes: it sends nothing.", &words{who: p.Name})
 	w.freezeProducer(p, Frozen)
@@ -211,7 +210,7 @@ func (w *World) freezeProducer(p *Producer, state State) {
 	w.pace(p)
 }
 
-// ThawProducer lets a frozen producer run again.
+// ThawProducer resumes a frozen producer.
 func (w *World) ThawProducer(p *Producer) {
 	w.say(Happening{What: Thaw}, ".$W runs again.", &words{who: p.Name})
 	p.state = Running
@@ -219,13 +218,13 @@ func (w *World) ThawProducer(p *Producer) {
 	w.pace(p)
 }
 
-// retire lets a producer go as soon as it has sent what it has.
+// retire closes a producer as soon as it has sent its buffered records.
 func (w *World) retire(p *Producer) {
 	p.retired = true
 	w.settleUp(p.link)
 }
 
-// pace starts the count of a producer's records anew.
+// restartPacing restarts a producer's record schedule from the current time.
 func (w *World) pace(p *Producer) {
 	p.began, p.count, p.next = w.now, 0, -1
 	w.stirred = true
@@ -239,28 +238,27 @@ func (w *World) planNext(p *Producer) {
 	}
 }
 
-// dueAt is when the n-th record of the count is due, rounded up to the millisecond.
+// dueAt returns when the n-th record since p.began is due, rounded up to a millisecond.
 func (p *Producer) dueAt(n int64) protocol.Time {
 	return p.began.Plus(protocol.Time((n*1_000_000 + p.gen.Rate - 1) / p.gen.Rate))
 }
 
-// dueBy is how many records of the count are due at a time, the last n for which dueAt
-// is not later.
+// dueBy returns how many records are due between p.began and now. It is the inverse of dueAt.
 func (p *Producer) dueBy(now protocol.Time) int64 {
 	return int64(now-p.began) * p.gen.Rate / 1_000_000
 }
 
-// generate makes the records that are due, however many fall into one millisecond.
+// generate creates all records that are due. At a high rate, many are due in the same millisecond.
 func (w *World) generate(p *Producer, at protocol.Time) {
 	if p.next != at {
-		return // planned before the pace changed
+		return // stale: scheduled before the rate changed
 	}
 	if p.next = -1; w.full {
-		return // until SetFull
+		return // out of memory: Weigh restarts the producer later
 	}
 	due := p.dueBy(w.now)
 	if w.cfg.Buffer > 0 && p.machine.Size() > w.cfg.Buffer {
-		p.count = due // send() waits for memory, and the time is gone
+		p.count = due // send() would block for memory, so skip the due records
 	}
 	for transactional := p.Config().TransactionalID != ""; p.count < due; p.count++ {
 		if !transactional || p.inTransaction(w.now) {
@@ -290,12 +288,12 @@ func (w *World) makeRecord(p *Producer) {
 		p.failed++
 	}
 	if p.inTxn++; p.gen.PerTxn > 0 && p.inTxn >= p.gen.PerTxn {
-		_ = p.machine.Commit(now) // or it is in an error, and the next record sees to that
+		_ = p.machine.Commit(now) // on an error, ensureTransaction recovers at the next record
 	}
 }
 
-// inTransaction sees to it that a producer which makes its own transactions is in one,
-// once it may; after an error it aborts first.
+// ensureTransaction reports whether the producer is in a transaction. If Generator.PerTxn is set, it begins a
+// transaction when possible, and aborts the current one after an error.
 func (p *Producer) inTransaction(now protocol.Time) bool {
 	switch state := p.machine.View().State; {
 	case state == client.InTransaction:
@@ -335,7 +333,7 @@ func (w *World) noteSent(p *Producer, f *client.Fact) {
 
 const consoleName = "console"
 
-// consoleConfig is the producer behind Send.
+// consoleConfig returns the settings of the producer that Send uses.
 func consoleConfig() client.ProducerConfig {
 	cfg := client.DefaultProducerConfig()
 	cfg.ClientID = consoleName

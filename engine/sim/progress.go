@@ -5,18 +5,18 @@ import (
 	"partita/engine/protocol"
 )
 
-// How falling behind is told from the ups and downs of every lag. It is looked at no more often than
-// Java's consumer commits by default (auto.commit.interval.ms).
+// Thresholds that separate a group that falls behind from normal changes in lag. The lag is sampled at most once
+// per progressMs, which is Java's default auto.commit.interval.ms.
 const (
 	progressMs = 5000
-	behindMs   = 3000 // what came in so long must lie before a group
-	behindMost = 10   // and so many records: fewer are on their way anyway
+	behindMs   = 3000 // the lag must be at least the records produced in this time
+	behindMost = 10   // minimum lag in records; a smaller lag is just records in flight
 )
 
-// progress is how the lag of a group in one partition develops, from commit to commit of one owner.
+// progress tracks a group's lag in one partition across the commits of one owner.
 type progress struct {
-	at, since protocol.Time   // when it was looked at last; since when it only grows
-	end       protocol.Offset // then, as lag is
+	at, since protocol.Time   // time of the last sample; time since which the lag has only grown
+	end       protocol.Offset // the high watermark at the last sample
 	lag       int64
 	behind    bool
 }
@@ -26,7 +26,7 @@ func (p *progress) committed(now protocol.Time, v *engine.PartitionView, offset 
 	if p.at > 0 && passed < progressMs && lag >= behindMost {
 		return
 	}
-	rested := p.lag < behindMost && passed > 2*progressMs // it had caught up, and nothing came for long: what counts begins now
+	rested := p.lag < behindMost && passed > 2*progressMs // caught up and then idle for long, so start a new trend
 	grows := p.at > 0 && lag > p.lag && !rested
 	if !grows {
 		p.since = now
@@ -35,7 +35,7 @@ func (p *progress) committed(now protocol.Time, v *engine.PartitionView, offset 
 	p.at, p.end, p.lag = now, v.HighWatermark, lag
 }
 
-// progressOf is nil for a partition of which nothing is known.
+// progressOf returns the lag trend of a partition, or nil if the ledger has no account for it.
 func (l *ledger) progressOf(id protocol.TopicID, p protocol.Partition) *progress {
 	if a := l.find(id, p); a != nil {
 		return &a.progress
@@ -43,8 +43,8 @@ func (l *ledger) progressOf(id protocol.TopicID, p protocol.Partition) *progress
 	return nil
 }
 
-// FallsBehind is since when a group's lag in a partition only grows, though it commits; false when
-// it does not.
+// FallsBehind reports whether a group's lag in a partition keeps growing although the group commits, and since
+// when.
 func (w *World) FallsBehind(group protocol.GroupID, id protocol.TopicID, p protocol.Partition) (since protocol.Time, falls bool) {
 	if a := w.ledgerAt(group).progressOf(id, p); a != nil {
 		return a.since, a.behind

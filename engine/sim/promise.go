@@ -2,15 +2,16 @@ package sim
 
 import "partita/engine/protocol"
 
-// wellMs is how long promises have to be kept again until a service is well, unless WellAfter says more.
+// wellMs is the minimum time for which broken promises must hold again before a service counts as recovered.
+// SetRecoveryTime can increase it.
 const wellMs protocol.Time = 30_000
 
-// WellAfter says how long promises have to be kept again until a service is well: longer than from one
-// deploy to the next, where each breaks them.
+// SetRecoveryTime sets how long broken promises must hold again before a service counts as recovered. If every
+// deployment breaks them, ms must be longer than the time between two deployments.
 func (w *World) WellAfter(ms protocol.Time) { w.goals.wellAfter = ms }
 
-// Promise adds something that has to hold all the time, as a service promises it. It stands among the
-// goals: Reached is since when it holds, and it is open again when it is broken.
+// Promise adds a condition that must hold all the time, like a service level objective. It is listed among the
+// goals. Its Reached is the time since which it holds, or -1 while it is broken.
 func (w *World) Promise(says, condition string) {
 	n := len(w.goals.list)
 	g := Goal{Says: says, Condition: condition, Reached: w.now, Lasting: true}
@@ -20,7 +21,7 @@ func (w *World) Promise(says, condition string) {
 	w.goals.list = append(w.goals.list[:n:n], g)
 }
 
-// keepPromises looks which promises are kept as a second ends.
+// checkPromises evaluates all promises. It runs once per second of virtual time.
 func (w *World) keepPromises(now protocol.Time) {
 	for i, g := range w.goals.list {
 		if !g.Lasting || w.Missing == nil {
@@ -34,13 +35,14 @@ func (w *World) keepPromises(now protocol.Time) {
 		default:
 			continue
 		}
-		w.goals.list = append([]Goal(nil), w.goals.list...) // snapshots have the old one
+		w.goals.list = append([]Goal(nil), w.goals.list...) // copy the list, because snapshots share it
 		w.goals.list[i] = g
 	}
 }
 
-// Well is since when a service is well again: every promise that was broken when it was given has been
-// kept for half a minute since then (WellAfter). It is -1 until then, and where nothing was broken.
+// RecoveredSince returns when the service recovered. That requires that every initially broken promise has now
+// held for 30 s (see SetRecoveryTime). It returns -1 before that, and also if no promise was broken when it was
+// added.
 func (w *World) Well() protocol.Time {
 	since := protocol.Time(-1)
 	for i := range w.goals.list {

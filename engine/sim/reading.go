@@ -10,15 +10,15 @@ import (
 	"partita/engine/protocol"
 )
 
-// A Reading tells a world one thing about the records of a consumer that it does not simulate. Fetches
-// are no events of the cluster, so the room that serves them passes them on, and a recorded run contains them.
+// A Reading reports to a world that an external consumer has fetched, processed or dropped records. Fetches are
+// not cluster events, so the room that serves them reports them, and a recorded run stores them.
 type Reading struct {
 	Kind   ReadingKind
 	Reader protocol.Session // a Kafka client's connection, or the first session of a tab's page
 	Offsets
-	Commit      uint8  // the tab's client.CommitPolicy, to name the setting behind a verdict
-	Group, Name string // of TabNamed
-	Reply       uint64 // of TabFetched: the number of the reply, which Loans returns. It is not recorded
+	Commit      uint8  // the tab's client.CommitPolicy, used to name the cause of a breach
+	Group, Name string // only for TabNamed
+	Reply       uint64 // only for TabFetched: the response's number, as in Loan; not recorded
 }
 
 // Offsets is the range from First up to End (exclusive) of one partition.
@@ -28,23 +28,23 @@ type Offsets struct {
 	First, End protocol.Offset
 }
 
-// ReadingKind says what a Reading tells. Its value is its letter in a recorded run.
+// ReadingKind is the type of a Reading. Its value is the letter that represents it in a recorded run.
 type ReadingKind byte
 
-// The kinds.
+// The kinds of Reading.
 const (
 	ClientFetched ReadingKind = 'k' // a broker sent the records to a Kafka client
-	TabNamed      ReadingKind = 'n' // the tab is called Name, and reads for Group from now on
+	TabNamed      ReadingKind = 'n' // the tab is named Name, and reads for Group from now on
 	TabFetched    ReadingKind = 'f' // a broker sent the records to the tab
 	TabProcessed  ReadingKind = 'p' // the tab has just processed the records
-	TabRepeated   ReadingKind = 'r' // the tab processed the records at some time while it had no connection
+	TabRepeated   ReadingKind = 'r' // the tab processed the records while it was disconnected
 	TabDropped    ReadingKind = 'd' // the tab has discarded the records without processing them
 	TabGone       ReadingKind = 'g' // the tab will never report on the records that it still has
 )
 
-// NoteReading enters a reading into the ledgers, and reports whether it changed them. Any values are
-// safe: a tab's report counts only for records that were sent to that tab, and once for each delivery.
-// It changes nothing in the cluster, so OnReply may call it.
+// NoteReading applies a reading to the ledgers, and reports whether they changed. Untrusted values are safe: a
+// tab's report counts only for records that were sent to that tab, and once per delivery. It does not change the
+// cluster, so OnReply may call it.
 func (w *World) NoteReading(r *Reading) bool {
 	switch r.Kind {
 	case TabNamed:
@@ -67,7 +67,7 @@ func (w *World) NoteReading(r *Reading) bool {
 	return false
 }
 
-// AppendText appends the reading as one line of a recorded run, without the line's end.
+// AppendText appends the reading as one line of a recorded run, without a newline.
 func (r *Reading) AppendText(dst []byte) []byte {
 	dst = strconv.AppendInt(append(dst, byte(r.Kind), ' '), int64(r.Reader-ExternalBase), 10)
 	if r.Kind == TabNamed {
@@ -119,7 +119,7 @@ func hexed(text string) string {
 	return string(out)
 }
 
-// Unhexed decodes pairs of lower-case hexadecimal digits. It returns false for any other text.
+// DecodeHex decodes pairs of lower-case hexadecimal digits. It returns false for any other text.
 func Unhexed(text string) (bytes []byte, ok bool) {
 	for i := 0; i+1 < len(text); i += 2 {
 		high, low := strings.IndexByte(hexDigits, text[i]), strings.IndexByte(hexDigits, text[i+1])

@@ -5,11 +5,11 @@ import (
 	"partita/engine/protocol"
 )
 
-// toldMost bounds the breaches that one reading can cause. Each is a sentence to every tab; further
-// records are only counted.
+// readingBreachesMost limits the breaches that one reading can report, because each breach sends a sentence to
+// every tab. Further records are only counted.
 const toldMost = 4
 
-// noteReport enters what a tab says about records that were sent to it.
+// noteReport updates the ledger with a tab's report that it processed or dropped records.
 func (w *World) noteReport(r *Reading) bool {
 	taken := w.takeLoans(r)
 	for i := range taken {
@@ -29,12 +29,12 @@ func (w *World) noteReport(r *Reading) bool {
 			w.noteTabRun(l, a, s, b, r.Kind == TabProcessed)
 		}
 	}
-	w.boundLoans() // a report on the middle of a loan makes two loans
+	w.boundLoans() // a report on the middle of a loan splits the loan in two
 	return len(taken) > 0
 }
 
-// noteTabRun counts records that a tab has processed. If the report is not prompt, the order
-// between these records and the records of other consumers is unknown.
+// noteTabRun counts records that a tab has processed. prompt is false for a delayed report: the order between
+// these records and those of other consumers is then unknown.
 func (w *World) noteTabRun(l *ledger, a *account, s *Offsets, b Breach, prompt bool) {
 	first := min(max(s.First, a.base), s.End)
 	w.outside.doubts.Forgotten += a.doubt(s.First, first)
@@ -42,7 +42,7 @@ func (w *World) noteTabRun(l *ledger, a *account, s *Offsets, b Breach, prompt b
 	for o := first; o < min(s.End, a.end); o++ {
 		if a.count(o) > 0 {
 			again = again.add(o, o+1)
-		} else if b.Setting != shareLimit { // a share group promises no order
+		} else if b.Setting != shareLimit { // a share group guarantees no order
 			behind = behind.add(o, o+1)
 		}
 	}
@@ -69,13 +69,13 @@ func (w *World) noteTabRun(l *ledger, a *account, s *Offsets, b Breach, prompt b
 	}
 }
 
-// overtakenAmong returns the offsets of a list whose records have a later record of the same key that was
-// processed already. It reads at most 1 MiB of the log; known is false if that does not answer the question.
+// overtakenAmong returns the offsets in list for which a later record of the same key was already processed. It
+// reads at most 1 MiB of the log. known is false if that was not enough, or if the records could not be read.
 func (w *World) overtakenAmong(a *account, s *Offsets, list stretches) (late stretches, known bool) {
 	if len(list) == 0 {
 		return nil, true
 	}
-	newest := map[string]protocol.Offset{} // the last processed record of each key
+	newest := map[string]protocol.Offset{} // offset of the last processed record of each key
 	var keys []string
 	var offsets []protocol.Offset
 	next, left := list[0].first, 1<<20
@@ -108,7 +108,7 @@ func (w *World) overtakenAmong(a *account, s *Offsets, list stretches) (late str
 	return late, true
 }
 
-// breachEach tells a breach for each of the first stretches of a list.
+// breachEach reports one breach for each of the first readingBreachesMost ranges in list.
 func (w *World) breachEach(list stretches, b Breach) {
 	for _, s := range list[:min(len(list), toldMost)] {
 		b.Offset, b.Records = s.first, int64(s.end-s.first)
@@ -116,8 +116,8 @@ func (w *World) breachEach(list stretches, b Breach) {
 	}
 }
 
-// judgeMissed counts the records from first to end that the group has committed past and that no consumer
-// has processed or can still process. b has the verdict, Lost or Skipped. A record is counted once.
+// judgeMissed counts the records from first to end that the group has committed past and that no consumer has
+// processed or can still process. b.Verdict selects Lost or Skipped. No record is counted twice.
 func (w *World) judgeMissed(l *ledger, a *account, first, end protocol.Offset, b Breach) {
 	list := w.unprocessed(l.group, b.Topic, b.Partition, a, first, end).minus(a.told)
 	if len(list) == 0 {

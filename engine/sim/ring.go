@@ -4,19 +4,17 @@ import (
 	"partita/engine/protocol"
 )
 
-// pageSize is how many counts stand in one page of a ring.
+// pageSize is the number of counts in one page of a ring.
 const pageSize = 1024
 
-// ring is a small count for each offset of a window, by offset modulo its length. A copy
-// shares its pages with the original, and whoever writes to one first makes it its own: a
-// world with a million records a second is captured twice a second, and most of the window
-// is the same then.
+// ring is a ring buffer with one small counter per offset. Its pages are copy-on-write, because a world with a
+// million records per second takes two snapshots per second, and most counters do not change between them.
 type ring struct {
-	pages [][]uint8 // a power of two of them; nil where every count is 0
-	own   []bool    // pages that nobody else has; empty: none
+	pages [][]uint8 // the length is a power of two; a nil page has only zero counts
+	own   []bool    // true for each page that is not shared; empty if all are shared
 }
 
-// len is how many offsets there is room for.
+// len returns how many offsets the ring can hold.
 func (r *ring) len() int64 { return int64(len(r.pages)) * pageSize }
 
 func (r *ring) page(o protocol.Offset) int { return int(o/pageSize) & (len(r.pages) - 1) }
@@ -31,7 +29,7 @@ func (r *ring) count(o protocol.Offset) uint8 {
 	return 0
 }
 
-// span is the counts from one offset to another, or to the end of their page, to be written.
+// span returns the writable counts of the offsets in [from, end). The result stops at the end of the page.
 func (r *ring) span(from, end protocol.Offset) []uint8 {
 	i := r.page(from)
 	if len(r.own) == 0 {
@@ -46,7 +44,7 @@ func (r *ring) span(from, end protocol.Offset) []uint8 {
 	return r.pages[i][at:min(at+end-from, pageSize)]
 }
 
-// grow makes room for twice as many, of which those from base to end are kept.
+// grow doubles the capacity, and keeps the counts from base to end.
 func (r *ring) grow(base, end protocol.Offset) {
 	grown := ring{pages: make([][]uint8, max(1, 2*len(r.pages)))}
 	for o := base; o < end; {
@@ -59,9 +57,9 @@ func (r *ring) grow(base, end protocol.Offset) {
 	*r = grown
 }
 
-// share gives a copy. From now on neither writes to the pages that both have.
+// share returns a copy that shares the pages. Both rings copy a page before they write to it.
 func (r *ring) share() ring {
-	if r.own != nil { // a snapshot is only read
+	if r.own != nil { // avoid a write if r belongs to a read-only snapshot
 		r.own = nil
 	}
 	return ring{pages: append(r.pages[:0:0], r.pages...)}

@@ -10,9 +10,9 @@ import (
 	"partita/engine/statetest"
 )
 
-// story lets consumers of one group process records while they crash, come back and go
-// back, and tells all that can be known of it. With runs they process batches at once,
-// which a test makes certain of.
+// runScenario runs one group whose consumers crash, restart and seek backwards, and returns everything observable
+// as text. If runs is true, the consumers report many processed records per fact; runScenario checks that they
+// really do.
 func story(t *testing.T, seed uint64, runs bool) string {
 	w := New(Config{Seed: seed, LatencyMs: 3})
 	var told strings.Builder
@@ -63,7 +63,7 @@ func story(t *testing.T, seed uint64, runs bool) string {
 					w.Restart(c)
 				}
 			}
-		case 4, 5: // back a little, and before what was ever read
+		case 4, 5: // seek back a little, or to before the first record ever read
 			for _, c := range all {
 				if c.State() != Running {
 					continue
@@ -93,26 +93,26 @@ func story(t *testing.T, seed uint64, runs bool) string {
 	}
 	fmt.Fprintln(&told, w.Breaches(), w.Happenings())
 	if runs != (many > 0) {
-		t.Errorf("seed %d: %d runs", seed, many)
+		t.Errorf("seed %d: got %d facts with several records, want some with runs and none without", seed, many)
 	}
 	return told.String()
 }
 
-// TestRunsAreRecords: it makes no difference to anybody whether records are processed one
-// by one or in runs.
+// TestRunsAreRecords checks that the results are the same whether consumers report processed records one by one or
+// in ranges.
 func TestRunsAreRecords(t *testing.T) {
 	for seed := range statetest.Runs(4) {
 		one, many := strings.Split(story(t, seed, false), "\n"), strings.Split(story(t, seed, true), "\n")
 		for i := range min(len(one), len(many)) {
 			if one[i] != many[i] {
-				t.Fatalf("seed %d, line %d of %d and %d:\n%.200s\n%.200s", seed, i, len(one), len(many), one[i], many[i])
+				t.Fatalf("seed %d: line %d differs (%d and %d lines); record by record, then in runs:\n%.200s\n%.200s", seed, i, len(one), len(many), one[i], many[i])
 			}
 		}
 	}
 }
 
-// TestAccountOfRuns: one account counts each record in a ring from the start, one each
-// record, and one all at once.
+// TestAccountOfRuns checks that three accounts agree: one that uses a ring from the start, one that adds single
+// records, and one that adds whole ranges.
 func TestAccountOfRuns(t *testing.T) {
 	for _, gaps := range []protocol.Offset{0, window - 1} {
 		ring, one, many := account{committed: 1 << 20}, account{committed: 1 << 20}, account{committed: 1 << 20}
@@ -120,7 +120,7 @@ func TestAccountOfRuns(t *testing.T) {
 		at := protocol.Offset(5)
 		for i, n := range []protocol.Offset{1, 70, 3, 50_000, window, 1, window - 1, 12} {
 			if i > 4 {
-				at += gaps // with the run, farther than the window
+				at += gaps // the gap and the range together exceed the window
 			}
 			for o := at; o < at+n; o++ {
 				ring.add(o)
@@ -140,7 +140,7 @@ func TestAccountOfRuns(t *testing.T) {
 			}
 		}
 		if gaps == 0 && (one.counts.len()+many.counts.len() > 0) {
-			t.Error("a ring where all was in order")
+			t.Error("an account allocated a ring although all records were in order")
 		}
 	}
 }

@@ -8,10 +8,11 @@ import (
 	"partita/engine/protocol"
 )
 
-// Tone is how a sentence sounds, as a picture shows it.
+// Tone says whether a sentence is neutral, good news, a warning or bad news. The picture styles the sentence
+// accordingly.
 type Tone uint8
 
-// Tones of a sentence.
+// The possible tones of a sentence.
 const (
 	TonePlain Tone = iota
 	ToneGood
@@ -19,25 +20,25 @@ const (
 	ToneBad
 )
 
-// Sentences are templates. The first character is the tone: one of tones. $ and a
-// letter stand for a field of words.
+// tones holds the prefix character of each Tone. Every sentence template begins with one of them. In a template, $
+// and a letter are a placeholder for a field of words.
 const tones = ".+~!"
 
-// words is what goes into a template.
+// words holds the values for the placeholders of a template.
 type words struct {
-	who   string // $W: a member or a client
-	group string // $G
-	topic string // $T
+	who   string // $W: the name of a member or client
+	group string // $G: the group name
+	topic string // $T: the topic name
 	parts string // $P: one or more partitions
-	text  string // $X: what the sentence is about, as somebody wrote it
+	text  string // $X: free text, such as a setting or a name
 	code  protocol.Code
-	from  protocol.Offset // $F
-	epoch int32           // $E
-	n     int64           // $N a number, $B a broker, $M so many members, $K so many partitions, $R so many records
-	at    protocol.Offset // $O
+	from  protocol.Offset // $F: usually the first offset
+	epoch int32           // $E: usually an epoch
+	n     int64           // $N as a number, $B as a broker; a count of $M members, $K partitions, $R records
+	at    protocol.Offset // $O: usually an offset
 }
 
-// fill completes a template to a phrase; an empty one stays empty.
+// fill replaces the placeholders of a template, and returns the phrase and its tone. An empty template returns "".
 func (f *words) fill(template string) (text string, tone Tone) {
 	if template == "" {
 		return "", TonePlain
@@ -55,7 +56,7 @@ func (f *words) fill(template string) (text string, tone Tone) {
 	}
 }
 
-// field is what a letter of a template stands for.
+// field returns the text for the placeholder with the given letter.
 func (f *words) field(letter byte) string {
 	switch letter {
 	case 'W':
@@ -91,7 +92,8 @@ func (f *words) field(letter byte) string {
 	return itoa(f.n)
 }
 
-// removals has no sentence for RemovedFenced: KindMemberReplaced tells of it.
+// removals has a sentence for each reason to remove a member. RemovedFenced has none, because KindMemberReplaced
+// reports that case.
 var removals = [...]string{
 	protocol.RemovedSessionTimeout:   "!No heartbeat from $W within its session timeout: the coordinator removes it from $G.",
 	protocol.RemovedRebalanceTimeout: "!$W did not rejoin in time for the rebalance: the coordinator removes it from $G.",
@@ -142,21 +144,21 @@ var groupBreachSentences = [...]string{
 
 const movedPastSentence = "~$G skips $R of $P, from offset $O on: somebody moved its committed offset."
 
-// These sentences are for tabs and Kafka clients, where the setting behind a verdict is not known.
+// These sentences are for tabs and Kafka clients, where the setting that caused a breach is unknown.
 const (
 	unfetchedSentence = "!$G missed $R of $P: committed, but never processed."
 	overtakenSentence = "!$W processes offset $O of $P too late, after a newer record with the same key."
 )
 
-// deletedSentence is for records that were gone before a group read them.
+// deletedSentence reports records that were deleted before a group read them.
 const deletedSentence = "!$G missed $R of $P: deleted before anybody in the group had read that far."
 
-// orphanSentence is for records of a producer that was removed.
+// orphanSentence reports lost records of a producer that no longer exists.
 const orphanSentence = "!$P lost $R, already acknowledged, from offset $O on. This can happen with $X."
 
 const unheardSentence = "!$R of $W never reached $P, and $W will not find out: with $X it waits for no answer."
 
-// at is list[i], empty where there is none.
+// at returns list[i], or "" if i is out of range.
 func at(list []string, i int64) string {
 	if i < 0 || i >= int64(len(list)) {
 		return ""
@@ -164,9 +166,8 @@ func at(list []string, i int64) string {
 	return list[i]
 }
 
-// Sentence says what an event means, in a phrase of one plain sentence or two; empty for an event
-// that a picture shows by itself, such as an append. Text of users is in it as they
-// wrote it: whoever shows it must not take it for markup.
+// Sentence describes an event in one or two sentences, as a phrase. It returns "" for an event that the picture
+// already shows, such as an append. The result contains unescaped user text, so do not render it as markup.
 func Sentence(w *World, ev *protocol.Event) (text string, tone Tone) {
 	template := at(eventSentences[:], int64(ev.Kind))
 	switch ev.Kind {
@@ -183,11 +184,11 @@ func Sentence(w *World, ev *protocol.Event) (text string, tone Tone) {
 		}
 	case protocol.KindLogStartMoved:
 		if ev.Session != 0 {
-			return "", TonePlain // KindRecordsDeleted has said who did it
+			return "", TonePlain // KindRecordsDeleted has already reported this
 		}
 	case protocol.KindShareArchived:
 		if ev.Epoch != 0 {
-			return "", TonePlain // KindDeadLetter says more
+			return "", TonePlain // KindDeadLetter reports this in more detail
 		} else if ev.End-ev.Offset > 1 {
 			template = archivedSentence
 		}
@@ -214,12 +215,12 @@ func Sentence(w *World, ev *protocol.Event) (text string, tone Tone) {
 	case protocol.KindLinkChanged, protocol.KindLeaderChanged, protocol.KindISRChanged, protocol.KindEligibleChanged, protocol.KindTruncated, protocol.KindReassignment,
 		protocol.KindControllerMoved:
 		if strings.HasPrefix(f.topic, "__") {
-			return "", TonePlain // there are many, and nobody asked
+			return "", TonePlain // internal topics have too many such events
 		}
 		if p, _ := w.engine.Partition(ev.Topic, ev.Partition); p.Replicas == 1 && ev.End >= 0 {
 			switch ev.Kind {
 			case protocol.KindISRChanged, protocol.KindEligibleChanged:
-				return "", TonePlain // there is nobody else
+				return "", TonePlain // ISR changes are not interesting with a single replica
 			case protocol.KindLeaderChanged:
 				return f.fill(template)
 			}
@@ -272,7 +273,7 @@ func Sentence(w *World, ev *protocol.Event) (text string, tone Tone) {
 	return f.fill(template)
 }
 
-// replicaSentence chooses what to say of brokers and replicas.
+// replicaSentence selects the template for an event about brokers or replicas.
 func replicaSentence(ev *protocol.Event, template string, f *words) string {
 	switch ev.Kind {
 	case protocol.KindControllerMoved:
@@ -304,13 +305,13 @@ func replicaSentence(ev *protocol.Event, template string, f *words) string {
 			return shrinkSentence
 		}
 		if !strings.Contains(f.text, ",") {
-			return "" // it leads now, which says enough
+			return "" // the only replica in the ISR is the leader, which is reported already
 		}
 	case protocol.KindEligibleChanged:
 		if f.n = -ev.Aux; ev.Aux < 0 {
 			return distrustedSentence
 		} else if ev.Aux == 0 {
-			return "" // there is a leader again, and the ISR is large enough
+			return "" // the partition has a leader and a large enough ISR again
 		}
 		f.n = ev.Aux
 	case protocol.KindTruncated:
@@ -329,7 +330,7 @@ func replicaSentence(ev *protocol.Event, template string, f *words) string {
 	return template
 }
 
-// assigned lists the partitions of an assignment.
+// formatAssignment returns the partitions of an encoded assignment as text.
 func (w *World) assigned(bytes []byte) string {
 	var list names
 	for _, t := range w.Assigned(bytes) {
@@ -352,14 +353,14 @@ var factSentences = [...]string{
 	client.FactFailed:       "~$W fails at offset $O of $P. All behind it wait.",
 }
 
-// failedSentences are for what else an application does about such a record.
+// failedSentences describes a record that failed, for each remedy other than a retry.
 var failedSentences = [...]string{
 	client.RemedySkip:  "~$W fails at offset $O of $P, and skips it.",
 	client.RemedyCrash: "!$W fails at offset $O of $P, and nothing catches the error.",
 	client.RemedyTopic: "~$W fails at offset $O of $P, and writes it to $T.",
 }
 
-// sharedSentences are for members of a share group.
+// sharedSentences describes a record that failed in a share group, for each remedy.
 var sharedSentences = [...]string{
 	client.RemedyRetry: "~$W fails at offset $O of $P, and releases it: somebody gets it again.",
 	client.RemedySkip:  "~$W fails at offset $O of $P, and rejects it.",
@@ -373,9 +374,8 @@ const (
 	noOffsetSentence  = "!$W has no valid offset to start at, and auto.offset.reset=none: it stops for good."
 )
 
-// FactSentence says what a consumer did, in one plain sentence; empty where the
-// cluster's events tell it, or nobody would want to read it each time. Facts is a run
-// of facts of one kind.
+// FactSentence describes what a consumer did, in one sentence. facts are consecutive facts of one kind. It returns
+// "" if a cluster event already reports them, or if they are too routine to report.
 func FactSentence(_ *World, c *Consumer, facts []client.Fact) (text string, tone Tone) {
 	last := &facts[len(facts)-1]
 	template := at(factSentences[:], int64(last.Kind))
@@ -385,7 +385,7 @@ func FactSentence(_ *World, c *Consumer, facts []client.Fact) (text string, tone
 	case c.cfg.Assigned != nil && last.Kind == client.FactCommitFailed && last.Code == protocol.UnknownMemberID:
 		template = noMemberSentence
 	case template == "" || last.Kind == client.FactRejoining && (last.Code == protocol.RebalanceInProgress || last.Code == protocol.None),
-		last.Kind == client.FactCommitFailed && (last.Code.Retriable() || last.Code == protocol.StaleMemberEpoch): // it will try again
+		last.Kind == client.FactCommitFailed && (last.Code.Retriable() || last.Code == protocol.StaleMemberEpoch): // the consumer will retry
 		return "", TonePlain
 	case last.Kind == client.FactFailed:
 		app := &c.machine.Config().App
@@ -395,7 +395,7 @@ func FactSentence(_ *World, c *Consumer, facts []client.Fact) (text string, tone
 		case remedy != client.RemedyRetry:
 			template = failedSentences[remedy]
 		case last.Epoch > 1:
-			return "", TonePlain // it was said the first time
+			return "", TonePlain // only the first attempt is reported
 		}
 	case last.Kind == client.FactOffsetReset && len(facts) > 1:
 		template = resetManySentence
@@ -415,8 +415,8 @@ func FactSentence(_ *World, c *Consumer, facts []client.Fact) (text string, tone
 	return f.fill(template)
 }
 
-// endSentence says why a producer can do nothing more, by what the coordinator last did
-// about its transactional id.
+// endSentence returns the template that explains a producer's fatal error. It chooses by the coordinator's last
+// events for the transactional id: a timeout, or fencing by another producer.
 func (w *World) endSentence(id string) string {
 	fenced := protocol.Time(-1)
 	for i := len(w.chronicle.happened) - 1; i >= 0; i-- {
@@ -425,7 +425,7 @@ func (w *World) endSentence(id string) string {
 		case id == "" || h.What != ByCluster || string(ev.Bytes) != id:
 		case ev.Kind == protocol.KindTxnFenced && fenced < 0:
 			fenced = ev.At
-		case ev.Kind == protocol.KindTxnTimedOut && ev.At == fenced: // which fences it too
+		case ev.Kind == protocol.KindTxnTimedOut && ev.At == fenced: // the timeout caused the fencing
 			return lateSentence
 		}
 	}
@@ -435,7 +435,7 @@ func (w *World) endSentence(id string) string {
 	return factSentences[client.FactFatal]
 }
 
-// names lists partitions: "orders-0, orders-1 and 4 more".
+// names builds a list of partition names, such as "orders-0, orders-1 and 4 more".
 type names struct {
 	list string
 	n    int

@@ -2,7 +2,7 @@ package sim
 
 import "partita/engine/protocol"
 
-// eventSentences says what an event means; kinds without an entry say nothing.
+// eventSentences holds the sentence template for each kind of event. A kind without an entry has no sentence.
 var eventSentences = [...]string{
 	protocol.KindTopicCreated:        ".Topic $X is created with $K.",
 	protocol.KindTopicDeleted:        "~Topic $X is deleted, with all its records.",
@@ -54,7 +54,7 @@ var eventSentences = [...]string{
 	protocol.KindReassignment:        ".A reassignment begins: $P moves to the brokers $X.",
 }
 
-// brokerChanges tells of KindBrokerChanged, by BrokerChange.
+// brokerChanges holds the templates for KindBrokerChanged, indexed by BrokerChange.
 var brokerChanges = [...]string{
 	protocol.BrokerStarted:  ".Broker $N starts.",
 	protocol.BrokerUnfenced: "+The controller unfences broker $N: it can lead partitions again.",
@@ -69,7 +69,7 @@ var brokerChanges = [...]string{
 	protocol.BrokerDiskFree: "+The disk of broker $N has room again: it can be started.",
 }
 
-// letterSentences tells of KindDeadLetter where there is no letter, by LetterFate.
+// letterSentences holds the templates for a dead letter that could not be written, indexed by LetterFate.
 var letterSentences = [...]string{
 	protocol.LetterNoTopic:    "!$G gives up on $R of $P without a dead letter: there is no topic $X.",
 	protocol.LetterNotEnabled: "!$G gives up on $R of $P without a dead letter: topic $X has errors.deadletterqueue.group.enable=false.",

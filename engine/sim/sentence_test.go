@@ -6,8 +6,8 @@ import (
 	"testing"
 )
 
-// TestTemplates checks that every sentence has a tone, names only fields that there
-// are, and ends as a sentence does.
+// TestTemplates checks that every sentence template has a tone, uses only known placeholders, and ends with a
+// period.
 func TestTemplates(t *testing.T) {
 	all := slices.Concat(eventSentences[:], removals[:], causes[:], factSentences[:], []string{
 		offsetsTopicSentence, takenSentence, idleSentence, sendFailedSentence, movedSentence, movedAgainSentence,
@@ -23,14 +23,14 @@ func TestTemplates(t *testing.T) {
 		phrase, tone := f.fill(template)
 		text := Plain(phrase)
 		if !strings.HasPrefix(phrase, Words) || strings.Count(phrase, argMark) != strings.Count(phrase, argEnd) {
-			t.Errorf("%q makes no phrase: %q", template, phrase)
+			t.Errorf("template %q gives the malformed phrase %q", template, phrase)
 		}
 		if tone > ToneBad || !strings.HasSuffix(text, ".") || strings.Contains(strings.ReplaceAll(text, "$W", ""), "$") {
-			t.Errorf("%q reads %q", template, text)
+			t.Errorf("template %q gives %q, want a tone prefix, a final period and no leftover $", template, text)
 		}
 		for i := range len(template) - 1 {
 			if template[i] == '$' && !strings.ContainsRune("WGTPXCNMKROFEB", rune(template[i+1])) {
-				t.Errorf("%q names a field that there is not", template)
+				t.Errorf("template %q has an unknown placeholder: use a letter from words.field in sentence.go", template)
 			}
 		}
 	}

@@ -7,14 +7,14 @@ import (
 	"partita/engine/protocol"
 )
 
-// SettleMs bounds Settle: ten minutes.
+// SettleMs is the longest virtual time that Settle waits: ten minutes.
 const SettleMs = 600_000
 
-// Settle advances until nothing is left to happen but heartbeats, polls that find
-// nothing and commits that change nothing. Whoever is not running is waited for: the
-// sessions of crashed and frozen consumers run out, and so does max.poll.interval.ms
-// of one that does not poll. It gives up after ten virtual minutes or about budget
-// pieces of work (0: no bound) and then says what is still to happen.
+// Settle advances time until only heartbeats, empty polls and unchanged commits remain. It also waits for the
+// session timeouts of crashed and frozen consumers, and for max.poll.interval.ms of consumers that do not poll.
+//
+// It gives up after ten virtual minutes, or after about budget units of work (0 means no limit). why then says
+// what is still pending.
 func (w *World) Settle(budget int) (done bool, why string) {
 	end := w.now.Plus(SettleMs)
 	left := int64(budget)
@@ -47,7 +47,7 @@ func (w *World) Settle(budget int) (done bool, why string) {
 	}
 }
 
-// unsettled says what is still to happen, empty when nothing is.
+// pendingWork describes something that Settle must still wait for, or returns "" if the world has settled.
 func (w *World) unsettled() string {
 	for _, p := range w.underway {
 		if what := w.lasting(p); what != "" {
@@ -78,7 +78,7 @@ func (w *World) unsettled() string {
 	return ""
 }
 
-// unreplicated names a partition whose followers have not got all of it yet.
+// pendingReplication describes a partition whose followers have not caught up, or returns "".
 func (w *World) unreplicated() (why string) {
 	w.brokers = w.engine.Brokers(w.brokers[:0])
 	if len(w.brokers) < 2 {
@@ -95,7 +95,8 @@ func (w *World) unreplicated() (why string) {
 	return why
 }
 
-// lasting names a request that changes something.
+// pendingChange describes a request in flight that will change the cluster's state. It returns "" for any other
+// packet.
 func (w *World) lasting(p *packet) string {
 	if !p.link.open {
 		return ""
@@ -109,7 +110,7 @@ func (w *World) lasting(p *packet) string {
 		g, _ := w.engine.Group(c.Group)
 		for i := range c.Offsets {
 			if c.Generation < 0 && g.MemberCount > 0 {
-				break // it will be refused
+				break // the coordinator will reject this commit
 			}
 			if f, _ := w.engine.Committed(g.ID, c.Offsets[i].Topic, c.Offsets[i].Partition); f.Offset != c.Offsets[i].Offset {
 				return "a commit"
@@ -137,8 +138,8 @@ func (w *World) unsettledGroups() (why string) {
 	return why
 }
 
-// toShare tells whether a member of a share group, which is Stable all the time, will get other
-// partitions with its next heartbeat.
+// hasPendingAssignment reports whether a member of a share group will get new partitions with its next heartbeat.
+// The group's state does not show this, because a share group is always Stable.
 func (w *World) toShare(g *engine.GroupView) bool {
 	members := w.engine.Members(g.ID, nil)
 	return g.AssignmentEpoch < g.Generation || lists.Any(len(members), func(i int) bool { return members[i].Epoch < g.AssignmentEpoch })
@@ -172,7 +173,7 @@ func (w *World) unsettledConsumer(c *Consumer) string {
 		return " does not know all partitions of its topics yet"
 	}
 	g, _ := w.engine.Group(c.Group)
-	refused := c.cfg.Assigned != nil && g.MemberCount > 0 // what it commits
+	refused := c.cfg.Assigned != nil && g.MemberCount > 0 // the coordinator rejects this consumer's commits
 	for i := range v.Partitions {
 		p := &v.Partitions[i]
 		part, ok := w.engine.Partition(p.ID, p.Partition)
@@ -182,14 +183,14 @@ func (w *World) unsettledConsumer(c *Consumer) string {
 		case c.cfg.Share:
 		case p.Position < part.HighWatermark && !p.Paused:
 			return " has not read all of " + partitionName(p.Topic, p.Partition)
-		case !refused && p.Committed < p.Processed && p.Processed >= 0 && c.machine.Config().App.Commit == client.CommitAuto: // who writes to a topic commits by itself
+		case !refused && p.Committed < p.Processed && p.Processed >= 0 && c.machine.Config().App.Commit == client.CommitAuto: // with an output topic, the application commits instead
 			return " has not committed all of " + partitionName(p.Topic, p.Partition)
 		}
 	}
 	return ""
 }
 
-// sharing reports whether a share group has records that are not settled.
+// hasUnsettledRecords reports whether a share group has not finished all records up to the high watermark.
 func (w *World) sharing(id protocol.GroupID) bool {
 	for _, v := range w.engine.SharePartitions(id, nil) {
 		if p, ok := w.engine.Partition(v.Topic, v.Partition); ok && v.Start < p.HighWatermark {
@@ -199,8 +200,8 @@ func (w *World) sharing(id protocol.GroupID) bool {
 	return false
 }
 
-// unowned reports whether a partition of c's topics has no owner in its group: c does
-// not know of it yet. Members from outside may know better, so they are asked too.
+// hasUnownedPartition reports whether a partition of c's topics has no owner in the group, which means that c has
+// not discovered it yet. The assignments of external members count too.
 func (w *World) unowned(c *Consumer) bool {
 	if c.cfg.Assigned != nil {
 		n := len(c.View().Partitions)
@@ -232,8 +233,8 @@ func (w *World) unowned(c *Consumer) bool {
 	return owned < 0
 }
 
-// knownAgain reports whether the coordinator counts a member whose removal was told: by
-// one that was no coordinator any more, so that the next one did not hear of it.
+// restoreMembership marks c as a member again if the coordinator still has the member, and reports whether c is in
+// the group. This happens when a deposed coordinator reported a removal that its successor never saw.
 func (w *World) knownAgain(c *Consumer, member string) bool {
 	g, _ := w.engine.Group(c.Group)
 	for _, m := range w.engine.Members(g.ID, nil) {

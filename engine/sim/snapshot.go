@@ -6,23 +6,23 @@ import (
 	"partita/engine"
 )
 
-// Snapshot is a whole world at one instant: its cluster, the clients, what is under way,
-// what is due, and what was counted. It does not change, and worlds can be made from it
-// any number of times. It shares the bytes of the logs.
+// Snapshot is the complete state of a world at one instant: the cluster, the clients, packets in flight, scheduled
+// actions and all counts. It is immutable and can be restored any number of times. It shares the bytes of the logs
+// with the world.
 type Snapshot struct {
 	world World
 	log   *engine.Snapshot
 }
 
-// Capture takes the state. The world must not be at work.
+// Capture returns a snapshot of the world. Do not call it from a callback, while the world is in a step.
 func (w *World) Capture() *Snapshot {
 	s := &Snapshot{log: w.engine.Snapshot()}
 	w.copyTo(&s.world)
 	return s
 }
 
-// Restore makes the world what it was at Capture, except for the functions that it
-// calls. Consumers and producers are other ones now: look them up again by name.
+// Restore resets the world to a snapshot, and keeps the current Hooks. All *Consumer and *Producer pointers become
+// stale: look them up again by name.
 func (w *World) Restore(s *Snapshot) {
 	old := *w
 	s.world.copyTo(w)
@@ -32,19 +32,18 @@ func (w *World) Restore(s *Snapshot) {
 	w.engine.Restore(s.log)
 }
 
-// copier copies everything once, so that the copies point to each other as the
-// originals do.
+// copier copies each object of a world once, so that the copies point to each other as the originals do.
 type copier struct {
 	to        *World
-	links     []*link // by session from firstSession
+	links     []*link // indexed by session minus firstSession
 	consumers map[*Consumer]*Consumer
 	producers map[*Producer]*Producer
 	networks  map[*network]*network
 	ledgers   map[*ledger]*ledger
 }
 
-// copyTo makes c a world of its own, but for its engine. TestStateIsWhole knows every
-// field that holds a reference, and fails when a new one is not decided on.
+// copyTo makes c a deep copy of w, without the engine. TestSnapshotCopiesEveryField fails if a new reference field
+// is not listed in worldFields.
 func (w *World) copyTo(c *World) {
 	*c = *w
 	c.Hooks, c.called, c.applying, c.tape, c.engine, c.spare = Hooks{}, nil, nil, nil, nil, nil
@@ -57,7 +56,7 @@ func (w *World) copyTo(c *World) {
 	c.outside.tabs, c.outside.loans, c.outside.clients = slices.Clone(w.outside.tabs), slices.Clone(w.outside.loans), slices.Clone(w.outside.clients)
 	k := copier{to: c, links: make([]*link, len(w.links)),
 		consumers: map[*Consumer]*Consumer{}, producers: map[*Producer]*Producer{}, networks: map[*network]*network{}}
-	k.ledgers = map[*ledger]*ledger{nil: nil} // before the consumers, who have one
+	k.ledgers = map[*ledger]*ledger{nil: nil} // create the ledgers first, because consumers point to them
 	c.ledgers, c.early = k.books(w.ledgers), k.books(w.early)
 	c.underway = make([]*packet, len(w.underway))
 	for i := range c.underway {
@@ -100,7 +99,7 @@ func (w *World) copyTo(c *World) {
 	}
 }
 
-// books makes ledgers, to be filled in later.
+// newLedgers allocates an empty copy for each ledger in list. copier.ledger fills them in later.
 func (k *copier) books(list []*ledger) []*ledger {
 	list = append(list[:0:0], list...)
 	for i, l := range list {
@@ -112,8 +111,7 @@ func (k *copier) books(list []*ledger) []*ledger {
 	return list
 }
 
-// link copies a link with the client at its end. One that is closed needs no machine:
-// nothing reaches it.
+// link copies a link and its client. A closed link gets no machine, because it receives nothing.
 func (k *copier) link(l *link) *link {
 	if l == nil {
 		return nil
@@ -161,8 +159,8 @@ func (k *copier) producer(o *Producer) *Producer {
 	return &c
 }
 
-// packetOf finds the copy of a packet: all of them are under way, those too that wait
-// for a frozen client.
+// packetOf returns the copy of a packet. Every packet is in World.underway, even one that is buffered for a frozen
+// client.
 func (k *copier) packetOf(p *packet) *packet {
 	if p == nil {
 		return nil
@@ -170,8 +168,8 @@ func (k *copier) packetOf(p *packet) *packet {
 	return k.to.underway[p.index]
 }
 
-// packet copies what is under way. Commands and replies are shared: nobody changes them
-// once they are sent, but for a record batch, whose memory is used again.
+// packet copies a packet in flight. Requests and responses are shared, because they never change after they are
+// sent. A record batch is copied, because its buffer is reused.
 func (k *copier) packet(p, c *packet) {
 	*c = *p
 	c.link, c.produce.Batch = k.link(p.link), nil
@@ -183,7 +181,7 @@ func (k *copier) packet(p, c *packet) {
 
 func (k *copier) ledger(l, c *ledger) {
 	*c = *l
-	c.eras = append(l.eras[:0:0], l.eras...) // owners are written anew
+	c.eras = append(l.eras[:0:0], l.eras...) // Era.Owners is shared, because it is never changed in place
 	c.topics = append(l.topics[:0:0], l.topics...)
 	for i := range c.topics {
 		c.topics[i] = append(l.topics[i][:0:0], l.topics[i]...)

@@ -8,8 +8,8 @@ import (
 	"partita/engine/statetest"
 )
 
-// worldFields has a line for every field of a world that holds a reference: new state
-// needs one here, and code in snapshot.go where it says Copied.
+// worldFields says how a snapshot treats each field of a world that holds a reference. A new field needs a line
+// here. A field marked Copied also needs code in snapshot.go.
 var worldFields = statetest.Fields{
 	"World.Hooks.OnEvent":         statetest.Buffer,
 	"World.Hooks.OnReply":         statetest.Buffer,
@@ -34,30 +34,30 @@ var worldFields = statetest.Fields{
 	"World.wires":                 statetest.Copied,
 	"World.Hooks.Missing":         statetest.Buffer,
 	"World.goals.list":            statetest.Shared,
-	"World.metrics":               statetest.Shared, // written anew
+	"World.metrics":               statetest.Shared, // never changed in place
 	"Outsider.sessions":           statetest.Shared,
 	"World.chronicle.happened":    statetest.Shared,
 	"World.chronicle.footsteps":   statetest.Shared,
 	"World.chronicle.names":       statetest.Shared,
 	"ledger.eras":                 statetest.Copied,
-	"Era.Owners":                  statetest.Shared, // written anew
-	"World.applying":              statetest.Buffer, // nil between two commands
+	"Era.Owners":                  statetest.Shared, // never changed in place
+	"World.applying":              statetest.Buffer, // nil between two requests
 	"World.custody.topics":        statetest.Copied,
 	"World.custody.breaches":      statetest.Copied,
 	"partitionCustody.held.pages": statetest.Copied,
-	"heldPage.batches":            statetest.Shared, // until one of the two writes to the page
+	"heldPage.batches":            statetest.Shared, // each page is copied before a write
 	"partitionCustody.newest":     statetest.Copied,
 	"Producer.sender.out":         statetest.Copied,
 	"Consumer.sender.out":         statetest.Copied,
 	"World.called":                statetest.Buffer,
 	"World.tape":                  statetest.Buffer,
 	"World.spare":                 statetest.Buffer,
-	"World.engine":                statetest.Buffer, // Snapshot.log has it
+	"World.engine":                statetest.Buffer, // stored in Snapshot.log
 	"World.cfg.Cluster.Settings":  statetest.Shared,
 	"World.cfg.Cluster.Racks":     statetest.Shared,
 	"World.cfg.Broker":            statetest.Shared,
-	"World.cfg.Open":              statetest.Buffer, // a function
-	"World.cfg.Memory":            statetest.Buffer, // likewise
+	"World.cfg.Open":              statetest.Buffer, // a function, not state
+	"World.cfg.Memory":            statetest.Buffer, // a function, not state
 	"World.agenda.heap":           statetest.Copied,
 	"World.links":                 statetest.Copied,
 	"World.underway":              statetest.Copied,
@@ -70,7 +70,7 @@ var worldFields = statetest.Fields{
 	"World.closed":                statetest.Copied,
 	"due.link":                    statetest.Copied,
 	"due.packet":                  statetest.Copied,
-	"link.machine":                statetest.Buffer, // the client's
+	"link.machine":                statetest.Buffer, // points to the machine of the consumer or producer
 	"link.consumer":               statetest.Copied,
 	"link.producer":               statetest.Copied,
 	"link.waiting":                statetest.Copied,
@@ -82,13 +82,13 @@ var worldFields = statetest.Fields{
 	"network.ways":                statetest.Copied,
 	"network.chosen":              statetest.Copied,
 	"packet.link":                 statetest.Copied,
-	"packet.cmd":                  statetest.Shared, // but for a record batch, which packet.produce has
+	"packet.cmd":                  statetest.Shared, // except a Produce request, which is in packet.produce
 	"packet.reply.Body":           statetest.Shared,
-	"packet.produce.Batch":        statetest.Buffer, // copied where cmd points to it
+	"packet.produce.Batch":        statetest.Buffer, // copied only if cmd points to packet.produce
 	"Consumer.cfg.Topics":         statetest.Shared,
 	"Consumer.cfg.Assigned":       statetest.Shared,
 	"Consumer.cfg.Assignors":      statetest.Shared,
-	"Consumer.machine":            statetest.Buffer, // package client tests that a clone is whole
+	"Consumer.machine":            statetest.Buffer, // package client tests that Clone copies every field
 	"Consumer.view.Partitions":    statetest.Buffer,
 	"Consumer.link":               statetest.Copied,
 	"Consumer.ledger":             statetest.Copied,
@@ -100,7 +100,7 @@ var worldFields = statetest.Fields{
 	"memberName.consumer":         statetest.Copied,
 	"ledger.topics":               statetest.Copied,
 	"account.counts.pages":        statetest.Listed,
-	"account.counts.own":          statetest.Buffer, // neither writes to what both have
+	"account.counts.own":          statetest.Buffer, // cleared by a copy, so that shared pages are read-only
 	"account.told":                statetest.Copied,
 	"account.handed":              statetest.Copied,
 	"account.unknown":             statetest.Copied,
@@ -109,7 +109,7 @@ var worldFields = statetest.Fields{
 	"World.outside.tabs":          statetest.Copied,
 	"World.outside.loans":         statetest.Copied,
 	"World.outside.clients":       statetest.Copied,
-	"World.outside.doubts.Tabs":   statetest.Buffer, // only the result of Doubts has names
+	"World.outside.doubts.Tabs":   statetest.Buffer, // set only in the result of World.Doubts
 	"account.failures":            statetest.Listed,
 	"account.by":                  statetest.Copied,
 	"account.owner":               statetest.Copied,
@@ -148,8 +148,8 @@ func busyWorld(t *testing.T) *World {
 	return w
 }
 
-// TestSnapshotGoesOnAlike captures a world in the middle of everything, goes on, and
-// goes on from the snapshot in another world: both do the same.
+// TestSnapshotGoesOnAlike checks that a world restored from a snapshot continues exactly like the busy world that
+// was captured.
 func TestSnapshotGoesOnAlike(t *testing.T) {
 	w := busyWorld(t)
 	s := w.Capture()
@@ -167,16 +167,16 @@ func TestSnapshotGoesOnAlike(t *testing.T) {
 	}
 	want, end := goOn(w), worldFields.Dump(w)
 	if got := worldFields.Dump(&s.world); got != then {
-		t.Fatal("the snapshot changed afterwards:\n" + statetest.Difference(then, got))
+		t.Fatal("the snapshot changed when the world continued:\n" + statetest.Difference(then, got))
 	}
 	for range 2 {
 		again := New(Config{})
 		again.Restore(s)
 		if got := goOn(again); got != want {
-			t.Errorf("digest %x, and from the snapshot %x", want, got)
+			t.Errorf("the original world has digest %x, but the restored world has %x", want, got)
 		}
 		if got := worldFields.Dump(again); got != end {
-			t.Error("another state from the snapshot:\n" + statetest.Difference(end, got))
+			t.Error("the restored world ended in a different state than the original:\n" + statetest.Difference(end, got))
 		}
 	}
 }

@@ -5,15 +5,15 @@ import (
 	"partita/engine/protocol"
 )
 
-// stretches are runs of offsets, in order. Only add and cover write to their receiver.
+// stretches is a sorted list of offset ranges. Only add and cover modify their receiver.
 type stretches []stretch
 
 type stretch struct{ first, end protocol.Offset }
 
-// stretchesMost bounds the stretches that an account keeps in one list.
+// stretchesMost is the maximum number of ranges that cover keeps in a list.
 const stretchesMost = 32
 
-// add appends offsets that come after all others. It is only for a list that is still being built.
+// add appends a range that comes after all others. It may modify s, so use it only while building a list.
 func (s stretches) add(first, end protocol.Offset) stretches {
 	if n := len(s) - 1; n >= 0 && s[n].end == first {
 		s[n].end = end
@@ -23,7 +23,7 @@ func (s stretches) add(first, end protocol.Offset) stretches {
 	return s
 }
 
-// with returns the union with the offsets from first to end.
+// with returns the union of s and the offsets from first to end.
 func (s stretches) with(first, end protocol.Offset) stretches {
 	if first >= end {
 		return s
@@ -38,8 +38,8 @@ func (s stretches) with(first, end protocol.Offset) stretches {
 	return append(append(all, stretch{first, end}), s[i:]...)
 }
 
-// cover is with for a list that is kept. It closes the oldest gap when the list gets too long, so the
-// list can contain too many offsets, and never too few.
+// cover is like with, but limits the length of a stored list by merging its two oldest ranges. The result can
+// therefore contain extra offsets, but never lacks any.
 func (s stretches) cover(first, end protocol.Offset) stretches {
 	if n := len(s) - 1; n >= 0 && first >= s[n].first && first <= s[n].end { // the usual case allocates nothing
 		s[n].end = max(s[n].end, end)

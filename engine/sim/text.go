@@ -8,9 +8,9 @@ import (
 	"partita/engine/protocol"
 )
 
-// Swap replaces texts: pairs are an old one and what stands for it, in turn. At each place
-// the first pair that fits counts, and what was put in is not looked at again. It is what
-// strings.Replacer does, for a program whose every byte is loaded by a page.
+// Swap replaces substrings of s. pairs alternates old and new strings. At each position the first matching pair
+// wins, and inserted text is not scanned again. It does the work of strings.Replacer with less code, to keep the
+// WebAssembly download small.
 func Swap(s string, pairs ...string) string {
 	var out []byte
 next:
@@ -26,30 +26,30 @@ next:
 	return string(out)
 }
 
-// Quote puts a text between quotes, as a line of script has it.
+// Quote returns s in double quotes, escaped for a script line.
 func Quote(s string) string { return `"` + Swap(s, `\`, `\\`, `"`, `\"`) + `"` }
 
-// NameMost bounds a name as people see it, in bytes: a topic's has at most 249. TextMost bounds a
-// text that has names in it.
+// NameMost is the maximum length of a displayed name, in bytes; a topic name has at most 249. TextMost is the
+// maximum length of a text that contains names.
 const (
 	NameMost = 255
 	TextMost = 2000
-	// shortMost is what a name has where there are very many.
+	// shortMost is the maximum length of a name in places that show very many names.
 	shortMost = 48
 )
 
-// clipped stands between the beginning of a name that was too long and the sign of the rest.
+// clipped separates the start of a shortened name from its hash.
 const clipped = "…#"
 
-// clip gives a text in at most so many bytes. One that is longer ends with a sign of what is missing,
-// made of all of it (much as FNV-1a is), so that two that begin alike can be told apart.
+// clip shortens s to the given maximum of bytes. A shortened text ends with a hash of the whole text (similar to
+// FNV-1a), so that two texts with the same prefix stay different.
 func clip(s string, most int) string {
 	if len(s) <= most {
 		return s
 	}
 	hash := uint64(14695981039346656037)
 	rest := s
-	for ; len(rest) >= 8; rest = rest[8:] { // eight bytes at a time, for there may be 18 MB of names
+	for ; len(rest) >= 8; rest = rest[8:] { // hash eight bytes at a time: there may be 18 MB of names
 		word := uint64(rest[0]) | uint64(rest[1])<<8 | uint64(rest[2])<<16 | uint64(rest[3])<<24 |
 			uint64(rest[4])<<32 | uint64(rest[5])<<40 | uint64(rest[6])<<48 | uint64(rest[7])<<56
 		hash = (hash ^ word) * 1099511628211
@@ -66,10 +66,9 @@ func clip(s string, most int) string {
 	return s[:cut] + sign
 }
 
-// Name gives a text that somebody outside has chosen (a client id, a group, a key) as people
-// may see it: at most NameMost bytes long, and what is not seen itself but changes how the rest is
-// shown, such as control characters and those that turn the direction of writing, becomes U+FFFD.
-// World.Whole finds the way back.
+// Name makes an untrusted text (a client id, a group name, a key) safe to display. It shortens the text to
+// NameMost bytes, and replaces invisible characters, such as control and text direction characters, with U+FFFD.
+// World.NameOfShown finds the original name.
 func Name(s string) string { return clip(tame(clip(s, NameMost)), NameMost) }
 
 func tame(s string) string {
@@ -77,7 +76,7 @@ func tame(s string) string {
 	for i := 0; i < len(s) && plain; i++ {
 		plain = s[i] >= ' ' && s[i] < 0x7f
 	}
-	if plain { // nearly always
+	if plain { // the usual case: only printable ASCII
 		return s
 	}
 	return strings.Map(func(r rune) rune {
@@ -88,7 +87,7 @@ func tame(s string) string {
 	}, s)
 }
 
-// Unseen reports whether a character is one that Name replaces.
+// IsInvisible reports whether r is a control or formatting character that Name replaces.
 func Unseen(r rune) bool {
 	switch {
 	case r < ' ', r >= 0x7f && r < 0xa0, r == 0x61c, r == 0x200e, r == 0x200f, r >= 0x2028 && r <= 0x202e, r >= 0x2066 && r <= 0x2069, r == 0xfeff, r == 0xfffe, r == 0xffff:
@@ -97,8 +96,8 @@ func Unseen(r rune) bool {
 	return false
 }
 
-// ClientName is what a client from outside calls itself, as people may see it: in square brackets
-// what it has in round ones, for those are the room's own, which says "Ada (presenter)".
+// ClientName returns the display name of an external client, with parentheses replaced by square brackets.
+// Parentheses are reserved for the room's own labels, such as "Ada (presenter)".
 func ClientName(s string) string {
 	if strings.IndexByte(s, '(') < 0 && strings.IndexByte(s, ')') < 0 {
 		return s

@@ -13,6 +13,6 @@ func TestSwap(t *testing.T) {
 		}
 	}
 	if got := Quote(`a "b" \c`); got != `"a \"b\" \\c"` {
-		t.Errorf("Quote gives %s", got)
+		t.Errorf("Quote returned %s, want quotes and backslashes escaped", got)
 	}
 }

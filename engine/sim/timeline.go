@@ -4,35 +4,33 @@ import (
 	"partita/engine/protocol"
 )
 
-// Timeline is the tape of a world: every line that changed the world, with its place in
-// time, and the world's whole state at some places. From these it goes to any instant,
-// forward and back. Lines that were said after the instant are done again when their
-// time comes, until somebody changes the past: then they are kept as a branch of their
-// own, and the world goes another way.
+// Timeline records a world so that it can seek to any instant, forward or back. It stores every script line that
+// changed the world with its position, and snapshots (milestones) at some positions. After a seek backwards, the
+// later lines are replayed when their time comes. If the user changes the past, the old future is kept as a
+// separate branch.
 //
-// A place is counted in steps: two things may happen in one millisecond, and a line may
-// come between them.
+// Positions are counted in steps, because two things can happen in one millisecond with a line between them.
 type Timeline struct {
 	world *World
-	run   func(line string) // does a line again
-	save  func() any        // captures what the owner has beside the world; may be nil
+	run   func(line string) // replays a script line
+	save  func() any        // captures the caller's own state with each milestone; may be nil
 	load  func(any)
 
-	limit         int64 // bytes of all milestones
+	limit         int64 // memory limit for all milestones, in bytes
 	branches      []branch
-	branch        int         // the one that the world is on
-	done          int         // of its entries, those behind the world
-	given         int         // the first entries, which nobody undoes
-	milestones    []milestone // the first is the start; the others in the order in which they were made
-	footprint     footprint   // of the milestones
-	lastWork      int64       // World.worked at the newest milestone of this branch behind the world
+	branch        int         // index of the current branch
+	done          int         // number of lines of the current branch that have run
+	given         int         // number of initial lines that cannot be undone
+	milestones    []milestone // in the order of creation; the first is the start of the timeline
+	footprint     footprint   // memory use of the milestones
+	lastWork      int64       // World.Worked when the last milestone was taken or restored
 	lastMilestone protocol.Time
 	replaying     bool
-	most          int  // lines, where more than entriesMost were to come
-	outside       bool // a client from outside has taken part: it cannot go back
+	most          int  // line limit raised by ScheduleLine; used if above entriesMost
+	outside       bool // an external client has taken part, so the world cannot go back
 }
 
-// place is an instant: so many steps and so many lines have been done.
+// place is a position on the timeline: the numbers of steps and script lines done so far, and the time.
 type place struct {
 	steps   uint64
 	entries int
@@ -40,41 +38,40 @@ type place struct {
 }
 
 type entry struct {
-	steps uint64 // done before it
+	steps uint64 // number of steps done before this line
 	at    protocol.Time
 	line  string
 }
 
-// branch is one way that the world went.
+// branch is one alternative history of the world.
 type branch struct {
-	parent  int   // the branch that it left; -1 for the first
-	fork    place // where
+	parent  int   // index of the branch that this one forked from; -1 for the first
+	fork    place // the position of the fork
 	entries []entry
-	end     place // the furthest that the world has been
+	end     place // the furthest position that the world has reached on this branch
 }
 
-// milestone is the whole state at one place.
+// milestone is a snapshot of the world at one position.
 type milestone struct {
 	place
 	branch int
 	state  *Snapshot
 	beside any
-	worked int64 // World.Worked at this place
+	worked int64 // the value of World.Worked at this position
 }
 
-// Bounds of a timeline.
+// Limits of a timeline.
 const (
-	milestoneWork  = 8192 // pieces of work between two milestones, at least
-	milestoneMs    = 500  // and so much time: much is done in a millisecond of a fast world
-	blockWork      = 4    // and at least this much work for each block of the world
+	milestoneWork  = 8192 // minimum units of work between two milestones
+	milestoneMs    = 500  // minimum time between two milestones, for very busy worlds
+	blockWork      = 4    // minimum work between two milestones, per memory block of the world
 	milestonesMost = 512
-	entriesMost    = 20_000 // lines; when there are more the past is forgotten
+	entriesMost    = 20_000 // maximum script lines; beyond that, the past is discarded
 )
 
-// NewTimeline starts recording a world. Run does one line of it again. Save and load
-// may be nil; they capture and restore what the owner keeps beside the world and shows
-// together with it. Milestones are thinned out so that they take about limit bytes, and up to three
-// times as much in a world with large logs.
+// NewTimeline starts recording a world. run replays one script line. save and load capture and restore the
+// caller's own state together with the world; both may be nil. Milestones are thinned out to use about limit
+// bytes, or up to three times that in a world with large logs.
 func NewTimeline(w *World, limit int64, run func(line string), save func() any, load func(any)) *Timeline {
 	t := &Timeline{world: w, limit: limit, run: run, save: save, load: load}
 	w.tape = t
@@ -82,13 +79,13 @@ func NewTimeline(w *World, limit int64, run func(line string), save func() any, 
 	return t
 }
 
-// Begin makes this instant the start: nobody goes back behind it, and nothing that was done
-// after it before is done again. The lines that led here are kept, for who does the run again.
+// Begin makes the current instant the start of the timeline. Seeking before it is no longer possible, and the
+// recorded future is discarded. The lines that led here are kept, so that the run can be reproduced.
 func (t *Timeline) Begin() {
 	t.begin(t.branches[t.branch].entries[:t.done:t.done])
 }
 
-// begin forgets the past but for lines that were done.
+// begin discards all branches and milestones, and keeps only the lines in done.
 func (t *Timeline) begin(done []entry) {
 	t.branches, t.branch, t.done, t.milestones = []branch{{parent: -1, entries: done}}, 0, len(done), nil
 	t.given, t.footprint = len(done), footprint{}
@@ -96,17 +93,17 @@ func (t *Timeline) begin(done []entry) {
 	t.branches[0].end = t.place()
 }
 
-// Tape is the world's timeline, nil when nobody records it.
+// Tape returns the world's timeline, or nil if the world is not recorded.
 func (w *World) Tape() *Timeline { return w.tape }
 
 func (t *Timeline) place() place {
 	return place{t.world.steps, t.done, t.world.now}
 }
 
-// before: p is not after q.
+// notAfter reports whether p is at or before q.
 func (p *place) before(q *place) bool { return p.steps <= q.steps && p.entries <= q.entries }
 
-// next is the time of the line to be done next, when it is its turn.
+// next returns the time of the next recorded line, if that line must run before the world's next step.
 func (t *Timeline) next() (protocol.Time, bool) {
 	if t == nil {
 		return 0, false
@@ -122,7 +119,7 @@ func (t *Timeline) next() (protocol.Time, bool) {
 	return max(e.at, t.world.now), true
 }
 
-// again does the line whose turn it is; false when it is no line's turn.
+// replayNextLine runs the next recorded line if it is due, and reports whether it did.
 func (t *Timeline) again() bool {
 	if _, ok := t.next(); !ok {
 		return false
@@ -139,8 +136,8 @@ func (t *Timeline) again() bool {
 	return true
 }
 
-// Edit notes that a line has just changed the world. What was recorded after this
-// place becomes a branch of its own.
+// RecordLine records a script line that has just changed the world. If the timeline has a recorded future, the
+// line starts a new branch, and that future stays on the old branch.
 func (t *Timeline) Edit(line string) {
 	if t == nil || t.replaying {
 		return
@@ -162,17 +159,19 @@ func (t *Timeline) Edit(line string) {
 	}
 }
 
-// afterAll stands for the steps of a line that is to come, and waits until all is done that is due by its time.
+// afterAll is the value of entry.steps for a scheduled line. The line runs after all steps that are due at or
+// before its time.
 const afterAll = ^uint64(0)
 
-// Expect gives a timeline that has just begun a line that is to come at a time, after those before.
+// ScheduleLine adds a script line that will run at the given time, after the lines added before. Call it only on a
+// new timeline.
 func (t *Timeline) Expect(at protocol.Time, line string) {
 	b := &t.branches[0]
 	b.entries = append(b.entries, entry{afterAll, at, line})
 	t.most = len(b.entries) + entriesMost
 }
 
-// reached notes how far the world has come on its branch.
+// updateBranchEnd moves the end of the current branch forward to the world's position.
 func (t *Timeline) reached() {
 	here, end := t.place(), &t.branches[t.branch].end
 	if end.before(&here) {
@@ -181,9 +180,9 @@ func (t *Timeline) reached() {
 	}
 }
 
-// Seek goes to an instant: all that is due by then is done, and nothing later. It is an
-// error to go before the start, or back when clients from outside have taken part. The
-// way there may take about budget pieces of work, as for World.Advance.
+// Seek moves the world to the time to, with exactly the actions done that are due by then. It fails for a time
+// before the start of the timeline, and cannot go back after an external client has taken part. budget limits the
+// work, as in World.Advance.
 func (t *Timeline) Seek(to protocol.Time, budget int) error {
 	w := t.world
 	if to < w.now {
@@ -211,7 +210,8 @@ func (t *Timeline) mayGoBack() error {
 	return nil
 }
 
-// best is the latest milestone on the branch for which fit holds; the start if none does.
+// latestMilestone returns the latest milestone on the current branch for which fit returns true. If none fits, it
+// returns the start.
 func (t *Timeline) best(fit func(*milestone) bool) *milestone {
 	best := &t.milestones[0]
 	for i := range t.milestones {
@@ -223,7 +223,7 @@ func (t *Timeline) best(fit func(*milestone) bool) *milestone {
 	return best
 }
 
-// rewind goes to a milestone, which may lie ahead too.
+// rewind restores a milestone, which may also be in the future.
 func (t *Timeline) rewind(m *milestone) {
 	t.reached()
 	t.world.Restore(m.state)
@@ -234,11 +234,12 @@ func (t *Timeline) rewind(m *milestone) {
 	}
 }
 
-// shares reports whether a milestone lies on the branch, or before the two part.
+// isOnBranch reports whether a milestone is in the history of the current branch: on the branch itself, or on
+// another branch before the two diverge.
 func (t *Timeline) shares(m *milestone) bool {
 	a, b := m.branch, t.branch
 	for a != b {
-		last := max(a, b) // a branch is younger than the one that it left
+		last := max(a, b) // a branch has a higher index than its parent
 		if !m.before(&t.branches[last].fork) {
 			return false
 		}
@@ -251,8 +252,8 @@ func (t *Timeline) shares(m *milestone) bool {
 	return true
 }
 
-// Step goes on until something happens that people can see: an event of the cluster, or
-// something that a client does. It gives false when nothing is left to happen.
+// Step advances to the next visible change: an event of the cluster or an action of a client. It returns false if
+// nothing more will happen.
 func (t *Timeline) Step() bool {
 	w := t.world
 	for was := w.moments; w.moments == was; {
@@ -265,7 +266,7 @@ func (t *Timeline) Step() bool {
 	return true
 }
 
-// StepBack goes to where Step came from.
+// StepBack undoes one Step.
 func (t *Timeline) StepBack() error {
 	w := t.world
 	if err := t.mayGoBack(); err != nil {
@@ -275,22 +276,22 @@ func (t *Timeline) StepBack() error {
 		return Refusal(Say("this is where the timeline starts"))
 	}
 	target := w.moments - 1
-	t.rewind(t.best(func(m *milestone) bool { return m.state.world.moments < target })) // one in the moment itself may lie behind its beginning
+	t.rewind(t.best(func(m *milestone) bool { return m.state.world.moments < target })) // a milestone at target itself may be too late
 	for w.moments < target {
 		t.Step()
 	}
 	return nil
 }
 
-// Branch is one way that the world went, for people.
+// Branch describes one alternative history of the world, for display.
 type Branch struct {
-	Fork, End protocol.Time // where it left another one, and the furthest that the world has been
-	Lines     int           // of its own, after the fork
-	Line      string        // the first of them
-	Here      bool          // the world is on it
+	Fork, End protocol.Time // when the branch forked, and the furthest time reached on it
+	Lines     int           // number of script lines after the fork
+	Line      string        // the first script line after the fork
+	Here      bool          // this is the current branch
 }
 
-// Branches lists the ways that the world went, the oldest first.
+// Branches returns all branches of the timeline, oldest first.
 func (t *Timeline) Branches() []Branch {
 	t.reached()
 	list := make([]Branch, len(t.branches))
@@ -304,13 +305,13 @@ func (t *Timeline) Branches() []Branch {
 	return list
 }
 
-// Branched reports whether the run has left the way that it went before at this instant.
+// Branched reports whether the current branch forked from an earlier branch at exactly the current time.
 func (w *World) Branched() bool {
 	return w.tape != nil && w.tape.branch > 0 && w.tape.branches[w.tape.branch].fork.at == w.now
 }
 
-// Go changes to a branch, a place in Branches, at the time that it is; at the branch's
-// end where that comes first.
+// Go switches to the branch with the given index in Branches. It keeps the current time, or goes to the branch's
+// end if that is earlier.
 func (t *Timeline) Go(branch, budget int) error {
 	if branch < 0 || branch >= len(t.branches) {
 		return Refusal(Say("there is no such fork"))
@@ -325,8 +326,8 @@ func (t *Timeline) Go(branch, budget int) error {
 	return t.Seek(to, budget)
 }
 
-// Edits calls visit for the lines of a branch in their order, done or yet to come; a
-// branch below 0 is the one that the world is on. It reports whether there is such a branch.
+// Edits calls visit for each script line of a branch in order, including lines that have not run yet. A negative
+// branch means the current branch. It reports whether the branch exists.
 func (t *Timeline) Edits(branch int, visit func(at protocol.Time, line string)) bool {
 	if branch < 0 {
 		branch = t.branch
@@ -340,5 +341,6 @@ func (t *Timeline) Edits(branch int, visit func(at protocol.Time, line string)) 
 	return true
 }
 
-// Worked counts pieces of work since the world began: what it takes to get here.
+// Worked returns the units of work done since the world began: steps, plus records created and processed. It
+// measures the cost of a replay.
 func (w *World) Worked() int64 { return int64(w.steps) + w.work }

@@ -7,12 +7,11 @@ import (
 // nextMost is how far Next looks ahead, in ms.
 const nextMost = 600_000
 
-// Next goes on until something happens whose sentence is more than plain: good, bad or a
-// warning. When nothing does in ten minutes, or with about budget pieces of work, it stays
-// where it was.
+// Next advances to the next notable sentence, which is one with a tone other than TonePlain. If none occurs within
+// ten minutes or about budget units of work, it goes back to where it started and returns an error.
 func (t *Timeline) Next(budget int) error {
 	w := t.world
-	if w.OnNote == nil { // sentences are made for those who listen
+	if w.OnNote == nil { // the world creates sentences only if OnNote is set
 		w.OnNote = func(protocol.Time, Tone, string) {}
 		defer func() { w.OnNote = nil }()
 	}
@@ -33,8 +32,7 @@ func (t *Timeline) Next(budget int) error {
 	return nil
 }
 
-// Previous goes back to where the last thing before this instant happened whose sentence is
-// more than plain.
+// Previous seeks back to the last notable sentence, which is one with a tone other than TonePlain.
 func (t *Timeline) Previous(budget int) error {
 	if err := t.mayGoBack(); err != nil {
 		return err

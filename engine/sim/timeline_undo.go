@@ -1,10 +1,10 @@
 package sim
 
-// Given makes the lines so far part of what one was given: nobody undoes them.
+// SetUndoLimit protects all lines so far from Undo.
 func (t *Timeline) Given() { t.given = t.done }
 
-// Undo goes back to before the last line that somebody has changed the world with, and gives that line. The world
-// goes on without it; the way with it is kept as a branch. The way there may take about budget pieces of work.
+// Undo goes back to before the last script line that changed the world, and returns that line. The world continues
+// without the line, and the old history is kept as a branch. budget limits the work, as in World.Advance.
 func (t *Timeline) Undo(budget int) (line string, err error) {
 	if err := t.mayGoBack(); err != nil {
 		return "", err
@@ -20,6 +20,6 @@ func (t *Timeline) Undo(budget int) (line string, err error) {
 	t.branches = append(t.branches, branch{parent: t.branch, fork: fork, entries: b.entries[:n:n]})
 	t.branch = len(t.branches) - 1
 	t.rewind(t.best(func(*milestone) bool { return true }))
-	t.branches[t.branch].end = fork // and not where the world was before
+	t.branches[t.branch].end = fork // rewind has set end to the old position, so correct it
 	return last.line, t.Seek(last.at, budget)
 }

@@ -5,7 +5,7 @@ import (
 	"partita/engine/protocol"
 )
 
-// Waits is for how long the oldest record that a group has not processed has been in its log, in ms.
+// BacklogAgeMs returns the age of the oldest record that a group has not processed, in ms.
 func (w *World) Waits(group string) (longest int64) {
 	l := w.ledgerNamed(group)
 	if l == nil {
@@ -27,7 +27,7 @@ func (w *World) Waits(group string) (longest int64) {
 	return longest
 }
 
-// writtenAt is the timestamp of the first record from an offset on; false when there is none.
+// writtenAt returns the timestamp of the first record at or after an offset. ok is false if it finds no record.
 func (w *World) writtenAt(id protocol.TopicID, p protocol.Partition, from protocol.Offset) (ms int64, ok bool) {
 	bytes, _ := w.engine.Read(id, p, from, 1<<16)
 	for len(bytes) > 0 {

@@ -6,16 +6,16 @@ import (
 	"partita/engine"
 )
 
-// NameOfShown gives the real name of something that people see under another (Name): what they click is
-// said by the name that they see. A name that nothing or more than one thing is shown under stays as
-// it is, and whoever looks for it says that there is no such thing.
+// NameOfShown returns the real name for a name that Name has shortened or sanitized. It is needed because a click
+// in the page sends the displayed name. If no name or several names match, it returns shown unchanged, and the
+// caller's lookup then fails.
 func (w *World) NameOfShown(shown string) string {
 	if !strings.Contains(shown, clipped) && !strings.Contains(shown, "\ufffd") {
 		return shown
 	}
 	begins, _, _ := strings.Cut(shown, clipped)
 	begins, _, _ = strings.Cut(begins, "\ufffd")
-	begins, _, _ = strings.Cut(begins, "[") // see ClientName
+	begins, _, _ = strings.Cut(begins, "[") // ClientName replaces "(" with "["
 	found := ""
 	real := func(name string) {
 		if !strings.HasPrefix(name, begins) || name == found {
@@ -31,7 +31,7 @@ func (w *World) NameOfShown(shown string) string {
 			}
 		}
 		if found != "" {
-			name = shown // there are two
+			name = shown // ambiguous: two names are displayed alike
 		}
 		found = name
 	}

@@ -7,15 +7,15 @@ import (
 	"partita/engine/protocol"
 )
 
-// wire is the network between the brokers and a client from elsewhere, by its client id. Its packets travel
-// by TCP, so none comes twice or overtakes another; one that is lost takes its connection with it.
+// wire holds the network faults of a real Kafka client, identified by its client id. The client uses TCP, so
+// packets are never duplicated or reordered, and a lost packet breaks the connection.
 type wire struct {
 	client  string
-	frozen  bool // its process, as far as the brokers can tell: nothing that it asks is answered
+	frozen  bool // the brokers do not answer the client, as if its process were frozen
 	network *network
 }
 
-// Outside reports whether a client from elsewhere calls itself so, and is not one of ours.
+// IsOutsideClient reports whether the client id belongs to a real Kafka client and to no simulated client.
 func (w *World) Outside(client string) bool {
 	return w.Consumer(client) == nil && w.Producer(client) == nil && (w.wireOf(client) != nil || slices.Contains(w.engine.Connected(WireBase), client))
 }
@@ -27,7 +27,8 @@ func (w *World) wireOf(client string) *wire {
 	return nil
 }
 
-// outsideWire is that of a client that is there, made when missing; nil when there is no such client.
+// outsideWire returns the wire of a real Kafka client, and creates it if needed. It returns nil if no such client
+// exists.
 func (w *World) outsideWire(client string) *wire {
 	if at := w.wireOf(client); at != nil || !w.Outside(client) {
 		return at
@@ -36,8 +37,8 @@ func (w *World) outsideWire(client string) *wire {
 	return &w.wires[len(w.wires)-1]
 }
 
-// FreezeOutside freezes a client from elsewhere, with all connections that it has or makes, or lets it run
-// again. It reports false when there is no such client, or it is so already.
+// FreezeOutside freezes or resumes a real Kafka client, with all its current and future connections. It returns
+// false if no such client exists, or if the client is already in that state.
 func (w *World) FreezeOutside(client string, frozen bool) bool {
 	at := w.outsideWire(client)
 	if at == nil || at.frozen == frozen {
@@ -52,8 +53,8 @@ func (w *World) FreezeOutside(client string, frozen bool) bool {
 	return true
 }
 
-// Disturbed reports whether any client from elsewhere is frozen, or has a network with faults: then each
-// asks Meets what befalls it.
+// HasOutsideFaults reports whether any external client is frozen or has network faults. If so, the server must
+// call DecideFate for each request and response.
 func (w *World) Disturbed() bool {
 	return len(w.outsiders) > 0 || lists.Any(len(w.wires), func(i int) bool {
 		c := w.wires[i].network
@@ -61,21 +62,21 @@ func (w *World) Disturbed() bool {
 	})
 }
 
-// sound is a network without faults.
+// isHealthy reports whether the network has no faults and no cuts.
 func (c *network) sound() bool {
 	return c.faults == [2]Faults{} && c.cut == [2]bool{} &&
 		!lists.Any(len(c.ways), func(i int) bool { return c.ways[i].faults != [2]Faults{} || c.ways[i].cut != [2]bool{} })
 }
 
-// Fate is what befalls a request of a client from elsewhere, or the answer to it.
+// Fate is the fault to apply to one request or response of an external client.
 type Fate struct {
-	Held    bool  // it waits until the client runs again, or its network is whole
-	Lost    bool  // and its connection breaks
-	DelayMs int64 // it comes so much later
+	Held    bool  // block the packet until the client is thawed or the cut is healed
+	Lost    bool  // drop the packet and close its connection
+	DelayMs int64 // deliver the packet this much later
 }
 
-// Meets decides what befalls a request by its name on the way to a broker, or the answer to it. Member is
-// the one in whose name it comes, if it comes in one's.
+// DecideFate returns the fault to apply to a request to a broker, or to its response if answer is true. request is
+// the name of the request type. member is the member id in the request, or "".
 func (w *World) Meets(s protocol.Session, member string, broker int32, request string, answer bool) (f Fate) {
 	if w.Held(s, member) {
 		return Fate{Held: true}
@@ -113,7 +114,7 @@ func (w *World) Meets(s protocol.Session, member string, broker int32, request s
 	return f
 }
 
-// eachNetwork calls do for the network of each client, ours and others.
+// eachNetwork calls do for the network of each simulated or external client.
 func (w *World) eachNetwork(do func(client string, c *network)) {
 	for _, c := range w.consumers {
 		do(c.Name, c.network)

@@ -8,8 +8,8 @@ import (
 	"partita/engine/protocol"
 )
 
-// TestWorkerInAWorld: a consumer with an output topic is one process with one link; it
-// crashes where its settings say, and its successor finishes the work exactly once.
+// TestWorkerInAWorld checks that a consumer with an output topic crashes at the point set by crash.at, and that
+// after a restart every result is written exactly once.
 func TestWorkerInAWorld(t *testing.T) {
 	w := New(Config{LatencyMs: 10})
 	for _, name := range []string{"orders", "done"} {
@@ -34,7 +34,7 @@ func TestWorkerInAWorld(t *testing.T) {
 	}
 	w.Advance(8_000, 0)
 	if c.State() != Crashed {
-		t.Fatalf("state %d", c.State())
+		t.Fatalf("got state %d, want Crashed", c.State())
 	}
 	w.Restart(c)
 	seen := map[string]int{}
@@ -47,17 +47,17 @@ func TestWorkerInAWorld(t *testing.T) {
 	reader := client.DefaultConsumerConfig()
 	reader.ClientID, reader.GroupID, reader.Topics = "reader", "readers", []string{"done"}
 	reader.AutoOffsetReset, reader.ReadCommitted = "earliest", true
-	reader.App.ProcessMs = 1 // record by record
+	reader.App.ProcessMs = 1 // a processing time gives one fact per record
 	if _, err := w.AddConsumer(reader, ""); err != nil {
 		t.Fatal(err)
 	}
 	w.Advance(60_000, 0)
 	if c.State() != Running || len(seen) != 60 {
-		t.Errorf("state %d, %d of 60 results", c.State(), len(seen))
+		t.Errorf("got state %d and %d results, want Running and 60", c.State(), len(seen))
 	}
 	for value, n := range seen {
 		if n != 1 {
-			t.Errorf("%s came out %d times", value, n)
+			t.Errorf("value %s was written %d times, want 1", value, n)
 		}
 	}
 }

@@ -6,78 +6,80 @@ import (
 	"partita/engine/protocol"
 )
 
-// Sessions of a world: people's own requests (AdminSession), then simulated clients,
-// and from ExternalBase clients from outside.
+// The session ids of a world. AdminSession is for the user's own requests. Simulated clients start at
+// firstSession, and external clients at ExternalBase.
 const (
 	AdminSession protocol.Session = 1
 	firstSession protocol.Session = 2
 	ExternalBase protocol.Session = 1 << 24
 )
 
-// Admin is who AdminSession and the console are; super.users may name it, and must where Config.Super
-// is not set.
+// Admin is the principal of AdminSession and of the console. With an authorizer, super.users must list it unless
+// Config.Super is set.
 const Admin = "User:admin"
 
-// Config is what a World is made from.
+// Config configures a World.
 type Config struct {
 	Seed      uint64
-	Start     protocol.Time          // where virtual time begins
-	LatencyMs int64                  // of every link, one way
-	Broker    []protocol.ConfigEntry // engine.Config.Defaults
-	Cluster   Cluster                // until SetCluster
-	Buffer    int64                  // memory that one simulated producer may take, in bytes, whatever its buffer.memory; 0: no bound
+	Start     protocol.Time          // the initial virtual time
+	LatencyMs int64                  // one-way latency between every client and the brokers
+	Broker    []protocol.ConfigEntry // broker settings, passed as engine.Config.Defaults
+	Cluster   Cluster                // the initial cluster; SetCluster can replace it
+	Buffer    int64                  // bytes that each simulated producer may use, regardless of buffer.memory; 0: no limit
 
-	// LiveID tells the cluster of a live room from every earlier cluster at the same address; 0 for other
-	// worlds. Member ids and producer ids depend on LiveID, because clients of an earlier cluster
-	// still hold theirs. Any value but 0 also sets engine.Config.Live.
+	// LiveID distinguishes the cluster of a live room from earlier clusters at the same address. It is 0 for other
+	// worlds. Member ids and producer ids depend on it, because clients of an earlier cluster still use their old
+	// ids. A nonzero value also sets engine.Config.Live.
 	LiveID uint32
 
-	// Super lets AdminSession do everything. Where Kafka clients come in from outside, a right must not
-	// hang on a name, which one of them could have too.
+	// Super gives AdminSession all permissions. Set it if real Kafka clients can connect: permissions must then
+	// not depend on a principal name, because a client could use the same name.
 	Super bool
 
-	// Readings says that the owner calls NoteReading for every record that goes to a client from outside.
-	// Without that, the fate of all records that such a client commits past is unknown.
+	// Readings says that the caller calls NoteReading for every record that is sent to an external client.
+	// Otherwise the outcome of all records that such a client commits is unknown.
 	Readings bool
 
-	Topics, Partitions int // engine.Config has them, and the next two
+	Topics, Partitions int // passed to engine.Config, like Open and Memory
 
 	Open   func(bytes []byte) []byte
 	Memory func(size int) []byte
 }
 
-// Cluster is the shape of a cluster.
+// Cluster describes the brokers of a cluster.
 type Cluster struct {
-	Brokers   int                    // 0 stands for 1
-	Racks     []string               // broker.rack of each
-	LatencyMs int64                  // one way, between brokers
-	Date      protocol.Time          // engine.Config.Date: what all wall clocks show at the beginning
-	Settings  []protocol.ConfigEntry // of every broker from the start: server.properties
+	Brokers   int                    // number of brokers; 0 means 1
+	Racks     []string               // broker.rack of each broker
+	LatencyMs int64                  // one-way latency between brokers
+	Date      protocol.Time          // wall clock time at virtual time 0, in Unix ms
+	Settings  []protocol.ConfigEntry // initial settings of every broker, as in server.properties
 }
 
-// Hooks are functions that a World calls while it works; each may be nil.
+// Hooks holds the callbacks of a World. Each may be nil. Pointer arguments are valid only during the call.
 type Hooks struct {
-	OnEvent  func(ev *protocol.Event)             // every fact of the cluster; lent
-	OnReply  func(r *protocol.Reply)              // replies to sessions from ExternalBase on; lent
-	OnFact   func(c *Consumer, fact *client.Fact) // what simulated consumers do, records in runs (ConsumerConfig.Runs); lent
-	OnSent   func(p *Producer, fact *client.Fact) // what simulated producers do; lent
-	OnClear  func()                               // Clear has replaced the cluster
-	OnFrozen func()                               // Disturbed may say something else
-	OnBegin  func()                               // the past is forgotten
-	// Permit tells whether Call and Ask may ask the cluster for something; without it, it may.
+	OnEvent func(ev *protocol.Event) // receives every event of the cluster
+	OnReply func(r *protocol.Reply)  // receives the responses to external clients
+	// OnFact receives the actions of simulated consumers. One fact can cover several processed records
+	// (ConsumerConfig.Runs).
+	OnFact   func(c *Consumer, fact *client.Fact)
+	OnSent   func(p *Producer, fact *client.Fact) // receives the actions of simulated producers
+	OnClear  func()                               // called after the cluster was replaced
+	OnFrozen func()                               // called when HasOutsideFaults may have changed
+	OnBegin  func()                               // called after the timeline has discarded its past
+	// Permit reports whether Call and Ask may send a command. If Permit is nil, all commands are allowed.
 	Permit func(cmd protocol.Command) bool
-	// OnNote gets one plain sentence for each fact that people may want to read, of the
-	// cluster (Sentence) and of consumers (FactSentence).
+	// OnNote receives a sentence for each cluster event (Sentence) or consumer action (FactSentence) that is worth
+	// showing to the user.
 	OnNote func(at protocol.Time, tone Tone, text string)
-	// Halt is asked now and then while time passes: true ends that early, as when the budget
-	// is used up.
+	// Halt is polled while time advances. If it returns true, the world stops early, as if the work budget were
+	// used up.
 	Halt func() bool
-	// OnBreach hears of each verdict that turns bad: a record lost, duplicated or out of
-	// order. Lent.
+	// OnBreach is called when records are lost, duplicated, skipped or out of order. b is valid only during the
+	// call.
 	OnBreach func(b *Breach)
-	// Called is what people call a client from outside; empty: as it calls itself.
+	// Called returns the display name of an external client, or "" to use its client id.
 	Called func(s protocol.Session) string
-	// Missing says what keeps the condition of a goal from holding, as a phrase; empty: it holds.
+	// Missing returns a phrase that says why a goal's condition does not hold, or "" if it holds.
 	Missing func(condition string) string
 }
 
@@ -88,56 +90,56 @@ type World struct {
 	cfg      Config
 	engine   *engine.Engine
 	now      protocol.Time
-	latency  protocol.Time // of new links
-	date     protocol.Time // Cluster.Date
+	latency  protocol.Time // one-way latency of new links
+	date     protocol.Time // the value of Cluster.Date
 	agenda   agenda
-	links    []*link // by session from firstSession; nil when closed
+	links    []*link // indexed by session minus firstSession; nil when closed
 	underway []*packet
 	spare    []*packet
 
 	consumers    []*Consumer
 	producers    []*Producer
 	console      *Producer
-	consoleStale bool // topics have changed since it started
+	consoleStale bool // topics have changed since the console's producer started
 	senders      uint32
-	networks     uint64       // so far: each has random numbers of its own
-	made         uint64       // clients so far: each has random numbers of its own
-	members      []memberName // by id; see forgetMembers
-	membersMost  int          // then some are forgotten
-	ledgers      []*ledger    // by GroupID
-	early        []*ledger    // of groups that do not exist yet: consumers read by hand in their name
+	networks     uint64       // networks created so far; seeds each one's random numbers
+	made         uint64       // producers created so far; seeds each one's random numbers
+	members      []memberName // sorted by id; see forgetMembers
+	membersMost  int          // length of members above which forgetMembers runs
+	ledgers      []*ledger    // indexed by GroupID
+	early        []*ledger    // ledgers of groups that do not exist yet, for consumers with assign()
 	outsiders    []Outsider
-	wires        []wire // of clients from elsewhere that were frozen, or whose network was disturbed
+	wires        []wire // real Kafka clients that were frozen or had network faults
 	outside      outside
 	custody      custody
 	chronicle    chronicle
-	exchanges    []Exchange          // newest last
-	brokers      []engine.BrokerView // scratch
+	exchanges    []Exchange          // recent coordinator requests and responses, newest last
+	brokers      []engine.BrokerView // reusable buffer
 	offsets      []protocol.FetchedOffset
-	replicas     []engine.ReplicaView // likewise
-	working      bool                 // on an event: what follows from it is said after it
-	after        []Happening          // that
-	applying     *packet              // whose command the cluster works on
-	work         int64                // records made and processed, for Advance's budget
-	handsOver    bool                 // a record that could not be processed went to another topic
-	haltedAt     int64                // what was Worked when Halt was asked last
-	stirred      bool                 // something happened that Settled must look at
+	replicas     []engine.ReplicaView // reusable buffer
+	working      bool                 // noteEvent is running, so new sentences are deferred
+	after        []Happening          // deferred sentences, to follow the current event's sentence
+	applying     *packet              // the request that the cluster is handling
+	work         int64                // records created and processed, for Advance's budget
+	handsOver    bool                 // some failed record was written to an error topic
+	haltedAt     int64                // the value of Worked at the last call of Halt
+	stirred      bool                 // the world has changed, so Settle must check it again
 	called       func(r *protocol.Reply)
-	reason       string             // of the last refusal of Call or Ask
-	steps        uint64             // things done so far: the place in time, finer than now
-	moments      uint64             // those of them that people could see
-	changed      bool               // the step at hand is one
-	full         bool               // see Weigh
-	most         int64              // likewise
-	books        int64              // what ledgers take, in bytes
-	closed       []protocol.GroupID // deleted, the last ones
-	goals        goals              // that people are to reach
-	metrics      []Metric           // that are followed
-	watched      protocol.Time      // the newest second at which promises and metrics were looked at
-	tape         *Timeline          // nil: nobody goes back
+	reason       string             // why the last Call or Ask was refused
+	steps        uint64             // steps done so far: a finer position in time than now
+	moments      uint64             // number of steps and lines with a visible effect
+	changed      bool               // the current step has a visible effect
+	full         bool               // the world is out of memory; see Weigh
+	most         int64              // memory limit in bytes; see Weigh
+	books        int64              // memory of all ledgers, in bytes
+	closed       []protocol.GroupID // the most recently deleted groups
+	goals        goals              // the user's goals and promises
+	metrics      []Metric           // the metrics being sampled
+	watched      protocol.Time      // the last second at which promises and metrics were checked
+	tape         *Timeline          // nil if the world is not recorded
 }
 
-// New makes a world with an empty cluster.
+// New returns a world with an empty cluster.
 func New(cfg Config) *World {
 	w := &World{cfg: cfg}
 	w.reset(cfg.Start, cfg.Cluster)
@@ -163,11 +165,11 @@ func (w *World) reset(now protocol.Time, c Cluster) {
 	w.Weigh(w.most)
 }
 
-// Config is what the world was made from.
+// Config returns the configuration that was passed to New.
 func (w *World) Config() Config { return w.cfg }
 
-// Clear starts again from nothing at the time it is: a new cluster and no clients.
-// Clients from outside find that nobody knows them any more.
+// Clear replaces the cluster with an empty one and removes all simulated clients. The time does not change.
+// External clients are unknown to the new cluster.
 func (w *World) Clear() {
 	w.reset(w.now, w.cfg.Cluster)
 	w.goals, w.metrics, w.watched = goals{}, nil, 0
@@ -177,8 +179,8 @@ func (w *World) Clear() {
 	}
 }
 
-// SetCluster gives the cluster its shape. It reports false, and does nothing, once
-// there is a topic, a group or a client.
+// SetCluster replaces the cluster with a new one as described by c. It returns false and does nothing if a topic,
+// a group or a client already exists.
 func (w *World) SetCluster(c Cluster) bool {
 	empty := len(w.consumers)+len(w.producers) == 0
 	w.engine.Topics(func(engine.TopicView) bool {
@@ -198,19 +200,19 @@ func (w *World) SetCluster(c Cluster) bool {
 	return empty
 }
 
-// Engine is the cluster. Look at it as you like; change it only through the world.
+// Engine returns the cluster, for reading only. Make all changes through the world.
 func (w *World) Engine() *engine.Engine { return w.engine }
 
-// Steps counts the things done so far.
+// Steps returns the number of steps that the world has run.
 func (w *World) Steps() int64 { return int64(w.steps) }
 
-// Now is the virtual time.
+// Now returns the virtual time.
 func (w *World) Now() protocol.Time { return w.now }
 
-// Wall is what a wall clock shows that is right, in Unix milliseconds: timestamps are by it.
+// Wall returns the wall clock time without skew, in Unix milliseconds. Record timestamps are based on it.
 func (w *World) Wall() int64 { return int64(w.now.Plus(w.date)) }
 
-// Latency is the one-way latency of new links, in milliseconds.
+// Latency returns the one-way latency of new links, in milliseconds.
 func (w *World) Latency() int64 { return int64(w.latency) }
 
 // SetLatency changes the one-way latency of every simulated client.
@@ -223,7 +225,7 @@ func (w *World) SetLatency(ms int64) {
 	}
 }
 
-// Next is when something is due next; false when nothing ever is.
+// Next returns the time of the next scheduled action, or false if nothing is scheduled.
 func (w *World) Next() (protocol.Time, bool) {
 	if at, ok := w.tape.next(); ok {
 		return at, true
@@ -231,7 +233,7 @@ func (w *World) Next() (protocol.Time, bool) {
 	return w.due()
 }
 
-// due is Next without lines that are to be done again.
+// nextDue is like Next, but ignores the script lines that the timeline replays.
 func (w *World) due() (protocol.Time, bool) {
 	at, ok := w.engine.Deadline()
 	if len(w.agenda.heap) > 0 && (!ok || w.agenda.heap[0].at < at) {
@@ -240,10 +242,9 @@ func (w *World) due() (protocol.Time, bool) {
 	return at, ok
 }
 
-// Advance does everything due up to a time, in order, but stops after about budget
-// pieces of work (steps, records made, records processed) so that a frame is never
-// late; 0 is without bound. It returns the time reached: to, or earlier when work is
-// left. Call it again with the same to and it goes on.
+// Advance runs all actions that are due up to the time to, in order. It stops early after about budget units of
+// work (steps, records created, records processed), so that a frame is never late; 0 means no limit. It returns
+// the time reached. If that is before to, call it again to continue.
 func (w *World) Advance(to protocol.Time, budget int) protocol.Time {
 	left := int64(budget)
 	for {
@@ -266,19 +267,18 @@ func (w *World) Advance(to protocol.Time, budget int) protocol.Time {
 	return w.now
 }
 
-// haltWork is how much work may pass before Halt is asked again: some milliseconds.
+// haltWork is the amount of work between two calls of Halt. It takes a few milliseconds.
 const haltWork = 20_000
 
 func (w *World) halted() bool {
-	if since := w.Worked() - w.haltedAt; w.Halt == nil || since >= 0 && since < haltWork { // below 0 the world went back
+	if since := w.Worked() - w.haltedAt; w.Halt == nil || since >= 0 && since < haltWork { // negative after a seek backwards
 		return false
 	}
 	w.haltedAt = w.Worked()
 	return w.Halt()
 }
 
-// step does the one thing that is due next. That may be to see that a goal is reached, before
-// time goes on.
+// step runs the next scheduled action. If a goal is reached before time advances, that counts as the step.
 func (w *World) step(at protocol.Time) {
 	if at > w.now && w.judgeGoalsIfDue() {
 		return
@@ -323,12 +323,13 @@ func (w *World) do(d due) {
 	}
 }
 
-// Submit applies a command of a client from outside, at once.
+// Submit applies a command of an external client immediately.
 func (w *World) Submit(from protocol.Session, tok protocol.Token, cmd protocol.Command) {
 	w.SubmitTo(0, from, tok, cmd)
 }
 
-// SubmitTo is Submit for a client that has chosen a broker; 0 is whichever is right.
+// SubmitTo is like Submit, but addresses one broker. Broker 0 means the broker that is responsible for the
+// command.
 func (w *World) SubmitTo(broker int32, from protocol.Session, tok protocol.Token, cmd protocol.Command) {
 	if _, bye := cmd.(*protocol.Disconnect); !bye && w.tape != nil && !w.tape.replaying {
 		w.tape.outside = true
@@ -338,8 +339,9 @@ func (w *World) SubmitTo(broker int32, from protocol.Session, tok protocol.Token
 	w.stir()
 }
 
-// Call applies a command that people give themselves, at once and without a link, and
-// returns its code. Commands that wait are not for Call. The reply is lent to look.
+// Call applies a command of the user immediately, without a network, and returns its error code. Do not use it for
+// commands whose response is delayed. look, if not nil, receives the response, which is valid only during the
+// call.
 func (w *World) Call(cmd protocol.Command, look func(r *protocol.Reply)) protocol.Code {
 	if w.Permit != nil && !w.Permit(cmd) {
 		return protocol.ClusterAuthorizationFailed
@@ -358,8 +360,8 @@ func (w *World) Call(cmd protocol.Command, look func(r *protocol.Reply)) protoco
 	return code
 }
 
-// Ask is Call at one broker, which answers by what it knows now: see engine.Ask. Nothing in
-// the reply may be written to, and records in it are lent.
+// Ask is like Call, but addresses one broker, which answers from its own current state (see engine.Ask). The
+// caller must not modify the response, or keep the records in it.
 func (w *World) Ask(broker int32, cmd protocol.Command) (reply protocol.Reply) {
 	if w.Permit != nil && !w.Permit(cmd) {
 		return protocol.Reply{Code: protocol.ClusterAuthorizationFailed}
@@ -372,7 +374,7 @@ func (w *World) Ask(broker int32, cmd protocol.Command) (reply protocol.Reply) {
 	return reply
 }
 
-// handleReady does an owner's duties: it passes on what the cluster has to say.
+// handleReady processes the engine's pending events and responses, and passes them to the callbacks and clients.
 func (w *World) handleReady() {
 	ready := w.engine.Ready()
 	w.changed = w.changed || len(ready.Events) > 0

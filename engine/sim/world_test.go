@@ -31,8 +31,8 @@ func addProducer(t testing.TB, w *sim.World, name string, gen sim.Generator) *si
 
 var trucks = []string{"truck-10", "truck-11", "truck-12", "truck-13", "truck-14", "truck-15"}
 
-// TestSlicesMakeNoDifference checks that a world which is advanced in small slices, by
-// time and by work, does what one does that is advanced at once.
+// TestSlicesMakeNoDifference checks that many small calls of Advance, limited by time and by work, give the same
+// digest as one call.
 func TestSlicesMakeNoDifference(t *testing.T) {
 	run := func(advance func(w *sim.World)) uint64 {
 		w := newWorld(t, 30)
@@ -49,12 +49,12 @@ func TestSlicesMakeNoDifference(t *testing.T) {
 		}
 	})
 	if got != want {
-		t.Errorf("digest %x in slices, %x at once", got, want)
+		t.Errorf("got digest %x with many small calls of Advance, want %x as with one call", got, want)
 	}
 }
 
-// TestRateIsExact checks that a producer makes as many records as its rate says, even
-// many in one millisecond.
+// TestRateIsExact checks that a producer creates exactly as many records as its rate says, even with many records
+// per millisecond.
 func TestRateIsExact(t *testing.T) {
 	for _, rate := range []int64{500, 1_000, 3_000, 333_333, 1_500_000, sim.MaxRate} {
 		w := newWorld(t, 0)
@@ -63,13 +63,13 @@ func TestRateIsExact(t *testing.T) {
 		w.SetPaused(p, true)
 		w.Advance(5_000, 0)
 		if want := rate * 4 / 1000; p.Sent()+p.Failed() != want || p.Failed() != 0 {
-			t.Errorf("at %d/1000 a second: %d sent, %d failed in 4 s, want %d", rate, p.Sent(), p.Failed(), want)
+			t.Errorf("rate %d/1000 per second: got %d sent and %d failed in 4 s, want %d sent and none failed", rate, p.Sent(), p.Failed(), want)
 		}
 	}
 }
 
-// TestLinkKeepsOrder checks that no packet overtakes an earlier one when latency drops
-// in between, and that flights show what is under way.
+// TestLinkKeepsOrder checks that a packet does not overtake an earlier packet when the latency drops, and that
+// Flights reports the packets in flight.
 func TestLinkKeepsOrder(t *testing.T) {
 	w := newWorld(t, 0)
 	for _, v := range []string{"0", "1", "2"} {
@@ -89,7 +89,7 @@ func TestLinkKeepsOrder(t *testing.T) {
 		flights++
 		if f.Producer == nil || f.Producer.Name != "console" || f.Partition != 0 || f.Records != 1 ||
 			f.Offset != -1 || string(f.Key) != "k" || f.Arrives <= w.Now() || f.Sent > w.Now() {
-			t.Errorf("a flight looks like this: %+v", *f)
+			t.Errorf("got flight %+v, want one record with key k in flight from the console to partition 0", *f)
 		}
 	})
 	if flights != 4 {
@@ -110,12 +110,12 @@ func TestLinkKeepsOrder(t *testing.T) {
 		bytes = bytes[h.Size():]
 	}
 	if got != "0123456" {
-		t.Errorf("records arrived in the order %s", got)
+		t.Errorf("records arrived in the order %s, want 0123456", got)
 	}
 }
 
-// TestExternalSessions checks that clients from outside are answered at once, and that
-// their replies and the events come through the callbacks.
+// TestExternalSessions checks that external clients get immediate responses through OnReply, and that the events
+// arrive through OnEvent.
 func TestExternalSessions(t *testing.T) {
 	w := newWorld(t, 50)
 	var replies []protocol.Reply
@@ -125,10 +125,10 @@ func TestExternalSessions(t *testing.T) {
 	w.Submit(sim.ExternalBase+3, 9, &protocol.CreateTopic{Name: "rides", Partitions: 1})
 	w.Submit(sim.ExternalBase+4, 10, &protocol.DeleteTopic{Name: "rides"})
 	if len(replies) != 2 || replies[0].To != sim.ExternalBase+3 || replies[0].Token != 9 || replies[1].Token != 10 {
-		t.Errorf("replies %+v", replies)
+		t.Errorf("got replies %+v, want two, with tokens 9 and 10", replies)
 	}
 	if len(events) != 2 || events[0] != protocol.KindTopicCreated || events[1] != protocol.KindTopicDeleted {
-		t.Errorf("events %v", events)
+		t.Errorf("got events %v, want TopicCreated and TopicDeleted", events)
 	}
 }
 
@@ -140,14 +140,14 @@ func TestClearStartsAgain(t *testing.T) {
 	w.OnClear = func() { cleared = true }
 	w.Clear()
 	if _, ok := w.Engine().Topic("orders"); ok || !cleared || w.Now() != 3_000 || len(w.Producers()) != 0 {
-		t.Error("something is left, or time went back")
+		t.Error("after Clear: want no topic, no producer, a call of OnClear, and the time unchanged")
 	}
 	if got := w.Advance(4_000, 0); got != 4_000 {
-		t.Errorf("time stands at %d", got)
+		t.Errorf("Advance after Clear returned %d, want 4000", got)
 	}
 }
 
-// BenchmarkWorldProduce moves 100 records in each millisecond of virtual time.
+// BenchmarkWorldProduce produces 100 records per millisecond of virtual time.
 func BenchmarkWorldProduce(b *testing.B) {
 	w := newWorld(b, 2)
 	addProducer(b, w, "p1", sim.Generator{Topic: "orders", Rate: sim.MaxRate, Keys: trucks, Value: "position {n}"})
@@ -161,8 +161,8 @@ func BenchmarkWorldProduce(b *testing.B) {
 	b.ReportMetric(float64(b.N)*100/b.Elapsed().Seconds(), "records/s")
 }
 
-// BenchmarkWorld moves 100 records in each millisecond of virtual time all the way:
-// produced, fetched by three consumers of one group, processed and committed.
+// BenchmarkWorld produces 100 records per millisecond of virtual time. Three consumers of one group fetch, process
+// and commit them.
 func BenchmarkWorld(b *testing.B) {
 	w := newWorld(b, 2)
 	addProducer(b, w, "p1", sim.Generator{Topic: "orders", Rate: sim.MaxRate, Keys: trucks, Value: "position {n}"})
