@@ -15,8 +15,8 @@ import (
 	"partita/web/kafka"
 )
 
-// TestConnectionsAgreeWithTheHeap: a Kafka client that has asked once takes about size.Connection. It is
-// the most expensive kind of connection, because of its buffer for reading.
+// TestConnectionsAgreeWithTheHeap checks that a Kafka connection uses about size.Connection bytes after one
+// request. Its read buffer makes it the most expensive kind of connection.
 func TestConnectionsAgreeWithTheHeap(t *testing.T) {
 	const count = 200
 	rooms, err := host.NewRooms(slog.New(slog.DiscardHandler))
@@ -43,7 +43,7 @@ func TestConnectionsAgreeWithTheHeap(t *testing.T) {
 			t.Fatal(err)
 		}
 		defer conn.Close()
-		conn.Write([]byte{0, 0, 0, 14, 0, 3, 0, 1, 0, 0, 0, 1, 255, 255, 255, 255, 255, 255}) // Metadata 1, of all topics
+		conn.Write([]byte{0, 0, 0, 14, 0, 3, 0, 1, 0, 0, 0, 1, 255, 255, 255, 255, 255, 255}) // a Metadata v1 request for all topics
 		if _, err := io.ReadFull(conn, make([]byte, 4)); err != nil {
 			t.Fatal(err)
 		}

@@ -1,25 +1,25 @@
-// Package size is the one table of how much memory things take. Whatever counts memory goes by it: the
-// budget of a live room, the snapshots of a timeline, and the limits of a server.
+// Package size estimates how much memory objects use. All memory accounting relies on it: the budget of a live
+// room, the snapshots of a timeline, and the limits of a server.
 //
-// A thing is counted in one of three ways:
+// An object is counted in one of three ways:
 //
-//   - A row of this table, if the thing has parts in several lists and maps. The row includes its
-//     places there, but not its names and other bytes, whose lengths the caller adds.
-//   - List or Of, if the thing is a plain element of a list. The compiler knows that size.
-//   - protocol.SizeOfCommand and protocol.SizeOfBody for messages. These are generated.
+//   - With a constant of this package, if the object has parts in several slices and maps. The constant includes
+//     those entries, but not names and other bytes, whose lengths the caller adds.
+//   - With List or Of, if the object is a plain slice element. The compiler knows its size.
+//   - With the generated protocol.SizeOfCommand and protocol.SizeOfBody, for messages.
 //
-// The rows are estimates for a 64-bit machine. The tests of this package make many of each thing, and
-// compare the count with Go's heap; a new row needs a case there. TestTimelineBytesMatchTheHeap in
-// package room does the same for the snapshots of a world.
+// The constants are estimates for a 64-bit machine. The tests of this package create many of each object and
+// compare the estimate with Go's heap; a new constant needs a test case. TestTimelineBytesMatchTheHeap in package
+// room does the same for the snapshots of a world.
 package size
 
 import "unsafe"
 
-// A cluster, in bytes.
+// Estimated sizes of the objects in a cluster, in bytes.
 const (
 	Topic     = 400
 	Partition = 240
-	Replica   = 430 // only in a cluster of several brokers
+	Replica   = 430 // a replica; counted only in a cluster with several brokers
 	Piece     = 192 // a piece of a log segment, without its records
 	Sequence  = 180 // a producer id in one partition, with its last batches
 
@@ -27,28 +27,28 @@ const (
 	Member = 620
 	Owned  = 50  // a partition in a member's assignment and target; snapshots share these lists
 	Owner  = 25  // a partition in its group's index of owners
-	Share  = 100 // a share-partition
-	Txn    = 300 // a transactional id
+	Share  = 100 // the state of one partition in a share group
+	Txn    = 300 // the state of one transactional id
 
-	Entry   = 120 // a small thing among many: a session, a rule, a quota
-	Waiting = 64  // the place of a command that waits, without the command
+	Entry   = 120 // a small entry, such as a session, an ACL or a quota
+	Waiting = 64  // the queue entry of a delayed command, without the command itself
 )
 
-// A world around a cluster, in bytes.
+// Estimated sizes of the objects in a simulated world, in bytes.
 const (
-	World     = 4000 // a snapshot of an empty world, with what its timeline's owner keeps beside it
+	World     = 4000 // a snapshot of an empty world, with the extra state saved by the timeline
 	Consumer  = 2500 // a simulated consumer, without its partitions
 	Assigned  = 850  // a partition of a simulated consumer, with its metadata and its part of a fetch
 	Producer  = 1200 // a simulated producer, without its batches
 	Batch     = 512  // a batch in a producer, without its records
-	Happening = 300  // an entry of the chronicle, with its texts
-	Block     = 64   // the note that a timeline keeps for each array that its snapshots share
-	Command   = 256  // a command that a recording remembers, to name it by its number later
+	Happening = 300  // an entry in the world's history, with its texts
+	Block     = 64   // a timeline's bookkeeping for each array that its snapshots share
+	Command   = 256  // a command that a recording caches, to refer to it by number later
 )
 
-// A server, in bytes.
+// Estimated sizes of the objects in a server, in bytes.
 const (
-	Connection = 36 << 10 // an open connection of a Kafka client or a page: buffers and the stacks of its goroutines
+	Connection = 36 << 10 // a connection of a Kafka client or page, with buffers and goroutine stacks
 )
 
 // Of returns the size of one T in bytes, without the memory that it refers to.
@@ -57,11 +57,11 @@ func Of[T any]() int64 {
 	return int64(unsafe.Sizeof(v))
 }
 
-// List returns the size of a list's elements in bytes, without the memory that they refer to. It goes
-// by the length and not by the capacity, so that a copy weighs as much as its original.
+// List returns the size of a slice's elements in bytes, without the memory that they refer to. It uses the length,
+// not the capacity, so that a copy has the same size as the original.
 func List[T any](list []T) int64 { return int64(len(list)) * Of[T]() }
 
-// Texts returns the size of a list of texts in bytes, with their letters.
+// Texts returns the size of a slice of strings in bytes, including their contents.
 func Texts(list []string) int64 {
 	bytes := List(list)
 	for _, s := range list {

@@ -11,8 +11,8 @@ import (
 	"partita/engine/protocol"
 )
 
-// heap returns the bytes that are in use on Go's heap. No test of this package runs in parallel, so the
-// difference of two calls is what the test has made.
+// heap returns the bytes in use on Go's heap. The tests of this package do not run in parallel, so the difference
+// between two calls is the memory that the test allocated.
 func heap() int64 {
 	runtime.GC()
 	var stats runtime.MemStats
@@ -20,19 +20,19 @@ func heap() int64 {
 	return int64(stats.HeapAlloc)
 }
 
-// compare fails unless a count is between 0.7 and 1.6 times the heap. The margin is for lists and maps,
-// which grow in steps.
+// compare fails the test unless the estimate is between 0.7 and 1.6 times the measured heap size. The margin
+// allows for slices and maps, which grow in steps.
 func compare(t *testing.T, what string, counted, taken int64) {
 	t.Helper()
 	t.Logf("%s: counted %d, heap %d (%.2f)", what, counted, taken, float64(counted)/float64(taken))
 	if counted < taken*7/10 || counted > taken*16/10 {
-		t.Errorf("%s: %d bytes are counted, and the heap has %d. Correct the row in size.go, or count the new field where the thing is weighed", what, counted, taken)
+		t.Errorf("%s: estimated %d bytes, but the heap has %d. Correct the constant in size.go, or add the new field where the object's size is computed", what, counted, taken)
 	}
 }
 
 func name(prefix string, i int) string { return prefix + strconv.Itoa(i) }
 
-// oneRecord is a batch; producer is -1 for a batch without a producer id.
+// oneRecord returns a batch with one record. Pass -1 for a batch without a producer id.
 func oneRecord(producer int64) []byte {
 	var b batch.Builder
 	b.Reset(nil)
@@ -48,8 +48,8 @@ func offsets(n int) (list []protocol.CommitOffset) {
 	return list
 }
 
-// things are ways to fill a cluster that has the topic "orders" with 100 partitions. Each is named after
-// the rows that make up most of its memory.
+// things lists ways to fill a cluster that has the topic "orders" with 100 partitions. Each case is named after
+// the size constants that account for most of its memory.
 var things = []struct {
 	rows       string
 	brokers, n int
@@ -65,7 +65,7 @@ var things = []struct {
 		return &protocol.CreateTopic{Name: name("t", i), Partitions: 100, ReplicationFactor: 3}
 	}},
 	{"Piece", 1, 5000, func(i int) protocol.Command {
-		if i == 0 { // each batch then begins a segment
+		if i == 0 { // tiny segments, so that each batch starts a new one
 			return &protocol.AlterConfig{Topic: "orders", Entries: []protocol.ConfigEntry{{Name: "internal.segment.bytes", Value: "100"}}}
 		}
 		return &protocol.Produce{Topic: 1, Acks: 1, Batch: oneRecord(-1)}
@@ -106,8 +106,8 @@ var things = []struct {
 	}},
 }
 
-// TestTableAgreesWithTheHeap: a cluster and its snapshot take about as much of the heap as they count,
-// whatever the cluster is full of.
+// TestTableAgreesWithTheHeap checks that the estimated sizes of a cluster and its snapshot are close to their heap
+// use, for each kind of object.
 func TestTableAgreesWithTheHeap(t *testing.T) {
 	for _, thing := range things {
 		e := engine.New(engine.Config{Brokers: thing.brokers, Topics: 10_000, Defaults: []protocol.ConfigEntry{{Name: "offsets.topic.num.partitions", Value: "1"},
@@ -116,7 +116,7 @@ func TestTableAgreesWithTheHeap(t *testing.T) {
 			e.Apply(0, 1, 1, cmd)
 			for _, r := range e.Ready().Replies {
 				if r.Code != protocol.None {
-					t.Fatalf("%s: %v %s", thing.rows, r.Code, r.Reason)
+					t.Fatalf("%s: the command failed: %v %s", thing.rows, r.Code, r.Reason)
 				}
 			}
 			e.Advance()

@@ -12,8 +12,8 @@ import (
 	"partita/engine/sim"
 )
 
-// worlds are ways to fill a world that has the topic "orders" with 100 partitions: a line in which # stands
-// for a number, how often it is run, and the lines that follow.
+// worlds lists ways to fill a world that has the topic "orders" with 100 partitions. Each case runs its line n
+// times, with # replaced by a counter, and then runs one final line.
 var worlds = []struct {
 	rows, line string
 	n          int
@@ -27,7 +27,8 @@ var worlds = []struct {
 	{"custody", "producer add p# topic=one rate=1000/s linger.ms=0", 1, "advance 10s"},
 }
 
-// TestWorldsAgreeWithTheHeap is TestTableAgreesWithTheHeap for what a world adds to its cluster.
+// TestWorldsAgreeWithTheHeap checks that the estimated size of a world's clients and history is close to their
+// heap use.
 func TestWorldsAgreeWithTheHeap(t *testing.T) {
 	for _, world := range worlds {
 		w := sim.New(sim.Config{Broker: []protocol.ConfigEntry{{Name: "offsets.topic.num.partitions", Value: "1"}, {Name: "auto.create.topics.enable", Value: "false"}}})
@@ -49,7 +50,8 @@ func TestWorldsAgreeWithTheHeap(t *testing.T) {
 	}
 }
 
-// TestRecordingAgreesWithTheHeap: a recording of many different commands counts what it takes.
+// TestRecordingAgreesWithTheHeap checks that the estimated size of a recording with many different commands is
+// close to its heap use.
 func TestRecordingAgreesWithTheHeap(t *testing.T) {
 	var run record.Run
 	run.Begin(sim.New(sim.Config{}), "main")
