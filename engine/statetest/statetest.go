@@ -1,6 +1,5 @@
-// Package statetest helps to test that a state is copied whole: it walks structs by
-// reflection and compares. It also says how many random runs a test makes. It is for tests
-// only.
+// Package statetest helps tests check that a copy of a state is complete, by walking structs with reflection. It
+// also sets how many random runs a test makes. Only tests may use it.
 package statetest
 
 import (
@@ -14,19 +13,18 @@ import (
 
 // How a copy treats a field that holds a reference (a pointer, slice, map or interface).
 const (
-	Copied = "copied" // the copy has its own
-	Listed = "listed" // the copy has a list of its own, of elements that are shared
-	Shared = "shared" // never written to once it is there, or only appended to
-	Buffer = "buffer" // means nothing between two calls: the copy starts without it
+	Copied = "copied" // the copy has its own deep copy of the value
+	Listed = "listed" // the copy has its own slice, but shares what the elements refer to
+	Shared = "shared" // the copy shares the value, which is immutable or append-only
+	Buffer = "buffer" // scratch data with no meaning between calls; the copy starts without it
 )
 
-// Fields says how each field of a state that holds a reference is copied. A field goes
-// by the name of its struct type and its own, "group.votes"; one of a struct that is a
-// field itself by the path, "Engine.timers.heap".
+// Fields says how each field of a state that holds a reference is copied. The key is the struct type and the field
+// name, such as "group.votes". For a field of a nested struct it is the path, such as "Engine.timers.heap".
 type Fields map[string]string
 
-// Check walks the types of a state, so that nobody forgets to say how a new field is
-// copied. Structs of other packages are looked into only where they are among own.
+// Check fails the test if a reference field of state is missing from fields, or if an entry matches no field. It
+// inspects the structs of other packages only if own lists the package path.
 func (fields Fields) Check(t *testing.T, state any, own ...string) {
 	t.Helper()
 	root := reflect.TypeOf(state)
@@ -52,9 +50,9 @@ func (fields Fields) Check(t *testing.T, state any, own ...string) {
 			used[name] = true
 			switch {
 			case !decided:
-				t.Errorf("%s (%v) is new: write the code that copies it, and give it a line in this test", name, f)
+				t.Errorf("%s (%v) is a new field: write the code that copies it, and add it to the statetest.Fields of this test", name, f)
 			case how != Buffer && (f.Kind() == reflect.Func || f.Kind() == reflect.Chan):
-				t.Errorf("%s: state is plain data, not %v", name, f)
+				t.Errorf("%s: state must be plain data, not %v: remove the field or mark it as Buffer", name, f)
 			case how == Copied || how == Listed:
 				walk(f)
 			}
@@ -63,13 +61,12 @@ func (fields Fields) Check(t *testing.T, state any, own ...string) {
 	walk(root)
 	for name := range fields {
 		if !used[name] {
-			t.Errorf("%s is no field of the state that holds a reference", name)
+			t.Errorf("%s is not a field of the state that holds a reference: remove it from the statetest.Fields of this test", name)
 		}
 	}
 }
 
-// each calls visit for every field of a struct that holds a reference, those of structs
-// inside included.
+// each calls visit for every field of a struct that holds a reference, including the fields of nested structs.
 func (fields Fields) each(t reflect.Type, prefix string, visit func(name string, f reflect.Type)) {
 	for i := range t.NumField() {
 		f := t.Field(i)
@@ -97,8 +94,8 @@ type dump struct {
 	seen   map[uintptr]int
 }
 
-// Dump writes the state that a pointer points to as text, without buffers: equal states
-// give equal texts.
+// Dump formats the state that a pointer points to, without the fields marked Buffer. Equal states give equal
+// texts.
 func (fields Fields) Dump(state any) string {
 	d := dump{fields: fields, seen: map[uintptr]int{}}
 	d.value(reflect.ValueOf(state), "")
@@ -156,7 +153,7 @@ func (d *dump) value(v reflect.Value, name string) {
 	}
 }
 
-// elementName is what the fields of an element go by: its type's name for a struct.
+// elementName returns the prefix for an element's keys in Fields: the type name for a struct, and name otherwise.
 func elementName(v reflect.Value, name string) string {
 	if v.Kind() == reflect.Struct {
 		return v.Type().Name()
@@ -164,7 +161,7 @@ func elementName(v reflect.Value, name string) string {
 	return name
 }
 
-// Apart reports copied fields that two states share.
+// CheckUnshared fails the test if a and b share the memory of a field that must be copied.
 func (fields Fields) Apart(t *testing.T, a, b any) {
 	t.Helper()
 	fields.apart(t, reflect.ValueOf(a), reflect.ValueOf(b), "", map[uintptr]bool{})
@@ -178,13 +175,13 @@ func (fields Fields) apart(t *testing.T, a, b reflect.Value, name string, seen m
 		}
 		seen[a.Pointer()] = true
 		if fields[name] == Copied && a.Pointer() == b.Pointer() {
-			t.Errorf("%s: the copy has the original's own", name)
+			t.Errorf("%s: the copy shares this pointer with the original: copy the value, or mark the field as Shared", name)
 			return
 		}
 		fields.apart(t, a.Elem(), b.Elem(), a.Elem().Type().Name(), seen)
 	case reflect.Slice, reflect.Array:
 		if a.Kind() == reflect.Slice && a.Len() > 0 && a.Pointer() == b.Pointer() {
-			t.Errorf("%s: the copy has the original's own array", name)
+			t.Errorf("%s: the copy shares this array with the original: copy the slice, or mark the field as Shared", name)
 			return
 		}
 		if fields[name] == Listed {
@@ -195,7 +192,7 @@ func (fields Fields) apart(t *testing.T, a, b reflect.Value, name string, seen m
 		}
 	case reflect.Map:
 		if a.Len() > 0 && a.Pointer() == b.Pointer() {
-			t.Errorf("%s: the copy has the original's own map", name)
+			t.Errorf("%s: the copy shares this map with the original: copy the map, or mark the field as Shared", name)
 			return
 		}
 		for _, k := range a.MapKeys() {
@@ -211,7 +208,7 @@ func (fields Fields) apart(t *testing.T, a, b reflect.Value, name string, seen m
 	}
 }
 
-// Difference shows where two texts differ first.
+// Difference returns excerpts of two texts around their first difference.
 func Difference(a, b string) string {
 	i := 0
 	for i < len(a) && i < len(b) && a[i] == b[i] {
@@ -221,8 +218,8 @@ func Difference(a, b string) string {
 	return fmt.Sprintf("…%s\n--- and ---\n…%s", a[from:min(len(a), i+100)], b[from:min(len(b), i+100)])
 }
 
-// Runs is how many random runs of n a test makes: a tenth under -short. So the engine's tests
-// run as WebAssembly, which takes many times as long and is the same engine.
+// Runs returns how many random runs a test should make: n, or a tenth of n with -short. The engine's tests use
+// -short in WebAssembly, where the same code runs many times slower.
 func Runs(n uint64) uint64 {
 	if testing.Short() {
 		return max(1, n/10)
