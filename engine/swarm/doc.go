@@ -1,11 +1,10 @@
-// Package swarm searches for a run in which the cluster breaks a promise. A seed draws
-// a cluster, its settings, clients, load and faults; all of it is done by lines of
-// script, so that what was found can be watched.
+// Package swarm searches for a run in which the cluster violates a guarantee. A seed determines a random cluster
+// with its settings, clients, load and faults. Everything is done with script lines, so a failing run can be
+// replayed and watched.
 //
-// A run has two phases. First things go wrong, and safety is checked: every invariant
-// of engine.Check and sim.Monitor, all the time. Then everything is mended, the
-// producers stop, and liveness is checked: every group comes to rest with nothing left
-// to read, and nothing is left open.
+// A run has two phases. The safety phase injects faults and continuously checks every invariant of engine.Check
+// and sim.Monitor. The liveness phase ends all faults and stops the producers. It then checks that every group
+// becomes stable and reads all records, and that no transaction stays open.
 //
 // The same seed gives the same run, natively and in WebAssembly.
 package swarm

@@ -9,15 +9,15 @@ import (
 	"partita/engine/protocol"
 )
 
-// poisoned is the group of consumers that cannot process each record, dead the topic that some of
-// them write those to.
+// poisoned is the group whose consumers fail on some records. dead is the error topic to which some of them write
+// those records.
 const (
 	poisoned = "poisoned"
 	dead     = "dead"
 )
 
-// drawFailing gives some seeds consumers that fail at records. All else is drawn as if there were
-// none.
+// drawFailing adds, for a fifth of the seeds, consumers that fail on some records. It uses its own random source,
+// so the rest of the plan does not change.
 func (r *run) drawFailing(chance *rand.Rand) {
 	if chance.Int64N(1000) >= 200 {
 		return
@@ -34,9 +34,9 @@ func (r *run) drawFailing(chance *rand.Rand) {
 	}
 }
 
-// nonePassedOver says which record the consumers that fail have committed past, while none of them has
-// processed it, or written it to the other topic. It looks only where nothing else may take records or
-// offsets away.
+// checkNoneSkipped returns an error if the failing consumers have committed past a record that they neither
+// processed nor wrote to the error topic. It skips runs in which records or offsets can disappear for other
+// reasons.
 func (r *run) nonePassedOver() error {
 	if !r.plan.failing || !r.monitor.Promised || r.monitor.Unclean() {
 		return nil

@@ -8,7 +8,7 @@ import (
 	"partita/engine/sim"
 )
 
-// found is what seeds have found, each by itself.
+// found holds a short regression script for each bug that a seed has found.
 var found = []struct{ name, lines string }{
 	{"a follower that asks a partition leader before that knows it joins the ISR", `
 		cluster brokers=3 latency=18ms
@@ -276,7 +276,7 @@ var found = []struct{ name, lines string }{
 		expect processed g t-0 0 times=1`},
 }
 
-// TestFound runs the lines of each, and looks at every invariant all the time.
+// TestFound runs each regression script, and checks all invariants after every line.
 func TestFound(t *testing.T) {
 	for _, f := range found {
 		t.Run(f.name, func(t *testing.T) {
@@ -287,14 +287,14 @@ func TestFound(t *testing.T) {
 					continue
 				}
 				if _, err := runner.Run(line); err != nil {
-					t.Fatalf("%s: %v", line, err)
+					t.Fatalf("line \"%s\" failed: %v", line, err)
 				}
 				err := w.Engine().Check()
 				if err == nil {
 					err = monitor.Look()
 				}
 				if err != nil {
-					t.Fatalf("%s: %v", line, err)
+					t.Fatalf("an invariant is violated after line \"%s\": %v", line, err)
 				}
 			}
 		})

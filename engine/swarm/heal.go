@@ -7,7 +7,7 @@ import (
 	"partita/engine/sim"
 )
 
-// calming are the lines that end faults.
+// faultEndingLines returns the script lines that end the faults of brokers and networks, and pause the producers.
 func (r *run) calming() (lines []string) {
 	for id := range r.plan.brokers {
 		for _, f := range brokerFaults {
@@ -49,8 +49,8 @@ func (r *run) unlimited(client string) []string {
 	return []string{"quota " + client + " producer_byte_rate= consumer_byte_rate="}
 }
 
-// healing are the lines that mend everything else. Brokers are started once more: some were shutting down
-// before, and would not.
+// healingLines returns the script lines that undo all remaining faults. They start the brokers again, because a
+// broker that was still shutting down refused the first start.
 func (r *run) healing() (lines []string) {
 	for id := range r.plan.brokers {
 		lines = append(lines, "broker start "+itoa(int64(protocol.FirstBroker)+id))
@@ -71,14 +71,14 @@ func (r *run) healing() (lines []string) {
 			lines = append(lines, "consumer restart "+c.Name)
 		}
 		lines = append(lines, "consumer set "+c.Name+" process=0")
-		if c.Config().App.FailEvery > 0 { // a better version of the program, which is the last one
+		if c.Config().App.FailEvery > 0 { // simulate a final deployment that fixes the bug
 			lines = append(lines, "consumer set "+c.Name+" fail.every= deploy.every=")
 		}
 		if r.plan.meddle {
 			lines = append(lines, r.resuming(c)...)
 		}
 		if cfg := c.Config(); cfg.Share && (cfg.App.Acknowledge == uint8(protocol.AckGap) || cfg.App.Acknowledge == uint8(protocol.AckRelease)) {
-			lines = append(lines, "consumer leave "+c.Name) // it settles nothing, or late
+			lines = append(lines, "consumer leave "+c.Name) // this member completes records late or never
 		}
 	}
 	for i, name := range r.plan.shares {
@@ -91,7 +91,7 @@ func (r *run) healing() (lines []string) {
 	return lines
 }
 
-// resuming undoes consumer pause.
+// resumeLines returns the script lines that resume a consumer's paused partitions.
 func (r *run) resuming(c *sim.Consumer) (lines []string) {
 	for _, p := range c.View().Partitions {
 		if p.Paused {

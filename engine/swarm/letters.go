@@ -13,7 +13,7 @@ import (
 	"partita/engine/protocol"
 )
 
-// given is a record that a share group has given up on.
+// abandonedRecord identifies a record that a share group has given up on.
 type given struct {
 	protocol.TopicPartition
 	group  string
@@ -24,8 +24,8 @@ func (g given) compare(o given) int {
 	return cmp.Or(cmp.Compare(g.group, o.group), cmp.Compare(g.String(), o.String()), cmp.Compare(g.offset, o.offset))
 }
 
-// drawLetters gives some seeds share groups that write dead letters. All else is drawn as if there were
-// none.
+// drawLetters configures dead letters for most seeds that have share groups. It uses its own random source, so the
+// rest of the plan does not change.
 func (r *run) drawLetters(chance *rand.Rand) {
 	if !r.plan.share || chance.Int64N(1000) >= 900 {
 		return
@@ -46,13 +46,13 @@ func (r *run) drawLetters(chance *rand.Rand) {
 	}
 }
 
-// noteLetters follows what share groups owe a letter for. What is given out again they have not given up
-// on: a new leader may know nothing of it.
+// noteLetters tracks the records for which a share group must write a dead letter. A record that is delivered
+// again needs none, because a new leader may not know that the group had given up on it.
 func (r *run) noteLetters(ev *protocol.Event) {
 	owes := false
 	switch ev.Kind {
 	case protocol.KindLeaderChanged:
-		if protocol.Election(ev.Aux) == protocol.ElectedLast { // a power cut may have taken letters with it
+		if protocol.Election(ev.Aux) == protocol.ElectedLast { // a power failure may have lost dead letters
 			r.owed = nil
 		}
 		return
@@ -66,7 +66,7 @@ func (r *run) noteLetters(ev *protocol.Event) {
 	case protocol.KindShareAcquired:
 	case protocol.KindDeadLetter:
 		if protocol.LetterFate(ev.Epoch) == protocol.LetterWritten {
-			return // see allLettered
+			return // checkDeadLetters verifies that the letter is in the log
 		}
 	default:
 		return
@@ -81,8 +81,8 @@ func (r *run) noteLetters(ev *protocol.Event) {
 	}
 }
 
-// allLettered says which record a share group has given up on without a letter, though nobody said so. It
-// looks only where nothing else may take records away.
+// checkDeadLetters returns an error if a share group has given up on a record without writing a dead letter or
+// reporting the failure. It skips runs in which records can disappear for other reasons.
 func (r *run) allLettered() error {
 	if len(r.owed) == 0 || !r.monitor.Promised || r.monitor.Unclean() {
 		return nil
@@ -105,7 +105,7 @@ func parsed(text string) int64 {
 	return n
 }
 
-// readLetters takes off what a partition has the letters of.
+// readLetters reads the dead letters in a partition, and removes their records from r.owed.
 func (r *run) readLetters(id protocol.TopicID, p protocol.Partition) {
 	e := r.world.Engine()
 	v, _ := e.Partition(id, p)

@@ -8,7 +8,7 @@ import (
 	"partita/engine"
 )
 
-// TestMutants plants one bug after another: each is found within some seeds.
+// TestMutants enables each planted bug in turn, and checks that one of the first 1000 seeds finds it.
 func TestMutants(t *testing.T) {
 	for n := 1; n <= engine.Bugs; n++ {
 		engine.Plant(n)
@@ -21,13 +21,13 @@ func TestMutants(t *testing.T) {
 			engine.Plant(0)
 			right := Run(seed, Options{})
 			engine.Plant(n)
-			if right.Err == nil { // it is the bug that was found
+			if right.Err == nil { // the seed passes without the bug, so the bug caused the failure
 				t.Logf("bug %d: seed %d: %.120v", n, seed, r.Err)
 				found = true
 			}
 		}
 		if !found {
-			t.Errorf("bug %d is not found", n)
+			t.Errorf("no seed finds bug %d of testdata/bugs.txt: add a fault or a check to the swarm that exposes it", n)
 		}
 	}
 	engine.Plant(0)

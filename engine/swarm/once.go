@@ -10,9 +10,9 @@ import (
 	"partita/engine/protocol"
 )
 
-// exactlyOnce compares what workers have read with what they have written: with
-// processing.guarantee=exactly_once each record once, else at least once. It looks only
-// where nothing else may take records or offsets away.
+// checkExactlyOnce compares the records that the workers have read with the records that they have written. Each
+// record must be written exactly once with processing.guarantee=exactly_once, and at least once otherwise. It
+// skips runs in which records or offsets can disappear for other reasons.
 func (r *run) exactlyOnce() error {
 	p := &r.plan
 	if r.works == "" || !r.monitor.Promised || r.monitor.Unclean() {
@@ -31,7 +31,7 @@ func (r *run) exactlyOnce() error {
 			v, _ := e.Partition(view.ID, i)
 			c, ok := e.Committed(g.ID, t.name, i)
 			if v.LogStart > 0 {
-				return nil // retention took some
+				return nil // retention has deleted records
 			}
 			if ok {
 				r.values(view.ID, i, c.Offset, once, read)
@@ -58,8 +58,8 @@ func (r *run) exactlyOnce() error {
 	return nil
 }
 
-// values counts the records of a partition up to an offset, without those that were
-// aborted if that is asked for.
+// countValues counts each record value in a partition up to an offset. If committed is true, it skips aborted
+// records.
 func (r *run) values(id protocol.TopicID, p protocol.Partition, to protocol.Offset, committed bool, count map[string]int) {
 	r.valuesFrom(id, p, 0, to, committed, count)
 }

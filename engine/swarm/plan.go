@@ -7,61 +7,60 @@ import (
 	"partita/engine/sim"
 )
 
-// plan is what a seed has drawn.
+// plan holds the random choices for one seed.
 type plan struct {
-	setup   []string // lines
-	actions int      // times that something goes wrong, at most
-	pauseMs int64    // between them, at most
-	calm    int64    // in thousandths of the times that something may go wrong
+	setup   []string // script lines that set up the run
+	actions int      // number of rounds in which a fault may be injected
+	pauseMs int64    // maximum time between two rounds
+	calm    int64    // probability of a round without a fault, in thousandths
 	brokers int64
 	topics  []topic
 	groups  []group
-	shares  []string // share groups
+	shares  []string // names of the share groups
 	outputs []string // topics that workers write to
 	txns    []string // transactional ids of producers
-	failing bool     // there are consumers that cannot process each record
+	failing bool     // some consumers fail on some records
 	features
 
 	stateReplicas int64 // replication factor of the share state topic
 }
 
-// features are what a seed draws on top of brokers, producers and consumers. A seed has
-// a few, so that it stays small enough to be read.
+// features are the optional parts of a run, in addition to brokers, producers and consumers. Each seed enables
+// only a few, so that its script stays short enough to read.
 type features struct {
-	unsynced bool // machines may lose power
-	guarded  bool // there is an authorizer, and rules come and go
+	unsynced bool // brokers can lose power, and with it their unflushed records
+	guarded  bool // an authorizer is enabled, and ACLs are added and removed
 	quotas   bool
-	txn      bool // producers with a transactional.id
-	worker   bool // consumers that write what they read
+	txn      bool // some producers have a transactional.id
+	worker   bool // some consumers write their input to an output topic
 	threads  bool
 	share    bool
-	clean    bool // compaction, retention and delete records take what groups have yet to read
-	renew    bool // topics are deleted and made again
-	tune     bool // settings are changed
-	meddle   bool // offsets of groups are reset and deleted, consumers seek
+	clean    bool // compaction, retention and DeleteRecords remove unread records
+	renew    bool // topics are deleted and recreated
+	tune     bool // settings are changed during the run
+	meddle   bool // group offsets are reset or deleted, and consumers seek
 	racks    bool
 }
 
-// topic is one that producers write to.
+// topic is a topic that the producers write to.
 type topic struct {
 	name     string
 	settings string
 }
 
-// group is one of consumers, and which of the protocols its members speak: classic,
-// consumer, or both.
+// group is a consumer group and the protocol of its members: "classic", "consumer" or "both".
 type group struct{ name, protocol string }
 
 func (r *run) below(n int64) int64             { return r.chance.Int64N(n) }
 func (r *run) chanceOf(thousandths int64) bool { return r.below(1000) < thousandths }
 
-// pick takes one of the words.
+// pick returns one of the words at random.
 func (r *run) pick(words ...string) string { return words[r.below(int64(len(words)))] }
 
-// one takes one of a list.
+// pickOne returns a random element of list.
 func one[T any](r *run, list []T) T { return list[r.below(int64(len(list)))] }
 
-// draw makes the world and the plan.
+// draw creates the world and the random plan for a seed.
 func (r *run) draw(seed uint64) {
 	p := &r.plan
 	p.actions, p.pauseMs, p.calm = 5+int(r.below(30)), 200+r.below(3_000), r.below(700)
@@ -103,7 +102,7 @@ func (r *run) draw(seed uint64) {
 		r.drawShares()
 	}
 	if p.guarded {
-		p.setup = append(p.setup, "user p0 alice") // the others stay User:ANONYMOUS
+		p.setup = append(p.setup, "user p0 alice") // all other clients stay User:ANONYMOUS
 	}
 	r.drawByHand(rand.New(rand.NewPCG(seed, 0xa551)))
 	r.drawFailing(rand.New(rand.NewPCG(seed, 0xdead)))
@@ -111,8 +110,8 @@ func (r *run) draw(seed uint64) {
 	r.drawShareFaults(rand.New(rand.NewPCG(seed, 0x932)))
 }
 
-// drawByHand gives some seeds consumers that read outside their group. All else is drawn as
-// if there were none.
+// drawByHand adds, for a tenth of the seeds, consumers that use assign(). It uses its own random source, so the
+// rest of the plan does not change.
 func (r *run) drawByHand(chance *rand.Rand) {
 	if chance.Int64N(1000) >= 100 {
 		return

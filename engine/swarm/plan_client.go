@@ -20,7 +20,8 @@ func (r *run) producer(name string) string {
 	return line
 }
 
-// keys: a topic that is compacted takes no records without one.
+// keys returns a random value for a producer's keys option. It avoids null keys if a topic may be compacted,
+// because such a topic rejects them.
 func (r *run) keys() string {
 	if r.plan.clean {
 		return r.pick("k1..k3", "k1..k9")
@@ -28,7 +29,7 @@ func (r *run) keys() string {
 	return r.pick("null", "k1..k3", "k1..k9")
 }
 
-// transactional is a producer that makes transactions.
+// transactionalProducer returns a script line that adds a transactional producer.
 func (r *run) transactional(name, id string) string {
 	line := "producer add " + name + " topic=" + r.there().name + " rate=" + itoa(1+r.below(60)) + "/s value=" + name + ":{n} keys=" + r.keys() +
 		" transactional.id=" + id + " transaction=" + r.pick("1", "5", "20", "200") + " transaction.timeout.ms=" + r.pick("2000", "10000", "30000")
@@ -62,13 +63,13 @@ func (r *run) consumer(name string) string {
 	return line
 }
 
-// threads are those of an application that processes elsewhere than it polls.
+// threadSettings returns random settings for a consumer that processes records in worker threads.
 func (r *run) threads() string {
 	return " commit=" + r.pick("auto", "after") + " threads=" + r.pick("2", "4") + " threads.order=" + r.pick("partition", "record") +
 		" threads.commit=" + r.pick("lowest", "lowest", "highest") + " process.spread=" + r.pick("0", "50", "300")
 }
 
-// member is about being one, in the protocol of the group.
+// memberSettings returns random group membership settings that fit the group's protocol.
 func (r *run) member(g group) (line string) {
 	protocol := g.protocol
 	if protocol == "both" {
@@ -95,7 +96,7 @@ func (r *run) member(g group) (line string) {
 	return line
 }
 
-// subscription is one topic or all of them.
+// subscription returns one random topic, or all topics separated by commas.
 func (r *run) subscription() string {
 	if r.chanceOf(600) {
 		var names []string
@@ -107,8 +108,8 @@ func (r *run) subscription() string {
 	return one(r, r.plan.topics).name
 }
 
-// worker is a consumer that writes what it reads to another topic. All workers of an
-// output are a group of their own and promise the same.
+// worker returns a script line that adds a consumer that writes its input to an output topic. All workers are in
+// one group and have the same processing.guarantee.
 func (r *run) worker(name, output string) string {
 	if r.works == "" {
 		r.works = " topics=" + r.subscription() + " auto.offset.reset=earliest processing.guarantee=" +
@@ -123,7 +124,7 @@ func (r *run) worker(name, output string) string {
 	return line
 }
 
-// sharer is a member of a share group.
+// shareConsumer returns a script line that adds a member of a share group.
 func (r *run) sharer(name string) string {
 	line := "share add " + name + " group=" + r.pick(r.plan.shares...) + " topics=" + r.subscription() + " process=" + r.pick("0", "1", "20", "200") + "ms" +
 		" max.poll.records=" + r.pick("1", "10", "500")

@@ -1,6 +1,6 @@
 package swarm
 
-// cluster draws the brokers and their settings.
+// cluster returns the script line that creates the brokers, with random settings.
 func (r *run) cluster() string {
 	p := &r.plan
 	line := "cluster brokers=" + itoa(p.brokers) + " latency=" + itoa(r.below(30)) + "ms"
@@ -28,7 +28,7 @@ func (r *run) cluster() string {
 	return line
 }
 
-// groupSettings are those of the coordinators of consumer and share groups.
+// groupSettings returns random coordinator settings for consumer groups and share groups.
 func (r *run) groupSettings() string {
 	text := " group.consumer.session.timeout.ms=" + r.pick("6000", "10000", "45000") +
 		" group.consumer.heartbeat.interval.ms=" + r.pick("500", "2000", "5000")
@@ -63,7 +63,7 @@ func (r *run) txnSettings() string {
 	return text
 }
 
-// replication is what a topic has of it, and what it asks of the ISR.
+// replication returns a random replication factor and ISR settings for a topic.
 func (r *run) replication() (text string) {
 	if r.plan.brokers == 1 {
 		return ""
@@ -79,8 +79,8 @@ func (r *run) replication() (text string) {
 	return text
 }
 
-// topicSettings are drawn so that retention rarely takes what a group has yet to read,
-// unless the seed is about that.
+// topicSettings returns random settings for a topic. Retention rarely deletes unread records, unless the seed has
+// the feature clean.
 func (r *run) topicSettings() string {
 	text := r.replication()
 	if r.chanceOf(300) || r.plan.clean {

@@ -12,7 +12,7 @@ import (
 	"testing"
 )
 
-// planted is what the engine has besides while bugs are in it.
+// planted is the source of a file that is added to package engine to switch the planted bugs on and off.
 const planted = `package engine
 
 import (
@@ -33,7 +33,7 @@ func Plant(n int) {
 const Bugs = %d
 `
 
-// plantedIn is the same for its log, and for clients.
+// plantedIn is the source of the file that adds the bug switch to the packages commitlog and client.
 const plantedIn = `package %s
 
 var planted int
@@ -41,8 +41,8 @@ var planted int
 func Plant(n int) { planted = n }
 `
 
-// TestPlantedBugsAreFound runs TestMutants with an engine that has the bugs of testdata/bugs.txt:
-// go test's -overlay puts other files in the place of its own.
+// TestPlantedBugsAreFound runs TestMutants against an engine that contains the bugs of testdata/bugs.txt. It swaps
+// in the patched files with go test -overlay.
 func TestPlantedBugsAreFound(t *testing.T) {
 	files, bugs := plant(t)
 	files["engine/planted.go"] = fmt.Sprintf(planted, bugs)
@@ -74,7 +74,8 @@ func TestPlantedBugsAreFound(t *testing.T) {
 	}
 }
 
-// plant gives the engine's files with all bugs in them, by name, and how many there are.
+// plant applies all patches of testdata/bugs.txt in memory. It returns the patched files by name, and the number
+// of bugs.
 func plant(t *testing.T) (files map[string]string, bugs int) {
 	text, err := os.ReadFile("testdata/bugs.txt")
 	if err != nil {
@@ -87,7 +88,7 @@ func plant(t *testing.T) (files map[string]string, bugs int) {
 			return
 		}
 		if n := strings.Count(files[name], from); n != 1 {
-			t.Fatalf("%s has this %d times: see testdata/bugs.txt\n%s", name, n, from)
+			t.Fatalf("%s contains this text %d times, want 1: update the patch in testdata/bugs.txt\n%s", name, n, from)
 		}
 		files[name] = strings.Replace(files[name], from, strings.ReplaceAll(to, "PLANTED", fmt.Sprintf("(planted == %d)", bugs)), 1)
 		from, to = "", ""

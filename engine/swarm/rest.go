@@ -9,19 +9,19 @@ import (
 	"partita/engine/protocol"
 )
 
-// unnoticed is what Settle says of partitions that no member knows of. With static
-// members it may stay so: a group leader that restarts is told to skip the assignment
-// (KIP-814), and takes for granted what it finds in the metadata then.
+// These are Settle's messages for a consumer with stale metadata. With static members that state can be permanent:
+// a restarted group leader is told to skip the assignment (KIP-814), and assumes that the assignment matches the
+// current metadata.
 const (
 	unnoticed = "does not know all partitions of its topics yet"
 	undeleted = "does not know yet that a topic is gone"
 )
 
-// restMs is how long the cluster may take, once clients have settled, to end what they
-// have left open: transactions run out, replicas catch up.
+// restMs is how long the cluster may take after the clients have settled, for open transactions to time out and
+// for replicas to catch up.
 const restMs = 200_000
 
-// liveness mends everything and waits for the end.
+// liveness ends all faults, waits until the world settles, and checks the final state.
 func (r *run) liveness() error {
 	for _, line := range r.calming() {
 		if err := r.do(line); err != nil && !refusable(line) && !strings.HasPrefix(line, "skew ") {
@@ -33,10 +33,10 @@ func (r *run) liveness() error {
 	}
 	for _, line := range r.healing() {
 		if err := r.do(line); err != nil && !refusable(line) && !strings.HasPrefix(line, "consumer ") {
-			return err // a consumer may have come to its own end meanwhile
+			return err // consumer lines may fail: the consumer may have ended by now
 		}
 	}
-	if r.plan.renew { // now that there is a controller again
+	if r.plan.renew { // recreate deleted topics, now that a controller is available
 		if err := r.advance(20_000); err != nil {
 			return err
 		}
@@ -89,9 +89,9 @@ func (r *run) liveness() error {
 	return r.exactlyOnce()
 }
 
-// settle waits for as long as something is processed: a consumer that asks for one record
-// at a time needs long for all of them. Once it waits in vain: a group that has refused a member
-// (GROUP_MAX_SIZE_REACHED) looks only after the rebalance timeout whether all others have joined.
+// settle calls Settle repeatedly while records are still processed, because a consumer that polls one record at a
+// time is slow. It allows one round without progress: after a group has rejected a member
+// (GROUP_MAX_SIZE_REACHED), it checks only at the rebalance timeout whether all others have joined.
 func (r *run) settle() (done bool, why string) {
 	for n, vain := 0, 0; n < 10 && vain < 2; n++ {
 		before := r.processed
@@ -105,8 +105,8 @@ func (r *run) settle() (done bool, why string) {
 	return done, why
 }
 
-// hanging: a coordinator has lost its log with the power of its machine, and a transaction
-// that was in it stays open for good.
+// hasHangingTxn reports whether a transaction stays open forever, because its coordinator lost its log in a power
+// failure.
 func (r *run) hanging() bool {
 	known := map[int64]bool{}
 	r.world.Engine().Transactions(func(v engine.TransactionView) bool {
@@ -123,8 +123,9 @@ func (r *run) hanging() bool {
 	}) != nil
 }
 
-// left: a consumer group has only members of the classic protocol, and may not go back to it. Kafka
-// 4.4 tells them of a new assignment, and nobody makes one until somebody else joins.
+// hasStuckConsumerGroup reports whether a KIP-848 group with only classic members is stuck in Assigning, because
+// it may not downgrade. Kafka 4.4 announces a new assignment to such members, but computes none until another
+// member joins.
 func (r *run) left() (found bool) {
 	r.world.Engine().Groups(func(g engine.GroupView) bool {
 		found = found || g.Kind == protocol.GroupConsumer && g.State == protocol.GroupAssigning &&
@@ -134,7 +135,7 @@ func (r *run) left() (found bool) {
 	return found
 }
 
-// atRest looks at a cluster in which nothing is left to happen.
+// checkAtRest checks the groups, transactions and replicas of a cluster that has settled.
 func (r *run) atRest() error {
 	for _, look := range [...]func() error{r.groupsRest, r.transactionsRest, r.replicasRest, r.sharesRest} {
 		if err := look(); err != nil {
@@ -170,7 +171,7 @@ func (r *run) transactionsRest() (err error) {
 		return err
 	}
 	return r.everywhere(func(t engine.TopicView, p protocol.Partition) error {
-		// A coordinator that has lost its log cannot end what was in it.
+		// After a power failure, a coordinator may have lost its log and cannot end its transactions.
 		if v, _ := r.world.Engine().Partition(t.ID, p); !r.plan.unsynced && v.LastStable < v.HighWatermark {
 			return errors.New("liveness: the last stable offset is " + itoa(int64(v.LastStable)) + ", the high watermark " + itoa(int64(v.HighWatermark)))
 		}
@@ -178,7 +179,7 @@ func (r *run) transactionsRest() (err error) {
 	})
 }
 
-// replicasRest: every replica is in the ISR and has everything.
+// checkReplicas checks that every partition has a leader, and that every replica is in the ISR and has caught up.
 func (r *run) replicasRest() error {
 	return r.everywhere(func(t engine.TopicView, p protocol.Partition) error {
 		v, _ := r.world.Engine().Partition(t.ID, p)
@@ -194,7 +195,7 @@ func (r *run) replicasRest() error {
 	})
 }
 
-// everywhere looks at each partition up to the first that is not right.
+// checkEachPartition calls look for each partition. It returns the first error, with the partition's name added.
 func (r *run) everywhere(look func(t engine.TopicView, p protocol.Partition) error) (err error) {
 	r.world.Engine().Topics(func(t engine.TopicView) bool {
 		for p := range protocol.Partition(t.Partitions) {

@@ -15,27 +15,27 @@ import (
 	"partita/engine/sim"
 )
 
-// Options say what to do beside running.
+// Options configures the optional output and the start date of a run.
 type Options struct {
-	Note  func(at protocol.Time, text string) // gets a sentence for each thing worth telling
-	Event func(*protocol.Event)               // gets each event of the cluster, lent
-	Keep  bool                                // Result.Script
-	Date  string                              // when the world begins, as cluster date= has it; empty: in 1970
+	Note  func(at protocol.Time, text string) // receives each script line and each sentence about the run
+	Event func(*protocol.Event)               // receives each cluster event, valid only during the call
+	Keep  bool                                // store the script lines in Result.Script
+	Date  string                              // start date, in the format of "cluster date="; empty means 1970
 }
 
-// Result is what came of one seed.
+// Result is the outcome of one seed.
 type Result struct {
 	Seed    uint64
-	Digest  uint64   // of all events
-	Events  int64    // facts of the cluster
-	Records int64    // produced
-	Steps   int64    // things done in the world
-	Script  []string // the whole run as lines
+	Digest  uint64   // digest of all events
+	Events  int64    // number of cluster events
+	Records int64    // number of records produced
+	Steps   int64    // number of steps that the world ran
+	Script  []string // the whole run as script lines, if Options.Keep is set
 	Excused map[string]int64
-	Err     error // what went wrong; nil if nothing did
+	Err     error // the first failure, or nil
 }
 
-// run is one seed at work.
+// run holds the state of one seed while it runs.
 type run struct {
 	Options
 	result    Result
@@ -44,13 +44,13 @@ type run struct {
 	runner    script.Runner
 	monitor   *sim.Monitor
 	plan      plan
-	static    bool   // a consumer has a group.instance.id
-	works     string // what all workers have in common
+	static    bool   // some consumer has a group.instance.id
+	works     string // the settings that all workers share
 	workers   group
-	every     int   // pieces of work between two checks
-	processed int64 // records, by consumers
+	every     int   // units of work between two invariant checks
+	processed int64 // number of records that consumers have processed
 	at        protocol.Time
-	owed      map[given]bool // records that need a dead letter; nil: nobody counts them
+	owed      map[given]bool // records that need a dead letter; nil if not tracked
 	shares    *shareWatch    // nil if the seed has no share groups
 }
 
@@ -92,7 +92,8 @@ func Run(seed uint64, o Options) Result {
 	return r.result
 }
 
-// whole is both phases. A panic is an error like any other: it has a seed.
+// runPhases runs the safety phase and then the liveness phase. It returns a panic as an error, so that the failure
+// is reported with its seed.
 func (r *run) whole() (err error) {
 	defer func() {
 		if p := recover(); p != nil {
@@ -108,7 +109,7 @@ func (r *run) whole() (err error) {
 	return err
 }
 
-// do runs a line.
+// runLine runs one script line, and stores it if Options.Keep is set.
 func (r *run) do(line string) error {
 	now := r.world.Now()
 	if r.Note != nil {
@@ -127,10 +128,11 @@ func (r *run) do(line string) error {
 	return nil
 }
 
-// stepsMost is far more than happens between two troubles.
+// stepsMost is the number of steps between two faults above which a run counts as a livelock. A normal run needs
+// far fewer.
 const stepsMost = 300_000
 
-// advance lets time pass, and checks.
+// advance runs the world for ms milliseconds, and checks the invariants regularly.
 func (r *run) advance(ms int64) error {
 	to, from := r.world.Now().Plus(protocol.Time(ms)), r.world.Steps()
 	for {
@@ -158,7 +160,7 @@ func (r *run) check() error {
 	return r.monitor.Look()
 }
 
-// safety lets things go wrong.
+// safety runs the setup, then injects random faults and checks the invariants.
 func (r *run) safety() error {
 	for _, line := range r.plan.setup {
 		if err := r.do(line); err != nil {
@@ -181,7 +183,8 @@ func (r *run) safety() error {
 	return nil
 }
 
-// refusable lines are drawn without looking whether the broker can do that now.
+// refusable reports whether a script line is allowed to fail. Such lines are generated without checking that they
+// are possible in the current state.
 func refusable(line string) bool {
 	noun, _, _ := strings.Cut(line, " ")
 	switch noun {

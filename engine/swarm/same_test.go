@@ -10,8 +10,7 @@ import (
 	"testing"
 )
 
-// TestSameInWebAssembly runs seeds as a js/wasm program too, and compares all that
-// happened.
+// TestSameInWebAssembly checks that the same seeds give the same traces natively and as a js/wasm program.
 func TestSameInWebAssembly(t *testing.T) {
 	root, err := exec.Command("go", "env", "GOROOT").Output()
 	if err != nil {
@@ -19,7 +18,7 @@ func TestSameInWebAssembly(t *testing.T) {
 	}
 	runner := filepath.Join(strings.TrimSpace(string(root)), "lib", "wasm", "go_js_wasm_exec")
 	cmd := exec.Command("go", "test", "-count=1", "-run=^TestTraces$", "-v", "-exec="+runner, ".")
-	// Arguments and environment share 12 kB there, so only what matters goes along.
+	// In js/wasm, the arguments and the environment share 12 kB, so pass only the necessary variables.
 	for _, name := range []string{"PATH", "HOME", "GOCACHE", "GOFLAGS", "GOMODCACHE", "GOPROXY", "TMPDIR"} {
 		if value, ok := os.LookupEnv(name); ok {
 			cmd.Env = append(cmd.Env, name+"="+value)
@@ -39,11 +38,11 @@ func TestSameInWebAssembly(t *testing.T) {
 	n := 0
 	for want := range strings.Lines(traces()) {
 		if n == len(got) || got[n] != want {
-			t.Fatalf("after %d lines that are the same, natively:\n%sas WebAssembly:\n%s", n, want, strings.Join(got[n:min(n+1, len(got))], ""))
+			t.Fatalf("the traces differ after %d equal lines; native:\n%sWebAssembly:\n%s", n, want, strings.Join(got[n:min(n+1, len(got))], ""))
 		}
 		n++
 	}
 	if n != len(got) || n < 1000 {
-		t.Fatalf("%d lines natively, %d as WebAssembly", n, len(got))
+		t.Fatalf("got %d trace lines natively and %d in WebAssembly, want the same number and at least 1000", n, len(got))
 	}
 }

@@ -11,17 +11,17 @@ import (
 	"partita/engine/sim"
 )
 
-// shareWatch checks two promises of share groups. A record is not delivered again after its
-// acknowledgement was confirmed, and a group reads every partition to its end once the faults are over.
+// shareWatch checks two guarantees of share groups. A record is not delivered again after its acknowledgement was
+// confirmed. A group reads every partition to its end once the faults are over.
 type shareWatch struct {
-	aim       *rand.Rand         // draws faults for the share coordinator; nil if the seed has none
-	log       protocol.Partition // the partition of the share state topic that the faults aim at
-	behind    bool               // the last fault has hit the followers of that partition
-	minISR    int64              // how many brokers must have a write to the share state topic before it is confirmed
+	aim       *rand.Rand         // random source for share coordinator faults; nil if the seed has none
+	log       protocol.Partition // the partition of the share state topic that the faults target
+	behind    bool               // the last fault hit the followers of the targeted partition
+	minISR    int64              // replicas needed to confirm a write to the share state topic
 	confirmed map[sharedRecord]bool
-	delivered map[partitionID]protocol.Offset // the end of the records that any group has acquired
-	truncated map[partitionID]protocol.Offset // a leader lacked delivered records: offsets from here on are used twice
-	crashed   map[int64]bool                  // by broker id
+	delivered map[partitionID]protocol.Offset // end offset of the records that any group has acquired
+	truncated map[partitionID]protocol.Offset // first offset that is reused, because a new leader lacked delivered records
+	crashed   map[int64]bool                  // ids of the brokers that have crashed
 	powerLost bool
 	err       error
 }
@@ -37,8 +37,8 @@ type sharedRecord struct {
 	offset protocol.Offset
 }
 
-// drawShareFaults makes most seeds with share groups aim faults at the share coordinator and at the
-// leader of a shared partition. Random faults rarely hit both brokers within the time that a write takes.
+// drawShareFaults adds, for most seeds with share groups, targeted faults of the share coordinator and of a
+// partition's leader. Random faults rarely hit both brokers during a single write.
 func (r *run) drawShareFaults(chance *rand.Rand) {
 	p := &r.plan
 	if !p.share {
@@ -58,8 +58,8 @@ func (r *run) drawShareFaults(chance *rand.Rand) {
 		"share add steady group="+p.shares[0]+" topics="+p.topics[0].name+" process=1ms")
 }
 
-// shareTrouble draws one fault for a share coordinator, or ends such faults. When the coordinator's
-// followers have fallen behind, the coordinator usually crashes next.
+// shareTrouble returns script lines that inject one fault into a share coordinator, or end such faults. When the
+// coordinator's followers have fallen behind, the next fault usually crashes the coordinator.
 func (r *run) shareTrouble() (lines []string) {
 	s := r.shares
 	if s == nil || s.aim == nil {
@@ -121,7 +121,8 @@ func (s *shareWatch) noteFact(c *sim.Consumer, f *client.Fact) {
 	}
 }
 
-// noteEvent compares each delivery with the confirmed acknowledgements, and notes the losses that Kafka permits.
+// noteEvent fails the run if a record is delivered again after a confirmed acknowledgement. It also tracks the
+// data losses that excuse a redelivery in Kafka.
 func (s *shareWatch) noteEvent(w *sim.World, ev *protocol.Event) {
 	at := partitionID{ev.Topic, ev.Partition}
 	switch ev.Kind {
@@ -135,7 +136,7 @@ func (s *shareWatch) noteEvent(w *sim.World, ev *protocol.Event) {
 		if from, before := s.truncated[at]; ev.End < s.delivered[at] && (!before || ev.End < from) {
 			s.truncated[at] = ev.End
 		}
-	case protocol.KindGroupDeleted: // The group coordinator has lost the group, which begins again.
+	case protocol.KindGroupDeleted: // the group coordinator lost the group, which starts from scratch
 		maps.DeleteFunc(s.confirmed, func(r sharedRecord, _ bool) bool { return r.group == string(ev.Bytes) })
 	case protocol.KindShareAcquired:
 		s.delivered[at] = max(s.delivered[at], ev.End)
@@ -159,8 +160,8 @@ func (at partitionID) name(w *sim.World) string {
 	return protocol.TopicPartition{Topic: w.Engine().TopicName(at.topic), Partition: at.index}.String()
 }
 
-// sharesRest reports a partition that a share group has not read to its end. It also finds a partition that
-// no member has ever fetched, which Settle does not wait for.
+// checkShareGroups returns an error if a share group has not read a partition to its end. Unlike Settle, it also
+// finds a partition that no member has ever fetched.
 func (r *run) sharesRest() error {
 	e := r.world.Engine()
 	for _, name := range r.plan.shares {

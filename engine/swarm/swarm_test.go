@@ -14,13 +14,14 @@ import (
 	"partita/engine/statetest"
 )
 
-// TestMain lets the collector wait: each seed leaves all it had behind.
+// TestMain makes garbage collection less frequent, because each seed turns all its memory into garbage.
 func TestMain(m *testing.M) {
 	debug.SetGCPercent(1000)
 	os.Exit(m.Run())
 }
 
-// number reads a number from the environment.
+// envNumber returns the number in an environment variable. It returns the second argument if the variable holds no
+// number.
 func number(name string, or uint64) uint64 {
 	if n, err := strconv.ParseUint(os.Getenv(name), 10, 64); err == nil {
 		return n
@@ -28,7 +29,7 @@ func number(name string, or uint64) uint64 {
 	return or
 }
 
-// TestSeeds runs seeds: PARTITA_SEEDS of them, from PARTITA_FROM on.
+// TestSeeds runs PARTITA_SEEDS seeds (200 by default), starting at PARTITA_FROM.
 func TestSeeds(t *testing.T) {
 	from, seeds := number("PARTITA_FROM", 1), number("PARTITA_SEEDS", statetest.Runs(200))
 	var steps, events, records int64
@@ -36,13 +37,13 @@ func TestSeeds(t *testing.T) {
 		got := Run(seed, Options{})
 		steps, events, records = steps+got.Steps, events+got.Events, records+got.Records
 		if got.Err != nil {
-			t.Errorf("seed %d: %v\n\tgo run ./cmd/partita trace --seed %d", seed, got.Err, seed)
+			t.Errorf("seed %d: %v\n\tto see the run: go run ./cmd/partita trace --seed %d", seed, got.Err, seed)
 		}
 	}
 	t.Logf("%d seeds: %d steps, %d events, %d records", seeds, steps, events, records)
 }
 
-// TestSeedsThatFoundFaults runs seeds beyond the first 200 that have failed.
+// TestSeedsThatFoundFaults runs the seeds above 200 that have found a bug in the past.
 func TestSeedsThatFoundFaults(t *testing.T) {
 	for _, c := range []struct {
 		seed  uint64
@@ -52,12 +53,12 @@ func TestSeedsThatFoundFaults(t *testing.T) {
 		{838, "the ledger applied a late report of a commit to the next transaction"},
 	} {
 		if err := Run(c.seed, Options{}).Err; err != nil {
-			t.Errorf("seed %d: %v; earlier %s", c.seed, err, c.fault)
+			t.Errorf("seed %d: %v; the bug that this seed found earlier: %s", c.seed, err, c.fault)
 		}
 	}
 }
 
-// TestSwarmMeetsEveryFault: a line that breaks something is drawn by some seed, and does so.
+// TestSwarmMeetsEveryFault checks that each fault in script.Faults is successfully injected by some seed.
 func TestSwarmMeetsEveryFault(t *testing.T) {
 	verb := func(line string) string {
 		noun, rest, _ := strings.Cut(line, " ")
@@ -70,41 +71,40 @@ func TestSwarmMeetsEveryFault(t *testing.T) {
 	}
 	for seed := uint64(1); seed <= 200 && len(left) > 0; seed++ {
 		for _, line := range Run(seed, Options{Keep: true}).Script {
-			if !strings.Contains(line, " 0") { // that is how some of them end
+			if !strings.Contains(line, " 0") { // a line with a zero value ends a fault, so it does not count
 				delete(left, verb(line))
 			}
 		}
 	}
 	for fault := range left {
-		t.Errorf("no seed meets %s: add it to trouble.go", fault)
+		t.Errorf("no seed injects the fault %s: add it to trouble.go", fault)
 	}
 }
 
-// TestSameSeedSameRun runs some seeds twice, once with everything written down: neither
-// looking nor anything left over from another run makes a difference.
+// TestSameSeedSameRun checks that a seed gives the same run twice. Neither recording the script nor state left
+// from an earlier run may change the result.
 func TestSameSeedSameRun(t *testing.T) {
 	for seed := uint64(1); seed <= statetest.Runs(20); seed++ {
 		a := Run(seed, Options{})
 		b := Run(seed, Options{Keep: true})
 		if a.Digest != b.Digest || a.Steps != b.Steps || a.Events != b.Events {
-			t.Errorf("seed %d: digest %x and %x", seed, a.Digest, b.Digest)
+			t.Errorf("seed %d: two runs differ in steps, events or digest (%x and %x)", seed, a.Digest, b.Digest)
 		}
 	}
 }
 
-// TestEveryDateIsAlike runs some seeds in 1970 and in another year: only what is written as a
-// date may tell the two from each other.
+// TestEveryDateIsAlike checks that a seed gives the same numbers of steps, events and records in 1970 and in 2026.
+// The start date may affect only timestamps.
 func TestEveryDateIsAlike(t *testing.T) {
 	for seed := uint64(1); seed <= statetest.Runs(20); seed++ {
 		a, b := Run(seed, Options{}), Run(seed, Options{Date: "2026-12-18T09:30"})
 		if a.Steps != b.Steps || a.Events != b.Events || a.Records != b.Records || b.Err != nil {
-			t.Errorf("seed %d: %d steps, %d events and %d records; in 2026 %d, %d and %d: %v", seed, a.Steps, a.Events, a.Records, b.Steps, b.Events, b.Records, b.Err)
+			t.Errorf("seed %d: got %d steps, %d events and %d records in 1970, but %d, %d and %d in 2026 (error: %v)", seed, a.Steps, a.Events, a.Records, b.Steps, b.Events, b.Records, b.Err)
 		}
 	}
 }
 
-// traces is all that happened in some runs: each event of the first few seeds, and of
-// the others a number that stands for all of them.
+// traces returns a text log of 40 seeds: the digest of each seed, and every event of the first six.
 func traces() string {
 	var b strings.Builder
 	for seed := uint64(1); seed <= 40; seed++ {
@@ -125,7 +125,7 @@ func traces() string {
 	return b.String()
 }
 
-// BenchmarkSwarm runs one seed after another.
+// BenchmarkSwarm measures the steps per second over consecutive seeds.
 func BenchmarkSwarm(b *testing.B) {
 	steps, seed := int64(0), uint64(0)
 	for b.Loop() {

@@ -5,5 +5,6 @@ import (
 	"testing"
 )
 
-// TestTraces prints the traces, for the native test that compares them.
+// TestTraces prints the traces in WebAssembly, so that TestSameInWebAssembly can compare them with the native
+// traces.
 func TestTraces(*testing.T) { fmt.Print(traces()) }

@@ -10,7 +10,7 @@ import (
 	"partita/engine/sim"
 )
 
-// trouble draws what goes wrong next: lines, none when it stays calm.
+// trouble returns the script lines of the next random fault, or nil for a round without a fault.
 func (r *run) trouble() []string {
 	if r.chanceOf(r.plan.calm) {
 		return nil
@@ -33,7 +33,7 @@ func (r *run) trouble() []string {
 	return r.featureTrouble()
 }
 
-// missing lists the topics that are deleted.
+// deletedTopics returns the topics of the plan that currently do not exist.
 func (r *run) missing() (list []topic) {
 	for _, t := range r.plan.topics {
 		if _, ok := r.world.Engine().Topic(t.name); !ok {
@@ -43,7 +43,7 @@ func (r *run) missing() (list []topic) {
 	return list
 }
 
-// there is a topic that is not deleted: trouble sees to it that there is one.
+// existingTopic returns a random topic that is not deleted. trouble ensures that at least one exists.
 func (r *run) there() topic {
 	for {
 		t := one(r, r.plan.topics)
@@ -55,7 +55,7 @@ func (r *run) there() topic {
 
 func createLine(t topic) string { return "topic create " + t.name + t.settings }
 
-// linkTrouble is about what joins a client to the brokers.
+// linkTrouble returns a script line that adds or ends a network fault or clock skew of a random client.
 func (r *run) linkTrouble() string {
 	client := r.client()
 	at := client
@@ -81,7 +81,7 @@ func (r *run) linkTrouble() string {
 	return "link cut " + at + r.pick("", " direction=out", " direction=in")
 }
 
-// client names a consumer or a producer; there is always one of these.
+// client returns the name of a random consumer or producer. At least one always exists.
 func (r *run) client() string {
 	consumers, producers := r.world.Consumers(), r.world.Producers()
 	if len(consumers) > 0 && (r.chanceOf(500) || len(producers) == 0) {
@@ -92,7 +92,7 @@ func (r *run) client() string {
 
 func (r *run) broker() string { return itoa(int64(protocol.FirstBroker) + r.below(r.plan.brokers)) }
 
-// brokerTrouble is about a broker, or what joins two of them.
+// brokerTrouble returns script lines for a random fault of a broker, or of the network between two brokers.
 func (r *run) brokerTrouble() []string {
 	id := r.broker()
 	switch r.below(16) {
@@ -116,16 +116,16 @@ func (r *run) brokerTrouble() []string {
 	return []string{onBroker(line, id)}
 }
 
-// brokerFaults are those of the table that befall a broker, as trouble draws them.
+// brokerFaults holds the entries of script.Faults that affect a broker.
 var brokerFaults = slices.DeleteFunc(slices.Clone(script.Faults[:]), func(f script.Fault) bool { return !strings.HasPrefix(f.Line, "broker ") })
 
-// ending are the lines that end a fault of a broker.
+// endingLines returns the script lines that end the fault f on the broker id.
 func ending(f script.Fault, id string) []string { return strings.Split(onBroker(f.Ends, id), "\n") }
 
-// onBroker gives lines of the table another broker.
+// onBroker replaces the example broker 102 in lines from script.Faults with id.
 func onBroker(lines, id string) string { return strings.ReplaceAll(lines, " 102", " "+id) }
 
-// reassignment moves a partition, of a topic or now and then of the cluster's own.
+// reassignment returns a script line that reassigns a random partition, sometimes of an internal topic.
 func (r *run) reassignment() string {
 	t := one(r, r.plan.topics)
 	name := t.name
@@ -148,14 +148,14 @@ func (r *run) reassignment() string {
 	return "reassign " + at + " " + list[1:]
 }
 
-// grown names a topic and a partition count that is larger than now.
+// grownTopic returns the name of a random topic and a partition count above its current count.
 func (r *run) grown() string {
 	name := r.there().name
 	t, _ := r.world.Engine().Topic(name)
 	return name + " " + itoa(int64(t.Partitions)+1+r.below(2))
 }
 
-// consumerTrouble is about what runs in a group, whatever its kind.
+// consumerTrouble returns a script line that adds a consumer, or changes the state of a random consumer.
 func (r *run) consumerTrouble() []string {
 	list := r.world.Consumers()
 	if len(list) == 0 || r.below(8) == 0 && len(list) < 10 {
@@ -174,7 +174,7 @@ func (r *run) consumerTrouble() []string {
 	return []string{line + " " + c.Name}
 }
 
-// another is one more consumer, of any kind that the seed has.
+// anotherConsumer returns a script line that adds a consumer of any kind that the seed uses.
 func (r *run) another(name string) string {
 	switch n := r.below(10); {
 	case n < 3 && r.plan.worker:
@@ -188,7 +188,7 @@ func (r *run) another(name string) string {
 func (r *run) producerTrouble() []string {
 	list := r.world.Producers()
 	if r.plan.txn && len(list) < 8 && (len(list) == 0 || r.chanceOf(250)) {
-		// The same transactional.id once more: whoever has it now is a zombie from now on.
+		// Reuse a transactional.id, which turns its current producer into a zombie.
 		return []string{r.transactional("z"+itoa(int64(r.world.Now())), r.pick(r.plan.txns...))}
 	}
 	if len(list) == 0 {

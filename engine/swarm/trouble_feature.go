@@ -5,7 +5,8 @@ import (
 	"partita/engine/sim"
 )
 
-// featureTrouble draws from what only this seed has; nothing when it has none of it.
+// featureTrouble returns a random fault for one of the seed's optional features, or nil if no such feature is
+// enabled.
 func (r *run) featureTrouble() []string {
 	var draws []func() string
 	add := func(has bool, draw func() string) {
@@ -29,7 +30,7 @@ func (r *run) featureTrouble() []string {
 	return nil
 }
 
-// ruleTrouble changes who may do what.
+// ruleTrouble returns a script line that adds or removes ACLs.
 func (r *run) ruleTrouble() string {
 	who := r.pick("alice", "ANONYMOUS", "ANONYMOUS")
 	switch r.below(6) {
@@ -53,7 +54,7 @@ func (r *run) quotaTrouble() string {
 	return "quota " + r.client() + " " + limit
 }
 
-// cleanTrouble takes records away, or gives the cleaner something to do.
+// cleanTrouble returns a script line that deletes records, or sends a tombstone for the log cleaner.
 func (r *run) cleanTrouble() string {
 	name, p := r.somewhere()
 	v, _ := r.world.Engine().Partition(r.id(name), p)
@@ -72,17 +73,17 @@ func (r *run) id(name string) protocol.TopicID {
 	return t.ID
 }
 
-// somewhere is a partition of a topic that is there.
+// randomPartition returns a random partition of an existing topic.
 func (r *run) somewhere() (string, protocol.Partition) {
 	name := r.there().name
 	t, _ := r.world.Engine().Topic(name)
 	return name, protocol.Partition(r.below(int64(t.Partitions)))
 }
 
-// renewTrouble deletes a topic. It comes again, sometimes.
+// renewTrouble returns a script line that deletes a topic. trouble may recreate the topic later.
 func (r *run) renewTrouble() string { return "topic delete " + r.there().name }
 
-// settingTrouble changes settings while everything runs.
+// settingTrouble returns a script line that changes a broker or topic setting during the run.
 func (r *run) settingTrouble() string {
 	if r.chanceOf(300) {
 		return "broker config all " + r.pick("log.cleaner.backoff.ms=500", "log.cleaner.backoff.ms=", "message.max.bytes=300", "message.max.bytes=",
@@ -93,7 +94,8 @@ func (r *run) settingTrouble() string {
 		"unclean.leader.election.enable=true", "unclean.leader.election.enable=", "min.insync.replicas=1", "segment.ms=1000", "flush.messages=1")
 }
 
-// meddleTrouble is what people do to the offsets of groups.
+// meddleTrouble returns a script line for a manual change: it resets or deletes a group's offsets, or makes a
+// consumer commit, pause, resume or seek.
 func (r *run) meddleTrouble() string {
 	name, p := r.somewhere()
 	at := protocol.TopicPartition{Topic: name, Partition: p}.String()
