@@ -2,13 +2,14 @@ package table
 
 import "strings"
 
-// formulas are the characters by which spreadsheets tell a formula from text, also the wide ones of
-// East Asian keyboards. An apostrophe is doubled, so that the one added here can be told.
+// formulas holds the first characters that make a spreadsheet treat a cell as a formula, including their
+// full-width East Asian forms. The apostrophe is included so that it is doubled, which keeps the escaping
+// reversible.
 const formulas = "=+-@\t\r\uff1d\uff0b\uff0d\uff20'"
 
-// AppendCell appends text that somebody chose, a key or a name, as a cell of a file with commas or tabs
-// between its columns (RFC 4180). Spreadsheets run what begins like a formula, so an apostrophe comes
-// before it, which they take for text. What holds a separator stands in quotes, and so does an empty text.
+// AppendCell appends untrusted text, such as a key or a name, as a CSV or TSV cell (RFC 4180). Text that begins
+// like a formula gets a leading apostrophe, so that spreadsheets do not run it. Text that is empty or contains a
+// separator or a quote is quoted.
 func AppendCell(dst []byte, text string) []byte {
 	begin := ""
 	if strings.IndexAny(text, formulas) == 0 {

@@ -2,7 +2,7 @@ package table
 
 import "testing"
 
-// TestCells: no cell of a file begins a formula, or another cell.
+// TestCells checks that the text of a cell can neither start a formula nor spill into another cell.
 func TestCells(t *testing.T) {
 	for text, want := range map[string]string{
 		"truck-7":             "truck-7",
@@ -23,7 +23,7 @@ func TestCells(t *testing.T) {
 		`"`:                   `""""`,
 	} {
 		if got := string(AppendCell(nil, text)); got != want {
-			t.Errorf("%q becomes %s, want %s", text, got, want)
+			t.Errorf("AppendCell(%q) = %s, want %s", text, got, want)
 		}
 	}
 }

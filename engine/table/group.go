@@ -8,34 +8,35 @@ import (
 	"partita/engine/protocol"
 )
 
-// Group is what a coordinator tells of a group.
+// Group is a coordinator's description of a group.
 type Group struct {
 	Name, State, Assignor string
 	Type                  string // Classic, Consumer or Share
-	Coordinator           int32  // the broker
-	Address               string // where that is: host:port
-	Epoch, Target         int32  // -1: a classic group tells none
+	Coordinator           int32  // the coordinator's broker id
+	Address               string // the coordinator's host:port
+	Epoch, Target         int32  // group epoch and target assignment epoch; -1 for a classic group
 	Members               []Member
 }
 
 // Member is one member of a Group.
 type Member struct {
 	ID, Instance, Client string
-	Host                 string // as Java writes it: /127.0.0.1
-	Epoch                int32  // -1: none
+	Host                 string // in Java's format: /127.0.0.1
+	Epoch                int32  // the member epoch; -1 if the member has none
 	Now, Next            []protocol.TopicPartition
-	Topics               []string // the subscription
+	Topics               []string // the subscribed topics
 	Regex, Rack          string   // empty in a classic group
-	Upgraded             string   // true or false in a consumer group
+	Upgraded             string   // "true" if the member uses KIP-848, else "false"; only in a consumer group
 }
 
-// Offset is where a group stands in a partition; -1 stands for what nobody knows.
+// Offset holds a group's committed offset and the log end offset of one partition. -1 means unknown.
 type Offset struct {
-	Epoch          int32 // of the leader, when it was committed
+	Epoch          int32 // the leader epoch of the committed offset
 	Committed, End int64
 }
 
-// Stands says what is not as usual with a group; kind is Consumer or Share.
+// StateWarning returns the lines that Kafka's tools print for an empty or rebalancing group, and nil for any other
+// state. kind is "Consumer" or "Share".
 func (g *Group) Stands(kind string) []string {
 	switch g.State {
 	case "Empty":
@@ -46,12 +47,12 @@ func (g *Group) Stands(kind string) []string {
 	return nil
 }
 
-// At is the coordinator as the tools write it.
+// CoordinatorCell returns the coordinator's address and id in the format of Kafka's tools.
 func (g *Group) At() string {
 	return g.Address + "  (" + strconv.Itoa(int(g.Coordinator)) + ")"
 }
 
-// Describe is the table of kafka-consumer-groups --describe --state.
+// Describe returns the lines that kafka-consumer-groups --describe --state prints.
 func (g *Group) Describe(verbose bool) []string {
 	t := &table{}
 	t.column("GROUP", 15)
@@ -71,7 +72,8 @@ func (g *Group) Describe(verbose bool) []string {
 	return t.lines()
 }
 
-// Who is the table of --describe --members; with verbose it says what each has and is to have.
+// DescribeMembers returns the lines that kafka-consumer-groups --describe --members prints. verbose adds each
+// member's current and target assignment.
 func (g *Group) Who(verbose bool) []string {
 	static, classic, modern := false, false, false
 	for i := range g.Members {
@@ -114,7 +116,7 @@ func (g *Group) Who(verbose bool) []string {
 	return t.lines()
 }
 
-// Assignment writes partitions, which are in order, as orders:0,1;notes:0, and - for none.
+// Assignment formats sorted partitions as "orders:0,1;notes:0". It returns "-" for an empty list.
 func Assignment(list []protocol.TopicPartition) string {
 	text := ""
 	for i := range list {
@@ -127,9 +129,9 @@ func Assignment(list []protocol.TopicPartition) string {
 	return orDash(strings.TrimPrefix(text, ";"))
 }
 
-// Offsets is the table of --describe: the partitions of each member, of those with most first, then
-// what is committed and nobody has. Of asks for a partition; committed are those with an offset, by
-// topic and partition. Nil: there are no rows.
+// Offsets returns the lines that kafka-consumer-groups --describe prints, or nil if the table has no rows. Members
+// with the most partitions come first, and unassigned partitions last. committed lists the partitions that have a
+// committed offset, sorted by topic and partition. of returns the offsets of one partition.
 func (g *Group) Offsets(committed []protocol.TopicPartition, of func(protocol.TopicPartition) Offset, verbose bool) []string {
 	t := &table{}
 	t.column("GROUP", 15)
@@ -175,7 +177,7 @@ func (g *Group) Offsets(committed []protocol.TopicPartition, of func(protocol.To
 	return t.lines()
 }
 
-// byPartitions is the order of the members by how many partitions they have, most first.
+// byPartitions returns the indexes of the members, sorted by their number of partitions, most first.
 func (g *Group) byPartitions() []int {
 	order := make([]int, len(g.Members))
 	for i := range order {
@@ -188,12 +190,12 @@ func (g *Group) byPartitions() []int {
 	return order
 }
 
-// Sort orders partitions by topic and number.
+// Sort sorts partitions by topic and partition number.
 func Sort(list []protocol.TopicPartition) {
 	lists.SortBy(len(list), func(i, j int) bool { return Before(&list[i], &list[j]) }, func(i, j int) { list[i], list[j] = list[j], list[i] })
 }
 
-// Before is that order.
+// Before reports whether a sorts before b, by topic and partition number.
 func Before(a, b *protocol.TopicPartition) bool {
 	return a.Topic < b.Topic || a.Topic == b.Topic && a.Partition < b.Partition
 }

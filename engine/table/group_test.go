@@ -7,8 +7,8 @@ import (
 	"partita/engine/protocol"
 )
 
-// TestGroupInRebalance: a group that rebalances is told with a warning, and with what its members
-// still have; each table has Kafka's columns.
+// TestGroupInRebalance checks the output for a rebalancing group: a warning, the members' current partitions, and
+// the same columns as in Kafka's tool.
 func TestGroupInRebalance(t *testing.T) {
 	orders := func(p protocol.Partition) protocol.TopicPartition {
 		return protocol.TopicPartition{Topic: "orders", Partition: p}
@@ -40,10 +40,10 @@ func TestGroupInRebalance(t *testing.T) {
 	}
 }
 
-// TestColumns: as wide as the widest cell, and at least as the tool has it.
+// TestColumns checks that a column is as wide as its widest cell, and at least as wide as its minimum.
 func TestColumns(t *testing.T) {
 	got := strings.Join(Columns([]string{"A", "B", "C", "größer", "2", "3"}, 3, 4, 2), "\n")
 	if want := "A      B  C\ngrößer 2  3"; got != want {
-		t.Errorf("%q, want %q", got, want)
+		t.Errorf("got %q, want %q", got, want)
 	}
 }

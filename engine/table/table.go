@@ -1,5 +1,5 @@
-// Package table writes what Kafka's command line tools write, column for column: for the console
-// of a page and for the program alike.
+// Package table formats output exactly like Kafka's command line tools. The page's console and the command line
+// program both use it.
 package table
 
 import (
@@ -8,8 +8,8 @@ import (
 	"unicode/utf8"
 )
 
-// Columns writes cells, n in a row, to the left. Each column is as wide as its widest cell, and at
-// least as wide as Kafka's tool has it, which is 15 where nothing is said. One line for each row.
+// Columns formats cells as left-aligned rows of n columns, and returns one line per row. Each column is as wide as
+// its widest cell, and at least as wide as its entry in least. The default minimum is 15, as in Kafka's tools.
 func Columns(cells []string, n int, least ...int) (lines []string) {
 	width := make([]int, n)
 	for i := range width {
@@ -32,13 +32,13 @@ func Columns(cells []string, n int, least ...int) (lines []string) {
 	return lines
 }
 
-// table is cells on their way to Columns, which may come row by row or one at a time.
+// table collects cells for Columns. A row can be added at once or in several parts.
 type table struct {
 	cells []string
 	least []int
 }
 
-// column adds a column with its title, before any row.
+// column adds a column with a title and a minimum width. Call it before adding rows.
 func (t *table) column(title string, least int) {
 	t.cells, t.least = append(t.cells, title), append(t.least, least)
 }
@@ -47,7 +47,7 @@ func (t *table) row(cells ...string) { t.cells = append(t.cells, cells...) }
 
 func (t *table) lines() []string { return Columns(t.cells, len(t.least), t.least...) }
 
-// OrNone writes a number, and - for a negative one.
+// OrNone formats a number, or returns "-" if the number is negative.
 func OrNone(n int64) string {
 	if n < 0 {
 		return "-"
