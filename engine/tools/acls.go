@@ -9,10 +9,10 @@ import (
 	"partita/engine/sim"
 )
 
-// Operations are the operations that an access rule can name.
+// Operations lists the operations that an ACL can allow or deny.
 var Operations = [...]string{"All", "Read", "Write", "Create", "Delete", "Alter", "Describe", "ClusterAction", "DescribeConfigs", "AlterConfigs", "IdempotentWrite"}
 
-// toolACLs is kafka-acls.
+// toolACLs implements kafka-acls.
 func toolACLs(r *runner, o *options) {
 	if !o.one(r, "add", "remove", "list") {
 		return
@@ -52,7 +52,8 @@ func toolACLs(r *runner, o *options) {
 	}
 }
 
-// aclPatterns are the resources that are named, each as a rule without anybody in it.
+// aclPatterns returns an ACL for each resource on the command line. Only the resource fields of these ACLs are
+// set.
 func (r *runner) aclPatterns(o *options) (list []protocol.ACL) {
 	kind := "Literal"
 	if text, ok := o.get("resource-pattern-type"); ok {
@@ -74,7 +75,7 @@ func (r *runner) aclPatterns(o *options) (list []protocol.ACL) {
 	return list
 }
 
-// aclRules gives everybody who is named the operations on each resource.
+// aclRules returns an ACL for each combination of resource, operation, principal and host on the command line.
 func (r *runner) aclRules(o *options, patterns []protocol.ACL) (rules []protocol.ACL) {
 	for i := range patterns {
 		for _, operation := range r.aclOperations(o, patterns[i].Resource) {
@@ -97,7 +98,8 @@ func (r *runner) aclRules(o *options, patterns []protocol.ACL) (rules []protocol
 	return rules
 }
 
-// aclOperations are those of --operation, or what --consumer and --producer stand for on a resource.
+// aclOperations returns the operations named by --operation, plus the operations that --consumer, --producer and
+// --idempotent imply for a resource type. The default is All.
 func (r *runner) aclOperations(o *options, resource string) (list []string) {
 	add := func(names ...string) {
 		for _, name := range names {
@@ -134,7 +136,7 @@ func (r *runner) aclOperations(o *options, resource string) (list []string) {
 	return list
 }
 
-// listACLs prints the rules about some resources, or all.
+// listACLs prints the ACLs that match the resource patterns. Without patterns, it prints all ACLs.
 func (r *runner) listACLs(c *admin, o *options, patterns []protocol.ACL) {
 	if len(patterns) == 0 {
 		patterns = []protocol.ACL{{Pattern: "Any"}}
@@ -156,7 +158,7 @@ func (r *runner) listACLs(c *admin, o *options, patterns []protocol.ACL) {
 	}
 }
 
-// sayACLs prints rules by their resources.
+// printACLs prints ACLs, with a heading for each resource.
 func (r *runner) sayACLs(before, after, indent string, rules []protocol.ACL) {
 	said := ""
 	for i := range rules {
@@ -176,7 +178,7 @@ func (r *runner) sayACLs(before, after, indent string, rules []protocol.ACL) {
 	}
 }
 
-// shouted is a word as Java writes it: TRANSACTIONAL_ID of TransactionalId.
+// upperSnakeCase converts a name to the style of Java constants: TransactionalId becomes TRANSACTIONAL_ID.
 func shouted(word string) string {
 	text := ""
 	for i, c := range word {

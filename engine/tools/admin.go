@@ -2,18 +2,20 @@ package tools
 
 import "partita/engine/protocol"
 
-// Admin learns about a cluster as Java's AdminClient does: it asks each broker for what that broker is in
-// charge of, so it never knows more than those brokers. It keeps what it has learnt of topics and
-// coordinators, so it serves one command. Its errors are of type *Error.
+// Admin queries a cluster like Java's AdminClient: each request goes to the responsible leader or coordinator, so
+// Admin sees only that broker's view. Admin caches topic metadata and coordinators, so create a new Admin for each
+// command. Its errors are of type *Error.
 type Admin struct {
-	cluster      Cluster
-	first        int32 // the broker that is asked what any broker knows
+	cluster Cluster
+	// The bootstrap broker. It receives the requests that any broker can answer.
+	first        int32
 	known        map[string]*protocol.TopicMetadata
 	coordinators map[protocol.FindCoordinator]int32
-	createsNone  bool // no request may create an internal topic: see findCoordinator
+	// If true, no request is allowed to create an internal topic. See findCoordinator.
+	createsNone bool
 }
 
-// NewAdmin connects to a broker that answers. The error is that of Cluster.Connect.
+// NewAdmin connects to any reachable broker. Errors come from Cluster.Connect.
 func NewAdmin(cluster Cluster) (*Admin, error) {
 	first, err := cluster.Connect()
 	return &Admin{cluster: cluster, first: first, known: map[string]*protocol.TopicMetadata{}, coordinators: map[protocol.FindCoordinator]int32{}}, err
@@ -28,7 +30,7 @@ func (a *Admin) request(broker int32, cmd protocol.Command) protocol.Reply {
 	return calls[0].Reply
 }
 
-// Brokers returns the brokers that are alive, by id.
+// Brokers returns the live brokers, sorted by id.
 func (a *Admin) Brokers() ([]protocol.BrokerMetadata, error) {
 	reply := a.request(a.first, &protocol.DescribeCluster{})
 	if body, ok := reply.Body.(*protocol.DescribeClusterReply); ok {
@@ -37,7 +39,7 @@ func (a *Admin) Brokers() ([]protocol.BrokerMetadata, error) {
 	return nil, failure(reply.Code, reply.Reason)
 }
 
-// askAll sends a command to every broker that is alive.
+// askAll sends a command to every live broker.
 func (a *Admin) askAll(cmd protocol.Command) ([]Call, error) {
 	brokers, err := a.Brokers()
 	calls := make([]Call, len(brokers))
@@ -48,8 +50,8 @@ func (a *Admin) askAll(cmd protocol.Command) ([]Call, error) {
 	return calls, err
 }
 
-// Topics describes the topics with some names, in that order. For nil it describes all topics, by name.
-// A topic that does not exist or cannot be seen has a code.
+// Topics returns the metadata of the named topics, in the given order. If names is nil, it returns all topics,
+// sorted by name. A topic that does not exist or is not visible to the client has an error code.
 func (a *Admin) Topics(names []string) ([]protocol.TopicMetadata, error) {
 	return a.metadata(names, false)
 }
@@ -67,7 +69,7 @@ func (a *Admin) metadata(names []string, full bool) ([]protocol.TopicMetadata, e
 	return body.Topics, nil
 }
 
-// learn asks in one request about those topics that are not known yet.
+// loadTopics fetches the metadata of the named topics that are not in the cache yet. It sends at most one request.
 func (a *Admin) learn(names ...string) error {
 	var missing []string
 	for _, name := range names {
@@ -88,8 +90,8 @@ func (a *Admin) learn(names ...string) error {
 	return err
 }
 
-// Leader returns the number of a partition's topic and the partition's leader. The code of the error is
-// LeaderNotAvailable for a partition without a leader.
+// Leader returns the numeric id of a partition's topic and the partition's leader. If the partition has no leader,
+// the error has the code LeaderNotAvailable.
 func (a *Admin) Leader(at protocol.TopicPartition) (topic protocol.TopicID, leader int32, err error) {
 	if err := a.learn(at.Topic); err != nil {
 		return 0, -1, err
@@ -106,13 +108,14 @@ func (a *Admin) Leader(at protocol.TopicPartition) (topic protocol.TopicID, lead
 	}
 }
 
-// Offset is a place in the log of one partition.
+// Offset is the result of ListOffsets for one partition.
 type Offset struct {
-	Offset protocol.Offset // -1 with Err, and where no record is as late as the timestamp
-	Err    error           // why the partition could not be read
+	// The offset, or -1 if Err is set or all records are older than the timestamp.
+	Offset protocol.Offset
+	Err    error // why the partition could not be read
 }
 
-// Offsets returns for each partition what its leader answers to ListOffsets. The timestamp is in Unix
+// Offsets sends ListOffsets to the leader of each partition and returns the results. The timestamp is in Unix
 // milliseconds, or protocol.TimestampEarliest or protocol.TimestampLatest (the high watermark).
 func (a *Admin) Offsets(parts []protocol.TopicPartition, timestamp int64) []Offset {
 	list, names := make([]Offset, len(parts)), make([]string, len(parts))
@@ -120,7 +123,7 @@ func (a *Admin) Offsets(parts []protocol.TopicPartition, timestamp int64) []Offs
 		names[i] = parts[i].Topic
 	}
 	for {
-		_ = a.learn(names...) // Leader returns the code for each partition
+		_ = a.learn(names...) // Leader reports the error for each partition below
 		var calls []Call
 		var index []int
 		for i, at := range parts {
@@ -148,10 +151,10 @@ func (a *Admin) Offsets(parts []protocol.TopicPartition, timestamp int64) []Offs
 	}
 }
 
-// Settings are the settings of one topic.
+// Settings holds the settings of one topic.
 type Settings struct {
-	Entries []protocol.DescribedConfig // all settings, also those with their default
-	Err     error                      // why they could not be read
+	Entries []protocol.DescribedConfig // all settings, including defaults
+	Err     error                      // why the settings could not be read
 }
 
 // Settings returns the settings of each topic.

@@ -12,8 +12,8 @@ import (
 	"partita/engine/table"
 )
 
-// askCoordinator sends a command to the coordinator of a group or a transactional id. It tries again while
-// the coordinator moves or loads its state.
+// askCoordinator sends a command to the coordinator of a group or a transactional id. It retries while the
+// coordinator is moving or loading its state.
 func (a *Admin) askCoordinator(of protocol.FindCoordinator, cmd protocol.Command) (reply protocol.Reply, coordinator int32) {
 	for {
 		coordinator, err := a.findCoordinator(of)
@@ -27,20 +27,21 @@ func (a *Admin) askCoordinator(of protocol.FindCoordinator, cmd protocol.Command
 	}
 }
 
-// askGroup is askCoordinator for a group.
+// askGroup sends a command to a group's coordinator and returns the reply.
 func (a *Admin) askGroup(name string, cmd protocol.Command) protocol.Reply {
 	reply, _ := a.askCoordinator(protocol.FindCoordinator{Key: name}, cmd)
 	return reply
 }
 
-// CoordinatorMoves reports whether a code says that the coordinator is another broker, or is not ready yet.
-// A Cluster whose Wait can report true must return such a code as Reply.Code.
+// CoordinatorMoves reports whether an error code means that the coordinator has moved or is not ready yet. Admin
+// retries on these codes, so a Cluster that supports waiting must put them in Reply.Code.
 func CoordinatorMoves(code protocol.Code) bool {
 	return code == protocol.NotCoordinator || code == protocol.CoordinatorNotAvailable || code == protocol.CoordinatorLoadInProgress
 }
 
-// findCoordinator returns the coordinator of a group or a transactional id. FindCoordinator makes a broker
-// create the coordinators' topic. With createsNone it is therefore sent only if that topic is seen to exist.
+// findCoordinator returns the coordinator of a group or a transactional id. A FindCoordinator request makes the
+// broker create the coordinator's internal topic. So if createsNone is set, the request is sent only if that topic
+// already exists.
 func (a *Admin) findCoordinator(of protocol.FindCoordinator) (int32, error) {
 	if broker, ok := a.coordinators[of]; ok {
 		return broker, nil
@@ -64,7 +65,8 @@ func (a *Admin) findCoordinator(of protocol.FindCoordinator) (int32, error) {
 	}
 }
 
-// searchCoordinator returns the broker that lists a group or a transactional id.
+// searchCoordinator finds a coordinator without FindCoordinator. It lists the groups or transactions of all
+// brokers and returns the broker that has the key.
 func (a *Admin) searchCoordinator(of protocol.FindCoordinator) (int32, error) {
 	var failed []error
 	missing := protocol.GroupIDNotFound
@@ -80,8 +82,8 @@ func (a *Admin) searchCoordinator(of protocol.FindCoordinator) (int32, error) {
 	return -1, append(failed, &Error{Code: missing})[0]
 }
 
-// Groups lists the groups of some types (Classic, Consumer, Share), or all groups, by name. failed has an
-// error for each broker whose groups are missing.
+// Groups returns the groups of the given types (Classic, Consumer, Share), sorted by name. Without types, it
+// returns all groups. failed has an error for each broker that did not list its groups.
 func (a *Admin) Groups(types ...string) (list []protocol.ListedGroup, failed []error) {
 	calls, err := a.askAll(&protocol.ListGroups{Types: types})
 	if err != nil {
@@ -102,8 +104,8 @@ func (a *Admin) Groups(types ...string) (list []protocol.ListedGroup, failed []e
 	return list, failed
 }
 
-// Group describes a consumer group of KIP-848, or else a classic group. The code of the error is
-// GroupIDNotFound if there is neither.
+// Group describes a consumer group. It tries the KIP-848 protocol first, then the classic protocol. If the group
+// does not exist, the error has the code GroupIDNotFound.
 func (a *Admin) Group(name string) (*table.Group, error) {
 	g, err := a.modernGroup(name, "Consumer", &protocol.ConsumerGroupDescribe{Groups: []string{name}})
 	if code := Code(err); code != protocol.GroupIDNotFound && code != protocol.UnsupportedVersion {
@@ -123,18 +125,19 @@ func (a *Admin) Group(name string) (*table.Group, error) {
 	g = &table.Group{Name: name, Type: "Classic", State: in.State, Assignor: in.Protocol, Coordinator: at, Address: a.cluster.Address(at), Epoch: -1, Target: -1}
 	for i := range in.Members {
 		m := &in.Members[i]
-		subscription, _ := assign.ParseSubscription(m.Metadata) // members write what they like
+		subscription, _ := assign.ParseSubscription(m.Metadata) // clients can send invalid metadata
 		g.Members = append(g.Members, table.Member{ID: m.Member, Instance: m.Instance, Client: m.ClientID, Host: hostOf(m.Host), Epoch: -1,
 			Topics: subscription.Topics, Now: a.assigned(m.Assignment)})
 	}
 	return g, nil
 }
 
-// ofConsumers reports whether a classic group is one of consumers, or has had no member yet.
+// isConsumerProtocol reports whether a classic group's protocol type is "consumer" or empty. The type is empty
+// until the first member joins.
 func ofConsumers(protocolType string) bool { return protocolType == "" || protocolType == "consumer" }
 
-// assigned returns the partitions of a classic member, in order. A client has written the bytes and no
-// broker has checked them, so partitions that do not exist are left out.
+// classicAssignment decodes a classic member's assignment and returns its partitions, sorted. Brokers do not
+// validate these bytes, so partitions that do not exist are left out.
 func (a *Admin) assigned(bytes []byte) (list []protocol.TopicPartition) {
 	assignment, err := assign.ParseAssignment(bytes)
 	if err != nil {
@@ -144,7 +147,7 @@ func (a *Admin) assigned(bytes []byte) (list []protocol.TopicPartition) {
 	for _, t := range assignment.Partitions {
 		names = append(names, t.Topic)
 	}
-	_ = a.learn(names...) // then the partitions are kept
+	_ = a.learn(names...) // if this fails, the partitions are kept unchecked
 	for _, t := range assignment.Partitions {
 		topic := a.known[t.Topic]
 		hidden := topic.Code != protocol.None && topic.Code != protocol.UnknownTopicOrPartition && topic.Code != protocol.InvalidTopic
@@ -158,7 +161,7 @@ func (a *Admin) assigned(bytes []byte) (list []protocol.TopicPartition) {
 	return slices.Compact(list)
 }
 
-// ShareGroup describes a share group. The code of the error is GroupIDNotFound if there is none.
+// ShareGroup describes a share group. If the group does not exist, the error has the code GroupIDNotFound.
 func (a *Admin) ShareGroup(name string) (*table.Group, error) {
 	return a.modernGroup(name, "Share", &protocol.ShareGroupDescribe{Groups: []string{name}})
 }
@@ -182,7 +185,7 @@ func (a *Admin) modernGroup(name, kind string, cmd protocol.Command) (*table.Gro
 	return g, nil
 }
 
-// places returns the partitions of an assignment, in order.
+// ownedPartitions returns the partitions of an assignment, sorted.
 func (a *Admin) places(owned []protocol.OwnedTopic) (list []protocol.TopicPartition) {
 	for i := range owned {
 		for _, p := range owned[i].Partitions {
@@ -193,15 +196,16 @@ func (a *Admin) places(owned []protocol.OwnedTopic) (list []protocol.TopicPartit
 	return list
 }
 
-// hostOf returns a member's address as Java writes it.
+// hostOf formats a member's host address as Java does, with a leading slash.
 func hostOf(host string) string { return "/" + strings.TrimPrefix(cmp.Or(host, "127.0.0.1"), "/") }
 
-// Committed returns the committed offsets of a group, by topic and partition. An offset that cannot be read
-// is an error, because a reset with --to-current would move its partition to the end.
+// Committed returns the committed offsets of a group, sorted by topic and partition. It fails if any offset cannot
+// be read. Otherwise a reset with --to-current would move that partition to the end of the log.
 func (a *Admin) Committed(group string) ([]protocol.FetchedOffset, error) {
 	reply := a.askGroup(group, &protocol.OffsetFetch{Group: group, All: true})
 	body, ok := reply.Body.(*protocol.OffsetFetchReply)
-	if reply.Code == protocol.GroupIDNotFound { // some brokers answer so for a group that has committed nothing
+	// Some brokers return this code for a group without committed offsets.
+	if reply.Code == protocol.GroupIDNotFound {
 		return nil, nil
 	} else if !ok || reply.Code != protocol.None {
 		return nil, unanswered(reply.Code, reply.Reason)

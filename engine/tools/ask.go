@@ -8,13 +8,13 @@ import (
 	"partita/engine/table"
 )
 
-// admin is the Admin of a tool: an error of the cluster fails the line.
+// admin wraps Admin for use in a tool. Its methods record cluster errors in the runner, which fails the command.
 type admin struct {
 	*Admin
 	r *runner
 }
 
-// admin connects, or fails.
+// admin connects to the cluster. If no broker answers, it fails the command.
 func (r *runner) admin() *admin {
 	a, err := NewAdmin(r.Cluster)
 	if a.createsNone = r.ReadOnly != "" && r.Model == nil; err != nil {
@@ -23,7 +23,8 @@ func (r *runner) admin() *admin {
 	return &admin{a, r}
 }
 
-// wrong fails for any code but None, with the broker's reason or Kafka's sentence behind the tool's own words.
+// failOnCode fails the command unless code is None, and reports whether it did. The message is the prefix before,
+// followed by the broker's reason or by Kafka's default text for the code.
 func (c *admin) wrong(before string, code protocol.Code, reason string) bool {
 	if code == protocol.None {
 		return false
@@ -37,20 +38,22 @@ func (c *admin) wrong(before string, code protocol.Code, reason string) bool {
 	return true
 }
 
-// failed is wrong for an error of Admin.
+// failOnError fails the command if err is an *Error, and reports whether it did.
 func (c *admin) failed(before string, err error) bool {
 	e, ok := err.(*Error)
 	return ok && c.wrong(before, e.Code, e.Reason)
 }
 
-// failedApart lets the line go on, and fail at its end with the errors of some brokers.
+// deferFailures records the errors of individual brokers. The command continues, and reports these errors when it
+// ends.
 func (c *admin) failedApart(before string, errs []error) {
 	for _, err := range errs {
 		c.r.apart(func() { c.failed(before, err) })
 	}
 }
 
-// change sends a command to the controller, unless the line has failed. It reports whether that worked.
+// sendChange sends a request to the controller and reports whether it succeeded. It sends nothing if the command
+// has already failed.
 func (c *admin) change(before string, cmd protocol.Command) bool {
 	if c.r.err != nil {
 		return false
@@ -66,20 +69,21 @@ func (c *admin) brokers() []protocol.BrokerMetadata {
 	return list
 }
 
-// topics describes all topics.
+// topics returns the metadata of all topics.
 func (c *admin) topics() []protocol.TopicMetadata {
 	list, err := c.Topics(nil)
 	c.failed("", err)
 	return list
 }
 
-// topic describes one topic. A topic that does not exist has a code.
+// topic returns the metadata of one topic. If the topic does not exist, the metadata has an error code.
 func (c *admin) topic(name string) *protocol.TopicMetadata {
 	c.failed("", c.learn(name))
 	return c.known[name]
 }
 
-// offset is Offsets for one partition. It returns -1 for a partition that has no leader or does not exist.
+// offset returns the offset of one partition at a timestamp. It returns -1 if the partition has no leader or does
+// not exist.
 func (c *admin) offset(at protocol.TopicPartition, timestamp int64) protocol.Offset {
 	o := c.Offsets([]protocol.TopicPartition{at}, timestamp)[0]
 	if !leaderless(o.Err) {
@@ -88,19 +92,20 @@ func (c *admin) offset(at protocol.TopicPartition, timestamp int64) protocol.Off
 	return o.Offset
 }
 
-// leaderless reports whether an error means that a partition has no leader or does not exist.
+// isLeaderless reports whether an error means that a partition has no leader or does not exist.
 func leaderless(err error) bool {
 	return Code(err) == protocol.LeaderNotAvailable || Code(err) == protocol.UnknownTopicOrPartition
 }
 
-// groups lists the groups of the brokers that answer.
+// groups lists the groups of all brokers that respond. Errors of other brokers are reported when the command ends.
 func (c *admin) groups(types ...string) []protocol.ListedGroup {
 	list, failed := c.Groups(types...)
 	c.failedApart("Error: Some groups are missing: ", failed)
 	return list
 }
 
-// find describes a consumer group, or fails and returns nil. A group that does not exist has no state.
+// findGroup describes a consumer group. If the group does not exist, its State is empty. On other errors,
+// findGroup fails the command and returns nil.
 func (c *admin) find(name string) *table.Group {
 	g, err := c.Group(name)
 	if Code(err) == protocol.GroupIDNotFound {

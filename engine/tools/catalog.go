@@ -7,31 +7,35 @@ import (
 	"partita/engine/sim"
 )
 
-// Tool is one of Kafka's commands.
+// Tool is one of Kafka's command line tools, such as kafka-topics.
 type Tool struct {
-	Name       string // without .sh
-	flags      string // the names of its options, each with the sign of its Kind; empty: the tool reads its own words
+	Name string // the command name without ".sh"
+	// Space-separated option names, each followed by its Kind character. If empty, the tool parses its own
+	// arguments.
+	flags      string
 	actions    []action
 	needsModel bool
 	run        func(r *runner, o *options)
 }
 
-// action is an option such as --list, with the options that go with it. "partita topics" and "partita groups"
-// have a command for each action, and make its flags from this list.
+// action is an option that selects the tool's operation, such as --list, together with the options that it
+// accepts. "partita topics" and "partita groups" have a subcommand for each action, and build its flags from this
+// list.
 type action struct{ name, options string }
 
 var (
 	catalog     []Tool
-	catalogOnce sync.Once // rooms run side by side
+	catalogOnce sync.Once // several rooms can call All concurrently
 )
 
 // All returns all tools. The list must not be changed.
 func All() []Tool {
-	catalogOnce.Do(fillCatalog) // not in an init function: a program that runs no tool would carry them all
+	// The catalog is filled lazily. An init function would link all tools into programs that use none.
+	catalogOnce.Do(fillCatalog)
 	return catalog
 }
 
-// Find returns the tool with a name, or nil.
+// Find returns the tool with the given name, or nil.
 func Find(name string) *Tool {
 	for i := range All() {
 		if catalog[i].Name == name {
@@ -95,24 +99,25 @@ func fillCatalog() {
 	}
 }
 
-// Kind says how an option is written. It is the sign behind the option's name in the catalog.
+// Kind describes the syntax of an option. Its value is the character that follows the option's name in the
+// catalog.
 type Kind byte
 
 // The kinds of option.
 const (
 	Unknown       Kind = 0   // the tool has no such option
-	Value         Kind = '=' // takes a value; the catalog writes no sign
+	Value         Kind = '=' // takes a value; has no suffix in the catalog
 	Switch        Kind = '!' // takes no value
-	OptionalValue Kind = '?' // can take a value
-	Values        Kind = '*' // takes a value, and can be given again
-	Ignored       Kind = '_' // takes a value that is not read
-	Refused       Kind = '~' // refusedFlags has the reason
+	OptionalValue Kind = '?' // takes an optional value
+	Values        Kind = '*' // takes a value and can be repeated
+	Ignored       Kind = '_' // takes a value, which is ignored
+	Refused       Kind = '~' // not supported; refusalReason says why
 )
 
 // Option is an option of a tool.
 type Option struct {
-	Name string // without dashes
-	Kind Kind   // never Unknown
+	Name string // the name without the leading dashes
+	Kind Kind   // the option's syntax; never Unknown
 }
 
 func parseOption(word string) Option {
@@ -133,7 +138,7 @@ func (t *Tool) Kind(name string) Kind {
 	return Unknown
 }
 
-// Options returns the options that help and completion offer. kcat has none.
+// Options returns the options that are shown in help and in completion. The list is empty for kcat.
 func (t *Tool) Options() (list []Option) {
 	for _, word := range strings.Fields(t.flags + " bootstrap-server help!") {
 		if o := parseOption(word); t.flags != "" && o.Kind != Ignored && o.Kind != Refused {
@@ -143,7 +148,7 @@ func (t *Tool) Options() (list []Option) {
 	return list
 }
 
-// OptionsOf returns the options that go with an action of kafka-topics or kafka-consumer-groups, such as "list".
+// OptionsOf returns the options accepted by an action of kafka-topics or kafka-consumer-groups, such as "list".
 func (t *Tool) OptionsOf(name string) (list []Option) {
 	for _, a := range t.actions {
 		for _, option := range strings.Fields(a.options) {
@@ -155,10 +160,10 @@ func (t *Tool) OptionsOf(name string) (list []Option) {
 	return list
 }
 
-// everywhere are the flags that all tools have. Those of older releases are refused.
+// commonFlags lists the flags that every tool recognizes. Flags that Kafka has removed are refused (suffix "~").
 const everywhere = " bootstrap-server command-config broker-list~ zookeeper~"
 
-// refusedFlags says why a flag that Kafka's tool has, or had, is refused here.
+// refusalReason returns the error message for a flag of Kafka's tools that Partita does not support.
 func refusedFlags(name string) string {
 	switch name {
 	case "broker-list":

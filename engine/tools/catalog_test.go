@@ -11,13 +11,13 @@ import (
 //go:embed *.go
 var sources embed.FS
 
-// readElsewhere are the options that no other file of this package names: package reset reads them, or they
-// change nothing here.
+// readElsewhere lists the options that no tool in this package reads by name. Either package reset reads them, or
+// they have no effect in Partita.
 const readElsewhere = ` all-topics dry-run to-earliest to-latest to-current to-offset shift-by to-datetime by-duration
 	bootstrap-server help sync compression-codec skip-message-on-error enable-systest-events reject-message-on-error unsafe human-readable force
 	allow-principal deny-principal allow-host deny-host topics-to-move-json-file additional preserve-throttles disable-rack-aware `
 
-// TestOptions names each missing part of an option in the catalog.
+// TestOptions checks that every option in the catalog has a flag, a help text, an action and code that reads it.
 func TestOptions(t *testing.T) {
 	code := ""
 	files, _ := sources.ReadDir(".")
@@ -33,18 +33,18 @@ func TestOptions(t *testing.T) {
 		}
 		for _, o := range placed {
 			if o.Kind == Unknown {
-				t.Errorf("%s --%s: add it to the tool's flags in engine/tools/catalog.go", tool.Name, o.Name)
+				t.Errorf("%s --%s is used in an action but is not a flag. Add it to the tool's flags in engine/tools/catalog.go", tool.Name, o.Name)
 			}
 		}
 		for _, o := range tool.Options() {
 			if Help(o.Name) == "" {
-				t.Errorf("%s --%s: add a few words to helps in engine/tools/help.go", tool.Name, o.Name)
+				t.Errorf("%s --%s has no help text. Add one to helps in engine/tools/help.go", tool.Name, o.Name)
 			}
 			if placed != nil && !slices.Contains(placed, o) && o.Name != "bootstrap-server" && o.Name != "help" {
-				t.Errorf("%s --%s: add it to one of the tool's actions in engine/tools/catalog.go, or the command line lacks it", tool.Name, o.Name)
+				t.Errorf("%s --%s belongs to no action, so the partita command does not offer it. Add it to one of the tool's actions in engine/tools/catalog.go", tool.Name, o.Name)
 			}
 			if !strings.Contains(code, `"`+o.Name+`"`) && !slices.Contains(strings.Fields(readElsewhere), o.Name) {
-				t.Errorf("%s --%s: no file of engine/tools reads it. Use o.has or o.get, or list it in readElsewhere", tool.Name, o.Name)
+				t.Errorf("%s --%s is not read by any file in engine/tools. Read it with o.has or o.get, or add it to readElsewhere in catalog_test.go", tool.Name, o.Name)
 			}
 		}
 	}

@@ -1,12 +1,12 @@
-// Package tools has Kafka's command line tools, with the options, output and refusals of Kafka 4.4. A tool
-// knows a cluster only through the interface Cluster, so the same code serves simulated and live clusters
-// (package script), the command line and the page of a real cluster (web/remote).
+// Package tools implements Kafka's command line tools, with the options, output and errors of Kafka 4.4. A tool
+// accesses a cluster only through the Cluster interface. So the same code serves simulated and live clusters
+// (package script), the command line, and the page that shows a real cluster (web/remote).
 //
-// A Console runs a command line. catalog.go lists the tools and their options. Admin is the client behind
-// the tools: it finds leaders and coordinators, and other programs can use it too.
+// A Console runs a command line. catalog.go lists the tools and their options. Admin is the client that the tools
+// use. It finds leaders and coordinators, and other programs can use it too.
 //
-// A partition, a group or a broker that cannot be read costs only its own line: a tool prints the others,
-// and then names the missing parts. A change of one group or topic is made whole or not at all.
+// If a partition, group or broker cannot be read, a tool prints the rest of its output and then lists the missing
+// parts. A change to one group or topic is applied completely or not at all.
 package tools
 
 import (
@@ -18,64 +18,69 @@ import (
 	"partita/engine/setting"
 )
 
-// Cluster is a cluster as a tool sees it, for one command line.
+// Cluster gives a tool access to a Kafka cluster for the duration of one command.
 type Cluster interface {
-	// Connect returns a broker that answers. The error is a sim.Refusal or a plain sentence.
+	// Connect returns the id of a reachable broker. The error is a sim.Refusal or has a plain English message.
 	Connect() (broker int32, err error)
-	// Ask sends commands and fills in their replies. The commands do not depend on each other, so a cluster
-	// can join them or send them at once. A broker that does not answer gives a retriable code. A reply
-	// without a code has the body that its command names, with one entry for each thing that was asked for.
+	// Ask sends commands and fills in their replies. The commands are independent, so an implementation can batch
+	// them or send them concurrently. If a broker does not respond, the reply has a retriable error code. A
+	// successful reply has the body type of its command, with one entry for each requested item.
 	Ask(calls []Call)
-	// Wait pauses before a command is tried again. It reports false when waiting cannot help: the timeout
-	// has passed, or time stands still.
+	// Wait pauses before a retry. It returns false if a retry cannot help, because the timeout has passed or the
+	// simulated clock is stopped.
 	Wait() bool
 	// Now returns the cluster's time in Unix milliseconds.
 	Now() int64
 	// Address returns host:port of a broker.
 	Address(broker int32) string
-	// TopicName returns the name of a topic whose number a reply has.
+	// TopicName returns the name of a topic, given its numeric id from a reply.
 	TopicName(id protocol.TopicID) string
-	// TopicUUID returns the id of such a topic on the wire.
+	// TopicUUID returns the UUID that identifies a topic in the Kafka protocol.
 	TopicUUID(id protocol.TopicID) [16]byte
 }
 
-// Controller stands for a broker in a Call that changes topics or settings. The cluster chooses the way.
+// Controller is the value of Call.Broker for commands that change topics or settings. The Cluster decides which
+// broker receives them.
 const Controller int32 = -2
 
 // Call is a command to one broker, and its reply.
 type Call struct {
-	Broker  int32            // an id, or Controller
+	Broker  int32            // a broker id, or Controller
 	Command protocol.Command // the request
-	Full    bool             // Metadata must have the eligible leader replicas, which can take a second request
+	// If true, the reply includes eligible leader replicas (Metadata) or synonyms (DescribeConfigs). The replicas
+	// can cost a second request.
+	Full bool
 
-	Reply protocol.Reply // the answer; its body must not be changed
-	// Synonyms has a list for each entry of a DescribeConfigsReply. Nil: they follow from the engine's settings.
+	Reply protocol.Reply // the response; callers must not modify its body
+	// Synonyms has a list for each entry of a DescribeConfigsReply. If it is nil, the tool derives the synonyms
+	// from the engine's settings.
 	Synonyms [][]setting.Synonym
 }
 
-// Model is what only a cluster of Partita's own engine offers. Tools that need it refuse other clusters.
+// Model holds the operations that only Partita's own engine offers. Tools that need them refuse to run on other
+// clusters.
 type Model interface {
-	// Send writes one record. Key and value are nil for null; partition is -1 for the producer's choice.
+	// Send produces one record. A nil key or value means null. Partition -1 lets the producer choose.
 	Send(topic string, partition int64, key, value *string) error
-	// Open returns record batches without their compression, if it can.
+	// Open decompresses record batches. If it cannot, it returns them unchanged.
 	Open(batches []byte) []byte
-	// Quorum returns the controllers' quorum.
+	// Quorum returns the state of the controller quorum.
 	Quorum() engine.Quorum
 	// GroupsWithSettings returns the names of the groups that have settings of their own.
 	GroupsWithSettings() []string
-	// Whole returns the name that a page has shortened to a word, or else the word.
+	// Whole returns the full name for a name that the page shows shortened. It returns any other word unchanged.
 	Whole(word string) string
-	// Explain returns a phrase for a code that Kafka's own sentence would not explain, or "".
+	// Explain returns a better explanation of an error code than Kafka's default text, or "" if it has none.
 	Explain(code protocol.Code) string
 }
 
-// Error is a code with which a cluster refused a command, or which stands for no answer.
+// Error describes a command that the cluster rejected or did not answer.
 type Error struct {
-	Code   protocol.Code // never None
-	Reason string        // the broker's sentence; often empty
+	Code   protocol.Code // the Kafka error code; never None
+	Reason string        // the broker's error message; often empty
 }
 
-// Error returns the broker's sentence, or else Kafka's sentence for the code.
+// Error returns the broker's error message, or Kafka's default text for the code if the broker sent none.
 func (e *Error) Error() string { return cmp.Or(e.Reason, kafkaSays(e.Code)) }
 
 // failure returns an *Error, or nil for protocol.None.
@@ -86,7 +91,8 @@ func failure(code protocol.Code, reason string) error {
 	return &Error{code, reason}
 }
 
-// unanswered returns the error for a reply that lacks its body. Without a code, the answer has not come yet.
+// missingBodyError returns the error for a reply without a body. If the reply has no error code either, the
+// response has not arrived, and the error is RequestTimedOut.
 func unanswered(code protocol.Code, reason string) error {
 	return &Error{cmp.Or(code, protocol.RequestTimedOut), reason}
 }
@@ -101,8 +107,8 @@ func Code(err error) protocol.Code {
 	return protocol.None
 }
 
-// kafkaSays is what Kafka's clients say about a code of which a broker says no more
-// (Errors).
+// defaultErrorText returns the message that Kafka's clients print for an error code when the broker sends no
+// message (Kafka's class Errors).
 func kafkaSays(code protocol.Code) string {
 	switch code {
 	case protocol.GroupIDNotFound:

@@ -11,7 +11,7 @@ import (
 	"partita/engine/sim"
 )
 
-// toolConfigs is kafka-configs.
+// toolConfigs implements kafka-configs.
 func toolConfigs(r *runner, o *options) {
 	if o.count([]string{"describe", "alter"}) != 1 {
 		r.fail("Command must include exactly one action: --describe, --alter")
@@ -41,7 +41,8 @@ func toolConfigs(r *runner, o *options) {
 	}
 }
 
-// entity is whose settings are meant; an empty name stands for all brokers.
+// entity returns the type and name of the topic, broker or group that the options select. An empty name means the
+// defaults for all brokers.
 func (o *options) entity(r *runner) (kind, name string, named bool) {
 	for _, short := range []string{"topic", "broker", "group"} {
 		if name, ok := o.get(short); ok {
@@ -66,8 +67,8 @@ func (o *options) entity(r *runner) (kind, name string, named bool) {
 	return kind, name, named || o.has("entity-default")
 }
 
-// entities lists what there is of a kind. With brokers go the settings of all, and with groups those
-// that only have settings yet.
+// entities returns the names of all topics, groups or brokers. The broker list ends with "" for the cluster-wide
+// defaults. The group list includes groups that have settings but do not exist yet.
 func (c *admin) entities(kind string) (names []string) {
 	switch kind {
 	case "topics":
@@ -92,8 +93,8 @@ func (c *admin) entities(kind string) (names []string) {
 	return names
 }
 
-// configs describes all settings of something, or fails. A broker's settings come from that broker. own is the
-// source of the settings that were set on the thing itself.
+// configs returns all settings of a topic, group or broker, or fails the command. A broker's settings are read
+// from that broker. own is the Source value of settings that were set directly on the entity.
 func (c *admin) configs(kind, name string) (entries []protocol.DescribedConfig, synonyms [][]setting.Synonym, own setting.Source) {
 	calls, own := []Call{{Broker: c.first, Command: &protocol.DescribeConfigs{Topic: name}, Full: true}}, setting.DynamicTopic
 	call := &calls[0]
@@ -166,7 +167,8 @@ func (r *runner) alterConfigs(c *admin, o *options, kind, name string) {
 	}
 	for _, list := range o.all("delete-config") {
 		for _, key := range strings.Split(list, ",") {
-			entries = append(entries, protocol.ConfigEntry{Name: strings.TrimSpace(key), Unset: true}) // whether it is set or not
+			// Deleting a setting that is not set is not an error.
+			entries = append(entries, protocol.ConfigEntry{Name: strings.TrimSpace(key), Unset: true})
 		}
 	}
 	if len(entries) == 0 {
@@ -178,7 +180,8 @@ func (r *runner) alterConfigs(c *admin, o *options, kind, name string) {
 		cmd = &protocol.AlterGroupConfig{Group: name, Entries: entries}
 	case kind == "brokers" && name == "":
 		cmd = &protocol.AlterBrokerConfig{Entries: entries}
-	case kind == "brokers": // the command takes broker 0 for all brokers
+	// Reject broker 0, because AlterBrokerConfig treats 0 as all brokers.
+	case kind == "brokers":
 		cmd = &protocol.AlterBrokerConfig{Broker: int32(r.number("a broker", name, 1, math.MaxInt32)), Entries: entries}
 	}
 	switch {
@@ -190,7 +193,8 @@ func (r *runner) alterConfigs(c *admin, o *options, kind, name string) {
 	}
 }
 
-// nextConfig cuts one name=value from a list; commas in [brackets] do not count.
+// nextConfig splits the first name=value pair from a comma-separated list. Commas inside [brackets] are part of
+// the value.
 func nextConfig(list string) (one, rest string) {
 	depth := 0
 	for i := range len(list) {

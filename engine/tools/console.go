@@ -16,42 +16,46 @@ import (
 
 // Console runs command lines of Kafka's tools against a cluster. Only Cluster and Print must be set.
 type Console struct {
-	Cluster Cluster // the cluster that is asked
+	Cluster Cluster // the cluster that receives the requests
 	Model   Model   // nil for a real cluster
 
-	// Print takes a line of output, and reports whether there is room for more.
+	// Print receives a line of output, and reports whether it can accept more lines.
 	Print func(line string) bool
-	// Warn takes the lines that Kafka's tools write to standard error. Nil: Print takes them.
+	// Warn receives the lines that Kafka's tools write to standard error. If Warn is nil, these lines go to Print.
 	Warn func(line string)
-	// ReadFile returns the text of a file. Nil: there are no files, and a pipe or <<< gives the text.
+	// ReadFile returns the contents of a file. If ReadFile is nil, files are not available, and the text must come
+	// from a pipe or from <<<.
 	ReadFile func(name string) (string, error)
-	// Hint returns what to add when a "topic" or a "group" does not exist.
+	// Hint returns extra text for the error about a missing topic or group. kind is "topic" or "group".
 	Hint func(kind, name string) string
 
-	// OnTopic takes the topics of kafka-topics --list and --describe in place of Print.
+	// OnTopic, if set, receives each topic of kafka-topics --list and --describe, and the topic is not printed.
 	OnTopic func(t *Topic)
-	// OnGroup takes the groups of kafka-consumer-groups --list and --describe in place of Print. A listed
-	// group has only its name and state, and nil for offsets.
+	// OnGroup, if set, receives each group of kafka-consumer-groups --list and --describe, and the group is not
+	// printed. With --list, a group has only its name and state, and offsets is nil.
 	OnGroup func(g *table.Group, offsets map[protocol.TopicPartition]table.Offset)
 
-	ReadOnly string // the phrase that refuses lines which would change topics, groups or settings; "": none is refused
-	Literal  bool   // --topic of kafka-topics has names between commas, not a regular expression
-	Most     int    // the bytes of a key or value that are printed; 0: all
+	// If not empty, commands that would change topics, groups or settings fail with this message.
+	ReadOnly string
+	// If true, kafka-topics reads --topic as comma-separated names, not as a regular expression.
+	Literal bool
+	// The maximum number of bytes printed for a key or value. 0 means no limit.
+	Most int
 }
 
-// runner is a Console during one command line.
+// runner holds the state of a Console while it runs one command line.
 type runner struct {
 	*Console
 	changed  bool     // a command that changes the cluster was sent
-	cut      bool     // the output is full
-	err      error    // the first failure, which ends the work at hand
-	failures []string // phrases for the parts that failed: see apart
-	cells    []string // the table at hand
+	cut      bool     // Print accepts no more output
+	err      error    // the first failure; it stops the current work
+	failures []string // messages of the failed parts; see runPart
+	cells    []string // the cells of the table being built
 }
 
-// Run runs a line as a shell would split it, such as: echo hello | kafka-console-producer --topic orders.
-// changed reports whether the line may have changed the cluster. The error is a sim.Refusal. A line can both
-// print and fail.
+// Run splits a line as a shell would and runs it, for example: echo hello | kafka-console-producer --topic orders.
+// changed reports whether the command may have changed the cluster. The error is a sim.Refusal. A command can
+// print output and still fail.
 func (c *Console) Run(line string) (changed bool, err error) {
 	r := &runner{Console: c}
 	name, rest := CutName(line)
@@ -59,7 +63,7 @@ func (c *Console) Run(line string) (changed bool, err error) {
 	return r.changed, r.result()
 }
 
-// RunArgs is Run for a tool's name and its arguments.
+// RunArgs is like Run, but takes the tool's name and arguments already split.
 func (c *Console) RunArgs(args ...string) error {
 	r := &runner{Console: c}
 	words := make([]shellWord, len(args))
@@ -101,14 +105,16 @@ func (r *runner) run(words []shellWord) {
 	}
 }
 
-// fail keeps the first failure. A function that fails returns nil or zero, and its caller need not pass it on.
+// fail records an error message, unless an error is already recorded. Helpers call fail and return a zero value,
+// so their callers do not have to pass errors on.
 func (r *runner) fail(text string) {
 	if r.err == nil {
 		r.err = sim.Refusal(text)
 	}
 }
 
-// apart does a part of the work, such as one group. If the part fails, the line goes on and fails at its end.
+// runPart runs one independent part of a command, such as the work for one group. If the part fails, the command
+// continues and reports the error when it ends.
 func (r *runner) apart(do func()) {
 	if r.err != nil {
 		return
@@ -118,7 +124,7 @@ func (r *runner) apart(do func()) {
 	}
 }
 
-// result returns the failures of the line as one error, a line for each.
+// result combines all failures of the command into one error, with a line for each failure.
 func (r *runner) result() error {
 	if r.err != nil {
 		r.failures = append(r.failures, phrase(r.err))
@@ -135,7 +141,8 @@ func (r *runner) result() error {
 	return sim.Refusal(sim.Words + strings.Join(r.failures, "\n"))
 }
 
-// Told returns the output of a line that failed and its error as one phrase, for a page that shows one text a line.
+// FailurePhrase joins the output and the error of a failed command into one translatable phrase. Pages use it
+// because they show a single text for each command.
 func Told(output string, err error) string {
 	if output == "" {
 		return phrase(err)
@@ -143,7 +150,7 @@ func Told(output string, err error) string {
 	return sim.Words + sim.Enclose(output) + "\n" + sim.Enclose(phrase(err))
 }
 
-// phrase returns the text of an error, as a phrase if it is one.
+// phrase returns the message of an error. For a sim.Refusal, it returns the phrase in its translatable form.
 func phrase(err error) string {
 	if text, ok := errors.AsType[sim.Refusal](err); ok {
 		return string(text)
@@ -151,7 +158,8 @@ func phrase(err error) string {
 	return err.Error()
 }
 
-// failMissing fails with Kafka's sentence about a "topic" or "group" that does not exist, and adds the hint.
+// failMissing fails the command with Kafka's message about a missing topic or group, followed by the text from
+// Hint. kind is "topic" or "group".
 func (r *runner) failMissing(text, kind, name string) {
 	if r.Hint != nil {
 		text = sim.Say("{0} ({1})", text, r.Hint(kind, name))
@@ -159,7 +167,7 @@ func (r *runner) failMissing(text, kind, name string) {
 	r.fail(text)
 }
 
-// noTopic fails for a topic that a consumer cannot find.
+// failNoTopic fails the command with the error for a topic that does not exist.
 func (r *runner) noTopic(name string) {
 	if r.Hint != nil {
 		r.fail(r.Hint("topic", name))
@@ -183,16 +191,17 @@ func (r *runner) lines(list []string) {
 	}
 }
 
-// row adds cells to the table at hand.
+// row adds cells to the table being built.
 func (r *runner) row(cells ...string) { r.cells = append(r.cells, cells...) }
 
-// columns prints the table at hand as Kafka's tools do; see table.Columns.
+// printTable prints the collected cells in n columns, as Kafka's tools do, and clears them. See table.Columns.
 func (r *runner) columns(n int, least ...int) {
 	r.lines(table.Columns(r.cells, n, least...))
 	r.cells = r.cells[:0]
 }
 
-// number reads a whole number from least to most.
+// parseNumber parses an integer in the range [least, most]. For other input, it fails the command and returns
+// least.
 func (r *runner) number(what, text string, least, most int64) int64 {
 	n, err := ascii.ParseInt(text, 64)
 	if err != nil || n < least || n > most {
@@ -202,14 +211,14 @@ func (r *runner) number(what, text string, least, most int64) int64 {
 	return n
 }
 
-// broker reads the id of a broker.
+// parseBroker parses a broker id.
 func (r *runner) broker(text string) int32 {
 	return int32(r.number("a broker", text, 0, math.MaxInt32))
 }
 
 func itoa(n int64) string { return strconv.FormatInt(n, 10) }
 
-// clip shortens what a user typed, for an error that repeats it.
+// clip shortens user input so that an error message can quote it.
 func clip(s string) string {
 	const most = 40
 	if utf8.RuneCountInString(s) <= most {

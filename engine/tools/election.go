@@ -6,7 +6,7 @@ import (
 	"partita/engine/sim"
 )
 
-// toolElection is kafka-leader-election.
+// toolElection implements kafka-leader-election.
 func toolElection(r *runner, o *options) {
 	kind := ascii.Lower(o.need(r, "election-type"))
 	cmd := &protocol.ElectLeaders{Unclean: kind == "unclean"}

@@ -11,7 +11,7 @@ import (
 	"partita/engine/table"
 )
 
-// toolGroups is kafka-consumer-groups.
+// toolGroups implements kafka-consumer-groups.
 func toolGroups(r *runner, o *options) {
 	if !o.one(r, "list", "describe", "delete", "reset-offsets", "delete-offsets") {
 		return
@@ -35,10 +35,11 @@ func toolGroups(r *runner, o *options) {
 	}
 }
 
-// groupsFailed begins what kafka-consumer-groups says when it cannot go on.
+// groupsFailed is the prefix of fatal errors of kafka-consumer-groups.
 const groupsFailed = "Error: Executing consumer group command failed due to "
 
-// failed begins what a tool for groups says when it cannot go on.
+// failurePrefix returns the prefix of fatal errors for the current tool: kafka-share-groups or
+// kafka-consumer-groups.
 func (o *options) failed() string {
 	if o.tool.Name == "kafka-share-groups" {
 		return sharesFailed
@@ -46,7 +47,8 @@ func (o *options) failed() string {
 	return groupsFailed
 }
 
-// checkGroupOptions refuses what ConsumerGroupCommandOptions refuses, except for the options of a reset.
+// checkGroupOptions rejects the same option combinations as Kafka's ConsumerGroupCommandOptions. The options of
+// --reset-offsets are checked elsewhere.
 func (o *options) checkGroupOptions(r *runner) {
 	for _, action := range []string{"describe", "delete", "reset-offsets"} {
 		if o.has(action) && !o.has("group") && !o.has("all-groups") {
@@ -72,13 +74,13 @@ func (o *options) checkGroupOptions(r *runner) {
 	o.only(r, []string{"topic", "describe"})
 }
 
-// allAmong reports whether a list with commas has all words of another.
+// listContainsAll reports whether list contains every entry of words. Both are comma-separated.
 func allAmong(list, words string) bool {
 	return words == "" || !slices.ContainsFunc(strings.Split(words, ","), func(word string) bool { return !among(list, strings.TrimSpace(word)) })
 }
 
-// consumerGroups lists those groups that consumers use: of a classic one the members must
-// be consumers, or nobody has joined it yet.
+// consumerGroups lists the consumer groups. A classic group counts if its members are consumers, or if no member
+// has joined it yet.
 func (c *admin) consumerGroups() (list []protocol.ListedGroup) {
 	for _, g := range c.groups("Classic", "Consumer") {
 		if ofConsumers(g.ProtocolType) {
@@ -130,7 +132,8 @@ func (r *runner) listGroups(c *admin, o *options) {
 	r.columns(n, widest+10, 20, 20)
 }
 
-// among tells whether a list with commas has a word; an empty one has all.
+// listContains reports whether a comma-separated list contains word, ignoring case. An empty list matches every
+// word.
 func among(list, word string) bool {
 	if list == "" {
 		return true
@@ -143,7 +146,8 @@ func among(list, word string) bool {
 	return false
 }
 
-// groups returns the names of --group, or of all consumer groups with --all-groups, each once and in order.
+// groups returns the names given with --group, or all consumer groups with --all-groups. The names are sorted and
+// unique.
 func (o *options) groups(c *admin) []string {
 	names := o.all("group")
 	if o.has("all-groups") {
@@ -191,8 +195,8 @@ func (r *runner) describeGroup(c *admin, o *options, g *table.Group) {
 	}
 }
 
-// groupOffsets returns the partitions for which a group has committed, and the offsets of these and of the
-// members' partitions. The ends are read after the commits, so that a lag is never too small.
+// groupOffsets returns the partitions that have a committed offset, and the offsets of all committed or assigned
+// partitions. It reads the end offsets after the committed offsets, so that the lag is never too small.
 func (r *runner) groupOffsets(c *admin, g *table.Group) (committed []protocol.TopicPartition, offsets map[protocol.TopicPartition]table.Offset) {
 	fetched := c.committed(g.Name)
 	for i := range fetched {
@@ -216,8 +220,8 @@ func (r *runner) groupOffsets(c *admin, g *table.Group) (committed []protocol.To
 	return committed, offsets
 }
 
-// committedAt finds the committed offset of a partition in a list by topic and partition; nil:
-// there is none.
+// committedAt returns the committed offset of a partition, or nil if it has none. The list must be sorted by topic
+// and partition.
 func committedAt(list []protocol.FetchedOffset, at *protocol.TopicPartition) *protocol.FetchedOffset {
 	i, ok := lists.Search(len(list), func(i int) int {
 		return cmp.Or(strings.Compare(list[i].Topic, at.Topic), cmp.Compare(list[i].Partition, at.Partition))
@@ -228,7 +232,7 @@ func committedAt(list []protocol.FetchedOffset, at *protocol.TopicPartition) *pr
 	return nil
 }
 
-// deleteGroups deletes groups without members, each at its coordinator.
+// deleteGroups asks each group's coordinator to delete the group. Only groups without members can be deleted.
 func (r *runner) deleteGroups(c *admin, kind string, names []string) {
 	deleted, failed := "", ""
 	for _, name := range names {

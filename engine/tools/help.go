@@ -1,6 +1,6 @@
 package tools
 
-// helps has a line for each tool and for each of their flags.
+// helps holds a one-line help text for each tool and each flag.
 var helps = [...][2]string{
 	{"kafka-topics", "creates, changes, describes and deletes topics"},
 	{"kafka-configs", "describes and changes settings of topics and brokers"},
@@ -53,7 +53,7 @@ var helps = [...][2]string{
 	{"bootstrap-server", "there is one cluster here: localhost:9092"}, {"command-config", "is taken and not read"}, {"broker", "a broker's id"}, {"help", "prints this"},
 }
 
-// Help returns a few words about a tool or an option, which is named without dashes.
+// Help returns the short help text of a tool or an option. Pass an option's name without dashes.
 func Help(name string) string {
 	for i := range helps {
 		if helps[i][0] == name {
@@ -63,7 +63,7 @@ func Help(name string) string {
 	return ""
 }
 
-// toolHelp prints what a tool can do.
+// toolHelp prints a tool's description and its options.
 func (r *runner) toolHelp(t *Tool) {
 	r.say(t.Name + ": " + Help(t.Name))
 	if t.flags == "" {

@@ -11,7 +11,7 @@ import (
 	"partita/engine/table"
 )
 
-// toolGetOffsets is kafka-get-offsets.
+// toolGetOffsets implements kafka-get-offsets.
 func toolGetOffsets(r *runner, o *options) {
 	at := int64(protocol.TimestampLatest)
 	if text, ok := o.get("time"); ok {
@@ -34,7 +34,8 @@ func toolGetOffsets(r *runner, o *options) {
 	}
 }
 
-// offsetTime reads --time: a word, its number, or a time in ms.
+// offsetTime parses the value of --time: a keyword such as "latest", its numeric form such as -1, or a timestamp
+// in ms.
 func (r *runner) offsetTime(text string) int64 {
 	switch text {
 	case "latest", "-1":
@@ -51,7 +52,8 @@ func (r *runner) offsetTime(text string) int64 {
 	return at
 }
 
-// listed are the partitions of --topic and --partitions, of --topic-partitions, or all.
+// selectedPartitions returns the partitions selected by --topic and --partitions, or by --topic-partitions.
+// Without these options, it returns all partitions.
 func (o *options) listed(r *runner, c *admin) (list []protocol.TopicPartition) {
 	rules, _ := o.get("topic-partitions")
 	if topic, ok := o.get("topic"); ok {
@@ -69,8 +71,8 @@ func (o *options) listed(r *runner, c *admin) (list []protocol.TopicPartition) {
 	return list
 }
 
-// matches tells whether one of some rules has a partition: orders, orders:1, orders:0-2 (without 2),
-// orders:1-, :0. The topic is a regular expression.
+// matches reports whether any of the comma-separated rules selects a partition. Example rules are "orders",
+// "orders:1", "orders:0-2" (2 is excluded), "orders:1-" and ":0". The topic part is a regular expression.
 func (r *runner) matches(rules, topic string, partition int64) bool {
 	for _, rule := range strings.Split(rules, ",") {
 		name, parts, _ := strings.Cut(rule, ":")
@@ -95,7 +97,7 @@ func (r *runner) matches(rules, topic string, partition int64) bool {
 	return false
 }
 
-// toolLogDirs is kafka-log-dirs.
+// toolLogDirs implements kafka-log-dirs.
 func toolLogDirs(r *runner, o *options) {
 	topics, some := o.get("topic-list")
 	wanted, few := o.get("broker-list")
@@ -133,7 +135,7 @@ func toolLogDirs(r *runner, o *options) {
 	r.say(`{"brokers":[` + strings.TrimPrefix(text, ",") + `],"version":1}`)
 }
 
-// toolFeatures is kafka-features.
+// toolFeatures implements kafka-features.
 func toolFeatures(r *runner, o *options) {
 	if len(o.verbs) != 1 || o.verbs[0] != "describe" {
 		r.fail(sim.Say("this cluster is as a new one of Kafka 4.4, and stays so: there is {0}", "kafka-features describe"))
@@ -154,10 +156,10 @@ func toolFeatures(r *runner, o *options) {
 	}
 }
 
-// wide fills a text up with blanks.
+// padRight pads text with spaces to a length of n.
 func wide(text string, n int) string { return text + strings.Repeat(" ", n-len(text)) }
 
-// toolQuorum is kafka-metadata-quorum.
+// toolQuorum implements kafka-metadata-quorum.
 func toolQuorum(r *runner, o *options) {
 	if len(o.verbs) != 1 || o.verbs[0] != "describe" || o.has("status") == o.has("replication") {
 		r.fail(sim.Say("the brokers are the controllers here, and none comes or goes alone: there is {0}", "kafka-metadata-quorum describe --status, --replication"))

@@ -7,17 +7,17 @@ import (
 	"partita/engine/sim"
 )
 
-// Tools that read a JSON file. There are no files behind this console, so the text itself stands in
-// the name's place.
+// This file implements the tools that read a JSON file. The console has no files, so the user passes the JSON text
+// instead of a file name.
 
-// moveEntry is one of "partitions" in such a file.
+// moveEntry is an element of the "partitions" array in a tool's JSON input.
 type moveEntry struct {
 	protocol.TopicPartition
 	offset   int64
 	replicas []int32
 }
 
-// entries reads {"partitions":[{"topic":"orders","partition":0, …}],"version":1}.
+// parseEntries parses JSON of the form {"partitions":[{"topic":"orders","partition":0, …}],"version":1}.
 func (r *runner) entries(flag, text string) (list []moveEntry) {
 	text = strings.TrimSpace(text)
 	if !strings.HasPrefix(text, "{") {
@@ -50,7 +50,7 @@ func (r *runner) entries(flag, text string) (list []moveEntry) {
 	return list
 }
 
-// field gives the value of a name in a flat JSON object, as it is written.
+// jsonField returns the raw text of the named field in a flat JSON object.
 func field(object, name string) string {
 	_, value, _ := strings.Cut(object, `"`+name+`"`)
 	value = strings.TrimLeft(value, ": \t\n")
@@ -64,7 +64,7 @@ func field(object, name string) string {
 	return strings.TrimSpace(value[:end])
 }
 
-// toolDeleteRecords is kafka-delete-records.
+// toolDeleteRecords implements kafka-delete-records.
 func toolDeleteRecords(r *runner, o *options) {
 	list := r.entries("offset-json-file", o.need(r, "offset-json-file"))
 	c := r.admin()
@@ -89,7 +89,7 @@ func toolDeleteRecords(r *runner, o *options) {
 	}
 }
 
-// toolReassign is kafka-reassign-partitions.
+// toolReassign implements kafka-reassign-partitions.
 func toolReassign(r *runner, o *options) {
 	if !o.one(r, "execute", "verify", "cancel", "list", "generate") {
 		return
@@ -152,7 +152,7 @@ func toolReassign(r *runner, o *options) {
 	r.say("Successfully started partition reassignment" + plural + " for " + names[1:])
 }
 
-// listMoves prints what is under way.
+// listMoves prints the partition reassignments that are in progress.
 func (r *runner) listMoves(c *admin) {
 	if r.err != nil {
 		return
@@ -176,7 +176,7 @@ func (r *runner) listMoves(c *admin) {
 	}
 }
 
-// verifyMoves says how far reassignments are.
+// verifyMoves prints the status of each reassignment in list.
 func (r *runner) verifyMoves(c *admin, list []moveEntry) {
 	r.say("Status of partition reassignment:")
 	under := c.moving()

@@ -35,10 +35,11 @@ func (c resetCluster) Offsets(parts []protocol.TopicPartition, timestamp int64) 
 	return list, c.r.err
 }
 
-// refuseReset fails with an error of package reset, as the tool prints it. It reports whether the line has failed.
+// refuseReset fails the command if err is a *reset.Refusal, with the wording of Kafka's tool. It reports whether
+// the command has failed.
 func (r *runner) refuseReset(o *options, err error) bool {
 	switch refusal, _ := err.(*reset.Refusal); {
-	case refusal == nil: // other errors are already the line's
+	case refusal == nil: // other errors are already recorded in r.err
 	case refusal.Topic != "":
 		r.failMissing(o.failed()+refusal.Text, "topic", refusal.Topic)
 	case refusal.Failed:
@@ -49,7 +50,7 @@ func (r *runner) refuseReset(o *options, err error) bool {
 	return r.err != nil
 }
 
-// resetRequest reads the options of a reset, or fails.
+// resetRequest parses the options of --reset-offsets. Invalid options fail the command.
 func (r *runner) resetRequest(o *options, share bool) *reset.Request {
 	q, err := reset.Parse(o.all, share, r.Cluster.Now())
 	if !r.refuseReset(o, err) && o.has("from-file") {
@@ -60,8 +61,8 @@ func (r *runner) resetRequest(o *options, share bool) *reset.Request {
 	return q
 }
 
-// resetOffsets moves the committed offsets of groups without members. A group that does not exist is created.
-// Each group is reset whole or not at all, and a group that is refused does not stop the others.
+// resetOffsets resets the committed offsets of groups without members. It creates a group that does not exist.
+// Each group is reset completely or not at all. An error in one group does not stop the other groups.
 func (r *runner) resetOffsets(c *admin, o *options) {
 	q := r.resetRequest(o, false)
 	if r.err != nil {
@@ -81,8 +82,8 @@ func (r *runner) resetOffsets(c *admin, o *options) {
 	r.printReset(o, plans)
 }
 
-// resetGroup plans the reset of a group, and executes it if asked to. It returns the plan if that is to be
-// printed. A dry run is printed even if some partitions cannot be read, and then fails.
+// resetGroup plans the offset reset of one group, and applies the plan if --execute is set. It returns the plan to
+// print, or nil. If some partitions cannot be read, a dry run still returns the plan, but the command fails.
 func (c *admin) resetGroup(o *options, q *reset.Request, group string, current []protocol.FetchedOffset) []reset.Plan {
 	if c.r.err != nil {
 		return nil
@@ -101,7 +102,8 @@ func (c *admin) resetGroup(o *options, q *reset.Request, group string, current [
 		}
 	}
 	for _, line := range plan.Warnings {
-		if strings.HasPrefix(line, "Warn:") { // Kafka's tool puts an empty line before the warnings that it does not log
+		// Kafka's tool prints an empty line before "Warn:" messages, which do not go through its logger.
+		if strings.HasPrefix(line, "Warn:") {
 			c.r.warn("")
 		}
 		c.r.warn(line)
@@ -109,7 +111,8 @@ func (c *admin) resetGroup(o *options, q *reset.Request, group string, current [
 	return []reset.Plan{plan}
 }
 
-// alterOffsets sends new offsets to a coordinator, and fails if it refuses any of them.
+// alterOffsets sends new offsets to the group's coordinator. It fails the command if the coordinator rejects any
+// offset.
 func (c *admin) alterOffsets(o *options, group string, cmd protocol.Command) {
 	c.r.changed = true
 	reply := c.askGroup(group, cmd)
@@ -126,7 +129,8 @@ func (c *admin) alterOffsets(o *options, group string, cmd protocol.Command) {
 	}
 }
 
-// printReset prints the new offsets as a table, or with --export as CSV. It prints nothing if all groups were refused.
+// printReset prints the new offsets as a table, or as CSV with --export. It prints nothing if the reset failed for
+// every group.
 func (r *runner) printReset(o *options, plans []reset.Plan) {
 	if plans == nil && (r.err != nil || r.failures != nil) {
 		return
@@ -147,7 +151,7 @@ func (r *runner) printReset(o *options, plans []reset.Plan) {
 	r.columns(4, 15, 15, 10)
 }
 
-// deleteOffsets forgets committed offsets of topics that no member subscribes to.
+// deleteOffsets deletes a group's committed offsets for topics that no member subscribes to.
 func (r *runner) deleteOffsets(c *admin, o *options) {
 	if !o.has("group") || !o.has("topic") {
 		r.fail("Option [delete-offsets] takes the following options: [group], [topic]")

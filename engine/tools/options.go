@@ -7,13 +7,13 @@ import (
 	"partita/engine/sim"
 )
 
-// options is a tool's command line.
+// options holds the parsed command line of a tool.
 type options struct {
 	tool  *Tool
-	verbs []string // words without dashes, as in kafka-transactions list
+	verbs []string // positional arguments, such as "list" in kafka-transactions list
 	names []string
 	value []string
-	input []string // lines of a here-string, or of echo before a pipe
+	input []string // lines of standard input, from <<< or from "echo … |"
 }
 
 func (o *options) has(name string) bool { _, ok := o.get(name); return ok }
@@ -36,7 +36,7 @@ func (o *options) all(name string) (values []string) {
 	return values
 }
 
-// need gives the value of a flag that must be there.
+// require returns the value of a required flag. If the flag is missing, it fails the command.
 func (o *options) need(r *runner, name string) string {
 	value, ok := o.get(name)
 	if !ok {
@@ -45,21 +45,21 @@ func (o *options) need(r *runner, name string) string {
 	return value
 }
 
-// IsLine reports whether a line is meant for one of Kafka's tools.
+// IsLine reports whether a command line calls one of Kafka's tools.
 func IsLine(line string) bool {
 	name, _ := CutName(line)
 	return strings.HasPrefix(name, "kafka-") || strings.HasPrefix(name, "kcat") || name == "echo"
 }
 
-// CutName cuts off a command's name, without its folder and ending: kafka-topics of
-// kafka/bin/kafka-topics.sh.
+// CutName splits a line into the command name and the rest. It removes the directory and extension from the name:
+// kafka/bin/kafka-topics.sh becomes kafka-topics.
 func CutName(line string) (name, rest string) {
 	name, rest, _ = strings.Cut(strings.TrimLeft(line, " \t$"), " ")
 	name = name[strings.LastIndexAny(name, "/\\")+1:]
 	return strings.TrimSuffix(strings.TrimSuffix(name, ".sh"), ".bat"), rest
 }
 
-// readPipe takes the input from "echo … |", and returns the words behind the pipe.
+// readPipe stores the text of a leading "echo … |" as the tool's input, and returns the words after the pipe.
 func (o *options) readPipe(words []shellWord) []shellWord {
 	if len(words) <= 2 || words[0].text != "echo" {
 		return words
@@ -88,13 +88,14 @@ func (o *options) file(r *runner, option string) string {
 	return text
 }
 
-// changes reports whether a line would change topics, groups, settings or transactions.
+// changesCluster reports whether the command would change topics, groups, settings or transactions.
 func (o *options) changes() bool {
 	return o.count([]string{"create", "alter", "delete", "delete-offsets", "execute", "cancel", "add", "remove", "election-type", "offset-json-file"}) > 0 ||
 		slices.Contains(o.verbs, "abort") || slices.Contains(o.verbs, "forceTerminateTransaction")
 }
 
-// read takes the flags apart. kcat reads its own.
+// parse splits words into flags and positional arguments. For kcat, all words are positional, because kcat parses
+// its own flags.
 func (o *options) read(r *runner, words []shellWord) {
 	for i := 0; i < len(words); i++ {
 		w := words[i].text
@@ -133,7 +134,7 @@ func (o *options) read(r *runner, words []shellWord) {
 	}
 }
 
-// one fails unless exactly one of some actions was given.
+// requireOne fails the command unless exactly one of the given actions is set.
 func (o *options) one(r *runner, actions ...string) bool {
 	if o.count(actions) != 1 {
 		r.fail("Command must include exactly one action: --" + strings.Join(actions, ", --"))
@@ -141,7 +142,8 @@ func (o *options) one(r *runner, actions ...string) bool {
 	return r.err == nil
 }
 
-// atMostOne fails when several of some options go with an action.
+// atMostOne fails the command if more than one of the named options is set. action is used only in the error
+// message.
 func (o *options) atMostOne(r *runner, action string, names ...string) bool {
 	if o.count(names) > 1 {
 		r.fail("Option [" + action + "] takes at most one of these options: [" + strings.Join(names, "], [") + "]")
@@ -149,7 +151,7 @@ func (o *options) atMostOne(r *runner, action string, names ...string) bool {
 	return r.err == nil
 }
 
-// only fails when two of some options were given that exclude each other.
+// checkExclusive fails the command if two of the named, mutually exclusive options are set.
 func (o *options) only(r *runner, names []string) bool {
 	first := ""
 	for _, name := range names {
@@ -171,7 +173,7 @@ func (o *options) count(names []string) (n int) {
 	return n
 }
 
-// shellWord is a word of a command line; bare says that no part of it was quoted.
+// shellWord is a word of a command line. bare is true if no part of the word was quoted or escaped.
 type shellWord struct {
 	text string
 	bare bool
@@ -179,7 +181,8 @@ type shellWord struct {
 
 func (w shellWord) is(sign string) bool { return w.bare && w.text == sign }
 
-// shellWords takes a line apart as a shell would: 'as is', "with \" and \\", \escaped.
+// shellWords splits a line into words as a shell would. It supports single quotes, double quotes and backslash
+// escapes.
 func (r *runner) shellWords(line string) (words []shellWord) {
 	var word []byte
 	open, bare, quote := false, true, byte(0)

@@ -9,14 +9,14 @@ import (
 	"partita/engine/sim"
 )
 
-// What a tool reads at once, in bytes: by one fetch, and after unpacking.
+// Limits in bytes: the size of one fetch, and the total size of a partition's records after decompression.
 const (
 	fetchMost    = 1 << 20
 	unpackedMost = 32 << 20
 )
 
-// read gives visit the records that a consumer gets of a partition from an offset on, until
-// it returns false or nothing more can be read now.
+// readPartition fetches a partition starting at offset from, and calls visit for each record that a consumer would
+// receive. It stops when visit returns false or no more records are available.
 func (c *admin) read(at protocol.TopicPartition, from protocol.Offset, committed bool, visit func(o protocol.Offset, h *batch.Header, rec *batch.Record) bool) {
 	t := c.topic(at.Topic)
 	reader := reader{r: c.r, from: from, visit: visit}
@@ -35,16 +35,17 @@ func (c *admin) read(at protocol.TopicPartition, from protocol.Offset, committed
 	}
 }
 
-// reader goes through what was fetched, without markers and aborted transactions.
+// reader iterates over fetched records. It skips transaction markers and aborted transactions.
 type reader struct {
 	r       *runner
-	size    int // unpacked, so far
+	size    int // bytes read so far, after decompression
 	from    protocol.Offset
 	visit   func(o protocol.Offset, h *batch.Header, rec *batch.Record) bool
-	skipped []int64 // producers whose transaction at hand was aborted
+	skipped []int64 // ids of the producers whose current transaction is aborted
 }
 
-// take is false when visit wants no more.
+// visitRecords calls visit for each visible record in a fetch response. It returns false if visit returned false,
+// a batch is invalid, or the size limit is exceeded.
 func (r *reader) take(part *protocol.FetchedPart) bool {
 	for bytes := part.Records; len(bytes) > 0; {
 		h, err := batch.Parse(bytes)
@@ -73,8 +74,8 @@ func (r *reader) take(part *protocol.FetchedPart) bool {
 	return true
 }
 
-// hidden: the batch is a marker, or of an aborted transaction. Fetches with read_committed
-// name those.
+// shouldSkip reports whether a batch is a transaction marker or belongs to an aborted transaction. Only fetches
+// with read_committed return the list of aborted transactions.
 func (r *reader) hidden(h *batch.Header, aborted []protocol.AbortedTxn) bool {
 	for _, a := range aborted {
 		if a.ProducerID == h.ProducerID && int64(a.First) == h.BaseOffset && !slices.Contains(r.skipped, a.ProducerID) {
@@ -91,8 +92,9 @@ func (r *reader) hidden(h *batch.Header, aborted []protocol.AbortedTxn) bool {
 	return i >= 0 && h.IsTransactional()
 }
 
-// readInGroup prints what the only member of a group reads from its committed offsets on, from
-// earliest or latest where there are none, and commits where it ends.
+// readInGroup prints a topic's records as if the tool were the only member of a group, and then commits its
+// position. It starts at the committed offsets. Partitions without a valid committed offset start at from
+// (earliest or latest).
 func (r *runner) readInGroup(group, topic, from string, committed bool, s *shown) {
 	c := r.admin()
 	if r.err != nil {

@@ -9,7 +9,7 @@ import (
 	"partita/engine/sim"
 )
 
-// toolProducer is kafka-console-producer: each line of its input is a record.
+// toolProducer implements kafka-console-producer. Each line of input becomes a record.
 func toolProducer(r *runner, o *options) {
 	r.outdated(o, "Warning: --", [2]string{"producer-property", "command-property"}, [2]string{"producer.config", "command-config"}, [2]string{"property", "reader-property"})
 	topic := o.need(r, "topic")
@@ -41,7 +41,8 @@ func toolProducer(r *runner, o *options) {
 	r.sendLines(o, topic, -1, &p)
 }
 
-// outdated warns of flags that have a new name since Kafka 4.2 (KIP-1147).
+// warnDeprecated prints a warning for each given flag that Kafka 4.2 renamed (KIP-1147). A pair holds the old and
+// the new name.
 func (r *runner) outdated(o *options, before string, flags ...[2]string) {
 	for _, f := range flags {
 		if o.has(f[0]) {
@@ -50,7 +51,7 @@ func (r *runner) outdated(o *options, before string, flags ...[2]string) {
 	}
 }
 
-// keyed says how lines become records.
+// inputFormat describes how the console producer parses a line into a key and a value.
 type keyed struct {
 	keys      bool
 	separator string
@@ -78,7 +79,7 @@ func (r *runner) sendLines(o *options, topic string, partition int64, p *keyed) 
 	}
 }
 
-// nullable returns nil for the null marker.
+// nullable returns nil if text equals null.marker, and a pointer to text otherwise.
 func (p *keyed) nullable(text string) *string {
 	if p.nulls && text == p.null {
 		return nil
@@ -86,11 +87,11 @@ func (p *keyed) nullable(text string) *string {
 	return &text
 }
 
-// recordsMost bounds what a tool prints at once.
+// recordsMost is the maximum number of records that one command prints.
 const recordsMost = 500
 
-// toolConsumer is kafka-console-consumer. It prints what can be read now and ends: a
-// console cannot wait while the world stands still.
+// toolConsumer implements kafka-console-consumer. It prints the records that are available now and then exits. It
+// cannot wait for more, because simulated time does not advance during a command.
 func toolConsumer(r *runner, o *options) {
 	r.outdated(o, "Option --", [2]string{"consumer-property", "command-property"}, [2]string{"consumer.config", "command-config"}, [2]string{"property", "formatter-property"})
 	group, ok := o.get("group")
@@ -120,7 +121,7 @@ func toolConsumer(r *runner, o *options) {
 	}
 }
 
-// shown reads how many records are to be printed, and how (DefaultMessageFormatter).
+// parseOutputFormat parses --max-messages and the print properties of Kafka's DefaultMessageFormatter.
 func (r *runner) shown(o *options) *shown {
 	s := &shown{most: recordsMost}
 	for _, text := range append(o.all("property"), o.all("formatter-property")...) {
@@ -156,18 +157,18 @@ func (r *runner) shown(o *options) *shown {
 	return s
 }
 
-// shown says how records are printed.
+// outputFormat describes how records are printed, and counts them.
 type shown struct {
 	key, offset, partition, time, noValue bool
 	deliveries, epoch, headers            bool
-	delivery                              int16 // in a share group
+	delivery                              int16 // the record's delivery count in a share group
 	separator                             string
-	format                                string // kcat's, instead of all that
+	format                                string // kcat's format string; overrides the fields above
 	most, count                           int
 }
 
-// printRecords prints records of one partition, or of all with -1, from an offset on:
-// earliest, latest, a number, or -n for the last n.
+// printRecords prints the records of the partition only, or of all partitions if only is -1. from is the start:
+// earliest, latest, an offset, or -n for the last n records.
 func (r *runner) printRecords(topic string, only int64, from string, committed bool, s *shown) {
 	c := r.admin()
 	if r.err != nil {
@@ -189,7 +190,8 @@ func (r *runner) printRecords(topic string, only int64, from string, committed b
 		}
 		c.read(at, offset, committed, func(o protocol.Offset, h *batch.Header, rec *batch.Record) bool {
 			s.count++
-			if r.Most > 0 { // a record may be larger than all that can be said
+			// Truncate the record, because it could exceed the limit for the whole output.
+			if r.Most > 0 {
 				rec.Key, rec.Value = rec.Key[:min(len(rec.Key), r.Most)], rec.Value[:min(len(rec.Value), r.Most)]
 			}
 			r.say(s.line(topic, at.Partition, o, h, rec))
@@ -198,7 +200,7 @@ func (r *runner) printRecords(topic string, only int64, from string, committed b
 	}
 }
 
-// begins is the offset that is meant by earliest, latest, a number, or -n.
+// startOffset converts from to an offset. from is earliest, latest, an offset, or -n for the last n records.
 func (c *admin) begins(at protocol.TopicPartition, from string) protocol.Offset {
 	switch from {
 	case "earliest", "beginning":
@@ -231,7 +233,7 @@ func (s *shown) line(topic string, p protocol.Partition, o protocol.Offset, h *b
 	} else {
 		add(s.deliveries, "Delivery:NOT_PRESENT")
 	}
-	add(s.epoch, "Epoch:NOT_PRESENT") // a deserializer has no use for it
+	add(s.epoch, "Epoch:NOT_PRESENT") // a deserializer does not use the leader epoch
 	add(s.headers, headersText(rec))
 	add(s.key, nullable(rec.Key))
 	add(!s.noValue, nullable(rec.Value))
@@ -246,7 +248,8 @@ func headersText(rec *batch.Record) (text string) {
 	return cmp.Or(strings.TrimPrefix(text, ","), "NO_HEADERS")
 }
 
-// fill is kcat's format: %t %p %o %k %s %T, \n and \t. Null is empty.
+// expandFormat formats a record with kcat's format string, which supports %t %p %o %k %s %T, \n and \t. A null key
+// or value is printed as "".
 func (s *shown) fill(topic string, p protocol.Partition, o protocol.Offset, h *batch.Header, rec *batch.Record) string {
 	return sim.Swap(s.format, "%t", topic, "%p", itoa(int64(p)), "%o", itoa(int64(o)), "%k", string([]rune(string(rec.Key))),
 		"%s", string([]rune(string(rec.Value))), "%T", itoa(h.Timestamp(rec)), "%%", "%", `\n`, "", `\t`, "\t")
@@ -259,7 +262,7 @@ func nullable(b []byte) string {
 	return string([]rune(string(b)))
 }
 
-// toolKcat is kcat: -P produces, -C consumes, -L lists.
+// toolKcat implements kcat: -P produces, -C consumes, and -L lists metadata.
 func toolKcat(r *runner, o *options) {
 	mode, topic, from, count, key := byte(0), "", "end", "", ""
 	partition := int64(-1)

@@ -9,7 +9,7 @@ import (
 	"partita/engine/table"
 )
 
-// toolAllGroups is kafka-groups, which lists groups of all types.
+// toolAllGroups implements kafka-groups, which lists groups of all types.
 func toolAllGroups(r *runner, o *options) {
 	if !o.has("list") {
 		r.fail("Command must include exactly one action: --list.")
@@ -36,10 +36,10 @@ func toolAllGroups(r *runner, o *options) {
 	r.columns(3, 20, 20, 20)
 }
 
-// sharesFailed begins what kafka-share-groups says when it cannot go on.
+// sharesFailed is the prefix of fatal errors of kafka-share-groups.
 const sharesFailed = "Error: Executing share group command failed due to "
 
-// toolShareGroups is kafka-share-groups.
+// toolShareGroups implements kafka-share-groups.
 func toolShareGroups(r *runner, o *options) {
 	if !o.one(r, "list", "describe", "delete", "reset-offsets", "delete-offsets") {
 		return
@@ -151,7 +151,8 @@ func (r *runner) shareMembers(g *table.Group, verbose bool) {
 	r.columns(6, 15, 15, 15, 15, 12)
 }
 
-// shareOffsets prints where a share group stands, as its coordinator tells.
+// printShareOffsets prints a share group's start offset and lag for each partition, as reported by the
+// coordinator.
 func (r *runner) shareOffsets(c *admin, g *table.Group, verbose bool) {
 	offsets := c.shareOffsets(g.Name)
 	if r.err != nil {

@@ -5,7 +5,8 @@ import (
 	"partita/engine/table"
 )
 
-// resetShareOffsets moves the start offsets of a share group without members. A group that does not exist is created.
+// resetShareOffsets resets the start offsets of a share group without members. It creates the group if the group
+// does not exist.
 func (r *runner) resetShareOffsets(c *admin, o *options) {
 	q := r.resetRequest(o, true)
 	name := o.need(r, "group")
@@ -24,7 +25,7 @@ func (r *runner) resetShareOffsets(c *admin, o *options) {
 	r.printReset(o, c.resetGroup(o, q, name, known))
 }
 
-// shareOffsets returns the start offsets of a share group, by topic and partition.
+// shareOffsets returns the start offsets of a share group, sorted by topic and partition.
 func (c *admin) shareOffsets(group string) []protocol.ShareOffset {
 	reply := c.askGroup(group, &protocol.DescribeShareOffsets{Group: group})
 	if body, ok := reply.Body.(*protocol.ShareOffsetsReply); ok {
@@ -34,7 +35,7 @@ func (c *admin) shareOffsets(group string) []protocol.ShareOffset {
 	return nil
 }
 
-// deleteShareOffsets forgets what a share group without members knows of topics.
+// deleteShareOffsets deletes a share group's offsets for the given topics. The group must have no members.
 func (r *runner) deleteShareOffsets(c *admin, o *options) {
 	if !o.has("group") || !o.has("topic") {
 		r.fail("Option [delete-offsets] takes the following options: [group], [topic]")

@@ -5,12 +5,12 @@ import (
 	"partita/engine/protocol"
 )
 
-// shareConsole is the group of kafka-console-share-consumer where none is named, and the member that it is.
+// shareConsole is the member id of kafka-console-share-consumer, and also its default group.
 const shareConsole = "console-share-consumer"
 
-// toolShareConsumer is kafka-console-share-consumer: a member of a share group that prints each record
-// that it gets, and accepts it. It ends when there is nothing more to get now: a console cannot wait while
-// the world stands still.
+// toolShareConsumer implements kafka-console-share-consumer. It joins a share group, and prints and acknowledges
+// each record. It exits when no more records are available, because simulated time does not advance during a
+// command.
 func toolShareConsumer(r *runner, o *options) {
 	r.outdated(o, "Option --", [2]string{"consumer-property", "command-property"}, [2]string{"consumer-config", "command-config"}, [2]string{"property", "formatter-property"})
 	topic := o.need(r, "topic")
@@ -36,7 +36,7 @@ func toolShareConsumer(r *runner, o *options) {
 	}
 }
 
-// readShared joins a share group, takes record after record, and leaves.
+// readShared joins a share group, prints and acknowledges the available records, and leaves the group.
 func (r *runner) readShared(group, topic string, how protocol.AckType, s *shown) {
 	c := r.admin()
 	if r.err != nil {
@@ -61,7 +61,7 @@ func (r *runner) readShared(group, topic string, how protocol.AckType, s *shown)
 	c.askGroup(group, &protocol.ShareGroupHeartbeat{Group: group, Member: shareConsole, Epoch: -1})
 }
 
-// takeShared takes the records of one partition.
+// readSharedPartition fetches, prints and acknowledges the records of one partition for a share group.
 func (r *runner) takeShared(c *admin, leader int32, group string, part protocol.SharePart, topic string, how protocol.AckType, s *shown) {
 	for epoch := int32(0); s.count < s.most && !r.cut && r.err == nil; epoch += 2 {
 		reply := c.request(leader, &protocol.ShareFetch{Group: group, Member: shareConsole, SessionEpoch: epoch, MaxBytes: fetchMost,

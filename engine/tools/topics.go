@@ -11,10 +11,10 @@ import (
 	"partita/engine/sim"
 )
 
-// topicFailed begins what kafka-topics says when it cannot go on.
+// topicFailed is the prefix of fatal errors of kafka-topics.
 const topicFailed = "Error while executing topic command : "
 
-// toolTopics is kafka-topics.
+// toolTopics implements kafka-topics.
 func toolTopics(r *runner, o *options) {
 	action := o.topicsAction(r)
 	if r.err != nil {
@@ -38,7 +38,8 @@ func toolTopics(r *runner, o *options) {
 	}
 }
 
-// topicsAction returns the action of a line, and refuses options that do not go with it (TopicCommandOptions).
+// topicsAction returns the selected action, such as "list". Like Kafka's TopicCommandOptions, it rejects options
+// that this action does not accept.
 func (o *options) topicsAction(r *runner) (name string) {
 	n := 0
 	for _, a := range o.tool.actions {
@@ -65,8 +66,8 @@ func (o *options) topicsAction(r *runner) (name string) {
 	return name
 }
 
-// chosen returns the topics that --topic or --topic-id selects, or all. --topic is a regular expression, or
-// several between commas.
+// selectedTopics returns the topics that match --topic or --topic-id, or all topics if neither is set. --topic is
+// a comma-separated list of regular expressions.
 func (c *admin) chosen(o *options) (list []protocol.TopicMetadata) {
 	like, some := o.get("topic")
 	if some && c.r.Literal {
@@ -88,7 +89,8 @@ func (c *admin) chosen(o *options) (list []protocol.TopicMetadata) {
 	return list
 }
 
-// named returns the topics with some names. It fails if one is missing, unless --if-exists or --list allows that.
+// topicsNamed returns the metadata of the named topics. A missing topic fails the command, unless --if-exists or
+// --list is set.
 func (c *admin) named(o *options, names []string) (list []protocol.TopicMetadata) {
 	lists.SortStrings(names)
 	all, err := c.Topics(slices.Compact(names))
@@ -109,7 +111,7 @@ func (r *runner) missingTopic(name string) {
 	r.failMissing(topicFailed+"Topic '"+clip(name)+"' does not exist as expected", "topic", name)
 }
 
-// existing is chosen, and fails if no topic was selected, unless --if-exists allows that.
+// requireTopics is like selectedTopics, but fails the command if no topic matches and --if-exists is not set.
 func (c *admin) existing(o *options) []protocol.TopicMetadata {
 	list := c.chosen(o)
 	name, some := o.get("topic")
@@ -159,7 +161,7 @@ func (r *runner) createTopic(c *admin, o *options) {
 	}
 }
 
-// configEntry reads name=value.
+// configEntry parses a setting of the form name=value.
 func (r *runner) configEntry(option, text string) protocol.ConfigEntry {
 	name, value, ok := strings.Cut(text, "=")
 	if !ok {
@@ -168,7 +170,8 @@ func (r *runner) configEntry(option, text string) protocol.ConfigEntry {
 	return protocol.ConfigEntry{Name: strings.TrimSpace(name), Value: strings.TrimSpace(value)}
 }
 
-// replicaAssignment reads 101:102,102:103, the brokers of each partition. It returns nil without that option.
+// replicaAssignment parses --replica-assignment, such as 101:102,102:103, into the brokers of each partition. It
+// returns nil if the option is not set.
 func (r *runner) replicaAssignment(o *options) (replicas [][]int32) {
 	text, ok := o.get("replica-assignment")
 	if !ok {
@@ -189,7 +192,8 @@ func (r *runner) addPartitions(c *admin, o *options) {
 	replicas := r.replicaAssignment(o)
 	for _, t := range c.existing(o) {
 		cmd := &protocol.CreatePartitions{Name: t.Name, Count: count}
-		if replicas != nil { // the option also lists the partitions that exist
+		// The option also lists the existing partitions. Send only the new partitions.
+		if replicas != nil {
 			cmd.Replicas = replicas[min(len(replicas), len(t.Partitions)):]
 		}
 		r.apart(func() { c.change(topicFailed, cmd) })

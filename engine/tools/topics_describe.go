@@ -10,15 +10,16 @@ import (
 	"partita/engine/setting"
 )
 
-// Topic is a topic as kafka-topics describes it.
+// Topic holds the data that kafka-topics --describe prints for a topic.
 type Topic struct {
-	*protocol.TopicMetadata                                // its name and partitions
-	ID                      string                         // as Kafka's tools write it
-	Settings                []protocol.DescribedConfig     // all settings; nil in a list
-	moving                  []protocol.OngoingReassignment // the reassignments of this topic
+	*protocol.TopicMetadata                                // the topic's name and partitions
+	ID                      string                         // the topic's UUID in base64, as Kafka's tools print it
+	Settings                []protocol.DescribedConfig     // all settings; nil for --list
+	moving                  []protocol.OngoingReassignment // the topic's ongoing reassignments
 }
 
-// Moving returns the reassignment of a partition, or the zero value if none is under way.
+// Moving returns the ongoing reassignment of a partition, or the zero value if the partition is not being
+// reassigned.
 func (t *Topic) Moving(partition int) protocol.OngoingReassignment {
 	for i := range t.moving {
 		if int(t.moving[i].Partition) == partition {
@@ -53,7 +54,7 @@ func (t *Topic) changedSettings() (text string, minISR int) {
 	return strings.TrimPrefix(text, ","), minISR
 }
 
-// moving returns the reassignments that are under way. Like Kafka's tool it goes on if they cannot be read.
+// reassignments returns the ongoing partition reassignments. Like Kafka's tool, it ignores errors.
 func (c *admin) moving() []protocol.OngoingReassignment {
 	if body, ok := c.request(c.first, &protocol.ListReassignments{}).Body.(*protocol.ListReassignmentsReply); ok {
 		return body.Partitions
@@ -61,7 +62,7 @@ func (c *admin) moving() []protocol.OngoingReassignment {
 	return nil
 }
 
-// described adds ids and reassignments to the metadata of topics.
+// topicDetails converts topic metadata to Topic values, with UUIDs and ongoing reassignments.
 func (c *admin) described(topics []protocol.TopicMetadata) []Topic {
 	moving := map[string][]protocol.OngoingReassignment{}
 	for _, m := range c.moving() {
@@ -87,10 +88,11 @@ func (r *runner) listTopics(c *admin, o *options) {
 	}
 }
 
-// reports are the options that ask for partitions in some trouble.
+// reports lists the options of --describe that select only unhealthy partitions.
 var reports = []string{"under-replicated-partitions", "unavailable-partitions", "under-min-isr-partitions", "at-min-isr-partitions"}
 
-// describeTopics prints topics and their partitions, or only what a report asks for.
+// describeTopics prints topics and their partitions. With a filter such as --unavailable-partitions, it prints
+// only the matching partitions.
 func (r *runner) describeTopics(c *admin, o *options) {
 	for _, report := range reports {
 		o.only(r, []string{report, "topics-with-overrides"})
@@ -167,7 +169,7 @@ func ids(list []int32) string {
 	return strings.TrimPrefix(text, ",")
 }
 
-// uuidText writes an id as Kafka does: base64 for addresses, without padding.
+// uuidText formats a UUID as Kafka does: URL-safe base64 without padding.
 func uuidText(id [16]byte) string {
 	const signs = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_"
 	text := make([]byte, 0, 22)

@@ -9,10 +9,10 @@ import (
 	"partita/engine/sim"
 )
 
-// TransactionVerbs are the commands of kafka-transactions.
+// TransactionVerbs lists the subcommands of kafka-transactions.
 var TransactionVerbs = []string{"list", "describe", "describe-producers", "find-hanging", "abort", "forceTerminateTransaction"}
 
-// toolTransactions is kafka-transactions.
+// toolTransactions implements kafka-transactions.
 func toolTransactions(r *runner, o *options) {
 	verb := ""
 	if len(o.verbs) > 0 {
@@ -40,14 +40,14 @@ func toolTransactions(r *runner, o *options) {
 	}
 }
 
-// listed is a transaction with the broker that coordinates it.
+// listedTransaction is a transaction together with the id of its coordinator.
 type listed struct {
 	protocol.ListedTransaction
 	coordinator int32
 }
 
-// transactions asks every broker for the transactions that it coordinates. failed has an error for each broker
-// whose transactions are missing.
+// transactions asks every broker for the transactions that the broker coordinates. failed has an error for each
+// broker that did not list its transactions.
 func (a *Admin) transactions(cmd protocol.ListTransactions) (list []listed, failed []error) {
 	calls, err := a.askAll(&cmd)
 	if err != nil {
@@ -70,8 +70,8 @@ func (a *Admin) transactions(cmd protocol.ListTransactions) (list []listed, fail
 
 const listFailed = "Failed to list transactions: "
 
-// transactionsOf returns the transactions of a producer. It fails if a broker does not answer, because the
-// transaction of that coordinator would seem to hang.
+// transactionsOf returns the transactions of a producer. It fails the command if any broker does not answer,
+// because that broker's transactions would wrongly appear to hang.
 func (c *admin) transactionsOf(producer int64) []listed {
 	list, failed := c.transactions(protocol.ListTransactions{ProducerIDs: []int64{producer}})
 	for _, err := range failed {
@@ -101,8 +101,8 @@ func (r *runner) listTransactions(c *admin, o *options) {
 	r.plain(4)
 }
 
-// plain prints a table whose columns are as wide as what is in them, or nothing after an
-// error.
+// printCompactTable prints the collected cells in n columns without a minimum width. It prints nothing if the
+// command has failed.
 func (r *runner) plain(n int) {
 	if r.err != nil {
 		r.cells = r.cells[:0]
@@ -111,7 +111,7 @@ func (r *runner) plain(n int) {
 	r.columns(n, make([]int, n)...)
 }
 
-// transaction describes a transactional id, as its coordinator does.
+// transaction asks the coordinator to describe a transactional id. It also returns the coordinator's broker id.
 func (c *admin) transaction(id string) (t *protocol.DescribedTransaction, coordinator int32) {
 	reply, at := c.askCoordinator(protocol.FindCoordinator{Key: id, Transactional: true}, &protocol.DescribeTransactions{TransactionalIDs: []string{id}})
 	if reply.Code == protocol.TransactionalIDNotFound {
@@ -148,8 +148,8 @@ func (r *runner) describeTransaction(c *admin, id string) {
 	r.plain(9)
 }
 
-// producers describes the producers of a partition: as its leader knows them, or the
-// broker of --broker-id.
+// producers returns the producers of a partition, as reported by the leader or by the broker given with
+// --broker-id.
 func (c *admin) producers(o *options, at protocol.TopicPartition) []protocol.DescribedProducer {
 	t, broker, on := c.topic(at.Topic), int32(-1), "leader"
 	if int(at.Partition) < len(t.Partitions) {
@@ -172,7 +172,7 @@ func (c *admin) producers(o *options, at protocol.TopicPartition) []protocol.Des
 	return nil
 }
 
-// partition is that of --topic and --partition.
+// partition returns the partition named by --topic and --partition.
 func (o *options) partition(r *runner) protocol.TopicPartition {
 	name := o.need(r, "topic")
 	return protocol.TopicPartition{Topic: name, Partition: protocol.Partition(r.number("--partition", o.need(r, "partition"), 0, math.MaxInt32))}
@@ -194,8 +194,7 @@ func (r *runner) describeProducers(c *admin, o *options) {
 	r.plain(6)
 }
 
-// findHanging prints open transactions that are old and that no coordinator is going to
-// end.
+// findHanging prints hanging transactions: old open transactions that no coordinator will complete.
 func (r *runner) findHanging(c *admin, o *options) {
 	if !o.has("topic") && !o.has("broker-id") {
 		r.fail("The `find-hanging` command requires either --topic or --broker-id to limit the scope of the search")
@@ -220,7 +219,7 @@ func (r *runner) findHanging(c *admin, o *options) {
 	r.plain(8)
 }
 
-// searched lists the partitions where findHanging looks.
+// partitionsToSearch returns the partitions that findHanging checks.
 func (c *admin) searched(o *options) (list []protocol.TopicPartition) {
 	if c.r.err != nil {
 		return nil
@@ -249,8 +248,8 @@ func (c *admin) searched(o *options) (list []protocol.TopicPartition) {
 	return list
 }
 
-// expected: the coordinator of the producer's transaction will still write its marker to
-// the partition.
+// willGetMarker reports whether a coordinator will still write a marker for the producer's open transaction to the
+// partition.
 func (c *admin) expected(producer int64, at protocol.TopicPartition) bool {
 	for _, t := range c.transactionsOf(producer) {
 		if now, _ := c.transaction(t.TransactionalID); now != nil && now.Code == protocol.None {
@@ -264,8 +263,8 @@ func (c *admin) expected(producer int64, at protocol.TopicPartition) bool {
 	return false
 }
 
-// abortHanging finds the transaction as Kafka's tool does. Here none can hang: markers are
-// written by coordinators only, which know of every transaction (KIP-890).
+// abortHanging looks up the transaction as Kafka's tool does, and then always fails. Transactions cannot hang in
+// Partita, because only coordinators write markers and they track every transaction (KIP-890).
 func (r *runner) abortHanging(c *admin, o *options) {
 	at := o.partition(r)
 	text, ok := o.get("start-offset")
@@ -287,14 +286,17 @@ func (r *runner) abortHanging(c *admin, o *options) {
 	r.fail("Could not find any open transactions starting at offset " + itoa(int64(start)) + " on partition " + at.String())
 }
 
-// terminate ends what is open by fencing the producer, as a new one of the same id would.
+// terminate aborts an open transaction by fencing its producer, as a new producer with the same transactional id
+// would.
 func (r *runner) terminate(c *admin, id string) {
 	if r.err != nil {
 		return
 	}
 	r.changed = true
 	reply, _ := c.askCoordinator(protocol.FindCoordinator{Key: id, Transactional: true}, &protocol.InitProducerID{TransactionalID: id, Transactional: true, TimeoutMs: 30_000, ProducerID: -1, Epoch: -1})
-	if reply.Code != protocol.ConcurrentTransactions { // the transaction is being aborted: Java's client waits for the end
+	// ConcurrentTransactions is not a failure: the abort is in progress. Java's client would wait for it to
+	// finish.
+	if reply.Code != protocol.ConcurrentTransactions {
 		c.wrong("Failed to force terminate transactionalId `"+clip(id)+"`: ", reply.Code, reply.Reason)
 	}
 }
