@@ -8,7 +8,7 @@ import (
 	"partita/engine/sim"
 )
 
-// cluster looks at brokers and partitions.
+// checkCluster finds the problems of brokers and partitions.
 func (f *Finder) cluster() {
 	e := f.w.Engine()
 	f.brokers = e.Brokers(f.brokers[:0])
@@ -35,9 +35,9 @@ func (f *Finder) cluster() {
 	f.found = c.Troubles(f.found)
 }
 
-// severed looks at the network between brokers that run.
+// checkNetwork finds cut network links between running brokers.
 func (f *Finder) severed(c *Cluster) {
-	apart := map[int32]int{} // in how many cuts a broker is
+	apart := map[int32]int{} // the number of cut links of each broker
 	cuts := 0
 	for i := range f.brokers {
 		for _, to := range f.brokers[i].Cut {
@@ -59,11 +59,11 @@ func (f *Finder) severed(c *Cluster) {
 	}
 }
 
-// partition looks at one.
+// checkPartition adds the problems of one partition to c.
 func (f *Finder) partition(c *Cluster, t *engine.TopicView, p protocol.Partition) {
 	part, _ := f.w.Engine().Partition(t.ID, p)
 	at := protocol.TopicPartition{Topic: t.Name, Partition: p}
-	least := min(t.MinISR, int64(part.Replicas)) // Partition.effectiveMinIsr
+	least := min(t.MinISR, int64(part.Replicas)) // as in Kafka's Partition.effectiveMinIsr
 	switch {
 	case part.Leader < 0:
 		c.NoHeir = c.NoHeir || !f.awaited(t.ID, p)
@@ -103,12 +103,13 @@ func (f *Finder) runs(broker int32) bool {
 	return i >= 0 && (f.brokers[i].State == engine.BrokerRunning || f.brokers[i].State == engine.BrokerShutdown)
 }
 
-// awaited: a partition without a leader gets one when some broker is there again.
+// awaitsReplica reports whether a leaderless partition will get a leader when one of its replicas returns.
 func (f *Finder) awaited(id protocol.TopicID, p protocol.Partition) bool {
 	return slices.ContainsFunc(f.w.Engine().Replicas(id, p, nil), func(r engine.ReplicaView) bool { return r.Awaited })
 }
 
-// stopped lists the brokers that have a replica and do not run, or of those only the ones that are to lead.
+// stoppedReplicas returns the brokers that host a replica of the partition and are not running. If toLead is true,
+// it returns only brokers that can become the leader when they return.
 func (f *Finder) stopped(id protocol.TopicID, p protocol.Partition, toLead bool) (list []int32) {
 	for _, r := range f.w.Engine().Replicas(id, p, nil) {
 		if !f.runs(r.Broker) && (r.Awaited || !toLead) {
@@ -128,7 +129,7 @@ func (f *Finder) sinceBroker(id int32) protocol.Time {
 	return f.sinceChange(id, protocol.BrokerStopped, protocol.BrokerCrashed, protocol.BrokerPaused)
 }
 
-// sinceBack is when a broker was there again.
+// unfencedAt returns the time when a broker was last unfenced.
 func (f *Finder) sinceBack(id int32) protocol.Time {
 	return f.sinceChange(id, protocol.BrokerUnfenced)
 }

@@ -7,15 +7,16 @@ import (
 	"partita/engine/sim"
 )
 
-// Hurt is partitions with the same trouble, and the brokers that it is about.
+// Affected holds the partitions that have the same problem, and the brokers involved.
 type Hurt struct {
 	Parts   []protocol.TopicPartition
 	Brokers []int32
 	Since   protocol.Time
-	Longer  bool // than since then: it was so when one began to look
+	// If true, the problem began before Since: it already existed when monitoring started.
+	Longer bool
 }
 
-// Add adds a partition, and brokers.
+// Add adds a partition and the brokers involved. Since becomes the earliest time passed to Add.
 func (h *Hurt) Add(tp protocol.TopicPartition, since protocol.Time, brokers ...int32) {
 	if len(h.Parts) == 0 || since < h.Since {
 		h.Since = since
@@ -28,7 +29,7 @@ func (h *Hurt) Add(tp protocol.TopicPartition, since protocol.Time, brokers ...i
 	}
 }
 
-// List is the brokers as a sentence has them: "102, 103".
+// List sorts the broker ids and formats them for a sentence: "102, 103".
 func (h *Hurt) List() string {
 	slices.Sort(h.Brokers)
 	text := ""
@@ -41,7 +42,7 @@ func (h *Hurt) List() string {
 	return text
 }
 
-// first is one of the brokers, for a question.
+// first returns the id of the first broker, for use in Trouble.Why. It returns "" if Brokers is empty.
 func (h *Hurt) first() string {
 	if len(h.Brokers) == 0 {
 		return ""
@@ -49,31 +50,34 @@ func (h *Hurt) first() string {
 	return itoa(int64(h.Brokers[0]))
 }
 
-// SlowMs is from when on a broker is called slow, in milliseconds for an answer.
+// SlowMs is the response time, in milliseconds, at or above which a broker counts as slow.
 const SlowMs = 500
 
-// Cluster is what is wrong with brokers and partitions. The Finder finds it in a simulated cluster; who
-// looks at a real one fills it in from its answers.
+// Cluster holds the problems of brokers and partitions. Finder fills it in for a simulated cluster. For a real
+// cluster, the caller fills it in from the brokers' responses.
 type Cluster struct {
-	Several bool // topics, so that partitions are told with their topic's name
+	// True if the cluster has several topics. Messages then include the topic in partition names.
+	Several bool
 
-	Gone        Hurt // nobody leads them; the brokers that may, when they are back
-	NoHeir      bool // none of them: somebody has to choose
-	Led         Hurt // their leader does not answer
-	UnderMinISR Hurt // they refuse acks=all; the brokers that are missing
-	Down        Hurt // brokers that do not run, once for each
-	Cut         Hurt // brokers that do not reach all others, once for each
-	Slow        Hurt // brokers that take SlowMs and longer for each answer, once for each
-	Late        Hurt // partitions that brokers which run are out of sync for
-	Moving      Hurt // by a reassignment; the brokers that do not have all records yet
+	// Partitions without a leader, and the stopped brokers that can lead them after a restart.
+	Gone Hurt
+	// True if a leaderless partition has no eligible replica, so it needs an unclean election.
+	NoHeir      bool
+	Led         Hurt // partitions whose leader does not respond
+	UnderMinISR Hurt // partitions that reject acks=all, and their stopped brokers
+	Down        Hurt // brokers that are not running
+	Cut         Hurt // brokers that cannot reach all other brokers
+	Slow        Hurt // brokers that need at least SlowMs for each response
+	Late        Hurt // partitions with a running replica that is out of sync
+	Moving      Hurt // partitions being reassigned, and the brokers still copying
 
-	InSync, MinISR int64 // of a partition that refuses
-	Missing        int   // partitions that lack replicas of brokers that are down
-	Full           int32 // a broker that is down since its disk is full; 0: none
-	Apart          int32 // the one broker that is in each cut; 0: there is none such
+	InSync, MinISR int64 // ISR size and required size of a partition in UnderMinISR
+	Missing        int   // the number of partitions with a replica on a stopped broker
+	Full           int32 // a broker that is down because its disk is full, or 0
+	Apart          int32 // the broker that is at one end of every cut link, or 0
 }
 
-// Troubles adds what is wrong to a list.
+// Troubles appends a Trouble to list for each problem in c, and returns the list.
 func (c *Cluster) Troubles(list []Trouble) []Trouble {
 	add := func(kind Kind, h *Hurt, why, text, ends string) {
 		if len(h.Parts) > 0 {
@@ -128,7 +132,7 @@ func (c *Cluster) Troubles(list []Trouble) []Trouble {
 	return list
 }
 
-// LeadersSilent says what it means that the leaders of some partitions do not answer.
+// LeadersSilent returns the message for partitions whose leaders do not respond.
 func (c *Cluster) LeadersSilent(h *Hurt) string {
 	if len(h.Brokers) > 1 {
 		return sim.Say("Nobody can write to or read {0}: the partition leaders, brokers {1}, do not answer.", Places(h.Parts, c.Several), h.List())
@@ -136,7 +140,7 @@ func (c *Cluster) LeadersSilent(h *Hurt) string {
 	return sim.Say("Nobody can write to or read {0}: the partition leader, broker {1}, does not answer.", Places(h.Parts, c.Several), h.List())
 }
 
-// heirs says what gives partitions a leader again.
+// leaderlessAdvice returns the advice on how leaderless partitions can get a leader again.
 func (c *Cluster) heirs() string {
 	switch {
 	case len(c.Gone.Brokers) == 1:
@@ -149,7 +153,8 @@ func (c *Cluster) heirs() string {
 	return sim.Say("It ends when a replica that has all records is back.")
 }
 
-// down tells of brokers that do not run. Partitions that lack replicas are told with them.
+// describeDown returns the message and the advice for brokers that are down. The advice also counts the partitions
+// that are missing replicas.
 func (c *Cluster) down() (text, ends string) {
 	text, ends = sim.Say("Broker {0} is down.", c.Down.List()), sim.Say("Start it again: it catches up by itself.")
 	if len(c.Down.Brokers) > 1 {

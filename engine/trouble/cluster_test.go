@@ -10,7 +10,7 @@ import (
 	"partita/engine/trouble"
 )
 
-// TestSeveralBrokers: a sentence about two brokers speaks of two.
+// TestSeveralBrokers checks that messages about two brokers use the plural.
 func TestSeveralBrokers(t *testing.T) {
 	var c trouble.Cluster
 	for _, h := range []*trouble.Hurt{&c.Led, &c.Down, &c.Slow, &c.Late, &c.Moving} {
@@ -28,7 +28,7 @@ func TestSeveralBrokers(t *testing.T) {
 		"A reassignment moves partition 0: brokers 102, 103 copy the records.",
 	} {
 		if !slices.Contains(said, want) {
-			t.Errorf("nobody says %q, but\n%s", want, strings.Join(said, "\n"))
+			t.Errorf("message %q is missing; got:\n%s", want, strings.Join(said, "\n"))
 		}
 	}
 }

@@ -7,11 +7,11 @@ import (
 	"partita/engine/sim"
 )
 
-// failing finds records that hold everybody up behind them: a consumer of ours goes back to them again
-// and again. Once is no trouble yet.
+// checkFailingRecords finds records that block a partition because a simulated consumer keeps retrying them. A
+// single failed attempt is not reported.
 func (f *Finder) failing(g *engine.GroupView, parts []part) {
 	if g.Kind == protocol.GroupShare {
-		return // others go on
+		return // a failing record does not block a share group
 	}
 	for _, p := range parts {
 		c := f.w.MemberConsumer(f.members[p.owner].ID)
@@ -28,7 +28,8 @@ func (f *Finder) failing(g *engine.GroupView, parts []part) {
 	}
 }
 
-// firstFailed is when a record was tried first.
+// firstFailed returns the time when the group first failed to process a record, or the current time if that is
+// unknown.
 func (f *Finder) firstFailed(group string, id protocol.TopicID, p protocol.Partition, o protocol.Offset) protocol.Time {
 	for _, h := range f.w.Happenings() {
 		if h.What == sim.ByClient && h.Fact == client.FactFailed && h.Group == group && h.Event.Topic == id && h.Event.Partition == p && h.Event.Offset == o {

@@ -10,13 +10,13 @@ import (
 	"partita/engine/sim"
 )
 
-// part is a partition that a member has.
+// part is a partition that is assigned to a group member.
 type part struct {
 	at    protocol.TopicPartition
-	owner int // index into the finder's members
+	owner int // index into Finder.members
 }
 
-// group looks at one consumer group.
+// checkGroup finds the problems of one consumer group.
 func (f *Finder) group(g *engine.GroupView) {
 	f.members = f.w.Engine().Members(g.ID, f.members[:0])
 	switch {
@@ -35,14 +35,15 @@ func (f *Finder) group(g *engine.GroupView) {
 	f.revokes(g)
 	f.stuck(g)
 	f.failing(g, parts)
-	if g.Kind != protocol.GroupShare { // whose members read a partition together
+	if g.Kind != protocol.GroupShare { // members of a share group share their partitions
 		f.behind(g, parts)
 		f.idle(g, parts)
 	}
 }
 
-// owned lists what the members of a group have, from its newest generation. Who is not in that may
-// still have what a static member had that it replaced.
+// ownedParts returns the partitions assigned to the group's members in the newest generation. For a member without
+// partitions in that generation, it uses the member's current assignment. A restarted static member can have
+// inherited that assignment from the member that it replaced.
 func (f *Finder) owned(g *engine.GroupView) []part {
 	f.parts = f.parts[:0]
 	if eras := f.w.Eras(g.Name); len(eras) > 0 {
@@ -66,7 +67,8 @@ func (f *Finder) owned(g *engine.GroupView) []part {
 	return f.parts
 }
 
-// unread finds the partitions of members that have stopped: they are nobody else's until the session ends.
+// checkUnread finds the partitions of members that have stopped. These partitions are not reassigned until the
+// session times out.
 func (f *Finder) unread(g *engine.GroupView, parts []part) {
 	var lost []protocol.TopicPartition
 	var who []string
@@ -105,7 +107,8 @@ func (f *Finder) unread(g *engine.GroupView, parts []part) {
 		Text: sim.Say("Nobody in {0} reads {1}: {2}.", g.Name, f.places(lost), how.why(People(who), len(who) == 1))})
 }
 
-// abandoned finds a group whose members have all broken down. One that they left has done its work.
+// checkAbandoned reports a group that is empty because its consumers crashed, froze or stopped polling. A group
+// whose members left normally is not a problem.
 func (f *Finder) abandoned(g *engine.GroupView) {
 	for _, c := range f.w.Consumers() {
 		if c.Group != g.Name || c.Config().Assigned != nil {
@@ -131,10 +134,11 @@ func (f *Finder) abandoned(g *engine.GroupView) {
 	}
 }
 
-// joins finds for whom a rebalance waits: until everybody has joined again, nobody gets partitions.
+// checkJoins finds the members that delay a rebalance. No member gets its assignment until all members have
+// rejoined.
 func (f *Finder) joins(g *engine.GroupView) {
 	text := func(who string) string {
-		if strings.HasPrefix(g.Protocol, "cooperative") { // they go on with what they have
+		if strings.HasPrefix(g.Protocol, "cooperative") { // cooperative members keep reading during a rebalance
 			return sim.Say("{0} cannot finish its rebalance: it waits for {1}.", g.Name, who)
 		}
 		return sim.Say("Nobody in {0} reads: its rebalance waits for {1}.", g.Name, who)
@@ -142,7 +146,7 @@ func (f *Finder) joins(g *engine.GroupView) {
 	f.waits(g, protocol.KindRebalance, text, func(m *engine.MemberView) bool { return !m.AwaitingJoin })
 }
 
-// syncs finds a group leader that does not say who gets what.
+// checkSyncs reports a group leader that has not sent the assignment (SyncGroup) yet.
 func (f *Finder) syncs(g *engine.GroupView) {
 	text := func(who string) string {
 		return sim.Say("Nobody in {0} reads: {1}, the group leader, has not assigned the partitions yet.", g.Name, who)
@@ -150,8 +154,9 @@ func (f *Finder) syncs(g *engine.GroupView) {
 	f.waits(g, protocol.KindGeneration, text, func(m *engine.MemberView) bool { return m.ID == g.Leader && !m.AwaitingSync })
 }
 
-// waits tells of members for whom a group waits since something happened to it: until they are
-// there, or their time is up (rebalance.timeout.ms, which is max.poll.interval.ms of Java's consumer).
+// reportWaiting reports that a group is waiting for the members selected by late. The wait began at the group's
+// newest event of kind from. It ends when the members respond or the rebalance timeout passes
+// (max.poll.interval.ms in Java's consumer).
 func (f *Finder) waits(g *engine.GroupView, from protocol.Kind, text func(who string) string, late func(m *engine.MemberView) bool) {
 	since := f.since(func(h *sim.Happening) bool { return h.Event.Kind == from && h.Group == g.Name })
 	patient := f.w.Now()-since < patienceMs
@@ -186,7 +191,7 @@ func (f *Finder) waits(g *engine.GroupView, from protocol.Kind, text func(who st
 	f.add(Trouble{Kind: Waiting, Since: since, Text: text(names), Ends: ends, Why: "group " + g.Name, For: whom, Until: until})
 }
 
-// revokes finds members of a consumer group (KIP-848) that do not give up what others are to have.
+// checkRevokes finds members of a KIP-848 group that are slow to revoke partitions assigned to other members.
 func (f *Finder) revokes(g *engine.GroupView) {
 	for i := range f.members {
 		m := &f.members[i]
@@ -195,7 +200,7 @@ func (f *Finder) revokes(g *engine.GroupView) {
 		}
 		since := f.since(func(h *sim.Happening) bool { return h.Event.Kind == protocol.KindTargetAssigned && h.Group == g.Name })
 		if s, _ := f.silent(m); f.w.Now()-since < patienceMs || s != talks {
-			continue // the latter is told as such
+			continue // checkUnread reports silent members
 		}
 		var parts []protocol.TopicPartition
 		for _, t := range m.Revoking {
@@ -210,10 +215,11 @@ func (f *Finder) revokes(g *engine.GroupView) {
 	}
 }
 
-// stuckMs is how long a consumer may work on what it polled before one looks after it.
+// stuckMs is how long a consumer can process the records of one poll before it is reported as stuck.
 const stuckMs = 30_000
 
-// stuck finds simulated consumers that do not poll; of others only their own process knows.
+// checkStuck finds simulated consumers that have stopped polling. The polls of external clients are not visible to
+// the cluster.
 func (f *Finder) stuck(g *engine.GroupView) {
 	for i := range f.members {
 		c := f.w.MemberConsumer(f.members[i].ID)
@@ -235,11 +241,12 @@ func (f *Finder) stuck(g *engine.GroupView) {
 	}
 }
 
-// behind finds the partitions whose lag only grows.
+// checkLag finds the partitions whose lag keeps growing.
 func (f *Finder) behind(g *engine.GroupView, parts []part) {
 	var slow []protocol.TopicPartition
 	var since protocol.Time
-	helps := false // another consumer: somebody who is behind has more than one partition
+	// Another consumer helps only if a lagging member owns more than one partition.
+	helps := false
 	for _, p := range parts {
 		topic, _ := f.w.Engine().Topic(p.at.Topic)
 		at, falls := f.w.FallsBehind(g.ID, topic.ID, p.at.Partition)
@@ -269,7 +276,8 @@ func (f *Finder) behind(g *engine.GroupView, parts []part) {
 		Text: sim.Say("{0} falls behind in {1}: records come faster than it reads them.", g.Name, f.places(slow))})
 }
 
-// idle finds members without a partition, where there are more members than partitions, or no topic.
+// checkIdle finds members without partitions. It reports them only if the group has more members than partitions,
+// or a subscribed topic does not exist.
 func (f *Finder) idle(g *engine.GroupView, parts []part) {
 	var who []string
 	missing := ""
@@ -304,7 +312,7 @@ func (f *Finder) idle(g *engine.GroupView, parts []part) {
 	f.add(t)
 }
 
-// memberWhy is the question about a member, whose name may have several words.
+// memberWhy returns the question about a member for package why. It quotes a name that contains spaces or quotes.
 func memberWhy(group, name string) string {
 	if strings.ContainsAny(name, ` "`) {
 		name = sim.Quote(name)

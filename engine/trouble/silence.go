@@ -6,30 +6,32 @@ import (
 	"partita/engine/sim"
 )
 
-// silence is how a member stopped without a word.
+// silence describes how a member stopped without leaving its group.
 type silence uint8
 
 const (
 	talks silence = iota
 	crashed
 	frozen
-	unheard // a client from elsewhere, of which one knows only that no heartbeat comes
+	unheard // an external client whose heartbeats stopped for an unknown reason
 )
 
-// missedMost is how many heartbeats in a row may fail to come, and hiccupMs how long a network may
-// stand still, before a member counts as silent.
+// A member counts as silent when it has missed more than missedMost heartbeats and more than hiccupMs have passed.
+// hiccupMs allows for a short network outage.
 const (
 	missedMost = 3
 	hiccupMs   = 2000
 )
 
-// Unheard tells whether no heartbeat comes from a member, though it was time for several: long
-// before its session ends, where it sends them often.
+// MissesHeartbeats reports whether several heartbeats of a member are overdue. For a member with a short heartbeat
+// interval, this is true long before the session times out.
 func Unheard(m *engine.MemberView, now protocol.Time) bool {
-	if m.Deadline <= 0 || m.AwaitingJoin || m.AwaitingSync { // it waits for an answer, and sends none meanwhile
+	// A member sends no heartbeats while it waits for a JoinGroup or SyncGroup response.
+	if m.Deadline <= 0 || m.AwaitingJoin || m.AwaitingSync {
 		return false
 	}
-	// One comes at least three times in a session, says Kafka's documentation of heartbeat.interval.ms.
+	// According to Kafka's documentation of heartbeat.interval.ms, a member sends at least three heartbeats per
+	// session timeout.
 	most := int64(m.SessionTimeoutMs) * 2 / 3
 	if m.HeartbeatMs > 0 {
 		most = min(most, max(hiccupMs, missedMost*int64(m.HeartbeatMs)))
@@ -37,10 +39,11 @@ func Unheard(m *engine.MemberView, now protocol.Time) bool {
 	return int64(now-heard(m)) > most
 }
 
-// heard is when the coordinator heard of a member last.
+// lastHeartbeat returns the time when the coordinator last renewed a member's session.
 func heard(m *engine.MemberView) protocol.Time { return m.Deadline - protocol.Time(m.SessionTimeoutMs) }
 
-// silent says whether a member has stopped without a word, and since when.
+// silenceOf returns how and when a member stopped without leaving its group. For a healthy member, it returns
+// responsive.
 func (f *Finder) silent(m *engine.MemberView) (silence, protocol.Time) {
 	if c := f.w.MemberConsumer(m.ID); c != nil {
 		switch {
@@ -62,7 +65,8 @@ func (f *Finder) silent(m *engine.MemberView) (silence, protocol.Time) {
 	return talks, 0
 }
 
-// why says what happened to somebody.
+// describe returns a phrase such as "c1 has crashed" for the named members. one is true if names is a single
+// member.
 func (s silence) why(names string, one bool) string {
 	switch {
 	case s == crashed && one:

@@ -8,12 +8,13 @@ import (
 	"partita/engine/trouble"
 )
 
-// TestWhenAMemberIsSilent: that depends on how often it sends heartbeats, as far as that is known.
+// TestWhenAMemberIsSilent checks that the time until a member counts as silent depends on its heartbeat interval,
+// if the interval is known.
 func TestWhenAMemberIsSilent(t *testing.T) {
 	for _, c := range []struct {
 		name             string
 		session, beat    int32
-		talks, isUnheard protocol.Time // ms after its last heartbeat
+		talks, isUnheard protocol.Time // ms after the member's last heartbeat
 	}{
 		{"a tab", 10_000, 300, 2000, 2001},
 		{"a tab in the background", 10_000, 1000, 3000, 3001},
@@ -24,10 +25,10 @@ func TestWhenAMemberIsSilent(t *testing.T) {
 		const heard = 1_000_000
 		m := engine.MemberView{SessionTimeoutMs: c.session, HeartbeatMs: c.beat, Deadline: heard + protocol.Time(c.session)}
 		if trouble.Unheard(&m, heard+c.talks) || !trouble.Unheard(&m, heard+c.isUnheard) {
-			t.Errorf("%s is not silent from %d ms on", c.name, c.isUnheard)
+			t.Errorf("%s: want the member to become silent exactly %d ms after its last heartbeat", c.name, c.isUnheard)
 		}
 		if m.AwaitingSync = true; trouble.Unheard(&m, heard+c.isUnheard) {
-			t.Errorf("%s waits for an answer, and is called silent", c.name)
+			t.Errorf("%s: the member counts as silent while it waits for a SyncGroup response", c.name)
 		}
 	}
 }

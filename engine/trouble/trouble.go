@@ -1,6 +1,6 @@
-// Package trouble says what is wrong in a world now, for as long as it lasts. What just happened is
-// news and gets old; a partition that nobody reads does not. Pages, the JSON of a room and its
-// figures all ask here, so they say the same.
+// Package trouble reports the current problems of a world, such as a partition that no consumer reads. Unlike an
+// event, a problem is reported for as long as it lasts. The pages, and a room's JSON and metrics, all use this
+// package, so they agree with each other.
 package trouble
 
 import (
@@ -12,36 +12,36 @@ import (
 	"partita/engine/sim"
 )
 
-// Kind is what is wrong.
+// Kind is the type of a problem.
 type Kind uint8
 
-// The kinds, the gravest first: that is the order in which they are told.
+// The kinds of problem, most severe first. Problems are reported in this order.
 const (
-	Unreachable  Kind = iota // a real cluster: how it is now, nobody knows
-	Leaderless               // nobody can write or read a partition
-	Uncontrolled             // a real cluster without a controller: nobody can be made a leader
-	UnderMinISR              // writes with acks=all are refused: too few replicas in sync for min.insync.replicas
-	Unread                   // nobody in a group reads a partition that is the group's
+	Unreachable  Kind = iota // a real cluster cannot be reached, so its state is unknown
+	Leaderless               // a partition has no working leader
+	Uncontrolled             // a real cluster has no controller, so it cannot elect leaders
+	UnderMinISR              // acks=all is rejected: the ISR is below min.insync.replicas
+	Unread                   // no member reads one of a group's partitions
 	Waiting                  // a group's rebalance waits for a member
-	Stuck                    // a member does not poll
-	Down                     // a broker is, and its replicas are missing
-	Cut                      // brokers do not reach each other
-	Slow                     // a broker takes long for each answer
-	Late                     // a broker that runs is out of sync
-	Behind                   // a group's lag only grows
+	Stuck                    // a member does not poll, or keeps failing on one record
+	Down                     // a broker is down, and its replicas are unavailable
+	Cut                      // some brokers cannot reach each other
+	Slow                     // a broker responds slowly
+	Late                     // a running broker is out of sync
+	Behind                   // a group's lag keeps growing
 	Idle                     // a member has nothing to read
-	Moving                   // a reassignment does not end
+	Moving                   // a reassignment is taking a long time
 )
 
 var names = [...]string{"unreachable", "leaderless", "uncontrolled", "refused", "unread", "waiting", "stuck", "down", "cut", "slow", "late", "behind", "idle", "moving"}
 
-// Kinds lists what String may say.
+// Kinds returns the names of all kinds, as String returns them.
 func Kinds() []string { return names[:] }
 
-// String is the kind as programs read it: "leaderless".
+// String returns the machine-readable name of the kind, such as "leaderless".
 func (k Kind) String() string { return names[k] }
 
-// Tone is how its sentence is said.
+// Tone returns the severity with which the problem's message is shown.
 func (k Kind) Tone() sim.Tone {
 	switch {
 	case k <= Waiting:
@@ -52,38 +52,42 @@ func (k Kind) Tone() sim.Tone {
 	return sim.ToneWarn
 }
 
-// Trouble is one thing that is wrong now.
+// Trouble describes one current problem.
 type Trouble struct {
 	Kind  Kind
-	Since protocol.Time // when it began, as far as the world remembers
-	Text  string        // a phrase: who suffers, and why; it stays the same for as long as that is so
-	Ends  string        // a phrase: what would end it, and when that comes by itself
-	Why   string        // what to ask package why to be told more: "group billing"
+	Since protocol.Time // when the problem began, according to the recorded history
+	// A phrase that says what is affected and why. It does not change while the problem lasts.
+	Text string
+	// A phrase that says how to fix the problem, or when it will end by itself.
+	Ends string
+	Why  string // a question for package why, such as "group billing"
 
-	Longer bool // than since then: it was so when one began to look
-	// For are the members that a group waits for, and Until when it goes on without them.
+	// If true, the problem began before Since: it already existed when monitoring started.
+	Longer bool
+	// For lists the members that a group is waiting for. Until is the time when the group continues without them.
 	For   []protocol.MemberID
 	Until protocol.Time
 }
 
-// patienceMs is how long a group may wait before that is trouble: members learn of a rebalance by
-// their heartbeats, every 3 s by default (heartbeat.interval.ms).
+// patienceMs is how long a group can wait before the wait counts as a problem. Members detect a rebalance through
+// their heartbeats, which are 3 s apart by default (heartbeat.interval.ms).
 const patienceMs = 5000
 
-// Finder looks for trouble. It keeps what it needs for that from one time to the next.
+// Finder finds the problems of a world. It reuses its buffers between calls.
 type Finder struct {
 	w       *sim.World
 	found   []Trouble
 	members []engine.MemberView
 	brokers []engine.BrokerView
 	parts   []part
-	several bool // topics that people made, so that partitions are told with their topic's name
+	// True if several non-internal topics exist. Messages then include the topic in partition names.
+	several bool
 }
 
-// Of lists what is wrong in a world, the gravest first.
+// Of returns the current problems of a world, most severe first.
 func Of(w *sim.World) []Trouble { return new(Finder).Find(w) }
 
-// Find is Of; what it gives is lent until the next time.
+// Find returns the current problems of a world, most severe first. The slice is valid only until the next call.
 func (f *Finder) Find(w *sim.World) []Trouble {
 	f.w, f.found = w, f.found[:0]
 	topics := 0
@@ -103,7 +107,7 @@ func (f *Finder) Find(w *sim.World) []Trouble {
 	return f.found
 }
 
-// Count says how many there are of each kind.
+// Count returns the number of problems of each kind, indexed by Kind.
 func Count(list []Trouble) []int {
 	counts := make([]int, len(names))
 	for i := range list {
@@ -112,15 +116,15 @@ func Count(list []Trouble) []int {
 	return counts
 }
 
-// Sort puts the gravest first.
+// Sort sorts problems by severity, most severe first.
 func Sort(list []Trouble) {
 	slices.SortStableFunc(list, func(a, b Trouble) int { return int(a.Kind) - int(b.Kind) })
 }
 
 func (f *Finder) add(t Trouble) { f.found = append(f.found, t) }
 
-// since is when the newest thing of a kind happened; when that is forgotten, as far back as anything
-// is remembered.
+// since returns the time of the newest cluster event that matches the predicate. If the history has no such event,
+// it returns the time of the oldest entry.
 func (f *Finder) since(is func(h *sim.Happening) bool) protocol.Time {
 	list := f.w.Happenings()
 	for i := len(list) - 1; i >= 0; i-- {
@@ -134,17 +138,18 @@ func (f *Finder) since(is func(h *sim.Happening) bool) protocol.Time {
 	return f.w.Now()
 }
 
-// left is how long it is until then.
+// timeLeft formats the time that remains until a deadline.
 func (f *Finder) left(until protocol.Time) string {
 	return sim.Span(max(0, int64(until-f.w.Now())))
 }
 
-// namesMost is how many names a sentence has; more are counted.
+// namesMost is the maximum number of names listed in a message. A longer list is replaced by a count.
 const namesMost = 3
 
 func (f *Finder) places(list []protocol.TopicPartition) string { return Places(list, f.several) }
 
-// Places names partitions: "partitions 0, 2", or "orders-0, places-1" where there are several topics.
+// Places formats a list of partitions, such as "partitions 0, 2". If several is true, it includes the topics:
+// "orders-0, places-1".
 func Places(list []protocol.TopicPartition, several bool) string {
 	if len(list) > namesMost {
 		return sim.Count(int64(len(list)), "partition")
@@ -169,7 +174,7 @@ func Places(list []protocol.TopicPartition, several bool) string {
 	return sim.Say("partitions {0}", text)
 }
 
-// People names members: "c1, c2".
+// MemberList formats a list of member names, such as "c1, c2". A long list is replaced by a count.
 func People(list []string) string {
 	if len(list) > namesMost {
 		return sim.Count(int64(len(list)), "member")
@@ -186,7 +191,8 @@ func People(list []string) string {
 
 func itoa(n int64) string { return strconv.FormatInt(n, 10) }
 
-// Waits is a phrase that says for whom a group's rebalance waits, and how long at most; empty for nobody.
+// Waits returns a phrase that says which members a group's rebalance is waiting for, and for how long at most. It
+// returns "" if the group is not waiting.
 func Waits(list []Trouble, group string) string {
 	for i := range list {
 		if t := &list[i]; t.Kind == Waiting && t.Why == "group "+group {
