@@ -6,7 +6,7 @@ import (
 	"partita/engine/scene"
 )
 
-// Rows are all troubles.
+// Rows holds the test scenarios, one for each problem.
 var Rows = []Row{
 	{Name: "nobody-reads-yet", Begin: `topic create orders partitions=3
 producer add p1 topic=orders rate=6/s keys=truck-10..truck-15

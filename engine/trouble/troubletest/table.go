@@ -1,6 +1,6 @@
-// Package troubletest is the one table of troubles: what can go wrong, how it comes, what a page
-// draws and says for as long as it lasts, and what mends it. A simulated world, a live room, a cluster
-// that is watched from outside and a browser are all held to it.
+// Package troubletest holds a shared table of problem scenarios. Each row says how to cause a problem, what the
+// page must show while it lasts, and how to fix it. The tests of simulated worlds, live rooms, externally watched
+// clusters and the browser all use this table.
 package troubletest
 
 import (
@@ -9,23 +9,24 @@ import (
 	"partita/engine/scene"
 )
 
-// Row is one trouble.
+// Row is the test scenario for one problem.
 type Row struct {
-	Name  string // in a file's name, too
-	Begin string // the lines that bring it about
-	Says  string // the headline, for as long as it lasts
-	Ends  string // part of what would end it; empty: it has happened, and nothing does
-	Lasts int    // seconds, at least
-	Mend  string // the lines after which the headline has dropped it
-	// Never is what neither news nor a member's card may say meanwhile, since it would be the contrary; empty:
-	// nobody says such a thing.
+	Name  string // the scenario's name; also used in file names
+	Begin string // the script that causes the problem
+	Says  string // the expected headline while the problem lasts
+	Ends  string // part of the expected advice; empty if the damage is already done
+	Lasts int    // the minimum duration of the problem, in seconds
+	Mend  string // a script after which the headline no longer shows the problem
+	// Never is text that would contradict the headline. It must not appear in the news or on a member's card while
+	// the problem lasts. If Never is empty, nothing is checked.
 	Never string
-	// Stage tells whether the stage shows it, too.
+	// Stage reports whether a frame shows the problem in the picture.
 	Stage func(f *scene.Frame) bool
-	// Live brings the same about in a live room with three brokers, where nobody can skip time; empty: that
-	// takes too long.
+	// Live is a script that causes the same problem in a live room with three brokers, where time cannot be
+	// skipped. It is empty if that would take too long.
 	Live string
-	// Outside begins what is said of such a cluster by who watches it from outside; empty: the same.
+	// Outside is the start of the expected headline when the live cluster is watched from outside. If it is empty,
+	// Says applies.
 	Outside string
 }
 
@@ -57,7 +58,7 @@ func unled(f *scene.Frame) bool {
 	return slices.ContainsFunc(f.Logs, func(s scene.Log) bool { return s.Leader < 0 })
 }
 
-// lags is a partition that one group is far behind in.
+// hasHighLag reports whether any group lags by more than 50 records in a partition.
 func lags(f *scene.Frame) bool {
 	return slices.ContainsFunc(f.Marks, func(m scene.Mark) bool { return m.Lag > 50 })
 }
