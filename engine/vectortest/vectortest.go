@@ -17,8 +17,8 @@ import (
 	"testing"
 )
 
-// kinds says which kind each file must declare. A file that is not listed here
-// cannot be loaded: nobody has decided how to read it.
+// kinds maps each vector file to the kind that the file must declare. Load rejects files that are not listed here,
+// because their layout is unknown.
 var kinds = map[string]string{
 	"api_versions":                "api-version",
 	"assignor_cooperative_sticky": "assignor-cooperative-sticky",
@@ -45,14 +45,13 @@ var kinds = map[string]string{
 	"transaction_log":             "transaction-log",
 }
 
-// Load returns the cases of the vector file called name, without ".json". An
-// absent file skips the test with its reason; a file of another format or kind,
-// or one without cases, fails it.
+// Load returns the cases of the vector file called name, without ".json". It skips the test if the file is
+// missing. It fails the test if the file has the wrong format or kind, or has no cases.
 func Load(t testing.TB, name string) []json.RawMessage {
 	t.Helper()
 	kind, known := kinds[name]
 	if !known {
-		t.Fatalf("vectors %q: not a file that this package knows", name)
+		t.Fatalf("unknown vector file %q; add it to kinds in engine/vectortest/vectortest.go", name)
 	}
 	path := filepath.Join(folder(t), name+".json")
 	data, err := os.ReadFile(path)
@@ -60,7 +59,7 @@ func Load(t testing.TB, name string) []json.RawMessage {
 		t.Skipf("vectors: %s is absent, nothing was checked", path)
 	}
 	if err != nil {
-		t.Fatalf("vectors: %v", err)
+		t.Fatalf("reading the vector file: %v", err)
 	}
 	var file struct {
 		Format int
@@ -68,32 +67,33 @@ func Load(t testing.TB, name string) []json.RawMessage {
 		Cases  []json.RawMessage
 	}
 	if err := json.Unmarshal(data, &file); err != nil {
-		t.Fatalf("vectors: %s: %v", path, err)
+		t.Fatalf("parsing vector file %s: %v", path, err)
 	}
 	if file.Format != 1 || file.Kind != kind {
 		t.Fatalf("vectors: %s: format %d of kind %q, want format 1 of kind %q", path, file.Format, file.Kind, kind)
 	}
 	if len(file.Cases) == 0 {
-		t.Fatalf("vectors: %s holds no case", path)
+		t.Fatalf("vector file %s has no cases", path)
 	}
 	return file.Cases
 }
 
-// Each decodes every case of the vector file called name into a C and runs check
-// as a subtest named after the case's id. A field that C lacks fails the case, so
-// that no expectation is overlooked; id, note and source are always allowed.
+// Each decodes every case of the vector file called name into a C, and runs check as a subtest named after the
+// case's id. A case fails if it has a field that C does not declare, so that no expectation is overlooked. The
+// fields id, note and source are always allowed.
 func Each[C any](t *testing.T, name string, check func(t *testing.T, c C)) {
 	t.Helper()
 	seen := map[string]bool{}
 	for _, raw := range Load(t, name) {
 		var about struct{ ID string }
 		if err := json.Unmarshal(raw, &about); err != nil || about.ID == "" || seen[about.ID] {
-			t.Fatalf("vectors %q: case without an id of its own: %.80s (%v)", name, raw, err)
+			t.Fatalf("vector file %q: a case has a missing or duplicate id: %.80s (error: %v)", name, raw, err)
 		}
 		seen[about.ID] = true
 		t.Run(about.ID, func(t *testing.T) {
 			defer func() {
-				if r := recover(); r != nil { // it fails by itself, and the others are still looked at
+				// A panic fails only this case, so that the other cases still run.
+				if r := recover(); r != nil {
 					t.Fatalf("panic: %v\n%s", r, debug.Stack())
 				}
 			}()
@@ -104,29 +104,29 @@ func Each[C any](t *testing.T, name string, check func(t *testing.T, c C)) {
 	}
 }
 
-// Decode decodes one case into v, which must have a field for everything in it
-// apart from id, note and source.
+// Decode decodes one case into v. It fails the test if the case has a field that v does not declare, other than
+// id, note and source.
 func Decode(t testing.TB, raw json.RawMessage, v any) {
 	t.Helper()
 	var fields map[string]json.RawMessage
 	if err := json.Unmarshal(raw, &fields); err != nil {
-		t.Fatalf("case: %v", err)
+		t.Fatalf("parsing the case: %v", err)
 	}
 	for _, about := range []string{"id", "note", "source"} {
 		delete(fields, about)
 	}
 	rest, err := json.Marshal(fields)
 	if err != nil {
-		t.Fatalf("case: %v", err)
+		t.Fatalf("re-encoding the case: %v", err)
 	}
 	d := json.NewDecoder(bytes.NewReader(rest))
 	d.DisallowUnknownFields()
 	if err := d.Decode(v); err != nil {
-		t.Fatalf("case: %v", err)
+		t.Fatalf("decoding the case into the test's struct: %v", err)
 	}
 }
 
-// folder is where the vectors are: PARTITA_VECTORS, or the module's own copy.
+// folder returns the directory of the vector files: PARTITA_VECTORS if it is set, or else engine/testdata/vectors.
 func folder(t testing.TB) string {
 	t.Helper()
 	if dir := os.Getenv("PARTITA_VECTORS"); dir != "" {
@@ -145,10 +145,11 @@ func folder(t testing.TB) string {
 			return dir
 		}
 	}
-	// Built with -trimpath: tests run in their package's folder, below go.mod.
+	// With -trimpath, the source path is not available. Tests run in their package's directory, so search upwards
+	// for go.mod.
 	dir, err := os.Getwd()
 	if err != nil {
-		t.Fatalf("vectors: %v", err)
+		t.Fatalf("getting the working directory: %v", err)
 	}
 	for {
 		if _, err := os.Stat(filepath.Join(dir, "go.mod")); err == nil {
@@ -156,7 +157,7 @@ func folder(t testing.TB) string {
 		}
 		parent := filepath.Dir(dir)
 		if parent == dir {
-			t.Fatal("vectors: no go.mod above the working directory")
+			t.Fatal("cannot find the vectors: no go.mod above the working directory; set PARTITA_VECTORS to their folder")
 		}
 		dir = parent
 	}

@@ -7,7 +7,7 @@ import (
 	"testing"
 )
 
-// probe records how Load ends a test without ending the test around it.
+// probe is a fake testing.TB. It records whether Load failed or skipped, without ending the real test.
 type probe struct {
 	testing.TB
 	failed, skipped bool
@@ -35,12 +35,12 @@ func TestEveryCopiedFileLoads(t *testing.T) {
 	t.Setenv("PARTITA_VECTORS", "")
 	files, err := filepath.Glob(filepath.Join("..", "testdata", "vectors", "*.json"))
 	if err != nil || len(files) == 0 {
-		t.Fatal("no vectors beside this package:", err)
+		t.Fatal("found no vector files in engine/testdata/vectors; error:", err)
 	}
 	for _, f := range files {
 		name := strings.TrimSuffix(filepath.Base(f), ".json")
 		if name == "record_batch_layout" {
-			continue // a reference table, without cases
+			continue // this file is a reference table and has no cases
 		}
 		if cases := Load(t, name); len(cases) == 0 {
 			t.Error(name, "is empty")
@@ -66,7 +66,7 @@ func TestLoadVerdicts(t *testing.T) {
 		failed, skipped bool
 	}{
 		{"error_codes", false, false},
-		{"murmur2_partition", false, true}, // absent
+		{"murmur2_partition", false, true}, // the file does not exist
 		{"api_versions", true, false},
 		{"log_segments", true, false},
 		{"log_compaction", true, false},
@@ -74,7 +74,7 @@ func TestLoadVerdicts(t *testing.T) {
 		{"no_such_name", true, false},
 	} {
 		if p := load(t, c.name); p.failed != c.failed || p.skipped != c.skipped {
-			t.Errorf("%s: failed %v, skipped %v; want %v, %v", c.name, p.failed, p.skipped, c.failed, c.skipped)
+			t.Errorf("Load(%s): got failed=%v, skipped=%v; want failed=%v, skipped=%v", c.name, p.failed, p.skipped, c.failed, c.skipped)
 		}
 	}
 	t.Setenv("PARTITA_VECTORS", "relative/path")
@@ -83,6 +83,6 @@ func TestLoadVerdicts(t *testing.T) {
 	}
 	t.Setenv("PARTITA_VECTORS", filepath.Join(dir, "nowhere"))
 	if p := load(t, "error_codes"); !p.failed {
-		t.Error("a PARTITA_VECTORS that is no folder was accepted")
+		t.Error("Load accepted a PARTITA_VECTORS folder that does not exist")
 	}
 }
