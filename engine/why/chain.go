@@ -10,18 +10,18 @@ import (
 	"partita/engine/sim"
 )
 
-// linksMost bounds a chain of causes.
+// linksMost is the maximum length of a chain of causes.
 const linksMost = 12
 
-// link is one part of a chain: a happening, or a poll or commit between two of them.
+// link is one step in a chain of causes: either an event (h), or a poll or commit (said).
 type link struct {
 	at   protocol.Time
 	h    *sim.Happening
-	said []string // template and arguments
+	said []string // a sentence template and its arguments
 }
 
-// chain tells how something came about: back to the line that somebody wrote, as far as
-// the world remembers. Steps are polls and commits that belong to it.
+// chain writes the chain of causes that led to h, oldest first. The chain goes back to a user's script line, or as
+// far as the history reaches. steps are related polls and commits, which are merged in by time.
 func (q *query) chain(h *sim.Happening, steps ...link) {
 	var list []link
 	for n := 0; h != nil && n < linksMost; n++ {
@@ -52,14 +52,15 @@ func (q *query) chain(h *sim.Happening, steps ...link) {
 	}
 }
 
-// told puts a happening as a cause, if there is a sentence for it.
+// putCause adds an event to the answer as a cause. It skips events that have no description.
 func (q *query) told(h *sim.Happening) {
 	if text, tone := q.w.Told(h); text != "" {
 		q.put('c', itoa(h.Event.At), itoa(int32(tone)), "{0}", text)
 	}
 }
 
-// last finds the newest happening before one (nil: of all) for which is holds.
+// last returns the newest event that matches the predicate and is older than before. If before is nil, it searches
+// all events.
 func (q *query) last(before *sim.Happening, is func(h *sim.Happening) bool) *sim.Happening {
 	list := q.w.Happenings()
 	for i := len(list) - 1; i >= 0; i-- {
@@ -70,7 +71,7 @@ func (q *query) last(before *sim.Happening, is func(h *sim.Happening) bool) *sim
 	return nil
 }
 
-// What two happenings must have in common.
+// Flags for matches. Each flag names a property that two events must share.
 const (
 	sameGroup = 1 << iota
 	sameWho
@@ -85,15 +86,15 @@ func matches(h, o *sim.Happening, match int) bool {
 		(match&sameTopic == 0 || h.Event.Topic == o.Event.Topic) && (match&sameAux == 0 || h.Event.Aux == o.Event.Aux)
 }
 
-// event finds the newest of some events of the cluster before h that has something in
-// common with it.
+// findEvent returns the newest cluster event before h that has one of the given kinds. The event must share the
+// properties in match with h.
 func (q *query) event(h *sim.Happening, match int, kinds ...protocol.Kind) *sim.Happening {
 	return q.last(h, func(o *sim.Happening) bool {
 		return o.What == sim.ByCluster && slices.Contains(kinds, o.Event.Kind) && matches(h, o, match)
 	})
 }
 
-// line finds the newest line that names something.
+// findLine returns the newest script line that contains one of the names and is older than before.
 func (q *query) line(before *sim.Happening, names ...string) *sim.Happening {
 	return q.last(before, func(o *sim.Happening) bool {
 		return o.What == sim.ByLine && slices.ContainsFunc(strings.Fields(o.Text), func(word string) bool {
@@ -102,7 +103,7 @@ func (q *query) line(before *sim.Happening, names ...string) *sim.Happening {
 	})
 }
 
-// newer is the later of two happenings.
+// newer returns the later of two events. Either event can be nil.
 func newer(a, b *sim.Happening) *sim.Happening {
 	if a == nil || b != nil && b.Seq > a.Seq {
 		return b
@@ -110,8 +111,9 @@ func newer(a, b *sim.Happening) *sim.Happening {
 	return a
 }
 
-// cause finds what led to a happening: the line at work, else what the rules of Kafka say
-// comes before, else the newest line that names who did it. Nil where nothing is known.
+// cause returns the event that led to h, or nil if it is unknown. The first choice is the script line that
+// directly triggered h. The second is the event that precedes h by Kafka's rules. The last is the newest line that
+// names h's client.
 func (q *query) cause(h *sim.Happening) (by *sim.Happening) {
 	switch {
 	case h.What == sim.ByLine:
@@ -174,10 +176,10 @@ func (q *query) causeOfFact(h *sim.Happening) *sim.Happening {
 	return nil
 }
 
-// comings are the events that change who is in a group.
+// membershipEvents lists the kinds of event that change a group's members.
 var comings = []protocol.Kind{protocol.KindMemberJoined, protocol.KindMemberLeft, protocol.KindMemberRemoved, protocol.KindMemberReplaced}
 
-// causeOfEvent knows what comes before what in a cluster.
+// causeOfEvent returns the event that caused a cluster event, according to Kafka's rules.
 func (q *query) causeOfEvent(h *sim.Happening) *sim.Happening {
 	ev := &h.Event
 	switch ev.Kind {
@@ -238,7 +240,7 @@ func (q *query) causeOfEvent(h *sim.Happening) *sim.Happening {
 	return nil
 }
 
-// lineOfTxn finds the newest line that names whoever has a transactional id.
+// lineOfTxn returns the newest script line that names h's transactional id, or a producer with that id.
 func (q *query) lineOfTxn(h *sim.Happening) *sim.Happening {
 	names := []string{string(h.Event.Bytes)}
 	for _, p := range q.w.Producers() {
@@ -249,7 +251,7 @@ func (q *query) lineOfTxn(h *sim.Happening) *sim.Happening {
 	return q.line(h, names...)
 }
 
-// causeOfComing says why somebody came into a group, or went.
+// causeOfMemberChange returns the event or script line that made a member join or leave its group.
 func (q *query) causeOfComing(h *sim.Happening) *sim.Happening {
 	return newer(q.line(h, h.Who), q.last(h, func(o *sim.Happening) bool {
 		if o.Who != h.Who || o.Group != h.Group {
@@ -265,8 +267,7 @@ func (q *query) causeOfComing(h *sim.Happening) *sim.Happening {
 	}))
 }
 
-// causeOfBroker is the newest thing that happened to a broker, or to the links between
-// them.
+// causeOfBroker returns the newest event before h that changed a broker's state or one of its network links.
 func (q *query) causeOfBroker(h *sim.Happening, broker int64) *sim.Happening {
 	return q.last(h, func(o *sim.Happening) bool {
 		return o.What == sim.ByCluster && (o.Event.Kind == protocol.KindBrokerChanged && o.Event.Aux == broker ||

@@ -133,7 +133,7 @@ func (q *query) broker(id int32) {
 	}
 }
 
-// note explains a sentence that was told.
+// explainNote explains the event behind note n. A note is a numbered sentence that was shown to the user.
 func (q *query) note(n int64) {
 	h := q.last(nil, func(o *sim.Happening) bool { return o.Note == n })
 	if h == nil {
@@ -149,7 +149,7 @@ func (q *query) note(n int64) {
 	q.explain(h)
 }
 
-// explain adds to a happening the settings behind it, and whom to ask further.
+// putRelated writes the settings that are relevant to an event, and suggests follow-up questions.
 func (q *query) explain(h *sim.Happening) {
 	ev := &h.Event
 	name := q.e.TopicName(ev.Topic)

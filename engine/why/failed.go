@@ -6,7 +6,7 @@ import (
 	"partita/engine/sim"
 )
 
-// failure is what a group knows of a record that one of its consumers could not process, or nil.
+// failure returns the details of a record that a group failed to process, or nil if no failure is recorded.
 func (q *query) failure(p place, o protocol.Offset, group string) *sim.Failure {
 	list := q.w.Failures(group, p.id, p.Partition)
 	for i := range list {
@@ -17,7 +17,7 @@ func (q *query) failure(p place, o protocol.Offset, group string) *sim.Failure {
 	return nil
 }
 
-// failed says what a group's consumer does about such a record.
+// explainFailure explains how a group's consumer handles a record that it cannot process.
 func (q *query) failed(f *sim.Failure, group string) {
 	switch f.Remedy {
 	case client.RemedyRetry:
@@ -39,7 +39,7 @@ func (q *query) failed(f *sim.Failure, group string) {
 	}
 }
 
-// letter says what a share group has left of a record that it has given up on.
+// explainDeadLetter explains whether and where a share group wrote a dead letter for a record that it gave up on.
 func (q *query) letter(f *sim.Failure, group string) {
 	switch f.Fate {
 	case 0:
@@ -58,7 +58,7 @@ func (q *query) letter(f *sim.Failure, group string) {
 	q.configs(q.e.GroupConfigs(group), "group "+group, []string{"share.delivery.count.limit", "errors.deadletterqueue.copy.record.enable"})
 }
 
-// fails says where a consumer cannot get on.
+// explainBlocked explains each record that blocks a consumer because processing it keeps failing.
 func (q *query) fails(c *sim.Consumer) {
 	view := c.View()
 	for i := range view.Partitions {

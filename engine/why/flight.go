@@ -8,9 +8,9 @@ import (
 	"partita/engine/sim"
 )
 
-// flight is records on their way in a partition: a batch of a producer, the answer to a
-// consumer's fetch, or what a follower fetched. It is known by who sent or gets it, and by
-// when it left and when it is due, in ms: once it is there, nothing remembers it.
+// explainFlight explains records in transit: a producer's batch, a fetch response to a consumer, or a fetch
+// response to a follower. The question identifies the flight by its client or follower and by its send and arrival
+// times in ms, because nothing is stored after arrival.
 func (q *query) flight(kind, who string, p place, sent, due protocol.Time) {
 	if q.bad != "" {
 		return
@@ -57,10 +57,10 @@ func (q *query) flight(kind, who string, p place, sent, due protocol.Time) {
 	q.put('o', Question("partition", p.String()), "partition {0}", p.String())
 }
 
-// near says whether two instants are the same one, as far as a picture can tell.
+// nearlyEqual reports whether two times differ by at most 1 ms. Times taken from the picture are not more precise.
 func near(a, b protocol.Time) bool { return a-b <= 1 && b-a <= 1 }
 
-// carrier is the client at whose end of the way records fly.
+// clientName returns the name of the consumer or producer that receives or sends a flight.
 func carrier(f *sim.Flight) string {
 	switch {
 	case f.Consumer != nil:
@@ -71,7 +71,7 @@ func carrier(f *sim.Flight) string {
 	return ""
 }
 
-// travel is when something left and when it is there.
+// putTravelTime writes when a message was sent and when it arrives.
 func (q *query) travel(sent, due protocol.Time) {
 	if left := due - q.w.Now(); left > 0 {
 		q.put('=', "left at {0} + {1} ms on the way = {2} ms: {3} ms from now", itoa(sent), itoa(due-sent), itoa(due), itoa(left))
@@ -80,7 +80,7 @@ func (q *query) travel(sent, due protocol.Time) {
 	}
 }
 
-// carried says what a flight between a client and a broker consists of.
+// describeFlight describes the records in transit between a client and a broker.
 func (q *query) carried(p place, f *sim.Flight) {
 	records, broker := itoa(f.Records), itoa(f.Broker)
 	if f.Consumer != nil {
@@ -96,7 +96,8 @@ func (q *query) carried(p place, f *sim.Flight) {
 	}
 }
 
-// afterProduce is what happens when a batch arrives, and what made it leave.
+// explainProduce explains when the broker acknowledges a batch in transit, and which script line produced the
+// batch.
 func (q *query) afterProduce(p place, who string) {
 	q.put('h', "What does it wait for?")
 	by := q.w.Producer(who)
@@ -126,7 +127,7 @@ func (q *query) afterProduce(p place, who string) {
 	q.origin(p, int64(q.w.Now()), who)
 }
 
-// afterFetch is what a consumer does with what it gets.
+// explainFetch explains what a consumer does with a fetch response after it arrives.
 func (q *query) afterFetch(p place, who string) {
 	q.put('h', "What does it wait for?")
 	q.put('n', "Only for the way. Then the consumer holds the records, and each poll gives its application max.poll.records of them at most.")
@@ -143,7 +144,7 @@ func (q *query) afterFetch(p place, who string) {
 	}
 }
 
-// exchange is a request of a member to its group coordinator, or the answer to it.
+// explainExchange explains a member's request to its group coordinator, or the response if reply is true.
 func (q *query) exchange(group, client, what string, sent protocol.Time, reply bool) {
 	list := q.w.Exchanges()
 	i := lists.Index(len(list), func(i int) bool {
@@ -205,7 +206,7 @@ func (q *query) exchange(group, client, what string, sent protocol.Time, reply b
 	}
 }
 
-// lineBefore is the newest line at or before an instant that names somebody.
+// lineBefore returns the newest script line that contains name and ran at or before the time at.
 func (q *query) lineBefore(name string, at protocol.Time) *sim.Happening {
 	h := q.line(nil, name)
 	for h != nil && h.Event.At > at {
@@ -214,10 +215,11 @@ func (q *query) lineBefore(name string, at protocol.Time) *sim.Happening {
 	return h
 }
 
-// beats are what members of other groups say with a heartbeat (KIP-848).
+// heartbeatRequests lists the requests that consumer groups (KIP-848) and share groups send as heartbeats.
 var beats = []string{"join", "heartbeat", "leave"}
 
-// request gives Kafka's name for what members of classic groups ask, and the settings behind it.
+// classicRequest returns Kafka's name for a request of the classic group protocol, and the settings that affect
+// the request.
 func request(what string) (name string, settings []string) {
 	switch what {
 	case "join":
@@ -236,7 +238,7 @@ func request(what string) (name string, settings []string) {
 	return "", nil
 }
 
-// purpose says what a request is for.
+// explainPurpose explains the purpose of a request to the group coordinator.
 func (q *query) purpose(what string, classic bool) {
 	switch what {
 	case "join":

@@ -17,7 +17,8 @@ producer add p1 topic=orders rate=2/s keys=truck-1 acks=all
 consumer add c1 group=billing topics=orders process=1ms auto.offset.reset=earliest
 advance 20s`
 
-// flying steps until something of a kind is under way, and gives the question about it.
+// awaitFlight advances time until a produce request (or else a fetch response) is in transit, and returns the
+// question about it.
 func flying(t *testing.T, w *sim.World, run func(string), produce bool) (question string) {
 	t.Helper()
 	for range 200 {
@@ -35,7 +36,7 @@ func flying(t *testing.T, w *sim.World, run func(string), produce bool) (questio
 		}
 		run("advance 50ms")
 	}
-	t.Fatal("nothing flies")
+	t.Fatal("no records were in transit within 10 s")
 	return ""
 }
 
@@ -69,7 +70,7 @@ func TestWhyFlights(t *testing.T) {
 			}
 		}
 		if i > 5000 {
-			t.Fatal("nothing flies to the follower")
+			t.Fatal("no records were in transit to the follower within 5 s")
 		}
 	}
 	inOrder(t, answerTo(t, w, replica), "records on their way, orders-0", "Records: 1, from offset ", "Only for the way between the two brokers.", "setting replica.fetch.wait.max.ms=500")
@@ -77,7 +78,8 @@ func TestWhyFlights(t *testing.T) {
 	inOrder(t, answerTo(t, w, flying(t, w, run, true)), "Only for the way. With acks=0 the producer waits for no answer")
 }
 
-// TestWhyExchanges asks about every arrow of the swimlane.
+// TestWhyExchanges checks that Why explains every recorded request and response between members and their
+// coordinator.
 func TestWhyExchanges(t *testing.T) {
 	for _, groupProtocol := range []string{"classic", "consumer"} {
 		settings := " group=billing topics=orders process=1ms auto.offset.reset=earliest group.protocol=" + groupProtocol
@@ -94,14 +96,14 @@ func TestWhyExchanges(t *testing.T) {
 			}
 			text := answerTo(t, w, why.Question(words...))
 			if !strings.Contains(strings.SplitN(text, "\n", 2)[0], title) || strings.Count(text, "What is it for?\n") != 1 {
-				t.Errorf("%v: %s", words, text)
+				t.Errorf("question %v: want the right title and exactly one \"What is it for?\" section, got:\n%s", words, text)
 			}
 			inOrder(t, text, "What is it for?", "Since when, and when does it arrive?", "left at "+ms(x.Sent)+" + 100 ms on the way")
 			kinds[strings.SplitN(text, " of ", 2)[0]] = true
 		}
 		for _, want := range map[string][]string{"classic": {"Heartbeat", "OffsetCommit", "LeaveGroup", "answer to Heartbeat"}, "consumer": {"ConsumerGroupHeartbeat"}}[groupProtocol] {
 			if !kinds[want] {
-				t.Errorf("%s: no %s among %v", groupProtocol, want, kinds)
+				t.Errorf("protocol %s: no answer is about %s; got answers about %v", groupProtocol, want, kinds)
 			}
 		}
 		x := w.Exchanges()[len(w.Exchanges())-1]
@@ -127,18 +129,18 @@ func TestWhyOwned(t *testing.T) {
 			}
 		}
 		if moved != 2 {
-			t.Errorf("%s: %d partitions moved", strategy, moved)
+			t.Errorf("%s: %d partitions moved, want 2", strategy, moved)
 		}
 	}
 }
 
-// TestWhyUnknownFlights: questions that nothing answers.
+// TestWhyUnknownFlights checks questions about unknown or malformed flights, exchanges and generations.
 func TestWhyUnknownFlights(t *testing.T) {
 	w, _ := world(t, slow)
 	inOrder(t, answerTo(t, w, "owned billing orders-0 99"), "orders-0 in billing, generation 99", "It is not remembered at this instant")
 	for _, wrong := range []string{"flight", "flight produce p1 orders-0", "flight pigeon p1 orders-0 1 2", "flight produce p1 orders-9 1 2", "exchange billing c1 join", "exchange nobody c1 join 1", "owned billing orders-0", "owned nobody orders-0 1", "exchange billing c1 whisper 1"} {
 		if answer, err := (&why.Asker{World: w}).Why(wrong); err == nil {
-			t.Errorf("%q is answered: %s", wrong, answer)
+			t.Errorf("Why(%q) returned an answer, want an error:\n%s", wrong, answer)
 		}
 	}
 }

@@ -7,21 +7,22 @@ import (
 	"partita/engine/sim"
 )
 
-// Who took over from whom, and when: what one wants to know first when somebody has stopped.
+// This file explains which member or broker took over the partitions of a stopped member or broker, and when.
+// Users want to know this first after a failure.
 
-// stopped finds what ended somebody's work in a chain of causes: a consumer's part in its
-// group, or a broker. Nil when nobody stopped.
+// findStop searches the chain of causes of h for the event that stopped a member or a broker. It returns nil if
+// the chain has no such event.
 func (q *query) stopped(h *sim.Happening) (by *sim.Happening) {
 	for n := 0; h != nil && n < linksMost; n++ {
 		if stops(h) && (by == nil || by.Who == h.Who) {
-			by = h // a crash comes before the coordinator's answer to it
+			by = h // prefer the crash to the member's later removal
 		}
 		h = q.cause(h)
 	}
 	return by
 }
 
-// lastStop is how a member's work ended the last time.
+// lastStop returns the event that most recently stopped a member, or nil.
 func (q *query) lastStop(group, name string) *sim.Happening {
 	return q.stopped(q.last(nil, func(h *sim.Happening) bool { return h.Group == group && h.Who == name && stops(h) }))
 }
@@ -37,14 +38,14 @@ func stops(h *sim.Happening) bool {
 	return false
 }
 
-// heir is who has what somebody had before.
+// successor is a member or broker that took over partitions from a stopped member or broker.
 type heir struct {
 	name  string
-	after protocol.Time // until the last of it
+	after protocol.Time // time from the stop until the last partition moved
 	parts string
 }
 
-// inherit adds a partition to what an heir has.
+// addTakeover records that the successor called name took over a partition, and returns the updated list.
 func inherit(list []heir, name string, after protocol.Time, part string) []heir {
 	i := lists.Index(len(list), func(i int) bool { return list[i].name == name })
 	if i < 0 {
@@ -55,7 +56,7 @@ func inherit(list []heir, name string, after protocol.Time, part string) []heir 
 	return list
 }
 
-// heirs says who took over when somebody stopped.
+// explainTakeover explains which members or brokers took over the partitions after the event stop.
 func (q *query) heirs(stop *sim.Happening) {
 	switch {
 	case stop == nil:
@@ -68,7 +69,7 @@ func (q *query) heirs(stop *sim.Happening) {
 
 func (q *query) heirsOfMember(stop *sim.Happening) {
 	eras := q.w.Eras(stop.Group)
-	next := 0 // the first era after it
+	next := 0 // index of the first generation after the stop
 	for next < len(eras) && eras[next].At <= stop.Event.At {
 		next++
 	}
@@ -93,7 +94,7 @@ func (q *query) heirsOfMember(stop *sim.Happening) {
 		list = inherit(list, name, at-stop.Event.At, o.TopicPartition.String())
 	}
 	if list == nil && waiting == "" {
-		return // it had nothing
+		return // the member had no partitions
 	}
 	q.put('h', "Who took over, and when?")
 	for _, h := range list {
@@ -111,10 +112,10 @@ func (q *query) heirsOfMember(stop *sim.Happening) {
 	}
 }
 
-// movesMost bounds how many partitions are told of one by one.
+// movesMost is the maximum number of partition moves that an answer lists individually.
 const movesMost = 4
 
-// nextOwner is who got a partition next, and when.
+// nextOwner returns the name of the next member that owned a partition, and the time of that assignment.
 func nextOwner(w *sim.World, eras []sim.Era, was sim.Owner) (name string, at protocol.Time) {
 	for i := range eras {
 		for _, o := range eras[i].Owners {
@@ -126,7 +127,8 @@ func nextOwner(w *sim.World, eras []sim.Era, was sim.Owner) (name string, at pro
 	return "", 0
 }
 
-// moved finds when the next owner of a partition knew where to start. Nil: it did not say.
+// findMove returns the first event after stop in which the new owner of a partition reported its start offset. It
+// returns nil if the owner reported none.
 func (q *query) moved(stop *sim.Happening, name string, tp protocol.TopicPartition) (by *sim.Happening) {
 	list := q.w.Happenings()
 	for i := len(list) - 1; i >= 0 && list[i].Seq > stop.Seq; i-- {
@@ -137,7 +139,7 @@ func (q *query) moved(stop *sim.Happening, name string, tp protocol.TopicPartiti
 	return by
 }
 
-// unread says what the partitions of a member wait for that has stopped.
+// explainUnread explains why no member has taken over the partitions of a stopped member yet.
 func (q *query) unread(stop *sim.Happening, parts string) {
 	g, _ := q.e.Group(stop.Group)
 	members := q.e.Members(g.ID, nil)
@@ -169,7 +171,7 @@ func (q *query) heirsOfBroker(stop *sim.Happening) {
 	}
 	waits := list == nil && without == "" && q.leads(int32(stop.Event.Aux))
 	if list == nil && without == "" && !waits {
-		return // it led nothing
+		return // the broker led no partitions
 	}
 	q.put('h', "Who took over, and when?")
 	for _, h := range list {
@@ -183,7 +185,7 @@ func (q *query) heirsOfBroker(stop *sim.Happening) {
 	}
 }
 
-// leads says whether a broker is the leader of any partition that people made.
+// leadsPartition reports whether a broker leads any partition of a non-internal topic.
 func (q *query) leads(broker int32) (yes bool) {
 	q.e.Topics(func(t engine.TopicView) bool {
 		for p := range protocol.Partition(t.Partitions) {
@@ -195,5 +197,5 @@ func (q *query) leads(broker int32) (yes bool) {
 	return yes
 }
 
-// seconds are ms as people read them: 10.1.
+// seconds formats milliseconds as seconds with one decimal, such as "10.1".
 func seconds(ms protocol.Time) string { return itoa(ms/1000) + "." + itoa(ms%1000/100) }

@@ -9,7 +9,7 @@ import (
 	"partita/engine/sim"
 )
 
-// group says what a group is doing, and what came before.
+// explainGroup explains a group's state, coordinator, generation and lag, and the events that led to them.
 func (q *query) group(name string) {
 	g, ok := q.e.Group(name)
 	if !ok {
@@ -70,8 +70,8 @@ func (q *query) group(name string) {
 	}
 }
 
-// member says why a member has the partitions that it has, and is in the state that it
-// is in. It may be one that the coordinator does not count any more.
+// explainMember explains a member's assignment and state. It also handles a consumer that is no longer in the
+// group.
 func (q *query) member(group, name string) {
 	g, known := q.e.Group(group)
 	var m *engine.MemberView
@@ -126,7 +126,7 @@ func (q *query) member(group, name string) {
 	}
 }
 
-// outside says why a consumer of ours is no member.
+// explainNonMember explains why a simulated consumer is not a member of its group.
 func (q *query) outside(c *sim.Consumer) {
 	view := c.View()
 	switch s := c.State(); {
@@ -137,7 +137,7 @@ func (q *query) outside(c *sim.Consumer) {
 	case view.State == client.OutOfGroup:
 		q.put('n', "It did not poll for max.poll.interval.ms, and left by itself. Its heartbeats went on all the time: they are another thread's.")
 		if cfg := c.Config(); cfg.App.ProcessMs*cfg.MaxPollRecords <= cfg.MaxPollIntervalMs {
-			break // its application stopped polling
+			break // processing is fast enough, so the application stopped polling
 		}
 		q.put('=', "time to process {0} ms × max.poll.records {1} > max.poll.interval.ms {2}", itoa(c.Config().App.ProcessMs), itoa(c.Config().MaxPollRecords), itoa(c.Config().MaxPollIntervalMs))
 	case view.State == client.Fenced:
@@ -151,7 +151,8 @@ func (q *query) outside(c *sim.Consumer) {
 	}
 }
 
-// share is the arithmetic of the assignor, for one member; a silent one joins no more.
+// explainAssignment explains how the assignor computed one member's partitions, or why the member has none. silent
+// means that the member has crashed or frozen and will not rejoin.
 func (q *query) share(g *engine.GroupView, members []engine.MemberView, m *engine.MemberView, silent bool) {
 	own, total := 0, 0
 	list := ""
@@ -206,7 +207,8 @@ func (q *query) share(g *engine.GroupView, members []engine.MemberView, m *engin
 				return
 			}
 		}
-		if total < len(members) { // else it is the assignor's doing, which comes below
+		// Otherwise the assignor is the reason, which is explained below.
+		if total < len(members) {
 			q.put('=', "{0} partitions < {1} members", itoa(total), itoa(len(members)))
 			q.put('n', "In one group a partition has at most one owner, so whoever comes last finds none. Add partitions, or take the place of somebody who leaves.")
 		}
@@ -236,7 +238,8 @@ func (q *query) share(g *engine.GroupView, members []engine.MemberView, m *engin
 	}
 }
 
-// explainShare is how many partitions each of n members gets, or where they share how many read each.
+// explainShare writes how many partitions each of n members gets. For a share group with more members than
+// partitions, it writes how many members read each partition.
 func (q *query) explainShare(partitions, n int, shared bool) {
 	switch {
 	case n == 1:
@@ -250,7 +253,7 @@ func (q *query) explainShare(partitions, n int, shared bool) {
 	}
 }
 
-// rangeShare is the range assignor's split of one topic.
+// explainRange explains how the range assignor splits one topic, and which partitions the member gets.
 func (q *query) rangeShare(topic string, partitions int32, rank, n int, m *engine.MemberView) {
 	each, extra := int(partitions)/n, int(partitions)%n
 	first := rank*each + min(rank, extra)
@@ -274,8 +277,8 @@ func (q *query) rangeShare(topic string, partitions int32, rank, n int, m *engin
 	}
 }
 
-// rank is a member's place among all, as assignors order them: static members first, by
-// their instance ids, then the others by their member ids.
+// rank returns a member's index in the order that assignors use, and the number of members. Static members are
+// first, sorted by instance id. The other members follow, sorted by member id.
 func (q *query) rank(members []engine.MemberView, m *engine.MemberView) (rank, n int) {
 	for i := range members {
 		o := &members[i]
@@ -290,8 +293,8 @@ func (q *query) rank(members []engine.MemberView, m *engine.MemberView) (rank, n
 	return rank, len(members)
 }
 
-// sessionSetting says how long a session lasts: the client does in the classic protocol, and the
-// group in the others.
+// sessionSetting returns the name of the setting for a member's session timeout. It is a client setting in the
+// classic protocol, and a group setting in the other protocols.
 func sessionSetting(kind protocol.GroupKind, modern bool) string {
 	switch {
 	case !modern:
@@ -302,7 +305,7 @@ func sessionSetting(kind protocol.GroupKind, modern bool) string {
 	return "consumer.session.timeout.ms"
 }
 
-// clocks are the two deadlines of a member.
+// explainDeadlines explains a member's two deadlines: the session timeout and max.poll.interval.ms.
 func (q *query) clocks(kind protocol.GroupKind, m *engine.MemberView, c *sim.Consumer) {
 	now := q.w.Now()
 	if m.Deadline > 0 && !m.AwaitingJoin {

@@ -10,7 +10,8 @@ import (
 	"partita/engine/sim"
 )
 
-// TestShareOfNoPartitions: a group leader may name a topic of which a member gets nothing.
+// TestShareOfNoPartitions checks the explanation of an assignment that lists a topic with no partitions. A group
+// leader can send such an assignment.
 func TestShareOfNoPartitions(t *testing.T) {
 	a := assign.Assignment{Partitions: []assign.TopicPartitions{{Topic: "orders"}}}
 	m := engine.MemberView{Assignment: a.Append(nil, 0)}
@@ -21,6 +22,6 @@ func TestShareOfNoPartitions(t *testing.T) {
 	q := &query{w: w, e: w.Engine()}
 	q.rangeShare("orders", 1, 1, 2, &m)
 	if text := Text(string(q.out)); !strings.Contains(text, "so it gets none") || strings.Contains(text, "It has others now") {
-		t.Errorf("of a topic of which it has nothing:\n%s", text)
+		t.Errorf("want an answer that says the member gets no partition of the topic, got:\n%s", text)
 	}
 }

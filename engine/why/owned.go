@@ -6,8 +6,8 @@ import (
 	"partita/engine/sim"
 )
 
-// owned is who had a partition in one generation of a group, or one epoch: why it moved,
-// and why nobody read it before.
+// explainOwnership explains which member owned a partition in one generation or epoch of a group. It also explains
+// why the partition moved and why reading paused.
 func (q *query) owned(group string, p place, epoch int32) {
 	if q.bad != "" {
 		return
@@ -79,7 +79,7 @@ func (q *query) owned(group string, p place, epoch int32) {
 	}
 }
 
-// had says whose a partition was, and whose before.
+// explainOwnerChange names the owner of a partition, and the previous owner if the partition moved.
 func (q *query) had(now *sim.Owner, before string) {
 	who := q.w.MemberName(now.Member)
 	q.put('n', "{0} had it.", who)

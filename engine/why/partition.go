@@ -6,7 +6,7 @@ import (
 	"partita/engine/sim"
 )
 
-// partition is a partition as a whole, or one of its offsets: hw, leo, lso or start.
+// explainPartition explains a partition. If of is "hw", "leo", "lso" or "start", it explains only that offset.
 func (q *query) partition(p place, of string) {
 	switch of {
 	case "hw":
@@ -40,7 +40,7 @@ func (q *query) partition(p place, of string) {
 	}
 }
 
-// leader says who leads a partition, and why.
+// explainLeader explains which broker leads a partition, and why.
 func (q *query) leader(p place) {
 	q.put('h', "Who leads it, and why?")
 	if p.v.Leader < 0 {
@@ -54,7 +54,8 @@ func (q *query) leader(p place) {
 	q.newest(p, protocol.KindLeaderChanged)
 }
 
-// eligible says who may lead though it is not in the ISR.
+// explainEligible lists the eligible leader replicas, which can become the leader although they are not in the
+// ISR.
 func (q *query) eligible(p place) {
 	list := ""
 	for _, r := range q.e.Replicas(p.id, p.Partition, nil) {
@@ -68,7 +69,8 @@ func (q *query) eligible(p place) {
 	}
 }
 
-// watermark is the least log end offset of the ISR, with each replica's number.
+// explainWatermark explains the high watermark as the minimum log end offset in the ISR, and lists each replica's
+// offset.
 func (q *query) watermark(p place) {
 	replicas := q.e.Replicas(p.id, p.Partition, nil)
 	least, list, out := protocol.Offset(-1), "", ""
@@ -161,7 +163,7 @@ func (q *query) logStart(p place) {
 	q.newest(p, protocol.KindRecordsDeleted, protocol.KindLogStartMoved)
 }
 
-// standing is where a group stands in a partition.
+// explainProgress explains a group's lag, committed offset and position in one partition.
 func (q *query) standing(group string, p place) {
 	g, ok := q.e.Group(group)
 	if !ok {
@@ -204,7 +206,7 @@ func (q *query) standing(group string, p place) {
 	}
 }
 
-// position is where an owner reads.
+// explainPosition writes a consumer's position in a partition, and how many polled records are not processed yet.
 func (q *query) position(c *sim.Consumer, p place) {
 	view := c.View()
 	for i := range view.Partitions {
@@ -214,7 +216,7 @@ func (q *query) position(c *sim.Consumer, p place) {
 	}
 }
 
-// commit is the newest commit of a group in a partition that is remembered.
+// lastCommit returns a group's newest recorded commit for a partition, or nil.
 func (q *query) commit(p place, group string) (found *sim.Footstep) {
 	steps := q.w.Footsteps(group, p.id, p.Partition)
 	for i := range steps {
@@ -225,7 +227,7 @@ func (q *query) commit(p place, group string) (found *sim.Footstep) {
 	return found
 }
 
-// owner is the member that has a partition; nil for nobody.
+// owner returns the member that a partition is assigned to, or nil.
 func (q *query) owner(group protocol.GroupID, p place) (found *engine.MemberView) {
 	members := q.e.Members(group, nil)
 	for i := range members {

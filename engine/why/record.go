@@ -12,10 +12,10 @@ import (
 	"partita/engine/sim"
 )
 
-// valueMost bounds a key or value in an answer, in bytes.
+// valueMost is the maximum number of bytes of a key or value that an answer shows.
 const valueMost = 2000
 
-// shown is a key or value as text.
+// displayText converts a key or value to valid UTF-8, truncated after valueMost bytes. It returns "null" for nil.
 func shown(b []byte) string {
 	if b == nil {
 		return "null"
@@ -26,7 +26,8 @@ func shown(b []byte) string {
 	return string([]rune(string(b)))
 }
 
-// record is one offset of a partition: the record, why it is there, and what became of it.
+// explainRecord explains the record at an offset: its content, why it is in this partition, and what each group
+// did with it.
 func (q *query) record(p place, o protocol.Offset) {
 	if q.bad != "" {
 		return
@@ -88,7 +89,7 @@ func (q *query) record(p place, o protocol.Offset) {
 	q.besides(&h, &r, life.Producer)
 }
 
-// content is what a producer has written.
+// putContent writes a record's key, value and headers.
 func (q *query) content(r *batch.Record) {
 	q.put('f', "key", shown(r.Key))
 	q.put('f', "value", shown(r.Value))
@@ -98,8 +99,9 @@ func (q *query) content(r *batch.Record) {
 	}
 }
 
-// isLetter tells of a dead letter, whose record it is about. One that a consumer has written came
-// there as any record does.
+// explainIfDeadLetter names the original record if r is a dead letter. It returns true only if a broker wrote the
+// dead letter. In that case it has also explained the choice of partition. Dead letters written by consumers are
+// partitioned like any other record.
 func (q *query) isLetter(p place, r *batch.Record, producer string) (byBroker bool) {
 	var from protocol.TopicPartition
 	var offset, group string
@@ -133,7 +135,7 @@ func (q *query) isLetter(p place, r *batch.Record, producer string) (byBroker bo
 	return true
 }
 
-// besides is what a record has from its producer and its batch.
+// putMetadata writes a record's timestamp, batch, producer and leader epoch.
 func (q *query) besides(h *batch.Header, r *batch.Record, producer string) {
 	q.put('f', "timestamp", h.TimestampType()+":"+itoa(h.Timestamp(r)))
 	q.put('f', "batch", itoa(h.BaseOffset)+"–"+itoa(h.LastOffset()))
@@ -149,8 +151,8 @@ func (q *query) besides(h *batch.Header, r *batch.Record, producer string) {
 	q.put('f', "leader epoch", itoa(h.LeaderEpoch))
 }
 
-// origin is the newest line before a record that has to do with its producer: one that
-// names it, or that sent the record from the console.
+// explainOrigin writes the script line that led to a record. This is the newest line up to the time at that names
+// the producer, or that sent to the topic from the console.
 func (q *query) origin(p place, at int64, producer string) {
 	h := q.last(nil, func(o *sim.Happening) bool {
 		if o.What != sim.ByLine || producer == "" || int64(o.Event.At) > at {
@@ -166,7 +168,7 @@ func (q *query) origin(p place, at int64, producer string) {
 	}
 }
 
-// whyThere is the partitioner's arithmetic.
+// explainPartitioning shows how the partitioner chose the record's partition.
 func (q *query) whyThere(p place, r *batch.Record, producer string) {
 	q.put('h', "Why is it in partition {0}?", itoa(p.Partition))
 	t, _ := q.e.Topic(p.Topic)
@@ -216,7 +218,7 @@ func (q *query) whyThere(p place, r *batch.Record, producer string) {
 	}
 }
 
-// readable says whether consumers can read a record, and if not, why.
+// explainVisibility explains whether consumers can read a record, and if not, why.
 func (q *query) readable(p place, o protocol.Offset, aborted bool) {
 	q.put('h', "Can it be read?")
 	switch {
@@ -233,7 +235,7 @@ func (q *query) readable(p place, o protocol.Offset, aborted bool) {
 	q.put('o', Question("hw", p.String()), "high watermark {0}", itoa(p.v.HighWatermark))
 }
 
-// inGroup says what a group did with a record.
+// explainProcessing explains whether a group has polled, processed and committed a record.
 func (q *query) inGroup(p place, o protocol.Offset, group string, id protocol.GroupID) {
 	committed, ok := q.e.Committed(id, p.Topic, p.Partition)
 	times := q.w.Processed(group, p.id, p.Partition, o)
@@ -286,8 +288,8 @@ func (q *query) inGroup(p place, o protocol.Offset, group string, id protocol.Gr
 	}
 }
 
-// polls lists who polled a record in a group, and what the group committed last before
-// each time it was polled again.
+// polls returns the polls in which a group received a record. Before each repeated poll, the list has the group's
+// last commit since the previous poll, if any.
 func (q *query) polls(p place, o protocol.Offset, group string) (list []link) {
 	var committed *sim.Footstep
 	steps := q.w.Footsteps(group, p.id, p.Partition)
@@ -309,7 +311,7 @@ func (q *query) polls(p place, o protocol.Offset, group string) (list []link) {
 	return list
 }
 
-// lostRecord tells of acknowledged records that stood at an offset and are gone.
+// explainLost explains acknowledged records at an offset that were lost, duplicated or reordered in the log.
 func (q *query) lostRecord(p place, o protocol.Offset) {
 	for i := range q.w.Breaches() {
 		if b := &q.w.Breaches()[i]; b.Group == "" && b.Topic == p.id && b.Partition == p.Partition && b.Offset >= 0 && o >= b.Offset && o < b.Offset+protocol.Offset(b.Records) {
@@ -325,7 +327,7 @@ func (q *query) compacted(p place) {
 	q.newest(p, protocol.KindLogCleaned)
 }
 
-// marker is the control record that ends a transaction.
+// explainMarker explains a transaction marker, the control record that ends a transaction.
 func (q *query) marker(p place, h *batch.Header, bytes []byte) {
 	var r batch.Record
 	end := "abort"
@@ -344,7 +346,7 @@ func (q *query) marker(p place, h *batch.Header, bytes []byte) {
 	}
 }
 
-// newest tells the chain behind the newest of some events in a partition.
+// explainLatestEvent writes the chain of causes for the partition's newest event of the given kinds.
 func (q *query) newest(p place, kinds ...protocol.Kind) {
 	here := &sim.Happening{Event: protocol.Event{Topic: p.id, Partition: p.Partition}}
 	here.Seq = 1<<63 - 1

@@ -20,8 +20,8 @@ func (q *query) producerSettings(p *sim.Producer, names ...string) {
 	q.settings(p.Config().Settings(), "producer "+p.Name, names)
 }
 
-// consumerSettings are a consumer's own, and in the place of those that its protocol does not have those of the
-// brokers.
+// consumerSettings writes the named settings of a consumer. If the consumer's group protocol does not have a
+// setting, it writes the corresponding broker setting instead.
 func (q *query) consumerSettings(c *sim.Consumer, names ...string) {
 	cfg, group := c.Config(), "group.consumer."
 	if cfg.Share {
@@ -51,7 +51,7 @@ func (q *query) topicSettings(topic string, names ...string) {
 	q.configs(q.e.TopicConfigs(topic), "topic "+topic, names)
 }
 
-// brokerSettings are those that all brokers have, or one.
+// brokerSettings writes the named settings of a broker. Broker 0 means the defaults for all brokers.
 func (q *query) brokerSettings(broker int32, names ...string) {
 	owner := "broker all"
 	if broker != 0 {

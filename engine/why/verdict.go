@@ -7,7 +7,7 @@ import (
 	"partita/engine/sim"
 )
 
-// verdict explains an entry of the ledger.
+// explainVerdict explains a ledger entry, such as a lost or duplicated record.
 func (q *query) verdict(verdict string, p place, o protocol.Offset, group string) {
 	if q.bad != "" {
 		return
@@ -26,13 +26,14 @@ func (q *query) verdict(verdict string, p place, o protocol.Offset, group string
 	q.bad = sim.Say("the ledger has no such verdict any more")
 }
 
-// questions are asked of a breach: of the log, and of a group.
+// questions holds the heading for each verdict. Row 0 is for breaches in the log, and row 1 for breaches in a
+// consumer group.
 var questions = [2][5]string{
 	{sim.Lost: "Why was it lost?", sim.Duplicated: "Why is it in the log twice?", sim.Disordered: "Why is it out of order?"},
 	{sim.Lost: "Why will nobody process it?", sim.Duplicated: "Why was it read twice?", sim.Disordered: "Why was it processed out of order?", sim.Skipped: "Why was it skipped?"},
 }
 
-// breach tells why a verdict turned bad.
+// explainBreach explains why records were lost, duplicated, reordered or skipped.
 func (q *query) breach(b *sim.Breach) {
 	group := 0
 	if b.Group != "" {
@@ -54,7 +55,8 @@ func (q *query) breach(b *sim.Breach) {
 	q.chain(h, steps...)
 }
 
-// permitted is the setting that let it happen, and what would have prevented it.
+// explainBreachSetting names the setting that made a breach possible, and adds advice on how to prevent the
+// breach.
 func (q *query) permitted(b *sim.Breach) {
 	if b.Setting == "" {
 		return
@@ -78,7 +80,8 @@ func (q *query) permitted(b *sim.Breach) {
 	}
 }
 
-// advice says how to live with what a setting permits, or without it.
+// advice maps a setting that can cause lost or repeated records to a sentence that explains the risk or how to
+// avoid it.
 var advice = [...][2]string{
 	{"acks=0", "acks=all waits until every replica in the ISR has a record."},
 	{"acks=1", "acks=all, with min.insync.replicas of at least 2, waits until another broker has a record too."},

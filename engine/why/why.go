@@ -1,37 +1,36 @@
-// Package why says why something is as it is: its formula with the numbers of now, the
-// settings behind it, and the chain of causes back to what a person did.
+// Package why explains the current state of a world. An answer gives the formula with the current numbers, the
+// relevant settings, and the chain of causes back to a user's action.
 //
-// # The answer
+// # Answers
 //
-// An answer is text: a line for each part, whose fields are separated by tabs. The first
-// field is one letter that says what the part is. Templates are English sentences in which
-// {0}, {1} and so on stand for the fields that follow; whoever shows an answer in another
-// language looks the template up. \t, \n and \\ in a field stand for a tab, a new line and
-// a backslash.
+// An answer is text with one line for each part. The fields of a line are separated by tabs. The first field is
+// one character that gives the type of the part. Templates are English sentences in which {0}, {1} and so on are
+// replaced by the fields that follow. To translate an answer, look up its templates. In a field, \t, \n and \\
+// encode a tab, a newline and a backslash.
 //
-//	t template args            the name of the thing
-//	h template args            a question; what follows answers it
+//	t template args            the title
+//	h template args            a heading: a question that the next lines answer
 //	f label value              a fact; the label is a template without arguments
 //	= template args            a formula
 //	n template args            a sentence
-//	s name value default owner a setting: the owner is a thing, as in "consumer c1"
-//	c at tone template args    a cause, oldest first: what happened, and when
-//	l at line                  the line of script that somebody wrote, where a chain begins
-//	o thing template args      something else that can be asked about
+//	s name value default owner a setting and its owner, such as "consumer c1"
+//	c at tone template args    a cause and its time, oldest first
+//	l at line                  the user's script line that starts a chain
+//	o thing template args      a follow-up question
 //
-// # The things
+// # Questions
 //
 //	record orders-0 5          partition orders-0         topic orders
 //	hw orders-0                leo orders-0               lso orders-0    start orders-0
 //	place billing orders-0     group billing              member billing c1
 //	producer p1                broker 101
-//	note 17                    a sentence, by its number
-//	verdict lost orders-0 5 billing     of the ledger; the group may be left out
-//	flight produce p1 orders-0 1200 1250    on its way, from when to when in ms: or fetch c1, replica 102
-//	exchange billing c1 join 1200 reply     a request to the coordinator that left at an instant; without reply, not its answer
-//	owned billing orders-0 2            in generation 2 of a group
+//	note 17                                 a sentence shown to the user, by its number
+//	verdict lost orders-0 5 billing         a ledger entry; the group is optional
+//	flight produce p1 orders-0 1200 1250    records in transit, with send and arrival time in ms; also fetch c1, replica 102
+//	exchange billing c1 join 1200 reply     a request to the coordinator, sent at 1200 ms; "reply" selects a response instead
+//	owned billing orders-0 2                the partition's owner in generation 2 of the group
 //
-// A name with blanks stands in quotes.
+// A name that contains spaces must be quoted.
 package why
 
 import (
@@ -44,25 +43,25 @@ import (
 	"partita/engine/sim"
 )
 
-// Asker answers questions about a world. It changes nothing.
+// Asker answers questions about a world. It never modifies the world.
 type Asker struct {
 	World *sim.World
-	// Open gives compressed record batches without their codec, or as they are; nil: nothing
-	// is opened.
+	// Open decompresses record batches, or returns them unchanged if it cannot. If Open is nil, compressed records
+	// are not shown.
 	Open func(batches []byte) []byte
 }
 
-// query is one question and its answer so far.
+// query holds the answer to one question while the answer is being built.
 type query struct {
 	w    *sim.World
 	e    *engine.Engine
 	open func([]byte) []byte
 	out  []byte
-	bad  string // why there is no answer
+	bad  string // the error message if the question cannot be answered
 }
 
-// Why answers a question about one of the things above. The error says what is wrong
-// with the question.
+// Why answers a question, such as "group billing". The package comment lists all forms. The error says what is
+// wrong with the question.
 func (a *Asker) Why(thing string) (answer string, err error) {
 	q := &query{w: a.World, e: a.World.Engine(), open: a.Open}
 	words := append(split(thing), "", "", "", "", "", "")
@@ -87,7 +86,7 @@ func (a *Asker) Why(thing string) (answer string, err error) {
 	case "group":
 		q.group(words[1])
 	case "member":
-		if c := a.World.Consumer(words[1]); c != nil && words[2] == "" { // its group goes without saying
+		if c := a.World.Consumer(words[1]); c != nil && words[2] == "" { // the group name can be omitted
 			words[1], words[2] = c.Group, c.Name
 		}
 		q.member(words[1], words[2])
@@ -120,8 +119,8 @@ func (a *Asker) Why(thing string) (answer string, err error) {
 	return string(q.out), nil
 }
 
-// split takes a question apart: words between blanks, or in quotes, where \" and \\ stand
-// for themselves.
+// split splits a question into words at spaces. A word in double quotes can contain spaces and the escapes \" and
+// \\.
 func split(text string) (words []string) {
 	for {
 		if text = strings.TrimLeft(text, " "); text == "" {
@@ -144,7 +143,7 @@ func split(text string) (words []string) {
 	}
 }
 
-// Question makes a question of words, so that split finds them again.
+// Question joins words into a question for Why. It quotes words that are empty or contain spaces or quotes.
 func Question(words ...string) string {
 	for i, w := range words {
 		if w == "" || strings.ContainsAny(w, ` "`) {
@@ -154,14 +153,14 @@ func Question(words ...string) string {
 	return strings.Join(words, " ")
 }
 
-// place is a partition that is asked about.
+// place is the partition that a question refers to, with its current state.
 type place struct {
 	protocol.TopicPartition
 	id protocol.TopicID
 	v  engine.PartitionView
 }
 
-// place reads orders-0.
+// parsePlace looks up a partition by its name, such as "orders-0". If the partition does not exist, it sets q.bad.
 func (q *query) place(text string) (p place, ok bool) {
 	if p.TopicPartition, ok = sim.PartitionNamed(text); ok {
 		var t engine.TopicView
@@ -184,7 +183,7 @@ func (q *query) number(text string) int64 {
 	return n
 }
 
-// put writes one part of the answer.
+// put appends one line to the answer. kind is the type of the line, as listed in the package comment.
 func (q *query) put(kind byte, fields ...string) {
 	q.out = append(q.out, kind)
 	for _, f := range fields {
@@ -207,7 +206,7 @@ func (q *query) put(kind byte, fields ...string) {
 
 func itoa[T ~int64 | ~int32 | ~int](n T) string { return strconv.FormatInt(int64(n), 10) }
 
-// partOf names a partition of a topic.
+// partitionName returns the name of a partition, such as "orders-0".
 func (q *query) partOf(id protocol.TopicID, p protocol.Partition) string {
 	return protocol.TopicPartition{Topic: q.e.TopicName(id), Partition: p}.String()
 }
@@ -220,7 +219,7 @@ func Text(answer string) (text string) {
 	return text
 }
 
-// Phrases returns a phrase for each part of an answer, except for the further questions.
+// Phrases returns a translatable phrase for each line of an answer, except for the follow-up questions.
 func Phrases(answer string) (lines []string) {
 	for answer != "" {
 		var line string

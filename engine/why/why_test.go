@@ -12,7 +12,7 @@ import (
 	"partita/engine/why"
 )
 
-// world runs lines in a world of its own.
+// world runs a script in a new world. It returns the world and a function that runs more script lines.
 func world(t *testing.T, lines string) (*sim.World, func(lines string)) {
 	t.Helper()
 	w := sim.New(sim.Config{Seed: 1})
@@ -22,7 +22,7 @@ func world(t *testing.T, lines string) (*sim.World, func(lines string)) {
 		t.Helper()
 		for line := range strings.Lines(lines) {
 			if _, err := r.Run(strings.TrimSpace(line)); err != nil {
-				t.Fatalf("%s: %v", line, err)
+				t.Fatalf("script line %s failed: %v", line, err)
 			}
 		}
 	}
@@ -39,14 +39,14 @@ func answerTo(t *testing.T, w *sim.World, thing string) string {
 	return why.Text(answer)
 }
 
-// inOrder fails unless all of the lines are in a text, in this order.
+// inOrder fails the test unless text has lines that start with the given strings, in this order.
 func inOrder(t *testing.T, text string, lines ...string) {
 	t.Helper()
 	rest := "\n" + text
 	for _, line := range lines {
 		i := strings.Index(rest, "\n"+line)
 		if i < 0 {
-			t.Errorf("%q is not there, or in another place:\n%s", line, text)
+			t.Errorf("line %q is missing or out of order in:\n%s", line, text)
 			return
 		}
 		rest = rest[i+1:]
@@ -81,7 +81,8 @@ func TestWhyReadTwice(t *testing.T) {
 	inOrder(t, verdict, "Why was it read twice?", "at 12000 ms › consumer crash c1", "at 20205 ms c2 processes orders-0 again")
 }
 
-// TestWhoTookOver: after a crash the first answer is who has the partitions now, and since when.
+// TestWhoTookOver checks that the answer about a crashed member first says which member took over its partitions,
+// and when.
 func TestWhoTookOver(t *testing.T) {
 	w, run := world(t, strings.TrimSuffix(crash, "\nadvance 10s")+"\nadvance 1s")
 	inOrder(t, answerTo(t, w, "member billing c1"), "member c1", "Who took over, and when?", "Nobody yet: the coordinator counts on c1 until its session runs out, in 7.0 s. Until then nobody reads orders-0, orders-1.")
@@ -89,7 +90,7 @@ func TestWhoTookOver(t *testing.T) {
 	inOrder(t, answerTo(t, w, "member billing c1"), "member c1", "Who took over, and when?", "c2 took over orders-0, orders-1: 8.0 s after c1 had stopped.",
 		"at 20000 ms orders-0 moves to c2, which starts again at offset 21.", "Why is it not in the group?")
 	if text := answerTo(t, w, "member billing c2"); strings.Contains(text, "Who took over") {
-		t.Errorf("nobody took over from c2:\n%s", text)
+		t.Errorf("the answer about c2 has a takeover section, although c2 is still running:\n%s", text)
 	}
 	run("consumer restart c1\nadvance 10s\nconsumer crash c1\nconsumer crash c2\nadvance 20s")
 	inOrder(t, answerTo(t, w, "member billing c2"), "Who took over, and when?", "Nobody: billing has no other member.")
@@ -102,7 +103,8 @@ func TestWhoLeadsAfterACrash(t *testing.T) {
 	inOrder(t, answerTo(t, w, "broker 101"), "Who took over, and when?", "Broker 102 took over orders-0 as partition leader: 11.0 s after broker 101 had stopped.", "What is it now, and why?")
 }
 
-// TestWhyTheGroupWaits: who is gone without a goodbye waits for nobody; the others wait for it.
+// TestWhyTheGroupWaits checks the answers during a rebalance. The answer about a crashed or frozen member must say
+// that the group waits for this member, not that the member waits.
 func TestWhyTheGroupWaits(t *testing.T) {
 	for _, gone := range []string{"crash", "freeze"} {
 		w, run := world(t, strings.Replace(strings.TrimSuffix(crash, "\nadvance 10s"), "consumer crash", "consumer "+gone, 1))
@@ -112,8 +114,8 @@ func TestWhyTheGroupWaits(t *testing.T) {
 	}
 }
 
-// TestWhyTheNextAssignmentWaits: who comes right after an assignment has nothing, however many
-// partitions there are.
+// TestWhyTheNextAssignmentWaits checks the answer about a member that joins right after an assignment. The member
+// is idle until the next assignment, even if the topic has enough partitions.
 func TestWhyTheNextAssignmentWaits(t *testing.T) {
 	w, run := world(t, `topic create orders partitions=4
 consumer add c1 group=billing topics=orders group.protocol=consumer
@@ -125,14 +127,16 @@ advance 500ms`)
 	inOrder(t, answerTo(t, w, "member billing c2"), "Why does it have orders-2, orders-3?", "4 partitions / 2 members: 2 each")
 }
 
-// TestWhyOneOfTooMany: who has a partition hears that others have none.
+// TestWhyOneOfTooMany checks that, with more members than partitions, the answer about an owner shows that some
+// members get no partition.
 func TestWhyOneOfTooMany(t *testing.T) {
 	const as = " group=billing topics=orders group.protocol=consumer\n"
 	w, _ := world(t, "topic create orders partitions=2\nconsumer add c1"+as+"consumer add c2"+as+"consumer add c3"+as+"advance 20s")
 	inOrder(t, answerTo(t, w, "member billing c1"), "Why does it have orders-0?", "2 partitions / 3 members: 0 to 1 each")
 }
 
-// TestWhyAShareGroupBeginsLate: its first member has nothing for one heartbeat, however many partitions there are.
+// TestWhyAShareGroupBeginsLate checks the answer about the first member of a share group. The member is idle for
+// one heartbeat interval, even if the topic has enough partitions.
 func TestWhyAShareGroupBeginsLate(t *testing.T) {
 	w, run := world(t, "topic create jobs partitions=4\nshare add s1 group=crew topics=jobs\nadvance 2s")
 	inOrder(t, answerTo(t, w, "member crew s1"), "Why is it idle?", "The group has just begun: ")
@@ -163,11 +167,11 @@ advance 12s`)
 			inOrder(t, text, "Why does it have orders-", "orders: 3 / 4 = 0 each, and the first 3 get one more")
 		}
 		if strings.Contains(text, "It has others now") {
-			t.Errorf("the arithmetic of range is another one than the assignor's:\n%s", text)
+			t.Errorf("the range formula in the answer does not match the actual assignment:\n%s", text)
 		}
 	}
 	if idle != 1 {
-		t.Errorf("%d members are idle", idle)
+		t.Errorf("got %d idle members, want 1", idle)
 	}
 	w, _ = world(t, `topic create a partitions=1
 topic create b partitions=1
@@ -177,7 +181,7 @@ advance 12s`)
 	text := answerTo(t, w, "member billing c2") + answerTo(t, w, "member billing c1")
 	inOrder(t, text, "Why is it idle?", "a: 1 / 2 = 0 each, and the first 1 get one more", "it is number 1 from 0: 1 × 0 + 1 = 1, so it gets none")
 	if strings.Contains(text, "2 partitions < 2 members") {
-		t.Errorf("an untrue formula:\n%s", text)
+		t.Errorf("the answer contains the false formula \"2 partitions < 2 members\":\n%s", text)
 	}
 }
 
@@ -200,7 +204,8 @@ advance 15s`)
 	inOrder(t, answerTo(t, w, "broker 101"), "Its process is not running.", "at 46050 ms › broker crash 101")
 }
 
-// TestWhyLost loses acknowledged records: the leader alone had them.
+// TestWhyLost checks the explanation for acknowledged records that were lost because only the crashed leader had
+// them.
 func TestWhyLost(t *testing.T) {
 	w, _ := world(t, `cluster brokers=2
 topic create orders partitions=1 replication=2 unclean.leader.election.enable=true
@@ -212,13 +217,13 @@ broker crash 101
 broker resume 102
 advance 20s`)
 	if len(w.Breaches()) == 0 {
-		t.Fatal("nothing was lost")
+		t.Fatal("no records were lost, want a loss after the unclean election")
 	}
 	b := w.Breaches()[0]
 	text := answerTo(t, w, "verdict lost orders-0 "+strconv.FormatInt(int64(b.Offset), 10))
 	inOrder(t, text, "Why was it lost?", "This can happen with "+b.Setting+".", "at 50000 ms › broker crash 101")
 	if !slices.ContainsFunc([]string{"acks=1", "unclean.leader.election.enable=true"}, func(s string) bool { return b.Setting == s }) {
-		t.Errorf("permitted by %s", b.Setting)
+		t.Errorf("the loss is attributed to %s, want acks=1 or unclean.leader.election.enable=true", b.Setting)
 	}
 }
 
@@ -236,7 +241,8 @@ advance 1s`)
 	inOrder(t, answerTo(t, w, "record orders-0 1"), "Why is there no record?", "It is a marker that the transaction coordinator wrote to abort the transaction of producer id 0.")
 }
 
-// TestWhyChangesNothing asks about everything at many instants.
+// TestWhyChangesNothing checks that Why does not modify the world. It asks many kinds of question at many points
+// in time.
 func TestWhyChangesNothing(t *testing.T) {
 	w, run := world(t, crash+"\nconsumer add c3 group=billing topics=orders process=50ms group.instance.id=i\nadvance 20s")
 	things := []string{"topic orders", "group billing", "producer p1", "broker 101"}
@@ -250,7 +256,8 @@ func TestWhyChangesNothing(t *testing.T) {
 		run("seek " + strconv.Itoa(at) + "ms")
 		digest, steps := w.Engine().Digest(), w.Steps()
 		for _, thing := range things {
-			_, _ = (&why.Asker{World: w}).Why(thing) // there may be no such thing yet
+			// Ignore errors, because the subject of the question may not exist yet.
+			_, _ = (&why.Asker{World: w}).Why(thing)
 		}
 		if w.Engine().Digest() != digest || w.Steps() != steps || w.Now() != protocol.Time(at) {
 			t.Fatalf("a question changed the world at %d ms", at)
@@ -258,12 +265,12 @@ func TestWhyChangesNothing(t *testing.T) {
 	}
 	for _, wrong := range []string{"", "orders", "record", "record orders-0 x", "record orders-9 0", "member billing nobody", "note 999999", "verdict lost orders-0 1", "hw orders", "broker 999"} {
 		if answer, err := (&why.Asker{World: w}).Why(wrong); err == nil {
-			t.Errorf("%q is answered: %s", wrong, answer)
+			t.Errorf("Why(%q) returned an answer, want an error:\n%s", wrong, answer)
 		}
 	}
 }
 
-// TestWhyFromTheConsole: a record sent by hand comes from its line.
+// TestWhyFromTheConsole checks that a record sent from the console is traced back to its send command.
 func TestWhyFromTheConsole(t *testing.T) {
 	w, _ := world(t, `topic create orders partitions=1
 advance 1s
@@ -275,7 +282,7 @@ advance 1s`)
 	inOrder(t, answerTo(t, w, "record orders-0 1"), "Where does it come from?", "at 2000 ms › send orders b key=k")
 }
 
-// TestQuestion: names with blanks and quotes come through.
+// TestQuestion checks that names with spaces and quotes work in questions and are escaped in answers.
 func TestQuestion(t *testing.T) {
 	w, _ := world(t, `topic create orders
 consumer add c1 group="my \"own\" group" topics=orders
@@ -287,22 +294,23 @@ advance 5s`)
 	}
 	answer, err := (&why.Asker{World: w}).Why(`group "my \"own\" group"`)
 	if err != nil || !strings.Contains(answer, "o\tmember \"my \\\\\"own\\\\\" group\" c1\t") {
-		t.Errorf("%v %s", err, answer)
+		t.Errorf("got error %v and this answer, want a follow-up question with the escaped group name:\n%s", err, answer)
 	}
 }
 
-// TestNothingToRead: who mistyped a topic is told so, also when the group goes without saying.
+// TestNothingToRead checks that the answer about an idle member names its misspelled topic. The question omits the
+// group.
 func TestNothingToRead(t *testing.T) {
 	w, _ := world(t, "cluster auto.create.topics.enable=false\ntopic create orders\nconsumer add c1 group=billing topics=orders\nconsumer add c9 group=billing topics=ordres\nadvance 12s")
 	text := answerTo(t, w, "member c9")
 	inOrder(t, text, "Why is it idle?", "It subscribes to ordres, and there is no such topic.")
 	if strings.Contains(text, "so it gets") {
-		t.Errorf("it is said to get something:\n%s", text)
+		t.Errorf("the answer computes a share for a member whose topic does not exist:\n%s", text)
 	}
 }
 
-// TestFaultsOfBrokers: whatever is wrong with a broker, Why and the table of brokers tell, for as long
-// as it lasts and no longer.
+// TestFaultsOfBrokers checks that every broker fault shows in Why and in "show brokers", and disappears from "show
+// brokers" when the fault ends.
 func TestFaultsOfBrokers(t *testing.T) {
 	for _, f := range script.Faults {
 		if !strings.HasPrefix(f.Line, "broker ") {
@@ -321,11 +329,11 @@ func TestFaultsOfBrokers(t *testing.T) {
 		why, table := told()
 		run(f.Line + "\nadvance 1s")
 		if ill, row := told(); ill == why || row == table {
-			t.Errorf("%s: all is as before:\n%s\n%s", f.Line, ill, row)
+			t.Errorf("after %s, Why or \"show brokers\" is unchanged, want both to show the fault:\n%s\n%s", f.Line, ill, row)
 		}
 		run(f.Ends + "\nadvance 30s")
 		if _, row := told(); row != table {
-			t.Errorf("after %s:\n%s\nwant\n%s", f.Ends, row, table)
+			t.Errorf("\"show brokers\" after %s: got\n%s\nwant\n%s", f.Ends, row, table)
 		}
 	}
 }
