@@ -9,11 +9,11 @@ import (
 	"partita/static/manifest"
 )
 
-// Folder is the variable of the environment that names a folder with a built site, to be served
-// instead of the one inside. cmd/dev sets it: the site may be built anew while the program runs.
+// Folder is the name of an environment variable. If the variable is set, the site is served from that directory
+// instead of from the embedded files. cmd/dev sets it so that the site can be rebuilt while the server runs.
 const Folder = "PARTITA_SITE"
 
-// folder is the site in Folder, as it was built last.
+// folder caches the latest build of the site in the PARTITA_SITE directory.
 type folder struct {
 	mu    sync.Mutex
 	dir   string
@@ -45,10 +45,10 @@ func (f *folder) now(dir string) (*Site, error) {
 	return s, nil
 }
 
-// answerFor lets a site answer to the names of the one before it: pages that are open, and those
-// that a server has made already, ask for them and get what was built last.
+// aliasOldNames makes the hashed file names of the previous build serve the new files. Open and already rendered
+// pages still request the old names.
 func (s *Site) answerFor(before *Site) {
-	logical := map[string]string{} // by hashed name
+	logical := map[string]string{} // maps hashed names to logical names
 	for name, file := range before.names {
 		logical[file.Name] = name
 	}

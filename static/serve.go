@@ -12,7 +12,8 @@ import (
 	"partita/static/manifest"
 )
 
-// types is fixed, so that the answer does not depend on the machine's own MIME tables.
+// types maps file extensions to content types. The table is fixed, so that responses do not depend on the
+// machine's MIME tables.
 var types = map[string]string{
 	".css":   "text/css; charset=utf-8",
 	".ico":   "image/x-icon",
@@ -25,8 +26,8 @@ var types = map[string]string{
 	".woff2": "font/woff2",
 }
 
-// ServeHTTP serves GET and HEAD for the files that the manifest names, and 404 for all
-// else: folders, the manifest itself and the compressed copies have no address.
+// ServeHTTP serves GET and HEAD requests for the files in the manifest. It returns 404 for every other path,
+// including folders, the manifest itself and the compressed copies.
 func (s *Site) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	if r.Method != http.MethodGet && r.Method != http.MethodHead {
 		w.Header().Set("Allow", "GET, HEAD")
@@ -40,7 +41,7 @@ func (s *Site) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 		return
 	}
 	encoding := ""
-	// A range counts bytes of one encoding. Only the plain bytes are offered in ranges.
+	// Range requests always get the uncompressed file, because byte ranges depend on the encoding.
 	if r.Header.Get("Range") == "" {
 		encoding = choose(file, r)
 	}
@@ -61,14 +62,14 @@ func (s *Site) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	h.Set("ETag", `"`+file.Hash+suffix[encoding]+`"`)
 	if encoding != "" {
 		h.Set("Content-Encoding", encoding)
-		// ServeContent leaves the length out when an encoding is set.
+		// ServeContent omits Content-Length when Content-Encoding is set.
 		h.Set("Content-Length", strconv.FormatInt(size, 10))
 	}
 	http.ServeContent(w, r, "", time.Time{}, content)
 }
 
-// open opens the file, or its compressed copy, and returns its size in bytes. Every file
-// system that a site lives in (embedded, on disk, in a test) can seek.
+// open opens the file, or its compressed copy, and returns its size in bytes. The file must support Seek, which
+// embedded, on-disk and test file systems all do.
 func (s *Site) open(file manifest.File, encoding string) (io.ReadSeekCloser, int64, error) {
 	f, err := s.files.Open(file.Name + suffix[encoding])
 	if err != nil {
@@ -86,7 +87,7 @@ func (s *Site) open(file manifest.File, encoding string) (io.ReadSeekCloser, int
 	return content, info.Size(), nil
 }
 
-// suffix is what cmd/bundle adds to the name of a compressed copy.
+// suffix maps a content encoding to the file extension that cmd/bundle gives the compressed copy.
 var suffix = map[string]string{"": "", "br": ".br", "gzip": ".gz"}
 
 func contentType(name string) string {
@@ -96,8 +97,8 @@ func contentType(name string) string {
 	return "application/octet-stream"
 }
 
-// choose returns the best encoding of the file that the request accepts: br, gzip or ""
-// for the plain bytes, which are always acceptable here.
+// chooseEncoding returns the best encoding of the file that the request accepts: "br", "gzip", or "" for no
+// compression. The uncompressed file is always treated as acceptable.
 func choose(file manifest.File, r *http.Request) string {
 	switch {
 	case file.Br > 0 && Takes(r, "br"):
@@ -108,7 +109,7 @@ func choose(file manifest.File, r *http.Request) string {
 	return ""
 }
 
-// Takes reports whether a request accepts a content encoding, such as "gzip".
+// AcceptsEncoding reports whether a request accepts a content encoding, such as "gzip".
 func Takes(r *http.Request, encoding string) bool {
 	any := false
 	for item := range strings.SplitSeq(strings.Join(r.Header.Values("Accept-Encoding"), ","), ",") {
@@ -123,7 +124,7 @@ func Takes(r *http.Request, encoding string) bool {
 	return any
 }
 
-// refused reports whether an Accept-Encoding item carries a weight of zero.
+// hasZeroWeight reports whether the parameters of an Accept-Encoding item are q=0, which refuses the encoding.
 func refused(params string) bool {
 	weight, ok := strings.CutPrefix(strings.ReplaceAll(params, " ", ""), "q=")
 	if !ok {

@@ -18,8 +18,8 @@ import (
 
 const script = "console.log('a script that is long enough to be worth a copy')"
 
-// testSite is a site as cmd/bundle would lay it out. The compressed copies are stand-ins:
-// the server must not look inside them.
+// testSite returns a site with the layout that cmd/bundle writes. The compressed copies have fake contents,
+// because the server must not parse them.
 func testSite(t *testing.T) *Site {
 	t.Helper()
 	names := manifest.Manifest{
@@ -50,7 +50,7 @@ func testSite(t *testing.T) *Site {
 	return site
 }
 
-// ask sends one request; header holds pairs of name and value.
+// request sends one request to the test site. header holds pairs of name and value.
 func request(t *testing.T, method, path string, header ...string) (*http.Response, string) {
 	t.Helper()
 	r := httptest.NewRequest(method, path, nil)
@@ -125,7 +125,7 @@ func TestHeaders(t *testing.T) {
 func TestHead(t *testing.T) {
 	r, body := request(t, "HEAD", Prefix+"app.AAAA.js", "Accept-Encoding", "gzip")
 	if r.StatusCode != 200 || body != "" || r.ContentLength != 4 || r.Header.Get("Content-Encoding") != "gzip" {
-		t.Errorf("status %d, body %q, length %d, headers %v", r.StatusCode, body, r.ContentLength, r.Header)
+		t.Errorf("HEAD: got status %d, body %q, length %d, headers %v; want 200, no body, length 4 and gzip encoding", r.StatusCode, body, r.ContentLength, r.Header)
 	}
 }
 
@@ -139,7 +139,7 @@ func TestNotModified(t *testing.T) {
 		{`"1111"`, "", 304},
 		{`"0000", W/"1111.br"`, "br", 304},
 		{"*", "br", 304},
-		{`"1111"`, "br", 200}, // another encoding is another representation
+		{`"1111"`, "br", 200}, // the ETag of the uncompressed file does not match the br copy
 		{`"0000"`, "", 200},
 	} {
 		r, body := request(t, "GET", path, "Accept-Encoding", c.accept, "If-None-Match", c.tag)
@@ -147,7 +147,7 @@ func TestNotModified(t *testing.T) {
 			t.Errorf("If-None-Match %s with %q: status %d, want %d", c.tag, c.accept, r.StatusCode, c.status)
 		}
 		if r.StatusCode == 304 && (body != "" || r.Header.Get("Content-Length") != "") {
-			t.Errorf("If-None-Match %s: a 304 with a body or a length", c.tag)
+			t.Errorf("If-None-Match %s: the 304 response has a body or a Content-Length, want neither", c.tag)
 		}
 	}
 }
@@ -156,7 +156,7 @@ func TestRanges(t *testing.T) {
 	path := Prefix + "app.AAAA.js"
 	r, body := request(t, "GET", path, "Accept-Encoding", "br", "Range", "bytes=8-10")
 	if r.StatusCode != 206 || body != script[8:11] || r.Header.Get("Content-Encoding") != "" {
-		t.Errorf("status %d, body %q, encoding %q", r.StatusCode, body, r.Header.Get("Content-Encoding"))
+		t.Errorf("range request: got status %d, body %q, encoding %q; want 206 and three uncompressed bytes", r.StatusCode, body, r.Header.Get("Content-Encoding"))
 	}
 	r, _ = request(t, "GET", path, "Range", "bytes=9000-")
 	if r.StatusCode != 416 {
@@ -164,7 +164,7 @@ func TestRanges(t *testing.T) {
 	}
 	r, body = request(t, "GET", path, "Range", "bytes=0-1", "If-Range", `"old"`)
 	if r.StatusCode != 200 || body != script {
-		t.Errorf("If-Range of another version: status %d, body %q", r.StatusCode, body)
+		t.Errorf("If-Range with an old ETag: got status %d, body %q; want 200 and the whole file", r.StatusCode, body)
 	}
 }
 
@@ -175,46 +175,46 @@ func TestNothingElseIsServed(t *testing.T) {
 	} {
 		r, body := request(t, "GET", Prefix+path, "Accept-Encoding", "br")
 		if r.StatusCode != 404 || strings.Contains(body, "AAAA") {
-			t.Errorf("%q: status %d, body %q", path, r.StatusCode, body)
+			t.Errorf("GET %q: got status %d, body %q; want 404 without a file name", path, r.StatusCode, body)
 		}
 	}
 	if r, _ := request(t, "GET", "/other/app.AAAA.js"); r.StatusCode != 404 {
-		t.Errorf("outside the prefix: status %d", r.StatusCode)
+		t.Errorf("GET outside the prefix: got status %d, want 404", r.StatusCode)
 	}
 	if r, _ := request(t, "POST", Prefix+"app.AAAA.js"); r.StatusCode != 405 || r.Header.Get("Allow") == "" {
-		t.Errorf("POST: status %d, Allow %q", r.StatusCode, r.Header.Get("Allow"))
+		t.Errorf("POST: got status %d, Allow %q; want 405 with an Allow header", r.StatusCode, r.Header.Get("Allow"))
 	}
 	if r, _ := request(t, "GET", Prefix+"lost.EEEE.js"); r.StatusCode != 500 {
-		t.Errorf("a file that the manifest names and dist lacks: status %d, want 500", r.StatusCode)
+		t.Errorf("GET of a file that is in the manifest but not in dist: got status %d, want 500", r.StatusCode)
 	}
 }
 
 func TestURL(t *testing.T) {
 	site := testSite(t)
 	if got := site.URL("app.js"); got != "/static/app.AAAA.js" {
-		t.Errorf("URL is %s", got)
+		t.Errorf("URL(app.js) = %s, want /static/app.AAAA.js", got)
 	}
 	if got := site.URL("missing.js"); got != "/static/not-built/missing.js" {
-		t.Errorf("URL of what was not built is %s", got)
+		t.Errorf("URL(missing.js) = %s, want /static/not-built/missing.js", got)
 	}
 }
 
 func TestSiteThatWasNotBuilt(t *testing.T) {
 	if _, err := New(fstest.MapFS{".keep": {}}); err == nil || !strings.Contains(err.Error(), "make build") {
-		t.Errorf("error %v; want one that says what to do", err)
+		t.Errorf("New without a manifest: got error %v, want an error that mentions \"make build\"", err)
 	}
 	if _, err := New(fstest.MapFS{manifest.FileName: {Data: []byte("[")}}); err == nil {
 		t.Error("a damaged manifest was accepted")
 	}
 }
 
-// TestSiteInAFolder: it may be built anew while a program runs, and pages that are open know the
-// names of before.
+// TestSiteInAFolder checks that the site can be rebuilt while the server runs, and that the file names of earlier
+// builds still work.
 func TestSiteInAFolder(t *testing.T) {
 	dir := t.TempDir()
 	t.Setenv(Folder, dir)
 	if _, err := Embedded(); err == nil {
-		t.Error("an empty folder is a site")
+		t.Error("Embedded accepted an empty folder, want an error")
 	}
 	build := func(n int, content string) {
 		t.Helper()
@@ -224,7 +224,8 @@ func TestSiteInAFolder(t *testing.T) {
 				t.Fatal(err)
 			}
 		}
-		// Two builds within one tick of the file system's clock are no case: a build takes longer.
+		// Give each build its own modification time. Unlike these fake builds, real builds take longer than one
+		// tick of the file system's clock.
 		if err := os.Chtimes(filepath.Join(dir, manifest.FileName), time.Time{}, time.Unix(int64(n), 0)); err != nil {
 			t.Fatal(err)
 		}
@@ -236,13 +237,13 @@ func TestSiteInAFolder(t *testing.T) {
 	for n := 1; n <= 3; n++ {
 		build(n, fmt.Sprint("built ", n))
 		if at := URL("app.js"); at != fmt.Sprintf("/static/app.%d.js", n) {
-			t.Errorf("after build %d it is at %s", n, at)
+			t.Errorf("after build %d: URL(app.js) = %s, want the file name of that build", n, at)
 		}
 		for old := 1; old <= n; old++ {
 			w := httptest.NewRecorder()
 			h.ServeHTTP(w, httptest.NewRequest("GET", fmt.Sprintf("/static/app.%d.js", old), nil))
 			if w.Code != 200 || w.Body.String() != fmt.Sprint("built ", n) || w.Header().Get("Cache-Control") != "no-cache" {
-				t.Errorf("after build %d the file of build %d: %d, %q, %v", n, old, w.Code, w.Body, w.Header())
+				t.Errorf("after build %d, GET of the file name from build %d: got status %d, body %q, headers %v; want 200, the newest content and no-cache", n, old, w.Code, w.Body, w.Header())
 			}
 		}
 	}

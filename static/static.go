@@ -1,5 +1,5 @@
-// Package static embeds the built site (dist, written by cmd/bundle) and serves it by
-// hashed name: what a name stands for never changes, so a browser may keep it for ever.
+// Package static embeds the built site (dist, written by cmd/bundle) and serves its files under hashed names. The
+// content behind a hashed name never changes, so browsers can cache it forever.
 package static
 
 import (
@@ -15,7 +15,8 @@ import (
 // Prefix is the path under which Handler serves the files.
 const Prefix = "/static/"
 
-// dist holds .keep alone in a fresh clone, so that everything compiles before a build.
+// dist holds the built site. In a fresh clone it contains only .keep, so that the code compiles before the first
+// build.
 //
 //go:embed all:dist
 var dist embed.FS
@@ -24,8 +25,8 @@ var dist embed.FS
 type Site struct {
 	files  fs.FS
 	names  manifest.Manifest
-	served map[string]manifest.File // by hashed name
-	builds bool                     // it may be built anew: what a name stands for changes
+	served map[string]manifest.File // the files, keyed by hashed name
+	builds bool                     // the site can be rebuilt, so a name's content can change
 }
 
 // New returns the site in files, which has the manifest at its root.
@@ -49,8 +50,8 @@ var embedded = sync.OnceValues(func() (*Site, error) {
 	return New(files)
 })
 
-// Embedded returns the site inside this program, or the one in Folder. The error says that it
-// was not built.
+// Embedded returns the embedded site, or the site in the PARTITA_SITE directory if that variable is set. It
+// returns an error if the site has not been built.
 func Embedded() (*Site, error) {
 	if dir := os.Getenv(Folder); dir != "" {
 		return changing.now(dir)
@@ -58,8 +59,8 @@ func Embedded() (*Site, error) {
 	return embedded()
 }
 
-// Files are the files of the embedded site under their hashed names, with compressed copies
-// beside them and the manifest.
+// Files returns the files of the embedded site under their hashed names, including the compressed copies and the
+// manifest.
 func Files() (fs.FS, error) {
 	s, err := Embedded()
 	if err != nil {
@@ -68,7 +69,7 @@ func Files() (fs.FS, error) {
 	return s.files, nil
 }
 
-// Manifest returns the embedded site's manifest; empty when the site was not built.
+// Manifest returns the embedded site's manifest, or nil if the site has not been built.
 func Manifest() manifest.Manifest {
 	s, err := Embedded()
 	if err != nil {
@@ -109,14 +110,14 @@ func Handler() http.Handler {
 	})
 }
 
-// Manifest returns what the site holds by logical name. Callers must not change it.
+// Manifest returns the site's manifest. Callers must not modify it.
 func (s *Site) Manifest() manifest.Manifest { return s.names }
 
 // Files returns the site's files, for programs that copy the site elsewhere.
 func (s *Site) Files() fs.FS { return s.files }
 
-// URL returns the path of a logical name. A name that was not built gets a path that
-// answers 404 and shows the name, so that the mistake is seen where it was made.
+// URL returns the URL path for a logical name. For an unknown name, it returns a path that contains the name and
+// responds with 404, so that the mistake is easy to find.
 func (s *Site) URL(logical string) string {
 	file, ok := s.names[logical]
 	if !ok {
