@@ -1,5 +1,5 @@
-// Package manifest describes the built site: which file a logical name stands for, and
-// how large it is in each encoding. cmd/bundle writes it, package static reads it.
+// Package manifest describes the built site: the file for each logical name, and the file's size in each encoding.
+// cmd/bundle writes the manifest, and package static reads it.
 package manifest
 
 import (
@@ -14,8 +14,8 @@ const FileName = "manifest.json"
 // Manifest maps a logical name such as "playground.js" to the file built for it.
 type Manifest map[string]File
 
-// File is one built file. Sizes are in bytes; an encoding that did not make the file
-// smaller is not kept, and its size is 0.
+// File describes one built file. Sizes are in bytes. If an encoding does not make the file smaller, that copy is
+// not stored and its size is 0.
 type File struct {
 	// Name is the file's name in dist, with a hash of its content: "playground.3F2A1B7C.js".
 	Name string `json:"name"`
@@ -24,11 +24,11 @@ type File struct {
 	Raw  int    `json:"raw"`
 	Br   int    `json:"br,omitempty"`
 	Gz   int    `json:"gz,omitempty"`
-	// Imports lists the logical names of the files that this one loads at once.
+	// Imports lists the logical names of the files that this file imports statically.
 	Imports []string `json:"imports,omitempty"`
 }
 
-// Brotli returns the bytes that a browser with brotli receives for the file.
+// Brotli returns the number of bytes that a browser with brotli support downloads for the file.
 func (f File) Brotli() int {
 	if f.Br > 0 {
 		return f.Br
@@ -36,8 +36,8 @@ func (f File) Brotli() int {
 	return f.Raw
 }
 
-// Closure returns the given logical names and everything that they import, each once, in
-// the order found. A name that the manifest lacks is an error.
+// Closure returns the given logical names and all their transitive imports, without duplicates, in the order
+// found. It returns an error if a name is not in the manifest.
 func (m Manifest) Closure(names ...string) ([]string, error) {
 	var list []string
 	seen := map[string]bool{}
