@@ -1,4 +1,4 @@
-// Package statictest weighs the built site for tests.
+// Package statictest measures the download size of the built site for tests.
 package statictest
 
 import (
@@ -11,8 +11,8 @@ import (
 	"partita/static"
 )
 
-// PackedSize is what a browser receives of a built file, in bytes, once the site is packed for the
-// network, which the one that is tested need not be. Name is the file's own, with its hash.
+// PackedSize returns the download size of a built file in bytes, with the best brotli compression. It compresses
+// the file itself, because a test build can be uncompressed. name is the hashed file name.
 func PackedSize(t testing.TB, name string) int {
 	t.Helper()
 	site, err := static.Embedded()
