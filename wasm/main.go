@@ -1,8 +1,8 @@
 //go:build js && wasm
 
-// Command wasm is a room inside a worker, behind exported functions of plain numbers: the
-// playground's, which one page has to itself, or a live one that several tabs share. Package
-// port says how bytes pass.
+// Command wasm runs a room inside a web worker. The room is either the playground of one page, or a live room that
+// several tabs share. The exported functions take and return only numbers. Package port describes how byte data is
+// passed.
 package main
 
 import (
@@ -14,15 +14,15 @@ import (
 	"partita/wasm/port"
 )
 
-// budget bounds the steps of one tick, so that a frame is never late: about 4 ms.
+// budget is the maximum number of simulation steps in one tick. They take about 4 ms, so that a frame is never
+// late.
 const budget = 2000
 
-// patience bounds the steps of the script before the first frame is drawn: about a second. A
-// longer one goes on behind the picture, tick by tick.
+// patience is the maximum number of steps that the initial script runs before the first frame is drawn, about one
+// second. A longer script continues in later ticks.
 const patience = 2_000_000
 
-// collectEvery is how often it is asked whether to collect garbage while nobody looks, in
-// milliseconds.
+// collectEvery is the interval in milliseconds between garbage collection checks while no frames are sent.
 const collectEvery = 1000
 
 var (
@@ -31,15 +31,15 @@ var (
 	frame []byte
 
 	collectAt protocol.Time
-	gone      bool // a frame has, and nothing was collected since
+	gone      bool // a frame was sent since the last call to collect
 )
 
 func main() { select {} }
 
 func stop() { local = nil }
 
-// start begins a room for one page at a time in milliseconds with the script of n bytes in the
-// input buffer, or with the built-in one when n is 0. It returns 0 or -1000.
+// start creates the playground room. at is the current time in milliseconds. The room runs the script of n bytes
+// in the input buffer, or the built-in script if n is 0. start returns 0, or -1000 on failure.
 //
 //go:wasmexport start
 func start(n int32, at float64) (code int32) {
@@ -52,8 +52,8 @@ func start(n int32, at float64) (code int32) {
 	return begin(room.New(room.Config{Code: "playground", Seed: 1, Start: now, Script: text, Patience: patience}))
 }
 
-// startLive begins a live room, whose code is the n bytes in the input buffer, at a time in Unix
-// milliseconds. It returns 0 or -1000.
+// startLive creates a live room. The room's code is the n bytes in the input buffer, and at is the current time in
+// Unix milliseconds. startLive returns 0, or -1000 on failure.
 //
 //go:wasmexport startLive
 func startLive(n int32, at float64) (code int32) {
@@ -70,7 +70,7 @@ func begin(made *room.Room, err error) int32 {
 	return 0
 }
 
-// open begins the session of a page and returns its number, or -1000.
+// open starts a session for a page and returns the session number, or -1000 on failure.
 //
 //go:wasmexport open
 func open() (session int32) {
@@ -81,8 +81,8 @@ func open() (session int32) {
 	return int32(local.Open(room.Visitor{Host: "this browser"}))
 }
 
-// leave ends a session. If it is polite (1), its consumer leaves its group at once; otherwise (0)
-// its session timeout tells. It returns 0 or -1000.
+// leave ends a session. If polite is 1, the session's consumer leaves its group at once. If polite is 0, the
+// consumer stays in the group until its session timeout. leave returns 0, or -1000 on failure.
 //
 //go:wasmexport leave
 func leave(session, polite int32) (code int32) {
@@ -94,8 +94,8 @@ func leave(session, polite int32) (code int32) {
 	return 0
 }
 
-// receive takes the packet of n bytes in the input buffer from a session. It returns 0, or -1000
-// for a packet that is wrong.
+// receive handles a packet from a session. The packet is the n bytes in the input buffer. receive returns 0, or
+// -1000 if the packet is invalid.
 //
 //go:wasmexport receive
 func receive(n, session int32) (code int32) {
@@ -109,8 +109,8 @@ func receive(n, session int32) (code int32) {
 	return 0
 }
 
-// tick runs what is due by at, in milliseconds, and returns how long it may rest: 0 when
-// work is left, -1000 when it stopped.
+// tick advances the room to the time at, in milliseconds. It returns the delay until the next tick in
+// milliseconds, 0 if work remains, or -1000 if the room has stopped.
 //
 //go:wasmexport tick
 func tick(at float64) float64 { return float64(run(protocol.Time(at))) }
@@ -140,14 +140,15 @@ func run(at protocol.Time) (rest int32) {
 	return int32(max(0, next-now))
 }
 
-// collect is asked for when a frame has just gone: nobody waits for the next one yet.
+// collect runs the garbage collector if needed, and sets whether the room's memory is full. The best time to call
+// it is right after a frame was sent, when the next frame is not due yet.
 func collect() {
 	collectAt, gone = now+collectEvery, false
 	local.Full(port.Collect())
 }
 
-// output gives the length of the next packet to pass on to a session, at outputAt; 0 when there
-// is none.
+// output puts a session's next outgoing packet at outputAt and returns its length. It returns 0 if no packet is
+// pending.
 //
 //go:wasmexport output
 func output(session int32) (code int32) {
