@@ -4,16 +4,17 @@ package port
 
 import "runtime"
 
-// Collect collects garbage if the heap has grown by half since the last time, and a small heap if
-// it has grown by a quarter: that takes a millisecond or two, and a browser makes fast only what it
-// has seen run, so that the first collection of a large heap would take three times as long if it
-// were the first. Go's own collector would spread its work over a second or more, in which each
-// pointer that is written costs several times as much: with a million records a second the engine
-// then falls behind. When nobody waits, all of it takes some 5 to 15 ms. Go's own begins later
-// (GOGC, which the page's worker sets), for a call that allocates much before it returns.
+// Collect runs the garbage collector if the heap has grown enough since the last collection (see growth). A
+// collection takes about 5 to 15 ms, so call Collect while the page is not waiting for a frame.
 //
-// It reports whether the heap is full: there are 4 GiB of addresses, and the program ends where
-// it gets no more of them.
+// Go's automatic collector would spread the work over a second or more. Pointer writes are several times slower
+// during that time, and the engine falls behind at a million records per second. So the page's worker sets a high
+// GOGC, and the automatic collector runs only if a single call allocates a lot.
+//
+// Small heaps are collected earlier, which takes 1 or 2 ms. This makes the browser optimize the collector's code.
+// Otherwise the first collection of a large heap would take three times as long.
+//
+// Collect reports whether the heap is full. The address space is 4 GiB, and the program crashes when it runs out.
 func Collect() (full bool) {
 	runtime.ReadMemStats(&memory)
 	if memory.HeapAlloc >= min(heap+growth(heap)+heapSpare, max(heap, heapMost)+fullSpare) {
@@ -25,7 +26,7 @@ func Collect() (full bool) {
 	return heap > heapMost
 }
 
-// growth is by how much a heap may grow before it is collected.
+// growth returns the number of bytes by which a heap can grow before it is collected.
 func growth(heap uint64) uint64 {
 	if heap < smallHeap {
 		return heap / 4
@@ -33,9 +34,9 @@ func growth(heap uint64) uint64 {
 	return min(heap/2, growthMost)
 }
 
-// takeMemory gets from the browser at once what a growing heap will need until the next
-// collection: a browser stops the program for some milliseconds each time, whatever the amount,
-// and Go asks for little at a time. The collection that follows frees the block for use.
+// reserveMemory requests in one step the memory that the heap will need until the next collection. Go requests
+// memory in small amounts, and the browser pauses the program for some milliseconds on each request, whatever its
+// size. The next collection frees the block for reuse.
 func takeMemory() {
 	if next := growth(memory.HeapAlloc); memory.HeapIdle < next {
 		block = make([]byte, next)
@@ -43,17 +44,17 @@ func takeMemory() {
 	}
 }
 
-// In bytes.
+// Heap sizes, in bytes.
 const (
 	smallHeap  = 64 << 20
 	growthMost = 128 << 20
 	heapMost   = 3 << 30
-	heapSpare  = 1 << 20 // keeps the smallest from being collected for little
-	fullSpare  = 1 << 16 // as soon as there is room again, it is seen
+	heapSpare  = 1 << 20 // extra growth allowed, so that a tiny heap is not collected often
+	fullSpare  = 1 << 16 // a full heap is collected after this growth, to detect free space
 )
 
 var (
 	memory runtime.MemStats
-	heap   uint64 // bytes after the last collection
-	block  []byte // so that it is really allocated
+	heap   uint64 // heap size in bytes after the last collection
+	block  []byte // a global, so that the compiler keeps the allocation
 )

@@ -1,42 +1,41 @@
 //go:build js && wasm
 
-// Package port is what the WebAssembly programs have in common: how bytes pass between
-// a Worker and the program. The caller writes to the address that input gives, and reads
-// at outputAt what the program put out. A view on memory must be taken again after every
-// call, because memory may have grown.
+// Package port passes bytes between a web worker and a WebAssembly program. The worker writes to the address that
+// input returns, and reads the program's output at outputAt. The worker must create a new view of the memory after
+// every call, because the memory may have grown.
 //
-// An exported function that panics returns Faulted; the text is then at outputAt, with
-// the length that fault gives, and the program is not usable any more.
+// An exported function that panics returns Faulted, and the program is no longer usable. The worker can then call
+// fault, which puts the error text at outputAt and returns its length.
 package port
 
 import "unsafe"
 
-// Faulted is what an exported function returns when it could not do its work.
+// Faulted is the value that an exported function returns when it fails.
 const Faulted = -1000
 
 var (
 	in    []byte
 	out   []byte
-	trace string // of the last fault
+	trace string // the error text of the last fault
 )
 
-// In is the first n bytes that the caller wrote to the input buffer.
+// In returns the first n bytes that the caller wrote to the input buffer.
 func In(n int32) []byte { return in[:n] }
 
-// Put lays bytes out at outputAt and gives their length.
+// Put copies bytes to the output buffer at outputAt and returns their length.
 func Put(bytes []byte) int32 {
 	out = append(out[:0], bytes...)
 	return int32(len(out))
 }
 
-// Refuse keeps the text of a fault and gives Faulted.
+// Refuse stores the error's text for fault and returns Faulted.
 func Refuse(err error) int32 {
 	trace = err.Error()
 	return Faulted
 }
 
-// Guard is deferred by every exported function: a panic must not leave it. It reports
-// the panic in code, after stop has made the program unusable.
+// Guard recovers from a panic, so that the panic does not reach JavaScript. Every exported function defers Guard.
+// After a panic, Guard calls stop to disable the program, and sets *code to Faulted.
 func Guard(code *int32, stop func()) {
 	p := recover()
 	if p == nil {
@@ -53,11 +52,11 @@ func Guard(code *int32, stop func()) {
 	*code = Faulted
 }
 
-// input gives the address of a buffer of n bytes, for the caller to write to.
+// input returns the address of a buffer of n bytes for the caller to write to.
 //
 //go:wasmexport input
 func input(n int32) int32 {
-	n = max(n, 1) // so that there is an address
+	n = max(n, 1) // an empty buffer would have no address
 	if int(n) > cap(in) {
 		in = make([]byte, n)
 	}
@@ -65,12 +64,12 @@ func input(n int32) int32 {
 	return address(in)
 }
 
-// outputAt is where the bytes of the last packet or text lie.
+// outputAt returns the address of the output buffer, which holds the last packet or text.
 //
 //go:wasmexport outputAt
 func outputAt() int32 { return address(out) }
 
-// fault puts the text of the last fault at outputAt and gives its length.
+// fault puts the error text of the last fault at outputAt and returns its length.
 //
 //go:wasmexport fault
 func fault() int32 { return Put([]byte(trace)) }
