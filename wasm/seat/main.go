@@ -1,8 +1,8 @@
 //go:build js && wasm
 
-// Command seat is a tab's seat in a live room inside a Worker: a consumer, and the packets
-// between it, its page and the room. It has its own program because it needs no world, no
-// script and no stage. Package port says how bytes pass.
+// Command seat runs a tab's consumer for a live room inside a web worker. It exchanges packets with its page and
+// with the room. It is a separate program because it does not need the code for worlds, scripts or the stage.
+// Package port describes how byte data is passed.
 package main
 
 import (
@@ -20,8 +20,8 @@ func main() { select {} }
 
 func stop() { seat = nil }
 
-// start begins at a time in milliseconds with settings, n bytes of lines of name=value in
-// the input buffer. It returns 0 or -1000.
+// start creates the seat. Its settings are the n bytes in the input buffer, as lines of name=value. at is the
+// current time in milliseconds. start returns 0, or -1000 on failure.
 //
 //go:wasmexport start
 func start(n int32, at float64) (code int32) {
@@ -34,7 +34,7 @@ func start(n int32, at float64) (code int32) {
 	return 0
 }
 
-// receive takes the packet of n bytes in the input buffer from the live room.
+// receive handles a packet from the live room. The packet is the n bytes in the input buffer.
 //
 //go:wasmexport receive
 func receive(n int32) (code int32) {
@@ -48,9 +48,8 @@ func receive(n int32) (code int32) {
 	return 0
 }
 
-// order carries out the line of n bytes in the input buffer. What it has to say (a
-// refusal, or the history that was asked for) is at outputAt, with the length that order
-// returns; 0 when all went well.
+// order runs the command of n bytes in the input buffer. It puts an error message or the requested history at
+// outputAt, and returns the length. It returns 0 if the command succeeded without output.
 //
 //go:wasmexport order
 func order(n int32) (code int32) {
@@ -68,8 +67,8 @@ func order(n int32) (code int32) {
 	return 0
 }
 
-// tick runs what is due by at, in milliseconds, and returns how long it may rest, or
-// -1000 when it stopped.
+// tick advances the seat to the time at, in milliseconds. It returns the delay until the next tick in
+// milliseconds, or -1000 if the seat has stopped.
 //
 //go:wasmexport tick
 func tick(at float64) float64 { return float64(run(protocol.Time(at))) }
@@ -85,8 +84,7 @@ func run(at protocol.Time) (rest int32) {
 	return int32(max(0, min(next-now, 1000)))
 }
 
-// output gives the length of the next packet to pass on, at outputAt; 0 when there is
-// none.
+// output puts the next outgoing packet at outputAt and returns its length. It returns 0 if no packet is pending.
 //
 //go:wasmexport output
 func output() (code int32) {
