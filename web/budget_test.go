@@ -12,23 +12,23 @@ import (
 	"partita/static/statictest"
 )
 
-// shellBytesMost is what the first page may cost without its engine, in bytes as a browser
-// receives them: brotli, and gzip for the page itself, which is made anew for each visit
-// (1 kB is 1000 bytes). The engine has its budgets in cmd/bundle.
+// shellBytesMost is the download budget of the first page in bytes, without the engine. Static files are measured
+// with brotli. The HTML is measured with gzip, because it is rendered for each visit. The engine's budgets are in
+// cmd/bundle.
 const shellBytesMost = 60_000
 
-// lessonBytesMost is the same for a lesson of middling length, which loads about as much as the
-// playground; none may have more than that one's budget.
+// lessonBytesMost is the download budget in bytes for a lesson of average length, which loads about as much as the
+// playground. No lesson is allowed to exceed shellBytesMost.
 const lessonBytesMost = 60_000
 
-// The same for embed.js, and for the page in a figure's frame.
+// Download budgets in bytes for embed.js, and for the page inside a figure's iframe.
 const (
 	elementBytesMost = 12_000
 	figureBytesMost  = 60_000
 )
 
-// TestShellBudget measures the site that is built in: a page's HTML with every script, style and
-// picture that it names or imports. A lesson has its text and its goals besides.
+// TestShellBudget checks the download size of the playground and of the lessons. The size is the HTML plus every
+// script, style sheet and image that the page references or imports.
 func TestShellBudget(t *testing.T) {
 	t.Run("playground", func(t *testing.T) { pageWithin(t, "/", shellBytesMost, "style.css", "playground.js", "worker.js") })
 	t.Run("lesson", func(t *testing.T) {
@@ -37,17 +37,18 @@ func TestShellBudget(t *testing.T) {
 		_, shelf := request(t, h, "GET", "/learn")
 		lessons := regexp.MustCompile(`href="(/learn/[^"]+)"`).FindAllStringSubmatch(shelf, -1)
 		if len(lessons) == 0 {
-			t.Error("there is no lesson")
+			t.Error("/learn links to no lessons, want at least one")
 		}
 		for _, match := range lessons {
 			if _, html := request(t, h, "GET", match[1], "Accept-Encoding", "gzip"); len(html)+parts > shellBytesMost {
-				t.Errorf("%s has %d bytes compressed, more than %d", match[1], len(html)+parts, shellBytesMost)
+				t.Errorf("%s is %d bytes compressed, over the budget of %d. Shorten the lesson, or raise shellBytesMost in web/budget_test.go", match[1], len(html)+parts, shellBytesMost)
 			}
 		}
 	})
 }
 
-// pageWithin weighs a page, and gives what its parts weigh without its HTML.
+// checkPageBudget fails the test if a page and its files exceed most bytes. It returns the size of the files
+// without the HTML.
 func pageWithin(t *testing.T, path string, most int, needs ...string) (parts int) {
 	site, err := static.Embedded()
 	if err != nil {
@@ -61,14 +62,14 @@ func pageWithin(t *testing.T, path string, most int, needs ...string) (parts int
 	h := serve(t).Handler()
 	response, html := request(t, h, "GET", path)
 	if response.StatusCode != 200 {
-		t.Fatalf("status %d", response.StatusCode)
+		t.Fatalf("GET of the page: got status %d, want 200", response.StatusCode)
 	}
 	_, sent := request(t, h, "GET", path, "Accept-Encoding", "gzip, deflate, br, zstd")
 	var wanted []string
 	for _, match := range regexp.MustCompile(static.Prefix+`([^"'\s)]+)`).FindAllStringSubmatch(html, -1) {
 		name, ok := logical[match[1]]
 		if !ok {
-			t.Errorf("the page names %s, which was not built", match[0])
+			t.Errorf("the page references %s, which is not in the built site. Check the name, then run make build", match[0])
 			continue
 		}
 		wanted = append(wanted, name)
@@ -88,19 +89,19 @@ func pageWithin(t *testing.T, path string, most int, needs ...string) (parts int
 	}
 	for _, part := range needs {
 		if !slices.Contains(all, part) {
-			t.Errorf("%s is not among what the page needs: the sum is too small", part)
+			t.Errorf("the page does not load %s, so the measured size is too small. If that is intended, update the file list in TestShellBudget", part)
 		}
 	}
 	shell := len(sent) + parts
 	t.Logf("%8d of %d: page shell", shell, most)
 	if shell > most {
-		t.Errorf("the page shell has %d bytes compressed, more than %d", shell, most)
+		t.Errorf("the page is %d bytes compressed, over the budget of %d. Make its scripts or styles smaller, or raise the budget in web/budget_test.go", shell, most)
 	}
 	return parts
 }
 
-// TestEmbedBudget weighs what a page of others loads for its figures, and what each of them
-// loads besides the engine, which the browser keeps.
+// TestEmbedBudget checks the download size of embed.js, which other sites load, and of each figure. The engine is
+// not counted, because the browser caches it.
 func TestEmbedBudget(t *testing.T) {
 	site, err := static.Embedded()
 	if err != nil {
@@ -115,17 +116,18 @@ func TestEmbedBudget(t *testing.T) {
 	t.Logf("%8d of %d: embed.js", element, elementBytesMost)
 	t.Logf("%8d of %d: a figure", figure, figureBytesMost)
 	if element == 0 || element > elementBytesMost || figure > figureBytesMost {
-		t.Error("too much")
+		t.Error("embed.js is empty, or embed.js or a figure is over its budget (see the sizes above). Make the files smaller, or raise the budget in web/budget_test.go")
 	}
 }
 
-// TestPagesAreCompressed: what arrives unpacks to the page, for those who take it only.
+// TestPagesAreCompressed checks that a page is sent with gzip only if the client accepts gzip, and that it
+// decompresses to the original page.
 func TestPagesAreCompressed(t *testing.T) {
 	h := serve(t).Handler()
 	_, plain := request(t, h, "GET", "/about")
 	response, sent := request(t, h, "GET", "/about", "Accept-Encoding", "br, gzip")
 	if response.Header.Get("Content-Encoding") != "gzip" || response.Header.Get("Vary") != "Accept-Encoding, Accept-Language, Cookie" {
-		t.Fatalf("headers %v", response.Header)
+		t.Fatalf("got headers %v, want Content-Encoding gzip and Vary on Accept-Encoding, Accept-Language and Cookie", response.Header)
 	}
 	unpacker, err := gzip.NewReader(strings.NewReader(sent))
 	if err != nil {
@@ -136,6 +138,6 @@ func TestPagesAreCompressed(t *testing.T) {
 		t.Errorf("unpacked %d bytes, error %v; want the %d bytes of the page", len(unpacked), err, len(plain))
 	}
 	if response, _ := request(t, h, "GET", "/about", "Accept-Encoding", "gzip;q=0"); response.Header.Get("Content-Encoding") != "" {
-		t.Error("a browser that refuses gzip got it")
+		t.Error("the response is compressed, although the request had gzip;q=0")
 	}
 }

@@ -10,8 +10,8 @@ import (
 	"partita/static"
 )
 
-// carried is a plain script that brings the engine along: for figures in a sandbox or in a
-// file, which may load scripts and fetch nothing (web/ui/figure/parts.ts).
+// engineScript returns a classic script that contains the worker and the engine. Figures in a sandbox or a local
+// file need it, because they can load scripts but cannot use fetch (web/ui/figure/parts.ts).
 var carried = sync.OnceValues(func() ([]byte, error) {
 	worker, err := static.Read("worker.js")
 	if err != nil {
@@ -21,11 +21,12 @@ var carried = sync.OnceValues(func() ([]byte, error) {
 	if err != nil {
 		return nil, err
 	}
-	text, err := json.Marshal(map[string]string{"worker": string(worker), "wasm": wasm}) // escapes what could end a script element
+	// json.Marshal escapes "<", so the text cannot close a script element.
+	text, err := json.Marshal(map[string]string{"worker": string(worker), "wasm": wasm})
 	return append(append([]byte("partitaCarried="), text...), ';', '\n'), err
 })
 
-// packedText is a built file, compressed, as letters that any file may have.
+// packedText returns a built file, compressed with gzip and encoded as base64.
 func packedText(file string) (string, error) {
 	data, err := static.Read(file)
 	if err != nil {

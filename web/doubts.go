@@ -6,17 +6,18 @@ import (
 	"sync"
 )
 
-// What looks like a mistake in a Reach is said, with what to do: addresses that are not those of
-// visitors let one of them use up what all may take.
+// This file warns about proxy settings that look wrong, and says how to fix them. If the server sees the wrong
+// client addresses, one visitor can use up the limits of all visitors.
 
-// doubtsMost is how many proxies are named that nobody trusts. More of them are no proxies.
+// doubtsMost is the maximum number of untrusted proxies that the log warns about. Further addresses are unlikely
+// to be real proxies.
 const doubtsMost = 3
 
-// wideBits are those that all addresses of a range have in common, if it is one of proxies: with
-// fewer it has strangers in it.
+// wideBits is the shortest plausible prefix length for a range of proxies. A wider range includes hosts that
+// should not be trusted.
 const wideBits = 8
 
-// doubts are what can be said at the start.
+// startupWarnings returns warnings about proxy settings that look wrong.
 func (r *Reach) doubts() (list []string) {
 	if r.Public != nil && len(r.Proxies) == 0 {
 		list = append(list, "there is a --public-url and no --trusted-proxies: all who come through the proxy have its address, and one of them can use up what all may take. Name the proxy's, as in --trusted-proxies 127.0.0.1 for one on this machine")
@@ -29,15 +30,16 @@ func (r *Reach) doubts() (list []string) {
 	return list
 }
 
-// unbelieved says that a proxy is not believed which stands where proxies stand: on this machine or
-// in its network. Others are strangers who make something up.
+// untrustedProxies tracks warnings about untrusted hosts that send forwarding headers. Only loopback and private
+// addresses get a warning, because proxies usually run there. Headers from other addresses are assumed to be
+// forged.
 type unbelieved struct {
 	mu   sync.Mutex
 	said map[netip.Addr]bool
 }
 
-// doubt is what can be said of an address from which a request has come for somebody else; empty if
-// that was said before.
+// warningFor returns the warning for an untrusted address that sent a forwarding header. It returns "" if the
+// address is public or was already reported, or if doubtsMost addresses were reported.
 func (u *unbelieved) doubt(from netip.Addr) string {
 	if from = from.Unmap().WithZone(""); !from.IsLoopback() && !from.IsPrivate() {
 		return ""

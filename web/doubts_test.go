@@ -7,14 +7,14 @@ import (
 	"testing"
 )
 
-// TestDoubts: who runs a server behind a proxy hears at its start, or when the first request comes,
-// that addresses are not those of visitors; strangers make it say nothing.
+// TestDoubts checks that the server warns about wrong proxy settings, at startup or on the first request. Requests
+// from public addresses must not cause a warning.
 func TestDoubts(t *testing.T) {
 	at, one, all := public(t, "https://a.example/"), netip.MustParsePrefix("192.0.2.7/32"), netip.MustParsePrefix("0.0.0.0/0")
 	for name, c := range map[string]struct {
 		reach  Reach
 		header string
-		want   string // empty: nothing is said
+		want   string // text of the expected warning; empty for no warning
 	}{
 		"no proxy":                          {Reach{}, "", ""},
 		"a proxy that is trusted":           {Reach{Public: at, Proxies: []netip.Prefix{one}}, "", ""},
@@ -33,13 +33,13 @@ func TestDoubts(t *testing.T) {
 			}
 		}
 		if text := log.String(); strings.Count(text, "WARN") != min(1, len(c.want)) || !strings.Contains(text, c.want) {
-			t.Errorf("%s: it says %q, want %q once", name, text, c.want)
+			t.Errorf("%s: got log %q, want one warning with %q (none if empty)", name, text, c.want)
 		}
 	}
 	var u unbelieved
 	for from, want := range map[string]bool{"198.51.100.1": false, "2001:db8::1": false, "::ffff:10.0.0.1": true, "fd00::1": true} {
 		if said := u.doubt(netip.MustParseAddr(from)) != ""; said != want {
-			t.Errorf("of %s something is said: %v", from, said)
+			t.Errorf("address %s: got warning=%v, want a warning only for private addresses", from, said)
 		}
 	}
 }

@@ -12,13 +12,14 @@ import (
 	"partita/web/page"
 )
 
-// figurePolicy is the policy of a figure. Any page may frame it, from a file too, which no word
-// of frame-ancestors allows: it has nothing of the server's state. In a sandbox it starts its
-// worker from a blob.
+// figurePolicy is the Content-Security-Policy of a figure. Any page is allowed to frame a figure, because a figure
+// shows no server state. The policy omits frame-ancestors, because no value of it allows local files. blob: is
+// allowed because a sandboxed figure starts its worker from a blob.
 const figurePolicy = "default-src 'none'; script-src 'self' 'wasm-unsafe-eval'; style-src 'self'; img-src 'self' data:; " +
 	"worker-src 'self' blob:; connect-src 'self'; base-uri 'none'; form-action 'none'"
 
-// forEverybody lets pages of any origin load an answer that is the same for all.
+// allowAnyOrigin lets pages of any origin load the response. Use it only for responses that are the same for all
+// users.
 func forEverybody(next http.Handler) http.Handler {
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		w.Header().Set("Cross-Origin-Resource-Policy", "cross-origin")
@@ -27,7 +28,7 @@ func forEverybody(next http.Handler) http.Handler {
 	})
 }
 
-// embedded is what pages of others load, by path.
+// embedFiles returns the files that other sites load to embed figures, keyed by URL path.
 func embedded(ctx context.Context) map[string]func() ([]byte, error) {
 	file := func(name string) func() ([]byte, error) {
 		return func() ([]byte, error) { return static.Read(name) }
@@ -44,7 +45,8 @@ func embedded(ctx context.Context) map[string]func() ([]byte, error) {
 	}
 }
 
-// embeds serves them. Browsers keep them, and ask whether they still hold.
+// handleEmbeds registers the files that other sites load to embed figures. Browsers cache these files and
+// revalidate them on each use.
 func (s *Server) embeds(mux *http.ServeMux) {
 	kinds := map[string]string{".js": "text/javascript", ".ts": "text/plain", ".html": "text/html"}
 	for path, content := range embedded(page.Under(context.Background(), s.reach.base)) {
@@ -52,7 +54,7 @@ func (s *Server) embeds(mux *http.ServeMux) {
 	}
 }
 
-// made serves what is the same for as long as a program runs.
+// fixedContentHandler returns a handler for content that does not change while the program runs.
 func made(kind string, content func() ([]byte, error)) http.Handler {
 	started := time.Now()
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {

@@ -17,8 +17,8 @@ import (
 	"partita/web/page"
 )
 
-// among gives addresses of a server's paths for the exported page of this name: files beside each
-// other, so that a folder works under any address.
+// relativeLinks returns a function that converts server paths to file paths relative to the exported page called
+// name. Relative links let the exported folder work under any URL.
 func among(l lang.Lang, name string) func(path string) string {
 	up := strings.Repeat("../", strings.Count(name, "/"))
 	return func(path string) string {
@@ -28,7 +28,7 @@ func among(l lang.Lang, name string) func(path string) string {
 			to = lang.Lang(other)
 		}
 		switch path {
-		case "": // this page, in another language
+		case "": // a link to the same page in another language
 			return up + fileOf(to, name)
 		case "/":
 			return up + fileOf(to, "index")
@@ -46,20 +46,21 @@ func among(l lang.Lang, name string) func(path string) string {
 		if path == "/about" || path == "/differences" || path == page.ArticlePath || strings.HasPrefix(path, page.LearnPath+"/") || strings.HasPrefix(path, page.ErrorsPath+"/") {
 			return up + fileOf(to, path[1:])
 		}
-		return up + path[1:] // a built file, or what pages of others load
+		return up + path[1:] // a static file, or a file for embedding figures
 	}
 }
 
-// recipesFile is the page at /embed: a folder's own page, as embed.html is a figure.
+// recipesFile is the exported name of the /embed page. It is a folder index, because embed.html is the figure
+// page.
 const recipesFile = "embed/index"
 
-// learnFile is the page with all lessons, beside which theirs stand.
+// learnFile is the exported name of the list of lessons. The lesson pages are in the same folder.
 const learnFile = "learn/index"
 
-// errorsFile is the page with all errors, beside which theirs stand.
+// errorsFile is the exported name of the list of error codes. The page for each code is in the same folder.
 const errorsFile = "errors/index"
 
-// fileOf names the file of a page in a language: index.html, index.ko.html.
+// fileOf returns the file name of a page in a language, such as index.html or index.ko.html.
 func fileOf(l lang.Lang, name string) string {
 	if l != lang.English {
 		name += "." + string(l)
@@ -67,9 +68,9 @@ func fileOf(l lang.Lang, name string) string {
 	return name + ".html"
 }
 
-// Export writes the playground as files into a folder, which any web server can serve as it
-// is, under any path. The tabs of a browser share its one live room. The folder is made if need
-// be; what stands in it under other names stays.
+// Export writes the playground to dir as static files, which any web server can serve under any path. In the
+// exported site, the tabs of one browser share a single live room. Export creates dir if needed, and does not
+// remove other files in it.
 func Export(ctx context.Context, dir string) error {
 	for _, file := range []string{recipesFile, learnFile, errorsFile} {
 		if err := os.MkdirAll(filepath.Join(dir, filepath.Dir(file)), 0o777); err != nil {
@@ -87,7 +88,7 @@ func Export(ctx context.Context, dir string) error {
 	return exportFiles(filepath.Join(dir, filepath.FromSlash(strings.Trim(static.Prefix, "/"))))
 }
 
-// exportEmbeds writes what pages of others load, under the names that it has on a server.
+// exportEmbeds writes the files that other sites load to embed figures. They get the same paths as on a server.
 func exportEmbeds(ctx context.Context, dir string) error {
 	for path, content := range embedded(page.With(ctx, among(lang.English, "index"))) {
 		text, err := content()
@@ -146,7 +147,8 @@ func exportPages(ctx context.Context, dir string, l lang.Lang) error {
 	return nil
 }
 
-// exportFiles copies the built site, with its compressed copies for servers that offer them.
+// exportFiles copies the built site to dir. It includes the compressed copies, for web servers that can serve
+// them.
 func exportFiles(dir string) error {
 	files, err := static.Files()
 	if err != nil {

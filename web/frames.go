@@ -11,7 +11,8 @@ import (
 	"partita/web/page"
 )
 
-// ParseEmbedder reads one of Reach.Embedders: a site, as a content security policy names it.
+// ParseEmbedder parses an entry of Reach.Embedders. It returns the origin in the form that a
+// Content-Security-Policy needs, such as https://school.example.
 func ParseEmbedder(text string) (string, error) {
 	u, err := url.Parse(strings.TrimSuffix(text, "/"))
 	if err != nil || u.Scheme != "http" && u.Scheme != "https" || u.Host == "" || socketSource(u.Host) == "" || text != u.Scheme+"://"+u.Host && text != u.Scheme+"://"+u.Host+"/" {
@@ -20,9 +21,9 @@ func ParseEmbedder(text string) (string, error) {
 	return u.Scheme + "://" + strings.ToLower(u.Host), nil
 }
 
-// frames answers who wants to show a page in a frame of another site and may not. The policy
-// of all pages keeps them from it too, but a browser would show nothing that helps. Browsers
-// say what a request is for only where it is encrypted or stays on this machine.
+// checkFraming responds with an explanation when a site that is not allowed tries to show a page in a frame. The
+// Content-Security-Policy also blocks the frame, but the browser would show no useful message. Browsers send the
+// Sec-Fetch headers only over HTTPS or to localhost.
 func (r *reach) frames(next http.Handler) http.Handler {
 	return http.HandlerFunc(func(w http.ResponseWriter, q *http.Request) {
 		from := q.Header.Get("Sec-Fetch-Site")
@@ -36,7 +37,8 @@ func (r *reach) frames(next http.Handler) http.Handler {
 			next.ServeHTTP(w, q)
 			return
 		}
-		w.Header().Set("Content-Security-Policy", "default-src 'none'") // and any site may show it
+		// Omit frame-ancestors, so that any site can show this error in its frame.
+		w.Header().Set("Content-Security-Policy", "default-src 'none'")
 		http.Error(w, page.NotFramed(lang.Of(q), site), http.StatusForbidden)
 	})
 }

@@ -5,8 +5,8 @@ import (
 	"testing"
 )
 
-// TestFrames: other sites show a room only where that was allowed, and are told so; a figure
-// is for everybody.
+// TestFrames checks that only allowed sites can show a room in a frame, and that other sites get an explanation.
+// Any site can frame a figure or a lesson.
 func TestFrames(t *testing.T) {
 	const school = "https://school.example"
 	plain, open := running(t, Config{}), running(t, Config{Reach: Reach{Embedders: []string{school}}})
@@ -14,7 +14,7 @@ func TestFrames(t *testing.T) {
 		s          *Server
 		path, site string
 		status     int
-		policy     string // of who may frame it; empty: everybody
+		policy     string // the expected frame-ancestors; empty if any site is allowed
 	}{
 		{plain, "/room/main", school, 403, ""},
 		{plain, "/", school, 403, ""},
@@ -28,18 +28,18 @@ func TestFrames(t *testing.T) {
 		r, text := get(t, c.s.URL()+c.path, "localhost", "Sec-Fetch-Dest", "iframe", "Sec-Fetch-Site", "cross-site", "Referer", c.site+"/")
 		policy := r.Header.Get("Content-Security-Policy")
 		if r.StatusCode != c.status || !strings.HasSuffix(policy, c.policy) || (c.policy == "") == strings.Contains(policy, "frame-ancestors") {
-			t.Errorf("%s in a frame of %s: %d, %s", c.path, c.site, r.StatusCode, policy)
+			t.Errorf("%s in a frame of %s: got status %d and policy %s, which do not match the test case", c.path, c.site, r.StatusCode, policy)
 		}
 		if c.status == 403 && !strings.Contains(text, "--embed-from "+c.site) {
-			t.Errorf("%s in a frame of %s says %q", c.path, c.site, text)
+			t.Errorf("%s in a frame of %s: got body %q, want a hint about --embed-from", c.path, c.site, text)
 		}
 	}
 	if r, _ := get(t, plain.URL()+"/room/main", "localhost", "Sec-Fetch-Dest", "iframe", "Sec-Fetch-Site", "same-origin"); r.StatusCode != 200 {
-		t.Errorf("in a frame of its own: %d", r.StatusCode)
+		t.Errorf("room in a same-origin frame: got status %d, want 200", r.StatusCode)
 	}
 	for text, want := range map[string]string{"https://School.example/": school, "http://127.0.0.1:8000": "http://127.0.0.1:8000", "https://school.example/course": "", "school.example": "", "https://a; script-src *": "", "*": ""} {
 		if got, err := ParseEmbedder(text); got != want || (err == nil) != (want != "") {
-			t.Errorf("%q: %q, %v", text, got, err)
+			t.Errorf("ParseEmbedder(%q) = %q, %v; want the lowercase origin, or an error for input that is not an origin", text, got, err)
 		}
 	}
 }

@@ -18,8 +18,8 @@ import (
 	"partita/web/host"
 )
 
-// presentersMay lists lines that do all that the console can, and all that README.md says of presenters: what
-// is added to either is tried without another line here.
+// presenterCommands returns every command from the console's help and from the tables in README.md. New commands
+// are therefore tested without a change to this file.
 func presentersMay(t *testing.T, h *host.Host) (lines []string) {
 	t.Helper()
 	results, err := h.Script("help")
@@ -41,7 +41,8 @@ func presentersMay(t *testing.T, h *host.Host) (lines []string) {
 	return lines
 }
 
-// standing is how a room stands: its cluster, what runs in it, its lesson, and every line that has changed it.
+// roomState returns a text snapshot of a room for comparison: the output of the show commands, the lesson, and
+// every command that changed the room.
 func standing(t *testing.T, h *host.Host, shows []string) string {
 	t.Helper()
 	results, err := h.Script(strings.Join(shows, "\n"))
@@ -63,8 +64,8 @@ func standing(t *testing.T, h *host.Host, shows []string) string {
 	return string(text)
 }
 
-// TestGuestsChangeNothing: a guest tries all that presenters may, by JSON and by a page's socket. He hears who
-// may, and the room stands as it did.
+// TestGuestsChangeNothing checks that a guest cannot change a room. The guest sends every presenter command
+// through the JSON API and the WebSocket. The refusals must explain how to become a presenter.
 func TestGuestsChangeNothing(t *testing.T) {
 	limits := host.Usual
 	limits.Lines, limits.GuestLines, limits.RoomLines = 1000, 1000, 1000
@@ -108,7 +109,8 @@ func TestGuestsChangeNothing(t *testing.T) {
 	}
 	write(room.AppendHello(nil, room.Hello{Role: room.RoleViewer})...)
 
-	lines = slices.DeleteFunc(lines, func(line string) bool { return strings.HasPrefix(line, "send ") }) // guests may
+	// Guests are allowed to send records.
+	lines = slices.DeleteFunc(lines, func(line string) bool { return strings.HasPrefix(line, "send ") })
 	refused, before := 0, standing(t, main, shows)
 	for _, line := range lines {
 		said := [2]string{says(t, s, line), bySocket(line)}
@@ -118,22 +120,23 @@ func TestGuestsChangeNothing(t *testing.T) {
 			}
 		}
 		if now := standing(t, main, shows); now != before {
-			t.Fatalf("a guest says %q and hears %q. The room was\n%s\nand is\n%s", line, said, before, now)
+			t.Fatalf("the guest command %q changed the room (responses: %q). Before:\n%s\nafter:\n%s", line, said, before, now)
 		}
 	}
-	if refused < len(lines) { // each is said twice, and half of them only look
-		t.Errorf("%d of %d lines were refused", refused/2, len(lines))
+	// Each command is sent twice, and up to half of the commands are read-only.
+	if refused < len(lines) {
+		t.Errorf("%d of %d commands were refused, want at least half", refused/2, len(lines))
 	}
 	for _, text := range []string{"back\n{}", "back\n" + strings.Repeat("[", 1000)} {
 		write(append([]byte{room.ToClass}, text...)...)
 	}
-	bySocket("digest") // they were read
+	bySocket("digest") // wait until the server has read the packets above
 	if now := standing(t, main, shows); now != before {
-		t.Errorf("a guest brings a lesson back: %s", now)
+		t.Errorf("a guest's request to restore a lesson changed the room: %s", now)
 	}
 	for path, status := range map[string]int{"/api/rooms/main/run": http.StatusForbidden, "/metrics": http.StatusUnauthorized} {
 		if r, text := get(t, s.URL()+path, "localhost"); r.StatusCode != status {
-			t.Errorf("%s gives a guest %d %s", path, r.StatusCode, text)
+			t.Errorf("GET %s as a guest: got %d %s, want access denied", path, r.StatusCode, text)
 		}
 	}
 }

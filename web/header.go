@@ -5,14 +5,14 @@ import (
 	"strings"
 )
 
-// policy is the content security policy of every answer: nothing inline,
-// nothing from another host. WebAssembly may be compiled. The sockets' address is added to connect-src
-// for browsers in which 'self' does not cover it.
+// policy is the Content-Security-Policy of every response. It forbids inline code and resources from other hosts,
+// and allows compiling WebAssembly. addHeaders appends the WebSocket addresses to connect-src, because 'self' does
+// not cover them in some browsers.
 const policy = "default-src 'none'; script-src 'self' 'wasm-unsafe-eval'; style-src 'self'; img-src 'self' data:; " +
 	"worker-src 'self'; font-src 'self'; manifest-src 'self'; frame-src 'self'; base-uri 'none'; form-action 'self'; " +
 	"connect-src 'self'"
 
-// headers sets what every answer has in common.
+// addHeaders is middleware that sets the security headers of every response.
 func (r *reach) headers(next http.Handler) http.Handler {
 	public := ""
 	if _, host, ok := strings.Cut(r.origin, "://"); ok {
@@ -31,8 +31,8 @@ func (r *reach) headers(next http.Handler) http.Handler {
 	})
 }
 
-// socketSource names this host's WebSocket addresses, or nothing when the host that the
-// request names is no plain host: it must not be able to add words to the policy.
+// socketSource returns the host's ws:// and wss:// addresses for the Content-Security-Policy. It returns "" if
+// host contains unexpected characters, so that a request cannot inject directives into the policy.
 func socketSource(host string) string {
 	plain := strings.Trim(host, "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789.-:[]") == ""
 	if host == "" || !plain {

@@ -16,10 +16,10 @@ import (
 	"partita/web/page"
 )
 
-// lessons are the pages of a course. Partita's own are made once; those of somebody's folder
-// are read anew for each visit, so that a page shows what was saved last.
+// lessons provides the pages of a course. Pages of built-in lessons are cached. Lessons from a user's folder are
+// reloaded on every request, so that a page shows the latest saved version.
 type lessons struct {
-	folder fs.FS // nil: Partita's own
+	folder fs.FS // the user's lessons; nil for the built-in course
 
 	mu   sync.Mutex
 	made map[lang.Lang]map[string]component
@@ -33,7 +33,7 @@ func (c *lessons) course(l lang.Lang) (*lesson.Course, error) {
 	return lesson.Load(from, string(l))
 }
 
-// page gives the page of a lesson or a night, nil if there is none of that name.
+// page returns the page of the named lesson or night, or nil if the course has no such name.
 func (c *lessons) page(l lang.Lang, name string) (component, error) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
@@ -75,7 +75,8 @@ func pageOf(l lang.Lang, course *lesson.Course, name string) (component, error) 
 	return nil, nil
 }
 
-// whatIsWrong names the lines of a lesson or a night that does not begin.
+// diagnoseLesson returns the problems, line by line, of a lesson or night that fails to start. If it finds none,
+// it returns err.
 func whatIsWrong(course *lesson.Course, name string, err error) error {
 	for _, one := range course.Nights() {
 		if one.Name == name {
@@ -94,12 +95,12 @@ func whatIsWrong(course *lesson.Course, name string, err error) error {
 	return err
 }
 
-// afterStart lets look see a lesson's world as it begins.
+// afterStart runs a lesson's start script and passes the resulting frame to look.
 func afterStart(script string, look func(*scene.Frame)) error {
 	return host.After(script, page.CellsMost, look)
 }
 
-// learnPages adds the pages of Partita's own course to those of an exported site.
+// addLearnPages adds the pages of the built-in course to an exported site.
 func learnPages(l lang.Lang, pages map[string]component) error {
 	var own lessons
 	course, err := own.course(l)
@@ -134,8 +135,8 @@ func (s *Server) learn(w http.ResponseWriter, r *http.Request) {
 	s.render(w, r, http.StatusOK, page.LearnPage(page.Learn(l, course)))
 }
 
-// lesson sends the page of one lesson. Any site may frame it, as a figure: it has nothing of the
-// server's state. There it has the name of its file in an exported site: idle-consumer.ko.html.
+// lesson serves the page of one lesson. Any site is allowed to frame the page, because it shows no server state.
+// The URL can also use the file name from an exported site, such as idle-consumer.ko.html.
 func (s *Server) lesson(w http.ResponseWriter, r *http.Request) {
 	l := lang.Of(r)
 	name, end, file := strings.Cut(r.PathValue("name"), ".")
@@ -159,7 +160,7 @@ func (s *Server) lesson(w http.ResponseWriter, r *http.Request) {
 	}
 }
 
-// badLesson shows the author of a lesson what is wrong with its file.
+// renderLessonError shows a lesson's author the errors in the lesson file.
 func (s *Server) badLesson(w http.ResponseWriter, r *http.Request, err error) {
 	l := lang.Of(r)
 	_, file := errors.AsType[lesson.Problems](err)

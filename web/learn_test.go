@@ -8,8 +8,8 @@ import (
 	"partita/engine/lesson"
 )
 
-// TestBadLessonSpoilsNothing: a file that is half written, or whose lines do not run, says why on its
-// own page, line by line; the others are served.
+// TestBadLessonSpoilsNothing checks that an incomplete or failing lesson shows its errors on its own page, and
+// that the other lessons are still served.
 func TestBadLessonSpoilsNothing(t *testing.T) {
 	first := string(lesson.First)
 	half, _, _ := strings.Cut(first, "? In the same")
@@ -33,7 +33,7 @@ func TestBadLessonSpoilsNothing(t *testing.T) {
 	} {
 		response, body := request(t, s.Handler(), "GET", path)
 		if response.StatusCode != want.status || !strings.Contains(body, want.text) || strings.Contains(body, "README") {
-			t.Errorf("%s: status %d, %q is in it: %v", path, response.StatusCode, want.text, strings.Contains(body, want.text))
+			t.Errorf("GET %s: got status %d, body contains %q: %v; want the status and text of the test case, and no mention of README", path, response.StatusCode, want.text, strings.Contains(body, want.text))
 		}
 	}
 }

@@ -13,12 +13,12 @@ import (
 	"partita/web/host"
 )
 
-// TestMetrics: Prometheus finds the figures of rooms, connections and refusals, where others can
-// come in with the presenters' key only.
+// TestMetrics checks that /metrics reports rooms, connections and refusals. If other machines can reach the
+// server, /metrics requires the presenters' key.
 func TestMetrics(t *testing.T) {
 	s, key, _ := school(t)
 	if r, _ := get(t, s.URL()+"/metrics", "localhost"); r.StatusCode != http.StatusUnauthorized {
-		t.Errorf("a participant gets %d", r.StatusCode)
+		t.Errorf("GET /metrics as a participant: got status %d, want 401", r.StatusCode)
 	}
 	get(t, s.URL()+"/", "evil.example")
 	says(t, s, "send orders hello")
@@ -29,7 +29,7 @@ func TestMetrics(t *testing.T) {
 	}
 	defer conn.Close()
 	conn.WriteMessage(websocket.BinaryMessage, room.AppendHello(nil, room.Hello{}))
-	conn.ReadMessage() // it is welcome
+	conn.ReadMessage() // wait for the welcome packet
 	r, text := get(t, s.URL()+"/metrics", "localhost", "Authorization", "Bearer "+key)
 	if r.StatusCode != 200 || !strings.HasPrefix(r.Header.Get("Content-Type"), "text/plain") {
 		t.Fatal(r.StatusCode, text)
@@ -37,17 +37,17 @@ func TestMetrics(t *testing.T) {
 	for _, want := range []string{"partita_rooms 1", `partita_room_viewers{room="main"} 1`, `partita_room_members{room="main"} 0`, `partita_room_records{room="main"} `, `partita_room_behind_seconds{room="main"} `, `partita_room_troubles{kind="unread",room="main"} 0`,
 		`partita_connections{of="clients"} 1`, `partita_connections{of="requests"} `, `partita_refusals_total{kind="host names"} 1`, `partita_refusals_total{kind="rights"} 2`, "process_resident_memory_bytes ", "go_goroutines "} {
 		if !strings.Contains(text, "\n"+want) {
-			t.Errorf("there is no %s", want)
+			t.Errorf("/metrics has no line that starts with %s", want)
 		}
 	}
 	alone := running(t, Config{})
 	if r, _ := get(t, alone.URL()+"/metrics", "localhost"); r.StatusCode != 200 {
-		t.Errorf("where nobody else comes in one gets %d", r.StatusCode)
+		t.Errorf("GET /metrics on a local-only server: got status %d, want 200", r.StatusCode)
 	}
 }
 
-// TestConnections: who opens more connections than an address may have is refused, and whoever
-// has one already is served on.
+// TestConnections checks that the server refuses connections over the limit for one address, and keeps serving the
+// existing connections.
 func TestConnections(t *testing.T) {
 	limits := host.Usual
 	limits.AddressPageConnections, limits.AddressConnections = 3, 1
@@ -67,10 +67,11 @@ func TestConnections(t *testing.T) {
 	}
 	defer second.Close()
 	if _, _, err := second.ReadMessage(); !websocket.IsCloseError(err, websocket.CloseTryAgainLater) || !strings.Contains(err.Error(), "from your address") {
-		t.Errorf("a second socket: %v", err)
+		t.Errorf("second WebSocket from the same address: got error %v, want close code TryAgainLater", err)
 	}
 
-	silent := make([]net.Conn, 10) // seven more than there may be; the others hold their places
+	// Ten idle connections: three fill the limit, and seven are refused.
+	silent := make([]net.Conn, 10)
 	for i := range silent {
 		if silent[i], err = net.Dial("tcp", s.Addr()); err != nil {
 			t.Fatal(err)
@@ -79,22 +80,22 @@ func TestConnections(t *testing.T) {
 	}
 	until(t, "seven are refused", func() bool { return s.rooms.Figures().Refusals["connections of one address"] == 8 })
 	if f := s.rooms.Figures(); f.PageConnections != 3 {
-		t.Errorf("%d connections of one address are open", f.PageConnections)
+		t.Errorf("got %d open connections from one address, want 3", f.PageConnections)
 	}
 	conn.WriteMessage(websocket.BinaryMessage, append([]byte{2, 0, 0, 0, 0}, "show topics"...))
 	if _, packet, err := conn.ReadMessage(); err != nil || packet[5] != 0 {
-		t.Errorf("who was there first: %q, %v", packet, err)
+		t.Errorf("command on the first WebSocket: got packet %q, error %v; want success", packet, err)
 	}
 	for _, c := range silent {
 		c.Close()
 	}
 	until(t, "their places are free", func() bool { return s.rooms.Figures().PageConnections == 0 })
 	if r, _ := get(t, s.URL()+"/healthz", "localhost"); r.StatusCode != 200 {
-		t.Errorf("after that: %d", r.StatusCode)
+		t.Errorf("GET /healthz after closing the idle connections: got status %d, want 200", r.StatusCode)
 	}
 }
 
-// until waits for what must happen.
+// waitUntil polls until happened returns true. It fails the test after 30 seconds.
 func until(t *testing.T, what string, happened func() bool) {
 	t.Helper()
 	again := time.NewTicker(time.Millisecond)
@@ -103,7 +104,7 @@ func until(t *testing.T, what string, happened func() bool) {
 		select {
 		case <-again.C:
 		case <-limit:
-			t.Fatal("it never came about that " + what)
+			t.Fatal("timed out waiting until " + what)
 		}
 	}
 }

@@ -21,37 +21,38 @@ import (
 	"partita/web/page"
 )
 
-// Where others can reach the server, presenters may do everything, and the others look, take a seat
-// and send records (engine/script/rights.go). Two secrets make a presenter, and the page at /present
-// changes either for a cookie:
+// If other machines can reach the server, only presenters have full rights. Participants can watch, take a seat
+// and send records (engine/script/rights.go). The page at /present exchanges either of two secrets for a presenter
+// cookie:
 //
-//   - The key, which programs send as a bearer token. It works as long as the server runs, or as long
-//     as who runs it wants, and stands in no address.
-//   - A link to that page has a secret after its #, which no browser sends to anybody. It works once,
-//     so what a browser's history, a chat or a photograph keeps of it opens nothing.
+//   - The key, which programs send as a bearer token. It is valid until the server stops, or for as
+//     long as the operator configures it. It never appears in a URL.
+//   - A one-time secret in a link to /present. It is in the URL fragment, which browsers do not send.
+//     After its first use, a copy in a browser history, a chat or a photo is worthless.
 
 const (
 	presentPath   = "/present"
 	presentCookie = "partita-presenter"
 	nameCookie    = "partita-name"
-	browserCookie = "partita-browser" // a number of its own, by which presenters decide about participants
+	// A random browser id, by which presenters identify participants.
+	browserCookie = "partita-browser"
 
-	// linkTime is how long a link works that a presenter has made for another device. The one that
-	// the server prints at its start works until it is used.
+	// linkTime is the lifetime of a link that a presenter creates for another device. The link that the server
+	// prints at startup is valid until it is used.
 	linkTime = 10 * time.Minute
 )
 
-// presenters knows who is one.
+// presenters holds the secrets that authenticate presenters.
 type presenters struct {
-	key    string // empty: everybody may do everything, for nobody else comes
-	chosen bool   // who runs the server has chosen it
-	pass   string // what the cookie holds: made of the key, which cannot be told from it
-	first  string // the secret of the link for the start
+	key    string // empty on a local-only server, where every user has full rights
+	chosen bool   // the operator configured the key; false if it was generated
+	pass   string // the cookie value: an HMAC that does not reveal the key
+	first  string // the secret of the link that is printed at startup
 
-	wrong host.LogLimiter // keys, in the log
+	wrong host.LogLimiter // rate-limits log messages about wrong keys
 
 	mu    sync.Mutex
-	links map[string]time.Time // secrets that were not used yet, and until when they work; zero: for ever
+	links map[string]time.Time // unused link secrets and their expiry; zero means never
 }
 
 func newPresenters(key string, alone bool) (*presenters, error) {
@@ -71,12 +72,12 @@ func newPresenters(key string, alone bool) (*presenters, error) {
 	return p, nil
 }
 
-// standing is what who sends a request may do.
+// standing returns the role of a request's sender: owner, presenter or participant.
 func (p *presenters) standing(r *http.Request) room.Standing {
 	if p.key == "" {
 		return room.Owner
 	}
-	// A right key never waits, for nobody guesses one (host.Guesses).
+	// Key checks need no rate limit, because the key is too long to guess (see host.Guesses).
 	if key, ok := strings.CutPrefix(r.Header.Get("Authorization"), "Bearer "); ok && same(key, p.key) {
 		return room.Presenter
 	}
@@ -86,7 +87,7 @@ func (p *presenters) standing(r *http.Request) room.Standing {
 	return room.Participant
 }
 
-// link makes the secret of a link for another device.
+// newLinkSecret creates the one-time secret of a link for another device. It also removes expired secrets.
 func (p *presenters) link() string {
 	p.mu.Lock()
 	defer p.mu.Unlock()
@@ -97,7 +98,8 @@ func (p *presenters) link() string {
 	return secret
 }
 
-// admits tells whether somebody becomes a presenter by a secret, and uses that up if it is a link's.
+// redeemSecret reports whether secret is the presenters' key or a valid link secret. A link secret is deleted, so
+// that it works only once.
 func (p *presenters) admits(secret string) bool {
 	if same(secret, p.key) {
 		return true
@@ -109,17 +111,18 @@ func (p *presenters) admits(secret string) bool {
 	return there && (until.IsZero() || time.Now().Before(until))
 }
 
-// same compares secrets in a time that tells nothing about them, not even their length.
+// equalSecrets compares two secrets in constant time. It hashes them first, so that the timing does not reveal
+// their lengths either.
 func same(a, b string) bool {
 	x, y := sha256.Sum256([]byte(a)), sha256.Sum256([]byte(b))
 	return subtle.ConstantTimeCompare(x[:], y[:]) == 1
 }
 
-// Alone tells whether only this machine reaches the server, so that everybody may do everything.
+// Alone reports whether only this machine can reach the server. In that case every user has full rights.
 func (s *Server) Alone() bool { return s.presenters.key == "" }
 
-// PresenterLink is the address that makes a presenter of who opens it first; empty when everybody
-// may do everything. It is a secret. Listen comes first.
+// PresenterLink returns a secret one-time URL that makes the user who opens it a presenter. It returns "" on a
+// local-only server. Call Listen first.
 func (s *Server) PresenterLink() string {
 	if s.Alone() {
 		return ""
@@ -127,8 +130,7 @@ func (s *Server) PresenterLink() string {
 	return s.URL() + presentPath + "#" + s.presenters.first
 }
 
-// PresenterKey is the key that the server has made, since nobody has chosen one; else empty. It is
-// a secret.
+// PresenterKey returns the presenters' key if the server generated it, and "" otherwise. The key is a secret.
 func (s *Server) PresenterKey() string {
 	if s.presenters.chosen {
 		return ""
@@ -136,11 +138,11 @@ func (s *Server) PresenterKey() string {
 	return s.presenters.key
 }
 
-// visitor is who sends a request.
+// visitor returns the address, role, browser id and name of a request's sender.
 func (s *Server) visitor(r *http.Request) room.Visitor {
 	who := room.Visitor{Host: r.RemoteAddr, Standing: s.presenters.standing(r)}
 	if ip, _, err := net.SplitHostPort(r.RemoteAddr); err == nil {
-		who.Host = "/" + ip // as Kafka shows a member's host
+		who.Host = "/" + ip // Kafka shows a member's host with a leading slash
 	}
 	if c, err := r.Cookie(browserCookie); err == nil && len(c.Value) == len(rand.Text()) {
 		who.Browser = c.Value
@@ -153,14 +155,15 @@ func (s *Server) visitor(r *http.Request) room.Visitor {
 	return who
 }
 
-// recognize sees to it that a browser is known again, where others than presenters come.
+// ensureBrowserCookie gives a new browser a random id in a cookie. A local-only server does not need the id.
 func (s *Server) recognize(w http.ResponseWriter, r *http.Request) {
 	if !s.Alone() && s.visitor(r).Browser == "" {
 		s.keep(w, browserCookie, rand.Text())
 	}
 }
 
-// forPresenters answers presenters only. A program shows the key as a bearer token.
+// forPresenters is middleware that rejects participants with status 401. Programs authenticate with the key as a
+// bearer token.
 func (s *Server) forPresenters(next http.Handler) http.Handler {
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		if s.presenters.standing(r) == room.Participant {
@@ -173,13 +176,13 @@ func (s *Server) forPresenters(next http.Handler) http.Handler {
 	})
 }
 
-// presentPage is where presenters say who they are.
+// presentPage serves the page where presenters sign in.
 func (s *Server) presentPage(w http.ResponseWriter, r *http.Request) {
 	s.render(w, r, http.StatusOK, page.PresentPage(page.Present(lang.Of(r), s.visitor(r))))
 }
 
-// present makes a presenter of who has a secret, and a participant of who does not want to be one
-// any more. For a presenter it makes a link for another device.
+// present handles the form at /present. Depending on the form's fields, it signs a presenter in with a secret,
+// signs a presenter out, or creates a link for another device.
 func (s *Server) present(w http.ResponseWriter, r *http.Request) {
 	r.Body = http.MaxBytesReader(w, r.Body, 4<<10)
 	view := page.Present(lang.Of(r), s.visitor(r))
@@ -205,7 +208,7 @@ func (s *Server) present(w http.ResponseWriter, r *http.Request) {
 	}
 }
 
-// keep gives a browser a cookie that no script and no other site sees; empty takes it back.
+// setCookie sets a cookie that scripts and other sites cannot access. An empty value deletes the cookie.
 func (s *Server) keep(w http.ResponseWriter, name, value string) {
 	c := &http.Cookie{Name: name, Value: value, Path: s.reach.base + "/", HttpOnly: true, SameSite: http.SameSiteStrictMode,
 		Secure: s.secure || strings.HasPrefix(s.reach.origin, "https:")}

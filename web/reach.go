@@ -12,23 +12,23 @@ import (
 	"strings"
 )
 
-// Reach is who comes to a server, and by which address. The zero Reach is a server that is
-// called by the address at which it listens.
+// Reach configures how clients reach the server: its public URL, host names, proxies and embedding sites. With the
+// zero value, clients use the server's listen address directly.
 type Reach struct {
-	// Public is the address at which others find the server behind a proxy, such as
-	// https://kafka.school.example/lab/. Its path is put before every address that the
-	// server gives out; requests may come with it or without. Nil: there is no proxy.
+	// Public is the server's external URL behind a proxy, such as https://kafka.school.example/lab/. Its path is
+	// the prefix of every URL that the server generates. Requests can include or omit the prefix. Public is nil if
+	// no proxy is used.
 	Public *url.URL
-	// Hosts are names that others may call the server by.
+	// Hosts lists additional names that the server accepts in the Host header.
 	Hosts []string
-	// Proxies are those whose word on where a request comes from is believed.
+	// Proxies lists the trusted proxies. Only their X-Forwarded-For and Forwarded headers are used.
 	Proxies []netip.Prefix
-	// Embedders are sites that may show the server's pages in frames, as ParseEmbedder gives
-	// them. Figures (page.FigurePath) have nothing of the server's, and may be framed by all.
+	// Embedders lists the origins that are allowed to show the server's pages in frames, as returned by
+	// ParseEmbedder. Any site can frame a figure (page.FigurePath), because figures show no server state.
 	Embedders []string
 }
 
-// ParsePublic reads Reach.Public.
+// ParsePublic parses and validates a URL for Reach.Public.
 func ParsePublic(text string) (*url.URL, error) {
 	u, err := url.Parse(text)
 	switch {
@@ -37,7 +37,8 @@ func ParsePublic(text string) (*url.URL, error) {
 	case u.User != nil || u.RawQuery != "" || u.Fragment != "" || u.RawPath != "" || strings.Trim(u.Path, pathLetters) != "" || strings.Contains(u.Path, ".."):
 		return nil, fmt.Errorf("%q has more than a host and a plain path: write https://kafka.school.example/lab/", text)
 	}
-	u.Host = strings.ToLower(u.Host) // as browsers write an origin, which has no usual port
+	// Normalize the host as browsers do in an origin: lowercase, and without the default port.
+	u.Host = strings.ToLower(u.Host)
 	if port := u.Port(); port == map[string]string{"http": "80", "https": "443"}[u.Scheme] {
 		u.Host = strings.TrimSuffix(u.Host, ":"+port)
 	}
@@ -48,11 +49,11 @@ func ParsePublic(text string) (*url.URL, error) {
 	return u, nil
 }
 
-// pathLetters are what the path of a public address may have: nothing that would have to be
-// written differently in a page, a cookie or a redirect.
+// pathLetters lists the characters allowed in the path of the public URL. None of them needs escaping in HTML, a
+// cookie or a redirect.
 const pathLetters = "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789-_.~/"
 
-// ParseProxy reads one of Reach.Proxies: an address, or a range of them.
+// ParseProxy parses an entry of Reach.Proxies: an IP address or a CIDR range.
 func ParseProxy(text string) (netip.Prefix, error) {
 	if addr, err := netip.ParseAddr(text); err == nil {
 		return netip.PrefixFrom(addr.Unmap(), addr.Unmap().BitLen()), nil
@@ -64,16 +65,16 @@ func ParseProxy(text string) (netip.Prefix, error) {
 	return p.Masked(), nil
 }
 
-// reach is a Reach at an address where a server listens.
+// reach combines a Reach with the address that the server listens on.
 type reach struct {
-	base      string // before every path: "" or "/lab"
-	origin    string // of pages behind the proxy: "https://kafka.school.example", or empty
+	base      string // the prefix of every path, such as "/lab"; can be empty
+	origin    string // the public origin, such as "https://kafka.school.example", or ""
 	names     []string
-	bound     netip.Addr // invalid when the server listens at a name
+	bound     netip.Addr // the listen IP; invalid if the listen address is a host name
 	proxies   []netip.Prefix
 	embedders []string
-	refused   func(kind string) // counts what is refused
-	warn      func(text string) // tells who runs the server
+	refused   func(kind string) // counts a refused request
+	warn      func(text string) // logs a warning for the operator
 
 	unbelieved unbelieved
 }
@@ -98,12 +99,12 @@ func newReach(r *Reach, addr string) *reach {
 	return at
 }
 
-// alone tells whether nobody but this machine's users can reach the server.
+// isLocalOnly reports whether only this machine can reach the server.
 func (r *reach) alone() bool {
 	return r.bound.IsLoopback() && len(r.names) == 0 || !r.bound.IsValid() && slices.Equal(r.names, []string{"localhost"})
 }
 
-// plainHost is the name in a Host header or an address, without its port.
+// plainHost returns the lowercase host name of a Host header or an address, without the port.
 func plainHost(host string) string {
 	if name, _, err := net.SplitHostPort(host); err == nil {
 		host = name
@@ -111,9 +112,9 @@ func plainHost(host string) string {
 	return strings.ToLower(strings.TrimSuffix(strings.Trim(host, "[]"), "."))
 }
 
-// knows tells whether the server may be called by a name. Any other could be a stranger's,
-// who lets it point here so that a page of his is taken for one of the server's (DNS
-// rebinding). Nobody can do that with a number, and browsers always send a name.
+// allowsHost reports whether the server accepts a Host header. Unknown names are rejected to prevent DNS
+// rebinding, where an attacker points a domain at this server to get same-origin access. IP addresses cannot be
+// rebound. An empty Host is safe, because browsers always send one.
 func (r *reach) knows(host string) bool {
 	name := plainHost(host)
 	if ip, err := netip.ParseAddr(name); err == nil {
@@ -122,15 +123,15 @@ func (r *reach) knows(host string) bool {
 	return name == "" || name == "localhost" || strings.HasSuffix(name, ".localhost") || slices.Contains(r.names, name)
 }
 
-// trusts tells whether an address is that of a proxy whose word is believed.
+// trusts reports whether ip is the address of a trusted proxy.
 func (r *reach) trusts(ip netip.Addr) bool {
 	return slices.ContainsFunc(r.proxies, func(p netip.Prefix) bool { return p.Contains(ip.Unmap().WithZone("")) })
 }
 
 var errForwarded = errors.New("X-Forwarded-For and Forwarded disagree about where this request comes from: let the proxy set one of them and remove the other")
 
-// client is where a request comes from: who has the connection, or, if that is a proxy that
-// is trusted, who the proxies say they have it from.
+// clientAddr returns the IP address of a request's client. This is the peer of the connection, unless the peer is
+// a trusted proxy. Then the address comes from the forwarding headers.
 func (r *reach) client(q *http.Request) (netip.Addr, error) {
 	at, err := netip.ParseAddrPort(q.RemoteAddr)
 	list, also := forwardedFor(q.Header), forwarded(q.Header)
@@ -146,10 +147,11 @@ func (r *reach) client(q *http.Request) (netip.Addr, error) {
 	case len(list) == 0:
 		list = also
 	case len(also) > 0 && !slices.Equal(list, also):
-		return netip.Addr{}, errForwarded // one of them may be the client's own
+		return netip.Addr{}, errForwarded // the client may have forged one of the two headers
 	}
 	from := at.Addr().Unmap()
-	for _, text := range slices.Backward(list) { // what stands further left was only claimed
+	// Read from right to left. Entries left of the first untrusted address can be forged.
+	for _, text := range slices.Backward(list) {
 		if !r.trusts(from) {
 			break
 		}
@@ -171,7 +173,7 @@ func forwardedFor(h http.Header) (list []string) {
 	return list
 }
 
-// forwarded lists who the header of RFC 7239 says a request is for.
+// forwarded returns the "for" addresses of the Forwarded header (RFC 7239).
 func forwarded(h http.Header) (list []string) {
 	for _, line := range h.Values("Forwarded") {
 		for part := range strings.SplitSeq(line, ",") {
@@ -185,9 +187,8 @@ func forwarded(h http.Header) (list []string) {
 	return list
 }
 
-// arrive finds out where a request comes from and what it is for, before anybody answers: the
-// name that it calls the server by must be one of its own, and the path of the public address
-// is taken away.
+// prepareRequest is middleware that runs before the handlers. It rejects unknown Host names, determines the
+// client's address, and strips the public URL's path prefix.
 func (r *reach) arrive(next http.Handler) http.Handler {
 	return http.HandlerFunc(func(w http.ResponseWriter, q *http.Request) {
 		if !r.knows(q.Host) {
@@ -203,7 +204,8 @@ func (r *reach) arrive(next http.Handler) http.Handler {
 		if from.IsValid() && len(r.proxies) > 0 {
 			q.RemoteAddr = netip.AddrPortFrom(from, 0).String()
 		}
-		inner, under := strings.CutPrefix(q.URL.Path, r.base) // else the proxy has taken it away
+		// under is false if the proxy has already stripped the prefix.
+		inner, under := strings.CutPrefix(q.URL.Path, r.base)
 		switch {
 		case r.base == "":
 			next.ServeHTTP(w, q)
@@ -217,8 +219,8 @@ func (r *reach) arrive(next http.Handler) http.Handler {
 	})
 }
 
-// straight is a path without empty words and dots, as http.ServeMux wants it. It would send a
-// browser there itself, but does not know what stands before all paths.
+// cleanPath removes empty, "." and ".." segments from a path, as http.ServeMux does. ServeMux would redirect to
+// the clean path itself, but its redirect would lack the public URL's prefix.
 func straight(text string) string {
 	clean := path.Clean("/" + text)
 	if strings.HasSuffix(text, "/") && clean != "/" {

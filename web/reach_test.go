@@ -17,7 +17,7 @@ import (
 	"github.com/gorilla/websocket"
 )
 
-// running starts a server on a port of its own, until the test ends.
+// startServer starts a server on a free port and stops it when the test ends.
 func running(t *testing.T, config Config) *Server {
 	t.Helper()
 	if config.Addr == "" {
@@ -36,7 +36,7 @@ func running(t *testing.T, config Config) *Server {
 	t.Cleanup(func() {
 		stop()
 		if err := <-ended; err != nil {
-			t.Error("the server:", err)
+			t.Error("Serve returned an error:", err)
 		}
 	})
 	return s
@@ -51,7 +51,7 @@ func public(t *testing.T, text string) *url.URL {
 	return u
 }
 
-// get asks for an address by some name, without following where it leads.
+// get sends a GET request with the given Host header. It does not follow redirects.
 func get(t *testing.T, address, host string, header ...string) (*http.Response, string) {
 	t.Helper()
 	q, err := http.NewRequest("GET", address, nil)
@@ -80,8 +80,8 @@ func do(t *testing.T, q *http.Request) (*http.Response, string) {
 	return r, string(text)
 }
 
-// TestHostNames: a page of a stranger that lets its name point to this machine reaches
-// nothing: not a page, not a script, not a socket.
+// TestHostNames checks that the server refuses HTTP requests and WebSockets with an unknown Host header. This
+// prevents DNS rebinding, where an attacker points a domain at this machine.
 func TestHostNames(t *testing.T) {
 	s := running(t, Config{Reach: Reach{Hosts: []string{"Kafka.School.example"}}})
 	for host, ok := range map[string]bool{
@@ -102,16 +102,16 @@ func TestHostNames(t *testing.T) {
 		}
 		r, text := do(t, q)
 		if r.StatusCode != want || !ok && !strings.Contains(text, "--allowed-hosts "+plainHost(host)) {
-			t.Errorf("host %s: %d %.100s, want %d", host, r.StatusCode, text, want)
+			t.Errorf("host %s: got status %d and body %.100s, want status %d", host, r.StatusCode, text, want)
 		}
 		_, response, err := websocket.DefaultDialer.Dial("ws://"+s.Addr()+"/room/main/socket", http.Header{"Host": {host}, "Origin": {"http://" + host}})
 		if response == nil || (err == nil) != ok {
-			t.Errorf("a socket to host %s: %v", host, err)
+			t.Errorf("WebSocket with host %s: got error %v, want success only for an allowed host", host, err)
 		}
 	}
 }
 
-// TestNamesOfAddresses: which names a server answers to follows from where it listens.
+// TestNamesOfAddresses checks that the listen address determines which host names the server accepts.
 func TestNamesOfAddresses(t *testing.T) {
 	for _, c := range []struct {
 		addr  string
@@ -130,36 +130,36 @@ func TestNamesOfAddresses(t *testing.T) {
 	} {
 		r := newReach(&Reach{}, c.addr)
 		if r.alone() != c.alone {
-			t.Errorf("%s: alone is %v", c.addr, r.alone())
+			t.Errorf("listen address %s: alone() = %v, want the opposite", c.addr, r.alone())
 		}
 		for _, host := range strings.Fields(c.knows) {
 			if !r.knows(host) {
-				t.Errorf("%s does not answer to %s", c.addr, host)
+				t.Errorf("a server on %s refuses host %s, want it accepted", c.addr, host)
 			}
 		}
 		for _, host := range strings.Fields(c.not) {
 			if r.knows(host) {
-				t.Errorf("%s answers to %s", c.addr, host)
+				t.Errorf("a server on %s accepts host %s, want it refused", c.addr, host)
 			}
 		}
 	}
 	for _, r := range []Reach{{Hosts: []string{"ann.local"}}, {Public: public(t, "https://kafka.school.example")}} {
 		if newReach(&r, "127.0.0.1:8080").alone() {
-			t.Errorf("others can reach %+v", r)
+			t.Errorf("alone() = true for %+v, want false: other machines can reach such a server", r)
 		}
 	}
 }
 
-// TestBehindProxy: behind a proxy that knows the server by a path, with or without taking it
-// away, every address that the server gives out leads back to it, and its pages' sockets and
-// scripts are taken.
+// TestBehindProxy checks a server behind a reverse proxy with a path prefix, whether or not the proxy strips the
+// prefix. All links and redirects must lead back to the server, and the server must accept WebSockets and script
+// requests from its own pages.
 func TestBehindProxy(t *testing.T) {
 	for name, takes := range map[string]bool{"the proxy takes the path away": true, "the proxy passes it on": false} {
 		t.Run(name, func(t *testing.T) {
 			var s *Server
 			proxy := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, q *http.Request) {
 				(&httputil.ReverseProxy{Rewrite: func(p *httputil.ProxyRequest) {
-					p.SetURL(&url.URL{Scheme: "http", Host: s.Addr()}) // and its host instead of the proxy's
+					p.SetURL(&url.URL{Scheme: "http", Host: s.Addr()}) // also sets the Host header to the server's address
 					if takes {
 						p.Out.URL.Path = strings.TrimPrefix(p.Out.URL.Path, "/lab/x")
 					}
@@ -168,38 +168,38 @@ func TestBehindProxy(t *testing.T) {
 			defer proxy.Close()
 			s = running(t, Config{Reach: Reach{Public: public(t, proxy.URL+"/lab/x/")}})
 			if s.URL() != proxy.URL+"/lab/x" {
-				t.Errorf("the server calls itself %s", s.URL())
+				t.Errorf("URL() = %s, want the proxy's URL with /lab/x", s.URL())
 			}
 			proxyHost := strings.TrimPrefix(proxy.URL, "http://")
 			links := regexp.MustCompile(`(?:href|src|data-worker|data-engine|content)="(/[^"]*)"`)
 			for _, path := range []string{"/", "/room/main", "/room/main/seat", "/about", "/differences", "/nothing"} {
 				r, text := get(t, s.URL()+path, proxyHost)
 				if (r.StatusCode != 200) != (path == "/nothing") || !strings.Contains(text, `data-under="/lab/x"`) {
-					t.Errorf("%s: status %d", path, r.StatusCode)
+					t.Errorf("%s: got status %d, want 200 (except for /nothing) and a page with data-under=\"/lab/x\"", path, r.StatusCode)
 				}
 				found := links.FindAllStringSubmatch(text, -1)
 				if len(found) < 8 {
-					t.Errorf("%s has %d addresses", path, len(found))
+					t.Errorf("page %s has %d links, want at least 8", path, len(found))
 				}
 				for _, link := range found {
 					if r, _ := get(t, proxy.URL+link[1], proxyHost); !strings.HasPrefix(link[1], "/lab/x/") || r.StatusCode != 200 {
-						t.Errorf("%s names %s: status %d", path, link[1], r.StatusCode)
+						t.Errorf("page %s links to %s: got status %d, want 200 and a path under /lab/x/", path, link[1], r.StatusCode)
 					}
 				}
 			}
 			for path, want := range map[string]string{"": "/lab/x/", "/room": "/lab/x/room/main", "/room/MAIN/seat": "/lab/x/room/main/seat", "/room//main": "/lab/x/room/main"} {
 				if r, _ := get(t, s.URL()+path, proxyHost); r.StatusCode != http.StatusSeeOther && !(takes && path == "") || r.StatusCode == http.StatusSeeOther && r.Header.Get("Location") != want {
-					t.Errorf("%s: %d to %s, want %s", path, r.StatusCode, r.Header.Get("Location"), want)
+					t.Errorf("%s: got status %d and location %s, want a redirect to %s", path, r.StatusCode, r.Header.Get("Location"), want)
 				}
 			}
 			r, _ := get(t, s.URL()+"/?lang=ko", proxyHost)
 			if c := r.Cookies(); len(c) != 1 || c[0].Path != "/lab/x/" {
-				t.Errorf("cookies %v", c)
+				t.Errorf("got cookies %v, want one cookie with the path /lab/x/", c)
 			}
 			for origin, want := range map[string]int{proxy.URL: http.StatusSwitchingProtocols, "http://" + s.Addr(): http.StatusSwitchingProtocols, "http://evil.example": http.StatusForbidden} {
 				_, r, err := websocket.DefaultDialer.Dial("ws://"+proxyHost+"/lab/x/room/main/socket", http.Header{"Origin": {origin}})
 				if r == nil || r.StatusCode != want {
-					t.Errorf("a socket of a page of %s: %v, want %d", origin, err, want)
+					t.Errorf("WebSocket with origin %s: got error %v, want status %d", origin, err, want)
 				}
 				q, err := http.NewRequest("POST", s.URL()+"/api/rooms/main/script", strings.NewReader(`{"lines": ["show topics"]}`))
 				if err != nil {
@@ -207,14 +207,15 @@ func TestBehindProxy(t *testing.T) {
 				}
 				q.Header = http.Header{"Origin": {origin}, "Content-Type": {"application/json"}}
 				if r, text := do(t, q); (r.StatusCode == http.StatusForbidden) != (want == http.StatusForbidden) {
-					t.Errorf("a script of a page of %s: %d %s", origin, r.StatusCode, text)
+					t.Errorf("script request with origin %s: got %d %s, want 403 only for a foreign origin", origin, r.StatusCode, text)
 				}
 			}
 		})
 	}
 }
 
-// TestForwarded: who a request comes from is what trusted proxies say, and nobody else.
+// TestForwarded checks that the server takes the client's address from the forwarding headers only if the request
+// comes from a trusted proxy.
 func TestForwarded(t *testing.T) {
 	proxies := make([]netip.Prefix, 2)
 	for i, text := range []string{"10.0.0.0/24", "127.0.0.1"} {
@@ -226,10 +227,10 @@ func TestForwarded(t *testing.T) {
 	r := newReach(&Reach{Proxies: proxies}, "0.0.0.0:80")
 	for _, c := range []struct{ remote, forwardedFor, forwarded, want string }{
 		{"192.0.2.1:5", "", "", "192.0.2.1"},
-		{"192.0.2.1:5", "198.51.100.1", "for=198.51.100.1", "192.0.2.1"}, // anybody can write a header
+		{"192.0.2.1:5", "198.51.100.1", "for=198.51.100.1", "192.0.2.1"}, // untrusted sender: the headers are ignored
 		{"10.0.0.9:5", "", "", "10.0.0.9"},
 		{"10.0.0.9:5", "198.51.100.1", "", "198.51.100.1"},
-		{"10.0.0.9:5", "1.1.1.1, 198.51.100.1", "", "198.51.100.1"}, // the first is the client's own word
+		{"10.0.0.9:5", "1.1.1.1, 198.51.100.1", "", "198.51.100.1"}, // the client can forge the first entry
 		{"10.0.0.9:5", "1.1.1.1, 198.51.100.1, 10.0.0.3", "", "198.51.100.1"},
 		{"127.0.0.1:5", "nonsense", "", "127.0.0.1"},
 		{"127.0.0.1:5", "", `for="[2001:db8::1]:4711";proto=https`, "2001:db8::1"},
@@ -247,12 +248,12 @@ func TestForwarded(t *testing.T) {
 			q.Header.Set("Forwarded", c.forwarded)
 		}
 		if got, err := r.client(q); got.String() != c.want || (err != nil) != (c.want == "invalid IP") {
-			t.Errorf("from %s for %q, %q: %v, %v; want %s", c.remote, c.forwardedFor, c.forwarded, got, err, c.want)
+			t.Errorf("request from %s with X-Forwarded-For %q and Forwarded %q: got client %v, error %v; want %s", c.remote, c.forwardedFor, c.forwarded, got, err, c.want)
 		}
 	}
 	s := running(t, Config{Reach: Reach{Proxies: proxies}})
 	if r, text := get(t, "http://"+s.Addr()+"/", "localhost", "X-Forwarded-For", "192.0.2.1", "Forwarded", "for=192.0.2.2"); r.StatusCode != http.StatusBadRequest || !strings.Contains(text, "disagree") {
-		t.Errorf("%d %s", r.StatusCode, text)
+		t.Errorf("conflicting forwarding headers: got %d %s, want 400 and a body with \"disagree\"", r.StatusCode, text)
 	}
 }
 
@@ -269,15 +270,15 @@ func TestPublicAddresses(t *testing.T) {
 	}
 	for _, text := range []string{"", "kafka.school.example", "/lab", "ftp://a.example/", "https://", "https://ann:secret@a.example/", "https://a.example/?x", "https://a.example/#x", "https://a.example/a b", "https://a.example/%2e", "https://a.example/\"x", "https://a.example/../x", "https://a.example/room/"} {
 		if u, err := ParsePublic(text); err == nil {
-			t.Errorf("%q is taken: %v", text, u)
+			t.Errorf("ParsePublic(%q) = %v, want an error", text, u)
 		}
 	}
 }
 
-// TestTLS: pages and sockets come encrypted when there is a certificate.
+// TestTLS checks that the server uses TLS for HTTP and WebSockets when it has a certificate.
 func TestTLS(t *testing.T) {
 	some := httptest.NewUnstartedServer(nil)
-	some.StartTLS() // for its certificate
+	some.StartTLS() // started only to get a test certificate
 	some.Close()
 	s := running(t, Config{TLS: &tls.Config{Certificates: some.TLS.Certificates}})
 	if !strings.HasPrefix(s.URL(), "https://127.0.0.1:") {

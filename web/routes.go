@@ -21,7 +21,7 @@ import (
 	"partita/web/watch"
 )
 
-// Handler is everything that the server answers.
+// Handler returns the HTTP handler for all routes of the server.
 func (s *Server) Handler() http.Handler {
 	mux := http.NewServeMux()
 	mux.Handle(static.Prefix, forEverybody(static.Handler()))
@@ -48,12 +48,12 @@ func (s *Server) Handler() http.Handler {
 	mux.HandleFunc("/", func(w http.ResponseWriter, r *http.Request) { s.nothing(w, r, mux) })
 	ours := http.NewCrossOriginProtection()
 	if s.reach.origin != "" {
-		ours.AddTrustedOrigin(s.reach.origin) // its host may be another one here
+		ours.AddTrustedOrigin(s.reach.origin) // behind a proxy, the Host header can differ from the origin
 	}
 	return s.reach.headers(s.recovered(s.reach.arrive(s.reach.frames(ours.Handler(mux)))))
 }
 
-// forPrograms adds what is no page: JSON and figures.
+// addAPIRoutes adds the routes for programs: the JSON API and the metrics.
 func (s *Server) forPrograms(mux *http.ServeMux) {
 	var real *api.Real
 	var wrong func() (string, []trouble.Trouble)
@@ -74,19 +74,19 @@ func (s *Server) forPrograms(mux *http.ServeMux) {
 	mux.Handle("GET /metrics", s.forPresenters(metric.Handler(s.rooms, wrong)))
 }
 
-// ownPaths are the first words of all paths above.
+// reservedPaths lists the first path segments of the server's routes.
 var ownPaths = []string{"static", "api", "healthz", "metrics", "room", "learn", "about", "differences", "article", "errors", "present", "embed", "embed.html", "embed.js", "embed.d.ts", "embed-engine.js"}
 
-// mainRoom is the page of the room that is always there.
+// mainRoom is the path of the main room, which is always open.
 const mainRoom = "/room/" + host.MainCode
 
-// component is a page that renders itself.
+// component is a page that can render itself as HTML.
 type component interface {
 	Render(ctx context.Context, w io.Writer) error
 }
 
-// render sends a page. It is complete before the first byte leaves, so that a mistake in
-// it becomes an error page and not half a page.
+// render sends a page. It renders into a buffer first, so that a rendering error results in an error response
+// instead of half a page.
 func (s *Server) render(w http.ResponseWriter, r *http.Request, status int, c component) {
 	var text bytes.Buffer
 	if err := c.Render(page.Under(r.Context(), s.reach.base), &text); err != nil {
@@ -104,9 +104,11 @@ func (s *Server) render(w http.ResponseWriter, r *http.Request, status int, c co
 	w.Write(body)
 }
 
-// pack compresses a page for browsers that take gzip: a first state drawn as SVG shrinks
-// to an eighth. Where something on a page is secret, a presenter's link, nothing that a stranger
-// chooses stands beside it, so its length gives nothing away.
+// compressPage compresses a page if the browser accepts gzip. A page with an initial SVG picture shrinks to an
+// eighth.
+//
+// The compressed length reveals no secret: a page that contains a presenter's link contains no text that an
+// attacker can choose.
 func pack(h http.Header, r *http.Request, body []byte) []byte {
 	h.Set("Vary", "Accept-Encoding, Accept-Language, Cookie")
 	if !static.Takes(r, "gzip") {
@@ -145,7 +147,8 @@ func (s *Server) codes(w http.ResponseWriter, r *http.Request) {
 	s.render(w, r, http.StatusOK, page.CodesPage(page.CodesOf(lang.Of(r))))
 }
 
-// code sends the page of one of Kafka's errors. It has one address, whatever it was called by.
+// errorCodePage serves the page about one Kafka error code. It redirects other names of the error to the canonical
+// URL.
 func (s *Server) code(w http.ResponseWriter, r *http.Request) {
 	l, name := lang.Of(r), r.PathValue("name")
 	v := page.CodeOf(l, name)
@@ -175,7 +178,7 @@ func (s *Server) room(w http.ResponseWriter, r *http.Request) {
 
 func (s *Server) seat(w http.ResponseWriter, r *http.Request) {
 	name := ""
-	if h, ok := s.rooms.Find(r.PathValue("code")); ok && r.URL.Query().Has("name") { // the page asks for one
+	if h, ok := s.rooms.Find(r.PathValue("code")); ok && r.URL.Query().Has("name") { // the page will ask for a name: suggest one
 		name = h.Suggest()
 	}
 	s.visit(w, r, "/seat", func(code string, f *scene.Frame) component {
@@ -189,11 +192,12 @@ func (s *Server) seat(w http.ResponseWriter, r *http.Request) {
 	})
 }
 
-// watched tells whether a room shows a real cluster.
+// isRealCluster reports whether the room with this code shows a real cluster.
 func (s *Server) watched(code string) bool { return s.cluster != nil && code == watch.Code }
 
-// visit sends the page that make draws from the frame of a request's room. The room is made
-// when the page's socket comes. A room has one address, in lower case.
+// serveRoomPage serves the page that make builds from the current frame of the requested room. It does not create
+// the room: that happens when the page opens its WebSocket. A room code with upper-case letters is redirected to
+// lower case.
 func (s *Server) visit(w http.ResponseWriter, r *http.Request, under string, make func(code string, f *scene.Frame) component) {
 	code, err := host.ParseCode(r.PathValue("code"))
 	if err == nil && code != r.PathValue("code") {
@@ -231,13 +235,13 @@ func (s *Server) visit(w http.ResponseWriter, r *http.Request, under string, mak
 	}
 }
 
-// sentence makes an error's text a sentence.
+// sentence returns the error text with a capital first letter and a final period.
 func sentence(err error) string {
 	text := err.Error()
 	return strings.ToUpper(text[:1]) + text[1:] + "."
 }
 
-// nothing answers for addresses that are none, and for methods that an address does not take.
+// serveNotFound responds with 404 for an unknown path, or with 405 for a path that does not allow the method.
 func (s *Server) nothing(w http.ResponseWriter, r *http.Request, mux *http.ServeMux) {
 	l := lang.Of(r)
 	get := r.Clone(r.Context())
@@ -252,7 +256,7 @@ func (s *Server) nothing(w http.ResponseWriter, r *http.Request, mux *http.Serve
 		l.Text("The address may have been cut off or mistyped."), page.Way{URL: mainRoom, Text: l.Text("To the live room")})))
 }
 
-// recovered turns a panic into an error page and one line in the log.
+// recoverPanics wraps next so that a panic results in an error page and a log entry.
 func (s *Server) recovered(next http.Handler) http.Handler {
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		defer func() {

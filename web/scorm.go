@@ -7,8 +7,8 @@ import (
 	"fmt"
 )
 
-// scormManifest says what a package holds, as SCORM 1.2 wants it: one lesson, which is one page.
-// Its gaps are for a name that no other package has, and twice for the title.
+// scormManifest is the SCORM 1.2 manifest for a package with one lesson on one page. Its format arguments are a
+// unique package identifier and the title, which is used twice.
 const scormManifest = `<?xml version="1.0" encoding="UTF-8"?>
 <manifest identifier="partita-%s" version="1.2" xmlns="http://www.imsproject.org/xsd/imscp_rootv1p1p2" xmlns:adlcp="http://www.adlnet.org/xsd/adlcp_rootv1p2">
   <metadata>
@@ -31,8 +31,8 @@ const scormManifest = `<?xml version="1.0" encoding="UTF-8"?>
 </manifest>
 `
 
-// Scorm packs it for a learning platform: a zip archive as SCORM 1.2 describes it. The goals
-// that are reached are its score (web/ui/scorm.ts).
+// Scorm returns the page as a SCORM 1.2 zip archive for a learning platform. The score is computed from the goals
+// that the learner reaches (web/ui/scorm.ts).
 func (s *Single) Scorm() ([]byte, error) {
 	index, err := s.html("scorm.js")
 	if err != nil {

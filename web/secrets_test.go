@@ -36,7 +36,8 @@ import (
 	"partita/web/watch/watchtest"
 )
 
-// What nobody must see, each in every record of the real cluster.
+// Every record in the test cluster contains the three secret strings, which the server must not reveal. The last
+// two constants name the topic and the group.
 const (
 	secretKey    = "Kx7Quince"
 	secretCard   = "Vz4Walnut"
@@ -45,19 +46,19 @@ const (
 	secretGroup  = "tabs-of-it"
 )
 
-// wayOut is how a test goes through a route: what it asks for there. A route that does not stand here
-// fails the test, so that a new one is thought about.
+// requestsByRoute maps each route pattern to the requests that TestSecrets sends to it. The test fails for a route
+// that is missing here, so that every new route is checked for leaks.
 var waysOut = map[string][]string{
-	`static.Prefix`:                      nil, // files that are the same for all
-	`"GET "+path`:                        nil, // likewise, but for figures, which are asked for below
-	`api.Prefix`:                         nil, // its own routes follow
+	`static.Prefix`:                      nil, // static files are the same for all users
+	`"GET "+path`:                        nil, // static files, too; requestAllRoutes requests a figure
+	`api.Prefix`:                         nil, // the API routes are listed next
 	`"/api/rooms/{code}"`:                {"GET /api/rooms/cluster"},
 	`"/api/rooms/{code}/topics"`:         {"GET /api/rooms/cluster/topics"},
 	`"GET /api/rooms/{code}/run"`:        {"GET /api/rooms/cluster/run"},
 	`"/api/rooms/{code}/script"`:         {"POST /api/rooms/cluster/script"},
 	`"GET /healthz"`:                     {"GET /healthz"},
 	`"GET /metrics"`:                     {"GET /metrics"},
-	`"GET /room/{code}/socket"`:          nil, // sockets are asked everything below
+	`"GET /room/{code}/socket"`:          nil, // tested by sendAllPackets
 	`"POST /room/{code}/socket"`:         {"POST /room/cluster/socket"},
 	`"GET /{$}"`:                         {"GET /"},
 	`"GET /room/{code}"`:                 {"GET /room/cluster"},
@@ -78,7 +79,7 @@ var waysOut = map[string][]string{
 	`"/api/rooms/{code}/groups/{group}"`: {"GET /api/rooms/cluster/groups/" + secretGroup},
 }
 
-// source gives what a pattern finds in a file of the project.
+// findInSource returns the first capture group of every match of pattern in a source file.
 func source(t *testing.T, file, pattern string) (found []string) {
 	t.Helper()
 	text, err := os.ReadFile(file)
@@ -89,12 +90,13 @@ func source(t *testing.T, file, pattern string) (found []string) {
 		found = append(found, m[1])
 	}
 	if len(found) == 0 {
-		t.Fatalf("%s has nothing like %s: the test is blind", file, pattern)
+		t.Fatalf("%s has no match for %s, so the test checks nothing: update the pattern in secrets_test.go", file, pattern)
 	}
 	return found
 }
 
-// realCluster is a Kafka on a port whose records hold the secrets, with and without a codec.
+// realCluster starts a Kafka listener and returns its address. It produces records that contain the secrets, both
+// uncompressed and compressed.
 func realCluster(t *testing.T) (addr string) {
 	t.Helper()
 	quiet := slog.New(slog.DiscardHandler)
@@ -137,8 +139,8 @@ func realCluster(t *testing.T) (addr string) {
 	return k.Addr()
 }
 
-// TestSecrets: whoever comes to a server, with a seat or without, as a guest or as a presenter, and
-// whatever he asks there, hears nothing of the records of a real cluster that is hidden.
+// TestSecrets checks that the server never reveals the hidden parts of a real cluster's records. It tries all
+// routes and packet types, as a guest and as a presenter, with and without a seat.
 func TestSecrets(t *testing.T) {
 	addr := realCluster(t)
 	mask, err := remote.ParseMask(secretTopic + ":$.card")
@@ -153,7 +155,8 @@ func TestSecrets(t *testing.T) {
 		{"none", remote.Shown{}, []string{secretKey, secretCard, secretHeader}, nil},
 		{"keys", remote.Shown{Keys: true}, []string{secretCard, secretHeader}, []string{secretKey}},
 		{"masked", remote.Shown{Keys: true, Values: true, Masks: []remote.Mask{mask}}, []string{secretCard, secretHeader}, []string{secretKey, "so so"}},
-		{"values", remote.Shown{Keys: true, Values: true}, nil, []string{secretKey, secretCard, secretHeader}}, // else nobody would know that the search finds anything
+		// Control case: it proves that the test finds the secrets when they are not hidden.
+		{"values", remote.Shown{Keys: true, Values: true}, nil, []string{secretKey, secretCard, secretHeader}},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			t.Parallel()
@@ -163,37 +166,37 @@ func TestSecrets(t *testing.T) {
 				for form, text := range written(secret) {
 					for _, h := range heard {
 						if bytes.Contains(h.bytes, text) {
-							t.Errorf("%s tells %s, %s", h.by, secret, form)
+							t.Errorf("%s leaks the secret %s (%s)", h.by, secret, form)
 						}
 					}
 				}
 			}
 			for _, text := range c.heardOf {
 				if !slices.ContainsFunc(heard, func(h sound) bool { return bytes.Contains(h.bytes, []byte(text)) }) {
-					t.Errorf("nobody hears of %s, which may be seen: the test is deaf", text)
+					t.Errorf("no output contains %s, which is not hidden: the test may miss real leaks", text)
 				}
 			}
 		})
 	}
 }
 
-// written are the forms in which a secret could go out.
+// secretEncodings returns the forms in which a secret could leak: plain, hex and base64.
 func written(secret string) map[string][]byte {
 	forms := map[string][]byte{"as it is": []byte(secret), "in hex": []byte(hex.EncodeToString([]byte(secret)))}
-	for shift := range 3 { // base64 looks different by where a text begins in it
+	for shift := range 3 { // the base64 form depends on the byte offset modulo 3
 		long := base64.RawStdEncoding.EncodeToString(append(make([]byte, shift), secret...))
 		forms["in base64, "+strconv.Itoa(shift)] = []byte(long[(shift*8+5)/6 : len(long)-2])
 	}
 	return forms
 }
 
-// sound is something that came out of the server.
+// serverOutput is a response, a packet or log text from the server, with the name of its source.
 type sound struct {
 	by    string
 	bytes []byte
 }
 
-// everything asks a server that shows the cluster all that can be asked.
+// collectOutput starts a server that shows the cluster, sends it every kind of request, and returns all output.
 func everything(t *testing.T, addr string, shown remote.Shown) (heard []sound) {
 	may := remote.Looking
 	if shown.Keys {
@@ -220,14 +223,14 @@ func everything(t *testing.T, addr string, shown remote.Shown) (heard []sound) {
 	watchtest.Until(t, "a tab has read all", func() bool { return len(tab.Records()) == 6 })
 	hear("a seat's file", []byte(strings.Join(tab.Records(), "\n")))
 	if text := strings.Join(tab.Records(), "\n"); !shown.Keys && strings.Count(text, remote.Hidden) != 6 {
-		t.Errorf("a seat's file does not say that keys are hidden:\n%s", text)
+		t.Errorf("the seat's record file does not mark all 6 keys as hidden:\n%s", text)
 	}
 	tab.Close(true)
 	if !shown.Keys {
 		r.Picture(page.CellsMost, func(f *scene.Frame) {
 			for _, log := range f.Logs {
 				if slices.ContainsFunc(log.Cells, func(cell uint32) bool { return cell != 0 }) {
-					t.Errorf("cells tell of records: %x", log.Cells)
+					t.Errorf("got cells %x, want only zeros while keys are hidden", log.Cells)
 				}
 			}
 		})
@@ -236,7 +239,7 @@ func everything(t *testing.T, addr string, shown remote.Shown) (heard []sound) {
 	return heard
 }
 
-// unpacked is what the bytes of an answer hold when they are decompressed.
+// decompress returns the uncompressed content of any gzip data, packed frame or fetched records in packet.
 func unpacked(packet []byte) (all []byte) {
 	for i := range packet {
 		if bytes.HasPrefix(packet[i:], []byte("\x1f\x8b\x08")) {
@@ -246,7 +249,7 @@ func unpacked(packet []byte) (all []byte) {
 			}
 		}
 	}
-	if len(packet) > 2 && packet[0] == room.FromPacked && packet[1] == 0 { // who has come just now has no frame before it
+	if len(packet) > 2 && packet[0] == room.FromPacked && packet[1] == 0 { // a new client's frame needs no earlier frame
 		text, _ := io.ReadAll(flate.NewReader(bytes.NewReader(packet[2:])))
 		all = append(all, text...)
 	}
@@ -262,13 +265,13 @@ func unpacked(packet []byte) (all []byte) {
 	return all
 }
 
-// pages asks each route for what it has.
+// requestAllRoutes sends requests to every HTTP route and passes each response to hear.
 func pages(t *testing.T, s *Server, cookie string, hear func(by string, text []byte)) {
 	asked := []string{"GET " + page.FigurePath + "?room=cluster"}
 	for _, pattern := range append(source(t, "routes.go", `mux\.Handle(?:Func)?\((.*?), `), append(source(t, "embed.go", `mux\.Handle\((.*?), `), source(t, "api/api.go", `(?:route|mux\.HandleFunc)\(("/.*?"), `)...)...) {
 		ways, known := waysOut[pattern]
 		if !known {
-			t.Errorf("nobody has looked whether the route %s tells what is hidden: waysOut lacks it", pattern)
+			t.Errorf("route %s is not checked for leaks of hidden records: add it to requestsByRoute in secrets_test.go", pattern)
 		}
 		asked = append(asked, ways...)
 	}
@@ -285,7 +288,7 @@ func pages(t *testing.T, s *Server, cookie string, hear func(by string, text []b
 	}
 }
 
-// questions are all words that the console of a real cluster knows, with what may come after them.
+// questions returns console lines for a real cluster: every known command, combined with several arguments.
 func questions(t *testing.T) (list []string) {
 	words := source(t, "watch/console.go", `"([a-z][a-z -]+)"`)
 	for _, tool := range tools.All() {
@@ -301,11 +304,12 @@ func questions(t *testing.T) (list []string) {
 	return append(list, "why record "+secretTopic+"-0 0", "why record "+secretTopic+"-0 3", "why record "+secretTopic+"-0 5", "kcat -C -t "+secretTopic)
 }
 
-// sockets sends packets of all types, and all questions and commands there are.
+// sendAllPackets sends every packet type, console line and seat command over WebSockets. It passes each response
+// to hear.
 func sockets(t *testing.T, s *Server, cookie string, hear func(by string, text []byte)) {
 	who := map[bool]string{true: "a guest's socket", false: "a presenter's socket"}[cookie == ""]
-	// talk sends packets, and hears what comes until each has its answer, or the session ends. Of those
-	// that ask for frames only the last has one.
+	// talk opens a session and sends the packets. It reads until each packet has its response or the session ends.
+	// If the responses are frames, it waits for a frame only after the last packet.
 	talk := func(role byte, last byte, packets ...[]byte) {
 		conn, _, err := websocket.DefaultDialer.Dial("ws://"+s.Addr()+"/room/cluster/socket", http.Header{"Cookie": {cookie}})
 		if err != nil {
@@ -331,7 +335,7 @@ func sockets(t *testing.T, s *Server, cookie string, hear func(by string, text [
 		}
 	}
 	pull := append(binary.LittleEndian.AppendUint16([]byte{room.ToPull}, 24), secretTopic...)
-	for range 2 { // until it was read
+	for range 2 { // twice: the first pull makes the server read the topic
 		talk(room.RoleViewer, room.FromFrame, pull)
 	}
 	var asked, lines [][]byte
@@ -341,7 +345,7 @@ func sockets(t *testing.T, s *Server, cookie string, hear func(by string, text [
 	}
 	talk(room.RoleViewer, room.FromAnswer, asked...)
 	talk(room.RoleViewer, room.FromResult, lines...)
-	for kind := byte(1); kind < room.FromWelcome; kind++ { // also those that come to be one day
+	for kind := byte(1); kind < room.FromWelcome; kind++ { // includes packet types that are not defined yet
 		if !slices.Contains([]byte{room.ToHello, room.ToAsk, room.ToScript, room.ToCommand}, kind) {
 			talk(room.RoleViewer, room.FromFrame, append([]byte{kind, 24, 0}, secretTopic...), pull)
 		}
@@ -353,7 +357,7 @@ func sockets(t *testing.T, s *Server, cookie string, hear func(by string, text [
 	talk(room.RoleTab, room.FromReply, commands...)
 }
 
-// commandsOfSeats are all that a tab may ask the cluster: each type that package remote carries there.
+// commandsOfSeats returns a command of every type that package remote forwards from a seat to the cluster.
 func commandsOfSeats(t *testing.T) []protocol.Command {
 	at := []protocol.TopicPartition{{Topic: secretTopic}}
 	list := []protocol.Command{
@@ -371,7 +375,7 @@ func commandsOfSeats(t *testing.T) []protocol.Command {
 	}
 	for _, name := range source(t, "remote/seat.go", `case (\*protocol\.[A-Z]\w+):`) {
 		if !slices.ContainsFunc(list, func(c protocol.Command) bool { return fmt.Sprintf("%T", c) == name }) {
-			t.Errorf("nobody has looked whether %s tells a tab what is hidden", name)
+			t.Errorf("%s is not checked for leaks of hidden records: add it to commandsOfSeats in secrets_test.go", name)
 		}
 	}
 	return list

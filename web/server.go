@@ -1,4 +1,4 @@
-// Package web is the server: pages, live rooms and JSON behind one address.
+// Package web is the HTTP server. It serves the pages, the live rooms and the JSON API on one address.
 package web
 
 import (
@@ -27,58 +27,58 @@ import (
 	"partita/web/watch"
 )
 
-// Bounds of one request. Sockets leave them behind when they are upgraded.
+// Limits for HTTP requests and for shutdown. The request limits stop applying after an upgrade to WebSocket.
 const (
-	requestTimeout  = 30 * time.Second // to read a body
+	requestTimeout  = 30 * time.Second // time limit for reading a request with its body
 	answerTimeout   = 60 * time.Second
 	idleTimeout     = 120 * time.Second
 	headerBytesMost = 64 << 10
 	shutdownTimeout = 5 * time.Second
 )
 
-// DefaultAddr is where the server listens unless told otherwise.
+// DefaultAddr is the default listen address.
 const DefaultAddr = "127.0.0.1:8080"
 
-// Config is what a Server is made from.
+// Config holds the options for New.
 type Config struct {
-	Addr string       // host:port; empty: DefaultAddr; port 0: any free one
-	Log  *slog.Logger // nil: nothing is logged
+	Addr string       // host:port; empty means DefaultAddr; port 0 picks a free port
+	Log  *slog.Logger // nil disables logging
 
-	Brokers  int                    // of each live room; 0 stands for 1
-	Settings []protocol.ConfigEntry // of the brokers, by Kafka's names
-	Scripts  map[string]string      // with which rooms begin: host.Config.Scripts
-	Limits   *host.Limits           // nil: host.Usual
+	Brokers  int                    // number of brokers in each live room; 0 means 1
+	Settings []protocol.ConfigEntry // broker settings, with Kafka's names
+	Scripts  map[string]string      // start scripts of the rooms; see host.Config.Scripts
+	Limits   *host.Limits           // nil means host.Usual
 
-	Cluster *watch.Room // that shows a real cluster, which the server ends; nil: there is none
+	Cluster *watch.Room // room that shows a real cluster, or nil; Close stops it
 
-	Lessons fs.FS // a folder with lessons (engine/lesson); nil: Partita's own
+	Lessons fs.FS // folder of lessons (engine/lesson); nil means the built-in lessons
 
 	Reach        Reach
-	PresenterKey string      // of the presenter's link; empty: a new one
-	TLS          *tls.Config // nil: pages are not encrypted
+	PresenterKey string      // secret in the presenter's link; empty generates a new key
+	TLS          *tls.Config // nil means plain HTTP
 }
 
-// Server is the whole program behind one listener.
+// Server serves the pages, the live rooms and the JSON API on one listener.
 type Server struct {
 	addr   string
 	log    *slog.Logger
 	reach  *reach
 	public *url.URL
-	secure bool // pages come encrypted
+	secure bool // whether the server uses TLS
 
 	presenters *presenters
-	conns      sync.Map // those by which pages are asked for: *host.Asker
+	conns      sync.Map // open HTTP connections: net.Conn to *host.Asker
 	rooms      *host.Rooms
 	sockets    *live.Sockets
-	cluster    *watch.Room // nil without one
+	cluster    *watch.Room // room that shows a real cluster, or nil
 	opening    map[lang.Lang]page.PlaygroundView
 	lessons    lessons
 	http       *http.Server
 	listener   net.Listener
 }
 
-// New makes a server that does not listen yet. Its main room is open: Close it if it never
-// serves.
+// New returns a server that does not listen yet. Its main room is already running, so call Close if you never call
+// Serve.
 func New(config Config) (*Server, error) {
 	s := &Server{addr: config.Addr, log: config.Log, opening: map[lang.Lang]page.PlaygroundView{}, lessons: lessons{folder: config.Lessons}}
 	if s.addr == "" {
@@ -126,7 +126,7 @@ func New(config Config) (*Server, error) {
 	return s, nil
 }
 
-// Listen opens the address. Its error tells a person what to do.
+// Listen opens the listen address. Its error messages tell the user how to fix the problem.
 func (s *Server) Listen() error {
 	listener, err := net.Listen("tcp", s.addr)
 	switch {
@@ -141,11 +141,10 @@ func (s *Server) Listen() error {
 	return nil
 }
 
-// Addr is where the server listens. Listen comes first.
+// Addr returns the listen address. Call Listen first.
 func (s *Server) Addr() string { return s.listener.Addr().String() }
 
-// URL is the address of the first page, for a person to open, without a slash at its end.
-// Listen comes first.
+// URL returns the URL of the start page, without a trailing slash. Call Listen first.
 func (s *Server) URL() string {
 	if s.public != nil {
 		return s.reach.origin + s.reach.base
@@ -160,8 +159,8 @@ func (s *Server) URL() string {
 	return "http://" + net.JoinHostPort(host, port)
 }
 
-// OthersURL is the address at which others in the same network find a server that listens on all
-// of the machine's; empty if it does not, or if they have another one. Listen comes first.
+// OthersURL returns the URL at which other machines in the local network reach the server. It returns "" unless
+// the server listens on all interfaces and has no public URL. Call Listen first.
 func (s *Server) OthersURL() string {
 	if s.public != nil || !s.reach.bound.IsUnspecified() {
 		return ""
@@ -177,7 +176,8 @@ func (s *Server) OthersURL() string {
 	return ""
 }
 
-// othersFor is OthersURL for a visitor whose own address leads nobody else here; else empty.
+// lanURLFor returns OthersURL if the request uses the server's local URL, which other machines cannot open.
+// Otherwise it returns "".
 func (s *Server) othersFor(r *http.Request) string {
 	if others := s.OthersURL(); others != "" && strings.HasSuffix(s.URL(), "://"+r.Host) {
 		return others
@@ -185,20 +185,20 @@ func (s *Server) othersFor(r *http.Request) string {
 	return ""
 }
 
-// addressFor is the address of the server for another device of a visitor's.
+// addressFor returns the server URL that the visitor can open on another device.
 func (s *Server) addressFor(r *http.Request) string {
 	if others := s.othersFor(r); others != "" || s.public != nil {
 		return cmp.Or(others, s.URL())
 	}
 	scheme, _, _ := strings.Cut(s.URL(), "://")
-	return scheme + "://" + r.Host // which is one of the server's own
+	return scheme + "://" + r.Host // the Host header was already checked against the allowed hosts
 }
 
-// Rooms are the server's live rooms, for other listeners that bring clients to them.
+// Rooms returns the live rooms, so that other listeners can connect their clients to them.
 func (s *Server) Rooms() *host.Rooms { return s.rooms }
 
-// Watches tells whether a room shows a real cluster, which of its groups tabs may join (empty: none),
-// and why it does not answer now (empty: it does).
+// WatchedCluster reports whether the server shows a real cluster. group is the consumer group that seats may join,
+// or "" if seats are not allowed. trouble says why the cluster does not respond, or is "" if it responds.
 func (s *Server) Watches() (group, trouble string, watches bool) {
 	if s.cluster == nil {
 		return "", "", false
@@ -207,26 +207,30 @@ func (s *Server) Watches() (group, trouble string, watches bool) {
 	return group, s.cluster.Trouble(), true
 }
 
-// admit counts a connection until it ends or becomes a socket, which package live counts.
+// trackConn counts a connection against the limits until it closes or becomes a WebSocket. Package live counts the
+// WebSockets.
 func (s *Server) admit(c net.Conn, state http.ConnState) {
 	switch state {
 	case http.StateNew:
 		from := c.RemoteAddr().String()
-		if at, err := netip.ParseAddrPort(from); err == nil && !s.reach.trusts(at.Addr()) { // a proxy comes for many
+		// Count connections per IP address, except for a trusted proxy, which serves many clients.
+		if at, err := netip.ParseAddrPort(from); err == nil && !s.reach.trusts(at.Addr()) {
 			from = at.Addr().String()
 		}
 		s.conns.Store(c, s.rooms.AdmitRequests(from, func() { c.Close() }))
 	case http.StateHijacked, http.StateClosed:
 		if a, ok := s.conns.LoadAndDelete(c); ok && !a.(*host.Asker).Leave() && state == http.StateHijacked {
-			c.Close() // it was to make room for another one: better now than as a socket that somebody relies on
+			// The connection was already chosen for eviction. Close it now, before a client relies on the
+			// WebSocket.
+			c.Close()
 		}
 	}
 }
 
-// connection is the key of a request's own in its context.
+// connection is the context key for a request's net.Conn.
 type connection struct{}
 
-// answering notes which connections are answered something.
+// trackBusy wraps next so that a connection is marked as busy while a request on it is handled.
 func (s *Server) answering(next http.Handler) http.Handler {
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		if a, ok := s.conns.Load(r.Context().Value(connection{})); ok {
@@ -237,7 +241,7 @@ func (s *Server) answering(next http.Handler) http.Handler {
 	})
 }
 
-// Serve answers until ctx is done, then ends what is open in good order.
+// Serve handles requests until ctx is done, then shuts down gracefully.
 func (s *Server) Serve(ctx context.Context) error {
 	failed := make(chan error, 1)
 	go func() {
@@ -255,8 +259,8 @@ func (s *Server) Serve(ctx context.Context) error {
 	}
 }
 
-// Close ends the rooms, says goodbye to their sockets and waits for requests that are on,
-// but not for long: a frozen tab never answers a goodbye.
+// Close stops the rooms, closes their WebSockets and waits for running requests. It waits at most shutdownTimeout,
+// because a frozen tab never responds to the close message.
 func (s *Server) Close() error {
 	ctx, cancel := context.WithTimeout(context.Background(), shutdownTimeout)
 	defer cancel()

@@ -22,21 +22,22 @@ import (
 	"partita/web/page"
 )
 
-// scriptBytesMost is the longest script that a link unpacks to, as in web/ui/run/share.ts.
+// scriptBytesMost is the maximum size of the decompressed script in a link. web/ui/run/share.ts has the same
+// limit.
 const scriptBytesMost = 1_000_000
 
 var errLink = errors.New("this is no link to a run, or a part of it is missing: copy it again with Share")
 
-// Single is what one file shows: a figure, or a lesson. The file loads nothing, so it works
+// Single is a figure or a lesson that is exported as one HTML file. The file loads no other resources, so it works
 // offline, from a disk and in a strict sandbox.
 type Single struct {
 	Title  string
 	lang   lang.Lang
-	begins string           // the script of its world
-	lesson *page.LessonView // nil: it is a figure
+	begins string           // script that sets up the world
+	lesson *page.LessonView // nil for a figure
 }
 
-// SingleFigure is a figure that plays a script. One that does not run is an error.
+// SingleFigure returns a figure that plays script. It returns an error if the script fails.
 func SingleFigure(l lang.Lang, script string) (*Single, error) {
 	if _, err := room.New(room.Config{Code: "playground", Seed: host.OpeningSeed, Script: script}); err != nil {
 		return nil, errors.New(l.Tell(err.Error()))
@@ -44,7 +45,8 @@ func SingleFigure(l lang.Lang, script string) (*Single, error) {
 	return &Single{Title: l.Text("Partita: a Kafka you can watch"), lang: l, begins: script}, nil
 }
 
-// SingleLesson is a lesson without those beside it. One whose start does not run is an error.
+// SingleLesson returns one lesson without links to other lessons. It returns an error if the lesson's start script
+// fails.
 func SingleLesson(l lang.Lang, one *lesson.Lesson) (*Single, error) {
 	v, err := page.Lesson(l, &lesson.Course{Parts: []lesson.Part{{Lessons: []*lesson.Lesson{one}}}}, one.Name, afterStart)
 	if err != nil {
@@ -54,10 +56,10 @@ func SingleLesson(l lang.Lang, one *lesson.Lesson) (*Single, error) {
 	return &Single{Title: one.Question, lang: l, begins: v.Start(), lesson: v}, nil
 }
 
-// HTML is the file.
+// HTML returns the content of the file.
 func (s *Single) HTML() ([]byte, error) { return s.html() }
 
-// html also puts built scripts before the one that brings the page to life.
+// html renders the file. It inserts the built scripts named in beside before the page's main script.
 func (s *Single) html(beside ...string) ([]byte, error) {
 	engine, err := carried()
 	if err != nil {
@@ -86,12 +88,12 @@ func (s *Single) html(beside ...string) ([]byte, error) {
 		view.Scripts = append(view.Scripts, string(text))
 	}
 	var file bytes.Buffer
-	nowhere := page.With(context.Background(), func(string) string { return "" }) // there is no other page
+	nowhere := page.With(context.Background(), func(string) string { return "" }) // a single file has no other pages to link to
 	err = page.SinglePage(view).Render(nowhere, &file)
 	return file.Bytes(), err
 }
 
-// ScriptOf reads the script out of a link to a run, which carries it behind its #.
+// ScriptFromLink returns the script of a shared run, which is encoded in the link's URL fragment.
 func ScriptOf(link string) (string, error) {
 	_, fragment, _ := strings.Cut(link, "#")
 	name, text, ok := strings.Cut(fragment, "=")
@@ -117,14 +119,14 @@ func ScriptOf(link string) (string, error) {
 	return "", fmt.Errorf("%q: %w", link, errLink)
 }
 
-// sumOf tells whether a link is as it was made.
+// scriptChecksum returns the checksum of a script, in base 36. It is used to detect damaged links.
 func sumOf(script string) string {
 	h := fnv.New32a()
 	h.Write([]byte(script))
 	return strconv.FormatUint(uint64(h.Sum32()), 36)
 }
 
-// lastOf is the end of a sum, filled up in front.
+// lastDigits returns the last n characters of sum, padded with leading zeros.
 func lastOf(sum string, n int) string {
 	sum = strings.Repeat("0", max(0, n-len(sum))) + sum
 	return sum[len(sum)-n:]

@@ -14,7 +14,7 @@ import (
 	"partita/web/host"
 )
 
-// serve makes a server without a listener.
+// serve returns a server that does not listen, and closes it when the test ends.
 func serve(t *testing.T) *Server {
 	t.Helper()
 	s, err := New(Config{})
@@ -85,10 +85,10 @@ func TestRoutes(t *testing.T) {
 			t.Errorf("%s %s: the answer lacks %q", c.method, c.path, c.says)
 		}
 		if strings.Contains(body, "<script>") {
-			t.Errorf("%s %s: a name became HTML", c.method, c.path)
+			t.Errorf("%s %s: the response contains an unescaped <script>", c.method, c.path)
 		}
 		if got := r.Header.Get("Content-Security-Policy"); !strings.HasPrefix(got, "default-src 'none'; script-src 'self' 'wasm-unsafe-eval'; ") {
-			t.Errorf("%s %s: policy %q", c.method, c.path, got)
+			t.Errorf("%s %s: got Content-Security-Policy %q, want a policy that allows only the server's scripts", c.method, c.path, got)
 		}
 	}
 }
@@ -122,25 +122,26 @@ func TestHeaders(t *testing.T) {
 	}
 	r, _ := request(t, h, "POST", "/api/rooms/main/script", "Sec-Fetch-Site", "cross-site", "Content-Type", "application/json")
 	if r.StatusCode != http.StatusForbidden {
-		t.Errorf("a form of another site: status %d, want 403", r.StatusCode)
+		t.Errorf("cross-site POST: got status %d, want 403", r.StatusCode)
 	}
 }
 
-// TestInlineStyles: no page has a style of its own, which the policy would refuse.
+// TestInlineStyles checks that no page has inline styles, which the Content-Security-Policy would block.
 func TestInlineStyles(t *testing.T) {
 	h := serve(t).Handler()
 	for _, path := range []string{"/", "/?lang=ko", "/room/main", "/room/main/seat", "/about", "/nothing"} {
 		r, body := request(t, h, "GET", path)
 		if strings.Contains(body, "<style") || strings.Contains(body, " style=") {
-			t.Errorf("%s has a style in its text", path)
+			t.Errorf("%s has an inline style, which the Content-Security-Policy blocks: move it to a style sheet", path)
 		}
 		if policy := r.Header.Get("Content-Security-Policy"); !strings.Contains(policy, "style-src 'self';") {
-			t.Errorf("%s has the policy %q", path, policy)
+			t.Errorf("%s: got Content-Security-Policy %q, want style-src 'self'", path, policy)
 		}
 	}
 }
 
-// TestPolicy: the policy names the host's own sockets, and a host that is none adds nothing.
+// TestPolicy checks that the Content-Security-Policy allows WebSockets to the request's host, and that an invalid
+// host adds nothing to the policy.
 func TestPolicy(t *testing.T) {
 	for host, want := range map[string]string{
 		"localhost:8080":  " ws://localhost:8080 wss://localhost:8080",
@@ -151,24 +152,24 @@ func TestPolicy(t *testing.T) {
 		"a'b":             "",
 	} {
 		if got := socketSource(host); got != want {
-			t.Errorf("%q gives %q, want %q", host, got, want)
+			t.Errorf("socketSource(%q) = %q, want %q", host, got, want)
 		}
 	}
 }
 
-// TestFirstStates: a page shows what there is before any script runs.
+// TestFirstStates checks that the HTML of a page shows the state of the cluster before any JavaScript runs.
 func TestFirstStates(t *testing.T) {
 	s := serve(t)
 	h := s.Handler()
 	_, body := request(t, h, "GET", "/")
 	for _, want := range []string{"Topic orders", "Group billing: Stable", "Group audit: Stable", ">c1<", `<svg class="first-stage wide"`, `fill="var(--k1)"`} {
 		if !strings.Contains(body, want) {
-			t.Errorf("the playground's first state lacks %s", want)
+			t.Errorf("the playground's initial HTML does not contain %s", want)
 		}
 	}
 	main, ok := s.rooms.Find("main")
 	if !ok {
-		t.Fatal("there is no main room")
+		t.Fatal("the main room is not open")
 	}
 	if _, err := main.Script("topic create invoices partitions=2"); err != nil {
 		t.Fatal(err)
@@ -176,7 +177,7 @@ func TestFirstStates(t *testing.T) {
 	_, body = request(t, h, "GET", "/room/main")
 	for _, want := range []string{"Topic invoices", "Topic orders", "Group tabs: Empty"} {
 		if !strings.Contains(body, want) {
-			t.Errorf("the room's first state lacks %s", want)
+			t.Errorf("the room's initial HTML does not contain %s", want)
 		}
 	}
 }
@@ -190,24 +191,24 @@ func TestTooManyRooms(t *testing.T) {
 	}
 	r, body := request(t, s.Handler(), "GET", "/room/another")
 	if r.StatusCode != http.StatusServiceUnavailable || !strings.Contains(body, "no room left") || !strings.Contains(body, "/room/main") {
-		t.Errorf("status %d, %s", r.StatusCode, body)
+		t.Errorf("room beyond the limit: got status %d and body %s, want 503 with a link to the main room", r.StatusCode, body)
 	}
 	if r, _ := request(t, s.Handler(), "GET", "/room/main"); r.StatusCode != 200 {
-		t.Errorf("the main room: status %d", r.StatusCode)
+		t.Errorf("main room at the room limit: got status %d, want 200", r.StatusCode)
 	}
 }
 
-// TestPanic: a mistake in an answer is an error page, and the server goes on.
+// TestPanic checks that a panic in a handler results in an error page that does not show the panic's text.
 func TestPanic(t *testing.T) {
 	s := serve(t)
 	h := s.reach.headers(s.recovered(http.HandlerFunc(func(http.ResponseWriter, *http.Request) { panic("a mistake") })))
 	r, body := request(t, h, "GET", "/")
 	if r.StatusCode != 500 || !strings.Contains(body, "Something broke") || strings.Contains(body, "a mistake") {
-		t.Errorf("status %d, %s", r.StatusCode, body)
+		t.Errorf("got status %d and body %s, want 500 and an error page without the panic's text", r.StatusCode, body)
 	}
 }
 
-// TestListenAndServe runs the whole server on a port of its own.
+// TestListenAndServe checks that the server serves on a free port, reports a port that is in use, and shuts down.
 func TestListenAndServe(t *testing.T) {
 	s, err := New(Config{Addr: "127.0.0.1:0"})
 	if err != nil {
@@ -226,7 +227,7 @@ func TestListenAndServe(t *testing.T) {
 	defer r.Body.Close()
 	var room struct{ Code string }
 	if err := json.NewDecoder(r.Body).Decode(&room); err != nil || room.Code != "main" {
-		t.Errorf("room %+v, %v", room, err)
+		t.Errorf("got room %+v, error %v; want the room main", room, err)
 	}
 	_, port, _ := net.SplitHostPort(strings.TrimPrefix(s.URL(), "http://"))
 	taken, err := New(Config{Addr: "127.0.0.1:" + port})
@@ -234,13 +235,13 @@ func TestListenAndServe(t *testing.T) {
 		t.Fatal(err)
 	}
 	if err := taken.Listen(); err == nil || !strings.Contains(err.Error(), "is in use") || !strings.Contains(err.Error(), "--addr") {
-		t.Errorf("a port that is taken: %v", err)
+		t.Errorf("Listen on a port in use: got error %v, want an error that suggests --addr", err)
 	}
 	if err := taken.Close(); err != nil {
 		t.Error(err)
 	}
 	stop()
 	if err := <-ended; err != nil && !errors.Is(err, http.ErrServerClosed) {
-		t.Errorf("the end: %v", err)
+		t.Errorf("Serve returned %v after shutdown, want no error", err)
 	}
 }
