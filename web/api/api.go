@@ -13,34 +13,34 @@ import (
 	"partita/web/host"
 )
 
-// Prefix is the path under which Handler answers.
+// Prefix is the URL path prefix of the API.
 const Prefix = "/api/"
 
-// handler answers from the rooms.
+// handler serves the API requests for the live rooms.
 type handler struct {
 	rooms  *host.Rooms
 	who    func(r *http.Request) room.Visitor
 	real   *Real
-	making chan struct{} // holds one for each answer that is being made
+	making chan struct{} // semaphore: one token for each response that is being built
 }
 
-// Real is a room that shows a real cluster: of that one is told what is wrong, and Kafka's own tools the
-// rest.
+// Real is a room that shows a real cluster. For such a room the API reports only problems; Kafka's own tools
+// provide all other data.
 type Real struct {
 	Code string
-	// Look tells how the cluster is. An error says why whoever asks may not see it.
+	// Look returns the state of the cluster, or an error if the sender of the request is not allowed to see it.
 	Look func(r *http.Request) (Seen, error)
 }
 
-// Seen is how a real cluster is.
+// Seen is the observed state of a real cluster.
 type Seen struct {
-	Troubles []trouble.Trouble // what is wrong, the gravest first
-	At       time.Time         // when the cluster was asked
-	Hour     any               // what happened lately, as JSON has it
+	Troubles []trouble.Trouble // current problems, the most severe first
+	At       time.Time         // time at which the cluster was queried
+	Hour     any               // events of the last hour, ready for JSON encoding
 }
 
-// Handler answers everything under Prefix; who tells whose requests they are. Without a real cluster real
-// is nil.
+// Handler returns the handler for all paths under Prefix. The function who identifies the sender of a request.
+// real is nil if the server shows no real cluster.
 func Handler(rooms *host.Rooms, who func(r *http.Request) room.Visitor, real *Real) http.Handler {
 	h := &handler{rooms, who, real, make(chan struct{}, runtime.GOMAXPROCS(0))}
 	mux := http.NewServeMux()
@@ -51,7 +51,8 @@ func Handler(rooms *host.Rooms, who func(r *http.Request) room.Visitor, real *Re
 				fail(w, &problem{http.StatusMethodNotAllowed, "this address takes " + method + ", not " + r.Method})
 				return
 			}
-			if method == http.MethodPost { // to carry it out may take its time
+			// A script can run for a long time, so run it before h.answer takes a semaphore token.
+			if method == http.MethodPost {
 				done, err := answer(r)
 				h.answer(w, r, func(*http.Request) (any, error) { return done, err })
 				return
@@ -70,8 +71,8 @@ func Handler(rooms *host.Rooms, who func(r *http.Request) room.Visitor, real *Re
 	return mux
 }
 
-// answer makes an answer and sends it. As many are made at once as there are processors, and none
-// while those that others read slowly take all memory for answers: see host.Answers.
+// answer builds a response and sends it. At most GOMAXPROCS responses are built at once. No response is built
+// while slow readers use all the memory for responses; see host.Answers.
 func (h *handler) answer(w http.ResponseWriter, r *http.Request, view func(r *http.Request) (any, error)) {
 	held := h.rooms.Answers().Of(func() { http.NewResponseController(w).SetWriteDeadline(time.Now()) })
 	defer held.Hold(0)
@@ -102,7 +103,7 @@ func (h *handler) make(r *http.Request, view func(r *http.Request) (any, error),
 	return text, err
 }
 
-// problem is an answer that is no success.
+// problem is an error with an HTTP status.
 type problem struct {
 	status int
 	text   string
@@ -110,7 +111,7 @@ type problem struct {
 
 func (p *problem) Error() string { return p.text }
 
-// fail answers with an error.
+// fail sends err as a JSON error response with the matching HTTP status.
 func fail(w http.ResponseWriter, err error) {
 	status := http.StatusInternalServerError
 	var p *problem
@@ -129,7 +130,7 @@ func fail(w http.ResponseWriter, err error) {
 	}{err.Error()}))
 }
 
-// marshal never fails: views are ours, and hold nothing that JSON cannot.
+// marshal encodes a view as JSON. It panics on an error, because all views of this package can be encoded.
 func marshal(view any) []byte {
 	text, err := json.Marshal(view)
 	if err != nil {
@@ -145,7 +146,7 @@ func send(w http.ResponseWriter, status int, text []byte) {
 	w.Write(text)
 }
 
-// find gives an open room. Asking does not make one.
+// find returns the open room that the request names. It never creates a room.
 func (h *handler) find(r *http.Request) (*host.Host, error) {
 	code, err := host.ParseCode(r.PathValue("code"))
 	if err != nil {
@@ -213,6 +214,6 @@ func (h *handler) group(r *http.Request) (any, error) {
 	return view, err
 }
 
-// rowsMost bounds one answer: the partitions that its groups' members have, and where groups stand
-// in partitions. A row takes some 200 bytes.
+// rowsMost is the maximum number of rows in one response. A row is a group member, a partition assigned to a
+// member, or a group's position in a partition. It takes about 200 bytes.
 const rowsMost = 100_000

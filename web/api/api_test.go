@@ -18,7 +18,7 @@ import (
 	"partita/web/host"
 )
 
-// serve starts rooms for one test.
+// serve starts rooms for one test and returns their API handler.
 func serve(t *testing.T) http.Handler {
 	t.Helper()
 	rooms, err := host.NewRooms(slog.New(slog.DiscardHandler))
@@ -40,7 +40,7 @@ func serve(t *testing.T) http.Handler {
 	}})
 }
 
-// ask sends one request and decodes the answer, which must be JSON with the status.
+// request sends one request, checks the status and decodes the JSON response into into.
 func request(t *testing.T, h http.Handler, method, path, body string, status int, into any) {
 	t.Helper()
 	r := httptest.NewRequest(method, path, strings.NewReader(body))
@@ -59,19 +59,19 @@ func check(t *testing.T, h http.Handler, r *http.Request, status int, into any) 
 		t.Fatalf("%s %s: status %d %s, want %d", r.Method, r.URL, w.Code, text, status)
 	}
 	if kind := w.Header().Get("Content-Type"); kind != "application/json" {
-		t.Errorf("%s %s: Content-Type %q", r.Method, r.URL, kind)
+		t.Errorf("%s %s: got Content-Type %q, want application/json", r.Method, r.URL, kind)
 	}
 	if into != nil {
 		d := json.NewDecoder(strings.NewReader(text))
 		d.DisallowUnknownFields()
 		if err := d.Decode(into); err != nil {
-			t.Fatalf("%s %s: %v in %s", r.Method, r.URL, err, text)
+			t.Fatalf("%s %s: cannot decode the response: %v\n%s", r.Method, r.URL, err, text)
 		}
 	}
 	return w.Result()
 }
 
-// refused sends a request that must fail, and gives the error's text.
+// requestError sends a request that must fail with the given status, and returns the error text.
 func refused(t *testing.T, h http.Handler, method, path, body string, status int) string {
 	t.Helper()
 	var answer struct {
@@ -79,7 +79,7 @@ func refused(t *testing.T, h http.Handler, method, path, body string, status int
 	}
 	request(t, h, method, path, body, status, &answer)
 	if answer.Error == "" {
-		t.Errorf("%s %s: an error without words", method, path)
+		t.Errorf("%s %s: the error text is empty", method, path)
 	}
 	return answer.Error
 }
@@ -95,7 +95,7 @@ func run(t *testing.T, h http.Handler, lines ...string) Script {
 	return answer
 }
 
-// TestShapes holds the names in the answers to what the README promises.
+// TestShapes checks that the JSON responses have the field names that the README documents.
 func TestShapes(t *testing.T) {
 	h := serve(t)
 	for path, want := range map[string]string{
@@ -121,7 +121,7 @@ func TestShapes(t *testing.T) {
 			}
 		}
 		if got := sorted(names); got != want {
-			t.Errorf("%s has %s\nwant %s", path, got, want)
+			t.Errorf("%s has the fields %s\nwant %s\nif the change is intended, update web/README.md and this test", path, got, want)
 		}
 	}
 	var answer map[string]map[string]map[string]any
@@ -129,7 +129,7 @@ func TestShapes(t *testing.T) {
 	partition := answer["topics"]["orders"]["partitions"].([]any)[0].(map[string]any)
 	if got, want := sorted(keys(partition)),
 		"bytes,endOffset,highWatermark,lastStableOffset,leader,leaderEpoch,logStartOffset,partition"; got != want {
-		t.Errorf("a partition has %s, want %s", got, want)
+		t.Errorf("a partition has the fields %s, want %s; if the change is intended, update web/README.md and this test", got, want)
 	}
 }
 
@@ -146,7 +146,7 @@ func TestMainRoomAtTheStart(t *testing.T) {
 	}
 	for i, p := range tabs.Partitions {
 		if p.Topic != "orders" || int(p.Partition) != i || p.Owner != nil || p.Lag != 0 || p.CommittedOffset == nil || *p.CommittedOffset != 0 {
-			t.Errorf("partition %d of group tabs is %+v", i, p)
+			t.Errorf("partition %d of group tabs is %+v, want no owner, no lag and committed offset 0", i, p)
 		}
 	}
 }
@@ -162,20 +162,20 @@ func TestScript(t *testing.T) {
 		failed bool
 	}{{1, false}, {4, false}, {5, true}, {6, false}} {
 		if r := answer.Results[i]; r.Line != want.line || (r.Error != "") != want.failed {
-			t.Errorf("result %d is %+v", i, r)
+			t.Errorf("result %d is %+v: wrong line number or wrong error state", i, r)
 		}
 	}
 	if !strings.Contains(answer.Results[3].Output, "t") {
-		t.Errorf("show topics printed %q", answer.Results[3].Output)
+		t.Errorf("show topics printed %q, want topic t in it", answer.Results[3].Output)
 	}
 	request(t, h, "POST", "/api/rooms/main/script", `{"script":"topic create u partitions=1\nshow topics"}`, 200, &answer)
 	if len(answer.Results) != 2 || answer.Failed != 0 {
-		t.Errorf("as one text: %+v", answer)
+		t.Errorf("script sent as one string: got %+v, want 2 results and no failure", answer)
 	}
 	var topics Topics
 	request(t, h, "GET", "/api/rooms/main/topics", "", 200, &topics)
 	if len(topics.Topics["t"].Partitions) != 2 || len(topics.Topics["u"].Partitions) != 1 {
-		t.Errorf("topics are %+v", topics)
+		t.Errorf("got topics %+v, want t with 2 partitions and u with 1", topics)
 	}
 }
 
@@ -201,10 +201,10 @@ func TestAddressesThatAreNone(t *testing.T) {
 		{"/api/", 404, "README"},
 	} {
 		if text := refused(t, h, "GET", c.path, "", c.status); !strings.Contains(text, c.says) {
-			t.Errorf("%s: %q does not say %q", c.path, text, c.says)
+			t.Errorf("%s: got error %q, want it to contain %q", c.path, text, c.says)
 		}
 	}
-	refused(t, h, "GET", "/api/rooms/other", "", 404) // asking did not make it
+	refused(t, h, "GET", "/api/rooms/other", "", 404) // the requests above did not create the room
 	refused(t, h, "POST", "/api/rooms/other/script", `{"lines":[]}`, 404)
 }
 
@@ -246,7 +246,7 @@ func TestBodies(t *testing.T) {
 		"too large":        {`{"script":"` + strings.Repeat("x", 1<<20) + `"}`, 413, "1 MiB"},
 	} {
 		if text := refused(t, h, "POST", "/api/rooms/main/script", c.body, c.status); !strings.Contains(text, c.says) {
-			t.Errorf("%s: %q does not say %q", name, text, c.says)
+			t.Errorf("%s: got error %q, want it to contain %q", name, text, c.says)
 		}
 	}
 	for _, kind := range []string{"", "text/plain", "application/x-www-form-urlencoded", ";"} {
@@ -256,7 +256,8 @@ func TestBodies(t *testing.T) {
 	}
 }
 
-// TestMuchAndHostile: what is too much or not meant well gets an answer, and the room goes on.
+// TestMuchAndHostile checks that oversized and malicious scripts get a response, and that the room still works
+// afterwards.
 func TestMuchAndHostile(t *testing.T) {
 	h := serve(t)
 	many := make([]string, 10_000)
@@ -264,7 +265,7 @@ func TestMuchAndHostile(t *testing.T) {
 		many[i] = "nonsense"
 	}
 	if answer := run(t, h, many...); answer.Failed != len(many) {
-		t.Errorf("%d of %d lines failed", answer.Failed, len(many))
+		t.Errorf("%d of %d invalid lines failed, want all", answer.Failed, len(many))
 	}
 	answer := run(t, h,
 		`topic create "<script>alert(1)</script>" partitions=1`,
@@ -276,14 +277,14 @@ func TestMuchAndHostile(t *testing.T) {
 	)
 	for _, i := range []int{0, 2, 4, 5, 6} {
 		if answer.Results[i].Error == "" {
-			t.Errorf("%s went well", answer.Results[i].Text)
+			t.Errorf("%s succeeded, want an error", answer.Results[i].Text)
 		}
 	}
 	if answer := run(t, h, "send t "+strings.Repeat("v", 1<<20-100)); !strings.Contains(answer.Results[0].Error, "65536 bytes") {
-		t.Errorf("a value of about 1 MiB: %.200s", answer.Results[0].Error)
+		t.Errorf("value of about 1 MiB: got error %.200s, want the limit of 65536 bytes in it", answer.Results[0].Error)
 	}
 	if answer := run(t, h, "show topics"); answer.Failed != 0 {
-		t.Errorf("afterwards: %+v", answer)
+		t.Errorf("show topics after the malicious scripts: got %+v, want no failure", answer)
 	}
 }
 

@@ -1,3 +1,3 @@
-// Package api answers scripts in JSON: what a live room holds, and script lines to run in
-// it. Names are Kafka's, in camelCase; an answer that is no success is {"error": "..."}.
+// Package api is the JSON API. It returns the state of a live room and runs script lines in the room. Field names
+// are Kafka's terms in camelCase. An error response has the form {"error": "..."}.
 package api

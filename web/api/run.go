@@ -10,7 +10,7 @@ import (
 	"partita/engine/room"
 )
 
-// run sends what has happened in a room as a file, which a playground opens.
+// run sends the recorded history of a room as a file that the playground can open.
 func (h *handler) run(w http.ResponseWriter, r *http.Request) {
 	if who := h.who(r); who.Standing == room.Participant {
 		h.rooms.Refused("rights")

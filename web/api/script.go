@@ -10,25 +10,24 @@ import (
 	"strings"
 )
 
-// bodyMost bounds a request's body, in bytes.
+// bodyMost is the maximum size of a request body, in bytes.
 const bodyMost = 1 << 20
 
-// scriptRequest is what POST …/script takes: one of the two.
+// scriptRequest is the body of POST …/script. Exactly one of its fields must be set.
 type scriptRequest struct {
 	Lines  []string `json:"lines"`
 	Script *string  `json:"script"`
 }
 
-// Script is what the lines of a script gave. Blank lines and comments give nothing.
+// Script is the response to a script request. Blank lines and comments have no result.
 type Script struct {
 	Results []Result `json:"results"`
-	Failed  int      `json:"failed"` // how many lines failed
+	Failed  int      `json:"failed"` // number of lines that failed
 }
 
-// Result is what one line gave: output or an error; both are empty when it had nothing to
-// say.
+// Result is the output or the error of one script line. Both are empty if the line succeeded without output.
 type Result struct {
-	Line   int    `json:"line"` // from 1
+	Line   int    `json:"line"` // line number, from 1
 	Text   string `json:"text"`
 	Output string `json:"output"`
 	Error  string `json:"error,omitempty"`
@@ -57,7 +56,7 @@ func (h *handler) script(r *http.Request) (any, error) {
 	return view, nil
 }
 
-// readScript gives the lines of a request, one after another.
+// readScript returns the script in the request body, with its lines separated by newlines.
 func readScript(r *http.Request) (string, error) {
 	if kind, _, err := mime.ParseMediaType(r.Header.Get("Content-Type")); err != nil || kind != "application/json" {
 		return "", &problem{http.StatusUnsupportedMediaType, "the body must be JSON, with the header Content-Type: application/json"}
@@ -90,7 +89,8 @@ func readScript(r *http.Request) (string, error) {
 	return strings.Join(request.Lines, "\n"), nil
 }
 
-// decode reads one JSON value and nothing else. Its errors are for people.
+// decode decodes exactly one JSON value and rejects unknown fields and trailing data. Its error messages are
+// written for users.
 func decode(body []byte, into any) error {
 	d := json.NewDecoder(strings.NewReader(string(body)))
 	d.DisallowUnknownFields()
@@ -114,7 +114,7 @@ func decode(body []byte, into any) error {
 	return nil
 }
 
-// article puts a or an before JSON's name of a kind of value.
+// article returns the name of a JSON type with "a" or "an" in front.
 func article(kind string) string {
 	if strings.IndexByte("aeiou", kind[0]) >= 0 {
 		return "an " + kind

@@ -10,7 +10,7 @@ import (
 	"partita/engine/sim"
 )
 
-// TestTroublesAreThePages: a program is told what is wrong in the words that stand on the page.
+// TestTroublesAreThePages checks that the API describes a cluster problem with the same text as the page.
 func TestTroublesAreThePages(t *testing.T) {
 	w := sim.New(sim.Config{Seed: 1})
 	r := &script.Runner{World: w}
@@ -28,22 +28,23 @@ advance 1s`, "\n") {
 	var f scene.Frame
 	scene.NewBuilder(w).Build(&f, scene.Viewport{Cells: 8})
 	if len(view.Troubles) != 1 || view.Troubles[0].Kind != "unread" || view.Troubles[0].Since != view.Time-1000 || view.Troubles[0].Text != sim.Plain(f.Headline.Text) {
-		t.Errorf("the JSON says %+v, and the page %q", view.Troubles, sim.Plain(f.Headline.Text))
+		t.Errorf("the API reports %+v, want one problem of kind unread with the page's text %q", view.Troubles, sim.Plain(f.Headline.Text))
 	}
 	if _, err := r.Run("advance 15s"); err != nil {
 		t.Fatal(err)
 	}
 	if view, _ := viewRoom("main", w); len(view.Troubles) != 0 {
-		t.Errorf("the others have taken over, and %+v", view.Troubles)
+		t.Errorf("got problems %+v, want none after c2 has taken over the partitions", view.Troubles)
 	}
 }
 
-// TestTroublesOfARealCluster: of a real cluster one is told what is wrong, and nothing that nobody knows.
+// TestTroublesOfARealCluster checks that the response for a real cluster has only the room code, the time, the
+// problems and the recent events.
 func TestTroublesOfARealCluster(t *testing.T) {
 	var view map[string]any
 	request(t, serve(t), "GET", "/api/rooms/cluster", "", 200, &view)
 	text, _ := json.Marshal(view)
 	if want := `{"code":"cluster","lastHour":["it went"],"time":3000,"troubles":[{"ends":"","kind":"down","since":2000,"text":"Broker 2 is down."}]}`; string(text) != want {
-		t.Errorf("%s, want %s", text, want)
+		t.Errorf("got %s, want %s", text, want)
 	}
 }

@@ -13,51 +13,52 @@ import (
 	"partita/web/class"
 )
 
-// Room is a live room.
+// Room is the JSON view of a live room.
 type Room struct {
 	Code string `json:"code"`
-	Time int64  `json:"time"` // the room's clock, Unix milliseconds
-	// Trouble says what keeps the room from going on as it should: its clock is behind, or its
-	// memory is full. Left out when nothing does.
+	Time int64  `json:"time"` // the room's clock, in Unix milliseconds
+	// Trouble says why the room does not run normally: its clock is behind, or its memory is full. It is omitted
+	// if the room runs normally.
 	Trouble string `json:"trouble,omitempty"`
-	// Troubles are what is wrong in the cluster now, the gravest first, in the words of the room's page.
+	// Troubles lists the current problems of the cluster, the most severe first, with the same text as the room's
+	// page.
 	Troubles []Trouble        `json:"troubles"`
 	Topics   map[string]Topic `json:"topics"`
 	Groups   map[string]Group `json:"groups"`
-	// Class is the lesson that everybody in the room is asked about, as who asks may see it. Left out
-	// when none is on.
+	// Class is the room's current lesson, limited to the parts that the requester is allowed to see. It is omitted
+	// if no lesson is running.
 	Class *class.View `json:"class,omitempty"`
 }
 
-// RealView is a room that shows a real cluster.
+// RealView is the JSON view of a room that shows a real cluster.
 type RealView struct {
 	Code     string    `json:"code"`
-	Time     int64     `json:"time"` // when the cluster was asked, Unix milliseconds
+	Time     int64     `json:"time"` // time of the last query, in Unix milliseconds
 	Troubles []Trouble `json:"troubles"`
-	LastHour any       `json:"lastHour"` // watch.Hour
+	LastHour any       `json:"lastHour"` // events of the last hour; see watch.Hour
 }
 
-// Trouble is something that is wrong for as long as it is listed.
+// Trouble is a current problem of the cluster. It is listed until it ends.
 type Trouble struct {
-	Kind  string `json:"kind"`  // see trouble.Kind: "unread"
-	Since int64  `json:"since"` // Unix milliseconds
-	Text  string `json:"text"`  // who suffers, and why
-	Ends  string `json:"ends"`  // what would end it
+	Kind  string `json:"kind"`  // name of a trouble.Kind, such as "unread"
+	Since int64  `json:"since"` // start of the problem, in Unix milliseconds
+	Text  string `json:"text"`  // the effect of the problem and its cause
+	Ends  string `json:"ends"`  // how the problem can be resolved
 }
 
-// Topics is a room's topics by name, internal ones among them.
+// Topics holds a room's topics by name, including the internal topics.
 type Topics struct {
 	Topics map[string]Topic `json:"topics"`
 }
 
-// Topic is one topic.
+// Topic is the JSON view of a topic.
 type Topic struct {
 	Name       string      `json:"name"`
 	Internal   bool        `json:"internal"`
 	Partitions []Partition `json:"partitions"`
 }
 
-// Partition is one partition of a topic, by its number.
+// Partition is the JSON view of one partition of a topic.
 type Partition struct {
 	Partition        int32 `json:"partition"`
 	Leader           int32 `json:"leader"` // broker id
@@ -69,9 +70,11 @@ type Partition struct {
 	Bytes            int64 `json:"bytes"`
 }
 
-// Group is one consumer group. Partitions lists every partition that has an owner or a
-// committed offset, by topic and partition. Names that clients choose are as people see them
-// (sim.Name): very long ones are clipped, and the address of a group takes them so.
+// Group is the JSON view of a consumer group. Partitions lists every partition that has an owner or a committed
+// offset, sorted by topic and partition.
+//
+// Names chosen by clients appear in their display form (sim.Name), so very long names are shortened. The URL of a
+// group accepts the shortened name.
 type Group struct {
 	Name         string     `json:"name"`
 	State        string     `json:"state"`
@@ -81,12 +84,12 @@ type Group struct {
 	Leader       *string    `json:"leader"` // member id of the group leader
 	Members      []Member   `json:"members"`
 	Partitions   []Standing `json:"partitions"`
-	// Cut says that the room has too much for one answer, so that members and partitions are left
-	// out here: the group's own address has them.
+	// Cut is true if Members and Partitions were left empty because the response would be too large. The group's
+	// own URL returns them.
 	Cut bool `json:"cut,omitempty"`
 }
 
-// Member is one member of a group, in the order in which they joined.
+// Member is one member of a group. Members are listed in the order in which they joined.
 type Member struct {
 	ID         string           `json:"id"`
 	ClientID   string           `json:"clientId"`
@@ -101,17 +104,17 @@ type TopicPartition struct {
 	Partition int32  `json:"partition"`
 }
 
-// Standing is where a group stands in one partition.
+// Standing is a group's position in one partition: its committed offset, its lag and the owning member.
 type Standing struct {
 	TopicPartition
-	CommittedOffset *int64  `json:"committedOffset"` // null: nothing is committed
-	EndOffset       int64   `json:"endOffset"`       // that consumers are told: the high watermark
+	CommittedOffset *int64  `json:"committedOffset"` // null if no offset is committed
+	EndOffset       int64   `json:"endOffset"`       // the high watermark, which consumers see as the end
 	Lag             int64   `json:"lag"`             // see engine.PartitionView.Lag
-	Owner           *string `json:"owner"`           // member id; null: nobody
+	Owner           *string `json:"owner"`           // member id; null if the partition is not assigned
 }
 
-// viewRoom shows a room, with its groups as long as they take no more than rowsMost rows. What has
-// more than that many groups is not shown as a whole.
+// viewRoom returns the JSON view of a room. Groups include their members and partitions until rowsMost rows are
+// used. whole is false if the room has more than rowsMost groups.
 func viewRoom(code string, w *sim.World) (view Room, whole bool) {
 	e := w.Engine()
 	view = Room{Code: code, Time: int64(w.Now()), Troubles: viewTroubles(trouble.Of(w)), Topics: viewTopics(e), Groups: map[string]Group{}}
@@ -150,9 +153,10 @@ func viewTopics(e *engine.Engine) map[string]Topic {
 	return topics
 }
 
-// viewGroup shows a group as kafka-consumer-groups --describe would: in a rebalance members
-// still have what they had before, and a classic group has no assignor. Its rows are taken from left:
-// without enough of them it is cut.
+// viewGroup returns a group as kafka-consumer-groups --describe shows it. During a rebalance, members still have
+// their previous assignment, and a classic group has no assignor.
+//
+// It subtracts the group's rows from *left. If too few rows are left, it returns a view with Cut set.
 func viewGroup(w *sim.World, g engine.GroupView, left *int) Group {
 	view := briefGroup(w, g)
 	owners := map[TopicPartition]string{}
@@ -186,7 +190,7 @@ func cut(w *sim.World, g engine.GroupView) Group {
 	return view
 }
 
-// briefGroup shows a group without its members and partitions.
+// briefGroup returns the view of a group without its members and partitions.
 func briefGroup(w *sim.World, g engine.GroupView) Group {
 	view := Group{
 		Name: sim.Name(g.Name), State: g.State.String(), Generation: g.Generation, ProtocolType: sim.Name(g.ProtocolType),
@@ -201,8 +205,8 @@ func briefGroup(w *sim.World, g engine.GroupView) Group {
 	return view
 }
 
-// standings lists the partitions that have an owner or a committed offset. Those of
-// topics that are gone are left out.
+// standings returns the group's position in each partition that has an owner or a committed offset. It skips
+// partitions of deleted topics.
 func standings(e *engine.Engine, g protocol.GroupID, owners map[TopicPartition]string) []Standing {
 	committed := map[TopicPartition]int64{}
 	for _, o := range e.Offsets(g, nil) {
@@ -233,7 +237,7 @@ func standings(e *engine.Engine, g protocol.GroupID, owners map[TopicPartition]s
 	return list
 }
 
-// optional gives a name, and null for none.
+// optional returns a pointer to the display form of name, or nil (JSON null) if name is empty.
 func optional(name string) *string {
 	if name == "" {
 		return nil

@@ -8,8 +8,8 @@ import (
 	"partita/engine/sim"
 )
 
-// TestGroupInTrouble: a group is shown as Kafka's tools would show it. Its lag ends at the high
-// watermark, and in a rebalance members still have what they had.
+// TestGroupInTrouble checks that a group's view matches Kafka's tools. Lag is measured up to the high watermark,
+// and members keep their previous assignment during a rebalance.
 func TestGroupInTrouble(t *testing.T) {
 	w := sim.New(sim.Config{})
 	r := &script.Runner{World: w}
@@ -40,7 +40,8 @@ expect group billing state=PreparingRebalance`, "\n") {
 	}
 }
 
-// TestTooMuchToTell: groups are told of as long as there are rows left, and then by their names.
+// TestTooMuchToTell checks that a group is returned without members and partitions when the row limit is too
+// small.
 func TestTooMuchToTell(t *testing.T) {
 	w := sim.New(sim.Config{Seed: 1, Start: 0})
 	r := &script.Runner{World: w}
@@ -50,10 +51,11 @@ func TestTooMuchToTell(t *testing.T) {
 		}
 	}
 	g, _ := w.Engine().Group("billing")
-	for left, cut := range map[int]bool{0: true, 7: true, 16: true, 17: false, rowsMost: false} { // its member, what that has, and where the group stands
+	// The group needs 17 rows: 1 member, 8 assigned partitions and 8 positions.
+	for left, cut := range map[int]bool{0: true, 7: true, 16: true, 17: false, rowsMost: false} {
 		view := viewGroup(w, g, &left)
 		if view.Cut != cut || cut != (len(view.Members) == 0) || cut != (left < 0) || view.Name != "billing" {
-			t.Errorf("%+v, %d rows are left", view, left)
+			t.Errorf("got %+v with %d rows left, want Cut and no members exactly when the limit is below 17", view, left)
 		}
 	}
 }
