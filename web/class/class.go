@@ -1,10 +1,10 @@
-// Package class is a lesson that a class goes through together, in a live room: a situation, a
-// question, everybody's vote, and then it happens. The lesson has a world of its own (stage.go); the
-// room's goes on beside it and is as it was when the lesson is over.
+// Package class runs a lesson for a whole class in a live room. The class sees a situation, votes on a question,
+// and then watches the outcome. The lesson has its own world (stage.go). The room's world keeps running, and the
+// lesson does not change it.
 //
-// A Class is one state machine. The wall, the phones, the presenter's remote and the room's JSON all
-// draw from its View, so they cannot say different things. It keeps no clock and no lock: its owner
-// (web/host) says what time it is, who asks, and whether they may.
+// A Class is a single state machine. The projector, the phones, the presenter's remote control and the JSON API
+// all use its View, so they always agree. A Class has no clock and no lock. Its owner (web/host) passes the time,
+// identifies the users and checks their permissions.
 package class
 
 import (
@@ -16,65 +16,65 @@ import (
 	"partita/engine/sim"
 )
 
-// Phase is where a question stands.
+// Phase is the current step of a question.
 type Phase uint8
 
-// The phases, in their order. Talk, Again and Repair may be left out.
+// The phases, in order. Talk, Again and Repair can be skipped.
 const (
-	Situation Phase = iota // one sees where it begins
-	Vote                   // everybody for themselves
-	Talk                   // to a neighbour: no votes are taken
-	Again                  // they vote again
-	Happens                // it happens on the stage
-	Call                   // or a night on call, until the service is well again (night.go)
-	Seen                   // the right answer is marked by what happened
-	Repair                 // everybody tries to put it right (repair.go)
+	Situation Phase = iota // the stage shows the starting situation
+	Vote                   // each participant votes alone
+	Talk                   // participants discuss with a neighbour; votes are not accepted
+	Again                  // participants vote a second time
+	Happens                // the stage plays the outcome
+	Call                   // an on-call exercise runs until the service recovers (night.go)
+	Seen                   // the answer that matches the outcome is marked as right
+	Repair                 // each participant tries to fix the problem (repair.go)
 )
 
 var phases = [...]string{"situation", "vote", "talk", "again", "happens", "call", "seen", "repair"}
 
-// String is the phase's name in JSON.
+// String returns the name of the phase as used in JSON.
 func (p Phase) String() string { return phases[p] }
 
-// votersMost bounds the people whose votes are counted for one question.
+// votersMost is the maximum number of voters for one question.
 const votersMost = 5000
 
-// Class is one list of questions on its way.
+// Class is the state of a class that works through a list of questions.
 type Class struct {
 	questions []*Question
-	at        int // the question that is on
+	at        int // index of the current question
 	phase     Phase
-	step      int // counts phases: who wants the next one says which was on
-	news      int // counts what happens by itself, for who tells others of it
+	step      int // number of phase changes; commands and votes name it, so stale ones are ignored
+	news      int // change counter that tells the owner when to send updates
 	over      bool
 
-	shown  bool           // the votes, to everybody
-	first  map[string]int // answers by voter, from 1, before they talked
-	again  map[string]int // and after
+	shown  bool           // whether all users can see the vote counts
+	first  map[string]int // each voter's answer (from 1) before the discussion
+	again  map[string]int // each voter's answer (from 1) after the discussion
 	talked bool
-	right  int // the answer that holds, from 1; 0: it did not happen yet, or none does
+	right  int // the right answer, from 1; 0 before the outcome, or if no answer is right
 	marks  []mark
 
-	repaired []solved       // the quickest first
-	claims   int            // so far
-	tries    map[string]int // by voter
+	repaired []solved       // participants that fixed the problem, the fastest first
+	claims   int            // number of solutions submitted for this question
+	tries    map[string]int // number of solutions submitted by each voter
 
-	seats int // people who could vote: those that are there, and those that did
+	seats int // number of possible voters: present now, or already voted
 
 	stage *stage
-	night *OnCall // nil: it is a lesson
+	night *OnCall // state of the on-call exercise; nil for a lesson
 }
 
-// mark is how a question went.
+// mark holds the result of a question: the number of votes and the number of right votes.
 type mark struct{ Voted, Right int }
 
-// New begins with the first of some questions.
+// New returns a class that starts with the first question.
 func New(now protocol.Time, questions []*Question) (*Class, error) {
 	c := &Class{questions: questions, marks: make([]mark, len(questions))}
 	return c, c.begin(now, 0)
 }
 
-// begin turns to a question.
+// beginQuestion resets the votes and starts the question with index at.
 func (c *Class) begin(now protocol.Time, at int) (err error) {
 	c.at, c.shown, c.talked, c.right = at, false, false, 0
 	c.first, c.again = map[string]int{}, map[string]int{}
@@ -98,17 +98,19 @@ func (c *Class) turn(to Phase) {
 
 func (c *Class) question() *Question { return c.questions[c.at] }
 
-// Over tells whether there is nothing left to ask.
+// Over reports whether the class has ended.
 func (c *Class) Over() bool { return c.over }
 
-// ErrOrder is what one can tell a class, and ErrNone what one can tell a room in which none is on.
+// ErrOrder is the error for an invalid class command, and lists the valid commands. ErrNone is the error for a
+// class command in a room without a running lesson.
 var (
 	ErrOrder = sim.Refusal(sim.Say("say class next, see, show, hide, slowly, repair or close; and at any time class hold, pick, look, free or restart"))
 	ErrNone  = sim.Refusal(sim.Say("no lesson is on in this room: class open all begins the course, and class list says what there is"))
 )
 
-// Order carries out what a presenter says: next, see, show, hide, slowly, repair or close. After next and see may
-// stand the step that is on: if another screen was quicker, nothing is left to do.
+// Order runs a presenter's command: next, wait, see, show, hide, slowly, repair or close. A step number can follow
+// the command. If that step is no longer current, Order does nothing, because another presenter's screen was
+// faster.
 func (c *Class) Order(now protocol.Time, order string) error {
 	words := strings.Fields(order)
 	if len(words) == 0 || len(words) > 2 {
@@ -151,7 +153,7 @@ func (c *Class) Order(now protocol.Time, order string) error {
 	return nil
 }
 
-// next goes on to the phase that comes after this one.
+// next moves to the next phase, or to the next question after the last phase.
 func (c *Class) next(now protocol.Time) error {
 	switch c.phase {
 	case Situation:
@@ -180,16 +182,16 @@ func (c *Class) next(now protocol.Time) error {
 	return nil
 }
 
-// happen lets the stage show what was asked about. No vote is taken from now on.
+// playOutcome starts playing the outcome of the question on the stage. No more votes are accepted.
 func (c *Class) happen(now protocol.Time) error {
-	c.stage.finish() // the situation, if nobody waited for its end
+	c.stage.finish() // skip the rest of the situation if it is still playing
 	c.shown = false
 	c.turn(Happens)
 	c.stage.play(c.question().happens, seenMs)
 	return nil
 }
 
-// replay shows it once more from where it began, at half the pace. What is right is known by now.
+// replay plays the outcome again, more slowly. The right answer is already marked and does not change.
 func (c *Class) replay(now protocol.Time) (err error) {
 	if c.night != nil {
 		c.relive()
@@ -202,7 +204,7 @@ func (c *Class) replay(now protocol.Time) (err error) {
 	return nil
 }
 
-// mark finds the answer that holds now that it has happened.
+// markAnswer finds the right answer after the outcome has played, and records how many votes were right.
 func (c *Class) mark() {
 	c.right = c.stage.holds(c.question().conditions)
 	c.turn(Seen)
@@ -213,7 +215,7 @@ func (c *Class) mark() {
 	}
 }
 
-// Advance lets time pass on the stage, up to now and for so much work; true says that more is to do.
+// Advance runs the stage up to now, within the work budget. It reports whether more work is pending.
 func (c *Class) Advance(now protocol.Time, budget int) (more bool) {
 	if c.phase == Call {
 		return c.watch(now, budget)
@@ -225,11 +227,12 @@ func (c *Class) Advance(now protocol.Time, budget int) (more bool) {
 	return more
 }
 
-// News counts what there is to tell: it changes when something has happened by itself.
+// ChangeCount returns a counter that increases when the phase or the on-call exercise changes. The owner uses it
+// to detect changes that no command caused.
 func (c *Class) News() int { return c.news }
 
-// Vote takes a person's answer, from 1, to the question at a step; a later one counts instead. What
-// comes when no votes are taken, or is for another question, or is no answer, changes nothing.
+// Vote records a person's answer (from 1) and reports whether it was accepted. A later vote replaces an earlier
+// vote. A vote is ignored outside the voting phases, for another step, or for an answer that does not exist.
 func (c *Class) Vote(person string, step, answer int) (taken bool) {
 	votes := c.first
 	if c.phase == Again {
@@ -245,7 +248,7 @@ func (c *Class) Vote(person string, step, answer int) (taken bool) {
 	return true
 }
 
-// votes are the answers that count: who has not voted again stays with the first one.
+// votes returns each voter's latest answer. The first answer counts for a voter that did not vote again.
 func (c *Class) votes() map[string]int {
 	if len(c.again) == 0 {
 		return c.first
@@ -256,7 +259,7 @@ func (c *Class) votes() map[string]int {
 	return all
 }
 
-// tally counts votes by answer.
+// tally returns the number of votes for each answer.
 func (c *Class) tally(votes map[string]int) []int {
 	counts := make([]int, len(c.question().conditions))
 	for _, answer := range votes {
@@ -265,7 +268,8 @@ func (c *Class) tally(votes map[string]int) []int {
 	return counts
 }
 
-// Sit says who has a seat in the room now; one may be named twice.
+// CountSeats updates the number of possible voters. here lists the people that have a seat now, and can contain
+// duplicates.
 func (c *Class) Sit(here []string) {
 	votes := c.votes()
 	c.seats = len(votes)
@@ -278,7 +282,8 @@ func (c *Class) Sit(here []string) {
 	}
 }
 
-// round has the votes of the round that is on; when it is over, all that count.
+// round returns the second round's votes during Talk and Again. In all other phases it returns each voter's latest
+// answer.
 func (c *Class) round() map[string]int {
 	if c.phase == Talk || c.phase == Again {
 		return c.again

@@ -12,7 +12,7 @@ import (
 	"partita/engine/room"
 )
 
-// classroom is a class whose clock a test moves.
+// classroom is a Class with a clock that the test controls.
 type classroom struct {
 	t *testing.T
 	*Class
@@ -39,12 +39,12 @@ func (c *classroom) say(order string) {
 	}
 }
 
-// watch lets the stage play to its end, as somebody would see it.
+// playToEnd advances the clock in steps of 20 ms until the stage stops playing. It returns the elapsed time.
 func (c *classroom) watch() (took protocol.Time) {
 	c.t.Helper()
 	for ; c.stage.plays(); took += 20 {
 		if took > 60_000 {
-			c.t.Fatal("nobody waits for so long")
+			c.t.Fatal("the stage still plays after 60 s")
 		}
 		c.now += 20
 		c.Advance(c.now, 0)
@@ -55,7 +55,7 @@ func (c *classroom) watch() (took protocol.Time) {
 func (c *classroom) is(phase Phase) {
 	c.t.Helper()
 	if c.phase != phase {
-		c.t.Fatalf("the class is at %q, not %q", c.phase, phase)
+		c.t.Fatalf("the class is in phase %q, want %q", c.phase, phase)
 	}
 }
 
@@ -68,24 +68,25 @@ func seat(name string) *room.Guest {
 	return &room.Guest{Visitor: room.Visitor{Standing: room.Participant}, Seat: name, Person: name}
 }
 
-// TestQuestion: a class votes, talks, votes again, and what happens says who was right.
+// TestQuestion checks one whole question: the class votes, discusses and votes again, and the outcome determines
+// the right answer.
 func TestQuestion(t *testing.T) {
 	c := open(t, "at-least-once")
 	c.is(Situation)
 	if took := c.watch(); took == 0 {
-		t.Error("nobody could see how it begins")
+		t.Error("the situation took no time to play, so users cannot watch it")
 	}
 	c.say("next")
 	c.is(Vote)
 	for i, answer := range []int{1, 1, 2, 3, 3, 3} {
 		if !c.Vote(fmt.Sprint("seat ", i), c.step, answer) {
-			t.Fatal("a vote was not taken")
+			t.Fatal("a valid vote was rejected")
 		}
 	}
-	c.Vote("seat 0", c.step, 3) // she has changed her mind
+	c.Vote("seat 0", c.step, 3) // replaces the earlier vote of seat 0
 	c.Sit([]string{"seat 0", "seat 1", "seat 9", "seat 9"})
 	if v := c.View(presenter); v.Voted != 6 || v.Seats != 7 || !slices.Equal(v.Votes, []int{1, 1, 4}) {
-		t.Errorf("%d of %d, %v", v.Voted, v.Seats, v.Votes)
+		t.Errorf("got %d of %d voted with counts %v, want 6 of 7 with [1 1 4]", v.Voted, v.Seats, v.Votes)
 	}
 	c.say("next")
 	c.is(Talk)
@@ -94,33 +95,34 @@ func TestQuestion(t *testing.T) {
 	c.Vote("seat 0", c.step, 2)
 	c.Vote("seat 3", c.step, 2)
 	if v := c.View(viewer); v.Voted != 2 || v.Votes != nil {
-		t.Errorf("%d have voted again, and the votes are %v", v.Voted, v.Votes)
+		t.Errorf("a viewer sees %d second votes and the counts %v, want 2 and no counts", v.Voted, v.Votes)
 	}
 	c.say("next")
 	c.is(Happens)
 	if v := c.View(presenter); v.Right != 0 {
-		t.Error("the answer is known before it fell")
+		t.Error("the view has the right answer before the outcome has played")
 	}
 	c.watch()
 	c.is(Seen)
 	if v := c.View(viewer); v.Right != 2 || !slices.Equal(v.Votes, []int{1, 3, 2}) || !slices.Equal(v.Before, []int{1, 1, 4}) {
-		t.Errorf("answer %d is right; votes %v, before %v", v.Right, v.Votes, v.Before)
+		t.Errorf("got right answer %d, votes %v, first votes %v; want 2, [1 3 2], [1 1 4]", v.Right, v.Votes, v.Before)
 	}
 	if v := c.View(seat("seat 3")); v.Mine != 2 {
-		t.Error("a seat lost its answer:", v.Mine)
+		t.Error("seat 3 should see its answer 2, got", v.Mine)
 	}
 	was := c.stage
 	c.say("slowly")
 	if c.watch(); c.stage == was || c.phase != Seen || c.right != 2 {
-		t.Error("it is not the same a second time")
+		t.Error("slowly should replay on a new stage and keep the phase and the right answer")
 	}
 	c.say("next")
 	if !c.Over() {
-		t.Error("the list does not end")
+		t.Error("the class is not over after the last question")
 	}
 }
 
-// TestLessons: each lesson of the course marks the answer that its own check finds right, in each language.
+// TestLessons checks that every lesson of the course has a right answer in a class, and complete texts in every
+// language.
 func TestLessons(t *testing.T) {
 	t.Parallel()
 	c := open(t, "all")
@@ -128,21 +130,21 @@ func TestLessons(t *testing.T) {
 		name := c.question().name
 		c.say("next")
 		c.say("see")
-		c.say("next") // nobody waits
+		c.say("next") // skip to the end of the outcome
 		if c.is(Seen); c.right == 0 {
 			t.Errorf("%s: no answer is right", name)
 		}
 		for l, text := range c.question().seen {
 			if text.Learned == "" || text.Asked == "" || len(text.Answers) != len(c.question().conditions) {
-				t.Errorf("%s in %s: %+v", name, l, text)
+				t.Errorf("%s in %s: a text or an answer is missing in %+v; complete the lesson's file for that language", name, l, text)
 			}
 		}
 		c.say("next")
 	}
 }
 
-// TestSecret: until it has happened, nothing that anybody but the presenter gets tells how people voted, and
-// nothing at all which answer is right: two lessons whose right answers differ look the same.
+// TestSecret checks the views before the outcome has played. Only the presenter's view has the vote counts, and no
+// view reveals the right answer.
 func TestSecret(t *testing.T) {
 	c := open(t, "at-least-once")
 	question := c.question()
@@ -155,11 +157,11 @@ func TestSecret(t *testing.T) {
 			text := string(v.Packet(true))
 			for _, secret := range append(slices.Concat(question.conditions...), question.seen["en"].Learned, question.seen["ko"].Seen, question.name, "expect") {
 				if secret := strings.Trim(string(must(json.Marshal(secret))), `"`); strings.Contains(text, secret) {
-					t.Errorf("%s: a %s reads %q", phase, who, secret)
+					t.Errorf("phase %s: the %s's view contains %q, which reveals the answer", phase, who, secret)
 				}
 			}
 			if v.Right != 0 || who != "presenter" && (v.Votes != nil || v.List != nil || v.Presents) {
-				t.Errorf("%s: a %s sees %s", phase, who, text)
+				t.Errorf("phase %s: the %s's view has the right answer or presenter-only data: %s", phase, who, text)
 			}
 		}
 		if phase != Happens {
@@ -175,17 +177,17 @@ func must(text []byte, err error) []byte {
 	return text
 }
 
-// TestWreckers: votes that are late, for another question or for no answer count nothing, and two remotes
-// that press at once go on by one step.
+// TestWreckers checks that late votes, votes for another question and votes for an invalid answer are ignored. It
+// also checks that the class advances only one step when two remote controls send next at once.
 func TestWreckers(t *testing.T) {
 	c := open(t, "at-least-once next-offset at-least-once")
 	if len(c.questions) != 2 {
-		t.Fatal("a lesson comes twice")
+		t.Fatal("want 2 questions: a lesson that is named twice must be asked once")
 	}
 	refused := func(why, seat string, step, answer int) {
 		t.Helper()
 		if c.Vote(seat, step, answer) {
-			t.Error("a vote was taken", why)
+			t.Error("an invalid vote was accepted:", why)
 		}
 	}
 	refused("before it was asked", "a", c.step, 1)
@@ -200,15 +202,15 @@ func TestWreckers(t *testing.T) {
 		c.Vote(fmt.Sprint(i), asked, 1)
 	}
 	if n := len(c.first); n != votersMost {
-		t.Errorf("%d votes are kept", n)
+		t.Errorf("got %d stored votes, want votersMost", n)
 	}
 	c.say(fmt.Sprint("next ", asked))
-	c.say(fmt.Sprint("next ", asked)) // the other remote
+	c.say(fmt.Sprint("next ", asked)) // a second remote control sends the same command
 	c.is(Talk)
 	refused("while they talk", "a", c.step, 1)
 	c.say("see")
 	refused("when it happens", "a", c.step, 1)
-	c.say("slowly") // not now
+	c.say("slowly") // ignored before the phase Seen
 	c.is(Happens)
 	c.say("next")
 	refused("when it has happened", "a", c.step, 2)
@@ -217,17 +219,18 @@ func TestWreckers(t *testing.T) {
 	refused("for the question before", "a", asked, 1)
 	for _, order := range []string{"", "dance", "next one", "next 1 2", "show votes please"} {
 		if err := c.Order(c.now, order); err == nil {
-			t.Errorf("%q was carried out", order)
+			t.Errorf("invalid command %q was accepted", order)
 		}
 	}
 	for _, wanted := range []string{"", "no-such-lesson", "../secret", "at-least-once nope"} {
 		if _, err := Questions(lesson.Built(), wanted); err == nil {
-			t.Errorf("%q opens", wanted)
+			t.Errorf("Questions(%q) succeeded, want an error", wanted)
 		}
 	}
 }
 
-// TestChosen: a list may be all of the course, a part of it in any language, or some lessons.
+// TestChosen checks that questions can be selected with "all", with the title of a course part in any language, or
+// with lesson names.
 func TestChosen(t *testing.T) {
 	course, err := lesson.Load(lesson.Built(), "ko")
 	if err != nil {
@@ -236,7 +239,7 @@ func TestChosen(t *testing.T) {
 	lessons, nights := course.Lessons(), course.Nights()
 	for wanted, most := range map[string]int{"all": len(lessons), "on call": len(nights), "one-order copies": 2, "brokers": 9, "브로커": 9, "copies acks-one": 2} {
 		if all, err := Questions(lesson.Built(), wanted); err != nil || len(all) != most {
-			t.Errorf("%s: %d questions, %v", wanted, len(all), err)
+			t.Errorf("selection %s: got %d questions, error %v; if the course changed, update the count in this test", wanted, len(all), err)
 		}
 	}
 	list, err := List(lesson.Built(), "ko")

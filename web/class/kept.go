@@ -10,26 +10,27 @@ import (
 	"partita/engine/protocol"
 )
 
-// Kept is a lesson as the pages of presenters keep it. A server writes nothing down: when it starts again,
-// such a page brings the lesson back, with all votes. Nobody can be told from it.
+// Snapshot is the state of a class, as stored by the presenters' pages. The server stores nothing on disk, so
+// after a restart such a page restores the lesson with all votes. Votes are keyed by a hash that does not identify
+// the voter.
 type Kept struct {
-	ID string        `json:"id"` // of this lesson, and no other
-	At protocol.Time `json:"at"` // when it was told
+	ID string        `json:"id"` // unique id of this run of the lesson
+	At protocol.Time `json:"at"` // time at which the snapshot was sent
 
 	Lessons  []string       `json:"lessons"`
-	Question int            `json:"question"` // from 0
+	Question int            `json:"question"` // index of the current question, from 0
 	Phase    Phase          `json:"phase"`
 	Step     int            `json:"step"`
 	Shown    bool           `json:"shown,omitempty"`
 	Talked   bool           `json:"talked,omitempty"`
-	First    map[string]int `json:"first,omitempty"` // by voter
+	First    map[string]int `json:"first,omitempty"` // answers of the first round, by voter
 	Again    map[string]int `json:"again,omitempty"`
 	Marks    []mark         `json:"marks"`
 	Repaired []solved       `json:"repaired,omitempty"`
 }
 
-// voter stands for a person where votes are counted (room.Guest.Person). What a browser or a tab is known by is
-// its own secret, and from this nobody finds it.
+// voter returns the key under which a person's votes are stored: a hash of room.Guest.Person. That value is the
+// secret of a browser or a tab, and the hash does not reveal it.
 func voter(person string) string {
 	if person == "" {
 		return ""
@@ -38,7 +39,8 @@ func voter(person string) string {
 	return base64.RawURLEncoding.EncodeToString(sum[:12])
 }
 
-// Keep gives what brings the class back. It shares its votes until the next change.
+// Snapshot returns the state that Restore needs. The result shares its maps and slices with c, so it is valid only
+// until c changes.
 func (c *Class) Keep() *Kept {
 	k := &Kept{Question: c.at, Phase: c.phase, Step: c.step, Shown: c.shown, Talked: c.talked, First: c.first, Again: c.again, Marks: c.marks, Repaired: c.repaired}
 	for _, q := range c.questions {
@@ -47,13 +49,13 @@ func (c *Class) Keep() *Kept {
 	return k
 }
 
-// Questions reads the lessons anew.
+// Questions loads the snapshot's lessons from folder.
 func (k *Kept) Questions(folder fs.FS) ([]*Question, error) {
 	return Questions(folder, strings.Join(k.Lessons, " "))
 }
 
-// Back makes a class of what was kept. What had happened has happened, without
-// being played again, and what was happening begins once more.
+// Restore creates a class from a snapshot. Completed phases are applied at once, without animation. A phase that
+// was still playing starts again.
 func Back(now protocol.Time, questions []*Question, k *Kept) (c *Class, err error) {
 	if len(questions) != len(k.Marks) || k.Question < 0 || k.Question >= len(questions) || k.Phase > Repair || k.Step < 1 {
 		return nil, ErrOrder
@@ -62,7 +64,7 @@ func Back(now protocol.Time, questions []*Question, k *Kept) (c *Class, err erro
 	if err = c.begin(now, k.Question); err != nil {
 		return nil, err
 	}
-	if c.night != nil { // its cluster is gone, and somebody is called again
+	if c.night != nil { // the exercise's cluster is not saved, so the exercise restarts
 		c.step, c.marks = k.Step, k.Marks
 		return c, nil
 	}
@@ -84,7 +86,8 @@ func Back(now protocol.Time, questions []*Question, k *Kept) (c *Class, err erro
 	return c, nil
 }
 
-// add takes the votes that the class does not know yet: no seat is counted twice.
+// addVotes adds the snapshot's votes of voters that have no vote in that round yet, so that no voter is counted
+// twice.
 func (c *Class) add(k *Kept) {
 	for _, round := range []struct{ from, to map[string]int }{{k.First, c.first}, {k.Again, c.again}} {
 		for voter, answer := range round.from {
@@ -95,8 +98,8 @@ func (c *Class) add(k *Kept) {
 	}
 }
 
-// Join adds what another page has kept of the same lesson, which has missed less or more; true if that is
-// further than the class is.
+// Merge adds the votes and solutions of another page's snapshot of the same lesson, if it is at the same step. It
+// reports whether the snapshot is at a later step than the class.
 func (c *Class) Join(k *Kept) (further bool) {
 	if k.Step == c.step {
 		c.add(k)
@@ -107,7 +110,8 @@ func (c *Class) Join(k *Kept) (further bool) {
 	return k.Step > c.step
 }
 
-// solve notes who has put it right, in the order in which they said so.
+// addSolver records a participant that fixed the problem. The list is sorted by order of submission and has each
+// participant only once.
 func (c *Class) solve(one solved) {
 	if slices.ContainsFunc(c.repaired, func(s solved) bool { return s.Voter == one.Voter }) {
 		return

@@ -13,52 +13,54 @@ import (
 	"partita/web/markdown"
 )
 
-// A night on call that a room plays together: everybody sees who complains, the figures, and what was typed.
-// Presenters type. The night goes on by the wall clock until the engine says that the service is well again;
-// then everybody sees the cluster.
+// This file runs a night (an on-call exercise) for a whole room. All users see the complaint, the metrics and the
+// typed lines. Only presenters type. The night runs in real time until the engine reports that the service has
+// recovered. Then all users see the cluster.
 
 const (
-	// beginAtOnce is how much of a night's start is played when it is opened; the rest goes on while people
-	// read who complains.
+	// beginAtOnce is the work budget for a night's start script when the night is opened. The rest of the script
+	// runs while users read the complaint.
 	beginAtOnce = 1
-	// typedMost is how many lines are remembered with what came of them, and toldMost the bytes of that.
+	// typedMost is the number of typed lines that are kept. toldMost is the maximum size of one line's output, in
+	// bytes.
 	typedMost, toldMost = 12, 4 << 10
-	// waitMs is how long "wait" lets go by.
+	// waitMs is the time that the command "wait" fast-forwards.
 	waitMs = protocol.Time(5 * 60_000)
-	// helpFor is how long one sees whether what the night says to do helps.
+	// helpFor is the line that runs after the built-in solution, so that the solution has time to take effect.
 	helpFor = "advance 20m"
 )
 
-// OnCall is how a night stands, as a View tells it. Times are milliseconds of the night's own clock.
+// OnCall is the state of a night in a View. Times are in milliseconds on the night's own clock.
 type OnCall struct {
-	Since protocol.Time `json:"since"`           // somebody was called then; -1: nobody is yet
-	Left  int           `json:"left,omitempty"`  // hints that nobody has opened
-	Typed []Typed       `json:"typed,omitempty"` // the newest last
-	Tried int           `json:"tried,omitempty"` // lines that did something
-	Shown bool          `json:"shown,omitempty"` // somebody let the night say how it is repaired
+	Since protocol.Time `json:"since"`           // time of the alert; -1 before the alert
+	Left  int           `json:"left,omitempty"`  // number of hints that are not open yet
+	Typed []Typed       `json:"typed,omitempty"` // recently typed lines, the newest last
+	Tried int           `json:"tried,omitempty"` // number of successful lines that were not read-only
+	Shown bool          `json:"shown,omitempty"` // whether the built-in solution was requested
 
-	// These say how it went, once the service is well again.
+	// Took, Lost and Twice are set when the service has recovered. They are the time to recovery, the number of
+	// lost or skipped records, and the number of duplicates.
 	Took  protocol.Time `json:"took,omitempty"`
 	Lost  int64         `json:"lost,omitempty"`
 	Twice int64         `json:"twice,omitempty"`
 
 	was    sim.Totals
-	passes protocol.Time // until then time goes by faster; 0: it does not
-	shows  []string      // lines that are still to be typed
+	passes protocol.Time // end of the current fast-forward, or 0
+	shows  []string      // lines of the built-in solution that have not run yet
 }
 
-// Typed is a line and what came of it.
+// Typed is a line that was typed during a night, with its result.
 type Typed struct {
 	By     string `json:"by,omitempty"`
 	Line   string `json:"line"`
-	Told   string `json:"told,omitempty"` // a phrase
+	Told   string `json:"told,omitempty"` // output or error of the line, as a translatable phrase
 	Failed bool   `json:"failed,omitempty"`
 }
 
-// ErrNight is said to who types where no night is on.
+// ErrNight is the error for a line that is typed while no night is running.
 var ErrNight = sim.Refusal(sim.Say("nobody is on call now: class do is for a night that the room plays together"))
 
-// readNight gives a night in all languages; nil when it is a lesson.
+// readNight loads a night in all languages. It returns nil if name is an ordinary lesson.
 func readNight(folder fs.FS, name string) (*Question, error) {
 	q := &Question{name: name, texts: map[lang.Lang]*Text{}, seen: map[lang.Lang]*Text{}, titles: map[lang.Lang]string{}}
 	for _, l := range lang.All() {
@@ -80,7 +82,7 @@ func readNight(folder fs.FS, name string) (*Question, error) {
 	return q, nil
 }
 
-// ring begins a night.
+// beginNight starts the current question, which is a night.
 func (c *Class) ring(now protocol.Time) (err error) {
 	c.night = &OnCall{Since: -1, Left: len(c.question().night.Hints)}
 	c.turn(Call)
@@ -88,7 +90,8 @@ func (c *Class) ring(now protocol.Time) (err error) {
 	return err
 }
 
-// watch lets a night go on. It is over when the service is well again.
+// advanceNight runs the night up to now, and ends it when the service has recovered. It reports whether more work
+// is pending.
 func (c *Class) watch(now protocol.Time, budget int) (more bool) {
 	n, r := c.night, c.stage.room
 	c.stage.now = max(c.stage.now, now)
@@ -96,7 +99,7 @@ func (c *Class) watch(now protocol.Time, budget int) (more bool) {
 	w := r.World()
 	switch {
 	case r.Failed() != nil:
-		if n.Typed == nil { // an author's fault, which lesson check names, too
+		if n.Typed == nil { // the start script has an error; lesson check also reports it
 			c.note(Typed{Told: script.Told(r.Failed()), Failed: true})
 		}
 		return false
@@ -123,7 +126,7 @@ func (c *Class) watch(now protocol.Time, budget int) (more bool) {
 	return more
 }
 
-// repair ends a night that is repaired.
+// finishNight records the results of a night and pauses its world, after the service has recovered.
 func (c *Class) repair() {
 	n, w := c.night, c.stage.room.World()
 	is := w.Totals()
@@ -133,7 +136,7 @@ func (c *Class) repair() {
 	c.turn(Seen)
 }
 
-// Type runs a presenter's line in the night that is on, before everybody's eyes.
+// Type runs a presenter's line in the current night, and shows the line and its result to the room.
 func (c *Class) Type(by, line string) error {
 	if c.phase != Call || c.night.Since < 0 {
 		return ErrNight
@@ -152,7 +155,8 @@ func (c *Class) Type(by, line string) error {
 	return nil
 }
 
-// note remembers a line.
+// addTyped appends a line to the night's history. It truncates long output and keeps only the last typedMost
+// lines.
 func (c *Class) note(t Typed) {
 	if len(t.Told) > toldMost {
 		t.Told = sim.Plain(t.Told)
@@ -163,14 +167,14 @@ func (c *Class) note(t Typed) {
 	c.night.Typed = append(typed[max(0, len(typed)-typedMost+1):len(typed):len(typed)], t)
 }
 
-// pass lets time go by so that one sees it.
+// fastForward plays the next ms of the night at a speed that users can follow.
 func (c *Class) pass(ms protocol.Time) {
 	r := c.stage.room
 	c.night.passes = r.World().Now().Plus(ms)
 	r.Script(c.stage.now, "speed "+strconv.FormatFloat(float64(paceOf(int64(ms), seenMs))/1000, 'f', -1, 64)+"\nplay for "+strconv.FormatInt(int64(ms), 10)+"ms")
 }
 
-// help opens a hint; after the last one the night shows how it is repaired.
+// nextHint opens the next hint. After the last hint, it queues the lines of the built-in solution.
 func (c *Class) help() {
 	n := c.night
 	if n.Since < 0 {
@@ -186,7 +190,7 @@ func (c *Class) help() {
 	}
 }
 
-// relive shows a night once more, from when somebody was called until it was repaired.
+// replayNight plays the night again, from the alert to the recovery.
 func (c *Class) relive() {
 	r, n := c.stage.room, c.night
 	r.Script(c.stage.now, "pause\nseek "+strconv.FormatInt(int64(n.Since), 10)+"ms")

@@ -8,7 +8,7 @@ import (
 	"partita/engine/protocol"
 )
 
-// called opens a night and waits until somebody is called.
+// openNight opens a night and runs it until the alert.
 func called(t *testing.T, name string) *classroom {
 	t.Helper()
 	c := open(t, name)
@@ -24,7 +24,7 @@ func called(t *testing.T, name string) *classroom {
 	return nil
 }
 
-// until lets the night go on until it is repaired.
+// untilRecovered runs the night until the service has recovered. It fails the test after most milliseconds.
 func (c *classroom) until(most protocol.Time) {
 	c.t.Helper()
 	for end := c.now + most; c.phase == Call && c.now < end; {
@@ -34,7 +34,8 @@ func (c *classroom) until(most protocol.Time) {
 	c.is(Seen)
 }
 
-// TestNight: presenters repair a service before everybody's eyes, and it happens once more.
+// TestNight checks that a presenter can repair the service with typed lines that viewers see, and that the night
+// can be replayed.
 func TestNight(t *testing.T) {
 	t.Parallel()
 	c := called(t, "nobody-can-order")
@@ -42,7 +43,7 @@ func TestNight(t *testing.T) {
 		t.Errorf("%+v", v.Night)
 	}
 	if v := c.View(seat("a")); v.Night.Typed != nil || v.Votes != nil {
-		t.Error("a phone gets what it does not show")
+		t.Error("a seat's view has typed lines or vote counts, which a phone does not show")
 	}
 	for _, line := range []string{"broker start 101", "broker disk-free 101", "show brokers", "broker start 101"} {
 		if err := c.Type("Ines", line); err != nil {
@@ -59,24 +60,24 @@ func TestNight(t *testing.T) {
 		t.Errorf("%+v", n)
 	}
 	if err := c.Type("Ines", "broker stop 101"); err != ErrNight {
-		t.Error("after the night one may still type:", err)
+		t.Error("Type after the end of the night should return ErrNight, got", err)
 	}
-	c.say("repair") // that is for lessons
+	c.say("repair") // ignored: only lessons have a repair phase
 	c.is(Seen)
 	c.say("slowly")
 	if now := c.World().Now(); now != c.night.Since {
-		t.Errorf("it is shown from %d on, and somebody was called at %d", now, c.night.Since)
+		t.Errorf("the replay starts at %d, want the time of the alert, %d", now, c.night.Since)
 	}
 	if took := c.watch(); took == 0 || c.World().Now() < c.night.Since.Plus(c.night.Took) || strings.Contains(c.View(viewer).Texts["en"].Title, "<p>") {
-		t.Error("one cannot see it once more:", took)
+		t.Error("the replay did not reach the recovery, or the title contains <p>; replay time in ms:", took)
 	}
 	c.say("next")
 	if !c.Over() {
-		t.Error("the night does not end")
+		t.Error("the class is not over after its only night")
 	}
 }
 
-// TestNightAgain: a night that is lost with its server begins anew.
+// TestNightAgain checks that a night starts from the beginning when it is restored after a server restart.
 func TestNightAgain(t *testing.T) {
 	t.Parallel()
 	c := called(t, "nobody-can-order")
@@ -89,11 +90,12 @@ func TestNightAgain(t *testing.T) {
 	}
 	back, err := Back(0, questions, kept)
 	if err != nil || back.phase != Call || back.night.Since >= 0 || back.hints() != 0 || back.step != c.step {
-		t.Fatalf("%+v, %v", back, err)
+		t.Fatalf("got restored class %+v, error %v; want the same step, before the alert and without open hints", back, err)
 	}
 }
 
-// TestHelp: the hints of each night of the course come one by one, and then it shows how it is repaired.
+// TestHelp checks for every night of the course that the hints open one by one, and that the built-in solution
+// then repairs the service.
 func TestHelp(t *testing.T) {
 	t.Parallel()
 	course, err := lesson.Load(lesson.Built(), "")
@@ -108,7 +110,7 @@ func TestHelp(t *testing.T) {
 				was := c.Text()
 				c.say("next")
 				if v := c.View(viewer); len(v.Texts["ko"].Hints) != i+1 || c.Text() == was {
-					t.Errorf("%d hints are open, not %d", len(v.Texts["ko"].Hints), i+1)
+					t.Errorf("got %d open hints, want %d and a changed TextKey", len(v.Texts["ko"].Hints), i+1)
 				}
 			}
 			c.say("next")

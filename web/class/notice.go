@@ -6,32 +6,33 @@ import (
 	"partita/engine/sim"
 )
 
-// Notice is what a presenter wants everybody to attend to, with a lesson or without one.
+// Notice is a presenter's request for the attention of all users. It works with or without a running lesson.
 type Notice struct {
 	Kind string `json:"kind"`
-	// What is the name of who was picked, or the thing that is pointed at, in the words of a line: "member tabs Zoe".
+	// What is the name of the picked participant, or the object to look at in script syntax, such as "member tabs
+	// Zoe".
 	What  string `json:"what,omitempty"`
-	Yours bool   `json:"yours,omitempty"` // a seat's: it was picked
-	Seat  string `json:"-"`               // of who was picked
+	Yours bool   `json:"yours,omitempty"` // true in the copy for the picked seat
+	Seat  string `json:"-"`               // seat of the picked participant
 }
 
 // Kinds of notices.
 const (
-	Hold = "hold" // everybody looks at the presenter; participants change nothing
-	Pick = "pick" // one of them is asked
-	Look = "look" // all pages show a thing; each has a way out
+	Hold = "hold" // participants look at the presenter and cannot change anything
+	Pick = "pick" // one participant is picked to answer
+	Look = "look" // all pages show one object; each user can dismiss it
 )
 
-// Held is why a participant's lines are not run while a presenter holds the room.
+// ErrHeld is the error for a participant's script lines while a presenter has put the room on hold.
 var Held = sim.Refusal(sim.Say("the presenter holds the room for a moment: try again when it goes on. Any presenter can let it go on"))
 
-// ErrNobody is said where nobody can be picked.
+// ErrNobody is the error for picking a participant in a room without seats.
 var ErrNobody = sim.Refusal(sim.Say("nobody has taken a seat yet"))
 
-// things are what one can point at, by their first words.
+// things lists the kinds of objects that a presenter can point at.
 var things = []string{"topic", "partition", "group", "member", "broker"}
 
-// LookAt makes a notice of the words that name a thing, as in "member tabs Zoe".
+// LookAt returns a Look notice for an object that is named in script syntax, such as "member tabs Zoe".
 func LookAt(thing string) (*Notice, error) {
 	kind, name, _ := strings.Cut(thing, " ")
 	for _, known := range things {

@@ -13,32 +13,33 @@ import (
 	"partita/web/markdown"
 )
 
-// Question is one lesson, as a class is asked it.
+// Question is a lesson or a night, prepared for use in a class.
 type Question struct {
 	name       string
 	lesson     *lesson.Lesson
-	night      *lesson.Night // instead of a lesson
-	start      []string      // lines of script, up to where it is asked
-	happens    []string      // that run when everybody has voted
+	night      *lesson.Night // set instead of lesson for an on-call exercise
+	start      []string      // script lines that set up the situation
+	happens    []string      // script lines that run after the vote
 	conditions [][]string
-	texts      map[lang.Lang]*Text // before it has happened
-	seen       map[lang.Lang]*Text // and after
+	texts      map[lang.Lang]*Text // texts shown before the outcome
+	seen       map[lang.Lang]*Text // texts shown after the outcome
 	titles     map[lang.Lang]string
 }
 
-// Text is what is read of a question, in one language: HTML, without an answer key.
+// Text holds the HTML texts of a question in one language. It does not mark the right answer.
 type Text struct {
-	Title   string   `json:"title"` // by which it is listed
-	Told    string   `json:"told"`  // the situation
+	Title   string   `json:"title"` // title in the list of questions
+	Told    string   `json:"told"`  // description of the situation
 	Asked   string   `json:"asked"` // the question itself
 	Answers []string `json:"answers"`
-	Learned string   `json:"learned,omitempty"` // these three when it has happened
+	Learned string   `json:"learned,omitempty"` // Learned, Seen and Task are set only after the outcome
 	Seen    string   `json:"seen,omitempty"`
-	Task    string   `json:"task,omitempty"`  // what there is to put right
-	Hints   []string `json:"hints,omitempty"` // of a night on call: those that are open
+	Task    string   `json:"task,omitempty"`  // the problem to fix in the repair phase
+	Hints   []string `json:"hints,omitempty"` // the open hints of a night
 }
 
-// Questions reads lessons of a folder by what a presenter asks for: all, the title of a part, or names.
+// Questions loads the lessons that wanted selects from folder. wanted is "all", the title of a course part, or
+// lesson names separated by spaces.
 func Questions(folder fs.FS, wanted string) ([]*Question, error) {
 	names, err := chosen(folder, wanted)
 	if err != nil {
@@ -58,7 +59,7 @@ func Questions(folder fs.FS, wanted string) ([]*Question, error) {
 	return all, nil
 }
 
-// chosen gives the names of lessons.
+// lessonNames returns the names of the lessons and nights that wanted selects.
 func chosen(folder fs.FS, wanted string) (names []string, err error) {
 	for _, l := range lang.All() {
 		course, err := lesson.Load(folder, string(l))
@@ -92,7 +93,7 @@ func chosen(folder fs.FS, wanted string) (names []string, err error) {
 	return names, nil
 }
 
-// read gives one lesson in all languages.
+// read loads one lesson in all languages.
 func read(folder fs.FS, name string) (*Question, error) {
 	q := &Question{name: name, texts: map[lang.Lang]*Text{}, seen: map[lang.Lang]*Text{}, titles: map[lang.Lang]string{}}
 	for _, l := range lang.All() {
@@ -117,7 +118,7 @@ func read(folder fs.FS, name string) (*Question, error) {
 			text.Answers = append(text.Answers, markdown.Inline(o.Says))
 		}
 		after := text
-		seen, _, _ = strings.Cut(seen, "\n\n") // what follows is for who sits before the cluster alone
+		seen, _, _ = strings.Cut(seen, "\n\n") // later paragraphs are for a learner who works alone
 		after.Learned, after.Seen = markdown.Inline(one.Learned), markdown.HTML(seen)
 		after.Task = markdown.Inline(task)
 		q.texts[l], q.seen[l], q.titles[l] = &text, &after, one.Question
@@ -133,8 +134,8 @@ func texts(lines []lesson.Line) []string {
 	return all
 }
 
-// List has all lessons and nights of a folder in a language: a line for each part, after a #, and one for each lesson,
-// with its name, its minutes and its question, separated by tabs.
+// List returns the table of contents of a folder's course in one language. Each part has a line that starts with
+// #. Each lesson or night has a line with its name, its minutes and its question, separated by tabs.
 func List(folder fs.FS, language string) (string, error) {
 	course, err := lesson.Load(folder, language)
 	if err != nil {

@@ -10,12 +10,12 @@ import (
 	"partita/engine/script"
 )
 
-// When it has happened, everybody may try to put it right, each in a cluster of their own (the lesson's page).
-// Who has it says so with the whole run, and the engine plays it again here: what was done counts, and not
-// what a browser says of it.
+// This file implements the repair phase. After the outcome, each participant tries to fix the problem in a private
+// cluster on the lesson's page. A page that reaches the goals submits its whole run. The server replays that run
+// to verify it, because a browser's claim cannot be trusted.
 
-// Bounds of one such proof: its text in bytes, pieces of work and memory of its world, how often somebody may
-// try, and how long goals are waited for after the last line, in virtual time.
+// Limits for verifying a submitted run: its size in bytes, the work and the memory of its world, and the attempts
+// per participant. patience is how long to wait for the goals after the last line, in virtual time.
 const (
 	proofMost              = 16 << 10
 	workMost, workAtOnce   = 2_000_000, 10_000
@@ -24,21 +24,22 @@ const (
 	patience, patienceStep = protocol.Time(5 * 60_000), protocol.Time(1000)
 )
 
-// Proof is a run with which somebody says to have reached the goals of a question.
+// Proof is a run that a participant submitted to show that it reaches the goals of a question.
 type Proof struct {
 	voter, name string
 	run         string
 	question    *Question
-	number      int // in the order in which they came
+	number      int // position in the order of submission
 }
 
-// solved is somebody who has put it right.
+// solved identifies a participant that fixed the problem.
 type solved struct {
 	Voter, Name string
 	Number      int
 }
 
-// Claim takes a run of somebody that is to be proved, nil if nobody asks for one now.
+// NewProof accepts a participant's run for verification. It returns nil outside the repair phase, for a stale
+// step, if a limit is exceeded, or if the participant has already fixed the problem.
 func (c *Class) Claim(person, name string, step int, run string) *Proof {
 	who := voter(person)
 	if c.phase != Repair || step != c.step || person == "" || len(run) > proofMost || c.tries[who] >= triesMost || len(c.tries) >= votersMost {
@@ -52,15 +53,15 @@ func (c *Class) Claim(person, name string, step int, run string) *Proof {
 	return &Proof{who, name, run, c.question(), c.claims}
 }
 
-// Proved notes a run that holds.
+// AcceptProof records a run that passed Verify, unless the class has left that repair phase.
 func (c *Class) Proved(p *Proof) {
 	if c.phase == Repair && p.question == c.question() {
 		c.solve(solved{p.voter, p.name, p.number})
 	}
 }
 
-// Holds plays the run in a world of its own, and tells whether the goals are reached. It takes up to some
-// seconds, needs nothing of the class, and calls rest every few milliseconds, for who has others to serve.
+// Verify replays the run in a new world and reports whether it reaches the goals. It can take several seconds and
+// does not access the Class. It calls rest every few milliseconds, so that the caller can yield to other work.
 func (p *Proof) Holds(rest func()) bool {
 	l := p.question.lesson
 	w := &proof{script.Alone(seed, 0), rest}
@@ -85,8 +86,8 @@ func (p *Proof) Holds(rest func()) bool {
 	return false
 }
 
-// after gives the lines of a run ("show script") that came later than a moment, at their times, but for
-// those of a trial, which is played anyway.
+// linesAfter returns the lines of run (the output of "show script") that ran after begin, with advance lines that
+// keep their timing. It omits the lines of the lesson's trial, because the caller runs the trial anyway.
 func after(run string, begin protocol.Time, trial []string) (lines []string) {
 	at, last := protocol.Time(0), begin
 	for line := range strings.SplitSeq(run, "\n") {
@@ -99,7 +100,7 @@ func after(run string, begin protocol.Time, trial []string) (lines []string) {
 		if at <= begin || line == "" || slices.Contains(trial, line) {
 			continue
 		}
-		if at > last && len(trial) == 0 { // before a trial the clock stands
+		if at > last && len(trial) == 0 { // in a lesson with a trial, the clock is paused until the trial
 			lines = append(lines, "advance "+strconv.FormatInt(int64(at-last), 10)+"ms")
 		}
 		last = at
@@ -108,7 +109,7 @@ func after(run string, begin protocol.Time, trial []string) (lines []string) {
 	return lines
 }
 
-// proof is a world that does no more than it may.
+// boundedRunner runs script lines within the limits workMost and memoryMost.
 type proof struct {
 	*script.Runner
 	rest func()
@@ -130,7 +131,7 @@ func (w *proof) run(lines []string) bool {
 	return true
 }
 
-// pass lets time pass, as long as the bounds hold.
+// advance advances the world by ms. It returns false as soon as the work or memory limit is exceeded.
 func (w *proof) pass(ms protocol.Time) bool {
 	for to := w.World.Now().Plus(ms); w.World.Now() < to; {
 		w.World.Advance(to, workAtOnce)
@@ -146,7 +147,7 @@ func (w *proof) within() bool {
 	return w.World.Worked() < workMost && w.World.Weigh(memoryMost) < memoryMost
 }
 
-// goals tells whether the first goals are reached, which are the lesson's.
+// firstGoalsReached reports whether the first n goals of the world are reached. These are the lesson's goals.
 func (w *proof) goals(n int) bool {
 	goals := w.World.Goals()
 	if len(goals) < n {
@@ -160,7 +161,7 @@ func (w *proof) goals(n int) bool {
 	return true
 }
 
-// reached tells whether the goals hold now.
+// goalsHoldNow reports whether all the goals are met in the current state.
 func (w *proof) reached(goals []lesson.Line) bool {
 	for _, goal := range goals {
 		if _, err := w.Run(lesson.Expectation(goal)); err != nil {

@@ -9,7 +9,8 @@ import (
 	"partita/engine/room"
 )
 
-// played is what a lesson's page tells of the run when its learner has run some lines.
+// runAsLearner simulates a learner who runs lines on a lesson's page. It returns the run that the page would
+// submit.
 func played(t *testing.T, l *lesson.Lesson, lines []string) string {
 	t.Helper()
 	r, err := room.New(room.Config{Seed: seed, Script: strings.Join(texts(l.Start), "\n") + "\npause\nfork forget"})
@@ -20,7 +21,7 @@ func played(t *testing.T, l *lesson.Lesson, lines []string) string {
 		t.Helper()
 		for _, result := range r.Script(0, strings.Join(lines, "\n")) {
 			if result.Error != "" {
-				t.Fatalf("%s: %s", result.Text, result.Error)
+				t.Fatalf("line %s failed: %s", result.Text, result.Error)
 			}
 			said = result.Output
 		}
@@ -39,8 +40,8 @@ func played(t *testing.T, l *lesson.Lesson, lines []string) string {
 	return do("advance 1s", "show script")
 }
 
-// TestProofs: the solution of each lesson is proved by the run that a page has of it; a run in which nothing
-// was done, and one that only says so, are not.
+// TestProofs checks for every lesson that a run with the lesson's solution passes verification, and that a run
+// without changes fails.
 func TestProofs(t *testing.T) {
 	t.Parallel()
 	all, err := Questions(lesson.Built(), "all")
@@ -53,19 +54,20 @@ func TestProofs(t *testing.T) {
 			prove := func(run string) bool { return (&Proof{run: run, question: q}).Holds(func() {}) }
 			run := played(t, q.lesson, texts(q.lesson.Solution))
 			if len(run) > proofMost {
-				t.Errorf("the run has %d bytes", len(run))
+				t.Errorf("the solution's run has %d bytes, more than proofMost: shorten the lesson or raise the limit in repair.go", len(run))
 			}
 			if !prove(run) {
-				t.Errorf("the solution does not hold:\n%s", run)
+				t.Errorf("the run with the lesson's solution fails verification:\n%s", run)
 			}
 			if prove(played(t, q.lesson, nil)) {
-				t.Error("nothing was done, and it holds")
+				t.Error("a run without any changes passes verification")
 			}
 		})
 	}
 }
 
-// TestFalseProofs: nobody wins by goals of his own or a cluster of his own, or by more work than one may ask for.
+// TestFalseProofs checks that a participant cannot win by defining other goals, by replacing the cluster or by
+// exceeding the limits.
 func TestFalseProofs(t *testing.T) {
 	t.Parallel()
 	c := open(t, "idle-consumer")
@@ -73,7 +75,7 @@ func TestFalseProofs(t *testing.T) {
 	c.say("see")
 	c.say("next")
 	if c.Claim("a", "Al", c.step, "") != nil {
-		t.Error("a run is taken before anybody asks for one")
+		t.Error("NewProof accepted a run before the repair phase")
 	}
 	c.say("repair")
 	c.is(Repair)
@@ -85,7 +87,7 @@ func TestFalseProofs(t *testing.T) {
 		"broken lines":        "advance 60s\nadvance -5ms\nadvance xms\ntopic partitions orders 4 5 6\n\x00",
 	} {
 		if p := c.Claim(why, why, c.step, run); p == nil || p.Holds(func() {}) {
-			t.Error("this is proved: ", why)
+			t.Error("want a run that is accepted and then fails verification, in the case: ", why)
 		}
 	}
 	slow, quick := c.Claim("slow", "Slow", c.step, ""), c.Claim("quick", "Quick", c.step, "")
@@ -93,12 +95,12 @@ func TestFalseProofs(t *testing.T) {
 	c.Proved(slow)
 	c.Proved(slow)
 	if v := c.View(seat("quick")); fmt.Sprint(v.Repaired) != "[Slow Quick]" || v.Place != 2 {
-		t.Errorf("the first who said so is not the first: %v", v.Repaired)
+		t.Errorf("got solvers %v, want [Slow Quick], the order of submission", v.Repaired)
 	}
 	for range 2 * triesMost {
 		c.Claim("a", "Al", c.step, "")
 	}
 	if c.Claim("a", "Al", c.step, "") != nil || c.Claim("quick", "Quick", c.step, "") != nil || c.Claim("b", "Bo", c.step, strings.Repeat(" ", proofMost+1)) != nil {
-		t.Error("somebody may try for ever")
+		t.Error("NewProof accepted a run after too many attempts, after a success, or above the size limit")
 	}
 }

@@ -10,30 +10,30 @@ import (
 	"partita/engine/sim"
 )
 
-// What a line takes to be seen, in milliseconds at most: a longer time goes by faster. Slowly is for who
-// sees it again.
+// The maximum real time for playing one script line, in milliseconds. A line that covers more time is played
+// faster. slowlyMs applies to a replay.
 const (
 	seenMs   = 8_000
 	slowlyMs = 30_000
 )
 
-// speeds are thousandths of the wall clock's.
+// speeds lists the playback speeds, in thousandths of real time.
 var speeds = [...]int64{500, 1000, 2000, 5000, 10_000, 50_000, 100_000}
 
-// seed makes a lesson's world the one that its page has.
+// seed is the seed that a lesson's page uses, so that the class sees the same world.
 const seed = 1
 
-// stage is the world of a question, and the lines that it plays so that one sees them.
+// stage holds the world of a question and plays script lines in it at a speed that users can follow.
 type stage struct {
 	room  *room.Room
 	lines []string
-	until protocol.Time // of its world: then the next line comes
-	ms    int64         // that one line may take
+	until protocol.Time // world time at which the next line runs
+	ms    int64         // maximum real time for one line, in milliseconds
 	now   protocol.Time
 }
 
-// newStage makes a world in which some lines have run; its clock stands. With a patience they go on to run
-// as it is advanced, after so much work.
+// newStage returns a paused stage in which lines have run. If patience is not 0, it is the work budget for this
+// call, and the remaining lines run when the room is advanced.
 func newStage(now protocol.Time, lines []string, patience int) (*stage, error) {
 	r, err := room.New(room.Config{Code: "class", Seed: seed, Start: now, Patience: patience, Script: strings.Join(lines, "\n") + "\npause\nfork forget"})
 	if err != nil {
@@ -42,16 +42,16 @@ func newStage(now protocol.Time, lines []string, patience int) (*stage, error) {
 	return &stage{room: r, now: now}, nil
 }
 
-// play begins to play lines. Those that let time pass do so before everybody's eyes.
+// play starts playing lines. Lines that advance the time are animated, each for at most ms of real time.
 func (s *stage) play(lines []string, ms int64) {
 	s.lines, s.ms = lines, ms
 	s.on()
 }
 
-// plays tells whether lines are left, or the time of one.
+// isPlaying reports whether lines are left or the current line is still playing.
 func (s *stage) plays() bool { return len(s.lines) > 0 || s.room.World().Now() < s.until }
 
-// on runs lines until one lets time pass.
+// runLines runs the pending lines up to the first line that advances the time, and starts playing that line.
 func (s *stage) on() {
 	for len(s.lines) > 0 {
 		line := s.lines[0]
@@ -72,7 +72,8 @@ func (s *stage) on() {
 	}
 }
 
-// paceOf is the slowest speed at which some time takes no longer to be seen than most, both in milliseconds.
+// paceOf returns the slowest speed that plays ms of world time within most milliseconds of real time. If no speed
+// is fast enough, it returns the fastest.
 func paceOf(ms, most int64) int64 {
 	pace := speeds[len(speeds)-1]
 	for i := len(speeds) - 1; i >= 0 && ms*1000/speeds[i] <= most; i-- {
@@ -81,7 +82,7 @@ func paceOf(ms, most int64) int64 {
 	return pace
 }
 
-// advance lets time pass up to now.
+// advance plays the stage up to now, within the work budget. It reports whether more work is pending.
 func (s *stage) advance(now protocol.Time, budget int) (more bool) {
 	s.now = max(s.now, now)
 	if !s.plays() {
@@ -96,7 +97,7 @@ func (s *stage) advance(now protocol.Time, budget int) (more bool) {
 	return false
 }
 
-// finish plays what is left at once.
+// finish runs the rest of the current line and all pending lines at once, without animation.
 func (s *stage) finish() {
 	if left := s.until - s.room.World().Now(); left > 0 {
 		s.room.Script(s.now, "pause\nadvance "+strconv.FormatInt(int64(left), 10)+"ms")
@@ -105,10 +106,12 @@ func (s *stage) finish() {
 		s.room.Script(s.now, strings.Join(s.lines, "\n"))
 		s.lines = nil
 	}
-	s.room.Script(s.now, "fork forget") // no record is somebody's own, and nobody goes back
+	// Forget the history: no record is marked as sent by a user, and users cannot rewind.
+	s.room.Script(s.now, "fork forget")
 }
 
-// holds gives the first list of conditions that hold, from 1; 0 for none.
+// rightAnswer returns the number (from 1) of the first answer whose conditions all hold, or 0 if no answer
+// matches.
 func (s *stage) holds(answers [][]string) int {
 	for i, conditions := range answers {
 		holds := true
@@ -122,10 +125,11 @@ func (s *stage) holds(answers [][]string) int {
 	return 0
 }
 
-// Room is what everybody sees while the class is on.
+// Room returns the room that all users see while the class is running.
 func (c *Class) Room() *room.Room { return c.stage.room }
 
-// Deadline is when Advance is next due, in the time of the room's owner; false when nothing moves.
+// Deadline returns the time of the next call to Advance, on the owner's clock. It returns false if nothing is
+// playing.
 func (c *Class) Deadline() (protocol.Time, bool) {
 	switch {
 	case c.phase == Call && c.night.Since < 0:
@@ -136,5 +140,5 @@ func (c *Class) Deadline() (protocol.Time, bool) {
 	return c.stage.room.Deadline()
 }
 
-// World is the question's, to look at.
+// World returns the world of the current question, for reading only.
 func (c *Class) World() *sim.World { return c.stage.room.World() }

@@ -8,57 +8,60 @@ import (
 	"partita/web/lang"
 )
 
-// View is the class as somebody may see it. Who may not know yet which answer is right finds nothing in
-// it that says so.
+// View is the state of the class as one user is allowed to see it. Before the outcome, it contains nothing that
+// reveals the right answer.
 type View struct {
 	Step      int    `json:"step"`
-	Phase     string `json:"phase"`    // empty: no lesson is on, there is only a notice
-	Question  int    `json:"question"` // from 1
+	Phase     string `json:"phase"`    // empty if no lesson is running and the view has only a notice
+	Question  int    `json:"question"` // number of the current question, from 1
 	Questions int    `json:"questions"`
-	Plays     bool   `json:"plays,omitempty"` // something happens on the stage
+	Plays     bool   `json:"plays,omitempty"` // whether the stage is playing
 
-	// Seats could vote, and Voted have; a seat is not told, since that changes with every vote.
+	// Seats is the number of possible voters, and Voted is the number that have voted. A seat's view omits both,
+	// because they change with every vote.
 	Seats int `json:"seats,omitempty"`
 	Voted int `json:"voted,omitempty"`
-	// Votes are counted by answer: for presenters at any time, for others once they are shown.
+	// Votes holds the number of votes for each answer. Presenters always get it, other users only after the votes
+	// are shown.
 	Votes []int `json:"votes,omitempty"`
 	Shown bool  `json:"shown,omitempty"`
-	// Before are the votes before people talked, once it has happened.
+	// Before holds the vote counts from before the discussion. It is set after the outcome.
 	Before []int `json:"before,omitempty"`
-	Right  int   `json:"right,omitempty"` // the answer that holds, from 1, once it has happened
+	Right  int   `json:"right,omitempty"` // the right answer, from 1; set after the outcome
 
-	// Lesson is the page in which one tries to put it right, and Repaired says who has, the quickest first.
+	// Lesson names the lesson page for the repair phase. Repaired lists the participants that fixed the problem,
+	// the fastest first.
 	Lesson   string   `json:"lesson,omitempty"`
 	Repaired []string `json:"repaired,omitempty"`
-	Place    int      `json:"place,omitempty"` // of a seat among them, from 1
+	Place    int      `json:"place,omitempty"` // this seat's rank among the solvers, from 1
 
-	Mine     int  `json:"mine,omitempty"`     // a seat's own answer
-	Sent     bool `json:"sent,omitempty"`     // in this round
-	Presents bool `json:"presents,omitempty"` // whoever sees it may go on
-	// List is for presenters: all questions, and how many were right.
+	Mine     int  `json:"mine,omitempty"`     // this seat's answer, from 1
+	Sent     bool `json:"sent,omitempty"`     // whether this seat has voted in the current round
+	Presents bool `json:"presents,omitempty"` // whether this user can control the class
+	// List holds all questions with their results. Only presenters get it.
 	List []Listed `json:"list,omitempty"`
 
-	Night  *OnCall             `json:"night,omitempty"` // nil: a question is on
+	Night  *OnCall             `json:"night,omitempty"` // state of the on-call exercise; nil for a lesson
 	Texts  map[lang.Lang]*Text `json:"texts,omitempty"`
 	Notice *Notice             `json:"notice,omitempty"`
 }
 
-// Listed is a question in a presenter's list.
+// Listed is one entry in the presenter's list of questions.
 type Listed struct {
 	Titles map[lang.Lang]string `json:"titles"`
-	Asked  bool                 `json:"asked,omitempty"` // it has happened
+	Asked  bool                 `json:"asked,omitempty"` // whether the outcome has been shown
 	Voted  int                  `json:"voted,omitempty"`
 	Right  int                  `json:"right,omitempty"`
 }
 
-// View shows the class to a guest.
+// View returns the state of the class as the given guest is allowed to see it.
 func (c *Class) View(who *room.Guest) *View {
 	v := &View{Step: c.step, Phase: c.phase.String(), Question: c.at + 1, Questions: len(c.questions), Plays: c.stage.plays(),
 		Right: c.right, Texts: c.texts()}
 	if c.night != nil {
 		night := *c.night
 		if v.Night = &night; who.Seat != "" {
-			night.Typed = nil // it is read on the wall
+			night.Typed = nil // participants read the typed lines on the projector
 		}
 	}
 	me := voter(who.Person)
@@ -93,15 +96,16 @@ func (c *Class) View(who *room.Guest) *View {
 	return v
 }
 
-// namedMost is how many are named who have put it right.
+// namedMost is the maximum number of names in View.Repaired.
 const namedMost = 8
 
-// Presents tells whether somebody may say what comes next.
+// CanPresent reports whether a visitor is allowed to control the class.
 func Presents(who *room.Visitor) bool {
 	return who.Standing == room.Owner || who.Standing == room.Presenter
 }
 
-// Packet is the view as a session gets it. Texts are left out when it has them.
+// Packet encodes the view as a packet for a session. Pass texts=false to omit the texts if the session already has
+// them.
 func (v *View) Packet(texts bool) []byte {
 	sent := *v
 	if !texts {
@@ -109,17 +113,18 @@ func (v *View) Packet(texts bool) []byte {
 	}
 	text, err := json.Marshal(&sent)
 	if err != nil {
-		panic(err) // it is ours, and holds nothing that JSON cannot
+		panic(err) // cannot happen: every field of View can be encoded
 	}
 	return append([]byte{room.FromClass}, text...)
 }
 
 func itoa(n int) string { return strconv.Itoa(n) }
 
-// Step counts the phases so far.
+// Step returns the number of phase changes so far.
 func (c *Class) Step() int { return c.step }
 
-// Text names the texts that are shown now: the question, and whether it has happened, or how many hints are open.
+// TextKey returns a value that changes when the visible texts change. It encodes the question number, and either
+// that the outcome was shown or the number of open hints.
 func (c *Class) Text() [2]int {
 	switch {
 	case c.phase >= Seen:
@@ -130,10 +135,10 @@ func (c *Class) Text() [2]int {
 	return [2]int{c.at + 1, 0}
 }
 
-// hints is how many are open.
+// hints returns the number of open hints.
 func (c *Class) hints() int { return len(c.question().night.Hints) - c.night.Left }
 
-// texts are those that are shown now.
+// texts returns the texts that are visible in the current phase, by language.
 func (c *Class) texts() map[lang.Lang]*Text {
 	switch {
 	case c.phase >= Seen:
