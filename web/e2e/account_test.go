@@ -5,7 +5,7 @@ import (
 	"testing"
 )
 
-// again counts how often the seats processed a record that one of them had processed before.
+// countDuplicates returns how often the seats processed a record that a seat had already processed.
 func again(seats ...*tab) (n int) {
 	var l ledger
 	seen := map[[2]int64]bool{}
@@ -22,14 +22,15 @@ func again(seats ...*tab) (n int) {
 	return n
 }
 
-// TestRoomCountsWhatSeatsProcessTwice freezes one of two seats. The room's ledger must count the records that
-// the seats' own files share, and must name the frozen seat as long as it holds records.
+// TestRoomCountsWhatSeatsProcessTwice freezes one of two seats. The duplicate count in the room's ledger must
+// match the seats' own record files. The ledger must also name the frozen seat while that seat has unreported
+// records.
 func TestRoomCountsWhatSeatsProcessTwice(t *testing.T) {
 	t.Parallel()
 	s := serve(t)
 	stage, class := visit(t, s).open("/room/main"), visit(t, s)
 	const seat = "/room/main/seat?session.timeout.ms=6s&auto.commit.interval.ms=600s"
-	a, b := class.open(seat+"&process=1ms"), class.open(seat+"&process=200ms") // b lags, so it always holds records
+	a, b := class.open(seat+"&process=1ms"), class.open(seat+"&process=200ms") // b is slow, so it always has unprocessed records
 	s.untilShares(3, 3)
 	a.untilText("You own 3 of 6 partitions.")
 	b.untilText("You own 3 of 6 partitions.")
@@ -49,7 +50,7 @@ func TestRoomCountsWhatSeatsProcessTwice(t *testing.T) {
 		a.until("the other seat has caught up", `document.querySelector("partita-seat").seat.parts.every((p) => p.hw >= 0 && p.processed >= p.hw)`)
 		n := again(a, b)
 		if n == 0 {
-			t.Fatal("the seats' files share no record")
+			t.Fatal("no record was processed twice, want at least one duplicate after the freeze")
 		}
 		stage.until(fmt.Sprint("the ledger has ", n, " duplicates"), says(fmt.Sprint(n, " duplicates.")))
 	}

@@ -7,8 +7,9 @@ import (
 	"partita/web"
 )
 
-// TestRoomBeginsAgain: a server is lost in the middle of a class. The room begins as it was prepared, the tabs
-// come back with their names, and with a key of her own the presenter is one still; else she is told what to do.
+// TestRoomBeginsAgain checks a server restart during a class. The room runs its start script again, and the seats
+// reconnect with their names. With a configured key, the presenter stays a presenter. Without a key, her page
+// explains what to do.
 func TestRoomBeginsAgain(t *testing.T) {
 	t.Parallel()
 	for _, own := range []string{"", "a key that somebody chose"} {

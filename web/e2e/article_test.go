@@ -5,19 +5,20 @@ import (
 	"testing"
 )
 
-// inFigure is the document in the frame of the nth figure of a page, from 0.
+// inFigure is JavaScript that defines two helpers. inFigure(n) returns the iframe document of figure n (from 0),
+// and button(n, text) finds a button in that figure.
 const inFigure = `const inFigure = (n) => document.querySelectorAll("partita-embed")[n].querySelector("iframe").contentDocument;
 	const button = (n, text) => [...inFigure(n).querySelectorAll(".row button")].find((b) => b.textContent.trim() === text);`
 
-// presses clicks a button in a figure of ours, once it is there.
+// clickInFigure waits for a button in a same-origin figure and clicks it.
 func (b *tab) presses(figure, text string) {
 	b.t.Helper()
 	b.until("there is "+text, `(() => { `+inFigure+` return button(`+figure+`, `+quote(text)+`) })()`)
 	b.eval(nil, `(() => { `+inFigure+` button(`+figure+`, `+quote(text)+`).click() })()`)
 }
 
-// TestArticle: every figure of the article runs, on a desk and on a phone, with the buttons that its
-// text names, and after its climax the stage says what the text says: four records are read twice.
+// TestArticle checks that every figure of the article runs, on a laptop and on a phone, and has the buttons that
+// the text mentions. After the crash of b1, the figure must agree with the text that four records are read twice.
 func TestArticle(t *testing.T) {
 	t.Parallel()
 	files := exported(t)
@@ -33,7 +34,7 @@ func TestArticle(t *testing.T) {
 			return [...document.querySelectorAll("article em")].map((e) => e.textContent).filter((text) => /^(Add|Crash)/.test(text) && !named.includes(text));
 		})()`)
 		if len(missing) > 0 {
-			t.Errorf("the text speaks of buttons that are not there: %q", missing)
+			t.Errorf("the article mentions the buttons %q, but no figure has them: correct the text or add the buttons", missing)
 		}
 		b.eval(nil, `document.querySelectorAll("partita-embed")[3].scrollIntoView({ block: "center", behavior: "instant" })`)
 		b.presses("3", "Add a consumer")
@@ -53,8 +54,8 @@ func TestArticle(t *testing.T) {
 	}
 }
 
-// TestNamedButtons: a figure has the buttons that its author names and no others, an own word before a
-// line is its button's, and a line that cannot run says why.
+// TestNamedButtons checks that a figure has exactly the buttons that its author lists. A quoted text before a
+// script line becomes the button's label, and a line that fails shows its error.
 func TestNamedButtons(t *testing.T) {
 	t.Parallel()
 	b := visit(t, serve(t)).open(figure("buttons="+strings.ReplaceAll(`"Rush <b>hour</b>" producer set p1 rate=50/s; ;broker crash 101; consumer crash nobody`, " ", "%20"), share(3, 2)))

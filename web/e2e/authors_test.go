@@ -20,7 +20,7 @@ import (
 	"partita/web/page"
 )
 
-// inFolder runs a tool in the folder of a site.
+// runInFolder runs a command in dir and fails the test if the command fails.
 func inFolder(t *testing.T, dir, name string, args ...string) {
 	t.Helper()
 	cmd := exec.CommandContext(t.Context(), name, args...)
@@ -42,7 +42,7 @@ func write(t *testing.T, text string, path ...string) {
 	}
 }
 
-// files serves a folder as any web server would.
+// serveFiles starts a static file server for dir.
 func files(t *testing.T, dir string) *server {
 	t.Helper()
 	host := httptest.NewServer(http.FileServer(http.Dir(dir)))
@@ -50,7 +50,7 @@ func files(t *testing.T, dir string) *server {
 	return &server{url: host.URL}
 }
 
-// recipe is what the page about figures says for a tool, with a server's address.
+// recipe returns the embedding snippet that the recipes page shows for a tool, with the URL of s filled in.
 func recipe(t *testing.T, tool string, s *server) string {
 	t.Helper()
 	v := page.Recipes(lang.English)
@@ -59,19 +59,21 @@ func recipe(t *testing.T, tool string, s *server) string {
 			return strings.ReplaceAll(r.Code, "https://partita.example", s.url)
 		}
 	}
-	t.Fatalf("there is no recipe for %s", tool)
+	t.Fatalf("the recipes page has no recipe for %s: add it to page.Recipes", tool)
 	return ""
 }
 
-// block is a figure in Markdown.
+// block is the format of a Markdown code block that becomes a figure.
 const block = "```partita\n%s\n```\n"
 
-// ear notes what a page hears of its figures: a frame's messages, and the element's event.
+// recordFigureEvents is JavaScript that records the iframe messages and partita-solved events of a page's figures
+// in the global array heard.
 const ear = `globalThis.heard = [];
 addEventListener("message", ({ data }) => data?.partita && heard.push(data.partita));
 addEventListener("partita-solved", ({ type }) => heard.push(type));`
 
-// author opens a page that has figures of a server's, and listens to them.
+// openAuthorPage opens a page on host that embeds figures from the server partita, and records the figures'
+// events.
 func author(t *testing.T, host *server, path string, partita *server) *tab {
 	t.Helper()
 	v := visit(t, host).on(screen{1000, 700})
@@ -85,8 +87,8 @@ func author(t *testing.T, host *server, path string, partita *server) *tab {
 	return b
 }
 
-// plays reaches the goal of the figure that is seen, waits until its page hears of it, and
-// looks at the figure on paper.
+// solveFigure reaches the goal of the visible figure and waits until the page receives the event named solved.
+// Then it checks how the figure is printed.
 func (b *tab) plays(figure, solved string) {
 	b.t.Helper()
 	b.until("there is a figure", `heard.includes("ready") && partitaTest.find(`+quote(figure)+`)`)

@@ -8,21 +8,20 @@ import (
 	"testing"
 )
 
-// Rules of axe-core: those of WCAG 2.2, levels A and AA.
+// Rule sets for axe-core: all of WCAG 2.2 at levels A and AA, and colour contrast only.
 const (
 	allRules = `{type: "tag", values: ["wcag2a", "wcag2aa", "wcag21a", "wcag21aa", "wcag22aa"]}`
 	contrast = `{type: "rule", values: ["color-contrast"]}`
 )
 
-// audit runs axe-core inside the page: every rule in the light page, and contrast once more
-// in the dark one.
+// audit runs axe-core in the page. It checks all rules in light mode, and the contrast again in dark mode.
 func (b *tab) audit(when string) {
 	b.t.Helper()
 	b.auditFor(when, "light", allRules)
 	b.auditFor(when, "dark", contrast)
 }
 
-// axeCore is the script of axe-core, for a page that does not have it yet.
+// axeCore returns JavaScript that loads axe-core into a page.
 var axeCore = sync.OnceValues(func() (string, error) {
 	script, err := os.ReadFile("../ui/node_modules/axe-core/axe.min.js")
 	if err != nil {
@@ -71,18 +70,18 @@ func (b *tab) auditFor(when, scheme, rules string) {
 		for _, n := range v.Nodes[:min(4, len(v.Nodes))] {
 			places = append(places, fmt.Sprintf("%.300s\n  %s", n.HTML, strings.ReplaceAll(n.FailureSummary, "\n", "\n  ")))
 		}
-		b.t.Errorf("tab %s, %s, %s: %s: %s (%d places)\n%s", b.name, when, scheme, v.ID, v.Help, len(v.Nodes), strings.Join(places, "\n"))
+		b.t.Errorf("tab %s, %s, %s mode: accessibility rule %s is violated: %s (%d elements); fix these elements:\n%s", b.name, when, scheme, v.ID, v.Help, len(v.Nodes), strings.Join(places, "\n"))
 	}
 }
 
-// TestAccessible audits every kind of page, on a desk and on a phone, light and dark, in both
-// languages; TestStates does so with what a playground can look like.
+// TestAccessible audits the accessibility of every kind of page: on a desktop and a phone, in light and dark mode,
+// and in both languages. TestStates does the same for the states of the playground.
 func TestAccessible(t *testing.T) {
 	t.Parallel()
 	s := serve(t)
 	busy(t, s, 2)
 	for _, language := range []string{"en", "ko"} {
-		b := visit(t, s).open("/?lang=" + language) // the choice is kept
+		b := visit(t, s).open("/?lang=" + language) // a cookie keeps the language for the next pages
 		for i, p := range []struct{ path, act, ready string }{
 			{"/about", "", `partitaTest.find("h1")`},
 			{"/differences", `[...document.querySelectorAll("details")].slice(0, 4).forEach((d) => (d.open = true))`, `partitaTest.find("td")`},
@@ -92,7 +91,7 @@ func TestAccessible(t *testing.T) {
 			{"/room/..%2F", "", `partitaTest.find("main a")`},
 			{"/nowhere", "", `partitaTest.find("main a")`},
 		} {
-			if testing.Short() && (i%2 == 0) == (language == "en") { // each page in one language
+			if testing.Short() && (i%2 == 0) == (language == "en") { // with -short, audit each page in one language only
 				continue
 			}
 			b.watch.expect("the server responded with a status of 40")
@@ -112,7 +111,7 @@ func TestAccessible(t *testing.T) {
 	}
 }
 
-// TestAccessibleSeat audits a seat in use, in both languages.
+// TestAccessibleSeat audits the accessibility of a seat's page in several states, in both languages.
 func TestAccessibleSeat(t *testing.T) {
 	t.Parallel()
 	s := serve(t)

@@ -9,8 +9,9 @@ import (
 	"github.com/chromedp/chromedp"
 )
 
-// TestNobodyHangs: phones lose their network without a word, for longer than a session lasts. They come back
-// with their names, and the wall, too, which says meanwhile that it is old.
+// TestNobodyHangs silently drops all network traffic for longer than the session timeout. The projector page must
+// show that it is reconnecting. Afterwards it must be up to date again, and the phones must rejoin with their
+// names.
 func TestNobodyHangs(t *testing.T) {
 	t.Parallel()
 	s := serve(t)
@@ -40,7 +41,7 @@ func TestNobodyHangs(t *testing.T) {
 		b.front()
 		b.untilText("You own 3 of 6 partitions.")
 		if got := b.seatName(); got != name {
-			t.Errorf("%s came back as %s", name, got)
+			t.Errorf("seat %s has the name %s after reconnecting", name, got)
 		}
 	}
 	wall.front()
@@ -56,19 +57,19 @@ func TestNobodyHangs(t *testing.T) {
 	hana.do(chromedp.Reload())
 	hana.untilText("You own 3 of 6 partitions.")
 	if hana.eval(&after, key); before == "" || after != before || hana.seatName() != "Hana" {
-		t.Errorf("it had the key %q and has %q, and is called %s", before, after, hana.seatName())
+		t.Errorf("the tab's key was %q before the reload and is %q now, with the name %s; want the same key and the name Hana", before, after, hana.seatName())
 	}
 
 	t.Log("a duplicate of a tab has all that it remembers, and is another one")
 	twin := hana.follow("a duplicate", func() { hana.eval(nil, `void open(location.href)`) })
 	twin.untilText("You own 2 of 6 partitions.")
 	if name := twin.seatName(); name != "Hana 2" {
-		t.Errorf("the duplicate is called %s", name)
+		t.Errorf("the duplicated tab has the name %s, want Hana 2", name)
 	}
 	s.untilShares(2, 2, 2)
 }
 
-// air is a way to a server on which all can be lost that is under way, without an end of any connection.
+// lossyProxy is a TCP proxy that can drop all traffic without closing any connection.
 type air struct {
 	addr string
 
@@ -77,7 +78,7 @@ type air struct {
 	conns []*through
 }
 
-// through is one connection, and whether anything comes through.
+// proxyConn is one connection through a lossyProxy. While dead is set, its traffic is dropped.
 type through struct {
 	air  *air
 	near net.Conn
@@ -125,7 +126,7 @@ func throughAir(t *testing.T, to string) *air {
 	return a
 }
 
-// carry takes bytes from one end to the other, and drops them once the connection is dead.
+// forward copies bytes from one end of the connection to the other. It drops them once the connection is dead.
 func (c *through) carry(from, to net.Conn) {
 	buffer := make([]byte, 16<<10)
 	for {
@@ -145,7 +146,7 @@ func (c *through) carry(from, to net.Conn) {
 	}
 }
 
-// cut loses all from now on; connections that are open now stay as they are, and dead.
+// cut starts dropping all traffic. Open connections stay open, but never forward data again.
 func (a *air) cut() {
 	a.mu.Lock()
 	defer a.mu.Unlock()
@@ -155,7 +156,7 @@ func (a *air) cut() {
 	}
 }
 
-// bury ends the dead connections, as a phone does that knows of its new network.
+// closeDeadConns closes the dead connections, as a phone does when it detects a new network.
 func (a *air) bury() {
 	a.mu.Lock()
 	defer a.mu.Unlock()
@@ -166,7 +167,7 @@ func (a *air) bury() {
 	}
 }
 
-// mend lets new connections through.
+// resume makes the proxy forward traffic on new connections again.
 func (a *air) mend() {
 	a.mu.Lock()
 	defer a.mu.Unlock()

@@ -14,11 +14,10 @@ import (
 	"github.com/chromedp/chromedp"
 )
 
-// browsers are the names under which a Chromium may be installed.
+// browsers lists the executable names under which Chromium can be installed.
 var browsers = []string{"chromium-headless-shell", "chromium", "chromium-browser", "google-chrome"}
 
-// chromium finds the browser. A machine without one cannot run these tests, and that is a
-// failure.
+// chromium returns the path of the browser. If no browser is installed, the tests fail instead of being skipped.
 func chromium() (string, error) {
 	for _, name := range browsers {
 		if path, err := exec.LookPath(name); err == nil {
@@ -28,10 +27,11 @@ func chromium() (string, error) {
 	return "", fmt.Errorf("no Chromium is installed, and these tests need one: apt-get install chromium, or make install-browser")
 }
 
-// flags of every browser: no guessing what is visible, and no request but the page's own.
-// No name but this machine's can be looked up, so that a request to another host fails
-// even where no test sees it. And no page for suggestions under an address bar that nobody
-// sees: each window would load two, which is a second of the processor's.
+// flags are the command-line flags for every test browser. They make rendering predictable and turn off background
+// requests.
+//
+// Only localhost resolves, so a request to another host fails even if no test notices it. The address bar's
+// suggestion popups are disabled, because each window would load two of them, which costs a second of CPU time.
 var flags = map[string]any{
 	"headless":                      true,
 	"no-sandbox":                    true,
@@ -55,7 +55,7 @@ var flags = map[string]any{
 	"window-size":                   "1440,900",
 }
 
-// launch starts a browser with a profile of its own, which is gone after stop.
+// launch starts a browser with a temporary profile. stop ends the browser and deletes the profile.
 func launch() (ctx context.Context, stop func(), err error) {
 	path, err := chromium()
 	if err != nil {
@@ -75,7 +75,7 @@ func launch() (ctx context.Context, stop func(), err error) {
 	return ctx, stop, nil
 }
 
-// shared is the one browser of all tests. Visitors have separate profiles in it.
+// shared is the browser that all tests use. Each visitor has a separate profile in it.
 var shared struct {
 	once sync.Once
 	ctx  context.Context
@@ -91,17 +91,16 @@ func TestMain(m *testing.M) {
 	os.Exit(code)
 }
 
-// visitor is a person with a profile of their own: tabs share storage and nothing else
-// does.
+// visitor is a simulated user with a separate browser profile. Only the tabs of the same visitor share storage.
 type visitor struct {
 	t       testing.TB
 	server  *server
 	ctx     context.Context
 	profile cdp.BrowserContextID
-	looks   []chromedp.Action[chromedp.Void] // for each new tab, before it goes anywhere
+	looks   []chromedp.Action[chromedp.Void] // actions that run in each new tab before it navigates
 }
 
-// visit brings a new visitor to the server.
+// visit returns a new visitor of the server, in the shared browser.
 func visit(t testing.TB, s *server) *visitor {
 	t.Helper()
 	shared.once.Do(func() { shared.ctx, shared.stop, shared.err = launch() })
@@ -114,18 +113,18 @@ func visit(t testing.TB, s *server) *visitor {
 func visitIn(t testing.TB, s *server, ctx context.Context) *visitor {
 	t.Helper()
 	made, err := chromedp.CallBrowser(ctx, target.CreateBrowserContext, target.CreateBrowserContextParams{
-		ProxyServer: s.proxy, ProxyBypassList: "<-loopback>", // this machine is no exception
+		ProxyServer: s.proxy, ProxyBypassList: "<-loopback>", // use the proxy for localhost, too
 	})
 	if err != nil {
-		t.Fatal("a new profile:", err)
+		t.Fatal("creating a browser profile:", err)
 	}
-	// One without a window has nobody to ask whether a page may copy.
+	// Grant clipboard access in advance, because a headless browser cannot show a permission prompt.
 	copies := browser.SetPermissionParams{
 		BrowserContextID: made.BrowserContextID, Setting: browser.PermissionSettingGranted,
 		Permission: &browser.PermissionDescriptor{Name: "clipboard-write"},
 	}
 	if _, err := chromedp.CallBrowser(ctx, browser.SetPermission, copies); err != nil {
-		t.Fatal("letting pages copy:", err)
+		t.Fatal("granting clipboard access:", err)
 	}
 	t.Cleanup(func() {
 		params := target.DisposeBrowserContextParams{BrowserContextID: made.BrowserContextID}

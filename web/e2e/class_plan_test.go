@@ -9,8 +9,8 @@ import (
 	"partita/web"
 )
 
-// TestClassPlan goes through web/CLASS.md as a teacher would: her laptop is the wall, her phone the remote, and two
-// students have phones. Every button that the plan names is pressed, in its order.
+// TestClassPlan follows web/CLASS.md as a teacher would. Her laptop drives the projector, her phone is the remote
+// control, and two students use phones. The test presses every button that the plan names, in the same order.
 func TestClassPlan(t *testing.T) {
 	t.Parallel()
 	plan, err := os.ReadFile("../CLASS.md")
@@ -27,7 +27,7 @@ func TestClassPlan(t *testing.T) {
 	press := func(b *tab, selector, label string) {
 		t.Helper()
 		if len(named) == 0 || named[0] != label {
-			t.Fatalf("the plan says %q, and this test presses %q", named, label)
+			t.Fatalf("the remaining buttons in web/CLASS.md are %q, but the test presses %q next: update the plan or this test", named, label)
 		}
 		named = named[1:]
 		b.click(selector, label)
@@ -81,7 +81,7 @@ func TestClassPlan(t *testing.T) {
 	zoe.until("she has a cluster of her own", `document.querySelector(".repair iframe")`)
 	press(remote, "button", "Finish")
 	laptop.until("the wall has the room again", `!document.querySelector("partita-class")`)
-	if len(named) != 1 || named[0] != "Take this run home" { // TestTakenHome does that
-		t.Errorf("nobody has pressed %q", named)
+	if len(named) != 1 || named[0] != "Take this run home" { // TestTakenHome tests this last button
+		t.Errorf("the test did not press the buttons %q of web/CLASS.md: update the plan or this test", named)
 	}
 }

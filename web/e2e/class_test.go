@@ -17,7 +17,8 @@ import (
 	"partita/web/class"
 )
 
-// class is the lesson that is on in a room, as its JSON has it for whoever asks without a key; nil for none.
+// class returns the running lesson of a room, as the JSON API shows it without a presenter key. It returns nil if
+// no lesson is running.
 func (s *server) class(code string) *class.View {
 	s.t.Helper()
 	response, err := http.Get(s.url + "/api/rooms/" + code)
@@ -29,7 +30,7 @@ func (s *server) class(code string) *class.View {
 	return view.Class
 }
 
-// untilPhase waits until the room's lesson is there.
+// untilPhase waits until the room's lesson reaches the given phase.
 func (s *server) untilPhase(t *testing.T, code, phase string) {
 	t.Helper()
 	s.untilRoom(code, patience, "the class is at "+phase, func(roomView) bool {
@@ -38,9 +39,9 @@ func (s *server) untilPhase(t *testing.T, code, phase string) {
 	})
 }
 
-// TestClass: a presenter with a laptop on the projector and her phone in hand takes three students through a
-// lesson. After each step the wall, the remote, the seats and the room's JSON are at the same one. One student
-// reads Korean, one loads her page again while everybody votes, and one comes late.
+// TestClass runs a lesson with a presenter (laptop on the projector, phone as remote control) and three students.
+// After each step, the projector, the remote control, the seats and the JSON API must show the same step. One
+// student reads Korean, one reloads her page during the vote, and one joins late.
 func TestClass(t *testing.T) {
 	t.Parallel()
 	s := &server{t: t, reach: web.Reach{Hosts: []string{"kafka.school.example"}}}
@@ -104,7 +105,7 @@ func TestClass(t *testing.T) {
 	minji.untilText("레코드 여섯 개는 어떻게 될까요?")
 	minji.audit("while it is asked")
 	if v := agree("vote", "2 of 2 have voted"); v.Votes != nil {
-		t.Error("whoever asks reads the votes:", v.Votes)
+		t.Error("the JSON API shows the vote counts without a presenter key:", v.Votes)
 	}
 	late := visit(t, s).on(phone).open("/room/main/seat?name=Late")
 	seats = append(seats, late)
@@ -129,7 +130,7 @@ func TestClass(t *testing.T) {
 	agree("happens", "")
 	v := agree("seen", "2 of 3 said so. Before you talked, it was 0.")
 	if v.Right != 2 || !slices.Equal(v.Votes, []int{1, 2, 0}) {
-		t.Errorf("answer %d is right, the votes are %v", v.Right, v.Votes)
+		t.Errorf("got right answer %d and votes %v, want 2 and [1 2 0]", v.Right, v.Votes)
 	}
 	zoe.untilText("You were right.")
 	minji.untilText("2번이 맞습니다.")
@@ -144,13 +145,13 @@ func TestClass(t *testing.T) {
 		seat.until("the seat is back", `document.querySelector(".seat-bar") && !document.querySelector(".ballot")`)
 	}
 	if s.class("main") != nil {
-		t.Error("a lesson is on still")
+		t.Error("the lesson is still running after End the lesson")
 	}
 	s.untilRoom("main", patience, "the members are there", func(v roomView) bool { return len(v.Groups["tabs"].Members) == 3 })
 }
 
-// TestLessonsAndNewKeys: the server starts again with another key, so nobody is a presenter any more. Whoever opens
-// its new link in the same browser has the lesson back.
+// TestLessonsAndNewKeys restarts the server with a new key, so that the presenter loses her role. When she opens
+// the new presenter link in the same browser, the lesson must be restored.
 func TestLessonsAndNewKeys(t *testing.T) {
 	t.Parallel()
 	s := &server{t: t, reach: web.Reach{Hosts: []string{"kafka.school.example"}}}
@@ -178,8 +179,8 @@ func TestLessonsAndNewKeys(t *testing.T) {
 	laptop.until("it is asked still", `(({ phase, questions }) => phase === "vote" && questions === 2)(document.querySelector("partita-class").asked)`)
 }
 
-// TestQuestionsComeThrough: a phone gets a question, and not the script that shows it, since its network is bad.
-// It asks again until it has both.
+// TestQuestionsComeThrough blocks the download of the JavaScript that displays a question, as a bad network would.
+// The phone must retry until it can show the question.
 func TestQuestionsComeThrough(t *testing.T) {
 	t.Parallel()
 	s := serve(t)
@@ -202,14 +203,14 @@ func TestQuestionsComeThrough(t *testing.T) {
 	zoe.untilText("What happens to the six records?")
 }
 
-// TestClassRepairs: when it has happened, each student tries to put it right in a cluster of her own, and
-// everybody reads who had it first.
+// TestClassRepairs checks the repair phase of a lesson. Each student gets a private cluster, and all pages show
+// which student fixed the problem first.
 func TestClassRepairs(t *testing.T) {
 	t.Parallel()
 	s := serve(t)
 	wall := visit(t, s).on(screen{1920, 1080}).open("/room/main")
 	wall.untilMoving()
-	class := visit(t, s).on(phone).prefers("prefers-reduced-motion", "reduce") // nobody waits for what they have seen
+	class := visit(t, s).on(phone).prefers("prefers-reduced-motion", "reduce") // skip the animation of the outcome
 	zoe := class.open("/room/main/seat?name=Zoe")
 	bo := class.open("/room/main/seat?name=Bo")
 	for _, line := range []string{"class open at-least-once", "class next", "class see", "class next", "class repair"} {
@@ -231,14 +232,14 @@ func TestClassRepairs(t *testing.T) {
 	wall.untilText("Repaired by")
 	wall.picture(t, "class-repair-wall", screen{1920, 1080}, "light")
 	if v := s.class("main"); !slices.Equal(v.Repaired, []string{"Zoe"}) {
-		t.Error("it was repaired by", v.Repaired)
+		t.Error("want Zoe as the only solver, got", v.Repaired)
 	}
 	wall.click("button", "Finish")
 	bo.until("the seat is back", `document.querySelector(".seat-bar")`)
 }
 
-// TestRemote: a presenter's phone is a remote for the room: she holds it, asks somebody, lets everybody look at a
-// member, wakes and removes, and begins it anew. Each page has a way out of what she points at.
+// TestRemote checks the presenter's remote control on a phone. The presenter points at a member, puts the room on
+// hold and picks a participant. Then she freezes, thaws and removes a seat, and restarts the room.
 func TestRemote(t *testing.T) {
 	t.Parallel()
 	s := &server{t: t, reach: web.Reach{Hosts: []string{"kafka.school.example"}}}

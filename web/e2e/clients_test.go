@@ -13,19 +13,20 @@ import (
 	"github.com/twmb/franz-go/pkg/kgo"
 )
 
-// kcat is kcat as a member of the group of tabs: librdkafka, with a short session.
+// kcat starts kcat (librdkafka) as a member of the group "tabs", with a short session timeout. The returned
+// function kills it.
 func (s *server) kcat(name string) (kill func()) {
 	s.t.Helper()
 	cmd := exec.Command("kcat", "-q", "-b", s.kafka, "-G", "tabs", "-X", "client.id="+name, "-X", "session.timeout.ms=3000",
 		"-X", "heartbeat.interval.ms=500", "-X", "auto.commit.interval.ms=500", "-X", "topic.metadata.refresh.interval.ms=1000", "orders")
 	if err := cmd.Start(); err != nil {
-		s.t.Fatal("kcat (make install-clients installs it): ", err)
+		s.t.Fatal("cannot start kcat (install it with make install-clients): ", err)
 	}
 	ended := false
 	kill = func() {
 		if !ended {
 			ended = true
-			cmd.Process.Kill() // kill -9: it says goodbye to nobody
+			cmd.Process.Kill() // kill -9: kcat sends no LeaveGroup request
 			cmd.Wait()
 		}
 	}
@@ -33,7 +34,7 @@ func (s *server) kcat(name string) (kill func()) {
 	return kill
 }
 
-// franz is franz-go as a member of the group of tabs, until it is closed.
+// franz starts a franz-go consumer in the group "tabs". The returned function makes it leave the group.
 func (s *server) franz(name string) (leave func()) {
 	s.t.Helper()
 	c, err := kgo.NewClient(kgo.SeedBrokers(strings.Split(s.kafka, ",")...), kgo.ClientID(name), kgo.ConsumerGroup("tabs"), kgo.ConsumeTopics("orders"),
@@ -63,7 +64,7 @@ func (s *server) franz(name string) (leave func()) {
 	return leave
 }
 
-// send produces one record to each partition of orders, as kcat does.
+// send uses kcat to produce one record to each partition of orders.
 func (s *server) send(t *testing.T, value string) {
 	t.Helper()
 	for p := range 6 {
@@ -75,7 +76,7 @@ func (s *server) send(t *testing.T, value string) {
 	}
 }
 
-// untilCommitted waits until nobody has anything left to read.
+// untilCommitted waits until orders has the given number of records and the group "tabs" has no lag.
 func (s *server) untilCommitted(records int64) {
 	s.t.Helper()
 	s.untilRoom("main", patience, strconv.FormatInt(records, 10)+" records are committed", func(v roomView) bool {
@@ -87,7 +88,7 @@ func (s *server) untilCommitted(records int64) {
 	})
 }
 
-// untilMembers waits until the group's members are these, by name.
+// untilMembers waits until the members of the group "tabs" have exactly the given client ids.
 func (s *server) untilMembers(names ...string) {
 	s.t.Helper()
 	s.untilRoom("main", patience, "the members are "+strings.Join(names, ", "), func(v roomView) bool {
@@ -100,14 +101,15 @@ func (s *server) untilMembers(names ...string) {
 	})
 }
 
-// leads is an expression: a member of that name leads the group, as the stage has it.
+// leads returns a JavaScript expression that is true if the stage shows the named member as the leader of the
+// group "tabs".
 func leads(name string) string {
 	return `partitaTest.frame.groups.find((g) => g.name === "tabs").members.find((m) => m.leader)?.name === ` + quote(name)
 }
 
-// TestTabAndRealClients: kcat, franz-go and a browser's tab share one group: each partition
-// has one owner before and after one is killed, whoever leads the group; the stage shows
-// them all, and its presenter freezes clients and crashes brokers under them.
+// TestTabAndRealClients runs kcat, franz-go and a browser tab in one group. Each partition must have one owner
+// before and after a client is killed, with kcat or the tab as group leader. The stage must show all members. The
+// group must also recover when the presenter freezes a client or crashes a broker.
 func TestTabAndRealClients(t *testing.T) {
 	t.Parallel()
 	s := serveKafka(t, 3)
@@ -164,7 +166,7 @@ func TestTabAndRealClients(t *testing.T) {
 	s.untilShares(3, 3)
 }
 
-// coordinator is the broker that coordinates the group of tabs.
+// coordinator returns the id of the broker that coordinates the group "tabs".
 func (s *server) coordinator() string {
 	s.t.Helper()
 	c, err := kgo.NewClient(kgo.SeedBrokers(strings.Split(s.kafka, ",")...))

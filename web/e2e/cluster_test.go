@@ -17,13 +17,15 @@ import (
 	"partita/web/watch/watchtest"
 )
 
-// clusterOf shows the cluster of a server in a room of another one. Its tabs may join a group.
+// clusterOf starts a second server that shows the Kafka cluster of s as a real cluster. Its seats can join the
+// group "demo".
 func clusterOf(t *testing.T, s *server) *server {
 	t.Helper()
 	return clusterEvery(t, s, 0)
 }
 
-// clusterEvery is clusterOf, and looks so often also while nobody does.
+// clusterEvery is like clusterOf, but the server also polls the cluster at the given interval while no page is
+// open.
 func clusterEvery(t *testing.T, s *server, every time.Duration) *server {
 	t.Helper()
 	cluster, err := brokers.Dial(t.Context(), brokers.Options{Servers: strings.Split(s.kafka, ","), Timeout: patience, Only: brokers.Reading,
@@ -42,8 +44,8 @@ func clusterEvery(t *testing.T, s *server, every time.Duration) *server {
 	return other
 }
 
-// TestCluster: a real cluster is on the stage of a room where one only looks. Topics and groups are
-// found by typing, a record is told, and a tab with a seat is a member of a real group.
+// TestCluster checks the read-only room that shows a real cluster. The search finds topics and groups, the console
+// refuses changes, and a seat joins a real consumer group.
 func TestCluster(t *testing.T) {
 	t.Parallel()
 	s := serveKafka(t, 3)
@@ -92,8 +94,8 @@ func TestCluster(t *testing.T) {
 	s.untilRoom("main", patience+6*time.Second, "its coordinator gives it up", func(v roomView) bool { return len(v.Groups["demo"].Members) == 0 })
 }
 
-// TestClusterInTrouble: page, JSON and figures of a real cluster say the same of what is wrong, and for as long
-// as it is.
+// TestClusterInTrouble checks that the page, the JSON API and the metrics report the same problem of a real
+// cluster. The page must stop reporting the problem when it ends.
 func TestClusterInTrouble(t *testing.T) {
 	t.Parallel()
 	s := serveKafka(t, 3)
@@ -113,14 +115,15 @@ func TestClusterInTrouble(t *testing.T) {
 		var text string
 		b.eval(&text, `fetch(`+quote(path)+`).then((answer) => answer.text())`)
 		if !strings.Contains(text, want) {
-			t.Errorf("%s does not say %s: %.600s", path, want, text)
+			t.Errorf("the response of %s does not contain %s: %.600s", path, want, text)
 		}
 	}
 	s.script("main", "broker start 102", "broker start 103")
 	b.until("it is over", `partitaTest.frame.troubles.length === 0 && !document.querySelector(".headline p").innerText.includes("acks=all")`)
 }
 
-// TestClusterOnCall: the whole cluster is listed with the worst first, and each line leads to its group or topic.
+// TestClusterOnCall checks that the cluster overview lists the worst entries first, and that each entry links to
+// its group or topic.
 func TestClusterOnCall(t *testing.T) {
 	t.Parallel()
 	s := serveKafka(t, 3)
@@ -153,7 +156,8 @@ func TestClusterOnCall(t *testing.T) {
 	b.until("and a topic", `partitaTest.frame.topics[0]?.name === "trips"`)
 }
 
-// TestClusterAtNight: whoever opens the page is told what happened before, and each line leads to what it is about.
+// TestClusterAtNight checks that a newly opened page lists earlier events of a real cluster, and that an event
+// links to the affected broker.
 func TestClusterAtNight(t *testing.T) {
 	t.Parallel()
 	s := serveKafka(t, 3)
@@ -195,7 +199,7 @@ func TestClusterAtNight(t *testing.T) {
 	var text string
 	b.eval(&text, `fetch("/api/rooms/cluster").then((answer) => answer.text())`)
 	if !strings.Contains(text, `"lastHour":{"since":`) || !strings.Contains(text, `"text":"Deleted: topic refunds."`) {
-		t.Errorf("programs are told %s", text)
+		t.Errorf("the JSON API returned %s, want lastHour with the deletion of topic refunds", text)
 	}
 	s.script("main", "broker start 103")
 	b.until("who sees that all is well is told that it was not", `document.querySelector(".headline small")?.innerText.includes("There was trouble in the last hour")`)

@@ -19,11 +19,11 @@ import (
 	"partita/static/statictest"
 )
 
-// coldStarts is how many fresh browsers are measured.
+// coldStarts is the number of first visits that are measured, each with a new browser profile.
 const coldStarts = 7
 
-// watchPicture marks the first animation frame in which a record in flight of the first
-// picture, which the server drew, is elsewhere than in the one before.
+// watchPicture is JavaScript that sets the performance mark "picture-moves". It does so in the first animation
+// frame in which a record moves in the server-rendered picture.
 const watchPicture = `(() => {
 	let from;
 	const look = () => {
@@ -38,14 +38,16 @@ const watchPicture = `(() => {
 	requestAnimationFrame(look);
 })()`
 
-// BenchmarkColdStart measures a first visit to the playground, each with an empty profile
-// in a browser that runs already: the time from the start of the navigation to the first
-// picture, which the server drew, to the first in which a record in flight has moved, to
-// the first that the page's own script drew, and to the first of the visitor's own engine.
+// BenchmarkColdStart measures first visits, each with an empty profile in a browser that is already running. It
+// reports the time from the start of the navigation until:
+//   - picture: the server-rendered picture is painted
+//   - moving: a record first moves
+//   - script: the page's JavaScript draws its first frame
+//   - running: the engine in the browser produces its first frame
 func BenchmarkColdStart(b *testing.B) {
 	b.Run("here", func(b *testing.B) { benchmarkColdStart(b, "/", 1) })
-	b.Run("page-4x-slower", func(b *testing.B) { benchmarkColdStart(b, "/", 4) })          // its main thread: a browser slows no worker
-	b.Run("lesson", func(b *testing.B) { benchmarkColdStart(b, "/learn/next-offset", 1) }) // whose clock stands until one guesses
+	b.Run("page-4x-slower", func(b *testing.B) { benchmarkColdStart(b, "/", 4) })          // slows only the main thread, not the workers
+	b.Run("lesson", func(b *testing.B) { benchmarkColdStart(b, "/learn/next-offset", 1) }) // its clock is paused until the user answers
 }
 
 func benchmarkColdStart(b *testing.B, path string, slower float64) {
@@ -63,10 +65,10 @@ func benchmarkColdStart(b *testing.B, path string, slower float64) {
 		b.ReportMetric(list[len(list)/2], "ms-"+name+"-median")
 		b.ReportMetric(list[0], "ms-"+name+"-min")
 	}
-	b.ReportMetric(0, "ns/op") // of seven visits: it says nothing
+	b.ReportMetric(0, "ns/op") // hide ns/op: the total time of seven visits is not useful
 }
 
-// coldStart is one visit. It gives milliseconds since the start of the navigation.
+// coldStart makes one first visit and returns its timings, in milliseconds since the start of the navigation.
 func coldStart(b *testing.B, s *server, path string, slower float64) (measured map[string]float64) {
 	v := visit(b, s)
 	v.looks = append(v.looks, func(ctx context.Context, t *chromedp.Target) (chromedp.Void, error) {
@@ -98,8 +100,8 @@ func coldStart(b *testing.B, s *server, path string, slower float64) (measured m
 	return measured
 }
 
-// unwatched stops what a browser tells about a page while it loads: a visitor has no debugger, and
-// this one takes a third of the time to the first picture.
+// disableDevToolsEvents turns off the DevTools events for CSS, DOM, log and network. They cost a third of the time
+// to the first picture, and a real visitor has no debugger attached.
 func unwatched(ctx context.Context, t *chromedp.Target) (chromedp.Void, error) {
 	for _, domain := range []cdp.Command[cdp.Empty, cdp.Empty]{css.Disable, dom.Disable, log.Disable, network.Disable} {
 		if _, err := cdp.Call(ctx, t, domain, cdp.Empty{}); err != nil {
@@ -109,8 +111,8 @@ func unwatched(ctx context.Context, t *chromedp.Target) (chromedp.Void, error) {
 	return chromedp.Void{}, nil
 }
 
-// TestFirstVisitIsLight adds up what a first visit loads besides the engine: what is asked for
-// before the stage is drawn, and what comes when one first asks about something on it.
+// TestFirstVisitIsLight checks the download size of a first visit, without the engine. One budget covers the files
+// requested before the stage is drawn. The other covers the panels that load after the first click on the stage.
 func TestFirstVisitIsLight(t *testing.T) {
 	t.Parallel()
 	const shellMost, panelsMost = 60_000, 40_000
@@ -119,8 +121,8 @@ func TestFirstVisitIsLight(t *testing.T) {
 	b.until("it is told", about("c1"))
 	var loaded []struct {
 		Name string
-		Size int  // of the body, as it came
-		Late bool // asked for after the first picture
+		Size int  // size of the response body as transferred, in bytes
+		Late bool // whether the file was requested after the first frame
 	}
 	b.eval(&loaded, `(() => {
 		const drawn = performance.getEntriesByName("partita-first-frame")[0].startTime;
@@ -130,7 +132,7 @@ func TestFirstVisitIsLight(t *testing.T) {
 	shell, panels := 0, 0
 	for _, file := range loaded {
 		if strings.HasSuffix(file.Name, ".wasm") {
-			continue // cmd/bundle weighs it
+			continue // cmd/bundle checks the size of the engine
 		}
 		size := file.Size
 		if _, built, ok := strings.Cut(file.Name, static.Prefix); ok {
@@ -143,10 +145,10 @@ func TestFirstVisitIsLight(t *testing.T) {
 		}
 	}
 	if shell < 10_000 || shell > shellMost {
-		t.Errorf("the page shell takes %d bytes, want at most %d", shell, shellMost)
+		t.Errorf("the page shell has %d bytes, want between 10000 and %d: load new code on demand, or change shellMost in this test", shell, shellMost)
 	}
 	if panels < 5_000 || panels > panelsMost {
-		t.Errorf("what tells of the stage takes %d bytes, want at most %d", panels, panelsMost)
+		t.Errorf("the panels have %d bytes, want between 5000 and %d: reduce their code, or change panelsMost in this test", panels, panelsMost)
 	}
 	t.Logf("shell %d bytes, panels %d bytes", shell, panels)
 }

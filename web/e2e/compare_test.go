@@ -9,7 +9,8 @@ import (
 	"github.com/chromedp/chromedp/kb"
 )
 
-// TestCompare: two runs side by side, from the dialog and from the console, in step.
+// TestCompare checks that two runs are shown side by side and stay at the same time. It controls the comparison
+// from the dialog and from the console.
 func TestCompare(t *testing.T) {
 	t.Parallel()
 	b := playground(t)
@@ -48,12 +49,14 @@ func TestCompare(t *testing.T) {
 	b.until("the run before it is there", member("billing", "mine"))
 }
 
-// cameTo is an expression: what one of two runs has come to, "here" or "there".
+// comparedValue returns a JavaScript expression for a named result of one of the two compared runs. run is "here"
+// or "there".
 func cameTo(name, run string) string {
 	return fmt.Sprintf(`partitaTest.frame.figures.find((f) => f.name === %q).%s`, name, run)
 }
 
-// TestComparisonsKeepTheirPromise: each of the ready ones shows what its words say.
+// TestComparisonsKeepTheirPromise checks that each predefined comparison shows the difference that its description
+// promises.
 func TestComparisonsKeepTheirPromise(t *testing.T) {
 	t.Parallel()
 	const lost, twice, unread = "lost", "duplicated", "ms without a reader, over all partitions"
@@ -75,12 +78,12 @@ func TestComparisonsKeepTheirPromise(t *testing.T) {
 	}
 }
 
-// TestComparisonIsOneClickAway: from the setting that permitted what went wrong, and from any
-// setting that may be otherwise.
+// TestComparisonIsOneClickAway checks that one click starts a comparison, both from the setting that caused
+// duplicates and from the settings panel.
 func TestComparisonIsOneClickAway(t *testing.T) {
 	t.Parallel()
 	b := playground(t)
-	b.play("pause\nseek 16300ms\nconsumer crash c1\nadvance 10s") // with records that are processed, and not committed
+	b.play("pause\nseek 16300ms\nconsumer crash c1\nadvance 10s") // c1 crashes with processed but uncommitted records
 	twice := false
 	for i := 0; i < 30 && !twice; i++ {
 		b.play("advance 1s")
@@ -96,8 +99,8 @@ func TestComparisonIsOneClickAway(t *testing.T) {
 	b.until("both runs are in sight", `document.querySelector(".versus code")?.innerText === "acks=0" && !document.querySelector(".drawer")`)
 }
 
-// TestRunFiles: a run is saved as a script and opened again; a file that is no script
-// changes nothing.
+// TestRunFiles checks that a run can be saved as a script and opened again, and that an invalid file leaves the
+// current run unchanged.
 func TestRunFiles(t *testing.T) {
 	t.Parallel()
 	b := playground(t)
@@ -114,15 +117,15 @@ func TestRunFiles(t *testing.T) {
 	b.eval(&events, `saved[1].text()`)
 	b.eval(&svg, `(async () => (await saved.find((blob) => blob.type.includes("svg")).text()))()`)
 	if !strings.Contains(script, "topic create kept partitions=2") || !strings.Contains(events, "TopicCreated\t\tkept") {
-		t.Errorf("the script:\n%.300s\nthe events:\n%.300s", script, events)
+		t.Errorf("a saved file does not mention the topic kept; script:\n%.300s\nevents:\n%.300s", script, events)
 	}
 	if !strings.Contains(svg, "<foreignObject") || !strings.Contains(svg, "billing") {
-		t.Errorf("the picture: %.300s", svg)
+		t.Errorf("the saved SVG lacks <foreignObject> or the group billing: %.300s", svg)
 	}
 	var size []float64
 	b.eval(&size, `(async () => { const i = await createImageBitmap(saved.find((blob) => blob.type === "image/png")); return [i.width, i.height]; })()`)
 	if len(size) != 2 || size[0] < 800 || size[1] < 600 {
-		t.Errorf("a PNG of %v pixels", size)
+		t.Errorf("the saved PNG has %v pixels, want at least 800 by 600", size)
 	}
 	open := func(name string, bytes []byte) {
 		b.click("header button", "More")
@@ -145,7 +148,7 @@ func TestRunFiles(t *testing.T) {
 	b.until("the run is there again", `partitaTest.frame.topics.some((t) => t.name === "kept") && !partitaTest.frame.paused`)
 }
 
-// line runs a line of script in the console.
+// line types a script line into the console and waits until the console lists it as sent.
 func (b *tab) line(text string) {
 	b.t.Helper()
 	b.console()

@@ -16,7 +16,8 @@ func (b *tab) askInConsole(line string) {
 		` && desk.entries.at(-1).results)(document.querySelector("partita-console")) && `+value+` === ""`)
 }
 
-// TestLongAnswer: the console shows the beginning of a long answer, and saves all of it as a file.
+// TestLongAnswer checks that the console shows only the beginning of a long output, and can save all of it as a
+// file.
 func TestLongAnswer(t *testing.T) {
 	t.Parallel()
 	b := playground(t)
@@ -37,7 +38,7 @@ func TestLongAnswer(t *testing.T) {
 	}
 }
 
-// frameTime returns the mean time between 120 frames, in ms.
+// frameTime is a JavaScript expression for the mean duration of 120 animation frames, in ms.
 const frameTime = `(async () => {
 	for (let i = 0; i < 20; i++) await new Promise(requestAnimationFrame);
 	const start = performance.now();
@@ -45,8 +46,9 @@ const frameTime = `(async () => {
 	return (performance.now() - start) / 120;
 })()`
 
-// BenchmarkFramesByConsoleText prints the frame rate after three "show events" of runs of three lengths,
-// and the exponent of the time of a frame by the length of the text. The exponent is 0 when the text costs nothing.
+// BenchmarkFramesByConsoleText logs the frame rate after three "show events" commands, for runs of three lengths.
+// It also logs the exponent k in: frame time ~ (text length)^k. If k is 0, the amount of text does not affect the
+// frame rate.
 func BenchmarkFramesByConsoleText(b *testing.B) {
 	for b.Loop() {
 		var lastMs, lastLength float64

@@ -8,10 +8,10 @@ import (
 	"github.com/chromedp/chromedp/kb"
 )
 
-// value is what stands in the console's line.
+// value is a JavaScript expression for the text in the console's input field.
 const value = `document.querySelector(".console input").value`
 
-// TestConsoleCompletes types with the help of the completion, by keyboard alone.
+// TestConsoleCompletes checks the console's completion and command history, mostly with the keyboard.
 func TestConsoleCompletes(t *testing.T) {
 	t.Parallel()
 	b := playground(t)
@@ -86,8 +86,8 @@ func TestConsoleCompletes(t *testing.T) {
 	})()`)
 }
 
-// TestConsoleCompletesAtTheCaret: what stands before the caret decides, and what stands
-// after it stays; a long refusal is in sight at every size, and moves nothing.
+// TestConsoleCompletesAtTheCaret checks that completion uses the text before the caret and keeps the text after
+// it. It also checks that a long error message is visible at every screen size and does not resize the console.
 func TestConsoleCompletesAtTheCaret(t *testing.T) {
 	t.Parallel()
 	b := playground(t)
@@ -128,7 +128,8 @@ func TestConsoleCompletesAtTheCaret(t *testing.T) {
 	}
 }
 
-// TestSettingsByName finds a setting, changes it, is refused in Kafka's words, and resets it.
+// TestSettingsByName checks the settings panel: it searches for a setting, gets Kafka's error for an invalid
+// value, sets a valid value, and resets it.
 func TestSettingsByName(t *testing.T) {
 	t.Parallel()
 	b := playground(t)
@@ -161,7 +162,7 @@ func TestSettingsByName(t *testing.T) {
 	b.until("it fits a phone", `partitaTest.wide().extra === 0`)
 }
 
-// TestDescribeLive follows a table that one of Kafka's tools prints.
+// TestDescribeLive checks that the describe panel shows the output of a Kafka tool and keeps it up to date.
 func TestDescribeLive(t *testing.T) {
 	t.Parallel()
 	b := playground(t)
@@ -181,7 +182,7 @@ func TestDescribeLive(t *testing.T) {
 	var table string
 	b.eval(&table, `document.querySelector(".describe pre").innerText`)
 	if !strings.Contains(table, "Topic: orders") || !strings.Contains(table, "Isr: 101") {
-		t.Errorf("the table is %s", table)
+		t.Errorf("got the table %s, want Topic: orders and Isr: 101 in it", table)
 	}
 	b.until("the console is not filled by it", `!partitaTest.find(".console .sent", "kafka-topics")`)
 }

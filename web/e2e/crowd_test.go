@@ -10,7 +10,8 @@ import (
 	"github.com/chromedp/chromedp"
 )
 
-// crowd is a run of so many brokers, partitions and members; it stands still.
+// crowd returns a script that creates the given numbers of brokers, partitions and members, runs for 8 s and
+// pauses.
 func crowd(brokers, partitions, members int) string {
 	var b strings.Builder
 	fmt.Fprintf(&b, "clear\ncluster brokers=%d latency=20ms\nlink latency=100ms\n", brokers)
@@ -23,7 +24,7 @@ func crowd(brokers, partitions, members int) string {
 	return b.String()
 }
 
-// play runs lines of script in the page's room, and waits until what they did is drawn.
+// play runs script lines in the page's room and waits until their effect is drawn.
 func (b *tab) play(lines string) {
 	b.t.Helper()
 	var wrong []string
@@ -33,11 +34,11 @@ func (b *tab) play(lines string) {
 		return results.filter((r) => r.failed).map((r) => r.text);
 	})()`, quote(lines)))
 	if len(wrong) > 0 {
-		b.t.Fatalf("tab %s: %q", b.name, wrong)
+		b.t.Fatalf("tab %s: script lines failed: %q", b.name, wrong)
 	}
 }
 
-// noOverlap checks that no two texts of the stage stand on each other.
+// checkNoOverlap checks that no two texts on the page overlap.
 func (b *tab) noOverlap(what string) {
 	b.t.Helper()
 	var found []string
@@ -47,8 +48,8 @@ func (b *tab) noOverlap(what string) {
 	}
 }
 
-// TestCrowd: from one of everything to 9 brokers, 64 partitions and 50 members the stage
-// shows less and never one thing on another, at a desk and on a phone.
+// TestCrowd checks that no texts overlap on the stage, from the smallest cluster up to 9 brokers, 64 partitions
+// and 50 members. It tests screen sizes from a phone to a large desktop.
 func TestCrowd(t *testing.T) {
 	t.Parallel()
 	folder := os.Getenv("PARTITA_SCREENSHOTS")
@@ -78,9 +79,9 @@ func TestCrowd(t *testing.T) {
 	}
 }
 
-// TestCrowdComesAndGoes: many partitions are a list with one of them in full, few are tapes
-// again; a picture of either can be saved, and a stage that is taken out of the page and put
-// back goes on.
+// TestCrowdComesAndGoes checks both layouts of a topic. With many partitions the stage lists them and draws only
+// one log, and with few it draws every log. Both layouts can be saved as a picture. The stage must also keep
+// running after it is removed from the DOM and inserted again.
 func TestCrowdComesAndGoes(t *testing.T) {
 	t.Parallel()
 	b := playground(t)
@@ -93,7 +94,7 @@ func TestCrowdComesAndGoes(t *testing.T) {
 		var bytes int
 		b.eval(&bytes, `(async () => (await saved.pop().text()).match(/<img[^>]*class="tapes"[^>]*>/)[0].length)()`)
 		if bytes < least {
-			t.Errorf("%s: the tapes are %d bytes of the picture", what, bytes)
+			t.Errorf("%s: the image of the logs in the saved SVG has only %d bytes, so it is probably empty", what, bytes)
 		}
 	}
 	for range 2 {

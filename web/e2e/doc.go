@@ -1,8 +1,7 @@
-// Package e2e holds the end-to-end tests: the whole program behind a port of its own, and
-// people with real browsers in front of it. Nothing else imports it.
+// Package e2e holds the end-to-end tests. They run the whole server on a free port and use it through a real
+// browser. No other package imports it.
 //
-// Each test is a journey. It starts a server, lets visitors open tabs, and waits for what
-// must happen by asking the page or the JSON again and again until a deadline; it never
-// sleeps. A tab that logs an error, throws, breaks the content security policy, asks
-// another host for anything or has a request refused fails its test.
+// Each test starts a server and opens tabs as one or more visitors. It never sleeps: it polls the page or the JSON
+// API until a condition holds or a deadline passes. A test also fails if a tab logs an error, throws an exception,
+// violates the content security policy, sends a request to another host, or has a request refused.
 package e2e

@@ -1,8 +1,8 @@
 package e2e
 
-// What stands around the stage opens when one asks for it.
+// This file has helpers that open the console and the panels around the stage, which are closed by default.
 
-// console opens the console, unless it is open.
+// console opens the console if it is not open yet.
 func (b *tab) console() {
 	b.t.Helper()
 	var open bool
@@ -12,8 +12,8 @@ func (b *tab) console() {
 	b.until("the console is open", `document.querySelector(".console input")`)
 }
 
-// drawer opens one of the menu: ledger, settings, add, rebalances, coordinator, describe,
-// tables or sentences.
+// drawer opens a side panel from the menu: ledger, settings, add, rebalances, coordinator, describe, tables or
+// sentences.
 func (b *tab) drawer(name string) {
 	b.t.Helper()
 	b.click(".of-run button[aria-haspopup=dialog]", "")

@@ -13,13 +13,15 @@ import (
 	"github.com/chromedp/chromedp/kb"
 )
 
-// course is a page of others with a body, between its head and the script's tag.
+// course is the format of a third-party page that loads embed.js. Its arguments are the body and the URL of the
+// Partita server.
 const course = `<!doctype html><html lang="en"><meta charset="utf-8"><title>A course</title><link rel="icon" href="data:,">
 <script>globalThis.told = []; for (const name of ["ready", "error"]) addEventListener("partita-" + name, (e) => told.push([name, e.detail]));</script>
 %s<script src="%s/embed.js"></script>`
 
-// TestEmbedInMarkdown: Markdown makes a paragraph of the element, which a browser ends at <pre>: the
-// lines stand behind it then, and are found there. Another block of code is nobody's script.
+// TestEmbedInMarkdown checks a <partita-embed> element that Markdown has wrapped in <p>. The browser closes the
+// paragraph at <pre>, so the script lines end up after the element, which must find them there. An unrelated code
+// block must not be used as a script.
 func TestEmbedInMarkdown(t *testing.T) {
 	t.Parallel()
 	s := serve(t)
@@ -35,7 +37,8 @@ topic create trips partitions=2</p>
 	b.until("other code stays", `partitaTest.find("pre", "ls -l") && document.querySelectorAll("iframe").length === 1`)
 }
 
-// TestEmbedLetsSlidesTurn: after a click into a figure, the keys that turn slides still do.
+// TestEmbedLetsSlidesTurn checks that the keys for changing slides still reach the page after a click into a
+// figure.
 func TestEmbedLetsSlidesTurn(t *testing.T) {
 	t.Parallel()
 	s := serve(t)
@@ -55,7 +58,8 @@ func TestEmbedLetsSlidesTurn(t *testing.T) {
 	b.until("only PageDown is the deck's", `pressed.at(-1) === "PageDown34" && !pressed.includes("ArrowRight39")`)
 }
 
-// TestEmbedFollowsSwitches: each tool has its own switch for a dark page; figures follow at once.
+// TestEmbedFollowsSwitches checks that a figure immediately follows the dark mode switch of MkDocs Material,
+// Docusaurus and Bootstrap.
 func TestEmbedFollowsSwitches(t *testing.T) {
 	t.Parallel()
 	b := visit(t, serve(t)).on(screen{1000, 700}).open("/about")
@@ -91,8 +95,8 @@ func TestEmbedFollowsSwitches(t *testing.T) {
 	}
 }
 
-// TestEmbedOnPaper: every figure is printed as it stands there, also one that nobody has scrolled
-// to; where there was no time to draw it, a sentence says where it moves. Nobody reads script lines.
+// TestEmbedOnPaper checks that every figure is printed as a picture, even if the user never scrolled to it. A
+// figure that is not drawn yet is printed as a sentence with its URL. The script lines are never printed.
 func TestEmbedOnPaper(t *testing.T) {
 	t.Parallel()
 	s := serve(t)

@@ -22,7 +22,8 @@ import (
 	"partita/web"
 )
 
-// article is somebody else's page: a fenced block as Markdown tools write it, between links.
+// article is the format of a third-party page with a fenced code block between two links. Its arguments are the
+// script and the URL of the Partita server.
 const article = `<!doctype html><html lang="en"><meta charset="utf-8"><title>An article</title><link rel="icon" href="data:,">
 <h1>Who reads what</h1><p><a id="before" href="#">before</a></p>
 <div class="highlight"><pre><code class="language-partita">%s</code></pre></div>
@@ -30,7 +31,8 @@ const article = `<!doctype html><html lang="en"><meta charset="utf-8"><title>An 
 <script>globalThis.told = []; for (const name of ["ready", "asked", "goal", "solved", "error"]) addEventListener("partita-" + name, (e) => told.push([name, e.detail]));</script>
 <script src="%s/embed.js"></script>`
 
-// elsewhere serves one page at an address that is not the server's.
+// serveForeignPage serves page from another origin than the Partita server. header holds pairs of header names and
+// values.
 func elsewhere(t *testing.T, page string, header ...string) *server {
 	t.Helper()
 	host := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) {
@@ -44,7 +46,8 @@ func elsewhere(t *testing.T, page string, header ...string) *server {
 	return &server{url: host.URL}
 }
 
-// reader is a tab with a page from elsewhere, which asks a server of Partita's for figures.
+// openForeignPage opens page in a new tab. The page is allowed to load figures from the Partita server at the URL
+// partita.
 func reader(t *testing.T, page string, partita string, header ...string) *tab {
 	t.Helper()
 	return readerOf(t, elsewhere(t, page, header...), "/", partita)
@@ -58,8 +61,8 @@ func readerOf(t *testing.T, host *server, path, partita string) *tab {
 	return b
 }
 
-// addConsumer presses a button in the frame of a figure with two consumers: it stands behind
-// play and step.
+// addConsumer clicks the "Add a consumer" button inside a figure's iframe. It clicks by coordinates: the button
+// follows the play and step buttons.
 func (b *tab) addConsumer(figure string) {
 	b.t.Helper()
 	b.until("the figure can be reached", `partitaTest.still(partitaTest.find(`+quote(figure)+`))`)
@@ -69,11 +72,12 @@ func (b *tab) addConsumer(figure string) {
 		return [box.x + 170 * scale, box.bottom - 22 * scale];
 	})()`, quote(figure)))
 	if err := b.hands.press(at[0], at[1]); err != nil {
-		b.t.Fatalf("tab %s: %v", b.name, err)
+		b.t.Fatalf("tab %s: cannot click the figure's button: %v", b.name, err)
 	}
 }
 
-// media lets a page be as it is on a screen or in print.
+// emulateMedia returns an action that emulates a CSS media type, such as "print". An empty name ends the
+// emulation.
 func media(name string) chromedp.Action[chromedp.Void] {
 	return func(ctx context.Context, t *chromedp.Target) (chromedp.Void, error) {
 		_, err := cdp.Call(ctx, t, emulation.SetEmulatedMedia, emulation.SetEmulatedMediaParams{Media: name})
@@ -81,7 +85,7 @@ func media(name string) chromedp.Action[chromedp.Void] {
 	}
 }
 
-// onPaper looks at a figure as it is printed: something must be drawn there.
+// checkPrinted takes a screenshot of a figure in print mode and checks that it is not blank.
 func (b *tab) onPaper(figure string) {
 	b.t.Helper()
 	b.do(media("print"))
@@ -105,8 +109,8 @@ func (b *tab) onPaper(figure string) {
 	look(b.t, b.name+" in print", picture, screen{int64(box.Width), int64(box.Height)}, "light")
 }
 
-// TestEmbed: one script tag makes a figure of a fenced block on another origin. A goal is
-// reached by pointer, and the page around hears of it.
+// TestEmbed checks that one script tag turns a fenced code block on another origin into a figure. The test reaches
+// a goal with the mouse, and the host page must receive the events.
 func TestEmbed(t *testing.T) {
 	t.Parallel()
 	s := serve(t)
@@ -115,16 +119,17 @@ func TestEmbed(t *testing.T) {
 	var frame struct{ X, Y, Width, Height float64 }
 	b.eval(&frame, `(() => { const { x, y, width, height } = document.querySelector("partita-embed").getBoundingClientRect(); return { x, y, width, height } })()`)
 	if frame.Height != 400 || frame.Width < 600 {
-		t.Errorf("the figure has %v x %v pixels", frame.Width, frame.Height)
+		t.Errorf("the figure has %v x %v pixels, want a width of at least 600 and a height of 400", frame.Width, frame.Height)
 	}
 	var shown bool
 	if b.eval(&shown, `partitaTest.find("pre") !== null`); shown {
-		t.Error("the block's text is still there")
+		t.Error("the code block is still visible after the figure replaced it")
 	}
 
 	t.Log("the wheel goes through")
 	b.do(func(ctx context.Context, tab *chromedp.Target) (chromedp.Void, error) {
-		_, err := cdp.Call(ctx, tab, input.DispatchMouseEvent, input.DispatchMouseEventParams{Type: input.DispatchMouseEventTypeMouseWheel, X: frame.X + 200, Y: frame.Y + 200, DeltaX: 0.01, DeltaY: 120}) // a zero is left out, and missed
+		// DeltaX is not 0, because a zero is omitted from the JSON and Chromium requires the field.
+		_, err := cdp.Call(ctx, tab, input.DispatchMouseEvent, input.DispatchMouseEventParams{Type: input.DispatchMouseEventTypeMouseWheel, X: frame.X + 200, Y: frame.Y + 200, DeltaX: 0.01, DeltaY: 120})
 		return chromedp.Void{}, err
 	})
 	b.until("the page has scrolled", `scrollY > 100`)
@@ -143,7 +148,7 @@ func TestEmbed(t *testing.T) {
 	b.until("the page hears of it", `["asked", "goal", "solved"].every((name) => told.some((t) => t[0] === name))`)
 	var says string
 	if b.eval(&says, `told.find((t) => t[0] === "goal")[1].says`); says != "Three consumers share the partitions" {
-		t.Errorf("the goal is %q", says)
+		t.Errorf("the goal event has the text %q, want \"Three consumers share the partitions\"", says)
 	}
 
 	t.Log("the element's methods")
@@ -158,8 +163,9 @@ func TestEmbed(t *testing.T) {
 	})()`)
 }
 
-// TestEmbedIsAsHighAsItNeeds: a figure with little to show is low, and none moves the text below it when its
-// first picture comes: the element has kept as much free as it needs.
+// TestEmbedIsAsHighAsItNeeds checks that a figure with little content has a small height. It also checks that the
+// element reserves its final height in advance, so that the text below does not move when the first frame is
+// drawn.
 func TestEmbedIsAsHighAsItNeeds(t *testing.T) {
 	t.Parallel()
 	s := serve(t)
@@ -186,18 +192,19 @@ func TestEmbedIsAsHighAsItNeeds(t *testing.T) {
 			b.eval(&all, `[...document.querySelectorAll("partita-embed")].map((e) => had.get(e))`)
 			for i, had := range all {
 				if low, high := slices.Min(had), slices.Max(had); high-low > 1 || high > 400 {
-					t.Errorf("%s, figure %d: it had the heights %v", b.name, i, had)
+					t.Errorf("%s, figure %d had the heights %v, want one constant height of at most 400", b.name, i, had)
 				}
 			}
 			if last := all[len(scripts)]; all[0][0] > 270 || last[0] != 300 {
-				t.Errorf("one partition takes %v, and %v where 300 is asked for", all[0], last)
+				t.Errorf("got heights %v for one partition and %v for height=300, want at most 270 and exactly 300", all[0], last)
 			}
 			b.picture(t, "article", size, scheme)
 		})
 	}
 }
 
-// TestEmbedHalfSeen: a figure of which too little is in view for it to move is laid out for all of its height.
+// TestEmbedHalfSeen checks that a figure is laid out for its full height, even if too little of it is visible to
+// start its animation.
 func TestEmbedHalfSeen(t *testing.T) {
 	t.Parallel()
 	b := visit(t, serve(t)).on(laptop).open("/embed")
@@ -211,8 +218,8 @@ func TestEmbedHalfSeen(t *testing.T) {
 	b.until("it has its full layout", `document.querySelector("body > div > partita-embed iframe")?.contentDocument.querySelector("partita-stage")?.layout?.height > 150`)
 }
 
-// TestEmbedOutOfSight: the clock of a figure stands while nobody sees it, and what it is asked
-// is answered.
+// TestEmbedOutOfSight checks that a figure's clock stops while the figure is scrolled out of view, and that
+// state() still responds.
 func TestEmbedOutOfSight(t *testing.T) {
 	t.Parallel()
 	s := serve(t)
@@ -229,8 +236,9 @@ func TestEmbedOutOfSight(t *testing.T) {
 	b.until("it goes on", `(async () => { const before = `+time+`; for (let i = 0; i < 2; i++) await new Promise(requestAnimationFrame); return `+time+` > before })()`)
 }
 
-// TestEmbedRests: out of sight a figure has no picture, of which a browser keeps several copies,
-// but keeps its place; it is drawn again for eyes, and for paper.
+// TestEmbedRests checks that a figure out of view releases its canvas but keeps its height. This saves memory,
+// because a browser keeps several copies of a canvas. The figure must be drawn again when it becomes visible or is
+// printed.
 func TestEmbedRests(t *testing.T) {
 	t.Parallel()
 	b := visit(t, serve(t)).on(screen{1000, 700}).open("/embed")
@@ -251,8 +259,8 @@ func TestEmbedRests(t *testing.T) {
 	b.until("it was drawn for paper", drawn)
 }
 
-// TestEmbedsShareTheEngine: however many figures a page has, one of them loads and compiles it.
-// One of these is a link to a run.
+// TestEmbedsShareTheEngine checks that a page with several figures downloads the engine only once. One of the
+// figures contains a link to a run instead of a script.
 func TestEmbedsShareTheEngine(t *testing.T) {
 	t.Parallel()
 	s := serve(t)
@@ -267,12 +275,12 @@ func TestEmbedsShareTheEngine(t *testing.T) {
 		}
 	}
 	if loaded != 1 {
-		t.Errorf("the engine was loaded %d times", loaded)
+		t.Errorf("the engine was downloaded %d times, want once", loaded)
 	}
 }
 
-// TestEmbedBehindPolicy: a page with a strict policy that names the server has its figure; one
-// that does not name it shows the text, and says what is missing.
+// TestEmbedBehindPolicy checks figures on a page with a strict Content-Security-Policy. If frame-src allows the
+// Partita server, the figure runs. Otherwise the element shows its script and names the missing directive.
 func TestEmbedBehindPolicy(t *testing.T) {
 	t.Parallel()
 	s := serve(t)
@@ -290,8 +298,8 @@ func TestEmbedBehindPolicy(t *testing.T) {
 	b.until("it says what is missing", `document.querySelector("partita-embed").shadowRoot.querySelector("p").innerText.includes("frame-src")`)
 }
 
-// TestFigureBehindPolicy: a site may have a policy of its own, which keeps the engine away from the
-// figures that it serves. They say what is missing there.
+// TestFigureBehindPolicy serves the exported site with a Content-Security-Policy that blocks WebAssembly. The
+// figure must say what to add to the policy.
 func TestFigureBehindPolicy(t *testing.T) {
 	t.Parallel()
 	files := exported(t)
@@ -306,8 +314,8 @@ func TestFigureBehindPolicy(t *testing.T) {
 	b.until("it says what is missing", `partitaTest.find(".news", "Add 'self' 'wasm-unsafe-eval' to its script-src")`)
 }
 
-// TestEmbedInSandbox: a learning platform knows nothing of figures, and shows one without an
-// origin. It comes from a plain file server, and tells the platform of its goal.
+// TestEmbedInSandbox checks a figure in a sandboxed iframe without embed.js, as a learning platform shows it. The
+// figure is loaded from a static file server, and must report its goal to the parent page with postMessage.
 func TestEmbedInSandbox(t *testing.T) {
 	t.Parallel()
 	files := exported(t)
@@ -320,8 +328,8 @@ func TestEmbedInSandbox(t *testing.T) {
 	b.onPaper("iframe")
 }
 
-// TestEmbedFromAFile: an exported site and an article that uses it work from a folder, without
-// any server.
+// TestEmbedFromAFile checks that an exported site, and an article that embeds it, work from file:// URLs without a
+// server.
 func TestEmbedFromAFile(t *testing.T) {
 	t.Parallel()
 	dir := t.TempDir()
@@ -339,7 +347,8 @@ func TestEmbedFromAFile(t *testing.T) {
 	b.onPaper("partita-embed")
 }
 
-// blocks are what tools make of the same three lines of Markdown.
+// blocks maps each Markdown tool to the HTML that it generates for the same three-line code block. The last
+// entries are special cases.
 var blocks = map[string]string{
 	"mdBook":              `<pre><div class="buttons"><button class="clip-button" title="Copy to clipboard"><i class="tooltiptext"></i></button></div><code class="language-partita hljs">topic create a\nproducer add p topic=a\nadvance 1s\n</code></pre>`,
 	"Hugo":                `<div class="highlight"><pre tabindex="0"><code class="language-partita" data-lang="partita">topic create a\nproducer add p topic=a\nadvance 1s\n</code></pre></div>`,
@@ -355,12 +364,13 @@ var blocks = map[string]string{
 	"an article about it": `<div class="code-course"><p>Text.</p><pre><code class="language-partita">topic create a\nproducer add p topic=a\nadvance 1s</code></pre></div>`,
 }
 
-// TestBlocks: a block becomes one figure with the lines that were written, whatever a tool puts
-// around them, also when it comes later, and goes when its tool draws the page again.
+// TestBlocks checks that a code block becomes exactly one figure with the original lines, for the markup of each
+// tool. The blocks are added after the page has loaded, and a figure must disappear when its part of the page is
+// replaced.
 func TestBlocks(t *testing.T) {
 	t.Parallel()
 	s := serve(t)
-	// They stand far below the window, where no frame is loaded.
+	// The blocks are far below the viewport, so their iframes are not loaded.
 	b := reader(t, `<!doctype html><html lang="en"><title>Tools</title><link rel="icon" href="data:,"><p style="height: 9000px"></p><main></main><script src="`+s.url+`/embed.js"></script>`, s.url)
 	for tool, html := range blocks {
 		b.eval(nil, fmt.Sprintf("document.querySelector('main').innerHTML = `%s`", html))
@@ -373,7 +383,7 @@ func TestBlocks(t *testing.T) {
 		var left string
 		b.eval(&left, `partitaTest.find("main pre")?.innerText ?? ""`)
 		if want != "[]" && left != "" {
-			t.Errorf("%s: the block is still there: %q", tool, left)
+			t.Errorf("%s: the code block is still visible beside its figure: %q", tool, left)
 		}
 	}
 }

@@ -8,10 +8,12 @@ import (
 	"partita/web/page"
 )
 
-// drawnHere is true when the figure of a page of ours is drawn.
+// drawnHere is a JavaScript expression that is truthy when the first figure on one of Partita's own pages is
+// drawn.
 const drawnHere = `document.querySelector("partita-embed iframe")?.contentDocument?.querySelector("partita-stage")?.layout`
 
-// TestErrorPages: each error has a page that fits a phone, and the first of each kind a figure that runs in it.
+// TestErrorPages checks that the page of each Kafka error fits on a phone. For the first error of each category,
+// it also checks that the figure is drawn.
 func TestErrorPages(t *testing.T) {
 	t.Parallel()
 	b := visit(t, serve(t)).on(phone).open("/errors?lang=ko")
@@ -33,7 +35,7 @@ func TestErrorPages(t *testing.T) {
 	}
 }
 
-// TestErrorSearch: an error is found by a line of a log, by another name of it, and by a setting.
+// TestErrorSearch checks that the search finds an error by a log line, by an alternative name and by a setting.
 func TestErrorSearch(t *testing.T) {
 	t.Parallel()
 	b := visit(t, serve(t)).open("/errors")
@@ -49,8 +51,8 @@ func TestErrorSearch(t *testing.T) {
 	}
 }
 
-// TestErrorIsExplained: the console's message and a Why lead to the page of an error that has one,
-// whose figure shows it; so it is in an exported site. What has no page leads nowhere.
+// TestErrorIsExplained checks that an error name in the console links to the error's page, whose figure reproduces
+// the error. Other upper-case names must not become links. The test runs against the server and an exported site.
 func TestErrorIsExplained(t *testing.T) {
 	t.Parallel()
 	files := exported(t)
@@ -58,11 +60,11 @@ func TestErrorIsExplained(t *testing.T) {
 		b := visit(t, at).open("/#script=topic%20create%20orders%20max.message.bytes%3D100%0Aproducer%20add%20p1%20topic%3Dorders%20rate%3D0%20transactional.id%3Dt1")
 		b.untilMoving()
 		b.line("topic create orders")
-		b.line("producer commit p1") // speaks of a state: COMMITTING_TRANSACTION
+		b.line("producer commit p1") // its error names a state: COMMITTING_TRANSACTION
 		b.until("the second is refused, too", `document.querySelectorAll(".console .wrong").length === 2`)
 		var links int
 		if b.eval(&links, `document.querySelectorAll(".console .wrong a").length`); links != 1 {
-			t.Errorf("%d links, and one of the two names is that of an error", links)
+			t.Errorf("got %d links in the error messages, want 1: only one of the two names is an error code", links)
 		}
 		explained := b.follow("the error", func() { b.click(".console .wrong a", "TOPIC_ALREADY_EXISTS") })
 		explained.until("it is explained", `partitaTest.find("h1", "TOPIC_ALREADY_EXISTS") && `+drawnHere)
@@ -76,7 +78,7 @@ func TestErrorIsExplained(t *testing.T) {
 	}
 }
 
-// TestWhyExplainsError: where Why names an error, it leads to its page.
+// TestWhyExplainsError checks that an error name in the Why panel links to the error's page.
 func TestWhyExplainsError(t *testing.T) {
 	t.Parallel()
 	b := visit(t, serve(t)).open("/#script=topic%20create%20orders%0Aconsumer%20add%20c1%20group%3Dbilling%20topics%3Dorders%20session.timeout.ms%3D4s%20heartbeat.interval.ms%3D1s%0Aadvance%202s")
@@ -85,7 +87,8 @@ func TestWhyExplainsError(t *testing.T) {
 	b.follow("the error", func() { b.click(".why-panel a", "INVALID_SESSION_TIMEOUT") }).until("it is explained", `partitaTest.find("h1", "INVALID_SESSION_TIMEOUT")`)
 }
 
-// TestNoSuchError: an unknown name leads to the list, and another name of an error to its page.
+// TestNoSuchError checks that an unknown error name gets a 404 page with a link to the list, and that an
+// alternative name leads to the error's page.
 func TestNoSuchError(t *testing.T) {
 	t.Parallel()
 	s := serve(t)
@@ -99,7 +102,7 @@ func TestNoSuchError(t *testing.T) {
 		}
 		answer.Body.Close()
 		if answer.StatusCode != want {
-			t.Errorf("%s: %d, want %d", path, answer.StatusCode, want)
+			t.Errorf("%s: got status %d, want %d", path, answer.StatusCode, want)
 		}
 	}
 	v := visit(t, s)

@@ -9,7 +9,7 @@ import (
 	"partita/web"
 )
 
-// exported serves an export as plain files, under /some/where.
+// serveExport exports the site and serves it as static files under /some/where.
 func exported(t testing.TB) *httptest.Server {
 	t.Helper()
 	dir := t.TempDir()
@@ -21,8 +21,8 @@ func exported(t testing.TB) *httptest.Server {
 	return files
 }
 
-// TestExport: the playground as plain files under some path runs like the server's, and a
-// link to a run leads to the same events.
+// TestExport checks that the exported playground works as static files under a path prefix. The same link to a run
+// must produce the same digest as on the server.
 func TestExport(t *testing.T) {
 	t.Parallel()
 	files := exported(t)
@@ -40,7 +40,7 @@ func TestExport(t *testing.T) {
 	elsewhere := &server{url: files.URL + "/some/where"}
 	alone := visit(t, elsewhere).open("/" + run)
 	if got := digest(alone); got != want {
-		t.Errorf("digest %s from files, %s from the server", got, want)
+		t.Errorf("got digest %s from the exported files, want %s as on the server", got, want)
 	}
 	alone.click("a.language", "한국어")
 	alone.until("the page is Korean, and the run came along", `document.documentElement.lang === "ko" && partitaTest.frame?.groups.length === 1 && partitaTest.find(".of-run button", "콘솔")`)
@@ -49,7 +49,7 @@ func TestExport(t *testing.T) {
 	alone.eval(&links, `[...document.querySelectorAll("a[href]")].map((a) => a.href)`)
 	for _, link := range links {
 		if strings.Contains(link, "/room/") || !strings.HasPrefix(link, elsewhere.url) {
-			t.Errorf("a page without a server links to %s", link)
+			t.Errorf("the exported page links to %s, which is a live room or outside the export", link)
 		}
 	}
 	for _, page := range []string{"/about.html", "/differences.html"} {

@@ -7,12 +7,12 @@ import (
 	"testing"
 )
 
-// figure is the address of a figure with a script.
+// figure returns the URL path of a figure that runs script.
 func figure(query, script string) string {
 	return "/embed.html?" + query + "#script=" + url.PathEscape(script)
 }
 
-// share is a script in which consumers share partitions.
+// sharingScript returns a script in which the given number of consumers share the partitions of one topic.
 func share(partitions, consumers int) string {
 	lines := []string{fmt.Sprintf("topic create orders partitions=%d", partitions), "producer add p1 topic=orders rate=9/s keys=truck-10..truck-39"}
 	for i := range consumers {
@@ -23,7 +23,8 @@ func share(partitions, consumers int) string {
 
 const threeShare = "\ngoal \"Three consumers share the partitions\" group billing members=3 state=Stable"
 
-// wholeFigure lists what of a figure cannot be seen as it is.
+// figureLayoutProblems is a JavaScript expression that lists the parts of a figure that are cut off, too small to
+// read or overlapping.
 const wholeFigure = `(() => {
 	const bad = [], stage = document.querySelector("partita-stage"), l = stage.layout, { frame } = partitaTest;
 	const edge = stage.getBoundingClientRect();
@@ -49,8 +50,8 @@ const wholeFigure = `(() => {
 	return [...bad, ...partitaTest.overlaps(document.body)];
 })()`
 
-// TestFigureFits: whatever the height that a figure is given, its group and all partitions are
-// in view, and every text can be read.
+// TestFigureFits checks at several figure sizes that the group and all partitions are visible and that all text is
+// readable.
 func TestFigureFits(t *testing.T) {
 	t.Parallel()
 	v := visit(t, serve(t))
@@ -64,7 +65,7 @@ func TestFigureFits(t *testing.T) {
 					b.picture(t, fmt.Sprintf("figure-%d", partitions), size, scheme)
 					var found []string
 					if b.eval(&found, wholeFigure); len(found) > 0 {
-						t.Errorf("%dx%d, %s: %q", size.width, size.height, scheme, found)
+						t.Errorf("layout problems at %dx%d, %s: %q", size.width, size.height, scheme, found)
 					}
 				}
 			}
@@ -73,8 +74,8 @@ func TestFigureFits(t *testing.T) {
 	}
 }
 
-// TestLowFigure: under 200 px there are records of every partition, and on a phone nothing is
-// cut off.
+// TestLowFigure checks that a figure less than 200 px high still shows the log of every partition. No consumer
+// label may be cut off, even at the width of a phone.
 func TestLowFigure(t *testing.T) {
 	t.Parallel()
 	b := visit(t, serve(t)).open(figure("", share(3, 2)))
@@ -92,8 +93,8 @@ func TestLowFigure(t *testing.T) {
 	}
 }
 
-// TestFigureIsPlayed: a press on a consumer asks what is to happen to it, a second one takes
-// that back; its clock stops and steps, and the playground goes on with the run.
+// TestFigureIsPlayed checks the controls of a figure. A click on a consumer shows its actions, and a second click
+// hides them. The test crashes and restarts the consumer, and then continues the same run in the playground.
 func TestFigureIsPlayed(t *testing.T) {
 	t.Parallel()
 	b := visit(t, serve(t)).open(figure("start=click&lang=ko", share(3, 2)))
@@ -111,7 +112,8 @@ func TestFigureIsPlayed(t *testing.T) {
 	b.click(".row.asks button", "c2")
 	b.until("it runs again", `partitaTest.frame.groups[0].members.some((m) => m.name === "c2" && m.state < 3)`)
 	playground := b.follow("the playground", func() { b.click(".row a", "") })
-	playground.until("it has the same run", `document.documentElement.lang === "ko" && partitaTest.frame?.groups.length === 1 && new Set(partitaTest.frame.groups[0].members.map((m) => m.name)).size === 2`) // who was c2 before is still in the group
+	// Count distinct names, because the crashed c2 is still a member of the group.
+	playground.until("it has the same run", `document.documentElement.lang === "ko" && partitaTest.frame?.groups.length === 1 && new Set(partitaTest.frame.groups[0].members.map((m) => m.name)).size === 2`)
 	playground.close()
 
 	b.watch.expect("no verb")

@@ -13,17 +13,17 @@ import (
 	"github.com/chromedp/chromedp"
 )
 
-// BenchmarkFigures measures a page with one and with ten figures, each with two consumers and
-// a producer: what all of them load, the frames that the browser draws while somebody scrolls from
-// the page's top to its end and back, and what memory the figures then take.
+// BenchmarkFigures measures pages with one and with ten figures, each with two consumers and a producer. It
+// reports the bytes downloaded, the frame rate while the page scrolls to its end and back, and the memory that the
+// figures use afterwards.
 func BenchmarkFigures(b *testing.B) {
 	for _, figures := range []int{1, 10} {
 		b.Run(fmt.Sprint(figures), func(b *testing.B) { benchmarkFigures(b, figures) })
 	}
 }
 
-// addFigures puts figures into a page of the same origin, and gives the bytes that they loaded
-// once all are there.
+// addFigures is JavaScript that adds figures to a same-origin page. It waits until all figures have loaded and
+// returns the bytes that they downloaded.
 const addFigures = `(async () => {
 	const script = document.createElement("script");
 	script.src = "/embed.js";
@@ -41,7 +41,8 @@ const addFigures = `(async () => {
 		.reduce((sum, entry) => sum + (entry.transferSize ?? 0), 0);
 })()`
 
-// scrollAll scrolls for ten seconds at sixty frames a second.
+// scrollAll is JavaScript that scrolls to the end of the page and back in 600 animation frames. It returns the
+// frame rate and the 99th percentile of the frame time.
 const scrollAll = `(async () => {
 	const count = 600, far = document.documentElement.scrollHeight - innerHeight, took = [];
 	let before = await new Promise(requestAnimationFrame);
@@ -59,7 +60,7 @@ func benchmarkFigures(b *testing.B, figures int) {
 	var bytes, memory float64
 	var scrolled struct{ Rate, Worst float64 }
 	for b.Loop() {
-		browser, stop, err := launch() // whose memory is this page's alone
+		browser, stop, err := launch() // a separate browser, so that only this page's memory is measured
 		if err != nil {
 			b.Fatal(err)
 		}
@@ -78,8 +79,8 @@ func benchmarkFigures(b *testing.B, figures int) {
 	b.ReportMetric(0, "ns/op")
 }
 
-// pageMemory is what the processes of a browser's pages take in MB, each with its share of
-// what they have in common, without the page's garbage.
+// pageMemory returns the memory of the browser's renderer processes in MB, after a garbage collection in page. It
+// uses PSS, which divides shared memory among the processes.
 func pageMemory(b *testing.B, browser context.Context, page *tab) (mb float64) {
 	b.Helper()
 	page.do(func(ctx context.Context, t *chromedp.Target) (chromedp.Void, error) {

@@ -12,7 +12,7 @@ import (
 	"github.com/gorilla/websocket"
 )
 
-// firefox is a Firefox without a screen, reached by WebDriver BiDi, which it speaks itself.
+// firefox is a headless Firefox, controlled through its built-in WebDriver BiDi server.
 type firefox struct {
 	socket *websocket.Conn
 	calls  int
@@ -20,7 +20,7 @@ type firefox struct {
 
 func startFirefox(t testing.TB) remote {
 	t.Helper()
-	name := "firefox-esr" // as Debian calls it
+	name := "firefox-esr" // Debian's name for Firefox
 	if _, err := exec.LookPath(name); err != nil {
 		name = "firefox"
 	}
@@ -38,7 +38,8 @@ func startFirefox(t testing.TB) remote {
 	return f
 }
 
-// call gives a command and reads its result. Nothing else comes: no event was asked for.
+// call sends a command and decodes its result. The next message is always the response, because no events are
+// subscribed.
 func (f *firefox) call(method string, params object, result any) error {
 	f.calls++
 	f.socket.SetReadDeadline(time.Now().Add(2 * patience))

@@ -14,19 +14,19 @@ import (
 	"partita/engine/scene"
 )
 
-// What a stage must be able to show, and on how large a screen it shows that many cells.
+// The load that the stage must be able to draw. benchScreen is a screen that is large enough for these cells.
 const (
-	benchLogs    = 16 // more are a list
-	benchCells   = 40 // of each, at least
+	benchLogs    = 16 // with more partitions, the stage shows a list
+	benchCells   = 40 // minimum number of cells drawn for each log
 	benchFlights = 500
-	benchFrames  = 60 // different ones, shown in turn
+	benchFrames  = 60 // number of distinct frames, shown in a loop
 	benchShown   = 240
 )
 
 var benchScreen = screen{2720, 1240}
 
-// crowdedFrame is one of a series in which every partition grows from frame to frame and
-// every record in flight moves.
+// crowdedFrame returns frame number step of a series in which every partition grows and every in-flight record
+// moves.
 func crowdedFrame(logs, step int) *scene.Frame {
 	f := &scene.Frame{Room: "main", Speed: 1000, Time: 60_000 + int64(step)*16, Viewers: 1,
 		Brokers: []scene.Broker{{ID: 101, Up: true, Controller: true}},
@@ -63,7 +63,7 @@ func crowdedFrame(logs, step int) *scene.Frame {
 	return f
 }
 
-// takeCrowd gives the page that series, as the global crowd.
+// loadCrowdedFrames stores the series of crowdedFrame, encoded, in the page's global variable crowd.
 func (b *tab) takeCrowd(logs int) {
 	b.t.Helper()
 	b.eval(nil, `globalThis.crowd = []`)
@@ -72,22 +72,24 @@ func (b *tab) takeCrowd(logs int) {
 	}
 }
 
-// measured are the figures of one run in the page, in ms.
+// measured holds the results of one measurement in the page. Times are in ms.
 type measured struct {
-	Frames        int
-	Cells         int
-	P10, P50, P99 float64 // of decoding and drawing one frame; the first is what it takes where nothing else runs
-	Decode        float64 // mean
-	Rate          float64 // frames a second
-	Long          int     // tasks above 50 ms
+	Frames int
+	Cells  int
+	// Percentiles of the time to decode and draw one frame. P10 approximates the time on an idle machine.
+	P10, P50, P99 float64
+	Decode        float64 // mean time to decode one frame
+	Rate          float64 // frames per second
+	Long          int     // number of tasks longer than 50 ms
 	AgeP50, AgeMs float64
-	Records       float64 // a second
-	Pace          float64 // of the room's clock against the wall's
+	Records       float64 // records per second
+	Pace          float64 // speed of the room's clock relative to real time
 	Ages          int
 }
 
-// showKept draws frames of the crowd one after the other, with jumps in time and in other colours,
-// and then all of them again, each on a stage that has kept nothing. It gives those that differ.
+// showKept is JavaScript that draws a sequence of frames from crowd, with time jumps and theme changes. It then
+// draws the same sequence without the stage's cell cache. It returns the number of distinct pictures and the
+// indexes at which the two passes differ.
 const showKept = `(async () => {
 	const { session } = document.querySelector("partita-app"), stage = document.querySelector("partita-stage");
 	session.source.close();
@@ -121,7 +123,7 @@ const showKept = `(async () => {
 	return { Different: new Set(kept).size, Wrong: kept.flatMap((picture, i) => (picture === anew[i] ? [] : [i])) };
 })()`
 
-// TestKeptCells: a tape keeps the cells that it has drawn, and shows what it would without them.
+// TestKeptCells checks that the stage draws the same picture with and without its cache of drawn cells.
 func TestKeptCells(t *testing.T) {
 	t.Parallel()
 	b := playground(t)
@@ -132,7 +134,7 @@ func TestKeptCells(t *testing.T) {
 	}
 	b.eval(&got, showKept)
 	if len(got.Wrong) > 0 || got.Different != 12 {
-		t.Errorf("of %d different pictures these are not what a new stage shows: %v", got.Different, got.Wrong)
+		t.Errorf("got %d distinct pictures, want 12; pictures %v differ from a redraw without the cache, want none", got.Different, got.Wrong)
 	}
 }
 
@@ -177,11 +179,12 @@ const showFrames = `(async () => {
 	};
 })()`
 
-// BenchmarkFrame measures what a frame costs the page: the script that decodes and draws
-// as many partitions as stand as tapes on a large screen, all of which move, and 500 records
-// in flight; four times as many, with 12,800 cells, which stand as a list; the first with a
-// processor that is four times as slow for the page; the same screen with next to nothing on it, which is what the
-// browser itself takes there; and a room of its own in which a million records a second pass.
+// BenchmarkFrame measures the cost of decoding and drawing a frame in the page. The cases are:
+//   - here: as many growing logs as a large screen draws, and 500 records in flight
+//   - 12800-cells: four times as many partitions, which are shown as a list
+//   - 4x-slower: the first case with the page's CPU throttled to a quarter
+//   - nothing-*: an almost empty screen, which shows the browser's own cost
+//   - million: a running world with a million records per second
 func BenchmarkFrame(b *testing.B) {
 	b.Run("here", func(b *testing.B) { benchmarkFrame(b, benchLogs, 1) })
 	b.Run("12800-cells", func(b *testing.B) { benchmarkFrame(b, 64, 1) })
@@ -197,7 +200,7 @@ func benchmarkFrame(b *testing.B, logs int, slower float64) {
 	for b.Loop() {
 		tab := visit(b, serve(b)).on(benchScreen).open("/")
 		tab.untilMoving()
-		// A large screen enlarges all; here it is to show more.
+		// The page scales up on a large screen. Reset the font size, so that it shows more cells instead.
 		tab.eval(nil, `document.documentElement.style.fontSize = "16px"`)
 		tab.takeCrowd(logs)
 		tab.throttle(slower)
@@ -221,7 +224,8 @@ func benchmarkFrame(b *testing.B, logs int, slower float64) {
 	b.ReportMetric(0, "ns/op")
 }
 
-// showNothing moves one small rectangle on each of two canvases as large as the stage's.
+// showNothing is JavaScript that moves one small rectangle on each of two window-sized canvases and measures the
+// frame rate.
 const showNothing = `(async () => {
 	document.body.replaceChildren();
 	const contexts = [0, 1].map(() => {
@@ -245,7 +249,7 @@ const showNothing = `(async () => {
 	return { Frames: %[1]d, Rate: %[1]d / (performance.now() - start) * 1000, Long: long };
 })()`
 
-// benchmarkNothing is what to judge the others by: no stage can have more frames.
+// benchmarkNothing measures the baseline for the other cases: the stage cannot reach a higher frame rate.
 func benchmarkNothing(b *testing.B, slower float64) {
 	var m measured
 	for b.Loop() {
@@ -260,7 +264,7 @@ func benchmarkNothing(b *testing.B, slower float64) {
 	b.ReportMetric(0, "ns/op")
 }
 
-// throttle slows the page's main thread.
+// throttle slows down the page's main thread by the factor rate.
 func (b *tab) throttle(rate float64) {
 	b.t.Helper()
 	b.do(func(ctx context.Context, t *chromedp.Target) (chromedp.Void, error) {
@@ -269,7 +273,7 @@ func (b *tab) throttle(rate float64) {
 	})
 }
 
-// scriptMs is how long scripts have run in this tab, with everything that they do.
+// scriptMs returns the total JavaScript execution time of the tab, in ms.
 func (b *tab) scriptMs() (ms float64) {
 	b.t.Helper()
 	b.do(func(ctx context.Context, t *chromedp.Target) (chromedp.Void, error) {
@@ -290,10 +294,11 @@ func (b *tab) scriptMs() (ms float64) {
 	return ms
 }
 
-// watchAges measures for ten seconds how old what is drawn is: a frame carries the room's
-// time, and the frame that came soonest after its time sets the clock. It begins when the
-// group has shared the partitions, three seconds after the consumer came, and has read all
-// of them for a while: end to end, and with code that the browser has made fast.
+// watchAges is JavaScript that measures for ten seconds how old each frame is when it is drawn. A frame carries
+// the room's time, and the frame with the shortest delay defines age zero.
+//
+// The measurement starts three seconds after the consumer has begun to read all partitions. By then the whole path
+// is in use and the browser has optimized the code.
 const watchAges = `(async () => {
 	const app = document.querySelector("partita-app"), stage = document.querySelector("partita-stage"), session = app.session;
 	const seen = [], draws = [];

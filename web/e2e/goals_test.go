@@ -5,8 +5,8 @@ import (
 	"testing"
 )
 
-// TestPlaygroundGoals: the goals of a run stand above the stage with what is missing, and the
-// page around them hears of each that is reached.
+// TestPlaygroundGoals checks that the playground lists the goals of a run with their progress, and dispatches an
+// event for each goal that is reached.
 func TestPlaygroundGoals(t *testing.T) {
 	t.Parallel()
 	const script = "topic create orders partitions=2\n" +

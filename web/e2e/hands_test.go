@@ -7,15 +7,15 @@ import (
 	"github.com/chromedp/chromedp"
 )
 
-// hands do in a tab what a person's do, and ask it. How depends on the browser, and what a
-// test does with a tab does not.
+// tabDriver sends mouse and keyboard input to a tab and evaluates JavaScript in it. Implementations differ by
+// browser, so that the tests do not depend on the browser.
 type hands interface {
-	evaluate(expression string) ([]byte, error) // its value as JSON; a promise is awaited
-	press(x, y float64) error                   // the mouse
-	write(text string) error                    // by keys, one after another
+	evaluate(expression string) ([]byte, error) // returns the value as JSON; awaits a promise
+	press(x, y float64) error                   // clicks the mouse at x, y
+	write(text string) error                    // types text, one key at a time
 }
 
-// devtools are the hands in a tab of Chromium.
+// devtools is the tabDriver for Chromium. It uses the DevTools protocol.
 type devtools struct{ ctx context.Context }
 
 func (d devtools) evaluate(expression string) ([]byte, error) {

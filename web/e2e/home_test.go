@@ -2,8 +2,8 @@ package e2e
 
 import "testing"
 
-// TestTakenHome: a presenter saves what a class did. At home, without the server, its file is opened in the
-// playground: it stands at its end, goes to any moment, and answers why.
+// TestTakenHome checks that a presenter can save the run of a live room as a file and open it in the playground.
+// The run must open paused at its end, seek to an earlier time, and answer "Why?".
 func TestTakenHome(t *testing.T) {
 	t.Parallel()
 	s := serve(t)
@@ -13,7 +13,7 @@ func TestTakenHome(t *testing.T) {
 	s.script("main", "producer add p1 topic=orders rate=6/s keys=truck-*")
 	hana, bo := v.open("/room/main/seat?name=Hana"), v.open("/room/main/seat?name=Bo")
 	hana.untilText("You own 3 of 6 partitions.")
-	bo.untilText("You own 3 of 6 partitions.") // he hears of it later than she does
+	bo.untilText("You own 3 of 6 partitions.") // Bo gets his assignment later than Hana
 	bo.close()
 	hana.untilText("You own 6 of 6 partitions.")
 

@@ -10,7 +10,7 @@ import (
 	"testing"
 )
 
-// fromPython runs a program that cmd/check/install.sh has installed from Python's package index.
+// runPythonTool runs a program that cmd/check/install.sh installed from PyPI.
 func fromPython(t *testing.T, dir, program string, args ...string) {
 	t.Helper()
 	cache, err := os.UserCacheDir()
@@ -19,7 +19,7 @@ func fromPython(t *testing.T, dir, program string, args ...string) {
 	}
 	found, _ := filepath.Glob(filepath.Join(cache, "partita", "*", "bin", program))
 	if len(found) == 0 {
-		t.Fatalf("%s is missing, make install-tools installs it", program)
+		t.Fatalf("%s is not installed: run make install-tools", program)
 	}
 	newest := found[len(found)-1]
 	cmd := exec.CommandContext(t.Context(), newest, args...)
@@ -29,12 +29,12 @@ func fromPython(t *testing.T, dir, program string, args ...string) {
 	}
 }
 
-// chapter is a text with a figure, in Markdown.
+// chapter returns a Markdown page that contains a figure.
 func chapter() string {
 	return "# One\n\nText.\n\n" + fmt.Sprintf(block, share(3, 2)+threeShare)
 }
 
-// mkDocs is MkDocs with the Material theme, which loads pages in place of each other.
+// mkDocs tests a figure in MkDocs with the Material theme, which replaces pages without a full reload.
 func mkDocs(t *testing.T, dir string) {
 	dir = filepath.Join(dir, "mkdocs")
 	s := serve(t)
@@ -45,7 +45,7 @@ func mkDocs(t *testing.T, dir string) {
 	b.plays("partita-embed", "partita-solved")
 }
 
-// hugo makes pages with a theme of one file.
+// hugo tests a figure in a Hugo site with a minimal layout.
 func hugo(t *testing.T, dir string) {
 	dir = filepath.Join(dir, "hugo")
 	s := serve(t)
@@ -58,7 +58,7 @@ func hugo(t *testing.T, dir string) {
 	b.plays("partita-embed", "partita-solved")
 }
 
-// jupyterBook makes a book of notebooks and Markdown.
+// jupyterBook tests a figure in a Markdown page of a Jupyter Book.
 func jupyterBook(t *testing.T, dir string) {
 	dir = filepath.Join(dir, "jupyter-book")
 	s := serve(t)
@@ -67,7 +67,7 @@ func jupyterBook(t *testing.T, dir string) {
 	write(t, chapter(), dir, "one.md")
 	fromPython(t, dir, "jupyter-book", "build", ".")
 	b := author(t, files(t, filepath.Join(dir, "_build", "html")), "/one.html", s)
-	for _, its := range []string{"THEBE_JS_URL", "invalid theme mode", "favicon.ico"} { // what its own pages complain about
+	for _, its := range []string{"THEBE_JS_URL", "invalid theme mode", "favicon.ico"} { // errors that Jupyter Book's own pages log
 		b.watch.expect(its)
 	}
 	b.plays("partita-embed", "partita-solved")

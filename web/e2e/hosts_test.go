@@ -11,11 +11,11 @@ import (
 	"testing"
 )
 
-// packages are those of tools that authors use. "make install-tools" installs them there.
+// packages is the folder where "make install-tools" installs the npm packages of the publishing tools.
 const packages = "testdata/hosts/node_modules"
 
-// TestHosts builds pages with tools that authors use, and plays the figures in them. The tools
-// come from package registries, which is why it has a tag.
+// TestHosts builds pages with real publishing tools and solves the figures in them. It needs the build tag
+// "hosts", because the tools are installed from package registries.
 func TestHosts(t *testing.T) {
 	t.Parallel()
 	from, err := filepath.Abs(packages)
@@ -23,7 +23,7 @@ func TestHosts(t *testing.T) {
 		_, err = os.Stat(from)
 	}
 	if err != nil {
-		t.Fatalf("the tools are missing, make install-tools installs them: %v", err)
+		t.Fatalf("the publishing tools are not installed (%v): run make install-tools", err)
 	}
 	dir := t.TempDir()
 	if err := os.Symlink(from, filepath.Join(dir, "node_modules")); err != nil {
@@ -44,7 +44,7 @@ func TestHosts(t *testing.T) {
 	}
 }
 
-// mdBook highlights code in the browser, and has a button in each block.
+// mdBook tests a figure in mdBook, which highlights code in the browser and adds a button to each code block.
 func mdBook(t *testing.T, dir string) {
 	s := serve(t)
 	write(t, "[book]\ntitle = \"A book\"\n", dir, "book", "book.toml")
@@ -56,8 +56,8 @@ func mdBook(t *testing.T, dir string) {
 	b.plays("partita-embed", "partita-solved")
 }
 
-// vitePress draws its pages once more in the browser, and goes from one to the next without
-// loading anything but text.
+// vitePress tests figures in VitePress, which renders its pages again in the browser and navigates without a page
+// load.
 func vitePress(t *testing.T, dir string) {
 	s := serve(t)
 	write(t, recipe(t, "VitePress", s), dir, "site", ".vitepress", "config.mts")
@@ -75,7 +75,7 @@ func vitePress(t *testing.T, dir string) {
 	b.plays("partita-embed", "partita-solved")
 }
 
-// slides are a presentation whose second slide is written in Markdown.
+// slides is the format of a Reveal.js presentation whose second slide is written in Markdown.
 const slides = `<!doctype html><html lang="en"><meta charset="utf-8"><title>Slides</title><link rel="icon" href="data:,">
 <link rel="stylesheet" href="node_modules/reveal.js/dist/reveal.css">
 <div class="reveal"><div class="slides">
@@ -89,7 +89,7 @@ const slides = `<!doctype html><html lang="en"><meta charset="utf-8"><title>Slid
 <script>Reveal.initialize({ plugins: [RevealMarkdown, RevealHighlight] })</script>
 %s`
 
-// revealJS scales its slides, and sets them one below the other for paper.
+// revealJS tests a figure in Reveal.js, which scales its slides and stacks them vertically for printing.
 func revealJS(t *testing.T, dir string) {
 	s := serve(t)
 	write(t, fmt.Sprintf(slides, fmt.Sprintf(block, share(3, 2)+threeShare), recipe(t, "Reveal.js", s)), dir, "slides.html")
@@ -105,8 +105,8 @@ func revealJS(t *testing.T, dir string) {
 	paper.onPaper(".pdf-page partita-embed")
 }
 
-// jupyter runs the recipe as a notebook's cell, and opens the page that Jupyter makes of it from
-// the disk.
+// jupyter runs the Jupyter recipe as a notebook cell, converts the notebook to HTML, and tests the figure in that
+// file.
 func jupyter(t *testing.T, dir string) {
 	s := serve(t)
 	before, rest, _ := strings.Cut(recipe(t, "Jupyter", s), "\"\"\"\n")
@@ -121,6 +121,6 @@ func jupyter(t *testing.T, dir string) {
 	write(t, string(notebook), dir, "notebook.ipynb")
 	inFolder(t, dir, "/usr/bin/python3", "-m", "nbconvert", "--execute", "--to", "html", "notebook.ipynb")
 	b := author(t, &server{url: "file://" + filepath.ToSlash(dir)}, "/notebook.html", s)
-	b.watch.expect("/usr/share/javascript/") // for formulas, which nobody needs here
+	b.watch.expect("/usr/share/javascript/") // scripts for formulas, which this test does not need
 	b.plays("iframe", "solved")
 }

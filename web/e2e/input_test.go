@@ -6,16 +6,16 @@ import (
 	"testing"
 )
 
-// markup is what must be shown as it is written, and never as an element.
+// markup is HTML that the page must display as text and never turn into an element.
 const markup = `<img src=x onerror=boom()>`
 
-// showsNoMarkup checks that nothing that a person wrote became an element.
+// checkNoMarkup checks that no user input was turned into an HTML element.
 func (b *tab) showsNoMarkup() {
 	b.t.Helper()
 	var made []string
 	b.eval(&made, `[...document.querySelectorAll("img, i i, main script, [onerror]")].map((e) => e.outerHTML)`)
 	if len(made) > 0 {
-		b.t.Errorf("tab %s: text became elements: %q", b.name, made)
+		b.t.Errorf("tab %s: user input was not escaped and became the elements %q", b.name, made)
 	}
 }
 
@@ -68,7 +68,8 @@ func TestMarkupIsText(t *testing.T) {
 	b.showsNoMarkup()
 }
 
-// TestMarkupInALiveRoom also sees the first state, which the server draws.
+// TestMarkupInALiveRoom checks that user input is escaped in a live room, including the initial HTML that the
+// server renders.
 func TestMarkupInALiveRoom(t *testing.T) {
 	t.Parallel()
 	s := serve(t)
@@ -109,7 +110,7 @@ func TestBadAddresses(t *testing.T) {
 	}
 }
 
-// TestBadSeat: settings in the address of a seat that no consumer takes.
+// TestBadSeat checks that a seat's page shows an alert if its URL has an invalid or unknown consumer setting.
 func TestBadSeat(t *testing.T) {
 	t.Parallel()
 	v := visit(t, serve(t))

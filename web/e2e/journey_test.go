@@ -8,14 +8,14 @@ import (
 	"github.com/chromedp/chromedp/kb"
 )
 
-// person is somebody who goes through the playground: with what hand, on what screen, in what
-// light and language.
+// person is a playground tab that is operated with either the mouse or the keyboard.
 type person struct {
 	*tab
 	byKeys bool
 }
 
-// uses presses what is found: a click, or the way to it by keys and Enter.
+// activate activates the element that matches selector. It either clicks it, or moves the focus there with the
+// keyboard and presses Enter.
 func (p person) uses(selector string) {
 	p.t.Helper()
 	if !p.byKeys {
@@ -26,7 +26,7 @@ func (p person) uses(selector string) {
 	p.keys(kb.Enter)
 }
 
-// opens opens a drawer of the menu.
+// openDrawer opens a side panel from the menu.
 func (p person) opens(name string) {
 	p.t.Helper()
 	p.uses(".of-run [aria-haspopup=dialog]")
@@ -35,7 +35,7 @@ func (p person) opens(name string) {
 	p.until("the drawer is open", `document.querySelector(".drawer.`+name+` .drawer-body")?.childElementCount > 0`)
 }
 
-// types runs a line in the console.
+// typeLine types a line into the console and sends it.
 func (p person) types(line string) {
 	p.t.Helper()
 	var open bool
@@ -52,8 +52,8 @@ func (p person) types(line string) {
 	p.until(line+" is sent", `[...document.querySelectorAll(".console .sent")].at(-1)?.innerText.includes(`+quote(line)+`)`)
 }
 
-// journey is a part of the way through the playground; each of them goes on where the one
-// before has ended, and names no word of any language.
+// journey is one part of a tour through the playground. Each journey starts in the state that the previous journey
+// left. Journeys use no translated text, so they run in every language.
 type journey struct {
 	name string
 	goes func(p person)
@@ -69,13 +69,13 @@ var journeys = []journey{
 	{"time stands, steps and goes back, and another future begins", func(p person) {
 		p.uses("button.play")
 		p.until("it is paused", `partitaTest.frame.paused`)
-		p.types("consumer crash c2") // so that something will happen
+		p.types("consumer crash c2") // creates future events to step to
 		for _, step := range []struct{ title, when string }{{"step", ">"}, {"step back", "<"}, {"next back", "<"}, {"next", ">"}} {
-			var shown bool // a phone has room for the two that matter most
+			var shown bool // a phone shows only the two step buttons
 			if p.eval(&shown, fmt.Sprintf(`!!partitaTest.find(".transport button[data-line='%s']")`, step.title)); !shown {
 				p.eval(&shown, "innerWidth < 600")
 				if !shown || !strings.HasPrefix(step.title, "next") {
-					p.t.Errorf("tab %s: there is no button for %s", p.name, step.title)
+					p.t.Errorf("tab %s: the button for %s is missing", p.name, step.title)
 				}
 				continue
 			}
@@ -85,7 +85,7 @@ var journeys = []journey{
 		}
 		p.eval(nil, `globalThis.before = partitaTest.frame.time; globalThis.members = partitaTest.frame.groups[0].members.length`)
 		if p.byKeys {
-			var small bool // a phone has no room for the speed: there one says it in the console
+			var small bool // a phone has no speed selector, so use the console
 			if p.eval(&small, "innerWidth < 600"); small {
 				p.types("speed 2")
 			} else {
@@ -175,7 +175,7 @@ var journeys = []journey{
 		var wrong []string
 		p.eval(&wrong, `[...document.querySelectorAll(".console .wrong")].map((e) => e.innerText)`)
 		if len(wrong) > 0 {
-			p.t.Errorf("tab %s: %q", p.name, wrong)
+			p.t.Errorf("tab %s: the console shows the errors %q, want none", p.name, wrong)
 		}
 	}},
 	{"a setting is found, changed and reset", func(p person) {
@@ -251,8 +251,8 @@ var journeys = []journey{
 	}},
 }
 
-// TestJourneys goes all of the way with the pointer and by keyboard, at a desk and on a phone,
-// in the light and in the dark, in English and in Korean.
+// TestJourneys runs all journeys with the mouse and with the keyboard, on a desktop and a phone, in light and dark
+// mode, and in English and Korean.
 func TestJourneys(t *testing.T) {
 	t.Parallel()
 	type traveller struct {

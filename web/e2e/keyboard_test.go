@@ -9,8 +9,8 @@ import (
 	"github.com/chromedp/chromedp/kb"
 )
 
-// wayTo is the key that brings the focus nearer to an element: Tab or Shift+Tab, an arrow
-// among things that are one stop for Tab, or tabs; empty when the focus is on it.
+// nextKeyTo is JavaScript that returns the key that moves the focus closer to an element, or "" if the element has
+// the focus. The key is Tab or Shift+Tab, or an arrow key inside a tab list or a group that is a single tab stop.
 const wayTo = `(() => {
 	const to = partitaTest.find(%s, %s), at = document.activeElement;
 	if (!to) return "nothing is called so";
@@ -21,7 +21,8 @@ const wayTo = `(() => {
 	return after ? "Tab" : "Shift+Tab";
 })()`
 
-// walkTo brings the focus to an element by keys alone, and checks that it can be seen there.
+// focusByKeyboard moves the focus to an element with the keyboard only, and checks that the focus is visible
+// there.
 func (b *tab) walkTo(selector, name string) {
 	b.t.Helper()
 	press := map[string]chromedp.Action[chromedp.Void]{
@@ -41,11 +42,11 @@ func (b *tab) walkTo(selector, name string) {
 		}
 		b.do(press[way])
 	}
-	b.t.Fatalf("tab %s: no key leads to %s named %q: %s", b.name, selector, name, way)
+	b.t.Fatalf("tab %s: the keyboard cannot reach %s named %q; last step: %s", b.name, selector, name, way)
 }
 
-// tabTo presses Tab until the focus is on something whose name holds the text, and
-// checks at each stop that the focus can be seen.
+// tabTo presses Tab until the accessible name of the focused element contains name. Then it checks that the focus
+// is visible.
 func (b *tab) tabTo(name string) {
 	b.t.Helper()
 	for range 150 {
@@ -57,10 +58,10 @@ func (b *tab) tabTo(name string) {
 			return
 		}
 	}
-	b.t.Fatalf("tab %s: Tab does not lead to %q", b.name, name)
+	b.t.Fatalf("tab %s: 150 presses of Tab did not reach %q", b.name, name)
 }
 
-// seesFocus checks that what has the focus is on the screen and looks as if it had it.
+// checkFocusVisible checks that the focused element is on the screen and has a focus indicator.
 func (b *tab) seesFocus() {
 	b.t.Helper()
 	b.until("the focus can be seen", `(() => {
@@ -72,7 +73,7 @@ func (b *tab) seesFocus() {
 	})()`)
 }
 
-// TestPlaygroundByKeyboard uses no mouse: every step is Tab, Enter, an arrow or typing.
+// TestPlaygroundByKeyboard checks that the playground can be used with the keyboard only.
 func TestPlaygroundByKeyboard(t *testing.T) {
 	t.Parallel()
 	b := playground(t)
@@ -122,8 +123,8 @@ func TestPlaygroundByKeyboard(t *testing.T) {
 	b.until("the focus is back", `!document.querySelector(".drawer") && partitaTest.name(document.activeElement) === "More"`)
 }
 
-// TestOwnersAreOneStop: topic and producers, twelve partitions, 51 members of two groups are a
-// stop each for Tab, and arrow keys lead to each of them.
+// TestOwnersAreOneStop checks that each list on the stage is a single tab stop: the topic with its producers, the
+// partitions, and the members of each group. Arrow keys must reach the items within a list.
 func TestOwnersAreOneStop(t *testing.T) {
 	t.Parallel()
 	b := playground(t)
@@ -137,7 +138,7 @@ func TestOwnersAreOneStop(t *testing.T) {
 	var stops []string
 	b.eval(&stops, `[...document.querySelectorAll("partita-stage button")].filter((e) => e.tabIndex === 0).map((e) => partitaTest.name(e))`)
 	if len(stops) != 5 {
-		t.Errorf("the stops of Tab are %q, want topic, partitions, two groups, and members without a partition", stops)
+		t.Errorf("got the tab stops %q, want 5: topic, partitions, two groups, and members without a partition", stops)
 	}
 
 	t.Log("arrows lead through a list, and on to the next one")

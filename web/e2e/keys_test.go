@@ -2,8 +2,8 @@ package e2e
 
 import "testing"
 
-// TestAnswersByNumber: a lesson's answers are chosen by their numbers, and time does not go on before that,
-// which would give one away.
+// TestAnswersByNumber checks that number keys choose the answers of a lesson. The step key must do nothing before
+// the user has answered, because advancing the time would reveal the answer.
 func TestAnswersByNumber(t *testing.T) {
 	t.Parallel()
 	b := visit(t, serve(t)).on(laptop).open("/learn/idle-consumer?lang=en")
@@ -12,10 +12,10 @@ func TestAnswersByNumber(t *testing.T) {
 	var before, after float64
 	b.eval(&before, `partitaTest.frame.time`)
 	b.keys(".")
-	b.keys("7") // there is no such answer
+	b.keys("7") // the question has no answer 7
 	b.eval(&after, `new Promise(requestAnimationFrame).then(() => partitaTest.frame.time)`)
 	if before != after {
-		t.Errorf("it was %v ms, and is %v", before, after)
+		t.Errorf("the time moved from %v ms to %v ms before the question was answered", before, after)
 	}
 	b.keys("2")
 	b.until("the second is chosen", `document.querySelector("partita-lesson .bets button:nth-child(2).mine")`)

@@ -6,14 +6,15 @@ import (
 	"github.com/chromedp/chromedp/kb"
 )
 
-// rebalances is a run in which a third member joins a group of two, and one crashes.
+// rebalances returns a script in which a third member joins a group of two, with the given assignment strategy.
 func rebalances(strategy string) string {
 	settings := " group=billing topics=orders process=100ms session.timeout.ms=6s heartbeat.interval.ms=1s auto.offset.reset=earliest partition.assignment.strategy=" + strategy
 	return "clear\nlink latency=100ms\ntopic create orders partitions=6\nproducer add p1 topic=orders rate=3/s keys=truck-10..truck-15\n" +
 		"consumer add c1" + settings + "\nconsumer add c2" + settings + "\nadvance 20s\nconsumer add c3" + settings + "\nadvance 15s\npause"
 }
 
-// paused counts, in a column of the ribbon, the rows with a hatched edge and those with a ring.
+// ribbonCountsJS is a JavaScript expression that counts two kinds of cells in each column of the ribbon (the table
+// of assignments by generation). A hatched cell is a paused partition, and a ringed cell is a moved partition.
 const counted = `(() => {
 	const rows = [...document.querySelectorAll(".ribbon tbody tr")];
 	const columns = rows[0].querySelectorAll("td").length;
@@ -26,8 +27,9 @@ type ribbonCounts struct {
 	Columns         int
 }
 
-// TestRibbon: an eager rebalance hatches every row, a cooperative one only what moves, over
-// two generations; the head of a column leads to its instant.
+// TestRibbon checks the ribbon, the table of assignments by generation. An eager rebalance must mark every
+// partition as paused. A cooperative rebalance takes two generations and must mark only the moved partitions. A
+// column header must seek to the time of its generation.
 func TestRibbon(t *testing.T) {
 	t.Parallel()
 	b := playground(t)
@@ -40,7 +42,7 @@ func TestRibbon(t *testing.T) {
 	b.eval(&eager, counted)
 	last := eager.Columns - 1
 	if eager.Hatched[last] != 6 || eager.Ringed[last] == 0 {
-		t.Errorf("eager: %+v", eager)
+		t.Errorf("eager rebalance: got %+v, want 6 hatched cells and at least 1 ringed cell in the last column", eager)
 	}
 
 	b.play(rebalances("cooperative-sticky"))
@@ -49,7 +51,7 @@ func TestRibbon(t *testing.T) {
 	b.eval(&cooperative, counted)
 	last = cooperative.Columns - 1
 	if cooperative.Hatched[last] != 2 || cooperative.Ringed[last] != 2 || cooperative.Hatched[last-1] != 0 {
-		t.Errorf("cooperative: %+v", cooperative)
+		t.Errorf("cooperative rebalance: got %+v, want 2 hatched and 2 ringed cells in the last column and no hatched cell in the column before", cooperative)
 	}
 	b.noOverlap("with the ribbon")
 
@@ -65,8 +67,8 @@ func TestRibbon(t *testing.T) {
 	b.until("it is gone", `!document.querySelector("partita-ribbon") && document.activeElement.matches(".of-run button")`)
 }
 
-// TestSwimlane: the arrows between members and their coordinator, and the way to the instant
-// of one, with the pointer and by keyboard, at a desk and on a phone.
+// TestSwimlane checks the sequence diagram of the requests between the members and their coordinator. Selecting an
+// arrow with the mouse or the keyboard must seek to its time. The diagram must also fit on a phone.
 func TestSwimlane(t *testing.T) {
 	t.Parallel()
 	b := playground(t)

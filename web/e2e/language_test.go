@@ -7,9 +7,9 @@ import (
 	"github.com/chromedp/chromedp/kb"
 )
 
-// englishWords lists text of the page, and of attributes that are read out, in which two
-// English words follow each other: a sentence that was not translated. Lines of script,
-// names and settings are code and stay as they are.
+// englishWords is a JavaScript expression that finds untranslated text. It lists the text nodes and screen reader
+// attributes that contain two English words in a row. It skips script lines, names and settings, which are never
+// translated.
 const englishWords = `(() => {
   const english = /\b[a-z]{2,} [a-z]{2,}\b/i;
   const said = [];
@@ -31,11 +31,11 @@ func (b *tab) isKorean(when string) {
 	var found []string
 	b.eval(&found, englishWords)
 	if len(found) > 0 {
-		b.t.Errorf("tab %s, %s: it still says in English:\n  %s", b.name, when, strings.Join(found, "\n  "))
+		b.t.Errorf("tab %s, %s: untranslated English text:\n  %s\nadd the Korean translations in web/ui/lang or web/lang", b.name, when, strings.Join(found, "\n  "))
 	}
 }
 
-// TestKorean goes through the playground in Korean, and looks for English in each state.
+// TestKorean uses the playground and other pages in Korean, and checks each state for untranslated English text.
 func TestKorean(t *testing.T) {
 	t.Parallel()
 	b := korean(t)
@@ -92,7 +92,8 @@ func TestKorean(t *testing.T) {
 	lost.isKorean("on an error page")
 }
 
-// TestKoreanDrawers opens everything that can be opened around the stage, in Korean.
+// TestKoreanDrawers opens the side panels and dialogs of the playground in Korean, and checks them for
+// untranslated English text.
 func TestKoreanDrawers(t *testing.T) {
 	t.Parallel()
 	b := korean(t)
@@ -134,7 +135,7 @@ func TestKoreanDrawers(t *testing.T) {
 	b.isKorean("with two runs")
 }
 
-// refusedInKorean types wrong lines, and checks that what is wrong is said in Korean.
+// checkErrorsInKorean types invalid lines into the console and checks that each error message is in Korean.
 func (b *tab) refusedInKorean(lines ...string) {
 	b.t.Helper()
 	b.console()
@@ -145,13 +146,13 @@ func (b *tab) refusedInKorean(lines ...string) {
 		var text string
 		b.eval(&text, `(() => { const all = [...document.querySelectorAll(".console .wrong")].at(-1); return all.textContent.slice(all.querySelector(".unseen").textContent.length) })()`)
 		if !strings.ContainsFunc(text, func(r rune) bool { return r >= '가' && r <= '힣' }) || strings.Contains(text, "there ") {
-			b.t.Errorf("%s is refused in English: %s", wrong, text)
+			b.t.Errorf("the error for %s is in English: %s\nadd its Korean translation in web/lang", wrong, text)
 		}
 	}
 }
 
-// TestLanguageSwitch: a person changes the language of a run that the address holds, and
-// the choice stays.
+// TestLanguageSwitch checks that switching the language keeps the run that is encoded in the URL, and that other
+// pages remember the language.
 func TestLanguageSwitch(t *testing.T) {
 	t.Parallel()
 	b := visit(t, serve(t)).open("/#script=" + "topic%20create%20payments%20partitions%3D2")
@@ -166,7 +167,7 @@ func TestLanguageSwitch(t *testing.T) {
 	b.until("and back", `document.documentElement.lang === "en" && !location.search`)
 }
 
-// TestHelp: the key map and the words, by keyboard, by pointer, and in a search.
+// TestHelp checks the help dialog with its search, the glossary tooltips and the single-key shortcuts.
 func TestHelp(t *testing.T) {
 	t.Parallel()
 	b := playground(t)
@@ -192,13 +193,13 @@ func TestHelp(t *testing.T) {
 	b.until("it stands", `partitaTest.frame.paused && (globalThis.stood = partitaTest.frame.time)`)
 	b.eval(nil, `document.activeElement.blur()`)
 	earlier := false
-	for n := 0; n < 20 && !earlier; n++ { // some events happen at the same time
+	for n := 0; n < 20 && !earlier; n++ { // repeat, because several events can have the same time
 		b.keys(",")
 		b.drawn()
 		b.eval(&earlier, `partitaTest.frame.time < stood`)
 	}
 	if !earlier {
-		t.Error("a comma does not go back by one event")
+		t.Error("the comma key did not step back to an earlier event")
 	}
 	b.keys("?")
 	b.click("dialog.help .single", "")
@@ -207,7 +208,8 @@ func TestHelp(t *testing.T) {
 	b.until("they can be switched off", `!document.querySelector("dialog[open]") && localStorage.getItem("partita-single-keys") === "off"`)
 }
 
-// TestEmptyCluster: nothing is left, and the page says how to go on.
+// TestEmptyCluster checks that the page of an empty cluster offers buttons to add a topic and then to send a
+// record.
 func TestEmptyCluster(t *testing.T) {
 	t.Parallel()
 	b := playground(t)
@@ -219,14 +221,14 @@ func TestEmptyCluster(t *testing.T) {
 	b.until("a record comes", `partitaTest.frame.topics[0].records > 0`)
 }
 
-// TestKoreanRefusals: what is wrong with a line is said in Korean.
+// TestKoreanRefusals checks that the error messages for invalid script lines are in Korean.
 func TestKoreanRefusals(t *testing.T) {
 	t.Parallel()
 	korean(t).refusedInKorean("kafka-topics --describe 'a", "kafka-nothing", "echo hello", "kafka-console-producer --topic orders", "kcat -P", "seek 900d", "show script x", "fork go 7",
 		"why nothing here", "why note x", "why flight thrown p1 orders-0", "why member nobody c1", "why exchange billing c1 sing")
 }
 
-// TestKoreanAnswers: what show and help print is in Korean, as tables.
+// TestKoreanAnswers checks that the output of show and help is in Korean, including the table headers.
 func TestKoreanAnswers(t *testing.T) {
 	t.Parallel()
 	b := korean(t)
@@ -249,7 +251,7 @@ func TestKoreanAnswers(t *testing.T) {
 	}
 }
 
-// TestKoreanWhyAndTrace: the console prints the answers to why, and the lines of a trace, in Korean.
+// TestKoreanWhyAndTrace checks that the console prints the output of why and of trace in Korean.
 func TestKoreanWhyAndTrace(t *testing.T) {
 	t.Parallel()
 	b := korean(t)
@@ -258,7 +260,7 @@ func TestKoreanWhyAndTrace(t *testing.T) {
 		{"why member billing c1", "맡았나요?"},
 		{"why partition orders-0", "하이 워터마크는 왜"},
 		{"why producer p1", "설정 acks="},
-		{"pause", "pause"}, // a trace prints only what happens during a line
+		{"pause", "pause"}, // a trace prints only the events that a line causes
 		{"trace on", "trace on"},
 		{"consumer add x1 group=new topics=orders", "x1"},
 		{"advance 10s", "x1이 new에 들어왔습니다."},
@@ -269,6 +271,6 @@ func TestKoreanWhyAndTrace(t *testing.T) {
 	var english []string
 	b.eval(&english, `[...document.querySelectorAll(".console .answer")].flatMap((e) => e.innerText.split("\n")).filter((line) => /[a-z]{2} [a-z]{2}/i.test(line) && !/[가-힣]/.test(line))`)
 	if len(english) > 0 {
-		t.Errorf("the console still says in English:\n  %s", strings.Join(english, "\n  "))
+		t.Errorf("untranslated English text in the console:\n  %s\nadd the Korean translations in web/lang", strings.Join(english, "\n  "))
 	}
 }

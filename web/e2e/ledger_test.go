@@ -7,22 +7,22 @@ import (
 	"testing"
 )
 
-// row is one record as a seat remembers it.
+// row is one record in a seat's history of processed records.
 type row struct {
 	Topic      string
 	Partition  int
 	Offset     int64
 	Generation int
-	Key        string // empty for none
+	Key        string // empty if the record has no key
 }
 
-// ledger is what all seats processed, each in its own order.
+// ledger holds the records that each seat processed, in processing order.
 type ledger struct {
 	tabs []*tab
 	rows [][]row
 }
 
-// read adds what a seat has processed so far. Each seat is read once.
+// read adds the records that a seat has processed so far. Call it only once for each seat.
 func (l *ledger) read(b *tab) {
 	b.t.Helper()
 	var text string
@@ -31,24 +31,25 @@ func (l *ledger) read(b *tab) {
 	l.rows = append(l.rows, rowsOf(b.t, text))
 }
 
-// rowsOf reads what a seat offers as a file: at,topic,partition,offset,generation,key.
+// rowsOf parses a seat's history, a CSV file with the columns at,topic,partition,offset,generation,key.
 func rowsOf(t testing.TB, text string) (rows []row) {
 	t.Helper()
 	lines, err := csv.NewReader(strings.NewReader(text)).ReadAll()
 	if err != nil || len(lines) == 0 {
-		t.Fatalf("what a seat processed is %q: %v", text, err)
+		t.Fatalf("the seat's history %q is empty or not valid CSV: %v", text, err)
 	}
 	for _, f := range lines[1:] {
 		r := row{Topic: f[1], Key: f[5]}
 		if _, err := fmt.Sscan(strings.Join(f[2:5], " "), &r.Partition, &r.Offset, &r.Generation); err != nil {
-			t.Fatalf("%q: %v", f, err)
+			t.Fatalf("cannot parse the history row %q: %v", f, err)
 		}
 		rows = append(rows, r)
 	}
 	return rows
 }
 
-// check holds the seats to what a consumer group promises. ends are the log end offsets.
+// check verifies the guarantees of a consumer group: one owner per partition and generation, offsets in order, one
+// partition per key, and no record skipped. ends maps each partition to its log end offset.
 func (l *ledger) check(t *testing.T, ends map[int]int64) {
 	t.Helper()
 	type reign struct{ partition, generation int }
@@ -58,7 +59,7 @@ func (l *ledger) check(t *testing.T, ends map[int]int64) {
 	}
 	owners := map[reign]*tab{}
 	times := map[place]int{}
-	homes := map[string]int{} // partition by key
+	homes := map[string]int{} // the partition of each key
 	for i, rows := range l.rows {
 		last := map[reign]int64{}
 		for _, r := range rows {
@@ -87,14 +88,14 @@ func (l *ledger) check(t *testing.T, ends map[int]int64) {
 		for offset := range end {
 			switch n := times[place{p, offset}]; {
 			case n == 0:
-				t.Errorf("orders-%d: nobody processed the record at %d (log end %d)", p, offset, end)
+				t.Errorf("orders-%d: no seat processed offset %d (log end offset %d)", p, offset, end)
 			case n > 1:
 				again++
 			}
 		}
 	}
 	if len(ends) != 6 || all < 200 || len(times) != int(all) {
-		t.Errorf("%d partitions with %d records, of which %d were processed", len(ends), all, len(times))
+		t.Errorf("got %d partitions with %d records, of which %d were processed; want 6 partitions and at least 200 records, all processed", len(ends), all, len(times))
 	}
 	t.Logf("%d records, %d of them processed more than once, by %d tabs", all, again, len(l.tabs))
 }

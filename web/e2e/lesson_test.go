@@ -8,7 +8,7 @@ import (
 	"partita/engine/lesson"
 )
 
-// lessonAt says which part of a lesson is shown, by something that only it has.
+// lessonAt maps each part of a lesson to a JavaScript expression that is true only while that part is shown.
 var lessonAt = map[string]string{
 	"the question": `document.querySelectorAll("partita-lesson .bets button:enabled").length > 1`,
 	"the task":     `document.querySelector("partita-lesson .goals") && document.querySelector("partita-lesson .row")`,
@@ -17,7 +17,8 @@ var lessonAt = map[string]string{
 
 func (b *tab) comesTo(part string) { b.t.Helper(); b.until(part+" is there", lessonAt[part]) }
 
-// backAsFar goes back as far as one can, in all ways, and on from there.
+// backAsFar is JavaScript that rewinds as far as possible, with seek and step back. It then resumes playing and
+// returns the earliest frame.
 const backAsFar = `(async () => {
 	const { desk, session } = document.querySelector("partita-app");
 	await desk.run("pause");
@@ -28,8 +29,8 @@ const backAsFar = `(async () => {
 	return frame;
 })()`
 
-// TestLesson: somebody guesses wrongly, sees what happens, needs a hint, solves it with the
-// button in the hint, and recalls an earlier lesson. The page with all of them knows it then.
+// TestLesson plays a whole lesson. The learner guesses wrong, sees the outcome, solves the task with the button in
+// a hint, and answers a review question. The list of lessons must then mark the lesson as answered.
 func TestLesson(t *testing.T) {
 	t.Parallel()
 	b := visit(t, serve(t)).on(laptop).open("/learn")
@@ -63,7 +64,8 @@ func TestLesson(t *testing.T) {
 	b.fits()
 }
 
-// TestLessonTriedAgain: who tries once more without a change sees the same again.
+// TestLessonTriedAgain checks that repeating a lesson's trial without a change fails in the same way. If a line of
+// the trial cannot run, the page must explain the problem.
 func TestLessonTriedAgain(t *testing.T) {
 	t.Parallel()
 	b := visit(t, serve(t)).on(laptop).open("/learn/silent-crash")
@@ -76,19 +78,19 @@ func TestLessonTriedAgain(t *testing.T) {
 		b.click("partita-lesson .row button", "Go back and change something")
 	}
 	b.until("there is no trouble", `partitaTest.find("partita-lesson .row button", "Try it") && !document.querySelector("partita-lesson .trouble")`)
-	b.eval(nil, `document.querySelector("partita-app").run("consumer crash a2")`) // which the trial is about to do
+	b.eval(nil, `document.querySelector("partita-app").run("consumer crash a2")`) // the trial crashes a2 too, so its line will fail
 	b.click("partita-lesson .row button", "Try it")
 	b.until("it says why it does not go on", `partitaTest.find("partita-lesson .trouble", "consumer restart a2")`)
 	b.click("partita-lesson .row button", "Go back and change something")
 	b.comesTo("the task")
 }
 
-// shownLessons are those that each run plays to their end: with and without a trial, on a desk
-// and on a phone. PARTITA_LESSONS=all plays all of them, which takes minutes.
+// shownLessons lists the lessons that TestLessonsShown plays by default. They cover lessons with and without a
+// trial, on a laptop and a phone. PARTITA_LESSONS=all plays all lessons, which takes minutes.
 var shownLessons = []string{"wait-or-lose", "idle-consumer", "acks-one"}
 
-// TestLessonsShown: who is shown how gets to the end, has not solved it by that, and everything
-// fits the screen.
+// TestLessonsShown checks that showing the solution leads to the end of a lesson but does not count as solving it.
+// The page must also fit the screen.
 func TestLessonsShown(t *testing.T) {
 	t.Parallel()
 	s, names := serve(t), shownLessons
@@ -129,8 +131,8 @@ func TestLessonsShown(t *testing.T) {
 	}
 }
 
-// TestLessonInAPage: a block that names a lesson shows it in somebody else's page, from a server
-// and from an exported site.
+// TestLessonInAPage checks that a code block that names a lesson embeds the lesson in a third-party page, both
+// from a server and from an exported site.
 func TestLessonInAPage(t *testing.T) {
 	t.Parallel()
 	for _, home := range []string{serve(t).url, exported(t).URL + "/some/where"} {
@@ -140,7 +142,8 @@ func TestLessonInAPage(t *testing.T) {
 	}
 }
 
-// TestProgress: what somebody has answered goes along in a link, and is forgotten when one says so.
+// TestProgress checks that a link can carry the list of answered lessons, and that the Forget button clears the
+// list.
 func TestProgress(t *testing.T) {
 	t.Parallel()
 	b := visit(t, serve(t)).open("/learn#answered=idle-consumer")

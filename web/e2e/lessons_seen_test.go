@@ -10,8 +10,8 @@ import (
 	"partita/engine/scene"
 )
 
-// seenAs is what a see line of a lesson looks like on the stage: a word that is drawn, or something
-// that the pointer would find. Nothing may lie over it.
+// visibleOnStage returns a JavaScript expression for a "see" line of a lesson. The expression is true if the named
+// object or its label is on the stage and is not covered.
 func seenAs(t *testing.T, line string) string {
 	what := strings.Fields(line)[1:]
 	dash := strings.LastIndex(what[1], "-")
@@ -27,23 +27,23 @@ func seenAs(t *testing.T, line string) string {
 		return fmt.Sprintf(`partitaTest.bare(document.querySelector(".partition [data-name='%s']"))`, what[1])
 	case "record":
 		return fmt.Sprintf(spot, fmt.Sprintf(`thing.kind === "cell" && thing.topic === %s && thing.partition === %s && thing.offset === %s`, quote(name), partition, what[2]))
-	case "overtaken", "failed", "reordered": // on a phone there is no room for the word, but for the line below them
+	case "overtaken", "failed", "reordered": // a phone shows only an underline for these, no label
 		return fmt.Sprintf(spot, fmt.Sprintf(`thing.kind === "cell" && thing.topic === %s && partitaTest.frame.logs.some((log) => partitaTest.frame.topics[log.topic].name === thing.topic &&
 			log.partition === thing.partition && log.ranges.some((r) => r.kind === %d && r.first <= thing.offset && thing.offset < r.end))`, quote(name), lined[what[0]]))
-	case "taken": // by a member, whose name stands there
+	case "taken": // the stage must show the name of a member
 		return `partitaTest.frame.groups[0].members.some((m) => document.querySelector("partita-stage").texts().some((t) => t.text === m.name && partitaTest.inSight(t)))`
 	}
 	if words[what[0]] == "" {
-		t.Fatalf("nobody knows what %q looks like", line)
+		t.Fatalf("unknown kind of see line %q: add it to visibleOnStage in lessons_seen_test.go", line)
 	}
 	return fmt.Sprintf(`document.querySelector("partita-stage").texts().some((t) => t.text.includes(%s) && partitaTest.inSight(t))`, quote(words[what[0]]))
 }
 
-// lined are the marks whose word a phone has no room for.
+// underlinedRanges maps the kinds of "see" lines that have no label on a phone to their range kinds.
 var lined = map[string]scene.RangeKind{"overtaken": scene.RangeOvertaken, "failed": scene.RangeFailed, "reordered": scene.RangeReordered}
 
-// TestLessonsShow: when an answer falls, time stands still, and what the text speaks of is in sight on
-// a laptop and on a phone. The reader wants no motion, so nobody waits.
+// TestLessonsShow checks that the clock is paused when a lesson reveals its answer. The objects that the text
+// mentions must then be visible on a laptop and on a phone. The test uses reduced motion to skip the animations.
 func TestLessonsShow(t *testing.T) {
 	t.Parallel()
 	course, err := lesson.Load(lesson.Built(), "")
@@ -55,7 +55,7 @@ func TestLessonsShow(t *testing.T) {
 	b.do(prefer("prefers-reduced-motion", "reduce"))
 	for _, l := range course.Lessons() {
 		if len(l.Ask.Sees) == 0 {
-			t.Errorf("%s does not say what one must see when its answer falls", l.Name)
+			t.Errorf("lesson %s has no see line: add one that names what must be visible when the answer is revealed", l.Name)
 			continue
 		}
 		b.do(laptop.resize)

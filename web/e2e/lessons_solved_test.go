@@ -9,14 +9,13 @@ import (
 	"github.com/chromedp/chromedp/kb"
 )
 
-// learner is somebody at a lesson who has read its text and has no console, and who uses the
-// pointer or nothing but keys.
+// learner is a tab that solves a lesson without the console, using either the mouse or only the keyboard.
 type learner struct {
 	*tab
 	byKeys bool
 }
 
-// press does what a button does.
+// press activates a button with the mouse or the keyboard.
 func (l learner) press(selector, name string) {
 	l.t.Helper()
 	if !l.byKeys {
@@ -28,7 +27,8 @@ func (l learner) press(selector, name string) {
 	l.keys(kb.Enter)
 }
 
-// put writes into a field over what stands there, or chooses there, and says which.
+// put replaces the text of an input field, or chooses an option of a <select>. It reports whether the field is a
+// <select>.
 func (l learner) put(selector, name, text string) (list bool) {
 	l.t.Helper()
 	l.until(selector+" can take "+text, fmt.Sprintf(`(() => {
@@ -42,7 +42,7 @@ func (l learner) put(selector, name, text string) (list bool) {
 		if !list {
 			l.do(chromedp.KeyEvent("a", chromedp.KeyModifiers(chromedp.ModifierCtrl)))
 		}
-	case list: // a pointer opens what the browser draws itself
+	case list: // only focus it: a click would open the browser's native popup
 		l.eval(nil, fmt.Sprintf(`partitaTest.find(%s, %s).focus()`, quote(selector), quote(name)))
 	default:
 		l.fill(selector, name, "")
@@ -51,15 +51,15 @@ func (l learner) put(selector, name, text string) (list bool) {
 	return list
 }
 
-// step is something that a learner does.
+// step is one action of a learner.
 type step func(l learner)
 
-// clicks presses what has a name, on the stage or around it.
+// clicks returns a step that activates the element with the given selector and name.
 func clicks(selector, name string) step {
 	return func(l learner) { l.t.Helper(); l.press(selector, name) }
 }
 
-// opens opens the drawer that a lesson is about, if it has one.
+// opens is a step that opens the side panel that the lesson offers, if it offers one.
 func opens(l learner) {
 	l.t.Helper()
 	there := false
@@ -70,7 +70,7 @@ func opens(l learner) {
 	}
 }
 
-// sends sends a record with a key, by the row below the stage.
+// sends returns a step that sends a record with the given key, using the form below the stage.
 func sends(key string) step {
 	return func(l learner) {
 		l.t.Helper()
@@ -79,7 +79,7 @@ func sends(key string) step {
 	}
 }
 
-// fills writes into a field of the open form, or chooses there.
+// fills returns a step that sets a field of the form in the open side panel.
 func fills(name, value string) step {
 	return func(l learner) {
 		l.t.Helper()
@@ -87,18 +87,18 @@ func fills(name, value string) step {
 	}
 }
 
-// sets finds a setting in the drawer that the lesson has opened, and changes it.
+// sets returns a step that searches for a setting in the open settings panel and changes its value.
 func sets(name, value string) step {
 	return func(l learner) {
 		l.t.Helper()
 		l.put("partita-settings input[type=search]", "Search", name)
 		if !l.put(`.setting-rows [name="`+name+`"]`, "", value) {
-			l.keys(kb.Enter) // what is chosen counts at once
+			l.keys(kb.Enter) // a text field needs Enter; a <select> applies at once
 		}
 	}
 }
 
-// resets gives a setting its default again.
+// resets returns a step that resets a setting to its default.
 func resets(name string) step {
 	return func(l learner) {
 		l.t.Helper()
@@ -107,34 +107,36 @@ func resets(name string) step {
 	}
 }
 
-// sees waits until something is on the stage.
+// sees returns a step that waits until a JavaScript expression is true.
 func sees(what, expression string) step {
 	return func(l learner) { l.t.Helper(); l.until(what+" is there", expression) }
 }
 
-// moves drags what a group has committed to an offset.
+// moves returns a step that drags a group's committed offset to offset.
 func moves(group string, offset int64) step {
 	return func(l learner) { l.t.Helper(); l.drag(group, "committed", offset, "--reset-offsets") }
 }
 
-// hinted asks for hints, and presses the line in the last one.
+// hinted returns a step that opens two hints and activates the given script line in them.
 func hinted(line string) step {
 	return func(l learner) {
 		l.t.Helper()
 		l.press("partita-lesson [data-do=hint]", "")
 		l.press("partita-lesson [data-do=hint]", "")
-		l.byKeys = true // a long line is broken, and in its middle is nothing to click
+		// Use the keyboard, because a long line wraps and a click at the center of its box can miss the text.
+		l.byKeys = true
 		l.press("partita-lesson .hint [role=button]", line)
 	}
 }
 
-// audits looks at the task with axe-core.
+// audits is a step that checks the accessibility of the page with axe-core.
 func audits(l learner) { l.t.Helper(); l.audit("a task") }
 
-// tries plays what the lesson has planned.
+// tries is a step that presses "Try it", which runs the lesson's trial.
 func tries(l learner) { l.t.Helper(); l.press("partita-lesson .row button", "Try it") }
 
-// solved has what a learner does. The lessons with keys are solved without a pointer, too.
+// solved lists the steps that solve each lesson. If keys is true, the lesson is also solved with the keyboard
+// only.
 var solved = []struct {
 	lesson string
 	keys   bool
@@ -203,14 +205,15 @@ var solved = []struct {
 	}},
 }
 
-// way is how a lesson is solved.
+// way is the screen size and the input method with which a lesson is solved.
 type way struct {
 	size screen
 	keys bool
 }
 
-// TestLessonsSolved: lessons are solved by pointer and by keys, at a desk and on a phone, and that
-// counts. Each run has one of each; PARTITA_LESSONS=all solves all of them, which takes minutes.
+// TestLessonsSolved checks that lessons can be solved with the mouse and the keyboard, on a laptop and a phone,
+// and are then stored as answered. By default it covers each combination with a few lessons. PARTITA_LESSONS=all
+// solves all lessons, which takes minutes.
 func TestLessonsSolved(t *testing.T) {
 	t.Parallel()
 	s, all := serve(t), os.Getenv("PARTITA_LESSONS") == "all"

@@ -2,8 +2,8 @@ package e2e
 
 import "testing"
 
-// TestDeadLetterIsFound: a record that a share group has given up on says where its dead letter is, and
-// the letter says whose it is.
+// TestDeadLetterIsFound checks the Why panel for a record that a share group has sent to its dead letter topic.
+// The original record must link to the dead letter, and the dead letter must link back.
 func TestDeadLetterIsFound(t *testing.T) {
 	t.Parallel()
 	b := playground(t)

@@ -15,7 +15,7 @@ import (
 	"github.com/chromedp/chromedp/kb"
 )
 
-// Sizes of screens: a desk, a phone, the narrowest that WCAG asks for, a wall.
+// Screen sizes for the tests. narrow has the smallest width that WCAG requires, and wall is a 4K display.
 var (
 	desk   = screen{1440, 900}
 	laptop = screen{1280, 720}
@@ -26,13 +26,13 @@ var (
 
 type screen struct{ width, height int64 }
 
-// on makes a visitor's next tabs as large as a screen.
+// on sets the screen size for the tabs that the visitor opens from now on.
 func (v *visitor) on(s screen) *visitor {
 	v.looks = append(v.looks, s.resize)
 	return v
 }
 
-// resize gives a tab the screen.
+// resize is a chromedp action that sets a tab's viewport to the size s.
 func (s screen) resize(ctx context.Context, t *chromedp.Target) (chromedp.Void, error) {
 	_, err := cdp.Call(ctx, t, emulation.SetDeviceMetricsOverride, emulation.SetDeviceMetricsOverrideParams{
 		Width: s.width, Height: s.height, DeviceScaleFactor: 1, Mobile: s.width < 600,
@@ -40,7 +40,7 @@ func (s screen) resize(ctx context.Context, t *chromedp.Target) (chromedp.Void, 
 	return chromedp.Void{}, err
 }
 
-// prefers sets what a visitor's next tabs are told of the person's wishes.
+// prefers sets a CSS media feature, such as prefers-color-scheme, for the tabs that the visitor opens from now on.
 func (v *visitor) prefers(name, value string) *visitor {
 	v.looks = append(v.looks, prefer(name, value))
 	return v
@@ -55,7 +55,7 @@ func prefer(name, value string) chromedp.Action[chromedp.Void] {
 	}
 }
 
-// fits checks that the page cannot be scrolled sideways.
+// fits checks that the page does not scroll horizontally.
 func (b *tab) fits() {
 	b.t.Helper()
 	var wide struct {
@@ -64,11 +64,12 @@ func (b *tab) fits() {
 	}
 	b.eval(&wide, "partitaTest.wide()")
 	if wide.Extra > 0 {
-		b.t.Errorf("tab %s is %d px wider than the screen: %q", b.name, wide.Extra, wide.Out)
+		b.t.Errorf("tab %s is %d px wider than the screen; overflowing elements: %q", b.name, wide.Extra, wide.Out)
 	}
 }
 
-// busy makes room main worth a look: a producer, and as many tabs as asked.
+// populateRoom adds a producer and the given number of seats to the main room, and waits until their group is
+// stable.
 func busy(t *testing.T, s *server, tabs int) {
 	t.Helper()
 	s.script("main", "producer add p1 topic=orders rate=12/s keys=truck-10..truck-15")
@@ -81,7 +82,7 @@ func busy(t *testing.T, s *server, tabs int) {
 	})
 }
 
-// pages are what is looked at, and how one knows that it is complete.
+// pages lists the pages for screenshots, each with a JavaScript expression that is true when the page is ready.
 var pages = []struct{ path, ready string }{
 	{"/", `performance.getEntriesByName("partita-running").length > 0 && partitaTest.frame.notes.length > 0`},
 	{"/room/main", `performance.getEntriesByName("partita-running").length > 0 && partitaTest.frame.groups[0]?.members.length === 2 && document.querySelectorAll(".member").length >= 2`},
@@ -89,8 +90,7 @@ var pages = []struct{ path, ready string }{
 	{"/about", `partitaTest.find("h1")`},
 }
 
-// some are the cases of a test: all of them, or with -short the first and the last, which
-// differ most.
+// selectCases returns all cases. With -short it returns only the first and the last case, which differ most.
 func some[T any](cases ...T) []T {
 	if testing.Short() && len(cases) > 2 {
 		return []T{cases[0], cases[len(cases)-1]}
@@ -98,8 +98,8 @@ func some[T any](cases ...T) []T {
 	return cases
 }
 
-// TestScreenshots looks at each page on each screen, light and dark: it fits, and it is
-// drawn. The pictures are kept in the folder that PARTITA_SCREENSHOTS names, if it does.
+// TestScreenshots checks that each page fits and is not blank, on each screen size and in light and dark mode. If
+// PARTITA_SCREENSHOTS names a folder, the screenshots are saved there.
 func TestScreenshots(t *testing.T) {
 	t.Parallel()
 	s := serve(t)
@@ -119,8 +119,8 @@ func TestScreenshots(t *testing.T) {
 	}
 }
 
-// picture takes one of a state of the page, checks it, and keeps it in the folder that
-// PARTITA_SCREENSHOTS names, if it does.
+// picture takes a screenshot with the given size and colour scheme, and checks it. If PARTITA_SCREENSHOTS names a
+// folder, the screenshot is saved there.
 func (b *tab) picture(t *testing.T, state string, size screen, scheme string) {
 	t.Helper()
 	name := fmt.Sprintf("%s-%dx%d-%s.png", state, size.width, size.height, scheme)
@@ -151,8 +151,7 @@ func pageName(path string) string {
 	return path[1:]
 }
 
-// look checks a picture: its size, that it is as light or dark as asked, and that there is
-// something to see.
+// checkScreenshot checks that a screenshot has the expected size, matches the colour scheme and is not blank.
 func look(t testing.TB, name string, picture []byte, size screen, scheme string) {
 	t.Helper()
 	image, err := png.Decode(bytes.NewReader(picture))
@@ -161,7 +160,7 @@ func look(t testing.TB, name string, picture []byte, size screen, scheme string)
 	}
 	bounds := image.Bounds()
 	if int64(bounds.Dx()) != size.width || int64(bounds.Dy()) != size.height {
-		t.Errorf("%s is %v, want %v", name, bounds.Size(), size)
+		t.Errorf("screenshot %s has the size %v, want %v", name, bounds.Size(), size)
 	}
 	colours := map[uint32]bool{}
 	light, points := 0, 0
@@ -176,15 +175,15 @@ func look(t testing.TB, name string, picture []byte, size screen, scheme string)
 		}
 	}
 	if share := 100 * light / points; (share > 50) != (scheme == "light") {
-		t.Errorf("%s: %d %% of it is light", name, share)
+		t.Errorf("screenshot %s: %d %% of the pixels are light, which does not match its colour scheme", name, share)
 	}
 	if len(colours) < 12 {
-		t.Errorf("%s has %d colours: nothing is drawn", name, len(colours))
+		t.Errorf("screenshot %s has only %d colours, want at least 12: the page seems blank", name, len(colours))
 	}
 }
 
-// TestWall looks at the pages on a screen as large as a wall: they fit, no text stands on
-// another, and none beyond an edge.
+// TestWall checks the pages on a 4K display. They must fit, and no text may overlap other text or extend beyond
+// the window.
 func TestWall(t *testing.T) {
 	t.Parallel()
 	s := serve(t)
@@ -215,7 +214,7 @@ func TestWall(t *testing.T) {
 	b.standsFree("the room")
 }
 
-// standsFree checks that texts stand neither on each other nor beyond an edge of the window.
+// checkTextLayout checks that no text overlaps other text or extends beyond the window.
 func (b *tab) standsFree(what string) {
 	b.t.Helper()
 	b.eval(nil, `(async () => { for (let i = 0; i < 4; i++) await new Promise(requestAnimationFrame) })()`)
@@ -224,11 +223,11 @@ func (b *tab) standsFree(what string) {
 	b.eval(&found, `[...document.body.children].filter((e) => !e.matches(".skip")).flatMap((e) => [...partitaTest.overlaps(e), ...partitaTest.texts(e)
 		.filter((t) => t.x < -1 || t.y < -1 || t.right > innerWidth + 1 || t.bottom > innerHeight + 1).map((t) => t.text + " is beyond the edge")])`)
 	if len(found) > 0 {
-		b.t.Errorf("tab %s, %s: %d texts stand badly: %q", b.name, what, len(found), found[:min(len(found), 12)])
+		b.t.Errorf("tab %s, %s: %d texts overlap or extend beyond the window: %q", b.name, what, len(found), found[:min(len(found), 12)])
 	}
 }
 
-// TestPhone takes the whole way of a visitor with a phone: every control can be reached.
+// TestPhone checks that the main controls of the playground can be reached and used on a phone.
 func TestPhone(t *testing.T) {
 	t.Parallel()
 	for _, size := range []screen{phone, narrow} {
@@ -262,7 +261,8 @@ func TestPhone(t *testing.T) {
 	}
 }
 
-// TestHeaderOfAPhone: it is one row on narrow phones in both languages, and leads everywhere.
+// TestHeaderOfAPhone checks that the page header fits in one row on narrow phones, in both languages, and that its
+// links work.
 func TestHeaderOfAPhone(t *testing.T) {
 	t.Parallel()
 	s := serve(t)
@@ -278,7 +278,8 @@ func TestHeaderOfAPhone(t *testing.T) {
 			b.fits()
 		}
 		b.do(narrow.resize)
-		for _, path := range []string{"/learn", "/about"} { // there is room for all where the run has no buttons
+		// On these pages the header has no run buttons, so it has room for all links.
+		for _, path := range []string{"/learn", "/about"} {
 			b.click("header nav a[href='"+path+"']", "")
 			b.until("another page came", `location.pathname === "`+path+`"`)
 			b.fits()
@@ -307,8 +308,8 @@ func TestThemeIsKept(t *testing.T) {
 	b.until("the page is light again", "!("+dark+")")
 }
 
-// TestReducedMotion: nothing flies and nothing slides for a person who asked for that; the
-// facts still change.
+// TestReducedMotion checks that nothing is animated with prefers-reduced-motion, while the data on the stage still
+// changes.
 func TestReducedMotion(t *testing.T) {
 	t.Parallel()
 	b := visit(t, serve(t)).prefers("prefers-reduced-motion", "reduce").open("/")
@@ -328,12 +329,12 @@ func TestReducedMotion(t *testing.T) {
 		return [...seen];
 	})()`)
 	if len(drawn) > 1 {
-		t.Errorf("records fly: %q", drawn)
+		t.Errorf("in-flight records are animated despite reduced motion; the pixel had the colours %q", drawn)
 	}
 	var moving []string
 	b.eval(&moving, `document.getAnimations().filter((a) => a.playState === "running" && a.effect.getComputedTiming().duration > 1)
 		.map((a) => a.effect.target.className + " " + (a.animationName ?? a.transitionProperty))`)
 	if len(moving) > 0 {
-		t.Errorf("animations run: %q", moving)
+		t.Errorf("animations run despite reduced motion: %q", moving)
 	}
 }

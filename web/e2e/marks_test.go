@@ -12,8 +12,8 @@ import (
 	"github.com/chromedp/chromedp/kb"
 )
 
-// still is a group of one that has read some records and committed fewer, standing still; a
-// second group makes that both have a line with their marks.
+// pausedGroupScript is a script that ends paused, with a consumer whose position is ahead of its committed offset.
+// It has a second group, because then the stage draws each group's offset markers on a separate line.
 const still = `clear
 topic create orders partitions=1
 producer add p1 topic=orders rate=5/s keys=truck-1..truck-3
@@ -30,14 +30,14 @@ producer pause p1
 advance 1s
 pause`
 
-// drag takes a mark from where it stands to an offset; between press and release it waits
-// until the page shows what the move would mean.
+// drag drags a group's offset marker ("committed" or "position") to offset. Before it releases the mouse, it waits
+// until the tooltip contains the text shows.
 func (b *tab) drag(group, what string, offset int64, shows string) {
 	b.t.Helper()
 	b.dragIn(false, group, what, offset, shows)
 }
 
-// dragIn drags in the page's own run, or in the one that stands beside it.
+// dragIn is like drag. If beside is true, it drags on the stage of the comparison run.
 func (b *tab) dragIn(beside bool, group, what string, offset int64, shows string) {
 	b.t.Helper()
 	stage := fmt.Sprintf(`document.querySelectorAll("partita-stage")[%d]`, map[bool]int{true: 1}[beside])
@@ -61,11 +61,11 @@ func (b *tab) dragIn(beside bool, group, what string, offset int64, shows string
 	find()
 	mouse(input.DispatchMouseEventTypeMouseMoved, from, input.MouseButtonNone)
 	b.until("what moves marks is loaded", stage+`.drag`)
-	find() // a stage that is new may have been arranged meanwhile
+	find() // measure again: a new stage may have changed its layout
 	mouse(input.DispatchMouseEventTypeMouseMoved, from, input.MouseButtonNone)
 	b.until("the mark can be taken", stage+`.matches(".grasp")`)
 	mouse(input.DispatchMouseEventTypeMousePressed, from, input.MouseButtonLeft)
-	b.eval(nil, `new Promise(requestAnimationFrame)`) // the page takes hold of it
+	b.eval(nil, `new Promise(requestAnimationFrame)`) // wait one frame, so that the page starts the drag
 	for i := 1.0; i <= 4; i++ {
 		mouse(input.DispatchMouseEventTypeMouseMoved, [2]float64{from[0] + (to[0]-from[0])*i/4, from[1] + 2}, input.MouseButtonLeft)
 	}
@@ -75,8 +75,8 @@ func (b *tab) dragIn(beside bool, group, what string, offset int64, shows string
 
 const billing = `partitaTest.frame.marks[0]`
 
-// TestMarksAreDragged moves a position, commits, and resets a group with the pointer. Each
-// is a line in the console, and says what it equals in Kafka.
+// TestMarksAreDragged drags offset markers with the mouse to commit, to seek and to reset a group. Each drag must
+// show its equivalent command in a tooltip and appear as a line in the console.
 func TestMarksAreDragged(t *testing.T) {
 	t.Parallel()
 	b := playground(t)
@@ -111,7 +111,7 @@ func TestMarksAreDragged(t *testing.T) {
 	b.until("the console shows the line", `partitaTest.find(".console .sent", "group reset billing orders-0")`)
 }
 
-// TestMarksByKeyboard does the same without a mouse.
+// TestMarksByKeyboard checks that the keyboard can focus the offset markers and move a consumer's position.
 func TestMarksByKeyboard(t *testing.T) {
 	t.Parallel()
 	b := playground(t)
@@ -134,7 +134,7 @@ func TestMarksByKeyboard(t *testing.T) {
 	b.until("the focus is back on the stage", `document.activeElement.matches("canvas.tapes") && !document.querySelector(".grip")`)
 }
 
-// touch sends a finger to the page: where it is, or nowhere once it is lifted.
+// touch sends a touch event at the given points. Pass no point when the finger is lifted.
 func (b *tab) touch(kind input.DispatchTouchEventType, at ...[2]float64) {
 	b.t.Helper()
 	points := []*input.TouchPoint{}
@@ -147,8 +147,8 @@ func (b *tab) touch(kind input.DispatchTouchEventType, at ...[2]float64) {
 	})
 }
 
-// TestMarksByTouch drags the committed offset of a group with a finger, on a phone: as the
-// first thing that anybody does there, and beside the flag. A finger that goes up scrolls.
+// TestMarksByTouch drags a group's committed offset with a finger on a phone. The drag is the first input on the
+// page and starts slightly beside the marker. A tap on the marker must then open the Why panel.
 func TestMarksByTouch(t *testing.T) {
 	t.Parallel()
 	b := playground(t)
@@ -165,7 +165,7 @@ func TestMarksByTouch(t *testing.T) {
 	var from, to [2]float64
 	b.eval(&from, `partitaTest.mark(0, "billing", "committed")`)
 	b.eval(&to, fmt.Sprintf(`partitaTest.mark(0, "billing", "committed", %d)`, wanted))
-	from[0] -= 8 // a finger is not exact
+	from[0] -= 8 // miss the marker slightly, as a real finger does
 	from[1] += 6
 	b.touch(input.DispatchTouchEventTypeTouchStart, from)
 	b.until("what moves marks is loaded", `document.querySelector("partita-stage").drag`)
@@ -193,8 +193,7 @@ func TestMarksByTouch(t *testing.T) {
 	b.until("it is explained", `partitaTest.find(".why-panel .name", "billing in orders-0")`)
 }
 
-// TestMarksOfTheOtherRun drags a mark of the run that stands beside the page's own: its line
-// goes to that run alone.
+// TestMarksOfTheOtherRun drags an offset marker of the comparison run, and checks that only that run changes.
 func TestMarksOfTheOtherRun(t *testing.T) {
 	t.Parallel()
 	b := playground(t)
@@ -228,8 +227,9 @@ func TestMarksOfTheOtherRun(t *testing.T) {
 	b.until("it is explained", `partitaTest.find(".why-panel .name", "orders-0, log start offset")`)
 }
 
-// TestMarksAmongCells drags the committed offset of the only group, which is where pale cells
-// end and bright ones begin; and of one partition of many, which a list shows in full.
+// TestMarksAmongCells drags the committed offset when the topic has only one group. The offset is then the
+// boundary between pale and bright cells. The test covers both layouts: all logs drawn, and a list with one
+// partition expanded.
 func TestMarksAmongCells(t *testing.T) {
 	t.Parallel()
 	b := playground(t)
@@ -253,7 +253,7 @@ pause`, partitions))
 		var committed int64
 		b.eval(&committed, `partitaTest.frame.marks.find((m) => m.log === 0).committed`)
 		if committed < 12 {
-			t.Fatalf("%s: committed %d", form, committed)
+			t.Fatalf("layout %s: the committed offset is %d, want at least 12", form, committed)
 		}
 		b.drag("billing", "committed", committed-6, fmt.Sprintf("group reset billing orders-0 %d", committed-6))
 		b.until("the committed offset is there", fmt.Sprintf(`partitaTest.frame.marks.find((m) => m.log === 0).committed === %d`, committed-6))

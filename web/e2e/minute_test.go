@@ -7,8 +7,8 @@ import (
 	"partita/web"
 )
 
-// TestFirstMinute: who shows something has three consumers after three clicks, and records for each of them
-// after a fourth. Guests find a name in their form, each another one.
+// TestFirstMinute checks that a presenter gets three consumers with three clicks, and records in every partition
+// with a fourth click. It also checks that the join form suggests a different name to each guest.
 func TestFirstMinute(t *testing.T) {
 	t.Parallel()
 	s := &server{t: t, reach: web.Reach{Hosts: []string{"kafka.school.example"}}}
@@ -29,7 +29,7 @@ func TestFirstMinute(t *testing.T) {
 		names[seat.seatName()] = true
 	}
 	if len(names) != 3 || names[""] {
-		t.Errorf("three seats are called %v", names)
+		t.Errorf("the seats have the names %v, want three different names", names)
 	}
 	room.front()
 	room.play("topic partitions orders 14")
@@ -42,14 +42,14 @@ func TestFirstMinute(t *testing.T) {
 		guest.untilText("What is your name?")
 		guest.eval(&name, `document.querySelector(".naming input").value`)
 		if name == "" || names[name] {
-			t.Errorf("%q is suggested, beside %v", name, names)
+			t.Errorf("the form suggests the name %q, want a name that is not empty and not in %v", name, names)
 		}
 		names[name] = true
 		guest.audit("the form with a name in it")
 		guest.click("button", "Join")
 		guest.untilText("of 14 partitions")
 		if got := guest.seatName(); got != name {
-			t.Errorf("who took the suggested name %s is called %s", name, got)
+			t.Errorf("the guest accepted the suggested name %s, but the seat has the name %s", name, got)
 		}
 	}
 }

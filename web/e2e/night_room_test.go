@@ -2,8 +2,9 @@ package e2e
 
 import "testing"
 
-// TestNightTogether: a room plays a night on call. The wall is the war room: what a presenter types is seen by all,
-// phones say where to look, and once the service is well again everybody sees the cluster.
+// TestNightTogether plays a night (an on-call exercise) in a live room. The projector shows the presenter's
+// commands and their output, and the phones ask where to look first. All screens must show the recovery of the
+// service.
 func TestNightTogether(t *testing.T) {
 	t.Parallel()
 	s := serve(t)

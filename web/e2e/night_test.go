@@ -7,11 +7,13 @@ import (
 	"partita/engine/lesson"
 )
 
-// wellAgain is when a night is over: the cluster has opened.
+// wellAgain is a JavaScript expression that is true when a night is over and the page shows the result and the
+// cluster.
 const wellAgain = `document.querySelector("partita-night dl") && document.querySelector("partita-stage").getBoundingClientRect().height > 100`
 
-// TestNight: somebody is called, looks, repairs it by typing, and waits until it is well. The cluster is
-// covered until then. What they did goes along in a link, and happens again where that is opened.
+// TestNight plays a night (an on-call exercise) alone. The user repairs the service in the console, and the
+// cluster stays hidden until the service recovers. The link to the result must let another visitor replay the
+// repair.
 func TestNight(t *testing.T) {
 	t.Parallel()
 	s := serve(t)
@@ -66,7 +68,8 @@ func TestNight(t *testing.T) {
 	other.until("and helps", `!document.querySelector("partita-night").busy && document.querySelectorAll(".deck button").length > 1`)
 }
 
-// TestNightsShown: every night has an end in a browser too, and everything fits.
+// TestNightsShown checks that every night reaches its end in a browser when the solution is shown, and that the
+// page fits the screen.
 func TestNightsShown(t *testing.T) {
 	t.Parallel()
 	s := serve(t)

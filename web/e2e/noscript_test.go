@@ -9,8 +9,8 @@ import (
 	"github.com/chromedp/chromedp"
 )
 
-// TestWithoutScripts: a page whose scripts do not run shows the first state that the
-// server drew, and says what is missing.
+// TestWithoutScripts checks that a page with JavaScript disabled shows the initial state that the server rendered,
+// and says that it needs scripts.
 func TestWithoutScripts(t *testing.T) {
 	t.Parallel()
 	s := serve(t)
@@ -28,27 +28,27 @@ func TestWithoutScripts(t *testing.T) {
 	} {
 		t.Run(path, func(t *testing.T) {
 			b := v.attachFor(t, path)
-			b.watch.expect("/static/shared.") // preloaded modules are refused along with scripts
+			b.watch.expect("/static/shared.") // the browser also blocks preloaded modules
 			b.goTo(path)
 			b.eval(nil, helpers)
 			b.eval(nil, `document.querySelectorAll("details").forEach((d) => (d.open = true))`)
 			for _, text := range says {
 				if !b.has(text) {
-					t.Errorf("the page does not say %q; it says\n%s", text, b.text())
+					t.Errorf("the page does not contain %q; its text is\n%s", text, b.text())
 				}
 			}
 			var shapes int
 			b.eval(&shapes, `[...document.querySelectorAll("svg.first-stage *")].filter((e) => partitaTest.shown(e)).length`)
 			if path != "/about" && shapes < 20 {
-				t.Errorf("the first picture has %d shapes", shapes)
+				t.Errorf("the server-rendered picture has %d visible shapes, want at least 20", shapes)
 			}
 			b.fits()
 		})
 	}
 }
 
-// TestFirstPictureMoves: a record in flight goes its way before any script runs, and stands
-// still for those who want no motion.
+// TestFirstPictureMoves checks that the in-flight records of the server-rendered picture are animated without
+// JavaScript. With prefers-reduced-motion they must be hidden.
 func TestFirstPictureMoves(t *testing.T) {
 	t.Parallel()
 	s := serve(t)
@@ -62,21 +62,21 @@ func TestFirstPictureMoves(t *testing.T) {
 			v.prefers("prefers-reduced-motion", "reduce")
 		}
 		b := v.attachFor(t, "still"+map[bool]string{true: " please"}[still])
-		b.watch.expect("/static/shared.") // preloaded modules are refused along with scripts
+		b.watch.expect("/static/shared.") // the browser also blocks preloaded modules
 		b.goTo("/")
-		// No timer runs where scripts do not: what is asked for is there, or it is promised.
+		// Timers do not run with JavaScript disabled, so await the animations' promises instead of polling.
 		var seen struct{ Flights, Shown, Moving, Arrived int }
 		b.eval(&seen, `(async () => {
 			const flights = [...document.querySelectorAll(".first-stage.wide .flight")], moving = document.getAnimations();
 			const arrived = await Promise.all(moving.map((a) => a.finished));
 			return {flights: flights.length, shown: flights.filter((f) => f.getClientRects().length > 0).length, moving: moving.length, arrived: arrived.length};
 		})()`)
-		want := seen.Flights // all of them, or none
+		want := seen.Flights // all shapes are animated, or none with reduced motion
 		if still {
 			want = 0
 		}
 		if seen.Flights == 0 || seen.Shown != want || seen.Moving != want || seen.Arrived != want {
-			t.Errorf("no motion wanted: %v; of %d shapes in flight %d are shown, %d move and %d arrive", still, seen.Flights, seen.Shown, seen.Moving, seen.Arrived)
+			t.Errorf("reduced motion=%v: of %d in-flight shapes, %d are shown, %d move and %d arrive; want all, or none with reduced motion", still, seen.Flights, seen.Shown, seen.Moving, seen.Arrived)
 		}
 	}
 }

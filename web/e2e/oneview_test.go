@@ -5,13 +5,13 @@ import (
 	"testing"
 )
 
-// windows are those in which a playground must be seen at one look: laptops, a phone, and a
-// laptop that enlarges everything to 150 %.
+// windows lists the window sizes in which the whole playground must be visible without scrolling: laptops, a
+// laptop at 150 % zoom, and a phone.
 var windows = []screen{{1280, 720}, {1160, 720}, {1024, 768}, {1366, 768}, {853, 480}, phone}
 
-// oneView lists what of the opening cannot be seen as it is: a tape, an owner, the sentence
-// about what just happened, or what one can do is beyond the window or under something else,
-// or a text is cut off, too small, or stands on another.
+// oneView is a JavaScript expression that lists layout problems of the playground. It finds partition rows,
+// members, the headline and buttons that are outside the window or covered. It also finds texts that are cut off,
+// too small or overlapping.
 const oneView = `(() => {
 	const bad = [], stage = document.querySelector("partita-stage"), l = stage.layout, at = stage.getBoundingClientRect();
 	const see = (what, x, y, right, bottom, mine) => {
@@ -49,8 +49,8 @@ const oneView = `(() => {
 	return [...bad, ...partitaTest.overlaps(document.body)];
 })()`
 
-// smallTargets lists what a finger would miss: controls around whose middle there are not
-// 44 px, either way, in which a touch meets them.
+// smallTargets is a JavaScript expression that lists the controls whose touch area is less than 44 px wide or
+// high.
 const smallTargets = `[...document.querySelectorAll("button, a, input, select, summary")].filter((e) => partitaTest.shown(e) && !e.closest(".skip, .unseen")).filter((e) => {
 	const [x, y] = partitaTest.middle(e);
 	const meets = (dx, dy) => { const hit = document.elementFromPoint(x + dx, y + dy); return hit !== null && e.contains(hit); };
@@ -58,7 +58,7 @@ const smallTargets = `[...document.querySelectorAll("button, a, input, select, s
 	return reach(1, 0) + reach(-1, 0) < 44 || reach(0, 1) + reach(0, -1) < 44;
 }).map((e) => partitaTest.name(e) || e.className)`
 
-// cutRings lists the stage's controls whose ring is cut off when the keyboard gets there.
+// cutRings is a JavaScript expression that lists the stage's controls whose focus ring is missing or cut off.
 const cutRings = `(() => {
 	const stage = document.querySelector("partita-stage"), edge = stage.getBoundingClientRect();
 	const cut = [...stage.querySelectorAll("button, canvas")].filter((e) => e.checkVisibility()).filter((e) => {
@@ -70,9 +70,9 @@ const cutRings = `(() => {
 	return cut.map((e) => e.innerText || e.className);
 })()`
 
-// TestOneView: the opening is seen at one look in each window, in both languages and themes,
-// from its first sentence to what comes after something happened; a phone's controls are large
-// enough for fingers.
+// TestOneView checks that the whole playground is visible without scrolling in each window size, language and
+// theme. It checks at the start, after a consumer joins and after a consumer crashes. On a phone, the controls
+// must also be large enough to tap.
 func TestOneView(t *testing.T) {
 	t.Parallel()
 	for _, language := range []string{"en", "ko"} {
@@ -87,16 +87,16 @@ func TestOneView(t *testing.T) {
 						b.picture(t, "window-"+when+"-"+language, size, scheme)
 						var found []string
 						if b.eval(&found, oneView); len(found) > 0 {
-							t.Errorf("%s, %dx%d, %s: %q", when, size.width, size.height, scheme, found)
+							t.Errorf("state %s, window %dx%d, %s theme: layout problems: %q", when, size.width, size.height, scheme, found)
 						}
 						if b.eval(&found, cutRings); len(found) > 0 {
-							t.Errorf("%s, %dx%d: rings are cut off around %q", when, size.width, size.height, found)
+							t.Errorf("state %s, window %dx%d: the focus ring is missing or cut off on %q", when, size.width, size.height, found)
 						}
 						if size != phone {
 							continue
 						}
 						if b.eval(&found, smallTargets); len(found) > 0 {
-							t.Errorf("%s: too small for a finger: %q", when, found)
+							t.Errorf("state %s: these controls are smaller than 44 px on a phone: %q", when, found)
 						}
 					}
 				}
@@ -112,7 +112,7 @@ func TestOneView(t *testing.T) {
 	}
 }
 
-// TestStageStandsStill: whatever is said above the stage, nothing moves under the hand.
+// TestStageStandsStill checks that the stage and the controls do not move when the headline above them changes.
 func TestStageStandsStill(t *testing.T) {
 	t.Parallel()
 	b := playground(t)
@@ -133,11 +133,12 @@ func TestStageStandsStill(t *testing.T) {
 	}
 	var places []string
 	if b.eval(&places, `[...places]`); len(places) != 1 {
-		t.Errorf("stage, actions and clock begin at %q", places)
+		t.Errorf("the stage, the action buttons or the time controls moved: got top positions %q, want only one set", places)
 	}
 }
 
-// TestActionsKeepTheirPlaces: where a consumer was crashed stands the way back, on a phone too.
+// TestActionsKeepTheirPlaces checks that the "Start c1 again" button appears at the position of the "Crash c1"
+// button, on a laptop and on a phone.
 func TestActionsKeepTheirPlaces(t *testing.T) {
 	t.Parallel()
 	for _, size := range []screen{laptop, phone} {

@@ -7,8 +7,8 @@ import (
 	"partita/web"
 )
 
-// TestOrderInTheRoom: a presenter takes a guest's tab out of the group, calls him otherwise and mutes him,
-// with the buttons of his drawer; his pages say who it was, also that on which he sends records.
+// TestOrderInTheRoom checks that a presenter can rename, mute and remove a participant with the buttons in the
+// member's drawer. The participant's seat page and room page must show which presenter did it.
 func TestOrderInTheRoom(t *testing.T) {
 	t.Parallel()
 	s := &server{t: t, reach: web.Reach{Hosts: []string{"kafka.school.example"}}}

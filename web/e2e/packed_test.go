@@ -2,7 +2,8 @@ package e2e
 
 import "testing"
 
-// TestPackedFrames: frames come packed also for a single viewer, and the browser draws them as before.
+// TestPackedFrames checks that the server compresses frames even for a single viewer, and that the browser draws
+// them.
 func TestPackedFrames(t *testing.T) {
 	t.Parallel()
 	s := serve(t)
@@ -24,7 +25,7 @@ func TestPackedFrames(t *testing.T) {
 		packed = packed || kind == 73
 	}
 	if !packed {
-		t.Errorf("no packed frame came among packets of the types %v", kinds)
+		t.Errorf("got packet types %v, want type 73 (a compressed frame) among them", kinds)
 	}
 	stage.untilMoving()
 }

@@ -11,13 +11,13 @@ import (
 	"partita/engine/protocol"
 )
 
-// playground opens the page without a room on the server, and waits until it moves.
+// playground opens the playground page, which needs no room on the server, and waits until the stage is animating.
 func playground(t *testing.T) *tab {
 	t.Helper()
 	return playgroundAt(t, "/")
 }
 
-// korean opens it in Korean.
+// koreanPlayground opens the playground in Korean and waits until the stage is animating.
 func korean(t *testing.T) *tab {
 	t.Helper()
 	return playgroundAt(t, "/?lang=ko")
@@ -30,7 +30,7 @@ func playgroundAt(t *testing.T, path string) *tab {
 	return b
 }
 
-// untilMoving waits until the stage of this page has drawn a frame and a later one.
+// untilMoving waits until the page's stage has drawn at least two frames.
 func (b *tab) untilMoving() {
 	b.t.Helper()
 	b.until("the stage moves", `performance.getEntriesByName("partita-running").length > 0`)
@@ -52,11 +52,11 @@ func TestPlaygroundMovesByItself(t *testing.T) {
 	for _, address := range b.watch.asked() {
 		path := strings.TrimPrefix(address, b.visitor.server.url)
 		if path != "/" && !strings.HasPrefix(path, "/static/") && !strings.HasPrefix(path, "data:") {
-			t.Errorf("the playground asked for %s", address)
+			t.Errorf("the playground requested %s, want only static files", address)
 		}
 	}
 
-	// The rest of the engine comes a little after the start; this needs it at once.
+	// The rest of the engine is loaded shortly after the start. This command makes the page load it now.
 	b.line("kafka-topics --list")
 	b.until("all of the engine is here", `partitaTest.find(".console .answer", "orders")`)
 	t.Log("and it may go away: the engine is in the page")
@@ -92,8 +92,8 @@ func TestPlaygroundConsumerCrashes(t *testing.T) {
 	b.untilText("No heartbeat from c3 within its session timeout: the coordinator removes it from billing.")
 }
 
-// TestRunOutlivesItsPage: a page that is loaded again goes on with its run, and one that is opened
-// again in the same tab offers it.
+// TestRunOutlivesItsPage checks that a reloaded page continues its run. A page that is opened again in the same
+// tab offers a button to continue the run.
 func TestRunOutlivesItsPage(t *testing.T) {
 	t.Parallel()
 	b := playground(t)
@@ -112,7 +112,7 @@ func TestRunOutlivesItsPage(t *testing.T) {
 	b.until("who does something else does not want it", `!partitaTest.find(".headline button", "Back to your run")`)
 }
 
-// member is an expression for a member of a group in the newest frame.
+// member returns a JavaScript expression that finds a member of a group in the newest frame.
 func member(group, name string) string {
 	return fmt.Sprintf("partitaTest.frame.groups.find((g) => g.name === %s).members.find((m) => m.name === %s)", quote(group), quote(name))
 }
@@ -131,7 +131,7 @@ func TestPlaygroundOwnKey(t *testing.T) {
 	}
 	b.eval(&got, `(() => { const [answer] = partitaTest.frame.answers; return {partition: partitaTest.frame.logs[answer.log].partition, text: answer.text} })()`)
 	if got.Partition != want || !strings.Contains(got.Text, fmt.Sprint("partition ", want)) {
-		t.Errorf("key %s landed in partition %d; murmur2 says %d; the stage says %q", key, got.Partition, want, got.Text)
+		t.Errorf("key %s went to partition %d, want partition %d by murmur2; the stage shows %q", key, got.Partition, want, got.Text)
 	}
 	b.console()
 	b.until("the console shows the line", `partitaTest.find(".console .sent", "key=`+key+`")`)
@@ -166,7 +166,7 @@ func TestPlaygroundPauses(t *testing.T) {
 		return partitaTest.frame.time !== time;
 	})()`)
 	if moved {
-		t.Error("time goes on while the page is paused")
+		t.Error("simulated time advanced while the page was paused")
 	}
 	b.eval(nil, `globalThis.time = partitaTest.frame.time`)
 	b.click("button.play", "Play")
@@ -182,6 +182,6 @@ func TestPlaygroundWrongLine(t *testing.T) {
 	var text string
 	b.eval(&text, `partitaTest.find(".console .wrong").innerText`)
 	if !strings.Contains(text, "crahs") || !strings.Contains(text, "crash") {
-		t.Errorf("the error names neither the wrong word nor the right one: %q", text)
+		t.Errorf("got error %q, want it to name both the typo (crahs) and the suggestion (crash)", text)
 	}
 }

@@ -2,7 +2,8 @@ package e2e
 
 import "testing"
 
-// TestPointerIsGone: what the pointer was over is told only while it is there, however late that comes.
+// TestPointerIsGone checks that the tooltip for a record is shown only while the pointer is over the record, even
+// if the tooltip's text arrives after the pointer has left.
 func TestPointerIsGone(t *testing.T) {
 	t.Parallel()
 	b := playground(t)
@@ -19,14 +20,15 @@ func TestPointerIsGone(t *testing.T) {
 	}
 	var told bool
 	if b.eval(&told, over(`event("pointerleave");`)); told {
-		t.Error("the pointer has left, and a card of it stays")
+		t.Error("the tooltip is still visible after the pointer left the canvas")
 	}
 	if b.eval(&told, over("")); !told {
-		t.Error("the pointer is there, and nothing is told")
+		t.Error("no tooltip is visible while the pointer is over a record")
 	}
 }
 
-// TestDragEndsAtTheEdge: a mark goes no further than one sees, and says where it is.
+// TestDragEndsAtTheEdge checks that dragging a committed-offset marker stops at the oldest visible offset, and
+// that the tooltip shows this offset.
 func TestDragEndsAtTheEdge(t *testing.T) {
 	t.Parallel()
 	b := playground(t)
@@ -38,6 +40,6 @@ func TestDragEndsAtTheEdge(t *testing.T) {
 		return offset > 0 ? partitaTest.mark(0, "billing", "committed", offset, false)[0] - document.querySelector("partita-stage").getBoundingClientRect().x - document.querySelector("partita-stage").layout.left : -1;
 	})()`)
 	if off < 0 || off > 60 {
-		t.Errorf("its offset is %v px from the edge", off)
+		t.Errorf("the offset in the tooltip is %v px from the left edge, want 0 to 60 px", off)
 	}
 }

@@ -17,14 +17,13 @@ import (
 	"partita/web"
 )
 
-// TestPresenter: behind a proxy that gives the server a path of its own, its pages work; who
-// comes is a participant and finds what participants may do, takes a seat, and becomes a
-// presenter by the link that the server printed.
+// TestPresenter checks that the pages work behind a reverse proxy with a path prefix. A visitor starts as a
+// participant with limited controls, takes a seat, and becomes a presenter with the link that the server printed.
 func TestPresenter(t *testing.T) {
 	t.Parallel()
 	var behind atomic.Pointer[url.URL]
 	proxy := httptest.NewServer(&httputil.ReverseProxy{Rewrite: func(r *httputil.ProxyRequest) { r.SetURL(behind.Load()) }})
-	t.Cleanup(proxy.Close) // after the tabs
+	t.Cleanup(proxy.Close) // runs after the tabs are closed
 	public, err := web.ParsePublic(proxy.URL + "/lab/")
 	if err != nil {
 		t.Fatal(err)
@@ -69,12 +68,13 @@ func TestPresenter(t *testing.T) {
 	form.until("all forms are there", `document.querySelectorAll("partita-forms [role=tab]").length === 4`)
 	form.untilText("Presenter")
 	if r, err := http.Get(s.url + "/metrics"); err != nil || r.StatusCode != http.StatusUnauthorized {
-		t.Errorf("who has no key sees the figures: %v, %v", r, err)
+		t.Errorf("GET /metrics without the presenter key: got %v, error %v, want status 401", r, err)
 	}
 }
 
-// TestLinksOfPresenters: the printed link works once, and leaves the address at once. A presenter
-// gets another one for her phone, with a code to scan, and stays one when she opens the old one again.
+// TestLinksOfPresenters checks that the printed presenter link works only once, and that its secret is removed
+// from the address bar at once. A presenter can create another link, with a QR code, for a phone. A presenter who
+// opens the used link again is still a presenter.
 func TestLinksOfPresenters(t *testing.T) {
 	t.Parallel()
 	s := &server{t: t, reach: web.Reach{Hosts: []string{"kafka.school.example"}}}
@@ -96,7 +96,7 @@ func TestLinksOfPresenters(t *testing.T) {
 		past, err := cdp.Call(ctx, t, page.GetNavigationHistory, cdp.Empty{})
 		for _, entry := range past.Entries {
 			if strings.Contains(entry.URL, "#") {
-				laptop.t.Errorf("the tab's history has %s", entry.URL)
+				laptop.t.Errorf("the tab's history contains %s, want no URL with the secret", entry.URL)
 			}
 		}
 		return chromedp.Void{}, err

@@ -12,11 +12,11 @@ import (
 	"partita/web/lang"
 )
 
-// drawnFigures is true when as many figures of a page are drawn as it has.
+// drawnFigures is a JavaScript expression that is true when the page has figures and all of them are drawn.
 const drawnFigures = `Promise.all([...document.querySelectorAll("partita-embed")].map((e) => e.state())).then((all) => all.length > 0 && all.every((s) => s.groups.length > 0))`
 
-// TestRecipes: the page about figures is made of them, and its examples have the address of the
-// server, or of the export, that shows them.
+// TestRecipes checks that the /embed page draws its figures, and that its code examples use the URL of the server
+// or exported site that serves the page.
 func TestRecipes(t *testing.T) {
 	t.Parallel()
 	files := exported(t)
@@ -31,7 +31,7 @@ func TestRecipes(t *testing.T) {
 	}
 }
 
-// TestEmbedCode: the playground's menu makes the code that puts its run into a page of others.
+// TestEmbedCode checks that the playground's menu generates code that embeds the current run in another website.
 func TestEmbedCode(t *testing.T) {
 	t.Parallel()
 	b := visit(t, serve(t)).open("/#script=" + url.PathEscape(share(1, 1)))
@@ -51,7 +51,8 @@ func TestEmbedCode(t *testing.T) {
 	other.until("the figure is there", `told.includes("ready")`)
 }
 
-// TestSingleFigure: a shared run becomes one file, which plays from a disk in a strict sandbox.
+// TestSingleFigure checks that a shared run can be exported as one HTML file, and that the file plays from disk in
+// a sandboxed iframe.
 func TestSingleFigure(t *testing.T) {
 	t.Parallel()
 	b := playground(t)
@@ -62,13 +63,13 @@ func TestSingleFigure(t *testing.T) {
 	b.eval(&link, `location.href`)
 	script, err := web.ScriptOf(link)
 	if err != nil || !strings.Contains(script, "topic create mine partitions=2") {
-		t.Fatalf("%v, and the script is %q", err, script)
+		t.Fatalf("ScriptOf returned error %v and script %q, want a script that creates the topic", err, script)
 	}
 	if _, err := web.ScriptOf(link[:len(link)-20]); err == nil {
-		t.Error("a link that was cut off is taken")
+		t.Error("ScriptOf accepted a truncated link, want an error")
 	}
 	if _, err := web.SingleFigure(lang.English, "nonsense"); err == nil || !strings.Contains(err.Error(), "line 1") {
-		t.Errorf("a wrong script: %v", err)
+		t.Errorf("SingleFigure with an invalid script: got error %v, want an error that names line 1", err)
 	}
 	one, err := web.SingleFigure(lang.English, script+"\nsend mine \"</script>\"")
 	if err != nil {
@@ -89,8 +90,8 @@ func TestSingleFigure(t *testing.T) {
 	alone.until("the figure is there", `told.includes("ready")`)
 }
 
-// TestSingleLesson: a lesson is one file, which is played from a disk to its end, and has another
-// one's question behind it. It is in its own language, and leads nowhere.
+// TestSingleLesson checks that a lesson exported as one HTML file can be played from disk to its end, including
+// the review question from an earlier lesson. The file uses the lesson's language and contains no links.
 func TestSingleLesson(t *testing.T) {
 	t.Parallel()
 	text, err := lesson.Read(lesson.Built(), "idle-consumer", "ko")

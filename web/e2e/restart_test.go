@@ -5,7 +5,8 @@ import (
 	"testing"
 )
 
-// TestServerRestarts: the pages say that the room is away, and find their way back.
+// TestServerRestarts checks that the room page and the seat page report a lost connection, and reconnect when the
+// server is back.
 func TestServerRestarts(t *testing.T) {
 	t.Parallel()
 	s := serve(t)
@@ -17,12 +18,14 @@ func TestServerRestarts(t *testing.T) {
 		b.watch.expect("WebSocket connection to")
 	}
 
-	stage.console() // it is loaded at its first use
+	// Open the console while the server is up, because its code is loaded on first use.
+	stage.console()
 	s.stop()
 	seat.untilText("The room cannot be reached.")
 	seat.until("a banner says that it tries again", `partitaTest.find("[role=status]")?.innerText.includes("Reconnecting")`)
 	stage.until("the room's page says so too", `partitaTest.find("[role=status]")?.innerText.includes("Reconnecting")`)
-	stage.watch.expect("ERR_CONNECTION_REFUSED") // what helps one to type is loaded at its first use
+	// The code for completions is loaded on first use, which fails while the server is down.
+	stage.watch.expect("ERR_CONNECTION_REFUSED")
 	stage.click(".console input", "A line of script")
 	stage.keys("show groups\r")
 	stage.until("a line is refused with the reason", `partitaTest.find(".console .wrong", "no connection")`)
@@ -39,7 +42,8 @@ func TestServerRestarts(t *testing.T) {
 	seat.until("the seat reads on", `document.body.innerText.includes("1 record processed")`)
 }
 
-// TestClassGoesOn: seats of KIP-848 join again and read on after "class restart" and after a restart of the server.
+// TestClassGoesOn checks that a seat that uses the KIP-848 protocol rejoins and continues to read after "class
+// restart" and after a server restart.
 func TestClassGoesOn(t *testing.T) {
 	t.Parallel()
 	s := serve(t)
@@ -56,11 +60,11 @@ func TestClassGoesOn(t *testing.T) {
 	presenter.untilMoving()
 	presenter.line("class restart")
 	s.untilShares(6)
-	s.script("main", "send orders after key=k") // It has the same offset as the first record.
+	s.script("main", "send orders after key=k") // This record gets the same offset as the first record.
 	seat.untilText("2 records processed")
 	var console string
 	if presenter.eval(&console, `document.querySelector(".console").innerText`); strings.Contains(console, "connection was lost") {
-		t.Errorf("the restart is reported as a failure: %s", console)
+		t.Errorf("the console reports the room's restart as a lost connection: %s", console)
 	}
 
 	s.stop()

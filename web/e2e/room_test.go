@@ -14,7 +14,7 @@ import (
 	"github.com/chromedp/chromedp/kb"
 )
 
-// Settings of seats: records are quick work, and a session is short or long.
+// Seat URLs for tests. All seats process a record in 1 ms, and they differ in the session timeout.
 const (
 	quick       = "/room/main/seat?process=1ms&heartbeat.interval.ms=500ms&auto.commit.interval.ms=1s"
 	longSession = 45 * time.Second
@@ -22,9 +22,9 @@ const (
 	shortSeat   = quick + "&session.timeout.ms=6s"
 )
 
-// TestTabsShareAGroup is the main job, end to end: tabs are consumers of one group while a
-// producer writes 200 records a second. They come, leave, freeze, crash and come back, and
-// in the end every record was processed, in order, by one owner at a time.
+// TestTabsShareAGroup checks the main use case end to end: browser tabs consume in one group while a producer
+// writes 200 records a second. The tabs join, leave, freeze, crash and rejoin. In the end, every record must have
+// been processed, in order, and by one owner at a time.
 func TestTabsShareAGroup(t *testing.T) {
 	t.Parallel()
 	s := serve(t)
@@ -55,7 +55,7 @@ func TestTabsShareAGroup(t *testing.T) {
 	generation := view.Groups["tabs"].Generation
 	view = s.untilSharesIn(longSession/2, 3, 3)
 	if got := view.Groups["tabs"].Generation; got <= generation {
-		t.Errorf("generation %d after a member left generation %d", got, generation)
+		t.Errorf("got generation %d after a member left, want more than %d", got, generation)
 	}
 	stage.until("two members are on the stage", shares(3, 3))
 	a.untilText("You own 3 of 6 partitions.")
@@ -116,8 +116,8 @@ func TestTabsShareAGroup(t *testing.T) {
 	}
 }
 
-// shares is an expression: on the stage the members of the group of tabs stand at the ends of
-// so many partitions each.
+// shares returns a JavaScript expression that is true when the stage shows the members of the group "tabs" with
+// the given partition counts, in ascending order.
 func shares(counts ...int) string {
 	return fmt.Sprintf(`(() => {
 		const count = {};
@@ -126,7 +126,7 @@ func shares(counts ...int) string {
 	})()`, strings.Trim(fmt.Sprint(counts), "[]"))
 }
 
-// TestRoomHasAWayToASeat goes as a visitor does: from the room's page, by its button.
+// TestRoomHasAWayToASeat checks that the "Take a seat" button on the room page opens a working seat.
 func TestRoomHasAWayToASeat(t *testing.T) {
 	t.Parallel()
 	s := serve(t)
@@ -162,12 +162,12 @@ func TestRoomHasAWayToASeat(t *testing.T) {
 	})
 	seat.untilText("You own 6 of 6 partitions.")
 	if again := seat.seatName(); again != name {
-		t.Errorf("it was %s and is %s after a reload", name, again)
+		t.Errorf("the seat's name changed from %s to %s after a reload", name, again)
 	}
 }
 
-// untilShares waits until the group of tabs is stable and its members own so many
-// partitions, in any order: all six, each by one member.
+// untilShares waits until the group "tabs" is stable and its members own the given numbers of partitions, in
+// ascending order. Each of the six partitions must have exactly one owner.
 func (s *server) untilShares(counts ...int) roomView {
 	s.t.Helper()
 	return s.untilSharesIn(patience, counts...)
@@ -194,14 +194,14 @@ func (s *server) untilSharesIn(limit time.Duration, counts ...int) roomView {
 		}
 		for _, p := range g.Partitions {
 			if p.Owner == nil || *p.Owner != owners[p.partition] {
-				s.t.Fatalf("%v is assigned to %q, and its row says otherwise", p.partition, owners[p.partition])
+				s.t.Fatalf("%v is in the assignment of member %q, but the group's partition list shows another owner", p.partition, owners[p.partition])
 			}
 		}
 		return true
 	})
 }
 
-// lag sums a group's lag.
+// lag returns the total lag of a group over all its partitions.
 func lag(v roomView, group string) (sum int64) {
 	for _, p := range v.Groups[group].Partitions {
 		sum += p.Lag
@@ -209,22 +209,22 @@ func lag(v roomView, group string) (sum int64) {
 	return sum
 }
 
-// seatName is what a seat is called.
+// seatName returns the name that the seat page shows in its heading.
 func (b *tab) seatName() (name string) {
 	b.t.Helper()
 	b.eval(&name, `document.querySelector("h1 i").innerText`)
 	return name
 }
 
-// partitions are those that a seat's page shows.
+// partitions returns the names of the partitions that the seat page shows.
 func (b *tab) partitions() (labels []string) {
 	b.t.Helper()
 	b.eval(&labels, `[...document.querySelectorAll(".parts .part")].map((p) => p.ariaLabel)`)
 	return labels
 }
 
-// pace moves the slider for the time that a record takes, and waits until the consumer
-// has changed its pace: nothing more is processed at the slowest.
+// setPace presses a key on the slider for the processing time, which must set it to the maximum of 10 s. It then
+// waits until the count of processed records stops growing.
 func (b *tab) pace(key string) {
 	b.t.Helper()
 	b.eval(nil, `document.querySelector(".pace input").focus()`)
@@ -239,8 +239,8 @@ func (b *tab) pace(key string) {
 	})()`)
 }
 
-// pauseWorker stops the worker of a seat as a debugger does: the thread stands still, and
-// the browser still answers pings. The result lets it go on.
+// pauseWorker pauses a seat's web worker with the debugger. The worker's thread stops, but the browser still
+// answers WebSocket pings. The returned function resumes the worker.
 func (b *tab) pauseWorker() (resume func()) {
 	b.t.Helper()
 	worker, cancel := workerContext(b.ctx, b.watch.worker())
@@ -248,7 +248,7 @@ func (b *tab) pauseWorker() (resume func()) {
 	call := func(command func(ctx context.Context, t *chromedp.Target) error) {
 		b.t.Helper()
 		if err := chromedp.Do(worker, chromedp.Func(command)); err != nil {
-			b.t.Fatal("the worker's debugger: ", err)
+			b.t.Fatal("a debugger command for the worker failed: ", err)
 		}
 	}
 	paused := make(chan struct{}, 1)

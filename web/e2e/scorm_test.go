@@ -15,8 +15,8 @@ import (
 	"partita/web/lang"
 )
 
-// platform is a page of a learning platform, with another project's side of SCORM 1.2. It keeps
-// what a visit has left when the visit ends, as a platform does.
+// platform is an HTML page that simulates a learning platform, with the SCORM 1.2 API of the scorm-again library.
+// Like a real platform, it saves the learner's data when a session ends.
 const platform = `<!doctype html><html lang="en"><meta charset="utf-8"><title>A learning platform</title><link rel="icon" href="data:,">
 <script src="node_modules/scorm-again/dist/scorm12.min.js"></script>
 <script>
@@ -31,7 +31,7 @@ visit();
 </script>
 <iframe width="900" height="500"></iframe>`
 
-// packed is a package with a figure.
+// singleFigure returns a single-file figure for the script, with a title that needs XML escaping.
 func packed(t *testing.T, script string) *web.Single {
 	t.Helper()
 	one, err := web.SingleFigure(lang.English, script)
@@ -42,7 +42,7 @@ func packed(t *testing.T, script string) *web.Single {
 	return one
 }
 
-// unpacked unpacks a package, and finds the page to open as its manifest says.
+// unpackScorm builds a SCORM package, extracts it into dir and returns the start page that its manifest names.
 func unpacked(t *testing.T, dir string, one *web.Single) string {
 	t.Helper()
 	packed, err := one.Scorm()
@@ -85,19 +85,19 @@ func unpacked(t *testing.T, dir string, one *web.Single) string {
 	}
 	course := manifest.Organizations.List[0]
 	if manifest.Schema != "ADL SCORM" || manifest.Version != "1.2" || course.ID != manifest.Organizations.Default || course.Title != one.Title {
-		t.Errorf("the manifest says %+v", manifest)
+		t.Errorf("got manifest %+v, want ADL SCORM 1.2 with a default organization that has the package's title", manifest)
 	}
 	for _, r := range manifest.Resources {
 		if r.ID == course.Item.Of && r.Kind == "sco" {
 			return r.Page
 		}
 	}
-	t.Fatalf("the manifest names no lesson: %s", text)
+	t.Fatalf("the manifest has no SCO resource for its item: %s", text)
 	return ""
 }
 
-// learningPlatform opens a lesson twice, in a frame and in a window of its own: what was
-// reached at the first visit counts at the second.
+// learningPlatform opens a SCORM package twice, first in an iframe and then in its own window. It checks that
+// goals reached in the first session still count in the second.
 func learningPlatform(t *testing.T, dir string) {
 	page := unpacked(t, filepath.Join(dir, "course"), packed(t, share(3, 2)+threeShare+"\ngoal \"A fourth has nothing to do\" group billing members=4 state=Stable"))
 	write(t, platform, dir, "platform.html")
@@ -127,7 +127,8 @@ func learningPlatform(t *testing.T, dir string) {
 	b.until("a lesson without goals is complete once it is seen", `core().lesson_status === "completed" && core().score.raw === ""`)
 }
 
-// lessonOnPlatform opens one of the course, which is passed when it is solved.
+// lessonOnPlatform opens a built-in lesson as a SCORM package. It checks that the platform gets the status
+// "passed" when the lesson is solved.
 func lessonOnPlatform(t *testing.T, dir string) {
 	text, err := lesson.Read(lesson.Built(), "idle-consumer", "")
 	if err != nil {

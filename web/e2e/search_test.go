@@ -6,8 +6,9 @@ import (
 	"testing"
 )
 
-// TestQuestionsAreFound: by what people call things, on a phone too, and with words that are in no
-// question; and the short route has its five, also for who comes back to it.
+// TestQuestionsAreFound checks, on a phone, that the search finds lessons by common terms, including words that
+// are in no lesson's question. It also checks that the "Five for Monday" filter shows its five lessons and is
+// still active after going back.
 func TestQuestionsAreFound(t *testing.T) {
 	t.Parallel()
 	b := visit(t, serve(t)).on(phone).open("/learn")
@@ -37,7 +38,8 @@ func TestQuestionsAreFound(t *testing.T) {
 	b.until("all are back", `document.querySelectorAll(".shelf li[data-name][hidden]").length === 0 && !partitaTest.find("main h2", "Kafka's errors")`)
 }
 
-// TestKoreanQuestionsAreFound searches with words that Korean engineers use and our texts do not.
+// TestKoreanQuestionsAreFound checks that the search finds lessons by terms that Korean engineers use but that are
+// not in the lessons' texts.
 func TestKoreanQuestionsAreFound(t *testing.T) {
 	t.Parallel()
 	b := visit(t, serve(t)).open("/learn?lang=ko")
@@ -52,8 +54,9 @@ func TestKoreanQuestionsAreFound(t *testing.T) {
 	}
 }
 
-// TestBothAreSearched: errors are found among the questions, and questions among the errors; so it is in an exported
-// site, in another language, too. Whoever doesn't search finds the way to the errors.
+// TestBothAreSearched checks that the search on the lesson list also finds Kafka errors, and that the search on
+// the error list also finds lessons. This must also work in Korean and in an exported site. The lesson list must
+// also link to the error list.
 func TestBothAreSearched(t *testing.T) {
 	t.Parallel()
 	files := exported(t)

@@ -5,11 +5,11 @@ import (
 	"testing"
 )
 
-// titled is an expression: the tab strip says so, of a page that nobody looks at if it is behind.
+// hasTitle returns a JavaScript expression that is true when the document has the given title.
 func titled(title string) string { return `document.title === ` + quote(title) }
 
-// TestSeatTellsTheTruth: who sits down has a name in any script, and the tab strip says what each
-// tab owns, also of those behind.
+// TestSeatTellsTheTruth checks that a seat accepts a name in any writing system. It also checks that each tab's
+// title shows how many partitions the tab owns, even while the tab is in the background.
 func TestSeatTellsTheTruth(t *testing.T) {
 	t.Parallel()
 	s := serve(t)
@@ -17,7 +17,8 @@ func TestSeatTellsTheTruth(t *testing.T) {
 	room.untilMoving()
 	t.Log("nobody has a seat: the room says so in full, and invites")
 	room.untilText("Take a seat, and your tab becomes a consumer.")
-	room.eval(nil, `document.documentElement.style.setProperty("--sans", "'DejaVu Sans', Verdana, sans-serif")`) // a wide face: some machines have no other
+	// Use a wide font, because some machines have no other font.
+	room.eval(nil, `document.documentElement.style.setProperty("--sans", "'DejaVu Sans', Verdana, sans-serif")`)
 	for _, size := range []screen{phone, desk} {
 		room.do(size.resize)
 		room.until("nobody stands there in full", `(() => {
@@ -33,7 +34,7 @@ func TestSeatTellsTheTruth(t *testing.T) {
 	seat.click("button", "Join")
 	seat.untilText("You own 6 of 6 partitions.")
 	if name := seat.seatName(); name != "李雷" {
-		t.Errorf("李雷 is called %q", name)
+		t.Errorf("got seat name %q, want 李雷", name)
 	}
 	seat.until("its title is right", titled("李雷 (6) · room main"))
 
@@ -57,7 +58,8 @@ func TestSeatTellsTheTruth(t *testing.T) {
 	seat.until("the title says it", titled("李雷 (frozen) · room main"))
 }
 
-// TestRoomOnAProjector: thirty members and what they own, to be read from the back of a room.
+// TestRoomOnAProjector checks that the projector view shows thirty members and their partitions in text that is
+// large enough to read from the back of a classroom.
 func TestRoomOnAProjector(t *testing.T) {
 	t.Parallel()
 	s := serve(t)
@@ -95,7 +97,8 @@ func TestRoomOnAProjector(t *testing.T) {
 	room.until("the room is back", `!document.querySelector(".projector") && document.querySelector(".headline").checkVisibility({ visibilityProperty: true })`)
 }
 
-// TestPageOlderThanItsServer: after an upgrade the parts of an open page are gone.
+// TestPageOlderThanItsServer checks that an open page offers a reload when one of its scripts no longer exists, as
+// happens after a server upgrade.
 func TestPageOlderThanItsServer(t *testing.T) {
 	t.Parallel()
 	b := visit(t, serve(t)).open("/")

@@ -21,25 +21,25 @@ import (
 	real "partita/web/watch"
 )
 
-// server is the whole program on a port of its own.
+// server is a complete Partita server that a test runs on its own port.
 type server struct {
 	t    testing.TB
 	url  string
 	stop func()
 
-	brokers  int                    // of each room; 0 stands for 1
-	settings []protocol.ConfigEntry // of its brokers
-	reach    web.Reach              // who comes, and how
-	addr     string                 // where it listens, for a proxy
-	link     string                 // of presenters, where others come too
-	proxy    string                 // URL, for visitors whose every request is to come there
-	kafka    string                 // bootstrap.servers, for a server that lets Kafka clients in
-	cluster  *real.Room             // nil, or a room that shows a real cluster
-	key      string                 // of presenters; empty: the server makes one
-	scripts  map[string]string      // with which rooms begin
+	brokers  int                    // number of brokers in each room; 0 means 1
+	settings []protocol.ConfigEntry // broker configuration
+	reach    web.Reach              // how visitors reach the server: host names, public URL
+	addr     string                 // listen address, used as the target of a reverse proxy
+	link     string                 // presenter link, set if other machines can reach the server
+	proxy    string                 // URL of an HTTP proxy that gets all requests of the browser
+	kafka    string                 // bootstrap.servers, set if the server accepts Kafka clients
+	cluster  *real.Room             // a room that shows a real cluster, or nil
+	key      string                 // presenter key; if empty, the server generates a key
+	scripts  map[string]string      // start scripts, by room code
 }
 
-// serve starts the program. It ends with the test.
+// serve starts a server and stops it when the test ends.
 func serve(t testing.TB) *server {
 	t.Helper()
 	s := &server{t: t}
@@ -48,10 +48,11 @@ func serve(t testing.TB) *server {
 	return s
 }
 
-// serveKafka is serve for rooms of several brokers, with a port for each of them.
+// serveKafka starts a server that also accepts Kafka clients. Each room has the given number of brokers, and each
+// broker has its own port.
 func serveKafka(t testing.TB, brokers int) *server {
 	t.Helper()
-	s := &server{t: t, brokers: brokers, settings: []protocol.ConfigEntry{ // so that nobody waits long
+	s := &server{t: t, brokers: brokers, settings: []protocol.ConfigEntry{ // short timeouts keep the tests fast
 		{Name: "group.initial.rebalance.delay.ms", Value: "300"},
 		{Name: "group.min.session.timeout.ms", Value: "1000"},
 		{Name: "broker.session.timeout.ms", Value: "2000"},
@@ -80,7 +81,7 @@ func serveKafka(t testing.TB, brokers int) *server {
 		ctx, cancel := context.WithTimeout(context.Background(), patience)
 		defer cancel()
 		if err := clients.Close(ctx); err != nil {
-			t.Error("the Kafka listener: ", err)
+			t.Error("closing the Kafka listener: ", err)
 		}
 		s.stop()
 	})
@@ -103,20 +104,20 @@ func (s *server) start(addr string) *host.Rooms {
 	s.stop = func() {
 		cancel()
 		if err := <-done; err != nil {
-			s.t.Error("the server:", err)
+			s.t.Error("the server stopped with an error:", err)
 		}
 		s.stop = func() {}
 	}
 	return made.Rooms()
 }
 
-// again starts the program anew where it was.
+// restart starts a stopped server again on the same address.
 func (s *server) again() {
 	s.t.Helper()
 	s.start(strings.TrimPrefix(s.url, "http://"))
 }
 
-// roomView is what scripts read of a room; fields that no test needs are left out.
+// roomView is the JSON that /api/rooms/CODE returns, without the fields that no test needs.
 type roomView struct {
 	Topics map[string]topicView `json:"topics"`
 	Groups map[string]groupView `json:"groups"`
@@ -151,7 +152,7 @@ type partition struct {
 	Partition int    `json:"partition"`
 }
 
-// room reads a room as a script would.
+// room fetches the state of a room from the JSON API.
 func (s *server) room(code string) (view roomView) {
 	s.t.Helper()
 	response, err := http.Get(s.url + "/api/rooms/" + code)
@@ -173,11 +174,11 @@ func (s *server) read(response *http.Response, into any) {
 		s.t.Fatalf("%s answered %s: %s", response.Request.URL, response.Status, body)
 	}
 	if err := json.Unmarshal(body, into); err != nil {
-		s.t.Fatalf("%s: %v: %s", response.Request.URL, err, body)
+		s.t.Fatalf("decoding the response of %s: %v; body: %s", response.Request.URL, err, body)
 	}
 }
 
-// script runs lines in a room, and every one must go well.
+// script runs script lines in a room and fails the test if a line returns an error.
 func (s *server) script(code string, lines ...string) {
 	s.t.Helper()
 	if problem := s.runLines(code, lines...); problem != "" {
@@ -185,7 +186,7 @@ func (s *server) script(code string, lines ...string) {
 	}
 }
 
-// tell runs lines in a room and gives the first error, empty when all went well.
+// runLines runs script lines in a room. It returns the first error, or "" if all lines succeeded.
 func (s *server) runLines(code string, lines ...string) (problem string) {
 	s.t.Helper()
 	body, _ := json.Marshal(map[string]any{"lines": lines})
@@ -198,7 +199,7 @@ func (s *server) runLines(code string, lines ...string) (problem string) {
 	}
 	s.read(response, &view)
 	if len(view.Results) != len(lines) {
-		s.t.Fatalf("%d lines gave %d results", len(lines), len(view.Results))
+		s.t.Fatalf("sent %d lines and got %d results, want one result for each line", len(lines), len(view.Results))
 	}
 	for _, r := range view.Results {
 		if r.Error != "" {
@@ -208,7 +209,8 @@ func (s *server) runLines(code string, lines ...string) (problem string) {
 	return ""
 }
 
-// untilRoom waits until a room is as it should be.
+// untilRoom polls the state of a room until the condition is true, and returns that state. It fails the test after
+// limit.
 func (s *server) untilRoom(code string, limit time.Duration, what string, so func(roomView) bool) roomView {
 	s.t.Helper()
 	deadline := time.NewTimer(limit)
@@ -224,7 +226,7 @@ func (s *server) untilRoom(code string, limit time.Duration, what string, so fun
 		case <-tick.C:
 		case <-deadline.C:
 			text, _ := json.MarshalIndent(view.Groups, "", " ")
-			s.t.Fatalf("waited in vain until %s; the groups are\n%s", what, text)
+			s.t.Fatalf("timed out waiting until %s; the groups are\n%s", what, text)
 		}
 	}
 }

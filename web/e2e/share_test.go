@@ -6,7 +6,7 @@ import (
 	"testing"
 )
 
-// TestPlaygroundShares makes a link of a run and opens it in another tab.
+// TestPlaygroundShares checks that a share link opens the same run in another tab.
 func TestPlaygroundShares(t *testing.T) {
 	t.Parallel()
 	b := playground(t)
@@ -29,7 +29,8 @@ func TestPlaygroundShares(t *testing.T) {
 	}
 }
 
-// TestPlaygroundBadLinks: a link that is wrong says so, and where, on a page that works.
+// TestPlaygroundBadLinks checks that for a broken link the page shows what is wrong and where, and still plays the
+// default run.
 func TestPlaygroundBadLinks(t *testing.T) {
 	t.Parallel()
 	s := serve(t)
@@ -45,7 +46,7 @@ func TestPlaygroundBadLinks(t *testing.T) {
 		{"#script=send%20a%20" + strings.Repeat("b", 70_000), "line 1 of the script: a line has at most", "스크립트 1번째 줄: 한 줄은"},
 	} {
 		for path, want := range map[string]string{"/": c.english, "/?lang=ko": c.korean} {
-			if testing.Short() && (i%2 == 0) == (path == "/") { // each in one language
+			if testing.Short() && (i%2 == 0) == (path == "/") { // in short mode, test each link in one language only
 				continue
 			}
 			b := visit(t, s).open(path + c.hash)
@@ -57,8 +58,8 @@ func TestPlaygroundBadLinks(t *testing.T) {
 	}
 }
 
-// TestPlaygroundMends: the script of a link that does not work is at hand, with its line
-// marked; mended, it plays, and the address carries what was mended.
+// TestPlaygroundMends checks that the user can edit the script of a broken link, with the invalid line
+// highlighted. The corrected script then plays and is stored in the URL.
 func TestPlaygroundMends(t *testing.T) {
 	t.Parallel()
 	b := visit(t, serve(t)).open("/#script=" + "topic%20create%20mended%20partitions%3D2%0Anonsense%20here%0Asend%20mended%20hello")
@@ -83,9 +84,11 @@ func TestPlaygroundMends(t *testing.T) {
 	b.until("and the run stays", `partitaTest.frame.topics.some((t) => t.name === "mended")`)
 }
 
-// untilUncommitted lets time pass, in a run that stands still, until a member of billing has
-// processed several records that it has not committed: a crash then makes others read them again.
-// It looks 1.8 s after a commit has arrived. The next commit is not on its way then, and cannot arrive after the crash.
+// untilUncommitted advances a paused run until the named member of billing has processed several records that it
+// has not committed. If the member crashes then, another member reads these records again.
+//
+// The check runs 1.8 s after a commit has arrived. At that time the next commit is not in flight, so it cannot
+// arrive after the crash.
 func (b *tab) untilUncommitted(name string) {
 	b.t.Helper()
 	marks := fmt.Sprintf(`partitaTest.frame.marks.filter((m) => m.group === 0 && partitaTest.frame.groups[0].members[m.member]?.name === %q)`, name)
@@ -104,11 +107,11 @@ func (b *tab) untilUncommitted(name string) {
 			return
 		}
 	}
-	b.t.Fatalf("%s commits whatever it processes", name)
+	b.t.Fatalf("%s never had two or more processed but uncommitted records", name)
 }
 
-// TestPlaygroundLedger: what a crash does to records stands in the ledger, with the setting
-// that permitted it.
+// TestPlaygroundLedger checks that the ledger reports the duplicates after a consumer crash, and names the setting
+// that allowed them.
 func TestPlaygroundLedger(t *testing.T) {
 	t.Parallel()
 	b := playground(t)

@@ -12,14 +12,14 @@ import (
 	"github.com/chromedp/chromedp"
 )
 
-// Seats of an exported site, as quick ones on a server.
+// Seat URLs in an exported site. They have the same settings as longSeat and shortSeat.
 const (
 	sharedSeat      = "/seat.html?process=1ms&heartbeat.interval.ms=500ms&auto.commit.interval.ms=1s&session.timeout.ms=45s"
 	sharedSeatShort = "/seat.html?process=1ms&heartbeat.interval.ms=500ms&auto.commit.interval.ms=1s&session.timeout.ms=6s"
 )
 
-// plainFiles serves an export as plain files. It is also the proxy of whoever visits it, so that
-// every request of a browser comes here, whichever worker makes it and wherever it should go.
+// plainFiles serves an exported site as static files, and fails the test on any other request. The file server is
+// also the browser's proxy, so it sees every request of every worker, including requests to other hosts.
 func plainFiles(t testing.TB) *server {
 	t.Helper()
 	files := exported(t)
@@ -40,14 +40,14 @@ func plainFiles(t testing.TB) *server {
 		mu.Lock()
 		defer mu.Unlock()
 		for stray := range strays {
-			t.Errorf("a page of files asked for more than files: %s", stray)
+			t.Errorf("the exported site sent the request %s, want only GET requests for its own files", stray)
 		}
 	})
 	return &server{t: t, url: files.URL + "/some/where", proxy: files.URL}
 }
 
-// TestTabsWithoutAServer: on a plain file server the tabs of a browser are consumers of one group,
-// which come, go, freeze and come back as on a server of Partita's.
+// TestTabsWithoutAServer checks that the tabs of one browser form a consumer group when the site is served as
+// static files. The tabs join, leave, freeze and rejoin as they do with a Partita server.
 func TestTabsWithoutAServer(t *testing.T) {
 	t.Parallel()
 	v := visit(t, plainFiles(t))
@@ -92,15 +92,15 @@ func TestTabsWithoutAServer(t *testing.T) {
 	a.do(chromedp.Reload())
 	a.untilText("You own 3 of 6 partitions.")
 	if again := a.seatName(); again != name {
-		t.Errorf("it was %s and is %s after a reload", name, again)
+		t.Errorf("the seat's name changed from %s to %s after a reload", name, again)
 	}
 	stage.front()
 	stage.until("two members own three each", shares(3, 3))
 	stage.untilText("1 viewer · 2 tabs")
 }
 
-// TestSharedRoomOutlivesTabs: the room stays when the tab that began it closes, and when its only
-// one is loaded again. Where the tab that runs it crashes, the others find a new one.
+// TestSharedRoomOutlivesTabs checks that a room without a server survives when the tab that created it closes, and
+// when its only tab is reloaded. If the tab that runs the room crashes, the other tabs connect to a new room.
 func TestSharedRoomOutlivesTabs(t *testing.T) {
 	t.Parallel()
 	files := plainFiles(t)
@@ -128,17 +128,17 @@ func TestSharedRoomOutlivesTabs(t *testing.T) {
 	third.untilText("1 viewer · 1 tab")
 }
 
-// crash ends the process of a tab.
+// crash crashes the tab's renderer process.
 func (b *tab) crash() {
 	b.t.Helper()
 	b.watch.leave()
-	go chromedp.Do(b.ctx, chromedp.Func(func(ctx context.Context, t *chromedp.Target) error { // it never answers
+	go chromedp.Do(b.ctx, chromedp.Func(func(ctx context.Context, t *chromedp.Target) error { // Page.crash never responds
 		_, err := cdp.Call(ctx, t, page.Crash, cdp.Empty{})
 		return err
 	}))
 }
 
-// TestNoSharedWorker: a browser that has none says what else to use.
+// TestNoSharedWorker checks that in a browser without SharedWorker the pages suggest "partita serve" instead.
 func TestNoSharedWorker(t *testing.T) {
 	t.Parallel()
 	v := visit(t, plainFiles(t))
@@ -151,7 +151,8 @@ func TestNoSharedWorker(t *testing.T) {
 	}
 }
 
-// watchFrames counts for ten seconds the frames that are drawn, and the records that arrive.
+// watchFrames is a JavaScript expression that measures for ten seconds. It returns the frames drawn per second,
+// the records appended per second, and the ratio of simulated to real time.
 const watchFrames = `(async () => {
 	const stage = document.querySelector("partita-stage"), { session } = document.querySelector("partita-app");
 	let frames = 0;
@@ -167,8 +168,8 @@ const watchFrames = `(async () => {
 	return { Rate: frames / took * 1000, Records: (records() - first) / took * 1000, Pace: (session.frame.time - time) / took };
 })()`
 
-// BenchmarkSharedRoom measures three tabs that show one room without a server while 100,000 records
-// a second are written and read in it: the frames that the slowest of them draws.
+// BenchmarkSharedRoom measures the frame rate of the slowest of three tabs that show the same room without a
+// server. The room produces and consumes 100,000 records a second.
 func BenchmarkSharedRoom(b *testing.B) {
 	lines := ""
 	for i := range 10 {

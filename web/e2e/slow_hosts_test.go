@@ -10,11 +10,11 @@ import (
 	"testing"
 )
 
-// slowPackages are those of tools that are made of more than a thousand packages each.
+// slowPackages is the folder with the site generators that need more than a thousand npm packages each.
 const slowPackages = "testdata/slow-hosts"
 
-// siteFolder is a new folder for a site, beside its tool: these look for their parts from where the
-// site is, and follow no links.
+// siteFolder creates a temporary folder for a site next to the tool's node_modules. The tools resolve their
+// packages from the site's location and do not follow symlinks.
 func siteFolder(t *testing.T, tool string) string {
 	t.Helper()
 	from, err := filepath.Abs(slowPackages)
@@ -22,7 +22,7 @@ func siteFolder(t *testing.T, tool string) string {
 		_, err = os.Stat(filepath.Join(from, "node_modules", ".bin", tool))
 	}
 	if err != nil {
-		t.Fatalf("%s is missing, make install-slow-tools installs it: %v", tool, err)
+		t.Fatalf("%s is not installed (%v); run make install-slow-tools", tool, err)
 	}
 	dir, err := os.MkdirTemp(from, tool)
 	if err != nil {
@@ -32,8 +32,8 @@ func siteFolder(t *testing.T, tool string) string {
 	return dir
 }
 
-// TestDocusaurus: it draws its pages once more in the browser, colours code there, and goes from one page
-// to the next without loading anything but text.
+// TestDocusaurus checks that figures work in a Docusaurus site. Docusaurus renders each page again in the browser,
+// highlights code there, and navigates between pages without a full page load.
 func TestDocusaurus(t *testing.T) {
 	s, dir := serve(t), siteFolder(t, "docusaurus")
 	write(t, `module.exports = {
@@ -51,7 +51,8 @@ func TestDocusaurus(t *testing.T) {
 	b.plays("partita-embed", "partita-solved")
 }
 
-// TestSlidev: slides are parts of a program in which a figure is an element like any other.
+// TestSlidev checks that a figure works in a Slidev presentation. Slidev compiles the slides into an app, in which
+// the figure is an ordinary HTML element.
 func TestSlidev(t *testing.T) {
 	s, dir := serve(t), siteFolder(t, "slidev")
 	write(t, recipe(t, "Slidev", s), dir, "index.html")
@@ -63,13 +64,13 @@ func TestSlidev(t *testing.T) {
 	b.plays("partita-embed", "partita-solved")
 }
 
-// TestQuarto: Quarto itself cannot be installed everywhere. What writes its pages is Pandoc, to which it hands
-// what stands in include-in-header.
+// TestQuarto checks the embedding instructions for Quarto. It runs Pandoc directly, because Quarto cannot be
+// installed everywhere. Quarto uses Pandoc to write its pages and passes include-in-header to it.
 func TestQuarto(t *testing.T) {
 	s, dir := serve(t), t.TempDir()
 	_, head, found := strings.Cut(recipe(t, "Quarto", s), "text: |\n")
 	if !found {
-		t.Fatal("the recipe has no text for the head")
+		t.Fatal("the Quarto example on the /embed page has no \"text: |\" block; restore the block or update this test")
 	}
 	write(t, head, dir, "head.html")
 	write(t, "---\ntitle: One\n---\n\nText.\n\n"+fmt.Sprintf(block, share(3, 2)+threeShare), dir, "one.md")

@@ -18,8 +18,7 @@ import (
 	"testing"
 )
 
-// TestSmoke: the pages do in Firefox and in WebKit what they are for. What else they do is
-// tried in Chromium.
+// TestSmoke checks the main function of each page in Firefox and WebKit. All other browser tests run in Chromium.
 func TestSmoke(t *testing.T) {
 	for name, start := range map[string]func(testing.TB) remote{"firefox": startFirefox, "webkit": startWebKit} {
 		t.Run(name, func(t *testing.T) {
@@ -34,7 +33,7 @@ func TestSmoke(t *testing.T) {
 			b.line("kafka-topics --list")
 			b.until("the console answers", `partitaTest.find(".console .answer", "orders")`)
 			g.look(b, "playground")
-			b.leave() // each window that moves slows down the others
+			b.leave() // each animating window slows down the other windows
 
 			t.Log("two windows share the partitions of a room, and process its records")
 			stage := g.open("/room/main")
@@ -49,7 +48,8 @@ func TestSmoke(t *testing.T) {
 			g.look(stage, "room")
 			g.look(second, "seat")
 			second.leave()
-			s.untilSharesIn(longSession/2, 6) // it said goodbye
+			// The closed seat left the group explicitly, so the rebalance does not wait for its session timeout.
+			s.untilSharesIn(longSession/2, 6)
 			first.untilText("You own 6 of 6 partitions.")
 			first.leave()
 			stage.leave()
@@ -69,7 +69,7 @@ func TestSmoke(t *testing.T) {
 	}
 }
 
-// guest is a person with a browser that is driven by WebDriver.
+// guest is a test user whose browser is controlled through WebDriver.
 type guest struct {
 	t       *testing.T
 	browser string
@@ -89,7 +89,7 @@ func (g *guest) open(path string) *tab {
 		var faults []string
 		b.eval(&faults, "partitaFaults")
 		for _, fault := range faults {
-			g.t.Errorf("%s in %s %s", path, g.browser, fault)
+			g.t.Errorf("page %s in %s %s", path, g.browser, fault)
 		}
 		if err := g.remote.close(name); err != nil {
 			g.t.Error(err)
@@ -102,8 +102,8 @@ func (g *guest) open(path string) *tab {
 	return b
 }
 
-// look checks that the page fits a desk, and a phone as far as the browser's window goes. The
-// pictures are kept in the folder that PARTITA_SCREENSHOTS names, if it does.
+// checkLayout checks that the page fits a desktop window and a phone-sized window, or the smallest window that the
+// browser allows. If PARTITA_SCREENSHOTS names a folder, it saves screenshots there.
 func (g *guest) look(b *tab, page string) {
 	g.t.Helper()
 	w := b.hands.(window)
@@ -128,13 +128,13 @@ func (g *guest) look(b *tab, page string) {
 	}
 }
 
-// faults is a script that notes what goes wrong in a page.
+// faults is a script that records the errors of a page in the global partitaFaults.
 //
 //go:embed testdata/faults.js
 var faults string
 
-// watched gives the address at which the server's pages have one more script before all others:
-// WebDriver does not tell what goes wrong in them.
+// startFaultProxy starts a reverse proxy for the server and returns its URL. The proxy injects the test scripts at
+// the top of every page, because WebDriver does not report a page's errors.
 func watched(t *testing.T, s *server) string {
 	server, err := url.Parse(s.url)
 	if err != nil {
@@ -148,7 +148,7 @@ func watched(t *testing.T, s *server) string {
 	mux.Handle("/", &httputil.ReverseProxy{
 		Rewrite: func(r *httputil.ProxyRequest) {
 			r.SetURL(server)
-			r.Out.Host = r.In.Host // the server's policy names it
+			r.Out.Host = r.In.Host // keep the proxy's host, because the page's security policy must name it
 			if strings.Contains(r.In.Header.Get("Accept"), "text/html") {
 				r.Out.Header.Del("Accept-Encoding")
 			}

@@ -6,17 +6,17 @@ import (
 	"github.com/chromedp/chromedp/kb"
 )
 
-// state is what a page can look like: how one gets there, and how one knows that it is there.
-// It is said without words of any language.
+// state describes a UI state of the page: the steps that lead to it, and the condition that shows it was reached.
+// The steps and the condition work in every language.
 type state struct {
 	name   string
-	lines  string // of script that make the run
-	drawer string // which one to open, by its name
-	typing bool   // with the console open
-	act    string // an expression
-	keys   string // after that
-	ready  string // an expression
-	leave  string // an expression that takes it back, for what would cover the states after it
+	lines  string // script lines to run first
+	drawer string // name of a drawer to open
+	typing bool   // whether to open the console
+	act    string // JavaScript to run next
+	keys   string // keys to type after running act
+	ready  string // JavaScript condition that is true once the state is reached
+	leave  string // JavaScript that closes anything that would cover later states
 }
 
 const (
@@ -27,13 +27,14 @@ const (
 	oneTopic   = "clear\ntopic create orders partitions=2\n"
 )
 
-// about is an expression that is true when a drawer tells about a thing, and why it is so.
+// drawerExplains returns a JavaScript expression that is true when both the details drawer and the Why panel show
+// the named object.
 func about(name string) string {
 	return `document.querySelector(".drawer.about .name")?.innerText.includes(` + quote(name) + `) && document.querySelector(".why-panel .name")?.innerText.includes(` + quote(name) + `)`
 }
 
-// statesAround are those of what a playground has around its stage, one after another in the
-// same tab; statesOfRuns are those that runs come to.
+// statesAround lists the states of the panels and forms around the stage, and statesOfRuns lists the states of the
+// simulated cluster. The states of each list are visited in order, in the same tab.
 var statesAround = []state{
 	{name: "opening", ready: `document.querySelector(".headline p").innerText.length > 20`},
 	{name: "topic", act: press + `(".head button")`, ready: about("orders")},
@@ -96,7 +97,7 @@ var statesOfRuns = []state{
 	{name: "trouble", act: `document.querySelector("partita-app").warn("!")`, ready: `document.querySelector(".banner.bad")`},
 }
 
-// still6 is a topic with six records.
+// sixRecords is a script that creates a topic with six records.
 const still6 = `clear
 topic create orders partitions=1
 send orders "ride 1" key=truck-10
@@ -107,7 +108,7 @@ send orders "ride 5" key=truck-14
 send orders "ride 6" key=truck-15
 `
 
-// torn is an unclean election, after which a replica cuts its log.
+// uncleanElection is a script with an unclean leader election, after which a replica truncates its log.
 const torn = `clear
 cluster brokers=3 latency=2ms
 topic create orders replicas=102:103
@@ -124,14 +125,14 @@ elect unclean orders-0
 advance 1s
 pause`
 
-// TestStates looks at each state on a desk and on a phone, in both languages: it fits, it is
-// drawn, and all of it is in the page's language. axe-core finds nothing in it in one language
-// on a desk and in the other on a phone, light and dark.
+// TestStates checks each UI state on a desktop and on a phone, in both languages and themes. The page must fit the
+// screen, be drawn and be fully translated. The accessibility check (axe-core) runs on the desktop in one language
+// and on the phone in the other.
 func TestStates(t *testing.T) {
 	t.Parallel()
 	for at, language := range []string{"en", "ko"} {
 		for part, states := range map[string][]state{"around": statesAround, "runs": statesOfRuns} {
-			if testing.Short() && (part == "runs") == (language == "ko") { // each part in one language
+			if testing.Short() && (part == "runs") == (language == "ko") { // in short mode, run each part in one language only
 				continue
 			}
 			t.Run(language+"/"+part, func(t *testing.T) {
@@ -146,8 +147,8 @@ func TestStates(t *testing.T) {
 	}
 }
 
-// looksLike brings a tab into a state and looks at it; nth says where light and dark are
-// asked for, and where axe-core is.
+// checkState brings the tab into a state and checks the page on a desktop and on a phone. Whether nth is even or
+// odd decides which screen gets the light theme and the axe-core check.
 func (b *tab) looksLike(t *testing.T, s state, language string, nth int) {
 	t.Helper()
 	b.do(desk.resize)
@@ -157,7 +158,7 @@ func (b *tab) looksLike(t *testing.T, s state, language string, nth int) {
 		b.isKorean("with " + s.name)
 	}
 	for j, size := range []screen{desk, phone} {
-		if testing.Short() && j != nth%2 { // each on one screen, in the light
+		if testing.Short() && j != nth%2 { // in short mode, check only the screen with the light theme
 			continue
 		}
 		scheme := []string{"light", "dark"}[(nth+j)%2]
@@ -171,7 +172,7 @@ func (b *tab) looksLike(t *testing.T, s state, language string, nth int) {
 	}
 }
 
-// enter brings the tab into a state.
+// enterState performs the steps of a state and waits until the page has reached it.
 func (b *tab) enter(s state) {
 	b.t.Helper()
 	if s.lines != "" {

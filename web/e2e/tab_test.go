@@ -18,16 +18,16 @@ import (
 	"github.com/chromedp/chromedp"
 )
 
-// patience bounds each wait. It is far above what anything takes, so that only what never
-// happens fails.
+// patience is the timeout for every wait. It is much longer than any step needs, so that a slow machine does not
+// fail a test.
 const patience = 30 * time.Second
 
-// helpers are functions for expressions in pages: find, shown, frame.
+// helpers is a script that defines partitaTest, the helper functions for the JavaScript expressions in tests.
 //
 //go:embed testdata/helpers.js
 var helpers string
 
-// calm makes pages draw seldom.
+// calm is a script that lowers a page's frame rate to save CPU time.
 //
 //go:embed testdata/calm.js
 var calm string
@@ -40,7 +40,7 @@ type tab struct {
 	name    string
 	watch   *watch
 	visitor *visitor
-	leave   func() // closes the tab and reports what went wrong in it
+	leave   func() // closes the tab and reports its errors to the test
 }
 
 // open opens a path of the server in a new tab and waits until it is loaded.
@@ -51,13 +51,14 @@ func (v *visitor) open(path string) *tab {
 	return b
 }
 
-// attachFor makes an empty tab for a test, which may be one of the visitor's subtests.
+// attachFor creates an empty tab that belongs to t, which can be a subtest of the visitor's test.
 func (v *visitor) attachFor(t testing.TB, name string) *tab {
 	t.Helper()
 	return v.attach(t, name, chromedp.WithExistingBrowserContext(v.profile))
 }
 
-// attach makes an empty tab, or reaches the one that where names, and listens to it.
+// attach creates an empty tab, or connects to the existing tab that the where option selects. It then starts to
+// record the tab's errors.
 func (v *visitor) attach(t testing.TB, name string, where chromedp.ContextOption) *tab {
 	t.Helper()
 	w := newWatch(v.server, name)
@@ -80,7 +81,7 @@ func (v *visitor) attach(t testing.TB, name string, where chromedp.ContextOption
 	return b
 }
 
-// before runs a script in each page that the tab will show, before the page's own.
+// addInitScript registers a script that runs in every page that the tab loads, before the page's own scripts.
 func (b *tab) before(script string) {
 	b.t.Helper()
 	b.do(func(ctx context.Context, t *chromedp.Target) (chromedp.Void, error) {
@@ -89,19 +90,20 @@ func (b *tab) before(script string) {
 	})
 }
 
-// follow runs act, which opens a new tab, and gives that tab. What it logged before it was
-// reached is not heard.
+// followNewTab calls act, which must open a new tab, and returns that tab. Errors that the new tab logs before the
+// test attaches to it are not recorded.
 func (b *tab) follow(name string, act func()) *tab {
 	b.t.Helper()
 	self := chromedp.FromContext(b.ctx).Target.TargetID
 	found := chromedp.WaitNewTarget(b.ctx, func(info *target.Info) bool {
-		return info.Type == "page" && info.TargetID != self && info.BrowserContextID == b.visitor.profile // others open tabs too
+		return info.Type == "page" && info.TargetID != self && info.BrowserContextID == b.visitor.profile // parallel tests also open tabs
 	})
 	act()
 	select {
 	case id := <-found:
 		made := b.visitor.attach(b.t, name, chromedp.WithTargetID(id))
-		made.watch.expect("ERR_CACHE_MISS") // the debugger asks for styles that came before it
+		// The debugger requests style sheets that were loaded before it attached.
+		made.watch.expect("ERR_CACHE_MISS")
 		made.eval(nil, helpers)
 		return made
 	case <-time.After(patience):
@@ -110,13 +112,13 @@ func (b *tab) follow(name string, act func()) *tab {
 	}
 }
 
-// do runs actions and fails the test if one fails.
+// do runs chromedp actions and fails the test if an action fails.
 func (b *tab) do(actions ...chromedp.Action[chromedp.Void]) {
 	b.t.Helper()
 	ctx, cancel := context.WithTimeout(b.ctx, patience)
 	defer cancel()
 	if chromedp.FromContext(b.ctx).Target == nil {
-		ctx = b.ctx // the first run binds the tab's life to its context
+		ctx = b.ctx // no timeout: the tab is closed when the context of its first run ends
 	}
 	if err := chromedp.Do(ctx, actions...); err != nil {
 		b.t.Fatalf("tab %s: %v", b.name, err)
@@ -126,11 +128,11 @@ func (b *tab) do(actions ...chromedp.Action[chromedp.Void]) {
 // goTo loads a path of the server in this tab.
 func (b *tab) goTo(path string) {
 	b.t.Helper()
-	b.do() // attached with the context that lives on
+	b.do() // attach first, with the tab's long-lived context
 	b.do(chromedp.Navigate(b.visitor.server.url + path))
 }
 
-// front brings the tab before the others in its window: a page behind is not drawn.
+// bringToFront makes the tab the active tab of its window. The browser does not draw background tabs.
 func (b *tab) front() {
 	b.t.Helper()
 	b.do(func(ctx context.Context, t *chromedp.Target) (chromedp.Void, error) {
@@ -139,7 +141,7 @@ func (b *tab) front() {
 	})
 }
 
-// close closes the tab as a person would.
+// close closes the tab as a user would.
 func (b *tab) close() {
 	b.t.Helper()
 	b.watch.leave()
@@ -149,11 +151,12 @@ func (b *tab) close() {
 	})
 }
 
-// eval evaluates an expression in the page; promises are awaited. into may be nil.
+// eval evaluates a JavaScript expression in the page, awaits it if it is a promise, and decodes the result into
+// the first argument, which can be nil.
 func (b *tab) eval(into any, expression string) {
 	b.t.Helper()
 	if err := b.try(into, expression); err != nil {
-		b.t.Fatalf("tab %s: %s: %v", b.name, expression, err)
+		b.t.Fatalf("tab %s: evaluating %s: %v", b.name, expression, err)
 	}
 }
 
@@ -168,8 +171,8 @@ func (b *tab) try(into any, expression string) error {
 	return json.Unmarshal(value, into)
 }
 
-// waiting is a script that asks for expr until it is true. It runs as one evaluation:
-// functions made from text are forbidden in the pages under test.
+// pollScript is a JavaScript template that polls an expression until it is true or a timeout expires. The
+// expression is part of the script's text, because the pages' security policy forbids eval.
 const waiting = `(async () => {
   const end = performance.now() + %d;
   for (;;) {
@@ -180,7 +183,8 @@ const waiting = `(async () => {
   }
 })()`
 
-// until waits until an expression of the page is true.
+// until waits until a JavaScript expression is true in the page. The what argument describes the condition in the
+// failure message.
 func (b *tab) until(what, expression string) {
 	b.t.Helper()
 	b.untilIn(patience, what, expression)
@@ -194,15 +198,16 @@ func (b *tab) untilIn(limit time.Duration, what, expression string) {
 	}
 	script := fmt.Sprintf(waiting, limit.Milliseconds(), expression)
 	err := b.try(&answer, script)
-	if err != nil && (strings.Contains(err.Error(), "ontext") || strings.Contains(err.Error(), "navigated")) { // the page went elsewhere meanwhile
+	// The page navigated during the wait, so try again in the new page.
+	if err != nil && (strings.Contains(err.Error(), "ontext") || strings.Contains(err.Error(), "navigated")) {
 		err = b.try(&answer, script)
 	}
 	if err != nil || !answer.OK {
-		b.t.Fatalf("tab %s: waited in vain until %s\n%s\n%v %s\nthe page says:\n%s", b.name, what, expression, err, answer.Error, b.text())
+		b.t.Fatalf("tab %s: timed out waiting until %s\n%s\n%v %s\npage text:\n%s", b.name, what, expression, err, answer.Error, b.text())
 	}
 }
 
-// text is what the page shows, for a failed test.
+// text returns the page's visible text, for use in failure messages.
 func (b *tab) text() (text string) {
 	if err := b.try(&text, `document.body.innerText`); err != nil {
 		return err.Error()
@@ -210,20 +215,21 @@ func (b *tab) text() (text string) {
 	return text
 }
 
-// drawn waits until the page has drawn what it knows: a hand goes to what is seen.
+// untilDrawn waits for two animation frames, so that the page shows its current state before the test clicks on
+// it.
 func (b *tab) drawn() {
 	b.t.Helper()
 	b.eval(nil, `(async () => { for (let i = 0; i < 2; i++) await new Promise(requestAnimationFrame) })()`)
 }
 
-// quote makes a JavaScript string of a Go one.
+// quote returns text as a JavaScript string literal.
 func quote(text string) string {
 	literal, _ := json.Marshal(text)
 	return string(literal)
 }
 
-// point gives the middle of the first visible element that matches the selector and whose
-// name holds the text, when a click there would hit it.
+// clickPoint returns the center of the first visible element that matches the selector and whose name contains
+// name. It waits until a click at that point would hit the element.
 func (b *tab) point(selector, name string) (x, y float64) {
 	b.t.Helper()
 	what := fmt.Sprintf("%s named %q", selector, name)
@@ -233,24 +239,24 @@ func (b *tab) point(selector, name string) (x, y float64) {
 	return at[0], at[1]
 }
 
-// click presses the mouse on an element. It presses again, as a person would, when the element
-// has moved away under it.
+// click clicks an element with the mouse. If the element moves and the click misses, it tries again, up to three
+// times in total.
 func (b *tab) click(selector, name string) {
 	b.t.Helper()
-	var missed string // what was hit instead
+	var missed string // HTML of the element that was clicked by mistake
 	for range 3 {
 		x, y := b.point(selector, name)
 		if err := b.hands.press(x, y); err != nil {
 			b.t.Fatalf("tab %s: %v", b.name, err)
 		}
 		if err := b.try(&missed, "partitaTest.missed"); err != nil || missed == "" {
-			return // it was hit, or the page has gone elsewhere
+			return // the click hit the element, or the page has navigated
 		}
 	}
-	b.t.Fatalf("tab %s: %s named %q moves away from each click, which hits %s", b.name, selector, name, missed)
+	b.t.Fatalf("tab %s: three clicks missed %s named %q because it moved; the last click hit %s", b.name, selector, name, missed)
 }
 
-// fill puts the cursor into a field, and types over what stands there.
+// fill clicks an input field and replaces its content by typing text.
 func (b *tab) fill(selector, name, text string) {
 	b.t.Helper()
 	b.click(selector, name)
@@ -259,7 +265,7 @@ func (b *tab) fill(selector, name, text string) {
 	b.keys(text)
 }
 
-// keys types, one key after another; kb has the names of special ones.
+// typeKeys types text one key at a time. Package kb has constants for special keys.
 func (b *tab) keys(text string) {
 	b.t.Helper()
 	if err := b.hands.write(text); err != nil {
@@ -267,7 +273,7 @@ func (b *tab) keys(text string) {
 	}
 }
 
-// paste puts text where the cursor is, all at once.
+// paste inserts text at the cursor in a single input event.
 func (b *tab) paste(text string) {
 	b.t.Helper()
 	b.do(func(ctx context.Context, t *chromedp.Target) (chromedp.Void, error) {
@@ -276,7 +282,7 @@ func (b *tab) paste(text string) {
 	})
 }
 
-// has tells whether the page shows a text.
+// hasText reports whether the page shows the text.
 func (b *tab) has(text string) bool {
 	b.t.Helper()
 	var found bool

@@ -6,8 +6,8 @@ import (
 	"github.com/chromedp/chromedp/kb"
 )
 
-// TestPlaygroundGoesBack drags time to where a consumer was still there, steps both ways,
-// and begins another future.
+// TestPlaygroundGoesBack checks time travel. It moves the timeline back to before a consumer crash and steps
+// forward and back. It then runs a new command, which replaces the rest of the run.
 func TestPlaygroundGoesBack(t *testing.T) {
 	t.Parallel()
 	b := playground(t)
@@ -38,7 +38,8 @@ func TestPlaygroundGoesBack(t *testing.T) {
 		`partitaTest.frame.groups[0].members.some((m) => m.name === "c1" && m.state < 3 && m.chips.length === 3)`)
 }
 
-// TestPlaygroundBrokers starts three brokers, crashes one and starts it again.
+// TestPlaygroundBrokers checks that in a cluster of three brokers the leaders move when a broker crashes, and that
+// the broker rejoins the ISR after a restart.
 func TestPlaygroundBrokers(t *testing.T) {
 	t.Parallel()
 	b := playground(t)
@@ -61,7 +62,7 @@ func TestPlaygroundBrokers(t *testing.T) {
 	b.until("it is in sync again", `partitaTest.frame.logs.every((s) => s.replicas.every((r) => r.inSync))`)
 }
 
-// TestPlaygroundTools types Kafka's own tools into the console.
+// TestPlaygroundTools checks that the console runs Kafka's command-line tools.
 func TestPlaygroundTools(t *testing.T) {
 	t.Parallel()
 	b := playground(t)

@@ -6,8 +6,8 @@ import (
 	"partita/engine/trouble/troubletest"
 )
 
-// TestTroubles looks at each trouble of the table on a laptop and on a phone: the headline says it, what
-// would end it can be read to its end, and no text stands on another.
+// TestTroubles checks each cluster problem in troubletest.Rows on a laptop and on a phone. The headline must name
+// the problem, the suggested fix must be fully visible, and no texts may overlap.
 func TestTroubles(t *testing.T) {
 	t.Parallel()
 	b := visit(t, serve(t)).open("/?lang=en")
@@ -20,7 +20,7 @@ func TestTroubles(t *testing.T) {
 			b.until("the headline says it", `document.querySelector(".headline p").innerText.startsWith(`+quote(row.Says)+`)`)
 			var found []string
 			if b.eval(&found, `partitaTest.overlaps(document.querySelector("partita-stage"))`); len(found) > 0 {
-				t.Errorf("%s: texts stand on each other: %q", row.Name, found)
+				t.Errorf("%s: these texts overlap: %q", row.Name, found)
 			}
 			if row.Ends == "" {
 				continue
@@ -33,13 +33,14 @@ func TestTroubles(t *testing.T) {
 				return small.innerText.includes(`+quote(row.Ends)+`) && text.getBoundingClientRect().bottom <= small.getBoundingClientRect().bottom + 1;
 			})()`)
 			if !seen {
-				t.Errorf("%s: at %d px nobody reads what would end it", row.Name, size.width)
+				t.Errorf("%s: at a width of %d px, the suggested fix is missing or cut off", row.Name, size.width)
 			}
 		}
 	}
 }
 
-// TestBannerLeavesTheHeadline: what went wrong with a line does not lie over what is wrong in the cluster.
+// TestBannerLeavesTheHeadline checks that the error banner for a script line does not cover the headline, which
+// reports problems in the cluster.
 func TestBannerLeavesTheHeadline(t *testing.T) {
 	t.Parallel()
 	b := playground(t)

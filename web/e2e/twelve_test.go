@@ -18,14 +18,15 @@ import (
 	"partita/web/class"
 )
 
-// student is somebody with a browser of their own.
+// student is a participant with a separate browser.
 type student struct {
 	*tab
-	answer int  // that counts of the question that is on, from 1; 0: none
-	said   bool // in this round
+	answer int  // the student's latest answer to the current question, from 1; 0 if none
+	said   bool // whether the student has voted in the current round
 }
 
-// classroom is a class on its way through a lesson: a wall, the presenter's phone, and its students.
+// classroom holds the tabs of a class during a lesson: the projector (wall), the presenter's phone (remote) and
+// the students.
 type classroom struct {
 	t            *testing.T
 	server       *server
@@ -33,7 +34,8 @@ type classroom struct {
 	students     []*student
 }
 
-// presents brings a presenter's screen to the room, by the key that she has chosen.
+// openPresenterTab opens a tab with the given screen size, logs in with the presenter key and waits until the tab
+// shows the room.
 func (c *classroom) presents(size screen) *tab {
 	c.t.Helper()
 	b := visit(c.t, c.server).on(size).open("/present")
@@ -43,7 +45,7 @@ func (c *classroom) presents(size screen) *tab {
 	return b
 }
 
-// view is the lesson as the room's JSON has it for presenters.
+// view fetches the state of the lesson from the room's JSON API, as a presenter.
 func (c *classroom) view() *class.View {
 	c.t.Helper()
 	request, err := http.NewRequest("GET", c.server.url+"/api/rooms/main", nil)
@@ -60,7 +62,8 @@ func (c *classroom) view() *class.View {
 	return view.Class
 }
 
-// votes counts what the students have said, and who has in this round.
+// votes returns the expected number of votes for each answer, and the number of students who have voted in the
+// current round.
 func (c *classroom) votes(answers int) (counts []int, voted int) {
 	counts = make([]int, answers)
 	for _, s := range c.students {
@@ -74,8 +77,8 @@ func (c *classroom) votes(answers int) (counts []int, voted int) {
 	return counts, voted
 }
 
-// agree waits until the class is at a phase, and every page says the same of it as the room's JSON: the same step,
-// the same votes, the same right answer.
+// untilAllAgree waits until the class is in the given phase and every page shows the same step, votes and correct
+// answer as the room's JSON. It returns the correct answer.
 func (c *classroom) agree(phase string) (right int) {
 	c.t.Helper()
 	c.server.untilPhase(c.t, "main", phase)
@@ -100,14 +103,14 @@ func (c *classroom) agree(phase string) (right int) {
 	return v.Right
 }
 
-// tap is a finger on an answer; nobody waits for what comes of it.
+// tap clicks an answer button. It does not wait for the server to count the vote.
 func (s *student) tap(answer int) {
 	s.t.Helper()
 	s.answer, s.said = answer, true
 	s.until("there is something to tap", fmt.Sprintf(`((button) => (button?.click(), button))(document.querySelector(".ballot li:nth-child(%d) button:enabled"))`, answer))
 }
 
-// next presses the red button, on one of the presenter's screens.
+// next clicks the primary button of the lesson in one of the presenter's tabs.
 func (c *classroom) next(on *tab, label string) {
 	c.t.Helper()
 	on.click("partita-class .primary", label)
@@ -121,7 +124,8 @@ func (c *classroom) next(on *tab, label string) {
 	}
 }
 
-// wreck is what somebody tries who has read how the pages talk to the room. It gives what he was told.
+// attackScript is JavaScript that simulates a participant who knows the protocol. It tries presenter commands and
+// votes with made-up keys. It returns the command results that are not the expected "only presenters" error.
 const wreck = `(async (step) => {
 	const said = [];
 	for (const line of ["class next", "class close", "class open all", "member freeze tabs Student2", "seat remove Student2", "topic delete orders"]) {
@@ -141,10 +145,10 @@ const wreck = `(async (step) => {
 	return said.filter((error) => !error.includes("only presenters can do this"));
 })(Number(document.querySelector(".ballot").dataset.step))`
 
-// TestTwelveStudents: a presenter with a wall and a phone takes twelve students, each in a browser of their own,
-// through three lessons. One reads Korean, one loads her page again in the middle of a vote, one has no network
-// for a while, one comes late, and one tries to wreck it. In the third lesson the server is lost and starts
-// again. After each step all pages and the room's JSON say the same.
+// TestTwelveStudents checks that all pages agree with the room's JSON after every step of three lessons. The
+// presenter uses a projector and a phone, and each of the twelve students has a separate browser. One student uses
+// Korean, one reloads during a vote, one is offline for a while, one joins late, and one attacks the room. The
+// server restarts during the third lesson.
 func TestTwelveStudents(t *testing.T) {
 	t.Parallel()
 	s := &server{t: t, reach: web.Reach{Hosts: []string{"kafka.school.example"}}, key: "a key that somebody chose"}
@@ -156,11 +160,13 @@ func TestTwelveStudents(t *testing.T) {
 	c.remote = c.presents(phone)
 	comes := func(size screen, at *server, query string) *student {
 		t.Helper()
-		// Under load Chromium drops a connection now and then as it asks for a script: the page asks again.
+		// Under load, Chromium sometimes drops a connection while it requests a script. The page retries, so the
+		// test ignores that error below.
 		path := fmt.Sprintf("/room/main/seat?name=Student%d%s", len(c.students)+1, query)
 		one := &student{tab: visit(t, at).on(size).attachFor(t, path)}
-		one.do()                                                                       // attached with the context that lives on
-		one.do(func(ctx context.Context, to *chromedp.Target) (chromedp.Void, error) { // nobody waits until it is loaded: they come at once
+		one.do() // attach first, with the tab's long-lived context
+		// Navigate without waiting for the page to load, so that the students join at the same time.
+		one.do(func(ctx context.Context, to *chromedp.Target) (chromedp.Void, error) {
 			_, err := cdp.Call(ctx, to, page.Navigate, page.NavigateParams{URL: at.url + path})
 			return chromedp.Void{}, err
 		})
@@ -197,7 +203,7 @@ func TestTwelveStudents(t *testing.T) {
 	hello := room.AppendHello(nil, room.Hello{Role: room.RoleTab}) // its last byte is the length of the key
 	wrecker.eval(&heard, fmt.Sprintf(wreck, strings.ReplaceAll(fmt.Sprint(hello[:len(hello)-1]), " ", ",")))
 	if len(heard) > 0 {
-		t.Errorf("he is told %q", heard)
+		t.Errorf("a participant ran presenter commands and got %q, want the \"only presenters\" error for each", heard)
 	}
 	reloads.do(chromedp.Reload())
 	wrecker.tap(3)
@@ -211,7 +217,7 @@ func TestTwelveStudents(t *testing.T) {
 	c.agree("again")
 	c.next(c.remote, "See what happens")
 	if c.agree("seen") == 0 {
-		t.Error("nobody can have been right")
+		t.Error("the correct answer is not revealed in the phase \"seen\"")
 	}
 	korean.untilText("맞")
 
@@ -274,10 +280,10 @@ func TestTwelveStudents(t *testing.T) {
 		one.until("the seat is back", `document.querySelector(".seat-bar") && !document.querySelector(".ballot")`)
 	}
 	if c.view() != nil {
-		t.Error("a lesson is on still")
+		t.Error("a lesson is still running after the presenter clicked Finish")
 	}
 	s.untilRoom("main", patience, "all are members", func(v roomView) bool { return len(v.Groups["tabs"].Members) == 12 })
 	if all := s.room("main").Topics; len(all["orders"].Partitions) != 6 || strings.Contains(fmt.Sprint(all), "billing") {
-		t.Errorf("the room has %v", all)
+		t.Errorf("got topics %v after the lessons, want orders with 6 partitions and nothing from the lessons", all)
 	}
 }

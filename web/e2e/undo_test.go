@@ -2,7 +2,8 @@ package e2e
 
 import "testing"
 
-// TestUndo: Ctrl+Z takes back what somebody did last, and a lesson remembers a guess when its page is loaded anew.
+// TestUndo checks that Ctrl+Z undoes the user's last action, and that a lesson remembers the user's guess after a
+// reload.
 func TestUndo(t *testing.T) {
 	t.Parallel()
 	b := visit(t, serve(t)).open("/")

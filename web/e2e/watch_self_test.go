@@ -8,7 +8,8 @@ import (
 	"testing"
 )
 
-// TestWatch shows that a tab with a fault fails its test: each page here has one.
+// TestWatch checks that watch records every kind of page error, so that such errors fail a test. Each test page
+// except "fine" causes one kind of error.
 func TestWatch(t *testing.T) {
 	const elsewhere = "http://elsewhere.invalid/x"
 	pages := map[string]struct{ script, want string }{
@@ -52,12 +53,12 @@ func TestWatch(t *testing.T) {
 			if c.want == "" {
 				b.until("it is done", `document.title === "fine"`)
 				if list := b.watch.complaints(); len(list) > 0 {
-					t.Errorf("complaints about a page without fault: %q", list)
+					t.Errorf("got errors %q for a correct page, want none", list)
 				}
 				return
 			}
-			// What the page does next is heard in order, so a few of its turns are enough;
-			// a worker has turns of its own.
+			// Poll for the error. The page's own events arrive after a few turns of its event loop, but a worker
+			// has a separate event loop and can take longer.
 			heard := false
 			for range 400 {
 				b.eval(nil, "new Promise((next) => setTimeout(next, 10))")
@@ -67,9 +68,9 @@ func TestWatch(t *testing.T) {
 				}
 			}
 			if !heard {
-				t.Errorf("not heard: %q; only %q", c.want, b.watch.complaints())
+				t.Errorf("no recorded error contains %q; got %q", c.want, b.watch.complaints())
 			}
-			b.watch.expect("") // all of it
+			b.watch.expect("") // the empty string matches all errors, so none fails this test
 		})
 	}
 }

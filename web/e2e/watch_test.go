@@ -15,17 +15,17 @@ import (
 	"github.com/chromedp/chromedp"
 )
 
-// watch listens to everything that goes wrong in a tab and in its workers.
+// watch records all errors of a tab and its workers: console errors, exceptions and failed requests.
 type watch struct {
 	name string
-	host string // the only one that may be asked
+	host string // the only host that the tab is allowed to send requests to
 
 	mu       sync.Mutex
 	tab      context.Context
-	left     bool              // the tab is closed: what is cut off now is no failure
-	urls     map[string]string // of requests under way
+	left     bool              // set when the tab closes; later errors are ignored
+	urls     map[string]string // request URLs, by request id
 	workers  []target.ID
-	all      []string // every address that was asked for
+	all      []string // all URLs that the tab has requested
 	wrong    []string
 	expected []string
 }
@@ -35,14 +35,14 @@ func newWatch(s *server, name string) *watch {
 	return &watch{name: name, host: at.Host, urls: map[string]string{}}
 }
 
-// follow says in which tab workers are to be listened to.
+// setTab sets the context of the tab, which is needed to listen to the tab's workers.
 func (w *watch) follow(tab context.Context) {
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	w.tab = tab
 }
 
-// expect makes complaints that hold the text none.
+// expect makes the watch ignore all errors that contain text.
 func (w *watch) expect(text string) {
 	w.mu.Lock()
 	defer w.mu.Unlock()
@@ -55,7 +55,7 @@ func (w *watch) leave() {
 	w.left = true
 }
 
-// complaints is what went wrong and was not expected.
+// complaints returns the recorded errors that the test did not expect.
 func (w *watch) complaints() (list []string) {
 	w.mu.Lock()
 	defer w.mu.Unlock()
@@ -71,21 +71,21 @@ next:
 	return list
 }
 
-// asked is every address that the tab asked for.
+// requestedURLs returns all URLs that the tab has requested.
 func (w *watch) asked() []string {
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	return slices.Clone(w.all)
 }
 
-// worker is the newest worker of the tab.
+// worker returns the id of the tab's newest worker.
 func (w *watch) worker() target.ID {
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	return w.workers[len(w.workers)-1]
 }
 
-// hear takes one event. It runs in the loop that reads them, so it does not wait.
+// handleEvent handles one DevTools event. It must not block, because it runs in the loop that reads the events.
 func (w *watch) hear(event any) {
 	w.mu.Lock()
 	defer w.mu.Unlock()
@@ -121,7 +121,7 @@ func (w *watch) hear(event any) {
 	}
 }
 
-// listenTo listens to a worker as well. One that is gone by then has nothing to say.
+// listenTo also records the errors of a worker. It does nothing if the worker has already ended.
 func (w *watch) listenTo(tab context.Context, id target.ID) {
 	ctx, cancel := workerContext(tab, id, chromedp.WithListener(w.hear))
 	if chromedp.Do(ctx) != nil {
@@ -129,14 +129,15 @@ func (w *watch) listenTo(tab context.Context, id target.ID) {
 	}
 }
 
-// workerContext is for actions in a worker of a tab. Its end leaves the worker alone.
+// workerContext returns a context for running actions in a worker of a tab. Canceling the context does not stop
+// the worker.
 func workerContext(tab context.Context, id target.ID, more ...chromedp.ContextOption) (context.Context, context.CancelFunc) {
 	return chromedp.NewContext(tab, append([]chromedp.ContextOption{
 		chromedp.WithTargetID(id), chromedp.WithDetachOnCancel(),
 	}, more...)...)
 }
 
-// requested notes a request to a host other than the server.
+// recordRequest records a request's URL, and records an error if the request goes to a host other than the server.
 func (w *watch) requested(address string) {
 	w.all = append(w.all, address)
 	at, err := url.Parse(address)

@@ -15,22 +15,22 @@ import (
 	"github.com/chromedp/chromedp/kb"
 )
 
-// remote is a browser that is driven by WebDriver, which has two protocols that say the same.
-// A window goes by the name that the browser gave it.
+// remote is a browser that is controlled through WebDriver, by either the classic protocol or BiDi. A window is
+// identified by the handle that the browser assigned to it.
 type remote interface {
 	open() (window string, err error)
 	visit(window, address string) error
-	evaluate(window, expression string) (text string, err error) // of one that promises text
+	evaluate(window, expression string) (text string, err error) // the expression must be a promise of a string
 	perform(window string, input object) error
 	resize(window string, to screen) error
 	picture(window string) (png []byte, err error)
 	close(window string) error
 }
 
-// object is one of JSON.
+// object is a JSON object.
 type object map[string]any
 
-// window is the hands in a window of such a browser.
+// window implements the hands interface (mouse, keyboard and evaluation) for one window of a WebDriver browser.
 type window struct {
 	remote
 	name string
@@ -57,11 +57,11 @@ func (w window) write(text string) error {
 	return w.perform(w.name, object{"type": "key", "id": "keyboard", "actions": actions})
 }
 
-// start starts a program that ends with the test.
+// start starts a program and kills it when the test ends.
 func start(t testing.TB, program *exec.Cmd) {
 	t.Helper()
 	if err := program.Start(); err != nil {
-		t.Fatalf("%v: make install-other-browsers installs what is missing", err)
+		t.Fatalf("%v; run make install-other-browsers to install the missing program", err)
 	}
 	t.Cleanup(func() {
 		program.Process.Kill()
@@ -69,8 +69,8 @@ func start(t testing.TB, program *exec.Cmd) {
 	})
 }
 
-// startAt is start for a program that says where it can be reached, on a line of its errors
-// in which the pattern finds that.
+// startAt starts a program and returns the address that the program prints to stderr. The first group of the
+// pattern must match the address.
 func startAt(t testing.TB, pattern string, program *exec.Cmd) string {
 	t.Helper()
 	said, err := program.StderrPipe()
@@ -84,7 +84,7 @@ func startAt(t testing.TB, pattern string, program *exec.Cmd) string {
 		for lines := bufio.NewScanner(said); lines.Scan(); {
 			if match := regexp.MustCompile(pattern).FindStringSubmatch(lines.Text()); match != nil {
 				found <- match[1]
-				io.Copy(io.Discard, said) // or it would have to wait with what else it says
+				io.Copy(io.Discard, said) // drain stderr, or the program blocks when the pipe is full
 				return
 			}
 		}
@@ -96,6 +96,6 @@ func startAt(t testing.TB, pattern string, program *exec.Cmd) string {
 		}
 	case <-time.After(patience):
 	}
-	t.Fatalf("%s did not say where it can be reached", program)
+	t.Fatalf("%s did not print its address to stderr", program)
 	return ""
 }

@@ -15,17 +15,17 @@ import (
 	"time"
 )
 
-// webkit is the small browser of WebKitGTK, on a screen that nobody sees, reached by the older
-// WebDriver. It is as near as Linux comes to Safari.
+// webkit is WebKitGTK's MiniBrowser on a virtual display, controlled through classic WebDriver. It is the closest
+// match for Safari on Linux.
 type webkit struct {
 	session string
-	first   string // the window that it came with; commands need one that is open
+	first   string // the initial window, kept open because commands need an open window
 }
 
 func startWebKit(t testing.TB) remote {
 	t.Helper()
 	display := startAt(t, `^(\d+)$`, exec.Command("Xvfb", "-displayfd", "2", "-screen", "0", "1600x1000x24", "-nolisten", "tcp"))
-	free, err := net.Listen("tcp", "127.0.0.1:0") // the driver wants to be told a port
+	free, err := net.Listen("tcp", "127.0.0.1:0") // find a free port, because the driver cannot choose one
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -49,14 +49,14 @@ func startWebKit(t testing.TB) remote {
 		t.Fatal(err)
 	}
 	w.session += "/session/" + made.SessionID
-	t.Cleanup(func() { w.call("DELETE", "", nil, nil) }) // the browser, which the driver started
+	t.Cleanup(func() { w.call("DELETE", "", nil, nil) }) // closes the browser that the driver started
 	if err := w.call("GET", "/window", nil, &w.first); err != nil {
 		t.Fatal(err)
 	}
 	return w
 }
 
-// call gives a command and reads its result.
+// call sends a WebDriver command and decodes the value of the response into result.
 func (w *webkit) call(method, path string, params object, result any) error {
 	body, err := json.Marshal(params)
 	if err != nil {
@@ -84,7 +84,7 @@ func (w *webkit) call(method, path string, params object, result any) error {
 	return json.Unmarshal(text, &struct{ Value any }{result})
 }
 
-// in is call for a window.
+// callInWindow switches to a window and then sends a WebDriver command.
 func (w *webkit) in(window, method, path string, params object, result any) error {
 	if err := w.call("POST", "/window", object{"handle": window}, nil); err != nil {
 		return err
@@ -92,7 +92,7 @@ func (w *webkit) in(window, method, path string, params object, result any) erro
 	return w.call(method, path, params, result)
 }
 
-// open makes windows, not tabs: a tab behind another is not drawn.
+// open opens a new window and returns its handle. It does not use tabs, because background tabs are not drawn.
 func (w *webkit) open() (string, error) {
 	var made struct{ Handle string }
 	err := w.in(w.first, "POST", "/window/new", object{"type": "window"}, &made)

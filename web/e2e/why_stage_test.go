@@ -8,8 +8,8 @@ import (
 	"github.com/chromedp/chromedp/kb"
 )
 
-// midAir is a run that stands still with a batch on its way to a far broker, and another on
-// its way to a consumer.
+// midAir is a script that pauses the run with batches in flight to the broker and to a consumer. The network
+// latency is 400 ms.
 const midAir = `clear
 link latency=400ms
 topic create orders partitions=2
@@ -18,7 +18,8 @@ consumer add c1 group=billing topics=orders process=1ms auto.offset.reset=earlie
 advance 12s
 pause`
 
-// spot finds a point of the window where a thing on the tapes is what the pointer means.
+// findPointScript is a JavaScript template that searches the stage's canvas for an object that matches a
+// condition. It returns the object's window coordinates, or null.
 const spot = `(() => {
 	const stage = document.querySelector("partita-stage"), box = stage.getBoundingClientRect();
 	for (let y = box.top; y < box.bottom; y += 3) for (let x = box.left; x < box.right; x += 3) {
@@ -28,7 +29,8 @@ const spot = `(() => {
 	return null;
 })()`
 
-// TestWhyInFlight asks about records in mid-air with the pointer and by keyboard.
+// TestWhyInFlight checks that the Why panel explains records in flight, when they are selected with the mouse or
+// the keyboard.
 func TestWhyInFlight(t *testing.T) {
 	t.Parallel()
 	b := playground(t)
@@ -70,7 +72,7 @@ func TestWhyInFlight(t *testing.T) {
 	b.until("it is the answer of an instant", `partitaTest.find(".why-panel .kept", "This was the answer at") && partitaTest.find(".why-panel .name", "records on their way")`)
 }
 
-// untilKeys presses a key until an expression of the page is true.
+// untilKeys presses a key repeatedly, at most 40 times, until a JavaScript expression is true in the page.
 func (b *tab) untilKeys(key, what, expression string) {
 	b.t.Helper()
 	for range 40 {
@@ -81,11 +83,11 @@ func (b *tab) untilKeys(key, what, expression string) {
 			return
 		}
 	}
-	b.t.Fatalf("tab %s: no %q leads to: %s\n%s", b.name, key, what, b.text())
+	b.t.Fatalf("tab %s: pressed %q 40 times and did not reach this state: %s\n%s", b.name, key, what, b.text())
 }
 
-// TestWhyOffsetsByKeyboard walks over the watermarks of a log and the places of groups,
-// and asks about each; the key map says how.
+// TestWhyOffsetsByKeyboard checks that the W key moves through a log's watermarks and the groups' offsets, and
+// that Enter explains each of them. The keyboard help must list the key.
 func TestWhyOffsetsByKeyboard(t *testing.T) {
 	t.Parallel()
 	b := playground(t)
@@ -123,8 +125,8 @@ func TestWhyOffsetsByKeyboard(t *testing.T) {
 	b.until("it is explained", `partitaTest.find(".why-panel .name", "billing in orders-0")`)
 }
 
-// TestWhyInThePanels asks about arrows of the swimlane and cells of the ribbon, with the
-// pointer and by keyboard.
+// TestWhyInThePanels checks that the Why panel explains the request arrows in the coordinator drawer and the cells
+// in the rebalances drawer, with the mouse and with the keyboard.
 func TestWhyInThePanels(t *testing.T) {
 	t.Parallel()
 	b := playground(t)
@@ -154,7 +156,8 @@ func TestWhyInThePanels(t *testing.T) {
 	b.until("it is explained", `partitaTest.find(".why-panel .name", "in billing, generation " + document.activeElement.dataset.cell.split("/")[0])`)
 }
 
-// TestWhyOnTheStageInKorean asks about an offset, records on their way and a cell.
+// TestWhyOnTheStageInKorean checks that the Why panel explains the high watermark and a cell of the rebalances
+// drawer in Korean.
 func TestWhyOnTheStageInKorean(t *testing.T) {
 	t.Parallel()
 	b := korean(t)

@@ -9,8 +9,8 @@ import (
 	"github.com/chromedp/chromedp/kb"
 )
 
-// TestWhyReadTwice crashes a consumer, asks the ledger why a record was read twice, and
-// follows the chain back to the line that began it.
+// TestWhyReadTwice checks that after a consumer crash the Why panel explains why a record was read twice. The
+// chain of causes must lead back to the script line that crashed the consumer.
 func TestWhyReadTwice(t *testing.T) {
 	t.Parallel()
 	b := playground(t)
@@ -46,8 +46,8 @@ func TestWhyReadTwice(t *testing.T) {
 	b.until("it fits a phone", `partitaTest.wide().extra === 0`)
 }
 
-// TestWhyByKeyboard walks to a record and asks why, without a mouse; then about a member
-// and about a sentence.
+// TestWhyByKeyboard checks that a user can open the explanations of a record, a member and the headline with the
+// keyboard only.
 func TestWhyByKeyboard(t *testing.T) {
 	t.Parallel()
 	b := playground(t)
@@ -61,7 +61,7 @@ func TestWhyByKeyboard(t *testing.T) {
 	var formula string
 	b.eval(&formula, `document.querySelector(".why-panel").textContent`)
 	if !strings.Contains(formula, "& 0x7fffffff") && !strings.Contains(formula, "It has no key") {
-		t.Errorf("no formula in %s", formula)
+		t.Errorf("the Why panel shows no partitioning formula: %s", formula)
 	}
 	b.until("what it consists of stands there", `[...document.querySelectorAll(".why-panel dt")].map((e) => e.innerText).join().startsWith("key,value,timestamp")`)
 	b.until("the record and the owners stay in sight", `(() => {
@@ -89,8 +89,8 @@ func TestWhyByKeyboard(t *testing.T) {
 	b.until("a record is told of", `document.querySelector(".record .readers")`)
 }
 
-// TestWhyInTheConsole: a line that asks why opens the same panel, in the page's language, and
-// the cursor stays where it was typed.
+// TestWhyInTheConsole checks that a "why" command in the console opens the Why panel in the page's language, and
+// that the focus stays in the console.
 func TestWhyInTheConsole(t *testing.T) {
 	t.Parallel()
 	b := korean(t)
@@ -103,8 +103,8 @@ func TestWhyInTheConsole(t *testing.T) {
 	b.until("the cursor is in the console", `document.activeElement.matches(".console input")`)
 }
 
-// TestWhyHighWatermark points at the line of the high watermark, which stands where it says
-// something: followers are behind.
+// TestWhyHighWatermark checks that a click on the high watermark line explains it. The followers lag in this run,
+// because the line can be clicked only when it is below the log end offset.
 func TestWhyHighWatermark(t *testing.T) {
 	t.Parallel()
 	b := playground(t)
@@ -116,7 +116,8 @@ func TestWhyHighWatermark(t *testing.T) {
 	b.until("with each replica's number", `/min\(101: \d+, 102: \d+, 103: \d+\) = \d+/.test(document.querySelector(".why-panel").innerText)`)
 }
 
-// TestWhyInARoom asks in a live room, which cannot go back.
+// TestWhyInARoom checks that the Why panel works in a live room. It must offer no buttons that jump to the past,
+// because a live room cannot go back in time.
 func TestWhyInARoom(t *testing.T) {
 	t.Parallel()
 	s := serve(t)
@@ -131,7 +132,7 @@ func TestWhyInARoom(t *testing.T) {
 	b.untilText("it cannot go back to these moments")
 }
 
-// TestWhyInKorean: the engine's sentences come in the language of the page.
+// TestWhyInKorean checks that the engine's explanations are shown in the page's language.
 func TestWhyInKorean(t *testing.T) {
 	t.Parallel()
 	b := korean(t)

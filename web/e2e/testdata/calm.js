@@ -1,5 +1,5 @@
-// Pages draw ten times a second here instead of sixty: without a graphics card each frame is
-// work for the processor, which tests beside this one need.
+// Limits requestAnimationFrame to about ten frames a second instead of sixty. Without a GPU, every frame costs CPU
+// time that the parallel tests need.
 (() => {
   const draw = globalThis.requestAnimationFrame.bind(globalThis);
   const drop = globalThis.cancelAnimationFrame.bind(globalThis);

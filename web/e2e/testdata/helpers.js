@@ -1,11 +1,12 @@
-// Functions for the expressions of the tests. They see the page as a person does.
+// Helper functions for the JavaScript expressions in tests. They find elements as a user does: by visibility and
+// by label.
 globalThis.partitaTest = {
   shown(element) {
     const box = element.getBoundingClientRect();
     return box.width > 0 && box.height > 0 && getComputedStyle(element).visibility === "visible";
   },
 
-  // What an element is called: by its label, or by its text.
+  // Returns an element's name: its label if it has one, otherwise its text.
   name(element) {
     const label = element.getAttribute("aria-label") ?? element.labels?.[0]?.innerText ?? element.innerText;
     return (label ?? "").replace(/\s+/g, " ").trim();
@@ -20,8 +21,8 @@ globalThis.partitaTest = {
     return all.find((e) => this.name(e) === name) ?? all.find((e) => this.name(e).includes(name)) ?? null;
   },
 
-  // Scrolls to the element, and says where its middle is once it stands still for a moment, as
-  // it must for a person's hand; null when it moves.
+  // Scrolls the element into view and returns its center. Returns null if the element moves during the next two
+  // frames, because a click could then miss it.
   async still(element) {
     element.scrollIntoView({ block: "center", inline: "nearest", behavior: "instant" });
     const at = this.middle(element);
@@ -29,7 +30,7 @@ globalThis.partitaTest = {
     return String(this.middle(element)) === String(at) ? at : null;
   },
 
-  // The point at which a click hits the element, or null when nothing can hit it now.
+  // Returns a point at which a click hits the element, or null if the element cannot be clicked now.
   async reach(selector, name) {
     const element = this.find(selector, name);
     if (!element || element.disabled || getComputedStyle(element).pointerEvents === "none") return null;
@@ -43,21 +44,21 @@ globalThis.partitaTest = {
     return at;
   },
 
-  // Presses the first element that is seen, whatever it is called.
+  // Clicks the first visible element that matches the selector.
   press(selector) {
     this.find(selector).click();
   },
 
-  // The bit of a cell whose record is gone.
+  // The flag that marks a log cell whose record was removed.
   gap: 1 << 20,
 
-  // A text of the stage is wholly in the window, and nothing lies over it.
+  // Reports whether a text box of the stage is completely inside the window and not covered.
   inSight({ x, y, w, h }) {
     return x >= 0 && y >= 0 && x + w <= innerWidth && y + h <= innerHeight
       && document.elementFromPoint(x + w / 2, y + h / 2)?.closest("partita-stage") !== null;
   },
 
-  // Nothing lies over an element.
+  // Reports whether the element exists and no other element covers its center.
   bare(element) {
     return element !== null && element.contains(document.elementFromPoint(...this.middle(element)));
   },
@@ -67,13 +68,13 @@ globalThis.partitaTest = {
     return [box.x + box.width / 2, box.y + box.height / 2];
   },
 
-  // Every text that can be seen inside an element, with the boxes of its lines; what is drawn
-  // on the stage's canvas is among them.
+  // Returns all visible texts inside an element, with one bounding box for each line. Includes the texts that are
+  // drawn on the stage's canvas.
   texts(root) {
     const found = [];
     const over = [...document.querySelectorAll(".drawer, .answer, .tip, .options")].filter((e) => this.shown(e)).map((e) => [e, e.getBoundingClientRect()]);
     const seen = (element, box) => {
-      for (const [e, top] of over) { // what lies under them cannot be seen
+      for (const [e, top] of over) { // drawers and popups hide the text under them
         if (e.contains(element) || box.right <= top.x || box.x >= top.right || box.bottom <= top.y || box.y >= top.bottom) continue;
         if (box.right <= top.right) return null;
         box = { ...box, x: top.right };
@@ -91,10 +92,10 @@ globalThis.partitaTest = {
     const range = document.createRange();
     while (walker.nextNode()) {
       const node = walker.currentNode;
-      if (!node.data.trim() || !node.parentElement.checkVisibility()) continue; // what is folded has boxes, too
+      if (!node.data.trim() || !node.parentElement.checkVisibility()) continue; // collapsed text still has boxes
       range.selectNodeContents(node);
       for (const r of range.getClientRects()) {
-        // A line's box is higher than its letters.
+        // Shrink the box, because a line box is taller than its letters.
         const box = seen(node.parentElement, { x: r.x, y: r.y + r.height * 0.18, right: r.right, bottom: r.bottom - r.height * 0.18 });
         if (box) found.push({ text: node.data.trim(), ...box });
       }
@@ -109,7 +110,7 @@ globalThis.partitaTest = {
     return found;
   },
 
-  // The pairs of texts that stand on each other.
+  // Returns the pairs of texts that overlap.
   overlaps(root) {
     const all = this.texts(root);
     const bad = [];
@@ -124,9 +125,9 @@ globalThis.partitaTest = {
     return bad;
   },
 
-  // Where a mark of a group stands in the window: committed (its bar) or position (its
-  // diamond), or where it would stand at another offset; in the page's own run, or in the one
-  // beside it.
+  // Returns the window coordinates of a group's marker: "committed" (the bar) or "position" (the diamond). If
+  // offset is given, returns where the marker would be at that offset. If beside is true, uses the stage of the
+  // comparison run.
   mark(partition, group, what, offset, beside = false) {
     const stage = document.querySelectorAll("partita-stage")[beside ? 1 : 0];
     const { renderer } = stage;
@@ -140,7 +141,7 @@ globalThis.partitaTest = {
     return [room.x + Math.max(l.left, l.right - (tape.end + 1 - at) * l.cellW), room.y + y];
   },
 
-  // Who owns each partition on the stage, by where the cards of a group stand.
+  // Returns the owner of each partition in a group, as shown by the positions of the member cards on the stage.
   owners(group) {
     const stage = document.querySelector("partita-stage");
     const top = stage.getBoundingClientRect().top;
@@ -152,7 +153,7 @@ globalThis.partitaTest = {
     });
   },
 
-  // The newest frame that the page has.
+  // beside is the newest frame of the comparison run, and frame is the newest frame of the main run.
   get beside() {
     return document.querySelector("partita-app")?.session?.beside ?? null;
   },
@@ -160,7 +161,7 @@ globalThis.partitaTest = {
     return document.querySelector("partita-app, partita-figure")?.session?.frame ?? null;
   },
 
-  // How far the page can be scrolled sideways, and what sticks out.
+  // Returns by how many pixels the page scrolls horizontally, and the elements that cause the overflow.
   wide() {
     const width = document.documentElement.clientWidth;
     const out = [];
@@ -172,7 +173,7 @@ globalThis.partitaTest = {
     return { extra, out: extra > 0 ? out.slice(0, 8) : [] };
   },
 
-  // True inside something that hides or scrolls what is too wide.
+  // Reports whether an ancestor of the element clips or scrolls horizontal overflow.
   clipped(element) {
     for (let e = element.parentElement; e && e !== document.body; e = e.parentElement) {
       if (getComputedStyle(e).overflowX !== "visible") return true;
