@@ -8,20 +8,22 @@ import (
 	"partita/engine/room"
 )
 
-// lineBurst is how many seconds' worth of lines somebody may run at once who was quiet, and guestBurst the
-// same for one browser among the participants of a room: what one of them sends buries nobody else's.
+// Burst sizes of the rate limits for script lines, in seconds of the allowed rate. lineBurst applies to an address
+// and to a room. guestBurst applies to one participant's browser, and is small so that one participant cannot
+// flood the room.
 const (
 	lineBurst  = 60
 	guestBurst = 10
 )
 
-// allowance is what somebody may still take: so much a second, and what was saved up.
+// allowance is a token bucket. It is refilled at a fixed rate, up to a maximum.
 type allowance struct {
 	left int64
-	at   time.Time // of the last change; zero: nobody has taken anything
+	at   time.Time // time of the last refill; zero if the bucket was never used
 }
 
-// grow adds what the time since the last change gives, up to most.
+// refill adds the tokens for the time since the last refill, at rate tokens a second. The bucket holds no more
+// than most tokens, and a new bucket starts full.
 func (a *allowance) grow(rate, most int64) {
 	now := time.Now()
 	if a.at.IsZero() {
@@ -32,17 +34,17 @@ func (a *allowance) grow(rate, most int64) {
 	}
 }
 
-// lines counts lines of script by who runs them: by address, or by browser.
+// lineLimiter limits the rate of script lines, with one token bucket for each address or browser.
 type lines struct {
 	mu   sync.Mutex
 	from map[purse]*allowance
 }
 
-// grantLines gives how many of n lines a visitor may run now. A participant's browser has its own
-// allowance, so that one who floods a room takes nothing from others behind the same address.
+// grantLines returns how many of n script lines a visitor is allowed to run now. Each participant's browser has
+// its own limit, so a participant who floods a room does not use up the limit of other users at the same address.
 func (rs *Rooms) grantLines(who *room.Visitor, n int64) int64 {
 	if who.Host == "" {
-		return n // the server's own
+		return n // the server's own scripts have no limit
 	}
 	l := &rs.limits
 	if who.Standing == room.Participant && who.Browser != "" {
@@ -51,11 +53,11 @@ func (rs *Rooms) grantLines(who *room.Visitor, n int64) int64 {
 	return rs.lines.grant(purseOf(who), n, int64(l.Lines), lineBurst)
 }
 
-// addressesMost is how many addresses are remembered before those are forgotten that have
-// nothing to make up for.
+// addressesMost is the number of buckets at which lineLimiter starts to delete the buckets that are full.
 const addressesMost = 1000
 
-// grant gives how many of n lines somebody may run now, who may run so many a second.
+// grant returns how many of n lines the given address or browser is allowed to run now. rate is in lines a second,
+// and burst is in seconds.
 func (l *lines) grant(mine purse, n, rate, burst int64) int64 {
 	l.mu.Lock()
 	defer l.mu.Unlock()
@@ -76,7 +78,7 @@ func (l *lines) grant(mine purse, n, rate, burst int64) int64 {
 	return a.take(n, rate, rate*burst)
 }
 
-// take gives as much of n as there is.
+// acquire removes up to n tokens from the bucket and returns how many it removed.
 func (a *allowance) take(n, rate, most int64) int64 {
 	a.grow(rate, most)
 	n = max(0, min(n, a.left))
@@ -84,9 +86,9 @@ func (a *allowance) take(n, rate, most int64) int64 {
 	return n
 }
 
-// unpack opens compressed record batches for those in a room who have no codecs, as long as
-// the room has not used up what its records may unpack to. Then they stay as they are. What
-// one batch unpacks to is known afterwards, so it may go beyond; the room waits longer then.
+// unpack decompresses record batches for the parts of a room that have no codecs. If the room has used up its
+// decompression budget, it returns the batches unchanged. The decompressed size is known only afterwards, so a
+// batch can exceed the budget. The room then waits longer for the refill.
 func (h *Host) unpack(batches []byte) []byte {
 	rate := int64(h.rooms.limits.Unpacked)
 	h.unpacked.grow(rate, rate)

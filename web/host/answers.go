@@ -7,47 +7,48 @@ import (
 )
 
 const (
-	// answerFree is the size up to which an answer is not counted, in bytes: those are bounded by
-	// the number of connections.
+	// answerFree is the largest response that is not counted, in bytes. The connection limit already bounds the
+	// memory of such small responses.
 	answerFree = 32 << 10
-	// answerPatience is how long a large answer may be held before it has to make room for
-	// others that wait for its memory.
+	// answerPatience is how long a connection can hold a large response before it can be closed to free memory for
+	// waiting responses.
 	answerPatience = time.Second
 )
 
-// Answers counts what answers take that are being made, or that wait for somebody who reads them
-// slowly, against Limits.AnswerMemory: those of Kafka clients, of pages and of programs that want
-// JSON, all together, for a server has one memory. Whoever is about to make an answer looks first
-// whether it is Full. Who then has time Waits, which ends the connections of those who have kept
-// theirs for longest; who has none refuses.
+// Answers limits the memory of responses that are being built or that wait for a slow reader
+// (Limits.AnswerMemory). Kafka clients, pages and the JSON API share this one limit.
+//
+// Callers check Full before they build a response. If the limit is reached, a caller either rejects the request or
+// calls Wait. Wait closes the connections that have held memory the longest.
 type Answers struct {
 	most int64
 	held atomic.Int64
 
 	mu   sync.Mutex
-	by   map[*Answer]struct{} // those that hold something
-	free chan struct{}        // closed when one holds less
+	by   map[*Answer]struct{} // the connections that currently hold memory
+	free chan struct{}        // closed and replaced whenever a connection releases memory
 }
 
-// NewAnswers counts up to so many bytes.
+// NewAnswers returns an Answers with the given limit in bytes.
 func NewAnswers(most int64) *Answers {
 	return &Answers{most: max(most, 1), by: map[*Answer]struct{}{}, free: make(chan struct{})}
 }
 
-// Answer is what the answers of one connection hold.
+// Answer tracks the memory that the responses of one connection use.
 type Answer struct {
 	all   *Answers
 	size  int64
-	since time.Time // when it began to hold something
+	since time.Time // when size last changed from zero to non-zero
 	stop  func()
-	ended bool // its connection was ended for others' sake
+	ended bool // whether evictSlowest has closed the connection
 }
 
-// Of begins to count for a connection. stop ends it, and may take its time.
+// Track starts to count the response memory of a connection. The stop function must close the connection, and is
+// allowed to block.
 func (a *Answers) Of(stop func()) *Answer { return &Answer{all: a, stop: stop} }
 
-// Hold says how many bytes the connection's answers take now, all in all. It never waits. One
-// goroutine at a time may call it.
+// SetSize sets the total number of bytes that the connection's responses use now. It never waits for memory. It
+// must not be called concurrently for the same connection.
 func (h *Answer) Hold(bytes int) {
 	size := int64(bytes)
 	if size <= answerFree {
@@ -73,10 +74,11 @@ func (h *Answer) Hold(bytes int) {
 	}
 }
 
-// Full tells whether answers hold all that they may: nobody should begin a large one.
+// Full reports whether responses have reached the memory limit. Callers should not start a large response while it
+// is true.
 func (a *Answers) Full() bool { return a.held.Load() >= a.most }
 
-// Wait waits until that is over; false: gone was closed before.
+// Wait blocks until responses use less memory than the limit. It returns false if gone is closed first.
 func (a *Answers) Wait(gone <-chan struct{}) bool {
 	for a.Full() {
 		a.mu.Lock()
@@ -99,8 +101,8 @@ func (a *Answers) Wait(gone <-chan struct{}) bool {
 	return true
 }
 
-// hurry ends connections until what they hold makes room: the one first that has held something
-// for longest. The lock is held.
+// evictSlowest closes connections until their memory is enough to get below the limit. It starts with the
+// connection that has held memory the longest. The caller must hold a.mu.
 func (a *Answers) hurry() {
 	left := a.held.Load()
 	for h := range a.by {

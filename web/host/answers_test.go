@@ -6,8 +6,8 @@ import (
 	"time"
 )
 
-// TestAnswers: small answers are free; large ones are not begun while all memory for them is
-// taken, and who has kept his for longest makes room.
+// TestAnswers checks that small responses are not counted and that large responses wait while the memory limit is
+// reached. The connection that has held memory the longest must be closed first.
 func TestAnswers(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		a := NewAnswers(3 << 20)
@@ -25,30 +25,30 @@ func TestAnswers(t *testing.T) {
 		first := hold("first ", 1<<20)
 		hold("second ", 1<<20)
 		if a.Full() || !a.Wait(nil) {
-			t.Error("there was room, and one had to wait")
+			t.Error("Full is true or Wait failed although only 2 of 3 MiB are used")
 		}
 		hold("third ", 3<<19)
 		if !a.Full() {
-			t.Error("there is no end of room")
+			t.Error("Full is false although the responses exceed the limit")
 		}
 		if !a.Wait(nil) || ended != "first " {
-			t.Errorf("%q had to make room", ended)
+			t.Errorf("Wait closed the connections %q, want only the first", ended)
 		}
-		first.Hold(4 << 20) // what it does while it ends is counted, too
+		first.Hold(4 << 20) // memory still counts while the connection is closing
 		gone := make(chan struct{})
 		close(gone)
 		if a.Wait(gone) {
-			t.Error("who is gone does not wait")
+			t.Error("Wait returned true although gone was closed, want false")
 		}
 	})
-	synctest.Test(t, func(t *testing.T) { // what was given back is there at once
+	synctest.Test(t, func(t *testing.T) { // Wait returns as soon as memory is released.
 		a := NewAnswers(1 << 20)
-		h := a.Of(func() { t.Error("who has only begun is not ended") })
+		h := a.Of(func() { t.Error("a connection was closed before answerPatience had passed") })
 		h.Hold(1 << 20)
 		go h.Hold(0)
 		start := time.Now()
 		if a.Wait(nil); time.Since(start) > 0 {
-			t.Errorf("one waited %v", time.Since(start))
+			t.Errorf("Wait took %v after the memory was released, want no delay", time.Since(start))
 		}
 	})
 }

@@ -5,27 +5,30 @@ import (
 	"time"
 )
 
-// asking are the connections by which pages and JSON are asked for. Nobody knows who somebody is
-// before he has asked, so a new one always gets a place: that of one from the same address, or from
-// that which has the most. Those go first that ask nothing, and of these who has done so for longest.
+// httpConns limits the HTTP connections for pages and the JSON API. A new connection is always accepted, because
+// the server cannot know the user before the first request.
+//
+// At a limit, an existing connection is closed instead. It is chosen from the same address if that address is at
+// its limit, and otherwise from the address with the most connections. Idle connections are closed first, starting
+// with the connection that has been idle the longest.
 type asking struct {
 	mu   sync.Mutex
 	open map[*Asker]struct{}
 	from map[string]*int
 }
 
-// Asker is such a connection.
+// HTTPConn is an HTTP connection that counts against the server's connection limits.
 type Asker struct {
 	rooms *Rooms
 	home  string
-	among *int // how many there are from there
+	among *int // shared count of the open connections from this address
 	end   func()
 
-	busy  bool // a request is being answered
+	busy  bool // whether a request is being handled
 	since time.Time
 }
 
-// goesBefore tells which of two has to go.
+// evictedBefore reports whether a should be closed before b when a connection limit is reached.
 func (a *Asker) goesBefore(b *Asker) bool {
 	switch {
 	case *a.among != *b.among:
@@ -36,9 +39,9 @@ func (a *Asker) goesBefore(b *Asker) bool {
 	return a.since.Before(b.since)
 }
 
-// AdmitRequests counts a connection by which pages and JSON are asked for, from an address without
-// a port, against Limits.PageConnections and Limits.AddressPageConnections. end is called, on a
-// goroutine of its own, if it has to make room for another one.
+// AdmitRequests counts a new HTTP connection against Limits.PageConnections and Limits.AddressPageConnections. The
+// address must have no port. If the connection is later evicted for a newer connection, end is called in a new
+// goroutine.
 func (rs *Rooms) AdmitRequests(address string, end func()) *Asker {
 	a := &Asker{rooms: rs, home: addressKey(address), since: time.Now(), end: end}
 	d := &rs.asking
@@ -65,7 +68,8 @@ func (rs *Rooms) AdmitRequests(address string, end func()) *Asker {
 	return a
 }
 
-// push ends one of a crowd; nil: of the largest. The lock is held.
+// evictOne closes one connection of the address whose counter is crowd. If crowd is nil, it uses the address with
+// the most connections. The caller must hold d.mu.
 func (d *asking) push(crowd *int) {
 	var last *Asker
 	for a := range d.open {
@@ -89,7 +93,7 @@ func (d *asking) remove(a *Asker) {
 	}
 }
 
-// Answer notes that a request is being answered, or has been.
+// SetBusy records that the connection has started (true) or finished (false) a request.
 func (a *Asker) Answer(busy bool) {
 	d := &a.rooms.asking
 	d.mu.Lock()
@@ -97,8 +101,8 @@ func (a *Asker) Answer(busy bool) {
 	a.busy, a.since = busy, time.Now()
 }
 
-// Leave gives the place back, and tells whether it still had one: else it is about to be ended. It may
-// come again.
+// Leave stops counting the connection. It returns false if the connection was already removed, for example by
+// eviction. It is safe to call more than once.
 func (a *Asker) Leave() (had bool) {
 	d := &a.rooms.asking
 	d.mu.Lock()
@@ -108,7 +112,7 @@ func (a *Asker) Leave() (had bool) {
 	return had
 }
 
-// taken is how many are open.
+// count returns the number of open connections.
 func (d *asking) taken() int {
 	d.mu.Lock()
 	defer d.mu.Unlock()

@@ -10,15 +10,15 @@ import (
 	"partita/engine/room"
 )
 
-// countingPeer only counts its frames.
+// countingPeer is a Peer that discards its frames and calls shown.Done for each frame.
 type countingPeer struct{ shown *sync.WaitGroup }
 
 func (p *countingPeer) Send([]byte) {}
 func (p *countingPeer) Show([]byte) { p.shown.Done() }
 func (p *countingPeer) End(error)   {}
 
-// BenchmarkPublish is one round of frames for viewers of a moving room: every one pulls,
-// then every one is shown the newest frame. The pause between rounds is left out.
+// BenchmarkPublish measures one round of publishing in a busy room: every viewer requests a frame and receives it.
+// The minimum interval between rounds is skipped.
 func BenchmarkPublish(b *testing.B) {
 	for _, viewers := range []int{10, 1_000} {
 		b.Run(fmt.Sprintf("viewers=%d", viewers), func(b *testing.B) {

@@ -19,34 +19,37 @@ import (
 	"partita/web/class"
 )
 
-// taught is the lesson that a room's class goes through, and what everybody was told of it.
+// classState holds the lesson that a room's class is doing, and the state that was last sent to each session.
 type taught struct {
-	class  *class.Class  // nil: none is on
-	notice *class.Notice // nil: there is none
-	lesson string        // which one it is, or was last; see Kept
-	rests  []string      // producers that a presenter's hold has paused
+	class  *class.Class  // the running lesson, or nil
+	notice *class.Notice // the presenter's current notice, or nil
+	lesson string        // id of the running or most recent lesson; see class.Kept
+	rests  []string      // names of the producers that "class hold" has paused
 	told   map[room.Session]sentState
-	stale  bool      // somebody may have something new to hear
-	at     time.Time // when everybody was told last
+	stale  bool      // whether a session may need an update
+	at     time.Time // when the last update was sent
 }
 
-// sentState is what a session knows of the class.
+// sentState is the class state that was last sent to a session.
 type sentState struct {
-	packet []byte // the last one, without texts
-	text   [2]int // the question and whether it has happened, of the texts that it has
-	keeps  bool   // it has what brings the lesson back
+	packet []byte // the last class packet, encoded without the lesson's texts
+	text   [2]int // identifies the texts that the session has; see class.Class.Text
+	keeps  bool   // whether the page stores a backup of the lesson
 }
 
-// tellInterval is the shortest time between two messages that only count votes.
+// classUpdateInterval is the minimum time between two class updates. It limits the traffic that votes cause.
 const tellInterval = 100 * time.Millisecond
 
-// proofLoad is how long a proof waits for rooms that have worked less.
+// proofLoad is the load at which the replay of a student's run is scheduled. Rooms with less load run first; see
+// turns.
 const proofLoad = 100 * time.Millisecond
 
-// classWord begins the lines that are for the class (web/class), each a script of its own.
+// classWord is the first word of the commands that control the class (web/class). Such a command must be the only
+// line of its script.
 const classWord = "class"
 
-// lessons is the folder from which presenters choose.
+// lessonsFolder returns the lessons that presenters can choose from: the configured folder, or the built-in
+// lessons.
 func (rs *Rooms) lessonsFolder() fs.FS {
 	if rs.lessons != nil {
 		return rs.lessons
@@ -54,7 +57,7 @@ func (rs *Rooms) lessonsFolder() fs.FS {
 	return lesson.Built()
 }
 
-// order carries out a line for the class. All who may do so are presenters, whatever way it came.
+// runClassCommand runs a "class ..." command. Only presenters are allowed to run it, over any transport.
 func (h *Host) order(who *room.Visitor, order string) (said string, err error) {
 	if !class.Presents(who) {
 		h.rooms.Refused("rights")
@@ -66,7 +69,7 @@ func (h *Host) order(who *room.Visitor, order string) (said string, err error) {
 	case "list":
 		return class.List(h.rooms.lessonsFolder(), rest)
 	case "restart":
-		return "", ErrAgain // runScript stops the room after it has answered
+		return "", ErrAgain // runScript stops the room after it has sent the response
 	case "open":
 		if questions, err = class.Questions(h.rooms.lessonsFolder(), strings.TrimSpace(rest)); err != nil {
 			return "", err
@@ -79,7 +82,8 @@ func (h *Host) order(who *room.Visitor, order string) (said string, err error) {
 			var next *class.Class
 			if next, err = class.New(h.now(), questions); err == nil {
 				t.class, t.lesson = next, rand.Text()
-				for s := range t.told { // they have the texts of another lesson
+				// Reset the sent state, because the sessions still have the texts of the previous lesson.
+				for s := range t.told {
 					t.told[s] = sentState{}
 				}
 			}
@@ -98,8 +102,10 @@ func (h *Host) order(who *room.Visitor, order string) (said string, err error) {
 	return "", errors.Join(closed, err)
 }
 
-// heed takes a packet for the class: a tab's "vote STEP ANSWER", or "repaired STEP" and below it a run; a
-// presenter's page's "back", and below it what it has kept.
+// handleClassPacket handles a room.ToClass packet. The text has one of three forms:
+//   - "vote STEP ANSWER", from a seat.
+//   - "repaired STEP", from a seat, followed by the run that solves the task.
+//   - "back", from a presenter's page, followed by its backup of the lesson.
 func (h *Host) heed(s room.Session, text string) error {
 	order, run, _ := strings.Cut(text, "\n")
 	if order == backWord {
@@ -126,7 +132,8 @@ func (h *Host) heed(s room.Session, text string) error {
 	return broken
 }
 
-// ofClass lets a session take part in the lesson that is on; act tells whether anything has changed.
+// withClass calls act with the running lesson and the session's guest, if both exist. act returns true if it
+// changed the class state.
 func (h *Host) ofClass(s room.Session, act func(c *class.Class, g *room.Guest) bool) error {
 	return h.do(func(r *room.Room) {
 		g, here := r.Guest(s)
@@ -137,8 +144,8 @@ func (h *Host) ofClass(s room.Session, act func(c *class.Class, g *room.Guest) b
 	})
 }
 
-// prove plays a run again with which somebody says to have put it right. The room is not held up by it, and
-// it waits for its turn among the rooms' work.
+// verifyRepair replays a run that a student submitted as the solution of a task, and records the success. The
+// replay does not lock the room, and it is scheduled like the work of a room.
 func (h *Host) prove(s room.Session, step int, run string) error {
 	var proof *class.Proof
 	err := h.ofClass(s, func(c *class.Class, g *room.Guest) bool {
@@ -157,7 +164,8 @@ func (h *Host) prove(s room.Session, step int, run string) error {
 	})
 }
 
-// judge lets the engine judge a run. Rooms with little to do go first.
+// replayProof replays a student's run and reports whether the run reaches the goals. It regularly yields its turn,
+// so that rooms with little load run first.
 func (h *Host) judge(proof *class.Proof) (holds bool) {
 	turns := &h.rooms.turns
 	turns.take(proofLoad)
@@ -178,7 +186,7 @@ func (h *Host) judge(proof *class.Proof) (holds bool) {
 	})
 }
 
-// onStage is the room whose world everybody sees: that of the lesson while one is on.
+// visibleRoom returns the room that viewers see: the lesson's room while a lesson is running, and r otherwise.
 func (h *Host) onStage(r *room.Room) *room.Room {
 	if h.taught.class != nil {
 		return h.taught.class.Room()
@@ -186,8 +194,8 @@ func (h *Host) onStage(r *room.Room) *room.Room {
 	return r
 }
 
-// teach lets time pass in the world of the lesson, and tells everybody what has changed. It returns the
-// time until it is due again, and whether something moves.
+// advanceClass advances the running lesson and sends class updates to the sessions. It returns the time until it
+// should be called again, and whether the lesson is animating.
 func (h *Host) teach(r *room.Room, now protocol.Time) (wait time.Duration, moves bool) {
 	t, wait := &h.taught, idleCheck
 	if t.class != nil {
@@ -203,7 +211,8 @@ func (h *Host) teach(r *room.Room, now protocol.Time) (wait time.Duration, moves
 	return wait, moves
 }
 
-// play is teach for the lesson's world.
+// advanceLesson advances the simulated time of the lesson's world, and removes the lesson when it is over. Its
+// results are the same as those of advanceClass.
 func (h *Host) play(now protocol.Time) (wait time.Duration, moves bool) {
 	t, wait := &h.taught, idleCheck
 	if at, due := t.class.Deadline(); due {
@@ -226,7 +235,8 @@ func (h *Host) play(now protocol.Time) (wait time.Duration, moves bool) {
 	return wait, moves
 }
 
-// view is what a guest may see of the lesson and of the notice; nil when there is neither.
+// view returns the parts of the lesson and the notice that a guest is allowed to see. It returns nil if the room
+// has no lesson and no notice.
 func (t *taught) view(guest *room.Guest) (view *class.View) {
 	if t.class != nil {
 		view = t.class.View(guest)
@@ -242,12 +252,13 @@ func (t *taught) view(guest *room.Guest) (view *class.View) {
 	return view
 }
 
-// owes tells whether a session has not heard yet what is on.
+// isUpdatePending reports whether a lesson or notice is active that has not been sent to the session yet.
 func (t *taught) owes(s room.Session) bool {
 	return (t.class != nil || t.notice != nil) && t.told[s].packet == nil
 }
 
-// tell tells everybody what the class is asked, if they have not heard it.
+// sendClassState sends the current class state to every session whose copy is out of date. Presenters' pages also
+// get a backup of the lesson.
 func (h *Host) tell(r *room.Room) {
 	t, guests := &h.taught, r.Guests()
 	text, kept := [2]int{}, []byte(nil)
@@ -286,7 +297,7 @@ func (h *Host) tell(r *room.Room) {
 	}
 }
 
-// sitting lists who has a seat among guests.
+// seatedPeople returns the Person ids of the guests that have a seat.
 func sitting(guests []room.Guest) (people []string) {
 	for i := range guests {
 		if guests[i].Person != "" {
@@ -296,7 +307,8 @@ func sitting(guests []room.Guest) (people []string) {
 	return people
 }
 
-// Class shows a visitor the lesson that is on in the room, nil for none.
+// Class returns the running lesson and the current notice as the visitor is allowed to see them, or nil if the
+// room has neither.
 func (h *Host) Class(who room.Visitor) (view *class.View) {
 	h.do(func(r *room.Room) {
 		if c := h.taught.class; c != nil {

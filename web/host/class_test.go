@@ -13,7 +13,7 @@ import (
 	"partita/web/class"
 )
 
-// heard is what a session was told of its class last; nil when none is on.
+// lastClassView returns the class state that the session received last, or nil if no lesson or notice is active.
 func (p *guestPeer) heard(t *testing.T) *class.View {
 	t.Helper()
 	var view *class.View
@@ -32,7 +32,7 @@ func (p *guestPeer) heard(t *testing.T) *class.View {
 	return view
 }
 
-// sit brings a participant's tab to the room, which is known again by its key.
+// takeSeat connects a participant's tab to the room. The room recognizes a returning tab by its key.
 func sit(t *testing.T, h *Host, key string) *guestPeer {
 	t.Helper()
 	p := &guestPeer{h: h}
@@ -58,17 +58,17 @@ func order(t *testing.T, h *Host, standing room.Standing, line string) string {
 	return results[0].Error
 }
 
-// TestClassVotes: 200 seats vote, change their minds, reload and come late; each counts once, and everybody
-// hears the same.
+// TestClassVotes checks that each of 200 seats counts once, even if it changes its vote or reloads. A seat that
+// joins late must also get the question.
 func TestClassVotes(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		later := func() { // everybody has heard what is new
+		later := func() { // waits until all sessions have received the updates
 			time.Sleep(2 * tellInterval)
 			synctest.Wait()
 		}
 		rooms, _ := open(t)
 		h := visit(t, rooms, "main")
-		wall := enter(t, h, room.RoleViewer) // of an owner, who may go on
+		wall := enter(t, h, room.RoleViewer) // the room's owner, who has the rights of a presenter
 		const seats = 200
 		tabs := make([]*guestPeer, seats)
 		key := func(i int) string { return fmt.Sprintf("the key of seat %4d", i) }
@@ -91,30 +91,31 @@ func TestClassVotes(t *testing.T) {
 		}
 		later()
 		if v := wall.heard(t); v.Voted != seats || v.Seats != seats || v.Votes[0] != 67 || v.Votes[1] != 67 || v.Votes[2] != 66 {
-			t.Errorf("%d of %d have voted: %v", v.Voted, v.Seats, v.Votes)
+			t.Errorf("%d of %d seats have voted with counts %v, want 200 of 200 with [67 67 66]", v.Voted, v.Seats, v.Votes)
 		}
 		for i, tab := range tabs {
 			if v := tab.heard(t); v == nil || v.Mine != 1+i%3 || v.Votes != nil || v.Texts != nil && v.Texts["ko"].Learned != "" {
-				t.Fatalf("seat %d hears %+v", i, v)
+				t.Fatalf("seat %d got view %+v, want its own vote but no vote counts and no solution", i, v)
 			}
 		}
 		late := sit(t, h, "somebody who comes late")
 		later()
 		if v := late.heard(t); v == nil || v.Phase != "vote" || v.Texts["en"].Asked == "" {
-			t.Errorf("who comes late hears %+v", v)
+			t.Errorf("a late seat got view %+v, want the phase \"vote\" with the question's text", v)
 		}
 		if v := h.Class(room.Visitor{Standing: room.Participant}); v.Voted != seats || v.Seats != seats+1 || v.Votes != nil || v.List != nil {
-			t.Errorf("a participant reads %+v", v)
+			t.Errorf("a participant got view %+v, want 200 of 201 voted, without Votes and List", v)
 		}
 		order(t, h, room.Presenter, "class close")
 		later()
 		if wall.heard(t) != nil || late.heard(t) != nil || h.Class(room.Visitor{}) != nil {
-			t.Error("the lesson is not over for everybody")
+			t.Error("a session still sees the lesson after \"class close\"")
 		}
 	})
 }
 
-// TestOneVoiceEach: whoever opens many tabs, or lets a script open them, votes once, and all of them say how.
+// TestOneVoiceEach checks that many tabs of the same browser have only one vote together, and that each tab shows
+// that vote.
 func TestOneVoiceEach(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		rooms, _ := open(t)
@@ -133,18 +134,19 @@ func TestOneVoiceEach(t *testing.T) {
 		time.Sleep(2 * tellInterval)
 		synctest.Wait()
 		if v := h.Class(room.Visitor{Standing: room.Presenter}); v.Voted != 2 || v.Seats != 2 || fmt.Sprint(v.Votes) != "[1 0 1]" {
-			t.Errorf("%d of %d have voted: %v", v.Voted, v.Seats, v.Votes)
+			t.Errorf("%d of %d have voted with counts %v, want 2 of 2 with [1 0 1]", v.Voted, v.Seats, v.Votes)
 		}
 		if v := tabs[7].heard(t); v.Mine != 3 || !v.Sent {
-			t.Errorf("a tab says %+v", v)
+			t.Errorf("a tab got view %+v, want the browser's last vote (3), marked as sent", v)
 		}
 	})
 }
 
-// TestClassRights: who is no presenter changes nothing, whatever way the word comes, and hears who may.
+// TestClassRights checks that a participant cannot control the class over any transport, and gets an error that
+// says only presenters can.
 func TestClassRights(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		later := func() { // everybody has heard what is new
+		later := func() { // waits until all sessions have received the updates
 			time.Sleep(2 * tellInterval)
 			synctest.Wait()
 		}
@@ -152,7 +154,7 @@ func TestClassRights(t *testing.T) {
 		h := visit(t, rooms, "main")
 		for _, line := range []string{"class open all", "class list en", "class next"} {
 			if wrong := order(t, h, room.Participant, line); !strings.Contains(wrong, "only presenters") {
-				t.Errorf("%s: %q", line, wrong)
+				t.Errorf("a participant ran %s and got error %q, want \"only presenters\"", line, wrong)
 			}
 		}
 		order(t, h, room.Presenter, "class open at-least-once")
@@ -162,20 +164,21 @@ func TestClassRights(t *testing.T) {
 		tab.vote(t, 1, 1)
 		for _, broken := range []string{"vote", "vote 1 2 3", "vote one two", "next 1 1"} {
 			if err := h.Receive(tab.s, append([]byte{room.ToClass}, broken...)); err == nil {
-				t.Errorf("%q is taken for a vote", broken)
+				t.Errorf("the malformed class packet %q was accepted, want an error", broken)
 			}
 		}
 		later()
 		if v := tab.heard(t); v == nil || v.Phase != "situation" || v.Step != 1 || v.Presents {
-			t.Errorf("after that it is %+v", v)
+			t.Errorf("after a participant's commands the view is %+v, want the lesson unchanged at step 1", v)
 		}
 		if wrong := order(t, h, room.Presenter, "class dance"); !strings.Contains(wrong, "class next") {
-			t.Errorf("an order that is none: %q", wrong)
+			t.Errorf("an unknown class command got error %q, want a list of valid commands", wrong)
 		}
 	})
 }
 
-// TestClassWorld: while a lesson is on everybody sees its world, and the room is as it was before.
+// TestClassWorld checks that viewers see the lesson's cluster while a lesson is running, and the unchanged room
+// afterwards.
 func TestClassWorld(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		rooms, _ := open(t)
@@ -192,24 +195,25 @@ func TestClassWorld(t *testing.T) {
 			return len(wall.frames) == 1 && strings.Contains(string(wall.frames[0]), name)
 		}
 		if !sees("exams") {
-			t.Fatal("the wall does not show the room")
+			t.Fatal("before the lesson, the viewer's frame does not show the room's topic")
 		}
 		order(t, h, room.Owner, "class open at-least-once")
 		if sees("exams") || !sees("billing") {
-			t.Error("the wall does not show the lesson")
+			t.Error("during the lesson, the viewer's frame does not show the lesson's cluster alone")
 		}
 		order(t, h, room.Owner, "class close")
 		if !sees("exams") || sees("billing") {
-			t.Error("the room is not as it was before")
+			t.Error("after the lesson, the viewer's frame does not show the room's own cluster alone")
 		}
 	})
 }
 
-// TestNotices: a presenter holds the room, asks somebody and points at things; participants wait, and what was
-// paused goes on, and nothing else.
+// TestNotices checks the presenter commands "class hold", "pick", "look", "free" and "restart". During a hold,
+// participants cannot send records and producers are paused. Afterwards, only the producers that the hold paused
+// are resumed.
 func TestNotices(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		later := func() { // everybody has heard what is new
+		later := func() { // waits until all sessions have received the updates
 			time.Sleep(2 * tellInterval)
 			synctest.Wait()
 		}
@@ -236,21 +240,21 @@ func TestNotices(t *testing.T) {
 		order(t, h, room.Presenter, "class hold")
 		later()
 		if v := a.heard(t); v == nil || v.Notice == nil || v.Notice.Kind != class.Hold || v.Phase != "" || paused() != "p1;p2;off;" {
-			t.Errorf("held: %+v, paused %s", v, paused())
+			t.Errorf("after \"class hold\": got view %+v and paused producers %s, want a hold notice and all producers paused", v, paused())
 		}
 		if wrong := order(t, h, room.Participant, "send orders x"); !strings.Contains(wrong, "Any presenter can let it go on") {
-			t.Errorf("a participant writes into a room that is held: %q", wrong)
+			t.Errorf("a participant's send during a hold got error %q, want the hold message", wrong)
 		}
 		order(t, h, room.Presenter, "class pick")
 		later()
 		first, second := a.heard(t).Notice, b.heard(t).Notice
 		if first.Yours == second.Yours || first.What != second.What || paused() != "off;" {
-			t.Errorf("picked: %+v and %+v, paused %s", first, second, paused())
+			t.Errorf("after \"class pick\": got notices %+v and %+v and paused producers %s, want one seat picked and only \"off\" paused", first, second, paused())
 		}
 		order(t, h, room.Presenter, "class pick")
 		later()
 		if a.heard(t).Notice.Yours == first.Yours {
-			t.Error("the same one is asked twice")
+			t.Error("\"class pick\" chose the same seat twice in a row")
 		}
 		for _, wrong := range []string{"class look", "class look here", "class look member"} {
 			if order(t, h, room.Presenter, wrong) == "" {
@@ -261,21 +265,21 @@ func TestNotices(t *testing.T) {
 		order(t, h, room.Presenter, "class open at-least-once")
 		later()
 		if v := b.heard(t); v.Phase != "situation" || v.Notice.What != "member tabs tab-1" {
-			t.Errorf("with a lesson: %+v", v)
+			t.Errorf("got view %+v, want the \"look\" notice to remain after a lesson is opened", v)
 		}
 		order(t, h, room.Presenter, "class free")
 		order(t, h, room.Presenter, "class close")
 		later()
 		if a.heard(t) != nil || order(t, h, room.Participant, "send orders x") != "" {
-			t.Error("the room does not go on")
+			t.Error("after \"class free\" and \"class close\", a seat still has a class view or a participant cannot send")
 		}
 		order(t, h, room.Presenter, "class restart")
 		if a.why != ErrAgain {
-			t.Errorf("the room goes on, and does not begin anew: %v", a.why)
+			t.Errorf("after \"class restart\" the session ended with %v, want ErrAgain", a.why)
 		}
 		again := visit(t, rooms, "main")
 		if again == h {
-			t.Error("the same room is there")
+			t.Error("Visit returned the old room after \"class restart\", want a new room")
 		}
 	})
 }

@@ -9,42 +9,42 @@ import (
 	"partita/engine/sim"
 )
 
-// Client is a transport's end of a session that speaks in commands: a Kafka client. Its
-// methods are called with the room locked, so they must not block and must not call the
-// Host.
+// Client is the transport side of a Kafka client's session, which uses engine commands instead of packets. Its
+// methods are called with the room locked, so they must not block and must not call the Host.
 type Client interface {
-	// Reply takes the answer to one command. It is lent for the call; its body is to keep.
+	// Reply delivers the reply to one command. The reply is valid only during the call, but the client can keep
+	// its Body.
 	Reply(reply *protocol.Reply)
-	// Disturbed says that clients are frozen, or their networks have faults, otherwise than before; any
-	// tells whether there are such clients.
+	// Disturbed is called when the set of frozen clients or of network faults changes. any is true if at least one
+	// client is frozen or has faults.
 	Disturbed(any bool)
-	// End is the last call: the room has closed the session and says why.
+	// End is called when the room has closed the session, with the reason. No other call follows.
 	End(why error)
 }
 
-// Desk is where a Client's commands are taken, while the room is locked.
+// Desk lets a Client submit commands and read the cluster while the room is locked. See Host.At.
 type Desk struct {
 	host    *Host
 	session room.Session
 	now     protocol.Time
 }
 
-// Engine is the room's cluster, to look at: it is changed by commands only.
+// Engine returns the room's cluster for reading. Use Submit to change it.
 func (d Desk) Engine() *engine.Engine { return d.host.room.World().Engine() }
 
-// Submit applies a command at a broker. What is answered at once has come to
-// Client.Reply on return.
+// Submit applies a command at a broker. If the broker replies immediately, Client.Reply is called before Submit
+// returns.
 func (d Desk) Submit(broker int32, tok protocol.Token, cmd protocol.Command) {
 	d.host.room.Submit(d.now, broker, d.session, tok, cmd)
 }
 
-// Meets decides what befalls a request of the session on its way to a broker, or the answer to it: see
-// sim.World.Meets.
+// DecideFate returns the simulated network fault for a request of this session, or for its response if answer is
+// true. See sim.World.DecideFate.
 func (d Desk) Meets(member string, broker int32, request string, answer bool) sim.Fate {
 	return d.host.room.World().Meets(d.session, member, broker, request, answer)
 }
 
-// Join begins a session that speaks in commands.
+// Join opens a session for a Kafka client.
 func (h *Host) Join(c Client) (s room.Session, err error) {
 	err = h.do(func(r *room.Room) {
 		s = r.OpenWire()
@@ -55,7 +55,7 @@ func (h *Host) Join(c Client) (s room.Session, err error) {
 	return s, err
 }
 
-// Part ends such a session.
+// Part closes a session that Join opened.
 func (h *Host) Part(s room.Session) {
 	h.do(func(r *room.Room) {
 		delete(h.wires, s)
@@ -64,8 +64,7 @@ func (h *Host) Part(s room.Session) {
 	})
 }
 
-// At lets a session work at the desk: it looks at the cluster and submits commands, all
-// at one moment.
+// At calls work with the room locked. All reads and commands in work happen at the same simulated time.
 func (h *Host) At(s room.Session, work func(d Desk)) error {
 	return h.do(func(*room.Room) {
 		work(Desk{h, s, h.now()})
@@ -74,22 +73,22 @@ func (h *Host) At(s room.Session, work func(d Desk)) error {
 	})
 }
 
-// disturbed tells every client that others are frozen now, or have other faults.
+// notifyFaults notifies every Kafka client that the set of frozen clients or of network faults has changed.
 func (h *Host) disturbed() {
 	for _, c := range h.wires {
 		c.Disturbed(h.room.World().Disturbed())
 	}
 }
 
-// answer passes a reply on to its client.
+// forwardReply passes a reply of the engine to the client that sent the command.
 func (h *Host) answer(reply *protocol.Reply) {
 	if c := h.wires[reply.To]; c != nil {
 		c.Reply(reply)
 	}
 }
 
-// replan wakes the room's goroutine if something is due before it would look: commands
-// come too often to wake it for each.
+// replan wakes the room's goroutine only if work or a frame is due before its planned wake-up. Commands arrive too
+// often to wake the goroutine for each command.
 func (h *Host) replan() {
 	due, ok := h.room.Deadline()
 	if len(h.guests) > 0 {

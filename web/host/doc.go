@@ -1,9 +1,9 @@
-// Package host owns live rooms: the lock around each one, the wall clock, and what is
-// published when. A transport brings sessions; the host never waits for one.
+// Package host runs live rooms. It owns each room's lock, advances the room by the wall clock, and decides when
+// frames are published. Transports open sessions on a room, and the host never blocks on a transport.
 //
-// Every room has one mutex and one goroutine. Whoever has a packet takes the lock and
-// hands it to the room; the goroutine takes the lock when the room's deadline comes and
-// when frames are due. What a room has for a session goes to its Peer, which only queues
-// it: no input or output happens under the lock. Rooms' own lock may be taken under a
-// room's, never the other way round.
+// Every room has one mutex and one goroutine. A transport that receives a packet takes the lock and passes the
+// packet to the room. The room's goroutine takes the lock when a deadline or a frame is due. Output for a session
+// goes to its Peer, which only queues it, so no I/O happens under the lock.
+//
+// Lock order: take a room's lock before the lock of Rooms, never the reverse.
 package host

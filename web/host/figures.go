@@ -11,33 +11,33 @@ import (
 	"partita/engine/trouble"
 )
 
-// Figures are what an operator watches of a server.
+// Figures holds the server's metrics for operators.
 type Figures struct {
 	Rooms           []RoomFigures
-	Connections     int // of sockets and Kafka clients
+	Connections     int // open WebSocket and Kafka client connections
 	PageConnections int
-	Refusals        map[string]int64 // so far, by what was refused
+	Refusals        map[string]int64 // total refusals since the start, by kind
 }
 
-// RoomFigures are those of one room.
+// RoomFigures holds the metrics of one room.
 type RoomFigures struct {
 	Code          string
-	Viewers, Tabs int           // pages that look, and those that have a seat
-	Members       int           // of all groups
-	Records       int64         // that its topics hold
-	Bytes         int64         // of them
-	Frames        int64         // sent so far
-	Troubles      []int         // how many there are of each trouble.Kind
-	Behind        time.Duration // how far its time is behind the clock
+	Viewers, Tabs int           // pages that only watch, and tabs that are consumers
+	Members       int           // total members of all groups
+	Records       int64         // records stored in all topics
+	Bytes         int64         // size of the records in all topics
+	Frames        int64         // total frames sent
+	Troubles      []int         // number of current problems, indexed by trouble.Kind
+	Behind        time.Duration // how far the room's time lags behind the wall clock
 }
 
-// refusals counts what was refused.
+// refusals counts refused requests and connections by kind.
 type refusals struct {
 	mu sync.Mutex
 	of map[string]int64
 }
 
-// Refused counts one refusal; kind is a few fixed words.
+// CountRefusal counts one refusal for the metrics. kind must be a short constant text.
 func (rs *Rooms) Refused(kind string) {
 	rs.refusals.mu.Lock()
 	defer rs.refusals.mu.Unlock()
@@ -47,7 +47,7 @@ func (rs *Rooms) Refused(kind string) {
 	rs.refusals.of[kind]++
 }
 
-// Figures are those of now.
+// Figures returns the server's current metrics.
 func (rs *Rooms) Figures() Figures {
 	f := Figures{Connections: rs.sockets.taken(), PageConnections: rs.asking.taken()}
 	rs.refusals.mu.Lock()
@@ -65,7 +65,7 @@ func (rs *Rooms) Figures() Figures {
 	return f
 }
 
-// figures looks at the room as it is, without letting time pass.
+// figures returns the room's metrics without advancing its time.
 func (h *Host) figures(r *room.Room) RoomFigures {
 	e := r.World().Engine()
 	f := RoomFigures{Code: h.code, Frames: h.shown, Behind: time.Duration(r.Behind()) * time.Millisecond}

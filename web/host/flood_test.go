@@ -12,14 +12,14 @@ import (
 	"partita/engine/sim"
 )
 
-// TestOneFloodsARoom: a participant who sends thousands of records takes nothing from those who come from the
-// same school, and what happened to others stays the headline.
+// TestOneFloodsARoom checks that a participant who sends thousands of records does not use up the rate limit of
+// other users at the same address. The flood must also not replace the room's headline.
 func TestOneFloodsARoom(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		rooms, _ := open(t)
 		h := visit(t, rooms, "main")
 		enter(t, h, room.RoleViewer)
-		enter(t, h, room.RoleViewer) // it is nobody's alone
+		enter(t, h, room.RoleViewer) // a second viewer, so that the room is shared
 		if _, err := h.Script("consumer add c1 group=tabs topics=orders"); err != nil {
 			t.Fatal(err)
 		}
@@ -41,15 +41,15 @@ func TestOneFloodsARoom(t *testing.T) {
 		}
 		results, err := h.ScriptOf(class, "send orders kind\nsend orders words")
 		if err != nil || len(results) != 2 || results[0].Error+results[1].Error != "" {
-			t.Errorf("somebody else sends two records: %v, %v", results, err)
+			t.Errorf("another browser at the same address sent two records: got results %v, error %v, want success", results, err)
 		}
 		time.Sleep(5 * time.Second)
 		if n, most := sent(), protocol.Offset(Usual.GuestLines*guestBurst+2); n != most {
-			t.Errorf("%d records are there, of 9000, and there may be %d", n, most)
+			t.Errorf("got %d records after a flood of 9000, want %d", n, most)
 		}
 		h.Picture(24, func(f *scene.Frame) {
 			if text := sim.Plain(f.Headline.Text); !strings.HasPrefix(text, "c1 joined tabs") {
-				t.Errorf("the headline is %q", text)
+				t.Errorf("got headline %q, want it to begin with \"c1 joined tabs\"", text)
 			}
 		})
 	})

@@ -6,46 +6,45 @@ import (
 	"time"
 )
 
-// SecretLeast is how many characters a key or a password has that nobody guesses.
+// SecretLeast is the minimum length, in characters, of a key or password that is too long to guess.
 const SecretLeast = 16
 
-// Bounds of slowing down who guesses passwords.
+// Parameters of the delay after wrong passwords.
 const (
-	// guessSlots is how many pairs of an address and a user are told apart, roughly.
+	// guessSlots is the size of the hash table that tracks (address, user) pairs. Pairs can collide.
 	guessSlots = 1 << 14
-	// guessMemory is how long a wrong password counts after the delay that it caused.
+	// guessMemory is how long wrong passwords are remembered after the last delay has ended.
 	guessMemory = 10 * time.Minute
-	// neighbourDelay is what a wrong password costs where the user has been let in before.
+	// neighbourDelay is the delay after a wrong password if the user has logged in from the same address before.
 	neighbourDelay = 10 * time.Millisecond
 )
 
-// Guesses slow down who guesses passwords, and not who has one:
+// Guesses slows down password guessing without locking out legitimate users:
 //
-//   - Who shows a right one of SecretLeast characters or more is let in at once, whatever others
-//     try: nobody guesses that many. The presenters' key is always so long, so it is not even
-//     counted how often somebody was wrong.
-//   - A shorter one could be guessed, so after a wrong one the next is looked at later, longer with
-//     each. That holds for one user at one address: nobody elsewhere makes him wait, and nobody
-//     there who gets other users' wrong.
-//   - Where he has been let in before, neighbours at the same address (a school has one) delay him
-//     by moments only.
+//   - A correct password of SecretLeast or more characters is always accepted at once, because it is too long to
+//     guess. The presenter key is always that long, so wrong keys are not even counted.
+//   - A shorter password could be guessed, so each wrong attempt delays the next check, and the delay grows. The
+//     delay applies to one user at one address. Other users and other addresses are not affected.
+//   - If the user has logged in from an address before, wrong attempts from that address cause only a short delay.
+//     A whole school can share one address.
 //
-// How long a wrong one waits does not tell whether there is such a user, nor how long his is.
+// The delay does not reveal whether the user exists, or how long the user's password is.
 type Guesses struct {
 	first, most time.Duration
 	seed        maphash.Seed
 
-	mu    sync.Mutex
-	slots [guessSlots]guess // by address and user. What shares one waits a little too often
+	mu sync.Mutex
+	// The slots are indexed by a hash of address and user. A collision only causes some extra delays.
+	slots [guessSlots]guess
 }
 
 type guess struct {
-	wrong int       // passwords, since the right one
-	until time.Time // when the next is looked at
-	known bool      // the right one has come
+	wrong int       // wrong passwords since the last correct password
+	until time.Time // earliest time for the next password check
+	known bool      // whether the user has logged in from this address
 }
 
-// Guesses begins to count wrong passwords by the server's budgets.
+// Guesses returns a new password throttle that uses the delays in the server's Limits.
 func (rs *Rooms) Guesses() *Guesses {
 	return newGuesses(rs.limits.WrongPassword, rs.limits.WrongPasswordMost)
 }
@@ -54,8 +53,8 @@ func newGuesses(first, most time.Duration) *Guesses {
 	return &Guesses{first: first, most: most, seed: maphash.MakeSeed()}
 }
 
-// Look has a password looked at, or says how long that has to wait. long tells that the user's own
-// has SecretLeast characters or more.
+// Check calls right to verify a password. If the attempt is throttled, it returns how long the caller must wait
+// before it tries again. long must be true if the user's real password has at least SecretLeast characters.
 func (g *Guesses) Look(address, user string, long bool, right func() bool) (ok bool, wait time.Duration) {
 	if long && right() {
 		return true, 0

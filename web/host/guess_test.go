@@ -7,9 +7,9 @@ import (
 	"time"
 )
 
-// TestGuessing: wrong passwords for a user at an address are looked at more and more slowly. That
-// delays nobody who comes from elsewhere, who is another user, or who has a long password, and
-// hardly anybody who was let in there before.
+// TestGuessing checks that the delay grows with each wrong password for one user at one address. Other addresses,
+// other users and correct long passwords must not be delayed. A user who has logged in from the address before
+// must get only a short delay.
 func TestGuessing(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		g := newGuesses(250*time.Millisecond, 30*time.Second)
@@ -22,7 +22,7 @@ func TestGuessing(t *testing.T) {
 				ok, wait = g.Look(address, user, long, func() bool { return right })
 			}
 			if ok != right {
-				t.Errorf("%s at %s: %v, want %v", user, address, ok, right)
+				t.Errorf("user %s at %s: Check returned %v, want %v", user, address, ok, right)
 			}
 			return time.Since(start)
 		}
@@ -58,7 +58,7 @@ func TestGuessing(t *testing.T) {
 			{"school", "ann", short, 30 * time.Second}, {"school", "ben", short, 0},
 		} {
 			if waited := try(c.address, c.user, c.long, true); waited != c.want {
-				t.Errorf("%s with the right one at %s waits %v, want %v", c.user, c.address, waited, c.want)
+				t.Errorf("user %s with the correct password at %s waited %v, want %v", c.user, c.address, waited, c.want)
 			}
 		}
 	})

@@ -15,20 +15,20 @@ import (
 	"partita/engine/sim"
 )
 
-// Peer is a transport's end of one session. Its methods are called with the room locked,
-// so they must not block and must not call the Host.
+// Peer is the transport side of one session. Its methods are called with the room locked, so they must not block
+// and must not call the Host.
 type Peer interface {
-	// Send queues a packet. It is lent for the call.
+	// Send queues a packet. The slice is valid only during the call.
 	Send(packet []byte)
-	// Show queues a frame in the place of one that was not sent yet: a slow viewer gets
-	// the newest picture, never a longer queue. The packet is shared and never changes.
+	// Show queues a frame and replaces any frame that is still unsent. A slow viewer therefore gets the newest
+	// frame, and its queue does not grow. The packet is shared between viewers and is never modified.
 	Show(packet []byte)
-	// End is the last call: the room has closed the session and says why. It may come
-	// again after the peer's own Close.
+	// End is called when the room has closed the session, with the reason. It is the last call, and it can also
+	// happen after the peer has called Close itself.
 	End(why error)
 }
 
-// Why a room ends a session.
+// Reasons why a room ends a session or refuses a request.
 var (
 	ErrStopping  = errors.New("the server is stopping")
 	ErrBroken    = errors.New("this room broke down because of a mistake in Partita, and was closed; it is made anew for the next visitor")
@@ -36,16 +36,16 @@ var (
 	ErrIdle      = errors.New("this room was closed because nobody was in it")
 )
 
-// Bounds of a room's work.
+// Limits on a room's work and frame rate.
 const (
-	// sliceMost is how much work a room does in one turn before its lock is let go, and
-	// lookMost before somebody looks at it: steps of its world, and records.
+	// sliceMost is the most work that a room does in one turn before it releases its lock. lookMost is the most
+	// work that it does to catch up before a read. Both count simulation steps and records.
 	sliceMost, lookMost = 2000, 500
 	// frameInterval is the shortest time between two frames.
 	frameInterval = 33 * time.Millisecond
-	// stillInterval is the time between two frames while only clocks move.
+	// stillInterval is the time between two frames while only timers change in the picture.
 	stillInterval = 250 * time.Millisecond
-	// nearDeadline is how soon something is due in a room that counts as moving.
+	// A room counts as moving, and uses frameInterval, if its next event is due within nearDeadline.
 	nearDeadline = 100 // ms
 )
 
@@ -53,60 +53,60 @@ const (
 type Host struct {
 	code    string
 	cluster string
-	leave   func() // gives its place among the rooms back
+	leave   func() // releases this room's slot in the room limit
 	rooms   *Rooms
 	log     *slog.Logger
-	start   time.Time     // the monotonic clock's zero
+	start   time.Time     // when the room was created; base for the monotonic clock
 	zero    protocol.Time // Unix milliseconds at start
 	wake    chan struct{}
 	quit    chan struct{} // closed when the room has ended
 
 	mu     sync.Mutex
 	room   *room.Room
-	ended  error // nil while the room is open
+	ended  error // why the room ended; nil while it is open
 	guests map[room.Session]*guest
 	wires  map[room.Session]Client
-	used   time.Time // when somebody last was here
+	used   time.Time // time of the last activity
 
-	visited  bool                // somebody was here
-	touched  bool                // somebody has taken part: the room is not as new any more
-	lines    map[bool]*allowance // of script; those of presenters are true
-	unpacked allowance           // bytes of records
+	visited  bool                // whether a page has ever opened a session
+	touched  bool                // whether a visitor has changed the room
+	lines    map[bool]*allowance // script rate limits: true for presenters, false for others
+	unpacked allowance           // rate limit for decompressed record bytes
 
-	effort effort     // the goroutine's
-	weighs time.Time  // when the room is weighed again, see weigh
-	holds  int64      // bytes, when it was last
-	record record.Run // what has happened here, to take home
+	effort effort     // recent work time of the room's goroutine
+	weighs time.Time  // earliest time for the next checkMemory
+	holds  int64      // memory use in bytes at the last checkMemory
+	record record.Run // recording of the room, which visitors can download
 
-	planned protocol.Time // when the goroutine will look again at what is due
+	planned protocol.Time // when the room's goroutine will wake up next
 
-	version   uint64 // counts changes that a viewer should see soon
+	version   uint64 // incremented on each change that viewers should see soon
 	published time.Time
-	shown     int64               // frames so far
-	frames    map[viewport][]byte // of the round of publishing that is on
+	shown     int64               // total frames sent
+	frames    map[viewport][]byte // frame cache for the current round of publishing
 	packer    packer
 
-	taught taught // a lesson for all
+	taught taught // state of the lesson that a presenter runs
 }
 
-// guest is one session as the host knows it.
+// guest holds the host's state for one page session.
 type guest struct {
 	peer  Peer
-	waits bool     // a frame was asked for and not given
-	view  viewport // of the last pull
-	seen  uint64   // the version of its last frame
+	waits bool     // whether a frame request is pending
+	view  viewport // the viewport of the last frame request
+	seen  uint64   // Host.version when the last frame was sent
 
-	unpacks bool   // frames
-	last    uint64 // id of its last frame, if that was packed
+	unpacks bool   // whether the page accepts compressed frames
+	last    uint64 // id of the last frame sent, if it was compressed
 }
 
-// viewport is what a viewer asked to see. Viewers that ask the same share a frame.
+// viewport is the part of a room that a viewer requested. Viewers with the same viewport share a frame.
 type viewport struct {
 	cells uint16
 	topic string
 }
 
-// newHost makes a room that runs until it ends.
+// newHost creates a room. The caller starts the room's goroutine with run.
 func newHost(code string, rooms *Rooms) (*Host, error) {
 	start := time.Now()
 	h := &Host{
@@ -135,18 +135,18 @@ func newHost(code string, rooms *Rooms) (*Host, error) {
 	return h, nil
 }
 
-// now is the room's time: Unix milliseconds that never go back.
+// now returns the room's time in Unix milliseconds. The time never goes backwards.
 func (h *Host) now() protocol.Time {
 	return h.zero + protocol.Time(time.Since(h.start).Milliseconds())
 }
 
-// Code is the room's name.
+// Code returns the room's code, which identifies the room in URLs.
 func (h *Host) Code() string { return h.code }
 
-// Cluster names the room's cluster: see room.Room.Cluster.
+// Cluster returns the name of the room's cluster; see room.Room.Cluster.
 func (h *Host) Cluster() string { return h.cluster }
 
-// Open begins the session of a visitor. The error says why the room takes nobody.
+// Open starts a session for a visitor. If the room has ended, it returns the reason as an error.
 func (h *Host) Open(peer Peer, who room.Visitor) (s room.Session, err error) {
 	err = h.do(func(r *room.Room) {
 		s = r.Open(who)
@@ -156,8 +156,8 @@ func (h *Host) Open(peer Peer, who room.Visitor) (s room.Session, err error) {
 	return s, err
 }
 
-// Receive takes one packet of a session. The error says why the session must end: the
-// packet was broken, or the room has ended.
+// Receive handles one packet from a session. An error means that the session must end, because the packet was
+// malformed or the room has ended.
 func (h *Host) Receive(s room.Session, packet []byte) error {
 	if len(packet) > 0 && packet[0] == room.ToScript && len(packet) <= room.MaxPacket {
 		if done, err := h.scripted(s, packet); done {
@@ -187,7 +187,7 @@ func (h *Host) Receive(s room.Session, packet []byte) error {
 				h.nudge()
 			}
 		case len(packet) > 0 && packet[0] == room.ToAsk:
-			h.used = time.Now() // nobody else has anything new to see
+			h.used = time.Now() // a query changes nothing, so viewers need no new frame
 		case len(packet) > 0 && packet[0] == room.ToCommand:
 			h.touched = true
 			h.stir()
@@ -198,7 +198,8 @@ func (h *Host) Receive(s room.Session, packet []byte) error {
 	return errors.Join(err, broken)
 }
 
-// scripted runs a session's script; done is false when the packet is something else.
+// handleScriptPacket runs the script in a packet and queues the results for the session. done is false if the
+// packet must be handled by Room.Receive instead.
 func (h *Host) scripted(s room.Session, packet []byte) (done bool, err error) {
 	var who room.Visitor
 	var lines *room.Script
@@ -211,8 +212,8 @@ func (h *Host) scripted(s room.Session, packet []byte) (done bool, err error) {
 	})
 }
 
-// Close ends a session. A polite one takes the tab's members out of their groups at once;
-// otherwise their sessions run out.
+// Close ends a session. If polite is true, the tab's consumers leave their groups at once. Otherwise they stay
+// until their session timeout.
 func (h *Host) Close(s room.Session, polite bool) {
 	h.do(func(r *room.Room) {
 		delete(h.guests, s)
@@ -222,14 +223,14 @@ func (h *Host) Close(s room.Session, polite bool) {
 	})
 }
 
-// Suggest gives a free name for somebody who is about to take a seat, each time another one.
+// Suggest returns an unused name for a new seat. Each call returns a different name.
 func (h *Host) Suggest() (name string) {
 	h.do(func(r *room.Room) { name = r.Suggest() })
 	return name
 }
 
-// Run gives what has happened in the room as a file, which a playground opens, in pieces, and from when until
-// when it goes, in Unix milliseconds.
+// Run returns the room's recording as the chunks of a file that the playground can open. from and to are the
+// recording's start and end, in Unix milliseconds.
 func (h *Host) Run() (file [][]byte, from, to protocol.Time, err error) {
 	forgotten := false
 	err = h.do(func(r *room.Room) {
@@ -243,7 +244,8 @@ func (h *Host) Run() (file [][]byte, from, to protocol.Time, err error) {
 	return file, from, to, err
 }
 
-// Look lets a reader look at the world as it is now. What it gives is lent for the call.
+// Look advances the room to the current time and calls look with its world. The world is valid only during the
+// call.
 func (h *Host) Look(look func(w *sim.World)) error {
 	return h.do(func(r *room.Room) {
 		r.Advance(h.now(), lookMost)
@@ -251,14 +253,14 @@ func (h *Host) Look(look func(w *sim.World)) error {
 	})
 }
 
-// Trouble says in English what keeps the room from going on as it should; empty when nothing
-// does.
+// Trouble returns an English description of the problem that keeps the room from running normally, or "" if the
+// room has no problem.
 func (h *Host) Trouble() (text string) {
 	h.do(func(r *room.Room) { text = sim.Plain(r.Trouble()) })
 	return text
 }
 
-// Picture lets a reader look at a frame of the whole room. It is lent for the call.
+// Picture calls look with a current frame of the whole room. The frame is valid only during the call.
 func (h *Host) Picture(cells uint16, look func(f *scene.Frame)) error {
 	return h.do(func(r *room.Room) {
 		r.Advance(h.now(), lookMost)
@@ -266,8 +268,8 @@ func (h *Host) Picture(cells uint16, look func(f *scene.Frame)) error {
 	})
 }
 
-// do runs work with the room locked, then hands out what it made for sessions. A panic in
-// the room ends it; nothing else is harmed.
+// do runs work with the room locked, and then sends the resulting packets to the sessions. A panic in work ends
+// this room but does not affect the rest of the server.
 func (h *Host) do(work func(r *room.Room)) (err error) {
 	h.mu.Lock()
 	defer h.mu.Unlock()
@@ -288,7 +290,8 @@ func (h *Host) do(work func(r *room.Room)) (err error) {
 	return nil
 }
 
-// digest names the state in which a room broke down, if that can still be told.
+// digest returns the digest of the engine's state for the log of a panic, or "unknown" if computing the digest
+// panics too.
 func (h *Host) digest() (text string) {
 	defer func() {
 		if recover() != nil {
@@ -298,7 +301,7 @@ func (h *Host) digest() (text string) {
 	return fmt.Sprintf("%016x", h.room.World().Engine().Digest())
 }
 
-// flush hands what waits for sessions to their peers.
+// flush passes the packets in the sessions' outboxes to their peers.
 func (h *Host) flush() {
 	for _, s := range h.room.Dirty() {
 		if g := h.guests[s]; g != nil {
@@ -307,12 +310,13 @@ func (h *Host) flush() {
 	}
 }
 
-// end closes the room for good. The lock is held.
+// end closes the room permanently and ends all its sessions. The caller must hold h.mu.
 func (h *Host) end(why error) {
 	h.ended = why
 	h.rooms.held.Add(-h.holds)
 	for _, g := range h.guests {
-		if why == ErrAgain || why == ErrBroken { // what was on does not come back
+		// Clear the page's backup of the lesson, so that the page does not restore it in the new room.
+		if why == ErrAgain || why == ErrBroken {
 			g.peer.Send([]byte{room.FromKeep})
 		}
 		g.peer.End(why)
@@ -326,24 +330,26 @@ func (h *Host) end(why error) {
 	h.rooms.forget(h)
 }
 
-// stop closes the room unless it has ended already.
+// stop closes the room unless it has already ended.
 func (h *Host) stop(why error) {
 	h.do(func(r *room.Room) {
-		if h.taught.stale { // the newest votes, for who brings them back
+		// Send the newest votes first, so that presenters' pages can restore them.
+		if h.taught.stale {
 			h.tell(r)
 		}
 		h.end(why)
 	})
 }
 
-// stir notes that viewers have something new to see, and that the deadline may have moved.
+// markChanged records that viewers need a new frame. It also wakes the room's goroutine, because the next deadline
+// may have changed.
 func (h *Host) stir() {
 	h.version++
 	h.used = time.Now()
 	h.nudge()
 }
 
-// nudge makes the room's goroutine look again at what is due.
+// wakeLoop wakes the room's goroutine, so that it checks its deadlines again. It never blocks.
 func (h *Host) nudge() {
 	select {
 	case h.wake <- struct{}{}:

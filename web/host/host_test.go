@@ -16,7 +16,7 @@ import (
 	"partita/engine/sim"
 )
 
-// open starts rooms for one test, with the log in a buffer.
+// open creates the rooms for one test and returns them with a buffer that holds their log.
 func open(t *testing.T) (*Rooms, *bytes.Buffer) {
 	t.Helper()
 	var log bytes.Buffer
@@ -43,13 +43,13 @@ func visit(t *testing.T, rooms *Rooms, code string) *Host {
 	return h
 }
 
-// guestPeer is a transport that keeps what it is given.
+// guestPeer is a Peer that records all packets and frames that it receives.
 type guestPeer struct {
 	h      *Host
 	s      room.Session
 	sent   [][]byte
 	frames [][]byte
-	times  []time.Time // of the frames
+	times  []time.Time // arrival time of each frame
 	why    error
 }
 
@@ -85,8 +85,8 @@ func (p *guestPeer) script(t *testing.T, lines string) {
 
 func (p *guestPeer) pull(t *testing.T) { t.Helper(); p.give(t, room.ToPull, 24, 0) }
 
-// TestFrames: a viewer gets one frame for each pull, soon while things move and slowly
-// while only clocks do, and viewers that ask the same share the bytes.
+// TestFrames checks that a viewer gets one frame for each pull: about 30 a second while records move, and 4 a
+// second otherwise. Viewers with the same viewport must share the frame's bytes.
 func TestFrames(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		rooms, _ := open(t)
@@ -95,20 +95,20 @@ func TestFrames(t *testing.T) {
 		time.Sleep(time.Second)
 		synctest.Wait()
 		if len(a.frames) != 0 {
-			t.Fatalf("%d frames before the first pull", len(a.frames))
+			t.Fatalf("got %d frames before the first pull, want 0", len(a.frames))
 		}
 		a.pull(t)
 		b.pull(t)
 		time.Sleep(time.Second)
 		synctest.Wait()
 		if len(a.frames) != 1 || len(b.frames) != 1 {
-			t.Fatalf("%d and %d frames for a pull each", len(a.frames), len(b.frames))
+			t.Fatalf("two viewers got %d and %d frames for one pull each, want 1 and 1", len(a.frames), len(b.frames))
 		}
 		a.pull(t)
 		b.pull(t)
 		synctest.Wait()
 		if len(a.frames) == 2 && len(b.frames) == 2 && &a.frames[1][0] != &b.frames[1][0] {
-			t.Error("two viewers that ask the same got a frame each")
+			t.Error("two viewers with the same viewport got separately encoded frames, want one shared frame")
 		}
 		rate := func(seconds int) int {
 			synctest.Wait()
@@ -124,7 +124,7 @@ func TestFrames(t *testing.T) {
 			t.Errorf("%d frames a second while nothing moves, want 4", got)
 		}
 		quit := make(chan struct{})
-		go func() { // somebody has a table open that is asked for again and again
+		go func() { // a second viewer keeps sending read-only commands
 			for {
 				select {
 				case <-quit:
@@ -136,24 +136,24 @@ func TestFrames(t *testing.T) {
 			}
 		}()
 		if got := rate(5); got < 3 || got > 5 {
-			t.Errorf("%d frames a second while somebody only looks, want 4", got)
+			t.Errorf("got %d frames a second while another viewer sends read-only commands, want 4", got)
 		}
 		close(quit)
 		if _, err := h.Script("producer add p1 topic=orders rate=50/s"); err != nil {
 			t.Fatal(err)
 		}
 		if got := rate(5); got < 24 || got > 31 {
-			t.Errorf("%d frames a second while records fly, want about 30", got)
+			t.Errorf("got %d frames a second while a producer sends, want about 30", got)
 		}
 		for i := 1; i < len(a.times); i++ {
 			if d := a.times[i].Sub(a.times[i-1]); d < frameInterval {
-				t.Fatalf("two frames within %v", d)
+				t.Fatalf("two frames were %v apart, want at least frameInterval", d)
 			}
 		}
 	})
 }
 
-// TestNews: a change is seen by the next frame, not only when a still picture is due.
+// TestNews checks that a change in an idle room triggers a frame at once, without waiting for stillInterval.
 func TestNews(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		rooms, _ := open(t)
@@ -163,9 +163,9 @@ func TestNews(t *testing.T) {
 		time.Sleep(time.Second)
 		a.pull(t)
 		time.Sleep(time.Second)
-		a.pull(t) // answered at once: the last picture is old
+		a.pull(t) // gets a frame at once, because the last frame is old
 		synctest.Wait()
-		a.pull(t) // waits, because nothing is new
+		a.pull(t) // stays pending, because nothing has changed
 		time.Sleep(frameInterval + time.Millisecond)
 		synctest.Wait()
 		n := len(a.frames)
@@ -173,13 +173,13 @@ func TestNews(t *testing.T) {
 		time.Sleep(time.Millisecond)
 		synctest.Wait()
 		if len(a.frames) != n+1 || !bytes.Contains(a.frames[n], []byte("news")) {
-			t.Errorf("%d frames, want one with the new topic", len(a.frames)-n)
+			t.Errorf("got %d new frames, want one frame with the new topic", len(a.frames)-n)
 		}
 	})
 }
 
-// TestPanic: a mistake in one room ends that room with a clear reason, is logged once, and
-// harms no other; the next visitor finds a new room.
+// TestPanic checks that a panic ends only the affected room, with ErrBroken, and is logged once. The next visitor
+// must get a new room.
 func TestPanic(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		rooms, log := open(t)
@@ -187,30 +187,30 @@ func TestPanic(t *testing.T) {
 		a, b := enter(t, main, room.RoleViewer), enter(t, other, room.RoleViewer)
 		main.Look(func(w *sim.World) { w.OnEvent = func(*protocol.Event) { panic("a mistake") } })
 		if err := main.Receive(a.s, append([]byte{room.ToScript, 0, 0, 0, 0}, "topic create t partitions=1"...)); !errors.Is(err, ErrBroken) {
-			t.Errorf("the packet that broke the room: %v", err)
+			t.Errorf("Receive of the packet that caused the panic returned %v, want ErrBroken", err)
 		}
 		if !errors.Is(a.why, ErrBroken) {
-			t.Errorf("the session ended with %v", a.why)
+			t.Errorf("the session ended with %v, want ErrBroken", a.why)
 		}
 		if _, err := main.Open(a, room.Visitor{Host: "/test"}); !errors.Is(err, ErrBroken) {
-			t.Errorf("a broken room takes a session: %v", err)
+			t.Errorf("Open on a broken room returned %v, want ErrBroken", err)
 		}
 		main.Close(a.s, true)
 		if text := log.String(); strings.Count(text, "level=ERROR") != 1 || !strings.Contains(text, "a mistake") || !strings.Contains(text, "digest=") {
-			t.Errorf("the log: %s", text)
+			t.Errorf("want exactly one error in the log, with the panic's cause and a digest; got: %s", text)
 		}
 		if b.why != nil {
-			t.Errorf("another room ended: %v", b.why)
+			t.Errorf("the panic also ended a session in another room: %v", b.why)
 		}
 		again := visit(t, rooms, "main")
 		if again == main {
-			t.Fatal("the broken room is still there")
+			t.Fatal("Visit returned the broken room, want a new room")
 		}
 		enter(t, again, room.RoleViewer)
 	})
 }
 
-// TestPanicInTime: the same when time, and not a packet, brings the mistake out.
+// TestPanicInTime checks that a panic also ends the room if it happens while the room's goroutine advances time.
 func TestPanicInTime(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		rooms, _ := open(t)
@@ -221,15 +221,15 @@ func TestPanicInTime(t *testing.T) {
 		time.Sleep(5 * time.Second)
 		synctest.Wait()
 		if !errors.Is(a.why, ErrBroken) {
-			t.Errorf("the session ended with %v", a.why)
+			t.Errorf("the session ended with %v, want ErrBroken", a.why)
 		}
 		if visit(t, rooms, "main") == h {
-			t.Error("the broken room is still there")
+			t.Error("Visit returned the broken room, want a new room")
 		}
 	})
 }
 
-// TestIdle: a room without sessions goes after half an hour, except main.
+// TestIdle checks that a room without sessions closes after half an hour, and that the main room stays open.
 func TestIdle(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		rooms, _ := open(t)
@@ -239,20 +239,20 @@ func TestIdle(t *testing.T) {
 		left.Close(a.s, true)
 		time.Sleep(idleMost - time.Second)
 		if _, ok := rooms.Find("left"); !ok {
-			t.Fatal("a room went too early")
+			t.Fatal("an empty room was closed before idleMost had passed")
 		}
 		time.Sleep(2 * idleCheck)
 		if _, ok := rooms.Find("left"); ok {
-			t.Error("a room that nobody uses is still there")
+			t.Error("an empty room is still open after idleMost")
 		}
 		if err := left.Receive(a.s, []byte{room.ToBye}); !errors.Is(err, ErrIdle) {
-			t.Errorf("a packet for a room that went: %v", err)
+			t.Errorf("Receive on a closed room returned %v, want ErrIdle", err)
 		}
 		if _, ok := rooms.Find("used"); !ok || b.why != nil {
-			t.Error("a room with somebody in it went")
+			t.Error("a room with an open session was closed as idle")
 		}
 		if _, ok := rooms.Find("main"); !ok {
-			t.Error("main went")
+			t.Error("the main room was closed as idle")
 		}
 	})
 }
@@ -264,7 +264,7 @@ func TestCodes(t *testing.T) {
 	} {
 		got, err := ParseCode(text)
 		if got != want || (err == nil) != (want != "") {
-			t.Errorf("%q is %q, %v; want %q", text, got, err, want)
+			t.Errorf("ParseCode(%q) = %q, %v; want %q", text, got, err, want)
 		}
 	}
 }
@@ -275,10 +275,10 @@ func TestTooManyRooms(t *testing.T) {
 		visit(t, rooms, "r"+strings.Repeat("x", i%30)+strings.Repeat("y", i/30))
 	}
 	if _, err := rooms.Visit("more"); !errors.Is(err, ErrTooMany) {
-		t.Errorf("one room more: %v", err)
+		t.Errorf("Visit above the room limit returned %v, want ErrTooMany", err)
 	}
 	if visit(t, rooms, "RX").Code() != "rx" {
-		t.Error("a room that is there cannot be visited")
+		t.Error("at the room limit, Visit(\"RX\") did not return the existing room rx")
 	}
 }
 
@@ -290,17 +290,17 @@ func TestStop(t *testing.T) {
 		t.Fatal(err)
 	}
 	if !errors.Is(a.why, ErrStopping) {
-		t.Errorf("the session ended with %v", a.why)
+		t.Errorf("the session ended with %v, want ErrStopping", a.why)
 	}
 	if _, err := rooms.Visit("main"); !errors.Is(err, ErrStopping) {
-		t.Errorf("a visit afterwards: %v", err)
+		t.Errorf("Visit after Stop returned %v, want ErrStopping", err)
 	}
 	if _, ok := rooms.Find("main"); ok {
-		t.Error("main is found afterwards")
+		t.Error("Find still returns the main room after Stop")
 	}
 }
 
-// TestMemoryIsBounded: what a producer writes day and night is cut to the retention size.
+// TestMemoryIsBounded checks that retention limits a room's memory while a producer writes continuously.
 func TestMemoryIsBounded(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		rooms, _ := open(t)
@@ -320,11 +320,12 @@ func TestMemoryIsBounded(t *testing.T) {
 			}
 		})
 		if written < 100<<20 {
-			t.Fatalf("only %d MiB were written", written>>20)
+			t.Fatalf("the producer wrote only %d MiB, want at least 100 MiB", written>>20)
 		}
-		// 8 MiB a partition, one segment more each, and what came since the last check.
+		// Allow 8 MiB of retention and one extra segment for each of the 6 partitions. Add 20 MiB for the records
+		// written since the last retention check.
 		if held > (6*9+20)<<20 {
-			t.Errorf("%d MiB are held of %d MiB written", held>>20, written>>20)
+			t.Errorf("the topic holds %d MiB of the %d MiB written, want at most 74 MiB", held>>20, written>>20)
 		}
 	})
 }
@@ -334,11 +335,11 @@ func TestOpening(t *testing.T) {
 	err := Opening(24, func(f *scene.Frame) {
 		seen = true
 		if len(f.Logs) != 3 || len(f.Groups) != 2 || len(f.Producers) == 0 || f.Live {
-			t.Errorf("%d logs, %d groups, %d producers, live %v", len(f.Logs), len(f.Groups), len(f.Producers), f.Live)
+			t.Errorf("the opening frame has %d logs, %d groups, %d producers, live %v; want 3 logs, 2 groups, a producer, live false", len(f.Logs), len(f.Groups), len(f.Producers), f.Live)
 		}
 		for _, s := range f.Logs {
 			if s.LEO == 0 {
-				t.Errorf("partition %d is empty", s.Partition)
+				t.Errorf("partition %d is empty in the opening frame, want records", s.Partition)
 			}
 		}
 		left := 0
@@ -346,7 +347,7 @@ func TestOpening(t *testing.T) {
 			left = max(left, int(fl.Lasts)*(65535-int(fl.Progress))/65535)
 		}
 		if left < 100 {
-			t.Errorf("what is in flight lands within %d ms: the picture stands still before the engine is there", left)
+			t.Errorf("the opening frame animates for only %d ms, want at least 100 ms to cover the engine's loading; adjust script.Opening", left)
 		}
 	})
 	if err != nil || !seen {

@@ -8,28 +8,30 @@ import (
 	"partita/web/class"
 )
 
-// A lesson outlives its server, which writes nothing down: the pages of presenters keep it (room.FromKeep), and
-// bring it back when they come to a room that knows nothing of it. Others' pages have none, and are not believed.
+// This file lets a lesson survive a server restart, although the server writes nothing to disk. Presenters' pages
+// store a backup of the lesson (room.FromKeep) and send it back when they reconnect. Other pages get no backup,
+// and the room ignores backups that they send.
 
-// backWord begins what such a page brings.
+// backWord is the first line of a packet in which a page sends its backup of a lesson.
 const backWord = "back"
 
-// keptMost is how long ago a lesson may have been on: a page that was forgotten brings none back.
+// keptMost is the maximum age of a lesson backup. It keeps a forgotten tab from restoring an old lesson.
 const keptMost = time.Hour
 
-// keep is the packet with all that a presenter's page keeps.
+// lessonBackupPacket returns the packet with the backup of the lesson that presenters' pages store.
 func (h *Host) keep() []byte {
 	k := h.taught.class.Keep()
 	k.ID, k.At = h.taught.lesson, h.now()
 	text, err := json.Marshal(k)
 	if err != nil {
-		panic(err) // it is ours, and holds nothing that JSON cannot
+		panic(err) // cannot happen: class.Kept has only types that JSON can encode
 	}
 	return append([]byte{room.FromKeep}, text...)
 }
 
-// restoreLesson takes a lesson back from a page. A room in which one was on since it began knows better, unless it has
-// that from another page, which was told less.
+// restoreLesson restores a lesson from the backup that a presenter's page sent. It ignores the backup if the room
+// has already run a different lesson. If the same lesson is running, it merges the votes, or replaces the lesson
+// if the backup is at a later step.
 func (h *Host) restoreLesson(s room.Session, text string) error {
 	var k class.Kept
 	wrong, wanted := json.Unmarshal([]byte(text), &k), false
@@ -56,12 +58,12 @@ func (h *Host) restoreLesson(s room.Session, text string) error {
 	}
 	questions, err := k.Questions(h.rooms.lessonsFolder())
 	if err != nil {
-		return nil // the lessons are others now
+		return nil // the server no longer has these lessons
 	}
 	return h.do(func(*room.Room) {
 		t := &h.taught
 		if t.lesson != "" && t.lesson != k.ID {
-			return // somebody was quicker
+			return // another lesson started while the lock was released
 		}
 		if back, err := class.Back(h.now(), questions, &k); err == nil {
 			t.class, t.lesson, t.stale = back, k.ID, true

@@ -11,7 +11,7 @@ import (
 	"partita/engine/room"
 )
 
-// keeps is what a page has to bring back of a lesson; empty for nothing.
+// storedLesson returns the last lesson backup that the page received, or "" if the page has none.
 func (p *guestPeer) keeps() (kept string) {
 	for _, packet := range p.sent {
 		if packet[0] == room.FromKeep {
@@ -26,7 +26,7 @@ func (p *guestPeer) bring(t *testing.T, kept string) {
 	p.give(t, append([]byte{room.ToClass}, backWord+"\n"+kept...)...)
 }
 
-// teaches brings a presenter's page to the room.
+// openViewer connects a viewer page with the given role to the room.
 func teaches(t *testing.T, h *Host, standing room.Standing) *guestPeer {
 	t.Helper()
 	p := &guestPeer{h: h}
@@ -38,12 +38,12 @@ func teaches(t *testing.T, h *Host, standing room.Standing) *guestPeer {
 	return p
 }
 
-// TestLessonsOutliveTheServer: wherever a question stands, it goes on there with all votes when another server
-// takes the first one's place, and nobody counts twice.
+// TestLessonsOutliveTheServer checks, for every phase of a question, that the lesson continues on a new server.
+// All votes must be restored, and no vote may count twice.
 func TestLessonsOutliveTheServer(t *testing.T) {
 	for steps, phase := range []string{"situation", "vote", "talk", "again", "happens", "seen", "repair"} {
 		synctest.Test(t, func(t *testing.T) {
-			later := func() { // everybody has heard what is new
+			later := func() { // waits until all sessions have received the updates
 				time.Sleep(2 * tellInterval)
 				synctest.Wait()
 			}
@@ -68,7 +68,8 @@ func TestLessonsOutliveTheServer(t *testing.T) {
 					order(t, h, room.Presenter, "class next")
 				}
 			}
-			for i, tab := range tabs { // the server stops before anybody has heard of these
+			// The server stops before these votes are sent out in a regular update.
+			for i, tab := range tabs {
 				tab.vote(t, steps+1, 1+i%2)
 			}
 			want := h.Class(room.Visitor{Standing: room.Presenter})
@@ -76,7 +77,7 @@ func TestLessonsOutliveTheServer(t *testing.T) {
 				t.Fatal(err)
 			}
 			if want.Phase != phase || guest.keeps() != "" || tabs[0].keeps() != "" || strings.Contains(wall.keeps(), key(0)) {
-				t.Fatalf("it is at %s; a guest keeps %q", want.Phase, guest.keeps())
+				t.Fatalf("got phase %s and a participant's backup %q; want the tested phase, and a backup only on the presenter's page, without seat keys", want.Phase, guest.keeps())
 			}
 
 			rooms, _ = open(t)
@@ -87,33 +88,34 @@ func TestLessonsOutliveTheServer(t *testing.T) {
 			guest = teaches(t, h, room.Participant)
 			guest.bring(t, wall.keeps())
 			if later(); h.Class(room.Visitor{}) != nil {
-				t.Fatal("a participant begins a lesson")
+				t.Fatal("a participant's page restored a lesson, want only presenters to be able to")
 			}
 			again := teaches(t, h, room.Presenter)
 			again.bring(t, wall.keeps())
-			teaches(t, h, room.Presenter).bring(t, wall.keeps()) // her phone
+			teaches(t, h, room.Presenter).bring(t, wall.keeps()) // a second presenter page sends the same backup
 			got := h.Class(room.Visitor{Standing: room.Presenter})
 			if got == nil || got.Phase != phase || got.Step != want.Step || !slices.Equal(got.Votes, want.Votes) || !slices.Equal(got.Before, want.Before) || got.Right != want.Right || got.Questions != 2 || got.Seats != 12 {
-				t.Fatalf("it was\n%+v, and is\n%+v", want, got)
+				t.Fatalf("the restored lesson differs: want\n%+v, got\n%+v", want, got)
 			}
 			later()
 			if v := tabs[4].heard(t); v == nil || v.Phase != phase || v.Mine != want12(phase, 4) {
-				t.Errorf("a seat hears %+v", v)
+				t.Errorf("after the restore a seat got view %+v, want the same phase and its own vote", v)
 			}
 			if guest.keeps() != "" || again.keeps() == "" {
-				t.Error("the page of a presenter, and only that, brings it back the next time")
+				t.Error("after the restore, want a new backup on the presenter's page and none on the participant's page")
 			}
 			order(t, h, room.Presenter, "class close")
 			later()
 			again.bring(t, wall.keeps())
 			if later(); again.keeps() != "" || h.Class(room.Visitor{}) != nil {
-				t.Error("a lesson that is over comes back")
+				t.Error("a closed lesson was restored, or the page still has its backup")
 			}
 		})
 	}
 }
 
-// want12 is the answer that counts of one of the seats above, whose vote in an open round was its last.
+// wantAnswer returns the expected vote of seat i in TestLessonsOutliveTheServer. The last vote in an open round
+// counts.
 func want12(phase string, i int) int {
 	switch phase {
 	case "situation":
@@ -124,10 +126,11 @@ func want12(phase string, i int) int {
 	return 1 + i%3
 }
 
-// TestPagesBringWhatTheyKnow: of two pages the one that has missed less is right, and an old one is not heard.
+// TestPagesBringWhatTheyKnow checks that the more recent of two lesson backups wins, and that invalid or expired
+// backups are ignored.
 func TestPagesBringWhatTheyKnow(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		later := func() { // everybody has heard what is new
+		later := func() { // waits until all sessions have received the updates
 			time.Sleep(2 * tellInterval)
 			synctest.Wait()
 		}
@@ -162,13 +165,13 @@ func TestPagesBringWhatTheyKnow(t *testing.T) {
 			{early, "vote[1 0 0]"}, {more, "vote[1 0 1]"}, {early, "vote[1 0 1]"}, {last, "talk[1 0 1]"}, {more, "talk[1 0 1]"},
 		} {
 			if wall.bring(t, step.kept); voted() != step.want {
-				t.Errorf("%s\nmakes it %s, want %s", step.kept, voted(), step.want)
+				t.Errorf("after restoring the backup %s\ngot phase and votes %s, want %s", step.kept, voted(), step.want)
 			}
 		}
 		time.Sleep(2 * keptMost)
 		h = visit(t, rooms, "later")
 		if teaches(t, h, room.Presenter).bring(t, last); h.Class(room.Visitor{}) != nil {
-			t.Error("a page that was forgotten brings its lesson back")
+			t.Error("a backup older than keptMost was restored")
 		}
 	})
 }

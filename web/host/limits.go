@@ -7,77 +7,70 @@ import (
 	"partita/engine/size"
 )
 
-// Limits are the budgets of a server: what all who reach it may take of it together, and
-// each of them alone. Every budget has its name and its default here and nowhere else;
-// Rooms.Limits hands them to whoever keeps them: this package keeps those of rooms, web/live
-// and web/kafka those of connections, web/api those of requests, cmd/partita has flags for
-// what operators set. What is over a budget is refused or trimmed with a sentence that says
-// so, never left to wait for ever.
+// Limits holds the resource limits of a server, both in total and for each address or room. Every limit and its
+// default is defined only here. A request over a limit is refused or trimmed with an explanation, and never waits
+// forever.
 //
-// What is counted by people is there twice: presenters have as many rooms, connections and lines
-// again, and guests use up their own only (purse).
+// Other packages get the limits from Rooms.Limits. This package enforces the limits for rooms, web/live and
+// web/kafka the limits for connections, and web/api the limits for requests. cmd/partita has flags for the limits
+// that operators can set.
+//
+// Presenters have a separate budget of the same size for rooms, connections and script lines, so participants
+// cannot lock them out (see budgetKey).
 type Limits struct {
-	// Rooms is how many rooms may be open at one time. Nobody comes into one more
-	// (ErrTooMany).
+	// Rooms is the maximum number of open rooms. Opening another room fails with ErrTooMany.
 	Rooms int
-	// AddressRooms is how many of them may have been opened by pages from one address, which
-	// may be a whole school's. One more is not (ErrRooms).
+	// AddressRooms is the maximum number of open rooms that were created from one address. A whole school can
+	// share one address. Opening another room fails with ErrRooms.
 	AddressRooms int
-	// RoomMemory is what one room may hold, in bytes: its records, what is on its way, and
-	// all state of its cluster. Beyond it whatever is new is refused (see engine.Weigh), and
-	// simulated producers are paused.
+	// RoomMemory is the memory limit of one room, in bytes. It covers records, data in flight and all cluster
+	// state. Above the limit, the room refuses new data (see engine.Weigh) and pauses simulated producers.
 	RoomMemory int64
-	// ServerMemory is the same for all rooms together.
+	// ServerMemory is the memory limit of all rooms together, in bytes.
 	ServerMemory int64
-	// Topics and Partitions are how many a room may have, internal ones not counted, whoever
-	// makes them: a script, a page or a Kafka client. One more is refused with
-	// POLICY_VIOLATION.
+	// Topics and Partitions are the maximum numbers in one room, not counting internal topics. They apply to
+	// scripts, pages and Kafka clients. A request for more fails with POLICY_VIOLATION.
 	Topics, Partitions int
 
-	// Processors is how many of them all rooms may keep busy with what simulated clients do; 0
-	// stands for half of those that there are. A room that needs more than its share falls
-	// behind its clock and says so.
+	// Processors is the number of CPUs that all rooms together can use for simulated clients. 0 means half of the
+	// available CPUs. A room that needs more than its share falls behind the wall clock and reports this.
 	Processors int
 
-	// Connections is how many may be open at one time, of pages' sockets and Kafka clients
-	// together; AddressConnections, how many of them from one address, which may be a whole
-	// school's. See Rooms.Admit.
+	// Connections is the maximum number of open WebSocket and Kafka client connections together.
+	// AddressConnections is the maximum for one address, which a whole school can share. See Rooms.Admit.
 	Connections, AddressConnections int
-	// PageConnections and AddressPageConnections are the same for connections by which pages
-	// and JSON are asked for. A browser keeps up to six of them for a while. For one more the
-	// quietest has to go (Rooms.AdmitRequests).
+	// PageConnections is the maximum number of HTTP connections for pages and JSON, and AddressPageConnections is
+	// the maximum for one address. A browser keeps up to six connections open for a while. At the limit, a new
+	// connection evicts an idle connection (see Rooms.AdmitRequests).
 	PageConnections, AddressPageConnections int
-	// FirstRequest is how long a connection may be silent before its first request, and
-	// Login how long it may take until it has said who it is. Then it is closed.
+	// FirstRequest is the timeout for a connection's first request, and Login is the timeout for its
+	// authentication. The server closes the connection when either expires.
 	FirstRequest, Login time.Duration
-	// WrongPassword is how long an address waits after its first wrong password for a user
-	// until the next one is looked at. It doubles with each that follows, up to
-	// WrongPasswordMost. Guesses says who never waits.
+	// WrongPassword is the delay after the first wrong password for a user from one address. The delay doubles
+	// with each further wrong password, up to WrongPasswordMost. See Guesses for the exceptions.
 	WrongPassword, WrongPasswordMost time.Duration
-	// RequestMemory is what large requests of Kafka clients may hold together, in bytes.
-	// Beyond it they are not read until there is room: who has held some for a second by then,
-	// waiting for something or sending slowly, is hung up on.
+	// RequestMemory is the memory limit for all large Kafka requests together, in bytes. At the limit, the server
+	// does not read more of them until memory is free. It then closes connections that have held memory for over a
+	// second, because they wait or send slowly.
 	RequestMemory int64
-	// AnswerMemory is what large answers may take together while they are made, and until they
-	// are read, in bytes, whoever asked. Beyond it the next ones wait, and those who have not read
-	// theirs for a second are hung up on. See Answers.
+	// AnswerMemory is the memory limit for all large responses that are being built or are not yet read, in bytes.
+	// At the limit, new responses wait, and the server closes connections that have not read their response for a
+	// second. See Answers.
 	AnswerMemory int64
 
-	// Lines is how many lines of script a second one address may run, and RoomLines how many
-	// may run in one room. Who was quiet may run as many as a minute's at once. The lines
-	// beyond are not run, and the answer says so.
+	// Lines is the number of script lines a second that one address can run, and RoomLines is the number for one
+	// room. Bursts of up to one minute's worth are allowed. Lines over the limit are not run, and the response
+	// reports this.
 	Lines, RoomLines int
-	// GuestLines is how many the browser of one participant may run, who sends records by them; ten
-	// seconds' worth at once.
+	// GuestLines is the number of script lines a second that one participant's browser can run. Participants use
+	// these lines to send records. Bursts of up to ten seconds' worth are allowed.
 	GuestLines int
-	// Unpacked is how many bytes the records of one room may unpack to a second, for drawing,
-	// for tabs that read them, and for the cleaner of logs. Beyond it they are drawn without
-	// keys, and read and cleaned later.
+	// Unpacked is the number of bytes a second that one room can decompress for drawing, for seats and for log
+	// compaction. Above the limit, records are drawn without keys, and reading and compaction are delayed.
 	Unpacked int
 }
 
-// Usual are the budgets of a server that is told nothing else: a class of two hundred on a
-// machine with two processors and 4 GB.
+// Usual holds the default limits. They are sized for a class of 200 on a machine with two CPUs and 4 GB of memory.
 var Usual = Limits{
 	Rooms:        64,
 	AddressRooms: 32,
@@ -105,10 +98,11 @@ var Usual = Limits{
 	Unpacked:   16 << 20,
 }
 
-// Memory is about how much the whole program needs to keep its budgets, in bytes: what they allow, a
-// quarter of that for garbage and the program itself, and what open connections take. The
-// collector works harder when it comes near (runtime/debug.SetMemoryLimit), instead of letting as
-// much garbage pile up as there is to keep.
+// Memory estimates how many bytes the whole process needs with these limits. It adds up the memory limits, 25 %
+// for garbage and the program itself, and the memory of the connections.
+//
+// The result is meant for runtime/debug.SetMemoryLimit. Without that limit, the garbage collector lets the heap
+// grow to twice the live data.
 func (l *Limits) Memory() int64 {
 	return (l.ServerMemory+l.RequestMemory+l.AnswerMemory)/4*5 + int64(l.Connections)*size.Connection
 }

@@ -7,7 +7,7 @@ import (
 	"partita/engine/room"
 )
 
-// run is the room's goroutine: it lets time pass and publishes frames, until the room ends.
+// run is the room's goroutine. It advances time and publishes frames until the room ends.
 func (h *Host) run() {
 	timer := time.NewTimer(0)
 	defer timer.Stop()
@@ -22,7 +22,7 @@ func (h *Host) run() {
 	}
 }
 
-// turn does what is due and returns the time until something is due again.
+// turn does the room's due work and returns the time until more work is due.
 func (h *Host) turn() (wait time.Duration) {
 	h.rooms.turns.take(h.effort.load)
 	began := time.Now()
@@ -42,7 +42,7 @@ func (h *Host) turn() (wait time.Duration) {
 		}
 		wait = idleCheck
 		if r.Advance(now, sliceMost) {
-			wait = 0 // the rest comes after whoever waits for the lock
+			wait = 0 // more work is due; continue after other users of the lock
 		}
 		if at, ok = r.Deadline(); ok {
 			wait = min(wait, time.Duration(max(at-now, 1))*time.Millisecond)
@@ -54,9 +54,9 @@ func (h *Host) turn() (wait time.Duration) {
 	return wait
 }
 
-// publish sends frames to the viewers that wait for one and have something new to see,
-// and returns the time until the next ones are due. A viewer whose picture is not new
-// gets another one when stillInterval has passed, because clocks drain in it.
+// publish sends frames to the viewers that have requested a frame, and returns the time until the next frames are
+// due. If nothing has changed, a viewer still gets a frame after stillInterval, because the timers in the picture
+// count down.
 func (h *Host) publish(r *room.Room, moving bool) time.Duration {
 	began := time.Now()
 	since := began.Sub(h.published)
@@ -65,7 +65,8 @@ func (h *Host) publish(r *room.Room, moving bool) time.Duration {
 		if !g.waits {
 			continue
 		}
-		if h.taught.owes(s) { // or its page would take the lesson for over
+		// Send the class state before any frame, or the page would assume that the lesson has ended.
+		if h.taught.owes(s) {
 			next = min(next, frameInterval)
 			continue
 		}
@@ -85,7 +86,7 @@ func (h *Host) publish(r *room.Room, moving bool) time.Duration {
 		}
 		g.peer.Show(packet)
 		if time.Since(began) > holdMost {
-			next = frameInterval // the others then
+			next = frameInterval // the remaining viewers get their frames in the next round
 			break
 		}
 	}
@@ -97,8 +98,8 @@ func (h *Host) publish(r *room.Room, moving bool) time.Duration {
 	return next
 }
 
-// frame encodes a frame once for all viewers of one round that ask the same. Its bytes
-// are never used again: a slow socket may hold them for long.
+// frame returns the encoded frame for a viewport, and caches it for the current round of publishing. The buffer is
+// never reused, because a slow socket can hold it for a long time.
 func (h *Host) frame(r *room.Room, view viewport) []byte {
 	packet := h.frames[view]
 	if packet == nil {
@@ -108,8 +109,8 @@ func (h *Host) frame(r *room.Room, view viewport) []byte {
 	return packet
 }
 
-// idle tells whether the room has been empty for so long that it may go. One that is still
-// as it was made goes at once: it will be the same when it is made again.
+// isIdle reports whether the room has been empty for long enough to be closed. A room that no visitor has changed
+// is idle as soon as it is empty, because it can be created again in the same state.
 func (h *Host) idle() bool {
 	return h.code != MainCode && len(h.guests)+len(h.wires) == 0 && (!h.touched && h.visited || time.Since(h.used) >= idleMost)
 }

@@ -1,16 +1,14 @@
 package host
 
-// largePage is the size of the pages that memory for records is asked to have, in bytes:
-// the large ones of most processors.
+// largePage is the huge page size of most processors, in bytes.
 const largePage = 2 << 20
 
-// askedLeast is the size from which on memory for records is asked to be in large pages,
-// in bytes.
+// askedLeast is the smallest allocation for which Memory requests huge pages, in bytes.
 const askedLeast = 32 << 10
 
-// Memory gives room for records that are kept: an empty slice of that capacity. What is
-// kept is always new memory, and to have it mapped by 4 kB costs a processor more than
-// all else that is done for a record, so it is asked to come in large pages.
+// Memory allocates an empty slice with the given capacity for storing records. It requests huge pages for large
+// slices. Stored records always use new memory, and mapping it in 4 kB pages costs more CPU time than all other
+// work for a record.
 func Memory(size int) []byte {
 	b := make([]byte, 0, size)
 	if size >= askedLeast {

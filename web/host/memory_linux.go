@@ -6,12 +6,12 @@ import (
 	"unsafe"
 )
 
-// lastAsked is where the last large page was asked for: the next memory is often in it.
+// lastAsked is the address of the huge page that was requested last. The next allocation is often in the same
+// page, which saves a system call.
 var lastAsked atomic.Uintptr
 
-// inLargePages asks for large pages around the room of b. They may reach into other
-// memory of the program, which lies around it; that it is in large pages too does no
-// harm. It is a wish: a system that does not know it says so, and nothing is lost.
+// inLargePages asks the kernel to use huge pages for the capacity of b. The pages can also cover neighboring
+// memory, which is harmless. Errors are ignored, because the request is only a hint.
 func inLargePages(b []byte) {
 	start := uintptr(unsafe.Pointer(unsafe.SliceData(b)))
 	end := (start + uintptr(cap(b)) + largePage - 1) &^ (largePage - 1)

@@ -5,17 +5,17 @@ import (
 	"unicode"
 )
 
-// Bounds of the name that a person takes, so that it stays one beside others and reads as no sentence.
+// Limits for a user's name. They keep the name short enough for a list, and keep it from looking like a sentence.
 const (
-	nameMost  = 40 // characters
+	nameMost  = 40 // maximum length in characters
 	wordsMost = 4
-	marksMost = 3 // on one letter: Vietnamese and Thai have two
-	shortWord = 3 // letters of a word that may end with a dot: Dr., J.
+	marksMost = 3 // combining marks on one letter; Vietnamese and Thai need two
+	shortWord = 3 // maximum letters in a word that ends with a dot: Dr., J.
 )
 
-// PlainName keeps what a name may have beside others' names: up to four words of letters of any script,
-// digits, hyphens, underscores and apostrophes. So it turns no sentence round, is no sentence itself, and
-// nobody but the room can add "(presenter)" to it. Kafka takes any text as a client id.
+// PlainName sanitizes a user's name for display. It keeps up to four words of letters in any writing system,
+// digits, hyphens, underscores and apostrophes. The result cannot change the text direction, look like a sentence
+// or contain "presenter". Kafka itself accepts any text as a client id.
 func PlainName(name string) string {
 	kept, marks := make([]rune, 0, nameMost), 0
 	for _, r := range name {
@@ -30,7 +30,8 @@ func PlainName(name string) string {
 		case r == ' ' && (len(kept) == 0 || kept[len(kept)-1] == ' '):
 		case r == '.' && !abbreviates(kept):
 		case unicode.IsMark(r):
-			if marks++; len(kept) > 0 && marks <= marksMost { // a first one would stand on what is before the name
+			// Drop a leading mark, because it would combine with the text before the name.
+			if marks++; len(kept) > 0 && marks <= marksMost {
 				kept = append(kept, r)
 			}
 		case r == ' ', unicode.IsLetter(r), unicode.IsDigit(r), strings.ContainsRune("-._'’", r):
@@ -45,20 +46,21 @@ func PlainName(name string) string {
 	}
 	words = strings.Fields(strings.Join(words, " "))
 	plain := strings.Join(words[:min(len(words), wordsMost)], " ")
-	if strings.Contains(shape(plain), presents) { // in pieces
+	if strings.Contains(shape(plain), presents) { // "presenter" split over several words
 		return ""
 	}
 	return plain
 }
 
-// hidden reports letters and marks that nobody sees, and those that are only another look of letters:
-// bold, small, raised or in a circle.
+// isInvisibleOrStyled reports whether r is an invisible character, or a styled form of a letter such as bold,
+// small capital or superscript.
 func hidden(r rune) bool {
 	return unicode.In(r, unicode.Other_Default_Ignorable_Code_Point, unicode.Variation_Selector) ||
 		r >= 0x1d00 && r <= 0x1dbf || r >= 0x2070 && r <= 0x218f || r >= 0xff21 && r <= 0xff5a || r >= 0x1d400 && r <= 0x1d7ff
 }
 
-// abbreviates tells whether a dot may follow a name so far.
+// endsInAbbreviation reports whether name ends in a word that is short enough to be followed by a dot, such as
+// "Dr".
 func abbreviates(name []rune) bool {
 	n := 0
 	for n < len(name) && unicode.IsLetter(name[len(name)-1-n]) {
@@ -67,11 +69,11 @@ func abbreviates(name []rune) bool {
 	return n > 0 && n <= shortWord
 }
 
-// SameName tells whether two names look alike: capitals, accents, and letters of other scripts that are
-// drawn as Latin ones make no difference, nor do blanks and signs.
+// SameName reports whether two names look alike. It ignores case, accents, spaces and punctuation, and treats
+// letters that look like Latin letters as those letters.
 func SameName(a, b string) bool { return a == b || shape(a) != "" && shape(a) == shape(b) }
 
-// looks has letters that look alike, each group after the one that stands for it.
+// looks lists groups of letters that look alike. The first letter of each group represents the group.
 var looks = strings.Fields(`aàáâãäåāăąаαɑ bвβь cçćčсϲ dďđԁ eèéêëēęěеєεё gğģɡ hһн jјʝ kķкκ lłļiìíîïīįıіїιӏ1| mм nñńňпηո
 	oòóôõöøōőоοσօ0 pрρ rřŕгʀ sśşšѕ tţťтτ uùúûüūůűųυцս vνѵ wшωѡ xхχ yýÿуγү zžźż`)
 
@@ -86,10 +88,11 @@ var looksLike = func() map[rune]rune {
 	return all
 }()
 
-// presents is the shape of a word that is the room's to say of somebody.
+// presenterSkeleton is the skeleton of the word "presenter", which only the room is allowed to add to a name.
 var presents = shape("presenter")
 
-// shape is what remains of a name for somebody who looks quickly.
+// skeleton normalizes a name for comparison. It converts to lower case, replaces look-alike letters, and drops
+// accents, spaces and punctuation.
 func shape(name string) string {
 	return strings.Map(func(r rune) rune {
 		r = unicode.ToLower(r)

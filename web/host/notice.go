@@ -10,14 +10,16 @@ import (
 	"partita/web/class"
 )
 
-// noticeWords are what a presenter says to everybody, with a lesson or without one.
+// noticeWords lists the class commands that show or clear a notice for all visitors. They also work without a
+// lesson.
 var noticeWords = []string{"hold", "pick", "look", "free"}
 
-// ErrAgain ends a room that a presenter begins anew: pages and tabs come back to it by themselves.
+// ErrAgain is the reason with which a room ends when a presenter restarts it. Pages and seats then reconnect
+// automatically.
 var ErrAgain = errors.New("a presenter starts this room again")
 
-// notify carries out one of noticeWords: hold lets everybody look at the presenter, pick asks one of those who
-// have a seat, look points at a thing, and free ends all that.
+// notify runs one of the commands in noticeWords. "hold" pauses the room so that the class looks at the presenter.
+// "pick" chooses a random seat, "look" points at an object, and "free" clears the notice.
 func (h *Host) notify(r *room.Room, verb, rest string) (err error) {
 	t := &h.taught
 	notice := (*class.Notice)(nil)
@@ -38,7 +40,8 @@ func (h *Host) notify(r *room.Room, verb, rest string) (err error) {
 	return nil
 }
 
-// pick chooses somebody who has a seat, and not the one who was asked last.
+// pickSeat returns a notice for a random seat, or nil if the room has no seats. It avoids the seat that was picked
+// last, unless that is the only seat.
 func pick(r *room.Room, last *class.Notice) *class.Notice {
 	var seats []room.Guest
 	for _, g := range r.Guests() {
@@ -56,7 +59,8 @@ func pick(r *room.Room, last *class.Notice) *class.Notice {
 	return nil
 }
 
-// pauseProducers pauses the producers that run while a presenter holds the room, and lets the same go on.
+// pauseProducers pauses all running producers if on is true. If on is false, it resumes only the producers that it
+// paused.
 func (h *Host) pauseProducers(r *room.Room, on bool) {
 	t := &h.taught
 	var lines []string
@@ -82,7 +86,7 @@ func line(verb, producer string) string {
 	return (&script.Line{Words: []string{"producer", verb, producer}}).String()
 }
 
-// held tells whether a visitor has to wait until a presenter lets the room go on.
+// mustWait reports whether the visitor is a participant who is blocked by "class hold".
 func (h *Host) held(who *room.Visitor) bool {
 	return who.Standing == room.Participant && h.taught.notice != nil && h.taught.notice.Kind == class.Hold
 }

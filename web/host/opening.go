@@ -9,13 +9,13 @@ import (
 	"partita/engine/script"
 )
 
-// Opening runs the playground's opening script and lets look see the frame at its end:
-// what a visitor's own engine will show first. The frame is lent for the call.
+// Opening runs the playground's opening script and calls look with the resulting frame. The engine in a visitor's
+// browser starts with the same frame. The frame is valid only during the call.
 func Opening(cells uint16, look func(f *scene.Frame)) error {
 	return After(script.Opening, cells, look)
 }
 
-// After is Opening for another script, in the playground's world.
+// After runs a script in a new playground world and calls look with the resulting frame.
 func After(script string, cells uint16, look func(f *scene.Frame)) error {
 	r, err := room.New(room.Config{Code: "playground", Seed: OpeningSeed, Script: script})
 	if err != nil {
@@ -25,7 +25,7 @@ func After(script string, cells uint16, look func(f *scene.Frame)) error {
 	return nil
 }
 
-// LiveOpening lets look see the frame of a live room that nobody has entered yet.
+// LiveOpening calls look with the frame of a new live room that has no visitors yet.
 func LiveOpening(cells uint16, look func(f *scene.Frame)) error {
 	r, err := room.NewLive(room.Config{Code: MainCode, Seed: OpeningSeed, Start: protocol.Time(time.Now().UnixMilli())})
 	if err != nil {
@@ -35,5 +35,5 @@ func LiveOpening(cells uint16, look func(f *scene.Frame)) error {
 	return nil
 }
 
-// OpeningSeed is the seed of the playground, for every visitor the same.
+// OpeningSeed is the playground's random seed. It is the same for every visitor.
 const OpeningSeed = 1

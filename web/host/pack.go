@@ -9,51 +9,55 @@ import (
 	"partita/engine/room"
 )
 
-// Bounds of packing frames.
+// Limits for frame compression.
 const (
-	// recentMost is how many frames of a viewport are remembered: one that comes from far away
-	// asks again when others have seen the next ones.
+	// recentMost is the number of recent frames that are cached for each viewport. A viewer with high latency can
+	// be several frames behind the other viewers.
 	recentMost = 8
-	// viewportsMost bounds the viewports whose frames are remembered.
+	// viewportsMost is the maximum number of viewports whose frames are cached.
 	viewportsMost = 32
-	// partBytes is about how long a part of a frame is that refers to the one before. DEFLATE refers
-	// 32 KB back, and the frame of a class of 200 is longer.
+	// partBytes is the approximate size of the parts into which a frame is split. Each part is compressed against
+	// the same part of the previous frame. DEFLATE can refer back only 32 KB, and the frame for a class of 200 is
+	// larger.
 	partBytes = 12 << 10
-	// partsMost bounds how many there are: a frame that needs more stands alone.
+	// partsMost is the maximum number of parts. A larger frame is compressed without reference to the previous
+	// frame.
 	partsMost = 255
 )
 
-// packer packs frames for viewers that can unpack them (room.FromPacked), each as what it
-// adds to the last frame that the viewer has.
+// packer compresses frames (room.FromPacked) for the viewers that support it. Each frame is compressed as a delta
+// against the last frame that the viewer received.
 type packer struct {
 	out    bytes.Buffer
-	recent map[viewport][]picture // the newest last
-	round  map[change][]byte      // of the round of publishing that is on
+	recent map[viewport][]picture // recent frames of each viewport, oldest first
+	round  map[change][]byte      // cache of compressed frames for this round of publishing
 	count  uint64
 }
 
-// writers are shared by all rooms, because each holds about 1 MB and is needed only during squeeze.
+// writers is a pool of compressors for all rooms, because each holds about 1 MB and is needed only during
+// compress.
 var writers = sync.Pool{New: func() any {
 	w, _ := flate.NewWriter(nil, flate.DefaultCompression) // only an invalid level is an error
 	return w
 }}
 
-// picture is a frame that was shown.
+// picture is a frame that was sent to viewers, with its id.
 type picture struct {
 	id     uint64
 	packet []byte
 }
 
-// change is a frame as it follows another; base 0 is none.
+// change is the cache key of a compressed frame: the viewport and the id of the base frame, or 0 for no base.
 type change struct {
 	view viewport
 	base uint64
 }
 
-// pack gives the packet of a frame for a viewer whose last one was base, and the frame's id.
+// pack compresses a frame for a viewer whose last frame had the id base. It returns the compressed packet and the
+// id of the new frame.
 func (p *packer) pack(view viewport, packet []byte, base uint64) ([]byte, uint64) {
 	list := p.recent[view]
-	if len(list) == 0 || &list[len(list)-1].packet[0] != &packet[0] { // the first of this round
+	if len(list) == 0 || &list[len(list)-1].packet[0] != &packet[0] { // the frame is not in the list yet
 		if p.recent == nil || len(p.recent) >= viewportsMost && list == nil {
 			p.recent = map[viewport][]picture{}
 		}
@@ -83,7 +87,8 @@ func (p *packer) pack(view viewport, packet []byte, base uint64) ([]byte, uint64
 	return packed, id
 }
 
-// squeeze compresses a packet behind another one, which the other end has.
+// compress compresses a packet, with the receiver's previous frame (before) as the dictionary. If before is nil,
+// it uses no dictionary.
 func (p *packer) squeeze(packet, before []byte) []byte {
 	p.out.Reset()
 	writer := writers.Get().(*flate.Writer)

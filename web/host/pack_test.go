@@ -13,7 +13,7 @@ import (
 	"partita/engine/room"
 )
 
-// unpackFrame does what a page does with a packed frame.
+// unpackFrame decompresses a frame in the same way as the page does. before is the previous frame.
 func unpackFrame(t testing.TB, packet, before []byte) []byte {
 	t.Helper()
 	if packet[0] != room.FromPacked {
@@ -30,11 +30,11 @@ func unpackFrame(t testing.TB, packet, before []byte) []byte {
 	var whole []byte
 	for i := range parts {
 		old, size := room.Part(before, i, parts), binary.LittleEndian.Uint32(stream)
-		whole = append(binary.LittleEndian.AppendUint16(append(whole, 0), uint16(len(old))), byte(^len(old)), byte(^len(old)>>8)) // a stored block
+		whole = append(binary.LittleEndian.AppendUint16(append(whole, 0), uint16(len(old))), byte(^len(old)), byte(^len(old)>>8)) // header of an uncompressed DEFLATE block
 		whole = append(append(whole, old...), stream[4:4+size]...)
 		stream = stream[4+size:]
 	}
-	all, err := io.ReadAll(flate.NewReader(bytes.NewReader(append(whole, 3, 0)))) // the end of the stream
+	all, err := io.ReadAll(flate.NewReader(bytes.NewReader(append(whole, 3, 0)))) // the bytes 3, 0 are an empty final DEFLATE block
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -46,7 +46,8 @@ func unpackFrame(t testing.TB, packet, before []byte) []byte {
 	return frame
 }
 
-// crowd opens a room with so many seats and viewers that pull whenever they got a frame.
+// crowd adds the given numbers of consumers and viewers to a room, and returns the viewers. The viewers accept
+// compressed frames.
 func crowd(t testing.TB, h *Host, seats, viewers int) []*guestPeer {
 	for i := range seats {
 		if results, err := h.Script(fmt.Sprintf("consumer add s%d topics=orders group=tabs", i)); err != nil || results[0].Error != "" {
@@ -64,8 +65,8 @@ func crowd(t testing.TB, h *Host, seats, viewers int) []*guestPeer {
 	return list
 }
 
-// TestPackedFrames: viewers get frames as what they add to the last one that each
-// of them has, also those who ask late, and what they unpack is what others get unpacked.
+// TestPackedFrames checks that delta-compressed frames decompress to the same bytes that a viewer without
+// compression gets. One viewer pulls less often, so its base frame is older.
 func TestPackedFrames(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		rooms, _ := open(t)
@@ -91,20 +92,20 @@ func TestPackedFrames(t *testing.T) {
 				}
 				frames[i] = unpackFrame(t, p.frames[len(p.frames)-1], frames[i])
 				if p.frames = nil; !p.times[len(p.times)-1].Equal(at) {
-					continue // it asked a moment later, and got the next one
+					continue // this viewer got a later frame, so the two cannot be compared
 				}
 				if same++; !bytes.Equal(frames[i], want) {
-					t.Fatalf("round %d: viewer %d unpacks another frame than others get", round, i)
+					t.Fatalf("round %d: the decompressed frame of viewer %d differs from the uncompressed frame", round, i)
 				}
 			}
 		}
 		if same < 100 {
-			t.Errorf("only %d frames were compared", same)
+			t.Errorf("only %d frames were compared, want at least 100", same)
 		}
 	})
 }
 
-// TestCrowdTraffic: what 200 viewers of a room with 200 seats take, in bytes a second.
+// TestCrowdTraffic checks that a room with 200 consumers sends at most 10 MB a second to its 200 viewers.
 func TestCrowdTraffic(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		rooms, _ := open(t)
@@ -129,7 +130,7 @@ func TestCrowdTraffic(t *testing.T) {
 		}
 		t.Logf("%.1f MB/s, %d frames a second for each, of %d bytes", float64(sent)/seconds/1e6, frames/seconds/len(list), sent/frames)
 		if sent/seconds > 10_000_000 {
-			t.Errorf("200 viewers take %d bytes a second, more than 10 MB", sent/seconds)
+			t.Errorf("200 viewers get %d bytes a second, want at most 10 MB; make frames smaller or improve the compression in pack.go", sent/seconds)
 		}
 	})
 }

@@ -9,17 +9,17 @@ import (
 	"partita/engine/room"
 )
 
-// Why a connection is not taken.
+// Errors for a refused connection.
 var (
 	ErrFull  = errors.New("this server has as many connections open as it takes: try again later")
 	ErrCrowd = errors.New("as many connections are open from your address as this server takes from one: close some tabs or clients")
 )
 
-// purse is whose part of a budget somebody takes from. Every budget that is counted by people is
-// there twice, once for presenters: whatever guests use up, from whichever address, leaves
-// presenters theirs. It costs nothing, for who has the key has no need to attack.
+// budgetKey identifies the budget that a visitor uses. Presenters have separate budgets, so participants cannot
+// lock them out from any address. This adds no risk, because a user with the presenter key has no reason to attack
+// the server.
 type purse struct {
-	home      string // all who come from there share it
+	home      string // the address (see addressKey) or browser that shares the budget
 	presenter bool
 }
 
@@ -27,8 +27,8 @@ func purseOf(who *room.Visitor) purse {
 	return purse{addressKey(who.Host), who.Standing == room.Presenter}
 }
 
-// addressKey is what counts as one address. Of IPv6 that is a network of 64 bits: one customer, or one
-// machine, has at least as many.
+// addressKey returns the key under which an address is counted. For IPv6 the key is the /64 network, because one
+// customer or machine has at least that many addresses.
 func addressKey(address string) string {
 	address = strings.TrimPrefix(address, "/")
 	if ip, err := netip.ParseAddr(address); err == nil && ip.Unmap().Is6() {
@@ -38,19 +38,19 @@ func addressKey(address string) string {
 	return address
 }
 
-// places count what is open at one time.
+// places limits how many rooms or connections are open at the same time, in total and for each address.
 type places struct {
-	most, each  int    // in all, and by address
-	kind        string // for refusals
-	full, crowd error  // why there is none
+	most, each  int    // the total limit and the limit for one address
+	kind        string // name of the resource in the refusal metrics
+	full, crowd error  // errors for the total limit and for the address limit
 
 	mu   sync.Mutex
-	all  map[bool]int // by purse.presenter
+	all  map[bool]int // total counts: true for presenters, false for others
 	from map[purse]int
 }
 
-// take gives a visitor a place. leave is to be called once. Who has no address is the server's own,
-// or has a password, and counts among all only.
+// acquire reserves a slot for a visitor. The caller must call leave exactly once to release it. Only the total
+// limit applies to a visitor without an address, which is the server itself or an authenticated client.
 func (p *places) take(rs *Rooms, who *room.Visitor) (leave func(), err error) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
@@ -80,21 +80,21 @@ func (p *places) leave(mine purse) {
 	}
 }
 
-// free tells whether there is a place for somebody, if not too many are from his address.
+// hasFreeSlot reports whether the total limit allows another slot for the visitor. It does not check the limit for
+// the address.
 func (p *places) free(who *room.Visitor) bool {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	return p.all[who.Standing == room.Presenter] < p.most
 }
 
-// taken is how many are taken.
+// count returns the number of slots in use.
 func (p *places) taken() int {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	return p.all[false] + p.all[true]
 }
 
-// Admit counts one connection of a page's socket or a Kafka client against Limits.Connections
-// and Limits.AddressConnections. leave is to be called once, when the connection has ended.
-// Errors: ErrFull, ErrCrowd.
+// Admit counts a WebSocket or Kafka client connection against Limits.Connections and Limits.AddressConnections.
+// The caller must call leave exactly once, when the connection has ended. The error is ErrFull or ErrCrowd.
 func (rs *Rooms) Admit(who *room.Visitor) (leave func(), err error) { return rs.sockets.take(rs, who) }

@@ -13,7 +13,7 @@ import (
 	"partita/engine/room"
 )
 
-// roomsOf are rooms with these budgets, until the test ends.
+// roomsOf creates rooms with the default limits as modified by change, and stops them when the test ends.
 func roomsOf(t *testing.T, change func(l *Limits)) *Rooms {
 	t.Helper()
 	limits := Usual
@@ -34,26 +34,27 @@ func presenterAt(address string) *room.Visitor {
 	return &room.Visitor{Host: "/" + address, Standing: room.Presenter}
 }
 
-// TestAdmit: connections are counted in all and by address, and who left makes room.
+// TestAdmit checks the total connection limit and the limit for one address, and that a closed connection frees
+// its slot.
 func TestAdmit(t *testing.T) {
 	rooms := roomsOf(t, func(l *Limits) { l.Connections, l.AddressConnections = 3, 2 })
 	leave, _ := rooms.Admit(guestAt("2001:db8::1"))
 	rooms.Admit(guestAt("2001:db8::2"))
 	if _, err := rooms.Admit(guestAt("2001:db8::3")); !errors.Is(err, ErrCrowd) {
-		t.Errorf("a third from one network: %v", err)
+		t.Errorf("a third connection from one IPv6 network got %v, want ErrCrowd", err)
 	}
 	rooms.Admit(guestAt("10.0.0.2"))
 	if _, err := rooms.Admit(guestAt("10.0.0.3")); !errors.Is(err, ErrFull) {
-		t.Errorf("a fourth in all: %v", err)
+		t.Errorf("a fourth connection in total got %v, want ErrFull", err)
 	}
 	leave()
 	if _, err := rooms.Admit(guestAt("2001:db8::4")); err != nil {
-		t.Errorf("after one has left: %v", err)
+		t.Errorf("a connection after another one was closed got %v, want no error", err)
 	}
 }
 
-// TestPresentersHaveTheirOwn: when guests have used up every budget, from the presenter's address
-// and from others, she comes in, opens a room and runs her lines. Her budgets have an end, too.
+// TestPresentersHaveTheirOwn checks that a presenter can connect, open rooms and run scripts after participants
+// have used up every budget, even from the same address. The presenters' budgets must be limited too.
 func TestPresentersHaveTheirOwn(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		rooms := roomsOf(t, func(l *Limits) {
@@ -96,13 +97,13 @@ func TestPresentersHaveTheirOwn(t *testing.T) {
 	})
 }
 
-// TestAsking: a new connection for pages always gets a place, and the one that has to go is the
-// quietest of the largest crowd.
+// TestAsking checks that a new HTTP connection is always accepted. The evicted connection must be the longest idle
+// connection of the address with the most connections.
 func TestAsking(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		rooms := roomsOf(t, func(l *Limits) { l.PageConnections, l.AddressPageConnections = 5, 3 })
 		defer rooms.Stop(t.Context())
-		var mu sync.Mutex // each is told to go by a goroutine of its own
+		var mu sync.Mutex // guards gone, because each callback runs in its own goroutine
 		var gone string
 		come := func(address, name string) *Asker {
 			time.Sleep(time.Second)
@@ -118,7 +119,7 @@ func TestAsking(t *testing.T) {
 			mu.Lock()
 			defer mu.Unlock()
 			if gone != text {
-				t.Errorf("gone are %q, want %q", gone, text)
+				t.Errorf("got evicted connections %q, want %q", gone, text)
 			}
 			gone = ""
 		}
@@ -131,10 +132,10 @@ func TestAsking(t *testing.T) {
 		come("school", "a4")
 		want("a2 ")
 		come("home", "b2")
-		come("elsewhere", "c1") // the sixth
+		come("elsewhere", "c1") // the sixth connection exceeds the total limit
 		want("a3 ")
 		first.Answer(false)
-		come("school", "a5") // as many are from home, and quieter
+		come("school", "a5") // evicts b1: both addresses have two, and b1 is idle the longest
 		come("elsewhere", "c2")
 		want("b1 a4 ")
 		first.Leave()
@@ -142,7 +143,7 @@ func TestAsking(t *testing.T) {
 		come("elsewhere", "c2")
 		want("")
 		if n := rooms.Figures().PageConnections; n != 5 {
-			t.Errorf("%d are open", n)
+			t.Errorf("got %d open connections, want 5", n)
 		}
 	})
 }

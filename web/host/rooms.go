@@ -23,17 +23,17 @@ import (
 
 func init() { script.KeepOrder() }
 
-// Bounds of the registry.
+// Limits for the lifetime and the codes of rooms.
 const (
 	// idleMost is how long a room stays open without sessions.
 	idleMost = 30 * time.Minute
-	// idleCheck is how often a room looks whether it is idle.
+	// idleCheck is how often a room checks whether it is idle.
 	idleCheck = time.Minute
-	// codeMost bounds a room's code, in characters.
+	// codeMost is the maximum length of a room's code, in characters.
 	codeMost = 32
 )
 
-// MainCode is the code of the room that is always there.
+// MainCode is the code of the main room, which always exists.
 const MainCode = "main"
 
 // TabsGroup is the consumer group that a tab joins when it takes a seat, and TabsTopic
@@ -43,13 +43,13 @@ const (
 	TabsTopic = room.TabsTopic
 )
 
-// onlyRules is the setting with which Kafka clients may do nothing but what a rule allows:
-// then there are rules that let them take part from the start.
+// onlyRules is the broker setting that denies Kafka clients everything that no ACL allows. With this setting,
+// every room starts with ACLs for participants.
 var onlyRules = protocol.ConfigEntry{Name: "allow.everyone.if.no.acl.found", Value: "false"}
 
-// WrongScript says that the script with which a room is to begin cannot be run.
+// WrongScript is the error for a room's initial script that fails.
 type WrongScript struct {
-	Room string // its code; empty: every room
+	Room string // the room's code; empty for the default script of all rooms
 	*room.WrongLine
 }
 
@@ -57,7 +57,7 @@ func (w *WrongScript) Error() string {
 	return fmt.Sprintf("the script with which room %s begins: %v", w.Room, w.WrongLine)
 }
 
-// prepared is what stands in a room before anybody comes.
+// initialScript returns the configured script that sets up a room before its first visitor arrives, or "".
 func (rs *Rooms) prepared(code string) string {
 	if script, ok := rs.scripts[code]; ok {
 		return script
@@ -65,13 +65,13 @@ func (rs *Rooms) prepared(code string) string {
 	return rs.scripts[""]
 }
 
-// rehearse makes each room that has a script of its own, so that a wrong one is found before people are
-// there. Errors: *WrongScript.
+// checkScripts runs each configured initial script in a temporary room, so that errors are found at startup. It
+// returns a *WrongScript if a script fails.
 func (rs *Rooms) rehearse() error {
 	for _, code := range slices.Sorted(maps.Keys(rs.scripts)) {
 		name := code
 		if name == "" {
-			name = "any" // a code that has no script of its own; it is not kept
+			name = "any" // find a room code that uses the default script
 			for rs.scripts[name] != "" {
 				name += "-"
 			}
@@ -87,7 +87,8 @@ func (rs *Rooms) rehearse() error {
 	return nil
 }
 
-// startScript is what the server adds to the beginning of every live room.
+// startScript returns the script lines that the server runs first in every live room: the participants' ACLs, if
+// access is denied by default.
 func (rs *Rooms) startScript() string {
 	if slices.Contains(rs.config, onlyRules) {
 		return script.ParticipantsRules
@@ -95,38 +96,38 @@ func (rs *Rooms) startScript() string {
 	return ""
 }
 
-// Why a room cannot be visited, besides the reasons why a session ends.
+// Errors for a room that cannot be opened. Visit can also return ErrStopping.
 var (
 	ErrCode    = errors.New("a room's code has 1 to 32 characters: letters, digits and hyphens")
 	ErrTooMany = errors.New("as many rooms are open as this server keeps; a room closes half an hour after the last person left it")
 	ErrRooms   = errors.New("as many rooms are open from your address as this server keeps for one: use one of them, or wait until one closes")
 )
 
-// Rooms is every live room of a server.
+// Rooms is the registry of all live rooms of a server.
 type Rooms struct {
 	log     *slog.Logger
-	brokers int // of each room
+	brokers int // number of brokers in each room
 	config  []protocol.ConfigEntry
 	limits  Limits
-	scripts map[string]string // Config.Scripts
-	lessons fs.FS             // nil: Partita's own
+	scripts map[string]string // initial scripts, by room code; see Config.Scripts
+	lessons fs.FS             // lesson folder; nil for the built-in lessons
 
 	refusals refusals
 
-	rooms   places // but for the main one
-	sockets places // and connections of Kafka clients
+	rooms   places // limits the open rooms, not counting the main room
+	sockets places // limits WebSocket and Kafka client connections
 	asking  asking
 	answers *Answers
 
-	lines  lines // by address
-	guests lines // of participants, by browser
+	lines  lines // script rate limit for each address
+	guests lines // script rate limit for each participant's browser
 	turns  turns
-	held   atomic.Int64   // bytes, of all rooms
-	opened atomic.Int64   // rooms that are open
-	wait   sync.WaitGroup // the rooms' goroutines
+	held   atomic.Int64   // memory use of all rooms, in bytes
+	opened atomic.Int64   // number of open rooms
+	wait   sync.WaitGroup // waits for the rooms' goroutines
 
-	sample sync.Mutex       // of fresh
-	fresh  map[string]*Host // by script: rooms that nobody enters, for pictures
+	sample sync.Mutex       // guards fresh
+	fresh  map[string]*Host // preview rooms for Picture, by initial script
 
 	opener atomic.Pointer[func(batches []byte) []byte]
 
@@ -135,22 +136,22 @@ type Rooms struct {
 	stopped bool
 }
 
-// Config is what Rooms are made from.
+// Config holds the options for NewRoomsOf.
 type Config struct {
 	Log      *slog.Logger
-	Brokers  int                    // of each room, 1 to engine.MaxBrokers; 0 stands for 1
-	Settings []protocol.ConfigEntry // of the brokers, beside what live rooms set
-	Limits   *Limits                // nil: Usual
-	// Scripts are what stands in a room before anybody comes, by its code; empty: in every other room.
-	// A room that is made again, after it was closed or with a new server, begins so again.
+	Brokers  int                    // brokers in each room, 1 to engine.MaxBrokers; 0 means 1
+	Settings []protocol.ConfigEntry // broker settings, added to the defaults of live rooms
+	Limits   *Limits                // nil means Usual
+	// Scripts maps a room code to the script that sets up the room. The key "" holds the script for all other
+	// rooms. The script runs again whenever the room is created again.
 	Scripts map[string]string
-	Lessons fs.FS // for classes; nil: Partita's own
+	Lessons fs.FS // lessons for classes; nil means the built-in lessons
 }
 
-// NewRooms opens the registry and the main room. Rooms have one broker.
+// NewRooms creates the registry with the default configuration, and opens the main room. Each room has one broker.
 func NewRooms(log *slog.Logger) (*Rooms, error) { return NewRoomsOf(Config{Log: log}) }
 
-// NewRoomsOf is NewRooms for rooms that are not as usual.
+// NewRoomsOf creates the registry with the given configuration, and opens the main room.
 func NewRoomsOf(config Config) (*Rooms, error) {
 	rs := &Rooms{
 		log: config.Log, brokers: min(max(config.Brokers, 1), engine.MaxBrokers), hosts: map[string]*Host{},
@@ -171,14 +172,14 @@ func NewRoomsOf(config Config) (*Rooms, error) {
 	return rs, err
 }
 
-// Limits are the server's budgets.
+// Limits returns the server's limits.
 func (rs *Rooms) Limits() *Limits { return &rs.limits }
 
-// Answers are what counts large answers to whoever is connected.
+// Answers returns the memory limiter for large responses, which all connections share.
 func (rs *Rooms) Answers() *Answers { return rs.answers }
 
-// OpenWith tells the rooms how compressed record batches are opened for viewers and tabs,
-// who have no codecs: open gives them without a codec, or as they are.
+// OpenWith sets the function that decompresses record batches for viewers and seats, which have no codecs. The
+// function returns the batches either uncompressed or unchanged.
 func (rs *Rooms) OpenWith(open func(batches []byte) []byte) { rs.opener.Store(&open) }
 
 func (rs *Rooms) open(batches []byte) []byte {
@@ -188,11 +189,10 @@ func (rs *Rooms) open(batches []byte) []byte {
 	return batches
 }
 
-// Brokers is how many brokers each room has.
+// Brokers returns the number of brokers in each room.
 func (rs *Rooms) Brokers() int { return rs.brokers }
 
-// ParseCode gives a room's code as the registry keeps it, in lower case. The error is
-// ErrCode.
+// ParseCode validates a room code and returns it in lower case. The error is ErrCode.
 func ParseCode(text string) (string, error) {
 	const letters = "abcdefghijklmnopqrstuvwxyz" + "ABCDEFGHIJKLMNOPQRSTUVWXYZ"
 	if text == "" || len(text) > codeMost || strings.Trim(text, letters+"0123456789-") != "" {
@@ -201,12 +201,12 @@ func ParseCode(text string) (string, error) {
 	return strings.ToLower(text), nil
 }
 
-// Visit gives the room of that code and makes it if it is not there. Errors: ErrCode,
-// ErrTooMany, ErrStopping.
+// Visit returns the room with the given code, and creates it if it does not exist. The error is ErrCode,
+// ErrTooMany or ErrStopping.
 func (rs *Rooms) Visit(code string) (*Host, error) { return rs.VisitBy(&room.Visitor{}, code) }
 
-// VisitBy is Visit for somebody who may be a stranger: what he opens counts against
-// Limits.AddressRooms (ErrRooms).
+// VisitBy is like Visit, but a new room also counts against Limits.AddressRooms for the visitor's address. Above
+// that limit it returns ErrRooms.
 func (rs *Rooms) VisitBy(who *room.Visitor, code string) (*Host, error) {
 	code, err := ParseCode(code)
 	if err != nil {
@@ -238,9 +238,8 @@ func (rs *Rooms) VisitBy(who *room.Visitor, code string) (*Host, error) {
 	return h, nil
 }
 
-// Picture lets a visitor look at a frame of a whole room, as Host.Picture does. A room that is
-// not open looks as it will when somebody comes: looking does not make it. Errors: those of
-// VisitBy.
+// Picture calls look with a frame of a whole room, like Host.Picture. If the room is not open, it shows the room's
+// initial state and does not open the room. It returns the same errors as VisitBy.
 func (rs *Rooms) Picture(who *room.Visitor, code string, cells uint16, look func(f *scene.Frame)) error {
 	code, err := ParseCode(code)
 	if err != nil {
@@ -274,7 +273,7 @@ func (rs *Rooms) Picture(who *room.Visitor, code string, cells uint16, look func
 	return nil
 }
 
-// Find gives a room only if it is open; the main room always is.
+// Find returns a room only if it is open. The main room is always open.
 func (rs *Rooms) Find(code string) (*Host, bool) {
 	if code, err := ParseCode(code); err == nil && code == MainCode {
 		h, err := rs.Visit(code)
@@ -286,7 +285,7 @@ func (rs *Rooms) Find(code string) (*Host, bool) {
 	return h, h != nil
 }
 
-// forget takes a room that has ended out of the registry.
+// unregister removes a room that has ended from the registry.
 func (rs *Rooms) forget(h *Host) {
 	rs.mu.Lock()
 	defer rs.mu.Unlock()
@@ -297,7 +296,7 @@ func (rs *Rooms) forget(h *Host) {
 	}
 }
 
-// Stop ends every room and waits until their goroutines are done, or ctx is.
+// Stop ends every room and waits until the rooms' goroutines have exited or ctx is done.
 func (rs *Rooms) Stop(ctx context.Context) error {
 	rs.mu.Lock()
 	rs.stopped = true
@@ -306,12 +305,14 @@ func (rs *Rooms) Stop(ctx context.Context) error {
 		open = append(open, h)
 	}
 	rs.mu.Unlock()
-	var ends sync.WaitGroup // its own: somebody may stop the rooms again while one still ends
+	// The WaitGroup is local, because Stop can be called again while a room is still stopping.
+	var ends sync.WaitGroup
 	for _, h := range open {
 		ends.Go(func() { h.stop(ErrStopping) })
 	}
 	done := make(chan struct{})
-	go func() { // a room may be at work: nothing here waits for it beyond ctx
+	// Wait in a goroutine, so that a busy room cannot block Stop after ctx is done.
+	go func() {
 		ends.Wait()
 		rs.wait.Wait()
 		close(done)
@@ -324,6 +325,5 @@ func (rs *Rooms) Stop(ctx context.Context) error {
 	}
 }
 
-// seed starts a new room's random numbers. Live rooms differ; what is random in them is
-// only member ids.
+// seed returns a random seed for a new room. In a live room the seed affects only the member ids.
 func (rs *Rooms) seed() uint64 { return rand.Uint64() }

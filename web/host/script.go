@@ -7,24 +7,24 @@ import (
 	"partita/web/class"
 )
 
-// holdMost is how long a script may hold its room before others get their turn.
+// holdMost is how long a script can hold the room's lock before it must let other goroutines run.
 const holdMost = 5 * time.Millisecond
 
-// Script runs lines of the server's own: see ScriptOf.
+// Script runs script lines as the server itself, without rate limits. See ScriptOf.
 func (h *Host) Script(lines string) (results []room.Result, err error) {
 	return h.ScriptOf(room.Visitor{}, lines)
 }
 
-// ScriptOf runs lines for a visitor without a session, as many as Limits.Lines and
-// Limits.RoomLines let it.
+// ScriptOf runs script lines for a visitor who has no session. Lines beyond Limits.Lines or Limits.RoomLines are
+// not run.
 func (h *Host) ScriptOf(who room.Visitor, lines string) (results []room.Result, err error) {
 	s := room.NewScript(lines)
 	err = h.runScript(&who, s, func() error { return nil })
 	return s.Results, err
 }
 
-// runScript runs a script or an order for the class, and then calls answer. An order that ends the room is
-// answered first. Otherwise the presenter's page would report a lost connection.
+// runScript runs a script or a class command, and then calls answer. If the command restarts the room, answer is
+// called before the room stops. Otherwise the presenter's page would report a lost connection.
 func (h *Host) runScript(who *room.Visitor, s *room.Script, answer func() error) error {
 	if order, ok := s.Order(classWord); ok {
 		said, err := h.order(who, order)
@@ -39,7 +39,8 @@ func (h *Host) runScript(who *room.Visitor, s *room.Script, answer func() error)
 	return answer()
 }
 
-// runLines runs the lines of a script, and lets others in between two lines.
+// runLines runs the lines of a script within the rate limits. A long script releases the room's lock between
+// lines.
 func (h *Host) runLines(who *room.Visitor, s *room.Script) error {
 	granted := h.rooms.grantLines(who, int64(s.Len()))
 	for first, done := true, false; !done; first = false {

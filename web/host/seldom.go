@@ -5,14 +5,15 @@ import (
 	"time"
 )
 
-// LogLimiter keeps what strangers cause again and again from filling the log: it is said once a second.
+// LogLimiter limits a log message to one a second, so that remote users cannot flood the log.
 type LogLimiter struct {
 	mu     sync.Mutex
 	unsaid int
 	said   time.Time
 }
 
-// Now tells whether something may be logged, and how often it was not since the last time.
+// Allow reports whether the message can be logged now. If so, it also returns how many messages were suppressed
+// since the last logged message.
 func (s *LogLimiter) Now() (unsaid int, may bool) {
 	s.mu.Lock()
 	defer s.mu.Unlock()

@@ -14,7 +14,7 @@ import (
 
 const busyProducer = "producer add p1 topic=orders rate=50/s keys=k1..k9"
 
-// TestViewerOfSmallRoom: a viewer who is alone gets no more bytes than each of 16 viewers.
+// TestViewerOfSmallRoom checks that a single viewer gets at most 25 % more bytes than each of 16 viewers.
 func TestViewerOfSmallRoom(t *testing.T) {
 	perViewer := func(viewers int) (sent int) {
 		synctest.Test(t, func(t *testing.T) {
@@ -39,11 +39,11 @@ func TestViewerOfSmallRoom(t *testing.T) {
 		return sent / viewers
 	}
 	if alone, among := perViewer(1), perViewer(16); alone == 0 || alone > among*5/4 {
-		t.Errorf("for 60 frames a viewer alone gets %d bytes, and each of 16 viewers %d", alone, among)
+		t.Errorf("for 60 frames a single viewer got %d bytes and each of 16 viewers got %d, want at most a quarter more for the single viewer", alone, among)
 	}
 }
 
-// weighingPeer adds up the bytes of its frames.
+// weighingPeer is a Peer that adds up the sizes of its frames.
 type weighingPeer struct {
 	countingPeer
 	bytes *atomic.Int64
@@ -54,8 +54,8 @@ func (p *weighingPeer) Show(packet []byte) {
 	p.shown.Done()
 }
 
-// BenchmarkBytesByViewers prints the bytes a second that a room sends to 2, 20 and 200 viewers, and the
-// exponent between these sizes. The exponent is 1 when every viewer costs the same.
+// BenchmarkBytesByViewers prints the bytes a second that a room sends to 2, 20 and 200 viewers. It also prints the
+// exponent with which the traffic grows, which is 1 for linear growth.
 func BenchmarkBytesByViewers(b *testing.B) {
 	for b.Loop() {
 		before := 0.0
@@ -70,7 +70,8 @@ func BenchmarkBytesByViewers(b *testing.B) {
 	}
 }
 
-// bytesPerSecond lets viewers watch a moving room for 120 frames, in real time.
+// bytesPerSecond measures a busy room's total traffic to the given number of viewers, over 120 frames in real
+// time.
 func bytesPerSecond(b *testing.B, viewers int) float64 {
 	rooms, err := NewRooms(slog.New(slog.DiscardHandler))
 	if err != nil {
@@ -95,7 +96,7 @@ func bytesPerSecond(b *testing.B, viewers int) float64 {
 			peer.shown.Wait()
 		}
 	}
-	show(120) // until the picture is full of records
+	show(120) // warm up until the frames are full of records
 	peer.bytes.Store(0)
 	began := time.Now()
 	show(120)

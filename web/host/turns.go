@@ -6,19 +6,20 @@ import (
 	"time"
 )
 
-// turns lets rooms work one after another where there is much to do: at most on
-// Limits.Processors, so that whoever reads, writes and looks always finds one. Who has worked least
-// lately goes first, so a room with little to do hardly waits for others; but who has waited for as
-// long as it has worked goes before whoever comes then, however many come.
+// turns schedules the work of rooms. At most Limits.Processors rooms work at the same time, so that CPUs stay free
+// for clients and viewers.
+//
+// The room with the least recent work goes first, so a quiet room rarely waits. To prevent starvation, a room that
+// has waited for as long as its recent work took goes before all rooms that arrive later.
 type turns struct {
 	mu      sync.Mutex
 	free    int
 	waiting []*turn
 }
 
-// turn is a room that waits.
+// turn is a waiting room's entry in the queue.
 type turn struct {
-	due  time.Time // when it will have waited for as long as it has worked lately
+	due  time.Time // arrival time plus the room's recent work; the earliest goes first
 	come chan struct{}
 }
 
@@ -29,7 +30,7 @@ func newTurns(processors int) turns {
 	return turns{free: max(1, processors)}
 }
 
-// take waits until it is the turn of a room that has worked for so long lately.
+// acquire blocks until the caller's room is allowed to work. load is the room's recent work time.
 func (t *turns) take(load time.Duration) {
 	t.mu.Lock()
 	if t.free > 0 {
@@ -43,7 +44,7 @@ func (t *turns) take(load time.Duration) {
 	<-mine.come
 }
 
-// give ends a turn.
+// release ends a turn and wakes the waiting room with the earliest due time.
 func (t *turns) give() {
 	t.mu.Lock()
 	defer t.mu.Unlock()
@@ -61,11 +62,11 @@ func (t *turns) give() {
 	t.waiting = append(t.waiting[:next], t.waiting[next+1:]...)
 }
 
-// effort is how long a room has worked lately: what was long ago counts less, and after a
-// second nothing.
+// effort measures a room's recent work time. The value decays over time, and reaches zero after one second without
+// work.
 type effort struct {
 	load time.Duration
-	at   time.Time // of the last change
+	at   time.Time // when load was last updated
 }
 
 func (e *effort) add(took time.Duration) {

@@ -6,8 +6,8 @@ import (
 	"time"
 )
 
-// TestBusyRoomsGetTheirTurn: a room that has worked for long waits for those that have not, and not
-// for ever, though there are always some.
+// TestBusyRoomsGetTheirTurn checks that a room with a high load waits for rooms with a low load, but is not
+// starved by them.
 func TestBusyRoomsGetTheirTurn(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		turns := newTurns(1)
@@ -19,7 +19,7 @@ func TestBusyRoomsGetTheirTurn(t *testing.T) {
 			served <- time.Since(began)
 			turns.give()
 		}()
-		for range 3 { // rooms that do little, one behind the other
+		for range 3 { // three rooms with no load keep the queue full
 			go func() {
 				for time.Since(began) < time.Second {
 					turns.take(0)
@@ -31,8 +31,8 @@ func TestBusyRoomsGetTheirTurn(t *testing.T) {
 		synctest.Wait()
 		turns.give()
 		if after := <-served; after < 90*time.Millisecond || after > 150*time.Millisecond {
-			t.Errorf("it had its turn after %v", after)
+			t.Errorf("the room with a load of 100 ms got its turn after %v, want 90 to 150 ms", after)
 		}
-		time.Sleep(2 * time.Second) // the others end
+		time.Sleep(2 * time.Second) // let the other goroutines finish
 	})
 }

@@ -12,8 +12,8 @@ import (
 	"partita/engine/scene"
 )
 
-// TestLookingMakesNoRoom: who only looks at rooms, or sits in one and does nothing, takes no
-// room from others.
+// TestLookingMakesNoRoom checks that a preview does not open a room, and that an unchanged room closes when its
+// last viewer leaves. Neither may use up the room limit.
 func TestLookingMakesNoRoom(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		limits := Usual
@@ -27,7 +27,7 @@ func TestLookingMakesNoRoom(t *testing.T) {
 			code := "look-" + strconv.Itoa(i)
 			err := rooms.Picture(guestAt("a"), code, 24, func(f *scene.Frame) {
 				if f.Room != code || len(f.Logs) != room.TabsPartitions {
-					t.Errorf("the picture of %s shows %s with %d logs", code, f.Room, len(f.Logs))
+					t.Errorf("the preview of room %s has room code %s and %d logs, want the same code and the default partitions", code, f.Room, len(f.Logs))
 				}
 			})
 			if err != nil {
@@ -37,7 +37,7 @@ func TestLookingMakesNoRoom(t *testing.T) {
 			h.Close(enter(t, h, room.RoleViewer).s, true)
 			synctest.Wait()
 			if _, ok := rooms.Find(code); ok {
-				t.Fatalf("room %s is still there after its only viewer left", code)
+				t.Fatalf("the unchanged room %s is still open after its only viewer left", code)
 			}
 		}
 		h := visit(t, rooms, "used")
@@ -46,13 +46,13 @@ func TestLookingMakesNoRoom(t *testing.T) {
 		h.Close(p.s, true)
 		time.Sleep(idleMost / 2)
 		if _, ok := rooms.Find("used"); !ok {
-			t.Error("a room in which somebody made a topic is gone after a quarter of an hour")
+			t.Error("a room with a new topic was closed after 15 idle minutes, want it open for 30")
 		}
 	})
 }
 
-// TestLines: an address runs as many lines of script as it may, and hears that the others
-// were not run; after a while it may go on. Others in the room may all the time.
+// TestLines checks the rate limits for script lines, for one address and for one room. Lines over a limit must be
+// reported as not run, and the limits must refill over time. The server's own scripts have no limit.
 func TestLines(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		limits := Usual
@@ -76,21 +76,21 @@ func TestLines(t *testing.T) {
 				}
 			}
 			if last := results[len(results)-1]; ran != want || (want < lines) != strings.Contains(last.Error, "too many") {
-				t.Errorf("%d of %d lines of %s were run, want %d: %s", ran, lines, from, want, last.Error)
+				t.Errorf("%d of %d lines from address %s were run, want %d; last error: %s", ran, lines, from, want, last.Error)
 			}
 		}
 		run("/a", 70, 60)
 		run("/a", 1, 0)
 		run("/b", 60, 60)
 		run("/c", 61, 60)
-		run("/d", 5, 0) // the room has had its 180
+		run("/d", 5, 0) // the room's burst of 180 lines is used up
 		time.Sleep(10 * time.Second)
 		run("/a", 20, 10)
 		run("", 500, 500)
 	})
 }
 
-// TestUnpacked: what records unpack to is bounded by the second.
+// TestUnpacked checks that a room decompresses at most Limits.Unpacked bytes a second.
 func TestUnpacked(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		rooms, _ := open(t)
@@ -104,19 +104,19 @@ func TestUnpacked(t *testing.T) {
 			h.unpack([]byte("packed"))
 		}
 		if opened != 4 {
-			t.Errorf("%d batches were opened at once, want 4", opened)
+			t.Errorf("%d batches were decompressed in the first burst, want 4", opened)
 		}
 		time.Sleep(500 * time.Millisecond)
 		for range 40 {
 			h.unpack([]byte("packed"))
 		}
 		if opened != 6 {
-			t.Errorf("%d batches were opened after half a second more, want 6", opened)
+			t.Errorf("%d batches were decompressed in total after half a second, want 6", opened)
 		}
 	})
 }
 
-// TestRoomsOfOneAddress: who opens room after room leaves some to the others.
+// TestRoomsOfOneAddress checks that one address cannot use up the server's room limit.
 func TestRoomsOfOneAddress(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		limits := Usual
@@ -131,7 +131,7 @@ func TestRoomsOfOneAddress(t *testing.T) {
 			want       error
 		}{{"a", "one", nil}, {"a", "two", nil}, {"a", "three", ErrRooms}, {"a", "two", nil}, {"b", "three", nil}, {"a", "three", nil}, {"b", "four", nil}, {"c", "five", ErrTooMany}} {
 			if _, err := rooms.VisitBy(guestAt(c.from), c.code); err != c.want {
-				t.Errorf("%s comes to %s: %v, want %v", c.from, c.code, err, c.want)
+				t.Errorf("address %s visits room %s: got error %v, want %v", c.from, c.code, err, c.want)
 			}
 		}
 	})

@@ -8,16 +8,16 @@ import (
 	"partita/engine/room"
 )
 
-// weighInterval is how often a room that works is weighed at most, and weighShare how much of its
-// time that may take: the engine adds up what comes in between.
+// weighInterval is the minimum time between two measurements of a room's memory. weighShare limits the share of
+// time that is spent on measuring. Between measurements, the engine adds up the new data.
 const (
 	weighInterval = 50 * time.Millisecond
-	weighShare    = 20 // one part of so many
+	weighShare    = 20 // measuring takes at most about 1/weighShare of the time
 )
 
-// weigh compares what the room holds with its budget. A room that has used half of it
-// cleans up at once instead of at the next check of its logs; one that is beyond it takes
-// nothing new until an eighth is free again.
+// checkMemory compares the room's memory use with its budget. Above half of the budget, it applies log retention
+// at once instead of at the next scheduled check. A room that exceeds the budget refuses new data until an eighth
+// of the budget is free again.
 func (h *Host) weigh(r *room.Room) {
 	began := time.Now()
 	if began.Before(h.weighs) {
@@ -28,11 +28,12 @@ func (h *Host) weigh(r *room.Room) {
 	budget -= h.record.Size()
 	holds := w.Weigh(budget)
 	if holds > budget/2 {
-		h.record.End() // what is cleaned up early no command says
+		h.record.End() // stop recording, because a replay cannot reproduce the early cleanup
 		w.Retain()
 		holds = w.Weigh(budget)
 	}
-	if w.Full() && h.record.Size() > 0 { // what comes in is worth more than what one could take home
+	// Discard the recording, because accepting new data is more important.
+	if w.Full() && h.record.Size() > 0 {
 		h.record.Forget()
 		holds = w.Weigh(h.rooms.budget())
 	}
@@ -46,16 +47,18 @@ func (h *Host) weigh(r *room.Room) {
 	h.weighs = time.Now().Add(max(weighInterval, weighShare*time.Since(began)))
 }
 
-// keepsMost and keepsLeast bound what a partition keeps where nobody has said more, in bytes.
+// keepsMost and keepsLeast are the upper and lower bounds of the default log.retention.bytes.
 const keepsMost, keepsLeast = 8 << 20, 1 << 20
 
-// retention lets a room with little memory keep less, so that old records make way before it is full.
+// retention returns the default log.retention.bytes setting for rooms. The value scales with the room's memory
+// limit, so that old records are deleted before the room is full.
 func (rs *Rooms) retention() []protocol.ConfigEntry {
 	keeps := min(keepsMost, max(keepsLeast, rs.limits.RoomMemory/64))
 	return []protocol.ConfigEntry{{Name: "log.retention.bytes", Value: strconv.FormatInt(keeps, 10)}}
 }
 
-// budget is what one room may hold now: an equal share, once all together hold too much.
+// budget returns the current memory limit of one room, in bytes. When all rooms together exceed ServerMemory, each
+// room gets at most an equal share.
 func (rs *Rooms) budget() int64 {
 	if held := rs.held.Load(); held > rs.limits.ServerMemory {
 		return min(rs.limits.RoomMemory, rs.limits.ServerMemory/max(1, rs.opened.Load()))

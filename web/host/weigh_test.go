@@ -13,8 +13,8 @@ import (
 	"partita/engine/sim"
 )
 
-// TestMemory: simulated producers that ask for as much as they can hold no more than the
-// room's budget, and a room that is full takes records again when there is room.
+// TestMemory checks that fast simulated producers cannot push a room far beyond its memory limit, and that a full
+// room accepts records again when memory is freed.
 func TestMemory(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		limits := Usual
@@ -35,30 +35,30 @@ func TestMemory(t *testing.T) {
 			time.Sleep(100 * time.Millisecond)
 			h.Look(func(w *sim.World) {
 				if holds := w.Weigh(limits.RoomMemory); holds > limits.RoomMemory*5/4 {
-					t.Fatalf("the room holds %d bytes, with a budget of %d", holds, limits.RoomMemory)
+					t.Fatalf("the room holds %d bytes, more than 1.25 times its limit of %d", holds, limits.RoomMemory)
 				}
 				full = full || w.Full()
 			})
 		}
 		if !full {
-			t.Error("a room that keeps all records never was full")
+			t.Error("a room with unlimited retention never became full")
 		}
 		lines.Reset()
-		for i := range 18 { // two are enough to see that records are taken again
+		for i := range 18 { // keep two producers, enough to show that records are accepted again
 			fmt.Fprintf(lines, "producer remove p%d\n", i)
 		}
 		h.Script("topic config orders retention.bytes=1048576\n" + lines.String())
 		time.Sleep(time.Minute)
 		h.Look(func(w *sim.World) {
 			if w.Full() {
-				t.Errorf("the room is still full: it holds %d bytes", w.Weigh(limits.RoomMemory))
+				t.Errorf("the room is still full after retention was reduced: it holds %d bytes", w.Weigh(limits.RoomMemory))
 			}
 		})
 	})
 }
 
-// TestRecordsMakeWay: a room that nobody has told to keep more takes records for ever, however little memory
-// it has: its old ones go, and so does what one could have taken home.
+// TestRecordsMakeWay checks that a room with default retention keeps accepting records, even with a small memory
+// limit. It must delete old records and its recording to free memory.
 func TestRecordsMakeWay(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		limits := Usual
@@ -70,17 +70,16 @@ func TestRecordsMakeWay(t *testing.T) {
 		defer rooms.Stop(t.Context())
 		h := visit(t, rooms, "long")
 		large := strings.Repeat("large ", 10_000)
-		for i := range 1600 { // some 100 MB
+		for i := range 1600 { // about 100 MB in total
 			if results, err := h.Script("send orders \"" + large + "\" key=" + fmt.Sprint(i)); err != nil || results[0].Error != "" {
-				t.Fatalf("record %d is refused: %v %v", i, results, err)
+				t.Fatalf("record %d was refused: results %v, error %v", i, results, err)
 			}
 			time.Sleep(20 * time.Millisecond)
 		}
 	})
 }
 
-// TestStopDoesNotWait: a room that is at work for ever does not keep the server from
-// stopping in time.
+// TestStopDoesNotWait checks that Stop returns when its context is done, even if a room holds its lock forever.
 func TestStopDoesNotWait(t *testing.T) {
 	rooms, _ := open(t)
 	h := visit(t, rooms, "stuck")
@@ -88,12 +87,12 @@ func TestStopDoesNotWait(t *testing.T) {
 	ctx, cancel := context.WithCancel(t.Context())
 	cancel()
 	if err := rooms.Stop(ctx); !errors.Is(err, context.Canceled) {
-		t.Errorf("stopping with a room that is stuck: %v", err)
+		t.Errorf("Stop with a locked room returned %v, want context.Canceled", err)
 	}
 	h.mu.Unlock()
 }
 
-// TestTurns: of the rooms that wait the one goes first that has worked least.
+// TestTurns checks that the waiting room with the lowest load gets the next turn.
 func TestTurns(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		turns := turns{free: 1}
@@ -110,7 +109,7 @@ func TestTurns(t *testing.T) {
 		turns.give()
 		for want := range time.Duration(3) {
 			if got := <-order; got != want+1 {
-				t.Errorf("turn %d went to the room with load %d", want+1, got)
+				t.Errorf("turn %d went to the room with load %d, want the rooms in order of load", want+1, got)
 			}
 		}
 	})
