@@ -13,24 +13,29 @@ import (
 	"partita/web/host"
 )
 
-// Produce: 3 to 13, with exactly one record batch for each partition. 5 gives the log start
-// offset, 7 allows zstd, 8 has errors of single records, 9 is flexible, 10 names the current
-// leader beside NOT_LEADER_OR_FOLLOWER (KIP-951), 12 enlists partitions in a transaction by
-// itself (KIP-890), 13 has topic ids instead of names. Versions 0 to 2 carried message formats
-// 0 and 1, which Kafka 4 refuses (KIP-724); see advertisedMin.
+// Produce is served in versions 3 to 13, with exactly one record batch for each partition.
+//   - v5 returns the log start offset.
+//   - v7 allows zstd.
+//   - v8 returns errors for single records.
+//   - v9 uses the flexible encoding.
+//   - v10 returns the current leader with NOT_LEADER_OR_FOLLOWER (KIP-951).
+//   - v12 adds partitions to a transaction implicitly (KIP-890).
+//   - v13 uses topic ids instead of names.
 //
-// A batch is appended whole or refused whole, with the records that are to blame.
+// Versions 0 to 2 carried message formats 0 and 1, which Kafka 4 rejects (KIP-724); see advertisedMin.
+//
+// A batch is either appended or rejected as a whole. The response lists the records that caused a rejection.
 func init() { on(0, 3, 13, produce) }
 
-// keptLeast is the size from which on the engine keeps a batch instead of a copy, in bytes.
+// keptLeast is the smallest batch that the engine stores without copying it, in bytes.
 const keptLeast = 32 << 10
 
-// keptMostOf is the most large batches in a frame that the engine keeps: the last of them
-// that is in the log keeps the whole frame in memory.
+// keptMostOf is the maximum number of large batches in a request whose buffer the engine keeps. The whole buffer
+// stays in memory as long as any of these batches is in a log.
 const keptMostOf = 8
 
-// keepable tells whether the large batches of a request fill its frame, so that it costs
-// no memory to keep the frame instead of copies.
+// canKeepBuffer reports whether the large batches of a request almost fill its buffer. The engine can then keep
+// the buffer instead of copying the batches, without wasting memory.
 func (q *request) keepable() bool {
 	n, size := 0, 0
 	for i := range q.checked {
@@ -41,16 +46,15 @@ func (q *request) keepable() bool {
 	return n > 0 && n <= keptMostOf && size >= cap(q.frame)-cap(q.frame)/8
 }
 
-// produced is what came for one partition: the batch and what is wrong with it.
+// produced holds one partition's batch from a Produce request, or the reason why the batch is invalid.
 type produced struct {
 	batch []byte
 	code  protocol.Code
 	why   string
-	early bool // refused before anybody looked at the log
+	early bool // rejected before log access, so the response has no log start offset
 }
 
-// checkProduce parses and checks what a request wants to append, in its order, and appends
-// it to all.
+// checkProduce parses and validates the batches of a request, and appends the results to all in request order.
 func checkProduce(q *kmsg.ProduceRequest, all []produced) []produced {
 	for i := range q.Topics {
 		for j := range q.Topics[i].Partitions {
@@ -68,9 +72,9 @@ func checkRecords(records []byte, version int16) produced {
 	h, err := batch.Check(records)
 	switch {
 	case errors.Is(err, batch.ErrShort) && (len(records) <= atMagic || records[atMagic] <= 2):
-		return produced{code: protocol.InvalidRecord, why: err.Error(), early: true} // Kafka finds no batch at all
+		return produced{code: protocol.InvalidRecord, why: err.Error(), early: true} // Kafka sees no batch in such short data
 	case errors.Is(err, batch.ErrMagic) && isOldFormat(records):
-		return produced{code: protocol.InvalidRecord, why: err.Error(), early: true} // Kafka's ProduceRequest.validateRecords
+		return produced{code: protocol.InvalidRecord, why: err.Error(), early: true} // as in Kafka's ProduceRequest.validateRecords
 	case err != nil:
 		return refused(err)
 	case h.BaseOffset != 0:
@@ -81,7 +85,7 @@ func checkRecords(records []byte, version int16) produced {
 	return produced{batch: records}
 }
 
-// refused chooses Kafka's code for a batch that is not right.
+// invalidBatch maps a batch validation error to Kafka's error code.
 func refused(err error) produced {
 	code := protocol.InvalidRecord
 	if errors.Is(err, batch.ErrCRC) || errors.Is(err, batch.ErrMagic) || errors.Is(err, batch.ErrShort) || errors.Is(err, batch.ErrLength) {
@@ -95,9 +99,9 @@ func produce(c *call, q *kmsg.ProduceRequest, a *kmsg.ProduceResponse) {
 	w := &c.producing
 	w.topics, w.leaders, w.commands = sized(w.topics, len(q.Topics)), sized(w.leaders, len(checked)), sized(w.commands, len(checked))
 	topics, leaders := w.topics, w.leaders
-	defer clear(w.commands) // of what they refer to
+	defer clear(w.commands) // drop the references to the batches
 	c.request.kept = c.request.keepable()
-	topic, partition := 0, -1 // of the command that comes next
+	topic, partition := 0, -1 // position in the request of the next command
 	replies := c.applyAll(len(checked), func(d host.Desk, i int) protocol.Command {
 		for partition++; partition == len(q.Topics[topic].Partitions); topic++ {
 			partition = 0
@@ -118,7 +122,9 @@ func produce(c *call, q *kmsg.ProduceRequest, a *kmsg.ProduceResponse) {
 	})
 	if c.silent = q.Acks == 0; c.silent {
 		if c.gone = c.gone || slices.ContainsFunc(checked, func(p produced) bool { return p.code != protocol.None }); c.gone {
-			c.flush() // nobody can say what is wrong, so the connection ends: after the answers to earlier requests
+			// With acks=0 the only way to report an error is to close the connection. Send the responses to
+			// earlier requests first.
+			c.flush()
 		}
 		return
 	}
@@ -143,7 +149,7 @@ func produce(c *call, q *kmsg.ProduceRequest, a *kmsg.ProduceResponse) {
 	}
 }
 
-// producedTo finds the topic that records are for; 0: there is none.
+// producedTo returns the engine's id for a topic in a Produce request, or 0 if the topic does not exist.
 func (c *call) producedTo(e *engine.Engine, t *kmsg.ProduceRequestTopic) protocol.TopicID {
 	if c.version >= topicIDsFrom {
 		if id := topicOf(c.cluster, t.TopicID); e.TopicName(id) != "" {
@@ -155,14 +161,14 @@ func (c *call) producedTo(e *engine.Engine, t *kmsg.ProduceRequestTopic) protoco
 	return view.ID
 }
 
-// producing is what answers to Produce requests of a connection are made with.
+// producing holds the buffers that a connection reuses for its Produce requests.
 type producing struct {
 	topics   []protocol.TopicID
 	leaders  []engine.PartitionView
 	commands []protocol.Produce
 }
 
-// produceResult says how one partition fared.
+// produceResult fills in the Produce response for one partition.
 func (c *call) produceResult(a *kmsg.ProduceResponseTopicPartition, sent *produced, r *protocol.Reply, view *engine.PartitionView) {
 	a.BaseOffset, a.LogAppendTime, a.LogStartOffset = -1, -1, -1
 	code := r.Code
@@ -183,8 +189,8 @@ func (c *call) produceResult(a *kmsg.ProduceResponseTopicPartition, sent *produc
 	}
 }
 
-// attempted tells whether a broker has come as far as the log before it refused: then it
-// says where the log starts.
+// reachedLog reports whether Kafka returns this error code after it has accessed the log. The response then
+// includes the log start offset.
 func attempted(code protocol.Code) bool {
 	switch code {
 	case protocol.InvalidRecord, protocol.InvalidTimestamp, protocol.OutOfOrderSequenceNumber, protocol.InvalidProducerEpoch, protocol.InvalidTxnState,
@@ -194,7 +200,7 @@ func attempted(code protocol.Code) bool {
 	return false
 }
 
-// The fields that record batches share with message formats 0 and 1.
+// Positions and sizes that record batches have in common with message formats 0 and 1.
 const (
 	atLength       = 8
 	atMagic        = 16

@@ -8,13 +8,20 @@ import (
 	"partita/web/host"
 )
 
-// Fetch: 4 to 18; versions 0 to 3 needed message formats 0 and 1, which Kafka 4 no longer
-// writes (KIP-724). 5 has the log start offset, 7 fetch sessions (KIP-227), 9 the
-// client's leader epoch, 10 allows zstd, 11 the client's rack and the preferred replica
-// (KIP-392), 12 is flexible and has the current leader (KIP-951), 13 topic ids instead of
-// names, 15 moves the replica id, which clients do not have, 17 names its directory, and 18 its high watermark.
+// Fetch is served in versions 4 to 18. Versions 0 to 3 needed message formats 0 and 1, which Kafka 4 no longer
+// writes (KIP-724).
+//   - v5 adds the log start offset.
+//   - v7 adds fetch sessions (KIP-227).
+//   - v9 adds the client's leader epoch.
+//   - v10 allows zstd.
+//   - v11 adds the client's rack and the preferred read replica (KIP-392).
+//   - v12 uses the flexible encoding and adds the current leader (KIP-951).
+//   - v13 uses topic ids instead of names.
+//   - v15 moves the replica id, v17 adds a follower's directory, and v18 its high watermark. Clients do not use
+//     these fields.
 //
-// Diverging epochs and snapshots are for replicas, which are inside the engine.
+// Diverging epochs and snapshots are not supported, because only followers need them, and followers run inside the
+// engine.
 func init() { on(1, 4, 18, fetch) }
 
 func fetch(c *call, q *kmsg.FetchRequest, a *kmsg.FetchResponse) {
@@ -39,7 +46,8 @@ func fetch(c *call, q *kmsg.FetchRequest, a *kmsg.FetchResponse) {
 			continue
 		}
 		if replica(q) {
-			// Followers are inside the engine: nobody who fetches from here is one.
+			// Reject a client that claims to be a follower. Real followers run inside the engine and do not use
+			// this listener.
 			out = kmsg.NewFetchResponseTopicPartition()
 			out.Partition, out.ErrorCode, out.HighWatermark = p.partition, int16(protocol.NotLeaderOrFollower), -1
 			body.Parts[i].More = nil
@@ -57,7 +65,7 @@ func fetch(c *call, q *kmsg.FetchRequest, a *kmsg.FetchResponse) {
 	s.rotate(body)
 }
 
-// replica tells whether who fetches says that it is a broker.
+// isFromReplica reports whether a Fetch request claims to come from a broker.
 func replica(q *kmsg.FetchRequest) bool {
 	if q.Version >= 15 {
 		return q.ReplicaState.ID >= 0
@@ -65,7 +73,7 @@ func replica(q *kmsg.FetchRequest) bool {
 	return q.ReplicaID >= 0
 }
 
-// fetchCommand is the request in the engine's words.
+// fetchCommand converts a Fetch request to an engine command.
 func (c *call) fetchCommand(e *engine.Engine, q *kmsg.FetchRequest, s *fetchSession) protocol.Command {
 	w := &c.fetching
 	cmd := &w.command
@@ -86,21 +94,22 @@ func (c *call) fetchCommand(e *engine.Engine, q *kmsg.FetchRequest, s *fetchSess
 	return cmd
 }
 
-// fetching is what answers to Fetch requests of a connection are made with. A fetch that
-// was given up may wait in the engine for some time, but then the connection has ended.
+// fetching holds the buffers that a connection reuses for its Fetch requests. An abandoned fetch can stay in the
+// engine for a while, but its connection has ended by then, so the buffers are not reused.
 type fetching struct {
 	command protocol.Fetch
 	reply   protocol.FetchReply
-	more    [][][]byte // behind the records of each partition of the response
+	more    [][][]byte // further batches to write after each partition's records
 }
 
-// forget lets go of records: they may be deleted long before the next fetch.
+// releaseRecords drops the references to fetched records, so that deleted records do not stay in memory until the
+// next fetch.
 func (w *fetching) forget() {
 	w.reply.RemoveRecords()
 	clear(w.more)
 }
 
-// fetched is the response for one partition.
+// fetchPartitionResponse builds the Fetch response for one partition.
 func (c *call) fetched(p *fetchPart, got *protocol.FetchedPart) kmsg.FetchResponseTopicPartition {
 	a := kmsg.NewFetchResponseTopicPartition()
 	a.Partition, a.ErrorCode = p.partition, int16(got.Code)
@@ -125,7 +134,7 @@ func (c *call) fetched(p *fetchPart, got *protocol.FetchedPart) kmsg.FetchRespon
 	}
 	a.RecordBatches = got.Records
 	if a.RecordBatches == nil {
-		a.RecordBatches = []byte{} // some clients take null for a mistake
+		a.RecordBatches = []byte{} // some clients treat null as an error
 	}
 	return a
 }

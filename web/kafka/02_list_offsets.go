@@ -9,16 +9,23 @@ import (
 	"partita/web/host"
 )
 
-// ListOffsets: 0 to 11. 0 answers with a list of offsets, here of at most one; 1 with the
-// offset and its timestamp, 2 adds the isolation level, 4 the leader epoch, 6 is flexible,
-// 7 asks for the largest timestamp (-3, KIP-734), 8 for the first offset that is stored
-// locally (-4), which is the log start offset here, 9 for the last tiered one (-5), which
-// does not exist, 10 adds a timeout, 11 asks for the first that is still to be tiered (-6), which
-// does not exist either. A replica id other than -1 sees the log to its end, and -2 that of the
-// very broker.
+// ListOffsets is served in versions 0 to 11.
+//   - v0 returns a list of offsets, which has at most one entry here.
+//   - v1 returns one offset with its timestamp.
+//   - v2 adds the isolation level.
+//   - v4 adds the leader epoch.
+//   - v6 uses the flexible encoding.
+//   - v7 can ask for the largest timestamp (-3, KIP-734).
+//   - v8 can ask for the earliest local offset (-4), which is the log start offset here.
+//   - v9 can ask for the latest tiered offset (-5), which never exists here.
+//   - v10 adds a timeout.
+//   - v11 can ask for the earliest offset that is pending upload (-6), which never exists here.
+//
+// A request with a replica id other than -1 sees the log up to its end. With replica id -2, any broker answers
+// from its own replica.
 func init() { on(2, 0, 11, listOffsets) }
 
-// Special timestamps of tiered storage, which nothing here uses.
+// Special timestamps for tiered storage, which Partita does not implement.
 const (
 	timestampEarliestLocal = -4
 	timestampLatestTiered  = -5
@@ -84,7 +91,7 @@ func (c *call) listedOffset(topic protocol.TopicID, p *kmsg.ListOffsetsRequestTo
 	}
 	a.ErrorCode = int16(r.Code)
 	if p.Timestamp == timestampLatestTiered || p.Timestamp == timestampPendingUpload {
-		return a // there is none
+		return a // without tiered storage, these offsets do not exist
 	}
 	if r.Code == protocol.None {
 		if r.Offset >= 0 && (p.Timestamp >= 0 || p.Timestamp == protocol.TimestampMax) {
@@ -104,8 +111,8 @@ func (c *call) listedOffset(topic protocol.TopicID, p *kmsg.ListOffsetsRequestTo
 	return a
 }
 
-// lookInside finds the very record in a compressed batch, of which the engine only knows
-// its largest timestamp.
+// findInCompressedBatch updates r to the exact record that matches the timestamp, if the engine found a compressed
+// batch. The engine knows only the largest timestamp of such a batch.
 func (c *call) lookInside(topic protocol.TopicID, p *kmsg.ListOffsetsRequestTopicPartition, r *protocol.Reply) {
 	var found []byte
 	c.look(func(e *engine.Engine) { found, _ = e.Read(topic, protocol.Partition(p.Partition), r.Offset, 1) })

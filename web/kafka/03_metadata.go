@@ -9,19 +9,27 @@ import (
 	"partita/engine/protocol"
 )
 
-// Metadata: 0 to 13. 0 has no controller; from 1 null topics are all topics and an empty
-// list is none (in 0 an empty list is all); 2 adds the cluster id, 4 forbids creation of
-// topics by asking, 5 offline replicas, 7 the leader epoch, 8 authorized operations, 9 is
-// flexible, 10 has topic ids, which may be asked for from 12, 13 a code of its own.
+// Metadata is served in versions 0 to 13.
+//   - v0 has no controller id, and an empty topic list means all topics.
+//   - From v1, a null topic list means all topics and an empty list means none.
+//   - v2 adds the cluster id.
+//   - v4 can disable automatic topic creation.
+//   - v5 adds offline replicas.
+//   - v7 adds the leader epoch.
+//   - v8 adds authorized operations.
+//   - v9 uses the flexible encoding.
+//   - v10 returns topic ids, and v12 allows requests by topic id.
+//   - v13 adds a top-level error code.
 func init() { on(3, 0, 13, metadata) }
 
 func metadata(c *call, q *kmsg.MetadataRequest, a *kmsg.MetadataResponse) {
 	cmd := &protocol.Metadata{All: q.Topics == nil || c.version == 0 && len(q.Topics) == 0, Create: q.AllowAutoTopicCreation || c.version < 4}
-	var unknown [][16]byte // ids of no topic
+	var unknown [][16]byte // requested topic ids that do not exist
 	c.look(func(e *engine.Engine) {
 		for i := range q.Topics {
 			t := &q.Topics[i]
-			if t.TopicID == ([16]byte{}) { // Java's clients send an empty name beside an id
+			// Check the id and not the name, because Java clients send an empty name together with an id.
+			if t.TopicID == ([16]byte{}) {
 				cmd.Names = append(cmd.Names, text(t.Topic))
 			} else if name := e.TopicName(topicOf(c.cluster, t.TopicID)); name != "" {
 				cmd.Names = append(cmd.Names, name)
@@ -51,7 +59,8 @@ func metadata(c *call, q *kmsg.MetadataRequest, a *kmsg.MetadataResponse) {
 	}
 }
 
-// operations are what the client may do with a resource, if it asked for them.
+// operations returns the bit set of operations that the client is authorized for on a resource. It returns
+// noOperations if asked is false.
 func (c *call) operations(asked bool, resource, name string) (bits int32) {
 	if !asked {
 		return noOperations
@@ -60,10 +69,11 @@ func (c *call) operations(asked bool, resource, name string) (bits int32) {
 	return bits
 }
 
-// noOperations is what stands for operations that nobody asked about.
+// noOperations is the value of an authorized-operations field that the client did not request.
 const noOperations = -1 << 31
 
-// metadataOf never gives nil. A cluster that does not say which brokers there are has one.
+// metadataOf runs a Metadata command and returns its reply, which is never nil. If the reply lists no brokers, it
+// adds the first broker as the only broker and controller.
 func (c *call) metadataOf(cmd *protocol.Metadata) *protocol.MetadataReply {
 	body, ok := c.apply(cmd).Body.(*protocol.MetadataReply)
 	if !ok {
@@ -90,7 +100,7 @@ func (c *call) metadataTopic(t *protocol.TopicMetadata, up []protocol.BrokerMeta
 	return a
 }
 
-// offline are the replicas on brokers that are not up.
+// offline returns the replicas whose brokers are not up.
 func offline(replicas []int32, up []protocol.BrokerMetadata) (down []int32) {
 	for _, id := range replicas {
 		if !slices.ContainsFunc(up, func(b protocol.BrokerMetadata) bool { return b.ID == id }) {

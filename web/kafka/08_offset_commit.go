@@ -8,9 +8,14 @@ import (
 	"partita/engine/protocol"
 )
 
-// OffsetCommit: 0 to 10. 1 adds the member, 2 to 4 a retention time, which is ignored, 6
-// the leader epoch, 7 the instance id, 8 is flexible, 9 is also for members of KIP-848
-// groups and says GROUP_ID_NOT_FOUND and STALE_MEMBER_EPOCH, 10 has topic ids instead of names.
+// OffsetCommit is served in versions 0 to 10.
+//   - v1 adds the member id.
+//   - v2 to v4 have a retention time, which is ignored.
+//   - v6 adds the leader epoch.
+//   - v7 adds the instance id.
+//   - v8 uses the flexible encoding.
+//   - v9 supports members of KIP-848 groups, and can return GROUP_ID_NOT_FOUND and STALE_MEMBER_EPOCH.
+//   - v10 uses topic ids instead of names.
 func init() { on(8, 0, 10, offsetCommit) }
 
 func offsetCommit(c *call, q *kmsg.OffsetCommitRequest, a *kmsg.OffsetCommitResponse) {
@@ -38,7 +43,7 @@ func offsetCommit(c *call, q *kmsg.OffsetCommitRequest, a *kmsg.OffsetCommitResp
 	}
 }
 
-// commitOf is one offset to commit; a version that is too old for it carries no leader epoch.
+// commitOf builds one offset to commit. The leader epoch is -1 if the request's version has no such field.
 func commitOf(topic string, partition int32, offset int64, epoch int32, metadata *string, hasEpoch bool) protocol.CommitOffset {
 	if !hasEpoch {
 		epoch = -1
@@ -46,9 +51,9 @@ func commitOf(topic string, partition int32, offset int64, epoch int32, metadata
 	return protocol.CommitOffset{Topic: topic, Partition: protocol.Partition(partition), Offset: protocol.Offset(offset), LeaderEpoch: epoch, Metadata: text(metadata)}
 }
 
-// commit asks for offsets to be committed, and gives the code of each when it is called for the
-// topic of each in their order. Those of topics without a name are left out: it was not sent, or
-// nobody knows the id that newer versions have instead (byID).
+// commit commits offsets and returns a function that yields their error codes. Call that function once for each
+// offset, in request order, with the offset's topic name. Offsets with an empty topic name are not committed. A
+// name is empty if the client sent none, or if byID is true and the topic id is unknown.
 func (c *call) commit(cmd protocol.Command, offsets *[]protocol.CommitOffset, byID bool) func(topic string) int16 {
 	asked, nameless := len(*offsets), protocol.UnknownTopicOrPartition
 	if byID {
@@ -73,7 +78,8 @@ func (c *call) commit(cmd protocol.Command, offsets *[]protocol.CommitOffset, by
 	}
 }
 
-// codeAt is the n-th code of a reply, or the one of the whole reply if it has none.
+// codeAt returns the n-th error code of a reply. If the reply has no such entry, it returns whole, the reply's
+// top-level code.
 func codeAt(codes []protocol.Code, n int, whole protocol.Code) int16 {
 	if n < len(codes) {
 		return int16(codes[n])

@@ -7,12 +7,16 @@ import (
 	"partita/engine/protocol"
 )
 
-// OffsetFetch: 0 to 10. From 2 null topics are all topics, and there is a code for the
-// whole group; 5 adds the leader epoch, 6 is flexible, 7 may ask for stable offsets
-// (KIP-447), 8 asks about several groups, 9 adds the member and its epoch, 10 has
-// topic ids instead of names.
+// OffsetFetch is served in versions 0 to 10.
+//   - v2 adds a group-level error code, and a null topic list means all topics.
+//   - v5 adds the leader epoch.
+//   - v6 uses the flexible encoding.
+//   - v7 can require stable offsets (KIP-447).
+//   - v8 can ask for several groups.
+//   - v9 adds the member id and epoch.
+//   - v10 uses topic ids instead of names.
 //
-// A group that is not known has no offsets, which is no error.
+// An unknown group is not an error. It just has no offsets.
 func init() { on(9, 0, 10, offsetFetch) }
 
 func offsetFetch(c *call, q *kmsg.OffsetFetchRequest, a *kmsg.OffsetFetchResponse) {
@@ -47,7 +51,7 @@ func offsetFetch(c *call, q *kmsg.OffsetFetchRequest, a *kmsg.OffsetFetchRespons
 	}
 }
 
-// nobodysOffsets answers for a topic of which nobody knows the id.
+// unknownTopicOffsets returns UNKNOWN_TOPIC_ID for every requested partition of a topic.
 func nobodysOffsets(t *kmsg.OffsetFetchRequestGroupTopic) kmsg.OffsetFetchResponseGroupTopic {
 	a := kmsg.OffsetFetchResponseGroupTopic{TopicID: t.TopicID}
 	for _, p := range t.Partitions {
@@ -57,7 +61,7 @@ func nobodysOffsets(t *kmsg.OffsetFetchRequestGroupTopic) kmsg.OffsetFetchRespon
 	return a
 }
 
-// idOf is the id of a topic, in versions that have it.
+// idOf returns a topic's id. It returns the zero id before version 10, or if the topic does not exist.
 func (c *call) idOf(topic string) (id [16]byte) {
 	if c.version >= 10 {
 		c.look(func(e *engine.Engine) {
@@ -69,7 +73,7 @@ func (c *call) idOf(topic string) (id [16]byte) {
 	return id
 }
 
-// offsetFetchOne answers versions that ask about one group.
+// offsetFetchOne handles versions 0 to 7, which ask for a single group.
 func offsetFetchOne(c *call, q *kmsg.OffsetFetchRequest, a *kmsg.OffsetFetchResponse) {
 	cmd := &protocol.OffsetFetch{Group: q.Group, All: q.Topics == nil && c.version >= 2, RequireStable: c.version >= 7 && q.RequireStable}
 	for j := range q.Topics {
@@ -77,7 +81,8 @@ func offsetFetchOne(c *call, q *kmsg.OffsetFetchRequest, a *kmsg.OffsetFetchResp
 	}
 	offsets, code := c.committed(cmd)
 	a.ErrorCode = int16(code)
-	if code != protocol.None && c.version < 2 { // there is no other place for it
+	// Versions 0 and 1 have no group-level error code, so report the error for each partition.
+	if code != protocol.None && c.version < 2 {
 		for _, p := range cmd.Partitions {
 			offsets = append(offsets, protocol.FetchedOffset{Topic: p.Topic, Partition: p.Partition, Code: code, Offset: -1})
 		}

@@ -6,10 +6,14 @@ import (
 	"partita/engine/protocol"
 )
 
-// FindCoordinator: 0 to 6. 1 adds the type (0 group, 1 transactional id), 3 is flexible, 4
-// asks about several keys, 5 and 6 are for transactions and share groups (type 2: the
-// coordinator of a share partition's state, which lives in the engine and is not asked
-// about).
+// FindCoordinator is served in versions 0 to 6.
+//   - v1 adds the key type: 0 for a group, 1 for a transactional id.
+//   - v3 uses the flexible encoding.
+//   - v4 can ask for several keys.
+//   - v5 and v6 are for transactions and share groups.
+//
+// Key type 2, the share coordinator, is rejected. That coordinator runs inside the engine, and clients do not look
+// it up.
 func init() { on(10, 0, 6, findCoordinator) }
 
 func findCoordinator(c *call, q *kmsg.FindCoordinatorRequest, a *kmsg.FindCoordinatorResponse) {
@@ -33,14 +37,14 @@ func (c *call) coordinator(key string, kind int8) kmsg.FindCoordinatorResponseCo
 		if body, ok := r.Body.(*protocol.FindCoordinatorReply); ok {
 			broker = body.Broker
 		}
-		if code = r.Code; code == protocol.UnsupportedVersion { // one broker coordinates all
+		if code = r.Code; code == protocol.UnsupportedVersion { // fall back to the first broker as the coordinator
 			code = protocol.None
 		}
 	default:
 		code = protocol.InvalidRequest
 	}
 	if a.ErrorCode = int16(code); code != protocol.None {
-		if kind != 2 { // of a key that is none for share groups Kafka says nothing
+		if kind != 2 { // Kafka sends no message for an invalid share key
 			a.ErrorMessage = reason(code, "")
 		}
 		return a

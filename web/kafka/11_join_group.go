@@ -8,10 +8,14 @@ import (
 	"partita/engine/protocol"
 )
 
-// JoinGroup: 0 to 9. 0 has no rebalance timeout: the session timeout stands for it; 4 hands
-// a new member its id first (KIP-394), 5 adds the instance id, 6 is flexible, 7 answers
-// with the protocol type, 8 adds a reason, 9 lets a restarted static group leader skip the
-// assignment (KIP-814). Kafka 4.0 served no version below 2; they came back in 4.1.
+// JoinGroup is served in versions 0 to 9. Kafka 4.0 dropped versions 0 and 1, and Kafka 4.1 restored them.
+//   - v0 has no rebalance timeout, so the session timeout is used instead.
+//   - v4 first returns a member id to a new member, which then joins again (KIP-394).
+//   - v5 adds the instance id.
+//   - v6 uses the flexible encoding.
+//   - v7 returns the protocol type.
+//   - v8 adds a reason.
+//   - v9 lets a restarted static group leader skip the assignment (KIP-814).
 func init() { on(11, 0, 9, joinGroup) }
 
 func joinGroup(c *call, q *kmsg.JoinGroupRequest, a *kmsg.JoinGroupResponse) {
@@ -24,7 +28,7 @@ func joinGroup(c *call, q *kmsg.JoinGroupRequest, a *kmsg.JoinGroupResponse) {
 		cmd.RebalanceTimeoutMs = q.SessionTimeoutMillis
 	}
 	for i := range q.Protocols {
-		// The engine keeps the metadata, and not the whole request that it came in.
+		// Copy the metadata, so that the engine does not keep the whole request buffer in memory.
 		cmd.Protocols = append(cmd.Protocols, protocol.JoinProtocol{Name: q.Protocols[i].Name, Metadata: slices.Clone(q.Protocols[i].Metadata)})
 	}
 	r := c.apply(cmd)

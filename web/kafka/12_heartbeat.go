@@ -6,7 +6,8 @@ import (
 	"partita/engine/protocol"
 )
 
-// Heartbeat: 0 to 4. 1 adds the throttle time, 3 the instance id, 4 is flexible.
+// Heartbeat is served in versions 0 to 4. v1 adds the throttle time, v3 adds the instance id, and v4 uses the
+// flexible encoding.
 func init() { on(12, 0, 4, heartbeat) }
 
 func heartbeat(c *call, q *kmsg.HeartbeatRequest, a *kmsg.HeartbeatResponse) {

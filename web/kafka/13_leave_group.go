@@ -6,8 +6,8 @@ import (
 	"partita/engine/protocol"
 )
 
-// LeaveGroup: 0 to 5. Before 3 one member leaves, and its code is that of the response; 4
-// is flexible, 5 adds a reason (KIP-800).
+// LeaveGroup is served in versions 0 to 5. Before v3, a request has one member, and that member's error is the
+// top-level error. v4 uses the flexible encoding, and v5 adds a reason (KIP-800).
 func init() { on(13, 0, 5, leaveGroup) }
 
 func leaveGroup(c *call, q *kmsg.LeaveGroupRequest, a *kmsg.LeaveGroupResponse) {

@@ -8,8 +8,8 @@ import (
 	"partita/engine/protocol"
 )
 
-// SyncGroup: 0 to 5. 3 adds the instance id, 4 is flexible, 5 names the protocol in both
-// directions (KIP-559).
+// SyncGroup is served in versions 0 to 5. v3 adds the instance id, and v4 uses the flexible encoding. v5 adds the
+// protocol type and name to the request and the response (KIP-559).
 func init() { on(14, 0, 5, syncGroup) }
 
 func syncGroup(c *call, q *kmsg.SyncGroupRequest, a *kmsg.SyncGroupResponse) {

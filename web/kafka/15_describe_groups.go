@@ -7,9 +7,9 @@ import (
 	"partita/engine/protocol"
 )
 
-// DescribeGroups: 0 to 6. 3 may ask for authorized operations, 4 adds the instance id, 5 is
-// flexible, 6 says GROUP_ID_NOT_FOUND for a group that is not there; before, such a group
-// is Dead without an error.
+// DescribeGroups is served in versions 0 to 6. v3 can ask for authorized operations, v4 adds the instance id, and
+// v5 uses the flexible encoding. v6 returns GROUP_ID_NOT_FOUND for an unknown group. Older versions return the
+// state Dead and no error.
 func init() { on(15, 0, 6, describeGroups) }
 
 func describeGroups(c *call, q *kmsg.DescribeGroupsRequest, a *kmsg.DescribeGroupsResponse) {
@@ -48,8 +48,9 @@ func (c *call) describedGroup(g *protocol.DescribedGroup) kmsg.DescribeGroupsRes
 	return out
 }
 
-// notThere says why a group is not found: there may be one of another kind. Kafka begins what it says of
-// none with one word or another.
+// groupNotFoundMessage returns Kafka's message for GROUP_ID_NOT_FOUND: either the group does not exist, or it is
+// not of the given kind. The argument none is the start of the first message, which differs between APIs, such as
+// "Group" or "Consumer group".
 func (c *call) notThere(none, group, kind string) (why string) {
 	why = none + " " + group + " not found."
 	c.look(func(e *engine.Engine) {

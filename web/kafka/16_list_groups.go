@@ -8,7 +8,8 @@ import (
 	"partita/engine/protocol"
 )
 
-// ListGroups: 0 to 5. 3 is flexible, 4 filters by state, 5 by type (KIP-848).
+// ListGroups is served in versions 0 to 5. v3 uses the flexible encoding, v4 can filter by state, and v5 can
+// filter by group type (KIP-848).
 func init() { on(16, 0, 5, listGroups) }
 
 func listGroups(c *call, q *kmsg.ListGroupsRequest, a *kmsg.ListGroupsResponse) {

@@ -6,8 +6,8 @@ import (
 	"github.com/twmb/franz-go/pkg/kmsg"
 )
 
-// SaslHandshake: 0 and 1. After 0 a client sends its tokens bare, with a length and no
-// header, and is answered so.
+// SaslHandshake is served in versions 0 and 1. After a v0 handshake, client and broker exchange bare SASL tokens:
+// each token has a length prefix but no Kafka header.
 func init() { on(17, 0, 1, saslHandshake) }
 
 func saslHandshake(c *call, q *kmsg.SASLHandshakeRequest, a *kmsg.SASLHandshakeResponse) {

@@ -6,11 +6,14 @@ import (
 	"partita/engine/protocol"
 )
 
-// ApiVersions: 0 to 5. 1 adds the throttle time, 3 is flexible and names the client's
-// software and the cluster's features, 4 allows features from version 0, 5 says whom the client takes
-// this broker for (KIP-1242). Any other version is answered as version 0
-// with UNSUPPORTED_VERSION and what there is (KIP-511). The header of a response never has
-// tagged fields.
+// ApiVersions is served in versions 0 to 5.
+//   - v1 adds the throttle time.
+//   - v3 uses the flexible encoding, and adds the client's software name and the cluster's features.
+//   - v4 allows features whose minimum version is 0.
+//   - v5 adds the cluster id and broker id that the client expects (KIP-1242).
+//
+// Any other version gets a v0 response with UNSUPPORTED_VERSION and the list of supported APIs (KIP-511). The
+// response header never has tagged fields.
 func init() { on(apiVersionsKey, 0, 5, apiVersions) }
 
 func apiVersions(c *call, q *kmsg.ApiVersionsRequest, a *kmsg.ApiVersionsResponse) {
@@ -18,7 +21,8 @@ func apiVersions(c *call, q *kmsg.ApiVersionsRequest, a *kmsg.ApiVersionsRespons
 	case c.version >= 3 && !(isSoftware(q.ClientSoftwareName) && isSoftware(q.ClientSoftwareVersion)), c.version >= 5 && known != (q.NodeID != -1):
 		a.ErrorCode = int16(protocol.InvalidRequest)
 		return
-	case c.version >= 5 && known && c.room != "" && (*q.ClusterID != clusterID(c.cluster) || q.NodeID != c.broker): // before a login any room may be meant
+	// The ids can be checked only after the login, which selects the room.
+	case c.version >= 5 && known && c.room != "" && (*q.ClusterID != clusterID(c.cluster) || q.NodeID != c.broker):
 		a.ErrorCode = int16(protocol.RebootstrapRequired)
 		return
 	}
@@ -29,7 +33,7 @@ func apiVersions(c *call, q *kmsg.ApiVersionsRequest, a *kmsg.ApiVersionsRespons
 	}
 }
 
-// isSoftware tells whether Kafka takes a text for the name or the version of a client's software.
+// isValidSoftwareName reports whether Kafka accepts text as a client's software name or version.
 func isSoftware(text string) bool {
 	for i, b := range []byte(text) {
 		inside := i > 0 && i < len(text)-1 && (b == '-' || b == '.')
@@ -40,7 +44,7 @@ func isSoftware(text string) bool {
 	return text != ""
 }
 
-// registered lists what is served, by key.
+// supportedAPIs returns the served APIs with their version ranges, ordered by API key.
 func registered() (keys []kmsg.ApiVersionsResponseApiKey) {
 	for _, api := range apis {
 		if api != nil {
@@ -50,9 +54,9 @@ func registered() (keys []kmsg.ApiVersionsResponseApiKey) {
 	return keys
 }
 
-// advertisedMin returns the oldest version that ApiVersions names. Like Kafka 4, a broker
-// advertises Produce from version 0 and closes the connection of a client that sends 0 to 2:
-// older librdkafka turns compression off if version 0 is missing (KAFKA-18659).
+// advertisedMin returns the oldest version that ApiVersions lists for an API. Like Kafka 4, the broker advertises
+// Produce from version 0 but closes the connection if a client sends version 0 to 2. The reason is that older
+// librdkafka turns compression off if version 0 is missing (KAFKA-18659).
 func (a *api) advertisedMin() int16 {
 	if a.key == kmsg.Produce.Int16() {
 		return 0
@@ -60,7 +64,7 @@ func (a *api) advertisedMin() int16 {
 	return a.min
 }
 
-// unsupportedApiVersions answers a version that is not served.
+// unsupportedApiVersions returns the response to an ApiVersions request with an unsupported version.
 func unsupportedApiVersions() kmsg.Response {
 	a := kmsg.NewPtrApiVersionsResponse()
 	a.ErrorCode, a.ApiKeys = int16(protocol.UnsupportedVersion), registered()

@@ -6,9 +6,11 @@ import (
 	"partita/engine/protocol"
 )
 
-// CreateTopics: 0 to 7. 1 may only validate and gives messages, 4 takes -1 for the
-// broker's defaults (KIP-464), 5 is flexible and tells what was made, 7 its topic id.
-// Kafka 4 serves no version below 2.
+// CreateTopics is served in versions 0 to 7. Kafka 4 itself no longer serves versions 0 and 1.
+//   - v1 adds validate-only mode and error messages.
+//   - v4 accepts -1 for the broker's defaults (KIP-464).
+//   - v5 uses the flexible encoding and returns the new topic's configuration.
+//   - v7 returns the topic id.
 func init() { on(19, 0, 7, createTopics) }
 
 func createTopics(c *call, q *kmsg.CreateTopicsRequest, a *kmsg.CreateTopicsResponse) {
@@ -18,7 +20,7 @@ func createTopics(c *call, q *kmsg.CreateTopicsRequest, a *kmsg.CreateTopicsResp
 		out := kmsg.NewCreateTopicsResponseTopic()
 		out.Topic, out.NumPartitions, out.ReplicationFactor = t.Topic, -1, -1
 		if named[t.Topic] == 0 {
-			continue // said already
+			continue // a duplicate name that is already in the response
 		}
 		wrong := wrongTopic(t, named[t.Topic])
 		if named[t.Topic] = 0; wrong.Code != protocol.None {
@@ -30,7 +32,8 @@ func createTopics(c *call, q *kmsg.CreateTopicsRequest, a *kmsg.CreateTopicsResp
 	}
 }
 
-// wrongTopic says what a request may not ask for, whatever there is in the cluster.
+// validateNewTopic does the checks that do not depend on the cluster's state, and returns a zero Reply if they
+// pass. times is how often the request lists the topic.
 func wrongTopic(t *kmsg.CreateTopicsRequestTopic, times int) protocol.Reply {
 	byHand := len(t.ReplicaAssignment) > 0
 	switch {
@@ -83,8 +86,8 @@ func (c *call) createTopic(t *kmsg.CreateTopicsRequestTopic, validateOnly bool, 
 	}
 }
 
-// createdConfigs lists the settings of a topic that was made, or would be: Java's admin client relies
-// on them (KIP-525).
+// createdConfigs adds the configuration of a created or validated topic to the response. Java's admin client
+// relies on it (KIP-525).
 func (c *call) createdConfigs(out *kmsg.CreateTopicsResponseTopic, validateOnly bool) {
 	if c.version < 5 {
 		return

@@ -7,8 +7,8 @@ import (
 	"partita/engine/protocol"
 )
 
-// DeleteTopics: 0 to 6. 4 is flexible, 5 gives messages, 6 takes topic ids instead of
-// names.
+// DeleteTopics is served in versions 0 to 6. v4 uses the flexible encoding, v5 adds error messages, and v6 accepts
+// topic ids instead of names.
 func init() { on(20, 0, 6, deleteTopics) }
 
 func deleteTopics(c *call, q *kmsg.DeleteTopicsRequest, a *kmsg.DeleteTopicsResponse) {
@@ -18,7 +18,7 @@ func deleteTopics(c *call, q *kmsg.DeleteTopicsRequest, a *kmsg.DeleteTopicsResp
 	which := func(t *kmsg.DeleteTopicsRequestTopic) partKey {
 		key := partKey{topic: text(t.Topic), uuid: t.TopicID}
 		if t.Topic == nil {
-			key.partition = -1 // not the topic without a name
+			key.partition = -1 // distinguishes a null name from an empty name
 		}
 		return key
 	}
@@ -29,7 +29,8 @@ func deleteTopics(c *call, q *kmsg.DeleteTopicsRequest, a *kmsg.DeleteTopicsResp
 	}
 }
 
-// deleteTopic deletes a topic. One that is in the request again is not deleted.
+// deleteTopic deletes a topic and returns its entry for the response. If again is true, the request lists the
+// topic more than once, and it is rejected.
 func (c *call) deleteTopic(t *kmsg.DeleteTopicsRequestTopic, again bool) kmsg.DeleteTopicsResponseTopic {
 	out := kmsg.DeleteTopicsResponseTopic{Topic: t.Topic, TopicID: t.TopicID}
 	wrong := ""

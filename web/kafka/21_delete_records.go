@@ -7,7 +7,7 @@ import (
 	"partita/web/host"
 )
 
-// DeleteRecords: 0 to 2. 2 is flexible.
+// DeleteRecords is served in versions 0 to 2. v2 uses the flexible encoding.
 func init() { on(21, 0, 2, deleteRecords) }
 
 func deleteRecords(c *call, q *kmsg.DeleteRecordsRequest, a *kmsg.DeleteRecordsResponse) {

@@ -6,8 +6,8 @@ import (
 	"partita/engine/protocol"
 )
 
-// InitProducerId: 0 to 5. 2 is flexible, 3 lets a producer recover with its id and epoch
-// (KIP-360), 4 says PRODUCER_FENCED, 5 knows transactions of KIP-890.
+// InitProducerId is served in versions 0 to 5. v2 uses the flexible encoding. v3 lets a producer recover with its
+// current id and epoch (KIP-360). v4 can return PRODUCER_FENCED, and v5 supports the transactions of KIP-890.
 func init() { on(22, 0, 5, initProducerID) }
 
 func initProducerID(c *call, q *kmsg.InitProducerIDRequest, a *kmsg.InitProducerIDResponse) {

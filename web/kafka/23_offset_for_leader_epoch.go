@@ -7,8 +7,8 @@ import (
 	"partita/web/host"
 )
 
-// OffsetForLeaderEpoch: 0 to 4. 1 answers with the epoch too, 2 adds the client's current
-// epoch (KIP-320), 3 the replica id, 4 is flexible.
+// OffsetForLeaderEpoch is served in versions 0 to 4. v1 also returns the epoch, and v2 adds the client's current
+// leader epoch (KIP-320). v3 adds the replica id, and v4 uses the flexible encoding.
 func init() { on(23, 0, 4, offsetForLeaderEpoch) }
 
 func offsetForLeaderEpoch(c *call, q *kmsg.OffsetForLeaderEpochRequest, a *kmsg.OffsetForLeaderEpochResponse) {

@@ -6,8 +6,8 @@ import (
 	"partita/engine/protocol"
 )
 
-// AddPartitionsToTxn: 0 to 5. 3 is flexible, 4 and 5 carry several transactions and are for
-// brokers, which are inside the engine: clients are served all the same.
+// AddPartitionsToTxn is served in versions 0 to 5. v3 uses the flexible encoding. v4 and v5 carry several
+// transactions. Kafka uses these two versions only between brokers, but Partita also accepts them from clients.
 func init() { on(24, 0, 5, addPartitionsToTxn) }
 
 func addPartitionsToTxn(c *call, q *kmsg.AddPartitionsToTxnRequest, a *kmsg.AddPartitionsToTxnResponse) {
@@ -52,7 +52,8 @@ func (c *call) enlistOne(q *kmsg.AddPartitionsToTxnRequestTransaction) kmsg.AddP
 	return a
 }
 
-// enlist gives the code of each partition.
+// enlist adds partitions to a transaction. It returns a function that returns the error code of the n-th
+// partition.
 func (c *call) enlist(cmd *protocol.AddPartitionsToTxn) func(n int) int16 {
 	r := c.apply(cmd)
 	var codes []protocol.Code
@@ -62,5 +63,5 @@ func (c *call) enlist(cmd *protocol.AddPartitionsToTxn) func(n int) int16 {
 	return func(n int) int16 { return c.txnCode(protocol.Code(codeAt(codes, n, r.Code)), 24) }
 }
 
-// txnCode is the code as a client of this version knows it.
+// txnCode converts an error code to the code that this version of the API with the given key can return.
 func (c *call) txnCode(code protocol.Code, key int16) int16 { return int16(code.For(key, c.version)) }

@@ -6,7 +6,8 @@ import (
 	"partita/engine/protocol"
 )
 
-// AddOffsetsToTxn: 0 to 4. 2 says PRODUCER_FENCED, 3 is flexible, 4 knows KIP-890.
+// AddOffsetsToTxn is served in versions 0 to 4. v2 can return PRODUCER_FENCED, v3 uses the flexible encoding, and
+// v4 supports KIP-890.
 func init() { on(25, 0, 4, addOffsetsToTxn) }
 
 func addOffsetsToTxn(c *call, q *kmsg.AddOffsetsToTxnRequest, a *kmsg.AddOffsetsToTxnResponse) {

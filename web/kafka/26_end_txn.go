@@ -6,8 +6,8 @@ import (
 	"partita/engine/protocol"
 )
 
-// EndTxn: 0 to 5. 2 says PRODUCER_FENCED, 3 is flexible, 5 raises the epoch with each
-// transaction and answers with it (KIP-890).
+// EndTxn is served in versions 0 to 5. v2 can return PRODUCER_FENCED, and v3 uses the flexible encoding. v5 bumps
+// the producer epoch after each transaction and returns the new epoch (KIP-890).
 func init() { on(26, 0, 5, endTxn) }
 
 func endTxn(c *call, q *kmsg.EndTxnRequest, a *kmsg.EndTxnResponse) {

@@ -6,9 +6,11 @@ import (
 	"partita/engine/protocol"
 )
 
-// TxnOffsetCommit: 0 to 6. 2 adds the leader epoch, 3 is flexible and names the member
-// (KIP-447), 4 and 5 know KIP-890: 5 enlists the group by itself, 6 has topic ids
-// instead of names.
+// TxnOffsetCommit is served in versions 0 to 6.
+//   - v2 adds the leader epoch.
+//   - v3 uses the flexible encoding and adds the member id (KIP-447).
+//   - v4 and v5 support KIP-890. v5 adds the group to the transaction implicitly.
+//   - v6 uses topic ids instead of names.
 func init() { on(28, 0, 6, txnOffsetCommit) }
 
 func txnOffsetCommit(c *call, q *kmsg.TxnOffsetCommitRequest, a *kmsg.TxnOffsetCommitResponse) {

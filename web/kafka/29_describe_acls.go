@@ -6,15 +6,15 @@ import (
 	"partita/engine/protocol"
 )
 
-// DescribeAcls: 0 to 3. 1 adds the pattern type (KIP-290), 2 is flexible, 3 adds the
-// resource User.
+// DescribeAcls is served in versions 0 to 3. v1 adds the pattern type (KIP-290), v2 uses the flexible encoding,
+// and v3 adds the resource type User.
 func init() { on(29, 0, 3, describeACLs) }
 
 func describeACLs(c *call, q *kmsg.DescribeACLsRequest, a *kmsg.DescribeACLsResponse) {
 	filter, ok := c.rule(numbersOfACL{q.ResourceType, q.ResourcePatternType, q.Operation, q.PermissionType},
 		text(q.ResourceName), text(q.Principal), text(q.Host), true)
 	if !ok {
-		return // what nobody knows matches nothing
+		return // a filter with an unknown enum value matches no ACL
 	}
 	r := c.apply(&protocol.DescribeACLs{Filter: filter})
 	a.ErrorCode, a.ErrorMessage = int16(r.Code), orNull(r.Reason)

@@ -8,12 +8,12 @@ import (
 	"partita/engine/protocol"
 )
 
-// CreateAcls: 0 to 3. 1 adds the pattern type (KIP-290), 2 is flexible, 3 adds the resource
-// User.
+// CreateAcls is served in versions 0 to 3. v1 adds the pattern type (KIP-290), v2 uses the flexible encoding, and
+// v3 adds the resource type User.
 func init() { on(30, 0, 3, createACLs) }
 
 func createACLs(c *call, q *kmsg.CreateACLsRequest, a *kmsg.CreateACLsResponse) {
-	said := map[string]bool{} // a reason that comes a thousand times is said once
+	said := map[string]bool{} // each distinct error message is sent only once in a response
 	for i := range q.Creations {
 		n := &q.Creations[i]
 		code := protocol.InvalidRequest
@@ -35,7 +35,7 @@ func createACLs(c *call, q *kmsg.CreateACLsRequest, a *kmsg.CreateACLsResponse) 
 	}
 }
 
-// whyNoRule is what Kafka says of a rule that cannot be; empty for one that it does not speak of.
+// invalidACLMessage returns Kafka's error message for an invalid ACL, or "" if no specific message applies.
 func whyNoRule(n *kmsg.CreateACLsRequestCreation) string {
 	switch {
 	case n.ResourceType == kmsg.ACLResourceTypeCluster && n.ResourceName != "kafka-cluster":

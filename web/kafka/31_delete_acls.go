@@ -6,8 +6,8 @@ import (
 	"partita/engine/protocol"
 )
 
-// DeleteAcls: 0 to 3. 1 adds the pattern type (KIP-290), 2 is flexible, 3 adds the resource
-// User.
+// DeleteAcls is served in versions 0 to 3. v1 adds the pattern type (KIP-290), v2 uses the flexible encoding, and
+// v3 adds the resource type User.
 func init() { on(31, 0, 3, deleteACLs) }
 
 func deleteACLs(c *call, q *kmsg.DeleteACLsRequest, a *kmsg.DeleteACLsResponse) {

@@ -11,13 +11,13 @@ import (
 	"partita/engine/protocol"
 )
 
-// DescribeConfigs: 0 to 4. 0 says only whether a value is the default, 1 its source, 3 its
-// type, 4 is flexible. Synonyms (KIP-226) are where a value could also
-// come from. There is no documentation.
+// DescribeConfigs is served in versions 0 to 4. v0 reports only whether a value is the default. v1 adds the
+// value's source and its synonyms, which are the other settings that could supply the value (KIP-226). v3 adds the
+// value's type, and v4 uses the flexible encoding. The documentation field is always empty.
 func init() { on(32, 0, 4, describeConfigs) }
 
 func describeConfigs(c *call, q *kmsg.DescribeConfigsRequest, a *kmsg.DescribeConfigsResponse) {
-	var brokers []protocol.DescribedConfig // of the broker that is asked, for synonyms
+	var brokers []protocol.DescribedConfig // this broker's settings, loaded once for synonyms
 	resources := once(q.Resources, func(r *kmsg.DescribeConfigsRequestResource) resource { return resource{r.ResourceType, r.ResourceName} })
 	for i := range resources {
 		res := &resources[i]
@@ -29,7 +29,8 @@ func describeConfigs(c *call, q *kmsg.DescribeConfigsRequest, a *kmsg.DescribeCo
 		above := brokers
 		switch {
 		case !q.IncludeSynonyms,
-			res.ResourceType == kmsg.ConfigResourceTypeBroker && res.ResourceName == "": // of all brokers only what is set for all
+			// The cluster-wide broker defaults inherit from no other resource.
+			res.ResourceType == kmsg.ConfigResourceTypeBroker && res.ResourceName == "":
 			above = nil
 		case res.ResourceType == kmsg.ConfigResourceTypeBroker:
 			above = entries
@@ -62,7 +63,7 @@ func describedConfig(s *protocol.DescribedConfig) kmsg.DescribeConfigsResponseRe
 	return out
 }
 
-// whyNoSettings is what Kafka says of a resource whose settings it does not tell.
+// describeConfigsMessage returns Kafka's error message for a resource that cannot be described, or "".
 func (c *call) whyNoSettings(res *kmsg.DescribeConfigsRequestResource, code protocol.Code) string {
 	switch {
 	case code == protocol.InvalidTopic:

@@ -6,8 +6,8 @@ import (
 	"partita/engine/protocol"
 )
 
-// AlterConfigs: 0 to 2. It replaces all settings of a resource: what is not in the request
-// goes back to its default. 2 is flexible.
+// AlterConfigs is served in versions 0 to 2. It replaces all settings of a resource, so a setting that is missing
+// from the request returns to its default. v2 uses the flexible encoding.
 func init() { on(33, 0, 2, alterConfigs) }
 
 func alterConfigs(c *call, q *kmsg.AlterConfigsRequest, a *kmsg.AlterConfigsResponse) {

@@ -7,8 +7,9 @@ import (
 	"partita/engine/protocol"
 )
 
-// AlterReplicaLogDirs: 0 to 2. 1 throttles differently, 2 is flexible. A broker has one directory: to
-// there every replica that it holds has moved already, and there is no other.
+// AlterReplicaLogDirs is served in versions 0 to 2. v1 changes the throttling, and v2 uses the flexible encoding.
+// Each broker has only one log directory. A move to that directory succeeds without a change, and any other
+// directory is not found.
 func init() { on(34, 0, 2, alterReplicaLogDirs) }
 
 // codeLogDirNotFound is Kafka's LOG_DIR_NOT_FOUND.
@@ -16,7 +17,7 @@ const codeLogDirNotFound = 57
 
 func alterReplicaLogDirs(c *call, q *kmsg.AlterReplicaLogDirsRequest, a *kmsg.AlterReplicaLogDirsResponse) {
 	allowed, held := c.mayDo(alterOperation), c.heldReplicas()
-	at := map[string]int{} // where a topic's answer is
+	at := map[string]int{} // index of each topic in a.Topics
 	said := map[partKey]bool{}
 	for i := range q.Dirs {
 		for _, t := range q.Dirs[i].Topics {
@@ -46,7 +47,7 @@ func alterReplicaLogDirs(c *call, q *kmsg.AlterReplicaLogDirsRequest, a *kmsg.Al
 	}
 }
 
-// heldReplicas are the partitions of which the broker has a replica.
+// localReplicas returns the set of partitions that have a replica on this broker.
 func (c *call) heldReplicas() map[partKey]bool {
 	held := map[partKey]bool{}
 	if body, ok := c.apply(&protocol.DescribeLogDirs{}).Body.(*protocol.DescribeLogDirsReply); ok {
@@ -59,7 +60,8 @@ func (c *call) heldReplicas() map[partKey]bool {
 	return held
 }
 
-// notHeld says whether others have a partition that the broker does not have.
+// missingReplicaCode returns the error code for a partition that has no replica on this broker. The code depends
+// on whether the partition exists.
 func (c *call) notHeld(key partKey) protocol.Code {
 	for _, t := range c.metadataOf(&protocol.Metadata{Names: []string{key.topic}}).Topics {
 		if key.partition >= 0 && int(key.partition) < len(t.Partitions) {

@@ -7,9 +7,12 @@ import (
 	"partita/engine/protocol"
 )
 
-// DescribeLogDirs: 0 to 5. 2 is flexible, 3 has a code for the whole, 4 says how large the disk
-// is, which nobody knows here, 5 whether it takes no new partitions. Each broker has one
-// directory, and answers for what it holds.
+// DescribeLogDirs is served in versions 0 to 5. Each broker has one log directory and reports only its own
+// replicas.
+//   - v2 uses the flexible encoding.
+//   - v3 adds a top-level error code.
+//   - v4 adds the disk size, which is reported as unknown.
+//   - v5 reports whether the directory accepts new partitions.
 func init() { on(35, 0, 5, describeLogDirs) }
 
 // logDir is Kafka's default of log.dirs.

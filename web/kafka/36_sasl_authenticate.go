@@ -9,8 +9,8 @@ import (
 	"partita/web/host"
 )
 
-// SaslAuthenticate: 0 to 2. 1 says how long the session lives, which is for good, 2 is
-// flexible. The user's name, up to a slash, is the room that the client comes to.
+// SaslAuthenticate is served in versions 0 to 2. v1 adds the session lifetime, which is unlimited here, and v2
+// uses the flexible encoding. The part of the user name before the first slash selects the client's room.
 func init() { on(36, 0, 2, saslAuthenticate) }
 
 func saslAuthenticate(c *call, q *kmsg.SASLAuthenticateRequest, a *kmsg.SASLAuthenticateResponse) {
@@ -36,7 +36,8 @@ func saslAuthenticate(c *call, q *kmsg.SASLAuthenticateRequest, a *kmsg.SASLAuth
 	}
 }
 
-// prove lets the client in as a user if it has the password. host.Guesses says who waits.
+// authenticate verifies the client's password and connects the client to the user's room. It may first wait
+// because of earlier wrong passwords; see host.Guesses.
 func (c *call) prove(p *proof) error {
 	address, guesses := strings.TrimPrefix(c.from, "/"), c.server.guesses
 	right, wait := guesses.Look(address, p.user, p.long, p.right)
@@ -56,7 +57,8 @@ func (c *call) prove(p *proof) error {
 	if err := c.admit(room); errors.Is(err, host.ErrCode) || errors.Is(err, host.ErrTooMany) {
 		return err
 	} else if err != nil {
-		c.gone = true // another try may go well, which no client makes after a wrong password
+		// Close the connection, because a retry can succeed. Clients do not retry after an authentication error.
+		c.gone = true
 		return err
 	}
 	c.login.Stop()
@@ -66,13 +68,14 @@ func (c *call) prove(p *proof) error {
 	return nil
 }
 
-// bareToken takes the frame for a token that came bare after SaslHandshake version 0.
+// parseBareToken treats the frame as a SASL token without a Kafka header, as sent after SaslHandshake v0. It wraps
+// the token in a SaslAuthenticate request.
 func (q *request) bareToken() {
 	q.key, q.version, q.api, q.bare = 36, 0, apis[36], true
 	q.body = &kmsg.SASLAuthenticateRequest{SASLAuthBytes: q.frame}
 }
 
-// respondBare answers one.
+// respondBare writes a SASL token with a length prefix and no Kafka header.
 func (o *output) respondBare(token []byte) {
 	o.int32(int32(len(token)))
 	o.bytes = append(o.bytes, token...)

@@ -6,7 +6,7 @@ import (
 	"partita/engine/protocol"
 )
 
-// CreatePartitions: 0 to 3. 2 is flexible.
+// CreatePartitions is served in versions 0 to 3. v2 uses the flexible encoding.
 func init() { on(37, 0, 3, createPartitions) }
 
 func createPartitions(c *call, q *kmsg.CreatePartitionsRequest, a *kmsg.CreatePartitionsResponse) {

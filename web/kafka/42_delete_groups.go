@@ -6,8 +6,8 @@ import (
 	"partita/engine/protocol"
 )
 
-// DeleteGroups: 0 to 3. 1 adds nothing, 2 is flexible, 3 has words for what went wrong, which Kafka
-// has for streams groups only.
+// DeleteGroups is served in versions 0 to 3. v1 adds no fields, and v2 uses the flexible encoding. v3 adds an
+// error message, which Kafka sets only for streams groups.
 func init() { on(42, 0, 3, deleteGroups) }
 
 func deleteGroups(c *call, q *kmsg.DeleteGroupsRequest, a *kmsg.DeleteGroupsResponse) {

@@ -6,8 +6,8 @@ import (
 	"partita/engine/protocol"
 )
 
-// ElectLeaders: 0 to 2. 1 may elect uncleanly, 2 is flexible. Null topics are all
-// partitions.
+// ElectLeaders is served in versions 0 to 2. v1 adds unclean elections, and v2 uses the flexible encoding. A null
+// topic list means all partitions.
 func init() { on(43, 0, 2, electLeaders) }
 
 func electLeaders(c *call, q *kmsg.ElectLeadersRequest, a *kmsg.ElectLeadersResponse) {
@@ -16,7 +16,7 @@ func electLeaders(c *call, q *kmsg.ElectLeadersRequest, a *kmsg.ElectLeadersResp
 		cmd.Partitions = appendPartitions(cmd.Partitions, q.Topics[i].Topic, q.Topics[i].Partitions)
 	}
 	if q.Topics != nil && len(cmd.Partitions) == 0 {
-		return // none is not all
+		return // no partitions requested; the engine would read an empty list as all
 	}
 	r := c.apply(cmd)
 	body, ok := r.Body.(*protocol.ElectLeadersReply)
@@ -27,7 +27,7 @@ func electLeaders(c *call, q *kmsg.ElectLeadersRequest, a *kmsg.ElectLeadersResp
 	for i := range body.Partitions {
 		p := &body.Partitions[i]
 		if q.Topics == nil && p.Code == protocol.ElectionNotNeeded {
-			continue // of all, only those are told that had an election
+			continue // a request for all partitions omits those that need no election
 		}
 		if n := len(a.Topics); n == 0 || a.Topics[n-1].Topic != p.Topic {
 			a.Topics = append(a.Topics, kmsg.ElectLeadersResponseTopic{Topic: p.Topic})

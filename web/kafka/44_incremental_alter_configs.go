@@ -9,8 +9,8 @@ import (
 	"partita/engine/setting"
 )
 
-// IncrementalAlterConfigs: 0 and 1. It sets, unsets, and appends to and subtracts from
-// lists (KIP-339). 1 is flexible.
+// IncrementalAlterConfigs is served in versions 0 and 1 (KIP-339). It sets or deletes single settings, and adds
+// values to or removes values from list settings. v1 uses the flexible encoding.
 func init() { on(44, 0, 1, incrementalAlterConfigs) }
 
 func incrementalAlterConfigs(c *call, q *kmsg.IncrementalAlterConfigsRequest, a *kmsg.IncrementalAlterConfigsResponse) {
@@ -33,7 +33,8 @@ func incrementalAlterConfigs(c *call, q *kmsg.IncrementalAlterConfigsRequest, a 
 	}
 }
 
-// changes is what a request does to one resource.
+// configChanges converts the operations for one resource to config entries. If an operation is invalid, it returns
+// an error code and a message.
 func (c *call) changes(res *kmsg.IncrementalAlterConfigsRequestResource) (entries []protocol.ConfigEntry, code protocol.Code, why string) {
 	var now []protocol.DescribedConfig
 	named := times(res.Configs, func(s *kmsg.IncrementalAlterConfigsRequestResourceConfig) string { return s.Name })

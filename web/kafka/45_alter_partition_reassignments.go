@@ -10,14 +10,14 @@ import (
 	"partita/engine/protocol"
 )
 
-// AlterPartitionReassignments: 0 and 1 (KIP-455). Null replicas cancel a reassignment. 1 may
-// insist that the replication factor stays (KIP-860).
+// AlterPartitionReassignments is served in versions 0 and 1 (KIP-455). A null replica list cancels a reassignment.
+// v1 can forbid a change of the replication factor (KIP-860).
 func init() { on(45, 0, 1, alterReassignments) }
 
 func alterReassignments(c *call, q *kmsg.AlterPartitionAssignmentsRequest, a *kmsg.AlterPartitionAssignmentsResponse) {
 	cmd := &protocol.AlterReassignments{}
 	a.AllowReplicationFactorChange = q.AllowReplicationFactorChange
-	var refused []string // of all that the request names
+	var refused []string // an error message for each requested partition; "" if accepted
 	c.look(func(e *engine.Engine) {
 		for i := range q.Topics {
 			t, _ := e.Topic(q.Topics[i].Topic)

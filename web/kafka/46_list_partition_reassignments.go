@@ -6,7 +6,7 @@ import (
 	"partita/engine/protocol"
 )
 
-// ListPartitionReassignments: 0 (KIP-455). Null topics are all partitions.
+// ListPartitionReassignments is served in version 0 (KIP-455). A null topic list means all partitions.
 func init() { on(46, 0, 0, listReassignments) }
 
 func listReassignments(c *call, q *kmsg.ListPartitionReassignmentsRequest, a *kmsg.ListPartitionReassignmentsResponse) {
@@ -15,7 +15,7 @@ func listReassignments(c *call, q *kmsg.ListPartitionReassignmentsRequest, a *km
 		cmd.Partitions = appendPartitions(cmd.Partitions, q.Topics[i].Topic, q.Topics[i].Partitions)
 	}
 	if q.Topics != nil && len(cmd.Partitions) == 0 {
-		return // none is not all
+		return // no partitions requested; the engine would read an empty list as all
 	}
 	r := c.apply(cmd)
 	a.ErrorCode, a.ErrorMessage = int16(r.Code), orNull(r.Reason)

@@ -6,7 +6,7 @@ import (
 	"partita/engine/protocol"
 )
 
-// OffsetDelete: 0 (KIP-496).
+// OffsetDelete is served in version 0 (KIP-496).
 func init() { on(47, 0, 0, offsetDelete) }
 
 func offsetDelete(c *call, q *kmsg.OffsetDeleteRequest, a *kmsg.OffsetDeleteResponse) {

@@ -9,11 +9,11 @@ import (
 	"partita/engine/protocol"
 )
 
-// DescribeClientQuotas: 0 and 1 (KIP-546). 1 is flexible. Quotas are of users and client
-// ids; of addresses there are none.
+// DescribeClientQuotas is served in versions 0 and 1 (KIP-546). v1 uses the flexible encoding. Partita has quotas
+// for users and client ids, but not for IP addresses.
 func init() { on(48, 0, 1, describeClientQuotas) }
 
-// defaultQuota is the engine's name for all users or all clients.
+// defaultQuota is the entity name that the engine uses for the default quota of all users or all clients.
 const defaultQuota = "<default>"
 
 func describeClientQuotas(c *call, q *kmsg.DescribeClientQuotasRequest, a *kmsg.DescribeClientQuotasResponse) {
@@ -42,7 +42,8 @@ func describeClientQuotas(c *call, q *kmsg.DescribeClientQuotasRequest, a *kmsg.
 	}
 }
 
-// checkQuotaQuestion refuses a question that has no answer, as Kafka's ClientQuotasImage.
+// validateQuotaFilter returns an error code and message for an invalid quota filter, like Kafka's
+// ClientQuotasImage.
 func checkQuotaQuestion(components []kmsg.DescribeClientQuotasRequestComponent) (code protocol.Code, why string) {
 	asked := map[string]bool{}
 	for i := range components {
@@ -84,8 +85,8 @@ func quotaEntity(q *protocol.Quota) (entity []kmsg.DescribeClientQuotasResponseE
 	return entity
 }
 
-// quotaMatches tells whether a quota is what the request asks about: each component must
-// fit, and a strict request wants no other.
+// quotaMatches reports whether a quota matches every component of the request's filter. With a strict filter, the
+// quota must also have no other components.
 func quotaMatches(quota *protocol.Quota, q *kmsg.DescribeClientQuotasRequest) bool {
 	asked := map[string]bool{}
 	for i := range q.Components {

@@ -8,8 +8,8 @@ import (
 	"partita/engine/protocol"
 )
 
-// AlterClientQuotas: 0 and 1 (KIP-546). 1 is flexible. A quota is a whole number
-// here; another is refused.
+// AlterClientQuotas is served in versions 0 and 1 (KIP-546). v1 uses the flexible encoding. Partita accepts only
+// whole numbers as quota values.
 func init() { on(49, 0, 1, alterClientQuotas) }
 
 func alterClientQuotas(c *call, q *kmsg.AlterClientQuotasRequest, a *kmsg.AlterClientQuotasResponse) {

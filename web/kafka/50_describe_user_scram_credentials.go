@@ -9,7 +9,7 @@ import (
 	"partita/engine/protocol"
 )
 
-// DescribeUserScramCredentials: 0 (KIP-554). No users are all users.
+// DescribeUserScramCredentials is served in version 0 (KIP-554). An empty user list means all users.
 func init() { on(50, 0, 0, describeUserSCRAM) }
 
 func describeUserSCRAM(c *call, q *kmsg.DescribeUserSCRAMCredentialsRequest, a *kmsg.DescribeUserSCRAMCredentialsResponse) {

@@ -10,14 +10,15 @@ import (
 	"partita/web/host"
 )
 
-// AlterUserScramCredentials: 0 (KIP-554). Where clients do not authenticate, credentials are
-// kept all the same. There is one result for each user; who comes twice is left as
-// before. Credentials are the server's, and rooms are not each other's: of a user in another
-// room nobody hears.
+// AlterUserScramCredentials is served in version 0 (KIP-554). The response has one result for each user. A user
+// that appears twice in the request is not changed.
+//
+// Credentials are stored for the whole server, even if authentication is off. A client can see and change only the
+// users of its own room.
 func init() { on(51, 0, 0, alterUserSCRAM) }
 
-// ours tells whether a user belongs to the client's room. Where nobody authenticates,
-// credentials open nothing.
+// isUserOfRoom reports whether a user belongs to the client's room. It is always true if authentication is off,
+// because credentials then grant no access.
 func (c *call) ours(user string) bool {
 	room, _, _ := strings.Cut(user, "/")
 	code, err := host.ParseCode(room)
@@ -26,7 +27,7 @@ func (c *call) ours(user string) bool {
 
 func alterUserSCRAM(c *call, q *kmsg.AlterUserSCRAMCredentialsRequest, a *kmsg.AlterUserSCRAMCredentialsResponse) {
 	u := c.server.accounts
-	at := map[string]int{} // where a user's result is
+	at := map[string]int{} // index of each user in a.Results
 	answer := func(user string, code int16, why string) {
 		out := kmsg.AlterUserSCRAMCredentialsResponseResult{User: user, ErrorCode: code}
 		if code != 0 {

@@ -7,13 +7,15 @@ import (
 	"partita/engine/protocol"
 )
 
-// DescribeQuorum: 0 to 2. 1 has times, which nobody keeps here, 2 has words for errors and the
-// controllers' addresses: the brokers are the controllers, and nobody can speak to them as such.
-// Offsets count what the controller has decided of partitions with several replicas, and of brokers: a
-// single broker's are 0. A client takes -1 for a quorum that does not work.
+// DescribeQuorum is served in versions 0 to 2. v1 adds timestamps, which Partita does not track. v2 adds error
+// messages and the controllers' addresses. The addresses are left out, because the brokers act as controllers and
+// have no controller listener.
+//
+// The offsets count the controller's changes to brokers and to replicated partitions. A single-broker cluster
+// reports 0, because clients treat -1 as a broken quorum.
 func init() { on(55, 0, 2, describeQuorum) }
 
-// metadataTopic is the topic of the controllers' log.
+// metadataTopic is the name of the topic that holds the KRaft metadata log.
 const metadataTopic = "__cluster_metadata"
 
 func describeQuorum(c *call, q *kmsg.DescribeQuorumRequest, a *kmsg.DescribeQuorumResponse) {
@@ -24,7 +26,7 @@ func describeQuorum(c *call, q *kmsg.DescribeQuorumRequest, a *kmsg.DescribeQuor
 	var quorum engine.Quorum
 	c.look(func(e *engine.Engine) { quorum = e.Quorum() })
 	if quorum.Leader < 0 {
-		a.ErrorCode = int16(protocol.RequestTimedOut) // nobody answers
+		a.ErrorCode = int16(protocol.RequestTimedOut) // without an active controller, the request times out
 		return
 	}
 	if len(q.Topics) != 1 || q.Topics[0].Topic != metadataTopic || len(q.Topics[0].Partitions) != 1 || q.Topics[0].Partitions[0].Partition != 0 {

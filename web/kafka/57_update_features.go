@@ -8,11 +8,11 @@ import (
 	"partita/engine/protocol"
 )
 
-// UpdateFeatures: 0 to 2. 1 may ask without changing anything and tells what kind of change it
-// is; 2 has no results for each feature. One that is refused is the answer for all, in every version.
-// What Kafka refuses is refused in its words
-// (FeatureControlManager); what it would change cannot be changed here, for there is nothing that
-// does it in the old way.
+// UpdateFeatures is served in versions 0 to 2. v1 adds validate-only mode and the upgrade type. v2 has no results
+// for single features. In every version, one rejected feature fails the whole request.
+//
+// Updates that Kafka rejects get Kafka's error message (FeatureControlManager). All other level changes are
+// rejected too, because Partita does not implement the behavior of other feature levels.
 func init() { on(57, 0, 2, updateFeatures) }
 
 func updateFeatures(c *call, q *kmsg.UpdateFeaturesRequest, a *kmsg.UpdateFeaturesResponse) {
@@ -35,8 +35,8 @@ func updateFeatures(c *call, q *kmsg.UpdateFeaturesRequest, a *kmsg.UpdateFeatur
 	}
 }
 
-// whyNoUpdate says why a feature does not get the level that somebody wants; empty: it has it, or
-// nothing is to change yet.
+// featureUpdateError returns the message for a rejected feature update. It returns "" if the feature already has
+// the level, or if a valid change is only being validated.
 func whyNoUpdate(u *kmsg.UpdateFeaturesRequestFeatureUpdate, upgrade, validate bool) string {
 	invalid := fmt.Sprintf("Invalid update version %d for feature %s. ", u.MaxVersionLevel, u.Feature)
 	for _, f := range protocol.Features {

@@ -8,8 +8,8 @@ import (
 	"partita/engine/protocol"
 )
 
-// DescribeCluster: 0 to 2. 1 may ask for controllers, which are no endpoints of their own
-// here; 2 may ask for fenced brokers.
+// DescribeCluster is served in versions 0 to 2. v1 can ask for controller endpoints, which Partita does not have.
+// v2 can ask for fenced brokers.
 func init() { on(60, 0, 2, describeCluster) }
 
 func describeCluster(c *call, q *kmsg.DescribeClusterRequest, a *kmsg.DescribeClusterResponse) {

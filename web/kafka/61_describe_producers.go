@@ -9,7 +9,7 @@ import (
 	"partita/web/host"
 )
 
-// DescribeProducers: 0 (KIP-664).
+// DescribeProducers is served in version 0 (KIP-664).
 func init() { on(61, 0, 0, describeProducers) }
 
 func describeProducers(c *call, q *kmsg.DescribeProducersRequest, a *kmsg.DescribeProducersResponse) {

@@ -6,7 +6,7 @@ import (
 	"partita/engine/protocol"
 )
 
-// DescribeTransactions: 0 (KIP-664).
+// DescribeTransactions is served in version 0 (KIP-664).
 func init() { on(65, 0, 0, describeTransactions) }
 
 func describeTransactions(c *call, q *kmsg.DescribeTransactionsRequest, a *kmsg.DescribeTransactionsResponse) {

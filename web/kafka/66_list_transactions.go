@@ -9,14 +9,14 @@ import (
 	"partita/engine/protocol"
 )
 
-// matchMost bounds the work of one filter by names, in steps of package pattern.
+// matchMost limits the regular expression matching for one request. It counts steps, as estimated by Pattern.Work.
 const matchMost = 200e6
 
-// ListTransactions: 0 to 2 (KIP-664). 1 filters by duration (KIP-994), 2 by a regular
-// expression of the transactional id (KIP-1152), which RE2 reads there and package pattern here.
+// ListTransactions is served in versions 0 to 2 (KIP-664). v1 can filter by duration (KIP-994). v2 can filter
+// transactional ids by a regular expression (KIP-1152). Kafka uses RE2 for this, and Partita uses package pattern.
 func init() { on(66, 0, 2, listTransactions) }
 
-// txnStates are the states that a filter may name.
+// txnStates lists the transaction states that are valid in a filter.
 var txnStates = []string{"Empty", "Ongoing", "PrepareCommit", "PrepareAbort", "CompleteCommit", "CompleteAbort", "PrepareEpochFence", "Dead"}
 
 func listTransactions(c *call, q *kmsg.ListTransactionsRequest, a *kmsg.ListTransactionsResponse) {
@@ -39,7 +39,7 @@ func listTransactions(c *call, q *kmsg.ListTransactionsRequest, a *kmsg.ListTran
 		}
 	}
 	if len(q.StateFilters) > 0 && len(cmd.States) == 0 {
-		return // nothing is in a state that is not there
+		return // the filter has only unknown states, so no transaction matches
 	}
 	r := c.apply(cmd)
 	a.ErrorCode = int16(r.Code)

@@ -13,8 +13,8 @@ import (
 	"partita/engine/protocol"
 )
 
-// ConsumerGroupHeartbeat: 0 and 1 (KIP-848). 1 lets the client make its member id and adds
-// a subscription by regular expression.
+// ConsumerGroupHeartbeat is served in versions 0 and 1 (KIP-848). In v1 the client generates its member id and can
+// subscribe with a regular expression.
 func init() { on(68, 0, 1, consumerGroupHeartbeat) }
 
 func consumerGroupHeartbeat(c *call, q *kmsg.ConsumerGroupHeartbeatRequest, a *kmsg.ConsumerGroupHeartbeatResponse) {
@@ -49,7 +49,8 @@ func consumerGroupHeartbeat(c *call, q *kmsg.ConsumerGroupHeartbeatRequest, a *k
 	}
 }
 
-// whyNoMember is what Kafka says to a member that it refuses; empty where a code says enough.
+// heartbeatErrorMessage returns Kafka's message for the error code of a rejected heartbeat, or "" if the code has
+// no message.
 func (c *call) whyNoMember(q *kmsg.ConsumerGroupHeartbeatRequest, code protocol.Code) (why string) {
 	switch code {
 	case protocol.InvalidRequest:
@@ -57,7 +58,7 @@ func (c *call) whyNoMember(q *kmsg.ConsumerGroupHeartbeatRequest, code protocol.
 	case protocol.UnsupportedAssignor:
 		return "ServerAssignor " + text(q.ServerAssignor) + " is not supported. Supported assignors: " + strings.Join(assign.ServerNames[:], ", ") + "."
 	case protocol.InvalidRegularExpression:
-		var wrong *syntax.Error // Go's words are those of RE2, and of RE2/J
+		var wrong *syntax.Error // Go's error texts are the same as those of RE2 and RE2/J
 		if _, err := syntax.Parse(text(q.SubscribedTopicRegex), syntax.Perl); errors.As(err, &wrong) {
 			return "SubscribedTopicRegex `" + text(q.SubscribedTopicRegex) + "` is not a valid regular expression: " + string(wrong.Code) + "."
 		}
@@ -76,7 +77,7 @@ func (c *call) whyNoMember(q *kmsg.ConsumerGroupHeartbeatRequest, code protocol.
 	return why
 }
 
-// whyNoHeartbeat is what Kafka says of a heartbeat that makes no sense in itself.
+// invalidHeartbeatMessage returns Kafka's message for a ConsumerGroupHeartbeat request with invalid fields.
 func whyNoHeartbeat(q *kmsg.ConsumerGroupHeartbeatRequest) string {
 	switch {
 	case q.MemberID == "":
@@ -101,7 +102,8 @@ func whyNoHeartbeat(q *kmsg.ConsumerGroupHeartbeatRequest) string {
 	return ""
 }
 
-// whyNoEpoch is what Kafka says to a member that it does not know, or not in its epoch.
+// memberErrorMessage returns Kafka's message for an unknown group, an unknown member or a fenced member epoch.
+// kind is "consumer" or "share".
 func (c *call) whyNoEpoch(kind, group, member string, epoch int32, code protocol.Code) (why string) {
 	switch code {
 	case protocol.GroupIDNotFound:

@@ -7,7 +7,8 @@ import (
 	"partita/engine/protocol"
 )
 
-// ConsumerGroupDescribe: 0 and 1 (KIP-848). 1 says which protocol a member speaks.
+// ConsumerGroupDescribe is served in versions 0 and 1 (KIP-848). v1 reports whether a member uses the classic or
+// the consumer protocol.
 func init() { on(69, 0, 1, consumerGroupDescribe) }
 
 func consumerGroupDescribe(c *call, q *kmsg.ConsumerGroupDescribeRequest, a *kmsg.ConsumerGroupDescribeResponse) {

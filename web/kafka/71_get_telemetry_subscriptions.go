@@ -6,8 +6,8 @@ import (
 	"partita/engine/protocol"
 )
 
-// GetTelemetrySubscriptions: 0 (KIP-714). Nobody here wants clients' metrics: the answer
-// says so, and clients are quiet from then on. PushTelemetry is not there.
+// GetTelemetrySubscriptions is served in version 0 (KIP-714). Partita does not collect client metrics, so it
+// always returns UNSUPPORTED_VERSION, and clients stop asking. PushTelemetry is not served.
 func init() { on(71, 0, 0, getTelemetrySubscriptions) }
 
 func getTelemetrySubscriptions(_ *call, q *kmsg.GetTelemetrySubscriptionsRequest, a *kmsg.GetTelemetrySubscriptionsResponse) {

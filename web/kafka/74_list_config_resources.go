@@ -10,8 +10,9 @@ import (
 	"partita/engine/protocol"
 )
 
-// ListConfigResources: 0 to 1. 0 lists clients' metrics, of which there are none, 1 whatever else
-// can have settings: groups that do, brokers and topics. Brokers' loggers cannot have any here.
+// ListConfigResources is served in versions 0 and 1. v0 lists only client metrics resources, and Partita has none.
+// v1 also lists brokers, topics and the groups that have settings. Broker loggers are not listed, because they
+// have no settings here.
 func init() { on(74, 0, 1, listConfigResources) }
 
 func listConfigResources(c *call, q *kmsg.ListConfigResourcesRequest, a *kmsg.ListConfigResourcesResponse) {

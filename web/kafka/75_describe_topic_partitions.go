@@ -8,12 +8,12 @@ import (
 	"partita/engine/protocol"
 )
 
-// DescribeTopicPartitions: 0 (KIP-966). No topics are all topics. A response has as many
-// partitions as the client wants, at most 2000; the next one goes on where this one ended.
-// Java's client takes no null for a list.
+// DescribeTopicPartitions is served in version 0 (KIP-966). An empty topic list means all topics. A response has
+// at most 2000 partitions, or fewer if the client asks for fewer, and a cursor for the next page. Lists are never
+// null, because the Java client does not accept null.
 func init() { on(75, 0, 0, describeTopicPartitions) }
 
-// describedMost is max.request.partition.size.limit.
+// describedMost is the maximum number of partitions in a response (Kafka's max.request.partition.size.limit).
 const describedMost = 2000
 
 func describeTopicPartitions(c *call, q *kmsg.DescribeTopicPartitionsRequest, a *kmsg.DescribeTopicPartitionsResponse) {
@@ -54,7 +54,8 @@ func (c *call) describedTopic(t *protocol.TopicMetadata, up []protocol.BrokerMet
 	}
 	for i := from; i < from+n; i++ {
 		p := &t.Partitions[i]
-		out.Partitions = append(out.Partitions, kmsg.DescribeTopicPartitionsResponseTopicPartition{Partition: int32(i), // a missing leader is no error here
+		// This API reports no error for a partition without a leader.
+		out.Partitions = append(out.Partitions, kmsg.DescribeTopicPartitionsResponseTopicPartition{Partition: int32(i),
 			LeaderID: p.Leader, LeaderEpoch: p.LeaderEpoch, Replicas: slices.Clone(p.Replicas), ISR: slices.Clone(p.ISR),
 			EligibleLeaderReplicas: append([]int32{}, p.ELR...), LastKnownELR: append([]int32{}, p.LastELR...), OfflineReplicas: offline(p.Replicas, up)})
 	}

@@ -6,7 +6,8 @@ import (
 	"partita/engine/protocol"
 )
 
-// ShareGroupHeartbeat: 1 (KIP-932). 0 was Kafka 4.0's early access, which 4.1 took back.
+// ShareGroupHeartbeat is served in version 1 (KIP-932). v0 was an early-access version in Kafka 4.0 and was
+// removed in 4.1.
 func init() { on(76, 1, 1, shareGroupHeartbeat) }
 
 func shareGroupHeartbeat(c *call, q *kmsg.ShareGroupHeartbeatRequest, a *kmsg.ShareGroupHeartbeatResponse) {
@@ -33,7 +34,7 @@ func shareGroupHeartbeat(c *call, q *kmsg.ShareGroupHeartbeatRequest, a *kmsg.Sh
 	}
 }
 
-// whyNoSharer is what Kafka says of a heartbeat that makes no sense in itself.
+// invalidShareHeartbeatMessage returns Kafka's message for a ShareGroupHeartbeat request with invalid fields.
 func whyNoSharer(q *kmsg.ShareGroupHeartbeatRequest) string {
 	switch {
 	case q.MemberID == "":

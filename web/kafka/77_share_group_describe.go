@@ -7,7 +7,7 @@ import (
 	"partita/engine/protocol"
 )
 
-// ShareGroupDescribe: 1 (KIP-932). 0 was Kafka 4.0's early access.
+// ShareGroupDescribe is served in version 1 (KIP-932). v0 was an early-access version in Kafka 4.0.
 func init() { on(77, 1, 1, shareGroupDescribe) }
 
 func shareGroupDescribe(c *call, q *kmsg.ShareGroupDescribeRequest, a *kmsg.ShareGroupDescribeResponse) {

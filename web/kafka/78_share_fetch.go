@@ -6,8 +6,9 @@ import (
 	"partita/engine/protocol"
 )
 
-// ShareFetch: 1 and 2 (KIP-932). 0 was Kafka 4.0's early access; 2 may ask for no more records
-// than so many (KIP-1206) and renews acquisition locks (KIP-1222), which fetches nothing.
+// ShareFetch is served in versions 1 and 2 (KIP-932). v0 was an early-access version in Kafka 4.0. v2 can set a
+// strict limit on the number of records (KIP-1206). v2 can also renew acquisition locks (KIP-1222), and such a
+// request fetches no records.
 func init() { on(78, 1, 2, shareFetch) }
 
 func shareFetch(c *call, q *kmsg.ShareFetchRequest, a *kmsg.ShareFetchResponse) {
@@ -44,7 +45,7 @@ func shareFetch(c *call, q *kmsg.ShareFetchRequest, a *kmsg.ShareFetchResponse) 
 	for i := range body.Parts {
 		p := &body.Parts[i]
 		if p.Topic == 0 {
-			continue // foreignShares answers for it
+			continue // foreignShares has already added this unknown topic
 		}
 		id := topicUUID(c.cluster, p.Topic)
 		if n := len(a.Topics); n == 0 || a.Topics[n-1].TopicID != id {
@@ -56,7 +57,7 @@ func shareFetch(c *call, q *kmsg.ShareFetchRequest, a *kmsg.ShareFetchResponse) 
 			out.CurrentLeader.LeaderID, out.CurrentLeader.LeaderEpoch = hints.of(p.Topic, p.Partition, p.Code)
 		}
 		if out.Records == nil {
-			out.Records = []byte{} // null is an error to clients of Kafka 4.4
+			out.Records = []byte{} // Kafka 4.4 clients treat null as an error
 		}
 		for _, run := range p.Acquired {
 			out.AcquiredRecords = append(out.AcquiredRecords, kmsg.ShareFetchResponseTopicPartitionAcquiredRecord{
@@ -68,8 +69,8 @@ func shareFetch(c *call, q *kmsg.ShareFetchRequest, a *kmsg.ShareFetchResponse) 
 	a.NodeEndpoints = hints.endpoints()
 }
 
-// foreignShares answers UNKNOWN_TOPIC_ID for the topic ids of another cluster, which have no number in the engine.
-// Java's share consumer keeps asking for such an id until a response names it.
+// foreignShares returns UNKNOWN_TOPIC_ID entries for the requested topic ids that belong to another cluster. The
+// engine cannot represent these ids. Java's share consumer keeps asking for such an id until a response names it.
 func (c *call) foreignShares(q *kmsg.ShareFetchRequest) (topics []kmsg.ShareFetchResponseTopic) {
 	for _, t := range q.Topics {
 		if topicOf(c.cluster, t.TopicID) != 0 {

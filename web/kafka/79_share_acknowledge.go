@@ -6,8 +6,8 @@ import (
 	"partita/engine/protocol"
 )
 
-// ShareAcknowledge: 1 and 2 (KIP-932). 0 was Kafka 4.0's early access; 2 renews acquisition
-// locks (KIP-1222) and says how long they last.
+// ShareAcknowledge is served in versions 1 and 2 (KIP-932). v0 was an early-access version in Kafka 4.0. v2 can
+// renew acquisition locks (KIP-1222) and returns the lock timeout.
 func init() { on(79, 1, 2, shareAcknowledge) }
 
 func shareAcknowledge(c *call, q *kmsg.ShareAcknowledgeRequest, a *kmsg.ShareAcknowledgeResponse) {

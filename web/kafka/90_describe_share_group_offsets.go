@@ -6,7 +6,7 @@ import (
 	"partita/engine/protocol"
 )
 
-// DescribeShareGroupOffsets: 0 and 1 (KIP-932). 1 adds the lag (KIP-1226).
+// DescribeShareGroupOffsets is served in versions 0 and 1 (KIP-932). v1 adds the lag (KIP-1226).
 func init() { on(90, 0, 1, describeShareGroupOffsets) }
 
 func describeShareGroupOffsets(c *call, q *kmsg.DescribeShareGroupOffsetsRequest, a *kmsg.DescribeShareGroupOffsetsResponse) {
@@ -15,7 +15,7 @@ func describeShareGroupOffsets(c *call, q *kmsg.DescribeShareGroupOffsetsRequest
 		wanted := &groups[i]
 		r := c.apply(&protocol.DescribeShareOffsets{Group: wanted.GroupID})
 		out := kmsg.DescribeShareGroupOffsetsResponseGroup{GroupID: wanted.GroupID}
-		if r.Code != protocol.GroupIDNotFound { // which has none, and that is all
+		if r.Code != protocol.GroupIDNotFound { // an unknown group is not an error; it just has no offsets
 			out.ErrorCode, out.ErrorMessage = int16(r.Code), orNull(r.Reason)
 		}
 		if out.ErrorCode == 0 {
@@ -26,7 +26,8 @@ func describeShareGroupOffsets(c *call, q *kmsg.DescribeShareGroupOffsetsRequest
 	}
 }
 
-// shareOffsets are the partitions that are wanted, whether they are known or not, or all when none is named.
+// shareOffsets returns the offsets of the wanted partitions, with -1 for a partition that has no offset. If wanted
+// is nil, it returns all offsets of the group.
 func (c *call) shareOffsets(wanted []kmsg.DescribeShareGroupOffsetsRequestGroupTopic, body *protocol.ShareOffsetsReply) (list []kmsg.DescribeShareGroupOffsetsResponseGroupTopic) {
 	if body == nil {
 		body = &protocol.ShareOffsetsReply{}

@@ -7,7 +7,7 @@ import (
 	"partita/engine/protocol"
 )
 
-// AlterShareGroupOffsets: 0 (KIP-932).
+// AlterShareGroupOffsets is served in version 0 (KIP-932).
 func init() { on(91, 0, 0, alterShareGroupOffsets) }
 
 func alterShareGroupOffsets(c *call, q *kmsg.AlterShareGroupOffsetsRequest, a *kmsg.AlterShareGroupOffsetsResponse) {
@@ -51,7 +51,8 @@ func (c *call) topicUUIDNamed(name string) (id [16]byte) {
 	return id
 }
 
-// shareGroupError is Kafka's sentence about a group whose offsets cannot be changed; nil for none.
+// shareGroupError returns Kafka's error message for a share group whose offsets cannot be changed, or nil if the
+// code has no message.
 func (c *call) shareGroupError(group string, code protocol.Code) *string {
 	why := ""
 	switch code {

@@ -6,7 +6,7 @@ import (
 	"partita/engine/protocol"
 )
 
-// DeleteShareGroupOffsets: 0 (KIP-932).
+// DeleteShareGroupOffsets is served in version 0 (KIP-932).
 func init() { on(92, 0, 0, deleteShareGroupOffsets) }
 
 func deleteShareGroupOffsets(c *call, q *kmsg.DeleteShareGroupOffsetsRequest, a *kmsg.DeleteShareGroupOffsetsResponse) {

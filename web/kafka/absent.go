@@ -1,9 +1,9 @@
 package kafka
 
-// absent says, by protocol key, why an API of Kafka's is not served. A request for it ends
-// the connection, as a broker of Kafka's ends it; clients look into ApiVersions first.
+// absent maps the key of each Kafka API that Partita does not serve to the reason. A request for such an API
+// closes the connection, as it does in Kafka. Clients avoid this by checking ApiVersions first.
 //
-// What is left out of an API that is served stands at the top of its file.
+// For an API that is served, the comment at the top of its file lists the unsupported parts.
 var absent = map[int16]string{
 	4:  "LeaderAndIsr: between brokers; the engine is all of them",
 	5:  "StopReplica: between brokers",

@@ -17,21 +17,22 @@ import (
 	"partita/engine/protocol"
 )
 
-// guarded is a place where users may do what rules allow, and user main everything.
+// startWithACLs starts a server that enforces ACLs. The user "main" is a super user.
 func guarded(t *testing.T) *place {
 	return startWith(t, 1, Config{Users: map[string]string{"main": "m", "main/ann": "a", "main/bob": "b"}},
 		protocol.ConfigEntry{Name: "authorizer.class.name", Value: "StandardAuthorizer"},
 		protocol.ConfigEntry{Name: "super.users", Value: "User:main"})
 }
 
-// as makes a client of a user, which does not try for long what is refused.
+// clientAs returns a client that logs in as user. It refreshes its metadata often, so refused requests fail
+// quickly.
 func (p *place) as(user string, options ...kgo.Opt) *kgo.Client {
 	p.t.Helper()
 	name := user[strings.LastIndexByte(user, '/')+1:]
 	return p.franz(append(options, kgo.SASL(plain.Auth{User: user, Pass: name[:1]}.AsMechanism()), kgo.MetadataMinAge(50*time.Millisecond))...)
 }
 
-// allow has user main make one rule.
+// createACL creates an ACL as the super user "main".
 func (p *place) allow(b *kadm.ACLBuilder) {
 	p.t.Helper()
 	made, err := kadm.NewClient(p.as("main")).CreateACLs(within(p.t), b)
@@ -40,8 +41,8 @@ func (p *place) allow(b *kadm.ACLBuilder) {
 	}
 }
 
-// TestAccessRules: without a rule a user may do nothing; rules allow to write, to read, to
-// be in a group and to use a transactional id; one that denies goes before all others.
+// TestAccessRules checks that a user without an ACL is allowed nothing. ACLs then allow it to write, read, join a
+// group and use a transactional id. A deny ACL overrides all allow ACLs.
 func TestAccessRules(t *testing.T) {
 	p := guarded(t)
 	ctx := within(t)
@@ -59,7 +60,7 @@ func TestAccessRules(t *testing.T) {
 	expect := func(what string, err, want error) {
 		t.Helper()
 		if !errors.Is(err, want) {
-			t.Errorf("%s: %v, want %v", what, err, want)
+			t.Errorf("%s: got error %v, want %v", what, err, want)
 		}
 	}
 	topic := func(user string) *kadm.ACLBuilder {
@@ -93,15 +94,15 @@ func TestAccessRules(t *testing.T) {
 	admin := kadm.NewClient(ann())
 	made, err := admin.CreateTopics(ctx, 1, 1, nil, "other")
 	if err != nil || !errors.Is(made["other"].Err, kerr.TopicAuthorizationFailed) {
-		t.Errorf("a topic made without a rule: %v, %+v", err, made)
+		t.Errorf("creating a topic without an ACL: got %v, %+v, want TOPIC_AUTHORIZATION_FAILED", err, made)
 	}
 	if listed, err := admin.ListTopics(ctx); err != nil || len(listed) != 1 || !listed.Has("ledger") {
-		t.Errorf("topics that ann sees: %v, %v", err, listed.Names())
+		t.Errorf("listing topics as ann: got error %v and topics %v, want only ledger", err, listed.Names())
 	}
 	if _, err := admin.CreateACLs(ctx, topic("main/ann").Operations(kadm.OpAll)); err == nil {
 		described, err := admin.DescribeACLs(ctx, kadm.NewACLs().AnyResource().Allow().AllowHosts().Operations().ResourcePatternType(kadm.ACLPatternAny))
 		if err == nil && len(described) > 0 && described[0].Err == nil {
-			t.Errorf("ann may look at the rules: %+v", described)
+			t.Errorf("ann can describe the ACLs without permission: %+v", described)
 		}
 	}
 
@@ -109,13 +110,13 @@ func TestAccessRules(t *testing.T) {
 	expect("writing against a rule that denies", send(), kerr.TopicAuthorizationFailed)
 	gone, err := kadm.NewClient(p.as("main")).DeleteACLs(ctx, kadm.NewACLs().AnyResource().Deny().DenyHosts().Operations().ResourcePatternType(kadm.ACLPatternAny))
 	if err != nil || len(gone) == 0 || len(gone[0].Deleted) != 1 {
-		t.Errorf("deleted: %v, %+v", err, gone)
+		t.Errorf("deleting the deny ACL: got %v, %+v, want one deleted ACL", err, gone)
 	}
 	expect("writing again", send(), nil)
 }
 
-// TestNoRules: where clients have users and nobody is named a super user, everybody may do
-// what no rule is about.
+// TestNoRules checks that with allow.everyone.if.no.acl.found, and without super users, every user can access a
+// topic until the topic has an ACL.
 func TestNoRules(t *testing.T) {
 	p := startWith(t, 1, Config{Users: map[string]string{"main": "m", "main/ann": "a"}},
 		protocol.ConfigEntry{Name: "authorizer.class.name", Value: "StandardAuthorizer"},
@@ -130,14 +131,14 @@ func TestNoRules(t *testing.T) {
 	}
 	p.allow(kadm.NewACLs().Topics("open").Allow("User:main").AllowHosts().ResourcePatternType(kadm.ACLPatternLiteral).Operations(kadm.OpWrite))
 	if err := send("main/ann"); !errors.Is(err, kerr.TopicAuthorizationFailed) {
-		t.Errorf("with a rule for somebody else: %v", err)
+		t.Errorf("ann writes to a topic that has an ACL only for another user: got %v, want TOPIC_AUTHORIZATION_FAILED", err)
 	}
 	if err := send("main"); err != nil {
 		t.Error(err)
 	}
 }
 
-// throttles collects how long brokers throttled a client.
+// throttles is a franz-go hook that records the throttle times that brokers send to a client.
 type throttles struct {
 	mu  sync.Mutex
 	all []time.Duration
@@ -160,8 +161,8 @@ func (h *throttles) longest() (most time.Duration) {
 	return most
 }
 
-// TestQuotas: a client over its quota is told to wait, when it produces and when it
-// fetches, and one without a quota is not.
+// TestQuotas checks that a client over its quota is throttled, both in Produce and in Fetch. A client without a
+// quota is not throttled.
 func TestQuotas(t *testing.T) {
 	p := start(t)
 	p.topic("metered partitions=1")
@@ -178,14 +179,15 @@ func TestQuotas(t *testing.T) {
 	set(kadm.AlterClientQuotaOp{Key: "producer_byte_rate", Value: 100_000}, kadm.AlterClientQuotaOp{Key: "consumer_byte_rate", Value: 100_000})
 	described, err := admin.DescribeClientQuotas(ctx, true, []kadm.DescribeClientQuotaComponent{{Type: "client-id", MatchName: kadm.StringPtr("busy"), MatchType: kmsg.QuotasMatchTypeExact}})
 	if err != nil || len(described) != 1 || len(described[0].Values) != 2 || described[0].Values[0].Value != 100_000 {
-		t.Errorf("described: %v, %+v", err, described)
+		t.Errorf("describing quotas: got %v, %+v, want two quotas of 100000", err, described)
 	}
 	client := func(name string) (*kgo.Client, *throttles) {
 		h := &throttles{}
 		return p.franz(kgo.ClientID(name), kgo.WithHooks(h), kgo.DefaultProduceTopic("metered"), kgo.ConsumeTopics("metered"),
 			kgo.ConsumeResetOffset(kgo.NewOffset().AtStart()), kgo.ProducerBatchCompression(kgo.NoCompression())), h
 	}
-	const size = 900_000 // of one record: bytes for some 9 s, of which 10 s are measured
+	// The record size in bytes. One record uses about 9 s of the quota, and the rate is measured over 10 s.
+	const size = 900_000
 	value := []byte(strings.Repeat("x", size))
 	for _, name := range []string{"idle", "busy"} {
 		c, told := client(name)
@@ -195,7 +197,7 @@ func TestQuotas(t *testing.T) {
 			}
 		}
 		if throttled := told.longest() > 0; throttled != (name == "busy") {
-			t.Errorf("%s produced and was throttled for %v", name, told.longest())
+			t.Errorf("client %s was throttled for %v while producing; want only client busy to be throttled", name, told.longest())
 		}
 	}
 	set(kadm.AlterClientQuotaOp{Key: "producer_byte_rate", Remove: true})
@@ -212,12 +214,12 @@ func TestQuotas(t *testing.T) {
 			case <-time.After(10 * time.Millisecond):
 				continue
 			case <-limit:
-				t.Error("busy fetched and was never throttled")
+				t.Error("client busy fetched more than its quota but was never throttled")
 			}
 			break
 		}
 		if stop(); name == "idle" && told.longest() > 0 {
-			t.Errorf("idle fetched and was throttled for %v", told.longest())
+			t.Errorf("client idle has no quota but was throttled for %v while fetching", told.longest())
 		}
 	}
 }

@@ -9,8 +9,8 @@ import (
 	"partita/engine/protocol"
 )
 
-// Operations on the cluster by Kafka's numbers (AclOperation), for requests that the engine
-// knows nothing of.
+// Kafka's AclOperation numbers for operations on the cluster. They authorize requests that the engine does not
+// handle.
 const (
 	alterOperation    = 7
 	describeOperation = 8
@@ -19,14 +19,14 @@ const (
 
 var forbidden = "Cluster authorization failed."
 
-// mayDo tells whether the client may do that with the cluster.
+// mayDoOnCluster reports whether the client is allowed to perform an ACL operation on the cluster resource.
 func (c *call) mayDo(operation int) (may bool) {
 	c.look(func(e *engine.Engine) { may = e.Operations(c.session, "Cluster", "")&(1<<operation) != 0 })
 	return may
 }
 
-// The words of access rules by their numbers in the protocol. "Any" is the engine's empty
-// word; "" is a number without a meaning.
+// These tables map the protocol's ACL numbers to the engine's names. The engine writes "Any" as an empty string.
+// An entry "" marks an invalid number.
 var (
 	aclResources   = []string{"", "Any", "Topic", "Group", "Cluster", "TransactionalId", "DelegationToken", "User"}
 	aclPatterns    = []string{"", "Any", "Match", "Literal", "Prefixed"}
@@ -34,7 +34,8 @@ var (
 	aclOperations  = []string{"", "Any", "All", "Read", "Write", "Create", "Delete", "Alter", "Describe", "ClusterAction", "DescribeConfigs", "AlterConfigs", "IdempotentWrite"}
 )
 
-// word gives the engine's word for a number; false for a number without a meaning.
+// aclWord returns the engine's name for the ACL number n, or false if n is invalid. "Any" is valid only in a
+// filter.
 func word(words []string, n int8, filter bool) (string, bool) {
 	if n < 1 || int(n) >= len(words) || n == 1 && !filter {
 		return "", false
@@ -45,12 +46,12 @@ func word(words []string, n int8, filter bool) (string, bool) {
 	return words[n], true
 }
 
-// number is the opposite.
+// aclNumber returns the protocol's number for an ACL name, or 0 if the name is unknown.
 func number(words []string, word string) int8 {
 	return int8(max(0, slices.Index(words, word)))
 }
 
-// numbersOfACL are a rule as it is on the wire.
+// aclNumbers holds the enum fields of an ACL as the protocol encodes them.
 type numbersOfACL struct {
 	resource   kmsg.ACLResourceType
 	pattern    kmsg.ACLResourcePatternType
@@ -58,8 +59,8 @@ type numbersOfACL struct {
 	permission kmsg.ACLPermissionType
 }
 
-// rule gives a rule or a filter in the engine's words; before version 1 all patterns are
-// literal.
+// toACL converts an ACL or an ACL filter from a request to the engine's type. It returns false if a number is
+// invalid. In version 0 all patterns are literal.
 func (c *call) rule(n numbersOfACL, name, principal, host string, filter bool) (protocol.ACL, bool) {
 	if c.version < 1 {
 		n.pattern = kmsg.ACLResourcePatternTypeLiteral

@@ -8,7 +8,7 @@ import (
 	"partita/engine/protocol"
 )
 
-// address is a socket's address as Kafka shows a client's host: /127.0.0.1.
+// address formats a socket address the way Kafka shows a client's host: /127.0.0.1.
 func address(addr net.Addr) string {
 	if name, _, err := net.SplitHostPort(addr.String()); err == nil {
 		return "/" + name
@@ -16,13 +16,13 @@ func address(addr net.Addr) string {
 	return addr.String()
 }
 
-// endpoint is where a client finds a broker.
+// endpoint is the host name and port at which clients reach a broker.
 type endpoint struct {
 	name string
 	port int32
 }
 
-// endpoints reads Config.Advertised for so many brokers; nil when it is empty.
+// endpoints parses Config.Advertised and returns one endpoint for each broker. It returns nil for an empty list.
 func endpoints(list []string, brokers int) (all []endpoint, err error) {
 	if len(list) != 0 && len(list) != 1 && len(list) != brokers {
 		return nil, fmt.Errorf("--kafka-advertised has %d addresses for %d brokers: name the first one's, or one for each", len(list), brokers)
@@ -45,8 +45,8 @@ func endpoints(list []string, brokers int) (all []endpoint, err error) {
 	return all, nil
 }
 
-// advertised is where the client finds a broker: where the server is said to be from outside,
-// or else at the address that the client has come to already, at that broker's port.
+// advertised returns the address that this client should use for a broker. The address comes from
+// Config.Advertised, if set. Otherwise it is the host that the client is connected to, with that broker's port.
 func (c *conn) advertised(broker int32) (name string, port int32) {
 	i := int(broker - protocol.FirstBroker)
 	if i >= 0 && i < len(c.server.outside) {

@@ -12,8 +12,8 @@ import (
 	"github.com/twmb/franz-go/pkg/kgo"
 )
 
-// forwarded listens where only a forwarder does, as that of a container's ports, which leads
-// to an address that clients do not know.
+// startForwarder starts a TCP forwarder, like the port mapping of a container, and returns its address. It
+// forwards connections to the address to(), which clients do not know.
 func forwarded(t *testing.T, to func() string) (addr string) {
 	l, err := net.Listen("tcp", "127.0.0.1:0")
 	if err != nil {
@@ -41,8 +41,8 @@ func forwarded(t *testing.T, to func() string) (addr string) {
 	return l.Addr().String()
 }
 
-// TestAdvertised: clients that come through a forwarder are told where they find the brokers
-// from there, and produce and consume.
+// TestAdvertised checks that clients behind a TCP forwarder get the advertised broker addresses, and can produce
+// and consume through them.
 func TestAdvertised(t *testing.T) {
 	var p atomic.Pointer[place]
 	var outside []string
@@ -66,9 +66,9 @@ func TestAdvertised(t *testing.T) {
 		told = append(told, net.JoinHostPort(b.Host, fmt.Sprint(b.Port)))
 	}
 	if !slices.Equal(told, outside) {
-		t.Errorf("the client is told of %v, want %v", told, outside)
+		t.Errorf("the client got the broker addresses %v, want %v", told, outside)
 	}
-	for part := range int32(2) { // one is led by each broker
+	for part := range int32(2) { // each broker leads one of the two partitions
 		if err := c.ProduceSync(ctx, &kgo.Record{Topic: "orders", Partition: part, Value: []byte("x")}).FirstErr(); err != nil {
 			t.Fatal(err)
 		}
@@ -76,10 +76,11 @@ func TestAdvertised(t *testing.T) {
 	take(t, c, 2)
 }
 
-// TestEndpoints: one address stands for the first broker, and its ports count up.
+// TestEndpoints checks that a single advertised address belongs to the first broker, and that the other brokers
+// get the following ports.
 func TestEndpoints(t *testing.T) {
 	all, err := endpoints([]string{"[2001:db8::1]:9092"}, 3)
 	if err != nil || len(all) != 3 || all[2] != (endpoint{"2001:db8::1", 9094}) {
-		t.Errorf("%v, %v", all, err)
+		t.Errorf("got endpoints %v and error %v, want 3 endpoints with the last at port 9094", all, err)
 	}
 }

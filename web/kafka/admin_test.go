@@ -13,8 +13,8 @@ import (
 	"github.com/twmb/franz-go/pkg/kmsg"
 )
 
-// TestOffsetFetchOfNobody: a group that is not known has offset -1 everywhere, and that is
-// no error, in every version.
+// TestOffsetFetchOfNobody checks that OffsetFetch for an unknown group returns offset -1 and no error, in every
+// version.
 func TestOffsetFetchOfNobody(t *testing.T) {
 	p := start(t)
 	r, id := p.dial(), p.id("orders")
@@ -40,13 +40,13 @@ func TestOffsetFetchOfNobody(t *testing.T) {
 			}
 		}
 		if fmt.Sprint(got) != "[orders0 -1 0 0 orders5 -1 0 0]" {
-			t.Errorf("version %d: %v", v, got)
+			t.Errorf("version %d: got %v, want offset -1 and no error for both partitions", v, got)
 		}
 	}
 }
 
-// TestValidatedTopics: a topic that is only validated is told of as one that is made, with its
-// settings, and is not there afterwards.
+// TestValidatedTopics checks that CreateTopics with ValidateOnly describes the topic and its settings as if it had
+// been created, but does not create it.
 func TestValidatedTopics(t *testing.T) {
 	p := start(t)
 	q := kmsg.NewPtrCreateTopicsRequest()
@@ -58,11 +58,11 @@ func TestValidatedTopics(t *testing.T) {
 		t.Errorf("%+v", got)
 	}
 	if topics, err := kadm.NewClient(p.franz()).ListTopics(within(t)); err != nil || topics.Has("maybe") {
-		t.Errorf("%v, %v", topics.Names(), err)
+		t.Errorf("got topics %v and error %v, want no topic \"maybe\": it was only validated", topics.Names(), err)
 	}
 }
 
-// TestTopicsAreChecked: names and settings of topics are validated as Kafka does.
+// TestTopicsAreChecked checks that CreateTopics validates topic names and settings as Kafka does.
 func TestTopicsAreChecked(t *testing.T) {
 	p := start(t)
 	admin, ctx := kadm.NewClient(p.franz()), within(t)
@@ -72,13 +72,13 @@ func TestTopicsAreChecked(t *testing.T) {
 	for _, name := range []string{"", ".", "..", "a b", "a/b", "ä", "a\x00", strings.Repeat("x", 250), "with.under"} {
 		made, err := admin.CreateTopics(ctx, 1, 1, nil, name)
 		if err != nil || !errors.Is(made[name].Err, kerr.InvalidTopicException) {
-			t.Errorf("topic %q: %v, %v", name, err, made[name].Err)
+			t.Errorf("creating topic %q: got %v, %v, want INVALID_TOPIC_EXCEPTION", name, err, made[name].Err)
 		}
 	}
 	for setting, value := range map[string]string{"nothing": "1", "retention.ms": "soon", "cleanup.policy": "burn", "min.insync.replicas": "0", "segment.bytes": "-5", "compression.type": "rar"} {
 		made, err := admin.CreateTopics(ctx, 1, 1, map[string]*string{setting: &value}, "set")
 		if err != nil || !errors.Is(made["set"].Err, kerr.InvalidConfig) || !strings.Contains(made["set"].ErrMessage, setting) {
-			t.Errorf("%s=%s: %v, %v, %q", setting, value, err, made["set"].Err, made["set"].ErrMessage)
+			t.Errorf("creating a topic with %s=%s: got %v, %v, %q, want INVALID_CONFIG with the setting's name", setting, value, err, made["set"].Err, made["set"].ErrMessage)
 		}
 	}
 	for what, c := range map[string]struct {
@@ -88,13 +88,13 @@ func TestTopicsAreChecked(t *testing.T) {
 	}{"no partitions": {0, 1, kerr.InvalidPartitions}, "too many replicas": {1, 2, kerr.InvalidReplicationFactor}, "no replicas": {1, 0, kerr.InvalidReplicationFactor}} {
 		made, err := admin.CreateTopics(ctx, c.partitions, c.replicas, nil, "counted")
 		if err != nil || !errors.Is(made["counted"].Err, c.want) {
-			t.Errorf("%s: %v, %v", what, err, made["counted"].Err)
+			t.Errorf("creating a topic with %s: got the wrong error: %v, %v", what, err, made["counted"].Err)
 		}
 	}
 }
 
-// TestFranzAdminOfBrokers: kadm moves replicas, elects leaders, deletes records and
-// offsets, and looks at producers and logs, in a cluster of three brokers.
+// TestFranzAdminOfBrokers runs kadm against three brokers. It moves replicas, elects leaders, deletes records and
+// offsets, and describes producers and logs.
 func TestFranzAdminOfBrokers(t *testing.T) {
 	p := startOf(t, 3)
 	p.topic("moved partitions=2 replication=2")
@@ -123,7 +123,7 @@ func TestFranzAdminOfBrokers(t *testing.T) {
 			select {
 			case <-time.After(20 * time.Millisecond):
 			case <-limit:
-				t.Fatalf("it never came to %s: %+v", what, detail())
+				t.Fatalf("timed out waiting for %s; the partition is %+v", what, detail())
 			}
 		}
 	}
@@ -133,41 +133,41 @@ func TestFranzAdminOfBrokers(t *testing.T) {
 	})
 	elected, err := admin.ElectLeaders(ctx, kadm.ElectPreferredReplica, kadm.TopicsSet{"moved": {0: {}}})
 	if err != nil || elected["moved"][0].Err != nil && !errors.Is(elected["moved"][0].Err, kerr.ElectionNotNeeded) {
-		t.Errorf("elected: %v, %+v", err, elected)
+		t.Errorf("electing the preferred leader failed: %v, %+v", err, elected)
 	}
 	eventually("its preferred leader", func() bool { return detail().Leader == 103 })
 
 	deleted, err := admin.DeleteRecords(ctx, kadm.Offsets{"moved": {0: {Topic: "moved", At: 4}}})
 	if err != nil || deleted.Error() != nil || deleted["moved"][0].LowWatermark != 4 {
-		t.Errorf("deleted: %v, %+v", err, deleted)
+		t.Errorf("deleting records: got %v, %+v, want low watermark 4", err, deleted)
 	}
 	if starts, err := admin.ListStartOffsets(ctx, "moved"); err != nil || starts["moved"][0].Offset != 4 {
-		t.Errorf("starts: %v, %+v", err, starts)
+		t.Errorf("listing start offsets: got %v, %+v, want offset 4", err, starts)
 	}
 	producers, err := admin.DescribeProducers(ctx, kadm.TopicsSet{"moved": {0: {}}})
 	if err != nil || len(producers["moved"].Partitions[0].ActiveProducers) != 1 {
-		t.Errorf("producers: %v, %+v", err, producers)
+		t.Errorf("describing producers: got %v, %+v, want one active producer", err, producers)
 	}
 	if ends, err := admin.OffsetForLeaderEpoch(ctx, kadm.OffsetForLeaderEpochRequest{"moved": {0: 0}}); err != nil || ends["moved"][0].Err != nil || ends["moved"][0].EndOffset != 10 {
-		t.Errorf("the end of epoch 0: %v, %+v", err, ends)
+		t.Errorf("end offset of leader epoch 0: got %v, %+v, want 10", err, ends)
 	}
 	offsets := kadm.Offsets{"moved": {0: {Topic: "moved", At: 5, LeaderEpoch: -1}, 1: {Topic: "moved", Partition: 1, At: 0, LeaderEpoch: -1}}}
 	if err := admin.CommitAllOffsets(ctx, "idle", offsets); err != nil {
 		t.Fatal(err)
 	}
 	if gone, err := admin.DeleteOffsets(ctx, "idle", kadm.TopicsSet{"moved": {0: {}}}); err != nil || gone.Error() != nil {
-		t.Errorf("deleted offsets: %v, %+v", err, gone)
+		t.Errorf("deleting committed offsets failed: %v, %+v", err, gone)
 	}
 	if left, err := admin.FetchOffsets(ctx, "idle"); err != nil || len(left["moved"]) != 1 || left["moved"][1].At != 0 {
-		t.Errorf("what is left: %v, %+v", err, left)
+		t.Errorf("committed offsets after the deletion: got %v, %+v, want only partition 1 at offset 0", err, left)
 	}
 	if configs, err := admin.DescribeBrokerConfigs(ctx, 102); err != nil || len(configs) != 1 || len(configs[0].Configs) < 20 {
-		t.Errorf("broker configs: %v, %d", err, len(configs))
+		t.Errorf("describing broker configs: got error %v and %d results, want one result with at least 20 settings", err, len(configs))
 	}
 }
 
-// TestAlterConfigsOfOneBroker: the older request, which replaces all settings of a broker, leaves it
-// what all brokers have. Kafka's old tools, librdkafka and kafkajs send it.
+// TestAlterConfigsOfOneBroker checks that the legacy AlterConfigs request replaces all settings of one broker but
+// leaves the cluster-wide defaults unchanged. Kafka's old tools, librdkafka and kafkajs send this request.
 func TestAlterConfigsOfOneBroker(t *testing.T) {
 	p := startOf(t, 2)
 	c := p.franz()
@@ -180,7 +180,7 @@ func TestAlterConfigsOfOneBroker(t *testing.T) {
 			t.Fatal(err)
 		}
 		if r := a.Resources[0]; r.ErrorCode != 0 {
-			t.Errorf("broker %q: %d %s", name, r.ErrorCode, text(r.ErrorMessage))
+			t.Errorf("AlterConfigs for broker %q failed with code %d: %s", name, r.ErrorCode, text(r.ErrorMessage))
 		}
 	}
 	source := func(name string) kmsg.ConfigSource {
@@ -198,11 +198,11 @@ func TestAlterConfigsOfOneBroker(t *testing.T) {
 	alter("101", kmsg.AlterConfigsRequestResourceConfig{Name: "message.max.bytes", Value: &size})
 	for name, want := range map[string]kmsg.ConfigSource{
 		"message.max.bytes":   kmsg.ConfigSourceDynamicBrokerConfig,
-		"log.retention.ms":    kmsg.ConfigSourceDefaultConfig, // replaced
+		"log.retention.ms":    kmsg.ConfigSourceDefaultConfig, // reset by the second request
 		"min.insync.replicas": kmsg.ConfigSourceDynamicDefaultBrokerConfig,
 	} {
 		if got := source(name); got != want {
-			t.Errorf("%s is from %v, want %v", name, got, want)
+			t.Errorf("%s has the config source %v, want %v", name, got, want)
 		}
 	}
 }

@@ -12,17 +12,16 @@ import (
 	"partita/web/host"
 )
 
-// (Not with the race detector, which lets pools forget.)
+// This file is not built with the race detector, because sync.Pool then drops items at random.
 
-// alone keeps start from letting a test run beside others.
+// serialTB hides the *testing.T from start, so that start does not make the test parallel.
 type alone struct{ testing.TB }
 
-// epochAt is where the session epoch lies in a Fetch of version 11 from a client with a name
-// of three letters.
+// epochAt is the byte offset of the session epoch in a version 11 Fetch request with a client id of three letters.
 const epochAt = 4 + 8 + 5 + 21
 
-// small are the requests that clients send most, each with its response: a Produce of one
-// record, and a Fetch in a session that reads one record.
+// smallRequests returns two functions that each send a common request and read its response. produce writes one
+// record, and fetch reads one record in a fetch session.
 func small(t testing.TB) (p *place, produce, fetch func()) {
 	p = start(alone{t})
 	c := p.dial()
@@ -60,21 +59,21 @@ func small(t testing.TB) (p *place, produce, fetch func()) {
 		binary.BigEndian.PutUint32(again[epochAt:], uint32(q.SessionEpoch))
 		q.SessionEpoch++
 		if got := exchange(again); len(got) < 60 {
-			t.Fatalf("nothing was fetched: %x", got)
+			t.Fatalf("the Fetch response is too short to contain a record: %x", got)
 		}
 	}
 	return p, produce, fetch
 }
 
-// TestSmallRequestsAllocateNothing: a small request is answered in memory that was there.
-// What the log grows by is less than one allocation for each.
+// TestSmallRequestsAllocateNothing checks that the server answers small Produce and Fetch requests from reused
+// memory. The log's growth costs less than one allocation per request, which AllocsPerRun rounds down to 0.
 func TestSmallRequestsAllocateNothing(t *testing.T) {
 	_, produce, fetch := small(t)
 	if n := testing.AllocsPerRun(2000, produce); n > 0 {
-		t.Errorf("a Produce makes %v allocations", n)
+		t.Errorf("a Produce makes %v allocations, want 0; find them with go test -bench ProduceRequest -memprofile mem.out ./web/kafka", n)
 	}
 	if n := testing.AllocsPerRun(2000, fetch); n > 0 {
-		t.Errorf("a Fetch makes %v allocations", n)
+		t.Errorf("a Fetch makes %v allocations, want 0; find them with go test -bench FetchRequest -memprofile mem.out ./web/kafka", n)
 	}
 }
 

@@ -20,22 +20,22 @@ import (
 	"github.com/twmb/franz-go/pkg/kgo"
 )
 
-// The clients of make bench-wire.
+// This file has the Kafka clients that "make bench-wire" runs.
 
 const benchPartitions = 6
 
-// benchClient is one kind of client. produce and consume give how long the records took:
-// without the time in which a program starts, where it tells.
+// benchClient is a client library or tool in the benchmark. produce and consume return the time for all records.
+// They exclude a tool's startup time if the tool reports its own rate.
 type benchClient struct {
 	name    string
-	many    bool // 32 at one time as well
+	many    bool // also run the cases with 32 concurrent clients
 	produce func(t *testing.T, s *benchServer, c *benchCase) time.Duration
 	consume func(t *testing.T, s *benchServer, c *benchCase) time.Duration
 }
 
 var franzClient = benchClient{"franz-go", true, franzProduce, franzConsume}
 
-// benchClients are the kinds of clients that this machine has.
+// benchClients returns the benchmark clients that are installed on this machine.
 func benchClients() []benchClient {
 	clients := []benchClient{franzClient}
 	if _, err := exec.LookPath("kcat"); err == nil {
@@ -44,7 +44,7 @@ func benchClients() []benchClient {
 	return append(clients, extraClients...)
 }
 
-// extraClients are clients that not every machine has.
+// extraClients holds optional clients. An init function adds them if they are installed.
 var extraClients []benchClient
 
 func (s *benchServer) client(t *testing.T, options ...kgo.Opt) *kgo.Client {
@@ -55,7 +55,7 @@ func (s *benchServer) client(t *testing.T, options ...kgo.Opt) *kgo.Client {
 	return c
 }
 
-// createTopic makes a topic that keeps everything.
+// createTopic creates a topic without a retention limit in bytes.
 func (s *benchServer) createTopic(t *testing.T, name string, partitions int32) {
 	c := s.client(t)
 	defer c.Close()
@@ -105,7 +105,7 @@ func franzConsume(t *testing.T, s *benchServer, c *benchCase) time.Duration {
 	return time.Since(start)
 }
 
-// lines gives n lines of so many bytes.
+// lines generates the input for kcat: the same line, repeated a given number of times.
 type lines struct {
 	line []byte
 	left int
@@ -146,12 +146,13 @@ func kcatConsume(t *testing.T, s *benchServer, c *benchCase) time.Duration {
 	start := time.Now()
 	out, err := exec.Command("kcat", "-C", "-b", s.addr, "-t", c.topic, "-o", "beginning", "-e", "-q", "-f", ".").Output()
 	if err != nil || len(out) != c.records {
-		t.Fatalf("kcat read %d records of %d: %v", len(out), c.records, err)
+		t.Fatalf("kcat read %d records, want %d (error: %v)", len(out), c.records, err)
 	}
 	return time.Since(start)
 }
 
-// latency sends 1,000 records a second and gives how long they take to a consumer.
+// latency produces 1,000 records a second and returns the median and 99th percentile of the time from producer to
+// consumer.
 func (s *benchServer) latency(t *testing.T, seconds int) (p50, p99 time.Duration) {
 	s.createTopic(t, "latency", 1)
 	producer := s.client(t, kgo.DefaultProduceTopic("latency"), kgo.ProducerLinger(0))
@@ -174,12 +175,12 @@ func (s *benchServer) latency(t *testing.T, seconds int) (p50, p99 time.Duration
 			all = append(all, time.Since(time.Unix(0, int64(binary.BigEndian.Uint64(r.Value[92:])))))
 		})
 	}
-	all = all[n/10:] // the clients have warmed up
+	all = all[n/10:] // drop the first tenth: the clients are still warming up
 	slices.Sort(all)
 	return all[len(all)/2], all[len(all)*99/100]
 }
 
-// benchCase is one row of the table.
+// benchCase holds the parameters of one row in the benchmark's result table.
 type benchCase struct {
 	size, clients, records int
 	acks                   string

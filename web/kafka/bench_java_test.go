@@ -14,8 +14,8 @@ import (
 	"time"
 )
 
-// Apache Kafka and its own perf-test tools, for make bench-wire, where Java and the jars
-// are: "make test-kafka" puts them into the user's cache.
+// This file adds Apache Kafka and its perf-test tools to "make bench-wire" if Java and the Kafka jars are
+// installed. "make test-kafka" downloads the jars to the user's cache directory.
 
 func init() {
 	cache, _ := os.UserCacheDir()
@@ -42,8 +42,8 @@ func init() {
 	})
 }
 
-// perfTest runs a tool and gives how long it says that the records took. The producer's
-// last line has the rate between before and after; the consumer's has columns.
+// perfTest runs a Kafka perf-test tool and returns the duration computed from the rate in its last output line.
+// The producer tool prints the rate between the strings before and after. The consumer tool prints CSV columns.
 func perfTest(t *testing.T, records int, before, after string, cmd *exec.Cmd) time.Duration {
 	t.Helper()
 	out, err := cmd.Output()
@@ -53,16 +53,16 @@ func perfTest(t *testing.T, records int, before, after string, cmd *exec.Cmd) ti
 		_, last, _ = strings.Cut(last, before)
 		last, _, _ = strings.Cut(last, after)
 	} else if columns := strings.Split(last, ","); len(columns) > 9 {
-		last = strings.TrimSpace(columns[9]) // fetch.nMsg.sec: without the time to join a group
+		last = strings.TrimSpace(columns[9]) // the column fetch.nMsg.sec excludes the time to join the group
 	}
 	rate, numErr := strconv.ParseFloat(strings.TrimSpace(last), 64)
 	if err != nil || numErr != nil || rate <= 0 {
-		t.Fatalf("%v, %v: %s", err, numErr, text)
+		t.Fatalf("cannot read a rate from the perf-test tool (run error: %v, parse error: %v); output: %s", err, numErr, text)
 	}
 	return time.Duration(float64(records) / rate * float64(time.Second))
 }
 
-// serveApache starts a broker with Kafka's own settings, which is its controller too.
+// serveApache starts an Apache Kafka broker with default settings. The broker is also its own controller.
 func serveApache(t *testing.T, java func(class string, args ...string) *exec.Cmd) *benchServer {
 	t.Helper()
 	var ports [2]int
@@ -87,7 +87,7 @@ func serveApache(t *testing.T, java func(class string, args ...string) *exec.Cmd
 		t.Fatal(err)
 	}
 	if out, err := java("kafka.tools.StorageTool", "format", "--cluster-id", "cGFydGl0YS1yZWZlcmVlMQ", "--config", config).CombinedOutput(); err != nil {
-		t.Fatalf("formatting: %v\n%s", err, out)
+		t.Fatalf("formatting Kafka's log directory failed: %v\n%s", err, out)
 	}
 	cmd := java("kafka.Kafka", config)
 	if err := cmd.Start(); err != nil {

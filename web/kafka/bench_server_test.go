@@ -19,10 +19,11 @@ import (
 	"partita/web/host"
 )
 
-// The servers of make bench-wire. Each is a process of its own, so that its processor time
-// and its memory are its own.
+// This file has the servers that "make bench-wire" measures. Each server runs in its own process, so that its CPU
+// time and memory can be measured separately.
 
-// TestMain is a server when the benchmark has started it as one.
+// TestMain runs a server instead of the tests if PARTITA_BENCH_SERVER is set. The benchmark starts its servers
+// this way.
 func TestMain(m *testing.M) {
 	switch os.Getenv("PARTITA_BENCH_SERVER") {
 	case "partita":
@@ -54,7 +55,7 @@ func TestMain(m *testing.M) {
 		defer pprof.StopCPUProfile()
 	}
 	var b [1]byte
-	os.Stdin.Read(b[:]) // until the benchmark is done
+	os.Stdin.Read(b[:]) // block until the benchmark closes stdin
 }
 
 // benchServer is a server process.
@@ -85,9 +86,9 @@ func serveBench(t *testing.T, kind string) *benchServer {
 	return s
 }
 
-// touchMemory uses and gives back as much memory as the next server may want. The host of
-// a virtual machine gives it memory when it is first touched, which takes longer than all
-// that a server does with it, and falls to whichever server happens to be first.
+// touchMemory maps, writes and frees size bytes before a server starts. A virtual machine gets each memory page
+// from its host on first use, which takes longer than the server's own work on the page. Without this call, the
+// first server would pay that cost.
 func touchMemory(t *testing.T, size int) {
 	b, err := syscall.Mmap(-1, 0, size, syscall.PROT_READ|syscall.PROT_WRITE, syscall.MAP_ANON|syscall.MAP_PRIVATE)
 	if err != nil {
@@ -100,11 +101,11 @@ func touchMemory(t *testing.T, size int) {
 	syscall.Munmap(b)
 }
 
-// extraServers are servers that not every machine has.
+// extraServers holds optional servers by name. An init function adds them if they are installed.
 var extraServers = map[string]func(t *testing.T) *benchServer{}
 
-// cpu is the processor time that the server's threads have used. A thread that has ended
-// is not counted; Go's do not end, and Java's that matter neither.
+// cpu returns the CPU time that the server's threads have used. Threads that have exited are not counted. This is
+// acceptable because Go's threads and Java's busy threads do not exit.
 func (s *benchServer) cpu() (total time.Duration) {
 	threads, _ := os.ReadDir(fmt.Sprintf("/proc/%d/task", s.pid))
 	for _, thread := range threads {
@@ -116,7 +117,7 @@ func (s *benchServer) cpu() (total time.Duration) {
 	return total
 }
 
-// memory is what the server holds in memory, in MiB.
+// memory returns the resident memory of the server process, in MiB.
 func (s *benchServer) memory() float64 {
 	data, _ := os.ReadFile(fmt.Sprintf("/proc/%d/status", s.pid))
 	for line := range strings.Lines(string(data)) {

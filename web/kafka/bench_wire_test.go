@@ -14,22 +14,22 @@ import (
 	"time"
 )
 
-// The benchmark of make bench-wire: every kind of client that this machine has, against
-// Partita and whatever else speaks the protocol, in turn and in one run. A busy machine
-// disturbs neighbours in time alike, so what counts are ratios within a round. Partita
-// runs twice in each round: how far the two are apart is how far two figures must be apart
-// to mean something.
+// This file is the benchmark of "make bench-wire". It runs every installed client against Partita and against
+// other Kafka servers, one after another.
 //
-//	PARTITA_BENCH_ROUNDS=5   how often everything runs; the figures are medians
-//	PARTITA_BENCH_RECORDS=2  millions of 100-byte records a case
-//	PARTITA_BENCH_ONLY=franz part of the name of the clients and of the case
-//	PARTITA_BENCH_PROFILE=f  Partita alone, with a profile of the last server's processor time
+// Background load affects runs that are close in time about equally, so compare the ratios within a round. Partita
+// runs twice in each round, and the difference between those two runs shows the noise.
+//
+//	PARTITA_BENCH_ROUNDS=5   number of rounds; the results are medians
+//	PARTITA_BENCH_RECORDS=2  millions of 100-byte records per case
+//	PARTITA_BENCH_ONLY=franz run only clients and cases whose name contains this text
+//	PARTITA_BENCH_PROFILE=f  run only Partita, and write the last server's CPU profile to file f
 
-// figures are what one case came to.
+// figures holds the measurements from one run of a benchmark case.
 type figures struct {
-	produced, consumed  float64 // records a second
-	produceCPU, readCPU float64 // server seconds a million records
-	memory              float64 // MiB
+	produced, consumed  float64 // records per second
+	produceCPU, readCPU float64 // server CPU seconds per million records
+	memory              float64 // the server's resident memory, in MiB
 }
 
 func (s *benchServer) run(t *testing.T, by *benchClient, c benchCase) (f figures) {
@@ -47,7 +47,7 @@ func (s *benchServer) run(t *testing.T, by *benchClient, c benchCase) (f figures
 	return f
 }
 
-// median of what of returns for each, and the spread of the middle half.
+// median returns the median of one measurement over all runs. The function of selects the measurement.
 func median(all []figures, of func(f *figures) float64) float64 {
 	list := make([]float64, len(all))
 	for i := range all {
@@ -57,7 +57,8 @@ func median(all []figures, of func(f *figures) float64) float64 {
 	return (list[(len(list)-1)/2] + list[len(list)/2]) / 2
 }
 
-// ratio is the median of a over b, round by round.
+// ratio divides a measurement in a by the same measurement in b for each round, and returns the median of the
+// ratios.
 func ratio(a, b []figures, of func(f *figures) float64) float64 {
 	list := make([]float64, min(len(a), len(b)))
 	for i := range list {
@@ -70,7 +71,7 @@ func ratio(a, b []figures, of func(f *figures) float64) float64 {
 	return (list[(len(list)-1)/2] + list[len(list)/2]) / 2
 }
 
-// again is Partita once more.
+// again is the server name for Partita's second run in a round. The second run measures the noise.
 const again = "partita again"
 
 func TestBenchWire(t *testing.T) {
@@ -107,7 +108,8 @@ func TestBenchWire(t *testing.T) {
 	}
 }
 
-// benchRow runs one case on every server in turn, forwards and backwards.
+// benchRow runs one case on every server and prints the results. It reverses the order of the servers in every
+// second round.
 func benchRow(t *testing.T, by *benchClient, c benchCase, servers []string, rounds int) {
 	all := map[string][]figures{}
 	for round := range rounds {
@@ -144,7 +146,8 @@ func ofProduceCPU(f *figures) float64 { return f.produceCPU }
 func ofReadCPU(f *figures) float64    { return f.readCPU }
 func ofMemory(f *figures) float64     { return f.memory }
 
-// benchLatency is the time from producer to consumer at 1,000 records a second.
+// benchLatency measures and prints the latency from producer to consumer for each server, at 1,000 records a
+// second.
 func benchLatency(t *testing.T, servers []string, rounds int) {
 	type pair struct{ p50, p99 time.Duration }
 	all := map[string][]pair{}
@@ -167,7 +170,7 @@ func benchLatency(t *testing.T, servers []string, rounds int) {
 	}
 }
 
-// envNumber reads a number from the environment.
+// envNumber returns the number in an environment variable, or otherwise if the variable is unset or invalid.
 func envNumber(name string, otherwise float64) float64 {
 	if n, err := strconv.ParseFloat(os.Getenv(name), 64); err == nil {
 		return n

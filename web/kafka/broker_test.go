@@ -12,8 +12,8 @@ import (
 	"partita/engine/protocol"
 )
 
-// TestBrokersHavePorts: each broker of a room is reached at a port of its own, and leaders
-// live in different places.
+// TestBrokersHavePorts checks that each broker of a room has its own port, and that partition leaders are spread
+// over the brokers.
 func TestBrokersHavePorts(t *testing.T) {
 	p := startOf(t, 3)
 	p.topic("spread partitions=6 replication=3")
@@ -28,16 +28,16 @@ func TestBrokersHavePorts(t *testing.T) {
 	for _, part := range meta.Topics["spread"].Partitions {
 		leaders[part.Leader] = true
 		if len(part.ISR) != 3 || len(part.OfflineReplicas) != 0 {
-			t.Errorf("partition %d: %+v", part.Partition, part)
+			t.Errorf("partition %d is %+v, want 3 in-sync replicas and none offline", part.Partition, part)
 		}
 	}
 	if len(ports) != 3 || len(leaders) != 3 {
-		t.Errorf("ports %v, leaders %v", ports, leaders)
+		t.Errorf("got ports %v and leaders %v, want 3 of each", ports, leaders)
 	}
 }
 
-// TestFailover: a broker that leads crashes; producers and consumers go on with its
-// followers, and nothing that was acknowledged is lost or out of order.
+// TestFailover checks that producers and consumers continue with a new leader after the old leader crashes. No
+// acknowledged record is lost or reordered.
 func TestFailover(t *testing.T) {
 	p := startWith(t, 3, Config{}, protocol.ConfigEntry{Name: "broker.session.timeout.ms", Value: "2000"}, protocol.ConfigEntry{Name: "broker.heartbeat.interval.ms", Value: "500"})
 	p.topic("safe partitions=3 replication=3 min.insync.replicas=2")
@@ -74,6 +74,6 @@ func TestFailover(t *testing.T) {
 		}
 	}
 	if conn, err := kadm.NewClient(producer).BrokerMetadata(within(t)); err != nil || len(conn.Brokers) != 2 {
-		t.Errorf("brokers: %v, %+v", err, conn.Brokers)
+		t.Errorf("broker metadata after the crash: got %v, %+v, want 2 brokers", err, conn.Brokers)
 	}
 }

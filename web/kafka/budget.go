@@ -2,35 +2,37 @@ package kafka
 
 import "partita/engine/protocol"
 
-// An answer is budgeted before it is built. Every request but an ordinary Produce or Fetch, which
-// are bounded by themselves, comes by here, so an API that is added has the rule without a word
-// of its own:
+// This file limits the memory for responses ("answers") before they are built. The limits apply to every API
+// automatically, including new ones. Only ordinary Produce and Fetch requests are exempt, because they have their
+// own limits.
 //
-//   - What a question takes once it is decoded, with an answer to each thing that it names, is
-//     known from its shape before it is decoded (see package shape). More than answerMost is refused.
-//   - What the engine replies is counted as it comes. Beyond answerMost the API hears
-//     POLICY_VIOLATION instead, for this thing and all that follow, and says so in its own form.
-//   - All that is held for answers counts against host.Limits.AnswerMemory, until it is written.
-//     While that is full, nobody's next question is put to the engine.
+//   - Before a request is decoded, package shape estimates the memory for the decoded request and for an answer to
+//     each item in it. A request above answerMost is rejected.
+//   - The engine's replies are counted as they arrive. Above answerMost, the API handler gets POLICY_VIOLATION for
+//     this item and all later items, and reports the error in its response.
+//   - The memory of an answer counts against host.Limits.AnswerMemory until the answer is written. While that
+//     budget is used up, no further request is submitted to the engine.
 //
-// Things that a question names twice are answered once (see once), or as Kafka answers them.
+// An item that a request names twice is answered once (see dedupe), or in the way that Kafka answers it.
 
 const (
-	// answerMost bounds one answer, in bytes of memory that its making takes.
+	// answerMost is the maximum memory for building one response, in bytes.
 	answerMost = 32 << 20
-	// answerEach is what is set aside for the answer to each thing that a question names, in bytes.
+	// answerEach is the memory reserved for the answer to each item in a request, in bytes.
 	answerEach = 256
-	// copiesOfReply is how often an answer is in memory while it is made: in the engine's words, in
-	// the protocol's, and as bytes.
+	// copiesOfReply is the number of copies of a response that exist while it is built: the engine's reply, the
+	// kmsg struct and the encoded bytes.
 	copiesOfReply = 3
 )
 
 var tooMuch = "The answer would be too large: ask about fewer things at once."
 
-// budgeted tells whether the answer has to be counted.
+// isBudgeted reports whether the response counts against the memory budget. This is true for all APIs except
+// Produce (0) and Fetch (1).
 func (c *call) budgeted() bool { return c.request.key > 1 }
 
-// open decodes the request, if that has waited for its turn.
+// decodeWithinBudget decodes the request body unless it is already decoded. It rejects a request that needs too
+// much memory. A large request first waits until the server has memory for responses.
 func (c *call) open() error {
 	q := c.request
 	if q.rest == nil {
@@ -49,10 +51,10 @@ func (c *call) open() error {
 	return q.open()
 }
 
-// hold says how much memory answers to this client take now.
+// updateAnswerMemory reports to the server's budget how much memory this connection's responses use now.
 func (c *conn) hold() { c.answers.Hold(c.call.weight + len(c.out.bytes)) }
 
-// roomForAnswer waits until there is memory for another large answer.
+// waitForAnswerMemory flushes pending responses and waits until the server has memory for another large response.
 func (c *call) roomForAnswer() {
 	if c.flush() == nil {
 		c.letRead()
@@ -63,8 +65,9 @@ func (c *call) roomForAnswer() {
 	c.gone = true
 }
 
-// count counts what the engine has replied, and takes away what is too much. Records have bounds
-// of their own. For small replies there is room: what has been changed is always told.
+// countReplies adds the size of the engine's replies to the call's memory use, and replaces replies over the limit
+// with an error. ShareFetch replies are exempt, because records have their own limit. Small replies are exempt
+// too, so the client always gets the result of a change.
 func (c *call) count() {
 	if !c.budgeted() {
 		return
@@ -88,12 +91,12 @@ func (c *call) count() {
 	c.hold()
 }
 
-// refuse answers a command without the engine.
+// refuseAsTooLarge overwrites r with a POLICY_VIOLATION error that says the response would be too large.
 func (c *call) refuse(r *protocol.Reply) {
 	*r = protocol.Reply{Token: max(1, r.Token), Code: protocol.PolicyViolation, Reason: tooMuch, Offset: -1, At: -1}
 }
 
-// once keeps the first of those in a list that are about the same thing, which key names.
+// dedupe removes, in place, each element whose key has appeared earlier in the list.
 func once[T any, K comparable](list []T, key func(v *T) K) []T {
 	if len(list) < 2 {
 		return list
@@ -110,7 +113,7 @@ func once[T any, K comparable](list []T, key func(v *T) K) []T {
 	return list[:n]
 }
 
-// times counts how often a list is about each thing, for APIs that refuse doubles.
+// countByKey counts how often each key appears in a list. APIs that reject duplicates use it.
 func times[T any, K comparable](list []T, key func(v *T) K) map[K]int {
 	n := make(map[K]int, len(list))
 	for i := range list {
@@ -119,5 +122,5 @@ func times[T any, K comparable](list []T, key func(v *T) K) map[K]int {
 	return n
 }
 
-// itself is the key of a plain name or number.
+// itself is the key function for lists of plain names or numbers: it returns the element.
 func itself[T comparable](v *T) T { return *v }

@@ -15,8 +15,8 @@ import (
 	"partita/web/host"
 )
 
-// asks fills a request with the names of one thing that there is, and names it again and again
-// in the lists that are its own.
+// fillWithName sets every string field of a request to name and every int8 field to kind. Each top-level list gets
+// as many equal elements as the parameter again says.
 func asks(v reflect.Value, name string, kind int8, again int) {
 	switch v.Kind() {
 	case reflect.Struct:
@@ -36,7 +36,7 @@ func asks(v reflect.Value, name string, kind int8, again int) {
 		}
 	case reflect.Slice:
 		if of := v.Type().Elem().Kind(); of == reflect.Uint8 || of == reflect.String && again == 0 {
-			return // names within a list narrow down what is asked for
+			return // leave nested name lists empty: they would filter the response
 		}
 		v.Set(reflect.MakeSlice(v.Type(), max(again, 1), max(again, 1)))
 		for i := range v.Len() {
@@ -45,13 +45,14 @@ func asks(v reflect.Value, name string, kind int8, again int) {
 	}
 }
 
-// TestDoublesCostNothing: whoever names the same thing a thousand times, in a request of any API,
-// gets no more for it than some numbers each. An API that is added is tried by itself.
+// TestDoublesCostNothing checks that a request that names the same item 1,000 times gets at most 100 more response
+// bytes per duplicate. The test covers all registered APIs, including new ones.
 func TestDoublesCostNothing(t *testing.T) {
 	const times, eachMost = 1000, 100
 	told := map[int16]bool{}
 	for _, api := range apis {
-		if api == nil || api.key == 11 || api.key == 36 || api.key == 17 { // they wait for others, or end the connection
+		// Skip JoinGroup, which waits for other members, and the SASL APIs, which close the connection.
+		if api == nil || api.key == 11 || api.key == 36 || api.key == 17 {
 			continue
 		}
 		s, rooms := pipes(t)
@@ -71,24 +72,25 @@ func TestDoublesCostNothing(t *testing.T) {
 					q := kmsg.RequestForKey(api.key)
 					asks(reflect.ValueOf(q).Elem(), thing.name, int8(thing.kind), again)
 					q.SetVersion(version)
-					go r.Write(slices.Concat(bytesOf(q, 1), bytesOf(kmsg.NewPtrApiVersionsRequest(), 2))) // some have no response
+					// The extra ApiVersions request guarantees a response, because some requests have none.
+					go r.Write(slices.Concat(bytesOf(q, 1), bytesOf(kmsg.NewPtrApiVersionsRequest(), 2)))
 					n, _ := r.sizeOfNext()
 					return n
 				}
 				once, often := size(1), size(times)
 				if told[api.key] = told[api.key] || once > 500; often > 2*once+times*eachMost {
-					t.Errorf("%s version %d about %v: %d bytes, and %d for the same %d times", kmsg.NameForKey(api.key), version, thing, once, often, times)
+					t.Errorf("%s version %d for %v: the response has %d bytes for one item, but %d bytes for the same item %d times; remove duplicates with dedupe in the API's file", kmsg.NameForKey(api.key), version, thing, once, often, times)
 				}
 			}
 		}
 	}
 	if !told[3] || !told[32] {
-		t.Errorf("the cluster had nothing to tell: %v", told)
+		t.Errorf("Metadata (3) and DescribeConfigs (32) returned no large response, so the test checked nothing; large responses by API key: %v", told)
 	}
 }
 
-// TestLargeAnswers: an answer that would be too large says so of each thing that does not fit, and
-// the connection goes on. A question about more than could ever be answered ends it.
+// TestLargeAnswers checks that an oversized response has an error for each item that does not fit, and that the
+// connection stays open. A request with far too many items closes the connection.
 func TestLargeAnswers(t *testing.T) {
 	s, _ := pipes(t)
 	r, _ := pipe(t, s)
@@ -100,10 +102,10 @@ func TestLargeAnswers(t *testing.T) {
 	a := roundTrip(r, q, kmsg.NewPtrDescribeConfigsResponse())
 	last := len(a.Resources) - 1
 	if a.Resources[0].ErrorCode != 0 || a.Resources[last].ErrorCode != int16(protocol.PolicyViolation) || len(a.Resources) != len(q.Resources) {
-		t.Errorf("%d resources, from %d to %d", len(a.Resources), a.Resources[0].ErrorCode, a.Resources[last].ErrorCode)
+		t.Errorf("got %d resources, the first with code %d and the last with code %d; want 60000, with no error first and POLICY_VIOLATION last", len(a.Resources), a.Resources[0].ErrorCode, a.Resources[last].ErrorCode)
 	}
 	if held := s.rooms.Answers(); held.Full() {
-		t.Error("what was read is still counted")
+		t.Error("the response memory is still full after the client has read the response")
 	}
 	meta := kmsg.NewPtrMetadataRequest()
 	if a := roundTrip(r, meta, kmsg.NewPtrMetadataResponse()); len(a.Brokers) != 1 {
@@ -122,13 +124,13 @@ func TestLargeAnswers(t *testing.T) {
 		until(t, name+" about a million things", ended)
 		runtime.ReadMemStats(&after)
 		if took := after.TotalAlloc - before.TotalAlloc; took > 16<<20 {
-			t.Errorf("%s took %d bytes until it was refused", name, took)
+			t.Errorf("%s request allocated %d bytes before it was rejected, want at most 16 MiB", name, took)
 		}
 	}
 }
 
-// TestAnswersCountTogether: many who ask for much and do not read it hold no more than one server
-// has for answers, and others are answered all the same.
+// TestAnswersCountTogether checks that clients that request large responses and never read them share one memory
+// budget. Other clients still get their responses.
 func TestAnswersCountTogether(t *testing.T) {
 	limits := host.Usual
 	limits.AnswerMemory = 1 << 20
@@ -152,7 +154,7 @@ func TestAnswersCountTogether(t *testing.T) {
 		select {
 		case <-time.After(time.Millisecond):
 		case <-limit:
-			t.Fatal("what nobody reads is not counted")
+			t.Fatal("timed out: unread responses did not fill the response memory budget")
 		}
 	}
 	good, _ := pipe(t, s)
@@ -162,7 +164,8 @@ func TestAnswersCountTogether(t *testing.T) {
 	until(t, "one who does not read", firstOf(ends[:2]))
 }
 
-// TestEvilPatterns: a filter by names costs little, whatever it is.
+// TestEvilPatterns checks that ListTransactions rejects transactional id patterns that are too expensive or
+// unsupported, and accepts a normal pattern.
 func TestEvilPatterns(t *testing.T) {
 	s, _ := pipes(t)
 	r, _ := pipe(t, s)
@@ -176,13 +179,13 @@ func TestEvilPatterns(t *testing.T) {
 	} {
 		q.TransactionalIDPattern = &pattern
 		if a := roundTrip(r, q, kmsg.NewPtrListTransactionsResponse()); a.ErrorCode != int16(code) {
-			t.Errorf("%.20s: %v", pattern, protocol.Code(a.ErrorCode))
+			t.Errorf("pattern %.20s: got the unexpected code %v", pattern, protocol.Code(a.ErrorCode))
 		}
 	}
 }
 
-// TestFetchSessionsEnd: a session that is told of ever more partitions is closed, as one that
-// begins with too many is not kept.
+// TestFetchSessionsEnd checks that a fetch session is closed when it grows beyond the partition limit for new
+// sessions.
 func TestFetchSessionsEnd(t *testing.T) {
 	var all fetchSessions
 	q := kmsg.NewPtrFetchRequest()
@@ -204,11 +207,11 @@ func TestFetchSessionsEnd(t *testing.T) {
 		more(1000)
 		if s, _, code := all.begin(101, q); s == nil {
 			if code != codeFetchSessionIDNotFound || all.parts != 0 {
-				t.Errorf("code %d, %d partitions are left", code, all.parts)
+				t.Errorf("got code %d with %d partitions still cached, want FETCH_SESSION_ID_NOT_FOUND and 0", code, all.parts)
 			}
 			return
 		}
 		all.end(s)
 	}
-	t.Errorf("a session has %d partitions", all.parts)
+	t.Errorf("the fetch session grew to %d partitions and was never closed", all.parts)
 }

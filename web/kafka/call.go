@@ -6,33 +6,32 @@ import (
 	"partita/web/host"
 )
 
-// call is one request while it is being answered. Its methods run on the goroutine
-// that answers.
+// call holds the state of one request while the server answers it. Its methods run on the goroutine that answers.
 type call struct {
 	*conn
 	clientID   string
 	version    int16
 	request    *request
 	throttleMs int32
-	blamed     int  // records that the response to a Produce lists
-	silent     bool // there is no response: a Produce with acks=0
-	last       bool // the connection ends after the response
-	gone       bool // the client or the room ended; nothing more matters
+	blamed     int  // number of rejected records listed so far in a Produce response
+	silent     bool // send no response, as for a Produce with acks=0
+	last       bool // close the connection after the response
+	gone       bool // the connection or the room has closed, so the call is abandoned
 
-	weight int            // what the answer takes so far, in bytes
-	full   bool           // it has become too large: nothing more is asked
-	busy   bool           // there is no memory for answers at the moment
-	trial  *engine.Engine // a copy of the cluster, for what is only to be tried
+	weight int            // memory used for the response so far, in bytes
+	full   bool           // the response is too large, so no more commands are submitted
+	busy   bool           // the server has no memory for responses at the moment
+	trial  *engine.Engine // a copy of the cluster for validate-only commands
 }
 
-// ask has one command carried out and waits for its reply.
+// apply submits one command to the engine and waits for its reply.
 func (c *call) apply(cmd protocol.Command) protocol.Reply {
 	return c.applyAll(1, func(host.Desk, int) protocol.Command { return cmd })[0]
 }
 
-// applyAll has up to n commands carried out at one moment and waits for all the replies. Of
-// those that are nil the reply's token is 0; a Produce with acks=0 has a reply of which nothing but the
-// token says anything. The replies are lent until the next ask.
+// applyAll submits up to n commands at the same instant and waits for all replies. If command returns nil, that
+// reply has token 0. In the reply to a Produce with acks=0, only the token is meaningful. The replies are valid
+// until the next call of apply or applyAll.
 func (c *call) applyAll(n int, command func(d host.Desk, i int) protocol.Command) []protocol.Reply {
 	delayed := false
 	for c.busy = true; c.busy && !c.gone && !c.full; {
@@ -60,14 +59,14 @@ func (c *call) applyAll(n int, command func(d host.Desk, i int) protocol.Command
 	}
 	for i := range c.replies {
 		if c.throttleMs = max(c.throttleMs, c.replies[i].ThrottleMs); c.replies[i].Code == protocol.NetworkException {
-			c.gone = true // the broker is down: its connections break
+			c.gone = true // the broker is down, so its connections close
 		}
 	}
 	c.count()
 	return c.replies
 }
 
-// submit does so with the room locked, and tells whether replies are missing.
+// submit sends n commands to the engine and reports whether any reply is still pending. The room must be locked.
 func (c *call) submit(d host.Desk, n int, command func(d host.Desk, i int) protocol.Command) (delayed bool) {
 	c.first += protocol.Token(len(c.replies)) + 1
 	c.replies = resize(c.replies, n)
@@ -82,7 +81,7 @@ func (c *call) submit(d host.Desk, n int, command func(d host.Desk, i int) proto
 		tok := c.first + protocol.Token(i)
 		d.Submit(c.broker, tok, cmd)
 		if p, ok := cmd.(*protocol.Produce); ok && p.Acks == 0 && c.replies[i].Token == 0 {
-			c.replies[i].Token = tok // a refusal may still come: see Reply
+			c.replies[i].Token = tok // an error reply can still arrive later: see conn.Reply
 			c.left--
 		}
 	}
@@ -90,7 +89,7 @@ func (c *call) submit(d host.Desk, n int, command func(d host.Desk, i int) proto
 	return c.waiting
 }
 
-// wait waits for the replies that are missing. Responses to earlier requests go out first.
+// wait flushes the responses to earlier requests and then waits for the engine's pending replies.
 func (c *call) wait() {
 	if c.flush() != nil {
 		c.gone = true
@@ -104,9 +103,8 @@ func (c *call) wait() {
 	}
 }
 
-// try has a command carried out, or only says what would come of it: on a copy of the
-// cluster, which lasts as long as the call. A copy may be as large as the room, so there is one
-// at a time.
+// applyOrValidate runs a command. With validateOnly, it runs the command on a copy of the cluster that exists
+// until the call ends. A copy can be as large as the room, so the server allows only one copy at a time.
 func (c *call) try(cmd protocol.Command, validateOnly bool) (r protocol.Reply) {
 	if !validateOnly {
 		return c.apply(cmd)
@@ -144,7 +142,7 @@ func (c *call) endTrial() {
 	}
 }
 
-// look looks at the cluster at one moment.
+// withEngine calls at with the room locked, so that at sees a consistent state of the cluster.
 func (c *call) look(at func(e *engine.Engine)) {
 	if !c.gone && c.host.At(c.session, func(d host.Desk) { at(d.Engine()) }) != nil {
 		c.gone = true
@@ -158,7 +156,7 @@ func resize[T any](s []T, n int) []T {
 	return s[:n]
 }
 
-// text is a string that may be null on the wire, where null stands for empty.
+// text returns the value of a nullable protocol string, or "" for null.
 func text(s *string) string {
 	if s == nil {
 		return ""
@@ -166,7 +164,7 @@ func text(s *string) string {
 	return *s
 }
 
-// orNull is the opposite: empty becomes null.
+// orNull converts s to a nullable protocol string. An empty string becomes null.
 func orNull(s string) *string {
 	if s == "" {
 		return nil

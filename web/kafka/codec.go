@@ -15,8 +15,8 @@ import (
 	"partita/engine/batch"
 )
 
-// openedMost bounds the records of one batch once they are decompressed, in bytes: a
-// small batch may claim to hold very much.
+// openedMost is the maximum decompressed size of one batch's records, in bytes. The limit is needed because a
+// small batch can expand to a huge size.
 const openedMost = 16 << 20
 
 var (
@@ -24,13 +24,13 @@ var (
 	errSnappy = errors.New("the snappy framing is broken")
 )
 
-// xerial is how the framing of Java's snappy library begins, which Kafka's clients use: a
-// magic word, then the framing's version and the oldest one that can read it.
+// xerial is the header of the framing format of Java's snappy library, which Kafka clients use. It consists of a
+// magic word, the format version and the oldest compatible version.
 var xerial = []byte{0x82, 'S', 'N', 'A', 'P', 'P', 'Y', 0, 0, 0, 0, 1, 0, 0, 0, 1}
 
-const xerialMagic = 8 // bytes of it that tell
+const xerialMagic = 8 // length of the magic word at the start of xerial
 
-// zstdReader decompresses without goroutines of its own.
+// zstdReader returns the shared zstd decoder, which starts no goroutines.
 var zstdReader = sync.OnceValue(func() *zstd.Decoder {
 	d, err := zstd.NewReader(nil, zstd.WithDecoderConcurrency(1), zstd.WithDecoderMaxMemory(openedMost))
 	if err != nil {
@@ -39,7 +39,7 @@ var zstdReader = sync.OnceValue(func() *zstd.Decoder {
 	return d
 })
 
-// decompress appends what data holds, compressed by a codec.
+// decompress decompresses data with the codec and appends the result to dst.
 func decompress(dst []byte, codec batch.Codec, data []byte) ([]byte, error) {
 	switch codec {
 	case batch.None:
@@ -77,7 +77,7 @@ func drain(dst []byte, r io.Reader) ([]byte, error) {
 	return b.Bytes(), err
 }
 
-// unsnap takes raw snappy as well as Java's framing of it.
+// decodeSnappy decompresses data and appends the result to dst. It accepts raw snappy and Java's xerial framing.
 func unsnap(dst, data []byte) ([]byte, error) {
 	if len(data) < len(xerial) || !bytes.Equal(data[:xerialMagic], xerial[:xerialMagic]) {
 		return unsnapBlock(dst, data)
@@ -116,9 +116,8 @@ func unsnapBlock(dst, block []byte) ([]byte, error) {
 	return append(dst, opened...), err
 }
 
-// Open gives a record batch whose records can be read: the batch itself, or, when it is
-// compressed, another one that holds the same without a codec. What cannot be opened
-// comes back as it is.
+// Open returns an uncompressed copy of a compressed record batch. It returns b itself if the batch is not
+// compressed or cannot be decompressed.
 func Open(b []byte) []byte {
 	h, err := batch.Parse(b)
 	if err != nil || h.Codec() == batch.None {
@@ -129,14 +128,14 @@ func Open(b []byte) []byte {
 	if err != nil {
 		return b
 	}
-	const atAttributes = 22 // the low byte, whose low bits are the codec
+	const atAttributes = 22 // offset of the low attributes byte, whose low 3 bits are the codec
 	opened[atAttributes] &^= 7
 	batch.Seal(opened)
 	return opened
 }
 
-// OpenAll opens each of the record batches that a fetch gave. Without a compressed one
-// among them it gives back the very bytes.
+// OpenAll decompresses all record batches from a fetch. If no batch is compressed, it returns records without
+// copying.
 func OpenAll(records []byte) []byte {
 	compressed := false
 	for rest := records; ; {

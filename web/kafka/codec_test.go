@@ -19,7 +19,7 @@ import (
 	"partita/engine/vectortest"
 )
 
-// compress appends data compressed by a codec.
+// compress compresses data with the codec and appends the result to dst.
 func compress(dst []byte, codec batch.Codec, data []byte) ([]byte, error) {
 	b := bytes.NewBuffer(dst)
 	var w io.WriteCloser
@@ -40,7 +40,7 @@ func compress(dst []byte, codec batch.Codec, data []byte) ([]byte, error) {
 	case batch.LZ4:
 		w = lz4.NewWriter(b)
 	case batch.Zstd:
-		w, _ = zstd.NewWriter(b) // only options can be wrong
+		w, _ = zstd.NewWriter(b) // NewWriter fails only for invalid options
 	default:
 		return nil, batch.ErrCodec
 	}
@@ -61,17 +61,17 @@ func TestCodecs(t *testing.T) {
 			}
 			got, err := decompress([]byte("more"), codec, packed[4:])
 			if err != nil || string(packed[:4]) != "head" || string(got[:4]) != "more" || !bytes.Equal(got[4:], text) {
-				t.Errorf("%v of %d bytes came back as %d, %v", codec, len(text), len(got)-4, err)
+				t.Errorf("%v: %d bytes were compressed and decompressed to %d different bytes (error: %v)", codec, len(text), len(got)-4, err)
 			}
 		}
 	}
 	raw := snappy.Encode(nil, texts[2])
 	if got, err := decompress(nil, batch.Snappy, raw); err != nil || !bytes.Equal(got, texts[2]) {
-		t.Errorf("snappy without framing: %v", err)
+		t.Errorf("raw snappy without xerial framing did not decompress to the original (error: %v)", err)
 	}
 }
 
-// TestBombs: what is small and claims to be large is refused, and not held in memory.
+// TestBombs checks that decompress rejects small inputs that expand beyond openedMost.
 func TestBombs(t *testing.T) {
 	large := make([]byte, openedMost+1)
 	for codec := batch.Gzip; codec <= batch.Zstd; codec++ {
@@ -80,12 +80,12 @@ func TestBombs(t *testing.T) {
 			t.Fatal(err)
 		}
 		if _, err := decompress(nil, codec, packed); err == nil {
-			t.Errorf("%v: %d bytes were made of %d", codec, len(large), len(packed))
+			t.Errorf("%v: decompress produced %d bytes from %d, want an error because the result is too large", codec, len(large), len(packed))
 		}
 	}
 }
 
-// vectorBatches are the record batches of the vectors, with the records in them.
+// vectorBatches is one test vector: encoded record batches and the records that Kafka reads from them.
 type vectorBatches struct {
 	Hex     string
 	Batches []struct {
@@ -101,14 +101,14 @@ type vectorRecord struct {
 	Key, Value []byte
 }
 
-// TestVectorsRecordBatches: compressed batches open to the records that Kafka finds in them,
-// and message formats 0 and 1 are refused.
+// TestVectorsRecordBatches checks that compressed batches decompress to the same records as in Kafka, and that
+// message formats 0 and 1 are rejected.
 func TestVectorsRecordBatches(t *testing.T) {
 	for _, raw := range vectortest.Load(t, "record_batches") {
 		var about struct{ ID string }
 		var c vectorBatches
 		if json.Unmarshal(raw, &about) != nil || json.Unmarshal(raw, &c) != nil {
-			t.Fatalf("a broken case: %.80s", raw)
+			t.Fatalf("cannot parse the test vector: %.80s", raw)
 		}
 		t.Run(about.ID, func(t *testing.T) { checkVector(t, &c) })
 	}
@@ -133,7 +133,7 @@ func checkVector(t *testing.T, c *vectorBatches) {
 		data = data[b.SizeInBytes:]
 	}
 	if got := readAll(t, opened); !slices.EqualFunc(got, want, sameRecord) {
-		t.Errorf("records %v\nwant %v", got, want)
+		t.Errorf("got records %v\nwant %v", got, want)
 	}
 }
 

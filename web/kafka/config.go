@@ -13,8 +13,8 @@ import (
 	"partita/engine/setting"
 )
 
-// brokerOf reads the name of a broker resource: a broker's id, or nothing for the
-// settings of all (0).
+// brokerOf parses the name of a broker config resource as a broker id. An empty name means the defaults for all
+// brokers and returns 0.
 func brokerOf(name string) (broker int32, ok bool) {
 	if name == "" {
 		return 0, true
@@ -23,16 +23,16 @@ func brokerOf(name string) (broker int32, ok bool) {
 	return int32(n), err == nil && n > 0
 }
 
-// resource is what has settings.
+// resource identifies a config resource: a topic, a broker or a group.
 type resource struct {
 	kind kmsg.ConfigResourceType
 	name string
 }
 
-// resourceTwice is what Kafka says when a request would alter one more than once.
+// resourceTwice is Kafka's error message for a request that alters the same resource twice.
 var resourceTwice = "Each resource must appear at most once."
 
-// settings asks for the settings of a topic, a broker or a group.
+// settings returns the settings of a topic, a broker or a group.
 func (c *call) settings(kind kmsg.ConfigResourceType, name string) ([]protocol.DescribedConfig, protocol.Code) {
 	var r protocol.Reply
 	switch kind {
@@ -55,8 +55,8 @@ func (c *call) settings(kind kmsg.ConfigResourceType, name string) ([]protocol.D
 	return nil, r.Code
 }
 
-// alter changes the settings of a topic, a broker or a group, or only says what would come
-// of it, with Kafka's words for what is wrong if it has any.
+// alter changes the settings of a topic, a broker or a group. With validateOnly, it only checks the change. It
+// returns the error code and Kafka's error message, if Kafka has one.
 func (c *call) alter(kind kmsg.ConfigResourceType, name string, entries []protocol.ConfigEntry, validateOnly bool) (protocol.Code, string) {
 	var cmd protocol.Command
 	switch kind {
@@ -83,7 +83,7 @@ func (c *call) alter(kind kmsg.ConfigResourceType, name string, entries []protoc
 	return r.Code, r.Reason
 }
 
-// whyNoChange is what Kafka says of a resource that has no settings.
+// whyNoChange returns Kafka's error message for an unknown or invalid topic or broker, or "" for other errors.
 func (c *call) whyNoChange(kind kmsg.ConfigResourceType, name string, code protocol.Code) string {
 	switch {
 	case code == protocol.UnknownTopicOrPartition:
@@ -96,7 +96,7 @@ func (c *call) whyNoChange(kind kmsg.ConfigResourceType, name string, code proto
 	return ""
 }
 
-// reason is what stands beside a code: why, or else what Kafka always says of some codes.
+// reason returns the error message for a response: why, or Kafka's default message for the code if why is empty.
 func reason(code protocol.Code, why string) *string {
 	if why == "" {
 		why = always[code]
@@ -113,13 +113,14 @@ var always = map[protocol.Code]string{
 	protocol.EligibleLeadersNotAvailable: "Eligible topic partition leaders are not available.",
 }
 
-// replacing is the entries that make a resource have just the given settings of its own.
+// entriesToReplace returns the given entries plus an Unset entry for every other setting that the resource
+// overrides. Applying the result replaces all overrides of the resource.
 func (c *call) replacing(kind kmsg.ConfigResourceType, name string, given []protocol.ConfigEntry) ([]protocol.ConfigEntry, protocol.Code) {
 	now, code := c.settings(kind, name)
 	one := kind == kmsg.ConfigResourceTypeBroker && name != ""
 	for i := range now {
 		has := func(e protocol.ConfigEntry) bool { return e.Name == now[i].Name }
-		ofAll := one && now[i].Source == setting.DynamicDefaultBroker // not the one broker's own
+		ofAll := one && now[i].Source == setting.DynamicDefaultBroker // a cluster-wide default, not an override of this broker
 		if now[i].Own() && !ofAll && !slices.ContainsFunc(given, has) {
 			given = append(given, protocol.ConfigEntry{Name: now[i].Name, Unset: true})
 		}
@@ -127,7 +128,8 @@ func (c *call) replacing(kind kmsg.ConfigResourceType, name string, given []prot
 	return given, code
 }
 
-// listed is a list setting after words were appended to it or subtracted.
+// editList adds the comma-separated words to the list setting now, or removes them if subtract is true. It returns
+// the new value.
 func listed(now string, words string, subtract bool) string {
 	var list []string
 	if now != "" {

@@ -24,57 +24,56 @@ type conn struct {
 	net    net.Conn
 	from   string // the client's address as Kafka shows it: /127.0.0.1
 
-	leave  func()       // gives back its place among the server's connections; nil: it has none
-	hangUp func()       // end, made once
-	spoke  atomic.Int64 // when its last request began, in Unix nanoseconds
-	login  *time.Timer  // ends it if it takes too long to say who it is
+	leave  func()       // frees the connection's slot in the server's limit; nil if it has no slot
+	hangUp func()       // the method value c.end, stored to allocate it only once
+	spoke  atomic.Int64 // when reading of the latest request began, in Unix nanoseconds
+	login  *time.Timer  // closes the connection if authentication takes too long
 
 	room    string
-	cluster string // host.Host.Cluster
+	cluster string // the name of the room's cluster, from host.Host.Cluster
 	host    *host.Host
 	session room.Session
 
-	known atomic.Bool // it has said who it is
-	bare  atomic.Bool // tokens of SASL come without Kafka's header
-	sasl  exchange    // of SASL, while it is under way
-	user  string      // who has proved to be who; empty: nobody
-	super bool        // he is a presenter
-	told  told        // what the engine knows of that
+	known atomic.Bool // the client has authenticated
+	bare  atomic.Bool // SASL tokens arrive without a Kafka request header
+	sasl  exchange    // the SASL authentication in progress, or nil
+	user  string      // the authenticated user; empty before authentication
+	super bool        // the user is a presenter
+	told  told        // the user and client id last sent to the engine
 
-	disturbed atomic.Bool   // somebody's client is; ask the host whether it is this one
-	changed   chan struct{} // who is has changed
+	disturbed atomic.Bool   // some client in the room is frozen or has a network fault
+	changed   chan struct{} // signals that frozen clients or network faults have changed
 
-	gone   chan struct{} // closed when the connection is to end
+	gone   chan struct{} // closed when the connection must end
 	ending sync.Once
 	turns
 
-	names   names     // that came in requests; the reader's
-	largest int       // of the requests that came, in bytes
-	out     output    // responses that were not written yet
-	expires time.Time // of the write deadline
+	names   names     // cache of names from requests; used only by the reading goroutine
+	largest int       // size of the largest request so far, in bytes
+	out     output    // responses that are not written yet
+	expires time.Time // the current write deadline
 
-	answers   *host.Answer // counts those that are made or wait to be written
-	call      call         // the one that is being answered
+	answers   *host.Answer // accounts for the memory of responses until they are written
+	call      call         // the request that is being answered
 	producing producing
 	fetching  fetching
 
-	// What the request that is being answered waits for. The room's lock guards these.
-	first   protocol.Token // of the first command
+	// These fields collect the engine's replies for the current request. The room's lock guards them.
+	first   protocol.Token // token of the first submitted command
 	replies []protocol.Reply
-	left    int  // replies that are missing
-	waiting bool // who answers waits for signal
+	left    int  // number of replies still pending
+	waiting bool // the answering goroutine is blocked on signal
 	signal  chan struct{}
 }
 
 var _ host.Client = (*conn)(nil)
 
-// begin waits for the first request, opens the session and runs the connection until it
-// ends. Who says nothing comes into no room, and who has to have a password comes into one
-// with it.
+// begin waits for the first request, opens the session and serves the connection until it ends. A client joins a
+// room only after it has sent data. If passwords are required, it joins after authentication.
 func (c *conn) begin() error {
 	defer c.end()
 	limits := c.server.rooms.Limits()
-	c.net.SetDeadline(time.Now().Add(limits.FirstRequest)) // of writing too: TLS begins with both
+	c.net.SetDeadline(time.Now().Add(limits.FirstRequest)) // also a write deadline, because the TLS handshake writes
 	c.buffer, c.hangUp = bufio.NewReaderSize(c.net, readBytes), c.end
 	if _, err := c.buffer.Peek(4); err != nil {
 		return errGone
@@ -93,8 +92,8 @@ func (c *conn) begin() error {
 	return c.run()
 }
 
-// admit lets the client into a room, as long as there is room for it. The error is errGone
-// when its broker is down there: then it is as if nobody listened.
+// admit adds the client to a room if the connection limits allow it. It returns errGone if the client's broker is
+// down in that room, so the connection closes as if the broker were not listening.
 func (c *conn) admit(room string) error {
 	if err := c.server.admit(c); err != nil {
 		return err
@@ -108,7 +107,7 @@ func (c *conn) admit(room string) error {
 	return nil
 }
 
-// visitor is who the client is, for the server's budgets.
+// visitor returns the client's address and role, which the server's limits use.
 func (c *conn) visitor() room.Visitor {
 	who := room.Visitor{Host: c.from, Standing: room.Participant}
 	if c.super {
@@ -117,10 +116,10 @@ func (c *conn) visitor() room.Visitor {
 	return who
 }
 
-// enter brings the client to a room.
+// enterRoom opens a session in the room with the given code, and closes the session in the previous room.
 func (c *conn) enter(code string) error {
 	who := c.visitor()
-	who.Host = "" // users have passwords: their rooms are not counted by address
+	who.Host = "" // users have passwords, so their rooms are not limited per address
 	h, err := c.server.rooms.VisitBy(&who, code)
 	if err != nil || h == c.host {
 		return err
@@ -136,7 +135,7 @@ func (c *conn) enter(code string) error {
 	return nil
 }
 
-// introduce tells the engine who asks, once for each who does.
+// sendIdentity sends the user and client id to the engine if they have changed since the previous request.
 func (c *call) introduce() {
 	now := told{c.user, c.clientID, true}
 	if c.told == now {
@@ -150,16 +149,17 @@ func (c *call) introduce() {
 	c.told = now
 }
 
-// told is who a session is, as the engine knows it.
+// clientIdentity is the user and client id that the engine has for a session.
 type told struct {
 	user, clientID string
 	ever           bool
 }
 
-// stranger tells whether a request may come before its client has said who it is.
+// allowedBeforeLogin reports whether an API can be used before authentication: SaslHandshake, SaslAuthenticate and
+// ApiVersions.
 func stranger(key int16) bool { return key == 17 || key == 36 || key == apiVersionsKey }
 
-// brokerUp tells whether the broker of this port takes connections.
+// brokerUp reports whether this connection's broker is running.
 func (c *conn) brokerUp() (up bool) {
 	c.host.At(c.session, func(d host.Desk) {
 		for _, b := range d.Engine().Brokers(nil) {
@@ -169,13 +169,15 @@ func (c *conn) brokerUp() (up bool) {
 	return up
 }
 
-// Reply takes the answer to a command of the request that is being answered.
+// Reply stores the engine's reply to one command of the current request. The last reply wakes the goroutine that
+// waits for the replies.
 func (c *conn) Reply(r *protocol.Reply) {
 	i := uint64(r.Token - c.first)
 	if i >= uint64(len(c.replies)) || c.replies[i].Token != 0 {
-		// Of a request that was given up; or of a Produce with acks=0, which a slow broker refuses now.
+		// The reply belongs to an abandoned request, or to a Produce with acks=0 that a slow broker rejects late.
 		if r.Code == protocol.NetworkException {
-			go c.end() // the room is locked, and TLS may take a while to say goodbye
+			// Close in a goroutine: the room is locked, and closing a TLS connection can block.
+			go c.end()
 		}
 		return
 	}
@@ -186,10 +188,10 @@ func (c *conn) Reply(r *protocol.Reply) {
 	}
 }
 
-// End is called when the room has ended.
+// End closes the connection. The host calls it when the room closes the session.
 func (c *conn) End(error) { c.end() }
 
-// end makes its goroutines stop.
+// end closes the socket and makes the connection's goroutines stop.
 func (c *conn) end() {
 	c.ending.Do(func() {
 		close(c.gone)
@@ -197,7 +199,7 @@ func (c *conn) end() {
 	})
 }
 
-// read reads and decodes one request. The error is errGone when the client went.
+// read reads and parses one request. It returns errGone if the client has disconnected.
 func (c *conn) read() (*request, error) {
 	now := time.Now()
 	c.spoke.Store(now.UnixNano())
@@ -219,7 +221,7 @@ func (c *conn) read() (*request, error) {
 	if c.buffer.Buffered() < size {
 		c.net.SetReadDeadline(time.Now().Add(c.server.limits.frame))
 	}
-	room := max(firstBytes, 2*c.largest) // a client that has sent much may well do so again
+	room := max(firstBytes, 2*c.largest) // a client that sent a large request will probably do so again
 	if size <= atOnceMost {
 		room = size
 	}
@@ -240,13 +242,13 @@ func (c *conn) read() (*request, error) {
 	return q, nil
 }
 
-// release gives back what a request holds.
+// release frees the request's share of the memory budget and returns the request to the pool.
 func (c *conn) release(q *request) {
 	c.letGo(q)
 	q.recycle()
 }
 
-// answer serves one request. The error is errGone when it was given up.
+// answer handles one request and buffers its response. It returns errGone if the request was abandoned.
 func (c *conn) answer(q *request) (throttle time.Duration, err error) {
 	if q.api == nil {
 		c.out.respond(q.correlation, unsupportedApiVersions(), nil)
@@ -272,7 +274,7 @@ func (c *conn) answer(q *request) (throttle time.Duration, err error) {
 		a = q.body.ResponseKind()
 	}
 	q.api.serve(work, q.body, a)
-	work.pass(true) // it may have been frozen while the request was delayed
+	work.pass(true) // the client may have been frozen while the request was waiting
 	if work.gone {
 		return 0, errGone
 	}
@@ -304,12 +306,12 @@ func (c *conn) answer(q *request) (throttle time.Duration, err error) {
 	return time.Duration(work.throttleMs) * time.Millisecond, nil
 }
 
-// flush writes the responses that wait.
+// flush writes the buffered responses to the socket.
 func (c *conn) flush() error {
 	if c.out.waiting() == 0 {
 		return nil
 	}
-	// Deadlines cost more than small writes, so one serves for several.
+	// Setting a deadline costs more than a small write, so renew the deadline only when half of it has passed.
 	if now := time.Now(); c.expires.Sub(now) < c.server.limits.write/2 {
 		c.expires = now.Add(c.server.limits.write)
 		c.net.SetWriteDeadline(c.expires)

@@ -6,16 +6,15 @@ import (
 	"github.com/twmb/franz-go/pkg/kmsg"
 )
 
-// Produce and Fetch are decoded here, over the last request of the kind, so that nothing
-// is allocated: they are nearly all that clients send. Whatever is out of the ordinary
-// (a tagged field, a null where none belongs, too few bytes) is left to kmsg, and
-// FuzzDecode holds both to the same.
+// This file decodes Produce and Fetch requests, which are nearly all of the traffic. It reuses the structs of an
+// earlier request, so it allocates nothing. Unusual requests (a tagged field, an unexpected null, too few bytes)
+// are left to kmsg. FuzzDecode checks that both decoders agree.
 
-// decoder reads the fields of a body one by one. The first that does not fit sets odd,
-// after which all read as zero.
+// decoder reads the fields of a request body in order. The first invalid or unusual field sets odd, and all later
+// reads return zero.
 type decoder struct {
 	b        []byte
-	counted  int // elements of arrays, so far
+	counted  int // total number of array elements so far
 	flexible bool
 	odd      bool
 	names    *names
@@ -59,8 +58,8 @@ func (d *decoder) int64() int64 {
 	return 0
 }
 
-// compact reads the length of something compact, -1 for null. Lengths are never written
-// in more than five bytes.
+// compact reads the varint length of a compact string or array, and returns -1 for null. A valid length has at
+// most five bytes.
 func (d *decoder) compact() int {
 	v, n := binary.Uvarint(d.b[:min(len(d.b), 5)])
 	if n <= 0 || v > 1<<31-1 {
@@ -71,8 +70,8 @@ func (d *decoder) compact() int {
 	return int(v) - 1
 }
 
-// count reads the length of an array of elements of at least one byte each. A request with very
-// many is not ordinary: it may take many times its size.
+// count reads the length of an array whose elements have at least one byte each. It sets odd if the request has
+// more than elementsMost elements, because decoding them can take many times the request's size.
 func (d *decoder) count() int {
 	n := 0
 	if d.flexible {
@@ -87,7 +86,7 @@ func (d *decoder) count() int {
 	return n
 }
 
-// text reads a string. null is odd unless it may be.
+// text reads a string. A null string sets d.odd unless mayBeNull is true.
 func (d *decoder) text(mayBeNull bool) (s string, null bool) {
 	n := 0
 	if d.flexible {
@@ -119,14 +118,15 @@ func (d *decoder) uuid() (id [16]byte) {
 	return id
 }
 
-// noTags reads the tagged fields of a structure, of which there should be none.
+// noTags reads the number of tagged fields of a struct, and sets d.odd unless it is zero.
 func (d *decoder) noTags() {
 	if d.flexible && d.int8() != 0 {
 		d.odd, d.b = true, nil
 	}
 }
 
-// decodeProduce decodes a Produce of version 3 or later; false: leave it to kmsg.
+// decodeProduce decodes a Produce request of version 3 or later into q. It returns false if kmsg must decode the
+// request instead.
 func decodeProduce(b []byte, q *kmsg.ProduceRequest, txn *string, names *names) bool {
 	d := decoder{b: b, flexible: q.Version >= 9, names: names}
 	var null bool
@@ -151,7 +151,8 @@ func decodeProduce(b []byte, q *kmsg.ProduceRequest, txn *string, names *names) 
 	return !d.odd
 }
 
-// decodeFetch decodes a Fetch of version 4 or later; false: leave it to kmsg.
+// decodeFetch decodes a Fetch request of version 4 or later into q. It returns false if kmsg must decode the
+// request instead.
 func decodeFetch(b []byte, q *kmsg.FetchRequest, names *names) bool {
 	v := q.Version
 	d := decoder{b: b, flexible: v >= 12, names: names}
@@ -195,8 +196,7 @@ func decodeFetch(b []byte, q *kmsg.FetchRequest, names *names) bool {
 	return !d.odd
 }
 
-// topicIDsFrom is the version of Produce and of Fetch from which on topics have ids, and no
-// names.
+// topicIDsFrom is the first version of Produce and Fetch that identifies topics by id instead of by name.
 const topicIDsFrom = 13
 
 // topic reads a topic's name or its id.
@@ -225,7 +225,7 @@ func (d *decoder) fetchPart(v int16, p *kmsg.FetchRequestTopicPartition) {
 	d.noTags()
 }
 
-// sized gives a slice of n elements that keep what they have, and with it their room.
+// resizeKeeping returns s with length n. It does not clear old elements, so their nested slices can be reused.
 func sized[T any](s []T, n int) []T {
 	if n > cap(s) {
 		s = append(s[:cap(s)], make([]T, n-cap(s))...)
@@ -233,14 +233,14 @@ func sized[T any](s []T, n int) []T {
 	return s[:n]
 }
 
-// namesMost bounds the names that a connection remembers, and nameMost each of them, in bytes: no
-// topic has a longer one.
+// namesMost is the maximum number of names that a connection caches. nameMost is the maximum length of a cached
+// name in bytes, which is also the maximum length of a topic name.
 const (
 	namesMost = 256
 	nameMost  = 249
 )
 
-// names are strings that came before: of topics, clients and racks.
+// names caches the topic names, client ids and racks from earlier requests, to avoid allocating the strings again.
 type names struct{ known map[string]string }
 
 func (n *names) of(b []byte) string {

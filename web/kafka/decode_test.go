@@ -9,8 +9,8 @@ import (
 	"partita/web/shape"
 )
 
-// FuzzDecode: what the decoder of Produce and Fetch makes of bytes is what kmsg makes of
-// them, also over what a request before has left.
+// FuzzDecode checks that decodeProduce and decodeFetch give the same result as kmsg, even when the target struct
+// still holds an earlier request.
 func FuzzDecode(f *testing.F) {
 	for _, fetches := range []bool{false, true} {
 		first, last := int16(3), apis[0].max
@@ -46,7 +46,7 @@ func FuzzDecode(f *testing.F) {
 	})
 }
 
-// exampleBody is a request with n of everything.
+// exampleBody returns an encoded Produce or Fetch body with n topics of n partitions each.
 func exampleBody(fetches bool, v int16, n int) []byte {
 	if !fetches {
 		q := kmsg.NewProduceRequest()
@@ -85,21 +85,21 @@ func compareDecoded(t *testing.T, decoded bool, fast, slow kmsg.Request, body []
 	t.Helper()
 	if _, _, ok := shape.OfRequest(fast.Key(), fast.GetVersion()).Walk(body); !ok {
 		if decoded {
-			t.Fatalf("a body that has not the shape was decoded: %+v", fast)
+			t.Fatalf("the fast decoder accepted a body that package shape rejects: %+v", fast)
 		}
 		return
 	}
 	err := slow.ReadFrom(body)
 	switch {
-	case !decoded: // kmsg's turn
+	case !decoded: // the body is left to kmsg, so there is nothing to compare
 	case err != nil:
-		t.Fatalf("a body that kmsg refuses (%v) was decoded: %+v", err, fast)
+		t.Fatalf("kmsg rejects the body (%v), but the fast decoder accepted it: %+v", err, fast)
 	case !sameValue(reflect.ValueOf(fast), reflect.ValueOf(slow)):
-		t.Fatalf("decoded\n%+v\nkmsg makes of it\n%+v", fast, slow)
+		t.Fatalf("the fast decoder returned\n%+v\nbut kmsg returned\n%+v", fast, slow)
 	}
 }
 
-// sameValue is reflect.DeepEqual that takes an empty slice for none.
+// sameValue is like reflect.DeepEqual, but treats empty and nil slices as equal.
 func sameValue(a, b reflect.Value) bool {
 	switch a.Kind() {
 	case reflect.Pointer:
@@ -127,18 +127,19 @@ func sameValue(a, b reflect.Value) bool {
 	return a.Equal(b)
 }
 
-// TestDecodesWhatClientsSend: the ordinary is decoded without kmsg.
+// TestDecodesWhatClientsSend checks that ordinary Produce and Fetch requests of every version are decoded without
+// kmsg.
 func TestDecodesWhatClientsSend(t *testing.T) {
 	for n := range 3 {
 		p, f := kmsg.NewProduceRequest(), kmsg.NewFetchRequest()
 		for p.Version = 3; p.Version <= apis[0].max; p.Version++ {
 			if !decodeProduce(exampleBody(false, p.Version, n), &p, new(string), new(names)) {
-				t.Errorf("a Produce of version %d is left to kmsg", p.Version)
+				t.Errorf("decodeProduce rejected an ordinary Produce of version %d; support that version in decode.go", p.Version)
 			}
 		}
 		for f.Version = apis[1].min; f.Version <= apis[1].max; f.Version++ {
 			if !decodeFetch(exampleBody(true, f.Version, n), &f, new(names)) {
-				t.Errorf("a Fetch of version %d is left to kmsg", f.Version)
+				t.Errorf("decodeFetch rejected an ordinary Fetch of version %d; support that version in decode.go", f.Version)
 			}
 		}
 	}

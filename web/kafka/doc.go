@@ -1,14 +1,13 @@
-// Package kafka lets real Kafka clients into a live room: it listens on TCP, a port for
-// each broker of the room, and speaks the Kafka protocol.
+// Package kafka connects real Kafka clients to a live room. It listens on one TCP port for each broker of the room
+// and implements the Kafka protocol.
 //
-// A connection has two goroutines. The reader takes one request after the other off the
-// socket, decodes it and checks the CRC of what it wants to append; none of that holds the
-// room's lock. The responder takes them in order, one at a time as Kafka's brokers do,
-// turns each into commands of the engine, waits if the engine waits one (a long poll, a
-// join), and writes the responses.
+// A connection has two roles, run by at most two goroutines (see turns). The reader reads requests from the
+// socket, parses them and checks the CRC of produced batches, all without the room's lock. The responder handles
+// the requests in order, one at a time, as a Kafka broker does. It turns each request into engine commands, waits
+// if the engine delays a reply (a long poll, a join), and writes the response.
 //
-// Each API has a file that is called by its protocol key, which begins with the versions
-// that are served and what each added. ApiVersions is computed from these registrations;
-// absent.go lists what is not there. Errors towards a client are Kafka's error codes in a
-// response; a Go error ends the connection, and only that one.
+// Each API has a file named after its protocol key. The file begins with the supported versions and what each
+// version added. The ApiVersions response is computed from these registrations, and absent.go lists the
+// unsupported APIs. Errors for a client are Kafka error codes in a response. A Go error closes only the affected
+// connection.
 package kafka

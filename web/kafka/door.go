@@ -10,18 +10,17 @@ import (
 )
 
 const (
-	// strangersMost is how many connections may be open that have not been let in: that have
-	// sent nothing, or no password yet. For one more the oldest has to go.
+	// strangersMost is the maximum number of open connections that are not admitted yet, because they have sent no
+	// data or no password. At the limit, a new connection closes the oldest of them.
 	strangersMost = 500
-	// quietLeast is how long a connection must have asked nothing to give its place to
-	// another one.
+	// quietLeast is how long a connection must be idle before a new connection can take its slot.
 	quietLeast = 10 * time.Second
-	// pauseLeast and pauseMost are how long nobody is accepted after that has failed.
+	// pauseLeast and pauseMost are the minimum and maximum backoff after Accept fails.
 	pauseLeast, pauseMost = 5 * time.Millisecond, time.Second
 )
 
-// accept takes connections until the listener is closed. Any other error passes: there are
-// too many open files, or a client was gone before it was let in.
+// accept accepts connections until the listener is closed. It retries after any other error, because such errors
+// are temporary: too many open files, or a client that disconnected early.
 func (s *Server) accept(l net.Listener, broker int32) {
 	pause := time.Duration(0)
 	for {
@@ -61,7 +60,7 @@ func (s *Server) ServeConn(socket net.Conn, broker int32) {
 	}
 }
 
-// complain logs why a connection was closed.
+// logClose logs why a connection was closed. The log message is rate-limited.
 func (s *Server) complain(c *conn, why error) {
 	if more, may := s.complaints.Now(); may {
 		s.log.Warn("a Kafka client's connection was closed", "from", c.from, "why", why, "others before", more)
@@ -77,7 +76,7 @@ func (s *Server) stopped() bool {
 	}
 }
 
-// add notes a connection; false: the server stops.
+// add registers a new connection. It returns false if the server is stopping.
 func (s *Server) add(c *conn) bool {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -104,15 +103,15 @@ func (s *Server) remove(c *conn) {
 	}
 }
 
-// know takes a connection out of the strangers.
+// removeStranger removes c from the list of connections that are not admitted yet.
 func (s *Server) know(c *conn) {
 	if i := slices.Index(s.strangers, c); i >= 0 {
 		s.strangers = slices.Delete(s.strangers, i, i+1)
 	}
 }
 
-// admit gives a connection a place among those that the server takes. When there is none, it
-// gets that of the one that has asked nothing for longest.
+// admit acquires a slot for c within the server's connection limits. If no slot is free, it closes the connection
+// that has been idle longest and takes that slot.
 func (s *Server) admit(c *conn) error {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -131,8 +130,8 @@ func (s *Server) admit(c *conn) error {
 	return err
 }
 
-// quietest is the connection that has asked nothing for longest, at least quietLeast; nil:
-// all are busy. It may have to be one from the same address as c.
+// longestIdle returns the admitted connection that has been idle longest, or nil if none has been idle for
+// quietLeast. If same is true, it considers only connections from the same address as c.
 func (s *Server) quietest(c *conn, same bool) (quiet *conn) {
 	since := time.Now().Add(-quietLeast).UnixNano()
 	for other := range s.conns {

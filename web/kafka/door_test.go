@@ -14,7 +14,7 @@ import (
 	"partita/web/host"
 )
 
-// failing is a listener that fails some times before each connection, until it is closed.
+// failing is a listener whose Accept returns each of the given errors before every connection.
 type failing struct {
 	net.Listener
 	errors []error
@@ -34,8 +34,7 @@ func (l *failing) Accept() (net.Conn, error) {
 	return nil, net.ErrClosed
 }
 
-// TestAcceptGoesOn: that there are too many open files, or any other error, keeps clients
-// out for a while and not for good.
+// TestAcceptGoesOn checks that the server keeps accepting connections after errors such as "too many open files".
 func TestAcceptGoesOn(t *testing.T) {
 	s, _ := pipes(t)
 	l := &failing{errors: []error{syscall.EMFILE, syscall.ENFILE, syscall.ECONNABORTED, io.ErrUnexpectedEOF}, conns: make(chan net.Conn)}
@@ -46,7 +45,7 @@ func TestAcceptGoesOn(t *testing.T) {
 		select {
 		case l.conns <- theirs:
 		case <-done:
-			t.Fatal("nobody is accepted any more")
+			t.Fatal("the accept loop stopped after a temporary error")
 		}
 		ours.SetDeadline(time.Now().Add(testMost))
 		roundTrip(&raw{t: t, Conn: ours}, kmsg.NewPtrApiVersionsRequest(), kmsg.NewPtrApiVersionsResponse())
@@ -56,13 +55,13 @@ func TestAcceptGoesOn(t *testing.T) {
 	until(t, "a closed listener", done)
 }
 
-// versions asks for something that is answered before a client has said who it is.
+// versions sends an ApiVersions request, which needs no authentication, and reads the response.
 func versions(r *raw) {
 	roundTrip(r, kmsg.NewPtrApiVersionsRequest(), kmsg.NewPtrApiVersionsResponse())
 }
 
-// TestSilentConnections: thousands of connections that say nothing shut nobody out, whether
-// clients have passwords or not, and their own time is short.
+// TestSilentConnections checks that thousands of connections that send nothing do not block other clients, with or
+// without passwords. The server soon closes the silent connections.
 func TestSilentConnections(t *testing.T) {
 	for name, config := range map[string]Config{"open": {}, "with passwords": {Users: map[string]string{"main": "secret"}}} {
 		t.Run(name, func(t *testing.T) {
@@ -88,7 +87,8 @@ func TestSilentConnections(t *testing.T) {
 	}
 }
 
-// TestLoginTakesTooLong: who talks and does not say who it is has to go.
+// TestLoginTakesTooLong checks that the server closes a connection that sends requests but does not authenticate
+// in time.
 func TestLoginTakesTooLong(t *testing.T) {
 	limits := host.Usual
 	limits.Login = 200 * time.Millisecond
@@ -108,8 +108,8 @@ func TestLoginTakesTooLong(t *testing.T) {
 	}
 }
 
-// TestManyConnections: when as many are open as may be, and all of them are busy, the next
-// is hung up on. It gets the place of one that has been quiet, and of one that has gone.
+// TestManyConnections checks that at the connection limit the server rejects a new connection if all others are
+// active. A new connection can take the slot of a closed or idle connection.
 func TestManyConnections(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		limits := host.Usual
@@ -125,7 +125,7 @@ func TestManyConnections(t *testing.T) {
 		versions(second)
 		first.Close()
 		until(t, "a connection that was closed", firstEnded)
-		time.Sleep(quietLeast) // the second asks nothing meanwhile
+		time.Sleep(quietLeast) // the second connection stays idle during this time
 		third, _ = pipe(t, s)
 		versions(third)
 

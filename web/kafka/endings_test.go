@@ -15,7 +15,8 @@ import (
 	"partita/engine/sim"
 )
 
-// ending is what is left when a scenario is over: in logs, of committed offsets, and who owns what.
+// finalState returns a text that describes the world's log end offsets, committed offsets and partition
+// assignments.
 func ending(w *sim.World) string {
 	var all []string
 	e := w.Engine()
@@ -39,20 +40,21 @@ func ending(w *sim.World) string {
 	return strings.Join(all, "\n")
 }
 
-// simulated runs a script in a world of its own.
+// simulated runs a script in a new simulated world and returns the world's final state.
 func simulated(t *testing.T, lines string) string {
 	t.Helper()
 	w := sim.New(sim.Config{Seed: 1, Cluster: sim.Cluster{Settings: hasty}})
 	r := &script.Runner{World: w}
 	for line := range strings.SplitSeq(strings.TrimSpace(lines), "\n") {
 		if _, err := r.Run(strings.TrimSpace(line)); err != nil {
-			t.Fatalf("%s: %v", line, err)
+			t.Fatalf("script line %s failed: %v", line, err)
 		}
 	}
 	return ending(w)
 }
 
-// TestEndings: what happens to simulated clients happens to real ones, and ends alike.
+// TestEndings runs each scenario with simulated clients and with real clients, and checks that both reach the same
+// final state.
 func TestEndings(t *testing.T) {
 	t.Parallel()
 	for _, c := range []struct {
@@ -102,7 +104,7 @@ func TestEndings(t *testing.T) {
 			p.script("member freeze g c1")
 			c2 := p.handy("c2")
 			if again := take(p.t, c2, 2); string(again[0].Value) != "b" {
-				p.t.Errorf("c2 begins at %s", again[0].Value)
+				p.t.Errorf("c2 begins at record %s, want b, the first uncommitted record", again[0].Value)
 			}
 			commit(p.t, c2)
 		}},
@@ -158,13 +160,13 @@ func TestEndings(t *testing.T) {
 				p.main().Look(func(w *sim.World) { last = ending(w) })
 			}
 			if last != want {
-				t.Errorf("simulated clients end with\n%s\nand real ones with\n%s", want, last)
+				t.Errorf("final state with simulated clients:\n%s\nfinal state with real clients:\n%s", want, last)
 			}
 		})
 	}
 }
 
-// loseAnswer sends two records, and the answer to the second never comes.
+// loseAnswer produces two records and drops the first response to the second record, so the producer retries.
 func (p *place) loseAnswer(options ...kgo.Opt) {
 	p.t.Helper()
 	p.topic("t partitions=1")
@@ -179,7 +181,7 @@ func (p *place) loseAnswer(options ...kgo.Opt) {
 	}
 }
 
-// handy is a member of g that polls and commits when it is told.
+// manualConsumer returns a member of group g that polls and commits only when the test calls it.
 func (p *place) handy(name string) *kgo.Client {
 	return p.franz(kgo.ClientID(name), kgo.ConsumerGroup("g"), kgo.ConsumeTopics("t"), kgo.DisableAutoCommit(), kgo.Balancers(kgo.RangeBalancer()),
 		kgo.SessionTimeout(3*time.Second), kgo.HeartbeatInterval(300*time.Millisecond), kgo.ConsumeResetOffset(kgo.NewOffset().AtStart()))
@@ -197,7 +199,7 @@ func commit(t testing.TB, c *kgo.Client) {
 	}
 }
 
-// poll makes a client that polls until the test ends or it is closed.
+// poll returns a client that polls in the background until it is closed or the test ends.
 func (p *place) poll(options ...kgo.Opt) *kgo.Client {
 	c := p.franz(options...)
 	ctx, stop := context.WithCancel(within(p.t))

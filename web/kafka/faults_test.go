@@ -7,8 +7,8 @@ import (
 	"github.com/twmb/franz-go/pkg/kgo"
 )
 
-// TestFaultsReachProducers: while a producer is frozen, or its network cut, nothing that it sends arrives,
-// not by a new connection either; others write on. Afterwards it is there, once.
+// TestFaultsReachProducers checks that a frozen or disconnected producer gets no acknowledgement, even over a new
+// connection, while other producers continue. After the fault ends, its record is in the log exactly once.
 func TestFaultsReachProducers(t *testing.T) {
 	p := start(t)
 	p.topic("t partitions=1")
@@ -32,15 +32,15 @@ func TestFaultsReachProducers(t *testing.T) {
 		}
 		select {
 		case err := <-sent:
-			t.Errorf("%s, and it is acknowledged: %v", fault[0], err)
+			t.Errorf("after %s, the produce call returned (error: %v); want it to block", fault[0], err)
 		default:
 		}
 		if strings.HasPrefix(fault[0], "link delay") {
-			break // what is under way stays so
+			break // ending the delay does not speed up a request that is already delayed
 		}
 		p.script(fault[1])
 		if err := <-sent; err != nil {
-			t.Errorf("%s: %v", fault[1], err)
+			t.Errorf("after %s, the produce call failed: %v", fault[1], err)
 		}
 		if want += 2; p.records("t") != want {
 			t.Errorf("%s, then %s: %d records, want %d", fault[0], fault[1], p.records("t"), want)
@@ -48,7 +48,8 @@ func TestFaultsReachProducers(t *testing.T) {
 	}
 }
 
-// TestFaultsOfStrangers: what a client does not have, or no TCP does to it, is refused in words that help.
+// TestFaultsOfStrangers checks that fault commands that cannot apply to a real client fail with a helpful message.
+// Examples are an unknown client name and duplicated packets, which TCP prevents.
 func TestFaultsOfStrangers(t *testing.T) {
 	p := start(t)
 	p.topic("t partitions=1")
@@ -64,7 +65,7 @@ func TestFaultsOfStrangers(t *testing.T) {
 		"producer pause shop":     "no producer called shop",
 	} {
 		if got := p.refusal(line); !strings.Contains(got, says) {
-			t.Errorf("%s: %q does not say %q", line, got, says)
+			t.Errorf("%s: got the error %q, want it to contain %q", line, got, says)
 		}
 	}
 	p.script("link drop shop 100%")
@@ -72,6 +73,6 @@ func TestFaultsOfStrangers(t *testing.T) {
 	go func() { sent <- shop.ProduceSync(within(t), kgo.StringRecord("second")).FirstErr() }()
 	p.script("link heal")
 	if err := <-sent; err != nil || p.records("t") != 2 {
-		t.Errorf("%v, %d records", err, p.records("t"))
+		t.Errorf("after the link healed: got error %v and %d records, want no error and 2 records", err, p.records("t"))
 	}
 }

@@ -10,8 +10,8 @@ import (
 	"partita/web/host"
 )
 
-// TestFeatures: ApiVersions tells what the cluster goes by, and UpdateFeatures what it would change,
-// which is nothing.
+// TestFeatures checks that ApiVersions reports the cluster's feature levels, and that UpdateFeatures validates
+// updates but never changes a level.
 func TestFeatures(t *testing.T) {
 	r := start(t).dial()
 	versions := kmsg.NewPtrApiVersionsRequest()
@@ -22,7 +22,7 @@ func TestFeatures(t *testing.T) {
 		found = found || f.Name == "transaction.version" && f.MaxVersionLevel == 2
 	}
 	if !found || a.FinalizedFeaturesEpoch < 0 || len(a.SupportedFeatures) != len(protocol.Features) {
-		t.Errorf("ApiVersions tells of %+v and %+v", a.SupportedFeatures, a.FinalizedFeatures)
+		t.Errorf("ApiVersions returned supported features %+v and finalized features %+v, want all of protocol.Features and transaction.version 2", a.SupportedFeatures, a.FinalizedFeatures)
 	}
 	for _, one := range []struct {
 		feature  string
@@ -33,7 +33,7 @@ func TestFeatures(t *testing.T) {
 	}{
 		{"transaction.version", 2, 1, false, protocol.None},
 		{"transaction.version", 3, 1, false, protocol.InvalidUpdateVersion},
-		{"transaction.version", 1, 1, true, protocol.InvalidUpdateVersion}, // a downgrade that is not called so
+		{"transaction.version", 1, 1, true, protocol.InvalidUpdateVersion}, // a downgrade with the type "upgrade"
 		{"transaction.version", 1, 2, true, protocol.None},
 		{"transaction.version", 1, 2, false, protocol.InvalidUpdateVersion},
 		{"diskless.version", 1, 1, true, protocol.InvalidUpdateVersion},
@@ -44,14 +44,14 @@ func TestFeatures(t *testing.T) {
 			q.FeatureUpdates = []kmsg.UpdateFeaturesRequestFeatureUpdate{{Feature: one.feature, MaxVersionLevel: one.level, UpgradeType: one.kind}}
 			a := roundTrip(r, q, kmsg.NewPtrUpdateFeaturesResponse())
 			if results := len(a.Results) > 0; a.ErrorCode != int16(one.want) || results != (version == 1 && one.want == protocol.None) {
-				t.Errorf("%+v, version %d: %v %+v", one, version, protocol.Code(a.ErrorCode), a.Results)
+				t.Errorf("UpdateFeatures %+v, version %d: got code %v and results %+v", one, version, protocol.Code(a.ErrorCode), a.Results)
 			}
 		}
 	}
 }
 
-// TestMistakenIdentity: a client that takes a broker for another, or the cluster, is to begin anew
-// (KIP-1242); and ApiVersions wants to know a client's software in letters that suit metrics.
+// TestMistakenIdentity checks that ApiVersions returns REBOOTSTRAP_REQUIRED if the client expects another broker
+// id or cluster id (KIP-1242). It also checks that the client's software name is valid for use in metrics.
 func TestMistakenIdentity(t *testing.T) {
 	p := start(t)
 	r := p.dial()
@@ -74,12 +74,13 @@ func TestMistakenIdentity(t *testing.T) {
 		q := kmsg.NewPtrApiVersionsRequest()
 		q.Version, q.ClientSoftwareName, q.ClientSoftwareVersion, q.ClusterID, q.NodeID = 5, one.software, "1", one.cluster, one.broker
 		if a := roundTrip(r, q, kmsg.NewPtrApiVersionsResponse()); a.ErrorCode != int16(one.want) || one.want == protocol.None != (len(a.ApiKeys) > 0) {
-			t.Errorf("%+v: %v with %d APIs", one, protocol.Code(a.ErrorCode), len(a.ApiKeys))
+			t.Errorf("ApiVersions %+v: got code %v with %d APIs", one, protocol.Code(a.ErrorCode), len(a.ApiKeys))
 		}
 	}
 }
 
-// TestResourcesWithSettings: a group is listed once something is set for it, before it has members.
+// TestResourcesWithSettings checks that ListConfigResources lists a group as soon as the group has a setting, even
+// without members.
 func TestResourcesWithSettings(t *testing.T) {
 	p := start(t)
 	r := p.dial()
@@ -98,21 +99,21 @@ func TestResourcesWithSettings(t *testing.T) {
 	}
 	group, topic := int8(kmsg.ConfigResourceTypeGroupConfig), int8(kmsg.ConfigResourceTypeTopic)
 	if before := list(1, group); len(before) > 0 {
-		t.Error("groups with settings at first:", before)
+		t.Error("want no groups with settings at the start, got", before)
 	}
 	p.script("group config crew share.auto.offset.reset=earliest")
 	if now := list(1, group); !slices.Equal(now, []string{"crew"}) {
-		t.Error("groups with settings:", now)
+		t.Error("want only the group crew to have settings, got", now)
 	}
 	if all := list(1); !slices.Contains(all, "crew") || !slices.Contains(all, host.TabsTopic) || !slices.Contains(all, "101") {
 		t.Error("all:", all)
 	}
 	if old, wrong := list(0), list(1, topic, 3); len(old) > 0 || !slices.Equal(wrong, []string{"UNSUPPORTED_VERSION"}) {
-		t.Error("clients' metrics:", old, "and resources of no kind:", wrong)
+		t.Error("want no client metrics resources, and UNSUPPORTED_VERSION for an unknown resource type; got client metrics:", old, "and resources of no kind:", wrong)
 	}
 }
 
-// TestQuorumOfOne: a single broker is a quorum that works, whose offsets are not unknown.
+// TestQuorumOfOne checks that DescribeQuorum reports a single broker as the only voter, with valid offsets.
 func TestQuorumOfOne(t *testing.T) {
 	q := kmsg.NewPtrDescribeQuorumRequest()
 	q.Version, q.Topics = 2, []kmsg.DescribeQuorumRequestTopic{{Topic: metadataTopic, Partitions: []kmsg.DescribeQuorumRequestTopicPartition{{}}}}
@@ -122,7 +123,7 @@ func TestQuorumOfOne(t *testing.T) {
 	}
 }
 
-// TestQuorum: the broker that leads the controllers is told first, and one that is down falls behind.
+// TestQuorum checks that DescribeQuorum lists the quorum's leader first, and that a crashed voter falls behind.
 func TestQuorum(t *testing.T) {
 	p := startOf(t, 3)
 	r := p.dial()
@@ -132,7 +133,7 @@ func TestQuorum(t *testing.T) {
 		return roundTrip(r, q, kmsg.NewPtrDescribeQuorumResponse())
 	}
 	if a := ask("orders"); a.Topics[0].Partitions[0].ErrorCode != int16(protocol.UnknownTopicOrPartition) {
-		t.Errorf("the quorum of another topic: %+v", a)
+		t.Errorf("DescribeQuorum for a normal topic: got %+v, want UNKNOWN_TOPIC_OR_PARTITION", a)
 	}
 	p.script("broker crash 103")
 	p.topic("copied partitions=9 replication=2")

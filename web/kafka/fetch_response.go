@@ -6,7 +6,7 @@ import (
 	"github.com/twmb/franz-go/pkg/kmsg"
 )
 
-// Fetch responses are written here and not by kmsg, which would copy all records.
+// This file encodes Fetch responses without kmsg, because kmsg would copy all records.
 
 func (o *output) respondFetch(correlation int32, a *kmsg.FetchResponse, more [][][]byte) {
 	v := a.Version
@@ -50,7 +50,7 @@ func (o *output) fetchPart(v int16, flexible bool, p *kmsg.FetchResponseTopicPar
 	}
 	aborted := len(p.AbortedTransactions)
 	if aborted == 0 {
-		aborted = -1 // null
+		aborted = -1 // length -1 encodes a null array
 	}
 	o.count(aborted, flexible)
 	for i := range p.AbortedTransactions {
@@ -79,7 +79,7 @@ func (o *output) int16(v int16) { o.bytes = binary.BigEndian.AppendUint16(o.byte
 func (o *output) int32(v int32) { o.bytes = binary.BigEndian.AppendUint32(o.bytes, uint32(v)) }
 func (o *output) int64(v int64) { o.bytes = binary.BigEndian.AppendUint64(o.bytes, uint64(v)) }
 
-// count writes the length of an array or of bytes.
+// count writes the length prefix of an array or a byte string.
 func (o *output) count(n int, flexible bool) {
 	if flexible {
 		o.bytes = binary.AppendUvarint(o.bytes, uint64(n+1))

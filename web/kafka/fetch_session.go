@@ -11,28 +11,28 @@ import (
 	"partita/engine/protocol"
 )
 
-// Codes of fetch sessions. The engine knows no sessions.
+// Error codes for fetch sessions. This package implements the sessions; the engine has none.
 const (
 	codeFetchSessionIDNotFound   = int16(protocol.FetchSessionIDNotFound)
 	codeInvalidFetchSessionEpoch = int16(protocol.InvalidFetchSessionEpoch)
 )
 
-// Bounds of the fetch sessions of a server. The one that was not used for longest goes.
+// Limits for the server's fetch session cache. At a limit, the least recently used session is evicted.
 const (
 	fetchSessionsMost     = 1000 // max.incremental.fetch.session.cache.slots
 	fetchSessionPartsMost = 200_000
 )
 
-// fetchPart is one partition of a fetch, and what the session's client was told of it.
+// fetchPart is one partition of a fetch, with the offsets last reported to the session's client.
 type fetchPart struct {
-	topic     string   // as asked, before version 13
-	uuid      [16]byte // as asked, from version 13
+	topic     string   // topic name from the request, before version 13
+	uuid      [16]byte // topic id from the request, since version 13
 	partition int32
 	offset    int64
 	maxBytes  int32
-	epoch     int32 // current leader epoch, -1 if not known
+	epoch     int32 // current leader epoch, or -1 if unknown
 
-	id       protocol.TopicID // this time; 0 if there is no such topic
+	id       protocol.TopicID // the engine's topic id for the current fetch; 0 if the topic does not exist
 	told     bool
 	high     int64
 	logStart int64
@@ -40,25 +40,26 @@ type fetchPart struct {
 
 func (p *fetchPart) key() partKey { return partKey{p.topic, p.uuid, p.partition} }
 
-// fetchSession is what a client fetches again and again without saying so (KIP-227).
+// fetchSession stores the partitions that a client fetches, so that later requests send only the changes
+// (KIP-227).
 type fetchSession struct {
 	broker int32
-	id     int32 // 0: there is no session, the request stands for itself
-	epoch  int32 // of the next request
+	id     int32 // 0 for a fetch without a session
+	epoch  int32 // the epoch expected in the next request
 	parts  []fetchPart
 	used   time.Time
 	busy   bool
 }
 
-// fetchSessions are the sessions of a server.
+// fetchSessions is the server's cache of fetch sessions.
 type fetchSessions struct {
 	mu    sync.Mutex
 	byID  map[int32]*fetchSession
 	parts int
 }
 
-// begin finds or makes the session of a request and takes over what the request says.
-// full means that the response has every partition.
+// begin finds or creates the session of a request and applies the request's partition changes. If full is true,
+// the response must list every partition.
 func (f *fetchSessions) begin(broker int32, q *kmsg.FetchRequest) (s *fetchSession, full bool, code int16) {
 	f.mu.Lock()
 	defer f.mu.Unlock()
@@ -80,26 +81,27 @@ func (f *fetchSessions) begin(broker int32, q *kmsg.FetchRequest) (s *fetchSessi
 	if s.epoch != q.SessionEpoch || s.busy {
 		return nil, false, codeInvalidFetchSessionEpoch
 	}
-	s.epoch = max(1, s.epoch+1) // after 2147483647 comes 1
+	s.epoch = max(1, s.epoch+1) // the epoch wraps from 2147483647 to 1
 	s.busy, s.used = true, time.Now()
 	f.parts -= len(s.parts)
 	s.update(q)
 	f.parts += len(s.parts)
-	if len(s.parts) > fetchSessionPartsMost/10 { // as keep would not have it
+	if len(s.parts) > fetchSessionPartsMost/10 { // the same size limit as in addToCache
 		f.drop(s)
 		return nil, false, codeFetchSessionIDNotFound
 	}
 	return s, false, 0
 }
 
-// end lets the session's next request come.
+// end marks the session as free for its next request.
 func (f *fetchSessions) end(s *fetchSession) {
 	f.mu.Lock()
 	defer f.mu.Unlock()
 	s.busy = false
 }
 
-// keep makes a session of s, unless it is too large for one.
+// addToCache gives s an id and stores it, evicting old sessions if needed. It does nothing if s has too many
+// partitions or no session can be evicted.
 func (f *fetchSessions) keep(s *fetchSession) {
 	if len(s.parts) > fetchSessionPartsMost/10 {
 		return
@@ -132,8 +134,9 @@ func (f *fetchSessions) drop(s *fetchSession) {
 	f.parts -= len(s.parts)
 }
 
-// rotate begins the session's next fetch behind the last partition that got records. A reply has a limit,
-// by fetch.max.bytes or by a quota: without this, one busy partition would starve the others (KIP-227).
+// rotate reorders the partitions so that the next fetch starts after the last partition that returned records. A
+// response is limited by fetch.max.bytes or by a quota, so without rotation one busy partition would starve the
+// others (KIP-227).
 func (s *fetchSession) rotate(reply *protocol.FetchReply) {
 	served := len(reply.Parts)
 	for served > 0 && len(reply.Parts[served-1].Records) == 0 {
@@ -144,17 +147,17 @@ func (s *fetchSession) rotate(reply *protocol.FetchReply) {
 	slices.Reverse(s.parts)
 }
 
-// fewParts is how many partitions of a session are looked through one by one.
+// fewParts is the largest session size that update searches linearly. For larger sessions it builds a map.
 const fewParts = 32
 
-// partKey names a partition in a session.
+// partKey identifies a partition in a fetch session.
 type partKey struct {
 	topic     string
 	uuid      [16]byte
 	partition int32
 }
 
-// update takes over the partitions that a request adds, changes and forgets.
+// update applies a request to the session: it adds, changes and removes partitions.
 func (s *fetchSession) update(q *kmsg.FetchRequest) {
 	if len(q.ForgottenTopics) > 0 {
 		gone := map[partKey]bool{}
@@ -166,7 +169,8 @@ func (s *fetchSession) update(q *kmsg.FetchRequest) {
 		}
 		s.parts = slices.DeleteFunc(s.parts, func(p fetchPart) bool { return gone[p.key()] })
 	}
-	var known map[partKey]int // in one request nothing comes twice
+	// known indexes only the existing partitions, because a request does not list a partition twice.
+	var known map[partKey]int
 	before := len(s.parts)
 	if before > fewParts && len(q.Topics) > 0 {
 		known = make(map[partKey]int, len(s.parts))

@@ -8,8 +8,8 @@ import (
 	"partita/web/host"
 )
 
-// TestFetchSession walks through a fetch session (KIP-227): it is opened, tells only what
-// is new, takes and forgets partitions, and refuses epochs out of order.
+// TestFetchSession checks the life cycle of a fetch session (KIP-227). The session returns only changes, adds and
+// removes partitions, and rejects out-of-order epochs.
 func TestFetchSession(t *testing.T) {
 	p := start(t)
 	r := p.dial()
@@ -39,28 +39,28 @@ func TestFetchSession(t *testing.T) {
 	opened := fetch(0, 0, []int32{0, 1, 2}, nil)
 	id := opened.SessionID
 	if id == 0 || told(opened) != 3 {
-		t.Fatalf("opened: session %d, %d partitions", id, told(opened))
+		t.Fatalf("opening a session: got id %d and %d partitions, want a nonzero id and 3 partitions", id, told(opened))
 	}
 	if a := fetch(id, 1, nil, nil); a.ErrorCode != 0 || told(a) != 0 {
-		t.Errorf("nothing new: code %d, %d partitions", a.ErrorCode, told(a))
+		t.Errorf("fetch without new records: got code %d and %d partitions, want 0 and 0", a.ErrorCode, told(a))
 	}
 	roundTrip(r, produceOf(1), kmsg.NewPtrProduceResponse())
 	if a := fetch(id, 2, nil, nil); told(a) != 1 || len(a.Topics[0].Partitions[0].RecordBatches) == 0 {
-		t.Errorf("a new record: %d partitions", told(a))
+		t.Errorf("fetch after a new record: got %d partitions, want 1 with records", told(a))
 	}
 	if a := fetch(id, 3, []int32{3}, []int32{0}); told(a) != 1 || a.Topics[0].Partitions[0].Partition != 3 {
-		t.Errorf("one partition for another: %+v", a.Topics)
+		t.Errorf("after replacing partition 0 with 3: got %+v, want only partition 3", a.Topics)
 	}
 	if a := fetch(id, 3, nil, nil); a.ErrorCode != codeInvalidFetchSessionEpoch {
-		t.Errorf("an epoch twice: code %d", a.ErrorCode)
+		t.Errorf("repeated epoch: got code %d, want INVALID_FETCH_SESSION_EPOCH", a.ErrorCode)
 	}
 	if a := fetch(id, 4, nil, nil); a.ErrorCode != 0 {
-		t.Errorf("the right epoch after a wrong one: code %d", a.ErrorCode)
+		t.Errorf("correct epoch after a wrong one: got code %d, want no error", a.ErrorCode)
 	}
 	if a := fetch(id, -1, []int32{0}, nil); a.ErrorCode != 0 || a.SessionID != 0 || told(a) != 1 {
-		t.Errorf("the last request: %+v", a)
+		t.Errorf("closing the session: got %+v, want session id 0 and one partition", a)
 	}
 	if a := fetch(id, 5, nil, nil); a.ErrorCode != codeFetchSessionIDNotFound {
-		t.Errorf("a closed session: code %d", a.ErrorCode)
+		t.Errorf("fetch in a closed session: got code %d, want FETCH_SESSION_ID_NOT_FOUND", a.ErrorCode)
 	}
 }

@@ -9,7 +9,8 @@ import (
 	"partita/web/host"
 )
 
-// Disturbed notes that other clients are frozen than before, or that faults of networks have changed.
+// Disturbed is called when the frozen clients or the network faults in the room change. any reports whether some
+// client is still affected.
 func (c *conn) Disturbed(any bool) {
 	c.disturbed.Store(any)
 	select {
@@ -18,16 +19,17 @@ func (c *conn) Disturbed(any bool) {
 	}
 }
 
-// pass lets a request through, or the answer to it, as the client's network does. While somebody has frozen
-// the client, or the network is cut, it waits, and what comes behind it stays in its socket. What is lost
-// takes the connection with it, as when TCP gives up: the client connects again, and tries again if it may.
+// applyNetworkFaults applies the client's simulated network faults to the request, or to its response if answer is
+// true. It blocks while the client is frozen or its link is cut, and later requests wait behind this one. A lost
+// request or response closes the connection, like a TCP timeout. The client then reconnects and can retry.
 func (c *call) pass(answer bool) {
 	for c.disturbed.Load() && !c.gone {
 		fate := sim.Fate{}
 		err := c.host.At(c.session, func(d host.Desk) {
 			fate = d.Meets(memberOf(c.request.body), c.broker, nameOf(c.request.key), answer)
 		})
-		if (fate != sim.Fate{}) && c.flush() != nil || err != nil || fate.Lost { // answers to earlier requests are under way
+		// Flush before a fault takes effect, because the fault does not apply to earlier responses.
+		if (fate != sim.Fate{}) && c.flush() != nil || err != nil || fate.Lost {
 			c.gone = true
 			return
 		}
@@ -44,7 +46,7 @@ func (c *call) pass(answer bool) {
 	}
 }
 
-// nameOf is what Kafka calls a request.
+// nameOf returns Kafka's name for the API with the given key.
 func nameOf(key int16) string {
 	if key == 22 {
 		return "InitProducerId"
@@ -52,8 +54,8 @@ func nameOf(key int16) string {
 	return kmsg.NameForKey(key)
 }
 
-// memberOf is the member in whose name a request comes, empty when in nobody's. Who leaves
-// a group is let go.
+// memberOf returns the member id in a request, or "" if it has none. It ignores LeaveGroup, so that a frozen
+// member can still leave its group.
 func memberOf(q kmsg.Request) string {
 	switch q := q.(type) {
 	case *kmsg.JoinGroupRequest:

@@ -15,7 +15,7 @@ import (
 	"partita/engine/sim"
 )
 
-// reader polls as a member of group g until the test ends.
+// reader returns a member of group g that polls in the background until the test ends.
 func (p *place) reader(name, topic string) *kgo.Client {
 	p.t.Helper()
 	c := p.franz(kgo.ClientID(name), kgo.ConsumeTopics(topic), kgo.ConsumerGroup("g"), kgo.Balancers(kgo.RangeBalancer()),
@@ -31,8 +31,7 @@ func (p *place) reader(name, topic string) *kgo.Client {
 	return c
 }
 
-// membersShown are the members of group g on the stage: their names, states and what is
-// said about them.
+// membersShown returns the name, state and status text of each member of group g, as the stage shows them.
 func (p *place) membersShown() (list []string) {
 	p.main().Picture(20, func(f *scene.Frame) {
 		for _, g := range f.Groups {
@@ -47,13 +46,13 @@ func (p *place) membersShown() (list []string) {
 	return list
 }
 
-// TestFreeze: a presenter freezes a client that is run from elsewhere: its session runs
-// out and others take over; thawed, it comes back. That of the same name goes on.
+// TestFreeze checks that a presenter can freeze a real Kafka client. Its session times out, other members take its
+// partitions, and it rejoins after a thaw. Another client with the same client id is not affected.
 func TestFreeze(t *testing.T) {
 	p := start(t)
 	p.topic("cold partitions=4")
 	p.reader("kgo", "cold")
-	p.reader("kgo", "cold") // another with the same client id and address
+	p.reader("kgo", "cold") // a second client with the same client id and address
 	p.reader("alone", "cold")
 	p.owners("cold", 4, 3)
 	var twin engine.MemberView
@@ -66,49 +65,49 @@ func TestFreeze(t *testing.T) {
 		}
 	})
 	if got := p.refusal("member freeze g kgo"); !strings.Contains(got, "several members of g are called kgo") {
-		t.Errorf("a name of two members: %q", got)
+		t.Errorf("freezing by a name that two members share: got %q, want an error about the ambiguous name", got)
 	}
 	if got := p.refusal("consumer freeze alone"); got != "alone is run from elsewhere: what works on it is member freeze g alone, and member thaw" {
-		t.Errorf("frozen as a consumer of the room: %q", got)
+		t.Errorf("consumer freeze on a real client: got %q, want a hint to use member freeze", got)
 	}
 	p.script("member freeze g " + twin.Name)
 	p.script("member freeze g alone")
 	for _, name := range []string{"alone", "kgo"} {
 		want := fmt.Sprint(name, " ", scene.MemberFrozen, " frozen: no heartbeat leaves it")
 		if shown := p.membersShown(); !slices.Contains(shown, want) {
-			t.Errorf("the stage shows %q, want %q among it", shown, want)
+			t.Errorf("the stage shows %q, want it to include %q", shown, want)
 		}
 	}
 	if got := p.refusal("member freeze g alone"); got != "alone is frozen already" {
-		t.Errorf("frozen twice: %q", got)
+		t.Errorf("freezing a frozen member: got %q, want an error that it is already frozen", got)
 	}
 	if got := p.owners("cold", 4, 1); got[0] != "kgo" {
-		t.Errorf("%v owns all", got)
+		t.Errorf("the remaining member is %v, want kgo", got)
 	}
 	if shown := p.membersShown(); !slices.Contains(shown, fmt.Sprint("alone ", scene.MemberGone, " frozen, then its session timed out")) || len(shown) != 3 {
-		t.Errorf("the stage shows %q", shown)
+		t.Errorf("the stage shows %q, want 3 members, with the member alone shown as timed out", shown)
 	}
 	p.script("member thaw g alone")
 	p.script("member thaw g kgo")
 	p.owners("cold", 4, 3)
 	if got := p.refusal("member thaw g alone"); got != "no frozen member called alone: there are none yet" {
-		t.Errorf("thawed twice: %q", got)
+		t.Errorf("thawing a member twice: got %q, want an error that no such member is frozen", got)
 	}
 }
 
-// refusal runs a line that must not go well, and gives what it says.
+// refusal runs a script line that must fail, and returns its error message.
 func (p *place) refusal(line string) string {
 	p.t.Helper()
 	results, err := p.main().Script(line)
 	if err != nil || results[0].Error == "" {
-		p.t.Errorf("%s: %v, %v, want it refused", line, err, results)
+		p.t.Errorf("%s: got %v, %v, want the line to fail", line, err, results)
 		return ""
 	}
 	return results[0].Error
 }
 
-// TestFreezeEverything: of a client whose name nobody else has, nothing is answered: what
-// it produces is not there until it is thawed, and a new connection is let through.
+// TestFreezeEverything checks that freezing a member with a unique client id blocks all its requests, including
+// Produce, until it is thawed. Other clients can still connect and produce.
 func TestFreezeEverything(t *testing.T) {
 	p := start(t)
 	p.topic("cold partitions=1")
@@ -121,13 +120,13 @@ func TestFreezeEverything(t *testing.T) {
 	sent := make(chan error, 1)
 	go func() { sent <- r.ProduceSync(within(t), kgo.StringRecord("late")).FirstErr() }()
 	if n := p.records("cold"); n != 1 {
-		t.Errorf("%d records, want the one from before", n)
+		t.Errorf("got %d records, want only the 1 from before the freeze", n)
 	}
 	if err := p.franz(kgo.ClientID("another"), kgo.DefaultProduceTopic("cold")).ProduceSync(within(t), kgo.StringRecord("from another")).FirstErr(); err != nil {
 		t.Error(err)
 	}
 	if n := p.records("cold"); n != 2 {
-		t.Errorf("%d records, want one of another client as well", n)
+		t.Errorf("got %d records, want 2, including the other client's record", n)
 	}
 	select {
 	case err := <-sent:
@@ -139,6 +138,6 @@ func TestFreezeEverything(t *testing.T) {
 		t.Error(err)
 	}
 	if n := p.records("cold"); n != 3 {
-		t.Errorf("%d records, want that of the thawed client too", n)
+		t.Errorf("got %d records, want 3, including the thawed client's record", n)
 	}
 }

@@ -17,11 +17,12 @@ import (
 	"partita/web/host"
 )
 
-// filler fills requests with values that mean something in one place or another.
+// filler turns fuzz data into requests. It picks field values that are likely to be meaningful, such as existing
+// topic names.
 type filler struct {
 	data    []byte
 	at      int
-	cluster string // the name from which topic ids are made
+	cluster string // the cluster name, from which topic ids are derived
 }
 
 func (f *filler) next() int {
@@ -37,7 +38,7 @@ var (
 	fillInts  = []int64{-1, 0, 1, 2, 3, 4, 6, 30_000, -2, 1 << 30, 87, 101}
 )
 
-// fill sets every field of a value from what is left of the data.
+// fill sets every field of v, using the next bytes of the fuzz data.
 func (f *filler) fill(v reflect.Value, depth int) {
 	switch v.Kind() {
 	case reflect.Struct:
@@ -66,7 +67,7 @@ func (f *filler) fill(v reflect.Value, depth int) {
 			f.fill(v.Index(i), depth+1)
 		}
 	case reflect.Array:
-		if n := f.next(); n%2 == 0 && v.Type().Elem().Kind() == reflect.Uint8 { // a topic's id
+		if n := f.next(); n%2 == 0 && v.Type().Elem().Kind() == reflect.Uint8 { // a 16-byte topic id
 			reflect.Copy(v, reflect.ValueOf(topicUUID(f.cluster, protocol.TopicID(n%8))))
 		}
 	case reflect.String:
@@ -82,7 +83,7 @@ func (f *filler) fill(v reflect.Value, depth int) {
 	}
 }
 
-// requests turns data into valid requests of any API in any order.
+// requests turns the fuzz data into up to 12 well-formed, encoded requests of arbitrary APIs.
 func (f *filler) requests() (all []byte) {
 	for n := int32(1); f.at < len(f.data) && n <= 12; n++ {
 		api := apis[f.next()%keysMost]
@@ -97,7 +98,8 @@ func (f *filler) requests() (all []byte) {
 	return all
 }
 
-// witness is a client that minds its own business on a connection of its own, all the time.
+// witness is a well-behaved client on its own connection. It checks that fuzzed requests do not affect other
+// clients.
 type witness struct {
 	*raw
 	sent int64
@@ -112,15 +114,17 @@ func newWitness(t testing.TB, s *Server) *witness {
 	q.Version = 7
 	topic := kmsg.NewCreateTopicsRequestTopic()
 	topic.Topic, topic.NumPartitions, topic.ReplicationFactor = witnessTopic, 1, 1
-	topic.Configs = []kmsg.CreateTopicsRequestTopicConfig{{Name: "retention.ms", Value: kmsg.StringPtr("-1")}} // its records are of 1970
+	// Disable retention by time, because the test records have timestamps from 1970.
+	topic.Configs = []kmsg.CreateTopicsRequestTopicConfig{{Name: "retention.ms", Value: kmsg.StringPtr("-1")}}
 	q.Topics = append(q.Topics, topic)
 	if a := roundTrip(w.raw, q, kmsg.NewPtrCreateTopicsResponse()); a.Topics[0].ErrorCode != 0 {
-		t.Fatal("the topic of the witness: ", a.Topics[0].ErrorCode)
+		t.Fatal("creating the witness's topic failed with code ", a.Topics[0].ErrorCode)
 	}
 	return w
 }
 
-// look sends a record and reads it, and complains about anything that is not as it was.
+// produceAndFetch produces one record and fetches it back. It returns an error if a request fails or an offset is
+// wrong.
 func (w *witness) look() error {
 	w.SetDeadline(time.Now().Add(testMost))
 	q := produceOf(1)
@@ -152,7 +156,8 @@ func (w *witness) look() error {
 	return nil
 }
 
-// absurdity sends requests on two connections at once while the witness looks on.
+// sendRandomRequests sends fuzzed requests on two connections at once. It checks that the witness client still
+// works and that the engine's invariants hold.
 func absurdity(t *testing.T, s *Server, rooms *host.Rooms, w *witness, data []byte) {
 	main, _ := rooms.Find(host.MainCode)
 	first := &filler{data: data[:len(data)/2], cluster: main.Cluster()}
@@ -170,18 +175,19 @@ func absurdity(t *testing.T, s *Server, rooms *host.Rooms, w *witness, data []by
 	}
 	h, _ := rooms.Visit(host.MainCode)
 	h.At(0, func(d host.Desk) {
-		// As in Kafka, whoever commits may commit any offset.
+		// Ignore the invariant commit-within-log: as in Kafka, a client can commit any offset.
 		if err := d.Engine().Check(); err != nil && !strings.HasPrefix(err.Error(), "commit-within-log") {
 			t.Error(err)
 		}
 	})
 }
 
-// chatMost bounds how long a request that waits for something is waited for.
+// chatMost is how long sendAndHangUp waits for responses. Some requests, such as long polls, would block much
+// longer.
 const chatMost = 40 * time.Millisecond
 
-// chat sends requests, and hangs up when all of them are answered, the server has hung up,
-// or one is delayed.
+// sendAndHangUp sends requests on a new connection. It closes the connection when all are answered, the server
+// disconnects, or chatMost has passed.
 func chat(t *testing.T, s *Server, data []byte) {
 	const last = 1 << 30
 	r, ended := pipe(t, s)
@@ -200,7 +206,8 @@ func chat(t *testing.T, s *Server, data []byte) {
 	until(t, "a connection that was closed", ended)
 }
 
-// TestAbsurdRequests: valid requests with any contents in any order harm nobody else.
+// TestAbsurdRequests checks that well-formed requests with random contents, in random order, do not affect other
+// clients.
 func TestAbsurdRequests(t *testing.T) {
 	s, rooms := pipes(t)
 	w, r := newWitness(t, s), rand.New(rand.NewPCG(1, 2))
@@ -211,12 +218,12 @@ func TestAbsurdRequests(t *testing.T) {
 		}
 		absurdity(t, s, rooms, w, data)
 		if t.Failed() {
-			t.Fatalf("it began with %x", data)
+			t.Fatalf("the failure was caused by the random data %x", data)
 		}
 	}
 }
 
-// FuzzRequests is that for requests of a fuzzer's choice.
+// FuzzRequests checks that well-formed requests built from fuzz data do not affect other clients.
 func FuzzRequests(f *testing.F) {
 	f.Add([]byte{})
 	f.Add([]byte("0 and 1 are Produce and Fetch; the others follow from their keys"))

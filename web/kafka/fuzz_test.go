@@ -17,10 +17,10 @@ import (
 	"partita/web/host"
 )
 
-// pipes serves connections without a network.
+// pipes returns a server that does not listen on the network. Tests connect to it through net.Pipe.
 func pipes(t testing.TB) (*Server, *host.Rooms) { return pipesWith(t, host.Usual, Config{}) }
 
-// pipesWith is pipes with other budgets or users.
+// pipesWith is like pipes, but with the given limits and config.
 func pipesWith(t testing.TB, limits host.Limits, config Config) (*Server, *host.Rooms) {
 	rooms, err := host.NewRoomsOf(host.Config{Log: slog.New(slog.DiscardHandler), Limits: &limits})
 	if err != nil {
@@ -42,7 +42,7 @@ func pipesWith(t testing.TB, limits host.Limits, config Config) (*Server, *host.
 	return s, rooms
 }
 
-// absurd are valid requests in an order that makes no sense.
+// absurd returns encoded requests of every API that are well-formed but in a meaningless order.
 func absurd() (all []byte) {
 	for _, api := range apis {
 		if api == nil {
@@ -68,7 +68,7 @@ func absurd() (all []byte) {
 	return all
 }
 
-// produceOf is a Produce of one record.
+// produceOf returns a Produce request with one record.
 func produceOf(acks int16) *kmsg.ProduceRequest {
 	var b batch.Builder
 	b.Reset(nil)
@@ -79,13 +79,13 @@ func produceOf(acks int16) *kmsg.ProduceRequest {
 	return q
 }
 
-// FuzzConn: whatever a connection sends, the server lives, answers with whole frames, and
-// serves the next connection; the cluster keeps its promises.
+// FuzzConn checks that after arbitrary bytes on one connection, the server still serves the next connection and
+// the engine's invariants hold.
 func FuzzConn(f *testing.F) {
 	f.Add([]byte{})
 	f.Add([]byte("GET / HTTP/1.1\r\nHost: kafka\r\n\r\n"))
-	f.Add([]byte{0x16, 3, 1, 2, 0, 1, 0, 1, 0xfc, 3, 3}) // TLS
-	f.Add([]byte{0x7f, 0xff, 0xff, 0xff, 0, 0, 0, 0})    // 2 GiB are claimed
+	f.Add([]byte{0x16, 3, 1, 2, 0, 1, 0, 1, 0xfc, 3, 3}) // the start of a TLS handshake
+	f.Add([]byte{0x7f, 0xff, 0xff, 0xff, 0, 0, 0, 0})    // a length prefix of 2 GiB
 	f.Add([]byte{0xff, 0xff, 0xff, 0xff})
 	f.Add([]byte{0, 0, 0, 0})
 	whole := absurd()
@@ -95,7 +95,7 @@ func FuzzConn(f *testing.F) {
 	f.Add(good)
 	f.Add(good[:len(good)-5])
 	broken := slices.Clone(good)
-	broken[len(broken)-3] ^= 1 // the CRC is wrong now
+	broken[len(broken)-3] ^= 1 // flip a bit, so that the batch's CRC is wrong
 	f.Add(broken)
 	f.Add(append(slices.Clone(good), bytesOf(produceOf(0), 2)...))
 	s, rooms := pipes(f)
@@ -107,7 +107,7 @@ func FuzzConn(f *testing.F) {
 		go s.ServeConn(theirs, protocol.FirstBroker)
 		ours.SetDeadline(time.Now().Add(10 * time.Second))
 		if got := roundTrip(&raw{t: t, Conn: ours}, q, a); len(got.ApiKeys) == 0 {
-			t.Error("the next connection sees no APIs")
+			t.Error("ApiVersions on the next connection returned no APIs")
 		}
 		ours.Close()
 		h, _ := rooms.Visit(host.MainCode)
@@ -119,12 +119,12 @@ func FuzzConn(f *testing.F) {
 	})
 }
 
-// converse sends data, reads what comes back, and hangs up.
+// sendBytes sends data on a new connection, discards the responses and closes the connection.
 func converse(t *testing.T, s *Server, data []byte) {
 	ours, theirs := net.Pipe()
 	done := make(chan struct{})
 	go func() { s.ServeConn(theirs, protocol.FirstBroker); close(done) }()
-	ours.SetDeadline(time.Now().Add(300 * time.Millisecond)) // for a delayed request
+	ours.SetDeadline(time.Now().Add(300 * time.Millisecond)) // do not wait long for a request that blocks
 	read := make(chan struct{})
 	go func() {
 		defer close(read)
@@ -136,7 +136,7 @@ func converse(t *testing.T, s *Server, data []byte) {
 		}
 	}()
 	ours.Write(data)
-	select { // what was read is answered, unless it waits for more
+	select { // give the server a moment to answer the complete requests
 	case <-read:
 	case <-time.After(2 * time.Millisecond):
 	}
@@ -145,11 +145,11 @@ func converse(t *testing.T, s *Server, data []byte) {
 	select {
 	case <-done:
 	case <-time.After(testMost):
-		t.Fatal("the connection was closed and is served on")
+		t.Fatal("the server still serves the connection after the client closed it")
 	}
 }
 
-// TestClaims: what a client only claims to send is not allocated.
+// TestClaims checks that the server does not allocate memory for a huge length prefix before the data arrives.
 func TestClaims(t *testing.T) {
 	s, _ := pipes(t)
 	for _, claim := range [][]byte{{0x7f, 0xff, 0xff, 0xff}, {0x80, 0, 0, 0}, {0x06, 0x3f, 0xff, 0xff, 0, 0, 0, 9}} {
@@ -163,7 +163,7 @@ func TestClaims(t *testing.T) {
 		<-done
 		runtime.ReadMemStats(&after)
 		if grown := after.TotalAlloc - before.TotalAlloc; grown > 2<<20 {
-			t.Errorf("the claim %x cost %d bytes", claim, grown)
+			t.Errorf("the length prefix %x made the server allocate %d bytes, want at most 2 MiB", claim, grown)
 		}
 	}
 }

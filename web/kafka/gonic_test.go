@@ -10,7 +10,7 @@ import (
 	segmentio "github.com/segmentio/kafka-go"
 )
 
-// TestSegmentio: segmentio/kafka-go sends with every codec, reads, and consumes in a group.
+// TestSegmentio checks that segmentio/kafka-go can produce with every codec and consume the records in a group.
 func TestSegmentio(t *testing.T) {
 	p := start(t)
 	p.topic("segmentio partitions=2")
@@ -32,19 +32,19 @@ func TestSegmentio(t *testing.T) {
 	for range n {
 		m, err := r.ReadMessage(ctx)
 		if err != nil {
-			t.Fatalf("after %d of %d: %v", len(seen), n, err)
+			t.Fatalf("reading failed after %d of %d records: %v", len(seen), n, err)
 		}
 		seen[string(m.Value)] = true
 	}
 	if len(seen) != n {
-		t.Errorf("%d different records, want %d", len(seen), n)
+		t.Errorf("got %d distinct records, want %d", len(seen), n)
 	}
 	if err := r.Close(); err != nil {
 		t.Error(err)
 	}
 }
 
-// TestSarama: Sarama speaks old and new versions, sends with every codec and reads.
+// TestSarama checks that Sarama can produce with every codec and consume, using old and new protocol versions.
 func TestSarama(t *testing.T) {
 	p := start(t)
 	for _, version := range []sarama.KafkaVersion{sarama.V0_11_0_0, sarama.V1_0_0_0, sarama.V2_8_0_0, sarama.MaxVersion} {
@@ -71,7 +71,7 @@ func (p *place) sarama(t *testing.T, version sarama.KafkaVersion) {
 		for range 10 {
 			_, at, err := producer.SendMessage(&sarama.ProducerMessage{Topic: topic, Key: sarama.StringEncoder("k"), Value: sarama.StringEncoder(fmt.Sprint(codec, n))})
 			if err != nil || at != int64(n) {
-				t.Fatalf("%v: record %d got offset %d, %v", codec, n, at, err)
+				t.Fatalf("codec %v: record %d got offset %d (error: %v), want the offset to equal the record number", codec, n, at, err)
 			}
 			n++
 		}
@@ -91,12 +91,12 @@ func (p *place) sarama(t *testing.T, version sarama.KafkaVersion) {
 		select {
 		case m := <-part.Messages():
 			if m.Offset != int64(i) || string(m.Key) != "k" {
-				t.Fatalf("record %d: %+v", i, m)
+				t.Fatalf("record %d has the wrong offset or key: %+v", i, m)
 			}
 		case err := <-part.Errors():
 			t.Fatal(err)
 		case <-within(t).Done():
-			t.Fatalf("only %d of %d records came", i, n)
+			t.Fatalf("timed out after %d of %d records", i, n)
 		}
 	}
 }

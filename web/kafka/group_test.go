@@ -18,22 +18,22 @@ import (
 	"partita/web/host"
 )
 
-// tab is a browser tab's consumer, without the browser.
+// tab is a seat (the consumer of a browser tab) that runs without a browser.
 type tab struct {
 	seat    *room.Seat
-	packets chan []byte // from the room, in their order
+	packets chan []byte // packets from the room, in order
 }
 
-// Send passes a packet of the room on to the tab.
+// Send queues a packet from the room for the tab.
 func (s *tab) Send(packet []byte) { s.packets <- slices.Clone(packet) }
 
-// Show is nothing to a tab without a page.
+// Show does nothing, because this tab has no page to draw.
 func (s *tab) Show([]byte) {}
 
-// End is nothing either: the test ends.
+// End does nothing, because the session ends only with the test.
 func (s *tab) End(error) {}
 
-// tab lets a tab join group g and read a topic until the test ends.
+// tab starts a seat that joins group g and consumes a topic until the test ends.
 func (p *place) tab(topic string) {
 	p.t.Helper()
 	seat, err := room.NewSeat("room=main\nname=tab-9\ntopics=" + topic + "\ngroup.id=g\npartition.assignment.strategy=range\nsession.timeout.ms=3000\nheartbeat.interval.ms=500")
@@ -75,8 +75,8 @@ func (p *place) tab(topic string) {
 	}()
 }
 
-// owners waits until group g has n members which own every partition of a topic once, and
-// gives their client ids.
+// waitForOwners waits until group g has n members and each partition has exactly one owner. It returns the
+// members' client ids, sorted.
 func (p *place) owners(topic string, partitions, n int) []string {
 	p.t.Helper()
 	last := ""
@@ -109,18 +109,18 @@ func (p *place) owners(topic string, partitions, n int) []string {
 		select {
 		case <-time.After(20 * time.Millisecond):
 		case <-limit:
-			p.t.Fatalf("the group never had %d members that own %d partitions once each; last %s", n, partitions, last)
+			p.t.Fatalf("timed out waiting for %d members that own each of %d partitions exactly once; last state: %s", n, partitions, last)
 		}
 	}
 }
 
-// TestGroupOfMany: a tab and two clients share a group.
+// TestGroupOfMany checks that a browser tab and two Kafka clients can share a group.
 func TestGroupOfMany(t *testing.T) {
 	groupOfMany(t, "another", func(p *place) (end func()) { return p.reader("another", "many").Close })
 }
 
-// groupOfMany has a tab, franz-go and another client share a group, with disjoint and
-// complete assignments, also when the other has ended; the stage shows each.
+// groupOfMany checks that a tab, franz-go and the client started by begin share a group, and that the stage shows
+// all three. Each partition must have exactly one owner, also after the third client stops.
 func groupOfMany(t *testing.T, name string, begin func(*place) (end func())) {
 	p := start(t)
 	p.topic("many partitions=6")
@@ -138,16 +138,17 @@ func groupOfMany(t *testing.T, name string, begin func(*place) (end func())) {
 	want := []string{"franz-go", name, "tab-9"}
 	slices.Sort(want)
 	if got := p.owners("many", 6, 3); !slices.Equal(got, want) {
-		t.Errorf("members %v, want %v", got, want)
+		t.Errorf("got members %v, want %v", got, want)
 	}
 	p.main().Picture(20, func(f *scene.Frame) { checkMembers(t, f, name) })
 	end()
 	if got := p.owners("many", 6, 2); strings.Join(got, " ") != "franz-go tab-9" {
-		t.Errorf("members %v after %s has ended", got, name)
+		t.Errorf("got members %v after %s stopped, want franz-go and tab-9", got, name)
 	}
 }
 
-// checkMembers: clients are members of another kind than tabs, with their addresses.
+// checkMembers checks that the frame shows the real clients and the tab as different kinds of member, each with
+// its address.
 func checkMembers(t *testing.T, f *scene.Frame, name string) {
 	kinds := map[string]string{}
 	for _, g := range f.Groups {

@@ -12,7 +12,7 @@ import (
 	"partita/engine/protocol"
 )
 
-// refusals counts the codes for lack of a right that stand anywhere in an answer.
+// refusals counts the authorization errors in all ErrorCode fields of a response, at any depth.
 func refusals(v reflect.Value) (n int) {
 	switch v.Kind() {
 	case reflect.Pointer, reflect.Interface:
@@ -38,11 +38,11 @@ func refusals(v reflect.Value) (n int) {
 	return n
 }
 
-// internal are the topics that brokers make for themselves, once somebody has a group or a transaction.
+// internal matches output lines about internal topics, which brokers create for the first group or transaction.
 var internal = regexp.MustCompile(`\n__.*`)
 
-// TestGuestsAdministerNothing: a user who is no super user sends a request of every API there is, about a topic, a
-// broker and a group that are there. Whatever only presenters may is refused, and the cluster is as it was.
+// TestGuestsAdministerNothing sends a request of every API as a normal user, about an existing topic, broker and
+// group. It checks that administrative requests are rejected and that the cluster does not change.
 func TestGuestsAdministerNothing(t *testing.T) {
 	p := startWith(t, 3, Config{Users: map[string]string{"main": "m", "main/ann": "a"}, Super: []string{"main"}},
 		protocol.ConfigEntry{Name: "authorizer.class.name", Value: "StandardAuthorizer"},
@@ -68,14 +68,14 @@ func TestGuestsAdministerNothing(t *testing.T) {
 		name := kmsg.NameForKey(q.Key())
 		a, err := ann.Request(within(t), q)
 		if now := stands(); now != before {
-			t.Fatalf("a guest changes the cluster with %s (%v). It was\n%s\nand is\n%s", name, err, before, now)
+			t.Fatalf("a normal user changed the cluster with %s (error: %v). Before:\n%s\nAfter:\n%s", name, err, before, now)
 		}
 		if err == nil && refusals(reflect.ValueOf(a)) > 0 && !strings.Contains(refused, name+" ") {
 			refused += name + " "
 		}
 	}
 	for _, api := range apis {
-		if api == nil || api.key == 17 || api.key == 36 { // they begin a connection
+		if api == nil || api.key == 17 || api.key == 36 { // skip the SASL APIs, which only set up a connection
 			continue
 		}
 		for _, thing := range []struct {
@@ -89,7 +89,7 @@ func TestGuestsAdministerNothing(t *testing.T) {
 		}
 	}
 	one, word := "1", "ann"
-	for _, q := range []kmsg.Request{ // these need more than names to make sense
+	for _, q := range []kmsg.Request{ // these requests need real values, not only names
 		&kmsg.CreateTopicsRequest{Topics: []kmsg.CreateTopicsRequestTopic{{Topic: "new", NumPartitions: 1, ReplicationFactor: 1}}},
 		&kmsg.IncrementalAlterConfigsRequest{Resources: []kmsg.IncrementalAlterConfigsRequestResource{{ResourceType: kmsg.ConfigResourceTypeTopic, ResourceName: "jobs",
 			Configs: []kmsg.IncrementalAlterConfigsRequestResourceConfig{{Name: "retention.ms", Value: &one}}}}},
@@ -100,7 +100,7 @@ func TestGuestsAdministerNothing(t *testing.T) {
 	}
 	for _, name := range []string{"CreateTopics", "DeleteTopics", "CreatePartitions", "AlterConfigs", "IncrementalAlterConfigs", "DeleteRecords", "DeleteGroups", "OffsetDelete", "CreateACLs", "DeleteACLs", "AlterClientQuotas", "ElectLeaders", "AlterPartitionAssignments"} {
 		if !strings.Contains(refused, name+" ") {
-			t.Errorf("%s is not refused for lack of a right, but these are: %s", name, refused)
+			t.Errorf("%s did not fail with an authorization error; only these APIs did: %s", name, refused)
 		}
 	}
 }

@@ -13,8 +13,8 @@ import (
 	"partita/engine/sim"
 )
 
-// TestRealClientsAreTakenHome: what real clients did happens again from a file, record by record: a group that
-// two of them share with a tab, and a transaction.
+// TestRealClientsAreTakenHome checks that a room's exported script replays the actions of real clients exactly.
+// The scenario has transactions, and a group that two clients share with a tab.
 func TestRealClientsAreTakenHome(t *testing.T) {
 	p := start(t)
 	p.topic("many partitions=6")
@@ -52,11 +52,11 @@ func TestRealClientsAreTakenHome(t *testing.T) {
 		t.Fatal(err)
 	}
 	if got := stands(r.World()); got != was {
-		t.Errorf("from the file it is\n%s\nand it was\n%s", got, was)
+		t.Errorf("state after replaying the exported script:\n%s\nwant the original state:\n%s", got, was)
 	}
 }
 
-// stands is how a world's group g and topic many stand.
+// groupAndTopicState returns a text that describes the group "g" and the topic "many" in a world.
 func stands(w *sim.World) (text string) {
 	e := w.Engine()
 	g, _ := e.Group("g")

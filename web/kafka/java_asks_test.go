@@ -6,7 +6,8 @@ import (
 	"github.com/twmb/franz-go/pkg/kmsg"
 )
 
-// TestAsJavaAsks: Java's clients leave fields at their defaults where others send none.
+// TestAsJavaAsks checks requests as the Java clients send them: with empty strings and empty lists where other
+// clients send null.
 func TestAsJavaAsks(t *testing.T) {
 	p := start(t)
 	p.topic("t partitions=2")
@@ -25,22 +26,23 @@ func TestAsJavaAsks(t *testing.T) {
 	q.Topics = []kmsg.MetadataRequestTopic{{Topic: &name}}
 	id := ask(q).(*kmsg.MetadataResponse).Topics[0].TopicID
 	q = kmsg.NewPtrMetadataRequest()
-	q.Topics = []kmsg.MetadataRequestTopic{{Topic: &none, TopicID: id}} // a consumer that subscribes by a pattern
+	q.Topics = []kmsg.MetadataRequestTopic{{Topic: &none, TopicID: id}} // as sent by a consumer that subscribes by pattern
 	if got := ask(q).(*kmsg.MetadataResponse).Topics[0]; text(got.Topic) != "t" || len(got.Partitions) != 2 || got.TopicID != id {
-		t.Errorf("by id and an empty name: %+v", got)
+		t.Errorf("Metadata by topic id with an empty name: got %+v, want topic t with 2 partitions", got)
 	}
 
 	up := kmsg.NewPtrAlterUserSCRAMCredentialsRequest()
 	up.Upsertions = []kmsg.AlterUserSCRAMCredentialsRequestUpsertion{{Name: "ann", Mechanism: int8(scram256), Iterations: 4096, Salt: []byte("salt"), SaltedPassword: []byte("password")}}
 	ask(up)
 	who := kmsg.NewPtrDescribeUserSCRAMCredentialsRequest()
-	who.Users = []kmsg.DescribeUserSCRAMCredentialsRequestUser{} // an empty list is everybody
+	who.Users = []kmsg.DescribeUserSCRAMCredentialsRequestUser{} // an empty list means all users
 	if got := ask(who).(*kmsg.DescribeUserSCRAMCredentialsResponse).Results; len(got) != 1 || got[0].User != "ann" {
-		t.Errorf("users: %+v", got)
+		t.Errorf("got SCRAM users %+v, want only ann", got)
 	}
 }
 
-// TestWhyNoMember: a consumer shows its user what the coordinator says.
+// TestWhyNoMember checks the error messages of a rejected ConsumerGroupHeartbeat, because consumers show these
+// messages to their users.
 func TestWhyNoMember(t *testing.T) {
 	p := start(t)
 	p.topic("t partitions=2")
@@ -62,7 +64,7 @@ func TestWhyNoMember(t *testing.T) {
 		{"c", "", "", "(", "SubscribedTopicRegex `(` is not a valid regular expression: missing closing )."},
 	} {
 		if a := join(s.member, s.instance, s.assignor, s.pattern); text(a.ErrorMessage) != s.wrong || a.ErrorCode == 0 != (s.wrong == "") {
-			t.Errorf("%+v: %d %s", s, a.ErrorCode, text(a.ErrorMessage))
+			t.Errorf("joining with %+v: got code %d and the message %s", s, a.ErrorCode, text(a.ErrorMessage))
 		}
 	}
 }

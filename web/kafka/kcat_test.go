@@ -17,11 +17,11 @@ import (
 	"github.com/twmb/franz-go/pkg/kadm"
 )
 
-// run runs a program to its end, with input, and gives what it printed.
+// run runs a program with the given standard input, waits for it, and returns its standard output.
 func run(t testing.TB, input string, name string, args ...string) string {
 	t.Helper()
 	if _, err := exec.LookPath(name); err != nil {
-		t.Fatalf("%s is missing: make install-clients installs it", name)
+		t.Fatalf("%s is not installed; run make install-clients", name)
 	}
 	ctx, cancel := context.WithTimeout(t.Context(), testMost)
 	defer cancel()
@@ -34,20 +34,20 @@ func run(t testing.TB, input string, name string, args ...string) string {
 	return out.String()
 }
 
-// kcat runs kcat against the place.
+// kcat runs kcat against the test server and returns its output.
 func (p *place) kcat(input string, args ...string) string {
 	p.t.Helper()
 	return run(p.t, input, "kcat", append([]string{"-q", "-b", p.Addr()}, args...)...)
 }
 
-// TestKcatCodecs: what kcat sends with every codec, kcat reads.
+// TestKcatCodecs checks that kcat reads back the records that it produced with every codec.
 func TestKcatCodecs(t *testing.T) {
 	p := start(t)
 	p.topic("codecs partitions=1")
 	var want []string
 	for _, codec := range []string{"none", "gzip", "snappy", "lz4", "zstd"} {
 		var lines strings.Builder
-		for i := range 100 { // so much alike that compressing is worth it
+		for i := range 100 { // repetitive values, so that kcat really compresses the batch
 			fmt.Fprintf(&lines, "k%d:%s-%s-%d\n", i, codec, strings.Repeat("x", 50), i)
 			want = append(want, fmt.Sprintf("k%d %s-%s-%d", i, codec, strings.Repeat("x", 50), i))
 		}
@@ -55,11 +55,12 @@ func TestKcatCodecs(t *testing.T) {
 	}
 	got := strings.Split(strings.TrimSpace(p.kcat("", "-C", "-t", "codecs", "-o", "beginning", "-e", "-f", "%k %s\n")), "\n")
 	if !slices.Equal(got, want) {
-		t.Errorf("%d lines, want %d; first %q, last %q", len(got), len(want), got[0], got[len(got)-1])
+		t.Errorf("kcat read other records than it wrote: got %d lines, want %d; first %q, last %q", len(got), len(want), got[0], got[len(got)-1])
 	}
 }
 
-// TestKcatGroup: kcat consumes as a member of a group, commits, and goes on there.
+// TestKcatGroup checks that kcat consumes in a group and commits, and that the next member resumes at the
+// committed offsets.
 func TestKcatGroup(t *testing.T) {
 	p := start(t)
 	p.topic("work partitions=3")
@@ -70,45 +71,45 @@ func TestKcatGroup(t *testing.T) {
 		return lines
 	}
 	if got := consume("6"); !slices.Equal(got, []string{"a", "b", "c", "d", "e", "f"}) {
-		t.Errorf("the first consumer got %v", got)
+		t.Errorf("the first consumer got %v, want a to f", got)
 	}
 	p.kcat("g\n", "-P", "-t", "work")
 	if got := consume("1"); !slices.Equal(got, []string{"g"}) {
-		t.Errorf("the second consumer got %v, want only what is new", got)
+		t.Errorf("the second consumer got %v, want only the new record g", got)
 	}
 }
 
-// TestKcatCreates: a topic that is written to and not there is made.
+// TestKcatCreates checks that producing to a missing topic creates the topic.
 func TestKcatCreates(t *testing.T) {
 	p := start(t)
 	p.kcat("one\n", "-P", "-t", "fresh")
 	if n := p.records("fresh"); n != 1 {
-		t.Errorf("%d records", n)
+		t.Errorf("the new topic has %d records, want 1", n)
 	}
 	if text := p.kcat("", "-L"); !strings.Contains(text, `topic "fresh" with 1 partitions`) || !strings.Contains(text, "broker 101 at "+p.Addr()) {
-		t.Errorf("kcat -L says %s", text)
+		t.Errorf("kcat -L does not list the new topic and broker 101: %s", text)
 	}
 }
 
-// as are kcat's settings for a user that says its password over protocol.
+// kcatLogin returns the kcat arguments for a SASL login with the given security protocol and mechanism.
 func as(protocol, mechanism, user, password string) []string {
 	return []string{"-X", "security.protocol=" + protocol, "-X", "sasl.mechanisms=" + mechanism, "-X", "sasl.username=" + user, "-X", "sasl.password=" + password}
 }
 
-// TestKcatSASL: kcat proves who it is, and comes to the room of its name.
+// TestKcatSASL checks that kcat can authenticate, and that it reaches the room named after its user.
 func TestKcatSASL(t *testing.T) {
 	p := startWith(t, 1, Config{Users: map[string]string{"class": "secret"}})
 	user := as("SASL_PLAINTEXT", "SCRAM-SHA-256", "class", "secret")
 	p.kcat("x\n", append(user, "-P", "-t", "of-class")...)
 	if text := p.kcat("", append(user, "-L")...); !strings.Contains(text, "of-class") {
-		t.Errorf("kcat -L says %s", text)
+		t.Errorf("kcat -L does not list the topic of-class: %s", text)
 	}
 	if _, ok := p.rooms.Find("class"); !ok || p.records("of-class") != 0 {
-		t.Error("the record came to the main room")
+		t.Error("the record went to the main room, want the room class")
 	}
 }
 
-// TestKcatTLS: kcat believes the server's certificate, and reads what it wrote.
+// TestKcatTLS checks that kcat accepts the server's certificate, and can produce and consume over TLS.
 func TestKcatTLS(t *testing.T) {
 	p, cert := encrypted(t)
 	file := filepath.Join(t.TempDir(), "ca.pem")
@@ -119,11 +120,11 @@ func TestKcatTLS(t *testing.T) {
 	safe := append(as("SASL_SSL", "SCRAM-SHA-256", "main", "secret"), "-X", "ssl.ca.location="+file)
 	p.kcat("hello\n", append(safe, "-P", "-t", "private")...)
 	if text := p.kcat("", append(safe, "-C", "-t", "private", "-o", "beginning", "-e")...); text != "hello\n" {
-		t.Errorf("kcat read %q", text)
+		t.Errorf("kcat read %q, want hello", text)
 	}
 }
 
-// TestKcatRefused: kcat understands that no rule allows what it does.
+// TestKcatRefused checks that kcat reports an authorization failure when no ACL allows it to produce.
 func TestKcatRefused(t *testing.T) {
 	p := guarded(t)
 	p.topic("ledger partitions=1")
@@ -132,6 +133,6 @@ func TestKcatRefused(t *testing.T) {
 	cmd := exec.CommandContext(within(t), "kcat", args...)
 	cmd.Stdin = strings.NewReader("x\n")
 	if out, err := cmd.CombinedOutput(); err == nil || !strings.Contains(string(out), "authorization failed") {
-		t.Errorf("kcat without a rule: %v, %s", err, out)
+		t.Errorf("producing without an ACL: got %v and the output %s, want an authorization failure", err, out)
 	}
 }

@@ -5,56 +5,58 @@ import (
 	"time"
 )
 
-// Bounds of what strangers may ask for. Times and sizes are Kafka's own where it has them.
+// Limits for requests from untrusted clients. The values are Kafka's defaults where Kafka has such a limit.
 const (
-	// requestMost bounds one request, in bytes (socket.request.max.bytes).
+	// requestMost is the maximum size of a request, in bytes (socket.request.max.bytes).
 	requestMost = 100 << 20
-	// plainMost bounds a request that carries no record batches, in bytes: decoding one
-	// may take many times its size.
+	// plainMost is the maximum size of any request other than Produce, in bytes. The limit is low because decoding
+	// can take many times the request's size.
 	plainMost = 2 << 20
-	// paceLeast is how fast a large request has to come while others wait for its memory, in
-	// bytes a second.
+	// paceLeast is the minimum rate at which a large request must arrive while other requests wait for memory, in
+	// bytes per second.
 	paceLeast = 1 << 20
-	// pieceMost is how many bytes of a large request are read before its pace is noted.
+	// pieceMost is the maximum number of bytes read from a large request between two updates of its progress.
 	pieceMost = 128 << 10
-	// smallMost is the size up to which a request is not counted against
+	// smallMost is the maximum size of a small request, in bytes. Small requests do not count against
 	// host.Limits.RequestMemory.
 	smallMost = 64 << 10
-	// heldMost bounds the large requests that one connection has sent and that are not
-	// answered, in bytes, unless it is only one.
+	// heldMost is the maximum total size of one connection's unanswered large requests, in bytes. A single request
+	// can exceed it.
 	heldMost = 32 << 20
-	// aheadMost is how many requests of one connection are read ahead of the answer.
+	// aheadMost is how many requests a connection queues while an earlier request is being answered.
 	aheadMost = 8
-	// atOnceMost is the size up to which the room for a request is set aside before any of
-	// it has come: what producers send at once, a batch for each of some partitions.
-	// host.Limits.RequestMemory bounds what all claims together may take.
+	// atOnceMost is the largest request whose buffer is allocated in full before the data arrives, in bytes. It
+	// fits a typical Produce with batches for several partitions. host.Limits.RequestMemory limits the total of
+	// these buffers.
 	atOnceMost = 8 << 20
-	// firstBytes is what is set aside for a larger one: a client may only claim to send it.
+	// firstBytes is the initial buffer size for a request above atOnceMost. The buffer starts small because the
+	// client may never send the announced bytes.
 	firstBytes = 1 << 20
-	// readBytes is the size of a connection's buffer for reading.
+	// readBytes is the size of a connection's read buffer.
 	readBytes = 16 << 10
-	// frameLeast is the smallest room that is set aside for what is used again, in bytes.
+	// frameLeast is the minimum capacity of a reusable request buffer, in bytes.
 	frameLeast = 2 << 10
-	// pooledMost bounds the frames that are kept to be used again, in bytes.
+	// pooledMost is the maximum capacity of a request buffer that is kept for reuse, in bytes.
 	pooledMost = 1 << 20
-	// keptMost is the size up to which a connection keeps its buffers, in bytes.
+	// keptMost is the maximum size of a buffer that a connection keeps for reuse, in bytes.
 	keptMost = 128 << 10
-	// fetchMost bounds the records of one Fetch, in bytes (fetch.max.bytes).
+	// fetchMost is the maximum size of the records in one Fetch response, in bytes (fetch.max.bytes).
 	fetchMost = 55 << 20
-	// shareFetchMost is the same for one ShareFetch, whose records are copied into the response.
+	// shareFetchMost is the maximum size of the records in one ShareFetch response, in bytes. It is lower than
+	// fetchMost because these records are copied into the response.
 	shareFetchMost = 8 << 20
 )
 
-// limits bound what a connection that is slow may take.
+// limits holds the timeouts for slow connections.
 type limits struct {
-	idle  time.Duration // how long one may say nothing (connections.max.idle.ms)
-	frame time.Duration // how long a request that has begun may take to arrive
-	write time.Duration // of one write to a client that does not read
+	idle  time.Duration // maximum time without a request (connections.max.idle.ms)
+	frame time.Duration // maximum time for the rest of a request to arrive after its length
+	write time.Duration // timeout for one write to the client
 }
 
 var usual = limits{idle: 10 * time.Minute, frame: 30 * time.Second, write: 30 * time.Second}
 
-// Why a connection ends.
+// Errors that close a connection.
 var (
 	errLarge    = errors.New("the request is larger than this server takes")
 	errParts    = errors.New("the request names more things at once than this server answers")

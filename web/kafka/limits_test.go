@@ -17,8 +17,8 @@ import (
 	"partita/web/host"
 )
 
-// pipe connects to a server without a network. The server is done with the connection when
-// ended is closed.
+// pipe connects to the server through net.Pipe. The channel ended is closed when the server has finished with the
+// connection.
 func pipe(t testing.TB, s *Server) (r *raw, ended chan struct{}) {
 	ours, theirs := net.Pipe()
 	ended = make(chan struct{})
@@ -28,7 +28,8 @@ func pipe(t testing.TB, s *Server) (r *raw, ended chan struct{}) {
 	return &raw{t: t, Conn: ours}, ended
 }
 
-// until waits for the end of a connection.
+// waitForEnd waits until ended is closed, and fails the test after a timeout. what describes the connection in the
+// failure message.
 func until(t *testing.T, what string, ended chan struct{}) {
 	t.Helper()
 	select {
@@ -38,8 +39,8 @@ func until(t *testing.T, what string, ended chan struct{}) {
 	}
 }
 
-// TestSlowConnections: who says nothing, sends a request byte by byte, or does not read
-// what comes back is hung up on; who does none of that is served on.
+// TestSlowConnections checks that the server closes a connection that is silent, sends a request byte by byte, or
+// does not read its responses. A normal connection stays open.
 func TestSlowConnections(t *testing.T) {
 	s, _ := pipes(t)
 	s.limits = limits{idle: 200 * time.Millisecond, frame: 200 * time.Millisecond, write: 200 * time.Millisecond}
@@ -60,25 +61,25 @@ func TestSlowConnections(t *testing.T) {
 	}()
 	until(t, "a connection that sends a byte at a time", slowEnded)
 
-	deaf, deafEnded := pipe(t, s) // a pipe has no buffer: a response that is not read is not written
+	deaf, deafEnded := pipe(t, s) // a pipe has no buffer, so an unread response blocks the write
 	deaf.send(kmsg.NewPtrApiVersionsRequest())
 	until(t, "a connection that does not read", deafEnded)
 
 	good, goodEnded := pipe(t, s)
 	for range 20 {
 		if a := roundTrip(good, kmsg.NewPtrApiVersionsRequest(), kmsg.NewPtrApiVersionsResponse()); len(a.ApiKeys) == 0 {
-			t.Error("no APIs")
+			t.Error("ApiVersions returned no APIs")
 		}
 		select {
 		case <-goodEnded:
-			t.Fatal("a good connection was ended")
+			t.Fatal("the server closed a well-behaved connection")
 		case <-time.After(20 * time.Millisecond):
 		}
 	}
 }
 
-// TestLargeRequests: a request of more than 100 MiB, or one of more than 2 MiB that carries
-// no records, ends its connection and no other; a batch of some megabytes is taken.
+// TestLargeRequests checks that a request over 100 MiB, or over 2 MiB without records, closes only its own
+// connection. A Produce of 10 MiB is accepted.
 func TestLargeRequests(t *testing.T) {
 	p := start(t)
 	p.topic("large partitions=1 max.message.bytes=20000000 segment.bytes=20000000")
@@ -88,7 +89,7 @@ func TestLargeRequests(t *testing.T) {
 		r := p.dial()
 		r.Write(binary.BigEndian.AppendUint32(nil, uint32(size)))
 		if _, err := r.Read(make([]byte, 1)); err != io.EOF && !strings.Contains(err.Error(), "reset") {
-			t.Errorf("a request of %d bytes: %v", size, err)
+			t.Errorf("after announcing a request of %d bytes: got %v, want the connection to be closed", size, err)
 		}
 	}
 	q := kmsg.NewPtrMetadataRequest()
@@ -99,27 +100,27 @@ func TestLargeRequests(t *testing.T) {
 	r := p.dial()
 	r.Write(bytesOf(q, 1))
 	if err := r.take(1, kmsg.NewPtrMetadataResponse()); err == nil {
-		t.Error("a Metadata of 3 MB was answered")
+		t.Error("a Metadata request of 3 MB was answered, want the connection to be closed")
 	}
 	c := p.franz(kgo.DefaultProduceTopic("large"), kgo.ProducerBatchMaxBytes(20<<20), kgo.ProducerBatchCompression(kgo.NoCompression()), kgo.ConsumeTopics("large"), kgo.FetchMaxPartitionBytes(20<<20))
 	if err := c.ProduceSync(within(t), &kgo.Record{Value: make([]byte, 10<<20)}).FirstErr(); err != nil {
 		t.Error(err)
 	}
 	if got := take(t, c, 1); len(got[0].Value) != 10<<20 {
-		t.Errorf("%d bytes came back", len(got[0].Value))
+		t.Errorf("the consumed record has %d bytes, want 10 MiB", len(got[0].Value))
 	}
 	roundTrip(good, kmsg.NewPtrApiVersionsRequest(), kmsg.NewPtrApiVersionsResponse())
 }
 
-// TestMostTopics: a room has as many topics and partitions as a server's budgets allow, however
-// they are made; one more is refused with the reason.
+// TestMostTopics checks that a room cannot exceed the server's limits for topics and partitions, with any API. The
+// error message states the limit.
 func TestMostTopics(t *testing.T) {
 	p := start(t)
 	admin := kadm.NewClient(p.franz())
 	refused := func(what string, code int16, why *string, want string) {
 		t.Helper()
 		if code != int16(protocol.PolicyViolation) || !strings.Contains(text(why), want) {
-			t.Errorf("%s: code %d, %q", what, code, text(why))
+			t.Errorf("%s: got code %d and %q, want POLICY_VIOLATION with the limit in the message", what, code, text(why))
 		}
 	}
 	create := func(names []string, partitions int32) *kmsg.CreateTopicsResponse {
@@ -139,7 +140,7 @@ func TestMostTopics(t *testing.T) {
 	refused("10,006 partitions", large.Topics[0].ErrorCode, large.Topics[0].ErrorMessage, "at most 10000 partitions")
 	grown, err := admin.CreatePartitions(within(t), protocol.MaxPartitions, host.TabsTopic)
 	if err != nil || grown.Error() == nil {
-		t.Errorf("10,006 partitions by growing: %v, %v", err, grown)
+		t.Errorf("growing the room to 10,006 partitions: got %v, %v, want an error", err, grown)
 	}
 	var names []string
 	for i := range protocol.MaxTopics {
@@ -147,13 +148,13 @@ func TestMostTopics(t *testing.T) {
 	}
 	for i, made := range create(names, 1).Topics {
 		if i < protocol.MaxTopics-1 && made.ErrorCode != 0 {
-			t.Errorf("%s: code %d, %q", made.Topic, made.ErrorCode, text(made.ErrorMessage))
+			t.Errorf("creating topic %s within the limit failed with code %d: %q", made.Topic, made.ErrorCode, text(made.ErrorMessage))
 		} else if i == protocol.MaxTopics-1 {
 			refused("topic 65", made.ErrorCode, made.ErrorMessage, "at most 64 topics")
 		}
 	}
 	meta, err := admin.Metadata(within(t), "made-by-asking")
 	if err != nil || meta.Topics["made-by-asking"].Err == nil {
-		t.Errorf("topic 65 was made by asking: %v, %+v", err, meta.Topics)
+		t.Errorf("a Metadata request for a 65th topic: got %v, %+v, want an error for the topic", err, meta.Topics)
 	}
 }

@@ -13,8 +13,8 @@ import (
 	"partita/engine/sim"
 )
 
-// TestGroupOfOthers: a client of each other language shares a group with a tab and
-// franz-go, and is killed.
+// TestGroupOfOthers checks that each non-Go client can share a group with a tab and franz-go, and that the group
+// recovers when the client is killed.
 func TestGroupOfOthers(t *testing.T) {
 	for name := range clients {
 		t.Run(name, func(t *testing.T) {
@@ -23,14 +23,15 @@ func TestGroupOfOthers(t *testing.T) {
 	}
 }
 
-// TestExactlyOnceOfLibrdkafka: its worker is killed at every step.
+// TestExactlyOnceOfLibrdkafka checks exactly-once processing with a librdkafka worker that is killed at each step
+// of a transaction.
 func TestExactlyOnceOfLibrdkafka(t *testing.T) {
 	p := start(t)
 	p.exactlyOnce(func() *worker { return work(t, nil, p.program(newest, "in", "etl")...) },
 		"begun", "committed", "written", "offsets", "written", "committed")
 }
 
-// generation is that of group g, with its members' ids.
+// generation returns the generation of group g and its sorted member ids.
 func (p *place) generation() (generation int32, ids []string) {
 	p.main().Look(func(w *sim.World) {
 		g, _ := w.Engine().Group("g")
@@ -43,8 +44,8 @@ func (p *place) generation() (generation int32, ids []string) {
 	return generation, ids
 }
 
-// TestStaticMember: a static member that is killed and started again within its session
-// gets its partitions back, as another member id of the same generation.
+// TestStaticMember checks that a static member that is killed and restarted within its session timeout gets its
+// partitions back. It gets a new member id, and the generation does not change.
 func TestStaticMember(t *testing.T) {
 	p := start(t)
 	p.topic("static partitions=4")
@@ -60,18 +61,18 @@ func TestStaticMember(t *testing.T) {
 	p.owners("static", 4, 2)
 	again, others := p.generation()
 	if again != generation || slices.Equal(ids, others) {
-		t.Errorf("generation %d with %v, and %d with %v when the member was back", generation, ids, again, others)
+		t.Errorf("before the restart: generation %d with members %v; after it: generation %d with %v; want the same generation and a new member id", generation, ids, again, others)
 	}
-	// A second process with the same id fences the first, for good.
+	// A new process with the same group.instance.id permanently fences the running process.
 	third := work(t, nil, p.program("librdkafka", "static", "static")...)
 	third.until("assigned")
 	second.until("record fenced")
 	if again, _ := p.generation(); again != generation {
-		t.Errorf("generation %d when the member was replaced, want %d", again, generation)
+		t.Errorf("got generation %d after the member was replaced, want %d", again, generation)
 	}
 }
 
-// TestNewestNextGroup: librdkafka and franz-go share a group of KIP-848.
+// TestNewestNextGroup checks that librdkafka and franz-go can share a group that uses the KIP-848 protocol.
 func TestNewestNextGroup(t *testing.T) {
 	p := start(t)
 	p.topic("next partitions=6")
@@ -86,11 +87,11 @@ func TestNewestNextGroup(t *testing.T) {
 	w := work(t, nil, p.program(newest, "next", "next")...)
 	w.until("assigned")
 	if names := p.owners("next", 6, 2); !slices.Equal(names, []string{"franz-go", newest}) {
-		t.Errorf("members %v", names)
+		t.Errorf("got members %v, want franz-go and librdkafka-2", names)
 	}
 	p.main().Look(func(world *sim.World) {
 		if g, _ := world.Engine().Group("g"); g.Kind != protocol.GroupConsumer {
-			t.Errorf("the group is a %v group", g.Kind)
+			t.Errorf("the group has the type %v, want a KIP-848 consumer group", g.Kind)
 		}
 	})
 	p.kcat("one\ntwo\nthree\nfour\nfive\nsix\n", "-P", "-t", "next", "-X", "sticky.partitioning.linger.ms=0")
@@ -99,7 +100,7 @@ func TestNewestNextGroup(t *testing.T) {
 	w = work(t, nil, p.program(newest, "next", "next")...)
 	w.until("assigned")
 	p.owners("next", 6, 2)
-	w.in.Close() // it leaves
+	w.in.Close() // closing stdin makes the client leave the group
 	w.until("done")
 	p.owners("next", 6, 1)
 }

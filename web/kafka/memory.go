@@ -6,31 +6,32 @@ import (
 	"time"
 )
 
-// patience is how long a large request may be held, on its way or waiting for something,
-// before it has to make room for others that wait for its memory.
+// evictAfter is how long a large request is safe from eviction, while it arrives or while it waits for its
+// response. After that time, its connection can be closed to free memory for other requests.
 const patience = time.Second
 
-// memory is what is left of the budget for large requests. One takes all that it claims
-// before it comes, as its parts could not all be finished otherwise. Who then hardly sends
-// it, or has it wait behind a long poll or in a rebalance, would starve all others: while
-// somebody waits, such a connection is hung up on.
+// memory is the server's byte budget for large requests. A request acquires its full size before it is read,
+// because partly read requests could otherwise deadlock.
+//
+// A client that sends very slowly, or whose request waits behind a long poll or a rebalance, could starve all
+// others. The server therefore closes such a connection when another request is waiting for memory.
 type memory struct {
 	mu     sync.Mutex
 	free   sync.Cond
-	all    int // the budget
+	all    int // the total budget, in bytes
 	left   int
-	ending int // held by those who were hung up on
+	ending int // bytes still held by connections that are being closed
 	held   map[*claim]struct{}
 }
 
-// claim is what one large request holds.
+// claim is one large request's share of the memory budget.
 type claim struct {
 	size    int
-	since   time.Time    // when it was made, or when the request had come
-	came    atomic.Int64 // bytes
+	since   time.Time    // when the claim was made; reset when the request has fully arrived
+	came    atomic.Int64 // how many bytes of the request have arrived
 	arrived bool
-	ended   bool   // its connection was hung up on
-	stop    func() // ends its connection
+	ended   bool   // the connection was evicted and is closing
+	stop    func() // closes the request's connection
 }
 
 func newMemory(size int) *memory {
@@ -40,23 +41,23 @@ func newMemory(size int) *memory {
 	return m
 }
 
-// acquire waits until n bytes are free, or gone is closed: then there is no claim. Small requests
-// never wait, and have none: they are bounded by the number of connections. stop closes gone,
-// and may take its time.
+// acquire waits until n bytes are free and returns a claim on them. It returns nil if gone is closed while it
+// waits. Small requests get nil at once, because the connection limit already bounds their memory. stop is called
+// to evict the request. It must close gone, and it is allowed to block.
 func (m *memory) acquire(n int, stop func(), gone <-chan struct{}) *claim {
 	if n <= smallMost {
 		return nil
 	}
 	m.mu.Lock()
 	defer m.mu.Unlock()
-	n = min(n, m.all) // one that is larger than the budget comes when there is no other
+	n = min(n, m.all) // a request larger than the budget waits until the whole budget is free
 	for m.left < n {
 		m.evictSlowest(n - m.left)
 		again := time.AfterFunc(patience, m.free.Broadcast)
 		m.free.Wait()
 		again.Stop()
 		select {
-		case <-gone: // its end may be what others wait for
+		case <-gone: // stop waiting: other requests may need the memory that this connection holds
 			return nil
 		default:
 		}
@@ -67,8 +68,8 @@ func (m *memory) acquire(n int, stop func(), gone <-chan struct{}) *claim {
 	return c
 }
 
-// evictSlowest hangs up on those whose requests come too slowly, and then on who has held one for
-// longest, until so many bytes are on their way back.
+// evictSlowest closes the connections whose requests arrive too slowly. It then closes the connections with the
+// oldest complete requests, until at least missing bytes are about to be released.
 func (m *memory) evictSlowest(missing int) {
 	now := time.Now()
 	for c := range m.held {
@@ -99,7 +100,7 @@ func (m *memory) hangUp(c *claim) {
 	}
 }
 
-// arrived notes that a request has come.
+// markArrived records that the request has been read completely.
 func (m *memory) arrived(c *claim) {
 	if c == nil {
 		return
@@ -109,7 +110,7 @@ func (m *memory) arrived(c *claim) {
 	c.arrived, c.since = true, time.Now()
 }
 
-// release gives back what a request held.
+// release returns the claim's bytes to the budget.
 func (m *memory) release(c *claim) {
 	if c == nil {
 		return

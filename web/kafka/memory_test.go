@@ -14,7 +14,7 @@ import (
 	"partita/web/host"
 )
 
-// TestMemory: large requests wait until others have gone; small ones never wait.
+// TestMemory checks that a large request waits until memory is released, and that a small request never waits.
 func TestMemory(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		m := newMemory(1 << 20)
@@ -24,17 +24,17 @@ func TestMemory(t *testing.T) {
 		go func() { m.acquire(smallMost+1, nil, nil); waited = true }()
 		time.Sleep(time.Hour)
 		if synctest.Wait(); waited {
-			t.Error("more was taken than there is")
+			t.Error("acquire returned although the budget was used up")
 		}
 		m.release(c)
 		if synctest.Wait(); !waited {
-			t.Error("what was given back was not taken")
+			t.Error("acquire still blocks after the memory was released")
 		}
 	})
 }
 
-// TestLargerThanBudget: a request that is larger than the whole budget does not wait for ever, but
-// until it is the only one.
+// TestLargerThanBudget checks that a request larger than the whole budget waits only until all other requests have
+// released their memory.
 func TestLargerThanBudget(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		m := newMemory(1 << 20)
@@ -42,18 +42,17 @@ func TestLargerThanBudget(t *testing.T) {
 		came := false
 		go func() { m.release(m.acquire(requestMost, func() {}, nil)); came = true }()
 		if synctest.Wait(); came {
-			t.Error("it came beside another one")
+			t.Error("the oversized request acquired memory while another request held some")
 		}
 		m.release(other)
 		if synctest.Wait(); !came || m.left != 1<<20 {
-			t.Errorf("it came: %v; %d bytes are left", came, m.left)
+			t.Errorf("oversized request finished: %v, free bytes: %d; want true and 1 MiB", came, m.left)
 		}
 	})
 }
 
-// TestStalledClaims: clients that claim large requests and hardly send them hold the memory
-// as long as nobody else wants it. Then they are hung up on, and one that sends at a fair
-// pace is not.
+// TestStalledClaims checks that clients that send large requests too slowly keep their memory until another
+// request needs it. Then they are evicted, but a client that sends fast enough is not.
 func TestStalledClaims(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		m := newMemory(4 << 20)
@@ -81,38 +80,38 @@ func TestStalledClaims(t *testing.T) {
 		claims("silent too", 0)
 		time.Sleep(time.Minute / 2)
 		if synctest.Wait(); len(keysOf(&gone)) > 0 {
-			t.Errorf("%v are gone though nobody waits", keysOf(&gone))
+			t.Errorf("%v were evicted although no request waits for memory", keysOf(&gone))
 		}
 		start := time.Now()
 		m.acquire(3<<20, nil, nil)
 		if synctest.Wait(); !slices.Equal(keysOf(&gone), []string{"silent", "silent too", "slow"}) {
-			t.Errorf("%v are gone", keysOf(&gone))
+			t.Errorf("%v were evicted, want the two silent clients and the slow client", keysOf(&gone))
 		}
 		if took := time.Since(start); took > 0 {
-			t.Errorf("one waited %v for those who had stalled long ago", took)
+			t.Errorf("acquire waited %v, want stalled clients to be evicted at once", took)
 		}
 	})
-	synctest.Test(t, func(t *testing.T) { // who claims just before has its time
+	synctest.Test(t, func(t *testing.T) { // a new claim is not evicted before evictAfter has passed
 		m := newMemory(1 << 20)
 		var c *claim
 		c = m.acquire(1<<20, func() { m.release(c) }, nil)
 		start := time.Now()
 		m.acquire(1<<20, nil, nil)
 		if took := time.Since(start); took != patience {
-			t.Errorf("one waited %v", took)
+			t.Errorf("acquire waited %v, want exactly evictAfter", took)
 		}
 	})
 }
 
-// keysOf are the keys of a map, in order.
+// keysOf returns the sorted keys of m.
 func keysOf(m *sync.Map) (list []string) {
 	m.Range(func(name, _ any) bool { list = append(list, name.(string)); return true })
 	slices.Sort(list)
 	return list
 }
 
-// TestHeldClaims: requests that have come may take as long as they like, until somebody needs
-// their memory. Then those are hung up on that have had it for longest, as many as it takes.
+// TestHeldClaims checks that fully received requests keep their memory until another request needs it. Then the
+// oldest are evicted, and only as many as necessary.
 func TestHeldClaims(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		m := newMemory(4 << 20)
@@ -124,16 +123,17 @@ func TestHeldClaims(t *testing.T) {
 			time.Sleep(time.Minute)
 		}
 		if synctest.Wait(); len(keysOf(&gone)) > 0 {
-			t.Errorf("%v are gone though nobody waits", keysOf(&gone))
+			t.Errorf("%v were evicted although no request waits for memory", keysOf(&gone))
 		}
 		m.acquire(3<<19, nil, nil)
 		if synctest.Wait(); !slices.Equal(keysOf(&gone), []string{"first", "second"}) {
-			t.Errorf("%v are gone", keysOf(&gone))
+			t.Errorf("%v were evicted, want first and second", keysOf(&gone))
 		}
 	})
 }
 
-// largeProduce is a Produce that is counted against the memory for large requests.
+// largeProduce returns a Produce request with one record of size bytes, to use the memory budget for large
+// requests.
 func largeProduce(size int) *kmsg.ProduceRequest {
 	q := produceOf(1)
 	var b batch.Builder
@@ -143,8 +143,8 @@ func largeProduce(size int) *kmsg.ProduceRequest {
 	return q
 }
 
-// TestWaitingRequests: what waits for ever holds up nobody's produce: not large requests
-// behind a fetch that finds nothing, and not members that wait for others in a rebalance.
+// TestWaitingRequests checks that requests that wait forever do not block another client's large Produce. The
+// cases are large requests behind a long poll, and large JoinGroup requests in a rebalance.
 func TestWaitingRequests(t *testing.T) {
 	fetch := kmsg.NewPtrFetchRequest()
 	fetch.Version, fetch.MinBytes, fetch.MaxWaitMillis, fetch.MaxBytes = 11, 1, 1<<31-1, 1<<20
@@ -176,7 +176,7 @@ func TestWaitingRequests(t *testing.T) {
 				select {
 				case <-time.After(time.Millisecond):
 				case <-limit:
-					t.Fatal("they never had all memory")
+					t.Fatal("timed out: the waiting requests never used up the memory budget")
 				}
 				s.memory.mu.Lock()
 				full = s.memory.left < 1e6
@@ -190,8 +190,8 @@ func TestWaitingRequests(t *testing.T) {
 	}
 }
 
-// TestStalledClients: clients that claim more than all memory and send nothing keep nobody
-// from producing a large batch.
+// TestStalledClients checks that a large Produce succeeds even if other clients have claimed the whole memory
+// budget and then send nothing.
 func TestStalledClients(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		s, _ := pipes(t)
@@ -211,7 +211,7 @@ func TestStalledClients(t *testing.T) {
 	})
 }
 
-// firstOf is closed when one of two is.
+// firstOf returns a channel that is closed when either of the two channels is closed.
 func firstOf(two []chan struct{}) chan struct{} {
 	any := make(chan struct{})
 	go func() {

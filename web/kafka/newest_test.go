@@ -12,7 +12,7 @@ import (
 	"partita/engine/sim"
 )
 
-// id is a topic's id on the wire.
+// id returns the topic's UUID as the protocol sends it.
 func (p *place) id(topic string) (id [16]byte) {
 	p.main().Look(func(w *sim.World) {
 		view, _ := w.Engine().Topic(topic)
@@ -21,8 +21,8 @@ func (p *place) id(topic string) (id [16]byte) {
 	return id
 }
 
-// TestTopicIDs: from Kafka 4.1 and 4.2 on records and committed offsets go to the id of a topic:
-// one that is made anew under the same name is another.
+// TestTopicIDs checks Produce, OffsetCommit and OffsetFetch by topic id, which Kafka 4.1 and 4.2 added. After a
+// topic is recreated under the same name, its old id is unknown.
 func TestTopicIDs(t *testing.T) {
 	p := start(t)
 	p.topic("ids partitions=1")
@@ -34,7 +34,7 @@ func TestTopicIDs(t *testing.T) {
 		q.Topics[0].Topic, q.Topics[0].TopicID = "", id
 		a := roundTrip(r, q, kmsg.NewPtrProduceResponse())
 		if a.Topics[0].TopicID != id || a.Topics[0].Partitions[0].ErrorCode != int16(want) {
-			t.Errorf("Produce: %+v, want %v", a.Topics[0], want)
+			t.Errorf("Produce: got %+v, want code %v", a.Topics[0], want)
 		}
 	}
 	commit := func(want protocol.Code) {
@@ -47,7 +47,7 @@ func TestTopicIDs(t *testing.T) {
 			{TopicID: p.id("orders"), Partitions: []kmsg.OffsetCommitRequestTopicPartition{part}}}
 		a := roundTrip(r, q, kmsg.NewPtrOffsetCommitResponse())
 		if a.Topics[0].TopicID != id || a.Topics[0].Partitions[0].ErrorCode != int16(want) || a.Topics[1].Partitions[0].ErrorCode != 0 {
-			t.Errorf("OffsetCommit: %+v, want %v", a.Topics, want)
+			t.Errorf("OffsetCommit: got %+v, want code %v", a.Topics, want)
 		}
 	}
 	fetch := func(all bool, want ...protocol.Code) {
@@ -68,7 +68,7 @@ func TestTopicIDs(t *testing.T) {
 			}
 		}
 		if len(got) != len(want) || len(want) > 0 && got[0] != want[0] {
-			t.Errorf("OffsetFetch: %+v, want %v", a.Groups[0], want)
+			t.Errorf("OffsetFetch: got %+v, want codes %v", a.Groups[0], want)
 		}
 	}
 	produce(protocol.None)
@@ -83,7 +83,7 @@ func TestTopicIDs(t *testing.T) {
 	fetch(true)
 }
 
-// TestLogDirs: kadm sees how much each broker holds.
+// TestLogDirs checks that DescribeLogDirs reports the size of the logs on each broker.
 func TestLogDirs(t *testing.T) {
 	p := startOf(t, 2)
 	p.topic("held partitions=2 replication=2")
@@ -95,16 +95,17 @@ func TestLogDirs(t *testing.T) {
 	of.Add("held", 0, 1)
 	all, err := kadm.NewClient(c).DescribeAllLogDirs(within(t), of)
 	if err != nil || len(all) != 2 {
-		t.Fatalf("%v, %+v", err, all)
+		t.Fatalf("DescribeLogDirs: got %v, %+v, want results from 2 brokers", err, all)
 	}
 	all.Each(func(d kadm.DescribedLogDir) {
 		if size := d.Size(); d.Err != nil || d.Dir != logDir || len(d.Topics["held"]) != 2 || size < 60 || size > 200 {
-			t.Errorf("broker %d: %+v, %d bytes", d.Broker, d, size)
+			t.Errorf("broker %d: got %+v with %d bytes, want 2 partitions with 60 to 200 bytes in total", d.Broker, d, size)
 		}
 	})
 }
 
-// TestFollowersLogEnd: a debugging consumer asks a follower where its own log ends.
+// TestFollowersLogEnd checks that a follower answers ListOffsets for a debugging consumer (replica id -2), but not
+// for a normal consumer.
 func TestFollowersLogEnd(t *testing.T) {
 	p := startOf(t, 2)
 	p.topic("ends replicas=101:102")
@@ -123,13 +124,13 @@ func TestFollowersLogEnd(t *testing.T) {
 		q.Topics = []kmsg.ListOffsetsRequestTopic{{Topic: "ends", Partitions: []kmsg.ListOffsetsRequestTopicPartition{part}}}
 		got := roundTrip(follower, q, kmsg.NewPtrListOffsetsResponse()).Topics[0].Partitions[0]
 		if got.ErrorCode != int16(want.code) || got.Offset != want.offset {
-			t.Errorf("as replica %d: code %d, offset %d, want %+v", replica, got.ErrorCode, got.Offset, want)
+			t.Errorf("ListOffsets with replica id %d: got code %d and offset %d, want %+v", replica, got.ErrorCode, got.Offset, want)
 		}
 	}
 }
 
-// TestRenewAcks: a share consumer renews a lock by ShareAcknowledge and by ShareFetch, which then
-// fetches nothing, and only by requests that say so.
+// TestRenewAcks checks that a share consumer can renew a record lock with ShareAcknowledge or ShareFetch, but only
+// if the request sets IsRenewAck. A renewing ShareFetch must not ask for records.
 func TestRenewAcks(t *testing.T) {
 	p := start(t)
 	p.topic("renew partitions=1")
@@ -157,9 +158,10 @@ func TestRenewAcks(t *testing.T) {
 		return roundTrip(r, q, kmsg.NewPtrShareFetchResponse())
 	}
 	var first *kmsg.ShareFetchResponse
-	for limit := time.Now().Add(testMost); first == nil || len(first.Topics) == 0; first = fetch(false, 1) { // it is assigned soon
+	// Fetch until the member has its assignment and gets the record.
+	for limit := time.Now().Add(testMost); first == nil || len(first.Topics) == 0; first = fetch(false, 1) {
 		if time.Now().After(limit) {
-			t.Fatalf("nothing came: %+v", first)
+			t.Fatalf("timed out waiting for a record; last response: %+v", first)
 		}
 	}
 	acknowledge := func(renews bool, want protocol.Code) {
@@ -172,15 +174,15 @@ func TestRenewAcks(t *testing.T) {
 		epoch++
 		a := roundTrip(r, q, kmsg.NewPtrShareAcknowledgeResponse())
 		if a.ErrorCode != 0 || a.Topics[0].Partitions[0].ErrorCode != int16(want) || a.AcquisitionLockTimeoutMillis != 30_000 {
-			t.Errorf("renewing, and saying so %v: %+v, want %v", renews, a, want)
+			t.Errorf("renewing with IsRenewAck=%v: got %+v, want code %v", renews, a, want)
 		}
 	}
 	acknowledge(true, protocol.None)
 	acknowledge(false, protocol.InvalidRequest)
 	if a := fetch(true, 0, 4); a.ErrorCode != 0 || len(a.Topics) != 1 || a.Topics[0].Partitions[0].AcknowledgeErrorCode != 0 {
-		t.Errorf("renewing by a fetch: %+v", a)
+		t.Errorf("renewing with ShareFetch: got %+v, want no error", a)
 	}
 	if a := fetch(true, 1, 4); a.ErrorCode != int16(protocol.InvalidRequest) {
-		t.Errorf("renewing by a fetch that wants records: %+v", a)
+		t.Errorf("renewing with a ShareFetch that also asks for records: got %+v, want INVALID_REQUEST", a)
 	}
 }

@@ -9,18 +9,18 @@ import (
 	"testing"
 )
 
-// clients are programs in testdata that speak through a client library of another
-// language. Each has the verbs "codecs" and "group".
+// clients maps the name of each non-Go client library to the program in testdata that uses it. Every program
+// supports the commands "codecs" and "group".
 var clients = map[string][]string{
 	"librdkafka":   {"/usr/bin/python3", "testdata/confluent.py"},
-	"librdkafka-2": {"/usr/bin/python3", "testdata/confluent.py"}, // newer than Debian's
+	"librdkafka-2": {"/usr/bin/python3", "testdata/confluent.py"}, // a newer librdkafka than Debian's package
 	"kafka-python": {"/usr/bin/python3", "testdata/kafkapython.py"},
 	"kafkajs":      {"node", "testdata/kafkajs.mjs"},
 }
 
-// program is a client's command line.
+// program returns the command line that runs a client program against the test server.
 func (p *place) program(client, topic, verb string) []string {
-	ui, err := filepath.Abs("../ui") // where npm's packages are
+	ui, err := filepath.Abs("../ui") // the folder that contains node_modules
 	if err != nil {
 		p.t.Fatal(err)
 	}
@@ -31,11 +31,10 @@ func (p *place) program(client, topic, verb string) []string {
 	return append(env, append(clients[client], p.Addr(), topic, verb)...)
 }
 
-// newest is the client that make install-clients installs from Python's package
-// index.
+// newest is the name of the librdkafka client that "make install-clients" installs from PyPI.
 const newest = "librdkafka-2"
 
-// newestDir is where that is.
+// newestDir returns the directory in which the newest librdkafka client is installed.
 func newestDir(t testing.TB) string {
 	t.Helper()
 	cache, err := os.UserCacheDir()
@@ -44,21 +43,22 @@ func newestDir(t testing.TB) string {
 	}
 	found, _ := filepath.Glob(filepath.Join(cache, "partita", "confluent-kafka-2.*"))
 	if len(found) == 0 {
-		t.Fatal("the newest librdkafka is missing: make install-clients installs it")
+		t.Fatal("the newest librdkafka is not installed; run make install-clients")
 	}
 	return found[len(found)-1]
 }
 
-// client runs a client to its end.
+// client runs a client program and checks that its output ends with "done".
 func (p *place) client(client, topic, verb string) {
 	p.t.Helper()
 	args := p.program(client, topic, verb)
 	if out := run(p.t, "", args[0], args[1:]...); !strings.HasSuffix(out, "done\n") {
-		p.t.Errorf("%s said %q", client, out)
+		p.t.Errorf("%s printed %q, want the last line to be done", client, out)
 	}
 }
 
-// TestCodecsOfOthers: each client reads what it sent with every codec that it has.
+// TestCodecsOfOthers checks that each non-Go client reads back the records that it produced with every codec it
+// supports.
 func TestCodecsOfOthers(t *testing.T) {
 	p := start(t)
 	for name := range clients {
@@ -70,21 +70,22 @@ func TestCodecsOfOthers(t *testing.T) {
 	}
 }
 
-// TestLibrdkafkaTransactions: what librdkafka commits is read, what it aborts is not.
+// TestLibrdkafkaTransactions checks that records from librdkafka's committed transactions are read, and records
+// from aborted ones are not.
 func TestLibrdkafkaTransactions(t *testing.T) {
 	p := start(t)
 	p.topic("txn partitions=1")
 	p.client("librdkafka", "txn", "txn")
 }
 
-// TestLibrdkafkaAdmin: librdkafka's admin client makes, describes, changes and deletes.
+// TestLibrdkafkaAdmin checks that librdkafka's admin client can create, describe, alter and delete resources.
 func TestLibrdkafkaAdmin(t *testing.T) {
 	p := start(t)
 	p.client(newest, "administered", "admin")
 }
 
-// TestLibrdkafkaFenced: a producer whose transactional id another has taken is told so, for
-// good, and what it wrote is aborted.
+// TestLibrdkafkaFenced checks that a producer gets a fatal fencing error when another producer takes its
+// transactional id, and that its transaction is aborted.
 func TestLibrdkafkaFenced(t *testing.T) {
 	p := start(t)
 	for _, name := range []string{"librdkafka", newest} {

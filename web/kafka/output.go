@@ -7,27 +7,28 @@ import (
 	"github.com/twmb/franz-go/pkg/kmsg"
 )
 
-// output is responses that wait to be written: bytes of its own, and record batches of the
-// log in between, which are written from where they lie.
+// output buffers responses until they are written. Large record batches are not copied into the buffer: they are
+// written directly from the log's memory.
 type output struct {
 	bytes   []byte
 	lent    []lent
-	size    int // of all lent bytes
+	size    int // total size of the slices in lent, in bytes
 	buffers net.Buffers
 }
 
-// lent is bytes that come after so many of the output's own.
+// lent is a byte slice that is written without being copied. It belongs at the position after in output.bytes.
 type lent struct {
 	after int
 	bytes []byte
 }
 
-// lentLeast is the size from which on bytes are lent: for less, copying is cheaper.
+// lentLeast is the minimum size of a slice that output references instead of copying. For smaller slices, copying
+// is cheaper.
 const lentLeast = 4 << 10
 
 func (o *output) waiting() int { return len(o.bytes) + o.size }
 
-// add appends bytes that never change: they are lent if they are many.
+// add appends b to the output. A large b is referenced instead of copied, so the caller must never modify b.
 func (o *output) add(b []byte) {
 	if len(b) < lentLeast {
 		o.bytes = append(o.bytes, b...)
@@ -37,7 +38,7 @@ func (o *output) add(b []byte) {
 	o.size += len(b)
 }
 
-// writeTo writes everything with as few calls as possible.
+// writeTo writes all buffered responses with as few system calls as possible, and empties the buffer.
 func (o *output) writeTo(to net.Conn) (err error) {
 	if len(o.lent) == 0 {
 		_, err = to.Write(o.bytes)
@@ -49,7 +50,7 @@ func (o *output) writeTo(to net.Conn) (err error) {
 		}
 		all = append(all, o.bytes[from:])
 		o.buffers = all
-		_, err = all.WriteTo(to) // takes away from all as it goes
+		_, err = all.WriteTo(to) // WriteTo consumes the slice all, so o.buffers keeps the original
 		clear(o.buffers)
 		clear(o.lent)
 	}
@@ -60,8 +61,8 @@ func (o *output) writeTo(to net.Conn) (err error) {
 	return err
 }
 
-// respond appends a response with its length and header. more is what belongs behind the
-// records of each partition of a Fetch.
+// respond appends a response with its length and header. For a Fetch response, more holds additional record
+// batches for each partition, which follow the partition's RecordBatches.
 func (o *output) respond(correlation int32, a kmsg.Response, more [][][]byte) {
 	if f, ok := a.(*kmsg.FetchResponse); ok {
 		o.respondFetch(correlation, f, more)
@@ -86,7 +87,8 @@ func (o *output) begin(correlation int32, flexible bool) (start int) {
 	return start
 }
 
-// end fills in the length of the response that began at start, when so much was lent.
+// end fills in the length prefix of the response that begins at start. lentBefore is the value that o.size had
+// when the response began.
 func (o *output) end(start, lentBefore int) {
 	binary.BigEndian.PutUint32(o.bytes[start:], uint32(len(o.bytes)-start-4+o.size-lentBefore))
 }

@@ -9,7 +9,7 @@ import (
 	"github.com/twmb/franz-go/pkg/kmsg"
 )
 
-// written is what an output writes to a socket.
+// written returns the bytes that o writes to a connection.
 func written(t *testing.T, o *output) []byte {
 	t.Helper()
 	ours, theirs := net.Pipe()
@@ -24,8 +24,8 @@ func written(t *testing.T, o *output) []byte {
 	return b.Bytes()
 }
 
-// TestFetchResponses: a Fetch response is written as kmsg writes it, with all records in
-// their place, in every version; several wait together.
+// TestFetchResponses checks that respondFetch encodes the same bytes as kmsg in every version, including records
+// that are not copied. It buffers two responses at once.
 func TestFetchResponses(t *testing.T) {
 	large, small := bytes.Repeat([]byte("large "), 10_000), []byte("small")
 	part := func(n int32, records []byte) kmsg.FetchResponseTopicPartition {
@@ -56,15 +56,15 @@ func TestFetchResponses(t *testing.T) {
 		}
 		want := a.AppendTo(nil)
 		if size := start + len(want); len(got) != 2*size || !bytes.Equal(got[start:size], want) || !bytes.Equal(got[size+start:], want) {
-			t.Errorf("version %d: %d bytes, want %d twice with two headers", v, len(got), len(want))
+			t.Errorf("version %d: the output (%d bytes) differs from two kmsg responses of %d bytes plus headers; fix fetch_response.go", v, len(got), len(want))
 		}
 		if o.waiting() != 0 || len(o.lent) != 0 {
-			t.Errorf("version %d: %d bytes wait on", v, o.waiting())
+			t.Errorf("version %d: %d bytes are still buffered after the write, want 0", v, o.waiting())
 		}
 	}
 }
 
-// TestProduceResponses: a Produce response is written as kmsg writes it in every version.
+// TestProduceResponses checks that respondProduce encodes the same bytes as kmsg in every version.
 func TestProduceResponses(t *testing.T) {
 	why := "One or more records have been rejected"
 	good, bad, elsewhere := kmsg.NewProduceResponseTopicPartition(), kmsg.NewProduceResponseTopicPartition(), kmsg.NewProduceResponseTopicPartition()
@@ -83,7 +83,7 @@ func TestProduceResponses(t *testing.T) {
 		o.respond(1, a, nil)
 		got := written(t, o)
 		if want := a.AppendTo(nil); !bytes.HasSuffix(got, want) || len(got)-len(want) > 9 {
-			t.Errorf("version %d:\n%x, want\n%x", v, got, want)
+			t.Errorf("version %d: got\n%x, want kmsg's encoding\n%x\nfix produce_response.go", v, got, want)
 		}
 	}
 }

@@ -6,8 +6,8 @@ import (
 	"github.com/twmb/franz-go/pkg/kmsg"
 )
 
-// Produce responses are written here and not by kmsg, which looks at each partition by
-// reflection. TestProduceResponses holds both to the same bytes.
+// This file encodes Produce responses without kmsg, because kmsg uses reflection for each partition.
+// TestProduceResponses checks that both give the same bytes.
 
 func (o *output) respondProduce(correlation int32, a *kmsg.ProduceResponse) {
 	v := a.Version
@@ -54,8 +54,8 @@ func (o *output) producedPart(v int16, flexible bool, p *kmsg.ProduceResponseTop
 	}
 }
 
-// currentLeader writes the tagged fields of a partition: one, of nine bytes, if there is a
-// leader to tell of.
+// currentLeader writes a partition's tagged fields: the nine-byte CurrentLeader field, or no field if id and epoch
+// are both negative.
 func (o *output) currentLeader(id, epoch int32, tag byte) {
 	if id < 0 && epoch < 0 {
 		o.bytes = append(o.bytes, 0)
@@ -67,7 +67,7 @@ func (o *output) currentLeader(id, epoch int32, tag byte) {
 	o.bytes = append(o.bytes, 0)
 }
 
-// string writes a string, nil as null.
+// string writes a nullable string. A nil pointer is written as null.
 func (o *output) string(s *string, flexible bool) {
 	switch {
 	case flexible && s == nil:

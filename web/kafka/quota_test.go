@@ -10,7 +10,7 @@ import (
 	"partita/engine/batch"
 )
 
-// backlog writes n batches of one record with about 200 bytes to each partition of a new topic.
+// backlog creates a topic and writes n batches to each partition. Each batch has one record and about 200 bytes.
 func (p *place) backlog(topic string, partitions int32, n int) {
 	p.t.Helper()
 	p.topic(topic + " partitions=" + string('0'+partitions))
@@ -36,7 +36,7 @@ func offsetsIn(t *testing.T, records []byte) (list []int64) {
 	return list
 }
 
-// fetchFrom is a Fetch of version 12 for up to 1 MiB of these partitions, each from the same offset.
+// fetchFrom returns a version 12 Fetch request for up to 1 MiB. All partitions start at the same offset.
 func fetchFrom(topic string, offset int64, partitions ...int32) *kmsg.FetchRequest {
 	q := kmsg.NewPtrFetchRequest()
 	q.Version, q.MaxBytes, q.Topics = 12, 1<<20, []kmsg.FetchRequestTopic{{Topic: topic}}
@@ -48,8 +48,8 @@ func fetchFrom(topic string, offset int64, partitions ...int32) *kmsg.FetchReque
 	return q
 }
 
-// TestThrottledFetchSkipsNothing reads a log that lies in several pieces of memory. A reply must begin
-// at the offset that was asked for, or have no records at all.
+// TestThrottledFetchSkipsNothing checks that a fetch under a quota skips no records when the log spans several
+// memory blocks. A response must begin at the requested offset or have no records.
 func TestThrottledFetchSkipsNothing(t *testing.T) {
 	for _, quota := range []string{"consumer_byte_rate=1000", "consumer_byte_rate=7000", "request_percentage=1"} {
 		t.Run(quota, func(t *testing.T) {
@@ -68,7 +68,7 @@ func TestThrottledFetchSkipsNothing(t *testing.T) {
 				}
 				for i, offset := range offsets {
 					if got++; offset != int64(i) {
-						t.Fatalf("batch %d has offset %d", i, offset)
+						t.Fatalf("batch %d has offset %d, want consecutive offsets from 0", i, offset)
 					}
 				}
 			}
@@ -77,7 +77,8 @@ func TestThrottledFetchSkipsNothing(t *testing.T) {
 	}
 }
 
-// TestFetchSessionTakesTurns limits each reply to one batch. The session must serve its partitions in turn.
+// TestFetchSessionTakesTurns checks that a fetch session serves its partitions in turn when each response has room
+// for only one batch.
 func TestFetchSessionTakesTurns(t *testing.T) {
 	p := start(t)
 	p.backlog("busy", 3, 2)

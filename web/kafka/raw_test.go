@@ -13,7 +13,7 @@ import (
 	"partita/engine/protocol"
 )
 
-// raw is a connection on which a test writes requests itself.
+// raw is a connection on which a test sends protocol requests directly, without a client library.
 type raw struct {
 	t testing.TB
 	net.Conn
@@ -25,7 +25,7 @@ func (p *place) dial() *raw {
 	return p.dialTo(protocol.FirstBroker)
 }
 
-// dialTo connects to a broker.
+// dialTo opens a raw connection to a broker.
 func (p *place) dialTo(broker int32) *raw {
 	p.t.Helper()
 	c, err := net.Dial("tcp", p.listeners[broker-protocol.FirstBroker].Addr().String())
@@ -37,7 +37,7 @@ func (p *place) dialTo(broker int32) *raw {
 	return &raw{t: p.t, Conn: c}
 }
 
-// bytesOf is a request with its length and header.
+// bytesOf encodes a request with its length prefix and header.
 func bytesOf(q kmsg.Request, correlation int32) []byte {
 	b := []byte{0, 0, 0, 0}
 	b = binary.BigEndian.AppendUint16(b, uint16(q.Key()))
@@ -59,7 +59,7 @@ func (r *raw) send(q kmsg.Request) {
 	}
 }
 
-// take reads the next response, which must be to the request with that number.
+// readResponse reads the next response into a. The response must have the given correlation id.
 func (r *raw) take(correlation int32, a kmsg.Response) error {
 	var head [8]byte
 	if _, err := io.ReadFull(r, head[:]); err != nil {
@@ -87,7 +87,7 @@ func (r *raw) take(correlation int32, a kmsg.Response) error {
 	return nil
 }
 
-// sizeOfNext reads the next response, and gives how many bytes it has.
+// sizeOfNext reads and discards the next response, and returns its size in bytes.
 func (r *raw) sizeOfNext() (int, error) {
 	var head [4]byte
 	if _, err := io.ReadFull(r, head[:]); err != nil {
@@ -103,7 +103,7 @@ func roundTrip[A kmsg.Response](r *raw, q kmsg.Request, a A) A {
 	r.send(q)
 	a.SetVersion(q.GetVersion())
 	if err := r.take(r.correlation, a); err != nil {
-		r.t.Fatalf("%s version %d: %v", kmsg.NameForKey(q.Key()), q.GetVersion(), err)
+		r.t.Fatalf("reading the response to %s version %d: %v", kmsg.NameForKey(q.Key()), q.GetVersion(), err)
 	}
 	return a
 }

@@ -6,7 +6,7 @@ import (
 	"github.com/twmb/franz-go/pkg/kmsg"
 )
 
-// TestReasons: beside the code of a refusal stands what Kafka would say.
+// TestReasons checks that error responses have the same error messages as in Kafka.
 func TestReasons(t *testing.T) {
 	p := startOf(t, 3)
 	p.topic("t partitions=2")
@@ -22,7 +22,7 @@ func TestReasons(t *testing.T) {
 	says := func(want string, got *string) {
 		t.Helper()
 		if text(got) != want {
-			t.Errorf("%q, want %q", text(got), want)
+			t.Errorf("got the error message %q, want %q", text(got), want)
 		}
 	}
 	const group, broker = kmsg.ConfigResourceTypeGroupConfig, kmsg.ConfigResourceTypeBroker
@@ -74,7 +74,8 @@ func TestReasons(t *testing.T) {
 		replicas []int32
 		wrong    string
 	}{
-		{"t", nil, ""}, // none is in progress, and Kafka leaves out what the code says by itself
+		// This cancels a reassignment that does not exist. Kafka sends only the error code, without a message.
+		{"t", nil, ""},
 		{"t", []int32{102, 102}, "The manual partition assignment includes the broker 102 more than once."},
 		{"none", []int32{101}, "Unable to find a topic named none."},
 		{"t", []int32{102}, ""},

@@ -11,14 +11,14 @@ import (
 )
 
 const (
-	// shownErrors is how many records a broker names in the message; the list has all, as far as
-	// listedErrors goes for one response: what it says of a record is longer than the record.
+	// shownErrors is how many rejected records the error message names. listedErrors limits the list of rejected
+	// records in one response, because an entry can be larger than its record.
 	shownErrors  = 3
 	listedErrors = 10_000
 )
 
-// blame adds to the answer of a Produce which records of the batch were not taken
-// (KIP-467), with the message that Kafka gives.
+// addRecordErrors adds the list of rejected records (KIP-467) and Kafka's error message to one partition of a
+// Produce response.
 func (c *call) blame(a *kmsg.ProduceResponseTopicPartition, topic protocol.TopicID, bytes []byte) {
 	var list []engine.RefusedRecord
 	count := 0

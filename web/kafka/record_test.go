@@ -16,8 +16,8 @@ import (
 	"partita/engine/protocol"
 )
 
-// packed is one batch of records with these keys ("" for none) and timestamps, compressed
-// by a codec.
+// buildBatch returns a batch with the given keys and timestamps, compressed with the codec. The key "" means a
+// null key.
 func packed(t *testing.T, codec batch.Codec, keys []string, at ...time.Time) []byte {
 	t.Helper()
 	var b batch.Builder
@@ -37,7 +37,7 @@ func packed(t *testing.T, codec batch.Codec, keys []string, at ...time.Time) []b
 	if err != nil {
 		t.Fatal(err)
 	}
-	out[22] |= byte(codec) // the attributes
+	out[22] |= byte(codec) // byte 22 is the low byte of the batch attributes
 	batch.Seal(out)
 	return out
 }
@@ -51,8 +51,8 @@ func produceRaw(r *raw, version int16, topic string, records []byte) kmsg.Produc
 	return roundTrip(r, q, kmsg.NewPtrProduceResponse()).Topics[0].Partitions[0]
 }
 
-// TestRecordErrors: a batch of which some records cannot be taken is refused, and the
-// response names each of them (KIP-467), whatever the codec.
+// TestRecordErrors checks, for every codec, that a batch with invalid records is rejected and that the response
+// lists each invalid record (KIP-467).
 func TestRecordErrors(t *testing.T) {
 	p := start(t)
 	p.topic("keyed partitions=1 cleanup.policy=compact")
@@ -63,29 +63,29 @@ func TestRecordErrors(t *testing.T) {
 		got := produceRaw(r, 9, "keyed", packed(t, codec, keys, now))
 		if got.ErrorCode != int16(protocol.InvalidRecord) || blamed(got) != "1 3" || !strings.HasPrefix(text(got.ErrorMessage),
 			"One or more records have been rejected due to 2 record errors in total, and only showing the first three errors at most: [RecordError(batchIndex=1, message='Compacted topic cannot accept message without key in topic partition keyed-0')") {
-			t.Errorf("%v: code %d, records %s, %s", codec, got.ErrorCode, blamed(got), text(got.ErrorMessage))
+			t.Errorf("%v, records without a key: got code %d, records %s and the message %s; want INVALID_RECORD for records 1 and 3", codec, got.ErrorCode, blamed(got), text(got.ErrorMessage))
 		}
 		got = produceRaw(r, 8, "timely", packed(t, codec, keys, times...))
 		if got.ErrorCode != int16(protocol.InvalidTimestamp) || blamed(got) != "1 3" || text(got.ErrorMessage) != "One or more records have been rejected due to invalid timestamp" {
-			t.Errorf("%v: code %d, records %s, %s", codec, got.ErrorCode, blamed(got), text(got.ErrorMessage))
+			t.Errorf("%v, timestamps out of range: got code %d, records %s and the message %s; want INVALID_TIMESTAMP for records 1 and 3", codec, got.ErrorCode, blamed(got), text(got.ErrorMessage))
 		}
 		if got = produceRaw(r, 9, "timely", packed(t, codec, keys, now)); got.ErrorCode != 0 || len(got.ErrorRecords) != 0 || got.ErrorMessage != nil {
-			t.Errorf("%v: a good batch: %+v", codec, got)
+			t.Errorf("%v, valid batch: got %+v, want no error", codec, got)
 		}
 	}
 	if n := p.records("keyed"); n != 0 {
-		t.Errorf("%d records of refused batches are there", n)
+		t.Errorf("the log has %d records from rejected batches, want 0", n)
 	}
 	if got := produceRaw(r, 7, "keyed", packed(t, batch.None, keys, now)); got.ErrorCode != int16(protocol.InvalidRecord) {
-		t.Errorf("before the version that names records: code %d", got.ErrorCode)
+		t.Errorf("Produce version 7, which cannot list records: got code %d, want INVALID_RECORD", got.ErrorCode)
 	}
 	c := p.franz(kgo.DefaultProduceTopic("keyed"), kgo.ProducerBatchCompression(kgo.SnappyCompression()))
 	if err := c.ProduceSync(within(t), kgo.StringRecord(strings.Repeat("x", 1000))).FirstErr(); !errors.Is(err, kerr.InvalidRecord) {
-		t.Errorf("franz-go without a key: %v", err)
+		t.Errorf("franz-go produces without a key to a compacted topic: got %v, want INVALID_RECORD", err)
 	}
 }
 
-// blamed lists the records that a response names.
+// blamed returns the batch indexes of the rejected records in a response, separated by spaces.
 func blamed(a kmsg.ProduceResponseTopicPartition) string {
 	var list []string
 	for _, r := range a.ErrorRecords {
@@ -94,8 +94,8 @@ func blamed(a kmsg.ProduceResponseTopicPartition) string {
 	return strings.Join(list, " ")
 }
 
-// TestCompaction: of what clients send with every codec, compaction keeps the newest record
-// of each key, at its offset.
+// TestCompaction checks that compaction keeps the newest record of each key at its original offset, for every
+// codec.
 func TestCompaction(t *testing.T) {
 	p := startWith(t, 1, Config{}, protocol.ConfigEntry{Name: "log.cleaner.backoff.ms", Value: "100"})
 	admin := kadm.NewClient(p.franz())
@@ -122,7 +122,8 @@ func TestCompaction(t *testing.T) {
 	}
 	last := p.franz(kgo.DefaultProduceTopic("newest"))
 	for limit := time.After(testMost); ; {
-		if err := last.ProduceSync(within(t), &kgo.Record{Key: []byte("end"), Value: []byte(fmt.Sprint(offset))}).FirstErr(); err != nil { // rolls the segment
+		// Produce another record so that the active segment rolls and can be compacted.
+		if err := last.ProduceSync(within(t), &kgo.Record{Key: []byte("end"), Value: []byte(fmt.Sprint(offset))}).FirstErr(); err != nil {
 			t.Fatal(err)
 		}
 		offset++
@@ -137,7 +138,7 @@ func TestCompaction(t *testing.T) {
 		select {
 		case <-time.After(100 * time.Millisecond):
 		case <-limit:
-			t.Fatalf("it was never compacted: %v", first)
+			t.Fatalf("timed out waiting for compaction; records per key: %v", first)
 		}
 	}
 }

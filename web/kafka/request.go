@@ -13,38 +13,38 @@ import (
 	"partita/web/shape"
 )
 
-// request is one request as it came.
+// request is one request received from a client.
 type request struct {
 	key, version int16
 	correlation  int32
 	clientID     string
-	frame        []byte // what memory it holds; the body aliases it
-	api          *api   // nil: an ApiVersions in a version that is not served
+	frame        []byte // the raw bytes of the request; body points into them
+	api          *api   // nil for an ApiVersions request of an unsupported version
 	body         kmsg.Request
-	rest         []byte     // of the frame, until open makes the body of it; nil: that is done
-	weight       int        // of the body, see walk
-	checked      []produced // of a Produce, by topic and partition
-	bare         bool       // a SASL token without a header
-	kept         bool       // the engine has kept a part of the frame
-	claim        *claim     // of a large one, on the server's memory
+	rest         []byte     // the undecoded body within frame; nil after decoding
+	weight       int        // estimated memory for the decoded body and its response, in bytes
+	checked      []produced // a Produce's validated batches, by topic and partition
+	bare         bool       // the frame is a SASL token without a request header
+	kept         bool       // the engine may still reference part of frame
+	claim        *claim     // the share of the memory budget; nil for a small request
 
-	// What a Produce or Fetch is decoded into, and its response: they are used again.
+	// Reusable structs for a decoded Produce or Fetch request and its response.
 	produce         kmsg.ProduceRequest
 	produceResponse kmsg.ProduceResponse
 	fetch           kmsg.FetchRequest
 	fetchResponse   kmsg.FetchResponse
-	response        kmsg.Response // the one of those two; nil: a new one is to be made
-	txn             string        // the Produce's transactional id
+	response        kmsg.Response // &produceResponse or &fetchResponse; nil if a new response must be allocated
+	txn             string        // storage for a Produce's transactional id
 }
 
-// requests are requests that were answered, to be used again.
+// requests is the pool of reusable request structs.
 var requests = sync.Pool{New: func() any { return new(request) }}
 
-// elementsMost is how many topics and partitions an ordinary Produce or Fetch has; one that has had
-// more is not used again.
+// elementsMost is the maximum number of topics and partitions in an ordinary Produce or Fetch. A request struct
+// that held more is not returned to the pool.
 const elementsMost = 1000
 
-// recycle gives a request back to be used again. Nothing may refer to it any more.
+// recycle returns q to the pool. The caller must not keep any reference to it.
 func (q *request) recycle() {
 	parts := len(q.checked) + len(q.fetch.ForgottenTopics)
 	for i := range q.fetch.Topics {
@@ -53,7 +53,7 @@ func (q *request) recycle() {
 	if parts > elementsMost {
 		return
 	}
-	for i := range q.fetchResponse.Topics { // records may go when their topic lets them
+	for i := range q.fetchResponse.Topics { // drop references to records, so that deleted log data can be freed
 		clear(q.fetchResponse.Topics[i].Partitions)
 	}
 	for i := range q.produce.Topics {
@@ -63,7 +63,8 @@ func (q *request) recycle() {
 	q.produceResponse.Topics, q.fetchResponse.Topics = q.produceResponse.Topics[:0], q.fetchResponse.Topics[:0]
 	q.produceResponse.ThrottleMillis, q.fetchResponse.ThrottleMillis = 0, 0
 	q.fetchResponse.ErrorCode, q.fetchResponse.SessionID = 0, 0
-	if q.kept || q.key > 1 || q.response == nil || cap(q.frame) > pooledMost { // the engine may have parts of it
+	// Do not reuse a frame that the engine may still reference, or a very large frame.
+	if q.kept || q.key > 1 || q.response == nil || cap(q.frame) > pooledMost {
 		q.frame = nil
 	}
 	q.api, q.body, q.response, q.checked = nil, nil, nil, q.checked[:0]
@@ -73,13 +74,13 @@ func (q *request) recycle() {
 
 const apiVersionsKey = 18
 
-// read reads one request's bytes after its length. What a client only claims to send is
-// not allocated: beyond room bytes the frame grows with what has come. A large one's claim is
-// told of that.
+// read reads the size bytes that follow a request's length prefix. It allocates about room bytes at first and
+// grows the buffer as data arrives, because the client may never send the announced size. For a large request, it
+// records the progress in q.claim.
 func (q *request) read(r *bufio.Reader, size, room int) error {
 	least, dst := 0, []byte(nil)
 	if key, err := r.Peek(min(2, size)); err == nil && size > 2 && key[0] == 0 && key[1] <= 1 {
-		least, dst = frameLeast, q.frame[:0] // a Produce or a Fetch: their frames are used again
+		least, dst = frameLeast, q.frame[:0] // Produce and Fetch requests reuse the previous buffer
 	}
 	q.frame = nil
 	if cap(dst) < size {
@@ -105,9 +106,8 @@ func (q *request) read(r *bufio.Reader, size, room int) error {
 	return nil
 }
 
-// parse reads the header of a request whose frame has come, and decodes the body of an ordinary
-// Produce or Fetch. Any other may take many times its size, and waits for open. An error ends
-// the connection.
+// parse parses the request header, and decodes the body of an ordinary Produce or Fetch. Other bodies can take
+// many times their size when decoded, so decodeBody decodes them later. An error closes the connection.
 func (q *request) parse(names *names) error {
 	frame := q.frame
 	if len(frame) < 8 {
@@ -117,7 +117,7 @@ func (q *request) parse(names *names) error {
 	q.correlation = int32(binary.BigEndian.Uint32(frame[4:]))
 	if q.api = served(q.key, q.version); q.api == nil {
 		if q.key == apiVersionsKey {
-			return nil // answered with what there is (KIP-511)
+			return nil // the response will list the supported versions (KIP-511)
 		}
 		return fmt.Errorf("%w: %s (%d) version %d", errUnknown, kmsg.NameForKey(q.key), q.key, q.version)
 	}
@@ -132,7 +132,8 @@ func (q *request) parse(names *names) error {
 	q.body.SetVersion(q.version)
 	if q.body.IsFlexible() {
 		var ok bool
-		if rest, ok = shape.SkipTags(rest); !ok { // no tagged field of a header means anything yet (KIP-482)
+		// Skip the header's tagged fields. Kafka has not defined any yet (KIP-482).
+		if rest, ok = shape.SkipTags(rest); !ok {
 			return errShort
 		}
 	}
@@ -144,7 +145,7 @@ func (q *request) parse(names *names) error {
 	return nil
 }
 
-// open decodes the body.
+// decodeBody decodes the request body with kmsg.
 func (q *request) open() error {
 	rest := q.rest
 	q.rest = nil
@@ -157,14 +158,15 @@ func (q *request) open() error {
 	return nil
 }
 
-// decode decodes an ordinary Produce or Fetch; false: it is left to kmsg.
+// decode decodes an ordinary Produce or Fetch without allocating. It returns false if kmsg must decode the request
+// instead.
 func (q *request) decode(rest []byte, names *names) bool {
 	switch q.key {
 	case 0:
 		q.produce.Version, q.produceResponse.Version = q.version, q.version
 		if q.version >= 9 {
 			if len(rest) == 0 || rest[0] != 0 {
-				return false // tags in the header
+				return false // the header has tagged fields
 			}
 			rest = rest[1:]
 		}
@@ -191,7 +193,8 @@ func (q *request) decode(rest []byte, names *names) bool {
 	return false
 }
 
-// header reads the client id, a nullable string in every version of the header.
+// parseHeader reads the client id and returns the bytes after it. The client id is a nullable string in every
+// header version.
 func (q *request) header(b []byte, names *names) (rest []byte, err error) {
 	if len(b) < 2 {
 		return nil, errShort

@@ -14,8 +14,9 @@ import (
 	"partita/engine/sim"
 )
 
-// TestRoles: where Kafka clients have roles, super users are presenters, and the others produce,
-// consume in groups and look, as participants do by page. The room tells who has changed what.
+// TestRoles checks that Kafka clients have the same roles as browser users. Super users are presenters. Other
+// users are participants, who can only produce, consume and describe. The room's notes name the user behind each
+// change.
 func TestRoles(t *testing.T) {
 	p := startWith(t, 1, Config{Users: map[string]string{"main": "m", "main/ann": "a", "admin": "a"}},
 		protocol.ConfigEntry{Name: "authorizer.class.name", Value: "StandardAuthorizer"},
@@ -27,7 +28,7 @@ func TestRoles(t *testing.T) {
 		t.Error("producing:", err)
 	}
 	if f := c.PollFetches(ctx); f.Err() != nil || f.NumRecords() != 1 {
-		t.Errorf("consuming: %v, %d records", f.Err(), f.NumRecords())
+		t.Errorf("consuming as a participant: got error %v and %d records, want 1 record", f.Err(), f.NumRecords())
 	}
 	if err := c.CommitUncommittedOffsets(ctx); err != nil {
 		t.Error("committing:", err)
@@ -36,25 +37,26 @@ func TestRoles(t *testing.T) {
 
 	ann, main := kadm.NewClient(p.as("main/ann")), kadm.NewClient(p.as("main"))
 	if list, err := ann.ListTopics(ctx); err != nil || !list.Has("orders") {
-		t.Errorf("looking: %v, %v", list.Names(), err)
+		t.Errorf("listing topics as a participant: got %v and error %v, want the topic orders", list.Names(), err)
 	}
 	if made, err := ann.CreateTopics(ctx, 1, 1, nil, "hers"); err != nil || !errors.Is(made["hers"].Err, kerr.TopicAuthorizationFailed) {
-		t.Errorf("a participant makes a topic: %v, %v", made, err)
+		t.Errorf("a participant creates a topic: got %v, %v, want TOPIC_AUTHORIZATION_FAILED", made, err)
 	}
 	if gone, err := ann.DeleteGroups(ctx, "team"); err != nil || !errors.Is(gone["team"].Err, kerr.GroupAuthorizationFailed) {
-		t.Errorf("a participant deletes a group: %v, %v", gone, err)
+		t.Errorf("a participant deletes a group: got %v, %v, want GROUP_AUTHORIZATION_FAILED", gone, err)
 	}
-	// The server's own console is called admin, too; a name gives no right.
+	// The server's own console also uses the name "admin". A user with that name must not get its rights.
 	if made, err := kadm.NewClient(p.as("admin")).CreateTopics(ctx, 1, 1, nil, "his"); err != nil || !errors.Is(made["his"].Err, kerr.TopicAuthorizationFailed) {
-		t.Errorf("a participant called admin makes a topic: %v, %v", made, err)
+		t.Errorf("a participant named admin creates a topic: got %v, %v, want TOPIC_AUTHORIZATION_FAILED", made, err)
 	}
-	// Who could change the password of a super user would be one.
+	// A participant must not change a super user's password, because the participant could then log in as that
+	// user.
 	_, err := ann.AlterUserSCRAMs(ctx, nil, []kadm.UpsertSCRAM{{User: "main", Mechanism: kadm.ScramSha256, Iterations: 4096, Password: "stolen"}})
 	if !errors.Is(err, kerr.ClusterAuthorizationFailed) {
-		t.Errorf("a participant changes a presenter's password: %v", err)
+		t.Errorf("a participant changes a presenter's password: got %v, want CLUSTER_AUTHORIZATION_FAILED", err)
 	}
 	if made, err := main.CreateTopics(ctx, 1, 1, nil, "ours"); err != nil || made["ours"].Err != nil {
-		t.Errorf("a presenter makes a topic: %v, %v", made, err)
+		t.Errorf("a presenter creates a topic: got %v, %v, want no error", made, err)
 	}
 	var told strings.Builder
 	if err := p.main().Picture(24, func(f *scene.Frame) {
@@ -66,7 +68,7 @@ func TestRoles(t *testing.T) {
 	}
 	for _, want := range []string{"main: topic create ours\n", "main/ann: topic create hers\n"} {
 		if !strings.Contains(told.String(), want) {
-			t.Errorf("nobody tells %q in\n%s", want, told.String())
+			t.Errorf("the room's notes do not contain %q:\n%s", want, told.String())
 		}
 	}
 }

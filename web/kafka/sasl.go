@@ -20,7 +20,7 @@ import (
 	"partita/web/host"
 )
 
-// Codes of SASL. The engine knows no passwords.
+// Kafka's error codes for SASL. They are defined here because the engine does not handle passwords.
 const (
 	codeUnsupportedSASLMechanism = 33
 	codeIllegalSASLState         = 34
@@ -30,12 +30,12 @@ const (
 	codeUnacceptableCredential   = 93
 )
 
-// mechanisms are what a client can prove with who it is.
+// mechanisms lists the supported SASL mechanisms.
 var mechanisms = []string{"PLAIN", "SCRAM-SHA-256", "SCRAM-SHA-512"}
 
 var errPassword = errors.New("Authentication failed: Invalid username or password")
 
-// scramMechanism is a variant of SCRAM by its number in the protocol.
+// scramMechanism is the protocol's number for a SCRAM variant.
 type scramMechanism int8
 
 const (
@@ -50,20 +50,20 @@ func (m scramMechanism) hash() func() hash.Hash {
 	return sha256.New
 }
 
-// scramLeast and scramMost bound the iterations of a credential, as Kafka does.
+// scramLeast and scramMost are the minimum and maximum iteration counts of a SCRAM credential, as in Kafka.
 const (
 	scramLeast = 4096
 	scramMost  = 16384
 )
 
-const saltSize = 16 // bytes
+const saltSize = 16 // in bytes
 
-// scramSecret is what a server keeps of a password (RFC 5802).
+// scramSecret holds the values that a SCRAM server stores instead of a password (RFC 5802).
 type scramSecret struct {
 	salt                 []byte
 	iterations           int
 	storedKey, serverKey []byte
-	long                 bool // the password is known to have host.SecretLeast characters
+	long                 bool // the password is known to have at least host.SecretLeast characters
 }
 
 func (m scramMechanism) secret(salted, salt []byte, iterations int) *scramSecret {
@@ -78,17 +78,17 @@ func (m scramMechanism) mac(key []byte, text string) []byte {
 	return h.Sum(nil)
 }
 
-// users are those who may come in, with what proves them.
+// users stores the names and credentials of the users who can log in.
 type users struct {
-	pepper [32]byte // of decoys
+	pepper [32]byte // random key from which decoy derives the salts for unknown users
 
 	mu    sync.Mutex
 	plain map[string]string
 	scram map[string]map[scramMechanism]*scramSecret
 }
 
-// ReadUsers reads users for Config.Users: a line for each, its name and its password with
-// a blank in between. Empty lines and lines that begin with # are skipped.
+// ReadUsers parses a list of users for Config.Users. Each line has a name, a space and a password. Empty lines and
+// lines that begin with # are skipped.
 func ReadUsers(r io.Reader) (map[string]string, error) {
 	list := map[string]string{}
 	lines := bufio.NewScanner(r)
@@ -109,7 +109,7 @@ func ReadUsers(r io.Reader) (map[string]string, error) {
 	return list, lines.Err()
 }
 
-// checkUser refuses names that mean something else where access rules and super.users name users.
+// checkUser rejects user names that have a special meaning in ACLs or in super.users.
 func checkUser(name string) error {
 	switch {
 	case name == "ANONYMOUS":
@@ -141,7 +141,8 @@ func newUsers(list map[string]string) (*users, error) {
 	return u, nil
 }
 
-// set gives a user a secret, or takes it away for nil; false when there was none.
+// set stores a user's SCRAM secret, or deletes it if s is nil. It reports whether the user had a secret for this
+// mechanism before.
 func (u *users) set(name string, m scramMechanism, s *scramSecret) bool {
 	u.mu.Lock()
 	defer u.mu.Unlock()
@@ -159,10 +160,10 @@ func (u *users) set(name string, m scramMechanism, s *scramSecret) bool {
 	return had
 }
 
-// usersMost is how many users may have credentials that clients have made.
+// usersMost is the number of users with SCRAM credentials at which clients can no longer add users.
 const usersMost = 1000
 
-// full tells whether there is no room for another user's credentials.
+// isFull reports whether adding credentials for name would exceed usersMost.
 func (u *users) full(name string) bool {
 	u.mu.Lock()
 	defer u.mu.Unlock()
@@ -175,8 +176,8 @@ func (u *users) get(name string, m scramMechanism) *scramSecret {
 	return u.scram[name][m]
 }
 
-// decoy is what a user who is not there is asked to prove, so that nobody learns by asking
-// who is there (RFC 5802, section 9). Nothing proves it.
+// decoy returns a fake secret for an unknown user, so that clients cannot find out which users exist (RFC 5802,
+// section 9). No password matches the fake secret.
 func (u *users) decoy(name string, m scramMechanism) *scramSecret {
 	salt := m.mac(u.pepper[:], name)
 	never := make([]byte, m.hash()().Size())
@@ -184,16 +185,16 @@ func (u *users) decoy(name string, m scramMechanism) *scramSecret {
 	return &scramSecret{salt: salt[:saltSize], iterations: scramLeast, storedKey: never, serverKey: never}
 }
 
-// exchange is one authentication under way. step takes what the client sends and gives the
-// answer, and, at its end, what the client has to prove before that may go out.
+// exchange is one SASL authentication in progress. step takes a token from the client and returns the server's
+// answer. The last step also returns a proof, which the caller must verify before it sends the answer.
 type exchange interface {
 	step(token []byte) (answer []byte, proof *proof, err error)
 }
 
-// proof is who a client says it is, and whether it has the password.
+// proof holds the user name that a client claims, and a function that verifies the client's password.
 type proof struct {
 	user  string
-	long  bool // nobody guesses the password: it has host.SecretLeast characters or more
+	long  bool // the password has at least host.SecretLeast characters, too many to guess
 	right func() bool
 }
 
@@ -209,7 +210,8 @@ func (u *users) begin(mechanism string) exchange {
 	return nil
 }
 
-// plainExchange is PLAIN (RFC 4616): who to act as, name and password, with zeros between.
+// plainExchange implements SASL PLAIN (RFC 4616). The token is an authorization id, a user name and a password,
+// separated by zero bytes.
 type plainExchange struct{ users *users }
 
 func (p plainExchange) step(token []byte) ([]byte, *proof, error) {
@@ -219,18 +221,18 @@ func (p plainExchange) step(token []byte) ([]byte, *proof, error) {
 	}
 	want, known := p.users.plain[parts[1]]
 	return nil, &proof{parts[1], len(want) >= host.SecretLeast, func() bool {
-		a, b := sha256.Sum256([]byte(want)), sha256.Sum256([]byte(parts[2])) // of one length
+		a, b := sha256.Sum256([]byte(want)), sha256.Sum256([]byte(parts[2])) // hash first, to compare values of equal length
 		return subtle.ConstantTimeCompare(a[:], b[:]) == 1 && known
 	}}, nil
 }
 
-// scramExchange is SCRAM (RFC 5802) without channel binding.
+// scramExchange implements SCRAM (RFC 5802) without channel binding.
 type scramExchange struct {
 	users     *users
 	mechanism scramMechanism
 	user      string
 	secret    *scramSecret
-	first     string // the client's first words and the server's
+	first     string // the first client message and the first server message, joined by a comma
 	nonce     string
 }
 
@@ -243,7 +245,7 @@ func (s *scramExchange) step(token []byte) ([]byte, *proof, error) {
 
 func (s *scramExchange) begin(words string) ([]byte, *proof, error) {
 	bare, ok := strings.CutPrefix(words, "n,")
-	_, bare, ok2 := strings.Cut(bare, ",") // who to act as
+	_, bare, ok2 := strings.Cut(bare, ",") // skip the authorization id
 	if !ok || !ok2 {
 		return nil, nil, errPassword
 	}
@@ -268,7 +270,8 @@ func (s *scramExchange) finish(words string) ([]byte, *proof, error) {
 	key, err := base64.StdEncoding.DecodeString(attribute(words, 'p'))
 	all := s.first + "," + without
 	signature := s.mechanism.mac(s.secret.storedKey, all)
-	// As Kafka does: librdkafka before 2.3 repeats its own nonce before the server's.
+	// Compare only the end of the nonce, as Kafka does: librdkafka before 2.3 repeats its own nonce in front of
+	// the server's.
 	if err != nil || !strings.HasSuffix(attribute(words, 'r'), s.nonce) || len(key) != len(signature) {
 		return nil, nil, errPassword
 	}
@@ -281,7 +284,7 @@ func (s *scramExchange) finish(words string) ([]byte, *proof, error) {
 	}}, nil
 }
 
-// attribute finds the value of one attribute of a SCRAM word list.
+// attribute returns the value of the named attribute in a SCRAM message, or "" if it is missing.
 func attribute(words string, name byte) string {
 	for part := range strings.SplitSeq(words, ",") {
 		if len(part) > 1 && part[0] == name && part[1] == '=' {

@@ -25,8 +25,8 @@ import (
 	"partita/engine/sim"
 )
 
-// TestSASL: who proves who they are comes to the room of their name, by each mechanism;
-// a wrong password and no password at all do not come in.
+// TestSASL checks, for each SASL mechanism, that an authenticated user reaches the room named after the user. A
+// client with a wrong password or no password is rejected.
 func TestSASL(t *testing.T) {
 	p := startWith(t, 1, Config{Users: map[string]string{"class": "secret", "class/ann": "her, own=secret"}})
 	good := map[string]sasl.Mechanism{
@@ -37,23 +37,23 @@ func TestSASL(t *testing.T) {
 	}
 	for name, m := range good {
 		if err := p.franz(kgo.SASL(m), kgo.DefaultProduceTopic("of-"+name), kgo.AllowAutoTopicCreation()).ProduceSync(within(t), kgo.StringRecord("x")).FirstErr(); err != nil {
-			t.Errorf("%s: %v", name, err)
+			t.Errorf("producing with the login %s failed: %v", name, err)
 		}
 	}
 	h, ok := p.rooms.Find("class")
 	if !ok {
-		t.Fatal("there is no room class")
+		t.Fatal("the login did not create the room class")
 	}
 	h.Look(func(w *sim.World) {
 		for name := range good {
 			if _, ok := w.Engine().Topic("of-" + name); !ok {
-				t.Errorf("the record of %s is not in the room", name)
+				t.Errorf("the topic of the login %s is missing in the room class", name)
 			}
 		}
 	})
 	p.main().Look(func(w *sim.World) {
 		if _, ok := w.Engine().Topic("of-plain"); ok {
-			t.Error("the record came to the main room")
+			t.Error("the record went to the main room, want the room class")
 		}
 	})
 	for name, m := range map[string]sasl.Mechanism{
@@ -61,7 +61,7 @@ func TestSASL(t *testing.T) {
 		"scram": scram.Auth{User: "class", Pass: "Secret"}.AsSha256Mechanism(), "scram unknown": scram.Auth{User: "other", Pass: "secret"}.AsSha512Mechanism(),
 	} {
 		if err := p.franz(kgo.SASL(m)).Ping(within(t)); !errors.Is(err, kerr.SaslAuthenticationFailed) {
-			t.Errorf("%s with a wrong password: %v", name, err)
+			t.Errorf("login %s with wrong credentials: got %v, want SASL_AUTHENTICATION_FAILED", name, err)
 		}
 	}
 	r := p.dial()
@@ -71,7 +71,8 @@ func TestSASL(t *testing.T) {
 	}
 }
 
-// TestScramCredentials: a user that is made by request can come in, until it is deleted.
+// TestScramCredentials checks that a user created with AlterUserScramCredentials can log in until the user is
+// deleted.
 func TestScramCredentials(t *testing.T) {
 	p := startWith(t, 1, Config{Users: map[string]string{"main": "secret"}})
 	admin := kadm.NewClient(p.franz(kgo.SASL(plain.Auth{User: "main", Pass: "secret"}.AsMechanism())))
@@ -86,18 +87,18 @@ func TestScramCredentials(t *testing.T) {
 		t.Error(err)
 	}
 	if all, err := admin.DescribeUserSCRAMs(within(t), "main/bob", "nobody"); err != nil || len(all["main/bob"].CredInfos) != 1 || !errors.Is(all["nobody"].Err, kerr.ResourceNotFound) {
-		t.Errorf("described: %v, %+v", err, all)
+		t.Errorf("describing SCRAM users: got %v, %+v, want one credential for main/bob and RESOURCE_NOT_FOUND for nobody", err, all)
 	}
 	if gone, err := admin.AlterUserSCRAMs(within(t), []kadm.DeleteSCRAM{{User: "main/bob", Mechanism: kadm.ScramSha512}}, nil); err != nil || gone.Error() != nil {
 		t.Error(err, gone)
 	}
 	if err := bob(); !errors.Is(err, kerr.SaslAuthenticationFailed) {
-		t.Errorf("a deleted user: %v", err)
+		t.Errorf("login of a deleted user: got %v, want SASL_AUTHENTICATION_FAILED", err)
 	}
 }
 
-// TestCredentialsOfOthers: credentials of users in another room are out of reach, as are all
-// for who may not alter the cluster.
+// TestCredentialsOfOthers checks that a super user cannot see or change credentials in another room. A user
+// without Alter permission on the cluster cannot change any credentials.
 func TestCredentialsOfOthers(t *testing.T) {
 	p := startWith(t, 1, Config{Users: map[string]string{"main": "secret", "main/ann": "hers", "other/bob": "his"}},
 		protocol.ConfigEntry{Name: "authorizer.class.name", Value: "StandardAuthorizer"}, protocol.ConfigEntry{Name: "super.users", Value: "User:main"})
@@ -108,18 +109,18 @@ func TestCredentialsOfOthers(t *testing.T) {
 		target := map[string]string{"main": "other/bob", "main/ann": "main"}[who]
 		made, err := admin.AlterUserSCRAMs(within(t), nil, []kadm.UpsertSCRAM{{User: target, Mechanism: kadm.ScramSha512, Iterations: 4096, Password: "mine"}})
 		if !errors.Is(err, kerr.ClusterAuthorizationFailed) {
-			t.Errorf("%s changes the password of %s: %v, %+v", who, target, err, made)
+			t.Errorf("%s changes the password of %s: got %v, %+v, want CLUSTER_AUTHORIZATION_FAILED", who, target, err, made)
 		}
 		if err := p.franz(kgo.SASL(scram.Auth{User: target, Pass: "mine"}.AsSha512Mechanism())).Ping(within(t)); !errors.Is(err, kerr.SaslAuthenticationFailed) {
-			t.Errorf("%s comes in as %s: %v", who, target, err)
+			t.Errorf("%s logs in as %s with the rejected password: got %v, want SASL_AUTHENTICATION_FAILED", who, target, err)
 		}
 	}
 	if all, err := as("main", "secret").DescribeUserSCRAMs(within(t)); err != nil || len(all) != 2 {
-		t.Errorf("main sees %v, %+v", err, all)
+		t.Errorf("describing SCRAM users as main: got %v, %+v, want only the 2 users of its room", err, all)
 	}
 }
 
-// encrypted is a place that TLS protects, with user main, and its certificate.
+// startWithTLS starts a TLS server with the user "main", and returns the server and its certificate.
 func encrypted(t *testing.T) (*place, *x509.Certificate) {
 	t.Helper()
 	key, err := ecdsa.GenerateKey(elliptic.P256(), rand.Reader)
@@ -139,7 +140,7 @@ func encrypted(t *testing.T) (*place, *x509.Certificate) {
 		Users: map[string]string{"main": "secret"}}), cert
 }
 
-// TestTLS: connections are encrypted with the server's certificate.
+// TestTLS checks that a client can produce and consume over TLS, and that a plaintext connection gets no response.
 func TestTLS(t *testing.T) {
 	p, cert := encrypted(t)
 	roots := x509.NewCertPool()
@@ -150,22 +151,23 @@ func TestTLS(t *testing.T) {
 		t.Fatal(err)
 	}
 	if got := take(t, c, 1); len(got[0].Value) != 10_000 {
-		t.Errorf("%d bytes came", len(got[0].Value))
+		t.Errorf("the consumed record has %d bytes, want 10000", len(got[0].Value))
 	}
-	r := p.dial() // without TLS
+	r := p.dial() // a plaintext connection
 	r.send(kmsg.NewPtrApiVersionsRequest())
 	if err := r.take(1, kmsg.NewPtrApiVersionsResponse()); err == nil {
 		t.Error("a connection without TLS was answered")
 	}
 }
 
-// TestOnlyThisMachine: without passwords nobody from outside comes in, unless asked for.
+// TestOnlyThisMachine checks that a server without passwords refuses to listen on a public address unless
+// Config.Open is set.
 func TestOnlyThisMachine(t *testing.T) {
 	_, rooms := pipes(t)
 	for addr, config := range map[string]Config{"0.0.0.0:0": {}, ":0": {}, "[::]:0": {}} {
 		config.Addr = addr
 		if err := New(rooms, config).Listen(); err == nil || !strings.Contains(err.Error(), "--kafka-users") {
-			t.Errorf("%s: %v", addr, err)
+			t.Errorf("listening on %s without passwords: got %v, want an error that mentions --kafka-users", addr, err)
 		}
 	}
 	s := New(rooms, Config{Addr: "0.0.0.0:0", Open: true})
@@ -175,12 +177,12 @@ func TestOnlyThisMachine(t *testing.T) {
 	s.Close(t.Context())
 }
 
-// TestNamesOfUsers: nobody gets a name that means others, or several, where rights are given.
+// TestNamesOfUsers checks that ReadUsers rejects names that have a special meaning in ACLs or in super.users.
 func TestNamesOfUsers(t *testing.T) {
 	for name, want := range map[string]string{"main/ann": "", "admin": "", "ANONYMOUS": "ANONYMOUS", "*": "everybody", "main/a;User:main": "semicolon"} {
 		_, err := ReadUsers(strings.NewReader("# users\n" + name + " secret\n"))
 		if (err == nil) != (want == "") || err != nil && !strings.Contains(err.Error(), want) {
-			t.Errorf("%s: %v", name, err)
+			t.Errorf("ReadUsers with the name %s: got the unexpected result %v", name, err)
 		}
 	}
 }

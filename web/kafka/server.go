@@ -15,59 +15,63 @@ import (
 	"partita/web/host"
 )
 
-// DefaultAddr is where the first broker listens unless told otherwise.
+// DefaultAddr is the default listen address of the first broker.
 const DefaultAddr = "127.0.0.1:9092"
 
-// Config is what a Server is made from.
+// Config holds the options of a Server.
 type Config struct {
-	Addr string       // host:port of the first broker; the others follow. Port 0: any free ones
-	Room string       // the room that clients come to; empty: the main room
-	Log  *slog.Logger // nil: nothing is logged
+	// Addr is the host:port of the first broker. The other brokers use the following ports. With port 0, each
+	// broker gets a free port.
+	Addr string
+	Room string       // the room that clients join; empty means the main room
+	Log  *slog.Logger // nil disables logging
 
-	// Advertised is where clients are told to find the brokers, host:port: the first, and the
-	// others at the ports after it, or one for each. Empty: at the address that a client has
-	// come to, which is wrong behind a forwarder, a container's ports or a proxy.
+	// Advertised lists the broker addresses (host:port) that clients receive in metadata. It has one address for
+	// each broker, or only the first broker's, and then the others use the following ports. If it is empty,
+	// clients receive the host they connected to, which is wrong behind a port forwarder, a container or a proxy.
 	Advertised []string
 
-	// Users are names and passwords for SASL PLAIN and SCRAM. Nil: clients do not
-	// authenticate, and come to Room; then the address must be of this machine only, unless
-	// Open. A user comes to the room of its name, up to a slash.
+	// Users maps user names to passwords for SASL PLAIN and SCRAM. The part of a name before the first slash
+	// selects the user's room. If Users is nil, clients join Room without authentication, and Addr must be a
+	// loopback address unless Open is set.
 	Users map[string]string
-	Super []string // those of them who are presenters
+	Super []string // the names in Users that are presenters
 	Open  bool
-	TLS   *tls.Config // nil: connections are not encrypted
+	TLS   *tls.Config // nil disables encryption
 }
 
-// Server lets Kafka clients into a room.
+// Server accepts connections from Kafka clients and connects them to rooms.
 type Server struct {
-	rooms      *host.Rooms
-	room       string
-	addr       string
-	log        *slog.Logger
-	listeners  []net.Listener // by broker, from protocol.FirstBroker
-	memory     *memory
-	limits     limits
-	users      *users // nil: clients do not authenticate
-	accounts   *users // users, or who has credentials that nobody asks for
+	rooms     *host.Rooms
+	room      string
+	addr      string
+	log       *slog.Logger
+	listeners []net.Listener // one for each broker; index 0 is protocol.FirstBroker
+	memory    *memory
+	limits    limits
+	users     *users // nil if clients do not authenticate
+	// accounts holds the credentials that the SCRAM admin APIs manage. It equals users if clients authenticate.
+	// Otherwise no login checks these credentials.
+	accounts   *users
 	secrets    map[string]string
-	super      map[string]bool // users
+	super      map[string]bool // the names of the users who are presenters
 	open       bool
 	advertise  []string
-	outside    []endpoint // Config.Advertised, by broker; nil: there is none
+	outside    []endpoint // Config.Advertised, one entry for each broker; nil if not set
 	tls        *tls.Config
 	sessions   fetchSessions
 	guesses    *host.Guesses
 	complaints host.LogLimiter
 	serving    sync.WaitGroup
 	closing    chan struct{} // closed when the server stops
-	trying     chan struct{} // holds one while a call has a copy of its room
+	trying     chan struct{} // semaphore that allows one copy of a cluster at a time, for validate-only requests
 
 	mu        sync.Mutex
 	conns     map[*conn]struct{}
-	strangers []*conn // those who have not been let in, the oldest first
+	strangers []*conn // connections that are not admitted yet, oldest first
 }
 
-// New makes a server that does not listen yet.
+// New returns a server that is not listening yet.
 func New(rooms *host.Rooms, config Config) *Server {
 	budgets := rooms.Limits()
 	s := &Server{
@@ -94,8 +98,8 @@ func New(rooms *host.Rooms, config Config) *Server {
 	return s
 }
 
-// Listen opens a port for each broker. Its error tells a person what to do; nothing is
-// open then.
+// Listen opens a port for each broker. If it fails, no port stays open, and the error tells the operator what to
+// do.
 func (s *Server) Listen() error {
 	name, port, err := net.SplitHostPort(s.addr)
 	first, numErr := strconv.Atoi(port)
@@ -133,17 +137,18 @@ func (s *Server) Listen() error {
 	return nil
 }
 
-// Alone tells whether only this machine reaches an address.
+// IsLocalOnly reports whether addr is a loopback address, which only this machine can reach.
 func Alone(addr string) bool {
 	name, _, _ := net.SplitHostPort(addr)
 	ip := net.ParseIP(name)
 	return name == "localhost" || ip != nil && ip.IsLoopback()
 }
 
-// Addr is where the first broker listens: a client's bootstrap server. Listen comes first.
+// Addr returns the first broker's address, which clients use as their bootstrap server. Listen must be called
+// first.
 func (s *Server) Addr() string { return s.listeners[0].Addr().String() }
 
-// Serve takes connections until Close.
+// Serve starts accepting connections in the background, until Close is called.
 func (s *Server) Serve() {
 	for i, l := range s.listeners {
 		if s.tls != nil {
@@ -153,7 +158,7 @@ func (s *Server) Serve() {
 	}
 }
 
-// Close stops listening, ends every connection and waits for them, or until ctx is done.
+// Close stops listening and closes all connections. It waits until their goroutines have exited or ctx is done.
 func (s *Server) Close(ctx context.Context) error {
 	for _, l := range s.listeners {
 		if l != nil {
@@ -165,7 +170,7 @@ func (s *Server) Close(ctx context.Context) error {
 		close(s.closing)
 	}
 	for c := range s.conns {
-		go c.end() // with TLS it says goodbye, which may take seconds
+		go c.end() // closing a TLS connection can block for seconds
 	}
 	s.mu.Unlock()
 	done := make(chan struct{})

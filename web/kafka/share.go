@@ -9,7 +9,7 @@ import (
 	"partita/engine/protocol"
 )
 
-// Parts of requests and responses that the APIs of share groups (KIP-932) have in common.
+// This file has helpers that the share group APIs (KIP-932) have in common.
 
 // shareParts collects the partitions of a ShareFetch or a ShareAcknowledge.
 type shareParts struct {
@@ -21,11 +21,11 @@ func (s *shareParts) add(topic [16]byte, partition int32, acks []protocol.ShareA
 	s.parts = append(s.parts, protocol.SharePart{Topic: topicOf(s.c.cluster, topic), Partition: protocol.Partition(partition), Acks: acks})
 }
 
-// recordLimit is the ShareAcquireMode that never takes more than the most records.
+// recordLimit is the ShareAcquireMode in which a fetch never acquires more than MaxRecords records.
 const recordLimit = 1
 
-// shareAck is an acknowledgement in the engine's words. Only a request that says so renews:
-// otherwise there is no such type.
+// shareAck converts an acknowledgement to the engine's type. The type RENEW is valid only if the request sets
+// IsRenewAck (renews). Otherwise it becomes the invalid type -1.
 func shareAck(first, last int64, types []int8, renews bool) protocol.ShareAck {
 	ack := protocol.ShareAck{First: protocol.Offset(first), Last: protocol.Offset(last)}
 	for _, t := range types {
@@ -37,7 +37,8 @@ func shareAck(first, last int64, types []int8, renews bool) protocol.ShareAck {
 	return ack
 }
 
-// shareCode says UNKNOWN_TOPIC_ID of a topic that is named by an id and not there.
+// shareCode converts an engine error code for the share APIs. These APIs identify topics by id, so an unknown
+// topic becomes UNKNOWN_TOPIC_ID.
 func shareCode(code protocol.Code) int16 {
 	if code == protocol.UnknownTopicOrPartition {
 		code = protocol.UnknownTopicID
@@ -48,12 +49,12 @@ func shareCode(code protocol.Code) int16 {
 // leaderHints fills the CurrentLeader fields of one ShareFetch or ShareAcknowledge response (KIP-951).
 type leaderHints struct {
 	c       *call
-	brokers []int32 // the leaders that were named, each once
+	brokers []int32 // ids of the leaders in the response, without duplicates
 }
 
-// of returns the leader and leader epoch for a partition that is answered with an error code. Both are -1
-// unless the code is NOT_LEADER_OR_FOLLOWER and the partition has a leader. Apache Kafka leaves 0 in the
-// fields for other errors, but franz-go then fetches from broker 0 until the partition's leader changes.
+// of returns the leader id and leader epoch to send with a partition's error code. Both are -1 unless the code is
+// NOT_LEADER_OR_FOLLOWER and the partition has a leader. Apache Kafka sends 0 for other errors, but franz-go then
+// fetches from broker 0 until the partition's leader changes.
 func (h *leaderHints) of(topic protocol.TopicID, partition protocol.Partition, code protocol.Code) (leader, epoch int32) {
 	leader, epoch = -1, -1
 	if code != protocol.NotLeaderOrFollower {
@@ -70,7 +71,7 @@ func (h *leaderHints) of(topic protocol.TopicID, partition protocol.Partition, c
 	return leader, epoch
 }
 
-// endpoints returns the addresses of the leaders that were named.
+// endpoints returns the addresses of the leaders that the response names.
 func (h *leaderHints) endpoints() (list []kmsg.ShareFetchResponseNodeEndpoint) {
 	if len(h.brokers) == 0 {
 		return nil
@@ -86,7 +87,7 @@ func (h *leaderHints) endpoints() (list []kmsg.ShareFetchResponseNodeEndpoint) {
 	return list
 }
 
-// shareAssignment is a member's partitions as ShareGroupDescribe has them.
+// shareAssignment converts a member's partitions to the format of a ShareGroupDescribe response.
 func (c *call) shareAssignment(e *engine.Engine, owned []protocol.OwnedTopic) (a kmsg.ShareGroupDescribeResponseGroupMemberAssignment) {
 	for i := range owned {
 		t := &owned[i]

@@ -9,8 +9,8 @@ import (
 	"partita/engine/protocol"
 )
 
-// TestShareErrorsNameTheLeader checks the CurrentLeader field of partitions that have an error. franz-go
-// fetches from the broker in that field from then on, so a wrong broker stops the partition for good.
+// TestShareErrorsNameTheLeader checks the CurrentLeader field of partitions that have an error. franz-go sends all
+// later fetches to the broker in that field, so a wrong broker id stalls the partition permanently.
 func TestShareErrorsNameTheLeader(t *testing.T) {
 	p := startOf(t, 3)
 	p.topic("jobs replicas=103:102")
@@ -32,7 +32,7 @@ func TestShareErrorsNameTheLeader(t *testing.T) {
 		return fmt.Sprint(protocol.Code(got.ErrorCode), " ", got.CurrentLeader.LeaderID, " ", got.CurrentLeader.LeaderEpoch, " ", len(a.NodeEndpoints))
 	}
 	acknowledge := func(r *raw) string {
-		fetch(r, id) // opens the session
+		fetch(r, id) // the first fetch opens the share session
 		q := kmsg.NewPtrShareAcknowledgeRequest()
 		q.Version, q.GroupID, q.MemberID, q.ShareSessionEpoch = 2, &group, &member, 1
 		q.Topics = []kmsg.ShareAcknowledgeRequestTopic{{TopicID: id, Partitions: []kmsg.ShareAcknowledgeRequestTopicPartition{{

@@ -10,8 +10,8 @@ import (
 	"github.com/twmb/franz-go/pkg/kmsg"
 )
 
-// TestShareGroupOffsets asks for what was asked of Apache Kafka 4.4, and gets the same answers: offsets
-// of a share group are altered before there is one, told, and deleted; and what cannot be is refused.
+// TestShareGroupOffsets alters, describes and deletes share group offsets, including invalid cases and a group
+// that does not exist yet. The expected responses come from Apache Kafka 4.4.
 func TestShareGroupOffsets(t *testing.T) {
 	p := start(t)
 	p.topic("w partitions=1")
@@ -49,7 +49,7 @@ func TestShareGroupOffsets(t *testing.T) {
 		return func(gotCode, gotWhy string) {
 			t.Helper()
 			if code != gotCode || why != gotWhy {
-				t.Errorf("%s: %s %q, want %s %q", what, gotCode, gotWhy, code, why)
+				t.Errorf("%s: got %s %q, want %s %q", what, gotCode, gotWhy, code, why)
 			}
 		}
 	}
@@ -62,7 +62,7 @@ func TestShareGroupOffsets(t *testing.T) {
 	q.Version, q.Groups = 1, []kmsg.DescribeShareGroupOffsetsRequestGroup{{GroupID: "wg"}}
 	a, err := q.RequestWith(within(t), c)
 	if err != nil || len(a.Groups[0].Topics) != 1 || a.Groups[0].Topics[0].Partitions[0].StartOffset != 1 || a.Groups[0].Topics[0].Partitions[0].Lag != 0 {
-		t.Errorf("it is told as %+v (%v)", a, err)
+		t.Errorf("DescribeShareGroupOffsets: got %+v (error: %v), want start offset 1 and lag 0", a, err)
 	}
 	want("deleted", "", "")(remove("wg", "w"))
 	want("deleted again", "UNKNOWN_TOPIC_OR_PARTITION", "There is no offset information to delete.")(remove("wg", "w"))
@@ -94,8 +94,8 @@ func said(why *string) string {
 	return *why
 }
 
-// TestShareFetchHasNoNullRecords: Java's consumer of Kafka 4.4 breaks down at null where there are no
-// records, as in an answer to acknowledgements.
+// TestShareFetchHasNoNullRecords checks that a ShareFetch response without records has an empty Records field, not
+// null. The Java consumer of Kafka 4.4 crashes on null.
 func TestShareFetchHasNoNullRecords(t *testing.T) {
 	p := start(t)
 	p.topic("w")
@@ -123,7 +123,7 @@ func TestShareFetchHasNoNullRecords(t *testing.T) {
 		q.Topics = []kmsg.ShareFetchRequestTopic{{TopicID: topics["w"].ID, Partitions: []kmsg.ShareFetchRequestTopicPartition{part}}}
 		a, err := q.RequestWith(within(t), c)
 		if err != nil || a.ErrorCode != 0 || len(a.Topics) != 1 {
-			t.Fatalf("%+v %v", a, err)
+			t.Fatalf("ShareFetch: got %+v (error: %v), want one topic and no error", a, err)
 		}
 		return &a.Topics[0].Partitions[0]
 	}
@@ -131,6 +131,6 @@ func TestShareFetchHasNoNullRecords(t *testing.T) {
 		t.Fatalf("%+v", got)
 	}
 	if got := fetch(1, kmsg.ShareFetchRequestTopicPartitionAcknowledgementBatch{AcknowledgeTypes: []int8{1}}); got.Records == nil || len(got.Records) > 0 || got.AcknowledgeErrorCode != 0 {
-		t.Errorf("after the last record there is %+v", got)
+		t.Errorf("ShareFetch after the last record: got %+v, want empty, non-null records and no error", got)
 	}
 }

@@ -14,8 +14,8 @@ import (
 	"partita/engine/sim"
 )
 
-// TestFranzNextGroup: franz-go consumes in a group of KIP-848, whose assignments the broker
-// makes, as two members, and as one after the other has left.
+// TestFranzNextGroup checks that two franz-go members share a KIP-848 group, in which the broker assigns the
+// partitions. After one member leaves, the other gets all partitions.
 func TestFranzNextGroup(t *testing.T) {
 	p := start(t)
 	p.topic("next partitions=4")
@@ -48,18 +48,18 @@ func TestFranzNextGroup(t *testing.T) {
 			select {
 			case <-time.After(20 * time.Millisecond):
 			case <-limit:
-				t.Fatal("it never came to ", what)
+				t.Fatal("timed out waiting for ", what)
 			}
 		}
 	}
 	member()
 	second := member()
 	wait("two members", func(_ *engine.Engine, members []engine.MemberView) bool { return len(members) == 2 })
-	for n := 0; n != 2; n = <-owned { // the first gives two away, or the second gets two
+	for n := 0; n != 2; n = <-owned { // wait until a member reports that it owns two partitions
 	}
 	described, err := kadm.NewClient(p.franz()).DescribeConsumerGroups(within(t), "kip848")
 	if err != nil || len(described["kip848"].Members) != 2 {
-		t.Errorf("described: %v, %+v", err, described)
+		t.Errorf("describing the group: got %v, %+v, want 2 members", err, described)
 	}
 	second.CloseAllowingRebalance()
 	wait("one member", func(_ *engine.Engine, members []engine.MemberView) bool { return len(members) == 1 })
@@ -67,8 +67,8 @@ func TestFranzNextGroup(t *testing.T) {
 	}
 }
 
-// TestFranzShareGroup: two members of a share group share one partition: each record goes
-// to one of them, and what is released comes again.
+// TestFranzShareGroup checks that two members of a share group consume one partition together. Each record is
+// accepted once, and released records are delivered again.
 func TestFranzShareGroup(t *testing.T) {
 	p := start(t)
 	p.topic("jobs partitions=1")
@@ -118,10 +118,10 @@ func TestFranzShareGroup(t *testing.T) {
 			if r.released {
 				released++
 			} else if accepted[r.value]++; accepted[r.value] > 1 {
-				t.Errorf("record %s was given out twice", r.value)
+				t.Errorf("record %s was delivered again after it was accepted", r.value)
 			}
 		case <-within(t).Done():
-			t.Fatalf("%d of %d records came", len(accepted), n)
+			t.Fatalf("timed out after %d of %d records", len(accepted), n)
 		}
 	}
 	if released != n/10 {

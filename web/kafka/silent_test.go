@@ -10,8 +10,9 @@ import (
 	"partita/engine/sim"
 )
 
-// TestWithoutAcksARefusalEndsTheConnection: a Produce with acks=0 has no response, so that the broker can
-// say what is wrong in one way only. Clients ask for metadata then, and connect to the right broker.
+// TestWithoutAcksARefusalEndsTheConnection checks that the broker closes the connection when it rejects a Produce
+// with acks=0. Such a Produce has no response, so this is the only way to report the error. Clients then refresh
+// their metadata and connect to the leader.
 func TestWithoutAcksARefusalEndsTheConnection(t *testing.T) {
 	p := startOf(t, 3)
 	p.topic("t partitions=1 replicas=101:102:103 retention.ms=-1")
@@ -44,16 +45,17 @@ func TestWithoutAcksARefusalEndsTheConnection(t *testing.T) {
 			t.Fatal(err)
 		}
 		if err := r.take(2, kmsg.NewPtrApiVersionsResponse()); err != nil {
-			t.Errorf("%s: an earlier request: %v", c.name, err)
+			t.Errorf("%s: the request before the Produce got no valid response: %v", c.name, err)
 		}
 		if !c.ends {
 			r.correlation = 3
 			roundTrip(r, versions, kmsg.NewPtrApiVersionsResponse())
 		} else if _, err := r.Read(make([]byte, 1)); !errors.Is(err, io.EOF) {
-			t.Errorf("%s: %v, want the end of the connection", c.name, err)
+			t.Errorf("%s: got %v, want the connection to be closed", c.name, err)
 		}
 	}
-	p.main().Look(func(w *sim.World) { // The high watermark depends on when the follower crashed.
+	// Check the log end offset, because the high watermark depends on when the follower crashed.
+	p.main().Look(func(w *sim.World) {
 		v, _ := w.Engine().Topic("t")
 		if part, _ := w.Engine().Partition(v.ID, 0); part.LogEnd != 1 {
 			t.Errorf("%d records are in the log, want 1", part.LogEnd)

@@ -10,8 +10,7 @@ import (
 	"partita/engine/scene"
 )
 
-// TestStageShowsRecords: a record that a client sends is on the stage, whatever its
-// codec.
+// TestStageShowsRecords checks that the stage shows the records from a real client, for every codec.
 func TestStageShowsRecords(t *testing.T) {
 	p := start(t)
 	p.topic("shown partitions=1")
@@ -21,7 +20,7 @@ func TestStageShowsRecords(t *testing.T) {
 	for _, codec := range []kgo.CompressionCodec{kgo.GzipCompression(), kgo.SnappyCompression(), kgo.Lz4Compression(), kgo.ZstdCompression()} {
 		c := p.franz(kgo.DefaultProduceTopic("shown"), kgo.ProducerBatchCompression(codec))
 		var all []*kgo.Record
-		for range 50 { // enough for a client to find it worth compressing
+		for range 50 { // enough records that the client really compresses the batch
 			all = append(all, &kgo.Record{Key: []byte("k1"), Value: []byte("the same value over and over")})
 		}
 		if err := c.ProduceSync(within(t), all...).FirstErr(); err != nil {
@@ -35,11 +34,11 @@ func TestStageShowsRecords(t *testing.T) {
 				continue
 			}
 			if len(s.Cells) != 200 || s.LEO != 201 {
-				t.Fatalf("%d cells, end %d", len(s.Cells), s.LEO)
+				t.Fatalf("got %d cells and log end offset %d, want 200 and 201", len(s.Cells), s.LEO)
 			}
 			for j, cell := range s.Cells {
 				if cell == scene.CellGap {
-					t.Errorf("cell %d is a gap", j)
+					t.Errorf("cell %d is a gap, want a record", j)
 				}
 			}
 			return
@@ -48,7 +47,7 @@ func TestStageShowsRecords(t *testing.T) {
 	})
 }
 
-// TestTabReadsCompressed: a tab consumes what a client sent compressed.
+// TestTabReadsCompressed checks that a browser tab can consume compressed batches from a real client.
 func TestTabReadsCompressed(t *testing.T) {
 	p := start(t)
 	p.topic("packed partitions=2")
@@ -77,7 +76,7 @@ func TestTabReadsCompressed(t *testing.T) {
 		select {
 		case <-time.After(20 * time.Millisecond):
 		case <-limit:
-			t.Fatalf("the tab still lags %d records", lag)
+			t.Fatalf("timed out: the tab's lag is still %d records, want 0", lag)
 		}
 	}
 }

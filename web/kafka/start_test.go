@@ -14,10 +14,10 @@ import (
 	"partita/web/host"
 )
 
-// testMost bounds one test with real clients.
+// testMost is the timeout for a test with real clients.
 const testMost = time.Minute
 
-// place is a server with its rooms.
+// testServer is a running Server with its rooms and its log.
 type place struct {
 	t     testing.TB
 	rooms *host.Rooms
@@ -25,7 +25,7 @@ type place struct {
 	log *safeBuffer
 }
 
-// safeBuffer is a log that is read while it is written.
+// safeBuffer is a log buffer that is safe for concurrent use.
 type safeBuffer struct {
 	mu sync.Mutex
 	b  bytes.Buffer
@@ -43,13 +43,13 @@ func (s *safeBuffer) String() string {
 	return s.b.String()
 }
 
-// start serves Kafka clients on a free port until the test is done.
+// start starts a server with one broker on a free port. The server stops when the test ends.
 func start(t testing.TB) *place { return startOf(t, 1) }
 
-// startOf is start for rooms of several brokers.
+// startOf is like start, but with the given number of brokers.
 func startOf(t testing.TB, brokers int) *place { return startWith(t, brokers, Config{}) }
 
-// hasty are settings by which groups wait less than usual, so that tests do.
+// fastSettings shorten the delays and timeouts of groups, so that tests run faster.
 var hasty = []protocol.ConfigEntry{
 	{Name: "group.initial.rebalance.delay.ms", Value: "300"},
 	{Name: "group.min.session.timeout.ms", Value: "1000"},
@@ -57,11 +57,11 @@ var hasty = []protocol.ConfigEntry{
 	{Name: "group.consumer.session.timeout.ms", Value: "4000"},
 }
 
-// startWith is startOf with more of a config.
+// startWith is like startOf, but also takes a server config and broker settings.
 func startWith(t testing.TB, brokers int, config Config, settings ...protocol.ConfigEntry) *place {
 	t.Helper()
 	if test, ok := t.(*testing.T); ok {
-		test.Parallel() // real clients mostly wait
+		test.Parallel() // tests with real clients spend most of their time waiting
 	}
 	log := &safeBuffer{}
 	logger := slog.New(slog.NewTextHandler(log, nil))
@@ -88,7 +88,7 @@ func startWith(t testing.TB, brokers int, config Config, settings ...protocol.Co
 	return &place{t, rooms, s, log}
 }
 
-// main is the room that clients come to.
+// main returns the main room, which clients join by default.
 func (p *place) main() *host.Host {
 	p.t.Helper()
 	h, err := p.rooms.Visit(host.MainCode)
@@ -98,10 +98,10 @@ func (p *place) main() *host.Host {
 	return h
 }
 
-// topic makes a topic by script.
+// topic creates a topic. line holds the arguments of the script command "topic create".
 func (p *place) topic(line string) { p.script("topic create " + line) }
 
-// script runs a line that must go well.
+// script runs a script line in the main room, and fails the test if the line fails.
 func (p *place) script(line string) {
 	p.t.Helper()
 	results, err := p.main().Script(line)
@@ -110,7 +110,7 @@ func (p *place) script(line string) {
 	}
 }
 
-// records counts the records of a topic that can be read.
+// records returns the number of records in a topic between the log start offsets and the high watermarks.
 func (p *place) records(topic string) (n int) {
 	p.main().Look(func(w *sim.World) {
 		v, _ := w.Engine().Topic(topic)

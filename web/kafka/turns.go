@@ -10,30 +10,30 @@ import (
 	"time"
 )
 
-// turns is who does what on a connection. Two things are to be done, to read requests and
-// to answer them, and at most one goroutine does each. Who has read a request answers it,
-// if nobody is answering, and then reads on: a request that is answered at once costs no
-// handing over, which costs a processor more than most answers do. Who has to wait while it
-// answers lets another goroutine read meanwhile, so that it is noticed when the client
-// goes, and so that requests can be read ahead.
+// turns coordinates the two roles on a connection: reading requests and answering them. At most one goroutine has
+// each role.
+//
+// Normally one goroutine reads a request, answers it and reads the next. This avoids a handover between
+// goroutines, which costs more CPU time than most responses. If an answer has to wait, a second goroutine takes
+// over reading. It queues further requests and detects when the client disconnects.
 type turns struct {
 	mu        sync.Mutex
-	free      sync.Cond  // there is room for one more in ahead, or the end has come
-	ahead     []*request // read and not answered; empty while nobody answers
-	held      int        // bytes of the large requests that are read, or about to be
+	free      sync.Cond  // signaled when ahead has room, memory is released, or the connection ends
+	ahead     []*request // requests that wait to be answered; empty unless answering is true
+	held      int        // total size of the large requests that are read or being read, in bytes
 	answering bool
 	over      bool
 	err       error // why the connection ended
 
-	buffer  *bufio.Reader // of who reads
-	reading chan struct{} // passes the turn to read on
-	reads   bool          // who answers has the turn to read as well; the answerer's
-	helped  bool          // the other goroutine runs; the answerer's
+	buffer  *bufio.Reader // used only by the goroutine that reads
+	reading chan struct{} // passes the reader role to the goroutine that receives from it
+	reads   bool          // the answering goroutine is also the reader; only that goroutine uses this field
+	helped  bool          // the second goroutine has started; only the answering goroutine uses this field
 	work    sync.WaitGroup
 }
 
-// run serves the connection until it ends. Its error
-// says what the client did wrong; a client that goes does nothing wrong.
+// run serves the connection until it ends. The error describes the client's protocol violation. A normal
+// disconnect is not an error.
 func (c *conn) run() error {
 	c.free.L, c.reading = &c.mu, make(chan struct{}, 1)
 	c.reading <- struct{}{}
@@ -43,7 +43,8 @@ func (c *conn) run() error {
 	return c.err
 }
 
-// serve reads and answers whenever it is its turn.
+// serve is the main loop of a connection's goroutine. Each time the goroutine gets the reader role, it reads and
+// answers requests.
 func (c *conn) serve() {
 	var err error
 	defer func() {
@@ -62,8 +63,8 @@ func (c *conn) serve() {
 	}
 }
 
-// fail ends the connection for a reason, and gives back what was read in vain: who reads may
-// wait for memory that this frees.
+// fail closes the connection and records err. It also releases the queued requests, because the reader may be
+// waiting for their memory.
 func (c *conn) fail(err error) {
 	c.end()
 	c.mu.Lock()
@@ -79,7 +80,8 @@ func (c *conn) fail(err error) {
 	}
 }
 
-// turn reads, and answers what nobody else does, until somebody else has the turn.
+// readAndAnswer reads requests and answers them, or queues them if the other goroutine is answering. It returns
+// when it has handed over the reader role and has answered all queued requests.
 func (c *conn) turn() error {
 	for {
 		q, err := c.read()
@@ -100,7 +102,7 @@ func (c *conn) turn() error {
 			if err := c.respond(q); err != nil {
 				return err
 			}
-			reads = c.reads // after next, it may be another's
+			reads = c.reads // copy now: after nextQueued, the other goroutine may own c.reads
 		}
 		if !reads {
 			return nil
@@ -108,8 +110,8 @@ func (c *conn) turn() error {
 	}
 }
 
-// offer gives a request to who answers, or makes its reader the one. It waits while too
-// many are read ahead.
+// queueOrAnswer queues q if another goroutine is answering. Otherwise it returns true, and the caller must answer
+// q. It blocks while the queue is full.
 func (c *conn) offer(q *request) (mine bool, err error) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
@@ -127,16 +129,16 @@ func (c *conn) offer(q *request) (mine bool, err error) {
 	return true, nil
 }
 
-// rest waits, while nothing is read, for the answer that is under way. As nobody would notice
-// that the client goes, it may not take longer than a client may be silent.
+// waitForResponder blocks the reader until the answering goroutine makes progress. A disconnect is not detected
+// during this wait, so the connection is closed after the idle timeout.
 func (c *conn) rest() {
 	most := time.AfterFunc(c.server.limits.idle, c.end)
 	defer most.Stop()
 	c.free.Wait()
 }
 
-// holds waits until the connection may read a large request beside those that it holds
-// already; false: the end has come.
+// reserveLarge waits until a large request of size bytes fits within heldMost, and adds the size to c.held. It
+// returns false if the connection has ended.
 func (c *conn) holds(size int) bool {
 	c.mu.Lock()
 	defer c.mu.Unlock()
@@ -147,7 +149,7 @@ func (c *conn) holds(size int) bool {
 	return !c.over
 }
 
-// letGo gives back the memory of a large request.
+// releaseClaim returns a large request's memory to the budgets of the server and the connection.
 func (c *conn) letGo(q *request) {
 	if q.claim == nil {
 		return
@@ -160,7 +162,8 @@ func (c *conn) letGo(q *request) {
 	c.free.Signal()
 }
 
-// next takes what was read ahead; when that is nothing, nobody answers any more.
+// nextQueued removes and returns the oldest queued request. If the queue is empty, it returns nil and the caller
+// gives up the answering role.
 func (c *conn) next() *request {
 	c.mu.Lock()
 	defer c.mu.Unlock()
@@ -176,8 +179,8 @@ func (c *conn) next() *request {
 	return q
 }
 
-// finish writes what waits for the response to a request that does not come, unless
-// somebody answers.
+// flushIfIdle writes the buffered responses after a read has failed. It does nothing if another goroutine is
+// answering.
 func (c *conn) finish() {
 	c.mu.Lock()
 	answering := c.answering
@@ -187,8 +190,8 @@ func (c *conn) finish() {
 	}
 }
 
-// more tells whether another request is here already, so that responses may wait for the
-// one to that.
+// hasNextRequest reports whether another complete request has already arrived. If so, buffered responses can wait
+// and be written together with its response.
 func (c *conn) more() bool {
 	if c.reads {
 		n := c.buffer.Buffered()
@@ -203,7 +206,8 @@ func (c *conn) more() bool {
 	return len(c.ahead) > 0
 }
 
-// letRead lets another goroutine read, while the one that answers waits.
+// handOverReading passes the reader role to the second goroutine, and starts that goroutine if needed. The
+// answering goroutine calls it before it blocks.
 func (c *conn) letRead() {
 	if !c.reads {
 		return
@@ -216,7 +220,8 @@ func (c *conn) letRead() {
 	}
 }
 
-// sleep waits while it answers; false: the end came before.
+// sleep pauses the answering goroutine while the other goroutine reads. It returns false if the connection ends
+// first.
 func (c *conn) sleep(wait time.Duration) bool {
 	c.letRead()
 	timer := time.NewTimer(wait)
@@ -229,7 +234,8 @@ func (c *conn) sleep(wait time.Duration) bool {
 	}
 }
 
-// respond answers one request and writes what is to be written.
+// respond answers one request. It flushes the buffered responses unless another request is ready and the buffer is
+// small.
 func (c *conn) respond(q *request) error {
 	throttle, err := c.answer(q)
 	c.release(q)
@@ -242,7 +248,7 @@ func (c *conn) respond(q *request) error {
 	if err := c.flush(); err != nil {
 		return err
 	}
-	if throttle > 0 { // KIP-219: the connection is mute for as long
+	if throttle > 0 { // mute the connection for the throttle time (KIP-219)
 		c.sleep(throttle)
 	}
 	return nil

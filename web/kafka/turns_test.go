@@ -9,7 +9,7 @@ import (
 	"partita/web/host"
 )
 
-// longPoll is a Fetch that waits for records that do not come.
+// longPoll returns a Fetch request that waits up to an hour for records on an empty partition.
 func longPoll() *kmsg.FetchRequest {
 	q := kmsg.NewPtrFetchRequest()
 	q.Version, q.ReplicaID, q.MaxWaitMillis, q.MinBytes, q.MaxBytes, q.SessionEpoch = 12, -1, int32(time.Hour/time.Millisecond), 1, 1<<20, -1
@@ -19,14 +19,14 @@ func longPoll() *kmsg.FetchRequest {
 	return q
 }
 
-// TestGoneWhileItWaits: it is noticed that a client goes while its request is waiting, and
-// what it sent behind that is given back.
+// TestGoneWhileItWaits checks that the server detects a disconnect while a request is waiting and more requests
+// are queued behind it.
 func TestGoneWhileItWaits(t *testing.T) {
 	s, _ := pipes(t)
 	for range 3 {
 		r, ended := pipe(t, s)
 		r.send(longPoll())
-		for range aheadMost { // a pipe takes no byte that is not read: these are read ahead
+		for range aheadMost { // a pipe has no buffer, so each send proves that the server reads ahead
 			r.send(kmsg.NewPtrApiVersionsRequest())
 		}
 		r.Close()
@@ -34,9 +34,8 @@ func TestGoneWhileItWaits(t *testing.T) {
 	}
 }
 
-// TestManyAtOnce: requests that come in one piece are answered in their order, those that
-// wait among them; one that ends the connection takes no response away from those before
-// it that need not wait.
+// TestManyAtOnce checks that pipelined requests are answered in order, even if some of them wait. If a malformed
+// request closes the connection, the immediate responses to earlier requests are still sent.
 func TestManyAtOnce(t *testing.T) {
 	s, _ := pipes(t)
 	const count = 40
@@ -53,7 +52,7 @@ func TestManyAtOnce(t *testing.T) {
 			all = append(all, bytesOf(kmsg.NewPtrApiVersionsRequest(), i)...)
 		}
 		if every > count {
-			all = append(all, 0, 0, 0, 2, 0, 0) // too short for a header
+			all = append(all, 0, 0, 0, 2, 0, 0) // a request of 2 bytes, too short for a header
 		}
 		go r.Write(all)
 		for i := range int32(count) {

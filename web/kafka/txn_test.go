@@ -10,8 +10,8 @@ import (
 	"github.com/twmb/franz-go/pkg/kgo"
 )
 
-// TestFranzIdempotent: a producer with an id sends many batches in flight at once, and
-// each record is there once and in order.
+// TestFranzIdempotent checks that an idempotent producer with many batches in flight writes each record once and
+// in order.
 func TestFranzIdempotent(t *testing.T) {
 	p := start(t)
 	p.topic("once partitions=1")
@@ -29,13 +29,13 @@ func TestFranzIdempotent(t *testing.T) {
 	}
 	for i, r := range take(t, p.franz(kgo.ConsumeTopics("once")), n) {
 		if string(r.Value) != fmt.Sprint(i) || r.ProducerID < 0 {
-			t.Fatalf("record %d is %q of producer %d", i, r.Value, r.ProducerID)
+			t.Fatalf("record %d has the value %q and producer id %d, want its index as the value and a valid producer id", i, r.Value, r.ProducerID)
 		}
 	}
 }
 
-// TestFranzTransactions: what is committed is read, what is aborted is not, and a producer
-// with the same id fences the one before.
+// TestFranzTransactions checks that read_committed consumers see only committed records, and that a new producer
+// with the same transactional id fences the old producer.
 func TestFranzTransactions(t *testing.T) {
 	p := start(t)
 	p.topic("paid partitions=2")
@@ -60,18 +60,18 @@ func TestFranzTransactions(t *testing.T) {
 		seen[r.Value[0]]++
 	}
 	if fmt.Sprint(seen) != fmt.Sprint(map[byte]int{'0': 10, '2': 10, '4': 10}) {
-		t.Errorf("read committed: %v", seen)
+		t.Errorf("read_committed: got the record counts %v, want 10 from each of the 3 committed transactions", seen)
 	}
 	if got := take(t, p.franz(kgo.ConsumeTopics("paid")), 60); len(got) != 60 {
-		t.Errorf("read uncommitted: %d records", len(got))
+		t.Errorf("read_uncommitted: got %d records, want 60", len(got))
 	}
 	listed, err := kadm.NewClient(c).ListTransactions(ctx, nil, nil)
 	if err != nil || listed["till"].State != "CompleteAbort" {
-		t.Errorf("transactions: %v, %+v", err, listed)
+		t.Errorf("listing transactions: got %v, %+v, want state CompleteAbort", err, listed)
 	}
 	described, err := kadm.NewClient(c).DescribeTransactions(ctx, "till")
 	if err != nil || described["till"].Err != nil || described["till"].TimeoutMillis <= 0 {
-		t.Errorf("described: %v, %+v", err, described)
+		t.Errorf("describing the transaction: got %v, %+v, want no error and a positive timeout", err, described)
 	}
 	next := p.franz(kgo.TransactionalID("till"), kgo.DefaultProduceTopic("paid"))
 	if err := next.BeginTransaction(); err != nil {
@@ -85,15 +85,15 @@ func TestFranzTransactions(t *testing.T) {
 	}
 	err = c.ProduceSync(ctx, kgo.StringRecord("fenced")).FirstErr()
 	if !errors.Is(err, kerr.ProducerFenced) && !errors.Is(err, kerr.InvalidProducerEpoch) {
-		t.Errorf("a producer that was replaced: %v, want it fenced", err)
+		t.Errorf("producing with the replaced producer: got %v, want a fencing error", err)
 	}
 	if err := next.EndTransaction(ctx, kgo.TryCommit); err != nil {
 		t.Error(err)
 	}
 }
 
-// TestFranzExactlyOnce: records go from one topic to another, read and written in
-// transactions together with the offsets; what is aborted on the way is done again.
+// TestFranzExactlyOnce copies records between two topics in transactions that also commit the offsets. Some
+// transactions abort and are repeated. Each record must arrive exactly once.
 func TestFranzExactlyOnce(t *testing.T) {
 	p := start(t)
 	p.topic("in partitions=2")
@@ -136,7 +136,7 @@ func TestFranzExactlyOnce(t *testing.T) {
 	}
 	for i := range n {
 		if seen[fmt.Sprint(i)] != 1 {
-			t.Errorf("record %d came out %d times", i, seen[fmt.Sprint(i)])
+			t.Errorf("record %d is in the output %d times, want once", i, seen[fmt.Sprint(i)])
 		}
 	}
 }

@@ -7,12 +7,12 @@ import (
 	"partita/engine/protocol"
 )
 
-// topicUUID is a topic's id on the wire.
+// topicUUID returns the UUID that the protocol uses for an engine topic id.
 func topicUUID(cluster string, id protocol.TopicID) [16]byte {
 	return protocol.TopicUUIDIn(cluster, id)
 }
 
-// topicOf is the opposite; 0 for an id that is of no topic of the cluster.
+// topicOf returns the engine's topic id for a UUID, or 0 if the UUID does not belong to this cluster.
 func topicOf(cluster string, uuid [16]byte) protocol.TopicID {
 	id := protocol.TopicID(binary.BigEndian.Uint32(uuid[12:]))
 	if uuid != topicUUID(cluster, id) {
@@ -21,8 +21,8 @@ func topicOf(cluster string, uuid [16]byte) protocol.TopicID {
 	return id
 }
 
-// named are the names of the topics of a request, which has them or, byID, the topics' ids; empty:
-// there is no such topic.
+// topicNames returns the names of the count topics in a request. If byID is true, it looks the names up by topic
+// id, and an unknown id gives "".
 func (c *call) named(byID bool, count int, topic func(i int) (name string, id [16]byte)) []string {
 	names := make([]string, count)
 	for i := range names {
@@ -39,5 +39,5 @@ func (c *call) named(byID bool, count int, topic func(i int) (name string, id [1
 	return names
 }
 
-// clusterID is the cluster's name on the wire.
+// clusterID returns the cluster id that clients see for a room's cluster name.
 func clusterID(cluster string) string { return "partita-" + cluster }

@@ -15,8 +15,8 @@ import (
 	"github.com/twmb/franz-go/pkg/kgo"
 )
 
-// A process that is run as PARTITA_WORKER is no test: it is franz-go's worker, which a test
-// can kill.
+// If PARTITA_WORKER is set, the test binary runs franzWorker instead of the tests. This gives tests a worker
+// process that they can kill.
 func init() {
 	if servers := os.Getenv("PARTITA_WORKER"); servers != "" {
 		fmt.Println(franzWorker(servers))
@@ -24,13 +24,14 @@ func init() {
 	}
 }
 
-// franzWorker copies topic in to topic in-out in transactions, and says how far it is.
+// franzWorker copies the topic "in" to the topic "in-out" in transactions, and prints a line after each step.
 func franzWorker(servers string) error {
 	ctx := context.Background()
 	s, err := kgo.NewGroupTransactSession(kgo.SeedBrokers(servers), kgo.TransactionalID("etl"), kgo.ConsumerGroup("etl"), kgo.InstanceID("etl"),
 		kgo.ConsumeTopics("in"), kgo.FetchIsolationLevel(kgo.ReadCommitted()), kgo.RequireStableFetchOffsets(),
 		kgo.ConsumeResetOffset(kgo.NewOffset().AtStart()), kgo.FetchMaxWait(500*time.Millisecond),
-		// Who comes back waits for its own offsets until the transaction in which it was killed runs out.
+		// Use a short timeout: a restarted worker cannot fetch its offsets until the killed worker's transaction
+		// times out.
 		kgo.TransactionTimeout(3*time.Second))
 	if err != nil {
 		return err
@@ -58,15 +59,15 @@ func franzWorker(servers string) error {
 	}
 }
 
-// worker is a process that prints a line for each thing that it has done.
+// worker is a child process that prints a line after each step of its work.
 type worker struct {
 	t     testing.TB
 	cmd   *exec.Cmd
 	in    io.Closer
-	lines chan string // closed at the end of its output
+	lines chan string // the process's output lines; closed when the output ends
 }
 
-// work starts a process that ends with the test.
+// startWorker starts a child process, which is killed when the test ends.
 func work(t testing.TB, env []string, args ...string) *worker {
 	t.Helper()
 	w := &worker{t: t, cmd: exec.Command(args[0], args[1:]...), lines: make(chan string, 1000)}
@@ -93,7 +94,7 @@ func work(t testing.TB, env []string, args ...string) *worker {
 	return w
 }
 
-// until waits for a line that begins with a text.
+// waitForLine waits until the worker prints a line that begins with text.
 func (w *worker) until(text string) {
 	w.t.Helper()
 	for limit := time.After(testMost); ; {
@@ -101,19 +102,19 @@ func (w *worker) until(text string) {
 		case line, more := <-w.lines:
 			switch {
 			case !more:
-				w.t.Fatalf("%v ended before it said %q", w.cmd.Args, text)
+				w.t.Fatalf("%v exited before it printed %q", w.cmd.Args, text)
 			case strings.HasPrefix(line, "error"):
-				w.t.Fatalf("%v: %s", w.cmd.Args, line)
+				w.t.Fatalf("%v printed an error: %s", w.cmd.Args, line)
 			case strings.HasPrefix(line, text):
 				return
 			}
 		case <-limit:
-			w.t.Fatalf("%v never said %q", w.cmd.Args, text)
+			w.t.Fatalf("timed out waiting for %v to print %q", w.cmd.Args, text)
 		}
 	}
 }
 
-// kill ends it as kill -9 does.
+// kill kills the worker with SIGKILL and waits for it to exit.
 func (w *worker) kill() {
 	w.cmd.Process.Kill()
 	for range w.lines {
@@ -121,16 +122,16 @@ func (w *worker) kill() {
 	w.cmd.Wait()
 }
 
-// TestExactlyOnceWithKills: franz-go's worker is killed at every step.
+// TestExactlyOnceWithKills checks exactly-once processing with a franz-go worker that is killed at each step of a
+// transaction.
 func TestExactlyOnceWithKills(t *testing.T) {
 	p := start(t)
 	p.exactlyOnce(func() *worker { return work(t, []string{"PARTITA_WORKER=" + p.Addr()}, os.Args[0]) },
 		"begun", "committed", "written", "written", "begun", "committed")
 }
 
-// exactlyOnce has a worker that copies records in transactions killed at these steps, and
-// started again each time; in the end each record came out exactly once, and those of a key
-// in order.
+// exactlyOnce starts a worker that copies records in transactions, and kills and restarts it at each of the
+// phases. It then checks that the output has each record exactly once, in order for each key.
 func (p *place) exactlyOnce(run func() *worker, phases ...string) {
 	t := p.t
 	p.topic("in partitions=2")
@@ -161,7 +162,7 @@ func (p *place) exactlyOnce(run func() *worker, phases ...string) {
 		}
 	}
 	last.kill()
-	for part := range int32(2) { // the ends of the partitions
+	for part := range int32(2) { // write an end marker to each partition, so the consumer knows when to stop
 		c := p.franz(kgo.RecordPartitioner(kgo.ManualPartitioner()))
 		if err := c.ProduceSync(ctx, &kgo.Record{Topic: "in-out", Partition: part, Value: []byte("end")}).FirstErr(); err != nil {
 			t.Fatal(err)
@@ -181,14 +182,14 @@ func (p *place) exactlyOnce(run func() *worker, phases ...string) {
 			}
 			fmt.Sscan(value, &number)
 			if seen[value]++; newest[key] > number {
-				t.Errorf("of key %s record %d came out after %d", key, number, newest[key])
+				t.Errorf("key %s is out of order: record %d came after record %d", key, number, newest[key])
 			}
 			newest[key] = number
 		})
 	}
 	for i := range n {
 		if seen[fmt.Sprint(i)] != 1 {
-			t.Errorf("record %d came out %d times", i, seen[fmt.Sprint(i)])
+			t.Errorf("record %d is in the output %d times, want once", i, seen[fmt.Sprint(i)])
 		}
 	}
 }
