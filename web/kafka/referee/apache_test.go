@@ -16,11 +16,11 @@ import (
 	"partita/engine/protocol"
 )
 
-// firstBroker is the id of the first broker everywhere, so that tools print the same.
+// firstBroker is the id of the first broker in both Apache Kafka and Partita, so that tools print the same output.
 const firstBroker = 101
 
-// settings are what all clusters are started with: what Partita's live rooms set, small
-// internal topics, and no waiting for a group's second member.
+// settings are the broker settings for every test cluster. They include the settings of Partita's live rooms,
+// small internal topics, and no initial rebalance delay.
 var settings = []protocol.ConfigEntry{
 	{Name: "log.retention.bytes", Value: "8388608"},
 	{Name: "log.segment.bytes", Value: "1048576"},
@@ -38,33 +38,33 @@ var settings = []protocol.ConfigEntry{
 	{Name: "share.coordinator.state.topic.min.isr", Value: "1"},
 	{Name: "group.consumer.heartbeat.interval.ms", Value: "500"},
 	{Name: "group.consumer.session.timeout.ms", Value: "6000"},
-	{Name: "group.share.heartbeat.interval.ms", Value: "5000"}, // as by default; live rooms have less
+	{Name: "group.share.heartbeat.interval.ms", Value: "5000"}, // Kafka's default; live rooms use a shorter interval
 	{Name: "group.share.session.timeout.ms", Value: "45000"},
-	{Name: "group.consumer.assignment.interval.ms", Value: "0"}, // the act "interval" has its own
+	{Name: "group.consumer.assignment.interval.ms", Value: "0"}, // the scenario "interval" sets its own value
 	{Name: "group.share.assignment.interval.ms", Value: "0"},
 	{Name: "log.cleaner.backoff.ms", Value: "500"},
 	{Name: "authorizer.class.name", Value: "org.apache.kafka.metadata.authorizer.StandardAuthorizer"},
 	{Name: "super.users", Value: "User:ANONYMOUS"},
-	{Name: "allow.everyone.if.no.acl.found", Value: "true"}, // scripts in a room have no name
+	{Name: "allow.everyone.if.no.acl.found", Value: "true"}, // a room's scripts run without a user name
 }
 
-// apache is a cluster of Apache Kafka's with one broker, which is the controller as well.
+// apache is one Apache Kafka process, which is both a broker and a controller.
 type apache struct {
 	addr string
-	away string // another way in, for those who are to be told farAway
+	away string // address of the second listener, which advertises farAway
 	stop func()
-	log  *bytes.Buffer // to be read after stop
+	log  *bytes.Buffer // the broker's output; read it only after stop
 
 	config, dir string
-	in          io.WriteCloser // of the shell that the broker runs under
+	in          io.WriteCloser // stdin of the shell that runs the broker; takes signal names
 	cmd         *exec.Cmd
 }
 
-// farAway is what a broker advertises to those who come in by its second listener. There is no
-// such host, as for another machine there is none that is called localhost.
+// farAway is the address that a broker advertises on its second listener. The host does not exist. This imitates a
+// broker that advertises localhost to clients on other machines.
 const farAway = "broker.invalid:9092"
 
-// freePort is a port of this machine that nobody uses.
+// freePort returns an unused TCP port on this machine.
 func freePort() (int, error) {
 	l, err := net.Listen("tcp", "127.0.0.1:0")
 	if err != nil {
@@ -74,7 +74,7 @@ func freePort() (int, error) {
 	return l.Addr().(*net.TCPAddr).Port, nil
 }
 
-// startApache formats a new cluster and waits until its broker answers.
+// startApache starts a new Apache Kafka cluster with one broker, and waits until the broker accepts connections.
 func startApache(ctx context.Context) (*apache, error) {
 	port, err := freePort()
 	if err != nil {
@@ -95,8 +95,8 @@ func startApache(ctx context.Context) (*apache, error) {
 	return a, errors.Join(a.serve(ctx), a.wait(ctx))
 }
 
-// newApache makes a broker, with its log formatted. Where nobody comes in by the second listener its
-// port is 0: any.
+// newApache writes a broker's config and formats its log directory, but does not start the broker. If the second
+// listener is not needed, pass 0 as away to use any free port.
 func newApache(ctx context.Context, id, port, away, control int, voters string) (*apache, error) {
 	dir, err := os.MkdirTemp("", "partita-referee")
 	if err != nil {
@@ -118,7 +118,7 @@ func newApache(ctx context.Context, id, port, away, control int, voters string) 
 	return a, nil
 }
 
-// properties is a broker's file of settings.
+// properties returns the contents of a broker's server.properties file.
 func properties(id, port, away, control int, voters, data string) []byte {
 	var b bytes.Buffer
 	fmt.Fprintf(&b, "process.roles=broker,controller\nnode.id=%d\ncontroller.quorum.voters=%s\n", id, voters)
@@ -132,7 +132,8 @@ func properties(id, port, away, control int, voters, data string) []byte {
 	return b.Bytes()
 }
 
-// tell makes a broker, before it is served, tell everybody to come to another port than its own.
+// advertisePort changes the broker's config to advertise port instead of its listening port own. Call it before
+// serve.
 func (a *apache) tell(own, port int) error {
 	text, err := os.ReadFile(a.config)
 	if err != nil {
@@ -142,8 +143,8 @@ func (a *apache) tell(own, port int) error {
 	return os.WriteFile(a.config, bytes.Replace(text, fmt.Append(nil, told, own), fmt.Append(nil, told, port), 1), 0o600)
 }
 
-// serve runs the broker under a shell that kills it when this process ends, however it
-// ends: then the shell's input is closed.
+// serve starts the broker under a shell. The shell kills the broker when its stdin closes, so the broker never
+// outlives the test process.
 func (a *apache) serve(ctx context.Context) error {
 	broker, err := java(ctx, "kafka.Kafka", a.config)
 	if err != nil {
@@ -166,20 +167,20 @@ func (a *apache) serve(ctx context.Context) error {
 	return err
 }
 
-// shutDown stops the broker in good order; serve starts it again.
+// shutDown stops the broker gracefully. serve can start it again.
 func (a *apache) shutDown() error {
 	_, err := io.WriteString(a.in, "TERM\n")
-	a.cmd.Wait() // its status says that it was told to
+	a.cmd.Wait() // ignore the exit status, which only reflects the SIGTERM
 	return err
 }
 
-// signal sends the broker's process one that it survives: STOP or CONT.
+// signal sends the signal STOP or CONT to the broker's process.
 func (a *apache) signal(name string) error {
 	_, err := io.WriteString(a.in, name+"\n")
 	return err
 }
 
-// wait waits until the broker takes connections, or ctx is done.
+// wait waits until the broker accepts connections or ctx is done.
 func (a *apache) wait(ctx context.Context) error {
 	tick := time.NewTicker(50 * time.Millisecond)
 	defer tick.Stop()

@@ -10,16 +10,16 @@ import (
 	"github.com/twmb/franz-go/pkg/kmsg"
 )
 
-// first is the time of the first record of every act, in milliseconds.
+// first is the timestamp of the first record in every test scenario, in Unix milliseconds.
 const first = 1_750_000_000_000
 
 // rec is one record to send. A nil value is a tombstone.
 type rec struct {
 	key, value []byte
-	at         int64 // milliseconds after first
+	at         int64 // the timestamp, in milliseconds after the constant first
 }
 
-// recs makes records without keys.
+// recs returns one record without a key for each value.
 func recs(values ...string) (list []rec) {
 	for i, v := range values {
 		list = append(list, rec{value: []byte(v), at: int64(i)})
@@ -27,8 +27,8 @@ func recs(values ...string) (list []rec) {
 	return list
 }
 
-// batchOf encodes records as a RecordBatch of version 2 without compression; change may
-// alter its header before the checksum is computed.
+// batchOf encodes records as an uncompressed RecordBatch of version 2. If change is not nil, it can modify the
+// header before the checksum is computed.
 func batchOf(list []rec, change func(b *kmsg.RecordBatch)) []byte {
 	b := kmsg.RecordBatch{Magic: 2, ProducerID: -1, ProducerEpoch: -1, FirstSequence: -1, NumRecords: int32(len(list)),
 		LastOffsetDelta: int32(len(list)) - 1, PartitionLeaderEpoch: -1}
@@ -38,7 +38,7 @@ func batchOf(list []rec, change func(b *kmsg.RecordBatch)) []byte {
 	for i, r := range list {
 		k := kmsg.Record{Key: r.key, Value: r.value, OffsetDelta: int32(i), TimestampDelta64: r.at - list[0].at}
 		b.MaxTimestamp = max(b.MaxTimestamp, first+r.at)
-		body := k.AppendTo(nil) // begins with a length of zero, in one byte
+		body := k.AppendTo(nil) // starts with a one-byte length of 0, which the next line replaces
 		b.Records = append(kbin.AppendVarint(b.Records, int32(len(body)-1)), body[1:]...)
 	}
 	if change != nil {
@@ -47,7 +47,7 @@ func batchOf(list []rec, change func(b *kmsg.RecordBatch)) []byte {
 	return sealed(&b)
 }
 
-// sealed encodes a batch with its length and checksum.
+// sealBatch encodes a batch and fills in its length and checksum.
 func sealed(b *kmsg.RecordBatch) []byte {
 	data := b.AppendTo(nil)
 	binary.BigEndian.PutUint32(data[8:], uint32(len(data)-12))
@@ -55,13 +55,14 @@ func sealed(b *kmsg.RecordBatch) []byte {
 	return data
 }
 
-// recordsOf tells the record batches of a fetch: offsets, producers, keys and values.
+// formatBatches returns the record batches of a fetch as text: offsets, producer epochs and sequences, keys and
+// values.
 func recordsOf(data []byte) string {
 	var out []string
 	for len(data) >= 61 {
 		n := 12 + int(binary.BigEndian.Uint32(data[8:]))
 		if n > len(data) {
-			break // cut, as a fetch may
+			break // a fetch response can end with a truncated batch
 		}
 		var b kmsg.RecordBatch
 		if err := b.ReadFrom(data[:n]); err != nil {
@@ -78,7 +79,7 @@ func batchText(b *kmsg.RecordBatch) string {
 	if b.ProducerEpoch >= 0 {
 		s += fmt.Sprintf(" epoch=%d sequence=%d", b.ProducerEpoch, b.FirstSequence)
 	}
-	if a := b.Attributes &^ 0x40; a != 0 { // whether there is a delete horizon yet depends on the moment
+	if a := b.Attributes &^ 0x40; a != 0 { // ignore the delete horizon flag, which depends on timing
 		s += fmt.Sprintf(" attributes=%d", a)
 	}
 	if b.Attributes&7 != 0 {

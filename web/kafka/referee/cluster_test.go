@@ -15,32 +15,35 @@ import (
 	"partita/web/page"
 )
 
-// Work that needs several brokers is done at clusters of three: one of them stops in good
-// order and comes back, partitions move, and leaders are elected.
+// This file compares Apache Kafka and Partita on clusters of three brokers. One broker stops gracefully and
+// restarts, partitions are reassigned, and leaders are elected.
 
-// trio is a cluster of three brokers, firstBroker and the next two.
+// trio is a cluster of three brokers, with the ids firstBroker to firstBroker+2.
 type trio struct {
 	*target
 	stop, start func(id int32) error
-	brokers     [3]*apache // of Apache Kafka's
+	brokers     [3]*apache // the Apache Kafka processes; all nil for Partita
 }
 
 const clusterPrefix = "cluster: "
 
-// ofCluster are the differences that several brokers show, or all others.
+// filterDifferences returns the known differences for clusters of several brokers if cluster is true, and all
+// other differences if it is false.
 func ofCluster(all []page.Difference, cluster bool) []page.Difference {
 	return slices.DeleteFunc(slices.Clone(all), func(d page.Difference) bool { return strings.HasPrefix(d.What, clusterPrefix) != cluster })
 }
 
-// apacheTrio starts three brokers, each of which is a controller too.
+// apacheTrio starts three Apache Kafka brokers, each of which is also a controller.
 func apacheTrio(t *testing.T) *trio {
 	return apacheTrioBehind(t, func(_ int, port int) int { return port })
 }
 
-// trios lets one such cluster run at a time: more than three of Kafka's processes start too slowly.
+// trios allows only one three-broker Apache Kafka cluster at a time, because more than three Kafka processes start
+// too slowly.
 var trios sync.Mutex
 
-// apacheTrioBehind is apacheTrio where everybody is told to come to another port of a broker's than its own.
+// apacheTrioBehind is like apacheTrio, but broker i advertises the port told(i, port) instead of its listening
+// port.
 func apacheTrioBehind(t *testing.T, told func(i, port int) int) *trio {
 	trios.Lock()
 	t.Cleanup(trios.Unlock)
@@ -85,7 +88,7 @@ func apacheTrioBehind(t *testing.T, told func(i, port int) int) *trio {
 		func(id int32) error { return brokers[id-firstBroker].serve(context.Background()) }, brokers}
 }
 
-// partitaTrio is a room of three brokers.
+// partitaTrio starts a Partita room with three brokers.
 func partitaTrio(t *testing.T) *trio {
 	p, err := startPartitaOf(3)
 	if err != nil {
@@ -105,7 +108,8 @@ func partitaTrio(t *testing.T) *trio {
 	return &trio{p, func(id int32) error { return run(fmt.Sprint("broker stop ", id)) }, func(id int32) error { return run(fmt.Sprint("broker start ", id)) }, [3]*apache{}}
 }
 
-// TestSameCluster does the same work at three brokers of Apache Kafka's and of Partita's.
+// TestSameCluster runs the same scenario on three Apache Kafka brokers and on three Partita brokers, and compares
+// the results.
 func TestSameCluster(t *testing.T) {
 	t.Parallel()
 	trios := []*trio{apacheTrio(t), partitaTrio(t)}
@@ -123,7 +127,8 @@ func TestSameCluster(t *testing.T) {
 	t.Logf("%d things seen at Apache Kafka", len(seen[0]))
 }
 
-// placed are the topics of the work, by their replicas in order of preference.
+// placed lists the scenario's topics, with the replicas of each partition. The first replica is the preferred
+// leader.
 var placed = []struct {
 	name     string
 	replicas [][]int32
@@ -153,7 +158,8 @@ func cluster(p *play, c *trio) {
 	record := batchOf([]rec{{key: []byte("k"), value: []byte("v")}}, nil)
 	p.produce("all are in sync", "cluster.all", record)
 	p.produce("two are enough", "cluster.a", record)
-	p.read("what another leads", "cluster.single", 0) // it does not pass it on, as the lesson "listeners" says
+	// A broker does not forward a fetch to the leader, as the lesson "listeners" states.
+	p.read("what another leads", "cluster.single", 0)
 	p.elect("not needed", "cluster.a", 0, 0)
 	p.reassigning("none is moving")
 
@@ -208,8 +214,8 @@ func cluster(p *play, c *trio) {
 	}
 }
 
-// placeWithoutOne creates topics while broker 102 is stopped. Kafka draws the order of the running
-// brokers, so only the place of the stopped one is compared.
+// placeWithoutOne creates topics while broker 102 is stopped. Kafka orders the running brokers randomly, so only
+// the position of broker 102 in the replica list is compared.
 func (p *play) placeWithoutOne() {
 	byHand := newTopic("cluster.nowhere", -1, -1)
 	byHand.ReplicaAssignment = []kmsg.CreateTopicsRequestTopicReplicaAssignment{{Partition: 0, Replicas: []int32{101}}, {Partition: 1, Replicas: []int32{102}}}
@@ -233,7 +239,7 @@ func (p *play) placeWithoutOne() {
 	}
 }
 
-// standing is how all partitions stand.
+// partitionStates returns the leader, replicas and ISR of every partition of the scenario's topics, as text.
 func (p *play) standing() string {
 	q := kmsg.NewPtrDescribeTopicPartitionsRequest()
 	q.ResponsePartitionLimit = 100
@@ -255,8 +261,8 @@ func (p *play) standing() string {
 	return sorted(lines)
 }
 
-// stands notes how the partitions stand when the four with three replicas stand as is
-// wanted and nothing changes any more.
+// seePartitionStates waits until the partition states stop changing, and records them for the comparison. If want
+// is not empty, it also waits until the states of the four partitions with three replicas contain want.
 func (p *play) stands(step, want string) {
 	last, all := "", 0
 	for _, t := range placed {
@@ -287,7 +293,7 @@ func (p *play) stands(step, want string) {
 	}
 }
 
-// leadsHere tells whether the broker that is asked knows that it leads partition 0.
+// leadsHere reports whether the connected broker already acts as the leader of the topic's partition 0.
 func (p *play) leadsHere(topic string) bool {
 	q := kmsg.NewPtrListOffsetsRequest()
 	part := kmsg.NewListOffsetsRequestTopicPartition()
@@ -297,7 +303,7 @@ func (p *play) leadsHere(topic string) bool {
 	return err == nil && a.(*kmsg.ListOffsetsResponse).Topics[0].Partitions[0].ErrorCode == 0
 }
 
-// elect asks for an election: kind 0 of the preferred leader, 1 an unclean one.
+// elect requests a leader election. kind is 0 for a preferred election and 1 for an unclean election.
 func (p *play) elect(step, topic string, partition int32, kind int8) {
 	q := kmsg.NewPtrElectLeadersRequest()
 	q.ElectionType, q.TimeoutMillis = kind, 10_000
@@ -305,7 +311,7 @@ func (p *play) elect(step, topic string, partition int32, kind int8) {
 	p.do(step, q)
 }
 
-// reassign moves a partition; without replicas (nil) it cancels that.
+// reassign moves a partition to the given replicas. If replicas is nil, it cancels the partition's reassignment.
 func (p *play) reassign(step, topic string, partition int32, replicas ...int32) {
 	q := kmsg.NewPtrAlterPartitionAssignmentsRequest()
 	q.TimeoutMillis, q.AllowReplicationFactorChange = 10_000, !strings.Contains(step, "must not")
@@ -313,7 +319,8 @@ func (p *play) reassign(step, topic string, partition int32, replicas ...int32) 
 	p.do(step, q)
 }
 
-// moving is which partitions move.
+// activeReassignments returns the error code of ListPartitionReassignments and the reassignments in progress, as
+// text.
 func (p *play) moving() string {
 	q := kmsg.NewPtrListPartitionReassignmentsRequest()
 	q.TimeoutMillis = 10_000
@@ -331,5 +338,5 @@ func (p *play) moving() string {
 	return strings.Join(lines, " ")
 }
 
-// reassigning notes which partitions move.
+// seeReassignments records the reassignments in progress for the comparison.
 func (p *play) reassigning(step string) { p.see(step, p.moving()) }

@@ -9,7 +9,8 @@ import (
 	"partita/engine/protocol"
 )
 
-// TestRetriableCodes: for every error code of Kafka, our table agrees with the classes of Kafka's exceptions.
+// TestRetriableCodes checks that package protocol agrees with Kafka's exception classes on each error code: its
+// name, whether it is retriable, and whether it needs a metadata refresh.
 func TestRetriableCodes(t *testing.T) {
 	t.Parallel()
 	cmd, err := java(within(t), filepath.Join("testdata", "Codes.java"))
@@ -28,10 +29,10 @@ func TestRetriableCodes(t *testing.T) {
 			t.Fatal(line, err)
 		}
 		if code.Retriable() != retriable || code.RefreshMetadata() != refresh {
-			t.Errorf("%s: retriable %v, new metadata %v; in Kafka %v, %v", name, code.Retriable(), code.RefreshMetadata(), retriable, refresh)
+			t.Errorf("%s: Retriable is %v and RefreshMetadata is %v, but Kafka has %v and %v; fix the code's entry in engine/protocol", name, code.Retriable(), code.RefreshMetadata(), retriable, refresh)
 		}
 		if ours := code.String(); ours != name && !strings.HasPrefix(ours, "error ") {
-			t.Errorf("code %d is %s; in Kafka %s", int(code), ours, name)
+			t.Errorf("code %d is named %s, but Kafka calls it %s; fix the name in engine/protocol", int(code), ours, name)
 		}
 	}
 }

@@ -12,15 +12,15 @@ import (
 	"partita/web/host"
 )
 
-// What the console of a room prints for a command must be what Kafka's own tool prints at the
-// same room, at rest and in bad moments.
+// This file checks that a room's console prints the same output for a command as Kafka's own tool does for that
+// room. It covers a healthy cluster and several failure states.
 
-// moment is a room in some state, and what is asked of it. Of a command that changes
-// something each side has its own topic or group: # stands for a letter that differs.
+// moment is a state of the room and the commands to compare in that state. In a command, # is replaced by a
+// different letter for each tool, so that each tool changes its own topic or group.
 type moment struct {
 	name  string
-	lines string // that lead there
-	until string // an expectation that holds then
+	lines string // the script lines that create the state
+	until string // an expect line that passes once the state is reached
 	ask   []string
 }
 
@@ -134,8 +134,8 @@ broker stop 103`, "expect broker 103 state=down fenced=true", []string{
 	}},
 }
 
-// unlike lists where the console does not print what Kafka's tool does, and why. What is said
-// of is taken out of both texts.
+// ignoredOutput lists the intended differences between the console and Kafka's tools, each with its reason. Text
+// that matches a pattern is removed from both outputs before they are compared.
 var unlike = []struct {
 	of  *regexp.Regexp
 	why string
@@ -152,13 +152,16 @@ var unlike = []struct {
 	{regexp.MustCompile(` In version 5\.0, this command will require .*`), "a warning about a release that is not there yet"},
 }
 
-// anyOrder are commands whose lines come in the order of a hash table, or of brokers' answers.
+// anyOrder matches commands whose output lines have no fixed order. The order depends on a hash table or on which
+// broker answers first.
 var anyOrder = regexp.MustCompile(`--list|--entity-type groups$|--exclude-internal|--reset-offsets|--delete-offsets|transactions list|console-consumer`)
 
-// lasted is how long a transaction has been open: the two are not asked at the same instant.
+// txnDuration matches the duration of an open transaction. The duration is not compared, because the two tools run
+// at different times.
 var lasted = regexp.MustCompile(`(Ongoing +\d+ +\d+) +\d+`)
 
-// spoken is what is compared of a text.
+// normalizeOutput prepares a command's output for comparison. It removes intended differences, variable values and
+// extra white space.
 func spoken(command, text string) string {
 	for _, u := range unlike {
 		text = u.of.ReplaceAllString(text, "")
@@ -167,7 +170,7 @@ func spoken(command, text string) string {
 	var lines []string
 	for line := range strings.Lines(changing[1].of.ReplaceAllString(text, changing[1].name)) {
 		before, settings, ok := strings.Cut(line, "Configs: ")
-		if ok { // in the order of a hash table
+		if ok { // sort the settings, because Kafka prints them in hash table order
 			words := strings.Split(strings.TrimSpace(settings), ",")
 			slices.Sort(words)
 			line = before + "Configs: " + strings.Join(words, ",")
@@ -183,7 +186,7 @@ func spoken(command, text string) string {
 	return strings.Join(lines, " ")
 }
 
-// TestConsole asks the console and the real tool the same.
+// TestConsole checks that the console and Kafka's own tools print the same output for the same commands.
 func TestConsole(t *testing.T) {
 	t.Parallel()
 	p, err := startPartitaOf(3, protocol.ConfigEntry{Name: "broker.session.timeout.ms", Value: "600000"}, protocol.ConfigEntry{Name: "replica.lag.time.max.ms", Value: "600000"},
@@ -203,7 +206,7 @@ func TestConsole(t *testing.T) {
 		}
 		for _, r := range results {
 			if r.Error != "" {
-				t.Fatalf("%s: %s: %s", m.name, r.Text, r.Error)
+				t.Fatalf("setting up the state %s: the line %s failed: %s", m.name, r.Text, r.Error)
 			}
 		}
 		comes(t, h, m.until)
@@ -220,7 +223,7 @@ func TestConsole(t *testing.T) {
 	}
 }
 
-// comes waits until an expectation holds.
+// waitForExpectation runs an expect script line repeatedly until it passes.
 func comes(t *testing.T, h *host.Host, expectation string) {
 	t.Helper()
 	tick := time.NewTicker(50 * time.Millisecond)
@@ -239,11 +242,13 @@ func comes(t *testing.T, h *host.Host, expectation string) {
 	}
 }
 
-// consoleOnly are commands that are not run over the network: the tool needs Partita's own engine, or it creates something.
+// consoleOnly matches commands that are not repeated with Partita's tool over the network, because they need
+// Partita's own engine or create something.
 var consoleOnly = regexp.MustCompile(`#|--entity-type (brokers|groups)|election|console-consumer|quorum`)
 
-// compareConsole asks Kafka's tool, the console, and Partita's tool over the network. On a busy machine a member can miss its session between the two
-// questions: what differs is asked again when the moment has come back.
+// compareConsole runs a command with Kafka's tool, in the console, and with Partita's tool over the network, and
+// compares the outputs. On a busy machine a member's session can time out between two runs. After a mismatch it
+// therefore waits for the state to return and retries.
 func compareConsole(t *testing.T, p *target, h *host.Host, m moment, command string, overNetwork func(string) string) {
 	own, theirs := strings.ReplaceAll(command, "#", "a"), strings.ReplaceAll(command, "#", "b")
 	args := strings.Fields(theirs)
@@ -269,13 +274,15 @@ func compareConsole(t *testing.T, p *target, h *host.Host, m moment, command str
 	t.Errorf("%s: %s\n-- Kafka's tool:\n%s\n-- Partita's tool %s:\n%s", m.name, command, want, who, got)
 }
 
-// flagOf finds the flags in what a tool prints about itself.
+// flagOf matches the flags in a tool's help text.
 var flagOf = regexp.MustCompile(`(?m)^ *--([A-Za-z][\w.-]*)`)
 
-// TestConsoleFlags: every flag that Kafka's tools have is taken, or refused with the reason.
+// TestConsoleFlags checks that the console either accepts each flag of Kafka's tools or rejects it with a specific
+// reason.
 func TestConsoleFlags(t *testing.T) {
 	t.Parallel()
-	p, err := startPartita() // of its own: some flags make transactional ids, which others would list
+	// Use a separate server: some flags create transactional ids, which other tests would list.
+	p, err := startPartita()
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -289,7 +296,7 @@ func TestConsoleFlags(t *testing.T) {
 		told := tool(t, p, "", words[0], append(words[1:], "--help")...)
 		flags := flagOf.FindAllStringSubmatch(told.out+told.errs, -1)
 		if len(flags) == 0 {
-			t.Errorf("%s tells of no flags: %s%s", command, told.out, told.errs)
+			t.Errorf("found no flags in the help text of %s: %s%s", command, told.out, told.errs)
 		}
 		for _, flag := range flags {
 			results, err := h.Script(command + " --" + flag[1] + " none")
@@ -297,7 +304,7 @@ func TestConsoleFlags(t *testing.T) {
 				t.Fatal(err)
 			}
 			if strings.Contains(results[0].Error, "not a recognized option") && flag[1] != "version" {
-				t.Errorf("%s: %s", command, results[0].Error)
+				t.Errorf("%s: the console does not know a flag of Kafka's tool: %s; support the flag in package kafkatools, or reject it there with a reason", command, results[0].Error)
 			}
 		}
 	}

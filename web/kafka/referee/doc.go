@@ -1,14 +1,15 @@
-// Package referee has only tests: Apache Kafka decides whether Partita is right. A broker of
-// Apache Kafka runs beside a server of Partita's, and
+// Package referee contains only tests, which compare Partita with Apache Kafka. They run an Apache Kafka broker
+// next to a Partita server and check the following:
 //
-//   - Kafka's own tools are run at both; they must print the same;
-//   - Java's clients share groups with tabs and with kcat, and do step after step at both, from creating
-//     a topic to misusing a transaction: each answer and each exception must be the same;
-//   - what the lessons of the course say of Kafka is done there, or looked up in its classes;
-//   - the same work, made from a seed, is done at both, and what can be seen of it must
-//     be the same. The page /differences lists where it is not, and why; a difference that
-//     is not listed fails, and so does one that is listed and no longer there.
+//   - Kafka's own tools print the same output for both.
+//   - The Java clients can share groups with tabs and with kcat. They get the same results and exceptions from
+//     both, in steps that range from creating a topic to misusing a transaction.
+//   - The statements about Kafka in the course's lessons are true. The tests try them on Apache Kafka or look them
+//     up in its classes.
+//   - A workload generated from a seed has the same visible results on both. The page /differences lists the
+//     exceptions and their reasons. An unlisted difference fails the test, and so does a listed difference that no
+//     longer occurs.
 //
-// "make test-kafka" installs Java and Apache Kafka and runs these tests. Without them each
-// of the tests fails and says so.
+// "make test-kafka" installs Java and Apache Kafka and runs these tests. If either is missing, each test fails
+// with a message that says so.
 package referee

@@ -21,8 +21,9 @@ import (
 	"partita/web/watch/watchtest"
 )
 
-// everywhere are command lines that must print the same on every kind of cluster. They run in order, and # is a
-// letter of each run's own. FILE:text stands for a file with that text. Topic every-#-log has two records in partition 0.
+// everywhere lists command lines that must print the same output on every kind of cluster. They run in order. Each
+// run replaces # with its own letter, and FILE:text with a file that contains text. The topic every-#-log has two
+// records in partition 0.
 var everywhere = []string{
 	"kafka-topics --create --topic every-#-a --partitions 2 --config retention.ms=60000",
 	"kafka-topics --create --topic every-#-a",
@@ -69,8 +70,8 @@ var everywhere = []string{
 
 var fileArgument = regexp.MustCompile(`FILE:(\S+)`)
 
-// TestToolsEverywhere runs the same lines with Kafka's own tools at Apache Kafka, and with Partita's tools at
-// Apache Kafka, in a live room, and in a simulated cluster.
+// TestToolsEverywhere checks that Partita's tools print the same output as Kafka's own tools do on Apache Kafka.
+// Partita's tools run against Apache Kafka, a live room and a simulated cluster.
 func TestToolsEverywhere(t *testing.T) {
 	t.Parallel()
 	a, err := theWorker()
@@ -93,7 +94,7 @@ func TestToolsEverywhere(t *testing.T) {
 	}
 	want := runEverywhere(t, "k", apache, atApache(kafkasTools(t, apache)))
 	if silent := len(slices.DeleteFunc(slices.Clone(want), func(text string) bool { return text != "" })); silent > len(want)/6 {
-		t.Fatalf("%d of %d lines of Kafka's tools print nothing that is compared: %q", silent, len(want), want)
+		t.Fatalf("%d of %d commands have no output left after normalizing, so the test compares too little: %q", silent, len(want), want)
 	}
 	for who, got := range map[string][]string{
 		"at Apache Kafka":        runEverywhere(t, "r", apache, atApache(remoteTools(t, apache))),
@@ -108,7 +109,8 @@ func TestToolsEverywhere(t *testing.T) {
 	}
 }
 
-// runEverywhere returns the compared part of each line's output. at is nil for a cluster without a port.
+// runEverywhere runs all lines of everywhere and returns the normalized output of each. at is nil for a simulated
+// cluster, which has no port.
 func runEverywhere(t *testing.T, letter string, at *target, run func(line string) string) (printed []string) {
 	log := "every-" + letter + "-log"
 	run("kafka-topics --create --topic " + log + " --partitions 2")
@@ -135,7 +137,8 @@ func tempFile(t *testing.T, text string) string {
 }
 
 // metadataBarrier returns a function that waits until a broker has applied all changes that the controller has
-// confirmed. It changes a setting and waits for that, because brokers apply changes in order.
+// confirmed. The function changes a setting and waits until the broker shows it. This works because brokers apply
+// changes in order.
 func metadataBarrier(t *testing.T, at *target) func() {
 	admin, n := kadm.NewClient(at.franz(t)), 1_000_000
 	if _, err := admin.CreateTopic(within(t), 1, 1, nil, "barrier"); err != nil {
@@ -145,14 +148,16 @@ func metadataBarrier(t *testing.T, at *target) func() {
 		n++
 		value := fmt.Sprint(n)
 		watchtest.Until(t, "the broker knows the newest change", func() bool {
-			_, _ = admin.AlterTopicConfigs(within(t), []kadm.AlterConfig{{Name: "retention.ms", Value: &value}}, "barrier") // the next look tells
+			// Ignore errors: the describe call below shows whether the change worked.
+			_, _ = admin.AlterTopicConfigs(within(t), []kadm.AlterConfig{{Name: "retention.ms", Value: &value}}, "barrier")
 			found, _ := admin.DescribeTopicConfigs(within(t), "barrier")
 			return len(found) == 1 && slices.ContainsFunc(found[0].Configs, func(c kadm.Config) bool { return c.MaybeValue() == value })
 		})
 	}
 }
 
-// kafkasTools runs lines with Kafka's own tools, all in one process, whose local time is not UTC.
+// kafkasTools returns a function that runs a command line with Kafka's own tools. All lines run in one Java
+// process, whose time zone is deliberately not UTC.
 func kafkasTools(t *testing.T, at *target) func(line string) string {
 	cmd, err := java(t.Context(), "Tools", at.addr)
 	if err != nil {
@@ -165,20 +170,21 @@ func kafkasTools(t *testing.T, at *target) func(line string) string {
 	if err := errors.Join(errIn, errOut, cmd.Start()); err != nil {
 		t.Fatal(err)
 	}
-	t.Cleanup(func() { _ = cmd.Wait() }) // the test's context has killed it
+	t.Cleanup(func() { _ = cmd.Wait() }) // the end of the test's context has already killed the process
 	printed := bufio.NewReader(out)
 	return func(line string) string {
 		name, rest, _ := strings.Cut(line, " ")
 		fmt.Fprintln(in, tools[name], rest)
 		text, err := printed.ReadString('\f')
 		if err != nil {
-			t.Fatalf("%s: %v\n%s", line, err, text)
+			t.Fatalf("reading the output of %s failed: %v\n%s", line, err, text)
 		}
 		return strings.TrimSuffix(text, "\f")
 	}
 }
 
-// remoteTools runs lines with Partita's tools over the network, as the command line and the page of a real cluster do.
+// remoteTools returns a function that runs a command line with Partita's tools over the network. Partita's CLI and
+// its web page for real clusters work the same way.
 func remoteTools(t *testing.T, at *target) func(line string) string {
 	c, err := remote.Dial(within(t), remote.Options{Servers: []string{at.addr}, Timeout: most})
 	if err != nil {
@@ -200,7 +206,7 @@ func remoteTools(t *testing.T, at *target) func(line string) string {
 	}
 }
 
-// roomTools runs lines in the console of a live room.
+// roomTools returns a function that runs a command line in the console of a live room.
 func roomTools(t *testing.T, at *target) func(line string) string {
 	h, err := at.rooms.Visit(host.MainCode)
 	if err != nil {
@@ -215,7 +221,8 @@ func roomTools(t *testing.T, at *target) func(line string) string {
 	}
 }
 
-// simulatedTools runs lines in a simulated cluster with the referee's settings. A second passes after each.
+// simulatedTools returns a function that runs a command line in a simulated cluster with the test clusters'
+// settings. The clock advances by one second after each line.
 func simulatedTools(t *testing.T) func(line string) string {
 	r, cluster := script.Alone(1, 10), "cluster brokers=1"
 	for _, s := range settings {
@@ -234,7 +241,8 @@ func simulatedTools(t *testing.T) func(line string) string {
 	if _, err := r.Run(cluster); err != nil {
 		t.Fatal(err)
 	}
-	run("consumer add first group=first topics=first") // the first request for a coordinator creates its topic, which takes time
+	// Create the offsets topic in advance. The first FindCoordinator request creates it, which takes time.
+	run("consumer add first group=first topics=first")
 	run("consumer remove first")
 	return run
 }

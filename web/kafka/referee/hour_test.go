@@ -14,7 +14,8 @@ import (
 	"partita/web/watch/watchtest"
 )
 
-// TestLastHour: while nobody looks at a cluster of Apache Kafka's, things happen there, and are told afterwards.
+// TestLastHour checks that the watcher of a real Apache Kafka cluster records events while no page is open, and
+// lists them in its history of the last hour.
 func TestLastHour(t *testing.T) {
 	t.Parallel()
 	c := apacheTrio(t)
@@ -72,7 +73,7 @@ func TestLastHour(t *testing.T) {
 		groups, err := admin.DescribeGroups(ctx, "billing")
 		return err == nil && groups["billing"].State == "Stable" && len(groups["billing"].Members) == 2
 	})
-	create(1, "marker") // once it is seen, so are the members
+	create(1, "marker") // once the watcher has seen this topic, it has also seen both members
 	tells("New: topic marker.", false)
 	second.Close()
 	tells("is not in billing any more", false)

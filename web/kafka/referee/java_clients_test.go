@@ -13,8 +13,8 @@ import (
 	"partita/web/page"
 )
 
-// clientsDiffer lists where Kafka's own clients see something else at Partita, and why. It is about
-// clients' answers and exceptions; the page /differences has what the same requests show.
+// clientsDiffer lists the known cases in which Kafka's Java clients get a different result or exception from
+// Partita, with the reasons. Differences at the protocol level are listed on the page /differences instead.
 var clientsDiffer = []struct {
 	why string
 	of  []page.Difference
@@ -52,8 +52,8 @@ var clientsDiffer = []struct {
 	}},
 }
 
-// TestJavaClients lets Kafka's own clients do the work of testdata/clients at both. Each step says what
-// came of it, with the texts of exceptions, and both must say the same. PARTITA_ACT chooses a part.
+// TestJavaClients runs the Java programs in testdata/clients against Apache Kafka and Partita. Each step must have
+// the same result on both, including exception messages. Set PARTITA_ACT to run only one part.
 func TestJavaClients(t *testing.T) {
 	t.Parallel()
 	classes := compileJava(t, filepath.Join("testdata", "clients"))
@@ -79,7 +79,8 @@ func TestJavaClients(t *testing.T) {
 	t.Logf("%d steps", len(said[0]))
 }
 
-// compileJava compiles the classes of a folder. Java's runtime can, without a JDK.
+// compileJava compiles the Java files in a folder and returns the output folder. It uses the compiler module of
+// the Java runtime, so no JDK is needed.
 func compileJava(t *testing.T, from string) (to string) {
 	t.Helper()
 	sources, err := filepath.Glob(filepath.Join(from, "*.java"))
@@ -101,7 +102,7 @@ func compileJava(t *testing.T, from string) (to string) {
 	return to
 }
 
-// clientSteps is what the clients say at a cluster, by step.
+// clientSteps runs the Java clients against a cluster and returns the result of each step, by step name.
 func clientSteps(t *testing.T, at *target, classes string) map[string]string {
 	ctx, cancel := context.WithTimeout(t.Context(), most)
 	defer cancel()
@@ -114,7 +115,7 @@ func clientSteps(t *testing.T, at *target, classes string) map[string]string {
 	var out, errs bytes.Buffer
 	clients.Stdout, clients.Stderr = &out, &errs
 	if err := clients.Run(); err != nil {
-		t.Errorf("at %s: %v\n%s%s", at.name, err, out.String(), errs.String())
+		t.Errorf("the Java clients failed against %s: %v\n%s%s", at.name, err, out.String(), errs.String())
 	}
 	steps := map[string]string{}
 	for line := range strings.Lines(out.String()) {

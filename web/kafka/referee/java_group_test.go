@@ -17,13 +17,13 @@ import (
 	"partita/web/host"
 )
 
-// seat is a browser tab's consumer, without the browser.
+// seat is the consumer of a browser tab, running without a browser.
 type seat struct {
 	mu sync.Mutex
 	*room.Seat
 }
 
-// Send passes a packet of the room on to the tab.
+// Send delivers a packet from the room to the seat.
 func (s *seat) Send(packet []byte) {
 	packet = slices.Clone(packet)
 	go func() {
@@ -33,17 +33,17 @@ func (s *seat) Send(packet []byte) {
 	}()
 }
 
-// Show is nothing to a tab without a page.
+// Show does nothing, because this seat has no page to draw.
 func (s *seat) Show([]byte) {}
 
-// End is nothing either: the test ends.
+// End does nothing, because the session ends only with the test.
 func (s *seat) End(error) {}
 
-// tab lets a tab join the group that is called as its topic, until the test ends.
+// tab starts a seat that consumes a topic until the test ends. Its group has the same name as the topic.
 func tab(t *testing.T, h *host.Host, topic, groupProtocol string) {
 	t.Helper()
 	config := "room=main\nname=tab-" + topic + "\ntopics=" + topic + "\ngroup.id=" + topic + "\ngroup.protocol=" + groupProtocol
-	if groupProtocol == "classic" { // with KIP-848 these are the broker's
+	if groupProtocol == "classic" { // with KIP-848, the broker controls these settings
 		config += "\npartition.assignment.strategy=range\nsession.timeout.ms=6000\nheartbeat.interval.ms=500"
 	}
 	made, err := room.NewSeat(config)
@@ -87,8 +87,8 @@ func tab(t *testing.T, h *host.Host, topic, groupProtocol string) {
 	}()
 }
 
-// owners waits until a group's members of these client ids own every partition of its topic
-// once.
+// waitForOwners waits until the group's members have the client ids in want, and each partition has exactly one
+// owner.
 func owners(t *testing.T, h *host.Host, group string, partitions int, want ...string) {
 	t.Helper()
 	last := ""
@@ -116,14 +116,14 @@ func owners(t *testing.T, h *host.Host, group string, partitions int, want ...st
 		select {
 		case <-time.After(20 * time.Millisecond):
 		case <-limit:
-			t.Fatalf("group %s never had the members %v with each partition once; last %s", group, want, last)
+			t.Fatalf("timed out waiting for group %s to have the members %v with one owner per partition; last state: %s", group, want, last)
 		}
 	}
 }
 
-// TestJavaInGroup: a Java consumer shares a group with a tab and with kcat, with disjoint and
-// complete assignments before and after it is killed: as a member of the classic protocol,
-// as one of KIP-848, and with the others still on the classic one.
+// TestJavaInGroup checks that a Java consumer shares a group with a tab and with kcat. Each partition must have
+// exactly one owner, before and after the Java consumer is killed. The test covers the classic protocol, KIP-848,
+// and a Java KIP-848 member among classic members.
 func TestJavaInGroup(t *testing.T) {
 	t.Parallel()
 	at, err := startPartita()
@@ -161,7 +161,7 @@ func javaInGroup(t *testing.T, at *target, topic, javaProtocol, tabProtocol stri
 		"-X", "session.timeout.ms=6000", "-X", "heartbeat.interval.ms=500", topic)
 	for _, cmd := range []*exec.Cmd{consumer, kcat} {
 		if err := cmd.Start(); err != nil {
-			t.Fatalf("%v: %s", err, how)
+			t.Fatalf("cannot start a client: %v; %s", err, how)
 		}
 		t.Cleanup(func() { cmd.Process.Kill(); cmd.Wait() })
 	}
@@ -179,7 +179,8 @@ func javaInGroup(t *testing.T, at *target, topic, javaProtocol, tabProtocol stri
 	owners(t, h, topic, 6, "kcat", "tab-"+topic)
 }
 
-// TestToolShare: kafka-console-share-consumer reads what it is handed.
+// TestToolShare checks that kafka-console-share-consumer and kafka-share-groups print the same output for Apache
+// Kafka and Partita.
 func TestToolShare(t *testing.T) {
 	t.Parallel()
 	same(t, "", "kafka-topics", "--create", "--topic", "shared", "--partitions", "1")

@@ -15,20 +15,21 @@ import (
 	"time"
 )
 
-// most bounds what one test may wait for.
+// testTimeout is the longest time that a test waits for anything.
 const most = 3 * time.Minute
 
-// soon bounds what may never come, where the two are known to differ.
+// shortTimeout limits the wait for a result that may never come, because Apache Kafka and Partita are known to
+// differ there.
 const soon = 5 * time.Second
 
-// how tells what is to do when something is missing.
+// installHint is added to error messages about a missing program.
 const how = `"make test-kafka" installs it`
 
-// jarList names the jars of Apache Kafka's, each with its hash.
+// jarList is the path of the file that lists Apache Kafka's jars and their hashes.
 var jarList = filepath.Join("testdata", "jars.sha256")
 
-// classpath is every jar of Apache Kafka's, as testdata/jars.sha256 lists them; cmd/check/install.sh
-// fetches them and compares the hashes.
+// classpath returns the Java class path with all jars in testdata/jars.sha256. cmd/check/install.sh downloads the
+// jars and verifies their hashes.
 var classpath = sync.OnceValues(func() (string, error) {
 	if _, err := exec.LookPath("java"); err != nil {
 		return "", fmt.Errorf("Java is missing: %s", how)
@@ -52,7 +53,8 @@ var classpath = sync.OnceValues(func() (string, error) {
 	return strings.Join(jars, string(os.PathListSeparator)), nil
 })
 
-// java is a Java program of Apache Kafka's, quick to start and small.
+// java returns a command that runs a Java class with Apache Kafka's jars. The JVM flags favor fast startup and low
+// memory use.
 func java(ctx context.Context, class string, args ...string) (*exec.Cmd, error) {
 	path, err := classpath()
 	if err != nil {
@@ -68,9 +70,9 @@ func java(ctx context.Context, class string, args ...string) (*exec.Cmd, error) 
 	return exec.CommandContext(ctx, "java", slices.Concat(flags, []string{"-cp", path, class}, args)...), nil
 }
 
-// classes is the file in which Java keeps the classes of Kafka's tools as it has loaded them
-// once: a tool starts in half the time with it. It stands beside the jars and goes with them.
-// Java itself refuses an archive of another Java or of other jars and goes on without.
+// classArchive returns the path of the JVM's class data archive for Kafka's tools, which halves their startup
+// time. The archive is stored in the same folder as the jars. Java ignores an archive from another Java version or
+// from other jars.
 var classes = sync.OnceValue(func() string {
 	cache, err := os.UserCacheDir()
 	if err != nil {
@@ -87,8 +89,8 @@ var classes = sync.OnceValue(func() string {
 	return filepath.Join(cache, "partita", "apache-kafka", fmt.Sprintf("classes-%.8x.jsa", sha256.Sum256(append(version, list...))))
 })
 
-// keepClasses makes that file, if it is not there: of kafka-configs, which knows the most
-// classes. Without it everything works as well.
+// createClassArchive creates the class data archive if it is missing. It runs kafka-configs, because that tool
+// loads the most classes. Errors are ignored, because the archive is only an optimization.
 var keepClasses = sync.OnceFunc(func() {
 	archive := classes()
 	if _, err := os.Stat(archive); archive == "" || err == nil {
@@ -104,7 +106,7 @@ var keepClasses = sync.OnceFunc(func() {
 	if err != nil {
 		return
 	}
-	made := fmt.Sprintf("%s.%d", archive, os.Getpid()) // another run may do the same
+	made := fmt.Sprintf("%s.%d", archive, os.Getpid()) // use a temporary name: another test run may create the archive too
 	cmd.Args = slices.Insert(cmd.Args, 1, "-XX:ArchiveClassesAtExit="+made)
 	if cmd.Run() == nil {
 		os.Rename(made, archive)
@@ -112,7 +114,7 @@ var keepClasses = sync.OnceFunc(func() {
 	os.Remove(made)
 })
 
-// tools are the classes that Kafka's shell scripts of the same names run.
+// tools maps the name of each Kafka shell script to the Java class that the script runs.
 var tools = map[string]string{
 	"kafka-topics":                 "org.apache.kafka.tools.TopicCommand",
 	"kafka-configs":                "org.apache.kafka.tools.ConfigCommand",
@@ -134,14 +136,13 @@ var tools = map[string]string{
 	"kafka-broker-api-versions":    "org.apache.kafka.tools.BrokerApiVersionsCommand",
 }
 
-// printed is what a tool printed, line by line and without blanks at the ends, and how it
-// ended.
+// printed holds a tool's standard output, standard error and exit status.
 type printed struct {
 	out, errs string
 	status    int
 }
 
-// tool runs one of Kafka's tools at a cluster to its end.
+// tool runs one of Kafka's command-line tools against a cluster and waits for it to exit.
 func tool(t testing.TB, at *target, input, name string, args ...string) printed {
 	t.Helper()
 	keepClasses()
@@ -155,7 +156,7 @@ func tool(t testing.TB, at *target, input, name string, args ...string) printed 
 	cmd.Stdin, cmd.Stdout, cmd.Stderr = strings.NewReader(input), &out, &errs
 	err = cmd.Run()
 	if ctx.Err() != nil {
-		t.Fatalf("%s %s at %s did not end\n%s%s", name, strings.Join(args, " "), at.name, out.String(), errs.String())
+		t.Fatalf("%s %s timed out against %s\n%s%s", name, strings.Join(args, " "), at.name, out.String(), errs.String())
 	}
 	if _, exited := err.(*exec.ExitError); err != nil && !exited {
 		t.Fatal(err)

@@ -15,7 +15,8 @@ import (
 	"github.com/twmb/franz-go/pkg/kmsg"
 )
 
-// claimant shows what a lesson claims, with a topic and groups of its own.
+// claimant has the clients that test one claim from a lesson on Apache Kafka. Each claimant uses its own topic and
+// groups.
 type claimant struct {
 	*play
 	ctx       context.Context
@@ -29,14 +30,14 @@ func newClaimant(t *testing.T, at *target, name string) *claimant {
 	return &claimant{newPlay(t, at, name), within(t), c, kadm.NewClient(c), name}
 }
 
-// sends sends records to partition 0, each in a batch of its own.
+// sendValues produces records to partition 0, each in its own batch.
 func (c *claimant) sends(values ...string) {
 	for _, v := range values {
 		c.must(c.client.ProduceSync(c.ctx, &kgo.Record{Topic: c.topicName, Value: []byte(v)}).FirstErr())
 	}
 }
 
-// filled makes a topic of one partition, with some records.
+// createFilledTopic creates the claimant's topic with one partition and n records.
 func (c *claimant) filled(n int) {
 	c.topic(c.topicName, 1)
 	for i := range n {
@@ -51,8 +52,8 @@ func (c *claimant) must(err error) {
 	}
 }
 
-// reads lets a new member of a group read so many records, which it does not commit, and tells
-// their offsets. Where nothing is committed it begins with the first.
+// readOffsets reads at least n records as a new member of a group, without committing, and returns their offsets.
+// If the group has no committed offset, it starts at the earliest record.
 func (c *claimant) reads(group string, n int) string {
 	r := c.at.franz(c, kgo.ConsumerGroup(c.topicName+group), kgo.ConsumeTopics(c.topicName), kgo.DisableAutoCommit(),
 		kgo.ConsumeResetOffset(kgo.NewOffset().AtStart()))
@@ -73,8 +74,7 @@ func (c *claimant) commits(group string, offset int64) {
 	c.must(err)
 }
 
-// reach is where the log of partition 0 begins and ends, and how far readers of committed
-// records get.
+// logOffsets returns the log start offset, the end offset and the last stable offset of partition 0.
 func (c *claimant) reach() (start, end, stable int64) {
 	ask := func(list func(context.Context, ...string) (kadm.ListedOffsets, error)) int64 {
 		all, err := list(c.ctx, c.topicName)
@@ -85,7 +85,7 @@ func (c *claimant) reach() (start, end, stable int64) {
 	return ask(c.admin.ListStartOffsets), ask(c.admin.ListEndOffsets), ask(c.admin.ListCommittedOffsets)
 }
 
-// keys tells which keys are in which partition, in the order of the log.
+// keys returns the record keys of each partition in log order, as text.
 func (c *claimant) keys() string {
 	ends, err := c.admin.ListEndOffsets(c.ctx, c.topicName)
 	c.must(err)
@@ -107,7 +107,7 @@ func (c *claimant) keys() string {
 	return strings.Join(list, ", ")
 }
 
-// javaSends lets Kafka's own producer send records with these keys, one after the other.
+// sendWithJava produces one record for each key, in order, with Kafka's Java console producer.
 func (c *claimant) javaSends(keys ...string) {
 	p := tool(c.T, c.at, strings.Join(keys, "\tride\n")+"\tride\n", "kafka-console-producer", "--topic", c.topicName, "--sync", "--timeout", "0", "--reader-property", "parse.key=true")
 	if p.status != 0 {
@@ -128,7 +128,8 @@ func readTwice(c *claimant) string {
 	return fmt.Sprint("billing ", billing, ", audit ", audit, ", left ", start, " to ", end)
 }
 
-// keyless: with --sync each record is a batch, and still they stay together.
+// keyless checks how many partitions receive records without a key. With --sync each record is its own batch, but
+// small records still go to one partition.
 func keyless(c *claimant) string {
 	c.topic(c.topicName, 3)
 	partitions := func(n int, value string) string {
@@ -173,8 +174,8 @@ func otherClient(c *claimant) string {
 	return c.keys()
 }
 
-// shares lets members join a group whose partitions the broker shares out, and tells how many
-// each has, the smallest number first.
+// assignmentSizes joins members to a KIP-848 group, in which the broker assigns the partitions. It returns the
+// number of partitions of each member, smallest first.
 func (c *claimant) shares(assignor string, members int, partitions ...int32) string {
 	var topics []string
 	for i, n := range partitions {
@@ -183,7 +184,7 @@ func (c *claimant) shares(assignor string, members int, partitions ...int32) str
 	}
 	c.scout(topics[len(topics)-1])
 	owned, epochs := map[string][]kmsg.ConsumerGroupHeartbeatRequestTopic{}, map[string]int32{}
-	for quiet := 0; quiet < 3 && c.ctx.Err() == nil; quiet++ { // as often as nothing changes any more
+	for quiet := 0; quiet < 3 && c.ctx.Err() == nil; quiet++ { // send heartbeats until the assignments stop changing
 		for i := range members {
 			m := fmt.Sprint("m", i)
 			q := c.beat(m, epochs[m])
@@ -232,7 +233,7 @@ func offsetReset(c *claimant) string {
 	return "with an offset " + with + ", without " + c.reads("billing", 6)
 }
 
-// retention: two records say that they are two days old.
+// retention produces two records with timestamps two days in the past, and waits until retention deletes them.
 func retention(c *claimant) string {
 	c.topic(c.topicName, 1, "retention.ms=86400000")
 	for range 2 {
@@ -246,7 +247,8 @@ func retention(c *claimant) string {
 
 func compaction(c *claimant) string {
 	c.topic(c.topicName, 1, "cleanup.policy=compact", "segment.ms=1000", "min.cleanable.dirty.ratio=0.01")
-	for i, key := range []string{"truck-1", "truck-2", "truck-2", "truck-2", "truck-3"} { // the last is in a segment that stays
+	// The last record starts a new active segment, so that the earlier records can be compacted.
+	for i, key := range []string{"truck-1", "truck-2", "truck-2", "truck-2", "truck-3"} {
 		c.must(c.client.ProduceSync(c.ctx, &kgo.Record{Topic: c.topicName, Key: []byte(key), Value: []byte("km"), Timestamp: time.UnixMilli(first + int64(i/4)*5000)}).FirstErr())
 	}
 	left := ""

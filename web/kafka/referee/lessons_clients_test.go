@@ -14,9 +14,9 @@ import (
 	"github.com/twmb/franz-go/pkg/kmsg"
 )
 
-// What lessons say of clients that work side by side, and of what a client does outside Kafka.
+// This file tests the lessons' claims about concurrent clients, and about a client's side effects outside Kafka.
 
-// threads lets Kafka's own consumer hand two records of a key to two threads.
+// threads runs a Java consumer that passes two records with the same key to two different threads.
 func threads(c *claimant) string {
 	c.topic(c.topicName, 1)
 	for _, ride := range []string{"ride 1", "ride 2"} {
@@ -25,8 +25,8 @@ func threads(c *claimant) string {
 	return c.runs("Threads.java")
 }
 
-// runs lets a Java program work with the topic, and gives what it prints. Java compiles it when it runs
-// it; Debian's can without a JDK.
+// runJava runs a Java source file from testdata against the claimant's topic, and returns its output. Debian's
+// Java runtime can compile and run a source file without a JDK.
 func (c *claimant) runs(program string) string {
 	cmd, err := java(c.ctx, filepath.Join("testdata", program), c.at.addr, c.topicName)
 	c.must(err)
@@ -37,7 +37,8 @@ func (c *claimant) runs(program string) string {
 	return strings.TrimSpace(string(text))
 }
 
-// listeners comes in by a listener that advertises an address without a way to it. Later there is one.
+// listeners connects through a listener that advertises an unreachable address, and polls. It then makes the
+// address reachable and polls again.
 func listeners(c *claimant) string {
 	c.filled(1)
 	a, err := theWorker()
@@ -53,14 +54,14 @@ func listeners(c *claimant) string {
 	fetches := r.PollFetches(c.ctx)
 	text := fmt.Sprint(fetches.NumRecords(), " records, ", fetches.Err())
 	way.Store(true)
-	for fetches.Empty() && c.ctx.Err() == nil { // it may have tried more than once before
+	for fetches.Empty() && c.ctx.Err() == nil { // skip errors from earlier connection attempts
 		fetches = r.PollFetches(c.ctx)
 	}
 	return fmt.Sprint(text, "; then ", fetches.NumRecords())
 }
 
-// mailOnce sends a mail for a ride and notes that in Kafka, in one transaction with the ride's offset.
-// The first time it crashes before the end.
+// mailOnce simulates a consumer that sends an email for a record, and logs the email to Kafka in the same
+// transaction as the record's offset. The first attempt stops before the commit.
 func mailOnce(c *claimant) string {
 	sent, mails := c.topicName+"-sent", 0
 	c.topic(sent, 1)
@@ -85,7 +86,7 @@ func mailOnce(c *claimant) string {
 	return fmt.Sprint("mails ", mails, ", in Kafka ", c.committed(sent))
 }
 
-// committed counts the records of partition 0 that are in no transaction, or in one that was committed.
+// committed returns the number of records that a read_committed consumer sees in a topic with one partition.
 func (c *claimant) committed(topic string) (n int) {
 	const last = "last"
 	c.must(c.client.ProduceSync(c.ctx, &kgo.Record{Topic: topic, Value: []byte(last)}).FirstErr())
@@ -102,29 +103,29 @@ func (c *claimant) committed(topic string) (n int) {
 	}
 }
 
-// joins lets Kafka's own consumers join groups one after the other, and tells how many partitions
-// the earlier members gave up for each who came.
+// joins adds Java consumers to groups one after another. It returns how many partitions the existing members gave
+// up at each join.
 func joins(c *claimant) string {
 	c.topic(c.topicName, 4)
 	return c.runs("Joins.java")
 }
 
-// inShareGroup lets two members of a share group read one partition: the second takes what the first
-// does not have, and then what the first has given back.
+// inShareGroup lets two members of a share group read one partition. The second member gets the record that the
+// first has not acquired, and then the record that the first releases.
 func inShareGroup(c *claimant) string {
 	c.filled(2)
 	c.alter("from the start", kmsg.ConfigResourceTypeGroupConfig, c.topicName, kmsg.IncrementalAlterConfigOpSet,
-		"share.auto.offset.reset=earliest", "share.record.lock.duration.ms=60000") // longer than anybody waits here
+		"share.auto.offset.reset=earliest", "share.record.lock.duration.ms=60000") // the lock must not expire during the test
 	c.settle(kmsg.ConfigResourceTypeGroupConfig, c.topicName, "share.auto.offset.reset", "earliest")
 	s1, s2 := c.newSharer(c.topicName, "AAAAAAAAAAAAAAAAAAAAAQ").join(1), c.newSharer(c.topicName, "AAAAAAAAAAAAAAAAAAAAAg").join(1)
 	first := s1.takes()
 	text := fmt.Sprint("s1 has ", first, ", s2 has ", s2.takes())
 	s1.acknowledge(first, func(delivery) int8 { return release })
-	return fmt.Sprint(text, " and then ", s2.takes()) // each record as {offset, delivery count}
+	return fmt.Sprint(text, " and then ", s2.takes()) // each record is printed as {offset, delivery count}
 }
 
-// twoProducers lets a producer finish its transaction after another one has begun, once with an id of its
-// own, and once with the same.
+// twoProducers commits a producer's transaction after a second producer has begun its own. It does this once with
+// different transactional ids and once with the same id.
 func twoProducers(c *claimant) string {
 	c.topic(c.topicName, 1)
 	begins := func(id string) *kgo.Client {

@@ -13,9 +13,9 @@ import (
 	"partita/engine/lesson"
 )
 
-// What the lessons of the course say of Kafka is asked of Apache Kafka itself, lesson by lesson.
+// This file checks each lesson's statements about Kafka against a real Apache Kafka.
 
-// defaults are the values that a lesson calls Kafka's own, as Kafka's classes write them down.
+// defaults lists the default values that the lessons state, each with the Kafka class that defines the setting.
 var defaults = []struct{ lesson, of, setting, value string }{
 	{"without-a-key", producerConfig, "batch.size", "16384"},
 	{"idle-consumer", producerConfig, "metadata.max.age.ms", "300000"},
@@ -46,7 +46,7 @@ var defaults = []struct{ lesson, of, setting, value string }{
 	{"slow-member", consumerConfig, "group.protocol", "classic"},
 }
 
-// The classes that write down their settings.
+// The Kafka classes that define the settings. Running such a class prints its settings as HTML.
 const (
 	consumerConfig = "org.apache.kafka.clients.consumer.ConsumerConfig"
 	producerConfig = "org.apache.kafka.clients.producer.ProducerConfig"
@@ -54,7 +54,8 @@ const (
 	brokerConfig   = "kafka.server.KafkaConfig"
 )
 
-// claims are what a lesson shows, done at one broker of Apache Kafka's, and what it showed.
+// claims lists statements from the lessons. For each, did runs an experiment on one Apache Kafka broker, and saw
+// is the expected result.
 var claims = []struct {
 	lesson, claim string
 	did           func(c *claimant) string
@@ -101,7 +102,7 @@ var claims = []struct {
 	}, "0 1 2 3 4 5, 0 1 2 3 4 5"},
 	{"commit-first", "what was committed and not processed is not read again", func(c *claimant) string {
 		c.filled(10)
-		c.commits("billing", 10) // and it crashes
+		c.commits("billing", 10) // the consumer then crashes before it processes the records
 		c.sends("ride 11")
 		return c.reads("billing", 1)
 	}, "10"},
@@ -115,13 +116,15 @@ var claims = []struct {
 	{"listeners", "who reaches a broker is told its advertised address, and reads nothing without a way there", listeners,
 		"0 records, unable to dial: no way to " + farAway + "; then 1"},
 	{"mail-once", "a transaction takes back what is in Kafka, and no mail", mailOnce, "mails 2, in Kafka 1"},
-	// Of the three cooperative ones the second is as by default: it gives up everything for the third.
+	// In the "cooperative" group, the second of the three members has the default assignors. It gives up all its
+	// partitions when the third member joins.
 	{"one-more-joins", "by default everything is given up, otherwise what has to move", joins, "default [4], cooperative [2] [0, 2], newer [2]"},
 	{"share-group", "two members of a share group work on one partition, and not on the same record", inShareGroup, "s1 has [{0 1}], s2 has [{1 1}] and then [{0 2}]"},
 }
 
-// elsewhere are lessons whose claim takes crashes, cut networks or a client's own doing. Their
-// worlds follow vectors that were recorded at Apache Kafka (engine/testdata/vectors).
+// elsewhere lists the lessons that this file cannot check, because they need crashes, network cuts or application
+// logic. Each entry gives the reason or the test that covers the lesson. A "vector" is data recorded from Apache
+// Kafka, in engine/testdata/vectors.
 var elsewhere = map[string]string{
 	"silent-crash":   "45 seconds of silence: vector group_coordinator_scenarios",
 	"slow-work":      "five minutes without a poll, by a client's own clock",
@@ -139,8 +142,8 @@ var elsewhere = map[string]string{
 	"slow-member":    "a member that is busy for 20 seconds: vector group_coordinator_scenarios",
 }
 
-// TestLessons asks Apache Kafka whether the lessons are right. Each lesson of the course is in one
-// of the tables above.
+// TestLessons checks the lessons' claims against Apache Kafka. Every lesson of the course must appear in defaults,
+// claims or elsewhere.
 func TestLessons(t *testing.T) {
 	t.Parallel()
 	course, err := lesson.Load(lesson.Built(), "")
@@ -159,12 +162,12 @@ func TestLessons(t *testing.T) {
 	}
 	for _, l := range course.Lessons() {
 		if !asked[l.Name] {
-			t.Errorf("nobody asked Apache Kafka whether %s is right", l.Name)
+			t.Errorf("lesson %s is not checked against Apache Kafka; add it to defaults, claims or elsewhere in web/kafka/referee/lessons_test.go", l.Name)
 		}
 		delete(asked, l.Name)
 	}
 	for name := range asked {
-		t.Errorf("the course has no lesson %s", name)
+		t.Errorf("the course has no lesson %s; rename or remove its entry in web/kafka/referee/lessons_test.go", name)
 	}
 	t.Run("defaults", defaultsAreSo)
 	a, err := theWorker()
@@ -178,7 +181,7 @@ func TestLessons(t *testing.T) {
 			t.Parallel()
 			k := newClaimant(t, at, fmt.Sprint("lesson-", i))
 			if saw := c.did(k); saw != c.saw {
-				t.Errorf("%s: %q\nApache Kafka: %q", c.claim, c.saw, saw)
+				t.Errorf("claim: %s\nwant %q\nbut Apache Kafka gave %q\ncorrect the lesson and its entry in claims", c.claim, c.saw, saw)
 			}
 		})
 	}
@@ -186,10 +189,11 @@ func TestLessons(t *testing.T) {
 
 var (
 	settingAt = regexp.MustCompile(`(?s)<a id="([^"]+)"></a>.*?<th>Default:</th><td>(.*?)</td>`)
-	inWords   = regexp.MustCompile(` \([^)]*\)$`) // 45000 (45 seconds)
+	inWords   = regexp.MustCompile(` \([^)]*\)$`) // matches the suffix in "45000 (45 seconds)"
 )
 
-// defaultsAreSo reads what Kafka's classes say of their settings.
+// checkDefaults checks that the default values in the lessons match the documentation that Kafka's config classes
+// print.
 func defaultsAreSo(t *testing.T) {
 	t.Parallel()
 	said := map[string]map[string]string{}
@@ -218,12 +222,12 @@ func defaultsAreSo(t *testing.T) {
 	wait.Wait()
 	for _, d := range defaults {
 		if value, ok := said[d.of][d.setting]; !ok || value != d.value {
-			t.Errorf("%s: %s is %q by default; %s says %q", d.lesson, d.setting, d.value, d.of, value)
+			t.Errorf("lesson %s states that %s is %q by default, but %s has %q; correct the lesson and its entry in defaults", d.lesson, d.setting, d.value, d.of, value)
 		}
 	}
 }
 
-// sortedWords are the words of a text in order.
+// sortedWords sorts list and joins it with spaces.
 func sortedWords(list []string) string {
 	slices.Sort(list)
 	return strings.Join(list, " ")

@@ -11,14 +11,16 @@ import (
 	"partita/engine/assign"
 )
 
-// rackCase is a new group with one topic. A rack is one letter.
+// rackCase describes a new group that subscribes to one topic. Each letter in members and partitions is the name
+// of a rack.
 type rackCase struct {
 	assignor   assign.Assignor
 	members    string
 	partitions []string
 }
 
-// owners runs our assignor, and returns the member of each partition as a digit.
+// owners runs Partita's assignor. It returns one digit per partition: the index of the member that owns the
+// partition.
 func (c rackCase) owners() string {
 	topic := assign.Topic{Name: "t", Partitions: int32(len(c.partitions))}
 	for _, racks := range c.partitions {
@@ -47,8 +49,9 @@ func (c rackCase) nearby(owners string) (n int) {
 	return n
 }
 
-// TestRackAwareAssignors runs Kafka's assignors and ours on seeded groups with racks. Range must give the same
-// assignment. Sticky chooses otherwise among equals: with one replica it must reach as many partitions in their own rack.
+// TestRackAwareAssignors compares Kafka's assignors with Partita's on random groups with racks. Range must return
+// the same assignment. Sticky breaks ties differently, so the test checks only its locality: with one replica per
+// partition, Partita must assign at least as many partitions within their rack as Kafka.
 func TestRackAwareAssignors(t *testing.T) {
 	t.Parallel()
 	r := rand.New(rand.NewPCG(seed, 881))
@@ -81,11 +84,11 @@ func TestRackAwareAssignors(t *testing.T) {
 		owners := c.owners()
 		ours, theirs = ours+c.nearby(owners), theirs+c.nearby(kafkas[i])
 		if c.assignor == assign.Range && owners != kafkas[i] || len(c.partitions[0]) == 1 && c.nearby(owners) < c.nearby(kafkas[i]) {
-			t.Errorf("%s, members in %s, partitions in %v: Kafka gives them to %s, Partita to %s", c.assignor.Name(), c.members, c.partitions, kafkas[i], owners)
+			t.Errorf("%s assignor, members in racks %s, partitions in racks %v: Kafka's owners are %s, Partita's are %s", c.assignor.Name(), c.members, c.partitions, kafkas[i], owners)
 		}
 	}
 	if ours < theirs*99/100 {
-		t.Errorf("%d partitions are in the rack of their owner, with Kafka's assignors %d", ours, theirs)
+		t.Errorf("Partita assigns %d partitions within their rack, want at least 99 percent of Kafka's %d", ours, theirs)
 	}
 	t.Logf("%d partitions are in the rack of their owner, with Kafka's assignors %d", ours, theirs)
 }

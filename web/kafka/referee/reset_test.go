@@ -17,13 +17,16 @@ import (
 	"partita/web/watch/watchtest"
 )
 
-// The topic "log" has records at offsets 3 to 9 of partitions 0 and 1, and partition 2 is empty. Offset n was
-// written n hours after resetBase. Of the topic "half", partition 1 can lose its leader.
+// The reset tests use two topics. In "log", partitions 0 and 1 have records at offsets 3 to 9, and partition 2 is
+// empty. The record at offset n has the timestamp resetBase plus n hours. In "half", partition 1 loses its leader
+// during the test.
 
-// resetBase lies 9.5 hours back: no duration of the table ends within half an hour of a record.
+// resetBase is the timestamp of offset 0. It is 9.5 hours ago, so that every --by-duration case is half an hour
+// away from the nearest record.
 var resetBase = time.Now().UTC().Add(-570 * time.Minute).Truncate(time.Second)
 
-// resetCase is a command line, and the committed offsets of "log" before it, by partition.
+// resetCase holds the flags of one reset command, and the group's committed offsets for each partition of "log"
+// before the command runs.
 type resetCase struct {
 	flags     string
 	committed []int64
@@ -31,19 +34,22 @@ type resetCase struct {
 	share     bool
 }
 
-// resetCases returns the table. With leaderless it has only the cases that name the topic "half".
+// resetCases returns the test cases. If leaderless is true, it returns the cases for the topic "half", which has a
+// partition without a leader.
 func resetCases(leaderless bool) (all []resetCase) {
 	at := func(d time.Duration, layout string) string { return "--to-datetime " + resetBase.Add(d).Format(layout) }
 	const full = "2006-01-02T15:04:05.000"
 	scenarios := []string{"--to-earliest", "--to-latest", "--to-current", "--to-offset 5", "--to-offset 99", "--to-offset -1", at(5*time.Hour, full), at(50*time.Hour, full),
 		"--shift-by 1", "--shift-by -10", "--shift-by 99", "--by-duration PT2H"}
 	for i, scenario := range scenarios {
-		shares := i < 8 // kafka-share-groups has these scenarios
+		// kafka-share-groups supports only the first eight scenarios.
+		shares := i < 8
 		if leaderless {
 			all = append(all, resetCase{flags: "--execute --topic half " + scenario}, resetCase{flags: "--execute --topic half:0 " + scenario})
 			continue
 		}
-		for _, committed := range [][]int64{nil, {5}, {5, 6, 0}, {1, 50, 7}} { // none, some, all, outside the log
+		// Offsets are committed for no partition, one partition, all partitions, and outside the log.
+		for _, committed := range [][]int64{nil, {5}, {5, 6, 0}, {1, 50, 7}} {
 			all = append(all, resetCase{flags: "--execute --topic log " + scenario, committed: committed}, resetCase{flags: "--execute --all-topics " + scenario, committed: committed})
 		}
 		all = append(all, resetCase{flags: "--dry-run --topic log:0 " + scenario, committed: []int64{5}})
@@ -74,15 +80,16 @@ func resetCases(leaderless bool) (all []resetCase) {
 		resetCase{flags: "--execute --topic log --to-earliest", active: true}, resetCase{flags: "--dry-run --topic log --to-earliest", active: true})
 }
 
-// TestResetOffsets runs a table of resets with Kafka's tool, with the code of "partita groups reset-offsets",
-// and in the console. Each must print the same offsets or refuse, and leave the same offsets behind.
+// TestResetOffsets runs each offset reset in three ways: with Kafka's tool, with the code of "partita groups
+// reset-offsets", and in Partita's console. All three must print the same offsets or reject the command, and must
+// leave the same committed offsets.
 func TestResetOffsets(t *testing.T) {
 	t.Parallel()
 	a, err := theWorker()
 	if err != nil {
 		t.Fatal(err)
 	}
-	// Groups keep their coordinators when broker 102 stops.
+	// Replicate the offsets topic, so that every group still has a coordinator after broker 102 stops.
 	p, err := startPartitaOf(3, protocol.ConfigEntry{Name: "offsets.topic.replication.factor", Value: "3"})
 	if err != nil {
 		t.Fatal(err)
@@ -100,14 +107,15 @@ func TestResetOffsets(t *testing.T) {
 	compareResets(t, "the command line", cases, want, resetAll(t, apache, "remote", cases, remoteTools(t, apache)))
 	compareResets(t, "the console", cases, want, resetAll(t, p, "console", cases, console))
 
-	// One broker of Apache Kafka's cannot lose a leader, so Kafka's tool asks Partita's brokers here.
+	// The Apache Kafka cluster has only one broker and cannot lose a leader. So for the leaderless cases, Kafka's
+	// tool runs against Partita's brokers.
 	console("topic create half partitions=2 replicas=101,102")
 	console("broker stop 102")
 	comes(t, h, "expect broker 102 state=down fenced=true")
 	cases = resetCases(true)
 	want = resetAll(t, p, "kafka", cases, kafkasTools(t, p))
 	if want[0] != "shows [], leaves []" || want[1] == want[0] {
-		t.Fatalf("half-1 alone should have no leader: %q", want[:2])
+		t.Fatalf("want a reset to fail for all of half and to succeed for half-0, because only half-1 has no leader; got %q", want[:2])
 	}
 	compareResets(t, "the command line", cases, want, resetAll(t, p, "remote", cases, remoteTools(t, p)))
 	compareResets(t, "the console", cases, want, resetAll(t, p, "console-later", cases, console))
@@ -119,12 +127,13 @@ func compareResets(t *testing.T, who string, cases []resetCase, want, got []stri
 		if strings.HasPrefix(want[i], "shows []") {
 			refused++
 		}
-		if got[i] != want[i] && !(c.share && who == "the command line") { // it has no command for share groups
-			t.Errorf("%+v\n  Kafka's tool %s\n  %s %s", c, want[i], who, got[i])
+		// Partita's command line cannot reset the offsets of share groups.
+		if got[i] != want[i] && !(c.share && who == "the command line") {
+			t.Errorf("case %+v: the results differ\n  Kafka's tool %s\n  %s %s", c, want[i], who, got[i])
 		}
 	}
 	if t.Logf("%s: %d cases, of which %d show no offsets", who, len(cases), refused); refused == 0 || refused > len(cases)*2/3 {
-		t.Error("the table does not test both resets and refusals")
+		t.Error("want at least one case, and at most two thirds of the cases, to be rejected: adjust resetCases")
 	}
 }
 
@@ -151,7 +160,8 @@ func fillResetTopic(t *testing.T, at *target) {
 
 var resetRow = regexp.MustCompile(`(?m)^reset-\S+ +(\S+) +(\d+) +(-?\d+)`)
 
-// resetAll gives each case a group of its own, and returns the offsets that were shown and that the group has afterwards.
+// resetAll runs each case with a separate group. For each case it returns the offsets that the command printed and
+// the offsets that the group has afterwards.
 func resetAll(t *testing.T, at *target, prefix string, cases []resetCase, run func(line string) string) (outcomes []string) {
 	client := at.franz(t)
 	var groups, lines []string
@@ -175,7 +185,8 @@ func resetAll(t *testing.T, at *target, prefix string, cases []resetCase, run fu
 		}
 		slices.Sort(shown)
 		var left []string
-		watchtest.Until(t, lines[i]+" commits what it shows", func() bool { // the console does not wait for followers
+		// Retry, because the console returns before the commit is replicated.
+		watchtest.Until(t, lines[i]+" commits what it shows", func() bool {
 			left = groupOffsets(t, kadm.NewClient(client), groups[i], cases[i].share)
 			return !strings.HasPrefix(prefix, "console") || !strings.Contains(lines[i], "--execute") || !slices.ContainsFunc(shown, func(o string) bool { return !slices.Contains(left, o) })
 		})
@@ -201,7 +212,7 @@ func prepareGroup(t *testing.T, at *target, client *kgo.Client, group string, c 
 		err = kadm.NewClient(client).CommitAllOffsets(within(t), group, offsets)
 	}
 	if err != nil {
-		t.Fatalf("%+v: %v", c, err)
+		t.Fatalf("preparing the group for case %+v: %v", c, err)
 	}
 }
 

@@ -20,7 +20,7 @@ import (
 	"partita/web/kafka"
 )
 
-// restartable is a server of Partita that can start again at the same address.
+// restartable is a Partita server that can restart at the same address.
 type restartable struct {
 	t     *testing.T
 	addr  string
@@ -50,7 +50,7 @@ func (s *restartable) start() {
 	}
 }
 
-// main is the main room as it is now.
+// main returns the current main room of the server.
 func (s *restartable) main() *host.Host {
 	h, err := s.rooms.Visit(host.MainCode)
 	if err != nil {
@@ -59,7 +59,7 @@ func (s *restartable) main() *host.Host {
 	return h
 }
 
-// run runs lines in the main room, one at a time.
+// run runs script lines in the main room, one at a time.
 func (s *restartable) run(lines ...string) {
 	for _, line := range lines {
 		if results, err := s.main().Script(line); err != nil || results[0].Error != "" {
@@ -68,7 +68,8 @@ func (s *restartable) run(lines ...string) {
 	}
 }
 
-// printLines starts a client that runs until the test ends. Each line that it prints goes to lines, after its name.
+// printLines starts a client process that runs until the test ends. It sends each line of the process's output to
+// lines, with name as a prefix.
 func printLines(t *testing.T, name string, cmd *exec.Cmd, lines chan<- string) {
 	out, err := cmd.StdoutPipe()
 	cmd.Stderr = cmd.Stdout
@@ -90,7 +91,8 @@ func printLines(t *testing.T, name string, cmd *exec.Cmd, lines chan<- string) {
 	}()
 }
 
-// untilAllWork sends records with a new value until every consumer has read one, and both producers have written.
+// untilAllWork sends records with the given value until every consumer has read such a record and both producers
+// have written to their partitions.
 func (s *restartable) untilAllWork(value string, lines <-chan string) {
 	missing := map[string]bool{"java producer": true, "librdkafka producer": true}
 	for _, consumer := range []string{"java classic", "java consumer", "java share", "librdkafka classic", "librdkafka consumer"} {
@@ -101,7 +103,7 @@ func (s *restartable) untilAllWork(value string, lines <-chan string) {
 		select {
 		case line := <-lines:
 			if delete(missing, line); strings.Contains(line, " FAILED ") {
-				s.t.Errorf("%s: %s", value, line)
+				s.t.Errorf("phase %s: a client failed: %s", value, line)
 			}
 		case <-tick:
 			s.run("send orders " + value + " partition=2")
@@ -114,14 +116,15 @@ func (s *restartable) untilAllWork(value string, lines <-chan string) {
 				}
 			})
 		case <-limit:
-			s.t.Fatalf("%s: these clients do not go on: %q", value, slices.Sorted(maps.Keys(missing)))
+			s.t.Fatalf("phase %s: these clients made no progress within a minute: %q", value, slices.Sorted(maps.Keys(missing)))
 		}
 	}
 	s.t.Logf("%s: all clients work after %v", value, time.Since(began).Round(time.Millisecond))
 }
 
-// TestClientsOutliveTheCluster: Java's and librdkafka's producers and consumers go on when the server starts
-// again, and when the room does. They know higher leader epochs than the new cluster has.
+// TestClientsOutliveTheCluster checks that Java and librdkafka producers and consumers continue after a restart of
+// the server, and after a restart of the room. The clients have then cached higher leader epochs than the new
+// cluster has.
 func TestClientsOutliveTheCluster(t *testing.T) {
 	t.Parallel()
 	s := &restartable{t: t, addr: "127.0.0.1:0"}
@@ -138,7 +141,7 @@ func TestClientsOutliveTheCluster(t *testing.T) {
 	cache, _ := os.UserCacheDir()
 	found, _ := filepath.Glob(filepath.Join(cache, "partita", "confluent-kafka-2.*"))
 	if len(found) == 0 {
-		t.Fatal("librdkafka is missing: make install-clients installs it")
+		t.Fatal("librdkafka is not installed: run make install-clients")
 	}
 	cmd = exec.CommandContext(t.Context(), "/usr/bin/python3", filepath.Join("testdata", "restart.py"), s.addr)
 	cmd.Env = append(os.Environ(), "PYTHONPATH="+found[len(found)-1])

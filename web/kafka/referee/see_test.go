@@ -14,20 +14,22 @@ import (
 	"github.com/twmb/franz-go/pkg/kmsg"
 )
 
-// unseen are fields whose values cannot be the same in two clusters.
+// ignoredFields are response fields that are not compared, because their values always differ between two
+// clusters.
 var unseen = map[string]bool{
 	"Version": true, "ThrottleMillis": true, "UnknownTags": true, "ClusterID": true, "Host": true, "Port": true,
 	"ClientHost": true, "Rack": true, "StartTimestamp": true, "LastTimestamp": true,
 }
 
-// named are fields whose values are made by the cluster: the same value gets the same name
-// each time that it is seen in an act.
+// generatedFields maps response fields that hold ids chosen by the cluster to the kind of id. For the comparison,
+// each id is replaced by an alias such as "member 1".
 var named = map[string]string{
 	"TopicID": "id", "MemberID": "member", "LeaderID": "member", "ProducerID": "pid", "SessionID": "session", "Leader": "broker", "NodeID": "broker",
 	"ControllerID": "broker", "Coordinator": "broker", "CoordinatorID": "broker", "Replicas": "broker", "ISR": "broker", "OfflineReplicas": "broker",
 }
 
-// flatten lists every leaf of a response, path and value; what is empty is left out.
+// flatten calls put with the path and the value of every leaf field of a response. It skips nil pointers and empty
+// slices.
 func (p *play) flatten(path string, v reflect.Value, put func(path, value string)) {
 	switch field := path[strings.LastIndexByte(path, '.')+1:]; v.Kind() {
 	case reflect.Pointer:
@@ -62,8 +64,8 @@ func (p *play) flatten(path string, v reflect.Value, put func(path, value string
 	}
 }
 
-// said is what stands beside an error code; clients tell null from an empty text. Times are those of
-// the moment.
+// errorMessageText formats an ErrorMessage field for comparison. It keeps null and "" distinct, because clients
+// do. It replaces timestamps, which differ in each run.
 func said(text any) string {
 	if s, ok := text.(*string); ok && s != nil {
 		return fmt.Sprintf("%q", times.ReplaceAllString(*s, "TIME"))
@@ -73,7 +75,7 @@ func said(text any) string {
 
 var times = regexp.MustCompile(`\b1[0-9]{12}\b`)
 
-// settingText is a setting as it was described.
+// settingText formats one config entry of a DescribeConfigs response for comparison.
 func settingText(c *kmsg.DescribeConfigsResponseResourceConfig) string {
 	value := "null"
 	if c.Value != nil {
@@ -82,8 +84,8 @@ func settingText(c *kmsg.DescribeConfigsResponseResourceConfig) string {
 	return fmt.Sprint(value, " ", c.Source, " ", c.ConfigType, " read-only=", c.ReadOnly, " sensitive=", c.IsSensitive)
 }
 
-// list flattens a list. Elements that say what they are of are called by that, so that
-// their order has no meaning.
+// flattenList flattens the elements of a slice. If an element has an identifying field, such as a topic name, its
+// path uses that field and not the index, so that the order does not matter.
 func (p *play) list(path string, v reflect.Value, put func(path, value string)) {
 	for i := range v.Len() {
 		label := labelOf(v.Index(i), i)
@@ -94,7 +96,7 @@ func (p *play) list(path string, v reflect.Value, put func(path, value string)) 
 	}
 }
 
-// labelOf is what an element of a list is called.
+// labelOf returns the label of a slice element in a path: the value of its identifying field, or else its index i.
 func labelOf(v reflect.Value, i int) string {
 	if v.Kind() != reflect.Struct {
 		return fmt.Sprint(i)
@@ -118,7 +120,7 @@ func short(s string) string {
 	return s
 }
 
-// leaf is a value as it is compared.
+// leafText formats the value of a leaf field for comparison.
 func (p *play) leaf(field string, v reflect.Value) string {
 	field, _, _ = strings.Cut(field, "[")
 	switch text := fmt.Sprint(v.Interface()); {
@@ -138,7 +140,8 @@ func (p *play) leaf(field string, v reflect.Value) string {
 	}
 }
 
-// name gives a value of the cluster's its name in this act.
+// aliasOf returns an alias, such as "member 1", for an id that the cluster chose. Within one test scenario, the
+// same id always gets the same alias.
 func (p *play) name(kind, value string) string {
 	switch {
 	case value == "" || value == "-1" || value == "0" && kind == "session":
@@ -146,7 +149,7 @@ func (p *play) name(kind, value string) string {
 	case strings.Trim(value, "[0 ]") == "":
 		return "none"
 	case kind == "broker":
-		return "broker" // there is one
+		return "broker" // the cluster has only one broker
 	}
 	key := kind + " " + value
 	if p.names[key] == "" {
@@ -156,7 +159,8 @@ func (p *play) name(kind, value string) string {
 	return p.names[key]
 }
 
-// bytes are records, an assignment or what else there is.
+// bytesText formats a bytes field for comparison. It decodes record batches and assignments, and prints other data
+// as hex.
 func (p *play) bytes(field string, b []byte) string {
 	if field == "RecordBatches" || field == "Records" {
 		return recordsOf(b)
@@ -172,7 +176,7 @@ func (p *play) bytes(field string, b []byte) string {
 	return hex.EncodeToString(b)
 }
 
-// codeName is an error code's name.
+// codeName returns the name of a Kafka error code.
 func codeName(code int16) string {
 	if code == 0 {
 		return "NONE"
@@ -183,7 +187,7 @@ func codeName(code int16) string {
 	return fmt.Sprint("code ", code)
 }
 
-// ended says how a connection ended, in words that do not depend on the moment.
+// errorText describes the error of a request or a connection with a text that is the same in every run.
 func ended(err error) string {
 	var timeout net.Error
 	var code *kerr.Error

@@ -19,28 +19,28 @@ import (
 	"partita/web/kafka"
 )
 
-// target is a cluster that is asked.
+// target is a cluster that the tests send requests to: Apache Kafka or Partita.
 type target struct {
 	name  string
 	addr  string
-	rooms *host.Rooms // of Partita
+	rooms *host.Rooms // nil if the target is Apache Kafka
 }
 
-// The names of the targets.
+// Values of target.name.
 const (
 	nameApache  = "Apache Kafka"
 	namePartita = "Partita"
 )
 
-// What the tests of Kafka's tools share. A test that looks at all groups or at a cluster's
-// own settings starts one of its own, so that it may run beside them.
+// The tests of Kafka's command-line tools share these two clusters. A test that reads all groups or cluster-wide
+// settings starts its own cluster, so that it can run in parallel with them.
 var (
 	theApache  = sync.OnceValues(startReferee)
 	thePartita = sync.OnceValues(startPartita)
 )
 
-// theWorker is the cluster of Apache Kafka's at which the same work is done as elsewhere, and
-// after that what the lessons claim: it is in nobody's lists.
+// theWorker is a second Apache Kafka cluster, used by TestSameWork, the lesson tests and others. It is separate so
+// that their topics and groups do not appear in the lists that the tool tests compare.
 var theWorker = sync.OnceValues(startReferee)
 
 var (
@@ -48,14 +48,14 @@ var (
 	cleanups []func()
 )
 
-// finally runs clean after all tests.
+// addFinalCleanup registers a function that runs after all tests have finished.
 func finally(clean func()) {
 	cleaning.Lock()
 	defer cleaning.Unlock()
 	cleanups = append(cleanups, clean)
 }
 
-// startReferee starts a cluster of Apache Kafka's.
+// startReferee starts an Apache Kafka cluster that runs until all tests have finished.
 func startReferee() (*apache, error) {
 	ctx, cancel := context.WithTimeout(context.Background(), most)
 	defer cancel()
@@ -66,7 +66,7 @@ func startReferee() (*apache, error) {
 	return a, err
 }
 
-// TestMain stops the clusters that were started.
+// TestMain runs the tests, and then stops the clusters that they started.
 func TestMain(m *testing.M) {
 	status := m.Run()
 	for _, clean := range cleanups {
@@ -75,7 +75,7 @@ func TestMain(m *testing.M) {
 	os.Exit(status)
 }
 
-// apacheKafka is the referee.
+// apacheKafka returns the shared Apache Kafka cluster, whose behaviour is the reference.
 func apacheKafka(t testing.TB) *target {
 	t.Helper()
 	a, err := theApache()
@@ -85,7 +85,7 @@ func apacheKafka(t testing.TB) *target {
 	return &target{name: nameApache, addr: a.addr}
 }
 
-// partita is who is judged.
+// partita returns the shared Partita cluster, which the tests compare with Apache Kafka.
 func partita(t testing.TB) *target {
 	t.Helper()
 	p, err := thePartita()
@@ -95,14 +95,16 @@ func partita(t testing.TB) *target {
 	return p
 }
 
-// startPartita serves a live room with nothing in it.
+// startPartita starts a Partita server with one broker and an empty live room.
 func startPartita() (*target, error) { return startPartitaOf(1) }
 
-// startPartitaOf does so with a number of brokers, which may have more settings.
+// startPartitaOf starts a Partita server with an empty live room, the given number of brokers, and additional
+// broker settings.
 func startPartitaOf(brokers int, more ...protocol.ConfigEntry) (*target, error) {
 	quiet := slog.New(slog.DiscardHandler)
 	limits := host.Usual
-	limits.Topics = 256 // All acts together make more topics than a usual room has.
+	// Together, the test scenarios create more topics than the default limit allows.
+	limits.Topics = 256
 	rooms, err := host.NewRoomsOf(host.Config{Log: quiet, Limits: &limits, Brokers: brokers, Settings: slices.Concat(settings, more)})
 	if err != nil {
 		return nil, err
@@ -123,7 +125,7 @@ func startPartitaOf(brokers int, more ...protocol.ConfigEntry) (*target, error) 
 	return p, p.empty()
 }
 
-// empty removes what a live room begins with.
+// deleteDefaults deletes the group and the topic that every new live room has.
 func (p *target) empty() error {
 	c, err := kgo.NewClient(kgo.SeedBrokers(p.addr))
 	if err != nil {
@@ -143,14 +145,14 @@ func (p *target) empty() error {
 	return errors.Join(err, topics.Error())
 }
 
-// within is a context for what a test waits for.
+// timeoutContext returns a context that is cancelled after the standard test timeout, or when the test ends.
 func within(t testing.TB) context.Context {
 	ctx, cancel := context.WithTimeout(t.Context(), most)
 	t.Cleanup(cancel)
 	return ctx
 }
 
-// franz makes a franz-go client of a cluster.
+// franz returns a franz-go client for the cluster. The client is closed when the test ends.
 func (p *target) franz(t testing.TB, options ...kgo.Opt) *kgo.Client {
 	t.Helper()
 	c, err := kgo.NewClient(append([]kgo.Opt{kgo.SeedBrokers(p.addr), kgo.MetadataMinAge(50 * time.Millisecond)}, options...)...)

@@ -6,8 +6,8 @@ import (
 	"testing"
 )
 
-// TestToolRecords: what kafka-console-producer writes, kafka-console-consumer and
-// kafka-get-offsets read, with keys, headers and partitions; kafka-delete-records deletes.
+// TestToolRecords checks that kafka-console-producer, kafka-console-consumer and kafka-get-offsets print the same
+// for Partita as for Apache Kafka. The records have keys and headers.
 func TestToolRecords(t *testing.T) {
 	t.Parallel()
 	same(t, "", "kafka-topics", "--create", "--topic", "console", "--partitions", "1")
@@ -19,7 +19,8 @@ func TestToolRecords(t *testing.T) {
 	same(t, "", "kafka-get-offsets", "--topic", "console", "--time", "earliest")
 }
 
-// TestToolGroups: kafka-consumer-groups describes, resets and deletes.
+// TestToolGroups checks that kafka-consumer-groups prints the same for Partita as for Apache Kafka when it
+// describes groups, resets offsets and deletes groups.
 func TestToolGroups(t *testing.T) {
 	t.Parallel()
 	same(t, "", "kafka-topics", "--create", "--topic", "grouped", "--partitions", "2")
@@ -35,7 +36,7 @@ func TestToolGroups(t *testing.T) {
 	same(t, "", "kafka-consumer-groups", "--describe", "--group", "tool-classic")
 }
 
-// lines are records with keys, one a line.
+// lines returns input for kafka-console-producer: n lines, each with a key and a value.
 func lines(n int) string {
 	var b strings.Builder
 	for i := range n {
@@ -44,7 +45,8 @@ func lines(n int) string {
 	return b.String()
 }
 
-// TestToolSettings: kafka-configs describes and changes settings of topics and users.
+// TestToolSettings checks that kafka-configs prints the same for Partita as for Apache Kafka when it describes and
+// changes the settings of topics, groups and users.
 func TestToolSettings(t *testing.T) {
 	t.Parallel()
 	same(t, "", "kafka-topics", "--create", "--topic", "set", "--config", "retention.ms=1000000")
@@ -59,15 +61,16 @@ func TestToolSettings(t *testing.T) {
 	same(t, "", "kafka-configs", "--describe", "--entity-type", "users", "--entity-name", "alice")
 }
 
-// TestToolDefaults: kafka-configs changes the settings of all brokers. No other test runs
-// beside it: topics show what their brokers are set to.
+// TestToolDefaults checks that kafka-configs can change the default settings of all brokers. It does not run in
+// parallel, because the change would appear in the topic settings that other tests compare.
 func TestToolDefaults(t *testing.T) {
 	same(t, "", "kafka-configs", "--alter", "--entity-type", "brokers", "--entity-default", "--add-config", "log.retention.ms=1000000000")
 	same(t, "", "kafka-configs", "--describe", "--entity-type", "brokers", "--entity-default")
 	same(t, "", "kafka-configs", "--alter", "--entity-type", "brokers", "--entity-default", "--delete-config", "log.retention.ms")
 }
 
-// TestToolAccess: kafka-acls adds, lists and removes rules.
+// TestToolAccess checks that kafka-acls prints the same for Partita as for Apache Kafka when it adds, lists and
+// removes ACLs.
 func TestToolAccess(t *testing.T) {
 	t.Parallel()
 	rule := []string{"--allow-principal", "User:bob", "--operation", "Read", "--topic", "secret"}
@@ -77,7 +80,8 @@ func TestToolAccess(t *testing.T) {
 	same(t, "", "kafka-acls", "--list", "--topic", "secret")
 }
 
-// TestToolTransactions: kafka-transactions finds what is open and aborts it.
+// TestToolTransactions checks that kafka-transactions prints the same for Partita as for Apache Kafka when it
+// lists and describes transactions and producers.
 func TestToolTransactions(t *testing.T) {
 	t.Parallel()
 	same(t, "", "kafka-topics", "--create", "--topic", "txns")
@@ -87,7 +91,8 @@ func TestToolTransactions(t *testing.T) {
 	same(t, "", "kafka-transactions", "find-hanging", "--topic", "txns")
 }
 
-// TestToolReplicas: kafka-leader-election and kafka-reassign-partitions, with one broker.
+// TestToolReplicas checks that kafka-leader-election and kafka-reassign-partitions print the same for Partita as
+// for Apache Kafka. Each cluster has one broker.
 func TestToolReplicas(t *testing.T) {
 	t.Parallel()
 	same(t, "", "kafka-topics", "--create", "--topic", "placed", "--partitions", "2")
@@ -96,7 +101,8 @@ func TestToolReplicas(t *testing.T) {
 	same(t, "", "kafka-reassign-partitions", "--list")
 }
 
-// TestToolPerf: kafka-producer-perf-test and kafka-consumer-perf-test do their work.
+// TestToolPerf checks that kafka-producer-perf-test and kafka-consumer-perf-test write and read all their records
+// with Partita.
 func TestToolPerf(t *testing.T) {
 	t.Parallel()
 	const count = 20_000
@@ -105,10 +111,10 @@ func TestToolPerf(t *testing.T) {
 	produced := tool(t, at, "", "kafka-producer-perf-test", "--topic", "perf", "--num-records", fmt.Sprint(count), "--record-size", "100", "--throughput", "-1")
 	consumed := tool(t, at, "", "kafka-consumer-perf-test", "--topic", "perf", "--num-records", fmt.Sprint(count), "--timeout", "30000")
 	if made.status != 0 || produced.status != 0 || !strings.Contains(produced.out, fmt.Sprint(count, " records sent")) {
-		t.Errorf("made %+v, produced %+v", made, produced)
+		t.Errorf("want the topic to be created and all records to be sent; kafka-topics: %+v, kafka-producer-perf-test: %+v", made, produced)
 	}
 	fields := strings.Split(consumed.out[strings.LastIndex(strings.TrimSpace(consumed.out), "\n")+1:], ",")
 	if consumed.status != 0 || len(fields) < 5 || strings.TrimSpace(fields[4]) != fmt.Sprint(count) {
-		t.Errorf("consumed %+v, %q", consumed, fields)
+		t.Errorf("kafka-consumer-perf-test did not read all records: %+v, last line %q", consumed, fields)
 	}
 }

@@ -8,7 +8,8 @@ import (
 	"testing"
 )
 
-// changing is what cannot be the same in two clusters.
+// volatileText lists the parts of a tool's output that always differ between two clusters, each with its
+// placeholder.
 var changing = []struct {
 	of   *regexp.Regexp
 	name string
@@ -18,7 +19,8 @@ var changing = []struct {
 	{regexp.MustCompile(`\[\d{4}-\d\d-\d\d \d\d:\d\d:\d\d,\d+\]`), "[TIME]"},
 }
 
-// text is what is compared of what a tool printed.
+// text returns the tool's output, normalized for comparison: without blank lines, and with placeholders for ids,
+// addresses and times.
 func (p printed) text() string {
 	s := p.out + p.errs
 	for _, c := range changing {
@@ -30,7 +32,7 @@ func (p printed) text() string {
 			continue
 		}
 		if before, list, ok := strings.Cut(line, "Configs: "); ok {
-			words := strings.Split(list, ",") // in an order without meaning
+			words := strings.Split(list, ",") // the order of the configs does not matter
 			slices.Sort(words)
 			line = before + "Configs: " + strings.Join(words, ",")
 		}
@@ -39,8 +41,8 @@ func (p printed) text() string {
 	return strings.Join(lines, "\n")
 }
 
-// same runs a tool at Apache Kafka and at Partita at the same time and compares what it
-// printed and how it ended. It gives what Apache Kafka's said.
+// compareTool runs a Kafka tool against Apache Kafka and Partita in parallel, and checks that the output and the
+// exit status are equal. It returns the output for Apache Kafka.
 func same(t *testing.T, input, name string, args ...string) string {
 	t.Helper()
 	var got [2]printed
@@ -51,12 +53,13 @@ func same(t *testing.T, input, name string, args ...string) string {
 	wait.Wait()
 	want := got[0].text()
 	if have := got[1].text(); have != want || got[0].status != got[1].status {
-		t.Errorf("%s %s\n-- at Apache Kafka (status %d):\n%s\n-- at Partita (status %d):\n%s", name, strings.Join(args, " "), got[0].status, want, got[1].status, have)
+		t.Errorf("the results of %s %s differ\n-- Apache Kafka (status %d):\n%s\n-- Partita (status %d):\n%s", name, strings.Join(args, " "), got[0].status, want, got[1].status, have)
 	}
 	return want
 }
 
-// TestToolTopics: topics are made, changed, described and deleted by kafka-topics.
+// TestToolTopics checks that kafka-topics prints the same for Partita as for Apache Kafka when it creates,
+// changes, describes and deletes topics.
 func TestToolTopics(t *testing.T) {
 	t.Parallel()
 	same(t, "", "kafka-topics", "--create", "--topic", "made", "--partitions", "3", "--config", "retention.ms=60000", "--config", "cleanup.policy=compact")

@@ -22,14 +22,14 @@ import (
 	"partita/web/watch/watchtest"
 )
 
-// far is a network before a broker, on which everything takes longer.
+// delayProxy is a TCP proxy in front of a broker. It can delay the data in both directions.
 type far struct {
 	net.Listener
 	to    string
 	delay atomic.Int64
 }
 
-// newFar lets clients in at a port of its own.
+// newDelayProxy starts a proxy that listens on a free port and forwards connections to the given port.
 func newFar(t *testing.T, port int) *far {
 	l, err := net.Listen("tcp", "127.0.0.1:0")
 	if err != nil {
@@ -67,8 +67,9 @@ func (f *far) carry(from, to net.Conn) {
 	}
 }
 
-// TestTroubles breaks a broker of Apache Kafka's in one way after the other while people work with the cluster.
-// For as long as something is wrong, the page's headline and the JSON name it, and afterwards they are calm.
+// TestTroubles stops, freezes and slows down an Apache Kafka broker while a client produces and consumes. While a
+// fault lasts, the page's headline must show a warning and the JSON API must report the fault. Afterwards, neither
+// may report a problem.
 func TestTroubles(t *testing.T) {
 	t.Parallel()
 	ways := [3]*far{}
@@ -105,7 +106,8 @@ func TestTroubles(t *testing.T) {
 	t.Cleanup(r.Stop)
 	v := watchtest.Enter(t, r, room.RoleViewer, room.Owner, "")
 	last, bad := "", false
-	// told is what the page says first, and all that programs are told.
+	// told refreshes the page's headline and its tone (last and bad). It returns the text of all problems that the
+	// JSON API reports.
 	told := func() (all string) {
 		headline := ""
 		v.Pull("places")
@@ -131,7 +133,7 @@ func TestTroubles(t *testing.T) {
 	for _, trouble := range []struct {
 		name       string
 		begin, end func() error
-		says       []string // one of these, at each look
+		says       []string // every check must find one of these texts
 	}{
 		{"stopped", func() error { return c.stop(id) }, func() error { return c.start(id) }, []string{"Broker 103 is down."}},
 		{"frozen", func() error { return broker.signal("STOP") }, func() error { return broker.signal("CONT") },
@@ -149,7 +151,7 @@ func TestTroubles(t *testing.T) {
 		watchtest.Until(t, trouble.name+": it is named", named)
 		for range 5 {
 			if !named() {
-				t.Errorf("%s: it lasts, and the headline is %q, and programs are told %q", trouble.name, last, told())
+				t.Errorf("broker is still %s, but this is no longer reported: the headline is %q, the API reports %q", trouble.name, last, told())
 			}
 		}
 		if err := trouble.end(); err != nil {

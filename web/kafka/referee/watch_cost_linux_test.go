@@ -17,13 +17,13 @@ import (
 	"partita/web/watch/watchtest"
 )
 
-// BenchmarkWatch says what a broker of Apache Kafka's with 10,000 partitions and 500 groups pays for
-// being looked at, in parts of a processor, besides what it needs by itself:
+// BenchmarkWatch measures how much extra CPU an Apache Kafka broker uses while Partita watches it, in percent of
+// one core. The broker has 10,000 partitions and 500 groups. Run it with:
 //
 //	go test ./web/kafka/referee -run '^$' -bench Watch -benchtime 1x
 func BenchmarkWatch(b *testing.B) {
 	const topics, groups, long = 1000, 500, 30 * time.Second
-	ctx := b.Context() // it takes some minutes
+	ctx := b.Context() // no timeout, because the benchmark takes several minutes
 	a, err := startApache(ctx)
 	if err != nil {
 		b.Fatal(err)
@@ -81,7 +81,7 @@ func BenchmarkWatch(b *testing.B) {
 		}
 		return (processorTime(b, a) - before).Seconds() / time.Since(began).Seconds() * 100
 	}
-	used(10) // Java has compiled what it needs
+	used(10) // warm up the JVM's JIT compiler
 	for b.Loop() {
 		idle, ten, hundred := used(0), used(10), used(100)
 		b.ReportMetric(idle, "%/idle")
@@ -90,7 +90,7 @@ func BenchmarkWatch(b *testing.B) {
 	}
 }
 
-// processorTime is what a broker's process has used so far.
+// processorTime returns the CPU time that the broker's process has used so far.
 func processorTime(b *testing.B, a *apache) time.Duration {
 	shell := strconv.Itoa(a.cmd.Process.Pid)
 	children, err := os.ReadFile("/proc/" + shell + "/task/" + shell + "/children")
@@ -104,7 +104,7 @@ func processorTime(b *testing.B, a *apache) time.Duration {
 			b.Fatal(err)
 		}
 		fields := strings.Fields(string(stat[strings.LastIndexByte(string(stat), ')')+1:]))
-		for _, ticks := range fields[11:13] { // user and system, in hundredths of a second
+		for _, ticks := range fields[11:13] { // user and system CPU time, in units of 10 ms
 			n, _ := strconv.ParseInt(ticks, 10, 64)
 			total += time.Duration(n) * 10 * time.Millisecond
 		}

@@ -19,8 +19,8 @@ import (
 	"partita/web/watch/watchtest"
 )
 
-// TestWatch looks at three brokers of Apache Kafka's while people work with them, and lets tabs into
-// a group: the stage shows what happened, and says how long that took.
+// TestWatch watches an Apache Kafka cluster of three brokers while clients use it and a browser tab joins a group.
+// It checks that the stage shows each change, and logs how long each change took to appear.
 func TestWatch(t *testing.T) {
 	t.Parallel()
 	c := apacheTrio(t)
@@ -50,7 +50,7 @@ func TestWatch(t *testing.T) {
 		began, is := time.Now(), ""
 		for late := began.Add(watchtest.Most); !strings.Contains(is, want); {
 			if time.Now().After(late) {
-				t.Fatalf("%s: %q is not in\n%s", what, want, is)
+				t.Fatalf("%s: timed out waiting for %q in the frame, which shows:\n%s", what, want, is)
 			}
 			v.Pull("places")
 			r.Picture(24, func(f *scene.Frame) { is = shown(f) })
@@ -94,7 +94,8 @@ func TestWatch(t *testing.T) {
 	moves := kadm.AlterPartitionAssignmentsReq{}
 	moves.Assign("places", 0, []int32{101, 102})
 	_, err = admin.AlterPartitionAssignments(ctx, moves)
-	for err != nil && ctx.Err() == nil { // a broker that has just come back may not take each connection
+	// Retry, because a broker that has just restarted can refuse connections.
+	for err != nil && ctx.Err() == nil {
 		_, err = admin.AlterPartitionAssignments(ctx, moves)
 	}
 	if err != nil {
@@ -103,7 +104,8 @@ func TestWatch(t *testing.T) {
 	sees("a partition has moved", "places-0 on [101 102]")
 }
 
-// shown writes what a frame shows, for the questions above.
+// frameText describes the partitions, brokers and groups of a frame as text, which TestWatch searches for expected
+// strings.
 func shown(f *scene.Frame) string {
 	var b strings.Builder
 	var records, insync, copies int64

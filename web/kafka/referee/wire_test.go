@@ -12,8 +12,8 @@ import (
 	"github.com/twmb/franz-go/pkg/kversion"
 )
 
-// versions are those of the requests, unless a test says otherwise: the newest that Apache
-// Kafka 4.4 serves; but records are sent and fetched by the name of their topic.
+// versions holds the default version of each request: the newest that Apache Kafka 4.4 supports. Produce, Fetch,
+// OffsetCommit and OffsetFetch use the last version that identifies topics by name.
 var versions = func() *kversion.Versions {
 	v := kversion.V4_4_0()
 	v.SetMaxKeyVersion(kmsg.Produce.Int16(), 12)
@@ -23,10 +23,11 @@ var versions = func() *kversion.Versions {
 	return v
 }()
 
-// anyVersion is the version of a request that is to get the one of versions.
+// anyVersion means that a request is sent with its default version from the versions table.
 const anyVersion = -1
 
-// wire is a connection without a client's cleverness: one request, one response.
+// wire is a raw connection to a broker. It sends one request and reads one response, without retries or other
+// client logic.
 type wire struct {
 	net.Conn
 	correlation int32
@@ -37,7 +38,7 @@ func dial(addr string) (*wire, error) {
 	return &wire{Conn: c}, err
 }
 
-// bytesOf is a request with its length and header.
+// bytesOf encodes a request, including its length prefix and header.
 func bytesOf(q kmsg.Request, correlation int32, client string) []byte {
 	b := []byte{0, 0, 0, 0}
 	b = binary.BigEndian.AppendUint16(b, uint16(q.Key()))
@@ -53,7 +54,7 @@ func bytesOf(q kmsg.Request, correlation int32, client string) []byte {
 	return b
 }
 
-// ask sends a request and reads the response to it, or says how the connection ended.
+// request sends a request and returns the response, or the error that ended the connection.
 func (w *wire) request(q kmsg.Request, client string) (kmsg.Response, error) {
 	w.correlation++
 	w.SetDeadline(time.Now().Add(most / 4))

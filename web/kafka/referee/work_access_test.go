@@ -14,9 +14,9 @@ func init() {
 	on("scram", scram)
 }
 
-// settled asks until an answer, as text, is what is wanted or time is over, and notes it:
-// Apache Kafka's brokers hear of what the controller has done a little later. An empty want
-// is anything.
+// observeSettled sends a request and saves the text of the response for comparison. With Apache Kafka it retries
+// until the text equals want or a timeout expires, because the brokers apply the controller's changes with a
+// delay. An empty want accepts any response.
 func (p *play) settled(step, want string, q kmsg.Request, text func(a kmsg.Response) string) {
 	last := ""
 	p.repeat(soon, func() bool {
@@ -31,7 +31,7 @@ func (p *play) settled(step, want string, q kmsg.Request, text func(a kmsg.Respo
 	p.see(step, last)
 }
 
-// sorted is lines in an order of their own.
+// joinSorted sorts lines and joins them into one string.
 func sorted(lines []string) string {
 	slices.Sort(lines)
 	return strings.Join(lines, "; ")
@@ -44,7 +44,7 @@ func orNull(s *string) string {
 	return fmt.Sprintf("%q", *s)
 }
 
-// acls makes, lists and deletes rules, right ones and wrong ones.
+// acls creates, lists and deletes ACLs, with valid and invalid requests.
 func acls(p *play) {
 	type rule = kmsg.CreateACLsRequestCreation
 	base := rule{ResourceType: kmsg.ACLResourceTypeTopic, ResourceName: "acls.a", ResourcePatternType: kmsg.ACLResourcePatternTypeLiteral, Principal: "User:acls-ann",
@@ -71,7 +71,7 @@ func acls(p *play) {
 	create("no host", func(r *rule) { r.Host, r.Principal = "", "User:acls-adam" })
 	create("any operation", func(r *rule) { r.Operation = kmsg.ACLOperationAny })
 	create("unknown operation", func(r *rule) { r.Operation = 99 })
-	create("operation that topics have not", func(r *rule) { r.Operation = 12 }) // IdempotentWrite
+	create("operation that topics have not", func(r *rule) { r.Operation = 12 }) // 12 is the operation IdempotentWrite
 	create("any permission", func(r *rule) { r.PermissionType = 1 })
 	create("any type", func(r *rule) { r.ResourceType = 1 })
 	create("unknown type", func(r *rule) { r.ResourceType = 77 })
@@ -128,7 +128,7 @@ func acls(p *play) {
 	find("in the end", "NONE ", func(*kmsg.DescribeACLsRequest) {})
 }
 
-// aclText is the rules of an answer.
+// aclText formats the ACLs of a DescribeACLs response for comparison.
 func aclText(r kmsg.Response) string {
 	a := r.(*kmsg.DescribeACLsResponse)
 	var lines []string
@@ -140,7 +140,7 @@ func aclText(r kmsg.Response) string {
 	return codeName(a.ErrorCode) + " " + sorted(lines)
 }
 
-// quotas sets, lists and removes quotas, right ones and wrong ones.
+// quotas sets, lists and removes client quotas, with valid and invalid requests.
 func quotas(p *play) {
 	type entity = kmsg.AlterClientQuotasRequestEntryEntity
 	type op = kmsg.AlterClientQuotasRequestEntryOp
@@ -211,7 +211,7 @@ func quotas(p *play) {
 	find("in the end", "NONE ", false, byUser)
 }
 
-// quotaText is the quotas of an answer.
+// quotaText formats the quotas of a DescribeClientQuotas response for comparison.
 func quotaText(r kmsg.Response) string {
 	a := r.(*kmsg.DescribeClientQuotasResponse)
 	var lines []string
@@ -230,7 +230,7 @@ func quotaText(r kmsg.Response) string {
 	return codeName(a.ErrorCode) + " " + sorted(lines)
 }
 
-// scram sets and describes credentials, right ones and wrong ones.
+// scram sets, describes and deletes SCRAM credentials, with valid and invalid requests.
 func scram(p *play) {
 	type up = kmsg.AlterUserSCRAMCredentialsRequestUpsertion
 	type down = kmsg.AlterUserSCRAMCredentialsRequestDeletion
@@ -295,7 +295,7 @@ func scram(p *play) {
 	find("in the end", "NONE scram.ann RESOURCE_NOT_FOUND ", "scram.ann")
 }
 
-// scramText is the credentials of an answer.
+// scramText formats the credentials of a DescribeUserSCRAMCredentials response for comparison.
 func scramText(r kmsg.Response) string {
 	a := r.(*kmsg.DescribeUserSCRAMCredentialsResponse)
 	var lines []string

@@ -19,7 +19,8 @@ func init() {
 	})
 }
 
-// hello says in ApiVersions who a client is, and whom it takes the broker for.
+// hello sends ApiVersions requests with valid and invalid values for the client's software name and version, the
+// cluster id and the broker id.
 func hello(p *play) {
 	a, err := p.request(anyVersion, kmsg.NewPtrMetadataRequest())
 	if err != nil {
@@ -61,7 +62,7 @@ func hello(p *play) {
 	}
 }
 
-// quorum asks who leads the controllers, and after topics that have none.
+// quorum sends DescribeQuorum requests for the metadata log, and for partitions that have no quorum.
 func quorum(p *play) {
 	for _, topic := range []string{"__cluster_metadata", "__consumer_offsets", ""} {
 		for _, partition := range []int32{0, 1} {
@@ -88,7 +89,8 @@ func quorum(p *play) {
 	}
 }
 
-// features asks for levels of a feature that the cluster has and of one that nobody knows.
+// features sends UpdateFeatures requests for a known feature, with a valid and an invalid level, and for an
+// unknown feature.
 func features(p *play) {
 	for _, feature := range []kmsg.UpdateFeaturesRequestFeatureUpdate{
 		{Feature: "transaction.version", MaxVersionLevel: 2, UpgradeType: 1},
@@ -114,7 +116,8 @@ func features(p *play) {
 	}
 }
 
-// resources lists what may have settings, as far as its name begins so.
+// resources lists the config resources of one type. It saves those resources whose names begin with prefix for
+// comparison.
 func (p *play) resources(step, prefix string, kind kmsg.ConfigResourceType) {
 	q := kmsg.NewPtrListConfigResourcesRequest()
 	q.ResourceTypes = []int8{int8(kind)}

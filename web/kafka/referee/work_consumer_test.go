@@ -20,21 +20,24 @@ func init() {
 	on("firstshares", firstShares)
 }
 
-// beat is a ConsumerGroupHeartbeat that says nothing but who it is from.
+// heartbeatRequest returns a ConsumerGroupHeartbeat request that has only the group, the member id and the member
+// epoch.
 func (p *play) beat(member string, epoch int32) *kmsg.ConsumerGroupHeartbeatRequest {
 	q := kmsg.NewPtrConsumerGroupHeartbeatRequest()
 	q.Group, q.MemberID, q.MemberEpoch, q.RebalanceTimeoutMillis = p.act, member, epoch, -1
 	return q
 }
 
-// entering is one that joins.
+// joinHeartbeat returns the ConsumerGroupHeartbeat request with which a member joins the group and subscribes to
+// topics.
 func (p *play) entering(member string, topics ...string) *kmsg.ConsumerGroupHeartbeatRequest {
 	q := p.beat(member, 0)
 	q.RebalanceTimeoutMillis, q.SubscribedTopicNames, q.Topics = 10_000, topics, []kmsg.ConsumerGroupHeartbeatRequestTopic{}
 	return q
 }
 
-// assigned notes what a member is to have, with partitions in order.
+// observeAssignment sends a heartbeat. It saves the error, the epoch and the sorted assignment of the response for
+// comparison.
 func (p *play) assigned(step string, q *kmsg.ConsumerGroupHeartbeatRequest) *kmsg.ConsumerGroupHeartbeatResponse {
 	a, err := p.request(anyVersion, q)
 	if err != nil {
@@ -57,7 +60,7 @@ func (p *play) assigned(step string, q *kmsg.ConsumerGroupHeartbeatRequest) *kms
 	return r
 }
 
-// consumerGroup is the protocol of KIP-848 by hand, rightly and wrongly.
+// consumerGroup tests the consumer group protocol (KIP-848) with valid and invalid raw requests.
 func consumerGroup(p *play) {
 	p.topic("consumer", 3)
 	p.topicID("consumer")
@@ -117,8 +120,8 @@ func consumerGroup(p *play) {
 	p.do("delete", &kmsg.DeleteGroupsRequest{Groups: []string{"consumer"}})
 }
 
-// scout waits until a group coordinator assigns a topic's partitions: it hears of a new
-// topic somewhat later than whoever answers Metadata.
+// waitUntilAssignable waits until the group coordinator assigns the partitions of a topic. The coordinator learns
+// about a new topic a little after the topic appears in Metadata responses.
 func (p *play) scout(topic string) {
 	group := p.act + ".scout"
 	in := p.entering("scout", topic)
@@ -134,7 +137,8 @@ func (p *play) scout(topic string) {
 	p.request(anyVersion, &kmsg.DeleteGroupsRequest{Groups: []string{group}})
 }
 
-// topicID gives a topic's id its name in the act, and the id.
+// topicID returns the id of a topic. It also registers an alias for the id, so that the aliases are numbered in a
+// fixed order.
 func (p *play) topicID(topic string) [16]byte {
 	q := kmsg.NewPtrMetadataRequest()
 	q.Topics = []kmsg.MetadataRequestTopic{{Topic: &topic}}
@@ -148,8 +152,8 @@ func (p *play) topicID(topic string) [16]byte {
 	return id
 }
 
-// serverAssignor lets three members come and one go, each of which takes and gives back at
-// once what it is told to, and notes what each has in the end.
+// serverAssignor tests a server-side assignor: three members join, and then one leaves. The members accept and
+// revoke partitions immediately. After each step, the stable assignment is saved for comparison.
 func (p *play) serverAssignor(assignor string) {
 	one, two := p.act+".one", p.act+".two"
 	p.topic(one, 4)
@@ -205,8 +209,9 @@ func (p *play) serverAssignor(assignor string) {
 				slices.Sort(t.Partitions)
 				list = append(list, fmt.Sprint(p.name("id", fmt.Sprint(t.TopicID)), " ", t.Partitions))
 			}
-			// Uniform deals in the order of topic ids, which are random. Epochs also count
-			// what the brokers hear of topics, when they hear it.
+			// Compare the exact partitions only for range. The uniform assignor goes through topics in the order
+			// of their ids, which are random. Epochs are not compared, because they depend on when the brokers
+			// receive topic metadata.
 			if slices.Sort(list); assignor == "range" {
 				p.see(step+" "+m, list)
 			}
@@ -229,14 +234,14 @@ func (p *play) serverAssignor(assignor string) {
 	settle("without b")
 }
 
-// having is a heartbeat of a member that says which partitions of one topic it has.
+// heartbeatOwning returns a heartbeat request in which a member reports the partitions of one topic that it owns.
 func (p *play) having(member string, epoch int32, topic [16]byte, partitions ...int32) *kmsg.ConsumerGroupHeartbeatRequest {
 	q := p.beat(member, epoch)
 	q.Topics = []kmsg.ConsumerGroupHeartbeatRequestTopic{{TopicID: topic, Partitions: partitions}}
 	return q
 }
 
-// epochs notes in which epochs a group and its members are.
+// observeEpochs saves the state and the epochs of a group, and the epochs of its members, for comparison.
 func (p *play) epochs(step, group string) {
 	a, err := p.request(anyVersion, &kmsg.ConsumerGroupDescribeRequest{Groups: []string{group}})
 	if err != nil {
@@ -244,7 +249,7 @@ func (p *play) epochs(step, group string) {
 		return
 	}
 	g := a.(*kmsg.ConsumerGroupDescribeResponse).Groups[0]
-	var members []string // they come in the order of a hash table
+	var members []string // sorted below, because Kafka returns members in hash table order
 	for _, m := range g.Members {
 		members = append(members, fmt.Sprint(m.MemberID, " ", m.MemberEpoch))
 	}
@@ -252,7 +257,8 @@ func (p *play) epochs(step, group string) {
 	p.see(step, fmt.Sprint(g.State, " ", g.Epoch, " ", g.AssignmentEpoch, " ", members))
 }
 
-// assignmentInterval lets members come and go while the group may not have another assignment.
+// assignmentInterval makes members join and leave while consumer.assignment.interval.ms prevents the group from
+// computing a new assignment.
 func assignmentInterval(p *play) {
 	const group, one, two = "interval", "interval.one", "interval.two"
 	p.topic(one, 2)
@@ -280,7 +286,7 @@ func assignmentInterval(p *play) {
 	p.assigned("m3 leaves", p.beat("m3", -1))
 }
 
-// revokedTwice changes the target of a member that has yet to give partitions up.
+// revokedTwice changes the target assignment of a member while that member is still revoking partitions.
 func revokedTwice(p *play) {
 	p.topic("revoked", 6)
 	id := p.topicID("revoked")
@@ -301,7 +307,7 @@ func revokedTwice(p *play) {
 	p.epochs("epochs", "revoked")
 }
 
-// staticChangesProtocol lets a static member of a classic group come back with the protocol of KIP-848.
+// staticChangesProtocol makes a static member of a classic group rejoin with the KIP-848 protocol.
 func staticChangesProtocol(p *play) {
 	p.topic("instance", 2)
 	p.topicID("instance")
@@ -320,8 +326,8 @@ func staticChangesProtocol(p *play) {
 	}
 }
 
-// firstShares lets members of a share group come to partitions that are new to it: they get them in the
-// epoch after the one in which they asked.
+// firstShares subscribes members of a share group to partitions that the group has not used before. A member gets
+// these partitions one epoch after the epoch in which it subscribed.
 func firstShares(p *play) {
 	const group, one, two = "firstshares", "firstshares.one", "firstshares.two"
 	p.topic(one, 4)
@@ -340,7 +346,7 @@ func firstShares(p *play) {
 				return false
 			}
 			r := a.(*kmsg.ShareGroupHeartbeatResponse)
-			if r.ErrorCode != 0 { // there may be no coordinator yet
+			if r.ErrorCode != 0 { // the coordinator may not be available yet
 				return false
 			}
 			if epochs[member] = r.MemberEpoch; r.Assignment != nil {
@@ -378,7 +384,7 @@ func firstShares(p *play) {
 	p.do("unknown member", q)
 }
 
-// badShare asks of share groups what cannot be, and fetches what can.
+// badShare sends invalid share group requests: heartbeats, fetches and an acknowledgement.
 func badShare(p *play) {
 	p.topic("badshare", 1)
 	id := p.topicID("badshare")
@@ -406,7 +412,8 @@ func badShare(p *play) {
 		if a, err := p.request(anyVersion, q); err != nil {
 			p.see(step, ended(err))
 		} else {
-			p.see(step, codeName(a.(*kmsg.ShareFetchResponse).ErrorCode)) // what else there is depends on the moment
+			// Compare only the error code, because the other fields depend on timing.
+			p.see(step, codeName(a.(*kmsg.ShareFetchResponse).ErrorCode))
 		}
 	}
 	fetch("session of epoch 3", 3)

@@ -8,8 +8,8 @@ import (
 
 func init() { on("epochs", olderEpochs) }
 
-// olderEpochs commits with each member epoch and for each partition while a member gives up partitions,
-// gets them back, and is replaced as a static member (KIP-1251).
+// olderEpochs tests offset commits with older member epochs (KIP-1251). It commits with each epoch while a member
+// revokes partitions, gets them back, and is replaced by another static member.
 func olderEpochs(p *play) {
 	p.topic("epochs", 4)
 	id := p.topicID("epochs")
@@ -45,8 +45,8 @@ func olderEpochs(p *play) {
 	}
 }
 
-// commitEach notes the codes of commits for the first and last partition with the epochs 1 to 5: plain
-// ones, and those of a transaction in versions 5 and 6.
+// commitEach commits offsets for the first and the last partition with member epochs 1 to 5, and saves the error
+// codes for comparison. It uses OffsetCommit, and TxnOffsetCommit in versions 5 and 6.
 func (x *txn) commitEach(step, member string, topic [16]byte) {
 	for epoch := int32(1); epoch <= 5; epoch++ {
 		for _, partition := range []int32{0, 3} {
@@ -57,7 +57,8 @@ func (x *txn) commitEach(step, member string, topic [16]byte) {
 	}
 }
 
-// commitInTxn commits an offset of the act's topic in the open transaction, and returns the code's name.
+// commitInTxn commits an offset for the scenario's topic in the open transaction. It returns the name of the error
+// code.
 func (x *txn) commitInTxn(version int16, group, member string, epoch int32, topic [16]byte, partition int32) (code string) {
 	q, part := kmsg.NewPtrTxnOffsetCommitRequest(), kmsg.NewTxnOffsetCommitRequestTopicPartition()
 	q.TransactionalID, q.ProducerID, q.ProducerEpoch = x.name, x.id, x.epoch

@@ -11,8 +11,8 @@ import (
 
 func init() { on("formats", oldFormats) }
 
-// oldFormats sends what clients before Kafka 0.11 send: old versions of Produce and Fetch, and
-// records of message formats 0 and 1.
+// oldFormats sends the requests of clients older than Kafka 0.11: old versions of Produce and Fetch, and records
+// in message formats 0 and 1.
 func oldFormats(p *play) {
 	p.topic("formats.a", 2)
 	p.advertised()
@@ -44,7 +44,8 @@ func oldFormats(p *play) {
 	}
 }
 
-// advertised notes the oldest versions that ApiVersions names for the requests of a consumer and a producer.
+// observeMinVersions saves, for comparison, the oldest versions that ApiVersions lists for the main producer and
+// consumer requests.
 func (p *play) advertised() {
 	q := kmsg.NewPtrApiVersionsRequest()
 	a, err := p.request(0, q)

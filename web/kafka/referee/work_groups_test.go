@@ -22,7 +22,7 @@ func init() {
 	on("assign-uniform", func(p *play) { p.assign("uniform", kgo.ServerSideBalancer()) })
 }
 
-// joining is a JoinGroup of the consumer protocol type.
+// joinRequest returns a JoinGroup request with the protocol type "consumer".
 func joining(group, member, instance string, protocols ...string) *kmsg.JoinGroupRequest {
 	q := kmsg.NewPtrJoinGroupRequest()
 	q.Group, q.MemberID, q.SessionTimeoutMillis, q.RebalanceTimeoutMillis, q.ProtocolType = group, member, 10_000, 10_000, "consumer"
@@ -37,7 +37,8 @@ func joining(group, member, instance string, protocols ...string) *kmsg.JoinGrou
 	return q
 }
 
-// enter gets a member id and joins with it. It gives the id and the generation.
+// joinClassic joins a classic group, with a second request if the broker requires a member id. It returns the
+// member id and the generation.
 func (p *play) enter(step, group, instance string, protocols ...string) (member string, generation int32) {
 	q := joining(group, "", instance, protocols...)
 	a, ok := p.do(step, q).(*kmsg.JoinGroupResponse)
@@ -53,7 +54,7 @@ func (p *play) enter(step, group, instance string, protocols ...string) (member 
 	return a.MemberID, a.Generation
 }
 
-// badGroups asks about groups that are not there, and wrongly.
+// badGroups sends invalid group requests, and requests for groups that do not exist.
 func badGroups(p *play) {
 	for _, c := range []struct {
 		name   string
@@ -90,14 +91,16 @@ func badGroups(p *play) {
 	}
 }
 
-// members are two of a group by hand: join, sync, heartbeat, rebalance, commit, leave.
+// members tests a classic group of two members with raw requests: join, sync, heartbeat, rebalance, commit and
+// leave.
 func members(p *play) {
 	p.topic("members", 2)
 	a, generation := p.enter("a joins", "members", "", "range", "roundrobin")
 	sync := func(step, member string, generation int32, kind, name string, of ...string) {
 		q := kmsg.NewPtrSyncGroupRequest()
 		q.Group, q.MemberID, q.Generation = "members", member, generation
-		if kind != "" { // what has no names is refused before it is looked at
+		// The broker rejects a SyncGroup without protocol type and name before it checks anything else.
+		if kind != "" {
 			q.ProtocolType, q.Protocol = &kind, &name
 		}
 		for i, m := range of {
@@ -140,7 +143,8 @@ func members(p *play) {
 	p.do("delete again", &kmsg.DeleteGroupsRequest{Groups: []string{"members"}})
 }
 
-// second lets another member in, while the first rejoins, and gives its id.
+// addSecondMember adds a second member to the group and makes member a rejoin. It returns the id of the new
+// member.
 func (p *play) second(a string, generation int32) (b string) {
 	other := &play{T: p.T, at: p.at, act: p.act, names: p.names, kinds: p.kinds, seen: map[string]string{}, steps: map[string]int{}}
 	first, err := other.request(anyVersion, joining("members", "", "", "range"))
@@ -170,7 +174,7 @@ func (p *play) second(a string, generation int32) (b string) {
 	return b
 }
 
-// statics are members with a group.instance.id.
+// staticMembers tests how a member with a group.instance.id joins, is replaced, and leaves.
 func (p *play) statics() {
 	one, generation := p.enter("static joins", "members", "one", "range")
 	q := kmsg.NewPtrSyncGroupRequest()
@@ -189,7 +193,7 @@ func (p *play) statics() {
 	p.do("leave of no instance", &kmsg.LeaveGroupRequest{Group: "members", Members: []kmsg.LeaveGroupRequestMember{{InstanceID: &none}}})
 }
 
-// commit commits an offset for partition 0 of the topic that is called as the group.
+// commit commits an offset for partition 0 of the topic that has the same name as the group.
 func (p *play) commit(step, group, member string, generation int32, offset int64, change ...func(q *kmsg.OffsetCommitRequest)) {
 	q := kmsg.NewPtrOffsetCommitRequest()
 	q.Group, q.MemberID, q.Generation = group, member, generation
@@ -202,7 +206,8 @@ func (p *play) commit(step, group, member string, generation int32, offset int64
 	p.do(step, q)
 }
 
-// fetchOffsets notes what a group committed; no topics are all.
+// fetchOffsets saves the committed offsets of a group for comparison. If topics is empty, it fetches the offsets
+// of all topics.
 func (p *play) fetchOffsets(step, group string, topics ...string) {
 	q := kmsg.NewPtrOffsetFetchRequest()
 	g := kmsg.NewOffsetFetchRequestGroup()
@@ -214,14 +219,15 @@ func (p *play) fetchOffsets(step, group string, topics ...string) {
 	p.do(step, q)
 }
 
-// fetchOffsetsAs notes what a member is told when it asks for all offsets of its group.
+// fetchOffsetsAs fetches all offsets of a group with a member id and a member epoch, and saves the response for
+// comparison.
 func (p *play) fetchOffsetsAs(step, group, member string, epoch int32) {
 	q := kmsg.NewPtrOffsetFetchRequest()
 	q.Groups = []kmsg.OffsetFetchRequestGroup{{Group: group, MemberID: &member, MemberEpoch: epoch}}
 	p.do(step, q)
 }
 
-// commits are offsets of a group without members.
+// commits tests how offsets are committed, fetched and deleted in a group without members.
 func commits(p *play) {
 	p.topic("commits", 2)
 	p.fetchOffsets("unknown group", "commits", "commits", "commits.none")
@@ -261,8 +267,9 @@ func commits(p *play) {
 	p.do("delete", &kmsg.DeleteGroupsRequest{Groups: []string{"commits", "commits"}})
 }
 
-// assign lets three of franz-go's consumers share two topics, and notes who reads what when
-// every partition has its reader; then one leaves.
+// assign tests an assignor with franz-go consumers that share two topics. Three consumers join, and then a fourth
+// joins and leaves. After each step, assign waits until every partition has an owner and saves the assignment for
+// comparison.
 func (p *play) assign(name string, balancer kgo.Opt) {
 	one, two := p.act+".one", p.act+".two"
 	p.topic(one, 4)

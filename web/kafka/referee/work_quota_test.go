@@ -10,7 +10,7 @@ import (
 
 func init() { on("throttle", throttledFetches) }
 
-// throttledFetches reads over a quota of 1000 bytes a second, whose window has room for 10,000 bytes.
+// throttledFetches fetches more than a quota of 1000 bytes per second allows. The quota window holds 10,000 bytes.
 func throttledFetches(p *play) {
 	p.topic("throttle", 1)
 	p.topic("throttle.large", 1)
@@ -19,8 +19,8 @@ func throttledFetches(p *play) {
 	}
 	p.produce("send", "throttle.large", batchOf(recs(strings.Repeat("x", 15_000)), nil))
 
-	// Kafka also counts the headers and a batch that is cut off, so that its first reply is just over the
-	// quota. The next try a moment later has the records.
+	// Retry the first fetch. Kafka also counts the headers and a truncated batch, so its first response is just
+	// over the quota and is sent without records. A retry shortly afterwards gets the records.
 	client, first := p.limitFetches(), ""
 	p.until("the window's records", func() bool {
 		first = p.fetchAs(client, "throttle", 0)
@@ -31,8 +31,9 @@ func throttledFetches(p *play) {
 	p.see("a batch larger than the window", p.fetchAs(p.limitFetches(), "throttle.large", 0))
 }
 
-// limitFetches returns a new client id whose fetch quota is in force. A broker learns of a quota a moment
-// after the controller, and in order: so a second client, whose quota is set later, proves it.
+// limitFetches sets a fetch quota for a new client id, waits until the broker enforces it, and returns the id. To
+// avoid using up that quota, it polls with a second client id whose quota is set later. This works because the
+// broker applies changes in order.
 func (p *play) limitFetches() (client string) {
 	client = p.step(p.act + ".client")
 	for _, name := range []string{client, client + ".probe"} {
@@ -45,7 +46,8 @@ func (p *play) limitFetches() (client string) {
 	return client
 }
 
-// fetchAs fetches partition 0 on a new connection, and describes the whole batches of the reply.
+// fetchAs fetches partition 0 with the given client id on a new connection. It returns a text with the offsets of
+// the complete batches, which also says whether the fetch was throttled.
 func (p *play) fetchAs(client, topic string, from int64) string {
 	w, err := dial(p.at.addr)
 	if err != nil {

@@ -22,7 +22,8 @@ func init() {
 	on("deleted", deleteRecords)
 }
 
-// produce sends batches to partition 0 of a topic, or where at says, and notes the answer.
+// produce sends record batches to partition 0 of a topic and saves the response for comparison. The change
+// functions can modify the request first.
 func (p *play) produce(step, topic string, batch []byte, change ...func(q *kmsg.ProduceRequest)) {
 	q := kmsg.NewPtrProduceRequest()
 	q.Acks, q.TimeoutMillis = -1, 5000
@@ -33,7 +34,7 @@ func (p *play) produce(step, topic string, batch []byte, change ...func(q *kmsg.
 	p.do(step, q)
 }
 
-// read notes what a fetch of partition 0 gives.
+// read fetches from partition 0 of a topic and saves the response for comparison.
 func (p *play) read(step, topic string, from int64, change ...func(q *kmsg.FetchRequest, part *kmsg.FetchRequestTopicPartition)) {
 	q := kmsg.NewPtrFetchRequest()
 	q.MaxBytes, q.MaxWaitMillis = 1<<20, 100
@@ -46,7 +47,7 @@ func (p *play) read(step, topic string, from int64, change ...func(q *kmsg.Fetch
 	p.do(step, q)
 }
 
-// readAll notes all of partition 0, and what was aborted.
+// readAll saves all records and aborted transactions of partition 0 for comparison.
 func (p *play) readAll(step, topic string, level int8) {
 	text, err := p.whole(topic, level)
 	if err != nil {
@@ -55,7 +56,8 @@ func (p *play) readAll(step, topic string, level int8) {
 	p.see(step, text)
 }
 
-// whole is all of partition 0, however many fetches it takes, and what was aborted.
+// fetchAll fetches partition 0 up to its last stable offset. It returns the records and the aborted transactions
+// as text.
 func (p *play) whole(topic string, level int8) (string, error) {
 	from, end := int64(0), int64(1)
 	var text []string
@@ -87,7 +89,8 @@ func (p *play) whole(topic string, level int8) (string, error) {
 	return fmt.Sprint(strings.Join(text, " "), " aborted: ", slices.Sorted(maps.Keys(aborted))), nil
 }
 
-// listOffsets notes the offset for a timestamp, which may be one of Kafka's special ones.
+// listOffsets looks up the offset for a timestamp and saves the response for comparison. The timestamp can be a
+// special value, such as -1 for the latest offset.
 func (p *play) listOffsets(step, topic string, at int64, change ...func(q *kmsg.ListOffsetsRequest, part *kmsg.ListOffsetsRequestTopicPartition)) {
 	q := kmsg.NewPtrListOffsetsRequest()
 	part := kmsg.NewListOffsetsRequestTopicPartition()
@@ -99,8 +102,8 @@ func (p *play) listOffsets(step, topic string, at int64, change ...func(q *kmsg.
 	p.do(step, q)
 }
 
-// seeded lets franz-go send records of every codec to partitions chosen by the seed, and
-// reads them back.
+// seeded uses franz-go to send records with every compression codec to random partitions, and then reads the
+// records back.
 func seeded(p *play) {
 	const partitions, count = 5, 400
 	p.topic("seeded.t", partitions)
@@ -138,7 +141,7 @@ func seeded(p *play) {
 	}
 }
 
-// send produces rightly and wrongly.
+// send sends valid and invalid Produce requests.
 func send(p *play) {
 	p.topic("send.a", 2)
 	p.topic("send.compacted", 1, "cleanup.policy=compact")
@@ -191,12 +194,13 @@ func send(p *play) {
 	}
 }
 
-// change sends a batch whose header was changed before its checksum.
+// produceModified sends a batch whose header is modified by change. The checksum is computed afterwards, so it is
+// valid.
 func (p *play) change(step, topic string, list []rec, change func(b *kmsg.RecordBatch)) {
 	p.produce(step, topic, batchOf(list, change))
 }
 
-// producerID gets an id for a producer without transactions.
+// producerID returns a new id and epoch for a producer that does not use transactions.
 func (p *play) producerID() (int64, int16) {
 	id, epoch := int64(-1), int16(-1)
 	p.until("producer id", func() bool {
@@ -212,7 +216,7 @@ func (p *play) producerID() (int64, int16) {
 	return id, epoch
 }
 
-// idempotence sends with producer ids: in order, again, out of order, with old epochs.
+// idempotence sends batches with producer ids: in order, as duplicates, out of order, and with old epochs.
 func idempotence(p *play) {
 	p.topic("ids.a", 1)
 	id, epoch := p.producerID()
@@ -247,7 +251,7 @@ func idempotence(p *play) {
 	p.producers("producers", q)
 }
 
-// producers notes who writes to a partition.
+// observeProducers saves the active producers of each requested partition for comparison.
 func (p *play) producers(step string, q *kmsg.DescribeProducersRequest) {
 	a, err := p.request(anyVersion, q)
 	if err != nil {
@@ -266,7 +270,7 @@ func (p *play) producers(step string, q *kmsg.DescribeProducersRequest) {
 	}
 }
 
-// fetch reads rightly and wrongly.
+// fetch sends valid and invalid Fetch and OffsetForLeaderEpoch requests.
 func fetch(p *play) {
 	p.topic("fetch.a", 2)
 	for i := range 5 {
@@ -304,7 +308,7 @@ func fetch(p *play) {
 	}
 }
 
-// sessions uses fetch sessions (KIP-227).
+// sessions tests fetch sessions (KIP-227) with valid and invalid session ids and epochs.
 func (p *play) sessions() {
 	in := func(id, epoch int32, forget ...int32) func(q *kmsg.FetchRequest, _ *kmsg.FetchRequestTopicPartition) {
 		return func(q *kmsg.FetchRequest, _ *kmsg.FetchRequestTopicPartition) {
@@ -333,7 +337,7 @@ func (p *play) sessions() {
 	p.read("after that", "fetch.a", 8, in(a.SessionID, 3))
 }
 
-// offsets asks for offsets rightly and wrongly.
+// offsets sends valid and invalid ListOffsets requests.
 func offsets(p *play) {
 	p.topic("offsets.a", 1)
 	p.topic("offsets.empty", 1)
@@ -352,7 +356,7 @@ func offsets(p *play) {
 	p.listOffsets("isolation 1", "offsets.a", -1, func(q *kmsg.ListOffsetsRequest, _ *part) { q.IsolationLevel = 1 })
 }
 
-// deleteRecords moves the log start offset.
+// deleteRecords moves the log start offset with valid and invalid DeleteRecords requests.
 func deleteRecords(p *play) {
 	p.topic("deleted.a", 1)
 	p.topic("deleted.compacted", 1, "cleanup.policy=compact")

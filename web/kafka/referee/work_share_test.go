@@ -13,22 +13,24 @@ func init() {
 	on("sharestarts", shareStarts)
 }
 
-// Types of acknowledgements.
+// Acknowledgement types in a ShareAcknowledge request.
 const (
 	accept  = 1
 	release = 2
 )
 
-// sharer is a member of a share group, with its own connection. The group is named like its only topic.
+// sharer is a member of a share group, with its own connection. The group subscribes to one topic, which has the
+// same name as the group.
 type sharer struct {
 	*play
 	group, name        string
 	topic              [16]byte
-	memberEpoch, epoch int32 // epoch is that of the share session
+	memberEpoch, epoch int32 // the member epoch and the share session epoch
 	ask                kmsg.ShareFetchRequest
 }
 
-// newSharer makes a member that asks for one record at a time. It has not joined yet.
+// newSharer returns a share group member that fetches one record at a time. The member has not joined the group
+// yet.
 func (p *play) newSharer(group, name string) *sharer {
 	s := &sharer{play: newPlay(p.T, p.at, p.act), group: group, name: name}
 	s.seen, s.steps = p.seen, p.steps
@@ -41,7 +43,8 @@ func (p *play) newSharer(group, name string) *sharer {
 	return s
 }
 
-// join sends heartbeats until the member has n partitions of the topic as it is now.
+// join sends heartbeats until the member is assigned n partitions of the topic. It looks up the topic id first,
+// because the topic may have been recreated.
 func (s *sharer) join(n int) *sharer {
 	s.topic = s.topicID(s.group)
 	s.until(s.group+" assigns", func() bool {
@@ -64,7 +67,7 @@ func (s *sharer) leave() {
 	s.memberEpoch, s.epoch = 0, 0
 }
 
-// delivery is one acquired record.
+// delivery is the offset and the delivery count of an acquired record.
 type delivery struct {
 	offset int64
 	count  int16
@@ -91,7 +94,7 @@ func (s *sharer) fetch(partition int32) (got []delivery) {
 	return got
 }
 
-// takes fetches from partition 0 until records come.
+// fetchUntilRecords fetches from partition 0 until it acquires records, and returns them.
 func (s *sharer) takes() (got []delivery) {
 	s.until(s.group+" delivers", func() bool {
 		got = s.fetch(0)
@@ -100,7 +103,8 @@ func (s *sharer) takes() (got []delivery) {
 	return got
 }
 
-// acknowledge settles records of partition 0, each with the type that how returns for it.
+// acknowledge acknowledges records of partition 0. The function how chooses the acknowledgement type for each
+// record.
 func (s *sharer) acknowledge(records []delivery, how func(delivery) int8) {
 	a, err := s.request(anyVersion, s.acknowledgement(records, how))
 	if r, _ := a.(*kmsg.ShareAcknowledgeResponse); err != nil || r.ErrorCode != 0 || r.Topics[0].Partitions[0].ErrorCode != 0 {
@@ -108,7 +112,7 @@ func (s *sharer) acknowledge(records []delivery, how func(delivery) int8) {
 	}
 }
 
-// acknowledgement returns the session's next request.
+// acknowledgement returns a ShareAcknowledge request for the records, and increments the session epoch.
 func (s *sharer) acknowledgement(records []delivery, how func(delivery) int8) kmsg.Request {
 	var part kmsg.ShareAcknowledgeRequestTopicPartition
 	for _, d := range records {
@@ -128,7 +132,7 @@ func (p *play) configure(group, key, value string) {
 	p.settle(kmsg.ConfigResourceTypeGroupConfig, group, key, value)
 }
 
-// put writes one record batch of n records without noting the answer.
+// put writes one batch of n records. The response is not compared.
 func (p *play) put(topic string, partition int32, n int) {
 	q := kmsg.NewPtrProduceRequest()
 	q.Acks, q.TimeoutMillis = -1, 5000
@@ -138,14 +142,15 @@ func (p *play) put(topic string, partition int32, n int) {
 	}
 }
 
-// shareDeliveries releases records until all are accepted or archived, and notes what each fetch acquires.
+// shareDeliveries accepts or releases records at random until all are accepted or archived. It saves the records
+// that each fetch acquires for comparison.
 func shareDeliveries(p *play) {
 	for i, c := range []struct {
 		limit                 int16
 		batches               []int
 		maxRecords, batchSize int32
-		mode                  int8 // 1: record_limit
-		accepted              int  // percent of the deliveries
+		mode                  int8 // ShareAcquireMode; 1 means record_limit
+		accepted              int  // percentage of deliveries that the member accepts
 	}{
 		{5, []int{15}, 500, 500, 0, 0},
 		{2, []int{4, 3}, 500, 500, 0, 0},
@@ -189,7 +194,7 @@ func shareDeliveries(p *play) {
 	}
 }
 
-// shareRefusals acknowledges records that the member does not hold.
+// shareRefusals acknowledges records that the member has not acquired or has already accepted.
 func shareRefusals(p *play) {
 	p.topic(p.act, 1)
 	p.put(p.act, 0, 2)
@@ -214,8 +219,8 @@ func shareRefusals(p *play) {
 	s.leave()
 }
 
-// shareStarts notes where a share group begins to read a partition that is new to it. The partition has
-// a record before the group coordinator hears of the partition.
+// shareStarts tests at which offset a share group starts to read a partition that it has not used before. The
+// partition already has a record when the group coordinator first sees the partition.
 func shareStarts(p *play) {
 	grow := func(s *sharer) {
 		p.request(anyVersion, &kmsg.CreatePartitionsRequest{TimeoutMillis: 10_000, Topics: []kmsg.CreatePartitionsRequestTopic{{Topic: s.group, Count: 2}}})
@@ -223,7 +228,7 @@ func shareStarts(p *play) {
 	}
 	for _, c := range []struct {
 		name   string
-		before func(s *sharer) // ends with a topic of two partitions
+		before func(s *sharer) // setup; must leave the topic with two partitions
 	}{
 		{"unknown", grow},
 		{"member", func(s *sharer) { grow(s.join(1)) }},

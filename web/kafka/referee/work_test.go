@@ -18,31 +18,31 @@ import (
 	"partita/web/page"
 )
 
-// seed makes the work that is done everywhere.
+// seed is the random seed of the tests, so that both clusters get the same requests.
 const seed = 42
 
-// act is one piece of work. Its topics, groups and transactional ids begin with its name,
-// so that acts do not see one another.
+// act is a test scenario that runs against both clusters. The names of its topics, groups and transactional ids
+// begin with its name, so that scenarios do not interfere with each other.
 type act struct {
 	name string
 	do   func(p *play)
 }
 
-// acts are all of the work; the files work_*_test.go add to it.
+// acts holds all test scenarios. The init functions of work_*_test.go register them.
 var acts []act
 
 func on(name string, do func(p *play)) { acts = append(acts, act{name, do}) }
 
-// play is one act at one target.
+// play is one run of a test scenario against one cluster.
 type play struct {
 	*testing.T
 	at    *target
 	act   string
 	wire  *wire
-	rand  *rand.Rand // the same at every target
+	rand  *rand.Rand // has the same seed for both clusters
 	names map[string]string
 	kinds map[string]int
-	seen  map[string]string // what was seen: path and value
+	seen  map[string]string // the values to compare, by scenario, step and field
 	steps map[string]int
 }
 
@@ -51,7 +51,7 @@ func newPlay(t *testing.T, at *target, act string) *play {
 		names: map[string]string{}, kinds: map[string]int{}, seen: map[string]string{}, steps: map[string]int{}}
 }
 
-// step makes the name of a step unique within its act.
+// step returns a step name that is unique within the scenario. A repeated name gets a number.
 func (p *play) step(name string) string {
 	if p.steps[name]++; p.steps[name] > 1 {
 		return fmt.Sprint(name, " #", p.steps[name])
@@ -59,12 +59,12 @@ func (p *play) step(name string) string {
 	return name
 }
 
-// see notes one thing that is to be the same everywhere.
+// observe saves a value that must be the same for Apache Kafka and for Partita.
 func (p *play) see(what string, value any) {
 	p.seen[p.act+": "+p.step(what)] = fmt.Sprint(value)
 }
 
-// do asks and notes the whole response, leaf by leaf.
+// do sends a request and saves every field of the response for comparison.
 func (p *play) do(step string, q kmsg.Request) kmsg.Response {
 	return p.doAt(step, anyVersion, q)
 }
@@ -80,7 +80,7 @@ func (p *play) doAt(step string, version int16, q kmsg.Request) kmsg.Response {
 	return a
 }
 
-// ask sends a request in a version and gives the response.
+// request sends a request in the given version and returns the response. It opens a connection if needed.
 func (p *play) request(version int16, q kmsg.Request) (a kmsg.Response, err error) {
 	if version == anyVersion {
 		version, _ = versions.LookupMaxKeyVersion(q.Key())
@@ -98,14 +98,15 @@ func (p *play) request(version int16, q kmsg.Request) (a kmsg.Response, err erro
 	return a, err
 }
 
-// until repeats a step that is not part of what is compared, until it says that it is done.
+// until calls done repeatedly until it returns true. Only a timeout is saved for comparison.
 func (p *play) until(what string, done func() bool) {
 	if !p.repeat(most/2, done) {
 		p.see(what, "it never came to this")
 	}
 }
 
-// repeat repeats until it is done, or for so long, and tells which.
+// repeat calls done every 50 ms until it returns true or the time longest has passed. It reports whether done
+// returned true.
 func (p *play) repeat(longest time.Duration, done func() bool) bool {
 	tick := time.NewTicker(50 * time.Millisecond)
 	defer tick.Stop()
@@ -119,7 +120,8 @@ func (p *play) repeat(longest time.Duration, done func() bool) bool {
 	return true
 }
 
-// perform does all acts at a target, a few at a time.
+// runActs runs all test scenarios against a cluster, four at a time. It returns the values that they saved for
+// comparison.
 func perform(t *testing.T, at *target) map[string]string {
 	all := map[string]string{}
 	warm(t, at)
@@ -151,7 +153,8 @@ func perform(t *testing.T, at *target) map[string]string {
 	return all
 }
 
-// warm waits until the coordinators are there, with their internal topics.
+// waitForCoordinators waits until the group and transaction coordinators have created and loaded their internal
+// topics.
 func warm(t *testing.T, at *target) {
 	p := newPlay(t, at, "warm")
 	for kind := range int8(2) {
@@ -162,7 +165,8 @@ func warm(t *testing.T, at *target) {
 			return err == nil && len(a.(*kmsg.FindCoordinatorResponse).Coordinators) == 1 && a.(*kmsg.FindCoordinatorResponse).Coordinators[0].ErrorCode == 0
 		})
 	}
-	for _, group := range []string{"warm", "b", "c", "d", "e", "f", "g", "h"} { // every partition of the coordinators' topics
+	// Use several names, to reach every partition of the coordinators' internal topics.
+	for _, group := range []string{"warm", "b", "c", "d", "e", "f", "g", "h"} {
 		p.until("group", func() bool {
 			q := kmsg.NewPtrOffsetFetchRequest()
 			q.Groups = []kmsg.OffsetFetchRequestGroup{{Group: group, MemberEpoch: -1}}
@@ -177,18 +181,17 @@ func warm(t *testing.T, at *target) {
 		})
 	}
 	if len(p.seen) > 0 {
-		t.Errorf("%s is not ready: %v", at.name, p.seen)
+		t.Errorf("the coordinators of %s did not become ready: %v", at.name, p.seen)
 	}
 }
 
-// loading: there is no coordinator yet.
+// coordinatorNotReady reports whether an error code means that the coordinator is not available yet.
 func loading(code int16) bool {
 	return slices.Contains([]*kerr.Error{kerr.CoordinatorLoadInProgress, kerr.CoordinatorNotAvailable, kerr.NotCoordinator}, kerr.TypedErrorForCode(code))
 }
 
-// TestSameWork does the same work at Apache Kafka and at Partita. What can be seen at the second
-// is what is seen at the first, except where the page /differences says otherwise; what it says
-// must be so.
+// TestSameWork runs the same scenarios against Apache Kafka and Partita, and compares the responses. Every
+// difference must be listed on the page /differences, and every listed difference must occur.
 func TestSameWork(t *testing.T) {
 	a, err := theWorker()
 	if err != nil {
@@ -209,7 +212,8 @@ func TestSameWork(t *testing.T) {
 	t.Logf("%d acts, %d things seen at Apache Kafka", len(acts), len(seen[0]))
 }
 
-// judge compares what was seen at a target with what was seen at Apache Kafka.
+// compareObservations compares the values from Partita (have) with those from Apache Kafka (want). It reports
+// differences that are not listed, and listed differences that did not occur.
 func judge(t *testing.T, want, have map[string]string, listed []page.Difference) {
 	used := make([]bool, len(listed))
 	paths := slices.Collect(maps.Keys(want))
@@ -231,12 +235,12 @@ func judge(t *testing.T, want, have map[string]string, listed []page.Difference)
 			}
 		}
 		if !found {
-			t.Errorf("Partita differs from Apache Kafka, and no list says so: %s\n\tApache Kafka  %s\n\tPartita       %s", path, w, h)
+			t.Errorf("Partita differs from Apache Kafka in %s\n\tApache Kafka %s\n\tPartita      %s\nFix Partita, or add it to the known differences (for TestSameWork: web/page/differences_table.go)", path, w, h)
 		}
 	}
 	for i, ok := range used {
 		if !ok && os.Getenv("PARTITA_ACT") == "" {
-			t.Errorf("a difference is listed that is no longer there: %q", listed[i].What)
+			t.Errorf("the known difference %q no longer occurs: remove it from its list (for TestSameWork: web/page/differences_table.go)", listed[i].What)
 		}
 	}
 }

@@ -16,12 +16,13 @@ func init() {
 	on("settings2", settingsOfOthers)
 }
 
-// topic makes a topic without noting anything; a topic that cannot be made ends the act.
+// topic creates a topic and waits until its partitions have leaders. Only a failure is saved for comparison.
 func (p *play) topic(name string, partitions int32, config ...string) {
 	q := kmsg.NewPtrCreateTopicsRequest()
 	q.TimeoutMillis = 10_000
 	if !strings.Contains(strings.Join(config, " "), "retention.ms=") {
-		config = append(config, "retention.ms=-1") // records have the times of the work, not of today
+		// The test records have fixed old timestamps, so retention would delete them.
+		config = append(config, "retention.ms=-1")
 	}
 	q.Topics = []kmsg.CreateTopicsRequestTopic{newTopic(name, partitions, 1, config...)}
 	a, err := p.request(anyVersion, q)
@@ -32,8 +33,8 @@ func (p *play) topic(name string, partitions int32, config ...string) {
 	p.until("topic "+name, func() bool { return p.leads(name, partitions) && p.serves(name, partitions) })
 }
 
-// serves tells whether the broker knows that it leads every partition of a topic: Apache
-// Kafka's metadata says so a moment before.
+// leaderIsReady reports whether the broker serves requests as the leader of every partition of a topic. In Apache
+// Kafka, Metadata names the leader a little before the leader is ready.
 func (p *play) serves(name string, partitions int32) bool {
 	q := kmsg.NewPtrListOffsetsRequest()
 	q.ReplicaID = -1
@@ -59,7 +60,7 @@ func (p *play) serves(name string, partitions int32) bool {
 	return true
 }
 
-// leads tells whether every partition of a topic has a leader.
+// hasLeaders reports whether Metadata shows the given number of partitions for a topic, each with a leader.
 func (p *play) leads(name string, partitions int32) bool {
 	q := kmsg.NewPtrMetadataRequest()
 	q.Topics = []kmsg.MetadataRequestTopic{{Topic: &name}}
@@ -90,7 +91,8 @@ func newTopic(name string, partitions int32, factor int16, config ...string) kms
 	return t
 }
 
-// create asks for topics and notes the codes and what came of it.
+// create sends a CreateTopics request. For each topic it saves the error code, the partition count and the
+// replication factor for comparison.
 func (p *play) create(step string, validate bool, topics ...kmsg.CreateTopicsRequestTopic) {
 	q := kmsg.NewPtrCreateTopicsRequest()
 	q.TimeoutMillis, q.ValidateOnly, q.Topics = 10_000, validate, topics
@@ -133,7 +135,7 @@ func createTopics(p *play) {
 	p.createByHand()
 }
 
-// createByHand places replicas by hand, rightly and wrongly.
+// createByHand creates topics with explicit replica assignments, both valid and invalid.
 func (p *play) createByHand() {
 	broker := p.broker()
 	for _, c := range []struct {
@@ -160,7 +162,7 @@ func (p *play) createByHand() {
 	}
 }
 
-// broker is the id of the target's broker.
+// broker returns the id of the cluster's only broker.
 func (p *play) broker() int32 {
 	a, err := p.request(anyVersion, kmsg.NewPtrMetadataRequest())
 	if err != nil || len(a.(*kmsg.MetadataResponse).Brokers) == 0 {
@@ -197,7 +199,7 @@ func createPartitions(p *play) {
 	p.describeTopics("partitions.a")
 }
 
-// describeTopics notes what Metadata and DescribeTopicPartitions say of topics.
+// describeTopics saves the Metadata and DescribeTopicPartitions responses for the topics, for comparison.
 func (p *play) describeTopics(names ...string) {
 	q, d := kmsg.NewPtrMetadataRequest(), kmsg.NewPtrDescribeTopicPartitionsRequest()
 	q.AllowAutoTopicCreation, d.ResponsePartitionLimit = false, 2000
@@ -226,7 +228,7 @@ func deleteTopics(p *play) {
 	ask("id and name", both)
 	ask("twice in one request", byName("delete.a"), byName("delete.a"))
 	ask("known", byName("delete.a"))
-	p.until("deleted", func() bool { // brokers hear of it a little later
+	p.until("deleted", func() bool { // brokers apply the deletion with a delay
 		name := "delete.a"
 		q := kmsg.NewPtrMetadataRequest()
 		q.Topics = []kmsg.MetadataRequestTopic{{Topic: &name}}
@@ -251,7 +253,8 @@ func metadata(p *play) {
 		q.Topics = []kmsg.MetadataRequestTopic{{Topic: &name}}
 		p.doAt(fmt.Sprint("version ", version), version, q)
 	}
-	made := "metadata.made" // by the question itself (auto.create.topics.enable)
+	// The Metadata request itself creates this topic (auto.create.topics.enable).
+	made := "metadata.made"
 	q = kmsg.NewPtrMetadataRequest()
 	q.AllowAutoTopicCreation, q.Topics = true, []kmsg.MetadataRequestTopic{{Topic: &made}}
 	if a, err := p.request(anyVersion, q); err == nil {
@@ -315,7 +318,7 @@ func (p *play) describe(step string, kind kmsg.ConfigResourceType, name string, 
 	p.do(step, q)
 }
 
-// settle waits until a setting has come to the brokers.
+// waitForConfig waits until the broker reports the given value for a setting, or until a timeout expires.
 func (p *play) settle(kind kmsg.ConfigResourceType, name, key, value string) {
 	p.repeat(soon, func() bool {
 		a, err := p.request(anyVersion, &kmsg.DescribeConfigsRequest{Resources: []kmsg.DescribeConfigsRequestResource{{ResourceType: kind, ResourceName: name, ConfigNames: []string{key}}}})
@@ -342,7 +345,7 @@ func (p *play) alter(step string, kind kmsg.ConfigResourceType, name string, op 
 	p.do(step, q)
 }
 
-// replace is AlterConfigs, which leaves nothing of what was set before.
+// replace sets one setting of a topic with AlterConfigs, which also removes all other settings of the topic.
 func (p *play) replace(step, topic, entry string) {
 	key, value, _ := strings.Cut(entry, "=")
 	q := kmsg.NewPtrAlterConfigsRequest()

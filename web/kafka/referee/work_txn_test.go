@@ -9,25 +9,26 @@ import (
 )
 
 func init() {
-	on("txn", func(p *play) { p.transactions(4, 11) }) // as clients before KIP-890
+	on("txn", func(p *play) { p.transactions(4, 11) }) // request versions from before KIP-890
 	on("txn2", func(p *play) { p.transactions(5, 12) })
 	on("badtxn", badTransactions)
 	on("slowtxn", slowTransaction)
 	on("compact", compact)
 }
 
-// txn is a transactional producer by hand.
+// txn is a transactional producer that sends raw requests.
 type txn struct {
 	*play
 	name    string
 	id      int64
 	epoch   int16
-	next    map[string]int32 // sequence by topic
-	end     int16            // version of EndTxn
-	produce int16            // version of Produce
+	next    map[string]int32 // the next sequence number for each topic
+	end     int16            // the version of EndTxn requests
+	produce int16            // the version of Produce requests
 }
 
-// begin gets the producer's id. A coordinator that is busy is asked again.
+// begin gets a producer id and epoch with InitProducerId. It retries while the coordinator is loading or is
+// finishing an earlier transaction.
 func (x *txn) begin(step string) {
 	var a *kmsg.InitProducerIDResponse
 	x.until(step, func() bool {
@@ -38,7 +39,7 @@ func (x *txn) begin(step string) {
 			return false
 		}
 		a = r.(*kmsg.InitProducerIDResponse)
-		return a.ErrorCode != 51 && !loading(a.ErrorCode) // CONCURRENT_TRANSACTIONS
+		return a.ErrorCode != 51 && !loading(a.ErrorCode) // 51 is CONCURRENT_TRANSACTIONS
 	})
 	if a != nil {
 		x.see(step, fmt.Sprint(codeName(a.ErrorCode), " ", x.play.name("pid", fmt.Sprint(a.ProducerID)), " epoch=", a.ProducerEpoch))
@@ -46,7 +47,8 @@ func (x *txn) begin(step string) {
 	}
 }
 
-// enlist adds partition 0 of topics. Before KIP-890 every client does this first.
+// addPartitions adds partition 0 of each topic to the transaction. Only clients from before KIP-890 send this
+// request, so it does nothing for newer versions.
 func (x *txn) enlist(step string, topics ...string) {
 	if x.end >= 5 {
 		return
@@ -66,7 +68,8 @@ func (x *txn) enlist(step string, topics ...string) {
 	})
 }
 
-// patient asks until the earlier transaction is over, and then notes the answer.
+// doWhenReady repeats a request until ready reports that the previous transaction has finished. Then it sends the
+// request once more and saves that response for comparison.
 func (x *txn) patient(step string, version int16, q kmsg.Request, ready func(a kmsg.Response) bool) {
 	x.until(step, func() bool {
 		a, err := x.request(version, q)
@@ -75,7 +78,7 @@ func (x *txn) patient(step string, version int16, q kmsg.Request, ready func(a k
 	x.doAt(step, version, q)
 }
 
-// send sends records to partition 0 of a topic.
+// send writes records to partition 0 of a topic as part of the transaction.
 func (x *txn) send(step, topic string, values ...string) {
 	q := kmsg.NewPtrProduceRequest()
 	q.Acks, q.TimeoutMillis, q.TransactionID = -1, 5000, &x.name
@@ -85,7 +88,7 @@ func (x *txn) send(step, topic string, values ...string) {
 	x.next[topic] += int32(len(values))
 	q.Topics = []kmsg.ProduceRequestTopic{{Topic: topic, Partitions: []kmsg.ProduceRequestTopicPartition{{Records: data}}}}
 	var a kmsg.Response
-	x.repeat(most/20, func() bool { // again while the earlier transaction is not over
+	x.repeat(most/20, func() bool { // retry until the previous transaction has finished
 		var err error
 		a, err = x.request(x.produce, q)
 		return err != nil || !slices.Contains([]int16{51, 6, 19}, a.(*kmsg.ProduceResponse).Topics[0].Partitions[0].ErrorCode)
@@ -98,7 +101,7 @@ func (x *txn) send(step, topic string, values ...string) {
 	}
 }
 
-// finish ends the transaction, and takes the new epoch of KIP-890.
+// finish commits or aborts the transaction. With KIP-890, it also stores the new producer epoch from the response.
 func (x *txn) finish(step string, commit bool) {
 	a, ok := x.doAt(step, x.end, &kmsg.EndTxnRequest{TransactionalID: x.name, ProducerID: x.id, ProducerEpoch: x.epoch, Commit: commit}).(*kmsg.EndTxnResponse)
 	if ok && a.ErrorCode == 0 && x.end >= 5 && a.ProducerID >= 0 {
@@ -106,7 +109,8 @@ func (x *txn) finish(step string, commit bool) {
 	}
 }
 
-// over waits until no transaction holds up readers of a topic.
+// waitForTransactionsEnd waits until partition 0 of a topic has no open transaction: the last stable offset equals
+// the high watermark.
 func (p *play) over(topic string) {
 	p.until("the end of transactions in "+topic, func() bool {
 		ends := [2]int64{}
@@ -125,7 +129,8 @@ func (p *play) over(topic string) {
 	})
 }
 
-// transactions commits, aborts and fences, and reads as committed and as it is.
+// transactions commits and aborts transactions and fences a producer. After each step it reads the topic with both
+// isolation levels.
 func (p *play) transactions(end, produce int16) {
 	one, two := p.act+".one", p.act+".two"
 	p.topic(one, 1)
@@ -166,7 +171,7 @@ func (p *play) transactions(end, produce int16) {
 	both("after fencing")
 }
 
-// offsets commits a group's offsets in transactions.
+// offsets commits a group's offsets in two transactions. The first transaction commits and the second aborts.
 func (x *txn) offsets() {
 	group := x.act + ".g"
 	commit := func(step, group string, offset int64, change ...func(q *kmsg.TxnOffsetCommitRequest)) {
@@ -206,7 +211,7 @@ func (x *txn) offsets() {
 	x.fetchOffsets("in the end", group, x.act+".one")
 }
 
-// fetched waits until a group's offset is stable and as it should be.
+// waitForOffset waits until the group's committed offset is stable and has the given value.
 func (x *txn) fetched(group string, offset int64) {
 	x.until(fmt.Sprint("offset ", offset), func() bool {
 		q := kmsg.NewPtrOffsetFetchRequest()
@@ -222,7 +227,7 @@ func (x *txn) fetched(group string, offset int64) {
 	})
 }
 
-// fence lets a second producer of the same name take over while a transaction is open.
+// fence starts a second producer with the same transactional id while the first producer has an open transaction.
 func (x *txn) fence(topic string) {
 	x.enlist("enlist before fencing", topic)
 	x.send("before fencing", topic, "g")
@@ -241,7 +246,7 @@ func (x *txn) fence(topic string) {
 	x.finish("the second commits", true)
 }
 
-// describeTransaction notes what the coordinator says of a transaction.
+// describeTransaction saves the result of DescribeTransactions for a transactional id, for comparison.
 func (p *play) describeTransaction(step, name string) {
 	a, err := p.request(anyVersion, &kmsg.DescribeTransactionsRequest{TransactionalIDs: []string{name}})
 	if err != nil {
@@ -256,13 +261,14 @@ func (p *play) describeTransaction(step, name string) {
 		slices.Sort(topics)
 		state := t.State
 		if strings.HasPrefix(state, "PrepareC") || strings.HasPrefix(state, "CompleteC") {
-			state, topics = "committed or about to be", nil // the moment decides
+			// Whether the state is PrepareCommit or CompleteCommit depends on timing.
+			state, topics = "committed or about to be", nil
 		}
 		p.see("transaction "+step, fmt.Sprint(codeName(t.ErrorCode), " ", state, " ", t.TimeoutMillis, " epoch=", t.ProducerEpoch, " ", topics))
 	}
 }
 
-// badTransactions asks for what cannot be.
+// badTransactions sends invalid transaction requests.
 func badTransactions(p *play) {
 	p.topic("badtxn.t", 1)
 	begin := func(step string, id *string, timeout int32, producer int64, epoch int16) {
@@ -304,7 +310,7 @@ func badTransactions(p *play) {
 	}
 }
 
-// slowTransaction is aborted by the coordinator when its time is over.
+// slowTransaction leaves a transaction open until the coordinator aborts it because of its timeout.
 func slowTransaction(p *play) {
 	p.topic("slowtxn.t", 1)
 	x := &txn{play: p, name: "slowtxn.x", end: 4, produce: 11}
@@ -324,8 +330,8 @@ func slowTransaction(p *play) {
 	p.readAll("in the end", "slowtxn.t", 0)
 }
 
-// compact sends keys again and again and waits until the log is compacted. Segments are
-// rolled by the records' times, which the seed makes.
+// compact writes the same keys many times and waits until the log is compacted. Segments roll by record timestamp,
+// and the timestamps come from the seed, so both clusters have the same segments.
 func compact(p *play) {
 	p.topic("compact.t", 1, "cleanup.policy=compact", "segment.ms=1000", "min.cleanable.dirty.ratio=0.01", "delete.retention.ms=100000000000", "min.compaction.lag.ms=0")
 	newest := map[string]int64{}
@@ -346,7 +352,7 @@ func compact(p *play) {
 		p.produce("send", "compact.t", batchOf(list, nil))
 		at += int64(p.rand.IntN(500))
 	}
-	// The last record is in a segment of its own, which stays as it is.
+	// The last record starts a new segment. That segment is the active one and is not compacted.
 	p.produce("last", "compact.t", batchOf([]rec{{key: []byte("last"), value: []byte("x"), at: at + 5000}}, nil))
 	p.until("compacted", func() bool {
 		text, err := p.whole("compact.t", 0)

@@ -13,15 +13,15 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.StringDeserializer;
 
 /**
- * What the lesson "one-more-joins" says, with Kafka's own consumers. Its arguments are a broker's
- * address and a topic of four partitions. Java runs it from this file.
+ * Checks the claims of the lesson "one-more-joins" with Kafka's own consumers. The arguments are a broker's
+ * address and a topic with four partitions. Java runs this source file directly.
  */
 class Joins {
     static final int PARTITIONS = 4;
     static String broker;
     static String topic;
 
-    /** How many partitions each member of a group has, and how many it gave up since the last one came. */
+    /** For each member: how many partitions it owns, and how many it has lost since the newest member joined. */
     final int[] owns, gave;
 
     Joins(int members) {
@@ -35,7 +35,10 @@ class Joins {
         notifyAll();
     }
 
-    /** Waits until so many members have something each, and all of it together; tells what the others gave up. */
+    /**
+     * Waits until all partitions are assigned and each member owns at least one. Returns how many partitions each
+     * older member lost.
+     */
     synchronized String shared(int members) throws InterruptedException {
         while (Arrays.stream(owns).sum() != PARTITIONS || IntStream.range(0, members).anyMatch(i -> owns[i] == 0)) {
             wait();
@@ -63,7 +66,7 @@ class Joins {
         }
     }
 
-    /** Lets members with these settings join a group, one after the other. */
+    /** Adds one member for each settings map to a group, one member after the other. */
     @SafeVarargs
     static String group(String name, Map<String, Object>... members) throws InterruptedException {
         var group = new Joins(members.length);
@@ -79,7 +82,7 @@ class Joins {
     public static void main(String[] args) throws Exception {
         broker = args[0];
         topic = args[1];
-        Map<String, Object> usual = Map.of("heartbeat.interval.ms", 500); // and not three seconds
+        Map<String, Object> usual = Map.of("heartbeat.interval.ms", 500); // faster than the default of 3 s
         Map<String, Object> cooperative = Map.of("heartbeat.interval.ms", 500, "partition.assignment.strategy", List.of(CooperativeStickyAssignor.class));
         Map<String, Object> newer = Map.of("group.protocol", "consumer");
         System.out.println(String.join(", ", group("default", usual, usual), group("cooperative", cooperative, usual, cooperative), group("newer", newer, newer)));

@@ -12,8 +12,8 @@ import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
 
 /**
- * A producer and three kinds of consumer that run until the program is ended. The argument is a broker's address.
- * The producer writes "java" to the topic orders. Each consumer prints its kind and each value that it reads.
+ * Runs a producer and three kinds of consumer until the process is killed. The argument is a broker's address. The
+ * producer writes "java" to the topic orders. Each consumer prints its kind and each value that it reads.
  */
 class Restart {
     static final Duration POLL = Duration.ofMillis(100);

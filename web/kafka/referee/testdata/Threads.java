@@ -11,14 +11,17 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.StringDeserializer;
 
 /**
- * What the lesson "threads" says, with Kafka's own consumer. Its arguments are a broker's address
- * and a topic whose partition 0 has two records. Java runs it from this file.
+ * Checks the claims of the lesson "threads" with Kafka's own consumer. The arguments are a broker's address and a
+ * topic with two records in partition 0. Java runs this source file directly.
  */
 class Threads {
     static KafkaConsumer<String, String> consumer;
     static String second;
 
-    /** The consumer calls this inside of its poll: so the first thread is surely busy with it. */
+    /**
+     * A deserializer that calls poll() from a second thread. It runs inside poll(), so the first thread is certain
+     * to be using the consumer.
+     */
     static String value(String topic, byte[] data) {
         var said = new CompletableFuture<String>();
         new Thread(() -> {

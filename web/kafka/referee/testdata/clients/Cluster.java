@@ -32,7 +32,7 @@ import org.apache.kafka.common.resource.ResourcePattern;
 import org.apache.kafka.common.resource.ResourcePatternFilter;
 import org.apache.kafka.common.resource.ResourceType;
 
-/** The admin client at what belongs to no topic and no group: brokers, features, the quorum, and who may do what. */
+/** Tests the admin client's cluster-wide operations: brokers, features, the quorum and access rights. */
 class Cluster extends Steps {
     Cluster(String broker) {
         super(broker);
@@ -47,7 +47,7 @@ class Cluster extends Steps {
         rare();
     }
 
-    /** What hardly anybody asks for. */
+    /** Tests rarely used admin operations, such as delegation tokens and changes to the quorum. */
     void rare() {
         step("a delegation token", () -> admin.createDelegationToken().delegationToken());
         step("delegation tokens", () -> admin.describeDelegationToken().delegationTokens());

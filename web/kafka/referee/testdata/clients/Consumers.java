@@ -14,7 +14,7 @@ import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.StringDeserializer;
 
-/** The consumer, as a member of either kind of group: where it reads, what it commits, and what it may not. */
+/** Tests the consumer with the classic or the KIP-848 protocol: positions, commits, and calls that must fail. */
 class Consumers extends Steps {
     static final Duration SHORT = Duration.ofMillis(100);
 
@@ -30,7 +30,7 @@ class Consumers extends Steps {
     KafkaConsumer<String, String> consumer(String group, Map<String, Object> more) {
         var all = new HashMap<String, Object>(Map.of("group.protocol", protocol, "auto.offset.reset", "earliest", "enable.auto.commit", false));
         if (protocol.equals("classic")) {
-            all.put("heartbeat.interval.ms", 300); // so that members soon hear of others
+            all.put("heartbeat.interval.ms", 300); // so that members notice a rebalance quickly
         }
         if (group != null) {
             all.put("group.id", name + "." + group);
@@ -39,7 +39,10 @@ class Consumers extends Steps {
         return new KafkaConsumer<>(settings(all), new StringDeserializer(), new StringDeserializer());
     }
 
-    /** Polls until there are so many records, and gives where they were. */
+    /**
+     * Polls until at least count records have arrived. Returns the partition, offset, value and leader epoch of
+     * each record.
+     */
     List<String> read(KafkaConsumer<String, String> c, int count) throws Exception {
         var came = new ArrayList<String>();
         until(count + " records", () -> {
@@ -49,7 +52,7 @@ class Consumers extends Steps {
         return came;
     }
 
-    /** Polls until it owns partitions. */
+    /** Polls until the consumer owns partitions. */
     void joins(KafkaConsumer<String, String> c) throws Exception {
         until("an assignment", () -> {
             c.poll(SHORT);
@@ -212,7 +215,8 @@ class Consumers extends Steps {
             joins(young);
             return young.assignment();
         });
-        if (protocol.equals("classic")) { // of the newer protocol it is the second one that is refused
+        // The classic protocol fences the old member. The KIP-848 protocol rejects the new member.
+        if (protocol.equals("classic")) {
             call("the first one polls", () -> until("it is told", () -> old.poll(SHORT).count() < 0));
         } else {
             call("the first one commits", () -> old.commitSync(Map.of(first, new OffsetAndMetadata(1))));
@@ -224,7 +228,7 @@ class Consumers extends Steps {
             List.of(new MemberToRemove("one"), new MemberToRemove("two")))).memberResult(new MemberToRemove("two")));
     }
 
-    /** A member that the group does not have any more. */
+    /** Tests a consumer that the admin client has removed from its group. */
     void stale() throws Exception {
         var c = consumer("stale", Map.of());
         c.subscribe(List.of(topic));
@@ -235,7 +239,7 @@ class Consumers extends Steps {
             try {
                 joins(c);
                 return true;
-            } catch (KafkaException e) { // it still asked for its offsets
+            } catch (KafkaException e) { // the consumer was still fetching its committed offsets
                 return false;
             }
         }));

@@ -9,7 +9,7 @@ import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.GroupState;
 import org.apache.kafka.common.GroupType;
 
-/** The admin client at groups, which have members at first and then have none. */
+/** Tests the admin client's group operations, first on groups with members and then on empty groups. */
 class Groups extends Steps {
     Groups(String broker) {
         super(broker);

@@ -2,7 +2,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
 
-/** Runs all parts at the broker whose address is the first argument, or those whose names begin with the second. */
+/**
+ * Runs the test classes in PARTS. The first argument is the broker's address. The second, if not empty, selects
+ * classes by name prefix.
+ */
 class Main {
     static final List<Function<String, Steps>> PARTS = List.of(Topics::new, Settings::new, Cluster::new, Producers::new, Transactions::new,
         Groups::new, broker -> new Consumers(broker, "classic"), broker -> new Consumers(broker, "consumer"), Shares::new,

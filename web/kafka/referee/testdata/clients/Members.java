@@ -13,7 +13,7 @@ import org.apache.kafka.clients.consumer.RoundRobinAssignor;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.StringDeserializer;
 
-/** Members that do not fit together, or come late. */
+/** Tests group members that have incompatible protocols or assignors, or that poll too late. */
 class Members extends Steps {
     String topic;
 
@@ -73,7 +73,7 @@ class Members extends Steps {
         }
     }
 
-    /** Members that poll too late have left. */
+    /** Tests that a member leaves its group when it exceeds max.poll.interval.ms, and then tries to commit. */
     void late() throws Exception {
         for (var protocol : List.of("classic", "consumer")) {
             try (var c = joins(protocol, "late." + protocol, Map.of("max.poll.interval.ms", 1000))) {
@@ -100,7 +100,7 @@ class Members extends Steps {
         }
     }
 
-    /** What a listener hears when a second member comes and goes. */
+    /** Logs the calls to a rebalance listener while a second member joins and leaves. */
     void listener(String protocol) throws Exception {
         var heard = new ArrayList<String>();
         var c = joins(protocol, "heard." + protocol, Map.of("client.id", "first"));

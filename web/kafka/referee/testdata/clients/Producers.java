@@ -5,13 +5,13 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.clients.producer.RecordMetadata;
 import org.apache.kafka.common.header.internals.RecordHeader;
 
-/** The producer, without transactions: what it sends, and what is refused. */
+/** Tests the producer without transactions, with records that are accepted and records that are rejected. */
 class Producers extends Steps {
     Producers(String broker) {
         super(broker);
     }
 
-    /** Where a record went. */
+    /** Returns the partition, offset and sizes of a sent record as text. */
     static String where(RecordMetadata m) {
         return m + " key " + m.serializedKeySize() + " value " + m.serializedValueSize() + (m.hasTimestamp() ? " has a time" : "");
     }
@@ -47,7 +47,7 @@ class Producers extends Steps {
         misused(topic);
     }
 
-    /** What brokers refuse for a topic's settings. */
+    /** Sends records that the broker rejects because of the topic's settings. */
     void refused() throws Exception {
         var small = topic("small", 1);
         Settings.alter(this, small, "max.message.bytes", "500");

@@ -13,7 +13,10 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.StringDeserializer;
 
-/** The consumer at what is not simply there: open and aborted transactions, deleted records, other epochs. */
+/**
+ * Tests the consumer in special cases: open and aborted transactions, deleted records, and different leader
+ * epochs.
+ */
 class Reads extends Steps {
     static final Duration SHORT = Duration.ofMillis(100);
 
@@ -32,7 +35,7 @@ class Reads extends Steps {
         return c;
     }
 
-    /** Reads up to an offset, markers and all. */
+    /** Polls until the consumer's position reaches end. The position also advances over transaction markers. */
     List<String> upTo(KafkaConsumer<String, String> c, long end) throws Exception {
         var came = new ArrayList<String>();
         until("offset " + end, () -> {
@@ -112,7 +115,7 @@ class Reads extends Steps {
         }
     }
 
-    /** Topics that are made because somebody asks. */
+    /** Tests topics that the broker creates automatically when a client uses them. */
     void made() {
         step("a record makes a topic", () -> {
             try (var s = producer(Map.of())) {

@@ -11,7 +11,7 @@ import org.apache.kafka.clients.admin.DescribeConfigsOptions;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.config.ConfigResource.Type;
 
-/** The admin client at settings: of topics, brokers, groups and of clients' metrics, right and wrong. */
+/** Tests the admin client with valid and invalid settings of topics, brokers, groups and client metrics. */
 class Settings extends Steps {
     Settings(String broker) {
         super(broker);
@@ -34,7 +34,10 @@ class Settings extends Steps {
         return new AlterConfigOp(new ConfigEntry(name, value), type);
     }
 
-    /** Changes a topic's setting, for tests of something else. */
+    /**
+     * Changes a topic setting and waits until the broker has applied it. Other test classes use this for their
+     * setup.
+     */
     static void alter(Steps by, String topic, String name, String value) throws Exception {
         by.admin.incrementalAlterConfigs(Map.of(new ConfigResource(Type.TOPIC, topic), List.of(op(OpType.SET, name, value)))).all().get();
         by.settled();
@@ -44,7 +47,7 @@ class Settings extends Steps {
         return admin.incrementalAlterConfigs(Map.of(of, List.of(ops)), new AlterConfigsOptions().validateOnly(validate)).values();
     }
 
-    /** Changes a setting, and shows what has been set by then. */
+    /** Changes a setting. Prints the result, and the resource's explicit settings after the change. */
     void change(ConfigResource of, OpType type, String name, String value) {
         step(of.type() + " " + type + " " + name + "=" + value, () -> {
             var came = outcome(alter(false, of, op(type, name, value)));
@@ -53,7 +56,7 @@ class Settings extends Steps {
         });
     }
 
-    /** What somebody has set for a resource. */
+    /** Returns the settings of a resource that are neither defaults nor static broker settings. */
     List<String> set(ConfigResource of) throws Exception {
         return admin.describeConfigs(List.of(of)).all().get().get(of).entries().stream().filter(e -> !e.isDefault() && e.source() != ConfigEntry.ConfigSource.STATIC_BROKER_CONFIG)
             .map(e -> e.name() + "=" + e.value()).sorted().collect(Collectors.toList());

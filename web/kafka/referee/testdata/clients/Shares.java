@@ -12,7 +12,7 @@ import org.apache.kafka.clients.consumer.KafkaShareConsumer;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.serialization.StringDeserializer;
 
-/** The share consumer: records are handed out, and given back in one way or another. */
+/** Tests the share consumer: it acquires records and acknowledges them in different ways. */
 class Shares extends Steps {
     static final Duration SHORT = Duration.ofMillis(100);
 
@@ -31,7 +31,7 @@ class Shares extends Steps {
         return new KafkaShareConsumer<>(settings(all), new StringDeserializer(), new StringDeserializer());
     }
 
-    /** Polls until there is something. */
+    /** Polls until at least one record has arrived, and returns the records. */
     List<ConsumerRecord<String, String>> read(KafkaShareConsumer<String, String> c) throws Exception {
         var came = new ArrayList<ConsumerRecord<String, String>>();
         until("records", () -> {
@@ -121,7 +121,8 @@ class Shares extends Steps {
         c.commitSync();
         var group = name + ".groups";
         var p = part(topic, 0);
-        step("describe", () -> text(admin.describeShareGroups(List.of(group, name + ".none")).describedGroups()).replaceAll("(?i)epoch=\\d+", "epoch=N")); // it takes heartbeats to begin
+        // The epochs are masked, because they depend on how many heartbeats the join needed.
+        step("describe", () -> text(admin.describeShareGroups(List.of(group, name + ".none")).describedGroups()).replaceAll("(?i)epoch=\\d+", "epoch=N"));
         step("describe as a consumer group", () -> admin.describeConsumerGroups(List.of(group)).describedGroups());
         step("alter offsets of members", () -> admin.alterShareGroupOffsets(group, Map.of(p, 1L)).all());
         step("delete offsets of members", () -> admin.deleteShareGroupOffsets(group, Set.of(topic)).all());

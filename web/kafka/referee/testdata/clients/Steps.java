@@ -22,9 +22,9 @@ import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.serialization.StringSerializer;
 
 /**
- * Work of Kafka's own clients, step by step. Each step prints a line: what was done, a tab, and what
- * came of it. Two clusters that behave alike print the same lines. Main runs the parts at once, so
- * each has topics, groups and transactional ids that begin with its name.
+ * The base class of the tests that use Kafka's Java clients. Each step prints one line: the step's name, a tab,
+ * and the result. Two clusters that behave the same print the same lines. Main runs the subclasses in parallel, so
+ * each subclass uses its name as a prefix for topics, groups and transactional ids.
  */
 abstract class Steps {
     static final Duration LONG = Duration.ofSeconds(60);
@@ -52,7 +52,7 @@ abstract class Steps {
         return all;
     }
 
-    /** Does a step and prints what it gives or throws. */
+    /** Runs a step and prints its result or its exception. */
     void step(String what, Callable<Object> does) {
         String came;
         try {
@@ -68,7 +68,7 @@ abstract class Steps {
         void run() throws Exception;
     }
 
-    /** Does a step that gives nothing. */
+    /** Runs a step that has no result. Prints "done" or the exception. */
     void call(String what, Work does) {
         step(what, () -> {
             does.run();
@@ -76,7 +76,10 @@ abstract class Steps {
         });
     }
 
-    /** Does a step that fails, and prints only with which exception: its text depends on the moment. */
+    /**
+     * Runs a step that is expected to fail. Prints only the exception's class, because the message depends on
+     * timing.
+     */
     void fails(String what, Work does) {
         step(what, () -> {
             try {
@@ -88,7 +91,10 @@ abstract class Steps {
         });
     }
 
-    /** Repeats a question until the answer is yes: for what clusters tell a moment later. */
+    /**
+     * Polls until a condition is true, and throws after a timeout. Use it for changes that a cluster applies with
+     * a delay.
+     */
     void until(String what, Callable<Boolean> yes) throws Exception {
         for (var end = System.nanoTime() + LONG.toNanos(); !yes.call(); Thread.sleep(20)) {
             if (System.nanoTime() > end) {
@@ -97,7 +103,7 @@ abstract class Steps {
         }
     }
 
-    /** An exception with its causes, as a line. */
+    /** Formats an exception and its causes as one line. */
     static String thrown(Throwable e) {
         while ((e instanceof ExecutionException || e instanceof CompletionException) && e.getCause() != null) {
             e = e.getCause();
@@ -106,7 +112,7 @@ abstract class Steps {
         return e.getCause() == null || e.getCause() == e ? text : text + " <- " + thrown(e.getCause());
     }
 
-    /** Whatever a client gives, as a line: what has no order is sorted, futures are waited for. */
+    /** Formats a client's result as one line. Waits for futures and sorts unordered collections. */
     static String text(Object o) throws Exception {
         if (o instanceof KafkaFuture<?> f) {
             return text(f.get());
@@ -127,7 +133,7 @@ abstract class Steps {
         return plain(o);
     }
 
-    /** As text, but one part of an answer may fail alone. */
+    /** Like text(), but formats an exception and does not throw it, because one part of a response can fail alone. */
     static String outcome(Object o) {
         try {
             return text(o);
@@ -136,11 +142,11 @@ abstract class Steps {
         }
     }
 
-    /** What cannot be the same in two clusters gets a name. */
+    /** Replaces values that differ between clusters, such as ids, addresses and times, with placeholders. */
     static String plain(Object o) {
         return String.valueOf(o).replaceAll("\\s+", " ")
             .replaceAll("\\b[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}\\b", "UUID")
-            .replaceAll("\\b[\\w-]{8}[QRST][\\w-][CGKOSWaeimquy26-][\\w-]{10}[AQgw](?![\\w-])", "ID") // a UUID of version 4 in Kafka's writing
+            .replaceAll("\\b[\\w-]{8}[QRST][\\w-][CGKOSWaeimquy26-][\\w-]{10}[AQgw](?![\\w-])", "ID") // a version 4 UUID in Kafka's base64 format
             .replaceAll("127\\.0\\.0\\.1:\\d+", "ADDRESS")
             .replaceAll("\\b1[78]\\d{11}\\b", "TIME")
             .replaceAll("\\b(tries=|after |correlation id )\\d+", "$1N")
@@ -148,8 +154,8 @@ abstract class Steps {
     }
 
     /**
-     * Waits until the broker knows of every change that the controller has made by now: changes reach it
-     * in order, and this one is the last.
+     * Waits until the broker has applied all changes that the controller has made so far. It makes one more change
+     * and waits for that change, because the broker applies changes in order.
      */
     void settled() throws Exception {
         var last = new ConfigResource(ConfigResource.Type.GROUP, name + ".settled");
@@ -162,7 +168,7 @@ abstract class Steps {
         return new TopicPartition(topic, partition);
     }
 
-    /** Makes a topic, and waits until each partition is led. */
+    /** Creates a topic and waits until each partition has a leader. */
     String topic(String suffix, int partitions) throws Exception {
         var topic = name + "." + suffix;
         admin.createTopics(List.of(new NewTopic(topic, partitions, (short) 1))).all().get();
@@ -184,7 +190,10 @@ abstract class Steps {
         return new KafkaProducer<>(settings(more), new StringSerializer(), new StringSerializer());
     }
 
-    /** Puts records with the values 0, 1, and so on into partition 0, each a batch of its own, a second apart. */
+    /**
+     * Writes count records with the values 0, 1, 2, ... to partition 0. Each record is a separate batch, and the
+     * timestamps are at least one second apart.
+     */
     void fill(String topic, int count) throws Exception {
         try (var p = producer(Map.of())) {
             for (var i = 0; i < count; i++) {

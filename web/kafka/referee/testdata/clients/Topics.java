@@ -21,7 +21,10 @@ import org.apache.kafka.common.TopicCollection;
 import org.apache.kafka.common.TopicPartitionReplica;
 import org.apache.kafka.common.Uuid;
 
-/** The admin client at topics: made, grown, moved, described, emptied and deleted. */
+/**
+ * Tests the admin client's topic operations: create, add partitions, reassign, describe, delete records, and
+ * delete.
+ */
 class Topics extends Steps {
     static final int BROKER = 101;
 

@@ -11,7 +11,7 @@ import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 
-/** Transactions: used, misused, fenced, and looked at by the admin client. */
+/** Tests transactions: normal use, calls in the wrong order, fencing, and the admin client's view of them. */
 class Transactions extends Steps {
     String topic;
 
@@ -63,7 +63,8 @@ class Transactions extends Steps {
         step("send outside", () -> p.send(new ProducerRecord<>(topic, "v")).get());
         call("commit what was not begun", p::commitTransaction);
         call("abort what was not begun", p::abortTransaction);
-        p.close(Duration.ZERO); // after the last two it waits for ever
+        // After the two invalid calls above, close() without a timeout would block forever.
+        p.close(Duration.ZERO);
         var q = with("misused2");
         q.initTransactions();
         call("an empty transaction", () -> {
@@ -83,7 +84,7 @@ class Transactions extends Steps {
         q.close(Duration.ZERO);
     }
 
-    /** Two producers with one id: the older one is shut out. */
+    /** Tests two producers with the same transactional id. The newer producer fences the older one. */
     void fenced() throws Exception {
         var old = with("fenced");
         old.initTransactions();

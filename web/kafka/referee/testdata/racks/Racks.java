@@ -12,8 +12,9 @@ import org.apache.kafka.common.Node;
 import org.apache.kafka.common.PartitionInfo;
 
 /**
- * Runs Kafka's assignors for new groups with one topic. An input line such as "range abb a,bc" has the assignor, a rack
- * for each member, and the racks of each partition. The output line has the member of each partition, from 0.
+ * Runs Kafka's assignors for new groups with one topic. An input line such as "range abb a,bc" has the assignor,
+ * one rack letter for each member, and the racks of each partition. The output line has one digit per partition:
+ * the index of its owner.
  */
 class Racks {
     public static void main(String[] args) throws Exception {

@@ -3,7 +3,10 @@ import java.io.InputStreamReader;
 import java.lang.reflect.InvocationTargetException;
 import org.apache.kafka.common.utils.internals.Exit;
 
-/** Runs each line of the input, which is a tool's class and its arguments, and prints a form feed behind its output. */
+/**
+ * Runs one Kafka tool for each input line. A line has the tool's class and its arguments. A form feed is printed
+ * after each tool's output.
+ */
 public class Tools {
     static class Ended extends Error {}
 
@@ -11,7 +14,8 @@ public class Tools {
         var out = System.out;
         System.setErr(out);
         Exit.setExitProcedure((status, message) -> {
-            var nowhere = new java.io.PrintStream(java.io.OutputStream.nullOutputStream()); // some tools catch Ended and print it
+            // Discard further output, because some tools catch Ended and print it.
+            var nowhere = new java.io.PrintStream(java.io.OutputStream.nullOutputStream());
             System.setOut(nowhere);
             System.setErr(nowhere);
             throw new Ended();
