@@ -1,8 +1,7 @@
-// Package lang is the languages of the pages, and the words of those that are not English.
+// Package lang defines the languages of the pages and holds the translations.
 //
-// Text is written in English where it is used. The English is also the key of another
-// language's catalogue, as with gettext: nothing needs a name, and what is not translated
-// yet is shown in English.
+// The code contains its texts in English. As with gettext, the English text is also the key in the catalogue of
+// each other language. So a text needs no id, and a text without a translation is shown in English.
 package lang
 
 import (
@@ -13,22 +12,22 @@ import (
 	"strings"
 )
 
-// Lang is a language, as in the lang attribute of HTML.
+// Lang is a language code, as used in the HTML lang attribute.
 type Lang string
 
-// The languages.
+// The supported languages.
 const (
 	English Lang = "en"
 	Korean  Lang = "ko"
 )
 
-// names says what each language calls itself, in the order in which they are offered.
+// names holds the native name of each language, in the order in which the pages list the languages.
 var names = []struct {
 	lang Lang
 	name string
 }{{English, "English"}, {Korean, "한국어"}}
 
-// Name is what the language calls itself.
+// Name returns the native name of the language, such as "한국어" for Korean.
 func (l Lang) Name() string {
 	for _, n := range names {
 		if n.lang == l {
@@ -38,7 +37,7 @@ func (l Lang) Name() string {
 	return string(l)
 }
 
-// All are the languages.
+// All returns all supported languages.
 func All() []Lang {
 	var list []Lang
 	for _, n := range names {
@@ -47,7 +46,7 @@ func All() []Lang {
 	return list
 }
 
-// Others are the languages that a page in this one offers.
+// Others returns all supported languages except l. A page in l links to them.
 func (l Lang) Others() []Lang {
 	var list []Lang
 	for _, n := range names {
@@ -58,8 +57,8 @@ func (l Lang) Others() []Lang {
 	return list
 }
 
-// Script is the logical name of the script with the language's words, or empty for English,
-// which the pages' own scripts carry.
+// Script returns the file name, without its hash, of the script that holds the translations for l. It returns ""
+// for English, because the English texts are part of the pages' own scripts.
 func (l Lang) Script() string {
 	if l == English {
 		return ""
@@ -70,8 +69,8 @@ func (l Lang) Script() string {
 //go:embed ko/*.json
 var files embed.FS
 
-// The words of languages that are not English, by their English: of the pages, and of the
-// sentences that the engine tells.
+// The translations for each language, keyed by the English text. pages has the texts of the HTML pages, and
+// sentences has the messages of the engine.
 var (
 	pages     = map[Lang]map[string]string{Korean: load("ko/pages.json")}
 	sentences = map[Lang]map[string]string{Korean: load("ko/sentences.json")}
@@ -89,7 +88,7 @@ func load(name string) map[string]string {
 	return words
 }
 
-// Text is an English template in the language, with {0}, {1} and so on replaced.
+// Text translates an English template into l, and replaces {0}, {1} and so on with args.
 func (l Lang) Text(template string, args ...string) string {
 	if text, ok := pages[l][template]; ok {
 		template = text
@@ -97,7 +96,8 @@ func (l Lang) Text(template string, args ...string) string {
 	return fill(template, args)
 }
 
-// fill replaces {0}, {1} and so on, each once read: what an argument says stays as it is.
+// fill replaces {0}, {1} and so on with args in a single pass, so a placeholder inside an argument is not
+// replaced. Then it chooses the forms of Korean particles.
 func fill(template string, args []string) string {
 	var b strings.Builder
 	for {
@@ -114,14 +114,14 @@ func fill(template string, args []string) string {
 	}
 }
 
-// Cookie is the name of the cookie that keeps the language that a person chose.
+// Cookie is the name of the cookie that stores the language that the user chose.
 const Cookie = "partita-lang"
 
-// Param is the parameter of an address that asks for a language.
+// Param is the name of the URL query parameter that selects a language.
 const Param = "lang"
 
-// Of is the language that a request should be answered in: the one that its address asks
-// for, else the chosen one, else the first that its browser accepts.
+// Of returns the language for the response to r. It uses the URL parameter if present, else the cookie, else the
+// Accept-Language header.
 func Of(r *http.Request) Lang {
 	if l, ok := Asked(r); ok {
 		return l
@@ -134,10 +134,12 @@ func Of(r *http.Request) Lang {
 	return accepted(strings.Join(r.Header.Values("Accept-Language"), ","))
 }
 
-// Asked is the language that the address of a request asks for.
+// FromQuery returns the language in the URL parameter of r, and reports whether the parameter names a supported
+// language.
 func Asked(r *http.Request) (Lang, bool) { return find(r.URL.Query().Get(Param)) }
 
-// accepted picks from an Accept-Language header: the greatest weight, the first of equals.
+// preferredLang returns the supported language with the highest weight in an Accept-Language header. If weights
+// are equal, the first language wins. The default is English.
 func accepted(header string) Lang {
 	best, weight := English, 0.0
 	for item := range strings.SplitSeq(header, ",") {

@@ -33,7 +33,7 @@ func TestOf(t *testing.T) {
 			r.Header.Set("Accept-Language", c.accept)
 		}
 		if got := Of(r); got != c.want {
-			t.Errorf("%s, cookie %q, accepting %q: %s, want %s", c.address, c.cookie, c.accept, got, c.want)
+			t.Errorf("URL %s, cookie %q, Accept-Language %q: got %s, want %s", c.address, c.cookie, c.accept, got, c.want)
 		}
 	}
 }
@@ -58,7 +58,7 @@ func TestParticles(t *testing.T) {
 		"[a, b] [not/this] [open":             "[a, b] [not/this] [open",
 	} {
 		if got := particles(text); got != want {
-			t.Errorf("%q became %q, want %q", text, got, want)
+			t.Errorf("particles(%q) = %q, want %q", text, got, want)
 		}
 	}
 }

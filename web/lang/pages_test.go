@@ -15,8 +15,8 @@ import (
 	"partita/web/lang/told"
 )
 
-// otherwise are keys that no call of Text names: a number with its noun, and the errors
-// of rooms that a page shows.
+// indirectKeys lists catalogue keys that never appear as a literal in a call of Text: counted nouns, and the room
+// errors that a page shows.
 var otherwise = []string{
 	"{0} topic", "{0} topics", "{0} partition", "{0} partitions", "{0} consumer group", "{0} consumer groups", "{0} member", "{0} members",
 	"The server is stopping.",
@@ -26,11 +26,11 @@ var otherwise = []string{
 	"This server has as many rooms open as it can keep. A room closes half an hour after the last person has left it.",
 }
 
-// TestPages holds the catalogue of the pages to what templates and handlers say.
+// TestPages checks that ko/pages.json translates exactly the texts that the templates and handlers pass to Text.
 func TestPages(t *testing.T) {
 	files, err := filepath.Glob("../page/*.go")
 	if err != nil || len(files) == 0 {
-		t.Fatal("no pages", err)
+		t.Fatal("found no Go files in web/page:", err)
 	}
 	found := map[string]bool{}
 	for _, key := range otherwise {
@@ -54,7 +54,7 @@ func TestPages(t *testing.T) {
 		})
 	}
 	keys := slices.Sorted(maps.Keys(found))
-	if path := os.Getenv("PARTITA_PAGES"); path != "" { // for a translator
+	if path := os.Getenv("PARTITA_PAGES"); path != "" { // export the keys for a translator
 		if err := os.WriteFile(path, []byte(strings.Join(keys, "\n")+"\n"), 0o644); err != nil {
 			t.Fatal(err)
 		}
@@ -62,12 +62,12 @@ func TestPages(t *testing.T) {
 	compare(t, "ko/pages.json", keys, pages[Korean])
 }
 
-// TestTemplatesAsk checks that no template holds words of its own: they would be English
-// on every page.
+// TestTemplatesAsk checks that no template contains hard-coded text. Such text would appear in English in every
+// language.
 func TestTemplatesAsk(t *testing.T) {
 	files, err := filepath.Glob("../page/*.templ")
 	if err != nil || len(files) == 0 {
-		t.Fatal("no templates", err)
+		t.Fatal("found no templates in web/page:", err)
 	}
 	markup := regexp.MustCompile(`<[^>]*>|\{[^}]*\}|//.*|/[a-z/]+`)
 	quoted := regexp.MustCompile(`"(?:[^"\\]|\\.)*"`)
@@ -79,15 +79,15 @@ func TestTemplatesAsk(t *testing.T) {
 			t.Fatal(err)
 		}
 		for _, match := range said.FindAllStringSubmatch(string(text), -1) {
-			t.Errorf("%s says %q in every language", file, match[1])
+			t.Errorf("%s has the hard-coded attribute text %q: wrap it in Lang.Text and translate it in web/lang/ko/pages.json", file, match[1])
 		}
-		inside := false // of a template
+		inside := false // whether the current line is inside a templ block
 		for i, line := range strings.Split(string(text), "\n") {
 			inside = inside && line != "}" || strings.HasPrefix(line, "templ ")
 			line = strings.TrimSpace(line)
 			control := regexp.MustCompile(`^(templ |for |if |switch |case |\} else|@)`).MatchString(line)
 			if rest := words.FindString(markup.ReplaceAllString(quoted.ReplaceAllString(line, ""), " ")); inside && !control && rest != "" && line != "partita" {
-				t.Errorf("%s:%d: %q stands there in every language", file, i+1, line)
+				t.Errorf("%s:%d has the hard-coded text %q: wrap it in Lang.Text and translate it in web/lang/ko/pages.json", file, i+1, line)
 			}
 		}
 	}

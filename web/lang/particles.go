@@ -6,8 +6,8 @@ import (
 	"unicode/utf8"
 )
 
-// particles chooses between forms of a Korean particle that depend on the sound before it:
-// "c1[이/가]" becomes "c1이". Text without brackets comes back as it is.
+// particles replaces each bracketed pair of Korean particles with the form that fits the preceding sound:
+// "c1[이/가]" becomes "c1이". Text without such pairs is returned unchanged.
 func particles(text string) string {
 	var b strings.Builder
 	for {
@@ -45,31 +45,34 @@ func isParticle(form string) bool {
 	return false
 }
 
-// How a word ends, to the ear.
+// The kinds of final sound of a word. The final sound determines the form of a Korean particle.
 const (
-	openSound   = iota // in a vowel
-	soundL             // in ㄹ, which only 으로 treats as a vowel
-	closedSound        // in another consonant
+	openSound   = iota // the word ends in a vowel
+	soundL             // the word ends in ㄹ, which counts as a vowel only before 으로/로
+	closedSound        // the word ends in any other consonant
 )
 
-// digits are how the names of 0 to 9 end: 영 일 이 삼 사 오 육 칠 팔 구.
+// digits holds the final sound of the Korean names of 0 to 9: 영 일 이 삼 사 오 육 칠 팔 구.
 var digits = [10]int{closedSound, soundL, openSound, closedSound, openSound, openSound, closedSound, soundL, soundL, openSound}
 
-// latin says how a Latin word ends as Koreans say it, by the first rule that fits.
+// latin holds rules for the final sound of a word in Latin letters, as Koreans pronounce it. The first matching
+// rule applies.
 var latin = []struct {
 	word  *regexp.Regexp
 	sound int
 }{
-	{regexp.MustCompile(`^([a-z]?|[^aeiouy]*)[lr]$`), soundL}, // short ones and those without a vowel by their letters: sql
+	// Short words and words without a vowel, such as sql, are read letter by letter.
+	{regexp.MustCompile(`^([a-z]?|[^aeiouy]*)[lr]$`), soundL},
 	{regexp.MustCompile(`^([a-z]?|[^aeiouy]*)[mn]$`), closedSound},
-	{regexp.MustCompile(`^([a-z]{1,2}|[^aeiouy]+)$`), openSound}, // db 디비, cdc 씨디씨
-	{regexp.MustCompile(`le?$`), soundL},                         // email, table
+	{regexp.MustCompile(`^([a-z]{1,2}|[^aeiouy]+)$`), openSound}, // read letter by letter: db is 디비, cdc is 씨디씨
+	{regexp.MustCompile(`le?$`), soundL},                         // for example: email, table
 	{regexp.MustCompile(`(me?|ne?|ng|out|type|ck|group|pp|eep)$`), closedSound},
-	{regexp.MustCompile(`([aeio]b|[aeiou]c|oo?k)$`), closedSound}, // web, topic, book; not hub, sync
-	{regexp.MustCompile(`(^|[^aeiou])[aeiou][pt]$`), closedSound}, // map, audit; not loop, client
+	{regexp.MustCompile(`([aeio]b|[aeiou]c|oo?k)$`), closedSound}, // matches web, topic and book, but not hub or sync
+	{regexp.MustCompile(`(^|[^aeiou])[aeiou][pt]$`), closedSound}, // matches map and audit, but not loop or client
 }
 
-// ending says how a text ends. Brackets, quotes and the like are not heard.
+// finalSound returns the kind of sound that a text ends with. It ignores trailing brackets, quotes and
+// punctuation.
 func ending(text string) int {
 	text = strings.TrimRight(text, "\"')]}>» \u201d\u2019`*.,")
 	last, _ := utf8.DecodeLastRuneInString(text)

@@ -9,35 +9,38 @@ import (
 	"testing"
 )
 
-// particlePairs are the forms that particles and the page's josa choose between.
+// particlePairs lists the pairs of Korean particles that are supported by particles in Go and by josa in
+// TypeScript.
 var particlePairs = []string{"[이/가]", "[은/는]", "[을/를]", "[과/와]", "[으로/로]", "[이라/라]"}
 
 var particlePair = regexp.MustCompile(`\[[가-힣]*/[가-힣]*\]`)
 
-// TestParticlePairsAreKnown fails for a pair that would reach the screen with its brackets.
+// TestParticlePairsAreKnown checks that the Korean texts use only supported particle pairs. An unsupported pair
+// would be shown to users with its brackets.
 func TestParticlePairsAreKnown(t *testing.T) {
 	for _, pair := range particlePairs {
 		if got := particles("c1" + pair); strings.Contains(got, "[") {
-			t.Errorf("particles does not know %s", pair)
+			t.Errorf("particles does not replace the pair %s: add it to isParticle in particles.go", pair)
 		}
 	}
 	for _, k := range koreanTexts(t) {
 		for _, pair := range particlePair.FindAllString(k.text, -1) {
 			if strings.Contains(k.at, ".md:") {
-				t.Errorf("%s has %s, but Markdown is shown as it is. Write the form that fits", k.at, pair)
+				t.Errorf("%s has the pair %s, but pairs are not replaced in Markdown files. Write the correct form directly", k.at, pair)
 			} else if !slices.Contains(particlePairs, pair) {
-				t.Errorf("%s has %s. Write one of %s and put the rest after it: [이라/라]는", k.at, pair, particlePairs)
+				t.Errorf("%s has the unsupported pair %s. Use one of %s and put any suffix after the bracket, as in [이라/라]는", k.at, pair, particlePairs)
 			}
 		}
 	}
 }
 
-// TestParticlePairsAreChosen fails for a pair in a script that is not passed to josa.
+// TestParticlePairsAreChosen checks that every TypeScript text with a particle pair is passed to josa, which
+// chooses the correct form.
 func TestParticlePairsAreChosen(t *testing.T) {
 	names, _ := filepath.Glob("../ui/lang/ko/*.ts")
 	chosen := regexp.MustCompile("josa\\(\\s*(`[^`]*`|\"[^\"]*\")")
 	for _, name := range names {
-		// All texts of the last two files pass through josa in one place.
+		// Skip josa itself, and answers.ts and reasons.ts, whose texts all go through one central call of josa.
 		if slices.Contains([]string{"josa.ts", "answers.ts", "reasons.ts"}, filepath.Base(name)) {
 			continue
 		}
@@ -53,7 +56,7 @@ func TestParticlePairsAreChosen(t *testing.T) {
 	}
 }
 
-// TestParticlesAfterDigits checks the particles that are written out after a name such as c1 or a number.
+// TestParticlesAfterDigits checks that a fixed Korean particle after a digit, as in "c1이", has the correct form.
 func TestParticlesAfterDigits(t *testing.T) {
 	written := regexp.MustCompile("([\\w-]*\\d`?)(이|가|은|는|을|를|과|와|으로|로)(?:[^가-힣]|$)")
 	for _, k := range koreanTexts(t) {
@@ -62,7 +65,7 @@ func TestParticlesAfterDigits(t *testing.T) {
 				return slices.Contains(strings.Split(strings.Trim(pair, "[]"), "/"), m[2])
 			})
 			if want := particles(m[1] + particlePairs[i]); want != m[1]+m[2] {
-				t.Errorf("%s says %q. Write: %s", k.at, m[1]+m[2], want)
+				t.Errorf("%s has the wrong particle in %q. Write: %s", k.at, m[1]+m[2], want)
 			}
 		}
 	}

@@ -5,16 +5,16 @@ import (
 	"strings"
 )
 
-// The characters that keep a phrase's words and arguments apart, as engine/sim/phrase.go
-// writes them.
+// Control characters that mark the start of a phrase and enclose its arguments. They must match
+// engine/sim/phrase.go.
 const (
 	phraseMark = '\x01'
 	argMark    = '\x02'
 	argEnd     = '\x03'
 )
 
-// Tell is a phrase of the engine's in the language; other text comes back as it is. A
-// phrase without a translation is shown in English.
+// Translate translates a phrase, which is an engine message encoded as a template with arguments. A phrase without
+// a translation is returned in English. Text that is not a phrase is returned unchanged.
 func (l Lang) Tell(text string) string {
 	if text == "" || text[0] != phraseMark {
 		return text

@@ -14,8 +14,8 @@ import (
 	"partita/web/lang/told"
 )
 
-// catalogue reads a file of the page's Korean: the English that it has a translation for, and
-// its text without backslashes.
+// catalogue reads a Korean translation file in web/ui/lang/ko. It returns the file's English keys, and the whole
+// file without backslashes.
 func catalogue(t *testing.T, name string) (known map[string]bool, text string) {
 	t.Helper()
 	source, err := os.ReadFile("../ui/lang/ko/" + name + ".ts")
@@ -26,31 +26,31 @@ func catalogue(t *testing.T, name string) (known map[string]bool, text string) {
 	for _, m := range regexp.MustCompile(`(?m)^ +("(?:[^"\\]|\\.)*"|[A-Za-z]+):\s`).FindAllStringSubmatch(string(source), -1) {
 		key, err := strconv.Unquote(m[1])
 		if err != nil {
-			key = m[1] // an identifier needs no quotes
+			key = m[1] // the key is an identifier without quotes
 		}
 		known[key] = true
 	}
 	return known, strings.ReplaceAll(string(source), `\`, "")
 }
 
-// TestReasons: what package why says, and what lines are said to equal, is in the Korean
-// catalogue of the page, by its English templates.
+// TestReasons checks that web/ui/lang/ko/reasons.ts translates every template of package why, and the notes about
+// Kafka settings in package script.
 func TestReasons(t *testing.T) {
 	known, _ := catalogue(t, "reasons")
 	asked := 0
 	for _, text := range reasons(t) {
 		if !known[text] && regexp.MustCompile(`[A-Za-z]{2,} |[a-z]\?|^[a-z]+$`).MatchString(strings.ReplaceAll(text, "0x7fffffff ", "")) {
-			t.Errorf("web/ui/lang/ko/reasons.ts has no %q", text)
+			t.Errorf("%q has no translation: add it to web/ui/lang/ko/reasons.ts", text)
 		}
 		asked++
 	}
 	if asked < 120 || len(known) < 120 {
-		t.Errorf("%d sentences, %d translated: the test does not see them", asked, len(known))
+		t.Errorf("found only %d templates and %d translations, want at least 120 of each: adapt reasons and catalogue to the source format", asked, len(known))
 	}
 }
 
-// TestHints: what the console tells of Kafka's tools and their flags is in the Korean
-// catalogue, and so are the words around the commands that lines equal.
+// TestHints checks that web/ui/lang/ko/hints.ts translates the console's help texts for Kafka's tools and their
+// flags.
 func TestHints(t *testing.T) {
 	known, _ := catalogue(t, "hints")
 	parsed, err := parser.ParseFile(token.NewFileSet(), "../../engine/tools/help.go", nil, 0)
@@ -66,18 +66,18 @@ func TestHints(t *testing.T) {
 		for _, pair := range spec.Values[0].(*ast.CompositeLit).Elts {
 			says := unquoted(pair.(*ast.CompositeLit).Elts[1].(*ast.BasicLit))
 			if seen++; !known[says] {
-				t.Errorf("web/ui/lang/ko/hints.ts has no %q", says)
+				t.Errorf("%q has no translation: add it to web/ui/lang/ko/hints.ts", says)
 			}
 		}
 		return false
 	})
 	if seen < 60 {
-		t.Errorf("%d hints: the test does not see them", seen)
+		t.Errorf("found only %d help texts, want at least 60: adapt this test to the helps table in engine/tools/help.go", seen)
 	}
 }
 
-// TestAnswers: the page's Korean knows the titles of the tables that show and help print, and
-// the words of their sentences.
+// TestAnswers checks that web/ui/lang/ko/answers.ts translates the column titles and the sentences that the show
+// commands print.
 func TestAnswers(t *testing.T) {
 	known, korean := catalogue(t, "answers")
 	titles, words := 0, 0
@@ -94,19 +94,19 @@ func TestAnswers(t *testing.T) {
 			if name := told.Named(call.Fun); name == "row" {
 				for _, cell := range call.Args {
 					if lit, ok := cell.(*ast.BasicLit); !ok || unquoted(lit) == "-" {
-						return true // no titles
+						return true // this row is data, not column titles
 					}
 				}
 				for _, cell := range call.Args {
 					if titles++; !known[unquoted(cell.(*ast.BasicLit))] {
-						t.Errorf("web/ui/lang/ko/answers.ts has no title %s", cell.(*ast.BasicLit).Value)
+						t.Errorf("the column title %s has no translation: add it to web/ui/lang/ko/answers.ts", cell.(*ast.BasicLit).Value)
 					}
 				}
 			} else if name == "say" {
 				ast.Inspect(call, func(n ast.Node) bool {
 					if lit, ok := n.(*ast.BasicLit); ok && letter.MatchString(unquoted(lit)) {
 						if words++; !strings.Contains(korean, unquoted(lit)) {
-							t.Errorf("web/ui/lang/ko/answers.ts has no %s", lit.Value)
+							t.Errorf("%s has no translation: add it to web/ui/lang/ko/answers.ts", lit.Value)
 						}
 					}
 					return true
@@ -116,14 +116,15 @@ func TestAnswers(t *testing.T) {
 		})
 	}
 	if titles < 60 || words < 20 {
-		t.Errorf("%d titles, %d sentences: the test does not see them", titles, words)
+		t.Errorf("found only %d column titles and %d sentences, want at least 60 and 20: adapt this test to engine/script/show*.go", titles, words)
 	}
 }
 
-// reasons lists the templates of answers to why: the literals that are put into them.
+// reasons returns the English templates that the why command uses in its answers. It finds them as string literals
+// in the Go source.
 func reasons(t *testing.T) (list []string) {
 	files, _ := filepath.Glob("../../engine/why/*.go")
-	files = append(files, "../watch/records.go") // which answers as package why does
+	files = append(files, "../watch/records.go") // this file builds answers in the same way as package why
 	for _, file := range files {
 		if strings.HasSuffix(file, "_test.go") {
 			continue

@@ -16,17 +16,17 @@ var (
 	letter   = regexp.MustCompile(`[A-Za-z]`)
 )
 
-// TestSentences holds the catalogue of sentences to those that there are: each translated,
-// with the same arguments, and none that nobody tells any more.
+// TestSentences checks that ko/sentences.json translates every sentence in the Go code with the same placeholders,
+// and has no unused entries.
 func TestSentences(t *testing.T) {
 	keys, err := told.Phrases("../..", told.Tellers...)
 	if err != nil {
 		t.Fatal(err)
 	}
 	if len(keys) < 100 {
-		t.Fatalf("only %d sentences were found", len(keys))
+		t.Fatalf("found only %d sentences, want at least 100: check how package told finds them", len(keys))
 	}
-	if path := os.Getenv("PARTITA_SENTENCES"); path != "" { // for a translator
+	if path := os.Getenv("PARTITA_SENTENCES"); path != "" { // export the keys for a translator
 		if err := os.WriteFile(path, []byte(strings.Join(keys, "\n")+"\n"), 0o644); err != nil {
 			t.Fatal(err)
 		}
@@ -34,28 +34,28 @@ func TestSentences(t *testing.T) {
 	compare(t, "ko/sentences.json", keys, sentences[Korean])
 }
 
-// compare checks a catalogue against the keys that are in use.
+// compare checks that a catalogue has a Korean text for each key, has no unused keys, and is sorted.
 func compare(t *testing.T, name string, keys []string, words map[string]string) {
 	t.Helper()
 	for _, key := range keys {
 		text, ok := words[key]
 		if !ok {
-			t.Errorf("%s lacks %q", name, key)
+			t.Errorf("web/lang/%s has no translation of %q: add one", name, key)
 			continue
 		}
 		if !regexp.MustCompile(`[가-힣]`).MatchString(text) {
-			t.Errorf("%s: %q is not Korean for %q", name, text, key)
+			t.Errorf("web/lang/%s: the translation %q of %q contains no Korean: translate it", name, text, key)
 		}
 		want, got := argument.FindAllString(key, -1), argument.FindAllString(text, -1)
 		slices.Sort(want)
 		slices.Sort(got)
 		if !slices.Equal(slices.Compact(want), slices.Compact(got)) {
-			t.Errorf("%s: %q has other arguments than %q", name, text, key)
+			t.Errorf("web/lang/%s: the translation %q must have the same placeholders as %q: correct the translation", name, text, key)
 		}
 	}
 	for key := range words {
 		if !slices.Contains(keys, key) {
-			t.Errorf("%s has %q, which nobody says", name, key)
+			t.Errorf("web/lang/%s has the unused key %q: remove it", name, key)
 		}
 	}
 	text, err := files.ReadFile(name)
@@ -69,11 +69,11 @@ func compare(t *testing.T, name string, keys []string, words map[string]string) 
 			t.Fatal(err)
 		}
 		if key <= before {
-			t.Fatalf("%s has %q after %q: make generate sorts it", name, key, before)
+			t.Fatalf("web/lang/%s is not sorted, %q comes after %q: run make generate", name, key, before)
 		}
 		before = key
 	}
 	if before != slices.Max(keys) {
-		t.Errorf("%s ends with %q, not with %q: the test does not see its keys", name, before, slices.Max(keys))
+		t.Errorf("the last key found in web/lang/%s is %q, want %q: remove unused keys and run make generate", name, before, slices.Max(keys))
 	}
 }

@@ -9,17 +9,17 @@ import (
 	"testing"
 )
 
-// A rule forbids a pattern in Korean texts. KOREAN.md has the rules that need a reader.
+// A rule forbids a pattern in Korean texts. Rules that a regular expression cannot check are in KOREAN.md.
 type rule struct {
-	wrong   string // a regular expression
+	wrong   string // a regular expression that matches the forbidden text
 	write   string // what to write instead
 	example string // a text that the rule must reject
 }
 
-// slot matches a placeholder of a catalogue, of a reason or of a TypeScript template.
+// slot matches a placeholder in any of its three forms: {0}, $1 or ${name}.
 const slot = `(\{\d+\}|\$\d|\$\{[^{}]*\})`
 
-// terms give each thing one name.
+// terms forbids synonyms, so that each concept has only one Korean term.
 var terms = []rule{
 	{`(^|[^브] |[^ ])룸`, "방; the page is 라이브 룸", "이 룸은"},
 	{`라이브 방`, "라이브 룸", "라이브 방에만"},
@@ -47,7 +47,7 @@ var terms = []rule{
 	{`뒤처진 레코드`, "밀린 레코드 (consumers and replicas are 뒤처진)", "뒤처진 레코드"},
 }
 
-// wording lists words that are read with another meaning, or that copy the English word by word.
+// wording forbids words that readers would misunderstand, and word-for-word translations from English.
 var wording = []rule{
 	{`쓰(이[는지게고면다]|인|일|였|입)`, "기록되다 for written, 적용되다 or 사용되다 for used", "두 번 쓰입니다"},
 	{`보관됨`, "전달 끝 for a share group's archived record", "보관됨"},
@@ -70,7 +70,7 @@ var wording = []rule{
 	{`^(개|번|명|만에) `, "a label that can stand without its number, as in 유실된 레코드", "개 레코드 유실"},
 }
 
-// spelling covers particles, spaces and units.
+// spelling holds the rules for particles, spaces and units.
 var spelling = []rule{
 	{slot + "[\"'`”’]?" + `((이|가|은|는|을|를|과|와|로|으로|나|이나|라|이라|며|면|랑|예요)([^가-힣]|$)|였|이었|으로|라는|이라는|라고|이라고|로[는도서부])`,
 		"both forms, as in {0}[이/가], or a sentence that needs no particle there", "브로커 {2}였습니다"},
@@ -85,7 +85,7 @@ var spelling = []rule{
 
 // A koreanText is a line of a Markdown file, or a string of a catalogue.
 type koreanText struct {
-	at   string // file and line
+	at   string // the location, as "file:line"
 	text string
 }
 
@@ -93,17 +93,19 @@ var (
 	hangul = regexp.MustCompile(`[가-힣]`)
 	// textStart matches what precedes a string of a catalogue: its key and the opening quote.
 	textStart = regexp.MustCompile(`^\s*("(?:[^"\\]|\\.)*":)?[^"` + "`" + `가-힣]*["` + "`" + `]`)
-	// alias matches other names of a term. The glossary and the search list them on purpose.
+	// alias matches lists of synonyms of a term. The rules skip them, because the glossary and the search list
+	// synonyms on purpose.
 	alias = regexp.MustCompile(`\S+라고도 합니다|^\s*\[("[^"]*",? ?)+\],$`)
 )
 
-// koreanTexts returns every line with Korean in it, without the English key of a catalogue.
+// koreanTexts returns every line that contains Korean in the catalogues, lessons and page texts. It removes the
+// English key from catalogue lines.
 func koreanTexts(t *testing.T) (texts []koreanText) {
 	t.Helper()
 	for _, pattern := range []string{"ko/*.json", "../ui/lang/ko/*.ts", "../../engine/lesson/course/*.ko.md", "../../engine/lesson/course/ORDER", "../page/text/*.ko.md", "../page/text/errors/*.ko.md"} {
 		names, err := filepath.Glob(pattern)
 		if err != nil || len(names) == 0 {
-			t.Fatalf("%s: %d files, %v", pattern, len(names), err)
+			t.Fatalf("the pattern %s matches %d files (error: %v): update the list in koreanTexts", pattern, len(names), err)
 		}
 		for _, name := range names {
 			source, err := os.ReadFile(name)
@@ -111,7 +113,7 @@ func koreanTexts(t *testing.T) (texts []koreanText) {
 				t.Fatal(err)
 			}
 			if filepath.Base(name) == "josa.ts" {
-				continue // code, not text
+				continue // this file has code and no user-visible text
 			}
 			for i, line := range strings.Split(string(source), "\n") {
 				if line = alias.ReplaceAllString(line, ""); !strings.HasSuffix(name, ".md") {
@@ -133,18 +135,19 @@ func TestKoreanRules(t *testing.T) {
 		for _, r := range rules {
 			wrong := regexp.MustCompile(r.wrong)
 			if !wrong.MatchString(r.example) {
-				t.Errorf("the rule %s does not reject its example %q", r.wrong, r.example)
+				t.Errorf("the rule %s does not match its own example %q: correct the rule in terms_test.go", r.wrong, r.example)
 			}
 			for _, k := range texts {
 				if found := wrong.FindString(k.text); found != "" {
-					t.Errorf("%s says %q. Write: %s", k.at, strings.TrimSpace(found), r.write)
+					t.Errorf("%s has the forbidden wording %q. Write: %s", k.at, strings.TrimSpace(found), r.write)
 				}
 			}
 		}
 	}
 }
 
-// TestHelpHasOneStyle checks that the rows of a tool's help do not mix -ㅂ니다 and -ㅁ.
+// TestHelpHasOneStyle checks that no help text in hints.ts uses the short Korean noun ending -ㅁ. All help texts
+// use the polite ending -ㅂ니다.
 func TestHelpHasOneStyle(t *testing.T) {
 	clipped := regexp.MustCompile(`(줌|움|김|함|림|됨|같음|출력|추가|삭제)",$`)
 	for _, k := range koreanTexts(t) {

@@ -12,7 +12,7 @@ import (
 
 const ui = "../ui"
 
-// scripts are the TypeScript files of the pages, apart from tests and the catalogues.
+// scripts returns the paths of the UI's TypeScript files, without tests and translation files.
 func scripts(t *testing.T) []string {
 	t.Helper()
 	var list []string
@@ -28,7 +28,7 @@ func scripts(t *testing.T) []string {
 		return nil
 	})
 	if err != nil || len(list) < 20 {
-		t.Fatalf("%d scripts: %v", len(list), err)
+		t.Fatalf("found %d TypeScript files in web/ui, want at least 20 (error: %v)", len(list), err)
 	}
 	return list
 }
@@ -41,15 +41,15 @@ var (
 	comment   = regexp.MustCompile(`(?m)^\s*(?://|\*|/\*).*$|\s//\s.*$`)
 )
 
-// kafkas are words that stand as they are in every language.
+// kafkaTerms lists Kafka settings and values that are not translated.
 var kafkas = []string{"acks", "linger.ms", "retention.ms", "classic", "range", "uniform", "roundrobin", "sticky", "cooperative-sticky", "earliest", "latest", "none", "all"}
 
-// scripted are lines of script, settings and addresses: the same in every language.
+// scripted matches script commands, durations, paths and settings, which are not translated.
 var scripted = regexp.MustCompile(`^(?:consumer|producer|topic|broker|group|cluster|compare|send|show|step|play|pause|seek|next)\b|^\d+ms$|^/|^[a-z.]+=\S+$`)
 
-// TestScriptsAsk checks that no script of a page holds words for people: they stand in
-// web/ui/lang, in every language. It looks at the text of html templates, at attributes
-// that are read out, and at strings that read like sentences.
+// TestScriptsAsk checks that no TypeScript file has hard-coded text for users. Such text belongs in web/ui/lang,
+// where it is translated. The test looks at the text in html templates, at attributes such as aria-label, and at
+// strings that look like sentences.
 func TestScriptsAsk(t *testing.T) {
 	for _, file := range scripts(t) {
 		text, err := os.ReadFile(file)
@@ -57,12 +57,12 @@ func TestScriptsAsk(t *testing.T) {
 			t.Fatal(err)
 		}
 		for _, found := range ownWords(string(text)) {
-			t.Errorf("%s says %q: put it into web/ui/lang", file, found)
+			t.Errorf("%s has the hard-coded text %q: move it to web/ui/lang and translate it", file, found)
 		}
 	}
 }
 
-// ownWords lists what a script would show in every language.
+// hardCodedTexts returns the user-visible texts in TypeScript source that are not translated.
 func ownWords(text string) (found []string) {
 	text = comment.ReplaceAllString(text, "")
 	for _, html := range templates(text) {
@@ -92,8 +92,8 @@ func ownWords(text string) (found []string) {
 	return found
 }
 
-// templates gives the fixed parts of every html template in a script, with a blank where
-// a value goes. Templates within values are templates of their own.
+// templates returns the static text of every html`…` template in TypeScript source, with a space in place of each
+// ${…}. A template nested in ${…} is a separate entry.
 func templates(text string) (list []string) {
 	for i := 0; i < len(text); i++ {
 		if strings.HasPrefix(text[i:], "html`") {
@@ -105,7 +105,8 @@ func templates(text string) (list []string) {
 	return list
 }
 
-// template1 reads a template up to its end and returns its fixed parts.
+// parseTemplate reads the template literal whose content starts at index i. It returns the static text and the
+// index of the closing backtick. Nested templates are appended to list.
 func template1(text string, i int, list *[]string) (fixed string, end int) {
 	var b strings.Builder
 	for ; i < len(text); i++ {
@@ -124,7 +125,7 @@ func template1(text string, i int, list *[]string) (fixed string, end int) {
 	return b.String(), i
 }
 
-// value finds the brace that ends a value of a template.
+// expressionEnd returns the index of the brace that closes the ${…} expression whose content starts at index i.
 func value(text string, i int) int {
 	for depth := 1; i < len(text); i++ {
 		switch text[i] {
@@ -147,7 +148,7 @@ func value(text string, i int) int {
 	return i
 }
 
-// TestOwnWords checks the check: it must see what a person would.
+// TestOwnWords checks that hardCodedTexts finds the text that a user would see, and nothing else.
 func TestOwnWords(t *testing.T) {
 	for text, want := range map[string]string{
 		"html`<p>Hello there</p>`":                               "Hello there",
@@ -163,13 +164,13 @@ func TestOwnWords(t *testing.T) {
 		"const line = \"consumer add c1\";":                      "",
 	} {
 		if got := strings.Join(ownWords(text), "|"); got != want {
-			t.Errorf("%s: %q, want %q", text, got, want)
+			t.Errorf("hardCodedTexts(%s) = %q, want %q", text, got, want)
 		}
 	}
 }
 
-// TestEveryAreaIsTranslated checks that each area of words has its Korean, and that the
-// Korean script hands out all of them. That each word is there, the types say.
+// TestEveryAreaIsTranslated checks that each text file in web/ui/lang has a Korean file, and that ko.ts registers
+// it. The TypeScript types ensure that no single text is missing.
 func TestEveryAreaIsTranslated(t *testing.T) {
 	script, err := os.ReadFile(ui + "/lang/ko.ts")
 	if err != nil {
@@ -188,13 +189,13 @@ func TestEveryAreaIsTranslated(t *testing.T) {
 		}
 		areas++
 		if _, err := os.Stat(ui + "/lang/ko/" + filepath.Base(file)); err != nil {
-			t.Errorf("%s has no Korean: %v", file, err)
+			t.Errorf("%s has no Korean translation (%v): add a file with the same name in web/ui/lang/ko", file, err)
 		}
 		if !regexp.MustCompile(`[{ ]` + string(m[1]) + `[,: }]`).Match(script[strings.LastIndex(string(script), "give("):]) {
-			t.Errorf("ko.ts does not give %s", m[1])
+			t.Errorf("the Korean texts of %s are not registered: add them to the call at the end of web/ui/lang/ko.ts", m[1])
 		}
 	}
 	if areas < 10 {
-		t.Errorf("only %d areas were found", areas)
+		t.Errorf("found only %d text files in web/ui/lang, want at least 10: adapt the pattern in this test", areas)
 	}
 }
