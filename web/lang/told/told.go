@@ -1,5 +1,5 @@
-// Package told finds the sentences for people in the Go code that tells them, for tests: of their
-// translation, and of whether anybody ever says them.
+// Package told extracts the user-visible sentences from Go source code. Tests use it to check that each sentence
+// is translated and can actually appear.
 package told
 
 import (
@@ -16,13 +16,13 @@ import (
 	"strings"
 )
 
-// Tellers are the packages whose Go makes sentences for people.
+// SourcePackages lists the packages whose Go code contains user-visible sentences.
 var Tellers = []string{"engine/sim", "engine/trouble", "engine/scene", "engine/room", "engine/script", "engine/tools", "engine/why", "web/class", "web/watch"}
 
-// tables are variables whose strings go through sim.Say as they are.
+// tables lists the variables whose strings are passed to sim.Say as templates.
 var tables = []string{"brokerStates", "stateNames"}
 
-// template is a sentence with its tone, as engine/sim writes them.
+// template matches a sentence template of engine/sim: one character for the tone, followed by the sentence.
 var template = regexp.MustCompile(`^[.+~!][A-Z$][^\n]*\.$`)
 
 var (
@@ -30,7 +30,8 @@ var (
 	letter   = regexp.MustCompile(`[A-Za-z]`)
 )
 
-// Phrases finds the key of every sentence that packages can tell; root is the project's folder.
+// Phrases returns the sorted catalogue keys of all sentences in the given packages. root is the root directory of
+// the project.
 func Phrases(root string, packages ...string) ([]string, error) {
 	found := map[string]bool{}
 	var wrong error
@@ -53,7 +54,8 @@ func Phrases(root string, packages ...string) ([]string, error) {
 			}
 			ast.Inspect(tree, func(n ast.Node) bool {
 				if f, ok := n.(*ast.FuncDecl); ok && f.Name.Name == "Count" {
-					return false // it makes phrases for its callers
+					// Skip the body of Count. Its keys are collected where Count is called.
+					return false
 				}
 				if err := collect(n, found); err != nil {
 					wrong = err
@@ -102,7 +104,8 @@ func collect(n ast.Node, found map[string]bool) error {
 	return nil
 }
 
-// collectSay adds the template of a call of Say, and checks the template against the arguments.
+// collectSay adds the template of a Say call to found. It returns an error if the placeholders do not match the
+// arguments.
 func collectSay(call *ast.CallExpr, found map[string]bool) error {
 	key, ok := Literal(call.Args[0])
 	if !ok {
@@ -124,7 +127,8 @@ func collectSay(call *ast.CallExpr, found map[string]bool) error {
 	return nil
 }
 
-// Named is the name that an expression ends in, such as Say of sim.Say.
+// LastName returns the last identifier of an expression, such as "Say" for sim.Say. It returns "" for other kinds
+// of expression.
 func Named(e ast.Expr) string {
 	switch f := e.(type) {
 	case *ast.Ident:
@@ -135,7 +139,7 @@ func Named(e ast.Expr) string {
 	return ""
 }
 
-// Literal is the text of a string literal; false for anything else.
+// Literal returns the value of a string literal. It returns false if n is not a string literal.
 func Literal(n ast.Node) (string, bool) {
 	lit, ok := n.(*ast.BasicLit)
 	if !ok || lit.Kind != token.STRING {
@@ -145,7 +149,8 @@ func Literal(n ast.Node) (string, bool) {
 	return text, err == nil
 }
 
-// keyOf turns the fields of a template, $W and so on, into {0}, {1} in their order.
+// keyOf returns the catalogue key of a template. It replaces placeholders such as $W with {0}, {1} and so on, in
+// order.
 func keyOf(text string) string {
 	n := -1
 	return regexp.MustCompile(`\$[A-Z]`).ReplaceAllStringFunc(text, func(string) string {
