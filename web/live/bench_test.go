@@ -17,8 +17,8 @@ import (
 	"partita/web/host"
 )
 
-// BenchmarkFanOut shows one frame of 1 kB to many sockets over loopback TCP, the next one
-// when the last has arrived everywhere. Both ends run in this process.
+// BenchmarkFanOut sends a 1 kB frame to many sockets over loopback TCP. It sends the next frame when all clients
+// have received the previous one. The server and the clients run in this process.
 func BenchmarkFanOut(b *testing.B) {
 	for _, sockets := range []int{100, 1_000} {
 		b.Run(fmt.Sprintf("sockets=%d", sockets), func(b *testing.B) { fanOut(b, sockets, 1<<10) })
@@ -89,7 +89,7 @@ func fanOut(b *testing.B, count, size int) {
 	}
 }
 
-// memory is what the heap and the stacks hold, in bytes.
+// memory returns the number of bytes in use by the heap and the stacks.
 func memory() int64 {
 	runtime.GC()
 	var stats runtime.MemStats

@@ -2,20 +2,21 @@ package live
 
 import "time"
 
-// Bounds of a socket. A socket that leaves them is closed with a reason.
+// Limits and timeouts of a socket. A socket that exceeds them is closed with a reason.
 const (
-	// waitingMost bounds the packets that wait for a slow reader, in bytes. One packet
-	// may go beyond it, however large: a fetch reply can have one large record batch.
+	// maxQueuedBytes limits the bytes that are queued for a slow client. One packet of any size can go over the
+	// limit, because a fetch response can contain one large record batch.
 	waitingMost = 1 << 20
-	// keptMost is the size up to which buffers are kept for the next packets, in bytes.
+	// maxReusedBuffer is the size in bytes of the largest buffer that is reused for later packets.
 	keptMost = 16 << 10
-	// writeTimeout bounds one write to a socket whose other end does not read.
+	// writeTimeout limits how long one write can block when the client does not read.
 	writeTimeout = 10 * time.Second
-	// pingInterval and pongTimeout find sockets whose other end is gone without a word.
+	// The server sends a ping every pingInterval. It closes a socket after pongTimeout without a pong or a packet.
+	// This detects clients that disappeared without closing the socket.
 	pingInterval = 20 * time.Second
 	pongTimeout  = 45 * time.Second
-	// goodbyeTimeout is how long a closed socket waits for the other end's close frame.
+	// goodbyeTimeout is how long a closing socket waits for the client's close frame.
 	goodbyeTimeout = 2 * time.Second
-	// handshakeTimeout bounds the answer to the upgrade.
+	// handshakeTimeout limits the time for writing the response to the WebSocket upgrade request.
 	handshakeTimeout = 10 * time.Second
 )

@@ -12,8 +12,8 @@ import (
 	"partita/web/host"
 )
 
-// soak is how long a class goes on after its first minutes, in virtual time: PARTITA_SOAK,
-// else a minute.
+// soak returns how long the soak test runs after its warm-up, in virtual time. It is PARTITA_SOAK if set, else one
+// minute.
 func soak(t *testing.T) time.Duration {
 	text := os.Getenv("PARTITA_SOAK")
 	if text == "" {
@@ -21,19 +21,19 @@ func soak(t *testing.T) time.Duration {
 	}
 	d, err := time.ParseDuration(text)
 	if err != nil {
-		t.Fatalf("PARTITA_SOAK is a time such as 30m or 1h: %v", err)
+		t.Fatalf("PARTITA_SOAK must be a duration such as 30m or 1h: %v", err)
 	}
 	return d
 }
 
-// TestClassOf200: a room in which 200 tabs are consumers, some of which leave and come back all
-// the time, takes no more memory after an hour than before it, and when all have
-// gone nothing of them runs on.
+// TestClassOf200 checks a room for memory and goroutine leaks. The room has up to 200 tabs as consumers, and tabs
+// keep leaving and rejoining. Memory must not grow by more than a quarter, and the tabs' goroutines must end when
+// all tabs have left.
 func TestClassOf200(t *testing.T) {
 	seats := int(statetest.Runs(200))
 	long := soak(t)
-	// A world remembers what became of so many batches (sim's custody), which takes half an hour to
-	// fill: a long soak begins then, a short one ends long before.
+	// The world's custody history holds a limited number of batches, and needs half an hour to reach that limit. A
+	// long soak test waits for this before it measures. A short test ends before the growth matters.
 	settled := 2 * time.Minute
 	if long > 10*time.Minute {
 		settled = 40 * time.Minute
@@ -58,8 +58,8 @@ func TestClassOf200(t *testing.T) {
 			}
 			synctest.Wait()
 		}
-		// A tab remembers what it has read, and tabs are in this process too: so all are loaded
-		// again before a look at the memory.
+		// Reopen all tabs before measuring the memory. The tabs run in this process too, and each tab stores the
+		// records that it has read.
 		again := func() uint64 {
 			for i, one := range tabs {
 				one.close()
@@ -75,10 +75,10 @@ func TestClassOf200(t *testing.T) {
 		late := again()
 		t.Logf("%.1f MB after %v, %.1f MB after %v more", float64(early)/1e6, settled, float64(late)/1e6, long)
 		if late > early+early/4 {
-			t.Errorf("memory grows from %d to %d bytes", early, late)
+			t.Errorf("the heap grew from %d to %d bytes, want it to grow by at most a quarter", early, late)
 		}
 		if now := runtime.NumGoroutine(); now != running {
-			t.Errorf("%d goroutines, %d before", now, running)
+			t.Errorf("got %d goroutines after the soak, want %d as before", now, running)
 		}
 		for _, one := range tabs {
 			one.close()
@@ -86,12 +86,12 @@ func TestClassOf200(t *testing.T) {
 		time.Sleep(time.Minute)
 		synctest.Wait()
 		if now := runtime.NumGoroutine(); now > before {
-			t.Errorf("%d goroutines when all have gone, %d before they came", now, before)
+			t.Errorf("got %d goroutines after all tabs left, want at most %d as before they joined", now, before)
 		}
 	})
 }
 
-// heap is what is in use after a collection, in bytes.
+// heap returns the allocated heap bytes after a garbage collection.
 func heap() uint64 {
 	runtime.GC()
 	var m runtime.MemStats

@@ -1,12 +1,11 @@
-// Package live brings sessions over WebSockets to live rooms.
+// Package live connects WebSocket clients to live rooms.
 //
-// Each socket has one reader and one writer goroutine. The reader hands packets to the
-// room; the writer sends what the room queued: everything that waits leaves in one system
-// call. Writing frames of the protocol is a few bytes before each packet and is done
-// here, so that a packet for many viewers is encoded once and copied never; the library
-// does the handshake and reads.
+// Each socket has one reader goroutine and one writer goroutine. The reader passes packets to the room. The writer
+// sends all packets that the room has queued in one system call. This package writes the WebSocket frame headers
+// itself, so that a packet for many viewers is encoded once and never copied. The WebSocket library does only the
+// handshake and the reading.
 //
-// Packets are not compressed here: a frame is one or two kilobytes, and compressing it for
-// each socket costs more than sending it. In a crowd the host packs frames, each once for all
-// who have seen the same.
+// This package does not compress packets. A picture is one or two kilobytes, and compressing it for each socket
+// costs more than sending it. In a room with many viewers, package host compresses each picture once for all
+// viewers that received the same earlier pictures.
 package live

@@ -7,15 +7,15 @@ import (
 	"github.com/gorilla/websocket"
 )
 
-// Frames as RFC 6455, section 5.2 has them. A server's frames are not masked, and ours
-// are never in fragments.
+// Constants for WebSocket frames (RFC 6455, section 5.2). A server does not mask its frames, and this server never
+// fragments them.
 const (
 	final       = 0x80
 	headerMost  = 10
-	controlMost = 125 // bytes in a control frame (section 5.5)
+	controlMost = 125 // maximum payload bytes of a control frame (section 5.5)
 )
 
-// appendHeader appends the header of a frame with size bytes of payload.
+// appendHeader appends the header of a WebSocket frame whose payload has size bytes.
 func appendHeader(dst []byte, opcode byte, size int) []byte {
 	dst = append(dst, final|opcode)
 	switch {
@@ -27,12 +27,12 @@ func appendHeader(dst []byte, opcode byte, size int) []byte {
 	return binary.BigEndian.AppendUint64(append(dst, 127), uint64(size))
 }
 
-// appendFrame appends a whole frame.
+// appendFrame appends a WebSocket frame: the header and the payload.
 func appendFrame(dst []byte, opcode byte, payload []byte) []byte {
 	return append(appendHeader(dst, opcode, len(payload)), payload...)
 }
 
-// appendClose appends a close frame. A reason that is too long is cut.
+// appendClose appends a WebSocket close frame. It truncates a reason that does not fit.
 func appendClose(dst []byte, code int, reason string) []byte {
 	for len(reason) > controlMost-2 || !utf8.ValidString(reason) {
 		reason = reason[:min(len(reason)-1, controlMost-2)]

@@ -14,7 +14,7 @@ import (
 	"partita/web/host"
 )
 
-// command sends one command and gives its reply.
+// command sends one command and returns its reply.
 func (c *socketClient) command(token protocol.Token, cmd protocol.Command) protocol.Reply {
 	c.t.Helper()
 	packet := binary.LittleEndian.AppendUint64([]byte{room.ToCommand}, uint64(token))
@@ -24,13 +24,13 @@ func (c *socketClient) command(token protocol.Token, cmd protocol.Command) proto
 		c.t.Fatal(err)
 	}
 	if reply.Token != token {
-		c.t.Fatalf("a reply to %d, want %d", reply.Token, token)
+		c.t.Fatalf("got a reply with token %d, want %d", reply.Token, token)
 	}
 	return reply
 }
 
-// TestLargeRecords: a value of almost 1 MiB goes in and out again, one in a reply however
-// much the tab asks for, and a larger one is refused by its code and not by the socket.
+// TestLargeRecords checks that a value of almost 1 MiB can be produced and fetched. A fetch returns only one such
+// record, even if the tab asks for more. A larger value is rejected with an error code, and the socket stays open.
 func TestLargeRecords(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		s := start(t)
@@ -52,16 +52,16 @@ func TestLargeRecords(t *testing.T) {
 		}
 		for token := range protocol.Token(3) {
 			if r := produce(token+1, value); r.Code != protocol.None || r.Offset != protocol.Offset(token) {
-				t.Fatalf("record %d: %v at offset %d", token, r.Code, r.Offset)
+				t.Fatalf("producing record %d: got %v at offset %d, want no error and the next offset", token, r.Code, r.Offset)
 			}
 		}
 		if r := produce(9, bytes.Repeat(value, 2)[:1<<20+30<<10]); r.Code != protocol.MessageTooLarge {
-			t.Errorf("a value past max.message.bytes: %v", r.Code)
+			t.Errorf("producing a value larger than max.message.bytes: got %v, want MESSAGE_TOO_LARGE", r.Code)
 		}
 		r := c.command(10, &protocol.Fetch{MaxBytes: 1 << 30, MinBytes: 1, Parts: []protocol.FetchPart{{Topic: topic, MaxBytes: 1 << 30}}})
 		part := r.Body.(*protocol.FetchReply).Parts[0]
 		if part.Code != protocol.None || !bytes.Contains(part.Records, value) || len(part.Records) > 3<<19 {
-			t.Errorf("the fetch gave %v and %d bytes, want one record", part.Code, len(part.Records))
+			t.Errorf("the fetch returned %v and %d bytes, want exactly one record", part.Code, len(part.Records))
 		}
 	})
 }

@@ -13,7 +13,7 @@ import (
 	"partita/web/host"
 )
 
-// buffers keeps the library from holding a buffer for writing in each socket.
+// buffers is a shared pool of write buffers, so that the WebSocket library does not keep a buffer for each socket.
 var buffers sync.Pool
 
 func refuse(w http.ResponseWriter, _ *http.Request, status int, reason error) {
@@ -24,26 +24,26 @@ func refuse(w http.ResponseWriter, _ *http.Request, status int, reason error) {
 	http.Error(w, text, status)
 }
 
-// Room is where sessions take place: a host.Host, or a room that shows a real cluster.
+// Room is the room that a socket connects to: a host.Host, or a room that shows a real cluster.
 type Room interface {
 	Open(peer host.Peer, who room.Visitor) (room.Session, error)
 	Receive(s room.Session, packet []byte) error
 	Close(s room.Session, polite bool)
 }
 
-// Sockets takes WebSockets and brings them to rooms.
+// Sockets is an HTTP handler that accepts WebSockets and connects them to rooms.
 type Sockets struct {
 	rooms    *host.Rooms
-	others   map[string]Room // by code, before those of rooms
+	others   map[string]Room // rooms registered with Add, by code; looked up first
 	who      func(r *http.Request) room.Visitor
 	upgrader websocket.Upgrader
 	open     sync.WaitGroup
-	named    sync.Map // those whose page gave them a name: *socket
+	named    sync.Map // maps the URL parameter "tab" to its *socket
 }
 
-// New makes a handler of sockets for the rooms. It takes those of the server's own pages only,
-// which have the host that the request names, or the origin public, behind a proxy: others are
-// refused with 403. who tells whose socket it is.
+// New returns a WebSocket handler for the rooms. It accepts sockets only from the server's own pages: the Origin
+// header must be absent, match the request's host, or equal public (the origin behind a proxy). Other requests get
+// status 403. The function who identifies the visitor of a request.
 func New(rooms *host.Rooms, public string, who func(r *http.Request) room.Visitor) *Sockets {
 	return &Sockets{rooms: rooms, others: map[string]Room{}, who: who, upgrader: websocket.Upgrader{
 		HandshakeTimeout: handshakeTimeout,
@@ -58,26 +58,27 @@ func New(rooms *host.Rooms, public string, who func(r *http.Request) room.Visito
 	}}
 }
 
-// Add opens a room that is none of host.Rooms. It comes before the first socket.
+// Add registers a room that host.Rooms does not manage. Call it before the first socket is served.
 func (l *Sockets) Add(code string, r Room) { l.others[code] = r }
 
-// ServeHTTP takes a socket at a pattern with {code}, the room's code. The room is made if
-// it is not there. A room that cannot be had is a close frame with the reason, because a
-// page cannot see why a handshake failed.
+// ServeHTTP accepts a WebSocket for the room in the path parameter {code}, and creates the room if needed. If the
+// room is not available, the reason is sent in a close frame, because a page cannot see why a handshake failed.
 func (l *Sockets) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	code, who := r.PathValue("code"), l.who(r)
-	l.open.Add(1) // before the page is told, which may be when the server stops
+	// Count the socket before the handshake completes, because the server can stop right after it.
+	l.open.Add(1)
 	conn, err := l.upgrader.Upgrade(w, r, nil)
 	if err != nil {
 		l.open.Done()
-		return // refused, and answered
+		return // Upgrade has already sent the error response
 	}
 	s := newSocket(conn, l.rooms.Answers())
 	name := r.URL.Query().Get("tab")
 	if name != "" {
 		l.named.Store(name, s)
 	}
-	// The request and its buffers are let go: a socket lives for hours.
+	// Read in a new goroutine and return, so that the request and its buffers are freed. A socket can stay open
+	// for hours.
 	go func() {
 		defer l.open.Done()
 		defer l.named.CompareAndDelete(name, s)
@@ -86,8 +87,8 @@ func (l *Sockets) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	go s.write()
 }
 
-// Goodbye takes the word of a page that it leaves. Its socket is the one that was opened with
-// the same ?tab=. WebKit keeps the sockets of a closed tab open, and nothing comes from them.
+// Goodbye handles the request that a page sends when it closes. It ends the socket that was opened with the same
+// ?tab= parameter. This is needed because WebKit keeps the sockets of a closed tab open.
 func (l *Sockets) Goodbye(w http.ResponseWriter, r *http.Request) {
 	if s, ok := l.named.Load(r.URL.Query().Get("tab")); ok {
 		s.(*socket).leave()
@@ -95,7 +96,7 @@ func (l *Sockets) Goodbye(w http.ResponseWriter, r *http.Request) {
 	w.WriteHeader(http.StatusNoContent)
 }
 
-// Wait waits until every socket is closed, or ctx is done. It comes after Rooms.Stop.
+// Wait waits until every socket is closed or ctx is done. Call it after Rooms.Stop.
 func (l *Sockets) Wait(ctx context.Context) error {
 	closed := make(chan struct{})
 	go func() { l.open.Wait(); close(closed) }()

@@ -22,17 +22,17 @@ func TestPacketsGoBothWays(t *testing.T) {
 		c.hello(room.RoleViewer, "")
 		c.script(7, "show topics")
 		if got := c.read(room.FromResult); got[1] != 7 {
-			t.Errorf("the result of script %d, want 7", got[1])
+			t.Errorf("got the result of script %d, want script 7", got[1])
 		}
 		c.pull()
 		if got := c.read(room.FromFrame); len(got) < 100 {
-			t.Errorf("a frame of %d bytes", len(got))
+			t.Errorf("got a frame of %d bytes, want at least 100", len(got))
 		}
 	})
 }
 
-// TestRefusals: what is wrong with a packet is said once, in the close frame, and the
-// server goes on.
+// TestRefusals checks that an invalid packet closes the socket with the reason in the close frame, and that other
+// sockets continue to work.
 func TestRefusals(t *testing.T) {
 	for _, c := range []struct {
 		name    string
@@ -58,7 +58,7 @@ func TestRefusals(t *testing.T) {
 				other.hello(room.RoleViewer, "")
 				go client.conn.WriteMessage(c.kind, c.packet)
 				if text := client.ends(c.code); !strings.Contains(text, c.because) {
-					t.Errorf("the reason is %q; it should speak of %q", text, c.because)
+					t.Errorf("got the close reason %q, want it to contain %q", text, c.because)
 				}
 				other.script(1, "show topics")
 				other.read(room.FromResult)
@@ -68,7 +68,7 @@ func TestRefusals(t *testing.T) {
 	}
 }
 
-// TestBrokenFrames: bytes that are no WebSocket frames end the socket.
+// TestBrokenFrames checks that the server closes a socket that sends invalid WebSocket frames.
 func TestBrokenFrames(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		c := start(t).dial("main")
@@ -76,7 +76,7 @@ func TestBrokenFrames(t *testing.T) {
 		raw := c.conn.NetConn()
 		go raw.Write(bytes.Repeat([]byte{0xff}, 64))
 		if _, err := io.Copy(io.Discard, raw); err != nil {
-			t.Errorf("reading to the end: %v", err)
+			t.Errorf("got %v while reading, want the server to close the connection", err)
 		}
 	})
 }
@@ -85,7 +85,7 @@ func TestRoomsThatCannotBeHad(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		s := start(t)
 		if text := s.dial("no_such_code").ends(websocket.ClosePolicyViolation); text != host.ErrCode.Error() {
-			t.Errorf("a bad code: %q", text)
+			t.Errorf("invalid room code: got the close reason %q, want host.ErrCode", text)
 		}
 		for i := range host.Usual.Rooms - 1 {
 			if _, err := s.rooms.Visit("r" + strings.Repeat("x", i%30) + string(rune('a'+i/30))); err != nil {
@@ -93,7 +93,7 @@ func TestRoomsThatCannotBeHad(t *testing.T) {
 			}
 		}
 		if text := s.dial("one-more").ends(websocket.CloseTryAgainLater); !strings.HasPrefix(host.ErrTooMany.Error(), text[:40]) {
-			t.Errorf("too many rooms: %q", text)
+			t.Errorf("too many rooms: got the close reason %q, want host.ErrTooMany", text)
 		}
 	})
 }
@@ -107,19 +107,19 @@ func TestOtherOrigins(t *testing.T) {
 		} {
 			conn, response, err := s.try("main", http.Header{"Origin": {origin}})
 			if (err == nil) != ok {
-				t.Errorf("origin %s: %v", origin, err)
+				t.Errorf("origin %s was wrongly accepted or refused (error: %v)", origin, err)
 			}
 			if conn != nil {
 				conn.Close()
 			} else if response.StatusCode != http.StatusForbidden {
-				t.Errorf("origin %s: status %d", origin, response.StatusCode)
+				t.Errorf("origin %s: got status %d, want 403", origin, response.StatusCode)
 			}
 		}
 	})
 }
 
-// TestSlowViewer: a viewer that does not read holds one picture, gets the newest when it
-// reads again, and is dropped when it never does.
+// TestSlowViewer checks that pictures do not pile up for a viewer that does not read. When the viewer reads again,
+// it gets at most two pictures.
 func TestSlowViewer(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		s := start(t)
@@ -143,16 +143,17 @@ func TestSlowViewer(t *testing.T) {
 				frames++
 			}
 		}
-		if frames < 1 || frames > 2 { // one was on its way, the other is the newest
-			t.Errorf("a viewer that did not read for 20 frames got %d", frames)
+		// One picture was already being written, and the other is the newest.
+		if frames < 1 || frames > 2 {
+			t.Errorf("a viewer that did not read during 20 frames got %d frames, want 1 or 2", frames)
 		}
 		quick.conn.Close()
 		slow.conn.Close()
 	})
 }
 
-// TestFrozenTab: what waits for a tab that does not read is bounded, and then the tab is
-// dropped.
+// TestFrozenTab checks that the server disconnects a tab that does not read, so that the tab's queue cannot grow
+// without limit.
 func TestFrozenTab(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		s := start(t)
@@ -166,16 +167,16 @@ func TestFrozenTab(t *testing.T) {
 			}
 			time.Sleep(time.Millisecond)
 			if time.Since(began) > time.Minute {
-				t.Fatal("the socket is still open")
+				t.Fatal("the socket of a tab that does not read is still open after a minute")
 			}
 		}
 		if took := time.Since(began); took > writeTimeout+goodbyeTimeout {
-			t.Errorf("dropped after %v", took)
+			t.Errorf("the tab was disconnected after %v, want at most writeTimeout + goodbyeTimeout", took)
 		}
 	})
 }
 
-// TestSilentPeer: a socket whose other end answers no ping is closed.
+// TestSilentPeer checks that the server closes a socket whose client does not answer pings.
 func TestSilentPeer(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		c := start(t).dial("main")
@@ -184,12 +185,13 @@ func TestSilentPeer(t *testing.T) {
 		began := time.Now()
 		c.conn.ReadMessage()
 		if took := time.Since(began); took != pongTimeout {
-			t.Errorf("closed after %v, want %v", took, pongTimeout)
+			t.Errorf("the socket was closed after %v, want %v", took, pongTimeout)
 		}
 	})
 }
 
-// TestQuietPeer: one that answers pings stays, however little it says.
+// TestQuietPeer checks that an idle client stays connected as long as it answers pings, and that the server
+// answers the client's pings.
 func TestQuietPeer(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		c := start(t).dial("main")
@@ -201,7 +203,7 @@ func TestQuietPeer(t *testing.T) {
 		c.conn.SetPongHandler(func(data string) error { answered = data == "you?"; c.conn.Close(); return nil })
 		c.conn.ReadMessage()
 		if !answered {
-			t.Error("a ping had no answer")
+			t.Error("the server did not answer a ping")
 		}
 	})
 }
@@ -213,7 +215,7 @@ func TestServerStops(t *testing.T) {
 		c.hello(room.RoleTab, "c1")
 		go s.rooms.Stop(t.Context())
 		if text := c.ends(websocket.CloseGoingAway); text != host.ErrStopping.Error() {
-			t.Errorf("the reason is %q", text)
+			t.Errorf("got the close reason %q, want host.ErrStopping", text)
 		}
 	})
 }
@@ -222,10 +224,10 @@ func TestCloseReasonsFit(t *testing.T) {
 	for _, reason := range []string{"", "short", strings.Repeat("x", 300), strings.Repeat("ü", 300), strings.Repeat("音", 60) + "x"} {
 		frame := appendClose(nil, 1008, reason)
 		if len(frame) != 2+int(frame[1]) || frame[1] > controlMost {
-			t.Errorf("a close frame of %d bytes says %d", len(frame), frame[1])
+			t.Errorf("a close frame of %d bytes has the payload length %d, want the frame size minus 2, and at most 125", len(frame), frame[1])
 		}
 		if !strings.HasPrefix(reason, string(frame[4:])) || len(reason) > 200 && frame[1] < controlMost-4 {
-			t.Errorf("%q became %q", reason, frame[4:])
+			t.Errorf("the reason %q was truncated to %q, want the longest prefix that fits", reason, frame[4:])
 		}
 	}
 }
@@ -241,15 +243,15 @@ func TestHeaders(t *testing.T) {
 	}
 }
 
-// TestSilent: who opens a socket and says nothing takes nobody's place for long; a tab that has
-// said who it is may be as quiet as it likes.
+// TestSilent checks that the server soon closes a socket that never sends a packet, so that the socket does not
+// block a connection slot. A tab that has sent its hello can stay idle.
 func TestSilent(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		s := start(t)
 		silent, quiet := s.dial("main"), s.dial("main")
 		quiet.hello(room.RoleViewer, "")
 		if text := silent.ends(websocket.CloseTryAgainLater); text != errSilent.Error() {
-			t.Errorf("it ends with %q", text)
+			t.Errorf("got the close reason %q, want errSilent", text)
 		}
 		quiet.script(1, "show topics")
 		quiet.read(room.FromResult)

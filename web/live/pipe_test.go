@@ -18,8 +18,8 @@ import (
 	"partita/web/host"
 )
 
-// server is a real server behind pipes, so that a test can run in a bubble with its own
-// clock.
+// server is a real HTTP server that uses in-memory pipes as connections, so that tests can run with the fake clock
+// of testing/synctest.
 type server struct {
 	t       *testing.T
 	rooms   *host.Rooms
@@ -41,7 +41,7 @@ func (s *server) Accept() (net.Conn, error) {
 func (s *server) Close() error   { s.close(); return nil }
 func (s *server) Addr() net.Addr { return &net.TCPAddr{IP: net.IPv4(127, 0, 0, 1), Port: 80} }
 
-// start serves sockets until the test is done.
+// start starts a WebSocket server that runs until the test ends.
 func start(t *testing.T) *server {
 	t.Helper()
 	rooms, err := host.NewRooms(slog.New(slog.DiscardHandler))
@@ -66,18 +66,18 @@ func start(t *testing.T) *server {
 	return s
 }
 
-// socketClient is the other end of one socket.
+// socketClient is the client side of one WebSocket.
 type socketClient struct {
 	t    *testing.T
 	conn *websocket.Conn
 }
 
-// dial opens a socket to a room, whose code may have a query behind it.
+// dial opens a WebSocket to a room. The room code can be followed by a query, as in "main?tab=a".
 func (s *server) dial(code string) *socketClient {
 	s.t.Helper()
 	conn, response, err := s.try(code, nil)
 	if err != nil {
-		s.t.Fatalf("dial: %v, %v", err, response)
+		s.t.Fatalf("opening the socket: %v, response %v", err, response)
 	}
 	return &socketClient{s.t, conn}
 }
@@ -103,7 +103,7 @@ func (c *socketClient) hello(role uint8, name string) {
 	c.t.Helper()
 	c.send(room.AppendHello(nil, room.Hello{Role: role, Name: name})...)
 	if got := c.read(room.FromWelcome); len(got) < 13 {
-		c.t.Fatalf("a welcome of %d bytes", len(got))
+		c.t.Fatalf("got a welcome packet of %d bytes, want at least 13", len(got))
 	}
 }
 
@@ -118,7 +118,7 @@ func (c *socketClient) pull() {
 	c.send(room.ToPull, 24, 0)
 }
 
-// read gives the next packet of one type; others are passed over.
+// read returns the next packet of the given type. It skips packets of other types.
 func (c *socketClient) read(kind byte) []byte {
 	c.t.Helper()
 	c.conn.SetReadDeadline(time.Now().Add(time.Hour))
@@ -133,7 +133,7 @@ func (c *socketClient) read(kind byte) []byte {
 	}
 }
 
-// ends reads until the server closes the socket, and checks the code.
+// expectClose reads until the server closes the socket. It checks the close code and returns the close reason.
 func (c *socketClient) ends(code int) string {
 	c.t.Helper()
 	defer c.conn.Close()
@@ -143,12 +143,12 @@ func (c *socketClient) ends(code int) string {
 		var end *websocket.CloseError
 		if errors.As(err, &end) {
 			if end.Code != code {
-				c.t.Errorf("closed with %d %q, want %d", end.Code, end.Text, code)
+				c.t.Errorf("got the close code %d with reason %q, want code %d", end.Code, end.Text, code)
 			}
 			return end.Text
 		}
 		if err != nil {
-			c.t.Errorf("ended without a close frame: %v", err)
+			c.t.Errorf("the socket ended without a close frame: %v", err)
 			return ""
 		}
 	}

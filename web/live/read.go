@@ -11,8 +11,8 @@ import (
 	"partita/engine/room"
 )
 
-// read is the reader's goroutine. It opens the session, hands its packets to the room and
-// ends it together with the socket.
+// read runs the socket's reader goroutine. It opens a session, passes incoming packets to the room, and closes the
+// session when the socket ends.
 func (s *socket) read(l *Sockets, code string, who room.Visitor) {
 	s.hear()
 	rooms := l.rooms
@@ -40,9 +40,9 @@ func (s *socket) read(l *Sockets, code string, who room.Visitor) {
 	}
 	var goodbye *websocket.CloseError
 	if !errors.As(err, &goodbye) {
-		s.conn.Close() // nothing more can be said
+		s.conn.Close() // the connection failed, so no close frame can be sent
 	}
-	s.End(nil) // the answer to a close frame; and the writer's end
+	s.End(nil) // answer the client's close frame and stop the writer
 	<-s.done
 	s.conn.Close()
 	s.mu.Lock()
@@ -50,7 +50,8 @@ func (s *socket) read(l *Sockets, code string, who room.Visitor) {
 	s.held.Hold(0)
 }
 
-// enter opens a session. A room that ended a moment ago is made anew.
+// openSession opens a session in the room with the given code. It tries twice, so that a room that has just closed
+// is created again.
 func (s *socket) enter(l *Sockets, code string, who room.Visitor) (h Room, session room.Session, err error) {
 	if h = l.others[code]; h != nil {
 		session, err = h.Open(s, who)
@@ -67,8 +68,8 @@ func (s *socket) enter(l *Sockets, code string, who room.Visitor) (h Room, sessi
 	return nil, 0, err
 }
 
-// packets reads until the socket ends and gives the reason. What receive refuses closes
-// the socket; from then on packets are read and dropped until the other end says goodbye.
+// readPackets passes packets to receive until the socket ends, and returns the read error. If receive returns an
+// error, the socket starts to close. After that, packets are discarded until the client's close frame arrives.
 func (s *socket) packets(receive func(packet []byte) error) error {
 	scratch := make([]byte, 0, 512)
 	for {
@@ -88,7 +89,7 @@ func (s *socket) packets(receive func(packet []byte) error) error {
 		case kind != websocket.BinaryMessage:
 			err = errText
 		default:
-			err = receive(bytes.Clone(scratch)) // a room may keep parts of it
+			err = receive(bytes.Clone(scratch)) // clone, because the room can keep parts of the packet
 		}
 		if err != nil {
 			s.End(err)
@@ -99,7 +100,8 @@ func (s *socket) packets(receive func(packet []byte) error) error {
 	}
 }
 
-// readPacket appends one message to dst, up to the most that a packet may have.
+// readPacket appends one WebSocket message to dst. It returns errLarge if the message is larger than
+// room.MaxPacket.
 func readPacket(dst []byte, message io.Reader) ([]byte, error) {
 	for {
 		if len(dst) == cap(dst) {
@@ -124,10 +126,9 @@ func (s *socket) ended() bool {
 	return s.closing
 }
 
-// polite tells whether the other end closed the socket by itself and in good order: a
-// page that is left (1001) or that calls close(), with the usual code (1000) or without
-// one (1005 stands for that); or its page has said that it leaves. Everything else is how a
-// crashed process looks.
+// closedCleanly reports whether the client ended the session on purpose. That is true for the close codes 1001
+// (the user left the page), 1000 and 1005 (the page called close() with or without a code), and after a Goodbye
+// request. Any other end is treated as a crash of the client.
 func (s *socket) polite(err error) bool {
 	s.mu.Lock()
 	defer s.mu.Unlock()

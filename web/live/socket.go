@@ -11,7 +11,7 @@ import (
 	"partita/web/host"
 )
 
-// Why a socket ends its session.
+// Errors with which the server closes a socket. The client gets the text as the close reason.
 var (
 	errSlow  = errors.New("this tab did not read for so long that more than 1 MiB waited for it")
 	errLarge = errors.New("a packet may have at most 1 MiB and 64 KiB")
@@ -21,22 +21,22 @@ var (
 	errSilent = errors.New("this tab said nothing after it had come")
 )
 
-// socket is one WebSocket: a host's peer.
+// socket is the server side of one WebSocket. It implements host.Peer.
 type socket struct {
 	conn *websocket.Conn
-	raw  net.Conn      // where frames are written
-	wake chan struct{} // something waits for the writer
-	done chan struct{} // closed when the writer has ended
+	raw  net.Conn      // the underlying connection, to which the writer writes directly
+	wake chan struct{} // signals the writer goroutine that data is queued
+	done chan struct{} // closed when the writer goroutine has ended
 
-	answers *host.Answers // of the server
-	held    *host.Answer  // what this socket has of them
+	answers *host.Answers // the server-wide memory budget for unsent responses
+	held    *host.Answer  // this socket's share of the memory budget
 
 	mu      sync.Mutex
-	out     []byte // frames that wait, ready to be written
-	writing int    // bytes that are being written
-	show    []byte // the newest picture's packet, nil when it was sent
-	closing bool   // the last frame is a close frame; nothing follows
-	leaving bool   // the page has said that it leaves
+	out     []byte // encoded WebSocket frames that are waiting to be written
+	writing int    // the number of bytes that the writer is writing now
+	show    []byte // the packet with the newest picture, or nil if it has been sent
+	closing bool   // a close frame is queued; nothing more is accepted
+	leaving bool   // the page has sent its Goodbye request
 }
 
 var _ host.Peer = (*socket)(nil)
@@ -44,7 +44,8 @@ var _ host.Peer = (*socket)(nil)
 func newSocket(conn *websocket.Conn, answers *host.Answers) *socket {
 	s := &socket{conn: conn, raw: conn.NetConn(), wake: make(chan struct{}, 1), done: make(chan struct{}), answers: answers}
 	s.held = answers.Of(func() { s.End(errSlow) })
-	conn.SetCloseHandler(func(int, string) error { return nil }) // the reader answers
+	// Disable the library's reply to a close frame. The reader goroutine queues the reply.
+	conn.SetCloseHandler(func(int, string) error { return nil })
 	conn.SetPingHandler(func(data string) error {
 		s.queue(websocket.PongMessage, []byte(data))
 		return nil
@@ -56,7 +57,8 @@ func newSocket(conn *websocket.Conn, answers *host.Answers) *socket {
 	return s
 }
 
-// hear notes that the other end is there. A socket that is closing has less time.
+// extendDeadline extends the read deadline, because the client has shown that it is alive. A socket that is
+// closing keeps its shorter deadline.
 func (s *socket) hear() {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -65,7 +67,8 @@ func (s *socket) hear() {
 	}
 }
 
-// leave notes that the page leaves. Its worker has a moment for its last words.
+// markLeaving records that the page is closing. The page's web worker then has goodbyeTimeout to send its last
+// packets.
 func (s *socket) leave() {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -75,7 +78,7 @@ func (s *socket) leave() {
 	}
 }
 
-// Send queues a packet.
+// Send queues a packet for the client.
 func (s *socket) Send(packet []byte) { s.queue(websocket.BinaryMessage, packet) }
 
 func (s *socket) queue(opcode byte, payload []byte) {
@@ -97,7 +100,7 @@ func (s *socket) queue(opcode byte, payload []byte) {
 	s.stir()
 }
 
-// Show queues the newest picture.
+// Show queues the packet of a picture. It replaces an earlier picture that has not been sent yet.
 func (s *socket) Show(packet []byte) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -107,7 +110,7 @@ func (s *socket) Show(packet []byte) {
 	}
 }
 
-// wrote notes that what was taken to be written is gone.
+// finishWrite releases the bytes that were just written from the memory budget.
 func (s *socket) wrote() {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -115,14 +118,14 @@ func (s *socket) wrote() {
 	s.held.Hold(len(s.out))
 }
 
-// End closes the socket: the session is over.
+// End starts to close the socket, and sends why as the close reason.
 func (s *socket) End(why error) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	s.shut(why)
 }
 
-// shut queues the last frame; nothing is sent after it. The lock is held.
+// queueClose queues the close frame, after which nothing is sent. The caller must hold s.mu.
 func (s *socket) shut(why error) {
 	if s.closing {
 		return
@@ -140,7 +143,7 @@ func (s *socket) shut(why error) {
 	s.stir()
 }
 
-// closeCode chooses the code that tells a page whether it makes sense to come back.
+// closeCode returns the WebSocket close code for an error. The page uses the code to decide whether to reconnect.
 func closeCode(why error) int {
 	switch {
 	case errors.Is(why, host.ErrStopping), errors.Is(why, host.ErrIdle), errors.Is(why, host.ErrAgain):
@@ -164,18 +167,18 @@ func (s *socket) stir() {
 	}
 }
 
-// write is the writer's goroutine: the only one that writes to the socket. It ends with a
-// close frame or an error.
+// write runs the socket's writer goroutine, which is the only goroutine that writes to the connection. It returns
+// after it has sent a close frame, or when a write fails.
 func (s *socket) write() {
 	defer close(s.done)
 	ping := time.NewTicker(pingInterval)
 	defer ping.Stop()
 	var (
-		spare   []byte // the buffer written last, to be filled again
+		spare   []byte // the previously written buffer, kept for reuse
 		header  [headerMost]byte
 		parts   [3][]byte
-		buffers net.Buffers // of parts, in use
-		expires time.Time   // of the write deadline
+		buffers net.Buffers // the slice of parts that the next write sends
+		expires time.Time   // the current write deadline
 	)
 	for {
 		select {
@@ -196,13 +199,14 @@ func (s *socket) write() {
 			buffers = append(buffers, appendHeader(header[:0], websocket.BinaryMessage, len(show)), show)
 		}
 		if len(buffers) > 0 {
-			// Deadlines cost more than small writes, so one serves for several.
+			// Extend the deadline only after half of it has passed, because setting a deadline costs more than a
+			// small write.
 			if now := time.Now(); expires.Sub(now) < writeTimeout/2 {
 				expires = now.Add(writeTimeout)
 				s.raw.SetWriteDeadline(expires)
 			}
 			if _, err := buffers.WriteTo(s.raw); err != nil {
-				s.conn.Close() // the reader finds out
+				s.conn.Close() // makes the reader goroutine fail too
 				return
 			}
 		}

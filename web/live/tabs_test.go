@@ -18,7 +18,7 @@ import (
 	"partita/web/host"
 )
 
-// tab is a browser tab that is a consumer: the engine's own seat over a real socket.
+// tab simulates a browser tab that is a consumer. It runs the engine's room.Seat over a real WebSocket.
 type tab struct {
 	client *socketClient
 	seat   *room.Seat
@@ -29,7 +29,7 @@ type tab struct {
 
 const sessionTimeout = 10 * time.Second
 
-// takeSeat opens a tab of a room and lets it run until its socket ends.
+// takeSeat opens a tab as a consumer in the main room. The tab runs until its socket ends.
 func (s *server) takeSeat(name string) *tab {
 	s.t.Helper()
 	seat, err := room.NewSeat(fmt.Sprintf("room=main\nname=%s\ngroup.id=%s\ntopics=%s\nsession.timeout.ms=%d\nheartbeat.interval.ms=3000",
@@ -47,7 +47,7 @@ func (s *server) takeSeat(name string) *tab {
 			}
 			select {
 			case b.in <- packet:
-			case <-b.gone: // nobody reads any more
+			case <-b.gone: // the tab's run loop has ended
 				return
 			}
 		}
@@ -79,10 +79,10 @@ func (b *tab) run() {
 		case <-timer.C:
 		}
 		if frozen {
-			continue // the socket lives on, in the browser
+			continue // a browser keeps the socket of a frozen tab open
 		}
 		if err != nil {
-			b.client.t.Errorf("a seat: %v", err)
+			b.client.t.Errorf("the tab's seat returned an error: %v", err)
 		}
 		next := b.seat.Tick(now())
 		for packet := b.seat.Output(); packet != nil; packet = b.seat.Output() {
@@ -101,14 +101,14 @@ func (b *tab) close() {
 	b.client.conn.Close()
 }
 
-// cut ends the tab's connection without a word.
+// cut closes the tab's connection without sending a close frame.
 func (b *tab) cut() {
 	b.client.conn.NetConn().Close()
 	<-b.gone
 }
 
-// owners says who owns how many partitions of the tabs' group: "a=3 b=3". It is empty
-// while the group is not Stable.
+// owners returns how many partitions each member of the tabs' group owns, as in "a=3 b=3". It returns "" while the
+// group is not Stable.
 func (s *server) owners() string {
 	s.t.Helper()
 	main, _ := s.rooms.Find(host.MainCode)
@@ -144,10 +144,10 @@ func (s *server) owners() string {
 	return strings.Join(parts, " ")
 }
 
-// until waits until the group looks as wanted, and gives the time that took.
+// waitForOwners waits until owners returns want. It returns how long it waited.
 func (s *server) until(want string) time.Duration {
 	s.t.Helper()
-	began, tick := time.Now(), time.NewTicker(10*time.Millisecond) // of virtual time
+	began, tick := time.Now(), time.NewTicker(10*time.Millisecond) // the clock is synctest's fake clock
 	defer tick.Stop()
 	for s.owners() != want {
 		if time.Since(began) > time.Minute {
@@ -158,16 +158,16 @@ func (s *server) until(want string) time.Duration {
 	return time.Since(began)
 }
 
-// TestTabsShareAGroup: tabs are consumers of one group; one that is closed leaves at
-// once, one whose connection is cut or that freezes is missed when its session times out.
+// TestTabsShareAGroup checks that tabs share the partitions of a group. A closed tab leaves the group at once. A
+// tab that freezes or loses its connection is removed when its session times out.
 func TestTabsShareAGroup(t *testing.T) {
 	for _, c := range []struct {
 		name string
 		end  func(b *tab)
-		at   time.Duration // at least, and at most so much more
+		at   time.Duration // the minimum time until the other tab owns all partitions
 		most time.Duration
 	}{
-		// A heartbeat tells the one that stays, within its interval, to join again.
+		// The remaining tab learns about the rebalance from its next heartbeat, so allow one heartbeat interval.
 		{"closed", (*tab).close, 0, 4 * time.Second},
 		{"cut", (*tab).cut, sessionTimeout - 4*time.Second, sessionTimeout + 4*time.Second},
 		{"frozen", func(b *tab) { b.orders <- "freeze" }, sessionTimeout - 4*time.Second, sessionTimeout + 4*time.Second},
@@ -181,7 +181,7 @@ func TestTabsShareAGroup(t *testing.T) {
 				s.until("a=3 b=3")
 				c.end(b)
 				if took := s.until("a=6"); took < c.at || took > c.most {
-					t.Errorf("the one that stays owned all after %v, want %v to %v", took, c.at, c.most)
+					t.Errorf("the remaining tab owned all partitions after %v, want %v to %v", took, c.at, c.most)
 				}
 				back := s.takeSeat("b2")
 				s.until("a=3 b2=3")
@@ -193,7 +193,7 @@ func TestTabsShareAGroup(t *testing.T) {
 	}
 }
 
-// TestGoodbyes: only an end that a page chooses itself is a goodbye.
+// TestGoodbyes checks that a tab leaves its group at once only for the close codes of a normal close.
 func TestGoodbyes(t *testing.T) {
 	for _, c := range []struct {
 		code   int
@@ -218,7 +218,7 @@ func TestGoodbyes(t *testing.T) {
 				main.Look(func(w *sim.World) {
 					g, _ := w.Engine().Group(host.TabsGroup)
 					if left := g.MemberCount == 0; left != c.polite {
-						t.Errorf("the member left: %v, want %v", left, c.polite)
+						t.Errorf("whether the member left the group: got %v, want %v", left, c.polite)
 					}
 				})
 				b.client.conn.Close()
@@ -227,7 +227,8 @@ func TestGoodbyes(t *testing.T) {
 	}
 }
 
-// TestGoodbyeOfAPage: a page that has said it leaves has left, though its socket stays open.
+// TestGoodbyeOfAPage checks that a tab leaves its group after the page's Goodbye request, even if its socket stays
+// open.
 func TestGoodbyeOfAPage(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		s := start(t)
@@ -236,7 +237,7 @@ func TestGoodbyeOfAPage(t *testing.T) {
 		b.orders <- "freeze"
 		s.sockets.Goodbye(httptest.NewRecorder(), httptest.NewRequest("POST", "/room/main/socket?tab=b", nil))
 		if took := s.until("a=6"); took >= sessionTimeout-4*time.Second {
-			t.Errorf("the one that stays owned all after %v: a session had to run out", took)
+			t.Errorf("the remaining tab owned all partitions after %v, want this well before the session timeout", took)
 		}
 		a.close()
 		b.client.conn.Close()
