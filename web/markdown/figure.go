@@ -9,8 +9,9 @@ import (
 	"github.com/yuin/goldmark/util"
 )
 
-// figure writes a block whose language is partita as the element that embed.js makes a figure of.
-// Its attributes stand after the language: ```partita height="240" buttons="consumer crash c1"
+// figure renders fenced code blocks. A block with the language "partita" becomes a <partita-embed> element, which
+// embed.js turns into a figure. The element's attributes follow the language: ```partita height="240"
+// buttons="consumer crash c1"
 type figure struct{}
 
 var figureAttribute = regexp.MustCompile(` (height|buttons|start)="([^"]*)"`)

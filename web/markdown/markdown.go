@@ -18,17 +18,18 @@ import (
 var converter = goldmark.New(goldmark.WithExtensions(extension.NewTable()),
 	goldmark.WithRendererOptions(renderer.WithNodeRenderers(util.Prioritized(code{}, 100), util.Prioritized(figure{}, 100))))
 
-// HTML converts Markdown. HTML in it is left out. Code that is a line of script says
-// so, for the page makes a button of it that runs it: <code data-line>.
+// HTML converts Markdown to HTML and omits any raw HTML. Inline code that is a script command becomes <code
+// data-line>, which the page turns into a button that runs the command.
 func HTML(text string) string {
 	var out bytes.Buffer
-	if err := converter.Convert([]byte(text), &out); err != nil { // it writes to memory
+	if err := converter.Convert([]byte(text), &out); err != nil { // not expected, because out is an in-memory buffer
 		return html.EscapeString(text)
 	}
 	return strings.TrimSpace(out.String())
 }
 
-// Last takes the last paragraph from a text: a question, or what there is to do.
+// CutLastParagraph splits a text before its last paragraph. In a lesson, that paragraph is the question or the
+// task.
 func Last(text string) (before, last string) {
 	text = strings.TrimSpace(text)
 	at := strings.LastIndex(text, "\n\n")
@@ -38,12 +39,12 @@ func Last(text string) (before, last string) {
 	return text[:at], text[at+2:]
 }
 
-// Inline converts one paragraph, without the paragraph's own element.
+// Inline converts one paragraph of Markdown to HTML, without the enclosing <p> element.
 func Inline(text string) string {
 	return strings.TrimSuffix(strings.TrimPrefix(HTML(text), "<p>"), "</p>")
 }
 
-// code writes `code`.
+// code renders inline code spans, and marks script commands with the attribute data-line.
 type code struct{}
 
 func (code) RegisterFuncs(r renderer.NodeRendererFuncRegisterer) {

@@ -17,16 +17,16 @@ func TestHTML(t *testing.T) {
 		"```partita-x\nclear\n```": "<pre><code>clear\n</code></pre>",
 	} {
 		if got := HTML(text); got != want {
-			t.Errorf("%s\n got %s\nwant %s", text, got, want)
+			t.Errorf("HTML of %s\n got %s\nwant %s", text, got, want)
 		}
 	}
 }
 
 func TestLast(t *testing.T) {
 	if before, last := Last("One.\n\nTwo.\n\nWhat will\nit do?\n"); before != "One.\n\nTwo." || last != "What will\nit do?" {
-		t.Errorf("%q, %q", before, last)
+		t.Errorf("three paragraphs were split into %q and %q, want the first two and the last", before, last)
 	}
 	if before, last := Last("What?"); before != "" || last != "What?" {
-		t.Errorf("%q, %q", before, last)
+		t.Errorf("a single paragraph was split into %q and %q, want an empty text and the paragraph", before, last)
 	}
 }
