@@ -1,4 +1,4 @@
-// Package metric shows a server's figures to Prometheus.
+// Package metric exports the server's metrics to Prometheus.
 package metric
 
 import (
@@ -13,16 +13,17 @@ import (
 	"partita/web/host"
 )
 
-// Handler answers with the figures of the rooms, and of the process: its memory, goroutines and
-// descriptors. Real is the code of a room that shows a real cluster, and what is wrong there; nil without one.
+// Handler returns an HTTP handler that serves the metrics of the rooms and of the process (memory, goroutines and
+// file descriptors). If a room shows a real cluster, real returns that room's code and the cluster's problems.
+// Otherwise real is nil.
 func Handler(rooms *host.Rooms, real func() (code string, troubles []trouble.Trouble)) http.Handler {
 	r := prometheus.NewRegistry()
 	r.MustRegister(figures{rooms, real}, collectors.NewGoCollector(), collectors.NewProcessCollector(collectors.ProcessCollectorOpts{}))
 	return promhttp.HandlerFor(r, promhttp.HandlerOpts{})
 }
 
-// figures asks the rooms at each scrape, so that nothing is counted twice and a room that is
-// gone has no series.
+// roomCollector is a Prometheus collector that reads the rooms' statistics at each scrape. So no second set of
+// counters is needed, and a closed room has no time series.
 type figures struct {
 	rooms *host.Rooms
 	real  func() (code string, troubles []trouble.Trouble)
@@ -84,7 +85,7 @@ func (f figures) Collect(to chan<- prometheus.Metric) {
 	}
 }
 
-// wrong tells how many troubles of each kind a room has.
+// collectTroubles sends one gauge for each kind of problem, with the number of such problems in the room.
 func wrong(to chan<- prometheus.Metric, room string, counts []int) {
 	for kind, n := range counts {
 		to <- prometheus.MustNewConstMetric(troubles, prometheus.GaugeValue, float64(n), room, trouble.Kind(kind).String())
