@@ -9,15 +9,15 @@ import (
 	"partita/web/markdown"
 )
 
-// ArticlePath is the page that explains Kafka to somebody who has never heard of it.
+// ArticlePath is the URL path of the article that explains Kafka to beginners.
 const ArticlePath = "/article"
 
-// Texts of pages that are read from the beginning to the end, a file a language.
+// texts holds the Markdown of the article and the error pages, with one file per language.
 //
 //go:embed text
 var texts embed.FS
 
-// textOf is a text in a language, with its title taken off.
+// textOf returns the title and the body of an embedded Markdown text in the given language.
 func textOf(l lang.Lang, name string) (title, text string) {
 	file := "text/" + name + ".md"
 	if l != lang.English {
@@ -25,21 +25,21 @@ func textOf(l lang.Lang, name string) (title, text string) {
 	}
 	whole, err := texts.ReadFile(file)
 	if err != nil {
-		panic(err) // it is embedded
+		panic(err) // a missing embedded file is a programming error
 	}
 	title, text, _ = strings.Cut(strings.TrimPrefix(string(whole), "# "), "\n")
 	return title, text
 }
 
-// ArticleView is the page at ArticlePath.
+// ArticleView is the view model of the page at ArticlePath.
 type ArticleView struct {
 	Chrome
 	Heading string
-	Text    string // HTML
-	Last    string // the script of the last figure, which has everything in it
+	Text    string // the article's body as HTML
+	Last    string // the script of the last figure, which combines all concepts
 }
 
-// Article is the model of that page.
+// Article returns the view model of the page at ArticlePath.
 func Article(l lang.Lang) ArticleView {
 	title, text := textOf(l, "article")
 	text, last, _ := strings.Cut(text, "```partita last\n")
@@ -52,5 +52,5 @@ func Article(l lang.Lang) ArticleView {
 	}
 }
 
-// withScript is the fragment with which the playground begins with a script.
+// withScript returns the URL fragment that makes the playground start with the given script.
 func withScript(script string) string { return "#script=" + url.PathEscape(script) }

@@ -13,34 +13,36 @@ import (
 	"partita/web/markdown"
 )
 
-// ErrorsPath is the page with all errors that have one; each stands below it, by Kafka's name.
+// ErrorsPath is the URL path of the list of Kafka errors. The page of each error is at ErrorsPath/NAME.
 const ErrorsPath = "/errors"
 
-// Code is what there is to say about one of Kafka's errors. The texts are Markdown.
+// Code holds the documentation of one Kafka error code. The texts are Markdown.
 type Code struct {
-	Name    string   // as brokers and logs say it: NOT_ENOUGH_REPLICAS
-	Also    []string // other names of it, first what Java clients throw
-	Says    string   // what it means, one sentence or two
-	Why     string
-	Do      string
-	Script  string // of a figure that shows it; empty where no line of a script brings it about
-	Buttons string // of that figure: they bring the error about, or end it
+	Name string   // the name in Kafka's protocol, such as NOT_ENOUGH_REPLICAS
+	Also []string // other names of the error; the Java exception comes first
+	Says string   // the meaning of the error, in one or two sentences
+	Why  string
+	Do   string
+	// The script of a figure that shows the error. It is empty if no script can cause the error.
+	Script  string
+	Buttons string // the figure's buttons, which cause or fix the error
 }
 
-// codeText is one error in a text: names, what it means, why, what to do, and in the English one a figure.
+// codeText matches the Markdown section of one error: its names, meaning, cause and remedy. The English section
+// can also have a figure.
 var codeText = regexp.MustCompile("(?s)^(.+?)\n\n(.+?)\n\n(.+?)\n\n(- .+?)(?:\n\n```partita buttons=\"([^\"]*)\"\n(.+?)\n```)?$")
 
-// CodeGroup are the errors about one thing. Those that people meet most often come first.
+// CodeGroup holds the errors of one area, such as sending. The most common errors come first.
 type CodeGroup struct {
-	Name  string // of its text: sending
+	Name  string // the name of the Markdown file, such as "sending"
 	Title string
 	Codes []Code
 }
 
-// codeGroups are the texts about errors, in the order of the page with all of them.
+// codeGroups lists the Markdown files in text/errors, in the order in which the list of errors shows them.
 var codeGroups = [...]string{"sending", "reading", "groups", "topics", "brokers", "transactions", "rights"}
 
-// codesIn are the errors in each language, in the same order.
+// codesIn returns the parsed error texts for each language. All languages have the errors in the same order.
 var codesIn = sync.OnceValue(func() map[lang.Lang][]CodeGroup {
 	all := map[lang.Lang][]CodeGroup{}
 	for _, l := range lang.All() {
@@ -54,7 +56,7 @@ var codesIn = sync.OnceValue(func() map[lang.Lang][]CodeGroup {
 				}
 				names := strings.Fields(m[1])
 				c := Code{Name: names[0], Also: names[1:], Says: m[2], Why: m[3], Do: m[4], Buttons: m[5], Script: m[6]}
-				if l != lang.English { // its figure is the same, and so are its other names
+				if l != lang.English { // a translation uses the English figure and alternative names
 					english := &all[lang.English][g].Codes[i]
 					c.Also, c.Buttons, c.Script = english.Also, english.Buttons, english.Script
 				}
@@ -66,7 +68,7 @@ var codesIn = sync.OnceValue(func() map[lang.Lang][]CodeGroup {
 	return all
 })
 
-// Codes are the errors that have a page.
+// Codes returns all errors that have a page, with their texts in the language l.
 func Codes(l lang.Lang) (all []Code) {
 	for _, group := range codesIn()[l] {
 		all = append(all, group.Codes...)
@@ -74,7 +76,8 @@ func Codes(l lang.Lang) (all []Code) {
 	return all
 }
 
-// codeNames are their names, for scripts that link to them.
+// codeNames returns the names of all errors that have a page, separated by spaces. The page's scripts use the list
+// to create links.
 func codeNames() string {
 	var names []string
 	for _, c := range Codes(lang.English) {
@@ -83,15 +86,17 @@ func codeNames() string {
 	return strings.Join(names, " ")
 }
 
-// URL is the error's page.
+// URL returns the path of the error's page.
 func (c *Code) URL() string { return ErrorsPath + "/" + c.Name }
 
-// breakable is a name that fits a phone: it may go on in the next line after each of its words.
+// breakable returns an error name as HTML that allows a line break after each underscore, so that the name fits on
+// a phone.
 func breakable(name string) string { return strings.ReplaceAll(name, "_", "_<wbr>") }
 
 var quoted = regexp.MustCompile("“([^”]+)”")
 
-// inLogs is what a line of a log may call it, with commas between: its names, and what its page quotes.
+// inLogs returns a comma-separated list of the texts that can identify the error in a log line: its names, and the
+// messages that its page quotes.
 func (c *Code) inLogs() string {
 	names := append([]string{c.Name}, c.Also...)
 	for _, m := range quoted.FindAllStringSubmatch(c.Why, -1) {
@@ -102,11 +107,12 @@ func (c *Code) inLogs() string {
 
 var inCode = regexp.MustCompile("`([^`]+)`")
 
-// anyServer stands in each command for a shell, which fails without it: the same address as in the playground.
+// anyServer is the --bootstrap-server flag that every example command has, because Kafka's tools fail in a shell
+// without it. The playground uses the same address.
 const anyServer = " --bootstrap-server localhost:9092"
 
-// words are what it is found by, besides its names and what it says: the settings and tools that its page names.
-// What all commands have would find each of them.
+// words returns additional search keywords for the error: the settings and commands that its page mentions. It
+// removes anyServer, because a search for that flag would match every command.
 func (c *Code) words() string {
 	var words []string
 	for _, m := range inCode.FindAllStringSubmatch(c.Why+c.Do, -1) {
@@ -117,13 +123,14 @@ func (c *Code) words() string {
 	return strings.Join(words, " ")
 }
 
-// besides opens a link beside a page where somebody has a cluster that runs.
+// besides holds the attributes that open a link in a new tab, so that the cluster on the current page keeps
+// running.
 const besides = ` target="_blank" rel="noopener"`
 
 var codeInText = regexp.MustCompile(`\b[A-Z]+(?:_[A-Z]+)+\b`)
 
-// explained is HTML in which the name of each error that has a page leads there, but for one. A file
-// that stands alone has no such pages: their addresses are empty.
+// explained returns html with each error name linked to the error's page, except for the error named but. A
+// single-file export has no error pages, so it gets no links.
 func explained(ctx context.Context, html, but, attributes string) string {
 	return codeInText.ReplaceAllStringFunc(html, func(name string) string {
 		c := codeNamed(lang.English, name)
@@ -138,7 +145,8 @@ func explained(ctx context.Context, html, but, attributes string) string {
 	})
 }
 
-// facts are its number in the protocol, and whether a client tries again on its own.
+// facts returns a text with the error's number in the protocol, which also says whether clients retry
+// automatically.
 func (c *Code) facts(l lang.Lang) string {
 	for code := protocol.Code(-1); code < 200; code++ {
 		if code.String() != c.Name {
@@ -153,30 +161,31 @@ func (c *Code) facts(l lang.Lang) string {
 	return ""
 }
 
-// CodesView is the page at ErrorsPath.
+// CodesView is the view model of the list of errors at ErrorsPath.
 type CodesView struct {
 	Chrome
 	Groups []CodeGroup
 }
 
-// CodesOf is the model of that page.
+// CodesOf returns the view model of the list of errors at ErrorsPath.
 func CodesOf(l lang.Lang) CodesView {
 	return CodesView{chrome(l, "errors", plainEntry, l.Text("Kafka's errors, and what to do · Partita"),
 		l.Text("What Kafka's error messages mean, why they come, what to do, and small clusters in which they happen.")), codesIn()[l]}
 }
 
-// CodeView is the page of one error.
+// CodeView is the view model of the page of one error.
 type CodeView struct {
 	Chrome
 	Code Code
 }
 
-// linked is a text of this page, whose other errors lead to theirs.
+// linked converts Markdown to HTML, and links the names of other errors to their pages.
 func (v *CodeView) linked(ctx context.Context, text string) string {
 	return explained(ctx, markdown.HTML(text), v.Code.Name, "")
 }
 
-// codeNamed finds an error by any of its names; nil if there is none.
+// codeNamed returns the error that has the given name or alternative name, ignoring case. It returns nil if no
+// error matches.
 func codeNamed(l lang.Lang, name string) *Code {
 	for _, group := range codesIn()[l] {
 		for i := range group.Codes {
@@ -189,7 +198,8 @@ func codeNamed(l lang.Lang, name string) *Code {
 	return nil
 }
 
-// CodeOf is the model of the page of an error, by any of its names; nil if there is none.
+// CodeOf returns the view model of the page of the error with the given name or alternative name. It returns nil
+// if no error matches.
 func CodeOf(l lang.Lang, name string) *CodeView {
 	c := codeNamed(l, name)
 	if c == nil {

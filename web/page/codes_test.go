@@ -15,7 +15,7 @@ import (
 	"partita/web/lang"
 )
 
-// shown is a world as a figure plays it, and what one reads of it.
+// figureRun runs the script of an error's figure, and collects the messages that a reader would see.
 type shown struct {
 	t    *testing.T
 	w    *sim.World
@@ -29,13 +29,14 @@ func show(t *testing.T, c *Code) *shown {
 	s.r = &script.Runner{World: s.w}
 	for _, line := range strings.Split(c.Script, "\n") {
 		if _, err := s.r.Run(line); err != nil {
-			t.Fatalf("%s: %v", line, err)
+			t.Fatalf("the script line %s failed: %v", line, err)
 		}
 	}
 	return s
 }
 
-// press runs a button's line, and reports whether the error is read in the time after it.
+// press runs a button's command and advances the clock by 20 s. It reports whether code is the last error that was
+// shown in that time.
 func (s *shown) press(line, code string) bool {
 	s.told.Reset()
 	if _, err := s.r.Run(line); err != nil {
@@ -52,7 +53,7 @@ func (s *shown) advance(time string) {
 	}
 }
 
-// says reports whether the last error that one has read is this one.
+// lastErrorIs reports whether code is the last error name in the collected messages.
 func (s *shown) says(code string) bool {
 	names := codeName.FindAllString(s.told.String(), -1)
 	return len(names) > 0 && names[len(names)-1] == code
@@ -60,12 +61,12 @@ func (s *shown) says(code string) bool {
 
 var codeName = regexp.MustCompile(`\b[A-Z]+(_[A-Z]+)+\b`)
 
-// TestCodes plays the figure of each error: it is read there, at once or with the first button, and
-// when the other buttons have been pressed it does not come any more.
+// TestCodes runs the figure of each error. The error must appear at the start or after the first button is
+// pressed. After the other buttons are pressed, the error must not appear again.
 func TestCodes(t *testing.T) {
 	for _, c := range Codes(lang.English) {
 		if c.Script == "" {
-			continue // nothing that one can type brings it about
+			continue // no script can cause this error
 		}
 		t.Run(c.Name, func(t *testing.T) {
 			s := show(t, &c)
@@ -74,7 +75,7 @@ func TestCodes(t *testing.T) {
 			if !s.says(c.Name) {
 				cause, buttons = buttons[0], buttons[1:]
 				if !s.press(cause, c.Name) {
-					t.Fatalf("nobody reads of it, but: %s", s.told.String())
+					t.Fatalf("the figure does not show its error. It shows: %s\nCorrect the figure in web/page/text/errors", s.told.String())
 				}
 			}
 			if len(buttons) == 0 {
@@ -86,44 +87,45 @@ func TestCodes(t *testing.T) {
 			s.told.Reset()
 			s.advance("10s")
 			if codeName.MatchString(s.told.String()) || cause != "" && s.press(cause, c.Name) {
-				t.Errorf("it still comes after %q: %s", buttons, s.told.String())
+				t.Errorf("an error still appears after the buttons %q: %s\nCorrect the figure in web/page/text/errors", buttons, s.told.String())
 			}
 		})
 	}
 }
 
-// TestCodesInEveryLanguage: each text tells of the same errors, which are Kafka's own, and each name leads to one page.
+// TestCodesInEveryLanguage checks that all languages document the same errors, that each error is a real Kafka
+// error code, and that each name belongs to exactly one page.
 func TestCodesInEveryLanguage(t *testing.T) {
 	for _, l := range lang.All() {
 		seen := map[string]bool{}
 		for i, c := range Codes(l) {
 			if english := Codes(lang.English)[i].Name; c.Name != english {
-				t.Errorf("%s: %s stands where %s is in English", l, c.Name, english)
+				t.Errorf("language %s has %s where English has %s: use the same errors in the same order in web/page/text/errors", l, c.Name, english)
 			}
 			if c.facts(l) == "" {
-				t.Errorf("%s is no code of Kafka's", c.Name)
+				t.Errorf("%s is not a Kafka error code: correct the heading in web/page/text/errors", c.Name)
 			}
 			for _, name := range append([]string{c.Name}, c.Also...) {
 				if v := CodeOf(l, strings.ToLower(name)); seen[name] || v == nil || v.Code.Name != c.Name {
-					t.Errorf("%s: %s does not lead to its page alone", l, name)
+					t.Errorf("language %s: the name %s does not belong to exactly one error: remove the duplicate in web/page/text/errors", l, name)
 				}
 				seen[name] = true
 			}
 		}
 	}
 	if CodeOf(lang.English, "") != nil || CodeOf(lang.English, "NONE") != nil || CodeOf(lang.English, "NOT_ENOUGH") != nil {
-		t.Error("there is a page for what is no error")
+		t.Error("CodeOf returned a page for an empty name, NONE or a partial name, want nil")
 	}
 }
 
-// notHere are commands that only a real cluster takes, and why.
+// notHere lists the commands that work only with a real Kafka cluster, each with the reason.
 var notHere = map[string]string{
 	"kafka-broker-api-versions": "there is no such tool here",
 	"kafka-features":            "this cluster has the newest version",
 }
 
-// TestCommandsArePasted: a command on the page of an error names a server, without which it fails in a shell,
-// and is whole: the console takes it, too.
+// TestCommandsArePasted checks that users can paste the commands on the error pages. Each command must have
+// --bootstrap-server, which it needs in a shell, and must also run in Partita's console.
 func TestCommandsArePasted(t *testing.T) {
 	command := regexp.MustCompile("`((kafka-[a-z-]+) [^`]+)`")
 	r := script.Runner{World: sim.New(sim.Config{})}
@@ -138,20 +140,20 @@ func TestCommandsArePasted(t *testing.T) {
 			for _, m := range command.FindAllStringSubmatch(c.Says+c.Why+c.Do, -1) {
 				seen++
 				if !strings.HasPrefix(m[1], m[2]+anyServer) {
-					t.Errorf("%s, %s: %s has no%s", c.Name, l, m[1], anyServer)
+					t.Errorf("%s (%s): the command %s must have%s right after the tool's name: add it in web/page/text/errors", c.Name, l, m[1], anyServer)
 				}
 				if _, err := r.Run(m[1]); (err != nil) != (notHere[m[2]] != "") {
-					t.Errorf("%s, %s: %s: %v", c.Name, l, m[1], err)
+					t.Errorf("%s (%s): running %s in the console returned %v; only commands in notHere must fail. Correct the command in web/page/text/errors, or update notHere", c.Name, l, m[1], err)
 				}
 			}
 		}
 	}
 	if seen < 20 {
-		t.Errorf("only %d commands are found", seen)
+		t.Errorf("found only %d commands on the error pages, want at least 20: check the pattern in this test", seen)
 	}
 }
 
-// unexplained are the codes in the engine that nobody has to look up, and why.
+// unexplained lists the error codes in the engine that need no page, each with the reason.
 var unexplained = map[string]string{
 	"NONE":                           "it is a success",
 	"DUPLICATE_SEQUENCE_NUMBER":      "clients take it for a success, and brokers answer as they did the first time",
@@ -159,10 +161,11 @@ var unexplained = map[string]string{
 	"TRANSACTION_COORDINATOR_FENCED": "one broker says it to another",
 }
 
-// TestEachCodeIsExplained: whoever meets an error of the engine's finds a page about it, those of new codes too.
+// TestEachCodeIsExplained checks that every error code that the engine uses has a page or is listed in
+// unexplained.
 func TestEachCodeIsExplained(t *testing.T) {
 	used := map[string]bool{}
-	names := map[string]string{} // by what the engine's source calls them
+	names := map[string]string{} // maps the name of a Go constant to Kafka's error name
 	for _, m := range regexp.MustCompile(`\{(\w+), "([A-Z_]+)"`).FindAllStringSubmatch(source(t, "../../engine/protocol/code.go"), -1) {
 		names[m[1]] = m[2]
 	}
@@ -182,18 +185,18 @@ func TestEachCodeIsExplained(t *testing.T) {
 		number, _ := strconv.Atoi(m[1])
 		used[protocol.Code(number).String()] = true
 	}
-	delete(used, "") // other things of that package
+	delete(used, "") // identifiers of package protocol that are not error codes
 	if len(used) < 60 {
-		t.Fatalf("only %d codes are found in the engine", len(used))
+		t.Fatalf("found only %d error codes in the engine, want at least 60: check the patterns in this test", len(used))
 	}
 	for name := range used {
 		if has := codeNamed(lang.English, name) != nil; has == (unexplained[name] != "") {
-			t.Errorf("%s needs a page in web/page/text/errors, or a reason why not: one of them", name)
+			t.Errorf("%s needs either a page in web/page/text/errors or an entry in unexplained, but not both: add or remove one", name)
 		}
 	}
 	for name := range unexplained {
 		if !used[name] {
-			t.Errorf("%s is not in the engine any more", name)
+			t.Errorf("the engine no longer uses %s: remove it from unexplained", name)
 		}
 	}
 }
@@ -207,7 +210,8 @@ func source(t *testing.T, path string) string {
 	return string(text)
 }
 
-// TestErrorsLeadToTheirPages: in a text, unless that is the page itself or a file that stands alone.
+// TestErrorsLeadToTheirPages checks that error names in a text become links, except on the error's own page and in
+// a single-file export.
 func TestErrorsLeadToTheirPages(t *testing.T) {
 	text := "<p>The log says NOT_ENOUGH_REPLICAS, <code>FATAL_ERROR</code> and UNKNOWN_LEADER_EPOCH.</p>"
 	site := With(t.Context(), func(path string) string { return ".." + path + ".html" })
@@ -216,6 +220,6 @@ func TestErrorsLeadToTheirPages(t *testing.T) {
 		t.Errorf("got  %s\nwant %s", got, want)
 	}
 	if got := explained(With(t.Context(), func(string) string { return "" }), text, "", besides); got != text {
-		t.Errorf("alone: %s", got)
+		t.Errorf("single-file export: got %s, want the text without links", got)
 	}
 }

@@ -6,30 +6,30 @@ import (
 	"partita/web/lang"
 )
 
-// Absent is the value of what is not there at all.
+// Absent is the value shown for a field that is missing from a response.
 const Absent = "(nothing)"
 
-// Difference is one thing that can be seen and is not as at Apache Kafka. The referee's
-// tests read the same table that the page shows: what differs and is not listed fails, and
-// so does what is listed and does not differ.
+// Difference is one observable difference between Partita and Apache Kafka. The page /differences and the referee
+// tests use the same table. The tests fail if a difference is not listed, or if a listed difference does not
+// occur.
 type Difference struct {
-	What  string // act, step and field; * stands for anything
-	Kafka string // what Apache Kafka shows; * for anything
-	Here  string // what is shown instead; * for anything
+	What  string // the test scenario, step and field; * matches any text
+	Kafka string // the value from Apache Kafka; * matches any text
+	Here  string // the value from Partita; * matches any text
 }
 
-// Reason is why some things differ.
+// Reason groups the differences that have the same cause.
 type Reason struct {
-	Why string // in English
+	Why string // the explanation, in English
 	Of  []Difference
 }
 
-// Is tells whether the difference is the one that was seen.
+// Matches reports whether an observed difference matches the patterns of d.
 func (d *Difference) Is(what, kafka, here string) bool {
 	return match(d.What, what) && match(d.Kafka, kafka) && match(d.Here, here)
 }
 
-// match tells whether text is as the pattern says.
+// match reports whether text matches pattern, in which * matches any text.
 func match(pattern, text string) bool {
 	parts := strings.Split(pattern, "*")
 	last := len(parts) - 1
@@ -48,7 +48,7 @@ func match(pattern, text string) bool {
 	return strings.HasSuffix(rest, parts[last])
 }
 
-// Differences is where Partita is seen to differ from Apache Kafka.
+// Differences returns all known differences between Partita and Apache Kafka.
 func Differences() (all []Difference) {
 	for i := range differences {
 		all = append(all, differences[i].Of...)
@@ -56,19 +56,19 @@ func Differences() (all []Difference) {
 	return all
 }
 
-// Names are the same in every language.
+// Product names, which are not translated.
 const (
 	kafkaName   = "Apache Kafka"
 	partitaName = "Partita"
 )
 
-// DifferencesView is the page at /differences.
+// DifferencesView is the view model of the page at /differences.
 type DifferencesView struct {
 	Chrome
 	Reasons []Reason
 }
 
-// DifferencesOf is the model of the page at /differences.
+// DifferencesOf returns the view model of the page at /differences.
 func DifferencesOf(l lang.Lang) DifferencesView {
 	return DifferencesView{chrome(l, "about", plainEntry, l.Text("Differences from Apache Kafka"),
 		l.Text("Every difference between Partita and Apache Kafka that the same work shows, with its reason.")), differences}

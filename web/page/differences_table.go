@@ -2,8 +2,8 @@ package page
 
 import "partita/web/lang"
 
-// differences is what is known to differ, by reason. lang.English.Text marks a text for the
-// catalogues and gives it back.
+// differences lists the known differences from Apache Kafka, grouped by reason. lang.English.Text returns its
+// argument unchanged; the call marks the text as needing a translation.
 var differences = []Reason{
 	{lang.English.Text("There is no tiered storage: its settings are accepted only where they say so, and are not listed."), []Difference{
 		{"settings: all Resources[settings.a].Configs[local.retention.*]", "*", Absent},

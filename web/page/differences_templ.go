@@ -10,7 +10,7 @@ import templruntime "github.com/a-h/templ/runtime"
 
 import "strconv"
 
-// DifferencesPage is the page at /differences: what Apache Kafka shows otherwise, and why.
+// DifferencesPage renders /differences, which lists where Partita differs from Apache Kafka, and why.
 func DifferencesPage(v DifferencesView) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -92,7 +92,7 @@ func DifferencesPage(v DifferencesView) templ.Component {
 	})
 }
 
-// reasons lists differences, each under its reason.
+// reasons renders one collapsible table of differences for each reason.
 func reasons(c Chrome, list []Reason) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context

@@ -9,8 +9,8 @@ import (
 	"partita/web/lang"
 )
 
-// Paths that others write into their pages, so they stay as they are. CarriedPath is not one
-// of them: a figure asks for it.
+// URL paths for embedded figures. Other sites put the first three into their pages, so these must not change.
+// CarriedPath is requested only by the figure's own script.
 const (
 	FigurePath  = "/embed.html"
 	ElementPath = "/embed.js"
@@ -18,15 +18,16 @@ const (
 	CarriedPath = "/embed-engine.js"
 )
 
-// FigureView is the page at FigurePath, the same in every language: its address asks for one.
+// FigureView is the view model of the page at FigurePath. The HTML is the same for all languages; the page's
+// script reads the language from the URL.
 type FigureView struct {
 	Chrome
-	Head string // URL of the plain script that puts on the look and the language
-	// Words are the URLs of other languages' words, by the name of an attribute: data-ko.
+	Head string // URL of the non-module script that applies the theme and language
+	// Words holds the URL of each language's translation script, under an attribute name such as data-ko.
 	Words []Address
 }
 
-// Figure is the model of a figure in somebody else's text.
+// Figure returns the view model of a figure that is embedded in another site.
 func Figure() FigureView {
 	v := FigureView{
 		Chrome: chrome(lang.English, "figure", "figure.js", "Partita", "A small Kafka-style cluster that moves, as a figure in a text."),
@@ -42,7 +43,8 @@ func Figure() FigureView {
 	return v
 }
 
-// homeOf is the playground's path in a language that the visitor has not chosen.
+// homeOf returns the playground's path with a parameter that selects the language l. The path for English has no
+// parameter.
 func homeOf(l lang.Lang) string {
 	if l == lang.English {
 		return "/"
@@ -50,7 +52,7 @@ func homeOf(l lang.Lang) string {
 	return "/?" + lang.Param + "=" + string(l)
 }
 
-// attributes are addresses as attributes of an element.
+// attributes converts a list of named URLs to the attributes of an HTML element.
 func attributes(ctx context.Context, list []Address) templ.Attributes {
 	all := templ.Attributes{}
 	for _, a := range list {
@@ -59,8 +61,8 @@ func attributes(ctx context.Context, list []Address) templ.Attributes {
 	return all
 }
 
-// NotFramed says in a frame of another site why there is no room in it. Site is empty where a
-// browser does not tell.
+// NotFramed returns the message for an iframe on a site that is not allowed to embed rooms. site is the origin of
+// that site, or empty if the browser did not send it.
 func NotFramed(l lang.Lang, site string) string {
 	if site == "" {
 		site = "https://school.example"

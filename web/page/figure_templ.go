@@ -10,8 +10,8 @@ import templruntime "github.com/a-h/templ/runtime"
 
 import "partita/web/lang"
 
-// FigurePage is a figure alone. All of its scripts are plain ones, which load in a sandbox and
-// from a file too.
+// FigurePage renders a page that contains only a figure. It uses no module scripts, so that it also loads in a
+// sandboxed iframe and from a local file.
 func FigurePage(v FigureView) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context

@@ -8,39 +8,41 @@ import (
 	"partita/web/lang"
 )
 
-// First is the first state of a page: a picture, the same as tables, and what happened last.
+// First is the initial state that the server renders into a page: a picture of the cluster, the same data as
+// tables, and a headline.
 type First struct {
 	Lang     lang.Lang
-	Stages   []Stage // one for each width of window
+	Stages   []Stage // one picture for each range of window widths
 	Topics   []TopicTable
 	Groups   []GroupTable
-	About    string // below the sentence, for whoever has just come; may be empty
+	About    string // an introduction for new visitors, shown below Sentence; can be empty
 	Sentence string
 }
 
-// TopicTable is one topic's partitions.
+// TopicTable is a table of the partitions of one topic.
 type TopicTable struct {
 	Name   string
-	Groups []string // with a column each
+	Groups []string // the names of the groups; each group has a column
 	Rows   []PartitionRow
 }
 
-// PartitionRow is one partition; Groups says where each group stands.
+// PartitionRow is the table row of one partition. Groups holds each group's committed offset, lag and owner as
+// text.
 type PartitionRow struct {
 	Partition, Start, HighWatermark, End string
 	Groups                               []string
 }
 
-// GroupTable is one group's members.
+// GroupTable is a table of the members of one group.
 type GroupTable struct {
 	Name, Summary string
 	Members       []MemberRow
 }
 
-// MemberRow is one member.
+// MemberRow is the table row of one group member.
 type MemberRow struct{ Name, Partitions, Lag, Status string }
 
-// NewFirst turns a frame into a first state. The frame is not kept.
+// NewFirst builds a page's initial state from a frame. It keeps no reference to the frame.
 func NewFirst(l lang.Lang, f *scene.Frame) First {
 	first := First{Lang: l, Stages: NewStages(l, f), Sentence: l.Text("New records arrive on the right. Each consumer reads the partitions next to it.")}
 	for t := range f.Topics {
@@ -88,7 +90,7 @@ func tabulateTopic(l lang.Lang, f *scene.Frame, topic int) TopicTable {
 	return table
 }
 
-// standing says where a group stands in a partition: "40 committed, lag 4, c1".
+// standing describes a group's progress in a partition, as in "40 committed, lag 4, c1".
 func standing(l lang.Lang, g *scene.Group, m *scene.Mark) string {
 	text := l.Text("nothing committed")
 	if m.Committed >= 0 {
@@ -115,10 +117,10 @@ func tabulateGroup(l lang.Lang, f *scene.Frame, g *scene.Group) GroupTable {
 	return table
 }
 
-// chipsMost is how many partitions of a member are named.
+// maxListedPartitions is the maximum number of partitions that the table lists for one member.
 const chipsMost = 100
 
-// chips lists a member's partitions: "orders-0, orders-1".
+// partitionList returns a member's partitions as text, as in "orders-0, orders-1".
 func chips(l lang.Lang, f *scene.Frame, m *scene.Member) string {
 	var names []string
 	for _, c := range m.Chips {

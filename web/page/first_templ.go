@@ -10,8 +10,8 @@ import templruntime "github.com/a-h/templ/runtime"
 
 import "partita/web/lang"
 
-// first is a page before its script arrives: what happened last, the picture, and what one
-// will be able to do, each where it stands later, so that nothing jumps.
+// first renders the content that is visible before the page's script loads: the headline, the picture, and
+// placeholders for the controls. Each part is already at its final position, so that the layout does not shift.
 func first(f First) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -131,7 +131,7 @@ func first(f First) templ.Component {
 	})
 }
 
-// asTables says the same as the picture, for those whose scripts do not run.
+// asTables renders the data of the picture as tables, for browsers without JavaScript.
 func asTables(f First) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context

@@ -12,41 +12,44 @@ import (
 	"partita/web/markdown"
 )
 
-// LearnPath is the page with all lessons; each has its page below it.
+// LearnPath is the URL path of the list of lessons. The page of each lesson is at LearnPath/NAME.
 const LearnPath = "/learn"
 
-// LearnView is the page at LearnPath.
+// LearnView is the view model of the list of lessons at LearnPath.
 type LearnView struct {
 	Chrome
-	Parts  []LearnPart
-	Bad    []LearnEntry // files that are no lessons yet: their pages say why
-	Monday int          // minutes that the short route takes; 0: the course does not have it
+	Parts []LearnPart
+	Bad   []LearnEntry // lesson files with errors; their pages show the errors
+	// The total minutes of the five starter lessons, or 0 if the course lacks one of them.
+	Monday int
 }
 
-// monday is the short route: five questions for who begins with Kafka on Monday.
+// monday lists the five starter lessons, which the page offers as "Five for Monday" to people who are new to
+// Kafka.
 var monday = []string{"read-again", "in-order", "idle-consumer", "at-least-once", "poison-pill"}
 
-// LearnPart is some lessons under a title.
+// LearnPart is a titled section of the list of lessons.
 type LearnPart struct {
 	Title   string
 	Lessons []LearnEntry
 }
 
-// LearnEntry is one lesson as others name it.
+// LearnEntry describes one lesson in lists and links.
 type LearnEntry struct {
-	Number   int // from 1, over all parts; of nights on call by themselves
+	// The lesson's number, counted from 1 across all parts. On-call nights are numbered separately.
+	Number   int
 	Name     string
 	Question string
-	Learned  string // shown where it is answered
+	Learned  string // the lesson's conclusion, shown after the user has answered
 	Minutes  int
-	Words    string // that it is found by, besides
-	Monday   bool   // it is part of the short route
+	Words    string // additional search keywords
+	Monday   bool   // true for the five starter lessons
 }
 
-// URL is the lesson's page.
+// URL returns the path of the lesson's page.
 func (e *LearnEntry) URL() string { return LearnPath + "/" + e.Name }
 
-// Learn is the model of the page with all lessons.
+// Learn returns the view model of the list of lessons.
 func Learn(l lang.Lang, course *lesson.Course) LearnView {
 	v := LearnView{Chrome: chrome(l, "learn", plainEntry, l.Text("Questions about Kafka · Partita"),
 		l.Text("Short lessons to try out: guess, see what happens, and put it right in a small cluster of your own."))}
@@ -77,21 +80,22 @@ func Learn(l lang.Lang, course *lesson.Course) LearnView {
 	return v
 }
 
-// LessonView is the page of one lesson.
+// LessonView is the view model of the page of one lesson.
 type LessonView struct {
 	Chrome
 	LearnEntry
-	Next   *LearnEntry // nil: it is the last
+	Next   *LearnEntry // the next lesson, or nil for the last lesson
 	Lesson *lesson.Lesson
 	First  First
-	Frame  string // the same state as a frame in base64
+	Frame  string // the initial state as a base64-encoded frame
 }
 
-// named are the words that a lesson explains or changes: *dead letter topic*, `retention.ms`, and the
-// names of settings in its script.
+// keywordPattern matches the search keywords in a lesson: emphasized terms such as *dead letter topic*, and the
+// names of settings in assignments such as retention.ms=1000.
 var named = regexp.MustCompile(`\*([^*\n]+)\*|([a-z]+(?:\.[a-z]+)+)=`)
 
-// wordsOf is what a lesson is found by, besides its question and what one learns.
+// wordsOf returns the search keywords of a lesson. The search uses them in addition to the lesson's question and
+// conclusion.
 func wordsOf(l *lesson.Lesson) string {
 	text := strings.Join([]string{l.Seen.Markdown, l.Before.Markdown, l.After.Markdown, joined(l.Start), joined(l.Ask.Lines), joined(l.Solution)}, "\n")
 	words := []string{l.Claim}
@@ -103,8 +107,8 @@ func wordsOf(l *lesson.Lesson) string {
 	return strings.Join(words, " ")
 }
 
-// Lesson is the model of the page of a lesson of a course; nil if it has none of that name.
-// Played runs a script and lets look see the frame at its end.
+// Lesson returns the view model of a lesson's page, or nil if the course has no lesson with that name. The
+// function played must run a script and call look with the final frame.
 func Lesson(l lang.Lang, course *lesson.Course, name string, played func(script string, look func(*scene.Frame)) error) (*LessonView, error) {
 	all := Learn(l, course)
 	for p, part := range course.Parts {
@@ -129,11 +133,11 @@ func Lesson(l lang.Lang, course *lesson.Course, name string, played func(script 
 	return nil, nil
 }
 
-// Start is the script that the lesson's world begins with. Then its clock stands, and nobody
-// goes back behind that.
+// Start returns the script that sets up the lesson's cluster. The script ends by pausing the clock and clearing
+// the history, so that the user cannot rewind into the setup.
 func (v *LessonView) Start() string { return joined(v.Lesson.Start) + "\npause\nfork forget" }
 
-// joined is a block of script as its lines.
+// joined joins script lines into one text, separated by newlines.
 func joined(lines []lesson.Line) string {
 	text := make([]string, len(lines))
 	for i := range lines {
@@ -142,14 +146,14 @@ func joined(lines []lesson.Line) string {
 	return strings.Join(text, "\n")
 }
 
-// says is the sentence of a goal.
+// says returns the quoted description in a goal line.
 func says(goal lesson.Line) string {
 	_, rest, _ := strings.Cut(goal.Text, `"`)
 	sentence, _, _ := strings.Cut(rest, `"`)
 	return sentence
 }
 
-// above and last are a text without its last paragraph, and that, as HTML.
+// above returns a text without its last paragraph, as HTML. The function last returns that paragraph.
 func above(t lesson.Text) string {
 	before, _ := markdown.Last(t.Markdown)
 	return markdown.HTML(before)

@@ -1,6 +1,5 @@
-// Package page is the pages: templ components and the view models that fill them. A page
-// carries a first state that was drawn by the server; its script replaces that with the
-// moving one.
+// Package page contains the HTML pages: templ components and their view models. The server renders an initial
+// state into a page, and the page's script then replaces it with the live view.
 package page
 
 import (
@@ -15,33 +14,34 @@ import (
 	"partita/web/lang"
 )
 
-// Chrome is what every page has around its content.
+// Chrome holds the data that the layout around every page needs.
 type Chrome struct {
 	Lang        lang.Lang
-	Kind        string // playground, room, seat, about or error: the body's class
+	Kind        string // the CSS class of the body, such as playground, room or seat
 	Title       string
 	Description string
-	Style       string // URL
-	Wear        string // URL of the styles that only this kind of page needs, or empty
-	Icon        string // URL
-	Theme       string // URL of the plain script that sets the theme before anything is drawn
-	Words       string // URL of the words of a language that is not English, or empty
-	Script      string // URL of the page's module
-	Engine      string // URL of the program that the page runs at once, or empty
-	Worker      string // URL of the script of the worker that runs it
+	Style       string // URL of the main style sheet
+	Wear        string // URL of an extra style sheet for this kind of page, or empty
+	Icon        string // URL of the favicon
+	Theme       string // URL of the script that sets the theme before the first paint
+	Words       string // URL of the script with the translations; empty for English
+	Script      string // URL of the page's JavaScript module
+	Engine      string // URL of the WebAssembly file that the page starts at once, or empty
+	Worker      string // URL of the script of the web worker that runs the engine
 	Preload     []string
 	Addresses   []Address
-	Alone       bool         // a file of an export: no server has its live room
-	Errors      string       // names of errors that have a page, for scripts that link to them
-	Steps       []LearnEntry // the lessons beside this one, in place of the pages; nil: it is none
-	Step        int          // the number of this one
+	Alone       bool   // true in a static export, where no server hosts the live room
+	Errors      string // names of the errors that have a page, so that scripts can link them
+	// The lessons that the header links to instead of the main navigation. It is nil outside lesson pages.
+	Steps []LearnEntry
+	Step  int // the number of the current lesson
 }
 
-// Address is the URL of a built file for a script, in a meta element.
+// Address is a named URL that the page passes to its scripts in a meta element.
 type Address struct{ Name, URL string }
 
-// chrome fills in the addresses of built files. Entry is the logical name of the page's
-// module; all but about.js run the engine.
+// chrome returns the Chrome of a page, with the URLs of the built assets filled in. entry is the file name of the
+// page's JavaScript module, without its hash. Every module except about.js runs the engine.
 func chrome(l lang.Lang, kind, entry, title, description string) Chrome {
 	c := Chrome{
 		Lang: l, Kind: kind, Title: title, Description: description,
@@ -59,7 +59,8 @@ func chrome(l lang.Lang, kind, entry, title, description string) Chrome {
 	if kind == "playground" || kind == "lesson" || kind == "seat" {
 		c.Engine, c.Worker = static.URL(engineOf(kind)), static.URL("worker.js")
 	}
-	if kind == "playground" || kind == "room" { // a lesson has no room to spare, and explains itself
+	// Lesson pages omit these links: they have no space for them, and have their own explanations.
+	if kind == "playground" || kind == "room" {
 		c.Errors = codeNames()
 		c.Addresses = append(c.Addresses, Address{"partita-error", Codes(l)[0].URL()}, Address{"partita-article", ArticlePath})
 	}
@@ -74,7 +75,7 @@ func chrome(l lang.Lang, kind, entry, title, description string) Chrome {
 	}
 	names, err := static.Manifest().Closure(entry)
 	if err != nil {
-		return c // not built; URL says so where it is asked for
+		return c // the assets are not built; static.URL reports that
 	}
 	for _, name := range names[1:] {
 		c.Preload = append(c.Preload, static.URL(name))
@@ -82,19 +83,19 @@ func chrome(l lang.Lang, kind, entry, title, description string) Chrome {
 	return c
 }
 
-// ShareRoom makes this a page of an export, where the tabs of a browser share the live room.
+// ShareRoom adapts the page for a static export, where the tabs of one browser share the live room.
 func (c *Chrome) ShareRoom() {
 	c.Alone = true
 	c.Addresses = append(c.Addresses, Address{"partita-tabs", static.URL("shared-worker.js")}, Address{"partita-tabs-wasm", static.URL("partita.wasm")})
 }
 
-// ofRoom adds the addresses of a live room and of its seats.
+// ofRoom returns c with the URLs of a live room and of its seat page added.
 func (c Chrome) ofRoom(code string) Chrome {
 	c.Addresses = append(c.Addresses, Address{"partita-room", "/room/" + code}, Address{"partita-seat", "/room/" + code + "/seat"})
 	return c
 }
 
-// engineOf is the program that a kind of page runs.
+// engineOf returns the name of the WebAssembly file that a kind of page runs.
 func engineOf(kind string) string {
 	if kind == "seat" {
 		return "seat.wasm"
@@ -102,17 +103,17 @@ func engineOf(kind string) string {
 	return "partita.wasm"
 }
 
-// plainEntry is the module of pages that only have text.
+// plainEntry is the JavaScript module of the pages that have only text.
 const plainEntry = "about.js"
 
-// PlaygroundView is the page at /.
+// PlaygroundView is the view model of the playground page at /.
 type PlaygroundView struct {
 	Chrome
 	First First
-	Frame string // the same state as a frame in base64: the stage draws it while the engine loads
+	Frame string // the initial frame in base64, drawn while the engine loads
 }
 
-// Playground is the model of the page at /; frame is its first state.
+// Playground returns the view model of the playground page at /. frame is the initial state.
 func Playground(l lang.Lang, frame *scene.Frame) PlaygroundView {
 	v := PlaygroundView{
 		Chrome: chrome(l, "playground", "playground.js", l.Text("Partita: a Kafka you can watch"),
@@ -124,8 +125,8 @@ func Playground(l lang.Lang, frame *scene.Frame) PlaygroundView {
 	return v
 }
 
-// carried is a frame as a page has it in its text, to be drawn while the engine loads. What is read
-// in drawers only is left out: the engine tells it again before one has opened any.
+// encodeInitialFrame returns a frame in base64, for the page to draw while the engine loads. It omits data that
+// only the detail panels show, because the engine sends that data again before the user opens a panel.
 func carried(frame *scene.Frame) string {
 	f := *frame
 	f.Notes, f.LastNote, f.Exchanges = nil, 0, nil
@@ -144,15 +145,16 @@ func carried(frame *scene.Frame) string {
 	return base64.StdEncoding.EncodeToString(scene.AppendFrame(nil, &f))
 }
 
-// RoomView is the page at /room/{code}.
+// RoomView is the view model of the page at /room/{code}.
 type RoomView struct {
 	Chrome
-	Code   string
-	Others string // where others find the server, when the page's address leads nobody else there
+	Code string
+	// The server's address for other devices. It is set if the page's own URL works only on this computer.
+	Others string
 	First  First
 }
 
-// Room is the model of a live room's page.
+// Room returns the view model of a live room's page.
 func Room(l lang.Lang, code string, frame *scene.Frame) RoomView {
 	return RoomView{
 		Chrome: chrome(l, "room", "room.js", l.Text("Room {0} · Partita", code),
@@ -162,29 +164,30 @@ func Room(l lang.Lang, code string, frame *scene.Frame) RoomView {
 	}
 }
 
-// ShareRoom also says how the tabs come.
+// ShareRoom adapts the page for a static export. It also sets a headline that explains how to add tabs as
+// consumers.
 func (v *RoomView) ShareRoom() {
 	v.Chrome.ShareRoom()
 	v.First.Sentence = v.Lang.Text("Take a seat: a new tab opens and joins as a consumer. Take another, and they share the work.")
 }
 
-// WithoutSeats takes the way to a seat out of the page: nobody can be a consumer in this room.
+// WithoutSeats removes the link to the seat page. Use it for a room in which tabs cannot be consumers.
 func (v *RoomView) WithoutSeats() {
 	v.Addresses = slices.DeleteFunc(v.Addresses, func(a Address) bool { return a.Name == "partita-seat" })
 }
 
-// SeatView is the page at /room/{code}/seat.
+// SeatView is the view model of the page at /room/{code}/seat.
 type SeatView struct {
 	Chrome
 	Code   string
 	Group  string
-	Topics string // that it reads, with commas
-	Others string // who is in the group already, one sentence
-	Name   string // that is free, for whoever is asked for one; may be empty
+	Topics string // the topics that the seat consumes, separated by commas
+	Others string // a sentence that says how many members the group has
+	Name   string // an unused name to suggest to the user; can be empty
 	First  First
 }
 
-// Seat is the model of the page of a tab that is a consumer of a group and reads some topics.
+// Seat returns the view model of a seat's page. The tab joins group as a consumer and reads topics.
 func Seat(l lang.Lang, code, group string, topics []string, frame *scene.Frame) SeatView {
 	return SeatView{
 		Chrome: chrome(l, "seat", "seat.js", l.Text("A seat in room {0} · Partita", code),
@@ -195,7 +198,7 @@ func Seat(l lang.Lang, code, group string, topics []string, frame *scene.Frame) 
 	}
 }
 
-// others says who is in the group that a tab is about to join.
+// others returns a sentence that says how many members the group has before the tab joins.
 func others(l lang.Lang, group string, f *scene.Frame) string {
 	for i := range f.Groups {
 		if f.Groups[i].Name == group && len(f.Groups[i].Members) > 0 {
@@ -205,27 +208,28 @@ func others(l lang.Lang, group string, f *scene.Frame) string {
 	return l.Text("Nobody is in the group yet.")
 }
 
-// AboutView is the page at /about.
+// AboutView is the view model of the page at /about.
 type AboutView struct {
 	Chrome
-	Licences string // the address of the text
+	Licences string // URL of the file with the licence texts
 }
 
-// About is the model of the page at /about.
+// About returns the view model of the page at /about.
 func About(l lang.Lang) AboutView {
 	return AboutView{chrome(l, "about", plainEntry, l.Text("About Partita"),
 		l.Text("What Partita models of Kafka and what it does not, how that is checked, and how to use it with a keyboard.")), static.URL("licences.txt")}
 }
 
-// PresentView is the page at /present.
+// PresentView is the view model of the page at /present.
 type PresentView struct {
 	Chrome
 	Standing room.Standing
-	Wrong    bool   // a secret was given that makes nobody a presenter
-	Link     string // makes a presenter of who opens it first, on another device; empty: none was asked for
+	Wrong    bool // the visitor entered an invalid presenter key or link
+	// A single-use link that makes its first visitor a presenter. It is empty if no link was requested.
+	Link string
 }
 
-// Present is the model of the page at /present, for a visitor.
+// Present returns the view model of the page at /present for a visitor.
 func Present(l lang.Lang, who room.Visitor) PresentView {
 	return PresentView{
 		Chrome:   chrome(l, "present", plainEntry, l.Text("Presenters · Partita"), l.Text("Whoever has the key of this server can do everything in its rooms.")),
@@ -233,7 +237,7 @@ func Present(l lang.Lang, who room.Visitor) PresentView {
 	}
 }
 
-// ErrorView is a page that says what went wrong and where to go from there.
+// ErrorView is the view model of an error page: a message, and links to other pages.
 type ErrorView struct {
 	Chrome
 	Heading string
@@ -241,10 +245,10 @@ type ErrorView struct {
 	Ways    []Way
 }
 
-// Way is one link of an error page.
+// Way is a link on an error page.
 type Way struct{ URL, Text string }
 
-// Error is the model of an error page.
+// Error returns the view model of an error page. It adds a link to the playground after the given links.
 func Error(l lang.Lang, heading, text string, ways ...Way) ErrorView {
 	return ErrorView{
 		Chrome:  chrome(l, "error", plainEntry, heading+" · Partita", text),
@@ -253,7 +257,7 @@ func Error(l lang.Lang, heading, text string, ways ...Way) ErrorView {
 	}
 }
 
-// count says "1 member", "2 members".
+// count returns a translated number with its noun, such as "1 member" or "2 members".
 func count(l lang.Lang, n int, word string) string {
 	if n != 1 {
 		word += "s"

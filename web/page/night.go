@@ -7,17 +7,17 @@ import (
 	"partita/web/lang"
 )
 
-// NightView is the page of a night on call.
+// NightView is the view model of the page of a night (an on-call exercise).
 type NightView struct {
 	Chrome
 	LearnEntry
-	Of    int         // how many nights there are
-	Next  *LearnEntry // nil: it is the last
+	Of    int         // the total number of nights in the course
+	Next  *LearnEntry // the next night, or nil for the last night
 	Night *lesson.Night
 }
 
-// Night is the model of the page of a night of a course; nil if it has none of that name. Played runs a
-// script: one that does not begin is an error.
+// Night returns the view model of a night's page, or nil if the course has no night with that name. It runs the
+// night's start script with played, and returns an error if the script fails.
 func Night(l lang.Lang, course *lesson.Course, name string, played func(script string, look func(*scene.Frame)) error) (*NightView, error) {
 	var nights []LearnEntry
 	all := Learn(l, course)
@@ -35,10 +35,12 @@ func Night(l lang.Lang, course *lesson.Course, name string, played func(script s
 		if i+1 < len(nights) {
 			v.Next = &nights[i+1]
 		}
-		return v, played(v.Start(), func(*scene.Frame) {}) // nobody sees the cluster yet
+		// Ignore the frame, because the page hides the cluster at the start.
+		return v, played(v.Start(), func(*scene.Frame) {})
 	}
 	return nil, nil
 }
 
-// Start is the script that the night begins with. Then its clock stands, and nobody goes back behind that.
+// Start returns the script that sets up the night's cluster. The script ends by pausing the clock and clearing the
+// history, so that the user cannot rewind into the setup.
 func (v *NightView) Start() string { return joined(v.Night.Start) + "\npause\nfork forget" }

@@ -16,18 +16,19 @@ import (
 	"partita/web/lang"
 )
 
-// keepsUpMs is how long a record can wait for a group that keeps up.
+// keepsUpMs is the longest time that a record can wait unprocessed while its group still counts as keeping up.
 const keepsUpMs = 15_000
 
-// TestGroupsCatchUp crashes all consumers of each cluster that the product shows, and starts them again after an
-// outage. A group that kept up before must catch up. A setting that makes this impossible, such as a poll that takes
-// longer than max.poll.interval.ms, would teach that Kafka does not recover.
+// TestGroupsCatchUp crashes all consumers of each example cluster and restarts them after an outage. A group that
+// kept up before the outage must catch up. Otherwise the example would wrongly teach that Kafka does not recover.
+// A typical cause is a poll that takes longer than max.poll.interval.ms.
 func TestGroupsCatchUp(t *testing.T) {
 	tried := 0
 	for name, text := range shownClusters(t) {
 		r := script.Alone(1, 10)
 		for _, line := range strings.Split(text, "\n") {
-			r.Run(line) // some lines are refused on purpose; other tests check each script
+			// Ignore errors. Some lines are meant to fail, and other tests check each script.
+			r.Run(line)
 		}
 		groups, before := keepingUp(r), r.World.Capture()
 		for _, minutes := range []protocol.Time{1, 3, 10, 60} {
@@ -45,11 +46,12 @@ func TestGroupsCatchUp(t *testing.T) {
 		}
 	}
 	if tried < 200 {
-		t.Errorf("only %d outages were played: shownClusters or keepingUp misses clusters", tried)
+		t.Errorf("only %d outages were tested, want at least 200: check whether shownClusters or keepingUp misses clusters", tried)
 	}
 }
 
-// TestOpeningRecovers plays other outages of ten minutes on the first page.
+// TestOpeningRecovers checks that the playground's default cluster catches up after different faults that last ten
+// minutes.
 func TestOpeningRecovers(t *testing.T) {
 	for _, lines := range [][2]string{
 		{"consumer freeze c1\nconsumer freeze c2\nconsumer freeze a1", "consumer thaw c1\nconsumer thaw c2\nconsumer thaw a1"},
@@ -62,26 +64,28 @@ func TestOpeningRecovers(t *testing.T) {
 		r := script.Alone(1, 10)
 		for _, line := range strings.Split(script.Opening+"\n"+lines[0]+"\nadvance 10m\n"+lines[1]+"\nadvance 90m\nexpect lag billing <=30", "\n") {
 			if _, err := r.Run(line); err != nil {
-				t.Errorf("after %q: %s: %v", lines[0], line, err)
+				t.Errorf("after the fault %q, the line %s failed: %v", lines[0], line, err)
 			}
 		}
 	}
 }
 
-// busyGroup is a group that reads records.
+// busyGroup is a group that processes records, with its rate per minute.
 type busyGroup struct {
 	name      string
 	perMinute int64
 	commits   bool // false if a consumer commits only when a reader presses a button
 }
 
-// keepsUp reports whether no record waits long to be processed, and the commits follow.
+// keepsUp reports whether no record has waited longer than keepsUpMs, and the committed offsets are close to the
+// end of the log.
 func (g busyGroup) keepsUp(r *script.Runner) bool {
 	_, lags := r.Run(fmt.Sprint("expect lag ", g.name, " <=", 5+g.perMinute/2))
 	return (lags == nil || !g.commits) && r.World.Waits(g.name) <= keepsUpMs
 }
 
-// keepingUp plays four minutes. It returns the groups that process records in the second minute, and keep up after it.
+// keepingUp simulates four minutes. It returns the groups that process records in the second minute and keep up
+// during the last two minutes.
 func keepingUp(r *script.Runner) (groups []busyGroup) {
 	w, processed := r.World, map[string]int64{}
 	for _, sign := range []int64{-1, 1} {
@@ -101,8 +105,8 @@ func keepingUp(r *script.Runner) (groups []busyGroup) {
 	return groups
 }
 
-// outage crashes the running consumers for ms, and returns the groups that do not catch up after that. The
-// limit is generous, because some groups are meant to be only a little faster than their producers.
+// outage crashes all running consumers and restarts them after ms. It returns the groups that do not catch up. The
+// time limit is generous, because some groups are meant to be only a little faster than their producers.
 func outage(r *script.Runner, groups []busyGroup, ms protocol.Time) (behind []busyGroup) {
 	w := r.World
 	var crashed []*sim.Consumer
@@ -124,8 +128,8 @@ func outage(r *script.Runner, groups []busyGroup, ms protocol.Time) (behind []bu
 	return behind
 }
 
-// shownClusters returns the scripts of all clusters that the product shows, by name. A lesson or a night counts twice:
-// as it begins, and after its solution.
+// shownClusters returns the scripts of all example clusters in the product, by name. A lesson appears twice,
+// before and after its solution. A night appears only after its repair.
 func shownClusters(t *testing.T) map[string]string {
 	all := map[string]string{"opening": script.Opening, "embed 1": firstFigure, "embed 2": secondFigure}
 	_, article := textOf(lang.English, "article")
@@ -161,7 +165,8 @@ func scriptOf(parts ...[]lesson.Line) (text string) {
 	return text
 }
 
-// scriptsIn returns the template strings of a TypeScript file that add consumers, with the file's constants filled in.
+// scriptsIn returns the cluster scripts in a TypeScript file: the template strings that contain "consumer add". It
+// substitutes the file's constants.
 func scriptsIn(t *testing.T, path string) (scripts []string) {
 	source, err := os.ReadFile(path)
 	if err != nil {
@@ -179,7 +184,7 @@ func scriptsIn(t *testing.T, path string) (scripts []string) {
 		}))
 	}
 	if len(scripts) == 0 {
-		t.Fatalf("%s has no script any more: take it from the list in shownClusters", path)
+		t.Fatalf("%s no longer contains a cluster script: remove the file from the list in shownClusters", path)
 	}
 	return scripts
 }

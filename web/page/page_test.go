@@ -14,10 +14,11 @@ import (
 	"partita/web/lang"
 )
 
-// hostile is text that would do harm if a page took it as HTML.
+// hostile is a text that would inject a script if a page did not escape it.
 const hostile = `<script>alert("x")</script>`
 
-// frame is a small cluster in which every name that a person can choose is hostile.
+// frame returns the frame of a small cluster whose topic, producer, group and member have the hostile text as
+// their name.
 func frame() *scene.Frame {
 	cell := func(letter rune, hue uint32) uint32 { return uint32(letter) | hue<<16 }
 	return &scene.Frame{
@@ -68,21 +69,21 @@ func html(t *testing.T, r renderer) string {
 	return b.String()
 }
 
-// TestPagesAreClean holds every page to what the server's policy allows, and to HTML in
-// which every element is closed.
+// TestPagesAreClean checks that the pages have no inline scripts or styles, which the Content-Security-Policy
+// forbids. It also checks that names are escaped and that every element is closed.
 func TestPagesAreClean(t *testing.T) {
 	inline := regexp.MustCompile(`(?i)<[a-z][^>]*\s(?:style|on[a-z]+)=|<style|"javascript:|<script[^>]*>[^<]`)
 	for name, r := range pages() {
 		t.Run(name, func(t *testing.T) {
 			text := html(t, r)
 			if !strings.HasPrefix(text, "<!doctype html><html lang=\"en\">") {
-				t.Errorf("the page begins %.60q", text)
+				t.Errorf("the page begins with %.60q, want the doctype and <html lang=\"en\">", text)
 			}
 			if found := inline.FindString(text); found != "" {
-				t.Errorf("inline script or style: %q", found)
+				t.Errorf("the page has an inline script or style, %q, which the Content-Security-Policy blocks: move it to a file in web/ui", found)
 			}
 			if strings.Contains(text, hostile) {
-				t.Error("a name reached the page as HTML")
+				t.Error("a user-chosen name appears unescaped in the HTML")
 			}
 			for _, part := range []string{"<title>", `<meta name="description" content="`, `<meta name="viewport"`, `rel="icon"`, `rel="stylesheet" href="/static/style.`, `<main id="main">`, "<h1"} {
 				if strings.Count(text, part) != 1 {
@@ -94,7 +95,8 @@ func TestPagesAreClean(t *testing.T) {
 	}
 }
 
-// balanced reads the page with a parser that knows which HTML elements have no end.
+// checkWellFormed checks that every element of the page is closed, except void elements such as <meta>, and that
+// all ids are unique.
 func balanced(t *testing.T, text string) {
 	t.Helper()
 	d := xml.NewDecoder(strings.NewReader(text))
@@ -114,20 +116,20 @@ func balanced(t *testing.T, text string) {
 			open = append(open, e.Name.Local)
 			for _, a := range e.Attr {
 				if a.Name.Local == "id" && ids[a.Value] {
-					t.Errorf("two elements are called %s", a.Value)
+					t.Errorf("two elements have the id %s", a.Value)
 				} else if a.Name.Local == "id" {
 					ids[a.Value] = true
 				}
 			}
 		case xml.EndElement:
 			if last := open[len(open)-1]; last != e.Name.Local {
-				t.Fatalf("%s is closed by %s", last, e.Name.Local)
+				t.Fatalf("the element <%s> is closed by </%s>", last, e.Name.Local)
 			}
 			open = open[:len(open)-1]
 		}
 	}
 	if len(open) != 0 {
-		t.Errorf("never closed: %v", open)
+		t.Errorf("these elements are never closed: %v", open)
 	}
 }
 
@@ -140,7 +142,7 @@ func TestFirstStateSaysTheSameTwice(t *testing.T) {
 		">&lt;</text>", `fill="var(--k2)"`, `<noscript>`,
 	} {
 		if !strings.Contains(text, want) {
-			t.Errorf("the page lacks %s", want)
+			t.Errorf("the page does not contain %s", want)
 		}
 	}
 }
@@ -157,17 +159,17 @@ func TestElements(t *testing.T) {
 		text := html(t, c.page)
 		for _, want := range c.want {
 			if !strings.Contains(text, want) {
-				t.Errorf("the page lacks %s", want)
+				t.Errorf("the page does not contain %s", want)
 			}
 		}
 	}
 	if text := html(t, AboutPage(About(lang.English))); strings.Contains(text, "partita-wasm") {
-		t.Error("the about page needs no engine")
+		t.Error("the about page refers to the engine (partita-wasm), but does not need it")
 	}
 }
 
-// TestUnreadableCellsAreNotColoured: what lies past the high watermark is drawn without
-// its key's colour.
+// TestUnreadableCellsAreNotColoured checks that records at or above the high watermark are drawn without the
+// colour of their key.
 func TestUnreadableCellsAreNotColoured(t *testing.T) {
 	f := frame()
 	f.Flights = nil
@@ -183,15 +185,15 @@ func TestUnreadableCellsAreNotColoured(t *testing.T) {
 		return n
 	}
 	if got := coloured(); got != 2 {
-		t.Errorf("%d coloured cells below a high watermark of 42, want 2", got)
+		t.Errorf("got %d coloured cells with a high watermark of 42, want 2", got)
 	}
 	f.Logs[0].HW = 43
 	if got := coloured(); got != 3 {
-		t.Errorf("%d coloured cells below a high watermark of 43, want 3", got)
+		t.Errorf("got %d coloured cells with a high watermark of 43, want 3", got)
 	}
 }
 
-// TestBrokenFrames: indices that point nowhere are left out, not followed.
+// TestBrokenFrames checks that a frame with out-of-range indices renders without a panic.
 func TestBrokenFrames(t *testing.T) {
 	f := frame()
 	f.Logs[1].Topic = 9

@@ -10,7 +10,7 @@ import templruntime "github.com/a-h/templ/runtime"
 
 import "partita/engine/room"
 
-// PresentPage is the page at /present.
+// PresentPage renders /present, where a visitor can become a presenter.
 func PresentPage(v PresentView) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context

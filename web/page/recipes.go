@@ -6,30 +6,30 @@ import (
 	"partita/web/lang"
 )
 
-// RecipesPath is the page that shows how a figure comes into a text.
+// RecipesPath is the URL path of the page that explains how to embed a figure.
 const RecipesPath = "/embed"
 
-// placeholder stands for the address of the server or the export: the page's script puts the
-// real one in its place.
+// placeholder is used in the examples for the URL of the server or the export. The page's script replaces it with
+// the real URL.
 const placeholder = "https://partita.example/"
 
-// RecipesView is the page at RecipesPath.
+// RecipesView is the view model of the page at RecipesPath.
 type RecipesView struct {
 	Chrome
-	Platforms []Recipe // learning platforms and others that take no script
-	Tools     []Recipe // where the script's tag goes, for Markdown
+	Platforms []Recipe // recipes for learning platforms and sites that forbid scripts
+	Tools     []Recipe // recipes for Markdown tools: where to put the script tag
 	Others    []Recipe
 }
 
-// Recipe is one way to put a figure somewhere.
+// Recipe describes one way to embed a figure.
 type Recipe struct {
-	Name string // of the tool, the same in every language, or a title
+	Name string // the tool's name, which is not translated, or a title
 	Text string
 	Code string
 }
 
-// firstFigure is the script of the page's first figure: its goal is reached with one press, and
-// a consumer that crashes is missed within seconds.
+// firstFigure is the script of the page's first figure. One button press reaches its goal. The session timeout is
+// short, so that the group notices a crashed consumer within seconds.
 const firstFigure = `cluster group.consumer.session.timeout.ms=6s
 topic create orders partitions=3
 producer add p1 topic=orders rate=2/s keys=truck-10..truck-15
@@ -38,29 +38,30 @@ consumer add c2 group=billing topics=orders group.protocol=consumer
 advance 12s
 goal "Three share the work" group billing members=3 state=Stable`
 
-// figureIn is the first figure with its goal in a language.
+// figureIn returns firstFigure with the text of its goal translated into l.
 func figureIn(l lang.Lang) string {
 	return strings.Replace(firstFigure, "Three share the work", l.Text("Three share the work"), 1)
 }
 
-// secondFigure shows two groups, and stands still at first.
+// secondFigure is the script of the page's second figure, which shows two groups and starts paused.
 const secondFigure = `topic create orders partitions=1
 producer add p1 topic=orders rate=2/s keys=truck-10..truck-15
 consumer add c1 group=billing topics=orders group.protocol=consumer
 consumer add a1 group=audit topics=orders group.protocol=consumer process=900ms
 advance 9s`
 
-// scriptTag loads what turns blocks and elements into figures.
+// scriptTag is the HTML that loads embed.js, which turns code blocks and <partita-embed> elements into figures.
 const scriptTag = `<script src="` + placeholder + `embed.js" defer></script>`
 
-// element is a script as HTML: what stands between the tags is seen where no script runs.
+// element returns the HTML of a <partita-embed> element for a script. Without JavaScript, a browser shows the
+// script as text.
 func element(attributes, script string) string {
 	script = strings.NewReplacer("&", "&amp;", "<", "&lt;").Replace(script)
 	return "<partita-embed" + attributes + "><pre>\n" + script + "\n</pre></partita-embed>"
 }
 
-// mkdocs also says that a block of this language stays what it is: MkDocs Material would colour it
-// as text, without its language's name.
+// mkdocs is the MkDocs configuration that loads embed.js. It also declares a custom fence, because MkDocs Material
+// would otherwise highlight a partita block as plain text and drop the language name.
 const mkdocs = `extra_javascript:
   - ` + placeholder + `embed.js
 markdown_extensions:
@@ -70,7 +71,7 @@ markdown_extensions:
           class: partita
           format: !!python/name:pymdownx.superfences.fence_code_format`
 
-// Recipes is the model of that page.
+// Recipes returns the view model of the page at RecipesPath.
 func Recipes(l lang.Lang) RecipesView {
 	v := RecipesView{Chrome: chrome(l, "recipes", plainEntry, l.Text("Figures in your own text · Partita"),
 		l.Text("Put a small live Kafka between two paragraphs, as you would put a picture there."))}
@@ -102,21 +103,21 @@ func Recipes(l lang.Lang) RecipesView {
 	return v
 }
 
-// fenced is a script as a block of Markdown.
+// fenced returns a script as a fenced Markdown code block.
 func fenced(script string) string { return "```partita\n" + script + "\n```" }
 
-// listening is how a page hears of a goal.
+// listening is example code that listens for the event that a goal was reached.
 const listening = `addEventListener("partita-goal", (event) => {
   console.log(event.target, event.detail.says);
 });`
 
-// driving is how a page drives a figure.
+// driving is example code that controls a figure from JavaScript.
 const driving = `const figure = document.querySelector("partita-embed");
 await figure.run("consumer crash c1");
 const { groups } = await figure.state();
 await figure.reset();`
 
-// Attribute is one attribute or event of the element.
+// Attribute is a row of a reference table, such as an attribute or an event of the <partita-embed> element.
 type Attribute struct{ Name, Values, Text string }
 
 func attributesOf(l lang.Lang) []Attribute {
@@ -132,7 +133,7 @@ func attributesOf(l lang.Lang) []Attribute {
 	}
 }
 
-// partsOf are the parts of the page that somebody looks for, by their place in it.
+// partsOf returns the page's table of contents: the anchor and the title of each section.
 func partsOf(l lang.Lang) []Attribute {
 	return []Attribute{
 		{Name: "markdown", Text: l.Text("In Markdown")},
@@ -145,7 +146,7 @@ func partsOf(l lang.Lang) []Attribute {
 	}
 }
 
-// linesOf are the words of the first figure's script that nobody guesses.
+// linesOf returns explanations for the parts of the first figure's script that are not obvious.
 func linesOf(l lang.Lang) []Attribute {
 	return []Attribute{
 		{Name: "keys=truck-10..truck-15", Text: l.Text("spreads the records over the partitions; without keys they fill one for a while")},
@@ -156,7 +157,7 @@ func linesOf(l lang.Lang) []Attribute {
 	}
 }
 
-// goalsOf are conditions that a goal can have, each with a whole line.
+// goalsOf returns examples of goal conditions, each with a complete script line.
 func goalsOf(l lang.Lang) []Attribute {
 	return []Attribute{
 		{"members>=3", `goal "Three consumers share the work" group billing members>=3`, l.Text("The group has three members or more")},
@@ -175,7 +176,8 @@ func eventsOf(l lang.Lang) []Attribute {
 	}
 }
 
-// names are the events, for a frame: what an element calls partita-goal is goal there.
+// names returns the event names as an iframe reports them, separated by commas. These names have no prefix: "goal"
+// instead of "partita-goal".
 func names(list []Attribute) string {
 	var all []string
 	for _, a := range list {

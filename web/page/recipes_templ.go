@@ -10,7 +10,7 @@ import templruntime "github.com/a-h/templ/runtime"
 
 import "strings"
 
-// RecipesPage is the page at RecipesPath. It is made of what it tells of.
+// RecipesPage renders the page at RecipesPath. The page explains how to embed figures, and embeds some itself.
 func RecipesPage(v RecipesView) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -677,7 +677,7 @@ func howTo(r Recipe) templ.Component {
 	})
 }
 
-// marked is a sentence with names of code between backticks.
+// marked renders text. Parts between backticks become <code> elements.
 func marked(text string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -734,7 +734,7 @@ func marked(text string) templ.Component {
 	})
 }
 
-// code is an example that the page's script lets one copy.
+// code renders a code example. The page's script lets the user copy it.
 func code(text string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context

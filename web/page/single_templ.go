@@ -14,23 +14,23 @@ import (
 	"partita/web/lang"
 )
 
-// SingleView is a figure or a lesson that is one file: everything is inline.
+// SingleView is the data for a figure or lesson that is exported as one HTML file, with all resources inline.
 type SingleView struct {
 	Lang    lang.Lang
 	Title   string
-	Script  string      // that a figure plays
-	Lesson  *LessonView // nil: it is a figure
+	Script  string      // the script that the figure plays
+	Lesson  *LessonView // nil if the file is a figure
 	Styles  string
-	Scripts []string // in their order
+	Scripts []string // JavaScript sources, in execution order
 }
 
-// inline is a script or a style sheet as it may stand in a page. Only within a string could a
-// script have what ends its element.
+// inline wraps JavaScript or CSS in the given element. It escapes "</", which could end the element early. This is
+// safe because a script can contain "</" only inside a string.
 func inline(element, text string) string {
 	return "<" + element + ">" + strings.ReplaceAll(text, "</", `<\/`) + "</" + element + ">"
 }
 
-// SinglePage is that file. Its policy lets it ask nobody for anything.
+// SinglePage renders the self-contained HTML file. Its Content-Security-Policy forbids all network requests.
 func SinglePage(v SingleView) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context

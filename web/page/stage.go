@@ -10,10 +10,11 @@ import (
 	"partita/web/lang"
 )
 
-// Stage is the first picture of a frame as shapes: partitions as tapes that end at now, and
-// their owners at the end of each. Lengths are in pixels of a picture that scales.
+// Stage is the server-rendered picture of a frame, as SVG shapes. Each partition is a row of cells with the newest
+// record on the right, followed by the member that owns it. Lengths are pixels before the picture is scaled.
 type Stage struct {
-	Look          string // wide or narrow: the class of the one that a window shows
+	// CSS class, "wide" or "narrow". The window's width decides which stage is visible.
+	Look          string
 	Width, Height int
 	Title         string
 	Shapes        []Shape
@@ -26,14 +27,15 @@ type Shape struct {
 	Text    string
 }
 
-// measure is where things stand: as the moving stage has them (web/ui/stage/layout.ts) in a
-// window of 1280 or 390 pixels, so that little jumps when it takes over.
+// measure holds the layout of a stage. The values match the animated stage (web/ui/stage/layout.ts) in a window of
+// 1280 or 390 pixels, so that little moves when the animated stage replaces this picture.
 type measure struct {
-	look              string
-	width             int
-	left, owner, gap  int // of the tapes; of the owners' column, and between columns
+	look  string
+	width int
+	// left edge of the rows, width of a column of owners, gap between columns
+	left, owner, gap  int
 	cell, head, pitch int
-	cells             int // most that a tape shows
+	cells             int // maximum number of cells in a row
 }
 
 var measures = [...]measure{
@@ -41,13 +43,15 @@ var measures = [...]measure{
 	{look: "narrow", width: 376, left: 44, owner: 66, gap: 7, cell: 36, head: 54, pitch: 127, cells: 6},
 }
 
-// CellsMost is how many cells of a partition the first picture has room for.
+// CellsMost is the maximum number of cells per partition in the server-rendered picture.
 const CellsMost = 23
 
-// rulerAll is up to how many records each has its offset above it.
+// rulerAll is the largest log end offset at which every cell is labelled with its offset. Longer logs label every
+// fifth cell.
 const rulerAll = 10
 
-// groupsMost and partitionsMost bound what a first picture shows; the moving one shows all.
+// groupsMost and partitionsMost limit the server-rendered picture. The animated stage shows all groups and
+// partitions.
 const (
 	groupsMost     = 2
 	partitionsMost = 4
@@ -55,7 +59,7 @@ const (
 	lineHeight     = 22
 )
 
-// NewStages draws a frame for a wide and for a narrow window. The frame is not kept.
+// NewStages draws a frame for a wide and for a narrow window. It does not retain f.
 func NewStages(l lang.Lang, f *scene.Frame) []Stage {
 	stages := make([]Stage, len(measures))
 	for i, m := range measures {
@@ -67,7 +71,7 @@ func NewStages(l lang.Lang, f *scene.Frame) []Stage {
 	return stages
 }
 
-// describe is the picture's title for those who do not see it.
+// describe returns the picture's title, for screen readers.
 func describe(l lang.Lang, f *scene.Frame) string {
 	return l.Text("{0}, {1} in view, {2}.", count(l, len(f.Topics), "topic"), count(l, len(f.Logs), "partition"), count(l, len(f.Groups), "consumer group"))
 }
@@ -77,11 +81,11 @@ type drawing struct {
 	lang         lang.Lang
 	frame        *scene.Frame
 	shapes       []Shape
-	right        int // of the tapes: now
-	groups, rows int // that are drawn
+	right        int // right edge of the rows of cells
+	groups, rows int // number of groups and partitions that are drawn
 }
 
-// add draws one element; pairs are names and values of attributes.
+// add appends one SVG element. pairs holds attribute names and values, alternating.
 func (d *drawing) add(element, text string, pairs ...string) {
 	attrs := make(templ.OrderedAttributes, 0, len(pairs)/2)
 	for i := 0; i+1 < len(pairs); i += 2 {
@@ -122,13 +126,13 @@ func (d *drawing) draw() {
 	}
 }
 
-// column is the left edge of a group's owners.
+// column returns the left edge of the column that shows the members of group g.
 func (d *drawing) column(g int) int { return d.right + d.gap + g*(d.owner+d.gap) }
 
-// cellsAt is the top of a partition's cells.
+// cellsAt returns the y coordinate of the top of a partition's cells.
 func (d *drawing) cellsAt(log int) int { return d.head + log*d.pitch + rulerHeight }
 
-// at is the left edge of an offset's cell: the newest stands at the same place everywhere.
+// cellX returns the left edge of the cell for an offset. The newest cell has the same x in every partition.
 func (d *drawing) at(s *scene.Log, offset int64) int {
 	return d.right - int(min(s.LEO+1-offset, int64(d.cells+1)))*d.cell
 }
@@ -176,8 +180,8 @@ func (d *drawing) cellShape(x, y int, cell uint32, unreadable bool) {
 	d.text(x+(d.cell-3)/2, y+24, 16, ink, key, "text-anchor", "middle", "class", "mono", "font-weight", "600")
 }
 
-// arriving draws the next record on its way: the style sheet lets it grow into its place, and
-// hides it from who wants no motion.
+// drawArriving draws a record that is being produced to the partition. The style sheet animates it, or hides it if
+// the user prefers reduced motion.
 func (d *drawing) arriving(s *scene.Log, index, y int) {
 	for i := range d.frame.Flights {
 		if f := &d.frame.Flights[i]; f.Kind == scene.FlightProduce && int(f.Log) == index {
@@ -188,7 +192,7 @@ func (d *drawing) arriving(s *scene.Log, index, y int) {
 	}
 }
 
-// mark draws where a group stands: a bar at the committed offset, a diamond at the position.
+// drawMark draws a group's progress in a partition: a bar at the committed offset and a diamond at the position.
 func (d *drawing) mark(s *scene.Log, m *scene.Mark, y int) {
 	colour := token(groupToken(&d.frame.Groups[m.Group]))
 	read := max(d.left, d.at(s, max(m.Position, m.Committed, s.LogStart)))
@@ -201,7 +205,8 @@ func (d *drawing) mark(s *scene.Log, m *scene.Mark, y int) {
 	d.add("path", "", "d", "M"+px(read)+" "+px(y-8)+"l6 8-6 8-6-8z", "fill", colour)
 }
 
-// owners draws who reads what: neighbours with one owner are one card.
+// drawOwners draws a card for the member that owns each partition. Adjacent partitions of a topic with the same
+// owner share one card.
 func (d *drawing) owners(g int) {
 	group := &d.frame.Groups[g]
 	owner := make([]int32, d.rows)
@@ -233,12 +238,12 @@ func (d *drawing) owners(g int) {
 
 func groupToken(g *scene.Group) string { return "g" + strconv.Itoa(int(max(1, min(g.Hue, 6)))) }
 
-// token names a colour of the style sheet.
+// token returns the CSS reference to a colour variable of the style sheet.
 func token(name string) string { return "var(--" + name + ")" }
 
 func px(n int) string { return strconv.Itoa(n) }
 
-// clip shortens text to a number of characters.
+// clip shortens text to at most the given number of characters, ending in an ellipsis.
 func clip(text string, most int) string {
 	runes := []rune(text)
 	if len(runes) <= most {

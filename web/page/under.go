@@ -7,26 +7,26 @@ import (
 	"github.com/a-h/templ"
 )
 
-// basePathKey is the key of a context that holds the path before all addresses.
+// basePathKey is the context key for the path prefix of all URLs.
 type basePathKey struct{}
 
-// Under lets pages that are rendered with a context know the path under which others find the
-// server: "/lab", or empty when it has a host to itself.
+// WithBasePath returns a context that makes rendered pages prefix their links with path. path is the server's
+// public prefix, such as "/lab", or empty if the server has its own host name.
 func Under(ctx context.Context, path string) context.Context {
 	return context.WithValue(ctx, basePathKey{}, path)
 }
 
-// addressesKey is the key of a context that holds what gives addresses.
+// addressesKey is the context key for the function that maps server paths to URLs.
 type addressesKey struct{}
 
-// With lets pages that are rendered with a context link to where this function says that a path of
-// the server is found: an exported site has files instead.
+// WithAddresses returns a context that makes rendered pages link to address(path) for each server path. An
+// exported site uses this to link to files.
 func With(ctx context.Context, address func(path string) string) context.Context {
 	return context.WithValue(ctx, addressesKey{}, address)
 }
 
-// at is the address of a path of the server, as a browser must ask for it. Without a path, a query
-// is about the page itself.
+// at returns the URL that a browser must request for a server path. A bare query ("?…") refers to the current
+// page.
 func at(ctx context.Context, path string) string {
 	if address, ok := ctx.Value(addressesKey{}).(func(string) string); ok {
 		return address(path)
@@ -37,7 +37,7 @@ func at(ctx context.Context, path string) string {
 	return basePath(ctx) + path
 }
 
-// where lets a page's scripts know that path too.
+// where returns the data-under attribute, which passes the base path to the page's scripts.
 func where(ctx context.Context) templ.Attributes {
 	if path := basePath(ctx); path != "" {
 		return templ.Attributes{"data-under": path}
