@@ -8,27 +8,28 @@ import (
 	"github.com/twmb/franz-go/pkg/kmsg"
 )
 
-// anyMost is how long all brokers may take together for what any of them can answer, and triesMost how many
-// are asked.
+// Limits for a request that any broker can answer: anyMost is the total timeout, and triesMost is the maximum
+// number of attempts.
 const (
 	anyMost   = 5 * time.Second
 	triesMost = 4
 )
 
-// otherAfter is how long one broker has for what any of them can answer before another is asked, too.
+// otherAfter is how long to wait for a response before the same request is also sent to another broker.
 const otherAfter = 300 * time.Millisecond
 
-// Anybody asks what any broker can answer, whatever the client's choice. One of them may hang or just have
-// ended, so the others are asked soon, and the first answer counts. took is how long that one took.
+// AskAny calls ask for a request that any broker can answer, and returns the first response. A broker may hang or
+// may have just stopped, so AskAny starts more attempts in parallel after a short delay. took is the duration of
+// the attempt that got the response.
 func Anybody[T any](ctx context.Context, ask func(ctx context.Context) (T, error)) (answer T, took time.Duration, err error) {
 	return firstAnswer(ctx, anyMost, triesMost, func(ctx context.Context, _ int) (T, error) { return ask(ctx) })
 }
 
-// firstAnswer calls ask with the numbers from 0 to below tries, and returns the first answer or refusal. It makes
+// firstAnswer calls ask with i from 0 to tries-1, and returns the first success or authorization error. It starts
 // the next call when all earlier calls have failed, or after otherAfter.
 func firstAnswer[T any](ctx context.Context, most time.Duration, tries int, ask func(ctx context.Context, i int) (T, error)) (answer T, took time.Duration, err error) {
 	ctx, cancel := context.WithTimeout(ctx, most)
-	defer cancel() // those that are not needed any more
+	defer cancel() // cancels the attempts that are still running
 	type result struct {
 		answer   T
 		err      error
@@ -70,9 +71,9 @@ func firstAnswer[T any](ctx context.Context, most time.Duration, tries int, ask 
 	}
 }
 
-// anyBroker is Anybody for a request that says to whom it goes. The client chooses first, and so learns which
-// brokers there are. It may choose those that hang again and again, so after that each has its turn, and who
-// answered last is the first.
+// askAnyBroker is like AskAny, but also chooses the broker for each attempt. The client library picks the first
+// broker, and so discovers the others. The library may pick a hung broker repeatedly, so later attempts go to each
+// broker in turn, starting with the broker that responded last.
 func anyBroker[T any](ctx context.Context, c *Cluster, ask func(ctx context.Context, to kmsg.Requestor) (T, error)) (answer T, took time.Duration, err error) {
 	var asked atomic.Uint32
 	first := c.answers.Load()

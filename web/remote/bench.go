@@ -17,16 +17,17 @@ import (
 	"partita/engine/table"
 )
 
-// Bench is a measurement: so many records of a size are produced, then consumed.
+// Bench is a benchmark that produces a number of records and then consumes them.
 type Bench struct {
-	Topic      string // made when it is not there, and then removed again
+	Topic      string // if missing, created for the run and deleted afterwards
 	Partitions int32
 	Records    int
-	Size       int // of a value, in bytes
+	Size       int // size of each value, in bytes
 	Acks       string
-	Latency    time.Duration // how long to measure end-to-end latency at 1,000 records a second; 0: not
-	// Tell hears now and then how many records of a stage are done; at its end, of all. It may
-	// be nil.
+	// how long to measure end-to-end latency at 1,000 records a second; 0 skips that phase
+	Latency time.Duration
+	// Tell is an optional progress callback. It is called periodically with the number of finished records in a
+	// phase, and with done == of when the phase ends.
 	Tell func(stage string, done, of int)
 }
 
@@ -39,8 +40,8 @@ func (b *Bench) report(stage string, done, of int) {
 // latencyRate is the load under which latency is measured, in records a second.
 const latencyRate = 1000
 
-// Run measures and writes a table: records and megabytes a second of producing and of
-// consuming, and the latency from send to receipt.
+// Run runs the benchmark and writes the results to out: records and megabytes per second for producing and
+// consuming, and the end-to-end latency.
 func (b Bench) Run(ctx context.Context, o Options, out io.Writer) (err error) {
 	if b.Records < 1 || b.Size < 1 {
 		return errors.New("--records and --size count from 1")
@@ -49,7 +50,7 @@ func (b Bench) Run(ctx context.Context, o Options, out io.Writer) (err error) {
 	if err != nil {
 		return err
 	}
-	// Brokers may hear of a new topic late: for as long as one waits for anything, that is no error.
+	// Brokers may get the metadata of a new topic late. Retry "unknown topic" errors until o.Timeout has passed.
 	patient := kgo.UnknownTopicRetries(max(1, int(o.Timeout/metadataEvery)))
 	c, err := Dial(ctx, o, append(production, kgo.MaxBufferedRecords(100_000), patient)...)
 	if err != nil {
@@ -86,7 +87,8 @@ func (b Bench) row(what string, took time.Duration) []string {
 	return []string{what, fmt.Sprintf("%.0f", perSecond), fmt.Sprintf("%.1f", perSecond*float64(b.Size)/1e6)}
 }
 
-// benchTopic makes the topic if it is not there; remove undoes that. It has at least so many partitions.
+// benchTopic creates the topic if it does not exist. least is the minimum number of partitions to expect. remove
+// deletes the topic if benchTopic created it.
 func (c *Cluster) benchTopic(ctx context.Context, b Bench) (least int, remove func() error, err error) {
 	made, err := c.admin.CreateTopics(ctx, b.Partitions, -1, nil, b.Topic)
 	if err != nil {
@@ -104,8 +106,8 @@ func (c *Cluster) benchTopic(ctx context.Context, b Bench) (least int, remove fu
 	}, nil
 }
 
-// benchEnds finds where each partition ends. Those of a new topic have no leaders for a moment, and some
-// brokers do not know it yet.
+// benchEnds returns the end offset of each partition. It retries until the timeout, because a new topic briefly
+// has no leaders and is unknown to some brokers.
 func (c *Cluster) benchEnds(ctx context.Context, b Bench, least int) (map[string]map[int32]kgo.Offset, error) {
 	waiting, stop := context.WithTimeout(ctx, c.opts.Timeout)
 	defer stop()
@@ -170,7 +172,7 @@ func (b Bench) consume(ctx context.Context, o Options, from map[string]map[int32
 		fetches := c.client.PollFetches(poll)
 		stop()
 		switch err := fetches.Err(); {
-		case errors.Is(err, context.DeadlineExceeded) && ctx.Err() == nil: // with acks=0 some may be lost
+		case errors.Is(err, context.DeadlineExceeded) && ctx.Err() == nil: // with acks=0, records can be lost
 			return 0, fmt.Errorf("%d of %d records came back, and then none for %s", read, b.Records, o.Timeout)
 		case err != nil:
 			return 0, c.Explain(err)
@@ -182,8 +184,7 @@ func (b Bench) consume(ctx context.Context, o Options, from map[string]map[int32
 	return took, nil
 }
 
-// benchLatency sends records at a steady rate and measures from each one's send until a
-// consumer has it.
+// benchLatency produces records at a steady rate and measures the time until a consumer receives each record.
 func (c *Cluster) benchLatency(ctx context.Context, b Bench, o Options, out io.Writer) error {
 	from, err := c.benchEnds(ctx, b, 1)
 	if err != nil {
@@ -195,7 +196,7 @@ func (c *Cluster) benchLatency(ctx context.Context, b Bench, o Options, out io.W
 	}
 	defer reader.Close()
 	begin, stop := context.WithTimeout(ctx, 300*time.Millisecond)
-	reader.client.PollFetches(begin) // it has its connections now
+	reader.client.PollFetches(begin) // opens the consumer's connections before measuring
 	stop()
 	reading, enough := context.WithTimeout(ctx, b.Latency+o.Timeout)
 	defer enough()
@@ -221,7 +222,8 @@ func (c *Cluster) benchLatency(ctx context.Context, b Bench, o Options, out io.W
 			b.report("measuring latency", i, count)
 		}
 		<-tick.C
-		value := make([]byte, max(8, b.Size)) // when it was sent: timestamps have whole milliseconds only
+		// The value carries the send time, because record timestamps have only millisecond precision.
+		value := make([]byte, max(8, b.Size))
 		binary.BigEndian.PutUint64(value, uint64(time.Now().UnixNano()))
 		results.add()
 		c.client.Produce(ctx, &kgo.Record{Topic: b.Topic, Value: value}, results.done)
@@ -242,7 +244,7 @@ func (c *Cluster) benchLatency(ctx context.Context, b Bench, o Options, out io.W
 	return nil
 }
 
-// write writes lines.
+// write writes each line to out, followed by a newline.
 func write(out io.Writer, lines []string) error {
 	_, err := io.WriteString(out, strings.Join(append(lines, ""), "\n"))
 	return err

@@ -15,7 +15,7 @@ import (
 	"github.com/twmb/franz-go/pkg/kmsg"
 )
 
-// TestBenchNewTopic: a new topic has no leaders for a moment, and is measured when it has.
+// TestBenchNewTopic checks that the benchmark waits until the partitions of a new topic have leaders.
 func TestBenchNewTopic(t *testing.T) {
 	t.Parallel()
 	broker, err := kfake.NewCluster(kfake.NumBrokers(1))
@@ -46,14 +46,14 @@ func TestBenchNewTopic(t *testing.T) {
 	var out strings.Builder
 	b := Bench{Topic: "new", Partitions: 2, Records: 50, Size: 10, Acks: "all"}
 	if err := b.Run(t.Context(), Options{Servers: broker.ListenAddrs(), Timeout: 10 * time.Second}, &out); err != nil || !strings.Contains(out.String(), "consumed") {
-		t.Errorf("%v: %s", err, out.String())
+		t.Errorf("Run returned error %v, want no error and a \"consumed\" row; output:\n%s", err, out.String())
 	}
 	if asked.Load() <= 3 {
-		t.Error("nobody asked again")
+		t.Error("ListOffsets was not retried after LEADER_NOT_AVAILABLE")
 	}
 }
 
-// TestBenchSlowBrokers: a broker that hears of a new topic late is asked until it knows it.
+// TestBenchSlowBrokers checks that the benchmark retries while a broker reports the new topic as unknown.
 func TestBenchSlowBrokers(t *testing.T) {
 	t.Parallel()
 	broker, err := kfake.NewCluster(kfake.NumBrokers(1))
@@ -87,14 +87,15 @@ func TestBenchSlowBrokers(t *testing.T) {
 	var out strings.Builder
 	b := Bench{Topic: "new", Partitions: 2, Records: 50, Size: 10, Acks: "all"}
 	if err := b.Run(t.Context(), Options{Servers: broker.ListenAddrs(), Timeout: 10 * time.Second}, &out); err != nil || !strings.Contains(out.String(), "consumed") {
-		t.Errorf("%v: %s", err, out.String())
+		t.Errorf("Run returned error %v, want no error and a \"consumed\" row; output:\n%s", err, out.String())
 	}
 	if denied.Load() <= 7 {
-		t.Error("nobody asked again")
+		t.Error("Metadata was not retried after UNKNOWN_TOPIC_OR_PARTITION")
 	}
 }
 
-// TestBenchLostRecords: records that never come back end the measurement, and it says how many came.
+// TestBenchLostRecords checks that the benchmark fails if records cannot be consumed, and reports how many
+// arrived.
 func TestBenchLostRecords(t *testing.T) {
 	t.Parallel()
 	broker, err := kfake.NewCluster(kfake.NumBrokers(1))

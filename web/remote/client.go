@@ -1,6 +1,6 @@
-// Package remote is what the command line does with a cluster over the network: any that
-// speaks Kafka's protocol. It produces, consumes, looks at a cluster, and carries the
-// requests of Kafka's tools (package tools). Its errors say what to do.
+// Package remote is the network client of the command line, for any cluster that speaks the Kafka protocol. It
+// produces, consumes, inspects a cluster, and sends the requests of Kafka's tools (package tools). Its error
+// messages include advice for the user.
 package remote
 
 import (
@@ -25,31 +25,31 @@ import (
 	"github.com/twmb/franz-go/pkg/sasl/scram"
 )
 
-// Options say which cluster, and who asks.
+// Options holds the address of a cluster and the client's connection settings.
 type Options struct {
 	Servers   []string // host:port, any brokers of the cluster
 	Timeout   time.Duration
 	ClientID  string
 	User      string // SASL user; empty: no SASL
 	Password  string
-	Mechanism string // one of Mechanisms; empty: the first
+	Mechanism string // one of Mechanisms; empty means PLAIN
 	TLS       bool
-	CAFile    string // PEM of who signed the brokers' certificates; empty: the system's
+	CAFile    string // PEM file with CA certificates; empty means the system's CAs
 
-	Later bool     // it may be down now, and come later
-	Only  Requests // that may be sent; nil: all
-	Shown Shown    // what is seen of records where only some requests may be sent
+	Later bool     // Dial succeeds even if the cluster is not up yet
+	Only  Requests // allowed request types; nil allows all
+	Shown Shown    // which parts of records are visible; applies if Only is set
 
-	unreadable chan error // has the error for a false answer until it is taken; seats share it
+	unreadable chan error // buffers one error about an invalid response; shared with seats
 }
 
 // Mechanisms are the SASL mechanisms that Options.Mechanism may name.
 var Mechanisms = []string{"PLAIN", "SCRAM-SHA-256", "SCRAM-SHA-512"}
 
-// timeoutLeast is as soon as an answer can be given up.
+// timeoutLeast is the smallest allowed Options.Timeout.
 const timeoutLeast = 100 * time.Millisecond
 
-// Opt is an option of the client for one command.
+// Opt is an extra client option that a command passes to Dial.
 type Opt = kgo.Opt
 
 // Cluster is a connection to a cluster.
@@ -58,18 +58,18 @@ type Cluster struct {
 	admin  *kadm.Client
 	opts   Options
 
-	abortSoon func() // fails all requests after Timeout
+	abortSoon func() // starts a timer that fails all requests after Timeout
 
-	answers atomic.Uint32 // index of a broker that did, when others did not
+	answers atomic.Uint32 // index of the broker that last answered a retry in askAnyBroker
 }
 
-// metadataEvery is how soon one may ask again which topics there are, and who leads them.
+// metadataEvery is the minimum interval between two metadata refreshes.
 const metadataEvery = 250 * time.Millisecond
 
-// laterAfter is how long one waits for a cluster that may come later, at first.
+// laterAfter is how long Dial waits for the cluster if Options.Later is set.
 const laterAfter = 3 * time.Second
 
-// Dial connects.
+// Dial connects to a cluster and checks that a broker responds.
 func Dial(ctx context.Context, o Options, more ...Opt) (*Cluster, error) {
 	o.unreadable = make(chan error, 1)
 	opts, err := o.client()
@@ -97,8 +97,8 @@ func Dial(ctx context.Context, o Options, more ...Opt) (*Cluster, error) {
 	return c, nil
 }
 
-// ping connects to a bootstrap server. The client library tries them one after the other, and a frozen one
-// would take all the time. So the server that answers first is moved to the front.
+// ping connects to a bootstrap server. The client library tries the servers in order, and a frozen server would
+// use up the whole timeout. So ping moves the server that responds first to the front.
 func (c *Cluster) ping(ctx context.Context, patience time.Duration) error {
 	if seeds := c.client.SeedBrokers(); len(seeds) > 1 {
 		first, _, err := firstAnswer(ctx, patience, len(seeds), func(ctx context.Context, i int) (int, error) {
@@ -115,13 +115,13 @@ func (c *Cluster) ping(ctx context.Context, patience time.Duration) error {
 	return c.client.Ping(ctx)
 }
 
-// down tells whether nobody answers, and not somebody who refuses.
+// isUnreachable reports whether err is a failed dial or a timeout, as opposed to an error from a broker.
 func down(err error) bool {
 	var dial *net.OpError
 	return errors.As(err, &dial) && dial.Op == "dial" || errors.Is(err, context.DeadlineExceeded)
 }
 
-// client gives the options of a client that reaches the cluster.
+// clientOptions validates o and converts it to franz-go options.
 func (o Options) client() ([]kgo.Opt, error) {
 	if o.Timeout < timeoutLeast {
 		return nil, fmt.Errorf("--timeout %s: it is at least %s", o.Timeout, timeoutLeast)
@@ -161,19 +161,20 @@ func (o Options) client() ([]kgo.Opt, error) {
 	return opts, nil
 }
 
-// Shown says what is seen of this cluster's records.
+// Shown returns the rules for which parts of this cluster's records are visible.
 func (c *Cluster) Shown() *Shown { return &c.opts.Shown }
 
-// Unreadable returns a channel with the errors for false answers, which wrap ErrUnreadable. It holds one error,
-// and drops others meanwhile. The client library retries many requests without a word, so only this channel
-// knows of all.
+// Unreadable returns a channel of errors about invalid responses. The errors wrap ErrUnreadable. The channel
+// buffers one error and drops more while it is full. The client library retries many requests silently, so some of
+// these errors appear only here.
 func (c *Cluster) Unreadable() <-chan error { return c.opts.unreadable }
 
-// EndWith ties the connection to a command. When ctx has ended, Timeout is left for last requests, such as a commit.
-// Then all requests fail: the client library sends some that ignore their context, and a broker can delay those for long.
+// EndWith makes all requests fail Timeout after ctx ends. The delay leaves time for final requests, such as a
+// commit. The limit is needed because the client library sends some requests that ignore their context, and a
+// broker can delay them for a long time.
 func (c *Cluster) EndWith(ctx context.Context) { context.AfterFunc(ctx, c.abortSoon) }
 
-// Close ends the connection; records not yet sent are lost. A member of a group has Timeout to leave it.
+// Close closes the connection. Unsent records are lost. A group member has Timeout to leave its group.
 func (c *Cluster) Close() {
 	c.abortSoon()
 	c.client.Close()
@@ -207,7 +208,7 @@ func mechanism(o Options) (sasl.Mechanism, error) {
 	return nil, fmt.Errorf("no SASL mechanism called %q: there are %s", o.Mechanism, strings.Join(Mechanisms, ", "))
 }
 
-// Explain turns an error of the client's into one that says what to do.
+// Explain converts an error of the client library to an error with advice for the user.
 func (c *Cluster) Explain(err error) error {
 	var dial *net.OpError
 	servers := strings.Join(c.opts.Servers, ", ")
@@ -234,19 +235,19 @@ func (c *Cluster) Explain(err error) error {
 	return explainCode(err)
 }
 
-// Refused tells whether somebody asked for what he may not see.
+// IsAuthorizationError reports whether err says that the user lacks permission.
 func Refused(err error) bool {
 	return errors.Is(err, kerr.TopicAuthorizationFailed) || errors.Is(err, kerr.GroupAuthorizationFailed) ||
 		errors.Is(err, kerr.ClusterAuthorizationFailed) || errors.Is(err, kerr.TransactionalIDAuthorizationFailed)
 }
 
-// Silent tells whether an error means that no answer came: a refusal is one, too.
+// IsNoResponse reports whether err means that no response arrived. A Kafka error code counts as a response.
 func Silent(err error) bool {
 	var code *kerr.Error
 	return err != nil && !errors.As(err, &code)
 }
 
-// advice is what to do about Kafka's errors.
+// advice maps Kafka error codes to advice for the user.
 var advice = map[*kerr.Error]string{
 	kerr.UnknownTopicOrPartition:    "there is no such topic: `partita topics list` shows which there are, and so does kafka-topics --list",
 	kerr.TopicAlreadyExists:         "there is such a topic already: choose another name, or change it with `partita topics alter`",
@@ -272,7 +273,7 @@ func explainCode(err error) error {
 	return err
 }
 
-// withMessage is an error about one thing, with the broker's own words if it said any.
+// withMessage prefixes err with what, such as "topic orders", and appends the broker's error message, if any.
 func withMessage(what string, err error, message string) error {
 	err = explainCode(err)
 	if message != "" && !strings.Contains(err.Error(), message) {

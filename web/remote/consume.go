@@ -13,24 +13,24 @@ import (
 	"github.com/twmb/franz-go/pkg/kgo"
 )
 
-// Consumption says what to read and how to show it.
+// Consumption describes which records to read and how to print them.
 type Consumption struct {
 	Topics        []string
 	Group         string
 	FromBeginning bool
-	Offset        string        // of one partition: a number, earliest or latest
-	Partition     int32         // -1: all
-	Since         time.Time     // from the first record of that time on; zero: not
-	Last          int           // only the last so many of each partition, as it ends now; 0: not
-	Most          int           // stop after so many records; 0: never
-	Idle          time.Duration // stop when nothing came for so long; 0: never
+	Offset        string        // start offset in one partition: a number, earliest or latest
+	Partition     int32         // -1 means all partitions
+	Since         time.Time     // if set, start at the first record at or after this time
+	Last          int           // if > 0, read only the last Last records of each partition
+	Most          int           // if > 0, stop after this number of records
+	Idle          time.Duration // if > 0, stop when no record has arrived for this long
 	Committed     bool          // isolation.level=read_committed
 	Format        string        // value, key, full, json or a template as in kcat
 
-	pipeClosed atomic.Bool // the reader of the output has gone: nothing more is committed
+	pipeClosed atomic.Bool // the output pipe was closed; no more offsets are committed
 }
 
-// Options are the client's options for this consumption.
+// Options validates s and returns the client options for it.
 func (s *Consumption) Options() ([]kgo.Opt, error) {
 	from := kgo.NewOffset().AtEnd()
 	if s.FromBeginning {
@@ -59,15 +59,15 @@ func (s *Consumption) Options() ([]kgo.Opt, error) {
 	}
 	switch {
 	case s.Last > 0:
-		return opts, nil // Consume knows where
+		return opts, nil // Consume finds the start offsets itself
 	case s.Group != "" && (s.Partition >= 0 || s.Offset != ""):
 		return nil, errors.New("--group takes partitions and offsets from the group: leave out --partition and --offset, or the group")
 	case s.Group != "":
-		// A rebalance waits until the polled records are written and marked. A later mark would commit a
-		// partition that another member owns.
+		// Block rebalances until the polled records are written and marked for commit. Marking them after a
+		// rebalance would commit offsets for a partition that another member owns.
 		return append(opts, kgo.ConsumerGroup(s.Group), kgo.ConsumeTopics(s.Topics...), kgo.ConsumeResetOffset(from),
 			kgo.AutoCommitMarks(), kgo.BlockRebalanceOnPoll(), kgo.OnPartitionsRevoked(func(ctx context.Context, client *kgo.Client, _ map[string][]int32) {
-				_ = s.commit(ctx, client) // if it fails, the next owner reads the records again
+				_ = s.commit(ctx, client) // if the commit fails, the next owner reads the records again
 			})), nil
 	case s.Partition >= 0:
 		at, err := s.start(from)
@@ -101,8 +101,8 @@ func (s *Consumption) start(otherwise kgo.Offset) (kgo.Offset, error) {
 	return kgo.NewOffset().At(n), nil
 }
 
-// commit commits the records that were written, unless the output was a pipe that is closed now: its reader
-// may not have read them.
+// commit commits the offsets of the records that were written. It commits nothing if the output pipe was closed,
+// because the pipe's reader may not have read them.
 func (s *Consumption) commit(ctx context.Context, client *kgo.Client) error {
 	if s.pipeClosed.Load() {
 		return nil
@@ -110,12 +110,13 @@ func (s *Consumption) commit(ctx context.Context, client *kgo.Client) error {
 	return client.CommitMarkedOffsets(ctx)
 }
 
-// pollMost is how many records are written between two chances for a rebalance, as max.poll.records in Java.
+// pollMost is the maximum number of records per poll, like max.poll.records in Java. A rebalance can happen only
+// between polls.
 const pollMost = 500
 
-// Consume writes records to out until the context ends, Most records came, or none for Idle. It returns
-// how many records out has accepted whole. In a group it commits these records and no others. The cluster
-// must have been dialled with s.Options.
+// Consume writes records to out until ctx ends, s.Most records are written, or no record arrives for s.Idle. It
+// returns the number of completely written records. In a group, it commits exactly these records. The cluster must
+// have been dialled with s.Options.
 func (c *Cluster) Consume(ctx context.Context, out io.Writer, s *Consumption) (written int, err error) {
 	show, err := formatter(s.Format)
 	if err != nil {
@@ -145,13 +146,13 @@ func (c *Cluster) Consume(ctx context.Context, out io.Writer, s *Consumption) (w
 		defer stop()
 		err = errors.Join(err, c.Explain(s.commit(done, c.client)))
 		c.client.AllowRebalance()
-		_ = c.client.LeaveGroupContext(done) // if it fails, the member's session times out
+		_ = c.client.LeaveGroupContext(done) // if leaving fails, the member's session times out
 	}
 	return int(w.written.Load()), err
 }
 
-// untilUnreadable calls a function with a context that ends at the first false answer, and then returns the error
-// for that answer. The client library would ask again for ever.
+// runUntilUnreadable calls do with a context that is cancelled by the first invalid response, and then returns the
+// error for that response. Without this, the client library would retry forever.
 func (c *Cluster) untilUnreadable(ctx context.Context, do func(ctx context.Context) error) error {
 	ctx, stop := context.WithCancelCause(ctx)
 	defer stop(nil)
@@ -169,7 +170,7 @@ func (c *Cluster) untilUnreadable(ctx context.Context, do func(ctx context.Conte
 	return err
 }
 
-// copyRecords polls and writes until the consumption ends.
+// copyRecords polls records and writes them until ctx ends, a limit in s is reached, or an error occurs.
 func (c *Cluster) copyRecords(ctx context.Context, w *recordWriter, s *Consumption) error {
 	for {
 		c.client.AllowRebalance()
@@ -198,8 +199,8 @@ func (c *Cluster) copyRecords(ctx context.Context, w *recordWriter, s *Consumpti
 	}
 }
 
-// joined waits until the group's coordinator has given out partitions: only then it is idle
-// not to read.
+// waitUntilJoined waits until the client has joined its group, so that the time to join does not count as idle
+// time.
 func (c *Cluster) joined(ctx context.Context) {
 	ctx, stop := context.WithTimeout(ctx, c.opts.Timeout)
 	defer stop()
@@ -212,7 +213,7 @@ func (c *Cluster) joined(ctx context.Context) {
 		select {
 		case <-tick.C:
 		case <-ctx.Done():
-			return // reading says what is wrong
+			return // the next poll reports the problem
 		}
 	}
 }

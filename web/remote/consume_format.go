@@ -10,11 +10,11 @@ import (
 	"github.com/twmb/franz-go/pkg/kgo"
 )
 
-// show appends a record in the format that the user chose.
+// formatFunc appends a record to dst in the format that the user chose.
 type show func(dst []byte, r *kgo.Record) []byte
 
-// formatter is the way to write one record. The templates are kcat's: %t topic, %p
-// partition, %o offset, %k key, %s value, %h headers, %T timestamp in ms, \n and \t.
+// formatter returns the function that formats a record. format is a predefined name or a template as in kcat: %t
+// topic, %p partition, %o offset, %k key, %s value, %h headers, %T timestamp in ms, \n and \t.
 func formatter(format string) (show, error) {
 	switch format {
 	case "value":
@@ -98,8 +98,7 @@ type jsonRecord struct {
 	Headers   map[string]any `json:"headers,omitempty"`
 }
 
-// showJSON writes a record as one object a line. Bytes that are no text become an object
-// with their base64.
+// appendJSON appends a record as one line of JSON. Bytes that are not valid UTF-8 are written as {"base64": "…"}.
 func showJSON(dst []byte, r *kgo.Record) []byte {
 	row := jsonRecord{Topic: r.Topic, Partition: r.Partition, Offset: r.Offset, Timestamp: r.Timestamp.UnixMilli(), Key: textOf(r.Key), Value: textOf(r.Value)}
 	for _, h := range r.Headers {
@@ -109,7 +108,7 @@ func showJSON(dst []byte, r *kgo.Record) []byte {
 		row.Headers[h.Key] = textOf(h.Value)
 	}
 	text, err := json.Marshal(row)
-	if err != nil { // nothing in a row can fail
+	if err != nil { // a jsonRecord can always be marshalled
 		panic(err)
 	}
 	return append(append(dst, text...), '\n')

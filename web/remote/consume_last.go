@@ -16,14 +16,15 @@ import (
 	"partita/engine/tools"
 )
 
-// reading is a look at the topics of a consumption, through the client of Kafka's tools.
+// topicReader reads the offsets and records of the partitions to consume, using the admin client of package tools.
 type reading struct {
 	*tools.Admin
 	cluster *ToolCluster
 	parts   []protocol.TopicPartition // the partitions that are read
 }
 
-// findPartitions checks that topics exist and have a partition; -1 stands for all partitions.
+// findPartitions returns a reader for partition only of each named topic, or for all partitions if only is -1. It
+// fails if a topic or the partition does not exist.
 func (c *Cluster) findPartitions(ctx context.Context, names []string, only int32) (r reading, err error) {
 	r.cluster = c.ForTools(ctx)
 	if r.Admin, err = tools.NewAdmin(r.cluster); err != nil {
@@ -45,8 +46,8 @@ func (c *Cluster) findPartitions(ctx context.Context, names []string, only int32
 	return r, err
 }
 
-// eachLog calls a function with the start and the end of each partition. It returns a line for each partition
-// that cannot be read.
+// eachLog calls visit with the start and end offset of each partition. The returned error joins the errors of
+// visit and one error for each partition that cannot be read.
 func (r reading) eachLog(visit func(at protocol.TopicPartition, start, end int64) error) (failed error) {
 	starts, ends := r.Offsets(r.parts, protocol.TimestampEarliest), r.Offsets(r.parts, protocol.TimestampLatest)
 	for i, at := range r.parts {
@@ -59,11 +60,12 @@ func (r reading) eachLog(visit func(at protocol.TopicPartition, start, end int64
 	return failed
 }
 
-// checkOffset checks that the offset of --offset is in the log. Otherwise a consumer would start elsewhere.
+// checkOffset checks that the value of --offset is within the log. Otherwise the consumer would silently start at
+// another offset.
 func (r reading) checkOffset(text string) error {
 	offset, err := strconv.ParseInt(text, 10, 64)
 	if err != nil {
-		return nil // it is missing, or a word
+		return nil // --offset is not set, or is a word such as "earliest"
 	}
 	return r.eachLog(func(at protocol.TopicPartition, start, end int64) error {
 		if offset < start || offset > end {
@@ -73,10 +75,10 @@ func (r reading) checkOffset(text string) error {
 	})
 }
 
-// copyLast writes the last records of each partition. It asks each leader itself: the consumer of the client
-// library can wait for a broker that leads none of the partitions.
+// copyLast writes the last s.Last records of each partition. It fetches from each leader directly, because the
+// client library's consumer can block on a broker that leads none of the partitions.
 func (r reading) copyLast(ctx context.Context, w *recordWriter, s *Consumption) error {
-	var refused error // by the output
+	var refused error // the error from writing to the output
 	room := func() bool {
 		return refused == nil && ctx.Err() == nil && (s.Most == 0 || int(w.written.Load()) < s.Most)
 	}
@@ -90,7 +92,7 @@ func (r reading) copyLast(ctx context.Context, w *recordWriter, s *Consumption) 
 			if s.Most > 0 {
 				records = records[:min(len(records), s.Most-int(w.written.Load()))]
 			}
-			if refused = w.write(ctx, records); next <= from { // an open transaction holds back the rest
+			if refused = w.write(ctx, records); next <= from { // no progress: an open transaction blocks the remaining records
 				break
 			}
 			from = next
@@ -103,7 +105,8 @@ func (r reading) copyLast(ctx context.Context, w *recordWriter, s *Consumption) 
 	return errors.Join(refused, failed)
 }
 
-// fetch returns some records of a partition from an offset on, and the offset to go on with.
+// fetch sends one Fetch request for a partition, starting at offset from. It returns the records and the next
+// offset to fetch.
 func (r reading) fetch(at protocol.TopicPartition, from int64, committed bool) (records []*kgo.Record, next int64, err error) {
 	_, leader, err := r.Leader(at)
 	if err != nil {
@@ -125,7 +128,7 @@ func (r reading) fetch(at protocol.TopicPartition, from int64, committed bool) (
 	if len(a.Topics) != 1 || len(a.Topics[0].Partitions) != 1 {
 		return nil, from, cmp.Or(explainCode(kerr.ErrorForCode(a.ErrorCode)), errIncomplete)
 	}
-	bounded := r.cluster.c.client.OptValue(kgo.WithDecompressor).(kgo.Decompressor) // it unpacks at most decodedMost
+	bounded := r.cluster.c.client.OptValue(kgo.WithDecompressor).(kgo.Decompressor) // decompresses at most decodedMost bytes
 	part, next := kgo.ProcessFetchPartition(opts, &a.Topics[0].Partitions[0], bounded, nil)
 	return part.Records, next, explainCode(part.Err)
 }

@@ -12,21 +12,21 @@ import (
 const (
 	// chunkBytes is how many bytes of records are collected for one write.
 	chunkBytes = 4 << 10
-	// lastWriteMost is how long a write can take after the command was interrupted. A pipe that nobody reads
-	// blocks a write for ever.
+	// lastWriteMost is how long to wait for a write after the command is interrupted. A write to a pipe blocks
+	// forever if the pipe is never read.
 	lastWriteMost = time.Second
 )
 
-// recordWriter writes records, and marks a record only after the output has accepted its last byte.
+// recordWriter writes records to out. It marks a record for commit only after the record's last byte is written.
 type recordWriter struct {
 	out     io.Writer
 	show    show
-	mark    func(records ...*kgo.Record) // allows a commit of the records; nil: there is no group
-	written atomic.Int64                 // records that the output has accepted whole
+	mark    func(records ...*kgo.Record) // marks records for commit; nil without a group
+	written atomic.Int64                 // number of completely written records
 }
 
-// write writes records until ctx ends, and returns the error of the output. If ctx has ended, a write may still
-// be blocked, and the writer must not be used again.
+// write writes records until ctx ends, and returns the write error, if any. After ctx has ended, a write may still
+// be blocked, so w must not be used again.
 func (w *recordWriter) write(ctx context.Context, records []*kgo.Record) error {
 	result := make(chan error, 1)
 	go func() {
@@ -49,7 +49,7 @@ func (w *recordWriter) write(ctx context.Context, records []*kgo.Record) error {
 	}
 }
 
-// writeChunk writes the first records with one call, and returns the records that are not written.
+// writeChunk writes about chunkBytes of records in one Write call, and returns the remaining records.
 func (w *recordWriter) writeChunk(records []*kgo.Record) (rest []*kgo.Record, err error) {
 	chunk := make([]byte, 0, 2*chunkBytes)
 	var ends []int // where each record ends in the chunk

@@ -10,12 +10,11 @@ import (
 	"github.com/twmb/franz-go/pkg/kmsg"
 )
 
-// Requests are kinds of request that may be sent to a cluster. Each is sent to brokers as its
-// number, Kafka's API key.
+// Requests is a list of request types (Kafka API keys) that may be sent to a cluster.
 type Requests []kmsg.Key
 
-// The requests of somebody who only looks, of one who also reads records, and of a consumer in a
-// group.
+// The allowed requests for each use: Looking only inspects a cluster, Reading also fetches records, and Consuming
+// is for a member of a consumer group.
 var (
 	Looking = Requests{
 		kmsg.ListOffsets, kmsg.Metadata, kmsg.OffsetFetch, kmsg.FindCoordinator, kmsg.DescribeGroups, kmsg.ListGroups,
@@ -32,23 +31,23 @@ var (
 	}
 )
 
-// gate is a connection that lets only some requests through, whoever made them: it reads the head
-// of each as it leaves. The rule stands here, where every byte to a broker passes, and nowhere
-// else. So do the rules for answers (gate_answer.go). Every connection of this package is a gate.
+// gate is a net.Conn that parses the header of each outgoing request and blocks request types that are not
+// allowed. It also validates responses (gate_answer.go). Every connection of this package is a gate, so no code
+// can bypass these checks, and they are needed nowhere else.
 type gate struct {
 	net.Conn
-	may  Requests // nil: all
-	head []byte   // of the request that begins, until its kind is known
-	left int      // bytes of the request under way
+	may  Requests // allowed request types; nil allows all
+	head []byte   // header of the next request, buffered until it is complete
+	left int      // bytes of the current request that are still to be sent
 
 	answers
 }
 
-// headSize is the size of a request, four bytes, its API key, the key's version and the request's
-// correlation id, which its answer repeats.
+// headSize is the length of the start of a request: size (4 bytes), API key (2), API version (2) and correlation
+// id (4).
 const headSize = 4 + 2 + 2 + 4
 
-// Write sends what is allowed. The first request that is not ends the connection.
+// Write forwards allowed requests. At the first forbidden request it closes the connection and returns an error.
 func (g *gate) Write(p []byte) (n int, err error) {
 	for n < len(p) {
 		if g.left == 0 {
@@ -80,7 +79,7 @@ func (g *gate) Write(p []byte) (n int, err error) {
 	return n, nil
 }
 
-// refuse returns why a request must not be sent, or nil.
+// checkAllowed returns an error if a request of this type and version must not be sent.
 func (r Requests) refuse(kind requestKind) error {
 	switch {
 	case r == nil:
@@ -94,7 +93,7 @@ func (r Requests) refuse(kind requestKind) error {
 
 type dialer = func(ctx context.Context, network, address string) (net.Conn, error)
 
-// gates returns a dialer whose connections are gates.
+// gatedDialer returns a dialer that wraps each connection from dial in a gate.
 func (o *Options) gates(dial dialer) dialer {
 	return func(ctx context.Context, network, address string) (net.Conn, error) {
 		conn, err := dial(ctx, network, address)

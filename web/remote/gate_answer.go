@@ -16,36 +16,38 @@ import (
 	"partita/web/shape"
 )
 
-// fetchVersion is the newest version of Fetch whose answers name topics, by which masks go. Later ones
-// have ids (KIP-516).
+// fetchVersion is the newest Fetch version whose responses contain topic names. Masks are matched by topic name,
+// and later versions have only topic ids (KIP-516).
 const fetchVersion = 12
 
 const (
-	// answerMost is the largest answer in bytes; franz-go takes no larger one.
+	// answerMost is the maximum size of a response in bytes. franz-go rejects larger responses.
 	answerMost = 100 << 20
-	// decodedMost is how many bytes of memory the arrays of a decoded answer, or the records of a batch, can take.
+	// decodedMost limits the memory, in bytes, for the arrays of a decoded response or the decompressed records of
+	// a batch.
 	decodedMost = 256 << 20
-	// pendingMost is how many requests of a connection are remembered. A Produce with acks=0 is never answered.
+	// pendingMost limits the pending requests that a connection tracks, because a Produce with acks=0 never gets a
+	// response.
 	pendingMost = 1 << 14
 )
 
-// ErrUnreadable is wrapped by the error for an answer that is malformed or cannot be true.
+// ErrUnreadable is wrapped by the error for a response that is malformed or has impossible values.
 var ErrUnreadable = errors.New("a broker sent an invalid answer")
 
-// answers are what comes back through a gate. Each answer is read whole and checked (gate_check.go), and a
-// false one ends the connection. Records are stripped of their hidden parts before other code reads them, so no
-// picture, packet or line of the log can show it.
+// answers is the receiving side of a gate. Each response is read completely and validated (gate_check.go). An
+// invalid response ends the connection. The hidden parts of records are removed before other code reads them, so
+// they cannot leak into a frame, a packet or the log.
 type answers struct {
-	shown      *Shown       // nil: records pass as they are
-	unreadable chan<- error // gets the error for a false answer, unless it is full
-	// throttleMost shortens longer throttles, in milliseconds; 0: none. During a throttle the client library holds back
-	// all requests to a broker, some without regard to their deadline. That would stop a room.
+	shown      *Shown       // which parts of records are visible; nil means all
+	unreadable chan<- error // receives errors about invalid responses, unless it is full
+	// throttleMost caps the throttle time in responses, in milliseconds; 0 means no cap. While throttled, the
+	// client library delays all requests to the broker, some past their deadline. That would freeze a room.
 	throttleMost int32
 
 	mu      sync.Mutex
-	pending map[uint32]requestKind // requests under way, by correlation id
+	pending map[uint32]requestKind // requests awaiting a response, by correlation id
 
-	ready []byte // the rest of a checked answer
+	ready []byte // validated response bytes that Read has not returned yet
 }
 
 type requestKind struct {
@@ -53,14 +55,14 @@ type requestKind struct {
 	version int16
 }
 
-// versions are those that a client behind a gate may use.
+// versions returns the API versions that a client with restricted requests may use.
 func versions() *kversion.Versions {
 	v := kversion.Stable()
 	v.SetMaxKeyVersion(int16(kmsg.Fetch), fetchVersion)
 	return v
 }
 
-// expect notes a request, so that its answer can be decoded.
+// addPending records the type of a sent request, so that its response can be decoded.
 func (a *answers) expect(id uint32, kind requestKind) {
 	a.mu.Lock()
 	defer a.mu.Unlock()
@@ -71,7 +73,7 @@ func (a *answers) expect(id uint32, kind requestKind) {
 	delete(a.pending, id-pendingMost)
 }
 
-// answered returns the request with a correlation id, and forgets it.
+// removePending removes and returns the pending request with the given correlation id.
 func (a *answers) answered(id uint32) (kind requestKind, ok bool) {
 	a.mu.Lock()
 	defer a.mu.Unlock()
@@ -80,10 +82,10 @@ func (a *answers) answered(id uint32) (kind requestKind, ok bool) {
 	return kind, ok
 }
 
-// Read returns the bytes of answers that have passed the checks.
+// Read returns only bytes of responses that have passed validation.
 func (g *gate) Read(p []byte) (n int, err error) {
 	if len(g.ready) == 0 {
-		// The caller is a goroutine of franz-go's, where nothing else could recover a panic.
+		// Read runs on a franz-go goroutine, where no other code could recover from a panic.
 		if panicked := Try(func() { g.ready, err = g.next() }); panicked != nil {
 			err = fmt.Errorf("%w: %w", ErrUnreadable, panicked)
 		}
@@ -96,12 +98,12 @@ func (g *gate) Read(p []byte) (n int, err error) {
 	}
 	n = copy(p, g.ready)
 	if g.ready = g.ready[n:]; len(g.ready) == 0 {
-		g.ready = nil // an idle connection must not hold its last answer
+		g.ready = nil // free the buffer, so an idle connection does not retain it
 	}
 	return n, err
 }
 
-// next reads and checks one answer, and returns it with its size in front.
+// readResponse reads and validates one response, and returns it including the size prefix.
 func (g *gate) next() (frame []byte, err error) {
 	frame = make([]byte, 4)
 	if _, err := io.ReadFull(g.Conn, frame); err != nil {
@@ -111,7 +113,7 @@ func (g *gate) next() (frame []byte, err error) {
 	if size < 4 || size > answerMost {
 		return nil, fmt.Errorf("%w: it claims %d bytes. Is this a Kafka port, and does it want TLS?", ErrUnreadable, size)
 	}
-	for len(frame) < 4+size { // memory grows with the bytes that come, not with the claim
+	for len(frame) < 4+size { // grow the buffer as bytes arrive: the size may be a lie
 		have, more := len(frame), min(4+size-len(frame), max(2<<20, 3*len(frame)))
 		frame = append(frame, make([]byte, more)...)
 		if _, err := io.ReadFull(g.Conn, frame[have:]); err != nil {
@@ -136,7 +138,8 @@ func (g *gate) next() (frame []byte, err error) {
 	return frame, nil
 }
 
-// edit strips an answer's records and shortens its throttle. It reports whether it did either.
+// rewriteResponse removes the hidden parts of records and caps the throttle time. It reports whether the response
+// must be encoded again.
 func (g *gate) edit(a kmsg.Response) (changed bool) {
 	if fetch, ok := a.(*kmsg.FetchResponse); ok && g.shown != nil {
 		g.shown.strip(fetch)
@@ -151,14 +154,15 @@ func (g *gate) edit(a kmsg.Response) (changed bool) {
 	return changed
 }
 
-// decodeAnswer decodes the bytes behind a correlation id. body is these bytes without the rest of the header.
+// decodeAnswer decodes a response from b, the bytes after the correlation id. body is b without the rest of the
+// header.
 func decodeAnswer(kind requestKind, b []byte) (a kmsg.Response, body []byte, err error) {
 	a, body = kind.key.Response(), b
 	a.SetVersion(kind.version)
 	ok := true
 	switch {
 	case kind.key == kmsg.ApiVersions && len(b) >= 2 && int16(binary.BigEndian.Uint16(b)) == kerr.UnsupportedVersion.Code:
-		a.SetVersion(0) // KIP-511
+		a.SetVersion(0) // the broker sends this error as version 0 (KIP-511)
 	case kind.key != kmsg.ApiVersions && a.IsFlexible():
 		body, ok = shape.SkipTags(b)
 	}
@@ -172,7 +176,7 @@ func decodeAnswer(kind requestKind, b []byte) (a kmsg.Response, body []byte, err
 	return a, body, a.ReadFrom(body)
 }
 
-// strip removes the hidden parts of the records in an answer to Fetch.
+// strip removes the hidden parts of the records in a Fetch response.
 func (s *Shown) strip(a *kmsg.FetchResponse) {
 	left := shownMost
 	for i := range a.Topics {
@@ -187,7 +191,7 @@ func (s *Shown) strip(a *kmsg.FetchResponse) {
 	}
 }
 
-// wrongRecords is the code for records that cannot be read.
+// recordsErrorCode returns the Kafka error code to report for records that cannot be read.
 func wrongRecords(err error) int16 {
 	var code *kerr.Error
 	switch {

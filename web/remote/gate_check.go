@@ -14,26 +14,27 @@ import (
 	"partita/engine/batch"
 )
 
-// The numbers in every answer of a cluster are checked here, before the client library or Partita uses them.
-// The rules refuse only what no broker can truly say. They do not cover:
+// This file validates the numbers in every response before the client library or Partita uses them. It rejects
+// only values that no correct broker can send. It does not check:
 //
-//   - numbers that disagree between two answers, because a cluster changes between them;
+//   - consistency between two responses, because the cluster can change between them;
 //   - committed offsets and the assignments of classic groups, because brokers store whatever clients send.
 
 const (
-	// offsetMost is the largest offset. A page counts exactly up to it, and sums of offsets do not overflow.
+	// offsetMost is the largest accepted offset. JavaScript numbers are exact up to this value, and sums of
+	// offsets do not overflow.
 	offsetMost = 1 << 53
-	// partitionMost is the largest number of a partition.
+	// partitionMost is the largest accepted partition number.
 	partitionMost = 1<<20 - 1
-	// throttleMost is the longest time for which a broker can ask the client to send nothing, in milliseconds.
+	// throttleMost is the largest accepted throttle time, in milliseconds.
 	throttleMost = 3_600_000
 )
 
-// limit is the range of a number. Kafka writes -1 for "none".
+// limit is the inclusive range of valid values for a field. Kafka uses -1 for "none".
 type limit struct{ least, most int64 }
 
-// limits has the range of numbers by the name of their field, which means the same in all answers. For a list
-// it is the range of each element.
+// limits maps kmsg field names to their valid range. A field name has the same meaning in all responses. For a
+// slice, the range applies to each element.
 var limits = func() map[string]limit {
 	all := map[string]limit{}
 	set := func(l limit, names ...string) {
@@ -52,7 +53,7 @@ var limits = func() map[string]limit {
 	return all
 }()
 
-// checkAnswer returns why a decoded answer cannot be true, or nil.
+// checkAnswer returns an error if a decoded response has impossible values.
 func checkAnswer(a kmsg.Response) error {
 	if err := checkNumbers(reflect.ValueOf(a), "", limit{}); err != nil {
 		return err
@@ -72,7 +73,8 @@ func checkAnswer(a kmsg.Response) error {
 	return nil
 }
 
-// checkNumbers checks all numbers in a value. A number is that of the field with a name and a limit.
+// checkNumbers recursively checks that all integers in v are within their limits. name and l are the name and
+// limit of the field that holds v.
 func checkNumbers(v reflect.Value, name string, l limit) (err error) {
 	switch v.Kind() {
 	case reflect.Int16, reflect.Int32, reflect.Int64:
@@ -95,20 +97,21 @@ func checkNumbers(v reflect.Value, name string, l limit) (err error) {
 	return err
 }
 
-// checkedField is a field of a struct that has a limit, or that holds structs.
+// checkedField is a struct field that checkNumbers visits, because it has a limit or contains structs.
 type checkedField struct {
 	index int
 	name  string
 	limit limit
 }
 
-var checkedFieldsOf sync.Map // []checkedField by reflect.Type
+var checkedFieldsOf sync.Map // cache: reflect.Type to []checkedField
 
 func checkedFields(t reflect.Type) (list []checkedField) {
 	if known, ok := checkedFieldsOf.Load(t); ok {
 		return known.([]checkedField)
 	}
-	// In requests and in committed offsets, clients choose the other numbers freely.
+	// In requests and committed offsets, check only partition numbers. Clients can choose all other numbers
+	// freely.
 	onlyPartitions := strings.Contains(t.Name(), "Request") || t == reflect.TypeFor[kmsg.OffsetFetchResponseTopicPartition]() ||
 		t == reflect.TypeFor[kmsg.OffsetFetchResponseGroupTopicPartition]() || t == reflect.TypeFor[kmsg.DescribeShareGroupOffsetsResponseGroupTopicPartition]()
 	for i := range t.NumField() {
@@ -152,8 +155,8 @@ func checkMetadata(a *kmsg.MetadataResponse) error {
 	return nil
 }
 
-// checkBatches checks the headers of record batches. It stops at bytes that are no whole batch: brokers cut the
-// last batch off, and every reader refuses a false length or format by itself.
+// checkBatches validates the headers of record batches. It stops without an error at an incomplete or malformed
+// batch: brokers truncate the last batch, and every reader rejects a wrong length or format itself.
 func checkBatches(batches []byte) error {
 	for h := (batch.Header{}); h.Read(batches) == nil; batches = batches[h.Size():] {
 		if h.BaseOffset < 0 || h.BaseOffset > offsetMost || h.Count < 0 || int64(h.Count) > int64(h.LastOffsetDelta)+1 {
@@ -163,7 +166,8 @@ func checkBatches(batches []byte) error {
 	return nil
 }
 
-// checkRecords checks that an uncompressed batch has its records, and that their offsets rise within its range.
+// checkRecords checks that the records of an uncompressed batch can be parsed, and that their offsets increase and
+// stay within the batch's range.
 func checkRecords(one []byte, h *batch.Header) error {
 	it, last := batch.Records(one), int32(-1)
 	for r := (batch.Record{}); it.Next(&r); last = r.OffsetDelta {

@@ -14,7 +14,7 @@ import (
 	"partita/engine/batch"
 )
 
-// replayed is a connection that has one answer to read.
+// replayConn is a fake connection that returns prepared bytes from Read.
 type replayed struct {
 	net.Conn
 	io.Reader
@@ -22,7 +22,7 @@ type replayed struct {
 
 func (r replayed) Read(p []byte) (int, error) { return r.Reader.Read(p) }
 
-// throughGate returns the error of reading a body as the answer to a request of version 4.
+// throughGate reads body through a gate as the response to a version 4 request, and returns the gate's error.
 func throughGate(key kmsg.Key, body []byte) error {
 	frame := binary.BigEndian.AppendUint32(binary.BigEndian.AppendUint32(nil, uint32(4+len(body))), 1)
 	g := &gate{Conn: replayed{Reader: strings.NewReader(string(append(frame, body...)))}}
@@ -31,7 +31,8 @@ func throughGate(key kmsg.Key, body []byte) error {
 	return err
 }
 
-// TestAnswersAreChecked has a case for each kind of rule, and the odd numbers that a true broker sends.
+// TestAnswersAreChecked checks that each validation rule rejects an impossible response, and that unusual but
+// valid values pass.
 func TestAnswersAreChecked(t *testing.T) {
 	t.Parallel()
 	type partitions = []kmsg.MetadataResponseTopicPartition
@@ -51,7 +52,7 @@ func TestAnswersAreChecked(t *testing.T) {
 	}
 	for _, c := range []struct {
 		answer kmsg.Response
-		want   string // a part of the error; empty: the answer is accepted
+		want   string // substring of the expected error; empty if the response is valid
 	}{
 		{topic(partitions{{Partition: 1, Leader: -1}, {Partition: 0}}), ""},
 		{topic(partitions{{Partition: 1}}), "not numbered"},
@@ -64,7 +65,7 @@ func TestAnswersAreChecked(t *testing.T) {
 		{records(batch.Header{LastOffsetDelta: 5}), ""}, // the log cleaner has removed all records
 		{records(batch.Header{BaseOffset: -5}), "from offset -5"},
 		{records(batch.Header{Count: math.MaxInt32}), "has 2147483647 records"},
-		{committed(kmsg.OffsetFetchResponseTopicPartition{Offset: math.MaxInt64}), ""}, // any client can commit that
+		{committed(kmsg.OffsetFetchResponseTopicPartition{Offset: math.MaxInt64}), ""}, // a client can commit any offset
 		{committed(kmsg.OffsetFetchResponseTopicPartition{Partition: -1}), "Partition is -1"},
 	} {
 		c.answer.SetVersion(4)
@@ -73,8 +74,8 @@ func TestAnswersAreChecked(t *testing.T) {
 			t.Errorf("%+v: the error is %v, want %q", c.answer, err, c.want)
 		}
 	}
-	// ListGroups without groups, and with 4 billion tagged fields
+	// A ListGroups response that has no groups but claims 4 billion tagged fields.
 	if err := throughGate(kmsg.ListGroups, []byte("\x00\x00\x00\x00\x00\x00\x00\x01\xff\xff\xff\xff\x0f")); !errors.Is(err, ErrUnreadable) {
-		t.Errorf("a false count: %v", err)
+		t.Errorf("response with a false count of tagged fields: got error %v, want ErrUnreadable", err)
 	}
 }

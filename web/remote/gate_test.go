@@ -11,15 +11,15 @@ import (
 	"github.com/twmb/franz-go/pkg/kmsg"
 )
 
-// request is the beginning of a request and a body of some size.
+// request returns a fake request: the size prefix, the API key, and size filler bytes.
 func request(key kmsg.Key, size int) []byte {
 	b := binary.BigEndian.AppendUint32(nil, uint32(2+size))
 	b = binary.BigEndian.AppendUint16(b, uint16(key))
 	return append(b, bytes.Repeat([]byte{7}, size)...)
 }
 
-// TestGate: however the bytes of requests are cut into writes, those that are allowed arrive as
-// they are, and of the first that is not no byte does.
+// TestGate checks that allowed requests arrive unchanged and that no byte of a forbidden request arrives, however
+// the requests are split into writes.
 func TestGate(t *testing.T) {
 	t.Parallel()
 	allowed := append(request(kmsg.Metadata, 40), request(kmsg.ListOffsets, 8)...)
@@ -41,15 +41,15 @@ func TestGate(t *testing.T) {
 		}
 		<-done // the gate has closed the connection
 		if err == nil || !strings.Contains(err.Error(), "Produce") {
-			t.Errorf("in pieces of %d: the error is %v", piece, err)
+			t.Errorf("writes of %d bytes: got error %v, want an error that names Produce", piece, err)
 		}
 		if !bytes.Equal(arrived, allowed) {
-			t.Errorf("in pieces of %d: %d bytes arrived, %d are allowed", piece, len(arrived), len(allowed))
+			t.Errorf("writes of %d bytes: %d bytes arrived, want exactly the %d bytes of the allowed requests", piece, len(arrived), len(allowed))
 		}
 	}
 }
 
-// nothing is a connection that takes everything.
+// discardConn is a fake connection that discards all writes.
 type nothing struct{ net.Conn }
 
 func (nothing) Write(p []byte) (int, error) { return len(p), nil }

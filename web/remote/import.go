@@ -13,31 +13,31 @@ import (
 	"partita/engine/tools"
 )
 
-// Import says what to take over of a cluster.
+// Import selects which parts of a cluster to import.
 type Import struct {
-	Topics []string // by their names or patterns such as orders.*; empty: all
-	Groups []string // likewise
+	Topics []string // topic names, or patterns such as orders.*; empty means all
+	Groups []string // group names or patterns; empty means all
 	Watch  time.Duration
 }
 
-// picture is a cluster as it was seen from outside, by requests that change nothing.
+// picture is a snapshot of a real cluster, collected with read-only requests.
 type picture struct {
 	at      time.Time
 	servers string
-	brokers []protocol.BrokerMetadata // also the brokers that are down, if a topic has replicas there
+	brokers []protocol.BrokerMetadata // includes brokers that are down but have replicas
 	down    []int32
-	config  []protocol.DescribedConfig // of the first broker
+	config  []protocol.DescribedConfig // settings of the bootstrap broker
 	topics  []seenTopic
 	groups  []seenGroup
-	hidden  []string // what could not be seen, and why
+	hidden  []string // notes on what could not be read, and why
 }
 
 type seenTopic struct {
 	name       string
 	partitions []seenPartition
 	config     []protocol.DescribedConfig
-	records    int64   // in all partitions
-	rate       float64 // how many more there are each second
+	records    int64   // number of records in all partitions
+	rate       float64 // new records per second
 }
 
 type seenPartition struct {
@@ -57,8 +57,8 @@ type seenMember struct {
 	topics                        []string
 }
 
-// Import writes a cluster as a script: its brokers, topics, groups and members, scaled to what a
-// world holds. What is left out is said in comments.
+// Import writes a script that recreates the cluster's brokers, topics, groups and members, scaled down to the
+// limits of a world. Comments in the script list everything that is left out.
 func (c *Cluster) Import(ctx context.Context, out io.Writer, im Import) error {
 	for _, pattern := range slices.Concat(im.Topics, im.Groups) {
 		if _, err := path.Match(pattern, ""); err != nil {
@@ -72,7 +72,7 @@ func (c *Cluster) Import(ctx context.Context, out io.Writer, im Import) error {
 	return p.write(out)
 }
 
-// wanted tells whether a name fits one of the patterns.
+// matchesAny reports whether name matches one of the patterns. An empty list matches every name.
 func matchesAny(patterns []string, name string) bool {
 	return len(patterns) == 0 || slices.ContainsFunc(patterns, func(pattern string) bool {
 		ok, _ := path.Match(pattern, name)
@@ -80,7 +80,8 @@ func matchesAny(patterns []string, name string) bool {
 	})
 }
 
-// look takes the picture. A partition, a group or a broker that cannot be read costs a note and nothing else.
+// readSnapshot reads the state of the cluster. A partition, group or broker that cannot be read adds a note and is
+// not an error.
 func (c *Cluster) look(ctx context.Context, im Import) (*picture, error) {
 	cluster := c.ForTools(ctx)
 	admin, err := tools.NewAdmin(cluster)
@@ -107,8 +108,8 @@ func (c *Cluster) look(ctx context.Context, im Import) (*picture, error) {
 	return p, nil
 }
 
-// addMissing adds the brokers that are down: a cluster lists only those that live, and the others have
-// their replicas still.
+// addDownBrokers adds the brokers that are down. Metadata lists only live brokers, but the others still appear in
+// replica lists.
 func (p *picture) addMissing() {
 	for _, t := range p.topics {
 		for _, part := range t.partitions {
@@ -123,7 +124,8 @@ func (p *picture) addMissing() {
 	slices.Sort(p.down)
 }
 
-// may notes what could not be seen, which must not look as if it were not there.
+// checkVisible reports whether err is nil. Otherwise it notes that what could not be read, so that the user does
+// not assume that it does not exist.
 func (p *picture) may(what string, err error) bool {
 	if err != nil {
 		p.hidden = append(p.hidden, fmt.Sprintf("%s: %v", what, err))
@@ -155,7 +157,8 @@ func (p *picture) lookAtTopics(admin *tools.Admin, patterns []string) error {
 	return err
 }
 
-// measure notes where the partitions begin and end, and how fast they grow during some time.
+// measure records the start and end offset of each partition, and each topic's growth rate over the duration
+// watch.
 func (p *picture) measure(ctx context.Context, admin *tools.Admin, watch time.Duration) {
 	var parts []protocol.TopicPartition
 	for _, t := range p.topics {

@@ -17,45 +17,45 @@ import (
 	"partita/engine/tools"
 )
 
-// Unknown stands for an offset or a broker that cannot be known.
+// Unknown is the value of an offset or broker id that is not known.
 const Unknown = -1
 
-// Broker is a broker that lives.
+// Broker is a live broker.
 type Broker struct {
 	ID   int32
 	Rack string
 }
 
-// Topic is a topic as its brokers tell it to others.
+// Topic is a topic as described in a Metadata response.
 type Topic struct {
 	Name       string
 	ID         [16]byte
 	Internal   bool
-	Partitions []Partition // by number
-	Err        error       // why nothing more is known of it
+	Partitions []Partition // indexed by partition number
+	Err        error       // why the topic could not be described
 }
 
 // Partition is one partition of a topic.
 type Partition struct {
-	Leader, Epoch    int32   // Unknown: nobody leads it
+	Leader, Epoch    int32   // Leader is Unknown if the partition has no leader
 	Replicas, InSync []int32 // the preferred leader first
 	Offline          []int32 // replicas whose brokers are down
 }
 
-// Metadata is what any broker knows of all.
+// Metadata lists the brokers and topics of a cluster. Any broker can provide it.
 type Metadata struct {
-	Brokers []Broker // that live
-	Topics  []Topic  // by name
+	Brokers []Broker // live brokers only
+	Topics  []Topic  // sorted by name
 }
 
-// Metadata asks about topics by name; without names about all, which may take long for thousands. took
-// is how long the broker took that answered.
+// Metadata fetches metadata for the named topics. If names is nil, it fetches all topics, which can be slow for
+// thousands of topics. took is the response time of the broker that answered.
 func (c *Cluster) Metadata(ctx context.Context, names []string) (m Metadata, took time.Duration, err error) {
 	return anyBroker(ctx, c, func(ctx context.Context, to kmsg.Requestor) (Metadata, error) { return metadata(ctx, to, names) })
 }
 
 func metadata(ctx context.Context, to kmsg.Requestor, names []string) (m Metadata, err error) {
-	q := kmsg.NewPtrMetadataRequest() // which makes no topic
+	q := kmsg.NewPtrMetadataRequest() // by default, this request does not auto-create topics
 	if names != nil {
 		q.Topics = []kmsg.MetadataRequestTopic{}
 	}
@@ -83,11 +83,11 @@ func metadata(ctx context.Context, to kmsg.Requestor, names []string) (m Metadat
 	return m, nil
 }
 
-// ErrNoController is why nobody says who the controller is: there is none.
+// ErrNoController means that the request for the controller timed out, so the cluster is assumed to have none.
 var ErrNoController = errors.New("no controller answers")
 
-// Controller gives the broker that leads the controllers' quorum. A broker asks the controller itself for that,
-// so where no broker has an answer in time there is none. Redpanda refuses the question.
+// Controller returns the id of the leader of the controller quorum. Brokers forward this request to the
+// controller, so a timeout means that the cluster has no controller. Redpanda rejects the request.
 func (c *Cluster) Controller(ctx context.Context) (int32, error) {
 	id, _, err := anyBroker(ctx, c, controller)
 	if errors.Is(err, kerr.RequestTimedOut) || errors.Is(err, context.DeadlineExceeded) {
@@ -96,12 +96,12 @@ func (c *Cluster) Controller(ctx context.Context) (int32, error) {
 	return id, err
 }
 
-// passedOn is a request that a broker passes on to the controller, for which it may wait long. Kafka answers the
-// requests of a connection one after the other, so this one goes the way of those that have a timeout: else
-// whoever asks for the controller where there is none has silenced the broker.
+// forwardedRequest wraps a request that a broker forwards to the controller, which can take long. Kafka handles
+// the requests of a connection in order, so a missing controller would block all later requests to that broker.
+// The wrapper makes the client library use its separate connection for requests that have a timeout.
 type passedOn struct{ kmsg.Request }
 
-// Timeout tells the client to take that way.
+// Timeout makes the client library use its connection for requests that have a timeout.
 func (passedOn) Timeout() int32 { return int32(anyMost.Milliseconds()) }
 
 func controller(ctx context.Context, to kmsg.Requestor) (int32, error) {
@@ -121,7 +121,7 @@ func controller(ctx context.Context, to kmsg.Requestor) (int32, error) {
 	return a.Topics[0].Partitions[0].LeaderID, nil
 }
 
-// Ping asks a broker for next to nothing, and says how long the answer took.
+// Ping sends a small request (ApiVersions) to a broker and returns the response time.
 func (c *Cluster) Ping(ctx context.Context, broker int32) (took time.Duration, err error) {
 	q := kmsg.NewPtrApiVersionsRequest()
 	q.ClientSoftwareName, q.ClientSoftwareVersion = "partita", "1"
@@ -130,11 +130,11 @@ func (c *Cluster) Ping(ctx context.Context, broker int32) (took time.Duration, e
 	return time.Since(began), err
 }
 
-// describe is the bit of Kafka's AclOperation.DESCRIBE among the operations that one may do.
+// describe is the bit for Kafka's AclOperation.DESCRIBE in a bit set of authorized operations.
 const describe = 1 << 8
 
-// SeesGroups tells whether this user is told of every group. Kafka leaves out of a list what he may
-// not describe, without a word (KIP-430 tells what he may).
+// SeesGroups reports whether this user can list all groups. Kafka silently omits groups that the user may not
+// describe, so SeesGroups checks the user's authorized operations (KIP-430).
 func (c *Cluster) SeesGroups(ctx context.Context) (bool, error) {
 	sees, _, err := anyBroker(ctx, c, func(ctx context.Context, to kmsg.Requestor) (bool, error) {
 		q := kmsg.NewPtrDescribeClusterRequest()
@@ -148,26 +148,27 @@ func (c *Cluster) SeesGroups(ctx context.Context) (bool, error) {
 	return sees, err
 }
 
-// Place says which offset of a partition is asked for.
+// Place selects which offset of a partition a ListOffsets request returns.
 type Place struct {
-	own       bool // of the very broker, whether or not it leads: KIP-392's debugging replica
+	// read the broker's own replica, even on a follower (KIP-392's debugging replica id)
+	own       bool
 	committed bool
 	at        int64
 }
 
-// Since is the first record that is no older than a time; where there is none, no offset is known.
+// Since selects the first record with a timestamp at or after t. If no such record exists, the offset is Unknown.
 func Since(t time.Time) Place { return Place{at: t.UnixMilli()} }
 
-// The places of a log.
+// The predefined places in a log.
 var (
 	LogStart      = Place{at: -2}
 	HighWatermark = Place{at: -1}
 	LastStable    = Place{at: -1, committed: true}
-	OwnLogEnd     = Place{at: -1, own: true} // Redpanda does not tell it
+	OwnLogEnd     = Place{at: -1, own: true} // not supported by Redpanda
 )
 
-// Offsets asks a broker for a place in the logs of partitions, and gives an offset for each of
-// them, or Unknown. refused is the first reason why one is, if there is any.
+// Offsets asks a broker for the offset at place in each partition. A partition that fails has the offset Unknown.
+// refused joins the errors of these partitions, and err is the error of the whole request.
 func (c *Cluster) Offsets(ctx context.Context, broker int32, place Place, parts []protocol.TopicPartition) (offsets []int64, refused, err error) {
 	offsets, each, err := listOffsets(ctx, c.client.Broker(int(broker)), place, parts)
 	for _, e := range each {
@@ -179,7 +180,7 @@ func (c *Cluster) Offsets(ctx context.Context, broker int32, place Place, parts 
 	return offsets, refused, err
 }
 
-// listOffsets returns for each partition an offset, or Unknown and the reason.
+// listOffsets sends one ListOffsets request. For each partition it returns an offset, or Unknown and an error.
 func listOffsets(ctx context.Context, to kmsg.Requestor, place Place, parts []protocol.TopicPartition) (offsets []int64, refused []error, err error) {
 	offsets = slices.Repeat([]int64{Unknown}, len(parts))
 	q := kmsg.NewPtrListOffsetsRequest()
@@ -224,21 +225,21 @@ func listOffsets(ctx context.Context, to kmsg.Requestor, place Place, parts []pr
 	return offsets, refused, nil
 }
 
-// Kinds of group, as Kafka names them.
+// The group types, as Kafka names them.
 const (
 	Classic  = "Classic"
 	Consumer = "Consumer"
 	Share    = "Share"
 )
 
-// Listed is a group by name.
+// Listed is one entry of a ListGroups response.
 type Listed struct {
 	Name, State string
 	Kind        string // Classic, Consumer or Share
 }
 
-// Groups lists the groups of the cluster in order, those of consumers only. Groups whose
-// coordinator does not answer are missing, and err says so.
+// Groups returns the cluster's consumer groups and share groups, sorted by name. If a coordinator does not
+// respond, its groups are missing and err is set.
 func (c *Cluster) Groups(ctx context.Context) (list []Listed, err error) {
 	for _, shard := range c.client.RequestSharded(ctx, kmsg.NewPtrListGroupsRequest()) {
 		some, refused := listed(shard.Resp, shard.Err)
@@ -248,7 +249,7 @@ func (c *Cluster) Groups(ctx context.Context) (list []Listed, err error) {
 	return list, err
 }
 
-// GroupsOf lists the groups that a broker coordinates, as Groups does.
+// GroupsOf is like Groups, but returns only the groups that one broker coordinates.
 func (c *Cluster) GroupsOf(ctx context.Context, broker int32) (list []Listed, err error) {
 	list, err = listed(c.client.Broker(int(broker)).Request(ctx, kmsg.NewPtrListGroupsRequest()))
 	sortListed(list)
@@ -259,7 +260,7 @@ func sortListed(list []Listed) {
 	slices.SortFunc(list, func(a, b Listed) int { return strings.Compare(a.Name, b.Name) })
 }
 
-// listed reads one coordinator's answer.
+// parseListedGroups returns the consumer groups and share groups in one broker's ListGroups response.
 func listed(answer kmsg.Response, failed error) (list []Listed, err error) {
 	if failed != nil {
 		return nil, failed
@@ -268,7 +269,7 @@ func listed(answer kmsg.Response, failed error) (list []Listed, err error) {
 	for _, g := range a.Groups {
 		switch g.ProtocolType {
 		case "", "consumer", "share":
-			kind := Classic // brokers before 3.8 know no other
+			kind := Classic // brokers before Kafka 3.8 have only classic groups
 			for _, other := range []string{Consumer, Share} {
 				if strings.EqualFold(g.GroupType, other) {
 					kind = other
@@ -284,10 +285,10 @@ func listed(answer kmsg.Response, failed error) (list []Listed, err error) {
 type Group struct {
 	*table.Group
 	Kind string
-	Err  error // why nothing more is known of it
+	Err  error // why the group could not be described
 }
 
-// Describe asks about groups by what they are called and what they are.
+// Describe returns the state and members of the listed groups, using the right API for each group type.
 func (c *Cluster) Describe(ctx context.Context, list []Listed) (groups []Group, err error) {
 	names := map[string][]string{}
 	for _, g := range list {
@@ -327,12 +328,12 @@ func (c *Cluster) Describe(ctx context.Context, list []Listed) (groups []Group, 
 	return groups, err
 }
 
-// Everything stands for the end of a log, wherever that is: a group has read all.
+// Everything is a special committed offset. It means that the group has read to the end of the log.
 const Everything = math.MaxInt64
 
-// Committed gives how far groups have read, by group and partition. Share groups have no such
-// offsets, but a start: everything before it is settled. Kafka 4.4 moves it some time after that, so where it
-// says that nothing is left to read the group has read Everything.
+// Committed returns the committed offsets by group and partition. For a share group it returns the start offset,
+// below which all records are settled. Kafka 4.4 advances the start offset with a delay, so a lag of 0 is returned
+// as Everything.
 func (c *Cluster) Committed(ctx context.Context, list []Listed) (all map[string]map[protocol.TopicPartition]int64, err error) {
 	all = make(map[string]map[protocol.TopicPartition]int64, len(list))
 	var names, shares []string
@@ -350,7 +351,7 @@ func (c *Cluster) Committed(ctx context.Context, list []Listed) (all map[string]
 				err = errors.Join(err, of.Err)
 			}
 			of.Fetched.Each(func(o kadm.OffsetResponse) {
-				if o.Err == nil && o.At >= 0 && all[name] != nil { // an answer can name a group that was not asked for
+				if o.Err == nil && o.At >= 0 && all[name] != nil { // a response can contain a group that was not requested
 					all[name][protocol.TopicPartition{Topic: o.Topic, Partition: protocol.Partition(o.Partition)}] = o.At
 				}
 			})
@@ -382,10 +383,10 @@ func (c *Cluster) Committed(ctx context.Context, list []Listed) (all map[string]
 type Open struct {
 	At       protocol.TopicPartition
 	First    int64
-	Producer int64 // its id
+	Producer int64 // producer id
 }
 
-// Transactions gives those that are open in partitions.
+// Transactions returns the open transactions in the given partitions.
 func (c *Cluster) Transactions(ctx context.Context, parts []protocol.TopicPartition) (open []Open, err error) {
 	topics := kadm.TopicsSet{}
 	for _, at := range parts {

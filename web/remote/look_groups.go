@@ -10,9 +10,10 @@ import (
 	"partita/engine/table"
 )
 
-// The groups that the page of a real cluster shows. It asks about many groups in one request.
+// This file converts group descriptions for the page that shows a real cluster. That page describes many groups in
+// one request.
 
-// newGroup is a group without its members.
+// newGroup returns a group that has no members yet.
 func newGroup(name, state, assignor string, at kadm.BrokerDetail) *table.Group {
 	return &table.Group{Name: name, State: state, Assignor: assignor, Coordinator: at.NodeID,
 		Address: net.JoinHostPort(at.Host, strconv.Itoa(int(at.Port))), Epoch: -1, Target: -1}
@@ -51,8 +52,8 @@ func shareGroup(in *kadm.DescribedShareGroup) *table.Group {
 	return g
 }
 
-// places lists partitions by topic and number. It leaves out impossible numbers: a client writes the
-// assignment of a classic group, and no broker checks it.
+// sortedPartitions returns the partitions of a set, sorted by topic and number. It drops impossible partition
+// numbers, because a client writes the assignment of a classic group and no broker validates it.
 func places(topics kadm.TopicsSet) (list []protocol.TopicPartition) {
 	topics.Each(func(topic string, partition int32) {
 		if partition >= 0 && partition <= partitionMost {
@@ -63,7 +64,7 @@ func places(topics kadm.TopicsSet) (list []protocol.TopicPartition) {
 	return list
 }
 
-// text is what may be null; then it is empty.
+// stringOrEmpty returns *s, or "" if s is nil.
 func text(s *string) string {
 	if s == nil {
 		return ""

@@ -8,18 +8,18 @@ import (
 	"sync"
 )
 
-// Panic is a panic that was recovered. A goroutine that works for another one hands it over, and the other one
-// panics with it. So one Try around a piece of work covers all goroutines of that work.
+// Panic is a recovered panic. A worker goroutine passes it to the goroutine that waits for the worker, which
+// panics again with it. So one Try around a task covers all goroutines of that task.
 type Panic struct {
 	Value any
 	Place string // the file and line that panicked
 	Stack []byte
 }
 
-// Error is a sentence for users.
+// Error returns a message for users, without the stack trace.
 func (p *Panic) Error() string { return fmt.Sprintf("an internal error at %s: %v", p.Place, p.Value) }
 
-// Try calls a function, and returns its panic, or nil.
+// Try calls do and recovers from a panic in it. It returns the panic, or nil.
 func Try(do func()) (p *Panic) {
 	defer func() {
 		value := recover()
@@ -31,7 +31,8 @@ func Try(do func()) (p *Panic) {
 	return nil
 }
 
-// panicPlace returns the first line outside the runtime on the stack of the panic that Try recovers.
+// panicPlace returns the file and line that panicked, skipping frames of the Go runtime. Only Try's deferred
+// function may call it.
 func panicPlace() string {
 	callers := make([]uintptr, 16)
 	frames := runtime.CallersFrames(callers[:runtime.Callers(3, callers)])
@@ -49,7 +50,7 @@ type Goroutines struct {
 	first *Panic
 }
 
-// Go calls a function in a new goroutine.
+// Go calls do in a new goroutine, and saves the first panic for Wait.
 func (g *Goroutines) Go(do func()) {
 	g.all.Go(func() {
 		if p := Try(do); p != nil {
@@ -58,7 +59,7 @@ func (g *Goroutines) Go(do func()) {
 	})
 }
 
-// Wait returns when all goroutines have ended.
+// Wait blocks until all goroutines have ended. If any of them panicked, Wait panics with the first panic.
 func (g *Goroutines) Wait() {
 	if g.all.Wait(); g.first != nil {
 		panic(g.first)

@@ -11,36 +11,35 @@ import (
 	"partita/engine/protocol"
 )
 
-// What is wrong with a partition, by the rules of kafka-topics: the console and the picture of a
-// cluster count alike.
+// This file classifies unhealthy partitions by the rules of kafka-topics, so that the console and the stage report
+// the same counts.
 
-// Moving is a reassignment under way (KIP-455): all replicas of a partition, those that it gets, and those
-// that it gives up. The zero Moving is none.
+// Reassignment is a partition reassignment in progress (KIP-455): all replicas, the replicas being added, and the
+// replicas being removed. The zero value means no reassignment.
 type Moving struct{ Replicas, Adding, Removing []int32 }
 
-// Lacks tells whether fewer replicas are in sync than there should be. Those that a reassignment
-// adds do not count yet.
+// IsUnderReplicated reports whether the ISR is smaller than the replica set. Replicas that the reassignment m is
+// adding are not counted.
 func (p *Partition) Lacks(m Moving) bool { return len(p.InSync) < len(p.Replicas)-len(m.Adding) }
 
-// Led tells whether a broker that lives leads the partition. Where none does, nothing can be written
-// or read.
+// HasLiveLeader reports whether the partition's leader is a live broker. Without a live leader, the partition
+// cannot be written or read.
 func (p *Partition) Led(live []Broker) bool {
 	return p.Leader >= 0 && slices.ContainsFunc(live, func(b Broker) bool { return b.ID == p.Leader })
 }
 
-// Refuses tells whether a led partition refuses writes with acks=all, as min.insync.replicas says.
-// 0: nobody knows that setting.
+// BelowMinISR reports whether the partition has a leader but rejects writes with acks=all because of
+// min.insync.replicas. Pass 0 if that setting is unknown.
 func (p *Partition) Refuses(minInSync int) bool { return p.Leader >= 0 && len(p.InSync) < minInSync }
 
-// Movings gives the reassignments that are under way in the whole cluster. That takes the right to
-// describe the cluster.
+// Reassignments returns all reassignments in progress. It needs the Describe permission on the cluster.
 func (c *Cluster) Movings(ctx context.Context) (map[protocol.TopicPartition]Moving, error) {
 	all, _, err := anyBroker(ctx, c, movings)
 	return all, err
 }
 
 func movings(ctx context.Context, to kmsg.Requestor) (map[protocol.TopicPartition]Moving, error) {
-	q := kmsg.NewPtrListPartitionReassignmentsRequest() // without topics: all
+	q := kmsg.NewPtrListPartitionReassignmentsRequest() // no topic list means all topics
 	a, err := q.RequestWith(ctx, to)
 	if err == nil {
 		err = kerr.ErrorForCode(a.ErrorCode)
@@ -59,8 +58,8 @@ func movings(ctx context.Context, to kmsg.Requestor) (map[protocol.TopicPartitio
 
 const minInSync = "min.insync.replicas"
 
-// MinInSync gives the min.insync.replicas of topics. It leaves out those whose settings this user may
-// not see, and then says so.
+// MinInSync returns min.insync.replicas for each topic. If the user may not read a topic's settings, that topic is
+// omitted and err is set.
 func (c *Cluster) MinInSync(ctx context.Context, topics []string) (all map[string]int, err error) {
 	q := kmsg.NewPtrDescribeConfigsRequest()
 	for _, name := range topics {
@@ -69,7 +68,7 @@ func (c *Cluster) MinInSync(ctx context.Context, topics []string) (all map[strin
 		q.Resources = append(q.Resources, r)
 	}
 	a, _, err := anyBroker(ctx, c, func(ctx context.Context, to kmsg.Requestor) (*kmsg.DescribeConfigsResponse, error) {
-		own := *q // a client notes a version in it
+		own := *q // copy the request, because the client library sets its version
 		return own.RequestWith(ctx, to)
 	})
 	if err != nil {

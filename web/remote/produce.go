@@ -14,26 +14,26 @@ import (
 	"github.com/twmb/franz-go/pkg/kgo"
 )
 
-// lineMost bounds a line of input, in bytes.
+// lineMost is the maximum length of an input line, in bytes.
 const lineMost = 16 << 20
 
-// Production says how lines of input become records.
+// Production describes how input lines are turned into records and sent.
 type Production struct {
 	Topic        string
 	KeySeparator string   // splits a line into key and value; empty: no keys
-	Key          string   // of every record, when HasKey
-	HasKey       bool     //
-	Headers      []string // name=value, of every record
-	NullMarker   string   // a key or value that is exactly this is null; empty: nothing is
-	Partition    int32    // -1: the partitioner's choice
+	Key          string   // the key of every record, if HasKey is set
+	HasKey       bool     // whether Key is used
+	Headers      []string // headers for every record, as name=value
+	NullMarker   string   // a key or value equal to this becomes null; empty disables this
+	Partition    int32    // -1 lets the partitioner choose
 	Acks         string   // 0, 1 or all
 	Partitioner  string   // default, roundrobin or sticky
 	Compression  string   // none, gzip, snappy, lz4 or zstd
-	Rate         float64  // records a second; 0: as fast as they come
+	Rate         float64  // records per second; 0 means unlimited
 	Idempotent   bool
 }
 
-// Options are the client's options for this production.
+// Options validates p and returns the client options for it.
 func (p Production) Options() ([]kgo.Opt, error) {
 	opts := []kgo.Opt{kgo.ProducerLinger(5 * time.Millisecond), kgo.DefaultProduceTopic(p.Topic), kgo.RecordDeliveryTimeout(30 * time.Second)}
 	switch {
@@ -78,8 +78,8 @@ var codecs = map[string]kgo.CompressionCodec{
 	"lz4": kgo.Lz4Compression(), "zstd": kgo.ZstdCompression(),
 }
 
-// Produce sends each line of in as a record and waits until all are acknowledged. It
-// returns how many were.
+// Produce sends each line of in as a record and waits for the acknowledgements. It returns the number of
+// acknowledged records.
 func (c *Cluster) Produce(ctx context.Context, in io.Reader, p Production) (sent int, err error) {
 	headers, err := p.headers()
 	if err != nil {
@@ -131,7 +131,7 @@ func (p Production) headers() (list []kgo.RecordHeader, err error) {
 	return list, nil
 }
 
-// record makes a record of one line.
+// record converts one input line to a record. number is the line number, for errors.
 func (p Production) record(line []byte, number int) (*kgo.Record, error) {
 	r := &kgo.Record{Topic: p.Topic, Partition: max(p.Partition, 0)}
 	value := bytes.Clone(line)
@@ -159,7 +159,7 @@ func (p Production) record(line []byte, number int) (*kgo.Record, error) {
 
 func (p Production) isNull(b []byte) bool { return p.NullMarker != "" && string(b) == p.NullMarker }
 
-// acknowledgements counts what came back.
+// acknowledgements counts acknowledged records and keeps the first produce error.
 type acknowledgements struct {
 	pending sync.WaitGroup
 	mu      sync.Mutex
@@ -187,7 +187,8 @@ func (a *acknowledgements) failed() error {
 }
 
 func (a *acknowledgements) wait(c *Cluster, err error) (int, error) {
-	if failed := c.untilUnreadable(c.client.Context(), c.client.Flush); failed != nil { // it outlasts an interrupt by Timeout
+	// After an interrupt, the client's context stays valid for Timeout, so the flush can finish.
+	if failed := c.untilUnreadable(c.client.Context(), c.client.Flush); failed != nil {
 		a.mu.Lock()
 		defer a.mu.Unlock()
 		return a.acked, fmt.Errorf("%w. Records without an acknowledgement may or may not be in the topic", failed)
@@ -199,8 +200,8 @@ func (a *acknowledgements) wait(c *Cluster, err error) (int, error) {
 	return a.acked, err
 }
 
-// partitionExists checks that a topic has a partition; -1 is any. A topic that does not exist passes, because
-// a broker may create it.
+// checkPartition returns an error if the topic has no partition part; -1 always passes. A missing topic also
+// passes, because the broker may auto-create it.
 func (c *Cluster) partitionExists(ctx context.Context, topic string, part int32) error {
 	if part < 0 {
 		return nil

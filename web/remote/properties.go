@@ -13,11 +13,11 @@ import (
 // PasswordVariable is the environment variable that has the SASL user's password.
 const PasswordVariable = "PARTITA_PASSWORD"
 
-// jaas finds a user and a password in sasl.jaas.config, which is a line of Java's own format.
+// jaas matches the username and password options in sasl.jaas.config, which uses Java's JAAS syntax.
 var jaas = regexp.MustCompile(`\b(username|password)\s*=\s*(?:"([^"]*)"|'([^']*)'|([^\s;"']+))`)
 
-// properties are the settings of clients that Options.ReadFile takes, by Kafka's names, and
-// librdkafka's where it has its own.
+// properties maps each client setting that Options.ReadFile accepts to its setter. It has the Java client's names,
+// and librdkafka's names where they differ.
 var properties = map[string]func(o *Options, value string) error{
 	"bootstrap.servers": func(o *Options, value string) error { o.Servers = strings.Split(value, ","); return nil },
 	"client.id":         func(o *Options, value string) error { o.ClientID = value; return nil },
@@ -58,8 +58,8 @@ var properties = map[string]func(o *Options, value string) error{
 	},
 }
 
-// ReadFile takes options from a file of properties, as Kafka's tools do by --command-config.
-// The error names the setting that is wrong.
+// ReadFile sets options from a properties file, like --command-config in Kafka's tools. An error names the invalid
+// setting.
 func (o *Options) ReadFile(name string) error {
 	text, err := os.ReadFile(name)
 	if err != nil {
@@ -77,8 +77,8 @@ func (o *Options) ReadFile(name string) error {
 	return nil
 }
 
-// settings goes through a properties file as Java has them: a line for each, its name and its
-// value with = or : between, and a backslash where a line goes on or a character is meant.
+// parseProperties iterates over the keys and values of a Java properties file. Each line is key=value or
+// key:value. A backslash continues the line or escapes the next character.
 func settings(text string) func(yield func(key, value string) bool) {
 	return func(yield func(key, value string) bool) {
 		lines := strings.Split(strings.ReplaceAll(text, "\r\n", "\n"), "\n")
@@ -106,12 +106,12 @@ func settings(text string) func(yield func(key, value string) bool) {
 	}
 }
 
-// goesOn tells whether a line ends in an odd number of backslashes.
+// isContinued reports whether a line ends in an odd number of backslashes, and so continues on the next line.
 func goesOn(line string) bool {
 	return (len(line)-len(strings.TrimRight(line, `\`)))%2 == 1
 }
 
-// unescape takes the backslashes before characters away.
+// unescape replaces each backslash escape with the character after the backslash.
 func unescape(value string) string {
 	var b strings.Builder
 	for i := 0; i < len(value); i++ {

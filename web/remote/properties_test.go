@@ -8,7 +8,7 @@ import (
 	"testing"
 )
 
-// TestProperties: files for Kafka's own tools are read as those read them.
+// TestProperties checks that ReadFile parses properties files the way Kafka's tools do.
 func TestProperties(t *testing.T) {
 	file := filepath.Join(t.TempDir(), "client.properties")
 	for _, c := range []struct {
@@ -31,9 +31,9 @@ func TestProperties(t *testing.T) {
 		err := got.ReadFile(file)
 		switch {
 		case c.err == "" && (err != nil || !reflect.DeepEqual(got, c.want)):
-			t.Errorf("%s\ngives %+v, %v", c.text, got, err)
+			t.Errorf("file:\n%s\ngot options %+v and error %v, want the options of the test case and no error", c.text, got, err)
 		case c.err != "" && (err == nil || !strings.Contains(err.Error(), c.err)):
-			t.Errorf("%s\ngives %v, want %s", c.text, err, c.err)
+			t.Errorf("file:\n%s\ngot error %v, want an error that contains: %s", c.text, err, c.err)
 		}
 	}
 }

@@ -9,15 +9,15 @@ import (
 	"partita/engine/protocol"
 )
 
-// From is where to read a partition.
+// From is a partition and the offset at which to start reading it.
 type From struct {
 	At     protocol.TopicPartition
 	Offset int64
 }
 
-// Read asks the leader of partitions for record batches, and waits for none: at most so many bytes
-// of each, but for a batch that is larger. The answer has an entry for each; nil: nothing came. Where
-// only some requests may be sent, the batches are whole, have no codec, and only what is shown.
+// Read fetches record batches from the partitions' leader, without waiting for new records. It reads up to most
+// bytes per partition, unless a single batch is larger. batches has one entry per partition, nil if nothing
+// arrived. If Options.Only is set, the batches are complete, uncompressed, and stripped of their hidden parts.
 func (c *Cluster) Read(ctx context.Context, broker int32, parts []From, most int32) (batches [][]byte, err error) {
 	q := kmsg.NewPtrFetchRequest()
 	q.ReplicaID, q.MaxBytes, q.SessionEpoch = Unknown, most*int32(len(parts)), Unknown

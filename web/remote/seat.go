@@ -16,27 +16,28 @@ import (
 	"partita/engine/protocol"
 )
 
-// SeatMark ends the client ids of seats, so that everybody sees whose members they are.
+// SeatMark is the suffix of every seat's client id. It shows other users of the cluster that a member belongs to
+// Partita.
 const SeatMark = "@partita"
 
-// Seat is the connection of one consumer to a group. The consumer speaks the engine's commands,
-// as in a simulated cluster; each becomes one request to a real broker, and its answer a reply. So
-// the coordinator decides, and evicts a consumer that is silent.
+// Seat connects a browser tab's consumer to a group on a real cluster. The consumer sends the same engine commands
+// as in a simulation. Seat translates each command to one Kafka request, and the response to a reply. So the real
+// coordinator manages the membership, and evicts a consumer that stops sending heartbeats.
 //
-// It belongs to one group and reads some topics. What else is asked for does not leave it.
+// A Seat is restricted to one group and a list of topics. It does not forward commands about anything else.
 type Seat struct {
 	client *kgo.Client
 	shown  *Shown
 	group  string
-	topics []string // a topic's number is its index and 1
+	topics []string // a topic's number is its index here plus 1
 
-	mu      sync.Mutex // a tab's commands are carried side by side
-	ids     [][16]byte // of the topics, once the cluster told them
-	brokers []int32    // ids; a broker's number is its index and 1
-	member  string     // as the coordinator calls it
-	fetches int        // so far
-	modern  bool       // it joined by KIP-848
-	static  string     // its group.instance.id
+	mu      sync.Mutex // a tab's commands run concurrently
+	ids     [][16]byte // topic ids, parallel to topics; zero until metadata arrives
+	brokers []int32    // broker ids; a broker's number is its index here plus 1
+	member  string     // member id in the group
+	fetches int        // number of Fetch requests so far
+	modern  bool       // the member uses the KIP-848 protocol
+	static  string     // group.instance.id; empty for a dynamic member
 }
 
 type seatTopic struct {
@@ -44,7 +45,7 @@ type seatTopic struct {
 	id   [16]byte
 }
 
-// Seat connects a consumer of that name to a group, for some topics.
+// Seat creates the connection for the named consumer, restricted to the given group and topics.
 func (c *Cluster) Seat(name, group string, topics []string) (*Seat, error) {
 	o := c.opts
 	o.ClientID, o.Only = name+SeatMark, Consuming
@@ -59,10 +60,11 @@ func (c *Cluster) Seat(name, group string, topics []string) (*Seat, error) {
 	return &Seat{client: client, shown: c.Shown(), group: group, topics: slices.Clone(topics), ids: make([][16]byte, len(topics))}, nil
 }
 
-// Close ends the connection. Its member stays until it has left or timed out.
+// Close closes the connection. The member stays in its group until its session times out, unless it has left
+// before.
 func (s *Seat) Close() { s.client.Close() }
 
-// Leave takes the member out of its group, unless it is static or has left.
+// Leave removes the member from its group, unless the member is static or has already left.
 func (s *Seat) Leave(ctx context.Context) {
 	s.mu.Lock()
 	member, modern, static := s.member, s.modern, s.static
@@ -77,8 +79,8 @@ func (s *Seat) Leave(ctx context.Context) {
 	}
 }
 
-// Ask sends a command to the broker of a number, or to whichever is right for 0, and waits for the
-// answer. Codes are Kafka's; NetworkException stands for no answer.
+// Ask sends a command to the broker with the given number and waits for the reply. If broker is 0, the client
+// library chooses the broker. The reply has Kafka's error code, or NetworkException if no response arrived.
 func (s *Seat) Ask(ctx context.Context, broker int32, cmd protocol.Command) *protocol.Reply {
 	r := &protocol.Reply{Offset: -1, At: -1}
 	var err error
@@ -116,7 +118,7 @@ func (s *Seat) Ask(ctx context.Context, broker int32, cmd protocol.Command) *pro
 	return r
 }
 
-// errElsewhere is the answer to a command about a group or topic that is not this seat's.
+// errOutOfScope is the error for a command about a group or topic that this seat may not use.
 var errElsewhere = kerr.GroupAuthorizationFailed
 
 func codeOf(err error) protocol.Code {
@@ -127,8 +129,9 @@ func codeOf(err error) protocol.Code {
 	return protocol.NetworkException
 }
 
-// request sends a request to the broker of a number, or to whichever is right. It refuses impossible partitions:
-// the broker would repeat them, and so a tab could make the room say that the cluster's answers are false.
+// request sends q to the broker with the given number; for 0, the client library chooses. It rejects impossible
+// partition numbers. The broker would echo them, so a tab could make the room report that the cluster sends
+// invalid responses.
 func (s *Seat) request(ctx context.Context, broker int32, q kmsg.Request) (kmsg.Response, error) {
 	if checkNumbers(reflect.ValueOf(q), "", limit{}) != nil {
 		return nil, kerr.InvalidRequest
@@ -145,7 +148,7 @@ func (s *Seat) request(ctx context.Context, broker int32, q kmsg.Request) (kmsg.
 	return s.client.Broker(int(id)).Request(ctx, q)
 }
 
-// number gives a broker's number. They are small, since a packet has a byte for them.
+// brokerNumber maps a broker id to a small number, because a packet has only one byte for the broker.
 func (s *Seat) number(id int32) int32 {
 	if id < 0 {
 		return Unknown
@@ -161,7 +164,8 @@ func (s *Seat) number(id int32) int32 {
 	return int32(i + 1)
 }
 
-// numberOf gives a topic's number by its name or id; 0 for one that is not this seat's.
+// topicNumber returns the number of a topic, given its name or id. It returns 0 if the seat may not read the
+// topic.
 func (s *Seat) numberOf(name string, id [16]byte) protocol.TopicID {
 	if name != "" {
 		return protocol.TopicID(slices.Index(s.topics, name) + 1)
@@ -210,11 +214,11 @@ func (s *Seat) metadata(ctx context.Context, c *protocol.Metadata, r *protocol.R
 		topic := protocol.TopicMetadata{Code: protocol.Code(t.ErrorCode), Name: text(t.Topic), Topic: number, Internal: t.IsInternal, Partitions: make([]protocol.PartitionMetadata, len(t.Partitions))}
 		for _, p := range t.Partitions {
 			topic.Partitions[p.Partition] = protocol.PartitionMetadata{Code: protocol.Code(p.ErrorCode), Leader: s.number(p.Leader), LeaderEpoch: p.LeaderEpoch,
-				Replicas: s.numbers(p.Replicas), ISR: s.numbers(p.ISR), UnknownELR: true} // that is another API
+				Replicas: s.numbers(p.Replicas), ISR: s.numbers(p.ISR), UnknownELR: true} // Metadata responses have no ELR
 		}
 		found[topic.Name] = topic
 	}
-	for _, name := range c.Names { // in the order asked
+	for _, name := range c.Names { // keep the order of the request
 		t, ok := found[name]
 		if !ok {
 			t = protocol.TopicMetadata{Code: protocol.TopicAuthorizationFailed, Name: name}

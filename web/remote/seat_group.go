@@ -10,7 +10,7 @@ import (
 	"partita/engine/protocol"
 )
 
-// What a seat says to its group's coordinator.
+// This file translates a seat's commands for the group coordinator.
 
 func (s *Seat) join(ctx context.Context, broker int32, c *protocol.JoinGroup, r *protocol.Reply) error {
 	if c.Group != s.group {
@@ -38,7 +38,7 @@ func (s *Seat) join(ctx context.Context, broker int32, c *protocol.JoinGroup, r 
 	return nil
 }
 
-// is notes as whom the seat is in its group.
+// setMember records the seat's member id, instance id and protocol, which Leave needs.
 func (s *Seat) is(member, static string, modern bool) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -76,19 +76,19 @@ func (s *Seat) heartbeat(ctx context.Context, broker int32, c *protocol.Heartbea
 		return err
 	}
 	if r.Code = protocol.Code(answer.(*kmsg.HeartbeatResponse).ErrorCode); r.Code == protocol.None {
-		s.is(c.Member, c.Instance, false) // it may have come over another connection
+		s.is(c.Member, c.Instance, false) // the member may have joined over another connection
 	}
 	return nil
 }
 
-// beat is the heartbeat of KIP-848, which joins and leaves too.
+// groupHeartbeat sends a ConsumerGroupHeartbeat (KIP-848). That request is also used to join and to leave.
 func (s *Seat) beat(ctx context.Context, broker int32, c *protocol.ConsumerGroupHeartbeat, r *protocol.Reply) error {
 	if c.Group != s.group {
 		return errElsewhere
 	}
 	member := c.Member
 	if member == "" {
-		member = uuid() // since version 1 clients choose it
+		member = uuid() // since version 1, the client chooses the member id
 	}
 	q := kmsg.NewPtrConsumerGroupHeartbeatRequest()
 	q.Group, q.MemberID, q.MemberEpoch, q.InstanceID, q.RackID = c.Group, member, c.Epoch, optional(c.Instance), optional(c.Rack)
@@ -97,7 +97,8 @@ func (s *Seat) beat(ctx context.Context, broker int32, c *protocol.ConsumerGroup
 		q.SubscribedTopicNames = append([]string{}, c.Topics...)
 	}
 	if c.Matching {
-		q.SubscribedTopicRegex = &c.Regex // an empty expression ends the subscription; null would leave it unchanged
+		// An empty regex ends the subscription. Null would leave it unchanged.
+		q.SubscribedTopicRegex = &c.Regex
 	}
 	if c.Owns {
 		q.Topics = []kmsg.ConsumerGroupHeartbeatRequestTopic{}
@@ -151,14 +152,14 @@ func (s *Seat) leave(ctx context.Context, broker int32, c *protocol.LeaveGroup, 
 	return nil
 }
 
-// uuid is a new random id, as Kafka writes one.
+// uuid returns a new random id in Kafka's text format.
 func uuid() string {
 	var id [16]byte
-	rand.Read(id[:]) // it never fails
+	rand.Read(id[:]) // crypto/rand.Read never fails
 	return base64.RawURLEncoding.EncodeToString(id[:])
 }
 
-// optional is nil for an empty text, as Kafka writes what is not there.
+// nilIfEmpty converts s to a nullable Kafka string: "" becomes null.
 func optional(s string) *string {
 	if s == "" {
 		return nil

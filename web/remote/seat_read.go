@@ -9,9 +9,9 @@ import (
 	"partita/engine/protocol"
 )
 
-// What a seat reads: committed offsets, places in logs, records.
+// This file translates a seat's commands for committed offsets, log offsets and records.
 
-// fetchMost bounds one answer with records, in bytes.
+// fetchMost is the size limit for one Fetch response, in bytes.
 const fetchMost = 1 << 20
 
 func (s *Seat) committed(ctx context.Context, broker int32, c *protocol.OffsetFetch, r *protocol.Reply) error {
@@ -24,7 +24,8 @@ func (s *Seat) committed(ctx context.Context, broker int32, c *protocol.OffsetFe
 	if group.MemberEpoch = Unknown; c.Member != "" {
 		group.MemberID, group.MemberEpoch = &c.Member, c.Epoch
 	}
-	for _, at := range c.Partitions { // one entry each: what is new in a version has its own fields
+	// Add each partition to both Topics and Groups, because old and new request versions use different fields.
+	for _, at := range c.Partitions {
 		number := s.numberOf(at.Topic, [16]byte{})
 		if number == 0 {
 			return errElsewhere
@@ -108,8 +109,8 @@ func (s *Seat) commit(ctx context.Context, broker int32, c *protocol.OffsetCommi
 	return nil
 }
 
-// aboutGroup tells whether a code of a partition is one about the member or its coordinator. The
-// engine says it of the whole answer.
+// isGroupError reports whether a partition's error code is really about the member or its coordinator. The engine
+// reports such a code for the whole reply.
 func aboutGroup(code protocol.Code) bool {
 	switch code {
 	case protocol.UnknownMemberID, protocol.IllegalGeneration, protocol.RebalanceInProgress, protocol.FencedInstanceID, protocol.StaleMemberEpoch,
@@ -119,15 +120,16 @@ func aboutGroup(code protocol.Code) bool {
 	return false
 }
 
-// finding is a ListOffsets or an OffsetForLeaderEpoch on its way to the cluster and back.
+// offsetLookup matches the partitions of a ListOffsets or OffsetForLeaderEpoch response to the requested
+// partitions.
 type finding struct {
-	names []string                        // the topic of each asked partition
-	at    map[protocol.TopicPartition]int // the index of each in body
+	names []string                        // topic name of each requested partition
+	at    map[protocol.TopicPartition]int // index of each partition in body.Parts
 	body  protocol.FoundOffsetsReply
 }
 
-// newFinding checks that the seat may read each partition. Until the cluster has answered for a partition,
-// its code is UnknownServerError.
+// newOffsetLookup returns a lookup for parts, or an error if the seat may not read one of them. Each partition has
+// the code UnknownServerError until its result is set.
 func (s *Seat) newFinding(parts []protocol.AskedPart) (*finding, error) {
 	if len(parts) == 0 {
 		return nil, kerr.InvalidRequest
@@ -144,7 +146,7 @@ func (s *Seat) newFinding(parts []protocol.AskedPart) (*finding, error) {
 	return f, nil
 }
 
-// take keeps the cluster's answer for a partition, if that was asked for.
+// setResult stores the cluster's result for a partition. It ignores partitions that were not requested.
 func (f *finding) take(topic string, partition int32, code int16, offset int64, epoch int32) {
 	if i, ok := f.at[protocol.TopicPartition{Topic: topic, Partition: protocol.Partition(partition)}]; ok {
 		f.body.Parts[i] = protocol.FoundOffset{Code: protocol.Code(code), Offset: protocol.Offset(offset), Epoch: epoch}
@@ -227,7 +229,8 @@ func (s *Seat) fetch(ctx context.Context, broker int32, c *protocol.Fetch, r *pr
 	first := s.fetches
 	s.mu.Unlock()
 	for i := range c.Parts {
-		i = (first + i) % len(c.Parts) // each comes first in turn: there may be room for one only
+		// Rotate the order of the partitions, because the response may have room only for the first.
+		i = (first + i) % len(c.Parts)
 		part := &c.Parts[i]
 		t, ok := s.topic(part.Topic)
 		if !ok {
@@ -249,8 +252,8 @@ func (s *Seat) fetch(ctx context.Context, broker int32, c *protocol.Fetch, r *pr
 		body.Parts[i] = protocol.FetchedPart{Topic: part.Topic, Partition: part.Partition, HighWatermark: Unknown, LastStableOffset: Unknown, LogStartOffset: Unknown}
 	}
 	if hidden {
-		// What fits into so many bytes would tell the size of what is hidden. So the oldest batch
-		// comes, whatever its size.
+		// The number of records that fit in a size limit would reveal the size of the hidden data. A limit of 1
+		// byte makes the broker return only the first batch, whatever its size.
 		q.MinBytes, q.MaxBytes = 1, 1
 	}
 	answer, err := s.request(ctx, broker, q)
@@ -270,7 +273,7 @@ func (s *Seat) fetch(ctx context.Context, broker int32, c *protocol.Fetch, r *pr
 	return nil
 }
 
-// fetched takes over what a partition gave.
+// copyFetchedPart copies one partition of a Fetch response to the engine's reply.
 func (s *Seat) fetched(to *protocol.FetchedPart, p *kmsg.FetchResponseTopicPartition) {
 	to.Code, to.HighWatermark, to.LastStableOffset, to.LogStartOffset = protocol.Code(p.ErrorCode), protocol.Offset(p.HighWatermark), protocol.Offset(p.LastStableOffset), protocol.Offset(p.LogStartOffset)
 	to.Records = p.RecordBatches

@@ -14,33 +14,33 @@ import (
 	"partita/engine/batch"
 )
 
-// Shown says what of a cluster's records is seen by others than who runs the server. The zero Shown
-// hides all of them. It holds for each connection that lets only some requests through, and there
-// for every record, whoever asked for it (gate_answer.go).
+// Shown defines which parts of a cluster's records the server's visitors can see. The zero value hides everything.
+// It applies to every record that arrives on a connection with Options.Only set, whichever code requested the
+// record (gate_answer.go).
 type Shown struct {
 	Keys   bool
-	Values bool // and headers
+	Values bool // show values and headers
 	Masks  []Mask
-	// Open gives one compressed record batch without its codec, or as it is. Nil: none is opened, and
-	// consumers are told UNSUPPORTED_COMPRESSION_TYPE.
+	// Open decompresses a record batch, or returns it unchanged. If Open is nil, consumers get
+	// UNSUPPORTED_COMPRESSION_TYPE for compressed batches.
 	Open func(batch []byte) []byte
 }
 
-// Hidden stands in the place of a key, a value or a field of one that is hidden. It is the same for
-// all, also for null, so that neither a length nor a hash of it tells anything.
+// Hidden replaces a hidden key, value or field. It is the same for all data, including null, so that neither its
+// length nor its hash reveals anything.
 const Hidden = "\u2022\u2022\u2022"
 
-// shownMost is how many bytes of records one answer has at most when they are opened, but for a batch
-// that is larger. The others are asked for again.
+// shownMost limits the bytes of decompressed records in one response. The last batch may exceed the limit. The
+// client fetches the remaining batches again.
 const shownMost = 1 << 20
 
-// Mask hides a part of values.
+// Mask hides a JSON field, or the whole value, in the records of matching topics.
 type Mask struct {
-	topic string // a name, or a pattern such as orders*
+	topic string // a topic name, or a pattern such as orders*
 	field []string
 }
 
-// ParseMask reads TOPIC:$.FIELD.FIELD, or TOPIC:$ for whole values.
+// ParseMask parses TOPIC:$.FIELD.FIELD, or TOPIC:$ to hide whole values.
 func ParseMask(text string) (m Mask, err error) {
 	topic, field, ok := strings.Cut(text, ":$")
 	if _, err = path.Match(topic, ""); !ok || topic == "" || err != nil || field != "" && field[0] != '.' || slices.Contains(strings.Split(field, ".")[1:], "") {
@@ -52,7 +52,7 @@ func ParseMask(text string) (m Mask, err error) {
 	return m, nil
 }
 
-// fields are those that masks hide in a topic's values. An empty one stands for the whole value.
+// maskedFields returns the paths of the fields to hide in a topic's values. An empty path means the whole value.
 func (s *Shown) fields(topic string) (list [][]string) {
 	for _, m := range s.Masks {
 		if ok, _ := path.Match(m.topic, topic); ok {
@@ -62,18 +62,18 @@ func (s *Shown) fields(topic string) (list [][]string) {
 	return list
 }
 
-// Whole tells whether all is shown of a topic's records.
+// ShowsAll reports whether a topic's records are shown with nothing hidden.
 func (s *Shown) Whole(topic string) bool { return s.Keys && s.Values && s.fields(topic) == nil }
 
-// records gives those record batches of a partition that can be shown, without codecs, and nothing in
-// them that is hidden. Offsets, timestamps and transactions stay as they are. It ends when no bytes are
-// left. The error is that of the first batch, if it cannot be read: nobody knows what it would show.
+// filterBatches returns a partition's record batches, decompressed and with the hidden parts removed. Offsets,
+// timestamps and transactions are preserved. It stops when the byte budget *left is used up, or at an unreadable
+// batch, which could contain hidden data. It returns an error only if the first batch is unreadable.
 func (s *Shown) records(topic string, batches []byte, left *int) (shown []byte, err error) {
 	whole, fields := s.Whole(topic), s.fields(topic)
 	for len(batches) > 0 && *left > 0 {
 		h, err := batch.Parse(batches)
 		if err == batch.ErrShort {
-			break // brokers cut the last one off
+			break // brokers truncate the last batch
 		}
 		before := len(shown)
 		if err == nil {
@@ -83,14 +83,14 @@ func (s *Shown) records(topic string, batches []byte, left *int) (shown []byte, 
 		case err != nil && before == 0:
 			return nil, err
 		case err != nil:
-			return shown, nil // the next request begins with it
+			return shown, nil // the next fetch starts at this batch and gets the error
 		}
 		batches, *left = batches[h.Size():], *left-(len(shown)-before)
 	}
 	return shown, nil
 }
 
-// one appends what is shown of a batch.
+// appendBatch appends the batch from to dst, with its hidden parts removed.
 func (s *Shown) one(dst, from []byte, whole bool, fields [][]string) ([]byte, error) {
 	if s.Open != nil {
 		from = s.Open(from)
@@ -103,7 +103,7 @@ func (s *Shown) one(dst, from []byte, whole bool, fields [][]string) ([]byte, er
 		return dst, kerr.UnsupportedCompressionType
 	case checkRecords(from[:h.Size()], &h) != nil:
 		return dst, kerr.CorruptMessage
-	case whole || h.IsControl(): // which is the coordinator's word on a transaction
+	case whole || h.IsControl(): // a control batch holds only a transaction marker
 		return append(dst, from[:h.Size()]...), nil
 	}
 	start := len(dst)
@@ -112,11 +112,11 @@ func (s *Shown) one(dst, from []byte, whole bool, fields [][]string) ([]byte, er
 	for r := (batch.Record{}); it.Next(&r); {
 		dst = s.record(dst, &r, fields)
 	}
-	batch.Seal(dst[start:]) // the old checksum is a hash of what nobody sees
+	batch.Seal(dst[start:]) // recompute the checksum: the old CRC is a hash of hidden data
 	return dst, nil
 }
 
-// record appends what is shown of a record.
+// appendRecord appends r to dst, with its hidden parts removed.
 func (s *Shown) record(dst []byte, r *batch.Record, fields [][]string) []byte {
 	key, value := []byte(Hidden), []byte(Hidden)
 	if s.Keys {
@@ -126,7 +126,7 @@ func (s *Shown) record(dst []byte, r *batch.Record, fields [][]string) []byte {
 		value = mask(r.Value, fields)
 	}
 	var headers []batch.RecordHeader
-	if s.Values && fields == nil { // else they may repeat what is hidden
+	if s.Values && fields == nil { // drop headers if a mask applies: they may repeat the hidden data
 		for of, one := r.Headers(), (batch.RecordHeader{}); of.Next(&one); {
 			headers = append(headers, one)
 		}
@@ -134,23 +134,23 @@ func (s *Shown) record(dst []byte, r *batch.Record, fields [][]string) []byte {
 	return batch.AppendRecord(dst, r.OffsetDelta, r.TimestampDelta, key, value, headers)
 }
 
-// mask hides fields of a JSON value. One that is no JSON is hidden as a whole: nobody knows where
-// they would be.
+// mask hides the given fields in a JSON value. A value that is not JSON is hidden completely, because the fields
+// cannot be located in it.
 func mask(value []byte, fields [][]string) []byte {
 	if fields == nil {
 		return value
 	}
 	if value == nil && !slices.ContainsFunc(fields, func(f []string) bool { return len(f) == 0 }) {
-		return nil // it has no fields
+		return nil // a null value has no fields to hide
 	}
 	var doc any
 	from := json.NewDecoder(bytes.NewReader(value))
-	from.UseNumber() // a long id stays as it is
+	from.UseNumber() // preserve large integers exactly
 	if from.Decode(&doc) != nil {
 		return []byte(Hidden)
 	}
 	if _, err := from.Token(); err != io.EOF {
-		return []byte(Hidden) // more than one document
+		return []byte(Hidden) // more than one JSON document
 	}
 	for _, field := range fields {
 		doc = hide(doc, field)
@@ -158,7 +158,8 @@ func mask(value []byte, fields [][]string) []byte {
 	if doc == Hidden {
 		return []byte(Hidden)
 	}
-	var out bytes.Buffer // only what was understood is written: of a field that is there twice, one
+	// Encode the parsed document, not the original bytes. This drops the earlier copy of a duplicate field.
+	var out bytes.Buffer
 	to := json.NewEncoder(&out)
 	to.SetEscapeHTML(false)
 	if to.Encode(doc) != nil {
@@ -167,9 +168,10 @@ func mask(value []byte, fields [][]string) []byte {
 	return bytes.TrimSpace(out.Bytes())
 }
 
-// hide takes a field out of a document, and out of each element of a list on the way. Programs differ
-// in whether case matters, and some write customer.email as one name: all of these are hidden. What
-// stands where an object should be, such as JSON in a string, may hold the field and is hidden too.
+// hide replaces the field at a path with Hidden, also in each element of an array along the path. Programs read
+// JSON differently, so names match case-insensitively, and a dotted name such as "customer.email" matches too. A
+// scalar where an object is expected is also hidden, because it may contain the field (for example, JSON in a
+// string).
 func hide(doc any, field []string) any {
 	if len(field) == 0 {
 		return Hidden

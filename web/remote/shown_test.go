@@ -24,7 +24,7 @@ func masks(t testing.TB, texts ...string) (list []Mask) {
 	return list
 }
 
-// TestMasks: nothing that any program could read as the masked field is left.
+// TestMasks checks that mask hides everything that some program could parse as the masked field.
 func TestMasks(t *testing.T) {
 	t.Parallel()
 	s := Shown{Keys: true, Values: true, Masks: masks(t, "orders:$.card", "orders*:$.customer.email", "secret:$")}
@@ -35,7 +35,7 @@ func TestMasks(t *testing.T) {
 	for _, c := range []struct{ topic, value, want string }{
 		{"orders", `{"card":"4111","n":1}`, `{"card":"•••","n":1}`},
 		{"orders-eu", `{"card":"4111","customer":[{"email":"a@b"},{"email":"c@d"}]}`, `{"card":"4111","customer":[{"email":"•••"},{"email":"•••"}]}`},
-		{"orders", "card=4111", Hidden}, // nobody knows where the field is
+		{"orders", "card=4111", Hidden}, // not JSON, so the field cannot be located
 		{"orders", `{"id":9007199254740993,"note":"a<b"}`, `{"id":9007199254740993,"note":"a<b"}`},
 		{"orders", `{"n":1} {"card":"4111"}`, Hidden},
 		{"orders", `{"n":1}]{"card":"4111"}`, Hidden},
@@ -44,7 +44,7 @@ func TestMasks(t *testing.T) {
 		{"orders", `{"Card":4111,"CARD":"4111"}`, `{"CARD":"•••","Card":"•••"}`},
 		{"orders", `{"c\u0061rd":"4111"}`, `{"card":"•••"}`},
 		{"orders", `[[{"card":{"number":4111}}],{"card":["4111"]}]`, `[[{"card":"•••"}],{"card":"•••"}]`},
-		{"orders", `{"card":null}`, `{"card":"•••"}`}, // whether somebody has none is his own affair
+		{"orders", `{"card":null}`, `{"card":"•••"}`}, // even a null field is private
 		{"orders", `{"customer.email":"a@b"}`, `{"customer.email":"•••"}`},
 		{"orders", `{"customer":"{\"email\":\"a@b\"}"}`, `{"customer":"•••"}`},
 		{"orders", `"{\"card\":4111}"`, Hidden},
@@ -60,16 +60,16 @@ func TestMasks(t *testing.T) {
 		}
 	}
 	if mask(nil, s.fields("orders")) != nil || string(mask(nil, s.fields("secret"))) != Hidden {
-		t.Error("null has no field, but is a value like others")
+		t.Error("want a null value to stay null under a field mask, and to become Hidden under a whole-value mask")
 	}
 	for _, wrong := range []string{"", "orders", "orders.card", ":$.card", "orders:$card", "[:$.card", "orders:$.", "orders:$.a..b"} {
 		if _, err := ParseMask(wrong); err == nil {
-			t.Errorf("%q is taken as a mask", wrong)
+			t.Errorf("ParseMask(%q) succeeded, want an error", wrong)
 		}
 	}
 }
 
-// records makes a batch of a transactional producer with gaps, as compaction leaves them.
+// records returns a transactional batch with gaps between its offsets, as after compaction.
 func records(values ...[]byte) []byte {
 	h := batch.Header{BaseOffset: 40, LeaderEpoch: 3, Attributes: batch.Transactional, LastOffsetDelta: int32(3 * len(values)), BaseTimestamp: 1000, MaxTimestamp: 2000,
 		ProducerID: 7, ProducerEpoch: 1, BaseSequence: 5, Count: int32(len(values))}
@@ -81,8 +81,8 @@ func records(values ...[]byte) []byte {
 	return b
 }
 
-// TestHiddenBatches: a batch without what is hidden is a good one, which stands where it stood and
-// belongs to the same transaction; and it is the same whatever is hidden.
+// TestHiddenBatches checks that a batch with hidden values is still valid and keeps its offsets and transaction.
+// It also checks that the result does not depend on the hidden data.
 func TestHiddenBatches(t *testing.T) {
 	t.Parallel()
 	marker := batch.AppendEndTxn(nil, 7, 1, 3000, batch.EndTxn{Commit: false})
@@ -90,20 +90,20 @@ func TestHiddenBatches(t *testing.T) {
 	s := Shown{Keys: true}
 	got, err := s.records("t", append(append(records([]byte("4111"), nil, []byte{}), marker...), records([]byte("cut off"))[:70]...), &left)
 	if err != nil || !bytes.HasSuffix(got, marker) {
-		t.Fatalf("%v, and %d bytes", err, len(got))
+		t.Fatalf("got error %v and %d bytes, want no error and output that ends with the transaction marker", err, len(got))
 	}
 	one := got[:len(got)-len(marker)]
 	h, err := batch.Parse(one)
 	want, _ := batch.Parse(records(nil, nil, nil))
 	want.CRC, want.Length = h.CRC, h.Length
 	if err != nil || h != want || batch.CheckCRC(one) != nil {
-		t.Errorf("%v: the head is %+v, want %+v", err, h, want)
+		t.Errorf("parse error %v, header %+v; want header %+v and a valid CRC", err, h, want)
 	}
 	var r batch.Record
 	it := batch.Records(one)
 	for i := int32(0); it.Next(&r); i++ {
 		if r.OffsetDelta != 2*i || r.TimestampDelta != int64(i) || string(r.Key) != "key" || string(r.Value) != Hidden || r.HeaderCount != 0 {
-			t.Errorf("record %d: %+v", i, r)
+			t.Errorf("record %d is %+v, want the original deltas and key, a hidden value and no headers", i, r)
 		}
 	}
 	if it.Err() != nil {
@@ -111,11 +111,12 @@ func TestHiddenBatches(t *testing.T) {
 	}
 	other, err := s.records("t", records([]byte("a much longer secret"), []byte("another"), nil), &left)
 	if err != nil || !bytes.Equal(other, one) {
-		t.Error("one sees of a batch what is hidden in it")
+		t.Error("batches that differ only in hidden data give different output, or an error: hidden data may leak")
 	}
 }
 
-// TestUnreadableRecords: what cannot be opened is not shown as it is. What comes before it is.
+// TestUnreadableRecords checks that an unreadable batch is never passed through, and that the batches before it
+// are still returned.
 func TestUnreadableRecords(t *testing.T) {
 	t.Parallel()
 	damaged := func(at int, b byte) []byte {
@@ -137,28 +138,29 @@ func TestUnreadableRecords(t *testing.T) {
 			got, err := (&Shown{}).records("t", append(before, c.batches...), &left)
 			switch {
 			case bytes.Contains(got, []byte("4111")):
-				t.Errorf("%s: it is shown", name)
+				t.Errorf("batch %s: the output contains the hidden value", name)
 			case before == nil && (err == nil || wrongRecords(err) != c.want):
-				t.Errorf("%s: %v", name, err)
+				t.Errorf("batch %s: got error %v, want the error code of the test case", name, err)
 			case before != nil && (err != nil || len(got) == 0):
-				t.Errorf("%s: what stands before it is not shown: %v", name, err)
+				t.Errorf("batch %s: the valid batch before it was not returned (error: %v)", name, err)
 			}
 		}
 	}
 }
 
-// TestFetchThatNamesNoTopic: masks go by names, so an answer that has none is not asked for.
+// TestFetchThatNamesNoTopic checks that the gate rejects Fetch versions that use topic ids, because masks need
+// topic names.
 func TestFetchThatNamesNoTopic(t *testing.T) {
 	t.Parallel()
 	q := kmsg.NewPtrFetchRequest()
 	q.Version = fetchVersion + 1
 	_, err := (&gate{Conn: nothing{}, may: Reading}).Write(kmsg.NewRequestFormatter().AppendRequest(nil, q, 1))
 	if err == nil || !strings.Contains(err.Error(), "masked") {
-		t.Errorf("it was sent: %v", err)
+		t.Errorf("Fetch above fetchVersion: got error %v, want the gate to reject it", err)
 	}
 }
 
-// BenchmarkShown is what it costs to hide the values of a batch of 100 records of 1 kB.
+// BenchmarkShown measures the cost of hiding the values in a batch of 100 records of 1 kB.
 func BenchmarkShown(b *testing.B) {
 	value := []byte(`{"card":"4111","note":"` + strings.Repeat("x", 1000) + `"}`)
 	var values [][]byte

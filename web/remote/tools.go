@@ -20,11 +20,11 @@ import (
 	"partita/engine/tools"
 )
 
-// ToolCluster is a real cluster as a tools.Cluster, for one command line. It turns the engine's commands into
-// Kafka's requests and sends them through the gates, so Options.Only and the checks of answers apply. A broker
-// that does not answer costs one timeout, and is not asked again.
+// ToolCluster implements tools.Cluster for a real cluster, for the duration of one command line. It translates the
+// engine's commands to Kafka requests. Options.Only and response validation apply to them. A broker that does not
+// respond costs one timeout, and is not contacted again.
 type ToolCluster struct {
-	// ValidateOnly makes brokers check changes of topics and settings without making them.
+	// ValidateOnly makes brokers validate changes to topics and settings without applying them.
 	ValidateOnly bool
 
 	c         *Cluster
@@ -32,14 +32,14 @@ type ToolCluster struct {
 	first     int32     // the broker that Connect found
 	waitUntil time.Time // when Wait gives up; zero before its first call
 
-	mu        sync.Mutex // brokers are asked at once
+	mu        sync.Mutex // requests to different brokers run concurrently
 	silent    map[int32]error
 	addresses map[int32]string
 	topics    []seatTopic // the number of a topic is its index plus 1
 	numbers   map[string]protocol.TopicID
 }
 
-// ForTools returns the cluster for one command line, which ends with ctx.
+// ForTools returns a ToolCluster for one command line. Cancelling ctx cancels its requests.
 func (c *Cluster) ForTools(ctx context.Context) *ToolCluster {
 	return &ToolCluster{c: c, ctx: ctx, first: Unknown, silent: map[int32]error{}, addresses: map[int32]string{}, numbers: map[string]protocol.TopicID{}}
 }
@@ -69,10 +69,11 @@ func (t *ToolCluster) Connect() (int32, error) {
 	return first, nil
 }
 
-// retryAfter is the pause before a request is sent again, as retry.backoff.ms in Java.
+// retryAfter is the pause before a retry, like retry.backoff.ms in Java.
 const retryAfter = 100 * time.Millisecond
 
-// Wait pauses. All pauses of a command line end within one Options.Timeout.
+// Wait sleeps before a retry and reports whether the caller may retry. It returns false once Options.Timeout has
+// passed since its first call, or if the context has ended.
 func (t *ToolCluster) Wait() bool {
 	if t.waitUntil.IsZero() {
 		t.waitUntil = time.Now().Add(t.c.opts.Timeout)
@@ -87,10 +88,10 @@ func (t *ToolCluster) Wait() bool {
 	}
 }
 
-// Now returns this machine's time.
+// Now returns the local clock's time in Unix milliseconds.
 func (t *ToolCluster) Now() int64 { return time.Now().UnixMilli() }
 
-// Address returns the address that the cluster has given for a broker.
+// Address returns a broker's advertised address.
 func (t *ToolCluster) Address(broker int32) string {
 	t.mu.Lock()
 	defer t.mu.Unlock()
@@ -118,7 +119,7 @@ func (t *ToolCluster) topic(number protocol.TopicID) seatTopic {
 	return t.topics[number-1]
 }
 
-// number returns the number of a topic that an answer names.
+// number records a topic from a response and returns its number, assigning a new number if needed.
 func (t *ToolCluster) number(name string, id [16]byte) protocol.TopicID {
 	t.mu.Lock()
 	defer t.mu.Unlock()
@@ -130,13 +131,14 @@ func (t *ToolCluster) number(name string, id [16]byte) protocol.TopicID {
 	return t.numbers[name]
 }
 
-// Ask asks all brokers at once. The commands for one broker share a request where Kafka's protocol allows it.
+// Ask sends all calls concurrently and waits for their replies. ListOffsets and DescribeConfigs commands for the
+// same broker are batched into one request.
 func (t *ToolCluster) Ask(calls []tools.Call) {
 	type batchKey struct {
 		broker    int32
 		kind      reflect.Type
 		timestamp int64
-		single    int // 0 if commands can share a request
+		single    int // makes the key unique; 0 for commands that can be batched
 	}
 	batches := map[batchKey][]*tools.Call{}
 	for i := range calls {
@@ -163,7 +165,8 @@ func (t *ToolCluster) Ask(calls []tools.Call) {
 	all.Wait()
 }
 
-// send sends commands that share a request, and fills in their replies. An error stands for all of them.
+// send sends a batch of commands as one request and fills in their replies. A returned error applies to the whole
+// batch.
 func (t *ToolCluster) send(batch []*tools.Call) (err error) {
 	call := batch[0]
 	to, r := brokerOf{t, call.Broker}, &call.Reply
@@ -218,7 +221,7 @@ func (t *ToolCluster) send(batch []*tools.Call) (err error) {
 	return err
 }
 
-// refusal returns the error for a code in an answer, or nil.
+// codeError returns the error for a Kafka error code, or nil if the code is 0.
 func refusal(code int16, message *string) error {
 	if code == 0 {
 		return nil
@@ -226,10 +229,10 @@ func refusal(code int16, message *string) error {
 	return &tools.Error{Code: protocol.Code(code), Reason: text(message)}
 }
 
-// errIncomplete is the error for an answer without the one entry that was asked for.
+// errIncomplete is the error for a response that lacks the requested entry.
 var errIncomplete = fmt.Errorf("%w: it leaves out what was asked for", ErrUnreadable)
 
-// failure returns the reply for an error. NetworkException stands for no answer.
+// errorReply converts err to a reply. The code is NetworkException if no response arrived.
 func (t *ToolCluster) failure(broker int32, err error) protocol.Reply {
 	if e, ok := errors.AsType[*tools.Error](err); ok {
 		return protocol.Reply{Code: e.Code, Reason: e.Reason}
@@ -247,12 +250,13 @@ func (t *ToolCluster) failure(broker int32, err error) protocol.Reply {
 	return protocol.Reply{Code: codeOf(err), Reason: fmt.Sprintf("%s: %v", who, err)}
 }
 
-// tooOld reports whether a broker lacks an API. The client library exports no error for that.
+// isUnsupportedAPI reports whether err says that the broker lacks an API. It matches the text, because the client
+// library exports no error for this.
 func tooOld(err error) bool {
 	return strings.Contains(err.Error(), "too old") || strings.Contains(err.Error(), "does not support")
 }
 
-// brokerOf is one broker of a ToolCluster as a kmsg.Requestor.
+// brokerOf implements kmsg.Requestor for one broker of a ToolCluster.
 type brokerOf struct {
 	t  *ToolCluster
 	id int32
@@ -261,10 +265,12 @@ type brokerOf struct {
 // Request sends a request and waits at most Options.Timeout for its answer.
 func (b brokerOf) Request(ctx context.Context, q kmsg.Request) (a kmsg.Response, err error) {
 	t, key := b.t, kmsg.Key(q.Key())
-	if err := t.c.opts.Only.refuse(requestKind{key: key}); err != nil { // the gate would end a connection that others use
+	// Check before sending, because the gate would close a connection that other requests share.
+	if err := t.c.opts.Only.refuse(requestKind{key: key}); err != nil {
 		return nil, &tools.Error{Code: protocol.ClusterAuthorizationFailed, Reason: err.Error()}
 	}
-	if checkNumbers(reflect.ValueOf(q), "", limit{}) != nil { // the broker would repeat the partition, and its answer would count as false
+	// Reject impossible partition numbers. The broker would echo them, and its response would fail validation.
+	if checkNumbers(reflect.ValueOf(q), "", limit{}) != nil {
 		return nil, &tools.Error{Code: protocol.UnknownTopicOrPartition}
 	}
 	t.mu.Lock()
@@ -277,7 +283,7 @@ func (b brokerOf) Request(ctx context.Context, q kmsg.Request) (a kmsg.Response,
 	defer stop()
 	broker := t.c.client.Broker(int(b.id))
 	a, err = broker.Request(ctx, q)
-	if errors.Is(err, io.EOF) && slices.Contains(Reading, key) { // brokers close idle connections
+	if errors.Is(err, io.EOF) && slices.Contains(Reading, key) { // retry a read once, because brokers close idle connections
 		a, err = broker.Request(ctx, q)
 	}
 	if down(err) || errors.Is(err, os.ErrDeadlineExceeded) {
@@ -288,7 +294,7 @@ func (b brokerOf) Request(ctx context.Context, q kmsg.Request) (a kmsg.Response,
 	return a, err
 }
 
-// atMost is a request whose newer versions are not used.
+// cappedRequest wraps a request to limit its API version.
 type atMost struct {
 	kmsg.Request
 	version int16

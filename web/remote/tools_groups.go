@@ -12,8 +12,8 @@ import (
 	"partita/engine/tools"
 )
 
-// The requests of Kafka's tools about groups. A tool names one group in a command, so the group's code is
-// the code of the reply.
+// This file sends the group requests of Kafka's tools. Each command names one group, so that group's error code
+// becomes the code of the reply.
 
 func (t *ToolCluster) findCoordinator(to brokerOf, cmd *protocol.FindCoordinator) (protocol.Body, error) {
 	q := &kmsg.FindCoordinatorRequest{CoordinatorKey: cmd.Key, CoordinatorKeys: []string{cmd.Key}}
@@ -25,7 +25,7 @@ func (t *ToolCluster) findCoordinator(to brokerOf, cmd *protocol.FindCoordinator
 		return nil, err
 	}
 	found := kmsg.FindCoordinatorResponseCoordinator{NodeID: a.NodeID, Host: a.Host, Port: a.Port, ErrorCode: a.ErrorCode}
-	if len(a.Coordinators) == 1 { // since version 4
+	if len(a.Coordinators) == 1 { // version 4 and later return a list
 		found = a.Coordinators[0]
 	}
 	if found.ErrorCode == 0 {
@@ -34,7 +34,7 @@ func (t *ToolCluster) findCoordinator(to brokerOf, cmd *protocol.FindCoordinator
 	return &protocol.FindCoordinatorReply{Broker: found.NodeID}, refusal(found.ErrorCode, nil)
 }
 
-// listGroups filters by type itself, because brokers before Kafka 3.8 cannot.
+// listGroups lists a broker's groups. It filters by type on the client, because brokers before Kafka 3.8 cannot.
 func (t *ToolCluster) listGroups(to brokerOf, cmd *protocol.ListGroups) (protocol.Body, error) {
 	a, err := kmsg.NewPtrListGroupsRequest().RequestWith(t.ctx, to)
 	if err != nil {
@@ -56,7 +56,7 @@ func (t *ToolCluster) describeClassic(to brokerOf, cmd *protocol.DescribeGroups)
 		return nil, cmp.Or(err, errIncomplete)
 	}
 	in := &a.Groups[0]
-	if in.ErrorCode == 0 && in.State == "Dead" { // the answer for an unknown group before KIP-1043
+	if in.ErrorCode == 0 && in.State == "Dead" { // before KIP-1043, an unknown group is reported as Dead
 		in.ErrorCode = kerr.GroupIDNotFound.Code
 	}
 	g := protocol.DescribedGroup{Group: in.Group, State: in.State, ProtocolType: in.ProtocolType, Protocol: in.Protocol}
@@ -113,7 +113,8 @@ func (t *ToolCluster) deleteGroup(to brokerOf, cmd *protocol.DeleteGroups) error
 	return refusal(a.Groups[0].ErrorCode, nil)
 }
 
-// offsetsByName is the newest version of OffsetFetch and OffsetCommit that names topics. Later ones have ids.
+// offsetsByName is the newest version of OffsetFetch and OffsetCommit that uses topic names. Later versions use
+// topic ids.
 const offsetsByName = 9
 
 // fetchOffsets returns all committed offsets of a group.
@@ -133,7 +134,7 @@ func (t *ToolCluster) fetchOffsets(to brokerOf, cmd *protocol.OffsetFetch) (prot
 			take(topic.Topic, p)
 		}
 	}
-	if a.Version >= 8 { // KIP-709
+	if a.Version >= 8 { // since KIP-709, offsets are listed per group
 		if len(a.Groups) != 1 {
 			return nil, errIncomplete
 		}
@@ -150,10 +151,11 @@ func (t *ToolCluster) fetchOffsets(to brokerOf, cmd *protocol.OffsetFetch) (prot
 	return body, refusal(a.ErrorCode, nil)
 }
 
-// partitionCodes are the codes of an answer by partition.
+// partitionCodes maps each partition in a response to its error code.
 type partitionCodes map[protocol.TopicPartition]int16
 
-// of returns the codes of some partitions. A code about the coordinator is the error.
+// of returns the codes of parts, in order. It returns an error if a partition is missing or has a coordinator
+// error.
 func (all partitionCodes) of(parts []protocol.TopicPartition) (codes []protocol.Code, err error) {
 	for _, at := range parts {
 		code, ok := all[at]
@@ -167,7 +169,7 @@ func (all partitionCodes) of(parts []protocol.TopicPartition) (codes []protocol.
 	return codes, nil
 }
 
-// commitOffsets commits for a group without members.
+// commitOffsets commits offsets for a group that has no members.
 func (t *ToolCluster) commitOffsets(to brokerOf, cmd *protocol.OffsetCommit) (protocol.Body, error) {
 	q := kmsg.NewPtrOffsetCommitRequest()
 	q.Group, q.Generation = cmd.Group, cmd.Generation

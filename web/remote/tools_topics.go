@@ -17,10 +17,10 @@ import (
 	"partita/engine/tools"
 )
 
-// The requests of Kafka's tools about brokers, topics and settings.
+// This file sends the requests of Kafka's tools about brokers, topics and settings.
 
 func (t *ToolCluster) askMetadata(to brokerOf, cmd *protocol.Metadata) (*kmsg.MetadataResponse, error) {
-	q := kmsg.NewPtrMetadataRequest() // it creates no topic
+	q := kmsg.NewPtrMetadataRequest() // by default, this request does not auto-create topics
 	if !cmd.All {
 		q.Topics = []kmsg.MetadataRequestTopic{}
 		for _, name := range cmd.Names {
@@ -82,7 +82,8 @@ func (t *ToolCluster) describeTopics(to brokerOf, cmd *protocol.Metadata, withEL
 	return body, nil
 }
 
-// addELR adds the eligible leader replicas (KIP-966), page by page. They stay unknown if the broker does not tell them.
+// addELR adds the eligible leader replicas (KIP-966) to topics, using paginated requests. They stay unknown if the
+// broker does not provide them.
 func (t *ToolCluster) addELR(to brokerOf, topics map[string]protocol.TopicMetadata) {
 	q := kmsg.NewPtrDescribeTopicPartitionsRequest()
 	for _, name := range slices.Sorted(maps.Keys(topics)) {
@@ -99,7 +100,8 @@ func (t *ToolCluster) addELR(to brokerOf, topics map[string]protocol.TopicMetada
 			for _, p := range in.Partitions {
 				if int(p.Partition) < len(parts) && parts[p.Partition].UnknownELR {
 					part := &parts[p.Partition]
-					part.Leader, part.Replicas, part.ISR = p.LeaderID, p.Replicas, p.ISR // one line must come from one answer
+					// Overwrite these fields too, so that a partition's line of output comes from one response.
+					part.Leader, part.Replicas, part.ISR = p.LeaderID, p.Replicas, p.ISR
 					part.ELR, part.LastELR, part.UnknownELR, learnt = p.EligibleLeaderReplicas, p.LastKnownELR, false, true
 				}
 			}
@@ -111,8 +113,8 @@ func (t *ToolCluster) addELR(to brokerOf, topics map[string]protocol.TopicMetada
 	}
 }
 
-// listReassignments has a timeout of its own. The broker passes the request on, and a missing controller must
-// not make the broker count as silent.
+// listReassignments lists the reassignments in progress. The broker forwards this request to the controller. The
+// request has its own timeout, so that a missing controller does not mark the broker as unresponsive.
 func (t *ToolCluster) listReassignments(to brokerOf) (protocol.Body, error) {
 	ctx, stop := context.WithTimeout(t.ctx, min(anyMost, t.c.opts.Timeout))
 	defer stop()
@@ -173,14 +175,14 @@ func (t *ToolCluster) describeConfigs(to brokerOf, batch []*tools.Call) error {
 	return nil
 }
 
-// nullValue is how Kafka's tools print a setting that has no value, or a secret one.
+// nullValue is what Kafka's tools print for a setting that is unset or sensitive.
 const nullValue = "null"
 
-// describedConfigs returns settings by name, and the synonyms of each.
+// describedConfigs returns the settings sorted by name, and the synonyms of each setting.
 func describedConfigs(configs []kmsg.DescribeConfigsResponseResourceConfig) (protocol.Body, [][]setting.Synonym) {
 	value := func(v *string) string { return *cmp.Or(v, kmsg.StringPtr(nullValue)) }
 	source := func(s kmsg.ConfigSource) setting.Source {
-		if s < 0 || setting.Source(s) > setting.DynamicGroup { // package setting has no name for it
+		if s < 0 || setting.Source(s) > setting.DynamicGroup { // a source that package setting does not define
 			return 0
 		}
 		return setting.Source(s)
@@ -196,8 +198,8 @@ func describedConfigs(configs []kmsg.DescribeConfigsResponseResourceConfig) (pro
 	return body, synonyms
 }
 
-// change sends a change to the broker that is known to answer, which passes it on to the controller (KIP-590).
-// If that broker refuses to do so, the client library finds the controller.
+// sendToController calls send with the broker that Connect found, which forwards the request to the controller
+// (KIP-590). On NOT_CONTROLLER, it retries and lets the client library find the controller.
 func (t *ToolCluster) change(send func(to kmsg.Requestor) error) error {
 	err := send(brokerOf{t, t.first})
 	if tools.Code(err) == protocol.NotController {
@@ -227,7 +229,7 @@ func (t *ToolCluster) createTopic(cmd *protocol.CreateTopic) error {
 }
 
 func (t *ToolCluster) deleteTopic(cmd *protocol.DeleteTopic) error {
-	if t.ValidateOnly { // Kafka cannot check a deletion
+	if t.ValidateOnly { // DeleteTopics has no validate-only mode
 		return nil
 	}
 	q := &kmsg.DeleteTopicsRequest{TopicNames: []string{cmd.Name}, Topics: []kmsg.DeleteTopicsRequestTopic{{Topic: &cmd.Name}}, TimeoutMillis: t.timeoutMillis()}
@@ -242,7 +244,9 @@ func (t *ToolCluster) deleteTopic(cmd *protocol.DeleteTopic) error {
 
 func (t *ToolCluster) createPartitions(cmd *protocol.CreatePartitions) error {
 	topic := kmsg.CreatePartitionsRequestTopic{Topic: cmd.Name, Count: cmd.Count}
-	if cmd.Replicas != nil { // an empty assignment is refused, and a missing one is the cluster's choice
+	// Send an assignment only if the command has one. Kafka rejects an empty list, and chooses the replicas itself
+	// for null.
+	if cmd.Replicas != nil {
 		topic.Assignment = []kmsg.CreatePartitionsRequestTopicAssignment{}
 	}
 	for _, replicas := range cmd.Replicas {

@@ -11,7 +11,7 @@ import (
 	"partita/engine/table"
 )
 
-// The requests of kafka-transactions.
+// This file sends the requests of the kafka-transactions tool.
 
 func (t *ToolCluster) listTransactions(to brokerOf, cmd *protocol.ListTransactions) (protocol.Body, error) {
 	q := kmsg.NewPtrListTransactionsRequest()

@@ -16,25 +16,25 @@ import (
 	"partita/engine/setting"
 )
 
-// What a twin has at most, so that one can see what happens in it.
+// Limits for a twin (the simulated copy of a real cluster). They keep it small enough to follow on the stage.
 const (
 	twinMembers  = 100
-	twinCommits  = 500  // lines that set a committed offset
-	twinRate     = 20.0 // records a second of the fastest topic
+	twinCommits  = 500  // script lines that set a committed offset
+	twinRate     = 20.0 // records per second for the busiest topic
 	madeUp       = "keys=key-1..key-99"
-	twinReplicas = 64 // partitions of a topic whose replicas are placed as they are there
+	twinReplicas = 64 // topics with more partitions get the default replica placement
 )
 
-// twin writes a script, and runs each line before: what a world refuses is a comment with the
-// reason.
+// twin writes a script that recreates a real cluster. It first runs each line in a world. A line that fails is
+// written as a comment, with the reason.
 type twin struct {
 	*picture
 	to    *bufio.Writer
 	run   *script.Runner
-	ids   map[int32]int32 // of brokers there: here
-	names map[string]bool // of clients here
-	rates float64         // how much slower records come here; 1: as fast
-	lags  float64         // likewise how much smaller lags are
+	ids   map[int32]int32 // real broker id to simulated broker id
+	names map[string]bool // client names already used in the script
+	rates float64         // scale factor for produce rates; 1 means the real rate
+	lags  float64         // scale factor for lags
 }
 
 func (p *picture) write(out io.Writer) error {
@@ -58,7 +58,7 @@ func (t *twin) note(format string, args ...any) {
 	fmt.Fprintln(t.to, "# "+strings.Join(strings.Fields(fmt.Sprintf(format, args...)), " "))
 }
 
-// line writes a line that a world takes, and tells whether it does.
+// writeLine runs a script line and reports whether it succeeded. It writes the line, or a comment with the error.
 func (t *twin) line(words ...string) bool {
 	text := strings.Join(words, " ")
 	if _, err := t.run.Run(text); err != nil {
@@ -69,7 +69,7 @@ func (t *twin) line(words ...string) bool {
 	return true
 }
 
-// cluster gives the brokers the ids that they have here.
+// writeCluster assigns simulated ids to the brokers and writes the "cluster" line.
 func (t *twin) cluster() {
 	brokers := t.brokers
 	if len(brokers) > engine.MaxBrokers {
@@ -95,8 +95,8 @@ func (t *twin) cluster() {
 	t.line(append(words, t.brokerConfig()...)...)
 }
 
-// brokerConfig gives what is set for brokers and means something here. Access would mean that
-// nobody may do anything: there are no users in a twin.
+// brokerConfig returns the non-default broker settings that the simulation supports. It omits authorization
+// settings: a twin has no users, so every request would be denied.
 func (t *twin) brokerConfig() (words []string) {
 	now, unknown := setting.NewBrokers(nil), []string{}
 	for _, c := range t.config {
@@ -131,7 +131,8 @@ func (t *twin) topicLines() {
 	}
 }
 
-// places is which brokers have the replicas of each partition: 101:102,102:103.
+// replicaAssignment returns the topic's replica placement with simulated broker ids, such as "101:102,102:103". It
+// returns false if the topic has too many partitions, or if their replica counts differ.
 func (t *twin) places(topic *seenTopic) (string, bool) {
 	if len(topic.partitions) > twinReplicas {
 		return "", false
@@ -141,7 +142,7 @@ func (t *twin) places(topic *seenTopic) (string, bool) {
 		var ids []string
 		for _, id := range p.replicas {
 			here := t.ids[id]
-			if here == 0 { // a broker that is down is not listed
+			if here == 0 { // Metadata does not list a broker that is down
 				here = protocol.FirstBroker
 			}
 			for n := 0; n < engine.MaxBrokers && slices.Contains(ids, strconv.Itoa(int(here))); n++ {
@@ -152,14 +153,14 @@ func (t *twin) places(topic *seenTopic) (string, bool) {
 			}
 		}
 		if len(list) > 0 && len(ids) != strings.Count(list[0], ":")+1 {
-			return "", false // while it is reassigned
+			return "", false // replica counts differ during a reassignment
 		}
 		list = append(list, strings.Join(ids, ":"))
 	}
 	return strings.Join(list, ","), true
 }
 
-// topicConfig gives what is set for the topic itself, as far as topics have it here.
+// topicConfig returns the topic's own config overrides that the simulation supports.
 func (t *twin) topicConfig(topic *seenTopic) (words []string) {
 	brokers := setting.NewBrokers(nil)
 	defaults := brokers.TopicDefaults()
@@ -176,7 +177,8 @@ func (t *twin) topicConfig(topic *seenTopic) (words []string) {
 	return words
 }
 
-// outage says what is down there, and lets it go down here, after all that needs it.
+// writeOutage notes the leaderless partitions, and crashes the brokers that are down in the real cluster. It runs
+// last, because earlier lines need those brokers.
 func (t *twin) outage() {
 	for _, topic := range t.topics {
 		for i, part := range topic.partitions {
@@ -191,7 +193,8 @@ func (t *twin) outage() {
 	}
 }
 
-// producers let records come as they do there, only slower, and some time pass.
+// writeProducers adds a producer for each non-empty topic, at the real rate scaled down to twinRate. It then
+// advances the clock to fill the logs.
 func (t *twin) producers() {
 	most := 0.0
 	for _, topic := range t.topics {
@@ -214,7 +217,7 @@ func (t *twin) producers() {
 		t.line("producer add", name, "topic="+topic.name, madeUp, "rate="+strconv.FormatFloat(math.Round(rate*10)/10, 'f', -1, 64)+"/s")
 	}
 	commits := slices.ContainsFunc(t.groups, func(g seenGroup) bool { return len(g.committed) > 0 }) && len(t.topics) > 0
-	if commits { // a cluster makes the topic of committed offsets for the first consumer
+	if commits { // a temporary consumer makes the cluster create __consumer_offsets
 		t.line("consumer add", t.name("first"), "group=first topics="+t.topics[0].name)
 	}
 	t.line("advance 10s")
@@ -228,7 +231,8 @@ func (t *twin) producers() {
 	}
 }
 
-// commits puts the groups where they are: as far through each partition as there.
+// writeCommits sets each group's committed offsets to the same relative position in the log as in the real
+// cluster.
 func (t *twin) commits() {
 	lines := 0
 	for i := range t.groups {
@@ -261,7 +265,7 @@ func (t *twin) commits() {
 	}
 }
 
-// partition is what was seen of it; nil for none.
+// partition returns the snapshot of a real partition, or nil if it was not read.
 func (t *twin) partition(topic string, partition int32) *seenPartition {
 	i := slices.IndexFunc(t.topics, func(seen seenTopic) bool { return seen.name == topic })
 	if i < 0 || int(partition) >= len(t.topics[i].partitions) {
@@ -270,7 +274,7 @@ func (t *twin) partition(topic string, partition int32) *seenPartition {
 	return &t.topics[i].partitions[partition]
 }
 
-// end is the high watermark of a partition here.
+// highWatermark returns the high watermark of a simulated partition.
 func (t *twin) end(topic string, partition int32) int64 {
 	e := t.run.World.Engine()
 	view, _ := e.Topic(topic)
@@ -278,7 +282,7 @@ func (t *twin) end(topic string, partition int32) int64 {
 	return int64(p.HighWatermark)
 }
 
-// members let the groups' consumers join.
+// writeMembers adds a consumer for each group member, up to twinMembers in total.
 func (t *twin) members() {
 	count := 0
 	for i := range t.groups {
@@ -320,7 +324,7 @@ func (t *twin) member(g *seenGroup, m *seenMember) {
 	t.line(words...)
 }
 
-// name makes a name for a client that no other has.
+// uniqueName returns an unused client name based on from.
 func (t *twin) name(from string) string {
 	from = plainName(from)
 	if from == "" {
@@ -336,13 +340,13 @@ func (t *twin) name(from string) string {
 
 var odd = regexp.MustCompile(`[^A-Za-z0-9_.-]+`)
 
-// plainName leaves the letters that names have here.
+// plainName replaces characters that are not allowed in names with "-", and truncates the result to 30 bytes.
 func plainName(s string) string {
 	s = strings.Trim(odd.ReplaceAllString(s, "-"), "-")
 	return s[:min(len(s), 30)]
 }
 
-// assign writes a setting, and quote a word, as scripts have them.
+// formatSetting returns name=value in script syntax, with the value quoted if needed.
 func assign(name, value string) string { return name + "=" + quote(value) }
 
 func quote(word string) string {
