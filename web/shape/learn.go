@@ -20,7 +20,7 @@ type shapeKey struct {
 	response     bool
 }
 
-var learned sync.Map // Shape by shapeKey
+var learned sync.Map // cache: shapeKey to Shape
 
 // OfRequest returns the shape of a request's body. kmsg must know the API key.
 func OfRequest(key, version int16) Shape { return of(shapeKey{key, version, false}) }
@@ -28,7 +28,7 @@ func OfRequest(key, version int16) Shape { return of(shapeKey{key, version, fals
 // OfResponse returns the shape of a response's body. kmsg must know the API key.
 func OfResponse(key, version int16) Shape { return of(shapeKey{key, version, true}) }
 
-// of learns a shape once, from the bytes that kmsg writes.
+// cachedShape returns the shape of a message. On first use, it derives the shape from the bytes that kmsg encodes.
 func of(at shapeKey) Shape {
 	if known, ok := learned.Load(at); ok {
 		return known.(Shape)
@@ -43,8 +43,8 @@ func of(at shapeKey) Shape {
 	return s
 }
 
-// learn finds which fields of a struct inside m are on the wire. It changes one field after the other, and looks
-// whether m is written differently. inTag says that the struct lies inside a tagged field; such structs have no
+// deriveFields returns the fields of struct v, a part of m, that are on the wire. It changes each field in turn
+// and checks whether m's encoding changes. inTag is true if v is inside a tagged field. Such structs have no
 // tagged fields that kmsg knows.
 func learn(m message, v reflect.Value, inTag bool) (fields []field) {
 	var known []field
@@ -63,7 +63,9 @@ func learn(m message, v reflect.Value, inTag bool) (fields []field) {
 		}
 		if f.Kind() == reflect.Struct && !tagged {
 			f.Set(was)
-			onWire = true // its first field may be missing in this version
+			// mutate changed only the struct's first field, which this version may lack, so always keep the
+			// struct.
+			onWire = true
 		}
 		s := shapeOf(m, f, inTag || tagged)
 		f.Set(was)
@@ -79,7 +81,7 @@ func learn(m message, v reflect.Value, inTag bool) (fields []field) {
 	return fields
 }
 
-// withTag returns m as it is written, and as it is written with one more tagged field in a struct.
+// withTag encodes m twice: unchanged, and with an extra tagged field added to unknown.
 func withTag(m message, unknown reflect.Value) (without, with []byte) {
 	without = m.AppendTo(nil)
 	unknown.Addr().Interface().(*kmsg.Tags).Set(127, nil)
@@ -88,11 +90,12 @@ func withTag(m message, unknown reflect.Value) (without, with []byte) {
 	return without, with
 }
 
-// written reports whether the struct that has these tags is on the wire in m's version.
+// isOnWire reports whether the struct that contains unknown is encoded in m's version.
 func written(m message, unknown reflect.Value) bool { return !bytes.Equal(withTag(m, unknown)) }
 
-// firstTag returns the number of the first tagged field that is written for a struct. One more tagged field
-// changes the count first, and the number follows the count.
+// firstTag returns the tag number of the first tagged field that is encoded for a struct. It adds an extra tagged
+// field and compares the encodings. The first byte that differs is the tag count, and the next byte is the first
+// tag number.
 func firstTag(m message, unknown reflect.Value) (tag uint64, ok bool) {
 	without, with := withTag(m, unknown)
 	for i := range without {
@@ -105,7 +108,7 @@ func firstTag(m message, unknown reflect.Value) (tag uint64, ok bool) {
 	return 0, false
 }
 
-// shapeOf returns the shape of a field that change has filled.
+// shapeOf returns the shape of f. mutate must have filled f.
 func shapeOf(m message, f reflect.Value, inTag bool) field {
 	switch t := f.Type(); {
 	case t.Kind() == reflect.String, t.Kind() == reflect.Pointer && t.Elem().Kind() == reflect.String:
@@ -122,7 +125,7 @@ func shapeOf(m message, f reflect.Value, inTag bool) field {
 	return field{kind: kindFixed, size: int(f.Type().Size())}
 }
 
-// change gives a field another value: a slice gets one element, and a struct another first field.
+// mutate sets f to a different value. A slice gets one element. In a struct, the first field is changed.
 func change(f reflect.Value) {
 	switch f.Kind() {
 	case reflect.Bool:
@@ -142,7 +145,7 @@ func change(f reflect.Value) {
 	case reflect.Pointer:
 		f.Set(reflect.New(f.Type().Elem()))
 		if setDefault(f.Elem()); f.Elem().Kind() == reflect.String {
-			change(f.Elem()) // where null is not allowed, it is written as an empty string
+			change(f.Elem()) // a non-nullable field encodes null like "", so use a non-empty string
 		}
 	case reflect.Slice:
 		f.Set(reflect.MakeSlice(f.Type(), 1, 1))

@@ -1,47 +1,48 @@
-// Package shape checks the lengths in a Kafka request or response before kmsg decodes it. kmsg believes a
-// message: it allocates as many elements as an array claims, and counts through as many tagged fields. So a
-// stranger's message is first walked along the shape that it must have, which allocates nothing.
+// Package shape validates the lengths in a Kafka request or response before kmsg decodes it. kmsg trusts its
+// input: it allocates as many elements as an array claims, and loops over as many tagged fields as a count claims.
+// So an untrusted message is first checked against its expected layout (its shape), which allocates nothing.
 package shape
 
 import "encoding/binary"
 
-// Shape is how the body of a message lies on the wire.
+// Shape is the wire layout of a message body.
 type Shape struct {
 	fields   []field
 	flexible bool // lengths are compact, and structs end with tagged fields (KIP-482)
 }
 
 type field struct {
-	kind   kind
-	size   int     // kindFixed: bytes on the wire; kindArray: bytes of one element in memory
-	fields []field // the fields of a struct or of an array's element; kindTags: the tagged fields that kmsg decodes
-	tag    uint64  // the number of a tagged field
+	kind kind
+	size int // kindFixed: bytes on the wire; kindArray: bytes of one element in memory
+	// the fields of a struct or array element; for kindTags, the tagged fields that kmsg decodes
+	fields []field
+	tag    uint64 // the number of a tagged field
 }
 
 type kind uint8
 
 const (
-	kindFixed    kind = iota // size bytes
-	kindString               // has a length of two bytes, or a compact length
-	kindBytes                // has a length of four bytes, or a compact length
-	kindArray                // elements with these fields; an array of single values has one field
-	kindStruct               // these fields
-	kindNullable             // a struct behind a byte that says whether the struct is there
+	kindFixed    kind = iota // a fixed number of bytes, given by field.size
+	kindString               // a string with a 2-byte or compact length
+	kindBytes                // bytes with a 4-byte or compact length
+	kindArray                // an array; field.fields describes one element
+	kindStruct               // a struct; field.fields lists its fields
+	kindNullable             // a nullable struct, preceded by a byte that marks null
 	kindTags                 // the tagged fields at the end of a struct
 )
 
-// Size is what the arrays of a decoded message hold.
+// Size is the total number of elements, and their bytes in memory, in the arrays of a decoded message.
 type Size struct{ Elements, Bytes int }
 
-// Walk moves along a body, and returns the bytes behind it and the size of its arrays. ok is false if the
-// body is cut off, or claims more than it has.
+// Walk checks body against the shape. It returns the bytes after the body and the size of its arrays. ok is false
+// if the body is truncated or a length exceeds the available bytes.
 func (s Shape) Walk(body []byte) (rest []byte, size Size, ok bool) {
 	w := walker{flexible: s.flexible}
 	rest, ok = w.walk(s.fields, body)
 	return rest, w.size, ok
 }
 
-// SkipTags returns the bytes behind the tagged fields of a header. ok is false if these are cut off.
+// SkipTags returns the bytes after the tagged fields of a header. ok is false if the fields are truncated.
 func SkipTags(b []byte) (rest []byte, ok bool) {
 	var w walker
 	return w.tags(nil, b)
@@ -67,7 +68,7 @@ func (w *walker) walk(fields []field, b []byte) (rest []byte, ok bool) {
 		case kindStruct:
 			b, ok = w.walk(f.fields, b)
 		case kindNullable:
-			if skip = 1; len(b) > 0 && int8(b[0]) != -1 { // kmsg takes only -1 for null
+			if skip = 1; len(b) > 0 && int8(b[0]) != -1 { // kmsg treats only -1 as null
 				b, ok = w.walk(f.fields, b[1:])
 				skip = 0
 			}
@@ -84,7 +85,7 @@ func (w *walker) walk(fields []field, b []byte) (rest []byte, ok bool) {
 
 func (w *walker) array(f *field, b []byte) (rest []byte, ok bool) {
 	n, b, ok := w.length(b, 4)
-	if !ok || n > len(b) { // the smallest element has one byte
+	if !ok || n > len(b) { // every element takes at least one byte
 		return nil, false
 	}
 	for range n {
@@ -96,7 +97,7 @@ func (w *walker) array(f *field, b []byte) (rest []byte, ok bool) {
 	return b, true
 }
 
-// tags moves past tagged fields, and walks through the known fields.
+// tags skips a list of tagged fields, and validates the contents of the known fields.
 func (w *walker) tags(known []field, b []byte) (rest []byte, ok bool) {
 	count, b, ok := uvarint(b)
 	for ; ok && count > 0; count-- {
@@ -117,8 +118,8 @@ func (w *walker) tags(known []field, b []byte) (rest []byte, ok bool) {
 	return b, ok
 }
 
-// length reads the length of a string, of bytes or of an array; -1 is null. wide is its size in bytes where it
-// is not compact.
+// length reads the length prefix of a string, bytes or array; -1 means null. wide is the size of the prefix in
+// bytes in non-flexible versions.
 func (w *walker) length(b []byte, wide int) (n int, rest []byte, ok bool) {
 	switch {
 	case w.flexible:

@@ -8,11 +8,11 @@ import (
 	"github.com/twmb/franz-go/pkg/kmsg"
 )
 
-// TestShapes: the shape of every request and response fits what kmsg writes to the last byte, empty as well
-// as with something in every field.
+// TestShapes checks that the shape of every request and response matches kmsg's encoding exactly, both for an
+// empty message and with every field set.
 func TestShapes(t *testing.T) {
 	for key := range int16(kmsg.MaxKey + 1) {
-		if kmsg.RequestForKey(key) == nil || key >= 4 && key <= 7 { // brokers before 4.0 sent these to each other
+		if kmsg.RequestForKey(key) == nil || key >= 4 && key <= 7 { // inter-broker APIs that Kafka 4.0 removed
 			continue
 		}
 		for version := range kmsg.RequestForKey(key).MaxVersion() + 1 {
@@ -28,33 +28,34 @@ func checkShape(t *testing.T, s Shape, m message, version int16) {
 		m.SetVersion(version)
 		b := m.AppendTo(nil)
 		if rest, _, ok := s.Walk(b); !ok || len(rest) > 0 {
-			t.Errorf("%T version %d: walked %v, %d of %d bytes left", m, version, ok, len(rest), len(b))
+			t.Errorf("%T version %d: Walk returned ok=%v with %d of %d bytes left, want true with none left", m, version, ok, len(rest), len(b))
 		}
 		for n := range min(len(b), 300) {
 			if _, _, ok := s.Walk(b[:n]); ok {
-				t.Errorf("%T version %d: cut to %d of %d bytes it is whole", m, version, n, len(b))
+				t.Errorf("%T version %d: Walk accepted a body truncated to %d of %d bytes", m, version, n, len(b))
 			}
 		}
 		full(reflect.ValueOf(m).Elem(), 2)
 	}
 }
 
-// TestCountInsideTag: a tagged struct claims 4 billion tagged fields of its own. kmsg would count through them for a minute.
+// TestCountInsideTag checks that Walk rejects a tagged struct that claims 4 billion tagged fields of its own. kmsg
+// would loop over them for a minute.
 func TestCountInsideTag(t *testing.T) {
 	q := kmsg.NewPtrFetchRequest()
 	q.Version, q.ReplicaState.ID = 15, 7
 	q.ReplicaState.UnknownTags.Set(9, []byte("xy"))
 	body := q.AppendTo(nil)
 	if _, _, ok := OfRequest(q.Key(), q.Version).Walk(body); !ok {
-		t.Error("the true request is refused")
+		t.Error("Walk rejected the valid request")
 	}
 	lie := bytes.Replace(body, []byte("\x01\x09\x02xy"), []byte("\xff\xff\xff\xff\x0f"), 1)
 	if _, _, ok := OfRequest(q.Key(), q.Version).Walk(lie); ok {
-		t.Error("the false request is accepted")
+		t.Error("Walk accepted the request with a false count of tagged fields")
 	}
 }
 
-// full puts something into every field, and n elements into every array.
+// fillAll sets the fields of v to non-zero values, with n elements in every array.
 func full(v reflect.Value, n int) {
 	switch v.Kind() {
 	case reflect.Struct:
