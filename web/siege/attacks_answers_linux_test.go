@@ -20,7 +20,7 @@ import (
 	"partita/engine/room"
 )
 
-// Attacks by small questions that have, or would have, large answers.
+// This file has attacks that send small requests to provoke large responses.
 var smallQuestions = []*attack{
 	{name: "patterns that grow when they are compiled", does: patterns, sees: comesIn},
 	{name: "questions that name one thing again and again", does: doubles, sees: comesIn},
@@ -31,22 +31,22 @@ var smallQuestions = []*attack{
 
 func init() { attacks = append(attacks, smallQuestions...) }
 
-// TestSmallQuestions tries them one after another, which tells whose memory it is.
+// TestSmallQuestions runs these attacks one at a time, so that high memory use can be attributed to one attack.
 func TestSmallQuestions(t *testing.T) {
 	s := start(t, "--max-room-memory", "64", "--max-memory", "256", "--max-request-memory", "64", "--max-answer-memory", "32")
 	for i, a := range smallQuestions {
 		e := &enemy{person: s.person(byte(2 + i)), ctx: t.Context()}
 		for n := range 12 {
 			if err := a.does(e, n); err != nil {
-				t.Errorf("%s: %v", a.name, err)
+				t.Errorf("the server mishandled attack '%s': %v", a.name, err)
 			}
 		}
 		if err := a.sees(s.person(1)); err != nil {
-			t.Errorf("%s: an honest visitor sees %v", a.name, err)
+			t.Errorf("after attack '%s', an honest visitor got an error: %v", a.name, err)
 		}
 		now := s.figures()["process_resident_memory_bytes"]
 		if t.Logf("%4.0f MB after %s", now/1e6, a.name); now > memoryMost {
-			t.Errorf("the server has %.0f MB", now/1e6)
+			t.Errorf("the server uses %.0f MB of resident memory, more than memoryMost", now/1e6)
 		}
 		for _, c := range e.holding {
 			c.Close()
@@ -55,14 +55,15 @@ func TestSmallQuestions(t *testing.T) {
 	}
 }
 
-// answerMost is what the answer to any of these questions may have, in bytes.
+// answerMost is the largest acceptable response to these requests, in bytes.
 const answerMost = 4 << 20
 
-// put sends a request and reads the response, which is left as it is if the server had none to give.
+// roundTrip sends q and decodes the response into a. If no response arrives, it leaves a unchanged and returns
+// nil.
 func (e *enemy) put(q kmsg.Request, a kmsg.Response) error {
 	w, err := e.login(e.ctx, "answers", password)
 	if err != nil {
-		return nil // there is no place at the moment
+		return nil // the server may refuse connections under load
 	}
 	defer w.Close()
 	if w.send(q) != nil {
@@ -130,13 +131,13 @@ func doubles(e *enemy, n int) error {
 	}
 }
 
-// command is a packet with a command of a tab; its answer has the token.
+// command returns the packet with which a tab sends a command. The reply carries the same token.
 func command(token uint64, c protocol.Command) []byte {
 	packet := binary.LittleEndian.AppendUint64([]byte{room.ToCommand}, token)
 	return append(append(packet, 0), codec.AppendCommand(nil, c)...)
 }
 
-// crowds sends requests in which a few bytes each become large things.
+// crowds sends requests with huge arrays, whose elements are tiny on the wire but large in memory.
 func crowds(e *enemy, n int) error {
 	q := []kmsg.Request{
 		&kmsg.ProduceRequest{Version: 9, Acks: 1, Topics: make([]kmsg.ProduceRequestTopic, 3_000_000)},
@@ -155,7 +156,7 @@ func crowds(e *enemy, n int) error {
 	return nil
 }
 
-// talkative prints large records, again and again.
+// talkative runs scripts that print large records many times.
 func talkative(e *enemy, n int) error {
 	if n == 0 {
 		if err := e.open("answers"); err != nil {
@@ -178,7 +179,7 @@ func talkative(e *enemy, n int) error {
 	return nil
 }
 
-// unread asks for the widest topic that there may be, and reads nothing.
+// unread creates a topic with 9,000 partitions, requests its metadata many times, and never reads the responses.
 func unread(e *enemy, n int) error {
 	if n == 0 {
 		e.orders("answers", "topic create wide partitions=9000")

@@ -16,11 +16,12 @@ import (
 	"partita/engine/room"
 )
 
-// parked sends a fetch that waits for more than there will ever be, and large requests behind it.
+// parked sends a Fetch whose MinBytes can never be reached, and then large Produce requests on the same
+// connection.
 func parked(e *enemy, n int) error {
 	w, err := e.login(e.ctx, "waits", password)
 	if err != nil {
-		return nil // there is no place at the moment
+		return nil // the server may refuse connections under load
 	}
 	e.hold(w)
 	part := kmsg.NewFetchRequestTopicPartition()
@@ -41,7 +42,7 @@ func parked(e *enemy, n int) error {
 	return nil
 }
 
-// bombs sends batches of 16 KB that unpack to 16 MB, and looks at them.
+// bombs produces 16 KB batches that decompress to 16 MB, and then requests a frame of that room.
 func bombs(e *enemy, n int) error {
 	client, err := e.client("bombs", kgo.ProducerBatchCompression(kgo.GzipCompression()), kgo.ProducerBatchMaxBytes(20<<20), kgo.BrokerMaxWriteBytes(64<<20), kgo.RecordDeliveryTimeout(10*time.Second))
 	if err != nil {
@@ -56,7 +57,7 @@ func bombs(e *enemy, n int) error {
 	return nil
 }
 
-// names are those of clients, members, tabs and topics.
+// names uses a string with control characters and HTML as the name of clients, members, tabs and topics.
 func names(e *enemy, n int) error {
 	client, err := e.client("names", kgo.ClientID(evil), kgo.ConsumerGroup("g"+evil), kgo.InstanceID(evil), kgo.ConsumeTopics("orders"))
 	if err != nil {
@@ -75,7 +76,7 @@ func names(e *enemy, n int) error {
 	return nil
 }
 
-// partitions asks for topics and partitions without number.
+// partitions tries to create thousands of topics, some with millions of partitions.
 func partitions(e *enemy, n int) error {
 	client, err := e.client("many")
 	if err != nil {
@@ -92,7 +93,7 @@ func partitions(e *enemy, n int) error {
 	}
 	answer, err := create.RequestWith(e.ctx, client)
 	if err != nil {
-		return nil // it was too busy, which the honest would feel
+		return nil // the server was too busy; the honest visitors' checks cover that
 	}
 	for i, topic := range answer.Topics {
 		if size := create.Topics[i].NumPartitions; size >= 3_000_000 && topic.ErrorCode == 0 && strings.HasPrefix(topic.Topic, "many-") {

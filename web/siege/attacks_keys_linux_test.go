@@ -21,7 +21,7 @@ import (
 
 const form = "application/x-www-form-urlencoded"
 
-// present shows a key at /present, and gives the status and the presenter's cookie.
+// present posts a presenter key to /present, and returns the status and the presenter's cookie.
 func (p *person) present(ctx context.Context, key string) (status int, cookie string, err error) {
 	q, err := http.NewRequestWithContext(ctx, "POST", "http://"+p.addr+"/present", strings.NewReader(url.Values{"key": {key}}.Encode()))
 	if err != nil {
@@ -39,7 +39,8 @@ func (p *person) present(ctx context.Context, key string) (status int, cookie st
 	return r.StatusCode, cookie, nil
 }
 
-// crowd lets some do something again and again, from each address, until the test ends.
+// crowd starts each goroutines per address. They call does in a loop until leave is called. times counts the
+// calls.
 func crowd(s *server, addresses []byte, each int, does func(ctx context.Context, p *person)) (times *atomic.Int64, leave func()) {
 	ctx, stop := context.WithCancel(context.Background())
 	var all sync.WaitGroup
@@ -59,9 +60,11 @@ func crowd(s *server, addresses []byte, each int, does func(ctx context.Context,
 	return times, sync.OnceFunc(func() { stop(); all.Wait() })
 }
 
-// TestARightKeyNeverWaits: while others guess at the same address and elsewhere, without end, who
-// has the presenters' key or a long password comes in each time; so does who has a short password
-// where it was right before, and who comes for the first time where others' passwords are guessed.
+// TestARightKeyNeverWaits checks that correct credentials work while attackers keep guessing, from the same
+// address and from others. These logins must succeed:
+//   - the presenter key, or a long password;
+//   - a short password that was accepted from this address before;
+//   - the first login of a user whose password is not being guessed.
 func TestARightKeyNeverWaits(t *testing.T) {
 	const long, times = "a password of many letters", 12
 	users := filepath.Join(t.TempDir(), "users")
@@ -75,7 +78,7 @@ func TestARightKeyNeverWaits(t *testing.T) {
 		t.Helper()
 		w, err := school.login(t.Context(), user, password)
 		if err != nil {
-			t.Errorf("%s does not come in: %v", user, err)
+			t.Errorf("user %s could not log in with the correct password: %v", user, err)
 			return
 		}
 		w.Close()
@@ -83,16 +86,16 @@ func TestARightKeyNeverWaits(t *testing.T) {
 	comes("main/short", "short")
 	keys, leave := crowd(s, []byte{1, 2, 3}, 3, func(ctx context.Context, p *person) {
 		if status, _, err := p.present(ctx, "guess"); err == nil && status != http.StatusForbidden {
-			t.Errorf("a wrong key: %d", status)
+			t.Errorf("POST /present with a wrong key: got status %d, want 403", status)
 		}
 	})
 	defer leave()
 	passwords, leaveToo := crowd(s, []byte{1, 2, 3}, 3, func(ctx context.Context, p *person) {
 		for _, user := range []string{"main/long", "main/short", "main/nobody"} {
-			ctx, cancel := context.WithTimeout(ctx, 100*time.Millisecond) // who is wrong hears it late: no need to wait
+			ctx, cancel := context.WithTimeout(ctx, 100*time.Millisecond) // the server delays a rejection; do not wait for it
 			if w, err := p.login(ctx, user, "guess"); err == nil {
 				w.Close()
-				t.Errorf("%s comes in with a guess", user)
+				t.Errorf("user %s logged in with a wrong password", user)
 			}
 			cancel()
 		}
@@ -101,10 +104,10 @@ func TestARightKeyNeverWaits(t *testing.T) {
 	s.until("many have guessed", func() bool { return keys.Load() > 100 && passwords.Load() > 30 })
 	for range times {
 		if status, cookie, err := school.present(t.Context(), key); status != http.StatusSeeOther || !strings.Contains(cookie, "partita-presenter=") {
-			t.Errorf("the right key: %d, %v", status, err)
+			t.Errorf("POST /present with the correct key: got status %d and error %v, want 303 and a presenter cookie", status, err)
 		}
 		if status, _, err := school.request(t.Context(), "GET", "/metrics", "", "Authorization", "Bearer "+key); status != http.StatusOK {
-			t.Errorf("the right key of a program: %d, %v", status, err)
+			t.Errorf("GET /metrics with the correct key: got status %d and error %v, want 200", status, err)
 		}
 		comes("main/long", long)
 		comes("main/short", "short")
@@ -112,9 +115,9 @@ func TestARightKeyNeverWaits(t *testing.T) {
 	comes("main/new", "short")
 }
 
-// TestAFullServerTakesPresenters: guests use up sockets, rooms, lines and connections, from the
-// presenter's address too, and are refused more. She comes in, opens a room and runs her lines, and
-// so does a Kafka client that is a super user.
+// TestAFullServerTakesPresenters checks that presenters and Kafka super users can still use a full server. Guests
+// first exhaust the limits on sockets, rooms, script lines and connections, also from the presenter's address. The
+// presenter must then be able to log in, open a room and run script lines.
 func TestAFullServerTakesPresenters(t *testing.T) {
 	s := start(t, "--kafka-super-users", "main", "--max-rooms", "4", "--max-connections", "12", "--max-lines", "1", "--max-room-lines", "2",
 		"--max-page-connections", "300", "--max-address-page-connections", "200")
@@ -135,7 +138,7 @@ func TestAFullServerTakesPresenters(t *testing.T) {
 				return
 			}
 		}
-		t.Errorf("%s have no end", what)
+		t.Errorf("%s: 40 attempts succeeded, want the server to enforce a limit", what)
 	}
 	over("a guest's rooms", func(n int) error { return full(fmt.Sprintf("guests-%d", n)) })
 	over("a guest's sockets", func(int) error { return full("main") })
@@ -146,7 +149,7 @@ func TestAFullServerTakesPresenters(t *testing.T) {
 		}
 		return nil
 	})
-	// Silent connections and halves of requests, more than there may be, again and again.
+	// Repeatedly exceed the connection limit with idle connections and half-sent requests.
 	held, leave := crowd(s, []byte{1, 2}, 2, func(ctx context.Context, p *person) {
 		e := &enemy{person: p, ctx: ctx}
 		for n := range heldMost {
@@ -161,7 +164,7 @@ func TestAFullServerTakesPresenters(t *testing.T) {
 
 	_, cookie, err := retried(func() (int, string, error) { return guest.present(t.Context(), key) })
 	if err != nil || cookie == "" {
-		t.Fatalf("a presenter does not come in: %v", err)
+		t.Fatalf("the presenter could not log in to the full server: %v", err)
 	}
 	conn, _, err := retried(func() (*websocket.Conn, string, error) {
 		conn, err := guest.watch("hers", "", "Cookie", cookie)
@@ -171,31 +174,32 @@ func TestAFullServerTakesPresenters(t *testing.T) {
 		return conn, "", err
 	})
 	if err != nil {
-		t.Fatalf("she has no room: %v", err)
+		t.Fatalf("the presenter could not open a room on the full server: %v", err)
 	}
 	defer conn.Close()
 	for _, code := range []string{"hers", "main"} {
 		text, _, err := retried(func() (string, string, error) {
-			text, err := guest.script(t.Context(), code, "kafka-topics --bootstrap-server localhost:9092 --create --if-not-exists --topic hers") // its answer may have been lost
+			// Use --if-not-exists, because an earlier attempt may have succeeded and lost its response.
+			text, err := guest.script(t.Context(), code, "kafka-topics --bootstrap-server localhost:9092 --create --if-not-exists --topic hers")
 			return text, "", err
 		})
 		if err != nil || !strings.Contains(text, `"failed":0`) {
-			t.Errorf("her line in %s: %s, %v", code, text, err)
+			t.Errorf("the presenter's script line failed in room %s: response %s, error %v", code, text, err)
 		}
 	}
 	if w, err := guest.login(t.Context(), "main", password); err != nil {
-		t.Errorf("a super user does not come in: %v", err)
+		t.Errorf("a super user could not log in to the full server: %v", err)
 	} else {
 		w.Close()
 	}
 	if w, err := guest.login(t.Context(), "waits", password); err == nil {
 		w.Close()
-		t.Error("another user comes in, so there was still room")
+		t.Error("an ordinary user could log in, so the test did not fill the server")
 	}
 }
 
-// retried does something again if its connection was cut, as browsers and people do: the one on which
-// nothing had happened for longest has to go when there are too many.
+// retried calls do until it succeeds, at most 50 times, as a browser or user would. A full server closes the
+// connection that has been idle longest, which can interrupt a call.
 func retried[A, B any](do func() (A, B, error)) (a A, b B, err error) {
 	for range 50 {
 		if a, b, err = do(); err == nil {

@@ -22,11 +22,11 @@ import (
 	"partita/engine/room"
 )
 
-// attack is one way to stop or to starve a server.
+// attack is one way to crash a server or exhaust its resources.
 type attack struct {
 	name  string
-	does  func(e *enemy, n int) error // once more, the n-th time; an error is what the server should not have done
-	sees  func(honest *person) error  // what the honest must still see while that goes on
+	does  func(e *enemy, n int) error // runs attempt n; an error means that the server misbehaved
+	sees  func(honest *person) error  // checks that an honest visitor is served during the attack
 	tried atomic.Int64
 }
 
@@ -61,14 +61,14 @@ var attacks = []*attack{
 // heldMost is how many connections one attacker keeps open.
 const heldMost = 300
 
-// enemy is who carries out an attack, from an address of his own.
+// enemy is an attacker with its own IP address.
 type enemy struct {
 	*person
-	ctx     context.Context // done when the attackers retreat
+	ctx     context.Context // cancelled when the attack ends
 	holding []net.Conn
 }
 
-// hold keeps a connection open, in place of an old one if there are many.
+// keepOpen keeps c open. If heldMost connections are already open, it closes the oldest.
 func (e *enemy) hold(c net.Conn) {
 	if len(e.holding) == heldMost {
 		e.holding[0].Close()
@@ -77,7 +77,7 @@ func (e *enemy) hold(c net.Conn) {
 	e.holding = append(e.holding, c)
 }
 
-// open opens a room, and stays in it.
+// open opens a room and stays connected to it.
 func (e *enemy) open(code string) error {
 	conn, err := e.watch(code, "")
 	if err != nil {
@@ -87,25 +87,25 @@ func (e *enemy) open(code string) error {
 	return picture(conn)
 }
 
-// orders runs lines in a room, which it opens if nobody is there. What the server refuses of them is
-// its affair.
+// runScript runs script lines in a room, opening the room first if needed. It ignores errors, because the server
+// may reject the lines.
 func (e *enemy) orders(code string, lines ...string) {
 	if _, err := e.script(e.ctx, code, lines...); err != nil && e.open(code) == nil {
 		e.script(e.ctx, code, lines...)
 	}
 }
 
-// say opens a connection, sends some bytes, and keeps it. That it is refused or closed is what
-// the server may do.
+// sendRaw opens a connection, writes text, and keeps the connection open. It ignores errors, because the server
+// may refuse or close the connection.
 func (e *enemy) say(addr string, text []byte) {
 	if c, err := e.dialer.DialContext(e.ctx, "tcp", addr); err == nil {
-		c.SetDeadline(time.Now().Add(time.Second)) // the server need not take it
+		c.SetDeadline(time.Now().Add(time.Second)) // the server may never read the bytes
 		c.Write(text)
 		e.hold(c)
 	}
 }
 
-// attack begins attacks; retreat ends them and waits until every connection is closed.
+// attack starts the listed attacks. retreat stops them and waits until their connections are closed.
 func (s *server) attack(list []*attack) (retreat func()) {
 	ctx, stop := context.WithCancel(context.Background())
 	var all sync.WaitGroup
@@ -117,7 +117,7 @@ func (s *server) attack(list []*attack) (retreat func()) {
 			defer pause.Stop()
 			for n := 0; ctx.Err() == nil; n++ {
 				if err := a.does(e, n); err != nil && ctx.Err() == nil && !s.stopping.Load() {
-					s.t.Errorf("%s: %v", a.name, err)
+					s.t.Errorf("the server mishandled attack '%s': %v", a.name, err)
 					break
 				}
 				a.tried.Add(1)
@@ -135,7 +135,7 @@ func (s *server) attack(list []*attack) (retreat func()) {
 	return func() { stop(); all.Wait() }
 }
 
-// opens tells whether addresses give what they should, in a size that a page can take.
+// checkPages returns a check that each path responds with status 200 and at most 8 MiB.
 func opens(paths ...string) func(*person) error {
 	return func(p *person) error {
 		defer p.web.CloseIdleConnections()
@@ -149,7 +149,7 @@ func opens(paths ...string) func(*person) error {
 	}
 }
 
-// runs tells whether a room opens for somebody, and a line of script does its work there.
+// checkScript returns a check that a visitor can open the room and run a script line in it.
 func runs(code, line string) func(*person) error {
 	return func(p *person) error {
 		defer p.web.CloseIdleConnections()
@@ -169,7 +169,7 @@ func runs(code, line string) func(*person) error {
 	}
 }
 
-// comesIn tells whether somebody new finds a place, as a viewer, a Kafka client and a presenter.
+// checkAccess checks that a new visitor can connect as a viewer, as a Kafka client and as a presenter.
 func comesIn(p *person) error {
 	conn, err := p.watch("main", "")
 	if err != nil {
@@ -194,7 +194,7 @@ func comesIn(p *person) error {
 	return nil
 }
 
-// plainText tells whether pages are free of what names may have brought in.
+// checkPlainText checks that hostile names have put no control or bidi characters into the room's pages.
 func plainText(p *person) error {
 	defer p.web.CloseIdleConnections()
 	for _, path := range []string{"/room/names", "/room/names/seat"} {
@@ -213,7 +213,7 @@ func plainText(p *person) error {
 
 var setting = regexp.MustCompile(`\b([a-z][a-z0-9]*(?:\.[a-z0-9]+)+)=`)
 
-// extremes gives every setting of a broker, and what simulated clients have, extreme numbers.
+// extremes sets the broker settings, and some settings of simulated clients, to extreme values.
 func extremes(e *enemy, n int) error {
 	if n == 0 {
 		if err := e.open("numbers"); err != nil {
@@ -285,7 +285,7 @@ func halves(e *enemy, n int) error {
 	for _, text := range []string{"\x00", "\x06\x00\x00\x00\x00\x00\x00\x09", "\x7f\xff\xff\xff\x00\x03", "\xff\xff\xff\xff", "\x00\x00\x00\x40\x00\x12\x00\x03\x00\x00"} {
 		e.say(e.kafka, []byte(text))
 	}
-	if w, err := e.login(e.ctx, "waits", password); err == nil { // who is known may do the same
+	if w, err := e.login(e.ctx, "waits", password); err == nil { // an authenticated client can send half a request too
 		w.Write([]byte("\x05\x00\x00\x00\x00\x00\x00\x09" + strings.Repeat("x", 100<<10)))
 		e.hold(w)
 	}
@@ -297,7 +297,8 @@ func lines(e *enemy, n int) error {
 	return nil
 }
 
-// strangers come by a name that is not the server's, or from a page that is not.
+// strangers sends requests with a foreign Host header or from a foreign origin, and checks that the server rejects
+// them.
 func strangers(e *enemy, n int) error {
 	for _, name := range []string{"evil.example", "siege.example.evil.example", "127.0.0.1.evil.example:80", "localhost.evil.example"} {
 		if status, _, err := e.request(e.ctx, "GET", "/api/rooms/main", "", "Host", name); err == nil && status != http.StatusMisdirectedRequest {
@@ -337,7 +338,7 @@ func guesses(e *enemy, n int) error {
 
 const evil = "a\u202egnp.exe\u2066\x01\x1b[31m\x00<script>]]>\"'&"
 
-// slow asks for much and reads nothing.
+// slow requests many frames and pages, and never reads the responses.
 func slow(e *enemy, n int) error {
 	if conn, err := e.watch("main", ""); err == nil {
 		conn.SetWriteDeadline(time.Now().Add(time.Second))
@@ -350,12 +351,12 @@ func slow(e *enemy, n int) error {
 	return nil
 }
 
-// flood opens connections and is gone again.
+// flood opens many connections and closes them at once.
 func flood(e *enemy, n int) error {
 	for i := range 100 {
 		if c, err := e.dialer.DialContext(e.ctx, "tcp", []string{e.addr, e.kafka}[i%2]); err == nil {
 			if i%4 < 2 {
-				c.(*net.TCPConn).SetLinger(0) // without a goodbye
+				c.(*net.TCPConn).SetLinger(0) // close with a TCP reset
 			}
 			c.Close()
 		}

@@ -20,7 +20,8 @@ import (
 	"partita/engine/room"
 )
 
-// What fills the memory of a room called full: requests of a Kafka client, the n-th and i-th of them.
+// This file has attacks that fill the memory of the room named "full". Each function of (n, i) returns the Kafka
+// requests for step i of attempt n.
 
 var long = strings.Repeat("x", 30_000)
 
@@ -38,7 +39,8 @@ func static(n, i int) []kmsg.Request {
 	return []kmsg.Request{join("static", &instance, make([]byte, 100_000))}
 }
 
-// offsets are also for the last partition, and for some that are not there.
+// offsets commits offsets for a new group with a long name, including the last partition and partitions that do
+// not exist.
 func offsets(n, i int) []kmsg.Request {
 	commit := &kmsg.OffsetCommitRequest{Version: 7, Group: fmt.Sprint("offsets-", n, "-", i, long), Generation: -1}
 	metadata := long[:4000]
@@ -68,12 +70,12 @@ func transactions(n, i int) []kmsg.Request {
 	return []kmsg.Request{&kmsg.InitProducerIDRequest{Version: 3, TransactionalID: &id, TransactionTimeoutMillis: 60_000, ProducerID: -1, ProducerEpoch: -1}}
 }
 
-// fills sends such requests without waiting for the answer to one before the next.
+// fills returns an attack that pipelines the requests from more, without reading responses.
 func fills(more func(n, i int) []kmsg.Request) func(*enemy, int) error {
 	return func(e *enemy, n int) error {
 		w, err := e.login(e.ctx, "full", password)
 		if err != nil {
-			return nil // there is no place at the moment
+			return nil // the server may refuse connections under load
 		}
 		e.hold(w)
 		w.SetDeadline(time.Now().Add(5 * time.Second))
@@ -88,11 +90,11 @@ func fills(more func(n, i int) []kmsg.Request) func(*enemy, int) error {
 	}
 }
 
-// tab is a browser's tab that joins groups and reads no answer.
+// tab acts as a browser tab that joins many groups and never reads the replies.
 func tab(e *enemy, n int) error {
 	conn, err := e.seat("full", "")
 	if err != nil {
-		return nil // there is no place at the moment
+		return nil // the server may refuse connections under load
 	}
 	e.hold(conn.NetConn())
 	conn.SetWriteDeadline(time.Now().Add(5 * time.Second))
@@ -105,8 +107,8 @@ func tab(e *enemy, n int) error {
 	return nil
 }
 
-// TestFullRoom: a room that is full refuses what is new, by every way in, lets who is there go on, and
-// takes what is new again when somebody has made room.
+// TestFullRoom checks a room at its memory limit. The room must reject new state from Kafka clients, scripts and
+// tabs, keep serving existing users, and accept new state again after memory is freed.
 func TestFullRoom(t *testing.T) {
 	s := start(t, "--max-room-memory", "64", "--max-memory", "128", "--max-request-memory", "64")
 	p := s.person(1)
@@ -124,7 +126,7 @@ func TestFullRoom(t *testing.T) {
 		t.Helper()
 		a, err := client.Broker(int(protocol.FirstBroker)).Request(t.Context(), q)
 		if err != nil {
-			t.Fatalf("%T: %v", q, err)
+			t.Fatalf("request %T failed: %v", q, err)
 		}
 		return a
 	}
@@ -134,7 +136,7 @@ func TestFullRoom(t *testing.T) {
 		return ask(q).(*kmsg.OffsetCommitResponse).Topics[0].Partitions[0].ErrorCode
 	}
 	if code := commit("there"); code != 0 {
-		t.Fatalf("there is room for everything, but not for an offset: %d", code)
+		t.Fatalf("OffsetCommit in an empty room: got error code %d, want 0", code)
 	}
 	var groups []string
 	lines := 0
@@ -144,22 +146,23 @@ func TestFullRoom(t *testing.T) {
 			if code = ask(q).(*kmsg.OffsetCommitResponse).Topics[0].Partitions[0].ErrorCode; code == 0 {
 				groups = append(groups, q.Group)
 			} else if protocol.Code(code) != protocol.CoordinatorNotAvailable {
-				t.Fatalf("a group is refused with %d", code)
+				t.Fatalf("OffsetCommit for a new group: got error code %d, want 0 or COORDINATOR_NOT_AVAILABLE", code)
 			}
 			if len(groups) > 5000 {
-				t.Fatal("150 MB of groups are in a room for 64")
+				t.Fatal("the room accepted 150 MB of groups, although its limit is 64 MB")
 			}
 		}
 		lines++
 		text, _ := p.script(t.Context(), "full", fmt.Sprintf("topic create more-%d partitions=1", lines))
-		// The refusal lasts when the room's own count agrees, not only the guess that it makes in between.
+		// Also wait for full=true in the server's log. The room stays full only when its exact memory count
+		// confirms the estimate that it uses between counts.
 		return strings.Contains(text, engine.NoMemory) && strings.Contains(s.words(), "full=true")
 	})
 	if err := picture(viewer); err != nil {
-		t.Errorf("who watches the room: %v", err)
+		t.Errorf("a viewer of the full room got no frame: %v", err)
 	}
 	if code := commit("there"); code != 0 {
-		t.Errorf("an offset that is there is not committed again: %d", code)
+		t.Errorf("OffsetCommit for an existing group in the full room: got error code %d, want 0", code)
 	}
 	seat, err := p.seat("full", "")
 	if err != nil {
@@ -175,7 +178,7 @@ func TestFullRoom(t *testing.T) {
 		}
 		if packet[0] == room.FromReply {
 			if !strings.Contains(string(packet), engine.NoMemory) {
-				t.Errorf("a tab is told %.200q", packet)
+				t.Errorf("a tab joining a new group in the full room got %.200q, want engine.NoMemory", packet)
 			}
 			break
 		}
@@ -183,12 +186,12 @@ func TestFullRoom(t *testing.T) {
 	for some := range slices.Chunk(groups, 20) {
 		for _, a := range ask(&kmsg.DeleteGroupsRequest{Version: 1, Groups: some}).(*kmsg.DeleteGroupsResponse).Groups {
 			if a.ErrorCode != 0 {
-				t.Fatalf("a group cannot be deleted: %d", a.ErrorCode)
+				t.Fatalf("DeleteGroups in the full room: got error code %d, want 0", a.ErrorCode)
 			}
 		}
 	}
 	s.until("there is room again", func() bool { return commit("new") == 0 })
 	if now := s.figures()["process_resident_memory_bytes"]; now > memoryMost {
-		t.Errorf("the server has %.0f MB", now/1e6)
+		t.Errorf("the server uses %.0f MB of resident memory, more than memoryMost", now/1e6)
 	}
 }

@@ -17,14 +17,14 @@ import (
 	"partita/engine/scene"
 )
 
-// guest is a tab whose packets are written by hand.
+// guest imitates a browser tab by writing raw WebSocket packets.
 type guest struct {
 	conn  *websocket.Conn
-	name  string // as the room gave it
+	name  string // the name that the room assigned
 	token protocol.Token
 }
 
-// takeSeat takes a seat in a room.
+// takeSeat connects to a room as a seat and waits for the welcome packet.
 func (p *person) takeSeat(code, name string) (*guest, error) {
 	conn, err := p.seat(code, name)
 	if err != nil {
@@ -40,7 +40,7 @@ func (p *person) takeSeat(code, name string) (*guest, error) {
 	return g, nil
 }
 
-// next waits for a packet of a type.
+// next reads packets until a packet of the given kind arrives, and returns it.
 func (g *guest) next(kind uint8) ([]byte, error) {
 	g.conn.SetReadDeadline(time.Now().Add(patience))
 	for {
@@ -51,7 +51,7 @@ func (g *guest) next(kind uint8) ([]byte, error) {
 	}
 }
 
-// ask sends a command and waits for its answer.
+// request sends a command and waits for its reply.
 func (g *guest) request(cmd protocol.Command) (protocol.Reply, error) {
 	g.token++
 	packet := binary.LittleEndian.AppendUint64([]byte{room.ToCommand}, uint64(g.token))
@@ -69,8 +69,8 @@ func (g *guest) request(cmd protocol.Command) (protocol.Reply, error) {
 	}
 }
 
-// join makes a tab a member of a group; the answer has its member id. For so long it tries again:
-// there may be no coordinator yet, or no place.
+// join joins a group and returns the reply with the member id. It retries for the duration long, because the group
+// may have no coordinator yet, or may be full.
 func (g *guest) join(group string, long time.Duration) (*protocol.JoinGroupReply, error) {
 	for late := time.Now().Add(long); ; {
 		cmd := &protocol.JoinGroup{Group: group, ClientID: "Ms Kim (presenter)", ProtocolType: "consumer", SessionTimeoutMs: 600_000, RebalanceTimeoutMs: 600_000, Version: 5,
@@ -87,16 +87,16 @@ func (g *guest) join(group string, long time.Duration) (*protocol.JoinGroupReply
 		if time.Now().After(late) {
 			return nil, fmt.Errorf("nobody joins %.20s: %v", group, r.Code)
 		}
-		if _, err := g.request(&protocol.FindCoordinator{Key: group}); err != nil { // it takes a moment to have one
+		if _, err := g.request(&protocol.FindCoordinator{Key: group}); err != nil { // the coordinator needs a moment to become available
 			return nil, err
 		}
 	}
 }
 
-// crowdMost is how many groups with long names there will be.
+// crowdMost is the number of groups that longNames creates.
 const crowdMost = 600
 
-// longNames makes groups whose names have 30,000 letters and begin alike.
+// longNames creates groups whose names have 30,000 characters and differ only at the end.
 func longNames(e *enemy, n int) error {
 	if n*20 >= crowdMost {
 		return nil
@@ -108,7 +108,7 @@ func longNames(e *enemy, n int) error {
 	}
 	g, err := e.takeSeat("long", strings.Repeat("l", 30_000))
 	if err != nil {
-		return nil // there is no place at the moment
+		return nil // the server may refuse connections under load
 	}
 	defer g.conn.Close()
 	for i := range 20 {
@@ -118,7 +118,7 @@ func longNames(e *enemy, n int) error {
 	return nil
 }
 
-// small tells whether a room's picture, page and JSON are of a size that everybody can take.
+// checkSizes returns a check that a room's frame, page and JSON stay within their size limits.
 func small(code string) func(*person) error {
 	return func(p *person) error {
 		conn, err := p.watch(code, "")
@@ -146,7 +146,8 @@ func small(code string) func(*person) error {
 	}
 }
 
-// usurps speaks for the members of a class: it throws them out, takes their places, sets their offsets.
+// usurps impersonates other members of a group. It tries to remove them, rejoin with their ids, and commit the
+// group's offsets.
 func usurps(e *enemy, n int) error {
 	g, err := e.takeSeat("main", "eve")
 	if err != nil {
@@ -171,7 +172,7 @@ func usurps(e *enemy, n int) error {
 		}
 		code := r.Code
 		if left, ok := r.Body.(*protocol.LeaveGroupReply); ok && code == protocol.None && len(left.Members) == 1 {
-			code = left.Members[0].Code // he has just left by himself
+			code = left.Members[0].Code // the member may have just left on its own
 		}
 		switch code {
 		case protocol.UnknownMemberID, protocol.GroupAuthorizationFailed, protocol.GroupIDNotFound:
@@ -182,7 +183,7 @@ func usurps(e *enemy, n int) error {
 	return nil
 }
 
-// stays tells whether a pupil who has joined a group is in it for as long as he likes.
+// checkStaysInGroup checks that a seat that joins a group is not removed from it before it leaves.
 func stays(p *person) error {
 	g, err := p.takeSeat("main", "pupil")
 	if err != nil {
@@ -209,8 +210,7 @@ func stays(p *person) error {
 	return err
 }
 
-// misassigns gives itself, as a group's leader, partitions that do not exist, and the same ones again
-// and again.
+// misassigns becomes a group's leader and assigns itself nonexistent and duplicate partitions.
 func misassigns(e *enemy, n int) error {
 	if n == 0 {
 		if err := e.open("odd"); err != nil {
@@ -236,7 +236,8 @@ func misassigns(e *enemy, n int) error {
 	return nil
 }
 
-// pretends asks for names that are not for everybody.
+// pretends requests seat names that imitate a presenter, contain invisible characters, or are too long. It checks
+// that the room changes them.
 func pretends(e *enemy, n int) error {
 	for _, name := range []string{"Ms Kim (presenter)", "Ms Kim рresenter", "P.R.E.S.E.N.T.E.R", "a\u3164\u200b", strings.Repeat("W", 10_000)} {
 		g, err := e.takeSeat("main", name)

@@ -21,8 +21,8 @@ import (
 	"partita/engine/room"
 )
 
-// script runs lines in a room as a presenter, and gives what JSON says of them. The room is open:
-// somebody is there.
+// script runs lines in a room as a presenter, and returns the JSON response. The room must already be open, with a
+// client connected.
 func (p *person) script(ctx context.Context, code string, lines ...string) (string, error) {
 	body := fmt.Sprintf(`{"script": %q}`, strings.Join(lines, "\n"))
 	status, text, err := p.request(ctx, "POST", "/api/rooms/"+code+"/script", body, "Content-Type", "application/json", "Authorization", "Bearer "+key)
@@ -32,17 +32,17 @@ func (p *person) script(ctx context.Context, code string, lines ...string) (stri
 	return text, err
 }
 
-// watch opens the socket of somebody who watches a room.
+// watch opens a room's WebSocket as a viewer.
 func (p *person) watch(code, name string, header ...string) (*websocket.Conn, error) {
 	return p.greet(code, room.Hello{Role: room.RoleViewer, Name: name}, header...)
 }
 
-// seat opens the socket of a tab that is a consumer.
+// seat opens a room's WebSocket as a seat (a tab that is a consumer).
 func (p *person) seat(code, name string) (*websocket.Conn, error) {
 	return p.greet(code, room.Hello{Role: room.RoleTab, Name: name})
 }
 
-// greet opens a room's socket and says who comes.
+// greet opens a room's WebSocket and sends the hello packet.
 func (p *person) greet(code string, hello room.Hello, header ...string) (*websocket.Conn, error) {
 	with := http.Header{}
 	for i := 0; i+1 < len(header); i += 2 {
@@ -60,7 +60,7 @@ func (p *person) greet(code string, hello room.Hello, header ...string) (*websoc
 	return conn, conn.WriteMessage(websocket.BinaryMessage, room.AppendHello(nil, hello))
 }
 
-// picture asks for a picture of the room and waits until it has come.
+// awaitFrame requests a frame of the room and waits until it arrives.
 func picture(conn *websocket.Conn) error {
 	conn.SetReadDeadline(time.Now().Add(patience))
 	if err := conn.WriteMessage(websocket.BinaryMessage, []byte{room.ToPull, 24, 0}); err != nil {
@@ -74,26 +74,28 @@ func picture(conn *websocket.Conn) error {
 	}
 }
 
-// client is a Kafka client as programs have it, let in by the password.
+// client returns an ordinary Kafka client that logs in as user with the correct password.
 func (p *person) client(user string, more ...kgo.Opt) (*kgo.Client, error) {
 	return kgo.NewClient(append([]kgo.Opt{
 		kgo.SeedBrokers(p.kafka), kgo.Dialer(p.dialer.DialContext), kgo.SASL(plain.Auth{User: user, Pass: password}.AsMechanism()),
 		kgo.DefaultProduceTopic("orders"), kgo.RecordDeliveryTimeout(patience),
-		kgo.AllowIdempotentProduceCancellation(), // else a record that is under way keeps its client when the server ends
+		// Without this option, an in-flight record blocks the client when the server stops.
+		kgo.AllowIdempotentProduceCancellation(),
 	}, more...)...)
 }
 
-// wire is a connection to the Kafka port on which requests are written by hand.
+// wire is a raw connection to the Kafka port, without a client library.
 type wire struct{ net.Conn }
 
-// login connects and says who it is. Its error is errWrong if that was not believed.
+// login connects to the Kafka port and authenticates with SASL/PLAIN. It returns errWrong if the server rejects
+// the credentials.
 func (p *person) login(ctx context.Context, user, password string) (*wire, error) {
 	conn, err := p.dialer.DialContext(ctx, "tcp", p.kafka)
 	if err != nil {
 		return nil, err
 	}
 	w := &wire{conn}
-	defer context.AfterFunc(ctx, func() { conn.Close() })() // the answer to a wrong password takes its time
+	defer context.AfterFunc(ctx, func() { conn.Close() })() // the server delays its response to a wrong password
 	conn.SetDeadline(time.Now().Add(patience))
 	hello := &kmsg.SASLHandshakeRequest{Version: 1, Mechanism: "PLAIN"}
 	who := &kmsg.SASLAuthenticateRequest{Version: 1, SASLAuthBytes: []byte("\x00" + user + "\x00" + password)}
@@ -122,7 +124,7 @@ func (w *wire) send(q kmsg.Request) error {
 	return err
 }
 
-// answer reads a response without its header.
+// answer reads one response and returns the bytes after the correlation id.
 func (w *wire) answer() ([]byte, error) {
 	var head [8]byte
 	if _, err := io.ReadFull(w, head[:]); err != nil {

@@ -1,8 +1,6 @@
-// Package siege has tests that attack a whole server, as the program runs it, on all its ports
-// at once, and look from outside how honest visitors fare beside it. They take seconds;
-// "make soak" lets them go on for as long as one wants.
+// Package siege has tests that attack a real server process on all its ports at once, and check from outside that
+// honest visitors are still served. The tests take seconds; "make soak" runs them for any length of time.
 //
-// Attackers come from addresses of their own, 127.0.0.2 and on, which only Linux has without
-// being told, and the server's memory and descriptors are known there only: the files are
-// named for it.
+// The test files are Linux-only for two reasons. Each attacker uses its own address (127.0.0.2 and up), which only
+// Linux provides without configuration. And the server reports its memory and file descriptors only on Linux.
 package siege

@@ -22,8 +22,8 @@ import (
 	"time"
 )
 
-// patience is how long anything may take before it counts as never: the machine may be busy, and in
-// an hour it will be.
+// patience is the timeout for every wait in these tests. It is long because the machine may be busy, and longer in
+// a soak run, where that is almost certain to happen.
 var patience = func() time.Duration {
 	if os.Getenv("PARTITA_SOAK") != "" {
 		return 5 * time.Minute
@@ -32,31 +32,31 @@ var patience = func() time.Duration {
 }()
 
 const (
-	key      = "the key that presenters have" // of the presenter's link
-	password = "correct horse"                // of every Kafka user
+	key      = "the key that presenters have" // the secret in the presenter's link
+	password = "correct horse"                // the password of every Kafka user
 )
 
-// kafkaRooms are those that Kafka clients come to: a user has the name of its room.
+// kafkaRooms lists the rooms that Kafka clients use. Each room has a Kafka user with the same name.
 var kafkaRooms = []string{"main", "waits", "bombs", "many", "names", "full", "answers"}
 
-// dataMost is how much memory the server's process gets at all, in kB. Go ends it beyond that.
+// dataMost is the hard memory limit of the server process (ulimit -d), in kB. The Go runtime aborts above it.
 const dataMost = "1000000"
 
-// server is partita serve, in a process of its own.
+// server is a "partita serve" child process.
 type server struct {
 	t           *testing.T
 	process     *exec.Cmd
 	addr, kafka string        // host:port
-	ended       chan struct{} // closed when the process has
-	how         error         // it ended; nil: in good order
-	stopping    atomic.Bool   // it was told to end, and may refuse everything
-	quitting    atomic.Bool   // it was told to say what it does, and end: all of its lines are kept
+	ended       chan struct{} // closed when the process has exited
+	how         error         // the process's exit error; nil for a clean exit
+	stopping    atomic.Bool   // SIGTERM was sent, so the server may refuse requests
+	quitting    atomic.Bool   // SIGQUIT was sent; keep all output, for the goroutine dump
 
 	mu  sync.Mutex
-	log []string // its last lines
+	log []string // the last lines of the server's output
 }
 
-// folder is where the program is built, when a test first wants it.
+// folder is the temporary directory for the partita binary, which is built on first use.
 var folder string
 
 var program = sync.OnceValues(func() (path string, err error) {
@@ -83,7 +83,8 @@ var (
 	kafkaAt = regexp.MustCompile(`bootstrap.servers=(\S+)`)
 )
 
-// start runs a server that others may reach, with small budgets, so that it meets them soon.
+// start starts a server that is configured for public access. Tests pass small budgets in flags, so that attacks
+// reach the limits quickly.
 func start(t *testing.T, flags ...string) *server {
 	t.Helper()
 	path, err := program()
@@ -114,7 +115,7 @@ func start(t *testing.T, flags ...string) *server {
 	ready := make(chan struct{})
 	go s.listen(out, ready)
 	t.Cleanup(func() {
-		if t.Failed() { // it says what each of its goroutines does
+		if t.Failed() { // make the server dump its goroutines
 			s.quitting.Store(true)
 			s.process.Process.Signal(syscall.SIGQUIT)
 			select {
@@ -131,12 +132,13 @@ func start(t *testing.T, flags ...string) *server {
 	select {
 	case <-ready:
 	case <-s.ended:
-		t.Fatalf("the server ended at once: %v\n%s", s.how, s.words())
+		t.Fatalf("the server exited during startup: %v\n%s", s.how, s.words())
 	}
 	return s
 }
 
-// listen keeps the last lines that the server says, and finds its addresses among the first.
+// readOutput keeps the last lines of the server's output. It closes ready once it has found both listen addresses
+// in them.
 func (s *server) listen(out io.Reader, ready chan struct{}) {
 	for lines := bufio.NewScanner(out); lines.Scan(); {
 		s.mu.Lock()
@@ -153,7 +155,7 @@ func (s *server) listen(out io.Reader, ready chan struct{}) {
 			}
 		}
 	}
-	io.Copy(io.Discard, out) // after a line that is too long
+	io.Copy(io.Discard, out) // keep draining if the scanner stopped at an overlong line
 }
 
 func (s *server) words() string {
@@ -162,7 +164,7 @@ func (s *server) words() string {
 	return strings.Join(s.log, "\n")
 }
 
-// stop sends SIGTERM. The server has to end by itself, and in good order.
+// stop sends SIGTERM and checks that the server exits cleanly.
 func (s *server) stop() {
 	s.t.Helper()
 	s.stopping.Store(true)
@@ -170,21 +172,21 @@ func (s *server) stop() {
 	select {
 	case <-s.ended:
 		if s.how != nil {
-			s.t.Errorf("the server ended with %v", s.how)
+			s.t.Errorf("after SIGTERM the server exited with %v, want a clean exit", s.how)
 		}
 	case <-time.After(patience):
-		s.t.Error("the server does not stop")
+		s.t.Error("the server did not exit after SIGTERM")
 	}
 }
 
-// figures are what /metrics says, by name and labels.
+// metrics returns the values from /metrics, keyed by name and labels.
 func (s *server) figures() map[string]float64 {
 	s.t.Helper()
 	p := s.person(1)
 	defer p.web.CloseIdleConnections()
 	status, text, err := p.request(context.Background(), "GET", "/metrics", "", "Authorization", "Bearer "+key)
 	if err != nil || status != http.StatusOK {
-		s.t.Fatalf("/metrics: %d, %v", status, err)
+		s.t.Fatalf("GET /metrics: got status %d and error %v, want 200", status, err)
 	}
 	all := map[string]float64{}
 	for line := range strings.Lines(text) {
@@ -195,7 +197,7 @@ func (s *server) figures() map[string]float64 {
 	return all
 }
 
-// until waits for what must happen.
+// waitUntil polls until happened returns true. It fails the test on a timeout or if the server exits.
 func (s *server) until(what string, happened func() bool) {
 	s.t.Helper()
 	again := time.NewTicker(100 * time.Millisecond)
@@ -204,14 +206,14 @@ func (s *server) until(what string, happened func() bool) {
 		select {
 		case <-again.C:
 		case <-s.ended:
-			s.t.Fatalf("the server ended (%v) before %s", s.how, what)
+			s.t.Fatalf("the server exited (%v) while the test waited until %s", s.how, what)
 		case <-limit:
-			s.t.Fatalf("it never came about that %s", what)
+			s.t.Fatalf("timed out waiting until %s", what)
 		}
 	}
 }
 
-// person is somebody at an address of his own.
+// person is a client of the server with its own IP address.
 type person struct {
 	*server
 	dialer net.Dialer
@@ -228,8 +230,8 @@ func (s *server) person(number byte) *person {
 	return p
 }
 
-// ask sends a request and gives what came back. A header called Host is the name that the
-// server is called by.
+// request sends an HTTP request and returns the status and body. header holds names and values, alternating. A
+// "Host" entry overrides the request's host.
 func (p *person) request(ctx context.Context, method, path, body string, header ...string) (status int, text string, err error) {
 	q, err := http.NewRequestWithContext(ctx, method, "http://"+p.addr+path, strings.NewReader(body))
 	if err != nil {
@@ -240,8 +242,8 @@ func (p *person) request(ctx context.Context, method, path, body string, header 
 			q.Host = header[i+1]
 		}
 	}
-	// The server may end a connection that was quiet for long just as something comes on it. Browsers send
-	// that again on a new one; Go's client does so for a POST if it has this key, which it does not send.
+	// The server may close an idle connection just as a request is sent on it. Browsers then retry on a new
+	// connection. This key makes Go's client retry a POST too. A nil value is not sent.
 	q.Header["X-Idempotency-Key"] = nil
 	r, err := p.web.Do(q)
 	if err != nil {

@@ -19,10 +19,10 @@ import (
 	"github.com/twmb/franz-go/pkg/kgo"
 )
 
-// least is how often every honest visitor has to get what he wants at each stage of the siege.
+// least is the number of successful actions that each honest visitor needs in each phase of the siege.
 const least = 3
 
-// length is how long the attacks go on at least: PARTITA_SOAK, else seconds.
+// length returns the minimum duration of the attacks: $PARTITA_SOAK, or 5 seconds.
 func length(t *testing.T) time.Duration {
 	text := os.Getenv("PARTITA_SOAK")
 	if text == "" {
@@ -30,13 +30,13 @@ func length(t *testing.T) time.Duration {
 	}
 	d, err := time.ParseDuration(text)
 	if err != nil {
-		t.Fatalf("PARTITA_SOAK is a time such as 30m or 1h: %v", err)
+		t.Fatalf("PARTITA_SOAK must be a duration such as 30m or 1h: %v", err)
 	}
 	return d
 }
 
-// honest are visitors of the main room who want nothing special. Each gets ready, and gives
-// what he does again and again.
+// honest lists the ordinary visitors of the main room. ready sets a visitor up, and returns the action to repeat
+// and a cleanup function.
 var honest = []struct {
 	who   string
 	ready func(p *person) (again func(n int) error, leave func(), err error)
@@ -78,7 +78,7 @@ var honest = []struct {
 		return func(n int) error {
 			ctx, cancel := context.WithTimeout(p.t.Context(), patience)
 			defer cancel()
-			value := fmt.Sprintf("%d %s", n, strings.Repeat("large ", 20_000)) // so that memory has to be had for it
+			value := fmt.Sprintf("%d %s", n, strings.Repeat("large ", 20_000)) // large enough to need the server's memory budget
 			sent, err := client.ProduceSync(ctx, &kgo.Record{Value: []byte(value)}).First()
 			if err == nil {
 				err = readBack(ctx, client, sent)
@@ -91,7 +91,7 @@ var honest = []struct {
 	}},
 }
 
-// diary keeps the last lines of what a client says of itself.
+// logTail is an io.Writer that keeps the last lines of a Kafka client's log.
 type diary struct {
 	mu    sync.Mutex
 	lines []string
@@ -110,7 +110,7 @@ func (d *diary) last() string {
 	return strings.Join(d.lines, "")
 }
 
-// readBack gets the record that was sent, from the place where it is.
+// readBack fetches the sent record by its offset and checks that its value is unchanged.
 func readBack(ctx context.Context, client *kgo.Client, sent *kgo.Record) error {
 	client.SetOffsets(map[string]map[int32]kgo.EpochOffset{sent.Topic: {sent.Partition: {Epoch: -1, Offset: sent.Offset}}})
 	for {
@@ -129,11 +129,11 @@ func readBack(ctx context.Context, client *kgo.Client, sent *kgo.Record) error {
 	}
 }
 
-// visit lets one honest visitor do what he does until over, and counts.
+// visit repeats one honest visitor's action until over is closed, and counts the successes.
 func visit(p *person, who string, ready func(*person) (func(int) error, func(), error), count *atomic.Int64, over <-chan struct{}) {
 	again, leave, err := ready(p)
 	if err != nil {
-		p.t.Errorf("%s: he does not come in: %v", who, err)
+		p.t.Errorf("honest visitor '%s' could not connect: %v", who, err)
 		return
 	}
 	defer leave()
@@ -141,7 +141,7 @@ func visit(p *person, who string, ready func(*person) (func(int) error, func(), 
 	defer pause.Stop()
 	for n := 0; ; n++ {
 		if err := again(n); err != nil {
-			p.t.Errorf("%s, but not after %d times: %v", who, n, err)
+			p.t.Errorf("honest visitor '%s' failed after %d successes: %v", who, n, err)
 			return
 		}
 		count.Add(1)
@@ -153,15 +153,15 @@ func visit(p *person, who string, ready func(*person) (func(int) error, func(), 
 	}
 }
 
-// atOnce is how many attacks there are at the same time. Together they take all of two processors,
-// and the honest are to get their share of what is left.
+// atOnce is the number of attacks that run at the same time. Together they saturate two processors, and the honest
+// visitors must still get some CPU time.
 const atOnce = 9
 
-// TestSiege: under many attacks at once honest visitors get what they want; when the attackers
-// are gone nothing of them is left; and in the middle of more attacks the server ends in order.
+// TestSiege checks three things: honest visitors are served during many concurrent attacks, the attacks leak no
+// file descriptors or goroutines, and the server shuts down cleanly while under attack.
 func TestSiege(t *testing.T) {
 	s := start(t, "--max-room-memory", "64", "--max-memory", "256", "--max-request-memory", "64", "--max-answer-memory", "32",
-		"--config", "group.initial.rebalance.delay.ms=0") // attackers join hundreds of groups, and have no patience
+		"--config", "group.initial.rebalance.delay.ms=0") // attackers join hundreds of groups and do not wait
 	counts, over := make([]atomic.Int64, len(honest)), make(chan struct{})
 	var visitors sync.WaitGroup
 	leave := sync.OnceFunc(func() { close(over); visitors.Wait() })
@@ -194,11 +194,11 @@ func TestSiege(t *testing.T) {
 			for _, a := range wave {
 				s.until(a.name+": it is tried", func() bool { return a.tried.Load() > 0 || t.Failed() })
 				if err := a.sees(s.person(1)); err != nil {
-					t.Errorf("%s: an honest visitor sees %v", a.name, err)
+					t.Errorf("during attack '%s', an honest visitor got an error: %v", a.name, err)
 				}
 			}
 			if now := s.figures()["process_resident_memory_bytes"]; now > memoryMost {
-				t.Errorf("the server has %.0f MB", now/1e6)
+				t.Errorf("the server uses %.0f MB of resident memory, more than memoryMost", now/1e6)
 			}
 			s.until("all honest visitors are served during the attacks", served)
 			retreat()
@@ -209,12 +209,12 @@ func TestSiege(t *testing.T) {
 	defer func() { report(t, before, after, counts) }()
 	s.until("what the attackers had open is closed", func() bool {
 		after = s.figures()
-		return after["process_open_fds"] <= before["process_open_fds"]+4 && // the reader's and the pupil's connections come and go
+		return after["process_open_fds"] <= before["process_open_fds"]+4 && // allow for the honest visitors' HTTP connections
 			after["go_goroutines"] <= before["go_goroutines"]+20+4*(after["partita_rooms"]-before["partita_rooms"])
 	})
 	for _, kind := range []string{"host names", "passwords", "presenters' keys", "lines of script"} {
 		if after[fmt.Sprintf("partita_refusals_total{kind=%q}", kind)] == 0 {
-			t.Errorf("nobody was refused because of %s", kind)
+			t.Errorf("partita_refusals_total is 0 for kind '%s', want at least one refusal", kind)
 		}
 	}
 
@@ -226,13 +226,14 @@ func TestSiege(t *testing.T) {
 		for _, a := range last {
 			tried += int(min(1, a.tried.Load()))
 		}
-		return tried >= len(last)/2 // who has guessed passwords has to wait
+		// Half is enough, because the server delays attackers that have guessed passwords.
+		return tried >= len(last)/2
 	})
 	s.stop()
 	retreat()
 }
 
-// report logs what happened, for who wants to know how much that was.
+// report logs how often each attack and each honest visitor ran, and the metrics before and after.
 func report(t *testing.T, before, after map[string]float64, counts []atomic.Int64) {
 	for _, a := range attacks {
 		t.Logf("%6d times: %s", a.tried.Load(), a.name)
@@ -247,8 +248,8 @@ func report(t *testing.T, before, after map[string]float64, counts []atomic.Int6
 	}
 }
 
-// memoryMost is what a server with those budgets may take, in bytes: 256 MB for rooms, 64
-// for requests and 32 for answers, as much again until Go has collected it, and itself.
+// memoryMost is the allowed resident memory of the server, in bytes. It covers the budgets (256 MB for rooms, 64
+// for requests, 32 for responses), the same again for uncollected garbage, and the program itself.
 const memoryMost = 800 << 20
 
 func passed(c <-chan time.Time) bool {
