@@ -3,7 +3,7 @@ import { present } from "./page/present.ts";
 import { recipes } from "./page/recipes.ts";
 import { topBar } from "./page/top-bar.ts";
 
-present(); // before anything else: a secret may stand in the address
+present(); // must run first: the URL may contain a secret
 topBar();
 recipes();
 shelf();

@@ -1,4 +1,4 @@
-// Test data that the build of the tests puts in as bytes.
+// The test build imports .bin files as byte arrays.
 declare module "*.bin" {
   const bytes: Uint8Array;
   export default bytes;

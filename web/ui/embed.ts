@@ -1,15 +1,18 @@
-// embed.js, which other people's pages load: it defines <partita-embed> and turns fenced
-// blocks into it. It must stay small, and must not mind what else is on the page.
+// Entry point of embed.js, which third-party pages load. It defines <partita-embed> and converts fenced code
+// blocks to that element. It must stay small and must work with any other content on the page.
 
 import { turnBlocks } from "./embed/blocks.ts";
 import { PartitaEmbed } from "./embed/element.ts";
 
-/** What stands between the tags, and blocks of text, are complete only then. */
+/**
+ * Defines the element and converts the code blocks. Call it after the document is parsed, so that their text is
+ * complete.
+ */
 function begin(): void {
-  if (customElements.get("partita-embed")) return; // the page has this script twice
+  if (customElements.get("partita-embed")) return; // the page includes this script twice
   customElements.define("partita-embed", PartitaEmbed);
-  // Tools that go over a page again, as those with React or Vue do, are mostly through with it
-  // then. A page that always moves is never idle.
+  // Wait until the browser is idle: by then, frameworks such as React or Vue have usually finished hydrating the
+  // page. The timeout is for animated pages, which are never idle.
   const calm = (): void => {
     if ("requestIdleCallback" in globalThis) requestIdleCallback(turnBlocks, { timeout: 1000 });
     else setTimeout(turnBlocks);

@@ -1,5 +1,5 @@
-// A plain script in the head of a figure. It puts on the look that the address asks for, and
-// loads the words of a language before the figure's own script, which reads them at its start.
+// A classic (non-module) script in the <head> of a figure. It applies the appearance that the URL specifies. It
+// then loads the translation before the figure's script, which reads the translation at startup.
 
 import { applyLook, askedLook, language } from "./figure/wishes.ts";
 
@@ -10,7 +10,7 @@ document.addEventListener("DOMContentLoaded", () => {
   for (const src of [words[language], figure]) {
     if (!src) continue;
     const script = document.createElement("script");
-    script.async = false; // one after the other
+    script.async = false; // run the scripts in order
     script.src = src;
     document.head.append(script);
   }

@@ -1,15 +1,15 @@
-// A plain script in the head, so it must stay this small. It applies the theme that a
-// person chose before anything is drawn, and on pages that run the engine it starts the
-// worker at once, which loads the engine beside the page's own scripts.
+// A blocking script in the <head>, so it must stay small. It applies the user's saved theme before the first
+// paint. On pages that run the engine, it also starts the worker, so that the engine loads in parallel with the
+// page's scripts.
 
 try {
   const theme = localStorage.getItem("partita-theme");
   if (theme === "light" || theme === "dark") document.documentElement.dataset["theme"] = theme;
 } catch {
-  // Without storage the system's choice holds.
+  // If localStorage is unavailable, the system theme applies.
 }
 
-// No module loads there: the page has words for it.
+// Browsers do not load modules from file: URLs. This attribute makes the page show an explanation.
 if (location.protocol === "file:") document.documentElement.dataset["file"] = "";
 
 const { worker, engine } = (document.currentScript as HTMLScriptElement).dataset;
@@ -18,6 +18,6 @@ if (typeof WebAssembly === "object" && worker && engine) {
     const made = new Worker(worker, { name: new URL(engine, document.baseURI).href });
     (globalThis as { partitaEarly?: Worker }).partitaEarly = made;
   } catch {
-    // Then it starts later, or the page says why it cannot.
+    // The page starts the worker later, or shows an error if that fails too.
   }
 }

@@ -1,4 +1,5 @@
-// The page of a lesson that is one file (web/single.go): the engine is in it, and nothing is loaded.
+// Entry point of a lesson that is exported as one file (web/single.go). The file contains the engine and loads
+// nothing from the network.
 
 import { findParts } from "./figure/parts.ts";
 import { bring } from "./source/engine-source.ts";

@@ -3,9 +3,10 @@ import { part } from "./common/part.ts";
 import { afterPicture } from "./page/painted.ts";
 import { topBar } from "./page/top-bar.ts";
 
-// A lesson for everybody in the room takes the place of its picture, and a presenter's phone is a remote.
+// The class screen is loaded on demand: when a lesson replaces the room's stage, or when a presenter's phone
+// becomes a remote control. This promise chain keeps its updates in order.
 let told: Promise<unknown> = Promise.resolve();
-let heard = false; // anything yet
+let heard = false; // true once a non-empty class state has arrived
 const screen = () => import("./class/screen.ts");
 addEventListener("partita-class", (event) => {
   const { detail } = event as CustomEvent<string>;

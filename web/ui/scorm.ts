@@ -1,19 +1,19 @@
-// A figure or a lesson on a learning platform: its goals are a score. This is a plain script
-// between the element and its own script (web/single.go). The platform hears of it as SCORM 1.2
-// says, by functions that stand in a window around this one.
+// Reports the goals of a figure or lesson to a learning platform as a SCORM 1.2 score. The platform provides its
+// API in a parent or opener window. This classic script runs after the element is parsed and before the element's
+// own script (web/single.go).
 
 import { fill } from "./lang/fill.ts";
 import { words } from "./lang/scorm.ts";
 
-/** What is marked. It sends partita-ready, and partita-goal when a goal is reached. */
+/** The element that is graded. It dispatches partita-ready, and partita-goal when a goal is reached. */
 export interface Marked extends HTMLElement {
-  /** Whether each goal is reached now. */
+  /** For each goal, whether it is currently reached. */
   readonly marks: boolean[];
-  /** Says what is wrong. */
+  /** Shows an error message. */
   fail(text: string): void;
 }
 
-/** What a platform offers. Every value and every answer is text. */
+/** The SCORM 1.2 API of a learning platform. All arguments and results are strings. */
 interface Platform {
   LMSInitialize(nothing: ""): string;
   LMSGetValue(name: string): string;
@@ -24,14 +24,17 @@ interface Platform {
   LMSGetErrorString(code: string): string;
 }
 
-/** Whether a call was a success. Some platforms answer with true itself. */
+/** Reports whether a SCORM call succeeded. Some platforms return the boolean true instead of "true". */
 const well = (answer: unknown): boolean => String(answer) === "true";
 
-/** A window and those around it, from the inside. */
+/** Returns a window and all its parent windows, innermost first. */
 const around = (inner: Window): Window[] =>
   inner.parent === inner ? [inner] : [inner, ...around(inner.parent)];
 
-/** The platform: some open a lesson in a frame, others in a window of its own. */
+/**
+ * Finds the platform's API. It searches parents and openers, because platforms open a lesson in an iframe or in a
+ * popup.
+ */
 function find(): Platform | null {
   const mine = around(window);
   const openers = mine.flatMap(({ opener }) => (opener ? around(opener) : []));
@@ -40,7 +43,7 @@ function find(): Platform | null {
       const found = (at as Window & { API?: Platform }).API;
       if (found) return found;
     } catch {
-      // A window of another site.
+      // Skip cross-origin windows, which throw on access.
     }
   }
   return null;
@@ -48,18 +51,18 @@ function find(): Platform | null {
 
 const marked = document.querySelector<Marked>("partita-figure, partita-lesson")!;
 
-/** What a platform has against the last call. */
+/** Returns the platform's error message for the last call. */
 const refusal = (platform: Platform): string =>
   fill(words.refused, platform.LMSGetErrorString(platform.LMSGetLastError()));
 
-/** A time in ms as a platform takes it: 0000:12:59. */
+/** Formats a duration in ms as a SCORM timespan, such as 0000:12:59. */
 function timespan(ms: number): string {
   const digits = (n: number, length = 2): string => String(Math.floor(n)).padStart(length, "0");
   const seconds = ms / 1000;
   return `${digits(seconds / 3600, 4)}:${digits((seconds / 60) % 60)}:${digits(seconds % 60)}`;
 }
 
-/** Reports one visit. A lesson begins anew with each, and the best of them counts. */
+/** Reports this visit's progress to the platform. A lesson restarts on each visit, and the best score is kept. */
 function follow(platform: Platform): void {
   const check = (answer: unknown): void => {
     if (!well(answer)) marked.fail(refusal(platform));
@@ -81,7 +84,7 @@ function follow(platform: Platform): void {
       set("core.score.raw", Math.round((100 * best) / marks.length));
       set("suspend_data", reached.join(" "));
     }
-    const all = marks.length > 0 ? "passed" : "completed"; // without goals it has only to be seen
+    const all = marks.length > 0 ? "passed" : "completed"; // without goals, opening the page completes it
     set("core.lesson_status", best < marks.length ? "incomplete" : all);
     check(platform.LMSCommit(""));
   };
@@ -91,7 +94,7 @@ function follow(platform: Platform): void {
   addEventListener("partita-goal", report);
   addEventListener("pagehide", () => {
     set("core.session_time", timespan(performance.now()));
-    set("core.exit", "suspend"); // else the next visit begins with nothing
+    set("core.exit", "suspend"); // otherwise the platform discards the saved progress
     check(platform.LMSFinish(""));
   });
 }

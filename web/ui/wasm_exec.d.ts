@@ -1,5 +1,5 @@
-// The support code of the Go toolchain that builds the engine. The build resolves the
-// module name to that toolchain's own copy, so the two can never differ.
+// Go's WebAssembly support code. The build resolves this module to the copy in the Go toolchain that compiles the
+// engine, so their versions always match.
 declare module "wasm_exec";
 
 /** One run of a Go program compiled to WebAssembly; wasm_exec defines it on globalThis. */
