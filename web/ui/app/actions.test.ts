@@ -7,7 +7,7 @@ import { BrokerState, type Frame, GroupKind, MemberKind, MemberState, Tone } fro
 import { FrameReader } from "../source/reader.ts";
 import { actions, actionsFor, lineNow } from "./actions.ts";
 
-/** What Go has encoded, with a partition for each member and brokers that are well. */
+/** Returns the test frame that Go encoded, changed to have healthy brokers and enough partitions for all members. */
 function roomy(): Frame {
   const frame = new FrameReader().frame(frameBytes);
   for (const topic of frame.topics) topic.partitions = 9;

@@ -14,21 +14,23 @@ import {
   type Topic,
 } from "../source/frame.ts";
 
-/** One thing that a person can do now, and the line of script that it is. */
+/** An action that the user can take now: a button label and the script line that the button runs. */
 export interface Action {
   label: string;
   line: string;
 }
 
 /**
- * What fits the moment: at most three things. Each has its place, so that what somebody presses again
- * is the way back and not something else. The row ends at the right, so the consumer comes last.
+ * Returns up to three actions that suit the current frame. Each kind of action has a fixed position, so that
+ * pressing the same button again undoes the action. The row is right-aligned, so the consumer's crash or restart
+ * button comes last.
  */
 export function actionsFor(frame: Frame): Action[] {
   const topic = frame.topics.find((t) => t.inView) ?? frame.topics[0];
   if (!topic) return [];
   const group = frame.groups.find((g) => g.members.some((m) => m.kind === MemberKind.sim)) ?? frame.groups[0];
-  const told = /^group (.+)/.exec(frame.headline.why)?.[1]; // another consumer is for the group that falls behind
+  // A new consumer should join the group that the headline is about.
+  const told = /^group (.+)/.exec(frame.headline.why)?.[1];
   const busy =
     frame.groups.find((g) => g.name === told && g.members.some((m) => m.kind === MemberKind.sim)) ?? group;
   const silent = frame.groups
@@ -50,11 +52,14 @@ export function actionsFor(frame: Frame): Action[] {
       : null;
   const first = timeOrBroker(frame, topic, silent?.session.left ?? 0);
   const list = [first, more, consumer].filter((a) => a !== null);
-  const flows = frame.live && frame.producers.length > 0 && list.length < 3; // only a room's clock never stands still
+  const flows = frame.live && frame.producers.length > 0 && list.length < 3; // only rooms need this button: their clock cannot be paused
   return flows ? [turnProducers(frame.producers), ...list] : list;
 }
 
-/** The producer with which a topic comes to life: a record a second for each partition, also for those that are added later. */
+/**
+ * Returns the action that adds a producer to a topic. It sends one record per second per partition, and soon also
+ * uses partitions that are added later.
+ */
 export const letFlow = ({ name, partitions }: Topic): Action => ({
   label: words.letFlow,
   line: lineOf(["producer", "add", "p1"], {
@@ -65,7 +70,10 @@ export const letFlow = ({ name, partitions }: Topic): Action => ({
   }),
 });
 
-/** What gives work to somebody who has none: another consumer would have none, either. */
+/**
+ * Returns an "add partition" action if the group has too few partitions, so that another consumer would be idle.
+ * Otherwise returns null.
+ */
 const morePartitions = (
   group: Group | undefined,
   { name, partitions }: Topic,
@@ -79,7 +87,10 @@ const morePartitions = (
     ? { label: words.addPartition, line: lineOf(["topic", "partitions", name, String(partitions + 1)]) }
     : null;
 
-/** Where nothing is written a producer; the rest of a silent consumer's session; or the broker whose end changes most. */
+/**
+ * Returns the first action that applies: add a producer to a room that has none, skip the `left` ms until a silent
+ * consumer's session expires, or crash the broker that leads the most partitions.
+ */
 function timeOrBroker(frame: Frame, topic: Topic, left: number): Action | null {
   if (frame.live && frame.producers.length === 0) return letFlow(topic);
   if (left > 0 && !frame.live) return { label: words.skip, line: lineOf(["advance", `${left}ms`]) };
@@ -89,23 +100,32 @@ function timeOrBroker(frame: Frame, topic: Topic, left: number): Action | null {
   return { label: words.crashBroker(most.id), line: lineOf(["broker", "crash", String(most.id)]) };
 }
 
-/** An action's line at this moment: a name that was free when its button was drawn may be taken. */
+/**
+ * Returns an action's script line for the newest frame. A name that was free when the button was drawn may be in
+ * use now.
+ */
 export const lineNow = (newest: Frame | null, action: Action): string =>
   (newest && actionsFor(newest).find((a) => a.label === action.label)?.line) || action.line;
 
-/** The member that is the first to be crashed: one that reads. */
+/** Returns the name of the member to offer for crashing: the first running simulated consumer that has partitions. */
 const victimOf = (group: Group | undefined): string =>
   group?.members.find((m) => m.kind === MemberKind.sim && m.state <= MemberState.idle && m.chips.length > 0)
     ?.name ?? "";
 
-/** Who looks: a guest may only send, and a lesson says itself what to try. */
+/**
+ * The context for the action row. A guest may only send records. `taught` is true in a lesson, which gives its own
+ * suggestions.
+ */
 interface Person {
-  frame: Frame | null; // the newest that came
+  frame: Frame | null; // the latest frame
   guest: boolean;
   taught: boolean;
 }
 
-/** Where a setting permitted harm: a field for others, and a button that runs everything again beside this run. */
+/**
+ * Renders a form that reruns the simulation side by side with different settings. It is shown when a setting has
+ * allowed harm.
+ */
 function again(settings: string, run: (line: string) => void): TemplateResult {
   const go = (event: SubmitEvent): void => {
     event.preventDefault();
@@ -115,16 +135,19 @@ function again(settings: string, run: (line: string) => void): TemplateResult {
     <button class="primary" title=${words.aboutRun}>${words.run}</button></form>`;
 }
 
-let example = ""; // which stays as it is, once somebody has seen it
+let example = ""; // cached, so that the example key does not change once it is shown
 
-/** A key to begin with: in a lesson one like those of its records. */
+/** Returns the initial value of the key field. In a lesson, it resembles the keys of the lesson's records. */
 const exampleOf = ({ frame, taught }: Person): string => (example ||= (taught && frame?.key.text) || "alice");
 
-/** The row below the stage (see PartitaApp.actions): a record of one's own, and what fits the moment. */
+/**
+ * Renders the row below the stage (see PartitaApp.actions): a form to send a record, and the buttons from
+ * actionsFor.
+ */
 export function actions(person: Person, run: (line: string) => void): TemplateResult {
   const { frame, guest, taught } = person;
   const other = frame && !guest && !taught && !frame.live && !frame.compared ? frame.headline.instead : "";
-  const grave = frame?.headline.tone === Tone.bad; // one more record is not what it takes now
+  const grave = frame?.headline.tone === Tone.bad; // during a serious problem, "Send" is not the primary button
   const topic = frame?.topics.find((t) => t.inView)?.name ?? frame?.topics[0]?.name;
   const send = (event: SubmitEvent): void => {
     event.preventDefault();

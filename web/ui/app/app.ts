@@ -25,67 +25,71 @@ import { drawRunBar } from "./run-bar.ts";
 import { StartMarks } from "./start.ts";
 import "./transport.ts";
 
-/** What stands around the stage follows the frames this often at most, in ms. */
+/** Minimum interval between updates of the text around the stage, in ms. */
 const textEveryMs = 200;
 const notesKept = 300;
 
-/** What people are to bring about, in a run that has goals. */
+/** Renders the goals of the run, if it has any. */
 function goals(frame: Frame | null): TemplateResult | typeof nothing {
   if (!frame?.goals.length) return nothing;
   void import("./goals.ts");
   return html`<partita-goals .goals=${frame.goals}></partita-goals>`;
 }
 
-/** Air between a drawer and what of the stage stands beside it, in px. */
+/** Gap between a drawer and the stage content next to it, in px. */
 const besideDrawer = 14;
 
-/** The frame that the server put into the page, in base64; null without one. */
+/** Decodes the base64 frame that the server put into the page. Returns null if the page has none. */
 function firstFrame(text: string | null): Uint8Array | null {
   return text ? aligned(Uint8Array.from(`\0${atob(text)}`, (c) => c.charCodeAt(0))).subarray(1) : null;
 }
 
 /**
- * The playground and the live room: what just happened, the stage, what one can do, the
- * clock; everything else is a drawer. The server puts a first picture into the
- * element; it stays until the first frame is drawn.
+ * The main element of the playground, the live room and lessons. It shows the headline, the stage, the action row
+ * and the clock. Everything else is in drawers. The server renders a static picture into the element, which stays
+ * until the first frame is drawn.
  */
 @customElement("partita-app")
 export class PartitaApp extends LitElement {
   @property() mode: "playground" | "room" | "lesson" = "playground";
   @property() room = "main";
-  /** Draws the row below the stage. A page gives it once there is something to do; until then the row is empty. */
+  /** Renders the action row below the stage. The row is empty until the page sets this property. */
   @property({ attribute: false }) actions: typeof actions | null = null;
-  /** Draws what the top bar has for a live room. */
+  /** Renders the part of the top bar that only a live room has. */
   @property({ attribute: false }) ofRoom: typeof ofRoom | null = null;
 
-  /** What is to be done in a lesson, and what opens the settings that it is about. */
+  /** A lesson sets these two: the text of its task, and the function that opens its settings. */
   aim = "";
   settings = (): unknown => this.opened.show("settings");
   session: Session | null = null;
   @state() notes: Note[] = [];
   @state() private drawn = false;
-  @state() private spot = ""; // where the keyboard stands on a stage, in words
+  @state() private spot = ""; // describes the keyboard focus on the stage, for screen readers
   @state() private standing: number = Standing.owner;
-  @state() private large: typeof import("./projector.ts").projector | null = null; // the room is shown to a class
-  frame: Frame | null = null; // the newest that came
+  // Renders the projector view; null while that view is off.
+  @state() private large: typeof import("./projector.ts").projector | null = null;
+  frame: Frame | null = null; // the latest frame
   private textAt = 0;
   private version = 0;
   private start = new StartMarks();
   private runs = new Runs(this);
   private banner = new Banner(this, this.runs);
   private opened = new Opened(this);
-  private first: Element[] = []; // what the server drew, until the stage is there
+  private first: Element[] = []; // the server-rendered picture, removed at the first frame
   readonly desk = new Commands(
     (lines) => this.session!.run(lines),
     (question) => this.session!.ask(question),
   );
 
-  /** One may look, take a seat and send records here, and no more; or only look. */
+  /**
+   * Whether the user has limited rights: a participant can only watch, take a seat and send records, and a watcher
+   * can only watch.
+   */
   get guest(): boolean {
     return this.standing === Standing.participant || this.watching;
   }
 
-  /** The cluster is a real one, at which one looks. */
+  /** Whether the page is a read-only view of a real cluster. */
   get watching(): boolean {
     return this.standing === Standing.watcher;
   }
@@ -94,7 +98,7 @@ export class PartitaApp extends LitElement {
     return this.mode === "room";
   }
 
-  /** A lesson stands beside it, and says what to do. */
+  /** Whether the element is part of a lesson. */
   get taught(): boolean {
     return this.mode === "lesson";
   }
@@ -108,17 +112,17 @@ export class PartitaApp extends LitElement {
     return this;
   }
 
-  /** The address says whether the room is shown large, so that there is a link to it. */
+  /** Turns the projector view on or off according to the URL hash, so that the view can be linked to. */
   private project = async (): Promise<void> => {
     this.large = location.hash.startsWith("#projector") ? (await import("./projector.ts")).projector : null;
-    this.requestUpdate(); // the way in may have been opened or closed
+    this.requestUpdate(); // the hash also shows or hides the join column
   };
 
   override connectedCallback(): void {
     super.connectedCallback();
     addEventListener("unhandledrejection", this.banner.missing);
     addEventListener("keydown", this.escape);
-    addEventListener("hashchange", this.live ? this.project : this.openShared); // another link in the same tab
+    addEventListener("hashchange", this.live ? this.project : this.openShared); // the user may open another link in the same tab
     if (this.live) void this.project();
     this.desk.onwhy = (question) => void this.opened.ask(question, false, false);
     this.desk.onchange = () => {
@@ -141,19 +145,19 @@ export class PartitaApp extends LitElement {
     this.session = null;
   }
 
-  /** Plays the run that the address carries, or the opening when it carries none that works. */
+  /** Plays the run that is encoded in the URL hash. Falls back to the default run if the hash has no valid run. */
   private openShared = async (): Promise<void> => {
     if (/^#(run|script)/.test(location.hash)) await this.runs.open(location.hash);
     if (!this.session) this.open();
   };
 
-  /** Goes on with the run that a reload has interrupted. Who comes back later is offered it. */
+  /** Resumes the saved run after a page reload. On a later visit, the saved run is only offered. */
   private async openOwn(): Promise<void> {
     this.runs.find();
     if (!(await this.runs.reloaded())) this.open();
   }
 
-  /** Begins where frames come from; only a live room needs a socket. */
+  /** Starts the source of frames: a WebSocket for a live room, otherwise the engine in the browser. */
   private open(): void {
     if (this.live)
       void import("../source/socket-source.ts").then(({ SocketSource }) =>
@@ -163,7 +167,7 @@ export class PartitaApp extends LitElement {
   }
 
   private begin(source: () => Source): void {
-    if (!this.isConnected) return; // it came late
+    if (!this.isConnected) return; // the element was removed while loading
     try {
       const frame =
         this.hasAttribute("script") && !this.taught ? null : firstFrame(this.getAttribute("frame"));
@@ -173,7 +177,7 @@ export class PartitaApp extends LitElement {
     }
   }
 
-  /** Draws a session from now on, in place of the one before. */
+  /** Closes the current session and displays the given session instead. */
   follow(session: Session): void {
     this.session?.close();
     this.session = session;
@@ -189,7 +193,7 @@ export class PartitaApp extends LitElement {
       this.querySelector<PartitaCompare>("partita-compare")?.draw?.(frame, fresh);
   }
 
-  /** Says what is wrong, until it is closed. */
+  /** Shows an error in the banner until the user closes it. */
   warn(trouble: string, wrong: Wrong | null = null): void {
     this.banner.show(trouble, wrong);
   }
@@ -207,7 +211,7 @@ export class PartitaApp extends LitElement {
       this.drawn = true;
       this.textAt = now;
       for (const old of this.first.splice(0)) old.remove();
-      this.performUpdate(); // the stage takes the place of the first picture at once
+      this.performUpdate(); // render now, so that the stage replaces the static picture without a gap
       this.opened.again();
     }
     if (!this.large) this.stage.draw(frame, fresh);
@@ -219,21 +223,26 @@ export class PartitaApp extends LitElement {
     }
   }
 
-  /** The stage has a new layout: ask for as many cells as fit now. */
+  /** Handles a new stage layout by requesting as many cells as now fit. */
   private arranged = (): void => {
     const { layout } = this.stage;
-    this.requestUpdate(); // what tells of a record stands beside it, and on a phone the stage may have to be low
+    // Render again: the details drawer is placed next to the selected record, and on a phone the stage may need to
+    // shrink.
+    this.requestUpdate();
     if (layout && this.session) this.session.view = { ...this.session.view, cells: cellsWanted(layout) };
   };
 
-  /** Opens a drawer, with the settings of an owner ("consumer c1") that have such a name; "" closes it. */
+  /**
+   * Opens a drawer; "" closes it. If owner is set (such as "consumer c1"), opens that owner's settings with the
+   * given name.
+   */
   show = (drawer: DrawerName | "", owner = "", name = ""): Promise<void> =>
     owner ? this.opened.settingOf({ owner, name }) : this.opened.show(drawer, false);
 
-  /** Opens the console, for what a line has answered, or closes it. */
+  /** Opens or closes the console without moving the focus, to show the output of a line. */
   hearAnswer = (open = true): unknown => this.opened.console === open || this.opened.turnConsole(false);
 
-  /** Plays a script in place of the run. */
+  /** Replaces the current run with the given script. */
   replay = async (script: string): Promise<void> => {
     const wrong = await this.runs.play(script);
     if (wrong) throw new Error(wrong.why);
@@ -241,10 +250,10 @@ export class PartitaApp extends LitElement {
 
   private act = (line: string): Promise<string> => this.desk.run(line);
 
-  /** Runs a line of a button, and says what was wrong where everybody looks. */
+  /** Runs a button's script line, and shows any error in the banner. */
   run = async (line: string): Promise<void> => this.warn(await this.desk.run(line));
 
-  /** What one would tell Kafka's own tools or client instead of a line. */
+  /** Returns the equivalent of a script line for Kafka's own tools or clients, or "" if it has none. */
   private same = async (line: string): Promise<string> => {
     const answer = await this.session!.ask(`same ${line}`);
     return answer.failed ? "" : answer.text;
@@ -279,7 +288,7 @@ export class PartitaApp extends LitElement {
 
   private more = (): Promise<void> => this.runs.more((name) => void this.opened.show(name));
 
-  /** The run that stands beside this one, once there is one. */
+  /** Renders the comparison run next to this run, if a comparison is active. */
   private beside(frame: Frame | null): TemplateResult | typeof nothing {
     if (!frame?.compared) return nothing;
     void import("../run/compare.ts");
@@ -290,7 +299,7 @@ export class PartitaApp extends LitElement {
   private say = (event: CustomEvent<string>): void => void (this.spot = event.detail);
   private toggle = (): unknown => !this.live && this.desk.run(this.frame?.paused ? "play" : "pause");
 
-  /** What stands below the stage: the console, or what one can do. */
+  /** Renders the area below the stage: the console, the action row, or the search bar for a real cluster. */
   private below(frame: Frame | null): TemplateResult {
     const console = this.opened.console
       ? html`<partita-console .desk=${this.desk} .entries=${this.desk.entries} .version=${this.version} .watching=${this.watching} @close=${this.opened.turnConsole}></partita-console>`

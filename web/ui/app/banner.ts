@@ -9,21 +9,21 @@ const reload = (): TemplateResult =>
   html`<button type="button" @click=${() => location.reload()}>${words.reload}</button>`;
 
 /**
- * What is wrong with the page, until it is over, or until somebody closes it. Without a link it lies over the
- * headline, which is old then; else at the foot of the stage, for the headline tells what is wrong there.
+ * Shows an error until it is resolved or the user closes it. A connection error covers the headline, which is
+ * stale then. Other errors appear at the bottom of the stage, so that the headline stays visible.
  */
 export class Banner {
   link: SourceState = { kind: "opening" };
-  private trouble = ""; // what went wrong last, until it is closed
-  private wrong: Wrong | null = null; // the script that it is about
-  private outdated = false; // it is that the page is older than the server
+  private trouble = ""; // the latest error message; empty once it is closed
+  private wrong: Wrong | null = null; // the script that caused the error, if any
+  private outdated = false; // the error is that the page is older than the server
 
   constructor(
     private page: { requestUpdate(): void },
     private runs: Runs,
   ) {}
 
-  /** The link to the room is another now. */
+  /** Sets the state of the connection to the room and renders the page again. */
   turn(link: SourceState): void {
     this.link = link;
     this.page.requestUpdate();
@@ -37,8 +37,8 @@ export class Banner {
   }
 
   /**
-   * A part that is loaded at its first use did not come: the next use tries again, unless the
-   * server answers. Then it has other parts since its upgrade, and another page.
+   * Handles a failed dynamic import. If the server responds, it was upgraded and has different modules, so the
+   * banner offers a reload. Otherwise the next use of the module tries again.
    */
   missing = async (event: PromiseRejectionEvent): Promise<void> => {
     if (!/module/i.test(String(event.reason))) return;

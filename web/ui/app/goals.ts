@@ -8,7 +8,7 @@ import { lacking } from "./lacking.ts";
 
 addStyles(css);
 
-/** What partita-goal tells: which goal was reached, by its place from 1 on, and when, in ms. */
+/** The detail of a partita-goal event: the goal's 1-based index, its text, and when it was reached, in ms. */
 export interface Reached {
   id: number;
   says: string;
@@ -18,9 +18,9 @@ export interface Reached {
 const met = (goal: Goal): boolean => goal.reached >= 0;
 
 /**
- * The goals of a run, each with what is still missing. It sends partita-goal when one is
- * reached, and partita-solved with it when that was the last; both bubble. What was reached
- * before anybody looked is no news.
+ * Lists the goals of a run, each with its progress. It dispatches partita-goal when a goal is reached, and also
+ * partita-solved when all goals are reached. Both events bubble. Goals that were already reached at the first
+ * render cause no event.
  */
 @customElement("partita-goals")
 export class PartitaGoals extends LitElement {

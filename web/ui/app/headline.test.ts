@@ -70,7 +70,7 @@ test("below what is wrong stands for how long, what would end it, what else is w
     small && textOf(small),
     "The session ends in 6 s. It has been so for 15 s. c4 is idle. c3 joins.",
   );
-  frame.troubles[0]!.longer = true; // a real cluster: nobody saw it begin
+  frame.troubles[0]!.longer = true; // on a real cluster, the problem may predate the first poll
   assert.match(textOf(shown(t, frame)), /for at least 15 s/);
   assert.equal(shown(t, says({ text: "c3 joins." })).querySelector("small"), null);
 });

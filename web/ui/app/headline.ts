@@ -4,22 +4,22 @@ import { words } from "../lang/app.ts";
 import { at, inTabs } from "../source/address.ts";
 import { type Frame, Tone } from "../source/frame.ts";
 
-/** A sentence of more letters than this is set smaller on a phone, and one of so many still smaller. */
+/** On a phone, a headline with more characters than these limits gets a smaller font, in two steps. */
 const longFrom = 80;
 const longestFrom = 100;
-/** The same of one that has something below it. */
+/** The length limits for smaller fonts when the headline has a second line below it. */
 const longWrongFrom = 60;
 const longestWrongFrom = 90;
 
-/** From when on one is told how long something has been wrong, in ms. */
+/** The headline shows the duration of a problem once the problem has lasted this long, in ms. */
 const lastsFrom = 10_000;
 
-/** What a live room says before anything has happened. */
+/** Returns the headline of a live room before the first event. */
 export const welcomeLive = (): string => (inTabs() ? words.welcomeTabs : words.welcomeLive);
 
 /**
- * What stands below the headline where something is wrong: what would end it, and for how long it has been
- * so; then, where there is room, what else is wrong and what just happened.
+ * Returns the text below the headline when the cluster has a problem. `ends` has the cause, what would end the
+ * problem, and its duration. `more` has other problems and the latest event, and is shown only if it fits.
  */
 export function besides(frame: Frame): { ends: string; more: string } {
   const [first, ...others] = frame.troubles;
@@ -29,14 +29,14 @@ export function besides(frame: Frame): { ends: string; more: string } {
   const since = lasts < lastsFrom ? "" : (first.longer ? words.lastsLonger : words.lasts)(duration(lasts));
   const about = [first.ends, since];
   const rest = [...others.map((trouble) => trouble.text), news];
-  return text === first.text // it stands above already
+  return text === first.text // the headline already shows this problem, so do not repeat it
     ? { ends: joined([cause, ...about]), more: joined(rest) }
     : { ends: cause, more: joined([first.text, ...about, ...rest]) };
 }
 
 const joined = (texts: string[]): string => texts.filter((text) => text).join(" ");
 
-/** What is wrong, or else what just happened: one sentence, always at the same place. */
+/** Renders the headline: one sentence about the current problem, or else about the latest event. */
 export function headline(
   frame: Frame | null,
   live: boolean,
@@ -46,7 +46,7 @@ export function headline(
   const news = frame?.headline;
   const welcome = live ? welcomeLive() : frame?.groups.length === 0 ? words.arrive : words.welcome;
   const text = news?.text || welcome;
-  const letters = text.length + (goBack ? words.goBack.length : 0); // they share the room
+  const letters = text.length + (goBack ? words.goBack.length : 0); // the "go back" button takes space from the text
   const { ends, more } = frame ? besides(frame) : { ends: "", more: "" };
   const begins =
     text === words.welcome &&

@@ -4,43 +4,43 @@ import { translate } from "../lang/sentences.ts";
 import { words } from "../lang/watch.ts";
 import { Tone } from "../source/frame.ts";
 
-/** What happened to the whole cluster lately (web/watch/hour.go). Times are in Unix ms, 0 where nobody knows. */
+/** The recent events of a real cluster (web/watch/hour.go). Times are Unix ms; 0 means unknown. */
 export interface Hour {
   since: number;
-  events: Happening[]; // the newest first
-  unseen: string; // why there may be more
+  events: Happening[]; // newest first
+  unseen: string; // why events may be missing; empty if the list is complete
 }
 
 export interface Happening {
   after: number;
   at: number;
   lasts: boolean;
-  left?: number; // of how many partitions it is still true; none: of all
+  left?: number; // number of partitions still affected; undefined means all
   overAfter?: number;
   over?: number;
   times: number;
   tone: Tone;
   text: string;
-  about?: string; // "group billing"
+  about?: string; // the subject of the event, such as "group billing"
 }
 
-/** How many are shown at first. */
+/** Number of events that are shown until the user expands the list. */
 const few = 5;
 
-/** Two looks between which something happened. */
+/** Formats the interval between the two polls between which an event happened. */
 function between(after: number, at: number): string {
   const [from, to] = [moment(after, true), moment(at, true)];
   return after === 0 ? words.before(to) : from === to ? to : `${from}–${to}`;
 }
 
-/** How it went on. */
+/** Describes how often an event occurred, and whether it continues or when it ended. */
 function rest(one: Happening): string {
   const last = one.times > 1 ? `${words.times(one.times)} ` : "";
   if (one.lasts) return last + (one.left ? words.lastsFor(one.left) : words.lasts);
   return last + (one.over ? words.over(between(one.overAfter ?? 0, one.over)) : "");
 }
 
-/** The last hour as a list, in which each line leads to what it is about. */
+/** Renders the events of the last hour as a list. Each event links to its topic, group or broker. */
 export function lastHour(
   hour: Hour,
   all: boolean,
@@ -49,7 +49,7 @@ export function lastHour(
 ): TemplateResult {
   const line = (one: Happening): TemplateResult => {
     const [kind = "", ...parts] = one.about?.split(" ") ?? [];
-    const name = parts.join(" "); // of a group it may have spaces
+    const name = parts.join(" "); // a group name may contain spaces
     const text = translate(one.text);
     return html`<li class=${one.tone === Tone.bad || one.tone === Tone.warn ? (one.lasts ? "bad" : "some") : ""}><time>${between(one.after, one.at)}</time>
       <span>${name ? link(kind, name, text) : text} <small>${rest(one)}</small></span></li>`;

@@ -5,15 +5,15 @@ import { codeOf } from "../page/qr-code.ts";
 import { Standing } from "../shared/constants.ts";
 import { at } from "../source/address.ts";
 
-// How a class comes into the room: its address, for a phone's camera and for fingers, and what
-// one may do there.
+// The projector's instructions for joining the room: its URL as a QR code and as text, and what participants are
+// allowed to do.
 
-/** Names under which a computer finds itself, and no phone finds it. */
+/** Matches loopback host names, which a phone cannot reach. */
 const ownNames = /^(localhost|127\.[\d.]+|\[::1\])$/;
 
 /**
- * The column beside the members. Others is where the rest of the network finds the server, when the
- * page's own address leads nobody else there.
+ * Renders the join column next to the members. `others` is the server's URL for other devices, if they cannot use
+ * the page's own origin.
  */
 export function join(room: string, others: string, standing: number): TemplateResult {
   const base = others || location.origin;

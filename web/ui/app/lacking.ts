@@ -1,7 +1,10 @@
 import { duration } from "../common/words.ts";
 import { words } from "../lang/goals.ts";
 
-/** Of what it has too many, and what it says then: of the first ones, or of more than before. */
+/**
+ * Messages for counters that exceed their goal. `n` is the excess. `more` is true if the goal allows more than
+ * zero.
+ */
 const tooMany: Record<string, (n: number, more: boolean) => string> = {
   lost: words.lost,
   skipped: words.lost,
@@ -13,8 +16,8 @@ const tooMany: Record<string, (n: number, more: boolean) => string> = {
 };
 
 /**
- * What keeps a goal from being reached, for people. The engine says "lag is 12, goal: <=5"
- * (engine/script/expect_bound.go); what it says in sentences stays as it is.
+ * Turns the engine's description of an unmet goal, such as "lag is 12, goal: <=5" (engine/script/expect_bound.go),
+ * into a sentence for users. Text in an unknown format is returned unchanged.
  */
 export function lacking(text: string): string {
   const absent = /^no (\w+) called ([^:]+): /.exec(text);
@@ -29,7 +32,7 @@ export function lacking(text: string): string {
   );
 }
 
-/** Of numbers; undefined where there is nothing better than the number itself. */
+/** Describes an unmet numeric goal. Returns undefined if the generic message should be used. */
 function counted(name: string, is: number, goal: number, sign: string): string | undefined {
   if (Number.isNaN(is + goal)) return undefined;
   if (tooMany[name] && is > goal) return tooMany[name](is - goal, goal > 0);
@@ -57,7 +60,7 @@ function counted(name: string, is: number, goal: number, sign: string): string |
   return undefined;
 }
 
-/** Of words. */
+/** Describes an unmet goal whose value is a word. Returns undefined if the generic message should be used. */
 function named(name: string, is: string, goal: string): string | undefined {
   const none = is === "none";
   switch (name) {

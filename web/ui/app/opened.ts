@@ -8,7 +8,7 @@ import type { Session } from "../source/session.ts";
 import type { PartitaStage } from "../stage/stage.ts";
 import type { Thing } from "../stage/thing.ts";
 
-/** What Opened needs of the page. */
+/** The parts of the page element that the class Opened uses. */
 export interface OpenedPage extends LitElement {
   readonly live: boolean;
   readonly taught: boolean;
@@ -19,30 +19,33 @@ export interface OpenedPage extends LitElement {
   readonly desk: Commands;
   readonly notes: Note[];
   readonly stage: PartitaStage;
-  /** Runs a line of a button. */
+  /** Runs a button's script line. */
   run(line: string): Promise<void>;
 }
 
-/** What a person has opened around the stage: a drawer, with what it is about, and the console. */
+/** Tracks the panels that the user has opened around the stage: the console, and one drawer with its subject. */
 export class Opened {
   console = false;
   selected: Thing | null = null;
-  elsewhere = false; // it is selected in the run that stands beside this one
+  elsewhere = false; // the selection is in the comparison run
   private drawer: DrawerName | "" = "";
-  private wanted: Pick<Setting, "owner" | "name"> | null = null; // the setting that an answer has named
-  private asked: string | Thing = ""; // what the answer to "Why?" is about
-  private drawers: typeof import("../drawers/drawers.ts") | null = null; // loaded with the first one
-  private opener: Element | null = null; // had the focus when the drawer was opened
-  private wishes = 0; // how often a drawer was opened or closed
+  private wanted: Pick<Setting, "owner" | "name"> | null = null; // the setting to show in the settings drawer
+  private asked: string | Thing = ""; // the question or object that "Why?" explains
+  private drawers: typeof import("../drawers/drawers.ts") | null = null; // loaded when the first drawer opens
+  private opener: Element | null = null; // the element that had the focus when the drawer opened
+  private wishes = 0; // counts open and close requests, to detect stale ones
 
   constructor(private page: OpenedPage) {}
 
-  /** Remembers what is open. A lesson opens what it needs, and what tells of a thing is about this run. */
+  /**
+   * Saves which panel is open, for the next visit. Lessons open their own panels and save nothing. The "about"
+   * drawer is not saved, because it belongs to this run.
+   */
   private keep(name: string): void {
     if (!this.page.taught) keepDrawer(name === "about" ? "" : name);
   }
 
-  /** Opens what was open on the last visit. */
+  /** Reopens the panel that was open on the last visit. */
   again(): void {
     if (this.page.taught) return;
     const kept = keptDrawer();
@@ -54,16 +57,16 @@ export class Opened {
     else if (kept) void this.show(kept as DrawerName, false);
   }
 
-  /** Opens a drawer, which stays open on the next visit; an empty name closes it. */
+  /** Opens a drawer and saves it for the next visit. An empty name closes the drawer. */
   async show(name: DrawerName | "", focus = true, wanted: Opened["wanted"] = null): Promise<void> {
     this.wanted = wanted;
     this.keep(name || (this.console ? "console" : ""));
     const wish = ++this.wishes;
     if (!name) return this.shut();
     this.drawers = await import("../drawers/drawers.ts");
-    if (!this.drawers.drawerNames.includes(name)) return; // what an older page has kept
-    await this.drawers.loadDrawer(name); // what it holds is defined before it stands in the page
-    if (wish !== this.wishes) return; // it was closed meanwhile, or another was opened
+    if (!this.drawers.drawerNames.includes(name)) return; // an older version of the page may have saved this name
+    await this.drawers.loadDrawer(name); // define the drawer's elements before rendering them
+    if (wish !== this.wishes) return; // the drawer was closed or replaced while loading
     if (this.oneAtATime) this.console = false;
     if (!this.page.querySelector(".drawer")?.contains(document.activeElement))
       this.opener = document.activeElement;
@@ -76,17 +79,26 @@ export class Opened {
     if (focus) this.page.querySelector<HTMLElement>(".drawer header button")?.focus();
   }
 
-  /** What the drawer tells about, in this run or in the one beside it. */
+  /**
+   * Returns the object that the "about" drawer describes, if it is in the given run. `elsewhere` selects the
+   * comparison run.
+   */
   told(elsewhere: boolean): Thing | null {
     return this.drawer === "about" && this.elsewhere === elsewhere ? this.selected : null;
   }
 
-  /** Below the stage of a lesson, all that one opens takes the same place, over the text. */
+  /**
+   * Whether only one panel can be open. In a narrow lesson, all panels share one area below the stage, over the
+   * text.
+   */
   private get oneAtATime(): boolean {
     return this.page.taught && matchMedia("(max-width: 56.24rem)").matches;
   }
 
-  /** On a phone a stage is low when something stands below it: what tells about a thing, or another run. */
+  /**
+   * Reports whether the stage must be short. That is the case on a phone, when the "about" drawer or a comparison
+   * run is below it.
+   */
   low(frame: Frame | null): boolean {
     return (
       ((this.drawer === "about" && !this.page.taught) || Boolean(frame?.compared)) &&
@@ -94,7 +106,7 @@ export class Opened {
     );
   }
 
-  /** Closes the drawer; the focus goes back to where it was opened. */
+  /** Closes the drawer and returns the focus to the element that opened it. */
   private async shut(): Promise<void> {
     const { activeElement } = document;
     const within =
@@ -111,7 +123,7 @@ export class Opened {
       )?.focus();
   }
 
-  /** The stage on which the thing stands that is told about. */
+  /** The stage that contains the selected object. */
   private get stage(): PartitaStage {
     const other = this.elsewhere
       ? this.page.querySelector<PartitaStage>("partita-compare partita-stage")
@@ -124,7 +136,7 @@ export class Opened {
     return this.page.updateComplete;
   }
 
-  /** Escape closes the console when no line is begun, and else the drawer. */
+  /** Handles Escape. In the console, it closes the console if the input is empty. Elsewhere it closes the drawer. */
   escape(event: KeyboardEvent): void {
     const line =
       event.target instanceof Element
@@ -136,9 +148,10 @@ export class Opened {
     document.querySelector<HTMLElement>(".of-run [aria-expanded]")?.focus();
   }
 
-  /** Opens the console, or closes it. */
+  /** Opens or closes the console. */
   turnConsole = async (focus: unknown = true): Promise<void> => {
-    const open = !this.console; // which may come true by itself, on a new visit
+    // Decide before the await, because restore() may open the console in the meantime.
+    const open = !this.console;
     if (open) await import("../console/console.ts");
     this.console = open;
     if (this.console && this.oneAtATime) await this.shut();
@@ -147,13 +160,16 @@ export class Opened {
     if (focus) this.page.querySelector<HTMLElement>("partita-console input")?.focus();
   };
 
-  /** Answers why, of this run or of the one beside it. */
+  /** Opens the answer to a "Why?" question. `elsewhere` selects the comparison run. */
   async ask(question: string, elsewhere = false, focus = true): Promise<void> {
     this.selected = null;
     await this.about(question, elsewhere, focus);
   }
 
-  /** Answers a question that a drawer asks: below what it is about, where that has to be seen. */
+  /**
+   * Answers a question from a drawer. The rebalances and coordinator drawers must stay visible, so they show the
+   * answer below their content.
+   */
   private async askBelow(question: string): Promise<void> {
     if (this.drawer !== "rebalances" && this.drawer !== "coordinator")
       return this.ask(question, this.elsewhere);
@@ -171,7 +187,7 @@ export class Opened {
     if (wish === this.wishes) await this.show("about", focus);
   }
 
-  /** Tells of a thing that was picked; the focus stays there, for the next one. */
+  /** Returns a handler that opens the details of a picked object. The focus stays on the stage, for the next pick. */
   pickIn =
     (elsewhere: boolean) =>
     (thing: Thing | null): void => {
@@ -182,23 +198,23 @@ export class Opened {
         : this.show(""));
     };
 
-  /** Opens a setting that an answer has named, or all of an owner's: "consumer c1". */
+  /** Opens the settings drawer at one setting, or at all settings of an owner such as "consumer c1". */
   settingOf = ({ owner, name }: Pick<Setting, "owner" | "name">): Promise<void> =>
     this.show("settings", false, { owner, name });
 
-  /** The same run with another setting goes beside this one, and both are to be seen. */
+  /** Starts a comparison run with one changed setting, and closes the drawer so that both runs are visible. */
   private compare = async (setting: string): Promise<void> => {
     await this.page.run(`compare set ${setting}`);
     await this.show("");
   };
 
-  /** Goes to an instant, and stays there. */
+  /** Pauses the run and seeks to the given time. */
   private async go(ms: number, paused: boolean): Promise<void> {
     if (!paused) await this.page.desk.run("pause");
     await this.page.desk.quietly(`seek ${Math.round(ms)}ms`);
   }
 
-  /** The drawer that is open; frame is of the page's own run. */
+  /** Renders the open drawer. `frame` belongs to the main run, not the comparison run. */
   content(frame: Frame | null): TemplateResult | typeof nothing {
     if (!this.drawer || !this.drawers || !frame) return nothing;
     const { page, selected, asked } = this;

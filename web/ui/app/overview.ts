@@ -9,7 +9,10 @@ import css from "./overview.lazy.css";
 
 addStyles(css);
 
-/** Partitions by topic, of which some are named and all are counted (web/watch/overview.go). */
+/**
+ * A set of partitions, grouped by topic (web/watch/overview.go). The lists may be truncated, but the counts are
+ * complete.
+ */
 interface Places {
   count: number;
   topics: { topic: string; count: number; partitions: number[] }[];
@@ -27,17 +30,17 @@ interface Lags {
   groups: { name: string; state: string; lag: number | null; partly: boolean; topics: string[] }[];
 }
 
-/** How long after an answer each question is asked again, in ms. */
+/** The delay between a response and the next poll, for each query, in ms. */
 const again = { overview: 1000, hour: 2000, lags: 5000 };
 
-/** What whoever is on call asks first of a real cluster: what is down, and which group is furthest behind. */
+/** An overview of a real cluster for an on-call engineer: what is down, and which groups have the most lag. */
 @customElement("partita-overview")
 export class PartitaOverview extends LitElement {
   @property({ attribute: false }) session!: Session;
   @property({ attribute: false }) choose!: (kind: string, name: string) => void;
   @state() private overview: Overview | null = null;
   @state() private hour: Hour | null = null;
-  @state() private allHour = false; // also what was longer ago
+  @state() private allHour = false; // show all events, not only the newest
   @state() private lags: Lags | null = null;
   private later: Partial<Record<keyof typeof again, ReturnType<typeof setTimeout>>> = {};
 
@@ -66,7 +69,7 @@ export class PartitaOverview extends LitElement {
 
   private link = (kind: string, name: string, text = name): TemplateResult => {
     const go = (event: MouseEvent): void => {
-      if (event.ctrlKey || event.metaKey || event.shiftKey) return; // into a tab of its own
+      if (event.ctrlKey || event.metaKey || event.shiftKey) return; // let the browser open the link in a new tab
       event.preventDefault();
       this.choose(kind, name);
     };

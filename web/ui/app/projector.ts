@@ -13,32 +13,32 @@ import { besides, welcomeLive } from "./headline.ts";
 import { join } from "./join.ts";
 import css from "./projector.lazy.css";
 
-// A live room as it is read from the back of a class: what just happened, who owns what, and who
-// has nothing. It is loaded when somebody asks for it.
+// The projector view of a live room, readable from the back of a classroom. It shows the headline, the owner of
+// each partition, and the idle members. This module is loaded on demand.
 
 addStyles(css);
 
-/** A column holds so many partitions before there is another one. */
+/** Number of partitions in a column before another column is added. */
 const rowsWanted = 8;
 const columnsMost = 4;
-/** How many of the newest records there is room for beside an owner, by the number of columns. */
+/** Number of records that are shown per partition, indexed by the number of columns. */
 const cellsShown = [0, 22, 10, 5, 3];
-/** The same beside the column that says how to join. */
+/** Like cellsShown, but for when the join column is visible. */
 const cellsBeside = [0, 14, 6, 2, 1];
 
-/** Where the room is shown large; the second is without the way in. */
+/** The URL hashes of the projector view, with and without the join column. */
 export const projectorAddresses = ["#projector", "#projector-members"] as const;
 
-/** What a projector shows besides the frame. */
+/** The data that the projector view needs in addition to the frame. */
 export interface Projected {
   room: string;
-  others: string; // where others in the network find the server, if not at the page's address
+  others: string; // the server's URL for other devices, if it differs from the page's
   standing: number;
   link: SourceState;
-  run: ((line: string) => void) | null; // null for a guest
+  run: ((line: string) => void) | null; // runs a script line; null for a guest
 }
 
-/** The group that the class sits in: the one with most members. */
+/** Returns the index of the group with the most members, which is assumed to be the class's group. */
 const largest = (frame: Frame): number =>
   frame.groups.reduce(
     (best, group, i) => (group.members.length > (frame.groups[best]?.members.length ?? 0) ? i : best),
@@ -57,7 +57,7 @@ export function projector(frame: Frame, { room, others, standing, link, run }: P
   const { headline } = frame;
   const { ends, more } = besides(frame);
   const below = `${ends} ${more}`.trim();
-  const away = "why" in link ? `${link.why} ${link.kind === "failed" ? "" : app.tryingAgain}` : ""; // what is shown is old
+  const away = "why" in link ? `${link.why} ${link.kind === "failed" ? "" : app.tryingAgain}` : ""; // set while disconnected, when the frame is stale
   const [open, closed] = projectorAddresses;
   const joins = !inTabs() && location.hash !== closed;
   return html`<section class="projector g${group?.hue ?? 1}" aria-label=${words.projector}>
@@ -70,7 +70,7 @@ export function projector(frame: Frame, { room, others, standing, link, run }: P
         marks.get(i),
         group?.members[marks.get(i)?.member ?? -1],
         (joins ? cellsBeside : cellsShown)[columns]!,
-        columns < 3, // a name leaves room for more
+        columns < 3, // whether the row has room for the lag next to the name
       );
     })}</div>
     ${
@@ -89,7 +89,7 @@ export function projector(frame: Frame, { room, others, standing, link, run }: P
       ${inTabs() ? nothing : joins ? html`<a class="button" href=${closed}>${words.close}</a>` : html`<a class="button primary" href=${open}>${words.joinShort}</a>`}</footer></section>`;
 }
 
-/** Lets records come, and the producers rest while somebody explains. */
+/** Renders the button that adds a producer, or pauses and resumes the producers. */
 function producers(frame: Frame, run: (line: string) => void): TemplateResult | typeof nothing {
   const topic = frame.topics.find((t) => t.inView);
   if (frame.producers.length === 0 && !topic) return nothing;
@@ -97,14 +97,14 @@ function producers(frame: Frame, run: (line: string) => void): TemplateResult | 
   return html`<button type="button" @click=${() => run(line)}>${label}</button>`;
 }
 
-/** A member that is there no more, as far as anybody knows, and whose session runs out. */
+/** Reports whether a member is crashed or frozen, so that its session is running out. */
 const silent = (member: Member): boolean =>
   member.state === MemberState.crashed || member.state === MemberState.frozen;
 
 const nameOf = (member: Member): TemplateResult =>
   silent(member) ? html`<s>${member.name}</s>` : html`${member.name}`;
 
-/** One partition: its newest records, and who reads them. */
+/** Renders one partition: its newest records and its owner. */
 function place(
   label: string,
   log: Log,

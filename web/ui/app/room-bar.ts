@@ -5,7 +5,10 @@ import { Standing } from "../shared/constants.ts";
 import { at, hasSeats, inTabs, seatPage } from "../source/address.ts";
 import type { BarOfRun } from "./run-bar.ts";
 
-/** What the top bar has for a live room: which it is, who one is in it, and the ways to a seat and a projector. */
+/**
+ * Renders a live room's part of the top bar: the room's name, the user's role, and links to a seat and to the
+ * projector view.
+ */
 export function ofRoom({ room, frame, standing, large }: BarOfRun): TemplateResult {
   const guest = standing === Standing.participant;
   const where = inTabs()

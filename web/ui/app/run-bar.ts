@@ -3,16 +3,16 @@ import { icons } from "../common/icons.ts";
 import { words } from "../lang/app.ts";
 import type { Frame } from "../source/frame.ts";
 
-/** What the top bar has to know of the run. */
+/** The state of the run and the callbacks that the top bar needs. */
 export interface BarOfRun {
   live: boolean;
-  ofRoom: ((run: BarOfRun) => TemplateResult) | null; // what only a live room has there (room-bar.ts)
-  taught: boolean; // a lesson stands beside it, of which there is nothing to share
+  ofRoom: ((run: BarOfRun) => TemplateResult) | null; // renders a live room's extra items (room-bar.ts)
+  taught: boolean; // the run is part of a lesson, so it cannot be shared
   room: string;
   frame: Frame | null;
   standing: number;
-  large: boolean; // the room is shown to a class
-  console: boolean; // it is open
+  large: boolean; // the projector view is on
+  console: boolean; // the console is open
   copied: boolean; // a link to the run is in the clipboard
   turnConsole(): void;
   share(): void;
@@ -20,7 +20,7 @@ export interface BarOfRun {
   settings(): void;
 }
 
-/** Draws what the top bar has for the run: the console, a link, everything else. */
+/** Renders the run's buttons in the top bar: Console, Share, and More or Settings. */
 export function drawRunBar(run: BarOfRun): void {
   const bar = document.querySelector("header.top");
   if (!bar) return;
@@ -28,7 +28,7 @@ export function drawRunBar(run: BarOfRun): void {
   if (!place) {
     place = document.createElement("div");
     place.className = "of-run";
-    bar.insertBefore(place, bar.querySelector("a.language")); // in the order in which they stand
+    bar.insertBefore(place, bar.querySelector("a.language")); // keep the DOM order equal to the visual order
   }
   render(content(run), place);
 }

@@ -1,12 +1,12 @@
 import type { Frame } from "../source/frame.ts";
 
 /**
- * Leaves marks for those who measure the start of a page: the first picture, the first in
- * which something has moved, and the first that shows later time of the room's own.
+ * Sets performance marks for measuring page startup: at the first frame, at the first movement on the stage, and
+ * when the simulated time first advances.
  */
 export class StartMarks {
   private first = -1; // time of the first frame
-  moved = false; // something on the stage has
+  moved = false; // whether anything on the stage has moved yet
 
   note(frame: Frame, stage: { moves: boolean }): void {
     if (this.first === Infinity) return;

@@ -5,12 +5,12 @@ import type { Commands } from "../console/commands.ts";
 import { words } from "../lang/transport.ts";
 import { type Note, Tone } from "../source/frame.ts";
 
-/** Ticks that would lie closer than this part of the track are drawn as one. */
+/** Ticks that are closer than this fraction of the track are drawn as one tick. */
 const tickGap = 0.004;
 
 /**
- * The time of a playground from its start to the furthest instant it has been at. Dragging
- * the slider goes to any instant; a change made in the past begins another future.
+ * The playground's timeline, from the start to the latest time reached. Dragging the slider seeks to any time. A
+ * change made in the past starts a different future.
  */
 @customElement("partita-timeline")
 export class PartitaTimeline extends LitElement {
@@ -27,12 +27,12 @@ export class PartitaTimeline extends LitElement {
   }
 
   protected override willUpdate(): void {
-    if (this.time < this.last && !this.going && this.notes.length === 0) this.furthest = 1; // begun again
+    if (this.time < this.last && !this.going && this.notes.length === 0) this.furthest = 1; // the run was restarted
     this.last = this.time;
     this.furthest = Math.max(this.furthest, this.time, this.notes[this.notes.length - 1]?.at ?? 0);
   }
 
-  /** Goes to an instant; while it is on the way only the newest wish counts. */
+  /** Seeks to a time. While a seek is in progress, only the latest request is kept. */
   async seek(ms: number): Promise<void> {
     this.wanted = Math.max(0, Math.round(ms));
     if (this.going) return;
@@ -40,7 +40,7 @@ export class PartitaTimeline extends LitElement {
     while (this.wanted !== null) {
       const to = this.wanted;
       this.wanted = null;
-      if (await this.desk.quietly(`seek ${to}ms`)) this.querySelector("input")!.value = String(this.time); // nobody goes there
+      if (await this.desk.quietly(`seek ${to}ms`)) this.querySelector("input")!.value = String(this.time); // the seek failed: reset the slider
     }
     this.going = false;
   }
@@ -69,7 +69,7 @@ export class PartitaTimeline extends LitElement {
     return list;
   }
 
-  /** No style attribute may stand in the page, so places are set here. */
+  /** Sets positions through the DOM, because the Content-Security-Policy forbids style attributes. */
   protected override updated(): void {
     for (const tick of this.querySelectorAll<HTMLElement>("[data-part]")) {
       const place = `${tick.dataset["part"]}%`;

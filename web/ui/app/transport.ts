@@ -7,13 +7,13 @@ import { words } from "../lang/transport.ts";
 import type { Note } from "../source/frame.ts";
 import "./timeline.ts";
 
-/** A screen reader hears a new sentence this often at most, in ms. */
+/** Minimum interval between announcements to a screen reader, in ms. */
 const sayEveryMs = 1600;
 const speeds = [0.01, 0.05, 0.1, 0.25, 0.5, 1, 2, 5, 10, 50, 100];
 
 /**
- * The clock of a run, as of a tape machine: play, pause, step both ways, go to any instant.
- * While it stands still there are more ways to step, behind those that stay where they are.
+ * The playback controls of a run: play, pause, step back and forward, and seek. While paused, extra step buttons
+ * appear after the others, so that no button moves.
  */
 @customElement("partita-transport")
 export class PartitaTransport extends LitElement {
@@ -23,10 +23,10 @@ export class PartitaTransport extends LitElement {
   @property({ type: Boolean }) paused = false;
   @property({ type: Number }) speed = 1000;
   @property({ type: Number }) time = 0;
-  /** Said at once, though it is no note: where the keyboard stands. */
+  /** Describes the keyboard focus on the stage. A screen reader announces it at once, before any notes. */
   @property() spot = "";
   @state() private said = "";
-  private spoken = 0; // seq of the newest note said
+  private spoken = 0; // seq of the last note that was announced
   private timer: ReturnType<typeof setTimeout> | undefined;
 
   protected override createRenderRoot(): HTMLElement {
@@ -36,12 +36,15 @@ export class PartitaTransport extends LitElement {
   protected override willUpdate(changed: Map<string, unknown>): void {
     if (changed.has("spot")) {
       this.said = this.spot;
-      clearTimeout(this.timer); // notes wait until it is heard
+      clearTimeout(this.timer); // delay the notes until the focus has been announced
       this.timer = setTimeout(this.speak, sayEveryMs);
     } else if (changed.has("notes") && this.timer === undefined) this.speak();
   }
 
-  /** Sentences that come faster than one can listen are said together. */
+  /**
+   * Announces the new notes to a screen reader. Notes that arrive within sayEveryMs are combined, keeping the last
+   * three.
+   */
   private speak = (): void => {
     this.timer = undefined;
     const news = this.notes.filter((note) => note.seq > this.spoken);
@@ -56,7 +59,7 @@ export class PartitaTransport extends LitElement {
 
   private toggle = (): void => void this.desk.run(this.paused ? "play" : "pause");
 
-  /** One event back or on; the clock stands still meanwhile. */
+  /** Pauses the run, then runs a script line that steps back or forward. */
   private async step(line: string): Promise<void> {
     if (!this.paused) await this.desk.run("pause");
     await this.desk.run(line);

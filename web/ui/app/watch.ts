@@ -8,11 +8,11 @@ import css from "./watch.lazy.css";
 
 addStyles(css);
 
-/** A topic or group that fits what somebody types (web/watch/console.go). */
+/** A topic or group that matches the search text (web/watch/console.go). */
 interface Found {
   kind: string; // topic or group
   name: string;
-  detail: string; // of a topic how many partitions, of a group which topics
+  detail: string; // a topic's partition count, or the topics that a group reads
 }
 
 const parse = (text: string): Found[] =>
@@ -22,19 +22,19 @@ const parse = (text: string): Found[] =>
     .map((line) => line.split("\t"))
     .map(([kind = "", name = "", detail = ""]) => ({ kind, name, detail }));
 
-/** What of a real cluster one looks at, in place of what one could do: a field that finds topics and groups. */
+/** The search field for the topics and groups of a real cluster. It replaces the action row. */
 @customElement("partita-watch")
 export class PartitaWatch extends LitElement {
   @property({ attribute: false }) session!: Session;
   @property({ attribute: false }) frame: Frame | null = null;
-  @property({ attribute: false }) console: TemplateResult | null = null; // it stands above, when it is open
-  @state() private found: Found[] | null = null; // null: nobody is looking for anything
-  @state() private at = 0; // index into found
-  @state() private whole = false; // the whole cluster is listed over the stage
+  @property({ attribute: false }) console: TemplateResult | null = null; // shown above the field while the console is open
+  @state() private found: Found[] | null = null; // search results; null while no search is active
+  @state() private at = 0; // index of the highlighted entry in found
+  @state() private whole = false; // the cluster overview is shown over the stage
   @state() private now = performance.now();
-  private came = performance.now(); // the newest picture
+  private came = performance.now(); // when the latest frame arrived
   private clock: ReturnType<typeof setInterval> | undefined;
-  private typed = 0; // counts, so that late answers are left out
+  private typed = 0; // counts searches, so that stale responses are ignored
 
   protected override createRenderRoot(): HTMLElement {
     return this;
@@ -55,14 +55,14 @@ export class PartitaWatch extends LitElement {
     if (changed.has("frame") && before?.time !== this.frame?.time) this.came = this.now = performance.now();
   }
 
-  /** The address names what one looks at, so that a link to it leads others there. */
+  /** Restores the selection from the URL hash, so that a shared link opens the same view. */
   protected override firstUpdated(): void {
     const [kind, name] = new URLSearchParams(location.hash.slice(1)).entries().next().value ?? [];
     if (name && kind && kind in words.kinds) this.choose({ kind, name, detail: "" });
     if (kind === "whole") void this.turnWhole();
   }
 
-  /** Lists the whole cluster, or shows the stage again. */
+  /** Opens or closes the cluster overview. */
   private turnWhole = async (): Promise<void> => {
     const whole = !this.whole;
     if (whole) await import("./overview.ts");
@@ -72,7 +72,7 @@ export class PartitaWatch extends LitElement {
 
   private escape = (event: KeyboardEvent): void => {
     if (event.key !== "Escape" || event.defaultPrevented || !this.whole) return;
-    event.stopPropagation(); // a drawer stays open
+    event.stopPropagation(); // prevents this Escape from also closing a drawer
     void this.turnWhole();
     this.querySelector<HTMLElement>("[aria-expanded]:not(input)")!.focus();
   };
@@ -91,7 +91,7 @@ export class PartitaWatch extends LitElement {
       ...this.session.view,
       topic: one.kind === "topic" ? one.name : `${one.kind} ${one.name}`,
     };
-    this.querySelector("input")!.value = one.kind === "broker" ? "" : one.name; // nobody finds brokers by typing
+    this.querySelector("input")!.value = one.kind === "broker" ? "" : one.name; // the search does not cover brokers
     history.replaceState(null, "", `#${new URLSearchParams({ [one.kind]: one.name })}`);
     this.whole = false;
     this.close();
