@@ -5,7 +5,7 @@ import { words } from "../lang/class.ts";
 import css from "./class.lazy.css";
 import { desk } from "./desk.ts";
 
-// Which lessons the class goes through: some, a part, or the whole course.
+// The dialog in which a presenter chooses lessons for the class: single lessons, a part, or the whole course.
 
 addStyles(css);
 
@@ -14,7 +14,7 @@ interface Part {
   lessons: { name: string; minutes: number; question: string }[];
 }
 
-/** Reads what the room lists (web/class/question.go). */
+/** Parses the output of "class list" (web/class/question.go). */
 export function partsOf(list: string): Part[] {
   const parts: Part[] = [];
   for (const line of list.split("\n")) {
@@ -33,7 +33,7 @@ let parts: Part[] = [];
 let chosen = new Set<string>();
 let wrong = "";
 
-/** Opens the list; what is chosen stays for the next time. */
+/** Opens the dialog. The selection is kept if the dialog is closed without starting. */
 export async function choose(): Promise<void> {
   const [result] = await desk().run(`class list ${document.documentElement.lang}`);
   wrong = result?.failed ? result.text : "";

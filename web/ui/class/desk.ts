@@ -1,5 +1,5 @@
 import type { Session } from "../source/session.ts";
 
-/** What runs lines in the room, and draws its frames. */
+/** Returns the page's session, which runs script lines in the room and delivers its frames. */
 export const desk = (): Session =>
   document.querySelector<HTMLElement & { session: Session }>("partita-app")!.session;

@@ -2,13 +2,13 @@ import type { Frame } from "../source/frame.ts";
 import type { Thing } from "../stage/thing.ts";
 import { desk } from "./desk.ts";
 
-// "Look here": the room's page shows what a presenter points at. Who wants to look at something else closes
-// what has opened.
+// The "Look here" feature: every page of the room opens the details of the object that the presenter points at. A
+// user can close them to look at something else.
 
 let shown = "";
-let hash = ""; // where the page was: a projector shows no single things
+let hash = ""; // the URL hash to restore; the projector view cannot show details
 
-/** Finds what words such as "member tabs Zoe" name. */
+/** Returns the object that a description such as "member tabs Zoe" refers to, or null. */
 export function thingOf(what: string, frame: Frame): Thing | null {
   const [kind = "", first = "", ...rest] = what.split(" ");
   switch (kind) {
@@ -31,14 +31,14 @@ export function thingOf(what: string, frame: Frame): Thing | null {
   return null;
 }
 
-/** Who comes late waits until there is a stage. */
+/** Waits for the first frame and for the stage to render. A user who has just joined has neither yet. */
 async function firstFrame(): Promise<Frame> {
   const frame = await desk().look();
   await new Promise(requestAnimationFrame);
   return frame;
 }
 
-/** Shows a thing in this page, as if somebody had pressed it; "" when nobody points any more. */
+/** Selects an object on the stage, as if the user had clicked it. "" clears the selection. */
 export async function lookAt(what: string): Promise<void> {
   if (what === shown) return;
   if (!shown) hash = location.hash;

@@ -16,28 +16,31 @@ import { buttonOf, tally } from "./wall.ts";
 
 addStyles(css);
 
-// A night on call that a room plays together: the wall is the war room. Everybody sees who complains, the
-// figures, and one console, in which presenters type.
+// The projected screen for a night (on-call exercise) that a whole room plays together. It shows the complaints,
+// the metrics, and a shared console in which presenters type.
 
-/** Lines of the console go to the night's cluster; all see there what came of them. */
+/** Sends console lines to the night's cluster. The whole room sees their results. */
 const commands = new Commands(async (lines) => {
   const results = [];
   for (const line of lines.split("\n")) results.push(...(await desk().run(`class do ${line}`)));
   return results;
 });
 
-/** The night's console, as every screen shows it. */
+/** Converts the lines typed during the night to console entries, which are the same on every screen. */
 const entriesOf = ({ typed = [] }: OnCall): Entry[] =>
   typed.map(({ by, line, told = "", failed = false }) => ({
     lines: by ? `${by}: ${line}` : line,
     results: [{ line: 1, failed, text: translate(told) }],
   }));
 
-/** How long somebody has been called; nothing before. */
+/** Renders the time since the on-call alert, or nothing before the alert. */
 export const called = (night: OnCall, frame: Frame | null): TemplateResult | typeof nothing =>
   frame && night.since >= 0 ? html`<time>${clock(Math.max(0, frame.time - night.since))}</time>` : nothing;
 
-/** Who complains, the figures and the console. Heard counts what the room said, so that the console scrolls. */
+/**
+ * Renders the complaints, the metrics and the console. `heard` counts the updates from the room. A change in it
+ * makes the console scroll.
+ */
 export function nightWall(
   asked: Asked,
   frame: Frame | null,
@@ -58,7 +61,7 @@ export function nightWall(
     }<strong>${tally(asked)}</strong></footer>`;
 }
 
-/** The presenter's phone: what the service promises, the hints, and the next step. */
+/** Renders a night on the presenter's phone: the service's objectives, the hints, and the button for the next step. */
 export function nightRemote(
   asked: Asked,
   frame: Frame | null,

@@ -3,13 +3,13 @@ import type { OnCall } from "../common/class-view.ts";
 import { duration } from "../common/words.ts";
 import { words } from "../lang/night.ts";
 
-/** How a night went that a room has repaired. */
+/** Summarizes a finished night: its duration, the lost and duplicated records, and how it was solved. */
 export function howItWent({ took = 0, lost = 0, twice = 0, tried = 0, shown }: OnCall): string {
   const how = shown ? words.shown : words.triedLines(tried);
   return `${words.tookLostTwice(duration(took), lost, twice)} ${how}`;
 }
 
-/** What somebody typed, beside the cluster in which it helped or did not. */
+/** Renders the lines that were typed during the night. They appear next to the stage, which shows their effect. */
 export const whatWasTyped = ({ typed = [] }: OnCall): TemplateResult =>
   html`<h2>${words.typed}</h2><ol class="typed">${typed.map(
     ({ by, line, failed }) =>

@@ -7,11 +7,11 @@ import { howItWent } from "./night-words.ts";
 import { nextStep, otherSteps } from "./steps.ts";
 import { buttonOf, quickest, said, tally } from "./wall.ts";
 
-/** Whose phone it is. */
+/** Renders the header on the presenter's phone: the room's name and the role. */
 export const roomHead = (): TemplateResult =>
   html`<header>${words.room} <b>${document.querySelector("partita-app")?.getAttribute("room")}</b><span>${words.presenter}</span></header>`;
 
-/** The presenter's phone: what the class is at, how it votes, and the next step at the thumb. */
+/** Renders a lesson on the presenter's phone: the current question, the votes, and the button for the next step. */
 export function remote(asked: Asked, say: (order: string) => Promise<void>): TemplateResult {
   const { text, phase, votes = [], right = 0, list = [], question } = asked;
   const voting = phase === "vote" || phase === "talk" || phase === "again";

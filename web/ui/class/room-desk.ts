@@ -8,19 +8,19 @@ import { words } from "../lang/class.ts";
 import { words as member } from "../lang/inspector.ts";
 import { type Frame, type Group, GroupKind, type Member, MemberKind, MemberState } from "../source/frame.ts";
 
-/** What a presenter's phone does with the room while no lesson is on. */
+/** The state and callbacks of the presenter's phone while no lesson is running. */
 export interface RoomDesk {
   frame: Frame | null;
   notice: Notice | undefined;
   open: string; // the member whose buttons are shown
-  sure: boolean; // to start the room again, somebody has to press twice
+  sure: boolean; // "restart" was pressed once and awaits a second press to confirm
   run(line: string): void;
   turn(change: { open?: string; sure?: boolean }): void;
   choose(): void;
-  leave(): void; // to the room's own page
+  leave(): void; // switches to the room's normal page
 }
 
-/** The room on a presenter's phone: who is there, and what concerns all of them. */
+/** Renders the room on the presenter's phone: the list of members, and buttons that affect all of them. */
 export function roomDesk(room: string, desk: RoomDesk): TemplateResult {
   const { frame, notice, run, turn, sure } = desk;
   const groups = frame?.groups.filter((group) => group.members.length > 0) ?? [];
@@ -43,9 +43,9 @@ export function roomDesk(room: string, desk: RoomDesk): TemplateResult {
       }</footer>`;
 }
 
-/** A member, and once it is pressed what can be done with it. */
+/** Renders a member's row. Pressing the row shows the actions for that member. */
 function person(frame: Frame, group: Group, m: Member, { open, run, turn }: RoomDesk): TemplateResult {
-  const id = m.kind === MemberKind.tab ? m.name : m.id || m.name; // people come back as other members
+  const id = m.kind === MemberKind.tab ? m.name : m.id || m.name; // a seat gets a new member id when it rejoins, so use its name
   const owned = m.chips.map((c) => `${frame.topics[c.topic]?.name}-${c.partition}`).join(", ");
   return html`<li><button type="button" class="plain" aria-expanded=${open === id} @click=${() => turn({ open: open === id ? "" : id })}><span>${m.name}</span><small>${m.status || owned}</small></button>
     ${open === id ? html`<div class="choices-row">${actionsOf(group, m).map(([label, line]) => html`<button type="button" @click=${() => run(line)}>${label}</button>`)}</div>` : nothing}</li>`;
@@ -77,7 +77,10 @@ function actionsOf(group: Group, m: Member): [string, string][] {
   ];
 }
 
-/** Has all tabs join again with the other protocol for groups: that is a rebalance to compare. */
+/**
+ * Renders a button that makes all seats rejoin with the other group protocol, so that the class can compare the
+ * rebalances.
+ */
 function protocolOf(groups: Group[], run: (line: string) => void): TemplateResult | typeof nothing {
   const group = groups.find((group) => group.members.some((m) => m.kind === MemberKind.tab));
   if (!group) return nothing;
@@ -86,7 +89,7 @@ function protocolOf(groups: Group[], run: (line: string) => void): TemplateResul
   return html`<button type="button" class="wide" @click=${() => run(`seat protocol ${other}`)}>${label}</button>`;
 }
 
-/** Lets records come, or the producers rest and go on. */
+/** Renders the button that adds a producer, or pauses and resumes the producers. */
 function producers(frame: Frame | null, run: (line: string) => void): TemplateResult | typeof nothing {
   const all = frame?.producers ?? [];
   const [topic] = frame?.topics ?? [];

@@ -17,22 +17,22 @@ import { roomDesk } from "./room-desk.ts";
 import { nextStep } from "./steps.ts";
 import { noticeWall, wall } from "./wall.ts";
 
-// What covers the room's page: a wall that a class reads while a lesson is on, and on a presenter's phone
-// what she goes on with, also without one.
+// The overlay on the room's page. During a lesson it shows the projected screen (the wall). On a presenter's phone
+// it shows the remote control, even without a lesson.
 
 addStyles(css);
 
-/** On a screen up to so wide a presenter has a remote. */
+/** On screens that match this query, a presenter gets the remote control. */
 const phone = matchMedia("(max-width: 700px)");
-/** How often the remote follows the room, in ms. */
+/** Minimum interval between updates of the text from new frames, in ms. */
 const textEveryMs = 300;
 
 const reader = new ClassReader();
 let asked: Asked | null = null;
-let heard = 0; // what the room has said so far
-let carries = false; // it is a presenter's phone, and she has not asked for the room's page
+let heard = 0; // number of class updates received from the room
+let carries = false; // this is a presenter's phone, showing the remote control
 
-/** Takes what the room says that its class is asked; nothing ends it. */
+/** Applies a class update (JSON) from the room. An empty string ends the lesson or notice. */
 export function hear(json: string): void {
   asked = reader.read(json);
   heard++;
@@ -40,7 +40,7 @@ export function hear(json: string): void {
   show();
 }
 
-/** This is a presenter's phone. */
+/** Turns the remote control on or off on a presenter's phone. */
 export function carry(on = true): void {
   carries = on;
   show();
@@ -57,14 +57,14 @@ function show(): void {
 export class PartitaClass extends LitElement {
   @state() private wrong = "";
   @state() private link: SourceState = { kind: "open" };
-  @state() private open = ""; // a member
+  @state() private open = ""; // the member whose buttons are shown
   @state() private sure = false;
   private frame: Frame | null = null;
   private textAt = 0;
   private session: Session | null = null;
-  private under: Pick<Session, "ondraw" | "onstate" | "view"> | null = null; // as the room's page had it
+  private under: Pick<Session, "ondraw" | "onstate" | "view"> | null = null; // the page's own handlers and view, restored on removal
 
-  /** What the class is asked, for tests and the curious. */
+  /** The current class state, exposed for tests and debugging. */
   get asked(): Asked | null {
     return asked;
   }
@@ -105,14 +105,14 @@ export class PartitaClass extends LitElement {
 
   private turned = (): void => this.requestUpdate();
 
-  /** What a presenter holds in her hand to turn slides goes on here, too. */
+  /** Advances the lesson on PageDown, the key that presentation clickers send. */
   private key = (event: KeyboardEvent): void => {
     if (event.key !== "PageDown" || !asked?.presents || !asked.phase || event.repeat) return;
     event.preventDefault();
     void this.say(nextStep(asked).order);
   };
 
-  /** Says what comes next; another screen may have been quicker. */
+  /** Sends a "class" command to the room. Another presenter's screen may already have sent the same command. */
   private say = (order: string): Promise<void> => this.run(`class ${order}`);
 
   private run = async (lines: string): Promise<void> => {
@@ -121,7 +121,7 @@ export class PartitaClass extends LitElement {
     this.wrong = wrong && this.link.kind === "open" ? wrong.text : "";
   };
 
-  /** The stage has a place: as many records come as fit. */
+  /** Handles a new stage layout by requesting as many cells as fit. */
   private arranged = (event: Event): void => {
     const { layout } = event.target as PartitaStage;
     if (layout) this.session!.view = { topic: "", cells: cellsWanted(layout) };

@@ -2,13 +2,16 @@ import type { ClassView } from "../common/class-view.ts";
 import { words } from "../lang/class.ts";
 import { words as night } from "../lang/night.ts";
 
-/** Something that a presenter can say to the class, and what her button says. */
+/** A command that a presenter can give to the class, with its button label. */
 export interface Step {
   label: string;
-  order: string; // after "class"
+  order: string; // the words after "class" in the script line
 }
 
-/** The one thing that comes next. It names the step that is on, so that two who press at once go on by one. */
+/**
+ * Returns the presenter's next step. The command includes the current step number, so two simultaneous presses
+ * advance only one step.
+ */
 export function nextStep({ phase, step, question, questions, night: call }: ClassView): Step {
   const label = {
     "": "",
@@ -24,7 +27,7 @@ export function nextStep({ phase, step, question, questions, night: call }: Clas
   return { label, order: `next ${step}` };
 }
 
-/** What else she may do now. */
+/** Returns the other commands that the presenter can give in the current phase. */
 export function otherSteps({ phase, step, shown, plays, night: call }: ClassView): Step[] {
   if (phase === "call") return [{ label: night.waitLonger, order: "wait" }];
   if (call) return plays ? [] : [{ label: night.replay, order: "slowly" }];
@@ -36,6 +39,6 @@ export function otherSteps({ phase, step, shown, plays, night: call }: ClassView
   return phase === "again" ? [votes] : [votes, { label: words.see, order: `see ${step}` }];
 }
 
-/** Where a question stands, among words.rounds; -1: it is not asked yet. */
+/** Returns the index of the current phase in words.rounds, or -1 if the question has not been asked yet. */
 export const roundOf = ({ phase }: ClassView): number =>
   ({ "": -1, situation: -1, vote: 0, talk: 1, again: 2, happens: 3, call: -1, seen: 3, repair: 3 })[phase];

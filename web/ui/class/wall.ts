@@ -12,7 +12,7 @@ import { nextStep, otherSteps, roundOf, type Step } from "./steps.ts";
 
 type Say = (order: string) => Promise<void>;
 
-/** The question as a class reads it from the back: what is asked, the stage, and the answers. */
+/** Renders the projected screen of a lesson: the question, the stage and the answers. */
 export function wall(asked: Asked, say: Say, arranged: (event: Event) => void): TemplateResult {
   const [news, below] = headline(asked);
   return html`<h1 class="asked" aria-live="polite">${news}</h1><div class="told">${below}</div>
@@ -21,7 +21,7 @@ export function wall(asked: Asked, say: Say, arranged: (event: Event) => void): 
     <footer>${asked.presents ? buttons(asked, say) : html`<a class="button primary" href=${`${seatPage()}?name=`} target="_blank">${words.takeSeat}</a>`}${asked.night ? nothing : round(asked)}<strong>${tally(asked)}</strong></footer>`;
 }
 
-/** The largest sentence, and what stands below it. */
+/** Returns the heading and the text below it for the current phase. */
 function headline(asked: Asked): [unknown, unknown] {
   const { text, phase } = asked;
   const told = unsafeHTML(text.told);
@@ -50,13 +50,13 @@ function headline(asked: Asked): [unknown, unknown] {
   }
 }
 
-/** Who has put it right, the quickest first. */
+/** Renders the participants who have solved the repair task, fastest first. */
 export const quickest = ({ repaired = [] }: Asked): TemplateResult =>
   repaired.length === 0
     ? html`<p class="soon">${words.nobodyYet}</p>`
     : html`<h2>${words.had}</h2><ol class="quickest">${repaired.map((name, i) => html`<li><i>${i + 1}</i><b>${name}</b></li>`)}</ol>`;
 
-/** How many were right, and how many had been before they talked. */
+/** Returns a sentence on how many votes were correct, after and before the discussion. */
 export function said({ right = 0, votes = [], before }: Asked): string {
   if (right === 0) return words.noneRight;
   const all = votes.reduce((sum, n) => sum + n, 0);
@@ -74,7 +74,7 @@ function answers({ text, votes, shown, right = 0, phase }: Asked): TemplateResul
   })}</ol>`;
 }
 
-/** Who comes late finds the way in while nothing is asked yet. */
+/** Renders the room's QR code and URL, so that latecomers can join before the question is asked. */
 function join(): TemplateResult {
   const app = document.querySelector("partita-app")!;
   const base = app.getAttribute("others") || location.origin;
@@ -94,7 +94,7 @@ const buttons = (asked: Asked, say: Say): TemplateResult =>
 const round = (asked: Asked): TemplateResult =>
   html`<ol class="round" aria-label=${words.round}>${words.rounds.map((name, i) => html`<li aria-current=${i === roundOf(asked) ? "step" : nothing}>${name}</li>`)}</ol>`;
 
-/** How many have voted; between two questions, which one it is. */
+/** Returns the number of votes during a vote, and otherwise the number of the question. */
 export function tally({ phase, voted = 0, seats = 0, question, questions }: Asked): string {
   if (phase === "vote" && seats === 0) return words.nobody;
   if (phase === "vote") return words.voted(voted, seats);
@@ -102,7 +102,7 @@ export function tally({ phase, voted = 0, seats = 0, question, questions }: Aske
   return questions > 1 ? words.question(question, questions) : "";
 }
 
-/** A presenter's notice to everybody, in the place of all else. */
+/** Renders a presenter's notice, which replaces all other content. */
 export function noticeWall({ notice, presents }: Asked, say: Say): TemplateResult {
   const picked = notice!.kind === "pick";
   return html`<section class="heed" role="status"><h1>${picked ? notice!.what : words.hold}</h1><p>${picked ? words.isAsked : words.holds}</p>
