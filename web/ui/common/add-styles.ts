@@ -1,6 +1,6 @@
 const worn = new Set<string>();
 
-/** Gives the page the styles of something that is loaded at its first use. */
+/** Adds the CSS of a lazily loaded module to the page, unless it was already added. */
 export function addStyles(css: string): void {
   if (worn.has(css)) return;
   worn.add(css);

@@ -1,6 +1,6 @@
-// What a class is asked in a live room, as the server tells it (web/class/view.go).
+// The state of a class quiz in a live room, as the server sends it (web/class/view.go).
 
-/** A question in one language: pieces of HTML. The last three come when it has happened. */
+/** The texts of a question in one language, as HTML. learned, seen and task arrive after the answer is revealed. */
 export interface ClassText {
   title: string;
   told: string;
@@ -8,60 +8,61 @@ export interface ClassText {
   answers: string[];
   learned?: string;
   seen?: string;
-  task?: string; // what there is to put right
-  hints?: string[]; // of a night on call, that are open
+  task?: string; // the problem that students must fix
+  hints?: string[]; // the hints of an on-call exercise that have been opened
 }
 
 type InLanguages<T> = Record<string, T>;
 
-/** What is left out is zero, false or empty. */
+/** The state of the quiz. The server omits fields that are zero, false or empty. */
 export interface ClassView {
-  step: number; // 0 without a lesson: there is a notice, then
+  step: number; // counts the phases so far; 0 if no lesson runs and only a notice is shown
   phase: "" | "situation" | "vote" | "talk" | "again" | "happens" | "call" | "seen" | "repair";
-  question: number; // from 1
+  question: number; // the number of the current question, starting at 1
   questions: number;
-  plays?: boolean; // something happens on the stage
+  plays?: boolean; // true if the scenario is playing on the stage
   seats?: number;
   voted?: number;
-  votes?: number[]; // by answer
-  shown?: boolean; // to everybody
-  before?: number[]; // before they talked
-  right?: number; // the answer that holds, from 1
-  lesson?: string; // the page in which one tries to put it right
-  repaired?: string[]; // who has, the quickest first
-  place?: number; // of a seat among them, from 1
-  mine?: number; // a seat's own
-  sent?: boolean; // in this round
-  presents?: boolean; // one may say what comes next
+  votes?: number[]; // the number of votes for each answer
+  shown?: boolean; // true if all users can see the votes
+  before?: number[]; // the votes for each answer before the students discussed it
+  right?: number; // the number of the correct answer, starting at 1
+  lesson?: string; // the name of the lesson page where students try to fix the problem
+  repaired?: string[]; // the names of the students who fixed the problem, fastest first
+  place?: number; // this seat's rank among the students who fixed it, starting at 1
+  mine?: number; // the answer that this seat voted for
+  sent?: boolean; // true if this seat has voted in the current round
+  presents?: boolean; // true if this user is a presenter and may start the next phase
   list?: { titles: InLanguages<string>; asked?: boolean; voted?: number; right?: number }[];
   texts?: InLanguages<ClassText>;
   notice?: Notice;
-  night?: OnCall; // a night on call is on, and not a question
+  night?: OnCall; // set if the class does an on-call exercise instead of a question
 }
 
-/** A night on call that a room plays together (web/class/night.go). Times are ms of its own clock. */
+/** An on-call exercise that a room plays together (web/class/night.go). Times are in ms of the exercise's clock. */
 export interface OnCall {
-  since: number; // somebody was called then; -1: nobody is yet
-  left?: number; // hints that are not open
-  typed?: { by?: string; line: string; told?: string; failed?: boolean }[]; // told as a phrase
+  since: number; // when the on-call alert came; -1 before the alert
+  left?: number; // the number of hints that have not been opened
+  // The lines that users typed, newest last. The field told holds a line's output as a translatable phrase.
+  typed?: { by?: string; line: string; told?: string; failed?: boolean }[];
   tried?: number;
-  shown?: boolean; // somebody let the night say how it is repaired
-  took?: number; // until the service was well again
+  shown?: boolean; // true if a user asked to be shown the solution
+  took?: number; // the time from the alert until the service was healthy again
   lost?: number;
   twice?: number;
 }
 
-/** What a presenter wants everybody to attend to (web/class/notice.go). */
+/** A notice that a presenter shows to all users of the room (web/class/notice.go). */
 export interface Notice {
   kind: "hold" | "pick" | "look";
-  what?: string; // who was picked, or "member tabs Zoe"
-  yours?: boolean; // a seat's: it was picked
+  what?: string; // the picked student's name, or the object to look at, such as "member tabs Zoe"
+  yours?: boolean; // true if the presenter picked this seat
 }
 
-/** What a language has, or English. */
+/** Returns the entry for the page's language, or the English entry if that is missing. */
 export const inLanguage = <T>(all: InLanguages<T>): T => all[document.documentElement.lang] ?? all["en"]!;
 
-/** Reads what the server says; texts come only when they are new. */
+/** Parses the quiz state from the server. It caches the texts, because the server sends them only when they change. */
 export class ClassReader {
   private last = "";
   private texts: InLanguages<ClassText> = {};

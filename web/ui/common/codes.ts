@@ -1,13 +1,13 @@
 import { html, type TemplateResult } from "lit";
 import { builtUrlIfAny } from "../source/source.ts";
 
-// Kafka's errors have pages of their own; the page at hand says which have, and where they are.
+// Some Kafka errors have their own help page. Meta tags of the current page list these errors and give the URL.
 
 const name = /\b([A-Z]+(?:_[A-Z]+)+)\b/;
 
-/** Text in which the name of an error leads to its page, where it has one. */
+/** Returns the text with each Kafka error name turned into a link, if the error has a help page. */
 export function withCodes(text: string): (string | TemplateResult)[] {
-  const first = builtUrlIfAny("error"); // the page of the first of them
+  const first = builtUrlIfAny("error"); // the URL of the help page of the first listed error
   const known = document.querySelector<HTMLMetaElement>('meta[name="partita-errors"]')?.content.split(" ");
   return text
     .split(name)

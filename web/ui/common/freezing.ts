@@ -2,7 +2,10 @@ import { words } from "../lang/inspector.ts";
 import { type Group, type Member, MemberState } from "../source/frame.ts";
 import { lineOf } from "./lines.ts";
 
-/** Freezes a member that is not simulated, or lets it go on. When its session has run out, it is listed for that alone. */
+/**
+ * Returns the button that freezes or thaws a member that is not simulated. A member in the state "gone" counts as
+ * frozen: after its session times out, it stays in the list only so that it can be thawed.
+ */
 export function freezing(group: Group, m: Member): { label: string; line: string; frozen: boolean } {
   const frozen = m.state === MemberState.frozen || m.state === MemberState.gone;
   return {

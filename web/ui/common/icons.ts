@@ -1,7 +1,7 @@
 import { html, type SVGTemplateResult, svg, type TemplateResult } from "lit";
 
-// Small drawings in the colour of the text around them. They carry no meaning alone:
-// a word always stands beside them or in the label of their button.
+// Small icons in the colour of the surrounding text. An icon never carries meaning alone: it always has a word
+// beside it or in the label of its button.
 
 const icon = (body: SVGTemplateResult, size = 16): TemplateResult =>
   html`<svg class="icon" width=${size} height=${size} viewBox="0 0 16 16" aria-hidden="true" focusable="false">${body}</svg>`;
@@ -37,7 +37,7 @@ export const icons = {
   down: () => icon(stroke("M4 6l4 4 4-4")),
 };
 
-/** The mark of the project: three logs with a playhead. */
+/** Returns the project's logo: three logs with a playhead. */
 export const mark =
   (): TemplateResult => html`<svg class="logo" width="26" height="20" viewBox="0 0 26 20" aria-hidden="true" focusable="false">
   <path class="lines" d="M1 4h24M1 10h24M1 16h24"></path>

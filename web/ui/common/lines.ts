@@ -1,11 +1,11 @@
-// The lines of script that buttons and forms stand for (engine/script/doc.go).
+// Helpers that build the script lines that buttons and forms send. The syntax is in engine/script/doc.go.
 
-/** A word of a script line: in quotes where it needs them. */
+/** Returns text as one word of a script line, quoted and escaped if necessary. */
 export function word(text: string): string {
   return text === "" || /[\s"=#\\]/.test(text) ? `"${text.replace(/[\\"]/g, "\\$&")}"` : text;
 }
 
-/** A script line of words and settings; settings with an empty value are left out. */
+/** Builds a script line from words and name=value settings. Settings with an empty value are omitted. */
 export function lineOf(words: string[], settings: Record<string, string> = {}): string {
   const parts = words.map(word);
   for (const [name, value] of Object.entries(settings))

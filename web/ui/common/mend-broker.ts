@@ -1,7 +1,10 @@
 import { words } from "../lang/actions.ts";
 import { type Broker, BrokerState } from "../source/frame.ts";
 
-/** What is wrong with one of the brokers, and the line that ends it: those that are down go first. */
+/**
+ * Returns the label and the script line that repair one faulty broker, or null if all brokers are healthy. A
+ * broker that is down is repaired before a paused or slow broker.
+ */
 export function mendBroker(brokers: Broker[]): { label: string; line: string } | null {
   const down = brokers.find((b) => b.state === BrokerState.down);
   if (down?.diskFull) return { label: words.freeDisk(down.id), line: `broker disk-free ${down.id}` };

@@ -1,10 +1,11 @@
-/** How long the page waits before it asks again, and until it may load itself anew, in ms. */
+/** The delay between retries (waitMs), and how old the page must be before it may reload (settledMs), in ms. */
 const waitMs = 1000;
 const settledMs = 10_000;
 
 /**
- * Loads a part of the page without which it cannot go on. Some browsers never ask again for a script that they
- * did not get, and after an update the server has others: then the page loads itself anew, once there is a server.
+ * Loads a script that the page needs, and retries until it succeeds. Some browsers never request a failed script
+ * again, and after an update the server has different scripts. So the page also reloads itself as soon as the
+ * server responds.
  */
 export async function part<T>(load: () => Promise<T>, anew = (): void => location.reload()): Promise<T> {
   for (;;) {

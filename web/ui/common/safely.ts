@@ -1,17 +1,17 @@
 import { html } from "lit";
 import { words } from "../lang/stage.ts";
 
-// One broken part never stops a picture: what fails is left out, with a sign in its place, and what
-// is around it is drawn, in the next frame too.
+// An error in one part of the page must not stop the rendering. The failed part is replaced with a warning sign,
+// and the other parts are still drawn, in this frame and in later frames.
 
-/** What stands in place of a part that could not be drawn. */
+/** The sign that replaces a part that could not be drawn. */
 export const brokenSign = "⚠";
 
-/** So many errors are told at most: a picture is drawn 60 times a second. */
+/** The maximum number of errors to log. A limit is needed because the page is drawn 60 times a second. */
 const toldMost = 50;
 const told = new Set<string>();
 
-/** Tells the browser's console why something could not be drawn, once. */
+/** Logs a drawing error to the browser's console. Each distinct error is logged only once. */
 export function report(error: unknown): void {
   const why = String(error);
   if (told.has(why) || told.size >= toldMost) return;
@@ -19,7 +19,7 @@ export function report(error: unknown): void {
   console.error(error);
 }
 
-/** Draws a part of a page, or the sign that it is broken. */
+/** Returns the result of draw, or a warning sign if draw throws. */
 export function safely(draw: () => unknown): unknown {
   try {
     return draw();

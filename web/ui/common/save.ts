@@ -1,4 +1,4 @@
-/** Lets the browser save a file. */
+/** Makes the browser download content as a file with the given name. */
 export function save(name: string, content: BlobPart, type: string): void {
   const link = document.createElement("a");
   link.href = URL.createObjectURL(new Blob([content], { type }));

@@ -2,7 +2,10 @@ import { words } from "../lang/actions.ts";
 import type { Producer } from "../source/frame.ts";
 import { lineOf } from "./lines.ts";
 
-/** Has the producers of a room rest while somebody explains, or go on once all of them rest. */
+/**
+ * Returns the label and the script that pause all producers of a room, for example while a presenter explains. If
+ * all producers are already paused, the script resumes them.
+ */
 export function turnProducers(all: Producer[]): { label: string; line: string } {
   const rest = all.every((p) => p.paused);
   return {
