@@ -1,50 +1,50 @@
 import type { LineResult } from "../source/packets.ts";
 import type { Answer } from "../source/session.ts";
 
-/** One script that was sent from this page, and what came of it. */
+/** A console entry: one script that this page sent, and its results. */
 export interface Entry {
   lines: string;
-  results: LineResult[] | null; // null while the room works on it
-  same?: string[]; // what Kafka's own tools or client would be told
+  results: LineResult[] | null; // null until the room has responded
+  same?: string[]; // the equivalent commands or settings for Kafka's own tools and clients
   allLines?: number; // how many lines the answer had, if the console has shortened it
   file?: Blob | undefined; // the whole text of a shortened answer
 }
 
 const entriesMost = 200;
 const historyMost = 300;
-/** Lines of one entry whose equivalents are shown. */
+/** The maximum number of lines of one entry for which the Kafka equivalent is shown. */
 const sameMost = 8;
-/** Lines that only move the clock: they are no part of the history. */
+/** Matches lines that only control the clock. They are not added to the history. */
 const moves = /^(play|pause|step|speed|seek)\b/;
-/** A line that asks why. */
+/** Matches a `why` line and captures its question. */
 const asks = /^\s*why\s+(.+?)\s*$/;
 
-/** Every script line of the page goes through here, so that each one can be seen. */
+/** Sends the page's script lines to the room and records them, so that the console can show each line. */
 export class Commands {
   entries: Entry[] = [];
   onchange: () => void = () => {};
-  /** Called with what somebody asked in the console. */
+  /** Called with the question of a successful `why` line. */
   onwhy: (question: string) => void = () => {};
-  /** Called with lines that did their work, unless they only moved the clock. */
+  /** Called with lines that ran without an error, unless they only control the clock. */
   ondone: (lines: string) => void = () => {};
 
-  /** Ask asks the room something that changes nothing. */
+  /** send runs script lines in the room. ask sends the room a read-only query. */
   constructor(
     private send: (lines: string) => Promise<LineResult[]>,
     readonly ask: (question: string) => Promise<Answer> = () => Promise.resolve({ failed: true, text: "" }),
   ) {}
 
-  /** Runs a line that only moves the view, and is not worth a place in the console. */
+  /** Runs a line that only changes the view, without a console entry. Returns the error text, or "" on success. */
   async quietly(line: string): Promise<string> {
     return (await this.send(line)).find((r) => r.failed)?.text ?? "";
   }
 
-  /** Runs a line that only looks, and gives what it says. */
+  /** Runs a read-only line without a console entry, and returns its result. */
   async look(line: string): Promise<LineResult | undefined> {
     return (await this.send(line))[0];
   }
 
-  /** Runs lines; gives the first error's text, or an empty one when all went well. */
+  /** Runs lines and adds a console entry. Returns the text of the first error, or "" on success. */
   async run(lines: string): Promise<string> {
     const entry: Entry = { lines, results: null };
     this.entries = [...this.entries.slice(1 - entriesMost), entry];
@@ -62,7 +62,7 @@ export class Commands {
     return wrong;
   }
 
-  /** Lines of this session, oldest first: those of earlier pages too. */
+  /** The lines sent in this browser session, oldest first. It includes lines from earlier pages in this tab. */
   get history(): string[] {
     try {
       return JSON.parse(sessionStorage.getItem("partita-lines") ?? "[]") as string[];
@@ -76,11 +76,11 @@ export class Commands {
       const before = this.history.filter((l) => l !== lines);
       sessionStorage.setItem("partita-lines", JSON.stringify([...before, lines].slice(-historyMost)));
     } catch {
-      // A browser that keeps nothing has the entries of this page.
+      // Storage is unavailable. The history then falls back to the entries of this page.
     }
   }
 
-  /** Finds what the lines of an entry equal in Kafka. */
+  /** Asks the room for the Kafka equivalents of an entry's lines, and stores them in the entry. */
   private async compare(entry: Entry): Promise<void> {
     const same: string[] = [];
     for (const line of entry.lines.split("\n").slice(0, sameMost)) {

@@ -6,7 +6,7 @@ import { key, show, textOf, type, until } from "../testing/page.ts";
 import { Commands } from "./commands.ts";
 import { PartitaConsole } from "./console.ts";
 
-/** A console before a room that knows how lines go on, and what they answer. */
+/** Shows a console connected to a fake room. room.goesOn returns completions, and room.run returns results. */
 async function consoleOf(
   t: TestContext,
   room: { goesOn: (line: string) => string | Promise<string>; run?: (line: string) => LineResult },

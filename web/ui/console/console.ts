@@ -16,16 +16,19 @@ addStyles(css);
 
 const shownMost = 60;
 
-/** Every line that this page sent and what came of it; and a place to type more. */
+/** The console element. It shows the lines that this page sent with their results, and an input field. */
 @customElement("partita-console")
 export class PartitaConsole extends LitElement {
   @property({ attribute: false }) desk!: Commands;
   @property({ attribute: false }) entries: Entry[] = [];
-  /** Counts changes: an entry changes in place when its results arrive. */
+  /**
+   * A change counter that forces a render. It is needed because an entry is modified in place when its results
+   * arrive.
+   */
   @property({ type: Number }) version = 0;
-  /** The cluster is a real one: the console takes Kafka's own commands, and nothing else sends lines. */
+  /** True for a real cluster. The console then accepts Kafka's own commands, and no button sends lines. */
   @property({ type: Boolean }) watching = false;
-  private typing: Typing | null = null; // completion and history; it loads when somebody types
+  private typing: Typing | null = null; // completion and history; loaded when the input gets the focus
 
   protected override createRenderRoot(): HTMLElement {
     return this;
@@ -39,7 +42,7 @@ export class PartitaConsole extends LitElement {
     if (!changed.has("version")) return;
     const list = this.querySelector(".lines")!;
     list.scrollTop = list.scrollHeight;
-    // An answer longer than the list is read from its beginning.
+    // If the last answer is taller than the list, scroll back to its first line.
     let answer = [...list.querySelectorAll(".sent")].at(-1)?.nextElementSibling;
     while (answer && !answer.matches(".long, .answer, .wrong")) answer = answer.nextElementSibling;
     const above = answer ? list.getBoundingClientRect().top - answer.getBoundingClientRect().top : 0;
@@ -91,12 +94,12 @@ export class PartitaConsole extends LitElement {
   }
 }
 
-/** The notice above a shortened answer. */
+/** Renders the notice above a shortened answer. */
 function long(lines: number, file: Blob | undefined): TemplateResult {
   return html`<li class="long">${words.long(lines)} ${file ? html`<button type="button" class="quiet" @click=${() => save("answer.txt", file, "text/plain")}>${words.save}</button>` : nothing}</li>`;
 }
 
-/** Text whose lines are rows: they are not broken. */
+/** Matches output that has columns. The console does not wrap the lines of such output. */
 const columns = /\t|\S {2}/;
 
 function table([titles, ...rows]: string[][]): TemplateResult {

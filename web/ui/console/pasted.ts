@@ -1,5 +1,5 @@
-// A field has one line. Several that somebody pastes stand in it with a sign between them, and are sent as
-// lines again.
+// An input field holds only one line. Pasted lines are therefore joined with a separator sign, and split again
+// when they are sent.
 
 const end = " ⏎ ";
 
@@ -10,10 +10,10 @@ export const asOne = (lines: string): string =>
     .join(end);
 export const asLines = (text: string): string => text.trim().split(end).join("\n");
 
-/** What stands in the field of the line at hand. */
+/** Returns the last of the joined lines in the field's text. */
 export const lastOf = (text: string): string => text.split(end).at(-1)!;
 
-/** Takes what is pasted into a field, if it has several lines. */
+/** Handles a paste of several lines: joins them and inserts them into the input field. */
 export function paste(event: ClipboardEvent): void {
   const text = event.clipboardData?.getData("text/plain").trim() ?? "";
   if (!text.includes("\n")) return;

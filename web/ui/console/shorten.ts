@@ -1,16 +1,16 @@
-// A long answer stays out of the page: a browser lays out and paints all text of the console, also
-// the text that is scrolled out of sight. The console keeps the beginning, and the whole answer as a file.
+// Long answers are kept out of the DOM, because a browser lays out and paints all text of the console, even text
+// that is scrolled out of view. The console shows the beginning and offers the whole answer as a file.
 
 import type { LineResult } from "../source/packets.ts";
 import type { Entry } from "./commands.ts";
 
-/** How many lines and characters of one entry are shown. Errors have as much room again. */
+/** The maximum number of lines and characters shown for one entry. Errors have a separate budget of the same size. */
 export const linesMost = 300;
 export const charactersMost = 40_000;
 /** How many of the newest long answers keep their file. `show events` can print 10 MB. */
 export const filesMost = 8;
 
-/** The entries that were examined. An entry's results do not change after they have arrived. */
+/** The entries that shorten has already checked. An entry's results do not change after they have arrived. */
 const examined = new WeakSet<Entry>();
 
 /** Shortens the long answers among these entries, in place, and drops the oldest files. */
@@ -35,15 +35,15 @@ function shortenEntry(entry: Entry, results: LineResult[]): void {
   entry.file = new Blob(texts.flatMap((text) => [text, "\n"]));
 }
 
-/** Returns the beginning of a text that fits into the room that is left, and subtracts it from the room. */
+/** Returns as much of the start of text as fits the remaining budget (room), and subtracts that from the budget. */
 function take(text: string, room: { lines: number; characters: number }): string {
   if (!text || room.lines <= 0) return "";
   const lines = text.slice(0, room.characters).split("\n");
-  if (text.length > room.characters && lines.length > 1) lines.pop(); // a row of a table is whole, or absent
+  if (text.length > room.characters && lines.length > 1) lines.pop(); // never show half of a table row
   const head = lines.slice(0, room.lines).join("\n");
   room.characters -= head.length;
   room.lines = head.length < text.length ? 0 : room.lines - lines.length;
-  // A slice keeps its whole string in memory. A copy does not.
+  // Copy the shortened text, because a slice would keep the whole original string in memory.
   return head.length < text.length ? new TextDecoder().decode(new TextEncoder().encode(head)) : text;
 }
 

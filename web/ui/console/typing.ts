@@ -5,7 +5,7 @@ import type { Commands } from "./commands.ts";
 import { asOne, lastOf } from "./pasted.ts";
 import css from "./typing.lazy.css";
 
-/** Longer lines are not completed. */
+/** The maximum length of a line for which completions are requested. */
 const lineMost = 4000;
 
 interface Option {
@@ -13,7 +13,7 @@ interface Option {
   hint: string;
 }
 
-/** What the room answers to "complete LINE" (engine/room/ask.go). */
+/** Parses the room's response to the query "complete LINE" (engine/room/ask.go). */
 export function parseOptions(text: string): { word: string; options: Option[] } {
   const [word = "", ...lines] = text.split("\n");
   return {
@@ -25,15 +25,15 @@ export function parseOptions(text: string): { word: string; options: Option[] } 
   };
 }
 
-/** The newest line of a history before a place that holds a text; -1 for none. */
+/** Returns the index of the newest history line that contains text and is below the index before, or -1. */
 export function searchBack(history: string[], text: string, before: number): number {
   for (let i = Math.min(before, history.length) - 1; i >= 0; i--) if (history[i]!.includes(text)) return i;
   return -1;
 }
 
 /**
- * A line in which an option takes the place of the word that ends at the caret. What stands
- * after the caret stays, but for the rest of the option if that stands there already.
+ * Replaces the word that ends at the caret with a completion, and returns the new line and caret position. The
+ * text after the caret is kept, except for a part that would repeat the end of the completion.
  */
 export function taken(
   line: string,
@@ -55,19 +55,19 @@ export function taken(
 const moves = /^(Arrow(Left|Right)|Home|End)$/;
 
 /**
- * What helps whoever types a line: ways to go on, which the room knows, and the lines of
- * before. What stands before the caret decides. Tab takes the first way or the chosen one,
- * the down arrow goes into the list, Escape closes it; the up arrow goes back through the history, and Ctrl+R searches it.
+ * Adds completion and history to the console's input. The room computes completions from the text before the
+ * caret. Tab accepts the selected or the first completion. Arrow down moves into the list, and Escape closes it.
+ * Arrow up goes back through the history, and Ctrl+R searches the history.
  */
 export class Typing {
   private options: Option[] = [];
   private word = "";
-  private of = ""; // the line that the options are for
-  private pending = 0; // questions without an answer yet
-  private taking: Promise<void> | null = null; // Tab was pressed, and its way has yet to come
+  private of = ""; // the line for which the completions were computed
+  private pending = 0; // the number of completion requests in flight
+  private taking: Promise<void> | null = null; // set while a Tab press waits for its completion
   private chosen = -1;
   private asked = 0;
-  private place = -1; // in the history; -1: not there
+  private place = -1; // the current index in the history; -1 when not browsing it
   private draft = "";
   private search: { text: string; at: number } | null = null;
 
@@ -86,23 +86,24 @@ export class Typing {
     input.addEventListener("keyup", (event) => moves.test(event.key) && this.moved());
     input.addEventListener("click", () => this.moved());
     input.addEventListener("blur", () => this.close());
-    if (input.value) void this.complete(); // somebody was faster than this script
+    if (input.value) void this.complete(); // the user typed before this module was loaded
   }
 
   /**
-   * Whether a line that somebody sends is whole: Enter takes a chosen way first, and what Tab
-   * asked for is waited for.
+   * Reports whether Enter should send the line. If a completion is selected, it accepts that completion and
+   * returns false. If a Tab press still waits for its completion, it waits too.
    */
   async whole(): Promise<boolean> {
     if (this.chosen >= 0 && this.of === this.line) {
-      this.take(this.chosen); // once: until other ways have come, the next Enter sends
+      // Enter accepts the completion. The next Enter sends the line, even if new completions are still loading.
+      this.take(this.chosen);
       return false;
     }
     await this.taking;
     return true;
   }
 
-  /** The line was sent. */
+  /** Leaves the history and closes the completion list, for example after a line was sent. */
   reset(): void {
     this.place = -1;
     this.search = null;
@@ -116,12 +117,12 @@ export class Typing {
     this.show();
   }
 
-  /** The caret is elsewhere: other ways go on from there. */
+  /** Requests new completions after the caret has moved. */
   private moved(): void {
     if (this.line !== this.of || this.options.length === 0) void this.complete();
   }
 
-  /** The line up to the caret. */
+  /** The text of the current line up to the caret. */
   private get line(): string {
     const { input } = this;
     return lastOf(input.value.slice(0, input.selectionStart ?? input.value.length));
@@ -156,7 +157,7 @@ export class Typing {
     event.preventDefault();
   };
 
-  /** Goes through the history, and back to what was being typed. */
+  /** Moves through the history by step lines. Moving past the newest line restores the user's draft. */
   private turn(step: number): void {
     const { history } = this.desk;
     if (this.place < 0) {
@@ -169,7 +170,7 @@ export class Typing {
     this.put(this.place < 0 ? this.draft : (history[this.place] ?? ""));
   }
 
-  /** Finds the next older line that holds what was typed. */
+  /** Shows the next older history line that contains the typed text (Ctrl+R). */
   private back(): void {
     const { history } = this.desk;
     this.search ??= { text: this.input.value, at: history.length };
@@ -186,7 +187,7 @@ export class Typing {
     this.close();
   }
 
-  /** Takes the chosen way, or the first one; whoever types fast is waited for. */
+  /** Accepts the selected or the first completion. If the list is stale, it first waits for new completions. */
   private async tab(): Promise<void> {
     if (this.of !== this.line) await this.complete();
     this.take(Math.max(0, this.chosen));
