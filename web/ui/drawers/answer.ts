@@ -1,12 +1,12 @@
-// The answer to why something is as it is: engine/why says how it is written.
+// Parses the engine's answer to a `why` question. Package engine/why defines the format.
 
-/** A sentence of the engine's: a template and what goes into it. */
+/** A sentence from the engine: a template and its arguments. */
 export interface Said {
   template: string;
   args: string[];
 }
 
-/** A cause: something that happened, or the line of script that a chain begins with. */
+/** One step in a chain of causes: an event, or the script line that started the chain. */
 export interface Cause extends Said {
   at: number;
   tone: number;
@@ -20,7 +20,7 @@ export interface Setting {
   owner: string;
 }
 
-/** A question with what answers it; the first one of an answer has no question. */
+/** One section of an answer: a question and its explanation. The first section has no question. */
 export interface Part {
   question: Said | null;
   facts: { label: string; value: string }[];

@@ -20,8 +20,8 @@ const letters: Record<string, string> = {
 };
 
 /**
- * The coordinator's swimlane: its line at the top, a line for each member, and what they say
- * to each other as slanted arrows. One can go to the instant of each, and sees why it was said.
+ * A swimlane diagram of a group. The top line is the coordinator, and each member has a line below it. Requests
+ * and responses are slanted arrows. Selecting an arrow seeks to its time and explains why it was sent.
  */
 @customElement("partita-lane")
 export class PartitaLane extends GroupPanel {
@@ -29,7 +29,7 @@ export class PartitaLane extends GroupPanel {
   private memory = new Memory<Exchange>(kept, keyOf, (x) => x.sent);
   private of = "";
   private list: Exchange[] = [];
-  private at = ""; // key of the arrow that the keyboard stands on
+  private at = ""; // the key of the arrow that has the keyboard focus
 
   protected body(frame: Frame, group: Group): TemplateResult {
     if (this.of !== group.name) {
@@ -94,7 +94,7 @@ export class PartitaLane extends GroupPanel {
     this.ask("exchange", x.group, x.client, x.what, String(x.sent), ...(x.reply ? ["reply"] : []));
   }
 
-  /** Arrow keys walk in the order of time. */
+  /** Handles keys: the arrow keys move the focus through the messages in time order, and Enter or Space selects. */
   private keys = (event: KeyboardEvent): void => {
     const step = { ArrowLeft: -1, ArrowRight: 1, Home: -Infinity, End: Infinity }[event.key];
     const index = this.list.findIndex((x) => keyOf(x) === this.at);
@@ -111,7 +111,7 @@ export class PartitaLane extends GroupPanel {
     );
   };
 
-  private stuck = true; // to the newest
+  private stuck = true; // true while the view scrolls automatically to the newest message
   protected override updated(): void {
     const scroll = this.querySelector<HTMLElement>(".lane-scroll");
     if (!scroll) return;

@@ -7,10 +7,10 @@ import { words } from "../lang/describe.ts";
 import type { Frame } from "../source/frame.ts";
 import css from "./describe.lazy.css";
 
-/** The table is asked for again this often, in ms, while something may change. */
+/** The minimum time between two refreshes of the output while the clock runs, in ms. */
 const lookEveryMs = 700;
 
-/** What one of Kafka's own tools prints of the cluster, again and again. */
+/** Shows the output of a Kafka command-line tool for the cluster, and refreshes it as time passes. */
 @customElement("partita-describe")
 export class PartitaDescribe extends LitElement {
   @property({ attribute: false }) desk!: Commands;
@@ -30,7 +30,7 @@ export class PartitaDescribe extends LitElement {
 
   override connectedCallback(): void {
     super.connectedCallback();
-    addStyles(consoleCSS); // it looks alike
+    addStyles(consoleCSS); // this drawer is styled like the console
     addStyles(css);
   }
 
@@ -67,7 +67,8 @@ export class PartitaDescribe extends LitElement {
     clearTimeout(this.later);
     const wait = this.lookedAt + lookEveryMs - performance.now();
     if (this.looking || (wait > 0 && !now)) {
-      this.later = setTimeout(() => void this.look(), Math.max(wait, 50)); // the newest state is shown, too
+      // Retry later, so that the last change is not missed.
+      this.later = setTimeout(() => void this.look(), Math.max(wait, 50));
       return;
     }
     this.looking = true;

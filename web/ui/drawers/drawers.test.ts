@@ -11,7 +11,7 @@ import { type DrawerEvents, drawer } from "./drawers.ts";
 
 const c1: Thing = { kind: "member", group: "billing", name: "c1", id: "c1-1" };
 
-/** The drawer that tells of a member, and the lines that its buttons ran. */
+/** Renders the details drawer of a member. Returns its element and the script lines that its buttons run. */
 function about(
   t: TestContext,
   frame: Frame,

@@ -18,13 +18,12 @@ import recordCSS from "./record.lazy.css";
 import { aboutRecord } from "./record.ts";
 
 addStyles(css);
-addStyles(recordCSS); // which goes before what holds for all drawers
+addStyles(recordCSS); // added last, so that it overrides the styles for all drawers
 
 export { questionOf } from "../stage/question.ts";
 
-// What comes over the old end of the tapes when one asks for it: one drawer at a time beside
-// the stage, which leaves the newest records and their owners in sight. Each loads its part
-// when it is first opened.
+// A drawer is a panel that opens on demand over the oldest records of the stage. The newest records and their
+// consumers stay visible. Only one drawer is open at a time. A drawer's code is loaded when it is first opened.
 
 export const drawerNames = [
   "about",
@@ -50,27 +49,28 @@ const parts: Partial<Record<DrawerName, () => Promise<unknown>>> = {
 
 let tables: typeof import("./tables.ts").tables | null = null;
 
-/** Loads what a drawer holds. */
+/** Loads the code of a drawer, if that drawer is loaded lazily. */
 export const loadDrawer = async (name: DrawerName): Promise<void> => void (await parts[name]?.());
 
 export interface DrawerEvents {
   commands: Commands;
-  guest: boolean; // who may look, take a seat and send records
-  group: string; // that is selected, or that of the selected member
+  guest: boolean; // true if the user may only watch, take a seat and send records
+  group: string; // the selected group, or the group of the selected member
   selected: Thing | null;
   pick(thing: Thing | null): void;
-  run: ((line: string) => void) | null; // null for a guest
-  watching: boolean; // a real cluster, in which nobody changes anything
+  run: ((line: string) => void) | null; // runs a script line; null for a guest
+  watching: boolean; // true for a real cluster, which is read-only
   ask(question: string): void;
   go(ms: number): void;
   close(): void;
-  aim: string; // of a lesson, whose text the drawer covers on a phone
+  aim: string; // the lesson's task, repeated here because on a phone the drawer covers the lesson text
   why: TemplateResult | typeof nothing;
-  place: Beside | null; // of what tells about a record
-  over: string; // which of two runs it covers, as classes: the one that it does not tell about
+  place: Beside | null; // the position of the drawer if it shows a record's details
+  over: string; // in a comparison, the CSS classes that place the drawer over the run that it does not describe
   notes: Note[];
-  wanted: Pick<Setting, "owner" | "name"> | null; // to be shown among all settings
-  compare: ((setting: string) => void) | null; // null where there is no run beside this one
+  wanted: Pick<Setting, "owner" | "name"> | null; // the setting to show in the settings drawer
+  // Starts a comparison run with a changed setting. It is null where no comparison is possible.
+  compare: ((setting: string) => void) | null;
 }
 
 export function drawer(name: DrawerName, frame: Frame, e: DrawerEvents): TemplateResult {
@@ -83,11 +83,14 @@ export function drawer(name: DrawerName, frame: Frame, e: DrawerEvents): Templat
     <div class="drawer-body" tabindex="0" role="group" aria-label=${names[name]}>${e.aim && name !== "about" ? html`<p class="aim">${e.aim}</p>` : nothing}${body(name, frame, e)}</div></aside>`;
 }
 
-/** The record that a drawer tells about. */
+/** Returns the record that the drawer describes, or null if it describes something else. */
 const recordOf = (name: DrawerName, { selected }: DrawerEvents): Thing | null =>
   name === "about" && selected?.kind === "cell" ? selected : null;
 
-/** It is as high as what it says, and ends where the stage does or the partition begins. */
+/**
+ * Returns the inline style of a record's drawer. The drawer is as tall as its content, but it does not extend past
+ * the stage or over the record's partition.
+ */
 const besideStyle = (p: Beside): string =>
   `left:${p.left}px;width:${p.width}px;max-height:${p.height}px;${p.above ? `top:${p.top + p.height}px;transform:translateY(-100%)` : `top:${p.top}px`}`;
 
@@ -116,7 +119,7 @@ function body(name: DrawerName, frame: Frame, e: DrawerEvents): TemplateResult |
   }
 }
 
-/** All that happened, the newest first. */
+/** Renders the list of all events as sentences, newest first. */
 function sentences(notes: Note[], live: boolean, ask: ((question: string) => void) | null): TemplateResult {
   return html`<ol class="sentences">${[...notes].reverse().map(
     (

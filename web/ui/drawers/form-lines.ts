@@ -2,7 +2,7 @@ import { lineOf } from "../common/lines.ts";
 
 export type FormName = "send" | "consumer" | "producer" | "topic";
 
-/** The script line that a form stands for. */
+/** Returns the script line for the values of a form. */
 export function lineFor(name: FormName, data: FormData): string {
   const value = (field: string): string => String(data.get(field) ?? "");
   const settings: Record<string, string> = {};

@@ -10,23 +10,23 @@ import { type FormName, lineFor } from "./form-lines.ts";
 
 const tabs: FormName[] = ["send", "consumer", "producer", "topic"];
 
-/** Forms that make one script line each; the line stands beneath while it is filled in. */
+/** Forms that each build one script line. The line is previewed below the form while the user fills it in. */
 @customElement("partita-forms")
 export class PartitaForms extends LitElement {
   @property({ attribute: false }) frame: Frame | null = null;
   @property({ attribute: false }) desk!: Commands;
-  /** Who is here may send records, and no more. */
+  /** True if the user is a guest, who may only send records. */
   @property({ type: Boolean }) guest = false;
   @property() open: FormName = "send";
   @state() private line = "";
   @state() private wrong = "";
-  @state() private classic = false; // a consumer of the older protocol has settings that others do not
+  @state() private classic = false; // true if the classic group protocol is selected, which has extra settings
 
   protected override createRenderRoot(): HTMLElement {
     return this;
   }
 
-  /** Opens a form and puts the cursor into it. */
+  /** Opens a form and focuses one of its input fields. */
   async show(name: FormName): Promise<void> {
     this.open = name;
     await this.updateComplete;

@@ -9,12 +9,12 @@ import css from "./group-panel.lazy.css";
 addStyles(css);
 
 /**
- * What a drawer tells about one consumer group. Events: go (detail: an instant in ms),
- * ask (detail: a question).
+ * The base class of the drawers that show one consumer group. It dispatches two events: "go" (detail: the time to
+ * seek to, in ms) and "ask" (detail: a `why` question).
  */
 export abstract class GroupPanel extends LitElement {
   @property({ attribute: false }) frame: Frame | null = null;
-  /** The group that is selected on the stage; empty for none. */
+  /** The name of the group that is selected on the stage; empty if no group is selected. */
   @property() group = "";
   @state() private chosen = "";
 
@@ -34,7 +34,7 @@ export abstract class GroupPanel extends LitElement {
       this.dispatchEvent(new CustomEvent<number>("go", { detail: ms, bubbles: true }));
   }
 
-  /** Asks why (engine/why). */
+  /** Dispatches an "ask" event with a `why` question (see engine/why). */
   protected ask(...question: string[]): void {
     this.dispatchEvent(new CustomEvent<string>("ask", { detail: lineOf(question), bubbles: true }));
   }

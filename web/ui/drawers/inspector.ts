@@ -25,8 +25,8 @@ import { describe } from "../stage/describe-thing.ts";
 import type { Thing } from "../stage/thing.ts";
 
 export interface InspectorEvents {
-  run: ((line: string) => void) | null; // null: only presenters may
-  watching: boolean; // a real cluster: there is nothing to do
+  run: ((line: string) => void) | null; // runs a script line; null if the user is not allowed to
+  watching: boolean; // true for a real cluster, which is read-only and has no action buttons
   pick(thing: Thing | null): void;
 }
 
@@ -36,7 +36,7 @@ interface Action {
   danger?: boolean;
 }
 
-/** What is selected: its numbers, and what can be done with it. */
+/** Renders the details of the selected object and the buttons that act on it. */
 export function inspector(frame: Frame, thing: Thing, e: InspectorEvents): TemplateResult {
   return html`<section class="panel" aria-label=${words.selected}>
     <h3>${words.titles[thing.kind]}</h3>
@@ -74,7 +74,7 @@ function body(frame: Frame, thing: Thing, e: InspectorEvents): TemplateResult {
   }
 }
 
-/** What belongs to the selected thing, each a way to it: on a small stage not everything has a place. */
+/** Renders buttons that select related objects. They are needed because a small stage cannot show every object. */
 function related(list: { name: string; thing: Thing }[], e: InspectorEvents): TemplateResult | "" {
   return list.length === 0
     ? ""
@@ -130,7 +130,7 @@ function aboutMember(frame: Frame, g: Group, m: Member, e: InspectorEvents): Tem
     ])}`;
 }
 
-/** The settings behind the clocks that take a member out of its group. */
+/** Maps each timeout that can remove a member from its group to the setting that controls it. */
 const clocks: Record<Clock, string> = {
   [Clock.none]: "",
   [Clock.session]: "session.timeout.ms",
@@ -172,7 +172,7 @@ function memberActions(m: Member, e: InspectorEvents): TemplateResult | typeof n
   }`;
 }
 
-/** A person at a browser tab, whom presenters keep in order. */
+/** Renders the buttons with which a presenter moderates a seat (a consumer in a user's browser tab). */
 function seatActions(g: Group, m: Member, e: InspectorEvents): TemplateResult {
   const say = (label: string, verb: string, danger = false): Action => ({
     label,
@@ -185,7 +185,7 @@ function seatActions(g: Group, m: Member, e: InspectorEvents): TemplateResult {
       lineOf(["seat", "rename", m.name, String(new FormData(event.target as HTMLFormElement).get("name"))]),
     );
   };
-  const keeps = e.run && !inTabs(); // who shares a room with himself keeps no order
+  const keeps = e.run && !inTabs(); // no moderation if all tabs belong to one user's browser
   return html`<p class="hint">${words.ofTab}</p>
     ${keeps ? actions([freezing(g, m), say(words.pollAgain, "poll"), m.muted ? say(words.unmute, "unmute") : say(words.mute, "mute"), say(words.remove, "remove", true)], e) : nothing}
     ${
@@ -196,7 +196,7 @@ function seatActions(g: Group, m: Member, e: InspectorEvents): TemplateResult {
     }`;
 }
 
-/** A client that is run from elsewhere: brokers can only stop answering it. */
+/** Renders the only action for an external client: freeze or thaw. Brokers stop responding to a frozen client. */
 function foreignActions(g: Group, m: Member, e: InspectorEvents): TemplateResult | typeof nothing {
   if (e.watching) return nothing;
   const turn = freezing(g, m);
@@ -204,7 +204,7 @@ function foreignActions(g: Group, m: Member, e: InspectorEvents): TemplateResult
     ${actions([turn], e)}`;
 }
 
-/** A count that is worth a line only when there is something. */
+/** Formats a count. Returns "" for 0, which hides the row. */
 const some = (n: number): string => (n > 0 ? count(n) : "");
 
 function aboutGroup(g: Group, e: InspectorEvents): TemplateResult {
@@ -309,7 +309,10 @@ function aboutTopic(frame: Frame, name: string, e: InspectorEvents): TemplateRes
     ])}`;
 }
 
-/** Gives each partition of a topic a replica on one more broker, while there is one. */
+/**
+ * Returns the action that adds one replica to each partition of a topic. Returns no action unless every partition
+ * has a running broker to add.
+ */
 function oneMoreReplica(frame: Frame, topic: Topic): Action[] {
   const logs = frame.logs.filter((s) => frame.topics[s.topic] === topic);
   const lines = logs.flatMap((s) => {
@@ -320,7 +323,7 @@ function oneMoreReplica(frame: Frame, topic: Topic): Action[] {
   return lines.length === topic.partitions ? [{ label: words.addReplica, line: lines.join("\n") }] : [];
 }
 
-/** The groups that read a topic. */
+/** Returns the names of the groups that read a topic. */
 const readers = (frame: Frame, topic: string): string[] =>
   frame.groups
     .filter((_, g) =>

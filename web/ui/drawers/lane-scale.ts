@@ -1,12 +1,12 @@
-// The time axis of the swimlane. What happens within milliseconds must be told apart, and
-// what happens every few seconds must still be in sight: so times in between are shortened,
-// and no two instants that differ stand closer than a little.
+// The time axis of the swimlane diagram. It is not linear, because it must separate events that are milliseconds
+// apart and still show events that are seconds apart. Long gaps are shortened, and different times get a minimum
+// distance.
 
 export interface Scale {
   width: number;
   x(at: number): number;
   ticks: { x: number; at: number }[];
-  breaks: number[]; // where time is shortened
+  breaks: number[]; // the x positions where a long gap was shortened
 }
 
 const nearest = 20;
@@ -16,7 +16,7 @@ const tickEvery = 90;
 const tickWidth = 58;
 const margin = 12;
 
-/** An axis on which all those instants stand. */
+/** Builds an axis that has a position for each of the given times. */
 export function scale(instants: number[], now: number): Scale {
   const times = [...new Set(instants)].sort((a, b) => a - b);
   const places: number[] = [];

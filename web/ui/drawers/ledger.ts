@@ -5,12 +5,12 @@ import { words as numbers } from "../lang/numbers.ts";
 import type { Alarm, Frame, Ledger } from "../source/frame.ts";
 import { questionOfAlarm } from "../stage/question.ts";
 
-/** How many alarms are shown; the newest count. */
+/** The number of alarms to show. Only the newest alarms are shown. */
 const alarmsShown = 3;
-/** From here on two counts are too wide for one line. */
+/** From this value on, two counts no longer fit on one line. */
 const wide = 100_000;
 
-/** Custody of all records: what became of them, and which setting permitted what went wrong. */
+/** Renders the ledger: the totals of sent, lost and duplicated records, and the setting that allowed each problem. */
 export function ledger(frame: Frame, ask: (question: string) => void): TemplateResult {
   const { sent, acked, failed, lost, skipped, duplicated, disordered, alarms, clean, doubts } = frame.ledger;
   const bad = lost + skipped + duplicated + disordered > 0;

@@ -1,4 +1,4 @@
-/** What was seen and lies ahead of the time that is shown, after one has gone back. */
+/** Caches the items of earlier frames, so that items in the future stay visible after the user seeks back. */
 export class Memory<T> {
   private seen: T[] = [];
 
@@ -9,8 +9,9 @@ export class Memory<T> {
   ) {}
 
   /**
-   * Takes over what a frame lists, oldest first. What it should list and does not never
-   * happened in this run of time; what lies before its list, or after its time, is kept.
+   * Merges a frame's list (oldest first) into the cache and returns all items. Cached items that are older than
+   * the list or later than now are kept. Other cached items that the list lacks are dropped, because they did not
+   * happen in this timeline.
    */
   merge(list: T[], now: number): T[] {
     const here = new Set(list.map(this.key));

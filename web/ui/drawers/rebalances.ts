@@ -9,17 +9,17 @@ import { Memory } from "./panel-memory.ts";
 const hues = 6;
 const patterns = 3;
 const erasMost = 12;
-/** A pause of so many ms, or more, has the widest hatched edge. */
+/** Thresholds for the length of a pause, in ms. Each threshold that a pause reaches makes its hatched edge wider. */
 const pauseSteps = [1, 400, 1500, 5000, 15_000];
 
 /**
- * The rebalance ribbon: partitions by generations, coloured by owner. What moved has a ring,
- * and a hatched edge shows for how long nobody read a partition. An eager rebalance hatches
- * every row, a cooperative one only what moves.
+ * A table of rebalances, with a row for each partition and a column for each generation, coloured by owner. A
+ * partition that moved has a ring. A hatched edge shows how long no consumer read the partition. An eager
+ * rebalance hatches every row. A cooperative rebalance hatches only the partitions that move.
  */
 @customElement("partita-ribbon")
 export class PartitaRibbon extends GroupPanel {
-  /** One may ask why. A real cluster knows no reasons. */
+  /** True if the user can select a cell to ask why. False for a real cluster, where the causes are unknown. */
   @property({ type: Boolean }) asks = false;
   protected readonly name = words.ribbon;
   private memory = new Memory<Era>(
@@ -28,8 +28,8 @@ export class PartitaRibbon extends GroupPanel {
     (era) => era.at,
   );
   private of = "";
-  private at = ""; // key of the cell that the keyboard stands on
-  private owners: string[] = []; // in the order of their first partition: it gives them colours
+  private at = ""; // the key of the cell that has the keyboard focus
+  private owners: string[] = []; // owner names in order of first appearance; the index selects the colour
 
   protected body(frame: Frame, group: Group): TemplateResult {
     if (this.of !== group.name) {
@@ -39,7 +39,8 @@ export class PartitaRibbon extends GroupPanel {
     }
     const eras = this.memory
       .merge(group.eras, frame.time)
-      .filter((era, i, all) => all.slice(i + 1).every(({ epoch }) => epoch > era.epoch)); // else it is of a run before this one
+      // Drop a generation if a later entry has no higher epoch: that generation belongs to an earlier run.
+      .filter((era, i, all) => all.slice(i + 1).every(({ epoch }) => epoch > era.epoch));
     if (eras.length === 0) return html`<p class="hint">${words.noEras}</p>`;
     const logs = [...new Set(eras.flatMap((era) => era.cells.map((c) => c.log)))]
       .filter((i) => frame.logs[i])
@@ -65,12 +66,12 @@ export class PartitaRibbon extends GroupPanel {
 
   private head(frame: Frame, era: Era): TemplateResult {
     const at = moment(era.at, frame.live);
-    if (era.epoch < 0) return html`<time>${at}</time>`; // a real cluster does not tell it
+    if (era.epoch < 0) return html`<time>${at}</time>`; // a real cluster does not report the generation
     if (frame.live) return html`<b>${era.epoch}</b> <time>${at}</time>`;
     return html`<button type="button" aria-label="${era.epoch} ${at}: ${words.goTo(words.generation(era.epoch))}" title=${words.goTo(at)} @click=${() => this.go(era.at)}><b>${era.epoch}</b> <time>${at}</time></button>`;
   }
 
-  /** Arrow keys walk over the cells, which are one stop for Tab. */
+  /** Moves the focus between cells with the arrow keys. All cells together are a single tab stop. */
   private keys(event: KeyboardEvent, eras: Era[], logs: number[]): void {
     const step = { ArrowLeft: [-1, 0], ArrowRight: [1, 0], ArrowUp: [0, -1], ArrowDown: [0, 1] }[event.key];
     if (!step || !(event.target as Element).matches(".owned")) return;
@@ -84,7 +85,7 @@ export class PartitaRibbon extends GroupPanel {
     void this.updateComplete.then(() => this.querySelector<HTMLElement>(`[data-cell="${this.at}"]`)?.focus());
   }
 
-  /** Says why; for what is yet to come, at its instant. */
+  /** Asks why a partition has its owner. If the generation lies in the future, it first seeks to that time. */
   private choose(era: Era, group: string, partition: string, frame: Frame): void {
     if (era.at > frame.time) this.go(era.at);
     this.ask("owned", group, partition, String(era.epoch));
@@ -114,5 +115,5 @@ export class PartitaRibbon extends GroupPanel {
 
 const movesOf = (era: Era): number => era.cells.filter((c: EraCell) => c.moved).length;
 const pauseOf = (era: Era): number => era.cells.reduce((sum, c) => sum + c.paused, 0);
-/** Milliseconds as seconds with one digit. */
+/** Formats milliseconds as seconds with one decimal place. */
 const seconds = (ms: number): string => (ms / 1000).toFixed(1);

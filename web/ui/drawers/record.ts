@@ -6,8 +6,9 @@ import { describe, readersOf } from "../stage/describe-thing.ts";
 import type { Thing } from "../stage/thing.ts";
 
 /**
- * Lets a group go on from a record: its reader goes there, or, where nobody of ours reads, the
- * committed offset does. Kafka refuses to move that one while somebody else is in the group.
+ * Returns the script line that makes a group continue reading at a record. If a simulated consumer owns the
+ * partition, that consumer seeks. Otherwise the line resets the committed offset, which Kafka refuses while the
+ * group has members.
  */
 function readOn(frame: Frame, thing: Thing & { kind: "cell" }, name: string): string {
   const at = [`${thing.topic}-${thing.partition}`, String(thing.offset)];
@@ -22,7 +23,7 @@ function readOn(frame: Frame, thing: Thing & { kind: "cell" }, name: string): st
   return lineOf(reader ? ["consumer", "seek", reader.name, ...at] : ["group", "reset", name, ...at]);
 }
 
-/** What a record's drawer says at once, beside what the engine answers: who has read it. */
+/** Renders which groups have read a record. This comes from the frame, so it appears before the engine's answer. */
 export function aboutRecord(
   frame: Frame,
   thing: Thing,
@@ -31,7 +32,8 @@ export function aboutRecord(
   const [, ...lines] = describe(frame, thing);
   if (lines.length === 0) return html`<p class="readers">${words.gone(words.it)}</p>`;
   const readers = readersOf(frame, thing);
-  const notes = readers.length > 0 ? lines.slice(1, -readers.length) : lines.slice(-1); // its key stands among the facts
+  // Skip the line about the key, because the engine's answer already lists the key.
+  const notes = readers.length > 0 ? lines.slice(1, -readers.length) : lines.slice(-1);
   return html`<section class="readers" aria-label=${words.selected}>
     ${notes.map((note) => html`<p>${note}</p>`)}
     ${

@@ -1,6 +1,6 @@
 import { lineOf } from "../common/lines.ts";
 
-/** One setting, as the room tells of it (engine/room/ask.go). */
+/** One setting, as the room reports it (engine/room/ask.go). */
 export interface SettingRow {
   name: string;
   value: string;
@@ -20,20 +20,23 @@ export function parseSettings(text: string): SettingRow[] {
     });
 }
 
-/** Whether somebody chose another value than the default; names are no such choice. */
+/** Reports whether a setting differs from its default. client.id and group.id are names and never count as changed. */
 export const isChanged = (r: SettingRow): boolean =>
   r.value !== r.standard && r.name !== "client.id" && r.name !== "group.id";
 
-/** The words that a setting may be, when there are some: [a, b]. */
+/**
+ * Returns the allowed values from a list such as "[a, b]". Returns no values for a numeric range or an empty
+ * string.
+ */
 export function choicesOf(valid: string): string[] {
   return /^\[.*\.\.\./.test(valid) || !valid ? [] : valid.slice(1, -1).split(", ");
 }
 
-/** A value to compare with: the default of what was changed, or else another one that it may have. */
+/** Returns a value for a comparison run: the default if the setting was changed, otherwise another allowed value. */
 export const otherValue = (r: SettingRow): string =>
   isChanged(r) ? r.standard : (choicesOf(r.valid).find((c) => c && c !== r.value) ?? "");
 
-/** The script line that changes a setting; an empty value goes back to the default. */
+/** Returns the script line that changes a setting. An empty value restores the default. */
 export function lineOfSetting(kind: string, name: string, setting: string, value: string): string {
   const verb = kind === "topic" || kind === "broker" ? "config" : "set";
   return value === ""

@@ -18,16 +18,19 @@ import {
 const kinds = ["producer", "consumer", "topic", "broker"] as const;
 type OwnerKind = (typeof kinds)[number];
 
-/** Every setting by Kafka's name, with its default; what is illegal is said in Kafka's words. */
+/**
+ * The settings drawer. It lists each setting with its Kafka name and default, and shows Kafka's error for an
+ * invalid value.
+ */
 @customElement("partita-settings")
 export class PartitaSettings extends LitElement {
   @property({ attribute: false }) desk!: Commands;
   @property({ attribute: false }) frame: Frame | null = null;
-  /** Who is here may only read them. */
+  /** True if the user is a guest, who may only read the settings. */
   @property({ type: Boolean }) guest = false;
-  /** A setting of somebody ("consumer c1") that is to be shown. */
+  /** The setting to show, with its owner, such as "consumer c1". */
   @property({ attribute: false }) wanted: { owner: string; name: string } | null = null;
-  /** Begins the same run with another setting beside this one. */
+  /** Starts a comparison: a copy of this run with one setting changed, shown beside this run. */
   @property({ attribute: false }) compare: ((setting: string) => void) | null = null;
   @state() private kind: OwnerKind = "producer";
   @state() private owner = "";
@@ -35,7 +38,7 @@ export class PartitaSettings extends LitElement {
   @state() private changedOnly = false;
   @state() private rows: SettingRow[] = [];
   @state() private wrong: { name: string; text: string } | null = null;
-  private read = ""; // whose settings the rows are
+  private read = ""; // the kind and name of the owner whose settings are in rows
 
   protected override createRenderRoot(): HTMLElement {
     return this;
@@ -85,7 +88,7 @@ export class PartitaSettings extends LitElement {
 
   protected override willUpdate(changed: PropertyValues): void {
     if (changed.has("wanted") && this.wanted) this.find(this.wanted);
-    // It begins where there is something to see.
+    // Start on the first tab that has an owner to show.
     if (!this.hasUpdated && !this.wanted)
       this.kind = kinds.find((kind) => this.owners(kind).length > 0) ?? this.kind;
     const owners = this.owners();
@@ -108,7 +111,7 @@ export class PartitaSettings extends LitElement {
     const before = this.wrong && this.rows.find((r) => r.name === this.wrong!.name);
     const refused =
       before && before !== row && this.querySelector<HTMLInputElement>(`[name="${before.name}"]`);
-    if (refused) refused.value = before.value; // it does not stand there as if it held
+    if (refused) refused.value = before.value; // reset the rejected value, so that it does not look applied
     const text = await this.desk.run(lineOfSetting(this.kind, this.owner, row.name, value));
     this.wrong = text ? { name: row.name, text } : null;
     await this.reread();
@@ -130,7 +133,9 @@ export class PartitaSettings extends LitElement {
       (r) => r.name.includes(this.search.trim()) && (!this.changedOnly || isChanged(r)),
     );
     const changed = this.rows.filter(isChanged).length;
-    const meant = found.find((r) => r.name === this.search.trim()); // it is seen without scrolling
+    // If the search matches a name exactly, that setting's section is listed first, so that no scrolling is
+    // needed.
+    const meant = found.find((r) => r.name === this.search.trim());
     const list = (rows: SettingRow[]): TemplateResult =>
       html`<ul class="setting-rows">${repeat(
         rows,

@@ -6,7 +6,7 @@ import css from "./tables.lazy.css";
 
 addStyles(css);
 
-/** The stage as tables: the same facts for those who do not see the picture. */
+/** Renders the stage's data as tables, for users who cannot see the picture. */
 export function tables(frame: Frame): TemplateResult {
   const shown = frame.groups.map((g, i) => ({ g, i }));
   return html`

@@ -10,33 +10,33 @@ import { tones } from "../source/cell.ts";
 import { type Answer, type Cause, type Part, parseAnswer, type Said, type Setting } from "./answer.ts";
 import css from "./why.lazy.css";
 
-/** While time goes on the room is asked again this often, in ms. */
+/** The minimum time between two `why` queries while the clock runs, in ms. */
 const askEveryMs = 400;
 
 const say = (said: Said): string => words.say(said.template, said.args.map(translate));
 
 /**
- * Why the thing that is asked about is as it is. The answer follows the room while time
- * goes on; once a cause is visited it stays as it was, so that one can go through them.
+ * A panel that explains the state of an object. The answer is refreshed while the clock runs. When the user seeks
+ * to one of the causes, the answer is frozen, so that the user can step through all causes.
  */
 @customElement("partita-why")
 export class PartitaWhy extends LitElement {
   @property({ attribute: false }) desk!: Commands;
-  /** What is asked about (engine/why). */
+  /** The `why` question, such as "group billing" (see engine/why). */
   @property() question = "";
-  /** It is about the run that stands beside the page's own. */
+  /** True if the question is about the comparison run, not the page's own run. */
   @property({ type: Boolean }) elsewhere = false;
   @property({ type: Boolean }) live = false;
   @property({ type: Boolean }) paused = false;
   @property({ type: Number }) time = 0;
   @state() private answer: Answer | null = null;
   @state() private wrong = "";
-  @state() private kept = -1; // the time of an answer that stays while its causes are visited
-  private here = ""; // the question at hand: a further one, maybe
+  @state() private kept = -1; // the time at which the answer was frozen; -1 if it is not frozen
+  private here = ""; // the question that is shown now, which may be a follow-up question
   private trail: string[] = [];
   private asking = false;
   private askedAt = 0;
-  private askedOf = ""; // question and time
+  private askedOf = ""; // the question and the time of the last query
   private raw = "";
 
   protected override createRenderRoot(): HTMLElement {
@@ -84,7 +84,8 @@ export class PartitaWhy extends LitElement {
     if (!failed && text !== this.raw) {
       this.raw = text;
       this.answer = parseAnswer(text);
-      if (question.startsWith("flight ") && !this.paused) this.kept = this.time; // it is gone before one has read it
+      // Freeze the answer about a message in flight, because the message arrives before the user has read it.
+      if (question.startsWith("flight ") && !this.paused) this.kept = this.time;
     }
   }
 
@@ -100,7 +101,7 @@ export class PartitaWhy extends LitElement {
     void this.ask();
   }
 
-  /** Goes to an instant of the chain, and keeps the answer. */
+  /** Pauses, seeks to the time of a cause, and freezes the answer. */
   private async visit(at: number): Promise<void> {
     if (this.kept < 0) this.kept = this.time;
     if (!this.paused) await this.desk.run("pause");
@@ -170,7 +171,7 @@ export class PartitaWhy extends LitElement {
   }
 }
 
-/** Sentences and formulas; a calculation of several steps is folded behind the sentence before it. */
+/** Renders sentences and formulas. A calculation of three or more steps is collapsed below the first sentence. */
 function told(says: Part["says"]): TemplateResult {
   const one = (s: Part["says"][number]): TemplateResult =>
     s.formula ? html`<code class="formula">${say(s)}</code>` : html`<p>${withCodes(say(s))}</p>`;
