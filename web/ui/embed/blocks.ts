@@ -1,7 +1,10 @@
-// Fenced blocks: what Markdown tools make of ```partita. Each has its own way to name the
-// language and to wrap the text, and some draw the page again later.
+// This file turns Markdown code blocks in the language "partita" into figures. Each Markdown tool has its own way
+// to mark the language and to wrap the text, and some tools render the page again later.
 
-/** mdBook, GitHub Pages, Hugo, VitePress, Docusaurus; Sphinx; Pandoc; Reveal; Astro and Gatsby. */
+/**
+ * Selectors for the code blocks of mdBook, GitHub Pages, Hugo, VitePress, Docusaurus, Sphinx, Pandoc, Reveal,
+ * Astro and Gatsby.
+ */
 const marked = [
   ".language-partita",
   ".lang-partita",
@@ -12,17 +15,20 @@ const marked = [
   '[data-language="partita"]',
 ].join();
 
-/** Boxes that tools put around a block, and that would be left empty. */
+/**
+ * Selects the wrappers that tools put around a code block. They would be empty boxes if only the block were
+ * hidden.
+ */
 const wrappers = '[class*="highlight"], [class*="code" i], .frame';
-/** What tools put beside the text of a block: line numbers, buttons, the language's name. */
+/** Selects the extras that tools add to a code block: line numbers, buttons and the language's name. */
 const extras = "button, .lang, .linenos, .lnt, .hljs-ln-numbers, .copy";
-/** What holds one line where no line break says so. */
+/** Selects the elements that each hold one line, for tools that write no newline characters. */
 const lines = ".token-line, .ec-line, tr";
 
-/** The element that a block is on the page, with what its tool has put around it. */
+/** Returns the outermost wrapper element of a code block, or null for inline code. */
 function blockWithWrappers(found: Element): HTMLElement | null {
   let block = (found.closest("pre") ?? found) as HTMLElement;
-  if (!block.matches("pre") && !block.querySelector("pre")) return null; // code within a sentence
+  if (!block.matches("pre") && !block.querySelector("pre")) return null; // inline code, not a block
   for (let up = block.parentElement; up?.matches("div, figure"); up = up.parentElement) {
     if (up.textContent!.trim() !== block.textContent!.trim() || !up.matches(wrappers)) break;
     block = up;
@@ -30,7 +36,7 @@ function blockWithWrappers(found: Element): HTMLElement | null {
   return block;
 }
 
-/** The lines of a block as they were written. */
+/** Returns the text of a code block as its author wrote it, without line numbers and buttons. */
 export function textOf(block: Element): string {
   const copy = (block.querySelector("pre code") ?? block).cloneNode(true) as Element;
   for (const extra of copy.querySelectorAll(extras)) extra.remove();
@@ -41,15 +47,15 @@ export function textOf(block: Element): string {
   return copy.textContent!.replace(/\n{2,}/g, "\n").trim();
 }
 
-const figures = new Map<HTMLElement, HTMLElement>(); // by the block that each stands for
+const figures = new Map<HTMLElement, HTMLElement>(); // maps each code block to the figure that replaces it
 
 const hide = (element: Element): void =>
   (element as HTMLElement).style.setProperty("display", "none", "important");
 
 /**
- * Shows a figure in place of a block, which stays in its place: whoever made it may want to
- * remove it. A tool that compares the page with its own picture of it (Vue, React) must find
- * as many elements in a row as it has written, so a figure goes into the box around a block.
+ * Shows a figure instead of a code block. The block is hidden but stays in the DOM, because its framework may want
+ * to remove it later. Vue and React expect the same number of sibling elements that they rendered, so the figure
+ * goes inside the block's wrapper if there is one.
  */
 function place(figure: HTMLElement, block: HTMLElement): void {
   if (block.matches("pre")) {
@@ -58,16 +64,16 @@ function place(figure: HTMLElement, block: HTMLElement): void {
     return;
   }
   for (const child of block.children) hide(child);
-  block.style.cssText = "all: unset !important; display: block !important"; // it is no box for code now
+  block.style.cssText = "all: unset !important; display: block !important"; // remove the code box styling
   block.append(figure);
 }
 
-/** Gives each block a figure that has none. */
+/** Creates a figure for each code block that has none, and removes the figures of blocks that are gone. */
 function turn(): void {
   let changed = false;
   for (const [block, figure] of figures) {
     if (block.isConnected && figure.isConnected) continue;
-    figure.remove(); // the tool has drawn the page again
+    figure.remove(); // the site's framework has rendered the page again
     figures.delete(block);
   }
   for (const found of document.querySelectorAll(marked)) {
@@ -83,10 +89,11 @@ function turn(): void {
     place(figure, block);
     changed = true;
   }
-  if (changed) dispatchEvent(new Event("resize")); // whoever has measured the page, as for slides, does it again
+  // Make scripts that have measured the page, such as a slide deck, measure it again.
+  if (changed) dispatchEvent(new Event("resize"));
 }
 
-/** Turns the blocks of the page into figures, and those that come later. */
+/** Turns the page's code blocks into figures, including blocks that are added later. */
 export function turnBlocks(): void {
   let planned = false;
   const soon = (): void => {

@@ -8,18 +8,24 @@ import type { FromFigure, PageKey, ToFigure } from "./messages.ts";
 import { drawNext, waitForPaper } from "./paper.ts";
 import type { PartitaEmbedElement, PartitaResult, PartitaState } from "./types.d.ts";
 
-/** Without a word from a figure that is there, its text is shown after so long, in ms. */
+/** If a loaded iframe sends no message within this time, in ms, the element shows the script as text. */
 const patienceMs = 15_000;
-/** Of one whose script does not run: it has only a few lines about that. */
+/** The height of a figure whose script failed. Such a figure shows only a short error message. */
 const brokenHeight = "11rem";
 
-/** The frame is a child of the element, where others of its origin can see it: see figure/parts.ts. */
+/**
+ * The iframe's style. The iframe is not in the shadow DOM, so that other figures can find it (see
+ * figure/parts.ts).
+ */
 const frameCss = "display: block; width: 100%; height: 100%; max-width: none; margin: 0; border: 0";
 
-/** Paper is narrower than a window: the picture is made smaller, not cut off. */
+/** The scale factor for printing. Paper is narrower than a window, so the figure is scaled down instead of cut off. */
 const shrunk = "min(1, tan(atan2(100cqw, var(--width))))";
 
-/** Inside the element: the frame, or the text where there is none; on paper its picture. */
+/**
+ * The styles of the shadow DOM. They show the iframe, or the script as text if the iframe fails, and handle
+ * printing.
+ */
 const css = `
 :host { display: block; margin: 1.5em 0; }
 :host([hidden]) { display: none; }
@@ -38,7 +44,7 @@ p:empty, .unseen { display: none; }
   div:not(.drawn, .wrong) .unseen { display: block; }
 }`;
 
-/** Text without the indentation that all of its lines have in a page. */
+/** Returns text without the indentation that all its lines share. */
 function flush(text: string): string {
   const lines = text.split("\n");
   const indents = lines.filter((line) => line.trim()).map((line) => line.search(/\S/));
@@ -48,34 +54,34 @@ function flush(text: string): string {
     .trim();
 }
 
-/** In place of a script: one of the lessons beside embed.js. */
+/** Matches the content "lesson NAME", which embeds a lesson from the site of embed.js instead of a script. */
 const lesson = /^\s*lesson ([a-z0-9-]+)\s*$/;
-/** Likewise a link to a run, as the playground's Share makes it. */
+/** Matches content that is a link to a run, as the playground's Share button creates it. */
 const linked = /^\s*(\w+:\/\/\S+#\S+)\s*$/;
-/** A lesson has its text beside or under the stage. */
+/** The height of an embedded lesson, in pixels. It includes the lesson's text beside or below the stage. */
 const lessonHeight = 660;
 
-const asked = { run: 0 }; // numbers of questions, for all figures of the page
+const asked = { run: 0 }; // the last request id; all figures of the page share this counter
 
-/** A figure: its text is a script, and a frame from where embed.js came lets it move. */
+/** The <partita-embed> element. Its text is a script, which runs in an iframe from the same site as embed.js. */
 export class PartitaEmbed extends HTMLElement implements PartitaEmbedElement {
   static observedAttributes = ["height", "theme"];
 
   private body = document.createElement("div");
   private note = document.createElement("p");
-  private unseen = document.createElement("p"); // on paper, without a picture
+  private unseen = document.createElement("p"); // the text that is printed if the figure has not been drawn
   private frame: HTMLIFrameElement | null = null;
   private waiting = new Map<number, (answer: never) => void>();
   private loaded!: () => void;
-  private there = this.awaited(); // the page in the frame listens
-  private liked = 0; // the height that the figure would like; 0: it has not said
-  private likedAt = 0; // the width at which it said so
+  private there = this.awaited(); // resolves when the iframe has loaded and can receive messages
+  private liked = 0; // the figure's preferred height in pixels; 0 until the figure reports it
+  private likedAt = 0; // the element's width when the figure reported its preferred height
   private unwatch = (): void => {};
   private timer = 0;
 
   constructor() {
     super();
-    const sheet = new CSSStyleSheet(); // a policy that forbids inline styles allows this
+    const sheet = new CSSStyleSheet(); // allowed even if the content security policy forbids inline styles
     sheet.replaceSync(css);
     const root = this.attachShadow({ mode: "open" });
     root.adoptedStyleSheets = [sheet];
@@ -130,7 +136,7 @@ export class PartitaEmbed extends HTMLElement implements PartitaEmbedElement {
     return new Promise((resolve) => (this.loaded = resolve));
   }
 
-  /** What the element says, or else the script's own tag for all of them. */
+  /** Returns an attribute of this element, or else the default from the data attributes of the script tag. */
   private said(name: string): string | null {
     return this.getAttribute(name) ?? usual[name] ?? null;
   }
@@ -164,7 +170,7 @@ export class PartitaEmbed extends HTMLElement implements PartitaEmbedElement {
     if (/^ko\b/i.test(this.language)) query.set("lang", "ko");
     const taught = lesson.exec(this.textContent!)?.[1];
     for (const name of ["show", "start"]) if (this.said(name)) query.set(name, this.said(name)!);
-    const buttons = this.said("buttons"); // may be empty: then there are none
+    const buttons = this.said("buttons"); // an empty value means no buttons
     if (buttons !== null) query.set("buttons", buttons);
     const frame = document.createElement("iframe");
     frame.title = this.title || this.words.figure;
@@ -177,7 +183,7 @@ export class PartitaEmbed extends HTMLElement implements PartitaEmbedElement {
       : `${home}embed.html?${query}${script}`;
     frame.addEventListener("load", () => {
       this.loaded();
-      // It stays in sight, or it would never begin: it may only be slow.
+      // On a timeout the iframe stays visible: it may only be slow, and a hidden iframe would never start.
       this.timer = window.setTimeout(() => this.fail(this.words.silent(home), "late"), patienceMs);
     });
     this.frame = frame;
@@ -185,13 +191,16 @@ export class PartitaEmbed extends HTMLElement implements PartitaEmbedElement {
     waitForPaper(this);
   }
 
-  /** Loads a figure that nobody has scrolled to, so that there is a picture of it to print. */
+  /** Loads the figure even if the user has not scrolled to it, so that it can be printed. */
   async drawAhead(): Promise<void> {
     await this.state();
     if (!this.body.className) this.body.className = "drawn";
   }
 
-  /** The fragment for the figure's script: that of a link to a run, of a file, or of the text here. */
+  /**
+   * Returns the URL fragment that carries the script. The script comes from a link to a run, a file, or the
+   * element's text.
+   */
   private async script(): Promise<string> {
     const src = this.said("src") ?? linked.exec(this.textContent!)?.[1];
     if (src?.includes("#")) return src.slice(src.indexOf("#"));
@@ -199,14 +208,15 @@ export class PartitaEmbed extends HTMLElement implements PartitaEmbedElement {
     if (src) {
       const answer = await fetch(src);
       if (!answer.ok) throw new Error(String(answer.status));
-      text = (await answer.text()).replace(/^ {4}.*$/gm, ""); // what lines printed when the file was written
+      text = (await answer.text()).replace(/^ {4}.*$/gm, ""); // remove the output lines that were saved in the file
     }
     return `#script=${encodeURIComponent(text)}`;
   }
 
   /**
-   * Takes the height that is asked for: pixels, any length of CSS, or auto for what the figure likes at any
-   * time. Without a word it is what the first picture needs, and stays so while somebody reads.
+   * Sets the element's height from the height attribute: a number of pixels, a CSS length, or "auto" to always
+   * follow the figure's preferred height. Without the attribute, the height fits the first picture and then stays
+   * fixed, so that the page does not jump while the user reads.
    */
   private size(): void {
     const height = this.said("height") ?? String(this.fitting());
@@ -225,17 +235,17 @@ export class PartitaEmbed extends HTMLElement implements PartitaEmbedElement {
 
   private measure = (): void => this.style.setProperty("--width", `${this.clientWidth}px`);
 
-  /** Lets the figure follow the look of the page. */
+  /** Sends the page's current theme and background colour to the figure. */
   private dress = (): void => {
     if (this.frame) this.post({ partita: "look", ...lookAt(this, this.said("theme")) });
   };
 
   private post(message: ToFigure): void {
-    this.frame?.contentWindow?.postMessage(message, "*"); // a figure in a sandbox has no origin to name
+    this.frame?.contentWindow?.postMessage(message, "*"); // "*" because a sandboxed iframe has no origin
   }
 
   private async ask<T>(message: Extract<ToFigure, { id: number }>): Promise<T> {
-    if (this.frame) this.frame.loading = "eager"; // also one that nobody has seen yet
+    if (this.frame) this.frame.loading = "eager"; // load the iframe even if it has never been in view
     await this.there;
     const id = ++asked.run;
     return new Promise<T>((resolve) => {
@@ -272,7 +282,7 @@ export class PartitaEmbed extends HTMLElement implements PartitaEmbedElement {
     if (data.partita === "ready") {
       this.body.className = "drawn";
       this.note.textContent = "";
-      this.dress(); // it may have changed meanwhile
+      this.dress(); // the page's theme may have changed while the figure loaded
       drawNext();
     }
     if (data.partita === "error" && this.body.className !== "drawn") this.style.height = brokenHeight;
@@ -280,14 +290,14 @@ export class PartitaEmbed extends HTMLElement implements PartitaEmbedElement {
     this.dispatchEvent(new CustomEvent(`partita-${partita}`, { detail, bubbles: true, composed: true }));
   };
 
-  /** A key that the figure has no use for, as PageDown in a deck of slides, is pressed in the page. */
+  /** Dispatches a key that the figure does not use to the embedding page, for example PageDown in a slide deck. */
   private press({ key, code, keyCode, shiftKey }: PageKey): void {
     const how = { key, code, keyCode, shiftKey, bubbles: true, composed: true, cancelable: true };
     this.dispatchEvent(new KeyboardEvent("keydown", how));
     this.dispatchEvent(new KeyboardEvent("keyup", how));
   }
 
-  /** The page's own policy says what it has blocked. */
+  /** Shows an error if the page's content security policy has blocked the iframe. */
   private refused = (event: SecurityPolicyViolationEvent): void => {
     if (
       this.frame &&
@@ -297,7 +307,7 @@ export class PartitaEmbed extends HTMLElement implements PartitaEmbedElement {
       this.fail(this.words.blocked(new URL(home).origin));
   };
 
-  /** Shows the text, and says why. */
+  /** Shows an error message and the script as plain text, and dispatches a partita-error event. */
   private fail(why: string, how = "wrong"): void {
     clearTimeout(this.timer);
     this.note.textContent = why;

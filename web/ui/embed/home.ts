@@ -1,12 +1,12 @@
-// Where this script came from: the figures are beside it. A script knows that only while it
-// runs for the first time, and as a module not even then.
+// The script tag of embed.js; the figure pages are in the same folder as that script. `document.currentScript` is
+// set only while the script first runs, and never in a module.
 
 const script =
   (document.currentScript as HTMLScriptElement | null) ??
   document.querySelector<HTMLScriptElement>('script[src*="embed.js"]');
 
-/** The folder of the server or of the export. */
+/** The URL of the folder that contains embed.js, on the server or in the static export. */
 export const home = new URL(".", script?.src || document.baseURI).href;
 
-/** What the script's own tag says of every figure, as data-height="300". */
+/** Defaults for all figures, from the data attributes of the script tag, such as data-height="300". */
 export const usual: DOMStringMap = { ...script?.dataset };

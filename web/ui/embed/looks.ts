@@ -1,14 +1,15 @@
-// A figure looks as the text around it: light or dark, on the same paper.
+// This file detects the theme (light or dark) and the background colour of the page, so that a figure can match
+// them.
 
 import type { Look } from "./messages.ts";
 
-/** Paper that is neither clearly light nor clearly dark would make the figure hard to read. */
+/** Luminance limits for using the page's background. A background between them would make the figure hard to read. */
 const lightFrom = 0.7;
 const darkTo = 0.25;
 
 const pixel = document.createElement("canvas").getContext("2d", { willReadFrequently: true });
 
-/** Any colour of CSS as red, green, blue and opacity, 0 to 255. */
+/** Converts any CSS colour to red, green, blue and alpha, each from 0 to 255. */
 function channels(colour: string): Uint8ClampedArray {
   if (!pixel) return new Uint8ClampedArray(4);
   pixel.clearRect(0, 0, 1, 1);
@@ -17,7 +18,7 @@ function channels(colour: string): Uint8ClampedArray {
   return pixel.getImageData(0, 0, 1, 1).data;
 }
 
-/** The colour that is behind an element, or null when nothing on the way has one. */
+/** Returns the background colour of an element or of its nearest ancestor that has one, or null. */
 function behind(element: Element | null): Uint8ClampedArray | null {
   for (let at = element; at; at = at.parentElement ?? (at.getRootNode() as ShadowRoot).host ?? null) {
     const found = channels(getComputedStyle(at).backgroundColor);
@@ -26,7 +27,7 @@ function behind(element: Element | null): Uint8ClampedArray | null {
   return null;
 }
 
-/** How a figure is to look at its place; wanted is light or dark, or anything else for what fits. */
+/** Returns the theme and background for a figure. wanted is "light" or "dark"; any other value follows the page. */
 export function lookAt(element: Element, wanted: string | null): Look {
   const found = behind(element);
   const dark = getComputedStyle(document.documentElement).colorScheme.includes("dark");
@@ -38,21 +39,23 @@ export function lookAt(element: Element, wanted: string | null): Look {
   const theme = wanted === "light" || wanted === "dark" ? wanted : light < 0.5 ? "dark" : "light";
   const fits = theme === "dark" ? light <= darkTo : light >= lightFrom;
   const hex = (n: number): string => n.toString(16).padStart(2, "0");
-  const paper = found ? [...found].slice(0, 3) : light === 1 ? [255, 255, 255] : null; // where a page says nothing it is white
+  // A light page without a background colour is white.
+  const paper = found ? [...found].slice(0, 3) : light === 1 ? [255, 255, 255] : null;
   const prints = getComputedStyle(document.body).printColorAdjust === "exact";
   return { theme, prints, paper: paper && fits ? `#${paper.map(hex).join("")}` : "" };
 }
 
-/** Calls back whenever the page may have another look, until the function returned is called. */
+/** Calls changed whenever the page's theme may have changed. Returns a function that stops the calls. */
 export function watchLook(changed: () => void): () => void {
   const system = matchMedia("(prefers-color-scheme: dark)");
   const switches = new MutationObserver(changed);
-  // Every tool has its own: class, data-theme, data-bs-theme, data-md-color-scheme.
+  // Watch all attributes, because each site tool uses its own: class, data-theme, data-bs-theme,
+  // data-md-color-scheme.
   for (const element of [document.documentElement, document.body])
     switches.observe(element, { attributes: true });
   system.addEventListener("change", changed);
-  document.addEventListener("load", changed, true); // a dark style sheet that takes the light one's place
-  document.addEventListener("transitionend", changed); // a background that fades
+  document.addEventListener("load", changed, true); // a dark style sheet may replace the light one
+  document.addEventListener("transitionend", changed); // the background colour may change in a transition
   return () => {
     switches.disconnect();
     system.removeEventListener("change", changed);

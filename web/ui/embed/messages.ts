@@ -1,30 +1,30 @@
-// What a figure and the page around it say to each other by postMessage. embed.d.ts, which is
-// served, has the same for those who write such pages.
+// The messages that a figure and its embedding page exchange through postMessage. The served file embed.d.ts has
+// the same types for authors of embedding pages.
 
 import type { PartitaDetails, PartitaResult, PartitaState } from "./types.d.ts";
 
-/** The name of an event, without the "partita-" that the element puts before it. */
+/** The name of an event, without the prefix "partita-" that the element adds. */
 export type Told = keyof PartitaDetails;
 
-/** A key that the page around may have a use for. */
+/** A key press that the figure forwards to the embedding page. */
 export type PageKey = Pick<KeyboardEvent, "key" | "code" | "keyCode" | "shiftKey">;
 
-/** From the figure. Each event is its name and its details in one object. */
+/** A message from the figure. An event is sent as one object that holds its name and its details. */
 export type FromFigure =
   | { [K in Told]: { partita: K } & PartitaDetails[K] }[Told]
   | ({ partita: "key" } & PageKey)
   | { partita: "answer"; id: number; answer: PartitaResult | PartitaState };
 
-/** To the figure. What has an id is answered. */
+/** A message to the figure. The figure responds to each message that has an id. */
 export type ToFigure =
   | { partita: "run"; id: number; line: string }
   | { partita: "reset"; id: number }
   | { partita: "state"; id: number }
   | ({ partita: "look" } & Look);
 
-/** How the page around a figure looks, so that the figure looks the same. */
+/** The appearance of the embedding page, which the figure copies. */
 export interface Look {
   theme: "light" | "dark";
-  prints?: boolean; // its dark background, as slides do; else paper is white
-  paper: string; // its background as #rrggbb, or empty where the figure keeps its own
+  prints?: boolean; // true if the page prints its dark background, as slides do; otherwise it prints on white
+  paper: string; // the page's background as #rrggbb; empty if the figure keeps its own background
 }

@@ -1,29 +1,32 @@
-// Paper has a picture of each figure, also of those that nobody has scrolled to. A browser gives no
-// time for that once it prints, so they are drawn ahead, one after the other, while the page is idle.
+// A printout must show every figure, even figures that the user has not scrolled to. The browser does not wait for
+// them when it prints. So the figures are drawn in advance, one at a time, while the page is idle.
 
 interface Drawable extends HTMLElement {
   drawAhead(): Promise<void>;
 }
 
-/** Each takes 14 MB: a page with more figures prints a sentence in place of the last ones. */
+/** The maximum number of figures to draw in advance, because each uses 14 MB. Further figures print as a sentence. */
 const most = 12;
 
 const waiting: Drawable[] = [];
 let begun = 0;
 let busy = false;
 
-/** Slides that are laid out for print, as Reveal.js does it, are mostly out of sight. */
+/** True if Reveal.js has laid out its slides for printing. Most figures are then out of view. */
 const forPrint = /[?&](print-pdf|view=print)\b/.test(location.search);
 
 const { saveData = false } = (navigator as { connection?: { saveData?: boolean } }).connection ?? {};
 
-/** Lets a figure be drawn when its turn comes. */
+/** Adds a figure to the queue of figures to draw in advance. */
 export function waitForPaper(figure: Drawable): void {
   waiting.push(figure);
   if (forPrint) drawNext();
 }
 
-/** A figure was seen, so the engine is there, and the others cost no more than their memory. */
+/**
+ * Draws the next queued figure when the page is idle. It is called after a figure was shown: the engine is loaded
+ * by then, so further figures cost only memory.
+ */
 export function drawNext(): void {
   if (busy || saveData || begun >= most) return;
   const next = waiting.shift();
@@ -39,5 +42,5 @@ export function drawNext(): void {
   else setTimeout(() => void draw(), 200);
 }
 
-/** One that does not answer keeps nobody waiting. */
+/** Resolves after 10 s. This timeout keeps a figure that does not respond from blocking the queue. */
 const patience = (): Promise<void> => new Promise((resolve) => setTimeout(resolve, 10_000));

@@ -1,43 +1,46 @@
 // Types of <partita-embed>, which embed.js defines. In a TypeScript project:
 //   /// <reference path="embed.d.ts" />
 
-/** One line of script that was run, and what came of it. */
+/** The result of running a script line. */
 export interface PartitaResult {
   failed: boolean;
   text: string;
 }
 
-/** A consumer group at one moment. */
+/** The state of a consumer group at one point in time. */
 export interface PartitaGroup {
   name: string;
-  /** As Kafka calls it: Empty, PreparingRebalance, CompletingRebalance, Stable, Dead. */
+  /** Kafka's name for the state: Empty, PreparingRebalance, CompletingRebalance, Stable or Dead. */
   state: string;
   lag: number;
   members: { name: string; lag: number; partitions: string[] }[];
 }
 
-/** What a figure shows at one moment. */
+/** The state of a figure at one point in time. */
 export interface PartitaState {
-  /** Milliseconds since the run began, by its own clock. */
+  /** The simulated time since the run began, in milliseconds. */
   time: number;
   paused: boolean;
   topics: { name: string; partitions: number }[];
   groups: PartitaGroup[];
 }
 
-/** What each event carries in its detail, by its name without "partita-". */
+/** The type of each event's detail, keyed by the event name without the prefix "partita-". */
 export interface PartitaDetails {
   /** The figure has drawn its first picture. */
   ready: { height: number };
-  /** The reader has done something: the line of script that it was. */
+  /** The reader has performed an action. line is the script line that the action ran. */
   asked: { line: string };
-  /** A goal is reached: its place among the goals, from 1 on, its sentence, and when, in ms of the run. */
+  /**
+   * A goal was reached. id is its position, starting at 1, says is its description, and at is the run's time in
+   * ms.
+   */
   goal: { id: number; says: string; at: number };
-  /** The last goal is reached: how many there were. */
+  /** All goals were reached. goals is their number. */
   solved: { goals: number };
-  /** Something went wrong; line is that of the script, when it is about one. */
+  /** An error occurred. line is the line number in the script, if a line caused the error. */
   error: { text: string; line?: number | undefined };
-  /** The height in pixels that the figure would like to have. */
+  /** The figure's preferred height, in pixels. */
   height: { height: number };
 }
 
@@ -45,9 +48,9 @@ export interface PartitaDetails {
 export interface PartitaEmbedElement extends HTMLElement {
   /** Runs a line of script in the figure. */
   run(line: string): Promise<PartitaResult>;
-  /** Begins again with the figure's own script. */
+  /** Restarts the figure with its original script. */
   reset(): Promise<PartitaResult>;
-  /** What the figure shows now. */
+  /** Returns the figure's current state. */
   state(): Promise<PartitaState>;
 }
 
