@@ -5,10 +5,10 @@ import { words } from "../lang/actions.ts";
 import { BrokerState, type Frame } from "../source/frame.ts";
 import { choices } from "./choices.ts";
 
-// Buttons that the author of a figure names, each by the line of script that it runs. What crashes a
-// consumer or a broker starts it again once it is down, as the figure's own buttons do.
+// The author of a figure can define its buttons, each by the script line that it runs. A button that crashes a
+// consumer or a broker turns into a restart button while the target is down, like the default buttons.
 
-/** A line with the button's words before it: "Send a ride" send rides hello */
+/** Matches a quoted button label followed by a script line, such as: "Send a ride" send rides hello */
 const named = /^"([^"]+)"\s+(.+)$/;
 
 function button(frame: Frame, text: string): Action {
@@ -31,7 +31,7 @@ function button(frame: Frame, text: string): Action {
   return { label: text, line: text };
 }
 
-/** The buttons for a list of lines, with semicolons between them. */
+/** Returns one button for each line in a semicolon-separated list of script lines. */
 export const buttonsOf = (frame: Frame, lines: string): Action[] =>
   lines
     .split(";")

@@ -5,16 +5,16 @@ import { words } from "../lang/figure.ts";
 import { type Frame, type Member, MemberKind, MemberState } from "../source/frame.ts";
 import type { Thing } from "../stage/thing.ts";
 
-// A press on a consumer asks what is to happen to it, for whoever only wanted to scroll or to
-// point at it.
+// A click on a consumer offers a choice of actions and does not act at once, because the user may only have wanted
+// to scroll or to point at the consumer.
 
-/** The consumer that a thing is, if a person may do something to it. */
+/** Returns the selected member if it is a simulated consumer, which the user can act on. */
 export const choosable = (frame: Frame | null, thing: Thing | null): Member | undefined =>
   thing?.kind === "member"
     ? frame?.groups.flatMap((g) => g.members).find((m) => m.name === thing.name && m.kind === MemberKind.sim)
     : undefined;
 
-/** What can be done to it now. */
+/** Returns the actions for a consumer in its current state: restart, or crash and leave. */
 export function choices({ name, state }: Member): Action[] {
   if (state >= MemberState.crashed)
     return [{ label: actions.startAgain(name), line: lineOf(["consumer", "restart", name]) }];
@@ -24,7 +24,7 @@ export function choices({ name, state }: Member): Action[] {
   ];
 }
 
-/** What is wrong with a script, with the line that it speaks of. */
+/** Appends to an error message the script line whose number the message mentions. */
 export function withLine(trouble: string, script: string): string {
   const line = script.split("\n")[Number(/\d+/.exec(trouble)?.[0] ?? 0) - 1]?.trim();
   return line ? `${trouble}\n› ${line}` : trouble;

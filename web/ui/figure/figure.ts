@@ -25,31 +25,31 @@ import { kept } from "./policy.ts";
 import { alone, listen, notifyEmbedder, notifyHeight, stateOf } from "./telling.ts";
 import { applyLook, dressForPaper, language, namedButtons, showsTransport, startsByClick } from "./wishes.ts";
 
-/** What stands around the stage follows the frames this often at most, in ms. */
+/** The minimum time between two updates of the text and buttons around the stage, in ms. */
 const textEveryMs = 200;
-/** So much of a figure must be in sight before it starts; it goes on until nothing is. */
+/** The fraction of a figure that must be visible before it starts. It then runs until it is out of view. */
 const seenFrom = 0.3;
 
 /**
- * A figure in somebody else's text: the stage, what just happened, a row to play and to do
- * something. Its consumers are its buttons.
+ * A figure that is embedded in another site. It shows the stage, the latest event, and a row of playback and
+ * action buttons. The user can also click a consumer to act on it.
  */
 @customElement("partita-figure")
 export class PartitaFigure extends LitElement {
   @state() private trouble = "";
-  @state() private playground = ""; // its address, with this run
-  @state() private chosen: Thing | null = null; // a consumer, while one is asked what is to happen to it
+  @state() private playground = ""; // the URL of the playground, for the link that opens this run there
+  @state() private chosen: Thing | null = null; // the consumer that the user clicked, while its actions are offered
   private frame: Frame | null = null;
   private source: EngineSource | null = null;
   private session: Session | null = null;
   private script = "";
-  private seen = false; // enough of it to let it move
-  private inView = false; // any of it
+  private seen = false; // true if enough of the figure is visible to run it
+  private inView = false; // true if any part of the figure is visible
   private textAt = 0;
-  private height = 0; // that was told last
-  private printsDark = false; // as the page around, which prints its backgrounds
+  private height = 0; // the height last reported to the embedding page
+  private printsDark = false; // true if the embedding page prints its background colours
   private opened: Promise<void> = Promise.resolve();
-  private resized: ResizeObserver | undefined; // also one that stands still takes a new layout
+  private resized: ResizeObserver | undefined; // redraws after a resize, even if the figure is stopped
 
   protected override createRenderRoot(): HTMLElement {
     const links = [...this.querySelectorAll<HTMLAnchorElement>("a[hreflang]")];
@@ -77,10 +77,11 @@ export class PartitaFigure extends LitElement {
     this.opened = this.open();
   }
 
-  /** Begins the run that the address carries, or that stands in the page. */
+  /** Starts the script from the URL fragment or, if there is none, from the script attribute. */
   private async open(): Promise<void> {
     try {
-      const script = (await scriptOf(location.hash)) ?? this.getAttribute("script"); // of a figure that is one file
+      // A figure that was exported as a single file has its script in the attribute.
+      const script = (await scriptOf(location.hash)) ?? this.getAttribute("script");
       if (!script?.trim()) throw new Error(words.noScript);
       this.script = script;
       await this.begin();
@@ -109,7 +110,7 @@ export class PartitaFigure extends LitElement {
     if (this.stage?.layout) this.arranged();
   }
 
-  /** Says what is wrong, here and to the page around. */
+  /** Shows an error in the figure and reports it to the embedding page. */
   fail(why: string, line?: number): void {
     const text = (!this.frame && line === undefined && kept()) || why;
     this.trouble = text;
@@ -129,15 +130,17 @@ export class PartitaFigure extends LitElement {
       this.requestUpdate();
       this.performUpdate();
     }
-    if (first || this.inView) this.stage!.draw(frame, fresh); // out of view, somebody asked for its state
+    // Do not draw a figure that is out of view. It gets a frame only because a script requested its state.
+    if (first || this.inView) this.stage!.draw(frame, fresh);
     if (!first) return;
-    this.resized ??= new ResizeObserver(() => this.inView && this.show()); // after the stage's own
+    // This observer runs after the stage's own resize observer.
+    this.resized ??= new ResizeObserver(() => this.inView && this.show());
     this.resized.observe(this.stage!);
     this.rest();
     if (!this.inView) this.stage!.rest();
   }
 
-  /** A figure out of sight stands still, and costs little: its picture is drawn again when any of it comes into view. */
+  /** Stops the figure while it is out of view, to save resources. It is redrawn as soon as any part is visible. */
   private see({ isIntersecting, intersectionRatio }: IntersectionObserverEntry): void {
     const came = isIntersecting && !this.inView;
     this.inView = isIntersecting;
@@ -150,24 +153,25 @@ export class PartitaFigure extends LitElement {
   }
 
   private show = (): void => {
-    if (!this.frame && this.session?.frame) this.draw(this.session.frame, true); // nobody has seen it yet
+    // A figure that has never been visible has not drawn its first frame yet.
+    if (!this.frame && this.session?.frame) this.draw(this.session.frame, true);
     if (this.frame) this.stage!.draw(this.frame, false);
   };
 
   private rest(): void {
     this.source?.hold(!this.seen);
-    if (this.frame) this.session!.rest(!this.seen); // the first picture is drawn in any case
+    if (this.frame) this.session!.rest(!this.seen); // never stop before the first frame is drawn
   }
 
-  /** The stage has a new layout: ask for as many cells as fit now. */
+  /** Handles a new stage layout: requests as many record cells as now fit. */
   private arranged = (): void => {
     const { layout } = this.stage!;
     if (!layout || !this.session) return;
     this.session.view = { ...this.session.view, cells: cellsWanted(layout) };
-    requestAnimationFrame(this.measure); // what stands below it has its height then
+    requestAnimationFrame(this.measure); // wait until the elements below the stage have their height
   };
 
-  /** Says which height would suit what there is now. */
+  /** Reports the figure's preferred height to the embedding page. The first report also signals "ready". */
   private measure = (): void => {
     const height = Math.ceil(this.stage!.liked + this.clientHeight - this.stage!.clientHeight);
     if (height === this.height) return;
@@ -176,7 +180,7 @@ export class PartitaFigure extends LitElement {
     notifyHeight(height);
     if (!first) return;
     notifyEmbedder({ partita: "ready", height });
-    this.dispatchEvent(new CustomEvent("partita-ready", { bubbles: true })); // for a script beside it
+    this.dispatchEvent(new CustomEvent("partita-ready", { bubbles: true })); // for scripts in the same page
   };
 
   private async run(line: string): Promise<PartitaResult> {
@@ -185,7 +189,7 @@ export class PartitaFigure extends LitElement {
     return { failed: wrong !== undefined, text: wrong?.text ?? results.map((r) => r.text).join("\n") };
   }
 
-  /** Runs a line of a button, and tells the page around. */
+  /** Runs a button's script line and notifies the embedding page. */
   private act = async (line: string): Promise<void> => {
     this.chosen = null;
     const { failed, text } = await this.run(line);
@@ -193,7 +197,10 @@ export class PartitaFigure extends LitElement {
     if (!failed) notifyEmbedder({ partita: "asked", line });
   };
 
-  /** The goals; reached="1 3" names those that were reached at an earlier visit, from 1 on. */
+  /**
+   * Returns the goals. The attribute reached="1 3" marks goals that were reached on an earlier visit, numbered
+   * from 1.
+   */
   private goals({ goals }: Frame): Goal[] {
     const before = this.getAttribute("reached")?.split(" ") ?? [];
     return goals.map((goal, i) =>
@@ -201,14 +208,14 @@ export class PartitaFigure extends LitElement {
     );
   }
 
-  /** Whether each goal is reached, for a learning platform. */
+  /** For each goal, whether it is reached. A learning platform uses this as the score. */
   get marks(): boolean[] {
     return this.frame ? this.goals(this.frame).map((goal) => goal.reached >= 0) : [];
   }
 
   private reach = (event: CustomEvent<Reached>): void => notifyEmbedder({ partita: "goal", ...event.detail });
 
-  /** A press on a consumer asks what is to happen to it, and a second one takes that back. */
+  /** Handles a click on a consumer: offers its actions, or withdraws them on a second click. */
   private pick = ({ detail }: CustomEvent<Thing>): void => {
     const member = choosable(this.frame, detail);
     if (member && !showsTransport) return void this.act(choices(member)[0]!.line);
@@ -239,7 +246,7 @@ export class PartitaFigure extends LitElement {
     await this.run("step");
   };
 
-  /** Lets the link lead to what stands here now. */
+  /** Updates the playground link, so that it opens the run in its current state. */
   private follow = async (event: Event): Promise<void> => {
     const link = event.currentTarget as HTMLAnchorElement;
     const { failed, text } = await this.run("show script");
@@ -263,7 +270,10 @@ export class PartitaFigure extends LitElement {
       ${showsTransport ? this.row(frame) : nothing}`;
   }
 
-  /** What one can do now: to the consumer that was pressed, or what the author or the moment offers. */
+  /**
+   * Returns the action buttons: those of the clicked consumer, else the author's, else defaults for the current
+   * state.
+   */
   private offers(frame: Frame): Action[] {
     const member = choosable(frame, this.chosen);
     if (member) return choices(member);

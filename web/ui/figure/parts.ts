@@ -1,16 +1,16 @@
-// Where a figure's engine comes from. Mostly it is fetched, and the browser keeps it. A page
-// from a file, or in a sandbox, may fetch nothing and start no worker from an address; but it
-// may load a plain script, so there is one that carries all of it.
+// This file loads the engine for a figure. Normally the engine is fetched, and the browser caches it. A page that
+// is opened from a file or in a sandbox cannot fetch, and cannot start a worker from a URL. It can still load a
+// plain script, so a fallback script contains both the worker and the WebAssembly module.
 
 import { words } from "../lang/figure.ts";
 import { fill } from "../lang/fill.ts";
 import type { Parts } from "../source/engine-source.ts";
 import { builtUrl } from "../source/source.ts";
 
-/** The engine as a script brings it along (web/carried.go). */
+/** The engine as the fallback script provides it (web/carried.go). */
 interface Carried {
-  worker: string; // its code
-  wasm: string; // gzip in base64
+  worker: string; // the source code of the worker
+  wasm: string; // the WebAssembly module, gzipped and base64-encoded
 }
 
 const here = globalThis as { partitaCarried?: Carried };
@@ -20,7 +20,7 @@ async function unpack(text: string): Promise<ArrayBuffer> {
   return new Response(new Blob([bytes]).stream().pipeThrough(new DecompressionStream("gzip"))).arrayBuffer();
 }
 
-/** Loads the script that carries the engine. */
+/** Loads the fallback script that contains the engine. */
 function load(src: string): Promise<void> {
   return new Promise((resolve, reject) => {
     const script = document.createElement("script");
@@ -38,14 +38,14 @@ async function unpackAll({ worker, wasm }: Carried): Promise<Parts> {
 
 let carried: Promise<Parts> | null = null;
 
-/** What a figure has compiled, by URL, for those beside it. */
+/** A window with a cache of compiled modules, by URL. Other figures of the same page reuse them. */
 interface Compiled {
   partitaCompiled?: Record<string, Promise<WebAssembly.Module>>;
 }
 
 /**
- * The engine, compiled once for all figures of a page: they have one origin, so each can see
- * the others. Compiled anew it would take 25 MB and a second of the processor's each time.
+ * Returns the compiled engine. It is compiled once for all figures of a page: their iframes have the same origin
+ * and can read each other's cache. Each further compilation would cost 25 MB and a second of CPU time.
  */
 function compiled(url: string): Promise<WebAssembly.Module> {
   for (let i = 0; i < parent.length; i++) {
@@ -53,21 +53,21 @@ function compiled(url: string): Promise<WebAssembly.Module> {
       const beside = (parent[i] as Window & Compiled).partitaCompiled?.[url];
       if (beside) return beside;
     } catch {
-      // A frame of another origin.
+      // Skip this iframe: it has a different origin.
     }
   }
   const own = ((globalThis as Compiled).partitaCompiled ??= {});
   return (own[url] ??= WebAssembly.compileStreaming(fetch(url)));
 }
 
-/** The parts of the engine, in the way that this page may have them. */
+/** Returns the engine's worker and WebAssembly module, loaded in a way that this page is allowed to use. */
 export async function findParts(): Promise<Parts> {
   if (here.partitaCarried) return (carried ??= unpackAll(here.partitaCarried));
   if (origin !== "null") {
     const wasm = builtUrl("wasm");
     return {
       worker: () => new Worker(builtUrl("worker")),
-      wasm: await compiled(wasm).catch(() => wasm), // the worker tries again, and says what is wrong
+      wasm: await compiled(wasm).catch(() => wasm), // on failure the worker retries and reports the error
     };
   }
   await load(builtUrl("carried"));

@@ -1,18 +1,24 @@
-// A figure lets a reader pass: by wheel it lets through what is not for it until it is
-// clicked, and by keyboard it is one stop until Enter leads into it. What turns the page or the
-// slides around it does so, wherever the focus is.
+// A figure must not trap a reader who only wants to move past it. The mouse wheel scrolls the embedding page until
+// the figure is clicked. For the keyboard, the figure is a single tab stop until Enter moves the focus into it.
+// PageUp and PageDown always go to the embedding page or slide deck.
 
 import { alone, notifyEmbedder } from "./telling.ts";
 
-/** Keys that a page around may have a use for; the figure has one for the rest once Enter led into it. */
+/**
+ * Keys that are forwarded to the embedding page. After Enter moves into the figure, only the Page keys are
+ * forwarded.
+ */
 const pageKeys = /^(Page|Arrow|Escape$)/;
 const always = /^Page/;
 
-/** Makes an element that is the whole page one stop for Tab; the page ends with an empty element. Tells whether Enter led into it. */
+/**
+ * Makes the element stop, which fills the page, a single tab stop. end is an empty element at the end of the page.
+ * The returned function reports whether the user moved into the figure with Enter.
+ */
 export function letPass(stop: HTMLElement, end: HTMLElement): () => boolean {
   let keyed = false;
-  let inside = false; // the reader uses what is in the figure
-  let pointed = false; // the focus comes from a pointer
+  let inside = false; // true while the reader uses the figure's controls
+  let pointed = false; // true while a pointer is down, so a focus change comes from the pointer
   const enter = (on: boolean, byKey = false): void => {
     inside = on;
     keyed = byKey;
@@ -24,7 +30,7 @@ export function letPass(stop: HTMLElement, end: HTMLElement): () => boolean {
   });
   addEventListener("pointerup", () => (pointed = false));
   stop.addEventListener("focusin", (event) => {
-    // Who comes back with Shift and Tab lands at the last button.
+    // Shift+Tab from below lands on the last button. Move the focus to the figure as a whole instead.
     if (!inside && !pointed && event.target !== stop) stop.focus();
   });
   stop.addEventListener("keydown", (event) => {
@@ -34,8 +40,9 @@ export function letPass(stop: HTMLElement, end: HTMLElement): () => boolean {
         enter(true, true);
         stop.querySelector<HTMLElement>('button, a, [tabindex="0"]')?.focus();
       } else if (event.key === "Tab" && !event.shiftKey && !inside) {
-        end.tabIndex = 0; // from one that Tab does not reach, a browser may go back to the first
-        end.focus(); // and goes on from there
+        // Make end tabbable. From an element that is not, a browser may tab back to the first element.
+        end.tabIndex = 0;
+        end.focus(); // the browser's Tab then continues from here, out of the figure
       }
     } else if (event.key === "Escape") {
       enter(false);
@@ -47,7 +54,7 @@ export function letPass(stop: HTMLElement, end: HTMLElement): () => boolean {
   return () => keyed;
 }
 
-/** Hands keys on to the page around, before the figure has them. */
+/** Forwards navigation keys to the embedding page before the figure can handle them. */
 export function keysPass(keyed: () => boolean): void {
   if (alone) return;
   const pass = (event: KeyboardEvent): void => {

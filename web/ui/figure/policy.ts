@@ -1,5 +1,5 @@
-// The site that a figure comes from may have a content security policy, which browsers speak of in
-// their console only: a figure says what is to be added to it.
+// The site that serves a figure may have a content security policy that blocks the engine. Browsers report that
+// only in their console, so the figure shows what must be added to the policy.
 
 import { words } from "../lang/figure.ts";
 
@@ -16,5 +16,5 @@ document.addEventListener("securitypolicyviolation", ({ effectiveDirective, bloc
   missing ||= words.policy(location.host, kind, source);
 });
 
-/** What the site's policy keeps away from a figure, and how to allow it; empty when it is nothing. */
+/** Returns a message that says what the site's policy blocked and how to allow it, or "" if nothing was blocked. */
 export const kept = (): string => missing;

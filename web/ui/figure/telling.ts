@@ -1,19 +1,22 @@
-// How a figure talks to the page that frames it: every event by name, and its height in the
-// forms that learning platforms and others understand.
+// Messaging between a figure and its embedding page. The figure sends its events by name. It also sends its height
+// in the formats that learning platforms and other hosts understand.
 
 import type { FromFigure, ToFigure } from "../embed/messages.ts";
 import type { PartitaState } from "../embed/types.d.ts";
 import type { Frame } from "../source/frame.ts";
 import { embedder } from "./wishes.ts";
 
-/** Nobody frames this page. */
+/** True if this page is not inside an iframe. */
 export const alone = parent === window;
 
 export function notifyEmbedder(message: FromFigure): void {
   if (!alone) parent.postMessage(message, embedder);
 }
 
-/** Says which height the figure would like: to Canvas and Moodle, to Open edX, to Embedly's readers. */
+/**
+ * Sends the figure's preferred height to the embedding page, also in the formats of Canvas, Moodle, Open edX and
+ * Embedly.
+ */
 export function notifyHeight(height: number): void {
   notifyEmbedder({ partita: "height", height });
   if (alone) return;
@@ -22,7 +25,7 @@ export function notifyHeight(height: number): void {
   parent.postMessage(JSON.stringify({ src: location.href, context: "iframe.resize", height }), embedder);
 }
 
-/** Hears what the embedder wants, and nobody else. */
+/** Calls hear for each message from the embedding page. Messages from other windows or origins are ignored. */
 export function listen(hear: (message: ToFigure) => void): void {
   addEventListener("message", (event: MessageEvent<ToFigure | null>) => {
     const known = embedder === "*" || event.origin === embedder;
@@ -30,7 +33,7 @@ export function listen(hear: (message: ToFigure) => void): void {
   });
 }
 
-/** What a frame shows, in the words of embed.d.ts. */
+/** Converts a frame to the public PartitaState of embed.d.ts. */
 export const stateOf = (frame: Frame): PartitaState => ({
   time: frame.time,
   paused: frame.paused,

@@ -1,22 +1,22 @@
-// What the address of a figure asks for: embed.html?show=stage&theme=dark&lang=ko#script=…
+// The options in a figure's URL, for example embed.html?show=stage&theme=dark&lang=ko#script=…
 
 import type { Look } from "../embed/messages.ts";
 
 const asked = new URLSearchParams(location.search);
 
-/** Besides the stage, which is always there. */
+/** True if the playback controls are shown. The stage is always shown. */
 export const showsTransport = (asked.get("show") ?? "transport").split(",").includes("transport");
 
-/** Stands still until somebody presses play. */
+/** True if the figure stays paused until the user presses play. */
 export const startsByClick = asked.get("start") === "click";
 
-/** The lines of script that its buttons run, in place of what would fit the moment; null: none are named. */
+/** The script lines of the author's buttons, which replace the default buttons; null if the URL has none. */
 export const namedButtons = asked.get("buttons");
 
-/** Whom events are for; without a word from the embedder they are for whoever frames this page. */
+/** The origin to which events are posted. Without the origin parameter, any embedding page receives them. */
 export const embedder = asked.get("origin") ?? "*";
 
-/** Puts on a look: the system's, unless another one is asked for. */
+/** Applies a theme and a background colour. Without a theme, the figure follows the system's theme. */
 export function applyLook({ theme, paper }: Partial<Look>): void {
   const { dataset, style } = document.documentElement;
   if (theme === "light" || theme === "dark") dataset["theme"] = theme;
@@ -24,7 +24,7 @@ export function applyLook({ theme, paper }: Partial<Look>): void {
   else style.removeProperty("--paper");
 }
 
-/** Paper is white, and a browser leaves dark backgrounds out: there the figure is light, as the text is. */
+/** Switches to the light theme while printing, like the surrounding text, because browsers omit dark backgrounds. */
 export function dressForPaper(printsDark: () => boolean): void {
   const { dataset, style } = document.documentElement;
   addEventListener("beforeprint", () => {
@@ -41,7 +41,7 @@ export function dressForPaper(printsDark: () => boolean): void {
   });
 }
 
-/** What the address says of the look. */
+/** Returns the theme and the background colour from the URL. */
 export const askedLook = (): Partial<Look> => ({
   theme: asked.get("theme") as Look["theme"],
   paper: asked.get("paper") ?? "",
