@@ -1,6 +1,6 @@
 import { pick } from "./lang.ts";
 
-/** What a person can do, below the stage. */
+/** Texts for the action buttons below the stage. */
 export const words = pick("actions", {
   title: "What you can do",
   key: "Key",

@@ -1,6 +1,9 @@
 import { known, pick } from "./lang.ts";
 
-/** What one points at: offsets of a partition, records and those on their way, marks of groups. */
+/**
+ * Texts that describe the object under the pointer: partition offsets, records, messages in flight and group
+ * offsets.
+ */
 export const words = pick("aim", {
   start: (partition: string, offset: number) => `${partition}, log start offset ${offset}`,
   lso: (partition: string, offset: number) => `${partition}, last stable offset ${offset}`,

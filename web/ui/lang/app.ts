@@ -1,6 +1,6 @@
 import { pick } from "./lang.ts";
 
-/** The playground and the live room around the stage. */
+/** Texts for the playground and the live room, outside the stage. */
 export const words = pick("app", {
   arrive: "New records arrive on the right.",
   welcome: "New records arrive on the right. Each consumer reads the partitions next to it.",

@@ -1,10 +1,10 @@
 import { pick } from "./lang.ts";
 
-/** A lesson that a class goes through together: the wall, the presenter's phone and the seats. */
+/** Texts for a class quiz, shown on the projector, the presenter's phone and the students' seats. */
 export const words = pick("class", {
   title: "A question for the class",
 
-  // What the presenter presses next.
+  // Labels of the presenter's button that starts the next phase.
   ask: "Ask the question",
   talk: "Now talk about it",
   voteAgain: "Vote again",
@@ -18,11 +18,11 @@ export const words = pick("class", {
   slowly: "Once more, slowly",
   end: "End the lesson",
 
-  // The round.
+  // The phases of a voting round.
   round: "What comes when",
   rounds: ["vote", "talk", "vote again", "see"],
 
-  // The wall.
+  // Texts on the projector.
   code: "QR code of a seat in this room",
   soon: "The question comes in a moment. You can still join.",
   answerAlone: "Answer on your phone, each for yourself.",
@@ -43,14 +43,14 @@ export const words = pick("class", {
   nobodyYet: "Nobody has it yet.",
   had: "Repaired by",
 
-  // The presenter's phone.
+  // Texts on the presenter's phone.
   room: "Room",
   presenter: "Presenter",
   onlyYou: "Only you see how:",
   right: (n: number) => `${n} right`,
   now: "now",
 
-  // A seat.
+  // Texts on a student's seat.
   lookUp: "Look at the screen. The question comes in a moment.",
   sending: (n: number) => `Sending answer ${n}.`,
   sent: (n: number) => `Sent: answer ${n}.`,
@@ -67,7 +67,7 @@ export const words = pick("class", {
   place: (n: number) => `Repaired: you are number ${n}.`,
   firstWas: (name: string) => `${name} had it first.`,
 
-  // Notices to everybody.
+  // Notices that the presenter shows to all users.
   hold: "Look at the presenter.",
   holds: "The room waits. Everybody keeps their place.",
   isAsked: "is asked.",
@@ -75,7 +75,7 @@ export const words = pick("class", {
   sayIt: "The presenter asks you.",
   goOn: "Go on",
 
-  // The presenter's phone without a lesson.
+  // Texts on the presenter's phone while no lesson runs.
   askClass: "Ask the class a question",
   random: "Somebody at random",
   holdAll: "Hold everything",
@@ -89,7 +89,7 @@ export const words = pick("class", {
   lookHere: "Look here",
   stopLooking: "Everybody looks at this. Stop",
 
-  // Choosing questions.
+  // Texts of the dialog in which the presenter chooses questions.
   choose: "Questions for the class",
   chooseHint: "Everybody votes, and then it happens. The room waits, and is as it was afterwards.",
   begin: (n: number) => (n === 1 ? "Begin with 1 question" : `Begin with ${n} questions`),

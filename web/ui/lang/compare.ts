@@ -1,6 +1,6 @@
 import { pick } from "./lang.ts";
 
-/** Two runs side by side. */
+/** Texts for the side-by-side comparison of two runs. */
 export const words = pick("compare", {
   here: "This run",
   there: "The other run",
@@ -8,7 +8,7 @@ export const words = pick("compare", {
   figures: "How the two compare",
   figure: "figure",
   differs: "differs",
-  names: {} as Record<string, string>, // of the figures, where they are not English
+  names: {} as Record<string, string>, // translated names of the statistics; empty for English
   title: "Compare two runs",
   why: "A second run plays side by side with this one. Whatever you do happens in both.",
   presets: "Ready to watch",

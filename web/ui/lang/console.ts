@@ -1,6 +1,6 @@
 import { count, pick } from "./lang.ts";
 
-/** The console: the lines of this page and what came of them. */
+/** Texts for the console, which shows script lines and their output. */
 export const words = pick("console", {
   title: "Console",
   empty: "Every button sends one line. It shows up here.",
@@ -13,8 +13,8 @@ export const words = pick("console", {
   long: (lines: number) =>
     `The answer has ${lines === 1 ? "one long line" : `${count(lines)} lines`}. The console shows only the beginning.`,
   save: "Save all as a file",
-  /** What the engine says of a line or a way to go on. */
+  /** Translates a completion hint or the Kafka equivalent of a line. English returns the engine's text unchanged. */
   say: (text: string) => text,
-  /** What came of the lines that were asked: texts and tables, whose first row is their titles. */
+  /** Translates the output of script lines into a list of texts and tables. A table's first row is its header. */
   answer: (text: string, _asked: string): (string | string[][])[] => [text],
 });

@@ -1,6 +1,6 @@
 import { pick } from "./lang.ts";
 
-/** The table that one of Kafka's tools prints, again and again. */
+/** Texts for the drawer that shows the live output of a Kafka command-line tool. */
 export const words = pick("describe", {
   which: "What to print",
   wide: "Wide",

@@ -1,6 +1,6 @@
 import { pick } from "./lang.ts";
 
-/** What the drawers beside the stage are called. */
+/** The titles of the drawers beside the stage. */
 export const words = pick("drawers", {
   about: "About this",
   ledger: "What happened to every record",

@@ -1,6 +1,6 @@
 import { pick } from "./lang.ts";
 
-/** The code that puts a run into somebody's own text. */
+/** Texts for the dialog that generates the code to embed a run in another site. */
 export const words = pick("embedCode", {
   title: "Put this run into your own text",
   close: "Close",

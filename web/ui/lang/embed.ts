@@ -1,5 +1,5 @@
-// What embed.js says on other people's pages. It carries every language, as it does not know
-// which one it is loaded for.
+// Texts that embed.js shows on other sites. embed.js includes all languages, because it cannot know the page's
+// language in advance.
 
 export const english = {
   figure: "A live Kafka-style cluster",

@@ -1,6 +1,6 @@
 import { pick } from "./lang.ts";
 
-/** A figure in somebody else's text. */
+/** Texts for a figure that is embedded in another site. */
 export const words = pick("figure", {
   label: "A live Kafka-style cluster. Enter goes into it, Escape leaves it, Tab skips it.",
   play: "Play",

@@ -1,6 +1,6 @@
 import { pick } from "./lang.ts";
 
-/** Forms that make one script line each. */
+/** Texts for the forms that send a record or add a consumer, producer or topic. */
 export const words = pick("forms", {
   title: "Send or add",
   tabs: { send: "Send", consumer: "Consumer", producer: "Producer", topic: "Topic" },

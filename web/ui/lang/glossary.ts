@@ -1,6 +1,7 @@
-// Kafka's words, one sentence each. This file is loaded when somebody asks for a word.
+// The glossary of Kafka terms, with one sentence for each. This file is loaded when the user first looks up a
+// term.
 
-/** A word and what it means. */
+/** A term and its definition. */
 export type Entry = [word: string, meaning: string];
 
 export const english = {

@@ -3,13 +3,13 @@ import { pick } from "./lang.ts";
 const times = (n: number): string => (n === 1 ? "once" : n === 2 ? "twice" : `${n} times`);
 const records = (n: number): string => (n === 1 ? "1 record" : `${n} records`);
 
-/** What people are to bring about. */
+/** Texts for the goals that users must reach. */
 export const words = pick("goals", {
   title: "Goals",
   reached: "Reached:",
   open: "Not yet:",
 
-  // What is still missing. Goals are about things with a sentence of their own, above these.
+  // Texts that say what is still missing for a goal. Each is shown below the goal's own description.
   absent: (kind: string, name: string) => `There is no ${kind} ${name} yet.`,
   notRead: "Not read yet.",
   readSoFar: (n: number) => `Read ${times(n)} so far.`,

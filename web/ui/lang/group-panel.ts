@@ -1,10 +1,10 @@
 import { pick } from "./lang.ts";
 
-/** The two drawers about a group: its rebalances, and what members and coordinators say. */
+/** Texts for the two drawers about a group: its rebalances, and the messages between members and coordinator. */
 export const words = pick("groupPanel", {
   group: "Group",
 
-  // The ribbon.
+  // Texts for the table of rebalances.
   ribbon: "Rebalances",
   ribbonTable: (group: string) => `Who owned what in ${group}, a column for each generation`,
   ribbonHow:
@@ -24,7 +24,7 @@ export const words = pick("groupPanel", {
     `${owner}${moved ? ", moved" : ""}${pause ? `, paused ${pause}` : ""}`,
   goTo: (moment: string) => `Go to ${moment}`,
 
-  // The swimlane.
+  // Texts for the coordinator's swimlane diagram.
   lane: "Coordinator",
   laneLabel: (group: string) =>
     `What the members of ${group} and its coordinator say to each other. Arrow keys walk over it, Enter goes to the instant and says why.`,

@@ -1,4 +1,4 @@
-// The key map. This file is loaded when somebody asks for it.
+// Texts for the help dialog with the keyboard shortcuts. This file is loaded when the user opens the help.
 
 export const english = {
   title: "Shortcuts and glossary",

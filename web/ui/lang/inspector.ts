@@ -1,6 +1,6 @@
 import { pick } from "./lang.ts";
 
-/** What is selected: its numbers, and what can be done with it. */
+/** Texts for the inspector, which shows the details and actions of the selected object. */
 export const words = pick("inspector", {
   selected: "Selected",
   whoRead: "Who has read it?",
@@ -23,7 +23,7 @@ export const words = pick("inspector", {
   brokerOf: (id: number) => `Broker ${id}`,
   nothing: "none",
 
-  // A member.
+  // Texts for a selected member.
   isPaused: (partition: string) => `${partition} (paused)`,
   ofTab: "A browser tab: its own page has the controls. Muted, it sends no records.",
   ofOther: "Somebody else's client: it is run from elsewhere.",
@@ -63,7 +63,7 @@ export const words = pick("inspector", {
   timeToProcess: "Time to process a record",
   set: "Set",
 
-  // A group.
+  // Texts for a selected group.
   state: "state",
   generation: "generation",
   assignor: "assignor",
@@ -76,7 +76,7 @@ export const words = pick("inspector", {
   effects: "effects outside the cluster",
   repeats: (effects: string, repeated: string) => `${effects}, of them ${repeated} repeated`,
 
-  // A producer.
+  // Texts for a selected producer.
   ends: { commit: "Commit the transaction", abort: "Abort the transaction" },
   resume: "Resume",
   pause: "Pause",
@@ -90,7 +90,7 @@ export const words = pick("inspector", {
   sent: "sent",
   failed: "failed",
 
-  // A topic.
+  // Texts for a selected topic.
   addPartition: "Add a partition",
   addReplica: "Add a replica",
   deleteTopic: "Delete the topic",
@@ -99,7 +99,7 @@ export const words = pick("inspector", {
   keptBy: "kept by",
   records: "records",
 
-  // A broker.
+  // Texts for a selected broker.
   fullSpeed: "Full speed",
   slowDown: "Slow down",
   cutOff: "Cut it off from the others",

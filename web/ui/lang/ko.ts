@@ -1,4 +1,4 @@
-// Korean. A plain script that runs before the page's module; see lang.ts.
+// The Korean texts. This is a plain script that runs before the page's module; see lang.ts.
 
 import { actions } from "./ko/actions.ts";
 import { aim } from "./ko/aim.ts";

@@ -1,4 +1,4 @@
-// Words that are loaded when they are needed, in the page's language.
+// Texts that are loaded on demand, in the page's language.
 
 import type { Glossary } from "./glossary.ts";
 import type { HelpWords } from "./help.ts";

@@ -1,6 +1,6 @@
 import { pick } from "./lang.ts";
 
-/** Custody of all records: what became of them. */
+/** Texts for the ledger, which shows what happened to every record. */
 export const words = pick("ledger", {
   title: "What happened to every record",
   allWell: "Nothing lost, nothing twice, everything in order.",

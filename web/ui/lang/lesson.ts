@@ -1,6 +1,6 @@
 import { pick } from "./lang.ts";
 
-/** A lesson, until its question is answered. */
+/** Texts for the first part of a lesson, until its question is answered. */
 export const words = pick("lesson", {
   heard: "You may have heard:",
   watch: "Watch what happens.",

@@ -1,6 +1,6 @@
 import { pick } from "./lang.ts";
 
-/** A committed offset or a position that is being moved. */
+/** Texts shown while the user drags a committed offset or a consumer's position. */
 export const words = pick("markDrag", {
   committed: (group: string, partition: string) => `Committed offset of ${group} in ${partition}`,
   position: (owner: string, partition: string) => `Position of ${owner} in ${partition}`,

@@ -1,6 +1,6 @@
 import { pick } from "./lang.ts";
 
-/** A script that does not work, to be mended. */
+/** Texts for the dialog in which the user fixes a script that has an error. */
 export const words = pick("mend", {
   title: "A script that does not work",
   close: "Close",

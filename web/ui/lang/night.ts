@@ -1,6 +1,6 @@
 import { pick } from "./lang.ts";
 
-/** A night on call. */
+/** Texts for an on-call exercise. */
 export const words = pick("night", {
   figures: "Figures of the last ten minutes",
   noValue: "no value",
@@ -38,7 +38,7 @@ export const words = pick("night", {
   colleague: "How your colleague did it",
   sent: (time: string) => `A colleague repaired this in ${time}. And you?`,
 
-  // A room that plays a night together.
+  // Texts for an on-call exercise that a whole room plays together.
   onCall: "The room is on call",
   soon: "Somebody will call in a moment.",
   sayIt: "What would you look at first? Say it: the presenter types.",

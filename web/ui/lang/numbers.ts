@@ -1,9 +1,9 @@
 import { count, pick } from "./lang.ts";
 
-/** A number with its noun, as English counts. */
+/** Formats a count with its noun, and adds the English plural "s" unless the count is 1. */
 const things = (n: number, one: string): string => `${count(n)} ${one}${n === 1 ? "" : "s"}`;
 
-/** Numbers and times with their units. */
+/** Texts that format numbers and times with their units. */
 export const words = pick("numbers", {
   records: (n: number) => things(n, "record"),
   duplicates: (n: number) => things(n, "duplicate"),

@@ -1,6 +1,6 @@
 import { pick } from "./lang.ts";
 
-/** A live room on a projector. */
+/** Texts for the projector view of a live room. */
 export const words = pick("projector", {
   projector: "The room, for a projector",
   nobody: "nobody",
@@ -16,7 +16,7 @@ export const words = pick("projector", {
   joinShort: "Join",
   close: "Close",
 
-  // The way in.
+  // Texts that explain how to join the room.
   join: "Join with your phone",
   code: "QR code of a seat in this room",
   everybody: "Everybody",

@@ -1,6 +1,6 @@
 import { pick } from "./lang.ts";
 
-/** What the top bar of a live room says. */
+/** Texts for the top bar of a live room. */
 export const words = pick("roomBar", {
   roomNamed: "Room",
   watched: "A real cluster",

@@ -1,6 +1,6 @@
 import { pick } from "./lang.ts";
 
-/** What can be done with a whole run: links, files, pictures. */
+/** Texts for the menu that acts on a whole run, for example to share it as a link, a file or a picture. */
 export const words = pick("run", {
   title: "This run",
   close: "Close",

@@ -1,9 +1,9 @@
 import { pick } from "./lang.ts";
 
-/** The page of a tab that is a consumer. */
+/** Texts for the page of a seat, a browser tab that is a consumer. */
 export const words = pick("seat", {
   seat: "Seat",
-  /** What: its number of partitions, or why it reads none. */
+  /** The document title. The argument what is the seat's number of partitions, or the reason why it reads none. */
   title: (name: string, what: string, room: string) => `${name} (${what}) · room ${room}`,
   isFrozen: "frozen",
   isAway: "no network",
@@ -22,7 +22,7 @@ export const words = pick("seat", {
   generation: "generation",
   comes: "Your consumer starts.",
   you: "You",
-  // These follow the tab's name in the heading.
+  // The heading appends one of these texts to the seat's name.
   joins: ": joining the group.",
   hasNone: ", no partition is left for you.",
   hasOne: (partition: string) => `, partition ${partition} is yours.`,

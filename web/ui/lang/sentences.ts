@@ -1,21 +1,24 @@
 import { argEnd, argMark, phraseMark } from "../shared/constants.ts";
 import { pick } from "./lang.ts";
 
-/** Sentences that Go tells. English needs no words of its own: it is what Go wrote. */
+/** Translates the sentences that the Go engine produces. English needs no table, because the engine writes English. */
 const words = /* @__PURE__ */ pick("sentences", {
-  /** A sentence in the language, by its English with {0}, {1} and so on for the arguments; undefined without a translation. */
+  /**
+   * Translates a sentence. The key is its English template, with {0}, {1} and so on for the arguments. Returns
+   * undefined if there is no translation.
+   */
   say: (_key: string, _args: string[]): string | undefined => undefined,
 });
 
 export type SentenceWords = typeof words;
 
-// The characters that keep a phrase's words and arguments apart.
+// The control characters that separate a phrase's fixed text from its arguments.
 const marks = /[\x01-\x03]/g;
 
-/** A phrase of the engine's in the page's language; other text as it is. */
+/** Translates a phrase from the engine into the page's language. Other text is returned unchanged. */
 export function translate(text: string): string {
   if (text.charCodeAt(0) !== phraseMark) return text;
-  const between: string[] = []; // the fixed words around the arguments
+  const between: string[] = []; // the pieces of fixed text around the arguments
   const args: string[] = [];
   let depth = 0;
   let from = 1;
@@ -31,6 +34,6 @@ export function translate(text: string): string {
   }
   between.push(text.slice(from));
   const join = (parts: string[]): string => between.map((fixed, i) => fixed + (parts[i] ?? "")).join("");
-  // The output of a script line has no translation as a whole, but the phrases in it do.
+  // The output of a script line has no translation as a whole, but the phrases inside it are translated.
   return words.say(join(args.map((_, i) => `{${i}}`)), args) ?? join(args).replace(marks, "");
 }

@@ -1,6 +1,6 @@
 import { pick } from "./lang.ts";
 
-/** Settings by Kafka's names. */
+/** Texts for the settings drawer. */
 export const words = pick("settings", {
   whose: "Whose settings",
   kinds: { producer: "Producer", consumer: "Consumer", topic: "Topic", broker: "Broker" },
@@ -20,7 +20,7 @@ export const words = pick("settings", {
   compare: (value: string) => `Compare with ${value}`,
   resetOf: (name: string) => `Reset ${name} to its default`,
 
-  // What those do that people change, in a sentence.
+  // One-sentence descriptions of the settings that users often change.
   about: {
     acks: "How many replicas must have a record before it counts as sent: 0, 1, or all that are in sync.",
     "enable.idempotence": "Numbers each batch, so that a retry is not written a second time.",

@@ -1,6 +1,6 @@
 import { pick } from "./lang.ts";
 
-/** A run as a link. */
+/** Error messages about links that contain a run. */
 export const words = pick("share", {
   tooLong: "This run has too many lines for a link: save it as a script file instead.",
   noText: "The script in this link cannot be read: a part of it was changed on the way and is no text.",

@@ -1,6 +1,6 @@
 import { pick } from "./lang.ts";
 
-/** The page with all lessons. */
+/** Texts for the page that lists all lessons. */
 export const words = pick("shelf", {
   answered: (n: number, all: number) => `You have answered ${n} of ${all}.`,
   goOn: "Go on",
@@ -9,7 +9,7 @@ export const words = pick("shelf", {
   forget: "Forget all of it",
   nothing: "Nothing here has that word. Try another one, or a setting's name.",
   monday: "You start with Kafka on Monday? Begin with these five.",
-  /** Words that people use for the same thing. */
+  /** Groups of synonyms for the search. */
   alike: [
     ["dlq", "dead"],
     ["duplicate", "twice", "again"],

@@ -1,8 +1,8 @@
 import { pick } from "./lang.ts";
 
 /**
- * What goes wrong between a page and its room. Plain strings, because the page hands them
- * to its worker, which has no page of its own to ask for its language.
+ * Error messages about the connection between a page and its room. They must be plain strings, because the page
+ * posts them to its worker, which cannot find out the page's language itself.
  */
 export const words = pick("source", {
   noConnection: "There is no connection to the room now: try again when it is back.",

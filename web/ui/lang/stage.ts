@@ -1,6 +1,6 @@
 import { known, pick } from "./lang.ts";
 
-/** The stage: names around the tapes and what stands on them. */
+/** Texts for the stage. A tape is the row of records that shows one partition. */
 export const words = pick("stage", {
   loading: "Loading",
   broken: "This cannot be drawn. The browser's console says why.",
@@ -14,7 +14,7 @@ export const words = pick("stage", {
   unseenText: "This user sees no topic. There may be some: it takes the right to describe them.",
   openingAgain: "Start with the example again",
 
-  // Names around the tapes.
+  // Labels around the partition rows.
   topic: "topic",
   writtenBy: "written by",
   consumer: "consumer",
@@ -46,7 +46,7 @@ export const words = pick("stage", {
   inSync: "in sync",
   inSyncBehind: (n: number) => `in sync, ${n} behind`,
 
-  // On the tapes.
+  // Labels on the partition rows.
   notKnown: "Not known: no partition leader has answered.",
   watermarkAt: (offset: number) => `high watermark ${offset}`,
   unread: "not readable yet",
@@ -82,7 +82,7 @@ export const words = pick("stage", {
   compacted: "compacted",
   compactedLong: "compacted: newer records have these keys",
 
-  // Owners.
+  // Texts about the consumers that own the partitions.
   ownersOf: (group: string) => `Who reads what in ${group}`,
   ownerIs: (member: string, lag: number) => `${member}, lag ${known(lag)}`,
   lagCurve: (from: number, to: number) => `lag over the last minute: from ${from} to ${to}`,
@@ -101,7 +101,7 @@ export const words = pick("stage", {
   andMore: (n: number) => `and ${n} more`,
   seconds: (n: number) => `${n} s`,
 
-  // A list instead of tapes.
+  // Texts for the list view, which replaces the partition rows.
   allPartitions: (n: number, group: string) =>
     `All ${n} partitions, who reads them in ${group}, and its lag:`,
   everyPartition: (n: number) => `All ${n} partitions:`,
@@ -109,7 +109,7 @@ export const words = pick("stage", {
 
   partitionCount: (n: number) => `${n} partition${n === 1 ? "" : "s"}`,
 
-  // The stage in one sentence.
+  // Texts that summarize the stage in a sentence.
   topicIs: (topic: string, detail: string) => `Topic ${topic}: ${detail}.`,
   groupIs: (group: string, state: string, members: string, lag: number) =>
     `Group ${group}: ${state}, ${members}, lag ${known(lag)}.`,

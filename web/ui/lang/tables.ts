@@ -1,6 +1,6 @@
 import { pick } from "./lang.ts";
 
-/** The stage as tables. */
+/** Texts for the tables that show the stage's data. */
 export const words = pick("tables", {
   partitions: "Partitions",
   position: "position",

@@ -1,6 +1,6 @@
 import { pick } from "./lang.ts";
 
-/** What comes after the question of a lesson. */
+/** Texts for the task that follows the question of a lesson. */
 export const words = pick("task", {
   no: "In fact:",
   guessed: "As you said.",

@@ -1,6 +1,6 @@
 import { pick } from "./lang.ts";
 
-/** The bar of every page. */
+/** Texts for the top bar of every page. */
 export const words = pick("topBar", {
   toLight: "Switch to light",
   toDark: "Switch to dark",

@@ -1,6 +1,6 @@
 import { pick } from "./lang.ts";
 
-/** The clock below the stage: what moves it, and its line. */
+/** Texts for the playback controls and the timeline below the stage. */
 export const words = pick("transport", {
   clock: "Clock of this page",
   back: "Back by one event",

@@ -1,6 +1,6 @@
 import { pick } from "./lang.ts";
 
-/** A real cluster, at which one only looks. */
+/** Texts for the read-only view of a real cluster. */
 export const words = pick("watch", {
   title: "What to look at",
   find: "Find a topic or group",

@@ -1,7 +1,7 @@
 import { fill } from "./fill.ts";
 import { pick } from "./lang.ts";
 
-/** Why something is as it is. */
+/** Texts for the panel that answers `why` questions. */
 export const words = pick("why", {
   title: "Why",
   why: "Why?",
@@ -23,6 +23,6 @@ export const words = pick("why", {
   bad: "bad",
   warn: "warning",
   good: "good",
-  /** A sentence that the engine made: a template in English, and what goes into it. */
+  /** Formats a sentence from the engine, given its English template and its arguments. */
   say: (template: string, args: string[]) => fill(template, ...args),
 });
