@@ -1,10 +1,10 @@
-// What show and help print (engine/script), in Korean: the titles of their tables and their
-// sentences. Names, values and the words of scripts themselves stay as they are.
+// The Korean translation of the output of `show` and `help` (engine/script): table headers and sentences. Names,
+// values and script keywords are not translated.
 
 import { hint } from "./hints.ts";
 import { josa } from "./josa.ts";
 
-/** Titles of tables, by their English. */
+/** Korean column headers, keyed by the English header. */
 const titles = new Map(
   Object.entries({
     acknowledged: "확인 응답 받음",
@@ -66,7 +66,7 @@ const titles = new Map(
   }),
 );
 
-/** What stands in columns for nothing. */
+/** For each column header, the English word that the engine prints when a cell has no value. */
 const absent: Record<string, string> = {
   owner: "nobody",
   "permitted by": "nothing",
@@ -112,10 +112,10 @@ const sentences: [RegExp, string][] = [
     "-t 토픽  -p 파티션  -o beginning|end|오프셋|-N  -c 개수  -K 키 구분자  -f 형식 (%t %p %o %k %s %T)  -b 브로커",
   ],
 ];
-/** Sentences that come after a table, and are no rows of it. */
+/** Matches the sentences that can follow a table and must not be parsed as its rows. */
 const after = / has no partition$|^nothing gets from /;
 
-/** What came of a line that only looks: texts and tables, whose first row is their titles. */
+/** Translates the output of `show` or `help` into a list of texts and tables. A table's first row is its header. */
 export function answer(text: string, asked: string): (string | string[][])[] {
   if (!/^\s*(show|help)\b|--help\b/m.test(asked)) return [text];
   const parts: (string | string[][])[] = [];
@@ -160,7 +160,7 @@ function option(line: string): string[] {
   return [name.replace("<value>", "<값>").replace(", again", ", 여러 번"), hint(what) ?? what];
 }
 
-/** Takes lines apart where two blanks stand in all of them: cells may have single ones. */
+/** Splits lines into cells at positions where all lines have two spaces. A cell may contain single spaces. */
 function cells(lines: string[], heads: string[]): string[][] {
   const rows = lines.map((line) => [...line]);
   const blank = (at: number): boolean => rows.every((row) => (row[at] ?? " ") === " ");
@@ -168,7 +168,7 @@ function cells(lines: string[], heads: string[]): string[][] {
   let at = 0;
   for (const head of heads.slice(1)) {
     at = lines[0]!.indexOf(`  ${head}`, at) + 2;
-    let start = at; // a number may begin before its title
+    let start = at; // a right-aligned number may start to the left of its header
     while (start > starts[starts.length - 1]! && !(blank(start - 1) && blank(start - 2))) start--;
     starts.push(start);
   }

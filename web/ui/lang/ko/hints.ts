@@ -1,4 +1,7 @@
-/** What Kafka's tools and their flags do, as the console tells while somebody types (engine/script). */
+/**
+ * Korean descriptions of Kafka's tools and flags, keyed by the English hint (engine/script). The console shows
+ * them with completions.
+ */
 const hints: Record<string, string> = {
   "creates, changes, describes and deletes topics": "토픽을 만들고, 바꾸고, 보고, 삭제합니다",
   "describes and changes settings of topics and brokers": "토픽과 브로커의 설정을 보고 바꿉니다",
@@ -144,7 +147,7 @@ const hints: Record<string, string> = {
   "without asking": "묻지 않고",
 };
 
-/** Words around a command or a name. */
+/** Patterns that translate the English words around a command or a name. */
 const around: [RegExp, string][] = [
   [/^(kill .*), of the process of broker (.+)$/, "$1 (브로커 $2의 프로세스)"],
   [/^(kill .*), of the process of (.+)$/, "$1 ($2의 프로세스)"],
@@ -157,7 +160,7 @@ const around: [RegExp, string][] = [
   [/^(\d+) partitions?$/, "파티션 $1개"],
 ];
 
-/** A hint or an equal command in Korean; undefined when it has no English of ours. */
+/** Translates a completion hint or the Kafka equivalent of a line. Returns undefined if nothing needs translation. */
 export function hint(text: string): string | undefined {
   const said = hints[text] ?? around.reduce((now, [what, korean]) => now.replace(what, korean), text);
   return said === text ? undefined : said;

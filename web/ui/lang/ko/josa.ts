@@ -1,8 +1,8 @@
-// Korean particles depend on the sound before them, which a name decides that is known only
-// when the text is shown: "c1[이/가]" becomes "c1이", "c2[이/가]" "c2가". The same rules
-// stand in web/lang/particles.go; a test holds both to the same examples.
+// A Korean particle depends on the sound before it. After a name, that sound is known only at run time, so texts
+// list both forms: "c1[이/가]" becomes "c1이", and "c2[이/가]" becomes "c2가". web/lang/particles.go has the same rules,
+// and tests check both with the same examples.
 
-/** Chooses between the forms in brackets. */
+/** Replaces each pair of particles in brackets with the form that fits the preceding word. */
 export function josa(text: string): string {
   let done = "";
   for (const part of text.split(/(\[(?:이|은|을|과|으로|이라)\/[^\]]*\])/)) {
@@ -12,21 +12,21 @@ export function josa(text: string): string {
   return done;
 }
 
-/** The last sound of 0 to 9 (영 일 이 삼 사 오 육 칠 팔 구): c a consonant, l the sound of L, v a vowel. */
+/** The final sound of the digits 0 to 9 (영 일 이 삼 사 오 육 칠 팔 구): c is a consonant, l is the sound L, v is a vowel. */
 const digits = "clvcvvcllv";
 
-/** How a Latin word ends as Koreans say it, by the first rule that fits. */
+/** Rules for the final sound of a Latin-script word in Korean pronunciation. The first matching rule applies. */
 const latin: [RegExp, string][] = [
-  [/^([a-z]?|[^aeiouy]*)[lr]$/, "l"], // short ones and those without a vowel by their letters: sql
+  [/^([a-z]?|[^aeiouy]*)[lr]$/, "l"], // short words and words without a vowel are spelled out, such as sql
   [/^([a-z]?|[^aeiouy]*)[mn]$/, "c"],
-  [/^([a-z]{1,2}|[^aeiouy]+)$/, "v"], // db 디비, cdc 씨디씨
-  [/le?$/, "l"], // email, table
+  [/^([a-z]{1,2}|[^aeiouy]+)$/, "v"], // spelled-out words that end in a vowel sound: db (디비), cdc (씨디씨)
+  [/le?$/, "l"], // matches email and table
   [/(me?|ne?|ng|out|type|ck|group|pp|eep)$/, "c"],
-  [/([aeio]b|[aeiou]c|oo?k)$/, "c"], // web, topic, book; not hub, sync
-  [/(^|[^aeiou])[aeiou][pt]$/, "c"], // map, audit; not loop, client
+  [/([aeio]b|[aeiou]c|oo?k)$/, "c"], // matches web, topic and book, but not hub or sync
+  [/(^|[^aeiou])[aeiou][pt]$/, "c"], // matches map and audit, but not loop or client
 ];
 
-/** Whether a text ends in a consonant; L counts as none before 으로. */
+/** Reports whether text ends in a consonant sound. Before the particle 으로, L does not count as a consonant. */
 function closed(text: string, beforeRo: boolean): boolean {
   const heard = text.replace(/["')\]}>»\s”’`*.,]+$/, "");
   const last = heard.slice(-1);

@@ -1,6 +1,6 @@
-/** What the engine says when it is asked why, by its English templates (engine/why). */
+/** Korean translations of the answers to `why` questions, keyed by the English template (engine/why). */
 export const reasons: Record<string, string> = {
-  // Names.
+  // Names of the objects that a question can be about.
   "{0}, offset {1}": "{0}, 오프셋 {1}",
   "{0}, high watermark {1}": "{0}, 하이 워터마크 {1}",
   "{0}, log end offset {1}": "{0}, 로그 끝 오프셋 {1}",
@@ -18,12 +18,12 @@ export const reasons: Record<string, string> = {
   "broker {0}": "브로커 {0}",
   "the record at offset {0}": "오프셋 {0}의 레코드",
 
-  // Lines of an answer in the console.
+  // Lines of an answer, as the console prints them.
   "setting {0}={1} (default {2}, {3})": "설정 {0}={1} (기본값 {2}, {3})",
   "at {0} ms {1}": "{0}ms에 {1}",
   "at {0} ms › {1}": "{0}ms에 › {1}",
 
-  // Facts.
+  // Labels of the facts in an answer.
   key: "키",
   value: "값",
   header: "헤더",
@@ -41,7 +41,7 @@ export const reasons: Record<string, string> = {
   state: "상태",
   protocol: "프로토콜",
 
-  // A record.
+  // Answers about a record.
   "Where does it come from?": "어디서 왔나요?",
   "What else does it carry?": "그 밖에 무엇이 들어 있나요?",
   "Why is it in partition {0}?": "왜 파티션 {0}에 있나요?",
@@ -119,7 +119,7 @@ export const reasons: Record<string, string> = {
   "It is a marker that the transaction coordinator wrote to {0} the transaction of producer id {1}. It takes an offset, and no application ever sees it: that is why lag can stay at 1.":
     "트랜잭션 코디네이터가 프로듀서 ID {1}의 트랜잭션을 끝내며({0}) 남긴 마커입니다. 오프셋을 차지하지만 애플리케이션에는 보이지 않습니다. 그래서 랙이 1로 남을 수 있습니다.",
 
-  // A partition.
+  // Answers about a partition.
   "Who leads it, and why?": "리더는 누구이고, 왜 그런가요?",
   "Nobody: no replica that may lead is up. Nothing can be written or read.":
     "리더가 없습니다. 리더가 될 수 있는 복제본이 떠 있지 않아 쓰지도 읽지도 못합니다.",
@@ -153,7 +153,7 @@ export const reasons: Record<string, string> = {
   "Whole segments older than retention.ms, or beyond retention.bytes, are deleted; or somebody deleted records.":
     "retention.ms보다 오래되었거나 retention.bytes를 넘는 세그먼트는 통째로 삭제됩니다. 아니면 누군가 레코드를 삭제했습니다.",
 
-  // A group in a partition.
+  // Answers about a group's offsets and lag in a partition.
   "Why is the lag {0}?": "랙은 왜 {0}인가요?",
   "lag = high watermark {0} − committed {1} = {2}": "랙 = 하이 워터마크 {0} − 커밋 {1} = {2}",
   "lag = high watermark {0} − log start offset {1} = {2}, for nothing is committed":
@@ -207,7 +207,7 @@ export const reasons: Record<string, string> = {
   "What came before is not remembered any more: the chain begins here.":
     "그 앞의 기록은 남아 있지 않습니다. 과정은 여기서 시작합니다.",
 
-  // A member.
+  // Answers about a member.
   "Why is it not in the group?": "왜 그룹에 없나요?",
   "It crashed without leaving the group, and its session timed out.":
     "그룹에 알리지 못하고 죽었고, 세션이 만료되었습니다.",
@@ -281,7 +281,7 @@ export const reasons: Record<string, string> = {
   "Its application does not poll, and its heartbeats go on: only max.poll.interval.ms finds out.":
     "애플리케이션이 poll하지 않지만 하트비트는 계속됩니다. max.poll.interval.ms가 지나야 드러납니다.",
 
-  // A group.
+  // Answers about a group.
   "Who coordinates it?": "코디네이터는 누구인가요?",
   "The partition leader of {0} is its coordinator: broker {1}.":
     "{0}의 파티션 리더가 코디네이터입니다: 브로커 {1}.",
@@ -293,7 +293,7 @@ export const reasons: Record<string, string> = {
   "It is the sum over the partitions of high watermark − committed offset.":
     "파티션마다 하이 워터마크 − 커밋된 오프셋을 더한 값입니다.",
 
-  // A producer.
+  // Answers about a producer.
   "When does a record count as written?": "레코드는 언제 기록된 것으로 보나요?",
   "acks=0: as soon as it is sent. Nobody answers, so what is lost is lost without a word.":
     "acks=0: 보내는 즉시입니다. 아무도 응답하지 않으므로 유실되어도 알 수 없습니다.",
@@ -306,7 +306,7 @@ export const reasons: Record<string, string> = {
   "It is not idempotent: a batch that is sent again may be in the log twice, or after a later one.":
     "멱등 프로듀서가 아닙니다. 다시 보낸 배치가 로그에 두 번 있거나 나중 배치 뒤에 올 수 있습니다.",
 
-  // A broker.
+  // Answers about a broker.
   "What is it now, and why?": "지금 상태와 그 이유는?",
   "Its process is not running.": "프로세스가 떠 있지 않습니다.",
   "It runs, and the controller has not heard of it for broker.session.timeout.ms: it is fenced, leads nothing and is in no ISR.":
@@ -318,7 +318,7 @@ export const reasons: Record<string, string> = {
   "It runs, and the controller hears its heartbeats.": "떠 있고 컨트롤러가 하트비트를 받고 있습니다.",
   "leads {0}, follows {1} in sync, {2} out of sync": "리더 {0}, 동기화된 팔로워 {1}, 뒤처진 팔로워 {2}",
 
-  // What lines equal.
+  // Descriptions of the Kafka equivalents of script lines.
   "no Kafka setting": "Kafka 설정 아님",
   "no Kafka setting: what your own program does": "Kafka 설정 아님: 애플리케이션 코드가 하는 일",
   "no Kafka setting: what your own code gives to send(), and how often":
@@ -334,7 +334,7 @@ export const reasons: Record<string, string> = {
   "no Kafka setting: a slow disk, or a machine with too much to do":
     "Kafka 설정 아님: 느린 디스크나 바쁜 머신",
 
-  // Verdicts.
+  // Answers about lost, duplicated, reordered and skipped records.
   "This can happen with {0}.": "{0} 때문에 생길 수 있는 일입니다.",
   "Why was it lost?": "왜 유실되었나요?",
   "Why is it in the log twice?": "왜 로그에 두 번 있나요?",
@@ -366,7 +366,7 @@ export const reasons: Record<string, string> = {
   "A commit and the work that it stands for are two things, and a crash may come between them: after the work means at least once, before it means at most once.":
     "커밋과 실제 처리는 별개라 그 사이에 죽을 수 있습니다. 처리한 뒤 커밋하면 최소 한 번, 먼저 커밋하면 최대 한 번입니다.",
 
-  // On the way, what is said to coordinators, and who had what.
+  // Answers about messages in flight, requests to coordinators, and earlier partition owners.
   "records on their way, {0}": "{0}의 이동 중인 레코드",
   "partition {0}": "파티션 {0}",
   "What is it?": "무엇인가요?",

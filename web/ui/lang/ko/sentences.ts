@@ -4,7 +4,10 @@ import type { SentenceWords } from "../sentences.ts";
 import { josa } from "./josa.ts";
 import { reasons } from "./reasons.ts";
 
-/** Numbers the arguments of a template of `why` in the order of the English, as a phrase does. */
+/**
+ * Renumbers the placeholders of a `why` template and its translation in the order of the English text, as phrases
+ * do.
+ */
 function asPhrase([english, korean]: [string, string]): [string, string] {
   const slots: string[] = [];
   const key = english.replace(/\{\d\}/g, (slot) => `{${slots.push(slot) - 1}}`);
