@@ -4,49 +4,58 @@ import type { DrawerName } from "../drawers/drawers.ts";
 import type { Frame } from "../source/frame.ts";
 import type { Session } from "../source/session.ts";
 
-/** What a lesson needs of the page's stage. */
+/** The methods and fields of the page's app element that a lesson uses. */
 export interface Stage extends HTMLElement {
   readonly session: Session | null;
   readonly desk: Commands;
   actions: typeof actions | null;
   aim: string;
   settings: () => unknown;
-  /** Opens the console, for what a line has answered, or closes it. */
+  /** Opens the console to show a line's output, or closes it if open is false. */
   hearAnswer(open?: boolean): unknown;
-  /** Plays a script in place of the run. */
+  /** Replaces the current run with a script. */
   replay(script: string): Promise<void>;
-  /** Opens a drawer, with the settings of an owner ("consumer c1") that have such a name; "" closes it. */
+  /**
+   * Opens a drawer, or closes it if drawer is "". owner (such as "consumer c1") and name select the settings to
+   * show.
+   */
   show(drawer: DrawerName | "", owner?: string, name?: string): Promise<void>;
 }
 
 const units = { ms: 1, s: 1000, m: 60_000, h: 3_600_000 };
-/** What a line takes to be seen, in ms at most; a longer time goes by faster. */
+/** The maximum real time for playing one line, in ms. A longer `advance` is played at a higher speed. */
 const seenMs = 8000;
 const speeds = [1, 2, 5, 10, 50, 100];
 
-/** How long a line lets time pass, in ms. */
+/** Returns the duration of an `advance` line in ms, or 0 for any other line. */
 export function passes(line: string): number {
   const [, n, unit] = /^advance ([\d.]+)(ms|s|m|h)$/.exec(line) ?? [];
   return n ? Number(n) * units[unit as keyof typeof units] : 0;
 }
 
-/** The slowest speed at which one does not wait for too long. */
+/** Returns the slowest speed at which ms of simulated time play within seenMs, but at most 100. */
 export const paceOf = (ms: number): number => speeds.find((speed) => ms / speed <= seenMs) ?? 100;
 
-/** The cluster of a lesson: lines are played so that one sees them, and the engine marks. */
+/**
+ * Controls the cluster of a lesson. It plays script lines at a watchable speed and has the engine check
+ * conditions.
+ */
 export class Cluster {
-  private began = 0; // its time then
+  private began = 0; // the cluster's time when the current part of the lesson began
 
   constructor(readonly stage: Stage) {}
 
-  /** Begins a part: nobody goes back behind it, and what came later before does not come again. */
+  /**
+   * Starts a part of the lesson. It discards the timeline, so the user cannot seek back and old events do not
+   * replay.
+   */
   async begin(): Promise<void> {
     await this.do("fork forget");
     this.began = (await this.look()).time;
-    await this.do("advance 1ms"); // so that one can go back to before what happens now
+    await this.do("advance 1ms"); // leaves a moment before the next action to seek back to
   }
 
-  /** Goes back to where the part began. */
+  /** Seeks back to the start of the current part, and starts the part again. */
   async again(): Promise<void> {
     await this.do("pause", `seek ${this.began}ms`);
     await this.begin();
@@ -56,13 +65,16 @@ export class Cluster {
     return this.stage.session!.look();
   }
 
-  /** Runs lines that nobody has to see; the error is the first that is refused. */
+  /** Runs lines without showing them in the console. Throws the error of the first line that fails. */
   async do(...lines: string[]): Promise<void> {
     const wrong = await this.stage.desk.quietly(lines.join("\n"));
     if (wrong) throw new Error(wrong);
   }
 
-  /** Runs lines one by one, and lets time pass visibly, unless somebody wants no motion; each is told of before. */
+  /**
+   * Runs lines one by one and calls begins before each. It animates `advance` lines, unless the user prefers
+   * reduced motion.
+   */
   async play(lines: string[], begins: (index: number) => void = () => {}): Promise<void> {
     const still = matchMedia("(prefers-reduced-motion: reduce)").matches;
     for (const [i, line] of lines.entries()) {
@@ -79,7 +91,7 @@ export class Cluster {
     }
   }
 
-  /** Waits until the clock of the cluster is there. */
+  /** Waits until the cluster's clock reaches time. */
   private comes(time: number): Promise<void> {
     return new Promise((resolve) => {
       const see = (event: Event): void => {
@@ -91,13 +103,13 @@ export class Cluster {
     });
   }
 
-  /** Says what keeps a condition from holding; empty when it does. */
+  /** Checks an `expect` line. Returns the reason why it fails, or "" if it passes. */
   async lacks(expect: string): Promise<string> {
     const result = await this.stage.desk.look(expect);
     return result?.failed ? result.text : "";
   }
 
-  /** The first of some lists of conditions that hold, all of each; -1 for none. */
+  /** Returns the index of the first option whose conditions are all true, or -1. */
   async which(options: { conditions: string[] }[]): Promise<number> {
     for (const [i, { conditions }] of options.entries()) {
       const lacking = await Promise.all(conditions.map((line) => this.lacks(line)));

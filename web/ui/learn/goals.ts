@@ -2,22 +2,22 @@ import { html, nothing, type TemplateResult } from "lit";
 import { lacking } from "../app/lacking.ts";
 import { words } from "../lang/task.ts";
 
-/** A goal of a lesson as it stands. */
+/** The current state of one goal of a lesson. */
 export interface GoalState {
   says: string;
   met: boolean;
   missing: string;
-  at: number; // when it was reached, in ms of the cluster's time; -1: it is not
+  at: number; // the cluster's time when the goal was reached, in ms; -1 if not reached
 }
 
-/** How a list of goals is told to who hears the page. */
+/** The labels that a screen reader announces for a list of goals. */
 export interface GoalWords {
   goals: string;
   reached: string;
   open: string;
 }
 
-/** The goals. Point is told which of them a person points at, by pointer or keyboard; -1: none. */
+/** Renders the goals. It calls point with the index of the hovered or focused goal, and with -1 when that ends. */
 export const goalList = (
   goals: GoalState[],
   point: (goal: number) => void,

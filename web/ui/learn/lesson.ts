@@ -8,9 +8,9 @@ import type { LessonPage, Phase, Task } from "./task.ts";
 import { type Choice, type QuestionText, readQuestion } from "./text.ts";
 
 /**
- * A lesson beside the stage. The page holds its whole text; each part is shown when its turn
- * has come, and the cluster that stands beside it says what is right. What comes after the
- * question is loaded when somebody has guessed.
+ * A lesson, shown beside the stage. The page contains the whole text, and this element shows one part at a time.
+ * The simulated cluster decides which answer is correct. The code for the parts after the question is loaded when
+ * the user has chosen an answer.
  */
 @customElement("partita-lesson")
 export class PartitaLesson extends LitElement implements LessonPage {
@@ -18,10 +18,10 @@ export class PartitaLesson extends LitElement implements LessonPage {
   @property() drawer = "";
   @state() phase: Phase = "ask";
   @state() guess = -1;
-  @state() truth = -1; // the answer that holds
+  @state() truth = -1; // the index of the correct answer; -1 until it is known
   @state() trouble = "";
   text!: QuestionText;
-  rest!: Element; // of the text, for later
+  rest!: Element; // the part of the lesson text that follows the question
   private task: Task | null = null;
 
   protected override createRenderRoot(): HTMLElement {
@@ -37,20 +37,20 @@ export class PartitaLesson extends LitElement implements LessonPage {
     document.body.classList.toggle("framed", !alone);
     notifyEmbedder({ partita: "ready", height: this.clientHeight });
     this.send("partita-ready");
-    if (history.state) void this.choose(history.state.guess); // the page was loaded anew
+    if (history.state) void this.choose(history.state.guess); // restore the answer after a reload
   }
 
-  /** Tells a script in this page. */
+  /** Dispatches a DOM event for other scripts in this page. */
   send(name: string): void {
     this.dispatchEvent(new CustomEvent(name, { bubbles: true }));
   }
 
-  /** Whether each goal is reached, for a learning platform. */
+  /** For each goal, whether it is reached. A learning platform uses this as the score. */
   get marks(): boolean[] {
     return this.task?.marks ?? Array.from(this.rest.querySelectorAll("[data-expect]"), () => false);
   }
 
-  /** Does something with the cluster, and says so when that fails. */
+  /** Runs an action on the cluster, and shows an error message if it throws. */
   async attempt(act: () => Promise<void>): Promise<void> {
     this.trouble = "";
     try {
@@ -60,16 +60,16 @@ export class PartitaLesson extends LitElement implements LessonPage {
     }
   }
 
-  /** A new part begins with its heading, for who hears the page too. */
+  /** Switches to a phase, scrolls to the top, and focuses the heading so that screen readers announce it. */
   async turn(phase: Phase): Promise<void> {
     this.phase = phase;
     await this.updateComplete;
     this.scrollTop = 0;
-    scrollTo(0, 0); // on a phone the whole page scrolls below the stage
+    scrollTo(0, 0); // on a phone the whole page scrolls, not only this element
     this.querySelector<HTMLElement>("[tabindex='-1']")?.focus({ preventScroll: true });
   }
 
-  /** Takes an answer, and lets it happen. */
+  /** Records the user's answer and plays the scenario. */
   choose = (guess: number): Promise<void> =>
     this.attempt(async () => {
       const more = import("./task.ts");
@@ -80,7 +80,7 @@ export class PartitaLesson extends LitElement implements LessonPage {
     });
 
   protected override updated(): void {
-    this.dataset["phase"] = this.phase; // which says whether anything is to be done beside it
+    this.dataset["phase"] = this.phase; // CSS uses the phase to show or hide the action buttons
   }
 
   protected override render(): TemplateResult {

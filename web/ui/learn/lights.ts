@@ -1,12 +1,12 @@
-// What a goal is about lights up on the stage: the topic, partition, group, member or broker that
-// its condition names. The stage says of what it draws how a script calls it.
+// This file highlights the topic, partition, group, member or broker that a goal's condition names. The stage's
+// elements carry their script names in data attributes.
 
-/** How long it is lit when a goal is reached, in ms. */
+/** How long the highlight lasts after a goal is reached, in ms. */
 const newsMs = 2500;
 
 /**
- * What a condition names, "expect key orders truck-1 0": its words but the first two. A partition
- * may be in two of them.
+ * Returns the possible object names in a condition such as "expect key orders truck-1 0": the words after the
+ * first two. It also joins the first and last name ("orders-0"), because a partition may be written as two words.
  */
 export function namesIn(condition: string): string[] {
   const names = condition
@@ -16,13 +16,13 @@ export function namesIn(condition: string): string[] {
   return [...names, `${names[0]}-${names[names.length - 1]}`];
 }
 
-/** Elements of the stage that a name stands for; a group's are its members, too. */
+/** Returns a CSS selector for the stage elements with a name. For a group, it also selects the members. */
 function elementsOf(name: string): string {
   const text = CSS.escape(name);
   return `[data-name="${text}"], [data-thing^="${text} "], [data-thing$=" ${text}"]`;
 }
 
-/** What is lit on a stage. */
+/** Manages the highlighted elements of a stage. */
 export class Lights {
   private pointed: string[] = [];
   private news: string[] = [];
@@ -30,13 +30,16 @@ export class Lights {
 
   constructor(private stage: Element) {}
 
-  /** Somebody points at a goal with this condition, or at none. */
+  /**
+   * Highlights the objects of the condition of the goal under the pointer. An empty condition clears the
+   * highlight.
+   */
   point(condition = ""): void {
     this.pointed = namesIn(condition);
     this.draw();
   }
 
-  /** Goals with these conditions were reached just now. */
+  /** Briefly highlights the objects of the conditions of goals that were just reached. */
   flash(conditions: string[]): void {
     clearTimeout(this.timer);
     this.news = conditions.flatMap(namesIn);
@@ -47,7 +50,7 @@ export class Lights {
     }, newsMs);
   }
 
-  /** The stage draws its elements anew, so this comes after each frame. */
+  /** Applies the highlights. Call it after each frame, because the stage recreates its elements. */
   draw(): void {
     const names = [...this.pointed, ...this.news];
     const lit = new Set(names.length > 0 ? this.stage.querySelectorAll(names.map(elementsOf).join()) : []);

@@ -1,6 +1,6 @@
 /**
- * Makes buttons of the lines of script in a text. They stay words of their sentences, as a
- * <button> does not: what is too long for a row would have a place of its own.
+ * Makes the script lines in a text clickable. They get role="button" and do not become <button> elements, because
+ * a long <button> does not wrap with its sentence but moves to its own line.
  */
 export function pressable(text: Node[], run: (line: string) => void): void {
   const parts = text.filter((node) => node instanceof Element);
@@ -11,7 +11,7 @@ export function pressable(text: Node[], run: (line: string) => void): void {
     code.onclick = press;
     code.onkeydown = (event) => {
       if (event.key !== "Enter" && event.key !== " ") return;
-      event.preventDefault(); // the space would scroll
+      event.preventDefault(); // keep the space key from scrolling the page
       press();
     };
   }

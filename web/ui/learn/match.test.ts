@@ -4,7 +4,7 @@ import { shelf } from "../lang/ko/shelf.ts";
 import { words } from "../lang/shelf.ts";
 import { names, shares } from "./match.ts";
 
-/** The texts that have most of what was asked, the best first. */
+/** Returns the texts that match more than half of the query, best match first. */
 function best(texts: string[], asked: string, known = words.alike): string[] {
   const all = shares(texts, asked, known);
   return texts

@@ -1,6 +1,6 @@
-// What a search finds: what people ask is often a sentence, in English or in Korean.
+// Text matching for the search. A query is often a whole sentence, in English or Korean.
 
-/** Words that say little about what somebody looks for. */
+/** Stop words, which the search ignores. */
 const little = new Set(
   (
     "a an and are although as at be because been but by can could did do does for from get gets got had has have how if in is it its " +
@@ -11,8 +11,8 @@ const little = new Set(
 );
 
 /**
- * Letters and digits alone, so that "dead-letter" and "min.insync.replicas" are words in a row. Korean syllables
- * are taken apart: so 늘어날 begins with 늘어나.
+ * Normalizes text to lower-case letters and digits, so "dead-letter" and "min.insync.replicas" become separate
+ * words. Korean syllables are decomposed (NFD), so that 늘어나 is a prefix of 늘어날.
  */
 const plain = (text: string): string =>
   ` ${text
@@ -20,19 +20,19 @@ const plain = (text: string): string =>
     .replaceAll(/[^\p{L}\p{N}]+/gu, " ")
     .trim()} `.normalize("NFD");
 
-/** What a Korean word ends with that is no part of its meaning: particles, and endings of verbs. */
+/** Matches the particles and verb endings of a Korean word, which do not change its meaning. */
 const particles =
   /(.)(했는데|하는데|는데|했어요|졌어요|습니다|합니다|됩니다|까요|나요|네요|어요|해요|돼요|해도|하면|으면|에서는|에서|으로|에게|까지|부터|보다|마다|은|는|이|가|을|를|에|의|도|만|로|와|과)$/;
 
-/** A verb as it stands before other endings: 느려요 is from 느리다, and 멈췄어요 from 멈추다. */
+/** Restores the stem of a Korean verb whose last vowel is contracted: 느려요 comes from 느리다, and 멈췄어요 from 멈추다. */
 const verb = (word: string): string =>
   word
     .normalize("NFD")
-    .replace(/\u1167\u11bb?$/, "\u1175") // ㅕ, ㅣ
-    .replace(/\u116f\u11bb?$/, "\u116e") // ㅝ, ㅜ
+    .replace(/\u1167\u11bb?$/, "\u1175") // replace the vowel ㅕ with ㅣ
+    .replace(/\u116f\u11bb?$/, "\u116e") // replace the vowel ㅝ with ㅜ
     .normalize();
 
-/** A word without its ending: rebalance, rebalances and rebalancing are one, and so are 랙이 and 랙. */
+/** Returns a word without its ending. For example, rebalance and rebalancing have the same stem, as do 랙이 and 랙. */
 function stem(word: string): string {
   if (/[가-힣]$/.test(word)) {
     const bare = word.replace(particles, "$1");
@@ -41,7 +41,7 @@ function stem(word: string): string {
   return word.length > 4 ? word.replace(/(ing|ies|ed|es|s|e|y)$/, "") : word.replace(/(...)[sy]$/, "$1");
 }
 
-/** The words that were asked for, each with what people also call it. */
+/** Returns the stems of the query's words, each in a list with its synonyms from known. */
 function sought(asked: string, known: string[][]): string[][] {
   const all = plain(asked).normalize().trim().split(" ");
   const telling = all.filter((word) => !little.has(word) && !/^[a-z]$/.test(word));
@@ -52,7 +52,7 @@ function sought(asked: string, known: string[][]): string[][] {
   });
 }
 
-/** How much of what was asked each text has, from 0 to 1. A word counts for more if fewer texts have it. */
+/** Returns a score from 0 to 1 for each text: the share of the query that it contains. Rare words weigh more. */
 export function shares(texts: string[], asked: string, known: string[][]): number[] {
   const all = texts.map(plain);
   const found = texts.map(() => 0);
@@ -66,6 +66,6 @@ export function shares(texts: string[], asked: string, known: string[][]): numbe
   return found.map((weight) => weight / most);
 }
 
-/** Whether a text has one of these names, which have commas between them: a line of a log names an error. */
+/** Reports whether text contains one of the comma-separated names in known. It finds error names in log lines. */
 export const names = (text: string, known: string): boolean =>
   known.split(",").some((name) => name && plain(text).includes(plain(name)));

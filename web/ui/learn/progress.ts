@@ -1,5 +1,5 @@
-// What a person has answered: names of lessons, in this browser. A link can carry them to
-// another one; nothing is sent to a server.
+// The names of the lessons that the user has completed are stored in this browser. A link can copy them to another
+// browser. Nothing is sent to a server.
 
 const key = "partita-answered";
 
@@ -16,13 +16,13 @@ export function keep(list: string[]): void {
   try {
     localStorage.setItem(key, JSON.stringify(list));
   } catch {
-    // A browser that keeps nothing teaches all the same.
+    // Storage is unavailable. Lessons still work, but progress is not saved.
   }
 }
 
 export const answer = (name: string): void => keep([...new Set([...answered(), name])]);
 
-/** Marks what was answered: on the page with all lessons, and in a lesson's bar. */
+/** Marks the completed lessons in the list of all lessons and in a lesson's progress bar. */
 export function mark(): void {
   const done = answered();
   for (const of of document.querySelectorAll<HTMLElement>(".shelf li, .steps .step"))

@@ -2,11 +2,13 @@ import type { Entry } from "../lang/glossary.ts";
 import type { words as Words } from "../lang/shelf.ts";
 import { names, shares } from "./match.ts";
 
-// The search over all questions and all errors, which is the same on the pages of both. It needs no server: each
-// question has its words in the page, those of its answer too, which stays hidden. What this file imported of what
-// lessons load would be cut out of that, and cost each of them another file: so it is given its words.
+// The search over all lessons and all errors. The lesson list and the error list share it. It needs no server,
+// because the page contains the keywords of each lesson, including those of its hidden answer.
+//
+// This file gets its texts as a parameter. If it imported a module that lessons also load, the bundler would split
+// that module into a separate file, and every lesson would need one more request.
 
-/** Kafka's words, as lang/later.ts has them. */
+/** Loads the glossary entries in the page's language, as lang/later.ts does. */
 const glossary = async (): Promise<Entry[]> =>
   Object.values(
     document.documentElement.lang === "ko"
@@ -14,7 +16,7 @@ const glossary = async (): Promise<Entry[]> =>
       : (await import("../lang/glossary.ts")).english,
   );
 
-/** A part of the list, and what stands in it, in its own order. */
+/** A section of the list, with its items in their original order. */
 interface Part {
   section: HTMLElement;
   items: HTMLElement[];
@@ -22,7 +24,10 @@ interface Part {
 
 const partOf = (section: HTMLElement): Part => ({ section, items: [...section.querySelectorAll("li")] });
 
-/** What the other page lists, under its title. Its addresses hold here, too: both pages stand beside each other. */
+/**
+ * Fetches the other page's list (lessons or errors) as a section. Its relative links work here, because both pages
+ * are in the same folder.
+ */
 async function beside(address: string): Promise<Part> {
   const answer = await fetch(`${address}?lang=${document.documentElement.lang}`);
   const other = new DOMParser().parseFromString(await answer.text(), "text/html");
@@ -33,15 +38,18 @@ async function beside(address: string): Promise<Part> {
   list.className = other.querySelector(".parts ol")!.className;
   list.append(...other.querySelectorAll(".parts li"));
   section.className = "beside";
-  section.hidden = true; // until something in it is found
+  section.hidden = true; // hidden until the search finds one of its items
   section.append(title, list);
   return partOf(section);
 }
 
-/** How much each thing is worth showing: from 0 to 1, or 2 if it must come first. */
+/** Returns an item's relevance: from 0 to 1, or 2 if the item must come first. */
 type Worth = (li: HTMLElement) => number;
 
-/** Shows what is nearly as good as the best, which comes first. Parts without any are left out. */
+/**
+ * Shows the items that score nearly as high as the best item, best first, and returns their number. Hides sections
+ * without such items.
+ */
 function show(parts: Part[], worth: Worth): number {
   const best = ({ items }: Part): number => Math.max(0, ...items.map(worth));
   const enough = Math.max(0.3, 0.6 * Math.min(1, Math.max(0, ...parts.map(best))));
@@ -58,7 +66,7 @@ function show(parts: Part[], worth: Worth): number {
   return found;
 }
 
-/** The address of the short route. */
+/** The URL fragment that shows only the short selection of lessons for beginners. */
 const route = "#monday";
 
 export function search(page: HTMLElement, box: HTMLElement, words: typeof Words): void {
@@ -69,7 +77,7 @@ export function search(page: HTMLElement, box: HTMLElement, words: typeof Words)
   const own: Worth = (li) => (li.closest(".beside") ? 0 : 1);
   let wide = false;
 
-  /** Looks into the other page's list, too, as soon as somebody searches. */
+  /** Adds the other page's list to the search. It is called on the first query. */
   const widen = async (): Promise<void> => {
     wide = true;
     const part = await beside(box.dataset["beside"]!);
@@ -78,7 +86,7 @@ export function search(page: HTMLElement, box: HTMLElement, words: typeof Words)
     if (field.value) await look();
   };
 
-  /** How much of what was asked each thing has. One that a line of a log names comes first. */
+  /** Scores each item for a query. An error whose name appears in the query, as in a pasted log line, comes first. */
   const worthOf = (asked: string): Worth => {
     const items = parts.flatMap((part) => part.items);
     const texts = items.map(
@@ -92,10 +100,10 @@ export function search(page: HTMLElement, box: HTMLElement, words: typeof Words)
   const look = async (): Promise<void> => {
     const asked = field.value.trim();
     monday?.setAttribute("aria-pressed", "false");
-    if (asked && !wide) void widen().catch(() => undefined); // without it, there is this list
+    if (asked && !wide) void widen().catch(() => undefined); // on failure, search only this page's list
     const found = show(parts, asked ? worthOf(asked) : own);
     const terms = asked.length > 2 ? await glossary() : [];
-    if (field.value.trim() !== asked) return; // somebody types on
+    if (field.value.trim() !== asked) return; // the query has changed in the meantime
     const fits = shares(
       terms.map(([word]) => word),
       asked,
@@ -121,8 +129,9 @@ export function search(page: HTMLElement, box: HTMLElement, words: typeof Words)
     field.value = "";
     show(parts, on ? (li) => Number("monday" in li.dataset) : own);
     status.textContent = on ? words.monday : "";
-    history.replaceState(null, "", on ? route : location.pathname + location.search); // to come back to
+    // Store the filter in the URL, so that the back button restores it.
+    history.replaceState(null, "", on ? route : location.pathname + location.search);
   });
   if (location.hash === route) monday?.click();
-  if (field.value) void look(); // it was typed before this was loaded, or before somebody came back
+  if (field.value) void look(); // the user typed before this module loaded, or the browser restored the field
 }

@@ -1,10 +1,13 @@
 import { words } from "../lang/shelf.ts";
 import { answered, keep, mark } from "./progress.ts";
 
-/** The address that takes what was answered along. */
+/** Returns a URL that contains the list of completed lessons. */
 const linkOf = (page: string): string => `${page}#answered=${answered().join(",")}`;
 
-/** Adds what a link brought along. */
+/**
+ * Adds the completed lessons from a link's fragment to the stored list. Reports whether the fragment had such a
+ * list.
+ */
 function take(fragment: string): boolean {
   const list = /^#answered=([a-z0-9,-]+)$/.exec(fragment)?.[1]?.split(",");
   if (!list) return false;
@@ -20,7 +23,7 @@ const button = (text: string, act: (button: HTMLButtonElement) => void): HTMLBut
   return made;
 };
 
-/** What the page with all lessons adds for who has answered some. */
+/** Sets up the page that lists all lessons: the search and, if the user has completed lessons, the progress. */
 export function shelf(): void {
   const page = document.querySelector<HTMLElement>(".shelf");
   if (!page) return;
@@ -47,7 +50,7 @@ export function shelf(): void {
       const link = linkOf(location.href.replace(/#.*/, ""));
       void navigator.clipboard.writeText(link).then(
         () => (it.textContent = words.copied),
-        () => location.replace(link), // it is in the address bar then
+        () => location.replace(link), // if copying fails, show the link in the address bar
       );
     }),
     button(words.forget, () => {

@@ -2,11 +2,11 @@ import { type Choice, choiceOf, linesOf, nodesOf, partOf, textOf } from "./text.
 
 export interface GoalText {
   says: string;
-  line: string; // goal "…" …
-  expect: string; // the same as an expectation
+  line: string; // the script line that sets the goal: goal "…" …
+  expect: string; // the goal's condition as an `expect` line
 }
 
-/** What one reads after the question of a lesson. */
+/** The texts of a lesson that are shown after its question. */
 export interface TaskText {
   seen: Node[];
   task: Node[];

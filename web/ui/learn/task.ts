@@ -20,50 +20,50 @@ import type { Choice, QuestionText } from "./text.ts";
 
 addStyles(css);
 
-/** A line that changes a setting: whose, and the words that its name shares with others. */
+/** Matches a line that changes a setting. It captures the owner and the setting's name without its last part. */
 const settingIn = /^(?:((?:consumer|producer) set \S+)|topic config (\S+)) ([^.=]+(?:\.[^.=]+(?=\.))*)/;
-/** A line that a form makes, and which. */
+/** Matches a line that a form can build, and captures the form's name. */
 const formOf = /^(?:(consumer|producer) add|(topic) create|(send)) /;
-/** A line that answers in the console. */
+/** Matches a line that prints output in the console. */
 const looking = /^(show |kafka-)/;
-/** A line that changes nothing. */
+/** Matches a read-only line. */
 const asking = /^(show|why|help) /;
-/** After a solution its goals are reached within so many things that happen. */
+/** The maximum number of events to step through after the solution, while waiting for its goals to be reached. */
 const momentsMost = 200;
 
 /**
- * Where a lesson stands: somebody guesses, sees it happen, has something to do, and has done
- * it; or is shown how.
+ * The phase of a lesson. The user guesses an answer, watches the scenario, and then does a task or is shown its
+ * solution.
  */
 export type Phase = "ask" | "watch" | "do" | "try" | "tried" | "show" | "done" | "recall" | "recalled";
 
-/** What Task needs of the lesson (lesson.ts). */
+/** The part of the lesson element (lesson.ts) that Task uses. */
 export interface LessonPage extends LitElement {
   readonly name: string;
-  readonly drawer: string; // that it is about
+  readonly drawer: string; // the name of the drawer that the task needs; empty for none
   readonly text: QuestionText;
-  readonly rest: Element; // of the text, for later
+  readonly rest: Element; // the part of the lesson text that follows the question
   readonly phase: Phase;
   guess: number;
-  truth: number; // the answer that holds
+  truth: number; // the index of the correct answer; -1 until it is known
   trouble: string;
-  /** Tells a script in this page. */
+  /** Dispatches a DOM event for other scripts in this page. */
   send(name: string): void;
-  /** Does something with the cluster, and says so when that fails. */
+  /** Runs an action on the cluster, and shows an error message if it throws. */
   attempt(act: () => Promise<void>): Promise<void>;
-  /** Begins a part. */
+  /** Switches the lesson to a phase. */
   turn(phase: Phase): Promise<void>;
-  /** The answers to choose from. */
+  /** Renders the answers of a question as buttons. */
   bets(choice: Choice, choose: (i: number) => unknown): TemplateResult;
 }
 
-/** What comes after the question of a lesson: something to do, and what was learned. */
+/** Runs the parts of a lesson that follow the question: the task and the summary. */
 export class Task {
-  private hints = 0; // that are open
-  private line = -1; // of the solution that is played
+  private hints = 0; // the number of hints that the learner has opened
+  private line = -1; // the index of the solution line that is playing
   private goals: GoalState[] = [];
-  private shown = false; // the solution was
-  private still = false; // time stands where the answer fell, until something is done
+  private shown = false; // true if the learner was shown the solution
+  private still = false; // true while the clock is paused after the scenario, until the learner acts
   private text: QuestionText & TaskText;
   private cluster: Cluster;
   private lights: Lights;
@@ -80,23 +80,23 @@ export class Task {
     pressable([seen, after, ...hints].flat(), (line) => void lesson.attempt(() => this.press(line)));
   }
 
-  /** Runs a line that stands in the text, and shows what it answers. */
+  /** Runs a script line that the learner clicked in the text, and opens the console if the line prints output. */
   private async press(line: string): Promise<void> {
     const { stage } = this.cluster;
     this.lesson.trouble = await stage.desk.run(line);
     if (looking.test(line) && !this.lesson.trouble) await stage.hearAnswer();
   }
 
-  /** What a phase shows. */
+  /** Renders the content of a phase. */
   part(phase: Exclude<Phase, "ask" | "watch">): TemplateResult {
     return this[phase]();
   }
 
-  /** Plays what was asked about, and finds the answer that holds. Then it is the learner's turn. */
+  /** Plays the question's scenario, determines the correct answer, and then starts the learner's task. */
   async begin(): Promise<void> {
     const { ask, goals, trial } = this.text;
     const { stage } = this.cluster;
-    history.replaceState({ guess: this.lesson.guess }, ""); // for who loads the page anew
+    history.replaceState({ guess: this.lesson.guess }, ""); // keep the answer across a reload
     if (!stage.session)
       await new Promise((begins) => stage.addEventListener("frame", begins, { once: true }));
     await this.cluster.play(ask.lines);
@@ -109,7 +109,8 @@ export class Task {
     stage.actions = actions;
     if (this.lesson.drawer === "settings")
       stage.settings = async () => {
-        if (this.lesson.phase === "tried") await this.goBack(); // what is changed after a trial is lost
+        // After a trial, go back first. Otherwise the learner's changes would be lost on going back.
+        if (this.lesson.phase === "tried") await this.goBack();
         await this.open();
       };
     stage.aim = this.text.task.map((n) => n.textContent).join("");
@@ -120,8 +121,8 @@ export class Task {
   }
 
   /**
-   * Opens the drawer that the learner needs, with the settings of whom it is about; after a hint only
-   * those whose names begin alike, so that there is still something to choose from.
+   * Opens the drawer that the task needs. The settings drawer shows the owner that the solution changes. After a
+   * hint, it lists only the settings with the same name prefix, so that the learner still has to choose.
    */
   private open = async (): Promise<void> => {
     const [, client, topic, name] = settingIn.exec(this.text.solution[0]!) ?? [];
@@ -134,7 +135,7 @@ export class Task {
     if (forms && form) forms.open = form.slice(1).find((name) => name) as FormName;
   };
 
-  /** Somebody has done something: no drawer covers what comes of it, and time goes on. */
+  /** Handles a learner's action: closes the drawer so that the effect is visible, and resumes the clock. */
   private goOn = async (): Promise<void> => {
     const { stage } = this.cluster;
     if (stage.querySelector(`.drawer.${this.lesson.drawer || "none"}`)) await stage.show("");
@@ -143,7 +144,10 @@ export class Task {
     await this.cluster.do("play");
   };
 
-  /** The goals of the cluster, while they are looked at all the time. */
+  /**
+   * Updates the goals from a frame. This applies only to lessons without a trial, whose goals are checked
+   * continuously.
+   */
   private follow(frame: Frame): void {
     if (this.text.trial.length > 0 || (this.lesson.phase !== "do" && this.lesson.phase !== "show")) return;
     if (frame.goals.length === 0) return;
@@ -151,12 +155,12 @@ export class Task {
     if (this.lesson.phase === "do" && this.goals.every((goal) => goal.met)) void this.finish();
   }
 
-  /** No goal is reached yet. */
+  /** Resets all goals to not reached. */
   private openAll(): void {
     this.goals = this.text.goals.map(({ says }) => ({ says, met: false, missing: "", at: -1 }));
   }
 
-  /** Takes over how the goals stand. What is reached lights up, and counts for who did it. */
+  /** Stores the goal states and highlights newly reached goals. It reports them unless the solution was shown. */
   private mark(goals: GoalState[]): void {
     const news = goals.flatMap((goal, i) => (goal.met && !this.goals[i]?.met ? [i] : []));
     this.goals = goals;
@@ -171,7 +175,7 @@ export class Task {
     this.lesson.send("partita-goal");
   }
 
-  /** Whether each goal is reached, for a learning platform. */
+  /** For each goal, whether it is reached. A learning platform uses this as the score. */
   get marks(): boolean[] {
     return this.goals.map((goal) => goal.met);
   }
@@ -186,24 +190,24 @@ export class Task {
     await this.lesson.turn("done");
   }
 
-  /** Plays the trial, and looks at the goals after it. What the learner did stays as it was. */
+  /** Plays the trial, a script that tests the learner's changes, and then checks the goals. The changes are kept. */
   private tryIt = (): Promise<void> =>
     this.lesson.attempt(async () => {
       await this.cluster.begin();
-      await this.cluster.stage.show(""); // nothing hides what happens now
+      await this.cluster.stage.show(""); // close the drawer, so that the trial is visible
       await this.lesson.turn("try");
       try {
         await this.cluster.play(this.text.trial);
         await this.judge();
       } catch (error) {
-        await this.lesson.turn("tried"); // what somebody set may be why, and there is a way back
+        await this.lesson.turn("tried"); // the learner's settings may be the cause, so offer to go back
         throw error;
       }
       if (this.goals.every((goal) => goal.met)) await this.finish();
       else await this.lesson.turn("tried");
     });
 
-  /** Marks the line of the solution that is played. */
+  /** Highlights the solution line that is playing. */
   private shows(line: number): void {
     this.line = line;
     this.lesson.requestUpdate();
@@ -212,7 +216,8 @@ export class Task {
   private async judge(): Promise<void> {
     const { goals } = this.text;
     const lack = await Promise.all(goals.map(({ expect }) => this.cluster.lacks(expect)));
-    await this.cluster.do(...goals.map(({ line }) => line)); // which say in short what is missing
+    // Set the goals in the engine, so that the frame has a short text about what each goal is missing.
+    await this.cluster.do(...goals.map(({ line }) => line));
     const { time, goals: set } = await this.cluster.look();
     this.mark(
       goals.map(({ says }, i) => {
@@ -222,16 +227,16 @@ export class Task {
     );
   }
 
-  /** Goes back to before the trial. */
+  /** Returns to the state before the trial. */
   private goBack = (): Promise<void> =>
     this.lesson.attempt(async () => {
       await this.cluster.again();
       this.openAll();
-      await this.cluster.stage.show(""); // it would tell of before
+      await this.cluster.stage.show(""); // close the drawer, which would show stale data
       await this.lesson.turn("do");
     });
 
-  /** Plays the solution from where the learner began. */
+  /** Goes back to the state in which the learner started, and plays the solution. */
   private showMe = (): Promise<void> =>
     this.lesson.attempt(async () => {
       const { solution, trial } = this.text;
@@ -245,10 +250,11 @@ export class Task {
       await this.finish();
     });
 
-  /** Lets time pass until the goals are reached, from one thing that happens to the next. */
+  /** Steps from event to event until all goals are reached, at most momentsMost times. */
   private async comeTrue(): Promise<void> {
     for (let n = 0; n < momentsMost; n++) {
-      await this.cluster.do("pause"); // the last goal may not be reached between this look and "next"
+      // Pause, so that the last goal cannot be reached between this check and "next".
+      await this.cluster.do("pause");
       this.follow(await this.cluster.look());
       if (this.goals.every((goal) => goal.met)) break;
       await this.cluster.do("next", "play");
@@ -256,7 +262,7 @@ export class Task {
     await this.cluster.do("play");
   }
 
-  /** Opens the next hint, and keeps what can be pressed after it in sight. */
+  /** Opens the next hint, and scrolls so that the buttons below it stay visible. */
   private hint = async (): Promise<void> => {
     this.hints++;
     this.lesson.requestUpdate();
@@ -264,7 +270,7 @@ export class Task {
     this.lesson.querySelector(".row")?.scrollIntoView({ block: "nearest" });
   };
 
-  /** On to the next thing that happens; where nothing does, time passes all the same. */
+  /** Skips to the next notable event, or advances by 10 s if there is none. */
   private skip = (): Promise<void> =>
     this.lesson.attempt(async () => {
       await this.cluster.do("next").catch(() => this.cluster.do("advance 10s"));
@@ -285,12 +291,12 @@ export class Task {
       await this.lesson.turn("recalled");
     });
 
-  /** The goals; what one points at lights up on the stage. */
+  /** Renders the goals. Pointing at a goal highlights its objects on the stage. */
   private list(): TemplateResult {
     return goalList(this.goals, (i) => this.lights.point(this.text.goals[i]?.expect));
   }
 
-  /** What was asked, and what was seen. */
+  /** Renders the question, the correct answer, and the explanation of what happened. */
   private get seen(): TemplateResult {
     const { asked, ask, seen } = this.text;
     const right = ask.options[this.lesson.truth];
@@ -342,7 +348,7 @@ export class Task {
     return html`<h2 tabindex="-1">${this.lesson.guess === this.lesson.truth ? words.right : words.wrong}</h2><p><b>${right?.says}</b></p>${this.onward}`;
   }
 
-  /** Where one goes from here; a lesson that is one file is alone. */
+  /** Renders the link to the next lesson or to the lesson list. A lesson exported as a single file has neither. */
   private get onward(): TemplateResult | typeof nothing {
     const { next } = this.text;
     const all = document.querySelector<HTMLAnchorElement>(".steps a");

@@ -1,19 +1,19 @@
-// The text of a lesson stands in its page as a whole, for who has no scripts and for who
-// prints it (web/page/lesson.templ). Here it is taken apart: first what is asked.
+// A lesson's page contains its whole text, for users without JavaScript and for printing (web/page/lesson.templ).
+// This file reads the question from that text; task-text.ts reads the rest.
 
-/** One answer, and the lines of script that hold if it is the right one. */
+/** One possible answer, with the script conditions that are true if it is the correct answer. */
 export interface Option {
   says: string;
   conditions: string[];
 }
 
-/** A question: lines that run first, and its answers. */
+/** A question: the script lines of its scenario, and its possible answers. */
 export interface Choice {
   lines: string[];
   options: Option[];
 }
 
-/** What one reads until one has guessed. */
+/** The texts of a lesson that are shown until the user has chosen an answer. */
 export interface QuestionText {
   claim: string;
   question: string;
