@@ -11,7 +11,7 @@ addStyles(css);
 const width = 240;
 const height = 56;
 
-/** The value of a metric as it stands beside its name. */
+/** Formats the newest value of a metric. */
 export function newest({ rate, values }: Metric): string {
   const now = values.at(-1) ?? -1;
   if (now < 0) return words.noValue;
@@ -20,7 +20,7 @@ export function newest({ rate, values }: Metric): string {
     : count(now);
 }
 
-/** The curve of a metric: a line for each stretch in which somebody reported it. */
+/** Returns the SVG path of a metric's values. The line has a gap where no value was reported. */
 export function curve(values: number[]): string {
   const most = Math.max(1, ...values);
   const x = (i: number): string => ((i / Math.max(1, values.length - 1)) * width).toFixed(1);
@@ -30,7 +30,7 @@ export function curve(values: number[]): string {
     .join("");
 }
 
-/** The figures that one sees on call, by their real names. */
+/** Renders the dashboard of an on-call exercise: each metric with its Kafka name, newest value and curve. */
 export const board = (metrics: Metric[]): TemplateResult =>
   html`<ul class="board" aria-label=${words.figures}>${metrics.map(
     (
@@ -39,7 +39,7 @@ export const board = (metrics: Metric[]): TemplateResult =>
       <svg viewBox="0 0 ${width} ${height}" preserveAspectRatio="none" aria-hidden="true">${svg`<path d=${curve(metric.values)}></path>`}</svg></li>`,
   )}</ul>`;
 
-/** What the service promises, and what of it is broken now. */
+/** Renders the service's promises (the goals of the exercise), each marked as kept or broken. */
 export const promises = (frame: Frame | null): TemplateResult =>
   goalList(
     (frame?.goals ?? []).map((goal) => ({ ...goal, met: goal.reached >= 0, at: goal.reached })),
@@ -47,6 +47,6 @@ export const promises = (frame: Frame | null): TemplateResult =>
     { goals: words.promises, reached: words.kept, open: words.broken },
   );
 
-/** 4:10 */
+/** Formats milliseconds as minutes and seconds, such as "4:10". */
 export const clock = (ms: number): string =>
   `${Math.floor(ms / 60_000)}:${String(Math.floor(ms / 1000) % 60).padStart(2, "0")}`;

@@ -10,43 +10,44 @@ import { board, clock, promises } from "./board.ts";
 import { type Colleague, colleagueOf, linesOf, linkOf, type Tried } from "./result.ts";
 import { type NightText, readNight, type Way } from "./text.ts";
 
-/** Lines that change nothing in the cluster. */
+/** Matches lines that change nothing in the cluster. */
 const looking =
   /^\s*(show|why|help|play|pause|speed|advance|kcat|kafka-console-consumer|kafka-get-offsets|kafka-log-dirs|kafka-\S+ (.* )?--(describe|list)\b)/;
 const lookEveryMs = 100;
-/** How much goes by before one sees whether something helps, and how often: promises are kept for a while. */
+/** The waits after a repair, played in order until the service is healthy. Promises must hold for a while to count. */
 const rounds = ["advance 2m", "advance 4m", "advance 9m", "advance 9m"];
 const trapRounds = 2;
 
-/** Whether every promise is kept. */
+/** Reports whether all promises of the service are kept. */
 const kept = (frame: Frame): boolean => frame.goals.every((goal) => goal.reached >= 0);
 
-/** What is to be seen: somebody is called; a way is played; the service is well again. */
+/** The phase of the exercise: the user is on call, a possible repair is playing, or the service is healthy again. */
 type Phase = "call" | "plays" | "done";
 
 /**
- * A night on call: a complaint, figures and a console. The cluster is covered until the service is well
- * again, as the engine says (Frame.well); then it opens as it was, and one can step through it.
+ * An on-call exercise. The user gets a complaint, metrics and a console. The stage is hidden until the engine
+ * reports that the service is healthy (Frame.well). Then the stage shows the start of the incident, and the user
+ * can step through it.
  */
 @customElement("partita-night")
 export class PartitaNight extends LitElement {
   @property() name = "";
   @state() private phase: Phase = "call";
   @state() private trouble = "";
-  @state() private hints = 0; // that are open
-  @state() private way: Way | null = null; // that is played, or was
-  @state() private choosing = false; // among other ways
+  @state() private hints = 0; // the number of hints that the user has opened
+  @state() private way: Way | null = null; // the repair attempt that is playing or was played last
+  @state() private choosing = false; // true while the list of other repair attempts is shown
   @state() private copied = false;
   private text!: NightText;
-  private heading = ""; // which night it is
+  private heading = ""; // the heading that names this exercise
   private frame: Frame | null = null;
-  private first: Frame | null = null; // when one was called
-  private end: Frame | null = null; // when it was well again
+  private first: Frame | null = null; // the frame at the time of the alert
+  private end: Frame | null = null; // the frame in which the service was healthy again
   private tried: Tried[] = [];
-  private shown = false; // how to repair it
-  private helped = false; // what was played last
-  private busy = false; // time goes by visibly
-  private colleague: Colleague | null = null; // who has sent a link
+  private shown = false; // true if the user was shown the solution
+  private helped = false; // true if the last played repair attempt fixed the service
+  private busy = false; // true while a wait or a repair is being animated
+  private colleague: Colleague | null = null; // the result of another user, if this page was opened from their link
   private cluster!: Cluster;
   private figures = document.createElement("div");
   private deck = document.createElement("div");
@@ -71,7 +72,7 @@ export class PartitaNight extends LitElement {
     return document.querySelector<HTMLElement>("partita-app") as Stage;
   }
 
-  /** Does something with the cluster, and says so when that fails. */
+  /** Runs an action on the cluster, and shows an error message if it throws. */
   private async attempt(act: () => Promise<void>): Promise<void> {
     this.trouble = "";
     try {
@@ -98,7 +99,7 @@ export class PartitaNight extends LitElement {
     this.requestUpdate();
   };
 
-  /** Waits until the start has come to its end, which is days after its beginning in some nights. */
+  /** Waits until the setup script has finished. In some exercises it simulates several days. */
   private async opening(): Promise<void> {
     for (let frame = await this.cluster.look(); !frame.paused || frame.goals.length === 0; ) {
       await new Promise((resolve) => setTimeout(resolve, lookEveryMs));
@@ -106,7 +107,7 @@ export class PartitaNight extends LitElement {
     }
   }
 
-  /** Remembers what somebody has tried. */
+  /** Records the user's lines that change the cluster, with their times. */
   private note(lines: string): void {
     if (this.phase !== "call") return;
     for (const line of lines.split("\n"))
@@ -119,7 +120,7 @@ export class PartitaNight extends LitElement {
     this.requestUpdate();
   }
 
-  /** Lets time pass so that one sees it. */
+  /** Plays lines and animates the time that they advance. */
   private async pass(...lines: string[]): Promise<void> {
     this.busy = true;
     try {
@@ -130,7 +131,10 @@ export class PartitaNight extends LitElement {
     }
   }
 
-  /** What somebody has done takes its time to help: then one may wait for longer. */
+  /**
+   * Advances the clock by 1 minute, or by 5 minutes after the user has changed something, because a fix takes
+   * time.
+   */
   private waitAMinute = (): Promise<void> =>
     this.attempt(async () => {
       await this.pass(`advance ${this.tried.length > 0 ? 5 : 1}m`);
@@ -138,12 +142,13 @@ export class PartitaNight extends LitElement {
       this.follow(this.frame!);
     });
 
-  /** The service is well: the cluster opens, as it was when somebody was called. */
+  /** Ends the exercise: reveals the stage and seeks back to the time of the alert. */
   private finish = async (): Promise<void> => {
     this.end = this.frame;
     this.way = null;
     this.phase = "done";
-    if (!this.shown && kept(this.end!)) answer(this.name); // harm does not count
+    // The exercise counts as solved only if the user found the repair and broke no promise.
+    if (!this.shown && kept(this.end!)) answer(this.name);
     markAnswered();
     await this.stage.show("");
     await this.stage.hearAnswer(false);
@@ -157,7 +162,7 @@ export class PartitaNight extends LitElement {
     await this.cluster.do("pause", `seek ${ms}ms`);
   }
 
-  /** Plays what somebody could do, from when one was called, until it helps or one sees that it doesn't. */
+  /** Plays a repair attempt from the time of the alert, until the service is healthy or all waits are over. */
   private play = (way: Way): Promise<void> =>
     this.attempt(async () => {
       const before = this.phase;
@@ -167,7 +172,7 @@ export class PartitaNight extends LitElement {
       this.choosing = false;
       await this.stage.show("");
       await this.cluster.again();
-      await this.pass("advance 1s", ...way.lines); // so that one can go back to before
+      await this.pass("advance 1s", ...way.lines); // the first second leaves a moment to seek back to
       for (const round of way.helps ? rounds : rounds.slice(0, trapRounds))
         if (this.frame!.well < 0) await this.pass(round);
       this.helped = this.frame!.well >= 0 && kept(this.frame!);
@@ -175,7 +180,7 @@ export class PartitaNight extends LitElement {
       if (before === "call") await this.finish();
     });
 
-  /** Shows the repair: what somebody did happens again, whatever was played since. */
+  /** Replays the user's own repair, or the solution if it was shown, even if other attempts were played since. */
   private replay = (): Promise<void> =>
     this.attempt(async () => {
       const { first, end, tried } = this;
@@ -193,7 +198,7 @@ export class PartitaNight extends LitElement {
       this.copied = true;
     });
 
-  /** How long it took, in ms: until promises were kept again, and not until one was sure of it. */
+  /** The time from the alert until the promises were kept again, in ms. It excludes the wait that confirmed this. */
   private get took(): number {
     return this.end!.well - this.first!.time;
   }
@@ -240,7 +245,7 @@ export class PartitaNight extends LitElement {
       <div class="told">${after}</div>`;
   }
 
-  /** What stands above the cluster, once it is to be seen. */
+  /** Renders the text above the revealed stage: the cause, or the outcome of the played repair attempt. */
   private opened(): TemplateResult {
     const { way, frame } = this;
     const says =

@@ -1,14 +1,15 @@
 import { fragmentOf, scriptOf } from "../run/share.ts";
 
-// A result as a link: what somebody did, and when, so that it happens again in another browser.
+// This file encodes a user's result as a link. The link holds the user's lines and their times, so that another
+// browser can replay them.
 
-/** A line that somebody has tried, and the cluster's time then. */
+/** A script line that the user ran, and the cluster's time at that moment. */
 export interface Tried {
   at: number;
   line: string;
 }
 
-/** Who has sent a link: how long it took them, in ms, and the lines that do it again. */
+/** The result in another user's link: the repair time in ms, and the script lines that replay the repair. */
 export interface Colleague {
   took: number;
   lines: string[];
@@ -16,7 +17,10 @@ export interface Colleague {
 
 const head = "# repaired after ";
 
-/** The lines that do again what somebody has tried, with the time between them; since is when they were called. */
+/**
+ * Returns a script that replays the user's lines, with `advance` lines between them. since is the time of the
+ * alert.
+ */
 export function linesOf(since: number, tried: Tried[]): string[] {
   const lines: string[] = [];
   let now = since;
@@ -28,13 +32,13 @@ export function linesOf(since: number, tried: Tried[]): string[] {
   return lines;
 }
 
-/** A link to a night that tells how somebody repaired it; since is when they were called. */
+/** Returns a link to an exercise that contains the user's repair. since is the time of the alert. */
 export async function linkOf(page: string, took: number, since: number, tried: Tried[]): Promise<string> {
   const lines = [`${head}${Math.round(took)} ms`, ...linesOf(since, tried)];
   return page + (await fragmentOf(lines.join("\n")));
 }
 
-/** What a link tells; null for any other, and for one that was cut off. */
+/** Parses the result in a link's fragment. Returns null for any other fragment and for a truncated link. */
 export async function colleagueOf(fragment: string): Promise<Colleague | null> {
   const script = await scriptOf(fragment).catch(() => null);
   const [first, ...lines] = script?.split("\n") ?? [];

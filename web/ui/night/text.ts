@@ -1,17 +1,17 @@
 import { linesOf, nodesOf, partOf, textOf } from "../learn/text.ts";
 
-/** Something that one could do, and its lines of script. */
+/** A possible repair attempt and its script lines. helps is false for an attempt that is a trap. */
 export interface Way {
   says: string;
   lines: string[];
   helps: boolean;
 }
 
-/** The text of a night on call, as its page has it (web/page/night.templ). */
+/** The texts of an on-call exercise, read from its page (web/page/night.templ). */
 export interface NightText {
   complaint: string;
   calls: Node[];
-  look: string; // the first line in the console
+  look: string; // the script line that the console runs at the start
   hints: Node[][];
   ways: Way[];
   again: string;
