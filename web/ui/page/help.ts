@@ -1,4 +1,4 @@
-// The help: all keys, and all of Kafka's words. It is loaded when somebody opens it.
+// The help dialog, with all keyboard shortcuts and the glossary. This file is loaded when the user opens the help.
 
 import { html, nothing, render, type TemplateResult } from "lit";
 import { addStyles } from "../common/add-styles.ts";

@@ -1,4 +1,4 @@
-// The small card that says what a word means. It is loaded with the first question.
+// The tooltip that explains a glossary term. This file is loaded when the user first points at a term.
 
 import { addStyles } from "../common/add-styles.ts";
 import { glossary } from "../lang/later.ts";
@@ -8,7 +8,7 @@ const id = "meaning";
 let card: HTMLElement | null = null;
 let about: HTMLElement | null = null;
 let going: ReturnType<typeof setTimeout> | undefined;
-/** The pointer may cross the gap to the card in this time, in ms. */
+/** The delay before the tooltip hides, in ms. It gives the pointer time to move from the term to the tooltip. */
 const graceMs = 200;
 
 function make(): HTMLElement {
@@ -25,7 +25,7 @@ function make(): HTMLElement {
     "keydown",
     (event) => {
       if (event.key !== "Escape" || !about?.isConnected) return;
-      event.stopPropagation(); // it closes the card, and not also what the word stands in
+      event.stopPropagation(); // close only the tooltip, not the drawer or dialog around the term
       hide();
     },
     { capture: true },
@@ -44,13 +44,13 @@ function hide(): void {
   if (card) card.hidden = true;
 }
 
-/** Goes soon, unless the pointer comes back or goes to the card. */
+/** Hides the tooltip after a delay, unless the pointer returns to the term or moves onto the tooltip. */
 function soon(): void {
   clearTimeout(going);
   going = setTimeout(() => about !== document.activeElement && hide(), graceMs);
 }
 
-/** Shows what a word means, next to it. A tap shows and hides. */
+/** Shows the definition of a term in a tooltip next to it. how is the type of the event that triggered it. */
 export async function explain(word: HTMLElement, how: string): Promise<void> {
   clearTimeout(going);
   const [name, meaning] =
@@ -74,7 +74,7 @@ export async function explain(word: HTMLElement, how: string): Promise<void> {
   place(card, word.getBoundingClientRect());
 }
 
-/** Below the word, or above it where there is no room; always inside the window. */
+/** Positions the tooltip below the term, or above it if there is no room. The tooltip stays inside the window. */
 function place(box: HTMLElement, word: DOMRect): void {
   const gap = 6;
   const left = Math.max(8, Math.min(word.left, innerWidth - box.offsetWidth - 8));

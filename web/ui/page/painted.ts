@@ -1,9 +1,9 @@
-/** A page behind others is not painted: then nothing waits longer than this, in ms. */
+/** The maximum wait for the first paint, in ms. A page in a background tab is never painted. */
 const patienceMs = 300;
 
 /**
- * Does something once the picture that came with the page is on the screen. It moves by
- * itself there, so the page's own script can wait for it, and would only hold it up.
+ * Calls act after the page's pre-rendered picture is painted. That picture is animated without JavaScript, so the
+ * page's script can wait. Running it earlier would only delay the paint.
  */
 export function afterPicture(act: () => Promise<void>): void {
   let begun = false;

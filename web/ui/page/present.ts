@@ -1,6 +1,6 @@
 /**
- * The page at /present. The secret of a presenter's link is taken out of the address, where it
- * would stay to be seen, and put into the form. A link for another device gets its code.
+ * Sets up the page /present. It moves the secret of a presenter's link into the form, so that the secret does not
+ * stay visible in the address bar. It also adds a QR code to the link for another device.
  */
 export function present(): void {
   const page = document.querySelector(".presenters");

@@ -1,9 +1,9 @@
 import { words } from "../lang/embed-code.ts";
 
-/** What examples have in place of the address of this server or export. */
+/** The URL that the examples use as a placeholder for the URL of this server or static export. */
 const placeholder = "https://partita.example/";
 
-/** Puts the real address into the examples of the page about figures, and lets one copy them. */
+/** Puts the real URL into the examples on the page about embedding, and adds a copy button to each example. */
 export function recipes(): void {
   const script = document.querySelector<HTMLScriptElement>('.recipes ~ script[src$="embed.js"]');
   if (!script) return;
@@ -18,7 +18,8 @@ export function recipes(): void {
     button.addEventListener("click", async () => {
       await navigator.clipboard.writeText(text).then(
         () => (button.textContent = words.copied),
-        () => getSelection()?.selectAllChildren(example.firstElementChild!), // to be copied by hand
+        // If copying fails, select the text, so that the user can copy it.
+        () => getSelection()?.selectAllChildren(example.firstElementChild!),
       );
     });
     example.before(button);

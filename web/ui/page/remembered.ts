@@ -1,4 +1,7 @@
-/** Something that is remembered in this browser; where nothing is kept, as if it were not set. */
+/**
+ * Stores value in localStorage if it is given, and returns the stored value. Returns null if storage is
+ * unavailable.
+ */
 function remembered(key: string, value?: string): string | null {
   try {
     if (value !== undefined) localStorage.setItem(key, value);
@@ -8,10 +11,10 @@ function remembered(key: string, value?: string): string | null {
   }
 }
 
-/** Whether keys without Ctrl or Alt do something of their own; people may switch that off. */
+/** Reports whether shortcuts without Ctrl or Alt are enabled. Passing on changes this user preference. */
 export const singleKeys = (on?: boolean): boolean =>
   remembered("partita-single-keys", on === undefined ? on : on ? "on" : "off") !== "off";
 
-/** The drawer that was open last, to be open again; empty for none. */
+/** Returns the name of the drawer that was open last, so that it can be reopened; "" if none was open. */
 export const keptDrawer = (): string => remembered("partita-drawer") ?? "";
 export const keepDrawer = (name: string): void => void remembered("partita-drawer", name);

@@ -1,5 +1,5 @@
-// Kafka's words can be asked about where they stand (lang/term.ts). What they mean is loaded
-// with the first question; so is the help that the key ? opens.
+// Page-wide keyboard shortcuts and tooltips for glossary terms (lang/term.ts). The definitions and the help
+// dialog, which the key ? opens, are loaded on first use.
 
 import { singleKeys } from "./remembered.ts";
 
@@ -10,14 +10,17 @@ const ask = (event: Event): void => {
   if (target) void import("./meaning.ts").then(({ explain }) => explain(target, event.type));
 };
 
-/** Writes, so that a letter is a letter there. */
+/** Reports whether the target is an input element. Keys typed there are text and not shortcuts. */
 const writes = (target: EventTarget | null): boolean =>
   target instanceof Element && target.matches("input, select, textarea, [contenteditable]");
 
-/** The page's cluster, where somebody has one alone: time goes back for nobody else. */
+/**
+ * Selects the app element if the cluster is private to this user. Undo is not available in live rooms and on-call
+ * exercises.
+ */
 const own = "body:not(.night) partita-app:not([mode=room])";
 
-/** Ctrl+Z takes back what somebody did last to the cluster. */
+/** Handles Ctrl+Z or Cmd+Z: undoes the user's last change to the cluster. */
 function undo(event: KeyboardEvent): void {
   if (event.key !== "z" || event.shiftKey || event.altKey || !(event.ctrlKey || event.metaKey)) return;
   const app = document.querySelector<HTMLElement & { run(line: string): Promise<void> }>(own);
@@ -42,7 +45,8 @@ function keys(event: KeyboardEvent): void {
     ".": ".transport [data-line=step]",
     p: "[data-key=p]",
   }[event.key];
-  const bet = /^[1-9]$/.test(event.key) && `.bets button:nth-child(${event.key}):enabled`; // an answer, by its number
+  // The keys 1 to 9 choose the answer with that number.
+  const bet = /^[1-9]$/.test(event.key) && `.bets button:nth-child(${event.key}):enabled`;
   if (event.key === "?") void openHelp();
   else if (step || bet) {
     const button = document.querySelector<HTMLElement>(step || bet || "");
@@ -51,7 +55,7 @@ function keys(event: KeyboardEvent): void {
   event.preventDefault();
 }
 
-/** Listens for questions, on the whole page. */
+/** Adds the page's listeners: explanations of glossary terms, keyboard shortcuts, and undo. */
 export function listen(): void {
   for (const type of ["pointerover", "focusin", "click"]) document.addEventListener(type, ask);
   document.addEventListener("keydown", keys);

@@ -4,9 +4,9 @@ import { words } from "../lang/top-bar.ts";
 import { at } from "../source/address.ts";
 import { listen, openHelp } from "./shortcuts.ts";
 
-// What every page has in its bar: the switches between light and dark and between
-// languages. The first choice is kept in this browser, and head.ts applies it before the
-// page is drawn; the second is a cookie, because the server writes the page.
+// The top bar of every page has a theme switch and a language switch. The theme is stored in localStorage, and
+// head.ts applies it before the first paint. The language is stored in a cookie, because the server renders the
+// page.
 
 export const themeKey = "partita-theme";
 
@@ -15,19 +15,19 @@ function dark(): boolean {
   return chosen ? chosen === "dark" : matchMedia("(prefers-color-scheme: dark)").matches;
 }
 
-/** Turns the page from light to dark, or back. */
+/** Switches between the light and the dark theme. */
 export function turn(): void {
   const theme = dark() ? "light" : "dark";
   document.documentElement.dataset["theme"] = theme;
   try {
     localStorage.setItem(themeKey, theme);
   } catch {
-    // A browser that keeps nothing still turns this page.
+    // Storage is unavailable. The theme still changes for this page.
   }
   draw();
 }
 
-/** What turning would do, in words. */
+/** Returns the label of the theme switch, which names the other theme. */
 export const turnLabel = (): string => (dark() ? words.toLight : words.toDark);
 
 let place: HTMLElement | null = null;
@@ -44,10 +44,10 @@ function draw(): void {
 
 const yearS = 365 * 24 * 3600;
 
-/** Remembers a language and asks for the same page in it, with the run that the address holds. */
+/** Stores the chosen language and loads the same page in that language. The run in the URL is preserved. */
 function speak(link: HTMLAnchorElement, event: Event): void {
   if (!link.getAttribute("href")!.startsWith("?")) {
-    // without a server each language has a page of its own
+    // In a static export, each language has its own page. Let the browser follow the link.
     link.search = location.search;
     link.hash = location.hash;
     return;
@@ -58,13 +58,13 @@ function speak(link: HTMLAnchorElement, event: Event): void {
   const here = new URL(location.href);
   here.searchParams.delete("lang");
   history.replaceState(null, "", here);
-  // A browser writes a cookie when it finds the time, which may be after it has asked for the page.
-  // It has written it before it reads one.
+  // A browser writes cookies asynchronously, possibly after it has requested the page. Reading document.cookie
+  // forces the write to finish first.
   if (document.cookie) location.reload();
-  else location.assign(`?lang=${link.hreflang}${location.hash}`); // it keeps none
+  else location.assign(`?lang=${link.hreflang}${location.hash}`); // cookies are disabled
 }
 
-/** Puts the switches into the bar of the page. */
+/** Adds the switches to the page's top bar. */
 export function topBar(): void {
   const bar = document.querySelector("header.top");
   if (!bar || place) return;
