@@ -15,19 +15,22 @@ import dialogCss from "./run.lazy.css";
 
 addStyles(css);
 
-/** What begins a line that goes to the other run. */
+/** The prefix that sends a script line to the comparison run. */
 const otherRun = "other ";
 
-/** The run that stands beside the page's own, and what the two have come to. */
+/** Shows the comparison run beside the page's own run, with the key statistics of both. */
 @customElement("partita-compare")
 export class PartitaCompare extends LitElement {
-  @property({ attribute: false }) frame!: Frame; // of the page's own run
+  @property({ attribute: false }) frame!: Frame; // the frame of the page's own run
   @property({ attribute: false }) end: () => void = () => {};
   @property({ attribute: false }) pick: (thing: Thing) => void = () => {};
   @property({ attribute: false }) selected: Thing | null = null;
-  /** Both stages are low: one is above the other. */
+  /** True if the two stages are stacked, so that each has little height. */
   @property({ type: Boolean }) low = false;
-  /** What runs a line, and what Kafka calls it: lines of the other run say so. */
+  /**
+   * act runs a script line, and same returns its Kafka equivalent. Lines for the comparison run start with "other
+   * ".
+   */
   @property({ attribute: false }) act: (line: string) => Promise<string> = async () => "";
   @property({ attribute: false }) same: (line: string) => Promise<string> = async () => "";
 
@@ -35,7 +38,7 @@ export class PartitaCompare extends LitElement {
     return this;
   }
 
-  /** Draws a frame of the other run; fresh when it is a new one. */
+  /** Draws a frame of the comparison run. fresh is true if the frame has not been drawn before. */
   draw(other: Frame, fresh: boolean): void {
     this.querySelector<PartitaStage>("partita-stage")?.draw(other, fresh);
   }
@@ -55,12 +58,15 @@ export class PartitaCompare extends LitElement {
   }
 }
 
-/** What may become of records, the gravest first. */
+/** The names of the statistics that count damage to records, most severe first. */
 const harms = ["lost", "skipped", "duplicated", "out of order"];
-/** What tells runs apart in which the same became of all records. */
+/** The names of the statistics that distinguish two runs with the same damage to records. */
 const costs = ["ms without a reader, over all partitions", "lag of all groups"];
 
-/** The figures that say most of how the runs differ: two harms, as one is often the price of the other, or one cost. */
+/**
+ * Returns the statistics that best show how the runs differ. These are up to two kinds of damage, because one kind
+ * is often the price for avoiding another. If the damage is equal, it returns one cost.
+ */
 function telling(figures: Difference[]): Difference[] {
   const differ = (names: string[]): Difference[] =>
     names.flatMap((name) => figures.filter((f) => f.name === name && f.here !== f.there));
@@ -68,7 +74,7 @@ function telling(figures: Difference[]): Difference[] {
   return harm.length > 0 ? harm : differ(costs).slice(0, 1);
 }
 
-/** What the two runs have come to. */
+/** A table with the statistics of both runs. */
 @customElement("partita-figures")
 export class PartitaFigures extends LitElement {
   @property({ attribute: false }) figures: Difference[] = [];
@@ -89,18 +95,18 @@ export class PartitaFigures extends LitElement {
   }
 }
 
-/** Runs lines of script, some of them instead of the run that is there, and gives what is wrong with them. */
+/** Runs script lines and returns the error text, or "". If instead is true, the lines replace the current run. */
 type Run = (lines: string, instead?: boolean) => Promise<string>;
 
 let dialog: HTMLDialogElement | null = null;
 
-/** One way that the run went, as fork list prints it. */
+/** One fork of the run's timeline, as `fork list` prints it. */
 interface Fork {
   number: string;
   text: string;
 }
 
-/** Asks what to compare; quietly runs a line and gives what it prints. */
+/** Opens the dialog in which the user chooses a comparison. quietly runs a line and returns its output. */
 export async function openCompare(run: Run, quietly: Run): Promise<void> {
   if (!dialog) {
     addStyles(dialogCss);

@@ -1,5 +1,5 @@
-// Pairs of runs that are ready to watch: scripts, each for both runs but for what compare set
-// changes in the second one.
+// Preset comparisons. Both runs execute the same script, except for the setting that `compare set` changes in the
+// second run.
 
 import { words } from "../lang/compare.ts";
 
@@ -14,7 +14,7 @@ const consumer = "group.protocol=consumer process=150ms auto.offset.reset=earlie
 const slow = "group.protocol=classic process=5s max.poll.records=2 auto.offset.reset=earliest";
 const quick = "group.protocol=classic process=20ms auto.offset.reset=earliest";
 
-// A session of its own is a setting of classic members.
+// Only a member of the classic protocol can set its own session timeout.
 const classic =
   "group.protocol=classic process=150ms session.timeout.ms=6s heartbeat.interval.ms=2s auto.offset.reset=earliest";
 

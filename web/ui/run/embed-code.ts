@@ -1,5 +1,5 @@
-// The code that puts the run of a playground into somebody's own text, with a preview. It is
-// loaded when somebody asks for it.
+// The dialog that generates the code to embed the playground's run in another site, with a preview. This file is
+// loaded on demand.
 
 import { html, render, type TemplateResult } from "lit";
 import { addStyles } from "../common/add-styles.ts";
@@ -13,29 +13,32 @@ import { fragmentOf } from "./share.ts";
 type Kind = keyof typeof words.kinds;
 type Theme = keyof typeof words.themes;
 
-/** Sizes of figures, in pixels; a width of 0 is all that there is, and a height of 0 what the figure needs. */
+/**
+ * The figure sizes on offer, in pixels. Width 0 means full width, and height 0 means the figure's preferred
+ * height.
+ */
 const sizes: [width: number, height: number][] = [
   [0, 0],
   [600, 300],
   [700, 400],
   [0, 400],
 ];
-/** However low the window is, the preview can be seen, in pixels. */
+/** The minimum height of the preview in pixels, even in a very low window. */
 const leastHeight = 160;
-/** In the preview, full width is that of a wide text. */
+/** The width in pixels that the preview uses for a full-width figure. */
 const wholeWidth = 1000;
 
 interface Choice {
   kind: Kind;
   size: number;
   theme: Theme;
-  needs: number; // the height that the preview has asked for
+  needs: number; // the preferred height that the preview has reported
 }
 
 const escaped = (text: string): string =>
   text.replaceAll("&", "&amp;").replaceAll("<", "&lt;").replaceAll('"', "&quot;");
 
-/** What to paste, for a script and its link. */
+/** Returns the code to paste into another site. fragment encodes the script, and figure is the figure page's URL. */
 export function codeOf(script: string, fragment: string, figure: string, choice: Choice): string {
   const { kind, theme } = choice;
   const [width, height] = sizes[choice.size]!;
@@ -50,16 +53,16 @@ export function codeOf(script: string, fragment: string, figure: string, choice:
 }
 
 let dialog: HTMLDialogElement | null = null;
-let hear: (event: MessageEvent) => void; // what the preview says
+let hear: (event: MessageEvent) => void; // handles messages from the preview iframe
 
-/** Offers the code for a script. */
+/** Opens the dialog with the embed code for a script. */
 export async function openEmbedCode(script: string): Promise<void> {
   if (!dialog) {
     addStyles(css);
     dialog = document.body.appendChild(document.createElement("dialog"));
     dialog.className = "embed-code";
     dialog.addEventListener("click", (event) => event.target === dialog && dialog!.close());
-    dialog.addEventListener("close", () => render(null, dialog!)); // the preview ends
+    dialog.addEventListener("close", () => render(null, dialog!)); // remove the preview, so that it stops
     addEventListener("resize", fit);
     addEventListener("message", (event) => hear(event));
   }
@@ -78,7 +81,7 @@ export async function openEmbedCode(script: string): Promise<void> {
   draw();
 }
 
-/** Shows the figure as large as it will be, or smaller where the window has no room for that. */
+/** Shows the preview at its real size, or scales it down if the window is too small. */
 function fit(): void {
   const frame = dialog!.querySelector("iframe");
   if (!frame) return;
@@ -109,7 +112,7 @@ function content(script: string, fragment: string, choice: Choice, draw: () => v
     const button = event.currentTarget as HTMLButtonElement;
     await navigator.clipboard.writeText(code).then(
       () => (button.textContent = words.copied),
-      () => dialog!.querySelector("textarea")!.select(), // to be copied by hand
+      () => dialog!.querySelector("textarea")!.select(), // if copying fails, let the user copy the text
     );
   };
   return html`<header><h2>${words.title}</h2><form method="dialog"><button class="quiet" aria-label=${words.close}>${icons.close()}</button></form></header>

@@ -1,5 +1,5 @@
-// A script that does not work: it stays at hand, with the line that is wrong marked, so that
-// it can be mended and played. It is loaded when somebody opens it.
+// The dialog in which the user fixes a script that has an error. It marks the faulty line and can play the
+// corrected script. This file is loaded when the dialog is first opened.
 
 import { html, nothing, render, type TemplateResult } from "lit";
 import { addStyles } from "../common/add-styles.ts";
@@ -10,7 +10,7 @@ import { BadLink, fragmentOf, type Play, scriptOf, type Wrong } from "./share.ts
 
 let dialog: HTMLDialogElement | null = null;
 
-/** Opens a wrong script. Done is called when a mended one plays. */
+/** Opens the dialog for a script that has an error. done is called when the corrected script plays. */
 export function openMend(wrong: Wrong, play: Play, done: () => void): void {
   if (!dialog) {
     addStyles(css);
@@ -30,12 +30,12 @@ export function openMend(wrong: Wrong, play: Play, done: () => void): void {
     render(content(now, again), dialog!);
     mark(dialog!.querySelector("textarea")!, now);
   };
-  render(nothing, dialog); // what somebody typed the last time is gone
+  render(nothing, dialog); // discard the text that the user typed last time
   dialog.showModal();
   show(wrong);
 }
 
-/** Plays what was mended: a script, or a link with one. Gives what is wrong now. */
+/** Plays the edited text, which is a script or a link to a run. Returns the new error, or null on success. */
 async function tried(text: string, play: Play): Promise<Wrong | null> {
   let script = text;
   try {
@@ -61,7 +61,7 @@ function content(wrong: Wrong, again: (event: SubmitEvent) => void): TemplateRes
     </form>`;
 }
 
-/** Marks the line that is wrong, and brings it into sight. */
+/** Selects the faulty line in the text area and scrolls it into view. */
 function mark(area: HTMLTextAreaElement, wrong: Wrong): void {
   const lines = wrong.script.split("\n");
   const at = Math.min(wrong.line ?? 1, lines.length) - 1;

@@ -1,15 +1,15 @@
-// A picture of the stage as it is now: an SVG that holds the page's own elements and styles,
-// with the canvases as images; or that drawn as a PNG.
+// This file exports the current stage as a picture. The SVG contains the page's own elements and styles, with each
+// canvas as an image. The PNG is rendered from that SVG.
 
 const svgSpace = "http://www.w3.org/2000/svg";
 
-/** Every style rule of the page, as text. */
+/** Returns all CSS rules of the page as text. */
 function styles(): string {
   const sheets = [...document.styleSheets, ...document.adoptedStyleSheets];
   return sheets.flatMap((sheet) => [...sheet.cssRules].map((rule) => rule.cssText)).join("\n");
 }
 
-/** The stage as an SVG document, in CSS pixels. */
+/** Returns the stage as an SVG document, with its size in CSS pixels. */
 export function svgOf(stage: Element): { text: string; width: number; height: number } {
   const copy = stage.cloneNode(true) as HTMLElement;
   const pictures = stage.querySelectorAll("canvas");
@@ -60,7 +60,7 @@ export function svgOf(stage: Element): { text: string; width: number; height: nu
   return { text: new XMLSerializer().serializeToString(svg), width, height };
 }
 
-/** The stage as a PNG, two pixels for each of CSS. It rejects where a browser cannot. */
+/** Returns the stage as a PNG at twice its CSS size. Rejects if the browser cannot render the SVG to a canvas. */
 export async function pngOf(stage: Element): Promise<Blob> {
   const { text, width, height } = svgOf(stage);
   const image = new Image();

@@ -1,5 +1,5 @@
-// What can be done with a whole run: a link, files, pictures, a comparison. It is loaded when
-// somebody opens it.
+// The dialog with the actions for a whole run: share a link, save or open files, export pictures, and compare.
+// This file is loaded when the dialog is first opened.
 
 import { html, nothing, render, type TemplateResult } from "lit";
 import { addStyles } from "../common/add-styles.ts";
@@ -17,25 +17,25 @@ import { pngOf, svgOf } from "./picture.ts";
 import css from "./run.lazy.css";
 import type { Wrong } from "./share.ts";
 
-/** What the run's dialog needs of the page. */
+/** The state and the callbacks of the page that the run dialog uses. */
 export interface RunDesk {
   live: boolean;
-  guest: boolean; // of a live room, where presenters do more
-  watching: boolean; // a real cluster, which has no settings to change and no ledger
+  guest: boolean; // true for a guest of a live room, who has fewer rights than a presenter
+  watching: boolean; // true for a real cluster, which has no settings to change and no ledger
   show(drawer: DrawerName): void;
   stage(): Element;
-  /** Runs a line quietly; rejects with what is wrong. */
+  /** Runs a line without a console entry and returns its output. Rejects with the line's error. */
   ask(line: string): Promise<string>;
   share(): Promise<void>;
-  /** Plays a script in place of this run, which stays when the script is wrong; gives what is. */
+  /** Replaces the run with a script. If the script has an error, it keeps the run and returns the error. */
   play(script: string): Promise<Wrong | null>;
-  /** Says what is wrong with a script, which stays at hand. */
+  /** Shows a script's error and keeps the script, so that the user can fix it. */
   wrong(wrong: Wrong): void;
   compare(): void;
   trouble(text: string): void;
 }
 
-/** A cluster of three brokers that replicate. */
+/** A script that sets up three brokers and a replicated topic. */
 const threeBrokers = `cluster brokers=3 racks=a,b,c latency=150ms group.consumer.session.timeout.ms=8s group.consumer.heartbeat.interval.ms=2s
 link latency=400ms
 topic create orders partitions=3 replication=3 min.insync.replicas=2
@@ -44,15 +44,15 @@ consumer add c1 group=billing topics=orders group.protocol=consumer process=150m
 consumer add c2 group=billing topics=orders group.protocol=consumer process=150ms auto.commit.interval.ms=3s auto.offset.reset=earliest
 advance 12s`;
 
-/** What a real cluster does not tell, or does not take. */
+/** The drawers that work only for a simulated cluster. A real cluster lacks their data or does not accept changes. */
 const ofOwnClusters: DrawerName[] = ["ledger", "settings", "add", "coordinator"];
 
-/** Drawers in which one changes something. */
+/** The drawers in which the user changes the cluster. */
 const toTry: DrawerName[] = ["add", "settings"];
 
-/** A class of some hours has so many bytes. */
+/** The maximum size of a script file, in bytes. It is enough for a class of several hours. */
 const fileMost = 32_000_000;
-/** A run that ended longer ago is not whole, in ms. */
+/** A downloaded run is reported as incomplete if it ends more than this long ago, in ms. */
 const missingMs = 10_000;
 let dialog: HTMLDialogElement | null = null;
 
@@ -68,7 +68,7 @@ export function openRun(desk: RunDesk): void {
   dialog.showModal();
 }
 
-/** Does one thing, with the dialog closed; what goes wrong is said in the page. */
+/** Returns a click handler that closes the dialog and runs an action. An error is shown in the page. */
 const act = (desk: RunDesk, what: () => Promise<void> | void) => async (): Promise<void> => {
   dialog?.close();
   try {
@@ -122,13 +122,13 @@ function content(desk: RunDesk): TemplateResult {
     <div class="choices of-page">${one("help", topBar.help, openHelp)}${one("turn", turnLabel(), turn)}</div>`;
 }
 
-/** The live room whose run one may take home: none of a real cluster, and no guest's. */
+/** Returns the name of the live room whose run the user may download. Returns "" for a guest or a real cluster. */
 function roomToTake(desk: RunDesk): string {
   const page = document.querySelector<HTMLElement & { room: string; guest: boolean }>("partita-app");
   return desk.live && !desk.watching && !inTabs() && page && !page.guest ? page.room : "";
 }
 
-/** Saves all that has happened in a live room, and says so if a part of it is missing. */
+/** Downloads the run of a live room as a file, and warns if its end is missing. */
 async function takeHome(room: string, desk: RunDesk): Promise<void> {
   const answer = await fetch(at(`/api/rooms/${room}/run`));
   if (!answer.ok) throw new Error(((await answer.json()) as { error: string }).error);

@@ -5,7 +5,7 @@ import { EngineSource } from "../source/engine-source.ts";
 import { Session } from "../source/session.ts";
 import type { Wrong } from "./share.ts";
 
-/** What Runs needs of the page. */
+/** The part of the page that Runs uses. */
 export interface RunPage {
   readonly watching: boolean;
   readonly guest: boolean;
@@ -18,18 +18,19 @@ export interface RunPage {
   requestUpdate(): void;
 }
 
-/** Where a tab keeps its run, for when its page is loaded again. */
+/** The sessionStorage key under which a tab saves its run for a reload. */
 const keptIn = "partita-run";
 
-/** What the page does with a whole run: links, files, another run in its place or beside it. */
+/** Manages the page's run as a whole: saving, sharing, replacing it with another run, and comparing. */
 export class Runs {
-  copied = false; // a link is in the clipboard
-  before = ""; // the run that this tab had before its page was loaded again, or before another took its place, until one decides
-  private aside = ""; // the run in whose place a ready comparison stands
+  copied = false; // true after a link was copied to the clipboard
+  // The script of the tab's previous run, from before a reload or a replacement. The page offers to restore it.
+  before = "";
+  private aside = ""; // the script of the run that a preset comparison replaced
 
   constructor(private page: RunPage) {}
 
-  /** Keeps the run as it is now, in place of the one before. A browser that keeps nothing loses it with the page. */
+  /** Saves the current run in sessionStorage, replacing the previous run. Without storage, a reload loses the run. */
   keep = async (): Promise<void> => {
     this.before = "";
     try {
@@ -37,12 +38,12 @@ export class Runs {
     } catch {}
   };
 
-  /** Finds the run that was kept. */
+  /** Loads the saved run, so that the page can offer to restore it. */
   find(): void {
     this.before = this.kept;
   }
 
-  /** The run in which somebody has done something; empty for none. */
+  /** The saved script of the run that the user has changed; "" if there is none. */
   private get kept(): string {
     try {
       return sessionStorage.getItem(keptIn) ?? "";
@@ -51,7 +52,7 @@ export class Runs {
     }
   }
 
-  /** Plays the run that was kept if the page was loaded again on purpose, and tells whether it goes on. */
+  /** Plays the saved run if the user reloaded the page. Reports whether the run was restored. */
   async reloaded(): Promise<boolean> {
     const [visit] = performance.getEntriesByType("navigation") as PerformanceNavigationTiming[];
     if (!this.before || visit?.type !== "reload" || (await this.play(this.before))) return false;
@@ -59,12 +60,12 @@ export class Runs {
     return true;
   }
 
-  /** Goes on with the run that was kept. */
+  /** Restores the previous run. */
   goBack = async (): Promise<void> => {
     await this.play(this.before);
   };
 
-  /** Puts this run into the address, and that into the clipboard. */
+  /** Encodes this run in the page's URL, and copies the URL to the clipboard. */
   share = async (): Promise<void> => {
     try {
       const { fragmentOf } = await import("./share.ts");
@@ -86,7 +87,7 @@ export class Runs {
     }
   }
 
-  /** Opens the menu of what else can be done with the run. */
+  /** Opens the dialog with more actions for the run. */
   more = async (show: (drawer: DrawerName) => void): Promise<void> => {
     const { openRun } = await import("./run.ts");
     openRun({
@@ -114,7 +115,7 @@ export class Runs {
     }, this.printed);
   }
 
-  /** Ends a comparison, and offers the run in whose place it stood. */
+  /** Ends a comparison. If a preset comparison replaced the user's run, it offers to restore that run. */
   endCompare = async (): Promise<void> => {
     await this.page.desk.run("compare end");
     this.before = this.aside;
@@ -122,7 +123,7 @@ export class Runs {
     this.page.requestUpdate();
   };
 
-  /** Plays a script as play does, and offers the way back to this run. */
+  /** Plays a script like play, and then offers to restore the replaced run. */
   private replace = async (script: string): Promise<Wrong | null> => {
     const own = this.kept;
     const wrong = await this.play(script);
@@ -130,7 +131,7 @@ export class Runs {
     return wrong;
   };
 
-  /** Plays a script in place of this run, which stays when the script is wrong; gives what is. */
+  /** Replaces the run with a script. If the script has an error, it keeps the run and returns the error. */
   play = (script: string): Promise<Wrong | null> =>
     new Promise((resolve) => {
       const session = new Session(new EngineSource(script));
@@ -146,20 +147,23 @@ export class Runs {
       };
     });
 
-  /** Plays the run of a link. One that does not work is told of, stays at hand, and leaves the page as it was. */
+  /**
+   * Plays the run in a link. On an error, it keeps the current run, shows the error and lets the user fix the
+   * script.
+   */
   async open(fragment: string): Promise<void> {
     const { playLink } = await import("./share.ts");
     const wrong = await playLink(fragment, this.play);
     this.page.warn(wrong?.why ?? "", wrong ?? undefined);
   }
 
-  /** Opens a script that does not work, so that it can be mended. */
+  /** Opens the dialog in which the user fixes a script that has an error. */
   mend = async (wrong: Wrong): Promise<void> => {
     const { openMend } = await import("./mend.ts");
     openMend(wrong, this.play, () => this.page.warn(""));
   };
 
-  /** Runs a line that the console does not show, and gives what it prints. */
+  /** Runs a line without a console entry and returns its output. Throws if the line fails. */
   private printed = async (line: string): Promise<string> => {
     const [result] = await this.page.session!.run(line);
     if (!result || result.failed) throw new Error(result?.text ?? "");

@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { BadLink, fragmentOf, scriptOf } from "./share.ts";
 
-/** Numbers that look like chance and are the same every time. */
+/** Returns a seeded pseudo-random generator of numbers from 0 to 1. */
 function chance(seed: number): () => number {
   return () => (seed = (seed * 1103515245 + 12345) % 2147483648) / 2147483648;
 }
@@ -19,7 +19,7 @@ test("1,000 runs survive a link", async () => {
   }
 });
 
-/** What a link is told to be wrong with, and what can be read of it. */
+/** Parses a damaged link. Returns the error message and the part of the script that could be recovered. */
 async function wrongWith(link: string): Promise<{ message: string; script: string }> {
   try {
     await scriptOf(link);
@@ -40,7 +40,8 @@ for (const [kind, script] of [
   test(`1,000 damaged ${kind} links say so`, async () => {
     const next = chance(11);
     const whole = await fragmentOf(script);
-    const first = kind === "short" ? "#script".length : "#run=".length; // before that it is no link of a run
+    // Damage only the text after the prefix. With a damaged prefix, the fragment is not a link to a run at all.
+    const first = kind === "short" ? "#script".length : "#run=".length;
     let told = 0;
     assert.ok(whole.startsWith(kind === "short" ? "#script." : "#run="));
     for (let i = 0; i < 1000; i++) {
@@ -48,7 +49,7 @@ for (const [kind, script] of [
       const other = whole[at] === "A" ? "B" : "A";
       const damaged = i % 2 ? whole.slice(0, at) : `${whole.slice(0, at)}${other}${whole.slice(at + 1)}`;
       try {
-        assert.equal(await scriptOf(damaged), script); // nothing that counts was damaged
+        assert.equal(await scriptOf(damaged), script); // no error is fine only if the script is intact
       } catch (error) {
         assert.ok(error instanceof BadLink, String(error));
         assert.match(error.message, /cannot be read/);

@@ -1,32 +1,32 @@
-// A run as a link: its lines of script in the fragment of the address, which no server sees.
-// Short ones are written as they are, long ones compressed, both with a checksum. That of a
-// short one stands before it, with its length: a link that was cut off says so.
+// This file encodes a run's script in the URL fragment, which the browser never sends to a server. A short script
+// is stored as text, and a long script is compressed. Both forms have a checksum. In the short form, the checksum
+// and the length come first, so that a truncated link can be detected.
 
 import { words } from "../lang/share.ts";
 
-/** A link longer than this does not survive everywhere, so it is refused. */
+/** The maximum length of a link. Longer links are refused, because some programs would not keep them intact. */
 const linkMost = 60_000;
 const shortMost = 400;
-/** A script longer than this, in bytes, is none that a page plays. */
+/** The maximum size of a script in a link, in bytes. */
 const scriptMost = 1_000_000;
-/** So many bytes are unpacked at a time: what stands before a damaged place can be read. */
+/** The number of bytes to decompress at a time. Small pieces allow recovering the text before a damaged spot. */
 const pieceBytes = 256;
 const plain = "#script";
-const plainParts = /^(?:\.([^=]{4})([^=]+))?=(.*)$/s; // sum, length and text; links had the text alone once
+const plainParts = /^(?:\.([^=]{4})([^=]+))?=(.*)$/s; // checksum, length and text; old links have only the text
 const packed = "#run=";
 const sumMark = "~";
 
-/** A script that could not be played, and why. */
+/** A script that could not be played, and the reason. */
 export interface Wrong {
   why: string;
   script: string;
-  line?: number | undefined; // from 1: the one that does not work
+  line?: number | undefined; // the number of the faulty line, starting at 1
 }
 
-/** Plays a script in place of the run; gives what is wrong with it, or null. */
+/** Replaces the run with a script. Returns the script's error, or null on success. */
 export type Play = (script: string) => Promise<Wrong | null>;
 
-/** What is wrong with a link; script is what can be read of it. */
+/** The error for a damaged link. script is the part of the script that could be recovered. */
 export class BadLink extends Error {
   constructor(
     message: string,
@@ -36,7 +36,7 @@ export class BadLink extends Error {
   }
 }
 
-/** The fragment for a script. */
+/** Returns the URL fragment that encodes a script. Throws if the fragment would be too long. */
 export async function fragmentOf(script: string): Promise<string> {
   const text = new TextEncoder().encode(script);
   if (script.length <= shortMost)
@@ -57,7 +57,7 @@ export async function fragmentOf(script: string): Promise<string> {
   return fragment;
 }
 
-/** The script in a fragment; null when there is none. It rejects with a BadLink. */
+/** Returns the script in a URL fragment, or null if it contains no run. Rejects with a BadLink if it is damaged. */
 export async function scriptOf(fragment: string): Promise<string | null> {
   if (fragment.startsWith(plain)) return fromPlain(fragment.slice(plain.length));
   if (fragment.startsWith(packed)) return fromPacked(fragment.slice(packed.length));
@@ -65,7 +65,10 @@ export async function scriptOf(fragment: string): Promise<string | null> {
   return null;
 }
 
-/** Plays the run in a fragment, if there is one; gives what is wrong with it, and what can be read of it. */
+/**
+ * Plays the run in a fragment, if there is one. On failure, returns the error and the recovered part of the
+ * script.
+ */
 export async function playLink(fragment: string, play: Play): Promise<Wrong | null> {
   try {
     const script = await scriptOf(fragment);
@@ -79,7 +82,7 @@ export async function playLink(fragment: string, play: Play): Promise<Wrong | nu
 function fromPlain(rest: string): string {
   const [, sum, size, text] = plainParts.exec(rest) ?? [];
   if (text === undefined) throw new BadLink(rest.includes("=") ? words.changed : words.cutOff, "");
-  const length = size ? parseInt(size, 36) : 0; // of the script, if the link says so
+  const length = size ? parseInt(size, 36) : 0; // the script's length; 0 for an old link without it
   let script = decoded(text);
   for (let cut = 1; script === null && length > 0 && cut < letterMost; cut++)
     script = decoded(text.slice(0, -cut));
@@ -96,7 +99,7 @@ function fromPlain(rest: string): string {
   return script;
 }
 
-/** The most characters that one letter takes in a link: four bytes, each as %F0. */
+/** The maximum length of one percent-encoded character: four UTF-8 bytes, each written like %F0. */
 const letterMost = 12;
 
 function decoded(text: string): string | null {
@@ -122,7 +125,7 @@ async function fromPacked(text: string): Promise<string> {
   return script;
 }
 
-/** Unpacks as much as can be, and says what is wrong with the rest. */
+/** Decompresses as many bytes as possible. wrong says why the rest could not be decompressed, or is "" on success. */
 async function unpack(
   bytes: Uint8Array<ArrayBuffer>,
 ): Promise<{ bytes: Uint8Array<ArrayBuffer>; wrong: "" | "cut" | "changed" | "long" }> {
@@ -137,7 +140,8 @@ async function unpack(
       wrong ||= "changed";
       return;
     }
-    await new Promise((resolve) => setTimeout(resolve)); // what is unpacked by now is read before an error discards it
+    // Let the reader take the output so far, because an error in close would discard it.
+    await new Promise((resolve) => setTimeout(resolve));
     await writer.close().catch(() => (wrong ||= "cut"));
   })();
   const pieces: Uint8Array<ArrayBuffer>[] = [];
@@ -153,16 +157,16 @@ async function unpack(
       break;
     }
   } catch {
-    // Whoever fed it knows what is wrong.
+    // Ignore the error: the writer above records its cause in wrong.
   }
   await fed;
   return { bytes: new Uint8Array(await new Blob(pieces).arrayBuffer()).subarray(0, scriptMost), wrong };
 }
 
-/** The end of a sum: four letters are enough where there is a length too. */
+/** Returns the last four characters of the checksum. They are enough, because a short link also has the length. */
 const shortSum = (bytes: Uint8Array): string => sumOf(bytes).padStart(4, "0").slice(-4);
 
-/** FNV-1a: whether a link is as it was made. */
+/** Returns the FNV-1a checksum of bytes in base 36. It detects links that were changed. */
 function sumOf(bytes: Uint8Array): string {
   let sum = 0x811c9dc5;
   for (const byte of bytes) sum = Math.imul(sum ^ byte, 0x01000193);
