@@ -10,23 +10,24 @@ addStyles(css);
 
 const reader = new ClassReader();
 let asked: Asked | null = null;
-/** An answer that the room has not confirmed, and what was asked. */
+/** The vote that the room has not confirmed yet, with the question that it answers. */
 let tapped: { step: number; answer: number; to: string } | null = null;
 
-/** Takes what the room says that the class is asked; false when that is nothing. */
+/** Applies the quiz state from the room. Returns false if the seat has no quiz or notice to show. */
 export function hear(json: string): boolean {
   asked = reader.read(json);
   if (asked && tapped) {
     const { step, text, sent, mine } = asked;
     if (step !== tapped.step || text.asked !== tapped.to || (sent && mine === tapped.answer)) tapped = null;
   }
-  return asked !== null && (asked.phase !== "" || asked.notice!.kind !== "look"); // that is on the screen
+  // A "look" notice is shown on the projector, not on the seat.
+  return asked !== null && (asked.phase !== "" || asked.notice!.kind !== "look");
 }
 
-/** The answer that is to be sent again, if there is one: without a network it was lost. */
+/** Returns the line for the unconfirmed vote, or "". It must be sent again, because it may have been lost offline. */
 export const unsent = (): string => (tapped ? `class vote ${tapped.step} ${tapped.answer}` : "");
 
-/** What a seat shows while the class is asked something, and how it answers. */
+/** Renders a seat during a class quiz. order sends the student's vote to the room. */
 export function ballot(room: string, name: string, order: (line: string) => void): TemplateResult {
   if (!asked) return html``;
   const { notice } = asked;
@@ -59,7 +60,7 @@ export function ballot(room: string, name: string, order: (line: string) => void
     }</section>`;
 }
 
-/** What a lesson's page has that stands in this one. */
+/** The window of the lesson page that is embedded in this page. */
 interface LessonWindow extends Window {
   document: Document;
 }
@@ -68,7 +69,7 @@ type App = HTMLElement & { desk: { look(line: string): Promise<{ text: string } 
 
 let heard: ((event: MessageEvent) => void) | null = null;
 
-/** A cluster of one's own, in which one tries to put right what has happened. */
+/** Renders the lesson in an iframe, where the student tries to fix the problem in a private cluster. */
 function repair(
   { lesson, step, mine = 0, right = 1, place = 0, repaired = [] }: Asked,
   order: (line: string) => void,
@@ -80,10 +81,12 @@ function repair(
     if (!frame || event.source !== frame) return;
     const app = frame.document.querySelector<App>("partita-app")!;
     if (event.data?.partita === "ready") {
-      // The answer has fallen: it happens once more here, and then it is the student's turn.
+      // The class has already seen the answer. Replay the scenario in this lesson, and then the student's task
+      // begins.
       const begin = (): void => {
         const lesson = frame.document.querySelector<Lesson>("partita-lesson")!;
-        if (lesson.phase === "ask") void lesson.choose((mine || right) - 1); // else it goes on after a reload
+        // After a reload the lesson is already past the question and continues by itself.
+        if (lesson.phase === "ask") void lesson.choose((mine || right) - 1);
       };
       app.addEventListener("frame", begin, { once: true });
     } else if (event.data?.partita === "solved") {
@@ -97,7 +100,7 @@ function repair(
   return html`<section class="repair"><p role="status">${said}</p><iframe title=${words.cluster} src=${at(`/learn/${lesson}`)}></iframe></section>`;
 }
 
-/** The heading, how it stands with one's own answer, and what else there is to know. */
+/** Returns the heading, the status of the student's vote, and an additional text for the current phase. */
 function heading({ text, phase, mine = 0, sent, right = 0, night: call }: Asked): [string, string, string] {
   if (tapped) return [phase === "again" ? words.again : text.asked, words.sending(tapped.answer), ""];
   const yours = mine > 0 ? words.yours(mine) : "";

@@ -3,7 +3,7 @@ import { duration } from "../common/words.ts";
 import { words as text } from "../lang/seat.ts";
 import type { Countdown } from "../source/frame.ts";
 
-/** A draining clock with its words. */
+/** Renders a countdown as a shrinking ring, with the remaining time and a label. */
 export function clockCard(c: Countdown, name: string, words: string, out: boolean): TemplateResult {
   const left = c.total > 0 && !out ? Math.max(0, Math.min(1, c.left / c.total)) : 0;
   const low = left < 0.25 ? "low" : left < 0.5 ? "half" : "";

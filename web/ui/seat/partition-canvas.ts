@@ -9,7 +9,7 @@ import { Strip } from "../stage/strip.ts";
 import { type NamedMark, Tape } from "../stage/tape.ts";
 import { type Palette, readPalette, watchPalette } from "../stage/theme.ts";
 
-/** One partition that the tab owns: its tape, drawn as on the stage. */
+/** Draws the records of one partition that the seat owns, in the same way as the stage. */
 @customElement("partita-part")
 export class PartitaPart extends LitElement {
   @property({ attribute: false }) owned!: SeatPart;
@@ -55,7 +55,8 @@ export class PartitaPart extends LitElement {
     if (!canvas || width === 0) return;
     const unit = parseFloat(getComputedStyle(document.documentElement).fontSize) / 16;
     this.ratio = devicePixelRatio || 1;
-    const cellW = Math.floor(50 * unit * this.ratio) / this.ratio; // whole pixels, so that copied cells are sharp
+    // Round to whole device pixels, so that cells copied from sprites stay sharp.
+    const cellW = Math.floor(50 * unit * this.ratio) / this.ratio;
     const cellH = 48 * unit;
     const cells = 8 * unit;
     const height = cells + cellH + 30 * unit;
@@ -64,7 +65,7 @@ export class PartitaPart extends LitElement {
       unit,
       inset: 0,
       left: 0,
-      right: width - 2 * unit, // the place of the next record has a line around it
+      right: width - 2 * unit, // leave room for the outline of the next record's slot
       cellW,
       cellH,
       columns: Math.ceil(width / cellW),

@@ -1,13 +1,16 @@
-// A tab proves by its key that it is the one that joined a group before it lost its connection or was
-// loaded again (engine/room/tab.go). Only the tab and the room know it. It stays in the tab's storage, for a
-// phone may end a tab without a word and load it again hours later.
+// After a lost connection or a reload, a tab proves with a secret key that it is the same group member as before
+// (engine/room/tab.go). Only the tab and the room know the key. The key is kept in sessionStorage, because a phone
+// may discard a tab without warning and reload it hours later.
 
 const slotOf = (room: string): string => `partita-key-${room}`;
 
-/** For how long others may say that a key is theirs, in ms. */
+/** How long to wait for another tab to claim a key, in ms. */
 const answerMs = 800;
 
-/** The key that this tab had before, or a new one. A duplicate of a tab begins with its storage, and is another one. */
+/**
+ * Returns this tab's stored key, or a new key. A duplicated tab inherits the original's storage, but gets a new
+ * key.
+ */
 export async function takeKey(room: string): Promise<string> {
   const others = "BroadcastChannel" in globalThis ? new BroadcastChannel("partita-seats") : null;
   let key = keptKey(room);
@@ -16,12 +19,12 @@ export async function takeKey(room: string): Promise<string> {
   try {
     sessionStorage.setItem(slotOf(room), key);
   } catch {
-    // Then it is a new tab after a reload.
+    // Storage is unavailable. After a reload, the room treats this tab as a new tab.
   }
   return key;
 }
 
-/** The tab was here before, so its storage is its own. */
+/** Reports whether the page was reloaded. In that case the storage was not copied from another tab. */
 const reloaded = (): boolean =>
   (performance.getEntriesByType("navigation")[0] as PerformanceNavigationTiming | undefined)?.type ===
   "reload";
@@ -39,7 +42,7 @@ function newKey(): string {
   return Array.from(bytes, (byte) => byte.toString(16).padStart(2, "0")).join("");
 }
 
-/** Asks the other tabs of this browser whether one of them has a key. */
+/** Asks the other tabs of this browser whether one of them uses the key. */
 function isOthers(key: string, others: BroadcastChannel | null): Promise<boolean> {
   return new Promise((resolve) => {
     others?.addEventListener("message", ({ data }) => data.has === key && resolve(true));

@@ -2,15 +2,15 @@ import { html, type TemplateResult } from "lit";
 import { words } from "../lang/seat.ts";
 import { nameMost } from "../shared/constants.ts";
 
-// Who sits down is asked for a name when the address has ?name= without one; every other address
-// of a seat takes it at once.
+// asksName reports whether the URL has an empty ?name= parameter. The page then asks for a name before it joins.
+// With any other URL, the page joins at once.
 
 export const asksName = (): boolean => new URLSearchParams(location.search).get("name") === "";
 
 const keyOf = (room: string): string => `partita-seat-${room}`;
-const ownKey = "partita-name"; // for the next room
+const ownKey = "partita-name"; // the localStorage key of the user's name, reused in other rooms
 
-/** The name that this tab had before it was loaded again. */
+/** Returns the name that this tab had before a reload, or "". */
 export function keptName(room: string): string {
   try {
     return sessionStorage.getItem(keyOf(room)) ?? "";
@@ -23,7 +23,7 @@ export function keepName(room: string, name: string): void {
   try {
     if (name) sessionStorage.setItem(keyOf(room), name);
   } catch {
-    // The name is then a new one after a reload.
+    // Storage is unavailable. The seat gets a new name after a reload.
   }
 }
 
@@ -35,7 +35,7 @@ function ownName(): string {
   }
 }
 
-/** A seat with the settings of this one and another name; null lets the room choose it, an empty one asks. */
+/** Returns this seat's URL with another name. With null the room chooses a name, and with "" the page asks for one. */
 export function seatAddress(name: string | null): string {
   const here = new URL(location.href);
   here.searchParams.delete("name");
@@ -43,18 +43,24 @@ export function seatAddress(name: string | null): string {
   return here.pathname + here.search;
 }
 
-/** Remembers a name, and takes the question out of the address: a page that is loaded again has it. One's own serves in the next room, too. */
+/**
+ * Puts the name into the URL, so that a reload does not ask again. If the user chose the name (own), it is also
+ * stored for other rooms.
+ */
 export function joinAs(room: string, name: string, own: boolean): void {
   history.replaceState(null, "", seatAddress(name || null));
   try {
     sessionStorage.removeItem(keyOf(room));
     if (name && own) localStorage.setItem(ownKey, name);
   } catch {
-    // It is asked again in the next room.
+    // Storage is unavailable. The name is not offered again in the next room.
   }
 }
 
-/** Asks for a name, and has one ready. Empty is an answer, too: then the room chooses. */
+/**
+ * Renders the form that asks for a name, prefilled with a suggestion. If the user leaves it empty, the room
+ * chooses.
+ */
 export function nameForm(room: string, suggested: string, join: (name: string) => void): TemplateResult {
   const submit = (event: SubmitEvent): void => {
     event.preventDefault();

@@ -8,7 +8,7 @@ import { seat } from "../testing/cluster.ts";
 import { buttonsIn, press, show, textOf } from "../testing/page.ts";
 import { PartitaSeat } from "./seat.ts";
 
-/** Where a seat's pictures come from, without a worker; answer is what the room says to an order. */
+/** A fake SeatSource without a worker. It records the commands in orders, and responds to each with answer. */
 class Script {
   onseat: (seat: Seat) => void = () => {};
   onstate: (state: SourceState) => void = () => {};
@@ -100,9 +100,9 @@ test("an answer that was lost with the network is sent again until the room has 
   press(element, "2b");
   await element.updateComplete;
   assert.match(textOf(element), /Sending answer 2\./);
-  await hear({ voted: 1 }); // the connection is back, and the room knows nothing of it
+  await hear({ voted: 1 }); // the connection is back, but the room has not received the vote
   await hear({ mine: 2, sent: true });
   assert.match(textOf(element), /Sent: answer 2\./);
-  await hear({ mine: 1, sent: true }); // another tab of the same browser has changed it
+  await hear({ mine: 1, sent: true }); // another tab of the same browser has changed the vote
   assert.deepEqual(source.orders, ["class vote 2 2", "class vote 2 2"]);
 });

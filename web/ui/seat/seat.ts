@@ -13,31 +13,31 @@ import "./partition-canvas.ts";
 import { takeKey } from "./seat-key.ts";
 import { asksName, joinAs, keepName, keptName, nameForm, seatAddress } from "./seat-name.ts";
 
-/** How often the page draws without news, so that its clocks drain, in ms. */
+/** The interval at which the page redraws its countdowns while no frames arrive, in ms. */
 const tickMs = 200;
 const notesShown = 8;
 const troubleMs = 20_000;
-/** Up to so many partitions are named in the heading; more are counted. */
+/** The maximum number of partitions that the heading lists. With more, it shows only their count. */
 const namedMost = 4;
-/** Steps of the slider: how long this tab takes for one record. */
+/** The steps of the slider that sets the processing time per record, in ms. */
 const paces = [0, 20, 50, 100, 200, 500, 1000, 2000, 5000, 10_000];
 
 /**
- * How the tab's consumer begins, besides what a seat has by itself (engine/room/seat.go); the
- * address of the page may say otherwise, by Kafka's names: /room/main/seat?session.timeout.ms=6000
+ * Default settings of the tab's consumer, in addition to those in engine/room/seat.go. URL parameters with Kafka's
+ * setting names override them, for example /room/main/seat?session.timeout.ms=6000
  */
 const defaults: Record<string, string> = { process: "100ms" };
 
-/** A clock is shown once this much of its time is gone, or when it will not be wound up again. */
+/** A countdown is shown when less than this fraction of its time is left, or when nothing will reset it. */
 const clockFrom = 0.7;
 
-/** A tab that is a consumer. Attributes: room, group, topics. */
+/** The page of a seat, a browser tab that is a consumer. Attributes: room, group, topics. */
 @customElement("partita-seat")
 export class PartitaSeat extends LitElement {
   @property() room = "main";
   @property() group = "tabs";
   @property() topics = "orders";
-  @property() suggested = ""; // a name that is free
+  @property() suggested = ""; // an unused name that the name form suggests
 
   @state() private seat: Seat | null = null;
   @state() private link: SourceState = { kind: "opening" };
@@ -45,10 +45,11 @@ export class PartitaSeat extends LitElement {
   @state() private wrong = "";
   @state() private said = "";
   @state() private naming = asksName();
-  @state() private ballot: typeof import("./ballot.ts").ballot | null = null; // while its class is asked something
+  // Renders the class quiz. It is null while no quiz or notice is shown.
+  @state() private ballot: typeof import("./ballot.ts").ballot | null = null;
   private source: SeatSource | null = null;
-  private heard = Promise.resolve(); // what the class was asked so far
-  private heardAt = 0; // when the newest picture came
+  private heard = Promise.resolve(); // resolves when all quiz updates so far are applied
+  private heardAt = 0; // when the newest frame arrived
   private spoken = 0;
   private ticker: ReturnType<typeof setInterval> | undefined;
   private first: Element[] = [];
@@ -65,7 +66,7 @@ export class PartitaSeat extends LitElement {
     if (!this.naming) this.join();
   }
 
-  /** Takes the seat: from now on this tab is a consumer. */
+  /** Connects to the room. From then on, this tab is a consumer. */
   private join(): void {
     this.naming = false;
     try {
@@ -76,11 +77,14 @@ export class PartitaSeat extends LitElement {
     }
     this.source.onstate = (link) => (this.link = link);
     this.source.onseat = (seat) => this.take(seat);
-    this.source.onasked = (json) => (this.heard = this.heard.then(() => this.ask(json))); // one after the other
+    this.source.onasked = (json) => (this.heard = this.heard.then(() => this.ask(json))); // apply them in order
     this.ticker = setInterval(() => this.stale && this.requestUpdate(), tickMs);
   }
 
-  /** The class is asked something, or, without a text, nothing any more. */
+  /**
+   * Applies a quiz update from the room and resends an unconfirmed vote. An empty string means that the quiz is
+   * over.
+   */
   private async ask(json: string): Promise<void> {
     if (!json && !this.ballot) return;
     const { ballot, hear, unsent } = await part(() => import("./ballot.ts"));
@@ -89,7 +93,7 @@ export class PartitaSeat extends LitElement {
     this.requestUpdate();
   }
 
-  /** Where pictures come from; the development page puts its own here. */
+  /** Creates the source of the seat's frames. Tests and the development page replace this method. */
   connect(): SeatSource {
     return new SeatSource(
       this.room,
@@ -105,7 +109,7 @@ export class PartitaSeat extends LitElement {
     this.bye();
   }
 
-  /** Every record that this tab processed, oldest first, as comma-separated values below their names. */
+  /** Returns all records that this tab processed as CSV with a header row, oldest first. */
   history = async (): Promise<string> => (await this.source?.history()) ?? "";
 
   private config(key: string): string {
@@ -117,8 +121,8 @@ export class PartitaSeat extends LitElement {
       name: keptName(this.room),
     };
     for (const [name, value] of new URLSearchParams(location.search))
-      if (name !== "lang") settings[name] = value; // that one is the server's
-    settings.key = key; // whatever the address says: others may have it, too
+      if (name !== "lang") settings[name] = value; // lang is for the server and is not a consumer setting
+    settings.key = key; // never use a key from the URL, because other users may have the same URL
     return Object.entries(settings)
       .filter(([, value]) => value !== "")
       .map(([name, value]) => `${name}=${value.replace(/[\r\n]/g, " ")}`)
@@ -129,12 +133,12 @@ export class PartitaSeat extends LitElement {
     this.source?.bye();
   };
 
-  /** A page that comes back from the browser's cache has left its group: start again. */
+  /** Reloads a page that was restored from the back/forward cache, because its consumer has left the group. */
   private back = (event: PageTransitionEvent): void => {
     if (event.persisted) location.reload();
   };
 
-  /** It does nothing: a hand here has frozen it, or a presenter's. */
+  /** True if the consumer is frozen, either by this user or by a presenter. */
   private get still(): boolean {
     return this.frozen || this.seat?.state === MemberState.frozen;
   }
@@ -151,10 +155,11 @@ export class PartitaSeat extends LitElement {
     const news = seat.notes.filter((note) => note.seq > this.spoken);
     this.spoken = Math.max(this.spoken, seat.lastNote);
     if (news.length > 0) this.said = news.map((note) => note.text).join(" ");
-    this.source?.pull(); // not with the next animation frame: a hidden tab has none, and its title is read all the same
+    // Pull now, not in an animation frame: a hidden tab gets no animation frames, but its title must stay current.
+    this.source?.pull();
   }
 
-  /** The tab strip is where a class with many tabs reads who has what. */
+  /** Puts the seat's name and partition count into the document title, so that they can be read in the tab strip. */
   private entitle(): void {
     const { seat } = this;
     if (!seat) return;
@@ -246,14 +251,14 @@ export class PartitaSeat extends LitElement {
       </div>`;
   }
 
-  /** What went wrong lately, where everybody looks: below, much else has happened since. */
+  /** Renders the latest recent error at the top of the page. In the event list below, newer events would bury it. */
   private trouble(seat: Seat): TemplateResult | typeof nothing {
     const since = performance.timeOrigin + performance.now() - troubleMs;
     const last = seat.notes.filter((note) => note.tone === Tone.bad && note.at > since).pop();
     return last && !this.frozen ? html`<p class="lead trouble">${last.text}</p>` : nothing;
   }
 
-  /** The clocks that matter now: while heartbeats and polls wind them up, they say nothing. */
+  /** Renders the session and poll countdowns. They are hidden while heartbeats and polls keep resetting them. */
   private clocks(seat: Seat, out: boolean, left: (ms: number) => number): TemplateResult | typeof nothing {
     const session =
       !out && (this.still || !seat.online || left(seat.session.left) < clockFrom * seat.session.total);
@@ -283,7 +288,7 @@ export class PartitaSeat extends LitElement {
     if (this.frozen)
       return html`<button type="button" class="go" @click=${() => this.freeze(false)}>${words.thaw}</button>`;
     if (out) return html`${button(words.restart, "restart", "go")}`;
-    if (this.still) return html``; // a presenter did it, who has the way out
+    if (this.still) return html``; // a presenter froze the seat, and only a presenter can thaw it
     return html`
       ${button(seat.uncommitted > 0 ? words.commitSome(seat.uncommitted) : words.commit, "commit", "go")}
       ${seat.polling ? button(words.stopPolling, "stop") : button(words.pollAgain, "poll")}
@@ -293,7 +298,7 @@ export class PartitaSeat extends LitElement {
   }
 }
 
-/** What the tab owns, as it follows its name in the heading. */
+/** Returns the text about the seat's partitions that follows its name in the heading. */
 function whatIsYours(seat: Seat): string {
   const { parts } = seat;
   if (parts.length === 0) return seat.state === MemberState.joining ? words.joins : words.hasNone;
