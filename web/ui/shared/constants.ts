@@ -12,11 +12,11 @@ export const To = {
   unpack: 8,
   class: 9,
   report: 10,
-  /** a picture */
+  /** the picture to draw (scene.AppendSeat) */
   page: 128,
-  /** nothing: the connection is dead, and another may do */
+  /** no fields: the connection is dead, and the page must reconnect */
   socket: 129,
-  /** what the class is asked, as JSON (web/class); nothing when that is over */
+  /** the current question for the class, as JSON (web/class); empty when it has ended */
   asked: 130,
 } as const;
 
@@ -38,21 +38,21 @@ export const From = {
 
 /** Roles of a session. */
 export const Role = {
-  /** draws the stage, sends script */
+  /** a page that draws the stage and sends script lines */
   viewer: 0,
-  /** is a consumer: sends commands too */
+  /** a tab that is a consumer and also sends commands */
   tab: 1,
 } as const;
 
 /** What one may do in a room. */
 export const Standing = {
-  /** Owner is alone with the room, or with others who may do as much: a page with a room of its own, a server that only its own machine reaches. */
+  /** Owner can do everything, in a room where all visitors have the same rights. Examples are a room inside a page, and a server that only its own machine can reach. */
   owner: 0,
-  /** Presenter may do everything, and the others see who it was. */
+  /** Presenter can do everything. Other visitors see the presenter's name next to each action. */
   presenter: 1,
-  /** Participant may look, take a seat and send records. */
+  /** Participant can watch, take a seat and send records. */
   participant: 2,
-  /** Watcher looks at a real cluster, where nobody may change anything. */
+  /** Watcher views a real cluster and cannot change anything. */
   watcher: 3,
 } as const;
 export const protocolVersion = 5;
