@@ -1,24 +1,24 @@
-// Addresses of the server that wrote this page. Behind a proxy it may have a path before all
-// of them, which the page carries. A site without a server has a live room too: tabs.ts.
+// URLs of the server that rendered this page. Behind a proxy they may have a path prefix, which the page stores in
+// a data attribute. A static site without a server also has a live room; see tabs.ts.
 
 import { words } from "../lang/source.ts";
 import { builtUrl, builtUrlIfAny } from "./source.ts";
 
-/** The address of a path of the server, such as /present. */
+/** Returns a server path, such as /present, with the proxy's path prefix. */
 export const at = (path: string): string =>
   (globalThis.document?.documentElement.dataset["under"] ?? "") + path;
 
-/** No server has the live room of this page: the tabs of the browser share it. */
+/** Reports whether the live room runs in a worker that this browser's tabs share, and not on a server. */
 export const inTabs = (): boolean => builtUrlIfAny("tabs") !== undefined;
 
-/** The page of the live room, and that of a seat in it. */
+/** roomPage returns the URL of the live room's page, and seatPage returns the URL of a seat in it. */
 export const roomPage = (): string => builtUrl("room");
 export const seatPage = (): string => builtUrl("seat");
 
-/** Tabs may be consumers in this room; in one that shows a real cluster only if somebody allows it. */
+/** Reports whether tabs may join this room as consumers. For a real cluster, the operator must allow that. */
 export const hasSeats = (): boolean => builtUrlIfAny("seat") !== undefined;
 
-/** The address of a live room's socket; null for a room that tabs share. */
+/** Returns the WebSocket URL of a live room, or null if the room runs in a worker that the tabs share. */
 export function socketUrl(room: string): string | null {
   if (inTabs()) {
     if (!("SharedWorker" in globalThis)) throw new Error(words.noTabs);

@@ -4,10 +4,10 @@ import { words } from "../lang/source.ts";
 import type { FromWorker, Start } from "./messages.ts";
 import { builtUrl, type Source, type SourceState } from "./source.ts";
 
-/** How the engine says which line of its script does not work (engine/room). */
+/** Matches the line number at the start of the engine's error about a script (engine/room). */
 const wrongLine = /^\x01line \x02(\d+)\x03/;
 
-/** What a room of the page's own is made of: URLs, or the parts themselves. */
+/** The parts needed to run the engine in this page: a worker, and the WebAssembly module or its URL. */
 export interface Parts {
   worker: () => Worker;
   wasm: Start["wasm"];
@@ -15,19 +15,22 @@ export interface Parts {
 
 let brought: Parts | null = null;
 
-/** A page that is one file has the parts in it, and brings them before its first room. */
+/** Registers an engine that is embedded in the page. A single-file export calls this before it creates a room. */
 export const bring = (parts: Parts): void => void (brought = parts);
 
-/** The parts that the page brought, or those that it names. */
+/** Returns the engine that is embedded in the page, or else the engine at the page's URLs. */
 const builtParts = (): Parts => brought ?? { worker: builtWorker, wasm: builtUrl("wasm") };
 
-/** A room of the page's own: the engine in a worker. */
+/** A Source for a private room, whose engine runs in a worker of this page. */
 export class EngineSource implements Source {
   onpacket: (packet: Uint8Array) => void = () => {};
   onstate: (state: SourceState) => void = () => {};
   private worker: Worker;
 
-  /** Config is the room's script; its time begins at an instant of this page's clock, or with NaN when it can. */
+  /**
+   * config is the room's script. begins is the performance.now() time at which its clock starts; NaN starts it at
+   * once.
+   */
   constructor(config: string, begins = NaN, parts = builtParts()) {
     const at = Number.isNaN(begins) ? undefined : performance.timeOrigin + begins;
     this.worker = startWorker(
@@ -43,14 +46,14 @@ export class EngineSource implements Source {
       },
       parts.worker,
     );
-    queueMicrotask(() => this.onstate({ kind: "open" })); // the worker keeps what comes before the engine runs
+    queueMicrotask(() => this.onstate({ kind: "open" })); // the worker buffers packets until the engine runs
   }
 
   send(packet: Uint8Array): void {
     this.worker.postMessage(packet);
   }
 
-  /** Holds the room's clock while nobody looks. */
+  /** Stops or resumes the room's clock. The clock is stopped while the page is not visible. */
   hold(held: boolean): void {
     this.worker.postMessage({ held });
   }
@@ -60,15 +63,15 @@ export class EngineSource implements Source {
   }
 }
 
-/** The worker that the page's head has started (see head.ts), or a new one. */
+/** Returns the worker that head.ts started early, or a new worker. */
 function builtWorker(): Worker {
   const here = globalThis as { partitaEarly?: Worker };
   const worker = here.partitaEarly ?? new Worker(builtUrl("worker"));
-  delete here.partitaEarly; // nobody else may have it
+  delete here.partitaEarly; // only one room may use this worker
   return worker;
 }
 
-/** Starts the worker with the engine and turns every way it can fail into a fault. */
+/** Starts the engine in a worker. Every failure of the worker reaches the callback as a fault message. */
 export function startWorker(
   start: Start,
   hear: (message: FromWorker) => void,

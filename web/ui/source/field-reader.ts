@@ -2,24 +2,23 @@ import { translate } from "../lang/sentences.ts";
 import { words } from "../lang/source.ts";
 import type { Countdown } from "./frame.ts";
 
-/** The bytes are not a frame that this page can draw; the text is for people. */
+/** The error for bytes that this page cannot decode as a frame. Its message is shown to the user. */
 export class FrameError extends Error {}
 
 /**
- * Reads the fields of a frame one by one. It keeps the strings of the last frame: most strings
- * are the same from one frame to the next and stand at the same place. Phrases are told in
- * the language of the page.
+ * Reads the fields of a frame one by one. It caches the decoded strings of the last frame, because most strings
+ * keep their value and index from frame to frame. Phrases are translated into the page's language.
  */
 export class FieldReader {
   private bytes: Uint8Array = new Uint8Array();
   private view: DataView = new DataView(this.bytes.buffer);
   private at = 0;
-  private time = 0; // of the frame, 0 in a seat
+  private time = 0; // the frame's time; 0 for a seat's frame
   private strings: string[] = [];
   private spans: Uint8Array[] = [];
   private decoder = new TextDecoder();
 
-  /** Decodes what fills bytes. Its cells are views on bytes where alignment allows. */
+  /** Decodes bytes with read. The cell arrays in the result share memory with bytes if they are aligned. */
   decode<T>(bytes: Uint8Array, version: number, read: (r: FieldReader) => T): T {
     this.bytes = bytes;
     this.view = new DataView(bytes.buffer, bytes.byteOffset, bytes.byteLength);
@@ -80,7 +79,7 @@ export class FieldReader {
     return this.strings[this.u16()] ?? "";
   }
 
-  /** The time of the frame, which its countdowns need. */
+  /** Reads the frame's time and stores it for the countdowns that follow. */
   now(): number {
     return (this.time = this.number());
   }

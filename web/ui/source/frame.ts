@@ -5,127 +5,127 @@ export const seatVersion = 0xe032d3c0;
 
 /** What the bits of a cell mean. */
 export const Cell = {
-  /** the end of the key */
+  /** mask for the label */
   letter: 65535,
-  /** and 0 to 99 */
+  /** a label of CellNumber+n is the number n, from 0 to 99 */
   number: 55296,
   hueShift: 16,
-  /** after the shift */
+  /** mask for the hue, after shifting by CellHueShift */
   hueMask: 15,
-  /** no record at this offset any more */
+  /** the offset no longer has a record */
   gap: 1048576,
-  /** being processed by a consumer now */
+  /** a consumer is processing the record now */
   busy: 2097152,
-  /** processed (seat only) */
+  /** the record was processed; used only in a Seat */
   done: 4194304,
-  /** null value */
+  /** the record's value is null */
   tombstone: 16777216,
-  /** no record: a transaction's commit marker */
+  /** the offset holds a transaction's commit marker */
   commit: 33554432,
-  /** no record: an abort marker */
+  /** the offset holds a transaction's abort marker */
   abort: 67108864,
 } as const;
 
 /** BrokerState is the state of a broker's process. */
 export const BrokerState = {
   running: 0,
-  /** a controlled shutdown is under way: it still serves */
+  /** in controlled shutdown, but still serving requests */
   shutdown: 1,
   /** stopped or crashed */
   down: 2,
-  /** paused: it keeps what comes and handles it later */
+  /** paused: requests are queued and handled after it resumes */
   suspended: 3,
 } as const;
 export type BrokerState = (typeof BrokerState)[keyof typeof BrokerState];
 
-/** MemberState is the state of a member, for its look. */
+/** MemberState is the state that decides how a member is drawn. */
 export const MemberState = {
   active: 0,
-  /** waits for the rebalance */
+  /** the member is waiting for a rebalance to finish */
   joining: 1,
-  /** in the group, without a partition */
+  /** the member is in the group but has no partition */
   idle: 2,
-  /** not running, its session runs out */
+  /** the process is suspended, and its session will time out */
   frozen: 3,
-  /** gone without a goodbye, as far as anybody knows: its session runs out */
+  /** the process seems to have died without leaving, and its session will time out */
   crashed: 4,
-  /** left, timed out or fenced; shown for a while */
+  /** the member has left, timed out or was fenced; it is still shown for a while */
   gone: 5,
 } as const;
 export type MemberState = (typeof MemberState)[keyof typeof MemberState];
 
-/** ReplicaState is how a replica stands to its partition leader. */
+/** ReplicaState is the role or condition of a replica in its partition. */
 export const ReplicaState = {
   follows: 0,
   leads: 1,
-  /** not in the ISR */
+  /** the replica is not in the ISR */
   catchesUp: 2,
-  /** its broker is down */
+  /** the replica's broker is down */
   offline: 3,
-  /** by a reassignment under way */
+  /** a running reassignment is adding the replica */
   added: 4,
-  /** likewise */
+  /** a running reassignment is removing the replica */
   removed: 5,
-  /** its broker does not answer who looks at a real cluster */
+  /** in a real cluster, the broker does not answer Partita's requests */
   silent: 6,
-  /** its broker runs, and the disk has failed */
+  /** the broker is running, but the replica's disk has failed */
   diskless: 7,
 } as const;
 export type ReplicaState = (typeof ReplicaState)[keyof typeof ReplicaState];
 
-/** RangeKind is what the offsets of a range have in common. */
+/** RangeKind says why a range of offsets is marked. */
 export const RangeKind = {
-  /** of a transaction under way */
+  /** records of an open transaction */
   open: 0,
-  /** of one that was aborted */
+  /** records of an aborted transaction */
   aborted: 1,
-  /** acknowledged records that the log has lost; later ones may stand there now */
+  /** acknowledged records that the log lost; newer records may have these offsets now */
   lost: 2,
-  /** a share group's member has them */
+  /** records that a member of a share group has acquired */
   acquired: 3,
-  /** given out before, and to be given out again */
+  /** records that a share group delivered before and will deliver again */
   available: 4,
-  /** settled, behind records that are not */
+  /** records that a share group has acknowledged, after older unacknowledged records */
   acknowledged: 5,
-  /** rejected, or given out too often */
+  /** records that a share group rejected or delivered too often */
   archived: 6,
-  /** of a transaction that was committed */
+  /** records of a committed transaction */
   committed: 7,
-  /** processed several times in a group */
+  /** records that a group processed more than once */
   repeated: 8,
-  /** committed by a group, and processed by nobody in it */
+  /** records that a group committed but never processed */
   missed: 9,
-  /** processed by a group after a later record of the same key */
+  /** records that a group processed after a later record with the same key */
   overtaken: 10,
-  /** deleted before a group had read that far: before the log start offset */
+  /** records that were deleted before a group read them; below the log start offset */
   unread: 11,
-  /** in the log already: their producer sent them again */
+  /** duplicates in the log, because the producer sent the records again */
   duplicated: 12,
-  /** written after later records of the same key */
+  /** records that were written after later records with the same key */
   reordered: 13,
-  /** a group's consumer cannot process it, and goes back to it again and again */
+  /** a record that a consumer cannot process and keeps retrying */
   failed: 14,
-  /** nor this one: it was written to another topic */
+  /** a record that a group could not process and wrote to another topic */
   handedOver: 15,
-  /** its dead letter is under way */
+  /** records whose dead letter is being written */
   archiving: 16,
-  /** nor a share group these, and their dead letters could not be written */
+  /** records that a share group gave up on, and whose dead letters could not be written */
   givenUp: 17,
 } as const;
 export type RangeKind = (typeof RangeKind)[keyof typeof RangeKind];
 
-/** MemberKind is where a member's process runs. */
+/** MemberKind says where a member's process runs. */
 export const MemberKind = {
-  /** a consumer of the script */
+  /** a simulated consumer, created by a script */
   sim: 0,
   /** a browser tab */
   tab: 1,
-  /** somebody else's client */
+  /** an external Kafka client */
   foreign: 2,
 } as const;
 export type MemberKind = (typeof MemberKind)[keyof typeof MemberKind];
 
-/** Clock is one of a member's clocks that may run out. */
+/** Clock identifies a timeout that can remove a member from its group. */
 export const Clock = {
   none: 0,
   session: 1,
@@ -133,7 +133,7 @@ export const Clock = {
 } as const;
 export type Clock = (typeof Clock)[keyof typeof Clock];
 
-/** GroupKind is the type of a group, in Kafka's word. Real clusters have others besides. */
+/** GroupKind is Kafka's name for the type of a group. Real clusters can have types that are not listed below. */
 export const GroupKind = {
   classic: "Classic",
   /** KIP-848 */
@@ -143,7 +143,7 @@ export const GroupKind = {
 } as const;
 export type GroupKind = (typeof GroupKind)[keyof typeof GroupKind];
 
-/** FlightKind is what is on its way. */
+/** FlightKind says whether a batch is being produced, fetched or replicated. */
 export const FlightKind = {
   produce: 0,
   fetch: 1,
@@ -152,7 +152,7 @@ export const FlightKind = {
 } as const;
 export type FlightKind = (typeof FlightKind)[keyof typeof FlightKind];
 
-/** Tone is how a sentence sounds, as a picture shows it. */
+/** Tone says whether a sentence is neutral, good news, a warning or bad news. The picture styles the sentence accordingly. */
 export const Tone = {
   plain: 0,
   good: 1,
@@ -161,32 +161,32 @@ export const Tone = {
 } as const;
 export type Tone = (typeof Tone)[keyof typeof Tone];
 
-/** Broker is one broker. */
+/** Broker is the displayed state of one broker. */
 export interface Broker {
   id: number;
   up: boolean;
-  /** some broker or client does not reach it, since that link is cut */
+  /** a link between this broker and another broker or a client is cut */
   cut: boolean;
   state: BrokerState;
-  /** the controller takes it for dead: it leads nothing */
+  /** the controller considers the broker dead, so it leads no partition */
   fenced: boolean;
   controller: boolean;
   /** broker.rack */
   rack: string;
-  /** how much longer it takes for everything */
+  /** extra delay of everything that the broker does, in ms */
   slowMs: number;
-  /** it cannot be started */
+  /** the disk is full, so the broker cannot start */
   diskFull: boolean;
 }
 
-/** Topic is one topic, in view or not. Internal topics are left out. */
+/** Topic is one topic, whether in view or not. An internal topic is included only if the viewport selects it. */
 export interface Topic {
   name: string;
   partitions: number;
   inView: boolean;
-  /** in all partitions, from log start to log end */
+  /** sum of log end offset minus log start offset over all partitions */
   records: number;
-  /** of each partition */
+  /** the replication factor */
   replicas: number;
   /** min.insync.replicas */
   minIsr: number;
@@ -196,48 +196,48 @@ export interface Topic {
 export interface Producer {
   name: string;
   topic: string;
-  /** what stands on its card: "key truck-*", "acks=1" */
+  /** the text lines on the producer's card: "key truck-*", "acks=1" */
   lines: string[];
-  /** records a second, thousandths */
+  /** records per second, in thousandths */
   rate: number;
   sent: number;
   failed: number;
   paused: boolean;
-  /** empty: it is not transactional */
+  /** empty if the producer is not transactional */
   transactionalId: string;
-  /** where its transaction is, as Java's client says it; empty: none */
+  /** the transaction state, named as in the Java client; empty if not transactional */
   txn: string;
-  /** -1: none */
+  /** -1 if the producer has no id */
   producerId: number;
-  /** of the producer id */
+  /** the producer epoch */
   epoch: number;
   /** active, frozen or crashed */
   state: MemberState;
 }
 
-/** Replica is one replica of a partition, as its broker knows it. */
+/** Replica is the state of one replica of a partition on its broker. */
 export interface Replica {
   broker: number;
   leo: number;
   logStart: number;
-  /** in the ISR */
+  /** the replica is in the ISR */
   inSync: boolean;
   state: ReplicaState;
-  /** its log differs from the leader's from here on; -1 nowhere */
+  /** the first offset at which the log differs from the leader's log; -1: none */
   diverged: number;
 }
 
-/** Range is offsets of a log that have something in common. */
+/** Range marks consecutive offsets of a log. Kind says what the mark means. */
 export interface Range {
   kind: RangeKind;
   first: number;
-  /** one past the last */
+  /** the offset after the last one in the range */
   end: number;
-  /** of what a group did: index into Groups */
+  /** index into Groups, for the kinds that concern a group */
   group: number;
-  /** RangeAcquired: index into the group's Members, -1 */
+  /** for RangeAcquired, the index into the group's Members; otherwise -1 */
   member: number;
-  /** RangeAcquired and RangeAvailable: how often they were given out; RangeRepeated: processed; RangeFailed: tried; RangeHandedOver: index into Topics of that topic, -1 when it is not there */
+  /** Count depends on Kind. It is the delivery count for RangeAcquired and RangeAvailable, the times processed for RangeRepeated, and the attempts for RangeFailed. For RangeHandedOver it is the index into Topics of the target topic, or -1 if that topic is missing. */
   count: number;
 }
 
@@ -246,10 +246,10 @@ export interface Log {
   /** index into Topics */
   topic: number;
   partition: number;
-  /** broker id */
+  /** the id of the leader broker */
   leader: number;
   leaderEpoch: number;
-  /** which broker led it before, for some seconds after that changed; -1 none */
+  /** the previous leader, for a few seconds after a change; otherwise -1 */
   led: number;
   logStart: number;
   /** high watermark */
@@ -261,21 +261,21 @@ export interface Log {
   /** offset of the first cell */
   first: number;
   cells: Uint32Array;
-  /** the preferred leader first */
+  /** all replicas, with the preferred leader first */
   replicas: Replica[];
-  /** of offsets from First on */
+  /** marked offset ranges, such as transactions or lost records */
   ranges: Range[];
 }
 
-/** Countdown is a draining clock; Total 0 means there is none. What is encoded instead of Left is the time when it will be 0, as float64: that stays the same from frame to frame. */
+/** Countdown is the time left until a timeout. Total is 0 if no timeout is running. The encoding replaces Left with the end time, as a float64, because that value stays the same from frame to frame. */
 export interface Countdown {
-  /** ms */
+  /** remaining time, in ms */
   left: number;
-  /** ms */
+  /** full length of the timeout, in ms */
   total: number;
 }
 
-/** Chip is one assigned partition on a member. */
+/** Chip is one partition that is assigned to a member, shown as a small label on the member's card. */
 export interface Chip {
   /** index into Topics */
   topic: number;
@@ -283,9 +283,9 @@ export interface Chip {
   paused: boolean;
 }
 
-/** Member is one member, or a consumer of ours that is not a member now. */
+/** Member is a member of a group, or a known consumer that is currently not a member. */
 export interface Member {
-  /** client id, or what a person called it */
+  /** the client id, or the name that a user gave to the consumer */
   name: string;
   /** Kafka's member id, may be empty */
   id: string;
@@ -294,38 +294,38 @@ export interface Member {
   host: string;
   /** client.rack, may be empty */
   rack: string;
-  /** group leader */
+  /** the member is the group leader */
   leader: boolean;
   kind: MemberKind;
   state: MemberState;
   /** "reading", "caught up", "idle: 6 partitions for 7 members", "timed out" */
   status: string;
   lag: number;
-  /** until the session times out */
+  /** time until the session timeout */
   session: Countdown;
-  /** until max.poll.interval.ms has passed */
+  /** time until max.poll.interval.ms expires */
   poll: Countdown;
-  /** its group waits for its next poll, and goes on without it then */
+  /** time until the group stops waiting for this member and continues without it */
   awaited: Countdown;
-  /** records of the last poll not yet processed */
+  /** number of records from the last poll that are not yet processed */
   inHand: number;
-  /** its partitions */
+  /** the assigned partitions */
   chips: Chip[];
-  /** script settings for people: "commit=auto process=200ms" */
+  /** the consumer's script settings, for display: "commit=auto process=200ms" */
   settings: string;
-  /** member epoch (KIP-848, share groups); -1 none */
+  /** the member epoch in a KIP-848 or share group; otherwise -1 */
   epoch: number;
-  /** what it is to give up */
+  /** partitions that the member must revoke */
   revoking: Chip[];
-  /** what it is to have, and others have not given up yet */
+  /** partitions that the member will get once other members have revoked them */
   awaiting: Chip[];
-  /** records processed and not committed */
+  /** number of records processed but not committed */
   pending: number;
-  /** which one took it out of the group */
+  /** the timeout that removed the member from the group */
   ranOut: Clock;
-  /** records in all, those that came again too; 0 for who is not simulated */
+  /** number of records processed, including repeats; 0 unless simulated */
   processed: number;
-  /** a presenter refuses the records of whoever sits there */
+  /** a presenter has forbidden this tab's user to send records */
   muted: boolean;
 }
 
@@ -333,15 +333,15 @@ export interface Member {
 export interface EraCell {
   /** index into Logs */
   log: number;
-  /** empty: nobody */
+  /** the member's name; empty if the partition has no owner */
   owner: string;
-  /** it was somebody else before */
+  /** the partition had another owner before */
   moved: boolean;
-  /** ms that nobody read it before this owner did; in the newest era it may still grow */
+  /** ms without a reader before this owner took over; can still grow in the newest era */
   paused: number;
 }
 
-/** Era is one generation of a group, or one epoch: who owned what. */
+/** Era lists the owners of a group's partitions during one generation or epoch. */
 export interface Era {
   epoch: number;
   at: number;
@@ -351,53 +351,53 @@ export interface Era {
 /** Group is one consumer group. */
 export interface Group {
   name: string;
-  /** Kafka's word */
+  /** Kafka's name for the group's state, such as "Stable" */
   state: string;
   generation: number;
   /** the assignor; empty unless Stable */
   protocol: string;
-  /** 1-6 */
+  /** the group's colour, from 1 to 6 */
   hue: number;
   lag: number;
-  /** one line in plain words, may be empty */
+  /** one line that explains the group's state; may be empty */
   detail: string;
   members: Member[];
   kind: GroupKind;
-  /** records processed again */
+  /** number of records processed more than once */
   duplicates: number;
-  /** committed past, processed by nobody */
+  /** number of records committed but never processed */
   lost: number;
-  /** processed after a later one of the same key */
+  /** number of records processed after a later record with the same key */
   disorder: number;
-  /** outside the cluster, of consumers with a sink */
+  /** number of side effects outside the cluster, by consumers with a sink */
   effects: number;
-  /** effects of a record that had one before */
+  /** number of side effects that were repeated for the same record */
   repeats: number;
-  /** who owned what, oldest first; at most ErasMost */
+  /** the history of partition owners, oldest first; at most ErasMost */
   eras: Era[];
 }
 
-/** Mark is where one group stands in one partition that is in view. */
+/** Mark is the progress of one group in one partition that is in view. */
 export interface Mark {
   /** index into Logs */
   log: number;
   /** index into Groups */
   group: number;
-  /** owner, index into the group's Members; -1 nobody */
+  /** the owner's index into the group's Members; -1: no owner */
   member: number;
-  /** -1 none */
+  /** the committed offset; -1: none */
   committed: number;
-  /** -1 not known */
+  /** the owner's position; -1: not known */
   position: number;
   /** see engine.PartitionView.Lag */
   lag: number;
-  /** one past the last record that the owner finished; -1 not known */
+  /** the offset after the last record that the owner processed; -1: not known */
   processed: number;
-  /** who owned it before, for some seconds after that changed */
+  /** the previous owner, for a few seconds after a change; otherwise empty */
   from: string;
 }
 
-/** Flight is one record batch between two places. */
+/** Flight is one record batch in transit between a client and a broker, or between two brokers. */
 export interface Flight {
   kind: FlightKind;
   /** FlightProduce: index into Producers, or ByHand */
@@ -408,119 +408,119 @@ export interface Flight {
   group: number;
   /** FlightFetch: index into the group's Members */
   member: number;
-  /** 0 at the start to 65535 at the goal */
+  /** from 0 at the sender to 65535 at the receiver */
   progress: number;
-  /** in the batch */
+  /** number of records in the batch */
   records: number;
-  /** its first record */
+  /** the cell of the batch's first record */
   cell: number;
-  /** that it comes from or goes to; FlightReplica: the leader's; 0 not known */
+  /** the broker that sends or receives the batch (FlightReplica: the leader); 0: not known */
   broker: number;
-  /** FlightReplica: the follower's */
+  /** FlightReplica: the follower's broker id */
   to: number;
-  /** ms from the start to the goal, so that a viewer draws it between two frames */
+  /** total transit time in ms, so that a page can animate between two frames */
   lasts: number;
 }
 
 /** Note is one plain sentence about something that happened. */
 export interface Note {
-  /** counts from 1 */
+  /** sequence number, starting at 1 */
   seq: number;
-  /** ms */
+  /** time of the event, in ms */
   at: number;
   tone: Tone;
   text: string;
 }
 
-/** Alarm is a verdict that turned bad. */
+/** Alarm reports records that were lost, duplicated or reordered. */
 export interface Alarm {
   at: number;
   /** lost, duplicated or disordered */
   verdict: string;
-  /** whose settings permitted it */
+  /** the client whose settings allowed the problem */
   client: string;
-  /** empty: it is about the log */
+  /** the affected group; empty if the problem is in the log itself */
   group: string;
-  /** orders-0 */
+  /** topic and partition, such as "orders-0" */
   partition: string;
-  /** -1: never had one */
+  /** the first affected offset; -1 if the records never had an offset */
   offset: number;
   records: number;
-  /** that permitted it */
+  /** the setting that allowed the problem */
   setting: string;
 }
 
-/** Ledger is the custody of all records: what went wrong in logs and in groups together. */
+/** Ledger sums up the custody of all records, over all logs and groups. */
 export interface Ledger {
-  /** records that left producers */
+  /** number of records that producers have sent */
   sent: number;
   acked: number;
-  /** given up by producers */
+  /** number of records that producers gave up on */
   failed: number;
   lost: number;
-  /** by groups that started to read behind them */
+  /** number of records that groups skipped by starting at a later offset */
   skipped: number;
   duplicated: number;
   disordered: number;
   /** newest last; at most NotesMost */
   alarms: Alarm[];
-  /** it is known that nothing was lost, skipped, duplicated or out of order */
+  /** true if it is certain that nothing was lost, skipped, duplicated or reordered */
   clean: boolean;
-  /** sentences on what cannot be known; with any, the counts are lower bounds */
+  /** sentences about gaps in the tracking; if there are any, the counts are lower bounds */
   doubts: string[];
 }
 
-/** Exchange is one request to a group coordinator, or its answer. */
+/** Exchange is one request to a group coordinator, or one response from it. */
 export interface Exchange {
   client: string;
   group: string;
   /** join, sync, heartbeat, commit, leave, offsets */
   what: string;
   reply: boolean;
-  /** of a reply, empty when all is well */
+  /** the error code of a response; empty on success */
   code: string;
   sent: number;
-  /** when it arrives, or has arrived */
+  /** the arrival time, in the future or in the past */
   due: number;
   broker: number;
 }
 
-/** Difference is one figure of two runs. */
+/** Difference is one statistic, with its value in this run (Here) and in the comparison run (There). */
 export interface Difference {
   name: string;
   here: number;
   there: number;
 }
 
-/** Headline is the one sentence that a stage says large: what is wrong now, for as long as that lasts; else what just happened, for as long as one reads; else the welcome. See Builder.headline. */
+/** Headline is the large sentence on the stage. It shows a current problem, or else a recent event, or else the welcome. See Builder.buildHeadline. */
 export interface Headline {
-  /** changes with the sentence; 0 is the welcome, which has no text */
+  /** changes when the headline changes; 0 is the welcome, which has no Text */
   seq: number;
   tone: Tone;
   text: string;
-  /** what to ask "why" of to be told more: "note 12"; else empty */
+  /** the argument of a "why" question for more details, such as "note 12"; may be empty */
   why: string;
-  /** what permitted harm, in a sentence; empty: nothing did */
+  /** a sentence about the setting that allowed records to be lost, duplicated or reordered */
   cause: string;
-  /** what to try where a setting permitted harm: "acks=all"; else empty */
+  /** safer settings to try, such as "acks=all"; may be empty */
   instead: string;
-  /** what just happened, where what is wrong now has the headline; else empty */
+  /** a recent event, shown below a headline about a current problem; may be empty */
   news: string;
 }
 
-/** Trouble is something that is wrong now: see package trouble. */
+/** Trouble is a current problem of the cluster. See package trouble. */
 export interface Trouble {
-  /** ms */
+  /** when the problem began, in ms */
   since: number;
-  /** who suffers, and why */
+  /** says which clients are affected, and why */
   text: string;
-  /** what would end it */
+  /** says how the problem can end */
   ends: string;
-  /** it was so already when one began to look at a real cluster */
+  /** the problem is older than Since, which is when Partita began to watch a real cluster */
   longer: boolean;
 }
 
-/** Answer explains one record where it stands. */
+/** Answer explains why a record that a user sent is in its partition. */
 export interface Answer {
   /** index into Logs */
   log: number;
@@ -529,123 +529,123 @@ export interface Answer {
   text: string;
 }
 
-/** Key is a record's key beside its cell. */
+/** Key is an example of a record's key and the cell that is drawn for it. */
 export interface Key {
   cell: number;
-  /** empty: no record in view has a key */
+  /** the key; empty if no record in view has a key */
   text: string;
 }
 
-/** Goal is something that people are to bring about. */
+/** Goal is a condition that the users must reach. */
 export interface Goal {
-  /** for people, in the words of whoever has set it */
+  /** the description for users, as written by the goal's author */
   says: string;
-  /** ms; -1: it is open. A promise may be open again */
+  /** when the goal was reached, in ms; -1: not reached, or a promise that is broken again */
   reached: number;
-  /** until it is reached */
+  /** the part of the condition that is not met yet; empty once reached */
   missing: string;
 }
 
-/** Metric is a figure over time, by the name that Kafka gives it. A value comes every 5 s. */
+/** Metric is a time series with one value every 5 s. Name is Kafka's name for the metric. */
 export interface Metric {
   name: string;
-  /** a group, topic or producer; empty: the whole cluster */
+  /** the group, topic or producer that is measured; empty: the whole cluster */
   of: string;
-  /** its values are thousandths a second */
+  /** if true, Values are rates in thousandths per second */
   rate: boolean;
-  /** oldest first, the last ten minutes; -1: nobody reported it then */
+  /** the last ten minutes, oldest first; -1: no value was reported */
   values: number[];
 }
 
-/** Frame is what a stage shows. */
+/** Frame is the data for one picture of the stage. */
 export interface Frame {
   room: string;
-  /** wall clock: cannot be paused */
+  /** the room follows the wall clock and cannot be paused */
   live: boolean;
   paused: boolean;
-  /** thousandths: 1000 is 1x */
+  /** playback speed in thousandths: 1000 is 1x */
   speed: number;
-  /** in a live room Unix time */
+  /** simulated time; Unix time in a live room */
   time: number;
-  /** pages that look at this room */
+  /** number of pages that show this room */
   viewers: number;
-  /** browser tabs that are consumers */
+  /** number of browser tabs that are consumers */
   tabs: number;
-  /** what keeps the room from going on as it should; empty: nothing does */
+  /** a problem of the room itself, such as full memory; may be empty */
   trouble: string;
   brokers: Broker[];
   topics: Topic[];
   producers: Producer[];
-  /** of the topics in view, by topic then partition */
+  /** the partitions in view, sorted by topic and partition */
   logs: Log[];
   groups: Group[];
   marks: Mark[];
   flights: Flight[];
   /** newest last; at most NotesMost */
   notes: Note[];
-  /** Seq of the newest note ever */
+  /** Seq of the newest note */
   lastNote: number;
   ledger: Ledger;
-  /** of group coordinators, oldest first; at most ExchangesMost */
+  /** requests to group coordinators, oldest first; at most ExchangesMost */
   exchanges: Exchange[];
-  /** how the run that stands beside this one differs; empty without one */
+  /** how the comparison run differs from this run; empty without one */
   compared: string;
-  /** what the two have come to; none without another run */
+  /** statistics of this run and the comparison run; empty without one */
   figures: Difference[];
-  /** the first thing to read, for somebody who sees Kafka for the first time */
+  /** the main message, written for a user who is new to Kafka */
   headline: Headline;
-  /** what is wrong in the cluster now, in view or not, the gravest first; at most TroublesMost */
+  /** current problems of the whole cluster, most severe first; at most TroublesMost */
   troubles: Trouble[];
-  /** what became of records that a person sent, newest last */
+  /** explanations of records that a user sent, newest last */
   answers: Answer[];
-  /** one that is in view, to explain what stands in a cell */
+  /** a key in view, as an example that explains the label of a cell */
   key: Key;
-  /** in the order in which they were set */
+  /** the goals, in the order in which they were set */
   goals: Goal[];
-  /** in the order in which one began to follow them */
+  /** the tracked metrics, in the order in which they were added */
   metrics: Metric[];
-  /** since when a service that was in trouble is well again, in ms; -1: it is not */
+  /** the time since which a broken service is healthy again, in ms; otherwise -1 */
   well: number;
 }
 
 /** SeatPart is one partition that the tab owns. */
 export interface SeatPart {
-  /** "orders-1" */
+  /** topic and partition, such as "orders-1" */
   label: string;
-  /** "lag 3 · next to commit 43" */
+  /** a status line, such as "lag 3 · next to commit 43" */
   detail: string;
-  /** -1 none */
+  /** the committed offset; -1: none */
   committed: number;
-  /** next to poll; -1 not known */
+  /** the next offset to poll; -1: not known */
   position: number;
-  /** one past the last record processed; -1 none */
+  /** the offset after the last processed record; -1: none */
   processed: number;
-  /** -1 not known */
+  /** the high watermark; -1: not known */
   hw: number;
   /** offset of the first cell */
   first: number;
   cells: Uint32Array;
 }
 
-/** Seat is what a tab that is a consumer shows. It is encoded like Frame, after SeatVersion. */
+/** Seat is the data that a tab shows about its own consumer. It is encoded like Frame, but begins with SeatVersion. */
 export interface Seat {
   room: string;
   group: string;
-  /** "c2" */
+  /** the consumer's name, such as "c2" */
   name: string;
   generation: number;
   state: MemberState;
-  /** one sentence: "You own 2 of 6 partitions. 4 other tabs share the rest." */
+  /** the tab's state in words: "You own 2 of 6 partitions. 4 other tabs share the rest." */
   title: string;
-  /** the socket is open */
+  /** the tab is connected and the room responds */
   online: boolean;
   polling: boolean;
-  /** records processed and not committed */
+  /** number of records processed but not committed */
   uncommitted: number;
   processMs: number;
   session: Countdown;
   poll: Countdown;
-  /** records in all */
+  /** total number of records processed */
   processed: number;
   parts: SeatPart[];
   notes: Note[];

@@ -1,19 +1,19 @@
-// A server writes nothing down. What a class is asked, and how it has voted, is kept by the pages of its
-// presenters, which bring it back when the server starts again (web/host/kept.go).
+// The server stores nothing on disk. The presenters' pages store the state of a class quiz and its votes, and send
+// it back after a server restart (web/host/kept.go).
 
 const slotOf = (room: string): string => `partita-class-${room}`;
 
-/** Keeps what the room says; nothing when the lesson is over. */
+/** Stores a room's quiz state in localStorage. An empty text means that the lesson is over and removes the entry. */
 export function keep(room: string, text: string): void {
   try {
     if (text) localStorage.setItem(slotOf(room), text);
     else localStorage.removeItem(slotOf(room));
   } catch {
-    // this browser keeps nothing
+    // Storage is unavailable, so the quiz cannot be restored after a server restart.
   }
 }
 
-/** What was kept of a room; empty for nothing. */
+/** Returns the stored quiz state of a room, or "" if there is none. */
 export function kept(room: string): string {
   try {
     return localStorage.getItem(slotOf(room)) ?? "";

@@ -1,5 +1,5 @@
-// A line is one connection with a live room: a WebSocket to a server, or a port of the worker that
-// the tabs of a browser share. A WebSocket's names are those of both.
+// A Line is one connection to a live room: a WebSocket to a server, or a port of the worker that a browser's tabs
+// share. Both kinds use the member names of WebSocket.
 
 import type { LineState } from "./messages.ts";
 
@@ -7,23 +7,26 @@ export interface Line {
   onopen: ((event?: never) => void) | null;
   onmessage: ((event: { data: unknown }) => void) | null;
   onclose: ((event: { code: number; reason: string }) => void) | null;
-  /** 1 while it is open. A WebSocket that has ended knows it before it says so, and must not be written to. */
+  /**
+   * 1 while the connection is open. Check it before send, because a closed WebSocket changes it before onclose
+   * fires.
+   */
   readonly readyState: number;
   send(packet: Uint8Array<ArrayBuffer>): void;
   close(code?: number): void;
 }
 
-/** A line to a room on a server. */
+/** Opens a WebSocket connection to a room on a server. */
 export function socketLine(url: string): Line {
   const socket = new WebSocket(url);
   socket.binaryType = "arraybuffer";
   return socket as Line;
 }
 
-/** How a line ends when nobody says so (RFC 6455, section 7.4.1). */
+/** The close event for a connection that ended without a close frame (RFC 6455, section 7.4.1). */
 const lost = { code: 1006, reason: "" };
 
-/** A line to the room that tabs share. Join passes the other end on to its worker. */
+/** Opens a connection to the room that the tabs share. join must pass the other port to the shared worker. */
 export function portLine(join: (port: MessagePort) => void): Line {
   const { port1, port2 } = new MessageChannel();
   const line: Line = {
@@ -44,7 +47,8 @@ export function portLine(join: (port: MessagePort) => void): Line {
     else if ("code" in data) end(data);
     else {
       line.onopen?.();
-      void navigator.locks?.request(data.lock, { mode: "shared" }, () => end(lost)); // the tab that ran it crashed
+      // The worker holds this lock while it runs. The lock is granted here only if the worker's tab has crashed.
+      void navigator.locks?.request(data.lock, { mode: "shared" }, () => end(lost));
     }
   };
   join(port2);

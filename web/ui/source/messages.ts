@@ -1,41 +1,41 @@
-// What a page and its worker say to each other besides packets, which pass as they are.
+// The control messages between a page and its worker. Protocol packets are posted separately, as plain bytes.
 
 import type { SourceWords } from "../lang/source.ts";
 
 /** The first message to a worker. */
 export interface Start {
-  start: "room" | "seat" | "tabs"; // tabs: a live room that they share
-  wasm: string | ArrayBuffer | WebAssembly.Module; // the engine, or its URL
-  config: string; // the room's script, the seat's lines of name=value, or the live room's code
-  at?: number | undefined; // when its time begins, in Unix ms; without it at once
-  words: SourceWords; // in the language of the page
-  socket?: string | null; // URL of the live room, for a seat; null for the one that tabs share
+  start: "room" | "seat" | "tabs"; // the worker's role; "tabs" is a live room that the browser's tabs share
+  wasm: string | ArrayBuffer | WebAssembly.Module; // the engine's WebAssembly module, or its URL
+  config: string; // the room's script, the seat's name=value lines, or the live room's code
+  at?: number | undefined; // when the room's clock starts, in Unix ms; by default at once
+  words: SourceWords; // error messages in the page's language
+  socket?: string | null; // for a seat, the live room's WebSocket URL; null if the tabs share the room
 }
 
 export type ToWorker =
   | Start
   | Uint8Array
-  | { order: string; id: number } // a line for the seat; answered by an Answer
+  | { order: string; id: number } // a command for the seat; the response has this id in its answer field
   | { frozen: boolean }
-  | { held: boolean } // nobody looks: the clock of a room stands, and it answers what it is asked
-  | { pull: true } // the page can take the next picture
+  | { held: boolean } // true stops the room's clock while it is not visible; the room still answers queries
+  | { pull: true } // the page is ready for the next frame
   | { bye: true };
 
 export type FromWorker =
   | Uint8Array
-  | { join: MessagePort } // a line to the room that tabs share, for the page to pass on
+  | { join: MessagePort } // a port that the page must pass on to the shared room's worker
   | { fault: string }
   | { online: boolean; why: string; inMs: number }
   | { answer: number; text: string };
 
-/** What a page says to the worker with the room that tabs share. */
+/** A message from a page to the shared worker that runs the tabs' room. */
 export type ToTabs =
-  | { join: MessagePort; start: Start } // first; the worker needs to be started only once
-  | { lock: string } // which the page holds as long as it is there
+  | { join: MessagePort; start: Start } // the first message; start is used only if the room is not running yet
+  | { lock: string } // the name of a Web Lock that the page holds as long as it exists
   | { bye: true };
 
 /**
- * What the room says through a line besides packets: it is open, and holds a lock as long as its
- * worker is there; or it is closed, as a WebSocket is.
+ * A control message from the shared room. { lock } means that the connection is open, and names a Web Lock that
+ * the worker holds while it runs. { code, reason } means that the connection is closed, as for a WebSocket.
  */
 export type LineState = { lock: string } | { code: number; reason: string };

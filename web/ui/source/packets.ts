@@ -1,10 +1,10 @@
-// The packets of the session protocol (engine/room/protocol.go): a byte for the type,
-// then fields, little-endian.
+// The packets of the session protocol (engine/room/protocol.go). A packet has one byte for its type, followed by
+// little-endian fields.
 
 import { translate } from "../lang/sentences.ts";
 import { protocolVersion, Role, To } from "../shared/constants.ts";
 
-/** What became of one line of a script. */
+/** The result of one script line. */
 export interface LineResult {
   line: number;
   failed: boolean;
@@ -14,7 +14,7 @@ export interface LineResult {
 export interface Welcome {
   session: number;
   time: number;
-  standing: number; // Standing
+  standing: number; // the user's permission level, a value of the enum Standing
   name: string;
 }
 
@@ -29,7 +29,7 @@ function packet(type: number, fixed: number, text: string): { bytes: Uint8Array;
   return { bytes, view: new DataView(bytes.buffer) };
 }
 
-/** The hello of a viewer. A seat's hello is made in Go (engine/room/protocol.go). */
+/** Returns the hello packet of a viewer. A seat's hello packet is built in Go (engine/room/protocol.go). */
 export function helloPacket(): Uint8Array {
   return Uint8Array.of(To.hello, protocolVersion, Role.viewer, 0);
 }
@@ -40,7 +40,7 @@ export function scriptPacket(number: number, lines: string): Uint8Array {
   return bytes;
 }
 
-/** A question (engine/room/ask.go). */
+/** Returns the packet for a read-only query (engine/room/ask.go). */
 export function askPacket(number: number, question: string): Uint8Array {
   const { bytes, view } = packet(To.ask, 4, question);
   view.setUint32(1, number, true);
@@ -53,7 +53,7 @@ export function pullPacket(cells: number, topic: string): Uint8Array {
   return bytes;
 }
 
-/** A pull for the run that stands beside the room's own. */
+/** Returns the packet that requests a frame of the comparison run. */
 export function besidePacket(): Uint8Array {
   return packet(To.beside, 0, "").bytes;
 }
@@ -97,14 +97,14 @@ export function readAnswer(bytes: Uint8Array): { number: number; failed: boolean
   return { number: viewOf(bytes).getUint32(1, true), failed, text: failed ? translate(text) : text };
 }
 
-/** The text of a FromError packet: what was wrong and what to do. */
+/** Returns the text of a FromError packet, which says what was wrong and what to do. */
 export function readError(bytes: Uint8Array): string {
   return decoder.decode(bytes.subarray(1));
 }
 
 /**
- * Copies a packet so that what follows its first byte starts at a multiple of four: the
- * cells of a frame can then be read in place.
+ * Copies a packet so that its payload, after the type byte, starts at a multiple of four. The cells of a frame can
+ * then be read in place as a Uint32Array.
  */
 export function aligned(bytes: Uint8Array): Uint8Array<ArrayBuffer> {
   const copy = new Uint8Array(new ArrayBuffer(bytes.length + 3), 3);

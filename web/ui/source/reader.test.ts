@@ -8,7 +8,7 @@ import { BrokerState, Cell, RangeKind, ReplicaState } from "./frame.ts";
 import { aligned } from "./packets.ts";
 import { FrameReader } from "./reader.ts";
 
-/** The bytes at some distance from the start of a buffer. */
+/** Returns a copy of bytes that starts at the given offset in its buffer. */
 function shifted(bytes: Uint8Array, by: number): Uint8Array {
   const copy = new Uint8Array(new ArrayBuffer(bytes.length + by), by);
   copy.set(bytes);

@@ -2,7 +2,7 @@ import { FieldReader } from "./field-reader.ts";
 import { readFrame, readSeat } from "./fields.ts";
 import { type Frame, frameVersion, type Seat, seatVersion } from "./frame.ts";
 
-/** Decodes the frames of one source. The order of their fields is in fields.ts. */
+/** Decodes the frames of one source. fields.ts defines the order of their fields. */
 export class FrameReader {
   private fields = new FieldReader();
 

@@ -7,10 +7,13 @@ import { FrameReader } from "./reader.ts";
 import { builtUrl, type SourceState } from "./source.ts";
 import { join } from "./tabs.ts";
 
-/** A tab that is a consumer: Go's consumer in a worker, which owns the connection. */
+/**
+ * Connects a seat's page to its consumer. The consumer is Go code in a worker, which owns the connection to the
+ * room.
+ */
 export class SeatSource {
   onseat: (seat: Seat) => void = () => {};
-  /** What the class is asked, as JSON; empty: nothing. */
+  /** Called with the state of the class quiz as JSON, or with "" if there is no quiz. */
   onasked: (json: string) => void = () => {};
   onstate: (state: SourceState) => void = () => {};
   private worker: Worker | null = null;
@@ -22,7 +25,7 @@ export class SeatSource {
 
   constructor(room: string, config: Promise<string>) {
     const url = socketUrl(room);
-    const socket = url && `${url}?tab=${Math.random()}`; // a name for goodbyes
+    const socket = url && `${url}?tab=${Math.random()}`; // the random id identifies this tab in bye's beacon
     this.socket = socket;
     void config.then((config) => this.start(room, config));
   }
@@ -57,12 +60,12 @@ export class SeatSource {
     }
   }
 
-  /** Tells the worker that the last picture is drawn. */
+  /** Tells the worker that the page is ready for the next frame. */
   pull(): void {
     this.worker?.postMessage({ pull: true });
   }
 
-  /** Carries out one line; the answer is empty, or says why it was refused. */
+  /** Sends a command to the consumer. Resolves to "" on success, or to the reason why it was refused. */
   order(line: string): Promise<string> {
     const id = ++this.orders;
     return new Promise((resolve) => {
@@ -71,7 +74,7 @@ export class SeatSource {
     });
   }
 
-  /** Every record that this tab processed, as lines of comma-separated values. */
+  /** Returns all records that this tab processed, as CSV. */
   history(): Promise<string> {
     return this.order("history");
   }
@@ -80,11 +83,11 @@ export class SeatSource {
     this.worker?.postMessage({ frozen });
   }
 
-  /** Leaves the group politely; the page is about to go. */
+  /** Leaves the group cleanly. It is called just before the page closes. */
   bye(): void {
     this.left = true;
     this.worker?.postMessage({ bye: true });
-    // WebKit ends the worker of a closed tab before it has heard that.
+    // Also send a beacon, because WebKit terminates a closed tab's worker before it receives the message.
     if (this.socket) navigator.sendBeacon(this.socket.replace(/^ws/, "http"));
   }
 

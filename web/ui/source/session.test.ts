@@ -7,7 +7,7 @@ import { until } from "../testing/page.ts";
 import { Session } from "./session.ts";
 import type { Source, SourceState } from "./source.ts";
 
-/** A room that answers each pull with the same frame. */
+/** A fake room that responds to every packet with the same frame. */
 class Room implements Source {
   onpacket: (packet: Uint8Array) => void = () => {};
   onstate: (state: SourceState) => void = () => {};

@@ -16,42 +16,45 @@ import {
 import { FrameReader } from "./reader.ts";
 import type { Source, SourceState } from "./source.ts";
 
-/** What a pull asks for. */
+/** The part of the room that a frame request (a pull) asks for. */
 export interface View {
   cells: number;
   topic: string;
 }
 
-/** What a room answers a question. */
+/** The room's response to a query. */
 export interface Answer {
   failed: boolean;
   text: string;
 }
 
-/** A frame is asked for so that it comes this long before it is drawn, in ms. */
+/** The safety margin in ms: a frame is requested so that it arrives this long before it is drawn. */
 const earlyMs = 1;
-/** By how much the page changes its mind about how long an answer takes, in ms: three of four come sooner. */
+/**
+ * The steps, in ms, by which answerMs is adjusted after a fast or a slow response. With this ratio, answerMs
+ * settles at the 75th percentile of the response time.
+ */
 const learnMs = { sooner: 0.1, later: 0.3 };
 
-/** A room that is paused is asked for frames this often, in ms. */
+/** The interval between frame requests while the room is paused, in ms. */
 const restMs = 80;
 
 /**
- * One viewer's session with a room: it greets, pulls a frame for each animation frame
- * with one pull under way at most, and matches results with the scripts that were sent.
+ * One viewer's session with a room. It sends the hello packet and pulls one frame per animation frame, with at
+ * most one pull in flight. It also matches results to the scripts that were sent.
  */
 export class Session {
   frame: Frame | null = null;
-  /** Of the run that stands beside the room's own; null without one. */
+  /** The newest frame of the comparison run; null if there is no comparison. */
   beside: Frame | null = null;
   state: SourceState = { kind: "opening" };
   view: View = { cells: 24, topic: "" };
-  /** Called in an animation frame: fresh says whether a new frame came since the last. */
+  /** Called to draw a frame. fresh is true if the frame has arrived since the last call. */
   ondraw: (frame: Frame, fresh: boolean) => void = () => {};
-  /** Likewise for the run that stands beside the room's own. */
+  /** Called like ondraw, but with the frame of the comparison run. */
   onbeside: (frame: Frame, fresh: boolean) => void = () => {};
   onstate: (state: SourceState) => void = () => {};
-  /** Called when the room has said what one may do in it. */
+  /** Called with the user's permission level when the room's welcome packet arrives. */
   onstanding: (standing: number) => void = () => {};
   onnotes: (notes: Note[]) => void = () => {};
   onerror: (text: string) => void = () => {};
@@ -61,33 +64,33 @@ export class Session {
   private besideFresh = false;
   private pulled = false;
   private pulledAt = 0;
-  private planned: ReturnType<typeof setTimeout> | undefined; // the next pull
-  private turnAt = 0; // the newest animation frame's time
-  private turnedAt = 0; // and when it came
-  private frameMs = 16; // between two animation frames
-  private lagMs = 0; // that they come after their time
-  private answerMs = 8; // that an answer mostly takes at most
+  private planned: ReturnType<typeof setTimeout> | undefined; // the timer for the next pull
+  private turnAt = 0; // the timestamp of the latest animation frame
+  private turnedAt = 0; // when the callback of the latest animation frame actually ran
+  private frameMs = 16; // the average time between two animation frames
+  private lagMs = 0; // the average delay between an animation frame's timestamp and its callback
+  private answerMs = 8; // the estimated 75th percentile of the time until a pull is answered
   private fresh = false;
-  private between = false; // it was drawn since the last animation frame
-  private seen = 0; // seq of the newest note passed on
+  private between = false; // true if a late frame was drawn since the last animation frame
+  private seen = 0; // the seq of the newest note that was passed to onnotes
   private scripts = 0;
   private waiting = new Map<number, (results: LineResult[]) => void>();
   private asked = new Map<number, (answer: Answer) => void>();
   private looks: ((frame: Frame) => void)[] = [];
   private loop = 0;
 
-  /** First is an encoded frame to draw until the room sends its own. */
+  /** first is an encoded frame to draw until the room sends a frame. */
   constructor(
     private source: Source,
     first: Uint8Array | null = null,
   ) {
     source.onpacket = (packet) => this.receive(packet);
     source.onstate = (state) => this.change(state);
-    if (first) queueMicrotask(() => this.take(first)); // when those who listen are there
+    if (first) queueMicrotask(() => this.take(first)); // wait until the caller has set its callbacks
     this.loop = requestAnimationFrame(this.turn);
   }
 
-  /** Runs lines of script in the room. */
+  /** Runs script lines in the room and returns their results. */
   run(lines: string): Promise<LineResult[]> {
     if (this.state.kind !== "open") {
       return Promise.resolve([{ line: 1, failed: true, text: words.noConnection }]);
@@ -99,7 +102,7 @@ export class Session {
     });
   }
 
-  /** Asks the room something that changes nothing (engine/room/ask.go). */
+  /** Sends the room a read-only query (engine/room/ask.go). */
   ask(question: string): Promise<Answer> {
     if (this.state.kind !== "open") return Promise.resolve({ failed: true, text: words.noConnection });
     const number = ++this.scripts;
@@ -109,7 +112,7 @@ export class Session {
     });
   }
 
-  /** The room as it is now, also while nothing is drawn. */
+  /** Requests and returns the room's current frame. It works even while drawing is suspended. */
   look(): Promise<Frame> {
     return new Promise((resolve) => {
       this.looks.push(resolve);
@@ -117,7 +120,7 @@ export class Session {
     });
   }
 
-  /** While nobody looks, nothing is asked for and nothing is drawn. */
+  /** Suspends or resumes pulling and drawing frames, for example while the page is not visible. */
   rest(on: boolean): void {
     cancelAnimationFrame(this.loop);
     clearTimeout(this.planned);
@@ -167,11 +170,11 @@ export class Session {
       if (this.fresh || !this.between) this.show();
     } finally {
       this.between = false;
-      this.plan(); // the next frame comes, whatever became of this one
+      this.plan(); // schedule the next pull even if drawing threw an error
     }
   };
 
-  /** A frame is pulled as late as it may be, for it shows the room as it is then. */
+  /** Schedules the next pull as late as possible, so that the frame is up to date when it is drawn. */
   private plan(): void {
     clearTimeout(this.planned);
     const inMs = this.turnAt + this.frameMs + this.lagMs - this.answerMs - earlyMs - performance.now();
@@ -199,7 +202,7 @@ export class Session {
         this.pulled = false;
         this.take(packet.subarray(1));
         if (this.turnedAt > this.pulledAt) {
-          // it missed its turn: what comes late is not kept waiting
+          // The frame missed its animation frame. Draw it now instead of waiting for the next one.
           this.between = true;
           this.show();
           this.plan();
@@ -236,14 +239,14 @@ export class Session {
     if (!frame) return;
     this.frame = frame;
     this.fresh = true;
-    if (frame.lastNote < this.seen) this.seen = 0; // the room started again
+    if (frame.lastNote < this.seen) this.seen = 0; // the room has restarted
     const news = frame.notes.filter((note) => note.seq > this.seen);
     this.seen = frame.lastNote;
     if (news.length > 0) this.onnotes(news);
     for (const resolve of this.looks.splice(0)) resolve(frame);
   }
 
-  /** A frame that cannot be read ends the session. */
+  /** Returns the frame that read decodes. If decoding fails, it ends the session and returns null. */
   private decode(read: () => Frame): Frame | null {
     try {
       return read();

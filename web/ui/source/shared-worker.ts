@@ -1,27 +1,30 @@
-// The live room of a site without a server. All tabs of a browser share this worker: it lives as
-// long as one of their pages.
+// The live room of a site without a server. All tabs of a browser share this worker, which runs as long as one of
+// their pages is open.
 
 import type { LineState, Start, ToTabs } from "./messages.ts";
 import { Program } from "./worker-program.ts";
 
 declare const self: SharedWorkerGlobalScope;
 
-/** The goodbye of a page that is gone may still be on its way for so long, in ms. */
+/** How long to wait for the bye message of a page that has closed, in ms. */
 const goodbyeMs = 1000;
 
-/** An empty room waits so long for a page that is loaded again, in ms. */
+/** How long an empty room stays alive, so that a page can reload, in ms. */
 const emptyMs = 30_000;
 
-/** Why a line ends, as a WebSocket says it (RFC 6455, section 7.4.1). */
+/** WebSocket close codes (RFC 6455, section 7.4.1). */
 const Close = { leaves: 1001, refused: 1008, broken: 1011 } as const;
 
 type Leave = (polite: boolean) => void;
 
-/** A room until it breaks down, which its lines are told. They come back, and it is made anew. */
+/**
+ * The shared room. If its engine crashes, it closes all connections. The pages then reconnect and create a new
+ * room.
+ */
 class Room {
   private program: Program;
   private ready: Promise<void>;
-  private lines = new Map<number, MessagePort>(); // by session
+  private lines = new Map<number, MessagePort>(); // the open connections, by session id
   private broken: LineState | null = null;
   private emptied: ReturnType<typeof setTimeout> | undefined;
 
@@ -38,7 +41,7 @@ class Room {
     this.ready = this.program.start(start);
   }
 
-  /** Begins a session at the other end of a line; the result ends it. */
+  /** Starts a session on a connection. Returns the function that ends the session. */
   async enter(line: MessagePort): Promise<Leave> {
     clearTimeout(this.emptied);
     await this.ready;
@@ -63,7 +66,7 @@ class Room {
     return leave;
   }
 
-  /** Ends the room, because of something outside of its program. */
+  /** Ends the room for a reason outside the engine, such as a script error or an idle timeout. */
   end(why: string): void {
     this.program.end(why);
   }
@@ -79,11 +82,11 @@ class Room {
 
 let room: Room | null = null;
 
-/** Pages wait for it: it is free when this worker has ended with the tab that ran it. */
+/** A Web Lock that this worker holds while it runs. Pages wait for it to detect that the worker died with its tab. */
 const lock = `partita-${Math.random()}`;
 void navigator.locks?.request(lock, () => new Promise(() => {}));
 
-// A part that does not load when it is needed, for example.
+// End the room on any uncaught error, for example when a lazily loaded script fails to load.
 self.addEventListener("error", (event) => room?.end(event.message));
 
 self.onconnect = (event) => {

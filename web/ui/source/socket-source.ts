@@ -9,21 +9,21 @@ import type { Source, SourceState } from "./source.ts";
 import { join } from "./tabs.ts";
 import { unpack } from "./unpack.ts";
 
-/** After so long without an answer a connection is given up for a new one, in ms. */
+/** If the room does not respond within this time, in ms, the connection is replaced with a new one. */
 const deadMs = 10_000;
 
-/** A live room: on the server, or in the worker that the tabs of this browser share. */
+/** A Source for a live room, which runs on the server or in the worker that this browser's tabs share. */
 export class SocketSource implements Source {
   onpacket: (packet: Uint8Array) => void = () => {};
   onstate: (state: SourceState) => void = () => {};
   private socket: Socket;
-  private frame: Uint8Array = new Uint8Array(); // the last frame's packet, which the next may follow
+  private frame: Uint8Array = new Uint8Array(); // the last frame packet, needed to decompress the next one
 
   private url: string | null;
-  private asked: Uint8Array | null = null; // what the class is, since the connection opened
-  private told = ""; // that everybody in the page knows
+  private asked: Uint8Array | null = null; // the last quiz packet on this connection; null before the first
+  private told = ""; // the quiz state that was last dispatched to the page
   private standing: number = Standing.owner;
-  private askedAt = 0; // since when the room owes an answer; 0: it does not
+  private askedAt = 0; // when the oldest unanswered packet was sent; 0 if none is waiting
   private watch: ReturnType<typeof setInterval>;
 
   constructor(private room: string) {
@@ -41,13 +41,16 @@ export class SocketSource implements Source {
       refused: failed,
     });
     addEventListener("online", this.retry);
-    document.addEventListener("visibilitychange", this.retry); // a phone is unlocked
+    document.addEventListener("visibilitychange", this.retry); // fires when a phone is unlocked
     this.watch = setInterval(this.listen, deadMs / 8);
   }
 
   private retry = (): void => this.socket.retry();
 
-  /** A phone that has changed its network has a socket through which nothing comes, and hears of that after minutes. */
+  /**
+   * Reconnects if the room has not responded for deadMs. After a phone changes networks, its socket receives
+   * nothing, but the browser reports that only minutes later.
+   */
   private listen = (): void => {
     if (!this.url || this.askedAt === 0 || performance.now() - this.askedAt < deadMs) return;
     this.askedAt = 0;
@@ -63,20 +66,23 @@ export class SocketSource implements Source {
     if (lesson) this.socket.send(new Uint8Array([To.class, ...new TextEncoder().encode(`back\n${lesson}`)]));
   }
 
-  /** Passes a packet on, unpacked. The next frame comes only after the last was passed on. */
+  /** Decompresses a packet and passes it on. Frames stay in order, because the next is pulled only after this one. */
   private async take(bytes: Uint8Array): Promise<void> {
     this.askedAt = 0;
     if (bytes[0] === From.packed) bytes = await unpack(bytes, this.frame);
     if (bytes[0] === From.frame) this.frame = bytes;
     if (bytes[0] === From.keep) return keep(this.room, new TextDecoder().decode(bytes.subarray(1)));
-    // The room says what it asks a class before the first frame, or there is nothing.
+    // The room sends its quiz state before the first frame. If a frame comes first, there is no quiz.
     if (bytes[0] === From.class) this.tell((this.asked = bytes));
     else if (bytes[0] === From.frame && !this.asked) this.tell((this.asked = new Uint8Array(1)));
     this.onpacket(aligned(bytes));
     if (bytes[0] === From.welcome) this.greet(readWelcome(bytes).standing);
   }
 
-  /** Tells the page that it is a presenter's, or why somebody is none any more, whom it has not asked. */
+  /**
+   * Handles the user's permission level. It notifies the page if the user is a presenter, and shows an error if
+   * the user has lost that role.
+   */
   private greet(standing: number): void {
     if (standing === Standing.presenter) dispatchEvent(new Event("partita-presents"));
     if (this.standing === Standing.presenter && standing === Standing.participant)
@@ -86,7 +92,7 @@ export class SocketSource implements Source {
     this.standing = standing;
   }
 
-  /** Tells the page what the class is asked (room.ts). */
+  /** Dispatches the quiz state to the page (room.ts) if it has changed. */
   private tell(packet: Uint8Array): void {
     const detail = new TextDecoder().decode(packet.subarray(1));
     if (detail === this.told) return;

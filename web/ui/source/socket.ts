@@ -1,4 +1,4 @@
-// A connection that comes back: used by a viewer's page and by a seat's worker.
+// A connection that reconnects automatically. A viewer's page and a seat's worker both use it.
 
 import { fill } from "../lang/fill.ts";
 import type { SourceWords } from "../lang/source.ts";
@@ -8,16 +8,16 @@ export interface SocketEvents {
   open(): void;
   packet(bytes: Uint8Array): void;
   lost(why: string, inMs: number): void;
-  /** The server ended the session for a reason; trying again would not help. */
+  /** Called when the server has refused the session. The socket does not retry, because that would not help. */
   refused(why: string): void;
 }
 
 const firstWaitMs = 250;
 const longestWaitMs = 4000;
-/** How long a connection may take until it is open: one that was begun without a network is never answered. */
+/** The timeout for opening a connection. An attempt that began while the network was down never completes. */
 const openMs = 6000;
 
-/** Close codes after which the same page would be refused again. */
+/** WebSocket close codes after which the socket does not reconnect: the server would refuse the page again. */
 const refusals = new Map<number, "notUnderstood" | "refused" | "tooLarge">([
   [1002, "notUnderstood"],
   [1003, "notUnderstood"],
@@ -33,7 +33,7 @@ export class Socket {
   private timer: ReturnType<typeof setTimeout> | undefined;
   private closed = false;
 
-  /** Dial begins a new connection. */
+  /** `dial` opens a new connection. It is called for each attempt. */
   constructor(
     private dial: () => Line,
     private words: SourceWords,
@@ -46,7 +46,7 @@ export class Socket {
     if (this.open && this.line?.readyState === 1) this.line.send(packet as Uint8Array<ArrayBuffer>);
   }
 
-  /** Ends the connection now and does not come back. */
+  /** Closes the connection and stops reconnecting. */
   close(): void {
     this.closed = true;
     clearTimeout(this.timer);
@@ -54,18 +54,19 @@ export class Socket {
     this.line?.close(1000);
   }
 
-  /** Tries again now instead of waiting for the next attempt. */
+  /** Reconnects now instead of waiting for the retry timer. */
   retry(): void {
     if (this.line || this.closed) return;
     clearTimeout(this.timer);
     this.connect();
   }
 
-  /** Gives up a connection that nothing comes through any more, for a new one. */
+  /** Abandons a connection that no longer delivers data, and opens a new connection. */
   renew(): void {
     const dead = this.line;
     if (!dead || this.closed) return;
-    dead.onopen = dead.onmessage = dead.onclose = null; // that it is closed, it may learn much later
+    // Remove the handlers: the close event of a dead connection can arrive much later.
+    dead.onopen = dead.onmessage = dead.onclose = null;
     dead.close();
     this.line = null;
     this.open = false;

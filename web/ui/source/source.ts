@@ -1,5 +1,5 @@
-// A source is where a page's room lives: a worker of its own or a server. The page
-// cannot tell them apart.
+// A source connects a page to its room, which runs either in the page's own worker or on a server. The page uses
+// the same interface for both.
 
 import { fill } from "../lang/fill.ts";
 import { words } from "../lang/source.ts";
@@ -8,7 +8,8 @@ export type SourceState =
   | { kind: "opening" }
   | { kind: "open" }
   | { kind: "reconnecting"; why: string; inMs: number }
-  | { kind: "failed"; why: string; line?: number | undefined }; // line: of the script that does not work
+  // `line` is the number of the script line that failed.
+  | { kind: "failed"; why: string; line?: number | undefined };
 
 export interface Source {
   /** Sends one packet. It is dropped unless the source is open. */
@@ -18,15 +19,16 @@ export interface Source {
   close(): void;
 }
 
-/** The URL that the server put into a meta tag of the page; it changes with the content. */
+/** Returns the URL of a built file from the page's meta tag. The URL changes with the file's content. */
 export function builtUrl(name: string): string {
   const url = builtUrlIfAny(name);
   if (!url) throw new Error(fill(words.noAddress, name));
   return url;
 }
 
-/** The same for what not every build has. */
+/** Like builtUrl, but returns undefined if this build does not include the file. */
 export function builtUrlIfAny(name: string): string | undefined {
   const meta = document.querySelector<HTMLMetaElement>(`meta[name="partita-${name}"]`);
-  return meta?.content ? new URL(meta.content, document.baseURI).href : undefined; // a worker has another base
+  // Make the URL absolute, because a worker has a different base URL than the page.
+  return meta?.content ? new URL(meta.content, document.baseURI).href : undefined;
 }

@@ -7,7 +7,7 @@ const bytes = (size: number, step: number): Uint8Array =>
   Uint8Array.from({ length: size }, (_, i) => (i * i * step) >> 8);
 const alone = (frame: Uint8Array): Uint8Array => Uint8Array.from([73, 0, ...deflateRawSync(frame)]);
 
-/** Packs a frame in parts, each behind the same part of the one before, as the server does. */
+/** Compresses a frame in parts, as the server does. Each part uses the same part of `before` as its dictionary. */
 function behind(frame: Uint8Array, before: Uint8Array, parts: number): Uint8Array {
   const cut = (all: Uint8Array, i: number): Uint8Array =>
     all.subarray(Math.floor((all.length * i) / parts), Math.floor((all.length * (i + 1)) / parts));

@@ -1,13 +1,14 @@
-/** The most that a stored block of DEFLATE holds, in bytes. */
+/** The maximum size of a stored (uncompressed) DEFLATE block, in bytes. */
 const blockMost = 65535;
 
-/** Where part i of so many begins in a packet: see Part in engine/room/protocol.go. */
+/** Returns the start of part i when a packet is split into equal parts. See Part in engine/room/protocol.go. */
 const begins = (length: number, i: number, parts: number): number => Math.floor((length * i) / parts);
 
 /**
- * Gives a frame's packet as it was before the server packed it (engine/room/protocol.go). Each part of one
- * that follows another refers to the same part of that: a browser's inflater knows its bytes when it has read
- * them first, in blocks that are stored as they are (RFC 1951, 3.2.4).
+ * Decompresses a frame packet that the server has compressed (engine/room/protocol.go).
+ *
+ * Each part uses the same part of the previous frame, `before`, as its dictionary. The browser's
+ * DecompressionStream accepts no dictionary, so those bytes are written first, as stored blocks (RFC 1951, 3.2.4).
  */
 export async function unpack(packed: Uint8Array, before: Uint8Array): Promise<Uint8Array> {
   const parts = packed[1] ?? 0;
@@ -15,7 +16,8 @@ export async function unpack(packed: Uint8Array, before: Uint8Array): Promise<Ui
   const all = new Response(stream.readable).arrayBuffer();
   const writer = stream.writable.getWriter();
   const write = (bytes: Uint8Array): void =>
-    void writer.write(bytes as Uint8Array<ArrayBuffer>).catch(() => {}); // all tells
+    // Ignore write errors here: awaiting `all` reports them.
+    void writer.write(bytes as Uint8Array<ArrayBuffer>).catch(() => {});
   if (parts === 0) write(packed.subarray(2));
   const view = new DataView(packed.buffer, packed.byteOffset, packed.byteLength);
   for (let i = 0, at = 2; i < parts; i++) {
@@ -30,7 +32,7 @@ export async function unpack(packed: Uint8Array, before: Uint8Array): Promise<Ui
     write(packed.subarray(at + 4, at + 4 + size));
     at += 4 + size;
   }
-  if (parts > 0) write(new Uint8Array([3, 0])); // the end of the stream
+  if (parts > 0) write(new Uint8Array([3, 0])); // an empty final block ends the stream
   writer.close().catch(() => {});
   const bytes = new Uint8Array(await all);
   if (parts === 0) return bytes;

@@ -1,12 +1,12 @@
-// A program of Partita's inside a worker: how it is loaded, how bytes pass (wasm/port), and when
-// it gets time. Everything else is decided in Go.
+// Runs one of Partita's WebAssembly programs in a worker. This file loads the program, passes bytes in and out
+// (see wasm/port), and schedules its ticks. All other logic is in Go.
 
 import "wasm_exec";
 import { fill } from "../lang/fill.ts";
 import type { SourceWords } from "../lang/source.ts";
 import type { Start } from "./messages.ts";
 
-/** What wasm/main.go and wasm/seat/main.go export. Only a room has several sessions. */
+/** The exports of wasm/main.go and wasm/seat/main.go. Only a room has several sessions. */
 interface Exports {
   mem: WebAssembly.Memory;
   start(length: number, at: number): number;
@@ -22,9 +22,9 @@ interface Exports {
   fault(): number;
 }
 
-/** What an export returns after a panic, and for what it refuses. */
+/** The value that an exported function returns after a panic, or when it rejects its input. */
 const faulted = -1000;
-/** The shortest rest between two ticks that the worker gives itself, in ms. */
+/** The minimum delay of the timer between two ticks, in ms. */
 const shortestRestMs = 4;
 
 const encoder = new TextEncoder();
@@ -36,12 +36,14 @@ export class Program {
   private ended = false;
   private frozen = false;
   private timer: ReturnType<typeof setTimeout> | undefined;
-  private soon = new MessageChannel(); // a turn of the event loop without setTimeout's least delay
-  private due = false; // that turn is under way: a second one would be there for good, and packets would wait for both
-  private heldAt = 0; // since when the clock is held; 0: it is not
-  private heldMs = 0; // for how long it was before
+  // Schedules a tick for the next turn of the event loop, without the minimum delay of setTimeout.
+  private soon = new MessageChannel();
+  // True while a tick is scheduled through `soon`. A second scheduled tick would repeat forever and delay packets.
+  private due = false;
+  private heldAt = 0; // when the clock was paused; 0 while it runs
+  private heldMs = 0; // the total length of the clock's earlier pauses
 
-  /** Drain passes on what the program has to say; fail is told, once, why it is no more. */
+  /** `drain` forwards the program's output. `fail` is called once, with the reason, when the program ends. */
   constructor(
     private words: SourceWords,
     private drain: () => void,
@@ -53,18 +55,21 @@ export class Program {
     };
   }
 
-  /** It has started, and not ended. */
+  /** Whether the program has started and has not ended. */
   get runs(): boolean {
     return this.exports !== null;
   }
 
-  /** Loads and starts it; ahead is its module, if that is on its way already. */
+  /** Loads and starts the program. `ahead` is its module, if the download has already begun. */
   async start(message: Start, ahead: Promise<WebAssembly.Module> | null = null): Promise<void> {
     const { words } = this;
     try {
       const go = new Go();
-      go.env = { GOGC: "200" }; // Go's own collector comes second: see wasm/port/collect.go
-      go.exit = (code) => this.end(fill(words.ended, code)); // out of memory, mostly
+      // Make Go's automatic garbage collection rare. The program triggers collections itself
+      // (wasm/port/collect.go).
+      go.env = { GOGC: "200" };
+      // The program usually exits because it ran out of memory.
+      go.exit = (code) => this.end(fill(words.ended, code));
       const compiled = () => compile(message.wasm, words);
       const instance = await WebAssembly.instantiate(
         await (ahead ?? compiled()).catch(compiled),
@@ -79,7 +84,7 @@ export class Program {
     }
   }
 
-  /** Ends it. What goes wrong after that is because of it. */
+  /** Ends the program and reports the reason. Later errors are only consequences, so they are ignored. */
   end(why: string): void {
     if (this.ended) return;
     this.ended = true;
@@ -92,7 +97,7 @@ export class Program {
     return (this.heldAt || clock()) - this.heldMs;
   }
 
-  /** Gives it bytes; a view on its memory is never kept over a call. */
+  /** Copies bytes into the program's input buffer. Creates a new view each time: a call can invalidate old views. */
   private give(bytes: Uint8Array): number {
     const at = this.exports!.input(bytes.length);
     new Uint8Array(this.exports!.mem.buffer, at, bytes.length).set(bytes);
@@ -103,7 +108,7 @@ export class Program {
     return new Uint8Array(this.exports!.mem.buffer, this.exports!.outputAt(), length);
   }
 
-  /** True when the export went well; otherwise the program has ended. */
+  /** Reports whether a call into the program succeeded. If the call failed, ends the program. */
   private check(code: number): boolean {
     if (code !== faulted) return true;
     this.broken(this.fault());
@@ -115,9 +120,10 @@ export class Program {
   }
 
   private broken = (why: string): void =>
-    this.end(why.startsWith("\x01") ? why : fill(this.words.startAgain, why)); // a phrase is about the script
+    // A reason that starts with \x01 is a translatable message about the script, and is passed on unchanged.
+    this.end(why.startsWith("\x01") ? why : fill(this.words.startAgain, why));
 
-  /** Lets it do what is due, and comes back when more is. */
+  /** Runs one tick of the program, forwards its output, and schedules the next tick. */
   run(): void {
     clearTimeout(this.timer);
     if (!this.exports || this.frozen) return;
@@ -130,25 +136,25 @@ export class Program {
     } else if (!this.heldAt) this.timer = setTimeout(() => this.run(), Math.max(shortestRestMs, rest));
   }
 
-  /** Begins the session of a page. */
+  /** Opens a session for a page and returns its id, or 0 on failure. */
   open(): number {
     const session = this.exports?.open() ?? faulted;
     return this.exports && this.check(session) ? session : 0;
   }
 
-  /** Ends a session; a polite consumer leaves its group. */
+  /** Ends a session. If `polite` is true, the session's consumer leaves its group. */
   leave(session: number, polite: boolean): void {
     if (this.exports && this.check(this.exports.leave(session, Number(polite)))) this.run();
   }
 
-  /** Gives it a packet. One that is wrong ends the program, unless somebody else minds. */
+  /** Passes a packet to the program. An invalid packet calls `mind`, which by default ends the program. */
   receive(packet: Uint8Array, session = 0, mind = this.broken): void {
     if (!this.exports) return;
     if (this.exports.receive(this.give(packet), session) === faulted) mind(this.fault());
     this.run();
   }
 
-  /** Hands out what it has to say in a session; each packet is lent for its call. */
+  /** Calls `send` for each pending output packet of a session. A packet is valid only during that call. */
   output(send: (packet: Uint8Array) => void, session = 0): void {
     while (this.exports) {
       const length = this.exports.output(session);
@@ -157,7 +163,7 @@ export class Program {
     }
   }
 
-  /** Has a seat carry out a line, and gives what it answers. */
+  /** Runs a command line in a seat and returns the seat's response. */
   order(line: string): string {
     if (!this.exports) return this.words.notRunning;
     const length = this.exports.order(this.give(encoder.encode(line)));
@@ -167,13 +173,13 @@ export class Program {
     return answer;
   }
 
-  /** A frozen program does nothing at all. Thawed, it waits for run. */
+  /** Freezes or unfreezes the program. A frozen program gets no ticks. After unfreezing, call `run` to resume. */
   freeze(on: boolean): void {
     this.frozen = on;
     clearTimeout(this.timer);
   }
 
-  /** Lets its time stand still, and go on from there. */
+  /** Pauses or resumes the program's clock. The clock resumes at the time at which it was paused. */
   hold(on: boolean): void {
     if (on === this.heldAt > 0) return;
     if (!on) this.heldMs += clock() - this.heldAt;

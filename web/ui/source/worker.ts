@@ -1,5 +1,5 @@
-// The worker that runs the engine for one page: a room for the playground, or a consumer for a
-// seat. It passes packets on; everything else is decided in Go.
+// The worker that runs the engine for one page: a room for the playground, or a consumer for a seat. The worker
+// only forwards packets. All other logic is in Go.
 
 import { To } from "../shared/constants.ts";
 import { portLine, socketLine } from "./line.ts";
@@ -8,29 +8,31 @@ import { aligned } from "./packets.ts";
 import { Socket } from "./socket.ts";
 import { Program } from "./worker-program.ts";
 
-/** What a frozen seat keeps of what the room sends; after that it drops the connection. */
+/** The maximum number of packets that a frozen seat buffers. With more, the seat closes its connection. */
 const keptPackets = 4096;
 
 declare const self: DedicatedWorkerGlobalScope;
 
 let program: Program | null = null;
-let session = 0; // of the page, with its own room
+let session = 0; // the page's session id, if this worker runs a room
 let started = false;
-let early: Uint8Array[] = []; // what came before
-let seat: Start | null = null; // null for a room
+let early: Uint8Array[] = []; // packets that arrived before the program started
+let seat: Start | null = null; // the seat's start message; null if this worker runs a room
 let frozen = false;
 let socket: Socket | null = null;
 let kept: Uint8Array[] = [];
-let picture: Uint8Array<ArrayBuffer> | null = null; // of the seat, not yet taken by the page
+// The seat's newest picture, if it has not been sent to the page yet.
+let picture: Uint8Array<ArrayBuffer> | null = null;
 let credit = true;
 
 function say(message: FromWorker, ...given: Transferable[]): void {
   self.postMessage(message, message instanceof Uint8Array ? [message.buffer as ArrayBuffer] : given);
 }
 
-/** The engine is on its way from the start if the worker's name says where it is. */
+/** If the worker's name is set, it is the engine's URL. The download then begins before the first message. */
 const ahead = self.name ? WebAssembly.compileStreaming(fetch(self.name)) : null;
-ahead?.catch(() => {}); // then it is tried again, and said what is wrong
+// Ignore a failure here: Program.start retries the download and reports the error.
+ahead?.catch(() => {});
 
 async function start(message: Start): Promise<void> {
   program = new Program(message.words, drain, (why) => {
@@ -51,7 +53,7 @@ async function start(message: Start): Promise<void> {
 const receive = (packet: Uint8Array): void => program?.receive(packet, session);
 const order = (line: string): string => program!.order(line);
 
-/** Passes on everything that the engine wants to send. */
+/** Forwards all output packets of the engine to the page or to the socket. */
 function drain(): void {
   program!.output((packet) => {
     if (!seat || packet[0] === To.asked) say(aligned(packet));
@@ -62,7 +64,7 @@ function drain(): void {
   show();
 }
 
-/** Sends the seat's newest picture, if the page has drawn the one before. */
+/** Sends the seat's newest picture to the page, if the page has drawn the previous picture. */
 function show(): void {
   if (!picture || !credit) return;
   credit = false;
@@ -92,14 +94,14 @@ function connect({ socket: url, words }: Start): void {
   });
 }
 
-/** Gives up the connection of a frozen seat until it thaws. */
+/** Closes the connection of a frozen seat. The seat reconnects when it is unfrozen. */
 function drop(): void {
   kept = [];
   socket?.close();
   socket = null;
 }
 
-/** The heartbeats of a frozen seat stop, as those of a hung process do. */
+/** Freezes or unfreezes the seat. A frozen seat sends no heartbeats, like a process that hangs. */
 function freeze(on: boolean): void {
   if (frozen === on) return;
   frozen = on;
