@@ -2,17 +2,17 @@ import type { Frame } from "../source/frame.ts";
 import type { Layout } from "./layout.ts";
 import type { Thing } from "./thing.ts";
 
-// What explains a record stands below its partition, or above a low one: the record, and who reads
-// it, stay in sight.
+// Places the panel that explains a record. The panel goes below the record's partition, or above it if the
+// partition is near the bottom. The record and its consumers stay visible.
 
-/** A record that is told about, and where: beside its partition, or elsewhere. */
+/** The highlighted record, and the side of its partition on which its panel is ("" if the panel is elsewhere). */
 export interface Told {
-  log: number; // index into the frame
+  log: number; // index into frame.logs
   offset: number;
   side: "above" | "below" | "";
 }
 
-/** The room for what tells about it, on the stage. */
+/** The rectangle on the stage that is available for the panel that explains a record. */
 export interface Beside {
   above: boolean;
   top: number;
@@ -21,22 +21,24 @@ export interface Beside {
   height: number;
 }
 
-/** In design pixels: with less room there is none, with so much one need not look for more … */
+/** Heights for the panel, in design pixels: the minimum, and the height at which the first free area is accepted. */
 const roomLeast = 150;
 const roomEnough = 200;
-/** … and what is narrower is hard to read: beside such a tape it begins below the names. */
+/** The minimum readable width of the panel. If the row's cells are narrower, the panel extends under the names. */
 const widthLeast = 440;
 const air = 8;
 
-/** The room beside a row; null when it is better somewhere else. */
+/** Returns the area for the panel above or below a row, or null if the area would be too small. */
 export function besideRow(l: Layout, row: number, height: number): Beside | null {
   const r = l.rows[row];
   if (!r) return null;
   const gap = air * l.unit;
   const foot = Math.max(height, l.height);
   const places = [
-    { above: false, top: r.bottom, height: foot - r.bottom }, // below its lines
-    { above: false, top: r.lines + gap, height: foot - r.lines - gap }, // over them
+    // Below the whole row, including its group lines.
+    { above: false, top: r.bottom, height: foot - r.bottom },
+    // Directly below the cells, covering the group lines.
+    { above: false, top: r.lines + gap, height: foot - r.lines - gap },
     { above: true, top: 0, height: r.top },
   ];
   const place =
@@ -47,7 +49,7 @@ export function besideRow(l: Layout, row: number, height: number): Beside | null
   return l.right - left < widthLeast * l.unit ? null : { ...place, left, width: l.right - left };
 }
 
-/** The partition in which a thing stands, as an index into the frame; -1 for none. */
+/** Returns the index in frame.logs of the partition that contains `thing`, or -1. */
 export const logOf = (frame: Frame, thing: Thing | null): number =>
   thing && "partition" in thing
     ? frame.logs.findIndex(

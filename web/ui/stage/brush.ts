@@ -7,28 +7,30 @@ import type { Strip } from "./strip.ts";
 import type { NamedMark, Tape } from "./tape.ts";
 import type { Palette } from "./theme.ts";
 
-/** One partition about to be drawn, and what to draw it with. */
+/** Everything that is needed to draw one partition: its data, its position and the drawing tools. */
 export interface Brush {
   ctx: CanvasRenderingContext2D;
   layout: Layout;
   palette: Palette;
   sprites: Sprites;
-  strip: Strip; // of this row
-  labels: Labels; // of this row
+  strip: Strip; // the cached image of this row's cells
+  labels: Labels; // the labels that are drawn in this row
   row: Row;
   log: Log;
   tape: Tape;
   marks: NamedMark[];
-  holder: (range: Range) => string; // who has these records: a member of a share group, or another topic
-  explains: boolean; // for the first meeting: lines say what they are
-  own?: boolean; // whoever looks is the consumer: a line is around the record that is being processed
-  told?: Told | null; // a drawer tells about this record
+  // Returns the name of the share group member that holds these records, or of the topic that they were moved to.
+  holder: (range: Range) => string;
+  explains: boolean; // whether to label the group lines for first-time visitors
+  // True if the viewer's tab is the consumer. The record that it is processing then gets an outline.
+  own?: boolean;
+  told?: Told | null; // the highlighted record, if it is in this partition
 }
 
-/** The left edge of an offset's cell. */
+/** Returns the x of the left edge of an offset's cell. */
 export const at = (b: Brush, offset: number): number => xOf(offset, b.tape.end, b.layout);
 
-/** The same, but never outside of the tape. */
+/** Returns the x of the left edge of an offset's cell, clamped to the visible part of the row. */
 export const inside = (b: Brush, offset: number): number =>
   Math.min(b.layout.right, Math.max(b.layout.left, at(b, offset)));
 

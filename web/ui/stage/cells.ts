@@ -5,16 +5,19 @@ import { fontOf, widthOf } from "./labels.ts";
 import { faceOf, lookOf } from "./sprites.ts";
 import { tornOff } from "./tape.ts";
 
-// The tape itself: a cell for each offset, the newest at the right, then the place of the
-// next one; the offsets above them, and what consumers may not read yet.
+// Draws the cells of a partition: a cell for each offset with the newest at the right, then an empty slot for the
+// next record. Also draws the offsets above the cells and the high watermark.
 
-/** Air between two cells, in design pixels. */
+/** The gap between two cells, in design pixels. */
 const gap = 3;
 
-/** The group whose commits make cells pale: the first, where groups have no lines. */
+/** Returns the offset below which cells are pale: the first group's committed offset, or -1 if groups have lines. */
 export const committedOf = (b: Brush): number => (b.layout.lineH > 0 ? -1 : (b.marks[0]?.committed ?? -1));
 
-/** Whether cells look as the group of a range sees them: the only one, or the first where groups have no lines. */
+/**
+ * Reports whether the cells show the view of this range's group. That is the case for the partition's only group,
+ * or for its first group if the layout has no group lines.
+ */
 export const isSeen = (b: Brush, { group }: Range): boolean =>
   b.marks[0]?.group === group && (b.layout.lineH === 0 || b.marks.length === 1);
 
@@ -42,7 +45,7 @@ export function drawCells(b: Brush): void {
   if (l.rulers) drawRuler(b);
 }
 
-/** A line around a cell: its record is being processed by the tab that shows it. */
+/** Outlines the cell of the record that this tab is processing. */
 function frame(b: Brush, x: number): void {
   const { ctx, sprites, row, layout: l } = b;
   ctx.strokeStyle = b.palette.ink;
@@ -58,7 +61,7 @@ function frame(b: Brush, x: number): void {
   ctx.stroke();
 }
 
-/** The record that a drawer tells about, with a line that leads there when it stands beside it. */
+/** Outlines the highlighted record. If its panel is above or below the row, also draws a line to the panel. */
 export function drawTold(b: Brush): void {
   const { ctx, layout: l, palette: p, sprites, row, told } = b;
   if (!told || told.offset < b.log.first || told.offset > b.log.leo) return;
@@ -75,7 +78,7 @@ export function drawTold(b: Brush): void {
   if (told.side === "below") line(ctx, middle, row.cells + sprites.height, middle, row.bottom);
 }
 
-/** The place of the next record, at the log end offset. */
+/** Draws the dashed slot for the next record, at the log end offset. */
 function drawNext(b: Brush): void {
   const { ctx, layout: l, palette: p, sprites, row } = b;
   ctx.strokeStyle = p.rule2;
@@ -93,7 +96,7 @@ function drawNext(b: Brush): void {
   ctx.setLineDash([]);
 }
 
-/** There is more to the left than the tape shows. */
+/** Fades out the left edge of the row, to show that the log has older records. */
 function fade(b: Brush): void {
   const { ctx, layout: l, palette: p, row } = b;
   const width = 36 * l.unit;
@@ -104,7 +107,7 @@ function fade(b: Brush): void {
   ctx.fillRect(l.left, row.cells - 1, width, l.cellH + 2);
 }
 
-/** Where the log begins, when older records are deleted. */
+/** Draws a line at the log start offset. It is used when older records have been deleted. */
 function drawLogStart(b: Brush): void {
   const { ctx, layout: l, palette: p, row } = b;
   const x = at(b, b.log.logStart);
@@ -113,7 +116,7 @@ function drawLogStart(b: Brush): void {
   line(ctx, x, row.cells - 3 * l.unit, x, row.cells + l.cellH + 3 * l.unit);
 }
 
-/** The high watermark, where it says something: records that nobody may read yet. */
+/** Draws the high watermark, but only if the log has records that consumers cannot read yet. */
 function drawWatermark(b: Brush): void {
   const { ctx, layout: l, palette: p, log, row, labels } = b;
   if (log.hw >= log.leo) return;
@@ -133,7 +136,7 @@ function drawWatermark(b: Brush): void {
     labels.put(ctx, words.unread, x + 6 * l.unit, y, { ...style, align: "left" });
 }
 
-/** Up to so many records, each has its offset above it. */
+/** Up to this log end offset, the ruler labels every record with its offset. */
 const rulerAll = 10;
 
 function drawRuler(b: Brush): void {

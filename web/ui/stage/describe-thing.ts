@@ -9,8 +9,8 @@ import { flightOf } from "./hit.ts";
 import { followers } from "./rails.ts";
 import type { Thing } from "./thing.ts";
 
-// What stands on the tapes, for the keyboard and in words: what comes next to it, and what
-// it is. It is loaded at the first touch.
+// Keyboard navigation and text descriptions for the items on the stage. This module is loaded at the first pointer
+// or key event.
 
 const samePlace = (a: Thing, b: Thing): boolean => {
   if (a.kind === "flight" && b.kind === "flight")
@@ -23,12 +23,12 @@ const samePlace = (a: Thing, b: Thing): boolean => {
   );
 };
 
-/** So many flights of a partition are walked over at most. */
+/** The maximum number of flights (records in transit) per partition that the keyboard visits. */
 const flightsMost = 8;
 
 /**
- * What stands at a partition besides its records, in the order in which the keyboard walks:
- * log start, last stable offset, high watermark, log end, each group, what is on its way.
+ * Returns the items of a partition other than its records, in keyboard order: log start, last stable offset, high
+ * watermark, log end, each group, and the records in transit.
  */
 export function around(frame: Frame, index: number): Thing[] {
   const log = frame.logs[index];
@@ -51,14 +51,17 @@ export function around(frame: Frame, index: number): Thing[] {
   ];
 }
 
-/** The next of the things around the partition in which one stands, or the one before. */
+/** Returns the next or previous item in the partition of `from`. The list of items wraps around. */
 export function walk(frame: Frame, from: Thing | null, step: 1 | -1): Thing | null {
   const list = around(frame, Math.max(0, logOf(frame, from)));
   const at = from ? list.findIndex((thing) => samePlace(thing, from)) : -1;
   return list[at < 0 ? (step > 0 ? 0 : list.length - 1) : (at + step + list.length) % list.length] ?? null;
 }
 
-/** The record so many partitions and offsets from where one stands; from nowhere, the newest of the first one. */
+/**
+ * Returns the record that is `logs` partitions and `offsets` offsets away from `from`. Without a starting point,
+ * returns the newest record of the first partition.
+ */
 export function nextCell(frame: Frame, from: Thing | null, [logs, offsets]: [number, number]): Thing {
   const was = logOf(frame, from);
   const index = was < 0 ? 0 : Math.max(0, Math.min(frame.logs.length - 1, was + logs));
@@ -75,7 +78,7 @@ export function nextCell(frame: Frame, from: Thing | null, [logs, offsets]: [num
 const offsetOf = (s: Log, edge: "hw" | "lso" | "start" | "leo"): number =>
   edge === "start" ? s.logStart : s[edge];
 
-/** How far each group is with a record; nobody reads what is not there. */
+/** Returns each group's progress with a record. The list is empty if the offset has no record. */
 export function readersOf(frame: Frame, thing: Thing): { group: string; hue: number; done: string }[] {
   const index = logOf(frame, thing);
   const log = frame.logs[index];
@@ -90,7 +93,7 @@ export function readersOf(frame: Frame, thing: Thing): { group: string; hue: num
     }));
 }
 
-/** What a group did with a record. */
+/** Returns a short text that says what a group did with a record. */
 function doneWith(frame: Frame, log: Log, mark: Mark, offset: number): string {
   const here = log.ranges.filter((r) => r.group === mark.group && offset >= r.first && offset < r.end);
   const away = here.find((r) => r.kind === RangeKind.handedOver || r.kind === RangeKind.givenUp);
@@ -105,10 +108,10 @@ function doneWith(frame: Frame, log: Log, mark: Mark, offset: number): string {
   return mark.position > offset ? words.isRead : words.isUnread;
 }
 
-/** What the pointer is told about a record besides. */
+/** The last line of a record's tooltip: a hint that a click shows details. */
 export const forMore = words.forMore;
 
-/** One or more lines of plain words about a thing on the tapes; the first is its name. */
+/** Returns lines of text that describe an item on the stage. The first line is the item's name. */
 export function describe(frame: Frame, thing: Thing): string[] {
   if (!("topic" in thing) || !("partition" in thing)) return [];
   const index = logOf(frame, thing);
@@ -153,7 +156,7 @@ export function describe(frame: Frame, thing: Thing): string[] {
   ];
 }
 
-/** Records on their way: whose, from where to where, and how far they are. */
+/** Describes records in transit: their sender, their receiver and their progress. */
 function flying(frame: Frame, thing: Thing, index: number, name: string): string[] {
   const f = frame.flights.find((one) => one.log === index && samePlace(flightOf(frame, one), thing));
   if (!f || thing.kind !== "flight") return [];

@@ -1,23 +1,23 @@
 import { likedHeight } from "./layout.ts";
 
-/** A figure that says nothing of its height is never higher, in CSS pixels: with more to show, each thing is smaller. */
+/** The maximum height of a figure that specifies no height, in CSS pixels. More content is drawn smaller. */
 export const usualHeight = 400;
 
-/** What stands around the stage: a sentence and the row of buttons, then goals, which take two lines on a phone. */
+/** Heights around the stage: the headline and buttons, then the goals, which take two lines on a phone. */
 const around = 84;
 const goals = { wide: 10, phone: 32 };
 const phone = 480;
 
 /**
- * The height that a figure will need, as far as its script tells that: so much is kept free until the figure
- * says it itself, and nothing moves when it comes.
+ * Estimates the height of a figure from its script. The page reserves this space until the figure reports its real
+ * height, so that the page does not shift when the figure loads.
  */
 export function expectedHeight(script: string, width: number): number {
   const lines = (verb: string): string[] => script.match(new RegExp(`^\\s*${verb} .*$`, "gm")) ?? [];
   const number = (line: string, name: string): number =>
     Number(new RegExp(` ${name}=(\\d+)`).exec(line)?.[1] ?? 1);
   const topics = lines("topic create");
-  if (topics.length === 0) return usualHeight; // a run that begins elsewhere
+  if (topics.length === 0) return usualHeight; // the script creates no topics itself
   const stage = likedHeight({
     width,
     height: usualHeight,

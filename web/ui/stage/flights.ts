@@ -4,20 +4,20 @@ import { lineY } from "./group-lines.ts";
 import { followers, railY } from "./rails.ts";
 import { Face, lookOf } from "./sprites.ts";
 
-// What is on its way. A produced record grows into the place of the next one; a fetched one
-// goes along its group's line to the owner at the end of the row; replication goes down to a
-// follower's rail. Each is drawn with the partition that it belongs to.
+// Draws flights, which are records in transit. A produced record grows in the slot of the next offset. A fetched
+// record moves along its group's line to the consumer at the end of the row. A replicated record moves down to the
+// follower's bar. Each flight is drawn as part of its partition's row.
 
-/** So many flights of one partition and kind are drawn at most. */
+/** The maximum number of fetch and replication flights that are drawn for one partition. */
 const drawnMost = 12;
 
-/** How far a flight is, ahead ms after its frame was made: 0 where it left, 1 where it arrives. */
+/** Returns a flight's progress `ahead` ms after its frame was made: 0 at departure, 1 at arrival. */
 export const farOf = (f: Flight, ahead: number): number =>
   Math.min(1, f.progress / 65535 + ahead / Math.max(1, f.lasts));
 
 export function drawFlights(b: Brush, frame: Frame, flights: Flight[], ahead: number): void {
   const produced = flights.filter((f) => f.kind === FlightKind.produce);
-  // The first to arrive fills the place; the others wait behind it.
+  // Of the produce requests in transit, draw only the request that is closest to arrival.
   const next = produced.reduce<Flight | null>(
     (best, f) => (!best || farOf(f, ahead) > farOf(best, ahead) ? f : best),
     null,
@@ -29,13 +29,13 @@ export function drawFlights(b: Brush, frame: Frame, flights: Flight[], ahead: nu
   }
 }
 
-/** A name stands there: what flies passes behind it. */
+/** Reports whether a label covers this point. A flight is not drawn there, so it seems to pass behind the label. */
 function named({ labels, layout: l }: Brush, { x, y }: Point): boolean {
   const side = 8 * l.unit;
   return !labels.free({ x: x - side / 2, y: y - side / 2, w: side, h: side, text: "" });
 }
 
-/** A record that comes near the end of its partition. */
+/** Draws a produced record that grows in the slot at the log end as it gets closer. */
 function grow(b: Brush, f: Flight, far: number): void {
   const { ctx, layout: l, sprites, row } = b;
   const size = 0.35 + 0.65 * far;
@@ -53,7 +53,7 @@ interface Point {
   y: number;
 }
 
-/** Where the middle of a flight is; null where it is not drawn. */
+/** Returns the centre of a flight on the canvas, or null if the flight is not drawn. */
 export function spotOf(b: Brush, frame: Frame, f: Flight, far: number): Point | null {
   const { layout: l, row, log } = b;
   if (f.kind === FlightKind.produce) return { x: at(b, log.leo) + l.cellW / 2, y: row.cells + l.cellH / 2 };

@@ -3,15 +3,15 @@ import { at, type Brush, inside, line } from "./brush.ts";
 import { fontOf, type Style, widthOf } from "./labels.ts";
 import type { NamedMark } from "./tape.ts";
 
-// Where each group stands in a partition, a line for each below the cells: a bar at the
-// committed offset, a diamond at the position, solid between them for what was read and is
-// not committed, dots up to now for what is still to be read.
+// Draws a line below a partition's cells for each consumer group. A bar marks the committed offset, and a diamond
+// marks the position. The line is solid between them (read but not committed) and dotted from there to the log end
+// (not read yet).
 
 export function drawLines(b: Brush): void {
   for (const [i, mark] of b.marks.slice(0, b.layout.lines).entries()) drawLine(b, mark, lineY(b, i), i);
 }
 
-/** The middle of a group's line. */
+/** Returns the y of the centre of the i-th group line. */
 export const lineY = (b: Pick<Brush, "layout" | "row">, i: number): number =>
   b.row.lines + (i + 0.62) * b.layout.lineH;
 
@@ -22,7 +22,8 @@ function drawLine(b: Brush, mark: NamedMark, y: number, i: number): void {
   const end = inside(b, log.leo);
   const read = inside(b, Math.max(mark.position, mark.committed, log.logStart));
   const from = inside(b, mark.committed < 0 ? Math.max(mark.position, log.logStart) : mark.committed);
-  const beyond = at(b, Math.max(mark.position, mark.committed)) < l.left; // it stands further left than the tape reaches
+  // True if the group's offsets are to the left of the visible cells.
+  const beyond = at(b, Math.max(mark.position, mark.committed)) < l.left;
   ctx.strokeStyle = ctx.fillStyle = colour;
   drawUnread(b, colour, read + 9 * u, end, y);
   if (beyond) {
@@ -41,7 +42,8 @@ function drawLine(b: Brush, mark: NamedMark, y: number, i: number): void {
   const style = styleOf(b, mark);
   const wide = widthOf(ctx, who, fontOf(style));
   if (from - wide - 8 * u < l.left) {
-    if (read + 11 * u + wide < l.right) name(b, mark, read + 11 * u, y, "left"); // otherwise its colour says it
+    // If the name fits on neither side, only the line's colour identifies the group.
+    if (read + 11 * u + wide < l.right) name(b, mark, read + 11 * u, y, "left");
   } else if (b.explains && i === 1 && mark.committed >= 0) {
     explain(b, mark, from, read, end, y);
   } else {
@@ -49,14 +51,15 @@ function drawLine(b: Brush, mark: NamedMark, y: number, i: number): void {
   }
 }
 
-/** Dots for what is still to be read. */
+/** Draws the dotted part of a group's line, for the records that the group has not read yet. */
 function drawUnread(b: Brush, colour: string, from: number, to: number, y: number): void {
   const { layout: l, sprites } = b;
   const { ratio } = sprites;
   const dots = sprites.dotted(colour, l.unit, l.right - l.left);
   const width = Math.min(dots.width, Math.round((to - from) * ratio));
   if (width <= 0) return;
-  const [x, top] = [from, y - l.unit].map((v) => Math.round(v * ratio) / ratio); // sharp dots are also drawn fast
+  // Align to device pixels: the dots are then sharp, and faster to draw.
+  const [x, top] = [from, y - l.unit].map((v) => Math.round(v * ratio) / ratio);
   b.ctx.drawImage(dots, 0, 0, width, dots.height, x!, top!, width / ratio, dots.height / ratio);
 }
 
@@ -73,7 +76,7 @@ function name(b: Brush, mark: NamedMark, x: number, y: number, align: "left" | "
   b.labels.put(b.ctx, nameOf(mark), x, y, { ...styleOf(b, mark), align });
 }
 
-/** Says once, where it stands, what a line means. */
+/** Labels the committed offset and the position on a group's line, to explain them to a first-time visitor. */
 function explain(b: Brush, mark: NamedMark, from: number, read: number, end: number, y: number): void {
   const u = b.layout.unit;
   const style = styleOf(b, mark);

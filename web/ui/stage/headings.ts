@@ -15,11 +15,11 @@ import { followers, gone, leftOut } from "./rails.ts";
 import { Face } from "./sprites.ts";
 import type { Thing } from "./thing.ts";
 
-// Names around the tapes: topics with what cells mean, partitions with their brokers.
+// Renders the names around the canvas: topic headings with a legend, and partition numbers with their brokers.
 
 type Pick = (thing: Thing) => void;
 
-/** The names of topics, above what is theirs. */
+/** Renders each topic's heading above its partitions. */
 export function headings(
   frame: Frame,
   l: Layout,
@@ -29,7 +29,8 @@ export function headings(
   pick: Pick,
 ): TemplateResult {
   const top = frame.topics.findIndex((t) => t.inView);
-  const first = l.form === "list" ? (frame.logs[shown[0]!]?.topic ?? top) : top; // whose tape stands above the list
+  // The topic whose heading is at the top. In list form, it is the topic of the partition that is drawn in full.
+  const first = l.form === "list" ? (frame.logs[shown[0]!]?.topic ?? top) : top;
   return html`${frame.topics.map((topic, i) =>
     topic.inView && (i === first || l.form === "tapes")
       ? html`<header class="head" data-stop data-name=${topic.name} .style=${`left:${l.inset}px;top:${l.heads[i === first ? top : i]}px;height:${l.headH}px;width:${l.right - l.inset}px`}>
@@ -39,12 +40,15 @@ export function headings(
   )}`;
 }
 
-/** A heading that is narrower than this, in design pixels, does not say who writes; where cells say more, than the second. */
+/**
+ * The minimum width of a heading that lists the producers, in design pixels. `lines` applies if groups have lines.
+ * Otherwise the legend is longer, and `pale` applies.
+ */
 const writersFrom = { lines: 470, pale: 700 };
-/** … nor, when it is narrower than this, what cells mean. */
+/** The minimum width, in design pixels, of a heading that shows the legend while a drawer is open. */
 const keysFrom = 330;
 
-/** How many partitions a topic has, and who writes to it. */
+/** Renders a topic's partition count and the names of its producers. */
 function writers(
   frame: Frame,
   { name, partitions }: Topic,
@@ -55,14 +59,14 @@ function writers(
   return html`<i class="writers" ?hidden=${hidden}>, ${words.partitionCount(partitions)}${list.length === 0 ? nothing : html`, ${words.writtenBy} ${list.slice(0, 3).map((p, i) => html`${i > 0 ? ", " : ""}<button type="button" class="plain producer" @click=${() => pick({ kind: "producer", name: p.name })}>${p.name}</button>`)}${list.length > 3 ? ` +${list.length - 3}` : ""}`}</i>`;
 }
 
-/** What the cells say, by example: the number is the key, pale is committed; and that a bar is a copy. */
+/** Renders the legend: a cell shows its key, a pale cell is committed, and a bar is a follower's copy. */
 function keys(frame: Frame, l: Layout, seenBy: number): TemplateResult {
   const { cell, text } = frame.key;
   const small = l.right - l.inset < 400 * l.unit;
   if (frame.logs.every((s) => s.cells.length === 0)) return html``;
   const committed = l.lineH === 0 && frame.groups.length > 0;
   const keyless = !committed && frame.logs.some((s) => s.cells.some(isKeyless));
-  // Else it is over in a moment: a record has just come, and is on its way to the other replicas.
+  // Explain unreadable records only while the cluster has a problem. Normally they are replicated within a moment.
   const waits = frame.troubles.length > 0 && frame.logs.some((s) => s.hw >= 0 && s.hw < s.leo);
   return html`<div class="keys">${text ? html`<span>${sample(cell, Face.bright)}${small ? text : words.key(text)}</span>` : nothing}
     ${committed ? html`<span>${sample(cell, Face.pale)}${small ? words.committed : words.committedBy(frame.groups[seenBy]!.name)}</span>` : nothing}
@@ -77,9 +81,10 @@ const isKeyless = (cell: number): boolean =>
 const sample = (cell: number, face: number): TemplateResult =>
   html`<i class="sample k${(cell >> 16) & 0xf} ${face === Face.pale ? "pale" : ""}" aria-hidden="true">${letterOf(cell) || "·"}</i>`;
 
-/** The number of each partition and, with several brokers, who keeps it. */
+/** Renders the number of each partition and, if there are followers, the brokers of its replicas. */
 export function numbers(frame: Frame, l: Layout, shown: number[], pick: Pick): TemplateResult {
-  const ill = new Map<number, string>(); // brokers that run, and what is wrong with them
+  // Status texts of the brokers that are running but slow or suspended, by broker id.
+  const ill = new Map<number, string>();
   for (const b of frame.brokers)
     if (b.state === BrokerState.suspended) ill.set(b.id, words.noAnswer);
     else if (b.slowMs > 0) ill.set(b.id, words.slow);
@@ -94,7 +99,7 @@ export function numbers(frame: Frame, l: Layout, shown: number[], pick: Pick): T
   })}</div>`;
 }
 
-/** In a lower rail the name of its broker cannot be pressed, and in a still lower one there is no room for it. */
+/** The minimum heights of a follower's bar at which its broker's name is a button, and is shown at all. */
 const nameH = { pressed: 24, read: 17 };
 
 function brokers(log: Log, ill: Map<number, string>, l: Layout, pick: Pick): TemplateResult {
@@ -103,7 +108,8 @@ function brokers(log: Log, ill: Map<number, string>, l: Layout, pick: Pick): Tem
   const short = l.left - l.inset < 150 * l.unit;
   const news = log.led >= 0 && log.led !== log.leader;
   const down = log.replicas.find((r) => r.broker === log.leader && gone(r));
-  const leads = down // and nobody has noticed
+  // If `down` is set, the leader has failed, but the cluster has not noticed yet.
+  const leads = down
     ? (short ? words.standingShort : words.standing)(log.leader, inShort(down, short))
     : ill.has(log.leader)
       ? (short ? words.standingShort : words.standing)(log.leader, ill.get(log.leader)!)
@@ -117,7 +123,7 @@ function brokers(log: Log, ill: Map<number, string>, l: Layout, pick: Pick): Tem
     ${l.railH < nameH.read * l.unit ? nothing : followers(log).map((r) => broker(r.broker, (short ? words.standingShort : words.standing)(r.broker, (!gone(r) && !leftOut(r) && ill.get(r.broker)) || inShort(r, short)), leftOut(r) ? "late" : gone(r) ? "bad" : "", l.railH))}</ul>`;
 }
 
-/** How a follower stands, where its rail says the rest. */
+/** Returns a follower's status in a word or two. The follower's bar shows the details. */
 function inShort(r: Replica, short: boolean): string {
   if (r.diverged >= 0 && r.leo > r.diverged) return words.differs;
   if (leftOut(r) && r.state === ReplicaState.catchesUp) return short ? words.outShort : words.outOfSync;
@@ -132,12 +138,13 @@ const whatItIs: Record<number, () => string> = {
   [ReplicaState.removed]: () => words.removed,
 };
 
-/** How a follower stands to its partition leader, in a few words. */
+/** Returns a short text that describes a follower's state relative to the partition leader. */
 export function standing(r: Replica, log: Log): string {
   if (r.diverged >= 0 && r.leo > r.diverged) return words.ownRecords(r.diverged);
   const is = whatItIs[r.state];
   if (is) return is();
-  const behind = r.leo < 0 ? 0 : log.leo - r.leo; // or nobody knows
+  // A negative log end offset means that it is unknown.
+  const behind = r.leo < 0 ? 0 : log.leo - r.leo;
   if (r.inSync) return behind > 0 ? words.inSyncBehind(behind) : words.inSync;
   return behind > 0 ? words.behind(behind) : words.outOfSync;
 }

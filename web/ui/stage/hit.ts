@@ -6,12 +6,12 @@ import { lineY } from "./group-lines.ts";
 import type { Renderer } from "./renderer.ts";
 import type { Thing } from "./thing.ts";
 
-/** How near to a line one must point, in px; a finger may be further away. */
+/** The maximum distance between the pointer and a line for a hit, in px. Touch gets more tolerance. */
 const near = { mouse: 3, touch: 8 };
-/** The pointer means records on their way from so far, in px. */
+/** The maximum distance between the pointer and a record in transit for a hit, in px. */
 const flightNear = { mouse: 9, touch: 18 };
 
-/** What stands at a point of the canvas; null for nothing. */
+/** Returns the item at a point of the canvas, or null. */
 export function hit(frame: Frame, renderer: Renderer, x: number, y: number, touch = false): Thing | null {
   const l = renderer.layout;
   const row = l?.rows.findIndex((box) => y >= box.top && y < box.bottom) ?? -1;
@@ -55,7 +55,7 @@ function flightAt(
   return best && flightOf(frame, best);
 }
 
-/** What a flight of this frame is called in every other one. */
+/** Identifies a flight (records in transit) by names and times, which stay valid in other frames. */
 export function flightOf(frame: Frame, f: Flight): Thing & { kind: "flight" } {
   const log = frame.logs[f.log]!;
   const sent = frame.time - Math.ceil((f.progress * f.lasts) / 65535);
@@ -79,7 +79,7 @@ export function flightOf(frame: Frame, f: Flight): Thing & { kind: "flight" } {
   };
 }
 
-/** The high watermark, last stable offset or log start whose line is at a point. */
+/** Returns which marker line is at a point: high watermark, last stable offset, log start, or null. */
 function edgeAt(
   { log, layout: l, row, tape }: Brush,
   x: number,

@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { Labels, type Style } from "./labels.ts";
 
-/** A canvas on which every letter is six pixels wide. */
+/** The texts drawn on the fake canvas below, on which every character is six pixels wide. */
 const drawn: string[] = [];
 const ctx = {
   measureText: (text: string) => ({ width: 6 * text.length }),

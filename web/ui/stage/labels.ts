@@ -1,5 +1,5 @@
-// Text on the tapes. Labels never stand on each other: what is put first keeps its place,
-// and what finds none is left out. That is how a log shows less when there is less room.
+// Text labels on the canvas. Labels never overlap: the first label keeps its place, and a later label that would
+// overlap it is skipped. So a partition shows fewer labels when it has less space.
 
 export interface Box {
   x: number;
@@ -9,22 +9,22 @@ export interface Box {
   text: string;
 }
 
-/** How a label stands: y is the middle of its line. */
+/** The style of a label. A label's y coordinate is the vertical centre of its text. */
 export interface Style {
   align: "left" | "right" | "center";
-  size: number; // px
+  size: number; // font size in px
   family: string;
   weight?: number;
   colour: string;
-  back?: string; // painted behind it
+  back?: string; // background colour
 }
 
-/** Air that a label keeps to the next one, in px. */
+/** The minimum horizontal gap between two labels, in px. */
 const air = 2;
 const widthsMost = 4000;
 const widths = new Map<string, number>();
 
-/** How wide a text is; the same few texts are measured again and again. */
+/** Returns the width of a text. The result is cached, because the same few texts are measured repeatedly. */
 export function widthOf(ctx: CanvasRenderingContext2D, text: string, font: string): number {
   const key = `${font}|${text}`;
   let width = widths.get(key);
@@ -39,16 +39,16 @@ export function widthOf(ctx: CanvasRenderingContext2D, text: string, font: strin
 export const fontOf = (s: Pick<Style, "size" | "family" | "weight">): string =>
   `${s.weight ?? 400} ${Math.round(s.size * 10) / 10}px ${s.family}`;
 
-/** The labels of one log. */
+/** The labels of one partition. */
 export class Labels {
   boxes: Box[] = [];
 
-  /** Forgets them all, or all but so many that were put first. */
+  /** Removes all labels except the first `kept`. */
   clear(kept = 0): void {
     this.boxes.length = Math.min(this.boxes.length, kept);
   }
 
-  /** Where a text would stand. */
+  /** Returns the box that a text would occupy. */
   box(ctx: CanvasRenderingContext2D, text: string, x: number, y: number, s: Style): Box {
     const w = widthOf(ctx, text, fontOf(s));
     const left = s.align === "left" ? x : s.align === "right" ? x - w : x - w / 2;
@@ -61,7 +61,7 @@ export class Labels {
     );
   }
 
-  /** Draws a text where nothing stands yet; false when there is no place for it. */
+  /** Draws a text unless it would overlap another label. Reports whether the text was drawn. */
   put(ctx: CanvasRenderingContext2D, text: string, x: number, y: number, s: Style): boolean {
     const box = this.box(ctx, text, x, y, s);
     if (!this.free(box)) return false;

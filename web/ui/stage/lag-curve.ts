@@ -2,27 +2,28 @@ import { html, nothing, svg, type TemplateResult } from "lit";
 import { words } from "../lang/stage.ts";
 import type { Frame } from "../source/frame.ts";
 
-/** Time between two samples, and how many are kept: a minute of the run. */
+/** The sampling interval and the number of samples kept. Together they cover one minute of the run. */
 const everyMs = 2000;
 const samplesMost = 30;
 const width = 64;
 const height = 18;
 
-/** What a stage has seen of each group's lag: falling behind is a shape. */
+/** Records the recent lag of each group, so that a small chart can show whether the group is falling behind. */
 export class LagCurves {
   private seen = new Map<string, { at: number; lag: number }[]>();
 
   note(frame: Frame): void {
     for (const { name, lag } of frame.groups) {
-      if (lag < 0) continue; // nobody knows it
-      const list = (this.seen.get(name) ?? []).filter((sample) => sample.at <= frame.time); // one has gone back
+      if (lag < 0) continue; // the lag is unknown
+      // Drop samples from the future, which exist after the user has rewound the run.
+      const list = (this.seen.get(name) ?? []).filter((sample) => sample.at <= frame.time);
       const last = list[list.length - 1];
       if (!last || frame.time - last.at >= everyMs) list.push({ at: frame.time, lag });
       this.seen.set(name, list.slice(-samplesMost));
     }
   }
 
-  /** A small curve of a group's lag; nothing while it says nothing. */
+  /** Renders a small chart of a group's lag. Renders nothing with too few samples or very little lag. */
   draw(group: string): TemplateResult | typeof nothing {
     const list = this.seen.get(group) ?? [];
     const most = Math.max(...list.map((sample) => sample.lag));

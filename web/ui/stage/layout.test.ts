@@ -3,7 +3,7 @@ import { test } from "node:test";
 import { besideRow } from "./beside.ts";
 import { cellsWanted, layout, type Needs, xOf } from "./layout.ts";
 
-/** The stage of a 1280x720 window. */
+/** Returns the layout input for the stage of a 1280x720 window, with the given overrides. */
 const needs = (over: Partial<Needs>): Needs => ({
   width: 1224,
   height: 470,
@@ -63,7 +63,8 @@ test("beside a drawer names and the newest records stay in sight, and owners sta
   assert.ok(beside.inset === 400 && beside.left === free.left + 400);
   assert.ok(beside.right === free.right && beside.cellW === free.cellW);
   assert.deepEqual(beside.owners, free.owners);
-  assert.equal(layout(needs({ covered: 1200 })).inset, 0); // it covers everything
+  // A drawer that covers the whole stage does not shift the names.
+  assert.equal(layout(needs({ covered: 1200 })).inset, 0);
 });
 
 test("a handful of partitions have lines and rulers, many have neither, and a crowd is a list", () => {
@@ -104,6 +105,7 @@ test("what tells of a record covers neither it nor its owners", () => {
       assert.ok(place.left + place.width <= l.owners[0]!.left && place.height >= 150);
     });
   }
-  assert.equal(besideRow(layout(needs({ width: 376 })), 0, 500), null); // it stands below a phone's stage
+  // On a phone, the panel goes below the stage instead of beside the row.
+  assert.equal(besideRow(layout(needs({ width: 376 })), 0, 500), null);
   assert.equal(besideRow(layout(needs({ height: 200 })), 1, 200), null);
 });

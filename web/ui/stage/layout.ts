@@ -1,83 +1,88 @@
-// Where things stand on the stage: a pure function from what there is to rectangles. The
-// canvas and what is DOM (owners, headings, names of brokers) take their places from it.
-// With more to show each thing gets smaller, then says less; beyond that, partitions are a
-// list with one of them drawn in full (see form).
+// Computes the layout of the stage, as a pure function from the content to rectangles. Both the canvas and the DOM
+// elements (owners, headings, broker names) take their positions from it.
+//
+// As the content grows, items first get smaller and then lose details. Finally the partitions become a list, and
+// only one partition is drawn in full (see Layout.form).
 
-/** What there is to show. Lengths are in CSS pixels. */
+/** The input of the layout: the stage's size and its content. Lengths are in CSS pixels. */
 export interface Needs {
   width: number;
   height: number;
-  unit: number; // CSS pixels of one design pixel
-  topics: number[]; // partitions of each topic in view
-  groups: number[]; // members of each consumer group
-  followers: number; // most replicas of a partition besides the leader
-  ratio?: number; // device pixels of a CSS pixel
-  low?: boolean; // it may become terse, see Layout
-  covered?: number; // at the left, by a drawer
+  unit: number; // CSS pixels per design pixel
+  topics: number[]; // the number of visible partitions of each topic
+  groups: number[]; // the number of members of each consumer group
+  followers: number; // the largest number of followers of any partition
+  ratio?: number; // device pixels per CSS pixel
+  low?: boolean; // whether a compact layout is allowed (see Layout.terse)
+  covered?: number; // the width that a drawer covers at the left
 }
 
-/** The place of one partition. */
+/** The vertical positions of one partition's row. */
 export interface Row {
   top: number;
-  cells: number; // top of its cells
-  lines: number; // top of what stands below them: lines of groups, rails of followers
+  cells: number; // the top of the cells
+  lines: number; // the top of the group lines and follower bars, below the cells
   bottom: number;
 }
 
-/** The place of the owners of one group. */
+/** The column that shows the partition owners of one group. */
 export interface Column {
   left: number;
   width: number;
-  members: boolean; // each member has a place of its own, from left to right
+  members: boolean; // whether each member has its own sub-column
 }
 
 export interface Layout {
-  form: "tapes" | "list"; // all partitions as tapes, or one tape above a list of all
+  // "tapes" draws each partition as a row of cells. "list" draws one such row above a list of all partitions.
+  form: "tapes" | "list";
   unit: number;
-  inset: number; // where names begin: beside a drawer, while there is room for some cells
-  left: number; // of the tapes
+  // The x at which the names begin. It is to the right of an open drawer, if some cells still fit.
+  inset: number;
+  left: number; // the left edge of the cells
   right: number;
-  cellW: number; // a cell with its gap
+  cellW: number; // the width of a cell, including its gap
   cellH: number;
-  columns: number; // cells of a tape, the place of the next record included
-  rulers: boolean; // offsets stand above the cells
-  lines: number; // so many groups have a line below the cells; 0: pale and bright say it for one of them
-  lineH: number; // of each such line
-  railH: number; // of each follower's rail; 0: there are none
-  heads: number[]; // top of each topic's heading, by topic
+  columns: number; // cells per row, including the slot for the next record
+  rulers: boolean; // whether offsets are shown above the cells
+  // The number of groups with a line below the cells. If 0, pale cells show the commits of one group instead.
+  lines: number;
+  lineH: number; // the height of each group line
+  railH: number; // the height of each follower's bar; 0 if bars are not shown
+  heads: number[]; // the top of each topic's heading, by topic index
   headH: number;
-  rows: Row[]; // by partition in view; in a list the one that is drawn in full
-  owners: Column[]; // by group; those that find no room are left out
-  foot: number; // top of the row of members without a partition
+  rows: Row[]; // a row for each visible partition; only one row in list form
+  owners: Column[]; // a column for each group; groups that do not fit are omitted
+  foot: number; // the top of the footer, which shows members without a partition
   footH: number;
-  terse: boolean; // that row is beside the heading, and a list has no words above it
+  // True in the compact layout: the footer is beside the heading, and the partition list has no caption.
+  terse: boolean;
   height: number;
 }
 
-/** More partitions than this are a list. */
+/** With more partitions than this, the stage shows them as a list. */
 export const tapesMost = 16;
-/** A member has a place of its own in its group's column up to so many members … */
+/** The maximum number of members for which each member gets its own sub-column in its group's column. */
 const placesMost = 8;
-/** … and from so many partitions on, where what one member owns makes a pattern. */
+/** The minimum number of partitions for those sub-columns. With fewer, the assignment shows no pattern. */
 const placesFrom = 7;
 
 const head = 54;
-const headLow = 30; // in a figure of two or three lines: names alone
+const headLow = 30; // the heading's height in a very short figure, which shows only names
 const lowFrom = 150;
 const headOf = (needs: Needs): number => (needs.low && needs.height < lowFrom * needs.unit ? headLow : head);
 const foot = 46;
 const ruler = 20;
 const line = 22;
-const rail = 25; // a name that can be pressed
+const rail = 25; // the height of a follower's bar: enough for a clickable broker name
 const cellsMost = 200;
-const cellsBeside = 3; // fewer beside a drawer are not worth it
+const cellsBeside = 3; // the minimum number of cells worth showing beside a drawer
 
-/** How a row may look, from the most that it says to the least. */
+/** One way to draw a row. `looks` lists them from the most detailed to the least detailed. */
 interface Look {
   cell: number;
   ruler: boolean;
   lines: boolean;
-  rails: number; // 0 to 1 of their full height
+  rails: number; // the height of the follower bars, as a fraction of their full height
 }
 const looks: Look[] = [
   ...[45, 39, 36, 33, 30].map((cell) => ({ cell, ruler: true, lines: true, rails: 1 })),
@@ -85,17 +90,17 @@ const looks: Look[] = [
   ...[45, 39, 36, 33].map((cell) => ({ cell, ruler: true, lines: false, rails: 0.75 })),
   ...[33, 30, 27, 24, 21].map((cell) => ({ cell, ruler: false, lines: false, rails: 0.5 })),
 ];
-/** On a large screen all is drawn larger, as long as so many design pixels remain in width. */
+/** Zoom factors for large screens. A factor is used only if the stage stays `zoomedWidth` design pixels wide. */
 const zooms = [2, 1.75, 1.5, 1.25];
 const zoomedWidth = 1080;
 
-/** Below these widths, in design pixels, names are short: on a phone, and in half of a window. */
+/** Width limits in design pixels, for a phone and for half a window. Below them, names get less space. */
 const phone = 480;
-const phoneCell = 33; // at most
+const phoneCell = 33; // the maximum cell size on a phone
 const half = 1000;
 const gap = 12;
 
-/** Narrower than this, in design pixels, a stage has no room for the names of brokers. */
+/** The minimum width of a stage that shows broker names, in design pixels. */
 const brokersFrom = 320;
 
 export function layout(wanted: Needs): Layout {
@@ -125,12 +130,15 @@ export function layout(wanted: Needs): Layout {
   return place(needs, needs.unit, look ?? looks[looks.length - 1]!, "tapes");
 }
 
-/** What a list takes besides its tape, in design pixels (style/stage.css). */
+/** Sizes of the partition list's caption, rows and columns, in design pixels (see style/stage.css). */
 const listWords = 46;
 const listRow = 32;
 const listColumn = 138;
 
-/** A list that is seen whole in a low stage, as long as there is a way. */
+/**
+ * Returns a list layout for a stage with little height. Shrinks the drawn row so that the whole list fits, if
+ * possible.
+ */
 function lowList(needs: Needs, partitions: number): Layout {
   const { unit } = needs;
   const columns =
@@ -149,10 +157,10 @@ function lowList(needs: Needs, partitions: number): Layout {
   );
 }
 
-/** A stage that may have any height is not much higher than this, in design pixels. */
+/** The approximate maximum height of a stage that can choose its own height, in design pixels. */
 const likedMost = 480;
 
-/** The height at which a stage shows everything well. */
+/** Returns the preferred height of a stage: the height at which it shows all its content well. */
 export function likedHeight(needs: Needs): number {
   const partitions = needs.topics.reduce((sum, n) => sum + n, 0);
   if (partitions > tapesMost) return likedMost * needs.unit;
@@ -160,7 +168,7 @@ export function likedHeight(needs: Needs): number {
   return (heights.find((h) => h <= likedMost) ?? Math.min(...heights)) * needs.unit;
 }
 
-/** What stands below the cells of a row, in design pixels. */
+/** Returns the sizes of the group lines and follower bars below a row's cells, in design pixels. */
 function belowCells(
   look: Look,
   needs: Needs,
@@ -170,7 +178,7 @@ function belowCells(
   const railH = needs.followers > 0 ? rail * look.rails : 0;
   return { lines, lineH: lines && line, railH, height: line * lines + railH * needs.followers };
 }
-/** So many groups have a line below the cells at most: on a phone those that have a column. */
+/** The maximum number of group lines below the cells. On a phone, only groups that have a column get a line. */
 const linesMost = { phone: 2, usual: 4 };
 
 const rowHeight = (look: Look, needs: Needs): number =>
@@ -183,7 +191,8 @@ function heightOf(look: Look, needs: Needs, partitions: number): number {
 
 function place(needs: Needs, unit: number, look: Look, form: Layout["form"], terse = false): Layout {
   const ratio = needs.ratio ?? 1;
-  const whole = (v: number): number => Math.floor(v * ratio + 1e-6) / ratio; // a sharp edge is also one that is drawn fast
+  // Rounds down to a device pixel: such edges are sharp, and faster to draw.
+  const whole = (v: number): number => Math.floor(v * ratio + 1e-6) / ratio;
   const small = needs.width < phone * unit;
   const counts =
     form === "list"
@@ -246,7 +255,7 @@ function place(needs: Needs, unit: number, look: Look, form: Layout["form"], ter
   return result;
 }
 
-/** Columns of owners from the right edge; the first group keeps its place when there are too many. */
+/** Returns the owner columns, aligned to the right edge. If not all groups fit, the later groups are omitted. */
 function columnsOf(needs: Needs, unit: number, small: boolean, rows: number): Column[] {
   const usual = (small ? 66 : needs.width < half * unit ? 104 : 132) * unit;
   const between = (small ? 7 : gap) * unit;
@@ -269,10 +278,10 @@ function columnsOf(needs: Needs, unit: number, small: boolean, rows: number): Co
   return columns;
 }
 
-/** How many cells to ask for: those that fit and some that glide out at the left. */
+/** Returns how many cells to request: all cells that fit, plus a few that are sliding out at the left. */
 export const cellsWanted = (l: Layout): number => Math.min(cellsMost, Math.max(l.columns, 8) + 8);
 
-/** The left edge of an offset's cell, when the tape shows end as the next record. */
+/** Returns the x of the left edge of an offset's cell, when the rightmost slot shows the offset `end`. */
 export const xOf = (offset: number, end: number, l: Layout): number => l.right - (end + 1 - offset) * l.cellW;
 
 export const clamp = (v: number, low: number, high: number): number => Math.max(low, Math.min(high, v));

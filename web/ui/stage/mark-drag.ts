@@ -12,38 +12,38 @@ import type { Thing } from "./thing.ts";
 
 addStyles(css);
 
-/** A mark that one can take hold of: a group's committed offset or its owner's position. */
+/** A marker that the user can drag: a group's committed offset or a consumer's position. */
 export interface Handle {
   what: "committed" | "position";
-  row: number; // of the stage
+  row: number; // the index of the row on the stage
   mark: NamedMark;
   offset: number;
-  x: number; // on the canvas
+  x: number; // canvas coordinate
   y: number;
 }
 
-/** What the stage does for a mark that is moved. */
+/** The services of the stage that MarkDrag needs. */
 export interface Holder {
   stage: HTMLElement;
   renderer: Renderer;
   frame(): Frame;
-  /** Runs a line; gives what was wrong, or nothing. */
+  /** Runs a script line. Returns the error message, or "" on success. */
   act(line: string): Promise<string>;
-  /** Whose run this is: it stands before lines. */
+  /** The prefix of each script line. It selects the run when two runs are compared. */
   readonly whose: string;
-  /** Asks why a thing is as it is. */
+  /** Selects an item, which opens its explanation. */
   pick(thing: Thing): void;
-  /** What one would tell Kafka instead. */
+  /** Returns the Kafka command that is equivalent to a script line. */
   same(line: string): Promise<string>;
   describe(lines: { text: string; look?: string }[], x: number, y: number): void;
 }
 
-/** The pointer takes hold of a mark from so far, in px: a finger from further. */
+/** The maximum distance at which the pointer grabs a marker, in px. Touch gets more tolerance. */
 const reach = { mouse: 13, touch: 24 };
-/** Where pale cells end and bright ones begin is a mark, too; beside it the pointer means cells. */
+/** The grab distance for the border between pale and bright cells. It is small so that cells stay clickable. */
 const reachBetween = { mouse: 5, touch: 11 };
 
-/** The handles of one row, in the order in which the keyboard visits them. */
+/** Returns the handles of one row, in keyboard order. */
 export function handlesOf(frame: Frame, renderer: Renderer, row: number): Handle[] {
   const b = renderer.brush(frame, row);
   if (!b) return [];
@@ -62,7 +62,7 @@ export function handlesOf(frame: Frame, renderer: Renderer, row: number): Handle
   });
 }
 
-/** The handle under the pointer: on the lines of groups, or between cells where there are none. */
+/** Returns the handle under the pointer. Handles are on the group lines or, without lines, between the cells. */
 export function handleAt(
   frame: Frame,
   renderer: Renderer,
@@ -74,13 +74,15 @@ export function handleAt(
   if (!l) return null;
   const lines = l.lineH > 0;
   const far = lines ? reach : reachBetween;
-  let best: Handle | null = null; // where both marks stand together it is the position
+  // If both handles are at the same point, the position wins over the committed offset.
+  let best: Handle | null = null;
   let least = touch ? far.touch : far.mouse;
   const row = l.rows.findIndex((box) =>
     lines ? y >= box.top && y < box.bottom : y >= box.cells && y < box.lines,
   );
   for (const h of handlesOf(frame, renderer, row)) {
-    if (!lines && h.what === "position") continue; // it is not seen
+    // Without group lines, the position is not drawn.
+    if (!lines && h.what === "position") continue;
     const d = lines ? Math.hypot(x - h.x, y - h.y) : Math.abs(x - h.x);
     if (d <= least) {
       best = h;
@@ -90,7 +92,7 @@ export function handleAt(
   return best;
 }
 
-/** The line that moving a handle to an offset stands for; empty when nothing can move it. */
+/** Returns the script line that moves a handle to an offset, or "" if no command can move the handle. */
 export function lineFor(frame: Frame, h: Handle, offset: number): string {
   const partition = partitionOf(frame, h);
   const group = frame.groups[h.mark.group];
@@ -103,21 +105,21 @@ export function lineFor(frame: Frame, h: Handle, offset: number): string {
   return lineOf(["group", "reset", h.mark.groupName, partition, String(offset)]);
 }
 
-/** The partition of a handle as scripts write it: orders-0. */
+/** Returns a handle's partition in script notation, such as orders-0. */
 function partitionOf(frame: Frame, h: Handle): string {
   const log = frame.logs[h.mark.log];
   return log ? `${frame.topics[log.topic]?.name ?? ""}-${log.partition}` : "";
 }
 
-/** A handle in somebody's hand, or under the keyboard. */
+/** Lets the user move a handle with the pointer or the keyboard. */
 export class MarkDrag {
   private node = document.createElement("div");
   private held: Handle | null = null;
   private offset = 0;
-  dragged = false; // the pointer has moved a mark since it was pressed
+  dragged = false; // whether the pointer has moved a handle since the last press
   private asked = "";
   private same = "";
-  private toldAt = -1; // x of the mark in the room when its card was last placed
+  private toldAt = -1; // the handle's x on the stage when its tooltip was last placed
 
   private readonly room: HTMLElement;
 
@@ -168,15 +170,16 @@ export class MarkDrag {
     this.room.classList.toggle("grasp", this.under(event) !== null);
   }
 
-  /** A press on a flag or a diamond takes hold of it. */
+  /** Handles pointerdown. If the pointer is on a handle, moving the pointer then drags the handle. */
   press(event: PointerEvent, room: HTMLElement): void {
     this.dragged = false;
     const handle = event.button === 0 ? this.under(event) : null;
     if (!handle) return;
     try {
-      if (event.pointerType !== "touch") room.setPointerCapture(event.pointerId); // a finger stays where it began by itself
+      // The browser captures touch pointers automatically.
+      if (event.pointerType !== "touch") room.setPointerCapture(event.pointerId);
     } catch {
-      return; // it is up again already
+      return; // the pointer has already been released
     }
     const move = (e: PointerEvent): void => {
       if (!this.dragged && Math.abs(e.clientX - event.clientX) < 3) return;
@@ -197,7 +200,7 @@ export class MarkDrag {
     room.addEventListener("pointercancel", end);
   }
 
-  /** The keyboard goes to the marks of the log that it stands in. */
+  /** Moves the keyboard focus to the first handle of the partition that contains the keyboard cursor. */
   enter(at: Thing | null): void {
     const frame = this.holder.frame();
     const index = frame.logs.findIndex(
@@ -211,7 +214,7 @@ export class MarkDrag {
     if (first) this.take(first, true);
   }
 
-  /** The offset whose edge is nearest to an x in the room; the pointer goes as far as one sees. */
+  /** Returns the offset whose cell edge is nearest to x. The result is never left of the visible cells. */
   offsetAt(x: number): number {
     const b = this.holder.renderer.brush(this.holder.frame(), this.held!.row)!;
     const offset = (x: number): number => b.tape.end + 1 - (b.layout.right - x) / b.layout.cellW;
@@ -239,7 +242,7 @@ export class MarkDrag {
     this.describeAim();
   }
 
-  /** Follows the tape, which glides on below. */
+  /** Repositions the handle, because the cells scroll while the user holds it. */
   place(): void {
     const h = this.held;
     const b = h && this.holder.renderer.brush(this.holder.frame(), h.row);
@@ -271,13 +274,13 @@ export class MarkDrag {
     );
   }
 
-  /** The line that moving a handle to where it is now stands for; empty when nothing can. */
+  /** Returns the script line that moves a handle to the currently chosen offset, or "" if it cannot be moved. */
   private lineNow(h: Handle): string {
     const line = lineFor(this.holder.frame(), h, this.offset);
     return line && this.holder.whose + line;
   }
 
-  /** Asks once for each line what it equals in Kafka. */
+  /** Requests the Kafka equivalent of a script line and shows it. Does nothing if the line has not changed. */
   private async equal(line: string): Promise<void> {
     if (this.asked === line) return;
     this.asked = line;
@@ -288,7 +291,7 @@ export class MarkDrag {
     this.describeAim();
   }
 
-  /** Does it. When it is refused the reason stands at the mark that the keyboard holds, or over the headline. */
+  /** Runs the script line for the move. An error appears at the handle if it has the focus, else over the headline. */
   async apply(): Promise<void> {
     const h = this.held;
     if (!h) return;
@@ -339,7 +342,7 @@ export class MarkDrag {
     event.stopPropagation();
   };
 
-  /** Asks why the mark stands where it does. */
+  /** Opens the explanation of why the group is at this offset. */
   private why(): void {
     const h = this.held!;
     const frame = this.holder.frame();
@@ -352,7 +355,7 @@ export class MarkDrag {
     });
   }
 
-  /** The next handle of the row. */
+  /** Moves the focus to the next handle of the row. */
   private next(): void {
     const h = this.held!;
     const list = handlesOf(this.holder.frame(), this.holder.renderer, h.row);

@@ -1,15 +1,15 @@
-// Many buttons of one kind are one stop for Tab, and arrow keys lead from one to the next:
-// otherwise who uses no mouse presses Tab fifty times to pass a consumer group.
+// Makes a list of buttons a single Tab stop, with arrow keys to move between the buttons (a roving tabindex).
+// Otherwise a keyboard user would press Tab fifty times to get past a consumer group.
 
-/** What holds such buttons has this attribute. */
+/** The selector of the containers whose buttons share one Tab stop. */
 const lists = "[data-stop]";
 
 const buttonsOf = (root: ParentNode): HTMLElement[] => [...root.querySelectorAll<HTMLElement>("button")];
 
-/** The button of each list that had the focus last. */
+/** For each list, the button that was focused last. */
 const last = new WeakMap<Element, EventTarget>();
 
-/** Tab stops at the button of each list that had the focus last, or else at its first one. */
+/** Sets the Tab stop of each list to its last focused button, or else to its first button. */
 export function oneStop(root: ParentNode): void {
   for (const list of root.querySelectorAll(lists)) {
     const buttons = buttonsOf(list);
@@ -22,9 +22,9 @@ export function oneStop(root: ParentNode): void {
 }
 
 /**
- * What to focus when a picture is redrawn and takes the focused button away, or gives it to another thing: call
- * it before, and the result after. The button of the same thing gets the focus, or else the first one of
- * its list.
+ * Preserves the focus across a redraw that removes the focused button or reuses it for another item. Call
+ * saveFocus before the redraw, and call its result afterwards. The focus then goes to the button of the same item,
+ * or else to the first button of the list.
  */
 export function holdFocus(root: Element): () => void {
   const held = document.activeElement as HTMLElement | null;
@@ -38,7 +38,7 @@ export function holdFocus(root: Element): () => void {
   };
 }
 
-/** Remembers where the focus is. */
+/** Handles focusin: makes the focused button the Tab stop of its list. */
 export function stopHere(event: FocusEvent): void {
   const list = (event.target as Element).closest(lists);
   if (!list) return;
@@ -46,7 +46,7 @@ export function stopHere(event: FocusEvent): void {
   oneStop(list.parentNode!);
 }
 
-/** Arrow keys go to the next button, and on into the next list; Home and End to the ends of a list. */
+/** Handles keydown. Arrow keys move between buttons, also across lists. Home and End move to the ends of a list. */
 export function walkOn(event: KeyboardEvent): void {
   const list = (event.target as Element).closest(lists);
   const step = { ArrowDown: 1, ArrowRight: 1, ArrowUp: -1, ArrowLeft: -1, Home: -Infinity, End: Infinity }[

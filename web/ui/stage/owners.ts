@@ -7,21 +7,22 @@ import type { LagCurves } from "./lag-curve.ts";
 import type { Layout } from "./layout.ts";
 import type { Thing } from "./thing.ts";
 
-// Who reads what: an owner stands at the end of its partition, in its group's column.
-// Neighbours with one owner are one card; who has no partition stands below them all.
+// Renders which member reads which partition. The owner's card is at the end of the partition's row, in its
+// group's column. Adjacent partitions with the same owner share a card. Members without a partition are listed
+// below.
 
-/** Partitions below each other that one member owns, or that nobody does. */
+/** One card: adjacent partitions that one member owns, or a partition without an owner. */
 export interface Owned {
-  from: number; // first row
-  to: number; // last row
-  member: number; // index into the group's members, -1 for nobody
+  from: number; // the card's first row
+  to: number; // the card's last row
+  member: number; // index into the group's members; -1 if there is no owner
   lag: number;
-  was: string; // who owned some of them before, while that is news
-  moved: number[]; // which: the numbers of partitions
-  again: boolean; // the same member has a card above
+  was: string; // the previous owner, if some of the partitions moved recently
+  moved: number[]; // the numbers of the partitions that moved from the previous owner
+  again: boolean; // whether the same member has another card above
 }
 
-/** The cards of one group, from above. Rows are indexes into shown, which lists partitions. */
+/** Returns the cards of one group, from top to bottom. `shown` maps each row to an index into frame.logs. */
 export function ownedBy(frame: Frame, group: number, shown: number[]): Owned[] {
   const marks = new Map<number, Mark>();
   for (const mark of frame.marks) if (mark.group === group) marks.set(mark.log, mark);
@@ -59,13 +60,13 @@ export function ownedBy(frame: Frame, group: number, shown: number[]): Owned[] {
 
 type Pick = (thing: Thing) => void;
 
-/** One asks about this group, or about this member of it. */
+/** Reports whether the selection `s` is this member or, if no member is given, this group. */
 const isPicked = (s: Thing | null, group: Group, member?: Member | null): boolean =>
   member
     ? s?.kind === "member" && s.group === group.name && s.name === member.name
     : s?.kind === "group" && s.group === group.name;
 
-/** How a person looks at the owners: something may be selected; for the first meeting, lag says what it is. */
+/** Display options: the selected item, and whether to explain the word "lag" to a first-time visitor. */
 interface Looks {
   selected: Thing | null;
   explains: boolean;
@@ -74,7 +75,7 @@ interface Looks {
 const box = (left: number, top: number, width: number, height: number): string =>
   `left:${left}px;top:${top}px;width:${width}px;height:${height}px`;
 
-/** The groups that have a column, each with its owners, and below them who has no partition. */
+/** Renders a column of partition owners for each group that fits, and below them the members without a partition. */
 export function owners(
   frame: Frame,
   l: Layout,
@@ -107,7 +108,7 @@ export function owners(
   })}${without(frame, l, selected, pick)}`;
 }
 
-/** Where a group reads other topics its column says so, for an empty one could be a fault. */
+/** Renders a note beside each topic that a group does not read, because an empty column would look like an error. */
 function unread(frame: Frame, l: Layout, shown: number[], g: number): TemplateResult[] {
   const read = new Set(frame.marks.filter((m) => m.group === g).map((m) => frame.logs[m.log]?.topic));
   if (read.size === 0) return [];
@@ -122,7 +123,7 @@ function unread(frame: Frame, l: Layout, shown: number[], g: number): TemplateRe
   });
 }
 
-/** All who work on a partition: in a share group, that may be several. */
+/** Returns the names of all members of a share group that read a partition. Returns "" for other groups. */
 const whoHas = (group: Group, { topic, partition }: Log): string =>
   group.kind === "Share"
     ? group.members
@@ -142,7 +143,8 @@ function card(
 ): TemplateResult {
   const column = l.owners[g]!;
   const u = l.unit;
-  const top = l.rows[o.from]!.cells - (l.rulers ? 9 : 3) * u; // there are no offsets above it
+  // The card can extend upwards, because this column has no offset ruler.
+  const top = l.rows[o.from]!.cells - (l.rulers ? 9 : 3) * u;
   const bottom = Math.max(l.rows[o.to]!.lines + 3 * u, l.rows[o.to]!.bottom - (l.rulers ? 8 : 2) * u);
   const member = group.members[o.member];
   const on = isPicked(selected, group, member);
@@ -154,8 +156,10 @@ function card(
     return html`<div role="listitem" class="own free ${low ? "low" : ""}" .style=${style}><b>${words.nobody}</b>
       <small>${o.lag !== 0 || o.was ? words.lag(o.lag) : nothing}${o.was ? html`, <span class="from">${words.from(o.was)}</span>` : nothing}</small></div>`;
   }
-  const tight = bottom - top < (narrow ? 56 : 68) * u; // there is room for a name and one line
-  const again = o.again && !low && !standstill(member) && column.width >= 110 * u; // there is room to say so
+  // True if the card has space only for the name and one more line.
+  const tight = bottom - top < (narrow ? 56 : 68) * u;
+  // True if the member has another card above, and this card has space to say so.
+  const again = o.again && !low && !standstill(member) && column.width >= 110 * u;
   const silent = member.state === MemberState.crashed || member.state === MemberState.frozen;
   const how = silent ? words.silent : standstill(member);
   const clocked = silent ? member.session : member.awaited;
@@ -169,7 +173,7 @@ function card(
   </button></div>`;
 }
 
-/** Where each member has a place of its own: what one owns stands below each other. */
+/** Renders a card in the layout that gives each member a sub-column, so that a member's cards line up vertically. */
 function placed(
   l: Layout,
   group: Group,
@@ -189,26 +193,26 @@ function placed(
     <button type="button" class="own member place ${late ? "late" : ""} ${o.was ? "new" : ""}" .style=${box(column.left + 42 * u + o.member * place, row.cells, place - 3 * u, height)}
       data-thing="${group.name} ${member.name}" aria-label=${words.ownerIs(member.name, o.lag)} aria-pressed=${on} @click=${() => pick({ kind: "member", group: group.name, name: member.name, id: member.id })}>${member.name}</button></div>`;
 }
-/** A member that is further behind than this, and than all others, stands out. */
+/** A member is highlighted if its lag exceeds this value and is the largest in its group. */
 const lateFrom = 10;
 
-/** Why a member that is there reads nothing; empty: it does. */
+/** Returns why a running member is not reading, or "" if it is reading. */
 function standstill(m: Member): string {
   if (m.awaited.total > 0) return words.late;
   return m.state === MemberState.joining ? words.waiting : "";
 }
 
-/** How long others still wait for a member. */
+/** Renders the countdown of how long the group still waits for a member. */
 function clock({ left, total }: Member["session"], small: boolean): TemplateResult {
   const s = Math.ceil(left / 1000);
   const text = s < 100 ? words.seconds(s) : `${Math.floor(s / 60)}:${String(s % 60).padStart(2, "0")}`;
   return html`<span class="clock ${small ? "bar" : ""}" .style=${`--left:${Math.round((100 * left) / total)}%`}>${text}</span>`;
 }
 
-/** What a topic's name takes of a heading, in design pixels. */
+/** The width of the topic name in a heading, in design pixels. */
 const topicName = 100;
 
-/** Below the owners: members without a partition, and why; then groups that have no column. */
+/** Renders the footer: members without a partition, each with the reason, and then groups without a column. */
 function without(
   frame: Frame,
   l: Layout,
@@ -223,10 +227,11 @@ function without(
   const room = l.right - l.left - (l.terse ? topicName * l.unit : 0);
   const shown = all.slice(0, Math.max(1, Math.floor(room / ((l.terse ? 240 : 190) * l.unit))));
   const picked = all.findIndex(({ group, m }) => isPicked(selected, group, m));
-  if (picked >= shown.length) shown[shown.length - 1] = all[picked]!; // what one looks at stays in sight
+  // Always show the selected item.
+  if (picked >= shown.length) shown[shown.length - 1] = all[picked]!;
   const hidden = (one: (typeof all)[0]): boolean => !shown.includes(one);
   const next = (all.slice(picked + 1).find(hidden) ?? all.find(hidden))?.group.name;
-  // They end below the column of their group, or of the last one that has some.
+  // Right-align the footer with the column of the last shown item's group, or else with the last column.
   const column =
     l.owners[frame.groups.indexOf(shown[shown.length - 1]!.group)] ?? l.owners[l.owners.length - 1];
   const last = l.owners[l.owners.length - 1];

@@ -3,10 +3,10 @@ import { words } from "../lang/stage.ts";
 import type { Frame } from "../source/frame.ts";
 import type { Layout } from "./layout.ts";
 
-// Too many partitions for tapes: each is a number, its owner and a bar of lag. One of them
-// stands above the list in full.
+// The list that is used when there are too many partitions to draw. It shows each partition as a number, its owner
+// and a bar for its lag. One partition is drawn in full above the list.
 
-/** The lag of each partition in a group, and who owns it. */
+/** One entry of the list: a partition, with its owner and its lag in one group. */
 export interface Listed {
   log: number;
   owner: string;
@@ -24,7 +24,7 @@ export function listed(frame: Frame, group: number): Listed[] {
   return list;
 }
 
-/** The partition that lags most, for want of a choice. */
+/** Returns the partition with the largest lag. It is drawn in full until the user chooses a partition. */
 export const latest = (list: Listed[]): number =>
   list.reduce((best, item) => (item.lag > (list[best]?.lag ?? 0) ? item.log : best), 0);
 

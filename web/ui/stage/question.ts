@@ -2,7 +2,7 @@ import { lineOf } from "../common/lines.ts";
 import type { Alarm } from "../source/frame.ts";
 import type { Thing } from "./thing.ts";
 
-/** What to ask the room about a thing on the stage (engine/why). */
+/** Returns the question that asks the room to explain an item on the stage (see engine/why). */
 export function questionOf(thing: Thing): string {
   const partition = "partition" in thing ? `${thing.topic}-${thing.partition}` : "";
   switch (thing.kind) {
@@ -29,6 +29,6 @@ export function questionOf(thing: Thing): string {
   }
 }
 
-/** What to ask about an entry of the ledger. */
+/** Returns the question that asks the room to explain an alarm, such as a lost or duplicated record. */
 export const questionOfAlarm = (a: Alarm): string =>
   lineOf(["verdict", a.verdict, a.partition, String(a.offset), ...(a.group ? [a.group] : [])]);

@@ -3,23 +3,23 @@ import { type Log, type Replica, ReplicaState } from "../source/frame.ts";
 import { at, type Brush, inside, line } from "./brush.ts";
 import { fontOf, widthOf } from "./labels.ts";
 
-// Followers are rails below the cells of their partition leader, as long as their own log.
-// One that is in sync is whole, one of a broker that is down is in pieces, and one that runs
-// but fell out of the ISR has an arrow and the way that it has to catch up. What the leader's
-// log does not have is struck out: it will be cut off. Their names stand left of them
-// (headings.ts).
+// Draws each follower as a bar ("rail") below the leader's cells. The bar is as long as the follower's log.
+//
+// The bar is solid if the follower is in sync, and dashed if its broker is down. A running follower outside the
+// ISR gets an arrow and a dotted line to the log end. Records that the leader does not have are marked, because
+// they will be truncated. headings.ts renders the broker names.
 
-/** The replicas that are drawn as rails: all but the partition leader, also while nobody has noticed that it is down. */
+/** Returns the replicas that are drawn as bars: all except the leader, even if the leader has failed unnoticed. */
 export const followers = (log: Log): Replica[] => log.replicas.filter((r) => r.broker !== log.leader);
 
-/** Nobody can have it from its broker now. */
+/** Reports whether a replica is unavailable: its broker is offline, does not respond, or has a failed disk. */
 export const gone = ({ state }: Replica): boolean =>
   state === ReplicaState.offline || state === ReplicaState.silent || state === ReplicaState.diskless;
 
-/** It runs, and the partition leader waits for it no more. */
+/** Reports whether a replica is running but is not in the ISR. */
 export const leftOut = (r: Replica): boolean => !r.inSync && !gone(r);
 
-/** The middle of a follower's rail. */
+/** Returns the y of the centre of the i-th follower's bar. */
 export const railY = (b: Pick<Brush, "layout" | "row">, i: number): number =>
   b.row.lines + b.layout.lineH * b.layout.lines + (i + 0.5) * b.layout.railH;
 
@@ -31,7 +31,7 @@ export function drawRails(b: Brush): void {
 function drawRail(b: Brush, replica: Replica, y: number): void {
   const { ctx, layout: l, palette: p } = b;
   const u = l.unit;
-  if (replica.leo < 0) return; // nobody knows how far it is
+  if (replica.leo < 0) return; // the follower's log end offset is unknown
   const end = inside(b, replica.leo);
   const torn = replica.diverged >= 0 ? inside(b, Math.min(replica.diverged, replica.leo)) : end;
   const offline = gone(replica);
@@ -46,12 +46,12 @@ function drawRail(b: Brush, replica: Replica, y: number): void {
   else if (!offline) drawBehind(b, replica, end + 8 * u, y, p.ink3);
 }
 
-/** Texts beside rails are as high as a rail allows, and left out where that is too small. */
+/** Returns the style of a text beside a follower's bar. The text is omitted if the bar is too thin (see `fits`). */
 const textOf = (b: Brush, colour: string) =>
   ({ size: 14 * b.layout.unit, family: b.palette.sans, colour, back: b.palette.paper }) as const;
 const fits = (b: Brush): boolean => b.layout.railH >= 18 * b.layout.unit;
 
-/** From where a follower is left out it has a way to go: an arrow, and dots up to the log end. */
+/** Draws how far a follower outside the ISR must catch up: an arrow, and dots up to the leader's log end. */
 function drawWay(b: Brush, replica: Replica, x: number, y: number): void {
   const { ctx, layout: l, palette: p, log } = b;
   const u = l.unit;
@@ -69,7 +69,7 @@ function drawWay(b: Brush, replica: Replica, x: number, y: number): void {
   drawBehind(b, replica, from + 2 * u, y, p.warn);
 }
 
-/** How many records a follower has not fetched yet; one may just be on its way. */
+/** Shows how many records a follower has not fetched yet. A single record is ignored: it may be in transit. */
 function drawBehind(b: Brush, replica: Replica, x: number, y: number, colour: string): void {
   const behind = b.log.leo - replica.leo;
   if (behind < 2 || !fits(b)) return;
@@ -79,7 +79,7 @@ function drawBehind(b: Brush, replica: Replica, x: number, y: number, colour: st
     b.labels.put(b.ctx, text, x, y, { ...style, align: "left" });
 }
 
-/** A follower's own records, which the partition leader does not have. */
+/** Draws the diverged end of a follower's log: the records that the leader does not have. */
 function drawTorn(b: Brush, from: number, to: number, y: number): void {
   const { ctx, layout: l, palette: p } = b;
   const u = l.unit;

@@ -17,36 +17,37 @@ import { type Palette, readPalette } from "./theme.ts";
 
 /** Canvases with more device pixels than this are drawn at a lower resolution. */
 const pixelsMost = 16_000_000;
-/** Without a new frame, what is in flight moves on for so long at most, in ms. */
+/** The maximum time for which records in transit keep moving without a new frame, in ms. */
 const aheadMost = 1000;
 
-/** Draws the tapes on one canvas: those that changed, glide, or have something in flight. */
+/** Draws the partitions on one canvas. Redraws only rows that changed, are scrolling, or have records in transit. */
 export class Renderer {
   layout: Layout | null = null;
-  shown: number[] = []; // by row: index into the frame's logs
-  marks: NamedMark[][] = []; // by log
-  explains = false; // lines say what they are
-  ahead = 0; // ms of the room's time that flights are drawn later than the frame
-  age = 0; // ms that the next new frame has been on the page already
+  shown: number[] = []; // for each row, its index into frame.logs
+  marks: NamedMark[][] = []; // the group markers of each partition, indexed like frame.logs
+  explains = false; // whether to label the group lines for first-time visitors
+  // How far the animation of records in transit is ahead of the frame, in ms of the room's time.
+  ahead = 0;
+  age = 0; // how long the page has already shown the next new frame, in ms
 
   private palette: Palette;
   private sprites!: Sprites;
-  private labels: Labels[] = []; // by row
-  private strips: Strip[] = []; // by row
+  private labels: Labels[] = []; // the labels of each row
+  private strips: Strip[] = []; // the cached cell image of each row
   private byName = new Map<string, Tape>();
-  private tapes: Tape[] = []; // by log
+  private tapes: Tape[] = []; // the scroll state of each partition, indexed like frame.logs
   private drawnAt = 0;
   private freshAt = 0; // when the newest frame was first drawn
-  private all = true; // nothing stands there
+  private all = true; // whether the next paint must redraw all rows
   private told: Told | null = null;
-  private flew: boolean[] = []; // by row: something in flight stands there
+  private flew: boolean[] = []; // for each row, whether its last drawing had records in transit
   private still = matchMedia("(prefers-reduced-motion: reduce)");
 
   constructor(private canvas: HTMLCanvasElement) {
     this.palette = readPalette(canvas);
   }
 
-  /** A drawer tells about a record, or about none any more. */
+  /** Sets the record to highlight. null removes the highlight. */
   highlight(told: Told | null): void {
     if (JSON.stringify(told) === JSON.stringify(this.told)) return;
     this.told = told;
@@ -57,7 +58,7 @@ export class Renderer {
     this.palette = readPalette(this.canvas);
   }
 
-  /** Takes over a new layout, and which partitions stand in its rows. */
+  /** Applies a new layout. `shown` lists the partition of each row. */
   arrange(l: Layout, shown: number[]): void {
     this.layout = l;
     this.shown = shown;
@@ -69,8 +70,9 @@ export class Renderer {
   }
 
   /**
-   * Puts the canvas behind the tapes and nowhere else: a browser pays for each of its pixels, and
-   * more for those that one could see through. What is drawn keeps its places on the stage.
+   * Sizes the canvas to cover only the partition rows, and returns its pixel ratio. Each canvas pixel costs the
+   * browser time, and transparent pixels cost more. A transform lets the drawing code keep using stage
+   * coordinates.
    */
   private fit(l: Layout): number {
     const top = l.rows[0]?.top ?? 0;
@@ -81,7 +83,8 @@ export class Renderer {
     canvas.width = Math.ceil(width * ratio);
     canvas.height = Math.round(height * ratio);
     const ctx = canvas.getContext("2d", { alpha: false })!;
-    ctx.fillStyle = this.palette.paper; // between two topics nothing else is drawn
+    // Fill the background, because no row paints the gap between two topics.
+    ctx.fillStyle = this.palette.paper;
     ctx.fillRect(0, 0, canvas.width, canvas.height);
     ctx.setTransform(ratio, 0, 0, ratio, -l.left * ratio, -top * ratio);
     Object.assign(canvas.style, {
@@ -93,13 +96,16 @@ export class Renderer {
     return ratio;
   }
 
-  /** Gives the memory of all pictures back until the next layout: a browser keeps several copies. */
+  /**
+   * Frees the memory of the canvas and its caches until the next layout. A browser keeps several copies of a
+   * canvas.
+   */
   rest(): void {
     this.canvas.width = this.canvas.height = 0;
     this.strips = [];
   }
 
-  /** Takes over the partitions and marks of a new frame. Where groups have no lines, cells look as one of them sees them. */
+  /** Applies the partitions and markers of a new frame. Without group lines, cells show the view of group `seenBy`. */
   follow(frame: Frame, seenBy: number): void {
     this.marks = marksOf(frame);
     if (this.layout?.lineH === 0)
@@ -134,7 +140,7 @@ export class Renderer {
     this.all = false;
   }
 
-  /** Moves a tape on, and tells whether it does not look any more as it was drawn. */
+  /** Advances a row's scroll animation, and reports whether the row must be redrawn. */
   private moved(frame: Frame, row: number, fresh: boolean, ms: number): boolean {
     const index = this.shown[row]!;
     const log = frame.logs[index];
@@ -145,7 +151,7 @@ export class Renderer {
       return (fresh && tape.changed(log, this.marks[index]!)) || glides;
     } catch (error) {
       report(error);
-      return true; // and what of it can be drawn is
+      return true; // redraw anyway, to show the parts that can be drawn
     }
   }
 
@@ -160,7 +166,7 @@ export class Renderer {
     return flights;
   }
 
-  /** What it takes to draw a row, or to find what stands there. */
+  /** Returns the data that is needed to draw or hit-test a row, or null if the row does not exist. */
   brush(frame: Frame, row: number): Brush | null {
     const index = this.shown[row] ?? -1;
     const log = frame.logs[index];
@@ -192,16 +198,16 @@ export class Renderer {
     drawTape(b, () => flights.length > 0 && drawFlights(b, frame, flights, this.ahead));
   }
 
-  /** The texts on the canvas, where they stand on the stage; for tests. */
+  /** Returns the labels on the canvas, in stage coordinates. Tests use it. */
   texts(): Box[] {
     return this.labels.flatMap((labels) => labels.boxes);
   }
 }
 
-/** What a partition consists of. The words of spans come before the offsets above the cells. */
+/** The drawing steps of a partition. Spans come first, so that their labels have priority over the offset labels. */
 const layers = [drawSpans, drawCells, drawLines, drawRails, drawTold];
 
-/** Draws one partition in place of what stood there, and then what is over it. What fails is left out. */
+/** Clears and redraws one partition, then calls `over` to draw on top. A step that throws is skipped. */
 export function drawTape(b: Brush, over: () => unknown = () => {}): void {
   const { ctx, layout: l, row } = b;
   b.labels.clear();
@@ -215,7 +221,8 @@ export function drawTape(b: Brush, over: () => unknown = () => {}): void {
     } catch (error) {
       report(error);
       broken = true;
-      for (let i = 0; i < savesMost; i++) ctx.restore(); // what it had saved, too
+      // Also undo any ctx.save() of the step that failed.
+      for (let i = 0; i < savesMost; i++) ctx.restore();
       within(b);
     }
   if (broken) {
@@ -230,16 +237,16 @@ export function drawTape(b: Brush, over: () => unknown = () => {}): void {
   ctx.restore();
 }
 
-/** Of a real cluster it may be unknown where a log ends: then it does not look empty. */
+/** Draws a note that the log end is unknown, which can happen on a real cluster. The log must not look empty. */
 function drawUnknown({ ctx, layout: l, row, labels, palette: p }: Brush): void {
   const style = { align: "left", size: 15 * l.unit, family: p.sans, colour: p.ink3 } as const;
   labels.put(ctx, words.notKnown, l.left + 6 * l.unit, row.cells + l.cellH / 2, style);
 }
 
-/** More than what draws a row ever saves of the canvas's state at a time. */
+/** An upper bound on the nesting of ctx.save() calls while a row is drawn. */
 const savesMost = 9;
 
-/** From now on nothing is drawn outside of the row, until the canvas's state is restored. */
+/** Saves the canvas state and clips drawing to the row. The caller must restore the state. */
 function within({ ctx, layout: l, row }: Brush): void {
   ctx.save();
   ctx.beginPath();
@@ -247,7 +254,7 @@ function within({ ctx, layout: l, row }: Brush): void {
   ctx.clip();
 }
 
-/** The marks of each partition with the names that stand beside them, by group. */
+/** Returns the group markers of each partition, with the names of the group and the owner added. */
 function marksOf(frame: Frame): NamedMark[][] {
   const marks: NamedMark[][] = frame.logs.map(() => []);
   for (const mark of frame.marks) {

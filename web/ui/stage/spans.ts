@@ -5,17 +5,18 @@ import { isSeen } from "./cells.ts";
 import { fontOf, type Style, widthOf } from "./labels.ts";
 import { tornOff } from "./tape.ts";
 
-// Runs of records that have something in common: a line below their cells and a word for it.
-// Transactions, what an election tore off, what was read twice, what a share group gave out.
+// Draws spans. A span is a range of records with a common state, shown as a labelled line below their cells.
+// Examples are transactions, records lost in an election, records read twice, and records acquired in a share
+// group.
 
 interface Span {
   from: number;
-  to: number; // one past the last offset
+  to: number; // exclusive end offset
   text: string;
-  more?: string; // says more, where the line is long enough for it
+  more?: string; // a longer label, used if the line is long enough
   colour: string;
   dash?: boolean;
-  away?: string; // what an arrow says that points to it where it is out of sight
+  away?: string; // the label of the arrow that is shown when the span has scrolled out of view
 }
 
 export function drawSpans(b: Brush): void {
@@ -28,7 +29,7 @@ export function drawSpans(b: Brush): void {
   drawUnread(b);
 }
 
-/** How each kind of range is drawn: the type of what this returns names one that is missing. */
+/** Returns how to draw a range, or null. The return type makes the compiler report a missing RangeKind. */
 function spanOf(b: Brush, range: Range): Span | null {
   const { kind, first, end, count } = range;
   const { palette: p } = b;
@@ -42,7 +43,8 @@ function spanOf(b: Brush, range: Range): Span | null {
     case RangeKind.aborted:
       return { ...span, text: words.txnAborted, colour: p.bad };
     case RangeKind.lost:
-      if (tornOff(b.log) > 0) return null; // what lay beyond the log end says it: see drawTail
+      // drawTail draws the lost records if they were beyond the log end.
+      if (tornOff(b.log) > 0) return null;
       return { ...span, text: words.lostHere, colour: p.bad, away: words.lostCount(records) };
     case RangeKind.acquired:
       return {
@@ -85,11 +87,14 @@ function spanOf(b: Brush, range: Range): Span | null {
         away: words.further(records, words.outOfOrder),
       };
     case RangeKind.unread:
-      return null; // they are gone: see drawUnread
+      return null; // these records are deleted; drawUnread draws them
   }
 }
 
-/** What a group did with records, in its own words where each group has a line; nothing where another is seen. */
+/**
+ * Returns the span for records that a group mishandled. If groups have lines, the label names the group where
+ * needed. Otherwise returns null unless the cells show this group's view.
+ */
 function harm(b: Brush, range: Range, span: Pick<Span, "from" | "to">, text: string): Span | null {
   const group = b.marks.find((mark) => mark.group === range.group)?.groupName;
   const all = isSeen(b, range) ? text : b.layout.lineH > 0 && group ? words.inGroup(group, text) : "";
@@ -97,7 +102,7 @@ function harm(b: Brush, range: Range, span: Pick<Span, "from" | "to">, text: str
   return all ? { ...span, text: all, colour: b.palette.bad, away } : null;
 }
 
-/** What stands below a tape, or above it where lines and rails would strike it out. */
+/** Returns the style of a span's label. */
 const styleOf = (b: Brush, colour: string): Style => ({
   align: "center",
   size: 15 * b.layout.unit,
@@ -134,7 +139,7 @@ function drawSpan(b: Brush, span: Span): void {
   );
 }
 
-/** An arrow to the left: what the headline speaks of is further back than the tape reaches. */
+/** Draws a labelled left arrow, which shows that the affected records have scrolled out of view. */
 function drawAway(b: Brush, text: string, colour: string): void {
   const { ctx, layout: l, row } = b;
   const u = l.unit;
@@ -146,7 +151,7 @@ function drawAway(b: Brush, text: string, colour: string): void {
   ctx.fill(new Path2D(`M${l.left} ${y}l${9 * u} ${-6 * u}v${12 * u}z`));
 }
 
-/** Where most neighbours are gone the tape says why: their keys have newer records. */
+/** Labels the longest visible run of missing offsets as compacted: their keys have newer records. */
 function drawCompacted(b: Brush): void {
   const { layout: l, log, row } = b;
   let from = 0;
@@ -165,7 +170,7 @@ function drawCompacted(b: Brush): void {
     b.labels.put(b.ctx, words.compacted, Math.max(x, l.left + 40 * l.unit), row.lines + 14 * l.unit, style);
 }
 
-/** Offsets beyond the log end that held acknowledged records before an election. */
+/** Draws the offsets beyond the log end whose acknowledged records were lost in a leader election. */
 function drawTail(b: Brush): void {
   const { log } = b;
   const torn = tornOff(log);
@@ -175,7 +180,7 @@ function drawTail(b: Brush): void {
   drawGone(b, log.leo, log.leo + torn);
 }
 
-/** Records before the log start that were deleted before a group had read them. */
+/** Draws the records before the log start that were deleted before a group read them. */
 function drawUnread(b: Brush): void {
   const { log } = b;
   const range = log.ranges.filter((r) => r.kind === RangeKind.unread).at(-1);
@@ -190,7 +195,7 @@ function drawUnread(b: Brush): void {
   drawGone(b, range.first, range.end);
 }
 
-/** Says above the tape what was where it ends, or before it begins. */
+/** Draws a label above the row, for records that were lost after the log end or before the log start. */
 function beyond(b: Brush, text: string, x: number, align: "left" | "right"): void {
   const { ctx, layout: l, palette: p, row } = b;
   if (!l.rulers) return;
@@ -199,7 +204,7 @@ function beyond(b: Brush, text: string, x: number, align: "left" | "right"): voi
   b.labels.put(ctx, text, Math.max(x, least), row.cells - 12 * l.unit, style);
 }
 
-/** Crossed-out frames in place of records that are gone. */
+/** Draws crossed-out boxes in place of records that no longer exist. */
 function drawGone(b: Brush, first: number, end: number): void {
   const { ctx, layout: l, palette: p, row } = b;
   const u = l.unit;

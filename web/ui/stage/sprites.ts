@@ -2,7 +2,7 @@ import { hueOf, letterOf } from "../source/cell.ts";
 import { Cell } from "../source/frame.ts";
 import type { Palette } from "./theme.ts";
 
-/** How a cell may look besides its key. */
+/** The states in which a cell can be drawn, independent of its key. */
 export const Face = {
   bright: 0,
   pale: 1,
@@ -17,18 +17,18 @@ export const Face = {
 const spritesMost = 600;
 
 /**
- * Cells drawn once each and copied from then on: a cell is a hue and the end of a key, and
- * there are few of them.
+ * A cache of cell images. Each image is drawn once and then copied. Few different images exist, because a cell
+ * shows only a colour and the end of a key.
  */
 export class Sprites {
   readonly pixelsHigh: number;
   private made = new Map<number, HTMLCanvasElement>();
-  private dots = new Map<string, HTMLCanvasElement>(); // by colour
+  private dots = new Map<string, HTMLCanvasElement>(); // cached images of dotted lines, by colour
 
   constructor(
-    readonly width: number, // of the drawn cell in CSS pixels, without the gap
+    readonly width: number, // the cell's width in CSS pixels, without the gap
     readonly height: number,
-    readonly ratio: number, // device pixels of a CSS pixel
+    readonly ratio: number, // device pixels per CSS pixel
     private palette: Palette,
   ) {
     this.pixelsHigh = Math.max(1, Math.round(height * ratio));
@@ -39,7 +39,7 @@ export class Sprites {
     ctx.drawImage(sprite, x, y, sprite.width / this.ratio, sprite.height / this.ratio);
   }
 
-  /** The picture of a look, in device pixels. */
+  /** Returns the cached image for a look (see lookOf). Its size is in device pixels. */
   of(look: number): HTMLCanvasElement {
     let sprite = this.made.get(look);
     if (!sprite) {
@@ -49,7 +49,7 @@ export class Sprites {
     return sprite;
   }
 
-  /** A dotted line from left to right: a browser takes long for so many dots, so they are drawn once for each colour. */
+  /** Returns an image of a horizontal dotted line. It is cached by colour, because browsers draw dots slowly. */
   dotted(colour: string, unit: number, length: number): HTMLCanvasElement {
     let line = this.dots.get(colour);
     if (!line) {
@@ -72,7 +72,7 @@ export class Sprites {
     return ctx.canvas;
   }
 
-  /** An empty picture of so many device pixels, on which one draws in those of CSS. */
+  /** Creates an empty canvas with a size in device pixels. Its context is scaled to draw in CSS pixels. */
   private canvas(width: number, height: number): CanvasRenderingContext2D {
     const canvas = document.createElement("canvas");
     canvas.width = Math.max(1, width);
@@ -83,10 +83,10 @@ export class Sprites {
   }
 }
 
-/** What a cell shows, as one number: its hue, the end of its key, and its face. */
+/** Packs a cell's appearance into one number: its colour, the end of its key, and its Face. */
 export const lookOf = (cell: number, face: number): number => (cell & 0xfffff) * 8 + face;
 
-/** The face of a cell at an offset: what nobody will process, what nobody may read yet, what is committed, what is lag. */
+/** Chooses a cell's Face. `unread` means at or above the high watermark. `missed` means never to be processed. */
 export function faceOf(cell: number, unread: boolean, committed: boolean, missed = false): number {
   if (cell & Cell.gap) return Face.gap;
   if (cell & Cell.commit) return Face.commit;
@@ -97,7 +97,7 @@ export function faceOf(cell: number, unread: boolean, committed: boolean, missed
   return cell & Cell.tombstone ? Face.tombstone : Face.bright;
 }
 
-/** Draws one cell at the origin, so wide and high without its gap. */
+/** Draws one cell at the origin. `w` and `h` are its size without the gap. */
 export function paintCell(
   ctx: CanvasRenderingContext2D,
   cell: number,
@@ -153,7 +153,7 @@ function outline(ctx: CanvasRenderingContext2D, w: number, h: number, width: num
   ctx.stroke();
 }
 
-/** The end of a transaction is no record: a tick or a cross in a frame. */
+/** Draws a transaction marker: a box with a tick for a commit, or with a cross for an abort. */
 function paintMarker(ctx: CanvasRenderingContext2D, commit: boolean, w: number, h: number, p: Palette): void {
   outline(ctx, w, h, 1.5, p.rule2);
   const r = Math.min(w, h) * 0.2;

@@ -8,18 +8,19 @@ import { cluster, member } from "../testing/cluster.ts";
 import { show, textOf } from "../testing/page.ts";
 import { PartitaStage } from "./stage.ts";
 
-/** What a stage has drawn of a frame. */
+/** The result of drawing one frame on a stage. */
 interface Picture {
-  texts: string[]; // on the canvas
-  cells: number[]; // how many there are of each look, in the order in which they came
-  around: string; // the text around the canvas
+  texts: string[]; // the texts on the canvas
+  cells: number[]; // the number of cells of each appearance, in drawing order
+  around: string; // the text of the DOM elements around the canvas
 }
 
-/** Draws new frames on a stage, one after the other. */
+/** Creates a stage, and returns a function that draws a frame on it and returns the result. */
 function stageOf(t: TestContext): (frame: Frame) => Picture {
   const stage = show(t, new PartitaStage());
   return (frame) => {
-    stage.legend = !stage.legend; // so that the text follows at once
+    // Toggle a property to request an update of the DOM text, which is otherwise throttled.
+    stage.legend = !stage.legend;
     stage.draw(frame, true);
     const drawn = drawnOn(stage.querySelector("canvas")!);
     const looks = drawn.filter((d) => d.method === "drawImage").map((d) => d.args[0]);
@@ -31,10 +32,10 @@ function stageOf(t: TestContext): (frame: Frame) => Picture {
   };
 }
 
-/** How many partitions were drawn anew: each has its first offset above it. */
+/** Returns how many partitions were redrawn, by counting the labels for offset 0. */
 const rowsOf = ({ texts }: Picture): number => texts.filter((text) => text === "0").length;
 
-/** The same thing, one field of which cannot be read. */
+/** Returns a copy of an object in which reading the given field throws an error. */
 const broken = <T extends object>(thing: T, field: keyof T & string): T =>
   Object.defineProperty({ ...thing }, field, {
     enumerable: true,
@@ -43,7 +44,7 @@ const broken = <T extends object>(thing: T, field: keyof T & string): T =>
     },
   });
 
-/** Collects what the browser's console is told. */
+/** Captures console.error, and returns the list to which the messages are added. */
 function told(t: TestContext): string[] {
   const errors: string[] = [];
   t.mock.method(console, "error", (error: unknown) => errors.push(String(error)));
@@ -81,7 +82,8 @@ test("a partition of which something cannot be drawn keeps the rest, and so do t
   const picture = draw(frame);
   assert.equal(picture.texts.filter((text) => text === brokenSign).length, 1);
   assert.deepEqual(picture.cells, [4, 16]);
-  frame.logs[0]!.leo = frame.logs[0]!.hw = 9; // so that it is drawn once more
+  // Change the partition, so that it is drawn again.
+  frame.logs[0]!.leo = frame.logs[0]!.hw = 9;
   draw(frame);
   assert.deepEqual(errors, ["Error: planted in count"], "the console is told once");
   const mended = draw(cluster());
@@ -95,7 +97,7 @@ test("a partition of which nobody can tell whether it changed is drawn in each f
   const frame = cluster();
   frame.logs[0] = broken(frame.logs[0]!, "lso");
   assert.deepEqual(draw(frame).cells, [4, 16]);
-  draw(frame); // the first picture has settled
+  draw(frame); // after this draw, unchanged rows are no longer redrawn
   assert.equal(rowsOf(draw(frame)), 1);
   assert.deepEqual(errors, ["Error: planted in lso"]);
 });
@@ -137,7 +139,8 @@ test("above a list of partitions stands the topic of the one that is drawn", (t)
       topic: i < 10 ? 0 : 1,
       partition: i % 10,
     })),
-    marks: [{ ...frame.marks[0]!, log: 12, lag: 7 }], // it lags most, so it is drawn
+    // This partition has the largest lag, so it is drawn in full.
+    marks: [{ ...frame.marks[0]!, log: 12, lag: 7 }],
   }).around;
   assert.match(around, /payments\s*topic, /);
   assert.doesNotMatch(around, /orders\s*topic, /);

@@ -19,7 +19,7 @@ import { Renderer } from "./renderer.ts";
 import { watchPalette } from "./theme.ts";
 import type { Thing } from "./thing.ts";
 
-/** Text around the tapes is brought up to date this often at most, in ms. */
+/** The minimum interval between two updates of the DOM text around the canvas, in ms. */
 const textEveryMs = 150;
 const timingsKept = 300;
 const firstTopic = "topic create orders partitions=3";
@@ -27,48 +27,50 @@ const firstTopic = "topic create orders partitions=3";
 type Describing = typeof import("./describe-thing.ts");
 
 /**
- * The stage: partitions as tapes on one canvas, their owners at the end of each, names
- * around them. It fits the size that it has, by showing less.
+ * The stage draws partitions as rows of cells on one canvas, with their owners at the right and names around them.
+ * It adapts to its size by omitting details.
  *
- * Events: pick (detail: Thing), say (detail: text for the log), line (detail: a line of
- * script), arranged (a new layout), toggle-play.
+ * Events: pick (detail: Thing), say (detail: text for the log), line (detail: a script line), arranged (the layout
+ * changed), toggle-play.
  */
 @customElement("partita-stage")
 export class PartitaStage extends LitElement {
   @property({ attribute: false }) selected: Thing | null = null;
-  /** What cells and lines mean is said beside them. */
+  /** Whether to show the legend that explains cells and lines. */
   @property({ type: Boolean }) legend = true;
-  /** It may be low, and then says less (see layout.ts). */
+  /** Whether the stage may use the compact layout when it has little height (see layout.ts). */
   @property({ type: Boolean }) low = false;
-  /** For the first meeting: lines of groups say what they are. */
+  /** Whether to label the group lines with their meaning, for first-time visitors. */
   @property({ type: Boolean }) explains = false;
-  /** It shows a real cluster, of which one may see a part. */
+  /** Whether the stage shows a real cluster, of which the user may be allowed to see only a part. */
   @property({ type: Boolean }) watching = false;
-  /** So many pixels of it are under a drawer, from the left. */
+  /** The width that a drawer covers at the left of the stage, in pixels. */
   @property({ type: Number }) covered = 0;
-  /** What runs a line; without it no mark can be moved. */
+  /** The callback that runs a script line. If it is null, offset markers cannot be dragged. */
   @property({ attribute: false }) act: ((line: string) => Promise<string>) | null = null;
-  /** What Kafka calls a line. */
+  /** The callback that returns the Kafka command that is equivalent to a script line. */
   @property({ attribute: false }) same: (line: string) => Promise<string> = async () => "";
-  /** Whose run this is: it stands before lines that move marks. */
+  /** The prefix of the script lines that move markers. It selects the run when two runs are compared. */
   @property() whose = "";
 
-  /** How long drawing took, for tests and the curious: ms of the newest frames. */
+  /** The drawing times of the most recent frames, in ms. They are for tests and debugging. */
   timings: number[] = [];
-  /** The height that would suit what there is, in CSS pixels. */
+  /** The preferred height for the current content, in CSS pixels. */
   liked = 0;
-  @state() private chosen = ""; // the partition that a list shows in full, as topic-partition; empty: the one that lags most
+  // The partition that the list form draws in full, such as orders-0. If empty, the largest lag decides.
+  @state() private chosen = "";
   private frame: Frame | null = null;
   private renderer: Renderer | null = null;
   private layoutNow: Layout | null = null;
   private shown: number[] = [];
-  private stale = true; // the layout
+  private stale = true; // whether the layout must be recomputed
   private textAt = 0;
   private structure = "";
   private cursor: Thing | null = null;
   private curves = new LagCurves();
-  private drag: MarkDrag | null = null; // loaded at the first touch
-  private describing: Promise<Describing> | null = null; // likewise
+  private drag: MarkDrag | null = null; // the drag handler, loaded at first use
+  // The module that describes items, loaded at first use.
+  private describing: Promise<Describing> | null = null;
   private unwatch = (): void => {};
   private resized = new ResizeObserver(() => (this.stale = true));
 
@@ -76,7 +78,7 @@ export class PartitaStage extends LitElement {
     return this.layoutNow;
   }
 
-  /** Something moves: a record in flight is drawn further than the frame had it. */
+  /** Whether an animation is running: a record in transit is drawn ahead of its position in the frame. */
   get moves(): boolean {
     return (this.renderer?.ahead ?? 0) > 0 && (this.frame?.flights.some((f) => f.lasts > 0) ?? false);
   }
@@ -104,8 +106,8 @@ export class PartitaStage extends LitElement {
   }
 
   /**
-   * Draws a frame; called in every animation frame, fresh when the frame is a new one. Age
-   * is for how many ms the page has shown it in another way.
+   * Draws a frame. It is called in every animation frame, and `fresh` is true if the frame is new. `age` is how
+   * long the page has already shown this frame by other means, in ms.
    */
   draw(frame: Frame, fresh: boolean, age = 0): void {
     const now = performance.now();
@@ -122,13 +124,13 @@ export class PartitaStage extends LitElement {
     if (this.timings.length > timingsKept) this.timings.shift();
   }
 
-  /** Gives the memory of its picture back until it is drawn again; its box keeps its size. */
+  /** Frees the canvas memory until the next draw. The element keeps its size. */
   rest(): void {
     this.renderer?.rest();
     this.stale = true;
   }
 
-  /** Takes over what a new frame says; layout and text follow when they must. */
+  /** Applies a new frame. Updates the layout and the DOM text only when necessary. */
   private follow(frame: Frame, now: number): void {
     this.curves.note(frame);
     const structure = structureOf(frame);
@@ -166,7 +168,7 @@ export class PartitaStage extends LitElement {
     this.shown = this.layoutNow.form === "list" ? [this.focused(frame)] : frame.logs.map((_, i) => i);
   }
 
-  /** The partition that stands above a list of all. */
+  /** Returns the index of the partition that is drawn in full above the partition list. */
   private focused(frame: Frame): number {
     const chosen = frame.logs.findIndex(
       (s) => `${frame.topics[s.topic]?.name}-${s.partition}` === this.chosen,
@@ -174,7 +176,7 @@ export class PartitaStage extends LitElement {
     return chosen >= 0 ? chosen : latest(listed(frame, this.seenBy(frame)));
   }
 
-  /** The group as which one sees the partitions where there is room for one: whoever was picked, or the first. */
+  /** Returns the group to show when only one group fits: the selected group, or else the first. */
   private seenBy(frame: Frame): number {
     const name = this.selected && "group" in this.selected ? this.selected.group : "";
     return Math.max(
@@ -189,7 +191,7 @@ export class PartitaStage extends LitElement {
     this.stale = true;
   };
 
-  /** The room beside the partition of a record, for what tells about it; null when there is none. */
+  /** Returns the area beside a record's partition for the panel that explains the record, or null. */
   beside(thing: Thing | null): Beside | null {
     const { frame, layoutNow: l } = this;
     if (!frame || !l || thing?.kind !== "cell") return null;
@@ -199,23 +201,24 @@ export class PartitaStage extends LitElement {
 
   private told(frame: Frame): Told | null {
     const { selected } = this;
-    const own = frame.answers.at(-1); // a person's own record stands out, too
+    // If no record is selected, highlight the last record that the user sent.
+    const own = frame.answers.at(-1);
     if (selected?.kind !== "cell") return own ? { ...own, side: "" } : null;
     const place = this.beside(selected);
     const side = place ? (place.above ? "above" : "below") : "";
     return { log: logOf(frame, selected), offset: selected.offset, side };
   }
 
-  /** The texts on the canvas, where they stand in the window; for tests. */
+  /** Returns the labels on the canvas, in window coordinates. Tests use it. */
   texts(): Box[] {
     const at = this.getBoundingClientRect();
     return (this.renderer?.texts() ?? []).map((b) => ({ ...b, x: b.x + at.x, y: b.y + at.y }));
   }
 
-  // What a person does.
+  // Handlers for user input.
 
   private pick = (thing: Thing): void => {
-    this.showTip([], 0, 0); // a drawer says more
+    this.showTip([], 0, 0); // hide the tooltip: the drawer shows more
     this.dispatchEvent(new CustomEvent<Thing>("pick", { detail: thing, bubbles: true }));
   };
 
@@ -231,7 +234,7 @@ export class PartitaStage extends LitElement {
     );
   }
 
-  private hovers = 0; // how often the pointer came to something, or left
+  private hovers = 0; // counts pointer moves and exits, to discard stale tooltips
 
   private hover = (event: PointerEvent): void => {
     if (event.pointerType === "touch") return;
@@ -244,7 +247,7 @@ export class PartitaStage extends LitElement {
   };
 
   private left = (): void => {
-    this.hovers++; // what the pointer was over is told no more
+    this.hovers++; // cancel a tooltip that is still loading
     this.showTip([], 0, 0);
   };
 
@@ -258,7 +261,7 @@ export class PartitaStage extends LitElement {
     if (thing) this.pick(thing);
   };
 
-  /** One promise for all who ask, so that keys take effect in the order in which they were pressed. */
+  /** Loads describe-thing.ts. All callers share one promise, so key presses take effect in order. */
   private describe(): Promise<Describing> {
     return (this.describing ??= import("./describe-thing.ts").catch((error: unknown) => {
       this.describing = null;
@@ -266,7 +269,7 @@ export class PartitaStage extends LitElement {
     }));
   }
 
-  /** What moves marks; it is loaded when the pointer or the keyboard comes. */
+  /** Returns the handler that drags offset markers. Its module is loaded at first use. */
   private async dragging(): Promise<MarkDrag | null> {
     if (!this.act || !this.renderer) return null;
     const { MarkDrag: made } = await import("./mark-drag.ts");
@@ -282,7 +285,7 @@ export class PartitaStage extends LitElement {
     }));
   }
 
-  /** Shows the small card about a thing at a place of the window. */
+  /** Shows the tooltip for an item at a point in window coordinates. */
   private describeAt(describing: Describing, thing: Thing | null, x: number, y: number): void {
     if (this.drag?.holds) return;
     const lines = thing && this.frame && thing.kind !== "log" ? describing.describe(this.frame, thing) : [];
@@ -308,7 +311,7 @@ export class PartitaStage extends LitElement {
     tip.style.transform = `translate(${Math.max(4, left)}px, ${top + tip.offsetHeight > body.height ? Math.max(0, y - body.top - tip.offsetHeight - 12) : top}px)`;
   }
 
-  /** Arrow keys walk over the records, W over what else is at a partition; the log says where one is. */
+  /** Handles keydown. Arrow keys move between records, and W between a partition's other items. */
   private keys = (event: KeyboardEvent): void => {
     const { frame } = this;
     if (!frame || frame.logs.length === 0 || event.ctrlKey || event.metaKey || event.altKey) return;
@@ -322,7 +325,8 @@ export class PartitaStage extends LitElement {
     };
     const move = step[event.key];
     const key = event.key.toLowerCase();
-    if (event.key === "Enter") void this.describe().then(() => this.cursor && this.pick(this.cursor)); // after the steps before it
+    // Wait on the same promise as the arrow keys, so that Enter takes effect after earlier key presses.
+    if (event.key === "Enter") void this.describe().then(() => this.cursor && this.pick(this.cursor));
     if (event.key === "Escape") this.showTip([], 0, 0);
     if (key === "m") void this.dragging().then((drag) => drag?.enter(this.cursor));
     if (event.key === " ") {
@@ -336,7 +340,7 @@ export class PartitaStage extends LitElement {
     );
   };
 
-  /** Goes to another record, or to the next thing around the partition, and tells of it. */
+  /** Moves the keyboard cursor to another record or item, and announces the new item. */
   private step(describing: Describing, move: [number, number] | 1 | -1): void {
     const { frame } = this;
     if (!frame) return;
@@ -351,7 +355,7 @@ export class PartitaStage extends LitElement {
     const at = this.getBoundingClientRect();
     const offset = this.cursor.kind === "cell" ? this.cursor.offset : frame.logs[index]!.leo;
     if (this.selected?.kind === "cell" && this.cursor.kind === "cell")
-      this.pick(this.cursor); // its drawer goes along
+      this.pick(this.cursor); // the open drawer follows the cursor
     else if (row >= 0)
       this.describeAt(
         describing,
@@ -411,7 +415,7 @@ export class PartitaStage extends LitElement {
       <div class="tip" hidden></div>`;
   }
 
-  /** What became of a person's own records, below where they stand, or above the lowest. */
+  /** Renders a note on the outcome of each record that the user sent: below its cell, or above if space is short. */
   private answers(frame: Frame, l: Layout): TemplateResult[] {
     return frame.answers.flatMap((answer) => {
       const row = this.shown.indexOf(answer.log);
@@ -419,7 +423,7 @@ export class PartitaStage extends LitElement {
       if (row < 0 || !log) return [];
       const x = xOf(answer.offset, log.leo, l) + l.cellW / 2;
       if (x < l.left) return [];
-      const right = Math.min(l.right, x + 160 * l.unit); // it goes with its record
+      const right = Math.min(l.right, x + 160 * l.unit); // the note moves with its record
       const { lines, cells } = l.rows[row]!;
       const below = lines + (8 + answerHeight) * l.unit < this.clientHeight;
       return [
@@ -428,10 +432,11 @@ export class PartitaStage extends LitElement {
     });
   }
 
-  /** A cluster in which nothing is yet, or nothing that one may see. */
+  /** Renders the message for a cluster that has no topics, or none that the user is allowed to see. */
   private empty(frame: Frame): TemplateResult {
     if (this.watching && frame.brokers.length === 0)
-      return html`<div class="empty"><h2>${frame.headline.text}</h2></div>`; // it has not answered once
+      // The cluster has never responded.
+      return html`<div class="empty"><h2>${frame.headline.text}</h2></div>`;
     if (this.watching)
       return html`<div class="empty"><h2>${words.unseenTitle}</h2><p>${words.unseenText}</p></div>`;
     const line = (text: string): void =>
@@ -445,10 +450,10 @@ export class PartitaStage extends LitElement {
   }
 }
 
-/** Of two lines, in design pixels. */
+/** The height of a two-line note about a sent record, in design pixels. */
 const answerHeight = 60;
 
-/** The stage in one sentence, for its label. */
+/** Returns a text summary of the stage for screen readers. */
 function summary(frame: Frame): string {
   const topics = frame.topics
     .filter((t) => t.inView)
@@ -459,14 +464,14 @@ function summary(frame: Frame): string {
   return [...topics, ...groups].join(" ") || words.noTopicYet;
 }
 
-/** Partitions in view of each topic. */
+/** Returns the number of visible partitions of each topic. */
 function partitionsOf(frame: Frame): number[] {
   const counts = frame.topics.map(() => 0);
   for (const log of frame.logs) counts[log.topic] = (counts[log.topic] ?? 0) + 1;
   return counts;
 }
 
-/** What the layout depends on, as text: when it is the same, nothing moves. */
+/** Returns a key of all data that the layout depends on. The layout is kept while the key is unchanged. */
 const structureOf = (frame: Frame): string =>
   [
     partitionsOf(frame).join(),

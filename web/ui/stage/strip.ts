@@ -1,34 +1,34 @@
 import type { Sprites } from "./sprites.ts";
 
-/** Places for cells that glide in and out, besides those that fit. */
+/** The number of extra slots for cells that are sliding into or out of view. */
 const spare = 3;
-/** A tape that moves on by more than this part of it between two drawings shows too many new cells to keep them. */
+/** If a row scrolls by more than this fraction of its width between two draws, caching its cells does not pay off. */
 const fastFrom = 1 / 12;
 
 /**
- * The cells of one tape, side by side as they were drawn. From one drawing to the next most of
- * them only move to the left, so they are copied to the stage as one picture, and only a cell
- * that looks different is drawn. Each offset has its place in a ring, and a place knows the look
- * that it shows, not the offset: after a jump in time it is right, too. What is drawn only once,
- * as the first picture of a page, needs no strip.
+ * An offscreen cache of the cells of one row. Between two draws most cells only move left, so the cache is copied
+ * to the stage as one image, and only changed cells are redrawn.
+ *
+ * The cache is a ring buffer with a slot for each visible offset. A slot stores the cell's appearance, not its
+ * offset, so the cache stays correct after a jump in time. A row that is drawn only once allocates no cache.
  */
 export class Strip {
-  private ctx: CanvasRenderingContext2D | null = null; // of the strip, once there is one
-  private looks: number[] = []; // by place
+  private ctx: CanvasRenderingContext2D | null = null; // the offscreen canvas, created at first use
+  private looks: number[] = []; // the appearance of the cell in each slot (see lookOf)
   private places: number;
-  private pitch: number; // of two cells, in device pixels
-  private from = NaN; // where it began when it was last drawn
+  private pitch: number; // the distance from one cell to the next, in device pixels
+  private from = NaN; // the first offset of the previous draw
 
   constructor(
     private sprites: Sprites,
-    private cellW: number, // with its gap, in CSS pixels
-    width: number, // of the tape
+    private cellW: number, // the cell's width including its gap, in CSS pixels
+    width: number, // the width of the row
   ) {
     this.places = Math.ceil(width / cellW) + spare;
     this.pitch = Math.max(1, Math.round(cellW * sprites.ratio));
   }
 
-  /** Draws cells that look so, from an offset on; the first of them stands at x. */
+  /** Draws a cell for each entry of `looks`. The first cell has the offset `from` and is drawn at x. */
   draw(ctx: CanvasRenderingContext2D, from: number, looks: number[], x: number, y: number): void {
     const { sprites, places, cellW, pitch } = this;
     const slow = Math.abs(from - this.from) <= places * fastFrom;
@@ -41,12 +41,13 @@ export class Strip {
     const high = canvas.height / sprites.ratio;
     for (let i = 0, n = 0; i < looks.length; i += n) {
       const place = (from + i) % places;
-      n = Math.min(looks.length - i, places - place); // the ring ends there
+      // Copy at most up to the end of the ring buffer.
+      n = Math.min(looks.length - i, places - place);
       ctx.drawImage(canvas, place * pitch, 0, n * pitch, canvas.height, x + i * cellW, y, n * cellW, high);
     }
   }
 
-  /** Draws the cells that look different from what stands in their places. */
+  /** Redraws the slots of the cache whose appearance has changed. */
   private renew(from: number, looks: number[]): CanvasRenderingContext2D {
     const ctx = (this.ctx ??= this.make());
     for (let i = 0; i < looks.length; i++) {

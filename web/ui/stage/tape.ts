@@ -1,30 +1,30 @@
 import { type Log, type Mark, RangeKind } from "../source/frame.ts";
 import { clamp } from "./layout.ts";
 
-/** A mark with the names that stand beside it. */
+/** A group's offsets in one partition, with the names and the colour that are needed to draw them. */
 export interface NamedMark extends Mark {
   groupName: string;
-  owner: string; // name of the member, empty for nobody
+  owner: string; // the owning member's name; empty if there is no owner
   hue: number;
 }
 
-/** How fast a tape follows its log end: the time in which it covers 63 % of the way. */
+/** The time constant of a row's scrolling, in ms: the row covers 63 % of the distance to the log end in this time. */
 const followMs = 70;
-/** So many cells beyond the log end are shown when an election tore them off. */
+/** The maximum number of cells shown beyond the log end, for records that were lost in a leader election. */
 const tailMost = 4;
-/** A tape never lags further behind than this many cells. */
+/** The maximum distance between a row's scroll position and the log end, in cells. */
 const lagMost = 1.4;
 
 /**
- * The tape of one partition: which offset stands at its right end, which is now. It glides
- * when records arrive, and it knows what it showed last, so that only changed tapes are drawn.
+ * The scroll state of one partition's row of cells. `end` is the offset at the right edge, and it moves smoothly
+ * when records arrive. A Tape also remembers the data that was drawn last, so that only changed rows are redrawn.
  */
 export class Tape {
   end = NaN;
   private cells: Uint32Array = new Uint32Array();
   private numbers: number[] = [];
 
-  /** Moves by one animation frame; true while there is way left. */
+  /** Advances the scrolling by one animation frame, and reports whether the row moved. */
   step(log: Log, ms: number, still: boolean): boolean {
     const goal = log.leo + Math.min(tailMost, tornOff(log));
     if (still || Number.isNaN(this.end) || Math.abs(goal - this.end) > 30) {
@@ -39,7 +39,7 @@ export class Tape {
     return true;
   }
 
-  /** Remembers what is about to be drawn; true when it differs from what stands there. */
+  /** Stores the data that is about to be drawn, and reports whether it differs from the previous data. */
   changed(log: Log, marks: NamedMark[]): boolean {
     let n = 0;
     let changed = false;
@@ -83,7 +83,7 @@ export class Tape {
   }
 }
 
-/** How many offsets beyond the log end held acknowledged records before an election. */
+/** Returns how many offsets beyond the log end held acknowledged records that were lost in a leader election. */
 export function tornOff(log: Log): number {
   let end = log.leo;
   for (const range of log.ranges) if (range.kind === RangeKind.lost) end = Math.max(end, range.end);

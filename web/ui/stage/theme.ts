@@ -8,17 +8,17 @@ export interface Palette {
   rule: string;
   rule2: string;
   chip: string;
-  rep: string; // followers' rails
+  rep: string; // the colour of the followers' replica bars
   accent: string;
   warn: string;
   ok: string;
   bad: string;
   onKey: string;
-  keys: string[]; // by hue; 0 is for records without a key
-  groups: string[]; // by hue, 1 to 6
+  keys: string[]; // key colours by hue; index 0 is for records without a key
+  groups: string[]; // group colours by hue, 1 to 6
   sans: string;
   mono: string;
-  version: number; // changes with every change of the colours
+  version: number; // increases each time the palette is read
 }
 
 let versions = 0;
@@ -48,7 +48,7 @@ export function readPalette(of: Element): Palette {
   };
 }
 
-/** Calls back whenever the colours may have changed, until the function returned is called. */
+/** Calls `changed` whenever the colours may have changed. Returns a function that stops watching. */
 export function watchPalette(changed: () => void): () => void {
   const dark = matchMedia("(prefers-color-scheme: dark)");
   const contrast = matchMedia("(forced-colors: active)");

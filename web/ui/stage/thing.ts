@@ -1,4 +1,4 @@
-/** What a person points at or has selected; names, because indexes change. */
+/** An item on the stage that the user points at or selects. It uses names, because indexes change between frames. */
 export type Thing =
   | { kind: "cell"; topic: string; partition: number; offset: number }
   | { kind: "log"; topic: string; partition: number }
