@@ -1,4 +1,4 @@
-/** One thing that was drawn: a method of the canvas, what it was given, and the colour and font at that time. */
+/** One recorded canvas call: the method, its arguments, and the colours and font at that time. */
 export interface Drawn {
   method: string;
   args: unknown[];
@@ -7,12 +7,12 @@ export interface Drawn {
   font: string;
 }
 
-/** How wide a letter is, as a part of its font's size. */
+/** The width of a character, as a fraction of the font size. */
 const letterWidth = 0.6;
 
 const contexts = new WeakMap<HTMLCanvasElement, { ctx: CanvasRenderingContext2D; drawn: Drawn[] }>();
 
-/** A context that writes down what is drawn with it. */
+/** Returns a fake 2D context for a canvas. The context records all drawing calls. */
 export function contextOf(canvas: HTMLCanvasElement): CanvasRenderingContext2D {
   const known = contexts.get(canvas);
   if (known) return known.ctx;
@@ -45,12 +45,12 @@ export function contextOf(canvas: HTMLCanvasElement): CanvasRenderingContext2D {
   return ctx;
 }
 
-/** What was drawn on a canvas since the last time that one asked, oldest first. */
+/** Returns and clears the recorded drawing calls of a canvas, oldest first. */
 export function drawnOn(canvas: HTMLCanvasElement): Drawn[] {
   contextOf(canvas);
   return contexts.get(canvas)!.drawn.splice(0);
 }
 
-/** The texts among what was drawn. */
+/** Returns the texts of the fillText calls in a list of drawing calls. */
 export const textsOf = (drawn: Drawn[]): string[] =>
   drawn.filter((d) => d.method === "fillText").map((d) => String(d.args[0]));

@@ -10,10 +10,10 @@ import {
 } from "../source/frame.ts";
 import { FrameReader } from "../source/reader.ts";
 
-// Pictures to begin with, which a test changes as it needs. They are made of what Go has encoded,
-// so that a field that is new is there.
+// Sample frames that tests modify as needed. They are based on data that the Go code encoded, so they include any
+// newly added field.
 
-/** A member that reads. */
+/** Returns an active group member that owns one partition. */
 export function member(change: Partial<Member> = {}): Member {
   return {
     ...new FrameReader().frame(frameBytes).groups[0]!.members[0]!,
@@ -31,7 +31,10 @@ export function member(change: Partial<Member> = {}): Member {
   };
 }
 
-/** One topic with ten records in each of two partitions, and a group whose only member reads the first, up to 4. */
+/**
+ * Returns a frame with one topic of two partitions, ten records each. The only member of the only group owns
+ * partition 0 and has committed offset 4.
+ */
 export function cluster(): Frame {
   const frame = new FrameReader().frame(frameBytes);
   const [leader] = frame.logs[0]!.replicas;
@@ -77,7 +80,7 @@ export function cluster(): Frame {
   };
 }
 
-/** A tab that has one partition. */
+/** Returns the state of a seat that owns one partition. */
 export function seat(change: Partial<Seat> = {}): Seat {
   const sample = new FrameReader().seat(seatBytes);
   return {

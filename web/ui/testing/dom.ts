@@ -1,12 +1,12 @@
-// A page for tests that run in Node: import this before anything that draws. Nothing is laid out there,
-// so all elements have the size of the window, and what is drawn is written down (canvas.ts).
+// Sets up a fake DOM for tests that run in Node. Import this file before any module that renders. The DOM has no
+// layout, so every element has the size of the window. Canvas calls are recorded (see canvas.ts).
 
 import { Window } from "happy-dom";
 import { contextOf } from "./canvas.ts";
 
 const window = new Window({ url: "http://127.0.0.1:8080/", width: 1280, height: 720 });
 
-/** Of what Node has itself, a page's elements take these from their own window only. */
+/** Node has these globals too, but the fake DOM's elements accept only the versions from their own window. */
 const fromPage = new Set(["Event", "CustomEvent", "EventTarget", "FormData", "MessageEvent"]);
 
 for (let level: object = window; level !== Object.prototype; level = Object.getPrototypeOf(level) as object)
