@@ -13,38 +13,44 @@ import (
 	"partita/web/remote"
 )
 
-// Records that wait for a group are trouble when nobody is in it, or when they have waited for long: then its
-// members hang, fail or are too slow. A lag alone says little: who commits every five seconds has one.
+// Unread records are a problem if their group has no members, or if they have waited for a long time. A long wait
+// means that the members hang, fail or are too slow. Lag alone proves little: a consumer that commits every five
+// seconds always has some.
 
 const (
 	backlogEvery = 10 * time.Second
-	// waitsMost is how long records may wait for a commit. Kafka Connect commits once a minute.
+	// waitsMost is how long records may wait for a commit before that is reported. Kafka Connect commits once a
+	// minute.
 	waitsMost = 2 * time.Minute
-	// leftAfter is how long they may wait for a group without members: its only one may just start again.
+	// leftAfter is how long records may wait for an empty group. The group's only member may just be restarting.
 	leftAfter = 10 * time.Second
-	// longAgo is when a group without members has left off that nobody misses any more.
+	// longAgo is the age of unread records at which an empty group counts as unused and is not reported. This
+	// applies only if the poller never saw the group's last member leave.
 	longAgo = 24 * time.Hour
-	// waitsLeast is how many records wait. One may be the end of a transaction, which nobody reads.
+	// waitsLeast is the minimum lag that counts as a backlog. A lag of 1 may be only a transaction marker.
 	waitsLeast = 2
 )
 
-// backlog is what waits for groups, and for how long.
+// backlog tracks which records wait for each group, and for how long.
 type backlog struct {
-	job    job[backlogAnswer]
-	last   backlogAnswer
-	stands map[protocol.TopicPartition][]stand // high watermarks, the newest last
+	job  job[backlogAnswer]
+	last backlogAnswer
+	// Samples of each partition's high watermark, oldest first.
+	stands map[protocol.TopicPartition][]stand
 }
 
 type backlogAnswer struct {
 	standings
-	at     time.Time
-	starts map[protocol.TopicPartition]int64   // of logs in which records wait
-	before map[protocol.TopicPartition][]stand // where those stood before anybody looked
+	at time.Time
+	// The log start offsets of the partitions with a backlog.
+	starts map[protocol.TopicPartition]int64
+	// Past high watermarks, looked up by timestamp, of the partitions that have no samples yet.
+	before map[protocol.TopicPartition][]stand
 }
 
-// lookAtBacklogs asks beside everything else, for the whole cluster.
+// lookAtBacklogs checks the backlogs of the whole cluster in a background job, and stores the problems in next.
 func (p *poller) lookAtBacklogs(ctx context.Context, next *picture) {
-	b, now := &p.backlog, *next // which goes on
+	b, now := &p.backlog, *next // copy the picture, because the poller keeps changing it
 	b.job.start(func() backlogAnswer {
 		ctx, cancel := context.WithTimeout(ctx, answerMost)
 		defer cancel()
@@ -62,7 +68,7 @@ func (p *poller) lookAtBacklogs(ctx context.Context, next *picture) {
 	next.behind = b.troubles(p.listed, time.Now())
 }
 
-// ask runs while nobody changes b.
+// ask requests the offsets that are needed to compute the backlogs. b must not be modified while ask runs.
 func (b *backlog) ask(ctx context.Context, cluster *remote.Cluster, now *picture) backlogAnswer {
 	a := backlogAnswer{standings: now.standings(ctx, cluster), at: time.Now(), before: map[protocol.TopicPartition][]stand{}}
 	waits, unseen := map[protocol.TopicPartition]bool{}, map[protocol.TopicPartition]bool{}
@@ -82,7 +88,7 @@ func (b *backlog) ask(ctx context.Context, cluster *remote.Cluster, now *picture
 		since := now.offsets(ctx, cluster, remote.Since(then), unseen)
 		for at := range unseen {
 			offset, some := since[at]
-			if !some { // nothing came since: all that is there is older
+			if !some { // no record is newer than this time, so use the log end
 				offset = a.ends[at]
 			}
 			a.before[at] = append(a.before[at], stand{then, offset})
@@ -91,7 +97,7 @@ func (b *backlog) ask(ctx context.Context, cluster *remote.Cluster, now *picture
 	return a
 }
 
-// note takes an answer over. What a coordinator or a leader did not tell is as it was.
+// applyAnswer stores a new answer. If a coordinator or a leader did not respond, its previous data is kept.
 func (b *backlog) note(a backlogAnswer) {
 	for name, of := range b.last.committed {
 		if len(a.committed[name]) == 0 {
@@ -110,7 +116,7 @@ func (b *backlog) note(a backlogAnswer) {
 			}
 			end, known := a.ends[at]
 			if n := len(list); known && n > 0 && end < list[n-1].offset {
-				list = nil // it is another log: the topic was made again
+				list = nil // the log end went backwards, so the topic was recreated
 			}
 			if known {
 				list = append(slices.Clone(list[max(0, len(list)-standsMost+1):]), stand{a.at, end})
@@ -121,21 +127,24 @@ func (b *backlog) note(a backlogAnswer) {
 	b.last, b.stands = a, stands
 }
 
-// waits tells since when records wait behind an offset, at least; zero when none do.
+// waitingSince returns the earliest time at which records at or after offset are known to have existed. It returns
+// the zero time if fewer than waitsLeast records wait.
 func (b *backlog) waits(at protocol.TopicPartition, offset int64) (since time.Time) {
 	stands := b.stands[at]
-	offset = max(offset, b.last.starts[at]) // the others are deleted
+	offset = max(offset, b.last.starts[at]) // records before the log start are deleted
 	if len(stands) == 0 || stands[len(stands)-1].offset-offset < waitsLeast {
 		return since
 	}
 	return stands[slices.IndexFunc(stands, func(s stand) bool { return s.offset > offset })].at
 }
 
-// troubles tells of groups that do not get on, by name. One in a rebalance is told as such.
+// troubles returns a problem for each group that is not making progress, sorted by group name. It skips groups in
+// a rebalance, which are reported separately.
 func (b *backlog) troubles(listed map[string]*listing, now time.Time) (list []trouble.Trouble) {
 	for _, name := range slices.Sorted(maps.Keys(listed)) {
 		l := listed[name]
-		if !l.gone.IsZero() || rebalances(l.State) || l.Kind == remote.Share { // whose start is told later than it moves
+		// Skip share groups too: Kafka reports their start offset with a delay.
+		if !l.gone.IsZero() || rebalances(l.State) || l.Kind == remote.Share {
 			continue
 		}
 		patience := waitsMost

@@ -9,7 +9,8 @@ import (
 	"partita/web/remote"
 )
 
-// TestRecordsThatWait: a lag is no trouble, and records that wait for long are, with who should have read them.
+// TestRecordsThatWait checks that lag alone is not reported, but records that wait for a long time are. The report
+// names the member that should have read them.
 func TestRecordsThatWait(t *testing.T) {
 	t.Parallel()
 	now := time.Unix(1_000_000, 0)
@@ -48,12 +49,12 @@ func TestRecordsThatWait(t *testing.T) {
 			says, since = sim.Plain(list[i].Text)+" "+sim.Plain(list[i].Ends), now.Sub(time.UnixMilli(int64(list[i].Since)))
 		}
 		if says != one.says || since != one.since {
-			t.Errorf("%s: it says %q since %v, want %q since %v", one.name, says, since, one.says, one.since)
+			t.Errorf("%s: got the report %q with age %v, want %q with age %v", one.name, says, since, one.says, one.since)
 		}
 	}
 }
 
-// TestLogBeginsAnew: records of a topic that was deleted and made again have not waited since before that.
+// TestLogBeginsAnew checks that the waiting time of records restarts when their topic is deleted and recreated.
 func TestLogBeginsAnew(t *testing.T) {
 	t.Parallel()
 	at := protocol.TopicPartition{Topic: "orders"}
@@ -63,11 +64,12 @@ func TestLogBeginsAnew(t *testing.T) {
 			committed: map[string]map[protocol.TopicPartition]int64{"billing": {at: 10}}}})
 	}
 	if since := b.waits(at, 10); !since.Equal(time.Unix(2, 0)) {
-		t.Errorf("they wait since %v", since)
+		t.Errorf("got records waiting since %v, want the time of the first poll after the topic was recreated", since)
 	}
 }
 
-// TestSlowBroker: one late answer makes no broker slow, and a slow one is not silent.
+// TestSlowBroker checks that a single late response does not mark a broker as slow, and that a slow broker gets a
+// longer timeout.
 func TestSlowBroker(t *testing.T) {
 	t.Parallel()
 	const quick = time.Millisecond
@@ -83,10 +85,10 @@ func TestSlowBroker(t *testing.T) {
 	} {
 		b := peer{pongs: one.pongs}
 		if b.slow() != one.slow || b.settled() != one.settled {
-			t.Errorf("%v: slow %t, settled %t", one.pongs, b.slow(), b.settled())
+			t.Errorf("response times %v: got slow=%t and settled=%t, want the values in the test table", one.pongs, b.slow(), b.settled())
 		}
 	}
 	if b := (peer{pongs: []time.Duration{4 * time.Second}}); b.patience() <= 4*time.Second {
-		t.Errorf("it is silent after %v", b.patience())
+		t.Errorf("got a timeout of %v for a broker whose last response took 4s, want more than 4s", b.patience())
 	}
 }

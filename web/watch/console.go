@@ -16,16 +16,16 @@ import (
 	"partita/engine/tools"
 )
 
-// Bounds of what viewers ask.
+// Limits for the requests of viewers.
 const (
-	linesMost  = 20 // of one script
-	foundMost  = 30 // topics and groups that fit what somebody types
+	linesMost  = 20 // the maximum number of lines in one script
+	foundMost  = 30 // the maximum number of topics and groups in a search result
 	linePeriod = 20 * time.Second
 )
 
 var errLook = sim.Refusal(sim.Say("this is a real cluster, and here one only looks: kafka-topics --describe, kafka-consumer-groups --describe --group …"))
 
-// offers are lines to begin with, for completion and help.
+// offers lists the example commands for completion and help.
 var offers = []struct{ line, hint string }{
 	{"kafka-topics --list", "names of all topics"},
 	{"kafka-topics --describe --topic ", "its partitions, their leaders and replicas"},
@@ -39,7 +39,7 @@ var offers = []struct{ line, hint string }{
 	{"kafka-transactions list", "transactional ids, and how their transactions stand"},
 }
 
-// line runs one line of the console. A line can both print and fail.
+// runLine runs one console line. It can return both output and an error.
 func (r *Room) line(ctx context.Context, text string) (string, error) {
 	var out []string
 	switch words := strings.Fields(text); {
@@ -61,8 +61,8 @@ func (r *Room) line(ctx context.Context, text string) (string, error) {
 	return strings.Join(out, "\n"), err
 }
 
-// ask answers a script or a question of a session, one at a time, without keeping others waiting.
-// The caller holds mu.
+// explain responds to a session's script or question. Requests that need brokers run in a goroutine, so they do
+// not block other sessions. A session can run only one script at a time. The caller holds mu.
 func (r *Room) explain(s *session, packet []byte) {
 	number := slices.Clone(packet[1:5])
 	text := string(packet[5:])
@@ -94,19 +94,20 @@ func (r *Room) explain(s *session, packet []byte) {
 			output, err := r.guardText(func() (string, error) { return r.line(ctx, line) })
 			outputs, errs = append(outputs, output), append(errs, err)
 		}
-		<-s.lines // before the answer, after which the next line may come at once
+		// Release the slot before sending the result, because the next script can arrive right after it.
+		<-s.lines
 		s.peer.Send(result(number, outputs, errs))
 	}()
 }
 
-// answerSlowly answers a question for which brokers are asked.
+// answerSlowly answers a question that needs requests to the brokers. It gives up after linePeriod.
 func (r *Room) answerSlowly(s *session, number []byte, ask func(ctx context.Context) (string, error)) {
 	ctx, cancel := context.WithTimeout(r.ctx, linePeriod)
 	defer cancel()
 	answer(s, number)(r.guardText(func() (string, error) { return ask(ctx) }))
 }
 
-// answer gives what sends an answer to a question of that number.
+// answerSender returns a function that sends the answer to the session's question with the given number.
 func answer(s *session, number []byte) func(text string, err error) {
 	return func(text string, err error) {
 		failed := byte(0)
@@ -117,7 +118,7 @@ func answer(s *session, number []byte) func(text string, err error) {
 	}
 }
 
-// aboutRecord reads the question "why record orders-0 12".
+// parseRecordQuestion parses a question such as "why record orders-0 12".
 func aboutRecord(question string) (at protocol.TopicPartition, offset int64, ok bool) {
 	rest, ok := strings.CutPrefix(question, "why record ")
 	where, number, _ := strings.Cut(rest, " ")
@@ -130,7 +131,7 @@ func aboutRecord(question string) (at protocol.TopicPartition, offset int64, ok 
 	return protocol.TopicPartition{Topic: where[:dash], Partition: protocol.Partition(p)}, offset, true
 }
 
-// result is the packet with what lines gave.
+// resultPacket builds the FromResult packet with the output or the error of each script line.
 func result(number []byte, outputs []string, errs []error) []byte {
 	packet := append([]byte{room.FromResult}, number...)
 	for i, text := range outputs {
@@ -144,15 +145,15 @@ func result(number []byte, outputs []string, errs []error) []byte {
 	return packet
 }
 
-// answer answers a question, which changes nothing and needs no broker.
+// answer answers a read-only question that needs no request to a broker:
 //
-//	find TEXT      topics and groups that fit: a line for each, its kind, name and size between tabs
-//	complete LINE  how its last word may go on, as in room.Ask
-//	same LINE      nothing: the line is Kafka's own
-//	overview       brokers and partitions that whoever is on call asks for (overview.go)
-//	hour           what happened lately (hour.go)
+//	find TEXT       matching topics and groups, one per line: kind, name and size, separated by tabs
+//	complete LINE   completions of the line's last word, as in room.Ask
+//	same LINE       an empty answer, because the line is already a Kafka command
+//	overview        the brokers and partitions that an on-call engineer needs (overview.go)
+//	hour            the events of the last hour (hour.go)
 //
-// The question "lags" needs brokers.
+// The question "lags" needs brokers, so explain handles it.
 func (r *Room) answer(question string) (string, error) {
 	verb, rest, _ := strings.Cut(question, " ")
 	switch verb {
@@ -171,7 +172,7 @@ func (r *Room) answer(question string) (string, error) {
 	return "", sim.Refusal(sim.Say("from outside a cluster does not tell why, and its settings are not changed here"))
 }
 
-// find lists the topics and groups whose names have a text in them, those first that begin with it.
+// find lists the topics and groups whose names contain text. Names that start with text come first.
 func (p *picture) find(text string) string {
 	type hit struct{ name, line string }
 	var hits []hit
@@ -200,7 +201,7 @@ func (p *picture) find(text string) string {
 	return strings.Join(lines, "\n")
 }
 
-// complete goes on with a line of the console.
+// complete returns the last word of a console line, followed by its completions, one per line.
 func (p *picture) complete(line string) string {
 	at := strings.LastIndexByte(line, ' ') + 1
 	word, before := line[at:], strings.TrimSpace(line[:at])

@@ -1,21 +1,21 @@
-// Package watch is a room that shows a real cluster: what Kafka tells about itself, drawn as the
-// simulated rooms are.
+// Package watch implements a room that shows a real Kafka cluster. It draws the state that the cluster reports in
+// the same way as a simulated room.
 //
-// # What it asks
+// # Requests
 //
-// One goroutine, the poller, asks for all who look (poll.go): what is in view about once a second, and
-// now and then while nobody looks, so that one can be told what happened in the last hour (hour.go). It
-// sends only requests that change nothing; package remote holds back all others at the connection. A hundred
-// viewers cost the cluster what one costs.
+// One goroutine, the poller, sends the requests for all viewers (poll.go). It polls the visible topics and groups
+// about once a second. Without viewers it polls less often, to record the events of the last hour (hour.go). The
+// poller sends only read-only requests, and package remote blocks all other requests at the connection. A hundred
+// viewers put the same load on the cluster as one viewer.
 //
-// # What it survives
+// # Failures
 //
-// Package remote refuses answers that cannot be true. A panic ends one piece of work, not the server (guard.go).
+// Package remote rejects invalid responses. A panic ends only the current task, not the server (guard.go).
 //
-// # What it cannot know
+// # Limits
 //
-// From outside one sees states, not what happened in between. What differs between two looks is
-// told with the time that lay between them (news.go). What nobody can know is drawn as unknown:
-// positions and heartbeats of consumers, who produces, why a member is gone. What this user may
-// not see is said, never left empty.
+// A client sees only states, not the events between them. A change between two polls is reported with the interval
+// in which it happened (news.go). Facts that Kafka does not expose are drawn as unknown: the positions and
+// heartbeats of consumers, the producers, and the reason why a member left. If the user is not authorized to see
+// something, the page says so instead of showing an empty area.
 package watch

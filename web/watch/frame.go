@@ -14,11 +14,11 @@ import (
 	"partita/web/remote"
 )
 
-// formerMs is how long it is news that something changed hands.
+// formerMs is how long a frame shows the previous owner of a partition after a reassignment.
 const formerMs = 6000
 
-// frame draws a picture for a viewer who wishes to see something, with so many cells of each
-// partition.
+// frame builds the frame for one viewer. wish names the topic, group or broker to show, and cells is the maximum
+// number of cells per partition.
 func (p *picture) frame(wish string, cells int) *scene.Frame {
 	f := &scene.Frame{Live: true, Speed: 1000, Time: p.time().UnixMilli(), Trouble: p.stands()}
 	view := p.subject(wish)
@@ -36,10 +36,10 @@ func (p *picture) frame(wish string, cells int) *scene.Frame {
 	return f
 }
 
-// unseen is true of a picture without a cluster: it has not answered once.
+// neverAnswered reports whether the cluster has never responded, so that the picture has no data.
 func (p *picture) unseen() bool { return p.trouble != "" && p.brokers == nil }
 
-// stands says what keeps the picture from being whole and new.
+// warning returns why the picture is stale or incomplete, or "" if it is neither.
 func (p *picture) stands() string {
 	switch {
 	case p.unread != nil:
@@ -56,7 +56,7 @@ func (p *picture) stands() string {
 	return ""
 }
 
-// addBrokers adds those that live, and those that are missing: they have replicas of what is known.
+// addBrokers adds the live brokers to the frame. It also adds, as down, any other broker that has a known replica.
 func (p *picture) addBrokers(f *scene.Frame) {
 	all := map[int32]scene.Broker{}
 	for i := range p.topics {
@@ -87,7 +87,7 @@ func (p *picture) addTopic(f *scene.Frame, name string, cells int) {
 	}
 }
 
-// log draws a partition. Cells of records that were not read are plain.
+// log builds the frame's data for one partition. The cells of records that were not fetched stay blank.
 func (p *picture) log(at protocol.TopicPartition, part *remote.Partition, cells int) scene.Log {
 	to := p.places[at]
 	if to == nil {
@@ -95,7 +95,8 @@ func (p *picture) log(at protocol.TopicPartition, part *remote.Partition, cells 
 	}
 	s := scene.Log{Partition: uint16(at.Partition), Leader: part.Leader, LeaderEpoch: part.Epoch, Led: remote.Unknown}
 	moving := p.moving[at]
-	if to.high < 0 { // its leader has told nothing yet, or may not: it is not empty
+	// The leader has not reported offsets yet, or access is denied. Show the log as unknown, not as empty.
+	if to.high < 0 {
 		s.LogStart, s.HW, s.LSO, s.LEO, s.First = remote.Unknown, remote.Unknown, remote.Unknown, remote.Unknown, remote.Unknown
 		for _, id := range part.Replicas {
 			s.Replicas = append(s.Replicas, p.replica(id, part, to, remote.Unknown, moving))
@@ -104,7 +105,8 @@ func (p *picture) log(at protocol.TopicPartition, part *remote.Partition, cells 
 	}
 	s.HW = to.high
 	s.LEO = s.HW
-	if end, ok := to.ends[part.Leader]; ok { // it was asked for a moment later
+	// The log end was requested slightly later than the high watermark, so it can be higher.
+	if end, ok := to.ends[part.Leader]; ok {
 		s.LEO = max(s.HW, end)
 	}
 	s.LogStart = max(0, to.start)
@@ -127,7 +129,7 @@ func (p *picture) log(at protocol.TopicPartition, part *remote.Partition, cells 
 func (p *picture) replica(id int32, part *remote.Partition, to *place, leo int64, moving remote.Moving) scene.Replica {
 	r := scene.Replica{Broker: id, LEO: remote.Unknown, LogStart: to.start, InSync: slices.Contains(part.InSync, id), Diverged: -1}
 	if end, ok := to.ends[id]; ok && leo >= 0 {
-		r.LEO = min(end, leo) // a follower may have been asked after its leader
+		r.LEO = min(end, leo) // the follower may have been queried later than the leader
 	}
 	switch {
 	case !p.lives(id):
@@ -148,7 +150,7 @@ func (p *picture) replica(id int32, part *remote.Partition, to *place, leo int64
 	return r
 }
 
-// readers are the groups that read some of these topics, those with members first.
+// readers returns the groups that read any topic in view. Groups with members come first.
 func (p *picture) readers(view []string) (list []*group) {
 	for _, g := range p.groups {
 		if meet(p.reads[g.Name], view) {
@@ -217,8 +219,8 @@ func (p *picture) addGroup(f *scene.Frame, in *group) {
 	f.Groups = append(f.Groups, g)
 }
 
-// lag is how far a group was behind when its coordinator was asked for its offsets; remote.Unknown where
-// nobody knows the log's end.
+// lag returns a group's lag in a partition at the time when its offsets were requested. It returns remote.Unknown
+// if the high watermark is unknown.
 func (p *picture) lag(g *group, at protocol.TopicPartition, committed int64) int64 {
 	to := p.places[at]
 	if to == nil || to.high < 0 {
@@ -227,24 +229,24 @@ func (p *picture) lag(g *group, at protocol.TopicPartition, committed int64) int
 	return max(0, to.when(g.asked)-max(committed, to.start))
 }
 
-// lagging says whether a group keeps up.
+// lagging says whether a group keeps up with the producers.
 type lagging uint8
 
 const (
 	keepsUp lagging = iota
 	behind          // records have waited for longer than commitsWithin
-	unclear         // it has a lag, and one has not looked for so long
+	unclear         // the group has lag, but was observed for less than commitsWithin
 )
 
-// commitsWithin is how soon a group that keeps up has committed a record: by default, consumers commit every
-// five seconds (auto.commit.interval.ms).
+// commitsWithin is the time within which a group that keeps up commits a record. By default, consumers commit
+// every five seconds (auto.commit.interval.ms).
 const commitsWithin = 10 * time.Second
 
-// keepsUp tells how a group does in what is in view.
+// lagStatus returns whether a group keeps up in the partitions that are in view.
 func (p *picture) keepsUp(group string) lagging {
 	g, how := p.groups[group], keepsUp
 	if g == nil {
-		return unclear // its name is too long for a frame
+		return unclear // the frame has a shortened name, so the lookup failed
 	}
 	for at, committed := range g.committed {
 		to := p.places[at]
@@ -262,7 +264,7 @@ func (p *picture) keepsUp(group string) lagging {
 	return how
 }
 
-// sum adds up what is known, and is unknown when a part is.
+// sum returns a + b, or remote.Unknown if either value is unknown.
 func sum(a, b int64) int64 {
 	if a < 0 || b < 0 {
 		return remote.Unknown
@@ -270,7 +272,7 @@ func sum(a, b int64) int64 {
 	return a + b
 }
 
-// owned counts the partitions that members have.
+// assignedCount returns the total number of partitions that are assigned to the group's members.
 func (g *group) owned() (n int) {
 	for i := range g.Members {
 		n += len(g.Members[i].Now)
@@ -278,7 +280,7 @@ func (g *group) owned() (n int) {
 	return n
 }
 
-// former is who had a partition until a moment ago; empty for nobody else.
+// formerOwner returns the previous owner of a partition that was reassigned within formerMs, or else "".
 func (p *picture) former(g *group, at protocol.TopicPartition) string {
 	n := len(g.eras)
 	if n < 2 || p.at.Sub(g.eras[n-1].at) > formerMs*time.Millisecond {
@@ -306,7 +308,7 @@ func topicIn(f *scene.Frame, name string) int {
 	return slices.IndexFunc(f.Topics, func(t scene.Topic) bool { return t.Name == name })
 }
 
-// says is what a frame shows, in one sentence for when nothing happens.
+// summary returns one sentence that describes the frame. It is the headline when there is no news.
 func (p *picture) says(f *scene.Frame) string {
 	if len(f.Topics) == 0 && len(p.topics) > 0 {
 		return sim.Say("This group has read nothing yet.")
@@ -315,7 +317,7 @@ func (p *picture) says(f *scene.Frame) string {
 		return sim.Say("This cluster has no topic that this user may see.")
 	}
 	topic := f.Topics[0].Name
-	var worst *scene.Group // of those that somebody is in
+	var worst *scene.Group // the non-empty group with the largest lag
 	for i := range f.Groups {
 		if g := &f.Groups[i]; len(g.Members) > 0 && (worst == nil || g.Lag > worst.Lag) {
 			worst = g

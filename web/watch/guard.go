@@ -9,13 +9,13 @@ import (
 	"partita/web/remote"
 )
 
-// A cluster's answers must not stop the server. Package remote refuses false answers. If the room panics all the
-// same, only that piece of work ends: a look, a frame, a question, or a request of a seat. Every goroutine of the
-// room runs under guard, or hands its panic to one that does (job, remote.Goroutines). Code that can panic must
-// release its lock with defer.
+// A cluster's responses must not crash the server. Package remote rejects invalid responses. If the room panics
+// anyway, only the current task ends: a poll, a frame, a question, or a seat's request. Every goroutine of the
+// room runs under guard, or passes its panic to a goroutine that does (job, remote.Goroutines). Code that can
+// panic must release its lock with defer.
 
-// unreadFor is how long the page says that an answer could not be read. It exceeds backlogEvery, so the sentence
-// stays while the answer to a rare question stays false.
+// unreadFor is how long the page shows that a response could not be read. It exceeds backlogEvery, so the message
+// stays visible while an infrequent request keeps getting an invalid response.
 const unreadFor = 15 * time.Second
 
 // guard calls a function, and returns its panic as an error.
@@ -27,7 +27,7 @@ func (r *Room) guard(do func()) error {
 	return nil
 }
 
-// guardText is guard for a function that returns an answer.
+// guardText is like guard, for a function that returns a text and an error.
 func (r *Room) guardText(do func() (string, error)) (text string, err error) {
 	if panicked := r.guard(func() { text, err = do() }); panicked != nil {
 		return "", panicked
@@ -35,14 +35,15 @@ func (r *Room) guardText(do func() (string, error)) (text string, err error) {
 	return text, err
 }
 
-// logPanic logs the first panic of each line of code: the same answer may cause it every second.
+// logPanic logs only the first panic at each line of code, because the same response can cause it every second.
 func (r *Room) logPanic(p *remote.Panic) {
 	if _, logged := r.panics.LoadOrStore(p.Place, true); !logged {
 		r.log.Error("the room has panicked, and goes on", "panic", p.Value, "stack", string(p.Stack))
 	}
 }
 
-// logFailure logs why a picture is not whole, when the picture before it was. The caller holds mu.
+// logFailure logs why the next picture is incomplete, unless the previous picture had already failed. The caller
+// holds mu.
 func (r *Room) logFailure(next *picture) {
 	switch p, panicked := errors.AsType[*remote.Panic](next.unread); {
 	case panicked:
@@ -54,8 +55,8 @@ func (r *Room) logFailure(next *picture) {
 	}
 }
 
-// round looks at the cluster once and publishes the picture, unless ctx has ended. It returns the poller for the
-// next round. After a panic that is a new poller, because the state of the old one may be half changed.
+// round polls the cluster once and publishes the picture, unless ctx is done. It returns the poller for the next
+// round. After a panic it returns a new poller, because the old poller's state may be inconsistent.
 func (r *Room) round(ctx context.Context, p *poller, wishes []string) *poller {
 	panicked := r.guard(func() {
 		next := p.look(ctx, wishes)
@@ -68,14 +69,16 @@ func (r *Room) round(ctx context.Context, p *poller, wishes []string) *poller {
 	}
 	now := time.Now()
 	fresh := &poller{cluster: p.cluster, config: p.config, first: p.first, hour: p.hour, unread: panicked, unreadAt: now}
-	if r.guard(func() { r.publish(fresh.failed(r.lastWhole(), panicked, now)) }) != nil { // the list of the last hour may be the cause
+	// If publishing panics too, the event history may be the cause, so retry without it.
+	if r.guard(func() { r.publish(fresh.failed(r.lastWhole(), panicked, now)) }) != nil {
 		fresh.hour = hour{every: p.config.Every}
 		_ = r.guard(func() { r.publish(fresh.failed(nil, panicked, now)) })
 	}
 	return fresh
 }
 
-// lastWhole returns the newest picture without the trouble that a failed look has put in front; nil if there is none.
+// lastWhole returns the newest picture without the problem that a failed poll has prepended. It returns nil if no
+// picture exists.
 func (r *Room) lastWhole() *picture {
 	last := r.newest()
 	if last == nil || last.trouble == "" {
@@ -86,7 +89,8 @@ func (r *Room) lastWhole() *picture {
 	return &whole
 }
 
-// unreadLately returns why an answer could not be read within unreadFor, or nil. failure is the error of this look.
+// recentReadError returns the error of the last unreadable response, or nil if that is older than unreadFor.
+// failure is the error of the current poll.
 func (p *poller) unreadLately(failure error) error {
 	select {
 	case err := <-p.cluster.Unreadable():
@@ -102,7 +106,7 @@ func (p *poller) unreadLately(failure error) error {
 	return p.unread
 }
 
-// drawSafely is draw. After a panic it returns a frame that has only the reason. The caller holds mu.
+// drawSafely calls draw. If draw panics, it returns a frame that shows only the error. The caller holds mu.
 func (r *Room) drawSafely(v view) (f *scene.Frame) {
 	panicked := r.guard(func() { f = r.draw(v) })
 	if panicked == nil {

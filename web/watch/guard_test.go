@@ -25,13 +25,13 @@ const (
 	couldNotRead = "could not read the cluster"
 )
 
-// until looks until a frame fulfils a condition.
+// until polls the cluster until the frame meets a condition.
 func (f *fooled) until(t *testing.T, what string, holds func(frame *scene.Frame) bool) {
 	t.Helper()
 	watchtest.Until(t, what, func() bool { return holds(f.look(t.Context())) })
 }
 
-// untilWhole looks until the picture is new and says nothing of an answer that could not be read.
+// untilWhole polls the cluster until the frame is up to date and no longer reports an unreadable response.
 func (f *fooled) untilWhole(t *testing.T) {
 	t.Helper()
 	f.until(t, "the picture is whole", func(frame *scene.Frame) bool {
@@ -40,7 +40,8 @@ func (f *fooled) untilWhole(t *testing.T) {
 	})
 }
 
-// TestNegativePartition: viewers, seats and the health check all learn that the answer is false, and the room recovers.
+// TestNegativePartition checks that a response with a negative partition is reported to viewers, seats and the
+// health check, and that the room recovers.
 func TestNegativePartition(t *testing.T) {
 	t.Parallel()
 	f := newFooled(t, newTwin(t, Config{}, quietCluster), "demo", watchtest.Most, kafka.Open)
@@ -51,7 +52,7 @@ func TestNegativePartition(t *testing.T) {
 	defer seat.Close()
 	seat.Ask(t.Context(), 0, &protocol.OffsetFetch{Group: "demo", Partitions: []protocol.TopicPartition{{Topic: "places", Partition: -7}}})
 	if frame := f.look(t.Context()); frame.Trouble != "" {
-		t.Errorf("a tab's false request is blamed on the cluster: %s", frame.Trouble)
+		t.Errorf("after a seat's invalid request, got the cluster problem %s, want none", frame.Trouble)
 	}
 	f.liar.Edit(func(a kmsg.Response) {
 		if m, ok := a.(*kmsg.MetadataResponse); ok && len(m.Topics) > 0 {
@@ -59,24 +60,24 @@ func TestNegativePartition(t *testing.T) {
 		}
 	})
 	if reply := seat.Ask(t.Context(), 0, &protocol.Metadata{Names: []string{"places"}}); reply.Code != protocol.NetworkException {
-		t.Errorf("the seat is told %v", reply.Code)
+		t.Errorf("the seat got the error code %v, want NetworkException", reply.Code)
 	}
 	for range 2 {
 		if frame := f.look(t.Context()); !strings.Contains(frame.Trouble, "Metadata: Partition is -1") || !strings.Contains(frame.Headline.Text, couldNotRead) {
-			t.Errorf("the page says %q and %q", frame.Headline.Text, frame.Trouble)
+			t.Errorf("got the headline %q and the problem %q, want both to report the invalid response", frame.Headline.Text, frame.Trouble)
 		}
 	}
 	if _, _, err := Health(t.Context(), f.cluster); !errors.Is(err, remote.ErrUnreadable) {
-		t.Errorf("the health check says %v", err)
+		t.Errorf("the health check returned %v, want ErrUnreadable", err)
 	}
 	if log := f.log.String(); strings.Count(log, "\n") != 1 {
-		t.Errorf("the log should have one line:\n%s", log)
+		t.Errorf("want exactly one line in the log, got:\n%s", log)
 	}
 	f.liar.Edit(nil)
 	f.untilWhole(t)
 }
 
-// TestAnswersThatDisagree: each answer can be true by itself, so the room must cope with it.
+// TestAnswersThatDisagree checks that the room handles responses that are each valid but contradict each other.
 func TestAnswersThatDisagree(t *testing.T) {
 	t.Parallel()
 	w := newTwin(t, Config{}, quietCluster)
@@ -102,13 +103,13 @@ func TestAnswersThatDisagree(t *testing.T) {
 		f.liar.Edit(edit)
 		f.untilWhole(t)
 		if log := f.log.String(); log != "" {
-			t.Errorf("%s: %s", name, log)
+			t.Errorf("%s: want an empty log, got: %s", name, log)
 		}
 	}
 }
 
-// TestPanicEndsOneRound makes different goroutines of the room panic, twice each. The page must say so, the log
-// must have the panic once, and the next rounds must work.
+// TestPanicEndsOneRound makes different goroutines of the room panic, twice each. It checks that the page reports
+// the panic, that the panic is logged once, and that later polls work.
 func TestPanicEndsOneRound(t *testing.T) {
 	t.Parallel()
 	w := newTwin(t, Config{}, quietCluster)
@@ -123,7 +124,7 @@ func TestPanicEndsOneRound(t *testing.T) {
 		"the poller": func(f *fooled) { f.poller.last = &picture{groups: map[string]*group{"g": nil}} },
 		"a goroutine of a job": func(f *fooled) {
 			if underWay := f.poller.whole.answer; underWay != nil {
-				<-underWay // its goroutine still writes to the job
+				<-underWay // wait for the running job, whose goroutine still writes to it
 			}
 			f.poller.whole = job[wholeAnswer]{}
 			f.poller.whole.start(func() (a wholeAnswer) {
@@ -149,7 +150,8 @@ func TestPanicEndsOneRound(t *testing.T) {
 	}
 }
 
-// TestPanicUnderTheLock spoils the picture, so that drawing it and questions about it panic while the room is locked.
+// TestPanicUnderTheLock checks that the room recovers from a panic while it holds its lock. The test corrupts the
+// picture, so that drawing and querying it panic.
 func TestPanicUnderTheLock(t *testing.T) {
 	t.Parallel()
 	f := newFooled(t, newTwin(t, Config{}, quietCluster), "", watchtest.Most, kafka.Open)
@@ -160,7 +162,7 @@ func TestPanicUnderTheLock(t *testing.T) {
 	f.mu.Unlock()
 	f.Picture(24, func(frame *scene.Frame) {
 		if !strings.Contains(frame.Headline.Text, couldNotRead) {
-			t.Errorf("the headline is %q", frame.Headline.Text)
+			t.Errorf("got the headline %q, want it to say that the cluster could not be read", frame.Headline.Text)
 		}
 	})
 	watchtest.Enter(t, f.Room, room.RoleViewer, room.Owner, "").Pull("")
@@ -184,7 +186,8 @@ func (p *panicsOnce) Send(packet []byte) {
 	p.packets <- packet
 }
 
-// TestPanicOfASeat: a panic while a tab takes its seat ends the session, and a panic in a request fails the request.
+// TestPanicOfASeat checks that a panic while a seat joins ends the session, and that a panic in a request fails
+// only that request.
 func TestPanicOfASeat(t *testing.T) {
 	t.Parallel()
 	f := newFooled(t, newTwin(t, Config{}, quietCluster), "demo", watchtest.Most, kafka.Open)
@@ -197,10 +200,10 @@ func TestPanicOfASeat(t *testing.T) {
 		return id, peer
 	}
 	if _, peer := sit(room.FromWelcome); <-peer.packets != nil {
-		t.Error("the session did not end")
+		t.Error("the session did not end after a panic while the seat joined")
 	}
 	id, peer := sit(room.FromReply)
-	<-peer.packets // the welcome
+	<-peer.packets // skip the welcome packet
 	for _, want := range []protocol.Code{protocol.NetworkException, protocol.None} {
 		packet := codec.AppendCommand(append([]byte{room.ToCommand}, make([]byte, 9)...), &protocol.Metadata{Names: []string{"places"}})
 		if err := f.Receive(id, packet); err != nil {
@@ -209,7 +212,7 @@ func TestPanicOfASeat(t *testing.T) {
 		for packet = <-peer.packets; packet[0] != room.FromReply; packet = <-peer.packets {
 		}
 		if reply, err := codec.DecodeReply(packet[1:]); err != nil || reply.Code != want {
-			t.Errorf("the reply is %v, %v; want %v", reply, err, want)
+			t.Errorf("got the reply %v and the error %v, want the code %v", reply, err, want)
 		}
 	}
 }

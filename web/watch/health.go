@@ -10,9 +10,9 @@ import (
 	"partita/web/remote"
 )
 
-// Health looks at a cluster until it is clear what is wrong, the gravest first: once, and for some seconds
-// while a group is in a rebalance, which may end. unseen says what this user may not see; it is empty when
-// that is nothing.
+// Health returns the problems of a cluster, the most serious first. It usually polls once, but keeps polling for a
+// few seconds while the result is unclear, such as during a rebalance. unseen describes the data that this user is
+// not authorized to see, and is empty if the user can see everything.
 func Health(ctx context.Context, cluster *remote.Cluster) (list []trouble.Trouble, unseen string, err error) {
 	p := &poller{cluster: cluster, config: &Config{}}
 	for {
@@ -30,14 +30,14 @@ func Health(ctx context.Context, cluster *remote.Cluster) (list []trouble.Troubl
 			return now.troubles, now.stands(), nil
 		}
 		select {
-		case <-time.After(lookEvery): // a few looks are no burden
+		case <-time.After(lookEvery): // a few extra polls put little load on the cluster
 		case <-ctx.Done():
 			return nil, "", ctx.Err()
 		}
 	}
 }
 
-// settled tells whether more looks would tell nothing new.
+// settled reports whether the result is final, so that more polls would add no information.
 func (p *poller) settled(now *picture) bool {
 	for _, b := range now.brokers {
 		if !p.peers[b.ID].settled() {

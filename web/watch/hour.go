@@ -8,33 +8,36 @@ import (
 	"partita/engine/sim"
 )
 
-// Whoever is called at night asks what happened before he looked. So the whole cluster is looked at also
-// while nobody looks, slowly, and what happened is kept for an hour: troubles, which have a beginning and
-// an end, and changes, which have a moment. From outside nobody knows one exactly: each lies between two
-// looks, and that is what is told.
+// An on-call engineer needs to know what happened before they opened the page. So the poller also polls the whole
+// cluster, slowly, while there are no viewers, and keeps the events for an hour. An event is either a problem,
+// with a start and an end, or a change at one moment. A client cannot see exact times, so each time is reported as
+// the interval between two polls.
 
-// Hour is what happened to the whole cluster lately.
+// Hour holds the recent events of the whole cluster.
 type Hour struct {
-	Since  int64   `json:"since"`  // Unix ms; nothing is known of the time before
-	Events []Event `json:"events"` // the newest first
-	Unseen string  `json:"unseen"` // a phrase: why there may be more; empty: there is no reason
+	Since  int64   `json:"since"`  // the start of the history, in Unix ms
+	Events []Event `json:"events"` // the events, newest first
+	Unseen string  `json:"unseen"` // translatable reason why events may be missing, or empty
 }
 
-// Event is a trouble with its beginning and its end, or a change. Times are Unix ms.
+// Event is a problem with a start and an end, or a change. Times are in Unix ms.
 type Event struct {
-	After     int64    `json:"after"`          // it began or happened after this, at the earliest; 0: it was so when one began to look
-	At        int64    `json:"at"`             // and by this time at the latest
-	Lasts     bool     `json:"lasts"`          // it is a trouble, and not over
-	Left      int      `json:"left,omitempty"` // of how many partitions it is still true; 0: of all
+	// The earliest possible start. It is 0 if the problem already existed at the first poll.
+	After int64 `json:"after"`
+	At    int64 `json:"at"`    // the latest possible start
+	Lasts bool  `json:"lasts"` // whether the event is an ongoing problem
+	// The number of partitions that are still affected, or 0 if none has recovered yet.
+	Left      int      `json:"left,omitempty"`
 	OverAfter int64    `json:"overAfter,omitempty"`
-	Over      int64    `json:"over,omitempty"`  // when a trouble ended, between these two
-	Times     int      `json:"times"`           // how often, in all that time
-	Tone      sim.Tone `json:"tone"`            // of Text
-	Text      string   `json:"text"`            // a phrase; where it happened several times, of the last
-	About     string   `json:"about,omitempty"` // where to look: "group billing", "topic orders", "broker 3"
+	Over      int64    `json:"over,omitempty"` // the problem ended between OverAfter and Over
+	Times     int      `json:"times"`          // how often the event occurred
+	Tone      sim.Tone `json:"tone"`           // the severity of Text
+	Text      string   `json:"text"`           // translatable description of the latest occurrence
+	// The subject of the event, such as "group billing", "topic orders" or "broker 3".
+	About string `json:"about,omitempty"`
 }
 
-// Plain gives it in English, for programs.
+// Plain returns a copy with all texts in plain English, for use by programs.
 func (h Hour) Plain() Hour {
 	h.Events, h.Unseen = slices.Clone(h.Events), sim.Plain(h.Unseen)
 	for i := range h.Events {
@@ -43,7 +46,7 @@ func (h Hour) Plain() Hour {
 	return h
 }
 
-// hint tells whoever sees that all is well now that it was not.
+// hint returns a note that a problem occurred and ended in the last hour, or "" if none did.
 func (h Hour) hint() string {
 	if !slices.ContainsFunc(h.Events, func(e Event) bool { return e.Over > 0 && e.Tone != sim.TonePlain }) {
 		return ""
@@ -52,41 +55,42 @@ func (h Hour) hint() string {
 }
 
 const (
-	// hourLong is how long what is over is remembered, and rowsMost how many things are.
+	// hourLong is how long a finished event is kept. rowsMost is the maximum number of events.
 	hourLong = time.Hour
 	rowsMost = 200
-	// sameMost is how often the same thing is told by itself. When it happens again within againWithin, the
-	// last time is counted on, so that what comes and goes all the time leaves room for the rest.
+	// sameMost is how many occurrences of the same event get their own row. A further occurrence within
+	// againWithin only increments the count of the last row, so that a flapping problem does not push out other
+	// events.
 	sameMost    = 3
 	againWithin = 5 * time.Minute
-	// oldest is how much older than a look an answer in it may be, and how late a silence is noticed.
+	// oldest is the maximum age of a response that a poll uses, and the maximum delay in noticing a silent broker.
 	oldest = 3 * time.Second
-	// pauseLeast is how long nobody has looked, at least, when that is said.
+	// pauseLeast is the shortest gap between two polls that is reported as an event.
 	pauseLeast = 2 * time.Minute
 )
 
-// row is an event as it is kept.
+// row is an Event with the data that is needed to update it.
 type row struct {
 	Event
-	begins int64  // Event.At when it was new, by which events are sorted
-	key    string // equal for what is the same thing again
-	wounds int    // how many that belong to it are open; see hour_troubles.go
-	brief  bool   // it is worth no word unless it lasts
+	begins int64  // the initial value of Event.At; the sort key
+	key    string // equal for repetitions of the same event
+	wounds int    // the number of still affected brokers, partitions or groups (hour_troubles.go)
+	brief  bool   // whether the problem is reported only if it lasts for stuckAfter
 }
 
-// last is when something was last heard of it.
+// last returns the latest recorded time of the event, in Unix ms.
 func (r *row) last() int64 { return max(r.At, r.Over) }
 
-// hour collects what happens. Only the poller uses it.
+// hour collects the events of the last hour. Only the poller uses it.
 type hour struct {
-	every   time.Duration // between two looks while nobody looks
-	since   time.Time     // it knows nothing of the time before
-	tried   time.Time     // when the cluster was last asked, be it in vain
+	every   time.Duration // the poll interval while there are no viewers
+	since   time.Time     // the start of the history
+	tried   time.Time     // the time of the last poll, successful or not
 	rows    []*row
 	lasting map[wound]*row
 }
 
-// add takes something new, or counts on.
+// add records an event and returns its row. A frequently repeated event is merged into its previous row.
 func (h *hour) add(r *row) *row {
 	r.Times, r.begins = 1, r.At
 	var same []*row
@@ -102,7 +106,7 @@ func (h *hour) add(r *row) *row {
 	return r
 }
 
-// again counts on.
+// addRepeat merges a new occurrence of the same event into the row.
 func (r *row) again(now *row) *row {
 	r.Times++
 	r.Text, r.Tone, r.Lasts = now.Text, now.Tone, now.Lasts
@@ -114,8 +118,8 @@ func (r *row) again(now *row) *row {
 	return r
 }
 
-// forget leaves out what is over for an hour and, where there is too much, the oldest, of which what lasts is
-// the last to go.
+// prune removes events that ended more than an hour ago. If more than rowsMost remain, it removes the oldest
+// finished events first, and then the oldest ongoing events.
 func (h *hour) forget(now time.Time) {
 	from := now.Add(-hourLong)
 	h.rows = slices.DeleteFunc(h.rows, func(r *row) bool { return !r.Lasts && r.last() < from.UnixMilli() })
@@ -135,7 +139,7 @@ func (h *hour) forget(now time.Time) {
 	}
 }
 
-// told gives what is known now.
+// snapshot returns the current list of events, newest first.
 func (h *hour) told(now time.Time) Hour {
 	h.forget(now)
 	all := Hour{Since: h.since.UnixMilli(), Events: []Event{}}
@@ -147,7 +151,8 @@ func (h *hour) told(now time.Time) Hour {
 	return all
 }
 
-// ask notes that the cluster is asked now. Where nobody did for long, what came and went is not known.
+// recordPoll records the time of a poll. After a long gap, it adds an event that says that the history is
+// incomplete.
 func (h *hour) ask(now time.Time) {
 	if h.since.IsZero() {
 		h.since = now
@@ -158,12 +163,13 @@ func (h *hour) ask(now time.Time) {
 	h.tried = now
 }
 
-// silent notes that the cluster did not answer.
+// recordSilence records that the cluster did not respond, and returns the current events.
 func (h *hour) silent(now time.Time) Hour {
 	return h.failed(now, sim.Say("The cluster does not answer: what happens there meanwhile is not known."))
 }
 
-// failed notes that a look has failed. The text says why, unless the look before has failed, too.
+// recordFailure records a failed poll and returns the current events. It adds an event with the given text, unless
+// the previous poll failed too.
 func (h *hour) failed(now time.Time, text string) Hour {
 	after := h.tried
 	h.ask(now)

@@ -11,7 +11,8 @@ import (
 	"partita/web/remote"
 )
 
-// changes notes what is no trouble: topics that come and go, other partition leaders, brokers without replicas.
+// recordChanges records the changes between two pictures that are not problems: created and deleted topics, new
+// partition leaders, and brokers without replicas that join or leave.
 func (h *hour) changes(was, is *picture, after int64) {
 	tell := func(tone sim.Tone, text, about string) {
 		h.add(&row{Event: Event{After: after, At: is.at.UnixMilli(), Tone: tone, Text: text, About: about}, key: text})
@@ -61,10 +62,11 @@ func (h *hour) changes(was, is *picture, after int64) {
 	}
 }
 
-// topicsApart is how many topics are told one by one when the same happens to them at once.
+// topicsApart is the maximum number of topics that get separate events when they change in the same way at once.
 const topicsApart = 5
 
-// each tells of topics one by one, or how many there are.
+// reportTopics calls tell once for each topic. With more than topicsApart topics, it calls tell once with their
+// count.
 func each(topics []string, tell func(which, about string)) {
 	if len(topics) > topicsApart {
 		tell(sim.Count(int64(len(topics)), "topic"), "topic "+topics[0])
@@ -75,10 +77,11 @@ func each(topics []string, tell func(which, about string)) {
 	}
 }
 
-// led are the partitions that have another leader than before. What nobody leads is a trouble.
+// leaderChanges collects the partitions whose leader changed. A partition without a leader is reported as a
+// problem instead.
 type led struct {
 	parts    []protocol.TopicPartition
-	from, to []int32 // each broker once
+	from, to []int32 // the old and the new leaders, without duplicates
 }
 
 func (l *led) note(was, is *remote.Topic) {
@@ -116,7 +119,7 @@ func (l *led) about() string {
 	return "topic " + l.parts[0].Topic
 }
 
-// turn notes what a group went through since it was last seen at rest.
+// recordGroupChanges records how a group has changed since it was last seen outside a rebalance.
 func (h *hour) turn(l *listing, now *remote.Group, asked time.Time) {
 	if rebalances(now.State) {
 		return
@@ -126,7 +129,7 @@ func (h *hour) turn(l *listing, now *remote.Group, asked time.Time) {
 		ofGroup(was, is, func(tone sim.Tone, text string) {
 			key := groupWish + is.Name
 			if len(is.Members) == 0 {
-				key = text // it is worth a line of its own
+				key = text // do not merge this event with the group's other events
 			}
 			h.add(&row{Event: Event{After: was.asked.UnixMilli(), At: is.asked.UnixMilli(), Tone: tone, Text: text, About: groupWish + sim.Name(is.Name)}, key: key})
 		})
@@ -134,12 +137,12 @@ func (h *hour) turn(l *listing, now *remote.Group, asked time.Time) {
 	l.rest = is
 }
 
-// has tells whether somebody was in a group then.
+// hasMember reports whether the group has a member with this id. g can be nil.
 func (g *group) has(member string) bool {
 	return g != nil && slices.ContainsFunc(g.Members, func(m table.Member) bool { return m.ID == member })
 }
 
-// owner names who had a partition then.
+// owner returns the name of the member that owned a partition when the group was last stable. g can be nil.
 func (g *group) owner(at protocol.TopicPartition) string {
 	if g == nil {
 		return ""

@@ -13,14 +13,14 @@ import (
 	"partita/web/remote"
 )
 
-// nightly looks at a cluster now and then, in virtual time.
+// hourFixture feeds cluster snapshots into the event history of the last hour, in virtual time.
 type nightly struct {
 	hour hour
 	last *picture
 	told Hour
 }
 
-// look sees the cluster of seen, changed, so long after the beginning.
+// observe adds a snapshot to the history: sampleSnapshot at the given time after the start, modified by change.
 func (n *nightly) look(after time.Duration, change func(p *picture, g *group)) {
 	next := seen(after, change)
 	next.listed = next.at
@@ -29,7 +29,7 @@ func (n *nightly) look(after time.Duration, change func(p *picture, g *group)) {
 	n.last = next
 }
 
-// says writes what is told, the newest first, with times in seconds since the beginning.
+// formatEvents returns one line per event, newest first. Times are in seconds since the start.
 func (n *nightly) says() string {
 	s := func(ms int64) string {
 		if ms == 0 {
@@ -53,7 +53,8 @@ func (n *nightly) says() string {
 	return strings.Join(lines, "\n")
 }
 
-// TestLastHour: each thing that happens is told with the time in which it did, and where to look.
+// TestLastHour checks that the history reports each kind of event with its time range and with the topic, broker
+// or group that it affects.
 func TestLastHour(t *testing.T) {
 	t.Parallel()
 	cut := func(p *picture, _ *group) { p.topics[0].Partitions = p.topics[0].Partitions[:1] }
@@ -105,7 +106,8 @@ func TestLastHour(t *testing.T) {
 	}
 }
 
-// TestTurnsOfAGroup: a rebalance is told once it is over, and a group that has one after the other has one line.
+// TestTurnsOfAGroup checks that the history reports a rebalance when it has ended, and merges many repeated
+// rebalances of a group into one event.
 func TestTurnsOfAGroup(t *testing.T) {
 	t.Parallel()
 	n, l := nightly{}, &listing{}
@@ -130,7 +132,8 @@ func TestTurnsOfAGroup(t *testing.T) {
 	}
 }
 
-// TestNobodySaw: what nobody could see is said, and never looks like nothing.
+// TestNobodySaw checks that the history reports the periods in which the cluster did not respond or was not
+// polled. Such a period must not look like a period without events.
 func TestNobodySaw(t *testing.T) {
 	t.Parallel()
 	n := nightly{}
@@ -138,10 +141,10 @@ func TestNobodySaw(t *testing.T) {
 	gone := func(p *picture, _ *group) { p.brokers, p.topics[0].Partitions[1].Leader = p.brokers[:1], 1 }
 	n.told = n.hour.silent(at(0))
 	if got := n.says(); got != "?..0 lasts: The cluster does not answer: what happens there meanwhile is not known. []" {
-		t.Errorf("at first: %s", got)
+		t.Errorf("after a failed first poll, got events %s, want one ongoing \"does not answer\" event", got)
 	}
 	n.look(30*time.Second, nil)
-	for after := time.Minute; after <= 11*time.Minute; after += 30 * time.Second { // ten minutes
+	for after := time.Minute; after <= 11*time.Minute; after += 30 * time.Second { // no response for ten minutes
 		n.told = n.hour.silent(at(after))
 	}
 	n.look(690*time.Second, gone)
@@ -155,18 +158,18 @@ func TestNobodySaw(t *testing.T) {
 		t.Errorf("%s\nwant\n%s", got, want)
 	}
 	if since := n.told.Since; since != at(0).UnixMilli() {
-		t.Errorf("it knows the time since %d", since)
+		t.Errorf("the history starts at %d, want the time of the first poll", since)
 	}
 	for after := 1030 * time.Second; after < 3*time.Hour; after += 30 * time.Second {
 		n.look(after, gone)
 	}
 	if got := n.says(); got != "27..690 lasts: Broker 2 is down. [broker 2]" || n.told.Since != n.last.at.Add(-hourLong).UnixMilli() {
-		t.Errorf("hours later: %s, since %d", got, n.told.Since)
+		t.Errorf("after three hours, got events %s and history start %d, want only \"Broker 2 is down\" and a start one hour ago", got, n.told.Since)
 	}
 }
 
-// TestHourIsBounded: thousands of partitions that lose their leaders are one event, and where more happens than
-// anybody reads, the page says from when on it knows all.
+// TestHourIsBounded checks that a leader change in thousands of partitions is a single event. It also checks that
+// the history drops the oldest events beyond rowsMost, and moves its start time forward.
 func TestHourIsBounded(t *testing.T) {
 	t.Parallel()
 	n := nightly{}
@@ -192,11 +195,11 @@ func TestHourIsBounded(t *testing.T) {
 	if got := n.says(); got != want {
 		t.Errorf("%s\nwant\n%s", got, want)
 	}
-	for i := range 1000 { // each second another topic is made
+	for i := range 1000 { // another topic is created every second
 		n.look(time.Duration(100+i)*time.Second, func(p *picture, _ *group) { p.topics[0].Name = fmt.Sprint("orders", i) })
 	}
 	text, err := json.Marshal(n.told)
 	if err != nil || len(n.told.Events) != rowsMost || len(text) > 60_000 || n.told.Since < n.told.Events[rowsMost-1].At-2000 {
-		t.Errorf("%d events in %d bytes, since %d: %v", len(n.told.Events), len(text), n.told.Since, err)
+		t.Errorf("got %d events in %d bytes, history start %d, error %v; want rowsMost events in at most 60000 bytes, starting at the oldest event", len(n.told.Events), len(text), n.told.Since, err)
 	}
 }

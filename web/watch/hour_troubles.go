@@ -9,22 +9,23 @@ import (
 	"partita/engine/trouble"
 )
 
-// wound is the smallest piece of a trouble: one broker, one partition or one group. Those that begin
-// together and are about the same are one event, which is over when all of them are.
+// symptom is a problem with a single broker, partition or group. Partition symptoms of the same kind that begin in
+// the same poll form one event. The event ends when all its symptoms have ended.
 type wound struct {
-	kind   int // place in outside.hurts, or one of those below
+	kind   int // an index into clusterProblems.hurts, or a constant below
 	at     protocol.TopicPartition
 	broker int32
-	group  string // as people read it
+	group  string // the group's display name
 }
 
-// Kinds of wounds besides those in outside.hurts.
+// Symptom kinds in addition to the indexes of clusterProblems.hurts.
 const (
-	unanswered = kinds + iota // the cluster does not answer
-	ofGroups                  // and, by trouble.Kind, those of groups
+	unanswered = kinds + iota // the cluster does not respond
+	ofGroups                  // a group symptom has the kind ofGroups + its trouble.Kind
 )
 
-// see compares two pictures; was is nil for the first.
+// update adds the differences between the previous and the current snapshot to the history, and returns the
+// history. On the first poll, was is nil.
 func (h *hour) see(was, is *picture) Hour {
 	nobody := wound{kind: unanswered}
 	if r := h.lasting[nobody]; r != nil {
@@ -40,7 +41,7 @@ func (h *hour) see(was, is *picture) Hour {
 	return h.told(is.at)
 }
 
-// troubles notes what is wrong that was not, and what is over.
+// updateTroubles adds events for the new symptoms in a snapshot, and closes the symptoms that have ended.
 func (h *hour) troubles(is *picture, after int64) {
 	now := is.wounds()
 	known := map[wound]bool{}
@@ -75,7 +76,7 @@ func (h *hour) open(w wound, r *row) {
 	r.wounds++
 }
 
-// heal ends an event with its last wound.
+// closeSymptom marks a symptom as ended. If it was the last open symptom of its event, the event ends too.
 func (h *hour) heal(w wound, r *row, after int64, now time.Time) {
 	delete(h.lasting, w)
 	if r.wounds--; r.wounds > 0 {
@@ -88,7 +89,7 @@ func (h *hour) heal(w wound, r *row, after int64, now time.Time) {
 	}
 }
 
-// wounds lists all that is wrong, the same things beside each other.
+// symptoms returns all symptoms in the snapshot. Symptoms of the same broker or partition problem are adjacent.
 func (p *picture) wounds() (list []wound) {
 	for kind, hurt := range p.hurt.hurts() {
 		for i, at := range hurt.Parts {
@@ -107,7 +108,8 @@ func (p *picture) wounds() (list []wound) {
 	return list
 }
 
-// together counts the first wounds that make one event: partitions with the same trouble.
+// symptomsInFirstEvent returns how many symptoms at the start of list form one event. Partition symptoms of the
+// same kind share an event. Every other symptom gets its own.
 func together(list []wound) int {
 	first := list[0]
 	if n := slices.IndexFunc(list, func(w wound) bool { return w.kind != first.kind }); first.at.Topic == "" {
@@ -118,7 +120,8 @@ func together(list []wound) int {
 	return len(list)
 }
 
-// row makes an event of wounds that begin together, in the words of the trouble that they are.
+// troubleRow returns the event for symptoms that began together. The event has the same text as the matching
+// trouble.Trouble.
 func (p *picture) row(list []wound, after int64) *row {
 	w := list[0]
 	if w.kind >= ofGroups {
@@ -143,15 +146,18 @@ func (p *picture) row(list []wound, after int64) *row {
 	about := ""
 	switch {
 	case w.at.Topic != "":
-		about = "topic " + list[len(list)-1].at.Topic // Kafka's own come first
-	case w.kind != atHeadless: // the others are about a broker, which may be 0
+		// Link to the last topic, because Kafka's internal topics sort first.
+		about = "topic " + list[len(list)-1].at.Topic
+	// All remaining kinds are about a broker. Broker id 0 is valid.
+	case w.kind != atHeadless:
 		about = "broker " + number(w.broker)
 	}
 	return &row{Event: Event{After: after, At: p.at.UnixMilli(), Lasts: true, Tone: t.Kind.Tone(), Text: t.Text, About: about}, key: t.Text,
 		brief: slices.Contains([]int{atLate, atMoving, atHeadless}, w.kind)}
 }
 
-// groupRow makes an event of a group's trouble, which may have begun long before it was one.
+// groupRow returns the event for a problem of a group. The event starts when the condition began, which can be
+// long before it was reported as a problem.
 func (p *picture) groupRow(w wound) *row {
 	i := slices.IndexFunc(p.troubles, func(t trouble.Trouble) bool { return t.Why == groupWish+w.group && ofGroups+int(t.Kind) == w.kind })
 	t := &p.troubles[i]

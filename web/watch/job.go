@@ -6,50 +6,53 @@ import (
 	"partita/web/remote"
 )
 
-// share is how much of its time a broker may spend on answers: one part of so many.
+// cooldownFactor limits the load on a broker: after a response, a job pauses for 20 times the response time.
 const share = 20
 
-// restMost is the longest rest after an answer, which may have been slow for other reasons.
+// maxCooldown caps the pause after a response, because a slow response does not always mean a busy broker.
 const restMost = 10 * time.Second
 
-// rest is how long a broker is left alone after an answer that took so long.
+// cooldown returns how long to wait before the next request to a broker, given the last response time.
 func rest(took time.Duration) time.Duration { return min(share*took, restMost) }
 
-// patience is how long a look waits for an answer. One that comes later is in the next picture.
+// responseWait is how long a poll waits for a response. A later response goes into the next snapshot.
 const patience = 500 * time.Millisecond
 
-// job is something that is asked again and again, beside other things: one request at a time, and
-// the next only when the broker has had its rest. So what hangs holds up nothing else.
+// job runs a repeated request in the background, so a request that hangs blocks nothing else. At most one request
+// is in flight, and the next request starts only after a cooldown.
 type job[T any] struct {
-	answer   chan T // nil: nothing is under way
-	began    time.Time
-	due      time.Time
-	took     time.Duration
-	panicked *remote.Panic // set before the answer is sent, which is empty then
-	silent   bool          // nothing has come since an answer was late or failed, however often it was asked
+	answer chan T // nil if no request is in flight
+	began  time.Time
+	due    time.Time
+	took   time.Duration
+	// The request's panic, if any. It is set before the (then empty) result is sent.
+	panicked *remote.Panic
+	// A response was late or failed, and none has succeeded since. A retry does not reset this flag.
+	silent bool
 }
 
-// ask begins to ask, if nothing is under way and the time has come.
+// start runs ask in a new goroutine, unless a request is in flight or the next request is not due yet.
 func (j *job[T]) start(ask func() T) {
 	if j.answer != nil || time.Now().Before(j.due) {
 		return
 	}
-	answer := make(chan T, 1) // nobody may be there any more to take it
+	answer := make(chan T, 1) // buffered, because the result may never be received
 	j.answer = answer
 	began := time.Now()
 	j.began = began
 	go func() {
 		var a T
 		j.panicked = remote.Try(func() { a = ask() })
-		j.took = time.Since(began) // read after the answer
+		j.took = time.Since(began) // read only after the result is received
 		answer <- a
 	}()
 }
 
-// lateAfter is how long an answer takes that one does not count on any more.
+// lateAfter is how long a request may stay unanswered before the broker counts as silent.
 const lateAfter = 2 * time.Second
 
-// take gives an answer that comes before a look is over. Nobody waits for who is silent.
+// awaitResult returns the result of the request in flight, if the result arrives before the channel over is
+// closed. It does not wait if the broker is marked as silent.
 func (j *job[T]) take(over <-chan struct{}) (answer T, ok bool) {
 	if j.answer == nil {
 		return answer, false
@@ -70,10 +73,11 @@ func (j *job[T]) take(over <-chan struct{}) (answer T, ok bool) {
 	return answer, false
 }
 
-// asked tells whether there has been an answer.
+// hasFinishedOnce reports whether at least one request has finished.
 func (j *job[T]) asked() bool { return !j.due.IsZero() }
 
-// done ends a request. If it has panicked, the look that takes its answer panics, too.
+// finish ends the request and starts the cooldown. If the request panicked, finish panics again in the caller's
+// goroutine.
 func (j *job[T]) done() bool {
 	j.answer, j.due = nil, time.Now().Add(rest(j.took))
 	if j.panicked != nil {

@@ -5,8 +5,8 @@ import (
 	"time"
 )
 
-// TestSilentUntilAnswer: a broker that owes an answer is silent until one comes, however often it is asked
-// anew; and nobody waits for it meanwhile.
+// TestSilentUntilAnswer checks that a late response marks a broker as silent, that a retry does not clear the
+// mark, and that awaitResult does not wait for a silent broker.
 func TestSilentUntilAnswer(t *testing.T) {
 	t.Parallel()
 	never, over := make(chan struct{}), make(chan struct{})
@@ -16,10 +16,10 @@ func TestSilentUntilAnswer(t *testing.T) {
 	j.start(func() int { <-hang; return 1 })
 	j.began = time.Now().Add(-lateAfter - time.Second)
 	if _, ok := j.take(over); ok || !j.silent {
-		t.Fatal("an answer that is late does not make the broker silent")
+		t.Fatal("after lateAfter without a response, want no result and the broker marked as silent")
 	}
-	if _, ok := j.take(never); ok { // which would wait for ever
-		t.Fatal("there is an answer")
+	if _, ok := j.take(never); ok { // blocks forever if it waits for a silent broker
+		t.Fatal("got a result while the request hangs, want none")
 	}
 	close(hang)
 	for ok := false; !ok; _, ok = j.take(never) {
@@ -27,8 +27,8 @@ func TestSilentUntilAnswer(t *testing.T) {
 	j.due = time.Time{}
 	again := make(chan struct{})
 	defer close(again)
-	j.start(func() int { <-again; return 2 }) // the first answer may have said that it failed
+	j.start(func() int { <-again; return 2 }) // a retry, as after a failed first request
 	if j.take(over); !j.silent {
-		t.Error("to be asked anew is no answer")
+		t.Error("starting a retry cleared the silent flag, want it to stay set")
 	}
 }

@@ -15,8 +15,8 @@ import (
 	"partita/web/watch/watchtest"
 )
 
-// TestClusterComesLater: a room opens before its cluster, says so, and shows it once it is there. That it
-// came is no news about each of its brokers.
+// TestClusterComesLater checks that a room can start before its cluster. The room reports that the cluster does
+// not respond, and shows the cluster once it is up. It must not announce each broker as new.
 func TestClusterComesLater(t *testing.T) {
 	t.Parallel()
 	taken, err := net.Listen("tcp", "127.0.0.1:0")
@@ -27,7 +27,7 @@ func TestClusterComesLater(t *testing.T) {
 	taken.Close()
 	options := remote.Options{Servers: []string{address.String()}, Timeout: watchtest.Most, Only: remote.Looking}
 	if _, err := remote.Dial(t.Context(), remote.Options{Servers: options.Servers, Timeout: time.Second}); err == nil {
-		t.Fatal("somebody listens there")
+		t.Fatal("Dial succeeded on a closed port, want an error: another process may have taken the port")
 	}
 	options.Later = true
 	cluster, err := remote.Dial(t.Context(), options)
@@ -44,7 +44,7 @@ func TestClusterComesLater(t *testing.T) {
 		return text, topics, notes
 	}
 	if text, _, _ := headline(); !strings.Contains(text, "does not answer yet") || !strings.Contains(r.Trouble(), "no broker answers") {
-		t.Errorf("the room says %q, for %q", text, r.Trouble())
+		t.Errorf("before the cluster is up, got headline %q and error %q, want \"does not answer yet\" and \"no broker answers\"", text, r.Trouble())
 	}
 	broker, err := kfake.NewCluster(kfake.Ports(address.Port), kfake.SeedTopics(3, "orders"))
 	if err != nil {
@@ -58,6 +58,6 @@ func TestClusterComesLater(t *testing.T) {
 		return topics == 1 && r.Trouble() == ""
 	})
 	if text, _, notes := headline(); notes > 0 || strings.Contains(text, "answer") {
-		t.Errorf("it says %q, and has %d news", text, notes)
+		t.Errorf("after the cluster is up, got headline %q and %d notes, want no \"does not answer\" and no notes", text, notes)
 	}
 }

@@ -27,7 +27,8 @@ var (
 	liarSeeds = flag.Uint64("liar-seeds", 8, "how many seeds TestRoomSurvivesLies runs")
 )
 
-// busyCluster has something to say in each kind of answer.
+// busyCluster is a script that creates records, groups and an open transaction, so that every kind of response has
+// content.
 const busyCluster = `topic delete orders
 topic create places partitions=3 replication=3
 send places a key=1
@@ -59,7 +60,8 @@ func (l *logLines) String() string {
 	return l.text.String()
 }
 
-// fooled is a room that looks at a cluster through a liar. The test makes its rounds, without rests between them.
+// liarRoom is a room that polls a cluster through a proxy that falsifies responses. The test runs the polls
+// itself, without pauses.
 type fooled struct {
 	*Room
 	liar   *watchtest.Liar
@@ -82,10 +84,10 @@ func newFooled(t *testing.T, w *twin, group string, timeout time.Duration, open 
 	return f
 }
 
-// wishes are those of the viewers.
+// wishes are the simulated viewers' selections: the default view, a group and a broker.
 var wishes = []string{"", "group billing", "broker 102"}
 
-// hurry makes every question due.
+// makeRequestsDue resets the poller's cooldowns, so that the next poll sends its requests immediately.
 func (f *fooled) hurry() *poller {
 	p := f.poller
 	p.topicsDue, p.whole.due, p.backlog.job.due = time.Time{}, time.Time{}, time.Time{}
@@ -95,15 +97,15 @@ func (f *fooled) hurry() *poller {
 	return p
 }
 
-// look makes one round, and returns its frame.
+// pollOnce polls the cluster once and returns the resulting frame.
 func (f *fooled) look(ctx context.Context) (frame *scene.Frame) {
 	f.poller = f.round(ctx, f.hurry(), wishes)
 	f.Picture(24, func(drawn *scene.Frame) { frame = drawn })
 	return frame
 }
 
-// TestRoomSurvivesLies shows a cluster that falsifies its answers to viewers and seats. The room must not panic, not even
-// under its guard, and must not allocate much.
+// TestRoomSurvivesLies serves viewers and seats from a cluster whose responses are falsified. It checks that the
+// room never panics (a recovered panic also fails the test) and allocates little memory.
 func TestRoomSurvivesLies(t *testing.T) {
 	w := newTwin(t, Config{}, busyCluster)
 	watchtest.Until(t, "the groups read", func() bool {
@@ -114,7 +116,8 @@ func TestRoomSurvivesLies(t *testing.T) {
 	var mu sync.Mutex
 	lies := map[string]int{}
 	var all sync.WaitGroup
-	for lane := range uint64(8) { // the seeds mostly wait
+	// Run eight seeds in parallel, because each run mostly waits.
+	for lane := range uint64(8) {
 		all.Go(func() {
 			for seed := *liarFirst + lane; seed < *liarFirst+*liarSeeds; seed += 8 {
 				t.Run(fmt.Sprint("seed ", seed), func(t *testing.T) {
@@ -129,8 +132,9 @@ func TestRoomSurvivesLies(t *testing.T) {
 		})
 	}
 	all.Wait()
-	if t.Log("lies:", lies); len(lies) < 10 { // there are 24 kinds; a slow machine reaches fewer
-		t.Errorf("only %d kinds of answer were falsified", len(lies))
+	// A run can reach 24 response types. A slow machine reaches fewer.
+	if t.Log("lies:", lies); len(lies) < 10 {
+		t.Errorf("only %d response types were falsified, want at least 10", len(lies))
 	}
 }
 
@@ -147,7 +151,8 @@ func surviveLies(t *testing.T, w *twin, seed uint64) map[kmsg.Key]int {
 	defer seat.Close()
 	for range 12 {
 		var round sync.WaitGroup
-		ctx, stop := context.WithTimeout(t.Context(), 300*time.Millisecond) // the client retries some lies for long
+		// Use a short timeout, because some false responses make the client retry for a long time.
+		ctx, stop := context.WithTimeout(t.Context(), 300*time.Millisecond)
 		round.Go(func() { _ = f.guard(func() { f.publish(f.hurry().look(ctx, wishes)) }) })
 		round.Go(func() { f.askEverything(ctx) })
 		for _, cmd := range seatCommands(group) {
@@ -162,7 +167,7 @@ func surviveLies(t *testing.T, w *twin, seed uint64) map[kmsg.Key]int {
 	return f.liar.Lies()
 }
 
-// askEverything does what viewers can ask for.
+// askEverything runs the console commands, queries and views that are available to viewers.
 func (f *fooled) askEverything(ctx context.Context) {
 	var all sync.WaitGroup
 	defer all.Wait()
@@ -182,7 +187,7 @@ func (f *fooled) askEverything(ctx context.Context) {
 	}
 }
 
-// seatCommands has the commands of a seat that tabs send rarely or late.
+// seatCommands returns the seat commands that a real tab sends rarely or only late in a session.
 func seatCommands(group string) []protocol.Command {
 	return []protocol.Command{
 		&protocol.Metadata{Names: []string{"places"}}, &protocol.FindCoordinator{Key: group},

@@ -12,15 +12,15 @@ import (
 	"partita/web/remote"
 )
 
-// item is something that differs between two looks.
+// newsItem describes one change between two polls of the cluster.
 type item struct {
 	scene.Note
-	topic string // that it is about; empty: any viewer's
-	group string // likewise
+	topic string // the affected topic; empty if the item is not limited to a topic
+	group string // the affected group; empty if the item is not limited to a group
 }
 
-// news says what differs between two pictures, the most important last. What happened in between
-// nobody knows, so each sentence has the time that lay between the looks.
+// news returns the changes between two snapshots, the most important last. The exact time of a change is unknown,
+// so each text includes the interval between the two polls.
 func news(was, is *picture) (list []item) {
 	if was == nil || was.unseen() || is.trouble != "" || was.at.Equal(is.at) {
 		return nil
@@ -44,7 +44,7 @@ func news(was, is *picture) (list []item) {
 	return list
 }
 
-// watched are the topics in anybody's view.
+// watchedTopics returns the sorted names of the topics that at least one viewer sees.
 func (p *picture) watched() (list []string) {
 	for at := range p.places {
 		if i, found := slices.BinarySearch(list, at.Topic); !found {
@@ -80,7 +80,8 @@ func ofBrokers(was, is *picture, tell func(tone sim.Tone, text string)) {
 	}
 }
 
-// ofTopic tells who leads and who fell behind, in one sentence for what several partitions share.
+// reportTopicChanges calls tell for added partitions, ISR changes and leader changes of a topic. Partitions with
+// the same change share one sentence.
 func ofTopic(was, is *remote.Topic, tell func(tone sim.Tone, text string)) {
 	if more := len(is.Partitions) - len(was.Partitions); more > 0 {
 		tell(sim.TonePlain, sim.Say("{0} has {1}.", is.Name, sim.Count(int64(more), "more partition")))
@@ -120,16 +121,18 @@ func ofTopic(was, is *remote.Topic, tell func(tone sim.Tone, text string)) {
 	}
 }
 
-// leads says that partitions have another leader.
+// leaderChangeText returns the sentence that announces a new leader for some partitions.
 func leads(broker int32, which string, before int32) string {
 	return sim.Say("Broker {0} leads {1} now; it was broker {2}.", number(broker), which, number(before))
 }
 
-// ofGroup tells who came and went, and what that changed.
+// reportGroupChanges calls tell with one sentence about the members that joined or left a group and the partitions
+// that moved.
 func ofGroup(was, is *group, tell func(tone sim.Tone, text string)) {
 	came, gone := missing(&is.Group, &was.Group), missing(&was.Group, &is.Group)
 	moved := int64(0)
-	if !rebalances(is.State) { // else it is not over, and more may follow
+	// Count moved partitions only after the rebalance, because more can still move during it.
+	if !rebalances(is.State) {
 		for at, has := range is.settled {
 			if before := was.settled[at]; before.id != "" && before.id != has.id {
 				moved++
@@ -156,7 +159,7 @@ func ofGroup(was, is *group, tell func(tone sim.Tone, text string)) {
 	}
 }
 
-// sentence joins two, of which the second may be empty.
+// joinSentences concatenates two sentences. The second can be empty.
 func sentence(first, second string) string {
 	if second == "" {
 		return first
@@ -168,7 +171,7 @@ func rebalances(state string) bool {
 	return slices.Contains([]string{"PreparingRebalance", "CompletingRebalance", "Assigning", "Reconciling"}, state)
 }
 
-// missing names the members of a group that another look at it does not have.
+// missingMembers returns the names of the members that are in g but not in other.
 func missing(g, other *remote.Group) (names []string) {
 	for i := range g.Members {
 		known := false
@@ -182,7 +185,7 @@ func missing(g, other *remote.Group) (names []string) {
 	return names
 }
 
-// parts names one partition, or says how many.
+// partitionsText returns the name of a single partition, or a count such as "3 partitions of orders".
 func parts(topic string, list []int) string {
 	if len(list) == 1 {
 		return protocol.TopicPartition{Topic: topic, Partition: protocol.Partition(list[0])}.String()

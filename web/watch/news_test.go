@@ -11,7 +11,8 @@ import (
 	"partita/web/remote"
 )
 
-// seen is a picture of two brokers, a topic of two partitions and a group, with changes.
+// sampleSnapshot returns a snapshot with two brokers, a topic with two partitions, and a group. If change is not
+// nil, it is applied to the snapshot.
 func seen(after time.Duration, change func(p *picture, g *group)) *picture {
 	at := time.Unix(1_000_000, 0).Add(after)
 	part := func(leader int32, inSync ...int32) remote.Partition {
@@ -30,8 +31,8 @@ func seen(after time.Duration, change func(p *picture, g *group)) *picture {
 	return p
 }
 
-// TestNews: what differs between two looks is told in a sentence for each cause, with the time that lay
-// between them.
+// TestNews checks that each change between two polls produces one sentence, which includes the interval between
+// the polls.
 func TestNews(t *testing.T) {
 	t.Parallel()
 	for want, change := range map[string]func(p *picture, g *group){
@@ -61,12 +62,13 @@ func TestNews(t *testing.T) {
 			told = append(told, sim.Plain(n.Text))
 		}
 		if got := strings.Join(told, "\n"); got != want {
-			t.Errorf("%q is told as\n%q", want, got)
+			t.Errorf("want news %q, got\n%q", want, got)
 		}
 	}
 }
 
-// TestMovedTogether: what changes hands step by step in one rebalance is told once, when it is over.
+// TestMovedTogether checks that partitions that move in several steps of one rebalance are reported once, when the
+// rebalance ends.
 func TestMovedTogether(t *testing.T) {
 	t.Parallel()
 	p := &poller{}
@@ -86,12 +88,12 @@ func TestMovedTogether(t *testing.T) {
 		p.last = next
 	}
 	if got, want := strings.Join(told, "\n"), "billing is in a rebalance. (seen within 1.0 s)\nbilling shares its work in another way: 2 partitions changed hands. (seen within 1.0 s)"; got != want {
-		t.Errorf("it is told as\n%s", got)
+		t.Errorf("want one item for the start of the rebalance and one for both moved partitions, got\n%s", got)
 	}
 }
 
-// TestErasThroughRebalance: a classic group tells no owners in the midst of a rebalance. What then
-// has another owner has moved.
+// TestErasThroughRebalance checks that a partition's previous owner is remembered across a rebalance, although a
+// classic group reports no assignments while it rebalances.
 func TestErasThroughRebalance(t *testing.T) {
 	t.Parallel()
 	p := &poller{}
@@ -107,15 +109,16 @@ func TestErasThroughRebalance(t *testing.T) {
 	}
 	g := p.last.groups["billing"]
 	if len(g.eras) != 2 || g.eras[0].epoch == g.eras[1].epoch || p.last.former(g, protocol.TopicPartition{Topic: "orders"}) != "a" {
-		t.Errorf("the eras are %+v", g.eras)
+		t.Errorf("got eras %+v, want two with different epochs, and \"a\" as the previous owner of orders-0", g.eras)
 	}
 }
 
-// TestManyViews: where several people look at large topics, the partitions of each are asked about.
+// TestManyViews checks that the limit partitionsMost applies to each topic separately when viewers select
+// different large topics.
 func TestManyViews(t *testing.T) {
 	t.Parallel()
 	p := &picture{topics: []remote.Topic{{Name: "a", Partitions: make([]remote.Partition, 40)}, {Name: "b", Partitions: make([]remote.Partition, 100)}}}
 	if n := len(p.parts(p.view([]string{"a", "b"}))); n != 40+partitionsMost {
-		t.Errorf("%d partitions are asked about", n)
+		t.Errorf("%d partitions are polled, want 40 + partitionsMost", n)
 	}
 }

@@ -18,7 +18,8 @@ import (
 	"partita/web/watch/watchtest"
 )
 
-// TestAtNight: what happens while nobody looks is there for who comes later.
+// TestAtNight checks that the room records events while it has no viewers, and shows them to a viewer that
+// connects later.
 func TestAtNight(t *testing.T) {
 	t.Parallel()
 	w := newTwin(t, Config{Every: time.Millisecond}, `topic create places partitions=2 replication=3
@@ -44,11 +45,11 @@ consumer add c2 group=billing topics=places heartbeat.interval.ms=200ms`)
 	var h Hour
 	answered(t, v, "hour", &h)
 	if len(h.Events) < 3 || h.Since == 0 || h.Unseen != "" {
-		t.Errorf("who comes later is told %+v", h)
+		t.Errorf("a later viewer got history %+v, want at least 3 events, a start time and an empty Unseen", h)
 	}
 }
 
-// asks counts the requests that a client sends, by their names.
+// requestCounter is a kgo hook that counts a client's requests by API name.
 type asks struct {
 	mu    sync.Mutex
 	count map[string]int
@@ -62,7 +63,8 @@ func (a *asks) OnBrokerWrite(_ kgo.BrokerMetadata, key int16, _ int, _, _ time.D
 
 func (a *asks) OnBrokerConnect(kgo.BrokerMetadata, time.Duration, net.Conn, error) {}
 
-// TestNightIsCheap counts what a cluster is asked in one look while nobody looks. OPERATING.md has the figures.
+// TestNightIsCheap checks the number of requests in one poll of a room without viewers. OPERATING.md documents
+// this load.
 func TestNightIsCheap(t *testing.T) {
 	t.Parallel()
 	w := newTwin(t, Config{}, "topic create places partitions=6 replication=3\nconsumer add c1 group=billing topics=places\nconsumer add c2 group=audit topics=orders")
@@ -73,11 +75,12 @@ func TestNightIsCheap(t *testing.T) {
 	}
 	defer cluster.Close()
 	p := &poller{cluster: cluster, config: &Config{Log: slog.New(slog.DiscardHandler)}, alone: true}
-	p.look(t.Context(), []string{""}) // connects, and learns who coordinates what
+	p.look(t.Context(), []string{""}) // warm-up: connects and finds the group coordinators
 	sent.mu.Lock()
 	sent.count = map[string]int{}
 	sent.mu.Unlock()
-	p.topicsDue, p.whole.due, p.backlog.job.due = time.Time{}, time.Time{}, time.Time{} // half a minute later
+	// Make all requests due, as they would be half a minute later.
+	p.topicsDue, p.whole.due, p.backlog.job.due = time.Time{}, time.Time{}, time.Time{}
 	for _, b := range p.peers {
 		b.offsets.due, b.groups.due, b.asker.due = time.Time{}, time.Time{}, time.Time{}
 	}
@@ -92,6 +95,6 @@ func TestNightIsCheap(t *testing.T) {
 	}
 	t.Log(total, sent.count)
 	if total > 45 {
-		t.Errorf("%d requests for one look: %v", total, sent.count)
+		t.Errorf("one poll sent %d requests, want at most 45: %v. Send fewer, or update this limit and the numbers in OPERATING.md", total, sent.count)
 	}
 }

@@ -9,29 +9,33 @@ import (
 	"partita/engine/trouble"
 )
 
-// outside is what is wrong with brokers and partitions as one sees it from outside: what simulated clusters
-// have, too, and what only somebody can say who does not know everything.
+// clusterProblems holds the broker and partition problems that a Kafka client can observe. It extends
+// trouble.Cluster, which simulated clusters use too, with problems that only an outside observer has, such as a
+// broker that does not respond.
 type outside struct {
 	trouble.Cluster
 
-	led      trouble.Hurt // partitions whose leader does not answer
-	heard    bool         // the controller has counted on those leaders for so long that it must hear from them
-	silent   trouble.Hurt // brokers that the others count on, and that do not answer
-	diskless trouble.Hurt // partitions with replicas on a disk that has failed; the brokers, which run
-	headless trouble.Hurt // by the lack of a controller
-	orphans  trouble.Hurt // partitions of __consumer_offsets that nobody leads, so that groups have no coordinator
-	groups   []string     // those groups
+	led trouble.Hurt // partitions whose leader does not respond
+	// The silent leaders have stayed registered for so long that the controller must still receive their
+	// heartbeats.
+	heard    bool
+	silent   trouble.Hurt // brokers that are in the metadata but do not respond
+	diskless trouble.Hurt // partitions with replicas on a failed disk of a running broker
+	headless trouble.Hurt // non-empty if no controller responds
+	// Leaderless partitions of __consumer_offsets that leave groups without a coordinator.
+	orphans trouble.Hurt
+	groups  []string // groups that have no coordinator
 }
 
-// kinds is how many kinds of trouble there are, each of which has a beginning.
+// kinds is the number of problem kinds in clusterProblems. The start time of each kind is tracked separately.
 const kinds = 11
 
-// hurts lists all of it.
+// hurts returns a pointer to the field of each problem kind, in a fixed order.
 func (o *outside) hurts() [kinds]*trouble.Hurt {
 	return [...]*trouble.Hurt{&o.Gone, &o.UnderMinISR, &o.Down, &o.Late, &o.Moving, &o.led, &o.headless, &o.orphans, &o.silent, &o.diskless, &o.Slow}
 }
 
-// Places in hurts.
+// Indexes into the array that clusterProblems.hurts returns.
 const (
 	atLate     = 3
 	atMoving   = 4
@@ -39,7 +43,7 @@ const (
 	atHeadless = 6
 )
 
-// troubles says it.
+// troubles returns a description of each problem for users.
 func (o *outside) troubles() []trouble.Trouble {
 	list := o.Troubles(nil)
 	add := func(kind trouble.Kind, h *trouble.Hurt, why, text, ends string) {
@@ -79,7 +83,7 @@ func (o *outside) troubles() []trouble.Trouble {
 	return list
 }
 
-// names are groups; many are counted.
+// groupsText returns the names of up to three groups, or only the count if there are more.
 func names(groups []string) string {
 	if len(groups) > 3 {
 		return sim.Count(int64(len(groups)), "group")
@@ -87,7 +91,8 @@ func names(groups []string) string {
 	return trouble.People(groups)
 }
 
-// orphaned finds the groups whose coordinator is missing, since nobody leads their partition of __consumer_offsets.
+// findOrphanedGroups adds to o the groups that have no coordinator, because the leader of their __consumer_offsets
+// partition is missing or does not respond.
 func (p *picture) orphaned(o *outside) {
 	var unled []protocol.TopicPartition
 	for _, at := range slices.Concat(o.Gone.Parts, o.led.Parts) {
@@ -110,8 +115,8 @@ func (p *picture) orphaned(o *outside) {
 	}
 }
 
-// trouble says that a group's rebalance does not end, and who may keep it from that, as far as anything is
-// known of them.
+// trouble describes a rebalance that does not finish. It names the members that may be blocking the rebalance, if
+// they are known.
 func (s *stuck) trouble() trouble.Trouble {
 	group := sim.Name(s.group)
 	t := trouble.Trouble{Kind: trouble.Waiting, Since: protocol.Time(s.since.UnixMilli()), Why: "group " + group, Text: sim.Say("{0} cannot finish its rebalance.", group),
@@ -125,14 +130,15 @@ func (s *stuck) trouble() trouble.Trouble {
 	return t
 }
 
-// abandoned says that a group has no members, and records wait for it.
+// abandonedGroupTrouble describes a group that has unread records but no members.
 func abandoned(group string, since protocol.Time, longer bool, waits []protocol.TopicPartition) trouble.Trouble {
 	return trouble.Trouble{Kind: trouble.Unread, Since: since, Longer: longer, Why: "group " + group,
 		Text: sim.Say("Nobody reads for {0}: it has no members, and records wait in {1}.", group, trouble.Places(waits, true)),
 		Ends: sim.Say("Start its consumers again, or delete the group if nobody needs it.")}
 }
 
-// late says that records have waited long for a group's commit. Who has their partitions may not be known.
+// laggingGroupTrouble describes a group that has left records uncommitted for a long time. The parameter who lists
+// the owners of the affected partitions, and is empty if they are unknown.
 func late(group string, since protocol.Time, waits []protocol.TopicPartition, who []string) trouble.Trouble {
 	t := trouble.Trouble{Kind: trouble.Behind, Since: since, Longer: true, Why: "group " + group,
 		Text: sim.Say("{0} is behind: records wait for long in {1}.", group, trouble.Places(waits, true)),

@@ -15,22 +15,22 @@ import (
 	"partita/web/remote"
 )
 
-// Bounds of what a page lists of a whole cluster. Where there is more, it is counted.
+// Limits on the lists in the cluster overview. Entries beyond a limit are only counted.
 const (
 	topicsListed     = 20
-	partitionsListed = 8 // of each topic
+	partitionsListed = 8 // per topic
 	groupsListed     = 500
 )
 
-// overview is what whoever is on call asks first of brokers and partitions.
+// overview summarizes the health of brokers and partitions for an on-call engineer.
 type overview struct {
-	Down            []int32 `json:"down"` // brokers
+	Down            []int32 `json:"down"` // broker ids
 	Leaderless      places  `json:"leaderless"`
 	UnderReplicated places  `json:"underReplicated"`
-	Moving          places  `json:"moving"` // by a reassignment
+	Moving          places  `json:"moving"` // partitions that are being reassigned
 }
 
-// places are partitions, by topic.
+// partitionSummary counts a set of partitions and lists the first few, grouped by topic.
 type places struct {
 	Count  int       `json:"count"`
 	Topics []placeIn `json:"topics"`
@@ -39,10 +39,10 @@ type places struct {
 type placeIn struct {
 	Topic      string  `json:"topic"`
 	Count      int     `json:"count"`
-	Partitions []int32 `json:"partitions"` // the first of them
+	Partitions []int32 `json:"partitions"` // at most partitionsListed entries
 }
 
-// placesOf takes partitions in the order of their topics.
+// summarizePartitions groups partitions by topic. The input must be sorted by topic.
 func placesOf(parts []protocol.TopicPartition) places {
 	p := places{Count: len(parts), Topics: []placeIn{}}
 	for _, at := range parts {
@@ -62,7 +62,7 @@ func placesOf(parts []protocol.TopicPartition) places {
 	return p
 }
 
-// overview needs no broker: it is what the last look has found.
+// overview returns the cluster overview as JSON. It uses only the snapshot and sends no requests.
 func (p *picture) overview() (string, error) {
 	c := p.cluster()
 	var lacking []protocol.TopicPartition
@@ -79,32 +79,32 @@ func (p *picture) overview() (string, error) {
 	return string(text), err
 }
 
-// groupLag is how far behind a group is in all that it reads.
+// groupLag is the total lag of a group over all partitions that it reads.
 type groupLag struct {
 	Name   string   `json:"name"`
-	State  string   `json:"state"`  // empty: its coordinator does not answer
-	Lag    *int64   `json:"lag"`    // of the partitions where it is known; null: of none
-	Partly bool     `json:"partly"` // there are others
+	State  string   `json:"state"`  // empty if the group's coordinator does not respond
+	Lag    *int64   `json:"lag"`    // sum over the partitions with a known lag; null if there are none
+	Partly bool     `json:"partly"` // the lag of some partitions is unknown
 	Topics []string `json:"topics"`
 }
 
-// survey is the lag of all groups, the worst first.
+// survey lists the lag of all groups, the largest first.
 type survey struct {
 	Count  int        `json:"count"`
 	Groups []groupLag `json:"groups"`
 }
 
-// surveys shares one survey among all who ask: a hundred viewers cost the cluster what one costs.
+// surveyCache holds the latest survey for all viewers, so that more viewers add no load to the cluster.
 type surveys struct {
 	mu   sync.Mutex
 	last string
 	due  time.Time
 }
 
-// surveyEvery is how old a survey may be.
+// surveyEvery is the minimum time for which a survey is cached.
 const surveyEvery = 5 * time.Second
 
-// lags gives the survey, which is made when somebody asks.
+// lags returns the lag of all groups as JSON. It queries the cluster only if the cached survey has expired.
 func (r *Room) lags(ctx context.Context) (string, error) {
 	r.surveys.mu.Lock()
 	defer r.surveys.mu.Unlock()
@@ -120,7 +120,7 @@ func (r *Room) lags(ctx context.Context) (string, error) {
 	return r.surveys.last, err
 }
 
-// survey asks how far all groups have read.
+// survey fetches the offsets of all groups from the cluster and computes their lag.
 func (p *picture) survey(ctx context.Context, cluster *remote.Cluster) survey {
 	all := p.standings(ctx, cluster)
 	s := survey{Groups: []groupLag{}}
@@ -143,7 +143,7 @@ func (p *picture) survey(ctx context.Context, cluster *remote.Cluster) survey {
 	return s
 }
 
-// sortsBy puts groups of which nothing is known last.
+// sortKey returns the group's lag, or a negative value if the lag is unknown, so that such a group sorts last.
 func (g *groupLag) sortsBy() int64 {
 	if g.Lag == nil {
 		return remote.Unknown

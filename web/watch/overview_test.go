@@ -11,18 +11,18 @@ import (
 	"partita/web/watch/watchtest"
 )
 
-// answered gives the answer to a question of a page, which must not fail.
+// askAndDecode sends a question as the page does, and decodes the JSON response into to. An error fails the test.
 func answered(t *testing.T, v *watchtest.Viewer, question string, to any) {
 	t.Helper()
 	v.Ask(room.ToAsk, question)
 	answer := v.Next(room.FromAnswer)
 	if err := json.Unmarshal(answer[5:], to); answer[4] != 0 || err != nil {
-		t.Fatalf("%s: %v: %s", question, err, answer[5:])
+		t.Fatalf("question %s failed or returned invalid JSON (decode error: %v): %s", question, err, answer[5:])
 	}
 }
 
-// TestOnCall: all groups are told by lag, the worst first, and what is wrong with brokers and partitions. What
-// a broker that is down alone knows is not guessed.
+// TestOnCall checks that the survey sorts groups by lag, the largest first, and that the overview lists broker and
+// partition problems. The lag of a partition whose broker is down must be reported as unknown.
 func TestOnCall(t *testing.T) {
 	t.Parallel()
 	w := newTwin(t, Config{}, `topic create trips replicas=101,103
@@ -40,7 +40,7 @@ topic create bills replicas=101:102
 		var s survey
 		answered(t, v, "lags", &s)
 		for _, g := range s.Groups {
-			if g.Name == "tabs" { // a room begins with it
+			if g.Name == "tabs" { // skip the group that the simulated room starts with
 				continue
 			}
 			lag, _ := json.Marshal(g.Lag)
@@ -85,7 +85,8 @@ func (p *places) has(topic string, partition int32) bool {
 	return false
 }
 
-// TestOverviewIsBounded: of ten thousand partitions some are named, and all are counted.
+// TestOverviewIsBounded checks that the overview of 10,000 leaderless partitions counts all of them but lists only
+// a few.
 func TestOverviewIsBounded(t *testing.T) {
 	t.Parallel()
 	p := seen(0, func(p *picture, _ *group) {
@@ -101,7 +102,7 @@ func TestOverviewIsBounded(t *testing.T) {
 	text, err := p.overview()
 	var o overview
 	if err = json.Unmarshal([]byte(text), &o); err != nil || len(text) > 10_000 {
-		t.Fatalf("%v: %d bytes", err, len(text))
+		t.Fatalf("got decode error %v and %d bytes, want valid JSON of at most 10000 bytes", err, len(text))
 	}
 	if o.Leaderless.Count != 10_000 || len(o.Leaderless.Topics) != topicsListed || o.Leaderless.Topics[0].Count != 100 || len(o.Leaderless.Topics[0].Partitions) != partitionsListed || !o.Moving.has("tab", 3) {
 		t.Errorf("%.500s", text)

@@ -9,33 +9,34 @@ import (
 	"partita/web/remote"
 )
 
-// peer is a broker as the poller asks it: about its logs and about the groups that it coordinates,
-// each beside everything else. So a broker that hangs holds up only what it alone knows.
+// peer is the poller's state for one broker. The requests for the broker's offsets and groups run as independent
+// background jobs, so a broker that hangs delays only its own data.
 type peer struct {
 	offsets job[asked]
 	groups  job[groupsAnswer]
-	asker   asker // of the groups
+	asker   asker // state of the groups job
 
 	ping   job[pong]
-	pongs  []time.Duration // how long its last answers took, the newest last
+	pongs  []time.Duration // the latest ping response times, the newest last
 	silent bool
 }
 
-// pong says whether a broker answers at all. Other questions do not tell: their answers may wait for a
-// third broker, as those about groups do.
+// pong is the result of a ping, which shows whether a broker responds at all. Other requests cannot show that,
+// because their responses can depend on another broker, as group requests do.
 type pong struct {
 	took time.Duration
 	err  error
 }
 
 const (
-	// slowFrom is how long a broker's smallest answer takes that is called slow.
+	// slowFrom is the ping response time at which a broker counts as slow.
 	slowFrom = trouble.SlowMs * time.Millisecond
-	// pongsMost is how many answers tell that: one may be late by chance.
+	// pongsMost is the number of pings that decide whether a broker is slow. A single ping can be late by chance.
 	pongsMost = 3
 )
 
-// peersOf are the brokers that live. Who comes back begins anew.
+// updatePeers sets p.peers to the live brokers and returns the map. A broker that returns after an outage starts
+// with fresh state.
 func (p *poller) peersOf(brokers []remote.Broker) map[int32]*peer {
 	old := p.peers
 	p.peers = make(map[int32]*peer, len(brokers))
@@ -47,7 +48,7 @@ func (p *poller) peersOf(brokers []remote.Broker) map[int32]*peer {
 	return p.peers
 }
 
-// greet asks each broker whether it is there.
+// startPings pings every broker in the background.
 func (p *poller) greet(ctx context.Context) {
 	for id, b := range p.peers {
 		b.ping.start(func() pong {
@@ -59,7 +60,8 @@ func (p *poller) greet(ctx context.Context) {
 	}
 }
 
-// hear notes who has answered. Who is in a hurry does not wait for that.
+// collectPings reads the ping results, and records the silent and the slow brokers in next. If a viewer is waiting
+// for the snapshot, it does not wait for pending pings.
 func (p *poller) hear(ctx context.Context, next *picture) {
 	over, cancel := p.over(ctx)
 	if p.hurried() {
@@ -69,7 +71,7 @@ func (p *poller) hear(ctx context.Context, next *picture) {
 	for _, b := range next.brokers {
 		at := p.peers[b.ID]
 		if answer, ok := at.ping.take(over); ok {
-			at.ping.due = time.Time{} // so small a question may come with each look
+			at.ping.due = time.Time{} // no cooldown: a ping is cheap enough for every poll
 			if at.silent = remote.Silent(answer.err); !at.silent {
 				at.pongs = append(at.pongs[max(0, len(at.pongs)-pongsMost+1):], answer.took)
 			}
@@ -85,7 +87,8 @@ func (p *poller) hear(ctx context.Context, next *picture) {
 	}
 }
 
-// patience is how long one waits for a broker's answer before it is silent. Who was slow before may be again.
+// pingTimeout returns how long a ping may take before the broker counts as silent. A broker whose last ping was
+// slow gets more time.
 func (b *peer) patience() time.Duration {
 	if n := len(b.pongs); n > 0 {
 		return lateAfter + 2*b.pongs[n-1]
@@ -93,13 +96,13 @@ func (b *peer) patience() time.Duration {
 	return lateAfter
 }
 
-// slow tells whether most of a broker's last answers took long.
+// isSlow reports whether the median of the broker's latest ping times is at least slowFrom.
 func (b *peer) slow() bool {
 	some := slices.Sorted(slices.Values(b.pongs))
 	return len(some) == pongsMost && some[pongsMost/2] >= slowFrom
 }
 
-// settled tells whether it is clear how a broker does.
+// isStatusKnown reports whether enough pings have finished to classify the broker as healthy, slow or silent.
 func (b *peer) settled() bool {
 	return b.silent || len(b.pongs) > 0 && (b.pongs[0] < slowFrom || len(b.pongs) == pongsMost)
 }

@@ -13,50 +13,50 @@ import (
 	"partita/web/remote"
 )
 
-// Bounds of what is in view of one viewer: the stage draws no more, and nobody can read more.
+// Limits on the data that one viewer sees. The stage does not draw more, and more would be unreadable.
 const (
 	partitionsMost = 64
 	cellsMost      = 256
 	groupsMost     = 8
-	membersMost    = 100 // of a group; the others are counted
+	membersMost    = 100 // per group; further members are only counted
 )
 
-// picture is the cluster as one look found it. It does not change afterwards.
+// snapshot is the state of the cluster that one poll found. It is immutable after the poll.
 type picture struct {
-	at         time.Time // when it was finished
-	listed     time.Time // when all topics were last asked for
-	lived      []int32   // the brokers that lived then
-	tried      time.Time // when one tried in vain to make a newer one; zero: it is the newest
+	at         time.Time // when the poll finished
+	listed     time.Time // when the metadata of all topics was last requested
+	lived      []int32   // the live brokers in the last metadata response for all topics
+	tried      time.Time // when a later poll last failed; zero if none has failed
 	brokers    []remote.Broker
-	silent     []int32   // brokers that are there by the others' word, and do not answer
-	slow       []int32   // brokers that take long for each answer
-	headless   bool      // no controller answers
-	ruled      time.Time // when that was last so
+	silent     []int32   // brokers that are in the metadata but do not respond
+	slow       []int32   // brokers that respond slowly to pings
+	headless   bool      // no controller responds
+	ruled      time.Time // the last time that no controller responded
 	controller int32
-	topics     []remote.Topic      // all that this user may see, by name
+	topics     []remote.Topic      // all topics that the Kafka user may see, sorted by name
 	known      []string            // names of all groups
-	reads      map[string][]string // the topics that each of them reads or has read
+	reads      map[string][]string // for each group, the topics that it reads or has read
 	places     map[protocol.TopicPartition]*place
-	groups     map[string]*group // that read something in view
-	blind      bool              // there may be groups that this user does not see
-	hidden     []string          // what this user may not see, for people
-	trouble    string            // why the cluster could not be asked; the rest is older then
-	unread     error             // why an answer could not be read lately: it was false, or Partita panicked
+	groups     map[string]*group // the groups that read a topic that a viewer sees
+	blind      bool              // the Kafka user may lack permission to see some groups
+	hidden     []string          // display names of the resources that the Kafka user may not see
+	trouble    string            // why the poll failed; if set, the other fields are from an earlier poll
+	unread     error             // a recent error from an invalid response or a panic in Partita
 
-	moving map[protocol.TopicPartition]remote.Moving // reassignments under way
-	least  map[string]int                            // min.insync.replicas of topics that lack replicas
-	stuck  []stuck                                   // groups in a rebalance, the longest first
-	behind []trouble.Trouble                         // groups that records wait for, by name
-	since  [kinds]began                              // of each kind of trouble with brokers and partitions
+	moving map[protocol.TopicPartition]remote.Moving // reassignments in progress
+	least  map[string]int                            // min.insync.replicas of under-replicated topics
+	stuck  []stuck                                   // rebalancing groups, the longest rebalance first
+	behind []trouble.Trouble                         // groups with long-unread records, sorted by name
+	since  [kinds]began                              // when each kind of broker or partition problem began
 
-	troubles []trouble.Trouble // what is wrong, the gravest first
-	hurt     outside           // brokers and partitions, also those that are trouble only if it lasts
+	troubles []trouble.Trouble // the current problems, the most severe first
+	hurt     outside           // broker and partition problems, including those too recent to report
 
-	unheard map[string]bool // groups whose coordinator does not answer, by the names that people read
-	hour    Hour            // what happened lately
+	unheard map[string]bool // display names of the groups whose coordinator does not respond
+	hour    Hour            // the events of the last hour
 }
 
-// time is until when something is known, if only that nobody answers.
+// time returns the time of the latest poll, whether that poll succeeded or failed.
 func (p *picture) time() time.Time {
 	if p.tried.IsZero() {
 		return p.at
@@ -64,27 +64,30 @@ func (p *picture) time() time.Time {
 	return p.tried
 }
 
-// place is where the log of a partition in view stands; remote.Unknown for what is not known.
+// logState holds the offsets of a partition that a viewer sees. An unknown offset is remote.Unknown.
 type place struct {
 	start, stable, high int64
-	stands              []stand         // of the high watermark, the newest last
-	ends                map[int32]int64 // of each replica's own log, by broker
+	stands              []stand         // recent high watermarks, the newest last
+	ends                map[int32]int64 // log end offset of each replica, by broker id
 	open                []remote.Open
-	tape                tape // of records, if they are read
+	tape                tape // the newest records, if reading records is enabled
 }
 
-// stand is an offset and when a broker told it.
+// offsetSample is an offset and the time at which a broker reported it.
 type stand struct {
 	at     time.Time
 	offset int64
 }
 
-// standsMost is how many are remembered: more than lie between two looks at a group.
+// maxSamples is how many high watermarks are kept per partition. It exceeds the number of samples between two
+// polls of a group.
 const standsMost = 16
 
-// when gives the high watermark at a time, or the first that is known after it: remote.Unknown for none.
-// A group's offsets and a log's end come from different brokers at different moments, and a lag is only
-// true of one moment.
+// highWatermarkAt returns the latest high watermark sampled at or before the given time. If all samples are later,
+// it returns the oldest. Without samples it returns remote.Unknown.
+//
+// Committed offsets and high watermarks come from different brokers at different times, and a lag is correct only
+// if both are from the same moment.
 func (to *place) when(at time.Time) int64 {
 	high := int64(remote.Unknown)
 	for i := range to.stands {
@@ -95,23 +98,24 @@ func (to *place) when(at time.Time) int64 {
 	return high
 }
 
-// group is a group, and where it stands.
+// group is a group's description, with its committed offsets and its assignment history.
 type group struct {
 	remote.Group
 	committed map[protocol.TopicPartition]int64
-	asked     time.Time                         // when the coordinator was asked for these
-	eras      []era                             // who owned what, oldest first
-	settled   map[protocol.TopicPartition]owner // after its last rebalance
+	asked     time.Time                         // when the committed offsets were requested
+	eras      []era                             // the history of partition assignments, oldest first
+	settled   map[protocol.TopicPartition]owner // the assignment after the last completed rebalance
 }
 
-// era is a time in which each partition had one owner.
+// era is a period in which a group's partition assignment did not change.
 type era struct {
-	epoch  int32     // of the group; below 0 one that counts down, since nobody tells it
-	at     time.Time // when it was first seen
+	// The group epoch. If the coordinator reports none, a negative number that decreases with each era.
+	epoch  int32
+	at     time.Time // when a poll first saw this assignment
 	owners map[protocol.TopicPartition]owner
 }
 
-// topic finds a topic by name; nil when there is none.
+// topic returns the topic with the given name, or nil if it does not exist.
 func (p *picture) topic(name string) *remote.Topic {
 	i, ok := slices.BinarySearchFunc(p.topics, name, func(t remote.Topic, name string) int { return cmp.Compare(t.Name, name) })
 	if !ok {
@@ -120,14 +124,18 @@ func (p *picture) topic(name string) *remote.Topic {
 	return &p.topics[i]
 }
 
-// groupWish begins the wish for what a group reads; no topic's name has a space.
+// groupWish is the prefix of a viewer's selection that means "the topics that this group reads". It cannot clash
+// with a topic name, because topic names have no spaces.
 const groupWish = "group "
 
-// brokerWish begins the wish for what a broker has replicas of.
+// brokerWish is the prefix of a viewer's selection that means "the topics with replicas on this broker".
 const brokerWish = "broker "
 
-// subject gives the topics that a viewer sees: the one that is asked for, those that a group reads
-// ("group billing"), those of which a broker has replicas ("broker 3"), or without a wish the first that somebody reads.
+// selectedTopics returns the topics to show for a viewer's selection (wish):
+//   - a topic name selects that topic
+//   - "group billing" selects the topics that the group reads
+//   - "broker 3" selects the topics with replicas on the broker
+//   - anything else selects the topics of the first group that reads any, or else the first non-internal topic
 func (p *picture) subject(wish string) (topics []string) {
 	if name, ok := strings.CutPrefix(wish, groupWish); ok {
 		return p.fitting(p.reads[name])
@@ -152,7 +160,7 @@ func (p *picture) subject(wish string) (topics []string) {
 	return nil
 }
 
-// on names the topics of which a broker has replicas, Kafka's own last.
+// topicsOnBroker returns the topics that have a replica on the broker, internal topics last.
 func (p *picture) on(broker int32) (names []string) {
 	var own []string
 	for i := range p.topics {
@@ -167,7 +175,7 @@ func (p *picture) on(broker int32) (names []string) {
 	return append(names, own...)
 }
 
-// view gives the topics that somebody sees.
+// topicsInView returns the topics to show for all the given viewer selections, without duplicates.
 func (p *picture) view(wishes []string) (view []string) {
 	for _, wish := range wishes {
 		for _, name := range p.subject(wish) {
@@ -179,7 +187,8 @@ func (p *picture) view(wishes []string) (view []string) {
 	return view
 }
 
-// fitting leaves out topics that are gone, and those that have no room on the stage beside others.
+// topicsThatFit returns the named topics that exist and together have at most partitionsMost partitions. The first
+// existing topic is always included, whatever its size.
 func (p *picture) fitting(names []string) (list []string) {
 	room := partitionsMost
 	for _, name := range names {
@@ -192,7 +201,7 @@ func (p *picture) fitting(names []string) (list []string) {
 	return list
 }
 
-// parts lists the partitions of topics, of each as many as a stage has.
+// parts returns the partitions of the given topics, at most partitionsMost per topic.
 func (p *picture) parts(topics []string) (list []protocol.TopicPartition) {
 	for _, name := range topics {
 		if t := p.topic(name); t != nil {
@@ -204,10 +213,10 @@ func (p *picture) parts(topics []string) (list []protocol.TopicPartition) {
 	return list
 }
 
-// owner is a member that has a partition.
+// owner is the group member to which a partition is assigned.
 type owner struct{ id, name string }
 
-// owners says who has which partition now.
+// owners returns the current owner of each assigned partition of a group.
 func owners(g *remote.Group) map[protocol.TopicPartition]owner {
 	all := map[protocol.TopicPartition]owner{}
 	for i := range g.Members {
@@ -219,8 +228,8 @@ func owners(g *remote.Group) map[protocol.TopicPartition]owner {
 	return all
 }
 
-// nameOf is what a member is called: its client id, and where others of the group have the same,
-// the end of its member id.
+// nameOf returns the display name of member i, which is its client id. If another member has the same client id,
+// the end of the member id is appended.
 func nameOf(g *remote.Group, i int) string {
 	m := &g.Members[i]
 	name := strings.TrimSuffix(m.Client, remote.SeatMark)

@@ -10,45 +10,46 @@ import (
 	"partita/web/remote"
 )
 
-// How often the cluster is asked.
+// Intervals and limits for polling the cluster.
 const (
-	lookEvery = time.Second // what is in view
-	// A list of everything costs more the longer it is, so it is asked for this much later for
-	// each entry of the last one.
+	lookEvery = time.Second // poll interval for the topics that viewers see
+	// listEach is added to the interval between two listings of all topics or groups, once per entry of the last
+	// listing. A longer list costs the broker more.
 	listEach = 2 * time.Millisecond
-	// answerMost is how long one broker may take for what only it can answer, and firstMost how long
-	// the first picture waits for that.
+	// answerMost is the timeout for requests to a specific broker. firstMost is how long a poll waits for the
+	// responses if it is the first poll or no viewer is waiting.
 	answerMost = 10 * time.Second
 	firstMost  = 3 * time.Second
 	erasMost   = 8
 )
 
-// poller asks a cluster. Only its own goroutine uses it.
+// poller polls a cluster and builds snapshots. Only the polling goroutine may use it.
 type poller struct {
 	cluster *remote.Cluster
 	config  *Config
 	last    *picture
-	alone   bool // nobody waits for the next picture
+	alone   bool // no viewer is waiting for the next snapshot
 	hour    hour
 
-	unsettled bool // more looks would make the trouble clearer
+	unsettled bool // more polls are needed to decide whether there is a problem
 
-	first     time.Time // when it began to look
-	began     time.Time // of this look
+	first     time.Time // when the first poll began
+	began     time.Time // when the current poll began
 	topicsDue time.Time
-	peers     map[int32]*peer     // the brokers that live
-	whole     job[wholeAnswer]    // what concerns the whole cluster
-	lacked    []string            // the topics that lacked replicas when that was asked for
-	backlog   backlog             // what waits for groups
-	listed    map[string]*listing // all groups
-	slow      time.Duration       // the longest answer of this look to what any broker can answer
+	peers     map[int32]*peer     // the live brokers, by id
+	whole     job[wholeAnswer]    // requests for cluster-wide state, such as the controller
+	lacked    []string            // the under-replicated topics at the last cluster-wide request
+	backlog   backlog             // tracks how long the unread records of each group have waited
+	listed    map[string]*listing // all groups, by name
+	slow      time.Duration       // the slowest Metadata response of the current poll
 	hidden    []string
 
-	unread   error     // why an answer could not be read
-	unreadAt time.Time // when that was noticed last
+	unread   error     // a recent error from an invalid response or a panic
+	unreadAt time.Time // when the error in unread last occurred
 }
 
-// may tells whether something may be seen, and notes what may not.
+// checkAccess reports whether err is nil. If err is an authorization error, it adds what to the list of resources
+// that the Kafka user may not see.
 func (p *poller) may(what string, err error) bool {
 	if remote.Refused(err) && !slices.Contains(p.hidden, what) {
 		p.hidden = append(p.hidden, what)
@@ -56,8 +57,8 @@ func (p *poller) may(what string, err error) bool {
 	return err == nil
 }
 
-// look asks for what viewers wish to see and makes a picture of the answers. When the cluster does
-// not answer, the picture is the last one with the reason.
+// poll queries the cluster for the viewers' selections (wishes) and returns a new snapshot. If the cluster does
+// not respond, it returns the previous snapshot with the error.
 func (p *poller) look(ctx context.Context, wishes []string) *picture {
 	now := time.Now()
 	if p.began, p.slow = now, 0; p.first.IsZero() {
@@ -85,7 +86,7 @@ func (p *poller) look(ctx context.Context, wishes []string) *picture {
 	return next
 }
 
-// failed returns the picture for a look that has failed: the last picture, if any, with the reason.
+// failedSnapshot returns the snapshot for a failed poll: a copy of the last snapshot, if any, with the error.
 func (p *poller) failed(last *picture, why error, now time.Time) *picture {
 	old := picture{at: p.first, controller: remote.Unknown}
 	if last != nil {
@@ -109,7 +110,7 @@ func (p *poller) fill(ctx context.Context, next *picture, wishes []string, now t
 	p.greet(ctx)
 	p.lookAtWhole(ctx, next)
 	p.lookAtGroups(ctx, next, peers, next.view(wishes))
-	view := next.view(wishes) // what groups read may be news
+	view := next.view(wishes) // recompute: pollGroups may have changed which topics a group reads
 	for name := range next.groups {
 		if !meet(next.reads[name], view) {
 			delete(next.groups, name)
@@ -125,11 +126,11 @@ func (p *poller) fill(ctx context.Context, next *picture, wishes []string, now t
 	return nil
 }
 
-// hurried tells whether somebody waits for a newer picture. The first one is to be whole, if that does not
-// take too long, and so is one that nobody waits for: the next comes late.
+// isHurried reports whether the poll should finish quickly because a viewer is waiting for it. The first poll and
+// polls without viewers wait longer for a complete snapshot. Without viewers, the next poll is a long time away.
 func (p *poller) hurried() bool { return p.last != nil && !p.alone }
 
-// over ends when one does not wait any longer for answers that belong into a picture.
+// responseDeadline returns a channel that is closed when the current poll should stop waiting for responses.
 func (p *poller) over(ctx context.Context) (over <-chan struct{}, cancel func()) {
 	until := time.Now().Add(patience)
 	if first := p.began.Add(firstMost); !p.hurried() && first.After(until) {
@@ -139,19 +140,19 @@ func (p *poller) over(ctx context.Context) (over <-chan struct{}, cancel func())
 	return waiting.Done(), cancel
 }
 
-// meet tells whether two lists have something in common.
+// overlap reports whether two lists have an element in common.
 func meet(a, b []string) bool {
 	return slices.ContainsFunc(a, func(name string) bool { return slices.Contains(b, name) })
 }
 
-// metadata asks about topics; without names about all.
+// metadata requests the metadata of the named topics, or of all topics if names is nil.
 func (p *poller) metadata(ctx context.Context, names []string) (remote.Metadata, error) {
 	m, took, err := p.cluster.Metadata(ctx, names)
 	p.slow = max(p.slow, took)
 	return m, err
 }
 
-// topics lists all topics now and then.
+// refreshAllTopics fetches the metadata of all topics, if a refresh is due.
 func (p *poller) topics(ctx context.Context, next *picture, now time.Time) error {
 	if now.Before(p.topicsDue) {
 		return nil
@@ -175,9 +176,9 @@ func (p *poller) topics(ctx context.Context, next *picture, now time.Time) error
 	return nil
 }
 
-// inView brings the topics in view up to date.
+// refreshTopicsInView fetches the metadata of the topics that viewers see.
 func (p *poller) inView(ctx context.Context, next *picture, view []string) error {
-	m, err := p.metadata(ctx, append([]string{}, view...)) // nil would be all
+	m, err := p.metadata(ctx, append([]string{}, view...)) // never nil, which would request all topics
 	if err != nil {
 		return err
 	}
@@ -191,7 +192,8 @@ func (p *poller) inView(ctx context.Context, next *picture, view []string) error
 	return nil
 }
 
-// follow goes on with the eras of the groups, and with who owned what when they last were at rest.
+// trackOwners copies each group's assignment history from the previous snapshot, and adds an era if the assignment
+// has changed. It also records the assignment of each group that is not rebalancing.
 func (p *poller) follow(next *picture) {
 	for name, g := range next.groups {
 		now := owners(&g.Group)
@@ -202,20 +204,21 @@ func (p *poller) follow(next *picture) {
 			g.settled = now
 		}
 		if len(now) == 0 && len(g.Members) > 0 {
-			continue // in the midst of a rebalance a classic group tells no owners
+			continue // a classic group reports no assignments during a rebalance
 		}
 		if n := len(g.eras); n > 0 && same(g.eras[n-1].owners, now) || n == 0 && len(now) == 0 {
 			continue
 		}
 		epoch := g.Epoch
-		if n := len(g.eras); epoch < 0 && n > 0 { // a classic group tells none, and each needs its own
+		// A classic group reports no epoch, but each era needs a unique number.
+		if n := len(g.eras); epoch < 0 && n > 0 {
 			epoch = g.eras[n-1].epoch - 1
 		}
 		g.eras = append(slices.Clone(g.eras[max(0, len(g.eras)-erasMost+1):]), era{epoch, next.at, now})
 	}
 }
 
-// same tells whether nothing has changed hands.
+// sameOwners reports whether every partition has the same owner in a and b.
 func same(a, b map[protocol.TopicPartition]owner) bool {
 	if len(a) != len(b) {
 		return false

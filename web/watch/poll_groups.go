@@ -11,44 +11,45 @@ import (
 	"partita/web/remote"
 )
 
-// groupsAtOnce is how many groups one coordinator is asked about besides those in view. All have their turn.
+// groupsAtOnce is how many groups of one coordinator a poll describes in round-robin order. Groups that viewers
+// see and rebalancing groups are described in addition.
 const groupsAtOnce = 100
 
-// asker remembers which groups a broker coordinates. Only one request uses it at a time.
+// groupPoller caches the list of groups that one broker coordinates. Only one request uses it at a time.
 type asker struct {
 	listed []remote.Listed
-	due    time.Time // when they are listed again
-	turn   int       // index into listed of the next to be asked about
+	due    time.Time // when to list the groups again
+	turn   int       // round-robin position in listed: the next group to describe
 }
 
-// groupsAnswer is what one coordinator says.
+// groupsAnswer holds one coordinator's responses about its groups.
 type groupsAnswer struct {
-	listed    []remote.Listed // all that it has
-	refused   error           // to list them
+	listed    []remote.Listed // all groups of the coordinator
+	refused   error           // the error from listing the groups
 	described []remote.Group
-	asked     time.Time // when committed offsets were asked for
+	asked     time.Time // when the committed offsets were requested
 	committed map[string]map[protocol.TopicPartition]int64
 }
 
-// listing is a group as its coordinator lists it.
+// listing is a group's entry in its coordinator's group list, with state that the poller tracks across polls.
 type listing struct {
 	remote.Listed
 	broker int32
-	gone   time.Time // since when it is in no list; zero: it is in one
-	since  time.Time // since when it is in a rebalance; zero: it is in none
-	waits  []string  // names of those who may keep the rebalance from ending
-	left   time.Time // since when nobody is in it, if one has seen members before; zero: somebody is
-	rest   *group    // how it was when it was last seen at rest; nil: never
+	gone   time.Time // since when no coordinator lists the group; zero if it is listed
+	since  time.Time // when the current rebalance was first seen; zero if there is none
+	waits  []string  // names of the members that may be blocking the rebalance
+	left   time.Time // when the group became empty; zero if it has members or was always seen empty
+	rest   *group    // the group's last state outside a rebalance; nil if never seen
 }
 
-// forgetAfter is how long a group is in no list before it counts as deleted: it may be on its way to
-// another coordinator.
+// forgetAfter is how long a group must be missing from all group lists before it counts as deleted. The group may
+// only be moving to another coordinator.
 const forgetAfter = 3 * time.Second
 
-// lookAtGroups asks each coordinator about those that read what is in view, and the next of all. What one
-// does not answer is as it was.
+// pollGroups asks each coordinator about the groups that read a topic in view, and about the next batch of its
+// other groups. A group without a response keeps its previous state.
 func (p *poller) lookAtGroups(ctx context.Context, next *picture, peers map[int32]*peer, view []string) {
-	reads := next.reads // of a picture that does not change
+	reads := next.reads // safe to share with the goroutines: this map is never modified
 	for id, b := range peers {
 		b.groups.start(func() groupsAnswer {
 			return b.asker.poll(ctx, p.cluster, id, func(group string) bool { return meet(reads[group], view) })
@@ -91,7 +92,7 @@ func (p *poller) lookAtGroups(ctx context.Context, next *picture, peers map[int3
 	}
 }
 
-// list takes over which groups a coordinator has.
+// applyGroupList updates p.listed from one coordinator's list of groups.
 func (p *poller) list(broker int32, answer *groupsAnswer) {
 	if answer.refused != nil {
 		return
@@ -102,7 +103,7 @@ func (p *poller) list(broker int32, answer *groupsAnswer) {
 	now := time.Now()
 	for _, g := range p.listed {
 		if g.broker == broker && g.gone.IsZero() {
-			g.gone = now // unless it is in the new list
+			g.gone = now // cleared below if the group is in the new list
 		}
 	}
 	for _, g := range answer.listed {
@@ -125,11 +126,12 @@ func (p *poller) list(broker int32, answer *groupsAnswer) {
 	}
 }
 
-// describe takes over what a coordinator tells of its groups.
+// applyGroupDescriptions copies the group descriptions and committed offsets from a coordinator's response into
+// next.
 func (p *poller) describe(next *picture, answer *groupsAnswer) {
 	for _, g := range answer.described {
 		if !p.may(sim.Say("group {0}", g.Name), g.Err) {
-			continue // it is as it was: its coordinator may just have moved
+			continue // keep the previous state: the coordinator may have just moved
 		}
 		one := &group{Group: g, committed: answer.committed[g.Name], asked: answer.asked}
 		if was := next.groups[g.Name]; was != nil && len(one.committed) == 0 {
@@ -143,7 +145,8 @@ func (p *poller) describe(next *picture, answer *groupsAnswer) {
 	}
 }
 
-// forget leaves out groups that are gone. While a coordinator is missing, nobody knows whether they are.
+// removeDeletedGroups removes the groups that no coordinator has listed for forgetAfter. It removes none while a
+// coordinator is unavailable, because that coordinator may have the group.
 func (p *poller) forget(next *picture, peers map[int32]*peer) {
 	whole := true
 	for _, b := range peers {
@@ -183,7 +186,8 @@ func (a *asker) poll(ctx context.Context, cluster *remote.Cluster, broker int32,
 			some = append(some, g)
 		}
 	}
-	if len(some) > 0 { // what is missing in the answers is as it was
+	// Errors are ignored: a group that is missing from the responses keeps its previous state.
+	if len(some) > 0 {
 		answer.described, _ = cluster.Describe(ctx, some)
 		answer.asked = time.Now()
 		answer.committed, _ = cluster.Committed(ctx, some)
@@ -191,7 +195,7 @@ func (a *asker) poll(ctx context.Context, cluster *remote.Cluster, broker int32,
 	return answer
 }
 
-// topics lists what a group reads or has read, by name.
+// topics returns the sorted names of the topics that the group reads or has read.
 func (g *group) topics() (list []string) {
 	add := func(at protocol.TopicPartition) {
 		if i, found := slices.BinarySearch(list, at.Topic); !found {

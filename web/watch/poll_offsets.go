@@ -12,20 +12,21 @@ import (
 	"partita/web/remote"
 )
 
-// asked is what one broker says about the logs that it has.
+// offsetsAnswer holds one broker's responses about the partitions that it leads or replicates.
 type asked struct {
 	leads, has               []protocol.TopicPartition
-	start, stable, high, end []int64   // of those that it leads; end of those that it has
-	at                       time.Time // of the high watermarks
+	start, stable, high, end []int64   // start, stable and high are indexed like leads, and end like has
+	at                       time.Time // when the high watermarks were received
 	txns                     []remote.Open
 	refused                  map[string]error
-	failed                   bool // it did not answer
+	failed                   bool // the broker did not respond
 
-	tapes map[protocol.TopicPartition]tape // of those that it leads, if records are read
+	// The newest records of the partitions that the broker leads. Nil if reading records is disabled.
+	tapes map[protocol.TopicPartition]tape
 }
 
-// lookAtOffsets asks every broker where the logs in view stand. What one does not answer in time is
-// as it was seen before, or unknown.
+// pollOffsets asks every broker for the offsets of the partitions that viewers see. If a broker does not respond
+// in time, its offsets keep their previous values or stay unknown.
 func (p *poller) lookAtOffsets(ctx context.Context, next *picture, peers map[int32]*peer, view []string) {
 	leads, has := map[int32][]protocol.TopicPartition{}, map[int32][]protocol.TopicPartition{}
 	for _, at := range next.parts(view) {
@@ -41,10 +42,10 @@ func (p *poller) lookAtOffsets(ctx context.Context, next *picture, peers map[int
 	for _, b := range next.brokers {
 		job, leads, has := &peers[b.ID].offsets, leads[b.ID], has[b.ID]
 		if len(has) == 0 {
-			job.silent = false // nothing is asked
+			job.silent = false // the broker gets no request, so no response is overdue
 			continue
 		}
-		tapes := map[protocol.TopicPartition]tape{} // its own: it goes on with them
+		tapes := map[protocol.TopicPartition]tape{} // a separate map, because the job's goroutine modifies it
 		for _, at := range leads {
 			tapes[at] = next.places[at].tape
 		}
@@ -73,7 +74,8 @@ func (p *poller) lookAtOffsets(ctx context.Context, next *picture, peers map[int
 	}
 }
 
-// newPlace begins with what was seen before: a log whose broker is down is where it was.
+// newLogState returns a copy of the partition's state in the previous snapshot, so a partition whose broker is
+// down keeps its last known offsets.
 func (p *poller) newPlace(at protocol.TopicPartition) *place {
 	if p.last != nil && p.last.places[at] != nil {
 		was := *p.last.places[at]
@@ -83,7 +85,8 @@ func (p *poller) newPlace(at protocol.TopicPartition) *place {
 	return &place{start: remote.Unknown, stable: remote.Unknown, high: remote.Unknown, ends: map[int32]int64{}}
 }
 
-// ask sends one request after the other.
+// poll fills a with the broker's offsets, open transactions and records. It sends the requests one after the
+// other.
 func (a *asked) poll(ctx context.Context, cluster *remote.Cluster, broker int32) {
 	ctx, cancel := context.WithTimeout(ctx, answerMost)
 	defer cancel()
@@ -101,7 +104,7 @@ func (a *asked) poll(ctx context.Context, cluster *remote.Cluster, broker int32)
 	a.start, a.stable, a.high = ask(remote.LogStart, a.leads), ask(remote.LastStable, a.leads), ask(remote.HighWatermark, a.leads)
 	a.at = time.Now()
 	a.end = ask(remote.OwnLogEnd, a.has)
-	var behind []protocol.TopicPartition // a transaction is open there
+	var behind []protocol.TopicPartition // partitions with an open transaction
 	for i, at := range a.leads {
 		if a.stable[i] >= 0 && a.stable[i] < a.high[i] {
 			behind = append(behind, at)
@@ -118,11 +121,12 @@ func (a *asked) poll(ctx context.Context, cluster *remote.Cluster, broker int32)
 	}
 }
 
-// fill takes an answer over into a picture.
+// applyTo copies the broker's offsets, records and open transactions into the snapshot.
 func (a *asked) fill(p *picture, broker int32) {
 	for i, at := range a.leads {
 		if to := p.places[at]; to != nil && a.high[i] >= 0 {
-			// The offsets come in separate answers, between which a topic can be deleted and created again.
+			// The offsets come from separate responses, and the topic can be recreated between them. So limit the
+			// start offset to the high watermark.
 			to.start, to.stable, to.high, to.open, to.tape = min(a.start[i], a.high[i]), a.stable[i], a.high[i], nil, a.tapes[at]
 			to.stands = append(to.stands[max(0, len(to.stands)-standsMost+1):], stand{a.at, to.high})
 		}

@@ -11,28 +11,31 @@ import (
 	"partita/web/remote"
 )
 
-// wholeEvery is how often one asks about the whole cluster, and troubledMost of how many topics in
-// trouble the settings are asked for.
+// wholeEvery is the interval between requests for cluster-wide state. troubledMost is the maximum number of
+// under-replicated topics whose min.insync.replicas is fetched.
 const (
 	wholeEvery   = 2 * time.Second
 	troubledMost = 200
 )
 
-// wholeAnswer is what concerns the whole cluster, whoever looks at what.
+// wholeAnswer holds the cluster-wide state, which does not depend on the viewers' selections.
 type wholeAnswer struct {
 	controller int32
-	headless   bool // no controller answers
-	blind      bool // there may be groups that this user does not see
+	headless   bool // no controller responds
+	blind      bool // the Kafka user may lack permission to see some groups
 	moving     map[protocol.TopicPartition]remote.Moving
-	least      map[string]int // min.insync.replicas of topics that lack replicas
+	least      map[string]int // min.insync.replicas of under-replicated topics
 }
 
-// lookAtWhole asks beside everything else: the controller alone may know, and it may hang. In an outage not
-// every question is answered, and what was known still holds.
+// pollClusterState fetches the controller, the reassignments and other cluster-wide state. It does so in the
+// background, because some requests need the controller, which can hang. If a request fails, the previous value is
+// usually kept.
 func (p *poller) lookAtWhole(ctx context.Context, next *picture) {
 	troubled := next.lacking()
 	if p.whole.answer == nil && !slices.Equal(troubled, p.lacked) {
-		p.lacked, p.whole.due = troubled, time.Time{} // a reassignment may be why, and writes may be refused by now
+		// The under-replicated topics have changed, so refresh now: a reassignment may be the cause, or writes may
+		// be rejected.
+		p.lacked, p.whole.due = troubled, time.Time{}
 	}
 	known := wholeAnswer{controller: next.controller, blind: next.blind, moving: next.moving, least: next.least}
 	p.whole.start(func() wholeAnswer {
@@ -41,7 +44,7 @@ func (p *poller) lookAtWhole(ctx context.Context, next *picture) {
 		a := known
 		var all remote.Goroutines
 		all.Go(func() {
-			id, err := p.cluster.Controller(ctx) // Redpanda does not tell
+			id, err := p.cluster.Controller(ctx) // Redpanda does not report its controller
 			a.headless = errors.Is(err, remote.ErrNoController)
 			a.controller = id
 		})
@@ -51,7 +54,8 @@ func (p *poller) lookAtWhole(ctx context.Context, next *picture) {
 			}
 		})
 		all.Go(func() {
-			if moving, err := p.cluster.Movings(ctx); err == nil || remote.Refused(err) { // who may not see groups may not see these
+			// A user that may not see groups may not see reassignments either.
+			if moving, err := p.cluster.Movings(ctx); err == nil || remote.Refused(err) {
 				a.moving = moving
 			}
 		})
@@ -72,18 +76,19 @@ func (p *poller) lookAtWhole(ctx context.Context, next *picture) {
 	})
 	over, cancel := p.over(ctx)
 	if p.hurried() {
-		cancel() // it may be in the next picture
+		cancel() // do not wait: the result can go into the next snapshot
 	}
 	defer cancel()
 	if a, ok := p.whole.take(over); ok {
 		next.controller, next.headless, next.blind, next.moving, next.least = a.controller, a.headless, a.blind, a.moving, a.least
 		if p.whole.due = time.Now().Add(max(wholeEvery, rest(p.whole.took))); a.headless {
-			p.whole.due = time.Now().Add(wholeEvery) // it took long since nobody answers
+			// Skip the cooldown: the request was slow only because no controller responded.
+			p.whole.due = time.Now().Add(wholeEvery)
 		}
 	}
 }
 
-// lacking names the topics with partitions that lack a replica.
+// underReplicatedTopics returns the names of at most troubledMost topics that have an under-replicated partition.
 func (p *picture) lacking() (names []string) {
 	for i := range p.topics {
 		for j := range p.topics[i].Partitions {

@@ -13,15 +13,16 @@ import (
 	"partita/web/remote"
 )
 
-// Nothing here hides anything: package remote gives only what is shown of records (remote.Shown).
+// This file does not mask record contents. Package remote has already removed everything that must stay hidden
+// (see remote.Shown).
 
 const (
-	cellsKept = 96       // of a partition
-	readMost  = 64 << 10 // bytes that one look reads of all partitions together
-	valueMost = 2000     // of a key or value that is shown
+	cellsKept = 96       // cells (one per offset) kept per partition
+	readMost  = 64 << 10 // bytes that one poll fetches from a broker, over all partitions
+	valueMost = 2000     // bytes of a key or value that are shown
 )
 
-// tape is the newest cells of a partition that were read. It does not change.
+// tape holds the stage cells for the newest fetched records of a partition, one cell per offset. It is immutable.
 type tape struct {
 	first int64
 	cells []uint32
@@ -29,7 +30,8 @@ type tape struct {
 
 func (t tape) end() int64 { return t.first + int64(len(t.cells)) }
 
-// copy fills the cells of a picture from an offset on. What was not read is plain.
+// copy fills cells with the tape's cells, starting at offset first. Cells for offsets outside the tape stay
+// unchanged.
 func (t tape) copy(cells []uint32, first int64) {
 	for i := range cells {
 		if at := first + int64(i) - t.first; at >= 0 && at < int64(len(t.cells)) {
@@ -38,7 +40,7 @@ func (t tape) copy(cells []uint32, first int64) {
 	}
 }
 
-// read goes on with tapes up to the high watermark.
+// extendTapes fetches the newest records below the high watermark and appends them to each partition's tape.
 func (a *asked) read(ctx context.Context, cluster *remote.Cluster, broker int32) {
 	var parts []remote.From
 	for i, at := range a.leads {
@@ -59,14 +61,15 @@ func (a *asked) read(ctx context.Context, cluster *remote.Cluster, broker int32)
 	}
 }
 
-// with is a tape with the records of some batches from an offset on.
+// withBatches returns a new tape with the records of batches appended. If from is not the tape's end offset, the
+// old cells are dropped.
 func (t tape) with(from int64, batches []byte) tape {
 	if from != t.end() {
 		t = tape{first: from}
 	}
 	next := tape{t.first, append([]uint32{}, t.cells...)}
 	eachRecord(batches, func(offset int64, _ *batch.Header, r *batch.Record) {
-		if offset-next.end() > cellsKept { // only the end of a long gap is kept
+		if offset-next.end() > cellsKept { // keep only the end of a long offset gap
 			next = tape{first: offset - cellsKept}
 		}
 		for offset > next.end() {
@@ -82,7 +85,8 @@ func (t tape) with(from int64, batches []byte) tape {
 	return next
 }
 
-// eachRecord visits the records of whole batches.
+// eachRecord calls visit for each record in batches. It skips control batches, and stops at an incomplete or
+// invalid batch.
 func eachRecord(batches []byte, visit func(offset int64, h *batch.Header, r *batch.Record)) {
 	for len(batches) > 0 {
 		h, err := batch.Parse(batches)
@@ -101,7 +105,7 @@ func eachRecord(batches []byte, visit func(offset int64, h *batch.Header, r *bat
 	}
 }
 
-// reasons are an answer as package why writes it.
+// reasons builds a response in the line format of package why.
 type reasons struct{ strings.Builder }
 
 func (r *reasons) put(kind byte, fields ...string) {
@@ -114,7 +118,7 @@ func (r *reasons) put(kind byte, fields ...string) {
 	}
 }
 
-// text is a key or value for people.
+// displayText formats a record's key or value for display, truncated to valueMost bytes.
 func text(b []byte) string {
 	switch {
 	case b == nil:
@@ -125,7 +129,7 @@ func text(b []byte) string {
 	return sim.Plain(strings.ToValidUTF8(string(b), "\ufffd"))
 }
 
-// record answers what stands at an offset.
+// record fetches the record at an offset and describes it in the line format of package why.
 func (r *Room) record(ctx context.Context, at protocol.TopicPartition, offset int64) (string, error) {
 	shown := r.cluster.Shown()
 	if !shown.Keys {

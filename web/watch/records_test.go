@@ -11,8 +11,8 @@ import (
 	"partita/web/watch/watchtest"
 )
 
-// TestRecords: cells and records look from outside as from inside when the operator shows them, and
-// nothing of them is known otherwise.
+// TestRecords checks that a room that watches a cluster draws the same record cells as the simulation, if the
+// operator enables records. Masked fields stay hidden, and a room without that permission reveals no records.
 func TestRecords(t *testing.T) {
 	t.Parallel()
 	const script = `topic delete orders
@@ -46,10 +46,10 @@ send places bye partition=1`
 	})
 	v.Ask(room.ToAsk, "why record places-0 0")
 	if got := string(v.Next(room.FromAnswer)[5:]); !strings.Contains(got, "f\tkey\ttruck-7") || !strings.Contains(got, "•••") || strings.Contains(got, "4111") {
-		t.Errorf("the first record is told as %q", got)
+		t.Errorf("got first record %q, want key truck-7 and a masked card number", got)
 	}
 	blind.Ask(room.ToAsk, "why record places-0 0")
 	if got := blind.Next(room.FromAnswer); got[4] != 1 || strings.Contains(string(got), "truck") {
-		t.Errorf("records are shown that nobody allowed: %q", got)
+		t.Errorf("with records disabled, got %q, want an error without record contents", got)
 	}
 }

@@ -10,8 +10,8 @@ import (
 	"partita/web/watch/watchtest"
 )
 
-// TestMissingRights: what the user may not see is said, and never looks as if it were not there. The
-// rights that the README names are enough for everything else.
+// TestMissingRights checks that the room reports missing permissions, and does not show hidden groups as absent.
+// It also checks that the ACLs listed in the README are enough to see the groups.
 func TestMissingRights(t *testing.T) {
 	t.Parallel()
 	w := newTwinFor(t, Config{}, map[string]string{"main": "m", "main/ann": "a"}, `topic delete orders
@@ -35,7 +35,7 @@ acl allow main/ann Describe topic:places`)
 			strings.Contains(sim.Plain(f.Trouble), "groups")
 	})
 	if unseen := sim.Plain(w.outside.Hour().Unseen); !strings.Contains(unseen, "groups") {
-		t.Errorf("of the last hour it says that this is missing: %q", unseen)
+		t.Errorf("got Hour.Unseen %q, want it to mention the hidden groups", unseen)
 	}
 	w.run(t, "acl allow main/ann Describe cluster\nacl allow main/ann Describe group:*")
 	sees("its reader", func(f *scene.Frame) bool {

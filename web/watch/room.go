@@ -18,54 +18,55 @@ import (
 	"partita/web/remote"
 )
 
-// Code is the room's code, beside those of simulated clusters.
+// Code is the room code of the real cluster. It shares a namespace with the codes of simulated rooms.
 const Code = "cluster"
 
-// Bounds of a room's work.
+// Limits and timeouts of a room.
 const (
-	// wishesMost is how many different things are looked at for all viewers together.
+	// wishesMost is the maximum number of different selections (topic, group or broker) across all viewers.
 	wishesMost = 16
-	// awayAfter is how long a viewer may ask for nothing before nothing is asked for him.
+	// awayAfter is how long after a viewer's last frame request the room stops polling for that viewer.
 	awayAfter = 5 * time.Second
 	newsMost  = 100
-	// headlineMs is how long news stays in large letters when nothing follows.
+	// headlineMs is how long a news item stays the headline if no newer item replaces it.
 	headlineMs = 10_000
 )
 
-// ErrPresenters is why somebody may not look.
+// ErrPresenters is returned when a visitor who is not a presenter tries to view the cluster.
 var ErrPresenters = errors.New("this room shows a real cluster, to presenters only: /present makes you one")
 
-// Room shows one cluster to all who look.
+// Room shows one real Kafka cluster to all its viewers.
 type Room struct {
 	cluster *remote.Cluster
 	config  Config
 	log     *slog.Logger
-	wake    chan struct{} // somebody looks
-	wish    chan struct{} // somebody wishes to see what nobody saw
-	done    chan struct{} // closed when the poller has ended
+	wake    chan struct{} // wakes the poller when a viewer or a seat needs data
+	wish    chan struct{} // signals that a viewer has changed the selection
+	done    chan struct{} // closed when the polling goroutine has exited
 	cancel  context.CancelFunc
 	ctx     context.Context
 
 	mu       sync.Mutex
 	ended    bool
 	sessions map[room.Session]*session
-	tabs     []*tab // that have joined something, the newest last
+	tabs     []*tab // known tabs, including disconnected ones, the newest last
 	next     room.Session
 	picture  *picture
-	version  int64 // counts pictures
+	version  int64 // incremented for each published snapshot
 	news     []item
-	told     int64           // Seq of the newest
-	frames   map[view][]byte // of the picture
+	told     int64           // sequence number of the newest news item
+	frames   map[view][]byte // cache of encoded frames for the current snapshot
 
 	surveys surveys
-	panics  sync.Map // the places of panics that were logged
+	panics  sync.Map // code locations whose panic has been logged
 
-	looked    time.Time     // when the cluster was last looked at
-	asked     bool          // for one more look, by somebody who is no viewer
-	published chan struct{} // closed when the next picture is there
+	looked    time.Time     // when the last snapshot was published
+	asked     bool          // an extra poll was requested, not by a viewer
+	published chan struct{} // closed when the next snapshot is published
 }
 
-// view is what a viewer sees. Those who see the same share a frame.
+// view is a viewer's selection and the number of cells to draw per log. Viewers with the same view share a cached
+// frame.
 type view struct {
 	wish  string
 	cells uint16
@@ -75,26 +76,26 @@ type session struct {
 	peer  host.Peer
 	who   room.Visitor
 	view  view
-	waits bool // a frame was asked for and not given
+	waits bool // a frame request is pending
 	seen  int64
 	asked time.Time
-	lines chan struct{} // holds one while a script of this session runs
+	lines chan struct{} // semaphore: one script at a time per session
 
-	name     string // of a tab that takes a seat
+	name     string // the seat's name; empty for a viewer
 	tab      *tab
-	seat     *remote.Seat  // nil until it has one
-	commands chan struct{} // holds one for each request under way
+	seat     *remote.Seat  // nil until the tab has been given a seat
+	commands chan struct{} // semaphore: one entry per request in flight
 }
 
-// Config says what a room shows, and what it lets people do.
+// Config configures a room's logging, seats and background polling.
 type Config struct {
 	Log   *slog.Logger
 	Seats Seats
-	Every time.Duration // how often the cluster is looked at while nobody looks; 0: never
+	Every time.Duration // poll interval without viewers; 0 disables these polls
 }
 
-// New looks at a cluster for the first time, and goes on while somebody looks. One that does not
-// answer yet is shown when it does. Stop ends it.
+// New polls the cluster once and returns a room that keeps polling while it has viewers. A cluster that does not
+// respond yet is not an error: the room shows it as soon as it responds. Call Stop to end the room.
 func New(ctx context.Context, cluster *remote.Cluster, config Config) (*Room, error) {
 	r := &Room{cluster: cluster, config: config, log: config.Log.With("room", Code), wake: make(chan struct{}, 1), wish: make(chan struct{}, 1), done: make(chan struct{}),
 		sessions: map[room.Session]*session{}, next: 1, published: make(chan struct{})}
@@ -113,21 +114,21 @@ func New(ctx context.Context, cluster *remote.Cluster, config Config) (*Room, er
 	return r, nil
 }
 
-// newest returns the newest picture, which does not change.
+// newest returns the latest snapshot. The snapshot is immutable.
 func (r *Room) newest() *picture {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	return r.picture
 }
 
-// Trouble is why the cluster could not be asked last; empty when it answers.
+// Trouble returns the error of the last poll, or "" if that poll succeeded.
 func (r *Room) Trouble() string {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	return r.picture.trouble
 }
 
-// Stop ends the sessions and the connection to the cluster.
+// Stop ends all sessions and closes the connection to the cluster.
 func (r *Room) Stop() {
 	r.cancel()
 	<-r.done
@@ -143,7 +144,7 @@ func (r *Room) Stop() {
 	r.cluster.Close()
 }
 
-// poll is the poller's goroutine.
+// poll runs the polling loop until the room stops.
 func (r *Room) poll(p *poller) {
 	defer close(r.done)
 	for {
@@ -168,11 +169,12 @@ func (r *Room) poll(p *poller) {
 	}
 }
 
-// clearMost is how long one looks again and again until it is clear what is wrong, while nobody looks: a
-// rebalance is trouble only if it lasts.
+// clearMost is how long a room without viewers repeats its poll to confirm a suspected problem. For example, a
+// rebalance is a problem only if it lasts.
 const clearMost = stuckAfter + 2*time.Second
 
-// night comes when nobody has looked for so long that one should: somebody may ask what happened meanwhile.
+// idleTimer returns a channel that fires when a room without viewers should poll, to keep the event history
+// complete. It returns nil if these polls are disabled.
 func (r *Room) night() <-chan time.Time {
 	if r.config.Every == 0 {
 		return nil
@@ -180,15 +182,15 @@ func (r *Room) night() <-chan time.Time {
 	return time.After(r.config.Every)
 }
 
-// onceMore asks for one more look.
+// requestPoll requests one more poll, even if the room has no viewers.
 func (r *Room) onceMore() {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	r.asked = true
 }
 
-// rest leaves the cluster alone after a look whose longest answer took so long. A new wish makes it
-// shorter, down to what a broker is owed.
+// waitAfterPoll sleeps for lookEvery, or until a viewer changes the selection. It always sleeps at least for the
+// cooldown of slow, the slowest response time of the last poll.
 func (r *Room) rest(slow time.Duration) {
 	owed := time.After(rest(slow))
 	select {
@@ -203,13 +205,14 @@ func (r *Room) rest(slow time.Duration) {
 	}
 }
 
-// wishes are those of all who look now, each once; alone says that nobody does, and somebody else has asked.
+// activeSelections returns the distinct selections of all active viewers and seats. If there are none but a poll
+// was requested, it returns the default selection and alone is true.
 func (r *Room) wishes() (list []string, alone bool) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	for _, s := range r.sessions {
 		if s.seat != nil {
-			s.asked = time.Now() // it hears what happens in its group
+			s.asked = time.Now() // a seat is always active, because it receives news about its group
 		}
 		if (s.waits || time.Since(s.asked) < awayAfter) && !slices.Contains(list, s.view.wish) {
 			list = append(list, s.view.wish)
@@ -223,7 +226,7 @@ func (r *Room) wishes() (list []string, alone bool) {
 	return list, alone
 }
 
-// publish shows a new picture to all who wait for one.
+// publish makes next the current snapshot, records its news, and sends a frame to each waiting viewer.
 func (r *Room) publish(next *picture) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
@@ -244,7 +247,7 @@ func (r *Room) publish(next *picture) {
 	}
 }
 
-// tell tells tabs that have a seat what happens in their group.
+// notifyTabs sends a news item to all seats, if the item is about their group or about a broker.
 func (r *Room) notifyTabs(n *item) {
 	if n.topic != "" || n.group != "" && n.group != r.config.Seats.Group {
 		return
@@ -256,13 +259,14 @@ func (r *Room) notifyTabs(n *item) {
 	}
 }
 
-// notes is a packet that tells a tab something.
+// notePacket returns a FromNotes packet with one text message for a tab.
 func notes(seq int64, tone sim.Tone, text string) []byte {
 	packet := binary.LittleEndian.AppendUint64([]byte{room.FromNotes}, math.Float64bits(float64(seq)))
 	return append(append(packet, '0'+byte(tone)), text...)
 }
 
-// show answers a viewer who waits, if there is something new.
+// sendFrameIfNew sends a frame to a session that has a pending frame request and has not seen the current
+// snapshot.
 func (r *Room) show(s *session) {
 	if !s.waits || s.seen == r.version {
 		return
@@ -276,7 +280,7 @@ func (r *Room) show(s *session) {
 	s.peer.Show(packet)
 }
 
-// draw makes the frame of a view, with the news that are about it.
+// draw returns the frame for a view, including the news items that are relevant to the view.
 func (r *Room) draw(v view) *scene.Frame {
 	f := r.picture.frame(v.wish, int(min(max(v.cells, 1), cellsMost)))
 	f.Room, f.Viewers, f.LastNote = Code, int32(len(r.sessions)), r.told
@@ -293,7 +297,7 @@ func (r *Room) draw(v view) *scene.Frame {
 	return f
 }
 
-// Hour is what happened to the whole cluster lately, as far as it is known.
+// Hour returns the known events of the whole cluster in the last hour.
 func (r *Room) Hour() Hour {
 	r.mu.Lock()
 	defer r.mu.Unlock()
@@ -301,12 +305,12 @@ func (r *Room) Hour() Hour {
 }
 
 func (r *Room) lately() Hour {
-	h := r.picture.hour // which does not change
+	h := r.picture.hour // a shallow copy is safe: the events are immutable
 	h.Unseen = r.picture.stands()
 	return h
 }
 
-// Picture lets a reader look at what is seen now, without a wish.
+// Picture calls look with the current frame of the default view.
 func (r *Room) Picture(cells uint16, look func(f *scene.Frame)) {
 	r.mu.Lock()
 	defer r.mu.Unlock()

@@ -17,8 +17,8 @@ import (
 	"partita/web/watch/watchtest"
 )
 
-// TestOnlyLooks: a broker that writes down what comes sees nothing but requests of who looks, not
-// even when somebody types what would change the cluster.
+// TestOnlyLooks checks that the room sends only read-only requests to the brokers, even when a user types commands
+// that would change the cluster.
 func TestOnlyLooks(t *testing.T) {
 	t.Parallel()
 	broker, err := kfake.NewCluster(kfake.NumBrokers(2), kfake.SeedTopics(3, "orders"))
@@ -55,33 +55,33 @@ func TestOnlyLooks(t *testing.T) {
 		said(v, line)
 	}
 	if err := (&tools.Console{Cluster: cluster.ForTools(t.Context())}).RunArgs("kafka-topics", "--delete", "--topic", "orders"); err == nil {
-		t.Error("a console that is not read-only has deleted a topic through the gate")
+		t.Error("a writable console deleted a topic, want the read-only connection to reject the request")
 	}
 	r.Stop()
 	mu.Lock()
 	defer mu.Unlock()
 	if came[kmsg.FindCoordinator] > 0 {
-		t.Error("FindCoordinator came, which creates __consumer_offsets or __transaction_state on a cluster without them")
+		t.Error("the broker received FindCoordinator, want none: it creates __consumer_offsets or __transaction_state if they are missing")
 	}
 	if len(came) < 4 {
-		t.Errorf("the broker has seen only %v", came)
+		t.Errorf("the broker received only %v, want at least 4 request types", came)
 	}
 	for key, times := range came {
 		if !slices.Contains(remote.Looking, key) {
-			t.Errorf("%d %s requests came", times, key.Name())
+			t.Errorf("the broker received %d %s requests, want only the read-only types in remote.Looking", times, key.Name())
 		}
 	}
 }
 
-// said gives what the console answers to a line, after its first byte, which says whether it failed.
+// runConsoleLine runs one line in the console. It returns the output and whether the command failed.
 func said(v *watchtest.Viewer, line string) (answer string, failed bool) {
 	v.Ask(room.ToScript, line)
 	result := v.Next(room.FromResult)
 	return string(result[4+1+4+4:]), result[4] == 1
 }
 
-// TestConsole: the console shows what Kafka's own tools would, and refuses with a reason what would
-// change something.
+// TestConsole checks that the console prints the same output as Kafka's command line tools, and rejects commands
+// that would change the cluster with a reason.
 func TestConsole(t *testing.T) {
 	t.Parallel()
 	w := newTwin(t, Config{}, "topic delete orders\ntopic create places partitions=2 replication=3\nconsumer add c1 group=billing topics=places")
@@ -109,7 +109,7 @@ func TestConsole(t *testing.T) {
 	} {
 		want, refused := strings.CutPrefix(want, "!")
 		if got, failed := said(v, line); failed != refused || !strings.Contains(got, want) {
-			t.Errorf("%s: %q, want %q", line, got, want)
+			t.Errorf("%s: got %q, want %q in the output (and a failure only if the table entry starts with !)", line, got, want)
 		}
 	}
 	for question, want := range map[string]string{
@@ -120,12 +120,13 @@ func TestConsole(t *testing.T) {
 	} {
 		v.Ask(room.ToAsk, question)
 		if got := string(v.Next(room.FromAnswer)[5:]); !strings.Contains(got, want) {
-			t.Errorf("%s: %q, want %q", question, got, want)
+			t.Errorf("%s: got %q, want it to contain %q", question, got, want)
 		}
 	}
 }
 
-// TestParticipants: others than presenters do not see a real cluster.
+// TestParticipants checks that a participant can neither view a real cluster nor take a seat in a room without
+// seats.
 func TestParticipants(t *testing.T) {
 	t.Parallel()
 	w := newTwin(t, Config{}, "")
@@ -135,15 +136,15 @@ func TestParticipants(t *testing.T) {
 	}
 	for _, packet := range [][]byte{{room.ToHello, room.Version, room.RoleViewer, 0}, {room.ToPull, 24, 0}, {room.ToScript, 0, 0, 0, 0, 'x'}, {room.ToAsk, 0, 0, 0, 0}} {
 		if err := w.outside.Receive(id, packet); err != ErrPresenters {
-			t.Errorf("packet %d: %v", packet[0], err)
+			t.Errorf("packet type %d from a participant: got error %v, want ErrPresenters", packet[0], err)
 		}
 	}
 	if err := w.outside.Receive(id, room.AppendHello(nil, room.Hello{Role: room.RoleTab})); err != ErrNoSeats {
-		t.Errorf("a seat: %v", err)
+		t.Errorf("taking a seat: got error %v, want ErrNoSeats", err)
 	}
 }
 
-// TestIdle: while nobody looks, nothing is asked.
+// TestIdle checks that the room polls only for viewers that are active or are waiting for a frame.
 func TestIdle(t *testing.T) {
 	t.Parallel()
 	w := newTwin(t, Config{}, "")
@@ -151,7 +152,7 @@ func TestIdle(t *testing.T) {
 	v.Pull("")
 	v.Leave()
 	if wishes, _ := w.outside.wishes(); len(wishes) > 0 {
-		t.Errorf("nobody looks, and %q is asked for", wishes)
+		t.Errorf("after the last viewer left, the room polls for %q, want nothing", wishes)
 	}
 	watchtest.Enter(t, w.outside, room.RoleViewer, room.Owner, "").Pull("orders")
 	w.outside.mu.Lock()
@@ -160,15 +161,15 @@ func TestIdle(t *testing.T) {
 	}
 	w.outside.mu.Unlock()
 	if wishes, _ := w.outside.wishes(); len(wishes) > 0 {
-		t.Errorf("a hidden page is asked for: %q", wishes)
+		t.Errorf("with only an idle viewer (a hidden page), the room polls for %q, want nothing", wishes)
 	}
 	watchtest.Enter(t, w.outside, room.RoleViewer, room.Owner, "").Want("orders")
 	w.outside.mu.Lock()
 	for _, s := range w.outside.sessions {
-		s.waits, s.asked = true, time.Now().Add(-awayAfter) // an answer that takes long
+		s.waits, s.asked = true, time.Now().Add(-awayAfter) // simulates a viewer that has waited long for a frame
 	}
 	w.outside.mu.Unlock()
 	if wishes, _ := w.outside.wishes(); len(wishes) == 0 {
-		t.Error("nobody asks any more for who waits")
+		t.Error("the room stopped polling although a viewer is waiting for a frame")
 	}
 }

@@ -19,25 +19,25 @@ import (
 	"partita/web/remote"
 )
 
-// Seats lets tabs be consumers of one real group: they take partitions of it and commit records as
-// read, so it is one that nobody needs.
+// Seats lets browser tabs join one real consumer group. The tabs are assigned partitions and commit offsets, so
+// use a group that no application depends on.
 type Seats struct {
-	Group  string // empty: nobody takes a seat
+	Group  string // the group that tabs join; empty disables seats
 	Topics []string
-	Shared bool // also while the group has members that are no seats
+	Shared bool // allow seats even if the group has members that are not seats
 }
 
-// Bounds of seats.
+// Limits for seats.
 const (
 	seatsMost = 200
-	// underWay is how many requests of one tab may wait for their answers.
+	// maxInFlight is the maximum number of unanswered requests per tab.
 	underWay = 64
-	// goodbyeMost is how long a closed tab's last request may take.
+	// goodbyeMost is the timeout for leaving the group after a tab has closed.
 	goodbyeMost = 5 * time.Second
 )
 
-// takeSeat gives a tab its seat, once it is known that the group is free. It waits for the cluster, so
-// it runs beside the room.
+// takeSeat checks that the group is free and then gives the tab a seat. It waits for the cluster, so it must run
+// in its own goroutine, without holding mu.
 func (r *Room) takeSeat(id room.Session, s *session, name string) {
 	err := r.free()
 	var seat *remote.Seat
@@ -47,7 +47,7 @@ func (r *Room) takeSeat(id room.Session, s *session, name string) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	switch {
-	case r.sessions[id] == nil: // it has gone meanwhile
+	case r.sessions[id] == nil: // the session was closed in the meantime
 		if seat != nil {
 			seat.Close()
 		}
@@ -64,7 +64,8 @@ func (r *Room) takeSeat(id room.Session, s *session, name string) {
 	}
 }
 
-// free tells why nobody may take a seat now: a group that others read for is theirs.
+// checkGroupIsFree returns an error if the seats' group has a member that is not a seat, or if the members cannot
+// be listed. Tabs must not take partitions from a real application, unless Seats.Shared is set.
 func (r *Room) free() error {
 	if r.config.Seats.Shared {
 		return nil
@@ -94,7 +95,7 @@ func (r *Room) free() error {
 	return nil
 }
 
-// seatName is what a tab is called: no two are called the same. The caller holds mu.
+// seatName returns a name for a tab that is based on name and unique in the room. The caller holds mu.
 func (r *Room) seatName(name string) string {
 	return room.FreeName(host.PlainName(name), func(name string) bool {
 		for _, s := range r.sessions {
@@ -106,13 +107,14 @@ func (r *Room) seatName(name string) string {
 	})
 }
 
-// Seats says in which group tabs may be consumers, and of what; empty for none.
+// Seats returns the group that tabs may join and the topics that they may read. The group is empty if seats are
+// disabled.
 func (r *Room) Seats() (group string, topics []string) {
 	return r.config.Seats.Group, r.config.Seats.Topics
 }
 
-// answerSeat answers a tab's question about the group of the seats: how many members it has, or for whom it
-// waits. The answer comes from the last look, so tabs add no requests to the cluster. The caller holds mu.
+// answerSeat answers a tab's question about the seats' group: the number of members, or the members that block its
+// rebalance. It uses the latest snapshot, so these questions add no load to the cluster. The caller holds mu.
 func (r *Room) answerSeat(question string) string {
 	name := r.config.Seats.Group
 	if !strings.HasPrefix(question, "members ") {
@@ -124,7 +126,8 @@ func (r *Room) answerSeat(question string) string {
 	return "0"
 }
 
-// command carries a command of a tab to the cluster, and its answer back. The caller holds mu.
+// forwardCommand sends a tab's command to the cluster in a new goroutine, and sends the reply back to the tab. The
+// caller holds mu.
 func (r *Room) command(s *session, body []byte) error {
 	if s.seat == nil {
 		return errors.New("only a tab that has a seat sends commands")
@@ -153,15 +156,15 @@ func (r *Room) command(s *session, body []byte) error {
 			r.joined(s.tab, cmd, reply)
 			s.peer.Send(codec.AppendReply([]byte{room.FromReply}, reply))
 		}
-		if r.guard(carry) != nil { // the tab tries again, as after a lost answer
+		if r.guard(carry) != nil { // after a panic, report a network error so that the tab retries
 			s.peer.Send(codec.AppendReply([]byte{room.FromReply}, &protocol.Reply{Token: token, Code: protocol.NetworkException, Offset: -1, At: -1}))
 		}
 	}()
 	return nil
 }
 
-// endSeat ends a seat. A polite tab leaves its group at once; of any other only the coordinator finds
-// out, when its session has timed out.
+// endSeat closes a seat. If polite is true, the seat first leaves its group. Otherwise the coordinator removes the
+// member when its session times out.
 func (r *Room) endSeat(seat *remote.Seat, polite bool) {
 	defer seat.Close()
 	if polite {

@@ -14,13 +14,14 @@ import (
 	"partita/web/watch/watchtest"
 )
 
-// quick makes a tab's session short, so that a test need not wait long for its end.
+// quick holds consumer settings with a short session timeout, so that tests do not wait long for a session to
+// expire.
 const quick = "session.timeout.ms=6000\nheartbeat.interval.ms=500\nprocess=1ms"
 
-// demo lets tabs into one group.
+// demo is a room configuration that lets tabs join the group "demo".
 var demo = Config{Seats: Seats{Group: "demo", Topics: []string{"places"}}}
 
-// members says who is in the group of the tabs, with how many partitions: "ann 2, bob 2".
+// members returns the members of the seats' group with their partition counts, such as "ann 2, bob 2".
 func (w *twin) members(t *testing.T) string {
 	t.Helper()
 	var list []string
@@ -39,8 +40,8 @@ func (w *twin) members(t *testing.T) string {
 	return strings.Join(list, ", ")
 }
 
-// TestSeats: tabs are consumers of a real group, by either protocol. One that leaves is gone at once,
-// and one that freezes when the coordinator has waited for it.
+// TestSeats checks that tabs can be consumers in a real group, with both group protocols. A tab that closes leaves
+// the group immediately. A frozen tab is removed after its session timeout.
 func TestSeats(t *testing.T) {
 	t.Parallel()
 	for _, groupProtocol := range []string{"classic", "consumer"} {
@@ -74,15 +75,15 @@ func TestSeats(t *testing.T) {
 	}
 }
 
-// TestOthersGroup: no tab takes partitions from somebody who reads for the group, unless the
-// operator allows it; and none reads what was not named.
+// TestOthersGroup checks that a tab cannot join a group in which an application is a member, unless the operator
+// sets Seats.Shared.
 func TestOthersGroup(t *testing.T) {
 	t.Parallel()
 	w := newTwin(t, demo, "topic delete orders\ntopic create places partitions=4\nconsumer add app group=demo topics=places")
 	watchtest.Until(t, "the application is in its group", func() bool { return w.members(t) == "app 4" })
 	v := watchtest.Enter(t, w.outside, room.RoleTab, room.Participant, "ann")
 	if err := v.Ended(); err == nil || !strings.Contains(err.Error(), "app reads for group demo") {
-		t.Errorf("a tab in a group of others: %v", err)
+		t.Errorf("joining an application's group: got error %v, want \"app reads for group demo\"", err)
 	}
 	shared := demo
 	shared.Seats.Shared = true
@@ -91,8 +92,8 @@ func TestOthersGroup(t *testing.T) {
 	watchtest.Until(t, "they share the work", func() bool { return w.members(t) == "ann 2, app 2" })
 }
 
-// TestSeatAsksSideBySide: a tab does not wait for one answer before it asks the next, so its seat
-// carries several commands at a time. Only the race detector sees whether it keeps its own state whole.
+// TestSeatAsksSideBySide checks that a seat can handle concurrent commands, because a tab sends requests without
+// waiting for earlier responses. Data races in the seat show up only with -race.
 func TestSeatAsksSideBySide(t *testing.T) {
 	t.Parallel()
 	w := newTwin(t, demo, "topic delete orders\ntopic create places partitions=4")
@@ -113,7 +114,7 @@ func TestSeatAsksSideBySide(t *testing.T) {
 		all.Go(func() {
 			for range 50 {
 				if r := seat.Ask(t.Context(), 0, cmd); r.Code != protocol.None {
-					t.Errorf("%T: %v", cmd, r.Code)
+					t.Errorf("%T: got error code %v, want none", cmd, r.Code)
 				}
 			}
 		})
@@ -121,8 +122,8 @@ func TestSeatAsksSideBySide(t *testing.T) {
 	all.Wait()
 }
 
-// TestSeatEndsItsPattern: an empty regular expression ends the subscription by pattern. Sent as null, it
-// would leave the subscription unchanged.
+// TestSeatEndsItsPattern checks that an empty regular expression ends a pattern subscription. If the seat sent it
+// as null, the subscription would stay unchanged.
 func TestSeatEndsItsPattern(t *testing.T) {
 	t.Parallel()
 	w := newTwin(t, demo, "topic delete orders\ntopic create places partitions=4")
@@ -150,8 +151,8 @@ func TestSeatEndsItsPattern(t *testing.T) {
 	watchtest.Until(t, "the partitions are taken away", func() bool { return partitions("") == 0 })
 }
 
-// TestHiddenRecordsComeInTurn: where records are hidden a tab gets one batch at a time, whatever it asks
-// for, since what fits would tell their size. Its partitions take turns.
+// TestHiddenRecordsComeInTurn checks that a tab gets one batch per fetch when record contents are hidden, and that
+// its partitions take turns. Otherwise the number of batches that fit into MaxBytes would reveal their size.
 func TestHiddenRecordsComeInTurn(t *testing.T) {
 	t.Parallel()
 	w := newTwin(t, demo, "topic delete orders\ntopic create places partitions=4\n"+strings.Repeat("send places secret partition=0\nsend places secret partition=3\n", 3))
@@ -162,7 +163,7 @@ func TestHiddenRecordsComeInTurn(t *testing.T) {
 	defer seat.Close()
 	parts := seat.Ask(t.Context(), 0, &protocol.Metadata{Names: demo.Seats.Topics}).Body.(*protocol.MetadataReply).Topics[0].Partitions
 	if parts[0].Leader != parts[3].Leader {
-		t.Fatalf("three brokers lead %+v", parts)
+		t.Fatalf("the test needs the same leader for partitions 0 and 3, got %+v", parts)
 	}
 	came := map[protocol.Partition]int{}
 	watchtest.Until(t, "both partitions give records, again and again", func() bool {
@@ -175,7 +176,7 @@ func TestHiddenRecordsComeInTurn(t *testing.T) {
 			if records := body.Parts[i].Records; len(records) > 0 {
 				came[body.Parts[i].Partition]++
 				if h, err := batch.Parse(records); err != nil || h.Size() < len(records) {
-					t.Errorf("more than one batch came: %v", err)
+					t.Errorf("want exactly one valid batch in the fetch response (parse error: %v)", err)
 				}
 			}
 		}
@@ -183,8 +184,8 @@ func TestHiddenRecordsComeInTurn(t *testing.T) {
 	})
 }
 
-// TestServers: three servers show one cluster. When one ends, its tabs go on at another, and every
-// record is read.
+// TestServers runs three servers for one cluster. It checks that the tabs of a stopped server reconnect to another
+// server, and that every record is read.
 func TestServers(t *testing.T) {
 	t.Parallel()
 	w := newTwin(t, demo, "topic delete orders\ntopic create places partitions=6")

@@ -12,18 +12,19 @@ import (
 	"partita/web/host"
 )
 
-// May tells why somebody may not look, or not take a seat; nil when he may.
+// CheckAccess returns an error if a visitor with this standing may not view the cluster or, if sit is true, may
+// not take a seat.
 func (r *Room) May(standing room.Standing, sit bool) error {
 	switch {
 	case sit && r.config.Seats.Group == "":
 		return ErrNoSeats
-	case !sit && standing == room.Participant: // a real cluster is not for everybody who finds the server
+	case !sit && standing == room.Participant: // a real cluster must not be visible to every visitor
 		return ErrPresenters
 	}
 	return nil
 }
 
-// Open begins the session of a visitor.
+// Open starts a session for a visitor.
 func (r *Room) Open(peer host.Peer, who room.Visitor) (room.Session, error) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
@@ -43,13 +44,14 @@ func (r *Room) Close(id room.Session, polite bool) {
 	s := r.sessions[id]
 	delete(r.sessions, id)
 	if s != nil && s.seat != nil {
-		leaves := polite && !r.isOpen(s.tab) // the end of a tab's old connection may be heard late
+		// Stay in the group if the tab has reconnected: its old connection can close after the new one has opened.
+		leaves := polite && !r.isOpen(s.tab)
 		go r.guard(func() { r.endSeat(s.seat, leaves) })
 	}
 }
 
-// Receive takes one packet of a session, as package room describes them. The error says why the
-// session must end.
+// Receive handles one packet from a session. Package room defines the packet format. If Receive returns an error,
+// the caller must end the session.
 func (r *Room) Receive(id room.Session, packet []byte) (err error) {
 	if panicked := r.guard(func() { err = r.receive(id, packet) }); panicked != nil {
 		return panicked
@@ -131,10 +133,10 @@ func (r *Room) hello(id room.Session, s *session, body []byte) error {
 	return nil
 }
 
-// ErrNoSeats is why a tab may not be a consumer.
+// ErrNoSeats is returned when a tab asks for a seat in a room that has no group for seats.
 var ErrNoSeats = errors.New("nobody takes a seat in this room: its groups are real. The server's operator can name one for seats")
 
-// taken counts the seats.
+// seatCount returns the number of sessions that have a seat or are waiting for one.
 func (r *Room) taken() (n int) {
 	for _, s := range r.sessions {
 		if s.commands != nil {
@@ -144,14 +146,15 @@ func (r *Room) taken() (n int) {
 	return n
 }
 
-// welcome is the answer to a hello.
+// welcomePacket returns the FromWelcome packet, the response to a hello.
 func welcome(id room.Session, standing room.Standing, name string) []byte {
 	packet := binary.LittleEndian.AppendUint32([]byte{room.FromWelcome}, uint32(id))
 	packet = binary.LittleEndian.AppendUint64(packet, math.Float64bits(float64(time.Now().UnixMilli())))
 	return append(append(packet, byte(standing)), name...)
 }
 
-// pull notes what a viewer wishes to see. What nobody looked at until now is asked for at once.
+// handlePull handles a viewer's request for a frame of view v. If the viewer's selection has changed, the next
+// poll starts early.
 func (r *Room) pull(s *session, v view) {
 	if s.view.wish != v.wish && r.crowded(v.wish) {
 		s.peer.Send(append([]byte{room.FromError}, sim.Say("as many different topics and groups are looked at as this room can follow: choose one that somebody else sees, or wait")...))
@@ -168,7 +171,7 @@ func (r *Room) pull(s *session, v view) {
 	stir(r.wake)
 }
 
-// stir fills a channel of one place.
+// trySignal sends on a channel with capacity 1 without blocking. It does nothing if a signal is already pending.
 func stir(c chan struct{}) {
 	select {
 	case c <- struct{}{}:
@@ -176,7 +179,8 @@ func stir(c chan struct{}) {
 	}
 }
 
-// crowded tells whether there is no room for one more wish.
+// exceedsSelectionLimit reports whether wish is a new selection and the room already has wishesMost different
+// selections.
 func (r *Room) crowded(wish string) bool {
 	others := map[string]bool{}
 	for _, s := range r.sessions {

@@ -10,18 +10,19 @@ import (
 	"partita/web/remote"
 )
 
-// standings is how far all groups have read, whoever looks at what.
+// groupOffsets holds the committed offsets of all groups, independent of the viewers' selections.
 type standings struct {
 	groups    []remote.Listed
 	committed map[string]map[protocol.TopicPartition]int64
-	ends      map[protocol.TopicPartition]int64 // high watermarks of what they read, where they are known
+	ends      map[protocol.TopicPartition]int64 // the known high watermarks of the partitions that the groups read
 }
 
-// stepMost is how long brokers may take for each of the questions about standings.
+// stepMost is the timeout for each step of fetchGroupOffsets.
 const stepMost = 4 * time.Second
 
-// standings asks for them. The ends of logs are asked for first: a log grows meanwhile, and who keeps up is
-// not behind.
+// fetchGroupOffsets fetches the committed offsets of all groups and the high watermarks of their partitions. It
+// fetches the high watermarks first. Otherwise records written between the two requests would count as lag of a
+// group that keeps up.
 func (p *picture) standings(ctx context.Context, cluster *remote.Cluster) (all standings) {
 	read := map[protocol.TopicPartition]bool{}
 	for _, topics := range p.reads {
@@ -36,12 +37,13 @@ func (p *picture) standings(ctx context.Context, cluster *remote.Cluster) (all s
 	all.ends = p.offsets(ctx, cluster, remote.HighWatermark, read)
 
 	step, cancel := context.WithTimeout(ctx, stepMost)
-	all.groups, _ = cluster.Groups(step) // a coordinator that is silent is no reason to hide the others
+	// Ignore the error: if one coordinator does not respond, still use the groups of the others.
+	all.groups, _ = cluster.Groups(step)
 	cancel()
 	step, cancel = context.WithTimeout(ctx, stepMost)
 	all.committed, _ = cluster.Committed(step, all.groups)
 	cancel()
-	news := map[protocol.TopicPartition]bool{} // of groups that have just come
+	news := map[protocol.TopicPartition]bool{} // partitions of new groups, not yet in the snapshot
 	for _, of := range all.committed {
 		for at := range of {
 			if !read[at] {
@@ -55,7 +57,8 @@ func (p *picture) standings(ctx context.Context, cluster *remote.Cluster) (all s
 	return all
 }
 
-// offsets asks each leader for a place in its logs. What nobody tells is left out.
+// fetchOffsets asks the partition leaders for the offset that place selects, such as the high watermark. The
+// result omits partitions for which no offset was returned.
 func (p *picture) offsets(ctx context.Context, cluster *remote.Cluster, place remote.Place, parts map[protocol.TopicPartition]bool) map[protocol.TopicPartition]int64 {
 	leads := map[int32][]protocol.TopicPartition{}
 	for at := range parts {
@@ -70,7 +73,7 @@ func (p *picture) offsets(ctx context.Context, cluster *remote.Cluster, place re
 	var mu sync.Mutex
 	var all remote.Goroutines
 	for broker, parts := range leads {
-		table.Sort(parts) // a request has each topic once
+		table.Sort(parts) // sort by topic, so that the request lists each topic once
 		all.Go(func() {
 			offsets, _, _ := cluster.Offsets(ctx, broker, place, parts)
 			mu.Lock()

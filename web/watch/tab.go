@@ -7,24 +7,24 @@ import (
 	"partita/engine/room"
 )
 
-// As in any room (engine/room/tab.go), a tab acts for the members that it joined itself. Only the
-// cluster knows who is in a real group, so a tab may name no member but those that the coordinator
-// told it. A tab that comes to another server than before joins anew.
+// As in simulated rooms (engine/room/tab.go), a tab may send commands only for group members that it created. Only
+// the cluster knows the members of a real group, so a tab may use only the member ids that the coordinator
+// returned to that tab. A tab that reconnects to a different server must join the group again.
 
-// tab is a consumer behind one session after another.
+// tab is the state of a consumer in a browser tab. The state is kept when the tab reconnects with a new session.
 type tab struct {
-	key      string // empty: it does not come back
+	key      string // identifies the tab after a reconnect; if empty, it cannot resume
 	members  []string
-	instance string // its group.instance.id
+	instance string // the tab's group.instance.id
 }
 
-// Bounds of what is remembered of tabs.
+// Limits on the state that is kept for tabs.
 const (
 	tabsMost   = 2 * seatsMost
-	joinedMost = 64 // of one tab, the newest
+	joinedMost = 64 // member ids per tab; the newest are kept
 )
 
-// tabOf gives the tab with a key. The caller holds mu.
+// tabOf returns the tab with the given key, and creates it if necessary. The caller holds mu.
 func (r *Room) tabOf(key string) *tab {
 	if i := slices.IndexFunc(r.tabs, func(t *tab) bool { return key != "" && t.key == key }); i >= 0 {
 		return r.tabs[i]
@@ -49,7 +49,8 @@ func (r *Room) isOpen(t *tab) bool {
 	return false
 }
 
-// refusal is why a tab may not send a command, with Kafka's codes. The caller holds mu.
+// refusal returns the Kafka error code with which to reject a tab's command, or protocol.None if the command is
+// allowed. The caller holds mu.
 func (r *Room) refusal(t *tab, cmd protocol.Command) protocol.Code {
 	_, list, known := room.Speaks(cmd)
 	if !known {
@@ -60,7 +61,8 @@ func (r *Room) refusal(t *tab, cmd protocol.Command) protocol.Code {
 		switch {
 		case as.Member != "" && !slices.Contains(t.members, as.Member):
 			return protocol.UnknownMemberID
-		case as.Instance != "" && r.config.Seats.Shared: // it may be that of a program which reads for the group
+		// In a shared group, the instance id could belong to a real application.
+		case as.Instance != "" && r.config.Seats.Shared:
 			return protocol.GroupAuthorizationFailed
 		case as.Instance != "" && others:
 			return protocol.FencedInstanceID
@@ -72,7 +74,8 @@ func (r *Room) refusal(t *tab, cmd protocol.Command) protocol.Code {
 	return protocol.None
 }
 
-// joined notes a member id that the coordinator has told a tab.
+// recordMemberID stores the member id from a JoinGroup or ConsumerGroupHeartbeat response, so that the tab may use
+// the id in later commands.
 func (r *Room) joined(t *tab, cmd protocol.Command, reply *protocol.Reply) {
 	member, instance := "", ""
 	switch body := reply.Body.(type) {

@@ -13,32 +13,33 @@ import (
 	"partita/web/remote"
 )
 
-// What is wrong with the cluster is said for as long as it is so, whatever a viewer looks at, and
-// before all news, in the words and the order of package trouble, as of simulated clusters.
+// This file finds the cluster's current problems. Every viewer sees a problem for as long as it lasts, above all
+// news items. The wording and the order come from package trouble, as for simulated clusters.
 
-// stuckAfter is how long a rebalance, a reassignment or a replica that is behind may take before it is
-// trouble.
+// stuckAfter is how long a rebalance, a reassignment or a lagging replica may last before it is reported as a
+// problem.
 const stuckAfter = 5 * time.Second
 
-// noticedAfter is how soon a controller notices that heartbeats are missing, and more: broker.session.timeout.ms
-// is 9 s by default.
+// noticedAfter is the time after which a controller has certainly noticed missing broker heartbeats. It is well
+// above the default broker.session.timeout.ms of 9 s.
 const noticedAfter = 20 * time.Second
 
-// began is when something was first seen. Earlier: it was so already when one began to look.
+// onset is the time at which a problem was first seen. If earlier is true, the problem may be older, because the
+// cluster was not being polled just before.
 type began struct {
 	at      time.Time
 	earlier bool
 }
 
-// stuck is a group whose rebalance does not end.
+// pendingRebalance is a group's rebalance that has not finished yet.
 type stuck struct {
 	group string
 	since time.Time
-	waits []string // names of members that may keep it from ending
-	known bool     // each of them does
+	waits []string // names of the members that may be blocking the rebalance
+	known bool     // every member in waits is certainly blocking the rebalance
 }
 
-// cluster says what is wrong with brokers and partitions.
+// findProblems returns the broker and partition problems in the snapshot.
 func (p *picture) cluster() (c outside) {
 	ours := 0
 	for i := range p.topics {
@@ -51,7 +52,7 @@ func (p *picture) cluster() (c outside) {
 		}
 	}
 	for _, id := range p.silent {
-		if !slices.Contains(c.led.Brokers, id) { // it is said already
+		if !slices.Contains(c.led.Brokers, id) { // a silent leader is already reported with its partitions
 			c.silent.Add(protocol.TopicPartition{}, 0, id)
 		}
 	}
@@ -63,7 +64,7 @@ func (p *picture) cluster() (c outside) {
 	}
 	p.orphaned(&c)
 	c.Several = ours > 1 || slices.ContainsFunc(slices.Concat(c.Gone.Parts, c.led.Parts, c.UnderMinISR.Parts, c.Late.Parts, c.diskless.Parts), func(at protocol.TopicPartition) bool {
-		return p.topic(at.Topic).Internal // whose partitions nobody thinks of
+		return p.topic(at.Topic).Internal // name the topic, because users do not expect an internal one
 	})
 	return c
 }
@@ -79,7 +80,8 @@ func (p *picture) partition(c *outside, at protocol.TopicPartition, part *remote
 	if least := p.least[at.Topic]; !part.Led(p.brokers) {
 		heirs := slices.DeleteFunc(slices.Clone(part.InSync), p.lives)
 		if len(heirs) == 0 {
-			heirs = missing // one of these: whoever runs and may lead would do so
+			// Wait for any replica that is down: a running replica that is eligible would already be the leader.
+			heirs = missing
 		}
 		c.Gone.Add(at, 0, heirs...)
 	} else if slices.Contains(p.silent, part.Leader) {
@@ -88,7 +90,9 @@ func (p *picture) partition(c *outside, at protocol.TopicPartition, part *remote
 		c.UnderMinISR.Add(at, 0, missing...)
 		c.MinISR, c.InSync = int64(least), int64(len(part.InSync))
 	}
-	for _, id := range part.Offline { // and its broker runs, and did when it was said: it may just have come back
+	// An offline replica on a live broker means a failed disk. The broker must also have been live when the
+	// metadata was fetched, or it may just have restarted.
+	for _, id := range part.Offline {
 		if p.lives(id) && slices.Contains(p.lived, id) {
 			c.diskless.Add(at, 0, id)
 		}
@@ -101,7 +105,7 @@ func (p *picture) partition(c *outside, at protocol.TopicPartition, part *remote
 	case !part.Lacks(moving):
 	case slices.ContainsFunc(part.Replicas, dead):
 		c.Missing++
-	case len(part.Offline) > 0: // a disk's fault
+	case len(part.Offline) > 0: // already reported above as a failed disk
 	case part.Led(p.brokers):
 		c.Late.Add(at, 0, slices.DeleteFunc(slices.Clone(part.Replicas), func(id int32) bool {
 			return slices.Contains(part.InSync, id) || slices.Contains(moving.Adding, id) || slices.Contains(part.Offline, id)
@@ -113,7 +117,8 @@ func (p *picture) lives(id int32) bool {
 	return slices.ContainsFunc(p.brokers, func(b remote.Broker) bool { return b.ID == id })
 }
 
-// last lists what is wrong, and since when each kind of it has lasted, by the picture before.
+// computeTroubles sets p.troubles to the current problems. A problem that also exists in the previous snapshot,
+// was, keeps its start time.
 func (p *picture) last(was *picture) {
 	c := p.cluster()
 	p.hurt = c
@@ -123,14 +128,16 @@ func (p *picture) last(was *picture) {
 		}
 		if p.since[kind] = (began{p.at, was == nil || p.at.Sub(was.at) > awayAfter}); was != nil && !was.since[kind].at.IsZero() {
 			p.since[kind] = was.since[kind]
-		} // after a break nobody knows when it began
+		} // keep the start time of a problem that continues
 		h.Since, h.Longer = protocol.Time(p.since[kind].at.UnixMilli()), p.since[kind].earlier
-		patient := !h.Longer && (h == &c.Late || h == &c.Moving) || h == &c.headless // which another one may just become
+		// Report these problems only if they last. For example, a new controller may be elected in a moment.
+		patient := !h.Longer && (h == &c.Late || h == &c.Moving) || h == &c.headless
 		if patient && p.at.Sub(p.since[kind].at) < stuckAfter {
 			*h = trouble.Hurt{}
 		}
 	}
-	switch { // a new controller has yet to learn who is there
+	// Remember when the controller was last missing: a new controller needs time to notice dead brokers.
+	switch {
 	case p.headless:
 		p.ruled = p.at
 	case was != nil:
@@ -147,7 +154,8 @@ func (p *picture) last(was *picture) {
 	trouble.Sort(p.troubles)
 }
 
-// unreachable puts before all else that nobody answers.
+// prependUnreachable adds a first entry to p.troubles, which says that the cluster does not respond or could not
+// be read.
 func (p *picture) unreachable() {
 	t := trouble.Trouble{Kind: trouble.Unreachable, Since: protocol.Time(p.at.UnixMilli()), Text: sim.Say("The cluster does not answer. This is how it was."),
 		Ends: sim.Say("It is asked again and again, and shown as soon as it answers.")}
@@ -159,7 +167,8 @@ func (p *picture) unreachable() {
 	p.troubles = append([]trouble.Trouble{t}, p.troubles...)
 }
 
-// wrong adds what is wrong to a frame: the gravest is the headline, above the news.
+// addTroubles adds the current problems to a frame. The most severe problem becomes the headline, and the news is
+// shown below it.
 func (p *picture) wrong(f *scene.Frame) {
 	for i := range p.troubles[:min(len(p.troubles), scene.TroublesMost)] {
 		t := &p.troubles[i]
@@ -168,17 +177,18 @@ func (p *picture) wrong(f *scene.Frame) {
 	if len(p.troubles) > 0 {
 		t, news := &p.troubles[0], f.Headline.Text
 		if f.Headline.Tone == sim.ToneBad {
-			news = "" // that is the trouble's beginning
+			news = "" // omit bad news: it only announces the same problem
 		}
 		f.Headline = scene.Headline{Seq: int64(t.Since) + 1, Tone: t.Kind.Tone(), Text: t.Text, News: news}
 	}
 }
 
-// lookedMost is how old a picture may be for whoever asks what is wrong.
+// lookedMost is the maximum age of a snapshot that Troubles uses without a new poll. It is also the timeout for
+// that poll.
 const lookedMost = 5 * time.Second
 
-// Troubles lists what is wrong with the cluster now, the gravest first. Where nobody has looked for a
-// while it looks first.
+// Troubles returns the cluster's current problems, the most severe first, and the time of the last poll. If the
+// latest snapshot is older than lookedMost, it waits for a new poll first.
 func (r *Room) Troubles(ctx context.Context) (list []trouble.Trouble, at time.Time) {
 	ctx, cancel := context.WithTimeout(ctx, lookedMost)
 	defer cancel()
@@ -202,8 +212,8 @@ func (r *Room) Troubles(ctx context.Context) (list []trouble.Trouble, at time.Ti
 	return r.picture.troubles, r.looked
 }
 
-// rebalancing lists the groups that are in a rebalance, the longest first. Of those whose coordinator is
-// silent nobody knows.
+// pendingRebalances returns the rebalances in progress, the longest first. It omits groups whose coordinator does
+// not respond, because their state is unknown.
 func (p *poller) rebalancing() (list []stuck) {
 	for name, l := range p.listed {
 		if at := p.peers[l.broker]; !l.since.IsZero() && at != nil && !at.groups.silent {
@@ -219,9 +229,9 @@ func (p *poller) rebalancing() (list []stuck) {
 	return list
 }
 
-// members notes who may keep a group from the end of its rebalance. The coordinators of KIP-848 tell
-// what each has and is to have. A classic one tells only who is in the group: it waits for some of
-// those who were in it before.
+// findBlockingMembers sets l.waits to the members that may be blocking the group's rebalance. A KIP-848
+// coordinator reports each member's current and target assignment, so these members are known exactly. A classic
+// coordinator reports only the member list, so every member from before the rebalance is a candidate.
 func (l *listing) members(g *remote.Group) {
 	l.waits = nil
 	if !rebalances(g.State) {
@@ -237,7 +247,8 @@ func (l *listing) members(g *remote.Group) {
 	}
 }
 
-// latest is the headline of what happened in view; without text when it is none any more.
+// latestHeadline returns the newest news item that is relevant to the frame, as a headline. The headline is empty
+// if no such item is younger than headlineMs.
 func latest(f *scene.Frame, news []item) (h scene.Headline) {
 	for i := range news {
 		if n := &news[i]; f.Time-n.At < headlineMs && inView(f, n) {
@@ -247,7 +258,7 @@ func latest(f *scene.Frame, news []item) (h scene.Headline) {
 	return h
 }
 
-// inView tells whether news are about something that a frame shows.
+// inView reports whether a news item is relevant to the topics and groups that a frame shows.
 func inView(f *scene.Frame, n *item) bool {
 	return (n.topic == "" || topicIn(f, n.topic) >= 0) &&
 		(n.group == "" || slices.ContainsFunc(f.Groups, func(g scene.Group) bool { return g.Name == n.group }))

@@ -18,7 +18,8 @@ import (
 	"partita/web/watch/watchtest"
 )
 
-// TestTroubleLasts: what is wrong is said for as long as it is so, with since when and how much.
+// TestTroubleLasts checks that each problem is reported for as long as it lasts, with its start time and the
+// affected brokers, partitions or groups.
 func TestTroubleLasts(t *testing.T) {
 	t.Parallel()
 	moving := map[protocol.TopicPartition]remote.Moving{{Topic: "orders"}: {Adding: []int32{2}}}
@@ -26,7 +27,8 @@ func TestTroubleLasts(t *testing.T) {
 		"": nil,
 		"Nobody can write to or read orders-1: there is no partition leader. " +
 			"Producers with acks=all cannot write to orders-0: 1 replica in sync, and min.insync.replicas is 2. Broker 2 is down.": func(p *picture, _ *group) {
-			p.topics = append(p.topics, remote.Topic{Name: "places"}) // so that each is told with its topic
+			// With a second topic, the texts name the topic of each partition.
+			p.topics = append(p.topics, remote.Topic{Name: "places"})
 			p.brokers, p.least = p.brokers[:1], map[string]int{"orders": 2}
 			p.topics[0].Partitions[0].InSync, p.topics[0].Partitions[1].InSync, p.topics[0].Partitions[1].Leader = []int32{1}, nil, -1
 		},
@@ -50,7 +52,7 @@ func TestTroubleLasts(t *testing.T) {
 				part.InSync, part.Offline = []int32{part.Leader}, []int32{3 - part.Leader}
 			}
 		},
-		// A replica that a reassignment adds is not missing.
+		// A replica that a reassignment is adding must not be reported as out of sync.
 		"A reassignment moves partition 0: broker 2 copies the records.": func(p *picture, _ *group) {
 			p.moving, p.topics[0].Partitions[0].InSync = moving, []int32{1}
 		},
@@ -73,34 +75,35 @@ func TestTroubleLasts(t *testing.T) {
 		was.wrong(f)
 		for _, wrong := range f.Troubles {
 			if told = append(told, sim.Plain(wrong.Text)); f.Time-wrong.Since != 45_000 || wrong.Longer || wrong.Ends == "" {
-				t.Errorf("%q lasts %d ms: %+v", told, f.Time-wrong.Since, wrong)
+				t.Errorf("%q has lasted %d ms, want 45000 ms, Longer false and a non-empty Ends: %+v", told, f.Time-wrong.Since, wrong)
 			}
 		}
 		if text := strings.Join(told, " "); text != want || len(told) > 0 && sim.Plain(f.Headline.Text) != told[0] {
-			t.Errorf("it says %q, want %q, and the headline is %q", text, want, sim.Plain(f.Headline.Text))
+			t.Errorf("got problems %q, want %q; got headline %q, want the first problem", text, want, sim.Plain(f.Headline.Text))
 		}
 		over := seen(50*time.Second, nil)
 		if over.last(was); over.since != [kinds]began{} {
-			t.Errorf("%q: it is over, and lasts", want)
+			t.Errorf("%q: the problem has ended, but its start time is still set", want)
 		}
 	}
 }
 
-// TestBackAgain: whose broker has just come back has a disk. Its replicas were offline when all topics were last
-// asked for, and then it was down.
+// TestBackAgain checks that a broker that has just restarted is not reported as having a failed disk. Its replicas
+// are marked offline only because the broker was down at the last full metadata request.
 func TestBackAgain(t *testing.T) {
 	t.Parallel()
 	p := seen(0, func(p *picture, _ *group) { p.topics[0].Partitions[0].Offline = []int32{2} })
 	if c := p.cluster(); len(c.diskless.Parts) != 1 {
-		t.Error("a disk that fails is no trouble")
+		t.Error("an offline replica on a live broker was not reported as a failed disk")
 	}
 	p.lived = []int32{1}
 	if c := p.cluster(); len(c.diskless.Parts) != 0 {
-		t.Errorf("a disk has failed: %v", c.diskless.Parts)
+		t.Errorf("got a failed disk for %v, want none for a broker that has just restarted", c.diskless.Parts)
 	}
 }
 
-// TestWhoIsWaitedFor: of a classic group only those can keep a rebalance from its end who were in it before.
+// TestWhoIsWaitedFor checks that, in a classic group, only members from before the rebalance are reported as
+// blocking it.
 func TestWhoIsWaitedFor(t *testing.T) {
 	t.Parallel()
 	l := &listing{}
@@ -111,11 +114,11 @@ func TestWhoIsWaitedFor(t *testing.T) {
 		l.members(&g.Group)
 	})
 	if len(l.waits) != 1 || l.waits[0] != "b" {
-		t.Errorf("it waits for %q", l.waits)
+		t.Errorf("got blocking members %q, want only \"b\"", l.waits)
 	}
 }
 
-// TestLagOfOneMoment: a log that has grown since a group's offsets were asked for is no lag.
+// TestLagOfOneMoment checks that records written after a group's offsets were fetched do not count as lag.
 func TestLagOfOneMoment(t *testing.T) {
 	t.Parallel()
 	at := protocol.TopicPartition{Topic: "orders"}
@@ -125,16 +128,16 @@ func TestLagOfOneMoment(t *testing.T) {
 		g.asked, g.committed = p.at.Add(-time.Second), map[protocol.TopicPartition]int64{at: 38}
 	})
 	if f := p.frame("orders", 8); f.Marks[0].Lag != 2 {
-		t.Errorf("the lag is %d", f.Marks[0].Lag)
+		t.Errorf("got lag %d, want 2", f.Marks[0].Lag)
 	}
 	p.places[at] = &place{start: remote.Unknown, stable: remote.Unknown, high: remote.Unknown}
 	if f := p.frame("orders", 8); f.Marks[0].Lag != remote.Unknown || f.Logs[0].LEO != remote.Unknown || f.Groups[0].Lag != remote.Unknown {
-		t.Errorf("what nobody knows is drawn as %+v", f.Logs[0])
+		t.Errorf("got log %+v, want remote.Unknown for its end offset and for the lags", f.Logs[0])
 	}
 }
 
-// TestInTrouble: of each trouble that can be had in a live room, the room itself and who watches it from
-// outside say the same, whatever is looked at.
+// TestInTrouble causes each problem that is possible in a live simulated room. It checks that the simulation and a
+// room that watches it over the Kafka protocol report the same problem.
 func TestInTrouble(t *testing.T) {
 	t.Parallel()
 	for _, row := range troubletest.Rows {
@@ -154,7 +157,8 @@ func TestInTrouble(t *testing.T) {
 				w.run(t, act)
 			}
 			says := cmp.Or(row.Outside, row.Says)
-			once, _, _ := strings.Cut(says, ": it waits for") // who was in a group before, one look does not tell
+			// Health does not know the members from before the rebalance, so it cannot name the blocking members.
+			once, _, _ := strings.Cut(says, ": it waits for")
 			for _, place := range []struct {
 				name, says string
 				told       func() []trouble.Trouble
@@ -188,7 +192,8 @@ func TestInTrouble(t *testing.T) {
 						last = sim.Plain(list[0].Text)
 						t.Log(place.name, "says", last)
 					}
-					return slices.ContainsFunc(list, func(one trouble.Trouble) bool { // the room may know why, and say that first
+					// Accept any position in the list: the simulation may list the root cause first.
+					return slices.ContainsFunc(list, func(one trouble.Trouble) bool {
 						return strings.HasPrefix(sim.Plain(one.Text), place.says)
 					})
 				})
@@ -197,7 +202,8 @@ func TestInTrouble(t *testing.T) {
 	}
 }
 
-// settled tells whether so many members of a group have partitions.
+// hasStableGroup reports whether the group is not rebalancing and has the given number of members and of assigned
+// partitions.
 func (r *Room) settled(group string, members int) bool {
 	r.mu.Lock()
 	defer r.mu.Unlock()
@@ -205,7 +211,7 @@ func (r *Room) settled(group string, members int) bool {
 	return g != nil && !rebalances(g.State) && len(g.Members) == members && len(owners(&g.Group)) == members
 }
 
-// TestDescribeDrawer: the console takes each command that the page offers beside the stage.
+// TestDescribeDrawer checks that the console accepts every command that the page's Describe drawer offers.
 func TestDescribeDrawer(t *testing.T) {
 	t.Parallel()
 	page, err := os.ReadFile("../ui/drawers/describe.ts")
@@ -216,10 +222,10 @@ func TestDescribeDrawer(t *testing.T) {
 	v := watchtest.Enter(t, w.outside, room.RoleViewer, room.Owner, "")
 	offered := regexp.MustCompile(`"(kafka-[^"]+)"`).FindAllStringSubmatch(string(page), -1)
 	if len(offered) < 4 {
-		t.Fatalf("the page offers %q", offered)
+		t.Fatalf("found commands %q in web/ui/drawers/describe.ts, want at least 4; if the file's format has changed, update the pattern in this test", offered)
 	}
 	for _, line := range offered {
-		watchtest.Until(t, line[1], func() bool { // a broker that has just died may be asked, too
+		watchtest.Until(t, line[1], func() bool { // retry, because the command may first reach the crashed broker
 			_, failed := said(v, line[1])
 			return !failed
 		})

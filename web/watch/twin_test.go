@@ -19,28 +19,29 @@ import (
 	"partita/web/watch/watchtest"
 )
 
-// twin is a simulated cluster, and the room that looks at it from outside.
+// twin is a simulated cluster (inside) and a room that watches it over the Kafka protocol (outside).
 type twin struct {
 	inside  *host.Host
 	outside *Room
 	addr    string
 
-	password string       // of main/ann, who looks where users have passwords
-	shown    remote.Shown // of records, to those who look from now on
+	password string       // password of the watching user main/ann; empty without authentication
+	shown    remote.Shown // the record contents that rooms created from now on may show
 }
 
-// newTwin begins with the lines of a script.
+// newTwin starts a simulated cluster, runs script on it, and opens a room that watches it.
 func newTwin(t *testing.T, config Config, script string) *twin {
 	t.Helper()
 	return newTwinFor(t, config, nil, script)
 }
 
-// newTwinFor is newTwin where users have passwords, and may do what rules allow; main may do everything,
-// and ann looks from outside.
+// newTwinFor is like newTwin, but enables passwords and ACLs if users is not nil. The user main is a super user,
+// and the watching room logs in as main/ann.
 func newTwinFor(t *testing.T, config Config, users map[string]string, script string) *twin {
 	t.Helper()
 	quiet := slog.New(slog.DiscardHandler)
-	settings := []protocol.ConfigEntry{{Name: "group.consumer.session.timeout.ms", Value: "6000"}} // nobody waits long for a frozen tab
+	// A short session timeout, so that tests do not wait long for a frozen tab to be removed.
+	settings := []protocol.ConfigEntry{{Name: "group.consumer.session.timeout.ms", Value: "6000"}}
 	if users != nil {
 		settings = append(settings, protocol.ConfigEntry{Name: "authorizer.class.name", Value: "StandardAuthorizer"},
 			protocol.ConfigEntry{Name: "super.users", Value: "User:main"})
@@ -68,7 +69,7 @@ func newTwinFor(t *testing.T, config Config, users map[string]string, script str
 	return w
 }
 
-// watch opens one more room that looks.
+// watch opens another room that watches the simulated cluster.
 func (w *twin) watch(t *testing.T, config Config) *Room {
 	t.Helper()
 	may := remote.Looking
@@ -103,14 +104,16 @@ func (w *twin) run(t *testing.T, script string) {
 			if len(results) == 0 || results[0].Error == "" {
 				break
 			}
-			if !strings.Contains(results[0].Error, "INITIALIZING") || time.Now().After(late) { // a producer gets its id first
-				t.Fatalf("%s: %s", line, results[0].Error)
+			// Retry while a producer is still waiting for its producer id.
+			if !strings.Contains(results[0].Error, "INITIALIZING") || time.Now().After(late) {
+				t.Fatalf("script line failed: %s: %s", line, results[0].Error)
 			}
 		}
 	}
 }
 
-// agree waits until both pictures say the same, wherever the outside can know.
+// waitForAgreement waits until the simulation and the watching room draw the same state. It compares only data
+// that a Kafka client can observe.
 func (w *twin) agree(t *testing.T) {
 	t.Helper()
 	v := watchtest.Enter(t, w.outside, room.RoleViewer, room.Owner, "")
@@ -126,10 +129,10 @@ func (w *twin) agree(t *testing.T) {
 			return
 		}
 	}
-	t.Fatalf("from inside:\n%s\nfrom outside:\n%s", in, out)
+	t.Fatalf("the frames still differ after the timeout.\nThe simulation:\n%s\nThe watching room:\n%s", in, out)
 }
 
-// known writes what of a frame can be known from outside.
+// observableState formats the parts of a frame that a Kafka client can observe, for comparison.
 func known(f *scene.Frame) string {
 	var lines []string
 	add := func(format string, args ...any) { lines = append(lines, fmt.Sprintf(format, args...)) }
@@ -161,7 +164,7 @@ func known(f *scene.Frame) string {
 		}
 		slices.Sort(members)
 		if members == nil && !slices.ContainsFunc(f.Marks, func(m scene.Mark) bool { return int(m.Group) == g }) {
-			continue // it has nothing to do with what is in view
+			continue // the group does not read any topic in the frame
 		}
 		add("group %s %s %s %v", group.Name, group.Kind, group.State, members)
 		for _, m := range f.Marks {
@@ -171,7 +174,8 @@ func known(f *scene.Frame) string {
 					owner = group.Members[m.Member].Name
 				}
 				committed := m.Committed
-				if group.Kind == "Share" { // where it begins is told once something was acknowledged
+				// A share group reports its start offset only after the first acknowledgement.
+				if group.Kind == "Share" {
 					committed = max(0, committed)
 				}
 				add("  log %d: %s, committed %d, lag %d", m.Log, owner, committed, m.Lag)
@@ -182,8 +186,8 @@ func known(f *scene.Frame) string {
 	return strings.Join(lines, "\n")
 }
 
-// TestFromOutside: whatever happens in a cluster, who looks from outside comes to see what is seen
-// from inside.
+// TestFromOutside checks that, after each of a series of changes to a simulated cluster, a room that watches it
+// over the Kafka protocol eventually draws the same state as the simulation.
 func TestFromOutside(t *testing.T) {
 	t.Parallel()
 	w := newTwin(t, Config{}, "topic delete orders\ntopic create places partitions=4 replication=3 min.insync.replicas=2")
