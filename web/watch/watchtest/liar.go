@@ -16,19 +16,20 @@ import (
 	"partita/web/shape"
 )
 
-// Liar is a proxy in front of a cluster on this machine. It falsifies the answers of all brokers.
+// Liar is a proxy in front of a local cluster. It falsifies the responses of all brokers.
 type Liar struct {
-	Addr string // the bootstrap server
+	Addr string // the bootstrap address for clients
 
 	t      testing.TB
 	mu     sync.Mutex
 	ports  map[int32]int32 // the proxy's port for each broker's port
-	random *rand.Rand      // chooses random lies; nil: none are told
+	random *rand.Rand      // chooses the random corruptions; nil disables them
 	edit   func(kmsg.Response)
 	lies   map[kmsg.Key]int
 }
 
-// NewLiar starts a proxy that tells the truth until Lie or Edit is called. It ends with the test.
+// NewLiar starts a proxy that forwards correct responses until Lie or Edit is called. The proxy stops when the
+// test ends.
 func NewLiar(t testing.TB, server string) *Liar {
 	l := &Liar{t: t, ports: map[int32]int32{}, lies: map[kmsg.Key]int{}}
 	_, text, _ := net.SplitHostPort(server)
@@ -37,8 +38,8 @@ func NewLiar(t testing.TB, server string) *Liar {
 	return l
 }
 
-// Lie puts one random lie into about every third answer. The seed fixes the sequence of choices; which answer
-// gets which choice depends on the order in which the answers come. Seed 0 ends the lies.
+// Lie makes the proxy corrupt about one in three responses at random. The seed fixes the sequence of random
+// choices, but the order of the responses decides which response gets which choice. Seed 0 stops the corruption.
 func (l *Liar) Lie(seed uint64) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
@@ -47,14 +48,14 @@ func (l *Liar) Lie(seed uint64) {
 	}
 }
 
-// Edit lets a function change every answer; nil ends that.
+// Edit sets a function that can modify every response. Passing nil removes the function.
 func (l *Liar) Edit(edit func(kmsg.Response)) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	l.edit = edit
 }
 
-// Lies returns how many random lies were told, by the kind of request.
+// Lies returns the number of randomly corrupted responses for each API key.
 func (l *Liar) Lies() map[kmsg.Key]int {
 	l.mu.Lock()
 	defer l.mu.Unlock()
@@ -63,7 +64,7 @@ func (l *Liar) Lies() map[kmsg.Key]int {
 
 func loopback(port int32) string { return "127.0.0.1:" + strconv.Itoa(int(port)) }
 
-// proxyPort returns the port that stands for a broker's port, and listens there.
+// proxyPort returns the proxy's port for a broker's port. The first call for a broker starts the listener.
 func (l *Liar) proxyPort(broker int32) int32 {
 	if l.ports[broker] != 0 {
 		return l.ports[broker]
@@ -82,7 +83,7 @@ func (l *Liar) proxyPort(broker int32) int32 {
 	return l.ports[broker]
 }
 
-// serve passes requests on one by one, and their answers back.
+// serve forwards a client's requests to the broker one at a time, and sends the falsified responses back.
 func (l *Liar) serve(client net.Conn, port int32) {
 	defer client.Close()
 	broker, err := net.Dial("tcp", loopback(port))
@@ -91,7 +92,7 @@ func (l *Liar) serve(client net.Conn, port int32) {
 	}
 	defer broker.Close()
 	for request := readFrame(client); request != nil; request = readFrame(client) {
-		broker.Write(request) // an error shows when the answer is read
+		broker.Write(request) // a write error makes the read below fail
 		answer := readFrame(broker)
 		if answer == nil {
 			return
@@ -102,7 +103,7 @@ func (l *Liar) serve(client net.Conn, port int32) {
 	}
 }
 
-// readFrame returns a message with its size, or nil when the connection has ended.
+// readFrame reads one Kafka message, including its size prefix. It returns nil if the connection has closed.
 func readFrame(from io.Reader) []byte {
 	frame := make([]byte, 4)
 	if _, err := io.ReadFull(from, frame); err != nil {
@@ -115,7 +116,8 @@ func readFrame(from io.Reader) []byte {
 	return frame
 }
 
-// falsify returns the frame that the client gets for a broker's frame. a is an empty answer of its kind.
+// falsify returns the bytes to send to the client in place of the broker's response, frame. The argument a is an
+// empty response of the same type and version.
 func (l *Liar) falsify(a kmsg.Response, frame []byte) []byte {
 	l.mu.Lock()
 	defer l.mu.Unlock()
@@ -124,14 +126,17 @@ func (l *Liar) falsify(a kmsg.Response, frame []byte) []byte {
 		head++
 	}
 	if a.ReadFrom(frame[head:]) != nil {
-		return frame // ApiVersions refuses a version in the form of version 0
+		// Forward it unchanged. This happens when ApiVersions rejects a version: that response uses the format of
+		// version 0.
+		return frame
 	}
 	setPorts(a, l.proxyPort)
 	if l.edit != nil {
 		l.edit(a)
 	}
 	odds := 3
-	if key == kmsg.ApiVersions { // every connection begins with it, and other answers need their turn
+	// Corrupt ApiVersions rarely: every connection starts with it, and the test must reach other requests too.
+	if key == kmsg.ApiVersions {
 		odds = 20
 	}
 	lies := l.random != nil && l.random.IntN(odds) == 0
@@ -145,7 +150,7 @@ func (l *Liar) falsify(a kmsg.Response, frame []byte) []byte {
 	}
 	frame = append(frame[:head], body...)
 	binary.BigEndian.PutUint32(frame, uint32(len(frame)-4))
-	if inBytes && l.random.IntN(5) == 0 { // the size or the correlation id
+	if inBytes && l.random.IntN(5) == 0 { // also corrupt the size or the correlation id
 		binary.BigEndian.PutUint32(frame[4*l.random.IntN(2):], pick(l.random, uint32(0), 3, 99<<20, 1<<31-1, 1<<32-1))
 	}
 	if lies {
@@ -154,7 +159,8 @@ func (l *Liar) falsify(a kmsg.Response, frame []byte) []byte {
 	return frame
 }
 
-// keepAddresses returns a garbled body that leads no client to another host or to another program's port.
+// keepAddresses rewrites the broker addresses in a garbled response body, so that the client never connects to
+// another host or to another program's port.
 func (l *Liar) keepAddresses(a kmsg.Response, body []byte) []byte {
 	if _, _, ok := shape.OfResponse(a.Key(), a.GetVersion()).Walk(body); !ok || a.ReadFrom(body) != nil {
 		return body
@@ -170,7 +176,7 @@ func (l *Liar) keepAddresses(a kmsg.Response, body []byte) []byte {
 	return a.AppendTo(nil)
 }
 
-// setPorts replaces the ports of all brokers in an answer, and their hosts with this machine.
+// setPorts passes every broker port in a response through replace, and sets every host to 127.0.0.1.
 func setPorts(a kmsg.Response, replace func(port int32) int32) {
 	eachField(reflect.ValueOf(a), "", func(name string, v reflect.Value) {
 		switch {

@@ -14,7 +14,8 @@ import (
 	"partita/engine/batch"
 )
 
-// eachField visits the exported fields below v and the elements of their lists, each with its field's name.
+// eachField recursively calls visit for the exported fields of v and for slice elements, and passes the field's
+// name.
 func eachField(v reflect.Value, name string, visit func(name string, v reflect.Value)) {
 	if v.CanSet() {
 		visit(name, v)
@@ -39,13 +40,14 @@ func eachField(v reflect.Value, name string, visit func(name string, v reflect.V
 
 func pick[T any](r *rand.Rand, values ...T) T { return values[r.IntN(len(values))] }
 
-// falseNumber returns a number that is negative, huge, or only a little wrong. A smaller type cuts it off.
+// falseNumber returns a number that is negative, huge, or slightly different from truth. It is truncated when
+// stored in a smaller type.
 func falseNumber(r *rand.Rand, truth int64) int64 {
 	return pick(r, -1, -2, -1000, 0, truth+1, truth-1, truth+100, 65_536, 999_999, 1<<30, math.MaxInt32, math.MinInt32, 1<<40, 1<<53, math.MaxInt64, math.MinInt64)
 }
 
-// lieInField changes one field of an answer: a number, the length or order of a list, or bytes. Each name of a
-// field has the same chance, however often it occurs.
+// lieInField corrupts one random field of a response: a number, a string, a list or bytes. Each field name is
+// equally likely, however often it occurs in the response.
 func lieInField(r *rand.Rand, a kmsg.Response) {
 	var names []string
 	found := map[string][]reflect.Value{}
@@ -59,7 +61,7 @@ func lieInField(r *rand.Rand, a kmsg.Response) {
 	})
 	name := pick(r, names...)
 	switch v := pick(r, found[name]...); {
-	case name == "Portint32": // never the port of another program
+	case name == "Portint32": // use only ports on which no other program listens
 		v.SetInt(pick[int64](r, -1, 0, 1, 65_536, math.MinInt32))
 	case name == "ErrorCodeint16" && r.IntN(2) == 0:
 		v.SetInt(int64(r.IntN(130)))
@@ -71,13 +73,14 @@ func lieInField(r *rand.Rand, a kmsg.Response) {
 		v.SetBytes(lieInBatch(r, v.Bytes()))
 	case v.Type().Elem().Kind() == reflect.Uint8:
 		v.SetBytes(garble(r, v.Bytes()))
-	default: // all missing, the first or the last missing, or one twice
+	default: // a list: drop all elements, the first or the last, or duplicate one
 		n := v.Len()
 		v.Set(pick(r, v.Slice(0, 0), v.Slice(1, n), v.Slice(0, n-1), reflect.Append(v, v.Index(r.IntN(n)))))
 	}
 }
 
-// lieInBatch changes a number in the header of the first record batch, or its records. The checksum stays right.
+// lieInBatch corrupts a header field or the records of the first record batch. It recomputes the checksum, so that
+// the checksum stays valid.
 func lieInBatch(r *rand.Rand, batches []byte) []byte {
 	h, err := batch.Parse(batches)
 	if err != nil {
@@ -93,7 +96,7 @@ func lieInBatch(r *rand.Rand, batches []byte) []byte {
 		h.LastOffsetDelta = int32(falseNumber(r, int64(h.LastOffsetDelta)))
 	case 3:
 		h.Attributes = batch.Attributes(r.IntN(128))
-	case 4: // one record, far from the base offset
+	case 4: // a single record with a false offset delta and timestamp delta
 		h.Count, h.LastOffsetDelta = 1, pick(r, h.LastOffsetDelta, math.MaxInt32)
 		records = batch.AppendRecord(nil, int32(falseNumber(r, 0)), falseNumber(r, 0), nil, nil, nil)
 	default:
@@ -101,12 +104,13 @@ func lieInBatch(r *rand.Rand, batches []byte) []byte {
 	}
 	one := append(h.Append(nil), records...)
 	if batch.Seal(one); r.IntN(8) == 0 {
-		binary.BigEndian.PutUint32(one[8:], uint32(falseNumber(r, int64(len(one))))) // the length
+		binary.BigEndian.PutUint32(one[8:], uint32(falseNumber(r, int64(len(one))))) // corrupt the batch length
 	}
 	return append(one, rest...)
 }
 
-// garble cuts bytes off, or overwrites some with a huge or negative number in one of the forms that lengths have.
+// garble returns a corrupted copy of b. It truncates b, or overwrites a few bytes with an extreme length, encoded
+// as a varint or an int32.
 func garble(r *rand.Rand, b []byte) []byte {
 	b = slices.Clone(b)
 	at := r.IntN(len(b) + 1)
@@ -117,18 +121,18 @@ func garble(r *rand.Rand, b []byte) []byte {
 	return b
 }
 
-// LimitMemory fails the test if the process takes more than 256 MiB more from the system until the test ends. No
-// other test may run meanwhile.
+// LimitMemory fails the test if the memory of the process grows by more than 256 MiB before the test ends. No
+// other test may run in parallel.
 func LimitMemory(t testing.TB) {
 	taken := func() uint64 {
-		sample := []metrics.Sample{{Name: "/memory/classes/total:bytes"}} // it never shrinks
+		sample := []metrics.Sample{{Name: "/memory/classes/total:bytes"}} // this metric never decreases
 		metrics.Read(sample)
 		return sample[0].Value.Uint64()
 	}
 	before := taken()
 	t.Cleanup(func() {
 		if more := (taken() - before) >> 20; more > 256 {
-			t.Errorf("the process took %d MiB more memory", more)
+			t.Errorf("the memory of the process grew by %d MiB, want at most 256", more)
 		}
 	})
 }

@@ -11,21 +11,22 @@ import (
 	"partita/engine/room"
 )
 
-// Tab is a browser tab that is a consumer: the engine's own seat, in a session of a room.
+// Tab simulates a browser tab that is a consumer. It connects a real room.Seat to a session of a room.
 type Tab struct {
 	t      testing.TB
 	orders chan func(now protocol.Time)
 	done   chan struct{}
 	end    sync.Once
 
-	seat   *room.Seat // only its goroutine uses these
+	seat   *room.Seat // only the tab's goroutine uses seat and the fields below
 	frozen bool
-	page   string // the last picture that the seat drew
+	page   string // the last ToPage packet from the seat
 	viewer *Viewer
 }
 
-// Sit opens a tab that takes a seat, with more settings of a consumer (name=value, a line each).
-// When its room ends it does what a browser does: next gives the room where it goes on.
+// Sit opens a tab that takes a seat in r. The argument more holds extra consumer settings, one name=value per
+// line. If the session ends and next is not nil, the tab reconnects, like a browser, to the room that next
+// returns.
 func Sit(t testing.TB, r Room, name, group, topics, more string, next func() Room) *Tab {
 	t.Helper()
 	seat, err := room.NewSeat("room=cluster\nname=" + name + "\ngroup.id=" + group + "\ntopics=" + topics + "\n" + more)
@@ -39,19 +40,19 @@ func Sit(t testing.TB, r Room, name, group, topics, more string, next func() Roo
 	return tab
 }
 
-// enter opens a session and greets.
+// connect opens a session in r and makes the seat send its hello.
 func (b *Tab) enter(r Room) {
 	b.viewer = &Viewer{t: b.t, room: r, came: make(chan struct{}, 1)}
 	var err error
 	if b.viewer.id, err = r.Open(b.viewer, room.Visitor{Standing: room.Participant}); err != nil {
-		b.t.Errorf("a tab may not come in: %v", err)
+		b.t.Errorf("opening a session for a tab: %v", err)
 	}
 	b.order("online")
 }
 
 func (b *Tab) order(line string) {
 	if err := b.seat.Order(now(), line); err != nil {
-		b.t.Errorf("a seat: %s: %v", line, err)
+		b.t.Errorf("the seat rejected the order %s: %v", line, err)
 	}
 	b.flush()
 }
@@ -71,12 +72,12 @@ func (b *Tab) run(next func() Room) {
 		case <-timer.C:
 		}
 		if b.frozen {
-			continue // what comes waits in the browser
+			continue // incoming packets stay queued, as in a frozen browser tab
 		}
 		packet, ended := b.viewer.take()
 		for ; packet != nil; packet, ended = b.viewer.take() {
 			if err := b.seat.Receive(now(), packet); err != nil {
-				b.t.Errorf("a seat: %v", err)
+				b.t.Errorf("the seat rejected a packet from the room: %v", err)
 			}
 		}
 		if ended != nil && next != nil {
@@ -89,7 +90,7 @@ func (b *Tab) run(next func() Room) {
 	}
 }
 
-// flush sends what the seat has to say. A session that has ended takes nothing more.
+// flush sends the seat's pending packets to the room. If the room rejects a packet, the session ends.
 func (b *Tab) flush() {
 	for packet := b.seat.Output(); packet != nil; packet = b.seat.Output() {
 		if packet[0] == room.ToPage {
@@ -102,7 +103,7 @@ func (b *Tab) flush() {
 	}
 }
 
-// do runs something in the tab's goroutine.
+// do runs order in the tab's goroutine and waits for it to finish.
 func (b *Tab) do(order func(now protocol.Time)) {
 	ready := make(chan struct{})
 	select {
@@ -112,10 +113,10 @@ func (b *Tab) do(order func(now protocol.Time)) {
 	}
 }
 
-// Freeze stops the tab, or lets it go on.
+// Freeze pauses or resumes the tab.
 func (b *Tab) Freeze(frozen bool) { b.do(func(protocol.Time) { b.frozen = frozen }) }
 
-// Says reports whether the tab's picture contains an English text.
+// Says reports whether the tab's page contains the given English text.
 func (b *Tab) Says(text string) (says bool) {
 	b.do(func(now protocol.Time) {
 		b.seat.Draw(now)
@@ -125,7 +126,7 @@ func (b *Tab) Says(text string) (says bool) {
 	return says
 }
 
-// Records lists what the tab has processed: a line each, as Seat.AppendHistory writes it.
+// Records returns the records that the tab has processed, one line each, in the format of Seat.AppendHistory.
 func (b *Tab) Records() (lines []string) {
 	b.do(func(protocol.Time) {
 		lines = strings.Split(strings.TrimSpace(string(b.seat.AppendHistory(nil))), "\n")[1:]
@@ -133,7 +134,7 @@ func (b *Tab) Records() (lines []string) {
 	return lines
 }
 
-// Close ends the tab. A polite one has left its group when its session ends.
+// Close closes the tab. If polite is true, the room also makes the tab's consumer leave its group.
 func (b *Tab) Close(polite bool) {
 	b.end.Do(func() {
 		close(b.done)

@@ -1,5 +1,5 @@
-// Package watchtest is people in rooms that show real clusters, for tests: one who looks, and a tab
-// that is a consumer.
+// Package watchtest provides test clients for rooms that show a real cluster: a viewer, and a tab that is a
+// consumer. It also provides a proxy that falsifies Kafka responses.
 package watchtest
 
 import (
@@ -13,17 +13,17 @@ import (
 	"partita/web/host"
 )
 
-// Most is how long anything may take.
+// Most is the timeout for every wait in these tests.
 const Most = 60 * time.Second
 
-// Room is where sessions take place.
+// Room is the session interface of the room under test.
 type Room interface {
 	Open(peer host.Peer, who room.Visitor) (room.Session, error)
 	Receive(s room.Session, packet []byte) error
 	Close(s room.Session, polite bool)
 }
 
-// Viewer is the end of a session that somebody has with a room.
+// Viewer is the client side of a session with a room.
 type Viewer struct {
 	t    testing.TB
 	room Room
@@ -35,7 +35,7 @@ type Viewer struct {
 	came    chan struct{}
 }
 
-// Enter begins a session in a role of package room, and says hello.
+// Enter opens a session and sends a hello with the given role, room.RoleViewer or room.RoleTab.
 func Enter(t testing.TB, r Room, role uint8, standing room.Standing, name string) *Viewer {
 	t.Helper()
 	v := &Viewer{t: t, room: r, came: make(chan struct{}, 1)}
@@ -47,7 +47,7 @@ func Enter(t testing.TB, r Room, role uint8, standing room.Standing, name string
 	return v
 }
 
-// Send takes a packet of the room.
+// Send queues a packet from the room. It implements host.Peer.
 func (v *Viewer) Send(packet []byte) {
 	v.mu.Lock()
 	defer v.mu.Unlock()
@@ -55,10 +55,10 @@ func (v *Viewer) Send(packet []byte) {
 	v.stir()
 }
 
-// Show takes a picture.
+// Show queues a frame from the room. It implements host.Peer.
 func (v *Viewer) Show(packet []byte) { v.Send(packet) }
 
-// End takes the reason why the session is over.
+// End records why the session has ended. It implements host.Peer.
 func (v *Viewer) End(why error) {
 	v.mu.Lock()
 	defer v.mu.Unlock()
@@ -73,7 +73,7 @@ func (v *Viewer) stir() {
 	}
 }
 
-// Tell sends a packet, which the room must take.
+// SendToRoom sends a packet to the room, and fails the test if the room rejects it.
 func (v *Viewer) Tell(packet []byte) {
 	v.t.Helper()
 	if err := v.room.Receive(v.id, packet); err != nil {
@@ -84,20 +84,21 @@ func (v *Viewer) Tell(packet []byte) {
 // Ask sends a script or a question (room.ToScript, room.ToAsk).
 func (v *Viewer) Ask(kind uint8, text string) { v.Tell(append([]byte{kind, 1, 0, 0, 0}, text...)) }
 
-// Want asks for a picture of a topic or group.
+// RequestFrame requests a frame for a topic, group or broker, without waiting for the frame.
 func (v *Viewer) Want(wish string) {
 	v.t.Helper()
 	v.Tell(append(binary.LittleEndian.AppendUint16([]byte{room.ToPull}, 24), wish...))
 }
 
-// Pull is Want, and waits for the picture.
+// Pull calls RequestFrame and waits for the frame.
 func (v *Viewer) Pull(wish string) {
 	v.t.Helper()
 	v.Want(wish)
 	v.Next(room.FromFrame)
 }
 
-// Next gives the body of the oldest packet of a type, and leaves out others before it.
+// Next waits for the next packet of the given type and returns its body. It discards earlier packets of other
+// types.
 func (v *Viewer) Next(kind uint8) []byte {
 	v.t.Helper()
 	late := time.After(Most)
@@ -109,17 +110,18 @@ func (v *Viewer) Next(kind uint8) []byte {
 		case packet != nil:
 			continue
 		case ended != nil:
-			v.t.Fatalf("the session has ended: %v", ended)
+			v.t.Fatalf("the session ended while waiting for a packet: %v", ended)
 		}
 		select {
 		case <-v.came:
 		case <-late:
-			v.t.Fatalf("no packet of type %d came", kind)
+			v.t.Fatalf("timed out waiting for a packet of type %d", kind)
 		}
 	}
 }
 
-// take gives the oldest packet, or why no more will come.
+// popPacket removes and returns the oldest queued packet. If the queue is empty, it returns the error that ended
+// the session, if any.
 func (v *Viewer) take() (packet []byte, ended error) {
 	v.mu.Lock()
 	defer v.mu.Unlock()
@@ -130,7 +132,7 @@ func (v *Viewer) take() (packet []byte, ended error) {
 	return nil, v.ended
 }
 
-// Ended waits for the end of the session and gives its reason.
+// WaitForEnd waits for the session to end and returns the reason.
 func (v *Viewer) Ended() error {
 	v.t.Helper()
 	late := time.After(Most)
@@ -143,7 +145,7 @@ func (v *Viewer) Ended() error {
 		select {
 		case <-v.came:
 		case <-late:
-			v.t.Fatal("the session does not end")
+			v.t.Fatal("timed out waiting for the session to end")
 		}
 	}
 }
@@ -151,7 +153,8 @@ func (v *Viewer) Ended() error {
 // Leave ends the session.
 func (v *Viewer) Leave() { v.room.Close(v.id, true) }
 
-// Until waits until something is so. It lets others work meanwhile.
+// Until calls so every 20 ms until it returns true. After the timeout Most, it fails the test with the description
+// in what.
 func Until(t testing.TB, what string, so func() bool) {
 	t.Helper()
 	tick := time.NewTicker(20 * time.Millisecond)
@@ -160,7 +163,7 @@ func Until(t testing.TB, what string, so func() bool) {
 		select {
 		case <-tick.C:
 		case <-late:
-			t.Fatalf("it never came to this: %s", what)
+			t.Fatalf("timed out waiting for this condition: %s", what)
 		}
 	}
 }
