@@ -18,7 +18,7 @@ var (
 // isAllowed reports whether a session may perform an operation on a resource, by the rules of Kafka's
 // StandardAuthorizer. Super users may do everything. A Deny ACL overrides an Allow ACL. If the resource has no
 // ACL, allow.everyone.if.no.acl.found decides. Session 0 is the cluster itself and may do everything.
-func (e *Engine) allowed(from protocol.Session, op, resource, name string) bool {
+func (e *Engine) isAllowed(from protocol.Session, op, resource, name string) bool {
 	p := e.callerOf(from)
 	if from == 0 || p.super || slices.Contains(strings.Split(e.settings.Text(setting.SuperUsers), ";"), p.principal) {
 		return true
@@ -29,7 +29,7 @@ func (e *Engine) allowed(from protocol.Session, op, resource, name string) bool 
 			continue
 		}
 		found = true
-		if !isAbout(a, p) || !a.Means(op) {
+		if !aclAppliesTo(a, p) || !a.CoversOperation(op) {
 			continue
 		}
 		if a.Permission == protocol.Deny {
@@ -40,26 +40,26 @@ func (e *Engine) allowed(from protocol.Session, op, resource, name string) bool 
 	return yes || !found && e.settings.Value[setting.AllowIfNoACL] != 0
 }
 
-func isAbout(a *protocol.ACL, p *caller) bool {
+func aclAppliesTo(a *protocol.ACL, p *caller) bool {
 	return (a.Principal == p.principal || a.Principal == "User:*") && (a.Host == p.host || a.Host == protocol.Wildcard)
 }
 
 // isAllowedOnAny reports whether a session may perform op on at least one resource of a type. Write access to any
 // topic is enough for an idempotent producer to get a producer id (KIP-679).
-func (e *Engine) allowedAny(from protocol.Session, op, resource string) bool {
+func (e *Engine) isAllowedOnAny(from protocol.Session, op, resource string) bool {
 	p := e.callerOf(from)
 	for _, a := range e.access.acls {
-		if a.Resource == resource && a.Permission == protocol.Allow && isAbout(a, p) && a.Means(op) && e.allowed(from, op, resource, a.Name) {
+		if a.Resource == resource && a.Permission == protocol.Allow && aclAppliesTo(a, p) && a.CoversOperation(op) && e.isAllowed(from, op, resource, a.Name) {
 			return true
 		}
 	}
-	return e.allowed(from, op, resource, "")
+	return e.isAllowed(from, op, resource, "")
 }
 
 // checkAuthorization returns None if the session may perform the operation. Otherwise it emits a KindDenied event
 // and returns the authorization error for the resource type.
-func (e *Engine) denied(from protocol.Session, op, resource, name string) protocol.Code {
-	if !e.access.authorizing || e.allowed(from, op, resource, name) {
+func (e *Engine) checkAuthorization(from protocol.Session, op, resource, name string) protocol.Code {
+	if !e.access.authorizing || e.isAllowed(from, op, resource, name) {
 		return protocol.None
 	}
 	code, ev := protocol.ClusterAuthorizationFailed, protocol.Event{Kind: protocol.KindDenied, Session: from}

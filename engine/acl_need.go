@@ -7,7 +7,7 @@ import (
 )
 
 // requiredRight returns the permission that a command needs as a whole. An empty Name means that it needs none.
-func (e *Engine) need(cmd protocol.Command) protocol.Right {
+func (e *Engine) requiredRight(cmd protocol.Command) protocol.Right {
 	r := protocol.About(cmd).Right
 	if r.Topic != 0 {
 		r.Name = e.TopicName(r.Topic)
@@ -17,26 +17,26 @@ func (e *Engine) need(cmd protocol.Command) protocol.Right {
 
 // replyIfUnauthorized sends an error reply if the session may not run the command, and reports whether it did. It
 // replaces a Fetch with a copy in which the unreadable partitions are marked.
-func (e *Engine) refused(req protocol.Request, cmd *protocol.Command) bool {
-	n := e.need(*cmd)
+func (e *Engine) replyIfUnauthorized(req protocol.Request, cmd *protocol.Command) bool {
+	n := e.requiredRight(*cmd)
 	code := protocol.None
 	switch c := (*cmd).(type) {
 	case *protocol.CreateTopic:
-		if e.allowed(req.From, protocol.OpCreate, protocol.OnCluster, protocol.ClusterName) {
+		if e.isAllowed(req.From, protocol.OpCreate, protocol.OnCluster, protocol.ClusterName) {
 			n.Name = ""
 		}
 	case *protocol.InitProducerID:
-		if c.TransactionalID == "" && e.allowedAny(req.From, protocol.OpWrite, protocol.OnTopic) {
+		if c.TransactionalID == "" && e.isAllowedOnAny(req.From, protocol.OpWrite, protocol.OnTopic) {
 			n.Name = ""
 		}
 	case *protocol.Fetch:
-		*cmd = e.readable(req.From, c)
+		*cmd = e.markUnreadableParts(req.From, c)
 	}
 	if n.Name != "" {
-		code = e.denied(req.From, n.Operation, n.Resource, n.Name)
+		code = e.checkAuthorization(req.From, n.Operation, n.Resource, n.Name)
 	}
 	if code == protocol.None {
-		code = e.refusedBesides(req.From, *cmd)
+		code = e.checkExtraRights(req.From, *cmd)
 	}
 	if code == protocol.None {
 		return false
@@ -47,51 +47,51 @@ func (e *Engine) refused(req protocol.Request, cmd *protocol.Command) bool {
 
 // checkExtraRights checks the additional permissions that some commands need: on all subscribed topics, on the
 // group of a transaction, or on the transactional id of a Produce request.
-func (e *Engine) refusedBesides(from protocol.Session, cmd protocol.Command) (code protocol.Code) {
+func (e *Engine) checkExtraRights(from protocol.Session, cmd protocol.Command) (code protocol.Code) {
 	switch c := cmd.(type) {
 	case *protocol.Produce:
 		if c.TransactionalID != "" {
-			code = e.denied(from, protocol.OpWrite, protocol.OnTransactionalID, c.TransactionalID)
+			code = e.checkAuthorization(from, protocol.OpWrite, protocol.OnTransactionalID, c.TransactionalID)
 		}
 	case *protocol.AddOffsetsToTxn:
-		code = e.denied(from, protocol.OpRead, protocol.OnGroup, c.Group)
+		code = e.checkAuthorization(from, protocol.OpRead, protocol.OnGroup, c.Group)
 	case *protocol.TxnOffsetCommit:
-		code = e.denied(from, protocol.OpRead, protocol.OnGroup, c.Group)
+		code = e.checkAuthorization(from, protocol.OpRead, protocol.OnGroup, c.Group)
 	case *protocol.ConsumerGroupHeartbeat:
 		for i := 0; i < len(c.Topics) && code == protocol.None; i++ {
-			code = e.denied(from, protocol.OpDescribe, protocol.OnTopic, c.Topics[i])
+			code = e.checkAuthorization(from, protocol.OpDescribe, protocol.OnTopic, c.Topics[i])
 		}
 	case *protocol.ShareGroupHeartbeat:
 		for i := 0; i < len(c.Topics) && code == protocol.None; i++ {
-			code = e.denied(from, protocol.OpDescribe, protocol.OnTopic, c.Topics[i])
+			code = e.checkAuthorization(from, protocol.OpDescribe, protocol.OnTopic, c.Topics[i])
 		}
 	}
 	return code
 }
 
 // checkReadAccess returns TopicAuthorizationFailed if the session is not allowed to read the topic.
-func (e *Engine) deniedRead(from protocol.Session, id protocol.TopicID) protocol.Code {
+func (e *Engine) checkReadAccess(from protocol.Session, id protocol.TopicID) protocol.Code {
 	if !e.access.authorizing || e.topicAt(id) == nil {
 		return protocol.None
 	}
-	return e.denied(from, protocol.OpRead, protocol.OnTopic, e.TopicName(id))
+	return e.checkAuthorization(from, protocol.OpRead, protocol.OnTopic, e.TopicName(id))
 }
 
 // markUnreadableParts returns a copy of the Fetch in which the partitions that the session may not read are marked
 // as denied.
-func (e *Engine) readable(from protocol.Session, c *protocol.Fetch) *protocol.Fetch {
+func (e *Engine) markUnreadableParts(from protocol.Session, c *protocol.Fetch) *protocol.Fetch {
 	marked := *c
 	marked.Parts = append([]protocol.FetchPart(nil), c.Parts...)
 	for i := range marked.Parts {
 		f := &marked.Parts[i]
-		f.Deny(e.deniedRead(from, f.Topic) != protocol.None)
+		f.Deny(e.checkReadAccess(from, f.Topic) != protocol.None)
 	}
 	return &marked
 }
 
 // isDescribable reports whether a resource may appear in a listing for the session. It emits no KindDenied event.
-func (e *Engine) describable(from protocol.Session, resource, name string) bool {
-	return !e.access.authorizing || e.allowed(from, protocol.OpDescribe, resource, name)
+func (e *Engine) isDescribable(from protocol.Session, resource, name string) bool {
+	return !e.access.authorizing || e.isAllowed(from, protocol.OpDescribe, resource, name)
 }
 
 // Operations returns the operations that a session may perform on a resource, as a bit set indexed by Kafka's
@@ -105,7 +105,7 @@ func (e *Engine) Operations(from protocol.Session, resource, name string) (bits 
 		of, name = []string{protocol.OpCreate, protocol.OpClusterAction, protocol.OpDescribeConfigs, protocol.OpAlterConfigs, protocol.OpIdempotentWrite, protocol.OpAlter, protocol.OpDescribe}, protocol.ClusterName
 	}
 	for _, op := range of {
-		if !e.access.authorizing || e.allowed(from, op, resource, name) {
+		if !e.access.authorizing || e.isAllowed(from, op, resource, name) {
 			bits |= 1 << (2 + slices.Index(aclOperations, op))
 		}
 	}

@@ -15,22 +15,22 @@ const (
 
 // newAuthorizingEngine returns an engine with an authorizer, the sessions admin (a super user), alice and bob, and
 // three topics.
-func guarded(t *testing.T, more ...protocol.ConfigEntry) *Engine {
+func newAuthorizingEngine(t *testing.T, more ...protocol.ConfigEntry) *Engine {
 	t.Helper()
 	e := New(Config{Seed: 1, Defaults: append([]protocol.ConfigEntry{{Name: "authorizer.class.name", Value: "StandardAuthorizer"},
 		{Name: "super.users", Value: "User:admin;User:root"}}, more...)})
-	as(t, e, admin, &protocol.Authenticate{Principal: "User:admin", Host: "10.0.0.1"})
-	as(t, e, alice, &protocol.Authenticate{Principal: "User:alice", Host: "10.0.0.2"})
-	as(t, e, bob, &protocol.Authenticate{Principal: "User:bob", Host: "10.0.0.3"})
+	applyAs(t, e, admin, &protocol.Authenticate{Principal: "User:admin", Host: "10.0.0.1"})
+	applyAs(t, e, alice, &protocol.Authenticate{Principal: "User:alice", Host: "10.0.0.2"})
+	applyAs(t, e, bob, &protocol.Authenticate{Principal: "User:bob", Host: "10.0.0.3"})
 	for _, name := range []string{"orders", "orders-eu", "bills"} {
-		if r := as(t, e, admin, &protocol.CreateTopic{Name: name, Partitions: 1}); r.Code != protocol.None {
+		if r := applyAs(t, e, admin, &protocol.CreateTopic{Name: name, Partitions: 1}); r.Code != protocol.None {
 			t.Fatal(r.Code)
 		}
 	}
 	return e
 }
 
-func as(t *testing.T, e *Engine, s protocol.Session, cmd protocol.Command) protocol.Reply {
+func applyAs(t *testing.T, e *Engine, s protocol.Session, cmd protocol.Command) protocol.Reply {
 	t.Helper()
 	e.Apply(e.now, s, 1, cmd)
 	got := drain(e)
@@ -42,14 +42,14 @@ func as(t *testing.T, e *Engine, s protocol.Session, cmd protocol.Command) proto
 
 func addRule(t *testing.T, e *Engine, permission, principal, op, resource, name, pattern, host string) {
 	t.Helper()
-	r := as(t, e, admin, &protocol.CreateACLs{Rules: []protocol.ACL{{Resource: resource, Name: name, Pattern: pattern, Principal: principal, Host: host, Operation: op, Permission: permission}}})
+	r := applyAs(t, e, admin, &protocol.CreateACLs{Rules: []protocol.ACL{{Resource: resource, Name: name, Pattern: pattern, Principal: principal, Host: host, Operation: op, Permission: permission}}})
 	if r.Code != protocol.None || r.Body.(*protocol.CodesReply).Codes[0] != protocol.None {
 		t.Fatalf("CreateACLs failed: code %v, body %+v", r.Code, r.Body)
 	}
 }
 
 func TestAuthorizerDecides(t *testing.T) {
-	e := guarded(t)
+	e := newAuthorizingEngine(t)
 	addRule(t, e, protocol.Allow, "User:alice", protocol.OpRead, protocol.OnTopic, "orders", protocol.Literal, "*")
 	addRule(t, e, protocol.Allow, "User:*", protocol.OpWrite, protocol.OnTopic, "orders-", protocol.Prefixed, "*")
 	addRule(t, e, protocol.Deny, "User:bob", protocol.OpAll, protocol.OnTopic, "*", protocol.Literal, "10.0.0.3")
@@ -66,13 +66,13 @@ func TestAuthorizerDecides(t *testing.T) {
 		{alice, protocol.OpDescribeConfigs, "bills", true}, {alice, protocol.OpDescribe, "bills", false}, {alice, protocol.OpRead, "bills", false},
 		{admin, protocol.OpDelete, "bills", true}, {0, protocol.OpDelete, "bills", true}, {alice, protocol.OpRead, "new", false},
 	} {
-		if got := e.allowed(c.who, c.op, protocol.OnTopic, c.name); got != c.want {
+		if got := e.isAllowed(c.who, c.op, protocol.OnTopic, c.name); got != c.want {
 			t.Errorf("session %d, %s on topic %s: allowed = %v, want the opposite", c.who, c.op, c.name, got)
 		}
 	}
-	open := guarded(t, protocol.ConfigEntry{Name: "allow.everyone.if.no.acl.found", Value: "true"})
+	open := newAuthorizingEngine(t, protocol.ConfigEntry{Name: "allow.everyone.if.no.acl.found", Value: "true"})
 	addRule(t, open, protocol.Allow, "User:bob", protocol.OpRead, protocol.OnTopic, "orders", protocol.Literal, "*")
-	if open.allowed(alice, protocol.OpRead, protocol.OnTopic, "orders") || !open.allowed(alice, protocol.OpRead, protocol.OnTopic, "bills") {
+	if open.isAllowed(alice, protocol.OpRead, protocol.OnTopic, "orders") || !open.isAllowed(alice, protocol.OpRead, protocol.OnTopic, "bills") {
 		t.Error("allow.everyone.if.no.acl.found must allow access to resources without ACLs, and only to those")
 	}
 }
@@ -80,13 +80,13 @@ func TestAuthorizerDecides(t *testing.T) {
 // TestEachAskedPartIsAuthorized checks that ListOffsets and OffsetForLeaderEpoch authorize each partition
 // separately.
 func TestEachAskedPartIsAuthorized(t *testing.T) {
-	e := guarded(t)
+	e := newAuthorizingEngine(t)
 	addRule(t, e, protocol.Allow, "User:alice", protocol.OpDescribe, protocol.OnTopic, "orders", protocol.Literal, "*")
 	orders, bills := e.topics.byName["orders"], e.topics.byName["bills"]
 	parts := []protocol.AskedPart{{Topic: bills}, {Topic: orders}, {Topic: orders, Partition: 1}, {Topic: orders, Current: 5}, {Topic: bills}}
 	want := []protocol.Code{protocol.TopicAuthorizationFailed, protocol.None, protocol.UnknownTopicOrPartition, protocol.UnknownLeaderEpoch, protocol.TopicAuthorizationFailed}
 	for _, cmd := range []protocol.Command{&protocol.ListOffsets{Timestamp: protocol.TimestampLatest, Parts: parts}, &protocol.OffsetForLeaderEpoch{Parts: parts}} {
-		found := as(t, e, alice, cmd).Body.(*protocol.FoundOffsetsReply).Parts
+		found := applyAs(t, e, alice, cmd).Body.(*protocol.FoundOffsetsReply).Parts
 		for i, code := range want {
 			if found[i].Code != code || (found[i].Offset == 0) != (code == protocol.None) {
 				t.Errorf("%T, part %d: got %+v, want the code %s", cmd, i, found[i], code)
@@ -98,7 +98,7 @@ func TestEachAskedPartIsAuthorized(t *testing.T) {
 // TestEveryCommandAsks checks that a session without any permissions gets an authorization error for every
 // command.
 func TestEveryCommandAsks(t *testing.T) {
-	e := guarded(t)
+	e := newAuthorizingEngine(t)
 	id := e.topics.byName["orders"]
 	topic, group, cluster, txn := protocol.TopicAuthorizationFailed, protocol.GroupAuthorizationFailed, protocol.ClusterAuthorizationFailed, protocol.TransactionalIDAuthorizationFailed
 	for _, c := range []struct {
@@ -139,23 +139,23 @@ func TestEveryCommandAsks(t *testing.T) {
 
 // TestPartlyDenied checks that a request for several topics or groups authorizes each of them separately.
 func TestPartlyDenied(t *testing.T) {
-	e := guarded(t)
+	e := newAuthorizingEngine(t)
 	addRule(t, e, protocol.Allow, "User:alice", protocol.OpRead, protocol.OnTopic, "orders", protocol.Literal, "*")
 	addRule(t, e, protocol.Allow, "User:alice", protocol.OpAll, protocol.OnGroup, "mine", protocol.Literal, "*")
 	orders, bills := e.topics.byName["orders"], e.topics.byName["bills"]
-	as(t, e, admin, &protocol.Produce{Topic: orders, Acks: 1, Batch: records(0, "v")})
-	as(t, e, admin, &protocol.Produce{Topic: bills, Acks: 1, Batch: records(0, "v")})
+	applyAs(t, e, admin, &protocol.Produce{Topic: orders, Acks: 1, Batch: records(0, "v")})
+	applyAs(t, e, admin, &protocol.Produce{Topic: bills, Acks: 1, Batch: records(0, "v")})
 
-	m := as(t, e, alice, &protocol.Metadata{All: true}).Body.(*protocol.MetadataReply)
+	m := applyAs(t, e, alice, &protocol.Metadata{All: true}).Body.(*protocol.MetadataReply)
 	if len(m.Topics) != 1 || m.Topics[0].Name != "orders" {
 		t.Errorf("Metadata for all topics: got %+v, want only orders", m.Topics)
 	}
-	m = as(t, e, alice, &protocol.Metadata{Names: []string{"bills", "orders"}}).Body.(*protocol.MetadataReply)
+	m = applyAs(t, e, alice, &protocol.Metadata{Names: []string{"bills", "orders"}}).Body.(*protocol.MetadataReply)
 	if m.Topics[0].Code != protocol.TopicAuthorizationFailed || len(m.Topics[0].Partitions) != 0 || m.Topics[1].Code != protocol.None {
 		t.Errorf("Metadata for bills and orders: got %+v, want only bills denied", m.Topics)
 	}
 	parts := []protocol.FetchPart{{Topic: bills, MaxBytes: 1000}, {Topic: orders, MaxBytes: 1000}}
-	f := as(t, e, alice, &protocol.Fetch{Parts: parts, MinBytes: 1, MaxBytes: 1000, MaxWaitMs: 500}).Body.(*protocol.FetchReply)
+	f := applyAs(t, e, alice, &protocol.Fetch{Parts: parts, MinBytes: 1, MaxBytes: 1000, MaxWaitMs: 500}).Body.(*protocol.FetchReply)
 	if f.Parts[0].Code != protocol.TopicAuthorizationFailed || f.Parts[0].Records != nil || f.Parts[1].Code != protocol.None || f.Parts[1].Records == nil {
 		t.Errorf("Fetch: got %+v, want bills denied and records from orders", f.Parts)
 	}
@@ -164,42 +164,42 @@ func TestPartlyDenied(t *testing.T) {
 	if len(drain(e)) != 0 {
 		t.Error("a Fetch with one denied and one empty partition returned at once, want it to wait")
 	}
-	c := as(t, e, alice, &protocol.OffsetCommit{Group: "mine", Generation: -1, Offsets: []protocol.CommitOffset{{Topic: "bills"}, {Topic: "orders", Offset: 1}}})
+	c := applyAs(t, e, alice, &protocol.OffsetCommit{Group: "mine", Generation: -1, Offsets: []protocol.CommitOffset{{Topic: "bills"}, {Topic: "orders", Offset: 1}}})
 	if codes := c.Body.(*protocol.OffsetCommitReply).Codes; !slices.Equal(codes, []protocol.Code{protocol.TopicAuthorizationFailed, protocol.None}) {
 		t.Errorf("OffsetCommit: got the codes %v, want only bills denied", codes)
 	}
-	o := as(t, e, alice, &protocol.OffsetFetch{Group: "mine", Partitions: []protocol.TopicPartition{{Topic: "bills", Partition: 0}, {Topic: "orders", Partition: 0}}}).Body.(*protocol.OffsetFetchReply)
+	o := applyAs(t, e, alice, &protocol.OffsetFetch{Group: "mine", Partitions: []protocol.TopicPartition{{Topic: "bills", Partition: 0}, {Topic: "orders", Partition: 0}}}).Body.(*protocol.OffsetFetchReply)
 	if o.Offsets[0].Code != protocol.TopicAuthorizationFailed || o.Offsets[1].Offset != 1 {
 		t.Errorf("OffsetFetch: got %+v, want bills denied and offset 1 for orders", o.Offsets)
 	}
-	as(t, e, admin, &protocol.OffsetCommit{Group: "others", Generation: -1, Offsets: []protocol.CommitOffset{{Topic: "bills"}}})
-	l := as(t, e, alice, &protocol.ListGroups{}).Body.(*protocol.ListGroupsReply)
+	applyAs(t, e, admin, &protocol.OffsetCommit{Group: "others", Generation: -1, Offsets: []protocol.CommitOffset{{Topic: "bills"}}})
+	l := applyAs(t, e, alice, &protocol.ListGroups{}).Body.(*protocol.ListGroupsReply)
 	if len(l.Groups) != 1 || l.Groups[0].Group != "mine" {
 		t.Errorf("ListGroups: got %+v, want only the group \"mine\"", l.Groups)
 	}
-	d := as(t, e, alice, &protocol.DescribeGroups{Groups: []string{"mine", "others"}}).Body.(*protocol.DescribeGroupsReply)
+	d := applyAs(t, e, alice, &protocol.DescribeGroups{Groups: []string{"mine", "others"}}).Body.(*protocol.DescribeGroupsReply)
 	if d.Groups[0].Code != protocol.None || d.Groups[1].Code != protocol.GroupAuthorizationFailed {
 		t.Errorf("DescribeGroups: got %+v, want only the group \"others\" denied", d.Groups)
 	}
-	x := as(t, e, alice, &protocol.DeleteGroups{Groups: []string{"others", "mine"}}).Body.(*protocol.DeleteGroupsReply)
+	x := applyAs(t, e, alice, &protocol.DeleteGroups{Groups: []string{"others", "mine"}}).Body.(*protocol.DeleteGroupsReply)
 	if !slices.Equal(x.Codes, []protocol.Code{protocol.GroupAuthorizationFailed, protocol.None}) {
 		t.Errorf("DeleteGroups: got the codes %v, want only the group \"others\" denied", x.Codes)
 	}
 }
 
 func TestRules(t *testing.T) {
-	e := guarded(t)
+	e := newAuthorizingEngine(t)
 	good := protocol.ACL{Resource: protocol.OnTopic, Name: "orders", Pattern: protocol.Literal, Principal: "User:alice", Host: "*", Operation: protocol.OpRead, Permission: protocol.Allow}
 	bad := []protocol.ACL{good, good, good, good, good, good}
 	bad[0].Pattern, bad[1].Principal, bad[2].Operation, bad[3].Permission, bad[4].Resource, bad[5].Name = "Match", "alice", "Look", "", protocol.OnCluster, ""
-	for i, code := range as(t, e, admin, &protocol.CreateACLs{Rules: bad}).Body.(*protocol.CodesReply).Codes {
+	for i, code := range applyAs(t, e, admin, &protocol.CreateACLs{Rules: bad}).Body.(*protocol.CodesReply).Codes {
 		if code != protocol.InvalidRequest {
 			t.Errorf("creating the invalid ACL %+v: got %v, want InvalidRequest", bad[i], code)
 		}
 	}
 	wide := protocol.ACL{Resource: protocol.OnTopic, Name: "or", Pattern: protocol.Prefixed, Principal: "User:bob", Host: "*", Operation: protocol.OpWrite, Permission: protocol.Deny}
 	group := protocol.ACL{Resource: protocol.OnGroup, Name: "g", Pattern: protocol.Literal, Principal: "User:bob", Host: "*", Operation: protocol.OpRead, Permission: protocol.Allow}
-	as(t, e, admin, &protocol.CreateACLs{Rules: []protocol.ACL{wide, good, group, good}})
+	applyAs(t, e, admin, &protocol.CreateACLs{Rules: []protocol.ACL{wide, good, group, good}})
 	for _, c := range []struct {
 		filter protocol.ACL
 		want   []protocol.ACL
@@ -207,11 +207,11 @@ func TestRules(t *testing.T) {
 		{protocol.ACL{}, []protocol.ACL{group, wide, good}}, {protocol.ACL{Resource: protocol.OnTopic}, []protocol.ACL{wide, good}}, {protocol.ACL{Name: "orders", Pattern: "Match"}, []protocol.ACL{wide, good}},
 		{protocol.ACL{Name: "orders", Pattern: protocol.Literal}, []protocol.ACL{good}}, {protocol.ACL{Principal: "User:bob", Permission: protocol.Allow}, []protocol.ACL{group}}, {protocol.ACL{Host: "1.1.1.1"}, nil},
 	} {
-		if got := as(t, e, admin, &protocol.DescribeACLs{Filter: c.filter}).Body.(*protocol.DescribeACLsReply).Rules; !slices.Equal(got, c.want) {
+		if got := applyAs(t, e, admin, &protocol.DescribeACLs{Filter: c.filter}).Body.(*protocol.DescribeACLsReply).Rules; !slices.Equal(got, c.want) {
 			t.Errorf("DescribeACLs with the filter %+v returned the wrong ACLs: %+v", c.filter, got)
 		}
 	}
-	removed := as(t, e, admin, &protocol.DeleteACLs{Filters: []protocol.ACL{{Principal: "User:bob"}}}).Body.(*protocol.DeleteACLsReply).Removed
+	removed := applyAs(t, e, admin, &protocol.DeleteACLs{Filters: []protocol.ACL{{Principal: "User:bob"}}}).Body.(*protocol.DeleteACLsReply).Removed
 	if !slices.Equal(removed, []protocol.ACL{group, wide}) || len(e.access.acls) != 1 {
 		t.Errorf("DeleteACLs removed %+v and left %+v, want exactly bob's two ACLs removed", removed, e.access.acls)
 	}

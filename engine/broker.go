@@ -66,7 +66,9 @@ type queuedCommand struct {
 
 // isSingleBroker reports whether the cluster has only one broker, which has never stopped. That broker is then the
 // right target for every request.
-func (e *Engine) alone() bool { return len(e.cluster.brokers) == 1 && e.cluster.brokers[0].epoch == 0 }
+func (e *Engine) isSingleBroker() bool {
+	return len(e.cluster.brokers) == 1 && e.cluster.brokers[0].epoch == 0
+}
 
 // brokerAt returns the broker with the given id, or nil.
 func (e *Engine) brokerAt(id int32) *broker {
@@ -83,20 +85,20 @@ func (e *Engine) ms(s setting.OfBroker) protocol.Time { return protocol.Time(e.s
 func (b *broker) bit() uint16 { return 1 << (b.id - protocol.FirstBroker) }
 
 // isRunning reports whether the broker's process is up and not paused.
-func (b *broker) runs() bool { return b.state == BrokerRunning || b.state == BrokerShutdown }
+func (b *broker) isRunning() bool { return b.state == BrokerRunning || b.state == BrokerShutdown }
 
 // isUp reports whether the broker's process exists, even if it is paused.
-func (b *broker) up() bool { return b.state != BrokerDown }
+func (b *broker) isUp() bool { return b.state != BrokerDown }
 
 // isPaused reports whether the broker exists and its process is paused.
-func (e *Engine) paused(broker int32) bool {
+func (e *Engine) isPaused(broker int32) bool {
 	b := e.brokerAt(broker)
 	return b != nil && b.state == BrokerSuspended
 }
 
 // say sends a reply from a broker. If the broker is paused, the reply is held back until the broker resumes.
 func (e *Engine) say(broker int32, r protocol.Reply) {
-	if e.paused(broker) {
+	if e.isPaused(broker) {
 		b := e.brokerAt(broker)
 		b.unsaid = append(b.unsaid, r)
 		return
@@ -110,20 +112,20 @@ func (e *Engine) connected(from, to int32) bool {
 }
 
 // canReach reports whether both brokers are running and connected in both directions.
-func (e *Engine) reaches(a, b int32) bool {
-	return e.brokerAt(a).runs() && e.brokerAt(b).runs() && e.connected(a, b) && e.connected(b, a)
+func (e *Engine) canReach(a, b int32) bool {
+	return e.brokerAt(a).isRunning() && e.brokerAt(b).isRunning() && e.connected(a, b) && e.connected(b, a)
 }
 
 // isActive reports whether the controller allows the broker to be a leader or in an ISR.
-func (e *Engine) active(id int32) bool {
+func (e *Engine) isActive(id int32) bool {
 	b := e.brokerAt(id)
 	return b != nil && !b.fenced && b.state != BrokerShutdown
 }
 
 // activeBrokers returns the brokers in isr that are neither fenced nor shutting down.
-func (e *Engine) filter(isr []int32) (kept []int32) {
+func (e *Engine) activeBrokers(isr []int32) (kept []int32) {
 	for _, id := range isr {
-		if e.active(id) {
+		if e.isActive(id) {
 			kept = append(kept, id)
 		}
 	}

@@ -9,7 +9,7 @@ func (e *Engine) Ask(at protocol.Time, to int32, from protocol.Session, tok prot
 	e.Tick(at)
 	req := protocol.Request{Token: tok, From: from, Broker: to}
 	switch b := e.brokerAt(to); {
-	case b == nil || !b.up():
+	case b == nil || !b.isUp():
 		e.refuseDown(req, cmd)
 	case b.state == BrokerSuspended:
 		e.reply(req, protocol.RequestTimedOut, nil)

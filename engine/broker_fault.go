@@ -5,7 +5,7 @@ import "partita/engine/protocol"
 func (h *handler) CrashBroker(c *protocol.CrashBroker, req protocol.Request) {
 	e := (*Engine)(h)
 	b := e.brokerAt(c.Broker)
-	if b == nil || !b.up() {
+	if b == nil || !b.isUp() {
 		e.reply(req, protocol.BrokerNotAvailable, nil)
 		return
 	}
@@ -18,7 +18,7 @@ func (h *handler) CrashBroker(c *protocol.CrashBroker, req protocol.Request) {
 
 // endBroker ends a broker's process. Pending requests fail as if their connections had closed.
 func (e *Engine) endBroker(b *broker, how protocol.BrokerChange) {
-	heard := e.hears(b)
+	heard := e.getsHeartbeats(b)
 	b.state = BrokerDown
 	b.epoch++
 	b.unclean = b.unclean || how == protocol.BrokerCrashed
@@ -35,7 +35,7 @@ func (e *Engine) endBroker(b *broker, how protocol.BrokerChange) {
 	if how == protocol.BrokerStopped && e.cluster.controller >= 0 && e.cluster.controller != b.id {
 		e.fence(b) // after a controlled shutdown, fence without waiting for a timeout
 	}
-	e.lookAt(b, heard)
+	e.updateLiveness(b, heard)
 	e.checkController(how == protocol.BrokerStopped)
 }
 
@@ -55,8 +55,8 @@ func (h *handler) StopBroker(c *protocol.StopBroker, req protocol.Request) {
 	case b.id == e.cluster.controller:
 		e.checkController(true) // the controller resigns first; its successor moves the partitions
 		wait = wait.Plus(e.cluster.latency)
-	case e.hears(b):
-		e.leaveAll(b)
+	case e.getsHeartbeats(b):
+		e.removeFromISRs(b)
 	}
 	e.timers.set(timer{at: e.now.Plus(wait), kind: timerStop, owner: uint32(b.id), epoch: b.epoch})
 }
@@ -64,7 +64,7 @@ func (h *handler) StopBroker(c *protocol.StopBroker, req protocol.Request) {
 func (h *handler) StartBroker(c *protocol.StartBroker, req protocol.Request) {
 	e := (*Engine)(h)
 	b := e.brokerAt(c.Broker)
-	if b == nil || b.up() {
+	if b == nil || b.isUp() {
 		e.reply(req, protocol.BrokerNotAvailable, nil)
 		return
 	}
@@ -77,7 +77,7 @@ func (h *handler) StartBroker(c *protocol.StartBroker, req protocol.Request) {
 	e.emitBroker(req.From, b, protocol.BrokerStarted)
 	e.reply(req, protocol.None, nil)
 	e.checkController(false)
-	e.lookAt(b, false)
+	e.updateLiveness(b, false)
 	e.sendMetadata(b)
 	e.resumeFetches(b.id)
 	if len(e.topics.byID) > 1 {
@@ -93,11 +93,11 @@ func (h *handler) PauseBroker(c *protocol.PauseBroker, req protocol.Request) {
 		e.reply(req, protocol.BrokerNotAvailable, nil)
 		return
 	}
-	heard := e.hears(b)
+	heard := e.getsHeartbeats(b)
 	b.state = BrokerSuspended
 	e.emitBroker(req.From, b, protocol.BrokerPaused)
 	e.reply(req, protocol.None, nil)
-	e.lookAt(b, heard)
+	e.updateLiveness(b, heard)
 	e.checkController(false)
 }
 
@@ -117,10 +117,10 @@ func (h *handler) ResumeBroker(c *protocol.ResumeBroker, req protocol.Request) {
 	for _, t := range late {
 		e.fire(t)
 	}
-	e.wake(0, -1)
+	e.wakeReaders(0, -1)
 	e.handleQueued(b)
 	e.checkController(false)
-	e.lookAt(b, false)
+	e.updateLiveness(b, false)
 	e.sendMetadata(b)
 	e.resumeFetches(b.id)
 }
@@ -152,7 +152,7 @@ func (h *handler) FillDisk(c *protocol.FillDisk, req protocol.Request) {
 	}
 	e.emitBroker(req.From, b, protocol.BrokerDiskFull)
 	// A broker writes the metadata log all the time, so a full disk crashes it.
-	if b.up() {
+	if b.isUp() {
 		e.endBroker(b, protocol.BrokerCrashed)
 	}
 	e.reply(req, protocol.None, nil)
@@ -175,7 +175,7 @@ func (e *Engine) changeLinks(req protocol.Request, from, to int32, cut bool) {
 	}
 	var heard [MaxBrokers]bool
 	for i := range e.cluster.brokers {
-		heard[i] = e.hears(&e.cluster.brokers[i])
+		heard[i] = e.getsHeartbeats(&e.cluster.brokers[i])
 	}
 	for i := range e.cluster.brokers {
 		a := &e.cluster.brokers[i]
@@ -196,7 +196,7 @@ func (e *Engine) changeLinks(req protocol.Request, from, to int32, cut bool) {
 	e.checkController(false)
 	for i := range e.cluster.brokers {
 		b := &e.cluster.brokers[i]
-		e.lookAt(b, heard[i])
+		e.updateLiveness(b, heard[i])
 		if !cut {
 			e.sendMetadata(b)
 			e.resumeFetches(b.id)

@@ -31,7 +31,7 @@ func (c *testCluster) isr(id protocol.TopicID) []int32 {
 }
 
 // lastEventOf returns the last event of a kind at index from or later, or nil.
-func (c *testCluster) happened(kind protocol.Kind, from int) *protocol.Event {
+func (c *testCluster) lastEventOf(kind protocol.Kind, from int) *protocol.Event {
 	for i := len(c.events) - 1; i >= from; i-- {
 		if c.events[i].Kind == kind {
 			return &c.events[i]
@@ -114,14 +114,14 @@ func TestCrashOfALeader(t *testing.T) {
 	c.wait(1500)
 	acked := c.produce(101, id, -1, "a", "b")
 	c.wait(20)
-	c.code(acked, protocol.None)
+	c.wantCode(acked, protocol.None)
 	pending := c.produce(101, id, -1, "c")
 	delayed := c.at(101, &protocol.Fetch{Parts: []protocol.FetchPart{{Topic: id, Offset: 2, MaxBytes: 1000}}, MinBytes: 1, MaxBytes: 1000, MaxWaitMs: 60_000})
 	c.must(&protocol.CrashBroker{Broker: 101})
-	c.code(pending, protocol.NetworkException)
-	c.code(delayed, protocol.NetworkException)
-	c.code(c.produce(101, id, 1, "d"), protocol.NetworkException)
-	c.code(c.produce(102, id, 1, "d"), protocol.NotLeaderOrFollower)
+	c.wantCode(pending, protocol.NetworkException)
+	c.wantCode(delayed, protocol.NetworkException)
+	c.wantCode(c.produce(101, id, 1, "d"), protocol.NetworkException)
+	c.wantCode(c.produce(102, id, 1, "d"), protocol.NotLeaderOrFollower)
 	if c.do(&protocol.CrashBroker{Broker: 101}).Code != protocol.BrokerNotAvailable {
 		t.Error("crashing a broker that is already down did not return BrokerNotAvailable")
 	}
@@ -162,12 +162,12 @@ func TestControlledShutdown(t *testing.T) {
 		t.Fatal("the broker rejected a Produce during its controlled shutdown")
 	}
 	c.wait(50)
-	if c.leader(id) != 102 || c.happened(protocol.KindLeaderChanged, 0) == nil {
+	if c.leader(id) != 102 || c.lastEventOf(protocol.KindLeaderChanged, 0) == nil {
 		t.Fatalf("got leader %d after the shutdown, want 102 and a LeaderChanged event", c.leader(id))
 	}
-	c.code(c.produce(102, id, 1, "b"), protocol.None)
-	c.code(c.produce(101, id, 1, "b"), protocol.NetworkException)
-	if ev := c.happened(protocol.KindBrokerChanged, 0); protocol.BrokerChange(ev.Epoch) != protocol.BrokerFenced && protocol.BrokerChange(ev.Epoch) != protocol.BrokerStopped {
+	c.wantCode(c.produce(102, id, 1, "b"), protocol.None)
+	c.wantCode(c.produce(101, id, 1, "b"), protocol.NetworkException)
+	if ev := c.lastEventOf(protocol.KindBrokerChanged, 0); protocol.BrokerChange(ev.Epoch) != protocol.BrokerFenced && protocol.BrokerChange(ev.Epoch) != protocol.BrokerStopped {
 		t.Errorf("the last broker change is %v, want BrokerFenced or BrokerStopped", ev.Epoch)
 	}
 }
@@ -194,7 +194,7 @@ func TestLeaderThatIsCutOff(t *testing.T) {
 	c.wait(1000)
 	tok := c.produce(103, id, -1, "kept")
 	c.wait(1000)
-	c.code(tok, protocol.None)
+	c.wantCode(tok, protocol.None)
 	c.must(&protocol.CutLink{From: 103})
 	c.must(&protocol.CutLink{To: 103})
 	late := c.produce(103, id, -1, "late")
@@ -202,22 +202,22 @@ func TestLeaderThatIsCutOff(t *testing.T) {
 	if c.leader(id) == 103 {
 		t.Fatal("the isolated broker 103 is still the leader")
 	}
-	c.pending(late)
-	c.code(c.produce(103, id, 1, "lost 1", "lost 2"), protocol.None) // 103 still acts as the leader
+	c.wantPending(late)
+	c.wantCode(c.produce(103, id, 1, "lost 1", "lost 2"), protocol.None) // 103 still acts as the leader
 	if m := c.metadata(103, "orders"); m.Leader != 103 {
 		t.Fatalf("the isolated broker 103 has the metadata %+v, want stale metadata with leader 103", m)
 	}
 	tok = c.produce(c.leader(id), id, -1, "new")
 	c.wait(1000)
-	c.code(tok, protocol.None)
+	c.wantCode(tok, protocol.None)
 	if r := c.replica(id, 103); r.LEO != 4 || r.Diverged != 1 {
 		t.Fatalf("the replica on 103 is %+v, want log end 4 and divergence at offset 1", r)
 	}
 	from := len(c.events)
 	c.must(&protocol.HealLink{})
 	c.wait(2000)
-	c.code(late, protocol.NotLeaderOrFollower)
-	ev := c.happened(protocol.KindTruncated, from)
+	c.wantCode(late, protocol.NotLeaderOrFollower)
+	ev := c.lastEventOf(protocol.KindTruncated, from)
 	if ev == nil || ev.Aux != 103 || ev.Offset != 1 || ev.End != 4 {
 		t.Fatalf("got the truncation event %+v, want broker 103 to remove offsets 1 to 3", ev)
 	}
@@ -235,16 +235,16 @@ func TestPausedAndSlowBrokers(t *testing.T) {
 	c.wait(1000)
 	c.must(&protocol.SlowBroker{Broker: 103, DelayMs: 40})
 	tok := c.produce(103, id, 1, "a")
-	c.pending(tok)
+	c.wantPending(tok)
 	c.wait(40)
-	c.code(tok, protocol.None)
+	c.wantCode(tok, protocol.None)
 	c.must(&protocol.SlowBroker{Broker: 103})
 	c.must(&protocol.PauseBroker{Broker: 103})
 	held := c.produce(103, id, 1, "b")
 	c.wait(6_000)
-	c.pending(held)
+	c.wantPending(held)
 	c.must(&protocol.ResumeBroker{Broker: 103})
-	c.code(held, protocol.None)
+	c.wantCode(held, protocol.None)
 	c.wait(1000)
 	if c.leader(id) != 103 {
 		t.Fatal("the broker lost its leadership in a pause shorter than its session timeout")
@@ -256,9 +256,9 @@ func TestPausedAndSlowBrokers(t *testing.T) {
 		t.Fatalf("got leader %d after a long pause of broker 103, want 101", c.leader(id))
 	}
 	c.must(&protocol.ResumeBroker{Broker: 103})
-	c.code(held, protocol.None) // 103 has not yet received the metadata with the new leader
+	c.wantCode(held, protocol.None) // 103 has not yet received the metadata with the new leader
 	c.wait(1000)
-	c.code(c.produce(103, id, 1, "c"), protocol.NotLeaderOrFollower)
+	c.wantCode(c.produce(103, id, 1, "c"), protocol.NotLeaderOrFollower)
 	if got := c.values(id); !slices.Equal(got, []string{"a", "b"}) {
 		t.Fatalf("got records %v, want [a b]", got)
 	}
@@ -272,13 +272,13 @@ func TestMinInsyncReplicas(t *testing.T) {
 	}
 	tok := c.at(101, &protocol.Produce{Topic: id, Acks: -1, TimeoutMs: 2000, Batch: batchOf(0, "a")})
 	c.wait(2000)
-	c.code(tok, protocol.RequestTimedOut) // the ISR has not shrunk yet, so the leader accepted the append
+	c.wantCode(tok, protocol.RequestTimedOut) // the ISR has not shrunk yet, so the leader accepted the append
 	c.wait(10_000)
 	if !slices.Equal(c.isr(id), []int32{101}) {
 		t.Fatalf("got ISR %v after both followers crashed, want [101]", c.isr(id))
 	}
-	c.code(c.produce(101, id, -1, "b"), protocol.NotEnoughReplicas)
-	c.code(c.produce(101, id, 1, "c"), protocol.None)
+	c.wantCode(c.produce(101, id, -1, "b"), protocol.NotEnoughReplicas)
+	c.wantCode(c.produce(101, id, 1, "c"), protocol.None)
 	if v := c.view(id); v.HighWatermark != 0 || v.LogEnd != 2 {
 		t.Fatalf("below min.insync.replicas: got %+v, want high watermark 0 and log end 2", v)
 	}
@@ -290,7 +290,7 @@ func TestMinInsyncReplicas(t *testing.T) {
 	p := c.e.partitionAt(id, 0)
 	p.rep.main.lead.isr = []int32{101}
 	p.rep.main.hw = 1
-	c.e.await(p, p.rep.main, delayedProduce{end: 1, reply: protocol.Reply{To: 7, Token: 999}}, 1000)
+	c.e.delayProduceReply(p, p.rep.main, delayedProduce{end: 1, reply: protocol.Reply{To: 7, Token: 999}}, 1000)
 	c.e.completeProduces(p, p.rep.main)
 	if r := c.e.Ready().Replies; r[len(r)-1].Code != protocol.NotEnoughReplicasAfterAppend {
 		t.Fatalf("the ISR shrank after the append: got %v, want NotEnoughReplicasAfterAppend", r[len(r)-1].Code)
@@ -309,7 +309,7 @@ func TestUncleanElection(t *testing.T) {
 		c.wait(15_000)
 		tok := c.produce(101, id, -1, "a", "b")
 		c.wait(100)
-		c.code(tok, protocol.None) // the ISR contains only broker 101
+		c.wantCode(tok, protocol.None) // the ISR contains only broker 101
 		c.must(&protocol.CrashBroker{Broker: 101})
 		c.must(&protocol.StartBroker{Broker: 102})
 		c.wait(30_000)
@@ -317,7 +317,7 @@ func TestUncleanElection(t *testing.T) {
 			if v := c.view(id); v.Leader != -1 || c.metadata(103, "orders").Code != protocol.LeaderNotAvailable {
 				t.Fatalf("%+v", v)
 			}
-			c.code(c.at(0, &protocol.Produce{Topic: id, Acks: 1, Batch: batchOf(0, "x")}), protocol.LeaderNotAvailable)
+			c.wantCode(c.at(0, &protocol.Produce{Topic: id, Acks: 1, Batch: batchOf(0, "x")}), protocol.LeaderNotAvailable)
 			c.must(&protocol.StartBroker{Broker: 101})
 			c.wait(2000)
 			if got := c.values(id); !slices.Equal(got, []string{"a", "b"}) {
@@ -325,16 +325,16 @@ func TestUncleanElection(t *testing.T) {
 			}
 			continue
 		}
-		if ev := c.happened(protocol.KindLeaderChanged, 0); c.leader(id) != 102 || protocol.Election(ev.Aux) != protocol.ElectedUnclean {
+		if ev := c.lastEventOf(protocol.KindLeaderChanged, 0); c.leader(id) != 102 || protocol.Election(ev.Aux) != protocol.ElectedUnclean {
 			t.Fatalf("got leader %d and event %+v, want an unclean election of 102", c.leader(id), ev)
 		}
-		c.code(c.produce(102, id, 1, "c"), protocol.None)
+		c.wantCode(c.produce(102, id, 1, "c"), protocol.None)
 		c.must(&protocol.StartBroker{Broker: 101})
 		c.wait(5000)
 		if got := c.values(id); !slices.Equal(got, []string{"c"}) {
 			t.Fatalf("got records %v after the unclean election, want [c]", got)
 		}
-		if ev := c.happened(protocol.KindTruncated, 0); ev == nil || ev.Aux != 101 || ev.Offset != 0 || ev.End != 2 {
+		if ev := c.lastEventOf(protocol.KindTruncated, 0); ev == nil || ev.Aux != 101 || ev.Offset != 0 || ev.End != 2 {
 			t.Fatalf("got the truncation event %+v, want broker 101 to remove offsets 0 and 1", ev)
 		}
 	}
@@ -350,7 +350,7 @@ func TestControllerMoves(t *testing.T) {
 		t.Fatalf("CreateTopic without a controller: got %v, want RequestTimedOut", r.Code)
 	}
 	c.wait(2100)
-	ev := c.happened(protocol.KindControllerMoved, 0)
+	ev := c.lastEventOf(protocol.KindControllerMoved, 0)
 	if c.e.cluster.controller != 102 || ev.Aux != 102 || ev.Epoch != 1 {
 		t.Fatalf("got controller %d and event %+v, want 102 in epoch 1", c.e.cluster.controller, ev)
 	}
@@ -380,7 +380,7 @@ func TestReassignment(t *testing.T) {
 	id := c.topic("orders", 1, 2)
 	tok := c.produce(101, id, -1, "a", "b")
 	c.wait(100)
-	c.code(tok, protocol.None)
+	c.wantCode(tok, protocol.None)
 	move := func(to ...int32) protocol.Code {
 		r := c.must(&protocol.AlterReassignments{Partitions: []protocol.Reassignment{{Topic: "orders", Partition: 0, Replicas: to}}})
 		return r.Body.(*protocol.AlterReassignmentsReply).Partitions[0].Code
@@ -415,7 +415,7 @@ func TestReassignment(t *testing.T) {
 	if got := c.values(id); !slices.Equal(got, []string{"a", "b"}) || c.e.partitionAt(id, 0).rep.at(101) != nil {
 		t.Fatalf("got records %v after the reassignment, want [a b] and no replica left on broker 101", got)
 	}
-	c.code(c.produce(101, id, 1, "c"), protocol.NotLeaderOrFollower)
+	c.wantCode(c.produce(101, id, 1, "c"), protocol.NotLeaderOrFollower)
 }
 
 // TestCoordinatorMoves checks that a group and its offsets move to the next leader of the group's partition of
@@ -443,16 +443,16 @@ func TestCoordinatorMoves(t *testing.T) {
 	if at == 101 {
 		elsewhere = 102
 	}
-	c.code(commit(elsewhere, 0), protocol.NotCoordinator)
+	c.wantCode(commit(elsewhere, 0), protocol.NotCoordinator)
 	c.produce(101, 1, 1, "a", "b", "c")
 	tok := commit(at, 2)
-	c.pending(tok) // the reply waits until the commit is replicated
+	c.wantPending(tok) // the reply waits until the commit is replicated
 	c.wait(11)
-	c.code(tok, protocol.None)
+	c.wantCode(tok, protocol.None)
 	last := commit(at, 3)
 	c.must(&protocol.CrashBroker{Broker: at})
-	c.code(last, protocol.NetworkException)
-	c.code(commit(at, 3), protocol.NetworkException)
+	c.wantCode(last, protocol.NetworkException)
+	c.wantCode(commit(at, 3), protocol.NetworkException)
 	c.wait(15_000)
 	next := find(elsewhere)
 	if next == at || next < 0 {

@@ -97,11 +97,11 @@ func (e *Engine) Replicas(id protocol.TopicID, index protocol.Partition, dst []R
 			Leader: true, InSync: true, Online: true, Diverged: -1})
 	}
 	reg := p.rep.reg()
-	awaited := e.awaited(reg)
+	awaited := e.awaitedBrokers(reg)
 	for _, broker := range reg.replicas {
 		v := ReplicaView{Broker: broker, Leader: reg.leader == broker, InSync: slices.Contains(reg.isr, broker),
 			Eligible: slices.Contains(reg.elr, broker), Awaited: slices.Contains(awaited, broker),
-			Online: e.brokerAt(broker).up(), Adding: slices.Contains(reg.adding, broker),
+			Online: e.brokerAt(broker).isUp(), Adding: slices.Contains(reg.adding, broker),
 			Removing: slices.Contains(reg.removing, broker), Diverged: -1}
 		if r := p.rep.at(broker); r != nil {
 			v.LEO, v.HW, v.LogStart = r.leo, r.hw, r.start

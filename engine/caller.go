@@ -64,14 +64,14 @@ func (e *Engine) ClientID(s protocol.Session) string {
 }
 
 // ClientIDsFrom returns the sorted, distinct client ids of all sessions whose number is at least from.
-func (e *Engine) Connected(from protocol.Session) (list []string) {
+func (e *Engine) ClientIDsFrom(from protocol.Session) (list []string) {
 	at, _ := e.findCaller(from)
 	for _, p := range e.access.callers[at:] {
 		if p.clientID != "" {
 			list = append(list, p.clientID)
 		}
 	}
-	return lists.SortOnce(list)
+	return lists.SortUnique(list)
 }
 
 func (h *handler) Authenticate(c *protocol.Authenticate, req protocol.Request) {
@@ -108,7 +108,7 @@ func (e *Engine) forgetCaller(s protocol.Session) {
 
 // updateAccessFlags sets the flags that turn on authorization and quota checks for commands. The flags make these
 // checks free while the cluster has no authorizer and no quotas.
-func (e *Engine) reguard() {
+func (e *Engine) updateAccessFlags() {
 	e.access.authorizing = e.settings.Value[setting.Authorizer] != 0
 	e.access.metering = len(e.access.quotas) > 0
 }

@@ -105,11 +105,11 @@ func TestChaos(t *testing.T) {
 // retention, and deletion of records and topics. It checks that the invariants hold and that the cluster recovers.
 func TestWildChaos(t *testing.T) {
 	for seed := range statetest.Runs(60) {
-		wild(t, seed)
+		runWildChaos(t, seed)
 	}
 }
 
-func wild(t *testing.T, seed uint64) {
+func runWildChaos(t *testing.T, seed uint64) {
 	c := startCluster(t, 2+int(seed%4), int64(seed%3)*7, "offsets.topic.num.partitions=2", "default.replication.factor=2",
 		"unclean.leader.election.enable="+strconv.FormatBool(seed%2 == 0), "log.retention.check.interval.ms=5000", "replica.fetch.max.bytes=200",
 		"replica.selector.class=org.apache.kafka.common.replica.RackAwareReplicaSelector")

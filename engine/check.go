@@ -24,11 +24,11 @@ var checks = [...]func(*Engine) error{
 //
 // The invariants CommitWithinLog and OneOwner also depend on the clients. They hold if clients commit only offsets
 // that they have read, and use Kafka's assignors.
-func (e *Engine) Check() error { return e.CheckBut("") }
+func (e *Engine) Check() error { return e.CheckExcept("") }
 
 // CheckExcept is like Check, but ignores one invariant. For example, CommitWithinLog can fail after a topic is
 // deleted and created again: clients commit by topic name, so they can still commit offsets of the old topic.
-func (e *Engine) CheckBut(rule Invariant) error {
+func (e *Engine) CheckExcept(rule Invariant) error {
 	for _, check := range checks {
 		if err := check(e); err != nil && err.(*Broken).Invariant != rule {
 			return err

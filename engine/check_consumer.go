@@ -20,7 +20,7 @@ const (
 
 func (e *Engine) checkConsumerGroups() error {
 	for _, g := range e.groups.byID {
-		if g == nil || g.kind == protocol.GroupClassic || !e.served(g.log) {
+		if g == nil || g.kind == protocol.GroupClassic || !e.isServed(g.log) {
 			continue
 		}
 		if err := e.checkModern(g); err != nil {
@@ -49,7 +49,7 @@ func (e *Engine) checkModern(g *group) error {
 		if len(m.assignedIn) != len(m.assigned)+len(m.revoking) {
 			return g.broken(EpochsAscend, m.name+" does not have one assignment epoch for each partition")
 		}
-		for _, x := range m.everything() {
+		for _, x := range m.ownedPartitions() {
 			if epoch, ok := epochOf(m.assignedIn, x); !ok || epoch > max(m.epoch, joinEpoch) {
 				return g.broken(EpochsAscend, m.name+" has a partition from epoch "+strconv.Itoa(int(epoch)))
 			}
@@ -64,7 +64,7 @@ func (e *Engine) checkModern(g *group) error {
 			targets[x] = true
 		}
 		if (m.progress == ProgressRevoking) != (len(m.revoking) > 0) && m.epoch != leaveStaticEpoch ||
-			m.modern && m.progress == ProgressRevoking && m.epoch != leaveStaticEpoch && !e.watched(g, m) {
+			m.modern && m.progress == ProgressRevoking && m.epoch != leaveStaticEpoch && !e.hasDueTimer(g, m) {
 			return g.broken(RevocationWatched, m.name)
 		}
 	}
@@ -85,7 +85,7 @@ func (e *Engine) checkShares() error {
 			if p != nil && sp.leaderEpoch == p.epoch && sp.end() > max(p.End, sp.start) || len(sp.records) > 0 && sp.records[0].state.done() {
 				return g.broken(ShareStart, where+": from "+itoa(sp.start)+" to "+itoa(sp.end()))
 			}
-			if p == nil || sp.leaderEpoch != p.epoch || !e.served(p) {
+			if p == nil || sp.leaderEpoch != p.epoch || !e.isServed(p) {
 				continue // no running leader manages the locks of this share-partition
 			}
 			for _, l := range e.shares.letters {
@@ -98,7 +98,7 @@ func (e *Engine) checkShares() error {
 				if int64(r.deliveries) > max(e.settings.Value[setting.ShareDeliveries], e.groups.mostDeliveries) {
 					return g.broken(ShareDeliveries, where)
 				}
-				if o := sp.start + protocol.Offset(i); r.state == ShareArchiving && !e.lettered(g, sp, o) {
+				if o := sp.start + protocol.Offset(i); r.state == ShareArchiving && !e.hasPendingLetter(g, sp, o) {
 					return g.broken(ShareLetters, where+", offset "+itoa(o))
 				}
 				if acquired := r.state == ShareAcquired; acquired != (r.member != 0) || acquired != (r.due != 0) || acquired && r.due < e.now {
@@ -111,7 +111,7 @@ func (e *Engine) checkShares() error {
 }
 
 // hasDueTimer reports whether a timer is set for the member's revocation deadline.
-func (e *Engine) watched(g *group, m *member) bool {
+func (e *Engine) hasDueTimer(g *group, m *member) bool {
 	for i := range e.timers.heap {
 		if t := &e.timers.heap[i]; t.kind == timerDue && t.at == m.due && t.owner == uint32(g.id) && t.key == uint32(m.id) {
 			return true

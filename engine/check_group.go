@@ -9,7 +9,7 @@ import (
 
 func (e *Engine) checkGroups() error {
 	for _, g := range e.groups.byID {
-		if g == nil || g.state == protocol.GroupDead || !e.served(g.log) {
+		if g == nil || g.state == protocol.GroupDead || !e.isServed(g.log) {
 			continue
 		}
 		if err := e.checkGroup(g); err != nil {
@@ -31,11 +31,11 @@ func (e *Engine) checkGroup(g *group) error {
 			return g.broken(MembersKnown, "a member does not go by its id: "+m.name)
 		case m.instance != "" && g.byInstance[m.instance] != m:
 			return g.broken(MembersKnown, "a static member does not go by its instance id: "+m.instance)
-		case m.join.delayed && g.state != protocol.GroupPreparingRebalance && !g.returning(m):
+		case m.join.delayed && g.state != protocol.GroupPreparingRebalance && !g.isBeingReplaced(m):
 			return g.broken(MembersWait, "a JoinGroup is delayed in state "+g.state.String())
 		case m.sync.delayed && g.state != protocol.GroupCompletingRebalance:
 			return g.broken(MembersWait, "a SyncGroup is delayed in state "+g.state.String())
-		case !m.join.delayed && !m.sync.delayed && !e.armed(g, m):
+		case !m.join.delayed && !m.sync.delayed && !e.hasSessionTimer(g, m):
 			return g.broken(SessionsWatched, "no timer watches the session of "+m.name)
 		}
 		if m.join.delayed {
@@ -54,7 +54,7 @@ func (e *Engine) checkGroup(g *group) error {
 	case g.state == protocol.GroupEmpty && len(g.members) > 0:
 		return g.broken(GroupStates, "Empty with members")
 	case g.kind != protocol.GroupClassic:
-	case (g.state == protocol.GroupStable || g.state == protocol.GroupCompletingRebalance) && (len(g.members) == 0 || !g.common(g.protocol)):
+	case (g.state == protocol.GroupStable || g.state == protocol.GroupCompletingRebalance) && (len(g.members) == 0 || !g.allOffer(g.protocol)):
 		return g.broken(GroupStates, g.state.String()+" without a protocol that all members offer")
 	}
 	return g.checkOwners()
@@ -62,7 +62,7 @@ func (e *Engine) checkGroup(g *group) error {
 
 func (e *Engine) checkCommits() error {
 	for _, g := range e.groups.byID {
-		if g == nil || g.state == protocol.GroupDead || !e.served(g.log) {
+		if g == nil || g.state == protocol.GroupDead || !e.isServed(g.log) {
 			continue
 		}
 		for _, o := range g.appendOffsets(nil, true) {
@@ -79,7 +79,7 @@ func (e *Engine) checkCommits() error {
 }
 
 // hasSessionTimer reports whether a session timer for the member fires at or before the member's deadline.
-func (e *Engine) armed(g *group, m *member) bool {
+func (e *Engine) hasSessionTimer(g *group, m *member) bool {
 	if m.timerAt < 0 || m.timerAt > m.deadline {
 		return false
 	}

@@ -12,11 +12,11 @@ const MemoryCounted Invariant = "memory-counted"
 // checkMemory verifies the cached memory size of each group and transactional id. A size that has changed must be
 // marked for recounting.
 func (e *Engine) checkMemory() error {
-	if id := e.groups.tally.forgotten(e.groups.holdsAt); id >= 0 {
-		return broken(MemoryCounted, "group "+strconv.Itoa(id), "it takes "+itoa(protocol.Offset(e.groups.holdsAt(id)))+" bytes, and "+itoa(protocol.Offset(e.groups.tally.each[id]))+" were counted")
+	if id := e.groups.tally.findUntouched(e.groups.groupBytes); id >= 0 {
+		return broken(MemoryCounted, "group "+strconv.Itoa(id), "it takes "+itoa(protocol.Offset(e.groups.groupBytes(id)))+" bytes, and "+itoa(protocol.Offset(e.groups.tally.each[id]))+" were counted")
 	}
-	if id := e.txns.tally.forgotten(e.txns.holdsAt); id >= 0 {
-		return broken(MemoryCounted, "transactional id "+strconv.Itoa(id), "it takes "+itoa(protocol.Offset(e.txns.holdsAt(id)))+" bytes, and "+itoa(protocol.Offset(e.txns.tally.each[id]))+" were counted")
+	if id := e.txns.tally.findUntouched(e.txns.txnBytes); id >= 0 {
+		return broken(MemoryCounted, "transactional id "+strconv.Itoa(id), "it takes "+itoa(protocol.Offset(e.txns.txnBytes(id)))+" bytes, and "+itoa(protocol.Offset(e.txns.tally.each[id]))+" were counted")
 	}
 	return nil
 }

@@ -83,7 +83,7 @@ func (e *Engine) checkCommitted(p *partition) error {
 	reg, main := p.rep.reg(), p.rep.main
 	for _, id := range reg.elr {
 		r, newest := p.rep.at(id), p.epoch == reg.epoch || p.epoch == reg.epoch-1 && reg.leader < 0 // main was the last leader
-		if newest && !e.brokerAt(id).unclean && (r == nil || r.shared() < main.hw) {
+		if newest && !e.brokerAt(id).unclean && (r == nil || r.sharedEnd() < main.hw) {
 			return p.broken(EligibleCommitted, "replica "+itoa(protocol.Offset(id))+" does not have all below the high watermark "+itoa(main.hw))
 		}
 	}
@@ -95,7 +95,7 @@ func (e *Engine) checkCommitted(p *partition) error {
 		if r != nil && r.epoch < 0 {
 			continue // the broker has just restarted, may have lost records, and does not fetch yet
 		}
-		if e.brokerAt(id).up() && (r == nil || r.shared() < main.hw) {
+		if e.brokerAt(id).isUp() && (r == nil || r.sharedEnd() < main.hw) {
 			return p.broken(ISRHasCommitted, "replica "+itoa(protocol.Offset(id))+" does not have all below the high watermark "+itoa(main.hw))
 		}
 	}

@@ -51,10 +51,10 @@ func (e *Engine) checkTransactions() error {
 		if e.txns.byID[x.id] != x || e.txns.byName[x.name] != x.id {
 			return broken(TransactionsEnd, x.name, "it does not go by its name")
 		}
-		if x.state.in(1<<TxnOngoing|preparing) && e.served(e.txnLog(x)) && !e.txnWatched(x) {
+		if x.state.in(1<<TxnOngoing|preparing) && e.isServed(e.txnLog(x)) && !e.hasTxnTimer(x) {
 			return broken(TransactionsEnd, x.name, x.state.String()+" without a timer")
 		}
-		if x.state.in(rested) && len(x.partitions) > 0 {
+		if x.state.in(idleTxnStates) && len(x.partitions) > 0 {
 			return broken(TransactionsEnd, x.name, x.state.String()+" with partitions")
 		}
 	}
@@ -101,7 +101,7 @@ func (e *Engine) checkStored() error {
 	return nil
 }
 
-func (e *Engine) txnWatched(x *txn) bool {
+func (e *Engine) hasTxnTimer(x *txn) bool {
 	for i := range e.timers.heap {
 		t := &e.timers.heap[i]
 		if t.owner == x.id && t.epoch == x.serial && t.kind >= timerTxnTimeout && t.kind <= timerTxnComplete {

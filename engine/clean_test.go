@@ -19,7 +19,7 @@ type written struct {
 }
 
 // logWriter writes random batches to one log, some of them in transactions, and keeps a copy of every record.
-type scribe struct {
+type logWriter struct {
 	t    *testing.T
 	e    *Engine
 	p    *partition
@@ -29,7 +29,7 @@ type scribe struct {
 	seq  map[int64]int32
 }
 
-func (s *scribe) write() {
+func (s *logWriter) write() {
 	var b batch.Builder
 	b.Reset(nil)
 	producer := int64(s.r.IntN(5)) - 2 // a negative id means that the batch has no producer id
@@ -65,7 +65,7 @@ func (s *scribe) write() {
 }
 
 // end writes a commit or abort marker for producer 2, the only transactional producer.
-func (s *scribe) end(commit bool) {
+func (s *logWriter) end(commit bool) {
 	for _, o := range s.txns[2] {
 		w := s.all[o]
 		w.open, w.aborted = false, !commit
@@ -78,7 +78,7 @@ func (s *scribe) end(commit bool) {
 }
 
 // table returns the newest committed value of each key, using only the offsets for which has returns true.
-func (s *scribe) table(has func(protocol.Offset) bool) map[string]string {
+func (s *logWriter) table(has func(protocol.Offset) bool) map[string]string {
 	newest, table := map[string]protocol.Offset{}, map[string]string{}
 	for o := range s.p.End {
 		if w, ok := s.all[o]; ok && !w.open && !w.aborted && has(o) {
@@ -94,11 +94,11 @@ func (s *scribe) table(has func(protocol.Offset) bool) map[string]string {
 }
 
 // checkLog compares the log with the records that were written. It returns the number of records left in the log.
-func (s *scribe) look() (kept int) {
+func (s *logWriter) checkLog() (kept int) {
 	s.t.Helper()
 	there := map[protocol.Offset]bool{}
 	last := protocol.Offset(-1)
-	for _, b := range headersOf(s.t, s.p) {
+	for _, b := range readAllBatches(s.t, s.p) {
 		for _, r := range b.records {
 			o := protocol.Offset(b.h.BaseOffset) + protocol.Offset(r.OffsetDelta)
 			if o <= last {
@@ -140,7 +140,7 @@ func TestCompactionKeepsTheNewest(t *testing.T) {
 		e := New(Config{Seed: seed, Defaults: []protocol.ConfigEntry{{Name: "log.cleaner.backoff.ms", Value: "3000"}}})
 		e.Apply(1, client, 1, &protocol.CreateTopic{Name: "table", Partitions: 1, Config: []protocol.ConfigEntry{{Name: "cleanup.policy", Value: "compact"},
 			{Name: "internal.segment.bytes", Value: "700"}, {Name: "delete.retention.ms", Value: "9000"}, {Name: "min.cleanable.dirty.ratio", Value: "0.1"}}})
-		s := &scribe{t: t, e: e, p: e.topics.byID[1].partitions[0], r: rand.New(rand.NewPCG(seed, 1)),
+		s := &logWriter{t: t, e: e, p: e.topics.byID[1].partitions[0], r: rand.New(rand.NewPCG(seed, 1)),
 			all: map[protocol.Offset]written{}, txns: map[int64][]protocol.Offset{}, seq: map[int64]int32{}}
 		cleanings, active := 0, protocol.Offset(0)
 		for range 300 {
@@ -148,23 +148,23 @@ func TestCompactionKeepsTheNewest(t *testing.T) {
 				s.end(s.r.IntN(2) == 0)
 			}
 			s.write()
-			for _, ev := range kinds(e, protocol.KindSegmentRolled) {
+			for _, ev := range eventsOfKind(e, protocol.KindSegmentRolled) {
 				active = ev.Offset
 			}
-			before := bytes.Clone(lentFrom(s.p, active, 1<<20))
+			before := bytes.Clone(readToEnd(s.p, active, 1<<20))
 			e.Tick(e.now + protocol.Time(s.r.IntN(1500)))
-			if !bytes.Equal(lentFrom(s.p, active, 1<<20), before) {
+			if !bytes.Equal(readToEnd(s.p, active, 1<<20), before) {
 				t.Fatal("the log cleaner changed the active segment")
 			}
-			if n := len(kinds(e, protocol.KindLogCleaned)); n > 0 {
+			if n := len(eventsOfKind(e, protocol.KindLogCleaned)); n > 0 {
 				cleanings += n
-				s.look()
+				s.checkLog()
 			}
 			if err := e.Check(); err != nil {
 				t.Fatalf("seed %d: %v", seed, err)
 			}
 		}
-		if kept := s.look(); cleanings < 10 || kept > len(s.all)/4 {
+		if kept := s.checkLog(); cleanings < 10 || kept > len(s.all)/4 {
 			t.Errorf("seed %d: %d compactions kept %d of %d records, want at least 10 compactions that keep at most a quarter", seed, cleanings, kept, len(s.all))
 		}
 	}

@@ -5,10 +5,10 @@ import "partita/engine/protocol"
 // fire runs the action of a timer. If the timer belongs to a paused broker, fire queues it until the broker
 // resumes.
 func (e *Engine) fire(t timer) {
-	if e.stale(&t) {
+	if e.isStale(&t) {
 		return
 	}
-	if id := e.whose(&t); e.paused(id) {
+	if id := e.brokerOfTimer(&t); e.isPaused(id) {
 		b := e.brokerAt(id)
 		b.late = append(b.late, t)
 		return
@@ -17,11 +17,11 @@ func (e *Engine) fire(t timer) {
 	case timerShareFetch:
 		e.shareTimedOut(t.owner)
 	case timerShareWrite:
-		e.sharesWritten(-1, t.owner)
+		e.completeShareReplies(-1, t.owner)
 	case timerShareRewrite:
 		e.rewriteShares(e.topics.byID[e.shares.topic].partitions[t.owner])
 	case timerLetters:
-		e.goOnWithLetters(t.owner)
+		e.advanceLetters(t.owner)
 	case timerFetch:
 		e.fetchTimedOut(t.owner)
 	case timerLogRetention:
@@ -51,7 +51,7 @@ func (e *Engine) fire(t timer) {
 	case timerMetadata, timerLiveness, timerController, timerHeld, timerStop, timerBalance:
 		e.fireBroker(t)
 	default:
-		if g := e.groups.byID[t.owner]; e.served(g.log) {
+		if g := e.groups.byID[t.owner]; e.isServed(g.log) {
 			e.fireGroup(g, t)
 		}
 	}
@@ -60,7 +60,7 @@ func (e *Engine) fire(t timer) {
 // brokerOfTimer returns the broker that a timer belongs to. The timer must not be stale. Each broker owns the
 // timers of its requests, logs, groups and transactions. The result is 0 for the controller's timers, and for
 // timers whose action checks the broker's state itself.
-func (e *Engine) whose(t *timer) int32 {
+func (e *Engine) brokerOfTimer(t *timer) int32 {
 	switch t.kind {
 	case timerLogRetention, timerSizeRetention, timerLogCleaner:
 		return int32(t.owner)
@@ -109,11 +109,11 @@ func (e *Engine) fireBroker(t timer) {
 	switch t.kind {
 	case timerMetadata:
 		b.sent = -1
-		if e.cluster.controller >= 0 && e.reaches(e.cluster.controller, b.id) {
+		if e.cluster.controller >= 0 && e.canReach(e.cluster.controller, b.id) {
 			e.applyMetadataLog(b, t.epoch)
 		}
 	case timerLiveness:
-		e.judge(b)
+		e.fenceOrUnfence(b)
 	case timerHeld:
 		e.handleQueued(b)
 	case timerStop:
@@ -133,10 +133,10 @@ func (e *Engine) fireReplica(t timer) {
 	r := p.rep.at(protocol.FirstBroker + int32(t.key&15))
 	switch t.kind {
 	case timerReplica:
-		e.fetchGoesOn(p, r)
+		e.advanceFetch(p, r)
 	case timerISR:
 		r.lead.watching = false
-		if b := e.brokerAt(r.broker); b.runs() {
+		if b := e.brokerAt(r.broker); b.isRunning() {
 			e.shrinkISR(p, r)
 			e.expandISR(p, r)
 		}
@@ -144,7 +144,7 @@ func (e *Engine) fireReplica(t timer) {
 	case timerAlterISR:
 		e.alterISR(p, r)
 	case timerProduce:
-		e.producesTimedOut(p, r)
+		e.expireProduces(p, r)
 	}
 }
 
@@ -154,7 +154,7 @@ func (e *Engine) fireTxnAt(t timer) {
 		e.fireTxn(t)
 		return
 	}
-	if e.served(e.txnLog(e.txns.byID[t.owner])) {
+	if e.isServed(e.txnLog(e.txns.byID[t.owner])) {
 		e.fireTxn(t)
 	}
 }
@@ -171,8 +171,8 @@ func (e *Engine) fireTxn(t timer) {
 	x := e.txns.byID[t.owner]
 	switch t.kind {
 	case timerTxnTimeout:
-		if e.closedTxn(0, x.name) != protocol.None {
-			e.again(x, timerTxnTimeout, e.now.Plus(txnAbortRetryMs))
+		if e.txnCoordinatorError(0, x.name) != protocol.None {
+			e.resetTxnTimer(x, timerTxnTimeout, e.now.Plus(txnAbortRetryMs))
 			return
 		}
 		e.emitTxn(0, protocol.KindTxnTimedOut, x)
@@ -196,7 +196,7 @@ func (e *Engine) fireGroup(g *group, t timer) {
 		e.emitRemoved(0, g, m, protocol.RemovedPending)
 		e.tryCompleteJoin(g, 0, true)
 	case timerDue:
-		e.expire(g, m, protocol.RemovedRebalanceTimeout)
+		e.expireMember(g, m, protocol.RemovedRebalanceTimeout)
 	case timerSession:
 		e.sessionTimer(g, m)
 	}

@@ -16,17 +16,17 @@ type parsedBatch struct {
 }
 
 // readToEnd reads batches from offset o with a size limit of limit bytes. It ignores the high watermark.
-func lentFrom(p *partition, o protocol.Offset, limit int64) []byte {
+func readToEnd(p *partition, o protocol.Offset, limit int64) []byte {
 	bytes, _ := p.Read(o, p.End, limit)
 	return bytes
 }
 
 // readAllBatches reads a whole log batch by batch, as a consumer would, and verifies each batch.
-func headersOf(t testing.TB, p *partition) (all []parsedBatch) {
+func readAllBatches(t testing.TB, p *partition) (all []parsedBatch) {
 	t.Helper()
 	total := int64(0)
 	for o := p.Start; o < p.End; {
-		bytes := lentFrom(p, o, 1)
+		bytes := readToEnd(p, o, 1)
 		if bytes == nil {
 			break
 		}
@@ -80,7 +80,7 @@ func TestOffsetsLogStaysSmall(t *testing.T) {
 		t.Errorf("the log ends at offset %d and has %d bytes, want offset 60000 and at most 3 segments of 64 KiB", p.End, p.Bytes)
 	}
 	newest := map[string]protocol.Offset{}
-	for _, b := range headersOf(t, p) {
+	for _, b := range readAllBatches(t, p) {
 		for _, r := range b.records {
 			rec, err := DecodeOffsetsRecord(r.Key, r.Value)
 			if err != nil || rec.Group != "g" {
@@ -115,13 +115,13 @@ func TestCompactionLeavesLentBytesAlone(t *testing.T) {
 		bytes := b.Finish()
 		e.append(0, p, bytes, &b.Header, false)
 	}
-	lent := lentFrom(p, 0, 1<<20)
+	lent := readToEnd(p, 0, 1<<20)
 	before := slices.Clone(lent)
 	clean(e, p)
 	if !slices.Equal(before, lent) {
 		t.Error("compaction modified bytes that an earlier read returned")
 	}
-	for _, b := range headersOf(t, p)[:2] {
+	for _, b := range readAllBatches(t, p)[:2] {
 		if b.h.Count == 1 && b.h.LastOffsetDelta != 1 {
 			t.Errorf("a batch that lost a record now ends at offset %d, want its original last offset", b.h.LastOffset())
 		}
@@ -131,7 +131,7 @@ func TestCompactionLeavesLentBytesAlone(t *testing.T) {
 			}
 		}
 	}
-	if lentFrom(p, 0, 1<<20) == nil {
+	if readToEnd(p, 0, 1<<20) == nil {
 		t.Error("reading at an offset that compaction removed returned nothing, want the next batch")
 	}
 }

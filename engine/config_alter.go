@@ -44,7 +44,7 @@ func (h *handler) AlterBrokerConfig(c *protocol.AlterBrokerConfig, req protocol.
 		}
 	}
 	e.reconfigure()
-	e.reguard()
+	e.updateAccessFlags()
 	if now, _ := b.At(0, setting.LeastISR); now != least {
 		e.eachPartition(e.forgetEligible)
 	}
@@ -58,7 +58,7 @@ func (e *Engine) checkBrokerSetting(c *protocol.AlterBrokerConfig, entry *protoc
 	switch {
 	case wrong != "" && c.Static:
 		return protocol.InvalidConfig, wrong
-	case !c.Static && (!ok || !s.Dynamic()):
+	case !c.Static && (!ok || !s.IsDynamic()):
 		return protocol.InvalidRequest, "Cannot update these configs dynamically: [" + entry.Name + "]"
 	case wrong != "":
 		return protocol.InvalidRequest, wrong
@@ -87,10 +87,10 @@ func (e *Engine) reconfigure() {
 	e.settings.Enforce(e.onlyBroker())
 	for _, t := range e.topics.byID {
 		if t != nil {
-			t.config.Default(&e.settings)
+			t.config.ApplyDefaults(&e.settings)
 		}
 	}
-	e.eachPartition(e.localize)
+	e.eachPartition(e.applyLeaderDefaults)
 }
 
 func (h *handler) DescribeBrokerConfigs(c *protocol.DescribeBrokerConfigs, req protocol.Request) {

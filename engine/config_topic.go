@@ -7,7 +7,7 @@ import (
 
 // missingTopicCode returns the error code for a topic that does not exist. The code depends on whether the name is
 // valid.
-func noTopic(name string) protocol.Code {
+func missingTopicCode(name string) protocol.Code {
 	if ValidTopicName(name) {
 		return protocol.UnknownTopicOrPartition
 	}
@@ -18,7 +18,7 @@ func (h *handler) AlterConfig(c *protocol.AlterConfig, req protocol.Request) {
 	e := (*Engine)(h)
 	t := e.topicNamed(c.Topic)
 	if t == nil {
-		e.reply(req, noTopic(c.Topic), nil)
+		e.reply(req, missingTopicCode(c.Topic), nil)
 		return
 	}
 	config, wrong := t.config.With(c.Entries, e.settings.TopicDefaults())
@@ -29,7 +29,7 @@ func (h *handler) AlterConfig(c *protocol.AlterConfig, req protocol.Request) {
 	least := t.config.Value[setting.MinISR]
 	t.config = config
 	for _, p := range t.partitions {
-		e.localize(p)
+		e.applyLeaderDefaults(p)
 		if config.Value[setting.MinISR] != least {
 			e.forgetEligible(p)
 		}
@@ -44,7 +44,7 @@ func (h *handler) DescribeConfigs(c *protocol.DescribeConfigs, req protocol.Requ
 	e := (*Engine)(h)
 	t := e.topicNamed(c.Topic)
 	if t == nil {
-		e.reply(req, noTopic(c.Topic), nil)
+		e.reply(req, missingTopicCode(c.Topic), nil)
 		return
 	}
 	e.reply(req, protocol.None, &protocol.DescribeConfigsReply{Entries: e.configsAt(req.Broker, t)})

@@ -38,11 +38,11 @@ func (e *Engine) metadataSeq() uint64 {
 
 // appendMetadataRecord appends r to the metadata log and sends it to the brokers. It returns the new end of the
 // log.
-func (e *Engine) record(r metadataRecord) uint64 {
+func (e *Engine) appendMetadataRecord(r metadataRecord) uint64 {
 	r.at = e.now
 	least := e.metadataSeq()
 	for i := range e.cluster.brokers {
-		if b := &e.cluster.brokers[i]; b.up() {
+		if b := &e.cluster.brokers[i]; b.isUp() {
 			least = min(least, b.applied)
 		}
 	}
@@ -59,7 +59,7 @@ func (e *Engine) record(r metadataRecord) uint64 {
 
 // sendMetadata sends the new records of the metadata log to a broker, if the controller can reach the broker.
 func (e *Engine) sendMetadata(b *broker) {
-	if e.cluster.controller < 0 || b.applied == e.metadataSeq() && !b.fresh || !e.reaches(e.cluster.controller, b.id) {
+	if e.cluster.controller < 0 || b.applied == e.metadataSeq() && !b.fresh || !e.canReach(e.cluster.controller, b.id) {
 		return
 	}
 	if at := e.now.Plus(e.delay(e.cluster.controller, b.id)); b.coming != at || b.sent != e.now {
@@ -70,15 +70,15 @@ func (e *Engine) sendMetadata(b *broker) {
 
 // appendRegistration appends a registration to the metadata log. It drops older registrations that no broker still
 // needs.
-func (e *Engine) decide(p *partition, r *registration) {
-	r.seq = e.record(metadataRecord{topic: p.topic.id, partition: p.index})
-	p.rep.regs = append(p.rep.regs[p.rep.stale(e):], r)
+func (e *Engine) appendRegistration(p *partition, r *registration) {
+	r.seq = e.appendMetadataRecord(metadataRecord{topic: p.topic.id, partition: p.index})
+	p.rep.regs = append(p.rep.regs[p.rep.staleRegCount(e):], r)
 }
 
 // assignReplicas sets the replicas of a new partition. The replicas on active brokers form the ISR, and the first
 // of them becomes the leader.
 func (e *Engine) assignReplicas(p *partition, replicas []int32) {
-	reg := &registration{leader: -1, replicas: replicas, isr: e.filter(replicas)}
+	reg := &registration{leader: -1, replicas: replicas, isr: e.activeBrokers(replicas)}
 	if len(reg.isr) > 0 {
 		reg.leader = reg.isr[0]
 	} else {
@@ -91,7 +91,7 @@ func (e *Engine) assignReplicas(p *partition, replicas []int32) {
 // register initializes a new partition from its first registration.
 func (e *Engine) register(p *partition, reg *registration) {
 	p.home = reg.replicas[0]
-	if len(reg.replicas) == 1 && reg.leader == p.home && e.brokerAt(p.home).up() {
+	if len(reg.replicas) == 1 && reg.leader == p.home && e.brokerAt(p.home).isUp() {
 		return
 	}
 	p.rep = &replication{regs: []*registration{reg}}
@@ -100,5 +100,5 @@ func (e *Engine) register(p *partition, reg *registration) {
 	}
 	p.rep.main = p.rep.replicas[0]
 	p.epoch = -1
-	reg.seq = e.record(metadataRecord{topic: p.topic.id, partition: p.index})
+	reg.seq = e.appendMetadataRecord(metadataRecord{topic: p.topic.id, partition: p.index})
 }

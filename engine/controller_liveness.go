@@ -8,23 +8,23 @@ import (
 // This file tracks which brokers the controller considers alive, and elects the controller.
 
 // getsHeartbeats reports whether the controller receives the heartbeats of broker b.
-func (e *Engine) hears(b *broker) bool {
-	return e.cluster.controller >= 0 && b.runs() && e.brokerAt(e.cluster.controller).runs() && e.connected(b.id, e.cluster.controller)
+func (e *Engine) getsHeartbeats(b *broker) bool {
+	return e.cluster.controller >= 0 && b.isRunning() && e.brokerAt(e.cluster.controller).isRunning() && e.connected(b.id, e.cluster.controller)
 }
 
 // updateLiveness sets the timer that fences or unfences a broker, after the broker's heartbeats have stopped or
 // resumed. heard says whether heartbeats arrived until now. The engine does not simulate single heartbeats, so a
 // healthy broker needs no timer.
-func (e *Engine) lookAt(b *broker, heard bool) {
+func (e *Engine) updateLiveness(b *broker, heard bool) {
 	b.watch++
 	if heard {
 		b.heard = e.now - (e.now-b.since)%e.ms(setting.BrokerHeartbeatMs)
 	}
-	hears := e.hears(b)
+	hears := e.getsHeartbeats(b)
 	if hears && b.fresh {
 		e.fence(b) // the broker has restarted, so its partitions get new leaders first
 		if b.unclean {
-			e.distrust(b)
+			e.removeFromELRs(b)
 		}
 	}
 	t := timer{kind: timerLiveness, owner: uint32(b.id), epoch: b.watch}
@@ -42,14 +42,14 @@ func (e *Engine) lookAt(b *broker, heard bool) {
 }
 
 // fenceOrUnfence fences a broker whose session has timed out, or unfences a broker whose heartbeats have resumed.
-func (e *Engine) judge(b *broker) {
-	switch hears := e.hears(b); {
+func (e *Engine) fenceOrUnfence(b *broker) {
+	switch hears := e.getsHeartbeats(b); {
 	case e.cluster.controller < 0:
 	case hears && b.fenced && b.state == BrokerRunning:
 		b.fenced = false
 		e.emitBroker(0, b, protocol.BrokerUnfenced)
-		e.record(metadataRecord{broker: b.id, what: brokerAlive})
-		e.eachHosted(b.id, func(p *partition) { e.change(p, protocol.ElectedClean) })
+		e.appendMetadataRecord(metadataRecord{broker: b.id, what: brokerAlive})
+		e.eachHosted(b.id, func(p *partition) { e.updateLeaderAndISR(p, protocol.ElectedClean) })
 	case !hears && !b.fenced:
 		e.fence(b)
 	}
@@ -62,13 +62,13 @@ func (e *Engine) fence(b *broker) {
 	}
 	b.fenced = true
 	e.emitBroker(0, b, protocol.BrokerFenced)
-	e.record(metadataRecord{broker: b.id, what: brokerDead})
-	e.leaveAll(b)
+	e.appendMetadataRecord(metadataRecord{broker: b.id, what: brokerDead})
+	e.removeFromISRs(b)
 }
 
 // removeFromISRs removes an inactive broker from all ISRs and elects new leaders for the partitions that it led.
-func (e *Engine) leaveAll(b *broker) {
-	e.eachHosted(b.id, func(p *partition) { e.change(p, protocol.ElectedClean) })
+func (e *Engine) removeFromISRs(b *broker) {
+	e.eachHosted(b.id, func(p *partition) { e.updateLeaderAndISR(p, protocol.ElectedClean) })
 	e.planBalance()
 }
 
@@ -106,9 +106,9 @@ func (e *Engine) checkController(resigns bool) {
 // running.
 func (e *Engine) votes(id int32) (reach, all int) {
 	for i := range e.cluster.brokers {
-		if b := &e.cluster.brokers[i]; b.runs() {
+		if b := &e.cluster.brokers[i]; b.isRunning() {
 			all++
-			if e.reaches(id, b.id) {
+			if e.canReach(id, b.id) {
 				reach++
 			}
 		}
@@ -127,26 +127,26 @@ func (e *Engine) electController(serial uint64) {
 	for i := range e.cluster.brokers {
 		b := &e.cluster.brokers[i]
 		if reach, all := e.votes(b.id); b.state == BrokerRunning && 2*reach > all {
-			e.leadController(b)
+			e.makeController(b)
 			return
 		}
 	}
 }
 
 // makeController makes a broker the controller and restarts the session timeouts of all brokers.
-func (e *Engine) leadController(c *broker) {
+func (e *Engine) makeController(c *broker) {
 	e.cluster.controller = c.id
 	e.cluster.controllerEpoch++
 	e.emit(protocol.Event{Kind: protocol.KindControllerMoved, Aux: int64(c.id), Epoch: e.cluster.controllerEpoch})
-	e.record(metadataRecord{broker: c.id, what: brokerLeads})
+	e.appendMetadataRecord(metadataRecord{broker: c.id, what: brokerLeads})
 	for i := range e.cluster.brokers {
 		b := &e.cluster.brokers[i]
 		b.heard = e.now
-		e.lookAt(b, false)
+		e.updateLiveness(b, false)
 	}
 	e.eachPartition(func(p *partition) {
 		if p.rep != nil {
-			e.change(p, protocol.ElectedClean)
+			e.updateLeaderAndISR(p, protocol.ElectedClean)
 		}
 	})
 	e.planBalance()

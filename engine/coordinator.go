@@ -18,11 +18,11 @@ func (e *Engine) coordinatorFor(broker int32, key string, transactional bool) (i
 	}
 	reg := p.rep.reg()
 	if b := e.brokerAt(broker); b != nil {
-		if reg = p.rep.known(b); reg == nil {
+		if reg = p.rep.regKnownTo(b); reg == nil {
 			return -1, protocol.CoordinatorNotAvailable
 		}
 	}
-	r, code := e.acting(broker, p)
+	r, code := e.leaderReplica(broker, p)
 	switch code {
 	case protocol.None:
 		if r != p.rep.main {
@@ -72,7 +72,7 @@ func (h *handler) FindCoordinator(c *protocol.FindCoordinator, req protocol.Requ
 
 // isCoordinator reports whether a broker leads p, a partition of a coordinator topic, and so coordinates the
 // groups or transactions in p. Broker 0 means any broker and always matches.
-func (e *Engine) answersFor(broker int32, p *partition) bool {
+func (e *Engine) isCoordinator(broker int32, p *partition) bool {
 	switch {
 	case broker == 0:
 		return true
@@ -84,18 +84,18 @@ func (e *Engine) answersFor(broker int32, p *partition) bool {
 
 // isTxnCoordinator reports whether a broker coordinates a transactional id. It returns true for every broker until
 // the transaction topic exists.
-func (e *Engine) answersForTxn(broker int32, name string) bool {
+func (e *Engine) isTxnCoordinator(broker int32, name string) bool {
 	if e.txns.topic == 0 {
 		return true
 	}
 	parts := e.transactionsTopic().partitions
-	return e.answersFor(broker, parts[protocol.CoordinatorPartition(name, int32(len(parts)))])
+	return e.isCoordinator(broker, parts[protocol.CoordinatorPartition(name, int32(len(parts)))])
 }
 
 // coordinatorError returns an error code if the broker cannot serve as the group's coordinator, and otherwise
 // None. It is for requests that name several groups.
-func (e *Engine) coordinatorOf(broker int32, group string) protocol.Code {
-	if e.alone() {
+func (e *Engine) coordinatorError(broker int32, group string) protocol.Code {
+	if e.isSingleBroker() {
 		return protocol.None
 	}
 	_, code := e.coordinatorFor(broker, group, false)

@@ -18,7 +18,7 @@ const coordinatorTimeoutMs = 5_000
 type delayedWrite struct {
 	end        protocol.Offset // the offset after the last record of the write
 	until      protocol.Time
-	then       landing
+	then       writeAction
 	reply      protocol.Reply // the reply to the waiting request
 	group      protocol.GroupID
 	generation int32
@@ -26,20 +26,20 @@ type delayedWrite struct {
 }
 
 // writeAction is the action that a coordinator runs when a write is replicated or fails.
-type landing uint8
+type writeAction uint8
 
 const (
-	landReply    landing = iota // send the reply
-	landAssigned                // send the assignments to the members of a classic group
-	landCreated                 // if storing a new group failed, fail the JoinGroup that created it
-	landReplaced                // answer the JoinGroup of a restarted static member
+	thenReply         writeAction = iota // send the reply
+	thenAssign                           // send the assignments to the members of a classic group
+	thenCheckCreated                     // if storing a new group failed, fail the JoinGroup that created it
+	thenReplaceMember                    // answer the JoinGroup of a restarted static member
 )
 
 // finishWhenReplicated runs the action of w when p is replicated up to w.end, which can be at once. The write
 // fails after ms milliseconds. All writes to one log must use the same timeout.
 func (e *Engine) finishWhenReplicated(p *partition, w delayedWrite, ms protocol.Time) {
 	if p.highWatermark() >= w.end {
-		e.landed(p, &w, protocol.None)
+		e.finishWrite(p, &w, protocol.None)
 		return
 	}
 	w.until = e.now.Plus(ms)
@@ -60,7 +60,7 @@ func (e *Engine) writesTimedOut(t timer) {
 	p := e.topicAt(protocol.TopicID(t.owner)).partitions[t.key]
 	p.rep.timing = false
 	for len(p.rep.writes) > 0 && p.rep.writes[0].until <= e.now {
-		e.landed(p, p.nextWrite(), protocol.RequestTimedOut)
+		e.finishWrite(p, p.nextWrite(), protocol.RequestTimedOut)
 	}
 	e.watchWrites(p)
 }
@@ -76,9 +76,9 @@ func (p *partition) nextWrite() *delayedWrite {
 // writesReplicated finishes the delayed writes that are now below the high watermark of a coordinator's log.
 func (e *Engine) writesReplicated(p *partition) {
 	for len(p.rep.writes) > 0 && p.rep.writes[0].end <= p.highWatermark() {
-		e.landed(p, p.nextWrite(), protocol.None)
+		e.finishWrite(p, p.nextWrite(), protocol.None)
 	}
-	e.seeOffsets(p)
+	e.publishReplicatedOffsets(p)
 }
 
 // dropWrites discards the delayed writes of a coordinator that has lost its partition, and answers the waiting
@@ -90,28 +90,28 @@ func (e *Engine) dropWrites(p *partition, code protocol.Code) {
 	list := p.rep.writes
 	p.rep.writes, p.rep.unseen, p.rep.timing = nil, nil, false
 	for i := range list {
-		if list[i].then == landReply {
-			e.landed(p, &list[i], code)
+		if list[i].then == thenReply {
+			e.finishWrite(p, &list[i], code)
 		}
 	}
 }
 
-func (e *Engine) landed(p *partition, w *delayedWrite, code protocol.Code) {
+func (e *Engine) finishWrite(p *partition, w *delayedWrite, code protocol.Code) {
 	code = storeError(code)
 	g := e.groupAt(w.group)
 	switch {
-	case w.then == landReply:
+	case w.then == thenReply:
 		if code != protocol.None {
 			failReply(&w.reply, code)
 		}
 		e.say(p.actingLeader(), w.reply)
 	case g == nil || g.kind != protocol.GroupClassic:
-	case w.then == landAssigned:
-		e.assigned(g, w, code)
-	case w.then == landCreated && code != protocol.None:
+	case w.then == thenAssign:
+		e.finishAssignments(g, w, code)
+	case w.then == thenCheckCreated && code != protocol.None:
 		e.refuseCreated(g, w, code)
-	case w.then == landReplaced:
-		e.replacedStatic(g, w, code)
+	case w.then == thenReplaceMember:
+		e.finishReplaceStatic(g, w, code)
 	}
 }
 
@@ -120,9 +120,9 @@ func failReply(r *protocol.Reply, code protocol.Code) {
 	r.Code = code
 	switch b := r.Body.(type) { // replace the body instead of modifying it: a snapshot may share it
 	case *protocol.OffsetCommitReply:
-		r.Body = &protocol.OffsetCommitReply{Codes: refused(b.Codes, code)}
+		r.Body = &protocol.OffsetCommitReply{Codes: withErrorCode(b.Codes, code)}
 	case *protocol.DeleteGroupsReply:
-		r.Code, r.Body = protocol.None, &protocol.DeleteGroupsReply{Codes: refused(b.Codes, code)}
+		r.Code, r.Body = protocol.None, &protocol.DeleteGroupsReply{Codes: withErrorCode(b.Codes, code)}
 	case *protocol.ConsumerGroupHeartbeatReply:
 		r.Body = &protocol.ConsumerGroupHeartbeatReply{Member: b.Member}
 	case *protocol.OffsetFetchReply:
@@ -131,7 +131,7 @@ func failReply(r *protocol.Reply, code protocol.Code) {
 }
 
 // withErrorCode returns a copy of codes in which every None is replaced by code.
-func refused(codes []protocol.Code, code protocol.Code) []protocol.Code {
+func withErrorCode(codes []protocol.Code, code protocol.Code) []protocol.Code {
 	codes = append(codes[:0:0], codes...)
 	for i := range codes {
 		if codes[i] == protocol.None {
@@ -144,8 +144,8 @@ func refused(codes []protocol.Code, code protocol.Code) []protocol.Code {
 // delayReplyUntilReplicated delays the reply to req until all of the coordinator's writes are replicated. Even the
 // reply to a read can depend on these writes. Error replies are not delayed. The search for the reply starts at
 // index n of the ready replies.
-func (e *Engine) holdReply(p *partition, req protocol.Request, cmd protocol.Command, n int) {
-	if p.highWatermark() >= p.End || !e.served(p) {
+func (e *Engine) delayReplyUntilReplicated(p *partition, req protocol.Request, cmd protocol.Command, n int) {
+	if p.highWatermark() >= p.End || !e.isServed(p) {
 		return
 	}
 	for i := n; i < len(e.ready.Replies); i++ {

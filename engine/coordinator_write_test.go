@@ -8,7 +8,7 @@ import (
 
 // startBelowMinISR returns a cluster in which group g has committed offset 1. Broker away has crashed, so
 // __consumer_offsets is below min.insync.replicas until that broker restarts.
-func unreplicated(t *testing.T, settings ...string) (c *testCluster, away int32) {
+func startBelowMinISR(t *testing.T, settings ...string) (c *testCluster, away int32) {
 	c = startCluster(t, 4, 1, append(settings, "offsets.topic.replication.factor=3", "offsets.topic.num.partitions=1", "min.insync.replicas=3")...)
 	id := c.topic("orders", 1, 1)
 	c.at(0, &protocol.FindCoordinator{Key: "g"})
@@ -16,7 +16,7 @@ func unreplicated(t *testing.T, settings ...string) (c *testCluster, away int32)
 	c.produce(0, id, 1, "a", "b", "c")
 	tok := c.commitTo("g", 1)
 	c.wait(1000)
-	c.code(tok, protocol.None)
+	c.wantCode(tok, protocol.None)
 	log := c.e.offsetsPartition("g")
 	away = log.rep.reg().isr[2]
 	if away == c.leader(id) || away == c.e.cluster.controller {
@@ -41,10 +41,10 @@ func (c *testCluster) committed(group string, stable bool) protocol.Token {
 // TestOffsetsCountWhenReplicated checks that OffsetFetch returns the previous offset until a commit is replicated.
 // With RequireStable, OffsetFetch waits.
 func TestOffsetsCountWhenReplicated(t *testing.T) {
-	c, away := unreplicated(t)
+	c, away := startBelowMinISR(t)
 	want := func(tok protocol.Token, offset protocol.Offset) {
 		t.Helper()
-		c.code(tok, protocol.None)
+		c.wantCode(tok, protocol.None)
 		if got := c.bodies[tok].Body.(*protocol.OffsetFetchReply).Offsets[0].Offset; got != offset {
 			t.Fatalf("OffsetFetch returned offset %d, want %d", got, offset)
 		}
@@ -53,36 +53,36 @@ func TestOffsetsCountWhenReplicated(t *testing.T) {
 	want(c.committed("g", false), 1)
 	stable := c.committed("g", true)
 	c.wait(coordinatorTimeoutMs - 1)
-	c.pending(first)
-	c.pending(stable)
+	c.wantPending(first)
+	c.wantPending(stable)
 	c.wait(1)
 	for _, tok := range []protocol.Token{first, second} {
-		c.code(tok, protocol.CoordinatorNotAvailable)
+		c.wantCode(tok, protocol.CoordinatorNotAvailable)
 		if code := c.bodies[tok].Body.(*protocol.OffsetCommitReply).Codes[0]; code != protocol.CoordinatorNotAvailable {
 			t.Fatalf("the commit's partition has error code %v, want CoordinatorNotAvailable", code)
 		}
 	}
-	c.code(stable, protocol.CoordinatorNotAvailable)
+	c.wantCode(stable, protocol.CoordinatorNotAvailable)
 	want(c.committed("g", false), 1)
 
 	deleted := c.at(0, &protocol.OffsetDelete{Group: "g", Partitions: []protocol.TopicPartition{{Topic: "orders", Partition: 0}}})
-	c.pending(deleted)
+	c.wantPending(deleted)
 	third := c.commitTo("g", 0)
 	c.must(&protocol.StartBroker{Broker: away})
 	c.wait(1000)
-	c.code(deleted, protocol.None)
-	c.code(third, protocol.None)
+	c.wantCode(deleted, protocol.None)
+	c.wantCode(third, protocol.None)
 	want(c.committed("g", false), 0)
 }
 
 // TestGroupIsSeenWhenReplicated checks which group requests wait for replication, and that a new group is not
 // listed before its first record is replicated.
 func TestGroupIsSeenWhenReplicated(t *testing.T) {
-	c, away := unreplicated(t)
+	c, away := startBelowMinISR(t)
 	cmd := joiningGroup("new")
 	cmd.Version = 0
 	join := c.at(0, cmd)
-	c.code(join, protocol.MemberIDRequired) // this reply does not wait, because it depends on no unreplicated state
+	c.wantCode(join, protocol.MemberIDRequired) // this reply does not wait, because it depends on no unreplicated state
 	if r := c.must(&protocol.ListGroups{}).Body.(*protocol.ListGroupsReply); len(r.Groups) != 1 {
 		t.Fatalf("before replication: ListGroups returned %+v, want only the old group", r.Groups)
 	}
@@ -92,19 +92,19 @@ func TestGroupIsSeenWhenReplicated(t *testing.T) {
 	cmd.Member = c.bodies[join].Body.(*protocol.JoinGroupReply).Member
 	join = c.at(0, cmd)
 	c.wait(3000)
-	c.code(join, protocol.None)
+	c.wantCode(join, protocol.None)
 	member := c.bodies[join].Body.(*protocol.JoinGroupReply)
 	sync := c.at(0, &protocol.SyncGroup{Group: "new", Member: member.Member, Generation: 1, Assignments: []protocol.MemberAssignment{{Member: member.Member, Bytes: []byte("all")}}})
 	beat := c.at(0, &protocol.Heartbeat{Group: "new", Member: member.Member, Generation: 1})
 	c.wait(4999)
-	c.pending(sync)
-	c.pending(beat)
+	c.wantPending(sync)
+	c.wantPending(beat)
 	if g, _ := c.e.Group("new"); g.State != protocol.GroupCompletingRebalance || c.e.Members(g.ID, nil)[0].Assignment != nil {
 		t.Fatalf("%+v", g)
 	}
 	c.wait(1)
-	c.code(sync, protocol.CoordinatorNotAvailable)
-	c.code(beat, protocol.CoordinatorNotAvailable)
+	c.wantCode(sync, protocol.CoordinatorNotAvailable)
+	c.wantCode(beat, protocol.CoordinatorNotAvailable)
 	if g, _ := c.e.Group("new"); g.State != protocol.GroupPreparingRebalance {
 		t.Fatalf("%+v", g)
 	}
@@ -118,26 +118,26 @@ func TestGroupIsSeenWhenReplicated(t *testing.T) {
 // TestStaticMemberIsReplacedWhenStored checks that a static member keeps its old member id if the new id cannot be
 // stored.
 func TestStaticMemberIsReplacedWhenStored(t *testing.T) {
-	c, away := unreplicated(t, "group.initial.rebalance.delay.ms=0")
+	c, away := startBelowMinISR(t, "group.initial.rebalance.delay.ms=0")
 	c.must(&protocol.StartBroker{Broker: away})
 	c.wait(1000)
 	cmd := joiningGroup("fixed")
 	cmd.Instance, cmd.Version = "a", 0
 	join := c.at(0, cmd)
 	c.wait(10)
-	c.code(join, protocol.None)
+	c.wantCode(join, protocol.None)
 	old := c.bodies[join].Body.(*protocol.JoinGroupReply).Member
 	sync := c.at(0, &protocol.SyncGroup{Group: "fixed", Member: old, Instance: "a", Generation: 1})
 	c.wait(10)
-	c.code(sync, protocol.None)
+	c.wantCode(sync, protocol.None)
 	c.must(&protocol.CrashBroker{Broker: away})
 	c.wait(9_000)
 
 	again := c.at(0, cmd)
 	c.wait(4999)
-	c.pending(again)
+	c.wantPending(again)
 	c.wait(1)
-	c.code(again, protocol.CoordinatorNotAvailable)
+	c.wantCode(again, protocol.CoordinatorNotAvailable)
 	g, _ := c.e.Group("fixed")
 	if m := c.e.Members(g.ID, nil); g.State != protocol.GroupStable || len(m) != 1 || m[0].Name != old {
 		t.Fatalf("got group %+v with members %+v, want a Stable group with only the old member %s", g, m, old)
@@ -145,7 +145,7 @@ func TestStaticMemberIsReplacedWhenStored(t *testing.T) {
 	again = c.at(0, cmd)
 	c.must(&protocol.StartBroker{Broker: away})
 	c.wait(1000)
-	c.code(again, protocol.None)
+	c.wantCode(again, protocol.None)
 	if r := c.bodies[again].Body.(*protocol.JoinGroupReply); r.Member == old || r.Generation != 1 || !r.SkipAssignment {
 		t.Fatalf("%+v", r)
 	}
@@ -154,12 +154,12 @@ func TestStaticMemberIsReplacedWhenStored(t *testing.T) {
 // TestJoinFailsWhenTheGroupIsNotStored checks that the JoinGroup that created a group fails if the group's record
 // times out during the initial rebalance delay.
 func TestJoinFailsWhenTheGroupIsNotStored(t *testing.T) {
-	c, _ := unreplicated(t, "group.initial.rebalance.delay.ms=10000")
+	c, _ := startBelowMinISR(t, "group.initial.rebalance.delay.ms=10000")
 	join := c.at(0, joiningGroup("new"))
 	c.wait(coordinatorTimeoutMs - 1)
-	c.pending(join)
+	c.wantPending(join)
 	c.wait(1)
-	c.code(join, protocol.CoordinatorNotAvailable)
+	c.wantCode(join, protocol.CoordinatorNotAvailable)
 	c.wait(20_000) // the end of the rebalance must not send a second reply
 }
 
@@ -177,7 +177,7 @@ func TestCoordinatorGoesOnInANewLeaderEpoch(t *testing.T) {
 	if p.epoch == was || len(p.rep.reg().replicas) != 2 {
 		t.Fatalf("got epoch %d and replicas %v after the reassignment, want a new epoch and 2 replicas", p.epoch, p.rep.reg().replicas)
 	}
-	c.pending(join)
+	c.wantPending(join)
 	c.wait(3000)
-	c.code(join, protocol.None)
+	c.wantCode(join, protocol.None)
 }

@@ -10,7 +10,7 @@ import (
 // This file copies the mutable state that a snapshot must not share with the running engine.
 
 // copyEach returns a new list with a copy of each element. The function one copies an element.
-func each[P any](list []P, one func(P) P) []P {
+func copyEach[P any](list []P, one func(P) P) []P {
 	c := make([]P, len(list))
 	for i, x := range list {
 		c[i] = one(x)
@@ -20,7 +20,7 @@ func each[P any](list []P, one func(P) P) []P {
 
 // shareAppendOnly returns an append-only list without its spare capacity, so that two owners can share it. An
 // append to the result allocates a new array.
-func lent[T any](list []T) []T { return list[:len(list):len(list)] }
+func shareAppendOnly[T any](list []T) []T { return list[:len(list):len(list)] }
 
 func (t *topic) copy() *topic {
 	if t == nil {
@@ -45,7 +45,7 @@ func (p *partition) copyTo(c *partition) {
 	if p.rep == nil {
 		return
 	}
-	c.rep = &replication{lossy: p.rep.lossy, timing: p.rep.timing, timers: p.rep.timers, writes: append(p.rep.writes[:0:0], p.rep.writes...), unseen: append(p.rep.unseen[:0:0], p.rep.unseen...), regs: lent(p.rep.regs), replicas: make([]*replica, len(p.rep.replicas))}
+	c.rep = &replication{lossy: p.rep.lossy, timing: p.rep.timing, timers: p.rep.timers, writes: append(p.rep.writes[:0:0], p.rep.writes...), unseen: append(p.rep.unseen[:0:0], p.rep.unseen...), regs: shareAppendOnly(p.rep.regs), replicas: make([]*replica, len(p.rep.replicas))}
 	for i, r := range p.rep.replicas {
 		c.rep.replicas[i] = r.copy()
 		if r == p.rep.main {

@@ -55,10 +55,10 @@ func (e *Engine) electFor(p *partition, unclean bool) protocol.Code {
 		return protocol.ElectionNotNeeded
 	case unclean:
 		how = protocol.ElectedUnclean
-	case !e.preferable(reg):
+	case !e.canElectPreferred(reg):
 		return protocol.PreferredLeaderNotAvailable
 	}
-	e.change(p, how)
+	e.updateLeaderAndISR(p, how)
 	if p.rep.reg().leader < 0 {
 		return protocol.EligibleLeadersNotAvailable
 	}
@@ -66,9 +66,9 @@ func (e *Engine) electFor(p *partition, unclean bool) protocol.Code {
 }
 
 // canElectPreferred reports whether the preferred replica is active and in sync but is not the leader.
-func (e *Engine) preferable(reg *registration) bool {
+func (e *Engine) canElectPreferred(reg *registration) bool {
 	first := reg.replicas[0]
-	return reg.leader != first && e.active(first) && slices.Contains(reg.isr, first)
+	return reg.leader != first && e.isActive(first) && slices.Contains(reg.isr, first)
 }
 
 // planBalance schedules a leader rebalance (auto.leader.rebalance.enable) if a partition has no leader, or a
@@ -92,9 +92,9 @@ func (e *Engine) balanceLeaders() {
 			switch {
 			case p.rep == nil:
 			case p.rep.reg().leader < 0: // retry: unclean.leader.election.enable may be true by now
-				e.change(p, protocol.ElectedClean)
-			case e.preferable(p.rep.reg()) && e.settings.Value[setting.LeaderBalance] != 0:
-				e.change(p, protocol.ElectedPreferred)
+				e.updateLeaderAndISR(p, protocol.ElectedClean)
+			case e.canElectPreferred(p.rep.reg()) && e.settings.Value[setting.LeaderBalance] != 0:
+				e.updateLeaderAndISR(p, protocol.ElectedPreferred)
 			}
 		})
 	}

@@ -10,9 +10,9 @@ import (
 // updateLeaderAndISR removes inactive brokers from a partition's ISR and elects a leader if needed, like Kafka's
 // PartitionChangeBuilder. The current leader stays if it can. Otherwise the first in-sync replica becomes the
 // leader, or the first eligible replica if the ISR is empty.
-func (e *Engine) change(p *partition, how protocol.Election) {
+func (e *Engine) updateLeaderAndISR(p *partition, how protocol.Election) {
 	next := *p.replication().reg()
-	next.isr = e.filter(next.isr)
+	next.isr = e.activeBrokers(next.isr)
 	e.elect(p, &next, how)
 }
 
@@ -20,12 +20,12 @@ func (e *Engine) change(p *partition, how protocol.Election) {
 // registration.
 func (e *Engine) elect(p *partition, next *registration, how protocol.Election) {
 	old := p.rep.reg()
-	next.elr = e.eligible(p, old, next)
+	next.elr = e.eligibleReplicas(p, old, next)
 	from := next.isr
 	if len(from) == 0 {
 		from = next.elr
 	}
-	fits := func(id int32) bool { return e.active(id) && slices.Contains(from, id) }
+	fits := func(id int32) bool { return e.isActive(id) && slices.Contains(from, id) }
 	if preferred := next.replicas[0]; how == protocol.ElectedPreferred && fits(preferred) {
 		next.leader = preferred
 	}
@@ -33,10 +33,10 @@ func (e *Engine) elect(p *partition, next *registration, how protocol.Election) 
 		next.leader = -1
 		if i := slices.IndexFunc(next.replicas, fits); i >= 0 {
 			next.leader = next.replicas[i]
-		} else if len(from) == 0 && e.active(next.last) && slices.Contains(next.replicas, next.last) {
+		} else if len(from) == 0 && e.isActive(next.last) && slices.Contains(next.replicas, next.last) {
 			next.leader, how = next.last, protocol.ElectedLast
 		} else if how == protocol.ElectedUnclean || p.topic.config.Value[setting.UncleanElection] != 0 {
-			if i := slices.IndexFunc(next.replicas, e.active); i >= 0 {
+			if i := slices.IndexFunc(next.replicas, e.isActive); i >= 0 {
 				next.leader, how, p.rep.lossy = next.replicas[i], protocol.ElectedUnclean, true
 			}
 		}
@@ -53,16 +53,16 @@ func (e *Engine) elect(p *partition, next *registration, how protocol.Election) 
 				next.elr = nil
 			}
 			next.isr = []int32{next.leader}
-			next.elr = e.eligible(p, next, next)
+			next.elr = e.eligibleReplicas(p, next, next)
 		}
 	}
-	e.commit(p, next, how)
+	e.commitRegistration(p, next, how)
 }
 
 // eligibleReplicas returns the replicas that can become the leader when the ISR is empty (KIP-966). These replicas
 // left the ISR while it was below min.insync.replicas. The high watermark does not advance in that state, so they
 // have all committed records unless their disks lose data.
-func (e *Engine) eligible(p *partition, old, next *registration) (list []int32) {
+func (e *Engine) eligibleReplicas(p *partition, old, next *registration) (list []int32) {
 	if int64(len(next.isr)) >= min(p.topic.config.Value[setting.MinISR], int64(p.topic.factor())) {
 		return nil
 	}
@@ -78,7 +78,7 @@ func (e *Engine) eligible(p *partition, old, next *registration) (list []int32) 
 // awaitedBrokers returns the brokers that a partition without a leader waits for: the eligible replicas that shut
 // down cleanly. If no replica shut down cleanly, all eligible replicas must register again before the last leader
 // can be elected.
-func (e *Engine) awaited(reg *registration) (list []int32) {
+func (e *Engine) awaitedBrokers(reg *registration) (list []int32) {
 	if reg.leader >= 0 {
 		return nil
 	}
@@ -95,7 +95,7 @@ func (e *Engine) awaited(reg *registration) (list []int32) {
 
 // removeFromELRs removes a broker from the eligible leader replicas of all partitions. The broker did not shut
 // down cleanly and may have lost records.
-func (e *Engine) distrust(b *broker) {
+func (e *Engine) removeFromELRs(b *broker) {
 	e.eachHosted(b.id, func(p *partition) {
 		next := *p.replication().reg()
 		next.elr = without(next.elr, []int32{b.id})
@@ -112,12 +112,12 @@ func (e *Engine) forgetEligible(p *partition) {
 	}
 	next := *p.rep.reg()
 	next.elr, next.last = nil, 0
-	e.commit(p, &next, protocol.ElectedClean)
+	e.commitRegistration(p, &next, protocol.ElectedClean)
 }
 
 // commitRegistration appends a partition's new registration to the metadata log, if it differs from the current
 // one. The leader epoch increases when the leader changes or a replica is removed from the assignment.
-func (e *Engine) commit(p *partition, next *registration, how protocol.Election) {
+func (e *Engine) commitRegistration(p *partition, next *registration, how protocol.Election) {
 	old := p.rep.reg()
 	moved := next.leader != old.leader
 	gone := len(next.replicas) < len(old.replicas)
@@ -132,7 +132,7 @@ func (e *Engine) commit(p *partition, next *registration, how protocol.Election)
 		r.epoch++
 	}
 	e.emitRegistered(p, &r, how)
-	e.decide(p, &r)
+	e.appendRegistration(p, &r)
 	if moved || gone {
 		e.emit(protocol.Event{Kind: protocol.KindLeaderChanged, Topic: p.topic.id, Partition: p.index, Epoch: r.epoch,
 			Offset: protocol.Offset(old.leader), End: protocol.Offset(r.leader), Aux: int64(how)})

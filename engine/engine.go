@@ -32,7 +32,7 @@ func New(cfg Config) *Engine {
 		groups:   newGroups(),
 		txns:     newTxns(&cfg),
 	}
-	e.reguard()
+	e.updateAccessFlags()
 	return e
 }
 
@@ -66,10 +66,10 @@ func (e *Engine) ApplyTo(at protocol.Time, to int32, from protocol.Session, tok 
 	}
 	b := e.brokerAt(to)
 	switch {
-	case b == nil || !b.up():
+	case b == nil || !b.isUp():
 		e.refuseDown(req, cmd)
 	case b.state == BrokerSuspended || b.slow > 0 || len(b.queued) > 0:
-		if _, bye := cmd.(*protocol.Disconnect); !bye && e.waits(cmd) {
+		if _, bye := cmd.(*protocol.Disconnect); !bye && e.lacksMemoryToWait(cmd) {
 			e.refuseDown(req, cmd)
 			return
 		}

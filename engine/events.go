@@ -93,7 +93,7 @@ func (e *Engine) emitShare(kind protocol.Kind, g *group, sp *sharePartition, m p
 func (e *Engine) emitArchived(g *group, sp *sharePartition, first, end protocol.Offset, r *shareRecord) {
 	ev := protocol.Event{Kind: protocol.KindShareArchived, Group: g.id, Member: r.member, Topic: sp.at.topic(), Partition: sp.at.partition(),
 		Offset: first, End: end, Aux: int64(r.deliveries)}
-	if e.archiving(g) == ShareArchiving {
+	if e.giveUpState(g) == ShareArchiving {
 		ev.Epoch = 1
 	}
 	e.emit(ev)

@@ -32,7 +32,7 @@ func (h *handler) Fetch(c *protocol.Fetch, req protocol.Request) {
 		e.reply(req, protocol.None, body)
 		return
 	}
-	if e.waits(c) {
+	if e.lacksMemoryToWait(c) {
 		e.reply(req, protocol.None, body)
 		r := &e.ready.Replies[len(e.ready.Replies)-1]
 		r.ThrottleMs = max(r.ThrottleMs, min(c.MaxWaitMs, waitElsewhereMs))
@@ -74,7 +74,7 @@ func (e *Engine) readParts(broker int32, c *protocol.Fetch) (body *protocol.Fetc
 		size += n
 		left -= n
 		if c.On && n > 0 {
-			n = e.readOn(broker, c, &c.Parts[i], part, left)
+			n = e.readMoreRecords(broker, c, &c.Parts[i], part, left)
 			size += n
 			left -= n
 		}
@@ -88,7 +88,7 @@ func (e *Engine) readParts(broker int32, c *protocol.Fetch) (body *protocol.Fetc
 }
 
 // readMoreRecords appends the batches that follow part.Records to part.More, and returns their size in bytes.
-func (e *Engine) readOn(broker int32, c *protocol.Fetch, f *protocol.FetchPart, part *protocol.FetchedPart, left int64) (size int64) {
+func (e *Engine) readMoreRecords(broker int32, c *protocol.Fetch, f *protocol.FetchPart, part *protocol.FetchedPart, left int64) (size int64) {
 	on, last := *f, part.Records
 	for on.MaxBytes -= int32(len(last)); on.MaxBytes > 0 && left > size; on.MaxBytes -= int32(len(last)) {
 		for rest := last; len(rest) > 0; {
@@ -126,9 +126,9 @@ func (e *Engine) readPart(broker int32, f *protocol.FetchPart, left int64, first
 		return part
 	}
 	logEnd := p.End
-	r, code := e.source(broker, p, f, rack)
+	r, code := e.fetchSource(broker, p, f, rack)
 	if part.Code = code; code != protocol.None {
-		e.tellLeader(broker, p, &part)
+		e.addLeaderHint(broker, p, &part)
 		return part
 	}
 	known := p.producersOf(r)
@@ -142,7 +142,7 @@ func (e *Engine) readPart(broker int32, f *protocol.FetchPart, left int64, first
 		return part
 	}
 	if r != nil && rack != "" {
-		if part.Preferred = e.preferred(p, r, rack, f.Offset); part.Preferred != 0 {
+		if part.Preferred = e.preferredReadReplica(p, r, rack, f.Offset); part.Preferred != 0 {
 			return part
 		}
 	}
@@ -170,7 +170,7 @@ func (e *Engine) readPart(broker int32, f *protocol.FetchPart, left int64, first
 func (e *Engine) wakeFetches(id protocol.TopicID, index protocol.Partition) {
 	for i := 0; i < len(e.fetches.delayed); {
 		f := &e.fetches.delayed[i]
-		if e.paused(f.Broker) || !e.hasNews(f, id, index) {
+		if e.isPaused(f.Broker) || !e.hasNews(f, id, index) {
 			i++
 			continue
 		}
@@ -201,11 +201,11 @@ func (e *Engine) hasNews(f *delayedFetch, id protocol.TopicID, index protocol.Pa
 
 // completeFetch answers the delayed fetch at index i and removes it. The other delayed fetches keep their order.
 func (e *Engine) completeFetch(i int, body *protocol.FetchReply) {
-	f := e.takeDelayedFetch(i)
+	f := e.removeDelayedFetch(i)
 	e.reply(f.Request, protocol.None, body)
 }
 
-func (e *Engine) takeDelayedFetch(i int) delayedFetch {
+func (e *Engine) removeDelayedFetch(i int) delayedFetch {
 	f := e.fetches.delayed[i]
 	e.countDelayed(f.cmd.Parts, -1)
 	last := len(e.fetches.delayed) - 1
@@ -234,7 +234,7 @@ func (e *Engine) dropFetches(broker int32) {
 			i++
 			continue
 		}
-		f := e.takeDelayedFetch(i)
+		f := e.removeDelayedFetch(i)
 		e.reply(f.Request, protocol.NetworkException, nil)
 	}
 }

@@ -117,7 +117,7 @@ const maxName = 1<<15 - 1
 
 // groupError returns the error code with which the coordinator rejects a request for a group, or None. In a
 // cluster of one broker that is always up, only an invalid group id is rejected.
-func closedGroup(r *protocol.Request, group string) protocol.Code {
+func groupError(r *protocol.Request, group string) protocol.Code {
 	if group == "" || len(group) > maxName {
 		return protocol.InvalidGroupID
 	}
@@ -134,7 +134,7 @@ func (g *group) member(name string) *member {
 
 // findMember returns the member that a request names. It returns UnknownMemberID for an unknown instance id or
 // member id, and FencedInstanceID if the instance id belongs to another member id.
-func (g *group) check(name, instance string) (*member, protocol.Code) {
+func (g *group) findMember(name, instance string) (*member, protocol.Code) {
 	if instance != "" {
 		m := g.byInstance[instance]
 		if m == nil {
@@ -204,7 +204,7 @@ func (g *group) unlink(m *member) {
 	if m.join.delayed {
 		g.awaitingJoin--
 	}
-	g.synced(m)
+	g.clearPendingSync(m)
 	g.vote(m, -1)
 	if m.modern {
 		g.moderns--
@@ -223,7 +223,7 @@ func (g *group) replaceLeader() {
 }
 
 // clearPendingSync stops waiting for a member's SyncGroup, because the request has arrived or the member has left.
-func (g *group) synced(m *member) {
+func (g *group) clearPendingSync(m *member) {
 	if m.pendingSync {
 		m.pendingSync = false
 		g.pendingSync--
@@ -253,7 +253,7 @@ func offers(protocols []protocol.JoinProtocol, name string) bool {
 }
 
 // allOffer reports whether every member of the classic protocol offers the assignor.
-func (g *group) common(name string) bool {
+func (g *group) allOffer(name string) bool {
 	n := len(g.members) - g.moderns
 	for i := range g.votes {
 		if g.votes[i].name == name {
@@ -269,7 +269,7 @@ func (g *group) supports(protocolType string, protocols []protocol.JoinProtocol)
 		return protocolType != "" && len(protocols) > 0
 	}
 	return protocolType == g.protocolType &&
-		lists.Any(len(protocols), func(i int) bool { return g.common(protocols[i].Name) })
+		lists.Any(len(protocols), func(i int) bool { return g.allOffer(protocols[i].Name) })
 }
 
 // selectProtocol elects the group's assignor. Each member votes for the first assignor in its list that all
@@ -278,7 +278,7 @@ func (g *group) selectProtocol() string {
 	counts := make([]int, len(g.votes))
 	for _, m := range g.members {
 		for i := range m.protocols {
-			if name := m.protocols[i].Name; g.common(name) {
+			if name := m.protocols[i].Name; g.allOffer(name) {
 				v := lists.Index(len(g.votes), func(i int) bool { return g.votes[i].name == name })
 				counts[v]++
 				break

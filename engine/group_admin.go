@@ -10,17 +10,17 @@ import (
 
 func (h *handler) DescribeGroups(c *protocol.DescribeGroups, req protocol.Request) {
 	e := (*Engine)(h)
-	names := lists.Once(c.Groups)
+	names := lists.Unique(c.Groups)
 	body := &protocol.DescribeGroupsReply{Groups: make([]protocol.DescribedGroup, len(names))}
 	for i, name := range names {
 		d := &body.Groups[i]
-		*d = protocol.DescribedGroup{Code: e.coordinatorOf(req.Broker, name), Group: name, State: protocol.GroupDead.String()}
+		*d = protocol.DescribedGroup{Code: e.coordinatorError(req.Broker, name), Group: name, State: protocol.GroupDead.String()}
 		if d.Code == protocol.None {
-			d.Code = e.denied(req.From, protocol.OpDescribe, protocol.OnGroup, name)
+			d.Code = e.checkAuthorization(req.From, protocol.OpDescribe, protocol.OnGroup, name)
 		}
 		if g := e.groupNamed(name); d.Code != protocol.None {
 			d.State = ""
-		} else if !g.shown() || g.kind != protocol.GroupClassic {
+		} else if !g.isVisible() || g.kind != protocol.GroupClassic {
 			d.Code = protocol.GroupIDNotFound // Kafka returns this code since version 6, and None in older versions
 		} else {
 			g.describe(d)
@@ -30,7 +30,7 @@ func (h *handler) DescribeGroups(c *protocol.DescribeGroups, req protocol.Reques
 }
 
 // isVisible reports whether clients can see the group, which is true once its first record is replicated.
-func (g *group) shown() bool { return g != nil && g.log.highWatermark() >= g.born }
+func (g *group) isVisible() bool { return g != nil && g.log.highWatermark() >= g.born }
 
 func (g *group) describe(d *protocol.DescribedGroup) {
 	d.State, d.ProtocolType, d.Generation = g.state.String(), g.protocolType, g.generation
@@ -53,8 +53,8 @@ func (h *handler) ListGroups(c *protocol.ListGroups, req protocol.Request) {
 	e := (*Engine)(h)
 	body := &protocol.ListGroupsReply{}
 	for _, g := range e.groups.byID {
-		if g.shown() && e.answersFor(req.Broker, g.log) && letsThrough(c.States, g.state.String()) && letsThrough(c.Types, g.kind.String()) &&
-			(e.describable(req.From, protocol.OnCluster, protocol.ClusterName) || e.describable(req.From, protocol.OnGroup, g.name)) {
+		if g.isVisible() && e.isCoordinator(req.Broker, g.log) && matchesFilter(c.States, g.state.String()) && matchesFilter(c.Types, g.kind.String()) &&
+			(e.isDescribable(req.From, protocol.OnCluster, protocol.ClusterName) || e.isDescribable(req.From, protocol.OnGroup, g.name)) {
 			body.Groups = append(body.Groups, protocol.ListedGroup{Group: g.name, ProtocolType: g.protocolType, State: g.state.String(), Type: g.kind.String()})
 		}
 	}
@@ -64,7 +64,7 @@ func (h *handler) ListGroups(c *protocol.ListGroups, req protocol.Request) {
 }
 
 // matchesFilter reports whether filter contains word, ignoring case. An empty filter matches every word.
-func letsThrough(filter []string, word string) bool {
+func matchesFilter(filter []string, word string) bool {
 	return len(filter) == 0 || slices.ContainsFunc(filter, func(s string) bool { return ascii.Lower(s) == ascii.Lower(word) })
 }
 
@@ -79,20 +79,20 @@ func (h *handler) ShareGroupDescribe(c *protocol.ShareGroupDescribe, req protoco
 }
 
 func (e *Engine) describeModern(kind protocol.GroupKind, names []string, req protocol.Request) {
-	names = lists.Once(names)
+	names = lists.Unique(names)
 	body := &protocol.ConsumerGroupDescribeReply{Groups: make([]protocol.ConsumerGroupDescription, len(names))}
 	for i, name := range names {
 		d := &body.Groups[i]
-		*d = protocol.ConsumerGroupDescription{Code: e.coordinatorOf(req.Broker, name), Group: name, State: protocol.GroupDead.String()}
+		*d = protocol.ConsumerGroupDescription{Code: e.coordinatorError(req.Broker, name), Group: name, State: protocol.GroupDead.String()}
 		if d.Code == protocol.None {
-			d.Code = e.denied(req.From, protocol.OpDescribe, protocol.OnGroup, name)
+			d.Code = e.checkAuthorization(req.From, protocol.OpDescribe, protocol.OnGroup, name)
 		}
 		g := e.groupNamed(name)
 		switch {
 		case d.Code != protocol.None:
 		case name == "":
 			d.Code, d.State = protocol.InvalidGroupID, ""
-		case !g.shown() || g.kind != kind:
+		case !g.isVisible() || g.kind != kind:
 			d.Code, d.State = protocol.GroupIDNotFound, ""
 		default:
 			d.State, d.Epoch, d.AssignmentEpoch = g.state.String(), g.generation, g.assignmentEpoch
@@ -111,8 +111,8 @@ func (h *handler) DeleteGroups(c *protocol.DeleteGroups, req protocol.Request) {
 	e := (*Engine)(h)
 	body := &protocol.DeleteGroupsReply{Codes: make([]protocol.Code, len(c.Groups))}
 	for i, name := range c.Groups {
-		if body.Codes[i] = e.coordinatorOf(req.Broker, name); body.Codes[i] == protocol.None {
-			body.Codes[i] = e.denied(req.From, protocol.OpDelete, protocol.OnGroup, name)
+		if body.Codes[i] = e.coordinatorError(req.Broker, name); body.Codes[i] == protocol.None {
+			body.Codes[i] = e.checkAuthorization(req.From, protocol.OpDelete, protocol.OnGroup, name)
 		}
 		if body.Codes[i] == protocol.None {
 			body.Codes[i] = e.deleteGroup(req.From, name)
@@ -130,7 +130,7 @@ func (e *Engine) deleteGroup(from protocol.Session, name string) protocol.Code {
 		return protocol.NonEmptyGroup
 	}
 	for _, sp := range g.shares { // a share group's state must be deleted first (DeleteShareGroupState)
-		if !e.served(e.shareLog(g, sp.at)) {
+		if !e.isServed(e.shareLog(g, sp.at)) {
 			return protocol.CoordinatorNotAvailable
 		}
 	}

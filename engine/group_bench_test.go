@@ -25,7 +25,7 @@ func benchmarkRebalance(b *testing.B, n int) {
 	}
 	for range n {
 		l.do(join(""))
-		l.take()
+		l.drainReady()
 	}
 	l.wait(3000)
 	l.wait(3000)

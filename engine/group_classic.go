@@ -14,7 +14,7 @@ import (
 // joinConsumer handles a JoinGroup request for a consumer group. It reconciles the member like any other member,
 // and reads the owned partitions from the subscription. The request does not wait for other members.
 func (e *Engine) joinConsumer(g *group, c *protocol.JoinGroup, req protocol.Request) {
-	m, code := g.admitClassic(c)
+	m, code := g.findJoinSender(c)
 	s, err := assign.Subscription{}, error(nil)
 	switch {
 	case g.kind != protocol.GroupConsumer || !g.supports(c.ProtocolType, c.Protocols):
@@ -55,7 +55,7 @@ func (e *Engine) joinConsumer(g *group, c *protocol.JoinGroup, req protocol.Requ
 			e.rebalance(g, req.From, protocol.CauseMetadata, m.id)
 		}
 	} else {
-		e.finish(g, req.From)
+		e.flushAndUpdateState(g, req.From)
 		e.keepAlive(g, m, m.sessionTimeoutMs)
 		e.setDue(g, m, c.RebalanceTimeoutMs)
 	}
@@ -64,14 +64,14 @@ func (e *Engine) joinConsumer(g *group, c *protocol.JoinGroup, req protocol.Requ
 
 // findJoinSender returns the member that sent a JoinGroup to a consumer group. It returns nil and None for a new
 // member.
-func (g *group) admitClassic(c *protocol.JoinGroup) (*member, protocol.Code) {
+func (g *group) findJoinSender(c *protocol.JoinGroup) (*member, protocol.Code) {
 	if c.Instance == "" {
 		return g.member(c.Member), protocol.None
 	}
 	if c.Member == "" {
 		return g.byInstance[c.Instance], protocol.None
 	}
-	return g.check(c.Member, c.Instance)
+	return g.findMember(c.Member, c.Instance)
 }
 
 // updateClassic copies the fields of a JoinGroup request to the member. It reports whether the member's
@@ -120,8 +120,8 @@ func (e *Engine) heartbeatConsumer(g *group, c *protocol.Heartbeat) protocol.Cod
 	if code != protocol.None {
 		return code
 	}
-	e.beat(g, m)
-	if m.epoch < g.assignmentEpoch || m.progress == ProgressRevoking || m.progress == ProgressUnreleased && g.released(m) {
+	e.recordHeartbeat(g, m)
+	if m.epoch < g.assignmentEpoch || m.progress == ProgressRevoking || m.progress == ProgressUnreleased && g.isTargetFree(m) {
 		return e.mustRejoin(g, m)
 	}
 	return protocol.None
@@ -135,7 +135,7 @@ func (e *Engine) leaveConsumer(g *group, c *protocol.LeaveGroup, body *protocol.
 		l := &c.Members[i]
 		m, code := g.byInstance[l.Instance], protocol.UnknownMemberID
 		if l.Member != "" {
-			m, code = g.check(l.Member, l.Instance)
+			m, code = g.findMember(l.Member, l.Instance)
 		} else if m != nil {
 			code = protocol.None
 		}
@@ -145,14 +145,14 @@ func (e *Engine) leaveConsumer(g *group, c *protocol.LeaveGroup, body *protocol.
 		}
 	}
 	if len(gone) > 0 {
-		e.depart(g, from, protocol.CauseMemberLeft, gone...)
+		e.removeMembers(g, from, protocol.CauseMemberLeft, gone...)
 	}
 }
 
 // checkClassic returns the member that a classic request to a consumer group names. It returns an error code
 // unless the member uses the classic protocol and the generation equals its epoch.
 func (g *group) checkClassic(name, instance string, generation int32) (*member, protocol.Code) {
-	m, code := g.check(name, instance)
+	m, code := g.findMember(name, instance)
 	switch {
 	case code != protocol.None:
 	case m.modern:
@@ -164,8 +164,8 @@ func (g *group) checkClassic(name, instance string, generation int32) (*member, 
 }
 
 // isTargetFree reports whether all target partitions that the member still waits for have no owner.
-func (g *group) released(m *member) bool {
-	for _, x := range pick(m.target, m.assigned, false) {
+func (g *group) isTargetFree(m *member) bool {
+	for _, x := range filterPlaces(m.target, m.assigned, false) {
 		if g.owner[x] != 0 {
 			return false
 		}

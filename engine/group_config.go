@@ -38,7 +38,7 @@ func (e *Engine) groupSetting(group string, s setting.OfGroup) int64 {
 
 // timingSettings returns the settings for the heartbeat interval and the session timeout of a consumer or share
 // group.
-func (g *group) rules() (heartbeat, session setting.OfGroup) {
+func (g *group) timingSettings() (heartbeat, session setting.OfGroup) {
 	if g.kind == protocol.GroupShare {
 		return setting.GroupShareHeartbeat, setting.GroupShareSession
 	}

@@ -111,7 +111,7 @@ func (e *Engine) heartbeatModern(kind protocol.GroupKind, c *protocol.ConsumerGr
 	if code := e.canServe(g, kind, c.Epoch == joinEpoch); code != protocol.None {
 		return code
 	}
-	m, code := g.admit(c)
+	m, code := g.findHeartbeatSender(c)
 	switch {
 	case code == protocol.FencedMemberEpoch:
 		e.emitGroup(protocol.KindMemberFenced, from, g, m.id, c.Epoch, 0, nil)
@@ -147,9 +147,9 @@ func (e *Engine) heartbeatModern(kind protocol.GroupKind, c *protocol.ConsumerGr
 		added = e.initializeShares(g, from)
 	}
 	e.reconcile(g, m, from, changed, c.Owns, placesOf(c.Owned))
-	e.finish(g, from)
+	e.flushAndUpdateState(g, from)
 	e.startAtZero(g, added)
-	heartbeat, session := g.rules()
+	heartbeat, session := g.timingSettings()
 	e.keepAlive(g, m, int32(e.groupSetting(g.name, session)))
 
 	body.Epoch, body.HeartbeatIntervalMs = m.epoch, int32(e.groupSetting(g.name, heartbeat))
@@ -177,7 +177,7 @@ func (e *Engine) canServe(g *group, kind protocol.GroupKind, joining bool) proto
 
 // findHeartbeatSender returns the member that sent a heartbeat. It returns nil and None for a new member. If a
 // static member joins with a new member id, the result is the old member, which the caller replaces.
-func (g *group) admit(c *protocol.ConsumerGroupHeartbeat) (*member, protocol.Code) {
+func (g *group) findHeartbeatSender(c *protocol.ConsumerGroupHeartbeat) (*member, protocol.Code) {
 	if g == nil {
 		return nil, protocol.None
 	}
@@ -205,7 +205,7 @@ func (g *group) admit(c *protocol.ConsumerGroupHeartbeat) (*member, protocol.Cod
 	if g.kind == protocol.GroupClassic { // a classic group that is about to be converted has no member epochs yet
 		epoch, previous = g.generation, g.generation
 	}
-	lost := c.Epoch == previous && (g.kind == protocol.GroupShare || c.Owns && len(pick(placesOf(c.Owned), m.assigned, false)) == 0)
+	lost := c.Epoch == previous && (g.kind == protocol.GroupShare || c.Owns && len(filterPlaces(placesOf(c.Owned), m.assigned, false)) == 0)
 	// A fenced member is allowed to rejoin with epoch 0 (KAFKA-19233).
 	if c.Epoch != epoch && c.Epoch != joinEpoch && (c.Epoch > epoch || !lost) {
 		return m, protocol.FencedMemberEpoch
@@ -219,13 +219,13 @@ func (e *Engine) groupOfKind(g *group, kind protocol.GroupKind, from protocol.Se
 	switch {
 	case g == nil:
 		g = e.makeGroup(from, name)
-		g.begin(kind)
+		g.resetToKind(kind)
 	case g.kind == kind:
 	case len(g.members) > 0:
 		e.upgrade(g, from)
 	default:
 		e.forgetGroup(g)
-		g.begin(kind)
+		g.resetToKind(kind)
 		g.byName, g.pendingJoin = map[string]*member{}, 0
 		g.initial, g.newMemberAdded = false, false
 		g.joinEpoch++
@@ -262,8 +262,8 @@ func (e *Engine) memberFor(g *group, m *member, name, instance string, from prot
 	m.id, m.name, m.session = id, name, from
 	m.epoch, m.previousEpoch, m.progress, m.timerAt, m.due = 0, 0, ProgressStable, -1, 0
 	g.byName[name] = m
-	g.own(m, m.assigned)
-	g.own(m, m.revoking)
+	g.setOwner(m, m.assigned)
+	g.setOwner(m, m.revoking)
 	if len(m.target) > 0 {
 		e.writeTarget(g, m)
 	}
@@ -311,13 +311,13 @@ func (e *Engine) leaveModern(kind protocol.GroupKind, c *protocol.ConsumerGroupH
 	if g == nil || g.kind != kind {
 		return protocol.GroupIDNotFound
 	}
-	m, code := g.check(c.Member, c.Instance)
+	m, code := g.findMember(c.Member, c.Instance)
 	if code != protocol.None {
 		return code
 	}
 	if c.Epoch == leaveEpoch {
 		e.emitGroup(protocol.KindMemberLeft, from, g, m.id, 0, 0, nil)
-		e.depart(g, from, protocol.CauseMemberLeft, m)
+		e.removeMembers(g, from, protocol.CauseMemberLeft, m)
 		return protocol.None
 	}
 	e.writer.begin()
@@ -329,13 +329,13 @@ func (e *Engine) leaveModern(kind protocol.GroupKind, c *protocol.ConsumerGroupH
 	m.assignedIn = assignedAllIn(m.assigned, joinEpoch) // the returning member starts at epoch 0
 	e.emitGroup(protocol.KindMemberAway, from, g, m.id, 0, 0, nil)
 	e.writeCurrent(g, m)
-	e.finish(g, from)
+	e.flushAndUpdateState(g, from)
 	return protocol.None
 }
 
 // removeMembers removes members from a consumer or share group. The next heartbeat of a remaining member computes
 // the new target assignment.
-func (e *Engine) depart(g *group, from protocol.Session, cause protocol.Cause, gone ...*member) {
+func (e *Engine) removeMembers(g *group, from protocol.Session, cause protocol.Cause, gone ...*member) {
 	e.writer.begin()
 	for _, m := range gone {
 		e.forgetMember(g, m)
@@ -353,18 +353,18 @@ func (e *Engine) depart(g *group, from protocol.Session, cause protocol.Cause, g
 		g.assignmentEpoch, g.assignedAt = g.generation, 0
 		e.writeTargetEpoch(g)
 	}
-	e.finish(g, from)
+	e.flushAndUpdateState(g, from)
 }
 
 // expireMember removes a member whose session timeout or rebalance timeout has expired.
-func (e *Engine) expire(g *group, m *member, why protocol.Removal) {
+func (e *Engine) expireMember(g *group, m *member, why protocol.Removal) {
 	e.emitRemoved(0, g, m, why)
-	e.depart(g, 0, protocol.CauseMemberExpired, m)
+	e.removeMembers(g, 0, protocol.CauseMemberExpired, m)
 }
 
 // flushAndUpdateState writes the buffered records of a consumer or share group and recomputes the group's state.
 // It emits an event if the state changes.
-func (e *Engine) finish(g *group, from protocol.Session) {
+func (e *Engine) flushAndUpdateState(g *group, from protocol.Session) {
 	if !e.writer.used {
 		return
 	}

@@ -16,14 +16,14 @@ func consumerLab(b *testing.B, n int) (*lab, []*modern) {
 	for i := range n {
 		m := l.modern("member-"+strconv.Itoa(i), "wide")
 		list = append(list, m)
-		l.quiet(m)
+		l.beatUnchecked(m)
 	}
-	l.calm(b, list)
+	l.settleUnchecked(b, list)
 	return l, list
 }
 
 // beatUnchecked sends a heartbeat like modern.beat, but skips the slow Engine.Check.
-func (l *lab) quiet(m *modern) {
+func (l *lab) beatUnchecked(m *modern) {
 	c := &protocol.ConsumerGroupHeartbeat{Group: "g", Member: m.id, Epoch: m.epoch, RebalanceTimeoutMs: -1, Owns: true, Owned: m.owned}
 	if m.epoch <= 0 {
 		c.Epoch, c.RebalanceTimeoutMs, c.Subscribed, c.Topics, c.Owned = 0, 60_000, true, m.topics, nil
@@ -36,10 +36,10 @@ func (l *lab) quiet(m *modern) {
 	l.e.Advance()
 }
 
-func (l *lab) calm(b *testing.B, list []*modern) {
+func (l *lab) settleUnchecked(b *testing.B, list []*modern) {
 	for l.group().State != protocol.GroupStable {
 		for _, m := range list {
-			l.quiet(m)
+			l.beatUnchecked(m)
 		}
 	}
 	l.e.cleanLogs(protocol.FirstBroker)
@@ -56,8 +56,8 @@ func BenchmarkConsumerRebalance(b *testing.B) {
 				m := list[i%n]
 				l.do(&protocol.ConsumerGroupHeartbeat{Group: "g", Member: m.id, Epoch: -1, RebalanceTimeoutMs: -1})
 				m.epoch, m.owned = 0, nil
-				l.quiet(m)
-				l.calm(b, list)
+				l.beatUnchecked(m)
+				l.settleUnchecked(b, list)
 			}
 			b.ReportMetric(float64(b.Elapsed().Nanoseconds())/float64(b.N*n), "ns/member")
 		})

@@ -13,21 +13,21 @@ import (
 // peer is a simulated consumer of the classic or the new protocol. owned holds the partitions that it could be
 // reading.
 type peer struct {
-	w          *peers
-	session    protocol.Session
-	modern     bool
-	id         string
-	instance   string
-	epoch      int32 // the member epoch, or the generation in the classic protocol
-	owned      []place
-	told       []place // an assignment that the peer has received but not applied yet
-	fresh      bool
-	waiting    protocol.Token // the token of the unanswered request, or 0
-	since      protocol.Time
-	rejoin     bool
-	down       bool
-	protocol   string
-	epochOwned int32
+	w              *peers
+	session        protocol.Session
+	modern         bool
+	id             string
+	instance       string
+	epoch          int32 // the member epoch, or the generation in the classic protocol
+	owned          []place
+	nextAssignment []place // an assignment that the peer has received but not applied yet
+	fresh          bool
+	waiting        protocol.Token // the token of the unanswered request, or 0
+	since          protocol.Time
+	rejoin         bool
+	down           bool
+	protocol       string
+	epochOwned     int32
 }
 
 // peers is a group of simulated consumers. After every command it checks that no partition has two owners.
@@ -69,18 +69,18 @@ func (w *peers) after() {
 					continue // the peer retries in a later step
 				}
 				if p.modern {
-					p.beaten(&replies[i])
+					p.handleHeartbeatReply(&replies[i])
 				} else {
-					p.answered(&replies[i])
+					p.handleClassicReply(&replies[i])
 				}
 			}
 		}
 	}
-	w.disjoint()
+	w.checkDisjoint()
 }
 
 // checkDisjoint fails the test if two peers own the same partition. It ignores peers that are no longer members.
-func (w *peers) disjoint() {
+func (w *peers) checkDisjoint() {
 	g := w.e.groupNamed("g")
 	if g == nil {
 		return
@@ -109,8 +109,8 @@ func (w *peers) join(modern bool, groupProtocol, instance string) {
 	p.step()
 }
 
-func (p *peer) lost(forget bool) {
-	p.owned, p.told, p.fresh, p.epoch, p.rejoin = nil, nil, false, 0, true
+func (p *peer) dropAssignment(forget bool) {
+	p.owned, p.nextAssignment, p.fresh, p.epoch, p.rejoin = nil, nil, false, 0, true
 	if forget && !p.modern {
 		p.id = ""
 	}
@@ -132,7 +132,7 @@ func (p *peer) step() {
 		return
 	}
 	if p.fresh && p.w.r.IntN(3) > 0 {
-		p.owned, p.fresh = p.told, false
+		p.owned, p.fresh = p.nextAssignment, false
 	}
 	c := &protocol.ConsumerGroupHeartbeat{Group: "g", Member: p.id, Instance: p.instance, Epoch: p.epoch, RebalanceTimeoutMs: -1, Owns: true, Owned: ownedTopics(p.owned)}
 	if p.epoch == 0 {
@@ -141,22 +141,22 @@ func (p *peer) step() {
 	p.w.do(p, c)
 }
 
-func (p *peer) beaten(r *protocol.Reply) {
+func (p *peer) handleHeartbeatReply(r *protocol.Reply) {
 	switch r.Code {
 	case protocol.None:
 		body := r.Body.(*protocol.ConsumerGroupHeartbeatReply)
 		p.epoch = body.Epoch
 		if body.Assigned {
-			p.told, p.fresh = placesOf(body.Assignment), true
-			p.owned = pick(p.owned, p.owned, true)
-			if len(pick(p.owned, p.told, false)) == 0 {
-				p.owned, p.fresh = p.told, false // nothing must be revoked, so apply the assignment at once
+			p.nextAssignment, p.fresh = placesOf(body.Assignment), true
+			p.owned = filterPlaces(p.owned, p.owned, true)
+			if len(filterPlaces(p.owned, p.nextAssignment, false)) == 0 {
+				p.owned, p.fresh = p.nextAssignment, false // nothing must be revoked, so apply the assignment at once
 			}
 		}
 	case protocol.FencedMemberEpoch, protocol.UnknownMemberID:
-		p.lost(true)
+		p.dropAssignment(true)
 	case protocol.UnreleasedInstanceID, protocol.FencedInstanceID, protocol.GroupIDNotFound:
-		p.lost(true)
+		p.dropAssignment(true)
 		p.down = r.Code != protocol.UnreleasedInstanceID
 	default:
 		p.w.t.Fatalf("the heartbeat of %s got the unexpected error %v", p.id, r.Code)
@@ -172,7 +172,7 @@ func (p *peer) sendJoin() {
 		Protocols: []protocol.JoinProtocol{{Name: p.protocol, Metadata: s.Append(nil, 3)}}})
 }
 
-func (p *peer) answered(r *protocol.Reply) {
+func (p *peer) handleClassicReply(r *protocol.Reply) {
 	switch body := r.Body.(type) {
 	case *protocol.JoinGroupReply:
 		switch r.Code {
@@ -182,10 +182,10 @@ func (p *peer) answered(r *protocol.Reply) {
 		case protocol.MemberIDRequired:
 			p.id = body.Member
 		case protocol.UnknownMemberID:
-			p.lost(true)
+			p.dropAssignment(true)
 		case protocol.RebalanceInProgress:
 		case protocol.FencedInstanceID:
-			p.lost(true)
+			p.dropAssignment(true)
 			p.down = true
 		default:
 			p.w.t.Fatalf("JoinGroup got the unexpected error %v", r.Code)
@@ -194,25 +194,25 @@ func (p *peer) answered(r *protocol.Reply) {
 		if r.Code == protocol.None {
 			a, _ := assign.ParseAssignment(body.Assignment)
 			now := p.w.e.placesNamed(a.Partitions)
-			p.rejoin = len(pick(p.owned, now, false)) > 0 && p.protocol != "range"
+			p.rejoin = len(filterPlaces(p.owned, now, false)) > 0 && p.protocol != "range"
 			p.owned, p.epochOwned = now, p.epoch
 			return
 		}
-		p.refused(r.Code)
+		p.handleErrorCode(r.Code)
 	default:
-		p.refused(r.Code)
+		p.handleErrorCode(r.Code)
 	}
 }
 
-func (p *peer) refused(code protocol.Code) {
+func (p *peer) handleErrorCode(code protocol.Code) {
 	switch code {
 	case protocol.None:
 	case protocol.RebalanceInProgress:
 		p.rejoin = true
 	case protocol.UnknownMemberID, protocol.IllegalGeneration:
-		p.lost(code == protocol.UnknownMemberID)
+		p.dropAssignment(code == protocol.UnknownMemberID)
 	case protocol.FencedInstanceID:
-		p.lost(true)
+		p.dropAssignment(true)
 		p.down = true
 	default:
 		p.w.t.Fatalf("member %s got the unexpected error %v", p.id, code)
@@ -345,7 +345,7 @@ func (w *peers) run(seed uint64) {
 			}
 		}
 	}
-	w.calm()
+	w.settleAndCheck()
 }
 
 func (w *peers) leave(i int) {
@@ -365,7 +365,7 @@ func (w *peers) leave(i int) {
 	}
 }
 
-func (w *peers) calm() {
+func (w *peers) settleAndCheck() {
 	if w.done != nil {
 		w.done()
 	}

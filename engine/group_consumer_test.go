@@ -12,15 +12,15 @@ import (
 // modern is a test client of the consumer protocol (KIP-848). It applies each new assignment at once, unless
 // delaysRevoking is set.
 type modern struct {
-	l        *lab
-	id       string
-	instance string
-	epoch    int32
-	interval int32
-	topics   []string
-	owned    []protocol.OwnedTopic
-	pending  []protocol.OwnedTopic // the last assignment received; not applied while delaysRevoking is set
-	hold     bool
+	l              *lab
+	id             string
+	instance       string
+	epoch          int32
+	interval       int32
+	topics         []string
+	owned          []protocol.OwnedTopic
+	pending        []protocol.OwnedTopic // the last assignment received; not applied while delaysRevoking is set
+	delaysRevoking bool
 }
 
 func (l *lab) modern(id string, topics ...string) *modern {
@@ -50,7 +50,7 @@ func (m *modern) send(c *protocol.ConsumerGroupHeartbeat) protocol.Code {
 	if body.Assigned {
 		m.pending = body.Assignment
 	}
-	if !m.hold {
+	if !m.delaysRevoking {
 		m.owned = m.pending
 	}
 	return protocol.None
@@ -99,12 +99,12 @@ func (l *lab) settle(members ...*modern) {
 
 func TestConsumerGroupOfOne(t *testing.T) {
 	l := newLab(t)
-	l.take()
+	l.drainReady()
 	a := l.modern("a", "orders")
 	if code := a.beat(); code != protocol.None || a.epoch != 2 || a.interval != 5000 || a.has() != "orders-0 orders-1 orders-2 orders-3" {
 		t.Fatal(code, a.epoch, a.interval, a.has())
 	}
-	kinds, _ := l.take()
+	kinds, _ := l.drainReady()
 	want := []protocol.Kind{protocol.KindTopicCreated, protocol.KindGroupCreated, protocol.KindMemberJoined, protocol.KindGroupEpoch, protocol.KindMemberTarget, protocol.KindTargetAssigned, protocol.KindAssigned, protocol.KindMemberStable,
 		protocol.KindAppended, protocol.KindGroupStable}
 	if !slices.Equal(kinds, want) {
@@ -136,7 +136,7 @@ func TestRevocationComesFirst(t *testing.T) {
 	if b.epoch != 3 || b.has() != "" || l.group().State != protocol.GroupReconciling {
 		t.Fatal(b.epoch, b.has(), l.group().State)
 	}
-	a.hold = true
+	a.delaysRevoking = true
 	a.beat() // the reply asks member a to revoke two partitions
 	if a.epoch != 2 || l.ownedText(a.pending) != "orders-0 orders-1" {
 		t.Fatal(a.epoch, l.ownedText(a.pending))
@@ -146,7 +146,7 @@ func TestRevocationComesFirst(t *testing.T) {
 	if b.has() != "" || a.epoch != 2 {
 		t.Fatal("partitions were assigned to member b before member a revoked them: ", b.has())
 	}
-	a.hold, a.owned = false, a.pending
+	a.delaysRevoking, a.owned = false, a.pending
 	a.beat()
 	if a.epoch != 3 || l.group().State != protocol.GroupReconciling {
 		t.Fatal(a.epoch, l.group().State)
@@ -162,7 +162,7 @@ func TestMemberThatDoesNotRevokeIsFenced(t *testing.T) {
 	a, b := l.modern("a", "orders"), l.modern("b", "orders")
 	a.beat()
 	b.beat()
-	a.hold = true
+	a.delaysRevoking = true
 	for range 11 {
 		a.beat()
 		b.beat()

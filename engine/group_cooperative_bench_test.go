@@ -11,16 +11,16 @@ import (
 // cooperativeGroup simulates a classic group with the cooperative-sticky assignor, including the clients' work.
 // Members report their partitions and the group leader assigns. Members that must revoke partitions rejoin, which
 // starts a second round.
-type commune struct {
+type cooperativeGroup struct {
 	l      *lab
 	names  []string
 	owned  map[string][]assign.TopicPartitions
 	topics []assign.Topic
 }
 
-func newCommune(b *testing.B, members int) *commune {
+func newCooperativeGroup(b *testing.B, members int) *cooperativeGroup {
 	b.Helper()
-	c := &commune{l: newLab(b), owned: map[string][]assign.TopicPartitions{}, topics: []assign.Topic{{Name: "wide", Partitions: int32(2 * members)}}}
+	c := &cooperativeGroup{l: newLab(b), owned: map[string][]assign.TopicPartitions{}, topics: []assign.Topic{{Name: "wide", Partitions: int32(2 * members)}}}
 	c.l.do(&protocol.CreateTopic{Name: "wide", Partitions: int32(2 * members)})
 	for range members {
 		c.join("")
@@ -32,7 +32,7 @@ func newCommune(b *testing.B, members int) *commune {
 	return c
 }
 
-func (c *commune) join(member string) {
+func (c *cooperativeGroup) join(member string) {
 	s := assign.Subscription{Topics: []string{"wide"}, Owned: c.owned[member], Generation: c.l.group().Generation}
 	c.l.e.Apply(c.l.now, client, 1, &protocol.JoinGroup{Group: "g", Member: member, ClientID: "consumer", ProtocolType: consumerProtocol, Version: 3,
 		Protocols:        []protocol.JoinProtocol{{Name: assign.CooperativeSticky.Name(), Metadata: s.Append(nil, assign.ProtocolVersion)}},
@@ -40,7 +40,7 @@ func (c *commune) join(member string) {
 }
 
 // adopt copies the current member ids from the engine to c.names, in join order.
-func (c *commune) adopt() {
+func (c *cooperativeGroup) adopt() {
 	c.names = c.names[:0]
 	for _, m := range c.l.e.Members(c.l.group().ID, nil) {
 		c.names = append(c.names, m.Name)
@@ -49,7 +49,7 @@ func (c *commune) adopt() {
 }
 
 // sync runs the SyncGroup phase of a round. It reports whether any member had to revoke partitions.
-func (c *commune) sync() (revoked bool) {
+func (c *cooperativeGroup) sync() (revoked bool) {
 	e, g := c.l.e, c.l.group()
 	members := make([]assign.Member, len(c.names))
 	for i, name := range c.names {
@@ -80,7 +80,7 @@ func count(list []assign.TopicPartitions) (n int) {
 }
 
 // round repeats JoinGroup and SyncGroup for all members until no member has to revoke partitions.
-func (c *commune) round() {
+func (c *cooperativeGroup) round() {
 	for {
 		for _, name := range c.names {
 			c.join(name)
@@ -97,7 +97,7 @@ func (c *commune) round() {
 func BenchmarkCooperativeRebalance(b *testing.B) {
 	for _, n := range []int{10, 100, 1000} {
 		b.Run(strconv.Itoa(n), func(b *testing.B) {
-			c := newCommune(b, n)
+			c := newCooperativeGroup(b, n)
 			b.ReportAllocs()
 			rounds := 0
 			for b.Loop() {

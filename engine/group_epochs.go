@@ -43,7 +43,7 @@ func sortAssignedIn(list []assignedIn) {
 // (CurrentAssignmentBuilder).
 func (m *member) nextAssignedIn(assigned, revoking []place, epoch int32) []assignedIn {
 	list := assignedAllIn(joinPlaces(assigned, revoking), epoch)
-	added := pick(assigned, m.assigned, false)
+	added := filterPlaces(assigned, m.assigned, false)
 	for i := range list {
 		if len(added) > 0 && added[0] == list[i].at {
 			added = added[1:]

@@ -20,7 +20,7 @@ func TestCoordinatorOfConsumerGroupsMoves(t *testing.T) {
 		share := &sharer{l: l, id: "x"}
 		round := func() {
 			for _, m := range members {
-				l.patient(m)
+				l.beatDuringFailover(m)
 			}
 			c := &protocol.ShareGroupHeartbeat{Group: "s", Member: "x", Epoch: share.member}
 			if share.member == 0 {
@@ -81,7 +81,7 @@ func (l *lab) reply(c protocol.Command) *protocol.Reply {
 }
 
 // beatDuringFailover sends a heartbeat like modern.beat, but ignores the errors of an unavailable coordinator.
-func (l *lab) patient(m *modern) {
+func (l *lab) beatDuringFailover(m *modern) {
 	c := &protocol.ConsumerGroupHeartbeat{Group: "g", Member: m.id, Epoch: m.epoch, RebalanceTimeoutMs: -1, Owns: true, Owned: m.owned}
 	if m.epoch <= 0 {
 		c.Epoch, c.RebalanceTimeoutMs, c.Subscribed, c.Topics, c.Owned = 0, 60_000, true, m.topics, nil

@@ -14,9 +14,9 @@ func TestAssignmentsKeepTheirDistance(t *testing.T) {
 	a, b := l.modern("a", "orders"), l.modern("b", "orders")
 	a.beat()
 	l.wait(1000)
-	l.take()
+	l.drainReady()
 	b.beat()
-	kinds, _ := l.take()
+	kinds, _ := l.drainReady()
 	if b.epoch != 2 || b.has() != "" || !slices.Contains(kinds, protocol.KindAssignmentWaits) || slices.Contains(kinds, protocol.KindAssigned) {
 		t.Errorf("member b has epoch %d and partitions %q, with events %v; want epoch 2, no partitions and KindAssignmentWaits", b.epoch, b.has(), kinds)
 	}
@@ -61,11 +61,11 @@ func TestClassicMembersAreLeftAlone(t *testing.T) {
 	l := newLab(t, protocol.ConfigEntry{Name: "group.consumer.migration.policy", Value: "upgrade"})
 	a := l.modern("a", "orders")
 	a.beat()
-	id := l.do(oldie("", nil, -1)).Body.(*protocol.JoinGroupReply).Member
-	l.do(oldie(id, nil, -1))
+	id := l.do(classicJoin("", nil, -1)).Body.(*protocol.JoinGroupReply).Member
+	l.do(classicJoin(id, nil, -1))
 	l.syncOf(id, 3)
 	l.settleClassic(a, id)
-	l.do(oldie(id, nil, 3))
+	l.do(classicJoin(id, nil, 3))
 	l.syncOf(id, 3)
 	l.want(protocol.GroupStable, 3, 2)
 	a.leave(-1)

@@ -22,7 +22,7 @@ func joinTooLong(c *protocol.JoinGroup) bool {
 
 func (h *handler) JoinGroup(c *protocol.JoinGroup, req protocol.Request) {
 	e := (*Engine)(h)
-	code, g := closedGroup(&req, c.Group), e.groupNamed(c.Group)
+	code, g := groupError(&req, c.Group), e.groupNamed(c.Group)
 	timeout := int64(c.SessionTimeoutMs)
 	switch {
 	case code == protocol.InvalidGroupID:
@@ -56,7 +56,7 @@ func (h *handler) JoinGroup(c *protocol.JoinGroup, req protocol.Request) {
 		g = e.makeGroup(req.From, c.Group)
 	}
 	switch {
-	case !e.accepts(g, c.Member):
+	case !e.hasRoomFor(g, c.Member):
 		if m := g.byName[c.Member]; m != nil {
 			g.remove(m)
 			e.emitRemoved(req.From, g, m, protocol.RemovedGroupFull)
@@ -74,7 +74,7 @@ func (h *handler) JoinGroup(c *protocol.JoinGroup, req protocol.Request) {
 	if !made {
 		return
 	}
-	w := delayedWrite{then: landCreated, group: g.id, reply: protocol.Reply{To: req.From, Token: req.Token}}
+	w := delayedWrite{then: thenCheckCreated, group: g.id, reply: protocol.Reply{To: req.From, Token: req.Token}}
 	if code := e.writeGroup(req.From, g, false); code != protocol.None { // store a new group at once
 		e.refuseCreated(g, &w, code)
 		return
@@ -96,7 +96,7 @@ func (e *Engine) refuseCreated(g *group, w *delayedWrite, code protocol.Code) {
 
 // hasRoomFor reports whether group.max.size allows the named member to join. During a rebalance only the members
 // that have already rejoined count, so the last member to rejoin is rejected.
-func (e *Engine) accepts(g *group, name string) bool {
+func (e *Engine) hasRoomFor(g *group, name string) bool {
 	m := g.member(name)
 	switch g.state {
 	case protocol.GroupEmpty, protocol.GroupDead:
@@ -144,7 +144,7 @@ func (e *Engine) joinKnown(g *group, c *protocol.JoinGroup, req protocol.Request
 		e.addMember(g, m, c, req)
 		return
 	}
-	m, code := g.check(c.Member, c.Instance)
+	m, code := g.findMember(c.Member, c.Instance)
 	if code != protocol.None {
 		e.refuseJoin(c, req, code)
 		return
@@ -160,7 +160,7 @@ func (e *Engine) joinKnown(g *group, c *protocol.JoinGroup, req protocol.Request
 		e.rejoin(g, m, c, req, protocol.CauseMetadata)
 	default:
 		// Nothing has changed, so send the current generation again. The first reply may have been lost.
-		e.reply(req, protocol.None, g.joined(m, leading && g.state == protocol.GroupCompletingRebalance))
+		e.reply(req, protocol.None, g.joinReply(m, leading && g.state == protocol.GroupCompletingRebalance))
 	}
 }
 

@@ -8,7 +8,7 @@ func (h *handler) Heartbeat(c *protocol.Heartbeat, req protocol.Request) {
 }
 
 func (e *Engine) heartbeat(req protocol.Request, c *protocol.Heartbeat) protocol.Code {
-	code, g := closedGroup(&req, c.Group), e.groupNamed(c.Group)
+	code, g := groupError(&req, c.Group), e.groupNamed(c.Group)
 	switch {
 	case code == protocol.CoordinatorLoadInProgress:
 		return protocol.None // members must not lose their sessions while the coordinator loads
@@ -22,14 +22,14 @@ func (e *Engine) heartbeat(req protocol.Request, c *protocol.Heartbeat) protocol
 	if g.kind != protocol.GroupClassic {
 		return e.heartbeatConsumer(g, c)
 	}
-	m, code := g.check(c.Member, c.Instance)
+	m, code := g.findMember(c.Member, c.Instance)
 	switch {
 	case code != protocol.None:
 		return code
 	case c.Generation != g.generation:
 		return protocol.IllegalGeneration
 	}
-	e.beat(g, m)
+	e.recordHeartbeat(g, m)
 	if g.state == protocol.GroupPreparingRebalance {
 		return protocol.RebalanceInProgress
 	}
@@ -38,7 +38,7 @@ func (e *Engine) heartbeat(req protocol.Request, c *protocol.Heartbeat) protocol
 
 func (h *handler) LeaveGroup(c *protocol.LeaveGroup, req protocol.Request) {
 	e := (*Engine)(h)
-	code, g := closedGroup(&req, c.Group), e.groupNamed(c.Group)
+	code, g := groupError(&req, c.Group), e.groupNamed(c.Group)
 	if code == protocol.None && g != nil && g.state == protocol.GroupDead {
 		code = protocol.CoordinatorNotAvailable
 	}
@@ -88,7 +88,7 @@ func (e *Engine) leave(g *group, l *protocol.LeavingMember, from protocol.Sessio
 	}
 	if m == nil || !m.pending && l.Member != "" {
 		var code protocol.Code
-		if m, code = g.check(l.Member, l.Instance); code != protocol.None {
+		if m, code = g.findMember(l.Member, l.Instance); code != protocol.None {
 			return 0, code
 		}
 	}
@@ -115,7 +115,7 @@ func (e *Engine) sessionTimer(g *group, m *member) {
 // sessionEnded removes a member whose session has timed out.
 func (e *Engine) sessionEnded(g *group, m *member) {
 	if g.kind != protocol.GroupClassic {
-		e.expire(g, m, protocol.RemovedSessionTimeout)
+		e.expireMember(g, m, protocol.RemovedSessionTimeout)
 		return
 	}
 	e.answerJoin(g, m, protocol.UnknownMemberID, &protocol.JoinGroupReply{Generation: -1})

@@ -11,7 +11,7 @@ import (
 func (e *Engine) loadGroups(p *partition) {
 	for _, g := range e.groups.byID {
 		if g != nil && g.log == p {
-			g.blank()
+			g.resetForLoad()
 		}
 	}
 	var stored []byte
@@ -24,7 +24,7 @@ func (e *Engine) loadGroups(p *partition) {
 		for it := batch.Records(stored); it.Next(&r); {
 			if h.IsControl() {
 				if m, err := batch.ParseEndTxn(&r); err == nil {
-					e.endOffsets(p, h.ProducerID, m.Commit, protocol.Offset(h.NextOffset()), true)
+					e.completePendingOffsets(p, h.ProducerID, m.Commit, protocol.Offset(h.NextOffset()), true)
 				}
 			} else if rec, err := DecodeOffsetsRecord(r.Key, r.Value); err == nil {
 				e.loadRecord(p, &h, &rec)
@@ -46,7 +46,7 @@ func (e *Engine) loadGroups(p *partition) {
 			continue
 		}
 		if g.kind != protocol.GroupClassic {
-			e.loadedModern(g)
+			e.finishLoadModern(g)
 			continue
 		}
 		for _, m := range g.members {
@@ -58,7 +58,7 @@ func (e *Engine) loadGroups(p *partition) {
 
 // resetForLoad clears the state that loading restores from the log. The group stays Dead if the log has no record
 // of it.
-func (g *group) blank() {
+func (g *group) resetForLoad() {
 	*g = group{groupTarget: groupTarget{shares: g.shares}, id: g.id, name: g.name, log: g.log, born: g.born, state: protocol.GroupDead, previous: protocol.GroupDead, stateSince: g.stateSince,
 		byName: map[string]*member{}, byInstance: map[string]*member{}, joinEpoch: g.joinEpoch + 1, syncEpoch: g.syncEpoch + 1}
 }
@@ -80,7 +80,7 @@ func (e *Engine) loadRecord(p *partition, h *batch.Header, rec *OffsetsRecord) {
 	case g.kind != protocol.GroupClassic:
 	default:
 		offsets, pending := g.offsets, g.pending
-		g.blank()
+		g.resetForLoad()
 		if g.offsets, g.pending = offsets, pending; !rec.Removed {
 			e.loadMembers(g, rec)
 		}
@@ -94,7 +94,7 @@ func (e *Engine) loadOffset(g *group, h *batch.Header, rec *OffsetsRecord) {
 	case rec.Removed:
 		g.dropPending(func(p *pendingOffset) bool { return p.Topic == o.Topic && p.Partition == o.Partition })
 		if i, ok := g.topicOffsets(rec.Topic); ok {
-			g.unset(g.offsets[i], rec.Partition)
+			g.removeOffset(g.offsets[i], rec.Partition)
 		}
 	case h.IsTransactional():
 		g.pending = append(g.pending, pendingOffset{o, h.ProducerID, at, when})

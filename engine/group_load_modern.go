@@ -12,7 +12,7 @@ import (
 
 // readTopicID reads a topic id that TopicUUID wrote. It returns 0 if the bytes are missing.
 func readTopicID(r *message.Reader) protocol.TopicID {
-	if b := r.Take(16); b != nil {
+	if b := r.Next(16); b != nil {
 		return protocol.TopicID(batch.Uint32(b[12:]))
 	}
 	return 0
@@ -70,7 +70,7 @@ func (e *Engine) loadModern(key, value []byte) bool {
 		return true
 	}
 	if g.kind != kind {
-		g.begin(kind)
+		g.resetToKind(kind)
 		g.state = protocol.GroupEmpty
 	}
 	v := message.Reader{Rest: value}
@@ -78,7 +78,7 @@ func (e *Engine) loadModern(key, value []byte) bool {
 	switch what {
 	case recordEpoch:
 		if value == nil {
-			g.begin(protocol.GroupClassic)
+			g.resetToKind(protocol.GroupClassic)
 			g.members, g.byName, g.byInstance = nil, map[string]*member{}, map[string]*member{}
 			if g.state = protocol.GroupDead; len(g.appendOffsets(nil, true)) > 0 {
 				g.state = protocol.GroupEmpty
@@ -92,7 +92,7 @@ func (e *Engine) loadModern(key, value []byte) bool {
 			id := readTopicID(&v)
 			v.Compact()
 			g.subscribed = append(g.subscribed, placeOf(id, protocol.Partition(v.Int32())))
-			v.Take(2)
+			v.Next(2)
 		}
 	case recordInitialized:
 		g.initialized = nil
@@ -101,14 +101,14 @@ func (e *Engine) loadModern(key, value []byte) bool {
 			id := readTopicID(&v)
 			v.Compact()
 			partitions := v.Elements()
-			v.Take(4*partitions + 1)
+			v.Next(4*partitions + 1)
 			g.initialized = append(g.initialized, placeOf(id, protocol.Partition(partitions)))
 		}
 	case recordPattern:
 		g.loadPattern(k.Text(), &v)
 	case recordTargetEpoch:
 		g.assignmentEpoch, g.assignedAt = v.Int32(), 0
-		if v.Take(3); !v.Bad { // the time is an optional tagged field; skip its 3-byte header
+		if v.Next(3); !v.Bad { // the time is an optional tagged field; skip its 3-byte header
 			g.assignedAt = protocol.Time(v.Int64())
 		}
 	default:
@@ -141,7 +141,7 @@ func (e *Engine) loadModernMember(g *group, what int, name string, removed bool,
 	case recordCurrent:
 		m.epoch, m.previousEpoch = v.Int32(), v.Int32()
 		m.progress, m.assigned, m.revoking = ProgressStable, nil, nil
-		if b := v.Take(1); b != nil {
+		if b := v.Next(1); b != nil {
 			m.progress = Progress(b[0])
 		}
 		if m.assigned, m.assignedIn = readPlaces(v, nil); g.kind == protocol.GroupConsumer {
@@ -171,13 +171,13 @@ func (e *Engine) loadMember(g *group, m *member, v *message.Reader) {
 	if classic {
 		v.Uvarint()
 		v.Uvarint()
-		v.Take(1)
+		v.Next(1)
 		m.sessionTimeoutMs = v.Int32()
 		for n := v.Elements(); n > 0 && !v.Bad; n-- {
 			p := protocol.JoinProtocol{Name: v.Compact()}
-			p.Metadata = slices.Clone(v.Take(v.Elements()))
+			p.Metadata = slices.Clone(v.Next(v.Elements()))
 			m.protocols = append(m.protocols, p)
-			v.Take(1)
+			v.Next(1)
 		}
 		g.vote(m, 1)
 	}
@@ -191,14 +191,14 @@ func (e *Engine) loadMember(g *group, m *member, v *message.Reader) {
 
 // finishLoadModern rebuilds the derived state of a consumer or share group after its records were read. It
 // restarts the session timeouts of all members.
-func (e *Engine) loadedModern(g *group) {
+func (e *Engine) finishLoadModern(g *group) {
 	if g.kind == protocol.GroupConsumer {
 		g.owner = map[place]protocol.MemberID{}
 	}
-	_, session := g.rules()
+	_, session := g.timingSettings()
 	for _, m := range g.members {
-		g.own(m, m.assigned)
-		g.own(m, m.revoking)
+		g.setOwner(m, m.assigned)
+		g.setOwner(m, m.revoking)
 		m.assignment = e.assignmentOf(m.assigned)
 		m.timerAt, m.due = -1, 0
 		ms := int32(e.groupSetting(g.name, session))
@@ -212,5 +212,5 @@ func (e *Engine) loadedModern(g *group) {
 	g.topicsSeen = 0
 	e.writer.begin()
 	e.writer.used = true // no records are buffered, but the group's state must be recomputed
-	e.finish(g, 0)
+	e.flushAndUpdateState(g, 0)
 }

@@ -19,7 +19,7 @@ func reload(t *testing.T, e *Engine) {
 	for _, g := range e.groups.byID {
 		if g != nil && g.kind != protocol.GroupClassic {
 			g.members, g.byName, g.byInstance, g.votes, g.generation = nil, map[string]*member{}, map[string]*member{}, nil, 0
-			g.become(protocol.GroupClassic)
+			g.setKind(protocol.GroupClassic)
 		}
 	}
 	e.timers.heap = slices.DeleteFunc(e.timers.heap, func(t timer) bool { return t.kind == timerSession || t.kind == timerDue })
@@ -42,7 +42,7 @@ func reload(t *testing.T, e *Engine) {
 	}
 	for _, g := range e.groups.byID {
 		if g != nil && g.kind != protocol.GroupClassic {
-			e.loadedModern(g)
+			e.finishLoadModern(g)
 		}
 	}
 	reloadShares(e)
@@ -59,7 +59,7 @@ func reloadShares(e *Engine) {
 			k := message.Reader{Rest: []byte(key)}
 			if g, sp := e.groupNamed(k.Text()), stored.state[key]; sp != nil {
 				sp.at = placeOf(readTopicID(&k), protocol.Partition(k.Int32()))
-				if i, there := g.shared(sp.at); there {
+				if i, there := g.findShare(sp.at); there {
 					g.shares[i] = sp
 				} else {
 					g.shares = slices.Insert(g.shares, i, sp)

@@ -64,7 +64,7 @@ func (e *Engine) resolvePatterns(g *group, m *member, from protocol.Session) boo
 func (e *Engine) matchingTopics(regex string, from protocol.Session) (names []string) {
 	p := pattern.Compile(regex)
 	for _, t := range e.topics.byID {
-		if t != nil && p.Match(t.name) && e.describable(from, protocol.OnTopic, t.name) {
+		if t != nil && p.Match(t.name) && e.isDescribable(from, protocol.OnTopic, t.name) {
 			names = append(names, t.name)
 		}
 	}

@@ -128,7 +128,7 @@ func (e *Engine) nextGeneration(g *group, from protocol.Session) {
 		Aux: int64(len(g.members)), Bytes: []byte(g.protocol)})
 	for _, m := range g.members {
 		if m.join.delayed {
-			e.answerJoin(g, m, protocol.None, g.joined(m, m == g.leader))
+			e.answerJoin(g, m, protocol.None, g.joinReply(m, m == g.leader))
 		}
 		e.keepAlive(g, m, m.sessionTimeoutMs)
 		m.isNew, m.pendingSync, m.beatAt = false, true, 0 // clear beatAt: the wait for the rebalance is not a heartbeat interval
@@ -151,7 +151,7 @@ func (e *Engine) forgetSyncs(g *group) {
 
 // joinReply returns the successful JoinGroup reply for m. If list is true, the reply includes all members, as the
 // group leader needs.
-func (g *group) joined(m *member, list bool) *protocol.JoinGroupReply {
+func (g *group) joinReply(m *member, list bool) *protocol.JoinGroupReply {
 	body := &protocol.JoinGroupReply{Member: m.name, Generation: g.generation, ProtocolType: g.protocolType, Protocol: g.protocol}
 	if g.leader != nil {
 		body.Leader = g.leader.name

@@ -22,7 +22,7 @@ func (e *Engine) advanceGroup(g *group, m *member, from protocol.Session, bump b
 	if g.generation == g.assignmentEpoch {
 		return
 	}
-	wait, what := e.assignsIn(g)
+	wait, what := e.assignmentDelay(g)
 	switch {
 	case wait <= 0:
 		e.retarget(g, from)
@@ -34,7 +34,7 @@ func (e *Engine) advanceGroup(g *group, m *member, from protocol.Session, bump b
 // assignmentDelay returns how long the next target assignment must wait, and the name of the setting that causes
 // the wait. Kafka has this interval since 4.3, so that many members joining at once cause two assignments instead
 // of one per member.
-func (e *Engine) assignsIn(g *group) (wait protocol.Time, what string) {
+func (e *Engine) assignmentDelay(g *group) (wait protocol.Time, what string) {
 	s := setting.GroupAssignMs
 	if g.kind == protocol.GroupShare {
 		s = setting.GroupShareAssignMs
@@ -103,7 +103,7 @@ func (e *Engine) topicsOf(g *group, m *member) (names []string) {
 // retarget computes the target assignment for the current group epoch.
 func (e *Engine) retarget(g *group, from protocol.Session) {
 	if g.kind == protocol.GroupShare {
-		e.targetShared(g, from)
+		e.assignShareTargets(g, from)
 	} else {
 		e.targetConsumers(g, from)
 	}
@@ -159,10 +159,10 @@ func (g *group) serverAssignor() string {
 // unsubscribed topics at once, even if the next target assignment must wait.
 func (e *Engine) reconcile(g *group, m *member, from protocol.Session, changed, owns bool, owned []place) {
 	if !owns {
-		owned = m.everything() // the heartbeat lists no partitions, so assume that nothing was revoked
+		owned = m.ownedPartitions() // the heartbeat lists no partitions, so assume that nothing was revoked
 	}
 	there := m.progress == ProgressStable && m.epoch == g.assignmentEpoch
-	if there || m.progress == ProgressRevoking && len(pick(owned, m.revoking, true)) > 0 {
+	if there || m.progress == ProgressRevoking && len(filterPlaces(owned, m.revoking, true)) > 0 {
 		if changed {
 			e.unsubscribe(g, m, from, owned)
 		}
@@ -170,43 +170,43 @@ func (e *Engine) reconcile(g *group, m *member, from protocol.Session, changed, 
 	}
 	target := m.target
 	if g.assignmentEpoch < g.generation { // the target may be older than the member's subscription
-		target = e.wanted(g, m, target)
+		target = e.filterSubscribed(g, m, target)
 	}
 	if g.kind == protocol.GroupShare { // members of a share group can share a partition, so they never wait
-		e.reach(g, m, from, g.assignmentEpoch, ProgressStable, target, nil)
+		e.setCurrentAssignment(g, m, from, g.assignmentEpoch, ProgressStable, target, nil)
 		return
 	}
-	keep, revoke := pick(m.assigned, target, true), pick(m.assigned, target, false)
+	keep, revoke := filterPlaces(m.assigned, target, true), filterPlaces(m.assigned, target, false)
 	var free []place
 	progress := ProgressStable
-	for _, x := range pick(target, keep, false) {
+	for _, x := range filterPlaces(target, keep, false) {
 		if who := g.owner[x]; who == 0 || who == m.id { // the partition is free, or this member was revoking it and gets it back
 			free = append(free, x)
 		} else {
 			progress = ProgressUnreleased
 		}
 	}
-	if len(pick(owned, revoke, true)) > 0 {
-		e.reach(g, m, from, m.epoch, ProgressRevoking, keep, revoke)
+	if len(filterPlaces(owned, revoke, true)) > 0 {
+		e.setCurrentAssignment(g, m, from, m.epoch, ProgressRevoking, keep, revoke)
 		return
 	}
-	e.reach(g, m, from, g.assignmentEpoch, progress, joinPlaces(keep, free), nil)
+	e.setCurrentAssignment(g, m, from, g.assignmentEpoch, progress, joinPlaces(keep, free), nil)
 }
 
 // unsubscribe revokes the partitions of topics that a member no longer subscribes to. The member's epoch does not
 // change.
 func (e *Engine) unsubscribe(g *group, m *member, from protocol.Session, owned []place) {
-	keep := e.wanted(g, m, m.assigned)
-	revoke := joinPlaces(m.revoking, pick(m.assigned, keep, false))
-	if g.kind == protocol.GroupShare || len(pick(owned, revoke, true)) == 0 {
-		e.reach(g, m, from, m.epoch, m.progress, keep, m.revoking)
+	keep := e.filterSubscribed(g, m, m.assigned)
+	revoke := joinPlaces(m.revoking, filterPlaces(m.assigned, keep, false))
+	if g.kind == protocol.GroupShare || len(filterPlaces(owned, revoke, true)) == 0 {
+		e.setCurrentAssignment(g, m, from, m.epoch, m.progress, keep, m.revoking)
 		return
 	}
-	e.reach(g, m, from, m.epoch, ProgressRevoking, keep, revoke)
+	e.setCurrentAssignment(g, m, from, m.epoch, ProgressRevoking, keep, revoke)
 }
 
 // filterSubscribed returns the partitions in list whose topics the member currently subscribes to.
-func (e *Engine) wanted(g *group, m *member, list []place) (out []place) {
+func (e *Engine) filterSubscribed(g *group, m *member, list []place) (out []place) {
 	names := e.topicsOf(g, m)
 	for _, x := range list {
 		if t := e.topicAt(x.topic()); t != nil && slices.Contains(names, t.name) {
@@ -217,16 +217,16 @@ func (e *Engine) wanted(g *group, m *member, list []place) (out []place) {
 }
 
 // ownedPartitions returns the member's assigned partitions and the partitions that it is still revoking.
-func (m *member) everything() []place { return joinPlaces(m.assigned, m.revoking) }
+func (m *member) ownedPartitions() []place { return joinPlaces(m.assigned, m.revoking) }
 
 // setCurrentAssignment sets a member's epoch, state and partitions. If anything has changed, it emits events and
 // writes the member's record.
-func (e *Engine) reach(g *group, m *member, from protocol.Session, epoch int32, progress Progress, assigned, revoking []place) {
+func (e *Engine) setCurrentAssignment(g *group, m *member, from protocol.Session, epoch int32, progress Progress, assigned, revoking []place) {
 	same := slices.Equal(m.assigned, assigned)
 	if same && m.epoch == epoch && m.progress == progress && slices.Equal(m.revoking, revoking) {
 		return
 	}
-	if gone := pick(m.revoking, revoking, false); len(gone) > 0 {
+	if gone := filterPlaces(m.revoking, revoking, false); len(gone) > 0 {
 		e.emitGroup(protocol.KindRevoked, from, g, m.id, epoch, 0, e.assignmentOf(gone))
 	}
 	// A new member that waits for its first assignment gets no event here, because KindAssignmentWaits was already
@@ -237,8 +237,8 @@ func (e *Engine) reach(g *group, m *member, from protocol.Session, epoch int32, 
 		m.assignedIn = m.nextAssignedIn(assigned, revoking, epoch)
 	}
 	m.previousEpoch, m.epoch, m.progress, m.assigned, m.revoking = m.epoch, epoch, progress, assigned, revoking
-	g.own(m, assigned)
-	g.own(m, revoking)
+	g.setOwner(m, assigned)
+	g.setOwner(m, revoking)
 	if !same || m.assignment == nil {
 		if m.assignment = e.assignmentOf(assigned); !waits {
 			e.emitGroup(protocol.KindAssigned, from, g, m.id, epoch, 0, m.assignment)
@@ -270,7 +270,7 @@ func (e *Engine) setDue(g *group, m *member, ms int32) {
 }
 
 //go:noinline
-func (g *group) own(m *member, list []place) {
+func (g *group) setOwner(m *member, list []place) {
 	if g.owner != nil {
 		for _, x := range list {
 			g.owner[x] = m.id

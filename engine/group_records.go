@@ -70,8 +70,8 @@ func (w *recordWriter) groupValue(g *group, given bool) {
 	}
 	v = appendNullable(appendNullable(v, g.protocol), leader)
 	v = batch.AppendUint64(v, uint64(g.stateSince))
-	v = batch.AppendUint32(v, uint32(len(g.stored())))
-	for _, m := range g.stored() {
+	v = batch.AppendUint32(v, uint32(len(g.storedMembers())))
+	for _, m := range g.storedMembers() {
 		v = appendNullable(message.AppendString(v, m.name), m.instance)
 		v = message.AppendString(message.AppendString(v, m.clientID), m.host)
 		v = batch.AppendUint32(v, uint32(m.rebalanceTimeoutMs))
@@ -87,7 +87,7 @@ func (w *recordWriter) groupValue(g *group, given bool) {
 
 // storedMembers returns the members to list in the group's record. It returns nil until the members have agreed on
 // a protocol, because until then the record only shows that the group exists.
-func (g *group) stored() []*member {
+func (g *group) storedMembers() []*member {
 	if g.protocol == "" {
 		return nil
 	}

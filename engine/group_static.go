@@ -38,13 +38,13 @@ func (e *Engine) replaceStatic(g *group, m *member, id protocol.MemberID, name s
 	switch {
 	case g.state == protocol.GroupStable && g.selectProtocol() == g.protocol:
 		// The group's protocol stays the same, so no rebalance is needed.
-		body := g.joined(m, g.leader == m && joinVersion(c) >= 9)
+		body := g.joinReply(m, g.leader == m && joinVersion(c) >= 9)
 		if body.SkipAssignment = body.Members != nil; joinVersion(c) < 9 {
 			body.Leader = leaderWas // name the old leader id, so that an old client does not compute an assignment
 		}
-		w := delayedWrite{then: landReplaced, group: g.id, reply: protocol.Reply{To: req.From, Body: body}, was: was}
+		w := delayedWrite{then: thenReplaceMember, group: g.id, reply: protocol.Reply{To: req.From, Body: body}, was: was}
 		if code := e.writeGroup(req.From, g, false); code != protocol.None {
-			e.replacedStatic(g, &w, code)
+			e.finishReplaceStatic(g, &w, code)
 			return
 		}
 		w.end = g.log.End
@@ -58,16 +58,16 @@ func (e *Engine) replaceStatic(g *group, m *member, id protocol.MemberID, name s
 }
 
 // isBeingReplaced reports whether m is a restarted static member whose new member id is not replicated yet.
-func (g *group) returning(m *member) bool {
+func (g *group) isBeingReplaced(m *member) bool {
 	return g.log.rep != nil && lists.Any(len(g.log.rep.writes), func(i int) bool {
 		w := &g.log.rep.writes[i]
-		return w.then == landReplaced && w.group == g.id && w.reply.Body.(*protocol.JoinGroupReply).Member == m.name
+		return w.then == thenReplaceMember && w.group == g.id && w.reply.Body.(*protocol.JoinGroupReply).Member == m.name
 	})
 }
 
 // finishReplaceStatic answers the JoinGroup of a restarted static member after its new member id is stored. If
 // storing failed, it restores the old member id.
-func (e *Engine) replacedStatic(g *group, w *delayedWrite, code protocol.Code) {
+func (e *Engine) finishReplaceStatic(g *group, w *delayedWrite, code protocol.Code) {
 	body := w.reply.Body.(*protocol.JoinGroupReply)
 	m := g.member(body.Member)
 	if m == nil {

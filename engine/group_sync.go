@@ -4,7 +4,7 @@ import "partita/engine/protocol"
 
 func (h *handler) SyncGroup(c *protocol.SyncGroup, req protocol.Request) {
 	e := (*Engine)(h)
-	code, g := closedGroup(&req, c.Group), e.groupNamed(c.Group)
+	code, g := groupError(&req, c.Group), e.groupNamed(c.Group)
 	if code == protocol.None && (g == nil || g.state == protocol.GroupEmpty) {
 		code = protocol.UnknownMemberID
 	}
@@ -21,17 +21,17 @@ func (h *handler) SyncGroup(c *protocol.SyncGroup, req protocol.Request) {
 		e.reply(req, code, &protocol.SyncGroupReply{})
 		return
 	}
-	g.synced(m)
+	g.clearPendingSync(m)
 	if g.pendingSync == 0 {
 		g.syncEpoch++ // all members have synced, so invalidate the sync timer
 	}
 	if g.state == protocol.GroupStable {
-		e.reply(req, protocol.None, g.synchronized(m))
+		e.reply(req, protocol.None, g.syncReply(m))
 		return
 	}
 	m.sync = call{Request: req, delayed: true}
 	if g.leader == m {
-		e.assign(g, c, req.From)
+		e.storeAssignments(g, c, req.From)
 	}
 }
 
@@ -39,7 +39,7 @@ func (g *group) checkSync(c *protocol.SyncGroup) (*member, protocol.Code) {
 	if g.state == protocol.GroupDead {
 		return nil, protocol.CoordinatorNotAvailable
 	}
-	m, code := g.check(c.Member, c.Instance)
+	m, code := g.findMember(c.Member, c.Instance)
 	switch {
 	case code != protocol.None:
 	case c.Generation != g.generation:
@@ -52,13 +52,13 @@ func (g *group) checkSync(c *protocol.SyncGroup) (*member, protocol.Code) {
 	return m, code
 }
 
-func (g *group) synchronized(m *member) *protocol.SyncGroupReply {
+func (g *group) syncReply(m *member) *protocol.SyncGroupReply {
 	return &protocol.SyncGroupReply{ProtocolType: g.protocolType, Protocol: g.protocol, Assignment: m.assignment}
 }
 
 // storeAssignments writes the group's record with the assignments from the group leader's SyncGroup. A member that
 // the leader omitted gets an empty assignment.
-func (e *Engine) assign(g *group, c *protocol.SyncGroup, from protocol.Session) {
+func (e *Engine) storeAssignments(g *group, c *protocol.SyncGroup, from protocol.Session) {
 	for _, m := range g.members {
 		m.given = nil
 	}
@@ -67,9 +67,9 @@ func (e *Engine) assign(g *group, c *protocol.SyncGroup, from protocol.Session) 
 			m.given = c.Assignments[i].Bytes
 		}
 	}
-	w := delayedWrite{then: landAssigned, reply: protocol.Reply{To: from}, group: g.id, generation: g.generation}
+	w := delayedWrite{then: thenAssign, reply: protocol.Reply{To: from}, group: g.id, generation: g.generation}
 	if code := e.writeGroup(from, g, true); code != protocol.None {
-		e.assigned(g, &w, code)
+		e.finishAssignments(g, &w, code)
 		return
 	}
 	w.end = g.log.End
@@ -78,7 +78,7 @@ func (e *Engine) assign(g *group, c *protocol.SyncGroup, from protocol.Session) 
 
 // finishAssignments sends the assignments to the members after they are stored. If storing failed, it starts a new
 // rebalance. It does nothing if another rebalance has started in the meantime.
-func (e *Engine) assigned(g *group, w *delayedWrite, code protocol.Code) {
+func (e *Engine) finishAssignments(g *group, w *delayedWrite, code protocol.Code) {
 	from := w.reply.To
 	if g.state != protocol.GroupCompletingRebalance || g.generation != w.generation {
 		return
@@ -91,7 +91,7 @@ func (e *Engine) assigned(g *group, w *delayedWrite, code protocol.Code) {
 	for _, m := range g.members {
 		m.assignment, m.given = m.given, nil
 		e.emit(protocol.Event{Kind: protocol.KindAssigned, Session: from, Group: g.id, Member: m.id, Epoch: g.generation, Bytes: m.assignment})
-		e.answerSync(g, m, protocol.None, g.synchronized(m))
+		e.answerSync(g, m, protocol.None, g.syncReply(m))
 	}
 	g.transition(protocol.GroupStable, e.wall())
 	e.emit(protocol.Event{Kind: protocol.KindGroupStable, Session: from, Group: g.id, Epoch: g.generation})

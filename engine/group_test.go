@@ -38,7 +38,7 @@ func (l *lab) do(cmd protocol.Command) *protocol.Reply {
 }
 
 // drainReady returns the event kinds and the replies since its last call.
-func (l *lab) take() (kinds []protocol.Kind, replies []protocol.Reply) {
+func (l *lab) drainReady() (kinds []protocol.Kind, replies []protocol.Reply) {
 	for i := range l.e.Ready().Events {
 		kinds = append(kinds, l.e.Ready().Events[i].Kind)
 	}
@@ -48,13 +48,13 @@ func (l *lab) take() (kinds []protocol.Kind, replies []protocol.Reply) {
 }
 
 func (l *lab) wait(ms protocol.Time) []protocol.Reply {
-	l.take()
+	l.drainReady()
 	l.now += ms
 	l.e.Tick(l.now)
 	if err := l.e.Check(); err != nil {
 		l.t.Fatal(err)
 	}
-	_, replies := l.take()
+	_, replies := l.drainReady()
 	return replies
 }
 
@@ -95,7 +95,7 @@ func (l *lab) sync() []string {
 	if g = l.group(); g.State != protocol.GroupStable || g.MemberCount != len(names) {
 		l.t.Fatalf("got group %+v after SyncGroup, want a Stable group with all members", g)
 	}
-	l.take()
+	l.drainReady()
 	return names
 }
 
@@ -120,7 +120,7 @@ func (l *lab) want(state protocol.GroupState, generation int32, members int) {
 
 func TestLifeOfAGroupInEvents(t *testing.T) {
 	l := newLab(t)
-	l.take()
+	l.drainReady()
 	c := joining("", "")
 	c.Version = 0
 	member := l.do(c).Body.(*protocol.JoinGroupReply).Member
@@ -232,7 +232,7 @@ func TestLastToRejoinAFullGroupIsOut(t *testing.T) {
 	if r := l.do(joining("", "")); r != nil {
 		t.Fatalf("the third member's JoinGroup got the reply %+v, want it delayed", r)
 	}
-	l.take()
+	l.drainReady()
 	r := l.do(joining(names[1], ""))
 	if r == nil || r.Code != protocol.GroupMaxSizeReached {
 		t.Fatalf("the last member to rejoin got %+v, want GroupMaxSizeReached", r)
@@ -273,7 +273,7 @@ func (l *lab) rejoinLeader() []string {
 	if l.do(joining(names[0], "")) != nil {
 		l.t.Fatal("the JoinGroup was answered at once, want it delayed")
 	}
-	l.take()
+	l.drainReady()
 	return names
 }
 
@@ -293,7 +293,7 @@ func TestStaticLeaderRestartsWithAnOldClient(t *testing.T) {
 	if l.e.MemberName(l.group().Leader) != body.Member {
 		t.Error("the new member id is not the group leader")
 	}
-	kinds, _ := l.take()
+	kinds, _ := l.drainReady()
 	if !slices.Equal(kinds, []protocol.Kind{protocol.KindMemberRemoved, protocol.KindMemberReplaced, protocol.KindAppended}) {
 		t.Errorf("got events %v, want MemberRemoved, MemberReplaced and Appended", kinds)
 	}
@@ -314,7 +314,7 @@ func TestStaticMemberThatChangesTheVoteRebalances(t *testing.T) {
 	c := joining("", "one")
 	c.Protocols = []protocol.JoinProtocol{{Name: "sticky", Metadata: nil}, {Name: "range", Metadata: []byte("sub")}}
 	l.do(c)
-	kinds, _ := l.take()
+	kinds, _ := l.drainReady()
 	if !slices.Contains(kinds, protocol.KindGeneration) {
 		t.Errorf("got events %v, want KindGeneration among them", kinds)
 	}
@@ -442,7 +442,7 @@ func TestGroupThatDoesNotFitIntoItsLog(t *testing.T) {
 	if r.Code != protocol.UnknownServerError {
 		t.Errorf("%v", r.Code)
 	}
-	_, replies := l.take()
+	_, replies := l.drainReady()
 	if len(replies) != 3 || replies[1].Code != protocol.UnknownServerError || replies[1].Body.(*protocol.SyncGroupReply).Assignment != nil {
 		t.Errorf("got replies %+v, want 3 replies, the second with UnknownServerError and no assignment", replies)
 	}

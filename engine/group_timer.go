@@ -18,7 +18,7 @@ func (e *Engine) armSession(g *group, m *member) {
 // recordHeartbeat extends the session of a classic member and estimates its heartbeat interval. The client does
 // not send its heartbeat.interval.ms, so the coordinator must measure it. After one long gap, the estimate shrinks
 // by an eighth with each heartbeat.
-func (e *Engine) beat(g *group, m *member) {
+func (e *Engine) recordHeartbeat(g *group, m *member) {
 	if m.beatAt > 0 {
 		m.beatsMs = max(int32(min(e.now-m.beatAt, protocol.Time(m.sessionTimeoutMs))), m.beatsMs-m.beatsMs/8)
 	}

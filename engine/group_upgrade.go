@@ -40,7 +40,7 @@ func (e *Engine) upgrade(g *group, from protocol.Session) {
 	g.joinEpoch++
 	g.initial, g.newMemberAdded, g.pendingJoin = false, false, 0
 	g.byName = make(map[string]*member, len(g.members)) // a new map, to drop the pending member ids
-	g.become(protocol.GroupConsumer)
+	g.setKind(protocol.GroupConsumer)
 	g.assignmentEpoch = g.generation
 	e.emitGroup(protocol.KindGroupConverted, from, g, 0, 0, int64(protocol.GroupConsumer), nil)
 	e.writeEpoch(g)
@@ -84,7 +84,7 @@ func (e *Engine) downgrade(g *group, from protocol.Session) {
 	}
 	e.forgetGroup(g)
 	e.flushRecords(from, g)
-	g.become(protocol.GroupClassic)
+	g.setKind(protocol.GroupClassic)
 	g.protocolType = consumerProtocol
 	g.leader, g.protocol = g.members[0], g.selectProtocol()
 	g.transition(protocol.GroupStable, e.wall())
@@ -96,8 +96,8 @@ func (e *Engine) downgrade(g *group, from protocol.Session) {
 }
 
 // resetToKind sets the group's kind and resets its generation to that of a new group.
-func (g *group) begin(kind protocol.GroupKind) {
-	g.become(kind)
+func (g *group) resetToKind(kind protocol.GroupKind) {
+	g.setKind(kind)
 	g.generation = 1
 	if kind == protocol.GroupClassic {
 		g.generation = 0
@@ -106,7 +106,7 @@ func (g *group) begin(kind protocol.GroupKind) {
 
 // setKind changes the kind of a group that is empty or is being converted, and resets the fields that depend on
 // the kind.
-func (g *group) become(kind protocol.GroupKind) {
+func (g *group) setKind(kind protocol.GroupKind) {
 	shares := g.shares
 	g.kind, g.groupTarget = kind, groupTarget{}
 	g.protocol, g.leader = "", nil
@@ -122,5 +122,5 @@ func (g *group) become(kind protocol.GroupKind) {
 
 // subscribe sets the topic names that a member subscribes to, sorted and without duplicates.
 func (m *member) subscribe(topics []string) {
-	m.topics = lists.SortOnce(append(topics[:0:0], topics...))
+	m.topics = lists.SortUnique(append(topics[:0:0], topics...))
 }

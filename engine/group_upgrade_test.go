@@ -9,7 +9,7 @@ import (
 )
 
 // classicJoin returns the JoinGroup request of a classic consumer with the cooperative-sticky assignor.
-func oldie(member string, owned []assign.TopicPartitions, generation int32) *protocol.JoinGroup {
+func classicJoin(member string, owned []assign.TopicPartitions, generation int32) *protocol.JoinGroup {
 	s := assign.Subscription{Topics: []string{"orders"}, Owned: owned, Generation: generation}
 	return &protocol.JoinGroup{Group: "g", Member: member, ClientID: "old", ProtocolType: "consumer", SessionTimeoutMs: 10_000, RebalanceTimeoutMs: 30_000,
 		Protocols: []protocol.JoinProtocol{{Name: "cooperative-sticky", Metadata: s.Append(nil, 3)}}}
@@ -19,8 +19,8 @@ func oldie(member string, owned []assign.TopicPartitions, generation int32) *pro
 // member id.
 func (l *lab) classicGroup() string {
 	l.t.Helper()
-	id := l.do(oldie("", nil, -1)).Body.(*protocol.JoinGroupReply).Member
-	l.do(oldie(id, nil, -1))
+	id := l.do(classicJoin("", nil, -1)).Body.(*protocol.JoinGroupReply).Member
+	l.do(classicJoin(id, nil, -1))
 	l.wait(3000)
 	a := assign.Assignment{Partitions: []assign.TopicPartitions{{Topic: "orders", Partitions: []int32{0, 1, 2, 3}}}}
 	r := l.do(&protocol.SyncGroup{Group: "g", Member: id, Generation: 1, Assignments: []protocol.MemberAssignment{{Member: id, Bytes: a.Append(nil, 1)}}})
@@ -54,7 +54,7 @@ func TestUpgradeAndBack(t *testing.T) {
 	if code := beat(1); code != protocol.RebalanceInProgress {
 		t.Fatal(code)
 	}
-	r := l.do(oldie(old, []assign.TopicPartitions{{Topic: "orders", Partitions: []int32{0, 1, 2, 3}}}, 1)).Body.(*protocol.JoinGroupReply)
+	r := l.do(classicJoin(old, []assign.TopicPartitions{{Topic: "orders", Partitions: []int32{0, 1, 2, 3}}}, 1)).Body.(*protocol.JoinGroupReply)
 	if r.Generation != 1 || r.Protocol != "cooperative-sticky" || len(r.Members) > 0 {
 		t.Fatalf("%+v", r)
 	}
@@ -68,7 +68,7 @@ func TestUpgradeAndBack(t *testing.T) {
 	if code := beat(1); code != protocol.RebalanceInProgress {
 		t.Fatal(code)
 	}
-	if r := l.do(oldie(old, []assign.TopicPartitions{{Topic: "orders", Partitions: []int32{0, 1}}}, 1)).Body.(*protocol.JoinGroupReply); r.Generation != 2 {
+	if r := l.do(classicJoin(old, []assign.TopicPartitions{{Topic: "orders", Partitions: []int32{0, 1}}}, 1)).Body.(*protocol.JoinGroupReply); r.Generation != 2 {
 		t.Fatalf("%+v", r)
 	}
 	l.syncOf(old, 2)
@@ -91,7 +91,7 @@ func TestUpgradeAndBack(t *testing.T) {
 	if code := beat(2); code != protocol.RebalanceInProgress {
 		t.Error(code)
 	}
-	if r := l.do(oldie(old, []assign.TopicPartitions{{Topic: "orders", Partitions: []int32{0, 1}}}, 2)).Body.(*protocol.JoinGroupReply); r.Generation != 3 || r.Leader != old {
+	if r := l.do(classicJoin(old, []assign.TopicPartitions{{Topic: "orders", Partitions: []int32{0, 1}}}, 2)).Body.(*protocol.JoinGroupReply); r.Generation != 3 || r.Leader != old {
 		t.Errorf("%+v", r)
 	}
 	l.check()
@@ -134,11 +134,11 @@ func TestClassicMemberJoinsAConsumerGroup(t *testing.T) {
 	l := newLab(t)
 	a := l.modern("a", "orders")
 	a.beat()
-	id := l.do(oldie("", nil, -1)).Body.(*protocol.JoinGroupReply).Member
+	id := l.do(classicJoin("", nil, -1)).Body.(*protocol.JoinGroupReply).Member
 	if !strings.HasPrefix(id, "old-") {
 		t.Fatal(id)
 	}
-	r := l.do(oldie(id, nil, -1))
+	r := l.do(classicJoin(id, nil, -1))
 	if r.Code != protocol.None || r.Body.(*protocol.JoinGroupReply).Generation != 3 {
 		t.Fatalf("%+v", r)
 	}
@@ -149,12 +149,12 @@ func TestClassicMemberJoinsAConsumerGroup(t *testing.T) {
 	if code := l.do(&protocol.Heartbeat{Group: "g", Member: id, Generation: 3}).Code; code != protocol.RebalanceInProgress {
 		t.Fatal("the classic member must get RebalanceInProgress when its partitions are free, got", code)
 	}
-	l.do(oldie(id, nil, 3))
+	l.do(classicJoin(id, nil, 3))
 	if has, code := l.syncOf(id, 3); code != protocol.None || has != "orders-2 orders-3" {
 		t.Error(has, code)
 	}
 	l.want(protocol.GroupStable, 3, 2)
-	other := oldie("", nil, -1)
+	other := classicJoin("", nil, -1)
 	other.Protocols[0].Name, other.Version = "range", 3
 	if code := l.do(other).Code; code != protocol.InconsistentGroupProtocol {
 		t.Error(code)
@@ -270,16 +270,16 @@ func TestLastNewMemberIsReplacedByAClassicOne(t *testing.T) {
 	a := l.modern("a", "orders")
 	a.instance = "one"
 	a.beat()
-	other := oldie("", nil, -1)
+	other := classicJoin("", nil, -1)
 	other.Version = 3
 	id := l.do(other).Body.(*protocol.JoinGroupReply).Member
 	l.syncOf(id, 3)
 	l.settleClassic(a, id)
-	l.do(oldie(id, nil, 3))
+	l.do(classicJoin(id, nil, 3))
 	l.syncOf(id, 3)
 	l.want(protocol.GroupStable, 3, 2)
 	has := a.has()
-	back := oldie("", nil, -1)
+	back := classicJoin("", nil, -1)
 	back.Instance = "one"
 	r := l.do(back)
 	l.check()

@@ -88,7 +88,7 @@ func (g *group) view() GroupView {
 // Members appends the members of a group to dst, in the order in which they joined.
 func (e *Engine) Members(id protocol.GroupID, dst []MemberView) []MemberView {
 	if g := e.groupAt(id); g != nil {
-		heartbeat, session := g.rules()
+		heartbeat, session := g.timingSettings()
 		for _, m := range g.members {
 			timeout, beats := m.sessionTimeoutMs, m.beatsMs
 			if m.modern { // in the new protocols, the group's settings define both values
@@ -106,7 +106,7 @@ func (e *Engine) Members(id protocol.GroupID, dst []MemberView) []MemberView {
 
 // MemberIDsOf returns the members that a request could act for. named is the member with the request's member id,
 // and static is the member with its group.instance.id. Each result is a member id, or "" if no such member exists.
-func (e *Engine) Holder(group, member, instance string) (named, static string) {
+func (e *Engine) MemberIDsOf(group, member, instance string) (named, static string) {
 	g := e.groupNamed(group)
 	if g == nil {
 		return "", ""
@@ -131,7 +131,7 @@ func (e *Engine) Committed(id protocol.GroupID, topic string, p protocol.Partiti
 			}
 		}
 	}
-	f := g.fetched(topic, p, false)
+	f := g.fetchedOffset(topic, p, false)
 	return f, f.Offset >= 0
 }
 

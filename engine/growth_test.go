@@ -11,12 +11,12 @@ import (
 )
 
 // sizeCounter counts the elements of all slices and maps in a value, by the name of the field that holds them.
-type counted struct {
+type sizeCounter struct {
 	n    map[string]int
 	seen map[uintptr]bool
 }
 
-func (c *counted) value(v reflect.Value, name string) {
+func (c *sizeCounter) value(v reflect.Value, name string) {
 	if grows[name] {
 		return
 	}
@@ -125,7 +125,7 @@ func (c *crowd) count() map[string]int {
 		c.pass(60_000)
 	}
 	c.visit()
-	n := counted{map[string]int{}, map[uintptr]bool{}}
+	n := sizeCounter{map[string]int{}, map[uintptr]bool{}}
 	n.value(reflect.ValueOf(c.e), "")
 	return n.n
 }

@@ -34,11 +34,11 @@ func (h *handler) DescribeCluster(c *protocol.DescribeCluster, req protocol.Requ
 func (h *handler) Metadata(c *protocol.Metadata, req protocol.Request) {
 	e := (*Engine)(h)
 	b := e.brokerAt(req.Broker)
-	names := lists.Once(c.Names)
+	names := lists.Unique(c.Names)
 	if c.All {
 		names = nil
 		for _, t := range e.topics.byID {
-			if t != nil && e.tells(b, t) && e.describable(req.From, protocol.OnTopic, t.name) {
+			if t != nil && e.knowsTopic(b, t) && e.isDescribable(req.From, protocol.OnTopic, t.name) {
 				names = append(names, t.name)
 			}
 		}
@@ -47,11 +47,11 @@ func (h *handler) Metadata(c *protocol.Metadata, req protocol.Request) {
 	body := &protocol.MetadataReply{Topics: make([]protocol.TopicMetadata, 0, len(names)), Brokers: e.liveBrokers(b), Controller: e.controllerFor(b)}
 	for _, name := range names {
 		m := protocol.TopicMetadata{Code: protocol.UnknownTopicOrPartition, Name: name}
-		if code := e.denied(req.From, protocol.OpDescribe, protocol.OnTopic, name); code != protocol.None {
+		if code := e.checkAuthorization(req.From, protocol.OpDescribe, protocol.OnTopic, name); code != protocol.None {
 			m.Code = code
 		} else if c.Create && !c.All && e.topicNamed(name) == nil {
-			m.Code = e.createAsked(req, name)
-		} else if t := e.topicNamed(name); t != nil && e.tells(b, t) {
+			m.Code = e.autoCreateTopic(req, name)
+		} else if t := e.topicNamed(name); t != nil && e.knowsTopic(b, t) {
 			m = protocol.TopicMetadata{Name: name, Topic: t.id, Internal: t.internal}
 			m.Partitions = make([]protocol.PartitionMetadata, 0, len(t.partitions))
 			for _, p := range t.partitions {
@@ -68,7 +68,7 @@ func (h *handler) Metadata(c *protocol.Metadata, req protocol.Request) {
 // autoCreateTopic tries to create a topic that a Metadata request names (auto.create.topics.enable). Even on
 // success it returns UnknownTopicOrPartition, and the client retries. Kafka's broker also answers before the
 // controller has created the topic.
-func (e *Engine) createAsked(req protocol.Request, name string) protocol.Code {
+func (e *Engine) autoCreateTopic(req protocol.Request, name string) protocol.Code {
 	if !ValidTopicName(name) {
 		return protocol.InvalidTopic
 	}
@@ -95,9 +95,9 @@ func (e *Engine) createAsked(req protocol.Request, name string) protocol.Code {
 }
 
 // knowsTopic reports whether the metadata of topic t has reached broker b.
-func (e *Engine) tells(b *broker, t *topic) bool {
+func (e *Engine) knowsTopic(b *broker, t *topic) bool {
 	rep := t.partitions[0].rep
-	return e.now >= t.told && (b == nil || rep == nil || rep.known(b) != nil)
+	return e.now >= t.told && (b == nil || rep == nil || rep.regKnownTo(b) != nil)
 }
 
 func (e *Engine) partitionMetadata(p *partition, b *broker) protocol.PartitionMetadata {
@@ -107,7 +107,7 @@ func (e *Engine) partitionMetadata(p *partition, b *broker) protocol.PartitionMe
 	}
 	reg := p.rep.reg()
 	if b != nil {
-		reg = p.rep.known(b)
+		reg = p.rep.regKnownTo(b)
 	}
 	if reg == nil {
 		return protocol.PartitionMetadata{Code: protocol.LeaderNotAvailable, Leader: -1}

@@ -28,7 +28,7 @@ func TestMixerDrawsEveryCommand(t *testing.T) {
 		m.drawn, m.done, m.bodies = drawn, done, bodies
 		m.begin()
 		if seed%4 == 0 { // set up an authorizer with super users, because random commands rarely do
-			m.own(&protocol.AlterBrokerConfig{Static: true, Entries: []protocol.ConfigEntry{{Name: "authorizer.class.name", Value: "StandardAuthorizer"}, {Name: "super.users", Value: "User:a;User:b"}}})
+			m.applyAsCluster(&protocol.AlterBrokerConfig{Static: true, Entries: []protocol.ConfigEntry{{Name: "authorizer.class.name", Value: "StandardAuthorizer"}, {Name: "super.users", Value: "User:a;User:b"}}})
 		}
 		m.run(1000)
 	}
@@ -68,14 +68,14 @@ func TestMendEndsEveryFault(t *testing.T) {
 	for _, one := range mixerKinds {
 		for seed := range uint64(20) {
 			m := newMixer(t, append([]byte{2}, randomBytes(seed, 40)...)) // the first byte selects a cluster of three brokers
-			m.own(one.draw(m))
+			m.applyAsCluster(one.draw(m))
 			for i := range m.e.cluster.brokers {
 				faults := reflect.ValueOf(m.e.cluster.brokers[i].brokerFaults)
 				for f, value := range faults.Fields() {
 					met[f.Name] = met[f.Name] || !value.IsZero()
 				}
 			}
-			m.mend()
+			m.healAll()
 			for i := range m.e.cluster.brokers {
 				if b := &m.e.cluster.brokers[i]; b.brokerFaults != (brokerFaults{}) {
 					t.Fatalf("after %s, healAll leaves broker %d with the faults %+v. Clear the fault in healAll in engine/mixer_test.go", one.name, b.id, b.brokerFaults)

@@ -30,7 +30,7 @@ type mixer struct {
 }
 
 // mixerConfig returns the cluster configuration that the first four input bytes select.
-func mixed(in []byte) Config {
+func mixerConfig(in []byte) Config {
 	b := append(slices.Clone(in[:min(4, len(in))]), 0, 0, 0, 0)
 	cfg := Config{Seed: uint64(b[3]), Brokers: []int{1, 2, 3, 3, 4}[b[0]%5], LatencyMs: int64(b[1]%4) * 7, Racks: []string{"a", "b"}}
 	factor := strconv.Itoa(min(cfg.Brokers, int(b[2]%3)+1))
@@ -47,7 +47,7 @@ func mixed(in []byte) Config {
 }
 
 func newMixer(t *testing.T, in []byte) *mixer {
-	m := &mixer{t: t, in: in, asked: map[protocol.Token]string{}, e: New(mixed(in))}
+	m := &mixer{t: t, in: in, asked: map[protocol.Token]string{}, e: New(mixerConfig(in))}
 	m.in = in[min(4, len(in)):]
 	return m
 }
@@ -87,7 +87,7 @@ func (m *mixer) step() {
 			m.tick(max(m.now, at))
 		}
 	case b < 64:
-		m.mend()
+		m.healAll()
 	default:
 		one := mixerKinds[m.byte()%len(mixerKinds)]
 		to := int32(0)
@@ -102,21 +102,21 @@ func (m *mixer) step() {
 
 // healAll clears all faults of brokers and links. It sends the commands as the cluster itself, so that ACLs cannot
 // deny them.
-func (m *mixer) mend() {
-	m.own(&protocol.HealLink{})
+func (m *mixer) healAll() {
+	m.applyAsCluster(&protocol.HealLink{})
 	for i := range m.e.cluster.brokers {
-		m.own(&protocol.ResumeBroker{Broker: m.e.cluster.brokers[i].id})
+		m.applyAsCluster(&protocol.ResumeBroker{Broker: m.e.cluster.brokers[i].id})
 	}
 	m.tick(m.now + 5_000) // let controlled shutdowns finish
 	for i := range m.e.cluster.brokers {
-		m.own(&protocol.FillDisk{Broker: m.e.cluster.brokers[i].id})
-		m.own(&protocol.StartBroker{Broker: m.e.cluster.brokers[i].id})
-		m.own(&protocol.SlowBroker{Broker: m.e.cluster.brokers[i].id, DelayMs: 0})
+		m.applyAsCluster(&protocol.FillDisk{Broker: m.e.cluster.brokers[i].id})
+		m.applyAsCluster(&protocol.StartBroker{Broker: m.e.cluster.brokers[i].id})
+		m.applyAsCluster(&protocol.SlowBroker{Broker: m.e.cluster.brokers[i].id, DelayMs: 0})
 	}
 	m.tick(m.now + 20_000)
 }
 
-func (m *mixer) own(cmd protocol.Command) {
+func (m *mixer) applyAsCluster(cmd protocol.Command) {
 	m.e.Apply(m.now, 0, 0, cmd)
 	m.after()
 }
@@ -191,7 +191,7 @@ func (m *mixer) tp() protocol.TopicPartition {
 // partition returns partition 0 or 1 of the topic orders, or nil if it does not exist.
 func (m *mixer) partition() *partition {
 	tp := protocol.TopicPartition{Topic: "orders", Partition: protocol.Partition(m.byte() % 2)}
-	return m.e.named(tp)
+	return m.e.partitionOf(tp)
 }
 
 func (m *mixer) id(topic string) protocol.TopicID { return m.e.topics.byName[topic] }
@@ -249,7 +249,7 @@ func (m *mixer) offsets() (list []protocol.CommitOffset) {
 	for range m.byte() % 3 {
 		tp := m.tp()
 		o := protocol.CommitOffset{Topic: tp.Topic, Partition: tp.Partition, LeaderEpoch: -1}
-		if p := m.e.named(tp); p != nil {
+		if p := m.e.partitionOf(tp); p != nil {
 			o.Offset = min(p.highWatermark(), protocol.Offset(m.byte()))
 		}
 		list = append(list, o)

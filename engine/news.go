@@ -7,15 +7,15 @@ import "partita/engine/protocol"
 // depend on these operations. It only calls the functions here.
 
 // notifyReaders wakes the delayed fetches of a partition after its readable records or its leader have changed.
-func (e *Engine) changed(p *partition) {
+func (e *Engine) notifyReaders(p *partition) {
 	if p.waiting > 0 {
-		e.wake(p.topic.id, p.index)
+		e.wakeReaders(p.topic.id, p.index)
 	}
 }
 
 // wakeReaders answers the delayed Fetch and ShareFetch requests of a partition that can now complete. Index -1
 // means all partitions of the topic, and topic id 0 means all topics.
-func (e *Engine) wake(id protocol.TopicID, index protocol.Partition) {
+func (e *Engine) wakeReaders(id protocol.TopicID, index protocol.Partition) {
 	e.wakeFetches(id, index)
 	e.wakeShares(id, index)
 }
@@ -25,20 +25,20 @@ func (e *Engine) wake(id protocol.TopicID, index protocol.Partition) {
 func (e *Engine) watermarkMoved(p *partition, r *replica, stable, was protocol.Offset) {
 	if r == p.rep.main {
 		e.settleTxns(p, stable, was)
-		e.replicated(p)
+		e.resumeReplicationWaiters(p)
 	}
 	e.completeProduces(p, r)
-	e.changed(p)
+	e.notifyReaders(p)
 }
 
 // resumeReplicationWaiters resumes the coordinator writes, dead letters and transactions that wait for the
 // replication of a partition.
-func (e *Engine) replicated(p *partition) {
+func (e *Engine) resumeReplicationWaiters(p *partition) {
 	if p.topic.internal {
 		e.writesReplicated(p)
 	}
 	if len(e.shares.replies) > 0 && p.topic.id == e.shares.topic {
-		e.sharesWritten(-1, 0)
+		e.completeShareReplies(-1, 0)
 	}
 	if len(e.shares.letters) > 0 {
 		e.lettersReplicated(p)
@@ -51,14 +51,14 @@ func (e *Engine) replicated(p *partition) {
 	}
 	for _, x := range e.txns.byID {
 		if x != nil && x.state.in(preparing) && (p.topic.id == e.txns.topic && p.index == x.log || x.waitsFor(p)) {
-			e.later(x, 0, 0)
+			e.setMarkerTimer(x, 0, 0)
 		}
 	}
 }
 
 // handleLeaderStart runs when replica r becomes the partition leader. It loads the coordinator's state if the
 // topic is internal. goesOn is true if r was also the leader in the previous epoch.
-func (e *Engine) leaderCame(p *partition, r *replica, goesOn bool) {
+func (e *Engine) handleLeaderStart(p *partition, r *replica, goesOn bool) {
 	// A group coordinator that is already active does not load its state again (CoordinatorRuntime).
 	if p.topic.internal && r == p.rep.main && !(goesOn && p.topic.id == e.groups.topic) {
 		if !goesOn {
@@ -67,14 +67,14 @@ func (e *Engine) leaderCame(p *partition, r *replica, goesOn bool) {
 		}
 		e.loadPartition(p)
 	}
-	e.changed(p)
+	e.notifyReaders(p)
 }
 
 // handleLeaderStop runs when replica r stops being the partition leader. l is its former leader state. The
 // requests that wait at r fail with code.
-func (e *Engine) leaderGone(p *partition, r *replica, l *leadership, code protocol.Code) {
+func (e *Engine) handleLeaderStop(p *partition, r *replica, l *leadership, code protocol.Code) {
 	e.failProduces(r, l, code)
-	e.changed(p)
+	e.notifyReaders(p)
 	if p.topic.internal && r == p.rep.main {
 		if code == protocol.NotLeaderOrFollower {
 			code = protocol.NotCoordinator

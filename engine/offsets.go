@@ -21,7 +21,7 @@ func (e *Engine) commitOffsets(c *protocol.OffsetCommit, req protocol.Request, c
 	known := 0
 	for i := range c.Offsets {
 		o := &c.Offsets[i]
-		if codes[i] = e.denied(req.From, protocol.OpRead, protocol.OnTopic, o.Topic); codes[i] != protocol.None {
+		if codes[i] = e.checkAuthorization(req.From, protocol.OpRead, protocol.OnTopic, o.Topic); codes[i] != protocol.None {
 			continue
 		}
 		if t := e.topicNamed(o.Topic); t == nil || o.Partition < 0 || int(o.Partition) >= len(t.partitions) {
@@ -95,14 +95,14 @@ func (g *group) checkCommit(c *protocol.OffsetCommit, transactional bool) (*memb
 	case c.Generation < 0 && g.state == protocol.GroupEmpty:
 		return nil, protocol.None
 	case g.kind == protocol.GroupConsumer && c.Member != "":
-		return g.check(c.Member, "") // checkCommitEpoch checks the member epoch later
+		return g.findMember(c.Member, "") // checkCommitEpoch checks the member epoch later
 	case c.Generation < 0 && c.Member == "" && c.Instance == "":
 		if transactional {
 			return nil, protocol.None
 		}
 		return nil, protocol.UnknownMemberID
 	}
-	m, code := g.check(c.Member, c.Instance)
+	m, code := g.findMember(c.Member, c.Instance)
 	switch {
 	case code != protocol.None:
 	case c.Generation != g.generation:
@@ -146,13 +146,13 @@ func (h *handler) OffsetFetch(c *protocol.OffsetFetch, req protocol.Request) {
 	case !c.All:
 		body.Offsets = make([]protocol.FetchedOffset, len(c.Partitions))
 		for i, tp := range c.Partitions {
-			body.Offsets[i] = g.fetched(tp.Topic, tp.Partition, c.RequireStable)
-			if code := e.denied(req.From, protocol.OpDescribe, protocol.OnTopic, tp.Topic); code != protocol.None {
+			body.Offsets[i] = g.fetchedOffset(tp.Topic, tp.Partition, c.RequireStable)
+			if code := e.checkAuthorization(req.From, protocol.OpDescribe, protocol.OnTopic, tp.Topic); code != protocol.None {
 				body.Offsets[i] = protocol.FetchedOffset{Topic: tp.Topic, Partition: tp.Partition, Code: code, Offset: -1, LeaderEpoch: -1}
 			}
 		}
 	case g != nil:
-		body.Offsets = lists.RemoveFunc(g.appendOffsets(nil, c.RequireStable), func(f protocol.FetchedOffset) bool { return !e.describable(req.From, protocol.OnTopic, f.Topic) })
+		body.Offsets = lists.RemoveFunc(g.appendOffsets(nil, c.RequireStable), func(f protocol.FetchedOffset) bool { return !e.isDescribable(req.From, protocol.OnTopic, f.Topic) })
 	}
 	if c.RequireStable && g != nil && len(g.pending) > 0 {
 		g.hideUnstable(body.Offsets)
@@ -163,11 +163,11 @@ func (h *handler) OffsetFetch(c *protocol.OffsetFetch, req protocol.Request) {
 // fetchedOffset returns the group's committed offset for one partition, or offset -1 if it has none. g can be nil.
 // The result is the last replicated commit. With newest it is the latest commit, and the coordinator delays its
 // reply until that commit is replicated.
-func (g *group) fetched(topic string, p protocol.Partition, newest bool) protocol.FetchedOffset {
+func (g *group) fetchedOffset(topic string, p protocol.Partition, newest bool) protocol.FetchedOffset {
 	f := protocol.FetchedOffset{Topic: topic, Partition: p, Offset: -1, LeaderEpoch: -1}
 	if g != nil {
 		if i, ok := g.topicOffsets(topic); ok {
-			if list := g.offsets[i].known(newest); p >= 0 && int(p) < len(list) && list[p].there {
+			if list := g.offsets[i].byPartition(newest); p >= 0 && int(p) < len(list) && list[p].there {
 				list[p].copyTo(&f)
 			}
 		}
@@ -182,7 +182,7 @@ func (c *committed) copyTo(f *protocol.FetchedOffset) {
 // appendOffsets appends all committed offsets of the group to dst, ordered by topic and partition.
 func (g *group) appendOffsets(dst []protocol.FetchedOffset, newest bool) []protocol.FetchedOffset {
 	for _, t := range g.offsets {
-		list := t.known(newest)
+		list := t.byPartition(newest)
 		for p := range list {
 			if c := &list[p]; c.there {
 				f := protocol.FetchedOffset{Topic: t.name, Partition: protocol.Partition(p)}
@@ -196,13 +196,13 @@ func (g *group) appendOffsets(dst []protocol.FetchedOffset, newest bool) []proto
 
 // removeTopicFromGroups removes a deleted topic from every group: its committed offsets, its offsets in open
 // transactions, and its share state.
-func (e *Engine) forgetTopic(id protocol.TopicID, name string) {
+func (e *Engine) removeTopicFromGroups(id protocol.TopicID, name string) {
 	for _, g := range e.groups.byID {
 		if g == nil {
 			continue
 		}
 		e.forgetShares(g, id)
-		e.uninitialize(g, id, 0)
+		e.uninitializeTopic(g, id, 0)
 		w, any := &e.writer, false
 		w.begin()
 		g.dropPending(func(o *pendingOffset) bool {

@@ -15,7 +15,7 @@ func (e *Engine) expireOffsets() {
 	e.timers.set(timer{at: e.now.Plus(protocol.Time(e.settings.Value[setting.OffsetsCheckMs])), kind: timerOffsets})
 	before := e.wall() - protocol.Time(e.settings.Value[setting.OffsetsRetentionMinutes]*60_000)
 	for _, g := range e.groups.byID {
-		if g == nil || g.state == protocol.GroupDead || !e.served(g.log) {
+		if g == nil || g.state == protocol.GroupDead || !e.isServed(g.log) {
 			continue
 		}
 		e.removeOffsets(g, 0, protocol.KindOffsetExpired, func(topic string, p protocol.Partition, c *committed) bool {
@@ -92,7 +92,7 @@ func (e *Engine) removeOffsets(g *group, from protocol.Session, kind protocol.Ki
 			c := &t.partitions[p]
 			if c.gone && code == protocol.None {
 				e.emit(protocol.Event{Kind: kind, Session: from, Group: g.id, Topic: e.topicID(t.name), Partition: protocol.Partition(p), Offset: c.offset})
-				g.unset(t, protocol.Partition(p))
+				g.removeOffset(t, protocol.Partition(p))
 			}
 			c.gone = false
 			left = left || c.there
@@ -107,7 +107,7 @@ func (e *Engine) removeOffsets(g *group, from protocol.Session, kind protocol.Ki
 
 func (h *handler) OffsetDelete(c *protocol.OffsetDelete, req protocol.Request) {
 	e := (*Engine)(h)
-	g, code := e.groupNamed(c.Group), closedGroup(&req, c.Group)
+	g, code := e.groupNamed(c.Group), groupError(&req, c.Group)
 	switch {
 	case code != protocol.None:
 	case g == nil || g.state == protocol.GroupDead:
@@ -121,7 +121,7 @@ func (h *handler) OffsetDelete(c *protocol.OffsetDelete, req protocol.Request) {
 	}
 	body := &protocol.CodesReply{Codes: make([]protocol.Code, len(c.Partitions))}
 	for i, tp := range c.Partitions {
-		if body.Codes[i] = e.denied(req.From, protocol.OpRead, protocol.OnTopic, tp.Topic); body.Codes[i] != protocol.None {
+		if body.Codes[i] = e.checkAuthorization(req.From, protocol.OpRead, protocol.OnTopic, tp.Topic); body.Codes[i] != protocol.None {
 			continue
 		}
 		if t := e.topicNamed(tp.Topic); t == nil || tp.Partition < 0 || int(tp.Partition) >= len(t.partitions) {

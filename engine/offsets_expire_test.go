@@ -18,7 +18,7 @@ func commitOne(t *testing.T, e *Engine, at protocol.Time, c protocol.OffsetCommi
 	}
 }
 
-func kinds(e *Engine, kind protocol.Kind) (found []protocol.Event) {
+func eventsOfKind(e *Engine, kind protocol.Kind) (found []protocol.Event) {
 	for _, ev := range e.Ready().Events {
 		if ev.Kind == kind {
 			found = append(found, ev)
@@ -34,19 +34,19 @@ func TestOffsetsExpire(t *testing.T) {
 	commitOne(t, e, 0, protocol.OffsetCommit{Group: "g", Generation: -1}, 5)
 	commitOne(t, e, 1_000_000, protocol.OffsetCommit{Group: "g", Generation: -1}, 6)
 	e.Tick(week + 999_999)
-	if len(kinds(e, protocol.KindOffsetExpired)) != 0 {
+	if len(eventsOfKind(e, protocol.KindOffsetExpired)) != 0 {
 		t.Fatal("the offset expired less than a week after the last commit")
 	}
 	e.Tick(week + 1_000_000 + 600_000) // includes the next retention check
-	gone := kinds(e, protocol.KindOffsetExpired)
+	gone := eventsOfKind(e, protocol.KindOffsetExpired)
 	if len(gone) != 1 || gone[0].Offset != 6 || gone[0].Topic != e.topics.byName["orders"] {
 		t.Fatalf("got expiry events %+v, want one for offset 6 of orders", gone)
 	}
-	if len(kinds(e, protocol.KindGroupDeleted)) != 1 || e.groupNamed("g") != nil {
+	if len(eventsOfKind(e, protocol.KindGroupDeleted)) != 1 || e.groupNamed("g") != nil {
 		t.Error("the group was not deleted after its last offset expired")
 	}
 	p := e.topics.byID[e.groups.topic].partitions[protocol.CoordinatorPartition("g", 50)]
-	all := headersOf(t, p)
+	all := readAllBatches(t, p)
 	for _, b := range all[len(all)-2:] {
 		for _, r := range b.records {
 			if r.Value != nil {
@@ -70,13 +70,13 @@ func TestOffsetsOfMembersStay(t *testing.T) {
 	l.now += 3000
 	l.e.Tick(l.now)
 	names := l.sync()
-	l.take()
+	l.drainReady()
 	commitOne(t, l.e, l.now, protocol.OffsetCommit{Group: "g", Member: names[0], Generation: 1}, 3)
 	for range 9 { // three hours of heartbeats
 		l.now += 20 * 60_000
 		request(t, l.e, l.now, &protocol.Heartbeat{Group: "g", Member: names[0], Generation: 1})
 	}
-	if got := l.e.groupNamed("g").fetched("orders", 0, false).Offset; got != 3 {
+	if got := l.e.groupNamed("g").fetchedOffset("orders", 0, false).Offset; got != 3 {
 		t.Fatalf("got committed offset %d while a member subscribes, want 3", got)
 	}
 	r := request(t, l.e, l.now, &protocol.OffsetDelete{Group: "g", Partitions: []protocol.TopicPartition{{Topic: "orders", Partition: 0}, {Topic: "none", Partition: 0}}})
@@ -86,7 +86,7 @@ func TestOffsetsOfMembersStay(t *testing.T) {
 	request(t, l.e, l.now, &protocol.LeaveGroup{Group: "g", Members: []protocol.LeavingMember{{Member: names[0]}}})
 	empty := l.now
 	l.e.Tick(empty + 59*60_000)
-	if l.e.groupNamed("g").fetched("orders", 0, false).Offset != 3 {
+	if l.e.groupNamed("g").fetchedOffset("orders", 0, false).Offset != 3 {
 		t.Fatal("the offset expired before the group had been empty for the retention period")
 	}
 	l.e.Tick(empty + 71*60_000)
@@ -105,7 +105,7 @@ func TestOffsetDelete(t *testing.T) {
 	if codes := r.Body.(*protocol.CodesReply).Codes; !slices.Equal(codes, []protocol.Code{protocol.None, protocol.None}) {
 		t.Errorf("%v", codes)
 	}
-	if got := e.groupNamed("g").fetched("orders", 0, false).Offset; got != -1 {
+	if got := e.groupNamed("g").fetchedOffset("orders", 0, false).Offset; got != -1 {
 		t.Errorf("got committed offset %d after OffsetDelete, want -1", got)
 	}
 }

@@ -43,7 +43,7 @@ func (e *Engine) findOffsets(req protocol.Request, parts []protocol.AskedPart, f
 		if i == 0 || p.Topic != parts[i-1].Topic {
 			refusal = protocol.None
 			if name := e.TopicName(p.Topic); name != "" {
-				refusal = e.denied(req.From, protocol.OpDescribe, protocol.OnTopic, name)
+				refusal = e.checkAuthorization(req.From, protocol.OpDescribe, protocol.OnTopic, name)
 			}
 		}
 		if body.Parts[i] = (protocol.FoundOffset{Code: refusal, Offset: -1, Epoch: -1}); refusal == protocol.None {
@@ -60,7 +60,7 @@ func (e *Engine) epochEnd(asked protocol.AskedPart, check bool, broker int32) pr
 	if p == nil {
 		return found
 	}
-	r, code := e.actingFor(broker, p, &protocol.FetchPart{CheckEpoch: check, LeaderEpoch: asked.Current})
+	r, code := e.checkedLeader(broker, p, &protocol.FetchPart{CheckEpoch: check, LeaderEpoch: asked.Current})
 	if found.Code = code; code != protocol.None {
 		return found
 	}
@@ -79,10 +79,10 @@ func (e *Engine) listOffset(c *protocol.ListOffsets, broker int32) (offset proto
 		return -1, -1, protocol.UnknownTopicOrPartition
 	}
 	if c.As != protocol.AConsumer {
-		return e.listOwn(c, broker, p)
+		return e.listReplicaOffset(c, broker, p)
 	}
 	part := protocol.FetchPart{CheckEpoch: c.CheckEpoch, LeaderEpoch: c.LeaderEpoch}
-	r, code := e.actingFor(broker, p, &part)
+	r, code := e.checkedLeader(broker, p, &part)
 	if code == protocol.None && r != nil && c.Timestamp != protocol.TimestampEarliest && r.hw < r.lead.start {
 		// An earlier leader may have exposed a higher offset than this high watermark (KIP-207).
 		code = protocol.OffsetNotAvailable
@@ -103,9 +103,9 @@ func (e *Engine) listOffset(c *protocol.ListOffsets, broker int32) (offset proto
 
 // listReplicaOffset returns the result of a ListOffsets request that has a replica id. Such a request sees the log
 // up to its end offset (Partition.fetchOffsetForTimestamp without an isolation level).
-func (e *Engine) listOwn(c *protocol.ListOffsets, broker int32, p *partition) (offset protocol.Offset, at int64, code protocol.Code) {
+func (e *Engine) listReplicaOffset(c *protocol.ListOffsets, broker int32, p *partition) (offset protocol.Offset, at int64, code protocol.Code) {
 	part := protocol.FetchPart{CheckEpoch: c.CheckEpoch, LeaderEpoch: c.LeaderEpoch}
-	r, code := e.actingFor(broker, p, &part)
+	r, code := e.checkedLeader(broker, p, &part)
 	if c.As == protocol.DebuggingReplica && broker != 0 {
 		held, ok := p.replicaOn(broker)
 		switch {

@@ -18,7 +18,7 @@ type pendingOffset struct {
 // was committed later.
 //
 // again is true when a new coordinator replays the marker from the log. No events are emitted then.
-func (e *Engine) endOffsets(p *partition, producer int64, commit bool, end protocol.Offset, again bool) {
+func (e *Engine) completePendingOffsets(p *partition, producer int64, commit bool, end protocol.Offset, again bool) {
 	if p.topic.id != e.groups.topic {
 		return
 	}

@@ -46,7 +46,7 @@ func (g *group) commit(c *protocol.CommitOffset, at, end protocol.Offset, time p
 	if !ok {
 		g.offsets = lists.InsertAt(g.offsets, i, &topicOffsets{name: c.Topic})
 	}
-	g.set(g.offsets[i], c.Partition, committed{there: true, offset: c.Offset, leaderEpoch: c.LeaderEpoch, metadata: c.Metadata, at: at, time: time}, end)
+	g.setOffset(g.offsets[i], c.Partition, committed{there: true, offset: c.Offset, leaderEpoch: c.LeaderEpoch, metadata: c.Metadata, at: at, time: time}, end)
 }
 
 // Clients see a committed offset only after its record is replicated. This is true for OffsetFetch
@@ -63,11 +63,11 @@ type unseenOffset struct {
 
 // setOffset stores the committed offset of one partition. Clients see the new value when the high watermark of the
 // group's log reaches end.
-func (g *group) set(t *topicOffsets, p protocol.Partition, value committed, end protocol.Offset) {
-	t.partitions = grown(t.partitions, p)
+func (g *group) setOffset(t *topicOffsets, p protocol.Partition, value committed, end protocol.Offset) {
+	t.partitions = growToPartition(t.partitions, p)
 	if g.log.highWatermark() >= end {
 		if t.seen != nil {
-			t.seen = grown(t.seen, p)
+			t.seen = growToPartition(t.seen, p)
 			t.seen[p] = value
 		}
 	} else {
@@ -81,7 +81,7 @@ func (g *group) set(t *topicOffsets, p protocol.Partition, value committed, end 
 
 // removeOffset removes the committed offset of one partition. Clients see the removal at once, before its
 // tombstone is replicated. The same is true when a group or a topic is deleted.
-func (g *group) unset(t *topicOffsets, p protocol.Partition) {
+func (g *group) removeOffset(t *topicOffsets, p protocol.Partition) {
 	if int(p) < len(t.partitions) {
 		t.partitions[p] = committed{}
 	}
@@ -97,7 +97,7 @@ func (g *group) forgetUnseen(gone func(*unseenOffset) bool) {
 	}
 }
 
-func grown(list []committed, p protocol.Partition) []committed {
+func growToPartition(list []committed, p protocol.Partition) []committed {
 	if n := int(p) + 1; n > len(list) {
 		list = append(list, make([]committed, n-len(list))...)
 	}
@@ -106,7 +106,7 @@ func grown(list []committed, p protocol.Partition) []committed {
 
 // byPartition returns the replicated offsets, which clients see. With newest it returns the latest offsets,
 // replicated or not.
-func (t *topicOffsets) known(newest bool) []committed {
+func (t *topicOffsets) byPartition(newest bool) []committed {
 	if t.seen != nil && !newest {
 		return t.seen
 	}
@@ -114,7 +114,7 @@ func (t *topicOffsets) known(newest bool) []committed {
 }
 
 // publishReplicatedOffsets makes the commits that are now below the high watermark of p visible to clients.
-func (e *Engine) seeOffsets(p *partition) {
+func (e *Engine) publishReplicatedOffsets(p *partition) {
 	list, n := p.rep.unseen, 0
 	for ; n < len(list) && list[n].end <= p.highWatermark(); n++ {
 		o := &list[n]
@@ -125,7 +125,7 @@ func (e *Engine) seeOffsets(p *partition) {
 		if i, ok := g.topicOffsets(o.topic); ok {
 			e.touch(g.id)
 			t := g.offsets[i]
-			t.seen = grown(t.seen, o.partition)
+			t.seen = growToPartition(t.seen, o.partition)
 			t.seen[o.partition] = o.value
 		}
 	}

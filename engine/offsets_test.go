@@ -82,7 +82,7 @@ func TestDeletedTopicTakesItsOffsetsAlong(t *testing.T) {
 		l.do(&protocol.OffsetCommit{Group: group, Generation: -1, Offsets: []protocol.CommitOffset{
 			{Topic: "orders", Partition: 2}, {Topic: "other"}, {Topic: "orders"}}})
 	}
-	l.take()
+	l.drainReady()
 	l.do(&protocol.DeleteTopic{Name: "orders"})
 	var removed []protocol.Event
 	for _, ev := range l.e.Ready().Events {
@@ -110,7 +110,7 @@ func TestDeletedTopicTakesItsOffsetsAlong(t *testing.T) {
 // log decodes the records of the log that holds group g.
 func (l *lab) log() (all []OffsetsRecord) {
 	l.t.Helper()
-	for _, b := range headersOf(l.t, l.e.groups.byID[l.group().ID].log) {
+	for _, b := range readAllBatches(l.t, l.e.groups.byID[l.group().ID].log) {
 		for _, r := range b.records {
 			rec, err := DecodeOffsetsRecord(r.Key, r.Value)
 			if err != nil {

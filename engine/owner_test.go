@@ -59,7 +59,7 @@ func TestEveryReplicaTellsItsProducers(t *testing.T) {
 	c := startCluster(t, 3, 1)
 	id := c.topic("orders", 1, 2)
 	pid := c.must(&protocol.InitProducerID{}).Body.(*protocol.InitProducerIDReply).ProducerID
-	c.must(&protocol.Produce{Topic: id, Acks: 1, Batch: (&producing{id: pid}).batch(int64(c.now), "a", "b")})
+	c.must(&protocol.Produce{Topic: id, Acks: 1, Batch: (&testProducer{id: pid}).batch(int64(c.now), "a", "b")})
 	c.wait(100)
 	for b := protocol.FirstBroker; b < protocol.FirstBroker+3; b++ {
 		r := c.bodies[c.at(b, &protocol.DescribeProducers{Topic: id})]

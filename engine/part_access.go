@@ -18,15 +18,15 @@ type access struct {
 func (a *access) unshare() {
 	// A shallow copy is enough, because ACLs and quotas are never modified in place.
 	a.acls, a.quotas = append(a.acls[:0:0], a.acls...), append(a.quotas[:0:0], a.quotas...)
-	a.callers = each(a.callers, func(p *caller) *caller {
+	a.callers = copyEach(a.callers, func(p *caller) *caller {
 		one := *p
 		one.held = append(p.held[:0:0], p.held...)
 		return &one
 	})
-	a.rates = each(a.rates, func(r *rate) *rate { return &rate{r.key, append(r.windows[:0:0], r.windows...)} })
+	a.rates = copyEach(a.rates, func(r *rate) *rate { return &rate{r.key, append(r.windows[:0:0], r.windows...)} })
 }
 
-func (a *access) holds() (bytes int64) {
+func (a *access) memoryBytes() (bytes int64) {
 	for _, p := range a.callers {
 		bytes += size.Entry + size.List(p.muted[:]) + int64(len(p.principal)+len(p.host)+len(p.clientID)+len(p.identity))
 		for i := range p.held {
@@ -34,13 +34,13 @@ func (a *access) holds() (bytes int64) {
 		}
 	}
 	for _, rule := range a.acls {
-		bytes += aclHolds(rule)
+		bytes += aclSize(rule)
 	}
 	for _, q := range a.quotas {
-		bytes += quotaHolds(q)
+		bytes += quotaSize(q)
 	}
 	for _, r := range a.rates {
-		bytes += r.holds()
+		bytes += r.memoryBytes()
 	}
 	return bytes
 }

@@ -38,7 +38,7 @@ func newCluster(cfg *Config) cluster {
 }
 
 func (c *cluster) unshare() {
-	c.metadata = lent(c.metadata)
+	c.metadata = shareAppendOnly(c.metadata)
 	c.brokers = append(c.brokers[:0:0], c.brokers...)
 	for i := range c.brokers {
 		b := &c.brokers[i]
@@ -47,14 +47,14 @@ func (c *cluster) unshare() {
 }
 
 // emptyPartitionBytes returns the approximate memory use of a partition without records.
-func (c *cluster) heldEmpty() int64 {
+func (c *cluster) emptyPartitionBytes() int64 {
 	if len(c.brokers) == 1 {
 		return size.Partition
 	}
 	return size.Partition + size.Replica*int64(len(c.brokers))
 }
 
-func (c *cluster) holds() int64 {
+func (c *cluster) memoryBytes() int64 {
 	bytes := size.List(c.metadata)
 	for i := range c.brokers {
 		b := &c.brokers[i]

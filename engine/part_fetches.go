@@ -13,7 +13,7 @@ func (f *fetches) unshare() {
 	}
 }
 
-func (f *fetches) holds() (bytes int64) {
+func (f *fetches) memoryBytes() (bytes int64) {
 	for i := range f.delayed {
 		bytes += sizeOf(&f.delayed[i].cmd)
 	}

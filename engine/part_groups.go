@@ -27,28 +27,28 @@ func newGroups() groups {
 
 // unshare copies the groups for the engine to. The topics of that engine must already be copied.
 func (g *groups) unshare(to *Engine) {
-	g.byID = each(g.byID, func(one *group) *group { return one.copy(to) })
+	g.byID = copyEach(g.byID, func(one *group) *group { return one.copy(to) })
 	g.byName, g.tally = maps.Clone(g.byName), tally{}
-	g.names.list = lent(g.names.list)
+	g.names.list = shareAppendOnly(g.names.list)
 	// A shallow copy is enough, because a group's settings are replaced and never modified in place.
 	g.settings = append(g.settings[:0:0], g.settings...)
 }
 
 // groupBytes returns the memory use of the group with that id, or 0 if the group is deleted.
-func (g *groups) holdsAt(id int) int64 {
+func (g *groups) groupBytes(id int) int64 {
 	if one := g.byID[id]; one != nil {
-		return one.holds()
+		return one.memoryBytes()
 	}
 	return 0
 }
 
-func (g *groups) holds() int64 {
-	bytes := size.List(g.byID) + size.List(g.names.list) + g.tally.sum(len(g.byID), g.holdsAt)
+func (g *groups) memoryBytes() int64 {
+	bytes := size.List(g.byID) + size.List(g.names.list) + g.tally.sum(len(g.byID), g.groupBytes)
 	for i := range g.names.list {
 		bytes += int64(len(g.names.list[i].name))
 	}
 	for _, s := range g.settings {
-		bytes += size.Of[groupSettings]() + int64(len(s.name)+len(s.Letters()))
+		bytes += size.Of[groupSettings]() + int64(len(s.name)+len(s.DeadLetterTopic()))
 	}
 	return bytes
 }

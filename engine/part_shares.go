@@ -20,17 +20,17 @@ type shares struct {
 
 func (s *shares) unshare() {
 	s.delayed, s.replies = append(s.delayed[:0:0], s.delayed...), append(s.replies[:0:0], s.replies...)
-	s.letters = each(s.letters, func(one *deadLetters) *deadLetters {
+	s.letters = copyEach(s.letters, func(one *deadLetters) *deadLetters {
 		own := *one
 		return &own
 	})
-	s.sessions = each(s.sessions, func(one *shareSession) *shareSession {
+	s.sessions = copyEach(s.sessions, func(one *shareSession) *shareSession {
 		own := *one
 		return &own
 	})
 }
 
-func (s *shares) holds() (bytes int64) {
+func (s *shares) memoryBytes() (bytes int64) {
 	for _, one := range s.sessions {
 		bytes += size.Entry + size.List(one.parts)
 	}

@@ -31,10 +31,10 @@ func newTopics(cfg *Config) topics {
 }
 
 func (t *topics) unshare() {
-	t.byID, t.byName = each(t.byID, (*topic).copy), maps.Clone(t.byName)
+	t.byID, t.byName = copyEach(t.byID, (*topic).copy), maps.Clone(t.byName)
 }
 
-func (t *topics) holds() int64 {
+func (t *topics) memoryBytes() int64 {
 	bytes := size.List(t.byID)
 	for _, one := range t.byID {
 		if one == nil {
@@ -42,7 +42,7 @@ func (t *topics) holds() int64 {
 		}
 		bytes += size.Topic + 2*int64(len(one.name))
 		for _, p := range one.partitions {
-			bytes += p.holds()
+			bytes += p.memoryBytes()
 		}
 	}
 	return bytes

@@ -26,7 +26,7 @@ func newTxns(cfg *Config) txns {
 }
 
 func (t *txns) unshare() {
-	t.byID = each(t.byID, func(x *txn) *txn {
+	t.byID = copyEach(t.byID, func(x *txn) *txn {
 		if x == nil {
 			return nil
 		}
@@ -39,15 +39,15 @@ func (t *txns) unshare() {
 
 // txnBytes returns the memory use of the transactional id at that index, or 0 if it has expired. The partition
 // list counts three times, to cover the lists that the transaction needs while it ends.
-func (t *txns) holdsAt(id int) int64 {
+func (t *txns) txnBytes(id int) int64 {
 	if x := t.byID[id]; x != nil {
 		return size.Txn + int64(len(x.name)) + 3*size.List(x.partitions)
 	}
 	return 0
 }
 
-func (t *txns) holds() int64 {
-	bytes := size.List(t.byID) + t.tally.sum(len(t.byID), t.holdsAt)
+func (t *txns) memoryBytes() int64 {
+	bytes := size.List(t.byID) + t.tally.sum(len(t.byID), t.txnBytes)
 	for i := range t.delayed {
 		bytes += sizeOf(t.delayed[i].cmd)
 	}

@@ -36,7 +36,7 @@ func (p *partition) config() *setting.Topic {
 // applyLeaderDefaults updates p.local with the topic defaults that the leader's broker overrides, such as
 // log.retention.ms of one broker. In Kafka each follower uses the defaults of its own broker. Here all replicas
 // share one copy of the log, so only the leader's defaults apply.
-func (e *Engine) localize(p *partition) {
+func (e *Engine) applyLeaderDefaults(p *partition) {
 	p.local = p.topic.config.At(&e.settings, p.actingLeader())
 }
 
@@ -93,9 +93,9 @@ func (e *Engine) append(from protocol.Session, p *partition, bytes []byte, h *ba
 		e.watchProducers()
 	}
 	if p.rep != nil {
-		e.appended(p)
+		e.handleLeaderAppend(p)
 	} else if p.waiting > 0 {
-		e.changed(p)
+		e.notifyReaders(p)
 	}
 	return base, at, protocol.None
 }
@@ -105,7 +105,7 @@ func (e *Engine) append(from protocol.Session, p *partition, bytes []byte, h *ba
 func (e *Engine) segmentBegan(p *partition, at protocol.Offset, why commitlog.Rolled) {
 	c := p.config()
 	if jitter := c.Value[setting.SegmentJitterMs]; jitter > 0 {
-		p.Jitter(int64(e.random.pcg.Uint64() % uint64(min(jitter, c.Value[setting.SegmentMs]))))
+		p.SetJitter(int64(e.random.pcg.Uint64() % uint64(min(jitter, c.Value[setting.SegmentMs]))))
 	}
 	if why != commitlog.Began {
 		e.emit(protocol.Event{Kind: protocol.KindSegmentRolled, Topic: p.topic.id, Partition: p.index, Offset: at, Aux: int64(why)})
@@ -114,8 +114,8 @@ func (e *Engine) segmentBegan(p *partition, at protocol.Offset, why commitlog.Ro
 
 // isServed reports whether the partition's main replica is a leader on a running broker. For an internal topic,
 // this means that the coordinator is available.
-func (e *Engine) served(p *partition) bool {
-	return (p.rep == nil || p.rep.main.lead != nil) && e.brokerAt(p.actingLeader()).runs()
+func (e *Engine) isServed(p *partition) bool {
+	return (p.rep == nil || p.rep.main.lead != nil) && e.brokerAt(p.actingLeader()).isRunning()
 }
 
 // belowMinISR reports whether the ISR is smaller than min.insync.replicas. The setting is capped at the number of

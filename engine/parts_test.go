@@ -9,7 +9,7 @@ import (
 
 // partFiles lists, for each part of the engine's state, the files that are allowed to access its fields. All other
 // files must use methods. Every file can access the kernel and the broker settings.
-var touches = map[string]string{
+var partFiles = map[string]string{
 	"cluster": "broker*.go config_alter.go controller*.go election*.go metadata.go placement.go reassign.go replica*.go topic_*.go",
 	"topics":  "topic*.go broker_fault.go config_alter.go group_pattern.go group_reconcile.go metadata.go offsets_list.go partition.go produce.go replica*.go retention.go share_partition.go view.go",
 	"fetches": "fetch.go",
@@ -21,19 +21,19 @@ var touches = map[string]string{
 
 // crossPartFiles lists the files that can access every part. They handle requests, timers, snapshots, checks and
 // notifications for all parts.
-const overseers = "engine.go kernel.go request.go snapshot.go clock.go stale.go check*.go weigh*.go coordinator.go news.go"
+const crossPartFiles = "engine.go kernel.go request.go snapshot.go clock.go stale.go check*.go weigh*.go coordinator.go news.go"
 
 // TestParts checks that only the files in partFiles and crossPartFiles access a part of the engine's state.
 func TestParts(t *testing.T) {
 	used := map[string]bool{}
 	for name, text := range sources(t) {
 		for _, m := range regexp.MustCompile(`\be\.(\w+)\.(\w+)`).FindAllStringSubmatch(text, -1) {
-			allowed, isPart := touches[m[1]]
+			allowed, isPart := partFiles[m[1]]
 			if !isPart {
 				continue
 			}
 			mine := false
-			for _, pattern := range strings.Fields(allowed + " " + overseers) {
+			for _, pattern := range strings.Fields(allowed + " " + crossPartFiles) {
 				if ok, _ := filepath.Match(pattern, name); ok {
 					mine, used[m[1]+pattern] = true, true
 				}
@@ -43,7 +43,7 @@ func TestParts(t *testing.T) {
 			}
 		}
 	}
-	for part, allowed := range touches {
+	for part, allowed := range partFiles {
 		for _, pattern := range strings.Fields(allowed) {
 			if !used[part+pattern] {
 				t.Errorf("%s no longer accesses e.%s; remove it from partFiles in parts_test.go", pattern, part)

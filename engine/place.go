@@ -17,7 +17,7 @@ func (x place) partition() protocol.Partition { return protocol.Partition(uint32
 
 // filterPlaces returns the elements of a that are in b. If in is false, it returns the elements that are not in b.
 // Both lists must be sorted.
-func pick(a, b []place, in bool) (out []place) {
+func filterPlaces(a, b []place, in bool) (out []place) {
 	for _, x := range a {
 		for len(b) > 0 && b[0] < x {
 			b = b[1:]

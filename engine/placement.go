@@ -94,7 +94,7 @@ func (e *Engine) countInRack(ids []int32, other int32) (n int) {
 
 // replicaListError validates the replica list of a manual assignment: each broker must exist and appear only once.
 // It returns Kafka's error message, or "" if the list is valid.
-func (e *Engine) wrongReplicas(ids []int32) string {
+func (e *Engine) replicaListError(ids []int32) string {
 	const begin = "The manual partition assignment includes "
 	if len(ids) == 0 {
 		return begin + "an empty replica list."
@@ -112,19 +112,19 @@ func (e *Engine) wrongReplicas(ids []int32) string {
 
 // manualAssignmentError validates a manual assignment of n new partitions with factor replicas each. first is the
 // index of the first new partition. It returns Kafka's error message, or "" if the assignment is valid or nil.
-func (e *Engine) wrongPlaces(places [][]int32, first, n, factor int) string {
+func (e *Engine) manualAssignmentError(places [][]int32, first, n, factor int) string {
 	if places != nil && len(places) != n {
 		return "Attempted to add " + strconv.Itoa(n) + " additional partition(s), but only " + strconv.Itoa(len(places)) + " assignment(s) were specified."
 	}
 	for i, ids := range places {
-		if wrong := e.wrongReplicas(ids); wrong != "" {
+		if wrong := e.replicaListError(ids); wrong != "" {
 			return wrong
 		}
 		if len(ids) != factor {
 			return "The manual partition assignment includes a partition with " + strconv.Itoa(len(ids)) +
 				" replica(s), but this is not consistent with previous partitions, which have " + strconv.Itoa(factor) + " replica(s)."
 		}
-		if len(e.filter(ids)) == 0 {
+		if len(e.activeBrokers(ids)) == 0 {
 			return "All brokers specified in the manual partition assignment for partition " + strconv.Itoa(first+i) + " are fenced or in controlled shutdown."
 		}
 	}

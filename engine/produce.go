@@ -41,12 +41,12 @@ func (e *Engine) produce(req protocol.Request, c *protocol.Produce) (protocol.Of
 	}
 	// Read the header in place, because copying a large struct is slow in WebAssembly.
 	var h batch.Header
-	if h.Read(c.Batch) != nil || !h.Whole(len(c.Batch)) {
+	if h.Read(c.Batch) != nil || !h.IsComplete(len(c.Batch)) {
 		return -1, -1, protocol.CorruptMessage
 	}
 	late := (*replica)(nil) // set if a replaced leader, which still acts as leader, handles the request
 	if p.rep != nil {
-		r, code := e.acting(req.Broker, p)
+		r, code := e.leaderReplica(req.Broker, p)
 		switch {
 		case code != protocol.None:
 			return -1, -1, code
@@ -74,7 +74,7 @@ func (e *Engine) produceLate(req protocol.Request, p *partition, r *replica, c *
 	base, at, code := e.appendNew(req, p, c, h)
 	end := r.leo
 	if p.swapBackLog(r, was); r.leo > end {
-		e.spread(p, r)
+		e.notifyFollowers(p, r)
 	}
 	return base, at, code
 }
@@ -103,7 +103,7 @@ func (e *Engine) admit(req protocol.Request, p *partition, c *protocol.Produce, 
 		return nil, protocol.InvalidProducerEpoch
 	}
 	if h.IsTransactional() {
-		if code := e.enlisted(req, p, c, h); code != protocol.None {
+		if code := e.enlistProduce(req, p, c, h); code != protocol.None {
 			return nil, code
 		}
 	}

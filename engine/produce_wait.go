@@ -25,7 +25,7 @@ func (e *Engine) awaitProduce(req protocol.Request, c *protocol.Produce, base pr
 	if p.rep == nil {
 		return false
 	}
-	r, _ := e.acting(req.Broker, p)
+	r, _ := e.leaderReplica(req.Broker, p)
 	h, _ := batch.Parse(c.Batch)
 	end := base + protocol.Offset(h.LastOffsetDelta) + 1
 	if end <= r.hw {
@@ -35,12 +35,12 @@ func (e *Engine) awaitProduce(req protocol.Request, c *protocol.Produce, base pr
 	if ms <= 0 {
 		ms = defaultProduceTimeoutMs
 	}
-	e.await(p, r, delayedProduce{end: end, reply: protocol.Reply{To: req.From, Token: req.Token, Offset: base, At: at, ThrottleMs: req.ThrottleMs}}, ms)
+	e.delayProduceReply(p, r, delayedProduce{end: end, reply: protocol.Reply{To: req.From, Token: req.Token, Offset: base, At: at, ThrottleMs: req.ThrottleMs}}, ms)
 	return true
 }
 
 // delayProduceReply delays a reply until the leader's high watermark reaches w.end, or until the timeout.
-func (e *Engine) await(p *partition, r *replica, w delayedProduce, timeoutMs int64) {
+func (e *Engine) delayProduceReply(p *partition, r *replica, w delayedProduce, timeoutMs int64) {
 	w.until = e.now.Plus(protocol.Time(timeoutMs))
 	r.lead.delayed = append(r.lead.delayed, w)
 	e.watchProduces(p, r, w.until)
@@ -50,7 +50,7 @@ func (e *Engine) await(p *partition, r *replica, w delayedProduce, timeoutMs int
 // produces of a leader share one timer.
 func (e *Engine) watchProduces(p *partition, r *replica, until protocol.Time) {
 	if l := r.lead; l.wakes == 0 || until < l.wakes {
-		l.wakes = e.timers.set(timer{at: until, kind: timerProduce, owner: uint32(p.topic.id), key: p.key(r.broker)})
+		l.wakes = e.timers.set(timer{at: until, kind: timerProduce, owner: uint32(p.topic.id), key: p.timerKey(r.broker)})
 	}
 }
 
@@ -84,7 +84,7 @@ func (w *delayedProduce) fail(code protocol.Code) {
 }
 
 // expireProduces fails the delayed produces whose deadline has passed, with RequestTimedOut.
-func (e *Engine) producesTimedOut(p *partition, r *replica) {
+func (e *Engine) expireProduces(p *partition, r *replica) {
 	l, next := r.lead, protocol.Forever
 	var left []delayedProduce // a new slice, because a snapshot may share the old slice
 	for _, w := range l.delayed {

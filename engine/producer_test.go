@@ -8,7 +8,7 @@ import (
 )
 
 // testProducer holds the producer id, epoch and sequence that a test writes into its batches.
-type producing struct {
+type testProducer struct {
 	id    int64
 	epoch int16
 	seq   int32
@@ -16,7 +16,7 @@ type producing struct {
 }
 
 // batch builds the producer's next batch.
-func (p *producing) batch(at int64, values ...string) []byte {
+func (p *testProducer) batch(at int64, values ...string) []byte {
 	var b batch.Builder
 	b.Reset(nil)
 	b.Header.ProducerID, b.Header.ProducerEpoch, b.Header.BaseSequence = p.id, p.epoch, p.seq
@@ -48,7 +48,7 @@ func TestProducerIDsAreNeverGivenTwice(t *testing.T) {
 
 func TestIdempotentProduce(t *testing.T) {
 	e, id := newTopic(t, 1)
-	p := producing{id: 9}
+	p := testProducer{id: 9}
 	send := func(b []byte) protocol.Reply {
 		return request(t, e, 0, &protocol.Produce{Topic: id, Acks: -1, Batch: b})
 	}
@@ -79,7 +79,7 @@ func TestIdempotentProduce(t *testing.T) {
 	if r := send(p.batch(0, "c")); r.Code != protocol.OutOfOrderSequenceNumber {
 		t.Errorf("a batch after a sequence gap returned %v, want OutOfOrderSequenceNumber", r.Code)
 	}
-	next := producing{id: 9, epoch: 1}
+	next := testProducer{id: 9, epoch: 1}
 	if r := send(next.batch(0, "c")); r.Code != protocol.None {
 		t.Errorf("the first batch of the next epoch returned %v, want no error", r.Code)
 	}
@@ -91,8 +91,8 @@ func TestIdempotentProduce(t *testing.T) {
 func TestProduceRefusesBadProducers(t *testing.T) {
 	e, id := newTopic(t, 1)
 	control := batch.AppendEndTxn(nil, 1, 0, 0, batch.EndTxn{Commit: true})
-	noSeq := producing{id: 1, seq: -1}
-	noID := producing{id: -1, txn: true}
+	noSeq := testProducer{id: 1, seq: -1}
+	noID := testProducer{id: -1, txn: true}
 	for name, b := range map[string][]byte{"a control batch": control, "no sequence": noSeq.batch(0, "a"), "a transaction without id": noID.batch(0, "a")} {
 		if r := request(t, e, 0, &protocol.Produce{Topic: id, Acks: 1, Batch: b}); r.Code != protocol.InvalidRecord {
 			t.Errorf("%s: got %v, want InvalidRecord", name, r.Code)
@@ -104,7 +104,7 @@ func TestProduceRefusesBadProducers(t *testing.T) {
 // that the expiry timer stops when no producer is left.
 func TestProducersExpire(t *testing.T) {
 	e, id := newTopic(t, 1)
-	p := producing{id: 9}
+	p := testProducer{id: 9}
 	request(t, e, 0, &protocol.Produce{Topic: id, Acks: 1, Batch: p.batch(0, "a")})
 	p.seq = 7
 	e.Tick(86_399_999)
@@ -125,7 +125,7 @@ func BenchmarkProduceIdempotent(b *testing.B) {
 	e := New(Config{Defaults: []protocol.ConfigEntry{{Name: "log.retention.check.interval.ms", Value: "1000"}}})
 	e.Apply(0, client, 1, &protocol.CreateTopic{Name: "orders", Partitions: 6, Config: []protocol.ConfigEntry{{Name: "retention.bytes", Value: "1000000"}, {Name: "internal.segment.bytes", Value: "65536"}}})
 	e.Advance()
-	p := producing{id: 9}
+	p := testProducer{id: 9}
 	cmd := &protocol.Produce{Topic: 1, Acks: 1, Batch: p.batch(0, string(make([]byte, 100)))}
 	b.ReportAllocs()
 	i := 0

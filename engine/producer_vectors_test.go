@@ -144,7 +144,7 @@ func (r *seqRun) step(s *seqStep) {
 }
 
 // checkRebuild checks that rebuilding the producer state from the log gives the same state.
-func (r *seqRun) rebuilt() {
+func (r *seqRun) checkRebuild() {
 	was := r.p.producers
 	r.p.producers.Rebuild(&r.p.Log)
 	now := &r.p.producers
@@ -164,7 +164,7 @@ func TestVectorsProducerSequence(t *testing.T) {
 			expired = expired || c.Steps[i].Op == "expire"
 		}
 		if !expired {
-			r.rebuilt()
+			r.checkRebuild()
 		}
 	})
 }
@@ -234,7 +234,7 @@ func TestVectorsTransactionLog(t *testing.T) {
 		for i := range c.Reads {
 			checkRead(t, r, &c.Reads[i])
 		}
-		r.rebuilt()
+		r.checkRebuild()
 		for i := range c.Reads {
 			checkRead(t, r, &c.Reads[i])
 		}
@@ -256,14 +256,14 @@ func checkRead(t *testing.T, r *seqRun, want *txnRead) {
 			t.Errorf("fetch %+v: got different aborted transactions %+v", want, part.Aborted)
 		}
 	}
-	if got := visible(part, want.FetchOffset); !slices.Equal(got, want.VisibleOffsets) {
+	if got := visibleOffsets(part, want.FetchOffset); !slices.Equal(got, want.VisibleOffsets) {
 		t.Errorf("fetch %+v: got different visible offsets %v", want, got)
 	}
 }
 
 // visibleOffsets returns the offsets that a consumer delivers from a fetched partition. Like Kafka's Fetcher, it
 // skips control batches and the records of aborted transactions.
-func visible(part protocol.FetchedPart, from protocol.Offset) (offsets []protocol.Offset) {
+func visibleOffsets(part protocol.FetchedPart, from protocol.Offset) (offsets []protocol.Offset) {
 	aborted, todo := map[int64]bool{}, slices.Clone(part.Aborted)
 	slices.SortFunc(todo, func(a, b protocol.AbortedTxn) int { return int(a.First - b.First) })
 	for b := part.Records; len(b) > 0; {

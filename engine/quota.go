@@ -68,9 +68,9 @@ func (h *handler) AlterQuotas(c *protocol.AlterQuotas, req protocol.Request) {
 		default:
 			e.access.quotas = lists.InsertAt(e.access.quotas, at, &q)
 		}
-		e.emit(protocol.Event{Kind: protocol.KindQuotaAltered, Session: req.From, Aux: value, Bytes: quotaWords(&q), Offset: protocol.Offset(len(q.User)), End: protocol.Offset(len(q.ClientID))})
+		e.emit(protocol.Event{Kind: protocol.KindQuotaAltered, Session: req.From, Aux: value, Bytes: quotaLabel(&q), Offset: protocol.Offset(len(q.User)), End: protocol.Offset(len(q.ClientID))})
 	}
-	e.reguard()
+	e.updateAccessFlags()
 	e.reply(req, protocol.None, body)
 }
 
@@ -87,7 +87,7 @@ func (e *Engine) quotaAt(q *protocol.Quota) (at int, ok bool) {
 func quotaKey(q *protocol.Quota) string { return q.User + "\x00" + q.ClientID + "\x00" + q.Key }
 
 // quotaLabel returns a readable description of a quota's entity and key, for events.
-func quotaWords(q *protocol.Quota) []byte {
+func quotaLabel(q *protocol.Quota) []byte {
 	s := ""
 	if q.User != "" {
 		s = "user " + q.User + " "

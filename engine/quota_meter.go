@@ -86,7 +86,7 @@ func (e *Engine) admitShareFetch(req *protocol.Request) int64 {
 	case u.rate == nil:
 		return math.MaxInt32
 	}
-	return max(1, u.left())
+	return max(1, u.remaining())
 }
 
 // meterShareFetch counts the records of a ShareFetch reply against the session's quota. The last batch can exceed

@@ -48,7 +48,7 @@ func (e *Engine) deferMuted(req protocol.Request, cmd protocol.Command) bool {
 	if about := protocol.About(cmd); about.Coordinated && about.Right.Resource == protocol.OnGroup {
 		return false
 	}
-	if e.waits(cmd) {
+	if e.lacksMemoryToWait(cmd) {
 		e.refuseDown(req, cmd)
 		return true
 	}
@@ -76,9 +76,9 @@ func (e *Engine) unmute(s protocol.Session) {
 		switch {
 		case p.muted[muteSlot(h.Broker)] > e.now:
 			p.held = append(p.held, h)
-		case e.paused(h.Broker):
+		case e.isPaused(h.Broker):
 			b.queued = append(b.queued, queuedCommand{e.now, h.Request, h.cmd})
-		case b != nil && !b.up():
+		case b != nil && !b.isUp():
 			e.refuseDown(h.Request, h.cmd)
 		default:
 			e.receive(h.Request, h.cmd)

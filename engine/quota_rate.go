@@ -110,4 +110,4 @@ func (u usage) throttleMs(n int64) int64 {
 }
 
 // remaining returns how many more units the quota allows now. The result is negative if the quota is exceeded.
-func (u usage) left() int64 { return int64(u.span.Times(u.bound))/1000 - u.sum }
+func (u usage) remaining() int64 { return int64(u.span.Times(u.bound))/1000 - u.sum }

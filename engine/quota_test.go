@@ -18,15 +18,15 @@ func setQuota(t *testing.T, e *Engine, user, client, key string, value int64) {
 // session that exceeds it is muted until its average rate is within the quota again.
 func TestProducerQuota(t *testing.T) {
 	e, id := newTopic(t, 1)
-	as(t, e, alice, &protocol.Authenticate{Principal: "User:alice", ClientID: "app"})
+	applyAs(t, e, alice, &protocol.Authenticate{Principal: "User:alice", ClientID: "app"})
 	setQuota(t, e, "alice", "", produceRate, 1000)
 	batch := records(0, string(make([]byte, 6000-70)))
 	send := &protocol.Produce{Topic: id, Acks: 1, Batch: batch}
 	n := int64(len(batch))
-	if r := as(t, e, alice, send); r.ThrottleMs != 0 {
+	if r := applyAs(t, e, alice, send); r.ThrottleMs != 0 {
 		t.Fatalf("%d bytes in ten seconds are within the quota, but were throttled for %d ms", n, r.ThrottleMs)
 	}
-	r := as(t, e, alice, send)
+	r := applyAs(t, e, alice, send)
 	want := 2*n*1000/1000 - 10_000 // the time that 2*n bytes need at the quota, minus the ten windows
 	if r.Code != protocol.None || int64(r.ThrottleMs) != want {
 		t.Fatalf("throttled for %d ms, want %d", r.ThrottleMs, want)
@@ -36,7 +36,7 @@ func TestProducerQuota(t *testing.T) {
 	if got := drain(e); len(got) != 1 || got[0].Token != 3 {
 		t.Fatalf("got replies %+v while muted, want only the heartbeat's reply", got)
 	}
-	if r := as(t, e, bob, &protocol.ListOffsets{Topic: id, Timestamp: protocol.TimestampLatest}); r.Offset != 2 {
+	if r := applyAs(t, e, bob, &protocol.ListOffsets{Topic: id, Timestamp: protocol.TimestampLatest}); r.Offset != 2 {
 		t.Errorf("another session got %+v, want offset 2 without delay", r)
 	}
 	e.Tick(protocol.Time(want) - 1)
@@ -47,11 +47,11 @@ func TestProducerQuota(t *testing.T) {
 	if got := drain(e); len(got) != 1 || got[0].Token != 2 || got[0].Offset != 2 {
 		t.Fatalf("got replies %+v after the throttle time, want the ListOffsets reply with offset 2", got)
 	}
-	if r := as(t, e, alice, &protocol.Produce{Topic: id, Acks: 1, Batch: records(0, "v")}); r.ThrottleMs == 0 {
+	if r := applyAs(t, e, alice, &protocol.Produce{Topic: id, Acks: 1, Batch: records(0, "v")}); r.ThrottleMs == 0 {
 		t.Error("a produce right after the throttle time was not throttled, want the earlier bytes to still count")
 	}
 	e.Tick(e.now + 60_000)
-	if r := as(t, e, alice, send); r.ThrottleMs != 0 {
+	if r := applyAs(t, e, alice, send); r.ThrottleMs != 0 {
 		t.Errorf("a produce one minute later was throttled for %d ms, want 0", r.ThrottleMs)
 	}
 }
@@ -61,27 +61,27 @@ func TestConsumerQuota(t *testing.T) {
 	for range 4 {
 		request(t, e, 0, &protocol.Produce{Topic: id, Acks: 1, Batch: records(0, string(make([]byte, 6000)))})
 	}
-	as(t, e, alice, &protocol.Authenticate{Principal: "User:alice", ClientID: "app"})
+	applyAs(t, e, alice, &protocol.Authenticate{Principal: "User:alice", ClientID: "app"})
 	setQuota(t, e, "", "app", consumeRate, 1000)
 	fetch := &protocol.Fetch{Parts: []protocol.FetchPart{{Topic: id, MaxBytes: 1}}, MinBytes: 1, MaxBytes: 1, MaxWaitMs: 100}
-	if r := as(t, e, alice, fetch); r.ThrottleMs != 0 || r.Body.(*protocol.FetchReply).Parts[0].Records == nil {
+	if r := applyAs(t, e, alice, fetch); r.ThrottleMs != 0 || r.Body.(*protocol.FetchReply).Parts[0].Records == nil {
 		t.Fatalf("%+v", r)
 	}
 	fetch.Parts[0].Offset = 1
-	r := as(t, e, alice, fetch)
+	r := applyAs(t, e, alice, fetch)
 	if r.ThrottleMs <= 0 || r.Body.(*protocol.FetchReply).Parts[0].Records != nil {
 		t.Fatalf("a fetch over the quota returned %+v, want a throttle time and no records", r)
 	}
 	e.Tick(e.now + protocol.Time(r.ThrottleMs) + 10_000)
 	e.Advance()
-	if r := as(t, e, alice, fetch); r.ThrottleMs != 0 || r.Body.(*protocol.FetchReply).Parts[0].Records == nil {
+	if r := applyAs(t, e, alice, fetch); r.ThrottleMs != 0 || r.Body.(*protocol.FetchReply).Parts[0].Records == nil {
 		t.Errorf("a fetch after the throttle time returned %+v, want records and no throttle time", r)
 	}
 }
 
 func TestRequestQuota(t *testing.T) {
 	e, _ := newTopic(t, 1)
-	as(t, e, alice, &protocol.Authenticate{Principal: "User:alice"})
+	applyAs(t, e, alice, &protocol.Authenticate{Principal: "User:alice"})
 	setQuota(t, e, defaultEntity, "", requestShare, 1) // 1 % is 10 ms per second, or 100 requests per second
 	throttled := int32(0)
 	for range 1_100 {
@@ -98,7 +98,7 @@ func TestRequestQuota(t *testing.T) {
 // TestQuotaPrecedence checks that quotas apply in Kafka's order of precedence, the most specific first.
 func TestQuotaPrecedence(t *testing.T) {
 	e, _ := newTopic(t, 1)
-	as(t, e, alice, &protocol.Authenticate{Principal: "User:alice", ClientID: "app"})
+	applyAs(t, e, alice, &protocol.Authenticate{Principal: "User:alice", ClientID: "app"})
 	order := []protocol.Quota{{User: "alice", ClientID: "app"}, {User: "alice", ClientID: defaultEntity}, {User: "alice"},
 		{User: defaultEntity, ClientID: "app"}, {User: defaultEntity, ClientID: defaultEntity}, {User: defaultEntity},
 		{ClientID: "app"}, {ClientID: defaultEntity}}

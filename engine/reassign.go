@@ -33,7 +33,7 @@ func (h *handler) AlterReassignments(c *protocol.AlterReassignments, req protoco
 			result.Why = "Unable to find partition " + a.Topic + ":" + strconv.Itoa(int(a.Partition)) + "."
 		default:
 			if result.Code = e.reassign(p, append(a.Replicas[:0:0], a.Replicas...)); result.Code == protocol.InvalidReplicaAssignment {
-				result.Why = e.wrongReplicas(a.Replicas)
+				result.Why = e.replicaListError(a.Replicas)
 			}
 		}
 		body.Partitions = append(body.Partitions, result)
@@ -44,7 +44,7 @@ func (h *handler) AlterReassignments(c *protocol.AlterReassignments, req protoco
 // reassign starts moving a partition to the target replicas, or cancels the move if target is nil (KIP-455). The
 // old replicas stay until all new replicas are in sync.
 func (e *Engine) reassign(p *partition, target []int32) protocol.Code {
-	if target != nil && e.wrongReplicas(target) != "" {
+	if target != nil && e.replicaListError(target) != "" {
 		return protocol.InvalidReplicaAssignment
 	}
 	reg := p.replication().reg()

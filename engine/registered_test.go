@@ -45,7 +45,7 @@ func sources(t *testing.T) map[string]string {
 }
 
 // declaredConstants returns the sorted names of the constants in file that begin with prefix.
-func declared(t *testing.T, file, prefix string) []string {
+func declaredConstants(t *testing.T, file, prefix string) []string {
 	var names []string
 	for _, m := range regexp.MustCompile(`(?m)^\t(`+prefix+`[A-Z]\w*)(?:$|[ ,])`).FindAllStringSubmatch(file, -1) {
 		names = append(names, m[1])
@@ -81,7 +81,7 @@ func TestCommandsOfGroups(t *testing.T) {
 		if !protocol.About(cmd).Coordinated && !strings.Contains(anywhere+" AddOffsetsToTxn ", name) {
 			t.Errorf("command%shas a group but does not go to the coordinator; set Coordinated for it in protocol/about.go", name)
 		}
-		if n := e.need(cmd); (n.Resource != protocol.OnGroup || n.Name != "billing") && !strings.Contains(byThemselves, name) {
+		if n := e.requiredRight(cmd); (n.Resource != protocol.OnGroup || n.Name != "billing") && !strings.Contains(byThemselves, name) {
 			t.Errorf("command%shas a group but needs no permission on it; set its Right in protocol/about.go", name)
 		}
 	}
@@ -94,7 +94,7 @@ func TestCommandsOfGroups(t *testing.T) {
 func TestTimersFire(t *testing.T) {
 	all := sources(t)
 	whole := strings.Join(slices.Collect(maps.Values(all)), "\n")
-	for _, name := range declared(t, all["timers.go"], "timer") {
+	for _, name := range declaredConstants(t, all["timers.go"], "timer") {
 		if !regexp.MustCompile(`(case [^\n:]*|== )` + name + `\b`).MatchString(whole) {
 			t.Errorf("%s is not handled when it fires; add a case for it to the timer switch in clock.go", name)
 		}
@@ -138,8 +138,8 @@ const obeyedByTheirRules = " InternalSegmentBytes ModernAssignMs ShareAssignMs G
 // TestEventsHappen checks that each event kind is emitted somewhere.
 func TestEventsHappen(t *testing.T) {
 	all := sources(t)
-	used := uses(all)
-	for _, name := range declared(t, all["protocol/event.go"], "Kind") {
+	used := countWords(all)
+	for _, name := range declaredConstants(t, all["protocol/event.go"], "Kind") {
 		if used[name] < 2 {
 			t.Errorf("%s is never emitted; emit it, or remove it from protocol/event.go", name)
 		}
@@ -147,7 +147,7 @@ func TestEventsHappen(t *testing.T) {
 }
 
 // countWords returns how often each word occurs in the given sources.
-func uses(all map[string]string) map[string]int {
+func countWords(all map[string]string) map[string]int {
 	n := map[string]int{}
 	for _, text := range all {
 		for _, word := range regexp.MustCompile(`\w+`).FindAllString(text, -1) {

@@ -77,7 +77,7 @@ func (rep *replication) isLeader(broker int32) bool {
 
 // regKnownTo returns the newest registration of the partition that a broker has applied, or nil if it has applied
 // none.
-func (rep *replication) known(b *broker) *registration {
+func (rep *replication) regKnownTo(b *broker) *registration {
 	for i := len(rep.regs) - 1; i >= 0; i-- {
 		if rep.regs[i].seq <= b.applied {
 			return rep.regs[i]
@@ -87,11 +87,11 @@ func (rep *replication) known(b *broker) *registration {
 }
 
 // staleRegCount returns the number of old registrations that no broker needs any more.
-func (rep *replication) stale(e *Engine) int {
+func (rep *replication) staleRegCount(e *Engine) int {
 	n := 0
 	for ; n+1 < len(rep.regs); n++ {
 		for i := range e.cluster.brokers {
-			if b := &e.cluster.brokers[i]; b.up() && b.applied < rep.regs[n+1].seq {
+			if b := &e.cluster.brokers[i]; b.isUp() && b.applied < rep.regs[n+1].seq {
 				return n
 			}
 		}
@@ -145,7 +145,7 @@ func (e *Engine) eachReplica(broker int32, visit func(p *partition, r *replica))
 }
 
 // sharedEnd returns the offset up to which the replica's log equals the partition's log.
-func (r *replica) shared() protocol.Offset {
+func (r *replica) sharedEnd() protocol.Offset {
 	if r.tail != nil {
 		return r.tail.Start
 	}
@@ -154,14 +154,14 @@ func (r *replica) shared() protocol.Offset {
 
 // makeMain makes r the main replica, so that its log becomes the partition's log. Other replicas keep the records
 // that r does not have in their tails.
-func (p *partition) takeOver(r *replica) {
-	cut := r.shared()
+func (p *partition) makeMain(r *replica) {
+	cut := r.sharedEnd()
 	for _, o := range p.rep.replicas {
-		if shared := o.shared(); o != r && shared > cut {
+		if shared := o.sharedEnd(); o != r && shared > cut {
 			t := &commitlog.Log{Start: cut, End: cut, Cleaned: cut}
-			t.Take(&p.Log, cut, shared)
+			t.AppendRange(&p.Log, cut, shared)
 			if o.tail != nil {
-				t.Take(o.tail, shared, o.leo)
+				t.AppendRange(o.tail, shared, o.leo)
 			}
 			o.tail, o.start = t, max(o.start, min(p.Start, o.leo))
 			o.hw = max(o.hw, o.start)
@@ -173,7 +173,7 @@ func (p *partition) takeOver(r *replica) {
 		if r.start > cut { // r has already deleted all records that it shared with the partition's log
 			p.Log = commitlog.Log{Start: r.start, End: r.start, Cleaned: r.start}
 		}
-		p.Log.Take(r.tail, cut, r.leo)
+		p.Log.AppendRange(r.tail, cut, r.leo)
 		r.tail = nil
 	}
 	if was := p.rep.main; was != r && was.lead != nil {
@@ -222,10 +222,10 @@ func (e *Engine) loseUnsynced(b *broker) {
 		since := int64(e.wall()) - min(unsyncedMs, c[setting.FlushMs])
 		least := to - protocol.Offset(c[setting.FlushRecords]-1) // flush.messages limits the number of unsynced records
 		if r.tail != nil {
-			to = r.tail.Unsynced(to, least, since)
+			to = r.tail.FirstUnsynced(to, least, since)
 		}
-		if to <= r.shared() {
-			to = p.Log.Unsynced(to, least, since)
+		if to <= r.sharedEnd() {
+			to = p.Log.FirstUnsynced(to, least, since)
 		}
 		if r == p.rep.main {
 			r.start = max(r.start, p.Start)
@@ -237,6 +237,6 @@ func (e *Engine) loseUnsynced(b *broker) {
 }
 
 // isLedByMain reports whether the main replica is the elected leader of the partition and its broker is running.
-func (e *Engine) leads(p *partition) bool {
-	return e.served(p) && p.actingLeader() == p.leader()
+func (e *Engine) isLedByMain(p *partition) bool {
+	return e.isServed(p) && p.actingLeader() == p.leader()
 }

@@ -41,7 +41,7 @@ type replicaFetch struct {
 }
 
 // timerKey returns the key that identifies one replica of the partition in a timer.
-func (p *partition) key(broker int32) uint32 {
+func (p *partition) timerKey(broker int32) uint32 {
 	return uint32(p.index)<<4 | uint32(broker-protocol.FirstBroker)
 }
 
@@ -49,24 +49,24 @@ func (p *partition) key(broker int32) uint32 {
 func (e *Engine) sendFetch(p *partition, r *replica, from, to int32, state fetchState) {
 	f := &r.fetch
 	f.state, f.sent, f.due = state, e.now, e.now.Plus(e.delay(from, to))
-	if !e.connected(from, to) || !e.brokerAt(to).up() {
+	if !e.connected(from, to) || !e.brokerAt(to).isUp() {
 		f.state = fetchLost
 		return
 	}
-	e.fetchTimer(p, r, f.due)
+	e.setFetchTimer(p, r, f.due)
 }
 
-func (e *Engine) fetchTimer(p *partition, r *replica, at protocol.Time) {
+func (e *Engine) setFetchTimer(p *partition, r *replica, at protocol.Time) {
 	r.fetch.serial++
-	e.timers.set(timer{at: at, kind: timerReplica, owner: uint32(p.topic.id), key: p.key(r.broker), epoch: uint64(r.fetch.serial)})
+	e.timers.set(timer{at: at, kind: timerReplica, owner: uint32(p.topic.id), key: p.timerKey(r.broker), epoch: uint64(r.fetch.serial)})
 }
 
 // startFetch starts a follower's next fetch from its leader.
-func (e *Engine) fetchNow(p *partition, r *replica) {
+func (e *Engine) startFetch(p *partition, r *replica) {
 	r.fetch = replicaFetch{serial: r.fetch.serial + 1, to: r.leader, offset: r.leo, last: r.epochs.Latest(), epoch: r.epoch, forkAt: -1}
 	switch {
 	case r.lead != nil || r.leader < 0 || r.leader == r.broker || e.cluster.manual:
-	case !e.brokerAt(r.broker).runs():
+	case !e.brokerAt(r.broker).isRunning():
 		r.fetch.state = fetchLost
 	default:
 		e.sendFetch(p, r, r.broker, r.leader, fetchAsking)
@@ -74,20 +74,20 @@ func (e *Engine) fetchNow(p *partition, r *replica) {
 }
 
 // advanceFetch moves a follower's fetch to its next stage.
-func (e *Engine) fetchGoesOn(p *partition, r *replica) {
+func (e *Engine) advanceFetch(p *partition, r *replica) {
 	f := &r.fetch
 	here := e.brokerAt(r.broker)
 	there := e.brokerAt(f.to)
 	switch f.state {
 	case fetchAsking, fetchDelayed:
 		switch l := p.rep.at(f.to); {
-		case !there.up() || f.state == fetchAsking && !e.connected(here.id, f.to):
+		case !there.isUp() || f.state == fetchAsking && !e.connected(here.id, f.to):
 			f.state = fetchLost
-		case !there.runs():
+		case !there.isRunning():
 			f.state = fetchStuck
 		case f.state == fetchAsking && e.serveFollower(p, l, r):
 			f.state = fetchDelayed
-			e.newsTimer(p, r)
+			e.scheduleFetchTimeout(p, r)
 		case f.answered:
 			e.sendFetch(p, r, f.to, r.broker, fetchAnswer)
 		default:
@@ -95,25 +95,25 @@ func (e *Engine) fetchGoesOn(p *partition, r *replica) {
 		}
 	case fetchAnswer:
 		switch {
-		case !here.up() || !e.connected(f.to, here.id):
+		case !here.isUp() || !e.connected(f.to, here.id):
 			f.state = fetchLost
-		case !here.runs():
+		case !here.isRunning():
 			f.state = fetchStuck
 		default:
-			e.takeAnswer(p, r)
+			e.handleFetchResponse(p, r)
 		}
 	case fetchBackoff:
-		e.fetchNow(p, r)
+		e.startFetch(p, r)
 	}
 }
 
 // scheduleFetchTimeout sets the timer that answers a follower's delayed fetch after replica.fetch.wait.max.ms. It
 // sets the timer only if the leader has a new high watermark or log start offset. Empty responses that change
 // nothing are not simulated.
-func (e *Engine) newsTimer(p *partition, r *replica) {
+func (e *Engine) scheduleFetchTimeout(p *partition, r *replica) {
 	f, wait := &r.fetch, e.ms(setting.ReplicaFetchWaitMs)
 	if l := p.rep.at(f.to); l != nil && (l.hw != r.hw || l.start > r.start) {
-		e.fetchTimer(p, r, e.now.Plus(wait)-(e.now-f.due)%wait)
+		e.setFetchTimer(p, r, e.now.Plus(wait)-(e.now-f.due)%wait)
 	}
 }
 
@@ -121,13 +121,13 @@ func (e *Engine) newsTimer(p *partition, r *replica) {
 // the leader has nothing new.
 func (e *Engine) serveFollower(p *partition, l, r *replica) (wait bool) {
 	f := &r.fetch
-	e.readFor(p, l, r)
+	e.fillFetchResponse(p, l, r)
 	if f.code == protocol.None && f.forkAt < 0 {
 		if r.tail != nil {
-			r.mirror(l, r.leo)
+			r.copyTail(l, r.leo)
 		}
 		// Record the fetch only now, so that the response has the previous high watermark.
-		e.followed(p, l, r.broker, f.offset)
+		e.recordFollowerFetch(p, l, r.broker, f.offset)
 		wait = f.end == f.offset && l.start <= r.start
 	}
 	f.answered = !wait
@@ -136,13 +136,13 @@ func (e *Engine) serveFollower(p *partition, l, r *replica) (wait bool) {
 
 // answerFollower answers a follower's delayed fetch with the current state of the leader's log.
 func (e *Engine) answerFollower(p *partition, l, r *replica) {
-	e.readFor(p, l, r)
+	e.fillFetchResponse(p, l, r)
 	r.fetch.answered = true
 	e.sendFetch(p, r, r.fetch.to, r.broker, fetchAnswer)
 }
 
 // fillFetchResponse reads the log of the leader l and fills in the response to the fetch of follower r.
-func (e *Engine) readFor(p *partition, l, r *replica) {
+func (e *Engine) fillFetchResponse(p *partition, l, r *replica) {
 	f := &r.fetch
 	f.code, f.forkAt, f.end = protocol.None, -1, f.offset
 	switch {
@@ -175,7 +175,7 @@ func (e *Engine) readFor(p *partition, l, r *replica) {
 // as fit into limit bytes, but at least one batch.
 func (p *partition) readEnd(l *replica, from protocol.Offset, limit int64) protocol.Offset {
 	f := commitlog.Fill{End: from, Room: limit}
-	p.Fill(&f, l.shared())
+	p.Fill(&f, l.sharedEnd())
 	if l.tail != nil {
 		l.tail.Fill(&f, l.leo)
 	}
@@ -184,14 +184,14 @@ func (p *partition) readEnd(l *replica, from protocol.Offset, limit int64) proto
 
 // handleFetchResponse applies the leader's response at the follower: it appends or truncates, and then fetches
 // again.
-func (e *Engine) takeAnswer(p *partition, r *replica) {
+func (e *Engine) handleFetchResponse(p *partition, r *replica) {
 	f, l := &r.fetch, p.rep.at(r.fetch.to)
 	switch {
 	case f.code == protocol.OffsetOutOfRange:
-		e.restartLog(p, r)
+		e.handleOutOfRange(p, r)
 	case f.code != protocol.None:
 		f.state = fetchBackoff
-		e.fetchTimer(p, r, e.now.Plus(max(e.ms(setting.ReplicaFetchBackoffMs), 1)))
+		e.setFetchTimer(p, r, e.now.Plus(max(e.ms(setting.ReplicaFetchBackoffMs), 1)))
 		return
 	case f.forkAt >= 0:
 		e.truncateReplica(p, r, r.truncationPoint(f.fork, f.forkAt), protocol.None)
@@ -199,13 +199,13 @@ func (e *Engine) takeAnswer(p *partition, r *replica) {
 	case l != nil && l.cuts == f.cuts:
 		e.appendFollower(p, l, r)
 	}
-	e.fetchNow(p, r)
+	e.startFetch(p, r)
 }
 
 func (e *Engine) appendFollower(p *partition, l, r *replica) {
 	f := &r.fetch
 	was := r.leo
-	r.mirror(l, f.end)
+	r.copyTail(l, f.end)
 	r.epochs = r.epochs.Follow(l.epochs, was, f.end)
 	if f.start > r.start {
 		r.start = f.start
@@ -215,33 +215,33 @@ func (e *Engine) appendFollower(p *partition, l, r *replica) {
 	if f.end > was {
 		e.emit(protocol.Event{Kind: protocol.KindFollowerAppended, Topic: p.topic.id, Partition: p.index, Epoch: r.epoch, Offset: was, End: f.end, Aux: int64(r.broker)})
 	}
-	e.changed(p) // consumers can fetch from this follower (KIP-392)
+	e.notifyReaders(p) // consumers can fetch from this follower (KIP-392)
 }
 
 // copyTail sets the follower's tail so that its log equals the log of the leader l up to offset end.
-func (r *replica) mirror(l *replica, end protocol.Offset) {
+func (r *replica) copyTail(l *replica, end protocol.Offset) {
 	r.tail = nil
 	if l.tail != nil && end > l.tail.Start {
 		r.tail = &commitlog.Log{Start: l.tail.Start, End: l.tail.Start, Cleaned: l.tail.Start}
-		r.tail.Take(l.tail, l.tail.Start, end)
+		r.tail.AppendRange(l.tail, l.tail.Start, end)
 	}
 }
 
 // handleOutOfRange repairs a follower whose log end offset is outside the leader's log. The follower truncates to
 // the leader's log end, or starts with an empty log at the leader's log start.
-func (e *Engine) restartLog(p *partition, r *replica) {
+func (e *Engine) handleOutOfRange(p *partition, r *replica) {
 	f := &r.fetch
 	switch {
 	case f.end < r.leo:
 		e.truncateReplica(p, r, f.end, protocol.None)
 	case f.start > r.leo:
 		e.emit(protocol.Event{Kind: protocol.KindReplicaRestarted, Topic: p.topic.id, Partition: p.index, Offset: f.start, End: r.leo, Aux: int64(r.broker)})
-		r.beginAt(f.start)
+		r.resetLog(f.start)
 	}
 }
 
 // resetLog empties a replica's log, which then starts at the given offset.
-func (r *replica) beginAt(at protocol.Offset) {
+func (r *replica) resetLog(at protocol.Offset) {
 	r.tail, r.epochs = nil, nil
 	r.start, r.leo, r.hw = at, at, at
 	r.cuts++
@@ -274,12 +274,12 @@ func (e *Engine) resumeFetches(broker int32) {
 			}
 			switch {
 			case f.state == fetchLost, f.state == fetchDelayed && !p.rep.isLeader(f.to):
-				e.fetchNow(p, r)
+				e.startFetch(p, r)
 			case f.state == fetchStuck:
 				if f.state = fetchAsking; f.answered {
 					f.state = fetchAnswer
 				}
-				e.fetchGoesOn(p, r)
+				e.advanceFetch(p, r)
 			}
 		}
 	})

@@ -16,11 +16,11 @@ func (p *partition) producersOf(r *replica) *commitlog.Producers {
 
 // rebuildProducers builds a replica's producer state from its own log, as Kafka's ProducerStateManager does when a
 // log is loaded.
-func (p *partition) learnProducers(r *replica) { r.producers = p.replayed(r) }
+func (p *partition) rebuildProducers(r *replica) { r.producers = p.replayProducers(r) }
 
-func (p *partition) replayed(r *replica) *commitlog.Producers {
+func (p *partition) replayProducers(r *replica) *commitlog.Producers {
 	known := &commitlog.Producers{}
-	known.Replay(&p.Log, r.shared())
+	known.Replay(&p.Log, r.sharedEnd())
 	if r.tail != nil {
 		known.Replay(r.tail, r.leo)
 	}

@@ -15,13 +15,13 @@ func TestProducersAreEachReplicasOwn(t *testing.T) {
 	producer := c.must(&protocol.InitProducerID{}).Body.(*protocol.InitProducerIDReply).ProducerID
 	send := func(to int32, sequence int32, want protocol.Code) {
 		t.Helper()
-		tok := c.at(to, &protocol.Produce{Topic: id, Acks: 1, Batch: (&producing{id: producer, seq: sequence}).batch(0, "x")})
-		c.code(tok, want)
+		tok := c.at(to, &protocol.Produce{Topic: id, Acks: 1, Batch: (&testProducer{id: producer, seq: sequence}).batch(0, "x")})
+		c.wantCode(tok, want)
 	}
 	sequenceAt := func(broker int32) int32 {
 		t.Helper()
 		tok := c.at(broker, &protocol.DescribeProducers{Topic: id})
-		c.code(tok, protocol.None)
+		c.wantCode(tok, protocol.None)
 		return c.bodies[tok].Body.(*protocol.DescribeProducersReply).Producers[0].LastSequence
 	}
 	send(103, 0, protocol.None)
@@ -65,7 +65,7 @@ func TestLateLeaderHasFollowers(t *testing.T) {
 	c.wait(1000)
 	send := func(to int32) {
 		t.Helper()
-		c.code(c.at(to, &protocol.Produce{Topic: id, Acks: 1, Batch: batchOf(0, "x")}), protocol.None)
+		c.wantCode(c.at(to, &protocol.Produce{Topic: id, Acks: 1, Batch: batchOf(0, "x")}), protocol.None)
 	}
 	send(103)
 	c.wait(1000)

@@ -29,15 +29,15 @@ type follower struct {
 }
 
 // becomeLeader makes a replica the partition's leader.
-func (e *Engine) lead(p *partition, r *replica, reg *registration) {
+func (e *Engine) becomeLeader(p *partition, r *replica, reg *registration) {
 	r.fetch = replicaFetch{serial: r.fetch.serial + 1}
 	goesOn := r.lead != nil && r == p.rep.main
 	if reg.epoch > p.epoch { // otherwise a newer leader exists, and r becomes a late leader
-		p.takeOver(r)
+		p.makeMain(r)
 		p.epoch = reg.epoch
-		e.localize(p)
+		e.applyLeaderDefaults(p)
 	} else if r != p.rep.main && r.producers == nil {
-		p.learnProducers(r)
+		p.rebuildProducers(r)
 	}
 	if r == p.rep.main {
 		r.start = max(r.start, p.Start)
@@ -50,7 +50,7 @@ func (e *Engine) lead(p *partition, r *replica, reg *registration) {
 	if was != nil {
 		r.lead.delayed, r.lead.wakes = was.delayed, was.wakes
 	}
-	e.relead(p, r, reg)
+	e.applyRegistration(p, r, reg)
 	for i := range r.lead.followers {
 		f := &r.lead.followers[i]
 		if slices.Contains(reg.isr, f.broker) {
@@ -58,11 +58,11 @@ func (e *Engine) lead(p *partition, r *replica, reg *registration) {
 		}
 	}
 	e.watchISR(p, r)
-	e.leaderCame(p, r, goesOn)
+	e.handleLeaderStart(p, r, goesOn)
 }
 
 // applyRegistration updates the leader's ISR and followers from a registration of its current leader epoch.
-func (e *Engine) relead(p *partition, r *replica, reg *registration) {
+func (e *Engine) applyRegistration(p *partition, r *replica, reg *registration) {
 	l := r.lead
 	l.isr, l.version, l.proposed = reg.isr, reg.version, nil
 	var followers []follower
@@ -84,7 +84,7 @@ func (e *Engine) relead(p *partition, r *replica, reg *registration) {
 		followers = append(followers, f)
 	}
 	l.followers = followers
-	e.advance(p, r)
+	e.advanceWatermark(p, r)
 	e.expandISR(p, r)
 	e.watchISR(p, r)
 }
@@ -100,23 +100,23 @@ func (l *leadership) follower(broker int32) *follower {
 
 // isCaughtUp reports whether a follower has all records of the leader r, or had them within the last
 // replica.lag.time.max.ms.
-func (e *Engine) caught(f *follower, r *replica) bool {
+func (e *Engine) isCaughtUp(f *follower, r *replica) bool {
 	return f.leo == r.leo || e.now-f.caughtUp <= e.ms(setting.ReplicaLagMaxMs)
 }
 
 // handleLeaderAppend updates the main replica and notifies its followers after an append to a replicated log.
-func (e *Engine) appended(p *partition) {
+func (e *Engine) handleLeaderAppend(p *partition) {
 	if p.rep.late {
 		return // produceLate notifies the followers after it has restored the partition's log
 	}
 	r := p.rep.main
 	r.leo = p.End
-	e.spread(p, r)
+	e.notifyFollowers(p, r)
 }
 
 // notifyFollowers answers the delayed follower fetches after the leader r has appended records. It also tries to
 // advance the high watermark.
-func (e *Engine) spread(p *partition, r *replica) {
+func (e *Engine) notifyFollowers(p *partition, r *replica) {
 	for _, o := range p.rep.replicas {
 		if o.fetch.state == fetchDelayed && o.fetch.to == r.broker {
 			if f := r.lead.follower(o.broker); f != nil {
@@ -125,13 +125,13 @@ func (e *Engine) spread(p *partition, r *replica) {
 			e.answerFollower(p, r, o)
 		}
 	}
-	e.advance(p, r)
+	e.advanceWatermark(p, r)
 	e.watchISR(p, r)
 }
 
 // recordFollowerFetch records at the leader r that a follower has all records before offset. It then updates the
 // ISR and the high watermark.
-func (e *Engine) followed(p *partition, r *replica, broker int32, offset protocol.Offset) {
+func (e *Engine) recordFollowerFetch(p *partition, r *replica, broker int32, offset protocol.Offset) {
 	f := r.lead.follower(broker)
 	if f == nil {
 		return
@@ -144,28 +144,28 @@ func (e *Engine) followed(p *partition, r *replica, broker int32, offset protoco
 	}
 	f.leo, f.fetched, f.leaderEnd = offset, e.now, r.leo
 	e.expandISR(p, r)
-	e.advance(p, r)
+	e.advanceWatermark(p, r)
 	e.watchISR(p, r) // check again later, in case the controller was unreachable
 }
 
 // canJoinISR reports whether a follower outside the ISR can join it. The follower must be fetching, and its log
 // must reach both the high watermark and the start of the leader's epoch.
-func (e *Engine) mayJoin(p *partition, r *replica, f *follower) bool {
+func (e *Engine) canJoinISR(p *partition, r *replica, f *follower) bool {
 	if o := p.rep.at(f.broker); f.fetched != e.now && (o == nil || o.fetch.state != fetchDelayed || o.fetch.to != r.broker) {
 		return false
 	}
-	return !slices.Contains(r.lead.isr, f.broker) && f.leo >= r.hw && f.leo >= r.lead.start && e.active(f.broker)
+	return !slices.Contains(r.lead.isr, f.broker) && f.leo >= r.hw && f.leo >= r.lead.start && e.isActive(f.broker)
 }
 
 func (e *Engine) expandISR(p *partition, r *replica) {
 	l := r.lead
 	next := l.isr
 	for i := range l.followers {
-		if f := &l.followers[i]; e.mayJoin(p, r, f) {
+		if f := &l.followers[i]; e.canJoinISR(p, r, f) {
 			next = append(next[:len(next):len(next)], f.broker)
 		}
 	}
-	e.askISR(p, r, next)
+	e.proposeISR(p, r, next)
 }
 
 // shrinkISR asks the controller to remove from the ISR the followers that have not caught up for
@@ -174,20 +174,20 @@ func (e *Engine) shrinkISR(p *partition, r *replica) {
 	l := r.lead
 	next := make([]int32, 0, len(l.isr))
 	for _, id := range l.isr {
-		if f := l.follower(id); f == nil || e.caught(f, r) {
+		if f := l.follower(id); f == nil || e.isCaughtUp(f, r) {
 			next = append(next, id)
 		}
 	}
-	e.askISR(p, r, next)
+	e.proposeISR(p, r, next)
 }
 
 // proposeISR sends an AlterPartition request with a new ISR to the controller. At most one such request is in
 // flight.
-func (e *Engine) askISR(p *partition, r *replica, next []int32) {
-	if l := r.lead; l.proposed == nil && len(next) != len(l.isr) && e.cluster.controller >= 0 && e.reaches(r.broker, e.cluster.controller) {
+func (e *Engine) proposeISR(p *partition, r *replica, next []int32) {
+	if l := r.lead; l.proposed == nil && len(next) != len(l.isr) && e.cluster.controller >= 0 && e.canReach(r.broker, e.cluster.controller) {
 		l.proposed = next
 		e.timers.set(timer{at: e.now.Plus(e.delay(r.broker, e.cluster.controller)), kind: timerAlterISR,
-			owner: uint32(p.topic.id), key: p.key(r.broker), epoch: uint64(uint32(r.epoch))})
+			owner: uint32(p.topic.id), key: p.timerKey(r.broker), epoch: uint64(uint32(r.epoch))})
 	}
 }
 
@@ -195,7 +195,7 @@ func (e *Engine) askISR(p *partition, r *replica, next []int32) {
 // metadata. The leader receives the new ISR through the metadata log.
 func (e *Engine) alterISR(p *partition, r *replica) {
 	l, reg := r.lead, p.rep.reg()
-	if e.cluster.controller < 0 || !e.reaches(r.broker, e.cluster.controller) || reg.leader != r.broker ||
+	if e.cluster.controller < 0 || !e.canReach(r.broker, e.cluster.controller) || reg.leader != r.broker ||
 		reg.epoch != r.epoch || reg.version != l.version || !e.allActive(l.proposed) {
 		l.proposed = nil
 		e.watchISR(p, r)
@@ -209,7 +209,7 @@ func (e *Engine) alterISR(p *partition, r *replica) {
 
 func (e *Engine) allActive(ids []int32) bool {
 	for _, id := range ids {
-		if !e.active(id) {
+		if !e.isActive(id) {
 			return false
 		}
 	}
@@ -225,11 +225,11 @@ func (e *Engine) watchISR(p *partition, r *replica) {
 	}
 	for i := range l.followers {
 		f := &l.followers[i]
-		if in := slices.Contains(l.isr, f.broker); in && f.leo != r.leo || !in && e.mayJoin(p, r, f) {
+		if in := slices.Contains(l.isr, f.broker); in && f.leo != r.leo || !in && e.canJoinISR(p, r, f) {
 			l.watching = true
 			period := max(e.ms(setting.ReplicaLagMaxMs)/2, 1)
 			since := e.brokerAt(r.broker).since
-			e.timers.set(timer{at: e.now.Plus(period) - (e.now-since)%period, kind: timerISR, owner: uint32(p.topic.id), key: p.key(r.broker)})
+			e.timers.set(timer{at: e.now.Plus(period) - (e.now-since)%period, kind: timerISR, owner: uint32(p.topic.id), key: p.timerKey(r.broker)})
 			return
 		}
 	}
@@ -238,7 +238,7 @@ func (e *Engine) watchISR(p *partition, r *replica) {
 // advanceWatermark moves the leader's high watermark to the lowest log end offset among the ISR and the followers
 // that are about to join it. While the ISR is smaller than min.insync.replicas, the high watermark does not move
 // (KIP-966).
-func (e *Engine) advance(p *partition, r *replica) {
+func (e *Engine) advanceWatermark(p *partition, r *replica) {
 	l := r.lead
 	hw := r.leo
 	if p.belowMinISR(l) {
@@ -247,7 +247,7 @@ func (e *Engine) advance(p *partition, r *replica) {
 	for i := range l.followers {
 		f := &l.followers[i]
 		if slices.Contains(l.isr, f.broker) || slices.Contains(l.proposed, f.broker) ||
-			e.caught(f, r) && e.active(f.broker) {
+			e.isCaughtUp(f, r) && e.isActive(f.broker) {
 			hw = min(hw, f.leo)
 		}
 	}
@@ -260,7 +260,7 @@ func (e *Engine) advance(p *partition, r *replica) {
 	e.watermarkMoved(p, r, stable, was)
 	for _, o := range p.rep.replicas {
 		if o.fetch.state == fetchDelayed && o.fetch.to == r.broker {
-			e.newsTimer(p, o)
+			e.scheduleFetchTimeout(p, o)
 		}
 	}
 }

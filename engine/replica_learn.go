@@ -22,7 +22,7 @@ func (e *Engine) applyMetadataLog(b *broker, until uint64) {
 				b.alive |= e.cluster.brokers[i].bit()
 			}
 		}
-		e.eachPartition(func(p *partition) { e.learnPartition(b, p) })
+		e.eachPartition(func(p *partition) { e.applyPartitionMetadata(b, p) })
 		return
 	}
 	for b.applied < e.metadataSeq() {
@@ -33,7 +33,7 @@ func (e *Engine) applyMetadataLog(b *broker, until uint64) {
 		b.applied++
 		if r.topic != 0 {
 			if p := e.partitionAt(r.topic, r.partition); p != nil {
-				e.learnPartition(b, p)
+				e.applyPartitionMetadata(b, p)
 			}
 			continue
 		}
@@ -56,11 +56,11 @@ func (e *Engine) applyMetadataLog(b *broker, until uint64) {
 
 // applyPartitionMetadata creates, deletes or updates a broker's replica of a partition, according to the metadata
 // that the broker has applied.
-func (e *Engine) learnPartition(b *broker, p *partition) {
+func (e *Engine) applyPartitionMetadata(b *broker, p *partition) {
 	if p.rep == nil {
 		return
 	}
-	reg, r := p.rep.known(b), p.rep.at(b.id)
+	reg, r := p.rep.regKnownTo(b), p.rep.at(b.id)
 	switch {
 	case reg == nil:
 	case !slices.Contains(reg.replicas, b.id):
@@ -74,14 +74,14 @@ func (e *Engine) learnPartition(b *broker, p *partition) {
 	case reg.epoch > r.epoch:
 		r.epoch, r.leader = reg.epoch, reg.leader
 		if reg.leader == b.id {
-			e.lead(p, r, reg)
+			e.becomeLeader(p, r, reg)
 		} else {
 			e.stopReplica(p, r, protocol.NotLeaderOrFollower)
 			r.epoch, r.leader = reg.epoch, reg.leader
-			e.fetchNow(p, r)
+			e.startFetch(p, r)
 		}
 	case r.lead != nil:
-		e.relead(p, r, reg)
+		e.applyRegistration(p, r, reg)
 	}
 }
 
@@ -93,7 +93,7 @@ func (e *Engine) stopReplica(p *partition, r *replica, code protocol.Code) {
 	r.epoch, r.leader = -1, -1
 	if l := r.lead; l != nil {
 		r.lead, r.producers = nil, nil
-		e.leaderGone(p, r, l, code)
+		e.handleLeaderStop(p, r, l, code)
 	}
 }
 

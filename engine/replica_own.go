@@ -14,9 +14,9 @@ func (p *partition) logOf(r *replica) commitlog.Log {
 	if r.tail != nil {
 		same = min(same, r.tail.Start)
 	}
-	l.Take(&p.Log, r.start, same)
+	l.AppendRange(&p.Log, r.start, same)
 	if r.tail != nil && r.leo > same {
-		l.Take(r.tail, same, r.leo)
+		l.AppendRange(r.tail, same, r.leo)
 	}
 	return l
 }

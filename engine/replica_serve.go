@@ -9,12 +9,12 @@ import (
 
 // leaderReplica returns the replica that handles a request to a broker as the partition leader, or an error code.
 // Broker 0 means the current leader.
-func (e *Engine) acting(broker int32, p *partition) (*replica, protocol.Code) {
+func (e *Engine) leaderReplica(broker int32, p *partition) (*replica, protocol.Code) {
 	r := p.rep.main
 	if broker == 0 {
-		if reg := p.rep.reg(); r.lead == nil || reg.leader != r.broker || !e.brokerAt(r.broker).runs() {
+		if reg := p.rep.reg(); r.lead == nil || reg.leader != r.broker || !e.brokerAt(r.broker).isRunning() {
 			switch b := e.brokerAt(reg.leader); {
-			case b != nil && !b.up():
+			case b != nil && !b.isUp():
 				return nil, protocol.NetworkException
 			case b == nil || r.lead == nil:
 				return nil, protocol.LeaderNotAvailable
@@ -24,7 +24,7 @@ func (e *Engine) acting(broker int32, p *partition) (*replica, protocol.Code) {
 	}
 	r = p.rep.at(broker)
 	if r == nil || r.lead == nil {
-		if p.rep.known(e.brokerAt(broker)) == nil {
+		if p.rep.regKnownTo(e.brokerAt(broker)) == nil {
 			return nil, protocol.UnknownTopicOrPartition
 		}
 		return nil, protocol.NotLeaderOrFollower
@@ -35,25 +35,25 @@ func (e *Engine) acting(broker int32, p *partition) (*replica, protocol.Code) {
 // fetchSource returns the replica from which a consumer's fetch reads. This is the leader, but it can be a
 // follower if the client sends a leader epoch or a rack (KIP-392). The replica is nil for a partition without
 // replication state.
-func (e *Engine) source(broker int32, p *partition, f *protocol.FetchPart, rack string) (*replica, protocol.Code) {
+func (e *Engine) fetchSource(broker int32, p *partition, f *protocol.FetchPart, rack string) (*replica, protocol.Code) {
 	if p.rep != nil && broker != 0 && (rack != "" || f.CheckEpoch) {
 		if r := p.rep.at(broker); r != nil && r.epoch >= 0 {
 			return r, checkEpoch(f, r.epoch)
 		}
 	}
-	return e.actingFor(broker, p, f)
+	return e.checkedLeader(broker, p, f)
 }
 
 // checkedLeader is like leaderReplica, but also checks the leader epoch that the client has sent. The replica is
 // nil for a partition without replication state.
-func (e *Engine) actingFor(broker int32, p *partition, f *protocol.FetchPart) (*replica, protocol.Code) {
+func (e *Engine) checkedLeader(broker int32, p *partition, f *protocol.FetchPart) (*replica, protocol.Code) {
 	if p.rep == nil {
 		if broker != 0 && broker != p.home {
 			return nil, protocol.NotLeaderOrFollower
 		}
 		return nil, checkEpoch(f, 0)
 	}
-	r, code := e.acting(broker, p)
+	r, code := e.leaderReplica(broker, p)
 	if code == protocol.None {
 		code = checkEpoch(f, r.epoch)
 	}
@@ -75,7 +75,7 @@ func checkEpoch(f *protocol.FetchPart, epoch int32) protocol.Code {
 // preferredReadReplica returns the follower from which a consumer in a rack should read (KIP-392,
 // RackAwareReplicaSelector). Among the in-sync followers in that rack that have reached offset, it picks the
 // follower with the highest log end offset. It returns 0 if the consumer should stay with the leader.
-func (e *Engine) preferred(p *partition, r *replica, rack string, offset protocol.Offset) int32 {
+func (e *Engine) preferredReadReplica(p *partition, r *replica, rack string, offset protocol.Offset) int32 {
 	if r.lead == nil || e.settings.Value[setting.ReplicaSelector] == 0 || e.brokerAt(r.broker).rack == rack {
 		return 0
 	}
@@ -101,13 +101,13 @@ func (p *partition) readReplica(r *replica, o, end protocol.Offset, limit int64)
 
 // addLeaderHint adds the current leader, according to the broker's metadata, to a fetch response that has a
 // leadership error (KIP-951).
-func (e *Engine) tellLeader(broker int32, p *partition, part *protocol.FetchedPart) {
+func (e *Engine) addLeaderHint(broker int32, p *partition, part *protocol.FetchedPart) {
 	if p.rep == nil {
 		return
 	}
 	reg := p.rep.reg()
 	if broker != 0 {
-		reg = p.rep.known(e.brokerAt(broker))
+		reg = p.rep.regKnownTo(e.brokerAt(broker))
 	}
 	if reg != nil && reg.leader >= 0 && (part.Code == protocol.NotLeaderOrFollower || part.Code == protocol.FencedLeaderEpoch) {
 		part.Leader, part.LeaderEpoch = reg.leader, reg.epoch

@@ -31,7 +31,7 @@ func startCluster(t testing.TB, brokers int, latency int64, settings ...string) 
 }
 
 // collectReady collects the events and replies from Ready, and checks the engine's state.
-func (c *testCluster) take() {
+func (c *testCluster) collectReady() {
 	c.t.Helper()
 	ready := c.e.Ready()
 	for _, ev := range ready.Events {
@@ -61,7 +61,7 @@ func (c *testCluster) at(broker int32, cmd protocol.Command) protocol.Token {
 		c.silent[c.token] = true
 	}
 	c.e.ApplyTo(c.now, broker, 7, c.token, cmd)
-	c.take()
+	c.collectReady()
 	return c.token
 }
 
@@ -100,11 +100,11 @@ func (c *testCluster) wait(ms protocol.Time) {
 		}
 		c.now = max(c.now, at)
 		c.e.Tick(c.now)
-		c.take()
+		c.collectReady()
 	}
 	c.now = to
 	c.e.Tick(to)
-	c.take()
+	c.collectReady()
 }
 
 // topic creates a topic and waits until every broker has its metadata.
@@ -134,14 +134,14 @@ func (c *testCluster) view(id protocol.TopicID) PartitionView {
 	return v
 }
 
-func (c *testCluster) code(tok protocol.Token, want protocol.Code) {
+func (c *testCluster) wantCode(tok protocol.Token, want protocol.Code) {
 	c.t.Helper()
 	if got, ok := c.codes[tok]; !ok || got != want {
 		c.t.Fatalf("at %d ms: command %d: answered=%v with code %v, want a reply with %v", c.now, tok, ok, got, want)
 	}
 }
 
-func (c *testCluster) pending(tok protocol.Token) {
+func (c *testCluster) wantPending(tok protocol.Token) {
 	c.t.Helper()
 	if code, ok := c.codes[tok]; ok {
 		c.t.Fatalf("at %d ms: command %d was answered with %v, want it still pending", c.now, tok, code)
@@ -155,18 +155,18 @@ func TestAcksAllWaitsForFollowers(t *testing.T) {
 	id := c.topic("orders", 1, 3)
 	start := c.now
 	tok := c.produce(101, id, -1, "a", "b")
-	c.pending(tok)
+	c.wantPending(tok)
 	if v := c.view(id); v.LogEnd != 2 || v.HighWatermark != 0 {
 		t.Fatalf("after the append the partition is %+v, want log end 2 and high watermark 0", v)
 	}
 	c.wait(9)
-	c.pending(tok)
+	c.wantPending(tok)
 	c.wait(1)
-	c.code(tok, protocol.None)
+	c.wantCode(tok, protocol.None)
 	if v := c.view(id); v.HighWatermark != 2 || c.now-start != 10 {
 		t.Fatalf("the partition is %+v after %d ms, want high watermark 2 after 10 ms", v, c.now-start)
 	}
-	c.code(c.produce(102, id, -1, "c"), protocol.NotLeaderOrFollower)
+	c.wantCode(c.produce(102, id, -1, "c"), protocol.NotLeaderOrFollower)
 	if tok := c.produce(101, id, 1, "d"); c.codes[tok] != protocol.None {
 		t.Fatal("a produce with acks=1 failed, want no error")
 	}
@@ -190,7 +190,7 @@ func TestFetchFromFollower(t *testing.T) {
 	id := c.topic("orders", 1, 3)
 	tok := c.produce(101, id, -1, "a")
 	c.wait(1000)
-	c.code(tok, protocol.None)
+	c.wantCode(tok, protocol.None)
 	fetch := func(broker int32, rack string, epoch int32) protocol.FetchedPart {
 		cmd := &protocol.Fetch{Parts: []protocol.FetchPart{{Topic: id, MaxBytes: 1000, CheckEpoch: epoch >= 0, LeaderEpoch: epoch}}, MaxBytes: 1000, Rack: rack}
 		return c.bodies[c.at(broker, cmd)].Body.(*protocol.FetchReply).Parts[0]
@@ -231,9 +231,9 @@ func TestPowerFailure(t *testing.T) {
 		c.wait(6000)
 		tok := c.produce(101, id, -1, "young")
 		c.wait(100)
-		c.code(tok, protocol.None)
+		c.wantCode(tok, protocol.None)
 		c.must(&protocol.CrashBroker{Broker: 101, LoseUnsynced: true})
-		if ev := c.happened(protocol.KindTruncated, 0); ev == nil || ev.Code != protocol.KafkaStorageError || ev.Offset != 1 || ev.End != 2 {
+		if ev := c.lastEventOf(protocol.KindTruncated, 0); ev == nil || ev.Code != protocol.KafkaStorageError || ev.Offset != 1 || ev.End != 2 {
 			t.Fatalf("%+v", ev)
 		}
 		c.wait(13_000)
@@ -259,7 +259,7 @@ func TestRolledSegmentsAreOnDisk(t *testing.T) {
 		c.wait(200)
 	}
 	c.must(&protocol.CrashBroker{Broker: 101, LoseUnsynced: true})
-	if ev := c.happened(protocol.KindTruncated, 0); ev == nil || ev.Offset != 1 || ev.End != 2 {
+	if ev := c.lastEventOf(protocol.KindTruncated, 0); ev == nil || ev.Offset != 1 || ev.End != 2 {
 		t.Errorf("%+v", ev)
 	}
 }

@@ -117,7 +117,7 @@ func checkReplication(t *testing.T, c replCase) {
 	r.p = r.e.partitionAt(r.id, 0)
 	r.p.replication()
 	if in := c.Config.Initial; in != nil {
-		r.preset(c)
+		r.presetLogs(c)
 	}
 	r.settle()
 	r.compare("before the steps", c.InitialState)
@@ -127,7 +127,7 @@ func checkReplication(t *testing.T, c replCase) {
 }
 
 // presetLogs gives each replica the initial log of the test case.
-func (r *replRun) preset(c replCase) {
+func (r *replRun) presetLogs(c replCase) {
 	in := c.Config.Initial
 	rep := r.p.rep
 	reg := *rep.reg()
@@ -143,7 +143,7 @@ func (r *replRun) preset(c replCase) {
 	}
 	rep.regs[len(rep.regs)-1] = &reg
 	lead := rep.at(reg.leader)
-	r.p.takeOver(lead)
+	r.p.makeMain(lead)
 	write := func(epochs []int32) *partition {
 		p := &partition{topic: r.p.topic, index: 0}
 		for _, epoch := range epochs {
@@ -170,18 +170,18 @@ func (r *replRun) preset(c replCase) {
 		o.leo = protocol.Offset(len(epochs))
 		if all := write(epochs); same < len(epochs) {
 			o.tail = &commitlog.Log{Start: protocol.Offset(same), End: protocol.Offset(same)}
-			o.tail.Take(&all.Log, protocol.Offset(same), o.leo)
+			o.tail.AppendRange(&all.Log, protocol.Offset(same), o.leo)
 		}
 	}
 	// Apply the metadata directly, because the metadata log has no record for a partition with one replica.
 	for _, o := range slices.Clone(rep.replicas) {
-		r.e.learnPartition(r.e.brokerAt(o.broker), r.p)
+		r.e.applyPartitionMetadata(r.e.brokerAt(o.broker), r.p)
 	}
 }
 
 func (r *replRun) settle() {
 	r.e.Tick(r.now)
-	r.take()
+	r.collectReady()
 }
 
 func (r *replRun) step(i int, s *replStep) {
@@ -305,7 +305,7 @@ func (r *replRun) request(to int32, cmd protocol.Command) (reply protocol.Reply,
 func (r *replRun) fetch(at string, s *replStep) {
 	r.t.Helper()
 	o := r.p.rep.at(s.Replica + replBroker)
-	r.e.fetchNow(r.p, o)
+	r.e.startFetch(r.p, o)
 	f := &o.fetch
 	want := &s.Expect
 	if want.FetchOffset != nil && f.offset != *want.FetchOffset || want.LastFetchedEpoch != nil && f.last != *want.LastFetchedEpoch {
@@ -318,7 +318,7 @@ func (r *replRun) fetch(at string, s *replStep) {
 		f.epoch = *s.CurrentLeaderEpoch
 	}
 	there := r.e.brokerAt(f.to)
-	if silent := there == nil || !there.up() || !r.e.brokerAt(o.broker).up(); silent || want.NoResponse {
+	if silent := there == nil || !there.isUp() || !r.e.brokerAt(o.broker).isUp(); silent || want.NoResponse {
 		if silent != want.NoResponse {
 			r.t.Fatalf("%s: got noResponse=%v, want the opposite", at, silent)
 		}
@@ -335,7 +335,7 @@ func (r *replRun) fetch(at string, s *replStep) {
 	case f.forkAt >= 0 && (f.fork != want.DivergingEpoch.Epoch || f.forkAt != want.DivergingEpoch.EndOffset):
 		r.t.Fatalf("%s: got diverging epoch %d with end offset %d, which differs from the vector", at, f.fork, f.forkAt)
 	}
-	r.e.takeAnswer(r.p, o)
+	r.e.handleFetchResponse(r.p, o)
 	if want.TruncatedTo != nil && o.leo != *want.TruncatedTo {
 		r.t.Fatalf("%s: the follower truncated to offset %d, which differs from the vector", at, o.leo)
 	}

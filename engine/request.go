@@ -38,13 +38,13 @@ func (e *Engine) handleMetered(req protocol.Request, cmd protocol.Command) {
 // answerIfRefused replies with an error if the session lacks the permission for a command, or if memory is short.
 // It reports whether it replied.
 func (e *Engine) answerIfRefused(req protocol.Request, cmd *protocol.Command) bool {
-	return e.access.authorizing && e.refused(req, cmd) || e.memory.most > 0 && e.refusedFull(req, *cmd)
+	return e.access.authorizing && e.replyIfUnauthorized(req, cmd) || e.memory.most > 0 && e.refuseIfFull(req, *cmd)
 }
 
 // handle passes a command to its handler. A command for a group coordinator fails at any other broker. Most
 // replies of a coordinator wait until its writes are replicated.
 func (e *Engine) handle(req protocol.Request, cmd protocol.Command) {
-	if e.alone() {
+	if e.isSingleBroker() {
 		protocol.Dispatch(cmd, (*handler)(e), req)
 		return
 	}
@@ -58,13 +58,13 @@ func (e *Engine) handle(req protocol.Request, cmd protocol.Command) {
 	n := len(e.ready.Replies)
 	protocol.Dispatch(cmd, (*handler)(e), req)
 	if e.waitsForWrites(cmd, about.Group) {
-		e.holdReply(p, req, cmd, n)
+		e.delayReplyUntilReplicated(p, req, cmd, n)
 	}
 }
 
 // handleQueued handles, in order, the queued commands of a broker that are now due.
 func (e *Engine) handleQueued(b *broker) {
-	for b.runs() && len(b.queued) > 0 && b.queued[0].at <= e.now {
+	for b.isRunning() && len(b.queued) > 0 && b.queued[0].at <= e.now {
 		h := b.queued[0]
 		b.queued[0].cmd = nil
 		b.queued = b.queued[1:]
@@ -93,14 +93,14 @@ func (e *Engine) dropQueued(b *broker) {
 func (h *handler) Disconnect(c *protocol.Disconnect, req protocol.Request) {
 	e := (*Engine)(h)
 	notices := func(broker int32) bool {
-		return broker == req.Broker || req.Broker == 0 && !e.paused(broker)
+		return broker == req.Broker || req.Broker == 0 && !e.isPaused(broker)
 	}
 	if req.Broker == 0 {
-		e.tellPaused(req.From, c)
+		e.queueAtPausedBrokers(req.From, c)
 	}
 	for i := 0; i < len(e.fetches.delayed); {
 		if e.fetches.delayed[i].From == req.From && notices(e.fetches.delayed[i].Broker) {
-			e.takeDelayedFetch(i)
+			e.removeDelayedFetch(i)
 		} else {
 			i++
 		}
@@ -111,9 +111,9 @@ func (h *handler) Disconnect(c *protocol.Disconnect, req protocol.Request) {
 }
 
 // queueAtPausedBrokers queues a command at each paused broker. The broker handles the command when it resumes.
-func (e *Engine) tellPaused(from protocol.Session, c protocol.Command) {
+func (e *Engine) queueAtPausedBrokers(from protocol.Session, c protocol.Command) {
 	for i := range e.cluster.brokers {
-		if b := &e.cluster.brokers[i]; e.paused(b.id) {
+		if b := &e.cluster.brokers[i]; e.isPaused(b.id) {
 			b.queued = append(b.queued, queuedCommand{e.now, protocol.Request{From: from, Broker: b.id}, c})
 		}
 	}

@@ -33,7 +33,7 @@ func (e *Engine) retainSizes(broker int32) {
 func (e *Engine) Retain() {
 	e.snapshotShares()
 	e.eachPartition(func(p *partition) {
-		if p.config().Has(setting.Compact) && e.served(p) {
+		if p.config().Has(setting.Compact) && e.isServed(p) {
 			e.cleanIfDirty(p)
 		}
 		e.retainLog(p, p.highWatermark())
@@ -108,7 +108,7 @@ func (e *Engine) moveLogStart(from protocol.Session, p *partition, was protocol.
 		return
 	}
 	e.emit(protocol.Event{Kind: protocol.KindLogStartMoved, Session: from, Topic: p.topic.id, Partition: p.index, Offset: was, End: p.Start})
-	e.changed(p)
+	e.notifyReaders(p)
 }
 
 func (h *handler) DeleteRecords(c *protocol.DeleteRecords, req protocol.Request) {
@@ -116,7 +116,7 @@ func (h *handler) DeleteRecords(c *protocol.DeleteRecords, req protocol.Request)
 	p := e.partitionAt(c.Topic, c.Partition)
 	before, code := c.Before, protocol.None
 	if p != nil {
-		_, code = e.actingFor(req.Broker, p, &protocol.FetchPart{})
+		_, code = e.checkedLeader(req.Broker, p, &protocol.FetchPart{})
 	}
 	switch {
 	case code != protocol.None:
@@ -132,7 +132,7 @@ func (h *handler) DeleteRecords(c *protocol.DeleteRecords, req protocol.Request)
 		code = protocol.OffsetOutOfRange
 	}
 	if code == protocol.None {
-		_, code = e.actingFor(req.Broker, p, &protocol.FetchPart{})
+		_, code = e.checkedLeader(req.Broker, p, &protocol.FetchPart{})
 	}
 	if code != protocol.None {
 		e.reply(req, code, nil)

@@ -64,12 +64,12 @@ type acquisition struct {
 func (e *Engine) acquire(g *group, sp *sharePartition, m protocol.MemberID, read *protocol.FetchedPart, limits shareLimits) ([]byte, []protocol.Acquired) {
 	a := acquisition{sp: sp, p: e.partitionAt(sp.at.topic(), sp.at.partition()), limits: limits, walk: batchWalk{rest: read.Records}, aborts: len(read.Aborted) > 0,
 		lock: shareRecord{state: ShareAcquired, member: m, due: e.lockEnd(g)}, locks: e.shareLocks(g), most: int16(e.groupSetting(g.name, setting.GroupShareDeliveries))}
-	from, had := sp.next(), sp.holds()
+	from, had := sp.next(), sp.memoryBytes()
 	if room := int32(a.locks - len(sp.records)); room > 0 {
 		a.limits.maxRecords = min(limits.maxRecords, room)
 	}
-	to := a.run(from)
-	e.memory.since += sp.holds() - had
+	to := a.acquireFrom(from)
+	e.memory.since += sp.memoryBytes() - had
 	for _, run := range a.list {
 		e.emitShare(protocol.KindShareAcquired, g, sp, m, run.First, run.Last+1, int64(run.Deliveries))
 	}
@@ -88,7 +88,7 @@ func (e *Engine) acquire(g *group, sp *sharePartition, m protocol.MemberID, read
 
 // acquireFrom acquires records from one in-flight batch after another, starting at offset o. It returns the offset
 // after the last offset that it has examined.
-func (a *acquisition) run(o protocol.Offset) protocol.Offset {
+func (a *acquisition) acquireFrom(o protocol.Offset) protocol.Offset {
 	for sp := a.sp; a.limits.maxRecords > 0; {
 		i, there := sp.batchAt(o)
 		first, end := o, protocol.Offset(1<<63-1)
@@ -98,7 +98,7 @@ func (a *acquisition) run(o protocol.Offset) protocol.Offset {
 		case i < len(sp.batches):
 			end = sp.batches[i].first
 		}
-		if o = a.examine(first, end, !there); o == first {
+		if o = a.scanOffsets(first, end, !there); o == first {
 			break
 		}
 		if !there {
@@ -110,7 +110,7 @@ func (a *acquisition) run(o protocol.Offset) protocol.Offset {
 		if often && len(a.list) > 0 {
 			break
 		}
-		if a.take(records, first, sp.batches[i]); often {
+		if a.lockRecords(records, first, sp.batches[i]); often {
 			break
 		}
 	}
@@ -120,13 +120,13 @@ func (a *acquisition) run(o protocol.Offset) protocol.Offset {
 // scanOffsets scans the offsets in [o, end) that the fetch has read, and returns the offset at which it stopped.
 // It archives offsets that have no deliverable record. If fresh is true, it adds the records of a new in-flight
 // batch to the share-partition, and stops after the record batch that reaches the wanted count.
-func (a *acquisition) examine(o, end protocol.Offset, fresh bool) protocol.Offset {
+func (a *acquisition) scanOffsets(o, end protocol.Offset, fresh bool) protocol.Offset {
 	sp, w, wanted := a.sp, &a.walk, a.limits.maxRecords
 	if !a.limits.strict && a.limits.batchSize > 0 {
 		wanted = min(wanted, a.limits.batchSize)
 	}
 	for o < end && (wanted > 0 || !fresh) && w.seek(o) {
-		hides := a.p.hides(&w.header, a.aborts)
+		hides := a.p.hidesBatch(&w.header, a.aborts)
 		for ; o < min(end, w.end); o++ {
 			if o == sp.end() {
 				if len(sp.records) >= a.locks {
@@ -148,23 +148,23 @@ func (a *acquisition) examine(o, end protocol.Offset, fresh bool) protocol.Offse
 
 // hidesBatch reports whether a batch must not be delivered to members. This is true for control batches and, if
 // aborted is set, for batches of aborted transactions.
-func (p *partition) hides(h *batch.Header, aborted bool) bool {
+func (p *partition) hidesBatch(h *batch.Header, aborted bool) bool {
 	return h.IsControl() || aborted && h.IsTransactional() && p.producers.HasAborted(h.ProducerID, protocol.Offset(h.BaseOffset))
 }
 
 // splitThreshold returns the delivery count from which an in-flight batch is delivered in parts: half the limit,
 // rounded up, and at least 2 (SharePartition.throttleRecordsDeliveryLimit).
-func (a *acquisition) oftenFrom() int16 { return max(2, (a.most+1)/2) }
+func (a *acquisition) splitThreshold() int16 { return max(2, (a.most+1)/2) }
 
 func (a *acquisition) deliveredOften(r shareRecord) bool {
-	return r.state == ShareAvailable && r.deliveries >= a.oftenFrom()
+	return r.state == ShareAvailable && r.deliveries >= a.splitThreshold()
 }
 
 // lockRecords acquires the available records of one in-flight batch. first is the offset of records[0]. When a
 // record's delivery count reaches splitThreshold, at most half of the batch is acquired, and each further delivery
 // halves that number again. Only a strict fetch stops at its maxRecords
 // (SharePartition.acquireSubsetBatchRecords).
-func (a *acquisition) take(records []shareRecord, first protocol.Offset, b inFlightBatch) {
+func (a *acquisition) lockRecords(records []shareRecord, first protocol.Offset, b inFlightBatch) {
 	taken, part := protocol.Offset(0), protocol.Offset(0)
 	for i := range records {
 		r := &records[i]
@@ -176,11 +176,11 @@ func (a *acquisition) take(records []shareRecord, first protocol.Offset, b inFli
 			return
 		}
 		if part == 0 && a.deliveredOften(*r) {
-			part = max(1, (b.end-b.first)>>(r.deliveries-a.oftenFrom()+1))
+			part = max(1, (b.end-b.first)>>(r.deliveries-a.splitThreshold()+1))
 		}
 		a.lock.deliveries = r.deliveries + 1
 		*r = a.lock
-		a.note(first+protocol.Offset(i), r.deliveries)
+		a.addAcquired(first+protocol.Offset(i), r.deliveries)
 		if taken++; alone || taken == part || a.limits.strict && a.limits.maxRecords == 0 {
 			return
 		}
@@ -188,7 +188,7 @@ func (a *acquisition) take(records []shareRecord, first protocol.Offset, b inFli
 }
 
 // addAcquired adds an acquired offset to the list for the reply.
-func (a *acquisition) note(o protocol.Offset, deliveries int16) {
+func (a *acquisition) addAcquired(o protocol.Offset, deliveries int16) {
 	a.limits.maxRecords--
 	if n := len(a.list); n > 0 && a.list[n-1].Last == o-1 && a.list[n-1].Deliveries == deliveries {
 		a.list[n-1].Last = o

@@ -52,7 +52,7 @@ func (c *faultyShares) fetch(broker, waitMs int32, acks ...protocol.ShareAck) pr
 func (c *faultyShares) answer(fetch protocol.Token, ms protocol.Time) (part protocol.SharedPart) {
 	c.t.Helper()
 	c.wait(ms)
-	c.code(fetch, protocol.None)
+	c.wantCode(fetch, protocol.None)
 	if parts := c.bodies[fetch].Body.(*protocol.ShareFetchReply).Parts; len(parts) > 0 {
 		return parts[0]
 	}

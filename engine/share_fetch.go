@@ -88,8 +88,8 @@ func (e *Engine) shareSessionOf(req protocol.Request, groupName, name string, ep
 // checkShareLeader returns None if a broker manages the share state of a partition, and otherwise the error for
 // the request. A replaced leader gets an error even if it still acts as leader, because in Kafka the share
 // coordinator fences its leader epoch.
-func (e *Engine) keepsShares(broker int32, p *partition) protocol.Code {
-	r, code := e.actingFor(broker, p, &protocol.FetchPart{})
+func (e *Engine) checkShareLeader(broker int32, p *partition) protocol.Code {
+	r, code := e.checkedLeader(broker, p, &protocol.FetchPart{})
 	if code == protocol.None && r != nil && r != p.rep.main {
 		return protocol.NotLeaderOrFollower
 	}
@@ -98,7 +98,7 @@ func (e *Engine) keepsShares(broker int32, p *partition) protocol.Code {
 
 // applyAcks applies the acknowledgements of a request. It returns one code for each partition, and the state
 // writes that the reply must wait for.
-func (e *Engine) settleParts(from protocol.Session, g *group, s *shareSession, parts []protocol.SharePart) (codes []protocol.Code, writes []shareWrite) {
+func (e *Engine) applyAcks(from protocol.Session, g *group, s *shareSession, parts []protocol.SharePart) (codes []protocol.Code, writes []shareWrite) {
 	codes = make([]protocol.Code, len(parts))
 	for i := range parts {
 		part := &parts[i]
@@ -107,15 +107,15 @@ func (e *Engine) settleParts(from protocol.Session, g *group, s *shareSession, p
 			codes[i] = protocol.UnknownTopicOrPartition
 			continue
 		}
-		if codes[i] = e.keepsShares(s.at, p); codes[i] != protocol.None || len(part.Acks) == 0 {
+		if codes[i] = e.checkShareLeader(s.at, p); codes[i] != protocol.None || len(part.Acks) == 0 {
 			continue
 		}
-		if codes[i] = e.deniedRead(from, part.Topic); codes[i] != protocol.None {
+		if codes[i] = e.checkReadAccess(from, part.Topic); codes[i] != protocol.None {
 			continue
 		}
 		at := placeOf(part.Topic, part.Partition)
 		log := e.shareLog(g, at)
-		if !e.writable(p, log) {
+		if !e.canWriteShareState(p, log) {
 			codes[i] = protocol.CoordinatorNotAvailable
 			continue
 		}
@@ -134,9 +134,9 @@ func (e *Engine) settleParts(from protocol.Session, g *group, s *shareSession, p
 // closeShares releases the records that the member of a closed session has acquired from the session's broker.
 func (e *Engine) closeShares(g *group, s *shareSession) {
 	for _, sp := range g.shares {
-		if p := e.partitionAt(sp.at.topic(), sp.at.partition()); p != nil && slices.Contains(s.parts, sp.at) && e.keepsShares(s.at, p) == protocol.None {
+		if p := e.partitionAt(sp.at.topic(), sp.at.partition()); p != nil && slices.Contains(s.parts, sp.at) && e.checkShareLeader(s.at, p) == protocol.None {
 			e.followLeader(g, sp, p)
-			e.closeShare(g, sp, s.member)
+			e.releaseMemberRecords(g, sp, s.member)
 		}
 	}
 }
@@ -173,7 +173,7 @@ func (h *handler) ShareAcknowledge(c *protocol.ShareAcknowledge, req protocol.Re
 	}
 	body.LockTimeoutMs = int32(e.groupSetting(g.name, setting.GroupShareLockMs))
 	var writes []shareWrite
-	body.Codes, writes = e.settleParts(req.From, g, s, c.Parts)
+	body.Codes, writes = e.applyAcks(req.From, g, s, c.Parts)
 	if c.SessionEpoch == -1 {
 		e.closeShares(g, s)
 	}
@@ -192,7 +192,7 @@ func (h *handler) ShareFetch(c *protocol.ShareFetch, req protocol.Request) {
 	}
 	least, most := e.fetchLimits(req, c.MinBytes, c.MaxBytes)
 	f := delayedShareFetch{Request: req, group: g.id, member: s.member, limits: shareLimits{least, most, c.MaxRecords, c.BatchSize, c.Strict}}
-	codes, writes := e.settleParts(req.From, g, s, c.Parts)
+	codes, writes := e.applyAcks(req.From, g, s, c.Parts)
 	for i, code := range codes {
 		part := &c.Parts[i]
 		at := placeOf(part.Topic, part.Partition)
@@ -208,7 +208,7 @@ func (h *handler) ShareFetch(c *protocol.ShareFetch, req protocol.Request) {
 			s.parts = append(slices.Clip(s.parts), at)
 		}
 	}
-	s.parts = pickParts(s.parts, c.Forget)
+	s.parts = withoutForgotten(s.parts, c.Forget)
 	if c.SessionEpoch == -1 {
 		e.closeShares(g, s)
 		e.answerShare(g, &f, false)
@@ -220,7 +220,7 @@ func (h *handler) ShareFetch(c *protocol.ShareFetch, req protocol.Request) {
 		n = int(s.epoch) % len(s.parts)
 	}
 	f.parts = append(slices.Clone(s.parts[n:]), s.parts[:n]...)
-	if allDenied := e.refuseUnreadable(&f); allDenied || c.MaxWaitMs <= 0 || e.shareReady(g, &f) || e.waits(c) {
+	if allDenied := e.refuseUnreadable(&f); allDenied || c.MaxWaitMs <= 0 || e.shareReady(g, &f) || e.lacksMemoryToWait(c) {
 		e.answerShare(g, &f, true)
 		return
 	}
@@ -238,7 +238,7 @@ func (h *handler) ShareFetch(c *protocol.ShareFetch, req protocol.Request) {
 func (e *Engine) refuseUnreadable(f *delayedShareFetch) bool {
 	had := len(f.parts)
 	f.parts = lists.RemoveFunc(f.parts, func(x place) bool {
-		code := e.deniedRead(f.From, x.topic())
+		code := e.checkReadAccess(f.From, x.topic())
 		if code == protocol.None {
 			return false
 		}
@@ -258,7 +258,7 @@ func (e *Engine) forgetShareSessions(id protocol.GroupID) {
 }
 
 // withoutForgotten returns parts without the partitions that the request lists in forget.
-func pickParts(parts []place, forget []protocol.OwnedTopic) []place {
+func withoutForgotten(parts []place, forget []protocol.OwnedTopic) []place {
 	if len(forget) == 0 {
 		return parts
 	}
@@ -286,7 +286,7 @@ func (e *Engine) readShare(broker int32, g *group, at place, limit int64, first 
 	if p == nil {
 		return nil, protocol.FetchedPart{Code: protocol.UnknownTopicOrPartition}
 	}
-	if code := e.keepsShares(broker, p); code != protocol.None {
+	if code := e.checkShareLeader(broker, p); code != protocol.None {
 		return nil, protocol.FetchedPart{Code: code}
 	}
 	sp := e.shareOf(g, at, p)
@@ -362,7 +362,7 @@ func (e *Engine) wakeShares(id protocol.TopicID, index protocol.Partition) {
 			return id == 0 || f.parts[i].topic() == id && (index < 0 || f.parts[i].partition() == index)
 		})
 		g := e.groupAt(f.group)
-		if !looks || e.paused(f.Broker) {
+		if !looks || e.isPaused(f.Broker) {
 			continue
 		}
 		if g != nil && single {

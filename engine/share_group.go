@@ -28,7 +28,7 @@ func fairShareOf(n, parts int) fairShare { return fairShare{n / parts, n % parts
 
 // tryAddOne reports whether a recipient that already has the given number of items can get one more. If that item
 // is an extra item, it decrements extra.
-func (q *fairShare) take(has int) bool {
+func (q *fairShare) tryAddOne(has int) bool {
 	if has == q.least && q.extra > 0 {
 		q.extra--
 		return true
@@ -39,7 +39,7 @@ func (q *fairShare) take(has int) bool {
 // assignShareTargets computes the target assignment of a share group (SimpleAssignor). If all members subscribe to
 // the same topics, it distributes the partitions of all topics together. Otherwise it distributes each topic among
 // its subscribers.
-func (e *Engine) targetShared(g *group, from protocol.Session) {
+func (e *Engine) assignShareTargets(g *group, from protocol.Session) {
 	members := append(g.members[:0:0], g.members...)
 	lists.SortBy(len(members), func(i, j int) bool { return members[i].name < members[j].name }, func(i, j int) { members[i], members[j] = members[j], members[i] })
 	same := !lists.Any(len(members), func(i int) bool { return !slices.Equal(members[i].topics, members[0].topics) })
@@ -58,7 +58,7 @@ func (e *Engine) targetShared(g *group, from protocol.Session) {
 				subscribers = append(subscribers, i)
 			}
 		}
-		for i, list := range dealShared(partitions, len(subscribers), func(i int) []place { return members[subscribers[i]].target }) {
+		for i, list := range distributeShared(partitions, len(subscribers), func(i int) []place { return members[subscribers[i]].target }) {
 			got[subscribers[i]] = append(got[subscribers[i]], list...)
 		}
 		partitions = nil
@@ -72,7 +72,7 @@ func (e *Engine) targetShared(g *group, from protocol.Session) {
 // distributeShared distributes sorted partitions among n members. Each partition gets the same number of members:
 // the smallest number that gives every member a partition. A member keeps its previous partitions as far as the
 // balance allows.
-func dealShared(partitions []place, n int, had func(member int) []place) [][]place {
+func distributeShared(partitions []place, n int, had func(member int) []place) [][]place {
 	if n == 0 || len(partitions) == 0 {
 		return nil
 	}
@@ -80,7 +80,7 @@ func dealShared(partitions []place, n int, had func(member int) []place) [][]pla
 	share, got, sharers := fairShareOf(each*len(partitions), n), make([][]place, n), make([]int, len(partitions))
 	for i := range got {
 		for _, x := range had(i) {
-			if p, ok := slices.BinarySearch(partitions, x); ok && sharers[p] < each && share.take(len(got[i])) {
+			if p, ok := slices.BinarySearch(partitions, x); ok && sharers[p] < each && share.tryAddOne(len(got[i])) {
 				got[i], sharers[p] = append(got[i], x), sharers[p]+1
 			}
 		}

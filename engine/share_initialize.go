@@ -23,7 +23,7 @@ func (e *Engine) initializeShares(g *group, from protocol.Session) (added []plac
 	for _, t := range g.subscribed {
 		had := g.initializedOf(t.topic())
 		n := max(had, t.partition())
-		if n > had && g.knows(t.topic()) {
+		if n > had && g.hasUsedTopic(t.topic()) {
 			if e.Full() { // Out of memory: initialize the new partitions later.
 				n = had
 			}
@@ -47,15 +47,15 @@ func (e *Engine) initializeShares(g *group, from protocol.Session) (added []plac
 
 // hasUsedTopic reports whether a member of the group has subscribed to a topic before, or an offset was set for
 // the topic.
-func (g *group) knows(id protocol.TopicID) bool {
+func (g *group) hasUsedTopic(id protocol.TopicID) bool {
 	return g.initializedOf(id) > 0 || lists.Any(len(g.shares), func(i int) bool { return g.shares[i].moved && g.shares[i].at.topic() == id })
 }
 
 // startAtZero stores the start offset 0 for each of the partitions that has no start offset yet.
 func (e *Engine) startAtZero(g *group, partitions []place) {
 	for _, at := range partitions {
-		if _, there := g.shared(at); !there {
-			e.moveShare(g, e.partitionAt(at.topic(), at.partition()), 0)
+		if _, there := g.findShare(at); !there {
+			e.resetShare(g, e.partitionAt(at.topic(), at.partition()), 0)
 		}
 	}
 }
@@ -72,7 +72,7 @@ func (g *group) initializedOf(id protocol.TopicID) protocol.Partition {
 
 // uninitializeTopic removes a topic from the share group's initialized topics. It is called when the topic or the
 // group's offsets for it are deleted.
-func (e *Engine) uninitialize(g *group, id protocol.TopicID, from protocol.Session) {
+func (e *Engine) uninitializeTopic(g *group, id protocol.TopicID, from protocol.Session) {
 	if g.initializedOf(id) == 0 {
 		return
 	}

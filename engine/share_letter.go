@@ -32,8 +32,8 @@ type deadLetters struct {
 
 // giveUpState returns the state for records that a group gives up on: ShareArchiving if the group has a dead
 // letter topic, and otherwise ShareArchived.
-func (e *Engine) archiving(g *group) ShareState {
-	if e.settingsOf(g.name).Letters() != "" {
+func (e *Engine) giveUpState(g *group) ShareState {
+	if e.settingsOf(g.name).DeadLetterTopic() != "" {
 		return ShareArchiving
 	}
 	return ShareArchived
@@ -41,15 +41,15 @@ func (e *Engine) archiving(g *group) ShareState {
 
 // queueLetters schedules dead letters for the records in [first, end). The letters are written after the records'
 // state is stored.
-func (e *Engine) giveUp(g *group, sp *sharePartition, first, end protocol.Offset, deliveries int16, rejected bool) {
+func (e *Engine) queueLetters(g *group, sp *sharePartition, first, end protocol.Offset, deliveries int16, rejected bool) {
 	e.shares.serial++
 	l := &deadLetters{id: e.shares.serial, group: g.id, at: sp.at, first: first, end: end, deliveries: deliveries, rejected: rejected,
 		epoch: sp.leaderEpoch, stored: 1<<63 - 1}
 	e.shares.letters = append(e.shares.letters, l)
-	e.tryLetters(l.id, e.now)
+	e.setLetterTimer(l.id, e.now)
 }
 
-func (e *Engine) tryLetters(id uint32, at protocol.Time) {
+func (e *Engine) setLetterTimer(id uint32, at protocol.Time) {
 	e.timers.set(timer{at: at, kind: timerLetters, owner: id})
 }
 
@@ -57,15 +57,15 @@ func (e *Engine) tryLetters(id uint32, at protocol.Time) {
 func (e *Engine) resumeLetters(g *group, sp *sharePartition) {
 	e.shares.letters = lists.RemoveFunc(e.shares.letters, func(l *deadLetters) bool { return l.group == g.id && l.at == sp.at })
 	limit := e.groupSetting(g.name, setting.GroupShareDeliveries)
-	sp.runs(sp.start, sp.end(), sameShare, func(first, end protocol.Offset, r *shareRecord) {
+	sp.eachRun(sp.start, sp.end(), sameShare, func(first, end protocol.Offset, r *shareRecord) {
 		if r.state == ShareArchiving {
-			e.giveUp(g, sp, first, end, r.deliveries, int64(r.deliveries) < limit)
+			e.queueLetters(g, sp, first, end, r.deliveries, int64(r.deliveries) < limit)
 		}
 	})
 }
 
 // hasPendingLetter reports whether a dead letter is pending for the record at offset o.
-func (e *Engine) lettered(g *group, sp *sharePartition, o protocol.Offset) bool {
+func (e *Engine) hasPendingLetter(g *group, sp *sharePartition, o protocol.Offset) bool {
 	return lists.Any(len(e.shares.letters), func(i int) bool {
 		l := e.shares.letters[i]
 		return l.group == g.id && l.at == sp.at && l.epoch == sp.leaderEpoch && o >= l.first && o < l.end
@@ -80,7 +80,7 @@ func (e *Engine) lettersAt(id uint32) int {
 func (e *Engine) lettersReplicated(p *partition) {
 	for _, l := range e.shares.letters {
 		if l.written > 0 && l.to == placeOf(p.topic.id, p.index) || l.written == 0 && p.topic.id == e.shares.topic {
-			e.tryLetters(l.id, e.now)
+			e.setLetterTimer(l.id, e.now)
 		}
 	}
 }

@@ -30,22 +30,22 @@ const (
 
 // letterSource returns the group and the share-partition of pending dead letters. It returns nil if either is
 // deleted, or if the leader of the source partition has changed or is down.
-func (e *Engine) letterOf(l *deadLetters) (*group, *sharePartition) {
+func (e *Engine) letterSource(l *deadLetters) (*group, *sharePartition) {
 	g, p := e.groupAt(l.group), e.partitionAt(l.at.topic(), l.at.partition())
-	if g == nil || p == nil || p.epoch != l.epoch || !e.served(p) {
+	if g == nil || p == nil || p.epoch != l.epoch || !e.isServed(p) {
 		return nil, nil
 	}
-	if i, there := g.shared(l.at); there {
+	if i, there := g.findShare(l.at); there {
 		return g, g.shares[i]
 	}
 	return nil, nil
 }
 
 // advanceLetters runs the next possible step for the pending dead letters with that id.
-func (e *Engine) goOnWithLetters(id uint32) {
+func (e *Engine) advanceLetters(id uint32) {
 	i := e.lettersAt(id)
 	l := e.shares.letters[i]
-	g, sp := e.letterOf(l)
+	g, sp := e.letterSource(l)
 	if g == nil { // a new leader of the partition starts these letters again
 		e.shares.letters = lists.RemoveAt(e.shares.letters, i)
 		return
@@ -61,8 +61,8 @@ func (e *Engine) goOnWithLetters(id uint32) {
 	if l.stored = min(l.stored, log.End); log.highWatermark() < l.stored {
 		return
 	}
-	topic := e.settingsOf(g.name).Letters()
-	if why := e.noLetters(topic); why != 0 {
+	topic := e.settingsOf(g.name).DeadLetterTopic()
+	if why := e.checkLetterTopic(topic); why != 0 {
 		e.endLetters(g, sp, l, why, protocol.None)
 		return
 	}
@@ -78,7 +78,7 @@ func (e *Engine) goOnWithLetters(id uint32) {
 }
 
 // checkLetterTopic returns the reason why a topic cannot receive dead letters, or 0 if it can.
-func (e *Engine) noLetters(topic string) protocol.LetterFate {
+func (e *Engine) checkLetterTopic(topic string) protocol.LetterFate {
 	t := e.topicNamed(topic)
 	switch {
 	case topic == "":
@@ -106,11 +106,11 @@ func (e *Engine) makeLetterTopic(name string) protocol.Code {
 // writeLetters writes a batch of dead letters to partition p of the dead letter topic.
 func (e *Engine) writeLetters(g *group, sp *sharePartition, l *deadLetters, p *partition) {
 	from := e.partitionAt(l.at.topic(), l.at.partition()).actingLeader()
-	if to := p.leader(); to < 0 || !e.leads(p) || !e.reaches(from, to) {
+	if to := p.leader(); to < 0 || !e.isLedByMain(p) || !e.canReach(from, to) {
 		e.retryLetters(g, sp, l, protocol.LeaderNotAvailable)
 		return
 	}
-	bytes := e.lettersOf(g, l, int64(p.config().Value[setting.MaxBatchBytes]))
+	bytes := e.buildLetterBatch(g, l, int64(p.config().Value[setting.MaxBatchBytes]))
 	_, _, code := e.produce(protocol.Request{Broker: p.leader()}, &protocol.Produce{Topic: p.topic.id, Partition: p.index, Acks: -1, Batch: bytes})
 	if code != protocol.None {
 		e.endLetters(g, sp, l, protocol.LetterRefused, code)
@@ -118,7 +118,7 @@ func (e *Engine) writeLetters(g *group, sp *sharePartition, l *deadLetters, p *p
 	}
 	e.memory.since += int64(len(bytes))
 	l.to, l.toEpoch, l.written = placeOf(p.topic.id, p.index), p.epoch, p.End
-	e.tryLetters(l.id, e.now.Plus(defaultProduceTimeoutMs))
+	e.setLetterTimer(l.id, e.now.Plus(defaultProduceTimeoutMs))
 	e.awaitLetters(g, sp, l)
 }
 
@@ -143,14 +143,14 @@ func (e *Engine) retryLetters(g *group, sp *sharePartition, l *deadLetters, code
 		e.endLetters(g, sp, l, protocol.LetterRefused, code)
 		return
 	}
-	e.tryLetters(l.id, e.now.Plus(min(protocol.Time(letterWaitMs)<<(l.tries-1), letterMostMs)))
+	e.setLetterTimer(l.id, e.now.Plus(min(protocol.Time(letterWaitMs)<<(l.tries-1), letterMostMs)))
 }
 
 // endLetters archives the source records, whether or not their dead letters were written. Kafka reports a failed
 // dead letter only in the broker's log file.
 func (e *Engine) endLetters(g *group, sp *sharePartition, l *deadLetters, fate protocol.LetterFate, code protocol.Code) {
 	ev := protocol.Event{Kind: protocol.KindDeadLetter, Code: code, Group: g.id, Topic: l.at.topic(), Partition: l.at.partition(), Offset: l.first, End: l.end,
-		Epoch: int32(fate), Aux: -1, Bytes: []byte(e.settingsOf(g.name).Letters())}
+		Epoch: int32(fate), Aux: -1, Bytes: []byte(e.settingsOf(g.name).DeadLetterTopic())}
 	if fate == protocol.LetterWritten {
 		ev.End, ev.Aux = l.next, int64(l.written-(l.next-l.first))
 		ev.Bytes = []byte(protocol.TopicPartition{Topic: e.TopicName(l.to.topic()), Partition: l.to.partition()}.String())
@@ -162,17 +162,17 @@ func (e *Engine) endLetters(g *group, sp *sharePartition, l *deadLetters, fate p
 		}
 	}
 	if l.first, l.written, l.tries = ev.End, 0, 0; l.first < l.end {
-		e.tryLetters(l.id, e.now)
+		e.setLetterTimer(l.id, e.now)
 	} else if i := e.lettersAt(l.id); i >= 0 {
 		e.shares.letters = lists.RemoveAt(e.shares.letters, i)
 	}
-	e.stored(g, sp, ev.Offset, ev.End)
+	e.storeShareChanges(g, sp, ev.Offset, ev.End)
 }
 
 // buildLetterBatch builds a batch of dead letters, limited to about most bytes. The headers of each letter
 // identify its source record. With errors.deadletterqueue.copy.record.enable, a letter also has the record's key
 // and value.
-func (e *Engine) lettersOf(g *group, l *deadLetters, most int64) []byte {
+func (e *Engine) buildLetterBatch(g *group, l *deadLetters, most int64) []byte {
 	why := letterLimit
 	if l.rejected {
 		why = letterRejected

@@ -61,7 +61,7 @@ func (sp *sharePartition) load(value []byte, snapshot bool) {
 	sp.leaderEpoch = v.Int32()
 	start := max(protocol.Offset(v.Int64()), sp.start)
 	if snapshot {
-		v.Take(16) // skip two timestamps
+		v.Next(16) // skip two timestamps
 	} else {
 		sp.updates++
 	}
@@ -69,9 +69,9 @@ func (sp *sharePartition) load(value []byte, snapshot bool) {
 	sp.start, sp.told = start, start
 	for n := v.Elements(); n > 0 && !v.Bad; n-- {
 		first, last := protocol.Offset(v.Int64()), protocol.Offset(v.Int64())
-		state := v.Take(1)
+		state := v.Next(1)
 		deliveries := v.Int16()
-		v.Take(1)
+		v.Next(1)
 		for o := max(first, sp.start); o <= last && !v.Bad && last-sp.start < maxInFlight; o++ {
 			for sp.end() <= o {
 				sp.records = append(sp.records, shareRecord{})
@@ -85,7 +85,7 @@ func (sp *sharePartition) load(value []byte, snapshot bool) {
 // share-partition, because the log may lack the latest writes. It also writes a tombstone for each deleted
 // share-partition.
 func (e *Engine) rewriteShares(p *partition) {
-	if !e.served(p) {
+	if !e.isServed(p) {
 		return
 	}
 	stored := loadShares(p)

@@ -28,9 +28,9 @@ func (h *handler) DescribeShareOffsets(c *protocol.DescribeShareOffsets, req pro
 
 func (h *handler) AlterShareOffsets(c *protocol.AlterShareOffsets, req protocol.Request) {
 	e := (*Engine)(h)
-	g, code := e.groupNamed(c.Group), closedGroup(&req, c.Group)
+	g, code := e.groupNamed(c.Group), groupError(&req, c.Group)
 	if code == protocol.None && g != nil {
-		code = g.movable()
+		code = g.checkAlterShareOffsets()
 	}
 	if code != protocol.None {
 		e.reply(req, code, nil)
@@ -41,12 +41,12 @@ func (h *handler) AlterShareOffsets(c *protocol.AlterShareOffsets, req protocol.
 		g = e.groupOfKind(nil, protocol.GroupShare, req.From, c.Group)
 		e.writeEpoch(g)
 	}
-	e.finish(g, req.From)
+	e.flushAndUpdateState(g, req.From)
 	body := &protocol.CodesReply{Codes: make([]protocol.Code, len(c.Offsets))}
 	for i := range c.Offsets {
 		o := &c.Offsets[i]
 		p := e.partitionAt(e.topicID(o.Topic), o.Partition)
-		body.Codes[i] = e.denied(req.From, protocol.OpRead, protocol.OnTopic, o.Topic)
+		body.Codes[i] = e.checkAuthorization(req.From, protocol.OpRead, protocol.OnTopic, o.Topic)
 		switch {
 		case body.Codes[i] != protocol.None:
 		case p == nil:
@@ -54,7 +54,7 @@ func (h *handler) AlterShareOffsets(c *protocol.AlterShareOffsets, req protocol.
 		case o.Offset < 0:
 			e.forgetShared(g, func(sp *sharePartition) bool { return sp.at == placeOf(p.topic.id, p.index) })
 		default:
-			e.moveShare(g, p, o.Offset)
+			e.resetShare(g, p, o.Offset)
 		}
 	}
 	e.reply(req, protocol.None, body)
@@ -62,7 +62,7 @@ func (h *handler) AlterShareOffsets(c *protocol.AlterShareOffsets, req protocol.
 
 // checkAlterShareOffsets returns None if the group's offsets can be altered or deleted. The group must be a share
 // group without members.
-func (g *group) movable() protocol.Code {
+func (g *group) checkAlterShareOffsets() protocol.Code {
 	switch {
 	case g.kind != protocol.GroupShare:
 		return protocol.GroupIDNotFound
@@ -74,11 +74,11 @@ func (g *group) movable() protocol.Code {
 
 func (h *handler) DeleteShareOffsets(c *protocol.DeleteShareOffsets, req protocol.Request) {
 	e := (*Engine)(h)
-	g, code := e.groupNamed(c.Group), closedGroup(&req, c.Group)
+	g, code := e.groupNamed(c.Group), groupError(&req, c.Group)
 	if code == protocol.None && g == nil {
 		code = protocol.GroupIDNotFound
 	} else if code == protocol.None {
-		code = g.movable()
+		code = g.checkAlterShareOffsets()
 	}
 	if code != protocol.None {
 		e.reply(req, code, nil)
@@ -86,14 +86,14 @@ func (h *handler) DeleteShareOffsets(c *protocol.DeleteShareOffsets, req protoco
 	}
 	body := &protocol.CodesReply{Codes: make([]protocol.Code, len(c.Topics))}
 	for i, name := range c.Topics {
-		if body.Codes[i] = e.denied(req.From, protocol.OpRead, protocol.OnTopic, name); body.Codes[i] != protocol.None {
+		if body.Codes[i] = e.checkAuthorization(req.From, protocol.OpRead, protocol.OnTopic, name); body.Codes[i] != protocol.None {
 			continue
 		}
 		body.Codes[i] = protocol.UnknownTopicOrPartition
-		if id := e.topicID(name); id != 0 && g.knows(id) {
+		if id := e.topicID(name); id != 0 && g.hasUsedTopic(id) {
 			body.Codes[i] = protocol.None
 			e.forgetShares(g, id)
-			e.uninitialize(g, id, req.From)
+			e.uninitializeTopic(g, id, req.From)
 		}
 	}
 	e.reply(req, protocol.None, body)

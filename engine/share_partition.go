@@ -10,7 +10,7 @@ import (
 // share.auto.offset.reset selects. With by_duration it returns nil until the log has a record that is recent
 // enough.
 func (e *Engine) shareOf(g *group, at place, p *partition) *sharePartition {
-	i, there := g.shared(at)
+	i, there := g.findShare(at)
 	if !there {
 		sp := &sharePartition{at: at, start: p.highWatermark(), leaderEpoch: p.epoch}
 		if reset := e.groupSetting(g.name, setting.GroupShareReset); reset == setting.Earliest {
@@ -28,7 +28,7 @@ func (e *Engine) shareOf(g *group, at place, p *partition) *sharePartition {
 	sp.moved = false
 	e.followLeader(g, sp, p)
 	if sp.start > p.End && len(sp.records) == 0 { // the offset was altered to a position beyond the log end
-		e.moveShare(g, p, p.End)
+		e.resetShare(g, p, p.End)
 	}
 	if p.Start > sp.start { // retention has deleted in-flight records
 		e.moveShareStart(g, sp, p.Start)
@@ -56,9 +56,9 @@ func (e *Engine) followLeader(g *group, sp *sharePartition, p *partition) {
 }
 
 // resetShare sets a group's start offset in a partition, and drops all of its in-flight records.
-func (e *Engine) moveShare(g *group, p *partition, to protocol.Offset) {
+func (e *Engine) resetShare(g *group, p *partition, to protocol.Offset) {
 	at := placeOf(p.topic.id, p.index)
-	i, there := g.shared(at)
+	i, there := g.findShare(at)
 	if !there {
 		g.shares = lists.InsertAt(g.shares, i, &sharePartition{at: at, start: -1})
 	}
@@ -125,7 +125,7 @@ func (e *Engine) acknowledge(g *group, sp *sharePartition, m protocol.MemberID, 
 			}
 			e.emitShare(protocol.KindShareAcknowledged, g, sp, m, o, end, int64(t))
 			if t == protocol.AckRenew {
-				e.renew(g, sp, o, end)
+				e.renewLocks(g, sp, o, end)
 				o = end
 				continue
 			}
@@ -135,13 +135,13 @@ func (e *Engine) acknowledge(g *group, sp *sharePartition, m protocol.MemberID, 
 		}
 	}
 	if settled { // a request with only renewals needs no write, because locks are not stored
-		e.stored(g, sp, acks[0].First, acks[len(acks)-1].Last+1)
+		e.storeShareChanges(g, sp, acks[0].First, acks[len(acks)-1].Last+1)
 	}
 	return protocol.None
 }
 
 // renewLocks restarts the lock duration of the acquired records in [from, to).
-func (e *Engine) renew(g *group, sp *sharePartition, from, to protocol.Offset) {
+func (e *Engine) renewLocks(g *group, sp *sharePartition, from, to protocol.Offset) {
 	due := e.lockEnd(g)
 	for o := from; o < to; o++ {
 		sp.records[o-sp.start].due = due
@@ -163,7 +163,7 @@ func (e *Engine) watchLocks(g *group, sp *sharePartition, due protocol.Time) {
 // released record that has reached share.delivery.count.limit is archived instead of becoming available. A lowered
 // limit therefore takes effect here, not when records are acquired.
 func (e *Engine) settleShared(g *group, sp *sharePartition, from, to protocol.Offset, m protocol.MemberID, state ShareState) {
-	sp.runs(from, to, sameShare, func(first, end protocol.Offset, r *shareRecord) {
+	sp.eachRun(from, to, sameShare, func(first, end protocol.Offset, r *shareRecord) {
 		if r.state != ShareAcquired || m != 0 && r.member != m {
 			return
 		}
@@ -173,8 +173,8 @@ func (e *Engine) settleShared(g *group, sp *sharePartition, from, to protocol.Of
 			e.emitArchived(g, sp, first, end, r)
 		}
 		if state == ShareArchiving {
-			if state = e.archiving(g); state == ShareArchiving {
-				e.giveUp(g, sp, first, end, r.deliveries, rejected)
+			if state = e.giveUpState(g); state == ShareArchiving {
+				e.queueLetters(g, sp, first, end, r.deliveries, rejected)
 			}
 		}
 		for o := first; o < end; o++ {
@@ -186,7 +186,7 @@ func (e *Engine) settleShared(g *group, sp *sharePartition, from, to protocol.Of
 
 // storeShareChanges advances the start offset past finished records, writes the state of the records in [from,
 // to), and wakes the delayed ShareFetches.
-func (e *Engine) stored(g *group, sp *sharePartition, from, to protocol.Offset) {
+func (e *Engine) storeShareChanges(g *group, sp *sharePartition, from, to protocol.Offset) {
 	told := sp.start
 	e.moveShareStart(g, sp, sp.start)
 	e.writeShare(g, sp, from, to)
@@ -198,9 +198,9 @@ func (e *Engine) stored(g *group, sp *sharePartition, from, to protocol.Offset) 
 
 // releaseMemberRecords releases the records that a member has acquired, when its share session ends. The delivery
 // still counts, so a record that crashes every consumer is eventually archived (KAFKA-19972).
-func (e *Engine) closeShare(g *group, sp *sharePartition, m protocol.MemberID) {
+func (e *Engine) releaseMemberRecords(g *group, sp *sharePartition, m protocol.MemberID) {
 	any := false
-	sp.runs(sp.start, sp.end(), sameShare, func(first, end protocol.Offset, r *shareRecord) {
+	sp.eachRun(sp.start, sp.end(), sameShare, func(first, end protocol.Offset, r *shareRecord) {
 		if r.state == ShareAcquired && r.member == m {
 			any = true
 			e.emitShare(protocol.KindShareReleased, g, sp, m, first, end, int64(r.deliveries))
@@ -208,7 +208,7 @@ func (e *Engine) closeShare(g *group, sp *sharePartition, m protocol.MemberID) {
 	})
 	if any {
 		e.settleShared(g, sp, sp.start, sp.end(), m, ShareAvailable)
-		e.stored(g, sp, sp.start, sp.end())
+		e.storeShareChanges(g, sp, sp.start, sp.end())
 	}
 }
 
@@ -216,7 +216,7 @@ func (e *Engine) closeShare(g *group, sp *sharePartition, m protocol.MemberID) {
 // locks are not stored and the new leader has no record of them.
 func (e *Engine) forgetLocks(g *group, sp *sharePartition) {
 	any := false
-	sp.runs(sp.start, sp.end(), sameShare, func(first, end protocol.Offset, r *shareRecord) {
+	sp.eachRun(sp.start, sp.end(), sameShare, func(first, end protocol.Offset, r *shareRecord) {
 		if r.state != ShareAcquired {
 			return
 		}
@@ -227,9 +227,9 @@ func (e *Engine) forgetLocks(g *group, sp *sharePartition) {
 			*r = shareRecord{deliveries: r.deliveries - 1}
 		}
 	})
-	sp.regroup()
+	sp.rebuildBatches()
 	if any {
-		e.stored(g, sp, sp.start, sp.end())
+		e.storeShareChanges(g, sp, sp.start, sp.end())
 	}
 }
 
@@ -237,7 +237,7 @@ func (e *Engine) forgetLocks(g *group, sp *sharePartition) {
 // locks exist only in the leader's memory.
 func (e *Engine) shareLockTimer(t timer) {
 	at := placeOf(protocol.TopicID(t.key), protocol.Partition(t.epoch))
-	if g, p := e.groups.byID[t.owner], e.partitionAt(at.topic(), at.partition()); g != nil && p != nil && e.served(p) {
+	if g, p := e.groups.byID[t.owner], e.partitionAt(at.topic(), at.partition()); g != nil && p != nil && e.isServed(p) {
 		e.expireLocks(g, p)
 	}
 }
@@ -245,10 +245,10 @@ func (e *Engine) shareLockTimer(t timer) {
 // expireLocks releases the records whose locks have expired.
 func (e *Engine) expireLocks(g *group, p *partition) {
 	// The share-partition exists, because the timer would otherwise be stale.
-	i, _ := g.shared(placeOf(p.topic.id, p.index))
+	i, _ := g.findShare(placeOf(p.topic.id, p.index))
 	sp, any := g.shares[i], false
 	e.followLeader(g, sp, p)
-	sp.runs(sp.start, sp.end(), sameShare, func(first, end protocol.Offset, r *shareRecord) {
+	sp.eachRun(sp.start, sp.end(), sameShare, func(first, end protocol.Offset, r *shareRecord) {
 		if r.state == ShareAcquired && r.due <= e.now {
 			any = true
 			e.emitShare(protocol.KindShareLockExpired, g, sp, r.member, first, end, int64(r.deliveries))
@@ -256,6 +256,6 @@ func (e *Engine) expireLocks(g *group, p *partition) {
 		}
 	})
 	if any {
-		e.stored(g, sp, sp.start, sp.end())
+		e.storeShareChanges(g, sp, sp.start, sp.end())
 	}
 }

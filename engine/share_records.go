@@ -63,9 +63,9 @@ func (sp *sharePartition) batchAt(o protocol.Offset) (i int, there bool) {
 // rebuildBatches rebuilds the in-flight batches as a new partition leader would load them. The share coordinator
 // stores adjacent records with the same state and delivery count as one batch, and stores nothing about
 // undelivered records.
-func (sp *sharePartition) regroup() {
+func (sp *sharePartition) rebuildBatches() {
 	sp.batches = nil
-	sp.runs(sp.start, sp.end(), sameState, func(first, end protocol.Offset, r *shareRecord) {
+	sp.eachRun(sp.start, sp.end(), sameState, func(first, end protocol.Offset, r *shareRecord) {
 		if *r != (shareRecord{}) {
 			sp.batches = append(sp.batches, inFlightBatch{first, end})
 		}
@@ -74,7 +74,7 @@ func (sp *sharePartition) regroup() {
 
 // findShare returns the index of a partition in g.shares. If the partition is missing, it returns false and the
 // index at which to insert it.
-func (g *group) shared(at place) (i int, there bool) {
+func (g *group) findShare(at place) (i int, there bool) {
 	return lists.Search(len(g.shares), func(i int) int { return cmp.Compare(g.shares[i].at, at) })
 }
 
@@ -93,7 +93,7 @@ func (sp *sharePartition) next() protocol.Offset {
 }
 
 // eachRun calls visit for each maximal run of consecutive records in [from, to) that are equal according to same.
-func (sp *sharePartition) runs(from, to protocol.Offset, same func(a, b *shareRecord) bool, visit func(first, end protocol.Offset, r *shareRecord)) {
+func (sp *sharePartition) eachRun(from, to protocol.Offset, same func(a, b *shareRecord) bool, visit func(first, end protocol.Offset, r *shareRecord)) {
 	from, to = max(from, sp.start), min(to, sp.end())
 	for from < to {
 		r := &sp.records[from-sp.start]

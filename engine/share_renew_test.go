@@ -22,7 +22,7 @@ func TestShareLocksAreRenewed(t *testing.T) {
 			a.beat()
 			b.beat()
 		}
-		l.take()
+		l.drainReady()
 	}
 	wait(20_000)
 	if code := a.ack(protocol.AckRenew, 0, 0); code != protocol.None {
@@ -46,7 +46,7 @@ func TestShareRecordLimit(t *testing.T) {
 	l := shareLab(t, 3)
 	a, b := l.sharer("a", "orders"), l.sharer("b", "orders")
 	strict := func(s *sharer, most int32) {
-		s.take(l.do(&protocol.ShareFetch{Group: "s", Member: s.id, SessionEpoch: s.session, MaxBytes: 1 << 20, MaxRecords: most, Strict: true,
+		s.applyFetchReply(l.do(&protocol.ShareFetch{Group: "s", Member: s.id, SessionEpoch: s.session, MaxBytes: 1 << 20, MaxRecords: most, Strict: true,
 			Parts: []protocol.SharePart{{Topic: l.e.topics.byName["orders"]}}}))
 	}
 	strict(a, 1)

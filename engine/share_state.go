@@ -66,7 +66,7 @@ func base64URL(b []byte) string {
 // a full snapshot instead for the first write, for dirty state, and after shareUpdatesPerSnapshot updates.
 func (e *Engine) writeShare(g *group, sp *sharePartition, from, to protocol.Offset) {
 	sp.told = sp.start
-	if log := e.shareLog(g, sp.at); !e.served(log) {
+	if log := e.shareLog(g, sp.at); !e.isServed(log) {
 		// Let rewriteShares write the state later. A timer is needed, because a paused coordinator resumes without
 		// a leader change and only runs its timers.
 		if !sp.dirty {
@@ -95,7 +95,7 @@ func (e *Engine) writeShare(g *group, sp *sharePartition, from, to protocol.Offs
 	}
 	n := 0
 	var list []byte
-	sp.runs(from, to, sameState, func(first, end protocol.Offset, r *shareRecord) {
+	sp.eachRun(from, to, sameState, func(first, end protocol.Offset, r *shareRecord) {
 		state, deliveries := r.state, r.deliveries
 		// Locks are not stored, so store the record as it was before this delivery.
 		if state == ShareAcquired {

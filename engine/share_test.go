@@ -49,11 +49,11 @@ func (s *sharer) fetch(most int32, acks ...protocol.ShareAck) *protocol.Reply {
 	orders := s.l.e.topics.byName["orders"]
 	r := s.l.do(&protocol.ShareFetch{Group: "s", Member: s.id, SessionEpoch: s.session, MaxBytes: 1 << 20, MaxRecords: most,
 		Parts: []protocol.SharePart{{Topic: orders, Acks: acks}}})
-	s.take(r)
+	s.applyFetchReply(r)
 	return r
 }
 
-func (s *sharer) take(r *protocol.Reply) {
+func (s *sharer) applyFetchReply(r *protocol.Reply) {
 	s.l.t.Helper()
 	s.l.check()
 	s.has, s.counts = nil, nil
@@ -174,13 +174,13 @@ func TestShareDeliveryCountHasALimit(t *testing.T) {
 		if a.counts[0] != n {
 			t.Fatal(a.counts)
 		}
-		l.take()
+		l.drainReady()
 		for range 3 { // the member sends heartbeats but no acknowledgement, so the lock expires
 			l.now += 10_000
 			l.e.Tick(l.now)
 			a.beat()
 		}
-		kinds, _ := l.take()
+		kinds, _ := l.drainReady()
 		if i := slices.Index(kinds, protocol.KindShareLockExpired); i < 0 || (kinds[i+1] == protocol.KindShareArchived) != (n == 5) {
 			t.Fatal(kinds)
 		}
@@ -254,14 +254,14 @@ func TestShareFetchWaitsForRecords(t *testing.T) {
 	if r := l.do(c); r != nil {
 		t.Fatalf("%+v", r)
 	}
-	l.take()
+	l.drainReady()
 	l.fill(1)
-	_, replies := l.take()
+	_, replies := l.drainReady()
 	i := slices.IndexFunc(replies, func(r protocol.Reply) bool { return r.Token == l.tok-1 })
 	if i < 0 {
 		t.Fatal("new records did not complete the delayed ShareFetch")
 	}
-	a.take(&replies[i])
+	a.applyFetchReply(&replies[i])
 	a.want(0, 1)
 	c.SessionEpoch = 1
 	l.do(c)
@@ -271,15 +271,15 @@ func TestShareFetchWaitsForRecords(t *testing.T) {
 	b := l.sharer("b", "orders")
 	c.Member, c.SessionEpoch = "b", 0
 	l.do(c)
-	l.take()
+	l.drainReady()
 	a.session = 2
 	a.ack(protocol.AckRelease, 0, 0)
-	_, replies = l.take()
-	b.take(&replies[0])
+	_, replies = l.drainReady()
+	b.applyFetchReply(&replies[0])
 	b.want(0)
 	l.do(&protocol.ShareFetch{Group: "s", Member: "b", SessionEpoch: 1, MaxWaitMs: 500, MinBytes: 1, MaxBytes: 1000, MaxRecords: 10})
 	l.e.Apply(l.now, client, 0, &protocol.Disconnect{})
-	l.take()
+	l.drainReady()
 	if replies := l.wait(500); len(replies) != 0 {
 		t.Errorf("%+v", replies)
 	}

@@ -29,7 +29,7 @@ func (e *Engine) SharePartitions(id protocol.GroupID, dst []SharePartitionView) 
 	}
 	for _, sp := range g.shares {
 		v := SharePartitionView{Topic: sp.at.topic(), Partition: sp.at.partition(), Start: sp.start, End: sp.end()}
-		sp.runs(sp.start, sp.end(), sameShare, func(first, end protocol.Offset, r *shareRecord) {
+		sp.eachRun(sp.start, sp.end(), sameShare, func(first, end protocol.Offset, r *shareRecord) {
 			v.Runs = append(v.Runs, ShareRun{first, end, r.state, r.deliveries, r.member, r.due})
 		})
 		dst = append(dst, v)

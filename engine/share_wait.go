@@ -31,13 +31,13 @@ type delayedShareReply struct {
 
 // canWriteShareState reports whether the share coordinator of log is running, and the leader of partition p can
 // reach it.
-func (e *Engine) writable(p, log *partition) bool {
-	return e.leads(log) && e.reaches(p.actingLeader(), log.actingLeader())
+func (e *Engine) canWriteShareState(p, log *partition) bool {
+	return e.isLedByMain(log) && e.canReach(p.actingLeader(), log.actingLeader())
 }
 
 // replyShare sends a reply as soon as all of the given writes are replicated.
 func (e *Engine) replyShare(req protocol.Request, body protocol.Body, writes []shareWrite) {
-	w := delayedShareReply{at: req.Broker, reply: protocol.Reply{To: req.From, Token: req.Token, Offset: -1, At: -1, ThrottleMs: req.ThrottleMs, Body: body}, writes: e.unwritten(writes)}
+	w := delayedShareReply{at: req.Broker, reply: protocol.Reply{To: req.From, Token: req.Token, Offset: -1, At: -1, ThrottleMs: req.ThrottleMs, Body: body}, writes: e.unreplicatedWrites(writes)}
 	if len(w.writes) == 0 {
 		e.reply(req, protocol.None, body)
 		return
@@ -54,7 +54,7 @@ func (e *Engine) delayedShareReplyAt(id uint32) int {
 }
 
 // unreplicatedWrites returns the writes that are not replicated yet.
-func (e *Engine) unwritten(writes []shareWrite) (left []shareWrite) {
+func (e *Engine) unreplicatedWrites(writes []shareWrite) (left []shareWrite) {
 	for _, w := range writes {
 		if e.topicAt(e.shares.topic).partitions[w.log].highWatermark() < w.end {
 			left = append(left, w)
@@ -66,16 +66,16 @@ func (e *Engine) unwritten(writes []shareWrite) (left []shareWrite) {
 // completeShareReplies sends the delayed replies whose writes have all been replicated or have failed. It fails
 // the pending writes to the log partition failed (-1 for none), and the pending writes of the reply with that id
 // (0 for none).
-func (e *Engine) sharesWritten(failed protocol.Partition, id uint32) {
+func (e *Engine) completeShareReplies(failed protocol.Partition, id uint32) {
 	list := e.shares.replies
 	e.shares.replies = nil
 	for i := range list {
 		w := &list[i]
-		w.writes = e.unwritten(w.writes)
+		w.writes = e.unreplicatedWrites(w.writes)
 		n := 0
 		for _, one := range w.writes {
 			if one.log == failed || w.id == id {
-				w.reply.Body = failShare(w.reply.Body, one.part)
+				w.reply.Body = withFailedAck(w.reply.Body, one.part)
 			} else {
 				w.writes[n] = one
 				n++
@@ -92,10 +92,10 @@ func (e *Engine) sharesWritten(failed protocol.Partition, id uint32) {
 // failShareWrites fails the acknowledgements that wait for a log that has lost its leader. The next leader may
 // write other records at the same offsets, so its high watermark does not prove that these writes survived.
 func (e *Engine) failShareWrites(log protocol.Partition) {
-	e.sharesWritten(log, 0)
+	e.completeShareReplies(log, 0)
 	for i := range e.shares.delayed {
 		f := &e.shares.delayed[i]
-		waiting := e.unwritten(f.writes)
+		waiting := e.unreplicatedWrites(f.writes)
 		f.writes, f.answers = nil, slices.Clone(f.answers) // do not modify the slices in place, because a snapshot shares them
 		for _, w := range waiting {
 			if w.log == log {
@@ -109,7 +109,7 @@ func (e *Engine) failShareWrites(log protocol.Partition) {
 
 // withFailedAck returns a copy of a reply body in which the acknowledgement for one partition has failed with
 // CoordinatorNotAvailable. It copies the body because a snapshot may share it.
-func failShare(body protocol.Body, part int) protocol.Body {
+func withFailedAck(body protocol.Body, part int) protocol.Body {
 	switch b := body.(type) {
 	case *protocol.ShareAcknowledgeReply:
 		c := *b

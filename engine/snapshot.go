@@ -39,8 +39,8 @@ func (s *Snapshot) Size() int64 {
 	e.access.acls, e.access.quotas, e.groups.settings = nil, nil, nil
 	// Use fresh caches, because counting writes to them and a snapshot must not change.
 	e.groups.tally, e.txns.tally = tally{}, tally{}
-	n += e.holds()
-	e.eachPartition(func(p *partition) { n += p.CopyHolds() - p.Log.Holds() })
+	n += e.memoryBytes()
+	e.eachPartition(func(p *partition) { n += p.CopyMemoryBytes() - p.Log.MemoryBytes() })
 	for _, g := range e.groups.byID {
 		for i := 0; g != nil && i < len(g.members); i++ {
 			n -= size.Owned * g.members[i].partitionCount()

@@ -135,7 +135,7 @@ func TestSnapshotAnyInstant(t *testing.T) {
 		if got := snapshotFields.Dump(s.state); got != then {
 			t.Fatalf("seed %d: the snapshot differs from the engine; check how Engine.copy copies this field:\n%s", seed, statetest.Difference(then, got))
 		}
-		snapshotFields.Apart(t, f.e, s.state)
+		snapshotFields.CheckUnshared(t, f.e, s.state)
 		again := f.copy(New(Config{}))
 		f.run(1000)
 		if got := snapshotFields.Dump(s.state); got != then {

@@ -18,7 +18,7 @@ func (e *Engine) dropStale() {
 	all := ts.heap
 	ts.heap = make([]timer, 0, len(all)/2)
 	for i := range all {
-		if !e.stale(&all[i]) {
+		if !e.isStale(&all[i]) {
 			ts.push(all[i])
 		}
 	}
@@ -26,7 +26,7 @@ func (e *Engine) dropStale() {
 }
 
 // isStale reports whether a timer is obsolete, because its operation has completed or its owner is gone.
-func (e *Engine) stale(t *timer) bool {
+func (e *Engine) isStale(t *timer) bool {
 	switch t.kind {
 	case timerFetch:
 		return e.delayedFetchAt(t.owner) < 0
@@ -37,7 +37,7 @@ func (e *Engine) stale(t *timer) bool {
 	case timerLetters:
 		return e.lettersAt(t.owner) < 0
 	case timerShareLock:
-		return !e.locks(t)
+		return !e.hasDueLock(t)
 	case timerUnmute:
 		_, there := e.findCaller(protocol.Session(t.owner))
 		return !there
@@ -51,18 +51,18 @@ func (e *Engine) stale(t *timer) bool {
 		p := e.partitionAt(protocol.TopicID(t.owner), protocol.Partition(t.key))
 		return p == nil || p.rep == nil || !p.rep.timing || p.rep.timers != t.epoch
 	case timerReplica, timerISR, timerAlterISR, timerProduce:
-		return e.staleReplica(t)
+		return e.isStaleReplicaTimer(t)
 	case timerTxnTimeout, timerTxnMarkers, timerTxnComplete:
 		x := e.txns.byID[t.owner]
 		return x == nil || x.serial != t.epoch
 	case timerSession, timerJoin, timerSync, timerPending, timerDue:
 		g := e.groups.byID[t.owner]
-		return g == nil || g.stale(t, e.MemberName(protocol.MemberID(t.key)))
+		return g == nil || g.isStaleTimer(t, e.MemberName(protocol.MemberID(t.key)))
 	}
 	return false
 }
 
-func (e *Engine) staleReplica(t *timer) bool {
+func (e *Engine) isStaleReplicaTimer(t *timer) bool {
 	p := e.partitionAt(protocol.TopicID(t.owner), protocol.Partition(t.key>>4))
 	if p == nil || p.rep == nil {
 		return true
@@ -83,7 +83,7 @@ func (e *Engine) staleReplica(t *timer) bool {
 	return false
 }
 
-func (g *group) stale(t *timer, name string) bool {
+func (g *group) isStaleTimer(t *timer, name string) bool {
 	m := g.byName[name]
 	switch t.kind {
 	case timerJoin:
@@ -99,7 +99,7 @@ func (g *group) stale(t *timer, name string) bool {
 }
 
 // hasDueLock reports whether any record lock of the timer's share-partition has expired when the timer fires.
-func (e *Engine) locks(t *timer) bool {
+func (e *Engine) hasDueLock(t *timer) bool {
 	g, at := e.groups.byID[t.owner], placeOf(protocol.TopicID(t.key), protocol.Partition(t.epoch))
 	for i := 0; g != nil && i < len(g.shares); i++ {
 		if sp := g.shares[i]; sp.at == at {

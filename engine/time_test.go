@@ -33,15 +33,15 @@ func TestNoSettingHoldsTimeStill(t *testing.T) {
 			if setting.CheckDefaults([]protocol.ConfigEntry{entry}) != "" {
 				continue
 			}
-			t.Run(s.Name+"="+value, func(t *testing.T) { holdTime(t, uint64(seed), entry) })
+			t.Run(s.Name+"="+value, func(t *testing.T) { checkTimeAdvances(t, uint64(seed), entry) })
 		}
 	}
 }
 
-func holdTime(t *testing.T, seed uint64, entry protocol.ConfigEntry) {
+func checkTimeAdvances(t *testing.T, seed uint64, entry protocol.ConfigEntry) {
 	in := randomBytes(seed, 4000)
 	in[0] = 2 // three brokers
-	cfg := mixed(in)
+	cfg := mixerConfig(in)
 	cfg.Defaults = append(cfg.Defaults, entry)
 	m := &mixer{t: t, in: in[4:], asked: map[protocol.Token]string{}, e: New(cfg)}
 	m.begin()
@@ -72,12 +72,12 @@ func TestCleanerGoesOnWithAnotherBackoff(t *testing.T) {
 		c.must(&protocol.Produce{Topic: id, Acks: 1, Batch: b.Finish()})
 		c.wait(100_000)
 	}
-	if c.happened(protocol.KindLogCleaned, 0) != nil {
+	if c.lastEventOf(protocol.KindLogCleaned, 0) != nil {
 		t.Fatal("the cleaner ran despite an infinite backoff")
 	}
 	backoff("100")
 	c.wait(2_000)
-	if c.happened(protocol.KindLogCleaned, 0) == nil {
+	if c.lastEventOf(protocol.KindLogCleaned, 0) == nil {
 		t.Error("the cleaner did not run after the backoff was lowered to 100 ms")
 	}
 }

@@ -26,15 +26,15 @@ func (h *handler) CreateTopic(c *protocol.CreateTopic, req protocol.Request) {
 	}
 	misplaced := ""
 	if len(c.Replicas) > 0 {
-		misplaced = e.wrongPlaces(c.Replicas, 0, len(c.Replicas), len(c.Replicas[0]))
+		misplaced = e.manualAssignmentError(c.Replicas, 0, len(c.Replicas), len(c.Replicas[0]))
 	}
 	switch {
 	case !ValidTopicName(c.Name):
-		code, wrong = protocol.InvalidTopic, WrongTopicName(c.Name)
+		code, wrong = protocol.InvalidTopic, TopicNameError(c.Name)
 	case e.topicNamed(c.Name) != nil || c.Name == protocol.OffsetsTopic || c.Name == TransactionsTopic || c.Name == ShareStateTopic:
 		code, wrong = protocol.TopicAlreadyExists, "Topic '"+c.Name+"' already exists."
-	case e.collision(c.Name) != "":
-		code, wrong = protocol.InvalidTopic, "Topic '"+c.Name+"' collides with existing topic: "+e.collision(c.Name)
+	case e.collidingTopic(c.Name) != "":
+		code, wrong = protocol.InvalidTopic, "Topic '"+c.Name+"' collides with existing topic: "+e.collidingTopic(c.Name)
 	case partitions < 1 || partitions > protocol.MaxPartitions:
 		code, wrong = protocol.InvalidPartitions, "Number of partitions was set to an invalid non-positive value."
 		if partitions > 0 {
@@ -50,8 +50,8 @@ func (h *handler) CreateTopic(c *protocol.CreateTopic, req protocol.Request) {
 		code = protocol.InvalidConfig
 	case misplaced != "":
 		code, wrong = protocol.InvalidReplicaAssignment, misplaced
-	case e.tooMany(1, int(partitions)) != "":
-		code, wrong = protocol.PolicyViolation, e.tooMany(1, int(partitions))
+	case e.topicLimitError(1, int(partitions)) != "":
+		code, wrong = protocol.PolicyViolation, e.topicLimitError(1, int(partitions))
 	}
 	if code != protocol.None {
 		e.refuse(req, code, wrong)
@@ -77,20 +77,20 @@ func (h *handler) CreatePartitions(c *protocol.CreatePartitions, req protocol.Re
 			strconv.Itoa(int(c.Count))+" would not be an increase.")
 	case t.internal || c.Count > protocol.MaxPartitions:
 		e.reply(req, protocol.InvalidPartitions, nil)
-	case e.wrongPlaces(c.Replicas, len(t.partitions), int(c.Count)-len(t.partitions), t.factor()) != "":
-		e.refuse(req, protocol.InvalidReplicaAssignment, e.wrongPlaces(c.Replicas, len(t.partitions), int(c.Count)-len(t.partitions), t.factor()))
+	case e.manualAssignmentError(c.Replicas, len(t.partitions), int(c.Count)-len(t.partitions), t.factor()) != "":
+		e.refuse(req, protocol.InvalidReplicaAssignment, e.manualAssignmentError(c.Replicas, len(t.partitions), int(c.Count)-len(t.partitions), t.factor()))
 	case e.cluster.controller < 0:
 		e.reply(req, protocol.RequestTimedOut, nil)
-	case e.tooMany(0, int(c.Count)-len(t.partitions)) != "":
-		e.refuse(req, protocol.PolicyViolation, e.tooMany(0, int(c.Count)-len(t.partitions)))
+	case e.topicLimitError(0, int(c.Count)-len(t.partitions)) != "":
+		e.refuse(req, protocol.PolicyViolation, e.topicLimitError(0, int(c.Count)-len(t.partitions)))
 	default:
 		e.topics.serial++
 		e.emit(protocol.Event{Kind: protocol.KindPartitionsCreated, Session: req.From, Topic: t.id, Aux: int64(c.Count)})
 		factor := t.factor()
 		for i := range c.Replicas {
-			e.grow(t, int32(len(t.partitions))+1, 0, c.Replicas[i])
+			e.growTopic(t, int32(len(t.partitions))+1, 0, c.Replicas[i])
 		}
-		e.grow(t, c.Count, factor, nil)
+		e.growTopic(t, c.Count, factor, nil)
 		e.reply(req, protocol.None, nil)
 	}
 }
@@ -113,9 +113,9 @@ func (h *handler) DeleteTopic(c *protocol.DeleteTopic, req protocol.Request) {
 	delete(e.topics.byName, t.name)
 	e.topics.byID[t.id] = nil
 	e.emit(protocol.Event{Kind: protocol.KindTopicDeleted, Session: req.From, Topic: t.id, Bytes: []byte(t.name)})
-	e.forgetTopic(t.id, t.name)
+	e.removeTopicFromGroups(t.id, t.name)
 	e.reply(req, protocol.None, nil)
-	e.topicGone(t)
+	e.stopDeletedTopic(t)
 }
 
 // ValidTopicName reports whether Kafka accepts name as a topic name: 1 to 249 characters of a-z, A-Z, 0-9, dot,
@@ -134,7 +134,7 @@ func ValidTopicName(name string) bool {
 }
 
 // TopicNameError returns Kafka's error message for an invalid topic name.
-func WrongTopicName(name string) string {
+func TopicNameError(name string) string {
 	switch {
 	case name == "":
 		return "Topic name is invalid: the empty string is not allowed"
@@ -148,7 +148,7 @@ func WrongTopicName(name string) string {
 
 // collidingTopic returns the name of a topic that differs from name only in dots versus underscores, or "". Kafka
 // rejects such a pair, because both topics would have the same metric names.
-func (e *Engine) collision(name string) string {
+func (e *Engine) collidingTopic(name string) string {
 	for _, t := range e.topics.byID {
 		if t != nil && t.name != name && strings.ReplaceAll(t.name, ".", "_") == strings.ReplaceAll(name, ".", "_") {
 			return t.name
@@ -159,7 +159,7 @@ func (e *Engine) collision(name string) string {
 
 // topicLimitError returns an error message if the given numbers of new topics and partitions would exceed the
 // cluster's limits. Otherwise it returns "".
-func (e *Engine) tooMany(topics, partitions int) string {
+func (e *Engine) topicLimitError(topics, partitions int) string {
 	for _, t := range e.topics.byID {
 		if t != nil && !t.internal {
 			topics, partitions = topics+1, partitions+len(t.partitions)
@@ -175,14 +175,16 @@ func (e *Engine) tooMany(topics, partitions int) string {
 }
 
 // TopicLimits returns the maximum numbers of topics and partitions in the cluster. Internal topics do not count.
-func (e *Engine) Most() (topics, partitions int) { return e.topics.most, e.topics.mostPartitions }
+func (e *Engine) TopicLimits() (topics, partitions int) {
+	return e.topics.most, e.topics.mostPartitions
+}
 
 // stopDeletedTopic stops all replicas of a deleted topic, and answers the requests that wait for its partitions.
-func (e *Engine) topicGone(t *topic) {
+func (e *Engine) stopDeletedTopic(t *topic) {
 	for _, p := range t.partitions {
 		for i := 0; p.rep != nil && i < len(p.rep.replicas); i++ {
 			e.stopReplica(p, p.rep.replicas[i], protocol.UnknownTopicOrPartition)
 		}
 	}
-	e.wake(t.id, -1) // also wake the fetches of partitions without replication state
+	e.wakeReaders(t.id, -1) // also wake the fetches of partitions without replication state
 }

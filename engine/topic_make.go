@@ -8,7 +8,7 @@ import (
 // autoCreateMs is the delay until an auto-created topic appears in Metadata replies. Clients that send two
 // Metadata requests in a row rely on this delay: kafka-go treats a topic that it sees at that point as an old
 // topic.
-const askedMs = 50
+const autoCreateMs = 50
 
 // makeTopic creates a topic. If placed is set, it holds the replicas of each partition. Otherwise each partition
 // gets factor replicas, but not more than the number of brokers.
@@ -19,13 +19,13 @@ func (e *Engine) makeTopic(from protocol.Session, name string, partitions int32,
 	e.topics.byName[name] = t.id
 	ev := protocol.Event{Kind: protocol.KindTopicCreated, Session: from, Topic: t.id, Aux: int64(partitions), Bytes: []byte(name)}
 	if e.topics.asked {
-		ev.Epoch, t.told = 1, e.now.Plus(askedMs)
+		ev.Epoch, t.told = 1, e.now.Plus(autoCreateMs)
 	}
 	e.emit(ev)
 	for i := range placed {
-		e.grow(t, int32(i)+1, 0, placed[i])
+		e.growTopic(t, int32(i)+1, 0, placed[i])
 	}
-	e.grow(t, partitions, int(min(max(factor, 1), int64(len(e.cluster.brokers)))), nil)
+	e.growTopic(t, partitions, int(min(max(factor, 1), int64(len(e.cluster.brokers)))), nil)
 	if t.id == 1 {
 		e.watchLogs()
 	}
@@ -43,17 +43,17 @@ func (e *Engine) internalConfig(segmentBytes setting.OfBroker) setting.Topic {
 
 // growTopic adds partitions until the topic has the given total. Each new partition gets the given replicas or, if
 // replicas is nil, factor automatically placed replicas.
-func (e *Engine) grow(t *topic, partitions int32, factor int, replicas []int32) {
+func (e *Engine) growTopic(t *topic, partitions int32, factor int, replicas []int32) {
 	for int32(len(t.partitions)) < partitions {
 		p := &partition{topic: t, index: protocol.Partition(len(t.partitions)), home: protocol.FirstBroker}
 		t.partitions = append(t.partitions, p)
 		switch {
 		case replicas != nil:
 			e.assignReplicas(p, append(replicas[:0:0], replicas...))
-		case len(e.cluster.brokers) > 1 || !e.cluster.brokers[0].up():
+		case len(e.cluster.brokers) > 1 || !e.cluster.brokers[0].isUp():
 			e.assignReplicas(p, e.placeReplicas(t.id, p.index, factor))
 		}
-		e.localize(p)
+		e.applyLeaderDefaults(p)
 	}
 }
 

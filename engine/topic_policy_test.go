@@ -47,7 +47,7 @@ func TestMostTopics(t *testing.T) {
 func TestAskedTopics(t *testing.T) {
 	ask := func(e *Engine, who protocol.Session, name string) protocol.TopicMetadata {
 		t.Helper()
-		return as(t, e, who, &protocol.Metadata{Names: []string{name}, Create: true}).Body.(*protocol.MetadataReply).Topics[0]
+		return applyAs(t, e, who, &protocol.Metadata{Names: []string{name}, Create: true}).Body.(*protocol.MetadataReply).Topics[0]
 	}
 	e := New(Config{Topics: 1, Defaults: []protocol.ConfigEntry{{Name: "num.partitions", Value: "3"}}})
 	if m := ask(e, bob, "a topic"); m.Code != protocol.InvalidTopic {
@@ -59,7 +59,7 @@ func TestAskedTopics(t *testing.T) {
 	if m := ask(e, bob, "first"); m.Code != protocol.UnknownTopicOrPartition {
 		t.Errorf("a second request at the same instant returned %+v, want UnknownTopicOrPartition", m)
 	}
-	request(t, e, e.now.Plus(askedMs), &protocol.Metadata{})
+	request(t, e, e.now.Plus(autoCreateMs), &protocol.Metadata{})
 	if m := ask(e, bob, "first"); m.Code != protocol.None || len(m.Partitions) != 3 {
 		t.Errorf("a request after the auto-creation delay returned %+v, want a topic with 3 partitions", m)
 	}
@@ -75,7 +75,7 @@ func TestAskedTopics(t *testing.T) {
 		t.Errorf("a request with auto-creation disabled returned %+v, want UnknownTopicOrPartition", m)
 	}
 
-	e = guarded(t)
+	e = newAuthorizingEngine(t)
 	addRule(t, e, "Allow", "User:bob", "Describe", "Topic", "new", "Literal", "*")
 	if m := ask(e, bob, "new"); m.Code != protocol.TopicAuthorizationFailed || e.topicNamed("new") != nil {
 		t.Errorf("a user without the Create permission got %+v, want TopicAuthorizationFailed and no new topic", m)

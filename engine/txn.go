@@ -31,20 +31,20 @@ var txnStateNames = [txnStates]string{"Empty", "Ongoing", "PrepareCommit", "Prep
 func (s TxnState) String() string { return txnStateNames[s] }
 
 const (
-	rested    = 1<<TxnEmpty | 1<<TxnCompleteCommit | 1<<TxnCompleteAbort
-	preparing = 1<<TxnPrepareCommit | 1<<TxnPrepareAbort
+	idleTxnStates = 1<<TxnEmpty | 1<<TxnCompleteCommit | 1<<TxnCompleteAbort
+	preparing     = 1<<TxnPrepareCommit | 1<<TxnPrepareAbort
 )
 
 // txnBefore holds, for each state, the bit set of its valid previous states
 // (TransactionMetadata.validPreviousStates).
 var txnBefore = [txnStates]uint8{
-	TxnEmpty:             rested,
-	TxnOngoing:           rested | 1<<TxnOngoing,
+	TxnEmpty:             idleTxnStates,
+	TxnOngoing:           idleTxnStates | 1<<TxnOngoing,
 	TxnPrepareCommit:     1 << TxnOngoing,
 	TxnPrepareAbort:      1<<TxnOngoing | 1<<TxnPrepareEpochFence,
 	TxnCompleteCommit:    1 << TxnPrepareCommit,
 	TxnCompleteAbort:     1 << TxnPrepareAbort,
-	TxnDead:              rested,
+	TxnDead:              idleTxnStates,
 	TxnPrepareEpochFence: 1 << TxnOngoing,
 }
 
@@ -54,7 +54,7 @@ func (s TxnState) in(set uint8) bool { return set>>s&1 != 0 }
 // mayFollow reports whether the transition from the state before to s is valid. With bumps (KIP-890), a producer
 // can also abort a transaction that has no partitions.
 func (s TxnState) mayFollow(before TxnState, bumps bool) bool {
-	return before.in(txnBefore[s]) || bumps && s == TxnPrepareAbort && before.in(rested)
+	return before.in(txnBefore[s]) || bumps && s == TxnPrepareAbort && before.in(idleTxnStates)
 }
 
 // lastEpoch is the highest epoch that a producer can get. The next value is reserved for fencing. A producer that
@@ -124,10 +124,12 @@ func (e *Engine) txnLog(x *txn) *partition { return e.topicAt(e.txns.topic).part
 
 // hasPendingWrite reports whether the last record of a transactional id is not replicated yet. Until it is, the
 // coordinator makes no further state change (Kafka's pendingState).
-func (e *Engine) pending(x *txn) bool { return x != nil && e.txnLog(x).highWatermark() < x.stored }
+func (e *Engine) hasPendingWrite(x *txn) bool {
+	return x != nil && e.txnLog(x).highWatermark() < x.stored
+}
 
 // resetTxnTimer sets a timer for a transactional id, and makes all of its earlier timers stale.
-func (e *Engine) again(x *txn, kind timerKind, at protocol.Time) {
+func (e *Engine) resetTxnTimer(x *txn, kind timerKind, at protocol.Time) {
 	x.serial++
 	e.timers.set(timer{at: at, kind: kind, owner: x.id, epoch: x.serial})
 }

@@ -8,7 +8,7 @@ import (
 
 // checkProducer returns None if the producer with that id and epoch can add to the transaction now, and otherwise
 // an error code. x can be nil.
-func (x *txn) admits(producer int64, epoch int16) protocol.Code {
+func (x *txn) checkProducer(producer int64, epoch int16) protocol.Code {
 	switch {
 	case x == nil:
 		return protocol.InvalidProducerIDMapping
@@ -30,7 +30,7 @@ func (x *txn) admits(producer int64, epoch int16) protocol.Code {
 // bump (KIP-890).
 func (e *Engine) addPartitions(from protocol.Session, name string, producer int64, epoch int16, tps []protocol.TopicPartition, bumps bool) protocol.Code {
 	x := e.txnNamed(name)
-	if code := x.admits(producer, epoch); code != protocol.None {
+	if code := x.checkProducer(producer, epoch); code != protocol.None {
 		return code
 	}
 	begins := x.state != TxnOngoing
@@ -43,9 +43,9 @@ func (e *Engine) addPartitions(from protocol.Session, name string, producer int6
 	}
 	if begins {
 		// Add 1 ms, because a transaction times out only when its timeout is exceeded.
-		e.again(x, timerTxnTimeout, e.now.Plus(protocol.Time(x.timeoutMs)).Plus(1))
+		e.resetTxnTimer(x, timerTxnTimeout, e.now.Plus(protocol.Time(x.timeoutMs)).Plus(1))
 	}
-	e.enter(from, x, TxnOngoing, x.producer)
+	e.setTxnState(from, x, TxnOngoing, x.producer)
 	if begins {
 		e.emitTxn(from, protocol.KindTxnBegun, x)
 	}
@@ -60,7 +60,7 @@ func (h *handler) AddPartitionsToTxn(c *protocol.AddPartitionsToTxn, req protoco
 	e := (*Engine)(h)
 	body := &protocol.CodesReply{Codes: make([]protocol.Code, len(c.Partitions))}
 	code := e.tryAddPartitions(c, req, body.Codes)
-	e.answerStored(req, c.TransactionalID, code, body)
+	e.replyWhenTxnStored(req, c.TransactionalID, code, body)
 }
 
 // tryAddPartitions handles AddPartitionsToTxn. It sets a code for each partition in codes, and returns the code
@@ -69,7 +69,7 @@ func (e *Engine) tryAddPartitions(c *protocol.AddPartitionsToTxn, req protocol.R
 	unknown := false
 	for i, tp := range c.Partitions {
 		codes[i] = protocol.OperationNotAttempted
-		if code := e.denied(req.From, protocol.OpWrite, protocol.OnTopic, tp.Topic); code != protocol.None {
+		if code := e.checkAuthorization(req.From, protocol.OpWrite, protocol.OnTopic, tp.Topic); code != protocol.None {
 			codes[i], unknown = code, true
 		} else if e.partitionAt(e.topicID(tp.Topic), tp.Partition) == nil {
 			codes[i], unknown = protocol.UnknownTopicOrPartition, true
@@ -81,11 +81,11 @@ func (e *Engine) tryAddPartitions(c *protocol.AddPartitionsToTxn, req protocol.R
 		code = protocol.InvalidRequest
 	case unknown:
 		return protocol.None
-	case e.closedTxn(req.Broker, c.TransactionalID) != protocol.None:
-		code = e.closedTxn(req.Broker, c.TransactionalID)
+	case e.txnCoordinatorError(req.Broker, c.TransactionalID) != protocol.None:
+		code = e.txnCoordinatorError(req.Broker, c.TransactionalID)
 	case c.VerifyOnly:
 		x := e.txnNamed(c.TransactionalID)
-		if code = x.admits(c.ProducerID, c.Epoch); code != protocol.None {
+		if code = x.checkProducer(c.ProducerID, c.Epoch); code != protocol.None {
 			break
 		}
 		for i, tp := range c.Partitions {
@@ -112,13 +112,13 @@ func (h *handler) AddOffsetsToTxn(c *protocol.AddOffsetsToTxn, req protocol.Requ
 	e := (*Engine)(h)
 	code := protocol.InvalidRequest
 	if c.TransactionalID != "" {
-		code = e.closedTxn(req.Broker, c.TransactionalID)
+		code = e.txnCoordinatorError(req.Broker, c.TransactionalID)
 	}
 	if code == protocol.None {
 		tp := e.offsetsPartition(c.Group).name()
 		code = e.addPartitions(req.From, c.TransactionalID, c.ProducerID, c.Epoch, []protocol.TopicPartition{tp}, false)
 	}
-	e.answerStored(req, c.TransactionalID, code, nil)
+	e.replyWhenTxnStored(req, c.TransactionalID, code, nil)
 }
 
 // enlist makes sure that a partition is part of the producer's transaction before the first batch is appended
@@ -132,23 +132,23 @@ func (e *Engine) enlist(req protocol.Request, p *partition, name string, produce
 		return protocol.None
 	}
 	x := e.txnNamed(name)
-	if e.pending(x) && x.state == TxnOngoing && x.admits(producer, epoch) == protocol.None {
+	if e.hasPendingWrite(x) && x.state == TxnOngoing && x.checkProducer(producer, epoch) == protocol.None {
 		return notYet // wait, because an earlier added partition is not replicated yet
 	}
-	code, tp := e.reachTxn(req.Broker, name), p.name()
+	code, tp := e.reachTxnCoordinator(req.Broker, name), p.name()
 	switch {
 	case code != protocol.None:
 	case add:
 		code = e.addPartitions(req.From, name, producer, epoch, []protocol.TopicPartition{tp}, true)
 	default:
-		if code = x.admits(producer, epoch); code == protocol.None && !x.has(tp) {
+		if code = x.checkProducer(producer, epoch); code == protocol.None && !x.has(tp) {
 			code = protocol.TransactionAbortable
 		}
 	}
 	switch {
 	case code == protocol.ProducerFenced:
 		return protocol.InvalidProducerEpoch // clients expect this code from Produce
-	case code == protocol.None && e.pending(x):
+	case code == protocol.None && e.hasPendingWrite(x):
 		return notYet
 	}
 	return code
@@ -159,7 +159,7 @@ const newestProduceVersion = 12
 
 // enlistProduce calls enlist for a Produce request, and converts the result to an error code that clients of that
 // Produce version understand.
-func (e *Engine) enlisted(req protocol.Request, p *partition, c *protocol.Produce, h *batch.Header) protocol.Code {
+func (e *Engine) enlistProduce(req protocol.Request, p *partition, c *protocol.Produce, h *batch.Header) protocol.Code {
 	if c.TransactionalID == "" {
 		return protocol.TransactionalIDAuthorizationFailed
 	}

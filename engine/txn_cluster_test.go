@@ -14,12 +14,12 @@ import (
 type clusterTxn struct {
 	c    *testCluster
 	name string
-	p    producing
+	p    testProducer
 	seqs map[protocol.Partition]int32
 }
 
 // sendWithRetries sends a command again and again until the reply has no retriable error, and returns that reply.
-func (c *testCluster) try(cmd protocol.Command) protocol.Reply {
+func (c *testCluster) sendWithRetries(cmd protocol.Command) protocol.Reply {
 	c.t.Helper()
 	for range 2000 {
 		tok := c.at(0, cmd)
@@ -51,38 +51,38 @@ func (c *testCluster) producer(name string) *clusterTxn {
 
 func (x *clusterTxn) init() {
 	x.c.t.Helper()
-	r := x.c.try(&protocol.InitProducerID{TransactionalID: x.name, TimeoutMs: 20_000, ProducerID: -1, Epoch: -1})
+	r := x.c.sendWithRetries(&protocol.InitProducerID{TransactionalID: x.name, TimeoutMs: 20_000, ProducerID: -1, Epoch: -1})
 	if r.Code != protocol.None {
 		x.c.t.Fatalf("InitProducerID failed with %v", r.Code)
 	}
-	x.take(r.Body.(*protocol.InitProducerIDReply).ProducerID, r.Body.(*protocol.InitProducerIDReply).Epoch)
+	x.setIdentity(r.Body.(*protocol.InitProducerIDReply).ProducerID, r.Body.(*protocol.InitProducerIDReply).Epoch)
 }
 
-func (x *clusterTxn) take(id int64, epoch int16) {
-	x.p, x.seqs = producing{id: id, epoch: epoch, txn: true}, map[protocol.Partition]int32{}
+func (x *clusterTxn) setIdentity(id int64, epoch int16) {
+	x.p, x.seqs = testProducer{id: id, epoch: epoch, txn: true}, map[protocol.Partition]int32{}
 }
 
 func (x *clusterTxn) produce(id protocol.TopicID, p protocol.Partition, v string) protocol.Code {
 	x.c.t.Helper()
 	x.p.seq = x.seqs[p]
 	cmd := &protocol.Produce{Topic: id, Partition: p, Acks: -1, TransactionalID: x.name, Batch: x.p.batch(int64(x.c.now), v)}
-	r := x.c.try(cmd)
+	r := x.c.sendWithRetries(cmd)
 	x.seqs[p] = x.p.seq
 	return r.Code
 }
 
 func (x *clusterTxn) end(commit bool) protocol.Code {
 	x.c.t.Helper()
-	r := x.c.try(&protocol.EndTxn{TransactionalID: x.name, ProducerID: x.p.id, Epoch: x.p.epoch, Commit: commit})
+	r := x.c.sendWithRetries(&protocol.EndTxn{TransactionalID: x.name, ProducerID: x.p.id, Epoch: x.p.epoch, Commit: commit})
 	if r.Code == protocol.None {
-		x.take(r.Body.(*protocol.EndTxnReply).ProducerID, r.Body.(*protocol.EndTxnReply).Epoch)
+		x.setIdentity(r.Body.(*protocol.EndTxnReply).ProducerID, r.Body.(*protocol.EndTxnReply).Epoch)
 	}
 	return r.Code
 }
 
 func (c *testCluster) readCommitted(id protocol.TopicID, p protocol.Partition) []string {
 	c.t.Helper()
-	b := &bank{e: c.e, topic: id}
+	b := &txnCluster{e: c.e, topic: id}
 	w := &randomTxns{b: b}
 	return w.values(p, 1<<20)
 }
@@ -278,9 +278,9 @@ func TestProduceWaitsForItsPartition(t *testing.T) {
 	for _, crash := range []bool{false, true} {
 		c := startCluster(t, 3, 20, "transaction.state.log.num.partitions=1", "offsets.topic.num.partitions=1")
 		id := c.topic("orders", 1, 3)
-		c.try(&protocol.FindCoordinator{Key: "g"}) // creates __consumer_offsets
+		c.sendWithRetries(&protocol.FindCoordinator{Key: "g"}) // creates __consumer_offsets
 		c.wait(1000)
-		c.try(&protocol.OffsetCommit{Group: "g", Generation: -1, Offsets: []protocol.CommitOffset{{Topic: "orders", LeaderEpoch: -1}}})
+		c.sendWithRetries(&protocol.OffsetCommit{Group: "g", Generation: -1, Offsets: []protocol.CommitOffset{{Topic: "orders", LeaderEpoch: -1}}})
 		x := c.producer("tx")
 		c.wait(1000)
 		first := c.at(0, &protocol.Produce{Topic: id, Acks: -1, TransactionalID: "tx", Batch: x.p.batch(int64(c.now), "a")})
@@ -288,7 +288,7 @@ func TestProduceWaitsForItsPartition(t *testing.T) {
 		offsets := c.at(0, &protocol.TxnOffsetCommit{TransactionalID: "tx", Group: "g", ProducerID: x.p.id, Epoch: x.p.epoch, Generation: -1,
 			Offsets: []protocol.CommitOffset{{Topic: "orders", Offset: 1, LeaderEpoch: -1}}})
 		log := c.e.txnLog(c.e.txnNamed("tx"))
-		if v, _ := c.e.Partition(id, 0); v.LogEnd != 0 || c.e.pending(c.e.txnNamed("tx")) != true || len(c.bodies) != 0 && c.codes[first] != 0 {
+		if v, _ := c.e.Partition(id, 0); v.LogEnd != 0 || c.e.hasPendingWrite(c.e.txnNamed("tx")) != true || len(c.bodies) != 0 && c.codes[first] != 0 {
 			t.Fatalf("right after the produce the partition is %+v, want an empty log and a pending coordinator write", v)
 		}
 		if crash {
@@ -357,7 +357,7 @@ func TestTransactionIsAbortedWhenThatCanBeStored(t *testing.T) {
 	c := startCluster(t, 4, 1, "transaction.state.log.num.partitions=1", "transaction.state.log.min.isr=3")
 	c.topic("orders", 1, 1)
 	x := c.producer("t")
-	if r := c.try(&protocol.AddPartitionsToTxn{TransactionalID: "t", ProducerID: x.p.id, Epoch: x.p.epoch, Partitions: []protocol.TopicPartition{{Topic: "orders", Partition: 0}}}); r.Code != protocol.None {
+	if r := c.sendWithRetries(&protocol.AddPartitionsToTxn{TransactionalID: "t", ProducerID: x.p.id, Epoch: x.p.epoch, Partitions: []protocol.TopicPartition{{Topic: "orders", Partition: 0}}}); r.Code != protocol.None {
 		t.Fatal(r.Code)
 	}
 	state := func() string {

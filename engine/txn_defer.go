@@ -19,7 +19,7 @@ type delayedTxnCommand struct {
 
 // postponeTxnCommand delays a command until the last record of a transactional id is replicated. cmd must be a
 // copy that the engine owns.
-func (e *Engine) postpone(req protocol.Request, name string, timeoutMs int32, cmd protocol.Command, timedOut protocol.Body) {
+func (e *Engine) postponeTxnCommand(req protocol.Request, name string, timeoutMs int32, cmd protocol.Command, timedOut protocol.Body) {
 	if timeoutMs <= 0 {
 		timeoutMs = defaultProduceTimeoutMs
 	}
@@ -33,13 +33,13 @@ func (e *Engine) postpone(req protocol.Request, name string, timeoutMs int32, cm
 func (e *Engine) postponeProduce(c *protocol.Produce, req protocol.Request) {
 	own := *c
 	own.Batch = append(c.Batch[:0:0], c.Batch...)
-	e.postpone(req, c.TransactionalID, c.TimeoutMs, &own, nil)
+	e.postponeTxnCommand(req, c.TransactionalID, c.TimeoutMs, &own, nil)
 }
 
 func (e *Engine) postponeTxnCommit(c *protocol.TxnOffsetCommit, req protocol.Request) {
 	own := *c
 	own.Offsets = append(c.Offsets[:0:0], c.Offsets...)
-	e.postpone(req, c.TransactionalID, 0, &own, &protocol.OffsetCommitReply{Codes: make([]protocol.Code, len(c.Offsets))})
+	e.postponeTxnCommand(req, c.TransactionalID, 0, &own, &protocol.OffsetCommitReply{Codes: make([]protocol.Code, len(c.Offsets))})
 }
 
 // retryDelayed makes sure that the delayed commands are retried within ms. One timer is enough, because each retry
@@ -63,9 +63,9 @@ func (e *Engine) applyDelayed() {
 		p := e.topicAt(e.txns.topic).partitions[d.log]
 		b := e.brokerAt(d.Broker)
 		switch {
-		case d.Broker != 0 && !b.up():
+		case d.Broker != 0 && !b.isUp():
 			e.refuseDown(d.Request, d.cmd)
-		case p.highWatermark() >= d.end || !e.leads(p):
+		case p.highWatermark() >= d.end || !e.isLedByMain(p):
 			e.handle(d.Request, d.cmd)
 		case e.now >= d.until:
 			e.ready.Replies = append(e.ready.Replies, protocol.Reply{To: d.From, Token: d.Token, Code: protocol.RequestTimedOut, Offset: -1, At: -1, Body: d.timedOut})

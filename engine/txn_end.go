@@ -13,7 +13,7 @@ func (h *handler) EndTxn(c *protocol.EndTxn, req protocol.Request) {
 	body := &protocol.EndTxnReply{ProducerID: -1, Epoch: -1}
 	code := protocol.InvalidRequest
 	if c.TransactionalID != "" {
-		code = e.closedTxn(req.Broker, c.TransactionalID)
+		code = e.txnCoordinatorError(req.Broker, c.TransactionalID)
 	}
 	if code == protocol.None {
 		x := e.txnNamed(c.TransactionalID)
@@ -24,7 +24,7 @@ func (h *handler) EndTxn(c *protocol.EndTxn, req protocol.Request) {
 			}
 		}
 	}
-	e.answerStored(req, c.TransactionalID, code, body)
+	e.replyWhenTxnStored(req, c.TransactionalID, code, body)
 }
 
 // tryEndTxn validates an EndTxn request and ends the transaction. From version 5, a retry can be recognized
@@ -80,7 +80,7 @@ func (e *Engine) prepareEnd(from protocol.Session, x *txn, commit bool) {
 	if commit {
 		to = TxnPrepareCommit
 	}
-	e.enter(from, x, to, x.producer)
+	e.setTxnState(from, x, to, x.producer)
 	e.sendMarkers(x)
 }
 
@@ -95,7 +95,7 @@ func (e *Engine) completeTxn(x *txn) {
 	if x.next >= 0 { // the epochs are exhausted, so the producer continues with a new id
 		producer, x.next, x.epoch = x.next, -1, 0
 	}
-	e.enter(0, x, to, producer)
+	e.setTxnState(0, x, to, producer)
 	x.serial++ // makes all timers of the transaction stale
 }
 
@@ -106,7 +106,7 @@ func (e *Engine) expireTxns() {
 	for _, x := range e.txns.byID {
 		switch {
 		case x == nil:
-		case x.state.in(rested) && e.closedTxn(0, x.name) == protocol.None && e.wall()-x.updated >= protocol.Time(e.settings.Value[setting.TxnExpirationMs]):
+		case x.state.in(idleTxnStates) && e.txnCoordinatorError(0, x.name) == protocol.None && e.wall()-x.updated >= protocol.Time(e.settings.Value[setting.TxnExpirationMs]):
 			x.state = TxnDead
 			e.writeTxn(0, x)
 			e.emitTxn(0, protocol.KindTxnForgotten, x)

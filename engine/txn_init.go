@@ -11,7 +11,7 @@ func (e *Engine) initTxn(c *protocol.InitProducerID, req protocol.Request) (*txn
 	if c.TimeoutMs <= 0 || int64(c.TimeoutMs) > e.settings.Value[setting.TxnMaxTimeoutMs] {
 		return nil, protocol.InvalidTransactionTimeout
 	}
-	if code := e.closedTxn(req.Broker, c.TransactionalID); code != protocol.None {
+	if code := e.txnCoordinatorError(req.Broker, c.TransactionalID); code != protocol.None {
 		return nil, code
 	}
 	x := e.txnNamed(c.TransactionalID)
@@ -21,7 +21,7 @@ func (e *Engine) initTxn(c *protocol.InitProducerID, req protocol.Request) (*txn
 	}
 	recovers := c.ProducerID >= 0
 	switch {
-	case recovers && !x.knows(c.ProducerID, c.Epoch):
+	case recovers && !x.canRecover(c.ProducerID, c.Epoch):
 		return nil, protocol.ProducerFenced
 	case x.state.in(preparing):
 		return nil, protocol.ConcurrentTransactions
@@ -48,14 +48,14 @@ func (e *Engine) initTxn(c *protocol.InitProducerID, req protocol.Request) (*txn
 		return nil, protocol.ProducerFenced
 	}
 	x.timeoutMs, x.start, x.bumps = c.TimeoutMs, -1, false
-	e.enter(req.From, x, TxnEmpty, producer)
+	e.setTxnState(req.From, x, TxnEmpty, producer)
 	e.emitTxn(req.From, protocol.KindProducerID, x)
 	return x, protocol.None
 }
 
 // canRecover reports whether a recovering producer can be the owner of the transactional id (KIP-360). It must
 // have the current producer id, or the previous id with an exhausted epoch.
-func (x *txn) knows(producer int64, epoch int16) bool {
+func (x *txn) canRecover(producer int64, epoch int16) bool {
 	return x.epoch < 0 || producer == x.producer || producer == x.previous && epoch >= lastEpoch
 }
 
@@ -64,7 +64,7 @@ func (x *txn) knows(producer int64, epoch int16) bool {
 // (TransactionCoordinator.endTxnEpochBumped).
 func (e *Engine) fenceTxn(from protocol.Session, x *txn) {
 	x.epoch, x.before = x.epoch+1, -1
-	e.enter(from, x, TxnPrepareEpochFence, x.producer)
+	e.setTxnState(from, x, TxnPrepareEpochFence, x.producer)
 	e.emitTxn(from, protocol.KindTxnFenced, x)
 	e.prepareEnd(from, x, false)
 }
@@ -78,7 +78,7 @@ func (h *handler) InitProducerID(c *protocol.InitProducerID, req protocol.Reques
 		if code == protocol.None {
 			body.ProducerID, body.Epoch = x.producer, x.epoch
 		}
-		e.answerStored(req, c.TransactionalID, code, body)
+		e.replyWhenTxnStored(req, c.TransactionalID, code, body)
 	case c.Transactional:
 		e.reply(req, protocol.InvalidRequest, nil)
 	default:

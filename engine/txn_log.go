@@ -8,7 +8,7 @@ import (
 
 // setTxnState changes the state of a transactional id and writes it to the log. If producer is a new producer id,
 // the caller must already have set the epoch for it.
-func (e *Engine) enter(from protocol.Session, x *txn, to TxnState, producer int64) {
+func (e *Engine) setTxnState(from protocol.Session, x *txn, to TxnState, producer int64) {
 	if !to.mayFollow(x.state, x.bumps) {
 		panic("engine: " + x.name + " from " + x.state.String() + " to " + to.String())
 	}
@@ -162,12 +162,12 @@ func DecodeTransactionRecord(key, value []byte) (TransactionRecord, error) {
 func (rec *TransactionRecord) read(v *message.Reader) {
 	v.Bad = v.Int16() != transactionLogValue
 	rec.ProducerID, rec.Epoch, rec.TimeoutMs = v.Int64(), v.Int16(), v.Int32()
-	if state := v.Take(1); state != nil {
+	if state := v.Next(1); state != nil {
 		rec.State = TxnState(state[0])
 	}
 	v.Bad = v.Bad || rec.State >= txnStates
 	for n := v.Uvarint() - 1; n > 0 && !v.Bad; n-- { // a null array is encoded as 0, and has no topics
-		topic := string(v.Take(v.Uvarint() - 1))
+		topic := string(v.Next(v.Uvarint() - 1))
 		for m := v.Uvarint() - 1; m > 0 && !v.Bad; m-- {
 			rec.Partitions = append(rec.Partitions, protocol.TopicPartition{Topic: topic, Partition: protocol.Partition(v.Int32())})
 		}
@@ -177,7 +177,7 @@ func (rec *TransactionRecord) read(v *message.Reader) {
 	rec.Previous, rec.Next = -1, -1
 	for n := v.Uvarint(); n > 0 && !v.Bad; n-- {
 		tag := v.Uvarint()
-		field := message.Reader{Rest: v.Take(v.Uvarint())}
+		field := message.Reader{Rest: v.Next(v.Uvarint())}
 		switch tag {
 		case tagPreviousProducer:
 			rec.Previous = field.Int64()
@@ -217,7 +217,7 @@ func (e *Engine) loadTransactions(index protocol.Partition) {
 		switch {
 		case x == nil || x.log != index:
 		case x.state == TxnOngoing:
-			e.again(x, timerTxnTimeout, max(e.now, (x.start-e.date).Plus(protocol.Time(x.timeoutMs)).Plus(1)))
+			e.resetTxnTimer(x, timerTxnTimeout, max(e.now, (x.start-e.date).Plus(protocol.Time(x.timeoutMs)).Plus(1)))
 		case x.state.in(preparing):
 			e.sendMarkers(x)
 		}

@@ -17,7 +17,7 @@ type writtenMarker struct {
 	epoch int32            // the leader epoch in which the marker was written
 }
 
-func (e *Engine) named(tp protocol.TopicPartition) *partition {
+func (e *Engine) partitionOf(tp protocol.TopicPartition) *partition {
 	return e.partitionAt(e.topicID(tp.Topic), tp.Partition)
 }
 
@@ -26,31 +26,31 @@ func (e *Engine) sendMarkers(x *txn) {
 	x.markers, x.written = append([]protocol.TopicPartition(nil), x.partitions...), nil
 	x.serial++
 	x.requested, x.retryAt, x.told = 0, 0, false
-	e.goOn(x)
+	e.advanceTxnEnd(x)
 }
 
 // advanceTxnEnd runs the next step in ending a decided transaction. When the decision is replicated, it sends a
 // request to the leader of each partition that has no marker yet. When all markers are replicated, it schedules
 // the completion. It always leaves a timer set for the next step.
-func (e *Engine) goOn(x *txn) {
-	waits := e.pending(x)
+func (e *Engine) advanceTxnEnd(x *txn) {
+	waits := e.hasPendingWrite(x)
 	if !waits {
-		e.tellDecision(x)
+		e.emitDecision(x)
 		e.checkWritten(x)
 		if len(x.markers)+len(x.written) == 0 {
-			e.again(x, timerTxnComplete, e.now)
+			e.resetTxnTimer(x, timerTxnComplete, e.now)
 			return
 		}
 		e.requestMarkers(x)
 	}
 	if x.requested == 0 && x.retryAt <= e.now {
 		x.retryAt = e.now.Plus(txnRetryMs)
-		e.later(x, 0, txnRetryMs)
+		e.setMarkerTimer(x, 0, txnRetryMs)
 	}
 }
 
 // emitDecision emits the event for a transaction's commit or abort decision, at most once.
-func (e *Engine) tellDecision(x *txn) {
+func (e *Engine) emitDecision(x *txn) {
 	if x.told {
 		return
 	}
@@ -64,7 +64,7 @@ func (e *Engine) tellDecision(x *txn) {
 
 // setMarkerTimer sets a timer that writes a transaction's markers at one broker. For broker 0, the timer calls
 // advanceTxnEnd instead.
-func (e *Engine) later(x *txn, broker int32, ms protocol.Time) {
+func (e *Engine) setMarkerTimer(x *txn, broker int32, ms protocol.Time) {
 	e.timers.set(timer{at: e.now.Plus(ms), kind: timerTxnMarkers, owner: x.id, key: uint32(broker), epoch: x.serial})
 }
 
@@ -74,12 +74,12 @@ func (e *Engine) requestMarkers(x *txn) {
 	c := e.txnLog(x).actingLeader()
 	for _, tp := range x.markers {
 		to := c // the coordinator itself handles a deleted partition
-		if p := e.named(tp); p != nil {
+		if p := e.partitionOf(tp); p != nil {
 			to = p.leader()
 		}
-		if b := e.brokerAt(to); b != nil && x.requested&b.bit() == 0 && e.reaches(c, to) {
+		if b := e.brokerAt(to); b != nil && x.requested&b.bit() == 0 && e.canReach(c, to) {
 			x.requested |= b.bit()
-			e.later(x, to, e.delay(c, to))
+			e.setMarkerTimer(x, to, e.delay(c, to))
 		}
 	}
 }
@@ -88,17 +88,17 @@ func (e *Engine) requestMarkers(x *txn) {
 // marker.
 func (e *Engine) writeMarkers(x *txn, broker int32) {
 	if broker == 0 {
-		e.goOn(x)
+		e.advanceTxnEnd(x)
 		return
 	}
 	x.requested &^= e.brokerAt(broker).bit()
 	m := batch.EndTxn{Commit: x.state == TxnPrepareCommit, CoordinatorEpoch: e.txnLog(x).epoch}
 	left := x.markers[:0:0]
 	for _, tp := range x.markers {
-		p := e.named(tp)
+		p := e.partitionOf(tp)
 		switch {
 		case p == nil:
-		case p.leader() != broker || !e.leads(p):
+		case p.leader() != broker || !e.isLedByMain(p):
 			left = append(left, tp)
 		case p.producers.CheckMarker(x.producer, x.epoch, m.CoordinatorEpoch) == 0:
 			e.writeMarker(p, x.producer, x.epoch, m)
@@ -112,7 +112,7 @@ func (e *Engine) writeMarkers(x *txn, broker int32) {
 		answer = txnRetryMs // no marker could be written, so retry later
 	}
 	x.markers = left
-	e.later(x, 0, answer)
+	e.setMarkerTimer(x, 0, answer)
 }
 
 // checkWritten removes the replicated markers from x.written. If the leader of a partition has changed, its marker
@@ -120,7 +120,7 @@ func (e *Engine) writeMarkers(x *txn, broker int32) {
 func (e *Engine) checkWritten(x *txn) {
 	left := x.written[:0:0]
 	for _, w := range x.written {
-		switch p := e.named(w.TopicPartition); {
+		switch p := e.partitionOf(w.TopicPartition); {
 		case p == nil || p.topic.id != w.topic || p.epoch == w.epoch && p.highWatermark() >= w.end:
 		case p.epoch != w.epoch:
 			x.markers = append(x.markers, w.TopicPartition)
@@ -142,9 +142,9 @@ func (x *txn) waitsFor(p *partition) bool {
 
 // replyWhenTxnStored sends a reply when the last record of a transactional id is replicated (acks=all). It replies
 // at once if code is an error or no write is pending.
-func (e *Engine) answerStored(req protocol.Request, name string, code protocol.Code, body protocol.Body) {
+func (e *Engine) replyWhenTxnStored(req protocol.Request, name string, code protocol.Code, body protocol.Body) {
 	x := e.txnNamed(name)
-	if code != protocol.None || !e.pending(x) {
+	if code != protocol.None || !e.hasPendingWrite(x) {
 		e.reply(req, code, body)
 		return
 	}
@@ -154,7 +154,7 @@ func (e *Engine) answerStored(req protocol.Request, name string, code protocol.C
 
 // txnCoordinatorError returns the reason why a broker cannot handle a command for a transactional id now, or None
 // if it can.
-func (e *Engine) closedTxn(broker int32, name string) protocol.Code {
+func (e *Engine) txnCoordinatorError(broker int32, name string) protocol.Code {
 	_, code := e.coordinatorFor(broker, name, true)
 	if code != protocol.None {
 		return code
@@ -162,7 +162,7 @@ func (e *Engine) closedTxn(broker int32, name string) protocol.Code {
 	t := e.topicAt(e.txns.topic)
 	p := t.partitions[protocol.CoordinatorPartition(name, int32(len(t.partitions)))]
 	switch {
-	case e.pending(e.txnNamed(name)):
+	case e.hasPendingWrite(e.txnNamed(name)):
 		return protocol.ConcurrentTransactions
 	case p.rep != nil && p.rep.main.lead != nil && p.belowMinISR(p.rep.main.lead):
 		return protocol.CoordinatorNotAvailable // Kafka's coordinator maps NOT_ENOUGH_REPLICAS to this code
@@ -172,18 +172,18 @@ func (e *Engine) closedTxn(broker int32, name string) protocol.Code {
 
 // reachTxnCoordinator is like txnCoordinatorError, but for a partition leader that must contact the coordinator on
 // another broker.
-func (e *Engine) reachTxn(broker int32, name string) protocol.Code {
+func (e *Engine) reachTxnCoordinator(broker int32, name string) protocol.Code {
 	id, code := e.coordinatorFor(broker, name, true)
 	switch {
 	case broker != 0 && id >= 0 && id != broker:
-		if !e.reaches(broker, id) {
+		if !e.canReach(broker, id) {
 			return protocol.NetworkException
 		}
-		return e.closedTxn(id, name)
+		return e.txnCoordinatorError(id, name)
 	case code != protocol.None:
 		return code
 	}
-	return e.closedTxn(broker, name)
+	return e.txnCoordinatorError(broker, name)
 }
 
 // writeMarker appends the control batch that ends a producer's transaction in one partition, and returns its
@@ -200,6 +200,6 @@ func (e *Engine) writeMarker(p *partition, id int64, epoch int16, m batch.EndTxn
 	}
 	e.emit(protocol.Event{Kind: kind, Topic: p.topic.id, Partition: p.index, Epoch: int32(epoch), Offset: at, End: at + 1, Aux: id})
 	e.settleTxns(p, stable, hw)
-	e.endOffsets(p, id, m.Commit, p.End, false)
+	e.completePendingOffsets(p, id, m.Commit, p.End, false)
 	return at
 }

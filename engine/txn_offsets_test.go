@@ -7,7 +7,7 @@ import (
 	"partita/engine/protocol"
 )
 
-func (b *bank) committed(group string, stable bool) protocol.FetchedOffset {
+func (b *txnCluster) committed(group string, stable bool) protocol.FetchedOffset {
 	b.t.Helper()
 	r := b.must(&protocol.OffsetFetch{Group: group, Partitions: []protocol.TopicPartition{{Topic: "orders", Partition: 0}}, RequireStable: stable})
 	return r.Body.(*protocol.OffsetFetchReply).Offsets[0]
@@ -18,7 +18,7 @@ func (x *transactor) commit(group string, offset protocol.Offset) *protocol.TxnO
 		Offsets: []protocol.CommitOffset{{Topic: "orders", Offset: offset, LeaderEpoch: -1}}}
 }
 
-func (b *bank) fill(n int) {
+func (b *txnCluster) fill(n int) {
 	for range n {
 		b.must(&protocol.Produce{Topic: b.topic, Acks: 1, Batch: records(0, "in")})
 	}
@@ -26,7 +26,7 @@ func (b *bank) fill(n int) {
 
 func TestTransactionalOffsets(t *testing.T) {
 	for _, commit := range []bool{true, false} {
-		b := newBank(t)
+		b := newTxnCluster(t)
 		b.fill(5)
 		x := b.producer("tx")
 		b.must(&protocol.OffsetCommit{Group: "g", Generation: -1, Offsets: []protocol.CommitOffset{{Topic: "orders", Offset: 1, LeaderEpoch: -1}}})
@@ -40,7 +40,7 @@ func TestTransactionalOffsets(t *testing.T) {
 		if r := b.must(&protocol.OffsetFetch{Group: "g", All: true, RequireStable: true}); r.Body.(*protocol.OffsetFetchReply).Offsets[0].Code != protocol.UnstableOffsetCommit {
 			t.Errorf("OffsetFetch for all partitions with RequireStable returned %+v, want UnstableOffsetCommit", r.Body)
 		}
-		x.ended(b.request(x.end(commit)))
+		x.applyEndTxnReply(b.request(x.end(commit)))
 		b.tick(b.now)
 		want := protocol.Offset(1)
 		if commit {
@@ -55,20 +55,20 @@ func TestTransactionalOffsets(t *testing.T) {
 // TestLaterCommitWins checks that a transaction's offset does not replace an offset that was committed later
 // (KAFKA-5600).
 func TestLaterCommitWins(t *testing.T) {
-	b := newBank(t)
+	b := newTxnCluster(t)
 	b.fill(9)
 	x := b.producer("tx")
 	b.must(x.commit("g", 3))
 	b.must(x.commit("g", 4))
 	b.must(&protocol.OffsetCommit{Group: "g", Generation: -1, Offsets: []protocol.CommitOffset{{Topic: "orders", Offset: 9, LeaderEpoch: -1}}})
-	x.ended(b.request(x.end(true)))
+	x.applyEndTxnReply(b.request(x.end(true)))
 	b.tick(b.now)
 	if f := b.committed("g", true); f.Offset != 9 {
 		t.Errorf("%+v", f)
 	}
 	b.must(x.commit("g", 5))
 	b.must(x.commit("g", 6))
-	x.ended(b.request(x.end(true)))
+	x.applyEndTxnReply(b.request(x.end(true)))
 	b.tick(b.now)
 	if f := b.committed("g", true); f.Offset != 6 {
 		t.Errorf("%+v", f)
@@ -76,7 +76,7 @@ func TestLaterCommitWins(t *testing.T) {
 }
 
 func TestTransactionalOffsetsRefusals(t *testing.T) {
-	b := newBank(t)
+	b := newTxnCluster(t)
 	b.fill(3)
 	x := b.producer("tx")
 	old := x.commit("g", 1)
@@ -104,10 +104,10 @@ func TestTransactionalOffsetsRefusals(t *testing.T) {
 }
 
 func TestDescribeProducers(t *testing.T) {
-	b := newBank(t)
+	b := newTxnCluster(t)
 	x := b.producer("tx")
 	b.must(x.produce(b.topic, 0, "a", "b"))
-	p := producing{id: 900}
+	p := testProducer{id: 900}
 	b.must(&protocol.Produce{Topic: b.topic, Acks: 1, Batch: p.batch(7, "c")})
 	got := b.must(&protocol.DescribeProducers{Topic: b.topic}).Body.(*protocol.DescribeProducersReply).Producers
 	want := []protocol.DescribedProducer{{ProducerID: x.p.id, Epoch: 0, LastSequence: 1, LastTimestamp: 0, CoordinatorEpoch: -1, TxnStart: 0}, {ProducerID: 900, Epoch: 0, LastSequence: 0, LastTimestamp: 7, CoordinatorEpoch: -1, TxnStart: -1}}

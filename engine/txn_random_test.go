@@ -12,10 +12,10 @@ import (
 )
 
 // txnOutcome is the outcome of a transaction, as the test derives it from replies alone.
-type fate int
+type txnOutcome int
 
 const (
-	undecided fate = iota
+	undecided txnOutcome = iota
 	committing
 	aborting
 )
@@ -23,11 +23,11 @@ const (
 // randomTxns runs transactional producers that crash, time out and fence each other. It tracks the transaction and
 // the outcome of each record.
 type randomTxns struct {
-	b        *bank
+	b        *txnCluster
 	r        *rand.Rand
 	txns     []*transactor
 	of       []int          // index of each producer's open transaction; -1 for none
-	fates    []fate         // outcome of each transaction
+	fates    []txnOutcome   // outcome of each transaction
 	records  map[string]int // transaction index by record value; -1 for a non-transactional record
 	written  [3]int         // number of records in each partition
 	lastSeen [3][]string
@@ -55,7 +55,7 @@ func (w *randomTxns) restart(i int) {
 		w.b.t.Fatalf("InitProducerID failed with %v", r.Code)
 	}
 	body := r.Body.(*protocol.InitProducerIDReply)
-	x.take(body.ProducerID, body.Epoch)
+	x.setIdentity(body.ProducerID, body.Epoch)
 	if w.of[i] >= 0 {
 		w.fates[w.of[i]], w.of[i] = aborting, -1
 	}
@@ -112,7 +112,7 @@ func (w *randomTxns) end(i int, commit bool) {
 	if w.of[i] < 0 {
 		if r.Code == protocol.None {
 			body := r.Body.(*protocol.EndTxnReply)
-			x.take(body.ProducerID, body.Epoch)
+			x.setIdentity(body.ProducerID, body.Epoch)
 		}
 		return
 	}
@@ -122,7 +122,7 @@ func (w *randomTxns) end(i int, commit bool) {
 			f = committing
 		}
 		body := r.Body.(*protocol.EndTxnReply)
-		x.take(body.ProducerID, body.Epoch)
+		x.setIdentity(body.ProducerID, body.Epoch)
 	} else {
 		w.restart(i)
 	}
@@ -138,7 +138,7 @@ func (w *randomTxns) values(p protocol.Partition, limit int32) (values []string)
 		if len(part.Records) == 0 {
 			return values
 		}
-		shown := visible(part, at)
+		shown := visibleOffsets(part, at)
 		for bytes := part.Records; len(bytes) > 0; {
 			h, _ := batch.Parse(bytes)
 			it, r := batch.Records(bytes), batch.Record{}
@@ -154,7 +154,7 @@ func (w *randomTxns) values(p protocol.Partition, limit int32) (values []string)
 
 // checkVisible checks that read_committed consumers see no records of open or aborted transactions, and that they
 // still see every record that they saw before.
-func (w *randomTxns) look() {
+func (w *randomTxns) checkVisible() {
 	for p := range protocol.Partition(3) {
 		values := w.values(p, int32(w.r.IntN(2000)+1))
 		for i, v := range values {
@@ -174,7 +174,7 @@ func (w *randomTxns) look() {
 
 // checkRebuild rebuilds the producer and transaction state from the logs in a copy of the engine, and checks that
 // it equals the original state.
-func (w *randomTxns) rebuilds() {
+func (w *randomTxns) checkRebuild() {
 	was := w.b.e
 	now := was.Snapshot().state.copy()
 	for _, t := range now.topics.byID {
@@ -213,7 +213,7 @@ func sameTxn(a, b *txn) bool {
 }
 
 func runRandomTxns(t *testing.T, seed uint64) uint64 {
-	b := newBank(t, protocol.ConfigEntry{Name: "transaction.state.log.num.partitions", Value: "3"})
+	b := newTxnCluster(t, protocol.ConfigEntry{Name: "transaction.state.log.num.partitions", Value: "3"})
 	w := &randomTxns{b: b, r: rand.New(rand.NewPCG(seed, 11)), records: map[string]int{}}
 	for i := range 3 {
 		w.txns = append(w.txns, &transactor{t: t, e: b.e, id: "tx" + string(rune('a'+i)), now: &b.now})
@@ -228,16 +228,16 @@ func runRandomTxns(t *testing.T, seed uint64) uint64 {
 	}
 	for range 120 {
 		w.step()
-		w.look()
+		w.checkVisible()
 	}
-	w.rebuilds()
+	w.checkRebuild()
 	b.tick(b.now + 100_000) // all open transactions time out
 	for i, f := range w.fates {
 		if f == undecided {
 			w.fates[i] = aborting
 		}
 	}
-	w.look()
+	w.checkVisible()
 	seen := 0
 	for p := range w.lastSeen {
 		seen += len(w.lastSeen[p])
@@ -251,7 +251,7 @@ func runRandomTxns(t *testing.T, seed uint64) uint64 {
 	if seen != want {
 		t.Fatalf("seed %d: consumers see %d records, want the %d committed records", seed, seen, want)
 	}
-	w.rebuilds()
+	w.checkRebuild()
 	return b.e.Digest()
 }
 

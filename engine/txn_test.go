@@ -14,25 +14,25 @@ type transactor struct {
 	e    *Engine
 	id   string
 	now  *protocol.Time
-	p    producing
+	p    testProducer
 	seqs map[protocol.TopicPartition]int32
 }
 
 // txnCluster is a test cluster with one topic, for the tests of transactions.
-type bank struct {
+type txnCluster struct {
 	t     *testing.T
 	e     *Engine
 	topic protocol.TopicID
 	now   protocol.Time
 }
 
-func newBank(t *testing.T, entries ...protocol.ConfigEntry) *bank {
+func newTxnCluster(t *testing.T, entries ...protocol.ConfigEntry) *txnCluster {
 	e := New(Config{Seed: 1, Defaults: entries})
 	r := request(t, e, 0, &protocol.CreateTopic{Name: "orders", Partitions: 3, ReplicationFactor: 1})
-	return &bank{t: t, e: e, topic: r.Body.(*protocol.CreateTopicReply).Topic}
+	return &txnCluster{t: t, e: e, topic: r.Body.(*protocol.CreateTopicReply).Topic}
 }
 
-func (b *bank) request(cmd protocol.Command) protocol.Reply {
+func (b *txnCluster) request(cmd protocol.Command) protocol.Reply {
 	b.t.Helper()
 	r := request(b.t, b.e, b.now, cmd)
 	if err := b.e.Check(); err != nil {
@@ -42,7 +42,7 @@ func (b *bank) request(cmd protocol.Command) protocol.Reply {
 }
 
 // must sends a request and fails the test if the reply has an error code.
-func (b *bank) must(cmd protocol.Command) protocol.Reply {
+func (b *txnCluster) must(cmd protocol.Command) protocol.Reply {
 	b.t.Helper()
 	r := b.request(cmd)
 	if r.Code != protocol.None {
@@ -51,7 +51,7 @@ func (b *bank) must(cmd protocol.Command) protocol.Reply {
 	return r
 }
 
-func (b *bank) tick(at protocol.Time) {
+func (b *txnCluster) tick(at protocol.Time) {
 	b.now = at
 	b.e.Tick(at)
 	b.e.Advance()
@@ -60,17 +60,17 @@ func (b *bank) tick(at protocol.Time) {
 	}
 }
 
-func (b *bank) producer(id string) *transactor {
+func (b *txnCluster) producer(id string) *transactor {
 	b.t.Helper()
 	r := b.must(&protocol.InitProducerID{TransactionalID: id, TimeoutMs: 60_000, ProducerID: -1, Epoch: -1})
 	x := &transactor{t: b.t, e: b.e, id: id, now: &b.now}
-	x.take(r.Body.(*protocol.InitProducerIDReply).ProducerID, r.Body.(*protocol.InitProducerIDReply).Epoch)
+	x.setIdentity(r.Body.(*protocol.InitProducerIDReply).ProducerID, r.Body.(*protocol.InitProducerIDReply).Epoch)
 	return x
 }
 
 // setIdentity sets the producer id and epoch, and restarts all sequence numbers at 0.
-func (x *transactor) take(id int64, epoch int16) {
-	x.p, x.seqs = producing{id: id, epoch: epoch, txn: true}, map[protocol.TopicPartition]int32{}
+func (x *transactor) setIdentity(id int64, epoch int16) {
+	x.p, x.seqs = testProducer{id: id, epoch: epoch, txn: true}, map[protocol.TopicPartition]int32{}
 }
 
 func (x *transactor) produce(topic protocol.TopicID, partition protocol.Partition, values ...string) *protocol.Produce {
@@ -86,35 +86,35 @@ func (x *transactor) end(commit bool) *protocol.EndTxn {
 }
 
 // applyEndTxnReply copies the new producer id and epoch from an EndTxn reply. It fails the test on an error.
-func (x *transactor) ended(r protocol.Reply) {
+func (x *transactor) applyEndTxnReply(r protocol.Reply) {
 	x.t.Helper()
 	body, ok := r.Body.(*protocol.EndTxnReply)
 	if r.Code != protocol.None || !ok {
 		x.t.Fatalf("EndTxn failed with %v", r.Code)
 	}
-	x.take(body.ProducerID, body.Epoch)
+	x.setIdentity(body.ProducerID, body.Epoch)
 }
 
-func (b *bank) state(id string) protocol.DescribedTransaction {
+func (b *txnCluster) state(id string) protocol.DescribedTransaction {
 	b.t.Helper()
 	return b.must(&protocol.DescribeTransactions{TransactionalIDs: []string{id}}).Body.(*protocol.DescribeTransactionsReply).Transactions[0]
 }
 
 // stateNow returns the state of a transaction without sending a request, so no timers fire.
-func (b *bank) stateNow(id string) TxnState { return b.e.txnNamed(id).state }
+func (b *txnCluster) stateNow(id string) TxnState { return b.e.txnNamed(id).state }
 
-func (b *bank) read(partition protocol.Partition) []protocol.Offset {
+func (b *txnCluster) read(partition protocol.Partition) []protocol.Offset {
 	part := b.e.readPart(0, &protocol.FetchPart{Topic: b.topic, Partition: partition, MaxBytes: 1 << 20}, 1<<20, true, true, "")
-	return visible(part, 0)
+	return visibleOffsets(part, 0)
 }
 
-func (b *bank) view(partition protocol.Partition) PartitionView {
+func (b *txnCluster) view(partition protocol.Partition) PartitionView {
 	v, _ := b.e.Partition(b.topic, partition)
 	return v
 }
 
 func TestTransactionCommits(t *testing.T) {
-	b := newBank(t)
+	b := newTxnCluster(t)
 	x := b.producer("tx")
 	b.must(x.produce(b.topic, 0, "a", "b"))
 	b.must(x.produce(b.topic, 1, "c"))
@@ -138,7 +138,7 @@ func TestTransactionCommits(t *testing.T) {
 	if b.stateNow("tx") != TxnPrepareCommit {
 		t.Errorf("state after EndTxn: got %v, want PrepareCommit", b.stateNow("tx"))
 	}
-	x.ended(r)
+	x.applyEndTxnReply(r)
 	b.e.Tick(b.now) // writes the transaction markers
 	got := drain(b.e)
 	if len(got) != 1 || len(got[0].Body.(*protocol.FetchReply).Parts[0].Records) == 0 {
@@ -153,14 +153,14 @@ func TestTransactionCommits(t *testing.T) {
 }
 
 func TestTransactionAborts(t *testing.T) {
-	b := newBank(t)
+	b := newTxnCluster(t)
 	x := b.producer("tx")
 	b.must(x.produce(b.topic, 0, "a", "b"))
 	b.must(&protocol.Produce{Topic: b.topic, Acks: 1, Batch: records(0, "plain")})
-	x.ended(b.request(x.end(false)))
+	x.applyEndTxnReply(b.request(x.end(false)))
 	b.tick(b.now)
 	b.must(x.produce(b.topic, 0, "c")) // The new epoch starts again at sequence number 0.
-	x.ended(b.request(x.end(true)))
+	x.applyEndTxnReply(b.request(x.end(true)))
 	b.tick(b.now)
 	if got := b.read(0); !slices.Equal(got, []protocol.Offset{2, 4}) {
 		t.Errorf("offsets visible with read_committed: got %v, want [2 4]", got)
@@ -176,7 +176,7 @@ func TestTransactionAborts(t *testing.T) {
 
 // TestTransactionEvents checks the kinds and the order of the events that a transaction emits.
 func TestTransactionEvents(t *testing.T) {
-	b := newBank(t)
+	b := newTxnCluster(t)
 	var kinds []protocol.Kind
 	watch := func(cmd protocol.Command) {
 		b.e.Apply(b.now, client, 1, cmd)
@@ -190,7 +190,7 @@ func TestTransactionEvents(t *testing.T) {
 	}
 	watch(&protocol.InitProducerID{TransactionalID: "tx", TimeoutMs: 1000, ProducerID: -1, Epoch: -1})
 	x := &transactor{t: t, e: b.e, id: "tx", now: &b.now}
-	x.take(0, 0)
+	x.setIdentity(0, 0)
 	watch(x.produce(b.topic, 0, "a"))
 	watch(x.produce(b.topic, 0, "b"))
 	watch(&protocol.TxnOffsetCommit{TransactionalID: "tx", Group: "g", ProducerID: 0, Generation: -1, Offsets: []protocol.CommitOffset{{Topic: "orders", Offset: 1}}})
@@ -211,7 +211,7 @@ func TestTransactionEvents(t *testing.T) {
 
 // TestZombieIsFenced checks that a second producer with the same transactional id fences the first producer.
 func TestZombieIsFenced(t *testing.T) {
-	b := newBank(t)
+	b := newTxnCluster(t)
 	old := b.producer("tx")
 	b.must(old.produce(b.topic, 0, "a"))
 	init := &protocol.InitProducerID{TransactionalID: "tx", TimeoutMs: 60_000, ProducerID: -1, Epoch: -1}
@@ -243,7 +243,7 @@ func TestZombieIsFenced(t *testing.T) {
 }
 
 func TestTransactionTimesOut(t *testing.T) {
-	b := newBank(t)
+	b := newTxnCluster(t)
 	x := b.producer("tx")
 	b.must(x.produce(b.topic, 0, "a"))
 	b.tick(60_000)
@@ -257,9 +257,9 @@ func TestTransactionTimesOut(t *testing.T) {
 	if r := b.request(x.end(true)); r.Code != protocol.InvalidTxnState {
 		t.Errorf("commit after the timeout: got %v, want INVALID_TXN_STATE", r.Code)
 	}
-	x.ended(b.request(x.end(false))) // After an abort, the producer can start its next transaction.
+	x.applyEndTxnReply(b.request(x.end(false))) // After an abort, the producer can start its next transaction.
 	b.must(x.produce(b.topic, 0, "b"))
-	x.ended(b.request(x.end(true)))
+	x.applyEndTxnReply(b.request(x.end(true)))
 	if b.tick(b.now); b.stateNow("tx") != TxnCompleteCommit || len(b.read(0)) != 1 {
 		t.Errorf("transaction after the timeout: got state %v and visible offsets %v, want CompleteCommit and one offset", b.stateNow("tx"), b.read(0))
 	}
@@ -278,7 +278,7 @@ func TestTransactionVerification(t *testing.T) {
 		enabled string
 		want    protocol.Code
 	}{{9, "true", protocol.InvalidTxnState}, {11, "true", protocol.TransactionAbortable}, {12, "true", protocol.None}, {11, "false", protocol.None}} {
-		b := newBank(t, protocol.ConfigEntry{Name: "transaction.partition.verification.enable", Value: c.enabled})
+		b := newTxnCluster(t, protocol.ConfigEntry{Name: "transaction.partition.verification.enable", Value: c.enabled})
 		x := b.producer("tx")
 		cmd := x.produce(b.topic, 0, "a")
 		cmd.Version = c.version
@@ -296,7 +296,7 @@ func TestTransactionVerification(t *testing.T) {
 		cmd.Version = c.version
 		b.must(cmd)
 	}
-	b := newBank(t)
+	b := newTxnCluster(t)
 	x := b.producer("tx")
 	cmd := x.produce(b.topic, 0, "a")
 	cmd.TransactionalID = ""
@@ -306,7 +306,7 @@ func TestTransactionVerification(t *testing.T) {
 }
 
 func TestAddPartitionsRefusals(t *testing.T) {
-	b := newBank(t)
+	b := newTxnCluster(t)
 	x := b.producer("tx")
 	add := func(id string, producer int64, epoch int16, tps ...protocol.TopicPartition) []protocol.Code {
 		return b.request(&protocol.AddPartitionsToTxn{TransactionalID: id, ProducerID: producer, Epoch: epoch, Partitions: tps}).Body.(*protocol.CodesReply).Codes
@@ -323,7 +323,7 @@ func TestAddPartitionsRefusals(t *testing.T) {
 			t.Errorf("%s: got codes %v, want %v", name, c.got, c.want)
 		}
 	}
-	plain := producing{id: x.p.id, seq: 0}
+	plain := testProducer{id: x.p.id, seq: 0}
 	b.must(x.produce(b.topic, 0, "a"))
 	plain.seq = 1
 	if r := b.request(&protocol.Produce{Topic: b.topic, Acks: 1, Batch: plain.batch(0, "b")}); r.Code != protocol.InvalidTxnState {
@@ -334,7 +334,7 @@ func TestAddPartitionsRefusals(t *testing.T) {
 // TestEndTxnRaisesTheEpoch checks that EndTxn v5 raises the epoch, and that the producer gets a new id after the
 // last epoch. A retried EndTxn gets the same reply.
 func TestEndTxnRaisesTheEpoch(t *testing.T) {
-	b := newBank(t)
+	b := newTxnCluster(t)
 	x := b.producer("tx")
 	b.e.txnNamed("tx").epoch = lastEpoch - 1
 	b.e.writeTxn(0, b.e.txnNamed("tx"))
@@ -342,7 +342,7 @@ func TestEndTxnRaisesTheEpoch(t *testing.T) {
 	for range 2 {
 		b.must(x.produce(b.topic, 0, "a"))
 		end := x.end(true)
-		x.ended(b.request(end))
+		x.applyEndTxnReply(b.request(end))
 		b.e.Apply(b.now-1, client, 2, end) // Retry with an earlier time, so that no timer writes the markers.
 		b.tick(b.now)
 		if r := b.request(end); r.Code != protocol.None || r.Body.(*protocol.EndTxnReply).ProducerID != x.p.id || r.Body.(*protocol.EndTxnReply).Epoch != x.p.epoch {
@@ -360,19 +360,19 @@ func TestEndTxnRaisesTheEpoch(t *testing.T) {
 		t.Errorf("offsets visible with read_committed: got %v, want [0 2]", got)
 	}
 	// An empty transaction can be aborted, but not committed.
-	x.ended(b.request(x.end(true)))
+	x.applyEndTxnReply(b.request(x.end(true)))
 	b.tick(b.now)
 	if r := b.request(x.end(true)); r.Code != protocol.InvalidTxnState {
 		t.Errorf("commit of an empty transaction: got %v, want INVALID_TXN_STATE", r.Code)
 	}
-	x.ended(b.request(x.end(false)))
+	x.applyEndTxnReply(b.request(x.end(false)))
 	if b.tick(b.now); b.stateNow("tx") != TxnCompleteAbort || x.p.epoch != 2 {
 		t.Errorf("abort of an empty transaction: got state %v and epoch %d, want CompleteAbort and 2", b.stateNow("tx"), x.p.epoch)
 	}
 }
 
 func TestTransactionalIDExpires(t *testing.T) {
-	b := newBank(t)
+	b := newTxnCluster(t)
 	b.producer("tx")
 	b.producer("used")
 	b.now = 604_000_000
@@ -387,7 +387,7 @@ func TestTransactionalIDExpires(t *testing.T) {
 		t.Errorf("%+v", d)
 	}
 	p := b.e.topics.byID[b.e.txns.topic].partitions[protocol.CoordinatorPartition("tx", 50)]
-	bytes := lentFrom(p, p.End-1, 1)
+	bytes := readToEnd(p, p.End-1, 1)
 	var r batch.Record
 	it := batch.Records(bytes)
 	if it.Next(&r); r.Value != nil {
@@ -401,13 +401,13 @@ func TestTransactionalIDExpires(t *testing.T) {
 // TestTransactionRecords checks that the last log record of a transactional id has Kafka's format, as
 // kafka-dump-log would show it.
 func TestTransactionRecords(t *testing.T) {
-	b := newBank(t)
+	b := newTxnCluster(t)
 	x := b.producer("tx")
 	b.must(x.produce(b.topic, 2, "a"))
 	b.must(x.produce(b.topic, 0, "a"))
 	p := b.e.topics.byID[b.e.txns.topic].partitions[protocol.CoordinatorPartition("tx", 50)]
 	var r batch.Record
-	it := batch.Records(lentFrom(p, p.End-1, 1))
+	it := batch.Records(readToEnd(p, p.End-1, 1))
 	it.Next(&r)
 	if got, want := string(r.Key), "\x00\x00\x00\x02tx"; got != want {
 		t.Errorf("record key: got %q, want %q", got, want)
@@ -431,7 +431,7 @@ func TestTransactionRecords(t *testing.T) {
 
 // TestLoadTransactions checks that a new coordinator completes a commit that its predecessor prepared.
 func TestLoadTransactions(t *testing.T) {
-	b := newBank(t)
+	b := newTxnCluster(t)
 	x := b.producer("tx")
 	y := b.producer("open")
 	b.must(x.produce(b.topic, 0, "a"))
@@ -454,12 +454,12 @@ func TestLoadTransactions(t *testing.T) {
 
 // TestTopicIsDeletedInTransaction checks that a transaction still commits after its topic is deleted.
 func TestTopicIsDeletedInTransaction(t *testing.T) {
-	b := newBank(t)
+	b := newTxnCluster(t)
 	x := b.producer("tx")
 	b.must(x.produce(b.topic, 0, "a"))
 	b.must(&protocol.TxnOffsetCommit{TransactionalID: "tx", Group: "g", ProducerID: x.p.id, Epoch: x.p.epoch, Generation: -1, Offsets: []protocol.CommitOffset{{Topic: "orders", Offset: 1}}})
 	b.must(&protocol.DeleteTopic{Name: "orders"})
-	x.ended(b.request(x.end(true)))
+	x.applyEndTxnReply(b.request(x.end(true)))
 	if b.tick(b.now); b.stateNow("tx") != TxnCompleteCommit {
 		t.Errorf("%v", b.stateNow("tx"))
 	}
@@ -474,7 +474,7 @@ func BenchmarkTransaction(b *testing.B) {
 	e.Apply(0, client, 1, &protocol.CreateTopic{Name: "orders", Partitions: 2, Config: []protocol.ConfigEntry{{Name: "retention.bytes", Value: "1000000"}}})
 	e.Apply(0, client, 1, &protocol.InitProducerID{TransactionalID: "tx", TimeoutMs: 60_000, ProducerID: -1, Epoch: -1})
 	e.Advance()
-	var p producing
+	var p testProducer
 	p.txn = true
 	cmd := &protocol.Produce{Topic: 1, Acks: -1, TransactionalID: "tx", Batch: p.batch(0, string(make([]byte, 100)))}
 	end := &protocol.EndTxn{TransactionalID: "tx", Commit: true}

@@ -62,11 +62,11 @@ type coordCase struct {
 // coordRun runs the steps of a scenario. It defers the timers that write transaction markers, because the test
 // vector has its own step for writing them.
 type coordRun struct {
-	t    *testing.T
-	e    *Engine
-	now  protocol.Time
-	v2   bool
-	held []timer
+	t        *testing.T
+	e        *Engine
+	now      protocol.Time
+	v2       bool
+	deferred []timer
 }
 
 // tick is like Engine.Tick, but defers the timers that write transaction markers.
@@ -75,7 +75,7 @@ func (r *coordRun) tick(at protocol.Time) {
 	for len(ts.heap) > 0 && ts.heap[0].at <= at {
 		t := ts.pop()
 		if t.kind == timerTxnMarkers {
-			r.held = append(r.held, t)
+			r.deferred = append(r.deferred, t)
 			continue
 		}
 		r.e.now = max(r.e.now, t.at)
@@ -91,7 +91,7 @@ func (r *coordRun) request(cmd protocol.Command) protocol.Reply {
 	return r.e.ready.Replies[0]
 }
 
-func tps(t *testing.T, names []string) (list []protocol.TopicPartition) {
+func parseTopicPartitions(t *testing.T, names []string) (list []protocol.TopicPartition) {
 	for _, name := range names {
 		i := strings.LastIndexByte(name, '-')
 		index, err := strconv.Atoi(name[i+1:])
@@ -132,7 +132,7 @@ func (r *coordRun) step(s *coordStep) {
 			t.Errorf("%s: got %+v, want producer id %d and epoch %d", s.Op, reply.Body, *want.ProducerID, want.ProducerEpoch)
 		}
 	case "addPartitions", "verifyPartitions":
-		reply = r.request(&protocol.AddPartitionsToTxn{TransactionalID: name, ProducerID: id, Epoch: s.ProducerEpoch, Partitions: tps(t, s.Partitions), VerifyOnly: s.Op[0] == 'v'})
+		reply = r.request(&protocol.AddPartitionsToTxn{TransactionalID: name, ProducerID: id, Epoch: s.ProducerEpoch, Partitions: parseTopicPartitions(t, s.Partitions), VerifyOnly: s.Op[0] == 'v'})
 		for i, p := range s.Partitions {
 			got := reply.Body.(*protocol.CodesReply).Codes[i]
 			if w, ok := want.PartitionErrors[p]; ok && got.String() != w || !ok && got != reply.Code {
@@ -153,8 +153,8 @@ func (r *coordRun) step(s *coordStep) {
 		r.tick(r.now)
 	case "markersWritten":
 		r.tick(r.now)
-		held := r.held
-		r.held = nil
+		held := r.deferred
+		r.deferred = nil
 		for _, timer := range held {
 			r.e.fire(timer)
 		}
@@ -167,7 +167,7 @@ func (r *coordRun) step(s *coordStep) {
 	}
 	r.checkEvents(s, r.e.ready.Events[before:])
 	r.checkState(s, name)
-	if err := r.e.Check(); err != nil && len(r.held) == 0 {
+	if err := r.e.Check(); err != nil && len(r.deferred) == 0 {
 		t.Error(err)
 	}
 }
@@ -208,7 +208,7 @@ func (r *coordRun) checkState(s *coordStep, name string) {
 	}
 	reply := r.request(&protocol.DescribeTransactions{TransactionalIDs: []string{name}})
 	d := reply.Body.(*protocol.DescribeTransactionsReply).Transactions[0]
-	if d.Code != protocol.None || d.State != w.State || d.ProducerID != w.ProducerID || d.Epoch != w.ProducerEpoch || !slices.Equal(d.Partitions, tps(r.t, w.Partitions)) {
+	if d.Code != protocol.None || d.State != w.State || d.ProducerID != w.ProducerID || d.Epoch != w.ProducerEpoch || !slices.Equal(d.Partitions, parseTopicPartitions(r.t, w.Partitions)) {
 		r.t.Errorf("%s: got coordinator state %+v, want %+v", s.Op, d, w)
 	}
 }
@@ -240,7 +240,7 @@ func TestVectorsTransactionCoordinator(t *testing.T) {
 			e.txns.nextProducerID = c.Config.FirstProducerID
 			e.settings.Value[setting.TxnMaxTimeoutMs] = max
 			for i := range c.Steps {
-				for _, tp := range tps(t, c.Steps[i].Partitions) {
+				for _, tp := range parseTopicPartitions(t, c.Steps[i].Partitions) {
 					if tp.Topic == protocol.OffsetsTopic {
 						e.offsetsTopic()
 					} else if e.topicNamed(tp.Topic) == nil {

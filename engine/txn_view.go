@@ -67,7 +67,7 @@ func (h *handler) DescribeProducers(c *protocol.DescribeProducers, req protocol.
 		e.reply(req, protocol.UnknownTopicOrPartition, nil)
 		return
 	}
-	r, code := e.actingFor(req.Broker, p, &protocol.FetchPart{})
+	r, code := e.checkedLeader(req.Broker, p, &protocol.FetchPart{})
 	// A follower also answers DescribeProducers, from its own log.
 	if code == protocol.NotLeaderOrFollower && p.rep != nil {
 		r = p.rep.at(req.Broker)
@@ -78,7 +78,7 @@ func (h *handler) DescribeProducers(c *protocol.DescribeProducers, req protocol.
 	}
 	body, known := &protocol.DescribeProducersReply{}, p.producersOf(r)
 	if code != protocol.None {
-		known = p.replayed(r)
+		known = p.replayProducers(r)
 	}
 	for i := range known.List {
 		one := &known.List[i]
@@ -91,13 +91,13 @@ func (h *handler) DescribeProducers(c *protocol.DescribeProducers, req protocol.
 func (h *handler) DescribeTransactions(c *protocol.DescribeTransactions, req protocol.Request) {
 	e := (*Engine)(h)
 	body := &protocol.DescribeTransactionsReply{}
-	for _, name := range lists.Once(c.TransactionalIDs) {
-		d := protocol.DescribedTransaction{TransactionalID: name, Code: e.denied(req.From, protocol.OpDescribe, protocol.OnTransactionalID, name), ProducerID: -1, Epoch: -1, Start: -1}
+	for _, name := range lists.Unique(c.TransactionalIDs) {
+		d := protocol.DescribedTransaction{TransactionalID: name, Code: e.checkAuthorization(req.From, protocol.OpDescribe, protocol.OnTransactionalID, name), ProducerID: -1, Epoch: -1, Start: -1}
 		switch x := e.txnNamed(name); {
 		case d.Code != protocol.None:
 		case name == "":
 			d.Code = protocol.InvalidRequest
-		case !e.answersForTxn(req.Broker, name):
+		case !e.isTxnCoordinator(req.Broker, name):
 			d.Code = protocol.NotCoordinator
 		case x == nil:
 			d.Code = protocol.TransactionalIDNotFound
@@ -115,7 +115,7 @@ func (h *handler) ListTransactions(c *protocol.ListTransactions, req protocol.Re
 	list := []protocol.ListedTransaction{}
 	for _, x := range e.txns.byID {
 		switch {
-		case x == nil, !e.describable(req.From, protocol.OnTransactionalID, x.name), !e.answersForTxn(req.Broker, x.name),
+		case x == nil, !e.isDescribable(req.From, protocol.OnTransactionalID, x.name), !e.isTxnCoordinator(req.Broker, x.name),
 			len(c.States) > 0 && !slices.Contains(c.States, x.state.String()),
 			len(c.ProducerIDs) > 0 && !slices.Contains(c.ProducerIDs, x.producer),
 			c.OlderThanMs > 0 && e.wall()-x.start <= protocol.Time(c.OlderThanMs):

@@ -22,8 +22,8 @@ func TestDeletedTopicAnswersWhoWaits(t *testing.T) {
 		}
 	}
 	c.must(&protocol.DeleteTopic{Name: "orders"})
-	c.code(waits[0], protocol.UnknownTopicOrPartition)
-	c.code(waits[1], protocol.UnknownTopicOrPartition)
+	c.wantCode(waits[0], protocol.UnknownTopicOrPartition)
+	c.wantCode(waits[1], protocol.UnknownTopicOrPartition)
 	if part := c.bodies[waits[2]].Body.(*protocol.FetchReply).Parts[0]; part.Code != protocol.UnknownTopicOrPartition {
 		t.Errorf("pending fetch after the topic was deleted: got %v, want UNKNOWN_TOPIC_OR_PARTITION", part.Code)
 	}

@@ -33,7 +33,7 @@ const NoMemory = "There is no memory left for this. Delete a topic or a group, o
 // Existing clients can still send heartbeats, fetch, rebalance and update committed offsets. Leaving a group and
 // deleting are always allowed.
 func (e *Engine) Weigh(most int64) (bytes int64) {
-	was, held := e.memory.full, e.holds()
+	was, held := e.memory.full, e.memoryBytes()
 	full := most > 0 && (held >= most-most/64 || was && held > most-most/8)
 	e.memory = memory{most: most, held: held, full: full}
 	return held
@@ -44,7 +44,7 @@ func (e *Engine) Full() bool { return e.memory.full }
 
 // lacksMemory reports whether adding bytes would exceed the memory limit. Updates of existing state (fresh is
 // false) may exceed the limit by an eighth.
-func (e *Engine) lacks(bytes int64, fresh bool) bool {
+func (e *Engine) lacksMemory(bytes int64, fresh bool) bool {
 	m := &e.memory
 	bytes += m.held + m.since
 	return m.most > 0 && (fresh && (m.full || bytes > m.most) || bytes > m.most+m.most/8)
@@ -52,12 +52,12 @@ func (e *Engine) lacks(bytes int64, fresh bool) bool {
 
 // lacksMemoryToWait reports whether the cluster lacks the memory to keep cmd as a pending request. If there is
 // enough memory, it adds the size of cmd to the usage.
-func (e *Engine) waits(cmd protocol.Command) (lacks bool) {
+func (e *Engine) lacksMemoryToWait(cmd protocol.Command) (lacks bool) {
 	if e.memory.most == 0 {
 		return false
 	}
 	bytes := sizeOf(cmd)
-	if e.lacks(bytes, false) {
+	if e.lacksMemory(bytes, false) {
 		return true
 	}
 	e.memory.since += bytes
@@ -65,7 +65,7 @@ func (e *Engine) waits(cmd protocol.Command) (lacks bool) {
 }
 
 // memoryBytes returns the estimated size of the engine's whole state.
-func (e *Engine) holds() int64 {
-	return size.List(e.timers.heap) + e.settings.Holds() +
-		e.cluster.holds() + e.topics.holds() + e.fetches.holds() + e.groups.holds() + e.txns.holds() + e.shares.holds() + e.access.holds()
+func (e *Engine) memoryBytes() int64 {
+	return size.List(e.timers.heap) + e.settings.TextBytes() +
+		e.cluster.memoryBytes() + e.topics.memoryBytes() + e.fetches.memoryBytes() + e.groups.memoryBytes() + e.txns.memoryBytes() + e.shares.memoryBytes() + e.access.memoryBytes()
 }

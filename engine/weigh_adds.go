@@ -8,12 +8,12 @@ import (
 
 // refuseIfFull replies with an error if the command needs more memory than is left, and reports whether it did.
 // Otherwise it adds the command's estimated growth to the usage.
-func (e *Engine) refusedFull(req protocol.Request, cmd protocol.Command) bool {
-	bytes, fresh := e.adds(cmd)
+func (e *Engine) refuseIfFull(req protocol.Request, cmd protocol.Command) bool {
+	bytes, fresh := e.estimateGrowth(cmd)
 	if bytes <= 0 {
 		return false
 	}
-	if !e.lacks(bytes, fresh) {
+	if !e.lacksMemory(bytes, fresh) {
 		e.memory.since += bytes
 		return false
 	}
@@ -42,34 +42,34 @@ func outgrows(now, was int64) bool { return now > max(was, usualSize) }
 // reports whether the bytes are for new state, which a full cluster refuses. Updates of existing state may use the
 // reserve above the limit. A command without a case here counts with its full size, unless protocol.About marks it
 // as Light.
-func (e *Engine) adds(cmd protocol.Command) (bytes int64, fresh bool) {
+func (e *Engine) estimateGrowth(cmd protocol.Command) (bytes int64, fresh bool) {
 	switch c := cmd.(type) {
 	case *protocol.Fetch, *protocol.Heartbeat, *protocol.ListOffsets, *protocol.Metadata, *protocol.OffsetFetch, *protocol.LeaveGroup, *protocol.EndTxn, *protocol.FindCoordinator, *protocol.Disconnect:
 		return 0, false
 	case *protocol.Produce:
 		return int64(len(c.Batch)), true
 	case *protocol.OffsetCommit:
-		return e.addsOffsets(c.Group, c.Offsets)
+		return e.estimateOffsetGrowth(c.Group, c.Offsets)
 	// Until the transaction ends, the pending offsets are stored in addition to the committed offsets.
 	case *protocol.TxnOffsetCommit:
-		bytes, _ = e.addsOffsets(c.Group, c.Offsets)
+		bytes, _ = e.estimateOffsetGrowth(c.Group, c.Offsets)
 		return bytes + sizeOf(c), true
 	case *protocol.JoinGroup:
-		return e.addsMember(c.Group, c.Member, c.Instance, protocolsHold(c.Protocols), int64(len(c.ClientID)+len(c.Host)+len(c.ProtocolType)))
+		return e.estimateMemberGrowth(c.Group, c.Member, c.Instance, protocolsSize(c.Protocols), int64(len(c.ClientID)+len(c.Host)+len(c.ProtocolType)))
 	case *protocol.ConsumerGroupHeartbeat:
 		if c.Epoch < 0 || c.Epoch > 0 && !c.Subscribed && !c.Matching {
 			return 0, false
 		}
-		return e.addsMember(c.Group, c.Member, c.Instance, size.Texts(c.Topics)+int64(len(c.Regex)), int64(len(c.ClientID)+len(c.Host)+len(c.Rack)))
+		return e.estimateMemberGrowth(c.Group, c.Member, c.Instance, size.Texts(c.Topics)+int64(len(c.Regex)), int64(len(c.ClientID)+len(c.Host)+len(c.Rack)))
 	case *protocol.ShareGroupHeartbeat:
 		if c.Epoch < 0 || c.Epoch > 0 && c.Topics == nil {
 			return 0, false
 		}
-		return e.addsMember(c.Group, c.Member, "", size.Texts(c.Topics), int64(len(c.ClientID)+len(c.Host)+len(c.Rack)))
+		return e.estimateMemberGrowth(c.Group, c.Member, "", size.Texts(c.Topics), int64(len(c.ClientID)+len(c.Host)+len(c.Rack)))
 	case *protocol.SyncGroup:
-		return e.addsAssignments(c)
+		return e.estimateAssignmentGrowth(c)
 	case *protocol.ShareFetch:
-		return e.addsShares(c)
+		return e.estimateShareGrowth(c)
 	case *protocol.ShareAcknowledge:
 		return sizeOf(c), false
 	case *protocol.InitProducerID:
@@ -85,27 +85,27 @@ func (e *Engine) adds(cmd protocol.Command) (bytes int64, fresh bool) {
 	case *protocol.Authenticate:
 		return sizeOf(c) + size.Of[caller](), outgrows(sizeOf(c), 0)
 	}
-	return e.addsSettings(cmd)
+	return e.estimateAdminGrowth(cmd)
 }
 
 // estimateAdminGrowth is the part of estimateGrowth that handles topic and admin commands.
-func (e *Engine) addsSettings(cmd protocol.Command) (bytes int64, fresh bool) {
+func (e *Engine) estimateAdminGrowth(cmd protocol.Command) (bytes int64, fresh bool) {
 	switch c := cmd.(type) {
 	case *protocol.CreateTopic:
 		n := max(int64(c.Partitions), int64(len(c.Replicas)))
 		if c.Partitions == -1 && c.Replicas == nil {
 			n = e.settings.Value[setting.NumPartitions]
 		}
-		return size.Topic + 2*int64(len(c.Name)) + n*e.cluster.heldEmpty(), true
+		return size.Topic + 2*int64(len(c.Name)) + n*e.cluster.emptyPartitionBytes(), true
 	case *protocol.CreatePartitions:
 		if t := e.topicNamed(c.Name); t != nil {
-			bytes = max(0, int64(c.Count)-int64(len(t.partitions))) * e.cluster.heldEmpty()
+			bytes = max(0, int64(c.Count)-int64(len(t.partitions))) * e.cluster.emptyPartitionBytes()
 		}
 		return bytes, true
 	case *protocol.AlterQuotas:
 		for i := range c.Entries {
 			if !c.Entries[i].Remove {
-				bytes += quotaHolds(&c.Entries[i])
+				bytes += quotaSize(&c.Entries[i])
 			}
 		}
 		return bytes, true
@@ -127,7 +127,7 @@ func (e *Engine) addsSettings(cmd protocol.Command) (bytes int64, fresh bool) {
 
 // estimateMemberGrowth returns the bytes that a joining member adds. wants is the size of its subscription, and
 // names is the size of its client id, host and similar strings.
-func (e *Engine) addsMember(group, name, instance string, wants, names int64) (bytes int64, fresh bool) {
+func (e *Engine) estimateMemberGrowth(group, name, instance string, wants, names int64) (bytes int64, fresh bool) {
 	g := e.groupNamed(group)
 	if g == nil {
 		return size.Group + size.Member + 4*int64(len(group)) + 2*int64(len(instance)) + 2*(wants+names), true
@@ -139,11 +139,11 @@ func (e *Engine) addsMember(group, name, instance string, wants, names int64) (b
 	if m == nil {
 		return size.Member + 2*int64(len(instance)) + 2*(wants+names), true
 	}
-	return wants, outgrows(wants, m.varies())
+	return wants, outgrows(wants, m.variableSize())
 }
 
 // estimateAssignmentGrowth returns the bytes that the assignments in a group leader's SyncGroup add.
-func (e *Engine) addsAssignments(c *protocol.SyncGroup) (bytes int64, fresh bool) {
+func (e *Engine) estimateAssignmentGrowth(c *protocol.SyncGroup) (bytes int64, fresh bool) {
 	g := e.groupNamed(c.Group)
 	for i := 0; g != nil && i < len(c.Assignments); i++ {
 		a := &c.Assignments[i]
@@ -157,7 +157,7 @@ func (e *Engine) addsAssignments(c *protocol.SyncGroup) (bytes int64, fresh bool
 
 // estimateOffsetGrowth returns the bytes that an offset commit adds. For a partition that already has an offset,
 // it counts only the log record.
-func (e *Engine) addsOffsets(group string, offsets []protocol.CommitOffset) (bytes int64, fresh bool) {
+func (e *Engine) estimateOffsetGrowth(group string, offsets []protocol.CommitOffset) (bytes int64, fresh bool) {
 	g := e.groupNamed(group)
 	if g == nil {
 		bytes = size.Group + 4*int64(len(group))
@@ -186,7 +186,7 @@ func (e *Engine) addsOffsets(group string, offsets []protocol.CommitOffset) (byt
 
 // estimateShareGrowth returns the bytes that a ShareFetch adds: the request, and the share state of each partition
 // that the group has not read before.
-func (e *Engine) addsShares(c *protocol.ShareFetch) (bytes int64, fresh bool) {
+func (e *Engine) estimateShareGrowth(c *protocol.ShareFetch) (bytes int64, fresh bool) {
 	g := e.groupNamed(c.Group)
 	for i := 0; g != nil && i < len(c.Parts); i++ {
 		at, there := placeOf(c.Parts[i].Topic, c.Parts[i].Partition), false

@@ -11,7 +11,7 @@ import (
 
 // newFullEngine returns a cluster that is at its memory limit. It has a member in each kind of group, committed
 // offsets and a transactional id.
-func full(t *testing.T) *Engine {
+func newFullEngine(t *testing.T) *Engine {
 	t.Helper()
 	e := New(Config{Seed: 1})
 	for _, cmd := range []protocol.Command{
@@ -61,7 +61,7 @@ func TestFullRefusesWhatIsNew(t *testing.T) {
 		&protocol.AlterBrokerConfig{Static: true, Entries: []protocol.ConfigEntry{{Name: "super.users", Value: "User:" + long}}},
 		&protocol.Authenticate{Principal: "User:" + long},
 	} {
-		e := full(t)
+		e := newFullEngine(t)
 		before := e.Weigh(e.memory.most)
 		r := request(t, e, 5000, cmd)
 		want := protocol.CoordinatorNotAvailable
@@ -78,7 +78,7 @@ func TestFullRefusesWhatIsNew(t *testing.T) {
 			t.Errorf("%s was refused, but the memory usage grew by %d bytes", typeName(cmd), after-before)
 		}
 	}
-	e := full(t)
+	e := newFullEngine(t)
 	e.Apply(5000, 1, 1, &protocol.Produce{Topic: 1, Batch: records(0, "a")})
 	if v, _ := e.Partition(1, 0); len(e.Ready().Replies) != 1 || e.Ready().Replies[0].Code != protocol.NetworkException || v.LogEnd > 0 {
 		t.Errorf("produce with acks=0: got replies %+v and log end offset %d, want one NETWORK_EXCEPTION and an empty log", e.Ready().Replies, v.LogEnd)
@@ -88,7 +88,7 @@ func TestFullRefusesWhatIsNew(t *testing.T) {
 // TestFullGoesOn checks that existing clients keep working in a full cluster, and that deleting groups and topics
 // frees memory for new members.
 func TestFullGoesOn(t *testing.T) {
-	e := full(t)
+	e := newFullEngine(t)
 	g, _ := e.Group("classic")
 	m := e.Members(g.ID, nil)[0]
 	now := protocol.Time(5000)
@@ -137,7 +137,7 @@ func TestFullBetweenTwoCounts(t *testing.T) {
 			t.Errorf("%s: the cluster uses %d bytes, far above its limit of %d", one.what, held, most)
 		}
 	}
-	e := full(t)
+	e := newFullEngine(t)
 	e.Weigh(e.Weigh(0) + 100_000)
 	if r := request(t, e, 5000, &protocol.JoinGroup{Group: "g", ProtocolType: "consumer", Instance: "x", SessionTimeoutMs: 10_000, RebalanceTimeoutMs: 60_000, Protocols: []protocol.JoinProtocol{{Name: "range", Metadata: make([]byte, 200_000)}}}); r.Reason != NoMemory {
 		t.Errorf("join of a member larger than the free memory: got %v, want a refusal with reason NoMemory", r.Code)
@@ -240,7 +240,7 @@ func TestSizeOfCommands(t *testing.T) {
 // TestCheckFindsWhatIsNotCounted checks that Check detects a group that changed without being marked for a memory
 // recount. The mixer and the fuzz tests rely on this check.
 func TestCheckFindsWhatIsNotCounted(t *testing.T) {
-	e := full(t)
+	e := newFullEngine(t)
 	if err := e.Check(); err != nil {
 		t.Fatal(err)
 	}

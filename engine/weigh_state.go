@@ -8,8 +8,8 @@ import (
 // sizeOf returns about how much memory a command takes while it waits, in bytes.
 func sizeOf(cmd protocol.Command) int64 { return size.Waiting + protocol.SizeOfCommand(cmd) }
 
-func (p *partition) holds() int64 {
-	bytes := size.Partition + p.Log.Holds() + p.producers.Holds()
+func (p *partition) memoryBytes() int64 {
+	bytes := size.Partition + p.Log.MemoryBytes() + p.producers.MemoryBytes()
 	if p.rep == nil {
 		return bytes
 	}
@@ -17,10 +17,10 @@ func (p *partition) holds() int64 {
 	for _, r := range p.rep.replicas {
 		bytes += size.Replica + size.List(r.epochs)
 		if r.tail != nil {
-			bytes += r.tail.Holds()
+			bytes += r.tail.MemoryBytes()
 		}
 		if r.producers != nil {
-			bytes += r.producers.Holds()
+			bytes += r.producers.MemoryBytes()
 		}
 		if r.lead != nil {
 			bytes += size.Entry * int64(len(r.lead.delayed))
@@ -29,10 +29,10 @@ func (p *partition) holds() int64 {
 	return bytes
 }
 
-func (g *group) holds() int64 {
+func (g *group) memoryBytes() int64 {
 	bytes := size.Group + 2*int64(len(g.name)) + int64(len(g.protocolType)+len(g.protocol)) + size.List(g.subscribed) + size.List(g.initialized)
 	for _, m := range g.members {
-		bytes += m.holds()
+		bytes += m.memoryBytes()
 	}
 	if g.pendingJoin > 0 {
 		bytes += int64(g.pendingJoin) * size.Member // The names of pending members are stored in memberNames.
@@ -50,23 +50,23 @@ func (g *group) holds() int64 {
 		bytes += size.Entry + int64(len(p.regex)) + size.Texts(p.topics)
 	}
 	for _, sp := range g.shares {
-		bytes += sp.holds()
+		bytes += sp.memoryBytes()
 	}
 	return bytes
 }
 
-func (sp *sharePartition) holds() int64 {
+func (sp *sharePartition) memoryBytes() int64 {
 	return size.Share + size.List(sp.records) + size.List(sp.batches)
 }
 
-func (m *member) holds() int64 {
-	return size.Member + int64(len(m.instance)+len(m.clientID)+len(m.host)) + m.varies()
+func (m *member) memoryBytes() int64 {
+	return size.Member + int64(len(m.instance)+len(m.clientID)+len(m.host)) + m.variableSize()
 }
 
 // variableSize returns the bytes of a member's state that can change during its membership: its subscription and
 // its assignment.
-func (m *member) varies() int64 {
-	return int64(len(m.rack)+len(m.assignor)+len(m.regex)+len(m.assignment)+len(m.given)) + size.Texts(m.topics) + protocolsHold(m.protocols) +
+func (m *member) variableSize() int64 {
+	return int64(len(m.rack)+len(m.assignor)+len(m.regex)+len(m.assignment)+len(m.given)) + size.Texts(m.topics) + protocolsSize(m.protocols) +
 		(size.Owned+size.Owner)*m.partitionCount()
 }
 
@@ -76,7 +76,7 @@ func (m *member) partitionCount() int64 {
 	return int64(max(len(m.assigned)+len(m.revoking), len(m.target)))
 }
 
-func protocolsHold(list []protocol.JoinProtocol) int64 {
+func protocolsSize(list []protocol.JoinProtocol) int64 {
 	bytes := size.List(list)
 	for i := range list {
 		bytes += int64(len(list[i].Name) + len(list[i].Metadata))
@@ -84,10 +84,10 @@ func protocolsHold(list []protocol.JoinProtocol) int64 {
 	return bytes
 }
 
-func (r *rate) holds() int64 { return size.Entry + int64(len(r.key)) + size.List(r.windows) }
+func (r *rate) memoryBytes() int64 { return size.Entry + int64(len(r.key)) + size.List(r.windows) }
 
-func aclHolds(a *protocol.ACL) int64 {
+func aclSize(a *protocol.ACL) int64 {
 	return size.Entry + int64(len(a.Resource)+len(a.Name)+len(a.Pattern)+len(a.Principal)+len(a.Host)+len(a.Operation)+len(a.Permission))
 }
 
-func quotaHolds(q *protocol.Quota) int64 { return size.Entry + int64(len(q.User)+len(q.ClientID)) }
+func quotaSize(q *protocol.Quota) int64 { return size.Entry + int64(len(q.User)+len(q.ClientID)) }

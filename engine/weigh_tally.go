@@ -34,7 +34,7 @@ func (t *tally) sum(n int, holds func(id int) int64) int64 {
 }
 
 // findUntouched returns the id of an object whose size changed without a call of touch, or -1.
-func (t *tally) forgotten(holds func(id int) int64) int {
+func (t *tally) findUntouched(holds func(id int) int64) int {
 	for id, bytes := range t.each {
 		if bytes >= 0 && bytes != holds(id) {
 			return id

@@ -17,12 +17,12 @@ import (
 
 // memoryMeter measures the memory of a state by reflection. It counts each allocation once, under the name of the
 // field that points to it.
-type scales struct {
+type memoryMeter struct {
 	seen map[unsafe.Pointer]bool
 	by   map[string]int64
 }
 
-func (s *scales) add(at unsafe.Pointer, bytes int, name string) bool {
+func (s *memoryMeter) add(at unsafe.Pointer, bytes int, name string) bool {
 	if at == nil || bytes == 0 || s.seen[at] {
 		return false
 	}
@@ -31,7 +31,7 @@ func (s *scales) add(at unsafe.Pointer, bytes int, name string) bool {
 	return true
 }
 
-func (s *scales) value(v reflect.Value, name string) {
+func (s *memoryMeter) value(v reflect.Value, name string) {
 	switch v.Kind() {
 	case reflect.String:
 		s.add(unsafe.Pointer(unsafe.StringData(v.String())), v.Len(), name)
@@ -70,8 +70,8 @@ func (s *scales) value(v reflect.Value, name string) {
 }
 
 // measureMemory returns the real memory usage of a cluster, and a text that lists the largest fields.
-func truth(e *Engine) (bytes int64, parts string) {
-	s := &scales{map[unsafe.Pointer]bool{}, map[string]int64{}}
+func measureMemory(e *Engine) (bytes int64, parts string) {
+	s := &memoryMeter{map[unsafe.Pointer]bool{}, map[string]int64{}}
 	s.value(reflect.ValueOf(e).Elem(), "")
 	names := slices.SortedFunc(maps.Keys(s.by), func(a, b string) int { return int(s.by[b] - s.by[a]) })
 	for i, name := range names {
@@ -99,7 +99,7 @@ func TestWeighTellsTheTruth(t *testing.T) {
 				e.Advance()
 			}
 			said := e.Weigh(0)
-			if is, parts := truth(e); said < is/2 || said > is*2+100_000 {
+			if is, parts := measureMemory(e); said < is/2 || said > is*2+100_000 {
 				t.Errorf("Weigh estimates %d bytes, but the real usage is %d. Correct the estimate in weigh_state.go or part_*.go. Largest fields:%s", said, is, parts)
 			}
 		})
@@ -108,7 +108,7 @@ func TestWeighTellsTheTruth(t *testing.T) {
 		f := newMixer(t, randomBytes(seed, 1200))
 		f.begin()
 		f.run(rand.New(rand.NewPCG(seed, 9)).IntN(300))
-		if is, parts := truth(f.e); f.e.Weigh(0) < is/2 || f.e.Weigh(0) > is*2+100_000 {
+		if is, parts := measureMemory(f.e); f.e.Weigh(0) < is/2 || f.e.Weigh(0) > is*2+100_000 {
 			t.Errorf("seed %d: Weigh estimates %d bytes, but the real usage is %d. Correct the estimate in weigh_state.go or part_*.go. Largest fields:%s", seed, f.e.Weigh(0), is, parts)
 		}
 	}

@@ -23,7 +23,7 @@ type folder struct {
 
 var changing folder
 
-func (f *folder) now(dir string) (*Site, error) {
+func (f *folder) currentSite(dir string) (*Site, error) {
 	f.mu.Lock()
 	defer f.mu.Unlock()
 	info, err := os.Stat(filepath.Join(dir, manifest.FileName))
@@ -36,7 +36,7 @@ func (f *folder) now(dir string) (*Site, error) {
 	}
 	s.builds = true
 	if dir == f.dir && f.site != nil {
-		s.answerFor(f.site)
+		s.aliasOldNames(f.site)
 	}
 	f.dir, f.site = dir, s
 	if err == nil {
@@ -47,7 +47,7 @@ func (f *folder) now(dir string) (*Site, error) {
 
 // aliasOldNames makes the hashed file names of the previous build serve the new files. Open and already rendered
 // pages still request the old names.
-func (s *Site) answerFor(before *Site) {
+func (s *Site) aliasOldNames(before *Site) {
 	logical := map[string]string{} // maps hashed names to logical names
 	for name, file := range before.names {
 		logical[file.Name] = name

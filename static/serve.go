@@ -43,7 +43,7 @@ func (s *Site) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	encoding := ""
 	// Range requests always get the uncompressed file, because byte ranges depend on the encoding.
 	if r.Header.Get("Range") == "" {
-		encoding = choose(file, r)
+		encoding = chooseEncoding(file, r)
 	}
 	content, size, err := s.open(file, encoding)
 	if err != nil {
@@ -99,33 +99,33 @@ func contentType(name string) string {
 
 // chooseEncoding returns the best encoding of the file that the request accepts: "br", "gzip", or "" for no
 // compression. The uncompressed file is always treated as acceptable.
-func choose(file manifest.File, r *http.Request) string {
+func chooseEncoding(file manifest.File, r *http.Request) string {
 	switch {
-	case file.Br > 0 && Takes(r, "br"):
+	case file.Br > 0 && AcceptsEncoding(r, "br"):
 		return "br"
-	case file.Gz > 0 && Takes(r, "gzip"):
+	case file.Gz > 0 && AcceptsEncoding(r, "gzip"):
 		return "gzip"
 	}
 	return ""
 }
 
 // AcceptsEncoding reports whether a request accepts a content encoding, such as "gzip".
-func Takes(r *http.Request, encoding string) bool {
+func AcceptsEncoding(r *http.Request, encoding string) bool {
 	any := false
 	for item := range strings.SplitSeq(strings.Join(r.Header.Values("Accept-Encoding"), ","), ",") {
 		name, params, _ := strings.Cut(item, ";")
 		switch name = strings.TrimSpace(name); {
 		case strings.EqualFold(name, encoding):
-			return !refused(params)
+			return !hasZeroWeight(params)
 		case name == "*":
-			any = !refused(params)
+			any = !hasZeroWeight(params)
 		}
 	}
 	return any
 }
 
 // hasZeroWeight reports whether the parameters of an Accept-Encoding item are q=0, which refuses the encoding.
-func refused(params string) bool {
+func hasZeroWeight(params string) bool {
 	weight, ok := strings.CutPrefix(strings.ReplaceAll(params, " ", ""), "q=")
 	if !ok {
 		return false

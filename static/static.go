@@ -54,7 +54,7 @@ var embedded = sync.OnceValues(func() (*Site, error) {
 // returns an error if the site has not been built.
 func Embedded() (*Site, error) {
 	if dir := os.Getenv(Folder); dir != "" {
-		return changing.now(dir)
+		return changing.currentSite(dir)
 	}
 	return embedded()
 }

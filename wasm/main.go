@@ -31,7 +31,7 @@ var (
 	frame []byte
 
 	collectAt protocol.Time
-	gone      bool // a frame was sent since the last call to collect
+	frameSent bool // a frame was sent since the last call to collect
 )
 
 func main() { select {} }
@@ -64,7 +64,7 @@ func startLive(n int32, at float64) (code int32) {
 
 func begin(made *room.Room, err error) int32 {
 	if err != nil {
-		return port.Refuse(errors.New(script.Told(err)))
+		return port.Refuse(errors.New(script.ErrorPhrase(err)))
 	}
 	local = made
 	return 0
@@ -122,8 +122,8 @@ func run(at protocol.Time) (rest int32) {
 	}
 	now = max(now, at)
 	more := local.Advance(now, budget)
-	if err := local.Failed(); err != nil {
-		err := port.Refuse(errors.New(script.Told(err)))
+	if err := local.OpeningError(); err != nil {
+		err := port.Refuse(errors.New(script.ErrorPhrase(err)))
 		stop()
 		return err
 	}
@@ -143,8 +143,8 @@ func run(at protocol.Time) (rest int32) {
 // collect runs the garbage collector if needed, and sets whether the room's memory is full. The best time to call
 // it is right after a frame was sent, when the next frame is not due yet.
 func collect() {
-	collectAt, gone = now+collectEvery, false
-	local.Full(port.Collect())
+	collectAt, frameSent = now+collectEvery, false
+	local.SetFull(port.Collect())
 }
 
 // output puts a session's next outgoing packet at outputAt and returns its length. It returns 0 if no packet is
@@ -157,19 +157,19 @@ func output(session int32) (code int32) {
 		return 0
 	}
 	page := room.Session(session)
-	if packet := local.Next(page); packet != nil {
+	if packet := local.NextPacket(page); packet != nil {
 		return port.Put(packet)
 	}
-	if cells, topic, ok := local.Wants(page); ok {
+	if cells, topic, ok := local.ConsumePull(page); ok {
 		frame = local.Frame(frame[:0], cells, topic)
-		gone = true
+		frameSent = true
 		return port.Put(frame)
 	}
-	if cells, topic, ok := local.WantsBeside(page); ok {
+	if cells, topic, ok := local.ConsumeComparisonPull(page); ok {
 		frame = local.AppendComparisonFrame(frame[:0], cells, topic)
 		return port.Put(frame)
 	}
-	if gone {
+	if frameSent {
 		collect()
 	}
 	return 0

@@ -30,9 +30,9 @@ const (
 // TestShellBudget checks the download size of the playground and of the lessons. The size is the HTML plus every
 // script, style sheet and image that the page references or imports.
 func TestShellBudget(t *testing.T) {
-	t.Run("playground", func(t *testing.T) { pageWithin(t, "/", shellBytesMost, "style.css", "playground.js", "worker.js") })
+	t.Run("playground", func(t *testing.T) { checkPageBudget(t, "/", shellBytesMost, "style.css", "playground.js", "worker.js") })
 	t.Run("lesson", func(t *testing.T) {
-		parts := pageWithin(t, "/learn/next-offset", lessonBytesMost, "style.css", "lesson.js", "lesson.css")
+		parts := checkPageBudget(t, "/learn/next-offset", lessonBytesMost, "style.css", "lesson.js", "lesson.css")
 		h := serve(t).Handler()
 		_, shelf := request(t, h, "GET", "/learn")
 		lessons := regexp.MustCompile(`href="(/learn/[^"]+)"`).FindAllStringSubmatch(shelf, -1)
@@ -49,7 +49,7 @@ func TestShellBudget(t *testing.T) {
 
 // checkPageBudget fails the test if a page and its files exceed most bytes. It returns the size of the files
 // without the HTML.
-func pageWithin(t *testing.T, path string, most int, needs ...string) (parts int) {
+func checkPageBudget(t *testing.T, path string, most int, needs ...string) (parts int) {
 	site, err := static.Embedded()
 	if err != nil {
 		t.Fatal(err)

@@ -12,7 +12,7 @@ import (
 
 // engineScript returns a classic script that contains the worker and the engine. Figures in a sandbox or a local
 // file need it, because they can load scripts but cannot use fetch (web/ui/figure/parts.ts).
-var carried = sync.OnceValues(func() ([]byte, error) {
+var engineScript = sync.OnceValues(func() ([]byte, error) {
 	worker, err := static.Read("worker.js")
 	if err != nil {
 		return nil, err

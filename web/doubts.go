@@ -18,7 +18,7 @@ const doubtsMost = 3
 const wideBits = 8
 
 // startupWarnings returns warnings about proxy settings that look wrong.
-func (r *Reach) doubts() (list []string) {
+func (r *Reach) startupWarnings() (list []string) {
 	if r.Public != nil && len(r.Proxies) == 0 {
 		list = append(list, "there is a --public-url and no --trusted-proxies: all who come through the proxy have its address, and one of them can use up what all may take. Name the proxy's, as in --trusted-proxies 127.0.0.1 for one on this machine")
 	}
@@ -33,14 +33,14 @@ func (r *Reach) doubts() (list []string) {
 // untrustedProxies tracks warnings about untrusted hosts that send forwarding headers. Only loopback and private
 // addresses get a warning, because proxies usually run there. Headers from other addresses are assumed to be
 // forged.
-type unbelieved struct {
+type untrustedProxies struct {
 	mu   sync.Mutex
 	said map[netip.Addr]bool
 }
 
 // warningFor returns the warning for an untrusted address that sent a forwarding header. It returns "" if the
 // address is public or was already reported, or if doubtsMost addresses were reported.
-func (u *unbelieved) doubt(from netip.Addr) string {
+func (u *untrustedProxies) warningFor(from netip.Addr) string {
 	if from = from.Unmap().WithZone(""); !from.IsLoopback() && !from.IsPrivate() {
 		return ""
 	}

@@ -20,7 +20,7 @@ const figurePolicy = "default-src 'none'; script-src 'self' 'wasm-unsafe-eval'; 
 
 // allowAnyOrigin lets pages of any origin load the response. Use it only for responses that are the same for all
 // users.
-func forEverybody(next http.Handler) http.Handler {
+func allowAnyOrigin(next http.Handler) http.Handler {
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		w.Header().Set("Cross-Origin-Resource-Policy", "cross-origin")
 		w.Header().Set("Access-Control-Allow-Origin", "*")
@@ -29,14 +29,14 @@ func forEverybody(next http.Handler) http.Handler {
 }
 
 // embedFiles returns the files that other sites load to embed figures, keyed by URL path.
-func embedded(ctx context.Context) map[string]func() ([]byte, error) {
+func embedFiles(ctx context.Context) map[string]func() ([]byte, error) {
 	file := func(name string) func() ([]byte, error) {
 		return func() ([]byte, error) { return static.Read(name) }
 	}
 	return map[string]func() ([]byte, error){
 		page.ElementPath: file("embed.js"),
 		page.TypesPath:   file("embed.d.ts"),
-		page.CarriedPath: carried,
+		page.CarriedPath: engineScript,
 		page.FigurePath: sync.OnceValues(func() ([]byte, error) {
 			var text bytes.Buffer
 			err := page.FigurePage(page.Figure()).Render(ctx, &text)
@@ -47,15 +47,15 @@ func embedded(ctx context.Context) map[string]func() ([]byte, error) {
 
 // handleEmbeds registers the files that other sites load to embed figures. Browsers cache these files and
 // revalidate them on each use.
-func (s *Server) embeds(mux *http.ServeMux) {
+func (s *Server) handleEmbeds(mux *http.ServeMux) {
 	kinds := map[string]string{".js": "text/javascript", ".ts": "text/plain", ".html": "text/html"}
-	for path, content := range embedded(page.Under(context.Background(), s.reach.base)) {
-		mux.Handle("GET "+path, forEverybody(made(kinds[filepath.Ext(path)]+"; charset=utf-8", content)))
+	for path, content := range embedFiles(page.WithBasePath(context.Background(), s.reach.base)) {
+		mux.Handle("GET "+path, allowAnyOrigin(fixedContentHandler(kinds[filepath.Ext(path)]+"; charset=utf-8", content)))
 	}
 }
 
 // fixedContentHandler returns a handler for content that does not change while the program runs.
-func made(kind string, content func() ([]byte, error)) http.Handler {
+func fixedContentHandler(kind string, content func() ([]byte, error)) http.Handler {
 	started := time.Now()
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		text, err := content()

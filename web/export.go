@@ -19,7 +19,7 @@ import (
 
 // relativeLinks returns a function that converts server paths to file paths relative to the exported page called
 // name. Relative links let the exported folder work under any URL.
-func among(l lang.Lang, name string) func(path string) string {
+func relativeLinks(l lang.Lang, name string) func(path string) string {
 	up := strings.Repeat("../", strings.Count(name, "/"))
 	return func(path string) string {
 		path, query, _ := strings.Cut(path, "?")
@@ -90,7 +90,7 @@ func Export(ctx context.Context, dir string) error {
 
 // exportEmbeds writes the files that other sites load to embed figures. They get the same paths as on a server.
 func exportEmbeds(ctx context.Context, dir string) error {
-	for path, content := range embedded(page.With(ctx, among(lang.English, "index"))) {
+	for path, content := range embedFiles(page.WithAddresses(ctx, relativeLinks(lang.English, "index"))) {
 		text, err := content()
 		if err == nil {
 			err = os.WriteFile(filepath.Join(dir, path[1:]), text, 0o666)
@@ -124,7 +124,7 @@ func exportPages(ctx context.Context, dir string, l lang.Lang) error {
 	if err != nil {
 		return fmt.Errorf("the opening script: %w", err)
 	}
-	if err := learnPages(l, pages); err != nil {
+	if err := addLearnPages(l, pages); err != nil {
 		return err
 	}
 	codes := page.CodesOf(l)
@@ -137,7 +137,7 @@ func exportPages(ctx context.Context, dir string, l lang.Lang) error {
 	}
 	for name, c := range pages {
 		var text bytes.Buffer
-		if err := c.Render(page.With(ctx, among(l, name)), &text); err != nil {
+		if err := c.Render(page.WithAddresses(ctx, relativeLinks(l, name)), &text); err != nil {
 			return fmt.Errorf("%s: %w", name, err)
 		}
 		if err := os.WriteFile(filepath.Join(dir, filepath.FromSlash(fileOf(l, name))), text.Bytes(), 0o666); err != nil {

@@ -24,7 +24,7 @@ func ParseEmbedder(text string) (string, error) {
 // checkFraming responds with an explanation when a site that is not allowed tries to show a page in a frame. The
 // Content-Security-Policy also blocks the frame, but the browser would show no useful message. Browsers send the
 // Sec-Fetch headers only over HTTPS or to localhost.
-func (r *reach) frames(next http.Handler) http.Handler {
+func (r *reach) checkFraming(next http.Handler) http.Handler {
 	return http.HandlerFunc(func(w http.ResponseWriter, q *http.Request) {
 		from := q.Header.Get("Sec-Fetch-Site")
 		framed := slices.Contains([]string{"iframe", "frame", "embed", "object"}, q.Header.Get("Sec-Fetch-Dest"))

@@ -9,7 +9,7 @@ import (
 // Any site can frame a figure or a lesson.
 func TestFrames(t *testing.T) {
 	const school = "https://school.example"
-	plain, open := running(t, Config{}), running(t, Config{Reach: Reach{Embedders: []string{school}}})
+	plain, open := startServer(t, Config{}), startServer(t, Config{Reach: Reach{Embedders: []string{school}}})
 	for _, c := range []struct {
 		s          *Server
 		path, site string

@@ -20,7 +20,7 @@ import (
 
 // presenterCommands returns every command from the console's help and from the tables in README.md. New commands
 // are therefore tested without a change to this file.
-func presentersMay(t *testing.T, h *host.Host) (lines []string) {
+func presenterCommands(t *testing.T, h *host.Host) (lines []string) {
 	t.Helper()
 	results, err := h.Script("help")
 	if err != nil {
@@ -43,7 +43,7 @@ func presentersMay(t *testing.T, h *host.Host) (lines []string) {
 
 // roomState returns a text snapshot of a room for comparison: the output of the show commands, the lesson, and
 // every command that changed the room.
-func standing(t *testing.T, h *host.Host, shows []string) string {
+func roomState(t *testing.T, h *host.Host, shows []string) string {
 	t.Helper()
 	results, err := h.Script(strings.Join(shows, "\n"))
 	if err != nil {
@@ -69,14 +69,14 @@ func standing(t *testing.T, h *host.Host, shows []string) string {
 func TestGuestsChangeNothing(t *testing.T) {
 	limits := host.Usual
 	limits.Lines, limits.GuestLines, limits.RoomLines = 1000, 1000, 1000
-	s := running(t, Config{Reach: Reach{Hosts: []string{"kafka.school.example"}}, Limits: &limits, Brokers: 3})
+	s := startServer(t, Config{Reach: Reach{Hosts: []string{"kafka.school.example"}}, Limits: &limits, Brokers: 3})
 	main, _ := s.rooms.Find(host.MainCode)
 	for _, line := range []string{"topic create jobs partitions=2", "producer add p1 topic=orders rate=1/s", "producer pause p1", "class open at-least-once", "class next"} {
 		if results, err := main.ScriptOf(room.Visitor{Standing: room.Presenter}, line); err != nil || results[0].Error != "" {
 			t.Fatal(line, err, results)
 		}
 	}
-	lines := presentersMay(t, main)
+	lines := presenterCommands(t, main)
 	var shows []string
 	for _, line := range lines {
 		if strings.HasPrefix(line, "show ") {
@@ -111,15 +111,15 @@ func TestGuestsChangeNothing(t *testing.T) {
 
 	// Guests are allowed to send records.
 	lines = slices.DeleteFunc(lines, func(line string) bool { return strings.HasPrefix(line, "send ") })
-	refused, before := 0, standing(t, main, shows)
+	refused, before := 0, roomState(t, main, shows)
 	for _, line := range lines {
-		said := [2]string{says(t, s, line), bySocket(line)}
+		said := [2]string{runLine(t, s, line), bySocket(line)}
 		for _, text := range said {
 			if strings.Contains(text, "only presenters can do this: participants can") && strings.Contains(text, "the link that makes you a presenter") {
 				refused++
 			}
 		}
-		if now := standing(t, main, shows); now != before {
+		if now := roomState(t, main, shows); now != before {
 			t.Fatalf("the guest command %q changed the room (responses: %q). Before:\n%s\nafter:\n%s", line, said, before, now)
 		}
 	}
@@ -131,7 +131,7 @@ func TestGuestsChangeNothing(t *testing.T) {
 		write(append([]byte{room.ToClass}, text...)...)
 	}
 	bySocket("digest") // wait until the server has read the packets above
-	if now := standing(t, main, shows); now != before {
+	if now := roomState(t, main, shows); now != before {
 		t.Errorf("a guest's request to restore a lesson changed the room: %s", now)
 	}
 	for path, status := range map[string]int{"/api/rooms/main/run": http.StatusForbidden, "/metrics": http.StatusUnauthorized} {

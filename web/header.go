@@ -13,7 +13,7 @@ const policy = "default-src 'none'; script-src 'self' 'wasm-unsafe-eval'; style-
 	"connect-src 'self'"
 
 // addHeaders is middleware that sets the security headers of every response.
-func (r *reach) headers(next http.Handler) http.Handler {
+func (r *reach) addHeaders(next http.Handler) http.Handler {
 	public := ""
 	if _, host, ok := strings.Cut(r.origin, "://"); ok {
 		public = socketSource(host)

@@ -51,7 +51,7 @@ func (c *lessons) page(l lang.Lang, name string) (component, error) {
 	}
 	v, err := pageOf(l, course, name)
 	if err != nil && c.folder != nil {
-		err = whatIsWrong(course, name, err)
+		err = diagnoseLesson(course, name, err)
 	}
 	if err == nil && v != nil && c.folder == nil {
 		if c.made == nil {
@@ -77,7 +77,7 @@ func pageOf(l lang.Lang, course *lesson.Course, name string) (component, error) 
 
 // diagnoseLesson returns the problems, line by line, of a lesson or night that fails to start. If it finds none,
 // it returns err.
-func whatIsWrong(course *lesson.Course, name string, err error) error {
+func diagnoseLesson(course *lesson.Course, name string, err error) error {
 	for _, one := range course.Nights() {
 		if one.Name == name {
 			if problems := one.Check(name + ".md"); problems != nil {
@@ -101,7 +101,7 @@ func afterStart(script string, look func(*scene.Frame)) error {
 }
 
 // addLearnPages adds the pages of the built-in course to an exported site.
-func learnPages(l lang.Lang, pages map[string]component) error {
+func addLearnPages(l lang.Lang, pages map[string]component) error {
 	var own lessons
 	course, err := own.course(l)
 	if err != nil {
@@ -129,7 +129,7 @@ func (s *Server) learn(w http.ResponseWriter, r *http.Request) {
 	l := lang.Of(r)
 	course, err := s.lessons.course(l)
 	if err != nil {
-		s.badLesson(w, r, err)
+		s.renderLessonError(w, r, err)
 		return
 	}
 	s.render(w, r, http.StatusOK, page.LearnPage(page.Learn(l, course)))
@@ -151,7 +151,7 @@ func (s *Server) lesson(w http.ResponseWriter, r *http.Request) {
 	v, err := s.lessons.page(l, name)
 	switch {
 	case err != nil:
-		s.badLesson(w, r, err)
+		s.renderLessonError(w, r, err)
 	case v == nil:
 		s.render(w, r, http.StatusNotFound, page.ErrorPage(page.Error(l, l.Text("There is no such lesson"),
 			l.Text("The address may have been cut off or mistyped."), page.Way{URL: page.LearnPath, Text: l.Text("To all lessons")})))
@@ -161,7 +161,7 @@ func (s *Server) lesson(w http.ResponseWriter, r *http.Request) {
 }
 
 // renderLessonError shows a lesson's author the errors in the lesson file.
-func (s *Server) badLesson(w http.ResponseWriter, r *http.Request, err error) {
+func (s *Server) renderLessonError(w http.ResponseWriter, r *http.Request, err error) {
 	l := lang.Of(r)
 	_, file := errors.AsType[lesson.Problems](err)
 	if _, folder := errors.AsType[lesson.Problem](err); !file && !folder {

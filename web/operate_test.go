@@ -16,13 +16,13 @@ import (
 // TestMetrics checks that /metrics reports rooms, connections and refusals. If other machines can reach the
 // server, /metrics requires the presenters' key.
 func TestMetrics(t *testing.T) {
-	s, key, _ := school(t)
+	s, key, _ := startSharedServer(t)
 	if r, _ := get(t, s.URL()+"/metrics", "localhost"); r.StatusCode != http.StatusUnauthorized {
 		t.Errorf("GET /metrics as a participant: got status %d, want 401", r.StatusCode)
 	}
 	get(t, s.URL()+"/", "evil.example")
-	says(t, s, "send orders hello")
-	says(t, s, "topic delete orders")
+	runLine(t, s, "send orders hello")
+	runLine(t, s, "topic delete orders")
 	conn, _, err := websocket.DefaultDialer.Dial("ws://"+s.Addr()+"/room/main/socket", nil)
 	if err != nil {
 		t.Fatal(err)
@@ -40,7 +40,7 @@ func TestMetrics(t *testing.T) {
 			t.Errorf("/metrics has no line that starts with %s", want)
 		}
 	}
-	alone := running(t, Config{})
+	alone := startServer(t, Config{})
 	if r, _ := get(t, alone.URL()+"/metrics", "localhost"); r.StatusCode != 200 {
 		t.Errorf("GET /metrics on a local-only server: got status %d, want 200", r.StatusCode)
 	}
@@ -51,7 +51,7 @@ func TestMetrics(t *testing.T) {
 func TestConnections(t *testing.T) {
 	limits := host.Usual
 	limits.AddressPageConnections, limits.AddressConnections = 3, 1
-	s := running(t, Config{Limits: &limits})
+	s := startServer(t, Config{Limits: &limits})
 	conn, _, err := websocket.DefaultDialer.Dial("ws://"+s.Addr()+"/room/main/socket", nil)
 	if err != nil {
 		t.Fatal(err)
@@ -78,7 +78,7 @@ func TestConnections(t *testing.T) {
 		}
 		defer silent[i].Close()
 	}
-	until(t, "seven are refused", func() bool { return s.rooms.Figures().Refusals["connections of one address"] == 8 })
+	waitUntil(t, "seven are refused", func() bool { return s.rooms.Figures().Refusals["connections of one address"] == 8 })
 	if f := s.rooms.Figures(); f.PageConnections != 3 {
 		t.Errorf("got %d open connections from one address, want 3", f.PageConnections)
 	}
@@ -89,14 +89,14 @@ func TestConnections(t *testing.T) {
 	for _, c := range silent {
 		c.Close()
 	}
-	until(t, "their places are free", func() bool { return s.rooms.Figures().PageConnections == 0 })
+	waitUntil(t, "their places are free", func() bool { return s.rooms.Figures().PageConnections == 0 })
 	if r, _ := get(t, s.URL()+"/healthz", "localhost"); r.StatusCode != 200 {
 		t.Errorf("GET /healthz after closing the idle connections: got status %d, want 200", r.StatusCode)
 	}
 }
 
 // waitUntil polls until happened returns true. It fails the test after 30 seconds.
-func until(t *testing.T, what string, happened func() bool) {
+func waitUntil(t *testing.T, what string, happened func() bool) {
 	t.Helper()
 	again := time.NewTicker(time.Millisecond)
 	defer again.Stop()

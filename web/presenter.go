@@ -78,17 +78,17 @@ func (p *presenters) standing(r *http.Request) room.Standing {
 		return room.Owner
 	}
 	// Key checks need no rate limit, because the key is too long to guess (see host.Guesses).
-	if key, ok := strings.CutPrefix(r.Header.Get("Authorization"), "Bearer "); ok && same(key, p.key) {
+	if key, ok := strings.CutPrefix(r.Header.Get("Authorization"), "Bearer "); ok && equalSecrets(key, p.key) {
 		return room.Presenter
 	}
-	if c, err := r.Cookie(presentCookie); err == nil && same(c.Value, p.pass) {
+	if c, err := r.Cookie(presentCookie); err == nil && equalSecrets(c.Value, p.pass) {
 		return room.Presenter
 	}
 	return room.Participant
 }
 
 // newLinkSecret creates the one-time secret of a link for another device. It also removes expired secrets.
-func (p *presenters) link() string {
+func (p *presenters) newLinkSecret() string {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	now := time.Now()
@@ -100,8 +100,8 @@ func (p *presenters) link() string {
 
 // redeemSecret reports whether secret is the presenters' key or a valid link secret. A link secret is deleted, so
 // that it works only once.
-func (p *presenters) admits(secret string) bool {
-	if same(secret, p.key) {
+func (p *presenters) redeemSecret(secret string) bool {
+	if equalSecrets(secret, p.key) {
 		return true
 	}
 	p.mu.Lock()
@@ -113,7 +113,7 @@ func (p *presenters) admits(secret string) bool {
 
 // equalSecrets compares two secrets in constant time. It hashes them first, so that the timing does not reveal
 // their lengths either.
-func same(a, b string) bool {
+func equalSecrets(a, b string) bool {
 	x, y := sha256.Sum256([]byte(a)), sha256.Sum256([]byte(b))
 	return subtle.ConstantTimeCompare(x[:], y[:]) == 1
 }
@@ -156,9 +156,9 @@ func (s *Server) visitor(r *http.Request) room.Visitor {
 }
 
 // ensureBrowserCookie gives a new browser a random id in a cookie. A local-only server does not need the id.
-func (s *Server) recognize(w http.ResponseWriter, r *http.Request) {
+func (s *Server) ensureBrowserCookie(w http.ResponseWriter, r *http.Request) {
 	if !s.Alone() && s.visitor(r).Browser == "" {
-		s.keep(w, browserCookie, rand.Text())
+		s.setCookie(w, browserCookie, rand.Text())
 	}
 }
 
@@ -167,7 +167,7 @@ func (s *Server) recognize(w http.ResponseWriter, r *http.Request) {
 func (s *Server) forPresenters(next http.Handler) http.Handler {
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		if s.presenters.standing(r) == room.Participant {
-			s.rooms.Refused("rights")
+			s.rooms.CountRefusal("rights")
 			w.Header().Set("WWW-Authenticate", "Bearer")
 			http.Error(w, "This is for presenters: send their key, which the server printed when it started unless somebody has chosen one, as in: Authorization: Bearer KEY", http.StatusUnauthorized)
 			return
@@ -188,28 +188,28 @@ func (s *Server) present(w http.ResponseWriter, r *http.Request) {
 	view := page.Present(lang.Of(r), s.visitor(r))
 	switch {
 	case s.Alone() || r.PostFormValue("leave") != "":
-		s.keep(w, presentCookie, "")
-		s.keep(w, nameCookie, "")
+		s.setCookie(w, presentCookie, "")
+		s.setCookie(w, nameCookie, "")
 		http.Redirect(w, r, s.reach.base+presentPath, http.StatusSeeOther)
 	case r.PostFormValue("another") != "" && view.Standing == room.Presenter:
-		view.Link = s.addressFor(r) + presentPath + "#" + s.presenters.link()
+		view.Link = s.addressFor(r) + presentPath + "#" + s.presenters.newLinkSecret()
 		s.render(w, r, http.StatusOK, page.PresentPage(view))
-	case s.presenters.admits(r.PostFormValue("key")):
-		s.keep(w, presentCookie, s.presenters.pass)
-		s.keep(w, nameCookie, url.QueryEscape(host.PlainName(r.PostFormValue("name"))))
+	case s.presenters.redeemSecret(r.PostFormValue("key")):
+		s.setCookie(w, presentCookie, s.presenters.pass)
+		s.setCookie(w, nameCookie, url.QueryEscape(host.PlainName(r.PostFormValue("name"))))
 		http.Redirect(w, r, s.reach.base+mainRoom, http.StatusSeeOther)
 	default:
-		if more, may := s.presenters.wrong.Now(); may {
+		if more, may := s.presenters.wrong.Allow(); may {
 			s.log.Warn("a wrong presenters' key", "from", r.RemoteAddr, "others before", more)
 		}
-		s.rooms.Refused("presenters' keys")
+		s.rooms.CountRefusal("presenters' keys")
 		view.Wrong = true
 		s.render(w, r, http.StatusForbidden, page.PresentPage(view))
 	}
 }
 
 // setCookie sets a cookie that scripts and other sites cannot access. An empty value deletes the cookie.
-func (s *Server) keep(w http.ResponseWriter, name, value string) {
+func (s *Server) setCookie(w http.ResponseWriter, name, value string) {
 	c := &http.Cookie{Name: name, Value: value, Path: s.reach.base + "/", HttpOnly: true, SameSite: http.SameSiteStrictMode,
 		Secure: s.secure || strings.HasPrefix(s.reach.origin, "https:")}
 	if value == "" {

@@ -43,9 +43,9 @@ func (b *safeBuffer) String() string {
 
 // startSharedServer starts a server that other machines can reach. It returns the server, the presenters' key and
 // the log.
-func school(t *testing.T) (s *Server, key string, log *safeBuffer) {
+func startSharedServer(t *testing.T) (s *Server, key string, log *safeBuffer) {
 	log = &safeBuffer{}
-	s = running(t, Config{Reach: Reach{Hosts: []string{"kafka.school.example"}}, Log: slog.New(slog.NewTextHandler(log, nil))})
+	s = startServer(t, Config{Reach: Reach{Hosts: []string{"kafka.school.example"}}, Log: slog.New(slog.NewTextHandler(log, nil))})
 	return s, s.PresenterKey(), log
 }
 
@@ -75,7 +75,7 @@ func post(t *testing.T, address, kind, body string, header ...string) (*http.Res
 const form, inJSON = "application/x-www-form-urlencoded", "application/json"
 
 // signInPresenter posts a key or link secret to /present, and returns the resulting cookies as a Cookie header.
-func become(t *testing.T, s *Server, key, name string) string {
+func signInPresenter(t *testing.T, s *Server, key, name string) string {
 	t.Helper()
 	r, _ := post(t, s.URL()+"/present", form, url.Values{"key": {key}, "name": {name}}.Encode())
 	if r.StatusCode != http.StatusSeeOther || r.Header.Get("Location") != "/room/main" {
@@ -92,7 +92,7 @@ func become(t *testing.T, s *Server, key, name string) string {
 }
 
 // runLine runs a script line in the main room through the JSON API, and returns the response body.
-func says(t *testing.T, s *Server, line string, header ...string) string {
+func runLine(t *testing.T, s *Server, line string, header ...string) string {
 	t.Helper()
 	r, text := post(t, s.URL()+"/api/rooms/main/script", inJSON, fmt.Sprintf(`{"lines": [%q]}`, line), header...)
 	if r.StatusCode != 200 {
@@ -102,7 +102,7 @@ func says(t *testing.T, s *Server, line string, header ...string) string {
 }
 
 // roomNotes returns the event messages of the main room, one per line.
-func story(t *testing.T, s *Server) (text string) {
+func roomNotes(t *testing.T, s *Server) (text string) {
 	t.Helper()
 	main, _ := s.rooms.Find("main")
 	if err := main.Picture(page.CellsMost, func(f *scene.Frame) {
@@ -119,29 +119,29 @@ func story(t *testing.T, s *Server) (text string) {
 // Participants can read and send records, but other commands are refused with an explanation. The room's notes
 // name the author of each change.
 func TestPresenters(t *testing.T) {
-	s, key, log := school(t)
+	s, key, log := startSharedServer(t)
 	const forbidden, refused = "topic create more partitions=1", "only presenters can do this"
 	for _, header := range [][]string{nil, {"Authorization", "Bearer " + key + "x"}, {"Authorization", key}, {"Cookie", presentCookie + "=" + key}, {"Cookie", presentCookie + "="}} {
-		if text := says(t, s, forbidden, header...); !strings.Contains(text, refused) {
+		if text := runLine(t, s, forbidden, header...); !strings.Contains(text, refused) {
 			t.Errorf("presenter command with header %q: got %s, want a refusal", header, text)
 		}
 	}
 	for _, line := range []string{"send orders hello key=a", "show topics"} {
-		if text := says(t, s, line); strings.Contains(text, `"error"`) {
+		if text := runLine(t, s, line); strings.Contains(text, `"error"`) {
 			t.Errorf("participant command %s: got %s, want no error", line, text)
 		}
 	}
 	if r, text := post(t, s.URL()+"/present", form, "key=wrong"); r.StatusCode != http.StatusForbidden || len(r.Cookies()) > 0 || !strings.Contains(text, "does not work") {
 		t.Errorf("sign-in with a wrong key: got status %d and cookies %v, want 403, no cookies and an explanation", r.StatusCode, r.Cookies())
 	}
-	ann := become(t, s, key, "Ann\u202e <b>")
-	if text := says(t, s, forbidden, "Cookie", ann); strings.Contains(text, `"error"`) {
+	ann := signInPresenter(t, s, key, "Ann\u202e <b>")
+	if text := runLine(t, s, forbidden, "Cookie", ann); strings.Contains(text, `"error"`) {
 		t.Error(text)
 	}
-	if text := says(t, s, "topic delete more", "Authorization", "Bearer "+key); strings.Contains(text, `"error"`) {
+	if text := runLine(t, s, "topic delete more", "Authorization", "Bearer "+key); strings.Contains(text, `"error"`) {
 		t.Error(text)
 	}
-	told := story(t, s)
+	told := roomNotes(t, s)
 	for _, want := range []string{"a participant: send orders hello key=a", "Ann b (presenter): " + forbidden, "a presenter: topic delete more"} {
 		if !strings.Contains(told, want+"\n") {
 			t.Errorf("the room's notes do not contain %q:\n%s", want, told)
@@ -169,7 +169,7 @@ func TestPresenters(t *testing.T) {
 func TestARightKeyNeverWaits(t *testing.T) {
 	log := &safeBuffer{}
 	const key = "a key of some length"
-	s := running(t, Config{Reach: Reach{Hosts: []string{"a.example"}}, PresenterKey: key, Log: slog.New(slog.NewTextHandler(log, nil))})
+	s := startServer(t, Config{Reach: Reach{Hosts: []string{"a.example"}}, PresenterKey: key, Log: slog.New(slog.NewTextHandler(log, nil))})
 	if s.PresenterKey() != "" {
 		t.Error("PresenterKey returned the configured key, want an empty string")
 	}
@@ -181,7 +181,7 @@ func TestARightKeyNeverWaits(t *testing.T) {
 			t.Fatalf("wrong bearer token: got status %d, want 401", r.StatusCode)
 		}
 	}
-	become(t, s, key, "")
+	signInPresenter(t, s, key, "")
 	if r, _ := get(t, s.URL()+"/metrics", "localhost", "Authorization", "Bearer "+key); r.StatusCode != http.StatusOK {
 		t.Errorf("right bearer token: got status %d, want 200", r.StatusCode)
 	}
@@ -193,12 +193,12 @@ func TestARightKeyNeverWaits(t *testing.T) {
 // TestLinksWorkOnce checks that a presenter link works only once, and that only presenters can create more links.
 // No secret is allowed to appear in the log or on other pages.
 func TestLinksWorkOnce(t *testing.T) {
-	s, key, log := school(t)
+	s, key, log := startSharedServer(t)
 	first := secretOf(t, s, s.PresenterLink())
-	if text := says(t, s, "topic create more partitions=1", "Authorization", "Bearer "+first); !strings.Contains(text, "only presenters can do this") {
+	if text := runLine(t, s, "topic create more partitions=1", "Authorization", "Bearer "+first); !strings.Contains(text, "only presenters can do this") {
 		t.Errorf("a link secret was accepted as a bearer token, want a refusal: %s", text)
 	}
-	ann := become(t, s, first, "Ann")
+	ann := signInPresenter(t, s, first, "Ann")
 	used := func(secret string) {
 		t.Helper()
 		if r, _ := post(t, s.URL()+"/present", form, "key="+secret); r.StatusCode != http.StatusForbidden || len(r.Cookies()) > 0 {
@@ -216,7 +216,7 @@ func TestLinksWorkOnce(t *testing.T) {
 		t.Fatalf("a presenter asked for another link, but the page has none: %s", text)
 	}
 	second := secretOf(t, s, found[1])
-	phone := become(t, s, second, "Ann's phone")
+	phone := signInPresenter(t, s, second, "Ann's phone")
 	used(second)
 
 	pages := log.String()
@@ -239,16 +239,16 @@ func TestLinksEnd(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		late, soon := p.link(), p.link()
+		late, soon := p.newLinkSecret(), p.newLinkSecret()
 		time.Sleep(linkTime - time.Second)
-		if !p.admits(soon) {
+		if !p.redeemSecret(soon) {
 			t.Error("a link expired before linkTime had passed")
 		}
 		time.Sleep(2 * time.Second)
-		if p.admits(late) || p.admits("") || !p.admits(p.first) || !p.admits(p.key) || !p.admits(p.key) {
+		if p.redeemSecret(late) || p.redeemSecret("") || !p.redeemSecret(p.first) || !p.redeemSecret(p.key) || !p.redeemSecret(p.key) {
 			t.Error("after linkTime: want the expired link and the empty secret rejected, and the startup link and the key accepted")
 		}
-		p.link()
+		p.newLinkSecret()
 		if len(p.links) != 1 {
 			t.Errorf("got %d stored links, want only the newest link", len(p.links))
 		}
@@ -258,8 +258,8 @@ func TestLinksEnd(t *testing.T) {
 // TestPresentersSockets checks that a WebSocket gets the role of its cookie, and that the welcome packet reports
 // this role.
 func TestPresentersSockets(t *testing.T) {
-	s, key, _ := school(t)
-	for cookie, want := range map[string]room.Standing{"": room.Participant, become(t, s, key, ""): room.Presenter} {
+	s, key, _ := startSharedServer(t)
+	for cookie, want := range map[string]room.Standing{"": room.Participant, signInPresenter(t, s, key, ""): room.Presenter} {
 		conn, _, err := websocket.DefaultDialer.Dial("ws://"+s.Addr()+"/room/main/socket", http.Header{"Cookie": {cookie}})
 		if err != nil {
 			t.Fatal(err)
@@ -294,14 +294,14 @@ func TestPresentersSockets(t *testing.T) {
 
 // TestAlone checks that on a local-only server every user has full rights and no key is needed.
 func TestAlone(t *testing.T) {
-	s := running(t, Config{PresenterKey: "0123456789abcdef"})
+	s := startServer(t, Config{PresenterKey: "0123456789abcdef"})
 	if s.PresenterLink() != "" {
 		t.Error("want no presenter link on a local-only server, got", s.PresenterLink())
 	}
-	if text := says(t, s, "topic create more partitions=1"); strings.Contains(text, `"error"`) {
+	if text := runLine(t, s, "topic create more partitions=1"); strings.Contains(text, `"error"`) {
 		t.Error(text)
 	}
-	if told := story(t, s); strings.Contains(told, "partitions=1") {
+	if told := roomNotes(t, s); strings.Contains(told, "partitions=1") {
 		t.Errorf("the notes name the author of a command on a local-only server:\n%s", told)
 	}
 	if _, text := get(t, s.URL()+"/present", "localhost"); !strings.Contains(text, "Only this computer") || strings.Contains(text, "<form") {
@@ -318,8 +318,8 @@ func TestAlone(t *testing.T) {
 // TestOnlyPresentersTakeARunHome checks that only presenters can download the recording of a room, and that the
 // file does not contain the key.
 func TestOnlyPresentersTakeARunHome(t *testing.T) {
-	s, key, _ := school(t)
-	says(t, s, "topic create more partitions=2", "Authorization", "Bearer "+key)
+	s, key, _ := startSharedServer(t)
+	runLine(t, s, "topic create more partitions=2", "Authorization", "Bearer "+key)
 	if r, text := get(t, s.URL()+"/api/rooms/main/run", "localhost"); r.StatusCode != http.StatusForbidden || !strings.Contains(text, "only presenters") {
 		t.Errorf("download as a participant: got %d %s, want 403", r.StatusCode, text)
 	}

@@ -43,7 +43,7 @@ func ParsePublic(text string) (*url.URL, error) {
 		u.Host = strings.TrimSuffix(u.Host, ":"+port)
 	}
 	u.Path = "/" + strings.Trim(u.Path, "/")
-	if first, _, _ := strings.Cut(u.Path[1:], "/"); slices.Contains(ownPaths, first) {
+	if first, _, _ := strings.Cut(u.Path[1:], "/"); slices.Contains(reservedPaths, first) {
 		return nil, fmt.Errorf("the path /%s is one of the server's own: choose another one for the proxy", first)
 	}
 	return u, nil
@@ -76,7 +76,7 @@ type reach struct {
 	refused   func(kind string) // counts a refused request
 	warn      func(text string) // logs a warning for the operator
 
-	unbelieved unbelieved
+	untrusted untrustedProxies
 }
 
 func newReach(r *Reach, addr string) *reach {
@@ -100,7 +100,7 @@ func newReach(r *Reach, addr string) *reach {
 }
 
 // isLocalOnly reports whether only this machine can reach the server.
-func (r *reach) alone() bool {
+func (r *reach) isLocalOnly() bool {
 	return r.bound.IsLoopback() && len(r.names) == 0 || !r.bound.IsValid() && slices.Equal(r.names, []string{"localhost"})
 }
 
@@ -115,7 +115,7 @@ func plainHost(host string) string {
 // allowsHost reports whether the server accepts a Host header. Unknown names are rejected to prevent DNS
 // rebinding, where an attacker points a domain at this server to get same-origin access. IP addresses cannot be
 // rebound. An empty Host is safe, because browsers always send one.
-func (r *reach) knows(host string) bool {
+func (r *reach) allowsHost(host string) bool {
 	name := plainHost(host)
 	if ip, err := netip.ParseAddr(name); err == nil {
 		return ip.IsLoopback() || ip.Unmap() == r.bound.Unmap() || r.bound.IsUnspecified() || slices.Contains(r.names, name)
@@ -132,12 +132,12 @@ var errForwarded = errors.New("X-Forwarded-For and Forwarded disagree about wher
 
 // clientAddr returns the IP address of a request's client. This is the peer of the connection, unless the peer is
 // a trusted proxy. Then the address comes from the forwarding headers.
-func (r *reach) client(q *http.Request) (netip.Addr, error) {
+func (r *reach) clientAddr(q *http.Request) (netip.Addr, error) {
 	at, err := netip.ParseAddrPort(q.RemoteAddr)
 	list, also := forwardedFor(q.Header), forwarded(q.Header)
 	if err != nil || !r.trusts(at.Addr()) {
 		if len(list)+len(also) > 0 {
-			if doubt := r.unbelieved.doubt(at.Addr()); doubt != "" {
+			if doubt := r.untrusted.warningFor(at.Addr()); doubt != "" {
 				r.warn(doubt)
 			}
 		}
@@ -189,14 +189,14 @@ func forwarded(h http.Header) (list []string) {
 
 // prepareRequest is middleware that runs before the handlers. It rejects unknown Host names, determines the
 // client's address, and strips the public URL's path prefix.
-func (r *reach) arrive(next http.Handler) http.Handler {
+func (r *reach) prepareRequest(next http.Handler) http.Handler {
 	return http.HandlerFunc(func(w http.ResponseWriter, q *http.Request) {
-		if !r.knows(q.Host) {
+		if !r.allowsHost(q.Host) {
 			r.refused("host names")
 			http.Error(w, fmt.Sprintf("This server does not answer to the name %q. Whoever runs it can let it: --allowed-hosts %s", plainHost(q.Host), plainHost(q.Host)), http.StatusMisdirectedRequest)
 			return
 		}
-		from, err := r.client(q)
+		from, err := r.clientAddr(q)
 		if err != nil {
 			http.Error(w, err.Error(), http.StatusBadRequest)
 			return
@@ -209,8 +209,8 @@ func (r *reach) arrive(next http.Handler) http.Handler {
 		switch {
 		case r.base == "":
 			next.ServeHTTP(w, q)
-		case inner == "" || straight(inner) != inner:
-			http.Redirect(w, q, r.base+straight(inner), http.StatusSeeOther)
+		case inner == "" || cleanPath(inner) != inner:
+			http.Redirect(w, q, r.base+cleanPath(inner), http.StatusSeeOther)
 		case under && inner[0] == '/':
 			http.StripPrefix(r.base, next).ServeHTTP(w, q)
 		default:
@@ -221,7 +221,7 @@ func (r *reach) arrive(next http.Handler) http.Handler {
 
 // cleanPath removes empty, "." and ".." segments from a path, as http.ServeMux does. ServeMux would redirect to
 // the clean path itself, but its redirect would lack the public URL's prefix.
-func straight(text string) string {
+func cleanPath(text string) string {
 	clean := path.Clean("/" + text)
 	if strings.HasSuffix(text, "/") && clean != "/" {
 		clean += "/"

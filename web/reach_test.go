@@ -18,7 +18,7 @@ import (
 )
 
 // startServer starts a server on a free port and stops it when the test ends.
-func running(t *testing.T, config Config) *Server {
+func startServer(t *testing.T, config Config) *Server {
 	t.Helper()
 	if config.Addr == "" {
 		config.Addr = "127.0.0.1:0"
@@ -42,7 +42,7 @@ func running(t *testing.T, config Config) *Server {
 	return s
 }
 
-func public(t *testing.T, text string) *url.URL {
+func mustParsePublic(t *testing.T, text string) *url.URL {
 	t.Helper()
 	u, err := ParsePublic(text)
 	if err != nil {
@@ -83,7 +83,7 @@ func do(t *testing.T, q *http.Request) (*http.Response, string) {
 // TestHostNames checks that the server refuses HTTP requests and WebSockets with an unknown Host header. This
 // prevents DNS rebinding, where an attacker points a domain at this machine.
 func TestHostNames(t *testing.T) {
-	s := running(t, Config{Reach: Reach{Hosts: []string{"Kafka.School.example"}}})
+	s := startServer(t, Config{Reach: Reach{Hosts: []string{"Kafka.School.example"}}})
 	for host, ok := range map[string]bool{
 		"localhost": true, "localhost:8080": true, "LOCALHOST.": true, "demo.localhost:1": true, "127.0.0.1": true, "127.9.9.9:80": true, "[::1]:8080": true,
 		"kafka.school.example": true, "kafka.school.example:8443": true,
@@ -129,22 +129,22 @@ func TestNamesOfAddresses(t *testing.T) {
 		{"ann.local:8080", false, "ann.local ann.local:8080 localhost", "bob.local 10.0.0.7"},
 	} {
 		r := newReach(&Reach{}, c.addr)
-		if r.alone() != c.alone {
-			t.Errorf("listen address %s: alone() = %v, want the opposite", c.addr, r.alone())
+		if r.isLocalOnly() != c.alone {
+			t.Errorf("listen address %s: alone() = %v, want the opposite", c.addr, r.isLocalOnly())
 		}
 		for _, host := range strings.Fields(c.knows) {
-			if !r.knows(host) {
+			if !r.allowsHost(host) {
 				t.Errorf("a server on %s refuses host %s, want it accepted", c.addr, host)
 			}
 		}
 		for _, host := range strings.Fields(c.not) {
-			if r.knows(host) {
+			if r.allowsHost(host) {
 				t.Errorf("a server on %s accepts host %s, want it refused", c.addr, host)
 			}
 		}
 	}
-	for _, r := range []Reach{{Hosts: []string{"ann.local"}}, {Public: public(t, "https://kafka.school.example")}} {
-		if newReach(&r, "127.0.0.1:8080").alone() {
+	for _, r := range []Reach{{Hosts: []string{"ann.local"}}, {Public: mustParsePublic(t, "https://kafka.school.example")}} {
+		if newReach(&r, "127.0.0.1:8080").isLocalOnly() {
 			t.Errorf("alone() = true for %+v, want false: other machines can reach such a server", r)
 		}
 	}
@@ -166,7 +166,7 @@ func TestBehindProxy(t *testing.T) {
 				}}).ServeHTTP(w, q)
 			}))
 			defer proxy.Close()
-			s = running(t, Config{Reach: Reach{Public: public(t, proxy.URL+"/lab/x/")}})
+			s = startServer(t, Config{Reach: Reach{Public: mustParsePublic(t, proxy.URL+"/lab/x/")}})
 			if s.URL() != proxy.URL+"/lab/x" {
 				t.Errorf("URL() = %s, want the proxy's URL with /lab/x", s.URL())
 			}
@@ -247,11 +247,11 @@ func TestForwarded(t *testing.T) {
 		if c.forwarded != "" {
 			q.Header.Set("Forwarded", c.forwarded)
 		}
-		if got, err := r.client(q); got.String() != c.want || (err != nil) != (c.want == "invalid IP") {
+		if got, err := r.clientAddr(q); got.String() != c.want || (err != nil) != (c.want == "invalid IP") {
 			t.Errorf("request from %s with X-Forwarded-For %q and Forwarded %q: got client %v, error %v; want %s", c.remote, c.forwardedFor, c.forwarded, got, err, c.want)
 		}
 	}
-	s := running(t, Config{Reach: Reach{Proxies: proxies}})
+	s := startServer(t, Config{Reach: Reach{Proxies: proxies}})
 	if r, text := get(t, "http://"+s.Addr()+"/", "localhost", "X-Forwarded-For", "192.0.2.1", "Forwarded", "for=192.0.2.2"); r.StatusCode != http.StatusBadRequest || !strings.Contains(text, "disagree") {
 		t.Errorf("conflicting forwarding headers: got %d %s, want 400 and a body with \"disagree\"", r.StatusCode, text)
 	}
@@ -259,12 +259,12 @@ func TestForwarded(t *testing.T) {
 
 func TestPublicAddresses(t *testing.T) {
 	for text, base := range map[string]string{"https://kafka.school.example": "", "https://kafka.school.example/": "", "http://10.0.0.7:81/lab": "/lab", "https://a.example/lab/b/": "/lab/b"} {
-		if r := newReach(&Reach{Public: public(t, text)}, DefaultAddr); r.base != base {
+		if r := newReach(&Reach{Public: mustParsePublic(t, text)}, DefaultAddr); r.base != base {
 			t.Errorf("%s: the path is %q, want %q", text, r.base, base)
 		}
 	}
 	for text, origin := range map[string]string{"https://Kafka.School.example:443/": "https://kafka.school.example", "http://a.example:80": "http://a.example", "http://a.example:443": "http://a.example:443", "https://[::1]:443/": "https://[::1]"} {
-		if r := newReach(&Reach{Public: public(t, text)}, DefaultAddr); r.origin != origin {
+		if r := newReach(&Reach{Public: mustParsePublic(t, text)}, DefaultAddr); r.origin != origin {
 			t.Errorf("%s: the origin is %q, want %q", text, r.origin, origin)
 		}
 	}
@@ -280,7 +280,7 @@ func TestTLS(t *testing.T) {
 	some := httptest.NewUnstartedServer(nil)
 	some.StartTLS() // started only to get a test certificate
 	some.Close()
-	s := running(t, Config{TLS: &tls.Config{Certificates: some.TLS.Certificates}})
+	s := startServer(t, Config{TLS: &tls.Config{Certificates: some.TLS.Certificates}})
 	if !strings.HasPrefix(s.URL(), "https://127.0.0.1:") {
 		t.Fatal(s.URL())
 	}

@@ -24,10 +24,10 @@ import (
 // Handler returns the HTTP handler for all routes of the server.
 func (s *Server) Handler() http.Handler {
 	mux := http.NewServeMux()
-	mux.Handle(static.Prefix, forEverybody(static.Handler()))
-	s.embeds(mux)
+	mux.Handle(static.Prefix, allowAnyOrigin(static.Handler()))
+	s.handleEmbeds(mux)
 	mux.HandleFunc("GET /healthz", health)
-	s.forPrograms(mux)
+	s.addAPIRoutes(mux)
 	mux.Handle("GET /room/{code}/socket", s.sockets)
 	mux.HandleFunc("POST /room/{code}/socket", s.sockets.Goodbye)
 	mux.HandleFunc("GET /{$}", s.playground)
@@ -44,22 +44,22 @@ func (s *Server) Handler() http.Handler {
 	mux.HandleFunc("GET "+page.RecipesPath, s.recipes)
 	mux.HandleFunc("GET "+page.ArticlePath, s.article)
 	mux.HandleFunc("GET "+page.ErrorsPath, s.codes)
-	mux.HandleFunc("GET "+page.ErrorsPath+"/{name}", s.code)
-	mux.HandleFunc("/", func(w http.ResponseWriter, r *http.Request) { s.nothing(w, r, mux) })
+	mux.HandleFunc("GET "+page.ErrorsPath+"/{name}", s.errorCodePage)
+	mux.HandleFunc("/", func(w http.ResponseWriter, r *http.Request) { s.serveNotFound(w, r, mux) })
 	ours := http.NewCrossOriginProtection()
 	if s.reach.origin != "" {
 		ours.AddTrustedOrigin(s.reach.origin) // behind a proxy, the Host header can differ from the origin
 	}
-	return s.reach.headers(s.recovered(s.reach.arrive(s.reach.frames(ours.Handler(mux)))))
+	return s.reach.addHeaders(s.recoverPanics(s.reach.prepareRequest(s.reach.checkFraming(ours.Handler(mux)))))
 }
 
 // addAPIRoutes adds the routes for programs: the JSON API and the metrics.
-func (s *Server) forPrograms(mux *http.ServeMux) {
+func (s *Server) addAPIRoutes(mux *http.ServeMux) {
 	var real *api.Real
 	var wrong func() (string, []trouble.Trouble)
 	if s.cluster != nil {
 		real = &api.Real{Code: watch.Code, Look: func(r *http.Request) (api.Seen, error) {
-			if err := s.cluster.May(s.visitor(r).Standing, false); err != nil {
+			if err := s.cluster.CheckAccess(s.visitor(r).Standing, false); err != nil {
 				return api.Seen{}, err
 			}
 			list, at := s.cluster.Troubles(r.Context())
@@ -75,7 +75,7 @@ func (s *Server) forPrograms(mux *http.ServeMux) {
 }
 
 // reservedPaths lists the first path segments of the server's routes.
-var ownPaths = []string{"static", "api", "healthz", "metrics", "room", "learn", "about", "differences", "article", "errors", "present", "embed", "embed.html", "embed.js", "embed.d.ts", "embed-engine.js"}
+var reservedPaths = []string{"static", "api", "healthz", "metrics", "room", "learn", "about", "differences", "article", "errors", "present", "embed", "embed.html", "embed.js", "embed.d.ts", "embed-engine.js"}
 
 // mainRoom is the path of the main room, which is always open.
 const mainRoom = "/room/" + host.MainCode
@@ -89,17 +89,17 @@ type component interface {
 // instead of half a page.
 func (s *Server) render(w http.ResponseWriter, r *http.Request, status int, c component) {
 	var text bytes.Buffer
-	if err := c.Render(page.Under(r.Context(), s.reach.base), &text); err != nil {
+	if err := c.Render(page.WithBasePath(r.Context(), s.reach.base), &text); err != nil {
 		s.log.Error("a page could not be made", "path", r.URL.Path, "error", err)
 		http.Error(w, "This page could not be made. The server's log says why.", http.StatusInternalServerError)
 		return
 	}
 	w.Header().Set("Content-Type", "text/html; charset=utf-8")
 	w.Header().Set("Cache-Control", "no-store")
-	if l, ok := lang.Asked(r); ok {
+	if l, ok := lang.FromQuery(r); ok {
 		http.SetCookie(w, &http.Cookie{Name: lang.Cookie, Value: string(l), Path: s.reach.base + "/", MaxAge: 365 * 24 * 3600, SameSite: http.SameSiteLaxMode})
 	}
-	body := pack(w.Header(), r, text.Bytes())
+	body := compressPage(w.Header(), r, text.Bytes())
 	w.WriteHeader(status)
 	w.Write(body)
 }
@@ -109,9 +109,9 @@ func (s *Server) render(w http.ResponseWriter, r *http.Request, status int, c co
 //
 // The compressed length reveals no secret: a page that contains a presenter's link contains no text that an
 // attacker can choose.
-func pack(h http.Header, r *http.Request, body []byte) []byte {
+func compressPage(h http.Header, r *http.Request, body []byte) []byte {
 	h.Set("Vary", "Accept-Encoding, Accept-Language, Cookie")
-	if !static.Takes(r, "gzip") {
+	if !static.AcceptsEncoding(r, "gzip") {
 		return body
 	}
 	var packed bytes.Buffer
@@ -149,7 +149,7 @@ func (s *Server) codes(w http.ResponseWriter, r *http.Request) {
 
 // errorCodePage serves the page about one Kafka error code. It redirects other names of the error to the canonical
 // URL.
-func (s *Server) code(w http.ResponseWriter, r *http.Request) {
+func (s *Server) errorCodePage(w http.ResponseWriter, r *http.Request) {
 	l, name := lang.Of(r), r.PathValue("name")
 	v := page.CodeOf(l, name)
 	switch {
@@ -164,10 +164,10 @@ func (s *Server) code(w http.ResponseWriter, r *http.Request) {
 }
 
 func (s *Server) room(w http.ResponseWriter, r *http.Request) {
-	s.visit(w, r, "", func(code string, f *scene.Frame) component {
+	s.serveRoomPage(w, r, "", func(code string, f *scene.Frame) component {
 		view := page.Room(lang.Of(r), code, f)
-		view.Others = s.othersFor(r)
-		if s.watched(code) {
+		view.Others = s.lanURLFor(r)
+		if s.isRealCluster(code) {
 			if group, _ := s.cluster.Seats(); group == "" {
 				view.WithoutSeats()
 			}
@@ -181,9 +181,9 @@ func (s *Server) seat(w http.ResponseWriter, r *http.Request) {
 	if h, ok := s.rooms.Find(r.PathValue("code")); ok && r.URL.Query().Has("name") { // the page will ask for a name: suggest one
 		name = h.Suggest()
 	}
-	s.visit(w, r, "/seat", func(code string, f *scene.Frame) component {
+	s.serveRoomPage(w, r, "/seat", func(code string, f *scene.Frame) component {
 		group, topics := host.TabsGroup, []string{host.TabsTopic}
-		if s.watched(code) {
+		if s.isRealCluster(code) {
 			group, topics = s.cluster.Seats()
 		}
 		view := page.Seat(lang.Of(r), code, group, topics, f)
@@ -193,12 +193,12 @@ func (s *Server) seat(w http.ResponseWriter, r *http.Request) {
 }
 
 // isRealCluster reports whether the room with this code shows a real cluster.
-func (s *Server) watched(code string) bool { return s.cluster != nil && code == watch.Code }
+func (s *Server) isRealCluster(code string) bool { return s.cluster != nil && code == watch.Code }
 
 // serveRoomPage serves the page that make builds from the current frame of the requested room. It does not create
 // the room: that happens when the page opens its WebSocket. A room code with upper-case letters is redirected to
 // lower case.
-func (s *Server) visit(w http.ResponseWriter, r *http.Request, under string, make func(code string, f *scene.Frame) component) {
+func (s *Server) serveRoomPage(w http.ResponseWriter, r *http.Request, under string, make func(code string, f *scene.Frame) component) {
 	code, err := host.ParseCode(r.PathValue("code"))
 	if err == nil && code != r.PathValue("code") {
 		http.Redirect(w, r, s.reach.base+"/room/"+code+under, http.StatusSeeOther)
@@ -206,11 +206,11 @@ func (s *Server) visit(w http.ResponseWriter, r *http.Request, under string, mak
 	}
 	var drawn component
 	who := s.visitor(r)
-	s.recognize(w, r)
+	s.ensureBrowserCookie(w, r)
 	switch {
 	case err != nil:
-	case s.watched(code):
-		if err = s.cluster.May(who.Standing, under != ""); err == nil {
+	case s.isRealCluster(code):
+		if err = s.cluster.CheckAccess(who.Standing, under != ""); err == nil {
 			s.cluster.Picture(page.CellsMost, func(f *scene.Frame) { drawn = make(code, f) })
 		}
 	default:
@@ -242,7 +242,7 @@ func sentence(err error) string {
 }
 
 // serveNotFound responds with 404 for an unknown path, or with 405 for a path that does not allow the method.
-func (s *Server) nothing(w http.ResponseWriter, r *http.Request, mux *http.ServeMux) {
+func (s *Server) serveNotFound(w http.ResponseWriter, r *http.Request, mux *http.ServeMux) {
 	l := lang.Of(r)
 	get := r.Clone(r.Context())
 	get.Method = http.MethodGet
@@ -257,7 +257,7 @@ func (s *Server) nothing(w http.ResponseWriter, r *http.Request, mux *http.Serve
 }
 
 // recoverPanics wraps next so that a panic results in an error page and a log entry.
-func (s *Server) recovered(next http.Handler) http.Handler {
+func (s *Server) recoverPanics(next http.Handler) http.Handler {
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		defer func() {
 			cause := recover()

@@ -42,7 +42,7 @@ func (s *Single) Scorm() ([]byte, error) {
 	if err := xml.EscapeText(&title, []byte(s.Title)); err != nil {
 		return nil, err
 	}
-	manifest := fmt.Appendf(nil, scormManifest, sumOf(s.Title+"\n"+s.begins), title.Bytes())
+	manifest := fmt.Appendf(nil, scormManifest, scriptChecksum(s.Title+"\n"+s.startScript), title.Bytes())
 	z := zip.NewWriter(&archive)
 	for _, file := range []struct {
 		name    string

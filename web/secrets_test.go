@@ -48,7 +48,7 @@ const (
 
 // requestsByRoute maps each route pattern to the requests that TestSecrets sends to it. The test fails for a route
 // that is missing here, so that every new route is checked for leaks.
-var waysOut = map[string][]string{
+var requestsByRoute = map[string][]string{
 	`static.Prefix`:                      nil, // static files are the same for all users
 	`"GET "+path`:                        nil, // static files, too; requestAllRoutes requests a figure
 	`api.Prefix`:                         nil, // the API routes are listed next
@@ -80,7 +80,7 @@ var waysOut = map[string][]string{
 }
 
 // findInSource returns the first capture group of every match of pattern in a source file.
-func source(t *testing.T, file, pattern string) (found []string) {
+func findInSource(t *testing.T, file, pattern string) (found []string) {
 	t.Helper()
 	text, err := os.ReadFile(file)
 	if err != nil {
@@ -161,9 +161,9 @@ func TestSecrets(t *testing.T) {
 		t.Run(c.name, func(t *testing.T) {
 			t.Parallel()
 			c.shown.Open = kafka.Open
-			heard := everything(t, addr, c.shown)
+			heard := collectOutput(t, addr, c.shown)
 			for _, secret := range c.hidden {
-				for form, text := range written(secret) {
+				for form, text := range secretEncodings(secret) {
 					for _, h := range heard {
 						if bytes.Contains(h.bytes, text) {
 							t.Errorf("%s leaks the secret %s (%s)", h.by, secret, form)
@@ -172,7 +172,7 @@ func TestSecrets(t *testing.T) {
 				}
 			}
 			for _, text := range c.heardOf {
-				if !slices.ContainsFunc(heard, func(h sound) bool { return bytes.Contains(h.bytes, []byte(text)) }) {
+				if !slices.ContainsFunc(heard, func(h serverOutput) bool { return bytes.Contains(h.bytes, []byte(text)) }) {
 					t.Errorf("no output contains %s, which is not hidden: the test may miss real leaks", text)
 				}
 			}
@@ -181,7 +181,7 @@ func TestSecrets(t *testing.T) {
 }
 
 // secretEncodings returns the forms in which a secret could leak: plain, hex and base64.
-func written(secret string) map[string][]byte {
+func secretEncodings(secret string) map[string][]byte {
 	forms := map[string][]byte{"as it is": []byte(secret), "in hex": []byte(hex.EncodeToString([]byte(secret)))}
 	for shift := range 3 { // the base64 form depends on the byte offset modulo 3
 		long := base64.RawStdEncoding.EncodeToString(append(make([]byte, shift), secret...))
@@ -191,13 +191,13 @@ func written(secret string) map[string][]byte {
 }
 
 // serverOutput is a response, a packet or log text from the server, with the name of its source.
-type sound struct {
+type serverOutput struct {
 	by    string
 	bytes []byte
 }
 
 // collectOutput starts a server that shows the cluster, sends it every kind of request, and returns all output.
-func everything(t *testing.T, addr string, shown remote.Shown) (heard []sound) {
+func collectOutput(t *testing.T, addr string, shown remote.Shown) (heard []serverOutput) {
 	may := remote.Looking
 	if shown.Keys {
 		may = remote.Reading
@@ -213,11 +213,13 @@ func everything(t *testing.T, addr string, shown remote.Shown) (heard []sound) {
 		t.Fatal(err)
 	}
 	const key = "a key that is long enough"
-	s := running(t, Config{Log: logger, Cluster: r, PresenterKey: key, Reach: Reach{Hosts: []string{"kafka.school.example"}}})
-	hear := func(by string, text []byte) { heard = append(heard, sound{by, slices.Concat(text, unpacked(text))}) }
-	for _, cookie := range []string{"", become(t, s, key, "Frau Weber")} {
-		pages(t, s, cookie, hear)
-		sockets(t, s, cookie, hear)
+	s := startServer(t, Config{Log: logger, Cluster: r, PresenterKey: key, Reach: Reach{Hosts: []string{"kafka.school.example"}}})
+	hear := func(by string, text []byte) {
+		heard = append(heard, serverOutput{by, slices.Concat(text, decompress(text))})
+	}
+	for _, cookie := range []string{"", signInPresenter(t, s, key, "Frau Weber")} {
+		requestAllRoutes(t, s, cookie, hear)
+		sendAllPackets(t, s, cookie, hear)
 	}
 	tab := watchtest.Sit(t, r, "ann", secretGroup, secretTopic, "process=1ms\nauto.offset.reset=earliest\nsession.timeout.ms=6000", nil)
 	watchtest.Until(t, "a tab has read all", func() bool { return len(tab.Records()) == 6 })
@@ -240,7 +242,7 @@ func everything(t *testing.T, addr string, shown remote.Shown) (heard []sound) {
 }
 
 // decompress returns the uncompressed content of any gzip data, packed frame or fetched records in packet.
-func unpacked(packet []byte) (all []byte) {
+func decompress(packet []byte) (all []byte) {
 	for i := range packet {
 		if bytes.HasPrefix(packet[i:], []byte("\x1f\x8b\x08")) {
 			if r, err := gzip.NewReader(bytes.NewReader(packet[i:])); err == nil {
@@ -266,10 +268,10 @@ func unpacked(packet []byte) (all []byte) {
 }
 
 // requestAllRoutes sends requests to every HTTP route and passes each response to hear.
-func pages(t *testing.T, s *Server, cookie string, hear func(by string, text []byte)) {
+func requestAllRoutes(t *testing.T, s *Server, cookie string, hear func(by string, text []byte)) {
 	asked := []string{"GET " + page.FigurePath + "?room=cluster"}
-	for _, pattern := range append(source(t, "routes.go", `mux\.Handle(?:Func)?\((.*?), `), append(source(t, "embed.go", `mux\.Handle\((.*?), `), source(t, "api/api.go", `(?:route|mux\.HandleFunc)\(("/.*?"), `)...)...) {
-		ways, known := waysOut[pattern]
+	for _, pattern := range append(findInSource(t, "routes.go", `mux\.Handle(?:Func)?\((.*?), `), append(findInSource(t, "embed.go", `mux\.Handle\((.*?), `), findInSource(t, "api/api.go", `(?:route|mux\.HandleFunc)\(("/.*?"), `)...)...) {
+		ways, known := requestsByRoute[pattern]
 		if !known {
 			t.Errorf("route %s is not checked for leaks of hidden records: add it to requestsByRoute in secrets_test.go", pattern)
 		}
@@ -290,7 +292,7 @@ func pages(t *testing.T, s *Server, cookie string, hear func(by string, text []b
 
 // questions returns console lines for a real cluster: every known command, combined with several arguments.
 func questions(t *testing.T) (list []string) {
-	words := source(t, "watch/console.go", `"([a-z][a-z -]+)"`)
+	words := findInSource(t, "watch/console.go", `"([a-z][a-z -]+)"`)
 	for _, tool := range tools.All() {
 		words = append(words, tool.Name)
 	}
@@ -306,7 +308,7 @@ func questions(t *testing.T) (list []string) {
 
 // sendAllPackets sends every packet type, console line and seat command over WebSockets. It passes each response
 // to hear.
-func sockets(t *testing.T, s *Server, cookie string, hear func(by string, text []byte)) {
+func sendAllPackets(t *testing.T, s *Server, cookie string, hear func(by string, text []byte)) {
 	who := map[bool]string{true: "a guest's socket", false: "a presenter's socket"}[cookie == ""]
 	// talk opens a session and sends the packets. It reads until each packet has its response or the session ends.
 	// If the responses are frames, it waits for a frame only after the last packet.
@@ -373,7 +375,7 @@ func commandsOfSeats(t *testing.T) []protocol.Command {
 			list = append(list, &protocol.Fetch{MaxBytes: most, MinBytes: 1, MaxWaitMs: 100, Parts: []protocol.FetchPart{{Topic: 1, Offset: offset, MaxBytes: most}}})
 		}
 	}
-	for _, name := range source(t, "remote/seat.go", `case (\*protocol\.[A-Z]\w+):`) {
+	for _, name := range findInSource(t, "remote/seat.go", `case (\*protocol\.[A-Z]\w+):`) {
 		if !slices.ContainsFunc(list, func(c protocol.Command) bool { return fmt.Sprintf("%T", c) == name }) {
 			t.Errorf("%s is not checked for leaks of hidden records: add it to commandsOfSeats in secrets_test.go", name)
 		}

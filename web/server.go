@@ -89,7 +89,7 @@ func New(config Config) (*Server, error) {
 	}
 	s.reach, s.public, s.secure = newReach(&config.Reach, s.addr), config.Reach.Public, config.TLS != nil
 	var err error
-	if s.presenters, err = newPresenters(config.PresenterKey, s.reach.alone()); err != nil {
+	if s.presenters, err = newPresenters(config.PresenterKey, s.reach.isLocalOnly()); err != nil {
 		return nil, err
 	}
 	err = host.Opening(page.CellsMost, func(f *scene.Frame) {
@@ -103,8 +103,8 @@ func New(config Config) (*Server, error) {
 	if s.rooms, err = host.NewRoomsOf(host.Config{Log: s.log, Brokers: config.Brokers, Settings: config.Settings, Limits: config.Limits, Lessons: config.Lessons, Scripts: config.Scripts}); err != nil {
 		return nil, err
 	}
-	s.reach.refused, s.reach.warn = s.rooms.Refused, func(text string) { s.log.Warn(text) }
-	for _, doubt := range config.Reach.doubts() {
+	s.reach.refused, s.reach.warn = s.rooms.CountRefusal, func(text string) { s.log.Warn(text) }
+	for _, doubt := range config.Reach.startupWarnings() {
 		s.log.Warn(doubt)
 	}
 	s.sockets = live.New(s.rooms, s.reach.origin, s.visitor)
@@ -112,14 +112,14 @@ func New(config Config) (*Server, error) {
 		s.sockets.Add(watch.Code, s.cluster)
 	}
 	s.http = &http.Server{
-		Handler:           s.answering(s.Handler()),
+		Handler:           s.trackBusy(s.Handler()),
 		ReadHeaderTimeout: s.rooms.Limits().FirstRequest,
 		ReadTimeout:       requestTimeout,
 		WriteTimeout:      answerTimeout,
 		IdleTimeout:       idleTimeout,
 		MaxHeaderBytes:    headerBytesMost,
 		TLSConfig:         config.TLS,
-		ConnState:         s.admit,
+		ConnState:         s.trackConn,
 		ConnContext:       func(ctx context.Context, c net.Conn) context.Context { return context.WithValue(ctx, connection{}, c) },
 		ErrorLog:          slog.NewLogLogger(s.log.Handler(), slog.LevelWarn),
 	}
@@ -178,7 +178,7 @@ func (s *Server) OthersURL() string {
 
 // lanURLFor returns OthersURL if the request uses the server's local URL, which other machines cannot open.
 // Otherwise it returns "".
-func (s *Server) othersFor(r *http.Request) string {
+func (s *Server) lanURLFor(r *http.Request) string {
 	if others := s.OthersURL(); others != "" && strings.HasSuffix(s.URL(), "://"+r.Host) {
 		return others
 	}
@@ -187,7 +187,7 @@ func (s *Server) othersFor(r *http.Request) string {
 
 // addressFor returns the server URL that the visitor can open on another device.
 func (s *Server) addressFor(r *http.Request) string {
-	if others := s.othersFor(r); others != "" || s.public != nil {
+	if others := s.lanURLFor(r); others != "" || s.public != nil {
 		return cmp.Or(others, s.URL())
 	}
 	scheme, _, _ := strings.Cut(s.URL(), "://")
@@ -199,7 +199,7 @@ func (s *Server) Rooms() *host.Rooms { return s.rooms }
 
 // WatchedCluster reports whether the server shows a real cluster. group is the consumer group that seats may join,
 // or "" if seats are not allowed. trouble says why the cluster does not respond, or is "" if it responds.
-func (s *Server) Watches() (group, trouble string, watches bool) {
+func (s *Server) WatchedCluster() (group, trouble string, watches bool) {
 	if s.cluster == nil {
 		return "", "", false
 	}
@@ -209,7 +209,7 @@ func (s *Server) Watches() (group, trouble string, watches bool) {
 
 // trackConn counts a connection against the limits until it closes or becomes a WebSocket. Package live counts the
 // WebSockets.
-func (s *Server) admit(c net.Conn, state http.ConnState) {
+func (s *Server) trackConn(c net.Conn, state http.ConnState) {
 	switch state {
 	case http.StateNew:
 		from := c.RemoteAddr().String()
@@ -219,7 +219,7 @@ func (s *Server) admit(c net.Conn, state http.ConnState) {
 		}
 		s.conns.Store(c, s.rooms.AdmitRequests(from, func() { c.Close() }))
 	case http.StateHijacked, http.StateClosed:
-		if a, ok := s.conns.LoadAndDelete(c); ok && !a.(*host.Asker).Leave() && state == http.StateHijacked {
+		if a, ok := s.conns.LoadAndDelete(c); ok && !a.(*host.HTTPConn).Leave() && state == http.StateHijacked {
 			// The connection was already chosen for eviction. Close it now, before a client relies on the
 			// WebSocket.
 			c.Close()
@@ -231,11 +231,11 @@ func (s *Server) admit(c net.Conn, state http.ConnState) {
 type connection struct{}
 
 // trackBusy wraps next so that a connection is marked as busy while a request on it is handled.
-func (s *Server) answering(next http.Handler) http.Handler {
+func (s *Server) trackBusy(next http.Handler) http.Handler {
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		if a, ok := s.conns.Load(r.Context().Value(connection{})); ok {
-			a.(*host.Asker).Answer(true)
-			defer a.(*host.Asker).Answer(false)
+			a.(*host.HTTPConn).SetBusy(true)
+			defer a.(*host.HTTPConn).SetBusy(false)
 		}
 		next.ServeHTTP(w, r)
 	})

@@ -31,18 +31,18 @@ var errLink = errors.New("this is no link to a run, or a part of it is missing: 
 // Single is a figure or a lesson that is exported as one HTML file. The file loads no other resources, so it works
 // offline, from a disk and in a strict sandbox.
 type Single struct {
-	Title  string
-	lang   lang.Lang
-	begins string           // script that sets up the world
-	lesson *page.LessonView // nil for a figure
+	Title       string
+	lang        lang.Lang
+	startScript string           // script that sets up the world
+	lesson      *page.LessonView // nil for a figure
 }
 
 // SingleFigure returns a figure that plays script. It returns an error if the script fails.
 func SingleFigure(l lang.Lang, script string) (*Single, error) {
 	if _, err := room.New(room.Config{Code: "playground", Seed: host.OpeningSeed, Script: script}); err != nil {
-		return nil, errors.New(l.Tell(err.Error()))
+		return nil, errors.New(l.Translate(err.Error()))
 	}
-	return &Single{Title: l.Text("Partita: a Kafka you can watch"), lang: l, begins: script}, nil
+	return &Single{Title: l.Text("Partita: a Kafka you can watch"), lang: l, startScript: script}, nil
 }
 
 // SingleLesson returns one lesson without links to other lessons. It returns an error if the lesson's start script
@@ -50,10 +50,10 @@ func SingleFigure(l lang.Lang, script string) (*Single, error) {
 func SingleLesson(l lang.Lang, one *lesson.Lesson) (*Single, error) {
 	v, err := page.Lesson(l, &lesson.Course{Parts: []lesson.Part{{Lessons: []*lesson.Lesson{one}}}}, one.Name, afterStart)
 	if err != nil {
-		return nil, errors.New(l.Tell(err.Error()))
+		return nil, errors.New(l.Translate(err.Error()))
 	}
 	v.Steps = nil
-	return &Single{Title: one.Question, lang: l, begins: v.Start(), lesson: v}, nil
+	return &Single{Title: one.Question, lang: l, startScript: v.Start(), lesson: v}, nil
 }
 
 // HTML returns the content of the file.
@@ -61,11 +61,11 @@ func (s *Single) HTML() ([]byte, error) { return s.html() }
 
 // html renders the file. It inserts the built scripts named in beside before the page's main script.
 func (s *Single) html(beside ...string) ([]byte, error) {
-	engine, err := carried()
+	engine, err := engineScript()
 	if err != nil {
 		return nil, err
 	}
-	view := page.SingleView{Lang: s.lang, Title: s.Title, Script: s.begins, Lesson: s.lesson, Scripts: []string{string(engine)}}
+	view := page.SingleView{Lang: s.lang, Title: s.Title, Script: s.startScript, Lesson: s.lesson, Scripts: []string{string(engine)}}
 	styleSheet, head, script := "figure.css", "figure-head.js", "figure.js"
 	if s.lesson != nil {
 		styleSheet, head, script = "lesson.css", "head.js", "lesson-single.js"
@@ -88,19 +88,19 @@ func (s *Single) html(beside ...string) ([]byte, error) {
 		view.Scripts = append(view.Scripts, string(text))
 	}
 	var file bytes.Buffer
-	nowhere := page.With(context.Background(), func(string) string { return "" }) // a single file has no other pages to link to
+	nowhere := page.WithAddresses(context.Background(), func(string) string { return "" }) // a single file has no other pages to link to
 	err = page.SinglePage(view).Render(nowhere, &file)
 	return file.Bytes(), err
 }
 
 // ScriptFromLink returns the script of a shared run, which is encoded in the link's URL fragment.
-func ScriptOf(link string) (string, error) {
+func ScriptFromLink(link string) (string, error) {
 	_, fragment, _ := strings.Cut(link, "#")
 	name, text, ok := strings.Cut(fragment, "=")
 	switch {
 	case ok && (name == "script" || strings.HasPrefix(name, "script.")):
 		script, err := url.PathUnescape(text)
-		if _, sum, summed := strings.Cut(name, "."); err != nil || summed && !strings.HasPrefix(sum, lastOf(sumOf(script), 4)) {
+		if _, sum, summed := strings.Cut(name, "."); err != nil || summed && !strings.HasPrefix(sum, lastDigits(scriptChecksum(script), 4)) {
 			return "", errLink
 		}
 		return script, nil
@@ -111,7 +111,7 @@ func ScriptOf(link string) (string, error) {
 			return "", errLink
 		}
 		script, err := io.ReadAll(io.LimitReader(flate.NewReader(bytes.NewReader(packed)), scriptBytesMost))
-		if err != nil || summed && sum != sumOf(string(script)) {
+		if err != nil || summed && sum != scriptChecksum(string(script)) {
 			return "", errLink
 		}
 		return string(script), nil
@@ -120,14 +120,14 @@ func ScriptOf(link string) (string, error) {
 }
 
 // scriptChecksum returns the checksum of a script, in base 36. It is used to detect damaged links.
-func sumOf(script string) string {
+func scriptChecksum(script string) string {
 	h := fnv.New32a()
 	h.Write([]byte(script))
 	return strconv.FormatUint(uint64(h.Sum32()), 36)
 }
 
 // lastDigits returns the last n characters of sum, padded with leading zeros.
-func lastOf(sum string, n int) string {
+func lastDigits(sum string, n int) string {
 	sum = strings.Repeat("0", max(0, n-len(sum))) + sum
 	return sum[len(sum)-n:]
 }

@@ -201,7 +201,7 @@ func TestTooManyRooms(t *testing.T) {
 // TestPanic checks that a panic in a handler results in an error page that does not show the panic's text.
 func TestPanic(t *testing.T) {
 	s := serve(t)
-	h := s.reach.headers(s.recovered(http.HandlerFunc(func(http.ResponseWriter, *http.Request) { panic("a mistake") })))
+	h := s.reach.addHeaders(s.recoverPanics(http.HandlerFunc(func(http.ResponseWriter, *http.Request) { panic("a mistake") })))
 	r, body := request(t, h, "GET", "/")
 	if r.StatusCode != 500 || !strings.Contains(body, "Something broke") || strings.Contains(body, "a mistake") {
 		t.Errorf("got status %d and body %s, want 500 and an error page without the panic's text", r.StatusCode, body)

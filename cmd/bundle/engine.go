@@ -80,7 +80,7 @@ func buildEngines(root string, out *output) error {
 			add = append(add, func() error { return out.add(e.name, linked) })
 		}
 	}
-	return together(add...)
+	return runConcurrently(add...)
 }
 
 // supportCode returns the path of wasm_exec.js, which must come from the same Go that

@@ -26,8 +26,8 @@ const (
 
 // singleChunkPlugin returns the esbuild plugin that keeps the app and the seat page in one file each. elsewhere
 // lists the entry points of the pages that do not load the app.
-func keepWhole(options api.BuildOptions, elsewhere ...string) (api.Plugin, error) {
-	outside, err := reached(options, elsewhere)
+func singleChunkPlugin(options api.BuildOptions, elsewhere ...string) (api.Plugin, error) {
+	outside, err := staticImports(options, elsewhere)
 	if err != nil {
 		return api.Plugin{}, err
 	}
@@ -55,11 +55,11 @@ func keepWhole(options api.BuildOptions, elsewhere ...string) (api.Plugin, error
 }
 
 // staticImports returns the set of modules that the entry points import statically, directly or indirectly.
-func reached(options api.BuildOptions, entries []string) (map[string]bool, error) {
+func staticImports(options api.BuildOptions, entries []string) (map[string]bool, error) {
 	options.EntryPoints = entries
 	options.Splitting = false
 	result := api.Build(options)
-	if err := failure(result); err != nil {
+	if err := buildError(result); err != nil {
 		return nil, err
 	}
 	var meta struct {

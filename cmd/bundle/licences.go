@@ -100,7 +100,7 @@ func addLicences(root string, parts []part, out *output) error {
 	if err != nil {
 		return err
 	}
-	if err := all.addFolders("Go", home); err != nil && !all.addLike("Go", "golang.org/x/") {
+	if err := all.addFolders("Go", home); err != nil && !all.addSameAs("Go", "golang.org/x/") {
 		return err
 	}
 	return out.add(licencesName, all.text())
@@ -109,7 +109,7 @@ func addLicences(root string, parts []part, out *output) error {
 // addSameAs gives name the licence of a dependency whose name starts with other, and reports whether it found such
 // a dependency. Some systems install Go without its licence file, but the golang.org/x modules have the same
 // licence.
-func (l licences) addLike(name, other string) bool {
+func (l licences) addSameAs(name, other string) bool {
 	for text, names := range l {
 		if slices.ContainsFunc(names, func(n string) bool { return strings.HasPrefix(n, other) }) {
 			l.add(name, text)
@@ -151,7 +151,7 @@ func linkedParts(root string, systems ...string) ([]part, error) {
 
 // targetSystems returns the operating systems whose dependencies the licences file must cover: this machine's
 // system or, for a packed site, all release systems. The dependencies differ slightly between systems.
-func systemsOf(packed bool) (systems []string) {
+func targetSystems(packed bool) (systems []string) {
 	if !packed {
 		return []string{runtime.GOOS}
 	}

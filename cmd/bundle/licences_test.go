@@ -50,7 +50,7 @@ func TestLicences(t *testing.T) {
 	if err := all.addFolders("three v3", files(t, map[string]string{"README.md": "ours"})); err == nil || !strings.Contains(err.Error(), "three v3 has no licence") {
 		t.Errorf("module without a licence: got error %v, want one that says it has no licence", err)
 	}
-	if !all.addLike("Go", "two") || all.addLike("Go", "golang.org/x/") {
+	if !all.addSameAs("Go", "two") || all.addSameAs("Go", "golang.org/x/") {
 		t.Error("addSameAs must return true for a known module and false for an unknown one")
 	}
 }

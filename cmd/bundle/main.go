@@ -55,9 +55,9 @@ func buildSite(root, to string, pack bool) error {
 	}
 	ui := filepath.Join(root, "web", "ui")
 	var parts []part
-	err = together(
+	err = runConcurrently(
 		func() (err error) {
-			parts, err = linkedParts(root, systemsOf(pack)...)
+			parts, err = linkedParts(root, targetSystems(pack)...)
 			return err
 		},
 		func() error { return buildEngines(root, out) },

@@ -49,11 +49,11 @@ func (o *output) addNamed(logical, base string, data []byte, imports []string) e
 		return err
 	}
 	var err error
-	if file.Gz, err = o.compressed(base+".gz", data, gzipped); err != nil {
+	if file.Gz, err = o.writeCompressed(base+".gz", data, gzipped); err != nil {
 		return err
 	}
 	if o.packed {
-		if file.Br, err = o.compressed(base+".br", data, brotliBest); err != nil {
+		if file.Br, err = o.writeCompressed(base+".br", data, brotliBest); err != nil {
 			return err
 		}
 	}
@@ -69,7 +69,7 @@ func (o *output) addNamed(logical, base string, data []byte, imports []string) e
 // writeCompressed writes a compressed copy and returns its size, or 0 if the copy would not be smaller. An
 // existing copy is reused, because its name contains a hash of the content. This saves the seconds that brotli
 // needs for the engine.
-func (o *output) compressed(name string, data []byte, pack func([]byte) []byte) (int, error) {
+func (o *output) writeCompressed(name string, data []byte, pack func([]byte) []byte) (int, error) {
 	if info, err := os.Stat(filepath.Join(o.dir, name)); err == nil && info.Size() > 0 {
 		return int(info.Size()), nil
 	}

@@ -48,7 +48,7 @@ func release(root, dir string) error {
 		}
 	}
 	name := "partita-" + version + "-site.zip"
-	if err := step(name, func() error { return exportedSite(root, filepath.Join(dir, name), committed) }); err != nil {
+	if err := step(name, func() error { return exportSite(root, filepath.Join(dir, name), committed) }); err != nil {
 		return err
 	}
 	if err := copyLicences(root, filepath.Join(dir, "partita-"+version+"-"+licencesName)); err != nil {
@@ -92,7 +92,7 @@ func commitTime(root string) (time.Time, error) {
 }
 
 // exportSite runs "partita export" and writes the exported site to path as a zip archive.
-func exportedSite(root, path string, at time.Time) error {
+func exportSite(root, path string, at time.Time) error {
 	dir, err := os.MkdirTemp("", "partita-site")
 	if err != nil {
 		return err

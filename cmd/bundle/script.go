@@ -19,7 +19,7 @@ var pages = []string{"playground.ts", "room.ts", "lesson.ts", "night.ts", "seat.
 //   - the theme and the translations, which must run before the page's module
 //   - figures and lessons, which may run in a sandbox or from a file, where modules do not load
 //   - embed.js, which runs on third-party pages
-var alone = []string{"source/worker.ts", "source/shared-worker.ts", "head.ts", "lang/ko.ts", "embed.ts", "figure.ts", "figure-head.ts", "lesson-single.ts", "scorm.ts"}
+var standaloneScripts = []string{"source/worker.ts", "source/shared-worker.ts", "head.ts", "lang/ko.ts", "embed.ts", "figure.ts", "figure-head.ts", "lesson-single.ts", "scorm.ts"}
 
 // buildScripts bundles web/ui. Pages are modules that share chunks.
 func buildScripts(ui string, out *output) error {
@@ -29,7 +29,7 @@ func buildScripts(ui string, out *output) error {
 	}
 	options.Outdir = out.dir
 	scripts := options
-	scripts.EntryPoints = alone
+	scripts.EntryPoints = standaloneScripts
 	scripts.Format = api.FormatIIFE
 	if err := bundle(scripts, out); err != nil {
 		return err
@@ -38,7 +38,7 @@ func buildScripts(ui string, out *output) error {
 	modules.EntryPoints = pages
 	modules.Format = api.FormatESModule
 	modules.Splitting = true
-	whole, err := keepWhole(modules, "seat.ts", "about.ts")
+	whole, err := singleChunkPlugin(modules, "seat.ts", "about.ts")
 	if err != nil {
 		return err
 	}
@@ -84,7 +84,7 @@ func scriptOptions(ui string) (api.BuildOptions, error) {
 			".bin":      api.LoaderBinary, // test data
 			".lazy.css": api.LoaderText,   // styles of lazily loaded modules
 		},
-		Plugins:  []api.Plugin{withSupport(support)},
+		Plugins:  []api.Plugin{wasmExecPlugin(support)},
 		LogLevel: api.LogLevelSilent,
 	}, nil
 }
@@ -92,7 +92,7 @@ func scriptOptions(ui string) (api.BuildOptions, error) {
 // wasmExecPlugin returns an esbuild plugin that provides Go's wasm_exec.js as the module "wasm_exec". The plugin
 // hides the file's path, because esbuild includes paths in the hashes of file names. These hashes must not depend
 // on the location of Go or of the work tree.
-func withSupport(path string) api.Plugin {
+func wasmExecPlugin(path string) api.Plugin {
 	const name = "wasm_exec"
 	return api.Plugin{Name: name, Setup: func(build api.PluginBuild) {
 		build.OnResolve(api.OnResolveOptions{Filter: "^" + name + "$"}, func(api.OnResolveArgs) (api.OnResolveResult, error) {
@@ -126,7 +126,7 @@ type metafile struct {
 // (playground.ts becomes "playground.js"). Other files use their hashed name as the logical name.
 func bundle(options api.BuildOptions, out *output) error {
 	result := api.Build(options)
-	if err := failure(result); err != nil {
+	if err := buildError(result); err != nil {
 		return err
 	}
 	var meta metafile
@@ -181,7 +181,7 @@ func packageOf(module string) string {
 
 // buildError returns esbuild's errors and warnings as one error, or nil. Warnings fail the build too, because they
 // point to bugs that would appear in the browser.
-func failure(result api.BuildResult) error {
+func buildError(result api.BuildResult) error {
 	list := append(result.Errors, result.Warnings...)
 	if len(list) == 0 {
 		return nil
@@ -244,5 +244,5 @@ func bundleTests(root, dir string) error {
 	options.Conditions = []string{"browser"} // tests may use a simulated DOM (web/ui/testing/dom.ts)
 	options.MinifyWhitespace, options.MinifyIdentifiers, options.MinifySyntax = false, false, false
 	options.LegalComments = api.LegalCommentsNone
-	return failure(api.Build(options))
+	return buildError(api.Build(options))
 }

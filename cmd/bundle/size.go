@@ -18,7 +18,7 @@ type function struct {
 
 // packageName returns the Go package of the function. In WebAssembly function names, every character except
 // letters, digits and dots is replaced by an underscore: "partita_engine_script.Parse".
-func (f function) home() string {
+func (f function) packageName() string {
 	name, _, _ := strings.Cut(f.name, ".")
 	if strings.HasPrefix(name, "type_") || !strings.Contains(f.name, ".") {
 		return "other"
@@ -56,7 +56,7 @@ func reportLargest(all []function, w io.Writer) {
 	fmt.Fprintf(w, "\n%9s  function\n", "code")
 	shown := 0
 	for _, f := range all {
-		if shown < largest && f.home() != "runtime" {
+		if shown < largest && f.packageName() != "runtime" {
 			shown++
 			fmt.Fprintf(w, "%9d  %s\n", len(f.code), f.name)
 		}
@@ -72,9 +72,9 @@ func reportPackages(all []function, w io.Writer) {
 	var sums []*sum
 	byName := map[string]*sum{}
 	for _, f := range all {
-		s := byName[f.home()]
+		s := byName[f.packageName()]
 		if s == nil {
-			s = &sum{name: f.home()}
+			s = &sum{name: f.packageName()}
 			byName[s.name] = s
 			sums = append(sums, s)
 		}

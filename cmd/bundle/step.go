@@ -9,13 +9,13 @@ import (
 )
 
 // progressInterval is the time between two progress lines of a long step.
-const stillEvery = 10 * time.Second
+const progressInterval = 10 * time.Second
 
 // step runs one step of the build and prints its duration. While the step runs, it prints progress lines.
 func step(what string, do func() error) error {
 	start := time.Now()
 	took := func() string { return fmt.Sprintf("%.1f s", time.Since(start).Seconds()) }
-	still := time.NewTicker(stillEvery)
+	still := time.NewTicker(progressInterval)
 	defer still.Stop()
 	done := make(chan error, 1)
 	go func() { done <- do() }()
@@ -33,7 +33,7 @@ func step(what string, do func() error) error {
 }
 
 // runConcurrently runs all jobs in parallel and returns their joined errors.
-func together(jobs ...func() error) error {
+func runConcurrently(jobs ...func() error) error {
 	errs := make([]error, len(jobs))
 	var wait sync.WaitGroup
 	for i, job := range jobs {

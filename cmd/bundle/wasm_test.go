@@ -85,7 +85,7 @@ func TestPackRefuses(t *testing.T) {
 }
 
 // compileSample compiles testdata/small.go.txt and returns the WebAssembly module.
-func small(t *testing.T) []byte {
+func compileSample(t *testing.T) []byte {
 	t.Helper()
 	dir := t.TempDir()
 	source, err := os.ReadFile("testdata/small.go.txt")
@@ -112,7 +112,7 @@ func TestPackedProgram(t *testing.T) {
 	if err != nil {
 		t.Fatal("node is not in PATH. Install Node.js 20 or newer")
 	}
-	before := small(t)
+	before := compileSample(t)
 	dir := t.TempDir()
 	os.WriteFile(filepath.Join(dir, "small.wasm"), before, 0o644)
 	after, err := pack(before)
@@ -142,7 +142,7 @@ func TestPackedProgram(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if !slices.ContainsFunc(names, func(f function) bool { return f.name == "main.main" && f.home() == "main" }) {
+	if !slices.ContainsFunc(names, func(f function) bool { return f.name == "main.main" && f.packageName() == "main" }) {
 		t.Error("no function is called main.main")
 	}
 }

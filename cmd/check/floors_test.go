@@ -61,7 +61,7 @@ func TestFloors(t *testing.T) {
 			}
 			delete(calls[from], to)
 		}
-		if circle := circleIn(calls); circle != nil {
+		if circle := findCycle(calls); circle != nil {
 			what := circle[0]
 			for i, file := range circle[1:] {
 				what += " calls " + calls[circle[i]][file] + " of " + file + ", which"
@@ -82,7 +82,7 @@ func (s *source) calls() map[string]map[string]string {
 	file := func(n ast.Node) string { return filepath.Base(s.set.Position(n.Pos()).Filename) }
 	home := map[types.Object]string{}
 	for name, object := range s.info.Defs {
-		if f, ok := object.(*types.Func); ok && !ofInterface(f) { // skip interface methods, which have no body
+		if f, ok := object.(*types.Func); ok && !isInterfaceMethod(f) { // skip interface methods, which have no body
 			home[object] = file(name)
 		}
 	}
@@ -98,14 +98,14 @@ func (s *source) calls() map[string]map[string]string {
 	return calls
 }
 
-func ofInterface(f *types.Func) bool {
+func isInterfaceMethod(f *types.Func) bool {
 	receiver := f.Signature().Recv()
 	return receiver != nil && types.IsInterface(receiver.Type())
 }
 
 // findCycle returns a cycle in the call graph as a list of files that starts and ends with the same file. It
 // returns nil if the graph has no cycle.
-func circleIn(calls map[string]map[string]string) []string {
+func findCycle(calls map[string]map[string]string) []string {
 	done := map[string]bool{}
 	var path []string
 	var walk func(file string) []string
@@ -157,11 +157,11 @@ func reaches(calls map[string]map[string]string, from, to string) bool {
 // cycles.
 func TestCircles(t *testing.T) {
 	calls := map[string]map[string]string{"a": {"b": "f", "d": "g"}, "b": {"c": "h"}, "c": {}, "d": {"c": "h"}}
-	if circle := circleIn(calls); circle != nil {
+	if circle := findCycle(calls); circle != nil {
 		t.Errorf("graph without a cycle: got the cycle %v, want nil", circle)
 	}
 	calls["c"]["a"] = "i"
-	if circle := circleIn(calls); !slices.Equal(circle, []string{"a", "b", "c", "a"}) {
+	if circle := findCycle(calls); !slices.Equal(circle, []string{"a", "b", "c", "a"}) {
 		t.Errorf("got the cycle %v, want [a b c a]", circle)
 	}
 }

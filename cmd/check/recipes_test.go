@@ -27,9 +27,9 @@ func TestRecipes(t *testing.T) {
 				if err != nil {
 					t.Error(err)
 				}
-				source = flat(string(b))
+				source = collapseSpaces(string(b))
 			} else if added, ok := strings.CutPrefix(line, "+"); ok {
-				if lines++; !strings.Contains(source, flat(added)) {
+				if lines++; !strings.Contains(source, collapseSpaces(added)) {
 					t.Errorf("%s does not contain the line %q. Update the example diff in CONTRIBUTING.md", file, strings.TrimSpace(added))
 				}
 			}
@@ -42,4 +42,4 @@ func TestRecipes(t *testing.T) {
 
 // collapseSpaces replaces each run of white space with one space, so that gofmt's alignment does not affect
 // comparisons.
-func flat(text string) string { return strings.Join(strings.Fields(text), " ") }
+func collapseSpaces(text string) string { return strings.Join(strings.Fields(text), " ") }

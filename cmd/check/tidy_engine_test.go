@@ -52,10 +52,10 @@ func sources(t *testing.T, pattern string) []*source {
 	}
 	var all []*source
 	for _, p := range list(t, nil, pattern) {
-		if slices.Contains(testSupport, p.own()) || len(p.GoFiles) == 0 {
+		if slices.Contains(testSupport, p.relativePath()) || len(p.GoFiles) == 0 {
 			continue
 		}
-		s := &source{name: p.own(), set: set}
+		s := &source{name: p.relativePath(), set: set}
 		for _, name := range p.GoFiles {
 			path, err := filepath.Rel(root, filepath.Join(p.Dir, name))
 			if err != nil {
@@ -80,20 +80,20 @@ func sources(t *testing.T, pattern string) []*source {
 
 func TestEngineIsDeterministic(t *testing.T) {
 	for _, s := range engineSources(t) {
-		complain(t, s.mapOrder())
-		complain(t, s.goroutines())
-		complain(t, s.timeSums())
+		reportFindings(t, s.mapOrder())
+		reportFindings(t, s.goroutines())
+		reportFindings(t, s.timeSums())
 		// Only the core packages must avoid floats. Frames encode 64-bit offsets as float64 for JavaScript.
 		if slices.Contains([]string{"engine", "engine/protocol", "engine/batch", "engine/client", "engine/sim"}, s.name) {
-			complain(t, s.floats())
+			reportFindings(t, s.floats())
 		}
 	}
 }
 
 func TestEngineIsDocumented(t *testing.T) {
 	for _, s := range engineSources(t) {
-		complain(t, s.undocumented())
-		complain(t, s.foreignWords())
+		reportFindings(t, s.undocumented())
+		reportFindings(t, s.foreignWords())
 	}
 }
 
@@ -116,14 +116,14 @@ func (s *source) mapOrder() (wrong []string) {
 				if pkg, name := s.callee(n); pkg == "slices" && strings.HasPrefix(name, "Sorted") {
 					inOrder[n.Args[0]] = true
 				} else if pkg == "maps" && slices.Contains([]string{"Keys", "Values", "All"}, name) && !inOrder[n] {
-					wrong = append(wrong, at(s.set.Position(n.Pos()), "maps.%s outside slices.Sorted has no order", name))
+					wrong = append(wrong, formatFinding(s.set.Position(n.Pos()), "maps.%s outside slices.Sorted has no order", name))
 				}
 			case *ast.RangeStmt:
 				if _, isMap := s.info.TypeOf(n.X).Underlying().(*types.Map); !isMap || collectsKeys(n) {
 					break
 				}
 				if pos := s.set.Position(n.Pos()); !sorted[pos.Line] {
-					wrong = append(wrong, at(pos, "a map has no order: collect its keys, sort them, and range over those"))
+					wrong = append(wrong, formatFinding(pos, "a map has no order: collect its keys, sort them, and range over those"))
 				}
 			}
 			return true
@@ -171,7 +171,7 @@ func (s *source) goroutines() (wrong []string) {
 	for _, file := range s.files {
 		ast.Inspect(file, func(n ast.Node) bool {
 			if g, ok := n.(*ast.GoStmt); ok {
-				wrong = append(wrong, at(s.set.Position(g.Pos()), "the engine starts no goroutine"))
+				wrong = append(wrong, formatFinding(s.set.Position(g.Pos()), "the engine starts no goroutine"))
 			}
 			return true
 		})
@@ -201,7 +201,7 @@ func (s *source) timeSums() (wrong []string) {
 				return true
 			}
 			if named, ok := s.info.TypeOf(sum).(*types.Named); ok && named.Obj().Name() == "Time" {
-				wrong = append(wrong, at(s.set.Position(n.Pos()), "times are added by Plus, which does not overflow"))
+				wrong = append(wrong, formatFinding(s.set.Position(n.Pos()), "times are added by Plus, which does not overflow"))
 			}
 			return true
 		})
@@ -216,7 +216,7 @@ func (s *source) floats() (wrong []string) {
 		if basic, ok := typed.Type.Underlying().(*types.Basic); ok && basic.Info()&(types.IsFloat|types.IsComplex) != 0 {
 			pos := s.set.Position(expr.Pos())
 			pos.Column = 0
-			wrong = append(wrong, at(pos, "a floating-point number in the engine's core"))
+			wrong = append(wrong, formatFinding(pos, "a floating-point number in the engine's core"))
 		}
 	}
 	return wrong
@@ -231,12 +231,12 @@ func (s *source) undocumented() (wrong []string) {
 			switch d := decl.(type) {
 			case *ast.FuncDecl:
 				if d.Doc == nil && d.Name.IsExported() && exportedReceiver(d) {
-					wrong = append(wrong, at(s.set.Position(d.Pos()), "%s has no comment", d.Name.Name))
+					wrong = append(wrong, formatFinding(s.set.Position(d.Pos()), "%s has no comment", d.Name.Name))
 				}
 			case *ast.GenDecl:
 				for _, spec := range d.Specs {
 					for _, name := range undocumentedNames(d, spec) {
-						wrong = append(wrong, at(s.set.Position(name.Pos()), "%s has no comment", name.Name))
+						wrong = append(wrong, formatFinding(s.set.Position(name.Pos()), "%s has no comment", name.Name))
 					}
 				}
 			}
@@ -300,7 +300,7 @@ func (s *source) foreignWords() (wrong []string) {
 			continue
 		}
 		if object != nil && name.IsExported() && notKafka.MatchString(name.Name) {
-			wrong = append(wrong, at(s.set.Position(name.Pos()), "%s: Kafka has another word for it", name.Name))
+			wrong = append(wrong, formatFinding(s.set.Position(name.Pos()), "%s: Kafka has another word for it", name.Name))
 		}
 	}
 	return wrong

@@ -14,7 +14,7 @@ import (
 
 // allowedImports lists the direct dependencies of each package. A package may import these and their transitive
 // dependencies, but no other package of the project. Every new package must be added here.
-var below = map[string][]string{
+var allowedImports = map[string][]string{
 	"engine/batch":     {},
 	"engine/size":      {},
 	"engine/lists":     {},
@@ -128,7 +128,7 @@ type pkg struct {
 }
 
 // relativePath returns the package's path inside the project, such as "engine/batch".
-func (p pkg) own() string { return strings.TrimPrefix(p.ImportPath, "partita/") }
+func (p pkg) relativePath() string { return strings.TrimPrefix(p.ImportPath, "partita/") }
 
 // list runs go list -json.
 func list(t *testing.T, env []string, args ...string) []pkg {
@@ -156,16 +156,16 @@ func list(t *testing.T, env []string, args ...string) []pkg {
 // project returns all packages of the project. The packages under wasm are listed for js/wasm, the others for the
 // host.
 func project(t *testing.T) []pkg {
-	all := slices.DeleteFunc(list(t, nil, "./..."), func(p pkg) bool { return p.own() == "wasm" || strings.HasPrefix(p.own(), "wasm/") })
+	all := slices.DeleteFunc(list(t, nil, "./..."), func(p pkg) bool { return p.relativePath() == "wasm" || strings.HasPrefix(p.relativePath(), "wasm/") })
 	return append(all, list(t, []string{"GOOS=js", "GOARCH=wasm"}, "./wasm/...")...)
 }
 
 // transitiveDeps adds all direct and indirect dependencies of name in order to seen, and returns seen.
-func reach(order map[string][]string, name string, seen map[string]bool) map[string]bool {
+func transitiveDeps(order map[string][]string, name string, seen map[string]bool) map[string]bool {
 	for _, b := range order[name] {
 		if !seen[b] {
 			seen[b] = true
-			reach(order, b, seen)
+			transitiveDeps(order, b, seen)
 		}
 	}
 	return seen
@@ -174,12 +174,12 @@ func reach(order map[string][]string, name string, seen map[string]bool) map[str
 // checkImports returns a message for each import rule that p breaks.
 func checkImports(p pkg) []string {
 	var wrong []string
-	name := p.own()
+	name := p.relativePath()
 	support := slices.Contains(testSupport, name)
-	if _, known := below[name]; !known && !support {
+	if _, known := allowedImports[name]; !known && !support {
 		wrong = append(wrong, name+": a package without a place; cmd/check/tidy_imports_test.go says which there are")
 	}
-	allowed := reach(below, name, map[string]bool{})
+	allowed := transitiveDeps(allowedImports, name, map[string]bool{})
 	for _, path := range p.Imports {
 		own, ours := strings.CutPrefix(path, "partita/")
 		switch {
@@ -244,7 +244,7 @@ func TestCheckImports(t *testing.T) {
 func TestImports(t *testing.T) {
 	inRoot(t)
 	for _, p := range project(t) {
-		complain(t, checkImports(p))
+		reportFindings(t, checkImports(p))
 	}
 }
 

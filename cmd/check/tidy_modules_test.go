@@ -25,7 +25,7 @@ func TestModulesOfTests(t *testing.T) {
 
 	var program []string // import paths used by non-test code
 	for _, p := range project(t) {
-		if !slices.Contains(testSupport, p.own()) {
+		if !slices.Contains(testSupport, p.relativePath()) {
 			program = append(program, p.Imports...)
 		}
 	}

@@ -22,7 +22,7 @@ func TestPatternsOfOthers(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		complain(t, patterns(set, file))
+		reportFindings(t, patterns(set, file))
 	}
 }
 
@@ -34,14 +34,14 @@ func patterns(set *token.FileSet, file *ast.File) (wrong []string) {
 			return true
 		}
 		if from, ok := selector.X.(*ast.Ident); ok && from.Name == "regexp" && selector.Sel.Name != "Regexp" && selector.Sel.Name != "MustCompile" {
-			wrong = append(wrong, at(set.Position(n.Pos()), "regexp.%s: compile what others send with engine/pattern", selector.Sel.Name))
+			wrong = append(wrong, formatFinding(set.Position(n.Pos()), "regexp.%s: compile what others send with engine/pattern", selector.Sel.Name))
 		}
 		return true
 	})
 	ast.Inspect(file, func(n ast.Node) bool {
 		if call, ok := n.(*ast.CallExpr); ok && qualified(call) == "regexp.MustCompile" {
 			if _, written := call.Args[0].(*ast.BasicLit); !written {
-				wrong = append(wrong, at(set.Position(n.Pos()), "regexp.MustCompile of a text that does not stand there: use engine/pattern"))
+				wrong = append(wrong, formatFinding(set.Position(n.Pos()), "regexp.MustCompile of a text that does not stand there: use engine/pattern"))
 			}
 		}
 		return true

@@ -79,7 +79,7 @@ func TestNoSleeps(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		complain(t, sleeps(set, file))
+		reportFindings(t, sleeps(set, file))
 	}
 }
 
@@ -101,7 +101,7 @@ func sleeps(set *token.FileSet, file *ast.File) (wrong []string) {
 					return true
 				}
 			}
-			wrong = append(wrong, at(set.Position(call.Pos()), "%s in a test: wait for what must happen", qualified(call)))
+			wrong = append(wrong, formatFinding(set.Position(call.Pos()), "%s in a test: wait for what must happen", qualified(call)))
 		}
 		return true
 	})

@@ -172,7 +172,7 @@ func TestPagesAskNobody(t *testing.T) {
 }
 
 // reportFindings reports each distinct finding as a test error, in sorted order.
-func complain(t *testing.T, findings []string) {
+func reportFindings(t *testing.T, findings []string) {
 	t.Helper()
 	slices.Sort(findings)
 	for _, f := range slices.Compact(findings) {
@@ -181,6 +181,6 @@ func complain(t *testing.T, findings []string) {
 }
 
 // formatFinding returns a message with the source position in front.
-func at(where fmt.Stringer, format string, args ...any) string {
+func formatFinding(where fmt.Stringer, format string, args ...any) string {
 	return where.String() + ": " + fmt.Sprintf(format, args...)
 }

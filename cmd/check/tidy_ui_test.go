@@ -13,7 +13,7 @@ import (
 // transitive dependencies. The rule also applies to tests and type imports, so that each folder can be read and
 // tested without the folders above it. The page scripts directly in web/ui may import any folder, and no folder
 // may import them.
-var rooms = map[string][]string{
+var uiLayers = map[string][]string{
 	"shared":  {}, // definitions shared with the Go code
 	"lang":    {"shared"},
 	"source":  {"lang"},
@@ -46,27 +46,27 @@ var importsOf = regexp.MustCompile(`(?:\bfrom|\bimport)\s*\(?\s*"(\.[^"]+\.ts)"`
 
 // checkUILayers returns a message for each forbidden import and each import cycle. scripts maps paths in web/ui to
 // source text.
-func checkRooms(scripts map[string]string) (wrong []string) {
+func checkUILayers(scripts map[string]string) (wrong []string) {
 	imports := map[string][]string{}
 	for _, name := range slices.Sorted(maps.Keys(scripts)) {
-		room := roomOf(name)
-		if _, known := rooms[room]; !known {
+		room := layerOf(name)
+		if _, known := uiLayers[room]; !known {
 			wrong = append(wrong, name+": a folder without a place; cmd/check/tidy_ui_test.go says which there are")
 			continue
 		}
-		allowed := reach(rooms, room, map[string]bool{room: true, forTests: strings.HasSuffix(name, ".test.ts") || room == forTests})
+		allowed := transitiveDeps(uiLayers, room, map[string]bool{room: true, forTests: strings.HasSuffix(name, ".test.ts") || room == forTests})
 		for _, match := range importsOf.FindAllStringSubmatch(scripts[name], -1) {
 			target := path.Join(path.Dir(name), match[1])
 			imports[name] = append(imports[name], target)
-			if !allowed[roomOf(target)] {
-				wrong = append(wrong, name+" must not import "+target+": "+room+" stands below "+roomOf(target)+", or beside it")
+			if !allowed[layerOf(target)] {
+				wrong = append(wrong, name+" must not import "+target+": "+room+" stands below "+layerOf(target)+", or beside it")
 			}
 		}
 	}
-	return append(wrong, circles(imports)...)
+	return append(wrong, importCycles(imports)...)
 }
 
-func roomOf(name string) string {
+func layerOf(name string) string {
 	if room, _, inside := strings.Cut(name, "/"); inside {
 		return room
 	}
@@ -74,7 +74,7 @@ func roomOf(name string) string {
 }
 
 // importCycles returns one message for each import cycle.
-func circles(imports map[string][]string) (found []string) {
+func importCycles(imports map[string][]string) (found []string) {
 	done := map[string]bool{}
 	var way []string
 	var follow func(name string)
@@ -113,7 +113,7 @@ func TestCheckRooms(t *testing.T) {
 		"panel/a.ts: a folder without a place":           {"panel/a.ts": ""},
 		"circle of imports: lang/a.ts → lang/b.ts → lan": {"lang/a.ts": `import "./b.ts";`, "lang/b.ts": `import type { A } from "./a.ts";`},
 	} {
-		got := strings.Join(checkRooms(scripts), "\n")
+		got := strings.Join(checkUILayers(scripts), "\n")
 		if (want == "") != (got == "") || !strings.Contains(got, want) {
 			t.Errorf("got the findings %q, want %q", got, want)
 		}
@@ -128,5 +128,5 @@ func TestRooms(t *testing.T) {
 			scripts[inside] = string(read(t, name))
 		}
 	}
-	complain(t, checkRooms(scripts))
+	reportFindings(t, checkUILayers(scripts))
 }

@@ -15,26 +15,26 @@ import (
 // front is a reverse proxy for the Partita server. It adds a live-reload script to every page.
 type front struct {
 	http.ServeMux
-	mu     sync.RWMutex
-	server *url.URL // the server's address; nil while no server runs
-	news   []news
-	told   chan struct{} // closed when an event is added to news
+	mu         sync.RWMutex
+	server     *url.URL // the server's address; nil while no server runs
+	news       []reloadEvent
+	eventAdded chan struct{} // closed when an event is added to news
 }
 
 // reloadEvent tells open pages which part was rebuilt.
-type news string
+type reloadEvent string
 
 const (
-	newStyles news = "styles" // pages replace their style sheets without reloading
-	newEngine news = "engine" // reloads pages that run the engine; live rooms wait for newServer
-	newServer news = "server" // reloads live rooms; other pages have reloaded at newEngine
-	newPages  news = "pages"
+	newStyles reloadEvent = "styles" // pages replace their style sheets without reloading
+	newEngine reloadEvent = "engine" // reloads pages that run the engine; live rooms wait for newServer
+	newServer reloadEvent = "server" // reloads live rooms; other pages have reloaded at newEngine
+	newPages  reloadEvent = "pages"
 )
 
 // afterSite returns the event to send after the site was rebuilt.
-func (c change) afterSite() news {
+func (c change) afterSite() reloadEvent {
 	switch {
-	case c.program():
+	case c.affectsProgram():
 		return newEngine
 	case c.scripts:
 		return newPages
@@ -43,7 +43,7 @@ func (c change) afterSite() news {
 }
 
 // afterProgram returns the event to send after the server was restarted.
-func (c change) afterProgram() news {
+func (c change) afterProgram() reloadEvent {
 	if c == (change{engine: true}) {
 		return newServer
 	}
@@ -63,13 +63,13 @@ const (
 )
 
 func newFront() *front {
-	f := &front{told: make(chan struct{})}
+	f := &front{eventAdded: make(chan struct{})}
 	f.HandleFunc(scriptPath, func(w http.ResponseWriter, _ *http.Request) {
 		w.Header().Set("Content-Type", "text/javascript")
 		io.WriteString(w, script)
 	})
-	f.HandleFunc(eventsPath, f.events)
-	f.HandleFunc("/", f.pass)
+	f.HandleFunc(eventsPath, f.serveEvents)
+	f.HandleFunc("/", f.forwardRequest)
 	return f
 }
 
@@ -88,24 +88,24 @@ func (f *front) replace(start func() (string, error)) error {
 }
 
 // notify sends an event to all open pages.
-func (f *front) notify(n news) {
+func (f *front) notify(n reloadEvent) {
 	f.mu.Lock()
 	defer f.mu.Unlock()
 	f.news = append(f.news, n)
-	close(f.told)
-	f.told = make(chan struct{})
+	close(f.eventAdded)
+	f.eventAdded = make(chan struct{})
 }
 
 // eventsSince returns the events from index known on, and a channel that is closed when the next event is added.
-func (f *front) since(known int) ([]news, chan struct{}) {
+func (f *front) eventsSince(known int) ([]reloadEvent, chan struct{}) {
 	f.mu.RLock()
 	defer f.mu.RUnlock()
-	return f.news[known:], f.told
+	return f.news[known:], f.eventAdded
 }
 
 // serveEvents streams reload events to one page as server-sent events, until the page closes.
-func (f *front) events(w http.ResponseWriter, r *http.Request) {
-	before, told := f.since(0)
+func (f *front) serveEvents(w http.ResponseWriter, r *http.Request) {
+	before, told := f.eventsSince(0)
 	known := len(before)
 	w.Header().Set("Content-Type", "text/event-stream")
 	w.WriteHeader(http.StatusOK)
@@ -118,8 +118,8 @@ func (f *front) events(w http.ResponseWriter, r *http.Request) {
 		case <-r.Context().Done():
 			return
 		}
-		var more []news
-		more, told = f.since(known)
+		var more []reloadEvent
+		more, told = f.eventsSince(known)
 		known += len(more)
 		for _, n := range more {
 			fmt.Fprintf(w, "data: %s\n\n", n)
@@ -127,7 +127,7 @@ func (f *front) events(w http.ResponseWriter, r *http.Request) {
 	}
 }
 
-func (f *front) pass(w http.ResponseWriter, r *http.Request) {
+func (f *front) forwardRequest(w http.ResponseWriter, r *http.Request) {
 	f.mu.RLock()
 	server := f.server
 	f.mu.RUnlock()

@@ -50,7 +50,7 @@ func TestFront(t *testing.T) {
 		t.Fatal(err)
 	}
 	heard := bufio.NewScanner(events.Body)
-	for _, n := range []news{newStyles, newPages} { // the event stream must stay open after newStyles
+	for _, n := range []reloadEvent{newStyles, newPages} { // the event stream must stay open after newStyles
 		f.notify(n)
 		for heard.Scan() && heard.Text() == "" {
 		}
@@ -93,10 +93,10 @@ func TestNews(t *testing.T) {
 			all.add(name)
 		}
 		var got []string
-		if all.site() {
+		if all.affectsSite() {
 			got = append(got, string(all.afterSite()))
 		}
-		if all.program() {
+		if all.affectsProgram() {
 			got = append(got, string(all.afterProgram()))
 		}
 		if strings.Join(got, " ") != c.want {

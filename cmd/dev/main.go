@@ -18,7 +18,7 @@ import (
 )
 
 // pollInterval is the time between two scans for changed files.
-const lookEvery = 250 * time.Millisecond
+const pollInterval = 250 * time.Millisecond
 
 func main() {
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
@@ -60,17 +60,17 @@ func run(ctx context.Context, args []string) error {
 
 	server := &backend{args: args}
 	defer server.stop()
-	seen, err := look(".")
+	seen, err := scanFiles(".")
 	if err != nil {
 		return err
 	}
 	for changed := (change{engine: true, server: true}); ; {
-		if err := renew(ctx, changed, front, server); err != nil {
+		if err := rebuild(ctx, changed, front, server); err != nil {
 			fmt.Printf("dev: %v\ndev: mend it, and it is built again\n", err)
 		} else {
 			fmt.Printf("dev: http://%s shows what is in the files (stop it with Ctrl-C)\n", listener.Addr())
 		}
-		if seen, changed, err = await(ctx, seen); err != nil || ctx.Err() != nil {
+		if seen, changed, err = waitForChange(ctx, seen); err != nil || ctx.Err() != nil {
 			return err
 		}
 	}
@@ -78,13 +78,13 @@ func run(ctx context.Context, args []string) error {
 
 // rebuild rebuilds the parts that a change affects and notifies the pages. The server keeps running, with its
 // rooms, unless its binary must be rebuilt. Pages that run the engine are notified before that rebuild.
-func renew(ctx context.Context, c change, front *front, server *backend) error {
+func rebuild(ctx context.Context, c change, front *front, server *backend) error {
 	if c.engine { // some code is generated from the engine's types
 		if err := build(ctx, "go run ./cmd/generate"); err != nil {
 			return err
 		}
 	}
-	if c.site() {
+	if c.affectsSite() {
 		if err := build(ctx, "go run ./cmd/bundle"); err != nil {
 			return err
 		}
@@ -95,7 +95,7 @@ func renew(ctx context.Context, c change, front *front, server *backend) error {
 			return err
 		}
 	}
-	if !c.program() {
+	if !c.affectsProgram() {
 		return nil
 	}
 	if err := build(ctx, "go build -o bin/partita ./cmd/partita"); err != nil {
@@ -110,8 +110,8 @@ func renew(ctx context.Context, c change, front *front, server *backend) error {
 
 // waitForChange blocks until the files differ from seen or ctx ends. It returns the new state and the kind of
 // change.
-func await(ctx context.Context, seen files) (files, change, error) {
-	ticker := time.NewTicker(lookEvery)
+func waitForChange(ctx context.Context, seen files) (files, change, error) {
+	ticker := time.NewTicker(pollInterval)
 	defer ticker.Stop()
 	for {
 		select {
@@ -119,7 +119,7 @@ func await(ctx context.Context, seen files) (files, change, error) {
 			return seen, change{}, nil
 		case <-ticker.C:
 		}
-		now, err := look(".")
+		now, err := scanFiles(".")
 		if err != nil {
 			return seen, change{}, err
 		}

@@ -21,7 +21,7 @@ type backend struct {
 }
 
 // stopTimeout is how long the server may take to exit before it is killed.
-const patience = 3 * time.Second
+const stopTimeout = 3 * time.Second
 
 var address = regexp.MustCompile(`http://[^/\s]+`)
 
@@ -33,7 +33,7 @@ func (b *backend) restart(ctx context.Context) (string, error) {
 	cmd.Env = append(os.Environ(), static.Folder+"="+filepath.Join("static", "dist"))
 	cmd.Stderr = os.Stderr
 	cmd.Cancel = func() error { return cmd.Process.Signal(os.Interrupt) }
-	cmd.WaitDelay = patience
+	cmd.WaitDelay = stopTimeout
 	out, err := cmd.StdoutPipe()
 	if err == nil {
 		err = cmd.Start()

@@ -15,7 +15,7 @@ var watched = []string{"engine", "wasm", "web", "static", "cmd/partita"}
 type files map[string]time.Time
 
 // scanFiles returns the files in the watched folders under root.
-func look(root string) (files, error) {
+func scanFiles(root string) (files, error) {
 	all := files{}
 	for _, dir := range watched {
 		err := filepath.WalkDir(filepath.Join(root, dir), func(path string, d fs.DirEntry, err error) error {
@@ -55,10 +55,10 @@ type change struct {
 }
 
 // affectsSite reports whether static/dist must be rebuilt.
-func (c change) site() bool { return c.styles || c.scripts || c.engine }
+func (c change) affectsSite() bool { return c.styles || c.scripts || c.engine }
 
 // affectsProgram reports whether bin/partita must be rebuilt and the server restarted.
-func (c change) program() bool { return c.engine || c.templates || c.server }
+func (c change) affectsProgram() bool { return c.engine || c.templates || c.server }
 
 // changed returns the kinds of files that were added, modified or removed between f and now.
 func (f files) changed(now files) (c change) {

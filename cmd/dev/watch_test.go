@@ -32,7 +32,7 @@ func TestChanges(t *testing.T) {
 		}
 		seen := func() files {
 			t.Helper()
-			all, err := look(root)
+			all, err := scanFiles(root)
 			if err != nil {
 				t.Fatal(err)
 			}
@@ -72,7 +72,7 @@ func TestBuiltFilesAreNotWatched(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
-	if all, err := look(root); err != nil || len(all) > 0 {
+	if all, err := scanFiles(root); err != nil || len(all) > 0 {
 		t.Errorf("got the watched files %v and error %v, want none", all, err)
 	}
 }

@@ -40,14 +40,14 @@ type enum struct {
 }
 
 // basicCodecs maps each supported basic type to the name of its encoder and decoder method.
-var plain = map[types.BasicKind]string{
+var basicCodecs = map[types.BasicKind]string{
 	types.Bool: "flag", types.Uint8: "u8", types.Uint16: "u16", types.Int32: "i32", types.Uint32: "u32",
 	types.Int64: "number", types.String: "text",
 }
 
 // customCodecs maps types with hand-written encoding to their method names in engine/scene/encode.go and
 // web/ui/source/reader.ts.
-var own = map[string]string{"Countdown": "countdown", "Now": "now"}
+var customCodecs = map[string]string{"Countdown": "countdown", "Now": "now"}
 
 func readLayout(l *loader, roots ...string) (*layout, error) {
 	p, err := l.Import(scenePath)
@@ -108,8 +108,8 @@ func (out *layout) resolve(l *loader, f *field, t types.Type) error {
 	case *types.Named:
 		name = t.Obj()
 	}
-	if name != nil && own[name.Name()] != "" {
-		if f.kind = own[name.Name()]; f.kind != "now" {
+	if name != nil && customCodecs[name.Name()] != "" {
+		if f.kind = customCodecs[name.Name()]; f.kind != "now" {
 			return out.add(l, name)
 		}
 		return nil
@@ -119,10 +119,10 @@ func (out *layout) resolve(l *loader, f *field, t types.Type) error {
 		return out.add(l, name)
 	}
 	basic, ok := t.Underlying().(*types.Basic)
-	if !ok || plain[basic.Kind()] == "" {
+	if !ok || basicCodecs[basic.Kind()] == "" {
 		return fmt.Errorf("no rule for %s", t)
 	}
-	if f.kind = plain[basic.Kind()]; name == nil {
+	if f.kind = basicCodecs[basic.Kind()]; name == nil {
 		return nil
 	}
 	f.kind, f.of, f.text = "enum", name.Name(), basic.Kind() == types.String
@@ -176,7 +176,7 @@ func (out *layout) version(root string) uint32 {
 // protocol and for phrases.
 func sharedConstants(l *loader) ([]byte, error) {
 	t := source{}
-	t.line("%s", head("engine/room, engine/sim and web/host"))
+	t.line("%s", generatedHeader("engine/room, engine/sim and web/host"))
 	for _, g := range []struct {
 		name, path, comment string
 		match               func(c *types.Const) bool

@@ -56,7 +56,7 @@ func (l *loader) Import(path string) (*types.Package, error) {
 		if err != nil {
 			return nil, err
 		}
-		l.note(f)
+		l.recordComments(f)
 		parsed = append(parsed, f)
 	}
 	config := types.Config{Importer: l, IgnoreFuncBodies: true, Error: func(error) {}} // ignore errors: external packages are empty
@@ -66,7 +66,7 @@ func (l *loader) Import(path string) (*types.Package, error) {
 }
 
 // recordComments stores the comments of a file's declarations.
-func (l *loader) note(f *ast.File) {
+func (l *loader) recordComments(f *ast.File) {
 	keep := func(names []*ast.Ident, groups ...*ast.CommentGroup) {
 		for _, g := range groups {
 			if text := strings.Join(strings.Fields(g.Text()), " "); text != "" && len(names) > 0 {
@@ -82,10 +82,10 @@ func (l *loader) note(f *ast.File) {
 		case *ast.GenDecl:
 			if t, ok := n.Specs[0].(*ast.TypeSpec); ok && len(n.Specs) == 1 {
 				keep([]*ast.Ident{t.Name}, n.Doc)
-				l.noteWire(t.Name, n.Doc)
+				l.recordWireLine(t.Name, n.Doc)
 			}
 		case *ast.TypeSpec:
-			l.noteWire(n.Name, n.Doc)
+			l.recordWireLine(n.Name, n.Doc)
 		case *ast.ValueSpec:
 			keep(n.Names, n.Comment, n.Doc)
 		case *ast.Field:
@@ -96,7 +96,7 @@ func (l *loader) note(f *ast.File) {
 }
 
 // recordWireLine stores the //wire: line of a type's doc comment.
-func (l *loader) noteWire(name *ast.Ident, doc *ast.CommentGroup) {
+func (l *loader) recordWireLine(name *ast.Ident, doc *ast.CommentGroup) {
 	if doc == nil {
 		return
 	}

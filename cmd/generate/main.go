@@ -37,7 +37,7 @@ func run(check bool) error {
 	if err != nil {
 		return err
 	}
-	files, err := generated(root)
+	files, err := generatedFiles(root)
 	if err != nil {
 		return err
 	}
@@ -85,7 +85,7 @@ type file struct {
 	text []byte
 }
 
-func generated(root string) ([]file, error) {
+func generatedFiles(root string) ([]file, error) {
 	l := newLoader(root)
 	frame, err := readLayout(l, "Frame", "Seat")
 	if err != nil {
@@ -114,7 +114,7 @@ func generated(root string) ([]file, error) {
 		{"web/ui/shared/constants.ts", shared},
 	}...)
 	for _, name := range []string{"web/lang/ko/pages.json", "web/lang/ko/sentences.json"} {
-		text, err := sorted(filepath.Join(root, name))
+		text, err := sortedCatalogue(filepath.Join(root, name))
 		if err != nil {
 			return nil, err
 		}
@@ -125,7 +125,7 @@ func generated(root string) ([]file, error) {
 
 // sortedCatalogue returns a translation file sorted by key, so that the order does not depend on where an entry
 // was added.
-func sorted(path string) ([]byte, error) {
+func sortedCatalogue(path string) ([]byte, error) {
 	text, err := os.ReadFile(path)
 	if err != nil {
 		return nil, err

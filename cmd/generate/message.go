@@ -90,7 +90,7 @@ func (m *message) addTo(list *[]message, line string) error {
 }
 
 // filterByWire returns the messages whose //wire: line has one of the given words.
-func only(list []message, where ...string) []message {
+func filterByWire(list []message, where ...string) []message {
 	return slices.DeleteFunc(slices.Clone(list), func(m message) bool { return !slices.Contains(where, m.where) })
 }
 
@@ -113,11 +113,13 @@ func sentFields(s *types.Struct) (sent []*types.Var) {
 
 // tabVersion returns a hash of the layout of all messages between a browser tab and a room.
 func (all *messages) tabVersion() uint32 {
-	return versionOf(slices.Concat(only(all.commands, inTabs), only(all.bodies, inTabs), []message{{TypeName: all.reply}}))
+	return versionOf(slices.Concat(filterByWire(all.commands, inTabs), filterByWire(all.bodies, inTabs), []message{{TypeName: all.reply}}))
 }
 
 // runVersion returns a hash of the layout of the commands that a saved run can contain. A run has no replies.
-func (all *messages) runVersion() uint32 { return versionOf(only(all.commands, inTabs, inRuns)) }
+func (all *messages) runVersion() uint32 {
+	return versionOf(filterByWire(all.commands, inTabs, inRuns))
+}
 
 // versionOf hashes the keys of messages, and the names, types and order of their encoded fields. Names are
 // included so that swapping two fields of the same type changes the hash.

@@ -18,13 +18,13 @@ type walker struct {
 // contain them.
 func (all *messages) walks() ([]byte, error) {
 	w := &walker{structs: []*types.TypeName{all.reply}}
-	w.line("%s\n\npackage codec\n\nimport %q\n", head("engine/protocol"), protocolPath)
+	w.line("%s\n\npackage codec\n\nimport %q\n", generatedHeader("engine/protocol"), protocolPath)
 	w.line("// The versions follow from the keys of the messages and from the names, types and order of their fields.\nconst (")
 	w.line("TabVersion uint32 = %#08x // the commands and replies of tabs", all.tabVersion())
 	w.line("RunVersion = \"%08x\" // the commands in saved runs\n)", all.runVersion())
-	w.switches("TabCommand", "Command", only(all.commands, inTabs))
-	w.switches("RunCommand", "Command", only(all.commands, inRuns))
-	w.switches("Body", "Body", only(all.bodies, inTabs))
+	w.writeSwitches("TabCommand", "Command", filterByWire(all.commands, inTabs))
+	w.writeSwitches("RunCommand", "Command", filterByWire(all.commands, inRuns))
+	w.writeSwitches("Body", "Body", filterByWire(all.bodies, inTabs))
 	for i := 0; i < len(w.structs); i++ { // w.walk appends nested structs during the loop
 		s := w.structs[i]
 		w.line("\nfunc (w *wire) %s(m *protocol.%s) {", camel(s.Name()), s.Name())
@@ -40,7 +40,7 @@ func (all *messages) walks() ([]byte, error) {
 
 // writeSwitches generates two functions for a set of messages. The first creates an empty message for a key. The
 // second encodes or decodes a message and returns its key.
-func (w *walker) switches(name, kind string, list []message) {
+func (w *walker) writeSwitches(name, kind string, list []message) {
 	w.line("\nfunc new%s(key byte) protocol.%s {\nswitch key {", name, kind)
 	for _, m := range list {
 		w.line("case %d:\nreturn new(protocol.%s)", m.key, m.Name())
@@ -48,13 +48,13 @@ func (w *walker) switches(name, kind string, list []message) {
 	w.line("}\nreturn nil\n}")
 	w.line("\nfunc (w *wire) %s(m protocol.%s) (key byte, known bool) {\nswitch m := m.(type) {", camel(name), kind)
 	for _, m := range list {
-		w.line("case *protocol.%s:\nw.%s(m)\nreturn %d, true", m.Name(), w.need(m.TypeName), m.key)
+		w.line("case *protocol.%s:\nw.%s(m)\nreturn %d, true", m.Name(), w.requireWalk(m.TypeName), m.key)
 	}
 	w.line("}\nreturn 0, false\n}")
 }
 
 // requireWalk records that a struct needs a codec function, and returns that function's name.
-func (w *walker) need(s *types.TypeName) string {
+func (w *walker) requireWalk(s *types.TypeName) string {
 	if !slices.Contains(w.structs, s) {
 		w.structs = append(w.structs, s)
 	}
@@ -84,7 +84,7 @@ func (w *walker) walk(value string, t types.Type, depth int) error {
 		defer w.line("}")
 		return w.walk(value+"["+i+"]", slice.Elem(), depth+1)
 	case named != nil && fieldsOf(t) != nil && named.Obj().Pkg().Path() == protocolPath:
-		w.line("w.%s(&%s)", w.need(named.Obj()), value)
+		w.line("w.%s(&%s)", w.requireWalk(named.Obj()), value)
 	default:
 		return fmt.Errorf("the codec cannot write a %s. Use string, bool, []byte, an integer with a size, a struct that package protocol names, "+
 			"or a list of these. If the field never leaves the process, give it the tag `wire:\"-\"`", t)

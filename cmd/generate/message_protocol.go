@@ -11,7 +11,7 @@ import (
 // the structs implement Command or Body.
 func (all *messages) dispatch() ([]byte, error) {
 	t := source{}
-	t.line("%s\n\npackage protocol\n", head("the structs of this package"))
+	t.line("%s\n\npackage protocol\n", generatedHeader("the structs of this package"))
 	t.line("// A Handler does what commands ask for. The engine is the only Handler. It needs a method for each")
 	t.line("// command, named like the command, so a command that nobody handles does not build.")
 	t.line("type Handler interface {")
@@ -36,7 +36,7 @@ var wordSizes = types.SizesFor("gc", "amd64")
 // sizes returns the source of engine/protocol/sizes.go, which computes the memory use of each message.
 func (all *messages) sizes() ([]byte, error) {
 	t := source{}
-	t.line("%s\n\npackage protocol", head("the structs of this package"))
+	t.line("%s\n\npackage protocol", generatedHeader("the structs of this package"))
 	for _, f := range []struct {
 		of, what string
 		list     []message
@@ -46,7 +46,7 @@ func (all *messages) sizes() ([]byte, error) {
 		t.line("func SizeOf%s(m %[1]s) int64 {\nn := 0\nswitch m := m.(type) {", f.of)
 		for _, m := range f.list {
 			t.line("case *%s:", m.Name())
-			sum, loops, err := weigh("m", m.Type(), 0)
+			sum, loops, err := sizeCode("m", m.Type(), 0)
 			if err != nil {
 				return nil, fmt.Errorf("protocol.%s: %w", m.Name(), err)
 			}
@@ -59,7 +59,7 @@ func (all *messages) sizes() ([]byte, error) {
 
 // sizeCode returns code that counts the memory that a value refers to: terms of a sum, and loops that add to n.
 // depth is the number of enclosing loops.
-func weigh(value string, t types.Type, depth int) (sum []string, loops string, err error) {
+func sizeCode(value string, t types.Type, depth int) (sum []string, loops string, err error) {
 	switch t := t.Underlying().(type) {
 	case *types.Pointer: // not counted: the message does not own that memory
 	case *types.Basic:
@@ -68,7 +68,7 @@ func weigh(value string, t types.Type, depth int) (sum []string, loops string, e
 		}
 	case *types.Struct:
 		for f := range t.Fields() {
-			s, l, err := weigh(value+"."+f.Name(), f.Type(), depth)
+			s, l, err := sizeCode(value+"."+f.Name(), f.Type(), depth)
 			if err != nil {
 				return nil, "", err
 			}
@@ -76,7 +76,7 @@ func weigh(value string, t types.Type, depth int) (sum []string, loops string, e
 		}
 	case *types.Slice:
 		i := string(rune('i' + depth))
-		if sum, loops, err = weigh(value+"["+i+"]", t.Elem(), depth+1); len(sum) > 0 {
+		if sum, loops, err = sizeCode(value+"["+i+"]", t.Elem(), depth+1); len(sum) > 0 {
 			loops = fmt.Sprintf("\nfor %s := range %s {\nn += %s%s\n}", i, value, strings.Join(sum, " + "), loops)
 		}
 		sum = []string{strings.TrimPrefix(fmt.Sprintf("%d*len(%s)", wordSizes.Sizeof(t.Elem()), value), "1*")}

@@ -8,7 +8,7 @@ import (
 )
 
 // sampleProtocol is the source of a minimal package protocol.
-const described = `package protocol
+const sampleProtocol = `package protocol
 
 type Reply struct{ Code int16 }
 
@@ -43,7 +43,7 @@ func (*Crash) about()  {}
 // messagesWith replaces old with new in sampleProtocol and runs the generator on the result.
 func messagesWith(t *testing.T, old, new string) (*messages, error) {
 	t.Helper()
-	if !strings.Contains(described, old) {
+	if !strings.Contains(sampleProtocol, old) {
 		t.Fatalf("sampleProtocol does not contain %q", old)
 	}
 	root := t.TempDir()
@@ -51,7 +51,7 @@ func messagesWith(t *testing.T, old, new string) (*messages, error) {
 	if err := os.MkdirAll(dir, 0o755); err != nil {
 		t.Fatal(err)
 	}
-	if err := os.WriteFile(filepath.Join(dir, "command.go"), []byte(strings.Replace(described, old, new, 1)), 0o644); err != nil {
+	if err := os.WriteFile(filepath.Join(dir, "command.go"), []byte(strings.Replace(sampleProtocol, old, new, 1)), 0o644); err != nil {
 		t.Fatal(err)
 	}
 	all, err := readMessages(newLoader(root))

@@ -13,7 +13,7 @@ import (
 )
 
 // unreadFields lists the frame fields that the page never reads on purpose, each with a reason.
-var unread = map[string]string{
+var unreadFields = map[string]string{
 	"Frame.room": "a page knows its room; who keeps a frame, as for a report, does not",
 }
 
@@ -61,7 +61,7 @@ func TestPageReadsEverything(t *testing.T) {
 	for _, s := range l.structs {
 		for _, f := range s.fields {
 			name := s.name + "." + camel(f.name)
-			if _, excused := unread[name]; excused == read[name] {
+			if _, excused := unreadFields[name]; excused == read[name] {
 				t.Error(fmt.Sprintf("%s: read by a page is %t, and it has an excuse is %t", name, read[name], excused))
 			}
 		}

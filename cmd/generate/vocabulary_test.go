@@ -27,18 +27,18 @@ import (
 // group kinds ("Share Member.Lag").
 
 // coverage records which fields, enum values, events and sentences have appeared.
-type said struct {
+type coverage struct {
 	words  map[string]bool
 	groups []scene.Group   // the groups of the current frame
 	empty  map[string]bool // phrases that appeared with an empty argument
 }
 
 // groupStructs lists the frame structs that belong to one group.
-var ofGroups = []string{"Group", "Member", "Mark", "Era", "EraCell"}
+var groupStructs = []string{"Group", "Member", "Mark", "Era", "EraCell"}
 
 // walk records the non-zero fields and the enum values in a struct of the frame. kind is the kind of the enclosing
 // group.
-func (s *said) walk(l *layout, kind string, v reflect.Value) {
+func (s *coverage) walk(l *layout, kind string, v reflect.Value) {
 	t := v.Type()
 	at := slices.IndexFunc(l.structs, func(one structure) bool { return one.name == t.Name() })
 	switch t.Name() {
@@ -48,7 +48,7 @@ func (s *said) walk(l *layout, kind string, v reflect.Value) {
 		kind = string(s.groups[v.FieldByName("Group").Uint()].Kind)
 	}
 	prefix := ""
-	if slices.Contains(ofGroups, t.Name()) {
+	if slices.Contains(groupStructs, t.Name()) {
 		prefix = kind + " "
 	}
 	for i := range l.structs[at].fields {
@@ -63,9 +63,9 @@ func (s *said) walk(l *layout, kind string, v reflect.Value) {
 				if one := value.Index(j); one.Kind() == reflect.Struct {
 					s.walk(l, kind, one)
 				} else if f.kind == "text" {
-					s.text(one.String())
+					s.recordText(one.String())
 				} else if f.kind == "cells" {
-					s.cell(l, uint32(one.Uint()))
+					s.recordCell(l, uint32(one.Uint()))
 				}
 			}
 		case value.Kind() == reflect.Struct:
@@ -76,7 +76,7 @@ func (s *said) walk(l *layout, kind string, v reflect.Value) {
 			s.walk(l, kind, value)
 		case value.Kind() == reflect.String:
 			s.words[name] = s.words[name] || value.Len() > 0
-			s.text(value.String())
+			s.recordText(value.String())
 		case value.CanInt():
 			s.words[name] = s.words[name] || value.Int() > 0
 		default:
@@ -101,29 +101,29 @@ func constantOf(l *layout, name string, v reflect.Value) string {
 	return text
 }
 
-func (s *said) cell(l *layout, cell uint32) {
+func (s *coverage) recordCell(l *layout, recordCell uint32) {
 	for _, bit := range l.cell {
 		var n uint32
 		fmt.Sscan(bit.text, &n)
-		if cell&n != 0 {
+		if recordCell&n != 0 {
 			s.words["Cell="+bit.name] = true
 		}
 	}
 }
 
 // recordText records all phrases in a text, including nested phrases.
-func (s *said) text(text string) {
+func (s *coverage) recordText(recordText string) {
 	for {
-		_, rest, found := strings.Cut(text, sim.Words)
+		_, rest, found := strings.Cut(recordText, sim.Words)
 		if !found {
 			return
 		}
-		text = s.phrase(rest)
+		recordText = s.recordPhrase(rest)
 	}
 }
 
 // recordPhrase records the phrase at the start of text, and returns the remaining text.
-func (s *said) phrase(text string) string {
+func (s *coverage) recordPhrase(text string) string {
 	key, args, hollow := "", 0, false
 	defer func() {
 		if s.words[key] = true; hollow {
@@ -136,7 +136,7 @@ func (s *said) phrase(text string) string {
 			key += fmt.Sprintf("{%d}", args)
 			args++
 			if text = text[i+1:]; strings.HasPrefix(text, sim.Words) {
-				text = s.phrase(text[1:])
+				text = s.recordPhrase(text[1:])
 			} else if strings.HasPrefix(text, "\x03") {
 				hollow = true
 			}
@@ -152,7 +152,7 @@ func (s *said) phrase(text string) string {
 }
 
 // recordEvent records an event's kind and reason.
-func (s *said) event(ev *protocol.Event) {
+func (s *coverage) recordEvent(ev *protocol.Event) {
 	s.words["event Kind="+ev.Kind.String()] = true
 	reason := func(of any) { s.words[fmt.Sprintf("event %s=%d", reflect.TypeOf(of).Name(), of)] = true }
 	switch ev.Kind {
@@ -168,8 +168,8 @@ func (s *said) event(ev *protocol.Event) {
 }
 
 // play runs script lines and records a frame after each line, and several frames while time advances.
-func (s *said) play(l *layout, lines []string, latencyMs int64) {
-	r := script.Alone(1, latencyMs)
+func (s *coverage) play(l *layout, lines []string, latencyMs int64) {
+	r := script.NewStandalone(1, latencyMs)
 	b := scene.NewBuilder(r.World)
 	var f scene.Frame
 	look := func() {
@@ -177,10 +177,10 @@ func (s *said) play(l *layout, lines []string, latencyMs int64) {
 		s.groups = f.Groups
 		s.walk(l, "", reflect.ValueOf(f))
 	}
-	r.World.OnNote = func(at protocol.Time, tone sim.Tone, text string) { s.text(text); b.Note(at, tone, text) }
-	r.World.OnSent, r.World.OnClear, r.World.OnEvent = b.Sent, b.Clear, s.event
+	r.World.OnNote = func(at protocol.Time, tone sim.Tone, text string) { s.recordText(text); b.Note(at, tone, text) }
+	r.World.OnSent, r.World.OnClear, r.World.OnEvent = b.NoteSent, b.Clear, s.recordEvent
 	for _, line := range lines {
-		if to, ok := r.Leap(line); ok {
+		if to, ok := r.ParseAdvance(line); ok {
 			for i := range looks {
 				from := r.World.Now()
 				r.World.Advance(to, 1+i) // advance only a few steps before the early frames
@@ -190,7 +190,7 @@ func (s *said) play(l *layout, lines []string, latencyMs int64) {
 			continue
 		}
 		if _, err := r.Run(line); err != nil { // errors are allowed; record their text too
-			s.text(script.Told(err))
+			s.recordText(script.ErrorPhrase(err))
 		}
 		look()
 	}
@@ -206,7 +206,7 @@ func vocabulary(t *testing.T, l *layout, loaded *loader) (words []string) {
 			continue
 		}
 		kinds := []string{""}
-		if slices.Contains(ofGroups, s.name) {
+		if slices.Contains(groupStructs, s.name) {
 			kinds = []string{"Classic ", "Consumer ", "Share "}
 		}
 		for _, kind := range kinds {
@@ -251,7 +251,7 @@ func TestEverythingIsSaid(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	s := &said{words: map[string]bool{}, empty: map[string]bool{}}
+	s := &coverage{words: map[string]bool{}, empty: map[string]bool{}}
 	files, err := filepath.Glob("../../engine/script/testdata/*.txt")
 	if err != nil || len(files) == 0 {
 		t.Fatalf("found no scripts in engine/script/testdata (error: %v)", err)
@@ -292,14 +292,14 @@ func TestEverythingIsSaid(t *testing.T) {
 		s.play(l, lines, 0)
 	}
 	for seed := range uint64(seeds) {
-		s.play(l, swarm.Run(seed+1, swarm.Options{Keep: true, Event: s.event}).Script, int64(seed))
+		s.play(l, swarm.Run(seed+1, swarm.Options{Keep: true, Event: s.recordEvent}).Script, int64(seed))
 	}
 	for key := range s.empty {
 		t.Errorf("the phrase %q was shown with an empty argument. Fix the code that builds it", key)
 	}
 	used := map[string]bool{}
 	for _, word := range vocabulary(t, l, loaded) {
-		why := slices.IndexFunc(unsaid, func(u struct{ word, reason string }) bool { return fits(u.word, word) })
+		why := slices.IndexFunc(unsaid, func(u struct{ word, reason string }) bool { return matchesPattern(u.word, word) })
 		if why >= 0 {
 			used[unsaid[why].word] = true
 		} else if !s.words[word] {
@@ -314,7 +314,7 @@ func TestEverythingIsSaid(t *testing.T) {
 }
 
 // matchesPattern reports whether word matches a pattern, which may have a * at one or both ends.
-func fits(pattern, word string) bool {
+func matchesPattern(pattern, word string) bool {
 	from, open := strings.CutPrefix(pattern, "*")
 	to, ends := strings.CutSuffix(from, "*")
 	switch {

@@ -30,20 +30,20 @@ func remoteFlags(cmd *cobra.Command) *remote.Options {
 	f.StringVar(&o.Mechanism, "sasl-mechanism", "", strings.Join(remote.Mechanisms, ", ")+"; empty: the first")
 	f.BoolVar(&o.TLS, "tls", false, "talk TLS")
 	f.StringVar(&o.CAFile, "tls-ca", "", "file of the certificates to trust, PEM; implies --tls")
-	offers(cmd, "sasl-mechanism", remote.Mechanisms...)
+	completeFlag(cmd, "sasl-mechanism", remote.Mechanisms...)
 	return o
 }
 
 // completeFlag registers the values that shell completion offers for a flag.
-func offers(cmd *cobra.Command, flag string, values ...string) {
+func completeFlag(cmd *cobra.Command, flag string, values ...string) {
 	_ = cmd.RegisterFlagCompletionFunc(flag, cobra.FixedCompletions(values, cobra.ShellCompDirectiveNoFileComp))
 }
 
 // addFormatFlag adds the flag --format, which selects text or JSON output.
-func asJSON(cmd *cobra.Command) *format {
+func addFormatFlag(cmd *cobra.Command) *format {
 	f := format("text")
 	cmd.Flags().Var(&f, "format", "text, or json: an object a line")
-	offers(cmd, "format", "text", "json")
+	completeFlag(cmd, "format", "text", "json")
 	return &f
 }
 

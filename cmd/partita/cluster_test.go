@@ -19,9 +19,9 @@ type target struct {
 }
 
 // forEachTarget runs a test twice: against kfake and against "partita serve".
-func each(t *testing.T, test func(t *testing.T, s target)) {
+func forEachTarget(t *testing.T, test func(t *testing.T, s target)) {
 	t.Parallel()
-	for _, c := range []func(t *testing.T) target{somebodys, ours} {
+	for _, c := range []func(t *testing.T) target{kfakeTarget, partitaTarget} {
 		s := c(t)
 		t.Run(s.name, func(t *testing.T) {
 			t.Parallel()
@@ -30,7 +30,7 @@ func each(t *testing.T, test func(t *testing.T, s target)) {
 	}
 }
 
-func somebodys(t *testing.T) target {
+func kfakeTarget(t *testing.T) target {
 	t.Helper()
 	c, err := kfake.NewCluster(kfake.NumBrokers(1), kfake.SeedTopics(3, "orders"))
 	if err != nil {
@@ -41,13 +41,13 @@ func somebodys(t *testing.T) target {
 }
 
 // partitaTarget starts "partita serve" on free ports and returns it as a target.
-func ours(t *testing.T) target {
+func partitaTarget(t *testing.T) target {
 	t.Helper()
-	return target{"partita", serving(t), "101"}
+	return target{"partita", startKafkaServer(t), "101"}
 }
 
 // startKafkaServer runs "partita serve" until the test ends, and returns its bootstrap address.
-func serving(t *testing.T, flags ...string) (server string) {
+func startKafkaServer(t *testing.T, flags ...string) (server string) {
 	t.Helper()
 	ctx, stop := context.WithCancel(context.Background())
 	ready, ended := make(chan string, 1), make(chan error, 1)
@@ -71,8 +71,8 @@ func serving(t *testing.T, flags ...string) (server string) {
 		t.Fatalf("partita serve: %v", err)
 	}
 	if len(flags) == 0 {
-		must(t, server, "", "topics", "delete", "orders") // recreate the default topic, which has six partitions
-		must(t, server, "", "topics", "create", "orders", "--partitions", "3")
+		mustRun(t, server, "", "topics", "delete", "orders") // recreate the default topic, which has six partitions
+		mustRun(t, server, "", "topics", "create", "orders", "--partitions", "3")
 	}
 	return server
 }
@@ -87,7 +87,7 @@ func command(t *testing.T, server, input string, args ...string) (output string,
 }
 
 // mustRun is like command, but fails the test on an error.
-func must(t *testing.T, server, input string, args ...string) string {
+func mustRun(t *testing.T, server, input string, args ...string) string {
 	t.Helper()
 	out, err := command(t, server, input, args...)
 	if err != nil {
@@ -96,21 +96,21 @@ func must(t *testing.T, server, input string, args ...string) string {
 	return out
 }
 
-func TestTopics(t *testing.T) { each(t, testTopics) }
+func TestTopics(t *testing.T) { forEachTarget(t, testTopics) }
 
 func testTopics(t *testing.T, c target) {
 	s := c.server
-	if out := must(t, s, "", "topics", "create", "bills", "notes", "--partitions", "2", "--config", "retention.ms=60000"); out != "Created topic bills.\nCreated topic notes.\n" {
+	if out := mustRun(t, s, "", "topics", "create", "bills", "notes", "--partitions", "2", "--config", "retention.ms=60000"); out != "Created topic bills.\nCreated topic notes.\n" {
 		t.Errorf("topics create printed %q, want one line for each topic", out)
 	}
-	if out := must(t, s, "", "topics", "create", "bills", "--if-not-exists"); out != "" {
+	if out := mustRun(t, s, "", "topics", "create", "bills", "--if-not-exists"); out != "" {
 		t.Errorf("topics create --if-not-exists printed %q for an existing topic, want nothing", out)
 	}
-	if out := must(t, s, "", "topics", "list"); out != "bills\nnotes\norders\n" {
+	if out := mustRun(t, s, "", "topics", "list"); out != "bills\nnotes\norders\n" {
 		t.Errorf("topics list printed %q, want bills, notes and orders", out)
 	}
-	must(t, s, "", "topics", "alter", "bills", "--partitions", "4", "--config", "segment.ms=1000", "--delete-config", "retention.ms")
-	out := must(t, s, "", "topics", "describe", "bills")
+	mustRun(t, s, "", "topics", "alter", "bills", "--partitions", "4", "--config", "segment.ms=1000", "--delete-config", "retention.ms")
+	out := mustRun(t, s, "", "topics", "describe", "bills")
 	lines := strings.Split(strings.TrimSuffix(out, "\n"), "\n")
 	if len(lines) != 5 || !strings.HasPrefix(lines[0], "Topic: bills\tTopicId: ") || !strings.Contains(lines[0], "\tPartitionCount: 4\tReplicationFactor: 1\tConfigs: ") ||
 		!strings.Contains(lines[0], "segment.ms=1000") || strings.Contains(lines[0], "retention.ms=60000") {
@@ -119,31 +119,31 @@ func testTopics(t *testing.T, c target) {
 	if !strings.HasPrefix(lines[4], strings.ReplaceAll("\tTopic: bills\tPartition: 3\tLeader: 0\tReplicas: 0\tIsr: 0\tElr: ", " 0", " "+c.broker)) {
 		t.Errorf("topics describe printed the wrong line for partition 3: %q", lines[4])
 	}
-	if out := must(t, s, "", "topics", "delete", "notes"); out != "" || must(t, s, "", "topics", "list") != "bills\norders\n" {
+	if out := mustRun(t, s, "", "topics", "delete", "notes"); out != "" || mustRun(t, s, "", "topics", "list") != "bills\norders\n" {
 		t.Errorf("topics delete printed %q or kept the topic, want no output and the topic deleted", out)
 	}
 }
 
-func TestProduceAndConsume(t *testing.T) { each(t, testProduceAndConsume) }
+func TestProduceAndConsume(t *testing.T) { forEachTarget(t, testProduceAndConsume) }
 
 func testProduceAndConsume(t *testing.T, c target) {
 	s := c.server
 	for _, codec := range []string{"none", "gzip", "snappy", "lz4", "zstd"} {
-		must(t, s, "k1:"+codec+"\nk2:NULL\n", "produce", "orders", "--key-separator", ":", "--null-marker", "NULL", "--header", "from=test", "--compression-codec", codec, "--partition", "1")
+		mustRun(t, s, "k1:"+codec+"\nk2:NULL\n", "produce", "orders", "--key-separator", ":", "--null-marker", "NULL", "--header", "from=test", "--compression-codec", codec, "--partition", "1")
 	}
-	out := must(t, s, "", "consume", "orders", "--partition", "1", "--offset", "2", "--max-messages", "2", "--format", `%t-%p@%o %k=%s %h\n`)
+	out := mustRun(t, s, "", "consume", "orders", "--partition", "1", "--offset", "2", "--max-messages", "2", "--format", `%t-%p@%o %k=%s %h\n`)
 	if want := "orders-1@2 k1=gzip from=test\norders-1@3 k2=null from=test\n"; out != want {
 		t.Errorf("got %q, want %q", out, want)
 	}
-	out = must(t, s, "", "consume", "orders", "--from-beginning", "--max-messages", "1", "--format", "json")
+	out = mustRun(t, s, "", "consume", "orders", "--from-beginning", "--max-messages", "1", "--format", "json")
 	if !strings.Contains(out, `"topic":"orders","partition":1,"offset":0,`) || !strings.Contains(out, `"key":"k1","value":"none","headers":{"from":"test"}`) {
 		t.Errorf("consume --format json printed %s, want the first record of partition 1", out)
 	}
-	must(t, s, "x\ny\n", "produce", "orders", "--acks", "1", "--key", "same", "--rate", "1000")
-	if out := must(t, s, "", "consume", "orders", "--group", "readers", "--from-beginning", "--max-messages", "12", "--format", "key"); strings.Count(out, "same\t") != 2 {
+	mustRun(t, s, "x\ny\n", "produce", "orders", "--acks", "1", "--key", "same", "--rate", "1000")
+	if out := mustRun(t, s, "", "consume", "orders", "--group", "readers", "--from-beginning", "--max-messages", "12", "--format", "key"); strings.Count(out, "same\t") != 2 {
 		t.Errorf("the group read %q, want two records with the key \"same\"", out)
 	}
-	out = must(t, s, "", "groups", "describe", "readers")
+	out = mustRun(t, s, "", "groups", "describe", "readers")
 	if !strings.Contains(out, "Consumer group 'readers' has no active members.") || !strings.Contains(out, "GROUP           TOPIC           PARTITION  CURRENT-OFFSET  LOG-END-OFFSET  LAG ") {
 		t.Errorf("describe:\n%s", out)
 	}
@@ -162,13 +162,13 @@ func row(table, text string) string {
 	return ""
 }
 
-func TestGroups(t *testing.T) { each(t, testGroups) }
+func TestGroups(t *testing.T) { forEachTarget(t, testGroups) }
 
 func testGroups(t *testing.T, c target) {
 	s := c.server
-	must(t, s, strings.Repeat("record\n", 10), "produce", "orders", "--partition", "0")
-	must(t, s, "", "consume", "orders", "--group", "g", "--from-beginning", "--max-messages", "10")
-	if out := must(t, s, "", "groups", "list", "--state"); !strings.Contains(out, "g                         Empty") {
+	mustRun(t, s, strings.Repeat("record\n", 10), "produce", "orders", "--partition", "0")
+	mustRun(t, s, "", "consume", "orders", "--group", "g", "--from-beginning", "--max-messages", "10")
+	if out := mustRun(t, s, "", "groups", "list", "--state"); !strings.Contains(out, "g                         Empty") {
 		t.Errorf("groups list --state printed %q, want group g as Empty", out)
 	}
 	for _, c := range []struct {
@@ -183,22 +183,22 @@ func testGroups(t *testing.T, c target) {
 		{"0", []string{"--topic", "orders", "--by-duration", "1h"}},
 		{"0", []string{"--topic", "orders", "--by-duration", "PT1H"}},
 	} {
-		out := must(t, s, "", append([]string{"groups", "reset-offsets", "g"}, c.args...)...)
+		out := mustRun(t, s, "", append([]string{"groups", "reset-offsets", "g"}, c.args...)...)
 		if fields := strings.Fields(row(out, "orders          0")); len(fields) != 4 || fields[3] != c.want {
 			t.Errorf("%v:\n%s", c.args, out)
 		}
 	}
-	must(t, s, "", "groups", "reset-offsets", "g", "--topic", "orders", "--to-offset", "4", "--execute")
-	if fields := strings.Fields(row(must(t, s, "", "groups", "describe", "g"), "orders          0")); fields[3] != "4" || fields[5] != "6" {
+	mustRun(t, s, "", "groups", "reset-offsets", "g", "--topic", "orders", "--to-offset", "4", "--execute")
+	if fields := strings.Fields(row(mustRun(t, s, "", "groups", "describe", "g"), "orders          0")); fields[3] != "4" || fields[5] != "6" {
 		t.Errorf("after the reset: got the row %v, want offset 4 and lag 6", fields)
 	}
-	if out := must(t, s, "", "groups", "delete", "g"); out != "Deletion of requested consumer groups ('g') was successful.\n" {
+	if out := mustRun(t, s, "", "groups", "delete", "g"); out != "Deletion of requested consumer groups ('g') was successful.\n" {
 		t.Errorf("groups delete printed %q, want Kafka's success message", out)
 	}
 }
 
 // TestCommandErrors checks that the error for each invalid command line explains the mistake and the fix.
-func TestCommandErrors(t *testing.T) { each(t, testCommandErrors) }
+func TestCommandErrors(t *testing.T) { forEachTarget(t, testCommandErrors) }
 
 func testCommandErrors(t *testing.T, c target) {
 	s := c.server
@@ -269,22 +269,22 @@ func testCommandErrors(t *testing.T, c target) {
 	}
 }
 
-func TestBenchCommand(t *testing.T) { each(t, testBenchCommand) }
+func TestBenchCommand(t *testing.T) { forEachTarget(t, testBenchCommand) }
 
 func testBenchCommand(t *testing.T, c target) {
 	s := c.server
-	out := must(t, s, "", "bench", "--records", "5000", "--partitions", "2", "--latency", "200ms")
+	out := mustRun(t, s, "", "bench", "--records", "5000", "--partitions", "2", "--latency", "200ms")
 	for _, want := range []string{"RECORDS/S", "produced", "consumed", "p50 ", "p99 "} {
 		if !strings.Contains(out, want) {
 			t.Errorf("want %q in the output of bench:\n%s", want, out)
 		}
 	}
-	if out := must(t, s, "", "topics", "list"); out != "orders\n" {
+	if out := mustRun(t, s, "", "topics", "list"); out != "orders\n" {
 		t.Errorf("the bench left a topic behind: %q", out)
 	}
 }
 
-func TestCompletion(t *testing.T) { each(t, testCompletion) }
+func TestCompletion(t *testing.T) { forEachTarget(t, testCompletion) }
 
 func testCompletion(t *testing.T, c target) {
 	s := c.server
@@ -310,12 +310,12 @@ func testCompletion(t *testing.T, c target) {
 // TestLast checks that --last prints exactly the last records of each partition. It also checks that the
 // environment variable can replace --bootstrap-server.
 func TestLast(t *testing.T) {
-	server := somebodys(t).server
+	server := kfakeTarget(t).server
 	input := ""
 	for i := range 40 {
 		input += fmt.Sprintf("truck-%d:ride %d\n", i%7, i)
 	}
-	must(t, server, input, "produce", "orders", "--key-separator", ":")
+	mustRun(t, server, input, "produce", "orders", "--key-separator", ":")
 	t.Setenv(serversVariable, server)
 	all, err := output(t, "consume", "orders", "--from-beginning", "--max-messages", "40", "--format", "%p %o\n")
 	if err != nil {

@@ -16,7 +16,7 @@ func (p *program) consume() *cobra.Command {
 	s := &remote.Consumption{}
 	var since string
 	cmd := &cobra.Command{
-		Use: "consume TOPIC…", Short: "Write the records of topics to the output", Args: names(1, -1, "topic"),
+		Use: "consume TOPIC…", Short: "Write the records of topics to the output", Args: requireNames(1, -1, "topic"),
 		Example: `  partita consume orders --from-beginning --format full
   partita consume orders --last 5
   partita consume orders --since 15m
@@ -36,8 +36,8 @@ func (p *program) consume() *cobra.Command {
 	f.DurationVar(&s.Idle, "idle", 0, "stop when nothing came for so long; 0: never")
 	f.BoolVar(&s.Committed, "read-committed", false, "isolation.level=read_committed")
 	f.StringVar(&s.Format, "format", "value", "value, key, full, json, or a template as kcat's: %t %p %o %k %s %h %T")
-	offers(cmd, "format", "value", "key", "full", "json")
-	offers(cmd, "offset", "earliest", "latest")
+	completeFlag(cmd, "format", "value", "key", "full", "json")
+	completeFlag(cmd, "offset", "earliest", "latest")
 	_ = cmd.RegisterFlagCompletionFunc("group", groupNames(o))
 	cmd.RunE = func(cmd *cobra.Command, topics []string) error {
 		s.Topics = topics

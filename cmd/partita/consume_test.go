@@ -38,7 +38,7 @@ func (o *limitedOutput) lines() int64 { return int64(bytes.Count(o.Bytes(), []by
 // thousandRecords writes 1000 records to orders-0 and returns an admin client for the cluster.
 func thousandRecords(t *testing.T, server string) *kadm.Client {
 	t.Helper()
-	must(t, server, strings.Repeat("a record of 21 bytes\n", 1000), "produce", "orders", "--partition", "0")
+	mustRun(t, server, strings.Repeat("a record of 21 bytes\n", 1000), "produce", "orders", "--partition", "0")
 	client, err := kgo.NewClient(kgo.SeedBrokers(server))
 	if err != nil {
 		t.Fatal(err)
@@ -68,7 +68,7 @@ func committedOf(t *testing.T, admin *kadm.Client, group string) int64 {
 // committed offset equals the number of complete records in the output.
 func TestConsumeCommitsWhatWasWritten(t *testing.T) {
 	t.Parallel()
-	server := somebodys(t).server
+	server := kfakeTarget(t).server
 	admin := thousandRecords(t, server)
 	for i, c := range []struct {
 		room  int
@@ -91,7 +91,7 @@ func TestConsumeCommitsWhatWasWritten(t *testing.T) {
 // reader may never have read them.
 func TestConsumeIntoClosedPipe(t *testing.T) {
 	t.Parallel()
-	server := somebodys(t).server
+	server := kfakeTarget(t).server
 	admin := thousandRecords(t, server)
 	if err := consumeInto(t.Context(), &limitedOutput{room: 100, full: func() error { return syscall.EPIPE }}, server, "g"); !errors.Is(err, syscall.EPIPE) {
 		t.Errorf("got the error %v, want EPIPE", err)
@@ -99,7 +99,7 @@ func TestConsumeIntoClosedPipe(t *testing.T) {
 	if got := committedOf(t, admin, "g"); got != 0 {
 		t.Errorf("got the committed offset %d, want 0", got)
 	}
-	if out := must(t, server, "", "groups", "list", "--state"); !strings.Contains(out, "Empty") {
+	if out := mustRun(t, server, "", "groups", "list", "--state"); !strings.Contains(out, "Empty") {
 		t.Errorf("the member did not leave:\n%s", out)
 	}
 }
@@ -108,7 +108,7 @@ func TestConsumeIntoClosedPipe(t *testing.T) {
 // automatically or after an interrupt. It also checks that the interrupt ends the command.
 func TestConsumeWhileOutputBlocks(t *testing.T) {
 	t.Parallel()
-	server := somebodys(t).server
+	server := kfakeTarget(t).server
 	admin := thousandRecords(t, server)
 	blocked := make(chan int64, 1)
 	out := &limitedOutput{room: 10_000}
@@ -134,7 +134,7 @@ func TestConsumeWhileOutputBlocks(t *testing.T) {
 // checks that the second member starts right after the last written record.
 func TestConsumeDuringRebalance(t *testing.T) {
 	t.Parallel()
-	server := somebodys(t).server
+	server := kfakeTarget(t).server
 	admin := thousandRecords(t, server)
 	blocked, fail := make(chan struct{}), make(chan struct{})
 	first := &limitedOutput{room: 21 * 300, full: func() error { close(blocked); <-fail; return syscall.ENOSPC }}

@@ -53,22 +53,22 @@ func (p *program) export() *cobra.Command {
 				fmt.Fprintf(p.out, "The site is in %s: serve that folder as it is.\n", filepath.Clean(args[0]))
 				return nil
 			case taught != "":
-				one, err := lessonAlone(l, taught)
-				return p.write(single, scorm, one, err)
+				one, err := singleLesson(l, taught)
+				return p.writeSingle(single, scorm, one, err)
 			}
 			one, err := p.figure(cmd.InOrStdin(), l, args[0])
 			if err == nil && scorm != "" {
 				one.Title = strings.TrimSuffix(filepath.Base(scorm), filepath.Ext(scorm))
 			}
-			return p.write(single, scorm, one, err)
+			return p.writeSingle(single, scorm, one, err)
 		},
 	}
 	cmd.Flags().StringVar(&single, "single", "", "write one `file` with a figure or a lesson instead")
 	cmd.Flags().StringVar(&scorm, "scorm", "", "write it for learning platforms instead: a zip `file`, whose name is a figure's title")
 	cmd.Flags().StringVar(&taught, "lesson", "", "what that file shows: the `name` of a lesson, as in idle-consumer, or the file of one of your own")
 	cmd.Flags().StringVar(&language, "lang", string(lang.English), "`language` of that file: en or ko")
-	needs(cmd.Flags(), "lang", "the site has every language", "single", "scorm")
-	needs(cmd.Flags(), "lesson", "the site has all lessons", "single", "scorm")
+	requireOneOf(cmd.Flags(), "lang", "the site has every language", "single", "scorm")
+	requireOneOf(cmd.Flags(), "lesson", "the site has all lessons", "single", "scorm")
 	cmd.MarkFlagsMutuallyExclusive("single", "scorm")
 	return cmd
 }
@@ -78,10 +78,10 @@ func (p *program) export() *cobra.Command {
 func (p *program) figure(in io.Reader, l lang.Lang, source string) (one *web.Single, err error) {
 	var text string
 	if strings.Contains(source, "#") {
-		text, err = web.ScriptOf(source)
+		text, err = web.ScriptFromLink(source)
 	} else {
 		text, err = readFile(source, in)
-		text = toRun(text)
+		text = withoutRecordedOutput(text)
 	}
 	if err != nil {
 		return nil, err
@@ -94,7 +94,7 @@ func (p *program) figure(in io.Reader, l lang.Lang, source string) (one *web.Sin
 
 // singleLesson returns a lesson for export as one file. name is the name of a built-in lesson or the path of a
 // Markdown file. A language in the file name, as in who-decides.ko.md, overrides l.
-func lessonAlone(l lang.Lang, name string) (*web.Single, error) {
+func singleLesson(l lang.Lang, name string) (*web.Single, error) {
 	from, own := lesson.Built(), strings.HasSuffix(name, ".md")
 	if own {
 		from = os.DirFS(filepath.Dir(name))
@@ -134,7 +134,7 @@ func nearestLesson(name string) string {
 
 // writeSingle writes a figure or a lesson as an HTML file or as a SCORM package. If err is not nil, it only
 // returns err.
-func (p *program) write(single, scorm string, one *web.Single, err error) error {
+func (p *program) writeSingle(single, scorm string, one *web.Single, err error) error {
 	if err != nil {
 		return err
 	}
@@ -154,7 +154,7 @@ func (p *program) write(single, scorm string, one *web.Single, err error) error 
 }
 
 // withoutRecordedOutput removes the recorded output from a script. The remaining lines keep their line numbers.
-func toRun(text string) string {
+func withoutRecordedOutput(text string) string {
 	lines := make([]string, strings.Count(text, "\n")+1)
 	for _, e := range script.Entries(text) {
 		if e.Number > 0 { // Number is 0 for indented text before the first line

@@ -11,7 +11,7 @@ import (
 )
 
 func (p *program) groups() *cobra.Command {
-	cmd := family(&cobra.Command{Use: "groups", Short: "List, describe, reset and delete consumer groups of a cluster"})
+	cmd := parentCommand(&cobra.Command{Use: "groups", Short: "List, describe, reset and delete consumer groups of a cluster"})
 	o := remoteFlags(cmd)
 	cmd.AddCommand(p.groupsList(o), p.groupsDescribe(o), p.groupsReset(o), p.groupsDelete(o), p.groupsDeleteOffsets(o))
 	return cmd
@@ -30,12 +30,12 @@ func groupsOrAll(cmd *cobra.Command, args []string) error {
 	if cmd.Flags().Changed("all-groups") {
 		return nil
 	}
-	return names(1, -1, "group")(cmd, args)
+	return requireNames(1, -1, "group")(cmd, args)
 }
 
 func (p *program) groupsList(o *remote.Options) *cobra.Command {
 	t := p.toolCommand(o, &cobra.Command{Use: "list", Short: "List consumer groups; --state=Stable,Empty lists only groups in these states"}, "kafka-consumer-groups", "list")
-	t.format = asJSON(t.Command)
+	t.format = addFormatFlag(t.Command)
 	t.RunE = func(_ *cobra.Command, more []string) error {
 		for i, option := range t.given { // accept "--state Stable" without "=", as Kafka's tool does
 			if strings.HasSuffix(option, "=") && len(more) > 0 {
@@ -52,7 +52,7 @@ func (p *program) groupsList(o *remote.Options) *cobra.Command {
 
 func (p *program) groupsDescribe(o *remote.Options) *cobra.Command {
 	t := p.groupsCommand(o, &cobra.Command{Use: "describe [GROUP…]", Short: "Show committed offsets and lag, members or the state; of all groups without a name"})
-	t.format = asJSON(t.Command)
+	t.format = addFormatFlag(t.Command)
 	t.RunE = func(cmd *cobra.Command, groups []string) error {
 		if t.format.json() && (cmd.Flags().Changed("members") || cmd.Flags().Changed("state")) {
 			return errors.New("--format json has the members and the state: leave out --members and --state")
@@ -82,7 +82,7 @@ func (p *program) groupsDelete(o *remote.Options) *cobra.Command {
 
 func (p *program) groupsDeleteOffsets(o *remote.Options) *cobra.Command {
 	return p.groupsCommand(o, &cobra.Command{
-		Use: "delete-offsets GROUP", Short: "Remove a group's committed offsets of topics that it does not read", Args: names(1, 1, "group"),
+		Use: "delete-offsets GROUP", Short: "Remove a group's committed offsets of topics that it does not read", Args: requireNames(1, 1, "group"),
 		Example: "partita groups delete-offsets billing --topic orders:0,1",
 	}).Command
 }

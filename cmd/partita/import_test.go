@@ -7,17 +7,17 @@ import (
 	"testing"
 )
 
-func TestImport(t *testing.T) { each(t, testImport) }
+func TestImport(t *testing.T) { forEachTarget(t, testImport) }
 
 // testImport checks that "partita import" turns a cluster into a script that runs, and that --topic and --group
 // filter it.
 func testImport(t *testing.T, c target) {
 	s := c.server
-	must(t, s, "", "topics", "create", "billing-events", "--partitions", "2", "--config", "retention.ms=3600000")
-	must(t, s, strings.Repeat("record\n", 50), "produce", "orders")
-	must(t, s, "", "consume", "orders", "--group", "billing", "--from-beginning", "--max-messages", "20")
+	mustRun(t, s, "", "topics", "create", "billing-events", "--partitions", "2", "--config", "retention.ms=3600000")
+	mustRun(t, s, strings.Repeat("record\n", 50), "produce", "orders")
+	mustRun(t, s, "", "consume", "orders", "--group", "billing", "--from-beginning", "--max-messages", "20")
 
-	text := must(t, s, "", "import", "--watch", "0")
+	text := mustRun(t, s, "", "import", "--watch", "0")
 	for _, want := range []string{"cluster brokers=1 date=", "topic create billing-events replicas=101,101 retention.ms=3600000",
 		"topic create orders replicas=101,101,101", "producer add to-orders topic=orders", "# billing is 30 records behind there", "group reset billing orders-"} {
 		if !strings.Contains(text, want) {
@@ -36,7 +36,7 @@ func testImport(t *testing.T, c target) {
 		t.Errorf("the imported script fails: %v\n%s", err, text)
 	}
 
-	text = must(t, s, "", "import", "--watch", "0", "--topic", "billing*", "--group", "nobody")
+	text = mustRun(t, s, "", "import", "--watch", "0", "--topic", "billing*", "--group", "nobody")
 	if !strings.Contains(text, "topic create billing-events") || strings.Contains(text, "orders") || strings.Contains(text, "group reset") {
 		t.Errorf("with --topic and --group, want only billing-events and no group, got:\n%s", text)
 	}

@@ -21,7 +21,7 @@ type jsonTopic struct {
 	ReplicationFactor int    `json:"replicationFactor"`
 }
 
-type jsonTopicWhole struct {
+type jsonTopicDetails struct {
 	jsonTopic
 	ID         string            `json:"id"`
 	Configs    map[string]string `json:"configs"` // only the configs that are set on the topic itself
@@ -44,28 +44,28 @@ type jsonListedGroup struct {
 
 type jsonGroup struct {
 	jsonListedGroup
-	Assignor    string         `json:"assignor"`
-	Coordinator int32          `json:"coordinator"` // broker id
-	Lag         int64          `json:"lag"`         // sum over the partitions whose lag is known
-	Members     []jsonMember   `json:"members"`
-	Partitions  []jsonStanding `json:"partitions"`
+	Assignor    string            `json:"assignor"`
+	Coordinator int32             `json:"coordinator"` // broker id
+	Lag         int64             `json:"lag"`         // sum over the partitions whose lag is known
+	Members     []jsonMember      `json:"members"`
+	Partitions  []jsonGroupOffset `json:"partitions"`
 }
 
 type jsonMember struct {
-	ID         string      `json:"id"`
-	ClientID   string      `json:"clientId"`
-	InstanceID *string     `json:"instanceId"`
-	Host       string      `json:"host"`
-	Assignment []jsonPlace `json:"assignment"`
+	ID         string               `json:"id"`
+	ClientID   string               `json:"clientId"`
+	InstanceID *string              `json:"instanceId"`
+	Host       string               `json:"host"`
+	Assignment []jsonTopicPartition `json:"assignment"`
 }
 
-type jsonPlace struct {
+type jsonTopicPartition struct {
 	Topic     string `json:"topic"`
 	Partition int32  `json:"partition"`
 }
 
-type jsonStanding struct {
-	jsonPlace
+type jsonGroupOffset struct {
+	jsonTopicPartition
 	Committed *int64  `json:"committedOffset"`
 	End       *int64  `json:"endOffset"`
 	Lag       *int64  `json:"lag"`
@@ -73,7 +73,7 @@ type jsonStanding struct {
 }
 
 // nilIfNegative returns a pointer to n, or nil if n is negative.
-func known[N int32 | int64](n N) *N {
+func nilIfNegative[N int32 | int64](n N) *N {
 	if n < 0 {
 		return nil
 	}
@@ -103,34 +103,34 @@ func printJSON(c *tools.Console, whole bool) {
 	}
 }
 
-func topicJSON(t *tools.Topic) jsonTopicWhole {
-	j := jsonTopicWhole{jsonTopic{t.Name, t.Internal, len(t.Partitions), t.ReplicationFactor(0)}, t.ID, map[string]string{}, []jsonPartition{}}
+func topicJSON(t *tools.Topic) jsonTopicDetails {
+	j := jsonTopicDetails{jsonTopic{t.Name, t.Internal, len(t.Partitions), t.ReplicationFactor(0)}, t.ID, map[string]string{}, []jsonPartition{}}
 	for _, s := range t.Settings {
 		if s.Source == setting.DynamicTopic {
 			j.Configs[s.Name] = s.Value
 		}
 	}
 	for i, p := range t.Partitions {
-		j.Partitions = append(j.Partitions, jsonPartition{i, known(p.Leader), some(p.Replicas), some(p.ISR), t.Moving(i).Adding, t.Moving(i).Removing})
+		j.Partitions = append(j.Partitions, jsonPartition{i, nilIfNegative(p.Leader), nonNil(p.Replicas), nonNil(p.ISR), t.Moving(i).Adding, t.Moving(i).Removing})
 	}
 	return j
 }
 
 // nonNil returns a non-nil copy of list, so that an empty list is encoded as [] and not as null.
-func some[T any](list []T) []T { return append([]T{}, list...) }
+func nonNil[T any](list []T) []T { return append([]T{}, list...) }
 
 func groupJSON(g *table.Group, offsets map[protocol.TopicPartition]table.Offset) jsonGroup {
-	j := jsonGroup{jsonListedGroup: jsonListedGroup{g.Name, g.State}, Assignor: g.Assignor, Coordinator: g.Coordinator, Members: []jsonMember{}, Partitions: []jsonStanding{}}
+	j := jsonGroup{jsonListedGroup: jsonListedGroup{g.Name, g.State}, Assignor: g.Assignor, Coordinator: g.Coordinator, Members: []jsonMember{}, Partitions: []jsonGroupOffset{}}
 	owners := map[protocol.TopicPartition]*string{}
 	for i := range g.Members {
 		m := &g.Members[i]
-		one := jsonMember{ID: m.ID, ClientID: m.Client, Host: m.Host, Assignment: []jsonPlace{}}
+		one := jsonMember{ID: m.ID, ClientID: m.Client, Host: m.Host, Assignment: []jsonTopicPartition{}}
 		if m.Instance != "" {
 			one.InstanceID = &m.Instance
 		}
 		for _, at := range m.Now {
 			owners[at] = &m.ID
-			one.Assignment = append(one.Assignment, jsonPlace{at.Topic, int32(at.Partition)})
+			one.Assignment = append(one.Assignment, jsonTopicPartition{at.Topic, int32(at.Partition)})
 		}
 		j.Members = append(j.Members, one)
 	}
@@ -138,7 +138,7 @@ func groupJSON(g *table.Group, offsets map[protocol.TopicPartition]table.Offset)
 	table.Sort(places)
 	for _, at := range places {
 		o := offsets[at]
-		one := jsonStanding{jsonPlace{at.Topic, int32(at.Partition)}, known(o.Committed), known(o.End), nil, owners[at]}
+		one := jsonGroupOffset{jsonTopicPartition{at.Topic, int32(at.Partition)}, nilIfNegative(o.Committed), nilIfNegative(o.End), nil, owners[at]}
 		if o.Committed >= 0 && o.End >= 0 {
 			lag := o.End - o.Committed
 			one.Lag, j.Lag = &lag, j.Lag+lag

@@ -12,7 +12,7 @@ import (
 )
 
 func (p *program) lesson() *cobra.Command {
-	cmd := family(&cobra.Command{Use: "lesson", Short: "Begin and prove lessons of your own, for serve --lessons"})
+	cmd := parentCommand(&cobra.Command{Use: "lesson", Short: "Begin and prove lessons of your own, for serve --lessons"})
 	cmd.AddCommand(p.lessonNew(), p.lessonCheck())
 	return cmd
 }
@@ -20,7 +20,7 @@ func (p *program) lesson() *cobra.Command {
 func (p *program) lessonNew() *cobra.Command {
 	night := false
 	cmd := &cobra.Command{
-		Use: "new NAME", Short: "Write a first lesson into this folder, to be changed", Args: names(1, 1, "lesson"),
+		Use: "new NAME", Short: "Write a first lesson into this folder, to be changed", Args: requireNames(1, 1, "lesson"),
 		Example: "partita lesson new who-decides\npartita lesson new late-receipts --night",
 		RunE: func(_ *cobra.Command, args []string) error {
 			file := strings.TrimSuffix(args[0], ".md") + ".md"

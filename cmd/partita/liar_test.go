@@ -20,9 +20,9 @@ var liarSeeds = flag.Uint64("liar-seeds", 6, "how often TestCommandsSurviveLies 
 // TestCommandsSurviveLies runs each command against a cluster that corrupts its responses. A command may fail, but
 // it must not panic or allocate huge amounts of memory, and it must stop when it is interrupted.
 func TestCommandsSurviveLies(t *testing.T) {
-	server := serving(t, "--config", "group.initial.rebalance.delay.ms=0")
-	must(t, server, strings.Repeat("record\n", 20), "produce", "orders", "--partition", "0")
-	must(t, server, "", "consume", "orders", "--group", "g", "--from-beginning", "--max-messages", "5")
+	server := startKafkaServer(t, "--config", "group.initial.rebalance.delay.ms=0")
+	mustRun(t, server, strings.Repeat("record\n", 20), "produce", "orders", "--partition", "0")
+	mustRun(t, server, "", "consume", "orders", "--group", "g", "--from-beginning", "--max-messages", "5")
 	watchtest.LimitMemory(t)
 	var all sync.WaitGroup
 	for i, line := range []string{

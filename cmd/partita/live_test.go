@@ -15,7 +15,7 @@ import (
 )
 
 // waitForOutput repeats a command until its output contains text, for at most 30 seconds.
-func until(t *testing.T, server, text string, args ...string) string {
+func waitForOutput(t *testing.T, server, text string, args ...string) string {
 	t.Helper()
 	for limit := time.After(30 * time.Second); ; {
 		out, err := command(t, server, "", args...)
@@ -34,7 +34,7 @@ func until(t *testing.T, server, text string, args ...string) string {
 // must have Kafka's columns, and reset-offsets and delete must fail.
 func TestLiveGroups(t *testing.T) {
 	t.Parallel()
-	s := ours(t).server
+	s := partitaTarget(t).server
 	ctx, stop := context.WithCancel(t.Context())
 	ended := make(chan error, 1)
 	go func() {
@@ -49,16 +49,16 @@ func TestLiveGroups(t *testing.T) {
 	go next.PollFetches(ctx)
 
 	for group, want := range map[string][2]string{"classic": {"reader", "cooperative-sticky"}, "next": {"modern", "uniform"}} {
-		out := until(t, s, want[0], "groups", "describe", group)
+		out := waitForOutput(t, s, want[0], "groups", "describe", group)
 		fields := strings.Fields(row(out, "orders          2"))
 		if len(fields) != 9 || fields[0] != group || fields[2] != "2" || fields[4] != "0" || fields[7] != "/127.0.0.1" || fields[8] != want[0] {
 			t.Errorf("groups describe %s: unexpected row %q for partition 2 in\n%s", group, fields, out)
 		}
-		members := must(t, s, "", "groups", "describe", group, "--members", "--verbose")
+		members := mustRun(t, s, "", "groups", "describe", group, "--members", "--verbose")
 		if fields := strings.Fields(row(members, want[0])); len(fields) != 9 || fields[4] != "3" || fields[6] != "orders:0,1,2" {
 			t.Errorf("groups describe %s --members: want one member with orders:0,1,2, got:\n%s", group, members)
 		}
-		state := strings.Fields(row(must(t, s, "", "groups", "describe", group, "--state"), s))
+		state := strings.Fields(row(mustRun(t, s, "", "groups", "describe", group, "--state"), s))
 		if len(state) != 6 || state[1] != s || state[2] != "(101)" || state[3] != want[1] || state[4] != "Stable" || state[5] != "1" {
 			t.Errorf("groups describe %s --state: got %q, want Stable with one member", group, state)
 		}
@@ -73,7 +73,7 @@ func TestLiveGroups(t *testing.T) {
 	if err := <-ended; err != nil {
 		t.Errorf("consume: %v", err)
 	}
-	if out := must(t, s, "", "groups", "list", "--state", "empty,stable"); row(out, "classic") == "" || row(out, "next") == "" {
+	if out := mustRun(t, s, "", "groups", "list", "--state", "empty,stable"); row(out, "classic") == "" || row(out, "next") == "" {
 		t.Errorf("list:\n%s", out)
 	}
 }
@@ -81,17 +81,17 @@ func TestLiveGroups(t *testing.T) {
 // TestIdle checks that the --idle timeout of a group member starts only after the member has its partitions.
 func TestIdle(t *testing.T) {
 	t.Parallel()
-	s := ours(t).server
-	must(t, s, "one\ntwo\n", "produce", "orders", "--partition", "0", "--file", "-")
-	if out := must(t, s, "", "consume", "orders", "--group", "g", "--from-beginning", "--idle", "2s"); out != "one\ntwo\n" {
+	s := partitaTarget(t).server
+	mustRun(t, s, "one\ntwo\n", "produce", "orders", "--partition", "0", "--file", "-")
+	if out := mustRun(t, s, "", "consume", "orders", "--group", "g", "--from-beginning", "--idle", "2s"); out != "one\ntwo\n" {
 		t.Errorf("the first consume read %q, want one and two", out)
 	}
 	file := filepath.Join(t.TempDir(), "lines")
 	if err := os.WriteFile(file, []byte("three\nfour\n"), 0o644); err != nil {
 		t.Fatal(err)
 	}
-	must(t, s, "", "produce", "orders", "--partition", "0", "--file", file)
-	if out := must(t, s, "", "consume", "orders", "--group", "g", "--from-beginning", "--idle", "2s"); out != "three\nfour\n" {
+	mustRun(t, s, "", "produce", "orders", "--partition", "0", "--file", file)
+	if out := mustRun(t, s, "", "consume", "orders", "--group", "g", "--from-beginning", "--idle", "2s"); out != "three\nfour\n" {
 		t.Errorf("the second consume read %q, want three and four", out)
 	}
 }
@@ -103,7 +103,7 @@ func TestPasswordVariable(t *testing.T) {
 		t.Fatal(err)
 	}
 	t.Setenv(remote.PasswordVariable, "secret")
-	if out := must(t, serving(t, "--kafka-users", file), "", "topics", "list", "--user", "main"); out != "orders\n" {
+	if out := mustRun(t, startKafkaServer(t, "--kafka-users", file), "", "topics", "list", "--user", "main"); out != "orders\n" {
 		t.Errorf("%q", out)
 	}
 }
@@ -115,9 +115,9 @@ func TestUsers(t *testing.T) {
 	if err := os.WriteFile(file, []byte("# a room\nmain secret\nmain/ann hers\n"), 0o600); err != nil {
 		t.Fatal(err)
 	}
-	s := serving(t, "--kafka-users", file, "--kafka-super-users", "main")
+	s := startKafkaServer(t, "--kafka-users", file, "--kafka-super-users", "main")
 	for _, mechanism := range []string{"PLAIN", "SCRAM-SHA-256", "SCRAM-SHA-512"} {
-		if out := must(t, s, "", "topics", "list", "--user", "main", "--password", "secret", "--sasl-mechanism", mechanism); out != "orders\n" {
+		if out := mustRun(t, s, "", "topics", "list", "--user", "main", "--password", "secret", "--sasl-mechanism", mechanism); out != "orders\n" {
 			t.Errorf("topics list with %s: got %q, want orders", mechanism, out)
 		}
 	}
@@ -125,10 +125,10 @@ func TestUsers(t *testing.T) {
 	if err := os.WriteFile(config, []byte("security.protocol=SASL_PLAINTEXT\nsasl.mechanism=PLAIN\nsasl.jaas.config=org.apache.kafka.common.security.plain.PlainLoginModule required username=\"main\" password=\"secret\";\n"), 0o600); err != nil {
 		t.Fatal(err)
 	}
-	if out := must(t, s, "", "topics", "list", "--command-config", config); out != "orders\n" {
+	if out := mustRun(t, s, "", "topics", "list", "--command-config", config); out != "orders\n" {
 		t.Errorf("topics list with --command-config: got %q, want orders", out)
 	}
-	open := ours(t).server
+	open := partitaTarget(t).server
 	for _, c := range []struct{ server, line, want string }{
 		{s, "topics list", "does it want TLS (--tls) or a user (--user and --password)?"},
 		{s, "topics list --user main --password wrong", `the broker refuses user "main": check --user and its password`},

@@ -50,9 +50,9 @@ func (p *program) commands() *cobra.Command {
 		SilenceUsage:  true,
 		SilenceErrors: true,
 
-		PersistentPreRunE: func(cmd *cobra.Command, _ []string) error { return checkNeeds(cmd) },
+		PersistentPreRunE: func(cmd *cobra.Command, _ []string) error { return checkFlagDependencies(cmd) },
 	}
-	root.Version = built()
+	root.Version = versionLine()
 	root.SetVersionTemplate("{{.Version}}")
 	root.SetOut(p.out)
 	root.SetErr(p.errors)

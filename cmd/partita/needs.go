@@ -12,18 +12,18 @@ import (
 
 // dependencyAnnotation is the key of a flag annotation. Its value is a reason, followed by the flags that the flag
 // depends on.
-const needed = "partita_needs"
+const dependencyAnnotation = "partita_needs"
 
 // requireOneOf declares that flag may be used only together with at least one of others. why appears in the error.
-func needs(flags *pflag.FlagSet, flag, why string, others ...string) {
-	_ = flags.SetAnnotation(flag, needed, append([]string{why}, others...))
+func requireOneOf(flags *pflag.FlagSet, flag, why string, others ...string) {
+	_ = flags.SetAnnotation(flag, dependencyAnnotation, append([]string{why}, others...))
 }
 
 // checkFlagDependencies returns an error if a flag is set without any of the flags that it depends on.
-func checkNeeds(cmd *cobra.Command) error {
+func checkFlagDependencies(cmd *cobra.Command) error {
 	missing := map[string]error{}
 	cmd.Flags().Visit(func(f *pflag.Flag) {
-		if at := f.Annotations[needed]; at != nil && !slices.ContainsFunc(at[1:], cmd.Flags().Changed) {
+		if at := f.Annotations[dependencyAnnotation]; at != nil && !slices.ContainsFunc(at[1:], cmd.Flags().Changed) {
 			missing[f.Name] = fmt.Errorf("--%s has no effect without --%s: %s", f.Name, strings.Join(at[1:], " or --"), at[0])
 		}
 	})

@@ -18,9 +18,9 @@ func TestHealth(t *testing.T) {
 		if err := os.WriteFile(file, []byte(script), 0o600); err != nil {
 			t.Fatal(err)
 		}
-		return serving(t, "--brokers", "3", "--room-script", file)
+		return startKafkaServer(t, "--brokers", "3", "--room-script", file)
 	}
-	if out := must(t, begin("topic create trips partitions=2 replication=3\n"), "", "health"); out != "Nothing is wrong.\n" {
+	if out := mustRun(t, begin("topic create trips partitions=2 replication=3\n"), "", "health"); out != "Nothing is wrong.\n" {
 		t.Errorf("healthy cluster: got %q, want \"Nothing is wrong.\"", out)
 	}
 	out, err := command(t, begin("topic create trips replicas=103\nbroker stop 103\n"), "", "health")
@@ -33,20 +33,20 @@ func TestHealth(t *testing.T) {
 	}
 }
 
-func TestJSON(t *testing.T) { each(t, testJSON) }
+func TestJSON(t *testing.T) { forEachTarget(t, testJSON) }
 
 func testJSON(t *testing.T, c target) {
 	s := c.server
-	must(t, s, "a\nb\nc\n", "produce", "orders", "--partition", "1")
-	must(t, s, "", "consume", "orders", "--group", "g", "--from-beginning", "--max-messages", "2")
-	must(t, s, "", "topics", "alter", "orders", "--config", "retention.ms=60000")
+	mustRun(t, s, "a\nb\nc\n", "produce", "orders", "--partition", "1")
+	mustRun(t, s, "", "consume", "orders", "--group", "g", "--from-beginning", "--max-messages", "2")
+	mustRun(t, s, "", "topics", "alter", "orders", "--config", "retention.ms=60000")
 	for line, want := range map[string]string{
 		"topics list":     `{"name":"orders","internal":false,"partitionCount":3,"replicationFactor":1}`,
 		"topics describe": `{"name":"orders","configs":{"retention.ms":"60000"},"partitions":[{"partition":0,"leader":BROKER,"replicas":[BROKER],"isr":[BROKER]}]}`,
 		"groups list":     `{"name":"g","state":"Empty"}`,
 		"groups describe": `{"name":"g","state":"Empty","coordinator":BROKER,"lag":1,"members":[],"partitions":[{"topic":"orders","partition":1,"committedOffset":2,"endOffset":3,"lag":1,"owner":null}]}`,
 	} {
-		out := must(t, s, "", append(strings.Fields(line), "--format", "json")...)
+		out := mustRun(t, s, "", append(strings.Fields(line), "--format", "json")...)
 		var got []any
 		for text := range strings.Lines(out) {
 			var one any
@@ -59,11 +59,11 @@ func testJSON(t *testing.T, c target) {
 		if err := json.Unmarshal([]byte("["+strings.ReplaceAll(want, "BROKER", c.broker)+"]"), &wanted); err != nil {
 			t.Fatal(err)
 		}
-		if !holds(got, wanted) {
+		if !containsJSON(got, wanted) {
 			t.Errorf("%s printed\n%s\nwant it to contain\n%s", line, out, want)
 		}
 	}
-	if out := must(t, s, "", "topics", "describe"); !strings.HasPrefix(out, "Topic: orders\t") {
+	if out := mustRun(t, s, "", "topics", "describe"); !strings.HasPrefix(out, "Topic: orders\t") {
 		t.Errorf("topics describe without a name: got %q, want all topics", out)
 	}
 	for _, line := range []string{"topics list --format yaml", "groups describe g --members --format json"} {
@@ -75,13 +75,13 @@ func testJSON(t *testing.T, c target) {
 
 // containsJSON reports whether the decoded JSON value got contains want. Objects may have extra fields, and lists
 // may have extra entries. An empty list matches only an empty list.
-func holds(got, want any) bool {
+func containsJSON(got, want any) bool {
 	switch want := want.(type) {
 	case map[string]any:
 		object, ok := got.(map[string]any)
 		for name := range want {
 			value, there := object[name]
-			ok = ok && there && holds(value, want[name])
+			ok = ok && there && containsJSON(value, want[name])
 		}
 		return ok
 	case []any:
@@ -89,7 +89,7 @@ func holds(got, want any) bool {
 		for _, one := range want {
 			found := false
 			for i := range list {
-				found = found || holds(list[i], one)
+				found = found || containsJSON(list[i], one)
 			}
 			ok = ok && found
 		}
@@ -98,12 +98,12 @@ func holds(got, want any) bool {
 	return got == want
 }
 
-func TestSince(t *testing.T) { each(t, testSince) }
+func TestSince(t *testing.T) { forEachTarget(t, testSince) }
 
 func testSince(t *testing.T, c target) {
 	s := c.server
-	must(t, s, "old\n", "produce", "orders", "--partition", "1")
-	at := strings.TrimSpace(must(t, s, "", "consume", "orders", "--last", "1", "--format", `%T\n`))
+	mustRun(t, s, "old\n", "produce", "orders", "--partition", "1")
+	at := strings.TrimSpace(mustRun(t, s, "", "consume", "orders", "--last", "1", "--format", `%T\n`))
 	var ms int64
 	if err := json.Unmarshal([]byte(at), &ms); err != nil {
 		t.Fatal(err)
@@ -114,11 +114,11 @@ func testSince(t *testing.T, c target) {
 			break
 		}
 	}
-	must(t, s, "new\n", "produce", "orders", "--partition", "1")
-	if out := must(t, s, "", "consume", "orders", "--since", after.Format(time.RFC3339Nano), "--max-messages", "1"); out != "new\n" {
+	mustRun(t, s, "new\n", "produce", "orders", "--partition", "1")
+	if out := mustRun(t, s, "", "consume", "orders", "--since", after.Format(time.RFC3339Nano), "--max-messages", "1"); out != "new\n" {
 		t.Errorf("consume --since %s: got %q, want only the new record", after, out)
 	}
-	if out := must(t, s, "", "consume", "orders", "--partition", "1", "--since", "1h", "--max-messages", "2"); out != "old\nnew\n" {
+	if out := mustRun(t, s, "", "consume", "orders", "--partition", "1", "--since", "1h", "--max-messages", "2"); out != "old\nnew\n" {
 		t.Errorf("consume --since 1h: got %q, want both records", out)
 	}
 	for _, line := range []string{"consume orders --since yesterday", "consume orders --since -5m", "consume orders --since 5m --last 3", "consume orders --since 5m --group g"} {

@@ -9,9 +9,9 @@ import (
 
 // progress is a status line at the bottom of a terminal that shows the progress of a long task.
 type progress struct {
-	screen io.Writer // the terminal; nil turns the status line off
-	told   time.Time
-	shown  bool
+	screen     io.Writer // the terminal; nil turns the status line off
+	lastUpdate time.Time
+	shown      bool
 }
 
 // progressEvery is the minimum time between two updates, so that the line stays readable.
@@ -27,11 +27,11 @@ func terminal(f *os.File) io.Writer {
 
 // print replaces the status line, unless the last update was less than progressEvery ago.
 func (g *progress) print(format string, args ...any) {
-	if g.screen == nil || g.shown && time.Since(g.told) < progressEvery {
+	if g.screen == nil || g.shown && time.Since(g.lastUpdate) < progressEvery {
 		return
 	}
 	fmt.Fprintf(g.screen, "\r%s\x1b[K", fmt.Sprintf(format, args...))
-	g.told, g.shown = time.Now(), true
+	g.lastUpdate, g.shown = time.Now(), true
 }
 
 // clear erases the status line, so that other output can follow.

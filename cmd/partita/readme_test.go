@@ -27,7 +27,7 @@ var (
 
 // documentedCommands returns the command lines in a Markdown file: first those in shell blocks, then those in
 // inline code. Each line is split into words as a shell would split it.
-func printed(t *testing.T, page string) (blocks, sentences [][]string) {
+func documentedCommands(t *testing.T, page string) (blocks, sentences [][]string) {
 	text, err := os.ReadFile("../../" + page)
 	if err != nil {
 		t.Fatal(err)
@@ -59,7 +59,7 @@ func printed(t *testing.T, page string) (blocks, sentences [][]string) {
 
 // checkCommandLine checks, without running the command, that the command exists and accepts the flags and
 // arguments.
-func understood(args []string) error {
+func checkCommandLine(args []string) error {
 	p := program{in: strings.NewReader(""), out: io.Discard, errors: io.Discard}
 	root := p.commands()
 	root.InitDefaultCompletionCmd(args...)
@@ -77,11 +77,11 @@ func understood(args []string) error {
 	if err := cmd.ValidateArgs(cmd.Flags().Args()); err != nil {
 		return err
 	}
-	return checkNeeds(cmd)
+	return checkFlagDependencies(cmd)
 }
 
 // checkMakeArgs checks that the Makefile declares the given targets and variables.
-func made(words []string) error {
+func checkMakeArgs(words []string) error {
 	text, err := os.ReadFile("../../Makefile")
 	if err != nil {
 		return err
@@ -112,7 +112,7 @@ func TestOperatingPage(t *testing.T) {
 	if starts == nil {
 		t.Fatal("OPERATING.md has no ExecStart line that starts partita. Restore the systemd unit there")
 	}
-	if err := understood(strings.Fields(string(starts[1]))); err != nil {
+	if err := checkCommandLine(strings.Fields(string(starts[1]))); err != nil {
 		t.Error(err)
 	}
 	usual := host.Usual
@@ -132,8 +132,8 @@ func TestOperatingPage(t *testing.T) {
 // commands that run forever, write into this folder or need certificates. For make it checks that the targets
 // exist. Other programs are not checked.
 func TestPrintedCommands(t *testing.T) {
-	server := serving(t, "--brokers", "1")
-	must(t, server, "", "topics", "delete", "orders") // a documented command creates this topic
+	server := startKafkaServer(t, "--brokers", "1")
+	mustRun(t, server, "", "topics", "delete", "orders") // a documented command creates this topic
 	input := ""
 	for i := range 60 {
 		input += fmt.Sprintf("truck-%d:hello\n", i)
@@ -142,13 +142,13 @@ func TestPrintedCommands(t *testing.T) {
 	bounds := map[string][]string{"consume": {"--max-messages", "60"}, "bench": {"--records", "100", "--latency", "0s"}}
 	ran := 0
 	for _, page := range pages {
-		blocks, sentences := printed(t, page)
+		blocks, sentences := documentedCommands(t, page)
 		for i, words := range slices.Concat(blocks, sentences) {
 			line := strings.Join(words, " ")
 			var err error
 			switch name := strings.TrimPrefix(words[0], "./bin/"); {
 			case name == "make":
-				err = made(words[1:])
+				err = checkMakeArgs(words[1:])
 			case name == "go":
 				if dir := words[2]; strings.HasPrefix(dir, "./") {
 					_, err = os.Stat("../../" + dir)
@@ -160,7 +160,7 @@ func TestPrintedCommands(t *testing.T) {
 				if at := slices.Index(args, "<"); at >= 0 {
 					args = args[:at]
 				}
-				err = understood(args)
+				err = checkCommandLine(args)
 				if err != nil || i >= len(blocks) || args[0] == "serve" || args[0] == "lesson" || slices.Contains(args, "--tls-ca") {
 					break
 				}
@@ -178,7 +178,7 @@ func TestPrintedCommands(t *testing.T) {
 					break
 				}
 				if args[0] == "groups" { // first create the group, with offsets and without members
-					must(t, server, "", "consume", "orders", "--group", args[2], "--from-beginning", "--idle", "1s")
+					mustRun(t, server, "", "consume", "orders", "--group", args[2], "--from-beginning", "--idle", "1s")
 				}
 				p := program{in: strings.NewReader(input), out: io.Discard, errors: io.Discard}
 				err = p.run(t.Context(), slices.Concat(args, []string{"--bootstrap-server", server}, bounds[args[0]])...)

@@ -47,9 +47,9 @@ func (p *program) script() *cobra.Command {
 // play runs the lines of a script. If check is true, it compares their output with the recorded output instead of
 // printing it.
 func (p *program) play(ctx context.Context, file string, lines []script.Entry, seed uint64, check bool, save string) (err error) {
-	runner, foot := script.Alone(seed, latencyMs), progress{screen: p.screen}
+	runner, foot := script.NewStandalone(seed, latencyMs), progress{screen: p.screen}
 	if save != "" {
-		defer func() { err = errors.Join(err, keep(runner, save)) }()
+		defer func() { err = errors.Join(err, saveRun(runner, save)) }()
 	}
 	defer foot.clear()
 	from, to := protocol.Time(0), protocol.Time(0) // virtual time span of the current line, if it advances time
@@ -59,20 +59,20 @@ func (p *program) play(ctx context.Context, file string, lines []script.Entry, s
 		if to > from {
 			foot.print("%s:%d: %s: %d %%", file, at.Number, at.Line, (now-from)*100/(to-from))
 		} else {
-			foot.print("%s:%d: %s: at %s", file, at.Number, at.Line, virtual(now))
+			foot.print("%s:%d: %s: at %s", file, at.Number, at.Line, formatVirtualTime(now))
 		}
 		return ctx.Err() != nil
 	}
 	differ := 0
 	for _, at = range lines {
 		from, to = runner.World.Now(), 0
-		if end, leaps := runner.Leap(at.Line); leaps {
+		if end, leaps := runner.ParseAdvance(at.Line); leaps {
 			to = end
 		}
 		printed, err := runner.Run(at.Line)
 		foot.clear()
 		if ctx.Err() != nil {
-			return fmt.Errorf("%s:%d: stopped at %s of virtual time", file, at.Number, virtual(runner.World.Now()))
+			return fmt.Errorf("%s:%d: stopped at %s of virtual time", file, at.Number, formatVirtualTime(runner.World.Now()))
 		}
 		if now, had, differs := at.Differs(printed); check && differs {
 			fmt.Fprintf(p.out, "%s:%d: %s\n    prints: %s\n    file:   %s\n", file, at.Number, at.Line, now, had)
@@ -98,7 +98,7 @@ func (p *program) play(ctx context.Context, file string, lines []script.Entry, s
 const latencyMs = 10
 
 // saveRun writes the run to a file as a script with times, from which the playground can replay it exactly.
-func keep(runner *script.Runner, file string) error {
+func saveRun(runner *script.Runner, file string) error {
 	lines, err := runner.Run("show script")
 	if err != nil {
 		return err
@@ -115,7 +115,7 @@ func keep(runner *script.Runner, file string) error {
 }
 
 // formatVirtualTime formats a simulated time as the duration since the world's start.
-func virtual(t protocol.Time) string { return (time.Duration(t) * time.Millisecond).String() }
+func formatVirtualTime(t protocol.Time) string { return (time.Duration(t) * time.Millisecond).String() }
 
 func readFile(name string, in io.Reader) (string, error) {
 	if name == "-" {

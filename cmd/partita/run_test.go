@@ -80,7 +80,7 @@ func TestRunStops(t *testing.T) {
 func TestBenchTells(t *testing.T) {
 	var screen bytes.Buffer
 	p := program{out: io.Discard, errors: io.Discard, screen: &screen}
-	if err := p.run(t.Context(), "bench", "--records", "100", "--latency", "0s", "--bootstrap-server", serving(t)); err != nil {
+	if err := p.run(t.Context(), "bench", "--records", "100", "--latency", "0s", "--bootstrap-server", startKafkaServer(t)); err != nil {
 		t.Fatal(err)
 	}
 	for _, stage := range []string{"producing: 0 of 100 records", "consuming: 0 of 100 records"} {

@@ -85,14 +85,14 @@ func (p *program) serve() *cobra.Command {
 			return server.Serve(cmd.Context())
 		},
 	}
-	g := groups{cmd: cmd}
+	g := flagGroups{cmd: cmd}
 	pages.register(g.add("Pages"))
 	rooms.register(g.add("Rooms"))
 	clients.register(g.add("Kafka clients"))
 	cluster.register(g.add("A cluster of yours"))
 	budgets.register(g.add("Budgets"))
 	g.add("Log").StringVar(&format, "log-format", "text", "`text` for people or json for programs, one object a line, whatever the server says")
-	g.done()
+	g.attachFlags()
 	return cmd
 }
 
@@ -112,7 +112,7 @@ func (p *program) announce(server *web.Server, log *slog.Logger, format string) 
 	if other := server.OthersURL(); other != "" {
 		say("Others in this network find it at " + other)
 	}
-	if group, trouble, watches := server.Watches(); watches {
+	if group, trouble, watches := server.WatchedCluster(); watches {
 		say(fmt.Sprintf("Your cluster is at %s/room/%s, where nobody changes anything", server.URL(), watch.Code))
 		if trouble != "" {
 			say("It does not answer yet, and is shown there as soon as it does", "error", trouble)

@@ -34,17 +34,17 @@ func (f *clusterFlags) register(flags *pflag.FlagSet) {
 	flags.StringVar(&f.records, "records", "none", "what anybody sees of records, on the stage and in seats: none, keys or values")
 	flags.StringArrayVar(&f.masks, "mask", nil, "`topic:$.field` of JSON values that nobody sees: orders:$.card; may be given again")
 	flags.DurationVar(&f.every, "look-every", 30*time.Second, "look at the cluster so often while nobody does, so that the page can tell what happened in the last hour; 0: never")
-	needs(flags, "look-every", "there is no cluster to look at", "bootstrap-server")
-	needs(flags, "records", "there is no cluster to read", "bootstrap-server")
-	needs(flags, "mask", "no values are shown", "records")
-	needs(flags, "seats", "tabs join a real group", "bootstrap-server")
-	needs(flags, "seat-topics", "nobody reads them without a group", "seats")
-	needs(flags, "seats-among-others", "there is no group for tabs", "seats")
-	needs(flags, "command-config", "these settings are for a cluster", "bootstrap-server")
+	requireOneOf(flags, "look-every", "there is no cluster to look at", "bootstrap-server")
+	requireOneOf(flags, "records", "there is no cluster to read", "bootstrap-server")
+	requireOneOf(flags, "mask", "no values are shown", "records")
+	requireOneOf(flags, "seats", "tabs join a real group", "bootstrap-server")
+	requireOneOf(flags, "seat-topics", "nobody reads them without a group", "seats")
+	requireOneOf(flags, "seats-among-others", "there is no group for tabs", "seats")
+	requireOneOf(flags, "command-config", "these settings are for a cluster", "bootstrap-server")
 }
 
 // minLookInterval is the smallest value of --look-every, the polling interval while no page shows the cluster.
-const lookLeast = 5 * time.Second
+const minLookInterval = 5 * time.Second
 
 // open returns the room that shows the real cluster, or nil if --bootstrap-server is not set.
 func (f *clusterFlags) open(ctx context.Context, log *slog.Logger) (*watch.Room, error) {
@@ -54,8 +54,8 @@ func (f *clusterFlags) open(ctx context.Context, log *slog.Logger) (*watch.Room,
 	if f.Group != "" && f.Seats.Topics == nil {
 		return nil, errors.New("--seats: name what tabs read with --seat-topics")
 	}
-	if f.every != 0 && f.every < lookLeast {
-		return nil, fmt.Errorf("--look-every %s: it is at least %s, or 0 for never", f.every, lookLeast)
+	if f.every != 0 && f.every < minLookInterval {
+		return nil, fmt.Errorf("--look-every %s: it is at least %s, or 0 for never", f.every, minLookInterval)
 	}
 	if servers := f.Servers; f.file != "" {
 		if err := f.ReadFile(f.file); err != nil {
@@ -64,7 +64,7 @@ func (f *clusterFlags) open(ctx context.Context, log *slog.Logger) (*watch.Room,
 		f.Servers = servers // the flag overrides the servers in the file
 	}
 	var err error
-	if f.Shown, err = f.shown(); err != nil {
+	if f.Shown, err = f.recordVisibility(); err != nil {
 		return nil, err
 	}
 	if f.Shown.Keys {
@@ -83,7 +83,7 @@ func (f *clusterFlags) open(ctx context.Context, log *slog.Logger) (*watch.Room,
 }
 
 // recordVisibility returns which parts of records users may see, according to --records and --mask.
-func (f *clusterFlags) shown() (r remote.Shown, err error) {
+func (f *clusterFlags) recordVisibility() (r remote.Shown, err error) {
 	r.Open = kafka.Open
 	switch f.records {
 	case "none":

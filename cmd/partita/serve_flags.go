@@ -38,8 +38,8 @@ func (f *pageFlags) register(flags *pflag.FlagSet) {
 	flags.StringVar(&f.cert, "tls-cert", "", "`file` of the certificate that pages are encrypted with")
 	flags.StringVar(&f.key, "tls-key", "", "`file` of the key of that certificate")
 	flags.StringVar(&f.keyFile, "presenter-key-file", "", "`file` with the presenters' key, which is a new one at each start otherwise; "+keyVariable+" in the environment does the same")
-	needs(flags, "tls-cert", "a certificate is used with its key", "tls-key")
-	needs(flags, "tls-key", "a key is used with its certificate", "tls-cert")
+	requireOneOf(flags, "tls-cert", "a certificate is used with its key", "tls-key")
+	requireOneOf(flags, "tls-key", "a key is used with its certificate", "tls-cert")
 }
 
 func (f *pageFlags) config() (c web.Config, err error) {

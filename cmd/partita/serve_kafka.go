@@ -20,7 +20,7 @@ import (
 )
 
 // kafkaShutdownTimeout is how long the server waits at shutdown for Kafka connections to close.
-const kafkaEnd = 5 * time.Second
+const kafkaShutdownTimeout = 5 * time.Second
 
 // kafkaFlags holds the flags of the Kafka listener.
 type kafkaFlags struct {
@@ -38,10 +38,10 @@ func (k *kafkaFlags) register(flags *pflag.FlagSet) {
 	flags.StringVar(&k.key, "kafka-tls-key", "", "`file` of the key of that certificate")
 	flags.BoolVar(&k.open, "kafka-open", false, "let Kafka clients of other machines in without a password")
 	flags.StringSliceVar(&k.advertised, "kafka-advertised", nil, "`host:port` where Kafka clients reach the first broker from outside, through a container's ports, a forwarder or a proxy; the others have the ports after it, or name one for each broker")
-	needs(flags, "kafka-open", "nobody from elsewhere reaches "+kafka.DefaultAddr, "kafka")
-	needs(flags, "kafka-super-users", "who has no password cannot be told from the others", "kafka-users")
-	needs(flags, "kafka-tls-cert", "a certificate is used with its key", "kafka-tls-key")
-	needs(flags, "kafka-tls-key", "a key is used with its certificate", "kafka-tls-cert")
+	requireOneOf(flags, "kafka-open", "nobody from elsewhere reaches "+kafka.DefaultAddr, "kafka")
+	requireOneOf(flags, "kafka-super-users", "who has no password cannot be told from the others", "kafka-users")
+	requireOneOf(flags, "kafka-tls-cert", "a certificate is used with its key", "kafka-tls-key")
+	requireOneOf(flags, "kafka-tls-key", "a key is used with its certificate", "kafka-tls-cert")
 }
 
 // check returns an error if flags contradict each other. It also records whether --kafka was set.
@@ -62,9 +62,9 @@ func (k *kafkaFlags) check(flags *pflag.FlagSet) (err error) {
 // machines can connect. If super users are named or other machines can connect, super users have the rights of
 // presenters, and other users those of participants. Commands in a room's console have the rights of the page.
 func (k *kafkaFlags) settings() []protocol.ConfigEntry {
-	others := !kafka.Alone(k.addr)
+	others := !kafka.IsLocalOnly(k.addr)
 	for _, addr := range k.advertised {
-		others = others || !kafka.Alone(addr)
+		others = others || !kafka.IsLocalOnly(addr)
 	}
 	if k.users == "" && !others {
 		return nil
@@ -131,7 +131,7 @@ func (k *kafkaFlags) serve(rooms *host.Rooms, log *slog.Logger) (end func(), err
 		log.Info("these Kafka users may do everything in their rooms", "users", strings.Join(k.super, ", "))
 	}
 	return func() {
-		ctx, cancel := context.WithTimeout(context.Background(), kafkaEnd)
+		ctx, cancel := context.WithTimeout(context.Background(), kafkaShutdownTimeout)
 		defer cancel()
 		if err := server.Close(ctx); err != nil {
 			log.Warn("some Kafka clients' connections were cut")

@@ -31,7 +31,7 @@ func frozenCluster(t *testing.T) (servers []string, near, far string, freeze fun
 		if err := c.MoveTopicPartition("orders", n, n); err != nil {
 			t.Fatal(err)
 		}
-		must(t, servers[0], fmt.Sprintln("record-"+fmt.Sprint(n)), "produce", "orders", "--partition", fmt.Sprint(n))
+		mustRun(t, servers[0], fmt.Sprintln("record-"+fmt.Sprint(n)), "produce", "orders", "--partition", fmt.Sprint(n))
 	}
 	for n := 0; n < 1000 && (near == "" || far == ""); n++ {
 		if name := fmt.Sprint("g", n); c.CoordinatorFor(name) == 1 {
@@ -40,7 +40,7 @@ func frozenCluster(t *testing.T) (servers []string, near, far string, freeze fun
 			near = name
 		}
 	}
-	must(t, servers[0], "", "groups", "reset-offsets", near, far, "--topic", "orders", "--to-earliest", "--execute")
+	mustRun(t, servers[0], "", "groups", "reset-offsets", near, far, "--topic", "orders", "--to-earliest", "--execute")
 	return servers, near, far, func() {
 		c.Control(func(kmsg.Request) (kmsg.Response, error, bool) {
 			c.KeepControl()
@@ -104,11 +104,11 @@ func TestFrozenBroker(t *testing.T) {
 // an offset reset then changes no partition.
 func TestPartitionWithoutLeader(t *testing.T) {
 	t.Parallel()
-	server := serving(t)
+	server := startKafkaServer(t)
 	for _, p := range []string{"0", "1", "2"} {
-		must(t, server, "record-"+p+"\n", "produce", "orders", "--partition", p)
+		mustRun(t, server, "record-"+p+"\n", "produce", "orders", "--partition", p)
 	}
-	must(t, server, "", "groups", "reset-offsets", "g", "--topic", "orders", "--to-earliest", "--execute")
+	mustRun(t, server, "", "groups", "reset-offsets", "g", "--topic", "orders", "--to-earliest", "--execute")
 	liar := watchtest.NewLiar(t, server)
 	liar.Edit(func(a kmsg.Response) {
 		if m, ok := a.(*kmsg.MetadataResponse); ok {
@@ -131,8 +131,8 @@ func TestPartitionWithoutLeader(t *testing.T) {
 // TestNothingHalfDone checks that a command changes nothing if any part of it is rejected.
 func TestNothingHalfDone(t *testing.T) {
 	t.Parallel()
-	server := serving(t)
-	must(t, server, "", "topics", "create", "aXb")
+	server := startKafkaServer(t)
+	mustRun(t, server, "", "topics", "create", "aXb")
 	checkOutcomes(t, server, []outcome{
 		{"topics alter orders --partitions 5 --config retention.ms=abc", nil, "Invalid value abc"},
 		{"topics alter orders --partitions 2 --config retention.ms=777", nil, "3 partition"},
@@ -140,7 +140,7 @@ func TestNothingHalfDone(t *testing.T) {
 		{"topics delete orders unknown", nil, "Topic 'unknown' does not exist"},
 		{"topics delete a.b", nil, "Topic 'a.b' does not exist"}, // the name must not match aXb as a regexp
 	})
-	out := must(t, server, "", "topics", "describe")
+	out := mustRun(t, server, "", "topics", "describe")
 	if !strings.Contains(out, "Topic: aXb") || !strings.Contains(out, "PartitionCount: 3") || strings.Contains(out, "retention.ms=777") || strings.Contains(out, "Topic: new") {
 		t.Errorf("a refused command has changed something:\n%s", out)
 	}
@@ -148,29 +148,29 @@ func TestNothingHalfDone(t *testing.T) {
 
 // TestOffsetsThroughAFile exports group offsets as CSV, changes them, and restores them with --from-file. One
 // group name needs CSV quoting.
-func TestOffsetsThroughAFile(t *testing.T) { each(t, testOffsetsThroughAFile) }
+func TestOffsetsThroughAFile(t *testing.T) { forEachTarget(t, testOffsetsThroughAFile) }
 
 func testOffsetsThroughAFile(t *testing.T, c target) {
 	s, file := c.server, filepath.Join(t.TempDir(), "offsets.csv")
-	must(t, s, "a\nb\nc\n", "produce", "orders", "--partition", "0")
-	must(t, s, "", "groups", "reset-offsets", "g", `a,"b"`, "--topic", "orders:0", "--to-offset", "1", "--execute")
+	mustRun(t, s, "a\nb\nc\n", "produce", "orders", "--partition", "0")
+	mustRun(t, s, "", "groups", "reset-offsets", "g", `a,"b"`, "--topic", "orders:0", "--to-offset", "1", "--execute")
 	export := func() string {
-		return must(t, s, "", "groups", "reset-offsets", `a,"b"`, "g", "--all-topics", "--to-current", "--export")
+		return mustRun(t, s, "", "groups", "reset-offsets", `a,"b"`, "g", "--all-topics", "--to-current", "--export")
 	}
 	saved := export()
 	if err := os.WriteFile(file, []byte(saved), 0o600); err != nil || saved != "\"a,\"\"b\"\"\",orders,0,1\ng,orders,0,1\n" {
 		t.Fatalf("got the export %q and error %v, want two CSV lines with offset 1", saved, err)
 	}
-	must(t, s, "", "groups", "reset-offsets", "--all-groups", "--topic", "orders:0", "--to-latest", "--execute")
-	must(t, s, "", "groups", "reset-offsets", "g", `a,"b"`, "--from-file", file, "--execute=false")
+	mustRun(t, s, "", "groups", "reset-offsets", "--all-groups", "--topic", "orders:0", "--to-latest", "--execute")
+	mustRun(t, s, "", "groups", "reset-offsets", "g", `a,"b"`, "--from-file", file, "--execute=false")
 	if export() == saved {
 		t.Error("the offsets are the saved ones again: --all-groups had no effect, or --execute=false applied the file")
 	}
-	must(t, s, "", "groups", "reset-offsets", "g", `a,"b"`, "--from-file", file, "--execute")
+	mustRun(t, s, "", "groups", "reset-offsets", "g", `a,"b"`, "--from-file", file, "--execute")
 	if now := export(); now != saved {
 		t.Errorf("--from-file has restored %q, want %q", now, saved)
 	}
-	must(t, s, "", "groups", "delete-offsets", "g", "--topic", "orders")
+	mustRun(t, s, "", "groups", "delete-offsets", "g", "--topic", "orders")
 	if now := export(); strings.Contains(now, "g,orders") {
 		t.Errorf("delete-offsets has left %q", now)
 	}
@@ -179,11 +179,11 @@ func testOffsetsThroughAFile(t *testing.T, c target) {
 // TestControlCharacters checks that control characters in a group name never reach the terminal.
 func TestControlCharacters(t *testing.T) {
 	t.Parallel()
-	server := somebodys(t).server
-	must(t, server, "a\n", "produce", "orders", "--partition", "0")
-	must(t, server, "", "groups", "reset-offsets", "evil\x1b]0;PWNED\x07\u009b", "--topic", "orders", "--to-earliest", "--execute")
+	server := kfakeTarget(t).server
+	mustRun(t, server, "a\n", "produce", "orders", "--partition", "0")
+	mustRun(t, server, "", "groups", "reset-offsets", "evil\x1b]0;PWNED\x07\u009b", "--topic", "orders", "--to-earliest", "--execute")
 	for _, line := range []string{"groups list", "groups list --state", "groups describe", "groups describe --format json", "import --watch 0"} {
-		if out := must(t, server, "", strings.Fields(line)...); !strings.Contains(out, "PWNED") || strings.ContainsAny(out, "\x1b\x07\u009b") {
+		if out := mustRun(t, server, "", strings.Fields(line)...); !strings.Contains(out, "PWNED") || strings.ContainsAny(out, "\x1b\x07\u009b") {
 			t.Errorf("partita %s printed %q, want the group name with its control characters escaped", line, out)
 		}
 	}
@@ -193,10 +193,10 @@ func TestControlCharacters(t *testing.T) {
 // --read-committed it stops at an open transaction.
 func TestLastRecords(t *testing.T) {
 	t.Parallel()
-	server := serving(t)
-	must(t, server, "a\nb\nc\n", "produce", "orders", "--partition", "0", "--compression-codec", "zstd")
+	server := startKafkaServer(t)
+	mustRun(t, server, "a\nb\nc\n", "produce", "orders", "--partition", "0", "--compression-codec", "zstd")
 	for range 4 {
-		must(t, server, strings.Repeat("x", 400_000)+"\n", "produce", "orders", "--partition", "1", "--compression-codec", "none")
+		mustRun(t, server, strings.Repeat("x", 400_000)+"\n", "produce", "orders", "--partition", "1", "--compression-codec", "none")
 	}
 	client, err := kgo.NewClient(kgo.SeedBrokers(server), kgo.TransactionalID("open"), kgo.RecordPartitioner(kgo.ManualPartitioner()))
 	if err != nil {
@@ -212,7 +212,7 @@ func TestLastRecords(t *testing.T) {
 		"--last 9 --partition 1":                  "0 1 2 3",
 		"--last 9 --max-messages 5":               "0 1 2 3 0",
 	} {
-		out := must(t, server, "", append(strings.Fields("consume orders "+flags), "--format", `%o\n`)...)
+		out := mustRun(t, server, "", append(strings.Fields("consume orders "+flags), "--format", `%o\n`)...)
 		if got := strings.Join(strings.Fields(out), " "); got != want {
 			t.Errorf("%s: offsets %s, want %s", flags, got, want)
 		}

@@ -11,7 +11,7 @@ import (
 )
 
 func (p *program) topics() *cobra.Command {
-	cmd := family(&cobra.Command{Use: "topics", Short: "Create, list, describe, alter and delete topics of a cluster"})
+	cmd := parentCommand(&cobra.Command{Use: "topics", Short: "Create, list, describe, alter and delete topics of a cluster"})
 	o := remoteFlags(cmd)
 	cmd.AddCommand(p.topicsCreate(o), p.topicsList(o), p.topicsDescribe(o), p.topicsAlter(o), p.topicsDelete(o))
 	return cmd
@@ -19,7 +19,7 @@ func (p *program) topics() *cobra.Command {
 
 func (p *program) topicsCreate(o *remote.Options) *cobra.Command {
 	t := p.toolCommand(o, &cobra.Command{
-		Use: "create NAME…", Short: "Make topics", Args: names(1, -1, "topic"),
+		Use: "create NAME…", Short: "Make topics", Args: requireNames(1, -1, "topic"),
 		Example: "partita topics create orders --partitions 6 --config retention.ms=60000",
 	}, "kafka-topics", "create", "topic")
 	t.RunE = func(_ *cobra.Command, names []string) error {
@@ -34,7 +34,7 @@ func (p *program) topicsCreate(o *remote.Options) *cobra.Command {
 
 func (p *program) topicsList(o *remote.Options) *cobra.Command {
 	t := p.toolCommand(o, &cobra.Command{Use: "list", Short: "List topics", Args: cobra.NoArgs}, "kafka-topics", "list", "topic")
-	t.format = asJSON(t.Command)
+	t.format = addFormatFlag(t.Command)
 	internal := t.Flags().Bool("internal", false, "internal topics too")
 	t.RunE = func(*cobra.Command, []string) error {
 		if *internal {
@@ -50,7 +50,7 @@ func (p *program) topicsDescribe(o *remote.Options) *cobra.Command {
 		Use: "describe [NAME…]", Short: "Show partitions, leaders and replicas; without a name of all topics but internal ones",
 		ValidArgsFunction: topicNames(o),
 	}, "kafka-topics", "describe", "topic")
-	t.format = asJSON(t.Command)
+	t.format = addFormatFlag(t.Command)
 	internal := t.Flags().Bool("internal", false, "without a name: internal topics too")
 	t.RunE = func(cmd *cobra.Command, names []string) error {
 		switch {
@@ -71,7 +71,7 @@ func (p *program) topicsDescribe(o *remote.Options) *cobra.Command {
 // topicsAlter returns the command "topics alter", which combines kafka-topics --alter and kafka-configs --alter.
 func (p *program) topicsAlter(o *remote.Options) *cobra.Command {
 	t := p.toolCommand(o, &cobra.Command{
-		Use: "alter NAME", Short: "Add partitions, change settings", Args: names(1, 1, "topic"),
+		Use: "alter NAME", Short: "Add partitions, change settings", Args: requireNames(1, 1, "topic"),
 		Example:           "partita topics alter orders --partitions 12 --config retention.ms=60000 --delete-config segment.ms",
 		ValidArgsFunction: topicNames(o),
 	}, "kafka-topics", "alter", "topic", "if-exists")
@@ -112,7 +112,7 @@ func alterSettings(topic string, set, unset []string) []string {
 
 func (p *program) topicsDelete(o *remote.Options) *cobra.Command {
 	t := p.toolCommand(o, &cobra.Command{
-		Use: "delete NAME…", Short: "Remove topics and their records", Args: names(1, -1, "topic"),
+		Use: "delete NAME…", Short: "Remove topics and their records", Args: requireNames(1, -1, "topic"),
 		Example:           "partita topics delete orders",
 		ValidArgsFunction: topicNames(o),
 	}, "kafka-topics", "delete", "topic")

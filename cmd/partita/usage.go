@@ -11,7 +11,7 @@ import (
 
 // requireNames returns a validator that accepts between least and most arguments; most is -1 for no limit. what is
 // the kind of name for error messages, such as "topic".
-func names(least, most int, what string) cobra.PositionalArgs {
+func requireNames(least, most int, what string) cobra.PositionalArgs {
 	return func(cmd *cobra.Command, args []string) error {
 		switch n := len(args); {
 		case n < least:
@@ -36,7 +36,7 @@ func firstExample(cmd *cobra.Command) string {
 
 // parentCommand sets up a command that only groups subcommands. Without arguments it prints its help. With an
 // unknown subcommand it returns an error that lists the valid ones.
-func family(cmd *cobra.Command) *cobra.Command {
+func parentCommand(cmd *cobra.Command) *cobra.Command {
 	cmd.Args = cobra.ArbitraryArgs
 	cmd.RunE = func(cmd *cobra.Command, args []string) error {
 		if len(args) == 0 {
@@ -64,7 +64,7 @@ func flagError(cmd *cobra.Command, err error) error {
 		if without := withoutDashes(cmd, unknown.GetSpecifiedName()); without != "" {
 			return fmt.Errorf("%s: write `%s`", text, without)
 		}
-		if near := nearest(cmd, unknown.GetSpecifiedName()); near != "" {
+		if near := nearestFlag(cmd, unknown.GetSpecifiedName()); near != "" {
 			return fmt.Errorf("%s: did you mean --%s?", text, near)
 		}
 		return fmt.Errorf("%s: `%s --help` shows which there are", text, cmd.CommandPath())
@@ -98,7 +98,7 @@ func withoutDashes(cmd *cobra.Command, name string) string {
 
 // nearestFlag returns the flag that shares the longest prefix with name, or "" if no flag shares at least four
 // characters.
-func nearest(cmd *cobra.Command, name string) (near string) {
+func nearestFlag(cmd *cobra.Command, name string) (near string) {
 	most := 3
 	cmd.Flags().VisitAll(func(f *pflag.Flag) {
 		same := 0
@@ -113,14 +113,14 @@ func nearest(cmd *cobra.Command, name string) (near string) {
 }
 
 // flagGroups divides a command's flags into sections with headings in the help text.
-type groups struct {
+type flagGroups struct {
 	cmd   *cobra.Command
 	names []string
 	flags []*pflag.FlagSet
 }
 
 // add starts a section and returns its flag set. The command gets these flags when attachFlags is called.
-func (g *groups) add(name string) *pflag.FlagSet {
+func (g *flagGroups) add(name string) *pflag.FlagSet {
 	if g.names == nil {
 		usual := g.cmd.UsageFunc()
 		g.cmd.SetUsageFunc(func(cmd *cobra.Command) error {
@@ -140,7 +140,7 @@ func (g *groups) add(name string) *pflag.FlagSet {
 }
 
 // attachFlags adds the flags of all sections to the command.
-func (g *groups) done() {
+func (g *flagGroups) attachFlags() {
 	for _, f := range g.flags {
 		f.SortFlags = false
 		g.cmd.Flags().AddFlagSet(f)

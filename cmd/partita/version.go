@@ -13,7 +13,7 @@ func (p *program) version() *cobra.Command {
 		Use:   "version",
 		Short: "Print what was built",
 		Args:  cobra.NoArgs,
-		Run:   func(*cobra.Command, []string) { fmt.Fprint(p.out, built()) },
+		Run:   func(*cobra.Command, []string) { fmt.Fprint(p.out, versionLine()) },
 	}
 }
 
@@ -21,7 +21,7 @@ func (p *program) version() *cobra.Command {
 var released string
 
 // versionLine returns a line with the program's version, the Go version and the platform.
-func built() string {
+func versionLine() string {
 	version := released
 	if info, ok := debug.ReadBuildInfo(); version == "" && ok {
 		version = info.Main.Version

@@ -90,7 +90,7 @@ func (a Assignor) Assign(members []Member, topics []Topic) []MemberPartitions {
 }
 
 // noOwner is the owner of an unassigned partition.
-const nobody int32 = -1
+const noOwner int32 = -1
 
 // plan is an assignment under construction. Members, topics and partitions are indexes in a sorted order, so the
 // result does not depend on the order of the input.
@@ -132,7 +132,7 @@ func newPlan(members []Member, topics []Topic) *plan {
 		total += pl.topics[t].Partitions
 	}
 	pl.start = append(pl.start, total)
-	pl.owner = nobodies(int(total))
+	pl.owner = unassignedOwners(int(total))
 	return pl
 }
 
@@ -156,10 +156,10 @@ func (pl *plan) topicNamed(name string) (int, bool) {
 }
 
 // unassignedOwners returns a list of n owners, all set to noOwner.
-func nobodies(n int) []int32 {
+func unassignedOwners(n int) []int32 {
 	list := make([]int32, n)
 	for i := range list {
-		list[i] = nobody
+		list[i] = noOwner
 	}
 	return list
 }
@@ -194,7 +194,7 @@ func (pl *plan) result() []MemberPartitions {
 	}
 	for t := range pl.topics {
 		for p, m := range pl.owners(t) {
-			if m == nobody {
+			if m == noOwner {
 				continue
 			}
 			list := &out[m].Partitions

@@ -104,7 +104,7 @@ func TestStickyRandom(t *testing.T) {
 		load, owned, kept := make([]int, len(members)), make([]int, len(members)), 0
 		for topic := range s.topics {
 			for p, m := range s.owners(topic) {
-				if m == nobody || !s.subscribed(m, topic) {
+				if m == noOwner || !s.subscribed(m, topic) {
 					t.Fatalf("partition %s-%d is assigned to member %d, want a subscriber of the topic", s.topics[topic].Name, p, m)
 				}
 				load[m]++
@@ -155,11 +155,11 @@ func TestCooperativeRandom(t *testing.T) {
 			claim := s.claims(a)
 			s.assignSticky(a)
 			for id, m := range s.owner {
-				if c := claim[id]; m != nobody && c != nobody && c != m {
+				if c := claim[id]; m != noOwner && c != noOwner && c != m {
 					t.Fatalf("round %d: partition %d is assigned to member %d while member %d still owns it", round, id, m, c)
 				}
 			}
-			if !slices.Contains(s.owner, nobody) {
+			if !slices.Contains(s.owner, noOwner) {
 				break
 			}
 			if round == 4 {

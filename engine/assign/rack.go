@@ -59,12 +59,12 @@ func (s *stickyPlan) alignRacks() {
 		}
 		r.extra = int32(len(s.owner)) % subscribers
 	}
-	s.owner, s.classes, s.classOf = nobodies(len(s.owner)), nil, nil
+	s.owner, s.classes, s.classOf = unassignedOwners(len(s.owner)), nil, nil
 	s.classify()
-	r.keepClaims(true)
-	r.dealByRack()
-	r.keepClaims(false)
-	s.fill()
+	r.restoreClaims(true)
+	r.assignByRack()
+	r.restoreClaims(false)
+	s.assignFreePartitions()
 	s.balance()
 }
 
@@ -74,24 +74,24 @@ func (r *rackPlan) hasRoom(m int32) bool {
 }
 
 // assignWithinShare assigns a partition to a member that has room.
-func (r *rackPlan) giveWithinShare(id, m int32) {
+func (r *rackPlan) assignWithinShare(id, m int32) {
 	if r.load[m] == r.share[m] {
 		r.extra--
 	}
-	r.give(id, m)
+	r.addPartition(id, m)
 }
 
 // restoreClaims assigns free partitions to their previous owners, if these have room. With sameRack it skips
 // partitions that have no replica in the owner's rack.
-func (r *rackPlan) keepClaims(sameRack bool) {
+func (r *rackPlan) restoreClaims(sameRack bool) {
 	for t := range r.topics {
 		for id := r.start[t]; id < r.start[t+1]; id++ {
 			m := r.claim[id]
-			if m < 0 || r.owner[id] != nobody || !r.subscribed(m, t) || !r.hasRoom(m) {
+			if m < 0 || r.owner[id] != noOwner || !r.subscribed(m, t) || !r.hasRoom(m) {
 				continue
 			}
 			if !sameRack || r.rackOf(m) == "" || slices.Contains(r.racks[id], r.rackOf(m)) {
-				r.giveWithinShare(id, m)
+				r.assignWithinShare(id, m)
 			}
 		}
 	}
@@ -99,11 +99,11 @@ func (r *rackPlan) keepClaims(sameRack bool) {
 
 // assignByRack assigns each free partition to the least loaded member in one of the partition's racks. Partitions
 // with the fewest such members are assigned first.
-func (r *rackPlan) dealByRack() {
+func (r *rackPlan) assignByRack() {
 	var free []int32
 	nearby := make([][]int32, len(r.owner))
 	for id, owner := range r.owner {
-		if owner != nobody {
+		if owner != noOwner {
 			continue
 		}
 		free = append(free, int32(id))
@@ -118,14 +118,14 @@ func (r *rackPlan) dealByRack() {
 		return d < 0 || d == 0 && free[i] < free[j]
 	}, func(i, j int) { free[i], free[j] = free[j], free[i] })
 	for _, id := range free {
-		best := nobody
+		best := noOwner
 		for _, m := range nearby[id] {
-			if r.hasRoom(m) && (best == nobody || r.load[m] < r.load[best]) {
+			if r.hasRoom(m) && (best == noOwner || r.load[m] < r.load[best]) {
 				best = m
 			}
 		}
-		if best != nobody {
-			r.giveWithinShare(id, best)
+		if best != noOwner {
+			r.assignWithinShare(id, best)
 		}
 	}
 }

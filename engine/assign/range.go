@@ -67,7 +67,7 @@ func (r *rangeTopic) onRack(i, p int) bool {
 func (r *rangeTopic) room(i int) int32 { return r.least + min(r.extra, 1) - r.given[i] }
 
 // addAssigned records that the i-th subscriber got n more partitions.
-func (r *rangeTopic) give(i int, n int32) {
+func (r *rangeTopic) addAssigned(i int, n int32) {
 	r.given[i] += n
 	if n > 0 && r.given[i] > r.least {
 		r.extra--
@@ -82,13 +82,13 @@ func (r *rangeTopic) assign(onRack bool) {
 	for i, m := range r.pl.subs[r.t] {
 		room, n := r.room(i), int32(0)
 		for p := first; p < len(owners) && n < room; p++ {
-			if owners[p] == nobody && (!onRack || r.onRack(i, p)) {
+			if owners[p] == noOwner && (!onRack || r.onRack(i, p)) {
 				owners[p] = m
 				n++
 			}
 		}
-		r.give(i, n)
-		for first < len(owners) && owners[first] != nobody {
+		r.addAssigned(i, n)
+		for first < len(owners) && owners[first] != noOwner {
 			first++
 		}
 	}
@@ -105,7 +105,7 @@ func assignCoPartitioned(topics []*rangeTopic) {
 			}
 			for _, r := range topics {
 				r.pl.owners(r.t)[p] = m
-				r.give(i, 1)
+				r.addAssigned(i, 1)
 			}
 			break
 		}

@@ -14,7 +14,7 @@ func TestVectorsAssignorUniform(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		c.checkProperties(t, named(got))
+		c.checkProperties(t, partitionNames(got))
 	})
 }
 
@@ -34,7 +34,7 @@ func TestVectorsAssignorServerRange(t *testing.T) {
 		for _, list := range c.Expected {
 			sortNames(list)
 		}
-		if names := named(got); !reflect.DeepEqual(names, c.Expected) {
+		if names := partitionNames(got); !reflect.DeepEqual(names, c.Expected) {
 			t.Errorf("got assignment %v\nwant %v", names, c.Expected)
 		}
 	})

@@ -32,7 +32,7 @@ type subscribers struct {
 }
 
 // leastLoaded returns the member with the fewest partitions. Members with equal counts take turns.
-func (s *subscribers) least(load []int32) int32 {
+func (s *subscribers) leastLoaded(load []int32) int32 {
 	for {
 		for ; s.next < len(s.members); s.next++ {
 			if m := s.members[s.next]; load[m] <= s.floor {
@@ -61,8 +61,8 @@ func (pl *plan) assignSticky(a Assignor) {
 	s := &stickyPlan{plan: pl}
 	s.claim = s.claims(a)
 	s.classify()
-	s.keep()
-	s.fill()
+	s.applyClaims()
+	s.assignFreePartitions()
 	s.balance()
 	s.alignRacks()
 	if a.Cooperative() {
@@ -88,7 +88,7 @@ func (a Assignor) ownedBy(s *Subscription) ([]TopicPartitions, int32) {
 // claims returns the current owner of each partition. If several members claim a partition, the highest generation
 // wins, and a tie results in claimVoid.
 func (s *stickyPlan) claims(a Assignor) []int32 {
-	claim := nobodies(len(s.owner))
+	claim := unassignedOwners(len(s.owner))
 	since := make([]int32, len(s.owner))
 	for i := range s.members {
 		owned, generation := a.ownedBy(&s.members[i].Subscription)
@@ -99,7 +99,7 @@ func (s *stickyPlan) claims(a Assignor) []int32 {
 					continue // The topic or partition no longer exists.
 				}
 				switch id := s.start[t] + p; {
-				case claim[id] == nobody || generation > since[id]:
+				case claim[id] == noOwner || generation > since[id]:
 					claim[id], since[id] = int32(i), generation
 				case generation == since[id] && claim[id] != int32(i):
 					claim[id] = claimVoid
@@ -131,14 +131,14 @@ func (s *stickyPlan) classify() {
 }
 
 // addPartition makes member m the owner of partition id. The member must not own it already.
-func (s *stickyPlan) give(id, m int32) {
+func (s *stickyPlan) addPartition(id, m int32) {
 	s.owner[id] = m
 	s.held[m] = append(s.held[m], id)
 	s.load[m]++
 }
 
 // removePartition removes the i-th partition from member m and returns that partition.
-func (s *stickyPlan) take(m int32, i int) int32 {
+func (s *stickyPlan) removePartition(m int32, i int) int32 {
 	id := s.held[m][i]
 	s.held[m] = lists.RemoveAt(s.held[m], i)
 	s.load[m]--
@@ -158,18 +158,18 @@ func (s *stickyPlan) take(m int32, i int) int32 {
 
 // applyClaims assigns each partition to the member with a valid claim, if that member still subscribes to the
 // topic.
-func (s *stickyPlan) keep() {
+func (s *stickyPlan) applyClaims() {
 	for t := range s.topics {
 		for id := s.start[t]; id < s.start[t+1]; id++ {
 			if m := s.claim[id]; m >= 0 && s.subscribed(m, t) {
-				s.give(id, m)
+				s.addPartition(id, m)
 			}
 		}
 	}
 }
 
 // assignFreePartitions assigns each partition without an owner to the least loaded subscriber.
-func (s *stickyPlan) fill() {
+func (s *stickyPlan) assignFreePartitions() {
 	order := make([]int, len(s.topics))
 	for t := range order {
 		order[t] = t
@@ -183,8 +183,8 @@ func (s *stickyPlan) fill() {
 	}, func(i, j int) { order[i], order[j] = order[j], order[i] })
 	for _, t := range order {
 		for id := s.start[t]; id < s.start[t+1]; id++ {
-			if s.owner[id] == nobody {
-				s.give(id, s.classes[s.classOf[id]].least(s.load))
+			if s.owner[id] == noOwner {
+				s.addPartition(id, s.classes[s.classOf[id]].leastLoaded(s.load))
 			}
 		}
 	}
@@ -197,13 +197,13 @@ func (s *stickyPlan) balance() {
 		moved = false
 		stuck := make([]bool, len(s.members))
 		for {
-			donor := nobody
+			donor := noOwner
 			for m := range s.load {
-				if !stuck[m] && (donor == nobody || s.load[m] > s.load[donor]) {
+				if !stuck[m] && (donor == noOwner || s.load[m] > s.load[donor]) {
 					donor = int32(m)
 				}
 			}
-			if donor == nobody {
+			if donor == noOwner {
 				break
 			}
 			if s.donate(donor) {
@@ -219,14 +219,14 @@ func (s *stickyPlan) balance() {
 // It moves only if the balance improves, and prefers the partition that donor got last.
 func (s *stickyPlan) donate(donor int32) bool {
 	held := s.held[donor]
-	best, to, last := -1, nobody, nobody
+	best, to, last := -1, noOwner, noOwner
 	for i := len(held) - 1; i >= 0; i-- {
 		c := s.classOf[held[i]]
 		if c == last {
 			continue
 		}
 		last = c
-		m := s.classes[c].least(s.load)
+		m := s.classes[c].leastLoaded(s.load)
 		if s.load[m] <= s.load[donor]-2 && (best < 0 || s.load[m] < s.load[to]) {
 			best, to = i, m
 		}
@@ -237,7 +237,7 @@ func (s *stickyPlan) donate(donor int32) bool {
 	if best < 0 {
 		return false
 	}
-	s.give(s.take(donor, best), to)
+	s.addPartition(s.removePartition(donor, best), to)
 	return true
 }
 
@@ -245,8 +245,8 @@ func (s *stickyPlan) donate(donor int32) bool {
 // assignment, revokes it and rejoins the group.
 func (s *stickyPlan) withhold() {
 	for id, claim := range s.claim {
-		if claim != nobody && claim != s.owner[id] {
-			s.owner[id] = nobody
+		if claim != noOwner && claim != s.owner[id] {
+			s.owner[id] = noOwner
 		}
 	}
 }

@@ -48,7 +48,7 @@ func vectorsAssignorExact(t *testing.T, file string) {
 		}
 		a := c.assignor(t)
 		members, topics := c.input(t, a)
-		got := named(a.Assign(members, topics))
+		got := partitionNames(a.Assign(members, topics))
 		for _, list := range c.Expected {
 			sortNames(list)
 		}
@@ -62,7 +62,7 @@ func TestVectorsAssignorSticky(t *testing.T) {
 	vectortest.Each(t, "assignor_sticky", func(t *testing.T, c assignorCase) {
 		a := c.assignor(t)
 		members, topics := c.input(t, a)
-		c.checkProperties(t, named(a.Assign(members, topics)))
+		c.checkProperties(t, partitionNames(a.Assign(members, topics)))
 	})
 }
 
@@ -72,7 +72,7 @@ func TestVectorsAssignorCooperativeSticky(t *testing.T) {
 		members, topics := c.input(t, a)
 		owners := c.owners()
 		for round := 1; ; round++ {
-			got := named(a.Assign(members, topics))
+			got := partitionNames(a.Assign(members, topics))
 			given := 0
 			for id, list := range got {
 				given += len(list)
@@ -82,7 +82,7 @@ func TestVectorsAssignorCooperativeSticky(t *testing.T) {
 					}
 				}
 			}
-			if c.withheldNone(given) {
+			if c.allAssigned(given) {
 				if round > max(c.Rounds, 1) {
 					t.Errorf("the rebalance took %d rounds, want at most %d as in Kafka", round, c.Rounds)
 				}
@@ -177,7 +177,7 @@ func (c *assignorCase) subscribers(topic string) (ids []string) {
 }
 
 // allAssigned reports whether given equals the number of partitions of all subscribed topics.
-func (c *assignorCase) withheldNone(given int) bool {
+func (c *assignorCase) allAssigned(given int) bool {
 	for topic, n := range c.Topics {
 		if len(c.subscribers(topic)) > 0 {
 			given -= int(n)
@@ -206,7 +206,7 @@ func (c *assignorCase) checkProperties(t *testing.T, got map[string][]string) {
 			owner[name] = id
 		}
 	}
-	if !c.withheldNone(len(owner)) {
+	if !c.allAssigned(len(owner)) {
 		t.Errorf("only %d partitions were assigned, want all partitions of the subscribed topics", len(owner))
 	}
 	for name, from := range owner {
@@ -252,7 +252,7 @@ func deref(p *int) int {
 }
 
 // partitionNames converts an assignment to the format of the test vectors: "topic-partition" names by member id.
-func named(list []MemberPartitions) map[string][]string {
+func partitionNames(list []MemberPartitions) map[string][]string {
 	out := map[string][]string{}
 	for _, m := range list {
 		names := []string{}

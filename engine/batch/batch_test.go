@@ -7,7 +7,7 @@ import (
 )
 
 // threeRecords returns an uncompressed batch of three records. The second record has headers.
-func three() []byte {
+func threeRecords() []byte {
 	var b Builder
 	b.Reset(nil)
 	b.Add(1000, []byte("a"), []byte("first"), nil)
@@ -25,7 +25,7 @@ func resealed(b []byte, edit func([]byte) []byte) []byte {
 }
 
 func TestBuilder(t *testing.T) {
-	data := append([]byte("before"), three()...)[6:]
+	data := append([]byte("before"), threeRecords()...)[6:]
 	h, err := Check(data)
 	if err != nil {
 		t.Fatal(err)
@@ -80,7 +80,7 @@ func TestBuilderSizes(t *testing.T) {
 }
 
 func TestStampKeepsCRC(t *testing.T) {
-	data := three()
+	data := threeRecords()
 	Stamp(data, 1<<40, 77)
 	h, err := Check(data)
 	if err != nil || h.BaseOffset != 1<<40 || h.LeaderEpoch != 77 || h.LastOffset() != 1<<40+2 {
@@ -96,7 +96,7 @@ func TestStampKeepsCRC(t *testing.T) {
 
 // TestMalformed checks that Check returns the right error for each kind of malformed batch.
 func TestMalformed(t *testing.T) {
-	good := three()
+	good := threeRecords()
 	put := func(at int, v ...byte) func([]byte) []byte {
 		return func(b []byte) []byte { copy(b[at:], v); return b }
 	}
@@ -157,7 +157,7 @@ func oneRecord(headers ...byte) []byte {
 
 func TestCompressedIsOpaque(t *testing.T) {
 	for codec := Gzip; codec <= Zstd; codec++ {
-		data := resealed(three(), func(b []byte) []byte { b[atAttributes+1] = byte(codec); return b })
+		data := resealed(threeRecords(), func(b []byte) []byte { b[atAttributes+1] = byte(codec); return b })
 		if h, err := Check(data); err != nil || h.Codec() != codec {
 			t.Errorf("Check of a %v batch: got a wrong codec or the error %v", codec, err)
 		}

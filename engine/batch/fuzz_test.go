@@ -8,7 +8,7 @@ import (
 // FuzzBatch parses arbitrary bytes as a batch. No function may panic, and a valid batch must have the same records
 // after it is re-encoded. The seed corpus in testdata has valid and malformed batches.
 func FuzzBatch(f *testing.F) {
-	f.Add(three())
+	f.Add(threeRecords())
 	f.Add(AppendEndTxn(nil, 1, 2, 3, EndTxn{Commit: true}))
 	f.Add(oneRecord(0xfe, 0xff, 0xff, 0xff, 0x0f))
 	f.Fuzz(func(t *testing.T, data []byte) {
@@ -46,7 +46,7 @@ func FuzzBatch(f *testing.F) {
 			t.Fatalf("decoded %d records, but the header's count is %d", n, h.Count)
 		}
 		Seal(anew)
-		compare(t, b, anew)
+		checkSameRecords(t, b, anew)
 	})
 }
 
@@ -63,7 +63,7 @@ func headersOf(t *testing.T, r *Record) (headers []RecordHeader) {
 
 // checkSameRecords checks that two batches hold the same records. Their bytes may differ only in overlong varints
 // and in the negative lengths that encode null.
-func compare(t *testing.T, a, b []byte) {
+func checkSameRecords(t *testing.T, a, b []byte) {
 	ia, ib := Records(a), Records(b)
 	ra, rb := Record{}, Record{}
 	for ia.Next(&ra) {

@@ -185,7 +185,7 @@ func (h *Header) Read(b []byte) error {
 
 // IsComplete reports whether the batch has exactly size bytes, at least one record, and a record for every offset
 // in its range.
-func (h *Header) Whole(size int) bool {
+func (h *Header) IsComplete(size int) bool {
 	return h.Size() == size && h.Count >= 1 && h.LastOffsetDelta == h.Count-1
 }
 

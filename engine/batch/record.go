@@ -131,7 +131,7 @@ func (f *fields) fail(err error) {
 }
 
 // advance skips n bytes. If n <= 0, which signals a failed varint read, it sets the matching error.
-func (f *fields) took(n int) {
+func (f *fields) advance(n int) {
 	switch {
 	case n > 0:
 		f.at += n
@@ -148,7 +148,7 @@ func (f *fields) varint() int32 {
 		f.at++
 		return int32(f.b[f.at-1]>>1) ^ -int32(f.b[f.at-1]&1)
 	}
-	return int32(f.varintOn(5))
+	return int32(f.varintSlow(5))
 }
 
 func (f *fields) varlong() int64 {
@@ -156,20 +156,20 @@ func (f *fields) varlong() int64 {
 		f.at++
 		return int64(f.b[f.at-1]>>1) ^ -int64(f.b[f.at-1]&1)
 	}
-	return f.varintOn(10)
+	return f.varintSlow(10)
 }
 
 // varintSlow reads a zigzag varint of up to most bytes.
-func (f *fields) varintOn(most int) int64 {
+func (f *fields) varintSlow(most int) int64 {
 	u, n := uvarint(f.b[f.at:], most)
-	f.took(n)
+	f.advance(n)
 	if most == 5 {
 		u = uint64(uint32(u)) // drop the bits that do not fit into an int32
 	}
 	return int64(u>>1) ^ -int64(u&1)
 }
 
-func (f *fields) byte() { f.took(min(1, len(f.b)-f.at)) }
+func (f *fields) byte() { f.advance(min(1, len(f.b)-f.at)) }
 
 // bytes reads a length-prefixed byte slice. As in Kafka, any negative length means null.
 func (f *fields) bytes() []byte {

@@ -42,10 +42,10 @@ func skim(b []byte, i int) (v uint32, next int) {
 	if uint(i) < uint(len(b)) && b[i] < 0x80 {
 		return uint32(b[i]), i + 1
 	}
-	return skimOn(b, i)
+	return skimSlow(b, i)
 }
 
-func skimOn(b []byte, i int) (v uint32, next int) {
+func skimSlow(b []byte, i int) (v uint32, next int) {
 	for shift := 0; shift < 35 && uint(i) < uint(len(b)); shift += 7 {
 		c := b[i]
 		i++

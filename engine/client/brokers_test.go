@@ -22,7 +22,7 @@ func newCluster(t *testing.T, brokers int) *world {
 }
 
 // createReplicatedTopic creates the topic orders with replication factor 3 and min.insync.replicas=2.
-func (w *world) replicated(partitions int32) {
+func (w *world) createReplicatedTopic(partitions int32) {
 	w.t.Helper()
 	r := w.do(&protocol.CreateTopic{Name: "orders", Partitions: partitions, ReplicationFactor: 3,
 		Config: []protocol.ConfigEntry{{Name: "min.insync.replicas", Value: "2"}}})
@@ -38,7 +38,7 @@ func (w *world) feed(m *member, from, to int, partitions int32) {
 			w.t.Fatal(err)
 		}
 		m.p.Tick(w.now)
-		w.settle(m)
+		w.collectOutput(m)
 		w.run(w.now + 20)
 	}
 }
@@ -50,7 +50,7 @@ func (w *world) leader(p protocol.Partition) int32 {
 
 // checkProcessedOnce checks that the records 0 to n-1 were each processed once, and in order within each
 // partition.
-func (w *world) once(m *member, n int, partitions int) {
+func (w *world) checkProcessedOnce(m *member, n int, partitions int) {
 	w.t.Helper()
 	last := make([]int, partitions)
 	for i := range last {
@@ -75,7 +75,7 @@ func (w *world) once(m *member, n int, partitions int) {
 func TestClientsOutliveBrokers(t *testing.T) {
 	for seed := range 3 {
 		w := newCluster(t, 3)
-		w.replicated(3)
+		w.createReplicatedTopic(3)
 		producer := w.startProducer("p", "request.timeout.ms=3000")
 		consumer := w.start("c", "request.timeout.ms=3000", "session.timeout.ms=20000", "metadata.max.age.ms=10000")
 		w.feed(producer, 0, 60, 3)
@@ -93,7 +93,7 @@ func TestClientsOutliveBrokers(t *testing.T) {
 		if v := producer.p.View(); v.Acked != 180 || v.Failed != 0 || !producer.p.Idle() {
 			t.Errorf("got producer %+v, want it idle with 180 acknowledged and no failed records", v)
 		}
-		w.once(consumer, 180, 3)
+		w.checkProcessedOnce(consumer, 180, 3)
 		if consumer.see().State != client.Stable {
 			t.Errorf("got consumer %+v, want state Stable; facts:\n%v", consumer.see(), consumer.facts)
 		}
@@ -104,7 +104,7 @@ func TestClientsOutliveBrokers(t *testing.T) {
 // broker is paused. A paused broker keeps its connections open but never responds.
 func TestASuspendedBrokerIsWaitedForAndThenLeft(t *testing.T) {
 	w := newCluster(t, 3)
-	w.replicated(3)
+	w.createReplicatedTopic(3)
 	producer := w.startProducer("p", "request.timeout.ms=3000")
 	consumer := w.start("c", "request.timeout.ms=3000", "session.timeout.ms=20000")
 	w.feed(producer, 0, 30, 3)
@@ -116,12 +116,12 @@ func TestASuspendedBrokerIsWaitedForAndThenLeft(t *testing.T) {
 	if v := producer.p.View(); v.Acked != 90 || v.Failed != 0 {
 		t.Errorf("got producer %+v, want 90 acknowledged and no failed records", v)
 	}
-	w.once(consumer, 90, 3)
+	w.checkProcessedOnce(consumer, 90, 3)
 }
 
 func TestNotEnoughReplicasIsTriedAgain(t *testing.T) {
 	w := newCluster(t, 3)
-	w.replicated(1)
+	w.createReplicatedTopic(1)
 	producer := w.startProducer("p")
 	w.feed(producer, 0, 5, 1)
 	leader := w.leader(0)
@@ -147,7 +147,7 @@ func TestNotEnoughReplicasIsTriedAgain(t *testing.T) {
 
 func TestAFollowerInTheSameRackIsFetchedFrom(t *testing.T) {
 	w := newCluster(t, 3)
-	w.replicated(1)
+	w.createReplicatedTopic(1)
 	producer := w.startProducer("p")
 	w.feed(producer, 0, 3, 1)
 	rack := map[int32]string{101: "b", 102: "c", 103: "a"}[w.leader(0)]
@@ -162,7 +162,7 @@ func TestAFollowerInTheSameRackIsFetchedFrom(t *testing.T) {
 	}
 	w.feed(producer, 3, 50, 1)
 	w.run(w.now + 2_000)
-	w.once(consumer, 50, 1)
+	w.checkProcessedOnce(consumer, 50, 1)
 	if fetched[w.leader(0)] > 2 || fetched[want] < 5 {
 		t.Errorf("fetches per broker: got %v, want at most 2 from leader %d and at least 5 from broker %d in the client's rack", fmt.Sprint(fetched), w.leader(0), want)
 	}
@@ -188,7 +188,7 @@ func TestWithoutAcksRecordsWaitForALeader(t *testing.T) {
 		{"another broker leads at once", 10, leave, false, 2},
 	} {
 		w := newCluster(t, 3)
-		w.replicated(1)
+		w.createReplicatedTopic(1)
 		producer := w.startProducer("p", "acks=0", "enable.idempotence=false")
 		w.feed(producer, 0, c.before, 1)
 		w.do(c.trouble(w.leader(0)))

@@ -9,12 +9,12 @@ import (
 
 // copier copies each pointed-to value only once, so pointers that are equal in the original are also equal in the
 // clone.
-type twins[T any] struct {
+type copier[T any] struct {
 	known map[*T]*T
 	made  []*T
 }
 
-func (s *twins[T]) of(p *T) *T {
+func (s *copier[T]) of(p *T) *T {
 	if p == nil {
 		return nil
 	}
@@ -31,7 +31,7 @@ func (s *twins[T]) of(p *T) *T {
 	return q
 }
 
-func (s *twins[T]) list(l []*T) []*T {
+func (s *copier[T]) list(l []*T) []*T {
 	l = append(l[:0:0], l...)
 	for i := range l {
 		l[i] = s.of(l[i])
@@ -42,8 +42,8 @@ func (s *twins[T]) list(l []*T) []*T {
 // Clone returns an independent copy of the consumer in its current state.
 func (c *Consumer) Clone() *Consumer {
 	d := *c
-	var parts twins[part]
-	var commits twins[commit]
+	var parts copier[part]
+	var commits copier[commit]
 	d.requests, d.facts = cloneRequests(c.requests), append(c.facts[:0:0], c.facts...)
 	if c.out != nil {
 		d.out = c.out.Clone()
@@ -85,8 +85,8 @@ func (c *Consumer) Clone() *Consumer {
 // Clone returns an independent copy of the producer in its current state.
 func (p *Producer) Clone() *Producer {
 	d := *p
-	var topics twins[producerTopic]
-	var batches twins[producerBatch]
+	var topics copier[producerTopic]
+	var batches copier[producerBatch]
 	d.parts, d.facts, d.spare = p.parts.Clone(), append(p.facts[:0:0], p.facts...), nil
 	d.conns, d.rounds = append(p.conns[:0:0], p.conns...), append(p.rounds[:0:0], p.rounds...)
 	d.offsets = append(p.offsets[:0:0], p.offsets...)

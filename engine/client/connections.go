@@ -43,7 +43,7 @@ func (all *connections) conn(to int32) *conn {
 func (all *connections) usableAt(to int32) protocol.Time { return all.conn(to).at }
 
 // markBroken records that a connection broke, and starts its reconnect backoff.
-func (all *connections) broken(to int32, now protocol.Time) {
+func (all *connections) markBroken(to int32, now protocol.Time) {
 	c := all.conn(to)
 	c.at = now.Plus(all.backoff(reconnectMs, reconnectMaxMs, &c.failures))
 }
@@ -51,7 +51,7 @@ func (all *connections) broken(to int32, now protocol.Time) {
 // markWorking records that a reply arrived on a connection. If the reply has a throttle time, the client sends
 // nothing on that connection for that long (KIP-219). The broker would not read the request, and it would time
 // out.
-func (all *connections) works(to int32, now protocol.Time, r *protocol.Reply) {
+func (all *connections) markWorking(to int32, now protocol.Time, r *protocol.Reply) {
 	c := all.conn(to)
 	c.failures = 0
 	if r.ThrottleMs > 0 {
@@ -67,7 +67,7 @@ func (all *connections) backoff(ms, most int64, failures *int) protocol.Time {
 		ms = min(2*ms, most)
 	}
 	*failures++
-	return protocol.Time(max(1, min(most, ms*int64(800+draw(&all.chance, 401))/1_000)))
+	return protocol.Time(max(1, min(most, ms*int64(800+randomBelow(&all.chance, 401))/1_000)))
 }
 
 // leader is the client's cached information about a partition's leader.
@@ -80,7 +80,7 @@ type leader struct {
 var unknownLeader = leader{-1, -1}
 
 // applyMetadata updates the leader from metadata, unless the metadata has an older leader epoch (KIP-320).
-func (l *leader) learn(m *protocol.PartitionMetadata) {
+func (l *leader) applyMetadata(m *protocol.PartitionMetadata) {
 	if m.LeaderEpoch >= l.epoch {
 		l.broker, l.epoch = m.Leader, m.LeaderEpoch
 		if m.Code == protocol.LeaderNotAvailable {
@@ -91,7 +91,7 @@ func (l *leader) learn(m *protocol.PartitionMetadata) {
 
 // applyHint updates the leader from the hint in a former leader's response (KIP-951). It reports whether the hint
 // was newer than the cached leader.
-func (l *leader) hint(broker, epoch int32) bool {
+func (l *leader) applyHint(broker, epoch int32) bool {
 	if broker <= 0 || epoch <= l.epoch {
 		return false
 	}
@@ -101,6 +101,6 @@ func (l *leader) hint(broker, epoch int32) bool {
 
 // requestDeadline returns the time at which a request sent now times out. The timeout is at least 1 ms. With 0,
 // the client would retry forever while the simulated time never advances.
-func requestEnds[T int32 | int64](now protocol.Time, timeoutMs T) protocol.Time {
+func requestDeadline[T int32 | int64](now protocol.Time, timeoutMs T) protocol.Time {
 	return now.Plus(protocol.Time(max(1, timeoutMs)))
 }

@@ -82,7 +82,7 @@ func (c *Consumer) SetClock(ahead protocol.Time) {
 // when to call Tick again.
 func (c *Consumer) Tick(now protocol.Time) {
 	c.now = max(c.now, now)
-	c.expire()
+	c.expireCalls()
 	c.step()
 }
 
@@ -105,7 +105,7 @@ func (c *Consumer) Reply(now protocol.Time, r *protocol.Reply) {
 	}
 	k := c.calls[i]
 	c.calls = lists.RemoveAt(c.calls, i)
-	c.answered(&k, r)
+	c.completeCall(&k, r)
 	c.step()
 }
 
@@ -137,37 +137,37 @@ func (c *Consumer) step() {
 	if c.crashed {
 		return
 	}
-	c.drive()
+	c.runProducer()
 	if c.ended != 0 {
-		c.ending()
+		c.continueClosing()
 	} else {
-		c.refresh()
+		c.refreshMetadata()
 		switch {
 		case c.cfg.Assigned != nil: // With assign(), the consumer sends no heartbeats.
 		case c.isModern():
-			c.beat()
+			c.runModernHeartbeatThread()
 		default:
-			c.background()
+			c.runHeartbeatThread()
 		}
-		c.run()
+		c.runApplication()
 	}
 	for _, m := range c.commits {
-		c.attempt(m)
+		c.sendCommit(m)
 	}
 	c.commits = lists.RemoveFunc(c.commits, func(m *commit) bool { return m.done })
 	if c.ended == 0 && !c.isModern() {
-		c.wake(c.backgroundAt())
+		c.wake(c.heartbeatThreadDeadline())
 	}
 	for i := range c.calls {
 		c.wake(c.calls[i].deadline)
 	}
-	c.drive()
+	c.runProducer()
 }
 
 // wake schedules the next step no later than the given time.
 func (c *Consumer) wake(at protocol.Time) { c.due = min(c.due, at) }
 
-func (c *Consumer) fact(f Fact) {
+func (c *Consumer) addFact(f Fact) {
 	f.At = c.now
 	c.facts = append(c.facts, f)
 }
@@ -219,24 +219,24 @@ func (c *Consumer) send(k call, cmd protocol.Command) {
 	c.tokens++
 	k.token, k.sent, k.generation = c.tokens, c.now, c.generation
 	if k.deadline == 0 {
-		k.deadline = requestEnds(c.now, c.cfg.RequestTimeoutMs)
+		k.deadline = requestDeadline(c.now, c.cfg.RequestTimeoutMs)
 	}
 	c.calls = append(c.calls, k)
 	c.requests = append(c.requests, Request{Token: k.token, Broker: max(k.to, -k.to), Command: cmd})
 }
 
-func (c *Consumer) waiting(kind callKind) bool {
+func (c *Consumer) hasPendingCall(kind callKind) bool {
 	return lists.Any(len(c.calls), func(i int) bool { return c.calls[i].kind == kind })
 }
 
 // abandonCalls drops the pending calls of one kind, so their replies are ignored.
-func (c *Consumer) forget(kind callKind) {
+func (c *Consumer) abandonCalls(kind callKind) {
 	c.calls = lists.RemoveFunc(c.calls, func(k call) bool { return k.kind == kind })
 }
 
 // expireCalls fails the requests that have passed their deadline, and closes their connections as the Java client
 // does.
-func (c *Consumer) expire() {
+func (c *Consumer) expireCalls() {
 	for {
 		i := lists.Index(len(c.calls), func(i int) bool { return c.calls[i].deadline <= c.now })
 		if i < 0 {
@@ -244,12 +244,12 @@ func (c *Consumer) expire() {
 		}
 		k := c.calls[i]
 		c.calls = lists.RemoveAt(c.calls, i)
-		c.answered(&k, &protocol.Reply{Code: protocol.NetworkException})
+		c.completeCall(&k, &protocol.Reply{Code: protocol.NetworkException})
 	}
 }
 
 // handleDisconnect fails all pending requests on a connection with NetworkException.
-func (c *Consumer) hangUp(to int32) {
+func (c *Consumer) handleDisconnect(to int32) {
 	for to != 0 {
 		i := lists.Index(len(c.calls), func(i int) bool { return c.calls[i].to == to })
 		if i < 0 {
@@ -257,40 +257,40 @@ func (c *Consumer) hangUp(to int32) {
 		}
 		k := c.calls[i]
 		c.calls = lists.RemoveAt(c.calls, i)
-		c.handle(&k, &protocol.Reply{Code: protocol.NetworkException})
+		c.dispatchReply(&k, &protocol.Reply{Code: protocol.NetworkException})
 	}
 }
 
 // completeCall handles the reply to a call and updates the connection's state. For a timeout, r is a synthetic
 // NetworkException.
-func (c *Consumer) answered(k *call, r *protocol.Reply) {
+func (c *Consumer) completeCall(k *call, r *protocol.Reply) {
 	if r.Code == protocol.NetworkException {
-		c.broken(k.to, c.now)
+		c.markBroken(k.to, c.now)
 	} else {
-		c.works(k.to, c.now, r)
+		c.markWorking(k.to, c.now, r)
 	}
-	c.handle(k, r)
+	c.dispatchReply(k, r)
 	switch {
 	case r.Code == protocol.NetworkException:
-		c.hangUp(k.to)
+		c.handleDisconnect(k.to)
 		c.wanted = true
 		if k.to < 0 {
-			c.lostCoordinator()
+			c.markCoordinatorUnknown()
 		}
 	case k.to < 0 && reactionTo(k.kind, r.Code) == findsCoordinator:
-		c.lostCoordinator()
+		c.markCoordinatorUnknown()
 	}
 }
 
-func (c *Consumer) handle(k *call, r *protocol.Reply) {
+func (c *Consumer) dispatchReply(k *call, r *protocol.Reply) {
 	switch k.kind {
 	case callMetadata:
-		c.learn(r)
+		c.applyMetadata(r)
 	case callJoin:
 		c.joinReply = *r
 		c.joinAnswered = true // The next poll handles the reply.
 	case callSync:
-		c.synced(r)
+		c.handleSyncReply(r)
 	case callHeartbeat:
 		c.handleHeartbeatReply(k, r.Code)
 	case callLeave:
@@ -298,19 +298,19 @@ func (c *Consumer) handle(k *call, r *protocol.Reply) {
 			c.ended = c.endWith
 		}
 	case callCommit:
-		c.committed(k, r)
+		c.handleCommitReply(k, r)
 	case callOffsets:
-		c.offsetsFetched(r)
+		c.handleOffsetFetchReply(r)
 	case callReset, callValidate:
-		c.offsetsFound(k, r)
+		c.handleOffsetLookupReply(k, r)
 	case callFetch:
-		c.fetched(k, r)
+		c.handleFetchReply(k, r)
 	case callFind:
-		c.found(r)
+		c.handleFindCoordinatorReply(r)
 	case callShare:
-		c.shareFetched(k, r)
+		c.handleShareFetchReply(k, r)
 	case callSettle:
-		c.acknowledged(k, r)
+		c.handleAcknowledgeReply(k, r)
 	case callBeat:
 		c.handleGroupHeartbeatReply(k, r)
 	}

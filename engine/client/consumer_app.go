@@ -11,10 +11,10 @@ type application struct {
 	doing    doing
 	stopped  bool // whether StopPolling has stopped the poll loop
 	lastPoll protocol.Time
-	hand     []handed // records that the last poll returned
-	handAt   int      // index in hand of the record being processed
-	records  int64    // number of records in hand, counting every record of a run
-	handFrom int32    // generation in which the records were polled
+	hand     []polledRecord // records that the last poll returned
+	handAt   int            // index in hand of the record being processed
+	records  int64          // number of records in hand, counting every record of a run
+	handFrom int32          // generation in which the records were polled
 	started  protocol.Time
 	syncing  *commit // the pending commitSync, in the phases commitsBefore and commitsAfter
 }
@@ -35,7 +35,7 @@ const (
 )
 
 // polledRecord is a record, or a run of consecutive records, that poll returned to the application.
-type handed struct {
+type polledRecord struct {
 	part *part
 	fetched
 }
@@ -60,32 +60,32 @@ type fetched struct {
 
 // inPoll reports whether the application is inside poll. A poll blocks until it can return records.
 func (c *Consumer) inPoll() bool {
-	return c.doing == polls && !c.stopped && c.ended == 0 && !c.rests()
+	return c.doing == polls && !c.stopped && c.ended == 0 && !c.isBackingOff()
 }
 
 // runApplication advances the application thread by at most one poll.
-func (c *Consumer) run() {
+func (c *Consumer) runApplication() {
 	if (c.doing == commitsBefore || c.doing == commitsAfter) && c.syncing.done {
-		c.synchronized()
+		c.finishCommitSync()
 	}
-	if c.doing == begins && c.begin() {
+	if c.doing == begins && c.beginTransaction() {
 		c.doing, c.started = processes, c.now
 	}
 	if c.doing == processes {
 		c.process()
 	}
-	if c.doing == settles && !c.waiting(callSettle) && !c.crashes(CrashCommitted) {
+	if c.doing == settles && !c.hasPendingCall(callSettle) && !c.maybeCrash(CrashCommitted) {
 		c.doing = polls
 	}
 	if c.doing >= flushes && c.doing != settles {
-		c.conclude()
+		c.finishOutput()
 	}
-	if c.pooled() {
-		if c.work(); c.crashed {
+	if c.usesPool() {
+		if c.runWorkers(); c.crashed {
 			return
 		}
 	}
-	if c.rests() {
+	if c.isBackingOff() {
 		c.wake(c.failing.restTo)
 	}
 	if !c.inPoll() {
@@ -108,24 +108,24 @@ func (c *Consumer) poll() {
 	}
 	switch {
 	case c.cfg.Assigned != nil:
-		c.takeAssigned()
+		c.applyManualAssignment()
 	case c.isModern():
 		c.reconcile()
 	default:
-		c.coordinate()
+		c.ensureActiveGroup()
 	}
 	if c.ended != 0 {
 		return
 	}
 	c.autoCommit()
-	if c.positions(); c.ended != 0 {
+	if c.updatePositions(); c.ended != 0 {
 		return
 	}
 	if c.preparing != nil && (c.eager || c.isModern()) {
 		// The partitions are about to be revoked. Return no records beyond the offsets being committed.
 		return
 	}
-	returned := c.collect()
+	returned := c.collectRecords()
 	if c.ended != 0 {
 		return
 	}
@@ -134,14 +134,14 @@ func (c *Consumer) poll() {
 		return
 	}
 	c.handAt, c.handFrom, c.started, c.doing = 0, c.generation, c.now, processes
-	if c.crashes(CrashPolled) {
+	if c.maybeCrash(CrashPolled) {
 		return
 	}
-	if c.pooled() {
+	if c.usesPool() {
 		c.handToPool()
 		return
 	}
-	if !c.begin() {
+	if !c.beginTransaction() {
 		c.doing = begins
 		return
 	}
@@ -152,7 +152,7 @@ func (c *Consumer) poll() {
 
 // collectRecords moves up to max.poll.records fetched records to the application, and reports whether there were
 // any.
-func (c *Consumer) collect() bool {
+func (c *Consumer) collectRecords() bool {
 	c.hand, c.records = c.hand[:0], 0
 	for _, p := range c.parts {
 		p.began = p.position
@@ -161,16 +161,16 @@ func (c *Consumer) collect() bool {
 		if c.records >= c.cfg.MaxPollRecords {
 			break
 		}
-		if p.paused || c.full(p) {
+		if p.paused || c.poolIsFull(p) {
 			continue
 		}
 		before := len(c.hand)
-		if !c.handOver(p) {
+		if !c.deliverRecords(p) {
 			c.fail(Fact{Code: protocol.CorruptMessage, Topic: p.topic, ID: p.id, Partition: p.index, Offset: p.position})
 			break
 		}
 		if len(c.hand) > before {
-			c.fact(Fact{Kind: FactPolled, Topic: p.topic, ID: p.from, Partition: p.index,
+			c.addFact(Fact{Kind: FactPolled, Topic: p.topic, ID: p.from, Partition: p.index,
 				Offset: c.hand[before].offset, End: p.position, Epoch: c.generation})
 		}
 		if p.buffered() {
@@ -184,9 +184,9 @@ func (c *Consumer) collect() bool {
 
 // reportsRuns reports whether the consumer can report processed records as runs. This requires that processing
 // takes no time and has no effect per record.
-func (c *Consumer) atOnce() bool {
+func (c *Consumer) reportsRuns() bool {
 	a := &c.cfg.App
-	return c.cfg.Runs && a.ProcessMs == 0 && a.Commit != CommitBefore && a.CrashAt == CrashNever && c.out == nil && !c.pooled() && !a.fails()
+	return c.cfg.Runs && a.ProcessMs == 0 && a.Commit != CommitBefore && a.CrashAt == CrashNever && c.out == nil && !c.usesPool() && !a.canFail()
 }
 
 // process finishes each record whose processing time has elapsed. Records are processed one after another.
@@ -197,41 +197,41 @@ func (c *Consumer) process() {
 			return
 		}
 		h := &c.hand[c.handAt]
-		if c.cannot(h) {
+		if c.attemptFails(h) {
 			c.started = c.now
-			if c.mend(h); c.crashed {
+			if c.handleFailedRecord(h); c.crashed {
 				return
 			}
 			continue
 		}
 		h.part.processed = h.end
-		c.fact(Fact{Kind: FactProcessed, Topic: h.part.topic, ID: h.id, Partition: h.part.index,
+		c.addFact(Fact{Kind: FactProcessed, Topic: h.part.topic, ID: h.id, Partition: h.part.index,
 			Offset: h.offset, End: h.end, Epoch: h.epoch(c.handFrom), Key: h.key, Value: h.value, Batch: h.run})
 		c.started = c.now
-		if c.crashes(CrashProcessed) {
+		if c.maybeCrash(CrashProcessed) {
 			return
 		}
-		c.effect(h)
+		c.writeOutput(h)
 	}
 	for _, p := range c.parts {
 		p.processed = p.position // The position can be past a gap left by compaction.
 	}
 	none := c.handAt == 0 // true if the first record failed, so nothing was processed
-	c.putDown()
+	c.clearPolledRecords()
 	switch {
 	case c.settling:
-		c.settleProcessed()
+		c.acknowledgeProcessed()
 	case c.cfg.Share:
 	case c.out != nil:
 		c.doing = flushes
-		c.conclude()
-	case c.cfg.App.Commit == CommitAfter && !none && !c.crashes(CrashWritten):
+		c.finishOutput()
+	case c.cfg.App.Commit == CommitAfter && !none && !c.maybeCrash(CrashWritten):
 		c.commitSync(commitsAfter)
 	}
 }
 
 // clearPolledRecords discards the records of the last poll and returns the application to polling.
-func (c *Consumer) putDown() {
+func (c *Consumer) clearPolledRecords() {
 	clear(c.hand)
 	c.hand, c.handAt, c.doing = c.hand[:0], 0, polls
 	if c.ended != 0 {
@@ -245,17 +245,17 @@ func (c *Consumer) commitSync(while doing) {
 		c.doing = while
 		c.wake(c.now)
 		if c.syncing.sent {
-			c.crashes(CrashCommitting)
+			c.maybeCrash(CrashCommitting)
 		}
 	}
 }
 
 // finishCommitSync resumes the application after commitSync. With commit=before, a failed commit rewinds to the
 // polled records without processing them.
-func (c *Consumer) synchronized() {
+func (c *Consumer) finishCommitSync() {
 	m := c.syncing
 	c.syncing = nil
-	if m.code == protocol.None && c.crashes(CrashCommitted) {
+	if m.code == protocol.None && c.maybeCrash(CrashCommitted) {
 		return
 	}
 	if c.doing == commitsBefore && m.code == protocol.None {
@@ -269,8 +269,8 @@ func (c *Consumer) synchronized() {
 	}
 	for i := range c.hand {
 		if p := c.hand[i].part; p.position != p.processed {
-			c.moveTo(p, p.processed)
+			c.setPosition(p, p.processed)
 		}
 	}
-	c.putDown()
+	c.clearPolledRecords()
 }

@@ -12,7 +12,7 @@ import (
 
 // newMultiBrokerCoordinator returns a fake cluster whose partitions have different leaders. Partition i has the
 // leader leaders[i] and the leader epoch epochs[i].
-func spread(t *testing.T, leaders, epochs []int32, pairs ...string) *coordinator {
+func newMultiBrokerCoordinator(t *testing.T, leaders, epochs []int32, pairs ...string) *coordinator {
 	k := newCoordinator(t, pairs...)
 	k.epoch = 1
 	var indices []int32
@@ -39,7 +39,7 @@ func spread(t *testing.T, leaders, epochs []int32, pairs ...string) *coordinator
 }
 
 // destinations returns the broker that each request of a kind was sent to. For fetches it appends the partitions.
-func (k *coordinator) to(kind string) (list []string) {
+func (k *coordinator) destinations(kind string) (list []string) {
 	for i, s := range k.saw {
 		if s != kind {
 			continue
@@ -60,17 +60,17 @@ func (k *coordinator) to(kind string) (list []string) {
 
 func (k *coordinator) expect(kind string, want ...string) {
 	k.t.Helper()
-	if got := k.to(kind); !slices.Equal(got, want) {
+	if got := k.destinations(kind); !slices.Equal(got, want) {
 		k.t.Errorf("%s requests went to brokers %v, want %v", kind, got, want)
 	}
 }
 
 func TestOneFetchForEachLeader(t *testing.T) {
-	k := spread(t, []int32{101, 102, 101, 103}, []int32{1, 1, 1, 1})
+	k := newMultiBrokerCoordinator(t, []int32{101, 102, 101, 103}, []int32{1, 1, 1, 1})
 	k.answers["FindCoordinator"] = with(&protocol.FindCoordinatorReply{Broker: 103})
 	k.epoch = -1
 	k.run(100)
-	got := k.to("Fetch")
+	got := k.destinations("Fetch")
 	slices.Sort(got)
 	if fmt.Sprint(got) != "[101[0 2] 102[1] 103[3]]" {
 		t.Errorf("got fetches %v, want one per leader: [101[0 2] 102[1] 103[3]]", got)
@@ -86,8 +86,8 @@ func TestOneFetchForEachLeader(t *testing.T) {
 
 func TestANewLeaderIsFoundAndThePositionValidated(t *testing.T) {
 	leaders, epochs := []int32{101}, []int32{1}
-	k := spread(t, leaders, epochs)
-	k.once("Fetch", fetchCode(protocol.NotLeaderOrFollower))
+	k := newMultiBrokerCoordinator(t, leaders, epochs)
+	k.replyOnce("Fetch", fetchCode(protocol.NotLeaderOrFollower))
 	k.run(1)
 	leaders[0], epochs[0] = 102, 2
 	k.run(2_000)
@@ -110,8 +110,8 @@ func reversed(s []string) []string {
 }
 
 func TestALeaderHintSavesTheRoundOfMetadata(t *testing.T) {
-	k := spread(t, []int32{101}, []int32{1})
-	k.once("Fetch", protocol.Reply{Body: &protocol.FetchReply{Parts: []protocol.FetchedPart{{Topic: 1, Code: protocol.NotLeaderOrFollower, Leader: 102, LeaderEpoch: 2}}}})
+	k := newMultiBrokerCoordinator(t, []int32{101}, []int32{1})
+	k.replyOnce("Fetch", protocol.Reply{Body: &protocol.FetchReply{Parts: []protocol.FetchedPart{{Topic: 1, Code: protocol.NotLeaderOrFollower, Leader: 102, LeaderEpoch: 2}}}})
 	k.run(1)
 	k.expect("Fetch", "101[0]", "102[0]")
 }
@@ -129,7 +129,7 @@ func TestTruncationIsDetected(t *testing.T) {
 		{"none", 7, 0, 0, client.Failed},
 		{"earliest", -1, -1, 0, client.Stable}, // unknown epoch: auto.offset.reset applies
 	} {
-		k := spread(t, []int32{101}, []int32{5}, "auto.offset.reset="+c.reset)
+		k := newMultiBrokerCoordinator(t, []int32{101}, []int32{5}, "auto.offset.reset="+c.reset)
 		k.answers["OffsetForLeaderEpoch"] = found(c.epoch, c.end)
 		k.run(1_000)
 		if k.state() != c.state || k.fact(client.FactTruncated, protocol.None) != (c.end < 10) {
@@ -143,7 +143,7 @@ func TestTruncationIsDetected(t *testing.T) {
 }
 
 func TestThePreferredReplicaIsFetchedFromForAWhile(t *testing.T) {
-	k := spread(t, []int32{101}, []int32{1}, "client.rack=b", "metadata.max.age.ms=3000")
+	k := newMultiBrokerCoordinator(t, []int32{101}, []int32{1}, "client.rack=b", "metadata.max.age.ms=3000")
 	empty := func(preferred int32, code protocol.Code) protocol.Reply {
 		return protocol.Reply{Body: &protocol.FetchReply{Parts: []protocol.FetchedPart{{Topic: 1, Preferred: preferred, Code: code}}}}
 	}
@@ -157,28 +157,28 @@ func TestThePreferredReplicaIsFetchedFromForAWhile(t *testing.T) {
 		return empty(0, protocol.OffsetOutOfRange)
 	}
 	k.run(400)
-	if to := k.to("Fetch"); to[0] != "101[0]" || to[1] != "102[0]" || to[len(to)-1] != "102[0]" || k.seen("ListOffsets") != 0 {
+	if to := k.destinations("Fetch"); to[0] != "101[0]" || to[1] != "102[0]" || to[len(to)-1] != "102[0]" || k.seen("ListOffsets") != 0 {
 		t.Errorf("got fetches %v, want the first from leader 101 and the rest from replica 102, without an offset reset", to[:5])
 	}
 	if f := k.sent[slices.Index(k.saw, "Fetch")].Command.(*protocol.Fetch); f.Rack != "b" {
 		t.Errorf("rack in the Fetch request: got %q, want \"b\"", f.Rack)
 	}
 	k.run(600) // After OFFSET_OUT_OF_RANGE from a follower, the leader is tried again.
-	if to := k.to("Fetch"); slices.Index(to[1:], "101[0]") < 0 || k.seen("ListOffsets") != 0 {
+	if to := k.destinations("Fetch"); slices.Index(to[1:], "101[0]") < 0 || k.seen("ListOffsets") != 0 {
 		t.Errorf("got fetches %v, want a return to leader 101 without an offset reset", to[len(to)-9:])
 	}
 }
 
 func TestTheCoordinatorMoves(t *testing.T) {
 	for _, code := range []protocol.Code{protocol.NotCoordinator, protocol.CoordinatorNotAvailable, protocol.NetworkException} {
-		k := spread(t, []int32{101}, []int32{1})
+		k := newMultiBrokerCoordinator(t, []int32{101}, []int32{1})
 		where := int32(102)
 		k.answers["FindCoordinator"] = func(protocol.Command) protocol.Reply {
 			return protocol.Reply{Body: &protocol.FindCoordinatorReply{Broker: where}}
 		}
 		k.run(2_000)
 		where = 103
-		k.once("Heartbeat", protocol.Reply{Code: code})
+		k.replyOnce("Heartbeat", protocol.Reply{Code: code})
 		k.run(9_000)
 		k.expect("Heartbeat", "102", "103", "103")
 		k.expect("JoinGroup", "102")
@@ -188,11 +188,11 @@ func TestTheCoordinatorMoves(t *testing.T) {
 }
 
 func TestASilentBrokersConnectionIsClosed(t *testing.T) {
-	k := spread(t, []int32{101, 102}, []int32{1, 1}, "request.timeout.ms=2000")
+	k := newMultiBrokerCoordinator(t, []int32{101, 102}, []int32{1, 1}, "request.timeout.ms=2000")
 	k.answers["FindCoordinator"] = with(&protocol.FindCoordinatorReply{Broker: 101})
 	k.answers["Fetch"] = nil // Fetch requests get no reply.
 	k.run(4_900)
-	if to := k.to("Fetch"); len(to) != 6 {
+	if to := k.destinations("Fetch"); len(to) != 6 {
 		t.Errorf("got fetches %v, want 6: three attempts for each of the two brokers", to)
 	}
 	if n := k.seen("Metadata"); n < 2 {

@@ -68,7 +68,7 @@ func (c *Consumer) autoCommit() {
 
 // commitPositions starts a commit and returns it, or nil if there is nothing to commit.
 func (c *Consumer) commitPositions(why commitReason) *commit {
-	m := &commit{why: why, deadline: c.now.Plus(apiTimeout), offsets: c.consumed(why)}
+	m := &commit{why: why, deadline: c.now.Plus(apiTimeout), offsets: c.offsetsToCommit(why)}
 	switch {
 	case len(m.offsets) == 0:
 		return nil
@@ -78,16 +78,16 @@ func (c *Consumer) commitPositions(why commitReason) *commit {
 		m.deadline = c.now.Plus(closeTimeout)
 	}
 	c.commits = append(c.commits, m)
-	c.attempt(m)
+	c.sendCommit(m)
 	return m
 }
 
 // offsetsToCommit returns the offset to commit for each partition, normally its position. It uses the processed
 // offset instead for Commit and Close, which can interrupt processing, and for a thread pool without auto commit.
-func (c *Consumer) consumed(why commitReason) (list []protocol.CommitOffset) {
+func (c *Consumer) offsetsToCommit(why commitReason) (list []protocol.CommitOffset) {
 	for _, p := range c.parts {
 		o := p.position
-		if why == commitAsked || why == commitClose || c.pooled() && !c.cfg.EnableAutoCommit {
+		if why == commitAsked || why == commitClose || c.usesPool() && !c.cfg.EnableAutoCommit {
 			o = p.processed
 		}
 		if p.state == positioned && !p.gone {
@@ -99,7 +99,7 @@ func (c *Consumer) consumed(why commitReason) (list []protocol.CommitOffset) {
 
 // sendCommit sends or retries a commit. Outside a stable generation, the commit fails without being sent. Java
 // then throws CommitFailedException, or RebalanceInProgressException during a rebalance.
-func (c *Consumer) attempt(m *commit) {
+func (c *Consumer) sendCommit(m *commit) {
 	switch {
 	case m.done || m.sent:
 	case c.state == unjoined:
@@ -110,7 +110,7 @@ func (c *Consumer) attempt(m *commit) {
 		c.commitFailed(m, m.code)
 	case m.retryAt > c.now:
 		c.wake(min(m.retryAt, m.deadline))
-	case !c.coordinated():
+	case !c.ensureCoordinator():
 		c.wake(m.deadline)
 	default:
 		m.sent = true
@@ -121,19 +121,19 @@ func (c *Consumer) attempt(m *commit) {
 
 func (c *Consumer) commitFailed(m *commit, code protocol.Code) {
 	m.done, m.code = true, code
-	c.fact(Fact{Kind: FactCommitFailed, Code: code, Epoch: c.generation})
+	c.addFact(Fact{Kind: FactCommitFailed, Code: code, Epoch: c.generation})
 	c.wake(c.now)
 }
 
 // handleCommitReply handles the reply to an OffsetCommit.
-func (c *Consumer) committed(k *call, r *protocol.Reply) {
+func (c *Consumer) handleCommitReply(k *call, r *protocol.Reply) {
 	m := k.commit
 	m.sent = false
 	if m.done {
 		return
 	}
 	current := k.generation == c.generation
-	m.code = c.noteCommitted(k, r)
+	m.code = c.recordCommitted(k, r)
 	switch code, r := m.code, reactionTo(callCommit, m.code); {
 	case code == protocol.None:
 		m.done = true
@@ -145,10 +145,10 @@ func (c *Consumer) committed(k *call, r *protocol.Reply) {
 		c.fail(Fact{Code: code}) // Java's commitSync throws these errors.
 	case code == protocol.StaleMemberEpoch && (c.state != stable || m.why == commitAuto):
 		c.commitFailed(m, code) // A retry can succeed only with a newer member epoch.
-	case r.again():
-		c.commitLater(m)
+	case r.isRetry():
+		c.scheduleCommitRetry(m)
 		if r == findsCoordinator {
-			c.lostCoordinator()
+			c.markCoordinatorUnknown()
 		}
 	case r != rejoins || !current || c.isModern() || c.state == alone:
 		c.commitFailed(m, code) // Membership changes are left to the heartbeats.
@@ -157,14 +157,14 @@ func (c *Consumer) committed(k *call, r *protocol.Reply) {
 		c.commitFailed(m, code)
 	default:
 		c.commitFailed(m, code)
-		c.thrownOut(code)
+		c.handleLostMembership(code)
 	}
 }
 
 // scheduleCommitRetry schedules another attempt after a retriable commit error.
-func (c *Consumer) commitLater(m *commit) {
+func (c *Consumer) scheduleCommitRetry(m *commit) {
 	if m.code.RefreshMetadata() {
-		c.outdated()
+		c.invalidateMetadata()
 	}
 	m.retryAt = c.retryAt(&m.failures)
 	switch m.why {
@@ -172,14 +172,14 @@ func (c *Consumer) commitLater(m *commit) {
 		c.autoAt = m.retryAt
 		c.commitFailed(m, m.code)
 	case commitPrepare, commitClose:
-		m.offsets = c.consumed(m.why) // Recompute the offsets: a topic may have been deleted.
+		m.offsets = c.offsetsToCommit(m.why) // Recompute the offsets: a topic may have been deleted.
 		m.done = len(m.offsets) == 0
 	}
 }
 
 // recordCommitted stores and reports the offsets that were committed successfully. It returns the first error code
 // in the reply.
-func (c *Consumer) noteCommitted(k *call, r *protocol.Reply) protocol.Code {
+func (c *Consumer) recordCommitted(k *call, r *protocol.Reply) protocol.Code {
 	body, ok := r.Body.(*protocol.OffsetCommitReply)
 	if r.Code != protocol.None {
 		return r.Code
@@ -200,7 +200,7 @@ func (c *Consumer) noteCommitted(k *call, r *protocol.Reply) protocol.Code {
 		if at, found := c.find(o.Topic, o.Partition); found {
 			c.parts[at].committed, f.ID = o.Offset, c.parts[at].id
 		}
-		c.fact(f)
+		c.addFact(f)
 	}
 	return first
 }
@@ -211,7 +211,7 @@ func (c *Consumer) noteCommitted(k *call, r *protocol.Reply) protocol.Code {
 func (c *Consumer) Close(now protocol.Time) {
 	c.now = max(c.now, now)
 	if c.ended == 0 {
-		c.end(Closed)
+		c.startClosing(Closed)
 	}
 }
 
@@ -222,15 +222,15 @@ func (c *Consumer) Closed() bool { return c.ended == Closed }
 func (c *Consumer) Ended() bool { return c.ended != 0 && c.ended != Closing }
 
 // startClosing begins the shutdown of the consumer, which will end in the given state.
-func (c *Consumer) end(as ConsumerState) {
+func (c *Consumer) startClosing(as ConsumerState) {
 	c.ended, c.endWith = Closing, as
-	c.putDown()
+	c.clearPolledRecords()
 	for _, m := range c.commits {
 		m.done = true
 	}
 	c.preparing = nil
 	if c.cfg.Share {
-		c.settle(true)
+		c.sendAcknowledgements(true)
 	} else if c.commitsInPoll() && c.mayCommit() {
 		c.preparing = c.commitPositions(commitClose)
 	}
@@ -242,8 +242,8 @@ func (c *Consumer) end(as ConsumerState) {
 
 // continueClosing advances the shutdown. It waits for the last commit, then revokes the partitions and leaves the
 // group.
-func (c *Consumer) ending() {
-	if c.ended != Closing || c.waiting(callLeave) || c.waiting(callSettle) || c.preparing != nil && !c.preparing.done ||
+func (c *Consumer) continueClosing() {
+	if c.ended != Closing || c.hasPendingCall(callLeave) || c.hasPendingCall(callSettle) || c.preparing != nil && !c.preparing.done ||
 		c.out != nil && !c.out.Idle() && c.out.state != FatalError {
 		return
 	}
@@ -253,7 +253,7 @@ func (c *Consumer) ending() {
 	}
 	c.revokePartitions(kind, func(*part) bool { return true })
 	left := c.leave("the consumer is being closed")
-	c.reset(true)
+	c.resetMembership(true)
 	c.calls = lists.RemoveFunc(c.calls, func(k call) bool { return k.kind != callLeave })
 	if !left {
 		c.ended = c.endWith

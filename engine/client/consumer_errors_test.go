@@ -59,7 +59,7 @@ func found(epoch int32, offset protocol.Offset) func(protocol.Command) protocol.
 }
 
 // replyOnce answers the next request of a type with r, and then restores the previous handler.
-func (k *coordinator) once(kind string, r protocol.Reply) {
+func (k *coordinator) replyOnce(kind string, r protocol.Reply) {
 	usual := k.answers[kind]
 	k.answers[kind] = func(protocol.Command) protocol.Reply {
 		k.answers[kind] = usual
@@ -69,7 +69,7 @@ func (k *coordinator) once(kind string, r protocol.Reply) {
 
 // fetch answers the next Fetch request with the given records.
 func (k *coordinator) fetch(records []byte) {
-	k.once("Fetch", protocol.Reply{Body: &protocol.FetchReply{Parts: []protocol.FetchedPart{{Topic: 1, Records: records, HighWatermark: 1000}}}})
+	k.replyOnce("Fetch", protocol.Reply{Body: &protocol.FetchReply{Parts: []protocol.FetchedPart{{Topic: 1, Records: records, HighWatermark: 1000}}}})
 }
 
 // run runs the consumer and answers its requests until the given time.
@@ -105,7 +105,7 @@ func (k *coordinator) run(to protocol.Time) {
 }
 
 // replyLate answers the most recent request of a type, which was left unanswered before.
-func (k *coordinator) late(kind string, r protocol.Reply) {
+func (k *coordinator) replyLate(kind string, r protocol.Reply) {
 	for i := len(k.saw) - 1; i >= 0; i-- {
 		if k.saw[i] == kind {
 			r.Token = k.sent[i].Token
@@ -116,7 +116,7 @@ func (k *coordinator) late(kind string, r protocol.Reply) {
 }
 
 // withholdReplies leaves requests of a type unanswered until the returned function is called.
-func (k *coordinator) keep(kind string) (end func()) {
+func (k *coordinator) withholdReplies(kind string) (end func()) {
 	usual := k.answers[kind]
 	k.answers[kind] = nil
 	return func() { k.answers[kind] = usual }
@@ -171,7 +171,7 @@ func TestCommitErrors(t *testing.T) {
 			if err := k.c.Commit(k.now); err != nil {
 				t.Fatal(err)
 			}
-			k.once("OffsetCommit", protocol.Reply{Body: &protocol.OffsetCommitReply{Codes: []protocol.Code{c.code}}})
+			k.replyOnce("OffsetCommit", protocol.Reply{Body: &protocol.OffsetCommitReply{Codes: []protocol.Code{c.code}}})
 			k.run(4_000)
 			if n := k.seen("OffsetCommit"); n != c.commits {
 				t.Errorf("got %d OffsetCommit requests, want %d", n, c.commits)
@@ -208,7 +208,7 @@ func TestJoinAndSyncErrors(t *testing.T) {
 		{"SyncGroup", protocol.InconsistentGroupProtocol, 0, client.Failed},
 	} {
 		k := newCoordinator(t)
-		k.once(c.kind, protocol.Reply{Code: c.code})
+		k.replyOnce(c.kind, protocol.Reply{Code: c.code})
 		k.run(max(c.after, 1_000))
 		if k.state() != c.state || k.fact(client.FactFatal, c.code) != (c.after == 0) {
 			t.Errorf("wrong reaction to %s error %v: got state %d, facts %+v", c.kind, c.code, k.state(), k.facts)
@@ -232,7 +232,7 @@ func TestHeartbeatErrors(t *testing.T) {
 	} {
 		k := newCoordinator(t)
 		k.run(2_000)
-		k.once("Heartbeat", protocol.Reply{Code: c.code})
+		k.replyOnce("Heartbeat", protocol.Reply{Code: c.code})
 		k.run(5_000)
 		member := ""
 		for _, r := range k.sent {
@@ -266,7 +266,7 @@ func TestPositionAndFetchErrors(t *testing.T) {
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			k := newCoordinator(t, "metadata.max.age.ms=100000")
-			k.once(c.kind, c.reply)
+			k.replyOnce(c.kind, c.reply)
 			k.run(0)
 			before := 0
 			switch c.again { // The consumer sends these two requests once at startup anyway.
@@ -312,7 +312,7 @@ func TestRecordsOfEveryKindOfBatch(t *testing.T) {
 		all = append(all, b...)
 	}
 	k := newCoordinator(t, "max.poll.records=2", "commit=after")
-	k.once("OffsetFetch", protocol.Reply{Body: &protocol.OffsetFetchReply{Offsets: []protocol.FetchedOffset{{Topic: "orders", Offset: 1}}}})
+	k.replyOnce("OffsetFetch", protocol.Reply{Body: &protocol.OffsetFetchReply{Offsets: []protocol.FetchedOffset{{Topic: "orders", Offset: 1}}}})
 	k.fetch(all)
 	k.run(1_000)
 	var got []protocol.Offset
@@ -348,7 +348,7 @@ func TestCorruptRecordsAreFatal(t *testing.T) {
 
 func TestAutoCommitThatFailsIsTriedAgainSoon(t *testing.T) {
 	k := newCoordinator(t)
-	k.once("OffsetCommit", protocol.Reply{Code: protocol.NotCoordinator})
+	k.replyOnce("OffsetCommit", protocol.Reply{Code: protocol.NotCoordinator})
 	k.run(5_500)
 	if n := k.seen("OffsetCommit"); n != 2 {
 		t.Errorf("got %d commits, want 2: the auto commit at 5000 ms and its retry", n)
@@ -357,18 +357,18 @@ func TestAutoCommitThatFailsIsTriedAgainSoon(t *testing.T) {
 
 func TestAnswersFromBeforeARebalanceCountForNothing(t *testing.T) {
 	k := newCoordinator(t)
-	end := k.keep("OffsetFetch")
+	end := k.withholdReplies("OffsetFetch")
 	k.run(2_000)
-	k.once("Heartbeat", protocol.Reply{Code: protocol.RebalanceInProgress})
-	restart := k.keep("SyncGroup")
+	k.replyOnce("Heartbeat", protocol.Reply{Code: protocol.RebalanceInProgress})
+	restart := k.withholdReplies("SyncGroup")
 	k.run(3_500)
 	restart()
 	if k.seen("JoinGroup") != 2 {
 		t.Fatalf("got requests %v, want two JoinGroup requests", k.saw)
 	}
-	k.late("SyncGroup", k.answers["SyncGroup"](nil))
+	k.replyLate("SyncGroup", k.answers["SyncGroup"](nil))
 	k.saw[slices.Index(k.saw, "OffsetFetch")] = "the first OffsetFetch"
-	k.late("the first OffsetFetch", protocol.Reply{Body: &protocol.OffsetFetchReply{Offsets: []protocol.FetchedOffset{{Topic: "orders", Offset: 7}}}})
+	k.replyLate("the first OffsetFetch", protocol.Reply{Body: &protocol.OffsetFetchReply{Offsets: []protocol.FetchedOffset{{Topic: "orders", Offset: 7}}}})
 	end()
 	k.run(40_000)
 	var v client.ConsumerView
@@ -380,14 +380,14 @@ func TestAnswersFromBeforeARebalanceCountForNothing(t *testing.T) {
 func TestPartitionsAboutToBeRevokedReturnNothing(t *testing.T) {
 	k := newCoordinator(t)
 	k.run(2_000)
-	k.keep("OffsetCommit")
-	k.once("Heartbeat", protocol.Reply{Code: protocol.RebalanceInProgress})
+	k.withholdReplies("OffsetCommit")
+	k.replyOnce("Heartbeat", protocol.Reply{Code: protocol.RebalanceInProgress})
 	k.run(3_500)
 	if k.seen("OffsetCommit") != 1 || k.seen("JoinGroup") != 1 {
 		t.Fatalf("got requests %v, want one OffsetCommit and one JoinGroup", k.saw)
 	}
-	k.late("Fetch", protocol.Reply{Body: &protocol.FetchReply{Parts: []protocol.FetchedPart{{Topic: 1, Records: numbered(0, 2)}}}})
-	k.late("OffsetCommit", protocol.Reply{Body: &protocol.OffsetCommitReply{Codes: make([]protocol.Code, 1)}})
+	k.replyLate("Fetch", protocol.Reply{Body: &protocol.FetchReply{Parts: []protocol.FetchedPart{{Topic: 1, Records: numbered(0, 2)}}}})
+	k.replyLate("OffsetCommit", protocol.Reply{Body: &protocol.OffsetCommitReply{Codes: make([]protocol.Code, 1)}})
 	k.run(4_000)
 	if k.fact(client.FactPolled, protocol.None) || !k.fact(client.FactRevoked, protocol.None) || k.seen("JoinGroup") != 2 {
 		t.Errorf("got facts %+v, want a revocation and a rejoin without polled records", k.facts)
@@ -396,7 +396,7 @@ func TestPartitionsAboutToBeRevokedReturnNothing(t *testing.T) {
 
 func TestRecordsThatCannotBeCommittedFirstAreNotProcessed(t *testing.T) {
 	k := newCoordinator(t, "commit=before")
-	k.once("OffsetCommit", protocol.Reply{Code: protocol.RebalanceInProgress})
+	k.replyOnce("OffsetCommit", protocol.Reply{Code: protocol.RebalanceInProgress})
 	k.fetch(numbered(0, 5))
 	k.run(1_000)
 	if k.fact(client.FactProcessed, protocol.None) || !k.fact(client.FactCommitFailed, protocol.RebalanceInProgress) {

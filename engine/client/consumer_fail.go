@@ -39,10 +39,10 @@ func (a *AppConfig) Remedy() Remedy {
 }
 
 // canFail reports whether the application is configured to fail on some records.
-func (a *AppConfig) fails() bool { return a.FailKey != "" || a.FailEvery > 0 }
+func (a *AppConfig) canFail() bool { return a.FailKey != "" || a.FailEvery > 0 }
 
 // attemptFails reports whether this attempt to process a record fails, and counts failed attempts.
-func (c *Consumer) cannot(h *handed) bool {
+func (c *Consumer) attemptFails(h *polledRecord) bool {
 	a := &c.cfg.App
 	if !(a.FailKey != "" && string(h.key) == a.FailKey || a.FailEvery > 0 && (int64(h.offset)+1)%a.FailEvery == 0) {
 		return false
@@ -63,12 +63,12 @@ func (c *Consumer) cannot(h *handed) bool {
 
 // handleFailedRecord applies the configured Remedy to a record that failed. Unless it crashes, the application
 // still processes the polled records of other partitions.
-func (c *Consumer) mend(h *handed) {
+func (c *Consumer) handleFailedRecord(h *polledRecord) {
 	tries := h.part.tries
 	if c.cfg.Share {
 		tries = int32(h.deliveries)
 	}
-	c.fact(Fact{Kind: FactFailed, Topic: h.part.topic, ID: h.id, Partition: h.part.index, Offset: h.offset, End: h.end, Epoch: tries, Key: h.key})
+	c.addFact(Fact{Kind: FactFailed, Topic: h.part.topic, ID: h.id, Partition: h.part.index, Offset: h.offset, End: h.end, Epoch: tries, Key: h.key})
 	if remedy := c.cfg.App.Remedy(); c.cfg.Share && remedy != RemedyCrash {
 		c.delivered[c.handAt].failed = true // acknowledgeProcessed releases or rejects it
 		return
@@ -76,7 +76,7 @@ func (c *Consumer) mend(h *handed) {
 	switch c.cfg.App.Remedy() {
 	case RemedyRetry:
 		c.failing.restTo = c.now.Plus(protocol.Time(c.cfg.App.ErrorBackoffMs))
-		c.goTo(h.part, h.part.processed)
+		c.seekTo(h.part, h.part.processed)
 		c.handAt-- // seekTo removed the record, so the loop must revisit this index
 		return
 	case RemedyCrash:
@@ -98,4 +98,4 @@ func (c *Consumer) mend(h *handed) {
 }
 
 // isBackingOff reports whether the application is waiting to retry a failed record.
-func (c *Consumer) rests() bool { return c.failing.restTo > c.now }
+func (c *Consumer) isBackingOff() bool { return c.failing.restTo > c.now }

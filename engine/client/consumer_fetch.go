@@ -9,9 +9,9 @@ import (
 
 // canSendTo reports whether a request for a partition can be sent to a broker now. If not, it schedules a retry or
 // a metadata refresh.
-func (c *Consumer) reachable(p *part, broker int32) bool {
+func (c *Consumer) canSendTo(p *part, broker int32) bool {
 	if broker < 0 {
-		c.outdated() // The partition has no known leader.
+		c.invalidateMetadata() // The partition has no known leader.
 		return false
 	}
 	at := max(p.retryAt, c.usableAt(broker))
@@ -24,13 +24,13 @@ func (c *Consumer) reachable(p *part, broker int32) bool {
 // handlePartitionError schedules a retry for a partition, or fails the consumer if the error is not retriable. All
 // partitions of one reply share retryAt, which starts as 0. Separate backoffs would cost one poll and one request
 // per partition.
-func (c *Consumer) partFailed(kind callKind, p *part, code protocol.Code, retryAt *protocol.Time) {
-	if code != protocol.None && !reactionTo(kind, code).again() {
+func (c *Consumer) handlePartitionError(kind callKind, p *part, code protocol.Code, retryAt *protocol.Time) {
+	if code != protocol.None && !reactionTo(kind, code).isRetry() {
 		c.fail(Fact{Code: code, Topic: p.topic, ID: p.id, Partition: p.index, Offset: p.position})
 		return
 	}
 	if code.RefreshMetadata() {
-		c.outdated()
+		c.invalidateMetadata()
 	}
 	c.retryPart(p, retryAt)
 }
@@ -59,7 +59,7 @@ func (c *Consumer) fetch() {
 		if p.state != positioned || p.paused || p.gone || p.buffered() {
 			continue
 		}
-		if from := c.source(p); c.reachable(p, from) && !slices.Contains(busy, from) {
+		if from := c.fetchSource(p); c.canSendTo(p, from) && !slices.Contains(busy, from) {
 			asked = addPart(asked, callFetch, from, p)
 		}
 	}
@@ -101,7 +101,7 @@ func addPart(calls []call, kind callKind, to int32, p *part) []call {
 
 // fetchSource returns the broker to fetch from: the preferred read replica for client.rack until it expires
 // (KIP-392), otherwise the partition leader.
-func (c *Consumer) source(p *part) int32 {
+func (c *Consumer) fetchSource(p *part) int32 {
 	if p.preferred != 0 && c.now < p.preferTill {
 		return p.preferred
 	}
@@ -111,7 +111,7 @@ func (c *Consumer) source(p *part) int32 {
 
 // handleFetchReply handles the reply to a Fetch. It ignores partitions that were revoked or whose position changed
 // after the request was sent.
-func (c *Consumer) fetched(k *call, r *protocol.Reply) {
+func (c *Consumer) handleFetchReply(k *call, r *protocol.Reply) {
 	body, ok := r.Body.(*protocol.FetchReply)
 	if r.Code != protocol.None || !ok {
 		for _, p := range k.parts {
@@ -147,14 +147,14 @@ func (c *Consumer) fetched(k *call, r *protocol.Reply) {
 		case p.preferred != 0: // The follower returned an error: fall back to the leader.
 			p.preferred = 0
 			if got.Code.RefreshMetadata() {
-				c.outdated()
+				c.invalidateMetadata()
 			}
 		case got.Code == protocol.OffsetOutOfRange:
 			c.resetPosition(p)
-		case !p.lead.hint(got.Leader, got.LeaderEpoch):
-			c.partFailed(callFetch, p, got.Code, &retryAt)
+		case !p.lead.applyHint(got.Leader, got.LeaderEpoch):
+			c.handlePartitionError(callFetch, p, got.Code, &retryAt)
 		default: // The reply named the new leader, so no backoff is needed.
-			c.outdated()
+			c.invalidateMetadata()
 		}
 		if c.ended != 0 {
 			return

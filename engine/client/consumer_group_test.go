@@ -16,7 +16,7 @@ func TestThreeConsumersShareSixPartitions(t *testing.T) {
 		w.topic("orders", 6)
 		a, b, c := w.start("a"), w.start("b"), w.start("c")
 		w.run(10_000)
-		w.divided(6, 2, 2, 2)
+		w.wantPartitionCounts(6, 2, 2, 2)
 		for p := range protocol.Partition(6) {
 			w.produce("orders", p, 10)
 		}
@@ -47,7 +47,7 @@ func TestLeaveRebalancesAtOnce(t *testing.T) {
 	if !c.c.Closed() || c.see().State != client.Closed {
 		t.Errorf("state of c after Close: got %d, want Closed", c.see().State)
 	}
-	w.divided(6, 3, 3)
+	w.wantPartitionCounts(6, 3, 3)
 	if at := w.committedAt("orders", 5); at != 7 {
 		t.Errorf("Close committed offset %d, want 7, the number of processed records", at)
 	}
@@ -59,7 +59,7 @@ func TestCrashIsNoticedAfterTheSessionTimeout(t *testing.T) {
 	w.topic("orders", 6)
 	a, b := w.start("a", "session.timeout.ms=6000"), w.start("b", "session.timeout.ms=6000")
 	w.run(10_000)
-	w.divided(6, 3, 3)
+	w.wantPartitionCounts(6, 3, 3)
 	deadline := a.see().SessionDeadline
 	w.crash(a)
 	w.run(deadline - 1)
@@ -67,7 +67,7 @@ func TestCrashIsNoticedAfterTheSessionTimeout(t *testing.T) {
 		t.Errorf("b owns %d partitions before a's session has expired, want 3", got)
 	}
 	w.run(deadline + 4_000)
-	w.divided(6, 6)
+	w.wantPartitionCounts(6, 6)
 	if fmt.Sprint(w.removed) != "[1]" {
 		t.Errorf("got removal reasons %v, want one session timeout", w.removed)
 	}
@@ -80,9 +80,9 @@ func TestFrozenConsumerFindsItsPartitionsLost(t *testing.T) {
 	w.run(10_300) // just after a's fetch was answered
 	w.lose = func(m *member, _ protocol.Command) (bool, bool) { return m == a, m == a }
 	for len(w.flights) > 0 {
-		w.land()
+		w.deliverFlight()
 	}
-	w.do1(a.session) // disconnect a, so that it gets no replies while frozen
+	w.disconnectSession(a.session) // disconnect a, so that it gets no replies while frozen
 	a.frozen = true
 	w.run(30_000)
 	w.lose = nil
@@ -91,7 +91,7 @@ func TestFrozenConsumerFindsItsPartitionsLost(t *testing.T) {
 	}
 	a.frozen = false
 	w.run(45_000)
-	w.divided(2, 1, 1)
+	w.wantPartitionCounts(2, 1, 1)
 	a.has(t, "rejoining UNKNOWN_MEMBER_ID")
 	a.has(t, "lost NONE orders-")
 }
@@ -119,7 +119,7 @@ func TestSlowHandlerIsPutOutAfterMaxPollInterval(t *testing.T) {
 	w.run(40_000)
 	slow.has(t, "commit failed UNKNOWN_MEMBER_ID")
 	slow.has(t, "lost NONE orders-0")
-	w.divided(2, 1, 1)
+	w.wantPartitionCounts(2, 1, 1)
 	w.count("orders", 0, 5, 0, 5) // Both members processed all five records.
 }
 
@@ -157,7 +157,7 @@ func TestStoppedPollingStillBeats(t *testing.T) {
 	}
 	a.c.StopPolling(false)
 	w.run(30_000)
-	w.divided(2, 2)
+	w.wantPartitionCounts(2, 2)
 	w.count("orders", 0, 3, 0, 0)
 }
 
@@ -166,7 +166,7 @@ func TestStaticMemberRestartsWithoutARebalance(t *testing.T) {
 	w.topic("orders", 4)
 	a, b := w.start("a", "group.instance.id=one"), w.start("b", "group.instance.id=two")
 	w.run(10_000)
-	w.divided(4, 2, 2)
+	w.wantPartitionCounts(4, 2, 2)
 	before, owned, kept := w.rebalances, a.owns(), b.did[client.FactRevoked]
 	w.crash(a)
 	w.run(12_000)
@@ -188,7 +188,7 @@ func TestFencedByAnotherInstance(t *testing.T) {
 		t.Errorf("%+v", v)
 	}
 	a.has(t, "fatal FENCED_INSTANCE_ID")
-	w.divided(2, 2)
+	w.wantPartitionCounts(2, 2)
 }
 
 // TestEagerAgainstCooperative checks how many partitions eager and cooperative members revoke when a new member
@@ -200,11 +200,11 @@ func TestEagerAgainstCooperative(t *testing.T) {
 		strategy := "partition.assignment.strategy=" + assignor
 		a, b := w.start("a", strategy), w.start("b", strategy)
 		w.run(10_000)
-		w.divided(6, 3, 3)
+		w.wantPartitionCounts(6, 3, 3)
 		before := a.did[client.FactRevoked] + b.did[client.FactRevoked]
 		w.start("c", strategy)
 		w.run(25_000)
-		w.divided(6, 2, 2, 2)
+		w.wantPartitionCounts(6, 2, 2, 2)
 		return a.did[client.FactRevoked] + b.did[client.FactRevoked] - before, w
 	}
 	for _, eager := range []string{"range", "roundrobin", "sticky", "range,cooperative-sticky"} {
@@ -227,7 +227,7 @@ func TestCooperativeKeepsProcessingDuringARebalance(t *testing.T) {
 	a := w.start("a", strategy)
 	slow := w.start("slow", strategy, "process=8s")
 	w.run(10_000)
-	w.divided(2, 1, 1)
+	w.wantPartitionCounts(2, 1, 1)
 	slowPart, freePart := protocol.Partition(0), protocol.Partition(1)
 	if slow.owns() == "orders-1" {
 		slowPart, freePart = 1, 0
@@ -245,7 +245,7 @@ func TestCooperativeKeepsProcessingDuringARebalance(t *testing.T) {
 		t.Errorf("member a processed %d records during the rebalance, want 5", len(a.log))
 	}
 	w.run(30_000)
-	w.divided(2, 0, 1, 1)
+	w.wantPartitionCounts(2, 0, 1, 1)
 }
 
 func TestMixedAssignors(t *testing.T) {
@@ -254,7 +254,7 @@ func TestMixedAssignors(t *testing.T) {
 	w.start("a", "partition.assignment.strategy=roundrobin,range")
 	w.start("b", "partition.assignment.strategy=range")
 	w.run(10_000)
-	w.divided(4, 2, 2)
+	w.wantPartitionCounts(4, 2, 2)
 	if g := w.group("g"); g.Protocol != "range" {
 		t.Errorf("got group protocol %s, want range, the only assignor that both members support", g.Protocol)
 	}
@@ -264,7 +264,7 @@ func TestMixedAssignors(t *testing.T) {
 	if c.see().State != client.Failed {
 		t.Errorf("state of c: got %d, want Failed", c.see().State)
 	}
-	w.divided(4, 2, 2)
+	w.wantPartitionCounts(4, 2, 2)
 }
 
 func TestNewPartitionsAreNoticed(t *testing.T) {
@@ -275,18 +275,18 @@ func TestNewPartitionsAreNoticed(t *testing.T) {
 	w.run(10_000)
 	w.do(&protocol.CreatePartitions{Name: "orders", Count: 5})
 	w.run(20_000)
-	w.divided(5, 2, 3)
+	w.wantPartitionCounts(5, 2, 3)
 }
 
 func TestTopicThatAppears(t *testing.T) {
 	w := newWorld(t)
 	w.start("a", "allow.auto.create.topics=false")
 	w.run(10_000)
-	w.divided(0, 0)
+	w.wantPartitionCounts(0, 0)
 	w.topic("orders", 3)
 	w.produce("orders", 1, 4)
 	w.run(13_000)
-	w.divided(3, 3)
+	w.wantPartitionCounts(3, 3)
 	w.count("orders", 1, 4, 0, 0)
 }
 
@@ -300,10 +300,10 @@ func TestTopicDeletedWhileConsuming(t *testing.T) {
 		a := w.start("a", "topics=orders,bills", "metadata.max.age.ms=5000", "allow.auto.create.topics=false", "partition.assignment.strategy="+strategy)
 		b := w.start("b", "topics=orders,bills", "metadata.max.age.ms=5000", "allow.auto.create.topics=false", "partition.assignment.strategy="+strategy)
 		w.run(10_000)
-		w.divided(4, 2, 2)
+		w.wantPartitionCounts(4, 2, 2)
 		w.do(&protocol.DeleteTopic{Name: "orders"})
 		w.run(30_000)
-		w.divided(2, 1, 1)
+		w.wantPartitionCounts(2, 1, 1)
 		w.produce("bills", 0, 3)
 		w.produce("bills", 1, 3)
 		w.run(31_000)
@@ -322,7 +322,7 @@ func TestLeaderWatchesTopicsOfOthers(t *testing.T) {
 	w.start("a")
 	w.start("b", "topics=bills", "metadata.max.age.ms=300000")
 	w.run(10_000)
-	w.divided(4, 2, 2)
+	w.wantPartitionCounts(4, 2, 2)
 }
 
 func TestSubscriptionChanges(t *testing.T) {
@@ -357,7 +357,7 @@ func TestFiftyMembersSettle(t *testing.T) {
 				want[i] = 2
 			}
 		}
-		w.divided(60, want...)
+		w.wantPartitionCounts(60, want...)
 		if g := w.group("g"); g.State != "Stable" || len(g.Members) != 50 || g.Protocol != strategy {
 			t.Errorf("got protocol %s, state %s and %d members; want the chosen assignor, Stable and 50", g.Protocol, g.State, len(g.Members))
 		}
@@ -379,7 +379,7 @@ func TestLostRequestsAreSentAgain(t *testing.T) {
 	w.produce("orders", 0, 10)
 	w.start("a", "request.timeout.ms=2000", "auto.offset.reset=earliest")
 	w.run(60_000)
-	w.divided(2, 2)
+	w.wantPartitionCounts(2, 2)
 	w.count("orders", 0, 10, 0, 0)
 	if len(lost) < 6 {
 		t.Errorf("lost only the request types %v, want at least 6 types", lost)

@@ -5,13 +5,13 @@ import "partita/engine/protocol"
 // VisitFetched calls visit for the records that the consumer has fetched and may still process. Each call stands
 // for the records of a partition from an offset on, and a partition can be visited several times. Revoked
 // partitions are included while the application still processes their records. After Close, nothing is visited.
-func (c *Consumer) Holds(visit func(id protocol.TopicID, index protocol.Partition, from protocol.Offset)) {
+func (c *Consumer) VisitFetched(visit func(id protocol.TopicID, index protocol.Partition, from protocol.Offset)) {
 	if c.ended != 0 {
 		return
 	}
-	held := func(h *handed) { visit(h.id, h.part.index, h.offset) }
+	held := func(h *polledRecord) { visit(h.id, h.part.index, h.offset) }
 	for i := range c.working {
-		held(&c.working[i].handed)
+		held(&c.working[i].polledRecord)
 	}
 	for i := range c.tasks {
 		held(&c.tasks[i])
@@ -24,10 +24,10 @@ func (c *Consumer) Holds(visit func(id protocol.TopicID, index protocol.Partitio
 			visit(p.from, p.index, p.position)
 		}
 		for i := range p.shared {
-			held(&handed{p, p.shared[i]})
+			held(&polledRecord{p, p.shared[i]})
 		}
 	}
 }
 
 // IsReading reports whether the consumer still accepts fetched records, which it does until it starts to close.
-func (c *Consumer) Reads() bool { return c.ended == 0 }
+func (c *Consumer) IsReading() bool { return c.ended == 0 }

@@ -15,39 +15,39 @@ const joinLapse = 5_000
 
 // ensureActiveGroup runs the classic group protocol inside poll. It applies a received assignment, and rejoins the
 // group if needed. It returns when it has to wait for a reply or a backoff.
-func (c *Consumer) coordinate() {
+func (c *Consumer) ensureActiveGroup() {
 	for c.ended == 0 {
 		if c.joinAnswered {
 			if !c.readyToLead() {
 				return
 			}
-			c.joined()
+			c.handleJoinReply()
 			continue
 		}
 		if c.assigned {
-			c.complete()
+			c.completeJoin()
 			continue
 		}
 		// Call this first, so the initial coordinator lookup runs in parallel with the metadata request.
-		known := c.coordinated()
+		known := c.ensureCoordinator()
 		switch {
-		case !c.rejoin, !c.known, !known, c.waiting(callJoin), c.waiting(callSync):
+		case !c.rejoin, !c.known, !known, c.hasPendingCall(callJoin), c.hasPendingCall(callSync):
 			return
 		case c.joinAt > c.now:
 			c.wake(c.joinAt)
 			return
-		case c.needsPrepare && !c.prepare():
+		case c.needsPrepare && !c.prepareJoin():
 			return
 		}
-		c.join()
+		c.sendJoinGroup()
 	}
 }
 
 // prepareJoin revokes partitions before JoinGroup (Java's onJoinPrepare). An eager member revokes all partitions,
 // a cooperative member only those of unsubscribed topics. With auto commit it commits first, and returns false
 // while that commit is pending.
-func (c *Consumer) prepare() bool {
-	if !c.commitFirst() {
+func (c *Consumer) prepareJoin() bool {
+	if !c.commitBeforeRevoking() {
 		return false
 	}
 	c.needsPrepare, c.prepareTill, c.preparing = false, 0, nil
@@ -65,7 +65,7 @@ func (c *Consumer) prepare() bool {
 
 // commitBeforeRevoking runs the auto commit before partitions are revoked. It returns false while the commit is
 // pending, for at most max.poll.interval.ms.
-func (c *Consumer) commitFirst() bool {
+func (c *Consumer) commitBeforeRevoking() bool {
 	if c.commitsInPoll() && c.prepareTill == 0 {
 		c.prepareTill = c.now.Plus(protocol.Time(c.cfg.MaxPollIntervalMs))
 		c.preparing = c.commitPositions(commitPrepare)
@@ -91,17 +91,17 @@ func (c *Consumer) revokePartitions(kind FactKind, gone func(*part) bool) {
 		if p.revoked = gone(p); p.revoked {
 			p.forgetFetched()
 			p.unfinished = nil
-			c.fact(Fact{Kind: kind, Topic: p.topic, ID: p.id, Partition: p.index, Offset: p.position, Epoch: epoch})
+			c.addFact(Fact{Kind: kind, Topic: p.topic, ID: p.id, Partition: p.index, Offset: p.position, Epoch: epoch})
 		}
 		return p.revoked
 	})
 	c.queue = lists.RemoveFunc(c.queue, func(p *part) bool { return p.revoked })
-	c.tasks = lists.RemoveFunc(c.tasks, func(h handed) bool { return h.part.revoked })
-	c.forget(callOffsets) // A pending OffsetFetch could return stale offsets for these partitions.
+	c.tasks = lists.RemoveFunc(c.tasks, func(h polledRecord) bool { return h.part.revoked })
+	c.abandonCalls(callOffsets) // A pending OffsetFetch could return stale offsets for these partitions.
 }
 
 // sendJoinGroup sends a JoinGroup request with a subscription for each configured assignor.
-func (c *Consumer) join() {
+func (c *Consumer) sendJoinGroup() {
 	c.state, c.joinedWith = joining, c.subscribed
 	cmd := &protocol.JoinGroup{
 		Group: c.cfg.GroupID, Member: c.memberID, Instance: c.cfg.GroupInstanceID,
@@ -110,7 +110,7 @@ func (c *Consumer) join() {
 	}
 	for _, name := range c.cfg.Assignors {
 		a, _ := assign.Named(name)
-		s := assign.Subscription{Topics: c.subscribed, Owned: c.owned(), Generation: c.generation, Rack: c.cfg.ClientRack,
+		s := assign.Subscription{Topics: c.subscribed, Owned: c.ownedPartitions(), Generation: c.generation, Rack: c.cfg.ClientRack,
 			UserData: a.UserData(c.lastGiven, c.lastGeneration)}
 		cmd.Protocols = append(cmd.Protocols, protocol.JoinProtocol{Name: name, Metadata: s.Append(nil, assign.ProtocolVersion)})
 	}
@@ -119,7 +119,7 @@ func (c *Consumer) join() {
 }
 
 // ownedPartitions returns the consumer's assigned partitions, grouped by topic.
-func (c *Consumer) owned() (list []assign.TopicPartitions) {
+func (c *Consumer) ownedPartitions() (list []assign.TopicPartitions) {
 	for _, p := range c.parts {
 		if n := len(list); n == 0 || list[n-1].Topic != p.topic {
 			list = append(list, assign.TopicPartitions{Topic: p.topic})
@@ -132,7 +132,7 @@ func (c *Consumer) owned() (list []assign.TopicPartitions) {
 
 // handleJoinReply handles the stored JoinGroup reply. Only poll calls it: the heartbeat thread is idle during a
 // join, so no thread reads the reply between polls.
-func (c *Consumer) joined() {
+func (c *Consumer) handleJoinReply() {
 	r := c.joinReply
 	c.joinReply, c.joinAnswered = protocol.Reply{}, false
 	body, ok := r.Body.(*protocol.JoinGroupReply)
@@ -143,51 +143,51 @@ func (c *Consumer) joined() {
 	case protocol.None:
 		c.memberID, c.generation, c.protocol = strings.Clone(body.Member), body.Generation, strings.Clone(body.Protocol)
 		c.state, c.joinFail = completing, 0
-		c.startBeating()
-		c.sync(body)
+		c.startHeartbeats()
+		c.sendSyncGroup(body)
 	case protocol.MemberIDRequired:
-		c.reset(true)
+		c.resetMembership(true)
 		if ok {
 			c.memberID = strings.Clone(body.Member)
 		}
 	default:
-		c.joinFailed(callJoin, r.Code)
+		c.handleJoinError(callJoin, r.Code)
 	}
 }
 
 // handleJoinError handles an error from JoinGroup or SyncGroup.
-func (c *Consumer) joinFailed(kind callKind, code protocol.Code) {
+func (c *Consumer) handleJoinError(kind callKind, code protocol.Code) {
 	switch r := reactionTo(kind, code); {
 	case r == givesUp:
 		c.fail(Fact{Code: code})
-	case r.again():
+	case r.isRetry():
 		c.rejoin, c.joinAt = true, c.retryAt(&c.joinFail)
 	case code != protocol.RebalanceInProgress:
-		c.thrownOut(code)
+		c.handleLostMembership(code)
 	case kind == callSync:
-		c.fact(Fact{Kind: FactRejoining, Code: code, Epoch: c.generation})
+		c.addFact(Fact{Kind: FactRejoining, Code: code, Epoch: c.generation})
 	}
 }
 
 // sendSyncGroup sends a SyncGroup request. The group leader includes the assignments of all members.
-func (c *Consumer) sync(joined *protocol.JoinGroupReply) {
+func (c *Consumer) sendSyncGroup(joined *protocol.JoinGroupReply) {
 	cmd := &protocol.SyncGroup{Group: c.cfg.GroupID, Member: c.memberID, Instance: c.cfg.GroupInstanceID,
 		Generation: c.generation, ProtocolType: "consumer", Protocol: c.protocol}
 	if joined.Leader == c.memberID {
-		cmd.Assignments = c.lead(joined)
+		cmd.Assignments = c.computeAssignments(joined)
 	}
 	c.send(call{kind: callSync, to: -c.coordinator}, cmd)
 }
 
 // handleSyncReply handles the reply to SyncGroup. It stores the assignment for the next poll.
-func (c *Consumer) synced(r *protocol.Reply) {
+func (c *Consumer) handleSyncReply(r *protocol.Reply) {
 	body, ok := r.Body.(*protocol.SyncGroupReply)
 	code := r.Code
 	if code == protocol.None && !ok {
 		code = protocol.UnknownServerError
 	}
 	if c.rejoin = code != protocol.None; c.rejoin {
-		c.joinFailed(callSync, code)
+		c.handleJoinError(callSync, code)
 		return
 	}
 	c.state, c.assignment, c.assigned = stable, body.Assignment, true
@@ -196,7 +196,7 @@ func (c *Consumer) synced(r *protocol.Reply) {
 
 // completeJoin applies the received assignment (Java's onJoinComplete). A cooperative member revokes the
 // partitions that it lost, and then rejoins so that other members can get them (KIP-429).
-func (c *Consumer) complete() {
+func (c *Consumer) completeJoin() {
 	bytes := c.assignment
 	c.assignment, c.assigned = nil, false
 	a, err := assign.ParseAssignment(bytes)
@@ -206,7 +206,7 @@ func (c *Consumer) complete() {
 	}
 	c.needsPrepare, c.everJoined = true, true
 	c.joinedAs = c.membership.metadata(&c.cfg)
-	c.fact(Fact{Kind: FactJoined, Epoch: c.generation})
+	c.addFact(Fact{Kind: FactJoined, Epoch: c.generation})
 	for _, t := range a.Partitions {
 		if !slices.Contains(c.subscribed, t.Topic) { // The subscription changed after the join.
 			c.rejoin = true
@@ -218,7 +218,7 @@ func (c *Consumer) complete() {
 		kept := map[*part]bool{}
 		for _, t := range a.Partitions {
 			for _, index := range t.Partitions {
-				kept[c.held(t.Topic, protocol.Partition(index))] = true
+				kept[c.ownedPart(t.Topic, protocol.Partition(index))] = true
 			}
 		}
 		c.revokePartitions(FactRevoked, func(p *part) bool { return !kept[p] })
@@ -231,12 +231,12 @@ func (c *Consumer) complete() {
 			c.addPartition(t.Topic, protocol.Partition(index))
 		}
 	}
-	c.watch()
+	c.rejoinIfTopicsChanged()
 }
 
 // applyManualAssignment replaces the group join for a consumer that uses assign(). It adds each requested
 // partition as soon as the metadata contains it.
-func (c *Consumer) takeAssigned() {
+func (c *Consumer) applyManualAssignment() {
 	if c.known && c.state != alone {
 		c.state, c.autoAt = alone, c.now.Plus(protocol.Time(c.cfg.AutoCommitIntervalMs))
 	}
@@ -254,9 +254,9 @@ func (c *Consumer) addPartition(topic string, index protocol.Partition) {
 		return
 	}
 	p := &part{topic: strings.Clone(topic), index: index, position: -1, processed: -1, began: -1, committed: -1, hw: -1, epoch: -1, lead: unknownLeader, seen: unknownLeader}
-	c.place(p)
+	c.updatePartMetadata(p)
 	c.parts = lists.InsertAt(c.parts, i, p)
-	c.fact(Fact{Kind: FactAssigned, Topic: p.topic, ID: p.id, Partition: index, Offset: -1, Epoch: c.generation})
+	c.addFact(Fact{Kind: FactAssigned, Topic: p.topic, ID: p.id, Partition: index, Offset: -1, Epoch: c.generation})
 }
 
 func (c *Consumer) find(topic string, index protocol.Partition) (int, bool) {
@@ -270,7 +270,7 @@ func (c *Consumer) find(topic string, index protocol.Partition) (int, bool) {
 }
 
 // ownedPart returns an assigned partition, or nil if the consumer does not own it.
-func (c *Consumer) held(topic string, index protocol.Partition) *part {
+func (c *Consumer) ownedPart(topic string, index protocol.Partition) *part {
 	if i, ok := c.find(topic, index); ok {
 		return c.parts[i]
 	}

@@ -22,7 +22,7 @@ func subscriptions(joined *protocol.JoinGroupReply) (members []assign.Member, to
 		members = append(members, assign.Member{ID: m.Member, Instance: m.Instance, Subscription: s})
 		topics = append(topics, s.Topics...)
 	}
-	return members, lists.SortOnce(topics), nil
+	return members, lists.SortUnique(topics), nil
 }
 
 // readyToLead reports whether the JoinGroup reply can be handled now. A group leader first fetches the metadata of
@@ -41,7 +41,7 @@ func (c *Consumer) readyToLead() bool {
 			if !c.wanted {
 				c.wanted, c.askAt = true, 0
 			}
-			c.refresh()
+			c.refreshMetadata()
 			return false
 		}
 	}
@@ -50,7 +50,7 @@ func (c *Consumer) readyToLead() bool {
 
 // computeAssignments runs the group's assignor and returns the assignment of each member. The coordinator can ask
 // a returning static leader to skip this step (KIP-814).
-func (c *Consumer) lead(joined *protocol.JoinGroupReply) (list []protocol.MemberAssignment) {
+func (c *Consumer) computeAssignments(joined *protocol.JoinGroupReply) (list []protocol.MemberAssignment) {
 	members, _, err := subscriptions(joined)
 	if err != nil {
 		c.fail(Fact{Code: protocol.InconsistentGroupProtocol})

@@ -61,30 +61,30 @@ func (m *membership) mayCommit() bool { return m.state == stable || m.state == a
 
 // runHeartbeatThread models Java's heartbeat thread for a classic group. It sends heartbeats, and leaves the group
 // if the application has not polled for max.poll.interval.ms.
-func (c *Consumer) background() {
+func (c *Consumer) runHeartbeatThread() {
 	if c.inPoll() {
 		c.lastPoll = c.now
 	}
 	switch {
 	case !c.inGroup():
 	case c.now >= c.pollDeadline():
-		c.fact(Fact{Kind: FactPollTimeout, Epoch: c.generation})
+		c.addFact(Fact{Kind: FactPollTimeout, Epoch: c.generation})
 		c.leave("consumer poll timeout has expired.")
-		c.reset(true)
-	case c.now >= c.beatAt && !c.waiting(callHeartbeat) && c.coordinated():
+		c.resetMembership(true)
+	case c.now >= c.beatAt && !c.hasPendingCall(callHeartbeat) && c.ensureCoordinator():
 		c.beatAt = c.now.Plus(protocol.Time(c.cfg.HeartbeatIntervalMs))
-		c.send(call{kind: callHeartbeat, to: -c.coordinator, deadline: requestEnds(c.now, min(c.cfg.RequestTimeoutMs, c.cfg.SessionTimeoutMs))},
+		c.send(call{kind: callHeartbeat, to: -c.coordinator, deadline: requestDeadline(c.now, min(c.cfg.RequestTimeoutMs, c.cfg.SessionTimeoutMs))},
 			&protocol.Heartbeat{Group: c.cfg.GroupID, Member: c.memberID, Instance: c.cfg.GroupInstanceID, Generation: c.generation})
 	}
 }
 
 // heartbeatThreadDeadline returns the time of the heartbeat thread's next action.
-func (c *Consumer) backgroundAt() protocol.Time {
+func (c *Consumer) heartbeatThreadDeadline() protocol.Time {
 	at := never
 	if !c.inGroup() {
 		return at
 	}
-	if !c.waiting(callHeartbeat) && c.coordinator >= 0 {
+	if !c.hasPendingCall(callHeartbeat) && c.coordinator >= 0 {
 		at = max(c.beatAt, c.usableAt(-c.coordinator))
 	}
 	if !c.inPoll() {
@@ -99,7 +99,7 @@ func (c *Consumer) pollDeadline() protocol.Time {
 
 // ensureCoordinator reports whether the coordinator is known and its connection is usable. If the coordinator is
 // unknown, it sends FindCoordinator.
-func (c *Consumer) coordinated() bool {
+func (c *Consumer) ensureCoordinator() bool {
 	at := c.findAt
 	if c.coordinator >= 0 {
 		at = c.usableAt(-c.coordinator)
@@ -109,19 +109,19 @@ func (c *Consumer) coordinated() bool {
 		c.wake(at)
 	case c.coordinator >= 0:
 		return true
-	case !c.waiting(callFind):
+	case !c.hasPendingCall(callFind):
 		c.send(call{kind: callFind}, &protocol.FindCoordinator{Key: c.cfg.GroupID})
 	}
 	return false
 }
 
 // handleFindCoordinatorReply stores the coordinator from the reply, or handles the error.
-func (c *Consumer) found(r *protocol.Reply) {
+func (c *Consumer) handleFindCoordinatorReply(r *protocol.Reply) {
 	body, ok := r.Body.(*protocol.FindCoordinatorReply)
 	switch {
 	case r.Code == protocol.None && ok:
 		c.coordinator, c.findFail = body.Broker, 0
-	case reactionTo(callFind, r.Code).again():
+	case reactionTo(callFind, r.Code).isRetry():
 		c.findAt = c.retryAt(&c.findFail)
 	default:
 		c.fail(Fact{Code: r.Code})
@@ -129,16 +129,16 @@ func (c *Consumer) found(r *protocol.Reply) {
 }
 
 // markCoordinatorUnknown forgets the coordinator and closes its connection, like the Java method of the same name.
-func (c *Consumer) lostCoordinator() {
+func (c *Consumer) markCoordinatorUnknown() {
 	if to := c.coordinator; to >= 0 {
 		c.coordinator = -1
-		c.hangUp(-to)
+		c.handleDisconnect(-to)
 	}
 }
 
 // startHeartbeats resets the heartbeat timers after a successful JoinGroup.
-func (c *Consumer) startBeating() {
-	c.forget(callHeartbeat)
+func (c *Consumer) startHeartbeats() {
+	c.abandonCalls(callHeartbeat)
 	c.sessionFrom, c.lastPoll, c.beatFail = c.now, c.now, 0
 	c.beatAt = c.now.Plus(protocol.Time(c.cfg.HeartbeatIntervalMs))
 }
@@ -155,12 +155,12 @@ func (c *Consumer) handleHeartbeatReply(k *call, code protocol.Code) {
 		c.sessionFrom, c.beatFail = c.now, 0
 		if c.state == stable && !c.rejoin {
 			c.rejoin = true
-			c.fact(Fact{Kind: FactRejoining, Code: code, Epoch: c.generation})
+			c.addFact(Fact{Kind: FactRejoining, Code: code, Epoch: c.generation})
 		}
 	case r == givesUp:
 		c.fail(Fact{Code: code})
 	case r == rejoins:
-		c.thrownOut(code)
+		c.handleLostMembership(code)
 	default:
 		c.beatAt = c.retryAt(&c.beatFail)
 	}
@@ -168,24 +168,24 @@ func (c *Consumer) handleHeartbeatReply(k *call, code protocol.Code) {
 
 // handleLostMembership handles an error for an unknown member or generation. The next poll reports the partitions
 // as lost and rejoins. After ILLEGAL_GENERATION, the member keeps its id.
-func (c *Consumer) thrownOut(code protocol.Code) {
-	c.fact(Fact{Kind: FactRejoining, Code: code, Epoch: c.generation})
-	c.reset(code != protocol.IllegalGeneration)
+func (c *Consumer) handleLostMembership(code protocol.Code) {
+	c.addFact(Fact{Kind: FactRejoining, Code: code, Epoch: c.generation})
+	c.resetMembership(code != protocol.IllegalGeneration)
 }
 
 // resetMembership is Java's resetStateAndRejoin. The next poll reports all partitions as lost and rejoins, even if
 // it has already prepared a join. With memberToo, the member id is cleared as well.
-func (c *Consumer) reset(memberToo bool) {
+func (c *Consumer) resetMembership(memberToo bool) {
 	c.state, c.generation, c.protocol = unjoined, -1, ""
 	c.rejoin, c.needsPrepare, c.joinAnswered, c.assigned = true, true, false, false
 	c.assignment = nil
 	if memberToo {
 		c.memberID = ""
 	}
-	c.forget(callJoin)
-	c.forget(callSync)
-	c.forget(callHeartbeat)
-	c.forget(callBeat)
+	c.abandonCalls(callJoin)
+	c.abandonCalls(callSync)
+	c.abandonCalls(callHeartbeat)
+	c.abandonCalls(callBeat)
 }
 
 // leave sends a request to leave the group, and reports whether it did. In a classic group, static members do not
@@ -210,11 +210,11 @@ func (c *Consumer) fail(f Fact) {
 	}
 	f.Kind = FactFatal
 	c.fatal = f.Code
-	c.fact(f)
+	c.addFact(f)
 	if f.Code != protocol.FencedInstanceID {
-		c.end(Failed)
+		c.startClosing(Failed)
 		return
 	}
-	c.reset(true)
-	c.end(Fenced)
+	c.resetMembership(true)
+	c.startClosing(Fenced)
 }

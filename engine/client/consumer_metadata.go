@@ -33,14 +33,14 @@ type topic struct {
 
 // subscribe replaces the subscription and requests a metadata refresh.
 func (c *Consumer) subscribe(topics []string) {
-	c.subscribed = lists.SortOnce(append(topics[:0:0], topics...))
+	c.subscribed = lists.SortUnique(append(topics[:0:0], topics...))
 	c.wanted, c.askFail, c.askAt = true, 0, 0
 }
 
 // metadataTopics returns the topics to request metadata for. For the group leader, they include the topics of all
 // members.
-func (c *Consumer) watched() []string {
-	return lists.SortOnce(append(append(c.subscribed[:0:0], c.subscribed...), c.groupWide...))
+func (c *Consumer) metadataTopics() []string {
+	return lists.SortUnique(append(append(c.subscribed[:0:0], c.subscribed...), c.groupWide...))
 }
 
 // topicNamed returns the cached metadata of a topic, and reports whether the topic exists.
@@ -54,25 +54,25 @@ func (c *Consumer) topicNamed(name string) (topic, bool) {
 
 // refreshMetadata sends a Metadata request if a refresh was requested or the cache is older than
 // metadata.max.age.ms.
-func (c *Consumer) refresh() {
+func (c *Consumer) refreshMetadata() {
 	at := protocol.Time(0)
 	if c.known && !c.wanted {
 		at = c.learnedAt.Plus(protocol.Time(c.cfg.MetadataMaxAgeMs))
 	}
 	at = max(at, c.askAt)
 	switch {
-	case c.waiting(callMetadata):
+	case c.hasPendingCall(callMetadata):
 	case at > c.now:
 		c.wake(at)
 	default:
-		c.askedFor = c.watched()
+		c.askedFor = c.metadataTopics()
 		c.send(call{kind: callMetadata}, &protocol.Metadata{All: c.cfg.Pattern != "", Names: c.askedFor, Create: c.cfg.AllowAutoCreate})
 	}
 }
 
 // applyMetadata handles a Metadata reply. If a topic does not exist, it schedules another request soon, to detect
 // when the topic is created.
-func (c *Consumer) learn(r *protocol.Reply) {
+func (c *Consumer) applyMetadata(r *protocol.Reply) {
 	body, ok := r.Body.(*protocol.MetadataReply)
 	if r.Code != protocol.None || !ok {
 		c.askAt = c.retryAt(&c.askFail)
@@ -95,7 +95,7 @@ func (c *Consumer) learn(r *protocol.Reply) {
 	ts := c.topics
 	lists.SortBy(len(ts), func(i, j int) bool { return ts[i].name < ts[j].name }, func(i, j int) { ts[i], ts[j] = ts[j], ts[i] })
 	for _, p := range c.parts {
-		c.place(p)
+		c.updatePartMetadata(p)
 	}
 	if !c.wanted {
 		c.askFail = 0
@@ -106,14 +106,14 @@ func (c *Consumer) learn(r *protocol.Reply) {
 		c.askFail = failures
 	}
 	if c.cfg.Pattern != "" && !c.isModern() {
-		c.match()
+		c.matchPattern()
 	}
-	c.watch()
+	c.rejoinIfTopicsChanged()
 }
 
 // matchPattern subscribes to the topics that match the pattern, as the Java client does in a classic group. With
 // KIP-848 the coordinator does the matching. If the topics change, rejoinIfTopicsChanged triggers a rejoin.
-func (c *Consumer) match() {
+func (c *Consumer) matchPattern() {
 	var names []string
 	for i := range c.topics {
 		if c.cfg.Subscribes(c.topics[i].name) {
@@ -124,34 +124,34 @@ func (c *Consumer) match() {
 }
 
 // invalidateMetadata requests a metadata refresh, after a sign that the cache is stale.
-func (c *Consumer) outdated() { c.wanted = true }
+func (c *Consumer) invalidateMetadata() { c.wanted = true }
 
 // updatePartMetadata updates a partition's topic id and leader from the cached metadata. A partition that is
 // missing there may be newer than the cache. Like the Java client, the consumer then refreshes the metadata at
 // once instead of waiting for metadata.max.age.ms.
-func (c *Consumer) place(p *part) {
+func (c *Consumer) updatePartMetadata(p *part) {
 	t, ok := c.topicNamed(p.topic)
 	p.gone = !ok || int32(p.index) >= t.count
 	if p.gone {
-		c.outdated()
+		c.invalidateMetadata()
 		return
 	}
 	if p.id != t.id { // first lookup, or the topic was deleted and recreated
-		c.renamed(p, p.id)
+		c.handleTopicIDChange(p, p.id)
 		p.id, p.lead, p.epoch = t.id, unknownLeader, -1
 	}
-	p.lead.learn(&t.leaders[p.index])
+	p.lead.applyMetadata(&t.leaders[p.index])
 }
 
 // rejoinIfTopicsChanged triggers a rejoin if the member's pattern now matches different topics. The group leader
 // also rejoins if the topic metadata has changed since its last assignment.
-func (c *Consumer) watch() {
+func (c *Consumer) rejoinIfTopicsChanged() {
 	if c.state == stable && !c.rejoin && c.cfg.Pattern != "" && !slices.Equal(c.joinedWith, c.subscribed) && !c.isModern() {
 		c.rejoin = true
-		c.fact(Fact{Kind: FactRejoining, Epoch: c.generation})
+		c.addFact(Fact{Kind: FactRejoining, Epoch: c.generation})
 	}
 	if c.leads && c.state == stable && !c.rejoin && !slices.EqualFunc(c.groupTopics(), c.divided, c.sameForAssignor) {
 		c.rejoin = true
-		c.fact(Fact{Kind: FactRejoining, Epoch: c.generation})
+		c.addFact(Fact{Kind: FactRejoining, Epoch: c.generation})
 	}
 }

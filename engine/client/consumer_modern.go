@@ -29,14 +29,14 @@ func (c *Consumer) newMemberID() string {
 	const digits = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_"
 	var id [22]byte
 	for i := range id {
-		id[i] = digits[draw(&c.chance, 64)]
+		id[i] = digits[randomBelow(&c.chance, 64)]
 	}
 	return string(id[:])
 }
 
 // runModernHeartbeatThread models the background thread for KIP-848 and share groups. It sends heartbeats, and
 // leaves the group if the application has not polled for max.poll.interval.ms.
-func (c *Consumer) beat() {
+func (c *Consumer) runModernHeartbeatThread() {
 	if c.inPoll() {
 		c.lastPoll, c.stale = c.now, false
 	}
@@ -46,23 +46,23 @@ func (c *Consumer) beat() {
 	}
 	switch {
 	case c.state == stable && c.now >= c.pollDeadline():
-		c.fact(Fact{Kind: FactPollTimeout, Epoch: c.generation})
+		c.addFact(Fact{Kind: FactPollTimeout, Epoch: c.generation})
 		c.leave("")
-		c.outOfGroup()
+		c.markOutOfGroup()
 		c.stale = true
 		return
-	case c.waiting(callBeat) || c.stale || c.lost:
+	case c.hasPendingCall(callBeat) || c.stale || c.lost:
 	case at > c.now:
 		c.wake(at)
-	case c.coordinated():
-		c.sendBeat()
+	case c.ensureCoordinator():
+		c.sendGroupHeartbeat()
 	}
 	if c.state == stable && !c.inPoll() {
 		c.wake(c.pollDeadline())
 	}
 }
 
-func (c *Consumer) sendBeat() {
+func (c *Consumer) sendGroupHeartbeat() {
 	cmd := &protocol.ConsumerGroupHeartbeat{Group: c.cfg.GroupID, Member: c.memberID, Instance: c.cfg.GroupInstanceID,
 		Epoch: max(0, c.generation), RebalanceTimeoutMs: -1}
 	if c.state != stable {
@@ -83,12 +83,12 @@ func (c *Consumer) sendBeat() {
 	}
 	c.tell, c.owns, c.hurry = false, false, false
 	c.beatAt = c.now.Plus(protocol.Time(c.cfg.HeartbeatIntervalMs)) // until the reply sets the interval
-	c.send(call{kind: callBeat, to: -c.coordinator}, c.beatCommand(cmd))
+	c.send(call{kind: callBeat, to: -c.coordinator}, c.heartbeatCommand(cmd))
 }
 
 // heartbeatCommand converts a heartbeat to a ShareGroupHeartbeat for a share consumer, and returns it unchanged
 // otherwise.
-func (c *Consumer) beatCommand(cmd *protocol.ConsumerGroupHeartbeat) protocol.Command {
+func (c *Consumer) heartbeatCommand(cmd *protocol.ConsumerGroupHeartbeat) protocol.Command {
 	if !c.cfg.Share {
 		return cmd
 	}
@@ -121,30 +121,30 @@ func (c *Consumer) handleGroupHeartbeatReply(k *call, r *protocol.Reply) {
 			c.state, c.generation, c.everJoined, c.protocol = stable, body.Epoch, true, c.cfg.GroupRemoteAssignor
 			c.lastGeneration = body.Epoch
 			c.joinedAs = c.membership.metadata(&c.cfg)
-			c.fact(Fact{Kind: FactJoined, Epoch: c.generation})
+			c.addFact(Fact{Kind: FactJoined, Epoch: c.generation})
 		}
 		if body.Assigned {
 			c.target, c.targeted = body.Assignment, true
 		}
 	case reactionTo(callBeat, code) == rejoins:
-		c.fact(Fact{Kind: FactRejoining, Code: code, Epoch: c.generation})
-		c.outOfGroup()
+		c.addFact(Fact{Kind: FactRejoining, Code: code, Epoch: c.generation})
+		c.markOutOfGroup()
 		// Wait 1 ms. Otherwise repeated refusals would loop forever without advancing the simulated time.
 		if k.sent == c.now {
 			c.beatAt++
 		}
-	case code == protocol.None || reactionTo(callBeat, code).again():
+	case code == protocol.None || reactionTo(callBeat, code).isRetry():
 		c.tell, c.owns = true, c.generation > 0 // The last heartbeat may be lost: resend all fields.
 		c.beatAt = c.retryAt(&c.beatFail)
 	default:
-		c.outOfGroup()
+		c.markOutOfGroup()
 		c.fail(Fact{Code: code})
 	}
 }
 
 // markOutOfGroup resets the membership after the member has left or was removed. Its partitions are lost.
-func (c *Consumer) outOfGroup() {
-	c.reset(false)
+func (c *Consumer) markOutOfGroup() {
+	c.resetMembership(false)
 	c.modern = modern{lost: len(c.parts) > 0}
 	c.beatAt = c.now
 }
@@ -164,18 +164,18 @@ func (c *Consumer) reconcile() {
 	for _, t := range c.target {
 		name := c.nameOf(t.Topic)
 		if name == "" {
-			c.outdated() // The cached metadata does not have this topic id yet.
+			c.invalidateMetadata() // The cached metadata does not have this topic id yet.
 			return
 		}
 		count += len(t.Partitions)
 		for _, index := range t.Partitions {
-			if p := c.held(name, index); p != nil && p.id == t.Topic {
+			if p := c.ownedPart(name, index); p != nil && p.id == t.Topic {
 				kept[p] = true
 			}
 		}
 	}
 	changes := count != len(c.parts) || len(kept) != len(c.parts)
-	if changes && !c.cfg.Share && !c.commitFirst() {
+	if changes && !c.cfg.Share && !c.commitBeforeRevoking() {
 		return
 	}
 	c.preparing, c.prepareTill = nil, 0
@@ -213,7 +213,7 @@ func (c *Consumer) leaveModern() bool {
 	if c.cfg.GroupInstanceID != "" && !c.cfg.Share {
 		epoch = -2
 	}
-	c.send(call{kind: callLeave, to: -c.coordinator}, c.beatCommand(&protocol.ConsumerGroupHeartbeat{Group: c.cfg.GroupID, Member: c.memberID,
+	c.send(call{kind: callLeave, to: -c.coordinator}, c.heartbeatCommand(&protocol.ConsumerGroupHeartbeat{Group: c.cfg.GroupID, Member: c.memberID,
 		Instance: c.cfg.GroupInstanceID, Epoch: epoch, RebalanceTimeoutMs: -1}))
 	return true
 }

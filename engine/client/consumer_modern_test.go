@@ -20,22 +20,22 @@ func TestModernGroupDividesAndRebalances(t *testing.T) {
 		pairs := []string{"group.protocol=consumer", "group.remote.assignor=" + assignor, "process=20", "max.poll.records=5", "commit=after"}
 		a := w.start("a", pairs...)
 		w.run(10_000)
-		w.divided(6, 6)
+		w.wantPartitionCounts(6, 6)
 		b := w.start("b", pairs...)
 		w.run(30_000)
-		w.divided(6, 3, 3)
+		w.wantPartitionCounts(6, 3, 3)
 		c := w.start("c", pairs...)
 		w.run(60_000)
-		w.divided(6, 2, 2, 2)
+		w.wantPartitionCounts(6, 2, 2, 2)
 		b.c.Close(w.now)
 		w.run(90_000)
-		w.divided(6, 3, 3)
+		w.wantPartitionCounts(6, 3, 3)
 		if !b.c.Closed() {
 			t.Error("b has not finished closing")
 		}
 		w.crash(c)
 		w.run(200_000)
-		w.divided(6, 6)
+		w.wantPartitionCounts(6, 6)
 		for p := range protocol.Partition(6) {
 			for o := range 50 {
 				if w.times[fmt.Sprintf("orders-%d@%d", p, o)] != 1 {
@@ -58,7 +58,7 @@ func TestModernMemberThatDoesNotPollIsOutAndComesBack(t *testing.T) {
 	a := w.start("a", "group.protocol=consumer", "max.poll.interval.ms=10000")
 	b := w.start("b", "group.protocol=consumer", "max.poll.interval.ms=10000")
 	w.run(20_000)
-	w.divided(2, 1, 1)
+	w.wantPartitionCounts(2, 1, 1)
 	a.c.StopPolling(true)
 	w.run(40_000)
 	if got := b.owns(); got != "orders-0 orders-1" {
@@ -69,7 +69,7 @@ func TestModernMemberThatDoesNotPollIsOutAndComesBack(t *testing.T) {
 	}
 	a.c.StopPolling(false)
 	w.run(70_000)
-	w.divided(2, 1, 1)
+	w.wantPartitionCounts(2, 1, 1)
 	a.has(t, "lost NONE orders-0")
 }
 
@@ -83,7 +83,7 @@ func TestModernMemberThatIsFencedJoinsAgain(t *testing.T) {
 	w.run(80_000)
 	cut = false
 	w.run(200_000)
-	w.divided(2, 2)
+	w.wantPartitionCounts(2, 2)
 	a.has(t, "lost NONE orders-0")
 	a.has(t, "rejoining UNKNOWN_MEMBER_ID")
 }
@@ -95,13 +95,13 @@ func TestModernStaticMemberComesBackToItsPartitions(t *testing.T) {
 	a := w.start("a", append(pairs, "group.instance.id=one")...)
 	w.start("b", append(pairs, "group.instance.id=two")...)
 	w.run(20_000)
-	w.divided(4, 2, 2)
+	w.wantPartitionCounts(4, 2, 2)
 	had := a.owns()
 	a.c.Close(w.now)
 	w.run(25_000)
 	again := w.start("a2", append(pairs, "group.instance.id=one")...)
 	w.run(40_000)
-	w.divided(4, 2, 2)
+	w.wantPartitionCounts(4, 2, 2)
 	if again.owns() != had {
 		t.Errorf("the restarted static member owns %s, want its previous partitions %s", again.owns(), had)
 	}
@@ -157,7 +157,7 @@ func TestModernHeartbeatErrors(t *testing.T) {
 			return protocol.Reply{Body: body}
 		}
 		k.run(500)
-		k.once("ConsumerGroupHeartbeat", protocol.Reply{Code: c.code})
+		k.replyOnce("ConsumerGroupHeartbeat", protocol.Reply{Code: c.code})
 		k.run(10_000)
 		if k.state() != c.state || k.fact(client.FactFatal, c.code) != (c.state == client.Failed) {
 			t.Errorf("wrong reaction to heartbeat error %v: got state %d, facts %+v", c.code, k.state(), k.facts)

@@ -71,7 +71,7 @@ func (m *membership) metadata(cfg *ConsumerConfig) GroupMetadata {
 func (c *Consumer) Crashed() bool { return c.crashed }
 
 // maybeCrash crashes the application if crash.at names this step. It reports whether the application has crashed.
-func (c *Consumer) crashes(at CrashPoint) bool {
+func (c *Consumer) maybeCrash(at CrashPoint) bool {
 	if c.cfg.App.CrashAt == at && !c.crashed {
 		c.crash(at)
 	}
@@ -81,18 +81,18 @@ func (c *Consumer) crashes(at CrashPoint) bool {
 func (c *Consumer) crash(at CrashPoint) {
 	c.crashed, c.endWith, c.ended = true, Crashed, Crashed
 	c.calls = nil
-	c.fact(Fact{Kind: FactCrashed, Offset: protocol.Offset(at), Epoch: c.generation})
+	c.addFact(Fact{Kind: FactCrashed, Offset: protocol.Offset(at), Epoch: c.generation})
 }
 
 // writeOutput writes a processed record to the output topic, if one is configured.
-func (c *Consumer) effect(h *handed) {
+func (c *Consumer) writeOutput(h *polledRecord) {
 	if c.cfg.App.Output != "" {
 		c.write(c.cfg.App.Output, h, nil)
 	}
 }
 
 // write produces a polled record's key and value to a topic.
-func (c *Consumer) write(topic string, h *handed, headers []batch.RecordHeader) {
+func (c *Consumer) write(topic string, h *polledRecord, headers []batch.RecordHeader) {
 	if c.out.Send(c.now, topic, -1, h.key, h.value, headers) != nil {
 		c.rewind = true
 		return
@@ -101,7 +101,7 @@ func (c *Consumer) write(topic string, h *handed, headers []batch.RecordHeader) 
 }
 
 // runProducer ticks the application's producer, and forwards its facts and requests through the consumer.
-func (c *Consumer) drive() {
+func (c *Consumer) runProducer() {
 	if c.out == nil || c.crashed {
 		return
 	}
@@ -123,7 +123,7 @@ func (c *Consumer) drive() {
 			c.facts = append(c.facts, facts...)
 			c.out.ClearFacts()
 			c.fatal = f.Code
-			c.end(Failed)
+			c.startClosing(Failed)
 			return
 		}
 	}
@@ -141,7 +141,7 @@ func (c *Consumer) drive() {
 
 // beginTransaction starts the transaction for one poll's records, if exactly_once is set. It returns false while
 // the producer is not ready.
-func (c *Consumer) begin() bool {
+func (c *Consumer) beginTransaction() bool {
 	if c.out == nil || !c.cfg.App.ExactlyOnce {
 		return true
 	}
@@ -150,15 +150,15 @@ func (c *Consumer) begin() bool {
 
 // finishOutput advances the steps after a poll's records are processed, until the output is committed or rolled
 // back. It returns when a step has to wait.
-func (c *Consumer) conclude() {
+func (c *Consumer) finishOutput() {
 	for c.out != nil && c.ended == 0 {
 		before := c.doing
 		if c.cfg.App.ExactlyOnce {
-			c.concludeTransaction()
+			c.finishTransaction()
 		} else {
-			c.concludeWrites()
+			c.finishWrites()
 		}
-		c.drive()
+		c.runProducer()
 		if c.doing == before {
 			return
 		}
@@ -166,12 +166,12 @@ func (c *Consumer) conclude() {
 }
 
 // finishWrites commits the offsets after all output records are acknowledged, for at-least-once processing.
-func (c *Consumer) concludeWrites() {
-	if c.doing != flushes || c.unsettled > 0 || c.crashes(CrashWritten) {
+func (c *Consumer) finishWrites() {
+	if c.doing != flushes || c.unsettled > 0 || c.maybeCrash(CrashWritten) {
 		return
 	}
 	if c.rewind {
-		c.goBack()
+		c.rewindLastPoll()
 		return
 	}
 	c.doing = polls
@@ -180,12 +180,12 @@ func (c *Consumer) concludeWrites() {
 
 // finishTransaction adds the offsets to the transaction and commits it, for exactly-once processing. If the
 // transaction cannot be committed, it is aborted and its input records are read again.
-func (c *Consumer) concludeTransaction() {
+func (c *Consumer) finishTransaction() {
 	p := c.out
 	switch {
 	case c.doing == aborts:
 		if p.state == Ready {
-			c.goBack()
+			c.rewindLastPoll()
 		}
 	case c.rewind:
 		if p.Abort(c.now) == nil {
@@ -195,7 +195,7 @@ func (c *Consumer) concludeTransaction() {
 		c.rewind = true
 		c.wake(c.now)
 	case c.doing == flushes && c.unsettled == 0:
-		if c.crashes(CrashWritten) || p.SendOffsets(c.now, c.GroupMetadata(), c.consumed(commitApp)) != nil {
+		if c.maybeCrash(CrashWritten) || p.SendOffsets(c.now, c.GroupMetadata(), c.offsetsToCommit(commitApp)) != nil {
 			return
 		}
 		c.doing, c.blocked = offsets, c.now.Plus(maxBlockMs)
@@ -204,7 +204,7 @@ func (c *Consumer) concludeTransaction() {
 		c.rewind = true
 		c.wake(c.now)
 	case c.doing == offsets && len(p.offsets) == 0:
-		if c.crashes(CrashOffsets) || p.Commit(c.now) != nil {
+		if c.maybeCrash(CrashOffsets) || p.Commit(c.now) != nil {
 			return
 		}
 		c.doing = ends
@@ -215,22 +215,22 @@ func (c *Consumer) concludeTransaction() {
 				part.committed = part.position
 			}
 		}
-		c.crashes(CrashCommitted)
+		c.maybeCrash(CrashCommitted)
 		c.wake(c.now)
 	case c.doing == ends && p.txnToken != 0 && p.txnKind == callEndTxn:
-		c.drive()
-		c.crashes(CrashCommitting)
+		c.runProducer()
+		c.maybeCrash(CrashCommitting)
 	}
 }
 
 // rewindLastPoll moves each partition back to its position before the last poll, so the records are read again.
-func (c *Consumer) goBack() {
+func (c *Consumer) rewindLastPoll() {
 	c.rewind, c.unsettled = false, 0
 	for _, p := range c.parts {
 		if p.state == positioned && p.began >= 0 {
-			c.moveTo(p, p.began)
+			c.setPosition(p, p.began)
 		}
 	}
-	c.putDown()
+	c.clearPolledRecords()
 	c.wake(c.now)
 }

@@ -64,7 +64,7 @@ const (
 func (p *part) buffered() bool { return p.left > 0 || len(p.bytes) > 0 }
 
 // discardFetched discards a partition's buffered records and removes the partition from the queue.
-func (c *Consumer) drop(p *part) {
+func (c *Consumer) discardFetched(p *part) {
 	if p.queued {
 		c.queue = lists.RemoveFunc(c.queue, func(q *part) bool { return q == p })
 	}
@@ -77,39 +77,39 @@ func (p *part) forgetFetched() {
 }
 
 // setPosition moves a partition's position to o, and discards its buffered and queued records.
-func (c *Consumer) moveTo(p *part, o protocol.Offset) {
-	c.drop(p)
-	c.withdraw(p)
+func (c *Consumer) setPosition(p *part, o protocol.Offset) {
+	c.discardFetched(p)
+	c.removeQueuedTasks(p)
 	p.state, p.position, p.processed, p.epoch = positioned, o, o, -1
 	p.failures, p.retryAt = 0, 0
 }
 
 // deliverRecords moves a partition's buffered records to the application and advances the position. It returns
 // false if the fetched bytes are corrupt.
-func (c *Consumer) handOver(p *part) bool {
+func (c *Consumer) deliverRecords(p *part) bool {
 	var r batch.Record
-	atOnce := c.atOnce()
+	atOnce := c.reportsRuns()
 	for c.records < c.cfg.MaxPollRecords {
 		if p.left == 0 {
 			if len(p.bytes) == 0 {
 				return true
 			}
-			if !p.open() {
+			if !p.openNextBatch() {
 				return false
 			}
 			continue
 		}
-		if atOnce && p.header.Codec() == batch.None && p.header.Whole(len(p.at)) {
-			c.handRun(p)
-		} else if !p.next(&r) {
+		if atOnce && p.header.Codec() == batch.None && p.header.IsComplete(len(p.at)) {
+			c.deliverRun(p)
+		} else if !p.nextRecord(&r) {
 			return false
 		} else if o := protocol.Offset(p.header.BaseOffset) + protocol.Offset(r.OffsetDelta); o >= p.position {
-			c.hand = append(c.hand, handed{p, fetched{id: p.from, offset: o, end: o + 1, key: r.Key, value: r.Value}})
+			c.hand = append(c.hand, polledRecord{p, fetched{id: p.from, offset: o, end: o + 1, key: r.Key, value: r.Value}})
 			c.records++
 			p.position, p.epoch = o+1, p.header.LeaderEpoch
 		}
 		if p.left == 0 {
-			p.passed()
+			p.advancePastBatch()
 		}
 	}
 	return true
@@ -117,13 +117,13 @@ func (c *Consumer) handOver(p *part) bool {
 
 // deliverRun delivers the rest of the current batch as one run, up to max.poll.records. It does not decode the
 // records, because a batch without gaps has consecutive offsets.
-func (c *Consumer) handRun(p *part) {
+func (c *Consumer) deliverRun(p *part) {
 	after := protocol.Offset(p.header.NextOffset())
 	next := after - protocol.Offset(p.left)
 	first := max(next, p.position)
 	end := min(after, first+protocol.Offset(c.cfg.MaxPollRecords-c.records))
 	if first < end {
-		c.hand = append(c.hand, handed{p, fetched{id: p.from, offset: first, end: end, run: p.at}})
+		c.hand = append(c.hand, polledRecord{p, fetched{id: p.from, offset: first, end: end, run: p.at}})
 		c.records += int64(end - first)
 		p.position, p.epoch = end, p.header.LeaderEpoch
 	}
@@ -133,7 +133,7 @@ func (c *Consumer) handRun(p *part) {
 }
 
 // openNextBatch starts reading the next buffered batch. It returns false if the batch is corrupt.
-func (p *part) open() bool {
+func (p *part) openNextBatch() bool {
 	h, err := batch.Parse(p.bytes)
 	if err != nil || h.Count < 0 {
 		return false
@@ -141,18 +141,18 @@ func (p *part) open() bool {
 	p.header, p.left = h, h.Count
 	p.records = batch.Records(p.bytes)
 	p.at, p.bytes = p.bytes[:h.Size()], p.bytes[h.Size():]
-	if p.hidden() || h.IsControl() {
+	if p.isAborted() || h.IsControl() {
 		p.left = 0 // Applications never see aborted records or control records.
 	}
 	if p.left == 0 {
-		p.passed()
+		p.advancePastBatch()
 	}
 	return true
 }
 
 // isAborted reports whether the current batch belongs to an aborted transaction. A read_committed fetch reply
 // lists where these transactions start, and each ends at its marker.
-func (p *part) hidden() bool {
+func (p *part) isAborted() bool {
 	h := &p.header
 	if h.ProducerID < 0 {
 		return false
@@ -175,11 +175,13 @@ func (p *part) hidden() bool {
 
 // advancePastBatch moves the position to the end of the current batch. This is needed because compaction may have
 // removed the batch's last records.
-func (p *part) passed() { p.position = max(p.position, protocol.Offset(p.header.NextOffset())) }
+func (p *part) advancePastBatch() {
+	p.position = max(p.position, protocol.Offset(p.header.NextOffset()))
+}
 
 // nextRecord reads the next record of the current batch. This client cannot decompress, so the records of a
 // compressed batch have an offset but no key or value.
-func (p *part) next(r *batch.Record) bool {
+func (p *part) nextRecord(r *batch.Record) bool {
 	p.left--
 	if p.header.Codec() != batch.None {
 		*r = batch.Record{OffsetDelta: p.header.LastOffsetDelta - p.left}

@@ -15,13 +15,13 @@ import (
 // threads.commit=lowest then commits up to the first unfinished record. threads.commit=highest commits past
 // unfinished records, which a crash then loses.
 type pool struct {
-	tasks   []handed // records waiting for a thread, oldest first
+	tasks   []polledRecord // records waiting for a thread, oldest first
 	working []task
 }
 
 // task is a record that a worker thread is processing.
 type task struct {
-	handed
+	polledRecord
 	until      protocol.Time
 	generation int32 // generation in which the record was polled
 }
@@ -32,11 +32,11 @@ var (
 )
 
 // usesPool reports whether the application processes records in worker threads.
-func (c *Consumer) pooled() bool { return c.cfg.App.Threads > 1 }
+func (c *Consumer) usesPool() bool { return c.cfg.App.Threads > 1 }
 
 // commitsInPoll reports whether poll commits offsets periodically and before partitions are revoked.
 func (c *Consumer) commitsInPoll() bool {
-	return c.cfg.EnableAutoCommit || c.pooled() && c.cfg.App.Commit == CommitAfter
+	return c.cfg.EnableAutoCommit || c.usesPool() && c.cfg.App.Commit == CommitAfter
 }
 
 // handToPool queues the records of the last poll for the worker threads.
@@ -47,18 +47,18 @@ func (c *Consumer) handToPool() {
 		h.part.unfinished = append(h.part.unfinished, h.offset)
 	}
 	c.handFrom = c.generation
-	c.putDown()
+	c.clearPolledRecords()
 	c.wake(c.now)
 }
 
 // poolIsFull reports whether a partition has max.poll.records unfinished records in the pool. Poll then returns no
 // more records of that partition.
-func (c *Consumer) full(p *part) bool {
-	return c.pooled() && int64(len(p.unfinished)) >= c.cfg.MaxPollRecords
+func (c *Consumer) poolIsFull(p *part) bool {
+	return c.usesPool() && int64(len(p.unfinished)) >= c.cfg.MaxPollRecords
 }
 
 // runWorkers finishes the tasks that are due, and starts waiting tasks on the free threads.
-func (c *Consumer) work() {
+func (c *Consumer) runWorkers() {
 	for {
 		at := lists.Index(len(c.working), func(i int) bool { return c.working[i].until <= c.now })
 		for i := range c.working {
@@ -69,7 +69,7 @@ func (c *Consumer) work() {
 		if at >= 0 {
 			t := c.working[at]
 			c.working = lists.RemoveAt(c.working, at)
-			c.finish(&t)
+			c.finishTask(&t)
 			if c.crashed {
 				return
 			}
@@ -93,7 +93,7 @@ func (c *Consumer) work() {
 
 // mayStart reports whether a thread can start a record. Unless threads.order=record is set, only one record per
 // partition runs at a time.
-func (c *Consumer) mayStart(h *handed) bool {
+func (c *Consumer) mayStart(h *polledRecord) bool {
 	return c.cfg.App.ByRecord || !lists.Any(len(c.working), func(i int) bool { return c.working[i].part == h.part })
 }
 
@@ -101,14 +101,14 @@ func (c *Consumer) mayStart(h *handed) bool {
 func (c *Consumer) processTime() protocol.Time {
 	ms := c.cfg.App.ProcessMs
 	if spread := c.cfg.App.SpreadMs; spread > 0 {
-		ms += int64(draw(&c.chance, int32(spread)+1))
+		ms += int64(randomBelow(&c.chance, int32(spread)+1))
 	}
 	return protocol.Time(ms)
 }
 
-func (c *Consumer) finish(t *task) {
+func (c *Consumer) finishTask(t *task) {
 	p := t.part
-	c.fact(Fact{Kind: FactProcessed, Topic: p.topic, ID: t.id, Partition: p.index, Offset: t.offset, End: t.offset + 1,
+	c.addFact(Fact{Kind: FactProcessed, Topic: p.topic, ID: t.id, Partition: p.index, Offset: t.offset, End: t.offset + 1,
 		Epoch: t.generation, Key: t.key, Value: t.value})
 	i := slices.Index(p.unfinished, t.offset)
 	if p.revoked || i < 0 {
@@ -125,14 +125,14 @@ func (c *Consumer) finish(t *task) {
 	default:
 		p.processed = p.position
 	}
-	c.crashes(CrashProcessed)
+	c.maybeCrash(CrashProcessed)
 }
 
 // removeQueuedTasks removes a partition's waiting records from the pool. Records that a thread is processing stay.
-func (c *Consumer) withdraw(p *part) {
+func (c *Consumer) removeQueuedTasks(p *part) {
 	if len(p.unfinished) == 0 {
 		return
 	}
 	p.unfinished = nil
-	c.tasks = lists.RemoveFunc(c.tasks, func(h handed) bool { return h.part == p })
+	c.tasks = lists.RemoveFunc(c.tasks, func(h polledRecord) bool { return h.part == p })
 }

@@ -10,7 +10,7 @@ import (
 )
 
 // countOutOfOrder returns how many records were processed after a later record of the same partition.
-func (m *member) disorder() (n int) {
+func (m *member) countOutOfOrder() (n int) {
 	last := map[string]int{}
 	for _, record := range m.log {
 		tp, offset, _ := strings.Cut(record, "@")
@@ -40,7 +40,7 @@ func TestThreadsKeepOrWreckTheOrder(t *testing.T) {
 		w.run(60_000)
 		w.count("orders", 0, 40, 0, 0)
 		w.count("orders", 1, 40, 0, 0)
-		if n := m.disorder(); n > 0 != (order == "record") {
+		if n := m.countOutOfOrder(); n > 0 != (order == "record") {
 			t.Errorf("threads.order=%s: got %d records out of order, want some with record and none with partition", order, n)
 		}
 		for p := range protocol.Partition(2) {
@@ -93,7 +93,7 @@ func TestThreadsThroughARebalance(t *testing.T) {
 	w.run(300)
 	w.start("b", "commit=after", "process=20", "threads=2")
 	w.run(60_000)
-	w.divided(2, 1, 1)
+	w.wantPartitionCounts(2, 1, 1)
 	if len(w.times) != 80 {
 		t.Errorf("%d records were processed, want all 80", len(w.times))
 	}

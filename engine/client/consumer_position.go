@@ -10,18 +10,18 @@ import (
 // updatePositions requests the start position of each partition that has none: the committed offset, or the offset
 // of auto.offset.reset. It also validates positions after a leader change. Like Java's OffsetFetcher, it sends one
 // request per broker for all of that broker's partitions.
-func (c *Consumer) positions() {
+func (c *Consumer) updatePositions() {
 	var committed []protocol.TopicPartition
 	var resets, validations []call
-	busy := c.waiting(callOffsets)
+	busy := c.hasPendingCall(callOffsets)
 	for _, p := range c.parts {
 		if p.state == positioned {
-			c.noticeLeader(p)
+			c.checkLeaderChange(p)
 		}
 		switch {
 		case p.state == fromCommitted && !busy:
 			committed = append(committed, protocol.TopicPartition{Topic: p.topic, Partition: p.index})
-		case p.state == fromCommitted, p.state == positioned, p.finding, p.gone, !c.reachable(p, p.lead.broker):
+		case p.state == fromCommitted, p.state == positioned, p.finding, p.gone, !c.canSendTo(p, p.lead.broker):
 		case p.state == fromReset:
 			resets = addPart(resets, callReset, p.lead.broker, p)
 		default:
@@ -30,16 +30,16 @@ func (c *Consumer) positions() {
 		}
 	}
 	for _, k := range resets {
-		c.send(k, &protocol.ListOffsets{Timestamp: c.resetTimestamp(), Committed: c.cfg.ReadCommitted, Parts: ask(k.parts)})
+		c.send(k, &protocol.ListOffsets{Timestamp: c.resetTimestamp(), Committed: c.cfg.ReadCommitted, Parts: startOffsetLookup(k.parts)})
 	}
 	for _, k := range validations {
-		c.send(k, &protocol.OffsetForLeaderEpoch{Parts: ask(k.parts)})
+		c.send(k, &protocol.OffsetForLeaderEpoch{Parts: startOffsetLookup(k.parts)})
 	}
 	switch {
 	case len(committed) == 0:
 	case c.offsetsAt > c.now:
 		c.wake(c.offsetsAt)
-	case c.coordinated():
+	case c.ensureCoordinator():
 		cmd := &protocol.OffsetFetch{Group: c.cfg.GroupID, RequireStable: true, Partitions: committed}
 		if c.isModern() {
 			cmd.Member, cmd.Epoch = c.memberID, c.generation
@@ -61,7 +61,7 @@ func (c *Consumer) resetTimestamp() int64 {
 
 // startOffsetLookup returns the partition list for a ListOffsets or OffsetForLeaderEpoch request, and marks each
 // lookup as in flight.
-func ask(parts []*part) []protocol.AskedPart {
+func startOffsetLookup(parts []*part) []protocol.AskedPart {
 	asked := make([]protocol.AskedPart, len(parts))
 	for i, p := range parts {
 		p.finding = true
@@ -72,7 +72,7 @@ func ask(parts []*part) []protocol.AskedPart {
 
 // handleOffsetLookupReply handles the reply to ListOffsets or OffsetForLeaderEpoch. All failed partitions get the
 // same retry time, so the retry is again a single request.
-func (c *Consumer) offsetsFound(k *call, r *protocol.Reply) {
+func (c *Consumer) handleOffsetLookupReply(k *call, r *protocol.Reply) {
 	body, _ := r.Body.(*protocol.FoundOffsetsReply)
 	var retryAt protocol.Time
 	for i, p := range k.parts {
@@ -86,19 +86,19 @@ func (c *Consumer) offsetsFound(k *call, r *protocol.Reply) {
 		case k.kind == callValidate && found.Code == protocol.UnsupportedVersion:
 			p.state = positioned // An old broker cannot validate the position, so accept it.
 		case found.Code != protocol.None:
-			c.partFailed(k.kind, p, found.Code, &retryAt)
+			c.handlePartitionError(k.kind, p, found.Code, &retryAt)
 		case k.kind == callReset:
-			c.positionFound(p, found)
+			c.applyResetOffset(p, found)
 		default:
-			c.validated(p, found)
+			c.applyEpochEnd(p, found)
 		}
 	}
 }
 
-func (c *Consumer) offsetsFetched(r *protocol.Reply) {
+func (c *Consumer) handleOffsetFetchReply(r *protocol.Reply) {
 	body, ok := r.Body.(*protocol.OffsetFetchReply)
 	if r.Code != protocol.None || !ok {
-		if !reactionTo(callOffsets, r.Code).again() {
+		if !reactionTo(callOffsets, r.Code).isRetry() {
 			c.fail(Fact{Code: r.Code})
 			return
 		}
@@ -114,10 +114,10 @@ func (c *Consumer) offsetsFetched(r *protocol.Reply) {
 		}
 		p := c.parts[at]
 		switch {
-		case reactionTo(callOffsets, o.Code).again():
+		case reactionTo(callOffsets, o.Code).isRetry():
 			c.offsetsAt = c.retryAt(&c.offsetsFail) // retry, for example after UNSTABLE_OFFSET_COMMIT
 		case o.Code == protocol.None && o.Offset >= 0:
-			c.moveTo(p, o.Offset)
+			c.setPosition(p, o.Offset)
 			p.committed, p.epoch, p.seen = o.Offset, o.LeaderEpoch, unknownLeader // unknownLeader triggers validation
 		case o.Code != protocol.None:
 			c.fail(Fact{Code: o.Code, Topic: p.topic, ID: p.id, Partition: p.index})
@@ -135,19 +135,19 @@ func (c *Consumer) resetPosition(p *part) {
 		c.fail(Fact{Code: protocol.OffsetOutOfRange, Topic: p.topic, ID: p.id, Partition: p.index, Offset: p.position})
 		return
 	}
-	c.drop(p)
+	c.discardFetched(p)
 	p.state, p.retryAt, p.failures = fromReset, 0, 0
 }
 
 // applyResetOffset sets a partition's position to the offset that ListOffsets returned.
-func (c *Consumer) positionFound(p *part, found protocol.FoundOffset) {
+func (c *Consumer) applyResetOffset(p *part, found protocol.FoundOffset) {
 	// No record exists at or after the timestamp. Like Java's OffsetFetcherUtils, retry after request.timeout.ms.
 	if found.Offset < 0 {
-		p.retryAt = requestEnds(c.now, c.cfg.RequestTimeoutMs)
+		p.retryAt = requestDeadline(c.now, c.cfg.RequestTimeoutMs)
 		return
 	}
 	f := Fact{Kind: FactOffsetReset, Topic: p.topic, ID: p.id, Partition: p.index, Offset: found.Offset, End: p.position, Epoch: c.generation}
-	c.moveTo(p, found.Offset)
+	c.setPosition(p, found.Offset)
 	p.seen, c.turn = p.lead, -1 // The next Fetch starts with the first partition.
-	c.fact(f)
+	c.addFact(f)
 }

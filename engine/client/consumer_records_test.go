@@ -11,7 +11,7 @@ import (
 
 // crashWhileProcessing crashes a consumer with the given commit policy after four of ten records, and then starts
 // a second consumer.
-func crashAmidst(t *testing.T, policy string) *world {
+func crashWhileProcessing(t *testing.T, policy string) *world {
 	w := newWorld(t)
 	w.topic("orders", 1)
 	a := w.start("a", "commit="+policy, "process=1s", "session.timeout.ms=6000", "max.poll.records=10")
@@ -36,7 +36,7 @@ func TestCommitPoliciesAtACrash(t *testing.T) {
 		"none":   {0, 4},
 	} {
 		t.Run(policy, func(t *testing.T) {
-			crashAmidst(t, policy).count("orders", 0, 10, want.never, want.again)
+			crashWhileProcessing(t, policy).count("orders", 0, 10, want.never, want.again)
 		})
 	}
 }
@@ -239,9 +239,9 @@ func TestOneTickProcessesAtMostOnePoll(t *testing.T) {
 		at, who := w.next()
 		if w.now = max(w.now, at); who != nil {
 			who.c.Tick(w.now)
-			w.settle(who)
+			w.collectOutput(who)
 		} else if len(w.flights) > 0 {
-			w.land()
+			w.deliverFlight()
 		} else {
 			w.e.Tick(w.now)
 			w.handle()

@@ -13,8 +13,8 @@ import (
 // or rejects each record.
 type sharing struct {
 	sessions  []shareSession
-	delivered []handed // records of the last poll, kept until they are acknowledged
-	settling  bool     // whether acknowledgements must be sent before the next poll
+	delivered []polledRecord // records of the last poll, kept until they are acknowledged
+	settling  bool           // whether acknowledgements must be sent before the next poll
 }
 
 // shareSession is the consumer's copy of its share session on one broker.
@@ -39,7 +39,7 @@ func (s *sharing) session(broker int32) *shareSession {
 }
 
 // advanceOrReset increments the session epoch after a successful request, and resets the session after a failure.
-func (s *shareSession) answered(ok bool) {
+func (s *shareSession) advanceOrReset(ok bool) {
 	switch {
 	case !ok:
 		s.epoch, s.parts, s.gone = 0, nil, nil
@@ -82,7 +82,7 @@ func (c *Consumer) pollShare() {
 	}
 	c.handAt, c.handFrom, c.started, c.doing = 0, c.generation, c.now, processes
 	c.delivered, c.settling = append(c.hand[:0:0], c.hand...), c.cfg.ShareExplicit
-	c.crashes(CrashPolled)
+	c.maybeCrash(CrashPolled)
 }
 
 func (c *Consumer) collectShare() bool {
@@ -93,12 +93,12 @@ func (c *Consumer) collectShare() bool {
 			continue
 		}
 		for _, f := range p.shared[:n] {
-			c.hand = append(c.hand, handed{p, f})
+			c.hand = append(c.hand, polledRecord{p, f})
 		}
 		p.shared = p.shared[n:]
 		end := c.hand[len(c.hand)-1].offset + 1
 		p.position = max(p.position, end)
-		c.fact(Fact{Kind: FactPolled, Topic: p.topic, ID: p.id, Partition: p.index, Offset: c.hand[len(c.hand)-n].offset, End: end, Epoch: c.generation})
+		c.addFact(Fact{Kind: FactPolled, Topic: p.topic, ID: p.id, Partition: p.index, Offset: c.hand[len(c.hand)-n].offset, End: end, Epoch: c.generation})
 	}
 	return len(c.hand) > 0
 }
@@ -106,7 +106,7 @@ func (c *Consumer) collectShare() bool {
 // shareFetch sends a ShareFetch to each available partition leader, with the pending acknowledgements for its
 // partitions.
 func (c *Consumer) shareFetch() {
-	for _, k := range c.byLeader() {
+	for _, k := range c.shareCallsByLeader() {
 		s := c.session(k.to)
 		cmd := &protocol.ShareFetch{Group: c.cfg.GroupID, Member: c.memberID, SessionEpoch: s.epoch, MaxWaitMs: int32(c.cfg.FetchMaxWaitMs),
 			MinBytes: int32(c.cfg.FetchMinBytes), MaxBytes: int32(c.cfg.FetchMaxBytes), MaxRecords: int32(c.cfg.MaxPollRecords)}
@@ -151,7 +151,7 @@ func missing(list, other []*part) map[*part]bool {
 
 // handleTopicIDChange handles a topic that was recreated under the same name. It discards the old topic's records
 // and acknowledgements, and removes the old topic id from the share sessions.
-func (c *Consumer) renamed(p *part, was protocol.TopicID) {
+func (c *Consumer) handleTopicIDChange(p *part, was protocol.TopicID) {
 	p.acks, p.shared = nil, nil
 	for i := range c.sessions {
 		s := &c.sessions[i]
@@ -169,10 +169,10 @@ func (p *part) takeAcks() protocol.SharePart {
 }
 
 // shareCallsByLeader returns one call for each leader that can get a request now, with that leader's partitions.
-func (c *Consumer) byLeader() (asked []call) {
+func (c *Consumer) shareCallsByLeader() (asked []call) {
 	busy := c.busyBrokers(callShare, callSettle)
 	for _, p := range c.parts {
-		if to := p.lead.broker; !p.gone && c.reachable(p, to) && !slices.Contains(busy, to) {
+		if to := p.lead.broker; !p.gone && c.canSendTo(p, to) && !slices.Contains(busy, to) {
 			asked = addPart(asked, callShare, to, p)
 		}
 	}
@@ -180,16 +180,16 @@ func (c *Consumer) byLeader() (asked []call) {
 }
 
 // handleShareFetchReply handles the reply to a ShareFetch.
-func (c *Consumer) shareFetched(k *call, r *protocol.Reply) {
+func (c *Consumer) handleShareFetchReply(k *call, r *protocol.Reply) {
 	body, ok := r.Body.(*protocol.ShareFetchReply)
 	ok = ok && r.Code == protocol.None
-	c.session(k.to).answered(ok)
+	c.session(k.to).advanceOrReset(ok)
 	var retryAt protocol.Time
 	if !ok {
 		for _, p := range k.parts {
 			c.retryPart(p, &retryAt)
 		}
-		c.settled(k, func(int) protocol.Code { return r.Code })
+		c.reportAcknowledgements(k, func(int) protocol.Code { return r.Code })
 		return
 	}
 	var refused []*protocol.SharedPart
@@ -198,7 +198,7 @@ func (c *Consumer) shareFetched(k *call, r *protocol.Reply) {
 			refused = append(refused, &body.Parts[i])
 		}
 	}
-	c.settled(k, func(i int) protocol.Code {
+	c.reportAcknowledgements(k, func(i int) protocol.Code {
 		for _, got := range refused {
 			if got.Topic == k.acks[i].Topic && got.Partition == k.acks[i].Partition {
 				return got.AckCode
@@ -208,13 +208,13 @@ func (c *Consumer) shareFetched(k *call, r *protocol.Reply) {
 	})
 	for i := range body.Parts {
 		got := &body.Parts[i]
-		switch p := c.heldByID(got.Topic, got.Partition); {
+		switch p := c.ownedPartByID(got.Topic, got.Partition); {
 		case p == nil: // The partition is no longer assigned; its record locks will expire.
 		case got.Code != protocol.None:
-			c.partFailed(callShare, p, got.Code, &retryAt)
+			c.handlePartitionError(callShare, p, got.Code, &retryAt)
 		default:
 			p.failures = 0
-			if len(got.Acquired) > 0 && !c.unpack(p, got) {
+			if len(got.Acquired) > 0 && !c.bufferAcquired(p, got) {
 				c.fail(Fact{Code: protocol.CorruptMessage, Topic: p.topic, Partition: got.Partition})
 			}
 		}
@@ -222,8 +222,8 @@ func (c *Consumer) shareFetched(k *call, r *protocol.Reply) {
 }
 
 // ownedPartByID returns an assigned partition by topic id, or nil if the consumer does not own it.
-func (c *Consumer) heldByID(id protocol.TopicID, index protocol.Partition) *part {
-	if p := c.held(c.nameOf(id), index); p != nil && p.id == id {
+func (c *Consumer) ownedPartByID(id protocol.TopicID, index protocol.Partition) *part {
+	if p := c.ownedPart(c.nameOf(id), index); p != nil && p.id == id {
 		return p
 	}
 	return nil
@@ -231,7 +231,7 @@ func (c *Consumer) heldByID(id protocol.TopicID, index protocol.Partition) *part
 
 // bufferAcquired buffers the acquired records of a reply, and acknowledges acquired offsets without a record as
 // gaps. It returns false if the bytes are corrupt.
-func (c *Consumer) unpack(p *part, got *protocol.SharedPart) bool {
+func (c *Consumer) bufferAcquired(p *part, got *protocol.SharedPart) bool {
 	var r batch.Record
 	runs := got.Acquired
 	next := runs[0].First
@@ -249,12 +249,12 @@ func (c *Consumer) unpack(p *part, got *protocol.SharedPart) bool {
 	}
 	for p.bytes, p.left = got.Records, 0; p.buffered(); {
 		if p.left == 0 {
-			if !p.open() {
+			if !p.openNextBatch() {
 				return false
 			}
 			continue
 		}
-		if !p.next(&r) {
+		if !p.nextRecord(&r) {
 			return false
 		}
 		o := protocol.Offset(p.header.BaseOffset) + protocol.Offset(r.OffsetDelta)
@@ -275,7 +275,7 @@ func (c *Consumer) unpack(p *part, got *protocol.SharedPart) bool {
 
 // sendAcknowledgements sends the pending acknowledgements with ShareAcknowledge (commitSync in explicit mode), and
 // reports whether a reply is pending. If end is true, it also closes the share sessions.
-func (c *Consumer) settle(end bool) bool {
+func (c *Consumer) sendAcknowledgements(end bool) bool {
 	for i := range c.sessions {
 		s := &c.sessions[i]
 		k := call{kind: callSettle, to: s.broker}
@@ -294,15 +294,15 @@ func (c *Consumer) settle(end bool) bool {
 		}
 		c.send(k, cmd)
 	}
-	return c.waiting(callSettle)
+	return c.hasPendingCall(callSettle)
 }
 
 // handleAcknowledgeReply handles the reply to a ShareAcknowledge.
-func (c *Consumer) acknowledged(k *call, r *protocol.Reply) {
+func (c *Consumer) handleAcknowledgeReply(k *call, r *protocol.Reply) {
 	body, ok := r.Body.(*protocol.ShareAcknowledgeReply)
 	s := c.session(k.to)
 	if s.epoch > 0 {
-		s.answered(r.Code == protocol.None || reactionTo(callSettle, r.Code).again())
+		s.advanceOrReset(r.Code == protocol.None || reactionTo(callSettle, r.Code).isRetry())
 	}
 	code := func(i int) protocol.Code {
 		if r.Code == protocol.None && ok && i < len(body.Codes) {
@@ -312,32 +312,32 @@ func (c *Consumer) acknowledged(k *call, r *protocol.Reply) {
 	}
 	var retryAt protocol.Time
 	for i, p := range k.parts {
-		if s.epoch > 0 && !p.revoked && p.id == k.acks[i].Topic && reactionTo(callSettle, code(i)).again() {
+		if s.epoch > 0 && !p.revoked && p.id == k.acks[i].Topic && reactionTo(callSettle, code(i)).isRetry() {
 			for _, a := range k.acks[i].Acks { // Queue them again for the next request to this broker.
 				p.acknowledge(a.First, a.Last, a.Types[0])
 			}
 			c.retryPart(p, &retryAt)
 		}
 	}
-	c.settled(k, code)
+	c.reportAcknowledgements(k, code)
 }
 
 // reportAcknowledgements emits a FactAcknowledged with the result of each acknowledgement in a request.
 // InvalidRecordState means that the record's lock was lost.
-func (c *Consumer) settled(k *call, code func(i int) protocol.Code) {
+func (c *Consumer) reportAcknowledgements(k *call, code func(i int) protocol.Code) {
 	for i, p := range k.parts {
 		for _, a := range k.acks[i].Acks {
 			if a.Types[0] == protocol.AckGap {
 				continue
 			}
-			c.fact(Fact{Kind: FactAcknowledged, Code: code(i), Topic: p.topic, ID: p.id, Partition: p.index,
+			c.addFact(Fact{Kind: FactAcknowledged, Code: code(i), Topic: p.topic, ID: p.id, Partition: p.index,
 				Offset: a.First, End: a.Last + 1, Epoch: int32(a.Types[0])})
 		}
 	}
 }
 
 // acknowledgeProcessed acknowledges the records that the application has processed, in explicit mode.
-func (c *Consumer) settleProcessed() {
+func (c *Consumer) acknowledgeProcessed() {
 	for i := range c.delivered {
 		h, t := &c.delivered[i], protocol.AckType(c.cfg.App.Acknowledge)
 		if h.failed {
@@ -350,8 +350,8 @@ func (c *Consumer) settleProcessed() {
 		}
 	}
 	c.delivered, c.settling = nil, false
-	if !c.crashes(CrashWritten) && c.settle(false) {
+	if !c.maybeCrash(CrashWritten) && c.sendAcknowledgements(false) {
 		c.doing = settles
-		c.crashes(CrashCommitting)
+		c.maybeCrash(CrashCommitting)
 	}
 }

@@ -127,7 +127,7 @@ func TestShareMemberThatCrashesGivesItsRecordsBack(t *testing.T) {
 
 func TestShareGroupOutlivesItsBrokers(t *testing.T) {
 	w := newCluster(t, 3)
-	w.replicated(3)
+	w.createReplicatedTopic(3)
 	w.do(&protocol.AlterGroupConfig{Group: "g", Entries: []protocol.ConfigEntry{{Name: "share.auto.offset.reset", Value: "earliest"}}})
 	producer := w.startProducer("p", "request.timeout.ms=3000")
 	consumer := w.start("c", "share=true", "request.timeout.ms=3000")

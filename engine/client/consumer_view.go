@@ -115,14 +115,14 @@ func (c *Consumer) Seek(now protocol.Time, topic string, index protocol.Partitio
 		}
 		return err
 	}
-	c.goTo(p, o)
+	c.seekTo(p, o)
 	return nil
 }
 
 // seekTo moves a partition's position, and discards its polled but unprocessed records.
-func (c *Consumer) goTo(p *part, o protocol.Offset) {
-	c.moveTo(p, o)
-	rest := lists.RemoveFunc(c.hand[c.handAt:], func(h handed) bool { return h.part == p })
+func (c *Consumer) seekTo(p *part, o protocol.Offset) {
+	c.setPosition(p, o)
+	rest := lists.RemoveFunc(c.hand[c.handAt:], func(h polledRecord) bool { return h.part == p })
 	c.hand = c.hand[:c.handAt+len(rest)]
 }
 

@@ -21,7 +21,7 @@ func TestExactlyOnceUnderFire(t *testing.T) {
 func underFaults(t *testing.T, seed uint64) {
 	chance := rand.New(rand.NewPCG(seed, 7))
 	w := newCluster(t, 3)
-	w.replicated(3)
+	w.createReplicatedTopic(3)
 	r := w.do(&protocol.CreateTopic{Name: "done", Partitions: 2, ReplicationFactor: 3, Config: []protocol.ConfigEntry{{Name: "min.insync.replicas", Value: "2"}}})
 	w.topics["done"] = r.Body.(*protocol.CreateTopicReply).Topic
 	fire := true

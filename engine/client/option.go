@@ -51,23 +51,23 @@ func (o *option) set(value string) error {
 			if o.max > maxInt32 {
 				kind = "LONG"
 			}
-			return o.refuse(value, "Not a number of type "+kind)
+			return o.invalidValueError(value, "Not a number of type "+kind)
 		case n < o.min:
-			return o.refuse(value, "Value must be at least "+itoa(o.min))
+			return o.invalidValueError(value, "Value must be at least "+itoa(o.min))
 		}
 		*o.num = n
 	case o.flag != nil:
 		if value != "true" && value != "false" {
-			return o.refuse(value, "Expected value to be either true or false")
+			return o.invalidValueError(value, "Expected value to be either true or false")
 		}
 		*o.flag = value == "true"
 	case o.words != nil:
-		if _, err := o.word(o.words, value); err != nil {
+		if _, err := o.wordIndex(o.words, value); err != nil {
 			return err
 		}
 		*o.text = value
 	case value == "":
-		return o.refuse(value, "String must be non-empty")
+		return o.invalidValueError(value, "String must be non-empty")
 	default:
 		*o.text = value
 	}
@@ -75,16 +75,16 @@ func (o *option) set(value string) error {
 }
 
 // wordIndex returns the index of value in words, or an error that lists the allowed values.
-func (o *option) word(words []string, value string) (int, error) {
+func (o *option) wordIndex(words []string, value string) (int, error) {
 	i := slices.Index(words, value)
 	if i < 0 {
-		return i, o.refuse(value, "String must be one of: "+strings.Join(words, ", "))
+		return i, o.invalidValueError(value, "String must be one of: "+strings.Join(words, ", "))
 	}
 	return i, nil
 }
 
 // invalidValueError returns an error with the same text as Kafka's ConfigException.
-func (o *option) refuse(value, why string) error {
+func (o *option) invalidValueError(value, why string) error {
 	return errors.New("Invalid value " + value + " for configuration " + o.name + ": " + why)
 }
 

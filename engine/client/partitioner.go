@@ -52,7 +52,7 @@ func PartitionerNamed(name string, batchSize int64, ignoreKeys bool, seed uint64
 	return nil, false
 }
 
-func draw(chance *rand.PCG, n int32) int32 {
+func randomBelow(chance *rand.PCG, n int32) int32 {
 	return int32(chance.Uint64() % uint64(n))
 }
 
@@ -61,11 +61,11 @@ type sticky struct {
 	chance      rand.PCG
 	switchBytes int64 // bytes per partition before a switch; 0 switches for each batch
 	ignoreKeys  bool
-	keyed       bool    // whether the last record was partitioned by its key
-	topics      []stuck // the current partition of each topic, indexed by TopicID
+	keyed       bool              // whether the last record was partitioned by its key
+	topics      []stickyPartition // the current partition of each topic, indexed by TopicID
 }
 
-type stuck struct {
+type stickyPartition struct {
 	chosen bool
 	part   int32
 	bytes  int64
@@ -76,18 +76,18 @@ func (s *sticky) Partition(topic protocol.TopicID, key []byte, partitions int32)
 		return protocol.PartitionForKey(key, partitions)
 	}
 	if int(topic) >= len(s.topics) {
-		s.reach(topic)
+		s.growTopics(topic)
 	}
 	t := &s.topics[topic]
 	if !t.chosen || t.part >= partitions {
-		*t = stuck{chosen: true, part: draw(&s.chance, partitions)}
+		*t = stickyPartition{chosen: true, part: randomBelow(&s.chance, partitions)}
 	}
 	return t.part
 }
 
-func (s *sticky) reach(topic protocol.TopicID) {
+func (s *sticky) growTopics(topic protocol.TopicID) {
 	for int(topic) >= len(s.topics) {
-		s.topics = append(s.topics, stuck{})
+		s.topics = append(s.topics, stickyPartition{})
 	}
 }
 
@@ -103,11 +103,11 @@ func (s *sticky) Wrote(topic protocol.TopicID, p protocol.Partition, bytes int, 
 		if bytes > 0 || partitions == 1 {
 			return false
 		}
-		next := draw(&s.chance, partitions-1)
+		next := randomBelow(&s.chance, partitions-1)
 		if next >= t.part {
 			next++
 		}
-		*t = stuck{chosen: true, part: next}
+		*t = stickyPartition{chosen: true, part: next}
 		return true
 	}
 	if s.keyed {
@@ -117,7 +117,7 @@ func (s *sticky) Wrote(topic protocol.TopicID, p protocol.Partition, bytes int, 
 	if t.bytes < s.switchBytes || !full && t.bytes < 2*s.switchBytes {
 		return false
 	}
-	*t = stuck{chosen: true, part: draw(&s.chance, partitions)}
+	*t = stickyPartition{chosen: true, part: randomBelow(&s.chance, partitions)}
 	return true
 }
 
@@ -152,7 +152,7 @@ type hashed struct {
 
 func (h *hashed) Partition(_ protocol.TopicID, key []byte, partitions int32) int32 {
 	if len(key) == 0 {
-		return draw(&h.chance, partitions)
+		return randomBelow(&h.chance, partitions)
 	}
 	return h.place(key, partitions)
 }

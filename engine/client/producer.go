@@ -155,7 +155,7 @@ func NewProducer(cfg ProducerConfig, seed uint64) *Producer {
 func NewProducerWith(cfg ProducerConfig, p Partitioner) *Producer {
 	made := &Producer{cfg: cfg, parts: p}
 	made.chance.Seed(1, uint64(placeFNV1a([]byte(cfg.ClientID), maxInt32)))
-	made.start()
+	made.initTxnState()
 	return made
 }
 
@@ -167,7 +167,7 @@ func (p *Producer) Send(now protocol.Time, topic string, partition int32, key, v
 
 // SendEntry is like Send, but takes a record with its own timestamp. It does not retain e.
 func (p *Producer) SendEntry(now protocol.Time, topic string, partition int32, e *batch.Entry) error {
-	size := charge(e)
+	size := bufferBytes(e)
 	switch {
 	case p.closing:
 		return ErrClosed
@@ -200,7 +200,7 @@ func (p *Producer) SendEntry(now protocol.Time, topic string, partition int32, e
 }
 
 // bufferBytes returns how many bytes of buffer.memory a record uses until it is acknowledged or fails.
-func charge(e *batch.Entry) int64 { return int64(len(e.Key) + len(e.Value) + 32) }
+func bufferBytes(e *batch.Entry) int64 { return int64(len(e.Key) + len(e.Value) + 32) }
 
 // cloneBytes returns a copy of b, preserving the difference between nil and empty.
 func cloneBytes(b []byte) []byte {
@@ -252,7 +252,7 @@ func (p *Producer) add(t *producerTopic, now protocol.Time, partition int32, e *
 	grown := size - b.size
 	b.size, b.open = size, int64(size) < p.cfg.BatchSize
 	b.records++
-	b.memory += charge(e)
+	b.memory += bufferBytes(e)
 	if partition < 0 {
 		p.parts.Wrote(t.id, protocol.Partition(chosen), grown, !b.open, t.count)
 	}

@@ -22,14 +22,14 @@ func brokerIn(tok protocol.Token) int32 { return int32(tok >> brokerBits) }
 
 // canReach reports whether records can be sent to a broker now. With acks=0, it starts to open the connection if
 // necessary.
-func (p *Producer) reaches(broker int32, now protocol.Time) bool {
+func (p *Producer) canReach(broker int32, now protocol.Time) bool {
 	c := p.conn(broker)
 	if c.at > now || c.open || p.cfg.Acks != 0 {
 		return c.at <= now
 	}
 	if c.opening != 0 { // The connection setup has timed out.
 		c.opening = 0
-		p.hangUp(broker, now)
+		p.handleDisconnect(broker, now)
 		return false
 	}
 	p.token++
@@ -39,13 +39,13 @@ func (p *Producer) reaches(broker int32, now protocol.Time) bool {
 }
 
 // updateConnection marks a broker's connection as open or broken, depending on the reply.
-func (p *Producer) connection(now protocol.Time, r *protocol.Reply) {
+func (p *Producer) updateConnection(now protocol.Time, r *protocol.Reply) {
 	c := p.conn(brokerIn(r.Token))
 	switch {
 	case !c.open && r.Token != c.opening: // Ignore late replies from a connection that already broke.
 	case r.Code == protocol.NetworkException:
 		c.open, c.opening = false, 0
-		p.hangUp(c.to, now)
+		p.handleDisconnect(c.to, now)
 	default:
 		c.open, c.opening, c.at, c.failures = true, 0, now, 0
 	}

@@ -18,7 +18,7 @@ func idempotentConfig() client.ProducerConfig {
 }
 
 // sendOneByOne sends n numbered records, 1 ms apart and each in its own batch.
-func (b *bench) oneByOne(from, n int, at protocol.Time) {
+func (b *bench) sendOneByOne(from, n int, at protocol.Time) {
 	for i := range n {
 		b.send(at+protocol.Time(i), "", strconv.Itoa(from+i))
 		b.run(at + protocol.Time(i))
@@ -26,7 +26,7 @@ func (b *bench) oneByOne(from, n int, at protocol.Time) {
 }
 
 // runBetween runs the producer from one time to another in steps of 10 ms.
-func (b *bench) until(from, to protocol.Time) {
+func (b *bench) runBetween(from, to protocol.Time) {
 	for at := from; at <= to; at += 10 {
 		b.run(at)
 	}
@@ -39,7 +39,7 @@ func numbers(n int) (list []string) {
 	return list
 }
 
-func (b *bench) wrote(want []string) {
+func (b *bench) checkLog(want []string) {
 	b.t.Helper()
 	if _, values := b.log(0); !slices.Equal(values, want) {
 		b.t.Errorf("the log has %v, want %v; view %+v", values, want, b.p.View())
@@ -63,9 +63,9 @@ func TestIdempotenceWritesOnceAndInOrder(t *testing.T) {
 			bad := n == 2 || n == 4 || n == 7
 			return bad && c.request, bad && c.reply
 		}
-		b.oneByOne(0, 10, 0)
-		b.until(10, 30_000)
-		b.wrote(numbers(10))
+		b.sendOneByOne(0, 10, 0)
+		b.runBetween(10, 30_000)
+		b.checkLog(numbers(10))
 		if v := b.p.View(); v.Acked != 10 || v.State != client.Ready || v.ProducerID < 0 || v.Epoch != 0 {
 			t.Errorf("%s: got %+v, want 10 acknowledged records, state Ready, a producer id and epoch 0", c.name, v)
 		}
@@ -85,8 +85,8 @@ func TestNoIdempotenceGetsItWrong(t *testing.T) {
 		}
 		return n == 2, n == 4
 	}
-	b.oneByOne(0, 5, 0)
-	b.until(10, 70_000)
+	b.sendOneByOne(0, 5, 0)
+	b.runBetween(10, 70_000)
 	if _, values := b.log(0); slices.Equal(values, numbers(5)) || len(values) < 5 {
 		t.Errorf("the log has %v, want at least five records, with duplicates or out of order", values)
 	}
@@ -98,17 +98,17 @@ func TestAGapRaisesTheEpoch(t *testing.T) {
 	b := newBench(t, cfg, 1)
 	var down bool
 	b.lose = func(cmd protocol.Command) (bool, bool) { _, ok := cmd.(*protocol.Produce); return ok && down, false }
-	b.oneByOne(0, 3, 0)
+	b.sendOneByOne(0, 3, 0)
 	down = true
-	b.oneByOne(90, 2, 10)
-	b.until(20, 5_000)
+	b.sendOneByOne(90, 2, 10)
+	b.runBetween(20, 5_000)
 	down = false
 	if v := b.p.View(); v.Failed != 2 {
 		t.Errorf("%+v", v)
 	}
-	b.oneByOne(3, 3, 5_010)
-	b.until(5_020, 8_000)
-	b.wrote(numbers(6))
+	b.sendOneByOne(3, 3, 5_010)
+	b.runBetween(5_020, 8_000)
+	b.checkLog(numbers(6))
 	if v := b.p.View(); v.Epoch != 1 || v.Acked != 6 {
 		t.Errorf("%+v", v)
 	}
@@ -124,12 +124,12 @@ func TestRecordsWaitForTheProducerID(t *testing.T) {
 		}
 		return ok && n < 3, false
 	}
-	b.oneByOne(0, 3, 0)
+	b.sendOneByOne(0, 3, 0)
 	if b.produced != 0 {
 		t.Error("the producer sent records before it had a producer id")
 	}
-	b.until(10, 62_000)
-	b.wrote(numbers(3))
+	b.runBetween(10, 62_000)
+	b.checkLog(numbers(3))
 }
 
 func TestBatchesThatAreTooLargeAreSplit(t *testing.T) {
@@ -147,14 +147,14 @@ func TestBatchesThatAreTooLargeAreSplit(t *testing.T) {
 		}
 		b.run(0)
 		b.run(5)
-		b.until(10, 100)
-		b.wrote(numbers(100))
+		b.runBetween(10, 100)
+		b.checkLog(numbers(100))
 		if v := b.p.View(); v.Acked != 100 || v.Epoch > 0 {
 			t.Errorf("idempotent=%v: got %+v, want 100 acknowledged records and no epoch bump", idempotent, v)
 		}
 		one := strings.Repeat("x", 400)
 		b.send(200, "", one)
-		b.until(200, 300)
+		b.runBetween(200, 300)
 		if v := b.p.View(); v.Failed != 1 {
 			t.Errorf("got %+v, want one failed record: a single oversized record cannot be split", v)
 		}

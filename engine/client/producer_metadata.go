@@ -7,12 +7,12 @@ import (
 )
 
 // failEarlyRecords fails the first n records that are waiting for the metadata of topic t.
-func (p *Producer) dropEarly(t *producerTopic, n int, now protocol.Time, code protocol.Code) {
+func (p *Producer) failEarlyRecords(t *producerTopic, n int, now protocol.Time, code protocol.Code) {
 	if n == 0 {
 		return
 	}
 	for i := range t.early[:n] {
-		p.memory -= charge(&t.early[i].Entry)
+		p.memory -= bufferBytes(&t.early[i].Entry)
 	}
 	t.early = slices.Delete(t.early, 0, n)
 	p.view.Queued -= int64(n)
@@ -23,7 +23,7 @@ func (p *Producer) dropEarly(t *producerTopic, n int, now protocol.Time, code pr
 
 // refreshMetadata requests metadata for topics whose metadata is stale, and for unknown topics that have waiting
 // records.
-func (p *Producer) refresh(now protocol.Time) {
+func (p *Producer) refreshMetadata(now protocol.Time) {
 	a := &p.asked
 	if a.token != 0 && now >= a.deadline {
 		a.token = 0
@@ -42,11 +42,11 @@ func (p *Producer) refresh(now protocol.Time) {
 		return
 	}
 	p.token++
-	a.token, a.deadline = p.token, requestEnds(now, p.cfg.RequestTimeoutMs)
+	a.token, a.deadline = p.token, requestDeadline(now, p.cfg.RequestTimeoutMs)
 	p.requests = append(p.requests, Request{Token: a.token, Command: &a.cmd})
 }
 
-func (p *Producer) metadata(now protocol.Time, r *protocol.Reply) {
+func (p *Producer) handleMetadataReply(now protocol.Time, r *protocol.Reply) {
 	a := &p.asked
 	a.token = 0
 	body, ok := r.Body.(*protocol.MetadataReply)
@@ -62,7 +62,7 @@ func (p *Producer) metadata(now protocol.Time, r *protocol.Reply) {
 		case m.Code == protocol.None:
 			p.applyMetadata(t, m, now)
 		case reactionTo(callMetadata, m.Code) == givesUp:
-			p.dropEarly(t, len(t.early), now, m.Code)
+			p.failEarlyRecords(t, len(t.early), now, m.Code)
 		default:
 			t.fresh = now
 		}
@@ -80,7 +80,7 @@ func (p *Producer) applyMetadata(t *producerTopic, m *protocol.TopicMetadata, no
 		if again {
 			t.parts[i].lead = unknownLeader
 		}
-		t.parts[i].lead.learn(&m.Partitions[i])
+		t.parts[i].lead.applyMetadata(&m.Partitions[i])
 	}
 	early := t.early
 	t.early = nil
@@ -92,5 +92,5 @@ func (p *Producer) applyMetadata(t *producerTopic, m *protocol.TopicMetadata, no
 		}
 		p.add(t, e.accepted, e.partition, &e.Entry)
 	}
-	p.dropEarly(t, len(t.early), now, protocol.UnknownTopicOrPartition)
+	p.failEarlyRecords(t, len(t.early), now, protocol.UnknownTopicOrPartition)
 }

@@ -9,11 +9,11 @@ import (
 // Tick refreshes metadata, expires requests and batches that have timed out, and sends the batches that are ready.
 func (p *Producer) Tick(now protocol.Time) {
 	p.expire(now)
-	p.refresh(now)
-	p.transact(now)
+	p.refreshMetadata(now)
+	p.sendTxnRequest(now)
 	for p.drain(now) {
 	}
-	p.transact(now) // sending may have finished the last batch of a transaction
+	p.sendTxnRequest(now) // sending may have finished the last batch of a transaction
 	for _, t := range p.topics {
 		t.busy = lists.RemoveFunc(t.busy, func(i protocol.Partition) bool {
 			part := &t.parts[i]
@@ -45,7 +45,7 @@ func (p *Producer) Deadline() (at protocol.Time, ok bool) {
 			switch {
 			case part.lead.broker < 0:
 				soonest(max(p.readyAt(part), p.asked.next()))
-			case p.mayGo(part):
+			case p.canSendBatch(part):
 				soonest(max(p.readyAt(part), p.usableAt(part.lead.broker)))
 			}
 			soonest(part.queue[0].created.Plus(protocol.Time(p.cfg.DeliveryTimeoutMs)))
@@ -54,7 +54,7 @@ func (p *Producer) Deadline() (at protocol.Time, ok bool) {
 	for _, b := range p.sent {
 		soonest(min(b.deadline, b.created.Plus(protocol.Time(p.cfg.DeliveryTimeoutMs))))
 	}
-	if t, wanted := p.transactAt(); wanted {
+	if t, wanted := p.txnRequestDue(); wanted {
 		soonest(t)
 	}
 	return at, ok
@@ -78,7 +78,7 @@ func (p *Producer) readyAt(part *producerPart) protocol.Time {
 
 // canSendBatch reports whether the next batch of a partition may be sent. It returns false if the leader has too
 // many requests in flight, or if the batch must wait to keep the sequence order.
-func (p *Producer) mayGo(part *producerPart) bool {
+func (p *Producer) canSendBatch(part *producerPart) bool {
 	n := int64(0)
 	for i := range p.rounds {
 		if p.rounds[i].broker == part.lead.broker {
@@ -99,12 +99,12 @@ func (p *Producer) drain(now protocol.Time) bool {
 				continue
 			}
 			if part.lead.broker < 0 {
-				p.outdated(t, now)
+				p.markMetadataStale(t, now)
 				continue
 			}
 			round := lists.Index(len(p.rounds), func(i int) bool { return p.rounds[i].serial > before && p.rounds[i].broker == part.lead.broker })
 			if round < 0 {
-				if !p.mayGo(part) || !p.reaches(part.lead.broker, now) {
+				if !p.canSendBatch(part) || !p.canReach(part.lead.broker, now) {
 					continue
 				}
 				p.serial++
@@ -151,13 +151,13 @@ func (p *Producer) dispatch(t *producerTopic, part *producerPart, r *round, now 
 	}
 	r.left++
 	b.attempts++
-	b.deadline = requestEnds(now, p.cfg.RequestTimeoutMs)
+	b.deadline = requestDeadline(now, p.cfg.RequestTimeoutMs)
 	b.cmd = protocol.Produce{Topic: t.id, Partition: b.part, Acks: p.cfg.Acks, Batch: b.bytes,
 		TimeoutMs: int32(p.cfg.RequestTimeoutMs), TransactionalID: p.cfg.TransactionalID}
 	p.requests = append(p.requests, Request{Token: b.token, Broker: b.broker, Command: &b.cmd})
 	p.view.Queued -= b.records
 	if p.cfg.Acks == 0 {
-		p.acked(b, now, -1)
+		p.completeBatch(b, now, -1)
 		return
 	}
 	p.view.InFlight += b.records
@@ -167,14 +167,14 @@ func (p *Producer) dispatch(t *producerTopic, part *producerPart, r *round, now 
 
 // completeBatch counts a batch as acknowledged and releases it. base is the batch's first offset, or -1 if
 // unknown.
-func (p *Producer) acked(b *producerBatch, now protocol.Time, base protocol.Offset) {
+func (p *Producer) completeBatch(b *producerBatch, now protocol.Time, base protocol.Offset) {
 	p.view.Acked += b.records
 	p.facts = append(p.facts, Fact{At: now, Kind: FactSent, Topic: b.topic.name, ID: b.topic.id,
 		Partition: b.part, Offset: base, End: base + protocol.Offset(b.records)})
 	p.release(b)
 }
 
-func (p *Producer) failed(b *producerBatch, now protocol.Time, code protocol.Code) {
+func (p *Producer) failBatch(b *producerBatch, now protocol.Time, code protocol.Code) {
 	p.view.Failed += b.records
 	f := Fact{At: now, Kind: FactSendFailed, Code: code, Topic: b.topic.name, ID: b.topic.id,
 		Partition: b.part, Offset: -1, End: protocol.Offset(b.records)}
@@ -187,13 +187,13 @@ func (p *Producer) failed(b *producerBatch, now protocol.Time, code protocol.Cod
 }
 
 // maxSpareBatches limits how many finished batches are kept for reuse.
-const spareMost = 256
+const maxSpareBatches = 256
 
 // release returns a batch's memory to buffer.memory and keeps the batch for reuse. With acks=0 the batch is not
 // reused, because the request refers to its bytes until Sent is called.
 func (p *Producer) release(b *producerBatch) {
 	p.memory -= b.memory
-	if p.cfg.Acks != 0 && b.sealed && len(p.spare) < spareMost {
+	if p.cfg.Acks != 0 && b.sealed && len(p.spare) < maxSpareBatches {
 		p.spare = append(p.spare, b)
 	}
 }
@@ -204,27 +204,27 @@ func (p *Producer) Reply(now protocol.Time, r *protocol.Reply) {
 	case r.Token == 0:
 		return
 	case r.Token == p.asked.token:
-		p.metadata(now, r)
+		p.handleMetadataReply(now, r)
 	case r.Token == p.txnToken:
-		p.txnAnswered(now, r)
+		p.handleTxnReply(now, r)
 	case brokerIn(r.Token) != 0:
-		p.connection(now, r)
+		p.updateConnection(now, r)
 	default:
 		i := lists.Index(len(p.sent), func(i int) bool { return p.sent[i].token == r.Token })
 		if i < 0 {
 			return
 		}
-		p.answered(p.removeInFlight(i), now, r)
+		p.handleProduceReply(p.removeInFlight(i), now, r)
 	}
 	p.Tick(now)
 }
 
 // handleProduceReply completes, splits or retries a batch, depending on the code of the reply.
-func (p *Producer) answered(b *producerBatch, now protocol.Time, r *protocol.Reply) {
+func (p *Producer) handleProduceReply(b *producerBatch, now protocol.Time, r *protocol.Reply) {
 	if r.Code == protocol.NetworkException {
-		p.hangUp(b.broker, now)
+		p.handleDisconnect(b.broker, now)
 	} else {
-		p.works(b.broker, now, r)
+		p.markWorking(b.broker, now, r)
 	}
 	switch {
 	case r.Code == protocol.None || r.Code == protocol.DuplicateSequenceNumber:
@@ -233,9 +233,9 @@ func (p *Producer) answered(b *producerBatch, now protocol.Time, r *protocol.Rep
 			base = -1
 		}
 		p.noteAcked(b)
-		p.acked(b, now, base)
+		p.completeBatch(b, now, base)
 	case r.Code == protocol.MessageTooLarge && b.records > 1:
-		p.splitUp(b)
+		p.splitBatch(b)
 	default:
 		p.retry(b, now, r.Code)
 	}
@@ -243,10 +243,10 @@ func (p *Producer) answered(b *producerBatch, now protocol.Time, r *protocol.Rep
 
 // handleDisconnect handles a broken connection to a broker. It marks all metadata as stale, and retries or fails
 // the batches in flight to that broker.
-func (p *Producer) hangUp(broker int32, now protocol.Time) {
-	p.broken(broker, now)
+func (p *Producer) handleDisconnect(broker int32, now protocol.Time) {
+	p.markBroken(broker, now)
 	for _, t := range p.topics {
-		p.outdated(t, now)
+		p.markMetadataStale(t, now)
 	}
 	for {
 		i := lists.Index(len(p.sent), func(i int) bool { return p.sent[i].broker == broker })
@@ -258,7 +258,7 @@ func (p *Producer) hangUp(broker int32, now protocol.Time) {
 }
 
 // markMetadataStale makes the producer request the topic's metadata again.
-func (p *Producer) outdated(t *producerTopic, now protocol.Time) {
+func (p *Producer) markMetadataStale(t *producerTopic, now protocol.Time) {
 	t.fresh = min(t.fresh, now-protocol.Time(p.cfg.MetadataMaxAgeMs))
 }
 
@@ -280,11 +280,11 @@ func (p *Producer) removeInFlight(i int) *producerBatch {
 // after this error, retry fails it instead.
 func (p *Producer) retry(b *producerBatch, now protocol.Time, code protocol.Code) {
 	if code.RefreshMetadata() {
-		p.outdated(b.topic, now)
+		p.markMetadataStale(b.topic, now)
 	}
 	late := now-b.created >= protocol.Time(p.cfg.DeliveryTimeoutMs)
 	if late || b.attempts > p.cfg.Retries || !p.mayRetry(b, code) {
-		p.giveUp(b, now, code, b.attempts <= p.cfg.Retries && !late)
+		p.abandonBatch(b, now, code, b.attempts <= p.cfg.Retries && !late)
 		return
 	}
 	failures := int(b.attempts) - 1
@@ -301,9 +301,9 @@ func (p *Producer) expire(now protocol.Time) {
 			break
 		}
 		if b := p.sent[i]; b.deadline <= now {
-			p.hangUp(b.broker, now)
+			p.handleDisconnect(b.broker, now)
 		} else {
-			p.overdue(p.removeInFlight(i), now)
+			p.expireBatch(p.removeInFlight(i), now)
 		}
 	}
 	for _, t := range p.topics {
@@ -312,23 +312,23 @@ func (p *Producer) expire(now protocol.Time) {
 			for len(part.queue) > 0 && now-part.queue[0].created >= limit {
 				b := part.pop()
 				p.view.Queued -= b.records
-				p.overdue(b, now)
+				p.expireBatch(b, now)
 			}
 		}
 		gone := 0
 		for gone < len(t.early) && now-t.early[gone].accepted >= limit {
 			gone++
 		}
-		p.dropEarly(t, gone, now, protocol.RequestTimedOut)
+		p.failEarlyRecords(t, gone, now, protocol.RequestTimedOut)
 	}
 }
 
 // expireBatch fails a batch that is older than delivery.timeout.ms. If the batch was already retried, the broker
 // may have written it, so the partition's sequence is marked as unresolved.
-func (p *Producer) overdue(b *producerBatch, now protocol.Time) {
+func (p *Producer) expireBatch(b *producerBatch, now protocol.Time) {
 	if b.sequenced && b.attempts > 1 {
 		part := &b.topic.parts[b.part]
 		part.unresolved, part.expected = true, addSequence(b.seq, b.records)
 	}
-	p.giveUp(b, now, protocol.RequestTimedOut, false)
+	p.abandonBatch(b, now, protocol.RequestTimedOut, false)
 }

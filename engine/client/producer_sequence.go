@@ -27,7 +27,7 @@ func (p *Producer) inSequence(part *producerPart) bool {
 		return false
 	}
 	b := part.queue[0]
-	first := p.firstUnderWay(part)
+	first := p.firstUnfinishedBatch(part)
 	// Resend a batch only when no earlier batch is unfinished.
 	if b.sequenced {
 		return first == nil || !follows(first.seq, b.seq)
@@ -43,7 +43,7 @@ const window = 5
 
 // firstUnfinishedBatch returns the batch with the lowest sequence number that is in flight or waits for a retry.
 // It returns nil if the partition has no such batch.
-func (p *Producer) firstUnderWay(part *producerPart) (first *producerBatch) {
+func (p *Producer) firstUnfinishedBatch(part *producerPart) (first *producerBatch) {
 	look := func(b *producerBatch) {
 		if b.sequenced && &b.topic.parts[b.part] == part && (first == nil || follows(b.seq, first.seq)) {
 			first = b
@@ -119,7 +119,7 @@ func (p *Producer) mayRetry(b *producerBatch, code protocol.Code) bool {
 			return true
 		}
 		if p.cfg.TransactionalID == "" {
-			p.bumpFor(part)
+			p.requestEpochBump(part)
 			return true
 		}
 	case code == protocol.OutOfOrderSequenceNumber:
@@ -132,11 +132,11 @@ func (p *Producer) mayRetry(b *producerBatch, code protocol.Code) bool {
 			return true
 		}
 		if p.cfg.TransactionalID == "" {
-			p.bumpFor(part)
+			p.requestEpochBump(part)
 			return true
 		}
 	}
-	return reactionTo(callProduce, code).again()
+	return reactionTo(callProduce, code).isRetry()
 }
 
 // requeue puts a batch back into its queue, in sequence order. A batch without a sequence number goes to the
@@ -152,43 +152,43 @@ func (p *Producer) requeue(b *producerBatch) {
 }
 
 // requestEpochBump schedules a new producer epoch, because the partition's sequence numbers are broken.
-func (p *Producer) bumpFor(part *producerPart) {
+func (p *Producer) requestEpochBump(part *producerPart) {
 	p.bump, part.rewrite = true, true
 }
 
 // abandonBatch fails a batch and keeps the resulting sequence gap from blocking later batches. An idempotent
 // producer bumps its epoch if adjust is true. A transactional producer must abort its transaction.
-func (p *Producer) giveUp(b *producerBatch, now protocol.Time, code protocol.Code, adjust bool) {
+func (p *Producer) abandonBatch(b *producerBatch, now protocol.Time, code protocol.Code, adjust bool) {
 	part := &b.topic.parts[b.part]
 	if p.idempotent {
 		switch {
 		case code == protocol.ClusterAuthorizationFailed, code == protocol.TransactionalIDAuthorizationFailed,
 			code == protocol.ProducerFenced, code == protocol.UnsupportedVersion, code == protocol.InvalidProducerIDMapping:
-			p.fatal(now, code)
+			p.setFatalError(now, code)
 		case p.cfg.TransactionalID != "":
-			p.abortable(now, code)
+			p.setAbortableError(now, code)
 		case adjust && b.sequenced:
-			p.bumpFor(part)
+			p.requestEpochBump(part)
 		}
 	}
-	p.failed(b, now, code)
+	p.failBatch(b, now, code)
 }
 
 // resolveSequences unblocks partitions in which an expired batch may or may not have been written. It waits until
 // the partition has no unfinished batch. Then it bumps the epoch if necessary, which an idempotent producer does
 // without a request.
-func (p *Producer) resolve(now protocol.Time) {
+func (p *Producer) resolveSequences(now protocol.Time) {
 	for _, t := range p.topics {
 		for _, i := range t.busy {
 			part := &t.parts[i]
 			switch {
-			case !part.unresolved || p.firstUnderWay(part) != nil:
+			case !part.unresolved || p.firstUnfinishedBatch(part) != nil:
 				continue
 			case addSequence(part.acked, 1) == part.expected: // the expired batch was written
 			case p.cfg.TransactionalID != "":
-				p.abortable(now, protocol.RequestTimedOut)
+				p.setAbortableError(now, protocol.RequestTimedOut)
 			default:
-				p.bumpFor(part)
+				p.requestEpochBump(part)
 			}
 			part.unresolved = false
 		}
@@ -206,7 +206,7 @@ func (p *Producer) resolve(now protocol.Time) {
 	for _, t := range p.topics {
 		for _, i := range t.busy {
 			if t.parts[i].rewrite {
-				p.rewrite(&t.parts[i])
+				p.rewriteSequences(&t.parts[i])
 			}
 		}
 	}
@@ -214,7 +214,7 @@ func (p *Producer) resolve(now protocol.Time) {
 
 // rewriteSequences restarts a partition's sequence numbers at 0 in the new epoch. It also renumbers the batches
 // that wait for a retry.
-func (p *Producer) rewrite(part *producerPart) {
+func (p *Producer) rewriteSequences(part *producerPart) {
 	part.rewrite, part.unresolved = false, false
 	part.id, part.epoch, part.next, part.acked = p.id, p.epoch, 0, -1
 	give := func(b *producerBatch) {
@@ -230,7 +230,7 @@ func (p *Producer) rewrite(part *producerPart) {
 
 // splitBatch splits a batch that the broker rejected as too large, and queues the parts. The first split aims at
 // batch.size. Each further split halves the size.
-func (p *Producer) splitUp(big *producerBatch) {
+func (p *Producer) splitBatch(big *producerBatch) {
 	target := p.cfg.BatchSize
 	h, _ := batch.Parse(big.bytes)
 	if big.split || int64(len(big.bytes)) <= target {
@@ -270,7 +270,7 @@ func (p *Producer) splitUp(big *producerBatch) {
 			small.build.AddWithin(batch.MaxSize, &e)
 		}
 		small.records++
-		small.memory += charge(&e)
+		small.memory += bufferBytes(&e)
 	}
 	put()
 	p.spare = append(p.spare, big)

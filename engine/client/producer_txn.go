@@ -62,7 +62,7 @@ type groupOffsets struct {
 	offsets []protocol.CommitOffset
 }
 
-func (p *Producer) start() {
+func (p *Producer) initTxnState() {
 	p.idempotent = p.cfg.Idempotent()
 	p.id, p.epoch, p.coordinator, p.groupAt = -1, -1, -1, -1
 }
@@ -89,7 +89,7 @@ var (
 
 // transitionTo changes the state on a call by the application. It returns Java's error if the current state is not
 // listed in from.
-func (p *Producer) move(to TxnState, from ...TxnState) error {
+func (p *Producer) transitionTo(to TxnState, from ...TxnState) error {
 	switch {
 	case p.cfg.TransactionalID == "":
 		return errNoTransactional
@@ -109,15 +109,15 @@ func (p *Producer) move(to TxnState, from ...TxnState) error {
 // InitTransactions requests a producer id and epoch, and fences earlier producers with the same transactional id.
 // On success the state becomes Ready and the producer reports FactProducerID.
 func (p *Producer) InitTransactions(now protocol.Time) error {
-	return p.call(now, p.move(Initializing, Uninitialized))
+	return p.tickUnlessError(now, p.transitionTo(Initializing, Uninitialized))
 }
 
 // Begin starts a transaction. It sends no request: the transaction starts in the cluster with the first batch.
 func (p *Producer) Begin(now protocol.Time) error {
-	err := p.move(InTransaction, Ready)
+	err := p.transitionTo(InTransaction, Ready)
 	if err == nil {
 		p.started = false
-		p.txnFact(now, FactTxnBegun)
+		p.addTxnFact(now, FactTxnBegun)
 	}
 	return err
 }
@@ -125,56 +125,56 @@ func (p *Producer) Begin(now protocol.Time) error {
 // Commit sends the queued records and commits the transaction. The result is FactTxnCommitted or FactTxnError.
 // After FactTxnError the application must abort the transaction.
 func (p *Producer) Commit(now protocol.Time) error {
-	return p.call(now, p.move(Committing, InTransaction))
+	return p.tickUnlessError(now, p.transitionTo(Committing, InTransaction))
 }
 
 // Abort drops the unsent records and aborts the transaction. The producer reports FactTxnAborted when it is done.
 func (p *Producer) Abort(now protocol.Time) error {
-	err := p.move(Aborting, InTransaction, AbortableError)
+	err := p.transitionTo(Aborting, InTransaction, AbortableError)
 	if err == nil {
 		p.fault, p.offsets = protocol.None, nil
 		p.dropUnsent(now, protocol.OperationNotAttempted)
 	}
-	return p.call(now, err)
+	return p.tickUnlessError(now, err)
 }
 
 // SendOffsets stores a consumer's offsets as part of the transaction.
 func (p *Producer) SendOffsets(now protocol.Time, group GroupMetadata, offsets []protocol.CommitOffset) error {
-	err := p.move(InTransaction, InTransaction)
+	err := p.transitionTo(InTransaction, InTransaction)
 	if err == nil && len(offsets) > 0 {
 		p.started = true
 		p.offsets = append(p.offsets, groupOffsets{group, offsets})
 	}
-	return p.call(now, err)
+	return p.tickUnlessError(now, err)
 }
 
-func (p *Producer) call(now protocol.Time, err error) error {
+func (p *Producer) tickUnlessError(now protocol.Time, err error) error {
 	if err == nil {
 		p.Tick(now)
 	}
 	return err
 }
 
-func (p *Producer) txnFact(now protocol.Time, kind FactKind) {
+func (p *Producer) addTxnFact(now protocol.Time, kind FactKind) {
 	p.facts = append(p.facts, Fact{At: now, Kind: kind, Code: p.fault, Offset: protocol.Offset(p.id), Epoch: int32(p.epoch)})
 }
 
 // setAbortableError handles an error after which the application must abort the transaction.
-func (p *Producer) abortable(now protocol.Time, code protocol.Code) {
+func (p *Producer) setAbortableError(now protocol.Time, code protocol.Code) {
 	if p.state == InTransaction || p.state == Committing {
 		p.state, p.fault, p.offsets = AbortableError, code, nil
-		p.txnFact(now, FactTxnError)
+		p.addTxnFact(now, FactTxnError)
 		p.dropUnsent(now, code)
 	}
 }
 
 // setFatalError handles an error after which the producer can only be closed.
-func (p *Producer) fatal(now protocol.Time, code protocol.Code) {
+func (p *Producer) setFatalError(now protocol.Time, code protocol.Code) {
 	if p.state == FatalError {
 		return
 	}
 	p.state, p.fault, p.offsets, p.txnToken = FatalError, code, nil, 0
-	p.txnFact(now, FactFatal)
+	p.addTxnFact(now, FactFatal)
 	p.dropUnsent(now, code)
 }
 
@@ -182,7 +182,7 @@ func (p *Producer) fatal(now protocol.Time, code protocol.Code) {
 // retry.
 func (p *Producer) dropUnsent(now protocol.Time, code protocol.Code) {
 	for _, t := range p.topics {
-		p.dropEarly(t, len(t.early), now, code)
+		p.failEarlyRecords(t, len(t.early), now, code)
 		for _, i := range t.busy {
 			part := &t.parts[i]
 			kept := part.queue[:0]
@@ -192,7 +192,7 @@ func (p *Producer) dropUnsent(now protocol.Time, code protocol.Code) {
 					continue
 				}
 				p.view.Queued -= b.records
-				p.failed(b, now, code)
+				p.failBatch(b, now, code)
 			}
 			clear(part.queue[len(kept):])
 			part.queue = kept
@@ -202,7 +202,7 @@ func (p *Producer) dropUnsent(now protocol.Time, code protocol.Code) {
 
 // nextTxnRequest returns the kind of the next coordinator request and the broker to send it to. Broker 0 means any
 // broker.
-func (p *Producer) wants() (kind callKind, broker int32) {
+func (p *Producer) nextTxnRequest() (kind callKind, broker int32) {
 	switch {
 	case !p.idempotent || p.state == FatalError:
 		return callNone, 0
@@ -230,36 +230,36 @@ func (p *Producer) wants() (kind callKind, broker int32) {
 }
 
 // txnRequestDue returns the time when sendTxnRequest next has work to do, or false if it has none.
-func (p *Producer) transactAt() (protocol.Time, bool) {
+func (p *Producer) txnRequestDue() (protocol.Time, bool) {
 	if p.txnToken != 0 {
 		return p.txnDeadline, true
 	}
-	kind, broker := p.wants()
+	kind, broker := p.nextTxnRequest()
 	return max(p.txnNotUntil, p.usableAt(broker)), kind != callNone
 }
 
 // sendTxnRequest sends the next request to a coordinator. At most one such request is in flight.
-func (p *Producer) transact(now protocol.Time) {
+func (p *Producer) sendTxnRequest(now protocol.Time) {
 	if !p.idempotent {
 		return
 	}
-	p.resolve(now)
+	p.resolveSequences(now)
 	if p.txnToken != 0 && now >= p.txnDeadline {
-		p.txnAnswered(now, &protocol.Reply{Token: p.txnToken, Code: protocol.NetworkException})
+		p.handleTxnReply(now, &protocol.Reply{Token: p.txnToken, Code: protocol.NetworkException})
 	}
-	kind, broker := p.wants()
+	kind, broker := p.nextTxnRequest()
 	if kind == callNone || p.txnToken != 0 {
 		return
 	}
 	if kind == callEndTxn && !p.started {
-		p.ended(now) // the transaction is empty, so no EndTxn is needed
+		p.finishTxn(now) // the transaction is empty, so no EndTxn is needed
 		return
 	}
-	if at, _ := p.transactAt(); at > now {
+	if at, _ := p.txnRequestDue(); at > now {
 		return
 	}
 	p.token++
-	p.txnToken, p.txnKind, p.txnBroker, p.txnDeadline = p.token, kind, broker, requestEnds(now, p.cfg.RequestTimeoutMs)
+	p.txnToken, p.txnKind, p.txnBroker, p.txnDeadline = p.token, kind, broker, requestDeadline(now, p.cfg.RequestTimeoutMs)
 	p.requests = append(p.requests, Request{Token: p.token, Broker: broker, Command: p.txnCommand(kind)})
 }
 
@@ -285,45 +285,45 @@ func (p *Producer) txnCommand(kind callKind) protocol.Command {
 }
 
 // handleTxnReply handles a coordinator's reply by the rules of Java's response handlers.
-func (p *Producer) txnAnswered(now protocol.Time, r *protocol.Reply) {
+func (p *Producer) handleTxnReply(now protocol.Time, r *protocol.Reply) {
 	p.txnToken = 0
 	code := r.Code
 	if body, ok := r.Body.(*protocol.OffsetCommitReply); ok && code == protocol.None {
 		for _, c := range body.Codes {
-			if c != protocol.None && (code == protocol.None || !reactionTo(callTxnOffsets, c).again()) {
+			if c != protocol.None && (code == protocol.None || !reactionTo(callTxnOffsets, c).isRetry()) {
 				code = c
 			}
 		}
 	}
 	if code == protocol.NetworkException {
-		p.broken(p.txnBroker, now)
+		p.markBroken(p.txnBroker, now)
 	} else {
-		p.works(p.txnBroker, now, r)
+		p.markWorking(p.txnBroker, now, r)
 	}
 	switch reaction := reactionTo(p.txnKind, code); {
 	case code == protocol.None:
 		p.txnFailures, p.txnNotUntil = 0, 0
-		p.txnDone(now, r)
-	case reaction.again():
-		p.txnAgain(now, reaction == findsCoordinator || code == protocol.NetworkException)
+		p.applyTxnReply(now, r)
+	case reaction.isRetry():
+		p.scheduleTxnRetry(now, reaction == findsCoordinator || code == protocol.NetworkException)
 	case reaction == abortsTxn && p.cfg.TransactionalID == "": // Only the waiting records fail (KAFKA-13668).
 		p.state, p.refused = Uninitialized, true
 		p.dropUnsent(now, code)
-		p.txnAgain(now, false)
+		p.scheduleTxnRetry(now, false)
 	case reaction == abortsTxn && (p.state == InTransaction || p.state == Committing):
-		p.abortable(now, code)
+		p.setAbortableError(now, code)
 	case reaction == abortsTxn && p.txnKind != callEndTxn && p.state != Initializing: // The transaction has failed already.
-		p.txnAgain(now, false)
+		p.scheduleTxnRetry(now, false)
 	case code == protocol.InvalidProducerEpoch:
-		p.fatal(now, protocol.ProducerFenced)
+		p.setFatalError(now, protocol.ProducerFenced)
 	default:
-		p.fatal(now, code)
+		p.setFatalError(now, code)
 	}
 }
 
 // scheduleTxnRetry retries the request after a backoff. If moved is true, the producer first looks up the
 // coordinator again.
-func (p *Producer) txnAgain(now protocol.Time, moved bool) {
+func (p *Producer) scheduleTxnRetry(now protocol.Time, moved bool) {
 	if moved {
 		if p.txnKind == callTxnOffsets {
 			p.groupAt = -1
@@ -334,7 +334,7 @@ func (p *Producer) txnAgain(now protocol.Time, moved bool) {
 	p.txnNotUntil = now.Plus(p.backoff(p.cfg.RetryBackoffMs, retryMaxMs, &p.txnFailures))
 }
 
-func (p *Producer) txnDone(now protocol.Time, r *protocol.Reply) {
+func (p *Producer) applyTxnReply(now protocol.Time, r *protocol.Reply) {
 	switch body := r.Body.(type) {
 	case *protocol.FindCoordinatorReply:
 		if p.txnKind == callFindTxn {
@@ -344,7 +344,7 @@ func (p *Producer) txnDone(now protocol.Time, r *protocol.Reply) {
 		}
 	case *protocol.InitProducerIDReply:
 		p.id, p.epoch, p.state = body.ProducerID, body.Epoch, Ready
-		p.txnFact(now, FactProducerID)
+		p.addTxnFact(now, FactProducerID)
 	case *protocol.OffsetCommitReply:
 		if len(p.offsets) == 0 {
 			return // the transaction was aborted while the request was in flight
@@ -355,17 +355,17 @@ func (p *Producer) txnDone(now protocol.Time, r *protocol.Reply) {
 		p.offsets = append(p.offsets[:0:0], p.offsets[1:]...)
 		p.groupAt = -1
 	case *protocol.EndTxnReply:
-		p.ended(now)
+		p.finishTxn(now)
 		p.id, p.epoch = body.ProducerID, body.Epoch
 	}
 }
 
 // finishTxn reports that the transaction was committed or aborted, and returns to the state Ready.
-func (p *Producer) ended(now protocol.Time) {
+func (p *Producer) finishTxn(now protocol.Time) {
 	kind := FactTxnCommitted
 	if p.state == Aborting {
 		kind = FactTxnAborted
 	}
-	p.txnFact(now, kind)
+	p.addTxnFact(now, kind)
 	p.state, p.started = Ready, false
 }

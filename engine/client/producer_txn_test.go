@@ -16,7 +16,7 @@ func transactional(t *testing.T, id string) *bench {
 	cfg.TransactionalID, cfg.RequestTimeoutMs = id, 2_000
 	b := newBench(t, cfg, 1)
 	b.must(b.p.InitTransactions(0))
-	b.until(0, 200)
+	b.runBetween(0, 200)
 	if b.state() != client.Ready {
 		t.Fatalf("after InitTransactions: got %+v, want state READY", b.p.View())
 	}
@@ -73,7 +73,7 @@ func TestTransactionsCommitAndAbort(t *testing.T) {
 		} else {
 			b.must(b.p.Commit(at + 2))
 		}
-		b.until(at+2, at+200)
+		b.runBetween(at+2, at+200)
 		if b.state() != client.Ready {
 			t.Fatalf("after transaction %d: got %+v, want state READY", i, b.p.View())
 		}
@@ -97,7 +97,7 @@ func TestAnOpenTransactionIsNotReadYet(t *testing.T) {
 	b := transactional(t, "t")
 	b.must(b.p.Begin(300))
 	b.send(300, "", "0")
-	b.until(300, 400)
+	b.runBetween(300, 400)
 	if got := b.read("read_committed"); len(got) != 0 {
 		t.Errorf("read_committed reads %v from an open transaction, want nothing", got)
 	}
@@ -130,7 +130,7 @@ func TestTransactionCallsInTheWrongState(t *testing.T) {
 			t.Errorf("got error %v, want %v", c.got, c.want)
 		}
 	}
-	b.until(0, 300)
+	b.runBetween(0, 300)
 	for _, c := range []struct{ got, want error }{
 		{b.p.Send(0, "orders", -1, nil, nil, nil), fmt.Errorf("Cannot add partition orders to transaction while in state  READY")},
 		{b.p.Commit(0), fmt.Errorf("TransactionalId t: Invalid transition attempted from state READY to state COMMITTING_TRANSACTION")},
@@ -145,20 +145,20 @@ func TestAZombieIsFenced(t *testing.T) {
 	b := transactional(t, "t")
 	b.must(b.p.Begin(300))
 	b.send(300, "", "zombie")
-	b.until(300, 400)
+	b.runBetween(300, 400)
 	zombie := b.p
 	cfg := *zombie.Config()
 	b.p = client.NewProducer(cfg, 2)
 	b.must(b.p.InitTransactions(1_000))
-	b.until(1_000, 1_500)
+	b.runBetween(1_000, 1_500)
 	b.must(b.p.Begin(1_500))
 	b.send(1_500, "", "new")
 	b.must(b.p.Commit(1_500))
-	b.until(1_500, 2_000)
+	b.runBetween(1_500, 2_000)
 	fresh := b.p
 	b.p = zombie
 	b.must(b.p.Commit(2_000))
-	b.until(2_000, 2_500)
+	b.runBetween(2_000, 2_500)
 	if v := b.p.View(); v.State != client.FatalError || v.Fault != protocol.ProducerFenced {
 		t.Errorf("the old producer has view %+v, want FATAL_ERROR with PRODUCER_FENCED", v)
 	}
@@ -180,7 +180,7 @@ func TestARecordThatFailsMakesTheTransactionAbortable(t *testing.T) {
 	b.run(300)
 	b.send(301, "", strings.Repeat("x", 400))
 	b.run(301)
-	b.until(302, 400)
+	b.runBetween(302, 400)
 	if v := b.p.View(); v.State != client.AbortableError || v.Fault != protocol.MessageTooLarge {
 		t.Fatalf("%+v", v)
 	}
@@ -188,11 +188,11 @@ func TestARecordThatFailsMakesTheTransactionAbortable(t *testing.T) {
 		t.Error("Commit succeeded after a record failed, want an error")
 	}
 	b.must(b.p.Abort(400))
-	b.until(400, 600)
+	b.runBetween(400, 600)
 	b.must(b.p.Begin(600))
 	b.send(600, "", "again")
 	b.must(b.p.Commit(600))
-	b.until(600, 900)
+	b.runBetween(600, 900)
 	if got := b.read("read_committed"); !slices.Equal(got, []string{"again"}) {
 		t.Errorf("read_committed reads %v, want [again]", got)
 	}
@@ -219,12 +219,12 @@ func TestTransactionsThroughALossyNetwork(t *testing.T) {
 		} else {
 			b.must(b.p.Abort(at + 1))
 		}
-		b.until(at+1, at+25_000)
+		b.runBetween(at+1, at+25_000)
 		at += 25_000
 		// The first batch was lost and the broker accepted the second. Abort and repeat the transaction.
 		if commit && b.state() == client.AbortableError {
 			b.must(b.p.Abort(at))
-			b.until(at, at+25_000)
+			b.runBetween(at, at+25_000)
 			at += 25_000
 			want = want[:len(want)-2]
 			i--
@@ -247,13 +247,13 @@ func TestOffsetsAreCommittedWithTheTransaction(t *testing.T) {
 		b.send(at, "", "v")
 		b.must(b.p.SendOffsets(at, client.GroupMetadata{Group: "g", Generation: -1},
 			[]protocol.CommitOffset{{Topic: "orders", Partition: 0, Offset: protocol.Offset(10 + i), LeaderEpoch: -1}}))
-		b.until(at, at+100)
+		b.runBetween(at, at+100)
 		if commit {
 			b.must(b.p.Commit(at + 100))
 		} else {
 			b.must(b.p.Abort(at + 100))
 		}
-		b.until(at+100, at+300)
+		b.runBetween(at+100, at+300)
 		b.e.Apply(at+300, 1, 9, &protocol.OffsetFetch{Group: "g", Partitions: []protocol.TopicPartition{{Topic: "orders"}}})
 		got := b.e.Ready().Replies[0].Body.(*protocol.OffsetFetchReply).Offsets[0]
 		b.e.Advance()

@@ -18,7 +18,7 @@ const (
 )
 
 // isRetry reports whether the client sends the request again.
-func (r reaction) again() bool { return r == retries || r == findsCoordinator }
+func (r reaction) isRetry() bool { return r == retries || r == findsCoordinator }
 
 // reactionTo returns the reaction to an error code for a kind of request. It follows the response handlers of
 // Kafka 4.4's Java client. For Fetch and ShareFetch, code is a partition's code, because an error of the whole
@@ -27,7 +27,7 @@ func (r reaction) again() bool { return r == retries || r == findsCoordinator }
 // Unlike Java, reactionTo retries every retriable code by default. Some of Java's handlers list only the retriable
 // codes that a broker can send them.
 func reactionTo(kind callKind, code protocol.Code) reaction {
-	if r, ok := ownReaction(kind, code); ok {
+	if r, ok := specificReaction(kind, code); ok {
 		return r
 	}
 	switch {
@@ -41,7 +41,7 @@ func reactionTo(kind callKind, code protocol.Code) reaction {
 
 // specificReaction returns the reaction if a special rule for this kind of request applies. The comment on each
 // case names the Java class that has the rule.
-func ownReaction(kind callKind, code protocol.Code) (r reaction, ok bool) {
+func specificReaction(kind callKind, code protocol.Code) (r reaction, ok bool) {
 	is := func(codes ...protocol.Code) bool { return slices.Contains(codes, code) }
 	outOfGeneration := is(protocol.UnknownMemberID, protocol.IllegalGeneration, protocol.RebalanceInProgress)
 	switch kind {

@@ -79,7 +79,7 @@ func TestConsumerReactsToEveryCode(t *testing.T) {
 			if c.kind == "ListOffsets" {
 				k.answers["OffsetFetch"] = with(&protocol.OffsetFetchReply{Offsets: []protocol.FetchedOffset{{Topic: "orders", Offset: -1}}})
 			}
-			k.once(c.kind, c.reply(code))
+			k.replyOnce(c.kind, c.reply(code))
 			k.run(2_000)
 			again := k.seen(c.kind) > 1 || c.kind == "OffsetForLeaderEpoch" && code == protocol.UnsupportedVersion // the consumer fetches without validating its position
 			if want := among(c.survives, code); k.c.Ended() == want || want && !again {
@@ -99,7 +99,7 @@ func TestCommitIsRetriedForEveryCode(t *testing.T) {
 			if err := k.c.Commit(k.now); err != nil {
 				t.Fatal(err)
 			}
-			k.once("OffsetCommit", protocol.Reply{Body: &protocol.OffsetCommitReply{Codes: []protocol.Code{code}}})
+			k.replyOnce("OffsetCommit", protocol.Reply{Body: &protocol.OffsetCommitReply{Codes: []protocol.Code{code}}})
 			k.run(3_000)
 			if got, want := k.fact(client.FactCommitted, protocol.None), among("retriable STALE_MEMBER_EPOCH", code); got != want {
 				t.Errorf("%s, %s: committed: %v, want %v", groupProtocol, code, got, want)
@@ -119,9 +119,9 @@ func TestAcknowledgementsAreRetriedForEveryCode(t *testing.T) {
 	eachCode(func(code protocol.Code) {
 		for _, reply := range []protocol.Reply{{Code: code}, {Body: &protocol.ShareAcknowledgeReply{Codes: []protocol.Code{code}}}} {
 			k := newAnyCoordinator(t, "share=true", "share.acknowledgement.mode=explicit")
-			k.once("ShareFetch", protocol.Reply{Body: &protocol.ShareFetchReply{Parts: []protocol.SharedPart{
+			k.replyOnce("ShareFetch", protocol.Reply{Body: &protocol.ShareFetchReply{Parts: []protocol.SharedPart{
 				{Topic: 1, Records: numbered(0, 1), Acquired: []protocol.Acquired{{Deliveries: 1}}}}}})
-			k.once("ShareAcknowledge", reply)
+			k.replyOnce("ShareAcknowledge", reply)
 			k.run(2_000)
 			ok := false
 			for _, r := range k.sent {

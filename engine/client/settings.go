@@ -192,7 +192,7 @@ func (c *ProducerConfig) options() []option {
 //   - on.error (retry, skip, crash), on.error.backoff.ms, on.error.topic, on.error.copy: error handling
 //   - deploy.every, deploy.close: how often the process is replaced; whether it leaves the group first
 func (c *ConsumerConfig) Set(name, value string) (err error) {
-	if done, err := given(name, value); done {
+	if done, err := checkUnmodelledSetting(name, value); done {
 		return err
 	}
 	options := c.options()
@@ -211,12 +211,12 @@ func (c *ConsumerConfig) Set(name, value string) (err error) {
 		return c.setAssignors(value)
 	case isProtocol:
 		if i = slices.Index(protocols, ascii.Lower(value)); i < 0 {
-			return o.refuse(value, "String must be one of (case insensitive): CLASSIC, CONSUMER")
+			return o.invalidValueError(value, "String must be one of (case insensitive): CLASSIC, CONSUMER")
 		}
 		c.GroupProtocol = protocols[i]
 	case isReset:
 		if _, ok := setting.ByDuration(value); !ok && !slices.Contains(resets[:3], value) {
-			return o.refuse(value, "The value must be either 'earliest', 'latest', 'none' or of the format 'by_duration:<PnDTnHnMn.nS.>'.")
+			return o.invalidValueError(value, "The value must be either 'earliest', 'latest', 'none' or of the format 'by_duration:<PnDTnHnMn.nS.>'.")
 		}
 		c.AutoOffsetReset = value
 	case isProcess:
@@ -230,39 +230,39 @@ func (c *ConsumerConfig) Set(name, value string) (err error) {
 			c.App.DeployMs = ms
 		}
 	case isIsolation:
-		if i, err = o.word(isolations, value); err == nil {
+		if i, err = o.wordIndex(isolations, value); err == nil {
 			c.ReadCommitted = i == 1
 		}
 	case isAcknowledge:
-		if i, err = o.word(acknowledgements, value); err == nil {
+		if i, err = o.wordIndex(acknowledgements, value); err == nil {
 			c.App.Acknowledge = uint8(i)
 		}
 	case isShareMode:
-		if i, err = o.word(shareModes, value); err == nil {
+		if i, err = o.wordIndex(shareModes, value); err == nil {
 			c.ShareExplicit = i == 1
 		}
 	case isOrder:
-		if i, err = o.word(orders, value); err == nil {
+		if i, err = o.wordIndex(orders, value); err == nil {
 			c.App.ByRecord = i == 1
 		}
 	case isMark:
-		if i, err = o.word(commits, value); err == nil {
+		if i, err = o.wordIndex(commits, value); err == nil {
 			c.App.CommitHighest = i == 1
 		}
 	case isGuarantee:
-		if i, err = o.word(guarantees, value); err == nil {
+		if i, err = o.wordIndex(guarantees, value); err == nil {
 			c.App.ExactlyOnce = i == 1
 		}
 	case isCrash:
-		if i, err = o.word(crashPoints, value); err == nil {
+		if i, err = o.wordIndex(crashPoints, value); err == nil {
 			c.App.CrashAt = CrashPoint(i)
 		}
 	case isRemedy:
-		if i, err = o.word(remedies, value); err == nil {
+		if i, err = o.wordIndex(remedies, value); err == nil {
 			c.App.OnError = Remedy(i)
 		}
 	case isCommit:
-		if i, err = o.word(policies, value); err == nil {
+		if i, err = o.wordIndex(policies, value); err == nil {
 			c.App.Commit = CommitPolicy(i)
 			c.EnableAutoCommit = c.App.Commit == CommitAuto
 		}
@@ -281,7 +281,7 @@ func (c *ConsumerConfig) Set(name, value string) (err error) {
 // Set changes a setting by its Kafka name. An invalid value returns Kafka's error text and changes nothing. Check
 // validates combinations of settings.
 func (c *ProducerConfig) Set(name, value string) error {
-	if done, err := given(name, value); done {
+	if done, err := checkUnmodelledSetting(name, value); done {
 		return err
 	}
 	o, err := find(c.options(), name, "producer")
@@ -293,12 +293,12 @@ func (c *ProducerConfig) Set(name, value string) error {
 		return err
 	}
 	if o.special == isCompression {
-		if _, err = o.word(codecs, value); err == nil && value != "none" {
+		if _, err = o.wordIndex(codecs, value); err == nil && value != "none" {
 			err = errors.New("compression.type " + value + " is not modelled: producers here write batches without compression, which none stands for")
 		}
 		return err
 	}
-	i, err := o.word(acknowledge, value)
+	i, err := o.wordIndex(acknowledge, value)
 	switch {
 	case err != nil:
 	case i < 2:
@@ -351,10 +351,10 @@ func (c *ConsumerConfig) Check() error {
 	if c.App.Threads > 1 && (c.Share || c.App.Output != "" || c.App.Commit == CommitBefore) {
 		return errors.New("threads is for consumers that commit offsets after they processed records, and do not write to a topic: without share, output and commit=before")
 	}
-	if c.App.fails() && c.App.Threads > 1 {
+	if c.App.canFail() && c.App.Threads > 1 {
 		return errors.New("fail.key and fail.every are for consumers that process one record after the other: without threads")
 	}
-	if c.App.fails() && c.Share && !c.ShareExplicit {
+	if c.App.canFail() && c.Share && !c.ShareExplicit {
 		return errors.New("with fail.key and fail.every a member of a share group releases or rejects records: it needs share.acknowledgement.mode=explicit")
 	}
 	if c.App.ErrorTopic != "" && c.Share {
@@ -484,7 +484,7 @@ func (c *ConsumerConfig) setAssignors(value string) error {
 			name = ascii.Lower(strings.Replace(class, "eS", "e-S", 1)) // CooperativeSticky becomes cooperative-sticky
 		}
 		if _, ok := assign.Named(name); !ok {
-			return (&option{name: "partition.assignment.strategy"}).refuse(value, "String must be one of: "+strings.Join(assignors, ", "))
+			return (&option{name: "partition.assignment.strategy"}).invalidValueError(value, "String must be one of: "+strings.Join(assignors, ", "))
 		}
 		list = append(list, name)
 	}

@@ -47,7 +47,7 @@ type flight struct {
 
 // copyCommand returns a command as the broker would receive it from a socket. It encodes and decodes a consumer's
 // command, copies a Produce, and returns transaction commands unchanged.
-func kept(cmd protocol.Command) protocol.Command {
+func copyCommand(cmd protocol.Command) protocol.Command {
 	switch c := cmd.(type) {
 	case *protocol.Produce:
 		copied := *c
@@ -63,7 +63,7 @@ func kept(cmd protocol.Command) protocol.Command {
 	return got
 }
 
-func keptReply(r *protocol.Reply) protocol.Reply {
+func copyReply(r *protocol.Reply) protocol.Reply {
 	switch r.Body.(type) {
 	case *protocol.InitProducerIDReply, *protocol.EndTxnReply:
 		return *r
@@ -186,7 +186,7 @@ func (w *world) join(name string, machine machine) *member {
 	m := &member{name: name, machine: machine, session: protocol.Session(10 + len(w.members)),
 		did: map[client.FactKind]int{}, lost: map[protocol.Token]bool{}, acked: map[string]int{}}
 	w.members = append(w.members, m)
-	w.settle(m)
+	w.collectOutput(m)
 	return m
 }
 
@@ -208,16 +208,16 @@ func (w *world) startProducer(name string, pairs ...string) *member {
 
 func (w *world) crash(m *member) {
 	m.crashed = true
-	w.do1(m.session)
+	w.disconnectSession(m.session)
 }
 
-func (w *world) do1(session protocol.Session) {
+func (w *world) disconnectSession(session protocol.Session) {
 	w.e.Apply(w.now, session, 0, &protocol.Disconnect{})
 	w.handle()
 }
 
 // collectOutput records a client's facts and sends its pending requests.
-func (w *world) settle(m *member) {
+func (w *world) collectOutput(m *member) {
 	for _, f := range m.machine.Facts() {
 		m.did[f.Kind]++
 		tp := protocol.TopicPartition{Topic: f.Topic, Partition: f.Partition}.String()
@@ -244,7 +244,7 @@ func (w *world) settle(m *member) {
 			loseRequest, m.lost[r.Token] = w.lose(m, r.Command)
 		}
 		if !loseRequest {
-			w.fly(flight{at: w.now + w.latency, session: m.session, token: r.Token, broker: r.Broker, cmd: kept(r.Command)})
+			w.addFlight(flight{at: w.now + w.latency, session: m.session, token: r.Token, broker: r.Broker, cmd: copyCommand(r.Command)})
 		}
 	}
 	m.machine.Sent()
@@ -256,7 +256,7 @@ var factNames = map[client.FactKind]string{
 	client.FactRejoining: "rejoining", client.FactFatal: "fatal", client.FactAcknowledged: "acknowledged",
 }
 
-func (w *world) fly(f flight) {
+func (w *world) addFlight(f flight) {
 	i := len(w.flights)
 	for i > 0 && w.flights[i-1].at > f.at {
 		i--
@@ -279,7 +279,7 @@ func (w *world) handle() {
 		r := &ready.Replies[i]
 		for _, m := range w.members {
 			if m.session == r.To && !m.crashed && !m.lost[r.Token] {
-				w.fly(flight{at: w.now + w.latency, to: m, reply: keptReply(r)})
+				w.addFlight(flight{at: w.now + w.latency, to: m, reply: copyReply(r)})
 			}
 		}
 	}
@@ -302,7 +302,7 @@ func (w *world) run(to protocol.Time) {
 		case m != nil:
 			w.call(m, func(c machine) { c.Tick(w.now) })
 		case len(w.flights) > 0 && w.flights[0].at <= at:
-			w.land()
+			w.deliverFlight()
 		default:
 			w.e.Tick(w.now)
 			w.handle()
@@ -329,7 +329,7 @@ func (w *world) next() (at protocol.Time, who *member) {
 	return at, who
 }
 
-func (w *world) land() {
+func (w *world) deliverFlight() {
 	f := w.flights[0]
 	w.flights = slices.Delete(w.flights, 0, 1)
 	if f.to == nil {
@@ -365,7 +365,7 @@ func (w *world) call(m *member, do func(c machine)) {
 	} else {
 		do(m.machine)
 	}
-	w.settle(m)
+	w.collectOutput(m)
 }
 
 // see returns the member's current view.
@@ -385,7 +385,7 @@ func (m *member) owns() string {
 
 // wantPartitionCounts checks how many partitions each running consumer owns, and that every partition has exactly
 // one owner.
-func (w *world) divided(total int, want ...int) {
+func (w *world) wantPartitionCounts(total int, want ...int) {
 	w.t.Helper()
 	var got []int
 	owners := map[string]string{}

@@ -24,7 +24,7 @@ type wire struct {
 func (w *wire) fail() { w.bad, w.b = true, nil }
 
 // hasRoom reports whether n more bytes fit within the size limit. After it returns false, nothing more is written.
-func (w *wire) room(n int) bool {
+func (w *wire) hasRoom(n int) bool {
 	w.bad = w.bad || w.most > 0 && len(w.b)+n > w.most
 	return !w.bad
 }
@@ -36,7 +36,7 @@ type integer interface {
 // num encodes or decodes an integer.
 func num[T integer](w *wire, v *T) {
 	if !w.read {
-		if w.room(0) {
+		if w.hasRoom(0) {
 			w.b = batch.AppendVarint(w.b, int64(*v))
 		}
 		return
@@ -49,7 +49,7 @@ func num[T integer](w *wire, v *T) {
 	*v, w.b = T(wide), w.b[n:]
 }
 
-func (w *wire) take(n int) []byte {
+func (w *wire) readBytes(n int) []byte {
 	b := w.b[:n:n]
 	w.b = w.b[n:]
 	return b
@@ -60,13 +60,13 @@ func (w *wire) text(s *string) {
 	num(w, &n)
 	switch {
 	case !w.read:
-		if w.room(len(*s)) {
+		if w.hasRoom(len(*s)) {
 			w.b = append(w.b, *s...)
 		}
 	case n < 0 || n > int64(len(w.b)):
 		w.fail()
 	default:
-		*s = string(w.take(int(n)))
+		*s = string(w.readBytes(int(n)))
 	}
 }
 
@@ -79,13 +79,13 @@ func (w *wire) bytes(b *[]byte) {
 	num(w, &n)
 	switch {
 	case !w.read:
-		if w.room(len(*b)) {
+		if w.hasRoom(len(*b)) {
 			w.b = append(w.b, *b...)
 		}
 	case n < 0 || n > int64(len(w.b))+1:
 		w.fail()
 	case n > 0:
-		*b = w.take(int(n - 1))
+		*b = w.readBytes(int(n - 1))
 	}
 }
 

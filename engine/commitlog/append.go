@@ -34,7 +34,7 @@ func (l *Log) Append(bytes []byte, h *batch.Header, epoch int32, c *setting.Topi
 	if maxTime = h.MaxTimestamp; stamp {
 		maxTime = now
 	}
-	keep = keep && len(bytes) >= keptLeast
+	keep = keep && len(bytes) >= minZeroCopyBytes
 	s, began := l.segmentFor(len(bytes), maxTime, c, now, keep, memory)
 	pos := len(s.data)
 	if keep && pos == 0 {
@@ -61,7 +61,7 @@ func (l *Log) Append(bytes []byte, h *batch.Header, epoch int32, c *setting.Topi
 // checks the segment's size, its age and whether its index is full. The age is the difference between the largest
 // timestamps of the new batch and the segment's first batch. Without timestamps, the age is the time since the
 // segment was created.
-func (s *segment) full(c *setting.Topic, size, maxTime, now int64) Rolled {
+func (s *segment) rollReason(c *setting.Topic, size, maxTime, now int64) Rolled {
 	bytes := s.before + int64(len(s.data))
 	waited := maxTime - s.first
 	if s.first < 0 {
@@ -89,7 +89,7 @@ func (l *Log) segmentFor(size int, maxTime int64, c *setting.Topic, now int64, k
 	why := Began
 	if n > 0 {
 		before = l.segments[n-1]
-		why = before.full(c, int64(size), maxTime, now)
+		why = before.rollReason(c, int64(size), maxTime, now)
 		if why == 0 && (len(before.data)+size <= chunkBytes || len(before.data) == 0) {
 			return before, 0
 		}
@@ -107,7 +107,7 @@ func (l *Log) segmentFor(size int, maxTime int64, c *setting.Topic, now int64, k
 		s.batches = make([]batchEntry, 0, len(before.batches)+1)
 	}
 	l.segments = append(l.segments, s)
-	l.holds += s.holds()
+	l.holds += s.memoryBytes()
 	if why == 0 { // the new piece continues the same segment
 		s.first, s.created, s.jitterMs = before.first, before.created, before.jitterMs
 		s.before, s.indexed, s.unindexed = before.before+int64(len(before.data)), before.indexed, before.unindexed
@@ -116,7 +116,7 @@ func (l *Log) segmentFor(size int, maxTime int64, c *setting.Topic, now int64, k
 }
 
 // SetJitter makes the active segment roll ms milliseconds earlier (segment.jitter.ms).
-func (l *Log) Jitter(ms int64) { l.segments[len(l.segments)-1].jitterMs = ms }
+func (l *Log) SetJitter(ms int64) { l.segments[len(l.segments)-1].jitterMs = ms }
 
 // index counts a batch for the offset index, which gets one entry per index.interval.bytes.
 func (s *segment) index(size, interval int64) {

@@ -58,7 +58,7 @@ func (l *Log) Check() (rule, what string) {
 	if bytes != l.Bytes {
 		return LogIndex, "bytes are counted wrong"
 	}
-	if l.holds != l.weight() {
+	if l.holds != l.countMemoryBytes() {
 		return LogIndex, "what it takes of memory is counted wrong"
 	}
 	return "", ""

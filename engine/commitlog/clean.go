@@ -113,7 +113,7 @@ func (c *cleaner) index(s *segment, from Offset) {
 			continue
 		}
 		var r batch.Record
-		for it := batch.Records(c.open.Opened(bytes)); it.Next(&r); {
+		for it := batch.Records(c.open.Decompress(bytes)); it.Next(&r); {
 			offset := h.BaseOffset + int64(r.OffsetDelta)
 			if r.Key == nil || offset < int64(from) {
 				continue
@@ -131,7 +131,7 @@ func (c *cleaner) index(s *segment, from Offset) {
 
 // shouldRetain reports whether a record survives compaction. Markers always do. A data record must be the newest
 // record with its key, and must not be an expired tombstone.
-func (c *cleaner) keep(h *batch.Header, r *batch.Record) bool {
+func (c *cleaner) shouldRetain(h *batch.Header, r *batch.Record) bool {
 	if h.IsControl() {
 		return true
 	}
@@ -171,7 +171,7 @@ func (c *cleaner) lastOfProducer(h *batch.Header) bool {
 func (c *cleaner) rewrite(s *segment) {
 	for i := range s.batches {
 		stored := s.batch(i)
-		bytes := c.open.Opened(stored)
+		bytes := c.open.Decompress(stored)
 		h, _ := batch.Parse(bytes)
 		discard := c.walk(&h, bytes)
 		emptied := discard && h.IsControl() // the marker of a transaction without records
@@ -184,7 +184,7 @@ func (c *cleaner) rewrite(s *segment) {
 		kept, tombstones := int32(0), false
 		var r batch.Record
 		for it := batch.Records(bytes); !discard && it.Next(&r); {
-			if c.keep(&h, &r) {
+			if c.shouldRetain(&h, &r) {
 				kept++
 				tombstones = tombstones || r.Value == nil
 			}
@@ -214,7 +214,7 @@ func (c *cleaner) shrink(bytes []byte, h *batch.Header, stamp bool, kept int32) 
 	dst := n.Append(c.buf[:0])
 	var r batch.Record
 	for it := batch.Records(bytes); kept > 0 && it.Next(&r); {
-		if !c.keep(h, &r) {
+		if !c.shouldRetain(h, &r) {
 			continue
 		}
 		var headers []batch.RecordHeader

@@ -91,7 +91,7 @@ func (l *Log) Clean(r *Cleanable, ps *Producers, config *setting.Topic, now int6
 	l.segments = append(kept, l.segments[r.pieces:]...)
 	l.Cleaned = r.To
 	l.Bytes += c.kept - was
-	l.holds = l.weight()
+	l.holds = l.countMemoryBytes()
 	ps.forgetAborted(r.To, c.live)
 	return was - c.kept
 }

@@ -156,7 +156,7 @@ func (ps *Producers) Update(h *batch.Header, stored []byte, base Offset, at int6
 		p.LastTime = at
 	}
 	if h.IsControl() {
-		ps.end(p, stored, base)
+		ps.closeTxn(p, stored, base)
 		return
 	}
 	if p.Count == rememberedBatches {
@@ -173,7 +173,7 @@ func (ps *Producers) Update(h *batch.Header, stored []byte, base Offset, at int6
 
 // closeTxn applies a marker to the producer's open transaction. If the transaction has no records in this
 // partition, only the coordinator epoch is updated.
-func (ps *Producers) end(p *Producer, stored []byte, at Offset) {
+func (ps *Producers) closeTxn(p *Producer, stored []byte, at Offset) {
 	m, ok := ReadMarker(stored)
 	if !ok {
 		return

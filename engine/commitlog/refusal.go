@@ -57,7 +57,7 @@ func RulesOf(c *setting.Topic, now int64) RecordRules {
 }
 
 // checkRecord validates one record. A negative timestamp means that the record has no timestamp.
-func (l *RecordRules) one(at int64, key []byte) Refusal {
+func (l *RecordRules) checkRecord(at int64, key []byte) Refusal {
 	switch {
 	case l.keyed && key == nil:
 		return InvalidRecord
@@ -77,8 +77,8 @@ func (l *RecordRules) Check(bytes []byte, h *batch.Header, open Opener) (why Ref
 		return 0
 	}
 	var r batch.Record
-	for it := batch.Records(open.Opened(bytes)); it.Next(&r) && why != InvalidTimestamp; {
-		if w := l.one(h.Timestamp(&r), r.Key); w != 0 {
+	for it := batch.Records(open.Decompress(bytes)); it.Next(&r) && why != InvalidTimestamp; {
+		if w := l.checkRecord(h.Timestamp(&r), r.Key); w != 0 {
 			why = w
 		}
 	}
@@ -94,7 +94,7 @@ type RefusedRecord struct {
 // Refused returns the records of a batch that violate the rules, and their total count. The list is cut off after
 // most records. partition is the name to use in the error messages.
 func (l *RecordRules) Refused(bytes []byte, partition string, open Opener, most int) (list []RefusedRecord, count int) {
-	bytes = open.Opened(bytes)
+	bytes = open.Decompress(bytes)
 	h, err := batch.Parse(bytes)
 	if err != nil {
 		return nil, 0
@@ -103,7 +103,7 @@ func (l *RecordRules) Refused(bytes []byte, partition string, open Opener, most 
 	it := batch.Records(bytes)
 	for i := int32(0); it.Next(&r); i++ {
 		at := h.Timestamp(&r)
-		why := l.one(at, r.Key)
+		why := l.checkRecord(at, r.Key)
 		if why == 0 {
 			continue
 		}

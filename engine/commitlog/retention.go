@@ -33,7 +33,7 @@ func (l *Log) DeleteOld(why Deletion, hw Offset, c *setting.Topic, now int64) (f
 		}
 		l.Bytes -= size
 		for _, s := range l.segments[:next] {
-			l.holds -= s.holds()
+			l.holds -= s.memoryBytes()
 		}
 		freed += size
 		end = upTo

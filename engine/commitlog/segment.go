@@ -5,7 +5,7 @@ package commitlog
 const chunkBytes = 64 << 10
 
 // minZeroCopyBytes is the smallest batch size at which Append keeps the caller's bytes instead of copying them.
-const keptLeast = chunkBytes / 2
+const minZeroCopyBytes = chunkBytes / 2
 
 // segment is one in-memory piece of a Kafka segment and holds whole record batches. Written bytes never change or
 // move, because readers and snapshots alias them. A Kafka segment (a file of up to segment.bytes) is a piece with

@@ -8,7 +8,7 @@ type Opener func(bytes []byte) []byte
 
 // Decompress returns the decompressed batch. It returns bytes unchanged if the batch is not compressed or cannot
 // be decompressed.
-func (open Opener) Opened(bytes []byte) []byte {
+func (open Opener) Decompress(bytes []byte) []byte {
 	if h, err := batch.Parse(bytes); open != nil && err == nil && h.Codec() != batch.None {
 		return open(bytes[:h.Size()])
 	}
@@ -26,7 +26,7 @@ func (l *Log) FirstSince(ts int64, end Offset, open Opener) (Offset, int64) {
 			if s.batches[i].maxTime < ts {
 				continue
 			}
-			found, at := timeIn(open.Opened(s.batch(i)), ts, l.Start)
+			found, at := timeIn(open.Decompress(s.batch(i)), ts, l.Start)
 			if found >= end {
 				return -1, -1
 			}

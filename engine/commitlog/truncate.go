@@ -33,20 +33,20 @@ func (l *Log) Truncate(to Offset) {
 			l.segments = l.segments[:n-1]
 		}
 	}
-	l.holds = l.weight()
+	l.holds = l.countMemoryBytes()
 	l.End, l.Cleaned = to, min(l.Cleaned, to)
 	l.Start = min(l.Start, to)
 }
 
 // AppendRange appends the batches at offsets [from, to) of another log, without copying their bytes.
-func (l *Log) Take(other *Log, from, to Offset) {
+func (l *Log) AppendRange(other *Log, from, to Offset) {
 	for i := other.segmentAt(from); i < len(other.segments); i++ {
 		s := other.segments[i]
 		if a, b := s.find(from), s.find(to); a < b {
 			s = s.part(a, b)
 			l.segments = append(l.segments, s)
 			l.Bytes += int64(len(s.data))
-			l.holds += s.holds()
+			l.holds += s.memoryBytes()
 		}
 	}
 	l.End = to
@@ -57,7 +57,7 @@ func (l *Log) Take(other *Log, from, to Offset) {
 //
 // Only the active segment can have such batches, because a segment is flushed when it rolls. Otherwise compaction
 // could remove a record in favor of a newer record that is then lost.
-func (l *Log) Unsynced(end, least Offset, since int64) Offset {
+func (l *Log) FirstUnsynced(end, least Offset, since int64) Offset {
 	if len(l.segments) == 0 {
 		return end
 	}

@@ -10,7 +10,7 @@ import (
 )
 
 // goalTimeout is how long Check waits for the goals after the solution has run, in virtual milliseconds.
-const patience protocol.Time = 5 * 60_000
+const goalTimeout protocol.Time = 5 * 60_000
 
 // Check verifies a lesson and returns its problems, or nil. file is the file name to use in the problems. The
 // rules are:
@@ -20,19 +20,19 @@ const patience protocol.Time = 5 * 60_000
 //   - Inline code that looks like a script line runs without an error.
 func (l *Lesson) Check(file string) (problems []Problem) {
 	c := checker{lesson: l, file: file}
-	c.shown()
+	c.checkMarkup()
 	if l.Recall != nil {
 		if world, well := c.run(l.Recall.Lines); well {
-			c.choice(l.Recall, world)
+			c.checkChoice(l.Recall, world)
 		}
 	}
 	if learner, well := c.run(l.Start, l.Ask.Lines); well { // if these lines fail, all later checks would fail too
-		c.sees(&l.Ask, learner)
-		c.choice(&l.Ask, learner)
-		if c.open() && c.solved(l.Solution, "the solution does not reach this goal: ") {
-			c.otherNames()
+		c.checkSeeLines(&l.Ask, learner)
+		c.checkChoice(&l.Ask, learner)
+		if c.checkUnsolved() && c.checkSolution(l.Solution, "the solution does not reach this goal: ") {
+			c.checkOtherNames()
 		}
-		c.code()
+		c.checkInlineCode()
 	}
 	slices.SortStableFunc(c.problems, func(a, b Problem) int { return a.Line - b.Line })
 	return c.problems
@@ -46,7 +46,7 @@ type checker struct {
 
 // addProblem records a problem unless it is a duplicate. Duplicates occur because the same lines run in several
 // worlds.
-func (c *checker) wrong(line int, what string) {
+func (c *checker) addProblem(line int, what string) {
 	if one := (Problem{c.file, line, what}); !slices.Contains(c.problems, one) {
 		c.problems = append(c.problems, one)
 	}
@@ -54,11 +54,11 @@ func (c *checker) wrong(line int, what string) {
 
 // run runs script lines in a new world and reports whether all of them succeeded.
 func (c *checker) run(blocks ...[]Line) (r *script.Runner, well bool) {
-	r, well = script.Alone(1, 0), true
+	r, well = script.NewStandalone(1, 0), true
 	for _, lines := range blocks {
 		for _, line := range lines {
 			if _, err := r.Run(line.Text); err != nil {
-				c.wrong(line.Number, err.Error())
+				c.addProblem(line.Number, err.Error())
 				well = false
 			}
 		}
@@ -67,7 +67,7 @@ func (c *checker) run(blocks ...[]Line) (r *script.Runner, well bool) {
 }
 
 // checkChoice checks that a question has exactly one right answer.
-func (c *checker) choice(q *Choice, r *script.Runner) {
+func (c *checker) checkChoice(q *Choice, r *script.Runner) {
 	var right []string
 	var instead []Line
 	for _, o := range q.Options {
@@ -84,13 +84,13 @@ func (c *checker) choice(q *Choice, r *script.Runner) {
 	}
 	switch len(right) {
 	case 0:
-		c.wrong(q.Options[0].Number, "none of these answers is right; the next lines say what happened instead")
+		c.addProblem(q.Options[0].Number, "none of these answers is right; the next lines say what happened instead")
 		for _, line := range instead {
-			c.wrong(line.Number, line.Text)
+			c.addProblem(line.Number, line.Text)
 		}
 	case 1:
 	default:
-		c.wrong(q.Options[0].Number, "more than one of these answers is right: "+strings.Join(right, " "))
+		c.addProblem(q.Options[0].Number, "more than one of these answers is right: "+strings.Join(right, " "))
 	}
 }
 
@@ -107,36 +107,36 @@ func Expectation(goal Line) string {
 // checkUnsolved checks that the learner has something to do. Without a trial, every goal must be false at the
 // start, because a goal counts only after it was false. With a trial, at least one goal must be false after the
 // trial.
-func (c *checker) open() (well bool) {
+func (c *checker) checkUnsolved() (well bool) {
 	l := c.lesson
 	r, well := c.run(l.Start, l.Ask.Lines, l.Trial)
 	met := 0
 	for _, goal := range l.Goals {
 		if _, err := r.Run(goal.Text); err != nil {
-			c.wrong(goal.Number, err.Error())
+			c.addProblem(goal.Number, err.Error())
 			well = false
 			continue
 		}
 		if _, err := r.Run(Expectation(goal)); err == nil {
 			if met++; l.Trial == nil {
-				c.wrong(goal.Number, "this is already true before the learner has done anything: a goal counts only after it was false")
+				c.addProblem(goal.Number, "this is already true before the learner has done anything: a goal counts only after it was false")
 			}
 		}
 	}
 	if l.Trial != nil && met == len(l.Goals) {
-		c.wrong(l.Goals[0].Number, "the trial goes well before the learner has done anything")
+		c.addProblem(l.Goals[0].Number, "the trial goes well before the learner has done anything")
 	}
 	return well
 }
 
 // checkSolution runs a solution and reports whether it reaches all goals. wrong is the prefix of the problem text.
-func (c *checker) solved(solution []Line, wrong string) (well bool) {
+func (c *checker) checkSolution(solution []Line, wrong string) (well bool) {
 	l := c.lesson
 	if l.Trial != nil {
 		r, well := c.run(l.Start, l.Ask.Lines, solution, l.Trial)
 		for _, goal := range l.Goals {
 			if _, err := r.Run(Expectation(goal)); well && err != nil {
-				c.wrong(goal.Number, wrong+err.Error())
+				c.addProblem(goal.Number, wrong+err.Error())
 				well = false
 			}
 		}
@@ -144,15 +144,15 @@ func (c *checker) solved(solution []Line, wrong string) (well bool) {
 	}
 	r, well := c.run(l.Start, l.Ask.Lines, l.Goals, solution)
 	open := func(g sim.Goal) bool { return g.Reached < 0 }
-	for end := r.World.Now().Plus(patience); well && slices.ContainsFunc(r.World.Goals(), open) && r.World.Now() < end; {
+	for end := r.World.Now().Plus(goalTimeout); well && slices.ContainsFunc(r.World.Goals(), open) && r.World.Now() < end; {
 		if _, err := r.Run("advance 1s"); err != nil {
-			c.wrong(l.Solution[len(l.Solution)-1].Number, err.Error())
+			c.addProblem(l.Solution[len(l.Solution)-1].Number, err.Error())
 			return false
 		}
 	}
 	for i := range r.World.Goals() {
 		if g := &r.World.Goals()[i]; well && open(*g) {
-			c.wrong(l.Goals[i].Number, wrong+sim.Plain(r.World.Lacks(g)))
+			c.addProblem(l.Goals[i].Number, wrong+sim.Plain(r.World.MissingForGoal(g)))
 		}
 	}
 	return well && !slices.ContainsFunc(r.World.Goals(), open)
@@ -160,7 +160,7 @@ func (c *checker) solved(solution []Line, wrong string) (well bool) {
 
 // checkOtherNames runs the solution with different names for the things that it adds, unless the lesson's text
 // gives the name. The goals must not depend on such names, because buttons and learners choose their own.
-func (c *checker) otherNames() {
+func (c *checker) checkOtherNames() {
 	l := c.lesson
 	told := l.Intro.Markdown + l.Before.Markdown + l.Seen.Markdown
 	other := append([]Line(nil), l.Solution...)
@@ -176,7 +176,7 @@ func (c *checker) otherNames() {
 		}
 	}
 	if renamed {
-		c.solved(other, "this goal needs a name that the text does not tell: ")
+		c.checkSolution(other, "this goal needs a name that the text does not tell: ")
 	}
 }
 
@@ -193,11 +193,11 @@ func replaceWord(line, word, with string) string {
 
 // checkInlineCode checks the script lines that appear as inline code in the text, because the page turns them into
 // buttons. Each line must work either on the learner's turn or after the solution.
-func (c *checker) code() {
+func (c *checker) checkInlineCode() {
 	l := c.lesson
 	for _, text := range l.texts() {
 		for i, part := range strings.Split(text.Markdown, "`") {
-			if i%2 == 0 || !script.Begins(part) {
+			if i%2 == 0 || !script.LooksLikeCommand(part) {
 				continue
 			}
 			before, _ := c.run(l.Start, l.Ask.Lines)
@@ -207,7 +207,7 @@ func (c *checker) code() {
 				_, err = after.Run(part)
 			}
 			if err != nil {
-				c.wrong(text.Number, "`"+part+"` would be a button, and does not work: "+err.Error())
+				c.addProblem(text.Number, "`"+part+"` would be a button, and does not work: "+err.Error())
 			}
 		}
 	}

@@ -115,12 +115,12 @@ func (c *Course) add(dir fs.FS, name, language string) error {
 	}
 	var l *Lesson
 	var n *Night
-	if nightBegins(f.text) {
+	if isNightFile(f.text) {
 		n, err = ParseNight(f.name, f.text)
 	} else {
 		l, err = Parse(f.name, f.text)
 	}
-	if err = f.with(err); err != nil {
+	if err = f.mergeProblems(err); err != nil {
 		return err
 	}
 	if c.Parts == nil {
@@ -142,7 +142,7 @@ func Read(dir fs.FS, name, language string) (*Lesson, error) {
 		return nil, err
 	}
 	l, err := Parse(f.name, f.text)
-	if err = f.with(err); err != nil {
+	if err = f.mergeProblems(err); err != nil {
 		return nil, err
 	}
 	return l, nil
@@ -151,11 +151,11 @@ func Read(dir fs.FS, name, language string) (*Lesson, error) {
 // ReadNight reads one night from a folder, as Load does. It returns nil if the file is a lesson.
 func ReadNight(dir fs.FS, name, language string) (*Night, error) {
 	f, err := read(dir, name, language)
-	if err != nil || !nightBegins(f.text) {
+	if err != nil || !isNightFile(f.text) {
 		return nil, err
 	}
 	n, err := ParseNight(f.name, f.text)
-	if err = f.with(err); err != nil {
+	if err = f.mergeProblems(err); err != nil {
 		return nil, err
 	}
 	return n, nil
@@ -177,12 +177,12 @@ func read(dir fs.FS, name, language string) (f file, err error) {
 			return f, err
 		}
 	}
-	f.text, f.problems = pictures(dir, f.name, string(text))
+	f.text, f.problems = embedPictures(dir, f.name, string(text))
 	return f, nil
 }
 
 // mergeProblems combines the parser's error with the problems of the file's pictures, sorted by line.
-func (f *file) with(err error) error {
+func (f *file) mergeProblems(err error) error {
 	bad, ok := err.(Problems)
 	if f.problems == nil || err != nil && !ok {
 		return err

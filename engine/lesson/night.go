@@ -44,7 +44,7 @@ type Way struct {
 }
 
 // isNightFile reports whether a file's front matter is that of a night and not of a lesson.
-func nightBegins(text string) bool {
+func isNightFile(text string) bool {
 	head, _, _ := strings.Cut(strings.TrimPrefix(text, "---"), "\n---")
 	return strings.Contains(head, "\nnight:")
 }
@@ -70,11 +70,11 @@ func ParseNight(file, text string) (*Night, error) {
 		}
 		return true
 	}) {
-		s.needs([]string{"night", "again", "cause", "minutes"}, []bool{n.Complaint != "", n.Again != "", n.Cause != "", n.Minutes > 0})
+		s.requireKeys([]string{"night", "again", "cause", "minutes"}, []bool{n.Complaint != "", n.Again != "", n.Cause != "", n.Minutes > 0})
 		for s.at < len(s.lines) {
 			n.part(&s)
 		}
-		n.complete(&s)
+		n.checkComplete(&s)
 	}
 	if s.problems != nil {
 		return nil, s.problems
@@ -91,12 +91,12 @@ func (n *Night) part(s *scanner) {
 	case n.Ways != nil && n.After.Markdown == "":
 		n.After = t
 	default:
-		s.wrong(t.Number, "text stands above the start part, as a hint (> [!TIP]), or at the end")
+		s.addProblem(t.Number, "text stands above the start part, as a hint (> [!TIP]), or at the end")
 	}
 	if s.at == len(s.lines) {
 		return
 	}
-	if s.hinted() {
+	if s.atHint() {
 		n.Hints = append(n.Hints, s.hint())
 		return
 	}
@@ -104,14 +104,14 @@ func (n *Night) part(s *scanner) {
 	switch word, lines, ends := s.fence(); {
 	case !ends:
 	case word == "start" && n.Start != nil:
-		s.wrong(from, "there is a start part already")
+		s.addProblem(from, "there is a start part already")
 	case word == "start":
 		n.Start = lines
 	case word != "way" && word != "trap":
-		s.wrong(from, "a block of a night is ```partita start, way or trap, and not ```partita "+word)
+		s.addProblem(from, "a block of a night is ```partita start, way or trap, and not ```partita "+word)
 		s.lost = true
 	case len(lines) < 2 || !strings.HasPrefix(lines[0].Text, "# "):
-		s.wrong(from, "a "+word+" has a title, as in: # A key for each truck, and lines below it")
+		s.addProblem(from, "a "+word+" has a title, as in: # A key for each truck, and lines below it")
 	case word == "way":
 		n.Ways = append(n.Ways, Way{lines[0], lines[1:]})
 	default:
@@ -120,18 +120,18 @@ func (n *Night) part(s *scanner) {
 }
 
 // checkComplete adds a problem for each required part that is missing.
-func (n *Night) complete(s *scanner) {
+func (n *Night) checkComplete(s *scanner) {
 	if s.lost {
 		return
 	}
 	if n.Start == nil {
-		s.wrong(0, "a night needs a part ```partita start")
+		s.addProblem(0, "a night needs a part ```partita start")
 	}
 	if n.Calls.Markdown == "" {
-		s.wrong(0, "above the start part stands who complains, and what they say")
+		s.addProblem(0, "above the start part stands who complains, and what they say")
 	}
 	if n.Ways == nil {
-		s.wrong(0, "a night needs a part ```partita way: lines after which the service is well again")
+		s.addProblem(0, "a night needs a part ```partita way: lines after which the service is well again")
 	}
 }
 

@@ -10,7 +10,7 @@ import (
 )
 
 // recoveryTimeout is how long Check waits for a service to recover, in virtual milliseconds.
-const repaired protocol.Time = 20 * 60_000
+const recoveryTimeout protocol.Time = 20 * 60_000
 
 // Check verifies a night and returns its problems. A promise must be broken at the start and must stay broken
 // without intervention. Each way must lead to a recovery with no broken promise, and no trap may do so.
@@ -22,28 +22,28 @@ func (n *Night) Check(file string) []Problem {
 	}
 	first := n.Start[0].Number
 	if !slices.ContainsFunc(begin.World.Goals(), func(g sim.Goal) bool { return g.Lasting && g.Reached < 0 }) {
-		c.wrong(first, `nothing is wrong when the night begins: a line like promise "Nobody waits" wait billing <=5 has to be broken then`)
+		c.addProblem(first, `nothing is wrong when the night begins: a line like promise "Nobody waits" wait billing <=5 has to be broken then`)
 		return c.problems
 	}
 	if len(begin.World.Metrics()) == 0 {
-		c.wrong(first, "one sees no figures: add a line like metric records-lag-max billing")
+		c.addProblem(first, "one sees no figures: add a line like metric records-lag-max billing")
 	}
 	if _, err := begin.Run(n.Look); n.Look != "" && err != nil {
-		c.wrong(0, "look: "+err.Error())
+		c.addProblem(0, "look: "+err.Error())
 	}
-	if c.wait(begin) {
-		c.wrong(first, "this mends itself while nobody does anything")
+	if c.waitForRecovery(begin) {
+		c.addProblem(first, "this mends itself while nobody does anything")
 	}
 	for i := range n.Ways {
 		way := &n.Ways[i]
-		if after, works := c.run(n.Start, way.Lines); works && (!c.wait(after) || brokenPromise(after) != "") {
-			c.wrong(way.Title.Number, "the service is not well after this: "+cmp.Or(brokenPromise(after), "a promise is kept, but not for half a minute"))
+		if after, works := c.run(n.Start, way.Lines); works && (!c.waitForRecovery(after) || brokenPromise(after) != "") {
+			c.addProblem(way.Title.Number, "the service is not well after this: "+cmp.Or(brokenPromise(after), "a promise is kept, but not for half a minute"))
 		}
 	}
 	for i := range n.Traps {
 		trap := &n.Traps[i]
-		if after, works := c.run(n.Start, trap.Lines); works && c.wait(after) && brokenPromise(after) == "" {
-			c.wrong(trap.Title.Number, "this is no trap: the service is well after it, and no promise is broken")
+		if after, works := c.run(n.Start, trap.Lines); works && c.waitForRecovery(after) && brokenPromise(after) == "" {
+			c.addProblem(trap.Title.Number, "this is no trap: the service is well after it, and no promise is broken")
 		}
 	}
 	slices.SortStableFunc(c.problems, func(a, b Problem) int { return a.Line - b.Line })
@@ -52,13 +52,13 @@ func (n *Night) Check(file string) []Problem {
 
 // waitForRecovery advances time until the service recovers or recoveryTimeout passes. It reports whether the
 // service recovered.
-func (c *checker) wait(r *script.Runner) bool {
-	for end := r.World.Now().Plus(repaired); r.World.Well() < 0 && r.World.Now() < end; {
+func (c *checker) waitForRecovery(r *script.Runner) bool {
+	for end := r.World.Now().Plus(recoveryTimeout); r.World.RecoveredSince() < 0 && r.World.Now() < end; {
 		if _, err := r.Run("advance 10s"); err != nil {
 			return false
 		}
 	}
-	return r.World.Well() >= 0
+	return r.World.RecoveredSince() >= 0
 }
 
 // brokenPromise describes the first broken promise and its unmet condition. It returns "" if no promise is broken.
@@ -66,7 +66,7 @@ func brokenPromise(r *script.Runner) string {
 	goals := r.World.Goals()
 	for i := range goals {
 		if g := &goals[i]; g.Lasting && g.Reached < 0 {
-			return g.Says + ": " + sim.Plain(r.World.Lacks(g))
+			return g.Says + ": " + sim.Plain(r.World.MissingForGoal(g))
 		}
 	}
 	return ""

@@ -40,7 +40,7 @@ func Parse(file, text string) (*Lesson, error) {
 		for p.at < len(p.lines) {
 			p.part()
 		}
-		p.complete()
+		p.checkComplete()
 	}
 	if p.problems != nil {
 		return nil, p.problems
@@ -76,7 +76,7 @@ func (p *parser) frontMatter() bool {
 		return true
 	})
 	if more {
-		p.needs([]string{"question", "learned", "minutes"}, []bool{l.Question != "", l.Learned != "", l.Minutes > 0})
+		p.requireKeys([]string{"question", "learned", "minutes"}, []bool{l.Question != "", l.Learned != "", l.Minutes > 0})
 	}
 	return more
 }
@@ -86,9 +86,9 @@ func (p *parser) part() {
 	p.text(p.scanner.text())
 	switch {
 	case p.at == len(p.lines):
-	case p.hinted():
+	case p.atHint():
 		if !p.lost && (p.last < goal || p.last >= solution) {
-			p.wrong(p.at+1, "hints stand between the goal and the solution")
+			p.addProblem(p.at+1, "hints stand between the goal and the solution")
 		}
 		p.into.Hints = append(p.into.Hints, p.hint())
 	default:
@@ -114,12 +114,12 @@ func (p *parser) text(t Text) {
 		if p.lost {
 			return
 		}
-		p.wrong(t.Number, "the last thing in a lesson is its recall part: put this text before it")
+		p.addProblem(t.Number, "the last thing in a lesson is its recall part: put this text before it")
 	default:
 		if p.lost {
 			return
 		}
-		p.wrong(t.Number, "text about the goal stands above it, or as a hint (> [!TIP]); what is told afterwards stands below the solution")
+		p.addProblem(t.Number, "text about the goal stands above it, or as a hint (> [!TIP]); what is told afterwards stands below the solution")
 	}
 }
 
@@ -131,18 +131,18 @@ func (p *parser) fence() {
 	switch {
 	case !ends:
 	case kind < 0:
-		p.wrong(from, "a block is ```partita start, ask, goal, trial, solution or recall, and not "+strconv.Quote(word))
+		p.addProblem(from, "a block is ```partita start, ask, goal, trial, solution or recall, and not "+strconv.Quote(word))
 		p.lost = true
 	case p.seen[kind] > 0:
-		p.wrong(from, "there is a "+word+" part already, in line "+strconv.Itoa(p.seen[kind]))
+		p.addProblem(from, "there is a "+word+" part already, in line "+strconv.Itoa(p.seen[kind]))
 	case kind < p.last:
-		p.wrong(from, "the "+word+" part stands before the "+kinds[p.last]+" part")
+		p.addProblem(from, "the "+word+" part stands before the "+kinds[p.last]+" part")
 	case len(lines) == 0:
-		p.wrong(from, "the "+word+" part is empty")
+		p.addProblem(from, "the "+word+" part is empty")
 		p.last = kind
 	default:
 		p.last = kind
-		p.keep(kind, lines)
+		p.storePart(kind, lines)
 	}
 	if kind >= 0 && p.seen[kind] == 0 {
 		p.seen[kind] = from
@@ -150,7 +150,7 @@ func (p *parser) fence() {
 }
 
 // storePart stores the lines of a script block in the lesson.
-func (p *parser) keep(kind int, lines []Line) {
+func (p *parser) storePart(kind int, lines []Line) {
 	l := p.into
 	switch kind {
 	case start:
@@ -161,7 +161,7 @@ func (p *parser) keep(kind int, lines []Line) {
 		l.Goals = lines
 		for _, line := range lines {
 			if !strings.HasPrefix(line.Text, `goal "`) {
-				p.wrong(line.Number, `a goal is a sentence and what expect takes, as in: goal "All is read" group billing lag=0`)
+				p.addProblem(line.Number, `a goal is a sentence and what expect takes, as in: goal "All is read" group billing lag=0`)
 			}
 		}
 	case trial:
@@ -187,30 +187,30 @@ func (p *parser) choice(lines []Line) (c Choice) {
 		case n == 0:
 			c.Lines = append(c.Lines, line)
 		case !strings.HasPrefix(line.Text, "expect ") && !strings.HasPrefix(line.Text, "fails expect "):
-			p.wrong(line.Number, "below an answer stand expect lines, which hold if it is the right one")
+			p.addProblem(line.Number, "below an answer stand expect lines, which hold if it is the right one")
 		default:
 			c.Options[n-1].Conditions = append(c.Options[n-1].Conditions, line)
 		}
 	}
 	if len(c.Options) < 2 {
-		p.wrong(lines[0].Number, "a question has two answers or more, each a line like: ? It waits.")
+		p.addProblem(lines[0].Number, "a question has two answers or more, each a line like: ? It waits.")
 	}
 	for _, o := range c.Options {
 		if o.Conditions == nil {
-			p.wrong(o.Number, "below this answer stands no expect line: the engine could not tell whether it is right")
+			p.addProblem(o.Number, "below this answer stands no expect line: the engine could not tell whether it is right")
 		}
 	}
 	return c
 }
 
 // checkComplete adds a problem for each required block or text that is missing.
-func (p *parser) complete() {
+func (p *parser) checkComplete() {
 	if p.lost {
 		return
 	}
 	for _, kind := range needed {
 		if p.seen[kind] == 0 {
-			p.wrong(0, "a lesson needs a part ```partita "+kinds[kind])
+			p.addProblem(0, "a lesson needs a part ```partita "+kinds[kind])
 		}
 	}
 	l := p.into
@@ -223,7 +223,7 @@ func (p *parser) complete() {
 		{goal, l.Seen.Markdown, "above the goal part stands what the learner is to do"},
 	} {
 		if p.seen[need.kind] > 0 && need.text == "" {
-			p.wrong(p.seen[need.kind], need.what)
+			p.addProblem(p.seen[need.kind], need.what)
 		}
 	}
 }

@@ -17,7 +17,7 @@ const pictureMost = 1 << 20
 var pictureKinds = map[string]string{".png": "png", ".jpg": "jpeg", ".jpeg": "jpeg", ".gif": "gif", ".webp": "webp", ".svg": "svg+xml"}
 
 // embedPictures replaces the path in each ![description](file.png) with a data URL.
-func pictures(dir fs.FS, file, text string) (string, Problems) {
+func embedPictures(dir fs.FS, file, text string) (string, Problems) {
 	var problems Problems
 	lines := strings.Split(text, "\n")
 	head, script := 0, false
@@ -40,7 +40,7 @@ func pictures(dir fs.FS, file, text string) (string, Problems) {
 				if !closed || !ended {
 					continue
 				}
-				data, what := picture(dir, address)
+				data, what := pictureDataURL(dir, address)
 				if what != "" {
 					problems = append(problems, Problem{file, i + 1, what})
 				}
@@ -54,7 +54,7 @@ func pictures(dir fs.FS, file, text string) (string, Problems) {
 }
 
 // pictureDataURL reads a picture file and returns it as a data URL, or returns an error message.
-func picture(dir fs.FS, address string) (data, wrong string) {
+func pictureDataURL(dir fs.FS, address string) (data, wrong string) {
 	kind := pictureKinds[strings.ToLower(path.Ext(address))]
 	switch {
 	case strings.Contains(address, "://"):

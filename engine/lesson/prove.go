@@ -26,19 +26,19 @@ func Prove(dir fs.FS, each func(file string, problems []Problem)) error {
 	}
 	for _, bad := range course.Bad {
 		each(bad.Problems[0].File, bad.Problems)
-		if err := translations(dir, bad.Name, nil, each); err != nil {
+		if err := checkTranslations(dir, bad.Name, nil, each); err != nil {
 			return err
 		}
 	}
 	for _, n := range course.Nights() {
 		each(n.Name+".md", n.Check(n.Name+".md"))
-		if err := translations(dir, n.Name, n, each); err != nil {
+		if err := checkTranslations(dir, n.Name, n, each); err != nil {
 			return err
 		}
 	}
 	for _, l := range course.Lessons() {
 		each(l.Name+".md", l.Check(l.Name+".md"))
-		if err := translations(dir, l.Name, l, each); err != nil {
+		if err := checkTranslations(dir, l.Name, l, each); err != nil {
 			return err
 		}
 	}
@@ -47,7 +47,7 @@ func Prove(dir fs.FS, each func(file string, problems []Problem)) error {
 
 // checkTranslations checks the translations of a lesson or night. The parameter of is the original, or nil if the
 // original could not be parsed.
-func translations(dir fs.FS, name string, of scripted, each func(file string, problems []Problem)) error {
+func checkTranslations(dir fs.FS, name string, of scripted, each func(file string, problems []Problem)) error {
 	files, err := fs.Glob(dir, name+".*.md")
 	if err != nil {
 		return err
@@ -62,7 +62,7 @@ func translations(dir fs.FS, name string, of scripted, each func(file string, pr
 		case err != nil:
 			return err
 		case of != nil:
-			each(file, differs(file, translated.only(), of))
+			each(file, compareScripts(file, translated.only(), of))
 		}
 	}
 	return nil

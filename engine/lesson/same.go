@@ -13,10 +13,10 @@ func (n *Night) hints() int  { return len(n.Hints) }
 
 // compareScripts returns the first difference between the script lines of a translation and its original, or nil.
 // Only the sentences may differ. file is the translation's file name.
-func differs(file string, translated, from scripted) (problems []Problem) {
+func compareScripts(file string, translated, from scripted) (problems []Problem) {
 	here, there := translated.lines(), from.lines()
 	for i, line := range here {
-		if i == len(there) || worded(line.Text) != worded(there[i].Text) {
+		if i == len(there) || withoutSentence(line.Text) != withoutSentence(there[i].Text) {
 			want := "no more lines"
 			if i < len(there) {
 				want = there[i].Text
@@ -53,7 +53,7 @@ func (c *Choice) lines(all []Line) []Line {
 }
 
 // withoutSentence removes the quoted sentence from a goal or promise line. It returns other lines unchanged.
-func worded(line string) string {
+func withoutSentence(line string) string {
 	if before, rest, ok := strings.Cut(line, ` "`); ok && (before == "goal" || before == "promise") {
 		_, rest, _ = strings.Cut(rest, `"`)
 		return before + rest

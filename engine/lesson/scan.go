@@ -19,7 +19,7 @@ func scan(file, text string) scanner {
 	return scanner{file: file, lines: strings.Split(strings.ReplaceAll(text, "\r\n", "\n"), "\n")}
 }
 
-func (s *scanner) wrong(line int, what string) {
+func (s *scanner) addProblem(line int, what string) {
 	s.problems = append(s.problems, Problem{s.file, line, what})
 }
 
@@ -27,7 +27,7 @@ func (s *scanner) wrong(line int, what string) {
 // front reports whether parsing can continue.
 func (s *scanner) front(names string, set func(name, value string) bool) bool {
 	if s.lines[0] != "---" {
-		s.wrong(1, "a lesson begins with a line ---, then question: and learned:, then --- again")
+		s.addProblem(1, "a lesson begins with a line ---, then question: and learned:, then --- again")
 		return false
 	}
 	for s.at = 1; s.at < len(s.lines) && s.lines[s.at] != "---"; s.at++ {
@@ -36,22 +36,22 @@ func (s *scanner) front(names string, set func(name, value string) bool) bool {
 			continue
 		}
 		if !set(name, strings.TrimSpace(value)) {
-			s.wrong(s.at+1, "this part has "+names+", and no "+strconv.Quote(name))
+			s.addProblem(s.at+1, "this part has "+names+", and no "+strconv.Quote(name))
 		}
 	}
 	if s.at++; s.at > len(s.lines) {
 		s.problems = nil // these problems came from parsing the body as front matter
-		s.wrong(1, "the --- that ends this part is missing")
+		s.addProblem(1, "the --- that ends this part is missing")
 		return false
 	}
 	return s.at < len(s.lines)
 }
 
 // requireKeys adds a problem for each required name that is missing from the front matter.
-func (s *scanner) needs(names []string, there []bool) {
+func (s *scanner) requireKeys(names []string, there []bool) {
 	for i, name := range names {
 		if !there[i] {
-			s.wrong(1, "this part needs "+name+":")
+			s.addProblem(1, "this part needs "+name+":")
 		}
 	}
 }
@@ -60,7 +60,7 @@ func (s *scanner) needs(names []string, there []bool) {
 func (s *scanner) minutes(value string) int {
 	n, err := strconv.Atoi(value)
 	if err != nil || n < 1 || n > minutesMost {
-		s.wrong(s.at+1, "minutes is a number from 1 to "+strconv.Itoa(minutesMost))
+		s.addProblem(s.at+1, "minutes is a number from 1 to "+strconv.Itoa(minutesMost))
 		return 1
 	}
 	return n
@@ -70,7 +70,7 @@ func (s *scanner) minutes(value string) int {
 func (s *scanner) text() Text {
 	t := Text{Number: s.at + 1}
 	from := s.at
-	for s.at < len(s.lines) && !s.block() && !s.hinted() {
+	for s.at < len(s.lines) && !s.atBlock() && !s.atHint() {
 		s.at++
 	}
 	t.Markdown = strings.TrimSpace(strings.Join(s.lines[from:s.at], "\n"))
@@ -81,8 +81,8 @@ func (s *scanner) text() Text {
 	return t
 }
 
-func (s *scanner) block() bool  { return strings.HasPrefix(s.lines[s.at], "```partita") }
-func (s *scanner) hinted() bool { return strings.HasPrefix(s.lines[s.at], "> [!TIP]") }
+func (s *scanner) atBlock() bool { return strings.HasPrefix(s.lines[s.at], "```partita") }
+func (s *scanner) atHint() bool  { return strings.HasPrefix(s.lines[s.at], "> [!TIP]") }
 
 // hint reads the hint that begins at the current line.
 func (s *scanner) hint() Text {
@@ -93,7 +93,7 @@ func (s *scanner) hint() Text {
 	}
 	hint.Markdown = strings.TrimSpace(strings.Join(lines, "\n"))
 	if hint.Markdown == "" {
-		s.wrong(hint.Number-1, "this hint says nothing: its text begins on the next line, after > ")
+		s.addProblem(hint.Number-1, "this hint says nothing: its text begins on the next line, after > ")
 	}
 	return hint
 }
@@ -109,7 +109,7 @@ func (s *scanner) fence() (word string, lines []Line, ends bool) {
 		}
 	}
 	if s.at++; s.at > len(s.lines) {
-		s.wrong(from, "the ``` that ends this block is missing")
+		s.addProblem(from, "the ``` that ends this block is missing")
 		s.lost = true
 		return word, nil, false
 	}

@@ -28,21 +28,21 @@ var marks = map[string]scene.RangeKind{
 }
 
 // checkSeeLines checks that everything in a question's see lines is visible on a phone.
-func (c *checker) sees(q *Choice, r *script.Runner) {
+func (c *checker) checkSeeLines(q *Choice, r *script.Runner) {
 	if len(q.Sees) == 0 {
 		return
 	}
 	var f scene.Frame
 	scene.NewBuilder(r.World).Build(&f, scene.Viewport{Cells: phoneCells})
 	for _, line := range q.Sees {
-		if wrong := inSight(&f, strings.Fields(line.Text)[1:]); wrong != "" {
-			c.wrong(line.Number, wrong)
+		if wrong := whyNotVisible(&f, strings.Fields(line.Text)[1:]); wrong != "" {
+			c.addProblem(line.Number, wrong)
 		}
 	}
 }
 
 // whyNotVisible returns why the subject of a see line is not visible in a frame, or "" if it is visible.
-func inSight(f *scene.Frame, what []string) string {
+func whyNotVisible(f *scene.Frame, what []string) string {
 	if len(what) < 2 {
 		return "see takes what and where, as in: see repeated orders-0, see record orders-0 3, see member c2, see broker 101"
 	}

@@ -8,16 +8,16 @@ func (l *Lesson) texts() []Text {
 }
 
 // checkMarkup adds a problem for formulas and HTML in the text, because the page cannot render them.
-func (c *checker) shown() {
+func (c *checker) checkMarkup() {
 	for _, text := range c.lesson.texts() {
 		for i, line := range strings.Split(text.Markdown, "\n") {
 			for j, part := range strings.Split(line, "`") {
 				switch {
 				case j%2 == 1: // inline code may contain anything
-				case formula(part):
-					c.wrong(text.Number+i, "a page shows no formulas: write it in words, or as code: `hash % 3`")
-				case tag(part):
-					c.wrong(text.Number+i, "a page leaves HTML out: write it as Markdown")
+				case hasFormula(part):
+					c.addProblem(text.Number+i, "a page shows no formulas: write it in words, or as code: `hash % 3`")
+				case hasHTMLTag(part):
+					c.addProblem(text.Number+i, "a page leaves HTML out: write it as Markdown")
 				}
 			}
 		}
@@ -26,7 +26,7 @@ func (c *checker) shown() {
 
 // hasFormula reports whether text contains a TeX formula: $x^2$, $$…$$ or \(…\). Prices such as "$5 and $6" do not
 // count.
-func formula(text string) bool {
+func hasFormula(text string) bool {
 	if strings.Contains(text, "$$") || strings.Contains(text, `\(`) || strings.Contains(text, `\[`) {
 		return true
 	}
@@ -40,7 +40,7 @@ func formula(text string) bool {
 }
 
 // hasHTMLTag reports whether text contains an HTML tag. A link such as <https://…> does not count.
-func tag(text string) bool {
+func hasHTMLTag(text string) bool {
 	for _, part := range strings.Split(text, "<")[1:] {
 		name := strings.TrimLeft(strings.TrimPrefix(part, "/"), "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789-")
 		if len(name) < len(part) && name != "" && strings.IndexByte(" />", name[0]) >= 0 && strings.Contains(name, ">") {

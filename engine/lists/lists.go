@@ -32,7 +32,7 @@ func RemoveFunc[T any](list []T, gone func(v T) bool) []T {
 }
 
 // Unique returns the strings of list without duplicates, in order of first appearance. It does not modify list.
-func Once(list []string) []string {
+func Unique(list []string) []string {
 	if len(list) < 2 {
 		return list
 	}
@@ -76,7 +76,7 @@ func Search(n int, compare func(i int) int) (int, bool) {
 func Any(n int, is func(i int) bool) bool { return Index(n, is) >= 0 }
 
 // SortUnique sorts list in place and returns it without duplicates.
-func SortOnce(list []string) []string {
+func SortUnique(list []string) []string {
 	SortStrings(list)
 	n := 0
 	for i, s := range list {

@@ -33,7 +33,7 @@ func TestAsSlicesDoes(t *testing.T) {
 		if j, there := slices.BinarySearch(want, word); i != j || ok != there {
 			t.Fatalf("Search for %s returned index %d in %v and found=%v, which differs from slices.BinarySearch", word, i, sorted, ok)
 		}
-		if once := SortOnce(slices.Clone(list)); !slices.Equal(once, slices.Compact(want)) {
+		if once := SortUnique(slices.Clone(list)); !slices.Equal(once, slices.Compact(want)) {
 			t.Fatalf("SortUnique(%v) = %v, want a sorted list without duplicates", list, once)
 		}
 		first := slices.Clone(list)
@@ -42,7 +42,7 @@ func TestAsSlicesDoes(t *testing.T) {
 				first = slices.Delete(first, i, i+1)
 			}
 		}
-		if once := Once(list); !slices.Equal(once, first) {
+		if once := Unique(list); !slices.Equal(once, first) {
 			t.Fatalf("Unique(%v) = %v, want the first occurrence of each string", list, once)
 		}
 		small := func(s string) bool { return len(s) == 1 }

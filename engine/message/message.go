@@ -32,7 +32,7 @@ type Reader struct {
 }
 
 // Next returns the next n bytes. The result aliases the input.
-func (r *Reader) Take(n int) []byte {
+func (r *Reader) Next(n int) []byte {
 	if r.Bad || n < 0 || n > len(r.Rest) {
 		r.Bad = true
 		return nil
@@ -44,7 +44,7 @@ func (r *Reader) Take(n int) []byte {
 
 // Int16 reads a big-endian int16.
 func (r *Reader) Int16() int16 {
-	if b := r.Take(2); b != nil {
+	if b := r.Next(2); b != nil {
 		return int16(batch.Uint16(b))
 	}
 	return 0
@@ -52,7 +52,7 @@ func (r *Reader) Int16() int16 {
 
 // Int32 reads a big-endian int32.
 func (r *Reader) Int32() int32 {
-	if b := r.Take(4); b != nil {
+	if b := r.Next(4); b != nil {
 		return int32(batch.Uint32(b))
 	}
 	return 0
@@ -60,7 +60,7 @@ func (r *Reader) Int32() int32 {
 
 // Int64 reads a big-endian int64.
 func (r *Reader) Int64() int64 {
-	if b := r.Take(8); b != nil {
+	if b := r.Next(8); b != nil {
 		return int64(batch.Uint64(b))
 	}
 	return 0
@@ -69,7 +69,7 @@ func (r *Reader) Int64() int64 {
 // Uvarint reads an unsigned varint, the encoding of compact lengths and tags.
 func (r *Reader) Uvarint() int {
 	v, n := batch.Uvarint(r.Rest)
-	r.Take(n) // n is -1 if the varint is too long, which sets Bad
+	r.Next(n) // n is -1 if the varint is too long, which sets Bad
 	r.Bad = r.Bad || n == 0
 	return int(v)
 }
@@ -77,7 +77,7 @@ func (r *Reader) Uvarint() int {
 // Text reads a string with an int16 length. It returns "" for null.
 func (r *Reader) Text() string {
 	if n := r.Int16(); n != -1 {
-		return string(r.Take(int(n)))
+		return string(r.Next(int(n)))
 	}
 	return ""
 }
@@ -88,7 +88,7 @@ func (r *Reader) Bytes() []byte {
 	if n == -1 || r.Bad {
 		return nil
 	}
-	b := r.Take(int(n))
+	b := r.Next(int(n))
 	if r.Bad {
 		return nil
 	}
@@ -111,7 +111,7 @@ func (r *Reader) Count(size int) int {
 // Compact reads a compact string. It returns "" for null.
 func (r *Reader) Compact() string {
 	if n := r.Uvarint(); n > 0 {
-		return string(r.Take(n - 1))
+		return string(r.Next(n - 1))
 	}
 	return ""
 }

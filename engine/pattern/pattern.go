@@ -59,7 +59,7 @@ func Compile(s string) *Pattern {
 		return nil
 	}
 	c := &compiler{rest: []rune(s), bad: !utf8.ValidString(s)}
-	c.either()
+	c.alternatives()
 	if c.bad || len(c.rest) > 0 {
 		return nil
 	}
@@ -152,7 +152,7 @@ func (s *step) shift(from, by int) {
 }
 
 // alternatives compiles one or more sequences separated by |.
-func (c *compiler) either() {
+func (c *compiler) alternatives() {
 	at := len(c.code)
 	c.sequence()
 	deepest := c.deep
@@ -177,20 +177,20 @@ func (c *compiler) sequence() {
 	for r := c.peek(); r >= 0 && r != '|' && r != ')'; r = c.peek() {
 		at := len(c.code)
 		c.deep = 1
-		c.one()
+		c.atom()
 		c.repeats(at)
 		deepest = max(deepest, c.deep)
 	}
 	c.deep = deepest
 }
 
-func (c *compiler) one() {
+func (c *compiler) atom() {
 	switch r := c.next(); r {
 	case '(':
 		if c.accept('?') && !c.accept(':') { // lookaround, flags and named groups are not supported
 			c.bad = true
 		}
-		c.either()
+		c.alternatives()
 		c.bad = c.bad || !c.accept(')')
 	case '[':
 		c.class()
@@ -362,7 +362,7 @@ func (p *Pattern) Match(s string) bool {
 	p.enter(now, 0, 0, len(runes))
 	for i, r := range runes {
 		for pc := range now {
-			if now[pc] && p.code[pc].takes(r) {
+			if now[pc] && p.code[pc].matchesRune(r) {
 				p.enter(next, pc+1, i+1, len(runes))
 			}
 		}
@@ -388,7 +388,7 @@ func (p *Pattern) enter(at []bool, pc, pos, end int) {
 	}
 }
 
-func (s *step) takes(r rune) bool {
+func (s *step) matchesRune(r rune) bool {
 	if s.op != stepSet {
 		return false
 	}

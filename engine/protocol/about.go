@@ -52,7 +52,7 @@ func member(name, exchange, group string) Facts {
 }
 
 // heartbeatExchange returns the Exchange label of a KIP-848 heartbeat with the given member epoch.
-func beat(epoch int32) string {
+func heartbeatExchange(epoch int32) string {
 	switch {
 	case epoch == 0:
 		return "join"
@@ -115,10 +115,10 @@ func (c *Heartbeat) about() Facts    { return member("Heartbeat", "heartbeat", c
 func (c *LeaveGroup) about() Facts   { return member("LeaveGroup", "leave", c.Group) }
 func (c *OffsetCommit) about() Facts { return member("OffsetCommit", "commit", c.Group) }
 func (c *ConsumerGroupHeartbeat) about() Facts {
-	return member("ConsumerGroupHeartbeat", beat(c.Epoch), c.Group)
+	return member("ConsumerGroupHeartbeat", heartbeatExchange(c.Epoch), c.Group)
 }
 func (c *ShareGroupHeartbeat) about() Facts {
-	return member("ShareGroupHeartbeat", beat(c.Epoch), c.Group)
+	return member("ShareGroupHeartbeat", heartbeatExchange(c.Epoch), c.Group)
 }
 func (c *OffsetFetch) about() Facts {
 	f := member("OffsetFetch", "offsets", c.Group)

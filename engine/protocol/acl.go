@@ -42,7 +42,7 @@ func (a *ACL) Covers(name string) bool {
 
 // CoversOperation reports whether the rule applies to an operation. Allowing Read, Write, Delete or Alter also
 // allows Describe, and allowing AlterConfigs also allows DescribeConfigs. A Deny rule has no such implications.
-func (a *ACL) Means(op string) bool {
+func (a *ACL) CoversOperation(op string) bool {
 	switch {
 	case a.Operation == op || a.Operation == OpAll:
 		return true

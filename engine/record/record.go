@@ -70,7 +70,7 @@ func (r *Run) Line(text string) {
 
 // Command records a command from an external client.
 func (r *Run) Command(broker int32, from protocol.Session, tok protocol.Token, cmd protocol.Command) {
-	if r.ended || onlyAsks(cmd) {
+	if r.ended || isReadOnly(cmd) {
 		return
 	}
 	var fits bool
@@ -96,20 +96,20 @@ func (r *Run) Command(broker int32, from protocol.Session, tok protocol.Token, c
 		}
 		r.named++
 	}
-	r.enter(r.call)
+	r.appendEntry(r.call)
 }
 
 // Reading records an update about the records that a tab or a Kafka client consumes.
 func (r *Run) Reading(reading *sim.Reading) {
 	if !r.ended {
 		r.call = reading.AppendText(append(r.call[:0], '='))
-		r.enter(r.call)
+		r.appendEntry(r.call)
 	}
 }
 
-func (r *Run) add(entry string) { r.enter([]byte(entry)) }
+func (r *Run) add(entry string) { r.appendEntry([]byte(entry)) }
 
-func (r *Run) enter(entry []byte) {
+func (r *Run) appendEntry(entry []byte) {
 	if r.ended = r.ended || r.size+len(entry) > recordedMost; r.ended {
 		return
 	}
@@ -126,7 +126,7 @@ func (r *Run) enter(entry []byte) {
 }
 
 // isReadOnly reports whether a command leaves the cluster's state unchanged.
-func onlyAsks(cmd protocol.Command) bool {
+func isReadOnly(cmd protocol.Command) bool {
 	if c, is := cmd.(*protocol.Metadata); is {
 		return !c.Create
 	}

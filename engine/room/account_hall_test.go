@@ -150,13 +150,13 @@ func (a *audit) truth() (times map[place]int, again int64) {
 }
 
 // accountText returns a world's record totals and doubts as text, for comparison.
-func books(w *sim.World) string { return fmt.Sprintf("%+v %+v", w.Totals(), w.Doubts()) }
+func accountText(w *sim.World) string { return fmt.Sprintf("%+v %+v", w.Totals(), w.Doubts()) }
 
 // wantSameInReplay checks that a replay of the recorded run has the same totals and doubts as the live room.
-func (a *audit) wantSameAtHome() {
+func (a *audit) wantSameInReplay() {
 	a.t.Helper()
 	pieces, _, _ := a.record.File()
-	if got, want := books(opened(a.t, bytes.Join(pieces, nil)).World()), books(a.r.World()); got != want {
+	if got, want := accountText(opened(a.t, bytes.Join(pieces, nil)).World()), accountText(a.r.World()); got != want {
 		a.t.Errorf("the replay has the totals and doubts\n%s\nbut the live room has\n%s", got, want)
 	}
 }

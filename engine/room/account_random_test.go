@@ -57,7 +57,7 @@ func (c *class) play() {
 		c.compare()
 	}
 	c.script("producer remove p1")
-	c.mend()
+	c.resumeAll()
 	c.run(20_000)
 	for _, seat := range c.seats {
 		if !seat.gone {
@@ -77,7 +77,7 @@ func (c *class) play() {
 	if _, again := c.truth(); !c.silent && (got.Duplicated != again || len(d.Tabs) > 0 || d.Unknown() > 0 && !c.wasCut) {
 		c.t.Errorf("every tab has reported, so want exactly %d duplicates and no doubts; got %+v and %+v", again, got, d)
 	}
-	c.wantSameAtHome()
+	c.wantSameInReplay()
 }
 
 func (c *class) pick(list ...string) string { return list[c.dice.IntN(len(list))] }
@@ -141,7 +141,7 @@ func (c *class) reconnect(seat *chair) {
 
 // reset empties the group and moves its offsets, as a presenter does.
 func (c *class) reset() {
-	c.mend()
+	c.resumeAll()
 	c.run(100) // let the thaw orders reach the seats
 	for _, seat := range c.seats {
 		_ = seat.seat.Order(c.now, "leave")
@@ -158,11 +158,11 @@ func (c *class) reset() {
 	c.notePassed()
 	c.shows("kafka-consumer-groups --group tabs --topic orders --reset-offsets --execute " + c.pick("--to-latest", "--shift-by -7", "--shift-by 5"))
 	c.notePassed()
-	c.mend()
+	c.resumeAll()
 }
 
 // resumeAll thaws, reconnects and restarts the seats, and thaws the Kafka clients.
-func (c *class) mend() {
+func (c *class) resumeAll() {
 	for i := 1; i <= c.arrivals; i++ {
 		c.r.Script(c.now, fmt.Sprint("member thaw tabs tab", i))
 	}

@@ -55,7 +55,7 @@ func TestAFrozenSeatIsCounted(t *testing.T) {
 		if a.wantAccount(0, after); before == 0 || after <= before {
 			t.Errorf("%q: got %d duplicates while ann was frozen and %d at the end, want at least one while frozen and more at the end", kind, before, after)
 		}
-		a.wantSameAtHome()
+		a.wantSameInReplay()
 	}
 }
 
@@ -87,7 +87,7 @@ func TestASeatCrashesAfterItsCommit(t *testing.T) {
 		} else if a.wantAccount(3, 0); !strings.Contains(a.shows("show ledger"), "commit=before") {
 			t.Errorf("show ledger does not mention commit=before: %s", a.shows("show ledger"))
 		}
-		a.wantSameAtHome()
+		a.wantSameInReplay()
 	}
 }
 
@@ -121,7 +121,7 @@ func TestAKafkaClientIsNeverKnownToBeWell(t *testing.T) {
 	a.wire("next", "")
 	a.run(15_000)
 	a.wantAccount(0, 0, "up to 7 records", "Groups of Kafka clients fetched 7 records a second time.")
-	a.wantSameAtHome()
+	a.wantSameInReplay()
 }
 
 // TestTwoGroupsWithOneClientID checks that the room does not count a second group's fetch as a repeat. A Fetch
@@ -152,7 +152,7 @@ func TestAKafkaClientCommitsWithoutFetching(t *testing.T) {
 	}
 	a.run(6_000)
 	a.wantAccount(5, 0, "up to 2 records")
-	a.wantSameAtHome()
+	a.wantSameInReplay()
 }
 
 func TestAProducerWithoutIdempotenceIsADoubt(t *testing.T) {

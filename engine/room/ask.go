@@ -37,7 +37,7 @@ func (r *Room) Ask(question string) (answer string, err error) {
 	case "why":
 		return (&why.Asker{World: world, Open: r.config.Open}).Why(rest)
 	case "complete":
-		return completed(world, rest), nil
+		return completionAnswer(world, rest), nil
 	case "same":
 		return (&script.Runner{World: world}).Equivalent(rest), nil
 	case "waits":
@@ -51,7 +51,7 @@ func (r *Room) Ask(question string) (answer string, err error) {
 	return "", sim.Refusal(sim.Say("this room does not know how to answer that: is the page out of date? Reload it"))
 }
 
-func completed(w *sim.World, line string) string {
+func completionAnswer(w *sim.World, line string) string {
 	word, list := (&script.Runner{World: w}).Complete(line)
 	for _, c := range list {
 		word += "\n" + c.Text + "\t" + c.Hint
@@ -89,10 +89,10 @@ func (r *Room) answer(s *session, body []byte) error {
 	}
 	failed := byte(0)
 	if err != nil {
-		failed, text = 1, script.Told(err)
+		failed, text = 1, script.ErrorPhrase(err)
 	}
 	s.out.bytes = append(append(append(s.out.bytes, FromAnswer), body[:4]...), failed)
 	s.out.bytes = append(s.out.bytes, text...)
-	r.queued(s)
+	r.endPacket(s)
 	return nil
 }

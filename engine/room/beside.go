@@ -20,7 +20,7 @@ func (r *Room) openBeside(w *sim.World) (save func() any, load func(any)) {
 	w.OnNote = func(at protocol.Time, tone sim.Tone, text string) { b.Note(at, tone, text) }
 	w.OnClear = b.Clear
 	r.beside.builder = b
-	return func() any { return b.Kept() }, func(kept any) { b.Restore(kept.(scene.Kept)) }
+	return func() any { return b.Snapshot() }, func(kept any) { b.Restore(kept.(scene.Kept)) }
 }
 
 // AppendComparisonFrame appends a FromBeside packet with the frame of the comparison run. It appends nothing if no
@@ -30,7 +30,7 @@ func (r *Room) AppendComparisonFrame(dst []byte, cells uint16, topic string) []b
 		return dst
 	}
 	f := &r.beside.frame
-	r.head(f)
+	r.fillHeader(f)
 	r.beside.builder.Build(f, scene.Viewport{Cells: int(cellBucket(cells)), Topic: topic})
 	return scene.AppendFrame(append(dst, FromBeside), f)
 }

@@ -63,9 +63,9 @@ func (s *Script) Order(word string) (rest string, ok bool) {
 
 // Answer finishes a one-line script that the caller has executed itself, with the given output or error.
 func (s *Script) Answer(said string, err error) {
-	result := Result{Line: 1, Text: strings.TrimSpace(s.lines[0]), Output: said, told: said}
+	result := Result{Line: 1, Text: strings.TrimSpace(s.lines[0]), Output: said, phrase: said}
 	if err != nil {
-		result.Error, result.told = err.Error(), script.Told(err)
+		result.Error, result.phrase = err.Error(), script.ErrorPhrase(err)
 	}
 	s.Results, s.next = []Result{result}, 1
 }

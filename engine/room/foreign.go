@@ -27,7 +27,7 @@ func (r *Room) CloseWire(now protocol.Time, id Session) {
 
 // submit records a command from an external client and passes it to the world.
 func (r *Room) submit(broker int32, from Session, tok protocol.Token, cmd protocol.Command) {
-	if r.due(); r.config.Recorder != nil {
+	if r.runDueWork(); r.config.Recorder != nil {
 		r.config.Recorder.Command(broker, from, tok, cmd)
 	}
 	r.world.SubmitTo(broker, from, tok, cmd)
@@ -37,9 +37,9 @@ func (r *Room) submit(broker int32, from Session, tok protocol.Token, cmd protoc
 // are passed to OnWire before Submit returns.
 func (r *Room) Submit(now protocol.Time, broker int32, from Session, tok protocol.Token, cmd protocol.Command) {
 	r.Advance(now, packetMost)
-	if what := script.Asks(cmd); what != "" {
+	if what := script.PresenterAction(cmd); what != "" {
 		if who, ok := strings.CutPrefix(r.world.Engine().Principal(from), "User:"); ok {
-			r.world.Tell(sim.Say("{0}: {1}", who, what))
+			r.world.Announce(sim.Say("{0}: {1}", who, what))
 		}
 	}
 	r.submit(broker, from, tok, cmd)

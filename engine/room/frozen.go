@@ -19,11 +19,11 @@ const (
 
 // maxFrozenCommands limits the commands that are buffered for a frozen tab. A few requests may have been in flight
 // when the tab was frozen.
-const heldMost = 16
+const maxFrozenCommands = 16
 
 // reloadTimeoutMs is how long the room remembers a frozen tab after it was closed, in case the page is being
 // reloaded.
-const returnsMost = 60_000
+const reloadTimeoutMs = 60_000
 
 // freeze is the state of a frozen tab.
 type freeze struct {
@@ -42,7 +42,7 @@ type request struct {
 
 // syncFrozenTabs runs when external clients were frozen or thawed. It notifies the affected tabs, and applies the
 // buffered commands of thawed tabs.
-func (r *Room) refrozen() {
+func (r *Room) syncFrozenTabs() {
 	for _, t := range slices.Clone(r.tabs) { // clone the list, because buffered commands may remove tabs
 		at := slices.IndexFunc(r.world.Outsiders(), func(o sim.Outsider) bool {
 			return o.Member == t.freeze.member || t.freeze.member == "" && t.has(o.Member)
@@ -50,16 +50,16 @@ func (r *Room) refrozen() {
 		switch {
 		case at >= 0 && t.freeze.member == "":
 			t.freeze = freeze{member: r.world.Outsiders()[at].Member, by: r.order.author(), since: r.world.Now()}
-			r.eachOf(t, r.tellFrozen)
+			r.eachSessionOf(t, r.sendFreezeOrder)
 		case at < 0 && t.freeze.member != "":
 			held := t.freeze.held
 			t.freeze = freeze{}
-			r.eachOf(t, func(s *session) {
-				r.tell(s, orderThaw, "", sim.Say("{0} lets your consumer go on.", r.order.author()))
+			r.eachSessionOf(t, func(s *session) {
+				r.sendOrder(s, orderThaw, "", sim.Say("{0} lets your consumer go on.", r.order.author()))
 			})
 			for _, h := range held {
 				if s := r.session(h.from); s != nil {
-					_ = r.command(s, h.body) // the command was already validated before it was buffered
+					_ = r.handleCommand(s, h.body) // the command was already validated before it was buffered
 				}
 			}
 		}
@@ -70,7 +70,7 @@ func (r *Room) refrozen() {
 }
 
 // eachSessionOf calls do for each open session of a tab.
-func (r *Room) eachOf(t *tab, do func(s *session)) {
+func (r *Room) eachSessionOf(t *tab, do func(s *session)) {
 	for _, s := range r.sessions {
 		if s.tab == t {
 			do(s)
@@ -79,23 +79,23 @@ func (r *Room) eachOf(t *tab, do func(s *session)) {
 }
 
 // sendFreezeOrder tells a tab that it is frozen, for how long it has been frozen, and which presenter froze it.
-func (r *Room) tellFrozen(s *session) {
+func (r *Room) sendFreezeOrder(s *session) {
 	f := &s.tab.freeze
-	r.tell(s, orderFreeze, itoa(int32(r.world.Now()-f.since)), f.by)
+	r.sendOrder(s, orderFreeze, itoa(int32(r.world.Now()-f.since)), f.by)
 }
 
 // awaitsReload reports whether a closed tab must be kept, because it is frozen and may still be reloaded.
-func (r *Room) returns(t *tab) bool {
-	return t.freeze.member != "" && r.world.Now()-t.freeze.closed < returnsMost
+func (r *Room) awaitsReload(t *tab) bool {
+	return t.freeze.member != "" && r.world.Now()-t.freeze.closed < reloadTimeoutMs
 }
 
 // bufferIfFrozen reports whether a command must not run now, because the tab is frozen and the command acts for a
 // group member. It buffers such a command until the thaw, or drops it if the buffer is full.
-func (t *tab) holds(from Session, body []byte, cmd protocol.Command) bool {
+func (t *tab) bufferIfFrozen(from Session, body []byte, cmd protocol.Command) bool {
 	if _, members, _ := Speaks(cmd); t.freeze.member == "" || len(members) == 0 {
 		return false
 	}
-	if len(t.freeze.held) < heldMost {
+	if len(t.freeze.held) < maxFrozenCommands {
 		t.freeze.held = append(t.freeze.held, request{from, slices.Clone(body)})
 	}
 	return true

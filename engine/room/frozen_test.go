@@ -13,17 +13,17 @@ import (
 // get its partitions after the session timeout. The tab joins again when a presenter thaws it.
 func TestPresenterFreezesATab(t *testing.T) {
 	h := newHall(t)
-	his := h.sits(student, "a", "Bo")
-	h.sits(student, "b", "Ann")
+	his := h.seatVisitor(student, "a", "Bo")
+	h.seatVisitor(student, "b", "Ann")
 	h.wantOwned(3, 3)
-	if wrong := h.says(student, "member freeze tabs Ann"); !strings.Contains(wrong, "only presenters") {
+	if wrong := h.runAs(student, "member freeze tabs Ann"); !strings.Contains(wrong, "only presenters") {
 		t.Errorf("a participant tried to freeze another tab: got %q, want a refusal", wrong)
 	}
-	if wrong := h.says(teacher, "member freeze tabs Bo"); wrong != "" {
+	if wrong := h.runAs(teacher, "member freeze tabs Bo"); wrong != "" {
 		t.Fatal(wrong)
 	}
 	h.run(2000)
-	if !his.reads("Frau Weber (presenter) froze your consumer 2 s ago.") || h.names() != "Bo,Ann," {
+	if !his.showsPlainText("Frau Weber (presenter) froze your consumer 2 s ago.") || h.names() != "Bo,Ann," {
 		t.Errorf("2 s after the freeze: got members %s and page %q, want both members and a freeze notice", h.names(), his.page)
 	}
 	for _, line := range []string{"commit", "crash", "restart", "process=1ms"} {
@@ -41,7 +41,7 @@ func TestPresenterFreezesATab(t *testing.T) {
 	his.session = h.r.Open(student)
 	_ = his.seat.Order(h.now, "online")
 	h.run(12_000)
-	if !his.reads("froze your consumer 14 s ago") || h.names() != "Ann," {
+	if !his.showsPlainText("froze your consumer 14 s ago") || h.names() != "Ann," {
 		t.Errorf("after the session timeout: got members %s and page %q, want only Ann and a freeze notice", h.names(), his.page)
 	}
 	if m := h.r.Picture(24, "").Groups[0].Members; len(m) != 2 || m[1].Name != "Bo" || m[1].Kind != scene.MemberTab {
@@ -51,16 +51,16 @@ func TestPresenterFreezesATab(t *testing.T) {
 	t.Log("he loads his page again, and is frozen still")
 	h.r.Close(h.now, his.session, true)
 	his.gone = true
-	if his = h.sits(student, "a", "Bo"); !his.reads("froze your consumer 17 s ago") || h.names() != "Ann," {
+	if his = h.seatVisitor(student, "a", "Bo"); !his.showsPlainText("froze your consumer 17 s ago") || h.names() != "Ann," {
 		t.Errorf("after a reload: got members %s and page %q, want only Ann and a freeze notice", h.names(), his.page)
 	}
 
-	if wrong := h.says(teacher, "member thaw tabs Bo"); wrong != "" {
+	if wrong := h.runAs(teacher, "member thaw tabs Bo"); wrong != "" {
 		t.Fatal(wrong)
 	}
 	h.run(3000)
 	h.wantOwned(3, 3)
-	if !his.reads("Frau Weber (presenter) lets your consumer go on.") {
+	if !his.showsPlainText("Frau Weber (presenter) lets your consumer go on.") {
 		t.Errorf("after the thaw: got page %q, want a notice that the consumer runs again", his.page)
 	}
 }
@@ -69,23 +69,23 @@ func TestPresenterFreezesATab(t *testing.T) {
 // that a tab is no longer frozen after it has crashed, was removed, or has been closed for a minute.
 func TestThawedWhileAway(t *testing.T) {
 	h := newHall(t)
-	his := h.sits(student, "a", "Bo")
-	h.says(teacher, "member freeze tabs Bo")
+	his := h.seatVisitor(student, "a", "Bo")
+	h.runAs(teacher, "member freeze tabs Bo")
 	h.run(500)
 	h.r.Close(h.now, his.session, false)
 	_ = his.seat.Order(h.now, "offline")
-	h.says(teacher, "member thaw tabs Bo")
+	h.runAs(teacher, "member thaw tabs Bo")
 	his.session = h.r.Open(student)
 	_ = his.seat.Order(h.now, "online")
 	h.run(3000)
 	h.wantOwned(6)
-	if his.reads("froze your consumer") {
+	if his.showsPlainText("froze your consumer") {
 		t.Errorf("after the thaw and a reconnect: got page %q, want no freeze notice", his.page)
 	}
 	for _, line := range []string{"seat remove Bo", "seat crash Bo"} {
-		h.says(teacher, "member freeze tabs Bo")
+		h.runAs(teacher, "member freeze tabs Bo")
 		h.run(500)
-		if wrong := h.says(teacher, line); wrong != "" {
+		if wrong := h.runAs(teacher, line); wrong != "" {
 			t.Fatal(wrong)
 		}
 		h.run(500)
@@ -95,7 +95,7 @@ func TestThawedWhileAway(t *testing.T) {
 		h.run(12_000)
 		h.wantOwned(6)
 	}
-	h.says(teacher, "member freeze tabs Bo")
+	h.runAs(teacher, "member freeze tabs Bo")
 	h.run(500)
 	his.gone = true
 	h.r.Close(h.now, his.session, true)
@@ -103,7 +103,7 @@ func TestThawedWhileAway(t *testing.T) {
 		t.Error("closing a frozen tab removed its member, want the member to stay until the session timeout")
 	}
 	h.run(60_000)
-	h.r.Close(h.now, h.sits(student, "b", "Ann").session, true)
+	h.r.Close(h.now, h.seatVisitor(student, "b", "Ann").session, true)
 	if h.names() != "" || len(h.r.World().Outsiders()) > 0 {
 		t.Errorf("a minute after the tab was closed: got members %s and %d frozen clients, want none", h.names(), len(h.r.World().Outsiders()))
 	}
@@ -121,7 +121,7 @@ func TestFrozenPagesDoNotCheat(t *testing.T) {
 	}
 	h.run(500)
 	member := h.members()[0]
-	h.says(teacher, "member freeze tabs Eve")
+	h.runAs(teacher, "member freeze tabs Eve")
 	for range 100 {
 		if r := eve.request(&protocol.Heartbeat{Group: "tabs", Member: member.Name, Generation: 1}); r != nil {
 			t.Fatalf("heartbeat of a frozen tab: got reply %+v, want none", r)
@@ -133,7 +133,7 @@ func TestFrozenPagesDoNotCheat(t *testing.T) {
 	if h.run(11_000); h.names() != "" {
 		t.Errorf("after the session timeout: got members %s, want none", h.names())
 	}
-	h.says(teacher, "member thaw tabs Eve")
+	h.runAs(teacher, "member thaw tabs Eve")
 	if r := eve.request(&protocol.Heartbeat{Group: "tabs", Member: member.Name, Generation: 1}); r == nil || r.Code != protocol.UnknownMemberID {
 		t.Errorf("heartbeat after the thaw: got reply %+v, want UNKNOWN_MEMBER_ID", r)
 	}

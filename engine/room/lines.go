@@ -16,11 +16,11 @@ type Result struct {
 	Text   string // the text of the line
 	Output string // empty if the line printed nothing
 	Error  string // empty if the line succeeded
-	told   string // the output or the error in translatable form (see sim.Say)
+	phrase string // the output or the error in translatable form (see sim.Say)
 }
 
 // Phrase returns the output or the error in translatable form, so that each page can show it in its own language.
-func (r *Result) Told() string { return r.told }
+func (r *Result) Phrase() string { return r.phrase }
 
 // Script is a list of lines that run in order. It continues after a line that fails. Blank lines and comments have
 // no result.
@@ -66,28 +66,28 @@ func (r *Room) Script(now protocol.Time, lines string) []Result {
 // after each line and stops early when it returns true.
 func (r *Room) Run(now protocol.Time, who *Visitor, s *Script, enough func() bool) (done bool) {
 	r.Advance(now, packetMost)
-	r.world.By(who.signs())
-	r.runner.Participant, r.runner.Muted, r.order.by = who.Standing == Participant, r.order.whyMuted(who), who.signs()
+	r.world.SetAuthor(who.signature())
+	r.runner.Participant, r.runner.Muted, r.order.by = who.Standing == Participant, r.order.whyMuted(who), who.signature()
 	paused := r.paused
 	defer func() {
 		if r.paused != paused {
 			r.opening.halted = r.paused
 		}
-		r.world.By("")
+		r.world.SetAuthor("")
 		r.runner.Participant, r.runner.Muted = false, ""
 		r.looked = s.looked
 		r.changed = r.changed || !r.looked
 	}()
 	for ; s.next < len(s.lines); s.next++ {
 		if line := strings.TrimSpace(s.lines[s.next]); line != "" && !strings.HasPrefix(line, "#") {
-			result := r.line(s.next+1, line, scriptSaidMost-s.said)
+			result := r.runScriptLine(s.next+1, line, scriptSaidMost-s.said)
 			s.Results = append(s.Results, result)
-			if result.told == script.ForPresenters {
+			if result.phrase == script.ForPresenters {
 				s.Denied++
 			}
 			s.looked = s.looked && r.runner.Looked()
 			if r.config.Live {
-				s.count(&result, r.runner.Cut())
+				s.countOutput(&result, r.runner.Cut())
 			}
 		}
 		if enough != nil && enough() {
@@ -97,7 +97,7 @@ func (r *Room) Run(now protocol.Time, who *Visitor, s *Script, enough func() boo
 	}
 	if s.cut {
 		told := sim.Say("nothing from line {0} on was run: there were too many lines at once. Wait a minute, and send fewer", itoa(int32(s.next+1)))
-		s.Results = append(s.Results, Result{Line: s.next + 1, Error: sim.Plain(told), told: told})
+		s.Results = append(s.Results, Result{Line: s.next + 1, Error: sim.Plain(told), phrase: told})
 		s.cut = false
 	}
 	return true
@@ -105,42 +105,42 @@ func (r *Room) Run(now protocol.Time, who *Visitor, s *Script, enough func() boo
 
 // countOutput adds the size of a line's output to the script's total. cut is true if that output was truncated.
 // When the total reaches scriptSaidMost, countOutput adds a result that says that further output is hidden.
-func (s *Script) count(result *Result, cut bool) {
+func (s *Script) countOutput(result *Result, cut bool) {
 	left := scriptSaidMost - s.said
 	if s.said += len(result.Output) + len(result.Error); left <= 0 || s.said < scriptSaidMost && (!cut || left >= saidMost) {
 		return
 	}
 	s.said = max(s.said, scriptSaidMost)
 	told := sim.Say("from line {0} on you see only what went wrong: these lines say too much together. They are run all the same", itoa(int32(result.Line+1)))
-	s.Results = append(s.Results, Result{Line: result.Line, Output: sim.Plain(told), told: told})
+	s.Results = append(s.Results, Result{Line: result.Line, Output: sim.Plain(told), phrase: told})
 }
 
 // runScriptLine runs one line and returns its result. In a live room, the output is limited to left bytes.
-func (r *Room) line(number int, line string, left int) Result {
-	result := Result{Line: number, Text: line}
+func (r *Room) runScriptLine(number int, runScriptLine string, left int) Result {
+	result := Result{Line: number, Text: runScriptLine}
 	if r.config.Live {
 		r.runner.Most = max(1, min(saidMost, left))
 		defer func() { r.runner.Most = 0 }()
 	}
-	output, err := r.run(line)
+	output, err := r.runLine(runScriptLine)
 	if r.config.Live && left <= 0 {
 		output = ""
 	}
-	result.Output, result.told = output, output
+	result.Output, result.phrase = output, output
 	if said := r.runner.Said(); output != "" && strings.HasPrefix(said, sim.Words) {
-		result.told = said
+		result.phrase = said
 	}
 	if err != nil {
-		if !tools.IsLine(line) { // A Kafka tool keeps its partial output before the error.
-			result.told = ""
+		if !tools.IsLine(runScriptLine) { // A Kafka tool keeps its partial output before the error.
+			result.phrase = ""
 		}
-		result.Error, result.told = err.Error(), tools.Told(result.told, err)
+		result.Error, result.phrase = err.Error(), tools.FailurePhrase(result.phrase, err)
 	}
 	return result
 }
 
 // WasReadOnly reports whether the last script changed nothing, so that viewers need no new frame.
-func (r *Room) Looked() bool { return r.looked }
+func (r *Room) WasReadOnly() bool { return r.looked }
 
 func (r *Room) runScript(now protocol.Time, s *session, body []byte) error {
 	if len(body) < 4 {
@@ -148,13 +148,13 @@ func (r *Room) runScript(now protocol.Time, s *session, body []byte) error {
 	}
 	lines := NewScript(string(body[4:]))
 	r.Run(now, &s.who, lines, nil)
-	r.told(s, body[:4], lines.Results)
+	r.queueResults(s, body[:4], lines.Results)
 	return nil
 }
 
 // ParseScriptPacket returns the script in a session's ToScript packet, and the visitor that sent it. ok is false
 // for any other packet. The caller can run the script in steps and then pass the packet to AddResults.
-func (r *Room) Scripted(id Session, packet []byte) (who Visitor, lines *Script, ok bool) {
+func (r *Room) ParseScriptPacket(id Session, packet []byte) (who Visitor, lines *Script, ok bool) {
 	s := r.session(id)
 	if s == nil || !s.hello || len(packet) < 5 || packet[0] != ToScript {
 		return Visitor{}, nil, false
@@ -165,15 +165,15 @@ func (r *Room) Scripted(id Session, packet []byte) (who Visitor, lines *Script, 
 // AddResults queues the results of a script from ParseScriptPacket for the session that sent the packet.
 func (r *Room) AddResults(id Session, packet []byte, lines *Script) {
 	if s := r.session(id); s != nil {
-		r.told(s, packet[1:5], lines.Results)
+		r.queueResults(s, packet[1:5], lines.Results)
 	}
 }
 
 // queueResults queues a FromResult packet. number is the request number from the ToScript packet.
-func (r *Room) told(s *session, number []byte, results []Result) {
+func (r *Room) queueResults(s *session, number []byte, results []Result) {
 	packet := append(append(s.out.bytes, FromResult), number...)
 	for i := range results {
-		failed, text := byte(0), results[i].told
+		failed, text := byte(0), results[i].phrase
 		if results[i].Error != "" {
 			failed = 1
 		}
@@ -181,7 +181,7 @@ func (r *Room) told(s *session, number []byte, results []Result) {
 		packet = append(appendUint32(packet, uint32(len(text))), text...)
 	}
 	s.out.bytes = packet
-	r.queued(s)
+	r.endPacket(s)
 }
 
 // clock lets the script commands play, pause and speed control the room's time.

@@ -31,7 +31,7 @@ func TestLooking(t *testing.T) {
 				t.Errorf("line %s failed: %s", result.Text, result.Error)
 			}
 		}
-		if r.changed == c.looked || r.Looked() != c.looked {
+		if r.changed == c.looked || r.WasReadOnly() != c.looked {
 			t.Errorf("%q: cached frames kept = %v, want %v", c.lines, !r.changed, c.looked)
 		}
 		if c.looked && r.World().Engine().Digest() != before {
@@ -48,8 +48,8 @@ func TestFull(t *testing.T) {
 	}
 	r.Advance(1_000, 0)
 	stood := r.World().Now()
-	r.Full(true)
-	r.Full(true)
+	r.SetFull(true)
+	r.SetFull(true)
 	r.Advance(5_000, 0)
 	f := r.Picture(24, "")
 	told := 0

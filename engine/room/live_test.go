@@ -27,11 +27,11 @@ func TestNewLive(t *testing.T) {
 	if n := records(12_000, 20_000); n == 0 {
 		t.Error("the producer wrote no records, want some")
 	}
-	r.Full(true)
+	r.SetFull(true)
 	if n := records(22_000, 30_000); n != 0 {
 		t.Errorf("%d records were written while the memory was full, want 0", n)
 	}
-	r.Full(false)
+	r.SetFull(false)
 	if n := records(32_000, 40_000); n == 0 {
 		t.Error("the producer wrote no records after memory was freed, want some")
 	}

@@ -11,12 +11,12 @@ func (r *Room) freeName(wanted string, s *session) string {
 	if s.role != RoleTab {
 		return wanted
 	}
-	return FreeName(wanted, func(name string) bool { return r.taken(name, s) })
+	return FreeName(wanted, func(name string) bool { return r.isNameTaken(name, s) })
 }
 
 // isNameTaken reports whether session s must not use a name because another tab, a presenter or a simulated client
 // has it.
-func (r *Room) taken(name string, s *session) bool {
+func (r *Room) isNameTaken(name string, s *session) bool {
 	same := r.config.Same
 	if same == nil {
 		same = func(a, b string) bool { return a == b }
@@ -34,10 +34,10 @@ func (r *Room) taken(name string, s *session) bool {
 
 // SuggestName returns an unused name for a user who is about to take a seat. It rotates through the names, so that
 // users who join at the same time get different suggestions.
-func (r *Room) Suggest() string {
+func (r *Room) SuggestName() string {
 	for range friendly {
 		r.suggested++
-		if name := friendly[r.suggested%len(friendly)]; !r.taken(name, &session{}) {
+		if name := friendly[r.suggested%len(friendly)]; !r.isNameTaken(name, &session{}) {
 			return name
 		}
 	}

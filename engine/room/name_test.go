@@ -12,7 +12,7 @@ func TestFriendlyNames(t *testing.T) {
 	h := newHall(t)
 	suggested := map[string]bool{}
 	for range 30 {
-		suggested[h.r.Suggest()] = true
+		suggested[h.r.SuggestName()] = true
 	}
 	if len(suggested) != 30 || suggested[""] {
 		t.Errorf("got %d distinct suggestions, want 30: %v", len(suggested), suggested)
@@ -27,7 +27,7 @@ func TestFriendlyNames(t *testing.T) {
 	if len(seats) != 70 || !seats["Otter"] || !seats["Otter 2"] || seats[""] {
 		t.Errorf("got %d distinct seat names, want 70, including Otter and Otter 2: %v", len(seats), seats)
 	}
-	if name := h.r.Suggest(); seats[name] {
+	if name := h.r.SuggestName(); seats[name] {
 		t.Errorf("the suggested name %s is already taken", name)
 	}
 	if got := room.FreeName("Kim", func(name string) bool { return name == "Kim" || name == "Kim 2" }); got != "Kim 3" {

@@ -18,15 +18,15 @@ type opening struct {
 
 // OpeningProgress returns how many lines of the opening script have run, and the total. done is true after the
 // last line.
-func (r *Room) Opening() (line, lines int, done bool) {
+func (r *Room) OpeningProgress() (line, lines int, done bool) {
 	return r.opening.next, len(r.opening.lines), r.opening.next == len(r.opening.lines)
 }
 
 // OpeningError returns the error of the opening script, with its line number, or nil if no line has failed so far.
-func (r *Room) Failed() error { return r.failed }
+func (r *Room) OpeningError() error { return r.failed }
 
 // runOpening continues the opening script for about budget units of work. A budget of 0 means no limit.
-func (r *Room) open(budget int) error {
+func (r *Room) runOpening(budget int) error {
 	o := &r.opening
 	for left := int64(budget); o.next < len(o.lines); o.next++ {
 		if budget > 0 && left <= 0 {
@@ -34,21 +34,21 @@ func (r *Room) open(budget int) error {
 		}
 		before := r.world.Worked()
 		if line := o.lines[o.next]; budget > 0 && !o.leaping {
-			o.to, o.leaping = r.runner.Leap(line)
+			o.to, o.leaping = r.runner.ParseAdvance(line)
 		}
 		if o.leaping {
 			if r.world.Advance(o.to, int(left)) < o.to {
 				return nil
 			}
 			o.leaping = false
-		} else if _, err := r.run(o.lines[o.next]); err != nil {
-			return sim.Refusal(sim.Say("line {0} of the script: {1}", itoa(int32(o.next+1)), script.Told(err)))
+		} else if _, err := r.runLine(o.lines[o.next]); err != nil {
+			return sim.Refusal(sim.Say("line {0} of the script: {1}", itoa(int32(o.next+1)), script.ErrorPhrase(err)))
 		}
 		left -= 1 + r.world.Worked() - before
 	}
 	o.lines, o.next = nil, 0
 	if t := r.world.Tape(); t != nil {
-		t.Given()
+		t.SetUndoLimit()
 	}
 	if r.config.run != nil {
 		clock{r}.Pause() // A recorded run has no further input from its clients.
@@ -57,18 +57,18 @@ func (r *Room) open(budget int) error {
 }
 
 // runLine runs a script line after the work that is already due.
-func (r *Room) run(line string) (output string, err error) {
-	r.due()
+func (r *Room) runLine(line string) (output string, err error) {
+	r.runDueWork()
 	return r.runner.Run(line)
 }
 
 // advanceOpening replaces Advance until the opening script is done.
-func (r *Room) unfold(now protocol.Time, budget int) (more bool) {
+func (r *Room) advanceOpening(now protocol.Time, budget int) (more bool) {
 	r.clock = max(r.clock, now)
 	if r.opening.halted || r.failed != nil {
 		return false
 	}
-	r.failed = r.open(budget)
+	r.failed = r.runOpening(budget)
 	r.changed = true
 	return r.failed == nil
 }

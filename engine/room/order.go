@@ -40,7 +40,7 @@ type ruling struct {
 }
 
 // findRuling returns the ruling for a browser, or nil if it has none.
-func (o *order) about(browser string) *ruling {
+func (o *order) findRuling(browser string) *ruling {
 	for i := range o.rulings {
 		if o.rulings[i].browser == browser && browser != "" {
 			return &o.rulings[i]
@@ -50,8 +50,8 @@ func (o *order) about(browser string) *ruling {
 }
 
 // ensureRuling returns the ruling for a browser, and creates it if necessary.
-func (o *order) decide(browser string) *ruling {
-	if r := o.about(browser); r != nil {
+func (o *order) ensureRuling(browser string) *ruling {
+	if r := o.findRuling(browser); r != nil {
 		return r
 	}
 	if len(o.rulings) == rulingsMost {
@@ -67,7 +67,7 @@ func (o *order) whyMuted(who *Visitor) string {
 	if who.Standing != Participant {
 		return ""
 	}
-	if r := o.about(who.Browser); r != nil && r.muted != "" {
+	if r := o.findRuling(who.Browser); r != nil && r.muted != "" {
 		return r.muted
 	}
 	return o.muted
@@ -84,7 +84,7 @@ func (o *order) author() string {
 
 // findTab returns the session of the tab with the given name, or an error message. It also accepts the displayed
 // form of the name, which can be shortened.
-func (o *order) find(name string) (s *session, wrong string) {
+func (o *order) findTab(name string) (s *session, wrong string) {
 	for _, s := range o.r.sessions {
 		if s.tab != nil && (s.name == name || sim.Name(s.name) == name || sim.Short(sim.Name(s.name)) == name) {
 			return s, ""
@@ -95,25 +95,25 @@ func (o *order) find(name string) (s *session, wrong string) {
 
 // Remove implements script.Seats. It removes the named tab from its groups.
 func (o *order) Remove(name string) string {
-	s, wrong := o.find(name)
+	s, wrong := o.findTab(name)
 	if s != nil {
-		o.r.takeOut(s, sim.Say("{0} took you out of the group. Press Start again to come back.", o.author()))
+		o.r.removeFromGroups(s, sim.Say("{0} took you out of the group. Press Start again to come back.", o.author()))
 	}
 	return wrong
 }
 
 // removeFromGroups stops a tab's consumer, removes its members from their groups, and shows the reason on its
 // page.
-func (r *Room) takeOut(s *session, why string) {
+func (r *Room) removeFromGroups(s *session, why string) {
 	r.unfreeze(s.tab)
-	r.tell(s, orderOut, "", why)
+	r.sendOrder(s, orderOut, "", why)
 	r.leave(s, "a presenter took it out", true)
 }
 
 // Rename implements script.Seats. A Kafka member cannot change its client id, so the tab leaves the group and
 // joins again.
 func (o *order) Rename(name, to string) string {
-	s, wrong := o.find(name)
+	s, wrong := o.findTab(name)
 	if s == nil {
 		return wrong
 	}
@@ -128,9 +128,9 @@ func (o *order) Rename(name, to string) string {
 	}
 	s.name = o.r.freeName(to, s)
 	if s.who.Standing == Participant {
-		o.decide(s.who.Browser).name, s.who.Name = to, s.name
+		o.ensureRuling(s.who.Browser).name, s.who.Name = to, s.name
 	}
-	o.r.tell(s, orderName, s.name, sim.Say("{0} calls you {1} now.", o.author(), s.name))
+	o.r.sendOrder(s, orderName, s.name, sim.Say("{0} calls you {1} now.", o.author(), s.name))
 	o.r.leave(s, "it has another name now", true)
 	return ""
 }
@@ -151,27 +151,27 @@ func (o *order) Mute(name string, muted bool) string {
 		}
 		return ""
 	}
-	s, wrong := o.find(name)
+	s, wrong := o.findTab(name)
 	switch {
 	case s == nil:
 		return wrong
 	case s.who.Standing != Participant:
 		return sim.Say("{0} is no participant's: who may do everything cannot be muted", s.name)
 	}
-	o.decide(s.who.Browser).muted = why
+	o.ensureRuling(s.who.Browser).muted = why
 	said := sim.Say("{0}.", why)
 	if !muted {
 		said = sim.Say("{0} lets you send records again.", o.author())
 	}
-	o.r.tell(s, "", "", said)
+	o.r.sendOrder(s, "", "", said)
 	return ""
 }
 
 // Poll implements script.Seats. It orders the named tab to resume polling.
 func (o *order) Poll(name string) string {
-	s, wrong := o.find(name)
+	s, wrong := o.findTab(name)
 	if s != nil {
-		o.r.tell(s, orderPoll, "", sim.Say("{0} lets you poll again.", o.author()))
+		o.r.sendOrder(s, orderPoll, "", sim.Say("{0} lets you poll again.", o.author()))
 	}
 	return wrong
 }
@@ -182,15 +182,15 @@ func (o *order) Limit(seats int) { o.seats = seats }
 var _ script.Seats = (*order)(nil)
 
 // sendOrder queues a FromOrder packet for a tab. rest is the order's argument, and sentence is shown to the user.
-func (r *Room) tell(s *session, order, rest, sentence string) {
+func (r *Room) sendOrder(s *session, order, rest, sentence string) {
 	s.out.bytes = append(append(s.out.bytes, FromOrder), order+" "+rest+"\n"+sentence...)
-	r.queued(s)
+	r.endPacket(s)
 	r.changed = true
 }
 
 // refuseExtraSeat reports whether a join request would exceed the seat limit of a participant's browser. If so, it
 // also orders the tab to stop and shows the reason on its page.
-func (r *Room) crowded(s *session, cmd protocol.Command) bool {
+func (r *Room) refuseExtraSeat(s *session, cmd protocol.Command) bool {
 	if s.who.Standing != Participant || len(s.tab.members) > 0 {
 		return false
 	}
@@ -209,6 +209,6 @@ func (r *Room) crowded(s *session, cmd protocol.Command) bool {
 	if seats < r.order.seats {
 		return false
 	}
-	r.tell(s, orderOut, "", sim.Say("This browser has {0} here already. Close one and press Start again, or ask a presenter to allow more.", sim.Count(int64(seats), "seat")))
+	r.sendOrder(s, orderOut, "", sim.Say("This browser has {0} here already. Close one and press Start again, or ask a presenter to allow more.", sim.Count(int64(seats), "seat")))
 	return true
 }

@@ -7,10 +7,10 @@ const orderCrash = "crash"
 
 // Crash implements script.Seats. It orders the named tab to crash its consumer.
 func (o *order) Crash(name string) string {
-	s, wrong := o.find(name)
+	s, wrong := o.findTab(name)
 	if s != nil {
 		o.r.unfreeze(s.tab)
-		o.r.tell(s, orderCrash, "", sim.Say("{0} let your consumer crash. Press Start again to come back.", o.author()))
+		o.r.sendOrder(s, orderCrash, "", sim.Say("{0} let your consumer crash. Press Start again to come back.", o.author()))
 	}
 	return wrong
 }

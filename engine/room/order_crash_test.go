@@ -10,17 +10,17 @@ import (
 // session timeout.
 func TestPresenterCrashesASeat(t *testing.T) {
 	h := newHall(t)
-	his := h.sits(student, "a", "Bo")
-	h.sits(student, "b", "Ann")
+	his := h.seatVisitor(student, "a", "Bo")
+	h.seatVisitor(student, "b", "Ann")
 	h.wantOwned(3, 3)
-	if wrong := h.says(student, "seat crash Ann"); wrong == "" {
+	if wrong := h.runAs(student, "seat crash Ann"); wrong == "" {
 		t.Error("a participant could crash another seat, want a refusal")
 	}
-	if wrong := h.says(teacher, "seat crash Bo"); wrong != "" {
+	if wrong := h.runAs(teacher, "seat crash Bo"); wrong != "" {
 		t.Fatal(wrong)
 	}
 	h.run(2000)
-	if !his.reads("let your consumer crash") || h.names() != "Bo,Ann," {
+	if !his.showsPlainText("let your consumer crash") || h.names() != "Bo,Ann," {
 		t.Errorf("2 s after the crash: got members %s and page %q, want both members and a crash notice", h.names(), his.page)
 	}
 	h.run(6000)

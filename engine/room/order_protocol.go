@@ -15,7 +15,7 @@ func (o *order) Protocol(name string) string {
 	o.speaks = name
 	for _, s := range o.r.sessions {
 		if s.tab != nil {
-			o.r.tell(s, orderProtocol, name, sim.Say("{0} has everybody join again, with group.protocol={1}.", o.author(), name))
+			o.r.sendOrder(s, orderProtocol, name, sim.Say("{0} has everybody join again, with group.protocol={1}.", o.author(), name))
 		}
 	}
 	return ""
@@ -23,7 +23,7 @@ func (o *order) Protocol(name string) string {
 
 // setProtocol changes the seat's group.protocol and marks the consumer for replacement. Share consumers are not
 // affected.
-func (s *Seat) speak(name string) {
+func (s *Seat) setProtocol(name string) {
 	if s.config.GroupProtocol != name && !s.config.Share && s.config.Set("group.protocol", name) == nil {
 		s.outdated = true
 	}

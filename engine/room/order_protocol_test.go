@@ -11,8 +11,8 @@ import (
 // Tabs that open later use it too, and the presenter can switch back.
 func TestPresenterChoosesTheProtocol(t *testing.T) {
 	h := newHall(t)
-	his := h.sits(student, "a", "Tom")
-	other := h.sits(room.Visitor{Standing: room.Participant, Browser: "theirs"}, "b", "Ann")
+	his := h.seatVisitor(student, "a", "Tom")
+	other := h.seatVisitor(room.Visitor{Standing: room.Participant, Browser: "theirs"}, "b", "Ann")
 	h.wantOwned(3, 3)
 	modern := func() (n int) {
 		g, _ := h.r.World().Engine().Group("tabs")
@@ -26,19 +26,19 @@ func TestPresenterChoosesTheProtocol(t *testing.T) {
 	if n := modern(); n != 0 {
 		t.Errorf("at the start, %d tabs use the consumer protocol, want 0", n)
 	}
-	if wrong := h.says(student, "seat protocol consumer"); wrong == "" {
+	if wrong := h.runAs(student, "seat protocol consumer"); wrong == "" {
 		t.Error("a participant could change the protocol, want a refusal")
 	}
-	if wrong := h.says(teacher, "seat protocol eager"); wrong != "group.protocol is classic or consumer (KIP-848)" {
+	if wrong := h.runAs(teacher, "seat protocol eager"); wrong != "group.protocol is classic or consumer (KIP-848)" {
 		t.Error(wrong)
 	}
-	if wrong := h.says(teacher, "seat protocol consumer"); wrong != "" {
+	if wrong := h.runAs(teacher, "seat protocol consumer"); wrong != "" {
 		t.Fatal(wrong)
 	}
 	told := false
 	for range 20 { // Check often, because newer notes soon replace this one.
 		h.run(50)
-		told = told || his.reads("Frau Weber (presenter) has everybody join again, with group.protocol=consumer.")
+		told = told || his.showsPlainText("Frau Weber (presenter) has everybody join again, with group.protocol=consumer.")
 	}
 	if !told {
 		t.Error("the page never showed which presenter changed the protocol")
@@ -50,7 +50,7 @@ func TestPresenterChoosesTheProtocol(t *testing.T) {
 	}
 
 	t.Log("somebody comes later; another crashes, and is missed after 10 s and not after 45")
-	h.sits(room.Visitor{Standing: room.Participant, Browser: "late"}, "c", "Eve")
+	h.seatVisitor(room.Visitor{Standing: room.Participant, Browser: "late"}, "c", "Eve")
 	h.run(3000)
 	h.wantOwned(2, 2, 2)
 	if modern() != 3 {
@@ -63,7 +63,7 @@ func TestPresenterChoosesTheProtocol(t *testing.T) {
 	h.wantOwned(3, 3)
 
 	t.Log("and back")
-	if wrong := h.says(teacher, "seat protocol classic"); wrong != "" {
+	if wrong := h.runAs(teacher, "seat protocol classic"); wrong != "" {
 		t.Fatal(wrong)
 	}
 	h.run(6000)

@@ -22,7 +22,7 @@ const behindLeast = 1000
 // advanceLive advances a live room to the caller's time, and reports whether work is left. If the budget is too
 // small, the room falls behind. It does not jump ahead later, but catches up at twice the normal speed when the
 // load drops.
-func (r *Room) follow(now protocol.Time, budget int) bool {
+func (r *Room) advanceLive(now protocol.Time, budget int) bool {
 	late, was, elapsed := r.world.Now() < r.clock, r.goal, max(0, now-r.clock)
 	r.clock = r.clock.Plus(elapsed)
 	r.goal = r.clock
@@ -36,7 +36,7 @@ func (r *Room) follow(now protocol.Time, budget int) bool {
 
 // callerTime converts a time on a live room's clock to the caller's time at which the room will reach it. The two
 // differ while the room is catching up.
-func (r *Room) comes(at protocol.Time) protocol.Time {
+func (r *Room) callerTime(at protocol.Time) protocol.Time {
 	if r.goal == r.clock || at <= r.goal {
 		return at
 	}
@@ -45,7 +45,7 @@ func (r *Room) comes(at protocol.Time) protocol.Time {
 }
 
 // BehindMs returns how far a live room's clock is behind the caller's clock, in milliseconds.
-func (r *Room) Behind() protocol.Time {
+func (r *Room) BehindMs() protocol.Time {
 	if !r.config.Live {
 		return 0
 	}
@@ -55,10 +55,10 @@ func (r *Room) Behind() protocol.Time {
 // Trouble returns a message that says why the room is not running normally and what would help. It returns "" if
 // the room runs normally.
 func (r *Room) Trouble() string {
-	if line, lines, done := r.Opening(); !done {
+	if line, lines, done := r.OpeningProgress(); !done {
 		return sim.Say("This run takes long to get to its end: it is at line {0} of {1}. Pause stops it there.", itoa(int32(line+1)), itoa(int32(lines)))
 	}
-	behind := r.Behind()
+	behind := r.BehindMs()
 	if r.world.Full() {
 		return sim.Say("The memory of this room is full, so it takes nothing new: delete a topic or a group, or set retention.bytes.")
 	}

@@ -11,7 +11,7 @@ import (
 
 // newSlowRoom creates a live room with ten producers of 10,000 records per second each. The returned function
 // advances the room by ms milliseconds, with a budget of work units for each millisecond.
-func slow(t *testing.T) (r *Room, run func(ms, work int)) {
+func newSlowRoom(t *testing.T) (r *Room, run func(ms, work int)) {
 	t.Helper()
 	now := protocol.Time(1_000_000)
 	r, err := New(Config{Live: true, Start: now, Script: "topic create orders partitions=1"})
@@ -34,13 +34,13 @@ func slow(t *testing.T) (r *Room, run func(ms, work int)) {
 // TestFallsBehind checks that an overloaded room falls behind, reports this, and catches up at twice the normal
 // speed when the load drops.
 func TestFallsBehind(t *testing.T) {
-	r, run := slow(t)
+	r, run := newSlowRoom(t)
 	run(1000, 1000)
-	if r.Behind() != 0 || r.Trouble() != "" {
-		t.Fatalf("with enough budget: got %d ms behind and trouble %q, want neither", r.Behind(), r.Trouble())
+	if r.BehindMs() != 0 || r.Trouble() != "" {
+		t.Fatalf("with enough budget: got %d ms behind and trouble %q, want neither", r.BehindMs(), r.Trouble())
 	}
 	run(10_000, 50)
-	behind := r.Behind()
+	behind := r.BehindMs()
 	if behind < 4000 || !strings.Contains(r.Trouble(), "producer") {
 		t.Fatalf("after 10 s with half the budget: got %d ms behind and trouble %q, want at least 4000 ms and a message about producers", behind, r.Trouble())
 	}
@@ -48,18 +48,18 @@ func TestFallsBehind(t *testing.T) {
 		r.Script(0, "producer pause p"+itoa(int32(i)))
 	}
 	run(1000, 1000)
-	if got := r.Behind(); got < behind-1000-owedMost || got > behind-900 {
+	if got := r.BehindMs(); got < behind-1000-owedMost || got > behind-900 {
 		t.Errorf("in one second the delay went from %d to %d ms, want about 1000 ms less", behind, got)
 	}
 	run(int(behind), 1000)
-	if r.Behind() != 0 || r.Trouble() != "" {
-		t.Errorf("after catching up: got %d ms behind and trouble %q, want neither", r.Behind(), r.Trouble())
+	if r.BehindMs() != 0 || r.Trouble() != "" {
+		t.Errorf("after catching up: got %d ms behind and trouble %q, want neither", r.BehindMs(), r.Trouble())
 	}
 }
 
 // TestPacketsDoNotCatchUp checks that handling a script runs only a small part of the room's overdue work.
 func TestPacketsDoNotCatchUp(t *testing.T) {
-	r, _ := slow(t)
+	r, _ := newSlowRoom(t)
 	before := r.World().Now()
 	r.Script(before+60_000, "show topics")
 	if got := r.World().Now() - before; got > 100 {
@@ -84,7 +84,7 @@ func TestLongOpening(t *testing.T) {
 	for range 5 {
 		tick()
 	}
-	if line, lines, done := r.Opening(); done || line != 2 || lines != 7 || !strings.Contains(r.Trouble(), "line") {
+	if line, lines, done := r.OpeningProgress(); done || line != 2 || lines != 7 || !strings.Contains(r.Trouble(), "line") {
 		t.Fatalf("after 5 ticks: got line %d of %d and trouble %q, want line 3 of 7 and a progress message", line+1, lines, r.Trouble())
 	}
 	r.Script(now, "pause")
@@ -105,7 +105,7 @@ func TestLongOpening(t *testing.T) {
 	r, _ = New(Config{Script: "topic create orders partitions=2\nproducer add p1 topic=orders rate=1000/s\nadvance 10s\nnonsense", Patience: 100})
 	for r.Advance(0, 2000) {
 	}
-	if err := r.Failed(); err == nil || !strings.Contains(err.Error(), "line 4") {
+	if err := r.OpeningError(); err == nil || !strings.Contains(err.Error(), "line 4") {
 		t.Errorf("got opening error %v, want an error for line 4", err)
 	}
 }

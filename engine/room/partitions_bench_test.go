@@ -21,16 +21,16 @@ var growths = []struct{ name, setup, work string }{
 	{"new-leaders", "consumer add c1 group=g topics=t auto.offset.reset=earliest\nproducer add p1 topic=t rate=#/s keys=k1..k9999\nadvance 2s\nproducer pause p1\nadvance 8s", "broker stop 102\nadvance 6s"},
 	{"burst", "consumer add c1 group=g topics=t\nadvance 6s", "producer add p1 topic=t rate=#/s keys=k1..k9999\nadvance 1s\nproducer pause p1\nadvance 1s"},
 	{"produce", "", "producer add p1 topic=t rate=1000/s keys=k1..k9999\nadvance 4s"},
-	{"fifty-members", "", fifty("") + "advance 10s"},
-	{"fifty-kip848", "", fifty("group.protocol=consumer") + "advance 16s"},
-	{"fifty-sticky", "", fifty("partition.assignment.strategy=cooperative-sticky") + "advance 10s\nconsumer leave c1\nadvance 10s"},
+	{"fifty-members", "", fiftyConsumers("") + "advance 10s"},
+	{"fifty-kip848", "", fiftyConsumers("group.protocol=consumer") + "advance 16s"},
+	{"fifty-sticky", "", fiftyConsumers("partition.assignment.strategy=cooperative-sticky") + "advance 10s\nconsumer leave c1\nadvance 10s"},
 	{"share-burst", "consumer add c1 group=g topics=t share=true\nadvance 12s", "producer add p1 topic=t rate=#/s keys=k1..k9999\nadvance 1s\nproducer pause p1\nadvance 1s"},
 	{"crash", "consumer add c1 group=g topics=t\nconsumer add c2 group=g topics=t\nadvance 6s", "broker crash 102\nconsumer restart c1\nadvance 60s"},
 	{"leave", "consumer add c1 group=g topics=t\nadvance 6s", "consumer leave c1\nadvance 1s"},
 }
 
 // fiftyConsumers returns the script lines that add fifty consumers with the given settings.
-func fifty(settings string) (lines string) {
+func fiftyConsumers(settings string) (lines string) {
 	for i := range 50 {
 		lines += "consumer add c" + strconv.Itoa(i) + " group=g topics=t " + settings + "\n"
 	}

@@ -27,13 +27,13 @@ func (s *Seat) thaw(now protocol.Time) {
 	replies := s.pause.replies
 	s.pause = pause{}
 	for _, reply := range replies {
-		s.answer(now, reply)
+		s.deliverReply(now, reply)
 	}
 }
 
 // deliverReply passes a reply to the consumer, or stores it while the consumer is frozen. It drops replies for an
 // earlier consumer.
-func (s *Seat) answer(now protocol.Time, reply *protocol.Reply) {
+func (s *Seat) deliverReply(now protocol.Time, reply *protocol.Reply) {
 	switch {
 	case s.pause.by != "":
 		s.pause.replies = append(s.pause.replies, reply)
@@ -44,6 +44,6 @@ func (s *Seat) answer(now protocol.Time, reply *protocol.Reply) {
 }
 
 // frozenTitle returns the message that says which presenter froze the tab, and how long ago.
-func (s *Seat) frozen(now protocol.Time) string {
+func (s *Seat) frozenTitle(now protocol.Time) string {
 	return sim.Say("{0} froze your consumer {1} ago. No heartbeat leaves it until a presenter lets it go on.", s.pause.by, sim.Span(int64(now-s.pause.since)))
 }

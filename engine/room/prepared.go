@@ -31,7 +31,7 @@ func NewPrepared(config Config, lines string) (*Room, error) {
 		return nil
 	})
 	if err == nil {
-		r.builder.Begin()
+		r.builder.ShowWelcome()
 	}
 	return r, err
 }

@@ -73,7 +73,7 @@ func replyNumber(s Session, replies uint32) uint64 { return uint64(s)<<32 | uint
 // because the cluster emits events for their records.
 func (r *Room) noteClientReply(reply *protocol.Reply) {
 	if _, ok := reply.Body.(*protocol.FetchReply); ok {
-		delivered(reply, func(span sim.Offsets) {
+		visitDelivered(reply, func(span sim.Offsets) {
 			r.noteReading(sim.Reading{Kind: sim.ClientFetched, Reader: reply.To, Offsets: span})
 		})
 	}
@@ -82,7 +82,7 @@ func (r *Room) noteClientReply(reply *protocol.Reply) {
 // noteTabReply notifies the world of the records in a reply to a tab.
 func (r *Room) noteTabReply(s *session, reply *protocol.Reply) {
 	s.replies++
-	delivered(reply, func(span sim.Offsets) {
+	visitDelivered(reply, func(span sim.Offsets) {
 		o := r.readerOf(s, 0)
 		if n := len(s.tab.members); n > 0 {
 			o.group = s.tab.members[n-1].group
@@ -96,7 +96,7 @@ func (r *Room) noteTabReply(s *session, reply *protocol.Reply) {
 }
 
 // handleReport handles the body of a ToReport packet.
-func (r *Room) takeReport(s *session, body []byte) error {
+func (r *Room) handleReport(s *session, body []byte) error {
 	if s.role != RoleTab {
 		return errors.New("only a tab that is a consumer sends reports")
 	}
@@ -104,7 +104,7 @@ func (r *Room) takeReport(s *session, body []byte) error {
 	if err != nil {
 		return err
 	}
-	r.due()
+	r.runDueWork()
 	o := r.readerOf(s, p.page)
 	if o.group == "" && p.flags&reportTabs != 0 {
 		o.group = TabsGroup // After a server restart, a seat fetches before it has joined again.

@@ -13,7 +13,7 @@ import (
 
 // describeWorld returns a world's cluster events and current state as text, for comparison. Event times are
 // relative to from.
-func story(w *sim.World, from protocol.Time) (text string) {
+func describeWorld(w *sim.World, from protocol.Time) (text string) {
 	for _, h := range w.Happenings() {
 		if h.What == sim.ByCluster {
 			ev := h.Event
@@ -47,16 +47,16 @@ func opened(t *testing.T, file []byte) *room.Room {
 // seek back, ask "why", change the past, and save the result.
 func TestRunsAreTakenHome(t *testing.T) {
 	h := newHall(t)
-	h.says(teacher, "producer add p1 topic=orders rate=20/s keys=truck-*")
-	hana, bo := h.sits(student, "a", "Hana"), h.sits(room.Visitor{Standing: room.Participant, Browser: "theirs"}, "b", "Bo")
+	h.runAs(teacher, "producer add p1 topic=orders rate=20/s keys=truck-*")
+	hana, bo := h.seatVisitor(student, "a", "Hana"), h.seatVisitor(room.Visitor{Standing: room.Participant, Browser: "theirs"}, "b", "Bo")
 	h.script("consumer add c1 group=tabs topics=orders")
 	h.run(5000)
 	bo.frozen = true
 	h.run(13_000)
 	bo.frozen = false
-	h.says(teacher, "seat rename Hana Anna")
+	h.runAs(teacher, "seat rename Hana Anna")
 	h.run(3000)
-	h.says(teacher, "topic partitions orders 9")
+	h.runAs(teacher, "topic partitions orders 9")
 	h.run(6000)
 	hana.gone = true
 	h.r.Close(h.now, hana.session, true)
@@ -69,7 +69,7 @@ func TestRunsAreTakenHome(t *testing.T) {
 	t.Logf("%d bytes for %d s", len(file), (to-from)/1000)
 
 	r := opened(t, file)
-	want, got := strings.Split(story(h.r.World(), from), "\n"), strings.Split(story(r.World(), 0), "\n")
+	want, got := strings.Split(describeWorld(h.r.World(), from), "\n"), strings.Split(describeWorld(r.World(), 0), "\n")
 	for i := range want {
 		if i >= len(got) || got[i] != want[i] {
 			t.Fatalf("the replay differs at line %d of %d: got\n%s\nwant\n%s", i, len(want), got[min(i, len(got)-1)], want[i])
@@ -96,7 +96,7 @@ func TestRunsAreTakenHome(t *testing.T) {
 		t.Errorf("a run saved at 9 s opens at %d ms, want 9000", again.World().Now())
 	}
 	run(fmt.Sprintf("seek %dms", end))
-	if now := strings.Split(story(r.World(), 0), "\n"); strings.Join(now, "\n") != strings.Join(got, "\n") {
+	if now := strings.Split(describeWorld(r.World(), 0), "\n"); strings.Join(now, "\n") != strings.Join(got, "\n") {
 		t.Error("after seeking back to the end, the events differ from the first replay")
 	}
 	run("seek 9s")
@@ -111,7 +111,7 @@ func TestRunsAreTakenHome(t *testing.T) {
 // number.
 func TestBrokenRuns(t *testing.T) {
 	h := newHall(t)
-	h.sits(student, "a", "Hana")
+	h.seatVisitor(student, "a", "Hana")
 	h.run(2000)
 	file, _, _ := h.record.File()
 	lines := strings.Split(string(bytes.Join(file, nil)), "\n")

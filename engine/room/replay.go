@@ -33,7 +33,7 @@ type Recorder interface {
 
 // runDueWork runs the work that is due now, if the room is being recorded. The next input then comes after that
 // work, both live and in the replay.
-func (r *Room) due() {
+func (r *Room) runDueWork() {
 	if r.config.Recorder != nil {
 		r.world.Advance(r.world.Now(), 0)
 	}
@@ -43,13 +43,13 @@ func (r *Room) due() {
 type replay struct {
 	head  string
 	to    protocol.Time // the end time of the run
-	lines []replayed
+	lines []replayLine
 	calls []call
 }
 
 // replayLine is one recorded input and its time. line is a script line, or "#" and the index of a call, or "=" and
 // a reading.
-type replayed struct {
+type replayLine struct {
 	at   protocol.Time
 	line string
 }
@@ -64,7 +64,7 @@ type call struct {
 }
 
 // parseReplay parses the recorded run in config.Script and returns the Config of a playground that replays it.
-func replayOf(config Config) (Config, error) {
+func parseReplay(config Config) (Config, error) {
 	mark, rest, _ := strings.Cut(config.Script, "\n")
 	if strings.TrimSpace(mark)+"\n" != RunMark {
 		return config, sim.Refusal(sim.Say("This run was saved by another version of Partita, and this version cannot play it. Open it with the version that saved it."))
@@ -139,7 +139,7 @@ func replayOf(config Config) (Config, error) {
 				return wrong(i + 1)
 			}
 		}
-		run.lines = append(run.lines, replayed{run.to, what})
+		run.lines = append(run.lines, replayLine{run.to, what})
 	}
 	config.run, config.Script = run, "advance "+strconv.Itoa(int(run.to))+"ms"
 	if at >= 0 {
@@ -156,13 +156,13 @@ func readCall(text string) (c call, ok bool) {
 	from, err := ascii.ParseUint(text[:end], 1<<62)
 	broker, bytes, _ := strings.Cut(text[end+1:], " ")
 	at, err2 := ascii.ParseUint(broker, 1<<31-1)
-	raw, whole := sim.Unhexed(bytes)
+	raw, whole := sim.DecodeHex(bytes)
 	_, err3 := codec.DecodeRecorded(raw)
 	return call{text, Session(from), int32(at), text[end] == ' ', raw}, err == nil && err2 == nil && err3 == nil && whole && Session(from) >= sim.AdminSession
 }
 
 // startReplay schedules the inputs of a recorded run on the room's timeline, which runs them as time advances.
-func (r *Room) play(run *replay) {
+func (r *Room) startReplay(run *replay) {
 	again, tokens := &script.Runner{World: r.world}, protocol.Token(0)
 	tape := sim.NewTimeline(r.world, timelineBytes, func(line string) {
 		if line[0] == '=' {
@@ -183,9 +183,9 @@ func (r *Room) play(run *replay) {
 		// Decode a copy, because the engine keeps references to the command's bytes.
 		cmd, _ := codec.DecodeRecorded(append([]byte(nil), c.cmd...))
 		r.world.SubmitTo(c.broker, c.from, tok, cmd)
-	}, func() any { return r.builder.Kept() }, func(kept any) { r.builder.Restore(kept.(scene.Kept)) })
+	}, func() any { return r.builder.Snapshot() }, func(kept any) { r.builder.Restore(kept.(scene.Kept)) })
 	for _, l := range run.lines {
-		tape.Expect(l.at, l.line)
+		tape.ScheduleLine(l.at, l.line)
 	}
 	r.runner.Whole = func() string { return run.file(r.world) }
 }

@@ -103,7 +103,7 @@ type cachedFrame struct {
 func New(config Config) (*Room, error) {
 	if !config.Live && strings.HasPrefix(config.Script, runWords) {
 		var err error
-		if config, err = replayOf(config); err != nil {
+		if config, err = parseReplay(config); err != nil {
 			return nil, err
 		}
 	}
@@ -123,13 +123,13 @@ func New(config Config) (*Room, error) {
 	r.builder = scene.NewBuilder(r.world)
 	r.builder.Open = config.Open
 	r.world.OnReply = r.deliver
-	r.world.OnEvent = r.event
-	r.world.OnNote = r.note
-	r.world.OnFrozen = r.refrozen
-	r.world.OnSent = r.builder.Sent
+	r.world.OnEvent = r.handleEvent
+	r.world.OnNote = r.addNote
+	r.world.OnFrozen = r.syncFrozenTabs
+	r.world.OnSent = r.builder.NoteSent
 	r.world.OnClear = r.builder.Clear
 	r.world.Called = func(id Session) string { name, _ := r.Tab(id); return name }
-	r.world.OnBegin = r.builder.Forget
+	r.world.OnBegin = r.builder.ForgetAnswers
 	r.runner.Beside = r.openBeside
 	switch {
 	case config.Recorder != nil:
@@ -141,16 +141,16 @@ func New(config Config) (*Room, error) {
 		r.runner.Edited = config.Recorder.Line
 	case config.Live:
 	case config.run != nil:
-		r.play(config.run)
+		r.startReplay(config.run)
 	default:
-		r.runner.Record(timelineBytes, func() any { return r.builder.Kept() }, func(kept any) { r.builder.Restore(kept.(scene.Kept)) })
+		r.runner.Record(timelineBytes, func() any { return r.builder.Snapshot() }, func(kept any) { r.builder.Restore(kept.(scene.Kept)) })
 	}
 	r.opening.lines = strings.Split(config.Script, "\n")
-	if err := r.open(config.Patience); err != nil {
+	if err := r.runOpening(config.Patience); err != nil {
 		return nil, err
 	}
 	if config.Live || config.Script == script.Opening {
-		r.builder.Begin()
+		r.builder.ShowWelcome()
 	}
 	return r, nil
 }
@@ -170,16 +170,16 @@ func (r *Room) Cluster() string {
 	return r.config.Code + "-" + strconv.FormatUint(uint64(r.config.liveID), 36)
 }
 
-func (r *Room) event(ev *protocol.Event) {
+func (r *Room) handleEvent(ev *protocol.Event) {
 	switch ev.Kind {
 	case protocol.KindMemberIDGiven, protocol.KindMemberJoined, protocol.KindMemberReplaced:
-		r.joined(ev)
+		r.addMembership(ev)
 	case protocol.KindMemberLeft, protocol.KindMemberRemoved:
-		r.left(ev.Member)
+		r.removeMembership(ev.Member)
 	}
 }
 
-func (r *Room) note(at protocol.Time, tone sim.Tone, text string) {
+func (r *Room) addNote(at protocol.Time, tone sim.Tone, text string) {
 	note := r.builder.Note(at, tone, sim.Text(text))
 	if r.config.Live {
 		r.notifyTabs(note)
@@ -190,10 +190,10 @@ func (r *Room) note(at protocol.Time, tone sim.Tone, text string) {
 // means no limit) and reports whether work is left.
 func (r *Room) Advance(now protocol.Time, budget int) bool {
 	if r.config.Live {
-		return r.follow(now, budget)
+		return r.advanceLive(now, budget)
 	}
 	if len(r.opening.lines) > 0 {
-		return r.unfold(now, budget)
+		return r.advanceOpening(now, budget)
 	}
 	elapsed := min(max(0, now-r.clock), leapMost)
 	r.clock = max(r.clock, now)
@@ -205,7 +205,7 @@ func (r *Room) Advance(now protocol.Time, budget int) bool {
 	if step == 0 {
 		return false
 	}
-	if !r.runner.Follow(budget) { // The comparison run must catch up first.
+	if !r.runner.SyncOther(budget) { // The comparison run must catch up first.
 		return true
 	}
 	was := r.world.Now()
@@ -221,12 +221,12 @@ func (r *Room) Advance(now protocol.Time, budget int) bool {
 		clock{r}.Pause()
 		r.credit = 0
 	}
-	return !r.runner.Follow(budget)
+	return !r.runner.SyncOther(budget)
 }
 
 // SetFull sets whether the memory for records is full. While it is full, the producers of a live room wait. Any
 // other room pauses, so that the user can free memory and continue.
-func (r *Room) Full(full bool) {
+func (r *Room) SetFull(full bool) {
 	if r.config.Live {
 		r.world.SetFull(full)
 		return
@@ -235,7 +235,7 @@ func (r *Room) Full(full bool) {
 		return
 	}
 	clock{r}.Pause()
-	r.note(r.world.Now(), sim.ToneBad, sim.Say("The memory of this page is full of records, so time is paused. Delete a topic or set its retention.bytes, then press Play."))
+	r.addNote(r.world.Now(), sim.ToneBad, sim.Say("The memory of this page is full of records, so time is paused. Delete a topic or set its retention.bytes, then press Play."))
 }
 
 // Deadline returns the caller's time at which Advance must be called next. It returns false if nothing is
@@ -243,7 +243,7 @@ func (r *Room) Full(full bool) {
 func (r *Room) Deadline() (protocol.Time, bool) {
 	at, ok := r.world.Next()
 	if r.config.Live {
-		return r.comes(at), ok
+		return r.callerTime(at), ok
 	}
 	if other, _ := r.runner.Other(); other != nil {
 		if its, has := other.Next(); has && (!ok || its < at) {
@@ -290,7 +290,7 @@ func (r *Room) Frame(dst []byte, cells uint16, topic string) []byte {
 // Picture is like Frame, but returns the frame without encoding it. The server uses it to render a page's initial
 // state. The frame is valid until the next call of Picture or Frame.
 func (r *Room) Picture(cells uint16, topic string) *scene.Frame {
-	r.head(&r.frame)
+	r.fillHeader(&r.frame)
 	r.builder.Build(&r.frame, scene.Viewport{Cells: int(cells), Topic: topic, Tabs: r})
 	other, what := r.runner.Other()
 	r.builder.Compare(&r.frame, other, what)
@@ -298,7 +298,7 @@ func (r *Room) Picture(cells uint16, topic string) *scene.Frame {
 }
 
 // fillHeader sets the fields of a frame that describe the room rather than the cluster.
-func (r *Room) head(f *scene.Frame) {
+func (r *Room) fillHeader(f *scene.Frame) {
 	f.Room, f.Live = r.config.Code, r.config.Live
 	f.Paused, f.Speed, f.Trouble = r.paused, int32(r.speed), r.Trouble()
 	viewers, tabs := r.Visitors()
@@ -347,7 +347,7 @@ func (r *Room) Visitors() (viewers, tabs int) {
 // Tab implements scene.Tabs. It returns the name of the tab with the given session, and false if that tab is not
 // connected.
 func (r *Room) Tab(id Session) (name string, ok bool) {
-	if s := r.sitting(id); s != nil {
+	if s := r.tabSession(id); s != nil {
 		return s.name, true
 	}
 	return "", false
@@ -355,13 +355,13 @@ func (r *Room) Tab(id Session) (name string, ok bool) {
 
 // Muted implements scene.Tabs. It reports whether a presenter has muted the user of a tab.
 func (r *Room) Muted(id Session) bool {
-	s := r.sitting(id)
+	s := r.tabSession(id)
 	return s != nil && r.order.whyMuted(&s.who) != ""
 }
 
 // TabPosition returns the offset of a tab's last fetch from a partition, or -1 if it is not known.
 func (r *Room) TabPosition(id Session, topic protocol.TopicID, p protocol.Partition) protocol.Offset {
-	if s := r.sitting(id); s != nil {
+	if s := r.tabSession(id); s != nil {
 		if offset, ok := s.reads[placeKey(topic, p)]; ok {
 			return offset
 		}

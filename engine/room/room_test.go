@@ -105,7 +105,7 @@ func (h *hall) exchange(c *chair) {
 	if c.cut {
 		return
 	}
-	h.r.Outbox(c.session, func(packet []byte) {
+	h.r.DrainOutbox(c.session, func(packet []byte) {
 		c.largest = max(c.largest, len(packet))
 		if err := c.seat.Receive(h.now, append([]byte(nil), packet...)); err != nil {
 			h.t.Fatal(err)
@@ -267,7 +267,7 @@ func TestScriptPacketAnswersEachLine(t *testing.T) {
 	h.send(s, room.ToHello, room.Version, room.RoleViewer, 0)
 	h.send(s, append([]byte{room.ToScript, 7, 0, 0, 0}, "topic create <script>\ntopic create fine\nnonsense"...)...)
 	var results []byte
-	h.r.Outbox(s, func(p []byte) {
+	h.r.DrainOutbox(s, func(p []byte) {
 		if p[0] == room.FromResult {
 			results = append(results, p...)
 		}
@@ -362,7 +362,7 @@ func FuzzReceive(f *testing.F) {
 		}
 		r.Advance(1000, 10_000)
 		r.Frame(nil, 24, "")
-		r.Outbox(s, func([]byte) {})
+		r.DrainOutbox(s, func([]byte) {})
 		r.Close(1001, s, true)
 		if err := r.World().Engine().Check(); err != nil {
 			t.Fatal(err)
@@ -381,13 +381,13 @@ func TestAsk(t *testing.T) {
 	if err := r.Receive(0, id, []byte{room.ToHello, room.Version, room.RoleViewer, 0}); err != nil {
 		t.Fatal(err)
 	}
-	r.Next(id) // discard the FromWelcome packet
+	r.NextPacket(id) // discard the FromWelcome packet
 	ask := func(question string) (failed bool, answer string) {
 		t.Helper()
 		if err := r.Receive(0, id, append([]byte{room.ToAsk, 7, 0, 0, 0}, question...)); err != nil {
 			t.Fatal(err)
 		}
-		packet := r.Next(id)
+		packet := r.NextPacket(id)
 		if len(packet) < 6 || packet[0] != room.FromAnswer || packet[1] != 7 {
 			t.Fatalf("got packet %q, want FromAnswer with request number 7", packet)
 		}

@@ -56,7 +56,7 @@ func TestLargeReplies(t *testing.T) {
 		if err := r.Receive(10_000, s, packet); err != nil {
 			t.Fatal(err)
 		}
-		r.Outbox(s, func(packet []byte) {
+		r.DrainOutbox(s, func(packet []byte) {
 			if packet[0] != FromReply {
 				return
 			}

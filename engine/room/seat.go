@@ -55,11 +55,11 @@ type Seat struct {
 	starts   protocol.Token // the number of the current consumer, shifted into startBits
 	outdated bool           // the protocol or the cluster has changed, so the consumer must be replaced
 
-	taught bool          // the page shows a question for the class
-	untold protocol.Time // time of the reconnect, until the room sends the question again; otherwise 0
+	hasQuestion      bool          // the page shows a question for the class
+	unconfirmedSince protocol.Time // time of the reconnect, until the room sends the question again; otherwise 0
 
-	heard    protocol.Time // when the last packet from the room arrived
-	inquired protocol.Time // when the unanswered probe was sent; 0: no probe is pending
+	lastPacketAt protocol.Time // when the last packet from the room arrived
+	probedAt     protocol.Time // when the unanswered probe was sent; 0: no probe is pending
 
 	out     outbox
 	waiting []protocol.Token // tokens of the requests in flight
@@ -157,9 +157,9 @@ func (s *Seat) Order(now protocol.Time, line string) error {
 			s.consumer.SetProcess(config.App.ProcessMs)
 		}
 	case line == "online":
-		s.hello()
+		s.sendHello()
 	case line == "offline":
-		s.lostRoom(now)
+		s.handleDisconnect(now)
 	case line == "crash":
 		s.crash(now)
 	case line == "restart":
@@ -186,7 +186,7 @@ func (s *Seat) Order(now protocol.Time, line string) error {
 }
 
 // sendHello queues the ToHello packet for a new connection.
-func (s *Seat) hello() {
+func (s *Seat) sendHello() {
 	s.pause.old = true
 	s.out.bytes = AppendHello(s.out.bytes, Hello{RoleTab, s.key, s.config.ClientID})
 	s.out.end()
@@ -194,13 +194,13 @@ func (s *Seat) hello() {
 
 // handleDisconnect fails the consumer's requests in flight with NETWORK_EXCEPTION, as a Kafka client does when its
 // connection breaks. The consumer then retries them after the reconnect.
-func (s *Seat) lostRoom(now protocol.Time) {
+func (s *Seat) handleDisconnect(now protocol.Time) {
 	s.online = false
 	waiting := s.waiting
 	s.waiting = nil
 	for _, token := range waiting {
 		if token&ownTokens == 0 {
-			s.answer(now, &protocol.Reply{Token: token, Code: protocol.NetworkException})
+			s.deliverReply(now, &protocol.Reply{Token: token, Code: protocol.NetworkException})
 		}
 	}
 }
@@ -209,7 +209,7 @@ func (s *Seat) crash(now protocol.Time) {
 	if s.consumer == nil {
 		return
 	}
-	s.look()
+	s.refreshView()
 	s.consumer, s.crashed = nil, true
 	s.waiting = s.waiting[:0]
 	s.note(now, sim.ToneBad, sim.Say("You crashed without leaving the group. The coordinator only notices when your session times out."))
@@ -235,51 +235,51 @@ func (s *Seat) Receive(now protocol.Time, packet []byte) error {
 	if len(packet) == 0 {
 		return errors.New("an empty packet came from the room")
 	}
-	s.heard, s.inquired = now, 0
+	s.lastPacketAt, s.probedAt = now, 0
 	body := packet[1:]
 	switch packet[0] {
 	case FromWelcome:
-		return s.welcome(now, body)
+		return s.handleWelcome(now, body)
 	case FromReply:
 		// Decode a copy, because a fetch reply keeps references to its bytes.
 		reply, err := codec.DecodeReply(append(body[:0:0], body...))
 		if err != nil {
 			return err
 		}
-		s.reporter.received(&reply)
-		s.reply(now, &reply)
+		s.reporter.countReply(&reply)
+		s.handleReply(now, &reply)
 	case FromNotes:
 		if len(body) >= 8 {
-			s.hear(now, string(body[8:]))
+			s.addNotes(now, string(body[8:]))
 		}
 	case FromError:
 		s.note(now, sim.ToneBad, string(body))
 	case FromOrder:
-		s.obey(now, string(body))
+		s.handleOrder(now, string(body))
 	case FromAnswer:
-		s.answered(body)
+		s.handleAnswer(body)
 	case FromClass:
-		s.asked(body)
+		s.showQuestion(body)
 	}
 	s.Tick(now)
 	return nil
 }
 
 // showQuestion sends the current class question to the page. Empty JSON removes the question.
-func (s *Seat) asked(json []byte) {
-	s.taught, s.untold = len(json) > 0, 0
+func (s *Seat) showQuestion(json []byte) {
+	s.hasQuestion, s.unconfirmedSince = len(json) > 0, 0
 	s.out.bytes = append(append(s.out.bytes, ToAsked), json...)
 	s.out.end()
 }
 
-func (s *Seat) welcome(now protocol.Time, body []byte) error {
+func (s *Seat) handleWelcome(now protocol.Time, body []byte) error {
 	if len(body) < 13 {
 		return errors.New("the room's welcome was cut short")
 	}
 	s.online = true
 	s.reporter.connect(readUint32(body), now)
-	if s.taught {
-		s.untold = now // Keep showing the question until the room has had time to send it again.
+	if s.hasQuestion {
+		s.unconfirmedSince = now // Keep showing the question until the room has had time to send it again.
 	}
 	s.config.ClientID = string(body[13:])
 	if s.consumer == nil && !s.crashed && !s.greeted {
@@ -294,7 +294,7 @@ func (s *Seat) welcome(now protocol.Time, body []byte) error {
 }
 
 // handleOrder executes the order in a FromOrder packet.
-func (s *Seat) obey(now protocol.Time, order string) {
+func (s *Seat) handleOrder(now protocol.Time, order string) {
 	order, why, _ := strings.Cut(order, "\n")
 	order, rest, _ := strings.Cut(order, " ")
 	switch order {
@@ -319,9 +319,9 @@ func (s *Seat) obey(now protocol.Time, order string) {
 	case orderName:
 		s.config.ClientID = rest
 	case orderProtocol:
-		s.speak(rest)
+		s.setProtocol(rest)
 	case orderCluster:
-		s.meet(now, rest)
+		s.setCluster(now, rest)
 	}
 	if why != "" {
 		s.note(now, sim.ToneWarn, why)
@@ -329,7 +329,7 @@ func (s *Seat) obey(now protocol.Time, order string) {
 }
 
 // addNotes stores the notes of a FromNotes packet. Each line is one note, and its first byte is the tone.
-func (s *Seat) hear(now protocol.Time, lines string) {
+func (s *Seat) addNotes(now protocol.Time, lines string) {
 	for _, line := range strings.Split(lines, "\n") {
 		if len(line) > 1 {
 			s.note(now, sim.Tone(line[0]-'0'), line[1:])
@@ -337,16 +337,16 @@ func (s *Seat) hear(now protocol.Time, lines string) {
 	}
 }
 
-func (s *Seat) reply(now protocol.Time, reply *protocol.Reply) {
+func (s *Seat) handleReply(now protocol.Time, handleReply *protocol.Reply) {
 	for i, token := range s.waiting {
-		if token == reply.Token {
+		if token == handleReply.Token {
 			s.waiting = append(s.waiting[:i], s.waiting[i+1:]...)
 			break
 		}
 	}
-	if reply.Token&ownTokens == 0 {
-		s.answer(now, reply)
-	} else if body, ok := reply.Body.(*protocol.MetadataReply); ok {
+	if handleReply.Token&ownTokens == 0 {
+		s.deliverReply(now, handleReply)
+	} else if body, ok := handleReply.Body.(*protocol.MetadataReply); ok {
 		s.total = 0
 		for i := range body.Topics {
 			s.total += int32(len(body.Topics[i].Partitions))
@@ -355,19 +355,19 @@ func (s *Seat) reply(now protocol.Time, reply *protocol.Reply) {
 }
 
 // isRoomReachable reports whether the seat is online and no probe is overdue.
-func (s *Seat) reached(now protocol.Time) bool {
-	return s.online && (s.inquired == 0 || now-s.inquired < silentMs)
+func (s *Seat) isRoomReachable(now protocol.Time) bool {
+	return s.online && (s.probedAt == 0 || now-s.probedAt < silentMs)
 }
 
 // probeRoom sends a Metadata request if the room has been silent for quietMs. It asks the page to reconnect if no
 // packet arrives within deadMs.
-func (s *Seat) listen(now protocol.Time) {
+func (s *Seat) probeRoom(now protocol.Time) {
 	switch {
-	case s.inquired == 0 && now-s.heard >= quietMs:
-		s.inquired = now
+	case s.probedAt == 0 && now-s.lastPacketAt >= quietMs:
+		s.probedAt = now
 		s.sendOwn(&protocol.Metadata{Names: s.config.Topics})
-	case s.inquired != 0 && now-s.inquired >= deadMs:
-		s.inquired = now
+	case s.probedAt != 0 && now-s.probedAt >= deadMs:
+		s.probedAt = now
 		s.out.bytes = append(s.out.bytes, ToSocket)
 		s.out.end()
 	}
@@ -376,7 +376,7 @@ func (s *Seat) listen(now protocol.Time) {
 // sendRequests sends the consumer's pending requests. While the seat is offline, they fail at once with
 // NETWORK_EXCEPTION, as in a Kafka client, and the consumer continues with the records that it has already
 // fetched.
-func (s *Seat) request(now protocol.Time) {
+func (s *Seat) sendRequests(now protocol.Time) {
 	var unsent []protocol.Token
 	for _, request := range s.consumer.Requests() {
 		if s.online {
@@ -394,18 +394,18 @@ func (s *Seat) request(now protocol.Time) {
 // Tick runs the work that is due and returns the time of the next call. 0 means immediately.
 func (s *Seat) Tick(now protocol.Time) protocol.Time {
 	next := now.Plus(lookEvery)
-	if s.untold != 0 && now-s.untold >= lookEvery {
-		s.asked(nil)
+	if s.unconfirmedSince != 0 && now-s.unconfirmedSince >= lookEvery {
+		s.showQuestion(nil)
 	}
 	if s.online {
-		s.listen(now)
+		s.probeRoom(now)
 		next = now.Plus(quietMs)
 	}
-	if s.renew(); s.consumer != nil && s.pause.by == "" {
+	if s.replaceIfOutdated(); s.consumer != nil && s.pause.by == "" {
 		s.consumer.Tick(now)
-		s.takeFacts(now)
-		s.report()
-		s.request(now)
+		s.handleFacts(now)
+		s.sendReport()
+		s.sendRequests(now)
 		if at, ok := s.consumer.Deadline(); ok {
 			next = min(next, at)
 		}
@@ -420,7 +420,7 @@ func (s *Seat) Tick(now protocol.Time) protocol.Time {
 		}
 	}
 	if s.consumer == nil {
-		s.report()
+		s.sendReport()
 	}
 	if s.online && now-s.looked >= lookEvery {
 		s.looked = now
@@ -437,7 +437,7 @@ func (s *Seat) Tick(now protocol.Time) protocol.Time {
 // askWaits asks the room which members the group is waiting for. It skips the question if this tab has no
 // consumer, or is stable and polling.
 func (s *Seat) askWaits() {
-	s.look()
+	s.refreshView()
 	if s.consumer == nil || s.polling && s.view.State == client.Stable {
 		s.waits = ""
 		return
@@ -458,7 +458,7 @@ func (s *Seat) ask(number uint32, verb string) {
 }
 
 // handleAnswer handles the body of a FromAnswer packet. It ignores failed answers.
-func (s *Seat) answered(body []byte) {
+func (s *Seat) handleAnswer(body []byte) {
 	switch {
 	case len(body) < 5 || body[4] != 0:
 	case body[0] == askedWaits:

@@ -39,7 +39,7 @@ func TestSeatCountsMembers(t *testing.T) {
 				step.leaves.gone = true
 				h.r.Close(h.now, step.leaves.session, true)
 			}
-			if h.run(15_000); !a.says(step.want) {
+			if h.run(15_000); !a.showsText(step.want) {
 				t.Errorf("settings %q: the seat's page does not contain %q", settings, step.want)
 			}
 		}
@@ -53,7 +53,7 @@ func TestShareSeatIsNotToldThatItIsAlone(t *testing.T) {
 	h.r.Script(h.now, "producer add p1 topic=orders rate=20/s keys=k1..k50")
 	a := h.takeSeat("share=true")
 	h.takeSeat("share=true")
-	if h.run(20_000); !a.says("You own") || a.says("Nobody else") || a.says("the rest") {
+	if h.run(20_000); !a.showsText("You own") || a.showsText("Nobody else") || a.showsText("the rest") {
 		t.Errorf("got page %q, want \"You own\" and nothing about other members", a.page)
 	}
 }

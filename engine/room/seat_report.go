@@ -15,14 +15,14 @@ const runsKept = 256
 
 // reporter holds the state of a seat's ToReport packets, which say what the consumer did with its records.
 type reporter struct {
-	page    uint64
-	runs    []sim.Offsets // the most recently processed offset ranges
-	total   uint64        // number of records processed
-	told    uint64        // number of records reported on this connection
-	replies uint32        // number of FromReply packets on this connection
-	due     bool          // true if records have arrived since the last report
-	last    report        // the last report sent, to detect changes of flags and holds
-	holds   []sim.Offsets // reused buffer for report.holds
+	page     uint64
+	runs     []sim.Offsets // the most recently processed offset ranges
+	total    uint64        // number of records processed
+	reported uint64        // number of records reported on this connection
+	replies  uint32        // number of FromReply packets on this connection
+	due      bool          // true if records have arrived since the last report
+	last     report        // the last report sent, to detect changes of flags and holds
+	holds    []sim.Offsets // reused buffer for report.holds
 }
 
 // connect resets the reporter for a new connection. Reports on the old connection may have been lost, so all
@@ -31,17 +31,17 @@ func (p *reporter) connect(session uint32, now protocol.Time) {
 	if p.page == 0 {
 		p.page = uint64(now)<<20 | uint64(session)&(1<<20-1) | 1<<63
 	}
-	p.told, p.replies, p.due, p.last.flags = 0, 0, true, reportAgain
+	p.reported, p.replies, p.due, p.last.flags = 0, 0, true, reportAgain
 }
 
 // countReply counts a reply from the room. If the reply has records, a report becomes due, because the consumer
 // may discard them at once.
-func (p *reporter) received(reply *protocol.Reply) {
+func (p *reporter) countReply(reply *protocol.Reply) {
 	p.replies++
-	delivered(reply, func(sim.Offsets) { p.due = true })
+	visitDelivered(reply, func(sim.Offsets) { p.due = true })
 }
 
-func (p *reporter) processed(f *client.Fact) {
+func (p *reporter) addProcessed(f *client.Fact) {
 	p.total += uint64(f.End - f.Offset)
 	if n := len(p.runs) - 1; n >= 0 {
 		if last := &p.runs[n]; last.Topic == f.ID && last.Partition == f.Partition && last.End == f.Offset && f.End-last.First < 1<<31 {
@@ -54,7 +54,7 @@ func (p *reporter) processed(f *client.Fact) {
 
 // sendReport sends ToReport packets if anything has changed. It must run after handleFacts and before
 // sendRequests, so that the room knows which records were processed when a commit arrives.
-func (s *Seat) report() {
+func (s *Seat) sendReport() {
 	p := &s.reporter
 	if !s.online || s.pause.by != "" {
 		return
@@ -63,16 +63,16 @@ func (s *Seat) report() {
 	if s.config.GroupID == TabsGroup {
 		next.flags = reportTabs
 	}
-	if s.consumer == nil || !s.consumer.Reads() {
+	if s.consumer == nil || !s.consumer.IsReading() {
 		next.flags |= reportIdle
 	} else {
-		s.consumer.Holds(next.hold)
+		s.consumer.VisitFetched(next.addHold)
 	}
-	if p.holds = next.holds; !p.due && p.told == p.total && next.flags == p.last.flags && slices.Equal(next.holds, p.last.holds) {
+	if p.holds = next.holds; !p.due && p.reported == p.total && next.flags == p.last.flags && slices.Equal(next.holds, p.last.holds) {
 		return
 	}
 	from := len(p.runs)
-	for ; from > 0 && next.before > p.told; from-- {
+	for ; from > 0 && next.before > p.reported; from-- {
 		next.before -= uint64(p.runs[from-1].End - p.runs[from-1].First)
 	}
 	for runs := p.runs[from:]; ; runs = runs[runsMost:] {
@@ -90,7 +90,7 @@ func (s *Seat) report() {
 			next.before += uint64(run.End - run.First)
 		}
 	}
-	p.told, p.due, p.holds, p.last = p.total, false, p.last.holds, next
+	p.reported, p.due, p.holds, p.last = p.total, false, p.last.holds, next
 	if len(p.runs) > 2*runsKept {
 		p.runs = slices.Delete(p.runs, 0, len(p.runs)-runsKept)
 	}
@@ -98,7 +98,7 @@ func (s *Seat) report() {
 
 // addHold adds an offset that the consumer may still process. Consecutive calls for the same partition, which are
 // the usual case, are merged into the lowest offset.
-func (p *report) hold(id protocol.TopicID, index protocol.Partition, from protocol.Offset) {
+func (p *report) addHold(id protocol.TopicID, index protocol.Partition, from protocol.Offset) {
 	if n := len(p.holds) - 1; n >= 0 && p.holds[n].Topic == id && p.holds[n].Partition == index {
 		p.holds[n].First = min(p.holds[n].First, from)
 		return
@@ -107,7 +107,7 @@ func (p *report) hold(id protocol.TopicID, index protocol.Partition, from protoc
 }
 
 // visitDelivered calls visit for each range of offsets that a Fetch or ShareFetch reply delivers.
-func delivered(reply *protocol.Reply, visit func(sim.Offsets)) {
+func visitDelivered(reply *protocol.Reply, visit func(sim.Offsets)) {
 	switch body := reply.Body.(type) {
 	case *protocol.FetchReply:
 		for i := range body.Parts {

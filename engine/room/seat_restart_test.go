@@ -35,7 +35,7 @@ func (h *hall) restart() {
 func (h *hall) must(lines ...string) {
 	h.t.Helper()
 	for _, line := range lines {
-		if wrong := h.says(teacher, line); wrong != "" {
+		if wrong := h.runAs(teacher, line); wrong != "" {
 			h.t.Fatalf("line %s failed: %s", line, wrong)
 		}
 	}
@@ -72,7 +72,7 @@ func (h *hall) wantRead(key string, count int) {
 		h.t.Fatalf("key %s: got %d of %d records and %d members, want all records and one member per seat", key, len(read), 6*count, members)
 	}
 	for _, c := range h.seats {
-		if c.reads("The consumer stopped") {
+		if c.showsPlainText("The consumer stopped") {
 			h.t.Fatalf("key %s: a consumer stopped with a fatal error", key)
 		}
 	}
@@ -137,8 +137,8 @@ func playRestarts(t *testing.T, settings string, plan []string) {
 func TestFrozenSeatFollowsTheProtocol(t *testing.T) {
 	h := &hall{t: t, now: 1_000_000}
 	h.restart()
-	h.sits(teacher, "a", "Ann")
-	h.sits(teacher, "b", "Tom")
+	h.seatVisitor(teacher, "a", "Ann")
+	h.seatVisitor(teacher, "b", "Tom")
 	h.must("seat protocol consumer")
 	h.run(3000)
 	h.must("member freeze tabs Tom", "seat protocol classic")
@@ -196,7 +196,7 @@ func TestStoppedSeatSaysSoAndStartsAgain(t *testing.T) {
 	h.must("kafka-consumer-groups --reset-offsets --group tabs --topic orders --to-earliest --execute", "kafka-consumer-groups --delete --group tabs")
 	c := h.takeSeat("auto.offset.reset=none")
 	h.run(2000)
-	if !c.reads("An error stopped your consumer: OFFSET_OUT_OF_RANGE.") || c.reads("Joining the group") {
+	if !c.showsPlainText("An error stopped your consumer: OFFSET_OUT_OF_RANGE.") || c.showsPlainText("Joining the group") {
 		t.Errorf("the page does not say that the consumer has stopped: %q", c.page)
 	}
 	h.must("kafka-consumer-groups --reset-offsets --group tabs --topic orders --to-earliest --execute")

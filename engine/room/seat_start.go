@@ -38,7 +38,7 @@ func (s *Seat) restart(now protocol.Time) {
 
 // setCluster stores the name of the room's cluster. If the name has changed, it marks the consumer for
 // replacement, because its positions, leader epochs, topic ids and member id are invalid in the new cluster.
-func (s *Seat) meet(now protocol.Time, cluster string) {
+func (s *Seat) setCluster(now protocol.Time, cluster string) {
 	if s.cluster != "" && s.cluster != cluster && s.consumer != nil {
 		s.outdated = true
 		s.note(now, sim.ToneWarn, sim.Say("The room has begun again with a new cluster. A new consumer starts in this tab."))
@@ -48,11 +48,11 @@ func (s *Seat) meet(now protocol.Time, cluster string) {
 
 // replaceIfOutdated replaces a consumer that has an old protocol or cluster. A frozen consumer is replaced after
 // the thaw. A consumer that is leaving the group is not replaced.
-func (s *Seat) renew() {
+func (s *Seat) replaceIfOutdated() {
 	if !s.outdated || s.consumer == nil || s.pause.by != "" || !s.online {
 		return
 	}
-	if s.look(); s.view.State == client.Closing {
+	if s.refreshView(); s.view.State == client.Closing {
 		return
 	}
 	s.start()

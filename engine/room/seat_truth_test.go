@@ -8,7 +8,7 @@ import (
 )
 
 // takeDefaultSeat opens a seat with the default timeouts, as a real page does.
-func (h *hall) seated(name string) *chair {
+func (h *hall) takeDefaultSeat(name string) *chair {
 	h.t.Helper()
 	seat, err := room.NewSeat("room=main\ngroup.id=tabs\ntopics=orders\nprocess=100ms\nname=" + name)
 	if err != nil {
@@ -22,13 +22,13 @@ func (h *hall) seated(name string) *chair {
 	return c
 }
 
-func (c *chair) says(text string) bool { return strings.Contains(c.page, text) }
+func (c *chair) showsText(text string) bool { return strings.Contains(c.page, text) }
 
 // TestSeatsSeeEachOtherSoon checks that seats react to changes within seconds, so that a class can connect cause
 // and effect.
 func TestSeatsSeeEachOtherSoon(t *testing.T) {
 	h := newHall(t)
-	a, b := h.seated("Ada"), h.seated("Ben")
+	a, b := h.takeDefaultSeat("Ada"), h.takeDefaultSeat("Ben")
 	h.run(10_000)
 	h.wantOwned(3, 3)
 	// Produce twice as fast as the two seats can process, so that both are busy.
@@ -40,7 +40,7 @@ func TestSeatsSeeEachOtherSoon(t *testing.T) {
 	h.r.Close(h.now, b.session, true)
 	h.run(1_000)
 	h.wantOwned(6)
-	if !a.says("You own \x026\x03 of ") {
+	if !a.showsText("You own \x026\x03 of ") {
 		t.Errorf("got page %q, want it to say that the seat owns 6 partitions", a.page)
 	}
 
@@ -55,14 +55,14 @@ func TestSeatsSeeEachOtherSoon(t *testing.T) {
 func TestSeatWithoutNetwork(t *testing.T) {
 	const unreachable, ranOut, overslept = "The room cannot be reached.", "Your session ran out", "max.poll.interval.ms"
 	h := newHall(t)
-	a, b := h.seated("Ada"), h.seated("Ben")
+	a, b := h.takeDefaultSeat("Ada"), h.takeDefaultSeat("Ben")
 	h.run(10_000)
-	if a.says(unreachable) {
+	if a.showsText(unreachable) {
 		t.Fatal("an idle seat with a working connection says that the room cannot be reached")
 	}
 	a.cut = true
 	h.run(2_000)
-	if !a.says(unreachable) || b.says(unreachable) {
+	if !a.showsText(unreachable) || b.showsText(unreachable) {
 		t.Errorf("2 s after the cut: got page %q, want only this seat to say that the room cannot be reached", a.page)
 	}
 	h.run(13_000)
@@ -82,17 +82,17 @@ func TestSeatWithoutNetwork(t *testing.T) {
 	}
 	h.run(5_000)
 	h.wantOwned(3, 3)
-	if !a.says(ranOut) || a.says(overslept) || a.says("UNKNOWN_MEMBER_ID") || a.says(unreachable) || !a.says("You own \x023\x03 of ") {
+	if !a.showsText(ranOut) || a.showsText(overslept) || a.showsText("UNKNOWN_MEMBER_ID") || a.showsText(unreachable) || !a.showsText("You own \x023\x03 of ") {
 		t.Errorf("after the reconnect: got page %q, want 3 partitions, a note about the session timeout and no other error", a.page)
 	}
 }
 
 func TestTwoOfOneName(t *testing.T) {
 	h := newHall(t)
-	h.seated("李雷")
-	twin := h.seated("李雷")
+	h.takeDefaultSeat("李雷")
+	twin := h.takeDefaultSeat("李雷")
 	h.run(5_000)
-	if !twin.says("李雷 2") {
+	if !twin.showsText("李雷 2") {
 		t.Errorf("second seat with the same name: got page %q, want the name with a 2 appended", twin.page)
 	}
 	members := h.r.Picture(24, "").Groups[0].Members

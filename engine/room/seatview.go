@@ -82,16 +82,16 @@ func (s *Seat) AppendHistory(dst []byte) []byte {
 	return dst
 }
 
-func (s *Seat) takeFacts(now protocol.Time) {
+func (s *Seat) handleFacts(now protocol.Time) {
 	facts := s.consumer.Facts()
 	for i := 0; i < len(facts); {
-		name, end := together(facts[i:])
+		name, end := groupFacts(facts[i:])
 		for j := i; j < i+end; j++ {
 			if facts[j].Kind == client.FactRevoked || facts[j].Kind == client.FactLost {
 				s.dropTape(facts[j].ID, facts[j].Partition)
 			}
 		}
-		s.takeFact(now, &facts[i], name, end)
+		s.handleFact(now, &facts[i], name, end)
 		i += end
 	}
 	s.consumer.ClearFacts()
@@ -102,7 +102,7 @@ const namedMost = 50
 
 // groupFacts returns the number of leading facts that share one note, and a list of their partitions. Only
 // consecutive facts of the same kind (assigned, revoked or lost) are grouped.
-func together(facts []client.Fact) (names string, n int) {
+func groupFacts(facts []client.Fact) (names string, n int) {
 	for i := range facts {
 		f := &facts[i]
 		if i > 0 && (f.Kind != facts[0].Kind || f.Kind != client.FactAssigned && f.Kind != client.FactRevoked && f.Kind != client.FactLost) {
@@ -123,11 +123,11 @@ func together(facts []client.Fact) (names string, n int) {
 
 // handleFact updates the seat for a fact of its consumer. f is the first of n grouped facts, and name lists their
 // partitions.
-func (s *Seat) takeFact(now protocol.Time, f *client.Fact, name string, n int) {
+func (s *Seat) handleFact(now protocol.Time, f *client.Fact, name string, n int) {
 	switch f.Kind {
 	case client.FactProcessed:
 		s.history.add(f)
-		s.reporter.processed(f)
+		s.reporter.addProcessed(f)
 		t := s.tapeOf(f.ID, f.Partition)
 		t.processed = f.End
 		t.cells = append(t.cells, scene.Cell(f.Key, f.Value))
@@ -158,12 +158,12 @@ func (s *Seat) takeFact(now protocol.Time, f *client.Fact, name string, n int) {
 		}
 		s.note(now, sim.ToneWarn, text)
 	case client.FactRejoining:
-		s.expel(now, f.Code)
+		s.noteIfExpelled(now, f.Code)
 	case client.FactPollTimeout:
 		s.overslept = true
 		s.note(now, sim.ToneBad, sim.Say("max.poll.interval.ms passed without a poll: you left the group."))
 	case client.FactCommitFailed:
-		if s.expel(now, f.Code) {
+		if s.noteIfExpelled(now, f.Code) {
 			break // The note about the removal also explains the failed commit.
 		}
 		s.note(now, sim.ToneBad, sim.Say("The commit failed: {0}.", f.Code.String()))
@@ -181,7 +181,7 @@ func (s *Seat) takeFact(now protocol.Time, f *client.Fact, name string, n int) {
 
 // noteIfExpelled reports whether an error code means that the coordinator has removed the member. If so, it adds a
 // note with the reason, once per removal. It relies on s.view still having the state from before the error.
-func (s *Seat) expel(now protocol.Time, code protocol.Code) bool {
+func (s *Seat) noteIfExpelled(now protocol.Time, code protocol.Code) bool {
 	if code != protocol.UnknownMemberID && code != protocol.FencedMemberEpoch {
 		return false
 	}
@@ -218,7 +218,7 @@ func (s *Seat) dropTape(id protocol.TopicID, p protocol.Partition) {
 }
 
 // refreshView copies the consumer's state to s.view, if the seat has a consumer.
-func (s *Seat) look() {
+func (s *Seat) refreshView() {
 	if s.consumer != nil {
 		s.consumer.View(&s.view)
 	}
@@ -237,11 +237,11 @@ func (s *Seat) Draw(now protocol.Time) {
 }
 
 func (s *Seat) paint(now protocol.Time) {
-	s.look()
+	s.refreshView()
 	v, p := &s.view, &s.picture
 	*p = scene.Seat{
 		Room: s.room, Group: s.config.GroupID, Name: s.config.ClientID,
-		Online: s.reached(now), Polling: s.polling,
+		Online: s.isRoomReachable(now), Polling: s.polling,
 		ProcessMs: int32(s.config.App.ProcessMs), Processed: int64(len(s.history.rows)),
 		Generation: -1, Parts: p.Parts[:0], Notes: s.notes, LastNote: s.noted,
 	}
@@ -293,10 +293,10 @@ func countdown(deadline, now protocol.Time, total int64) scene.Countdown {
 // title returns one or two sentences that describe the tab's state.
 func (s *Seat) title(now protocol.Time, owned int32) string {
 	switch {
-	case !s.reached(now):
+	case !s.isRoomReachable(now):
 		return sim.Say("The room cannot be reached. This tab tries again by itself.")
 	case s.pause.by != "":
-		return s.frozen(now)
+		return s.frozenTitle(now)
 	case s.crashed:
 		return sim.Say("Your consumer crashed. Its partitions wait until the session times out.")
 	case s.consumer == nil && s.evicted != "":
@@ -323,7 +323,7 @@ func (s *Seat) title(now protocol.Time, owned int32) string {
 	switch {
 	case s.total == 0:
 		return sim.Say("There is nothing to read: the topic is gone.")
-	case owned > 0 && s.unwritten():
+	case owned > 0 && s.hasNoRecords():
 		return sim.Say("{0} There are no records yet: you read them as soon as somebody sends some.", own)
 	case owned == 0:
 		return sim.Say("{0} There are more members than partitions, so you are idle.", own)
@@ -338,7 +338,7 @@ func (s *Seat) title(now protocol.Time, owned int32) string {
 }
 
 // hasNoRecords reports whether the high watermark is 0 in all partitions that the tab owns.
-func (s *Seat) unwritten() bool {
+func (s *Seat) hasNoRecords() bool {
 	return !lists.Any(len(s.view.Partitions), func(i int) bool { return s.view.Partitions[i].HighWatermark != 0 })
 }
 

@@ -131,11 +131,11 @@ func (r *Room) Receive(now protocol.Time, id Session, packet []byte) error {
 	body := packet[1:]
 	switch packet[0] {
 	case ToHello:
-		return r.hello(s, body)
+		return r.handleHello(s, body)
 	case ToScript:
 		return r.runScript(now, s, body)
 	case ToCommand:
-		return r.command(s, body)
+		return r.handleCommand(s, body)
 	case ToPull:
 		if len(body) < 2 {
 			return errors.New("a pull that is too short")
@@ -149,14 +149,14 @@ func (r *Room) Receive(now protocol.Time, id Session, packet []byte) error {
 		r.leaveAll(s)
 		return nil
 	case ToReport:
-		return r.takeReport(s, body)
+		return r.handleReport(s, body)
 	case ToAsk:
 		return r.answer(s, body)
 	}
 	return errors.New("a packet of a type that this room does not know: is the page out of date? Reload it")
 }
 
-func (r *Room) hello(s *session, body []byte) error {
+func (r *Room) handleHello(s *session, body []byte) error {
 	hello, err := ReadHello(body)
 	switch {
 	case err != nil:
@@ -175,7 +175,7 @@ func (r *Room) hello(s *session, body []byte) error {
 	if r.config.Name != nil {
 		name = r.config.Name(name)
 	}
-	if ruled := r.order.about(s.who.Browser); ruled != nil && ruled.name != "" {
+	if ruled := r.order.findRuling(s.who.Browser); ruled != nil && ruled.name != "" {
 		name = ruled.name
 	}
 	s.name = r.freeName(name, s)
@@ -183,25 +183,25 @@ func (r *Room) hello(s *session, body []byte) error {
 		s.who.Name = s.name
 	}
 	if s.tab != nil {
-		r.tell(s, orderCluster, r.Cluster(), "")
+		r.sendOrder(s, orderCluster, r.Cluster(), "")
 	}
 	if s.tab != nil && s.tab.freeze.member != "" {
-		r.tellFrozen(s) // Send this before FromWelcome, or the seat would thaw itself.
+		r.sendFreezeOrder(s) // Send this before FromWelcome, or the seat would thaw itself.
 	}
 	if s.tab != nil && r.order.speaks != "" {
-		r.tell(s, orderProtocol, r.order.speaks, "") // Send this before FromWelcome starts the consumer.
+		r.sendOrder(s, orderProtocol, r.order.speaks, "") // Send this before FromWelcome starts the consumer.
 	}
 	packet := append(s.out.bytes, FromWelcome)
 	packet = appendUint32(packet, uint32(s.id))
 	packet = append(appendFloat(packet, int64(r.world.Now())), byte(s.who.Standing))
 	s.out.bytes = append(packet, s.name...)
-	r.queued(s)
+	r.endPacket(s)
 	r.changed = true
 	return nil
 }
 
 // endPacket completes the packet that was appended to a session's outbox, and marks the session as dirty.
-func (r *Room) queued(s *session) {
+func (r *Room) endPacket(s *session) {
 	s.out.end()
 	if !s.dirty {
 		s.dirty = true
@@ -211,7 +211,7 @@ func (r *Room) queued(s *session) {
 
 // DirtySessions returns the sessions for which packets were queued since the last call. The slice is valid until
 // the next call.
-func (r *Room) Dirty() []Session {
+func (r *Room) DirtySessions() []Session {
 	list := append(r.lent[:0], r.dirty...)
 	r.lent, r.dirty = list, r.dirty[:0]
 	for _, id := range list {
@@ -223,7 +223,7 @@ func (r *Room) Dirty() []Session {
 }
 
 // DrainOutbox calls send for each packet that is queued for a session. A packet is valid only during its call.
-func (r *Room) Outbox(id Session, send func(packet []byte)) {
+func (r *Room) DrainOutbox(id Session, send func(packet []byte)) {
 	if s := r.session(id); s != nil {
 		for packet := s.out.next(); packet != nil; packet = s.out.next() {
 			send(packet)
@@ -233,7 +233,7 @@ func (r *Room) Outbox(id Session, send func(packet []byte)) {
 
 // NextPacket removes and returns the oldest packet that is queued for a session, or nil. The packet is valid until
 // the next call.
-func (r *Room) Next(id Session) []byte {
+func (r *Room) NextPacket(id Session) []byte {
 	if s := r.session(id); s != nil {
 		return s.out.next()
 	}
@@ -242,7 +242,7 @@ func (r *Room) Next(id Session) []byte {
 
 // ConsumePull returns the viewport of a session's pending ToPull and marks that request as answered. ok is false
 // if no ToPull is pending.
-func (r *Room) Wants(id Session) (cells uint16, topic string, ok bool) {
+func (r *Room) ConsumePull(id Session) (cells uint16, topic string, ok bool) {
 	s := r.session(id)
 	if s == nil || !s.credit {
 		return 0, "", false
@@ -253,7 +253,7 @@ func (r *Room) Wants(id Session) (cells uint16, topic string, ok bool) {
 
 // ConsumeComparisonPull is like ConsumePull for a pending ToBeside. ok is also false if the room has no comparison
 // run.
-func (r *Room) WantsBeside(id Session) (cells uint16, topic string, ok bool) {
+func (r *Room) ConsumeComparisonPull(id Session) (cells uint16, topic string, ok bool) {
 	s := r.session(id)
 	if w, _ := r.runner.Other(); s == nil || !s.beside || w == nil {
 		return 0, "", false
@@ -262,7 +262,7 @@ func (r *Room) WantsBeside(id Session) (cells uint16, topic string, ok bool) {
 	return s.cells, s.topic, true
 }
 
-func (r *Room) command(s *session, body []byte) error {
+func (r *Room) handleCommand(s *session, body []byte) error {
 	if s.role != RoleTab {
 		return errors.New("only a tab that is a consumer sends commands")
 	}
@@ -275,7 +275,7 @@ func (r *Room) command(s *session, body []byte) error {
 	if err != nil {
 		return err
 	}
-	if s.tab.holds(s.id, body, cmd) {
+	if s.tab.bufferIfFrozen(s.id, body, cmd) {
 		return nil
 	}
 	code := r.refusal(s.tab, cmd)
@@ -283,14 +283,14 @@ func (r *Room) command(s *session, body []byte) error {
 		// Participants can produce only through script lines, because those are counted against their limit.
 		code = protocol.TopicAuthorizationFailed
 	}
-	if code == protocol.None && r.crowded(s, cmd) {
+	if code == protocol.None && r.refuseExtraSeat(s, cmd) {
 		code = protocol.GroupMaxSizeReached
 	}
 	if code != protocol.None {
 		r.deliver(&protocol.Reply{To: s.id, Token: token, Code: code, Offset: -1, At: -1})
 		return nil
 	}
-	if !r.fits(cmd) {
+	if !r.isWithinPartitionLimit(cmd) {
 		return errors.New("a request for too many partitions")
 	}
 	switch c := cmd.(type) { // Do not trust the host, client id and size limit that the tab sent.
@@ -302,7 +302,7 @@ func (r *Room) command(s *session, body []byte) error {
 		c.Host, c.ClientID = s.who.Host, s.name
 	case *protocol.Fetch:
 		c.MaxBytes = min(c.MaxBytes, fetchBytesMost)
-		s.follow(c)
+		s.recordPositions(c)
 	case *protocol.ShareFetch:
 		c.MaxBytes = min(c.MaxBytes, fetchBytesMost)
 	}
@@ -320,7 +320,7 @@ const (
 // isWithinPartitionLimit reports whether a tab's command lists at most fetchPartsMost more partitions than the
 // room has. A ListOffsets must also list each partition only once, because a search by timestamp can decompress a
 // batch.
-func (r *Room) fits(cmd protocol.Command) bool {
+func (r *Room) isWithinPartitionLimit(cmd protocol.Command) bool {
 	n := 0
 	switch c := cmd.(type) {
 	case *protocol.Fetch:
@@ -348,7 +348,7 @@ func (r *Room) fits(cmd protocol.Command) bool {
 	return n <= fetchPartsMost
 }
 
-func (s *session) follow(c *protocol.Fetch) {
+func (s *session) recordPositions(c *protocol.Fetch) {
 	s.reads = make(map[uint64]protocol.Offset, len(c.Parts))
 	for _, p := range c.Parts {
 		s.reads[placeKey(p.Topic, p.Partition)] = p.Offset
@@ -386,13 +386,13 @@ func (r *Room) deliver(reply *protocol.Reply) {
 			Reason: "The answer has more than 1 MiB: ask about fewer things at once."})
 	}
 	s.out.bytes = packet
-	r.queued(s)
+	r.endPacket(s)
 }
 
 // opened decompresses record batches for a tab, which has no codecs. It subtracts their size from *left. It stops
 // when *left is used up or a batch cannot be decompressed now; the tab then fetches the remaining batches again.
 func opened(open func(batches []byte) []byte, records []byte, left *int) (all []byte) {
-	if !compressed(records) {
+	if !hasCompressedBatch(records) {
 		return records
 	}
 	for {
@@ -413,7 +413,7 @@ func opened(open func(batches []byte) []byte, records []byte, left *int) (all []
 	}
 }
 
-func compressed(records []byte) bool {
+func hasCompressedBatch(records []byte) bool {
 	for {
 		h, err := batch.Parse(records)
 		if err != nil || h.Codec() != batch.None {
@@ -441,6 +441,6 @@ func (r *Room) notifyTabs(note *scene.Note) {
 		}
 		s.out.bytes = appendFloat(append(s.out.bytes, FromNotes), note.Seq)
 		s.out.bytes = append(append(s.out.bytes, '0'+byte(note.Tone)), note.Text...)
-		r.queued(s)
+		r.endPacket(s)
 	}
 }

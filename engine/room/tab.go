@@ -64,7 +64,7 @@ func (r *Room) tabOf(key string) *tab {
 
 // tabSession returns the open session of a tab, or nil. id is either that session or an earlier session on which
 // the tab joined a group.
-func (r *Room) sitting(id Session) *session {
+func (r *Room) tabSession(id Session) *session {
 	if s := r.session(id); s != nil {
 		if s.tab == nil {
 			return nil
@@ -89,7 +89,7 @@ func (r *Room) isOpen(t *tab, besides *session) bool {
 func (r *Room) forgetTabs() {
 	var gone []*tab
 	r.tabs = slices.DeleteFunc(r.tabs, func(t *tab) bool {
-		if t.key != "" && (len(t.members) > 0 || r.returns(t)) || r.isOpen(t, nil) {
+		if t.key != "" && (len(t.members) > 0 || r.awaitsReload(t)) || r.isOpen(t, nil) {
 			return false
 		}
 		gone = append(gone, t)
@@ -101,7 +101,7 @@ func (r *Room) forgetTabs() {
 }
 
 // addMembership records that a new member belongs to the tab whose session created it.
-func (r *Room) joined(ev *protocol.Event) {
+func (r *Room) addMembership(ev *protocol.Event) {
 	s := r.session(ev.Session)
 	if s == nil || s.tab == nil {
 		return
@@ -116,7 +116,7 @@ func (r *Room) joined(ev *protocol.Event) {
 }
 
 // removeMembership removes a member that has left its group from the tab that owned it.
-func (r *Room) left(id protocol.MemberID) {
+func (r *Room) removeMembership(id protocol.MemberID) {
 	for _, t := range r.tabs {
 		t.members = slices.DeleteFunc(t.members, func(m membership) bool { return m.id == id })
 	}
@@ -168,7 +168,7 @@ func (r *Room) refusal(t *tab, cmd protocol.Command) protocol.Code {
 		return protocol.ClusterAuthorizationFailed
 	}
 	for _, as := range list {
-		member, static := r.world.Engine().Holder(group, as.Member, as.Instance)
+		member, static := r.world.Engine().MemberIDsOf(group, as.Member, as.Instance)
 		switch {
 		case member != "" && !t.has(member):
 			return protocol.UnknownMemberID

@@ -38,7 +38,7 @@ func (g *guest) request(cmd protocol.Command) (answer *protocol.Reply) {
 		g.h.t.Fatal(err)
 	}
 	g.h.r.Advance(g.h.now, 0)
-	g.h.r.Outbox(g.session, func(packet []byte) {
+	g.h.r.DrainOutbox(g.session, func(packet []byte) {
 		if packet[0] != room.FromReply {
 			return
 		}

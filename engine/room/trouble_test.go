@@ -17,7 +17,7 @@ func TestWhoIsWaitedForHasAName(t *testing.T) {
 	a := h.takeSeat("client.id=Hana\n")
 	b := h.takeSeat("")
 	h.run(5000)
-	if !a.says("There are no records yet") {
+	if !a.showsText("There are no records yet") {
 		t.Errorf("got page %q, want it to say that the topic has no records yet", a.page)
 	}
 	if err := a.seat.Order(h.now, "stop"); err != nil {
@@ -30,7 +30,7 @@ func TestWhoIsWaitedForHasAName(t *testing.T) {
 	if got := sim.Plain(f.Headline.Text); !strings.HasPrefix(got, "Nobody in tabs reads: its rebalance waits for Hana") || !strings.Contains(sim.Plain(f.Troubles[0].Ends), "or without it in 52 s") {
 		t.Errorf("got headline %q and troubles %+v, want the rebalance to wait for Hana for another 52 s", got, f.Troubles)
 	}
-	if !b.says("its rebalance waits for \x02Hana") || !b.says("or without it in ") || !a.says("The others wait for you: press Poll again.") {
+	if !b.showsText("its rebalance waits for \x02Hana") || !b.showsText("or without it in ") || !a.showsText("The others wait for you: press Poll again.") {
 		t.Errorf("got pages %q and %q, want both to say that the group waits for Hana", b.page, a.page)
 	}
 	if err := a.seat.Order(h.now, "poll"); err != nil {
@@ -40,7 +40,7 @@ func TestWhoIsWaitedForHasAName(t *testing.T) {
 	if f := h.r.Picture(24, ""); len(f.Troubles) != 0 {
 		t.Errorf("after Hana polls again: got troubles %+v, want none", f.Troubles)
 	}
-	if b.says("waits for") || a.says("wait for you") {
+	if b.showsText("waits for") || a.showsText("wait for you") {
 		t.Errorf("after Hana polls again: got pages %q and %q, want no message about waiting", b.page, a.page)
 	}
 }
@@ -51,10 +51,10 @@ func TestSilenceIsToldSoon(t *testing.T) {
 	for _, protocol := range []string{"classic", "consumer"} {
 		t.Run(protocol, func(t *testing.T) {
 			h := newHall(t)
-			h.sits(student, "a", "Bo")
-			hers := h.sits(student, "b", "Hana")
-			h.sits(student, "c", "Ann")
-			h.says(teacher, "seat protocol "+protocol)
+			h.seatVisitor(student, "a", "Bo")
+			hers := h.seatVisitor(student, "b", "Hana")
+			h.seatVisitor(student, "c", "Ann")
+			h.runAs(teacher, "seat protocol "+protocol)
 			h.script("producer add p1 topic=orders rate=4/s")
 			h.run(8000)
 			if err := hers.seat.Order(h.now, "crash"); err != nil {
@@ -113,7 +113,7 @@ func TestBacklogIsNotFallingBehind(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
-	his := h.sits(student, "a", "Bo")
+	his := h.seatVisitor(student, "a", "Bo")
 	order(his, "process=100ms")
 	h.script("producer add p1 topic=orders rate=6/s")
 	h.run(20_000)
@@ -125,7 +125,7 @@ func TestBacklogIsNotFallingBehind(t *testing.T) {
 	h.run(25_000)
 	order(his, "restart")
 	for _, name := range []string{"Hana", "Ann"} {
-		order(h.sits(student, name[:1], name), "process=100ms")
+		order(h.seatVisitor(student, name[:1], name), "process=100ms")
 	}
 	for range 60 {
 		if h.run(500); behind() != nil {

@@ -17,7 +17,7 @@ import (
 // TestOldRunsAreRefused checks that a run file of another version is refused, not replayed or run as a script.
 func TestOldRunsAreRefused(t *testing.T) {
 	h := newHall(t)
-	h.sits(student, "a", "Hana")
+	h.seatVisitor(student, "a", "Hana")
 	h.run(2000)
 	pieces, _, _ := h.record.File()
 	file := string(bytes.Join(pieces, nil))

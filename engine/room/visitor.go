@@ -29,7 +29,7 @@ type Visitor struct {
 
 // signature returns the name that is shown next to a visitor's actions, as translatable text. It is empty for an
 // owner without a name.
-func (v *Visitor) signs() string {
+func (v *Visitor) signature() string {
 	switch {
 	case v.Standing == Presenter && v.Name == "":
 		return sim.Say("a presenter")

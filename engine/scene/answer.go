@@ -27,7 +27,7 @@ type landed struct {
 
 // NoteSent is the callback for sim.Hooks.OnSent. It remembers the records of the console producer, because a user
 // sent those.
-func (b *Builder) Sent(p *sim.Producer, f *client.Fact) {
+func (b *Builder) NoteSent(p *sim.Producer, f *client.Fact) {
 	if f.Kind != client.FactSent || f.Offset < 0 || !b.world.ByHand(p) {
 		return
 	}
@@ -39,7 +39,7 @@ func (b *Builder) Sent(p *sim.Producer, f *client.Fact) {
 
 // ForgetAnswers drops the remembered user records and marks the current time as the start of a lesson. Records and
 // script lines from a lesson's setup must not be shown as the user's own.
-func (b *Builder) Forget() {
+func (b *Builder) ForgetAnswers() {
 	b.landed = b.landed[:0]
 	if list := b.world.Happenings(); len(list) > 0 {
 		b.theirs, b.asks = list[len(list)-1].Seq, b.world.Now()
@@ -47,7 +47,7 @@ func (b *Builder) Forget() {
 }
 
 // buildAnswers sets f.Answers to the explanation of the newest user record that is in view.
-func (b *Builder) answers(f *Frame) {
+func (b *Builder) buildAnswers(f *Frame) {
 	f.Answers = f.Answers[:0]
 	for i := range b.landed {
 		l := &b.landed[i]
@@ -60,17 +60,17 @@ func (b *Builder) answers(f *Frame) {
 			continue
 		}
 		key, there := b.keyAt(l.topic, l.part, l.offset)
-		if !there || handedOver(&f.Logs[log], int64(l.offset)) {
+		if !there || isHandedOver(&f.Logs[log], int64(l.offset)) {
 			continue // The record was deleted, or a mark already shows its fate.
 		}
 		// Show only one answer at a time: the newest.
-		f.Answers = append(f.Answers[:0], Answer{Log: uint16(log), Offset: int64(l.offset), Text: whyThere(l, key, int64(f.Topics[topic].Partitions))})
+		f.Answers = append(f.Answers[:0], Answer{Log: uint16(log), Offset: int64(l.offset), Text: explainPartition(l, key, int64(f.Topics[topic].Partitions))})
 	}
 }
 
 // isHandedOver reports whether the log marks offset o as a record that a group could not process and has moved to
 // another topic or given up.
-func handedOver(s *Log, o int64) bool {
+func isHandedOver(s *Log, o int64) bool {
 	return lists.Any(len(s.Ranges), func(i int) bool {
 		r := &s.Ranges[i]
 		return (r.Kind == RangeHandedOver || r.Kind == RangeGivenUp) && o >= r.First && o < r.End
@@ -79,7 +79,7 @@ func handedOver(s *Log, o int64) bool {
 
 // sentRecordHeadline returns the headline that says in which partition a user's record is, and which groups have
 // read it.
-func own(f *Frame) string {
+func sentRecordHeadline(f *Frame) string {
 	where := logName(f, int(f.Answers[0].Log))
 	read, waits := readers(f, &f.Answers[0])
 	switch done, all := len(read), len(read)+len(waits); {
@@ -98,7 +98,7 @@ func own(f *Frame) string {
 }
 
 // sentRecordQuestion returns the argument of a "why" question about a record that a user sent.
-func (b *Builder) whyOwn(l *landed) string {
+func (b *Builder) sentRecordQuestion(l *landed) string {
 	where := protocol.TopicPartition{Topic: b.world.Engine().TopicName(l.topic), Partition: l.part}
 	return "record " + where.String() + " " + itoa(int64(l.offset))
 }
@@ -120,7 +120,7 @@ func readers(f *Frame, a *Answer) (read, waits []string) {
 
 // explainPartition returns text that says why a record is in its partition. The reason is the hash of its key, as
 // in Kafka's clients, or the choice of the user or the producer.
-func whyThere(l *landed, key []byte, partitions int64) string {
+func explainPartition(l *landed, key []byte, partitions int64) string {
 	part := itoa(int64(l.part))
 	switch {
 	case key == nil:
@@ -154,7 +154,7 @@ func (b *Builder) keyAt(topic protocol.TopicID, part protocol.Partition, offset 
 
 // buildKey sets f.Key to a visible record's key, as an example that explains the label of a cell. It picks the
 // cell with the lowest hue and label, so that the example rarely changes.
-func (b *Builder) key(f *Frame) {
+func (b *Builder) buildKey(f *Frame) {
 	f.Key = Key{}
 	log, at := -1, 0
 	for i := range f.Logs {

@@ -75,7 +75,7 @@ type Kept struct {
 }
 
 // Snapshot returns a copy of the Builder's own state, for Restore.
-func (b *Builder) Kept() Kept {
+func (b *Builder) Snapshot() Kept {
 	return Kept{append(b.notes[:0:0], b.notes...), b.noted, append(b.landed[:0:0], b.landed...)}
 }
 
@@ -106,7 +106,7 @@ func (b *Builder) Build(f *Frame, v Viewport) {
 	b.buildProducers(f)
 	more := b.buildGroups(f, v)
 	b.buildFlights(f)
-	b.replicaFlights(f)
+	b.addReplicaFlights(f)
 	b.buildShares(f)
 	b.buildMisread(f)
 	b.buildBreaches(f)
@@ -115,22 +115,22 @@ func (b *Builder) Build(f *Frame, v Viewport) {
 	f.Fit(more)
 	f.SanitizeNames()
 	f.Notes, f.LastNote = b.notes, b.noted
-	b.answers(f)
-	b.key(f)
-	b.headline(f, b.troubles(f))
+	b.buildAnswers(f)
+	b.buildKey(f)
+	b.buildHeadline(f, b.buildTroubles(f))
 	if f.Goals = f.Goals[:0]; len(b.world.Goals()) > 0 {
-		b.goals(f)
+		b.buildGoals(f)
 	}
-	f.Metrics, f.Well = f.Metrics[:0], int64(w.Well())
+	f.Metrics, f.Well = f.Metrics[:0], int64(w.RecoveredSince())
 	for _, m := range w.Metrics() {
 		f.Metrics = append(f.Metrics, Metric{m.Name, m.Of, m.Rate, m.Values})
 	}
 }
 
-func (b *Builder) goals(f *Frame) {
+func (b *Builder) buildGoals(f *Frame) {
 	list := b.world.Goals()
 	for i := range list {
-		f.Goals = append(f.Goals, Goal{list[i].Says, int64(list[i].Reached), b.world.Lacks(&list[i])})
+		f.Goals = append(f.Goals, Goal{list[i].Says, int64(list[i].Reached), b.world.MissingForGoal(&list[i])})
 	}
 }
 
@@ -150,7 +150,7 @@ func (b *Builder) buildTopics(f *Frame, v Viewport) {
 			part, _ := e.Partition(t.ID, p)
 			topic.Records += int64(part.LogEnd - part.LogStart)
 			if topic.InView && len(f.Logs) < logsMost {
-				b.log(f, t.ID, p, &part, v.Cells)
+				b.addLog(f, t.ID, p, &part, v.Cells)
 			}
 		}
 		f.Topics = append(f.Topics, topic)
@@ -159,7 +159,7 @@ func (b *Builder) buildTopics(f *Frame, v Viewport) {
 	})
 }
 
-func (b *Builder) log(f *Frame, id protocol.TopicID, p protocol.Partition, part *engine.PartitionView, cells int) {
+func (b *Builder) addLog(f *Frame, id protocol.TopicID, p protocol.Partition, part *engine.PartitionView, cells int) {
 	f.Logs = extend(f.Logs)
 	s := &f.Logs[len(f.Logs)-1]
 	first := max(part.LogStart, part.LogEnd-protocol.Offset(cells))
@@ -170,9 +170,9 @@ func (b *Builder) log(f *Frame, id protocol.TopicID, p protocol.Partition, part 
 		Replicas: s.Replicas[:0], Ranges: s.Ranges[:0],
 	}
 	b.buildReplicas(s, id, p)
-	b.ranges(s, id, p)
+	b.addRanges(s, id, p)
 	t := b.tapeOf(id, p)
-	t.follow(b.world.Engine(), part, first, b.Open)
+	t.update(b.world.Engine(), part, first, b.Open)
 	for _, c := range t.done {
 		if c.end > first {
 			s.Ranges = append(s.Ranges, Range{Kind: RangeCommitted, First: int64(c.first), End: int64(c.end), Member: -1})

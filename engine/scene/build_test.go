@@ -24,7 +24,7 @@ type stage struct {
 func newStage(t testing.TB, lines string) *stage {
 	w := sim.New(sim.Config{Seed: 1})
 	s := &stage{t: t, w: w, r: &script.Runner{World: w}, b: scene.NewBuilder(w)}
-	w.OnSent = s.b.Sent
+	w.OnSent = s.b.NoteSent
 	s.run(lines)
 	return s
 }

@@ -21,18 +21,18 @@ func Cell(key, value []byte) uint32 {
 		return cell
 	}
 	last := key[len(key)-1]
-	if n := len(key); n >= 2 && digit(last) && digit(key[n-2]) {
+	if n := len(key); n >= 2 && isDigit(last) && isDigit(key[n-2]) {
 		number := uint32(key[n-2]-'0')*10 + uint32(last-'0')
 		return cell | CellNumber + number | (number%hues+1)<<16
 	}
 	r, _ := utf8.DecodeRune(key)
-	if digit(last) {
+	if isDigit(last) {
 		r = rune(last)
 	}
-	if r == utf8.RuneError || r > 0xffff || sim.Unseen(r) {
+	if r == utf8.RuneError || r > 0xffff || sim.IsInvisible(r) {
 		r = '?'
 	}
 	return cell | uint32(r) | (uint32(r-'1')%hues+1)<<16
 }
 
-func digit(c byte) bool { return c >= '0' && c <= '9' }
+func isDigit(c byte) bool { return c >= '0' && c <= '9' }

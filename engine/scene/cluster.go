@@ -13,7 +13,7 @@ func (b *Builder) buildBrokers(f *Frame) {
 	b.brokers = b.world.Engine().Brokers(b.brokers[:0])
 	for i := range b.brokers {
 		v := &b.brokers[i]
-		f.Brokers = append(f.Brokers, Broker{ID: v.ID, Up: v.State != engine.BrokerDown, Cut: len(v.Cut) > 0 || b.world.Severed(v.ID),
+		f.Brokers = append(f.Brokers, Broker{ID: v.ID, Up: v.State != engine.BrokerDown, Cut: len(v.Cut) > 0 || b.world.IsCutFromClient(v.ID),
 			State: v.State, Fenced: v.Fenced, Controller: v.Controller, Rack: v.Rack, SlowMs: int32(v.SlowMs), DiskFull: v.DiskFull})
 	}
 }
@@ -41,7 +41,7 @@ func (b *Builder) buildReplicas(s *Log, id protocol.TopicID, p protocol.Partitio
 }
 
 // addReplicaFlights adds the records that are in flight from partition leaders to followers.
-func (b *Builder) replicaFlights(f *Frame) {
+func (b *Builder) addReplicaFlights(f *Frame) {
 	for i := range f.Logs {
 		s := &f.Logs[i]
 		b.replicas = b.world.Engine().Replicas(b.topicAt[s.Topic], protocol.Partition(s.Partition), b.replicas[:0])
@@ -74,7 +74,7 @@ func (b *Builder) formerLeader(id protocol.TopicID, p protocol.Partition) int32 
 }
 
 // addRanges adds a partition's open transactions, aborted transactions and lost records to s.Ranges.
-func (b *Builder) ranges(s *Log, id protocol.TopicID, p protocol.Partition) {
+func (b *Builder) addRanges(s *Log, id protocol.TopicID, p protocol.Partition) {
 	e := b.world.Engine()
 	for _, t := range e.OpenTransactions(id, p) {
 		s.Ranges = append(s.Ranges, Range{Kind: RangeOpen, First: int64(t.First), End: s.LEO, Member: -1})
@@ -156,7 +156,7 @@ func (b *Builder) buildExchanges(f *Frame) {
 }
 
 // addTally adds a group's counts of duplicated, lost and reordered records, and its history of partition owners.
-func (b *Builder) tally(f *Frame, g *Group) {
+func (b *Builder) addTally(f *Frame, g *Group) {
 	t := b.world.Tally(g.Name)
 	g.Duplicates, g.Lost, g.Disorder, g.Effects, g.Repeats = t.Duplicates, t.Lost, t.KeyDisorder, t.Effects, t.Repeats
 	for _, era := range b.world.Eras(g.Name) {
@@ -169,12 +169,12 @@ func (b *Builder) tally(f *Frame, g *Group) {
 			}
 		}
 	}
-	b.unread(f, g)
+	b.addUnreadTime(f, g)
 }
 
 // addUnreadTime updates the group's newest era for partitions that no member is reading now. It adds the time
 // since reading stopped to EraCell.Paused.
-func (b *Builder) unread(f *Frame, g *Group) {
+func (b *Builder) addUnreadTime(f *Frame, g *Group) {
 	if len(g.Eras) == 0 {
 		return
 	}
@@ -196,14 +196,14 @@ func (b *Builder) unread(f *Frame, g *Group) {
 
 // addReconciliation sets the epoch of a member of a consumer or share group. It also lists the partitions that the
 // member must revoke and the partitions that it is waiting for.
-func (b *Builder) modern(m *Member, mv *engine.MemberView) {
+func (b *Builder) addReconciliation(m *Member, mv *engine.MemberView) {
 	m.Epoch = mv.Epoch
-	m.Revoking = b.owned(m.Revoking, mv.Revoking, nil)
-	m.Awaiting = b.owned(m.Awaiting, mv.Target, m.Chips)
+	m.Revoking = b.appendChips(m.Revoking, mv.Revoking, nil)
+	m.Awaiting = b.appendChips(m.Awaiting, mv.Target, m.Chips)
 }
 
 // appendChips appends a chip to dst for each partition in list that is not in without.
-func (b *Builder) owned(dst []Chip, list []protocol.OwnedTopic, without []Chip) []Chip {
+func (b *Builder) appendChips(dst []Chip, list []protocol.OwnedTopic, without []Chip) []Chip {
 	for _, t := range list {
 		for i, id := range b.topicAt {
 			if id != t.Topic {
@@ -224,7 +224,7 @@ func (b *Builder) owned(dst []Chip, list []protocol.OwnedTopic, without []Chip) 
 }
 
 // countUncommitted returns the number of records that a consumer has processed but not committed.
-func pending(v *client.ConsumerView) (n int64) {
+func countUncommitted(v *client.ConsumerView) (n int64) {
 	for i := range v.Partitions {
 		if p := &v.Partitions[i]; p.Committed >= 0 {
 			n += max(0, int64(p.Processed-p.Committed))

@@ -26,27 +26,27 @@ type decoder struct {
 	time    int64 // the frame's time; 0 when decoding a seat
 }
 
-func (d *decoder) take(n int) []byte {
+func (d *decoder) readBytes(n int) []byte {
 	d.at += n
 	return d.data[d.at-n : d.at]
 }
 
-func (d *decoder) u16() int { return int(binary.LittleEndian.Uint16(d.take(2))) }
+func (d *decoder) u16() int { return int(binary.LittleEndian.Uint16(d.readBytes(2))) }
 
 func (d *decoder) value(v reflect.Value) {
 	switch v.Kind() {
 	case reflect.Bool:
-		v.SetBool(d.take(1)[0] == 1)
+		v.SetBool(d.readBytes(1)[0] == 1)
 	case reflect.Uint8:
-		v.SetUint(uint64(d.take(1)[0]))
+		v.SetUint(uint64(d.readBytes(1)[0]))
 	case reflect.Uint16:
 		v.SetUint(uint64(d.u16()))
 	case reflect.Int32:
-		v.SetInt(int64(int32(binary.LittleEndian.Uint32(d.take(4)))))
+		v.SetInt(int64(int32(binary.LittleEndian.Uint32(d.readBytes(4)))))
 	case reflect.Uint32:
-		v.SetUint(uint64(binary.LittleEndian.Uint32(d.take(4))))
+		v.SetUint(uint64(binary.LittleEndian.Uint32(d.readBytes(4))))
 	case reflect.Int64:
-		v.SetInt(int64(math.Float64frombits(binary.LittleEndian.Uint64(d.take(8)))))
+		v.SetInt(int64(math.Float64frombits(binary.LittleEndian.Uint64(d.readBytes(8)))))
 	case reflect.String:
 		v.SetString(d.strings[d.u16()])
 	case reflect.Slice:
@@ -82,12 +82,12 @@ func (d *decoder) value(v reflect.Value) {
 func decode(t *testing.T, data []byte, version uint32, into any) {
 	t.Helper()
 	d := &decoder{data: data}
-	if got := binary.LittleEndian.Uint32(d.take(4)); got != version {
+	if got := binary.LittleEndian.Uint32(d.readBytes(4)); got != version {
 		t.Fatalf("version %d, want %d", got, version)
 	}
 	seen := map[string]bool{}
 	for range d.u16() {
-		s := string(d.take(d.u16()))
+		s := string(d.readBytes(d.u16()))
 		if seen[s] {
 			t.Errorf("string %q appears twice in the string table", s)
 		}

@@ -9,7 +9,7 @@ import (
 
 // harmlessFaults maps each fault that causes no lasting harm to the reason. Package trouble must report every
 // other fault.
-var borne = map[string]string{
+var harmlessFaults = map[string]string{
 	"link duplicate c1 10%": "requests that come twice have their effect once",
 	"link reorder c1 10%":   "a request that is overtaken is a little later",
 	"link jitter c1 20ms":   "nobody notices 20 ms",
@@ -35,7 +35,7 @@ advance 20s`)
 				s.run("advance 1s")
 			}
 		}
-		why, known := borne[fault.Line]
+		why, known := harmlessFaults[fault.Line]
 		switch told := len(s.f.Troubles) > 0; {
 		case told && known:
 			t.Errorf("%s is now reported as %q. Remove it from harmlessFaults in this file", fault.Line, sim.Plain(s.f.Troubles[0].Text))

@@ -44,7 +44,7 @@ func (f *Frame) fitMembers() {
 	for g := range f.Groups {
 		group := &f.Groups[g]
 		if more := len(group.Members) - members; more > 0 {
-			f.crowd(g, members)
+			f.limitMembers(g, members)
 			group.Detail = sim.Say("{0}", sim.Count(int64(more), "more member"))
 		}
 		members -= len(group.Members)
@@ -60,7 +60,7 @@ func (f *Frame) fitMembers() {
 
 // limitMembers reduces a group to most members. It keeps the owners of partitions in view first, and then the
 // earliest other members.
-func (f *Frame) crowd(group, most int) {
+func (f *Frame) limitMembers(group, most int) {
 	members := f.Groups[group].Members
 	owns := make([]bool, len(members))
 	for i := range f.Marks {
@@ -141,7 +141,7 @@ func (s *Log) fitRanges(most int) {
 
 // visibleGroups returns the groups that fit in a frame, in creation order, and the number of groups that were left
 // out.
-func (b *Builder) onStage() (list []engine.GroupView, more int) {
+func (b *Builder) visibleGroups() (list []engine.GroupView, more int) {
 	list, busy := b.groups[:0], 0
 	b.world.Engine().Groups(func(g engine.GroupView) bool {
 		if list = append(list, g); g.MemberCount > 0 {

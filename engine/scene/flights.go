@@ -62,14 +62,14 @@ func (b *Builder) buildFlights(f *Frame) {
 		for ti, id := range b.topicAt {
 			if id == fl.Topic {
 				if log := b.logIndex(f, ti, fl.Partition); log >= 0 {
-					b.flight(f, fl, log, now)
+					b.addFlight(f, fl, log, now)
 				}
 			}
 		}
 	})
 }
 
-func (b *Builder) flight(f *Frame, fl *sim.Flight, log int, now protocol.Time) {
+func (b *Builder) addFlight(f *Frame, fl *sim.Flight, log int, now protocol.Time) {
 	progress := int64(now-fl.Sent) * 65535 / int64(fl.Arrives-fl.Sent)
 	value := []byte{}
 	if fl.Tombstone {

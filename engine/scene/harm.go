@@ -83,11 +83,11 @@ func breachKind(a *sim.Breach) (kind RangeKind, ok bool) {
 
 // markOutOfView adds ranges for the records that the headline is about, if those records are older than the first
 // visible cell.
-func (b *Builder) outOfSight(f *Frame, h *sim.Happening) {
+func (b *Builder) markOutOfView(f *Frame, h *sim.Happening) {
 	for i := range b.world.Breaches() {
 		a := &b.world.Breaches()[i]
 		at := b.logOf(f, a)
-		if at < 0 || !together(a, h) || a.Offset < 0 {
+		if at < 0 || !isSameIncident(a, h) || a.Offset < 0 {
 			continue
 		}
 		kind, ok := breachKind(a)
@@ -117,7 +117,7 @@ func (b *Builder) outOfSight(f *Frame, h *sim.Happening) {
 
 // isSameIncident reports whether a breach belongs in the headline for h. It must have the same verdict, group and
 // topic, and be within headlineMs of h.
-func together(a *sim.Breach, h *sim.Happening) bool {
+func isSameIncident(a *sim.Breach, h *sim.Happening) bool {
 	return a.Verdict == h.Verdict && a.Group == h.Group && a.Topic == h.Event.Topic && max(a.At-h.Event.At, h.Event.At-a.At) <= headlineMs
 }
 
@@ -129,8 +129,8 @@ func (b *Builder) logOf(f *Frame, a *sim.Breach) int {
 }
 
 // harmText returns the headline for records that were lost, duplicated or reordered.
-func (b *Builder) harm(f *Frame, h *sim.Happening) string {
-	records, where := b.harmed(f, h)
+func (b *Builder) harmText(f *Frame, h *sim.Happening) string {
+	records, where := b.countHarmed(f, h)
 	n := sim.Count(records, "record")
 	switch {
 	case h.Verdict == sim.Lost && h.Setting == sim.Retention:
@@ -148,13 +148,13 @@ func (b *Builder) harm(f *Frame, h *sim.Happening) string {
 	case h.Verdict == sim.Disordered:
 		return sim.Say("{0} processes {1} of {2} after newer ones with the same key.", h.Who, n, where)
 	}
-	text, _ := b.world.Told(h)
+	text, _ := b.world.SentenceFor(h)
 	return text
 }
 
 // causeText returns sentences that say why records were lost, duplicated or reordered, and which setting allowed
 // it. It returns "" if no setting is to blame.
-func cause(h *sim.Happening) string {
+func causeText(h *sim.Happening) string {
 	if h.Setting == "" || h.Setting == sim.ByHand || h.Setting == sim.Retention {
 		return ""
 	}
@@ -170,11 +170,11 @@ func cause(h *sim.Happening) string {
 
 // countHarmed returns the number of records in one incident, and the name of their partition, or of their topic if
 // several partitions are affected. The count can have grown since h was recorded.
-func (b *Builder) harmed(f *Frame, h *sim.Happening) (records int64, where string) {
+func (b *Builder) countHarmed(f *Frame, h *sim.Happening) (records int64, where string) {
 	one := true
 	for list, i := b.world.Breaches(), len(b.world.Breaches())-1; i >= 0; i-- {
 		a := &list[i]
-		if together(a, h) {
+		if isSameIncident(a, h) {
 			records += a.Records
 			one = one && a.Partition == h.Event.Partition
 		}

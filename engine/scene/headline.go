@@ -34,7 +34,7 @@ const (
 
 // ShowWelcome hides all earlier events from the headline, so that it shows the welcome until the next event. Call
 // it before a user first sees a run.
-func (b *Builder) Begin() {
+func (b *Builder) ShowWelcome() {
 	b.begun = b.world.Now()
 	if list := b.world.Happenings(); len(list) > 0 {
 		b.seen = list[len(list)-1].Seq
@@ -43,14 +43,14 @@ func (b *Builder) Begin() {
 
 // setNewsHeadline sets the headline to the most important recent event. It ignores events before since, except for
 // lost, duplicated or reordered records.
-func (b *Builder) news(f *Frame, since protocol.Time) {
+func (b *Builder) setNewsHeadline(f *Frame, since protocol.Time) {
 	list := b.world.Happenings()
 	n := len(list) - 1
 	for n >= 0 && list[n].What == sim.ByLine && strings.HasPrefix(list[n].Text, "goal ") {
 		n-- // A goal line has no effect to report.
 	}
 	if f.Paused && n >= 0 && list[n].What == sim.ByLine && list[n].Event.At == b.world.Now() && list[n].Seq > max(b.seen, b.theirs) {
-		f.Headline = Headline{Seq: list[n].Seq, Tone: sim.TonePlain, Text: b.stands()}
+		f.Headline = Headline{Seq: list[n].Seq, Tone: sim.TonePlain, Text: b.pausedText()}
 		return
 	}
 	best, weight, newest := -1, uint8(0), int64(-1)
@@ -83,20 +83,20 @@ func (b *Builder) news(f *Frame, since protocol.Time) {
 			f.Headline.Why = "note " + itoa(h.Note)
 		}
 		if h.What == sim.Breached {
-			f.Headline.Instead, f.Headline.Cause = sim.SaferSettings(h.Setting), cause(h)
-			b.outOfSight(f, h)
+			f.Headline.Instead, f.Headline.Cause = sim.SaferSettings(h.Setting), causeText(h)
+			b.markOutOfView(f, h)
 		}
 		f.Headline.Tone, f.Headline.Text = b.headlineOf(f, h, list[:best])
 	case weight > 0:
 		last := &b.landed[len(b.landed)-1]
-		f.Headline = Headline{Seq: int64(last.offset) + 1, Tone: sim.ToneGood, Text: own(f), Why: b.whyOwn(last)}
+		f.Headline = Headline{Seq: int64(last.offset) + 1, Tone: sim.ToneGood, Text: sentRecordHeadline(f), Why: b.sentRecordQuestion(last)}
 	default:
 		f.Headline = Headline{}
 	}
 }
 
 // pausedText returns the headline for a command that has no effect until the user resumes time.
-func (b *Builder) stands() string {
+func (b *Builder) pausedText() string {
 	if b.world.Branched() {
 		return sim.Say("The clock stands still. Press play: this run goes another way from here, and the way that it went is kept.")
 	}
@@ -116,7 +116,7 @@ func (b *Builder) weigh(f *Frame, h *sim.Happening) uint8 {
 	case h.What == sim.Breached:
 		return weightHarm
 	case h.What == sim.Crash || h.What == sim.Freeze:
-		if stopped(f, h.Who) {
+		if isStoppedOwner(f, h.Who) {
 			return 0
 		}
 	case h.What == sim.ByCluster:
@@ -172,22 +172,22 @@ func isDown(f *Frame, broker int32) bool {
 func (b *Builder) headlineOf(f *Frame, h *sim.Happening, before []sim.Happening) (tone sim.Tone, text string) {
 	switch {
 	case h.What == sim.Breached:
-		return sim.ToneBad, b.harm(f, h)
+		return sim.ToneBad, b.harmText(f, h)
 	case h.What == sim.ByCluster:
 		switch h.Event.Kind {
 		case protocol.KindAssigned, protocol.KindMemberStable, protocol.KindGroupEmpty:
-			return b.shared(f, h, before)
+			return b.assignmentHeadline(f, h, before)
 		case protocol.KindRebalance:
-			switch last := changed(h.Group, before, 1); {
+			switch last := lastChange(h.Group, before, 1); {
 			case last.came != "":
 				return sim.ToneWarn, sim.Say("{0} joins {1}. Rebalance: the partitions are dealt out again.", last.came, h.Group)
 			case last.went != "":
 				return sim.ToneWarn, sim.Say("{0} is gone from {1}. Rebalance: the partitions are dealt out again.", last.went, h.Group)
 			}
 		case protocol.KindLeaderChanged:
-			return b.leaderChanged(f, h, before)
+			return b.leaderHeadline(f, h, before)
 		case protocol.KindPartitionsCreated:
-			return sim.TonePlain, b.grown(h)
+			return sim.TonePlain, b.newPartitionsText(h)
 		case protocol.KindISRChanged:
 			if out := int32(-h.Event.Aux); out > 0 && !isDown(f, out) {
 				return sim.ToneWarn, sim.Say("Broker {0} is too far behind: {1} does not wait for it any more. It is out of the ISR.", itoa(int64(out)), b.partition(f, h.Event.Topic, h.Event.Partition))
@@ -199,12 +199,12 @@ func (b *Builder) headlineOf(f *Frame, h *sim.Happening, before []sim.Happening)
 			}
 		}
 	}
-	text, tone = b.world.Told(h)
+	text, tone = b.world.SentenceFor(h)
 	return tone, text
 }
 
 // isStoppedOwner reports whether the named member has crashed or is frozen, and still owns partitions.
-func stopped(f *Frame, name string) bool {
+func isStoppedOwner(f *Frame, name string) bool {
 	return lists.Any(len(f.Groups), func(i int) bool {
 		members := f.Groups[i].Members
 		return lists.Any(len(members), func(i int) bool {
@@ -216,27 +216,27 @@ func stopped(f *Frame, name string) bool {
 
 // assignmentHeadline returns the headline that says which member joined or left a group, and how the partitions
 // are distributed now.
-func (b *Builder) shared(f *Frame, h *sim.Happening, before []sim.Happening) (tone sim.Tone, text string) {
+func (b *Builder) assignmentHeadline(f *Frame, h *sim.Happening, before []sim.Happening) (tone sim.Tone, text string) {
 	i := lists.Index(len(f.Groups), func(i int) bool { return f.Groups[i].Name == h.Group })
 	g := &f.Groups[i]
-	last := changed(h.Group, before, 2) // Ignore changes from before the last rebalance.
+	last := lastChange(h.Group, before, 2) // Ignore changes from before the last rebalance.
 	switch {
 	case g.State == "Empty" && last.left:
 		return sim.ToneWarn, sim.Say("{0} left {1}, and nobody reads for it now. Its committed offsets stay.", last.went, g.Name)
 	case g.State == "Empty":
 		return sim.TonePlain, sim.Say("{0} has no members now. Its committed offsets stay.", g.Name)
 	case last.came != "":
-		return sim.ToneGood, sim.Say("{0} joined {1}: {2}.", last.came, g.Name, b.shares(g))
+		return sim.ToneGood, sim.Say("{0} joined {1}: {2}.", last.came, g.Name, b.distributionText(g))
 	case last.silent && lists.Any(len(g.Members), func(i int) bool { return g.Members[i].Name == last.went && g.Members[i].State != MemberGone }):
-		return sim.ToneGood, sim.Say("The session of the old {0} is over. The new one has taken its place: {1}.", last.went, b.shares(g))
+		return sim.ToneGood, sim.Say("The session of the old {0} is over. The new one has taken its place: {1}.", last.went, b.distributionText(g))
 	case last.silent:
-		return sim.ToneWarn, sim.Say("{0} was silent for too long, and its session is over: {1}.", last.went, b.shares(g))
+		return sim.ToneWarn, sim.Say("{0} was silent for too long, and its session is over: {1}.", last.went, b.distributionText(g))
 	case last.left:
-		return sim.ToneWarn, sim.Say("{0} left {1}: {2}.", last.went, g.Name, b.shares(g))
+		return sim.ToneWarn, sim.Say("{0} left {1}: {2}.", last.went, g.Name, b.distributionText(g))
 	case last.went != "":
-		return sim.ToneWarn, sim.Say("{0} is no longer in {1}: {2}.", last.went, g.Name, b.shares(g))
+		return sim.ToneWarn, sim.Say("{0} is no longer in {1}: {2}.", last.went, g.Name, b.distributionText(g))
 	}
-	return sim.TonePlain, sim.Say("{0} shares its partitions anew: {1}.", g.Name, b.shares(g))
+	return sim.TonePlain, sim.Say("{0} shares its partitions anew: {1}.", g.Name, b.distributionText(g))
 }
 
 // change describes the last change of a group's members. Either came or went holds the member's name. left means
@@ -248,7 +248,7 @@ type change struct {
 
 // lastChange returns the last change of a group's members. It searches back through at most the given number of
 // rebalances.
-func changed(group string, before []sim.Happening, rebalances int) change {
+func lastChange(group string, before []sim.Happening, rebalances int) change {
 	for j := len(before) - 1; j >= max(0, len(before)-headlinesMost) && rebalances > 0; j-- {
 		o := &before[j]
 		if o.What != sim.ByCluster || o.Group != group {
@@ -269,13 +269,13 @@ func changed(group string, before []sim.Happening, rebalances int) change {
 
 // leaderHeadline returns the headline that names the new leader of one or more partitions. It also names the old
 // leader if that broker is down.
-func (b *Builder) leaderChanged(f *Frame, h *sim.Happening, before []sim.Happening) (tone sim.Tone, text string) {
+func (b *Builder) leaderHeadline(f *Frame, h *sim.Happening, before []sim.Happening) (tone sim.Tone, text string) {
 	from, to := int32(h.Event.Offset), int32(h.Event.End)
 	parts := b.partition(f, h.Event.Topic, h.Event.Partition)
 	// Include all partitions that moved to this broker at the same time.
 	for j := len(before) - 1; j >= 0 && before[j].Event.At == h.Event.At; j-- {
 		if o := &before[j].Event; before[j].What == sim.ByCluster && o.Kind == h.Event.Kind && o.End == h.Event.End {
-			parts = listed(b.partition(f, o.Topic, o.Partition), parts)
+			parts = appendToList(b.partition(f, o.Topic, o.Partition), parts)
 		}
 	}
 	if isDown(f, from) {
@@ -286,7 +286,7 @@ func (b *Builder) leaderChanged(f *Frame, h *sim.Happening, before []sim.Happeni
 
 // newPartitionsText returns the headline for new partitions of a topic, including how long consumers can take to
 // discover them.
-func (b *Builder) grown(h *sim.Happening) string {
+func (b *Builder) newPartitionsText(h *sim.Happening) string {
 	topic := b.world.Engine().TopicName(h.Event.Topic)
 	text := sim.Say("{0} has {1} now.", topic, sim.Count(h.Event.Aux, "partition"))
 	for _, c := range b.world.Consumers() {
@@ -298,7 +298,7 @@ func (b *Builder) grown(h *sim.Happening) string {
 }
 
 // distributionText returns text that says how a group's partitions are distributed over its members.
-func (b *Builder) shares(g *Group) string {
+func (b *Builder) distributionText(g *Group) string {
 	least, most, all, members := 1<<30, 0, 0, 0
 	idle, one, missing := "", "", ""
 	for i := range g.Members {
@@ -378,7 +378,7 @@ func partitionName(f *Frame, topic, partition int) string {
 
 // appendToList appends a partition's name to a list for display. "partition 0" and "partition 1" become
 // "partitions 0, 1".
-func listed(list, one string) string {
+func appendToList(list, one string) string {
 	if list == "" {
 		return one
 	}

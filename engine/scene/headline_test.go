@@ -11,7 +11,7 @@ import (
 )
 
 // wantHeadline runs script lines and checks that the headline then contains want.
-func (s *stage) says(lines, want string) {
+func (s *stage) wantHeadline(lines, want string) {
 	s.t.Helper()
 	s.run(lines)
 	if got := sim.Plain(s.f.Headline.Text); !strings.Contains(got, want) {
@@ -35,7 +35,7 @@ advance 3s`)
 		{"advance 10s", "c1 joined billing: c1 reads 1 partition."},
 		{"consumer add c9 group=billing topics=ordres\nadvance 14s", "c9 has nothing to read: there is no topic ordres."},
 	} {
-		s.says(c.lines, c.want)
+		s.wantHeadline(c.lines, c.want)
 	}
 }
 
@@ -65,9 +65,9 @@ func TestSilentMember(t *testing.T) {
 	s := newStage(t, "cluster")
 	s.w.OnNote = func(protocol.Time, sim.Tone, string) {}
 	s.run("topic create orders partitions=2\nconsumer add c1 group=billing topics=orders\nconsumer add c2 group=billing topics=orders\nadvance 10s")
-	s.says("consumer crash c2\nadvance 50s", "c2 was silent for too long, and its session is over: c1 reads 2 partitions.")
+	s.wantHeadline("consumer crash c2\nadvance 50s", "c2 was silent for too long, and its session is over: c1 reads 2 partitions.")
 	s.run("consumer restart c2\nadvance 10s")
-	s.says("consumer crash c2\nconsumer restart c2\nadvance 50s", "The session of the old c2 is over. The new one has taken its place")
+	s.wantHeadline("consumer crash c2\nconsumer restart c2\nadvance 50s", "The session of the old c2 is over. The new one has taken its place")
 }
 
 // TestOwnRecordIsFollowed checks that the headline tells a user which groups will read their record, and later
@@ -84,7 +84,7 @@ func TestOwnRecordIsFollowed(t *testing.T) {
 		{"advance 1500ms", "audit has read it, and billing will."},
 		{"advance 4s", "Each group has read it, and it stays there."},
 	} {
-		s.says(c.lines, c.want)
+		s.wantHeadline(c.lines, c.want)
 	}
 }
 
@@ -99,7 +99,7 @@ group config crew share.auto.offset.reset=earliest errors.deadletterqueue.topic.
 share add s1 group=crew topics=photos fail.key=truck-7
 share add s2 group=crew topics=photos fail.key=truck-7
 advance 3s`)
-	s.says("send photos half key=truck-7\nadvance 3s", "crew gives up on offset 0 of photos-0, and writes a dead letter to dlq.photos-0.")
+	s.wantHeadline("send photos half key=truck-7\nadvance 3s", "crew gives up on offset 0 of photos-0, and writes a dead letter to dlq.photos-0.")
 	if len(s.f.Answers) != 0 {
 		t.Errorf("got answers %+v, want none for a record with a dead letter", s.f.Answers)
 	}
@@ -108,9 +108,9 @@ advance 3s`)
 		t.Errorf("got ranges %+v, want a RangeHandedOver that refers to dlq.photos", s.f.Logs[0].Ranges)
 	}
 	s.run("group config crew errors.deadletterqueue.topic.name=")
-	s.says("send photos half key=truck-7\nadvance 3s", "crew gives up on offset 1 of photos-0: it was delivered 5 times.")
+	s.wantHeadline("send photos half key=truck-7\nadvance 3s", "crew gives up on offset 1 of photos-0: it was delivered 5 times.")
 	s.run("group config crew errors.deadletterqueue.topic.name=dlq.photos\ntopic delete dlq.photos")
-	s.says("send photos half key=truck-7\nadvance 3s", "crew gives up on 1 record of photos-0 without a dead letter: there is no topic dlq.photos.")
+	s.wantHeadline("send photos half key=truck-7\nadvance 3s", "crew gives up on 1 record of photos-0 without a dead letter: there is no topic dlq.photos.")
 	if n := len(s.f.Logs[0].Ranges); n != 3 || s.f.Logs[0].Ranges[0].Count != -1 || s.f.Logs[0].Ranges[2].Kind != scene.RangeGivenUp {
 		t.Errorf("after dlq.photos was deleted: got ranges %+v, want 3, the first with Count -1 and the last a RangeGivenUp", s.f.Logs[0].Ranges)
 	}
@@ -143,8 +143,8 @@ func TestTroubleThatIsOver(t *testing.T) {
 	s := newStage(t, "cluster brokers=3 latency=2ms broker.session.timeout.ms=5s")
 	s.w.OnNote = func(protocol.Time, sim.Tone, string) {}
 	s.run("topic create orders\nadvance 1s")
-	s.says("broker crash 101\nadvance 8s", "Nobody can write to or read partition 0: there is no partition leader.")
-	s.says("broker start 101\nadvance 8s", "Broker 101 now leads partition 0")
+	s.wantHeadline("broker crash 101\nadvance 8s", "Nobody can write to or read partition 0: there is no partition leader.")
+	s.wantHeadline("broker start 101\nadvance 8s", "Broker 101 now leads partition 0")
 }
 
 // TestAnswerGoesWithItsRecord checks that the explanation of a user's record disappears when compaction removes

@@ -26,19 +26,19 @@ func (b *Builder) buildGroups(f *Frame, v Viewport) (more int) {
 	e := b.world.Engine()
 	f.Groups, f.Marks = f.Groups[:0], f.Marks[:0]
 	b.groupAt, b.reading = b.groupAt[:0], b.reading[:0]
-	list, more := b.onStage()
+	list, more := b.visibleGroups()
 	for _, g := range list {
-		b.group(f, v, g.Name, g.State.String(), g)
+		b.addGroup(f, v, g.Name, g.State.String(), g)
 	}
 	// Add the groups of consumers whose group does not exist on the coordinator yet, or no longer exists.
 	for _, c := range b.world.Consumers() {
 		if _, known := e.Group(c.Group); !known && b.world.Shown(c) {
-			more += b.goneGroup(f, v, c.Group)
+			more += b.addGoneGroup(f, v, c.Group)
 		}
 	}
 	for _, o := range b.world.Outsiders() {
 		if _, known := e.Group(o.Group); !known {
-			more += b.goneGroup(f, v, o.Group)
+			more += b.addGoneGroup(f, v, o.Group)
 		}
 	}
 	b.buildMarks(f)
@@ -48,14 +48,14 @@ func (b *Builder) buildGroups(f *Frame, v Viewport) (more int) {
 
 // addGoneGroup adds a group that does not exist on any coordinator, in state Dead. It returns 1 if the group does
 // not fit in the frame, and 0 otherwise.
-func (b *Builder) goneGroup(f *Frame, v Viewport, name string) int {
+func (b *Builder) addGoneGroup(f *Frame, v Viewport, name string) int {
 	switch {
 	case b.groupIndex(f, name) >= 0:
 		return 0
 	case len(f.Groups) >= groupsMost:
 		return 1
 	}
-	b.group(f, v, name, "Dead", engine.GroupView{Generation: -1})
+	b.addGroup(f, v, name, "Dead", engine.GroupView{Generation: -1})
 	return 0
 }
 
@@ -68,27 +68,27 @@ func (b *Builder) groupIndex(f *Frame, name string) int {
 	return -1
 }
 
-func (b *Builder) group(f *Frame, v Viewport, name, state string, g engine.GroupView) {
+func (b *Builder) addGroup(f *Frame, v Viewport, name, state string, g engine.GroupView) {
 	f.Groups = extend(f.Groups)
 	b.groupAt = append(b.groupAt, g.ID)
 	group := &f.Groups[len(f.Groups)-1]
 	*group = Group{Name: name, State: state, Generation: g.Generation, Protocol: g.Protocol,
 		Members: group.Members[:0],
 		Kind:    GroupKind(g.Kind.String()), Eras: group.Eras[:0]}
-	b.tally(f, group)
+	b.addTally(f, group)
 	b.members = b.world.Engine().Members(g.ID, b.members[:0])
 	partitions := 0
 	for i := range b.members {
-		m := b.member(f, v, group, &b.members[i], g.Leader)
+		m := b.addMember(f, v, group, &b.members[i], g.Leader)
 		partitions += len(m.Chips)
 	}
 	for _, c := range b.world.Consumers() {
 		if c.Group == name && b.world.Shown(c) && !b.isMember(c) {
-			b.absent(f, group, c)
+			b.addNonMember(f, group, c)
 		}
 	}
 	for i := range b.world.Outsiders() {
-		b.outsider(group, &b.world.Outsiders()[i])
+		b.addOutsider(group, &b.world.Outsiders()[i])
 	}
 	group.Detail = groupDetail(group, partitions)
 	for i := range group.Members {
@@ -148,15 +148,15 @@ func (b *Builder) isMember(c *sim.Consumer) bool {
 
 // addMember adds one member to a group. It combines the coordinator's view with the state of the member's own
 // process.
-func (b *Builder) member(f *Frame, v Viewport, group *Group, mv *engine.MemberView, leader protocol.MemberID) *Member {
+func (b *Builder) addMember(f *Frame, v Viewport, group *Group, mv *engine.MemberView, leader protocol.MemberID) *Member {
 	group.Members = extend(group.Members)
 	m := &group.Members[len(group.Members)-1]
 	*m = Member{Name: sim.ClientName(mv.ClientID), ID: mv.Name, Instance: mv.Instance, Host: mv.Host, Rack: mv.Rack, Leader: mv.ID == leader,
 		Kind: MemberForeign, Chips: m.Chips[:0], Revoking: m.Revoking[:0], Awaiting: m.Awaiting[:0], Epoch: -1,
 		Session: b.countdown(mv.Deadline, int64(mv.SessionTimeoutMs))}
-	b.chips(f, m, mv.Assignment)
+	b.addChips(f, m, mv.Assignment)
 	if mv.Modern {
-		b.modern(m, mv)
+		b.addReconciliation(m, mv)
 	}
 	switch {
 	case (mv.AwaitingJoin || mv.AwaitingSync) && len(m.Chips) > 0 && strings.HasPrefix(group.Protocol, "cooperative"):
@@ -178,16 +178,16 @@ func (b *Builder) member(f *Frame, v Viewport, group *Group, mv *engine.MemberVi
 		m.Name, m.Kind, m.Settings = c.Name, MemberSim, c.Settings
 		m.State, m.Status = MemberCrashed, sim.Say("crashed: its session runs out")
 	} else if c != nil {
-		b.simulated(f, group, m, c)
+		b.fillSimulated(f, group, m, c)
 	} else {
-		b.foreign(f, v, group, m, mv)
+		b.fillForeign(f, v, group, m, mv)
 	}
 	return m
 }
 
 // fillForeign sets the state and name of a member that is not simulated: a browser tab or an external client.
-func (b *Builder) foreign(f *Frame, v Viewport, group *Group, m *Member, mv *engine.MemberView) {
-	if trouble.Unheard(mv, b.world.Now()) {
+func (b *Builder) fillForeign(f *Frame, v Viewport, group *Group, m *Member, mv *engine.MemberView) {
+	if trouble.MissesHeartbeats(mv, b.world.Now()) {
 		m.State, m.Status = MemberCrashed, sim.Say("no heartbeat comes")
 	}
 	if v.Tabs == nil {
@@ -195,7 +195,7 @@ func (b *Builder) foreign(f *Frame, v Viewport, group *Group, m *Member, mv *eng
 	}
 	if name, ok := v.Tabs.Tab(mv.Session); ok {
 		m.Name, m.Kind, m.Muted = name, MemberTab, v.Tabs.Muted(mv.Session)
-		b.tab(f, v.Tabs, group, m, mv.Session)
+		b.addTabPositions(f, v.Tabs, group, m, mv.Session)
 	}
 }
 
@@ -209,7 +209,7 @@ func (b *Builder) countdown(deadline protocol.Time, total int64) Countdown {
 	return Countdown{Left: int32(min(left, 1<<31-1)), Total: int32(min(total, 1<<31-1))}
 }
 
-func (b *Builder) chips(f *Frame, m *Member, assignment []byte) {
+func (b *Builder) addChips(f *Frame, m *Member, assignment []byte) {
 	for _, tp := range b.world.Assigned(assignment) {
 		if topic := b.topicIndex(tp.Topic, f); topic >= 0 {
 			for _, p := range tp.Partitions {
@@ -221,7 +221,7 @@ func (b *Builder) chips(f *Frame, m *Member, assignment []byte) {
 
 // addOutsider marks the member of a frozen external client as frozen. If the coordinator has already removed that
 // member, addOutsider adds it as gone.
-func (b *Builder) outsider(group *Group, o *sim.Outsider) {
+func (b *Builder) addOutsider(group *Group, o *sim.Outsider) {
 	if o.Group != group.Name {
 		return
 	}
@@ -242,7 +242,7 @@ func (b *Builder) outsider(group *Group, o *sim.Outsider) {
 }
 
 // fillSimulated completes a member with the state of its simulated consumer.
-func (b *Builder) simulated(f *Frame, group *Group, m *Member, c *sim.Consumer) {
+func (b *Builder) fillSimulated(f *Frame, group *Group, m *Member, c *sim.Consumer) {
 	m.Name, m.Kind, m.Settings = c.Name, MemberSim, c.Settings
 	m.Processed = c.Processed()
 	switch c.State() {
@@ -259,7 +259,7 @@ func (b *Builder) simulated(f *Frame, group *Group, m *Member, c *sim.Consumer) 
 	b.view = c.View()
 	cfg := c.Config()
 	m.InHand = b.view.InHand
-	m.Pending = pending(&b.view)
+	m.Pending = countUncommitted(&b.view)
 	m.Poll = b.countdown(b.view.PollDeadline, cfg.MaxPollIntervalMs)
 	if !b.view.Polling && m.State != MemberJoining {
 		m.Status = sim.Say("stopped polling")
@@ -295,7 +295,7 @@ func (b *Builder) markBusy(f *Frame, c *sim.Consumer) {
 	}
 }
 
-func (b *Builder) tab(f *Frame, tabs Tabs, group *Group, m *Member, s protocol.Session) {
+func (b *Builder) addTabPositions(f *Frame, tabs Tabs, group *Group, m *Member, s protocol.Session) {
 	for _, chip := range m.Chips {
 		id, p := b.topicAt[chip.Topic], protocol.Partition(chip.Partition)
 		if at := tabs.TabPosition(s, id, p); at >= 0 {
@@ -305,7 +305,7 @@ func (b *Builder) tab(f *Frame, tabs Tabs, group *Group, m *Member, s protocol.S
 }
 
 // addNonMember adds a simulated consumer that is currently not a member of its group on the coordinator.
-func (b *Builder) absent(f *Frame, group *Group, c *sim.Consumer) {
+func (b *Builder) addNonMember(f *Frame, group *Group, c *sim.Consumer) {
 	group.Members = extend(group.Members)
 	m, cfg := &group.Members[len(group.Members)-1], c.Config()
 	*m = Member{Name: c.Name, Instance: cfg.GroupInstanceID, Rack: cfg.ClientRack, Kind: MemberSim, State: MemberGone,
@@ -341,7 +341,7 @@ func (b *Builder) absent(f *Frame, group *Group, c *sim.Consumer) {
 		m.Status = sim.Say("leaving")
 	case client.Stable:
 		if m.Status = sim.Say("out of the group, and does not know it"); cfg.Assigned != nil {
-			b.byHand(f, group, m, c)
+			b.fillManualAssignment(f, group, m, c)
 		}
 	default:
 		m.State, m.Status = MemberJoining, sim.Say("asks to join")
@@ -350,14 +350,14 @@ func (b *Builder) absent(f *Frame, group *Group, c *sim.Consumer) {
 
 // fillManualAssignment fills in a consumer that chose its partitions with assign(). The consumer is shown next to
 // the group's members, although it is not a member.
-func (b *Builder) byHand(f *Frame, group *Group, m *Member, c *sim.Consumer) {
+func (b *Builder) fillManualAssignment(f *Frame, group *Group, m *Member, c *sim.Consumer) {
 	m.State = MemberActive
 	for i := range b.view.Partitions {
 		if p := &b.view.Partitions[i]; slices.Contains(b.topicAt, p.ID) {
 			m.Chips = append(m.Chips, Chip{Topic: uint16(slices.Index(b.topicAt, p.ID)), Partition: uint16(p.Partition)})
 		}
 	}
-	b.simulated(f, group, m, c)
+	b.fillSimulated(f, group, m, c)
 	m.Status = sim.Say("reads by hand, outside the group")
 }
 
@@ -367,7 +367,7 @@ func (b *Builder) buildMarks(f *Frame) {
 	e := b.world.Engine()
 	for gi := range f.Groups {
 		group := &f.Groups[gi]
-		b.ownedMarks(f, gi)
+		b.addOwnedMarks(f, gi)
 		b.offsets = e.Offsets(b.groupAt[gi], b.offsets[:0])
 		for i := range b.offsets {
 			o := &b.offsets[i]
@@ -413,7 +413,7 @@ func (b *Builder) addFormer(f *Frame, gi int) {
 }
 
 // addOwnedMarks adds a mark for each partition that a member owns, even if the partition has no committed offset.
-func (b *Builder) ownedMarks(f *Frame, gi int) {
+func (b *Builder) addOwnedMarks(f *Frame, gi int) {
 	members := f.Groups[gi].Members
 	for mi := range members {
 		for _, chip := range members[mi].Chips {

@@ -55,7 +55,7 @@ const spansMost = 64
 
 // update reads the batches that were appended since the last call, limited to the newest tapeCells offsets. It
 // decodes cells only from offset first on, because few records of a fast partition are ever shown.
-func (t *tape) follow(e *engine.Engine, part *engine.PartitionView, first protocol.Offset, open func([]byte) []byte) {
+func (t *tape) update(e *engine.Engine, part *engine.PartitionView, first protocol.Offset, open func([]byte) []byte) {
 	if t.next > part.LogEnd || t.epoch != part.LeaderEpoch {
 		// The log was truncated or re-created, or it has a new leader. Start again.
 		t.drawn, t.next, t.epoch = 0, 0, part.LeaderEpoch
@@ -72,7 +72,7 @@ func (t *tape) follow(e *engine.Engine, part *engine.PartitionView, first protoc
 	at := from
 	t.next = start
 	t.walk(e, start, part.LogEnd, func(h *batch.Header, bytes []byte) {
-		t.take(h, bytes)
+		t.trackTransaction(h, bytes)
 		if t.next = protocol.Offset(h.NextOffset()); t.next > from {
 			at = t.draw(h, bytes, at, open)
 		}
@@ -103,8 +103,8 @@ func (t *tape) walk(e *engine.Engine, from, end protocol.Offset, visit func(h *b
 }
 
 // trackTransaction updates the tape's open and committed transactions for one batch.
-func (t *tape) take(h *batch.Header, bytes []byte) {
-	if commit, ok := marker(h, bytes); ok {
+func (t *tape) trackTransaction(h *batch.Header, bytes []byte) {
+	if commit, ok := parseMarker(h, bytes); ok {
 		t.end(h, commit)
 	} else if h.IsTransactional() && !h.IsControl() {
 		t.begin(h)
@@ -120,7 +120,7 @@ func (t *tape) draw(h *batch.Header, bytes []byte, from protocol.Offset, open fu
 		t.cells[o&(tapeCells-1)] = CellGap
 	}
 	if h.IsControl() {
-		if commit, ok := marker(h, bytes); ok && protocol.Offset(h.BaseOffset) >= from {
+		if commit, ok := parseMarker(h, bytes); ok && protocol.Offset(h.BaseOffset) >= from {
 			t.cells[h.BaseOffset&(tapeCells-1)] = CellAbort
 			if commit {
 				t.cells[h.BaseOffset&(tapeCells-1)] = CellCommit
@@ -145,7 +145,7 @@ func (t *tape) draw(h *batch.Header, bytes []byte, from protocol.Offset, open fu
 }
 
 // parseMarker reports whether a batch is a transaction marker (ok), and whether the marker is a commit.
-func marker(h *batch.Header, bytes []byte) (commit, ok bool) {
+func parseMarker(h *batch.Header, bytes []byte) (commit, ok bool) {
 	if !h.IsControl() {
 		return false, false
 	}

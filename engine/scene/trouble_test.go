@@ -23,7 +23,7 @@ func TestTroubleStaysInSight(t *testing.T) {
 			s.w.OnNote = func(protocol.Time, sim.Tone, string) {} // The world creates notes only if OnNote is set.
 			for line := range strings.Lines(row.Begin) {
 				s.run(strings.TrimSpace(line))
-				said += sim.Plain(s.f.Headline.Text) + "\n" + beside(&s.f)
+				said += sim.Plain(s.f.Headline.Text) + "\n" + secondaryText(&s.f)
 			}
 			for second := range row.Lasts {
 				h, ends := &s.f.Headline, ""
@@ -39,7 +39,7 @@ func TestTroubleStaysInSight(t *testing.T) {
 				if !row.Stage(&s.f) {
 					t.Fatalf("after %d s the stage has no mark for %q", second, row.Says)
 				}
-				if also := beside(&s.f); row.Never != "" && strings.Contains(also, row.Never) {
+				if also := secondaryText(&s.f); row.Never != "" && strings.Contains(also, row.Never) {
 					t.Fatalf("after %d s the headline is %q, but the other text contains the row's Never:\n%s", second, row.Says, also)
 				}
 				s.run("advance 1s")
@@ -56,7 +56,7 @@ func TestTroubleStaysInSight(t *testing.T) {
 				t.Errorf("after the repair: got headline %q, want the trouble to be gone", got)
 			}
 			for range 10 {
-				said += sim.Plain(s.f.Headline.Text) + "\n" + beside(&s.f)
+				said += sim.Plain(s.f.Headline.Text) + "\n" + secondaryText(&s.f)
 				s.run("advance 1s")
 			}
 		})
@@ -69,7 +69,7 @@ func TestTroubleStaysInSight(t *testing.T) {
 }
 
 // secondaryText returns the line below the headline and the status lines of all members.
-func beside(f *scene.Frame) string {
+func secondaryText(f *scene.Frame) string {
 	text := sim.Plain(f.Headline.News) + "\n"
 	for _, g := range f.Groups {
 		for _, m := range g.Members {
@@ -109,7 +109,7 @@ func TestLessonsAskFirst(t *testing.T) {
 	if len(s.f.Troubles) != 1 || s.f.Troubles[0].Ends == "" {
 		t.Fatalf("%+v", s.f.Troubles)
 	}
-	s.b.Forget()
+	s.b.ForgetAnswers()
 	if s.run("show brokers"); len(s.f.Troubles) != 1 || s.f.Troubles[0].Ends != "" {
 		t.Errorf("while the lesson asks: got troubles %+v, want one with an empty Ends", s.f.Troubles)
 	}

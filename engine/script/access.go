@@ -12,8 +12,8 @@ import (
 func accessVerbs() []verb {
 	return []verb{
 		{words: "user", form: "ww", run: user, example: "user c1 alice", same: same{text: "sasl.jaas.config=… username=@2, of @1"}},
-		permit("allow", "Allow"),
-		permit("deny", "Deny"),
+		aclVerb("allow", "Allow"),
+		aclVerb("deny", "Deny"),
 		{words: "acl remove", form: "|www", settings: "host", run: removeACLs, example: "acl remove alice Read topic:orders",
 			same: same{text: "kafka-acls" + server + " --remove --allow-principal User:@2 --operation @3 # @4"}},
 		{words: "quota", form: "|w", settings: "user producer_byte_rate consumer_byte_rate request_percentage", run: quota,
@@ -42,52 +42,52 @@ var (
 )
 
 // parseACL parses words such as "alice Read topic:orders". A resource name that ends with * is a prefix pattern.
-func (r *Runner) rule(words []string, a *args) (rule protocol.ACL) {
-	rule = protocol.ACL{Host: "*", Pattern: "Literal"}
+func (r *Runner) parseACL(words []string, a *args) (parseACL protocol.ACL) {
+	parseACL = protocol.ACL{Host: "*", Pattern: "Literal"}
 	if host, ok := a.setting("host"); ok {
-		rule.Host = host
+		parseACL.Host = host
 	}
 	for i, word := range words {
 		switch i {
 		case 0:
-			rule.Principal = principal(word)
+			parseACL.Principal = principal(word)
 		case 1:
 			for _, o := range tools.Operations {
 				if ascii.Lower(o) == ascii.Lower(word) {
-					rule.Operation = o
+					parseACL.Operation = o
 				}
 			}
-			if rule.Operation == "" {
+			if parseACL.Operation == "" {
 				r.fail(sim.Say("{0} is not an operation: there are {1}", clip(word), strings.Join(tools.Operations[:], ", ")))
 			}
 		case 2:
 			kind, name, _ := strings.Cut(word, ":")
 			for _, k := range resources {
 				if full, ok := strings.CutPrefix(k, kind+":"); ok {
-					rule.Resource, rule.Name = full, name
+					parseACL.Resource, parseACL.Name = full, name
 				}
 			}
 			if stem, ok := strings.CutSuffix(name, "*"); ok && stem != "" {
-				rule.Name, rule.Pattern = stem, "Prefixed"
+				parseACL.Name, parseACL.Pattern = stem, "Prefixed"
 			}
-			if rule.Resource == "Cluster" {
-				rule.Name = "kafka-cluster"
+			if parseACL.Resource == "Cluster" {
+				parseACL.Name = "kafka-cluster"
 			}
-			if rule.Resource == "" || rule.Name == "" {
+			if parseACL.Resource == "" || parseACL.Name == "" {
 				r.fail(sim.Say("{0} is not a resource: write topic:orders, topic:ord*, group:billing, transactional-id:t1 or cluster", clip(word)))
 			}
 		}
 	}
-	return rule
+	return parseACL
 }
 
-func permit(second, permission string) verb {
+func aclVerb(second, permission string) verb {
 	words := "acl " + second
 	return verb{words: words, form: "www", settings: "host", example: words + " alice Read topic:orders",
 		same: same{write: func(l *Line) string {
 			var r Runner
 			a := args{Line: l, words: l.Words[2:]}
-			rule := r.rule(a.words, &a)
+			rule := r.parseACL(a.words, &a)
 			text := "kafka-acls" + server + " --add --" + second + "-principal " + arg(rule.Principal) + " --operation " + arg(rule.Operation)
 			switch {
 			case rule.Resource == "Cluster":
@@ -99,20 +99,20 @@ func permit(second, permission string) verb {
 			return text + " --" + kind + " " + arg(rule.Name)
 		}},
 		run: func(r *Runner, a *args) {
-			rule := r.rule(a.words, a)
+			rule := r.parseACL(a.words, a)
 			rule.Permission = permission
 			if r.err == nil {
-				r.codesCall(&protocol.CreateACLs{Rules: []protocol.ACL{rule}})
+				r.callForCodes(&protocol.CreateACLs{Rules: []protocol.ACL{rule}})
 			}
 		}}
 }
 
 // callForCodes sends a command whose reply is a list of error codes. The line fails with the first error.
-func (r *Runner) codesCall(cmd protocol.Command) {
-	r.refused(r.World.Call(cmd, func(reply *protocol.Reply) {
+func (r *Runner) callForCodes(cmd protocol.Command) {
+	r.failWithCode(r.World.Call(cmd, func(reply *protocol.Reply) {
 		if body, ok := reply.Body.(*protocol.CodesReply); ok {
 			for _, code := range body.Codes {
-				r.refused(code, refuses)
+				r.failWithCode(code, refuses)
 			}
 		}
 	}), refuses)
@@ -121,7 +121,7 @@ func (r *Runner) codesCall(cmd protocol.Command) {
 // removeACLs deletes the ACLs that match the line's principal, operation and resource. A missing word matches
 // everything.
 func removeACLs(r *Runner, a *args) {
-	filter := r.rule(a.words, a)
+	filter := r.parseACL(a.words, a)
 	if filter.Resource == "" {
 		filter.Pattern = "Any"
 	}
@@ -129,7 +129,7 @@ func removeACLs(r *Runner, a *args) {
 		filter.Host = ""
 	}
 	if r.err == nil {
-		r.refused(r.World.Call(&protocol.DeleteACLs{Filters: []protocol.ACL{filter}}, nil), refuses)
+		r.failWithCode(r.World.Call(&protocol.DeleteACLs{Filters: []protocol.ACL{filter}}, nil), refuses)
 	}
 }
 
@@ -151,6 +151,6 @@ func quota(r *Runner, a *args) {
 		r.fail(sim.Say("quota needs a client or a user, and a limit, as in: quota p1 producer_byte_rate=1000"))
 	}
 	if r.err == nil {
-		r.codesCall(cmd)
+		r.callForCodes(cmd)
 	}
 }

@@ -40,7 +40,7 @@ const (
 )
 
 // resolveArgs looks up the arguments of a line. The line fails if an argument names something that does not exist.
-func (r *Runner) look(v *verb, l *Line) *args {
+func (r *Runner) resolveArgs(v *verb, l *Line) *args {
 	a := &args{Line: l, words: l.Words[v.count():]}
 	if v.form == anyWords {
 		return a
@@ -82,7 +82,7 @@ func (a *args) word(i int) string {
 func (r *Runner) topic(name string) *engine.TopicView {
 	t, ok := r.World.Engine().Topic(name)
 	if !ok {
-		r.lack(r.noTopic(name))
+		r.failUnmet(r.noTopic(name))
 		return nil
 	}
 	return &t
@@ -91,7 +91,7 @@ func (r *Runner) topic(name string) *engine.TopicView {
 func (r *Runner) noTopic(name string) string {
 	m := missing{what: sim.Say("topic"), name: name}
 	r.World.Engine().Topics(func(t engine.TopicView) bool {
-		m.is(t.Name)
+		m.addCandidate(t.Name)
 		return true
 	})
 	return m.text()
@@ -110,7 +110,7 @@ func (r *Runner) place(text string) *place {
 	}
 	v, ok := r.World.Engine().Partition(t.ID, p)
 	if !ok {
-		r.lack(sim.Say("there is no {0}: {1} has the partitions 0 to {2}", clip(text), name, itoa(int64(t.Partitions)-1)))
+		r.failUnmet(sim.Say("there is no {0}: {1} has the partitions 0 to {2}", clip(text), name, itoa(int64(t.Partitions)-1)))
 		return nil
 	}
 	return &place{protocol.TopicPartition{Topic: name, Partition: p}, t.ID, v}
@@ -120,7 +120,7 @@ func (r *Runner) place(text string) *place {
 func (r *Runner) group(name string) *engine.GroupView {
 	g, ok := r.World.Engine().Group(name)
 	if !ok {
-		r.lack(r.noGroup(name))
+		r.failUnmet(r.noGroup(name))
 		return nil
 	}
 	return &g
@@ -129,7 +129,7 @@ func (r *Runner) group(name string) *engine.GroupView {
 func (r *Runner) noGroup(name string) string {
 	m := missing{what: sim.Say("group"), name: name}
 	r.World.Engine().Groups(func(g engine.GroupView) bool {
-		m.is(g.Name)
+		m.addCandidate(g.Name)
 		return true
 	})
 	return m.text()
@@ -140,12 +140,12 @@ func (r *Runner) consumer(name string) *sim.Consumer {
 	if c == nil {
 		m := missing{what: sim.Say("consumer"), name: name}
 		for _, c := range r.World.Consumers() {
-			m.is(c.Name)
+			m.addCandidate(c.Name)
 		}
 		if group := r.groupOfOutsider(name); group != "" {
 			r.fail(clip(name) + " is run from elsewhere: what works on it is member freeze " + group + " " + clip(name) + ", and member thaw")
 		}
-		r.lack(m.text())
+		r.failUnmet(m.text())
 	}
 	return c
 }
@@ -155,9 +155,9 @@ func (r *Runner) producer(name string) *sim.Producer {
 	if p == nil {
 		m := missing{what: sim.Say("producer"), name: name}
 		for _, p := range r.World.Producers() {
-			m.is(p.Name)
+			m.addCandidate(p.Name)
 		}
-		r.lack(m.text())
+		r.failUnmet(m.text())
 	}
 	return p
 }
@@ -168,7 +168,7 @@ type missing struct {
 	n                int
 }
 
-func (m *missing) is(name string) {
+func (m *missing) addCandidate(name string) {
 	if m.n++; m.n <= 12 {
 		m.list += ", " + clip(name)
 	}

@@ -12,17 +12,17 @@ func brokerVerbs() []verb {
 	return []verb{
 		{words: "cluster", settings: "*", run: cluster, time: true, example: "cluster brokers=3 racks=a,b,c",
 			same: same{text: "kafka-storage format, and kafka-server-start for each broker"}},
-		onBroker("crash", "|w", " unsynced", "kill -9, of the process of broker @2", func(a *args) protocol.Command {
+		brokerVerb("crash", "|w", " unsynced", "kill -9, of the process of broker @2", func(a *args) protocol.Command {
 			return &protocol.CrashBroker{Broker: a.broker, LoseUnsynced: a.word(1) == "unsynced"}
 		}),
-		onBroker("stop", "", "", "kafka-server-stop, on broker @2", func(a *args) protocol.Command { return &protocol.StopBroker{Broker: a.broker} }),
-		onBroker("start", "", "", "kafka-server-start server.properties, on broker @2", func(a *args) protocol.Command {
+		brokerVerb("stop", "", "", "kafka-server-stop, on broker @2", func(a *args) protocol.Command { return &protocol.StopBroker{Broker: a.broker} }),
+		brokerVerb("start", "", "", "kafka-server-start server.properties, on broker @2", func(a *args) protocol.Command {
 			return &protocol.StartBroker{Broker: a.broker}
 		}),
-		onBroker("pause", "", "", "kill -STOP, of the process of broker @2", func(a *args) protocol.Command {
+		brokerVerb("pause", "", "", "kill -STOP, of the process of broker @2", func(a *args) protocol.Command {
 			return &protocol.PauseBroker{Broker: a.broker}
 		}),
-		onBroker("resume", "", "", "kill -CONT, of the process of broker @2", func(a *args) protocol.Command {
+		brokerVerb("resume", "", "", "kill -CONT, of the process of broker @2", func(a *args) protocol.Command {
 			return &protocol.ResumeBroker{Broker: a.broker}
 		}),
 		{words: "broker slow", form: "bw", run: slowBroker, example: "broker slow 102 200ms",
@@ -71,7 +71,7 @@ func cluster(r *Runner, a *args) {
 }
 
 // brokerVerb returns the verb "broker <second>", which sends the command from cmd for one broker.
-func onBroker(second, form, more, text string, cmd func(a *args) protocol.Command) verb {
+func brokerVerb(second, form, more, text string, cmd func(a *args) protocol.Command) verb {
 	words := "broker " + second
 	return verb{words: words, form: "b" + form, example: words + " 102" + more, same: same{text: text}, run: func(r *Runner, a *args) {
 		if a.word(1) != "" && a.word(1) != "unsynced" {
@@ -109,7 +109,7 @@ func (r *Runner) brokerCall(cmd protocol.Command, doing string) {
 	case protocol.InvalidConfig:
 		text = sim.Say("a setting is not known to this cluster, or its value is out of range")
 	}
-	r.refused(code, or(reason, text))
+	r.failWithCode(code, or(reason, text))
 }
 
 // allBrokers is the word that selects every broker in a line.
@@ -182,10 +182,10 @@ func (r *Runner) partitionsCall(cmd protocol.Command) {
 			list = body.Partitions
 		}
 	})
-	r.refused(code, refuses)
+	r.failWithCode(code, refuses)
 	for _, p := range list {
 		if p.Code != protocol.ElectionNotNeeded || len(list) == 1 {
-			r.refused(p.Code, sim.Say("{0} ({1})", partitionRefusal(p.Code), protocol.TopicPartition{Topic: p.Topic, Partition: p.Partition}.String()))
+			r.failWithCode(p.Code, sim.Say("{0} ({1})", partitionRefusal(p.Code), protocol.TopicPartition{Topic: p.Topic, Partition: p.Partition}.String()))
 		}
 	}
 }
@@ -224,9 +224,9 @@ func deleteRecords(r *Runner, a *args) {
 	if r.err == nil {
 		code := r.World.Call(&cmd, nil)
 		if code.Retriable() {
-			r.refused(code, notNow)
+			r.failWithCode(code, notNow)
 		}
-		r.refused(code, sim.Say("records go up to an offset between log start and high watermark, and not from a topic that is only compacted"))
+		r.failWithCode(code, sim.Say("records go up to an offset between log start and high watermark, and not from a topic that is only compacted"))
 	}
 }
 

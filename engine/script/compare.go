@@ -16,7 +16,7 @@ func compareVerbs() []verb {
 		{words: "compare end", time: true, run: func(r *Runner, _ *args) { r.beside = nil }, example: "compare end"},
 		{words: "other", form: anyWords, settings: "*", time: true, example: "other broker crash 102",
 			// Run handles "other" itself, before it parses the line.
-			run: func(r *Runner, _ *args) { r.noOther() }},
+			run: func(r *Runner, _ *args) { r.failNoOther() }},
 	}
 }
 
@@ -49,7 +49,7 @@ func (r *Runner) Other() (w *sim.World, what string) {
 
 // SyncOther moves the comparison run to the time of this run, with about budget units of work at most. It reports
 // whether the comparison run has reached that time.
-func (r *Runner) Follow(budget int) bool {
+func (r *Runner) SyncOther(budget int) bool {
 	if r.beside == nil {
 		return true
 	}
@@ -62,8 +62,8 @@ func (r *Runner) Follow(budget int) bool {
 
 // syncOtherOrFail calls SyncOther with the budget of one line. The line fails if the comparison run does not reach
 // the current time.
-func (r *Runner) inStep() bool {
-	if !r.Follow(r.budget()) {
+func (r *Runner) syncOtherOrFail() bool {
+	if !r.SyncOther(r.budget()) {
 		r.fail(sim.Say("too much happens in the other run: its time stopped at {0}", seconds(r.beside.run.World.Now())))
 	}
 	return r.err == nil
@@ -114,7 +114,7 @@ func (r *Runner) compare(b *beside, branch int) {
 			return
 		}
 		w.Advance(at, r.budget())
-		changed, err := b.do(line)
+		changed, err := b.runRewritten(line)
 		r.check(err)
 		if changed {
 			differ++
@@ -127,14 +127,14 @@ func (r *Runner) compare(b *beside, branch int) {
 		return
 	}
 	r.beside = b
-	if r.inStep() && b.change != nil {
+	if r.syncOtherOrFail() && b.change != nil {
 		r.say(sim.Say("{0} of this run so far would be different", sim.Count(int64(differ), "line")))
 	}
 }
 
 // runRewritten runs a line in the comparison run, with the changed settings if the line accepts them. changed
 // reports whether the rewritten line was used.
-func (b *beside) do(line string) (changed bool, err error) {
+func (b *beside) runRewritten(line string) (changed bool, err error) {
 	if other, certain := b.rewrite(line); other != line {
 		if _, err = b.run.Run(other); err == nil || certain {
 			return true, err
@@ -176,34 +176,34 @@ func (b *beside) rewrite(line string) (other string, certain bool) {
 }
 
 // runInOther repeats a line that changed this world in the comparison run. "clear" ends the comparison instead.
-func (r *Runner) inOther(line string) {
+func (r *Runner) runInOther(line string) {
 	if line == "clear" {
 		r.beside = nil
 		return
 	}
-	if r.inStep() {
-		if _, err := r.beside.do(line); err != nil {
-			r.say(sim.Say("in the other run: {0}", Told(err)))
+	if r.syncOtherOrFail() {
+		if _, err := r.beside.runRewritten(line); err != nil {
+			r.say(sim.Say("in the other run: {0}", ErrorPhrase(err)))
 		}
 	}
 }
 
-func (r *Runner) noOther() {
+func (r *Runner) failNoOther() {
 	r.fail(sim.Say("there is no second run yet: compare set acks=all starts one, and so does compare begin"))
 }
 
 // runOnlyInOther runs a line in the comparison run only.
-func (r *Runner) onlyOther(line string) {
+func (r *Runner) runOnlyInOther(line string) {
 	b := r.beside
 	if b == nil {
-		r.noOther()
+		r.failNoOther()
 		return
 	}
 	if l, err := Parse(line); err == nil && len(l.Words) > 0 && (l.Words[0] == "compare" || l.Words[0] == "other") {
 		r.fail(sim.Say("only two runs can be compared at a time"))
 		return
 	}
-	if !r.inStep() {
+	if !r.syncOtherOrFail() {
 		return
 	}
 	output, err := b.run.Run(line)
@@ -211,13 +211,13 @@ func (r *Runner) onlyOther(line string) {
 		r.say(output)
 	}
 	if r.check(err) {
-		b.keep(timed{r.World.Now(), "other " + line})
-		r.inStep()
+		b.addExclusiveLine(timed{r.World.Now(), "other " + line})
+		r.syncOtherOrFail()
 	}
 }
 
 // addExclusiveLine records a line that ran only in the comparison run. It keeps b.only sorted by time.
-func (b *beside) keep(t timed) {
+func (b *beside) addExclusiveLine(t timed) {
 	i := len(b.only)
 	for i > 0 && b.only[i-1].at > t.at {
 		i--
@@ -241,7 +241,7 @@ func (b *beside) lines() (begin string, only []timed) {
 // compareShow prints the statistics of both runs side by side.
 func compareShow(r *Runner, _ *args) {
 	if r.beside == nil {
-		r.noOther()
+		r.failNoOther()
 		return
 	}
 	r.row("", "this run", "the other", r.beside.what)

@@ -25,11 +25,11 @@ const candidatesMost = 60
 // completes verbs, Kafka's tools, the names of things in the world (topics, groups, clients, brokers), and the
 // names and values of settings.
 func (r *Runner) Complete(line string) (word string, list []Candidate) {
-	learn.Do(learnVerbs)
+	verbsOnce.Do(loadVerbs)
 	c := completion{r: r, e: r.World.Engine()}
 	line = strings.TrimPrefix(strings.TrimLeft(line, " \t$"), "fails ")
 	tool := tools.IsLine(line)
-	plain, open := withoutQuotes(line, tool)
+	plain, open := maskQuoted(line, tool)
 	if open {
 		return "", nil // the line ends inside quotes: nothing to complete
 	}
@@ -40,19 +40,19 @@ func (r *Runner) Complete(line string) (word string, list []Candidate) {
 	}
 	switch {
 	case len(words) == 0:
-		c.nouns()
+		c.addNouns()
 	case tool:
-		c.tool(words)
+		c.completeTool(words)
 	default:
-		c.verb(words)
+		c.completeVerb(words)
 	}
 	return c.word, c.list
 }
 
 // LooksLikeCommand reports whether text begins like a script line: a known command or one of Kafka's tools,
 // followed by more text.
-func Begins(text string) bool {
-	learn.Do(learnVerbs)
+func LooksLikeCommand(text string) bool {
+	verbsOnce.Do(loadVerbs)
 	first, rest, _ := strings.Cut(text, " ")
 	return rest != "" && (tools.IsLine(text) || lists.Any(len(verbs), func(i int) bool { return verbs[i].noun() == first }))
 }
@@ -60,7 +60,7 @@ func Begins(text string) bool {
 // maskQuoted returns the line with each byte of quoted text, including the quotes, replaced by "_". Quoted blanks
 // and signs then have no special meaning. open reports whether the line ends inside quotes. The line of a Kafka
 // tool follows shell rules, so single quotes count there too.
-func withoutQuotes(line string, tool bool) (plain string, open bool) {
+func maskQuoted(line string, tool bool) (plain string, open bool) {
 	bytes, quote := []byte(line), byte(0)
 	for i := 0; i < len(bytes); i++ {
 		c := bytes[i]
@@ -82,7 +82,7 @@ func withoutQuotes(line string, tool bool) (plain string, open bool) {
 
 // tableValue returns the value for word in a table of key-value pairs, or "" if the key is missing. The tables are
 // not maps because a map would have to be built at startup.
-func look(table [][2]string, word string) string {
+func tableValue(table [][2]string, word string) string {
 	for i := range table {
 		if table[i][0] == word {
 			return table[i][1]
@@ -118,7 +118,7 @@ func (c *completion) addAll(before string, words []string) {
 	}
 }
 
-func (c *completion) nouns() {
+func (c *completion) addNouns() {
 	for i := range verbs {
 		c.add(verbs[i].noun(), verbs[i].example)
 	}
@@ -128,7 +128,7 @@ func (c *completion) nouns() {
 }
 
 // completeVerb completes a script line that is not a call of a Kafka tool.
-func (c *completion) verb(words []string) {
+func (c *completion) completeVerb(words []string) {
 	if words[0] == "goal" && len(words) > 1 { // after its sentence, a goal has the same syntax as expect
 		words = words[1:]
 		words[0] = "expect"
@@ -157,17 +157,17 @@ func (c *completion) verb(words []string) {
 	least, more, _ := strings.Cut(v.form, "|")
 	if n < len(least)+len(more) && n == len(given) && !strings.Contains(c.word, "=") {
 		kind := (least + more)[n]
-		kinds := look(wordKinds[:], v.words)
+		kinds := tableValue(wordKinds[:], v.words)
 		if v.words == "why" && n > 0 {
-			kinds = "?" + look(whyKinds[:], given[0])
+			kinds = "?" + tableValue(whyKinds[:], given[0])
 		}
 		if n < len(kinds) {
 			kind = kinds[n]
 		}
-		c.names(kind, v.noun())
+		c.addNames(kind, v.noun())
 	}
 	if n >= len(least) {
-		c.settings(v, given)
+		c.completeSettings(v, given)
 	}
 }
 
@@ -197,7 +197,7 @@ var whyKinds = [...][2]string{{"record", "p"}, {"partition", "p"}, {"hw", "p"}, 
 	{"topic", "t"}, {"producer", "d"}, {"broker", "b"}}
 
 // addNames adds as candidates all names of the given kind, such as all topics or all brokers.
-func (c *completion) names(kind byte, noun string) {
+func (c *completion) addNames(kind byte, noun string) {
 	w := c.r.World
 	switch kind {
 	case isTopic, isPartition:
@@ -229,23 +229,23 @@ func (c *completion) names(kind byte, noun string) {
 				c.add(p.Name, p.Generator().Topic)
 			}
 		}
-		for _, name := range c.e.Connected(sim.WireBase) {
+		for _, name := range c.e.ClientIDsFrom(sim.WireBase) {
 			if kind == isClient {
 				c.add(name, "a Kafka client")
 			}
 		}
 		if kind == isPlace {
-			c.names(isBroker, noun)
+			c.addNames(isBroker, noun)
 		}
 	case isBroker:
 		for _, b := range c.e.Brokers(nil) {
 			c.add(brokerText(b.ID), brokerStates[b.State])
 		}
 	case isChosen:
-		c.names(isBroker, noun)
+		c.addNames(isBroker, noun)
 		c.addAll("", strings.Fields(sim.Requests))
 	case isNew:
-		c.add(c.free(noun), "")
+		c.add(c.nextFreeName(noun), "")
 	case isSwitch:
 		c.addAll("", []string{"on", "off"})
 	case isNoun:
@@ -269,7 +269,7 @@ func (c *completion) names(kind byte, noun string) {
 }
 
 // nextFreeName returns the first unused client name for a noun, such as c3 for "consumer" or p2 for "producer".
-func (c *completion) free(noun string) string {
+func (c *completion) nextFreeName(noun string) string {
 	for n := int64(1); ; n++ {
 		name := noun[:1] + itoa(n)
 		if c.r.World.Consumer(name) == nil && c.r.World.Producer(name) == nil {
@@ -279,18 +279,18 @@ func (c *completion) free(noun string) string {
 }
 
 // completeSettings completes the name or the value of a name=value setting.
-func (c *completion) settings(v *verb, given []string) {
+func (c *completion) completeSettings(v *verb, given []string) {
 	name, value, is := strings.Cut(c.word, "=")
 	if is {
 		prefix, last := "", strings.LastIndexByte(value, ',')
 		if last >= 0 {
 			prefix = value[:last+1]
 		}
-		c.values(v.noun(), name, name+"="+prefix)
+		c.addValues(v.noun(), name, name+"="+prefix)
 		return
 	}
 	used := " " + strings.Join(given, " ")
-	c.keys(v, func(name, hint string) {
+	c.visitSettings(v, func(name, hint string) {
 		if !strings.Contains(used, " "+name+"=") {
 			c.add(name+"=", hint)
 		}
@@ -299,31 +299,31 @@ func (c *completion) settings(v *verb, given []string) {
 
 // nonKafkaSettings lists, for each verb, the settings that exist only in Partita. All other settings of these
 // verbs are Kafka settings.
-var ours = [...][2]string{
+var nonKafkaSettings = [...][2]string{
 	{"consumer add", "group topics assign process commit sink host"}, {"share add", "group topics process acknowledge"},
 	{"producer add", "topic rate keys value transaction"}, {"topic create", "partitions replication replicas"}, {"cluster", "brokers racks latency date"},
 }
 
 // visitSettings calls visit for each setting of a verb: first Partita's own settings, then the Kafka settings with
 // their defaults.
-func (c *completion) keys(v *verb, visit func(name, hint string)) {
+func (c *completion) visitSettings(v *verb, visit func(name, hint string)) {
 	if v.settings != "*" {
 		for _, name := range strings.Fields(v.settings) {
 			visit(name, "")
 		}
 		return
 	}
-	for _, name := range strings.Fields(look(ours[:], v.words)) {
+	for _, name := range strings.Fields(tableValue(nonKafkaSettings[:], v.words)) {
 		visit(name, noKafkaSetting)
 	}
-	c.kafka(v.noun(), visit)
+	c.visitKafkaSettings(v.noun(), visit)
 }
 
 const noKafkaSetting = "no Kafka setting"
 
 // visitKafkaSettings calls visit with the name and default of each Kafka setting of a consumer, producer, topic or
 // broker, as selected by noun.
-func (c *completion) kafka(noun string, visit func(name, hint string)) {
+func (c *completion) visitKafkaSettings(noun string, visit func(name, hint string)) {
 	switch noun {
 	case "consumer", "share":
 		cfg := client.DefaultConsumerConfig()
@@ -347,18 +347,18 @@ func (c *completion) kafka(noun string, visit func(name, hint string)) {
 }
 
 // addValues adds the possible values of a setting as candidates. Each candidate gets the prefix before.
-func (c *completion) values(noun, name, before string) {
+func (c *completion) addValues(noun, name, before string) {
 	was := c.word
 	rest := strings.TrimPrefix(c.word, before)
 	c.word = rest
 	from := len(c.list)
 	switch name {
 	case "topics", "topic", "output":
-		c.names(isTopic, noun)
+		c.addNames(isTopic, noun)
 	case "assign":
-		c.names(isPartition, noun)
+		c.addNames(isPartition, noun)
 	case "group":
-		c.names(isGroup, noun)
+		c.addNames(isGroup, noun)
 	case "sink":
 		c.addAll("", []string{"plain", "idempotent"})
 	case "direction":
@@ -374,9 +374,9 @@ func (c *completion) values(noun, name, before string) {
 		cfg := client.DefaultProducerConfig()
 		c.addAll("", cfg.Choices(name))
 	case "topic":
-		c.words(setting.TopicRules(), name)
+		c.addChoices(setting.TopicRules(), name)
 	default:
-		c.words(c.e.BrokerConfigs(0), name)
+		c.addChoices(c.e.BrokerConfigs(0), name)
 	}
 	for i := from; i < len(c.list); i++ {
 		c.list[i].Text = before + c.list[i].Text
@@ -384,7 +384,7 @@ func (c *completion) values(noun, name, before string) {
 	c.word = was
 }
 
-func (c *completion) words(list []protocol.DescribedConfig, name string) {
+func (c *completion) addChoices(list []protocol.DescribedConfig, name string) {
 	for i := range list {
 		if list[i].Name == name {
 			c.addAll("", list[i].Words)

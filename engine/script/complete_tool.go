@@ -8,7 +8,7 @@ import (
 )
 
 // completeTool completes the command line of a Kafka tool. The line may begin with "echo … |".
-func (c *completion) tool(words []string) {
+func (c *completion) completeTool(words []string) {
 	if words[0] == "echo" {
 		pipe := 1
 		for pipe < len(words) && words[pipe] != "|" {
@@ -37,18 +37,18 @@ func (c *completion) tool(words []string) {
 	}
 	name, _ := tools.CutName(words[0])
 	if t := tools.Find(name); t != nil {
-		c.flags(t, words[1:])
+		c.completeFlags(t, words[1:])
 	}
 }
 
-func (c *completion) flags(t *tools.Tool, given []string) {
+func (c *completion) completeFlags(t *tools.Tool, given []string) {
 	if t.Name == "kcat" {
-		c.kcat(given)
+		c.completeKcat(given)
 		return
 	}
 	if n := len(given); n > 0 && strings.HasPrefix(given[n-1], "--") {
 		if kind := t.Kind(given[n-1][2:]); kind == tools.Value || kind == tools.Values {
-			c.flagValue(given[n-1][2:], given)
+			c.completeFlagValue(given[n-1][2:], given)
 			return
 		}
 	}
@@ -56,7 +56,7 @@ func (c *completion) flags(t *tools.Tool, given []string) {
 		word := c.word
 		c.word = word[len(name)+1:]
 		from := len(c.list)
-		c.flagValue(name[2:], given)
+		c.completeFlagValue(name[2:], given)
 		for i := from; i < len(c.list); i++ {
 			c.list[i].Text = name + "=" + c.list[i].Text
 		}
@@ -75,7 +75,7 @@ func (c *completion) flags(t *tools.Tool, given []string) {
 }
 
 // completeFlagValue completes the value of a command-line flag.
-func (c *completion) flagValue(flag string, given []string) {
+func (c *completion) completeFlagValue(flag string, given []string) {
 	after := func(name string) string {
 		for i, w := range given {
 			if w == "--"+name && i+1 < len(given) {
@@ -86,18 +86,18 @@ func (c *completion) flagValue(flag string, given []string) {
 	}
 	switch flag {
 	case "topic":
-		c.names(isTopic, "")
+		c.addNames(isTopic, "")
 	case "group":
-		c.names(isGroup, "")
+		c.addNames(isGroup, "")
 	case "broker":
-		c.names(isBroker, "")
+		c.addNames(isBroker, "")
 	case "entity-type":
 		c.addAll("", []string{"topics", "brokers"})
 	case "entity-name":
 		if after("entity-type") == "brokers" {
-			c.names(isBroker, "")
+			c.addNames(isBroker, "")
 		} else {
-			c.names(isTopic, "")
+			c.addNames(isTopic, "")
 		}
 	case "election-type":
 		c.addAll("", []string{"preferred", "unclean"})
@@ -110,7 +110,7 @@ func (c *completion) flagValue(flag string, given []string) {
 	case "group-type":
 		c.addAll("", []string{"classic", "consumer", "share"})
 	case "broker-id":
-		c.names(isBroker, "")
+		c.addNames(isBroker, "")
 	case "property", "reader-property", "formatter-property":
 		c.addAll("", strings.Fields("parse.key=true key.separator=: null.marker= print.key=true print.offset=true print.partition=true print.timestamp=true print.value="))
 	case "partition":
@@ -129,31 +129,31 @@ func (c *completion) flagValue(flag string, given []string) {
 		if after("entity-type") == "brokers" || after("broker") != "" {
 			noun = "broker"
 		}
-		c.configs(flag, noun)
+		c.completeConfigs(flag, noun)
 	}
 }
 
 // completeConfigs completes a flag value that is a comma-separated list of name=value settings.
-func (c *completion) configs(flag, noun string) {
+func (c *completion) completeConfigs(flag, noun string) {
 	if flag == "producer-property" || flag == "consumer-property" {
 		noun = strings.TrimSuffix(flag, "-property")
 	}
 	before := c.word[:strings.LastIndexByte(c.word, ',')+1]
 	name, _, is := strings.Cut(c.word[len(before):], "=")
 	if is {
-		c.values(noun, name, before+name+"=")
+		c.addValues(noun, name, before+name+"=")
 		return
 	}
 	equals := "="
 	if flag == "delete-config" {
 		equals = ""
 	}
-	c.kafka(noun, func(name, hint string) { c.add(before+name+equals, hint) })
+	c.visitKafkaSettings(noun, func(name, hint string) { c.add(before+name+equals, hint) })
 }
 
-func (c *completion) kcat(given []string) {
+func (c *completion) completeKcat(given []string) {
 	if n := len(given); n > 0 && given[n-1] == "-t" {
-		c.names(isTopic, "")
+		c.addNames(isTopic, "")
 		return
 	}
 	for i, flag := range []string{"-P", "-C", "-L", "-t", "-p", "-o", "-c", "-K", "-f", "-b"} {

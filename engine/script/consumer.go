@@ -20,30 +20,30 @@ func consumerVerbs() []verb {
 			same: same{text: "kafka-console-share-consumer" + server, props: " --consumer-property ",
 				flags: "topics=--topic group=--group process= acknowledge="}},
 		{words: "consumer set", form: "c", settings: "*", run: setConsumer, example: "consumer set c1 process=2s", same: same{write: sameConsumer}},
-		process("leave", "consumer.close()", (*sim.World).Close, sim.Running),
-		process("crash", "kill -9, of the process of @2", (*sim.World).Crash, sim.Running, sim.Frozen),
-		process("restart", "a new process of @2", (*sim.World).Restart, sim.Running, sim.Frozen, sim.Crashed, sim.Left),
-		process("freeze", "kill -STOP, of the process of @2", (*sim.World).Freeze, sim.Running),
-		process("thaw", "kill -CONT, of the process of @2", (*sim.World).Thaw, sim.Frozen),
-		process("remove", "consumer.close()", (*sim.World).Remove, sim.Running, sim.Frozen, sim.Crashed, sim.Left),
-		application("stop", "no consumer.poll() for a while", "", func(m *client.Consumer, _ *call) error {
+		processVerb("leave", "consumer.close()", (*sim.World).Close, sim.Running),
+		processVerb("crash", "kill -9, of the process of @2", (*sim.World).Crash, sim.Running, sim.Frozen),
+		processVerb("restart", "a new process of @2", (*sim.World).Restart, sim.Running, sim.Frozen, sim.Crashed, sim.Left),
+		processVerb("freeze", "kill -STOP, of the process of @2", (*sim.World).Freeze, sim.Running),
+		processVerb("thaw", "kill -CONT, of the process of @2", (*sim.World).Thaw, sim.Frozen),
+		processVerb("remove", "consumer.close()", (*sim.World).Remove, sim.Running, sim.Frozen, sim.Crashed, sim.Left),
+		applicationVerb("stop", "no consumer.poll() for a while", "", func(m *client.Consumer, _ *call) error {
 			m.StopPolling(true)
 			return nil
 		}),
-		application("poll", "consumer.poll(Duration.ofMillis(500))", "", func(m *client.Consumer, _ *call) error {
+		applicationVerb("poll", "consumer.poll(Duration.ofMillis(500))", "", func(m *client.Consumer, _ *call) error {
 			m.StopPolling(false)
 			return nil
 		}),
-		application("commit", "consumer.commitSync()", "", func(m *client.Consumer, a *call) error {
+		applicationVerb("commit", "consumer.commitSync()", "", func(m *client.Consumer, a *call) error {
 			return m.Commit(a.now)
 		}),
-		application("seek", "consumer.seek($3, @4)", " orders-0 5", func(m *client.Consumer, a *call) error {
+		applicationVerb("seek", "consumer.seek($3, @4)", " orders-0 5", func(m *client.Consumer, a *call) error {
 			return m.Seek(a.now, a.Topic, a.Partition, a.offset)
 		}),
-		application("pause", "consumer.pause(List.of($3))", " orders-0", func(m *client.Consumer, a *call) error {
+		applicationVerb("pause", "consumer.pause(List.of($3))", " orders-0", func(m *client.Consumer, a *call) error {
 			return m.Pause(a.now, a.Topic, a.Partition)
 		}),
-		application("resume", "consumer.resume(List.of($3))", " orders-0", func(m *client.Consumer, a *call) error {
+		applicationVerb("resume", "consumer.resume(List.of($3))", " orders-0", func(m *client.Consumer, a *call) error {
 			return m.Resume(a.now, a.Topic, a.Partition)
 		}),
 	}
@@ -72,17 +72,17 @@ var stateNames = [...]string{sim.Running: "running", sim.Frozen: "frozen", sim.C
 
 // processVerb returns a verb that acts on a consumer's process, such as "consumer crash". The verb fails unless
 // the process is in one of the states in from.
-func process(second, text string, do func(*sim.World, *sim.Consumer), from ...sim.State) verb {
+func processVerb(second, text string, do func(*sim.World, *sim.Consumer), from ...sim.State) verb {
 	words := "consumer " + second
 	return verb{words: words, form: "c", example: words + " c1", same: same{text: text}, run: func(r *Runner, a *args) {
-		if r.mayCome(a.consumer, second, from) {
+		if r.checkState(a.consumer, second, from) {
 			do(r.World, a.consumer)
 		}
 	}}
 }
 
 // checkState reports whether a consumer is in one of the states in from. If not, it fails the line.
-func (r *Runner) mayCome(c *sim.Consumer, second string, from []sim.State) bool {
+func (r *Runner) checkState(c *sim.Consumer, second string, from []sim.State) bool {
 	for _, s := range from {
 		if c.State() == s {
 			return true
@@ -108,11 +108,11 @@ type call struct {
 
 // applicationVerb returns a verb that calls a method of a running consumer, as its application would. The example
 // arguments in words determine what the verb takes: nothing, a partition, or a partition and an offset.
-func application(second, text, words string, do func(m *client.Consumer, a *call) error) verb {
+func applicationVerb(second, text, words string, do func(m *client.Consumer, a *call) error) verb {
 	form := "cpo"[:1+strings.Count(words, " ")]
 	return verb{words: "consumer " + second, form: form, example: "consumer " + second + " c1" + words, same: same{text: text},
 		run: func(r *Runner, a *args) {
-			if !r.mayCome(a.consumer, second, []sim.State{sim.Running}) {
+			if !r.checkState(a.consumer, second, []sim.State{sim.Running}) {
 				return
 			}
 			r.World.Do(a.consumer, func(m *client.Consumer, now protocol.Time) {
@@ -148,7 +148,7 @@ func (r *Runner) consumerConfig(name string, settings []Setting) (client.Consume
 	cfg.ClientID, cfg.Host = r.checkName(name), "/127.0.0.1"
 	subscribes := false
 	for _, s := range settings {
-		r.short(s)
+		r.checkLength(s)
 		switch s.Name {
 		case "group":
 			cfg.GroupID = s.Value
@@ -215,7 +215,7 @@ func (r *Runner) subscribe(cfg *client.ConsumerConfig, text string) {
 	case understood && text != "":
 		r.fail(sim.Say("{0} is a pattern, which stands alone: write all of it as one, as in topics=orders|rides.*", clip(wrong)))
 	default:
-		r.refused(protocol.InvalidTopic, sim.Say("{0} cannot be the name of a topic: it has up to 249 letters, digits, dots, _ and -", clip(wrong)))
+		r.failWithCode(protocol.InvalidTopic, sim.Say("{0} cannot be the name of a topic: it has up to 249 letters, digits, dots, _ and -", clip(wrong)))
 	}
 }
 
@@ -246,7 +246,7 @@ func setConsumer(r *Runner, a *args) {
 		r.fail(sim.Say("consumer set needs a setting, as in: consumer set c1 process=2s"))
 		return
 	}
-	all := merged(c.Settings, a.Settings)
+	all := mergeSettings(c.Settings, a.Settings)
 	if onlyProcess(a.Line) && a.Settings[0].Value != "" {
 		ms, err := client.Duration(a.Settings[0].Value)
 		if r.check(err) {
@@ -270,7 +270,7 @@ func setConsumer(r *Runner, a *args) {
 func onlyProcess(l *Line) bool { return len(l.Settings) == 1 && l.Settings[0].Name == "process" }
 
 func sameConsumer(l *Line) string {
-	if len(l.Settings) == 1 && strings.Contains(" sink "+notKafkas+" ", " "+l.Settings[0].Name+" ") {
+	if len(l.Settings) == 1 && strings.Contains(" sink "+applicationSettings+" ", " "+l.Settings[0].Name+" ") {
 		return "no Kafka setting: what your own program does"
 	}
 	return "consumer.properties: " + configsText(l) + ", and a new process"

@@ -18,23 +18,23 @@ func expectVerbs() []verb {
 		// The owner "none" means that the partition is unassigned.
 		{words: "expect owner", form: "pw", settings: "group", run: expectOwner, example: "expect owner orders-0 c1 group=billing"},
 		// The setting idle is the number of members that own no partition.
-		settings("group", "g", "state generation members protocol leader lag idle type",
+		settingsExpectation("group", "g", "state generation members protocol leader lag idle type",
 			"billing state=Stable type=Classic generation=2 members>=3 protocol=range leader=c1 lag<=5 idle=0", groupNow),
 		// Checks the lag of the whole group, or of one partition.
-		last("lag", "gw|w", "billing orders-0 3", lagNow),
+		lastWordExpectation("lag", "gw|w", "billing orders-0 3", lagNow),
 		// Checks the committed offset, which is the next offset to read, or "none".
-		last("committed", "gpw", "billing orders-0 5", func(r *Runner, a *args) string {
-			return offset(r.standing(a.group, a.at).committed)
+		lastWordExpectation("committed", "gpw", "billing orders-0 5", func(r *Runner, a *args) string {
+			return offset(r.groupPartitionAt(a.group, a.at).committed)
 		}),
 		// Checks the consumer's position, which is the next offset that poll returns, or "none".
-		last("position", "cpw", "c1 orders-0 5", position),
-		settings("topic", "t", "partitions records", "orders partitions=3 records=12", func(r *Runner, a *args, name string) string {
+		lastWordExpectation("position", "cpw", "c1 orders-0 5", position),
+		settingsExpectation("topic", "t", "partitions records", "orders partitions=3 records=12", func(r *Runner, a *args, name string) string {
 			if name == "records" {
-				return itoa(r.offsets(a.topic))
+				return itoa(r.offsetCount(a.topic))
 			}
 			return itoa(int64(a.topic.Partitions))
 		}),
-		settings("partition", "p", "start end hw lso epoch", "orders-0 start=0 end=12 hw=12 lso=12 epoch=0", func(_ *Runner, a *args, name string) string {
+		settingsExpectation("partition", "p", "start end hw lso epoch", "orders-0 start=0 end=12 hw=12 lso=12 epoch=0", func(_ *Runner, a *args, name string) string {
 			switch name {
 			case "lso":
 				return offset(a.at.view.LastStable)
@@ -48,31 +48,31 @@ func expectVerbs() []verb {
 			return offset(a.at.view.LogEnd)
 		}),
 		// Checks which partition has the newest record with the given key, or "none".
-		last("key", "tww", "orders truck-1 2", func(r *Runner, a *args) string { return r.newest(a.topic, a.words[1]) }),
+		lastWordExpectation("key", "tww", "orders truck-1 2", func(r *Runner, a *args) string { return r.partitionOfKey(a.topic, a.words[1]) }),
 		// Checks how many records have the given key.
-		last("records", "tww", "orders truck-1 2", func(r *Runner, a *args) string { return itoa(r.count(a.topic, a.words[1])) }),
+		lastWordExpectation("records", "tww", "orders truck-1 2", func(r *Runner, a *args) string { return itoa(r.countKey(a.topic, a.words[1])) }),
 		// Checks how many times the consumers of a group processed the given record.
-		settings("processed", "gpo", "times", "billing orders-0 5 times=2", func(r *Runner, a *args, _ string) string {
+		settingsExpectation("processed", "gpo", "times", "billing orders-0 5 times=2", func(r *Runner, a *args, _ string) string {
 			return itoa(int64(r.World.Processed(a.group.Name, a.at.id, a.at.Partition, a.offset)))
 		}),
-		tally("duplicates", func(t *sim.Tally) int64 { return t.Duplicates }),
-		tally("lost", func(t *sim.Tally) int64 { return t.Lost }),
-		tally("skipped", func(t *sim.Tally) int64 { return t.Skipped }),
-		tally("revoked", func(t *sim.Tally) int64 { return t.Revoked }),
-		tally("dropped", func(t *sim.Tally) int64 { return t.Dropped }),
+		tallyExpectation("duplicates", func(t *sim.Tally) int64 { return t.Duplicates }),
+		tallyExpectation("lost", func(t *sim.Tally) int64 { return t.Lost }),
+		tallyExpectation("skipped", func(t *sim.Tally) int64 { return t.Skipped }),
+		tallyExpectation("revoked", func(t *sim.Tally) int64 { return t.Revoked }),
+		tallyExpectation("dropped", func(t *sim.Tally) int64 { return t.Dropped }),
 		{words: "expect order", form: "g", run: expectOrder, example: "expect order billing"},
 		{words: "expect idle", form: "c", run: expectIdle, example: "expect idle c4"},
 		// Checks the state of a consumer. A process is running, frozen, crashed or left. A running consumer is
 		// also starting, joining, syncing, stable, out-of-group or closing. A consumer that has ended is left,
 		// fenced or failed.
-		last("state", "cw", "c2 crashed", func(_ *Runner, a *args) string {
+		lastWordExpectation("state", "cw", "c2 crashed", func(_ *Runner, a *args) string {
 			if a.words[1] == stateNames[sim.Running] && a.consumer.State() == sim.Running {
 				return a.words[1]
 			}
 			return state(a.consumer)
 		}),
-		last("sent", "dw", "p1 10", func(_ *Runner, a *args) string { return itoa(a.producer.Sent()) }),
-		last("failed", "dw", "p1 0", func(_ *Runner, a *args) string { return itoa(a.producer.Failed()) }),
+		lastWordExpectation("sent", "dw", "p1 10", func(_ *Runner, a *args) string { return itoa(a.producer.Sent()) }),
+		lastWordExpectation("failed", "dw", "p1 0", func(_ *Runner, a *args) string { return itoa(a.producer.Failed()) }),
 	}
 }
 
@@ -84,22 +84,22 @@ const anyWords = "*"
 // expect fails the line unless got satisfies want. In the error, what names the value and of names its subject,
 // such as a group. An empty of means the whole world.
 func (r *Runner) expect(what, of, got, want string) {
-	if r.checkBound(want); r.err != nil || holds(got, want) {
+	if r.checkBound(want); r.err != nil || satisfies(got, want) {
 		return
 	}
 	if r.aims {
-		r.lack(short(what, got, want))
+		r.failUnmet(shortfallText(what, got, want))
 		return
 	}
-	what, want = or(look(called[:], what), what), clip(or(want, "none"))
+	what, want = or(tableValue(displayNames[:], what), what), clip(or(want, "none"))
 	if of == "" {
-		r.lack(sim.Say("{0}: {1}, expected {2}", what, got, want))
+		r.failUnmet(sim.Say("{0}: {1}, expected {2}", what, got, want))
 	}
-	r.lack(sim.Say("{0} of {1}: {2}, expected {3}", what, clip(of), got, want))
+	r.failUnmet(sim.Say("{0} of {1}: {2}, expected {3}", what, clip(of), got, want))
 }
 
 // displayNames maps the short name of a value, such as "hw", to the name that error messages use.
-var called = [...][2]string{
+var displayNames = [...][2]string{
 	{"lost", sim.Say("records lost")}, {"skipped", sim.Say("records skipped")}, {"duplicates", sim.Say("records processed again")},
 	{"duplicated", sim.Say("records duplicated")}, {"disorder", sim.Say("records out of order")}, {"disordered", sim.Say("records out of order")},
 	{"sent", sim.Say("records sent")}, {"acked", sim.Say("records acknowledged")}, {"failed", sim.Say("records given up")},
@@ -113,7 +113,7 @@ var called = [...][2]string{
 }
 
 // lastWordExpectation returns an "expect" verb that compares the result of got with the last word of the line.
-func last(second, form, example string, got func(r *Runner, a *args) string) verb {
+func lastWordExpectation(second, form, example string, got func(r *Runner, a *args) string) verb {
 	words := "expect " + second
 	return verb{words: words, form: form, example: words + " " + example, run: func(r *Runner, a *args) {
 		n := len(a.words) - 1
@@ -122,7 +122,7 @@ func last(second, form, example string, got func(r *Runner, a *args) string) ver
 }
 
 // settingsExpectation returns an "expect" verb that compares the result of got with each setting of the line.
-func settings(second, form, names, example string, got func(r *Runner, a *args, name string) string) verb {
+func settingsExpectation(second, form, names, example string, got func(r *Runner, a *args, name string) string) verb {
 	words := "expect " + second
 	return verb{words: words, form: form, settings: names, example: words + " " + example, run: func(r *Runner, a *args) {
 		for _, s := range a.Settings {
@@ -135,8 +135,8 @@ func settings(second, form, names, example string, got func(r *Runner, a *args, 
 }
 
 // tallyExpectation returns an "expect" verb that checks one counter of a group, such as its lost records.
-func tally(second string, of func(*sim.Tally) int64) verb {
-	return last(second, "gw", "billing 2", func(r *Runner, a *args) string {
+func tallyExpectation(second string, of func(*sim.Tally) int64) verb {
+	return lastWordExpectation(second, "gw", "billing 2", func(r *Runner, a *args) string {
 		t := r.World.Tally(a.group.Name)
 		return itoa(of(&t))
 	})
@@ -145,7 +145,7 @@ func tally(second string, of func(*sim.Tally) int64) verb {
 func expectOwner(r *Runner, a *args) {
 	want := a.words[1]
 	only, _ := a.setting("group")
-	_, name := signed(want)
+	_, name := splitSign(want)
 	if c := r.World.Consumer(name); c != nil && only == "" {
 		only = c.Group
 	}
@@ -155,7 +155,7 @@ func expectOwner(r *Runner, a *args) {
 	got := ""
 	r.World.Engine().Groups(func(g engine.GroupView) bool {
 		if only == "" || g.Name == only {
-			for _, s := range r.standings(&g) {
+			for _, s := range r.groupPartitions(&g) {
 				if s.owner != "" && s.TopicPartition == a.at.TopicPartition {
 					got += " and " + s.owner
 				}
@@ -183,7 +183,7 @@ func groupNow(r *Runner, a *args, name string) string {
 	case "lag":
 		return itoa(r.lag(g))
 	case "idle":
-		return itoa(int64(len(r.idle(g))))
+		return itoa(int64(len(r.idleMembers(g))))
 	case "type":
 		return g.Kind.String()
 	}
@@ -198,7 +198,7 @@ func lagNow(r *Runner, a *args) string {
 	if at == nil {
 		return ""
 	}
-	return itoa(r.standing(a.group, at).lag)
+	return itoa(r.groupPartitionAt(a.group, at).lag)
 }
 
 func position(_ *Runner, a *args) string {
@@ -215,7 +215,7 @@ func position(_ *Runner, a *args) string {
 // of each key were then processed in the order in which they were written.
 func expectOrder(r *Runner, a *args) {
 	if n := r.World.Tally(a.group.Name).Disorder; n > 0 {
-		r.lack(sim.Say("{0} of {1} came after a later one of the same partition", plural(n, "record"), a.group.Name))
+		r.failUnmet(sim.Say("{0} of {1} came after a later one of the same partition", plural(n, "record"), a.group.Name))
 	}
 }
 
@@ -238,19 +238,19 @@ func fails(r *Runner, a *args) {
 	if r.do(&rest); r.err != nil && rest.Words[0] == "expect" && !r.unmet {
 		return
 	}
-	r.failed(rest.String(), code)
+	r.requireFailure(rest.String(), code)
 }
 
 // requireFailure prints and clears the error of the current line. It fails the line if no error occurred, or if
 // the error does not begin with code.
-func (r *Runner) failed(line, code string) {
+func (r *Runner) requireFailure(line, code string) {
 	err := r.err
 	r.err = nil
 	switch {
 	case err == nil:
 		r.fail(sim.Say("this was expected to fail, and it worked: {0}", clip(line)))
 	case !strings.HasPrefix(err.Error(), code):
-		r.fail(sim.Say("this was expected to fail with {0}: {1}", clip(code), Told(err)))
+		r.fail(sim.Say("this was expected to fail with {0}: {1}", clip(code), ErrorPhrase(err)))
 	default:
 		r.say(err.Error())
 	}

@@ -12,8 +12,8 @@ import (
 
 // satisfies reports whether got matches want, which is an exact word or a comparison. The value "none" satisfies
 // no comparison.
-func holds(got, want string) bool {
-	sign, bound := signed(want)
+func satisfies(got, want string) bool {
+	sign, bound := splitSign(want)
 	if sign == 0 {
 		return got == want
 	}
@@ -24,7 +24,7 @@ func holds(got, want string) bool {
 
 // splitSign splits an expected value such as "<=5" into its sign ('<', '>' or '!') and its operand. The sign is 0
 // for an exact word.
-func signed(want string) (sign byte, bound string) {
+func splitSign(want string) (sign byte, bound string) {
 	if len(want) > 1 && want[1] == '=' && strings.IndexByte("<>!", want[0]) >= 0 {
 		return want[0], want[2:]
 	}
@@ -34,7 +34,7 @@ func signed(want string) (sign byte, bound string) {
 // checkBound fails the line if want has an unsupported operator, as in >5, or if <= or >= is not followed by a
 // number.
 func (r *Runner) checkBound(want string) {
-	sign, bound := signed(want)
+	sign, bound := splitSign(want)
 	if sign == 0 && len(want) > 1 && strings.IndexByte("<>=!", want[0]) >= 0 || sign != 0 && sign != '!' && strings.Trim(bound, "0123456789") != "" {
 		r.fail(noBound(want))
 	}
@@ -46,4 +46,4 @@ func noBound(text string) string {
 
 // shortfallText describes why a goal is not reached yet. The page parses this format and turns it into a sentence
 // for users (web/ui/lang/goals.ts).
-func short(name, got, want string) string { return name + " is " + got + ", goal: " + want }
+func shortfallText(name, got, want string) string { return name + " is " + got + ", goal: " + want }

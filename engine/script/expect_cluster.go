@@ -11,17 +11,17 @@ import (
 // clusterExpectations returns the "expect" verbs for brokers, replicas, transactions and custody.
 func clusterExpectations() []verb {
 	return []verb{
-		last("leader", "pw", "orders-0 102", func(_ *Runner, a *args) string { return brokerText(a.at.view.Leader) }),
-		last("isr", "pw", "orders-0 101,102", func(r *Runner, a *args) string {
+		lastWordExpectation("leader", "pw", "orders-0 102", func(_ *Runner, a *args) string { return brokerText(a.at.view.Leader) }),
+		lastWordExpectation("isr", "pw", "orders-0 101,102", func(r *Runner, a *args) string {
 			return r.replicas(a.at, func(v *engine.ReplicaView) bool { return v.InSync })
 		}),
-		last("eligible", "pw", "orders-0 103", func(r *Runner, a *args) string { return r.replicas(a.at, eligibleReplica) }),
-		last("replicas", "pw", "orders-0 101,102,103", func(r *Runner, a *args) string {
+		lastWordExpectation("eligible", "pw", "orders-0 103", func(r *Runner, a *args) string { return r.replicas(a.at, eligibleReplica) }),
+		lastWordExpectation("replicas", "pw", "orders-0 101,102,103", func(r *Runner, a *args) string {
 			return r.replicas(a.at, func(*engine.ReplicaView) bool { return true })
 		}),
-		settings("replica", "pb", "leo hw start state diverged", "orders-0 102 leo=5 hw=5 state=follows diverged=none", replicaNow),
-		settings("broker", "b", "state fenced rack", "102 state=running fenced=false rack=b", brokerNow),
-		last("controller", "w", "102", func(r *Runner, _ *args) string {
+		settingsExpectation("replica", "pb", "leo hw start state diverged", "orders-0 102 leo=5 hw=5 state=follows diverged=none", replicaNow),
+		settingsExpectation("broker", "b", "state fenced rack", "102 state=running fenced=false rack=b", brokerNow),
+		lastWordExpectation("controller", "w", "102", func(r *Runner, _ *args) string {
 			for _, b := range r.World.Engine().Brokers(nil) {
 				if b.Controller {
 					return brokerText(b.ID)
@@ -30,15 +30,15 @@ func clusterExpectations() []verb {
 			return "none"
 		}),
 		// Checks the transaction coordinator's state for a transactional id.
-		settings("txn", "w", "state epoch partitions", "t1 state=Ongoing epoch=0 partitions=2", txnNow),
+		settingsExpectation("txn", "w", "state epoch partitions", "t1 state=Ongoing epoch=0 partitions=2", txnNow),
 		// Checks the transaction state in the producer. The states have the names that the Java client uses.
-		last("producer", "dw", "p1 IN_TRANSACTION", func(_ *Runner, a *args) string { return a.producer.View().State.String() }),
-		settings("custody", "po", "producer acked replicated aborted copy late", "orders-0 5 producer=p1 acked=true replicated=true", custodyNow),
-		settings("ledger", "", "sent acked failed appended lost skipped duplicated disordered unknown", "lost=0 duplicated=0 disordered=0", ledgerNow),
+		lastWordExpectation("producer", "dw", "p1 IN_TRANSACTION", func(_ *Runner, a *args) string { return a.producer.View().State.String() }),
+		settingsExpectation("custody", "po", "producer acked replicated aborted copy late", "orders-0 5 producer=p1 acked=true replicated=true", custodyNow),
+		settingsExpectation("ledger", "", "sent acked failed appended lost skipped duplicated disordered unknown", "lost=0 duplicated=0 disordered=0", ledgerNow),
 		{words: "expect alarm", form: "|w", settings: "*", run: expectAlarm, example: "expect alarm acks=1"},
-		tally("disorder", func(t *sim.Tally) int64 { return t.KeyDisorder }),
-		tally("effects", func(t *sim.Tally) int64 { return t.Effects }),
-		tally("repeats", func(t *sim.Tally) int64 { return t.Repeats }),
+		tallyExpectation("disorder", func(t *sim.Tally) int64 { return t.KeyDisorder }),
+		tallyExpectation("effects", func(t *sim.Tally) int64 { return t.Effects }),
+		tallyExpectation("repeats", func(t *sim.Tally) int64 { return t.Repeats }),
 	}
 }
 
@@ -60,11 +60,11 @@ func eligibleReplica(v *engine.ReplicaView) bool { return v.Eligible }
 
 // inSyncText returns "true" if a replica is in the ISR, "eligible" if it is an eligible leader replica, and
 // "false" otherwise.
-func inSync(v *engine.ReplicaView) string {
+func inSyncText(v *engine.ReplicaView) string {
 	if v.Eligible {
 		return "eligible"
 	}
-	return yes(v.InSync)
+	return boolText(v.InSync)
 }
 
 func replicaState(v *engine.ReplicaView) string {
@@ -113,7 +113,7 @@ func brokerNow(r *Runner, a *args, name string) string {
 		}
 		switch name {
 		case "fenced":
-			return yes(b.Fenced)
+			return boolText(b.Fenced)
 		case "rack":
 			return or(b.Rack, "none")
 		}
@@ -122,7 +122,7 @@ func brokerNow(r *Runner, a *args, name string) string {
 	return "none"
 }
 
-func yes(b bool) string {
+func boolText(b bool) string {
 	if b {
 		return "true"
 	}
@@ -155,15 +155,15 @@ func custodyNow(r *Runner, a *args, name string) string {
 	case name == "producer":
 		return or(c.Producer, "none")
 	case name == "acked":
-		return yes(c.Acked)
+		return boolText(c.Acked)
 	case name == "replicated":
-		return yes(c.Replicated)
+		return boolText(c.Replicated)
 	case name == "aborted":
-		return yes(c.Aborted)
+		return boolText(c.Aborted)
 	case name == "copy":
-		return yes(c.Copy)
+		return boolText(c.Copy)
 	}
-	return yes(c.Late)
+	return boolText(c.Late)
 }
 
 func ledgerNow(r *Runner, _ *args, name string) string {

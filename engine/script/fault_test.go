@@ -11,7 +11,7 @@ import (
 
 // harmlessVerbs lists the broker, link and consumer verbs that inject no fault. They change settings, add or
 // remove consumers, or call a consumer's methods.
-var sound = []string{
+var harmlessVerbs = []string{
 	"broker config", "link", "consumer add", "consumer set", "consumer remove",
 	"consumer commit", "consumer seek", "consumer pause", "consumer resume",
 }
@@ -19,8 +19,8 @@ var sound = []string{
 // TestFaultsHaveAnEnd checks that each broker, link and consumer verb either starts or ends a fault in Faults, or
 // is listed in harmlessVerbs.
 func TestFaultsHaveAnEnd(t *testing.T) {
-	learn.Do(learnVerbs)
-	known := slices.Clone(sound)
+	verbsOnce.Do(loadVerbs)
+	known := slices.Clone(harmlessVerbs)
 	for _, f := range Faults {
 		for line := range strings.Lines(f.Line + "\n" + f.Ends) {
 			known = append(known, strings.Join(strings.Fields(line)[:2], " "))

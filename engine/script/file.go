@@ -70,14 +70,14 @@ func (e *Entry) Differs(printed string) (now, had string, differs bool) {
 }
 
 // maxHistoryBytes is the memory limit for the timeline of a standalone runner.
-const past = 8 << 20
+const maxHistoryBytes = 8 << 20
 
 // NewStandalone returns a runner with an empty world that records its timeline and generates its explanatory
 // sentences. latencyMs is the one-way latency between clients and the cluster. Script files are written for 10,
 // and the page uses 0.
-func Alone(seed uint64, latencyMs int64) *Runner {
+func NewStandalone(seed uint64, latencyMs int64) *Runner {
 	r := &Runner{World: sim.New(sim.Config{Seed: seed, LatencyMs: latencyMs})}
 	r.World.OnNote = func(protocol.Time, sim.Tone, string) {}
-	r.Record(past, func() any { return nil }, func(any) {})
+	r.Record(maxHistoryBytes, func() any { return nil }, func(any) {})
 	return r
 }

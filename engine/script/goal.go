@@ -22,7 +22,7 @@ var goalVerbs = []verb{
 func setGoal(r *Runner, a *args) {
 	second := a.Line.word(2)
 	// The sentence is missing, or the quotes around it are.
-	if second != "expect" && !expects(second) && !strings.Contains(a.Words[1], " ") {
+	if second != "expect" && !isExpectation(second) && !strings.Contains(a.Words[1], " ") {
 		r.fail(sim.Say(`a {0} begins with a sentence in quotes: {1} "All is read" group billing lag=0`, a.Words[0], a.Words[0]))
 	}
 	if len(r.World.Goals()) == sim.GoalsMost {
@@ -51,14 +51,14 @@ func setGoal(r *Runner, a *args) {
 		r.check(judge.err)
 	}
 	if r.err == nil {
-		r.World.Missing = judge.missing
+		r.World.Missing = judge.whyUnmet
 		set(says, l.String())
 	}
 }
 
 func wellAfter(r *Runner, a *args) {
 	if ms := r.duration(a.words[0]); r.err == nil {
-		r.World.WellAfter(protocol.Time(ms))
+		r.World.SetRecoveryTime(protocol.Time(ms))
 	}
 }
 
@@ -68,13 +68,13 @@ const counts = " members generation lag partitions records start end hw lso leo 
 // checkCount fails the line if a goal compares a numeric value with text, because that goal could never be
 // reached.
 func (r *Runner) checkCount(name, want string) {
-	if _, bound := signed(want); strings.Contains(counts, " "+name+" ") && bound != "none" && strings.Trim(bound, "0123456789") != "" {
+	if _, bound := splitSign(want); strings.Contains(counts, " "+name+" ") && bound != "none" && strings.Trim(bound, "0123456789") != "" {
 		r.fail(sim.Say("{0} is not a number, and {1} needs one: this goal could never be reached", clip(want), name))
 	}
 }
 
 // isExpectation reports whether "expect" followed by word is a verb.
-func expects(word string) bool {
+func isExpectation(word string) bool {
 	return lists.Any(len(verbs), func(i int) bool {
 		first, second, _ := strings.Cut(verbs[i].words, " ")
 		return first == "expect" && second == word
@@ -83,7 +83,7 @@ func expects(word string) bool {
 
 // whyUnmet returns a translatable phrase that says why a condition is false. It returns "" if the condition is
 // true.
-func (r *Runner) missing(condition string) string {
+func (r *Runner) whyUnmet(condition string) string {
 	r.err = nil
 	l, err := Parse(condition)
 	if r.check(err) {
@@ -92,7 +92,7 @@ func (r *Runner) missing(condition string) string {
 	if r.err == nil {
 		return ""
 	}
-	return Told(r.err)
+	return ErrorPhrase(r.err)
 }
 
 // showGoals prints each goal, whether it is reached, and what is still missing.
@@ -109,14 +109,14 @@ func showGoals(r *Runner, _ *args) {
 		case g.Reached >= 0:
 			at = seconds(g.Reached)
 		}
-		r.row(itoa(int64(i+1)), g.Says, at, sim.Plain(r.World.Lacks(g)))
+		r.row(itoa(int64(i+1)), g.Says, at, sim.Plain(r.World.MissingForGoal(g)))
 	}
 	r.table(4)
 }
 
 // runAndReportGoals runs a line and prints the goals that were reached during it. With trace on it prints no
 // goals, because the trace already shows them.
-func (r *Runner) towardsGoals(line string) {
+func (r *Runner) runAndReportGoals(line string) {
 	var before [sim.GoalsMost]bool
 	goals := r.World.Goals()
 	for i := range goals {
@@ -129,6 +129,6 @@ func (r *Runner) towardsGoals(line string) {
 		if g.Reached < 0 || g.Lasting || before[i] || r.trace {
 			continue
 		}
-		r.say(sim.Say("{0} {1}", seconds(g.Reached), g.Told()))
+		r.say(sim.Say("{0} {1}", seconds(g.Reached), g.ReachedSentence()))
 	}
 }

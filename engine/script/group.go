@@ -25,11 +25,11 @@ func deleteGroup(r *Runner, a *args) {
 	})
 	switch {
 	case code == protocol.NonEmptyGroup:
-		r.refused(code, sim.Say("{0} still has members: let them leave first", clip(name)))
+		r.failWithCode(code, sim.Say("{0} still has members: let them leave first", clip(name)))
 	case code.Retriable():
-		r.refused(code, notNow)
+		r.failWithCode(code, notNow)
 	default:
-		r.refused(code, r.noGroup(name))
+		r.failWithCode(code, r.noGroup(name))
 	}
 }
 
@@ -55,7 +55,7 @@ func resetGroup(r *Runner, a *args) {
 			}
 		})
 	case byShift:
-		by, from := protocol.Offset(r.number("shift", shift, -1<<53, 1<<53)), r.standing(&g, at).committed
+		by, from := protocol.Offset(r.number("shift", shift, -1<<53, 1<<53)), r.groupPartitionAt(&g, at).committed
 		if from < 0 {
 			r.fail(sim.Say("{0} has no committed offset for {1} that could be shifted", clip(g.Name), at.String()))
 		}
@@ -67,25 +67,25 @@ func resetGroup(r *Runner, a *args) {
 		offset = protocol.Offset(r.number("an offset", to, int64(offset), int64(at.view.HighWatermark)))
 	}
 	if g.MemberCount > 0 {
-		r.refused(protocol.UnknownMemberID, sim.Say("{0} has members, and only they may commit: let them leave first", g.Name))
+		r.failWithCode(protocol.UnknownMemberID, sim.Say("{0} has members, and only they may commit: let them leave first", g.Name))
 	}
 	offsets := []protocol.CommitOffset{{Topic: at.Topic, Partition: at.Partition, Offset: offset, LeaderEpoch: -1}}
 	switch {
 	case r.err != nil:
 	case g.Kind == protocol.GroupShare:
-		r.codesCall(&protocol.AlterShareOffsets{Group: g.Name, Offsets: offsets})
+		r.callForCodes(&protocol.AlterShareOffsets{Group: g.Name, Offsets: offsets})
 	default:
-		r.refused(r.World.Call(&protocol.OffsetCommit{Group: g.Name, Generation: -1, Offsets: offsets}, nil), refuses)
+		r.failWithCode(r.World.Call(&protocol.OffsetCommit{Group: g.Name, Generation: -1, Offsets: offsets}, nil), refuses)
 	}
 }
 
 // forgetOffset deletes a committed offset. The group must not be subscribed to the topic.
 func forgetOffset(r *Runner, a *args) {
 	if a.group.Kind == protocol.GroupShare { // a share group can only delete the offsets of a whole topic
-		r.codesCall(&protocol.DeleteShareOffsets{Group: a.group.Name, Topics: []string{a.at.Topic}})
+		r.callForCodes(&protocol.DeleteShareOffsets{Group: a.group.Name, Topics: []string{a.at.Topic}})
 		return
 	}
-	r.codesCall(&protocol.OffsetDelete{Group: a.group.Name, Partitions: []protocol.TopicPartition{a.at.TopicPartition}})
+	r.callForCodes(&protocol.OffsetDelete{Group: a.group.Name, Partitions: []protocol.TopicPartition{a.at.TopicPartition}})
 }
 
 // configGroup changes settings of a consumer or share group, which need not exist yet.
@@ -98,7 +98,7 @@ func configGroup(r *Runner, a *args) {
 		r.fail(sim.Say("group config needs a setting, as in: group config crew share.auto.offset.reset=earliest"))
 	}
 	if r.err == nil {
-		r.refused(r.World.Call(&cmd, nil), sim.Say("a setting is not one of a group, or its value is out of range"))
+		r.failWithCode(r.World.Call(&cmd, nil), sim.Say("a setting is not one of a group, or its value is out of range"))
 	}
 }
 

@@ -6,10 +6,10 @@ import "strings"
 // --partitions, num.partitions or replication.factor, and get the matching script setting.
 
 // normalizeSettings replaces Kafka's option names in the settings of a line with the script's names.
-func (s *same) understand(l *Line) {
+func (s *same) normalizeSettings(l *Line) {
 	for i := range l.Settings {
 		set := &l.Settings[i]
-		name := s.own(set.Name)
+		name := s.scriptName(set.Name)
 		// A single digit is a replication factor, because broker ids have three digits.
 		if name == "replicas" && len(set.Value) == 1 {
 			name = "replication"
@@ -22,7 +22,7 @@ func (s *same) understand(l *Line) {
 
 // scriptName returns the script setting that matches an option of a Kafka tool (--partitions) or a broker default
 // (num.partitions). It returns "" if no setting matches.
-func (s *same) own(name string) string {
+func (s *same) scriptName(name string) string {
 	name = strings.TrimPrefix(strings.TrimPrefix(strings.TrimLeft(name, "-"), "num."), "default.")
 	name = strings.ReplaceAll(name, ".", "-")
 	for _, word := range strings.Fields(s.flags) {
@@ -35,9 +35,9 @@ func (s *same) own(name string) string {
 
 // settingForOption returns the script form of the option at word index at, such as "partitions=3" for
 // "--partitions 3". It returns "" if that word is not a known option.
-func (s *same) option(l *Line, at int) string {
+func (s *same) settingForOption(l *Line, at int) string {
 	word := l.Words[at]
-	if own := s.own(word); own != "" && strings.HasPrefix(word, "--") {
+	if own := s.scriptName(word); own != "" && strings.HasPrefix(word, "--") {
 		return own + "=" + l.word(at+1)
 	}
 	return ""

@@ -13,15 +13,15 @@ func linkVerbs() []verb {
 			same: same{text: "iptables -A INPUT -s (the other end) -j DROP"}},
 		{words: "link heal", form: "|ww", settings: "direction", run: cutLink, example: "link heal c1 102",
 			same: same{text: "iptables -D INPUT -s (the other end) -j DROP"}},
-		faulty("drop", "10%", func(f *sim.Faults, n, _ int64) { f.Drop = n }),
-		faulty("duplicate", "10%", func(f *sim.Faults, n, _ int64) { f.Duplicate = n }),
-		faulty("reorder", "10%", func(f *sim.Faults, n, _ int64) { f.Reorder = n }),
-		faulty("delay", "10% by=500ms", func(f *sim.Faults, n, by int64) {
+		faultVerb("drop", "10%", func(f *sim.Faults, n, _ int64) { f.Drop = n }),
+		faultVerb("duplicate", "10%", func(f *sim.Faults, n, _ int64) { f.Duplicate = n }),
+		faultVerb("reorder", "10%", func(f *sim.Faults, n, _ int64) { f.Reorder = n }),
+		faultVerb("delay", "10% by=500ms", func(f *sim.Faults, n, by int64) {
 			if f.Delay, f.DelayMs = n, by; n == 0 { // 0% ends the fault, so clear the delay too
 				f.DelayMs = 0
 			}
 		}),
-		faulty("jitter", "20ms", func(f *sim.Faults, n, _ int64) { f.JitterMs = n }),
+		faultVerb("jitter", "20ms", func(f *sim.Faults, n, _ int64) { f.JitterMs = n }),
 		{words: "link", settings: "latency", run: link, example: "link latency=50ms"},
 		{words: "skew", form: "ww", run: skew, example: "skew p1 -5s", same: same{text: "date -s (a wrong time), on the machine of @1"}},
 	}
@@ -33,7 +33,7 @@ func cutLink(r *Runner, a *args) {
 	cut := a.Words[1] == "cut"
 	out, in := r.directions(a)
 	if len(a.words) == 0 {
-		r.World.Mend()
+		r.World.HealNetworks()
 		r.World.Call(&protocol.HealLink{}, nil)
 		return
 	}
@@ -78,13 +78,13 @@ func (r *Runner) directions(a *args) (out, in bool) {
 func (r *Runner) noClient(name string) string {
 	m := missing{what: sim.Say("consumer or producer"), name: name}
 	for _, c := range r.World.Consumers() {
-		m.is(c.Name)
+		m.addCandidate(c.Name)
 	}
 	for _, p := range r.World.Producers() {
-		m.is(p.Name)
+		m.addCandidate(p.Name)
 	}
-	for _, name := range r.World.Engine().Connected(sim.WireBase) {
-		m.is(name)
+	for _, name := range r.World.Engine().ClientIDsFrom(sim.WireBase) {
+		m.addCandidate(name)
 	}
 	return m.text()
 }
@@ -92,7 +92,7 @@ func (r *Runner) noClient(name string) string {
 // faultVerb returns a verb that sets one kind of fault on a client's links. The fault applies to one broker or
 // all, in one direction or both, and the value 0 ends it. "link drop" and "link delay" also accept a request name
 // instead of a percentage.
-func faulty(second, example string, set func(f *sim.Faults, n, by int64)) verb {
+func faultVerb(second, example string, set func(f *sim.Faults, n, by int64)) verb {
 	words := "link " + second
 	known, chooses := "direction", second == "drop" || second == "delay"
 	switch second {
@@ -116,7 +116,7 @@ func faulty(second, example string, set func(f *sim.Faults, n, by int64)) verb {
 				if second == "drop" {
 					by = 0
 				}
-				r.choose(a, sim.RequestFault{Request: last, Broker: broker, DelayMs: by})
+				r.setRequestFault(a, sim.RequestFault{Request: last, Broker: broker, DelayMs: by})
 				return
 			}
 			n := int64(0)
@@ -129,7 +129,7 @@ func faulty(second, example string, set func(f *sim.Faults, n, by int64)) verb {
 				n = r.percent(last)
 			}
 			out, in := r.directions(a)
-			if (second == "duplicate" || second == "reorder") && r.World.Outside(a.words[0]) {
+			if (second == "duplicate" || second == "reorder") && r.World.IsOutsideClient(a.words[0]) {
 				r.fail(sim.Say("TCP brings what {0} sends once and in order: try link drop, delay, jitter or cut", clip(a.words[0])))
 			}
 			if r.err == nil && !r.World.SetFaults(a.words[0], broker, out, in, func(f *sim.Faults) { set(f, n, by) }) {
@@ -140,7 +140,7 @@ func faulty(second, example string, set func(f *sim.Faults, n, by int64)) verb {
 
 // setRequestFault drops or delays a client's next requests with a given name. With direction=in it drops or delays
 // their responses instead.
-func (r *Runner) choose(a *args, next sim.RequestFault) {
+func (r *Runner) setRequestFault(a *args, next sim.RequestFault) {
 	next.Times = 1
 	if text, ok := a.setting("times"); ok {
 		next.Times = r.number("times", text, 0, 1000)
@@ -152,7 +152,7 @@ func (r *Runner) choose(a *args, next sim.RequestFault) {
 	if !strings.Contains(" "+sim.Requests+" ", " "+next.Request+" ") {
 		r.fail(sim.Say("{0} is neither a share, as in 10%, nor a request of a client: there are {1}", clip(next.Request), sim.Requests))
 	}
-	if r.err == nil && !r.World.Choose(a.words[0], next) {
+	if r.err == nil && !r.World.SetRequestFault(a.words[0], next) {
 		r.fail(r.noClient(a.words[0]))
 	}
 }

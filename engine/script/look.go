@@ -11,7 +11,7 @@ import (
 )
 
 // groupPartition is the state of a consumer group in one partition.
-type standing struct {
+type groupPartition struct {
 	protocol.TopicPartition
 	owner     string          // the member that owns the partition; empty if unassigned
 	committed protocol.Offset // -1 if the group has no committed offset
@@ -21,7 +21,7 @@ type standing struct {
 
 // groupPartitions returns the partitions that a group owns or has a committed offset for. Topics are in the order
 // of their creation.
-func (r *Runner) standings(g *engine.GroupView) (list []standing) {
+func (r *Runner) groupPartitions(g *engine.GroupView) (list []groupPartition) {
 	e := r.World.Engine()
 	members := e.Members(g.ID, nil)
 	e.Topics(func(t engine.TopicView) bool {
@@ -37,7 +37,7 @@ func (r *Runner) standings(g *engine.GroupView) (list []standing) {
 		}
 		for p := range owners {
 			at := place{TopicPartition: protocol.TopicPartition{Topic: t.Name, Partition: protocol.Partition(p)}, id: t.ID}
-			if s := r.standing(g, &at); owners[p] != "" || s.committed >= 0 {
+			if s := r.groupPartitionAt(g, &at); owners[p] != "" || s.committed >= 0 {
 				s.owner = owners[p]
 				list = append(list, s)
 			}
@@ -48,8 +48,8 @@ func (r *Runner) standings(g *engine.GroupView) (list []standing) {
 }
 
 // groupPartitionAt returns the state of a group in one partition, without the owner.
-func (r *Runner) standing(g *engine.GroupView, at *place) standing {
-	s := standing{TopicPartition: at.TopicPartition, committed: -1}
+func (r *Runner) groupPartitionAt(g *engine.GroupView, at *place) groupPartition {
+	s := groupPartition{TopicPartition: at.TopicPartition, committed: -1}
 	if o, ok := r.World.Engine().Committed(g.ID, at.Topic, at.Partition); ok {
 		s.committed = o.Offset
 	}
@@ -59,14 +59,14 @@ func (r *Runner) standing(g *engine.GroupView, at *place) standing {
 }
 
 func (r *Runner) lag(g *engine.GroupView) (lag int64) {
-	for _, s := range r.standings(g) {
+	for _, s := range r.groupPartitions(g) {
 		lag += s.lag
 	}
 	return lag
 }
 
 // idleMembers returns the names of the group members that own no partition.
-func (r *Runner) idle(g *engine.GroupView) (names []string) {
+func (r *Runner) idleMembers(g *engine.GroupView) (names []string) {
 	members := r.World.Engine().Members(g.ID, nil)
 	for i := range members {
 		if len(r.World.Assigned(members[i].Assignment)) == 0 {
@@ -77,7 +77,7 @@ func (r *Runner) idle(g *engine.GroupView) (names []string) {
 }
 
 // offsetCount returns the number of offsets between log start and log end, summed over all partitions of a topic.
-func (r *Runner) offsets(t *engine.TopicView) (n int64) {
+func (r *Runner) offsetCount(t *engine.TopicView) (n int64) {
 	for p := range t.Partitions {
 		v, _ := r.World.Engine().Partition(t.ID, protocol.Partition(p))
 		n += int64(v.LogEnd - v.LogStart)
@@ -86,10 +86,10 @@ func (r *Runner) offsets(t *engine.TopicView) (n int64) {
 }
 
 // visitRecords calls visit for each record of a partition, starting at the offset from, until visit returns false.
-func (r *Runner) records(id protocol.TopicID, p protocol.Partition, from protocol.Offset, visit func(o protocol.Offset, at int64, rec *batch.Record) bool) {
+func (r *Runner) visitRecords(id protocol.TopicID, p protocol.Partition, from protocol.Offset, visit func(o protocol.Offset, at int64, rec *batch.Record) bool) {
 	for {
 		bytes, code := r.World.Engine().Read(id, p, from, 1<<16)
-		if r.refused(code, sim.Say("there is no offset {0} in this partition", itoa(int64(from)))) || len(bytes) == 0 {
+		if r.failWithCode(code, sim.Say("there is no offset {0} in this partition", itoa(int64(from)))) || len(bytes) == 0 {
 			return
 		}
 		for len(bytes) > 0 {
@@ -117,9 +117,9 @@ const seenMost = 256
 
 // partitionOfKey returns the partition of the record with the given key and the newest timestamp, or "none". On a
 // tie the higher partition wins. Goals call this often, so they read only part of the log (see seenMost).
-func (r *Runner) newest(t *engine.TopicView, key string) string {
+func (r *Runner) partitionOfKey(t *engine.TopicView, key string) string {
 	found, latest := protocol.Offset(-1), int64(0)
-	r.keyed(t, key, func(p protocol.Partition, at int64) {
+	r.visitKey(t, key, func(p protocol.Partition, at int64) {
 		if found < 0 || at >= latest {
 			found, latest = protocol.Offset(p), at
 		}
@@ -128,13 +128,13 @@ func (r *Runner) newest(t *engine.TopicView, key string) string {
 }
 
 // countKey returns the number of records with the given key. Goals read only part of the log (see seenMost).
-func (r *Runner) count(t *engine.TopicView, key string) (n int64) {
-	r.keyed(t, key, func(protocol.Partition, int64) { n++ })
+func (r *Runner) countKey(t *engine.TopicView, key string) (n int64) {
+	r.visitKey(t, key, func(protocol.Partition, int64) { n++ })
 	return n
 }
 
 // visitKey calls visit with the partition and timestamp of each record in a topic that has the given key.
-func (r *Runner) keyed(t *engine.TopicView, key string, visit func(p protocol.Partition, at int64)) {
+func (r *Runner) visitKey(t *engine.TopicView, key string, visit func(p protocol.Partition, at int64)) {
 	for p := range protocol.Partition(t.Partitions) {
 		v, _ := r.World.Engine().Partition(t.ID, p)
 		see := func(_ protocol.Offset, at int64, rec *batch.Record) bool {
@@ -147,12 +147,12 @@ func (r *Runner) keyed(t *engine.TopicView, key string, visit func(p protocol.Pa
 		if r.aims && v.LogEnd-newest > seenMost {
 			newest = v.LogEnd - seenMost
 			n := 0
-			r.records(t.ID, p, v.LogStart, func(o protocol.Offset, at int64, rec *batch.Record) bool {
+			r.visitRecords(t.ID, p, v.LogStart, func(o protocol.Offset, at int64, rec *batch.Record) bool {
 				n++
 				return o < newest && n <= seenMost && see(o, at, rec)
 			})
 		}
-		r.records(t.ID, p, newest, see)
+		r.visitRecords(t.ID, p, newest, see)
 	}
 }
 

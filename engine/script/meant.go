@@ -4,16 +4,16 @@ import "strings"
 
 // spellingSuggestion returns the entry of list that differs from word by one typo, or "" if none does. A typo is a
 // wrong, extra or missing letter, or two swapped neighbours. The entries of list are separated by ", ".
-func meant(word, list string) string {
+func spellingSuggestion(word, list string) string {
 	for one := range strings.SplitSeq(list, ", ") {
-		if slip(word, one) {
+		if differsByOneTypo(word, one) {
 			return one
 		}
 	}
 	return ""
 }
 
-func slip(a, b string) bool {
+func differsByOneTypo(a, b string) bool {
 	if len(a) > len(b) {
 		a, b = b, a
 	}

@@ -20,7 +20,7 @@ func freezeMember(r *Runner, a *args) {
 	case r.World.MemberConsumer(m.ID) != nil:
 		name := r.World.MemberConsumer(m.ID).Name
 		r.fail(sim.Say("{0} is a consumer of this cluster: use consumer freeze {1}", clip(name), name))
-	case r.World.Held(0, m.Name):
+	case r.World.BlocksRequest(0, m.Name):
 		r.fail(sim.Say("{0} is frozen already", clip(a.words[1])))
 	default:
 		r.World.FreezeOutsider(a.group.Name, m)
@@ -50,7 +50,7 @@ func (r *Runner) member(g *engine.GroupView, word string) *engine.MemberView {
 	var found *engine.MemberView
 	for i := range all {
 		m := &all[i]
-		missing.is(m.ClientID)
+		missing.addCandidate(m.ClientID)
 		switch {
 		case m.Name == word || m.Instance != "" && m.Instance == word:
 			return m
@@ -72,7 +72,7 @@ func (r *Runner) member(g *engine.GroupView, word string) *engine.MemberView {
 func thawMember(r *Runner, a *args) {
 	missing := missing{what: sim.Say("frozen member"), name: a.words[1]}
 	for i, o := range r.World.Outsiders() {
-		if missing.is(o.Name); o.Group == a.words[0] && (o.Member == a.words[1] || o.Name == a.words[1]) {
+		if missing.addCandidate(o.Name); o.Group == a.words[0] && (o.Member == a.words[1] || o.Name == a.words[1]) {
 			r.World.ThawOutsider(i)
 			return
 		}

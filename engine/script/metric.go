@@ -9,14 +9,14 @@ import (
 // metricVerbs returns the verbs for metrics. A metric has the same name as in Kafka's clients and brokers.
 func metricVerbs() []verb {
 	return []verb{
-		{words: "metric", form: "w|w", run: follow, example: "metric records-lag-max billing"},
+		{words: "metric", form: "w|w", run: addMetric, example: "metric records-lag-max billing"},
 		{words: "show metrics", run: showMetrics, example: "show metrics"},
 		{words: "expect metric", form: "ww|w", run: expectMetric, example: "expect metric records-lag-max billing <=100"},
-		last("wait", "gw", "billing <=5", func(r *Runner, a *args) string { return itoa(r.World.Waits(a.group.Name) / 1000) }),
+		lastWordExpectation("wait", "gw", "billing <=5", func(r *Runner, a *args) string { return itoa(r.World.BacklogAgeMs(a.group.Name) / 1000) }),
 	}
 }
 
-func follow(r *Runner, a *args) {
+func addMetric(r *Runner, a *args) {
 	name := a.words[0]
 	about, all, ok := sim.MetricOf(name)
 	if !ok {
@@ -37,13 +37,13 @@ func follow(r *Runner, a *args) {
 	// The lookup has already failed the line if the group, topic or producer does not exist.
 	case of != "" && (about == "group" && r.group(of) == nil || about == "topic" && r.topic(of) == nil || about == "producer" && r.producer(of) == nil):
 	default:
-		r.World.Follow(name, of)
+		r.World.AddMetric(name, of)
 	}
 }
 
 // newestValue returns the newest value of a metric, rounded to an integer, or "none" if the metric has no current
 // value.
-func newest(m *sim.Metric) string {
+func newestValue(m *sim.Metric) string {
 	if len(m.Values) == 0 || m.Values[len(m.Values)-1] == sim.NoValue {
 		return "none"
 	}
@@ -59,7 +59,7 @@ func showMetrics(r *Runner, _ *args) {
 	list := r.World.Metrics()
 	for i := range list {
 		m := &list[i]
-		now := newest(m)
+		now := newestValue(m)
 		if m.Rate {
 			now += " /s"
 		}
@@ -74,7 +74,7 @@ func expectMetric(r *Runner, a *args) {
 	list := r.World.Metrics()
 	for i := range list {
 		if m := &list[i]; m.Name == a.words[0] && m.Of == of {
-			r.expect(m.Name, of, newest(m), a.words[n])
+			r.expect(m.Name, of, newestValue(m), a.words[n])
 			return
 		}
 	}

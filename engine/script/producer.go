@@ -20,12 +20,12 @@ func producerVerbs() []verb {
 		onProducer("resume", "no Kafka setting: your code calls send() again", func(w *sim.World, p *sim.Producer) { w.SetPaused(p, false) }),
 		onProducer("remove", "producer.close()", (*sim.World).RemoveProducer),
 		onProducer("crash", "kill -9, of the process of @2", (*sim.World).CrashProducer),
-		freezing("freeze", "kill -STOP, of the process of @2", (*sim.World).FreezeProducer),
-		freezing("thaw", "kill -CONT, of the process of @2", (*sim.World).ThawProducer),
+		freezeVerb("freeze", "kill -STOP, of the process of @2", (*sim.World).FreezeProducer),
+		freezeVerb("thaw", "kill -CONT, of the process of @2", (*sim.World).ThawProducer),
 		{words: "producer send", form: "d|w", settings: "key partition value timestamp", run: sendBy, example: "producer send p1 \"a value\" key=truck-7", same: same{text: "producer.send(new ProducerRecord(topic, key, value))"}},
-		transaction("begin", "beginTransaction", (*client.Producer).Begin),
-		transaction("commit", "commitTransaction", (*client.Producer).Commit),
-		transaction("abort", "abortTransaction", (*client.Producer).Abort),
+		transactionVerb("begin", "beginTransaction", (*client.Producer).Begin),
+		transactionVerb("commit", "commitTransaction", (*client.Producer).Commit),
+		transactionVerb("abort", "abortTransaction", (*client.Producer).Abort),
 	}
 }
 
@@ -36,11 +36,11 @@ func onProducer(second, text string, do func(*sim.World, *sim.Producer)) verb {
 
 // freezeVerb returns the verb "producer freeze" or "producer thaw". Unlike other producer verbs, these also accept
 // the client id of a real Kafka client.
-func freezing(second, text string, do func(*sim.World, *sim.Producer)) verb {
+func freezeVerb(second, text string, do func(*sim.World, *sim.Producer)) verb {
 	v := onProducer(second, text, do)
 	v.form, v.run = "w", func(r *Runner, a *args) {
 		name := a.words[0]
-		if !r.World.Outside(name) {
+		if !r.World.IsOutsideClient(name) {
 			if p := r.producer(name); p != nil {
 				do(r.World, p)
 			}
@@ -52,7 +52,7 @@ func freezing(second, text string, do func(*sim.World, *sim.Producer)) verb {
 }
 
 // transactionVerb returns a verb that calls a transaction method of a producer, as its application would.
-func transaction(second, method string, do func(*client.Producer, protocol.Time) error) verb {
+func transactionVerb(second, method string, do func(*client.Producer, protocol.Time) error) verb {
 	words := "producer " + second
 	return verb{words: words, form: "d", example: words + " p1", same: same{text: "producer." + method + "()"}, run: func(r *Runner, a *args) {
 		if err := r.World.DoProducer(a.producer, do); err != nil {
@@ -64,7 +64,7 @@ func transaction(second, method string, do func(*client.Producer, protocol.Time)
 // sendBy runs "producer send", which writes one record through the named simulated producer.
 func sendBy(r *Runner, a *args) {
 	topic := a.producer.Generator().Topic
-	if t := r.writable(topic); t != nil {
+	if t := r.writableTopic(topic); t != nil {
 		if p, key, value, at := r.record(a, t); r.err == nil {
 			r.check(r.World.SendBy(a.producer, topic, p, key, value, at))
 		}
@@ -75,10 +75,10 @@ const maxValue = 1024 // maximum length in bytes of a setting's value, including
 
 // applyGeneratorSetting applies a setting that controls which records a producer generates, such as rate or keys.
 // It returns false for any other setting.
-func (r *Runner) generate(gen *sim.Generator, s Setting) bool {
+func (r *Runner) applyGeneratorSetting(gen *sim.Generator, s Setting) bool {
 	switch s.Name {
 	case "topic":
-		r.writable(s.Value)
+		r.writableTopic(s.Value)
 		gen.Topic = s.Value
 	case "rate":
 		var ok bool
@@ -90,7 +90,7 @@ func (r *Runner) generate(gen *sim.Generator, s Setting) bool {
 	case "keys":
 		stem, every := strings.CutSuffix(s.Value, "*")
 		if gen.Keys, gen.Stem = nil, ""; every && stem != "" {
-			r.short(s)
+			r.checkLength(s)
 			gen.Stem = stem
 		} else {
 			gen.Keys = r.keys(s.Value)
@@ -98,7 +98,7 @@ func (r *Runner) generate(gen *sim.Generator, s Setting) bool {
 	case "transaction":
 		gen.PerTxn = r.number("transaction, in records,", s.Value, 0, 1<<31)
 	case "value":
-		r.short(s)
+		r.checkLength(s)
 		gen.Value = s.Value
 	default:
 		return false
@@ -107,7 +107,7 @@ func (r *Runner) generate(gen *sim.Generator, s Setting) bool {
 }
 
 // checkLength fails the line if the value of a setting is longer than maxValue.
-func (r *Runner) short(s Setting) {
+func (r *Runner) checkLength(s Setting) {
 	if len(s.Value) > maxValue {
 		r.fail(sim.Say("{0} has at most 1024 bytes", s.Name))
 	}
@@ -130,11 +130,11 @@ func (r *Runner) producerConfig(name string, settings []Setting) (client.Produce
 	cfg.ClientID = r.checkName(name)
 	for _, s := range settings {
 		switch {
-		case r.generate(&gen, s):
+		case r.applyGeneratorSetting(&gen, s):
 		case s.Name == "client.id":
 			r.fail(sim.Say("client.id is the producer's name"))
 		default:
-			r.short(s)
+			r.checkLength(s)
 			r.check(cfg.Set(s.Name, kafkaValue(s)))
 		}
 	}
@@ -148,11 +148,11 @@ func (r *Runner) producerConfig(name string, settings []Setting) (client.Produce
 // setting restarts the producer, as in Kafka. An empty value restores the default.
 func setProducer(r *Runner, a *args) {
 	p := a.producer
-	all := merged(p.Settings, a.Settings)
-	if generates(a.Line) {
+	all := mergeSettings(p.Settings, a.Settings)
+	if changesOnlyGenerator(a.Line) {
 		gen := p.Generator()
 		for _, s := range a.Settings {
-			r.generate(&gen, s)
+			r.applyGeneratorSetting(&gen, s)
 		}
 		if r.err == nil {
 			r.World.SetGenerator(p, gen, all)
@@ -167,9 +167,9 @@ func setProducer(r *Runner, a *args) {
 }
 
 // changesOnlyGenerator reports whether a line only sets values of the record generator, such as rate or keys.
-func generates(l *Line) bool {
+func changesOnlyGenerator(l *Line) bool {
 	for _, s := range l.Settings {
-		if !strings.Contains(" "+look(ours[:], "producer add")+" ", " "+s.Name+" ") || s.Value == "" {
+		if !strings.Contains(" "+tableValue(nonKafkaSettings[:], "producer add")+" ", " "+s.Name+" ") || s.Value == "" {
 			return false
 		}
 	}
@@ -177,7 +177,7 @@ func generates(l *Line) bool {
 }
 
 func sameProducer(l *Line) string {
-	if generates(l) {
+	if changesOnlyGenerator(l) {
 		return "no Kafka setting: what your own code gives to send(), and how often"
 	}
 	return "producer.properties: " + configsText(l) + ", and a new process"
@@ -185,7 +185,7 @@ func sameProducer(l *Line) string {
 
 // mergeSettings applies the changed settings to a text of name=value pairs and returns the new text. A change with
 // an empty value removes the setting.
-func merged(text string, changed []Setting) string {
+func mergeSettings(text string, changed []Setting) string {
 	old, _ := Parse(text)
 	for _, s := range changed {
 		i := 0

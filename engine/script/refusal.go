@@ -10,7 +10,7 @@ import (
 type refusal = sim.Refusal
 
 // ErrorPhrase returns an error from Run as a translatable phrase, for callers that show it in the user's language.
-func Told(err error) string {
+func ErrorPhrase(err error) string {
 	if e, ok := errors.AsType[refusal](err); ok {
 		return string(e)
 	}

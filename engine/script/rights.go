@@ -22,7 +22,7 @@ const (
 // PresenterAction describes a request that only presenters may send. It returns the beginning of the equivalent
 // script line, or else Kafka's name for the request. It returns "" if participants may send the request, or if no
 // client can.
-func Asks(cmd protocol.Command) string {
+func PresenterAction(cmd protocol.Command) string {
 	switch c := cmd.(type) {
 	case *protocol.CreateTopic:
 		return "topic create " + c.Name
@@ -79,7 +79,7 @@ var ForPresenters = sim.Say("only presenters can do this: participants can look,
 
 // restrictCommands makes the world reject the commands that participants may not send. It returns a function that
 // removes the restriction.
-func (r *Runner) permit() (end func()) {
+func (r *Runner) restrictCommands() (end func()) {
 	r.World.Permit = func(cmd protocol.Command) bool {
 		if !protocol.About(cmd).Participants {
 			r.fail(ForPresenters)

@@ -14,7 +14,7 @@ import (
 // TestRightsOfLines checks that every verb is in exactly one of participantsLines and presentersLines, and that
 // the lists contain only verbs.
 func TestRightsOfLines(t *testing.T) {
-	learn.Do(learnVerbs)
+	verbsOnce.Do(loadVerbs)
 	nouns := map[string]bool{}
 	for i := range verbs {
 		noun := verbs[i].noun()
@@ -78,9 +78,9 @@ func TestRightsOfCommands(t *testing.T) {
 		var code protocol.Code
 		w.OnReply = func(reply *protocol.Reply) { code = denial(reply) }
 		w.Submit(sim.ExternalBase, 1, cmd)
-		if denied := code != protocol.None; denied == participants || (Asks(cmd) == "") != participants {
+		if denied := code != protocol.None; denied == participants || (PresenterAction(cmd) == "") != participants {
 			t.Errorf("%s has Participants: %v, but ParticipantsRules give the code %v and PresenterAction returns %q. Correct its Right or Participants "+
-				"in engine/protocol/about.go. If no client can send it, add it to machines in engine/script/rights_test.go", name, participants, code, Asks(cmd))
+				"in engine/protocol/about.go. If no client can send it, add it to machines in engine/script/rights_test.go", name, participants, code, PresenterAction(cmd))
 		}
 	}
 }

@@ -72,14 +72,14 @@ type verb struct {
 }
 
 var (
-	verbs []verb
-	learn sync.Once
+	verbs     []verb
+	verbsOnce sync.Once
 )
 
 // loadVerbs fills verbs. It is not an init function, because then a program that runs no script would still link
 // all verbs.
-func learnVerbs() {
-	for _, list := range [...][]verb{topicVerbs, sendVerbs, producerVerbs(), consumerVerbs(), groupVerbs, memberVerbs, ofSeats(), brokerVerbs(), linkVerbs(), accessVerbs(), timeVerbs, timelineVerbs, compareVerbs(), goalVerbs, metricVerbs(), clusterShows, showVerbs, expectVerbs(), clusterExpectations(), failVerbs} {
+func loadVerbs() {
+	for _, list := range [...][]verb{topicVerbs, sendVerbs, producerVerbs(), consumerVerbs(), groupVerbs, memberVerbs, enabledSeatVerbs(), brokerVerbs(), linkVerbs(), accessVerbs(), timeVerbs, timelineVerbs, compareVerbs(), goalVerbs, metricVerbs(), clusterShows, showVerbs, expectVerbs(), clusterExpectations(), failVerbs} {
 		verbs = append(verbs, list...)
 	}
 }
@@ -87,13 +87,13 @@ func learnVerbs() {
 // Run runs one script line. The output is meant for users and may have several lines. The error is a sentence that
 // says what is wrong and what to do. A blank line or a comment does nothing.
 func (r *Runner) Run(line string) (output string, err error) {
-	learn.Do(learnVerbs)
+	verbsOnce.Do(loadVerbs)
 	r.out, r.cells, r.err, r.looked, r.cut, r.phrased = r.out[:0], r.cells[:0], nil, false, false, false
 	if r.Participant {
-		defer r.permit()()
+		defer r.restrictCommands()()
 	}
 	if len(r.World.Goals()) > 0 {
-		r.towardsGoals(line)
+		r.runAndReportGoals(line)
 	} else {
 		r.runAny(line)
 	}
@@ -103,25 +103,25 @@ func (r *Runner) Run(line string) (output string, err error) {
 // runAny runs a line, which is either a script command or a call of a Kafka tool.
 func (r *Runner) runAny(line string) {
 	if tool, fails := strings.CutPrefix(line, "fails "); tools.IsLine(tool) {
-		r.World.Act(tool)
+		r.World.BeginLine(tool)
 		before := r.World.Engine().Digest()
 		sent := r.runTool(tool)
 		moved := r.World.Engine().Digest() != before // even a read can change the cluster: FindCoordinator may create a topic
 		touched, partly := sent || moved, sent && moved && r.err != nil && !r.Participant
-		r.World.Acted(touched && r.err == nil || partly)
+		r.World.EndLine(touched && r.err == nil || partly)
 		if partly { // the tool changed some groups or topics and failed for others
-			r.edited("fails " + tool)
+			r.recordEdit("fails " + tool)
 		} else if touched && r.err == nil {
-			r.edited(tool)
+			r.recordEdit(tool)
 		}
 		r.looked = !touched
 		if fails {
-			r.failed(tool, "")
+			r.requireFailure(tool, "")
 		}
 		return
 	}
 	if rest, ok := strings.CutPrefix(line, "other "); ok && !r.Participant {
-		r.onlyOther(rest)
+		r.runOnlyInOther(rest)
 		return
 	}
 	l, err := Parse(line)
@@ -135,17 +135,17 @@ func (r *Runner) runAny(line string) {
 		l.Settings[i].Value = r.World.NameOfShown(l.Settings[i].Value)
 	}
 	switch {
-	case len(l.Words) > 0 && strings.Contains(looks, " "+l.Words[0]+" "):
+	case len(l.Words) > 0 && strings.Contains(unrecordedNouns, " "+l.Words[0]+" "):
 		r.looked = l.Words[0] == "show" || l.Words[0] == "help"
 		if r.do(&l); r.beside != nil && r.err == nil {
-			r.inStep()
+			r.syncOtherOrFail()
 		}
 	case len(l.Words) > 0:
-		r.World.Act(line)
+		r.World.BeginLine(line)
 		r.do(&l)
-		r.World.Acted(r.err == nil)
+		r.World.EndLine(r.err == nil)
 		if r.err == nil {
-			r.edited(line)
+			r.recordEdit(line)
 		}
 	case len(l.Settings) > 0:
 		r.fail(sim.Say("a line begins with a command: there are {0}", nouns()))
@@ -183,7 +183,7 @@ func (r *Runner) do(l *Line) {
 	if r.err != nil || !r.permitted(l) {
 		return
 	}
-	if a := r.look(v, l); r.err == nil {
+	if a := r.resolveArgs(v, l); r.err == nil {
 		v.run(r, a)
 	}
 }
@@ -198,7 +198,7 @@ func (r *Runner) fail(text string) {
 
 // failUnmet is like fail, for errors caused by the world's state, such as a missing topic. A goal treats such an
 // error as "not reached yet".
-func (r *Runner) lack(text string) {
+func (r *Runner) failUnmet(text string) {
 	r.unmet = r.unmet || r.err == nil
 	r.fail(text)
 }
@@ -213,11 +213,11 @@ func (r *Runner) check(err error) bool {
 
 // failWithCode fails the line with the name of a Kafka error code followed by text, and returns true. For the code
 // None it does nothing and returns false.
-func (r *Runner) refused(code protocol.Code, text string) bool {
+func (r *Runner) failWithCode(code protocol.Code, text string) bool {
 	if code == protocol.None {
 		return false
 	}
-	if r.World.Lacked() {
+	if r.World.RefusedForMemory() {
 		text = sim.NoMemory
 	}
 	r.fail(sim.Say("{0}: {1}", code.String(), text))
@@ -243,7 +243,7 @@ func (r *Runner) find(l *Line) *verb {
 		switch {
 		case first != noun:
 		case second == "" || second == l.word(1):
-			v.same.understand(l)
+			v.same.normalizeSettings(l)
 			r.checkForm(v, l)
 			return v
 		default:
@@ -252,9 +252,9 @@ func (r *Runner) find(l *Line) *verb {
 	}
 	near := ""
 	if others != "" && len(l.Words) > 1 {
-		near = meant(l.Words[1], others[2:])
+		near = spellingSuggestion(l.Words[1], others[2:])
 	}
-	switch word := meant(noun, nouns()); {
+	switch word := spellingSuggestion(noun, nouns()); {
 	case others == "" && (noun == "class" || noun == "seat"): // packages web/class and room handle these lines
 		r.fail(sim.Say("{0} works in a live room only, in a line by itself", noun))
 	case others == "" && word != "":
@@ -278,8 +278,8 @@ func (r *Runner) checkForm(v *verb, l *Line) {
 	case v.form == anyWords && n > 1:
 	case n < v.count()+len(least):
 		r.fail(sim.Say("{0} needs more words, as in: {1}", v.words, v.example))
-	case n > most && v.same.option(l, most) != "":
-		r.fail(sim.Say("write {0} in place of {1}", v.same.option(l, most), clip(l.Words[most])))
+	case n > most && v.same.settingForOption(l, most) != "":
+		r.fail(sim.Say("write {0} in place of {1}", v.same.settingForOption(l, most), clip(l.Words[most])))
 	case n > most && strings.ContainsAny(l.Words[most], "<>") && l.Words[0] == "expect":
 		r.fail(noBound(l.Words[most]))
 	case n > most:

@@ -23,7 +23,7 @@ const server = " --bootstrap-server localhost:9092"
 // Equivalent returns the Kafka tool command or Java call that has the same effect as a script line. It returns ""
 // if Kafka has no equivalent or the line is invalid.
 func Equivalent(line string) string {
-	learn.Do(learnVerbs)
+	verbsOnce.Do(loadVerbs)
 	var r Runner
 	l, err := Parse(line)
 	if err != nil || len(l.Words) == 0 {

@@ -24,23 +24,23 @@ type Seats interface {
 
 // enabledSeatVerbs returns the "seat" verbs once EnableSeatVerbs was called, and nil before. The engine that runs
 // in a page has no other users to moderate, so it leaves these verbs out.
-var ofSeats = func() []verb { return nil }
+var enabledSeatVerbs = func() []verb { return nil }
 
 // EnableSeatVerbs enables the "seat" verbs. A server must call it before the first line runs.
-func KeepOrder() { ofSeats = seatVerbs }
+func EnableSeatVerbs() { enabledSeatVerbs = seatVerbs }
 
 // seatVerbs returns the verbs with which a presenter moderates a live room.
 func seatVerbs() []verb {
 	return []verb{
 		onSeat("seat remove", "w", "seat remove Hana", func(s Seats, a *args) string { return s.Remove(a.words[0]) }),
 		onSeat("seat rename", "ww", "seat rename Hana \"Hana K\"", func(s Seats, a *args) string { return s.Rename(a.words[0], a.words[1]) }),
-		onSeat("seat mute", "w", "seat mute Hana", func(s Seats, a *args) string { return s.Mute(everybody(a.words[0]), true) }),
-		onSeat("seat unmute", "w", "seat unmute Hana", func(s Seats, a *args) string { return s.Mute(everybody(a.words[0]), false) }),
+		onSeat("seat mute", "w", "seat mute Hana", func(s Seats, a *args) string { return s.Mute(muteTarget(a.words[0]), true) }),
+		onSeat("seat unmute", "w", "seat unmute Hana", func(s Seats, a *args) string { return s.Mute(muteTarget(a.words[0]), false) }),
 		onSeat("seat poll", "w", "seat poll Hana", func(s Seats, a *args) string { return s.Poll(a.words[0]) }),
 		onSeat("seat protocol", "w", "seat protocol consumer", func(s Seats, a *args) string { return s.Protocol(a.words[0]) }),
 		onSeat("seat crash", "w", "seat crash Hana", func(s Seats, a *args) string { return s.Crash(a.words[0]) }),
-		{words: "seat limit", form: "w", example: "seat limit 3", same: same{text: ofRooms}, run: func(r *Runner, a *args) {
-			if n := r.number("how many seats a browser may have", a.words[0], 0, 1000); r.seats() && r.err == nil {
+		{words: "seat limit", form: "w", example: "seat limit 3", same: same{text: seatEquivalent}, run: func(r *Runner, a *args) {
+			if n := r.number("how many seats a browser may have", a.words[0], 0, 1000); r.checkSeats() && r.err == nil {
 				r.Seats.Limit(int(n))
 			}
 		}},
@@ -48,11 +48,11 @@ func seatVerbs() []verb {
 }
 
 // seatEquivalent is the text that Equivalent returns for the seat verbs, which have no counterpart in Kafka.
-const ofRooms = "nothing in Kafka: this keeps order among the people in a room"
+const seatEquivalent = "nothing in Kafka: this keeps order among the people in a room"
 
 func onSeat(words, form, example string, do func(s Seats, a *args) (wrong string)) verb {
-	return verb{words: words, form: form, example: example, same: same{text: ofRooms}, run: func(r *Runner, a *args) {
-		if r.seats() {
+	return verb{words: words, form: form, example: example, same: same{text: seatEquivalent}, run: func(r *Runner, a *args) {
+		if r.checkSeats() {
 			if wrong := do(r.Seats, a); wrong != "" {
 				r.fail(wrong)
 			}
@@ -61,14 +61,14 @@ func onSeat(words, form, example string, do func(s Seats, a *args) (wrong string
 }
 
 // muteTarget converts the name "all" to "", which Seats.Mute reads as all participants.
-func everybody(name string) string {
+func muteTarget(name string) string {
 	if name == "all" {
 		return ""
 	}
 	return name
 }
 
-func (r *Runner) seats() bool {
+func (r *Runner) checkSeats() bool {
 	if r.Seats == nil {
 		r.fail(sim.Say("only a live room has seats"))
 	}

@@ -19,7 +19,7 @@ var sendVerbs = []verb{
 
 func send(r *Runner, a *args) {
 	t := a.topic
-	r.writable(t.Name)
+	r.writableTopic(t.Name)
 	if p, key, value, at := r.record(a, t); r.mayWrite() {
 		r.check(r.World.Send(t.Name, p, key, value, at))
 	}

@@ -26,7 +26,7 @@ func (r *Runner) Settings(kind, name string) (list []SettingRow, err error) {
 	case "consumer":
 		if c := w.Consumer(name); c != nil {
 			cfg := c.Config()
-			list = clientRows(cfg.Settings(), "group.id client.id", notKafkas)
+			list = clientRows(cfg.Settings(), "group.id client.id", applicationSettings)
 			if sink := c.Sink(); sink != sim.NoSink {
 				list = append(list, SettingRow{"sink", [...]string{"", "plain", "idempotent"}[sink], "plain", "[plain, idempotent]", false, false})
 			}
@@ -53,13 +53,13 @@ func (r *Runner) Settings(kind, name string) (list []SettingRow, err error) {
 
 // applicationSettings lists the settings that configure the application around a consumer, not the Kafka consumer
 // itself.
-const notKafkas = "acknowledge commit crash.at deploy.close deploy.every fail.every fail.key fail.times on.error on.error.backoff.ms on.error.copy on.error.topic output process process.spread processing.guarantee share threads threads.commit threads.order transaction.timeout.ms transactional.id"
+const applicationSettings = "acknowledge commit crash.at deploy.close deploy.every fail.every fail.key fail.times on.error on.error.backoff.ms on.error.copy on.error.topic output process process.spread processing.guarantee share threads threads.commit threads.order transaction.timeout.ms transactional.id"
 
 func clientRows(settings []client.Setting, locked, others string) (list []SettingRow) {
 	in := func(words, name string) bool { return strings.Contains(" "+words+" ", " "+name+" ") }
 	for i := range settings {
 		s := &settings[i]
-		list = append(list, SettingRow{s.Name, s.Value, s.Default, valid(s.Words, s.Min, s.Max), !in(others, s.Name), in(locked, s.Name)})
+		list = append(list, SettingRow{s.Name, s.Value, s.Default, validValuesText(s.Words, s.Min, s.Max), !in(others, s.Name), in(locked, s.Name)})
 	}
 	return list
 }
@@ -67,7 +67,7 @@ func clientRows(settings []client.Setting, locked, others string) (list []Settin
 func configRows(configs []protocol.DescribedConfig) (list []SettingRow) {
 	for i := range configs {
 		c := &configs[i]
-		text := valid(c.Words, c.Min, c.Max)
+		text := validValuesText(c.Words, c.Min, c.Max)
 		if c.Type == setting.Double {
 			text = "[0,...,1]"
 		}
@@ -77,7 +77,7 @@ func configRows(configs []protocol.DescribedConfig) (list []SettingRow) {
 }
 
 // validValuesText formats the valid values of a setting in the notation of Kafka's documentation.
-func valid(words []string, min, max int64) string {
+func validValuesText(words []string, min, max int64) string {
 	switch {
 	case words != nil:
 		return "[" + strings.Join(words, ", ") + "]"

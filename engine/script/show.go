@@ -38,13 +38,13 @@ func showGroup(r *Runner, a *args) {
 	}
 	r.say(title)
 	r.row("partition", "committed", "end", "lag", "owner")
-	list := r.standings(g)
+	list := r.groupPartitions(g)
 	for i := range list {
 		s := &list[i]
 		r.row(s.String(), offset(s.committed), offset(s.end), itoa(s.lag), or(s.owner, "nobody"))
 	}
 	r.table(5)
-	for _, name := range r.idle(g) {
+	for _, name := range r.idleMembers(g) {
 		r.say(name + " has no partition")
 	}
 }
@@ -87,7 +87,7 @@ func showTopic(r *Runner, a *args) {
 func showTopics(r *Runner, _ *args) {
 	r.row("topic", "partitions", "records")
 	r.World.Engine().Topics(func(t engine.TopicView) bool {
-		r.row(t.Name, itoa(int64(t.Partitions)), itoa(r.offsets(&t)))
+		r.row(t.Name, itoa(int64(t.Partitions)), itoa(r.offsetCount(&t)))
 		return true
 	})
 	r.table(3)
@@ -112,7 +112,7 @@ func showRecords(r *Runner, a *args) {
 	at := a.at
 	from := max(a.offset, at.view.LogStart)
 	r.row("offset", "key", "value")
-	r.records(at.id, at.Partition, from, func(o protocol.Offset, _ int64, rec *batch.Record) bool {
+	r.visitRecords(at.id, at.Partition, from, func(o protocol.Offset, _ int64, rec *batch.Record) bool {
 		r.row(offset(o), text(rec.Key), text(rec.Value))
 		return len(r.cells) <= 3*maxRecords
 	})
@@ -164,7 +164,7 @@ func showLog(r *Runner, a *args) {
 	}
 	r.row("time", "what")
 	for _, i := range own[max(0, len(own)-most):] {
-		text, _ := r.World.Told(&list[i])
+		text, _ := r.World.SentenceFor(&list[i])
 		r.row(seconds(list[i].Event.At), sim.Plain(text))
 	}
 	r.table(2)

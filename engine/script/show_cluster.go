@@ -59,7 +59,7 @@ func showReplicas(r *Runner, a *args) {
 		list := r.World.Engine().Replicas(a.topic.ID, p, nil)
 		for i := range list {
 			v := &list[i]
-			r.row(protocol.TopicPartition{Topic: a.topic.Name, Partition: p}.String(), brokerText(v.Broker), replicaState(v), inSync(v),
+			r.row(protocol.TopicPartition{Topic: a.topic.Name, Partition: p}.String(), brokerText(v.Broker), replicaState(v), inSyncText(v),
 				offset(v.LogStart), offset(v.LEO), offset(v.HW), offset(v.Diverged))
 		}
 	}
@@ -79,18 +79,18 @@ func showTransactions(r *Runner, _ *args) {
 // processed it.
 func showRecord(r *Runner, a *args) {
 	found, by := false, "from outside"
-	r.records(a.at.id, a.at.Partition, a.offset, func(o protocol.Offset, at int64, rec *batch.Record) bool {
+	r.visitRecords(a.at.id, a.at.Partition, a.offset, func(o protocol.Offset, at int64, rec *batch.Record) bool {
 		if o == a.offset {
 			found = true
-			r.say("key: " + whole(rec.Key))
-			r.say("value: " + whole(rec.Value))
+			r.say("key: " + fullText(rec.Key))
+			r.say("value: " + fullText(rec.Value))
 			r.say("timestamp: " + itoa(at))
 			var h batch.RecordHeader
 			for it := rec.Headers(); it.Next(&h); {
 				if string(h.Key) == client.HeaderTopic {
 					by = "a broker" // a dead letter; a simulated consumer may also have written it
 				}
-				r.say("header " + string(h.Key) + ": " + whole(h.Value))
+				r.say("header " + string(h.Key) + ": " + fullText(h.Value))
 			}
 		}
 		return false
@@ -100,8 +100,8 @@ func showRecord(r *Runner, a *args) {
 		return
 	}
 	if c, ok := r.World.Custody(a.at.id, a.at.Partition, a.offset); ok {
-		r.say("producer: " + or(c.Producer, by) + ", acknowledged: " + yes(c.Acked) + ", replicated: " + yes(c.Replicated) +
-			", aborted: " + yes(c.Aborted) + ", a copy: " + yes(c.Copy) + ", late: " + yes(c.Late))
+		r.say("producer: " + or(c.Producer, by) + ", acknowledged: " + boolText(c.Acked) + ", replicated: " + boolText(c.Replicated) +
+			", aborted: " + boolText(c.Aborted) + ", a copy: " + boolText(c.Copy) + ", late: " + boolText(c.Late))
 	}
 	r.World.Engine().Groups(func(g engine.GroupView) bool {
 		n := r.World.Processed(g.Name, a.at.id, a.at.Partition, a.offset)
@@ -115,7 +115,7 @@ func showRecord(r *Runner, a *args) {
 }
 
 // fullText returns a record's key or value as text without shortening it, or "null" for nil.
-func whole(b []byte) string {
+func fullText(b []byte) string {
 	if b == nil {
 		return "null"
 	}
@@ -160,9 +160,9 @@ func showLinks(r *Runner, _ *args) {
 		if f.Broker != 0 {
 			broker = brokerText(f.Broker)
 		}
-		r.row(f.Client, broker, cutText(f.Cut[sim.Out]), cutText(f.Cut[sim.In]), bothWays(&f, func(f *sim.Faults) string { return share(f.Drop) }),
-			bothWays(&f, func(f *sim.Faults) string { return share(f.Duplicate) }), bothWays(&f, func(f *sim.Faults) string { return share(f.Reorder) }),
-			bothWays(&f, func(f *sim.Faults) string { return share(f.Delay) }), bothWays(&f, func(f *sim.Faults) string { return itoa(f.JitterMs) + "ms" }))
+		r.row(f.Client, broker, cutText(f.Cut[sim.Out]), cutText(f.Cut[sim.In]), bothWays(&f, func(f *sim.Faults) string { return percentText(f.Drop) }),
+			bothWays(&f, func(f *sim.Faults) string { return percentText(f.Duplicate) }), bothWays(&f, func(f *sim.Faults) string { return percentText(f.Reorder) }),
+			bothWays(&f, func(f *sim.Faults) string { return percentText(f.Delay) }), bothWays(&f, func(f *sim.Faults) string { return itoa(f.JitterMs) + "ms" }))
 	}
 	if len(r.cells) > 9 {
 		r.table(9)
@@ -170,7 +170,7 @@ func showLinks(r *Runner, _ *args) {
 	r.cells = r.cells[:0]
 	for _, f := range list {
 		if k := &f.Chosen; k.Times > 0 {
-			r.say(chosenLine(f.Client, k))
+			r.say(requestFaultLine(f.Client, k))
 		}
 	}
 	for _, b := range r.World.Engine().Brokers(nil) {
@@ -192,7 +192,7 @@ func bothWays(f *sim.Fault, much func(f *sim.Faults) string) string {
 
 // requestFaultLine returns the script line that sets the request fault k. times= is the number of requests still
 // to be affected.
-func chosenLine(client string, k *sim.RequestFault) string {
+func requestFaultLine(client string, k *sim.RequestFault) string {
 	line := "link drop " + client
 	if k.DelayMs > 0 {
 		line = "link delay " + client
@@ -218,7 +218,7 @@ func cutText(cut bool) string {
 }
 
 // percentText formats thousandths as a percentage.
-func share(n int64) string {
+func percentText(n int64) string {
 	if n%10 == 0 {
 		return itoa(n/10) + "%"
 	}
@@ -227,7 +227,7 @@ func share(n int64) string {
 
 // showBroker prints the settings of a broker that differ from Kafka's defaults.
 func showBroker(r *Runner, a *args) {
-	r.refused(r.World.Call(&protocol.DescribeBrokerConfigs{Broker: a.broker}, func(reply *protocol.Reply) {
+	r.failWithCode(r.World.Call(&protocol.DescribeBrokerConfigs{Broker: a.broker}, func(reply *protocol.Reply) {
 		body, ok := reply.Body.(*protocol.DescribeConfigsReply)
 		if !ok {
 			return

@@ -48,7 +48,7 @@ func advance(r *Runner, a *args) {
 
 // ParseAdvance returns the target time of a valid "advance" line, for callers that advance the world in small
 // steps. ok is false for any other line.
-func (r *Runner) Leap(line string) (to protocol.Time, ok bool) {
+func (r *Runner) ParseAdvance(line string) (to protocol.Time, ok bool) {
 	words := strings.Fields(line)
 	if len(words) != 2 || words[0] != "advance" {
 		return 0, false

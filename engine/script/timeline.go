@@ -20,7 +20,7 @@ var timelineVerbs = []verb{
 
 // unrecordedNouns lists the first words of the lines that the timeline does not record for replay. These lines
 // only read the world or move time.
-const looks = " show why expect digest help fails trace advance settle play pause speed seek step next undo fork compare "
+const unrecordedNouns = " show why expect digest help fails trace advance settle play pause speed seek step next undo fork compare "
 
 // Record starts recording the world's timeline, which the verbs seek, step and fork need. For the arguments, see
 // sim.NewTimeline.
@@ -39,7 +39,7 @@ func (r *Runner) tape() *sim.Timeline {
 }
 
 // moveWithoutTrace calls move with tracing suspended, so that replayed events are not printed again.
-func (r *Runner) quietly(move func() error) {
+func (r *Runner) moveWithoutTrace(move func() error) {
 	if r.trace {
 		traced := r.World.OnNote
 		r.World.OnNote = r.before
@@ -56,14 +56,14 @@ func seek(r *Runner, a *args) {
 		r.fail(sim.Say("one line advances by at most 30 days"))
 	}
 	if r.err == nil {
-		r.quietly(func() error { return t.Seek(to, r.budget()) })
+		r.moveWithoutTrace(func() error { return t.Seek(to, r.budget()) })
 	}
 }
 
 // goTo runs "next" or "next back": it calls move to jump to the next or previous notable event.
 func (r *Runner) goTo(move func(t *sim.Timeline, budget int) error) {
 	if t := r.tape(); t != nil {
-		r.quietly(func() error { return move(t, r.budget()) })
+		r.moveWithoutTrace(func() error { return move(t, r.budget()) })
 	}
 }
 
@@ -75,14 +75,14 @@ func step(r *Runner, _ *args) {
 
 func stepBack(r *Runner, _ *args) {
 	if t := r.tape(); t != nil {
-		r.quietly(t.StepBack)
+		r.moveWithoutTrace(t.StepBack)
 	}
 }
 
 // undo reverts the last line that changed the world.
 func undo(r *Runner, _ *args) {
 	if t := r.tape(); t != nil {
-		r.quietly(func() error {
+		r.moveWithoutTrace(func() error {
 			line, err := t.Undo(r.budget())
 			if err == nil {
 				r.say(sim.Say("undone: {0}", clip(line)))
@@ -120,7 +120,7 @@ func forkGo(r *Runner, a *args) {
 	t := r.tape()
 	n := r.number("a fork", a.words[0], 1, 1<<31-1)
 	if r.err == nil {
-		r.quietly(func() error { return t.Go(int(n)-1, r.budget()) })
+		r.moveWithoutTrace(func() error { return t.Go(int(n)-1, r.budget()) })
 	}
 }
 
@@ -178,12 +178,12 @@ func showScript(r *Runner, _ *args) {
 
 // recordEdit adds a line that has changed the world to the timeline and passes it to r.Edited. During a comparison
 // it also runs the line in the second world.
-func (r *Runner) edited(line string) {
-	r.World.Tape().Edit(line)
+func (r *Runner) recordEdit(line string) {
+	r.World.Tape().RecordLine(line)
 	if r.Edited != nil {
 		r.Edited(line)
 	}
 	if r.beside != nil {
-		r.inOther(line)
+		r.runInOther(line)
 	}
 }

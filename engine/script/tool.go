@@ -103,10 +103,10 @@ func (w toolWorld) Whole(word string) string { return w.r.World.NameOfShown(word
 
 func (w toolWorld) Explain(code protocol.Code) string {
 	switch {
-	case w.r.World.Lacked():
+	case w.r.World.RefusedForMemory():
 		return sim.NoMemory
 	case code == protocol.PolicyViolation:
-		return w.r.full()
+		return w.r.limitMessage()
 	case code.Retriable() && code != protocol.UnknownTopicOrPartition:
 		return notNow
 	}

@@ -8,7 +8,7 @@ import (
 // TestPartlyDoneToolLine checks that the timeline records a tool line that changed one group and failed for
 // another. A line that failed without any change must not be recorded.
 func TestPartlyDoneToolLine(t *testing.T) {
-	r := Alone(1, 10)
+	r := NewStandalone(1, 10)
 	for _, line := range []string{"topic create orders", "consumer add c1 group=busy topics=orders", "advance 10s"} {
 		if _, err := r.Run(line); err != nil {
 			t.Fatal(err)

@@ -36,7 +36,7 @@ func createTopic(r *Runner, a *args) {
 				cmd.Replicas = append(cmd.Replicas, r.brokers(strings.ReplaceAll(list, ":", ",")))
 			}
 		default:
-			if own := meant(s.Name, "partitions, replication, replicas"); own != "" {
+			if own := spellingSuggestion(s.Name, "partitions, replication, replicas"); own != "" {
 				r.fail(sim.Say("write {0} in place of {1}", own+"="+s.Value, clip(s.Name)))
 			}
 			cmd.Config = append(cmd.Config, entry(s))
@@ -68,7 +68,7 @@ func entry(s Setting) protocol.ConfigEntry {
 }
 
 // limitMessage returns the error text for a world that has reached its maximum number of topics or partitions.
-func (r *Runner) full() string {
+func (r *Runner) limitMessage() string {
 	topics, partitions := 0, int64(0)
 	r.World.Engine().Topics(func(t engine.TopicView) bool {
 		if !t.Internal {
@@ -76,7 +76,7 @@ func (r *Runner) full() string {
 		}
 		return true
 	})
-	mostTopics, mostPartitions := r.World.Engine().Most()
+	mostTopics, mostPartitions := r.World.Engine().TopicLimits()
 	if topics >= mostTopics {
 		return sim.Say("there can be at most {0} topics: delete one first", itoa(int64(mostTopics)))
 	}
@@ -102,7 +102,7 @@ func (r *Runner) topicCall(cmd protocol.Command, topic, partitions string) {
 	case protocol.InvalidPartitions:
 		text = partitions
 	case protocol.PolicyViolation:
-		text = r.full()
+		text = r.limitMessage()
 	case protocol.InvalidReplicationFactor:
 		text = sim.Say("A partition has at most one replica on each broker. Brokers that are down count, too.")
 	case protocol.InvalidReplicaAssignment:
@@ -110,7 +110,7 @@ func (r *Runner) topicCall(cmd protocol.Command, topic, partitions string) {
 	case protocol.InvalidConfig:
 		text = or(reason, sim.Say("a setting is not known to this cluster, or its value is out of range"))
 	}
-	r.refused(code, text)
+	r.failWithCode(code, text)
 }
 
 func sameConfig(l *Line) string { return configText(l, "topics --entity-name "+arg(l.Words[2])) }
@@ -136,7 +136,7 @@ func configText(l *Line, entity string) string {
 }
 
 // writableTopic returns the named topic. It fails the line and returns nil if the topic is missing or internal.
-func (r *Runner) writable(name string) *engine.TopicView {
+func (r *Runner) writableTopic(name string) *engine.TopicView {
 	t := r.topic(name)
 	if t != nil && t.Internal {
 		r.fail(sim.Say("{0} is the cluster's own: nobody else writes to it", name))

@@ -194,7 +194,7 @@ func (s OfBroker) rule() (*rule, string) {
 }
 
 // IsDynamic reports whether the setting can change while the brokers run. All defaults of topic settings can.
-func (s OfBroker) Dynamic() bool {
+func (s OfBroker) IsDynamic() bool {
 	return s >= ofBrokers || brokerRules[s].flags&ruleDynamic != 0
 }
 

@@ -65,7 +65,7 @@ func CheckDefaults(entries []Entry) string {
 
 // longerUnitNames lists the settings in hours or minutes that are aliases of a setting in milliseconds. In Kafka
 // they are read-only, and the setting in milliseconds takes precedence.
-var longer = [...]struct {
+var longerUnitNames = [...]struct {
 	name, ms string
 	unit     int64
 }{
@@ -75,7 +75,7 @@ var longer = [...]struct {
 
 // Parse returns the setting and the value of an entry. If the entry is invalid, wrong is the error text.
 func (c *Brokers) Parse(entry *Entry) (s OfBroker, v int64, wrong string) {
-	for _, l := range longer {
+	for _, l := range longerUnitNames {
 		if l.name != entry.Name {
 			continue
 		}
@@ -105,7 +105,7 @@ func (c *Brokers) Parse(entry *Entry) (s OfBroker, v int64, wrong string) {
 }
 
 // TextBytes returns the approximate memory use of the free-text values, in bytes.
-func (c *Brokers) Holds() (bytes int64) {
+func (c *Brokers) TextBytes() (bytes int64) {
 	for _, text := range c.texts {
 		bytes += int64(len(text))
 	}
@@ -207,7 +207,7 @@ func (c *Brokers) Describe(broker int32) (l []Described) {
 			text = r.text(v)
 		}
 		d := r.describe(name, text, source)
-		d.ReadOnly = !s.Dynamic()
+		d.ReadOnly = !s.IsDynamic()
 		l = append(l, d)
 	}
 	lists.SortBy(len(l), func(i, j int) bool { return l[i].Name < l[j].Name }, func(i, j int) { l[i], l[j] = l[j], l[i] })

@@ -25,7 +25,7 @@ type Described struct {
 
 // describe returns the description of the rule's setting, with the given name, value and source.
 func (r *rule) describe(name, value string, from Source) Described {
-	return Described{Name: name, Value: value, Kafka: r.fallback(), Default: from == DynamicDefaultBroker || from == DefaultConfig, Source: from,
+	return Described{Name: name, Value: value, Kafka: r.defaultText(), Default: from == DynamicDefaultBroker || from == DefaultConfig, Source: from,
 		Type: r.kind(), Min: r.min, Max: r.max, Words: r.words}
 }
 
@@ -71,7 +71,7 @@ type Synonym struct {
 
 // IsSetOnResource reports whether the value was set on the described topic, group or broker itself, and not
 // inherited.
-func (s *Described) Own() bool {
+func (s *Described) IsSetOnResource() bool {
 	return s.Source == DynamicGroup || s.Source == DynamicTopic || s.Broker == "" && (s.Source == DynamicBroker || s.Source == DynamicDefaultBroker)
 }
 
@@ -83,7 +83,7 @@ var inLongerUnits = []string{"log.retention.ms", "log.roll.ms", "log.roll.jitter
 // value, the broker's value, and Kafka's default. brokers holds all settings of the broker that answers the
 // request.
 func (s *Described) Synonyms(brokers []Described) (list []Synonym) {
-	if brokers == nil || s.Own() {
+	if brokers == nil || s.IsSetOnResource() {
 		list = append(list, Synonym{s.Name, s.Value, s.Source})
 	}
 	name := s.Broker
@@ -92,7 +92,7 @@ func (s *Described) Synonyms(brokers []Described) (list []Synonym) {
 	}
 	if i := lists.Index(len(brokers), func(i int) bool { return brokers[i].Name == name }); i >= 0 {
 		b := &brokers[i]
-		if b.Source != DefaultConfig && (s.Broker != "" || !s.Own()) {
+		if b.Source != DefaultConfig && (s.Broker != "" || !s.IsSetOnResource()) {
 			list = append(list, Synonym{name, b.Value, b.Source})
 		}
 		if !slices.Contains(inLongerUnits, name) {

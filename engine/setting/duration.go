@@ -45,7 +45,7 @@ func ISODuration(text string) (ms int64, ok bool) {
 			continue
 		}
 		*u.text = after
-		n, good := thousandth(number, u.letter == "s")
+		n, good := parseThousandths(number, u.letter == "s")
 		if !good || n > 1<<53/u.ms || n < -1<<53/u.ms {
 			return 0, false
 		}
@@ -56,7 +56,7 @@ func ISODuration(text string) (ms int64, ok bool) {
 
 // parseThousandths parses a number and returns it multiplied by 1000. If fraction is true, the number may have up
 // to nine decimals.
-func thousandth(text string, fraction bool) (int64, bool) {
+func parseThousandths(text string, fraction bool) (int64, bool) {
 	whole, part, point := strings.Cut(strings.Replace(text, ",", ".", 1), ".")
 	n, err := ascii.ParseInt(whole, 48)
 	if !point || err != nil {

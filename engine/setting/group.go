@@ -79,7 +79,7 @@ type Group struct {
 
 // DeadLetterTopic returns the dead letter topic of a share group (errors.deadletterqueue.topic.name), or "" if the
 // group has none.
-func (g *Group) Letters() string {
+func (g *Group) DeadLetterTopic() string {
 	if g == nil {
 		return ""
 	}
@@ -146,17 +146,17 @@ func (g *Group) Get(b *Brokers, s OfGroup) int64 {
 func (g *Group) Describe(b *Brokers) (list []Described) {
 	for i := range groupRules {
 		r := &groupRules[i]
-		of, source, kafka := r.name, DefaultConfig, r.fallback()
+		of, source, kafka := r.name, DefaultConfig, r.defaultText()
 		if r.broker != noBrokerSetting {
 			var rule *rule
 			rule, of = r.broker.rule()
 			_, source = b.At(0, r.broker)
-			kafka = rule.fallback()
+			kafka = rule.defaultText()
 		}
 		if g != nil && g.set[i] {
 			source = DynamicGroup
 		}
-		text := g.Letters()
+		text := g.DeadLetterTopic()
 		if i != int(GroupLetterTopic) {
 			text = r.text(g.Get(b, OfGroup(i)))
 		}

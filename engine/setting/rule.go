@@ -85,7 +85,7 @@ func (r *rule) parse(text string) (v int64, wrong string) {
 				return -1 - ms, ""
 			}
 			if i < 0 {
-				return 0, r.notOne(word)
+				return 0, r.invalidWordMessage(word)
 			}
 			if r.flags&ruleList == 0 {
 				return int64(i), ""
@@ -99,7 +99,7 @@ func (r *rule) parse(text string) (v int64, wrong string) {
 
 // invalidWordMessage returns Kafka's error message for a word that is not a valid value. For most settings, Kafka
 // lists the valid values in the reverse order of r.words.
-func (r *rule) notOne(word string) string {
+func (r *rule) invalidWordMessage(word string) string {
 	if r.flags&ruleDuration != 0 {
 		return "Invalid value `" + word + "` for configuration " + r.name + ". The value must be either 'earliest', 'latest' or of the format 'by_duration:<PnDTnHnMn.nS>'."
 	}
@@ -195,7 +195,7 @@ func (c *Entry) Bytes() []byte {
 }
 
 // defaultText returns Kafka's built-in default as text.
-func (r *rule) fallback() string {
+func (r *rule) defaultText() string {
 	if r.flags&ruleText != 0 {
 		return texts[r.value]
 	}

@@ -107,7 +107,7 @@ var topicRules = [ofTopics]rule{
 // tieredDefault returns the default of a tiered storage setting, or "" for any other name. The engine does not
 // model tiered storage. It accepts these defaults because they turn the feature off and appear in many topic
 // definitions.
-func tiered(name string) string {
+func tieredDefault(name string) string {
 	switch name {
 	case "remote.storage.enable", "remote.log.copy.disable", "remote.log.delete.on.disable":
 		return "false"
@@ -149,7 +149,7 @@ func (c *Topic) MaxSegmentMs() int64 {
 func (c *Topic) Set(s OfTopic, v int64) { c.Value[s], c.set[s] = v, true }
 
 // ApplyDefaults copies the brokers' current defaults into every setting that the topic does not override.
-func (c *Topic) Default(b *Brokers) {
+func (c *Topic) ApplyDefaults(b *Brokers) {
 	for i := range c.Value {
 		if !c.set[i] {
 			c.Value[i] = b.Value[int(ofBrokers)+i]
@@ -200,11 +200,11 @@ func (c Topic) With(entries []Entry, defaults *Topic) (changed Topic, wrong stri
 	for e := range entries {
 		entry := &entries[e]
 		i := lists.Index(len(topicRules), func(i int) bool { return topicRules[i].name == entry.Name })
-		if i < 0 && (entry.Unset || tiered(entry.Name) == entry.Value && entry.Value != "") {
+		if i < 0 && (entry.Unset || tieredDefault(entry.Name) == entry.Value && entry.Value != "") {
 			continue
 		}
 		if i < 0 {
-			if n := entry.Name; tiered(n) != "" || strings.HasSuffix(n, ".throttled.replicas") {
+			if n := entry.Name; tieredDefault(n) != "" || strings.HasSuffix(n, ".throttled.replicas") {
 				return c, "Topic config that is not modelled: " + n
 			}
 			return c, "Unknown topic config name: " + entry.Name
@@ -230,7 +230,7 @@ func (c Topic) With(entries []Entry, defaults *Topic) (changed Topic, wrong stri
 func TopicRules() (list []Described) {
 	for i := range topicRules {
 		if r := &topicRules[i]; r.flags&ruleInternal == 0 {
-			list = append(list, r.describe(r.name, r.fallback(), DefaultConfig))
+			list = append(list, r.describe(r.name, r.defaultText(), DefaultConfig))
 		}
 	}
 	return list

@@ -73,7 +73,7 @@ func (a *account) unseen(first, end protocol.Offset) (list stretches) {
 }
 
 // markUnknown marks the offsets in [first, end) as unknown, and returns how many of them were not marked before.
-func (a *account) doubt(first, end protocol.Offset) int64 {
+func (a *account) markUnknown(first, end protocol.Offset) int64 {
 	before := a.unknown.count()
 	a.unknown = a.unknown.cover(first, end)
 	return a.unknown.count() - before
@@ -85,11 +85,11 @@ func (a *account) add(o protocol.Offset) {
 	if o < a.base {
 		return // the offset has already left the window
 	}
-	if a.follows(o, o+1) {
+	if a.extendInOrder(o, o+1) {
 		return
 	}
 	if o >= a.end {
-		a.reach(o + 1)
+		a.extendWindow(o + 1)
 	}
 	if n := &a.counts.span(o, o+1)[0]; *n < 255 {
 		*n++
@@ -99,18 +99,18 @@ func (a *account) add(o protocol.Offset) {
 // addRun counts the records in [first, end) as processed once. first must not be below a.end.
 func (a *account) addRun(first, end protocol.Offset) {
 	a.open(first)
-	if a.follows(first, end) {
+	if a.extendInOrder(first, end) {
 		return
 	}
-	a.reach(first + 1) // skip the gap before first, which may be large
-	a.reach(end)
-	a.once(first, end)
+	a.extendWindow(first + 1) // skip the gap before first, which may be large
+	a.extendWindow(end)
+	a.markProcessedOnce(first, end)
 }
 
 // extendInOrder is the fast path for accounts in which every record was processed once and in order. If [first,
 // end) continues that sequence, it extends the window and returns true. Otherwise it makes sure that the ring of
 // counts exists, and returns false. Most accounts never need the ring.
-func (a *account) follows(first, end protocol.Offset) bool {
+func (a *account) extendInOrder(first, end protocol.Offset) bool {
 	if a.counts.len() > 0 {
 		return false
 	}
@@ -120,13 +120,13 @@ func (a *account) follows(first, end protocol.Offset) bool {
 	}
 	before := a.end
 	a.end = a.base
-	a.reach(before)
-	a.once(a.base, before)
+	a.extendWindow(before)
+	a.markProcessedOnce(a.base, before)
 	return false
 }
 
 // markProcessedOnce sets the processing count of each offset in [first, end) to 1.
-func (a *account) once(first, end protocol.Offset) {
+func (a *account) markProcessedOnce(first, end protocol.Offset) {
 	for o := first; o < end; {
 		span := a.counts.span(o, end)
 		for i := range span {
@@ -138,8 +138,8 @@ func (a *account) once(first, end protocol.Offset) {
 
 // truncate removes all state for the offsets from end on. The log was truncated there, so new records will reuse
 // these offsets.
-func (a *account) cut(end protocol.Offset) {
-	a.mended(end, math.MaxInt64)
+func (a *account) truncate(end protocol.Offset) {
+	a.removeFailures(end, math.MaxInt64)
 	for _, list := range [...]*stretches{&a.told, &a.handed, &a.unknown, &a.sent} {
 		*list = list.without(end, math.MaxInt64)
 	}
@@ -154,13 +154,13 @@ func (a *account) cut(end protocol.Offset) {
 }
 
 // removeFailures removes the recorded processing failures for the offsets in [first, end).
-func (a *account) mended(first, end protocol.Offset) {
+func (a *account) removeFailures(first, end protocol.Offset) {
 	if len(a.failures) > 0 {
 		a.failures = lists.RemoveFunc(a.failures, func(f Failure) bool { return f.Offset >= first && f.Offset < end })
 	}
 }
 
-func (a *account) reach(end protocol.Offset) {
+func (a *account) extendWindow(end protocol.Offset) {
 	if end-a.end > window { // after a seek far ahead, no old offset stays in the window
 		a.base, a.end = end-1, end-1
 		a.counts = ring{}

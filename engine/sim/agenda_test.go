@@ -90,7 +90,7 @@ func TestLostCountsWhatWasCommittedAndNeverProcessed(t *testing.T) {
 	a.open(5)
 	a.add(5)
 	a.add(7)
-	if missed := w.missed("g", 1, 0, &a, 0); !slices.Equal(missed, stretches{{6, 7}, {8, 15}}) {
+	if missed := w.missedOffsets("g", 1, 0, &a, 0); !slices.Equal(missed, stretches{{6, 7}, {8, 15}}) {
 		t.Fatalf("got missed offsets %v, want [6, 7) and [8, 15)", missed)
 	}
 }

@@ -24,7 +24,7 @@ type RequestFault struct {
 
 // applyRequestFault returns the fault that affects a packet, counts it as used, and reports it to the user. If no
 // fault affects the packet, Times is 0 in the result.
-func (w *World) chosenFor(p *packet, direction int) (k RequestFault) {
+func (w *World) applyRequestFault(p *packet, direction int) (k RequestFault) {
 	c, session, token := p.link.network, protocol.Session(0), protocol.Token(0)
 	if len(c.chosen) == 0 {
 		return k
@@ -51,11 +51,11 @@ func (w *World) chosenFor(p *packet, direction int) (k RequestFault) {
 		c.chosen = append(c.chosen, k)
 		return RequestFault{}
 	}
-	w.tellChosen(&k, w.ClientName(p.link.session))
+	w.reportRequestFault(&k, w.ClientName(p.link.session))
 	return k
 }
 
-func (w *World) tellChosen(k *RequestFault, client string) {
+func (w *World) reportRequestFault(k *RequestFault, client string) {
 	template := "!$X of $W is lost on its way."
 	switch {
 	case k.Answer && k.DelayMs > 0:

@@ -90,7 +90,7 @@ type footstep struct {
 
 // appendBounded appends x to a list. When the list has 2*most elements, only the newest most are kept, in a new
 // array. It never overwrites an element, because snapshots may share the list.
-func remember[T any](list []T, x T, most int) []T {
+func appendBounded[T any](list []T, x T, most int) []T {
 	if len(list) >= 2*most {
 		list = slices.Clone(list[len(list)-most:])
 	}
@@ -98,7 +98,7 @@ func remember[T any](list []T, x T, most int) []T {
 }
 
 // addHappening appends h to the chronicle. The returned pointer is valid only until the next call.
-func (w *World) happen(h Happening) *Happening {
+func (w *World) addHappening(h Happening) *Happening {
 	c := &w.chronicle
 	c.seq++
 	h.Seq = c.seq
@@ -109,7 +109,7 @@ func (w *World) happen(h Happening) *Happening {
 		h.Event.At = w.now
 	}
 	c.trim(h.length())
-	c.happened = remember(c.happened, h, happeningsMost)
+	c.happened = appendBounded(c.happened, h, happeningsMost)
 	return &c.happened[len(c.happened)-1]
 }
 
@@ -119,7 +119,7 @@ func (c *chronicle) trim(bytes int) {
 	if c.texts += int64(bytes); c.texts <= textsMost && len(c.names) <= walkersMost {
 		return
 	}
-	for c.count(); c.texts > textsMost && len(c.happened)+len(c.footsteps) > 0; c.count() {
+	for c.recountTexts(); c.texts > textsMost && len(c.happened)+len(c.footsteps) > 0; c.recountTexts() {
 		c.happened, c.footsteps = c.happened[(len(c.happened)+1)/2:], c.footsteps[(len(c.footsteps)+1)/2:]
 	}
 	c.texts += int64(bytes)
@@ -127,7 +127,7 @@ func (c *chronicle) trim(bytes int) {
 
 // recountTexts recomputes the size of the texts, and removes the names that no footstep uses. It copies the lists,
 // because snapshots may share them.
-func (c *chronicle) count() {
+func (c *chronicle) recountTexts() {
 	c.happened = slices.Clone(c.happened)
 	steps, names := slices.Clone(c.footsteps), c.names
 	c.footsteps, c.names, c.texts = steps, nil, 0
@@ -155,7 +155,7 @@ func (h *Happening) length() int { return len(h.Text) + len(h.Event.Bytes) + len
 func (w *World) chronicleEvent(ev *protocol.Event) *Happening {
 	if ev.Kind == protocol.KindOffsetCommitted {
 		if ev.Topic != 0 {
-			w.footstep(w.MemberName(ev.Member), w.GroupName(ev.Group), footstep{topic: ev.Topic, part: ev.Partition, offset: ev.Offset, commit: true})
+			w.addFootstep(w.MemberName(ev.Member), w.GroupName(ev.Group), footstep{topic: ev.Topic, part: ev.Partition, offset: ev.Offset, commit: true})
 		}
 		return nil
 	}
@@ -169,7 +169,7 @@ func (w *World) chronicleEvent(ev *protocol.Event) *Happening {
 		h.Who = w.MemberName(ev.Member)
 	}
 	h.Event.Bytes = append(ev.Bytes[:0:0], ev.Bytes...)
-	return w.happen(h)
+	return w.addHappening(h)
 }
 
 // chronicleFacts records a consumer's polls as footsteps. If text is not empty, it also records a happening with
@@ -179,23 +179,23 @@ func (w *World) chronicleFacts(c *Consumer, facts []client.Fact, text string, to
 	if f.Kind == client.FactPolled {
 		for i := range facts {
 			f := &facts[i]
-			w.footstep(c.Name, c.Group, footstep{topic: f.ID, part: f.Partition, offset: f.Offset, end: f.End})
+			w.addFootstep(c.Name, c.Group, footstep{topic: f.ID, part: f.Partition, offset: f.Offset, end: f.End})
 		}
 	}
 	if text == "" {
 		return
 	}
-	h := w.happen(Happening{What: ByClient, Fact: f.Kind, Who: c.Name, Group: c.Group, Text: text, Tone: tone,
+	h := w.addHappening(Happening{What: ByClient, Fact: f.Kind, Who: c.Name, Group: c.Group, Text: text, Tone: tone,
 		Event: protocol.Event{At: facts[0].At, Code: f.Code, Topic: f.ID, Partition: f.Partition, Offset: f.Offset, End: f.End, Epoch: f.Epoch}})
 	if w.OnNote != nil {
 		w.addNote(h, facts[0].At, tone, text)
 	}
 }
 
-func (w *World) footstep(who, group string, f footstep) {
+func (w *World) addFootstep(who, group string, f footstep) {
 	c := &w.chronicle
 	c.trim(len(who) + len(group))
-	f.at, f.who, f.group = w.now, c.name(who), c.name(group)
+	f.at, f.who, f.group = w.now, c.nameIndex(who), c.nameIndex(group)
 	for i := len(c.footsteps) - 1; i >= max(0, len(c.footsteps)-16); i-- { // search the last 16 footsteps for the same commit
 		o := &c.footsteps[i]
 		if o.topic != f.topic || o.part != f.part || o.group != f.group || o.commit != f.commit {
@@ -206,11 +206,11 @@ func (w *World) footstep(who, group string, f footstep) {
 		}
 		break
 	}
-	c.footsteps = remember(c.footsteps, f, footstepsMost)
+	c.footsteps = appendBounded(c.footsteps, f, footstepsMost)
 }
 
 // nameIndex returns the index of a name in c.names, and adds the name if it is new.
-func (c *chronicle) name(of string) int32 {
+func (c *chronicle) nameIndex(of string) int32 {
 	i := slices.Index(c.names, of)
 	if i < 0 {
 		i = len(c.names)
@@ -220,8 +220,8 @@ func (c *chronicle) name(of string) int32 {
 }
 
 // publishHappening records a happening that is not a cluster event, and passes its sentence to OnNote.
-func (w *World) spoke(h *Happening) {
-	h = w.happen(*h)
+func (w *World) publishHappening(h *Happening) {
+	h = w.addHappening(*h)
 	if w.OnNote != nil {
 		w.addNote(h, w.now, h.Tone, h.Text)
 	}
@@ -240,12 +240,12 @@ func (w *World) say(h Happening, template string, f *words) {
 		w.after = append(w.after, h)
 		return
 	}
-	w.spoke(&h)
+	w.publishHappening(&h)
 }
 
 // addNote passes a sentence to OnNote. If h is not nil, it stores the sentence's number and tone in h.
 func (w *World) addNote(h *Happening, at protocol.Time, tone Tone, text string) {
-	w.sign()
+	w.announceAuthor()
 	w.chronicle.notes++
 	if tone != TonePlain {
 		w.chronicle.notable++
@@ -257,7 +257,7 @@ func (w *World) addNote(h *Happening, at protocol.Time, tone Tone, text string) 
 }
 
 // dropHistory removes all footsteps and happenings, except for the script line that is running.
-func (c *chronicle) forget() {
+func (c *chronicle) dropHistory() {
 	n := len(c.happened)
 	if c.line == 0 || n == 0 || c.happened[n-1].Seq != c.line {
 		n++
@@ -266,9 +266,9 @@ func (c *chronicle) forget() {
 }
 
 // BeginLine marks the start of a script line. Everything that happens until EndLine is attributed to that line.
-func (w *World) Act(line string) {
-	w.judge()
-	w.chronicle.line = w.happen(Happening{What: ByLine, Text: line}).Seq
+func (w *World) BeginLine(line string) {
+	w.judgeGoals()
+	w.chronicle.line = w.addHappening(Happening{What: ByLine, Text: line}).Seq
 	if by := w.chronicle.by; by != "" {
 		w.chronicle.signature = Say("{0}: {1}", by, clipLine(line))
 	}
@@ -276,10 +276,10 @@ func (w *World) Act(line string) {
 
 // SetAuthor sets the author of the following script lines, as a translatable phrase. Each line that changes the
 // world is then announced with that name. An empty name turns the announcements off.
-func (w *World) By(who string) { w.chronicle.by = who }
+func (w *World) SetAuthor(who string) { w.chronicle.by = who }
 
 // Announce passes a sentence to OnNote without recording a happening.
-func (w *World) Tell(text string) {
+func (w *World) Announce(text string) {
 	if w.OnNote != nil {
 		w.addNote(nil, w.now, TonePlain, text)
 	}
@@ -287,7 +287,7 @@ func (w *World) Tell(text string) {
 
 // announceAuthor reports the running line and its author to OnNote. It does so once, before any other sentence
 // about the line.
-func (w *World) sign() {
+func (w *World) announceAuthor() {
 	if text := w.chronicle.signature; text != "" && w.OnNote != nil {
 		w.chronicle.signature = ""
 		w.addNote(w.Happening(w.chronicle.line), w.now, TonePlain, text)
@@ -306,12 +306,12 @@ func clipLine(line string) string {
 
 // EndLine ends the line that BeginLine started. If the line changed nothing and caused no happening, EndLine
 // removes it from the chronicle.
-func (w *World) Acted(changed bool) {
+func (w *World) EndLine(changed bool) {
 	c := &w.chronicle
 	if changed {
-		w.sign()
-		w.stir()
-		w.judge()
+		w.announceAuthor()
+		w.markGoalsStale()
+		w.judgeGoals()
 	}
 	c.signature = ""
 	if n := len(c.happened) - 1; !changed && n >= 0 && c.happened[n].Seq == c.line {
@@ -347,7 +347,7 @@ func (w *World) Happening(seq int64) *Happening {
 }
 
 // SentenceFor returns the sentence that describes a happening to users, or "" if the happening has none.
-func (w *World) Told(h *Happening) (text string, tone Tone) {
+func (w *World) SentenceFor(h *Happening) (text string, tone Tone) {
 	if h.What == ByCluster {
 		return Sentence(w, &h.Event)
 	}

@@ -13,7 +13,7 @@ import (
 func told(w *sim.World) (list []string) {
 	for i := range w.Happenings() {
 		h := &w.Happenings()[i]
-		text, _ := w.Told(h)
+		text, _ := w.SentenceFor(h)
 		if by := w.Happening(h.Line); by != nil && by != h {
 			text += " <- " + by.Text
 		}

@@ -46,7 +46,7 @@ func (w *World) noteGroupClient(from protocol.Session, group string, topic proto
 
 // noteClientAssigned records which topics a group has assigned to a real Kafka client.
 func (w *World) noteClientAssigned(ev *protocol.Event) {
-	m := w.named(ev.Member)
+	m := w.findMember(ev.Member)
 	if m == nil || m.session < WireBase {
 		return
 	}
@@ -79,7 +79,7 @@ func (w *World) noteClientFetch(r *Reading) {
 			}
 		}
 	}
-	if groups, present = lists.SortOnce(groups), lists.SortOnce(present); len(present) == 0 {
+	if groups, present = lists.SortUnique(groups), lists.SortUnique(present); len(present) == 0 {
 		present = groups
 	}
 	for _, group := range groups {
@@ -88,7 +88,7 @@ func (w *World) noteClientFetch(r *Reading) {
 			continue
 		}
 		a.open(r.First)
-		w.outside.doubts.Fetched += a.doubt(r.First, r.End)
+		w.outside.doubts.Fetched += a.markUnknown(r.First, r.End)
 		if len(present) == 1 && present[0] == group {
 			w.countResent(a, &r.Offsets)
 		}
@@ -110,11 +110,11 @@ func (w *World) countResent(a *account, s *Offsets) {
 // noteClientAcquired marks the records that a share group delivered to a real Kafka client as unknown. It uses the
 // broker's delivery count to detect records that were sent again.
 func (w *World) noteClientAcquired(ev *protocol.Event) {
-	if m := w.named(ev.Member); m == nil || m.session < WireBase {
+	if m := w.findMember(ev.Member); m == nil || m.session < WireBase {
 		return
 	}
 	if _, a := w.accountOf(w.GroupName(ev.Group), &Offsets{Topic: ev.Topic, Partition: ev.Partition}); a != nil {
-		w.outside.doubts.Fetched += a.doubt(ev.Offset, ev.End)
+		w.outside.doubts.Fetched += a.markUnknown(ev.Offset, ev.End)
 	}
 	if ev.Aux > 1 {
 		w.outside.doubts.Resent += int64(ev.End - ev.Offset)
@@ -131,7 +131,7 @@ func (w *World) noteClientCommit(ev *protocol.Event) {
 	}
 	a := l.account(ev.Topic, ev.Partition)
 	if v, _ := w.engine.Partition(ev.Topic, ev.Partition); !w.cfg.Readings {
-		w.outside.doubts.Unreported += a.doubt(max(0, a.committed), min(ev.Offset, v.LogEnd))
+		w.outside.doubts.Unreported += a.markUnknown(max(0, a.committed), min(ev.Offset, v.LogEnd))
 	}
 	if ev.Session < WireBase {
 		return
@@ -144,7 +144,7 @@ func (w *World) noteClientCommit(ev *protocol.Event) {
 		end = math.MaxInt64
 	}
 	for _, s := range w.custody.at(ev.Topic, ev.Partition).fetched.within(a.committed, end) {
-		w.outside.doubts.Fetched += a.doubt(s.first, s.end)
+		w.outside.doubts.Fetched += a.markUnknown(s.first, s.end)
 	}
 }
 
@@ -163,7 +163,7 @@ func (w *World) noteCommit(ev *protocol.Event) {
 		a.back = "--reset-offsets"
 	}
 	if ev.Session == AdminSession {
-		w.passOver(l, a, ev.Offset, &b)
+		w.countPassedOver(l, a, ev.Offset, &b)
 	}
 	a.committed = ev.Offset
 	// For simulated consumers, noteLoss does this check when they give up the partition.
@@ -177,6 +177,6 @@ func (w *World) noteCommit(ev *protocol.Event) {
 		w.judgeMissed(l, a, before, ev.Offset, b)
 	}
 	if part, ok := w.engine.Partition(ev.Topic, ev.Partition); ok {
-		a.progress.committed(w.now, &part, ev.Offset)
+		a.progress.update(w.now, &part, ev.Offset)
 	}
 }

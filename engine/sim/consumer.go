@@ -120,7 +120,7 @@ func (w *World) Hidden(c *Consumer) bool {
 }
 
 // hasFailed reports whether the consumer crashed, or was stopped permanently by an error.
-func (c *Consumer) broke() bool {
+func (c *Consumer) hasFailed() bool {
 	if c.state != Left {
 		return c.state == Crashed
 	}
@@ -137,9 +137,9 @@ func (w *World) Shown(c *Consumer) bool {
 	for _, o := range w.consumers {
 		switch {
 		case o == c || o.Group != c.Group:
-		case c.broke() && o.broke() && o.since >= c.since:
+		case c.hasFailed() && o.hasFailed() && o.since >= c.since:
 			return false
-		case !c.broke() && (o.since >= c.since || o.state != Crashed && o.state != Left):
+		case !c.hasFailed() && (o.since >= c.since || o.state != Crashed && o.state != Left):
 			return false
 		}
 	}
@@ -176,11 +176,11 @@ func (w *World) AddConsumer(cfg client.ConsumerConfig, settings string) (*Consum
 	}
 	c := &Consumer{Name: cfg.ClientID, Group: cfg.GroupID, Settings: settings, cfg: cfg, network: w.newNetwork(), sender: w.newSender()}
 	w.consumers = append(w.consumers, c)
-	w.start(c)
+	w.startConsumer(c)
 	return c, nil
 }
 
-func (w *World) start(c *Consumer) {
+func (w *World) startConsumer(c *Consumer) {
 	cfg := c.cfg
 	cfg.Runs = true
 	c.machine = client.NewConsumer(cfg)
@@ -189,7 +189,7 @@ func (w *World) start(c *Consumer) {
 	w.authenticate(c.link)
 	c.state, c.since, c.removing, c.moving = Running, w.now, false, 0
 	c.machine.Tick(w.now)
-	w.settleUp(c.link)
+	w.drainMachine(c.link)
 	if every := c.cfg.App.DeployMs; every > 0 {
 		w.agenda.add(due{at: w.now.Plus(protocol.Time(every)), link: c.link, kind: dueDeploy})
 	}
@@ -216,7 +216,7 @@ func (w *World) Close(c *Consumer) {
 
 func (w *World) leave(c *Consumer) {
 	c.machine.Close(w.now)
-	w.settleUp(c.link)
+	w.drainMachine(c.link)
 }
 
 // Crash ends a consumer's process abruptly, without leaving the group.
@@ -226,10 +226,10 @@ func (w *World) Crash(c *Consumer) {
 		text = "!$W crashes, and nobody takes over: it had picked its partitions itself, with assign()."
 	}
 	w.sayOf(c, Crash, text)
-	w.end(c, Crashed)
+	w.endConsumer(c, Crashed)
 }
 
-func (w *World) end(c *Consumer, state State) {
+func (w *World) endConsumer(c *Consumer, state State) {
 	c.state, c.since = state, w.now
 	c.link.frozen = false
 	w.stirred = true
@@ -237,7 +237,7 @@ func (w *World) end(c *Consumer, state State) {
 	for i := range view.Partitions {
 		w.noteLoss(c, view.Partitions[i].ID, view.Partitions[i].Partition)
 	}
-	w.pauseAll(c, true)
+	w.setUnread(c, true)
 	w.closeLink(c.link)
 	again := c.again && state == Left && !c.removing
 	c.again = false
@@ -245,7 +245,7 @@ func (w *World) end(c *Consumer, state State) {
 	case c.removing:
 		w.dropConsumer(c)
 	case again:
-		w.start(c)
+		w.startConsumer(c)
 	}
 }
 
@@ -258,7 +258,7 @@ func (w *World) Reconfigure(c *Consumer, cfg client.ConsumerConfig, settings str
 	case c.state == Running:
 		c.again = true
 		w.leave(c)
-	case c.state == Left && c.broke():
+	case c.state == Left && c.hasFailed():
 		w.Restart(c)
 	}
 }
@@ -268,14 +268,14 @@ func (w *World) Restart(c *Consumer) {
 	if c.link.open {
 		w.Crash(c)
 	}
-	w.start(c)
+	w.startConsumer(c)
 	w.sayOf(c, Restart, ".A new process of $W starts.")
 }
 
 // Freeze suspends a consumer's process, as a long pause of its host would.
 func (w *World) Freeze(c *Consumer) {
 	c.state, c.since, c.link.frozen = Frozen, w.now, true
-	w.pauseAll(c, true)
+	w.setUnread(c, true)
 	text := "~$W freezes: no heartbeats, no polls. Its session runs out."
 	if c.cfg.Assigned != nil {
 		text = "~$W freezes, and nobody takes over: it had picked its partitions itself, with assign()."
@@ -286,9 +286,9 @@ func (w *World) Freeze(c *Consumer) {
 // Thaw resumes a frozen consumer. The consumer then receives the responses that arrived while it was frozen.
 func (w *World) Thaw(c *Consumer) {
 	c.state, c.since = Running, w.now
-	w.pauseAll(c, false)
+	w.setUnread(c, false)
 	w.sayOf(c, Thaw, ".$W runs again.")
-	w.thaw(c.link)
+	w.thawLink(c.link)
 }
 
 // Remove deletes a consumer from the world. A running consumer leaves its group first.
@@ -315,12 +315,12 @@ func (w *World) dropConsumer(c *Consumer) {
 // facts.
 func (w *World) Do(c *Consumer, call func(m *client.Consumer, now protocol.Time)) {
 	call(c.machine, w.now)
-	w.settleUp(c.link)
+	w.drainMachine(c.link)
 }
 
 // endConsumerIfStopped ends a consumer's process if its client was closed, has crashed, or was stopped permanently
 // by an error. View returns that error.
-func (w *World) afterConsumer(c *Consumer) {
+func (w *World) endConsumerIfStopped(c *Consumer) {
 	if c.moving > 0 {
 		w.noteMoves(c)
 	}
@@ -331,7 +331,7 @@ func (w *World) afterConsumer(c *Consumer) {
 		c.cfg.App.CrashAt = client.CrashNever
 		w.Crash(c)
 	default:
-		w.end(c, Left)
+		w.endConsumer(c, Left)
 	}
 }
 
@@ -342,5 +342,5 @@ func (w *World) SetSink(c *Consumer, s Sink) { c.sink = s }
 func (w *World) SetProcess(c *Consumer, ms int64, settings string) {
 	c.cfg.App.ProcessMs, c.Settings = ms, settings // keep the value for the next restart
 	c.machine.SetProcess(ms)
-	w.settleUp(c.link)
+	w.drainMachine(c.link)
 }

@@ -16,7 +16,7 @@ type counting struct {
 
 // increment changes the value of record n-1 in place to the value of record n. It returns false if the current
 // value is not that of record n-1, or if n needs one more digit. The caller must then call format.
-func (c *counting) up(n int64) bool {
+func (c *counting) increment(n int64) bool {
 	if c.n == 0 || n != c.n+1 {
 		return false
 	}
@@ -35,7 +35,7 @@ func (c *counting) up(n int64) bool {
 }
 
 // format builds the value of record n from the template.
-func (c *counting) write(template string, n int64) {
+func (c *counting) format(template string, n int64) {
 	c.n, c.bytes, c.ends = n, c.bytes[:0], c.ends[:0]
 	for {
 		i := indexCounter(template)

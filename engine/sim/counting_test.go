@@ -11,8 +11,8 @@ func TestCounting(t *testing.T) {
 		var c counting
 		look := func(n int64) {
 			want := strings.ReplaceAll(template, counter, strconv.FormatInt(n, 10))
-			if !c.up(n) {
-				c.write(template, n)
+			if !c.increment(n) {
+				c.format(template, n)
 			}
 			if string(c.bytes) != want {
 				t.Fatalf("template %q, record %d: got %q, want %q", template, n, c.bytes, want)

@@ -68,7 +68,7 @@ type partitionCustody struct {
 	hw      protocol.Offset // the last high watermark seen
 	unclean bool            // the leader was elected from outside the ISR
 	epoch   int32           // epoch of the newest leader
-	doomed  []held          // batches written by a leader that had already been replaced
+	doomed  []trackedBatch  // batches written by a leader that had already been replaced
 	held    heldList
 	newest  []serial  // the highest serial of each producer
 	fetched stretches // offsets that were sent to any external Kafka client
@@ -81,7 +81,7 @@ type serial struct {
 }
 
 // trackedBatch is a batch in a log whose outcome is being tracked.
-type held struct {
+type trackedBatch struct {
 	serial
 	base, end protocol.Offset
 	pid       int64
@@ -140,7 +140,7 @@ type outgoing struct {
 
 // matches reports whether h is the header of this batch in a log. With LogAppendTime the broker changes the CRC,
 // so the producer id, epoch and sequence number are compared instead.
-func (o *outgoing) is(h *batch.Header) bool {
+func (o *outgoing) matches(h *batch.Header) bool {
 	return o.crc == h.CRC || h.IsLogAppendTime() && o.count == h.Count &&
 		o.pid == h.ProducerID && o.epoch == h.ProducerEpoch && o.seq == h.BaseSequence
 }
@@ -157,7 +157,7 @@ func (k *custody) at(id protocol.TopicID, p protocol.Partition) *partitionCustod
 
 // reportBreach records a breach and announces it. If b directly continues a recent breach of the same kind, it
 // only extends that breach.
-func (w *World) breach(b *Breach) {
+func (w *World) reportBreach(b *Breach) {
 	b.At = w.now
 	list := w.custody.breaches
 	for i := max(0, len(list)-8); i < len(list); i++ {
@@ -254,7 +254,7 @@ func (w *World) Custody(id protocol.TopicID, part protocol.Partition, at protoco
 }
 
 // removeTopic stops tracking the batches of a deleted topic.
-func (k *custody) forget(id protocol.TopicID) {
+func (k *custody) removeTopic(id protocol.TopicID) {
 	if int(id) < len(k.topics) {
 		for i := range k.topics[id] {
 			k.held -= k.topics[id][i].held.n

@@ -51,7 +51,7 @@ func (w *World) noteAppended(ev *protocol.Event) {
 	k := w.custody.at(ev.Topic, ev.Partition)
 	if ev.Epoch >= k.epoch {
 		k.epoch = ev.Epoch
-		w.cutCustody(ev.Topic, ev.Partition, ev.Offset)
+		w.truncateCustody(ev.Topic, ev.Partition, ev.Offset)
 	}
 	if h.IsControl() {
 		return
@@ -60,11 +60,11 @@ func (w *World) noteAppended(ev *protocol.Event) {
 	if ev.Session >= WireBase && h.ProducerID < 0 {
 		w.outside.doubts.Unnumbered += int64(h.Count)
 	}
-	n := held{base: ev.Offset, end: ev.End, pid: h.ProducerID, crc: h.CRC, acks: 1, acked: true}
+	n := trackedBatch{base: ev.Offset, end: ev.End, pid: h.ProducerID, crc: h.CRC, acks: 1, acked: true}
 	if h.IsTransactional() {
 		n.txn = txnOpen
 	}
-	if o := w.outgoing(ev, &h); o != nil {
+	if o := w.findOutgoing(ev, &h); o != nil {
 		n.serial, n.crc, n.acks = o.serial, o.crc, o.acks
 		n.acked = n.acks == 0
 	}
@@ -72,32 +72,32 @@ func (w *World) noteAppended(ev *protocol.Event) {
 		k.doomed = append(k.doomed, n)
 		return
 	}
-	if k.follows(n.serial) || n.producer == 0 {
-		w.hold(k, n)
+	if k.advanceSerial(n.serial) || n.producer == 0 {
+		w.trackBatch(k, n)
 		return
 	}
 	for i := k.held.n - 1; i >= 0; i-- {
 		if o := k.held.at(i); o.producer == n.producer && o.n == n.n && o.crc == n.crc {
 			n.again = true
-			w.hold(k, n)
+			w.trackBatch(k, n)
 			w.custody.totals.Duplicated += int64(n.end - n.base)
-			w.breach(&Breach{Verdict: Duplicated, Client: w.producerName(n.producer), Topic: ev.Topic, Partition: ev.Partition,
+			w.reportBreach(&Breach{Verdict: Duplicated, Client: w.producerName(n.producer), Topic: ev.Topic, Partition: ev.Partition,
 				Offset: n.base, Records: int64(n.end - n.base), Setting: "enable.idempotence=false"})
 			return
 		}
 	}
-	if late := w.late(ev, k, &n); late > 0 {
+	if late := w.countLateRecords(ev, k, &n); late > 0 {
 		n.late = true
 		w.custody.totals.Disordered += late
-		w.breach(&Breach{Verdict: Disordered, Client: w.producerName(n.producer), Topic: ev.Topic, Partition: ev.Partition,
+		w.reportBreach(&Breach{Verdict: Disordered, Client: w.producerName(n.producer), Topic: ev.Topic, Partition: ev.Partition,
 			Offset: n.base, Records: late, Setting: "enable.idempotence=false with max.in.flight.requests.per.connection>1"})
 	}
-	w.hold(k, n)
+	w.trackBatch(k, n)
 }
 
 // advanceSerial reports whether a batch is newer than all other batches of its producer. If so, it stores the
 // serial.
-func (k *partitionCustody) follows(s serial) bool {
+func (k *partitionCustody) advanceSerial(s serial) bool {
 	if s.producer == 0 {
 		return true
 	}
@@ -114,7 +114,7 @@ func (k *partitionCustody) follows(s serial) bool {
 	return true
 }
 
-func (w *World) hold(k *partitionCustody, n held) {
+func (w *World) trackBatch(k *partitionCustody, n trackedBatch) {
 	if w.custody.held >= heldMost && k.held.n > 0 {
 		gone := 1 + k.held.n/4 // drop the oldest quarter of the partition's batches
 		k.held.dropOldest(gone)
@@ -125,7 +125,7 @@ func (w *World) hold(k *partitionCustody, n held) {
 }
 
 // countLateRecords counts the records of a batch that were appended after a later record of the same key.
-func (w *World) late(ev *protocol.Event, k *partitionCustody, n *held) (count int64) {
+func (w *World) countLateRecords(ev *protocol.Event, k *partitionCustody, n *trackedBatch) (count int64) {
 	later := map[string]bool{}
 	var r batch.Record
 	for i := range k.held.n {
@@ -147,11 +147,11 @@ func (w *World) late(ev *protocol.Event, k *partitionCustody, n *held) (count in
 }
 
 // findOutgoing returns the sent batch that matches a newly appended batch, or nil if no simulated client sent it.
-func (w *World) outgoing(ev *protocol.Event, h *batch.Header) *outgoing {
+func (w *World) findOutgoing(ev *protocol.Event, h *batch.Header) *outgoing {
 	// The batch may not belong to the current request: a broker can first handle a delayed request of the same
 	// client.
 	if p := w.applying; p != nil && p.out.producer > 0 && p.link.session == ev.Session &&
-		p.out.topic == ev.Topic && p.out.part == ev.Partition && p.out.is(h) {
+		p.out.topic == ev.Topic && p.out.part == ev.Partition && p.out.matches(h) {
 		p.arrived = true
 		return &p.out
 	}
@@ -162,7 +162,7 @@ func (w *World) outgoing(ev *protocol.Event, h *batch.Header) *outgoing {
 	p := l.sender()
 	for i := range p.out {
 		o := &p.out[i]
-		if o.topic == ev.Topic && o.part == ev.Partition && o.is(h) {
+		if o.topic == ev.Topic && o.part == ev.Partition && o.matches(h) {
 			return o
 		}
 	}
@@ -190,7 +190,7 @@ func (w *World) noteArrival(p *packet, came bool) {
 			return // the broker handles the request later
 		}
 		w.custody.totals.Lost += int64(p.out.count)
-		w.breach(&Breach{Verdict: Lost, Client: w.producerName(p.out.producer), Topic: c.Topic, Partition: c.Partition,
+		w.reportBreach(&Breach{Verdict: Lost, Client: w.producerName(p.out.producer), Topic: c.Topic, Partition: c.Partition,
 			Offset: -1, Records: int64(p.out.count), Setting: "acks=0"})
 	}
 }
@@ -222,10 +222,10 @@ func (w *World) noteAcked(p *sender, f *client.Fact) {
 		if o := k.doomed[i]; crc == 0 && o.base == base && o.producer == p.number {
 			crc = o.crc
 			k.doomed = append(k.doomed[:i], k.doomed[i+1:]...)
-			if !w.adopted(id, part, k, o) {
+			if !w.restoreIfInLog(id, part, k, o) {
 				w.custody.totals.Lost += count
-				w.breach(&Breach{Verdict: Lost, Client: w.producerName(p.number), Topic: id, Partition: part,
-					Offset: base, Records: count, Setting: w.lostBy(id, part, k, &o)})
+				w.reportBreach(&Breach{Verdict: Lost, Client: w.producerName(p.number), Topic: id, Partition: part,
+					Offset: base, Records: count, Setting: w.settingBehindLoss(id, part, k, &o)})
 			}
 			break
 		}
@@ -254,7 +254,7 @@ func (p *sender) removeAnswered(f *client.Fact, crc uint32, count int32) {
 
 // restoreIfInLog tracks a batch of a replaced leader again if the partition's log contains it, and reports whether
 // it did. This happens when the new leader copied the batch before it learned of its election.
-func (w *World) adopted(id protocol.TopicID, part protocol.Partition, k *partitionCustody, o held) bool {
+func (w *World) restoreIfInLog(id protocol.TopicID, part protocol.Partition, k *partitionCustody, o trackedBatch) bool {
 	h, err := batch.Parse(w.engine.Peek(id, part, o.base, 1))
 	same := h.CRC == o.crc || h.IsLogAppendTime() && h.ProducerID == o.pid && h.NextOffset() == int64(o.end) // LogAppendTime changes the CRC
 	if err != nil || h.BaseOffset != int64(o.base) || !same {
@@ -272,7 +272,7 @@ func (w *World) adopted(id protocol.TopicID, part protocol.Partition, k *partiti
 
 // truncateCustody stops tracking the batches from offset end on, because the leader's log no longer has them.
 // Acknowledged records among them count as lost.
-func (w *World) cutCustody(id protocol.TopicID, part protocol.Partition, end protocol.Offset) {
+func (w *World) truncateCustody(id protocol.TopicID, part protocol.Partition, end protocol.Offset) {
 	k := w.custody.at(id, part)
 	n := k.held.n
 	for n > 0 && k.held.at(n-1).end > end {
@@ -284,7 +284,7 @@ func (w *World) cutCustody(id protocol.TopicID, part protocol.Partition, end pro
 	}
 	for _, l := range w.ledgers {
 		if a := l.find(id, part); a != nil {
-			a.cut(end)
+			a.truncate(end)
 		}
 	}
 	k.fetched = k.fetched.within(0, end)
@@ -297,22 +297,22 @@ func (w *World) cutCustody(id protocol.TopicID, part protocol.Partition, end pro
 		}
 		from := max(o.base, end)
 		next := Breach{Verdict: Lost, Client: w.producerName(o.producer), Topic: id, Partition: part,
-			Offset: from, Records: int64(o.end - from), Setting: w.lostBy(id, part, k, o)}
+			Offset: from, Records: int64(o.end - from), Setting: w.settingBehindLoss(id, part, k, o)}
 		w.custody.totals.Lost += next.Records
 		if b.Client == next.Client && b.Setting == next.Setting {
 			b.Records += next.Records
 			continue
 		}
 		if b.Verdict == Lost {
-			w.breach(&b)
+			w.reportBreach(&b)
 		}
 		b = next
 	}
 	if b.Verdict == Lost {
-		w.breach(&b)
+		w.reportBreach(&b)
 	}
 	w.custody.held -= k.held.n - n
-	k.held.keep(n)
+	k.held.truncate(n)
 	k.hw = min(k.hw, end)
 }
 
@@ -334,7 +334,7 @@ func (w *World) noteLeader(ev *protocol.Event) {
 	w.replicas = w.engine.Replicas(ev.Topic, ev.Partition, w.replicas[:0])
 	for i := range w.replicas {
 		if r := &w.replicas[i]; r.Broker == int32(ev.End) {
-			w.cutCustody(ev.Topic, ev.Partition, r.LEO)
+			w.truncateCustody(ev.Topic, ev.Partition, r.LEO)
 			return
 		}
 	}
@@ -351,11 +351,11 @@ func (w *World) noteTruncated(ev *protocol.Event) {
 			end = max(end, r.LEO)
 		}
 	}
-	w.cutCustody(ev.Topic, ev.Partition, end)
+	w.truncateCustody(ev.Topic, ev.Partition, end)
 }
 
 // settingBehindLoss returns the setting that allowed an acknowledged batch to be lost.
-func (w *World) lostBy(id protocol.TopicID, part protocol.Partition, k *partitionCustody, o *held) string {
+func (w *World) settingBehindLoss(id protocol.TopicID, part protocol.Partition, k *partitionCustody, o *trackedBatch) string {
 	w.replicas = w.engine.Replicas(id, part, w.replicas[:0])
 	switch {
 	case o.acks == 0:

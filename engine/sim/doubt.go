@@ -44,7 +44,7 @@ func (w *World) Doubts() Doubts {
 		for n = 1; n < len(loans) && order(&loans[0], &loans[n]) == 0; {
 			n++
 		}
-		list := w.contested(loans[:n])
+		list := w.offsetsInDoubt(loans[:n])
 		d.Unreported += list.count()
 		for i := 0; i < n && len(list) > 0; i++ {
 			if len(list.within(loans[i].First, loans[i].End)) > 0 {
@@ -52,13 +52,13 @@ func (w *World) Doubts() Doubts {
 			}
 		}
 	}
-	d.Tabs = lists.SortOnce(d.Tabs)
+	d.Tabs = lists.SortUnique(d.Tabs)
 	return d
 }
 
 // offsetsInDoubt returns the offsets of the loans whose verdict depends on a tab's report. The loans must belong
 // to one group and partition, and be sorted by their first offset.
-func (w *World) contested(loans []Loan) (list stretches) {
+func (w *World) offsetsInDoubt(loans []Loan) (list stretches) {
 	a := w.ledgerNamed(loans[0].group).find(loans[0].Topic, loans[0].Partition)
 	if a == nil {
 		return nil

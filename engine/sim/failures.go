@@ -45,7 +45,7 @@ func (w *World) noteFailed(c *Consumer, l *ledger, f *client.Fact) {
 	case remedy == client.RemedySkip:
 		a.told = a.told.cover(f.Offset, f.End)
 		l.counts.Lost++
-		w.breach(&Breach{Verdict: Lost, Client: c.Name, Group: c.Group, Topic: f.ID, Partition: f.Partition, Offset: f.Offset, Records: 1, Setting: SkipSetting})
+		w.reportBreach(&Breach{Verdict: Lost, Client: c.Name, Group: c.Group, Topic: f.ID, Partition: f.Partition, Offset: f.Offset, Records: 1, Setting: SkipSetting})
 	case remedy == client.RemedyTopic:
 		w.handsOver = true
 		a.handed = a.handed.cover(f.Offset, f.End)

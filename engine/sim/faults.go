@@ -34,7 +34,7 @@ func (w *World) SetFaults(client string, broker int32, out, in bool, set func(f 
 				set(&f[In])
 			}
 		})
-		w.frozenChanged()
+		w.notifyFaultsChanged()
 	}
 	return c != nil
 }
@@ -55,13 +55,13 @@ func (w *World) Cut(client string, broker int32, out, in, cut bool) bool {
 		}
 	})
 	w.stirred = true
-	w.frozenChanged()
+	w.notifyFaultsChanged()
 	return true
 }
 
 // SetRequestFault drops or delays the next requests of one type from a client. It replaces an earlier fault for
 // the same requests. It returns false if no such client exists.
-func (w *World) Choose(client string, next RequestFault) bool {
+func (w *World) SetRequestFault(client string, next RequestFault) bool {
 	c := w.networkOf(client)
 	if c == nil {
 		return false
@@ -73,31 +73,31 @@ func (w *World) Choose(client string, next RequestFault) bool {
 	if next.Times > 0 {
 		c.chosen = append(c.chosen, next)
 	}
-	w.frozenChanged()
+	w.notifyFaultsChanged()
 	return true
 }
 
 // HealNetworks removes all faults and cuts from every client's network.
-func (w *World) Mend() {
+func (w *World) HealNetworks() {
 	mend := func(c *network) {
 		c.chosen = nil
 		c.each(0, func(f *[2]Faults, cut *[2]bool) { *f, *cut = [2]Faults{}, [2]bool{} })
 	}
 	w.eachNetwork(func(_ string, c *network) { mend(c) })
-	w.frozenChanged()
+	w.notifyFaultsChanged()
 	w.stirred = true
 }
 
 // IsCutFromClient reports whether the network between a broker and any client is cut.
-func (w *World) Severed(broker int32) (severed bool) {
-	w.eachNetwork(func(_ string, c *network) { severed = severed || c.severed(broker) })
+func (w *World) IsCutFromClient(broker int32) (severed bool) {
+	w.eachNetwork(func(_ string, c *network) { severed = severed || c.isCutFrom(broker) })
 	return severed
 }
 
 // SetSkew sets a client's wall clock ms ahead of the world's clock, or behind it if ms is negative. The skew
 // changes record timestamps, but no timeouts. It returns false if no such simulated client exists.
 func (w *World) SetSkew(client string, ms int64) bool {
-	if w.Outside(client) {
+	if w.IsOutsideClient(client) {
 		return false
 	}
 	c := w.networkOf(client)
@@ -115,7 +115,7 @@ func (w *World) SetSkew(client string, ms int64) bool {
 // SetUser sets the principal of a client, for its current process and for later ones. It returns false if no such
 // simulated client exists.
 func (w *World) SetUser(client, principal string) bool {
-	if w.Outside(client) {
+	if w.IsOutsideClient(client) {
 		return false
 	}
 	c := w.networkOf(client)

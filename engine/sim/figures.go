@@ -28,7 +28,7 @@ func (w *World) Figures() []Figure {
 				}
 			}
 		}
-		behind += w.behind(&g)
+		behind += w.groupLag(&g)
 		return true
 	})
 	return []Figure{
@@ -41,7 +41,7 @@ func (w *World) Figures() []Figure {
 }
 
 // groupLag returns a group's total lag over all partitions that have a committed offset.
-func (w *World) behind(g *engine.GroupView) (sum int64) {
+func (w *World) groupLag(g *engine.GroupView) (sum int64) {
 	w.offsets = w.engine.Offsets(g.ID, w.offsets[:0])
 	for i := range w.offsets {
 		o := &w.offsets[i]

@@ -32,7 +32,7 @@ func (w *World) Flights(visit func(f *Flight)) {
 		f.Broker = p.link.network.ways[p.way].broker
 		if c, ok := p.cmd.(*protocol.Produce); ok {
 			f.Topic, f.Partition, f.Offset = c.Topic, c.Partition, -1
-			if f.load(c.Batch) {
+			if f.readBatches(c.Batch) {
 				f.Offset = -1
 				visit(&f)
 			}
@@ -45,7 +45,7 @@ func (w *World) Flights(visit func(f *Flight)) {
 		for i := range body.Parts {
 			part := &body.Parts[i]
 			f.Topic, f.Partition = part.Topic, part.Partition
-			if f.load(part.Records) {
+			if f.readBatches(part.Records) {
 				visit(&f)
 			}
 		}
@@ -54,7 +54,7 @@ func (w *World) Flights(visit func(f *Flight)) {
 
 // readBatches fills f with the number of records (at most 65,535) and with the offset and key of the first record.
 // It reports whether bytes contains any record.
-func (f *Flight) load(bytes []byte) bool {
+func (f *Flight) readBatches(bytes []byte) bool {
 	f.Records, f.Key, f.Tombstone = 0, nil, false
 	var r batch.Record
 	if it := batch.Records(bytes); it.Next(&r) {

@@ -49,7 +49,7 @@ func (f *footprint) remove(s *Snapshot) {
 
 // extraBytes returns as extra the bytes that the snapshots use beyond the blocks of w and of kept, which may be
 // nil. held is the size of the blocks that the snapshots share with w or kept.
-func (f *footprint) beyond(w *World, kept *Snapshot) (extra, held int64) {
+func (f *footprint) extraBytes(w *World, kept *Snapshot) (extra, held int64) {
 	f.pass++
 	visit := func(id any, _ int64) {
 		if b := f.blocks[id]; b != nil && b.pass != f.pass {
@@ -81,7 +81,7 @@ func (w *World) blocks(visit func(id any, bytes int64)) {
 		for i := range parts {
 			for _, page := range parts[i].held.pages {
 				if len(page.batches) > 0 {
-					visit(&page.batches[0], size.Of[held]()*int64(cap(page.batches)))
+					visit(&page.batches[0], size.Of[trackedBatch]()*int64(cap(page.batches)))
 				}
 			}
 		}
@@ -107,7 +107,7 @@ func (w *World) eachAccount(visit func(a *account)) {
 
 // size returns the approximate bytes of a snapshot without its blocks.
 func (s *Snapshot) size() int64 {
-	n := size.World + s.log.Size() + s.world.unshared()
+	n := size.World + s.log.Size() + s.world.unsharedBytes()
 	s.world.eachAccount(func(a *account) { n += size.Of[account]() + size.List(a.counts.pages) })
 	return n
 }

@@ -13,7 +13,7 @@ import (
 // new data (engine.Weigh), and simulated producers create no records, just as Java's send() blocks when it has no
 // memory.
 func (w *World) Weigh(most int64) (bytes int64) {
-	beside := w.beside()
+	beside := w.bytesOutsideCluster()
 	if w.most = most; most > 0 {
 		most = max(1, most-beside)
 	}
@@ -21,16 +21,16 @@ func (w *World) Weigh(most int64) (bytes int64) {
 	if full := w.engine.Full(); full != w.full {
 		w.full = full
 		for _, p := range w.producers {
-			w.pace(p)
+			w.restartPacing(p)
 		}
 	}
 	return bytes
 }
 
 // bytesOutsideCluster returns the memory of the world without its cluster, in bytes.
-func (w *World) beside() int64 {
+func (w *World) bytesOutsideCluster() int64 {
 	c := &w.chronicle
-	bytes := w.unshared() + w.books + size.Of[held]()*int64(w.custody.held) + size.Happening*int64(len(c.happened)) + size.List(c.footsteps) + c.texts
+	bytes := w.unsharedBytes() + w.books + size.Of[trackedBatch]()*int64(w.custody.held) + size.Happening*int64(len(c.happened)) + size.List(c.footsteps) + c.texts
 	for i := range w.outside.clients {
 		bytes += int64(len(w.outside.clients[i].identity))
 	}
@@ -45,7 +45,7 @@ func (w *World) beside() int64 {
 
 // unsharedBytes returns the size of the parts that every snapshot copies in full. It excludes the cluster and the
 // ledgers.
-func (w *World) unshared() int64 {
+func (w *World) unsharedBytes() int64 {
 	bytes := size.Producer*int64(len(w.producers)) + size.Of[link]()*int64(len(w.links)) + size.List(w.agenda.heap) +
 		size.List(w.members) + size.List(w.exchanges) + size.List(w.custody.breaches) + size.List(w.outside.loans) + size.List(w.outside.clients)
 	for _, l := range w.links {
@@ -84,7 +84,7 @@ func (w *World) Full() bool { return w.full }
 var NoMemory = Say("There is no memory left for this. Delete a topic or a group, or set retention.bytes, and try again.")
 
 // RefusedForMemory reports whether the last Call or Ask was refused because no memory was left.
-func (w *World) Lacked() bool { return w.reason == engine.NoMemory }
+func (w *World) RefusedForMemory() bool { return w.reason == engine.NoMemory }
 
 // Retain runs retention and log compaction now, without waiting for the cluster's next check.
 func (w *World) Retain() {

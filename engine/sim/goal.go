@@ -47,7 +47,7 @@ func (w *World) SetGoal(says, condition string) {
 func (w *World) Goals() []Goal { return w.goals.list }
 
 // MissingForGoal returns a phrase that says what is still needed to reach a goal, or "" if nothing is needed.
-func (w *World) Lacks(g *Goal) string {
+func (w *World) MissingForGoal(g *Goal) string {
 	if g.Reached >= 0 || w.Missing == nil {
 		return ""
 	}
@@ -58,10 +58,10 @@ func (w *World) Lacks(g *Goal) string {
 }
 
 // ReachedSentence returns the sentence that announces that the goal is reached.
-func (g *Goal) Told() string { return Say("Goal reached: {0}", g.Says) }
+func (g *Goal) ReachedSentence() string { return Say("Goal reached: {0}", g.Says) }
 
 // markGoalsStale records that the world has changed, so the goals must be checked again.
-func (w *World) stir() { w.goals.moved, w.goals.movedAt = len(w.goals.list) > 0, w.now }
+func (w *World) markGoalsStale() { w.goals.moved, w.goals.movedAt = len(w.goals.list) > 0, w.now }
 
 // judgeGoalsIfDue checks the goals before time advances, unless the rate limit forbids it. It reports whether a
 // goal was reached.
@@ -71,14 +71,16 @@ func (w *World) judgeGoalsIfDue() (reached bool) {
 		return false
 	}
 	g.judgeAt = max(g.judgeAt, g.movedAt).Plus(judgeMs)
-	return w.judge()
+	return w.judgeGoals()
 }
 
 // judgeGoals checks the goals if the world has changed since the last check. It reports whether a goal was
 // reached.
-func (w *World) judge() (reached bool) { return w.goals.moved && w.Missing != nil && w.reach() }
+func (w *World) judgeGoals() (reached bool) {
+	return w.goals.moved && w.Missing != nil && w.updateGoals()
+}
 
-func (w *World) reach() (any bool) {
+func (w *World) updateGoals() (any bool) {
 	w.goals.moved = false
 	for i, g := range w.goals.list {
 		if g.Reached >= 0 || g.Lasting {
@@ -88,7 +90,7 @@ func (w *World) reach() (any bool) {
 		switch holds := w.Missing(g.Condition) == ""; {
 		case holds && g.missed:
 			g.Reached, any = w.goals.movedAt, true
-			w.achieved(&g)
+			w.announceGoal(&g)
 		case !holds && !g.missed:
 			g.missed = true
 		default:
@@ -100,9 +102,9 @@ func (w *World) reach() (any bool) {
 	return any
 }
 
-func (w *World) achieved(g *Goal) {
+func (w *World) announceGoal(g *Goal) {
 	w.moments++
-	h := w.happen(Happening{What: Achieved, Text: g.Told(), Tone: ToneGood, Event: protocol.Event{At: g.Reached}})
+	h := w.addHappening(Happening{What: Achieved, Text: g.ReachedSentence(), Tone: ToneGood, Event: protocol.Event{At: g.Reached}})
 	if w.OnNote != nil {
 		w.addNote(h, g.Reached, ToneGood, h.Text)
 	}

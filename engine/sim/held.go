@@ -13,30 +13,30 @@ type heldList struct {
 }
 
 type heldPage struct {
-	batches []held
+	batches []trackedBatch
 	own     bool // the page is not shared with a copy
 }
 
 // at returns batch i for reading.
-func (l *heldList) at(i int) *held {
+func (l *heldList) at(i int) *trackedBatch {
 	i += l.first
 	return &l.pages[i/heldPageSize].batches[i%heldPageSize]
 }
 
 // edit returns batch i for writing.
-func (l *heldList) edit(i int) *held {
+func (l *heldList) edit(i int) *trackedBatch {
 	l.pages[(i+l.first)/heldPageSize].unshare()
 	return l.at(i)
 }
 
 func (p *heldPage) unshare() {
 	if !p.own {
-		p.batches, p.own = append(make([]held, 0, min(len(p.batches)+4, heldPageSize)), p.batches...), true
+		p.batches, p.own = append(make([]trackedBatch, 0, min(len(p.batches)+4, heldPageSize)), p.batches...), true
 	}
 }
 
 // insert inserts a batch at index i. It is fast only if i is near the end of the list.
-func (l *heldList) insert(i int, h held) {
+func (l *heldList) insert(i int, h trackedBatch) {
 	if l.first+l.n == len(l.pages)*heldPageSize {
 		l.pages = append(l.pages, heldPage{own: true})
 	}
@@ -47,7 +47,7 @@ func (l *heldList) insert(i int, h held) {
 		if len(l.pages) == 1 { // grow slowly: most partitions of a large topic have few batches
 			room = min(2*n+1, heldPageSize)
 		}
-		last.batches = append(make([]held, 0, room), last.batches...)
+		last.batches = append(make([]trackedBatch, 0, room), last.batches...)
 	}
 	last.batches = append(last.batches, h)
 	for j := l.n; j > i; j-- {
@@ -66,7 +66,7 @@ func (l *heldList) dropOldest(n int) {
 }
 
 // truncate removes all but the first n batches.
-func (l *heldList) keep(n int) {
+func (l *heldList) truncate(n int) {
 	end := l.first + n
 	pages := (end + heldPageSize - 1) / heldPageSize
 	clear(l.pages[pages:])

@@ -11,7 +11,7 @@ import (
 func TestHeldListsShareSafely(t *testing.T) {
 	type pair struct {
 		list  heldList
-		plain []held
+		plain []trackedBatch
 	}
 	dice, all := rand.New(rand.NewPCG(1, 2)), []*pair{{}}
 	for step := range 3_000 {
@@ -25,7 +25,7 @@ func TestHeldListsShareSafely(t *testing.T) {
 			p.plain = p.plain[gone:]
 		case 2:
 			kept := max(0, n-dice.IntN(2*heldPageSize))
-			p.list.keep(kept)
+			p.list.truncate(kept)
 			p.plain = p.plain[:kept]
 		case 3, 4:
 			if n > 0 {
@@ -34,7 +34,7 @@ func TestHeldListsShareSafely(t *testing.T) {
 			}
 		default:
 			for range dice.IntN(heldPageSize + 30) {
-				i, h := max(0, len(p.plain)-dice.IntN(3)), held{crc: dice.Uint32()}
+				i, h := max(0, len(p.plain)-dice.IntN(3)), trackedBatch{crc: dice.Uint32()}
 				p.list.insert(i, h)
 				p.plain = slices.Insert(p.plain, i, h)
 			}

@@ -34,7 +34,7 @@ func (w *World) noteExchange(p *packet, direction int) {
 		s.What, s.Group = about.Exchange, about.Group
 		s.Client = w.ClientName(s.session)
 	} else {
-		asked := w.asked(p)
+		asked := w.findRequestExchange(p)
 		if asked == nil {
 			return
 		}
@@ -48,7 +48,7 @@ func (w *World) noteExchange(p *packet, direction int) {
 }
 
 // findRequestExchange returns the request that belongs to a response, or nil if the request is not stored.
-func (w *World) asked(p *packet) *Exchange {
+func (w *World) findRequestExchange(p *packet) *Exchange {
 	for i := range w.exchanges {
 		if s := &w.exchanges[i]; !s.Reply && s.token>>wayBits == p.reply.Token && s.session == p.link.session {
 			return s
@@ -169,21 +169,21 @@ func (l *ledger) lastOwners(n int, wanted map[protocol.TopicPartition]int, found
 }
 
 // markUnread records that the partition has no reader from now on, if c is its owner.
-func (a *account) pause(c *Consumer, now protocol.Time) {
+func (a *account) markUnread(c *Consumer, now protocol.Time) {
 	if a.owner == c && !a.unread {
 		a.unread, a.since = true, now
 	}
 }
 
 // setUnread records that a consumer has stopped reading its partitions, or that it reads them again.
-func (w *World) pauseAll(c *Consumer, stopped bool) {
+func (w *World) setUnread(c *Consumer, stopped bool) {
 	if c.ledger == nil {
 		return
 	}
 	for _, parts := range c.ledger.topics {
 		for i := range parts {
 			if a := &parts[i]; stopped {
-				a.pause(c, w.now)
+				a.markUnread(c, w.now)
 			} else if a.owner == c {
 				a.unread = false
 			}

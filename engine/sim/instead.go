@@ -3,7 +3,7 @@ package sim
 import "strings"
 
 // saferSettingsByPrefix maps a prefix of Breach.Setting to settings that may prevent the breach.
-var insteads = [...][2]string{
+var saferSettingsByPrefix = [...][2]string{
 	{"acks=", "acks=all"},
 	{"enable.auto.commit=true", "auto.commit.interval.ms=100 max.poll.records=1"}, // auto-commit happens only in poll
 	{"enable.auto.commit=false", "commit=after"},
@@ -18,7 +18,7 @@ var insteads = [...][2]string{
 // SaferSettings returns settings that may prevent the breach that setting allows, in the syntax of the command
 // "compare set". It returns "" if it has no suggestion.
 func SaferSettings(setting string) string {
-	for _, i := range insteads {
+	for _, i := range saferSettingsByPrefix {
 		if strings.HasPrefix(setting, i[0]) {
 			return i[1]
 		}

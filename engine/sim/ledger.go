@@ -99,7 +99,7 @@ func (w *World) ledgerNamed(group string) *ledger {
 
 // countPassedOver reports the unread records before offset to as lost or skipped, because the group continues at
 // that offset.
-func (w *World) passOver(l *ledger, a *account, to protocol.Offset, b *Breach) {
+func (w *World) countPassedOver(l *ledger, a *account, to protocol.Offset, b *Breach) {
 	from := max(a.end, a.committed)
 	list := w.withoutLoans(stretches{}.add(from, to).minus(a.told).minus(a.unknown), l.group, b.Topic, b.Partition)
 	if !a.opened || len(list) == 0 {
@@ -114,13 +114,13 @@ func (w *World) passOver(l *ledger, a *account, to protocol.Offset, b *Breach) {
 	} else {
 		l.counts.Skipped += b.Records
 	}
-	w.breach(b)
+	w.reportBreach(b)
 }
 
 // openNewPartitions starts counting at offset 0 of a topic's new partitions, for every group that subscribes to
 // the topic. A group is expected to read even the records that are written before its consumers discover a
 // partition.
-func (w *World) expect(topic protocol.TopicID, partitions int64) {
+func (w *World) openNewPartitions(topic protocol.TopicID, partitions int64) {
 	name := w.engine.TopicName(topic)
 	for _, c := range w.consumers {
 		l := w.ledgerNamed(c.Group)
@@ -152,7 +152,7 @@ func (w *World) noteRun(c *Consumer, l *ledger, a *account, f *client.Fact) {
 			l.counts.Effects += n
 		}
 		a.by, a.last, a.back = c, f.End-1, ""
-		a.mended(f.Offset, f.End)
+		a.removeFailures(f.Offset, f.End)
 		a.addRun(f.Offset, f.End)
 		return
 	}
@@ -171,7 +171,7 @@ func (w *World) noteProcessed(c *Consumer, l *ledger, a *account, f *client.Fact
 	w.work++
 	again := a.count(f.Offset) > 0
 	if f.Offset < a.base && a.end-a.base >= window {
-		w.outside.doubts.Forgotten += a.doubt(f.Offset, f.Offset+1)
+		w.outside.doubts.Forgotten += a.markUnknown(f.Offset, f.Offset+1)
 	}
 	b := Breach{Client: c.Name, Group: c.Group, Topic: f.ID, Partition: f.Partition, Offset: f.Offset, Records: 1}
 	if c.sink == PlainSink || c.sink == IdempotentSink && !again {
@@ -187,20 +187,20 @@ func (w *World) noteProcessed(c *Consumer, l *ledger, a *account, f *client.Fact
 			l.counts.Repeats++
 		}
 		if b.Verdict, b.Setting = Duplicated, a.back; a.back == "" {
-			if b.Setting = c.permits(); w.besides(c, f) {
+			if b.Setting = c.settingBehindBreach(); w.sharesPartitionByAssign(c, f) {
 				b.Setting = ByHand
 			}
 		}
-	case f.Offset < a.end-1 && !c.cfg.Share && w.overtaken(a, f):
+	case f.Offset < a.end-1 && !c.cfg.Share && w.isOvertaken(a, f):
 		l.counts.KeyDisorder++
-		b.Verdict, b.Setting = Disordered, c.disorders(a)
-	case w.handedOver(f):
+		b.Verdict, b.Setting = Disordered, c.settingBehindDisorder(a)
+	case w.isLateFromErrorTopic(f):
 		l.counts.KeyDisorder++
 		b.Verdict, b.Setting = Disordered, ErrorTopic
 	}
 	if b.Verdict != Live {
 		told := b // only this copy escapes, so normal records allocate nothing
-		w.breach(&told)
+		w.reportBreach(&told)
 	}
 	if a.by == c && f.Offset <= a.last {
 		l.counts.Disorder++
@@ -208,13 +208,13 @@ func (w *World) noteProcessed(c *Consumer, l *ledger, a *account, f *client.Fact
 	if a.by, a.last = c, f.Offset; !again {
 		a.back = ""
 	}
-	a.mended(f.Offset, f.End)
+	a.removeFailures(f.Offset, f.End)
 	a.add(f.Offset)
 }
 
 // isLateFromErrorTopic reports whether a record in an error topic is out of order. That is the case if a later
 // record of the same key was already processed in the original topic.
-func (w *World) handedOver(f *client.Fact) (late bool) {
+func (w *World) isLateFromErrorTopic(f *client.Fact) (late bool) {
 	if !w.handsOver || f.Key == nil {
 		return false
 	}
@@ -252,7 +252,7 @@ func (w *World) handedOver(f *client.Fact) (late bool) {
 		return false
 	}
 	from.ID = t.ID
-	return w.overtaken(l.account(t.ID, from.Partition), &from)
+	return w.isOvertaken(l.account(t.ID, from.Partition), &from)
 }
 
 // ByHand is the value of Breach.Setting when a consumer reads a partition with assign(), outside the group's
@@ -267,7 +267,7 @@ const Retention = "retention"
 
 // sharesPartitionByAssign reports whether another consumer of c's group also reads the partition of f, because one
 // of the two consumers uses assign().
-func (w *World) besides(c *Consumer, f *client.Fact) bool {
+func (w *World) sharesPartitionByAssign(c *Consumer, f *client.Fact) bool {
 	name := w.engine.TopicName(f.ID)
 	at := protocol.TopicPartition{Topic: name, Partition: f.Partition}
 	return lists.Any(len(w.consumers), func(i int) bool {
@@ -278,7 +278,7 @@ func (w *World) besides(c *Consumer, f *client.Fact) bool {
 
 // settingBehindDisorder returns the setting that let a consumer process a record after a later record of the same
 // key.
-func (c *Consumer) disorders(a *account) string {
+func (c *Consumer) settingBehindDisorder(a *account) string {
 	switch {
 	case c.cfg.App.Threads > 1:
 		return "threads.order=record"
@@ -297,7 +297,7 @@ var permittedBy = [...]string{client.CommitAuto: "enable.auto.commit=true", clie
 	client.CommitBefore: "commit=before", client.CommitNone: "enable.auto.commit=false"}
 
 // settingBehindBreach returns the setting that lets the consumer process a record twice, or lose it.
-func (c *Consumer) permits() string {
+func (c *Consumer) settingBehindBreach() string {
 	switch {
 	case c.cfg.Share:
 		return shareLimit
@@ -312,7 +312,7 @@ func (c *Consumer) permits() string {
 }
 
 // isOvertaken reports whether a later record of the same key has already been processed.
-func (w *World) overtaken(a *account, f *client.Fact) (found bool) {
+func (w *World) isOvertaken(a *account, f *client.Fact) (found bool) {
 	if f.Key == nil {
 		return false
 	}
@@ -339,8 +339,8 @@ func (w *World) noteLoss(c *Consumer, id protocol.TopicID, p protocol.Partition)
 		return
 	}
 	a := c.ledger.account(id, p)
-	missed := w.missed(c.Group, id, p, a, 0).minus(a.told)
-	b := Breach{Verdict: Lost, Client: c.Name, Group: c.Group, Topic: id, Partition: p, Offset: -1, Records: a.skipped + missed.count(), Setting: c.permits()}
+	missed := w.missedOffsets(c.Group, id, p, a, 0).minus(a.told)
+	b := Breach{Verdict: Lost, Client: c.Name, Group: c.Group, Topic: id, Partition: p, Offset: -1, Records: a.skipped + missed.count(), Setting: c.settingBehindBreach()}
 	if b.Records == 0 {
 		return
 	}
@@ -351,7 +351,7 @@ func (w *World) noteLoss(c *Consumer, id protocol.TopicID, p protocol.Partition)
 	}
 	a.skipped = 0
 	c.ledger.counts.Lost += b.Records
-	w.breach(&b)
+	w.reportBreach(&b)
 }
 
 // noteMoves announces each partition that c took over from another consumer, as soon as c's start offset is known.

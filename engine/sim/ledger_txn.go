@@ -15,7 +15,7 @@ func (c *Consumer) transactionalID() string {
 }
 
 // hasOpenTxn reports whether the transaction of a consumer's previous process has yet to be committed or aborted.
-func (w *World) transacting(c *Consumer) (open bool) {
+func (w *World) hasOpenTxn(c *Consumer) (open bool) {
 	if len(c.inTxn) == 0 || c.ending != 0 {
 		return len(c.inTxn) > 0
 	}
@@ -41,7 +41,7 @@ func (w *World) noteTxnDecided(ev *protocol.Event) {
 // noteTxnOutcome ends a transaction when the consumer receives its outcome. If the coordinator stops right after
 // its response, only the next coordinator reports the commit, with the transaction's epoch plus one. That late
 // report must not end the consumer's next transaction.
-func (w *World) noteTxnHeard(c *Consumer, f *client.Fact) {
+func (w *World) noteTxnOutcome(c *Consumer, f *client.Fact) {
 	committed := f.Kind == client.FactTxnCommitted
 	if committed && len(c.inTxn) > 0 {
 		c.producerID, c.epoch = int64(f.Offset), f.Epoch+1

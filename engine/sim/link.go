@@ -72,12 +72,12 @@ func (w *World) authenticate(l *link) {
 func (w *World) closeLink(l *link) {
 	l.open = false
 	for _, p := range l.waiting {
-		w.free(p)
+		w.freePacket(p)
 	}
 	l.waiting = nil
 	// The disconnect always reaches the brokers, even if the network is cut or drops packets.
 	p := w.newPacket(l)
-	p.way = int32(l.network.way(w.broker(l.network)))
+	p.way = int32(l.network.way(w.pickBroker(l.network)))
 	p.cmd, p.broker = &protocol.Disconnect{}, 0 // 0 means all brokers; a reused packet still has its old broker
 	y := &l.network.ways[p.way]
 	y.last[Out] = max(y.last[Out], w.now.Plus(l.network.latency))
@@ -100,7 +100,7 @@ func (w *World) newPacket(l *link) *packet {
 	return p
 }
 
-func (w *World) free(p *packet) {
+func (w *World) freePacket(p *packet) {
 	last := len(w.underway) - 1
 	moved := w.underway[last]
 	w.underway[p.index] = moved
@@ -120,11 +120,11 @@ func (w *World) send(l *link, broker int32, tok protocol.Token, cmd protocol.Com
 	p := w.newPacket(l)
 	p.broker = broker
 	if broker == 0 {
-		broker = w.broker(l.network)
+		broker = w.pickBroker(l.network)
 	}
 	p.way = int32(l.network.way(broker))
 	p.token = tok<<wayBits | protocol.Token(p.way)
-	p.keep(cmd)
+	p.storeCommand(cmd)
 	if c, ok := cmd.(*protocol.Produce); ok {
 		p.out = w.noteProduce(l.sender(), c)
 	}
@@ -138,24 +138,24 @@ func (w *World) dispatch(p *packet, direction int) {
 	f := &y.faults[direction]
 	k := RequestFault{}
 	if !y.cut[direction] {
-		k = w.chosenFor(p, direction)
+		k = w.applyRequestFault(p, direction)
 	}
 	if y.cut[direction] || k.Times > 0 && k.DelayMs == 0 || c.happens(f.Drop) {
 		p.arrives = 0
 		w.noteExchange(p, direction)
 		w.noteArrival(p, false)
-		w.free(p)
+		w.freePacket(p)
 		return
 	}
 	p.arrives = w.now.Plus(c.latency).Plus(protocol.Time(k.DelayMs))
 	if f.JitterMs > 0 {
-		p.arrives = p.arrives.Plus(protocol.Time(c.below(f.JitterMs + 1)))
+		p.arrives = p.arrives.Plus(protocol.Time(c.randomBelow(f.JitterMs + 1)))
 	}
 	if c.happens(f.Delay) {
 		p.arrives = p.arrives.Plus(protocol.Time(f.DelayMs))
 	}
 	if c.happens(f.Reorder) {
-		p.arrives = p.arrives.Plus(protocol.Time(c.below(int64(2*c.latency) + 10)).Plus(1))
+		p.arrives = p.arrives.Plus(protocol.Time(c.randomBelow(int64(2*c.latency) + 10)).Plus(1))
 	} else {
 		y.last[direction] = max(y.last[direction], p.arrives)
 		p.arrives = y.last[direction]
@@ -170,7 +170,7 @@ func (w *World) dispatch(p *packet, direction int) {
 		q := w.newPacket(p.link)
 		q.way, q.broker, q.token, q.reply, q.arrives = p.way, p.broker, p.token, p.reply, p.arrives.Plus(1)
 		if p.cmd != nil {
-			q.keep(p.cmd)
+			q.storeCommand(p.cmd)
 			q.out = p.out
 		}
 		w.agenda.add(due{at: q.arrives, kind: kind, link: q.link, packet: q})
@@ -179,7 +179,7 @@ func (w *World) dispatch(p *packet, direction int) {
 
 // pickBroker chooses the broker for a request that any broker can answer. It rotates through the brokers that are
 // up and reachable.
-func (w *World) broker(c *network) int32 {
+func (w *World) pickBroker(c *network) int32 {
 	w.brokers = w.engine.Brokers(w.brokers[:0])
 	n := len(w.brokers)
 	for i := range n {
@@ -194,7 +194,7 @@ func (w *World) broker(c *network) int32 {
 
 // storeCommand stores a request in the packet. It copies Produce and Metadata requests, because a producer reuses
 // them after Sent. A consumer allocates each request, so other types need no copy.
-func (p *packet) keep(cmd protocol.Command) {
+func (p *packet) storeCommand(cmd protocol.Command) {
 	p.cmd = cmd
 	switch c := cmd.(type) {
 	case *protocol.Produce:
@@ -208,7 +208,7 @@ func (p *packet) keep(cmd protocol.Command) {
 }
 
 // sendReply sends a response to a simulated client. The client may keep the response's body.
-func (w *World) carry(l *link, r *protocol.Reply) {
+func (w *World) sendReply(l *link, r *protocol.Reply) {
 	p := w.newPacket(l)
 	p.reply = *r
 	p.way = int32(r.Token & (1<<wayBits - 1))
@@ -232,27 +232,27 @@ func (w *World) deliver(p *packet) {
 			w.stirred = true // a fetch response sets this flag through its facts instead
 		}
 	}
-	w.free(p)
-	w.settleUp(l)
+	w.freePacket(p)
+	w.drainMachine(l)
 }
 
 // drainMachine handles a client's new facts, sends its new requests, and schedules its next wake-up. Call it after
 // every call of the client's state machine.
-func (w *World) settleUp(l *link) {
+func (w *World) drainMachine(l *link) {
 	if !l.open {
 		return
 	}
-	w.takeFacts(l)
+	w.handleFacts(l)
 	for _, r := range l.machine.Requests() {
 		w.send(l, r.Broker, r.Token, r.Command)
 	}
 	l.machine.Sent()
 	if at, ok := l.machine.Deadline(); ok {
-		w.wakeBy(l, max(at, w.now))
+		w.scheduleWake(l, max(at, w.now))
 	}
 	switch {
 	case l.consumer != nil:
-		w.afterConsumer(l.consumer)
+		w.endConsumerIfStopped(l.consumer)
 	case l.producer.retired && l.producer.machine.Idle():
 		w.closeLink(l)
 	}
@@ -261,7 +261,7 @@ func (w *World) settleUp(l *link) {
 // scheduleWake makes sure that a link is woken no later than at. It adds nothing if an earlier wake-up is
 // scheduled, because the link schedules again when it wakes. So a busy client has two or three wake-ups on the
 // agenda, not one for the timeout of every request.
-func (w *World) wakeBy(l *link, at protocol.Time) {
+func (w *World) scheduleWake(l *link, at protocol.Time) {
 	if n := len(l.wakes); n > 0 && l.wakes[n-1] <= at {
 		return
 	}
@@ -281,16 +281,16 @@ func (w *World) wake(l *link) {
 	if next, ok := l.machine.Deadline(); ok && next <= w.now {
 		l.machine.Tick(w.now)
 	}
-	w.settleUp(l)
+	w.drainMachine(l)
 }
 
-func (w *World) thaw(l *link) {
+func (w *World) thawLink(l *link) {
 	l.frozen = false
 	w.stirred = true
 	waiting := l.waiting
 	l.waiting = nil
 	l.machine.Tick(w.now)
-	w.settleUp(l)
+	w.drainMachine(l)
 	for _, p := range waiting {
 		w.deliver(p)
 	}

@@ -41,16 +41,16 @@ func (w *World) forgetTab(id protocol.Session) bool {
 		return false
 	}
 	w.outside.tabs = lists.RemoveAt(w.outside.tabs, i)
-	w.writeOff(id)
+	w.writeOffLoans(id)
 	return true
 }
 
 // writeOffLoans removes all loans of a tab, and counts their records as unreported.
-func (w *World) writeOff(id protocol.Session) {
+func (w *World) writeOffLoans(id protocol.Session) {
 	w.outside.loans = slices.DeleteFunc(w.outside.loans, func(l Loan) bool {
 		if l.Reader == id {
 			if _, a := w.accountOf(l.group, &l.Offsets); a != nil {
-				w.outside.doubts.Unreported += a.doubt(l.First, l.End)
+				w.outside.doubts.Unreported += a.markUnknown(l.First, l.End)
 			}
 		}
 		return l.Reader == id
@@ -70,7 +70,7 @@ func (w *World) accountOf(group string, s *Offsets) (*ledger, *account) {
 
 // addLoan records that a range of offsets was sent to a tab. If the world then has too many loans, it writes off
 // the loans of the tab that has the most.
-func (w *World) lend(r *Reading) bool {
+func (w *World) addLoan(r *Reading) bool {
 	o, i := &w.outside, w.tabAt(r.Reader)
 	if i < 0 {
 		return false
@@ -96,12 +96,12 @@ func (w *World) boundLoans() {
 			most = id
 		}
 	}
-	w.writeOff(most)
+	w.writeOffLoans(most)
 }
 
 // removeLoans removes each offset in r from the tab's oldest loan that contains the offset. It returns the removed
 // parts.
-func (w *World) takeLoans(r *Reading) (taken []Loan) {
+func (w *World) removeLoans(r *Reading) (taken []Loan) {
 	loans, wanted := w.outside.loans, stretches{{r.First, r.End}}
 	for i := 0; i < len(loans) && len(wanted) > 0; i++ {
 		l := loans[i]

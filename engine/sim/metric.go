@@ -34,26 +34,26 @@ type measure struct {
 	name string
 	of   string // the scope: "group", "topic", "producer", or empty for the whole cluster
 	rate bool
-	take func(w *World, of string) int64
+	read func(w *World, of string) int64
 }
 
 // Names and meanings come from "Monitoring" in Kafka's documentation. The lag and the consumption rate cover all
 // consumers of a group together.
 var measures = [...]measure{
-	{"records-lag-max", "group", false, (*World).lagMost},
-	{"records-consumed-rate", "group", true, (*World).consumed},
+	{"records-lag-max", "group", false, (*World).maxLag},
+	{"records-consumed-rate", "group", true, (*World).consumedRecords},
 	{"rebalance-total", "group", false, (*World).rebalances},
-	{"MessagesInPerSec", "topic", true, (*World).written},
+	{"MessagesInPerSec", "topic", true, (*World).writtenRecords},
 	{"record-send-rate", "producer", true, func(w *World, of string) int64 { return w.ofProducer(of, (*Producer).Sent) }},
 	{"record-error-rate", "producer", true, func(w *World, of string) int64 { return w.ofProducer(of, (*Producer).Failed) }},
 	{"UnderReplicatedPartitions", "", false, func(w *World, _ string) int64 {
-		return w.partitions(func(_ *engine.TopicView, p *engine.PartitionView) bool { return p.InSync < p.Replicas })
+		return w.countPartitions(func(_ *engine.TopicView, p *engine.PartitionView) bool { return p.InSync < p.Replicas })
 	}},
 	{"UnderMinIsrPartitionCount", "", false, func(w *World, _ string) int64 {
-		return w.partitions(func(t *engine.TopicView, p *engine.PartitionView) bool { return int64(p.InSync) < int64(t.MinISR) })
+		return w.countPartitions(func(t *engine.TopicView, p *engine.PartitionView) bool { return int64(p.InSync) < int64(t.MinISR) })
 	}},
 	{"OfflinePartitionsCount", "", false, func(w *World, _ string) int64 {
-		return w.partitions(func(_ *engine.TopicView, p *engine.PartitionView) bool { return p.Leader < 0 })
+		return w.countPartitions(func(_ *engine.TopicView, p *engine.PartitionView) bool { return p.Leader < 0 })
 	}},
 }
 
@@ -86,10 +86,10 @@ func measureNamed(name string) *measure {
 }
 
 // AddMetric starts sampling a metric for the group, topic or producer named of.
-func (w *World) Follow(name, of string) {
+func (w *World) AddMetric(name, of string) {
 	m := measureNamed(name)
 	n := len(w.metrics)
-	w.metrics = append(w.metrics[:n:n], Metric{Name: name, Of: of, Rate: m.rate, total: m.take(w, of), since: w.now})
+	w.metrics = append(w.metrics[:n:n], Metric{Name: name, Of: of, Rate: m.rate, total: m.read(w, of), since: w.now})
 }
 
 // Metrics returns the sampled metrics in the order in which they were added. The caller must not modify the slice.
@@ -97,7 +97,7 @@ func (w *World) Metrics() []Metric { return w.metrics }
 
 // checkMetricsAndPromises checks the promises and samples the due metrics for each whole second before the given
 // time that is not handled yet.
-func (w *World) watch(before protocol.Time) {
+func (w *World) checkMetricsAndPromises(before protocol.Time) {
 	if len(w.metrics) == 0 && len(w.goals.list) == 0 {
 		return
 	}
@@ -106,7 +106,7 @@ func (w *World) watch(before protocol.Time) {
 			continue
 		}
 		w.watched = at
-		w.keepPromises(at)
+		w.checkPromises(at)
 		if at%MetricMs == 0 {
 			w.sampleMetrics(at)
 		}
@@ -121,7 +121,7 @@ func (w *World) sampleMetrics(now protocol.Time) {
 		if now-m.since < MetricMs {
 			continue
 		}
-		value := measureNamed(m.Name).take(w, m.Of)
+		value := measureNamed(m.Name).read(w, m.Of)
 		if m.Rate {
 			value, m.total = max(0, value-m.total)*1_000_000/int64(MetricMs), value
 		}
@@ -132,7 +132,7 @@ func (w *World) sampleMetrics(now protocol.Time) {
 }
 
 // maxLag returns the largest lag of any running consumer of a group in any of its partitions, or NoValue.
-func (w *World) lagMost(group string) int64 {
+func (w *World) maxLag(group string) int64 {
 	most := int64(NoValue)
 	for _, c := range w.consumers {
 		if c.Group != group || c.state != Running {
@@ -147,7 +147,7 @@ func (w *World) lagMost(group string) int64 {
 	return most
 }
 
-func (w *World) consumed(group string) (n int64) {
+func (w *World) consumedRecords(group string) (n int64) {
 	for _, c := range w.consumers {
 		if c.Group == group {
 			n += c.processed
@@ -163,7 +163,7 @@ func (w *World) rebalances(group string) int64 {
 	return NoValue
 }
 
-func (w *World) written(topic string) (n int64) {
+func (w *World) writtenRecords(topic string) (n int64) {
 	w.engine.Topics(func(t engine.TopicView) bool {
 		for p := range protocol.Partition(t.Partitions) {
 			if v, ok := w.engine.Partition(t.ID, p); ok && (topic == "" || t.Name == topic) {
@@ -183,7 +183,7 @@ func (w *World) ofProducer(name string, count func(*Producer) int64) int64 {
 }
 
 // countPartitions counts the partitions for which holds returns true. It includes internal topics.
-func (w *World) partitions(holds func(*engine.TopicView, *engine.PartitionView) bool) (n int64) {
+func (w *World) countPartitions(holds func(*engine.TopicView, *engine.PartitionView) bool) (n int64) {
 	w.engine.Topics(func(t engine.TopicView) bool {
 		for p := range protocol.Partition(t.Partitions) {
 			if v, ok := w.engine.Partition(t.ID, p); ok && holds(&t, &v) {

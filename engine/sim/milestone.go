@@ -4,20 +4,20 @@ import "partita/engine/lists"
 
 // addMilestoneIfDue takes a snapshot (a milestone) if enough work and time have passed since the last one. Its
 // cost grows with the number of shared memory blocks, so a large world takes snapshots less often.
-func (t *Timeline) due() {
+func (t *Timeline) addMilestoneIfDue() {
 	if t != nil && t.world.Worked()-t.lastWork >= max(milestoneWork, blockWork*t.footprint.newest) && t.world.now-t.lastMilestone >= milestoneMs {
-		t.milestone()
+		t.addMilestone()
 	}
 }
 
 // addMilestone takes a snapshot of the world, unless the timeline already has one near this position. If a limit
 // is then exceeded, it drops the least useful milestones.
-func (t *Timeline) milestone() {
+func (t *Timeline) addMilestone() {
 	here := t.place()
 	t.lastWork, t.lastMilestone = t.world.Worked(), t.world.now
 	for i := range t.milestones {
 		m := &t.milestones[i]
-		if near := m.worked - t.lastWork; near > -milestoneWork/2 && near < milestoneWork/2 && t.shares(m) {
+		if near := m.worked - t.lastWork; near > -milestoneWork/2 && near < milestoneWork/2 && t.isOnBranch(m) {
 			return
 		}
 	}
@@ -40,7 +40,7 @@ func (t *Timeline) milestone() {
 // Bytes returns about how much memory would be freed without the milestones. Memory that several
 // milestones share counts once, and memory that the world also holds does not count.
 func (t *Timeline) Bytes() int64 {
-	extra, _ := t.footprint.beyond(t.world, nil)
+	extra, _ := t.footprint.extraBytes(t.world, nil)
 	return extra
 }
 
@@ -49,10 +49,10 @@ func (t *Timeline) Bytes() int64 {
 // because the milestones of a long run track every batch, which takes up to half the size of the logs.
 func (t *Timeline) tooLarge() bool {
 	var end *Snapshot
-	if last := t.best(func(*milestone) bool { return true }); last.worked > t.world.Worked() {
+	if last := t.latestMilestone(func(*milestone) bool { return true }); last.worked > t.world.Worked() {
 		end = last.state
 	}
-	extra, held := t.footprint.beyond(t.world, end)
+	extra, held := t.footprint.extraBytes(t.world, end)
 	return extra > t.limit+min(held/2, 2*t.limit)
 }
 
@@ -68,7 +68,7 @@ func (t *Timeline) leastUseful() int {
 	newest := len(t.milestones) - 1
 	order := make([]int, len(t.milestones))
 	for i := range order {
-		if order[i] = i; i > 0 && i < newest && !t.shares(&t.milestones[i]) {
+		if order[i] = i; i > 0 && i < newest && !t.isOnBranch(&t.milestones[i]) {
 			return i
 		}
 	}

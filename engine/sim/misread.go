@@ -29,7 +29,7 @@ func (w *World) Misread(group string, id protocol.TopicID, p protocol.Partition,
 			}
 		}
 	}
-	for _, s := range w.missed(group, id, p, a, from) {
+	for _, s := range w.missedOffsets(group, id, p, a, from) {
 		list = append(list, Stretch{s.first, s.end, 0})
 	}
 	return list
@@ -37,7 +37,7 @@ func (w *World) Misread(group string, id protocol.TopicID, p protocol.Partition,
 
 // missedOffsets returns the tracked offsets, starting at from, that were committed but never processed. It
 // excludes records that a consumer can still process, and offsets that are never delivered to an application.
-func (w *World) missed(group string, id protocol.TopicID, p protocol.Partition, a *account, from protocol.Offset) stretches {
+func (w *World) missedOffsets(group string, id protocol.TopicID, p protocol.Partition, a *account, from protocol.Offset) stretches {
 	return w.withoutHidden(w.unprocessed(group, id, p, a, from, a.committed), id, p)
 }
 

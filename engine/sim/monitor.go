@@ -57,13 +57,13 @@ type Monitor struct {
 	err     error
 	unclean bool     // an unclean election has happened in some partition
 	claimed []Breach // breaches that checkBreach has not verified yet
-	parts   map[topicPart]*watched
+	parts   map[topicPart]*monitoredPartition
 	owners  map[ownership]string
 	groups  map[protocol.GroupID]int32 // the current generation of each group
 }
 
 // monitoredPartition is the monitor's state for one partition.
-type watched struct {
+type monitoredPartition struct {
 	elected  int32           // epoch of a new leader whose high watermark has not moved yet
 	hw       protocol.Offset // the current high watermark
 	highest  protocol.Offset // the highest high watermark so far
@@ -94,26 +94,26 @@ type ownership struct {
 // NewMonitor returns a monitor that observes w from now on. It wraps the world's callbacks, and the existing
 // callbacks still run.
 func NewMonitor(w *World) *Monitor {
-	m := &Monitor{world: w, Excused: map[string]int64{}, parts: map[topicPart]*watched{},
+	m := &Monitor{world: w, Excused: map[string]int64{}, parts: map[topicPart]*monitoredPartition{},
 		owners: map[ownership]string{}, groups: map[protocol.GroupID]int32{}}
 	onEvent, onFact, onSent := w.OnEvent, w.OnFact, w.OnSent
 	w.OnEvent = func(ev *protocol.Event) {
 		if onEvent != nil {
 			onEvent(ev)
 		}
-		m.event(ev)
+		m.handleEvent(ev)
 	}
 	w.OnFact = func(c *Consumer, f *client.Fact) {
 		if onFact != nil {
 			onFact(c, f)
 		}
-		m.fact(c, f)
+		m.handleFact(c, f)
 	}
 	w.OnSent = func(p *Producer, f *client.Fact) {
 		if onSent != nil {
 			onSent(p, f)
 		}
-		m.sent(p, f)
+		m.checkAck(p, f)
 	}
 	onBreach := w.OnBreach
 	w.OnBreach = func(b *Breach) {
@@ -125,30 +125,30 @@ func NewMonitor(w *World) *Monitor {
 	return m
 }
 
-func (m *Monitor) broken(rule engine.Invariant, where, what string) {
+func (m *Monitor) recordViolation(rule engine.Invariant, where, what string) {
 	if m.err == nil {
 		m.err = &engine.Broken{Invariant: rule, Where: where, What: what + " at " + itoa(int64(m.world.now)) + " ms"}
 	}
 }
 
-func (m *Monitor) known(id protocol.TopicID, p protocol.Partition) *watched {
+func (m *Monitor) stateOf(id protocol.TopicID, p protocol.Partition) *monitoredPartition {
 	at := topicPart{id, p}
 	s := m.parts[at]
 	if s == nil {
-		s = &watched{open: map[int64]protocol.Offset{}, epochs: map[int64]int16{}}
+		s = &monitoredPartition{open: map[int64]protocol.Offset{}, epochs: map[int64]int16{}}
 		m.parts[at] = s
 	}
 	return s
 }
 
-func (m *Monitor) named(id protocol.TopicID, p protocol.Partition) protocol.TopicPartition {
+func (m *Monitor) topicPartition(id protocol.TopicID, p protocol.Partition) protocol.TopicPartition {
 	return protocol.TopicPartition{Topic: m.world.engine.TopicName(id), Partition: p}
 }
 
 // checkWatermark checks that a partition's high watermark has not fallen, and returns the updated state. Do not
 // call it from OnEvent, because the cluster's state is then ahead of the events that are still pending.
-func (m *Monitor) part(id protocol.TopicID, p protocol.Partition) (*watched, protocol.TopicPartition) {
-	s, at := m.known(id, p), m.named(id, p)
+func (m *Monitor) checkWatermark(id protocol.TopicID, p protocol.Partition) (*monitoredPartition, protocol.TopicPartition) {
+	s, at := m.stateOf(id, p), m.topicPartition(id, p)
 	v, ok := m.world.engine.Partition(id, p)
 	if !ok {
 		return s, at
@@ -162,7 +162,7 @@ func (m *Monitor) part(id protocol.TopicID, p protocol.Partition) (*watched, pro
 		case s.unsynced:
 			m.Excused[flushing]++
 		default:
-			m.broken(WatermarkRises, at.String(), "from "+itoa(int64(s.hw))+" to "+itoa(int64(v.HighWatermark)))
+			m.recordViolation(WatermarkRises, at.String(), "from "+itoa(int64(s.hw))+" to "+itoa(int64(v.HighWatermark)))
 		}
 	}
 	s.hw = v.HighWatermark

@@ -12,26 +12,26 @@ import (
 	"partita/engine/protocol"
 )
 
-func (m *Monitor) event(ev *protocol.Event) {
+func (m *Monitor) handleEvent(ev *protocol.Event) {
 	switch ev.Kind {
 	case protocol.KindAppended:
-		m.appended(ev)
+		m.checkAppend(ev)
 	case protocol.KindLeaderChanged:
 		if m.world.engine.TopicName(ev.Topic) == protocol.OffsetsTopic {
 			m.forgetGroups()
 		}
-		s := m.known(ev.Topic, ev.Partition)
+		s := m.stateOf(ev.Topic, ev.Partition)
 		s.elected = ev.Epoch
 		s.unclean = s.unclean || protocol.Election(ev.Aux) == protocol.ElectedUnclean
 		m.unclean = m.unclean || s.unclean
 	case protocol.KindHighWatermarkMoved:
-		s := m.known(ev.Topic, ev.Partition)
+		s := m.stateOf(ev.Topic, ev.Partition)
 		s.highest = max(s.highest, ev.End)
 		if ev.Epoch >= s.elected {
 			s.elected = 0
 		}
 	case protocol.KindOffsetCommitted:
-		m.committed(ev)
+		m.checkCommit(ev)
 	case protocol.KindGroupDeleted, protocol.KindGroupConverted: // a new group may reuse the name of an Empty group
 		delete(m.groups, ev.Group)
 		name := m.world.GroupName(ev.Group)
@@ -42,21 +42,21 @@ func (m *Monitor) event(ev *protocol.Event) {
 	case protocol.KindBrokerChanged:
 		m.forgetGroups()
 	case protocol.KindTruncated:
-		s := m.known(ev.Topic, ev.Partition)
+		s := m.stateOf(ev.Topic, ev.Partition)
 		s.unsynced = s.unsynced || ev.Code == protocol.KafkaStorageError
 	case protocol.KindGeneration:
 		if was, ok := m.groups[ev.Group]; ok && ev.Epoch <= was {
-			m.broken(GenerationsRise, "group "+m.world.GroupName(ev.Group), "from "+itoa(int64(was))+" to "+itoa(int64(ev.Epoch)))
+			m.recordViolation(GenerationsRise, "group "+m.world.GroupName(ev.Group), "from "+itoa(int64(was))+" to "+itoa(int64(ev.Epoch)))
 		}
 		m.groups[ev.Group] = ev.Epoch
-		if m.leaving(m.world.GroupName(ev.Group)) {
+		if m.coordinatorIsMoving(m.world.GroupName(ev.Group)) {
 			delete(m.groups, ev.Group)
 		}
 	}
 }
 
 // checkCommit checks that an accepted commit came from a member with the current generation or epoch.
-func (m *Monitor) committed(ev *protocol.Event) {
+func (m *Monitor) checkCommit(ev *protocol.Event) {
 	p := m.world.applying
 	if p == nil {
 		return
@@ -73,7 +73,7 @@ func (m *Monitor) committed(ev *protocol.Event) {
 	for _, member := range m.world.engine.Members(g.ID, nil) {
 		switch {
 		case member.Name != c.Member:
-		case member.Modern && c.Generation < member.Epoch && m.has(&member, ev):
+		case member.Modern && c.Generation < member.Epoch && m.ownsPartition(&member, ev):
 			return // an older epoch is valid for a partition that the member still owns (KIP-1251)
 		case member.Modern:
 			epoch = member.Epoch
@@ -84,12 +84,12 @@ func (m *Monitor) committed(ev *protocol.Event) {
 		}
 	}
 	if c.Generation != epoch {
-		m.broken(CommitOfMember, "group "+c.Group, c.Member+" commits in generation "+itoa(int64(c.Generation))+" of "+itoa(int64(epoch)))
+		m.recordViolation(CommitOfMember, "group "+c.Group, c.Member+" commits in generation "+itoa(int64(c.Generation))+" of "+itoa(int64(epoch)))
 	}
 }
 
 // ownsPartition reports whether the event's partition is assigned to a member, or the member has yet to revoke it.
-func (m *Monitor) has(member *engine.MemberView, ev *protocol.Event) bool {
+func (m *Monitor) ownsPartition(member *engine.MemberView, ev *protocol.Event) bool {
 	revokes := func(t protocol.OwnedTopic) bool {
 		return t.Topic == ev.Topic && slices.Contains(t.Partitions, ev.Partition)
 	}
@@ -101,9 +101,9 @@ func (m *Monitor) has(member *engine.MemberView, ev *protocol.Event) bool {
 }
 
 // coordinatorIsMoving reports whether a new coordinator was elected for the group but has not taken over yet.
-func (m *Monitor) leaving(group string) bool {
+func (m *Monitor) coordinatorIsMoving(group string) bool {
 	t, ok := m.world.engine.Topic(protocol.OffsetsTopic)
-	return ok && m.known(t.ID, protocol.Partition(protocol.CoordinatorPartition(group, t.Partitions))).elected > 0
+	return ok && m.stateOf(t.ID, protocol.Partition(protocol.CoordinatorPartition(group, t.Partitions))).elected > 0
 }
 
 // forgetGroups clears the recorded generations and owners. A new coordinator may not know the newest generation,
@@ -114,8 +114,8 @@ func (m *Monitor) forgetGroups() {
 }
 
 // checkAppend checks the producer epoch of an appended batch, and tracks open and aborted transactions.
-func (m *Monitor) appended(ev *protocol.Event) {
-	s, at := m.known(ev.Topic, ev.Partition), m.named(ev.Topic, ev.Partition)
+func (m *Monitor) checkAppend(ev *protocol.Event) {
+	s, at := m.stateOf(ev.Topic, ev.Partition), m.topicPartition(ev.Topic, ev.Partition)
 	h, err := batch.Parse(ev.Bytes)
 	if err != nil || h.ProducerID < 0 {
 		return
@@ -129,7 +129,7 @@ func (m *Monitor) appended(ev *protocol.Event) {
 		return // ignore writes of a leader that has already been replaced
 	}
 	if was, ok := s.epochs[h.ProducerID]; ok && h.ProducerEpoch < was {
-		m.broken(ZombiesFenced, at.String(), "epoch "+itoa(int64(h.ProducerEpoch))+" of producer "+itoa(h.ProducerID)+" after "+itoa(int64(was)))
+		m.recordViolation(ZombiesFenced, at.String(), "epoch "+itoa(int64(h.ProducerEpoch))+" of producer "+itoa(h.ProducerID)+" after "+itoa(int64(was)))
 	}
 	s.epochs[h.ProducerID] = h.ProducerEpoch
 	if !h.IsTransactional() {
@@ -153,7 +153,7 @@ func (m *Monitor) appended(ev *protocol.Event) {
 
 // cut forgets the transaction state from an offset on. A new leader writes at that offset, so its log never had
 // the old records.
-func (s *watched) cut(from protocol.Offset) {
+func (s *monitoredPartition) cut(from protocol.Offset) {
 	maps.DeleteFunc(s.open, func(_ int64, first protocol.Offset) bool { return first >= from })
 	s.aborted = lists.RemoveFunc(s.aborted, func(a span) bool {
 		if a.end >= from && a.first < from { // the abort marker is lost, so the transaction is open again
@@ -163,16 +163,16 @@ func (s *watched) cut(from protocol.Offset) {
 	})
 }
 
-func (m *Monitor) sent(p *Producer, f *client.Fact) {
+func (m *Monitor) checkAck(p *Producer, f *client.Fact) {
 	if f.Kind != client.FactSent || p.machine.Config().Acks != -1 || f.Offset < 0 || m.world.engine.TopicName(f.ID) == "" {
 		return
 	}
-	if s, at := m.part(f.ID, f.Partition); f.End > s.highest {
-		m.broken(AckedReplicated, at.String(), p.Name+" was told of offset "+itoa(int64(f.End-1))+", high watermark "+itoa(int64(s.highest)))
+	if s, at := m.checkWatermark(f.ID, f.Partition); f.End > s.highest {
+		m.recordViolation(AckedReplicated, at.String(), p.Name+" was told of offset "+itoa(int64(f.End-1))+", high watermark "+itoa(int64(s.highest)))
 	}
 }
 
-func (m *Monitor) fact(c *Consumer, f *client.Fact) {
+func (m *Monitor) handleFact(c *Consumer, f *client.Fact) {
 	switch f.Kind {
 	case client.FactAssigned:
 		if c.cfg.Share || c.cfg.Assigned != nil {
@@ -184,23 +184,23 @@ func (m *Monitor) fact(c *Consumer, f *client.Fact) {
 			who = c.cfg.GroupInstanceID // a static member's new process inherits its partitions
 		}
 		if other, ok := m.owners[o]; ok && other != who {
-			m.broken(OneOwner, o.at.String(), "generation "+itoa(int64(f.Epoch))+" of "+c.Group+" gives it to "+other+" and "+who)
+			m.recordViolation(OneOwner, o.at.String(), "generation "+itoa(int64(f.Epoch))+" of "+c.Group+" gives it to "+other+" and "+who)
 		}
 		m.owners[o] = who
 	case client.FactProcessed:
 		for one := *f; one.Offset < f.End; one.Offset++ {
-			m.processed(c, &one)
+			m.checkProcessed(c, &one)
 		}
 	}
 }
 
-func (m *Monitor) processed(c *Consumer, f *client.Fact) {
+func (m *Monitor) checkProcessed(c *Consumer, f *client.Fact) {
 	if m.world.engine.TopicName(f.ID) != f.Topic {
 		return // the topic was deleted
 	}
-	s, at := m.part(f.ID, f.Partition)
+	s, at := m.checkWatermark(f.ID, f.Partition)
 	if f.Offset >= s.highest {
-		m.broken(ReadReplicated, at.String(), c.Name+" has offset "+itoa(int64(f.Offset))+", high watermark "+itoa(int64(s.highest)))
+		m.recordViolation(ReadReplicated, at.String(), c.Name+" has offset "+itoa(int64(f.Offset))+", high watermark "+itoa(int64(s.highest)))
 	}
 	if !c.cfg.ReadCommitted {
 		return
@@ -211,26 +211,26 @@ func (m *Monitor) processed(c *Consumer, f *client.Fact) {
 		return // not transactional, or already removed by compaction
 	}
 	if first, open := s.open[h.ProducerID]; open && f.Offset >= first {
-		m.broken(ReadCommitted, at.String(), c.Name+" has offset "+itoa(int64(f.Offset))+" of a transaction that is open")
+		m.recordViolation(ReadCommitted, at.String(), c.Name+" has offset "+itoa(int64(f.Offset))+" of a transaction that is open")
 	}
 	for i := range s.aborted {
 		if a := &s.aborted[i]; a.producer == h.ProducerID && f.Offset >= a.first && f.Offset < a.end {
-			m.broken(ReadCommitted, at.String(), c.Name+" has offset "+itoa(int64(f.Offset))+" of a transaction that was aborted")
+			m.recordViolation(ReadCommitted, at.String(), c.Name+" has offset "+itoa(int64(f.Offset))+" of a transaction that was aborted")
 		}
 	}
 }
 
 // Check verifies all high watermarks and all new breaches, and returns the first violation so far. Call it after
 // every step, or every few steps.
-func (m *Monitor) Look() error {
+func (m *Monitor) Check() error {
 	m.world.engine.Topics(func(t engine.TopicView) bool {
 		for p := range protocol.Partition(t.Partitions) {
-			m.part(t.ID, p)
+			m.checkWatermark(t.ID, p)
 		}
 		return true
 	})
 	for i := range m.claimed {
-		m.examine(&m.claimed[i])
+		m.checkBreach(&m.claimed[i])
 	}
 	m.claimed = m.claimed[:0]
 	return m.err
@@ -238,17 +238,17 @@ func (m *Monitor) Look() error {
 
 // checkBreach checks that the configuration really allows a breach. If so, it counts the breach in Excused.
 // Otherwise it records a violation.
-func (m *Monitor) examine(b *Breach) {
+func (m *Monitor) checkBreach(b *Breach) {
 	rule, permitted := AckedKept, false
 	acks, idempotent := int16(-1), true // defaults for the console and for removed producers
 	if p := m.world.Producer(b.Client); p != nil {
 		acks, idempotent = p.machine.Config().Acks, p.machine.Config().Idempotent()
 	}
 	name := m.world.engine.TopicName(b.Topic)
-	s := m.known(b.Topic, b.Partition)
+	s := m.stateOf(b.Topic, b.Partition)
 	setting := b.Setting
 	switch {
-	case m.promised(b):
+	case m.breaksExactlyOnce(b):
 		rule = ExactlyOnce
 	case b.Group != "" || name == "" || b.Client == "":
 		permitted = true // a consumer's settings explain it, or the topic or client is unknown
@@ -272,12 +272,12 @@ func (m *Monitor) examine(b *Breach) {
 		m.Excused[setting]++
 		return
 	}
-	m.broken(rule, protocol.TopicPartition{Topic: name, Partition: b.Partition}.String(),
+	m.recordViolation(rule, protocol.TopicPartition{Topic: name, Partition: b.Partition}.String(),
 		b.Verdict.String()+" at offset "+itoa(int64(b.Offset))+" of "+b.Client+", as "+b.Setting+" is said to permit")
 }
 
 // breaksExactlyOnce reports whether a breach in a group violates processing.guarantee=exactly_once.
-func (m *Monitor) promised(b *Breach) bool {
+func (m *Monitor) breaksExactlyOnce(b *Breach) bool {
 	c := m.world.Consumer(b.Client)
 	if v, _ := m.world.engine.Partition(b.Topic, b.Partition); v.LogStart > 0 || b.Verdict == Skipped {
 		return false // cannot be judged: retention may have deleted the records

@@ -19,7 +19,7 @@ const uuidLength = 37
 // MemberName returns the display name of a member: the name of its consumer, or the client id at the start of its
 // member id. It returns "somebody" for 0 and for unknown ids.
 func (w *World) MemberName(id protocol.MemberID) string {
-	if m := w.named(id); m != nil {
+	if m := w.findMember(id); m != nil {
 		return m.name
 	}
 	return "somebody"
@@ -27,7 +27,7 @@ func (w *World) MemberName(id protocol.MemberID) string {
 
 // MemberConsumer returns the simulated consumer of a member, or nil for an external client.
 func (w *World) MemberConsumer(id protocol.MemberID) *Consumer {
-	if m := w.named(id); m != nil {
+	if m := w.findMember(id); m != nil {
 		return m.consumer
 	}
 	return nil
@@ -36,7 +36,7 @@ func (w *World) MemberConsumer(id protocol.MemberID) *Consumer {
 // Outlived reports whether a member's consumer has restarted since it joined. The coordinator keeps the old member
 // until its session times out.
 func (w *World) Outlived(id protocol.MemberID) bool {
-	m := w.named(id)
+	m := w.findMember(id)
 	return m != nil && m.consumer != nil && m.session != m.consumer.link.session
 }
 
@@ -79,7 +79,7 @@ func PersonName(member string) string {
 const namesKept = 500
 
 // findMember returns the name entry of a member, or nil if the member is unknown or its entry was dropped.
-func (w *World) named(id protocol.MemberID) *memberName {
+func (w *World) findMember(id protocol.MemberID) *memberName {
 	i, ok := lists.Search(len(w.members), func(i int) int { return int(w.members[i].id) - int(id) })
 	if !ok {
 		return nil
@@ -100,7 +100,7 @@ func (w *World) forgetMembers() {
 }
 
 func (w *World) nameMember(ev *protocol.Event) {
-	m := w.named(ev.Member)
+	m := w.findMember(ev.Member)
 	if m == nil {
 		if len(w.members) > max(w.membersMost, 2*namesKept) {
 			w.forgetMembers()

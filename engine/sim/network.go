@@ -79,13 +79,13 @@ func (c *network) each(broker int32, do func(f *[2]Faults, cut *[2]bool)) {
 
 // happens returns true with the given probability, in thousandths.
 func (c *network) happens(thousandths int64) bool {
-	return thousandths > 0 && c.below(1000) < thousandths
+	return thousandths > 0 && c.randomBelow(1000) < thousandths
 }
 
 // randomBelow returns a random number from 0 to n-1.
-func (c *network) below(n int64) int64 { return int64(c.chance.Uint64() % uint64(n)) }
+func (c *network) randomBelow(n int64) int64 { return int64(c.chance.Uint64() % uint64(n)) }
 
-func (c *network) severed(broker int32) bool {
+func (c *network) isCutFrom(broker int32) bool {
 	for i := range c.ways {
 		if y := &c.ways[i]; y.broker == broker && y.cut != [2]bool{} {
 			return true

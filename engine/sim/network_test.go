@@ -41,7 +41,7 @@ func TestCutAndMend(t *testing.T) {
 	if got := end(w); got > before+1 {
 		t.Errorf("%d records arrived while the network was cut, want at most 1", got-before)
 	}
-	w.Mend()
+	w.HealNetworks()
 	w.SetPaused(w.Producer("p1"), true)
 	w.Settle(0)
 	if got, want := end(w), protocol.Offset(w.Producer("p1").Sent()); got != want {

@@ -9,14 +9,14 @@ import (
 // history.
 
 // handleFacts processes and clears the facts that a link's client has reported.
-func (w *World) takeFacts(l *link) {
+func (w *World) handleFacts(l *link) {
 	facts := l.machine.Facts()
 	if len(facts) == 0 {
 		return
 	}
 	w.stirred, w.changed = true, true
 	if l.consumer != nil {
-		w.takeConsumerFacts(l.consumer, facts)
+		w.handleConsumerFacts(l.consumer, facts)
 	} else {
 		for i := range facts {
 			w.noteSent(l.producer, &facts[i])
@@ -25,7 +25,7 @@ func (w *World) takeFacts(l *link) {
 	l.machine.ClearFacts()
 }
 
-func (w *World) takeConsumerFacts(c *Consumer, facts []client.Fact) {
+func (w *World) handleConsumerFacts(c *Consumer, facts []client.Fact) {
 	for i := 0; i < len(facts); {
 		end := i
 		for ; end < len(facts) && facts[end].Kind == facts[i].Kind; end++ {
@@ -75,11 +75,11 @@ func (w *World) noteFact(c *Consumer, f *client.Fact) {
 	case client.FactFailed:
 		w.noteFailed(c, l, f)
 	case client.FactProducerID: // the previous process's transaction has ended by now
-		if !w.transacting(c) {
+		if !w.hasOpenTxn(c) {
 			c.inTxn = c.inTxn[:0] // the transaction never reached the cluster, or its state was lost
 		}
 	case client.FactTxnCommitted, client.FactTxnAborted: // the cluster may never see a transaction without records
-		w.noteTxnHeard(c, f)
+		w.noteTxnOutcome(c, f)
 	case client.FactSent:
 		if f.Offset >= 0 {
 			w.noteAcked(&c.sender, f)
@@ -88,11 +88,11 @@ func (w *World) noteFact(c *Consumer, f *client.Fact) {
 		w.noteGivenUp(&c.sender, f)
 	case client.FactRevoked:
 		l.counts.Revoked++
-		l.account(f.ID, f.Partition).pause(c, w.now)
+		l.account(f.ID, f.Partition).markUnread(c, w.now)
 		w.noteLoss(c, f.ID, f.Partition)
 	case client.FactLost:
 		l.counts.Dropped++
-		l.account(f.ID, f.Partition).pause(c, w.now)
+		l.account(f.ID, f.Partition).markUnread(c, w.now)
 		w.noteLoss(c, f.ID, f.Partition)
 	case client.FactAssigned:
 		a := l.account(f.ID, f.Partition)
@@ -115,7 +115,7 @@ func (w *World) noteFact(c *Consumer, f *client.Fact) {
 		if c.cfg.AutoOffsetReset == "earliest" {
 			b.Verdict, b.Setting = Lost, Retention
 		}
-		w.passOver(l, a, f.Offset, &b)
+		w.countPassedOver(l, a, f.Offset, &b)
 	}
 }
 
@@ -175,7 +175,7 @@ func (w *World) noteEvent(ev *protocol.Event) {
 		w.closeLedger(ev.Group)
 	case protocol.KindTopicCreated, protocol.KindPartitionsCreated:
 		w.consoleStale = true
-		w.expect(ev.Topic, ev.Aux)
+		w.openNewPartitions(ev.Topic, ev.Aux)
 	case protocol.KindTopicDeleted:
 		w.consoleStale = true
 		for _, l := range w.ledgers {
@@ -183,7 +183,7 @@ func (w *World) noteEvent(ev *protocol.Event) {
 				l.topics[ev.Topic] = nil
 			}
 		}
-		w.custody.forget(ev.Topic)
+		w.custody.removeTopic(ev.Topic)
 		w.outside.cutLoans(ev.Topic, -1, 0)
 	}
 }

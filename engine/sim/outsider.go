@@ -29,7 +29,7 @@ func (w *World) Outsiders() []Outsider { return w.outsiders }
 
 // BlocksRequest reports whether a request must wait because its client is frozen. The client is identified by the
 // session or by the member id, which is empty if the request has none.
-func (w *World) Held(s protocol.Session, member string) bool {
+func (w *World) BlocksRequest(s protocol.Session, member string) bool {
 	for i := range w.outsiders {
 		if o := &w.outsiders[i]; o.Member == member || slices.Contains(o.sessions, s) {
 			return true
@@ -48,7 +48,7 @@ func (w *World) FreezeOutsider(group string, m *engine.MemberView) {
 	}
 	w.outsiders = append(w.outsiders, o)
 	w.say(Happening{What: Freeze}, "~$W freezes: no heartbeats, no polls. Its session runs out.", &words{who: o.Name, group: group})
-	w.frozenChanged()
+	w.notifyFaultsChanged()
 }
 
 // hasTwin reports whether another member has the same client id and host as m.
@@ -70,16 +70,16 @@ func (w *World) ThawOutsider(i int) {
 	o := w.outsiders[i]
 	w.outsiders = lists.RemoveAt(w.outsiders, i)
 	w.say(Happening{What: Thaw}, ".$W runs again.", &words{who: o.Name, group: o.Group})
-	w.frozenChanged()
+	w.notifyFaultsChanged()
 }
 
 // ForgetOutsider removes a frozen client from the list after it has crashed or was closed.
 func (w *World) ForgetOutsider(member string) {
 	w.outsiders = slices.DeleteFunc(w.outsiders, func(o Outsider) bool { return o.Member == member })
-	w.frozenChanged()
+	w.notifyFaultsChanged()
 }
 
-func (w *World) frozenChanged() {
+func (w *World) notifyFaultsChanged() {
 	if w.OnFrozen != nil {
 		w.OnFrozen()
 	}

@@ -44,9 +44,9 @@ func argument(text string) string {
 	if !strings.HasPrefix(text, Words) {
 		text = Plain(text) // strip markers, so that untrusted text cannot end the argument
 		if len(text) > NameMost {
-			text = listed(text)
+			text = clipList(text)
 		}
-		text = tame(text)
+		text = sanitize(text)
 	}
 	return argMark + text + argEnd
 }
@@ -61,7 +61,7 @@ func Enclose(text string) string {
 }
 
 // clipList shortens each name in a list such as "orders-0, orders-1", and then the whole list.
-func listed(text string) string {
+func clipList(text string) string {
 	names := strings.Split(text, ", ")
 	for i := range names {
 		names[i] = clip(names[i], NameMost)

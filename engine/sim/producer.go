@@ -94,7 +94,7 @@ func (w *World) AddProducer(cfg client.ProducerConfig, gen Generator, settings s
 	if cfg.TransactionalID != "" {
 		_ = w.DoProducer(p, (*client.Producer).InitTransactions) // cannot fail on a new producer
 	}
-	w.pace(p)
+	w.restartPacing(p)
 	return p, nil
 }
 
@@ -117,7 +117,7 @@ func (w *World) newProducer(cfg client.ProducerConfig) *Producer {
 // SetGenerator changes the records that a producer creates from now on.
 func (w *World) SetGenerator(p *Producer, gen Generator, settings string) {
 	p.gen, p.Settings, p.value = gen, settings, counting{}
-	w.pace(p)
+	w.restartPacing(p)
 }
 
 // ReconfigureProducer replaces a producer with a new process that has the new settings. Records that the old
@@ -136,13 +136,13 @@ func (w *World) ReconfigureProducer(p *Producer, cfg client.ProducerConfig, gen 
 // SetPaused pauses or resumes a producer's generation of records.
 func (w *World) SetPaused(p *Producer, paused bool) {
 	p.paused = paused
-	w.pace(p)
+	w.restartPacing(p)
 }
 
 // RemoveProducer deletes a producer from the world. Records that it has already sent still arrive.
 func (w *World) RemoveProducer(p *Producer) {
 	p.paused = true
-	w.pace(p)
+	w.restartPacing(p)
 	w.retire(p)
 	w.producers = lists.RemoveFunc(w.producers, func(o *Producer) bool { return o == p })
 }
@@ -170,7 +170,7 @@ func (w *World) SendBy(p *Producer, topic string, part protocol.Partition, key, 
 		at = int64(p.machine.Wall(w.now))
 	}
 	err := p.machine.SendEntry(w.now, topic, int32(part), &batch.Entry{Timestamp: at, Key: key, Value: value})
-	w.settleUp(p.link)
+	w.drainMachine(p.link)
 	return err
 }
 
@@ -183,7 +183,7 @@ func (p *Producer) State() State { return p.state }
 // DoProducer calls a function on a producer's client, as the application would.
 func (w *World) DoProducer(p *Producer, call func(m *client.Producer, now protocol.Time) error) error {
 	err := call(p.machine, w.now)
-	w.settleUp(p.link)
+	w.drainMachine(p.link)
 	return err
 }
 
@@ -207,25 +207,25 @@ func (w *World) FreezeProducer(p *Producer) {
 
 func (w *World) freezeProducer(p *Producer, state State) {
 	p.state, p.link.frozen = state, true
-	w.pace(p)
+	w.restartPacing(p)
 }
 
 // ThawProducer resumes a frozen producer.
 func (w *World) ThawProducer(p *Producer) {
 	w.say(Happening{What: Thaw}, ".$W runs again.", &words{who: p.Name})
 	p.state = Running
-	w.thaw(p.link)
-	w.pace(p)
+	w.thawLink(p.link)
+	w.restartPacing(p)
 }
 
 // retire closes a producer as soon as it has sent its buffered records.
 func (w *World) retire(p *Producer) {
 	p.retired = true
-	w.settleUp(p.link)
+	w.drainMachine(p.link)
 }
 
 // restartPacing restarts a producer's record schedule from the current time.
-func (w *World) pace(p *Producer) {
+func (w *World) restartPacing(p *Producer) {
 	p.began, p.count, p.next = w.now, 0, -1
 	w.stirred = true
 	w.planNext(p)
@@ -261,20 +261,20 @@ func (w *World) generate(p *Producer, at protocol.Time) {
 		p.count = due // send() would block for memory, so skip the due records
 	}
 	for transactional := p.Config().TransactionalID != ""; p.count < due; p.count++ {
-		if !transactional || p.inTransaction(w.now) {
+		if !transactional || p.ensureTransaction(w.now) {
 			w.makeRecord(p)
 			w.work++
 		}
 	}
-	w.settleUp(p.link)
+	w.drainMachine(p.link)
 	w.planNext(p)
 }
 
 func (w *World) makeRecord(p *Producer) {
 	now := w.now
 	p.made++
-	if !p.value.up(p.made) {
-		p.value.write(p.gen.Value, p.made)
+	if !p.value.increment(p.made) {
+		p.value.format(p.gen.Value, p.made)
 	}
 	e := batch.Entry{Timestamp: int64(p.machine.Wall(now)), Value: p.value.bytes}
 	if p.gen.Stem != "" {
@@ -294,7 +294,7 @@ func (w *World) makeRecord(p *Producer) {
 
 // ensureTransaction reports whether the producer is in a transaction. If Generator.PerTxn is set, it begins a
 // transaction when possible, and aborts the current one after an error.
-func (p *Producer) inTransaction(now protocol.Time) bool {
+func (p *Producer) ensureTransaction(now protocol.Time) bool {
 	switch state := p.machine.View().State; {
 	case state == client.InTransaction:
 		return true

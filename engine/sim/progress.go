@@ -21,7 +21,7 @@ type progress struct {
 	behind    bool
 }
 
-func (p *progress) committed(now protocol.Time, v *engine.PartitionView, offset protocol.Offset) {
+func (p *progress) update(now protocol.Time, v *engine.PartitionView, offset protocol.Offset) {
 	passed, came, lag := int64(now-p.at), int64(v.HighWatermark-p.end), v.Lag(offset)
 	if p.at > 0 && passed < progressMs && lag >= behindMost {
 		return

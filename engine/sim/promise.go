@@ -8,7 +8,7 @@ const wellMs protocol.Time = 30_000
 
 // SetRecoveryTime sets how long broken promises must hold again before a service counts as recovered. If every
 // deployment breaks them, ms must be longer than the time between two deployments.
-func (w *World) WellAfter(ms protocol.Time) { w.goals.wellAfter = ms }
+func (w *World) SetRecoveryTime(ms protocol.Time) { w.goals.wellAfter = ms }
 
 // Promise adds a condition that must hold all the time, like a service level objective. It is listed among the
 // goals. Its Reached is the time since which it holds, or -1 while it is broken.
@@ -22,7 +22,7 @@ func (w *World) Promise(says, condition string) {
 }
 
 // checkPromises evaluates all promises. It runs once per second of virtual time.
-func (w *World) keepPromises(now protocol.Time) {
+func (w *World) checkPromises(now protocol.Time) {
 	for i, g := range w.goals.list {
 		if !g.Lasting || w.Missing == nil {
 			continue
@@ -43,7 +43,7 @@ func (w *World) keepPromises(now protocol.Time) {
 // RecoveredSince returns when the service recovered. That requires that every initially broken promise has now
 // held for 30 s (see SetRecoveryTime). It returns -1 before that, and also if no promise was broken when it was
 // added.
-func (w *World) Well() protocol.Time {
+func (w *World) RecoveredSince() protocol.Time {
 	since := protocol.Time(-1)
 	for i := range w.goals.list {
 		switch g := &w.goals.list[i]; {

@@ -60,7 +60,7 @@ func (w *World) NoteReading(r *Reading) bool {
 		w.noteClientFetch(r)
 		return true
 	case TabFetched:
-		return w.lend(r)
+		return w.addLoan(r)
 	case TabProcessed, TabRepeated, TabDropped:
 		return w.noteReport(r)
 	}
@@ -71,7 +71,7 @@ func (w *World) NoteReading(r *Reading) bool {
 func (r *Reading) AppendText(dst []byte) []byte {
 	dst = strconv.AppendInt(append(dst, byte(r.Kind), ' '), int64(r.Reader-ExternalBase), 10)
 	if r.Kind == TabNamed {
-		return append(dst, " "+hexed(r.Group)+" "+hexed(r.Name)...)
+		return append(dst, " "+encodeHex(r.Group)+" "+encodeHex(r.Name)...)
 	}
 	for _, n := range [...]int64{int64(r.Topic), int64(r.Partition), int64(r.First), int64(r.End - r.First), int64(r.Commit)} {
 		dst = strconv.AppendInt(append(dst, ' '), n, 10)
@@ -88,8 +88,8 @@ func ParseReading(text string) (r Reading, ok bool) {
 	r.Kind, words = ReadingKind(words[0][0]), words[1:]
 	most := []uint64{math.MaxInt32, math.MaxInt32, math.MaxInt32, 1 << 61, 1 << 61, math.MaxUint8}
 	if r.Kind == TabNamed && len(words) == 3 {
-		group, whole := Unhexed(words[1])
-		name, too := Unhexed(words[2])
+		group, whole := DecodeHex(words[1])
+		name, too := DecodeHex(words[2])
 		if r.Group, r.Name, words, most = string(group), string(name), words[:1], most[:1]; !whole || !too {
 			return r, false
 		}
@@ -111,7 +111,7 @@ func ParseReading(text string) (r Reading, ok bool) {
 
 const hexDigits = "0123456789abcdef"
 
-func hexed(text string) string {
+func encodeHex(text string) string {
 	var out []byte
 	for i := range len(text) {
 		out = append(out, hexDigits[text[i]>>4], hexDigits[text[i]&15])
@@ -120,7 +120,7 @@ func hexed(text string) string {
 }
 
 // DecodeHex decodes pairs of lower-case hexadecimal digits. It returns false for any other text.
-func Unhexed(text string) (bytes []byte, ok bool) {
+func DecodeHex(text string) (bytes []byte, ok bool) {
 	for i := 0; i+1 < len(text); i += 2 {
 		high, low := strings.IndexByte(hexDigits, text[i]), strings.IndexByte(hexDigits, text[i+1])
 		if high < 0 || low < 0 {

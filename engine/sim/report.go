@@ -7,11 +7,11 @@ import (
 
 // readingBreachesMost limits the breaches that one reading can report, because each breach sends a sentence to
 // every tab. Further records are only counted.
-const toldMost = 4
+const readingBreachesMost = 4
 
 // noteReport updates the ledger with a tab's report that it processed or dropped records.
 func (w *World) noteReport(r *Reading) bool {
-	taken := w.takeLoans(r)
+	taken := w.removeLoans(r)
 	for i := range taken {
 		s := &taken[i].Offsets
 		l, a := w.accountOf(taken[i].group, s)
@@ -37,7 +37,7 @@ func (w *World) noteReport(r *Reading) bool {
 // these records and those of other consumers is then unknown.
 func (w *World) noteTabRun(l *ledger, a *account, s *Offsets, b Breach, prompt bool) {
 	first := min(max(s.First, a.base), s.End)
-	w.outside.doubts.Forgotten += a.doubt(s.First, first)
+	w.outside.doubts.Forgotten += a.markUnknown(s.First, first)
 	var again, behind stretches
 	for o := first; o < min(s.End, a.end); o++ {
 		if a.count(o) > 0 {
@@ -49,7 +49,7 @@ func (w *World) noteTabRun(l *ledger, a *account, s *Offsets, b Breach, prompt b
 	late, known := w.overtakenAmong(a, s, behind)
 	if !known || !prompt {
 		for _, one := range behind {
-			w.outside.doubts.Unreported += a.doubt(one.first, one.end)
+			w.outside.doubts.Unreported += a.markUnknown(one.first, one.end)
 		}
 		late = nil
 	}
@@ -110,9 +110,9 @@ func (w *World) overtakenAmong(a *account, s *Offsets, list stretches) (late str
 
 // breachEach reports one breach for each of the first readingBreachesMost ranges in list.
 func (w *World) breachEach(list stretches, b Breach) {
-	for _, s := range list[:min(len(list), toldMost)] {
+	for _, s := range list[:min(len(list), readingBreachesMost)] {
 		b.Offset, b.Records = s.first, int64(s.end-s.first)
-		w.breach(&b)
+		w.reportBreach(&b)
 	}
 }
 

@@ -13,7 +13,7 @@ import (
 // runScenario runs one group whose consumers crash, restart and seek backwards, and returns everything observable
 // as text. If runs is true, the consumers report many processed records per fact; runScenario checks that they
 // really do.
-func story(t *testing.T, seed uint64, runs bool) string {
+func runScenario(t *testing.T, seed uint64, runs bool) string {
 	w := New(Config{Seed: seed, LatencyMs: 3})
 	var told strings.Builder
 	w.OnNote = func(at protocol.Time, tone Tone, text string) { fmt.Fprintln(&told, at, tone, text) }
@@ -102,7 +102,7 @@ func story(t *testing.T, seed uint64, runs bool) string {
 // in ranges.
 func TestRunsAreRecords(t *testing.T) {
 	for seed := range statetest.Runs(4) {
-		one, many := strings.Split(story(t, seed, false), "\n"), strings.Split(story(t, seed, true), "\n")
+		one, many := strings.Split(runScenario(t, seed, false), "\n"), strings.Split(runScenario(t, seed, true), "\n")
 		for i := range min(len(one), len(many)) {
 			if one[i] != many[i] {
 				t.Fatalf("seed %d: line %d differs (%d and %d lines); record by record, then in runs:\n%.200s\n%.200s", seed, i, len(one), len(many), one[i], many[i])

@@ -237,7 +237,7 @@ func Sentence(w *World, ev *protocol.Event) (text string, tone Tone) {
 			return "", TonePlain
 		}
 	case protocol.KindReconciling:
-		if f.parts = w.assigned(ev.Bytes); f.parts == "" {
+		if f.parts = w.formatAssignment(ev.Bytes); f.parts == "" {
 			if f.n == 0 {
 				return "", TonePlain // the member has nothing to give up and nothing to wait for
 			}
@@ -245,7 +245,7 @@ func Sentence(w *World, ev *protocol.Event) (text string, tone Tone) {
 		}
 		return f.fill(template)
 	case protocol.KindRevoked:
-		if f.parts = w.assigned(ev.Bytes); f.parts == "" {
+		if f.parts = w.formatAssignment(ev.Bytes); f.parts == "" {
 			return "", TonePlain
 		}
 		return f.fill(template)
@@ -253,7 +253,7 @@ func Sentence(w *World, ev *protocol.Event) (text string, tone Tone) {
 		f.text = protocol.GroupKind(ev.Aux).String()
 		return f.fill(template)
 	case protocol.KindAssigned:
-		if f.parts = w.assigned(ev.Bytes); f.parts == "" {
+		if f.parts = w.formatAssignment(ev.Bytes); f.parts == "" {
 			template = idleSentence
 		}
 		return f.fill(template)
@@ -331,7 +331,7 @@ func replicaSentence(ev *protocol.Event, template string, f *words) string {
 }
 
 // formatAssignment returns the partitions of an encoded assignment as text.
-func (w *World) assigned(bytes []byte) string {
+func (w *World) formatAssignment(bytes []byte) string {
 	var list names
 	for _, t := range w.Assigned(bytes) {
 		for _, p := range t.Partitions {

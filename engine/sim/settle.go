@@ -28,15 +28,15 @@ func (w *World) Settle(budget int) (done bool, why string) {
 		at, ok := w.Next()
 		if w.stirred && (!ok || at > w.now) {
 			w.stirred = false
-			if why = w.unsettled(); why == "" {
+			if why = w.pendingWork(); why == "" {
 				w.judgeGoalsIfDue()
 				return true, ""
 			}
 		}
-		if !ok || at > end || budget > 0 && left <= 0 || w.halted() {
+		if !ok || at > end || budget > 0 && left <= 0 || w.shouldHalt() {
 			if at > end {
 				w.judgeGoalsIfDue()
-				w.watch(end)
+				w.checkMetricsAndPromises(end)
 				w.now = end
 			}
 			return false, why
@@ -48,9 +48,9 @@ func (w *World) Settle(budget int) (done bool, why string) {
 }
 
 // pendingWork describes something that Settle must still wait for, or returns "" if the world has settled.
-func (w *World) unsettled() string {
+func (w *World) pendingWork() string {
 	for _, p := range w.underway {
-		if what := w.lasting(p); what != "" {
+		if what := w.pendingChange(p); what != "" {
 			return what + " is on its way"
 		}
 	}
@@ -67,7 +67,7 @@ func (w *World) unsettled() string {
 			return p.Name + " is " + s.String()
 		}
 	}
-	if why := w.unreplicated(); why != "" {
+	if why := w.pendingReplication(); why != "" {
 		return why
 	}
 	for _, c := range w.consumers {
@@ -79,7 +79,7 @@ func (w *World) unsettled() string {
 }
 
 // pendingReplication describes a partition whose followers have not caught up, or returns "".
-func (w *World) unreplicated() (why string) {
+func (w *World) pendingReplication() (why string) {
 	w.brokers = w.engine.Brokers(w.brokers[:0])
 	if len(w.brokers) < 2 {
 		return ""
@@ -97,7 +97,7 @@ func (w *World) unreplicated() (why string) {
 
 // pendingChange describes a request in flight that will change the cluster's state. It returns "" for any other
 // packet.
-func (w *World) lasting(p *packet) string {
+func (w *World) pendingChange(p *packet) string {
 	if !p.link.open {
 		return ""
 	}
@@ -127,9 +127,9 @@ func (w *World) unsettledGroups() (why string) {
 			why = g.Name + " is " + g.State.String()
 		}
 		if g.Kind == protocol.GroupShare && g.MemberCount > 0 {
-			if w.sharing(g.ID) {
+			if w.hasUnsettledRecords(g.ID) {
 				why = g.Name + " has records in flight"
-			} else if w.toShare(&g) {
+			} else if w.hasPendingAssignment(&g) {
 				why = g.Name + " has partitions to give to its members"
 			}
 		}
@@ -140,7 +140,7 @@ func (w *World) unsettledGroups() (why string) {
 
 // hasPendingAssignment reports whether a member of a share group will get new partitions with its next heartbeat.
 // The group's state does not show this, because a share group is always Stable.
-func (w *World) toShare(g *engine.GroupView) bool {
+func (w *World) hasPendingAssignment(g *engine.GroupView) bool {
 	members := w.engine.Members(g.ID, nil)
 	return g.AssignmentEpoch < g.Generation || lists.Any(len(members), func(i int) bool { return members[i].Epoch < g.AssignmentEpoch })
 }
@@ -161,7 +161,7 @@ func (w *World) unsettledConsumer(c *Consumer) string {
 		return ""
 	case v.State != client.Stable:
 		return " is not in its group yet"
-	case !c.inGroup && c.cfg.Assigned == nil && !w.knownAgain(c, v.Member):
+	case !c.inGroup && c.cfg.Assigned == nil && !w.restoreMembership(c, v.Member):
 		return " has not heard that it is not a member any more"
 	case v.InHand > 0:
 		return " has records in hand"
@@ -169,7 +169,7 @@ func (w *World) unsettledConsumer(c *Consumer) string {
 		return " waits for a commit"
 	case !v.Polling:
 		return " does not poll, and max.poll.interval.ms has not passed"
-	case !c.cfg.Share && w.unowned(c):
+	case !c.cfg.Share && w.hasUnownedPartition(c):
 		return " does not know all partitions of its topics yet"
 	}
 	g, _ := w.engine.Group(c.Group)
@@ -191,7 +191,7 @@ func (w *World) unsettledConsumer(c *Consumer) string {
 }
 
 // hasUnsettledRecords reports whether a share group has not finished all records up to the high watermark.
-func (w *World) sharing(id protocol.GroupID) bool {
+func (w *World) hasUnsettledRecords(id protocol.GroupID) bool {
 	for _, v := range w.engine.SharePartitions(id, nil) {
 		if p, ok := w.engine.Partition(v.Topic, v.Partition); ok && v.Start < p.HighWatermark {
 			return true
@@ -202,7 +202,7 @@ func (w *World) sharing(id protocol.GroupID) bool {
 
 // hasUnownedPartition reports whether a partition of c's topics has no owner in the group, which means that c has
 // not discovered it yet. The assignments of external members count too.
-func (w *World) unowned(c *Consumer) bool {
+func (w *World) hasUnownedPartition(c *Consumer) bool {
 	if c.cfg.Assigned != nil {
 		n := len(c.View().Partitions)
 		for _, a := range c.cfg.Assigned {
@@ -235,7 +235,7 @@ func (w *World) unowned(c *Consumer) bool {
 
 // restoreMembership marks c as a member again if the coordinator still has the member, and reports whether c is in
 // the group. This happens when a deposed coordinator reported a removal that its successor never saw.
-func (w *World) knownAgain(c *Consumer, member string) bool {
+func (w *World) restoreMembership(c *Consumer, member string) bool {
 	g, _ := w.engine.Group(c.Group)
 	for _, m := range w.engine.Members(g.ID, nil) {
 		if m.Name == member {

@@ -57,7 +57,7 @@ func (w *World) copyTo(c *World) {
 	k := copier{to: c, links: make([]*link, len(w.links)),
 		consumers: map[*Consumer]*Consumer{}, producers: map[*Producer]*Producer{}, networks: map[*network]*network{}}
 	k.ledgers = map[*ledger]*ledger{nil: nil} // create the ledgers first, because consumers point to them
-	c.ledgers, c.early = k.books(w.ledgers), k.books(w.early)
+	c.ledgers, c.early = k.newLedgers(w.ledgers), k.newLedgers(w.early)
 	c.underway = make([]*packet, len(w.underway))
 	for i := range c.underway {
 		c.underway[i] = &packet{}
@@ -100,7 +100,7 @@ func (w *World) copyTo(c *World) {
 }
 
 // newLedgers allocates an empty copy for each ledger in list. copier.ledger fills them in later.
-func (k *copier) books(list []*ledger) []*ledger {
+func (k *copier) newLedgers(list []*ledger) []*ledger {
 	list = append(list[:0:0], list...)
 	for i, l := range list {
 		if l != nil {

@@ -157,7 +157,7 @@ func TestSnapshotGoesOnAlike(t *testing.T) {
 	if got := worldFields.Dump(&s.world); got != then {
 		t.Fatal("the snapshot differs from the world:\n" + statetest.Difference(then, got))
 	}
-	worldFields.Apart(t, w, &s.world)
+	worldFields.CheckUnshared(t, w, &s.world)
 	goOn := func(w *World) uint64 {
 		w.Advance(9_000, 0)
 		w.Thaw(w.Consumer("c3"))

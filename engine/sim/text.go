@@ -69,9 +69,9 @@ func clip(s string, most int) string {
 // Name makes an untrusted text (a client id, a group name, a key) safe to display. It shortens the text to
 // NameMost bytes, and replaces invisible characters, such as control and text direction characters, with U+FFFD.
 // World.NameOfShown finds the original name.
-func Name(s string) string { return clip(tame(clip(s, NameMost)), NameMost) }
+func Name(s string) string { return clip(sanitize(clip(s, NameMost)), NameMost) }
 
-func tame(s string) string {
+func sanitize(s string) string {
 	plain := true
 	for i := 0; i < len(s) && plain; i++ {
 		plain = s[i] >= ' ' && s[i] < 0x7f
@@ -80,7 +80,7 @@ func tame(s string) string {
 		return s
 	}
 	return strings.Map(func(r rune) rune {
-		if Unseen(r) {
+		if IsInvisible(r) {
 			return utf8.RuneError
 		}
 		return r
@@ -88,7 +88,7 @@ func tame(s string) string {
 }
 
 // IsInvisible reports whether r is a control or formatting character that Name replaces.
-func Unseen(r rune) bool {
+func IsInvisible(r rune) bool {
 	switch {
 	case r < ' ', r >= 0x7f && r < 0xa0, r == 0x61c, r == 0x200e, r == 0x200f, r >= 0x2028 && r <= 0x202e, r >= 0x2066 && r <= 0x2069, r == 0xfeff, r == 0xfffe, r == 0xffff:
 		return true

@@ -89,7 +89,7 @@ func (t *Timeline) Begin() {
 func (t *Timeline) begin(done []entry) {
 	t.branches, t.branch, t.done, t.milestones = []branch{{parent: -1, entries: done}}, 0, len(done), nil
 	t.given, t.footprint = len(done), footprint{}
-	t.milestone()
+	t.addMilestone()
 	t.branches[0].end = t.place()
 }
 
@@ -101,7 +101,7 @@ func (t *Timeline) place() place {
 }
 
 // notAfter reports whether p is at or before q.
-func (p *place) before(q *place) bool { return p.steps <= q.steps && p.entries <= q.entries }
+func (p *place) notAfter(q *place) bool { return p.steps <= q.steps && p.entries <= q.entries }
 
 // next returns the time of the next recorded line, if that line must run before the world's next step.
 func (t *Timeline) next() (protocol.Time, bool) {
@@ -113,14 +113,14 @@ func (t *Timeline) next() (protocol.Time, bool) {
 		return 0, false
 	}
 	e := &entries[t.done]
-	if due, ok := t.world.due(); e.steps == afterAll && ok && due <= e.at || e.steps != afterAll && e.steps > t.world.steps {
+	if due, ok := t.world.nextDue(); e.steps == afterAll && ok && due <= e.at || e.steps != afterAll && e.steps > t.world.steps {
 		return 0, false
 	}
 	return max(e.at, t.world.now), true
 }
 
 // replayNextLine runs the next recorded line if it is due, and reports whether it did.
-func (t *Timeline) again() bool {
+func (t *Timeline) replayNextLine() bool {
 	if _, ok := t.next(); !ok {
 		return false
 	}
@@ -138,14 +138,14 @@ func (t *Timeline) again() bool {
 
 // RecordLine records a script line that has just changed the world. If the timeline has a recorded future, the
 // line starts a new branch, and that future stays on the old branch.
-func (t *Timeline) Edit(line string) {
+func (t *Timeline) RecordLine(line string) {
 	if t == nil || t.replaying {
 		return
 	}
 	b := &t.branches[t.branch]
-	t.reached()
+	t.updateBranchEnd()
 	here := t.place()
-	if t.done < len(b.entries) || !b.end.before(&here) {
+	if t.done < len(b.entries) || !b.end.notAfter(&here) {
 		t.branches = append(t.branches, branch{parent: t.branch, fork: here, entries: b.entries[:t.done:t.done]})
 		t.branch = len(t.branches) - 1
 		b = &t.branches[t.branch]
@@ -165,16 +165,16 @@ const afterAll = ^uint64(0)
 
 // ScheduleLine adds a script line that will run at the given time, after the lines added before. Call it only on a
 // new timeline.
-func (t *Timeline) Expect(at protocol.Time, line string) {
+func (t *Timeline) ScheduleLine(at protocol.Time, line string) {
 	b := &t.branches[0]
 	b.entries = append(b.entries, entry{afterAll, at, line})
 	t.most = len(b.entries) + entriesMost
 }
 
 // updateBranchEnd moves the end of the current branch forward to the world's position.
-func (t *Timeline) reached() {
+func (t *Timeline) updateBranchEnd() {
 	here, end := t.place(), &t.branches[t.branch].end
-	if end.before(&here) {
+	if end.notAfter(&here) {
 		here.at = max(here.at, end.at)
 		*end = here
 	}
@@ -193,8 +193,8 @@ func (t *Timeline) Seek(to protocol.Time, budget int) error {
 			return Refusal(Say("the timeline starts at {0} ms", itoa(int64(t.milestones[0].at))))
 		}
 	}
-	here, best := t.place(), t.best(func(m *milestone) bool { return m.at <= to })
-	if to < w.now || !t.outside && !best.before(&here) {
+	here, best := t.place(), t.latestMilestone(func(m *milestone) bool { return m.at <= to })
+	if to < w.now || !t.outside && !best.notAfter(&here) {
 		t.rewind(best)
 	}
 	if got := w.Advance(to, budget); got < to {
@@ -212,11 +212,11 @@ func (t *Timeline) mayGoBack() error {
 
 // latestMilestone returns the latest milestone on the current branch for which fit returns true. If none fits, it
 // returns the start.
-func (t *Timeline) best(fit func(*milestone) bool) *milestone {
+func (t *Timeline) latestMilestone(fit func(*milestone) bool) *milestone {
 	best := &t.milestones[0]
 	for i := range t.milestones {
 		m := &t.milestones[i]
-		if t.shares(m) && best.before(&m.place) && fit(m) {
+		if t.isOnBranch(m) && best.notAfter(&m.place) && fit(m) {
 			best = m
 		}
 	}
@@ -225,7 +225,7 @@ func (t *Timeline) best(fit func(*milestone) bool) *milestone {
 
 // rewind restores a milestone, which may also be in the future.
 func (t *Timeline) rewind(m *milestone) {
-	t.reached()
+	t.updateBranchEnd()
 	t.world.Restore(m.state)
 	t.done = m.entries
 	t.lastWork, t.lastMilestone = t.world.Worked(), t.world.now
@@ -236,11 +236,11 @@ func (t *Timeline) rewind(m *milestone) {
 
 // isOnBranch reports whether a milestone is in the history of the current branch: on the branch itself, or on
 // another branch before the two diverge.
-func (t *Timeline) shares(m *milestone) bool {
+func (t *Timeline) isOnBranch(m *milestone) bool {
 	a, b := m.branch, t.branch
 	for a != b {
 		last := max(a, b) // a branch has a higher index than its parent
-		if !m.before(&t.branches[last].fork) {
+		if !m.notAfter(&t.branches[last].fork) {
 			return false
 		}
 		if a == last {
@@ -276,7 +276,7 @@ func (t *Timeline) StepBack() error {
 		return Refusal(Say("this is where the timeline starts"))
 	}
 	target := w.moments - 1
-	t.rewind(t.best(func(m *milestone) bool { return m.state.world.moments < target })) // a milestone at target itself may be too late
+	t.rewind(t.latestMilestone(func(m *milestone) bool { return m.state.world.moments < target })) // a milestone at target itself may be too late
 	for w.moments < target {
 		t.Step()
 	}
@@ -293,7 +293,7 @@ type Branch struct {
 
 // Branches returns all branches of the timeline, oldest first.
 func (t *Timeline) Branches() []Branch {
-	t.reached()
+	t.updateBranchEnd()
 	list := make([]Branch, len(t.branches))
 	for i := range t.branches {
 		b := &t.branches[i]
@@ -319,10 +319,10 @@ func (t *Timeline) Go(branch, budget int) error {
 	if err := t.mayGoBack(); err != nil {
 		return err
 	}
-	t.reached()
+	t.updateBranchEnd()
 	to := min(t.world.now, t.branches[branch].end.at)
 	t.branch = branch
-	t.rewind(t.best(func(m *milestone) bool { return m.at <= to }))
+	t.rewind(t.latestMilestone(func(m *milestone) bool { return m.at <= to }))
 	return t.Seek(to, budget)
 }
 

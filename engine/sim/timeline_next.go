@@ -18,7 +18,7 @@ func (t *Timeline) Next(budget int) error {
 	from, work := w.now, w.Worked()
 	for was := w.chronicle.notable; w.chronicle.notable == was; {
 		at, ok := w.Next()
-		if ok && at <= from.Plus(nextMost) && w.Worked()-work < int64(budget) && !w.halted() {
+		if ok && at <= from.Plus(nextMost) && w.Worked()-work < int64(budget) && !w.shouldHalt() {
 			w.step(at)
 			continue
 		}

@@ -1,7 +1,7 @@
 package sim
 
 // SetUndoLimit protects all lines so far from Undo.
-func (t *Timeline) Given() { t.given = t.done }
+func (t *Timeline) SetUndoLimit() { t.given = t.done }
 
 // Undo goes back to before the last script line that changed the world, and returns that line. The world continues
 // without the line, and the old history is kept as a branch. budget limits the work, as in World.Advance.
@@ -16,10 +16,10 @@ func (t *Timeline) Undo(budget int) (line string, err error) {
 	}
 	last := b.entries[n]
 	fork := place{last.steps, n, last.at}
-	t.reached()
+	t.updateBranchEnd()
 	t.branches = append(t.branches, branch{parent: t.branch, fork: fork, entries: b.entries[:n:n]})
 	t.branch = len(t.branches) - 1
-	t.rewind(t.best(func(*milestone) bool { return true }))
+	t.rewind(t.latestMilestone(func(*milestone) bool { return true }))
 	t.branches[t.branch].end = fork // rewind has set end to the old position, so correct it
 	return last.line, t.Seek(last.at, budget)
 }

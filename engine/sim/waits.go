@@ -6,7 +6,7 @@ import (
 )
 
 // BacklogAgeMs returns the age of the oldest record that a group has not processed, in ms.
-func (w *World) Waits(group string) (longest int64) {
+func (w *World) BacklogAgeMs(group string) (longest int64) {
 	l := w.ledgerNamed(group)
 	if l == nil {
 		return 0

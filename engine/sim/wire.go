@@ -16,8 +16,8 @@ type wire struct {
 }
 
 // IsOutsideClient reports whether the client id belongs to a real Kafka client and to no simulated client.
-func (w *World) Outside(client string) bool {
-	return w.Consumer(client) == nil && w.Producer(client) == nil && (w.wireOf(client) != nil || slices.Contains(w.engine.Connected(WireBase), client))
+func (w *World) IsOutsideClient(client string) bool {
+	return w.Consumer(client) == nil && w.Producer(client) == nil && (w.wireOf(client) != nil || slices.Contains(w.engine.ClientIDsFrom(WireBase), client))
 }
 
 func (w *World) wireOf(client string) *wire {
@@ -30,7 +30,7 @@ func (w *World) wireOf(client string) *wire {
 // outsideWire returns the wire of a real Kafka client, and creates it if needed. It returns nil if no such client
 // exists.
 func (w *World) outsideWire(client string) *wire {
-	if at := w.wireOf(client); at != nil || !w.Outside(client) {
+	if at := w.wireOf(client); at != nil || !w.IsOutsideClient(client) {
 		return at
 	}
 	w.wires = append(w.wires, wire{client: client, network: w.newNetwork()})
@@ -49,21 +49,21 @@ func (w *World) FreezeOutside(client string, frozen bool) bool {
 	} else {
 		w.say(Happening{What: Thaw}, ".$W runs again.", &words{who: client})
 	}
-	w.frozenChanged()
+	w.notifyFaultsChanged()
 	return true
 }
 
 // HasOutsideFaults reports whether any external client is frozen or has network faults. If so, the server must
 // call DecideFate for each request and response.
-func (w *World) Disturbed() bool {
+func (w *World) HasOutsideFaults() bool {
 	return len(w.outsiders) > 0 || lists.Any(len(w.wires), func(i int) bool {
 		c := w.wires[i].network
-		return w.wires[i].frozen || len(c.chosen) > 0 || !c.sound()
+		return w.wires[i].frozen || len(c.chosen) > 0 || !c.isHealthy()
 	})
 }
 
 // isHealthy reports whether the network has no faults and no cuts.
-func (c *network) sound() bool {
+func (c *network) isHealthy() bool {
 	return c.faults == [2]Faults{} && c.cut == [2]bool{} &&
 		!lists.Any(len(c.ways), func(i int) bool { return c.ways[i].faults != [2]Faults{} || c.ways[i].cut != [2]bool{} })
 }
@@ -77,8 +77,8 @@ type Fate struct {
 
 // DecideFate returns the fault to apply to a request to a broker, or to its response if answer is true. request is
 // the name of the request type. member is the member id in the request, or "".
-func (w *World) Meets(s protocol.Session, member string, broker int32, request string, answer bool) (f Fate) {
-	if w.Held(s, member) {
+func (w *World) DecideFate(s protocol.Session, member string, broker int32, request string, answer bool) (f Fate) {
+	if w.BlocksRequest(s, member) {
 		return Fate{Held: true}
 	}
 	at := w.wireOf(w.engine.ClientID(s))
@@ -101,12 +101,12 @@ func (w *World) Meets(s protocol.Session, member string, broker int32, request s
 		if c.chosen[i].Times--; k.Times == 1 {
 			c.chosen = lists.RemoveAt(c.chosen, i)
 		}
-		w.tellChosen(&k, at.client)
+		w.reportRequestFault(&k, at.client)
 		return Fate{Lost: k.DelayMs == 0, DelayMs: k.DelayMs}
 	}
 	faults := &y.faults[direction]
 	if f.Lost = c.happens(faults.Drop); faults.JitterMs > 0 {
-		f.DelayMs = c.below(faults.JitterMs + 1)
+		f.DelayMs = c.randomBelow(faults.JitterMs + 1)
 	}
 	if c.happens(faults.Delay) {
 		f.DelayMs += faults.DelayMs

@@ -159,7 +159,7 @@ func (w *World) reset(now protocol.Time, c Cluster) {
 	w.consumers, w.producers, w.console = nil, nil, nil
 	w.custody, w.applying, w.exchanges = custody{}, nil, nil
 	w.outsiders, w.wires, w.outside = nil, nil, outside{}
-	w.chronicle.forget()
+	w.chronicle.dropHistory()
 	w.senders, w.networks, w.made, w.members, w.membersMost, w.ledgers, w.early, w.stirred = 0, 0, 0, nil, 0, nil, nil, true
 	w.books, w.closed = 0, nil
 	w.Weigh(w.most)
@@ -173,7 +173,7 @@ func (w *World) Config() Config { return w.cfg }
 func (w *World) Clear() {
 	w.reset(w.now, w.cfg.Cluster)
 	w.goals, w.metrics, w.watched = goals{}, nil, 0
-	w.frozenChanged()
+	w.notifyFaultsChanged()
 	if w.OnClear != nil {
 		w.OnClear()
 	}
@@ -230,11 +230,11 @@ func (w *World) Next() (protocol.Time, bool) {
 	if at, ok := w.tape.next(); ok {
 		return at, true
 	}
-	return w.due()
+	return w.nextDue()
 }
 
 // nextDue is like Next, but ignores the script lines that the timeline replays.
-func (w *World) due() (protocol.Time, bool) {
+func (w *World) nextDue() (protocol.Time, bool) {
 	at, ok := w.engine.Deadline()
 	if len(w.agenda.heap) > 0 && (!ok || w.agenda.heap[0].at < at) {
 		return w.agenda.heap[0].at, true
@@ -252,7 +252,7 @@ func (w *World) Advance(to protocol.Time, budget int) protocol.Time {
 		if !ok || at > to {
 			break
 		}
-		if budget > 0 && left <= 0 || w.halted() {
+		if budget > 0 && left <= 0 || w.shouldHalt() {
 			return w.now
 		}
 		before := w.work
@@ -261,7 +261,7 @@ func (w *World) Advance(to protocol.Time, budget int) protocol.Time {
 	}
 	if to >= w.now {
 		w.judgeGoalsIfDue()
-		w.watch(to)
+		w.checkMetricsAndPromises(to)
 		w.now = to
 	}
 	return w.now
@@ -270,7 +270,7 @@ func (w *World) Advance(to protocol.Time, budget int) protocol.Time {
 // haltWork is the amount of work between two calls of Halt. It takes a few milliseconds.
 const haltWork = 20_000
 
-func (w *World) halted() bool {
+func (w *World) shouldHalt() bool {
 	if since := w.Worked() - w.haltedAt; w.Halt == nil || since >= 0 && since < haltWork { // negative after a seek backwards
 		return false
 	}
@@ -283,27 +283,27 @@ func (w *World) step(at protocol.Time) {
 	if at > w.now && w.judgeGoalsIfDue() {
 		return
 	}
-	w.watch(at)
+	w.checkMetricsAndPromises(at)
 	w.now = max(w.now, at)
-	w.stir()
-	if w.tape.again() {
+	w.markGoalsStale()
+	if w.tape.replayNextLine() {
 		return
 	}
-	w.tape.due()
+	w.tape.addMilestoneIfDue()
 	w.steps++
 	w.changed = false
 	if deadline, ok := w.engine.Deadline(); ok && deadline <= at {
 		w.engine.Tick(at)
 		w.handleReady()
 	} else {
-		w.do(w.agenda.pop())
+		w.handleDue(w.agenda.pop())
 	}
 	if w.changed {
 		w.moments++
 	}
 }
 
-func (w *World) do(d due) {
+func (w *World) handleDue(d due) {
 	switch d.kind {
 	case dueRequest:
 		w.applying = d.packet
@@ -311,7 +311,7 @@ func (w *World) do(d due) {
 		w.handleReady()
 		w.applying = nil
 		w.noteArrival(d.packet, true)
-		w.free(d.packet)
+		w.freePacket(d.packet)
 	case dueReply:
 		w.deliver(d.packet)
 	case dueWake:
@@ -336,7 +336,7 @@ func (w *World) SubmitTo(broker int32, from protocol.Session, tok protocol.Token
 	}
 	w.engine.ApplyTo(w.now, broker, from, tok, cmd)
 	w.handleReady()
-	w.stir()
+	w.markGoalsStale()
 }
 
 // Call applies a command of the user immediately, without a network, and returns its error code. Do not use it for
@@ -393,7 +393,7 @@ func (w *World) handleReady() {
 			}
 		}
 		for i := range w.after {
-			w.spoke(&w.after[i])
+			w.publishHappening(&w.after[i])
 		}
 		w.after = w.after[:0]
 	}
@@ -410,7 +410,7 @@ func (w *World) handleReady() {
 			}
 		default:
 			if l := w.linkOf(r.To); l != nil && r.Token != 0 {
-				w.carry(l, r)
+				w.sendReply(l, r)
 			}
 		}
 	}

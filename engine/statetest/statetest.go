@@ -162,12 +162,12 @@ func elementName(v reflect.Value, name string) string {
 }
 
 // CheckUnshared fails the test if a and b share the memory of a field that must be copied.
-func (fields Fields) Apart(t *testing.T, a, b any) {
+func (fields Fields) CheckUnshared(t *testing.T, a, b any) {
 	t.Helper()
-	fields.apart(t, reflect.ValueOf(a), reflect.ValueOf(b), "", map[uintptr]bool{})
+	fields.checkUnshared(t, reflect.ValueOf(a), reflect.ValueOf(b), "", map[uintptr]bool{})
 }
 
-func (fields Fields) apart(t *testing.T, a, b reflect.Value, name string, seen map[uintptr]bool) {
+func (fields Fields) checkUnshared(t *testing.T, a, b reflect.Value, name string, seen map[uintptr]bool) {
 	switch a.Kind() {
 	case reflect.Pointer:
 		if a.IsNil() || seen[a.Pointer()] {
@@ -178,7 +178,7 @@ func (fields Fields) apart(t *testing.T, a, b reflect.Value, name string, seen m
 			t.Errorf("%s: the copy shares this pointer with the original: copy the value, or mark the field as Shared", name)
 			return
 		}
-		fields.apart(t, a.Elem(), b.Elem(), a.Elem().Type().Name(), seen)
+		fields.checkUnshared(t, a.Elem(), b.Elem(), a.Elem().Type().Name(), seen)
 	case reflect.Slice, reflect.Array:
 		if a.Kind() == reflect.Slice && a.Len() > 0 && a.Pointer() == b.Pointer() {
 			t.Errorf("%s: the copy shares this array with the original: copy the slice, or mark the field as Shared", name)
@@ -188,7 +188,7 @@ func (fields Fields) apart(t *testing.T, a, b reflect.Value, name string, seen m
 			return
 		}
 		for i := range a.Len() {
-			fields.apart(t, a.Index(i), b.Index(i), elementName(a.Index(i), name), seen)
+			fields.checkUnshared(t, a.Index(i), b.Index(i), elementName(a.Index(i), name), seen)
 		}
 	case reflect.Map:
 		if a.Len() > 0 && a.Pointer() == b.Pointer() {
@@ -196,13 +196,13 @@ func (fields Fields) apart(t *testing.T, a, b reflect.Value, name string, seen m
 			return
 		}
 		for _, k := range a.MapKeys() {
-			fields.apart(t, a.MapIndex(k), b.MapIndex(k), elementName(a.MapIndex(k), name), seen)
+			fields.checkUnshared(t, a.MapIndex(k), b.MapIndex(k), elementName(a.MapIndex(k), name), seen)
 		}
 	case reflect.Struct:
 		for i := range a.NumField() {
 			field := name + "." + a.Type().Field(i).Name
 			if how := fields[field]; how != Buffer && how != Shared {
-				fields.apart(t, a.Field(i), b.Field(i), field, seen)
+				fields.checkUnshared(t, a.Field(i), b.Field(i), field, seen)
 			}
 		}
 	}

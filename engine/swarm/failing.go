@@ -37,7 +37,7 @@ func (r *run) drawFailing(chance *rand.Rand) {
 // checkNoneSkipped returns an error if the failing consumers have committed past a record that they neither
 // processed nor wrote to the error topic. It skips runs in which records or offsets can disappear for other
 // reasons.
-func (r *run) nonePassedOver() error {
+func (r *run) checkNoneSkipped() error {
 	if !r.plan.failing || !r.monitor.Promised || r.monitor.Unclean() {
 		return nil
 	}
@@ -47,7 +47,7 @@ func (r *run) nonePassedOver() error {
 	letters, _ := e.Topic(dead)
 	written := map[string]int{}
 	v, _ := e.Partition(letters.ID, 0)
-	r.values(letters.ID, 0, v.LastStable, true, written)
+	r.countValues(letters.ID, 0, v.LastStable, true, written)
 	for p := range protocol.Partition(t.Partitions) {
 		c, ok := e.Committed(g.ID, t.Name, p)
 		v, _ := e.Partition(t.ID, p)
@@ -59,7 +59,7 @@ func (r *run) nonePassedOver() error {
 			if r.world.Processed(poisoned, t.ID, p, o) > 0 {
 				continue
 			}
-			r.valuesFrom(t.ID, p, o, o+1, false, read)
+			r.countValuesFrom(t.ID, p, o, o+1, false, read)
 			for _, value := range slices.Sorted(maps.Keys(read)) {
 				if written[value] == 0 {
 					return errors.New("passed-over: nobody in " + poisoned + " has processed " + value + ", offset " + itoa(int64(o)) + " of " +

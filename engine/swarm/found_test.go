@@ -291,7 +291,7 @@ func TestFound(t *testing.T) {
 				}
 				err := w.Engine().Check()
 				if err == nil {
-					err = monitor.Look()
+					err = monitor.Check()
 				}
 				if err != nil {
 					t.Fatalf("an invariant is violated after line \"%s\": %v", line, err)

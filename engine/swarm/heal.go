@@ -8,10 +8,10 @@ import (
 )
 
 // faultEndingLines returns the script lines that end the faults of brokers and networks, and pause the producers.
-func (r *run) calming() (lines []string) {
+func (r *run) faultEndingLines() (lines []string) {
 	for id := range r.plan.brokers {
 		for _, f := range brokerFaults {
-			for _, line := range ending(f, itoa(int64(protocol.FirstBroker)+id)) {
+			for _, line := range endingLines(f, itoa(int64(protocol.FirstBroker)+id)) {
 				if !slices.Contains(lines, line) {
 					lines = append(lines, line)
 				}
@@ -25,16 +25,16 @@ func (r *run) calming() (lines []string) {
 	if r.plan.quotas {
 		lines = append(lines, "quota user=User:ANONYMOUS producer_byte_rate= consumer_byte_rate=")
 	}
-	for _, t := range r.missing() {
+	for _, t := range r.deletedTopics() {
 		lines = append(lines, createLine(t))
 	}
 	for _, c := range r.world.Consumers() {
 		lines = append(lines, "skew "+c.Name+" 0s")
-		lines = append(lines, r.unlimited(c.Name)...)
+		lines = append(lines, r.quotaRemovalLines(c.Name)...)
 	}
 	for _, p := range r.world.Producers() {
 		lines = append(lines, "skew "+p.Name+" 0s", "producer pause "+p.Name)
-		lines = append(lines, r.unlimited(p.Name)...)
+		lines = append(lines, r.quotaRemovalLines(p.Name)...)
 		if p.State() == sim.Frozen {
 			lines = append(lines, "producer thaw "+p.Name)
 		}
@@ -42,7 +42,7 @@ func (r *run) calming() (lines []string) {
 	return lines
 }
 
-func (r *run) unlimited(client string) []string {
+func (r *run) quotaRemovalLines(client string) []string {
 	if !r.plan.quotas {
 		return nil
 	}
@@ -51,7 +51,7 @@ func (r *run) unlimited(client string) []string {
 
 // healingLines returns the script lines that undo all remaining faults. They start the brokers again, because a
 // broker that was still shutting down refused the first start.
-func (r *run) healing() (lines []string) {
+func (r *run) healingLines() (lines []string) {
 	for id := range r.plan.brokers {
 		lines = append(lines, "broker start "+itoa(int64(protocol.FirstBroker)+id))
 	}
@@ -75,7 +75,7 @@ func (r *run) healing() (lines []string) {
 			lines = append(lines, "consumer set "+c.Name+" fail.every= deploy.every=")
 		}
 		if r.plan.meddle {
-			lines = append(lines, r.resuming(c)...)
+			lines = append(lines, r.resumeLines(c)...)
 		}
 		if cfg := c.Config(); cfg.Share && (cfg.App.Acknowledge == uint8(protocol.AckGap) || cfg.App.Acknowledge == uint8(protocol.AckRelease)) {
 			lines = append(lines, "consumer leave "+c.Name) // this member completes records late or never
@@ -92,7 +92,7 @@ func (r *run) healing() (lines []string) {
 }
 
 // resumeLines returns the script lines that resume a consumer's paused partitions.
-func (r *run) resuming(c *sim.Consumer) (lines []string) {
+func (r *run) resumeLines(c *sim.Consumer) (lines []string) {
 	for _, p := range c.View().Partitions {
 		if p.Paused {
 			lines = append(lines, "consumer resume "+c.Name+" "+protocol.TopicPartition{Topic: p.Topic, Partition: p.Partition}.String())

@@ -14,13 +14,13 @@ import (
 )
 
 // abandonedRecord identifies a record that a share group has given up on.
-type given struct {
+type abandonedRecord struct {
 	protocol.TopicPartition
 	group  string
 	offset protocol.Offset
 }
 
-func (g given) compare(o given) int {
+func (g abandonedRecord) compare(o abandonedRecord) int {
 	return cmp.Or(cmp.Compare(g.group, o.group), cmp.Compare(g.String(), o.String()), cmp.Compare(g.offset, o.offset))
 }
 
@@ -30,7 +30,7 @@ func (r *run) drawLetters(chance *rand.Rand) {
 	if !r.plan.share || chance.Int64N(1000) >= 900 {
 		return
 	}
-	r.owed = map[given]bool{}
+	r.owed = map[abandonedRecord]bool{}
 	one := func(words ...string) string { return words[chance.IntN(len(words))] }
 	for i, crew := range r.plan.shares {
 		to := "dlq." + crew
@@ -71,7 +71,7 @@ func (r *run) noteLetters(ev *protocol.Event) {
 	default:
 		return
 	}
-	g := given{TopicPartition: protocol.TopicPartition{Topic: r.world.Engine().TopicName(ev.Topic), Partition: ev.Partition}, group: r.world.GroupName(ev.Group)}
+	g := abandonedRecord{TopicPartition: protocol.TopicPartition{Topic: r.world.Engine().TopicName(ev.Topic), Partition: ev.Partition}, group: r.world.GroupName(ev.Group)}
 	for g.offset = ev.Offset; g.offset < ev.End; g.offset++ {
 		if owes {
 			r.owed[g] = true
@@ -83,7 +83,7 @@ func (r *run) noteLetters(ev *protocol.Event) {
 
 // checkDeadLetters returns an error if a share group has given up on a record without writing a dead letter or
 // reporting the failure. It skips runs in which records can disappear for other reasons.
-func (r *run) allLettered() error {
+func (r *run) checkDeadLetters() error {
 	if len(r.owed) == 0 || !r.monitor.Promised || r.monitor.Unclean() {
 		return nil
 	}
@@ -93,14 +93,14 @@ func (r *run) allLettered() error {
 			r.readLetters(t.ID, p)
 		}
 	}
-	for _, g := range slices.SortedFunc(maps.Keys(r.owed), given.compare) {
+	for _, g := range slices.SortedFunc(maps.Keys(r.owed), abandonedRecord.compare) {
 		return errors.New("unlettered: " + g.group + " gave up on " + itoa(int64(len(r.owed))) + " records without a dead letter, the first is offset " +
 			itoa(int64(g.offset)) + " of " + g.String())
 	}
 	return nil
 }
 
-func parsed(text string) int64 {
+func parseInt(text string) int64 {
 	n, _ := strconv.ParseInt(text, 10, 64)
 	return n
 }
@@ -118,15 +118,15 @@ func (r *run) readLetters(id protocol.TopicID, p protocol.Partition) {
 			return
 		}
 		for it := batch.Records(bytes[:header.Size()]); it.Next(&rec); {
-			g := given{}
+			g := abandonedRecord{}
 			for list := rec.Headers(); list.Next(&h); {
 				switch value := string(h.Value); string(h.Key) {
 				case client.HeaderTopic:
 					g.Topic = value
 				case client.HeaderPartition:
-					g.Partition = protocol.Partition(parsed(value))
+					g.Partition = protocol.Partition(parseInt(value))
 				case client.HeaderOffset:
-					g.offset = protocol.Offset(parsed(value))
+					g.offset = protocol.Offset(parseInt(value))
 				case client.HeaderGroup:
 					g.group = value
 				}

@@ -13,7 +13,7 @@ import (
 // checkExactlyOnce compares the records that the workers have read with the records that they have written. Each
 // record must be written exactly once with processing.guarantee=exactly_once, and at least once otherwise. It
 // skips runs in which records or offsets can disappear for other reasons.
-func (r *run) exactlyOnce() error {
+func (r *run) checkExactlyOnce() error {
 	p := &r.plan
 	if r.works == "" || !r.monitor.Promised || r.monitor.Unclean() {
 		return nil
@@ -34,7 +34,7 @@ func (r *run) exactlyOnce() error {
 				return nil // retention has deleted records
 			}
 			if ok {
-				r.values(view.ID, i, c.Offset, once, read)
+				r.countValues(view.ID, i, c.Offset, once, read)
 			}
 		}
 	}
@@ -42,7 +42,7 @@ func (r *run) exactlyOnce() error {
 		view, _ := e.Topic(name)
 		for i := range protocol.Partition(view.Partitions) {
 			v, _ := e.Partition(view.ID, i)
-			r.values(view.ID, i, v.LastStable, true, written)
+			r.countValues(view.ID, i, v.LastStable, true, written)
 		}
 	}
 	for _, value := range slices.Sorted(maps.Keys(read)) {
@@ -60,11 +60,11 @@ func (r *run) exactlyOnce() error {
 
 // countValues counts each record value in a partition up to an offset. If committed is true, it skips aborted
 // records.
-func (r *run) values(id protocol.TopicID, p protocol.Partition, to protocol.Offset, committed bool, count map[string]int) {
-	r.valuesFrom(id, p, 0, to, committed, count)
+func (r *run) countValues(id protocol.TopicID, p protocol.Partition, to protocol.Offset, committed bool, count map[string]int) {
+	r.countValuesFrom(id, p, 0, to, committed, count)
 }
 
-func (r *run) valuesFrom(id protocol.TopicID, p protocol.Partition, from, to protocol.Offset, committed bool, count map[string]int) {
+func (r *run) countValuesFrom(id protocol.TopicID, p protocol.Partition, from, to protocol.Offset, committed bool, count map[string]int) {
 	e := r.world.Engine()
 	aborted := e.AbortedTransactions(id, p, from, to)
 	for at := from; at < to; {

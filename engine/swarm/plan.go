@@ -51,45 +51,45 @@ type topic struct {
 // group is a consumer group and the protocol of its members: "classic", "consumer" or "both".
 type group struct{ name, protocol string }
 
-func (r *run) below(n int64) int64             { return r.chance.Int64N(n) }
-func (r *run) chanceOf(thousandths int64) bool { return r.below(1000) < thousandths }
+func (r *run) randomBelow(n int64) int64       { return r.chance.Int64N(n) }
+func (r *run) chanceOf(thousandths int64) bool { return r.randomBelow(1000) < thousandths }
 
 // pick returns one of the words at random.
-func (r *run) pick(words ...string) string { return words[r.below(int64(len(words)))] }
+func (r *run) pick(words ...string) string { return words[r.randomBelow(int64(len(words)))] }
 
 // pickOne returns a random element of list.
-func one[T any](r *run, list []T) T { return list[r.below(int64(len(list)))] }
+func pickOne[T any](r *run, list []T) T { return list[r.randomBelow(int64(len(list)))] }
 
 // draw creates the world and the random plan for a seed.
 func (r *run) draw(seed uint64) {
 	p := &r.plan
-	p.actions, p.pauseMs, p.calm = 5+int(r.below(30)), 200+r.below(3_000), r.below(700)
-	r.every = 20 + int(r.below(500))
-	p.brokers = []int64{1, 1, 3, 3, 3, 2, 4, 5}[r.below(8)]
+	p.actions, p.pauseMs, p.calm = 5+int(r.randomBelow(30)), 200+r.randomBelow(3_000), r.randomBelow(700)
+	r.every = 20 + int(r.randomBelow(500))
+	p.brokers = []int64{1, 1, 3, 3, 3, 2, 4, 5}[r.randomBelow(8)]
 	p.features = features{
 		unsynced: r.chanceOf(120), guarded: r.chanceOf(120), quotas: r.chanceOf(120), txn: r.chanceOf(300), worker: r.chanceOf(200),
 		threads: r.chanceOf(150), share: r.chanceOf(200), clean: r.chanceOf(200), renew: r.chanceOf(120), tune: r.chanceOf(200),
 		meddle: r.chanceOf(150), racks: r.chanceOf(150),
 	}
-	r.world = sim.New(sim.Config{Seed: seed, LatencyMs: r.below(60)})
+	r.world = sim.New(sim.Config{Seed: seed, LatencyMs: r.randomBelow(60)})
 	r.runner = script.Runner{World: r.world}
 	begin := r.cluster()
 	if r.Date != "" {
 		begin += " date=" + r.Date
 	}
 	p.setup = append(p.setup, begin)
-	for i := range 1 + r.below(2) {
-		t := topic{"topic" + itoa(i), " partitions=" + itoa(1+r.below(6)) + r.topicSettings()}
+	for i := range 1 + r.randomBelow(2) {
+		t := topic{"topic" + itoa(i), " partitions=" + itoa(1+r.randomBelow(6)) + r.topicSettings()}
 		p.topics = append(p.topics, t)
 		p.setup = append(p.setup, "topic create "+t.name+t.settings)
 	}
-	for i := range 1 + r.below(2) {
+	for i := range 1 + r.randomBelow(2) {
 		p.groups = append(p.groups, group{"group" + itoa(i), r.pick("classic", "classic", "consumer", "both")})
 	}
-	for i := range 1 + r.below(3) {
+	for i := range 1 + r.randomBelow(3) {
 		p.setup = append(p.setup, r.producer("p"+itoa(i)))
 	}
-	for i := range r.below(7) {
+	for i := range r.randomBelow(7) {
 		p.setup = append(p.setup, r.consumer("c"+itoa(i)))
 	}
 	if p.txn {
@@ -126,23 +126,23 @@ func (r *run) drawByHand(chance *rand.Rand) {
 }
 
 func (r *run) drawTxns() {
-	for i := range 1 + r.below(2) {
+	for i := range 1 + r.randomBelow(2) {
 		r.plan.txns = append(r.plan.txns, "t"+itoa(i))
-		r.plan.setup = append(r.plan.setup, r.transactional("x"+itoa(i), "t"+itoa(i)))
+		r.plan.setup = append(r.plan.setup, r.transactionalProducer("x"+itoa(i), "t"+itoa(i)))
 	}
 }
 
 func (r *run) drawWorkers() {
 	name := "output" + itoa(int64(len(r.plan.outputs)))
 	r.plan.outputs = append(r.plan.outputs, name)
-	r.plan.setup = append(r.plan.setup, "topic create "+name+" partitions="+itoa(1+r.below(3))+r.replication())
-	for i := range 1 + r.below(3) {
+	r.plan.setup = append(r.plan.setup, "topic create "+name+" partitions="+itoa(1+r.randomBelow(3))+r.replication())
+	for i := range 1 + r.randomBelow(3) {
 		r.plan.setup = append(r.plan.setup, r.worker("w"+itoa(i), name))
 	}
 }
 
 func (r *run) drawShares() {
-	for i := range 1 + r.below(2) {
+	for i := range 1 + r.randomBelow(2) {
 		name := "crew" + itoa(i)
 		r.plan.shares = append(r.plan.shares, name)
 		if r.chanceOf(700) {
@@ -152,7 +152,7 @@ func (r *run) drawShares() {
 			r.plan.setup = append(r.plan.setup, "group config "+name+" share.isolation.level=read_committed")
 		}
 	}
-	for i := range 1 + r.below(4) {
-		r.plan.setup = append(r.plan.setup, r.sharer("s"+itoa(i)))
+	for i := range 1 + r.randomBelow(4) {
+		r.plan.setup = append(r.plan.setup, r.shareConsumer("s"+itoa(i)))
 	}
 }

@@ -3,7 +3,7 @@ package swarm
 import "strings"
 
 func (r *run) producer(name string) string {
-	line := "producer add " + name + " topic=" + r.there().name + " rate=" + itoa(1+r.below(60)) + "/s value=" + name + ":{n}"
+	line := "producer add " + name + " topic=" + r.existingTopic().name + " rate=" + itoa(1+r.randomBelow(60)) + "/s value=" + name + ":{n}"
 	line += " keys=" + r.keys() + " acks=" + r.pick("0", "1", "all", "all")
 	if r.chanceOf(300) {
 		line += " enable.idempotence=false"
@@ -30,8 +30,8 @@ func (r *run) keys() string {
 }
 
 // transactionalProducer returns a script line that adds a transactional producer.
-func (r *run) transactional(name, id string) string {
-	line := "producer add " + name + " topic=" + r.there().name + " rate=" + itoa(1+r.below(60)) + "/s value=" + name + ":{n} keys=" + r.keys() +
+func (r *run) transactionalProducer(name, id string) string {
+	line := "producer add " + name + " topic=" + r.existingTopic().name + " rate=" + itoa(1+r.randomBelow(60)) + "/s value=" + name + ":{n} keys=" + r.keys() +
 		" transactional.id=" + id + " transaction=" + r.pick("1", "5", "20", "200") + " transaction.timeout.ms=" + r.pick("2000", "10000", "30000")
 	if r.chanceOf(300) {
 		line += " request.timeout.ms=" + r.pick("300", "2000") + " delivery.timeout.ms=" + r.pick("3000", "30000")
@@ -40,17 +40,17 @@ func (r *run) transactional(name, id string) string {
 }
 
 func (r *run) consumer(name string) string {
-	g := one(r, r.plan.groups)
+	g := pickOne(r, r.plan.groups)
 	line := "consumer add " + name + " group=" + g.name + " topics=" + r.subscription()
 	switch {
 	case r.plan.threads && r.chanceOf(500):
-		line += r.threads()
+		line += r.threadSettings()
 	case r.chanceOf(250):
 		line += " commit=before"
 	default:
 		line += " commit=" + r.pick("auto", "after")
 	}
-	line += " process=" + r.pick("0", "1", "20", "200") + "ms auto.offset.reset=" + r.pick("earliest", "latest") + r.member(g)
+	line += " process=" + r.pick("0", "1", "20", "200") + "ms auto.offset.reset=" + r.pick("earliest", "latest") + r.memberSettings(g)
 	if r.chanceOf(300) {
 		line += " auto.commit.interval.ms=" + r.pick("100", "1000")
 	}
@@ -64,13 +64,13 @@ func (r *run) consumer(name string) string {
 }
 
 // threadSettings returns random settings for a consumer that processes records in worker threads.
-func (r *run) threads() string {
+func (r *run) threadSettings() string {
 	return " commit=" + r.pick("auto", "after") + " threads=" + r.pick("2", "4") + " threads.order=" + r.pick("partition", "record") +
 		" threads.commit=" + r.pick("lowest", "lowest", "highest") + " process.spread=" + r.pick("0", "50", "300")
 }
 
 // memberSettings returns random group membership settings that fit the group's protocol.
-func (r *run) member(g group) (line string) {
+func (r *run) memberSettings(g group) (line string) {
 	protocol := g.protocol
 	if protocol == "both" {
 		protocol = r.pick("classic", "consumer")
@@ -88,7 +88,7 @@ func (r *run) member(g group) (line string) {
 	}
 	if r.chanceOf(150) {
 		r.static = true
-		line += " group.instance.id=i" + itoa(r.below(4))
+		line += " group.instance.id=i" + itoa(r.randomBelow(4))
 	}
 	if r.chanceOf(200) {
 		line += " max.poll.interval.ms=" + r.pick("4000", "9000") + " max.poll.records=" + r.pick("1", "10")
@@ -105,7 +105,7 @@ func (r *run) subscription() string {
 		}
 		return strings.Join(names, ",")
 	}
-	return one(r, r.plan.topics).name
+	return pickOne(r, r.plan.topics).name
 }
 
 // worker returns a script line that adds a consumer that writes its input to an output topic. All workers are in
@@ -117,7 +117,7 @@ func (r *run) worker(name, output string) string {
 		r.workers = group{"workers", r.pick("classic", "classic", "consumer", "both")}
 	}
 	line := "consumer add " + name + " group=" + r.workers.name + r.works + " output=" + output + " process=" + r.pick("0", "1", "20") + "ms" +
-		" transaction.timeout.ms=" + r.pick("2000", "10000") + r.member(r.workers)
+		" transaction.timeout.ms=" + r.pick("2000", "10000") + r.memberSettings(r.workers)
 	if r.chanceOf(300) {
 		line += " crash.at=" + r.pick("polled", "processed", "written", "offsets", "committing", "committed")
 	}
@@ -125,7 +125,7 @@ func (r *run) worker(name, output string) string {
 }
 
 // shareConsumer returns a script line that adds a member of a share group.
-func (r *run) sharer(name string) string {
+func (r *run) shareConsumer(name string) string {
 	line := "share add " + name + " group=" + r.pick(r.plan.shares...) + " topics=" + r.subscription() + " process=" + r.pick("0", "1", "20", "200") + "ms" +
 		" max.poll.records=" + r.pick("1", "10", "500")
 	if r.chanceOf(400) {

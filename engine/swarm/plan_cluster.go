@@ -3,8 +3,8 @@ package swarm
 // cluster returns the script line that creates the brokers, with random settings.
 func (r *run) cluster() string {
 	p := &r.plan
-	line := "cluster brokers=" + itoa(p.brokers) + " latency=" + itoa(r.below(30)) + "ms"
-	replicas := itoa(min(p.brokers, 1+r.below(3)))
+	line := "cluster brokers=" + itoa(p.brokers) + " latency=" + itoa(r.randomBelow(30)) + "ms"
+	replicas := itoa(min(p.brokers, 1+r.randomBelow(3)))
 	line += " offsets.topic.num.partitions=" + r.pick("1", "2", "5") + " transaction.state.log.num.partitions=" + r.pick("1", "3") +
 		" group.initial.rebalance.delay.ms=" + r.pick("0", "500", "3000") +
 		" offsets.topic.replication.factor=" + replicas + " transaction.state.log.replication.factor=" + replicas
@@ -45,7 +45,7 @@ func (r *run) groupSettings() string {
 		" group.share.record.lock.duration.ms=" + r.pick("1000", "5000", "30000") +
 		" group.share.delivery.count.limit=" + r.pick("2", "5") + " group.share.partition.max.record.locks=" + r.pick("100", "2000") +
 		" share.coordinator.state.topic.num.partitions=" + r.pick("1", "3")
-	r.plan.stateReplicas = min(r.plan.brokers, 1+r.below(3))
+	r.plan.stateReplicas = min(r.plan.brokers, 1+r.randomBelow(3))
 	return text + " share.coordinator.state.topic.replication.factor=" + itoa(r.plan.stateReplicas)
 }
 
@@ -68,7 +68,7 @@ func (r *run) replication() (text string) {
 	if r.plan.brokers == 1 {
 		return ""
 	}
-	replicas := min(r.plan.brokers, 1+r.below(4))
+	replicas := min(r.plan.brokers, 1+r.randomBelow(4))
 	text = " replication=" + itoa(replicas)
 	if replicas > 1 && r.chanceOf(600) {
 		text += " min.insync.replicas=2"

@@ -23,16 +23,16 @@ const restMs = 200_000
 
 // liveness ends all faults, waits until the world settles, and checks the final state.
 func (r *run) liveness() error {
-	for _, line := range r.calming() {
-		if err := r.do(line); err != nil && !refusable(line) && !strings.HasPrefix(line, "skew ") {
+	for _, line := range r.faultEndingLines() {
+		if err := r.runLine(line); err != nil && !refusable(line) && !strings.HasPrefix(line, "skew ") {
 			return err
 		}
 	}
 	if err := r.advance(20_000); err != nil {
 		return err
 	}
-	for _, line := range r.healing() {
-		if err := r.do(line); err != nil && !refusable(line) && !strings.HasPrefix(line, "consumer ") {
+	for _, line := range r.healingLines() {
+		if err := r.runLine(line); err != nil && !refusable(line) && !strings.HasPrefix(line, "consumer ") {
 			return err // consumer lines may fail: the consumer may have ended by now
 		}
 	}
@@ -40,8 +40,8 @@ func (r *run) liveness() error {
 		if err := r.advance(20_000); err != nil {
 			return err
 		}
-		for _, t := range r.missing() {
-			if err := r.do(createLine(t)); err != nil {
+		for _, t := range r.deletedTopics() {
+			if err := r.runLine(createLine(t)); err != nil {
 				return err
 			}
 		}
@@ -52,11 +52,11 @@ func (r *run) liveness() error {
 			r.monitor.Excused["group.instance.id"]++
 			return r.check()
 		}
-		if !done && r.hanging() {
+		if !done && r.hasHangingTxn() {
 			r.monitor.Excused["log.flush.interval.messages"]++
 			return r.check()
 		}
-		if !done && r.left() {
+		if !done && r.hasStuckConsumerGroup() {
 			r.monitor.Excused["group.consumer.migration.policy"]++
 			return r.check()
 		}
@@ -66,7 +66,7 @@ func (r *run) liveness() error {
 		if err := r.check(); err != nil {
 			return err
 		}
-		err := r.atRest()
+		err := r.checkAtRest()
 		if err == nil {
 			break
 		}
@@ -80,13 +80,13 @@ func (r *run) liveness() error {
 	if err := r.world.Engine().CheckAtRest(); err != nil {
 		return err
 	}
-	if err := r.nonePassedOver(); err != nil {
+	if err := r.checkNoneSkipped(); err != nil {
 		return err
 	}
-	if err := r.allLettered(); err != nil {
+	if err := r.checkDeadLetters(); err != nil {
 		return err
 	}
-	return r.exactlyOnce()
+	return r.checkExactlyOnce()
 }
 
 // settle calls Settle repeatedly while records are still processed, because a consumer that polls one record at a
@@ -107,13 +107,13 @@ func (r *run) settle() (done bool, why string) {
 
 // hasHangingTxn reports whether a transaction stays open forever, because its coordinator lost its log in a power
 // failure.
-func (r *run) hanging() bool {
+func (r *run) hasHangingTxn() bool {
 	known := map[int64]bool{}
 	r.world.Engine().Transactions(func(v engine.TransactionView) bool {
 		known[v.ProducerID] = known[v.ProducerID] || v.State == engine.TxnOngoing || v.State == engine.TxnPrepareCommit || v.State == engine.TxnPrepareAbort
 		return true
 	})
-	return r.plan.unsynced && r.everywhere(func(t engine.TopicView, p protocol.Partition) error {
+	return r.plan.unsynced && r.checkEachPartition(func(t engine.TopicView, p protocol.Partition) error {
 		for _, open := range r.world.Engine().OpenTransactions(t.ID, p) {
 			if !known[open.ProducerID] {
 				return errors.New("nobody ends a transaction")
@@ -126,7 +126,7 @@ func (r *run) hanging() bool {
 // hasStuckConsumerGroup reports whether a KIP-848 group with only classic members is stuck in Assigning, because
 // it may not downgrade. Kafka 4.4 announces a new assignment to such members, but computes none until another
 // member joins.
-func (r *run) left() (found bool) {
+func (r *run) hasStuckConsumerGroup() (found bool) {
 	r.world.Engine().Groups(func(g engine.GroupView) bool {
 		found = found || g.Kind == protocol.GroupConsumer && g.State == protocol.GroupAssigning &&
 			!slices.ContainsFunc(r.world.Engine().Members(g.ID, nil), func(m engine.MemberView) bool { return m.Modern })
@@ -136,8 +136,8 @@ func (r *run) left() (found bool) {
 }
 
 // checkAtRest checks the groups, transactions and replicas of a cluster that has settled.
-func (r *run) atRest() error {
-	for _, look := range [...]func() error{r.groupsRest, r.transactionsRest, r.replicasRest, r.sharesRest} {
+func (r *run) checkAtRest() error {
+	for _, look := range [...]func() error{r.checkGroups, r.checkTransactions, r.checkReplicas, r.checkShareGroups} {
 		if err := look(); err != nil {
 			return err
 		}
@@ -145,7 +145,7 @@ func (r *run) atRest() error {
 	return nil
 }
 
-func (r *run) groupsRest() (err error) {
+func (r *run) checkGroups() (err error) {
 	e := r.world.Engine()
 	e.Groups(func(g engine.GroupView) bool {
 		members := e.Members(g.ID, nil)
@@ -160,7 +160,7 @@ func (r *run) groupsRest() (err error) {
 	return err
 }
 
-func (r *run) transactionsRest() (err error) {
+func (r *run) checkTransactions() (err error) {
 	r.world.Engine().Transactions(func(v engine.TransactionView) bool {
 		if v.State == engine.TxnOngoing || v.State == engine.TxnPrepareCommit || v.State == engine.TxnPrepareAbort || v.State == engine.TxnPrepareEpochFence {
 			err = errors.New("liveness: transaction " + v.TransactionalID + " is " + v.State.String())
@@ -170,7 +170,7 @@ func (r *run) transactionsRest() (err error) {
 	if err != nil {
 		return err
 	}
-	return r.everywhere(func(t engine.TopicView, p protocol.Partition) error {
+	return r.checkEachPartition(func(t engine.TopicView, p protocol.Partition) error {
 		// After a power failure, a coordinator may have lost its log and cannot end its transactions.
 		if v, _ := r.world.Engine().Partition(t.ID, p); !r.plan.unsynced && v.LastStable < v.HighWatermark {
 			return errors.New("liveness: the last stable offset is " + itoa(int64(v.LastStable)) + ", the high watermark " + itoa(int64(v.HighWatermark)))
@@ -180,8 +180,8 @@ func (r *run) transactionsRest() (err error) {
 }
 
 // checkReplicas checks that every partition has a leader, and that every replica is in the ISR and has caught up.
-func (r *run) replicasRest() error {
-	return r.everywhere(func(t engine.TopicView, p protocol.Partition) error {
+func (r *run) checkReplicas() error {
+	return r.checkEachPartition(func(t engine.TopicView, p protocol.Partition) error {
 		v, _ := r.world.Engine().Partition(t.ID, p)
 		if v.Leader < 0 {
 			return errors.New("liveness: no partition leader")
@@ -196,7 +196,7 @@ func (r *run) replicasRest() error {
 }
 
 // checkEachPartition calls look for each partition. It returns the first error, with the partition's name added.
-func (r *run) everywhere(look func(t engine.TopicView, p protocol.Partition) error) (err error) {
+func (r *run) checkEachPartition(look func(t engine.TopicView, p protocol.Partition) error) (err error) {
 	r.world.Engine().Topics(func(t engine.TopicView) bool {
 		for p := range protocol.Partition(t.Partitions) {
 			if err = look(t, p); err != nil {

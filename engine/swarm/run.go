@@ -50,8 +50,8 @@ type run struct {
 	every     int   // units of work between two invariant checks
 	processed int64 // number of records that consumers have processed
 	at        protocol.Time
-	owed      map[given]bool // records that need a dead letter; nil if not tracked
-	shares    *shareWatch    // nil if the seed has no share groups
+	owed      map[abandonedRecord]bool // records that need a dead letter; nil if not tracked
+	shares    *shareWatch              // nil if the seed has no share groups
 }
 
 // Run runs one seed.
@@ -83,7 +83,7 @@ func Run(seed uint64, o Options) Result {
 	}
 	r.monitor = sim.NewMonitor(r.world)
 	r.monitor.Promised = !r.plan.unsynced && !r.plan.renew && !r.plan.clean && !r.plan.meddle
-	err := r.whole()
+	err := r.runPhases()
 	for _, p := range r.world.Producers() {
 		r.result.Records += p.Sent()
 	}
@@ -94,7 +94,7 @@ func Run(seed uint64, o Options) Result {
 
 // runPhases runs the safety phase and then the liveness phase. It returns a panic as an error, so that the failure
 // is reported with its seed.
-func (r *run) whole() (err error) {
+func (r *run) runPhases() (err error) {
 	defer func() {
 		if p := recover(); p != nil {
 			err = fmt.Errorf("panic: %v\n%s", p, debug.Stack())
@@ -104,13 +104,13 @@ func (r *run) whole() (err error) {
 		err = r.liveness()
 	}
 	if err == nil {
-		err = r.monitor.Look()
+		err = r.monitor.Check()
 	}
 	return err
 }
 
 // runLine runs one script line, and stores it if Options.Keep is set.
-func (r *run) do(line string) error {
+func (r *run) runLine(line string) error {
 	now := r.world.Now()
 	if r.Note != nil {
 		r.Note(now, "> "+line)
@@ -151,19 +151,19 @@ func (r *run) check() error {
 	if r.plan.renew {
 		but = engine.CommitWithinLog
 	}
-	if err := r.world.Engine().CheckBut(but); err != nil {
+	if err := r.world.Engine().CheckExcept(but); err != nil {
 		return err
 	}
 	if r.shares != nil && r.shares.err != nil {
 		return r.shares.err
 	}
-	return r.monitor.Look()
+	return r.monitor.Check()
 }
 
 // safety runs the setup, then injects random faults and checks the invariants.
 func (r *run) safety() error {
 	for _, line := range r.plan.setup {
-		if err := r.do(line); err != nil {
+		if err := r.runLine(line); err != nil {
 			return err
 		}
 	}
@@ -172,7 +172,7 @@ func (r *run) safety() error {
 			return err
 		}
 		for _, line := range append(r.trouble(), r.shareTrouble()...) {
-			if err := r.do(line); err != nil && !refusable(line) {
+			if err := r.runLine(line); err != nil && !refusable(line) {
 				return err
 			}
 		}

@@ -69,7 +69,7 @@ func (r *run) shareTrouble() (lines []string) {
 	state, _ := e.Topic(engine.ShareStateTopic)
 	log, ok := e.Partition(state.ID, s.log)
 	if !ok || log.Leader < 0 {
-		return r.mendBrokers()
+		return r.brokerRecoveryLines()
 	}
 	coordinator, n := itoa(int64(log.Leader)), s.aim.IntN(6)
 	if s.behind {
@@ -89,7 +89,7 @@ func (r *run) shareTrouble() (lines []string) {
 		}
 	case 2:
 		s.log = protocol.Partition(s.aim.Int32N(state.Partitions))
-		return r.mendBrokers()
+		return r.brokerRecoveryLines()
 	case 3, 4:
 		s.behind = true
 		fault := [...]string{"broker stop ", "broker stop ", "broker pause ", "link cut " + coordinator + " "}[s.aim.IntN(4)]
@@ -102,7 +102,7 @@ func (r *run) shareTrouble() (lines []string) {
 	return lines
 }
 
-func (r *run) mendBrokers() []string {
+func (r *run) brokerRecoveryLines() []string {
 	lines := []string{"link heal"}
 	for id := range r.plan.brokers {
 		broker := itoa(int64(protocol.FirstBroker) + id)
@@ -162,7 +162,7 @@ func (at partitionID) name(w *sim.World) string {
 
 // checkShareGroups returns an error if a share group has not read a partition to its end. Unlike Settle, it also
 // finds a partition that no member has ever fetched.
-func (r *run) sharesRest() error {
+func (r *run) checkShareGroups() error {
 	e := r.world.Engine()
 	for _, name := range r.plan.shares {
 		g, _ := e.Group(name)

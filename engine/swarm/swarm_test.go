@@ -22,7 +22,7 @@ func TestMain(m *testing.M) {
 
 // envNumber returns the number in an environment variable. It returns the second argument if the variable holds no
 // number.
-func number(name string, or uint64) uint64 {
+func envNumber(name string, or uint64) uint64 {
 	if n, err := strconv.ParseUint(os.Getenv(name), 10, 64); err == nil {
 		return n
 	}
@@ -31,7 +31,7 @@ func number(name string, or uint64) uint64 {
 
 // TestSeeds runs PARTITA_SEEDS seeds (200 by default), starting at PARTITA_FROM.
 func TestSeeds(t *testing.T) {
-	from, seeds := number("PARTITA_FROM", 1), number("PARTITA_SEEDS", statetest.Runs(200))
+	from, seeds := envNumber("PARTITA_FROM", 1), envNumber("PARTITA_SEEDS", statetest.Runs(200))
 	var steps, events, records int64
 	for seed := from; seed < from+seeds; seed++ {
 		got := Run(seed, Options{})

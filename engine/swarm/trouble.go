@@ -15,16 +15,16 @@ func (r *run) trouble() []string {
 	if r.chanceOf(r.plan.calm) {
 		return nil
 	}
-	if missing := r.missing(); missing != nil && (len(missing) == len(r.plan.topics) || r.chanceOf(300)) {
-		return []string{createLine(one(r, missing))}
+	if missing := r.deletedTopics(); missing != nil && (len(missing) == len(r.plan.topics) || r.chanceOf(300)) {
+		return []string{createLine(pickOne(r, missing))}
 	}
-	switch n := r.below(100); {
+	switch n := r.randomBelow(100); {
 	case n < 30:
 		return r.consumerTrouble()
 	case n < 38:
 		return r.producerTrouble()
 	case n < 42:
-		return []string{"topic partitions " + r.grown()}
+		return []string{"topic partitions " + r.grownTopic()}
 	case n < 54:
 		return []string{r.linkTrouble()}
 	case n < 74 && r.plan.brokers > 1:
@@ -34,7 +34,7 @@ func (r *run) trouble() []string {
 }
 
 // deletedTopics returns the topics of the plan that currently do not exist.
-func (r *run) missing() (list []topic) {
+func (r *run) deletedTopics() (list []topic) {
 	for _, t := range r.plan.topics {
 		if _, ok := r.world.Engine().Topic(t.name); !ok {
 			list = append(list, t)
@@ -44,9 +44,9 @@ func (r *run) missing() (list []topic) {
 }
 
 // existingTopic returns a random topic that is not deleted. trouble ensures that at least one exists.
-func (r *run) there() topic {
+func (r *run) existingTopic() topic {
 	for {
-		t := one(r, r.plan.topics)
+		t := pickOne(r, r.plan.topics)
 		if _, ok := r.world.Engine().Topic(t.name); ok || r.world.Now() == 0 {
 			return t
 		}
@@ -62,7 +62,7 @@ func (r *run) linkTrouble() string {
 	if r.chanceOf(500) {
 		at += " " + r.broker()
 	}
-	switch r.below(9) {
+	switch r.randomBelow(9) {
 	case 0:
 		return "link drop " + at + " " + r.pick("5%", "30%", "0%")
 	case 1:
@@ -85,17 +85,19 @@ func (r *run) linkTrouble() string {
 func (r *run) client() string {
 	consumers, producers := r.world.Consumers(), r.world.Producers()
 	if len(consumers) > 0 && (r.chanceOf(500) || len(producers) == 0) {
-		return one(r, consumers).Name
+		return pickOne(r, consumers).Name
 	}
-	return one(r, producers).Name
+	return pickOne(r, producers).Name
 }
 
-func (r *run) broker() string { return itoa(int64(protocol.FirstBroker) + r.below(r.plan.brokers)) }
+func (r *run) broker() string {
+	return itoa(int64(protocol.FirstBroker) + r.randomBelow(r.plan.brokers))
+}
 
 // brokerTrouble returns script lines for a random fault of a broker, or of the network between two brokers.
 func (r *run) brokerTrouble() []string {
 	id := r.broker()
-	switch r.below(16) {
+	switch r.randomBelow(16) {
 	case 0:
 		return []string{"link heal " + id + " " + r.broker()}
 	case 1:
@@ -105,9 +107,9 @@ func (r *run) brokerTrouble() []string {
 	case 3, 4, 5:
 		return []string{"link cut " + id + " " + r.broker() + r.pick("", " direction=out", " direction=in")}
 	}
-	f := one(r, brokerFaults)
+	f := pickOne(r, brokerFaults)
 	if r.chanceOf(400) {
-		return ending(f, id)
+		return endingLines(f, id)
 	}
 	line, _ := strings.CutSuffix(f.Line, " unsynced")
 	if r.plan.unsynced {
@@ -120,24 +122,26 @@ func (r *run) brokerTrouble() []string {
 var brokerFaults = slices.DeleteFunc(slices.Clone(script.Faults[:]), func(f script.Fault) bool { return !strings.HasPrefix(f.Line, "broker ") })
 
 // endingLines returns the script lines that end the fault f on the broker id.
-func ending(f script.Fault, id string) []string { return strings.Split(onBroker(f.Ends, id), "\n") }
+func endingLines(f script.Fault, id string) []string {
+	return strings.Split(onBroker(f.Ends, id), "\n")
+}
 
 // onBroker replaces the example broker 102 in lines from script.Faults with id.
 func onBroker(lines, id string) string { return strings.ReplaceAll(lines, " 102", " "+id) }
 
 // reassignment returns a script line that reassigns a random partition, sometimes of an internal topic.
 func (r *run) reassignment() string {
-	t := one(r, r.plan.topics)
+	t := pickOne(r, r.plan.topics)
 	name := t.name
 	if r.chanceOf(200) {
 		name = r.pick(protocol.OffsetsTopic, engine.TransactionsTopic)
 	}
 	view, _ := r.world.Engine().Topic(name)
-	at := name + "-" + itoa(r.below(max(1, int64(view.Partitions))))
+	at := name + "-" + itoa(r.randomBelow(max(1, int64(view.Partitions))))
 	if r.chanceOf(150) {
 		return "reassign " + at + " cancel"
 	}
-	first, count := r.below(r.plan.brokers), 1+r.below(min(3, r.plan.brokers))
+	first, count := r.randomBelow(r.plan.brokers), 1+r.randomBelow(min(3, r.plan.brokers))
 	if strings.Contains(t.settings, "min.insync.replicas=2") || name != t.name {
 		count = max(count, 2)
 	}
@@ -149,19 +153,19 @@ func (r *run) reassignment() string {
 }
 
 // grownTopic returns the name of a random topic and a partition count above its current count.
-func (r *run) grown() string {
-	name := r.there().name
+func (r *run) grownTopic() string {
+	name := r.existingTopic().name
 	t, _ := r.world.Engine().Topic(name)
-	return name + " " + itoa(int64(t.Partitions)+1+r.below(2))
+	return name + " " + itoa(int64(t.Partitions)+1+r.randomBelow(2))
 }
 
 // consumerTrouble returns a script line that adds a consumer, or changes the state of a random consumer.
 func (r *run) consumerTrouble() []string {
 	list := r.world.Consumers()
-	if len(list) == 0 || r.below(8) == 0 && len(list) < 10 {
-		return []string{r.another("n" + itoa(int64(r.world.Now())))}
+	if len(list) == 0 || r.randomBelow(8) == 0 && len(list) < 10 {
+		return []string{r.anotherConsumer("n" + itoa(int64(r.world.Now())))}
 	}
-	c := one(r, list)
+	c := pickOne(r, list)
 	line := "consumer "
 	switch c.State() {
 	case sim.Running:
@@ -175,12 +179,12 @@ func (r *run) consumerTrouble() []string {
 }
 
 // anotherConsumer returns a script line that adds a consumer of any kind that the seed uses.
-func (r *run) another(name string) string {
-	switch n := r.below(10); {
+func (r *run) anotherConsumer(name string) string {
+	switch n := r.randomBelow(10); {
 	case n < 3 && r.plan.worker:
 		return r.worker(name, r.pick(r.plan.outputs...))
 	case n < 5 && r.plan.share:
-		return r.sharer(name)
+		return r.shareConsumer(name)
 	}
 	return r.consumer(name)
 }
@@ -189,12 +193,12 @@ func (r *run) producerTrouble() []string {
 	list := r.world.Producers()
 	if r.plan.txn && len(list) < 8 && (len(list) == 0 || r.chanceOf(250)) {
 		// Reuse a transactional.id, which turns its current producer into a zombie.
-		return []string{r.transactional("z"+itoa(int64(r.world.Now())), r.pick(r.plan.txns...))}
+		return []string{r.transactionalProducer("z"+itoa(int64(r.world.Now())), r.pick(r.plan.txns...))}
 	}
 	if len(list) == 0 {
 		return []string{r.producer("q" + itoa(int64(r.world.Now())))}
 	}
-	p := one(r, list)
+	p := pickOne(r, list)
 	line := "producer "
 	switch {
 	case p.State() == sim.Frozen:

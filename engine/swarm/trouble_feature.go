@@ -24,7 +24,7 @@ func (r *run) featureTrouble() []string {
 	if draws == nil {
 		return nil
 	}
-	if line := one(r, draws)(); line != "" {
+	if line := pickOne(r, draws)(); line != "" {
 		return []string{line}
 	}
 	return nil
@@ -33,17 +33,17 @@ func (r *run) featureTrouble() []string {
 // ruleTrouble returns a script line that adds or removes ACLs.
 func (r *run) ruleTrouble() string {
 	who := r.pick("alice", "ANONYMOUS", "ANONYMOUS")
-	switch r.below(6) {
+	switch r.randomBelow(6) {
 	case 0, 1:
 		return "acl remove"
 	case 2:
-		return "acl " + r.pick("allow", "deny") + " " + who + " " + r.pick("Read", "Write", "All") + " topic:" + r.there().name
+		return "acl " + r.pick("allow", "deny") + " " + who + " " + r.pick("Read", "Write", "All") + " topic:" + r.existingTopic().name
 	case 3:
-		return "acl deny " + who + " " + r.pick("Read", "Describe") + " group:" + one(r, r.plan.groups).name
+		return "acl deny " + who + " " + r.pick("Read", "Describe") + " group:" + pickOne(r, r.plan.groups).name
 	case 4:
 		return "acl deny " + who + " Write transactional-id:*"
 	}
-	return "acl allow " + who + " All topic:" + r.there().name
+	return "acl allow " + who + " All topic:" + r.existingTopic().name
 }
 
 func (r *run) quotaTrouble() string {
@@ -56,7 +56,7 @@ func (r *run) quotaTrouble() string {
 
 // cleanTrouble returns a script line that deletes records, or sends a tombstone for the log cleaner.
 func (r *run) cleanTrouble() string {
-	name, p := r.somewhere()
+	name, p := r.randomPartition()
 	v, _ := r.world.Engine().Partition(r.id(name), p)
 	at := protocol.TopicPartition{Topic: name, Partition: p}.String()
 	switch {
@@ -65,7 +65,7 @@ func (r *run) cleanTrouble() string {
 	case r.chanceOf(300):
 		return "records delete " + at + " latest"
 	}
-	return "records delete " + at + " " + itoa(int64(v.LogStart)+r.below(1+max(0, int64(v.HighWatermark-v.LogStart))))
+	return "records delete " + at + " " + itoa(int64(v.LogStart)+r.randomBelow(1+max(0, int64(v.HighWatermark-v.LogStart))))
 }
 
 func (r *run) id(name string) protocol.TopicID {
@@ -74,14 +74,14 @@ func (r *run) id(name string) protocol.TopicID {
 }
 
 // randomPartition returns a random partition of an existing topic.
-func (r *run) somewhere() (string, protocol.Partition) {
-	name := r.there().name
+func (r *run) randomPartition() (string, protocol.Partition) {
+	name := r.existingTopic().name
 	t, _ := r.world.Engine().Topic(name)
-	return name, protocol.Partition(r.below(int64(t.Partitions)))
+	return name, protocol.Partition(r.randomBelow(int64(t.Partitions)))
 }
 
 // renewTrouble returns a script line that deletes a topic. trouble may recreate the topic later.
-func (r *run) renewTrouble() string { return "topic delete " + r.there().name }
+func (r *run) renewTrouble() string { return "topic delete " + r.existingTopic().name }
 
 // settingTrouble returns a script line that changes a broker or topic setting during the run.
 func (r *run) settingTrouble() string {
@@ -89,7 +89,7 @@ func (r *run) settingTrouble() string {
 		return "broker config all " + r.pick("log.cleaner.backoff.ms=500", "log.cleaner.backoff.ms=", "message.max.bytes=300", "message.max.bytes=",
 			"transaction.partition.verification.enable=false", "transaction.partition.verification.enable=")
 	}
-	return "topic config " + r.there().name + " " + r.pick("retention.ms=5000", "retention.ms=", "internal.segment.bytes=500", "internal.segment.bytes=",
+	return "topic config " + r.existingTopic().name + " " + r.pick("retention.ms=5000", "retention.ms=", "internal.segment.bytes=500", "internal.segment.bytes=",
 		"max.message.bytes=200", "max.message.bytes=", "message.timestamp.type=LogAppendTime", "message.timestamp.type=",
 		"unclean.leader.election.enable=true", "unclean.leader.election.enable=", "min.insync.replicas=1", "segment.ms=1000", "flush.messages=1")
 }
@@ -97,11 +97,11 @@ func (r *run) settingTrouble() string {
 // meddleTrouble returns a script line for a manual change: it resets or deletes a group's offsets, or makes a
 // consumer commit, pause, resume or seek.
 func (r *run) meddleTrouble() string {
-	name, p := r.somewhere()
+	name, p := r.randomPartition()
 	at := protocol.TopicPartition{Topic: name, Partition: p}.String()
 	v, _ := r.world.Engine().Partition(r.id(name), p)
-	g := one(r, r.plan.groups).name
-	switch r.below(6) {
+	g := pickOne(r, r.plan.groups).name
+	switch r.randomBelow(6) {
 	case 0:
 		return "group delete " + g
 	case 1:
@@ -113,7 +113,7 @@ func (r *run) meddleTrouble() string {
 		if c.State() != sim.Running || r.chanceOf(500) {
 			continue
 		}
-		switch r.below(4) {
+		switch r.randomBelow(4) {
 		case 0:
 			return "consumer commit " + c.Name
 		case 1:
@@ -121,7 +121,7 @@ func (r *run) meddleTrouble() string {
 		case 2:
 			return "consumer resume " + c.Name + " " + at
 		}
-		return "consumer seek " + c.Name + " " + at + " " + itoa(int64(v.LogStart)+r.below(1+max(0, int64(v.HighWatermark-v.LogStart))))
+		return "consumer seek " + c.Name + " " + at + " " + itoa(int64(v.LogStart)+r.randomBelow(1+max(0, int64(v.HighWatermark-v.LogStart))))
 	}
 	return ""
 }

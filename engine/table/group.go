@@ -37,7 +37,7 @@ type Offset struct {
 
 // StateWarning returns the lines that Kafka's tools print for an empty or rebalancing group, and nil for any other
 // state. kind is "Consumer" or "Share".
-func (g *Group) Stands(kind string) []string {
+func (g *Group) StateWarning(kind string) []string {
 	switch g.State {
 	case "Empty":
 		return []string{"", kind + " group '" + g.Name + "' has no active members."}
@@ -48,7 +48,7 @@ func (g *Group) Stands(kind string) []string {
 }
 
 // CoordinatorCell returns the coordinator's address and id in the format of Kafka's tools.
-func (g *Group) At() string {
+func (g *Group) CoordinatorCell() string {
 	return g.Address + "  (" + strconv.Itoa(int(g.Coordinator)) + ")"
 }
 
@@ -64,7 +64,7 @@ func (g *Group) Describe(verbose bool) []string {
 		t.column("TARGET-ASSIGNMENT-EPOCH", 25)
 	}
 	t.column("#MEMBERS", 0)
-	t.row(g.Name, g.At(), orDash(g.Assignor), g.State)
+	t.row(g.Name, g.CoordinatorCell(), orDash(g.Assignor), g.State)
 	if verbose {
 		t.row(OrNone(int64(g.Epoch)), OrNone(int64(g.Target)))
 	}
@@ -74,7 +74,7 @@ func (g *Group) Describe(verbose bool) []string {
 
 // DescribeMembers returns the lines that kafka-consumer-groups --describe --members prints. verbose adds each
 // member's current and target assignment.
-func (g *Group) Who(verbose bool) []string {
+func (g *Group) DescribeMembers(verbose bool) []string {
 	static, classic, modern := false, false, false
 	for i := range g.Members {
 		m := &g.Members[i]

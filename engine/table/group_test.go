@@ -23,11 +23,11 @@ func TestGroupInRebalance(t *testing.T) {
 		got  []string
 		want string
 	}{
-		{g.Stands("Consumer"), " Warning: Consumer group 'billing' is rebalancing."},
+		{g.StateWarning("Consumer"), " Warning: Consumer group 'billing' is rebalancing."},
 		{g.Offsets([]protocol.TopicPartition{orders(0), orders(2)}, of, false),
 			"GROUP TOPIC PARTITION CURRENT-OFFSET LOG-END-OFFSET LAG CONSUMER-ID HOST CLIENT-ID " +
 				"billing orders 0 7 5 -2 c1-1 /127.0.0.1 c1 billing orders 1 - 5 - c1-1 /127.0.0.1 c1 billing orders 2 1 5 4 - - -"},
-		{g.Who(true), "GROUP CONSUMER-ID GROUP-INSTANCE-ID HOST CLIENT-ID #PARTITIONS CURRENT-EPOCH CURRENT-ASSIGNMENT TARGET-EPOCH TARGET-ASSIGNMENT " +
+		{g.DescribeMembers(true), "GROUP CONSUMER-ID GROUP-INSTANCE-ID HOST CLIENT-ID #PARTITIONS CURRENT-EPOCH CURRENT-ASSIGNMENT TARGET-EPOCH TARGET-ASSIGNMENT " +
 			"billing c2-1 /127.0.0.1 c2 0 - - - - billing c1-1 one /127.0.0.1 c1 2 - orders:0,1 - -"},
 		{g.Describe(false), "GROUP COORDINATOR (ID) ASSIGNMENT-STRATEGY STATE #MEMBERS billing localhost:9092 (101) - PreparingRebalance 2"},
 	} {

@@ -14,7 +14,7 @@ var Operations = [...]string{"All", "Read", "Write", "Create", "Delete", "Alter"
 
 // toolACLs implements kafka-acls.
 func toolACLs(r *runner, o *options) {
-	if !o.one(r, "add", "remove", "list") {
+	if !o.requireOne(r, "add", "remove", "list") {
 		return
 	}
 	c := r.admin()
@@ -39,16 +39,16 @@ func toolACLs(r *runner, o *options) {
 		r.changed = true
 		reply := c.request(c.first, &protocol.CreateACLs{Rules: rules})
 		if body, ok := reply.Body.(*protocol.CodesReply); !ok {
-			c.wrong("", reply.Code, reply.Reason)
+			c.failOnCode("", reply.Code, reply.Reason)
 		} else if i := lists.Index(len(body.Codes), func(i int) bool { return body.Codes[i] != protocol.None }); i >= 0 {
-			c.wrong("", body.Codes[i], "")
+			c.failOnCode("", body.Codes[i], "")
 		} else {
-			r.sayACLs("Adding ACLs for resource `", "`: ", " ", rules)
+			r.printACLs("Adding ACLs for resource `", "`: ", " ", rules)
 		}
 	default:
 		r.changed = true
 		reply := c.request(c.first, &protocol.DeleteACLs{Filters: rules})
-		c.wrong("", reply.Code, reply.Reason)
+		c.failOnCode("", reply.Code, reply.Reason)
 	}
 }
 
@@ -145,7 +145,7 @@ func (r *runner) listACLs(c *admin, o *options, patterns []protocol.ACL) {
 		reply := c.request(c.first, &protocol.DescribeACLs{Filter: filter})
 		body, ok := reply.Body.(*protocol.DescribeACLsReply)
 		if !ok {
-			c.wrong("", reply.Code, reply.Reason)
+			c.failOnCode("", reply.Code, reply.Reason)
 			return
 		}
 		var rules []protocol.ACL
@@ -154,16 +154,16 @@ func (r *runner) listACLs(c *admin, o *options, patterns []protocol.ACL) {
 				rules = append(rules, rule)
 			}
 		}
-		r.sayACLs("Current ACLs for resource `", "`:", "", rules)
+		r.printACLs("Current ACLs for resource `", "`:", "", rules)
 	}
 }
 
 // printACLs prints ACLs, with a heading for each resource.
-func (r *runner) sayACLs(before, after, indent string, rules []protocol.ACL) {
+func (r *runner) printACLs(before, after, indent string, rules []protocol.ACL) {
 	said := ""
 	for i := range rules {
 		a := &rules[i]
-		resource := "ResourcePattern(resourceType=" + shouted(a.Resource) + ", name=" + a.Name + ", patternType=" + shouted(a.Pattern) + ")"
+		resource := "ResourcePattern(resourceType=" + upperSnakeCase(a.Resource) + ", name=" + a.Name + ", patternType=" + upperSnakeCase(a.Pattern) + ")"
 		if resource != said {
 			if said != "" {
 				r.say("")
@@ -171,7 +171,7 @@ func (r *runner) sayACLs(before, after, indent string, rules []protocol.ACL) {
 			r.say(before + resource + after)
 			said = resource
 		}
-		r.say(indent + "\t(principal=" + a.Principal + ", host=" + a.Host + ", operation=" + shouted(a.Operation) + ", permissionType=" + shouted(a.Permission) + ")")
+		r.say(indent + "\t(principal=" + a.Principal + ", host=" + a.Host + ", operation=" + upperSnakeCase(a.Operation) + ", permissionType=" + upperSnakeCase(a.Permission) + ")")
 	}
 	if said != "" {
 		r.say("")
@@ -179,7 +179,7 @@ func (r *runner) sayACLs(before, after, indent string, rules []protocol.ACL) {
 }
 
 // upperSnakeCase converts a name to the style of Java constants: TransactionalId becomes TRANSACTIONAL_ID.
-func shouted(word string) string {
+func upperSnakeCase(word string) string {
 	text := ""
 	for i, c := range word {
 		if i > 0 && 'A' <= c && c <= 'Z' {

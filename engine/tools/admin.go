@@ -70,7 +70,7 @@ func (a *Admin) metadata(names []string, full bool) ([]protocol.TopicMetadata, e
 }
 
 // loadTopics fetches the metadata of the named topics that are not in the cache yet. It sends at most one request.
-func (a *Admin) learn(names ...string) error {
+func (a *Admin) loadTopics(names ...string) error {
 	var missing []string
 	for _, name := range names {
 		if a.known[name] == nil {
@@ -93,7 +93,7 @@ func (a *Admin) learn(names ...string) error {
 // Leader returns the numeric id of a partition's topic and the partition's leader. If the partition has no leader,
 // the error has the code LeaderNotAvailable.
 func (a *Admin) Leader(at protocol.TopicPartition) (topic protocol.TopicID, leader int32, err error) {
-	if err := a.learn(at.Topic); err != nil {
+	if err := a.loadTopics(at.Topic); err != nil {
 		return 0, -1, err
 	}
 	switch t := a.known[at.Topic]; {
@@ -123,7 +123,7 @@ func (a *Admin) Offsets(parts []protocol.TopicPartition, timestamp int64) []Offs
 		names[i] = parts[i].Topic
 	}
 	for {
-		_ = a.learn(names...) // Leader reports the error for each partition below
+		_ = a.loadTopics(names...) // Leader reports the error for each partition below
 		var calls []Call
 		var index []int
 		for i, at := range parts {

@@ -50,7 +50,7 @@ func (a *Admin) findCoordinator(of protocol.FindCoordinator) (int32, error) {
 	if of.Transactional {
 		topic = "__transaction_state"
 	}
-	if a.createsNone && (a.learn(topic) != nil || a.known[topic].Code != protocol.None) {
+	if a.createsNone && (a.loadTopics(topic) != nil || a.known[topic].Code != protocol.None) {
 		return a.searchCoordinator(of)
 	}
 	for {
@@ -60,7 +60,7 @@ func (a *Admin) findCoordinator(of protocol.FindCoordinator) (int32, error) {
 			return body.Broker, nil
 		}
 		if !CoordinatorMoves(reply.Code) || !a.cluster.Wait() {
-			return -1, unanswered(reply.Code, reply.Reason)
+			return -1, missingBodyError(reply.Code, reply.Reason)
 		}
 	}
 }
@@ -93,7 +93,7 @@ func (a *Admin) Groups(types ...string) (list []protocol.ListedGroup, failed []e
 		reply := &calls[i].Reply
 		body, ok := reply.Body.(*protocol.ListGroupsReply)
 		if !ok || reply.Code != protocol.None {
-			failed = append(failed, unanswered(reply.Code, reply.Reason))
+			failed = append(failed, missingBodyError(reply.Code, reply.Reason))
 			continue
 		}
 		for _, g := range body.Groups {
@@ -114,12 +114,12 @@ func (a *Admin) Group(name string) (*table.Group, error) {
 	reply, at := a.askCoordinator(protocol.FindCoordinator{Key: name}, &protocol.DescribeGroups{Groups: []string{name}})
 	body, ok := reply.Body.(*protocol.DescribeGroupsReply)
 	if !ok {
-		return nil, unanswered(reply.Code, reply.Reason)
+		return nil, missingBodyError(reply.Code, reply.Reason)
 	}
 	in := &body.Groups[0]
 	if in.Code != protocol.None {
 		return nil, &Error{Code: in.Code}
-	} else if !ofConsumers(in.ProtocolType) {
+	} else if !isConsumerProtocol(in.ProtocolType) {
 		return nil, &Error{protocol.InvalidRequest, "GroupId " + clip(name) + " is not a consumer group (" + clip(in.ProtocolType) + ")."}
 	}
 	g = &table.Group{Name: name, Type: "Classic", State: in.State, Assignor: in.Protocol, Coordinator: at, Address: a.cluster.Address(at), Epoch: -1, Target: -1}
@@ -127,18 +127,20 @@ func (a *Admin) Group(name string) (*table.Group, error) {
 		m := &in.Members[i]
 		subscription, _ := assign.ParseSubscription(m.Metadata) // clients can send invalid metadata
 		g.Members = append(g.Members, table.Member{ID: m.Member, Instance: m.Instance, Client: m.ClientID, Host: hostOf(m.Host), Epoch: -1,
-			Topics: subscription.Topics, Now: a.assigned(m.Assignment)})
+			Topics: subscription.Topics, Now: a.classicAssignment(m.Assignment)})
 	}
 	return g, nil
 }
 
 // isConsumerProtocol reports whether a classic group's protocol type is "consumer" or empty. The type is empty
 // until the first member joins.
-func ofConsumers(protocolType string) bool { return protocolType == "" || protocolType == "consumer" }
+func isConsumerProtocol(protocolType string) bool {
+	return protocolType == "" || protocolType == "consumer"
+}
 
 // classicAssignment decodes a classic member's assignment and returns its partitions, sorted. Brokers do not
 // validate these bytes, so partitions that do not exist are left out.
-func (a *Admin) assigned(bytes []byte) (list []protocol.TopicPartition) {
+func (a *Admin) classicAssignment(bytes []byte) (list []protocol.TopicPartition) {
 	assignment, err := assign.ParseAssignment(bytes)
 	if err != nil {
 		return nil
@@ -147,7 +149,7 @@ func (a *Admin) assigned(bytes []byte) (list []protocol.TopicPartition) {
 	for _, t := range assignment.Partitions {
 		names = append(names, t.Topic)
 	}
-	_ = a.learn(names...) // if this fails, the partitions are kept unchecked
+	_ = a.loadTopics(names...) // if this fails, the partitions are kept unchecked
 	for _, t := range assignment.Partitions {
 		topic := a.known[t.Topic]
 		hidden := topic.Code != protocol.None && topic.Code != protocol.UnknownTopicOrPartition && topic.Code != protocol.InvalidTopic
@@ -170,7 +172,7 @@ func (a *Admin) modernGroup(name, kind string, cmd protocol.Command) (*table.Gro
 	reply, at := a.askCoordinator(protocol.FindCoordinator{Key: name}, cmd)
 	body, ok := reply.Body.(*protocol.ConsumerGroupDescribeReply)
 	if !ok {
-		return nil, unanswered(reply.Code, reply.Reason)
+		return nil, missingBodyError(reply.Code, reply.Reason)
 	}
 	in := &body.Groups[0]
 	if in.Code != protocol.None {
@@ -180,13 +182,13 @@ func (a *Admin) modernGroup(name, kind string, cmd protocol.Command) (*table.Gro
 	for i := range in.Members {
 		m := &in.Members[i]
 		g.Members = append(g.Members, table.Member{ID: m.Member, Instance: m.Instance, Client: m.ClientID, Host: hostOf(m.Host), Epoch: m.Epoch,
-			Rack: m.Rack, Topics: m.Topics, Regex: m.Regex, Now: a.places(m.Assignment), Next: a.places(m.Target), Upgraded: strconv.FormatBool(!m.Classic)})
+			Rack: m.Rack, Topics: m.Topics, Regex: m.Regex, Now: a.ownedPartitions(m.Assignment), Next: a.ownedPartitions(m.Target), Upgraded: strconv.FormatBool(!m.Classic)})
 	}
 	return g, nil
 }
 
 // ownedPartitions returns the partitions of an assignment, sorted.
-func (a *Admin) places(owned []protocol.OwnedTopic) (list []protocol.TopicPartition) {
+func (a *Admin) ownedPartitions(owned []protocol.OwnedTopic) (list []protocol.TopicPartition) {
 	for i := range owned {
 		for _, p := range owned[i].Partitions {
 			list = append(list, protocol.TopicPartition{Topic: a.cluster.TopicName(owned[i].Topic), Partition: p})
@@ -208,7 +210,7 @@ func (a *Admin) Committed(group string) ([]protocol.FetchedOffset, error) {
 	if reply.Code == protocol.GroupIDNotFound {
 		return nil, nil
 	} else if !ok || reply.Code != protocol.None {
-		return nil, unanswered(reply.Code, reply.Reason)
+		return nil, missingBodyError(reply.Code, reply.Reason)
 	}
 	for i := range body.Offsets {
 		if code := body.Offsets[i].Code; code != protocol.None {

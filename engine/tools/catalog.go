@@ -130,7 +130,7 @@ func parseOption(word string) Option {
 
 // Kind returns the kind of an option.
 func (t *Tool) Kind(name string) Kind {
-	for _, word := range strings.Fields(t.flags + everywhere) {
+	for _, word := range strings.Fields(t.flags + commonFlags) {
 		if o := parseOption(word); o.Name == name {
 			return o.Kind
 		}
@@ -161,10 +161,10 @@ func (t *Tool) OptionsOf(name string) (list []Option) {
 }
 
 // commonFlags lists the flags that every tool recognizes. Flags that Kafka has removed are refused (suffix "~").
-const everywhere = " bootstrap-server command-config broker-list~ zookeeper~"
+const commonFlags = " bootstrap-server command-config broker-list~ zookeeper~"
 
 // refusalReason returns the error message for a flag of Kafka's tools that Partita does not support.
-func refusedFlags(name string) string {
+func refusalReason(name string) string {
 	switch name {
 	case "broker-list":
 		return sim.Say("--broker-list was removed in Kafka 4.0: use --bootstrap-server localhost:9092")

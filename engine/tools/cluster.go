@@ -81,7 +81,7 @@ type Error struct {
 }
 
 // Error returns the broker's error message, or Kafka's default text for the code if the broker sent none.
-func (e *Error) Error() string { return cmp.Or(e.Reason, kafkaSays(e.Code)) }
+func (e *Error) Error() string { return cmp.Or(e.Reason, defaultErrorText(e.Code)) }
 
 // failure returns an *Error, or nil for protocol.None.
 func failure(code protocol.Code, reason string) error {
@@ -93,7 +93,7 @@ func failure(code protocol.Code, reason string) error {
 
 // missingBodyError returns the error for a reply without a body. If the reply has no error code either, the
 // response has not arrived, and the error is RequestTimedOut.
-func unanswered(code protocol.Code, reason string) error {
+func missingBodyError(code protocol.Code, reason string) error {
 	return &Error{cmp.Or(code, protocol.RequestTimedOut), reason}
 }
 
@@ -109,7 +109,7 @@ func Code(err error) protocol.Code {
 
 // defaultErrorText returns the message that Kafka's clients print for an error code when the broker sends no
 // message (Kafka's class Errors).
-func kafkaSays(code protocol.Code) string {
+func defaultErrorText(code protocol.Code) string {
 	switch code {
 	case protocol.GroupIDNotFound:
 		return "The group id does not exist."

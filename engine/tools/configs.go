@@ -36,7 +36,7 @@ func toolConfigs(r *runner, o *options) {
 		r.describeConfigs(c, kind, name, o.has("all"))
 	default:
 		for _, name := range c.entities(kind) {
-			r.apart(func() { r.describeConfigs(c, kind, name, o.has("all")) })
+			r.runPart(func() { r.describeConfigs(c, kind, name, o.has("all")) })
 		}
 	}
 }
@@ -56,7 +56,7 @@ func (o *options) entity(r *runner) (kind, name string, named bool) {
 	switch kind {
 	case "topics", "brokers", "groups":
 	case "users", "clients":
-		r.fail(refusedFlags(strings.TrimSuffix(kind, "s")))
+		r.fail(refusalReason(strings.TrimSuffix(kind, "s")))
 	default:
 		if !given {
 			r.fail("At least one entity type must be specified")
@@ -104,7 +104,7 @@ func (c *admin) configs(kind, name string) (entries []protocol.DescribedConfig, 
 	case kind == "brokers" && name == "":
 		call.Command, own = &protocol.DescribeBrokerConfigs{}, setting.DynamicDefaultBroker
 	case kind == "brokers":
-		call.Broker, own = c.r.broker(name), setting.DynamicBroker
+		call.Broker, own = c.r.parseBroker(name), setting.DynamicBroker
 		call.Command = &protocol.DescribeBrokerConfigs{Broker: call.Broker}
 	}
 	if c.r.err != nil {
@@ -114,7 +114,7 @@ func (c *admin) configs(kind, name string) (entries []protocol.DescribedConfig, 
 	if body, ok := call.Reply.Body.(*protocol.DescribeConfigsReply); ok {
 		return body.Entries, call.Synonyms, own
 	}
-	c.wrong("", call.Reply.Code, call.Reply.Reason)
+	c.failOnCode("", call.Reply.Code, call.Reply.Reason)
 	return nil, nil, own
 }
 
@@ -182,10 +182,10 @@ func (r *runner) alterConfigs(c *admin, o *options, kind, name string) {
 		cmd = &protocol.AlterBrokerConfig{Entries: entries}
 	// Reject broker 0, because AlterBrokerConfig treats 0 as all brokers.
 	case kind == "brokers":
-		cmd = &protocol.AlterBrokerConfig{Broker: int32(r.number("a broker", name, 1, math.MaxInt32)), Entries: entries}
+		cmd = &protocol.AlterBrokerConfig{Broker: int32(r.parseNumber("a broker", name, 1, math.MaxInt32)), Entries: entries}
 	}
 	switch {
-	case !c.change("", cmd):
+	case !c.sendChange("", cmd):
 	case name == "":
 		r.say("Completed updating default config for " + kind + " in the cluster.")
 	default:

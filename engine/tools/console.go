@@ -97,7 +97,7 @@ func (r *runner) run(words []shellWord) {
 			return
 		}
 	}
-	if o.read(r, words[1:]); r.ReadOnly != "" && o.changes() {
+	if o.parse(r, words[1:]); r.ReadOnly != "" && o.changesCluster() {
 		r.fail(r.ReadOnly)
 	}
 	if r.err == nil {
@@ -115,7 +115,7 @@ func (r *runner) fail(text string) {
 
 // runPart runs one independent part of a command, such as the work for one group. If the part fails, the command
 // continues and reports the error when it ends.
-func (r *runner) apart(do func()) {
+func (r *runner) runPart(do func()) {
 	if r.err != nil {
 		return
 	}
@@ -143,7 +143,7 @@ func (r *runner) result() error {
 
 // FailurePhrase joins the output and the error of a failed command into one translatable phrase. Pages use it
 // because they show a single text for each command.
-func Told(output string, err error) string {
+func FailurePhrase(output string, err error) string {
 	if output == "" {
 		return phrase(err)
 	}
@@ -168,11 +168,11 @@ func (r *runner) failMissing(text, kind, name string) {
 }
 
 // failNoTopic fails the command with the error for a topic that does not exist.
-func (r *runner) noTopic(name string) {
+func (r *runner) failNoTopic(name string) {
 	if r.Hint != nil {
 		r.fail(r.Hint("topic", name))
 	}
-	r.fail(kafkaSays(protocol.UnknownTopicOrPartition))
+	r.fail(defaultErrorText(protocol.UnknownTopicOrPartition))
 }
 
 func (r *runner) say(text string) { r.cut = !r.Print(text) }
@@ -185,7 +185,7 @@ func (r *runner) warn(text string) {
 	r.Warn(text)
 }
 
-func (r *runner) lines(list []string) {
+func (r *runner) printLines(list []string) {
 	for _, line := range list {
 		r.say(line)
 	}
@@ -195,14 +195,14 @@ func (r *runner) lines(list []string) {
 func (r *runner) row(cells ...string) { r.cells = append(r.cells, cells...) }
 
 // printTable prints the collected cells in n columns, as Kafka's tools do, and clears them. See table.Columns.
-func (r *runner) columns(n int, least ...int) {
-	r.lines(table.Columns(r.cells, n, least...))
+func (r *runner) printTable(n int, least ...int) {
+	r.printLines(table.Columns(r.cells, n, least...))
 	r.cells = r.cells[:0]
 }
 
 // parseNumber parses an integer in the range [least, most]. For other input, it fails the command and returns
 // least.
-func (r *runner) number(what, text string, least, most int64) int64 {
+func (r *runner) parseNumber(what, text string, least, most int64) int64 {
 	n, err := ascii.ParseInt(text, 64)
 	if err != nil || n < least || n > most {
 		r.fail(sim.Say("{0} is a whole number from {1} to {2}, not {3}", what, itoa(least), itoa(most), clip(text)))
@@ -212,8 +212,8 @@ func (r *runner) number(what, text string, least, most int64) int64 {
 }
 
 // parseBroker parses a broker id.
-func (r *runner) broker(text string) int32 {
-	return int32(r.number("a broker", text, 0, math.MaxInt32))
+func (r *runner) parseBroker(text string) int32 {
+	return int32(r.parseNumber("a broker", text, 0, math.MaxInt32))
 }
 
 func itoa(n int64) string { return strconv.FormatInt(n, 10) }

@@ -8,7 +8,7 @@ import (
 
 // toolElection implements kafka-leader-election.
 func toolElection(r *runner, o *options) {
-	kind := ascii.Lower(o.need(r, "election-type"))
+	kind := ascii.Lower(o.require(r, "election-type"))
 	cmd := &protocol.ElectLeaders{Unclean: kind == "unclean"}
 	if !cmd.Unclean && kind != "preferred" {
 		r.fail(sim.Say("--election-type {0}: there are preferred and unclean", clip(kind)))
@@ -19,7 +19,7 @@ func toolElection(r *runner, o *options) {
 	c := r.admin()
 	for _, at := range cmd.Partitions {
 		if t := c.topic(at.Topic); t.Code != protocol.None {
-			r.noTopic(at.Topic)
+			r.failNoTopic(at.Topic)
 		} else if int(at.Partition) >= len(t.Partitions) {
 			r.fail(sim.Say("there is no {0}: {1} has the partitions 0 to {2}", clip(at.String()), at.Topic, itoa(int64(len(t.Partitions))-1)))
 		}
@@ -31,7 +31,7 @@ func toolElection(r *runner, o *options) {
 	reply := c.request(c.first, cmd)
 	body, ok := reply.Body.(*protocol.ElectLeadersReply)
 	if !ok {
-		c.wrong("", reply.Code, reply.Reason)
+		c.failOnCode("", reply.Code, reply.Reason)
 		return
 	}
 	done, valid, failed := "", "", ""

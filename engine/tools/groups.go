@@ -13,7 +13,7 @@ import (
 
 // toolGroups implements kafka-consumer-groups.
 func toolGroups(r *runner, o *options) {
-	if !o.one(r, "list", "describe", "delete", "reset-offsets", "delete-offsets") {
+	if !o.requireOne(r, "list", "describe", "delete", "reset-offsets", "delete-offsets") {
 		return
 	}
 	if o.checkGroupOptions(r); r.err != nil {
@@ -40,7 +40,7 @@ const groupsFailed = "Error: Executing consumer group command failed due to "
 
 // failurePrefix returns the prefix of fatal errors for the current tool: kafka-share-groups or
 // kafka-consumer-groups.
-func (o *options) failed() string {
+func (o *options) failurePrefix() string {
 	if o.tool.Name == "kafka-share-groups" {
 		return sharesFailed
 	}
@@ -63,27 +63,27 @@ func (o *options) checkGroupOptions(r *runner) {
 		r.fail("Option [describe] does not take a value for [state]")
 	case o.has("delete") && o.has("topic"):
 		r.fail("The consumer does not support topic-specific offset deletion from a consumer group.")
-	case o.has("list") && !allAmong(validStates, states):
+	case o.has("list") && !listContainsAll(validStates, states):
 		r.fail("Invalid state list '" + clip(states) + "'. Valid states are: " + validStates)
-	case o.has("list") && !allAmong("Classic, Consumer", types):
+	case o.has("list") && !listContainsAll("Classic, Consumer", types):
 		r.fail("Invalid types list '" + clip(types) + "'. Valid types are: Consumer, Classic")
 	}
-	o.only(r, []string{"group", "all-groups"})
-	o.only(r, []string{"group", "list"})
-	o.only(r, []string{"topic", "list"})
-	o.only(r, []string{"topic", "describe"})
+	o.checkExclusive(r, []string{"group", "all-groups"})
+	o.checkExclusive(r, []string{"group", "list"})
+	o.checkExclusive(r, []string{"topic", "list"})
+	o.checkExclusive(r, []string{"topic", "describe"})
 }
 
 // listContainsAll reports whether list contains every entry of words. Both are comma-separated.
-func allAmong(list, words string) bool {
-	return words == "" || !slices.ContainsFunc(strings.Split(words, ","), func(word string) bool { return !among(list, strings.TrimSpace(word)) })
+func listContainsAll(list, words string) bool {
+	return words == "" || !slices.ContainsFunc(strings.Split(words, ","), func(word string) bool { return !listContains(list, strings.TrimSpace(word)) })
 }
 
 // consumerGroups lists the consumer groups. A classic group counts if its members are consumers, or if no member
 // has joined it yet.
 func (c *admin) consumerGroups() (list []protocol.ListedGroup) {
 	for _, g := range c.groups("Classic", "Consumer") {
-		if ofConsumers(g.ProtocolType) {
+		if isConsumerProtocol(g.ProtocolType) {
 			list = append(list, g)
 		}
 	}
@@ -107,7 +107,7 @@ func (r *runner) listGroups(c *admin, o *options) {
 	for i := range list {
 		g := &list[i]
 		switch {
-		case !among(states, g.State) || !among(types, g.Type):
+		case !listContains(states, g.State) || !listContains(types, g.Type):
 			continue
 		case r.OnGroup != nil:
 			r.OnGroup(&table.Group{Name: g.Group, State: g.State}, nil)
@@ -129,12 +129,12 @@ func (r *runner) listGroups(c *admin, o *options) {
 		r.cells = r.cells[:0]
 		return
 	}
-	r.columns(n, widest+10, 20, 20)
+	r.printTable(n, widest+10, 20, 20)
 }
 
 // listContains reports whether a comma-separated list contains word, ignoring case. An empty list matches every
 // word.
-func among(list, word string) bool {
+func listContains(list, word string) bool {
 	if list == "" {
 		return true
 	}
@@ -161,8 +161,8 @@ func (o *options) groups(c *admin) []string {
 
 func (r *runner) describeGroups(c *admin, o *options) {
 	for _, name := range o.groups(c) {
-		r.apart(func() {
-			switch g := c.find(name); {
+		r.runPart(func() {
+			switch g := c.findGroup(name); {
 			case g == nil:
 			case g.State == "":
 				r.failMissing(groupsFailed+"Group "+clip(name)+" not found.", "group", name)
@@ -184,14 +184,14 @@ func (r *runner) describeGroup(c *admin, o *options, g *table.Group) {
 	case o.has("state"):
 		rows = g.Describe(verbose)
 	case o.has("members"):
-		rows = g.Who(verbose)
+		rows = g.DescribeMembers(verbose)
 	default:
 		committed, offsets := r.groupOffsets(c, g)
 		rows = g.Offsets(committed, func(at protocol.TopicPartition) table.Offset { return offsets[at] }, verbose)
 	}
-	if r.lines(g.Stands("Consumer")); r.err == nil && rows != nil {
+	if r.printLines(g.StateWarning("Consumer")); r.err == nil && rows != nil {
 		r.say("")
-		r.lines(rows)
+		r.printLines(rows)
 	}
 }
 
@@ -213,7 +213,7 @@ func (r *runner) groupOffsets(c *admin, g *table.Group) (committed []protocol.To
 		if now := committedAt(fetched, &all[i]); now != nil {
 			o.Epoch, o.Committed = now.LeaderEpoch, int64(now.Offset)
 		}
-		if offsets[all[i]] = o; end.Err != nil && !leaderless(end.Err) {
+		if offsets[all[i]] = o; end.Err != nil && !isLeaderless(end.Err) {
 			r.warn("Warning: The log end offset of " + all[i].String() + " is unknown: " + end.Err.Error())
 		}
 	}
@@ -245,7 +245,7 @@ func (r *runner) deleteGroups(c *admin, kind string, names []string) {
 		if code == protocol.None {
 			deleted += ", '" + name + "'"
 		} else {
-			failed += " * Group '" + clip(name) + "' could not be deleted due to: " + cmp.Or(reply.Reason, kafkaSays(code))
+			failed += " * Group '" + clip(name) + "' could not be deleted due to: " + cmp.Or(reply.Reason, defaultErrorText(code))
 		}
 	}
 	deleted = strings.TrimPrefix(deleted, ", ")

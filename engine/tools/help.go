@@ -83,5 +83,5 @@ func (r *runner) toolHelp(t *Tool) {
 		}
 		r.row(option, Help(o.Name))
 	}
-	r.columns(2)
+	r.printTable(2)
 }

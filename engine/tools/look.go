@@ -18,7 +18,7 @@ func toolGetOffsets(r *runner, o *options) {
 		at = r.offsetTime(text)
 	}
 	c := r.admin()
-	list := o.listed(r, c)
+	list := o.selectedPartitions(r, c)
 	if r.err == nil && len(list) == 0 {
 		r.fail("Error occurred: Could not match any topic-partitions with the specified filters")
 	}
@@ -54,7 +54,7 @@ func (r *runner) offsetTime(text string) int64 {
 
 // selectedPartitions returns the partitions selected by --topic and --partitions, or by --topic-partitions.
 // Without these options, it returns all partitions.
-func (o *options) listed(r *runner, c *admin) (list []protocol.TopicPartition) {
+func (o *options) selectedPartitions(r *runner, c *admin) (list []protocol.TopicPartition) {
 	rules, _ := o.get("topic-partitions")
 	if topic, ok := o.get("topic"); ok {
 		parts, _ := o.get("partitions")
@@ -79,10 +79,10 @@ func (r *runner) matches(rules, topic string, partition int64) bool {
 		first, last, isRange := strings.Cut(parts, "-")
 		from, to := int64(0), int64(math.MaxInt32)
 		if first != "" {
-			from = r.number("a partition", first, 0, math.MaxInt32)
+			from = r.parseNumber("a partition", first, 0, math.MaxInt32)
 		}
 		if last != "" {
-			to = r.number("a partition", last, 0, math.MaxInt32)
+			to = r.parseNumber("a partition", last, 0, math.MaxInt32)
 		} else if first != "" && !isRange {
 			to = from + 1
 		}
@@ -111,7 +111,7 @@ func toolLogDirs(r *runner, o *options) {
 	ids, text := "", ""
 	for _, b := range c.brokers() {
 		id := itoa(int64(b.ID))
-		if few && !among(wanted, id) {
+		if few && !listContains(wanted, id) {
 			continue
 		}
 		body, ok := c.request(b.ID, &protocol.DescribeLogDirs{}).Body.(*protocol.DescribeLogDirsReply)
@@ -122,7 +122,7 @@ func toolLogDirs(r *runner, o *options) {
 		for i := range body.Replicas {
 			h := &body.Replicas[i]
 			name := r.Cluster.TopicName(h.Topic)
-			if !some || among(topics, name) {
+			if !some || listContains(topics, name) {
 				parts += `,{"partition":"` + protocol.TopicPartition{Topic: name, Partition: h.Partition}.String() + `","size":` + itoa(h.Bytes) +
 					`,"offsetLag":` + itoa(h.Lag) + `,"isFuture":false}`
 			}
@@ -151,13 +151,13 @@ func toolFeatures(r *runner, o *options) {
 			}
 			return "4.4-IV2"
 		}
-		r.say("Feature: " + wide(f.Name, 42) + "SupportedMinVersion: " + wide(level(f.Min), 17) + "SupportedMaxVersion: " + wide(level(f.Max), 17) +
-			"FinalizedVersionLevel: " + wide(level(f.Level), 17) + "Epoch: 0")
+		r.say("Feature: " + padRight(f.Name, 42) + "SupportedMinVersion: " + padRight(level(f.Min), 17) + "SupportedMaxVersion: " + padRight(level(f.Max), 17) +
+			"FinalizedVersionLevel: " + padRight(level(f.Level), 17) + "Epoch: 0")
 	}
 }
 
 // padRight pads text with spaces to a length of n.
-func wide(text string, n int) string { return text + strings.Repeat(" ", n-len(text)) }
+func padRight(text string, n int) string { return text + strings.Repeat(" ", n-len(text)) }
 
 // toolQuorum implements kafka-metadata-quorum.
 func toolQuorum(r *runner, o *options) {
@@ -188,7 +188,7 @@ func toolQuorum(r *runner, o *options) {
 		r.row(itoa(int64(b.ID)), "AAAAAAAAAAAAAAAAAAAAAA", itoa(b.End), itoa(end-b.End), "-1", "-1", status)
 	}
 	if o.has("replication") {
-		r.columns(7)
+		r.printTable(7)
 		return
 	}
 	r.cells = r.cells[:0]

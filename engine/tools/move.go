@@ -18,7 +18,7 @@ type moveEntry struct {
 }
 
 // parseEntries parses JSON of the form {"partitions":[{"topic":"orders","partition":0, …}],"version":1}.
-func (r *runner) entries(flag, text string) (list []moveEntry) {
+func (r *runner) parseEntries(flag, text string) (list []moveEntry) {
 	text = strings.TrimSpace(text)
 	if !strings.HasPrefix(text, "{") {
 		r.fail(sim.Say("--{0}: there are no files behind this console. Write what would be in it, between quotes: {1}", flag,
@@ -28,18 +28,18 @@ func (r *runner) entries(flag, text string) (list []moveEntry) {
 	_, text, found := strings.Cut(text, `"partitions"`)
 	for _, one := range strings.Split(text, "{")[1:] {
 		at := moveEntry{offset: -1}
-		at.Topic = strings.Trim(field(one, "topic"), `"`)
-		if at.Topic == "" || field(one, "partition") == "" {
+		at.Topic = strings.Trim(jsonField(one, "topic"), `"`)
+		if at.Topic == "" || jsonField(one, "partition") == "" {
 			r.fail("Each of the \"partitions\" needs a \"topic\" and a \"partition\".")
 			return nil
 		}
-		at.Partition = protocol.Partition(r.number("a partition", field(one, "partition"), 0, protocol.MaxPartitions-1))
-		if text := field(one, "offset"); text != "" {
-			at.offset = r.number("an offset", text, -1, 1<<53)
+		at.Partition = protocol.Partition(r.parseNumber("a partition", jsonField(one, "partition"), 0, protocol.MaxPartitions-1))
+		if text := jsonField(one, "offset"); text != "" {
+			at.offset = r.parseNumber("an offset", text, -1, 1<<53)
 		}
-		for _, id := range strings.Split(strings.Trim(field(one, "replicas"), "[]"), ",") {
+		for _, id := range strings.Split(strings.Trim(jsonField(one, "replicas"), "[]"), ",") {
 			if id = strings.TrimSpace(id); id != "" {
-				at.replicas = append(at.replicas, int32(r.number("a broker", id, 0, 1<<31-1)))
+				at.replicas = append(at.replicas, int32(r.parseNumber("a broker", id, 0, 1<<31-1)))
 			}
 		}
 		list = append(list, at)
@@ -51,7 +51,7 @@ func (r *runner) entries(flag, text string) (list []moveEntry) {
 }
 
 // jsonField returns the raw text of the named field in a flat JSON object.
-func field(object, name string) string {
+func jsonField(object, name string) string {
 	_, value, _ := strings.Cut(object, `"`+name+`"`)
 	value = strings.TrimLeft(value, ": \t\n")
 	end := strings.IndexAny(value, ",}")
@@ -66,7 +66,7 @@ func field(object, name string) string {
 
 // toolDeleteRecords implements kafka-delete-records.
 func toolDeleteRecords(r *runner, o *options) {
-	list := r.entries("offset-json-file", o.need(r, "offset-json-file"))
+	list := r.parseEntries("offset-json-file", o.require(r, "offset-json-file"))
 	c := r.admin()
 	if r.err != nil {
 		return
@@ -77,12 +77,12 @@ func toolDeleteRecords(r *runner, o *options) {
 	for _, at := range list {
 		t := c.topic(at.Topic)
 		if t.Code != protocol.None || int(at.Partition) >= len(t.Partitions) {
-			r.say("partition: " + at.String() + "\terror: " + kafkaSays(protocol.UnknownTopicOrPartition))
+			r.say("partition: " + at.String() + "\terror: " + defaultErrorText(protocol.UnknownTopicOrPartition))
 			continue
 		}
 		reply := c.request(t.Partitions[at.Partition].Leader, &protocol.DeleteRecords{Topic: t.Topic, Partition: at.Partition, Before: protocol.Offset(at.offset)})
 		if reply.Code != protocol.None {
-			r.say("partition: " + at.String() + "\terror: " + kafkaSays(reply.Code))
+			r.say("partition: " + at.String() + "\terror: " + defaultErrorText(reply.Code))
 			continue
 		}
 		r.say("partition: " + at.String() + "\tlow_watermark: " + itoa(int64(reply.Offset)))
@@ -91,7 +91,7 @@ func toolDeleteRecords(r *runner, o *options) {
 
 // toolReassign implements kafka-reassign-partitions.
 func toolReassign(r *runner, o *options) {
-	if !o.one(r, "execute", "verify", "cancel", "list", "generate") {
+	if !o.requireOne(r, "execute", "verify", "cancel", "list", "generate") {
 		return
 	}
 	if o.has("generate") {
@@ -103,7 +103,7 @@ func toolReassign(r *runner, o *options) {
 		r.listMoves(c)
 		return
 	}
-	list := r.entries("reassignment-json-file", o.need(r, "reassignment-json-file"))
+	list := r.parseEntries("reassignment-json-file", o.require(r, "reassignment-json-file"))
 	if r.err != nil {
 		return
 	}
@@ -116,7 +116,7 @@ func toolReassign(r *runner, o *options) {
 	for _, at := range list {
 		t := c.topic(at.Topic)
 		if t.Code != protocol.None || int(at.Partition) >= len(t.Partitions) {
-			r.fail("Error: " + kafkaSays(protocol.UnknownTopicOrPartition))
+			r.fail("Error: " + defaultErrorText(protocol.UnknownTopicOrPartition))
 			return
 		}
 		before += `,{"topic":"` + at.Topic + `","partition":` + itoa(int64(at.Partition)) + `,"replicas":[` + ids(t.Partitions[at.Partition].Replicas) + `]}`
@@ -131,12 +131,12 @@ func toolReassign(r *runner, o *options) {
 	reply := c.request(c.first, cmd)
 	body, ok := reply.Body.(*protocol.AlterReassignmentsReply)
 	if !ok {
-		c.wrong("", reply.Code, reply.Reason)
+		c.failOnCode("", reply.Code, reply.Reason)
 		return
 	}
 	for _, p := range body.Partitions {
 		if p.Code != protocol.None {
-			c.wrong("Error reassigning partition(s):\n"+protocol.TopicPartition{Topic: p.Topic, Partition: p.Partition}.String()+": ", p.Code, p.Why)
+			c.failOnCode("Error reassigning partition(s):\n"+protocol.TopicPartition{Topic: p.Topic, Partition: p.Partition}.String()+": ", p.Code, p.Why)
 			return
 		}
 	}
@@ -179,7 +179,7 @@ func (r *runner) listMoves(c *admin) {
 // verifyMoves prints the status of each reassignment in list.
 func (r *runner) verifyMoves(c *admin, list []moveEntry) {
 	r.say("Status of partition reassignment:")
-	under := c.moving()
+	under := c.reassignments()
 	for _, at := range list {
 		t := c.topic(at.Topic)
 		name := at.String()

@@ -15,7 +15,7 @@ type resetCluster struct{ *admin }
 func (c resetCluster) Leaders(topic string) (leaders []bool, err error) {
 	t := c.topic(topic)
 	if t.Code != protocol.UnknownTopicOrPartition && t.Code != protocol.InvalidTopic {
-		c.wrong(groupsFailed, t.Code, "")
+		c.failOnCode(groupsFailed, t.Code, "")
 	}
 	for i := range t.Partitions {
 		leaders = append(leaders, t.Partitions[i].Leader >= 0)
@@ -28,7 +28,7 @@ func (c resetCluster) Offsets(parts []protocol.TopicPartition, timestamp int64) 
 		if code := Code(o.Err); code.Retriable() || code == protocol.BrokerNotAvailable {
 			o.Offset = reset.Unanswered
 		} else {
-			c.failed(groupsFailed, o.Err)
+			c.failOnError(groupsFailed, o.Err)
 		}
 		list = append(list, o.Offset)
 	}
@@ -41,9 +41,9 @@ func (r *runner) refuseReset(o *options, err error) bool {
 	switch refusal, _ := err.(*reset.Refusal); {
 	case refusal == nil: // other errors are already recorded in r.err
 	case refusal.Topic != "":
-		r.failMissing(o.failed()+refusal.Text, "topic", refusal.Topic)
+		r.failMissing(o.failurePrefix()+refusal.Text, "topic", refusal.Topic)
 	case refusal.Failed:
-		r.fail(o.failed() + refusal.Text)
+		r.fail(o.failurePrefix() + refusal.Text)
 	default:
 		r.fail(refusal.Text)
 	}
@@ -73,8 +73,8 @@ func (r *runner) resetOffsets(c *admin, o *options) {
 	}
 	var plans []reset.Plan
 	for _, name := range o.groups(c) {
-		r.apart(func() {
-			if g := c.find(name); g != nil && !r.refuseReset(o, q.CheckState(name, g.State)) {
+		r.runPart(func() {
+			if g := c.findGroup(name); g != nil && !r.refuseReset(o, q.CheckState(name, g.State)) {
 				plans = append(plans, c.resetGroup(o, q, name, c.committed(name))...)
 			}
 		})
@@ -116,7 +116,7 @@ func (c *admin) resetGroup(o *options, q *reset.Request, group string, current [
 func (c *admin) alterOffsets(o *options, group string, cmd protocol.Command) {
 	c.r.changed = true
 	reply := c.askGroup(group, cmd)
-	c.wrong(o.failed(), reply.Code, reply.Reason)
+	c.failOnCode(o.failurePrefix(), reply.Code, reply.Reason)
 	var codes []protocol.Code
 	switch body := reply.Body.(type) {
 	case *protocol.OffsetCommitReply:
@@ -125,7 +125,7 @@ func (c *admin) alterOffsets(o *options, group string, cmd protocol.Command) {
 		codes = body.Codes
 	}
 	for _, code := range codes {
-		c.wrong(o.failed(), code, "")
+		c.failOnCode(o.failurePrefix(), code, "")
 	}
 }
 
@@ -137,7 +137,7 @@ func (r *runner) printReset(o *options, plans []reset.Plan) {
 	}
 	if o.has("export") {
 		for i := range plans {
-			r.lines(plans[i].CSV(len(o.all("group")) != 1))
+			r.printLines(plans[i].CSV(len(o.all("group")) != 1))
 		}
 		return
 	}
@@ -148,7 +148,7 @@ func (r *runner) printReset(o *options, plans []reset.Plan) {
 		}
 	}
 	r.say("")
-	r.columns(4, 15, 15, 10)
+	r.printTable(4, 15, 15, 10)
 }
 
 // deleteOffsets deletes a group's committed offsets for topics that no member subscribes to.
@@ -169,14 +169,14 @@ func (r *runner) deleteOffsets(c *admin, o *options) {
 	reply := c.askGroup(name, cmd)
 	body, ok := reply.Body.(*protocol.CodesReply)
 	if !ok || reply.Code != protocol.None {
-		c.wrong("Error: ", reply.Code, reply.Reason)
+		c.failOnCode("Error: ", reply.Code, reply.Reason)
 		return
 	}
 	r.row("TOPIC", "PARTITION", "STATUS")
 	for i, at := range cmd.Partitions {
 		status := "Successful"
 		if code := body.Codes[i]; code != protocol.None {
-			status = "Error: " + kafkaSays(code)
+			status = "Error: " + defaultErrorText(code)
 			r.fail("Error: Encountered some partition-level error, see the follow-up details.")
 		}
 		r.row(at.Topic, itoa(int64(at.Partition)), status)
@@ -185,5 +185,5 @@ func (r *runner) deleteOffsets(c *admin, o *options) {
 		r.say("Request succeeded for deleting offsets from group " + name + ".")
 	}
 	r.say("")
-	r.columns(3, 15, 10)
+	r.printTable(3, 15, 10)
 }

@@ -37,7 +37,7 @@ func (o *options) all(name string) (values []string) {
 }
 
 // require returns the value of a required flag. If the flag is missing, it fails the command.
-func (o *options) need(r *runner, name string) string {
+func (o *options) require(r *runner, name string) string {
 	value, ok := o.get(name)
 	if !ok {
 		r.fail("Missing required argument \"[" + name + "]\"")
@@ -89,14 +89,14 @@ func (o *options) file(r *runner, option string) string {
 }
 
 // changesCluster reports whether the command would change topics, groups, settings or transactions.
-func (o *options) changes() bool {
+func (o *options) changesCluster() bool {
 	return o.count([]string{"create", "alter", "delete", "delete-offsets", "execute", "cancel", "add", "remove", "election-type", "offset-json-file"}) > 0 ||
 		slices.Contains(o.verbs, "abort") || slices.Contains(o.verbs, "forceTerminateTransaction")
 }
 
 // parse splits words into flags and positional arguments. For kcat, all words are positional, because kcat parses
 // its own flags.
-func (o *options) read(r *runner, words []shellWord) {
+func (o *options) parse(r *runner, words []shellWord) {
 	for i := 0; i < len(words); i++ {
 		w := words[i].text
 		switch {
@@ -116,7 +116,7 @@ func (o *options) read(r *runner, words []shellWord) {
 				r.fail(w + " is not a recognized option of " + o.tool.Name)
 				return
 			case kind == Refused:
-				r.fail(refusedFlags(name))
+				r.fail(refusalReason(name))
 				return
 			case kind == Switch, kind == OptionalValue && !given && (i+1 == len(words) || strings.HasPrefix(words[i+1].text, "--")):
 			case !given && i+1 == len(words):
@@ -135,7 +135,7 @@ func (o *options) read(r *runner, words []shellWord) {
 }
 
 // requireOne fails the command unless exactly one of the given actions is set.
-func (o *options) one(r *runner, actions ...string) bool {
+func (o *options) requireOne(r *runner, actions ...string) bool {
 	if o.count(actions) != 1 {
 		r.fail("Command must include exactly one action: --" + strings.Join(actions, ", --"))
 	}
@@ -152,7 +152,7 @@ func (o *options) atMostOne(r *runner, action string, names ...string) bool {
 }
 
 // checkExclusive fails the command if two of the named, mutually exclusive options are set.
-func (o *options) only(r *runner, names []string) bool {
+func (o *options) checkExclusive(r *runner, names []string) bool {
 	first := ""
 	for _, name := range names {
 		if first != "" && o.has(name) {

@@ -17,7 +17,7 @@ const (
 
 // readPartition fetches a partition starting at offset from, and calls visit for each record that a consumer would
 // receive. It stops when visit returns false or no more records are available.
-func (c *admin) read(at protocol.TopicPartition, from protocol.Offset, committed bool, visit func(o protocol.Offset, h *batch.Header, rec *batch.Record) bool) {
+func (c *admin) readPartition(at protocol.TopicPartition, from protocol.Offset, committed bool, visit func(o protocol.Offset, h *batch.Header, rec *batch.Record) bool) {
 	t := c.topic(at.Topic)
 	reader := reader{r: c.r, from: from, visit: visit}
 	for c.r.err == nil {
@@ -25,11 +25,11 @@ func (c *admin) read(at protocol.TopicPartition, from protocol.Offset, committed
 			Parts: []protocol.FetchPart{{Topic: t.Topic, Partition: at.Partition, Offset: reader.from, MaxBytes: fetchMost}}})
 		body, ok := reply.Body.(*protocol.FetchReply)
 		if !ok {
-			c.wrong("", reply.Code, reply.Reason)
+			c.failOnCode("", reply.Code, reply.Reason)
 			return
 		}
 		part := &body.Parts[0]
-		if c.wrong("", part.Code, "") || len(part.Records) == 0 || !reader.take(part) {
+		if c.failOnCode("", part.Code, "") || len(part.Records) == 0 || !reader.visitRecords(part) {
 			return
 		}
 	}
@@ -46,13 +46,13 @@ type reader struct {
 
 // visitRecords calls visit for each visible record in a fetch response. It returns false if visit returned false,
 // a batch is invalid, or the size limit is exceeded.
-func (r *reader) take(part *protocol.FetchedPart) bool {
+func (r *reader) visitRecords(part *protocol.FetchedPart) bool {
 	for bytes := part.Records; len(bytes) > 0; {
 		h, err := batch.Parse(bytes)
 		if err != nil {
 			return false
 		}
-		if !r.hidden(&h, part.Aborted) {
+		if !r.shouldSkip(&h, part.Aborted) {
 			one := bytes[:h.Size()]
 			if h.Codec() != batch.None {
 				one = r.r.Model.Open(one)
@@ -76,7 +76,7 @@ func (r *reader) take(part *protocol.FetchedPart) bool {
 
 // shouldSkip reports whether a batch is a transaction marker or belongs to an aborted transaction. Only fetches
 // with read_committed return the list of aborted transactions.
-func (r *reader) hidden(h *batch.Header, aborted []protocol.AbortedTxn) bool {
+func (r *reader) shouldSkip(h *batch.Header, aborted []protocol.AbortedTxn) bool {
 	for _, a := range aborted {
 		if a.ProducerID == h.ProducerID && int64(a.First) == h.BaseOffset && !slices.Contains(r.skipped, a.ProducerID) {
 			r.skipped = append(r.skipped, a.ProducerID)
@@ -95,17 +95,17 @@ func (r *reader) hidden(h *batch.Header, aborted []protocol.AbortedTxn) bool {
 // readInGroup prints a topic's records as if the tool were the only member of a group, and then commits its
 // position. It starts at the committed offsets. Partitions without a valid committed offset start at from
 // (earliest or latest).
-func (r *runner) readInGroup(group, topic, from string, committed bool, s *shown) {
+func (r *runner) readInGroup(group, topic, from string, committed bool, s *outputFormat) {
 	c := r.admin()
 	if r.err != nil {
 		return
 	}
-	t, g := c.topic(topic), c.find(group)
+	t, g := c.topic(topic), c.findGroup(group)
 	switch {
 	case g == nil:
 		return
 	case t.Code != protocol.None:
-		r.noTopic(topic)
+		r.failNoTopic(topic)
 		return
 	case len(g.Members) > 0:
 		r.fail(sim.Say("group {0} has members, and would give this one a part of the partitions. Let it join with {1}", clip(group), "consumer add c9 group="+group+" topics="+topic))
@@ -122,10 +122,10 @@ func (r *runner) readInGroup(group, topic, from string, committed bool, s *shown
 		if old := committedAt(before, &at); old != nil && old.Offset >= c.offset(at, protocol.TimestampEarliest) {
 			next = old.Offset
 		} else {
-			next = c.begins(at, from)
+			next = c.startOffset(at, from)
 		}
 		if s.count < s.most && !r.cut {
-			c.read(at, next, committed, func(o protocol.Offset, h *batch.Header, rec *batch.Record) bool {
+			c.readPartition(at, next, committed, func(o protocol.Offset, h *batch.Header, rec *batch.Record) bool {
 				s.count++
 				next = o + 1
 				r.say(s.line(topic, at.Partition, o, h, rec))
@@ -137,6 +137,6 @@ func (r *runner) readInGroup(group, topic, from string, committed bool, s *shown
 	if r.err == nil && len(commit) > 0 {
 		r.changed = true
 		reply := c.askGroup(group, &protocol.OffsetCommit{Group: group, Generation: -1, Offsets: commit})
-		c.wrong("", reply.Code, reply.Reason)
+		c.failOnCode("", reply.Code, reply.Reason)
 	}
 }

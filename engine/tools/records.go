@@ -11,9 +11,9 @@ import (
 
 // toolProducer implements kafka-console-producer. Each line of input becomes a record.
 func toolProducer(r *runner, o *options) {
-	r.outdated(o, "Warning: --", [2]string{"producer-property", "command-property"}, [2]string{"producer.config", "command-config"}, [2]string{"property", "reader-property"})
-	topic := o.need(r, "topic")
-	p := keyed{separator: "\t"}
+	r.warnDeprecated(o, "Warning: --", [2]string{"producer-property", "command-property"}, [2]string{"producer.config", "command-config"}, [2]string{"property", "reader-property"})
+	topic := o.require(r, "topic")
+	p := inputFormat{separator: "\t"}
 	for _, text := range append(o.all("property"), o.all("reader-property")...) {
 		switch name, value, _ := strings.Cut(text, "="); name {
 		case "parse.key":
@@ -43,7 +43,7 @@ func toolProducer(r *runner, o *options) {
 
 // warnDeprecated prints a warning for each given flag that Kafka 4.2 renamed (KIP-1147). A pair holds the old and
 // the new name.
-func (r *runner) outdated(o *options, before string, flags ...[2]string) {
+func (r *runner) warnDeprecated(o *options, before string, flags ...[2]string) {
 	for _, f := range flags {
 		if o.has(f[0]) {
 			r.say(before + f[0] + " is deprecated and will be removed in a future version. Use --" + f[1] + " instead.")
@@ -52,14 +52,14 @@ func (r *runner) outdated(o *options, before string, flags ...[2]string) {
 }
 
 // inputFormat describes how the console producer parses a line into a key and a value.
-type keyed struct {
+type inputFormat struct {
 	keys      bool
 	separator string
 	nulls     bool
 	null      string
 }
 
-func (r *runner) sendLines(o *options, topic string, partition int64, p *keyed) {
+func (r *runner) sendLines(o *options, topic string, partition int64, p *inputFormat) {
 	if len(o.input) == 0 {
 		r.fail(sim.Say("there is no keyboard behind this tool: give it lines as in: echo 'k:v' | {0} …, or … <<< 'k:v'", o.tool.Name))
 	}
@@ -80,7 +80,7 @@ func (r *runner) sendLines(o *options, topic string, partition int64, p *keyed) 
 }
 
 // nullable returns nil if text equals null.marker, and a pointer to text otherwise.
-func (p *keyed) nullable(text string) *string {
+func (p *inputFormat) nullable(text string) *string {
 	if p.nulls && text == p.null {
 		return nil
 	}
@@ -93,15 +93,15 @@ const recordsMost = 500
 // toolConsumer implements kafka-console-consumer. It prints the records that are available now and then exits. It
 // cannot wait for more, because simulated time does not advance during a command.
 func toolConsumer(r *runner, o *options) {
-	r.outdated(o, "Option --", [2]string{"consumer-property", "command-property"}, [2]string{"consumer.config", "command-config"}, [2]string{"property", "formatter-property"})
+	r.warnDeprecated(o, "Option --", [2]string{"consumer-property", "command-property"}, [2]string{"consumer.config", "command-config"}, [2]string{"property", "formatter-property"})
 	group, ok := o.get("group")
 	if ok && !o.has("max-messages") && !o.has("timeout-ms") {
-		r.fail(sim.Say("in a group it reads on until it is stopped: add --timeout-ms 5000, or let a member join that keeps running: {0}", "consumer add c9 group="+group+" topics="+cmp.Or(o.need(r, "topic"), "orders")))
+		r.fail(sim.Say("in a group it reads on until it is stopped: add --timeout-ms 5000, or let a member join that keeps running: {0}", "consumer add c9 group="+group+" topics="+cmp.Or(o.require(r, "topic"), "orders")))
 	}
-	s := r.shown(o)
+	s := r.parseOutputFormat(o)
 	partition, offset := int64(-1), ""
 	if text, ok := o.get("partition"); ok {
-		partition = r.number("--partition", text, 0, protocol.MaxPartitions-1)
+		partition = r.parseNumber("--partition", text, 0, protocol.MaxPartitions-1)
 	}
 	if text, ok := o.get("offset"); ok {
 		if offset = text; partition < 0 {
@@ -111,7 +111,7 @@ func toolConsumer(r *runner, o *options) {
 		offset = "earliest"
 	}
 	isolation, _ := o.get("isolation-level")
-	if topic := o.need(r, "topic"); ok && partition < 0 {
+	if topic := o.require(r, "topic"); ok && partition < 0 {
 		r.readInGroup(group, topic, offset, isolation == "read_committed", s)
 	} else {
 		r.printRecords(topic, partition, offset, isolation == "read_committed", s)
@@ -122,8 +122,8 @@ func toolConsumer(r *runner, o *options) {
 }
 
 // parseOutputFormat parses --max-messages and the print properties of Kafka's DefaultMessageFormatter.
-func (r *runner) shown(o *options) *shown {
-	s := &shown{most: recordsMost}
+func (r *runner) parseOutputFormat(o *options) *outputFormat {
+	s := &outputFormat{most: recordsMost}
 	for _, text := range append(o.all("property"), o.all("formatter-property")...) {
 		name, value, _ := strings.Cut(text, "=")
 		on := value == "true"
@@ -152,13 +152,13 @@ func (r *runner) shown(o *options) *shown {
 	}
 	s.separator = cmp.Or(s.separator, "\t")
 	if most, ok := o.get("max-messages"); ok {
-		s.most = int(r.number("--max-messages", most, 1, recordsMost))
+		s.most = int(r.parseNumber("--max-messages", most, 1, recordsMost))
 	}
 	return s
 }
 
 // outputFormat describes how records are printed, and counts them.
-type shown struct {
+type outputFormat struct {
 	key, offset, partition, time, noValue bool
 	deliveries, epoch, headers            bool
 	delivery                              int16 // the record's delivery count in a share group
@@ -169,14 +169,14 @@ type shown struct {
 
 // printRecords prints the records of the partition only, or of all partitions if only is -1. from is the start:
 // earliest, latest, an offset, or -n for the last n records.
-func (r *runner) printRecords(topic string, only int64, from string, committed bool, s *shown) {
+func (r *runner) printRecords(topic string, only int64, from string, committed bool, s *outputFormat) {
 	c := r.admin()
 	if r.err != nil {
 		return
 	}
 	t := c.topic(topic)
 	if t.Code != protocol.None {
-		r.noTopic(topic)
+		r.failNoTopic(topic)
 		return
 	}
 	for p := range t.Partitions {
@@ -184,11 +184,11 @@ func (r *runner) printRecords(topic string, only int64, from string, committed b
 		if only >= 0 && int64(p) != only || t.Partitions[p].Leader < 0 {
 			continue
 		}
-		offset := c.begins(at, from)
+		offset := c.startOffset(at, from)
 		if r.err != nil || offset < 0 || s.count >= s.most || r.cut {
 			return
 		}
-		c.read(at, offset, committed, func(o protocol.Offset, h *batch.Header, rec *batch.Record) bool {
+		c.readPartition(at, offset, committed, func(o protocol.Offset, h *batch.Header, rec *batch.Record) bool {
 			s.count++
 			// Truncate the record, because it could exceed the limit for the whole output.
 			if r.Most > 0 {
@@ -201,23 +201,23 @@ func (r *runner) printRecords(topic string, only int64, from string, committed b
 }
 
 // startOffset converts from to an offset. from is earliest, latest, an offset, or -n for the last n records.
-func (c *admin) begins(at protocol.TopicPartition, from string) protocol.Offset {
+func (c *admin) startOffset(at protocol.TopicPartition, from string) protocol.Offset {
 	switch from {
 	case "earliest", "beginning":
 		return c.offset(at, protocol.TimestampEarliest)
 	case "", "latest", "end":
 		return c.offset(at, protocol.TimestampLatest)
 	}
-	offset := protocol.Offset(c.r.number("an offset", from, -1<<53, 1<<53))
+	offset := protocol.Offset(c.r.parseNumber("an offset", from, -1<<53, 1<<53))
 	if offset < 0 {
 		offset = max(c.offset(at, protocol.TimestampEarliest), c.offset(at, protocol.TimestampLatest)+offset)
 	}
 	return offset
 }
 
-func (s *shown) line(topic string, p protocol.Partition, o protocol.Offset, h *batch.Header, rec *batch.Record) string {
+func (s *outputFormat) line(topic string, p protocol.Partition, o protocol.Offset, h *batch.Header, rec *batch.Record) string {
 	if s.format != "" {
-		return s.fill(topic, p, o, h, rec)
+		return s.expandFormat(topic, p, o, h, rec)
 	}
 	line := ""
 	add := func(on bool, text string) {
@@ -250,7 +250,7 @@ func headersText(rec *batch.Record) (text string) {
 
 // expandFormat formats a record with kcat's format string, which supports %t %p %o %k %s %T, \n and \t. A null key
 // or value is printed as "".
-func (s *shown) fill(topic string, p protocol.Partition, o protocol.Offset, h *batch.Header, rec *batch.Record) string {
+func (s *outputFormat) expandFormat(topic string, p protocol.Partition, o protocol.Offset, h *batch.Header, rec *batch.Record) string {
 	return sim.Swap(s.format, "%t", topic, "%p", itoa(int64(p)), "%o", itoa(int64(o)), "%k", string([]rune(string(rec.Key))),
 		"%s", string([]rune(string(rec.Value))), "%T", itoa(h.Timestamp(rec)), "%%", "%", `\n`, "", `\t`, "\t")
 }
@@ -266,7 +266,7 @@ func nullable(b []byte) string {
 func toolKcat(r *runner, o *options) {
 	mode, topic, from, count, key := byte(0), "", "end", "", ""
 	partition := int64(-1)
-	s := &shown{most: recordsMost, format: "%s"}
+	s := &outputFormat{most: recordsMost, format: "%s"}
 	for i := 0; i < len(o.verbs); i++ {
 		w := o.verbs[i]
 		if len(w) < 2 || w[0] != '-' {
@@ -287,7 +287,7 @@ func toolKcat(r *runner, o *options) {
 		case 't':
 			topic = value
 		case 'p':
-			partition = r.number("-p", value, 0, protocol.MaxPartitions-1)
+			partition = r.parseNumber("-p", value, 0, protocol.MaxPartitions-1)
 		case 'o':
 			from = value
 		case 'c':
@@ -303,7 +303,7 @@ func toolKcat(r *runner, o *options) {
 		}
 	}
 	if count != "" {
-		s.most = int(r.number("-c", count, 1, recordsMost))
+		s.most = int(r.parseNumber("-c", count, 1, recordsMost))
 	}
 	switch {
 	case mode == 'L':
@@ -311,7 +311,7 @@ func toolKcat(r *runner, o *options) {
 	case topic == "":
 		r.fail(sim.Say("kcat needs a topic: -t orders"))
 	case mode == 'P' || mode == 0 && len(o.input) > 0:
-		r.sendLines(o, topic, partition, &keyed{keys: key != "", separator: key})
+		r.sendLines(o, topic, partition, &inputFormat{keys: key != "", separator: key})
 	default:
 		if key != "" && s.format == "%s" {
 			s.format = "%k" + key + "%s"

@@ -16,7 +16,7 @@ func toolAllGroups(r *runner, o *options) {
 	}
 	kind, byKind := o.get("group-type")
 	groupProtocol, byProtocol := o.get("protocol")
-	if byKind && !among("classic,consumer,share,streams", kind) {
+	if byKind && !listContains("classic,consumer,share,streams", kind) {
 		r.fail("--group-type must be a valid group type.")
 	}
 	c := r.admin()
@@ -33,7 +33,7 @@ func toolAllGroups(r *runner, o *options) {
 			r.row(g.Group, g.Type, g.ProtocolType)
 		}
 	}
-	r.columns(3, 20, 20, 20)
+	r.printTable(3, 20, 20, 20)
 }
 
 // sharesFailed is the prefix of fatal errors of kafka-share-groups.
@@ -41,7 +41,7 @@ const sharesFailed = "Error: Executing share group command failed due to "
 
 // toolShareGroups implements kafka-share-groups.
 func toolShareGroups(r *runner, o *options) {
-	if !o.one(r, "list", "describe", "delete", "reset-offsets", "delete-offsets") {
+	if !o.requireOne(r, "list", "describe", "delete", "reset-offsets", "delete-offsets") {
 		return
 	}
 	c := r.admin()
@@ -78,12 +78,12 @@ func (r *runner) listShareGroups(c *admin, o *options) {
 	for _, g := range c.groups("Share") {
 		if !byState {
 			r.say(g.Group)
-		} else if among(states, g.State) {
+		} else if listContains(states, g.State) {
 			r.row(g.Group, g.State)
 		}
 	}
 	if byState {
-		r.columns(2)
+		r.printTable(2)
 	}
 	r.cells = r.cells[:0]
 }
@@ -93,7 +93,7 @@ func (r *runner) describeShareGroups(c *admin, o *options) {
 		return
 	}
 	for _, name := range o.shareGroups(r, c) {
-		r.apart(func() { r.describeShareGroup(c, o, name) })
+		r.runPart(func() { r.describeShareGroup(c, o, name) })
 	}
 }
 
@@ -101,33 +101,33 @@ func (r *runner) describeShareGroup(c *admin, o *options, name string) {
 	switch g, err := c.ShareGroup(name); {
 	case Code(err) == protocol.GroupIDNotFound:
 		r.fail(sharesFailed + "Group " + clip(name) + " not found.")
-	case c.failed(sharesFailed, err):
+	case c.failOnError(sharesFailed, err):
 	case o.has("state"):
-		r.lines(g.Stands("Share"))
-		r.shareState(g, o.has("verbose"))
+		r.printLines(g.StateWarning("Share"))
+		r.printShareState(g, o.has("verbose"))
 	case o.has("members"):
-		if r.lines(g.Stands("Share")); len(g.Members) > 0 {
-			r.shareMembers(g, o.has("verbose"))
+		if r.printLines(g.StateWarning("Share")); len(g.Members) > 0 {
+			r.printShareMembers(g, o.has("verbose"))
 		}
 	default:
-		r.shareOffsets(c, g, o.has("verbose"))
+		r.printShareOffsets(c, g, o.has("verbose"))
 	}
 }
 
-func (r *runner) shareState(g *table.Group, verbose bool) {
+func (r *runner) printShareState(g *table.Group, verbose bool) {
 	r.say("")
 	if verbose {
 		r.row("GROUP", "COORDINATOR (ID)", "STATE", "GROUP-EPOCH", "ASSIGNMENT-EPOCH", "#MEMBERS")
-		r.row(g.Name, g.At(), g.State, table.OrNone(int64(g.Epoch)), table.OrNone(int64(g.Target)), itoa(int64(len(g.Members))))
-		r.columns(6, 15, 25, 15, 12, 17)
+		r.row(g.Name, g.CoordinatorCell(), g.State, table.OrNone(int64(g.Epoch)), table.OrNone(int64(g.Target)), itoa(int64(len(g.Members))))
+		r.printTable(6, 15, 25, 15, 12, 17)
 		return
 	}
 	r.row("GROUP", "COORDINATOR (ID)", "STATE", "#MEMBERS")
-	r.row(g.Name, g.At(), g.State, itoa(int64(len(g.Members))))
-	r.columns(4, 15, 25, 15)
+	r.row(g.Name, g.CoordinatorCell(), g.State, itoa(int64(len(g.Members))))
+	r.printTable(4, 15, 25, 15)
 }
 
-func (r *runner) shareMembers(g *table.Group, verbose bool) {
+func (r *runner) printShareMembers(g *table.Group, verbose bool) {
 	list := g.Members
 	lists.SortBy(len(list), func(i, j int) bool { return list[i].ID < list[j].ID }, func(i, j int) { list[i], list[j] = list[j], list[i] })
 	r.say("")
@@ -145,15 +145,15 @@ func (r *runner) shareMembers(g *table.Group, verbose bool) {
 		r.row(strings.TrimPrefix(table.Assignment(m.Now), "-"))
 	}
 	if verbose {
-		r.columns(7, 15, 15, 15, 15, 12, 13)
+		r.printTable(7, 15, 15, 15, 15, 12, 13)
 		return
 	}
-	r.columns(6, 15, 15, 15, 15, 12)
+	r.printTable(6, 15, 15, 15, 15, 12)
 }
 
 // printShareOffsets prints a share group's start offset and lag for each partition, as reported by the
 // coordinator.
-func (r *runner) shareOffsets(c *admin, g *table.Group, verbose bool) {
+func (r *runner) printShareOffsets(c *admin, g *table.Group, verbose bool) {
 	offsets := c.shareOffsets(g.Name)
 	if r.err != nil {
 		return
@@ -177,8 +177,8 @@ func (r *runner) shareOffsets(c *admin, g *table.Group, verbose bool) {
 		r.row(table.OrNone(int64(s.Start)), table.OrNone(s.Lag))
 	}
 	if verbose {
-		r.columns(6, 15, 15, 10, 13, 13)
+		r.printTable(6, 15, 15, 10, 13, 13)
 		return
 	}
-	r.columns(5, 15, 15, 10, 13)
+	r.printTable(5, 15, 15, 10, 13)
 }

@@ -9,13 +9,13 @@ import (
 // does not exist.
 func (r *runner) resetShareOffsets(c *admin, o *options) {
 	q := r.resetRequest(o, true)
-	name := o.need(r, "group")
+	name := o.require(r, "group")
 	if r.err != nil {
 		return
 	}
 	var known []protocol.FetchedOffset
 	if g, err := c.ShareGroup(name); Code(err) != protocol.GroupIDNotFound {
-		if c.failed(sharesFailed, err) || r.refuseReset(o, q.CheckState(name, g.State)) {
+		if c.failOnError(sharesFailed, err) || r.refuseReset(o, q.CheckState(name, g.State)) {
 			return
 		}
 		for _, s := range c.shareOffsets(name) {
@@ -31,7 +31,7 @@ func (c *admin) shareOffsets(group string) []protocol.ShareOffset {
 	if body, ok := reply.Body.(*protocol.ShareOffsetsReply); ok {
 		return body.Offsets
 	}
-	c.wrong(sharesFailed, reply.Code, reply.Reason)
+	c.failOnCode(sharesFailed, reply.Code, reply.Reason)
 	return nil
 }
 
@@ -41,7 +41,7 @@ func (r *runner) deleteShareOffsets(c *admin, o *options) {
 		r.fail("Option [delete-offsets] takes the following options: [group], [topic]")
 		return
 	}
-	name := o.need(r, "group")
+	name := o.require(r, "group")
 	r.changed = true
 	cmd := &protocol.DeleteShareOffsets{Group: name, Topics: o.all("topic")}
 	reply := c.askGroup(name, cmd)
@@ -51,7 +51,7 @@ func (r *runner) deleteShareOffsets(c *admin, o *options) {
 	case protocol.GroupIDNotFound:
 		all = "Group " + clip(name) + " not found."
 	default:
-		all = kafkaSays(reply.Code)
+		all = defaultErrorText(reply.Code)
 	}
 	r.say("")
 	r.row("TOPIC", "STATUS")
@@ -65,11 +65,11 @@ func (r *runner) deleteShareOffsets(c *admin, o *options) {
 		case body.Codes[i] == protocol.UnknownTopicOrPartition && c.topic(topic).Code == protocol.None:
 			status = "Error: There is no offset information to delete."
 		default:
-			status = "Error: " + kafkaSays(body.Codes[i])
+			status = "Error: " + defaultErrorText(body.Codes[i])
 		}
 		r.row(topic, status)
 	}
-	r.lines(table.Columns(r.cells, 2, 15))
+	r.printLines(table.Columns(r.cells, 2, 15))
 	if r.cells = r.cells[:0]; all != "" {
 		r.fail("Error: " + all)
 	}

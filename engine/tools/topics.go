@@ -32,8 +32,8 @@ func toolTopics(r *runner, o *options) {
 	case action == "alter":
 		r.addPartitions(c, o)
 	default:
-		for _, t := range c.existing(o) {
-			r.apart(func() { c.change(topicFailed, &protocol.DeleteTopic{Name: t.Name}) })
+		for _, t := range c.requireTopics(o) {
+			r.runPart(func() { c.sendChange(topicFailed, &protocol.DeleteTopic{Name: t.Name}) })
 		}
 	}
 }
@@ -51,7 +51,7 @@ func (o *options) topicsAction(r *runner) (name string) {
 		r.fail("Command must include exactly one action: --list, --describe, --create, --alter or --delete")
 	}
 	if name != "list" && name != "describe" {
-		if topic := o.need(r, "topic"); name == "alter" && o.has("config") {
+		if topic := o.require(r, "topic"); name == "alter" && o.has("config") {
 			r.fail(sim.Say("kafka-topics --alter no longer changes settings: use {0}", "kafka-configs --alter --entity-type topics --entity-name "+topic+" --add-config …"))
 		}
 	}
@@ -59,7 +59,7 @@ func (o *options) topicsAction(r *runner) (name string) {
 	for _, a := range o.tool.actions {
 		for _, option := range o.tool.OptionsOf(a.name) {
 			if !slices.Contains(allowed, option) {
-				o.only(r, []string{option.Name, name})
+				o.checkExclusive(r, []string{option.Name, name})
 			}
 		}
 	}
@@ -68,10 +68,10 @@ func (o *options) topicsAction(r *runner) (name string) {
 
 // selectedTopics returns the topics that match --topic or --topic-id, or all topics if neither is set. --topic is
 // a comma-separated list of regular expressions.
-func (c *admin) chosen(o *options) (list []protocol.TopicMetadata) {
+func (c *admin) selectedTopics(o *options) (list []protocol.TopicMetadata) {
 	like, some := o.get("topic")
 	if some && c.r.Literal {
-		return c.named(o, strings.Split(like, ","))
+		return c.topicsNamed(o, strings.Split(like, ","))
 	}
 	like = strings.ReplaceAll(strings.ReplaceAll(like, " ", ""), ",", "|")
 	id, byID := o.get("topic-id")
@@ -91,16 +91,16 @@ func (c *admin) chosen(o *options) (list []protocol.TopicMetadata) {
 
 // topicsNamed returns the metadata of the named topics. A missing topic fails the command, unless --if-exists or
 // --list is set.
-func (c *admin) named(o *options, names []string) (list []protocol.TopicMetadata) {
+func (c *admin) topicsNamed(o *options, names []string) (list []protocol.TopicMetadata) {
 	lists.SortStrings(names)
 	all, err := c.Topics(slices.Compact(names))
-	c.failed(topicFailed, err)
+	c.failOnError(topicFailed, err)
 	for _, t := range all {
 		switch {
 		case t.Code == protocol.UnknownTopicOrPartition && (o.has("if-exists") || o.has("list")):
 		case t.Code == protocol.UnknownTopicOrPartition:
 			c.r.missingTopic(t.Name)
-		case !c.wrong(topicFailed+clip(t.Name)+": ", t.Code, ""):
+		case !c.failOnCode(topicFailed+clip(t.Name)+": ", t.Code, ""):
 			list = append(list, t)
 		}
 	}
@@ -112,8 +112,8 @@ func (r *runner) missingTopic(name string) {
 }
 
 // requireTopics is like selectedTopics, but fails the command if no topic matches and --if-exists is not set.
-func (c *admin) existing(o *options) []protocol.TopicMetadata {
-	list := c.chosen(o)
+func (c *admin) requireTopics(o *options) []protocol.TopicMetadata {
+	list := c.selectedTopics(o)
 	name, some := o.get("topic")
 	id, byID := o.get("topic-id")
 	switch {
@@ -129,17 +129,17 @@ func (c *admin) existing(o *options) []protocol.TopicMetadata {
 }
 
 func (r *runner) createTopic(c *admin, o *options) {
-	cmd := &protocol.CreateTopic{Name: o.need(r, "topic"), Partitions: -1, ReplicationFactor: -1, Replicas: r.replicaAssignment(o)}
-	o.only(r, []string{"replica-assignment", "partitions"})
-	o.only(r, []string{"replica-assignment", "replication-factor"})
+	cmd := &protocol.CreateTopic{Name: o.require(r, "topic"), Partitions: -1, ReplicationFactor: -1, Replicas: r.replicaAssignment(o)}
+	o.checkExclusive(r, []string{"replica-assignment", "partitions"})
+	o.checkExclusive(r, []string{"replica-assignment", "replication-factor"})
 	if text, ok := o.get("replication-factor"); ok {
-		n := r.number("--replication-factor", text, math.MinInt32, math.MaxInt32)
+		n := r.parseNumber("--replication-factor", text, math.MinInt32, math.MaxInt32)
 		if cmd.ReplicationFactor = int16(n); n < 1 || n > math.MaxInt16 {
 			r.fail(topicFailed + "The replication factor must be between 1 and 32767 inclusive")
 		}
 	}
 	if text, ok := o.get("partitions"); ok {
-		if cmd.Partitions = int32(r.number("--partitions", text, math.MinInt32, math.MaxInt32)); cmd.Partitions < 1 {
+		if cmd.Partitions = int32(r.parseNumber("--partitions", text, math.MinInt32, math.MaxInt32)); cmd.Partitions < 1 {
 			r.fail(topicFailed + "The partitions must be greater than 0")
 		}
 	}
@@ -156,7 +156,7 @@ func (r *runner) createTopic(c *admin, o *options) {
 	if reply.Code == protocol.TopicAlreadyExists && o.has("if-not-exists") {
 		return
 	}
-	if r.changed = true; !c.wrong(topicFailed, reply.Code, reply.Reason) {
+	if r.changed = true; !c.failOnCode(topicFailed, reply.Code, reply.Reason) {
 		r.say("Created topic " + cmd.Name + ".")
 	}
 }
@@ -180,7 +180,7 @@ func (r *runner) replicaAssignment(o *options) (replicas [][]int32) {
 	for _, partition := range strings.Split(text, ",") {
 		var brokers []int32
 		for _, id := range strings.Split(partition, ":") {
-			brokers = append(brokers, r.broker(strings.TrimSpace(id)))
+			brokers = append(brokers, r.parseBroker(strings.TrimSpace(id)))
 		}
 		replicas = append(replicas, brokers)
 	}
@@ -188,14 +188,14 @@ func (r *runner) replicaAssignment(o *options) (replicas [][]int32) {
 }
 
 func (r *runner) addPartitions(c *admin, o *options) {
-	count := int32(r.number("--partitions", o.need(r, "partitions"), math.MinInt32, math.MaxInt32))
+	count := int32(r.parseNumber("--partitions", o.require(r, "partitions"), math.MinInt32, math.MaxInt32))
 	replicas := r.replicaAssignment(o)
-	for _, t := range c.existing(o) {
+	for _, t := range c.requireTopics(o) {
 		cmd := &protocol.CreatePartitions{Name: t.Name, Count: count}
 		// The option also lists the existing partitions. Send only the new partitions.
 		if replicas != nil {
 			cmd.Replicas = replicas[min(len(replicas), len(t.Partitions)):]
 		}
-		r.apart(func() { c.change(topicFailed, cmd) })
+		r.runPart(func() { c.sendChange(topicFailed, cmd) })
 	}
 }

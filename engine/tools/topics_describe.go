@@ -55,7 +55,7 @@ func (t *Topic) changedSettings() (text string, minISR int) {
 }
 
 // reassignments returns the ongoing partition reassignments. Like Kafka's tool, it ignores errors.
-func (c *admin) moving() []protocol.OngoingReassignment {
+func (c *admin) reassignments() []protocol.OngoingReassignment {
 	if body, ok := c.request(c.first, &protocol.ListReassignments{}).Body.(*protocol.ListReassignmentsReply); ok {
 		return body.Partitions
 	}
@@ -63,9 +63,9 @@ func (c *admin) moving() []protocol.OngoingReassignment {
 }
 
 // topicDetails converts topic metadata to Topic values, with UUIDs and ongoing reassignments.
-func (c *admin) described(topics []protocol.TopicMetadata) []Topic {
+func (c *admin) topicDetails(topics []protocol.TopicMetadata) []Topic {
 	moving := map[string][]protocol.OngoingReassignment{}
-	for _, m := range c.moving() {
+	for _, m := range c.reassignments() {
 		moving[m.Topic] = append(moving[m.Topic], m)
 	}
 	list := make([]Topic, len(topics))
@@ -76,9 +76,9 @@ func (c *admin) described(topics []protocol.TopicMetadata) []Topic {
 }
 
 func (r *runner) listTopics(c *admin, o *options) {
-	topics := c.chosen(o)
+	topics := c.selectedTopics(o)
 	if r.OnTopic != nil {
-		for _, t := range c.described(topics) {
+		for _, t := range c.topicDetails(topics) {
 			r.OnTopic(&t)
 		}
 		return
@@ -95,10 +95,10 @@ var reports = []string{"under-replicated-partitions", "unavailable-partitions", 
 // only the matching partitions.
 func (r *runner) describeTopics(c *admin, o *options) {
 	for _, report := range reports {
-		o.only(r, []string{report, "topics-with-overrides"})
+		o.checkExclusive(r, []string{report, "topics-with-overrides"})
 	}
 	var names []string
-	for _, t := range c.existing(o) {
+	for _, t := range c.requireTopics(o) {
 		names = append(names, t.Name)
 	}
 	if names == nil {
@@ -106,13 +106,13 @@ func (r *runner) describeTopics(c *admin, o *options) {
 	}
 	live := c.brokers()
 	topics, err := c.metadata(names, true)
-	if c.failed(topicFailed, err) {
+	if c.failOnError(topicFailed, err) {
 		return
 	}
 	settings := c.Settings(names)
-	for i, t := range c.described(topics) {
-		r.apart(func() {
-			if c.wrong(topicFailed+clip(t.Name)+": ", t.Code, "") {
+	for i, t := range c.topicDetails(topics) {
+		r.runPart(func() {
+			if c.failOnCode(topicFailed+clip(t.Name)+": ", t.Code, "") {
 				return
 			}
 			if t.Settings = settings[i].Entries; r.OnTopic != nil {
@@ -120,7 +120,7 @@ func (r *runner) describeTopics(c *admin, o *options) {
 			} else {
 				r.describeTopic(o, &t, live)
 			}
-			c.failed(topicFailed+"The settings of "+clip(t.Name)+" are missing: ", settings[i].Err)
+			c.failOnError(topicFailed+"The settings of "+clip(t.Name)+" are missing: ", settings[i].Err)
 		})
 	}
 }

@@ -26,7 +26,7 @@ func toolTransactions(r *runner, o *options) {
 	case "list":
 		r.listTransactions(c, o)
 	case "describe":
-		r.describeTransaction(c, o.need(r, "transactional-id"))
+		r.describeTransaction(c, o.require(r, "transactional-id"))
 	case "describe-producers":
 		r.describeProducers(c, o)
 	case "find-hanging":
@@ -34,21 +34,21 @@ func toolTransactions(r *runner, o *options) {
 	case "abort":
 		r.abortHanging(c, o)
 	case "forceTerminateTransaction":
-		r.terminate(c, o.need(r, "transactionalId"))
+		r.terminate(c, o.require(r, "transactionalId"))
 	default:
 		r.fail(sim.Say("kafka-transactions needs to be told what: list, describe --transactional-id X, describe-producers --topic orders --partition 0, or find-hanging --broker-id 101"))
 	}
 }
 
 // listedTransaction is a transaction together with the id of its coordinator.
-type listed struct {
+type listedTransaction struct {
 	protocol.ListedTransaction
 	coordinator int32
 }
 
 // transactions asks every broker for the transactions that the broker coordinates. failed has an error for each
 // broker that did not list its transactions.
-func (a *Admin) transactions(cmd protocol.ListTransactions) (list []listed, failed []error) {
+func (a *Admin) transactions(cmd protocol.ListTransactions) (list []listedTransaction, failed []error) {
 	calls, err := a.askAll(&cmd)
 	if err != nil {
 		return nil, []error{err}
@@ -57,11 +57,11 @@ func (a *Admin) transactions(cmd protocol.ListTransactions) (list []listed, fail
 		reply := &calls[i].Reply
 		body, ok := reply.Body.(*protocol.ListTransactionsReply)
 		if !ok {
-			failed = append(failed, unanswered(reply.Code, reply.Reason))
+			failed = append(failed, missingBodyError(reply.Code, reply.Reason))
 			continue
 		}
 		for _, t := range body.Transactions {
-			list = append(list, listed{t, calls[i].Broker})
+			list = append(list, listedTransaction{t, calls[i].Broker})
 			a.coordinators[protocol.FindCoordinator{Key: t.TransactionalID, Transactional: true}] = calls[i].Broker
 		}
 	}
@@ -72,10 +72,10 @@ const listFailed = "Failed to list transactions: "
 
 // transactionsOf returns the transactions of a producer. It fails the command if any broker does not answer,
 // because that broker's transactions would wrongly appear to hang.
-func (c *admin) transactionsOf(producer int64) []listed {
+func (c *admin) transactionsOf(producer int64) []listedTransaction {
 	list, failed := c.transactions(protocol.ListTransactions{ProducerIDs: []int64{producer}})
 	for _, err := range failed {
-		c.failed(listFailed, err)
+		c.failOnError(listFailed, err)
 	}
 	return list
 }
@@ -83,12 +83,12 @@ func (c *admin) transactionsOf(producer int64) []listed {
 func (r *runner) listTransactions(c *admin, o *options) {
 	cmd := protocol.ListTransactions{}
 	if text, ok := o.get("duration-filter"); ok {
-		cmd.OlderThanMs = r.number("--duration-filter", text, -1, 1<<53)
+		cmd.OlderThanMs = r.parseNumber("--duration-filter", text, -1, 1<<53)
 	}
 	like, some := o.get("transactional-id-pattern")
 	r.row("TransactionalId", "Coordinator", "ProducerId", "TransactionState")
 	list, failed := c.transactions(cmd)
-	c.failedApart(listFailed, failed)
+	c.deferFailures(listFailed, failed)
 	for _, t := range list {
 		fits, ok := pattern.Match(like, t.TransactionalID)
 		if some && !ok {
@@ -98,17 +98,17 @@ func (r *runner) listTransactions(c *admin, o *options) {
 			r.row(t.TransactionalID, itoa(int64(t.coordinator)), itoa(t.ProducerID), t.State)
 		}
 	}
-	r.plain(4)
+	r.printCompactTable(4)
 }
 
 // printCompactTable prints the collected cells in n columns without a minimum width. It prints nothing if the
 // command has failed.
-func (r *runner) plain(n int) {
+func (r *runner) printCompactTable(n int) {
 	if r.err != nil {
 		r.cells = r.cells[:0]
 		return
 	}
-	r.columns(n, make([]int, n)...)
+	r.printTable(n, make([]int, n)...)
 }
 
 // transaction asks the coordinator to describe a transactional id. It also returns the coordinator's broker id.
@@ -120,7 +120,7 @@ func (c *admin) transaction(id string) (t *protocol.DescribedTransaction, coordi
 	if body, ok := reply.Body.(*protocol.DescribeTransactionsReply); ok {
 		return &body.Transactions[0], at
 	}
-	c.wrong("", reply.Code, reply.Reason)
+	c.failOnCode("", reply.Code, reply.Reason)
 	return nil, -1
 }
 
@@ -133,7 +133,7 @@ func (r *runner) describeTransaction(c *admin, id string) {
 	if t != nil && t.Code == protocol.TransactionalIDNotFound {
 		reason = "DescribeTransactions request for transactionalId `" + clip(id) + "` failed because the ID could not be found."
 	}
-	if t == nil || c.wrong("Failed to describe transaction state of transactional-id `"+clip(id)+"`: ", t.Code, reason) {
+	if t == nil || c.failOnCode("Failed to describe transaction state of transactional-id `"+clip(id)+"`: ", t.Code, reason) {
 		return
 	}
 	start, lasted, parts := "None", "None", ""
@@ -145,7 +145,7 @@ func (r *runner) describeTransaction(c *admin, id string) {
 	}
 	r.row("CoordinatorId", "TransactionalId", "ProducerId", "ProducerEpoch", "TransactionState", "TransactionTimeoutMs", "CurrentTransactionStartTimeMs", "TransactionDurationMs", "TopicPartitions")
 	r.row(itoa(int64(coordinator)), id, itoa(t.ProducerID), itoa(int64(t.Epoch)), t.State, itoa(int64(t.TimeoutMs)), start, lasted, strings.TrimPrefix(parts, ","))
-	r.plain(9)
+	r.printCompactTable(9)
 }
 
 // producers returns the producers of a partition, as reported by the leader or by the broker given with
@@ -156,7 +156,7 @@ func (c *admin) producers(o *options, at protocol.TopicPartition) []protocol.Des
 		broker = t.Partitions[at.Partition].Leader
 	}
 	if text, ok := o.get("broker-id"); ok {
-		broker, on = c.r.broker(text), "broker "+text
+		broker, on = c.r.parseBroker(text), "broker "+text
 	}
 	if c.r.err != nil {
 		return nil
@@ -168,14 +168,14 @@ func (c *admin) producers(o *options, at protocol.TopicPartition) []protocol.Des
 	if int(at.Partition) >= len(t.Partitions) {
 		reply.Code = protocol.UnknownTopicOrPartition
 	}
-	c.wrong("Failed to describe producers for partition "+at.String()+" on "+on+": ", reply.Code, reply.Reason)
+	c.failOnCode("Failed to describe producers for partition "+at.String()+" on "+on+": ", reply.Code, reply.Reason)
 	return nil
 }
 
 // partition returns the partition named by --topic and --partition.
 func (o *options) partition(r *runner) protocol.TopicPartition {
-	name := o.need(r, "topic")
-	return protocol.TopicPartition{Topic: name, Partition: protocol.Partition(r.number("--partition", o.need(r, "partition"), 0, math.MaxInt32))}
+	name := o.require(r, "topic")
+	return protocol.TopicPartition{Topic: name, Partition: protocol.Partition(r.parseNumber("--partition", o.require(r, "partition"), 0, math.MaxInt32))}
 }
 
 func (r *runner) describeProducers(c *admin, o *options) {
@@ -191,7 +191,7 @@ func (r *runner) describeProducers(c *admin, o *options) {
 		}
 		r.row(itoa(p.ProducerID), itoa(int64(p.Epoch)), itoa(int64(p.CoordinatorEpoch)), itoa(int64(p.LastSequence)), itoa(p.LastTimestamp), start)
 	}
-	r.plain(6)
+	r.printCompactTable(6)
 }
 
 // findHanging prints hanging transactions: old open transactions that no coordinator will complete.
@@ -204,23 +204,23 @@ func (r *runner) findHanging(c *admin, o *options) {
 	}
 	minutes := int64(15)
 	if text, ok := o.get("max-transaction-timeout"); ok {
-		minutes = r.number("--max-transaction-timeout", text, 0, 1<<31)
+		minutes = r.parseNumber("--max-transaction-timeout", text, 0, 1<<31)
 	}
 	r.row("Topic", "Partition", "ProducerId", "ProducerEpoch", "CoordinatorEpoch", "StartOffset", "LastTimestamp", "Duration(min)")
-	for _, at := range c.searched(o) {
+	for _, at := range c.partitionsToSearch(o) {
 		for _, p := range c.producers(o, at) {
 			age := r.Cluster.Now() - p.LastTimestamp
-			if p.TxnStart >= 0 && age > minutes*60_000 && !c.expected(p.ProducerID, at) {
+			if p.TxnStart >= 0 && age > minutes*60_000 && !c.willGetMarker(p.ProducerID, at) {
 				r.row(at.Topic, itoa(int64(at.Partition)), itoa(p.ProducerID), itoa(int64(p.Epoch)), itoa(int64(p.CoordinatorEpoch)),
 					itoa(int64(p.TxnStart)), itoa(p.LastTimestamp), itoa(age/60_000))
 			}
 		}
 	}
-	r.plain(8)
+	r.printCompactTable(8)
 }
 
 // partitionsToSearch returns the partitions that findHanging checks.
-func (c *admin) searched(o *options) (list []protocol.TopicPartition) {
+func (c *admin) partitionsToSearch(o *options) (list []protocol.TopicPartition) {
 	if c.r.err != nil {
 		return nil
 	}
@@ -229,12 +229,12 @@ func (c *admin) searched(o *options) (list []protocol.TopicPartition) {
 	}
 	broker := int32(0)
 	if text, ok := o.get("broker-id"); ok {
-		broker = c.r.broker(text)
+		broker = c.r.parseBroker(text)
 	}
 	topics := c.topics()
 	if name, ok := o.get("topic"); ok {
 		topics = []protocol.TopicMetadata{*c.topic(name)}
-		c.wrong("Failed to describe 1 topics: ", topics[0].Code, "")
+		c.failOnCode("Failed to describe 1 topics: ", topics[0].Code, "")
 	}
 	for i := range topics {
 		for p := range topics[i].Partitions {
@@ -250,7 +250,7 @@ func (c *admin) searched(o *options) (list []protocol.TopicPartition) {
 
 // willGetMarker reports whether a coordinator will still write a marker for the producer's open transaction to the
 // partition.
-func (c *admin) expected(producer int64, at protocol.TopicPartition) bool {
+func (c *admin) willGetMarker(producer int64, at protocol.TopicPartition) bool {
 	for _, t := range c.transactionsOf(producer) {
 		if now, _ := c.transaction(t.TransactionalID); now != nil && now.Code == protocol.None {
 			for _, p := range now.Partitions {
@@ -271,7 +271,7 @@ func (r *runner) abortHanging(c *admin, o *options) {
 	if !ok {
 		r.fail("The transaction to abort must be identified either with --start-offset (for brokers on 3.0 or above) or with --producer-id, --producer-epoch, and --coordinator-epoch (for older brokers)")
 	}
-	start := protocol.Offset(r.number("--start-offset", text, 0, 1<<53))
+	start := protocol.Offset(r.parseNumber("--start-offset", text, 0, 1<<53))
 	if r.err != nil {
 		return
 	}
@@ -297,6 +297,6 @@ func (r *runner) terminate(c *admin, id string) {
 	// ConcurrentTransactions is not a failure: the abort is in progress. Java's client would wait for it to
 	// finish.
 	if reply.Code != protocol.ConcurrentTransactions {
-		c.wrong("Failed to force terminate transactionalId `"+clip(id)+"`: ", reply.Code, reply.Reason)
+		c.failOnCode("Failed to force terminate transactionalId `"+clip(id)+"`: ", reply.Code, reply.Reason)
 	}
 }

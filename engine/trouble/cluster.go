@@ -8,7 +8,7 @@ import (
 )
 
 // Affected holds the partitions that have the same problem, and the brokers involved.
-type Hurt struct {
+type Affected struct {
 	Parts   []protocol.TopicPartition
 	Brokers []int32
 	Since   protocol.Time
@@ -17,7 +17,7 @@ type Hurt struct {
 }
 
 // Add adds a partition and the brokers involved. Since becomes the earliest time passed to Add.
-func (h *Hurt) Add(tp protocol.TopicPartition, since protocol.Time, brokers ...int32) {
+func (h *Affected) Add(tp protocol.TopicPartition, since protocol.Time, brokers ...int32) {
 	if len(h.Parts) == 0 || since < h.Since {
 		h.Since = since
 	}
@@ -30,7 +30,7 @@ func (h *Hurt) Add(tp protocol.TopicPartition, since protocol.Time, brokers ...i
 }
 
 // List sorts the broker ids and formats them for a sentence: "102, 103".
-func (h *Hurt) List() string {
+func (h *Affected) List() string {
 	slices.Sort(h.Brokers)
 	text := ""
 	for i, id := range h.Brokers {
@@ -43,7 +43,7 @@ func (h *Hurt) List() string {
 }
 
 // first returns the id of the first broker, for use in Trouble.Why. It returns "" if Brokers is empty.
-func (h *Hurt) first() string {
+func (h *Affected) first() string {
 	if len(h.Brokers) == 0 {
 		return ""
 	}
@@ -60,16 +60,16 @@ type Cluster struct {
 	Several bool
 
 	// Partitions without a leader, and the stopped brokers that can lead them after a restart.
-	Gone Hurt
+	Gone Affected
 	// True if a leaderless partition has no eligible replica, so it needs an unclean election.
 	NoHeir      bool
-	Led         Hurt // partitions whose leader does not respond
-	UnderMinISR Hurt // partitions that reject acks=all, and their stopped brokers
-	Down        Hurt // brokers that are not running
-	Cut         Hurt // brokers that cannot reach all other brokers
-	Slow        Hurt // brokers that need at least SlowMs for each response
-	Late        Hurt // partitions with a running replica that is out of sync
-	Moving      Hurt // partitions being reassigned, and the brokers still copying
+	Led         Affected // partitions whose leader does not respond
+	UnderMinISR Affected // partitions that reject acks=all, and their stopped brokers
+	Down        Affected // brokers that are not running
+	Cut         Affected // brokers that cannot reach all other brokers
+	Slow        Affected // brokers that need at least SlowMs for each response
+	Late        Affected // partitions with a running replica that is out of sync
+	Moving      Affected // partitions being reassigned, and the brokers still copying
 
 	InSync, MinISR int64 // ISR size and required size of a partition in UnderMinISR
 	Missing        int   // the number of partitions with a replica on a stopped broker
@@ -79,18 +79,18 @@ type Cluster struct {
 
 // Troubles appends a Trouble to list for each problem in c, and returns the list.
 func (c *Cluster) Troubles(list []Trouble) []Trouble {
-	add := func(kind Kind, h *Hurt, why, text, ends string) {
+	add := func(kind Kind, h *Affected, why, text, ends string) {
 		if len(h.Parts) > 0 {
 			list = append(list, Trouble{Kind: kind, Since: h.Since, Longer: h.Longer, Text: text, Ends: ends, Why: why})
 		}
 	}
-	of := func(h *Hurt) string {
+	of := func(h *Affected) string {
 		if len(h.Parts) == 0 {
 			return ""
 		}
 		return "partition " + h.Parts[0].String()
 	}
-	add(Leaderless, &c.Gone, of(&c.Gone), sim.Say("Nobody can write to or read {0}: there is no partition leader.", Places(c.Gone.Parts, c.Several)), c.heirs())
+	add(Leaderless, &c.Gone, of(&c.Gone), sim.Say("Nobody can write to or read {0}: there is no partition leader.", Places(c.Gone.Parts, c.Several)), c.leaderlessAdvice())
 	add(Leaderless, &c.Led, of(&c.Led), c.LeadersSilent(&c.Led),
 		sim.Say("The controller notices when heartbeats are missing. Then a replica that is in sync leads."))
 	ends := sim.Say("It ends when another replica has caught up.")
@@ -99,7 +99,7 @@ func (c *Cluster) Troubles(list []Trouble) []Trouble {
 	}
 	add(UnderMinISR, &c.UnderMinISR, of(&c.UnderMinISR), sim.Say("Producers with acks=all cannot write to {0}: {1} in sync, and min.insync.replicas is {2}.", Places(c.UnderMinISR.Parts, c.Several), sim.Count(c.InSync, "replica"), itoa(c.MinISR)), ends)
 	if len(c.Down.Brokers) > 0 {
-		said, ends := c.down()
+		said, ends := c.describeDown()
 		add(Down, &c.Down, "broker "+itoa(int64(c.Down.Brokers[0])), said, ends)
 	}
 	who := c.Cut.first()
@@ -133,7 +133,7 @@ func (c *Cluster) Troubles(list []Trouble) []Trouble {
 }
 
 // LeadersSilent returns the message for partitions whose leaders do not respond.
-func (c *Cluster) LeadersSilent(h *Hurt) string {
+func (c *Cluster) LeadersSilent(h *Affected) string {
 	if len(h.Brokers) > 1 {
 		return sim.Say("Nobody can write to or read {0}: the partition leaders, brokers {1}, do not answer.", Places(h.Parts, c.Several), h.List())
 	}
@@ -141,7 +141,7 @@ func (c *Cluster) LeadersSilent(h *Hurt) string {
 }
 
 // leaderlessAdvice returns the advice on how leaderless partitions can get a leader again.
-func (c *Cluster) heirs() string {
+func (c *Cluster) leaderlessAdvice() string {
 	switch {
 	case len(c.Gone.Brokers) == 1:
 		return sim.Say("Start broker {0}: only a replica that surely has every committed record may lead.", c.Gone.List())
@@ -155,7 +155,7 @@ func (c *Cluster) heirs() string {
 
 // describeDown returns the message and the advice for brokers that are down. The advice also counts the partitions
 // that are missing replicas.
-func (c *Cluster) down() (text, ends string) {
+func (c *Cluster) describeDown() (text, ends string) {
 	text, ends = sim.Say("Broker {0} is down.", c.Down.List()), sim.Say("Start it again: it catches up by itself.")
 	if len(c.Down.Brokers) > 1 {
 		text, ends = sim.Say("Brokers {0} are down.", c.Down.List()), sim.Say("Start them again: they catch up by themselves.")

@@ -13,7 +13,7 @@ import (
 // TestSeveralBrokers checks that messages about two brokers use the plural.
 func TestSeveralBrokers(t *testing.T) {
 	var c trouble.Cluster
-	for _, h := range []*trouble.Hurt{&c.Led, &c.Down, &c.Slow, &c.Late, &c.Moving} {
+	for _, h := range []*trouble.Affected{&c.Led, &c.Down, &c.Slow, &c.Late, &c.Moving} {
 		h.Add(protocol.TopicPartition{Topic: "orders"}, 0, 103, 102)
 	}
 	var said []string

@@ -9,7 +9,7 @@ import (
 
 // checkFailingRecords finds records that block a partition because a simulated consumer keeps retrying them. A
 // single failed attempt is not reported.
-func (f *Finder) failing(g *engine.GroupView, parts []part) {
+func (f *Finder) checkFailingRecords(g *engine.GroupView, parts []part) {
 	if g.Kind == protocol.GroupShare {
 		return // a failing record does not block a share group
 	}

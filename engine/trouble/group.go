@@ -17,34 +17,34 @@ type part struct {
 }
 
 // checkGroup finds the problems of one consumer group.
-func (f *Finder) group(g *engine.GroupView) {
+func (f *Finder) checkGroup(g *engine.GroupView) {
 	f.members = f.w.Engine().Members(g.ID, f.members[:0])
 	switch {
 	case len(f.members) == 0:
-		f.abandoned(g)
+		f.checkAbandoned(g)
 		return
 	case g.State == protocol.GroupPreparingRebalance:
-		f.joins(g)
+		f.checkJoins(g)
 		return
 	case g.State == protocol.GroupCompletingRebalance:
-		f.syncs(g)
+		f.checkSyncs(g)
 		return
 	}
-	parts := f.owned(g)
-	f.unread(g, parts)
-	f.revokes(g)
-	f.stuck(g)
-	f.failing(g, parts)
+	parts := f.ownedParts(g)
+	f.checkUnread(g, parts)
+	f.checkRevokes(g)
+	f.checkStuck(g)
+	f.checkFailingRecords(g, parts)
 	if g.Kind != protocol.GroupShare { // members of a share group share their partitions
-		f.behind(g, parts)
-		f.idle(g, parts)
+		f.checkLag(g, parts)
+		f.checkIdle(g, parts)
 	}
 }
 
 // ownedParts returns the partitions assigned to the group's members in the newest generation. For a member without
 // partitions in that generation, it uses the member's current assignment. A restarted static member can have
 // inherited that assignment from the member that it replaced.
-func (f *Finder) owned(g *engine.GroupView) []part {
+func (f *Finder) ownedParts(g *engine.GroupView) []part {
 	f.parts = f.parts[:0]
 	if eras := f.w.Eras(g.Name); len(eras) > 0 {
 		for _, o := range eras[len(eras)-1].Owners {
@@ -69,7 +69,7 @@ func (f *Finder) owned(g *engine.GroupView) []part {
 
 // checkUnread finds the partitions of members that have stopped. These partitions are not reassigned until the
 // session times out.
-func (f *Finder) unread(g *engine.GroupView, parts []part) {
+func (f *Finder) checkUnread(g *engine.GroupView, parts []part) {
 	var lost []protocol.TopicPartition
 	var who []string
 	var how silence
@@ -77,8 +77,8 @@ func (f *Finder) unread(g *engine.GroupView, parts []part) {
 	alive := false
 	for i := range f.members {
 		m := &f.members[i]
-		s, at := f.silent(m)
-		if s == talks {
+		s, at := f.silenceOf(m)
+		if s == responsive {
 			alive = true
 			continue
 		}
@@ -99,17 +99,17 @@ func (f *Finder) unread(g *engine.GroupView, parts []part) {
 	if len(lost) == 0 {
 		return
 	}
-	ends := sim.Say("The session ends in {0}. Then the others take over.", f.left(until))
+	ends := sim.Say("The session ends in {0}. Then the others take over.", f.timeLeft(until))
 	if !alive {
-		ends = sim.Say("The session ends in {0}, and nobody else is there to take over.", f.left(until))
+		ends = sim.Say("The session ends in {0}, and nobody else is there to take over.", f.timeLeft(until))
 	}
 	f.add(Trouble{Kind: Unread, Since: since, Ends: ends, Why: memberWhy(g.Name, who[0]),
-		Text: sim.Say("Nobody in {0} reads {1}: {2}.", g.Name, f.places(lost), how.why(People(who), len(who) == 1))})
+		Text: sim.Say("Nobody in {0} reads {1}: {2}.", g.Name, f.places(lost), how.describe(MemberList(who), len(who) == 1))})
 }
 
 // checkAbandoned reports a group that is empty because its consumers crashed, froze or stopped polling. A group
 // whose members left normally is not a problem.
-func (f *Finder) abandoned(g *engine.GroupView) {
+func (f *Finder) checkAbandoned(g *engine.GroupView) {
 	for _, c := range f.w.Consumers() {
 		if c.Group != g.Name || c.Config().Assigned != nil {
 			continue
@@ -117,9 +117,9 @@ func (f *Finder) abandoned(g *engine.GroupView) {
 		text := ""
 		switch c.State() {
 		case sim.Crashed:
-			text = crashed.why(c.Name, true)
+			text = crashed.describe(c.Name, true)
 		case sim.Frozen:
-			text = frozen.why(c.Name, true)
+			text = frozen.describe(c.Name, true)
 		case sim.Running:
 			if c.View().State == client.OutOfGroup {
 				text = sim.Say("{0} did not poll in time", c.Name)
@@ -136,28 +136,28 @@ func (f *Finder) abandoned(g *engine.GroupView) {
 
 // checkJoins finds the members that delay a rebalance. No member gets its assignment until all members have
 // rejoined.
-func (f *Finder) joins(g *engine.GroupView) {
+func (f *Finder) checkJoins(g *engine.GroupView) {
 	text := func(who string) string {
 		if strings.HasPrefix(g.Protocol, "cooperative") { // cooperative members keep reading during a rebalance
 			return sim.Say("{0} cannot finish its rebalance: it waits for {1}.", g.Name, who)
 		}
 		return sim.Say("Nobody in {0} reads: its rebalance waits for {1}.", g.Name, who)
 	}
-	f.waits(g, protocol.KindRebalance, text, func(m *engine.MemberView) bool { return !m.AwaitingJoin })
+	f.reportWaiting(g, protocol.KindRebalance, text, func(m *engine.MemberView) bool { return !m.AwaitingJoin })
 }
 
 // checkSyncs reports a group leader that has not sent the assignment (SyncGroup) yet.
-func (f *Finder) syncs(g *engine.GroupView) {
+func (f *Finder) checkSyncs(g *engine.GroupView) {
 	text := func(who string) string {
 		return sim.Say("Nobody in {0} reads: {1}, the group leader, has not assigned the partitions yet.", g.Name, who)
 	}
-	f.waits(g, protocol.KindGeneration, text, func(m *engine.MemberView) bool { return m.ID == g.Leader && !m.AwaitingSync })
+	f.reportWaiting(g, protocol.KindGeneration, text, func(m *engine.MemberView) bool { return m.ID == g.Leader && !m.AwaitingSync })
 }
 
 // reportWaiting reports that a group is waiting for the members selected by late. The wait began at the group's
 // newest event of kind from. It ends when the members respond or the rebalance timeout passes
 // (max.poll.interval.ms in Java's consumer).
-func (f *Finder) waits(g *engine.GroupView, from protocol.Kind, text func(who string) string, late func(m *engine.MemberView) bool) {
+func (f *Finder) reportWaiting(g *engine.GroupView, from protocol.Kind, text func(who string) string, late func(m *engine.MemberView) bool) {
 	since := f.since(func(h *sim.Happening) bool { return h.Event.Kind == from && h.Group == g.Name })
 	patient := f.w.Now()-since < patienceMs
 	var who []string
@@ -169,37 +169,37 @@ func (f *Finder) waits(g *engine.GroupView, from protocol.Kind, text func(who st
 		if !late(m) {
 			continue
 		}
-		s, _ := f.silent(m)
-		if patient && s == talks {
+		s, _ := f.silenceOf(m)
+		if patient && s == responsive {
 			continue
 		}
-		quiet, session = s != talks, max(session, m.Deadline)
+		quiet, session = s != responsive, max(session, m.Deadline)
 		who, whom = append(who, f.w.MemberName(m.ID)), append(whom, m.ID)
 	}
 	if len(who) == 0 {
 		return
 	}
-	names := People(who)
-	ends := sim.Say("It goes on when {0} polls, or without it in {1}.", names, f.left(until))
+	names := MemberList(who)
+	ends := sim.Say("It goes on when {0} polls, or without it in {1}.", names, f.timeLeft(until))
 	switch {
 	case quiet && session < until:
 		until = session
-		ends = sim.Say("No heartbeat comes from {0}: it goes on without it in {1}.", names, f.left(session))
+		ends = sim.Say("No heartbeat comes from {0}: it goes on without it in {1}.", names, f.timeLeft(session))
 	case len(who) > 1:
-		ends = sim.Say("It goes on when they poll, or without them in {0}.", f.left(until))
+		ends = sim.Say("It goes on when they poll, or without them in {0}.", f.timeLeft(until))
 	}
 	f.add(Trouble{Kind: Waiting, Since: since, Text: text(names), Ends: ends, Why: "group " + g.Name, For: whom, Until: until})
 }
 
 // checkRevokes finds members of a KIP-848 group that are slow to revoke partitions assigned to other members.
-func (f *Finder) revokes(g *engine.GroupView) {
+func (f *Finder) checkRevokes(g *engine.GroupView) {
 	for i := range f.members {
 		m := &f.members[i]
 		if len(m.Revoking) == 0 {
 			continue
 		}
 		since := f.since(func(h *sim.Happening) bool { return h.Event.Kind == protocol.KindTargetAssigned && h.Group == g.Name })
-		if s, _ := f.silent(m); f.w.Now()-since < patienceMs || s != talks {
+		if s, _ := f.silenceOf(m); f.w.Now()-since < patienceMs || s != responsive {
 			continue // checkUnread reports silent members
 		}
 		var parts []protocol.TopicPartition
@@ -211,7 +211,7 @@ func (f *Finder) revokes(g *engine.GroupView) {
 		who, until := f.w.MemberName(m.ID), since.Plus(protocol.Time(m.RebalanceTimeoutMs))
 		f.add(Trouble{Kind: Waiting, Since: since, Why: "group " + g.Name, For: []protocol.MemberID{m.ID}, Until: until,
 			Text: sim.Say("{0} waits for {1} to give up {2}.", g.Name, who, f.places(parts)),
-			Ends: sim.Say("It goes on when {0} polls, or without it in {1}.", who, f.left(until))})
+			Ends: sim.Say("It goes on when {0} polls, or without it in {1}.", who, f.timeLeft(until))})
 	}
 }
 
@@ -220,7 +220,7 @@ const stuckMs = 30_000
 
 // checkStuck finds simulated consumers that have stopped polling. The polls of external clients are not visible to
 // the cluster.
-func (f *Finder) stuck(g *engine.GroupView) {
+func (f *Finder) checkStuck(g *engine.GroupView) {
 	for i := range f.members {
 		c := f.w.MemberConsumer(f.members[i].ID)
 		if c == nil || c.State() != sim.Running || f.w.Outlived(f.members[i].ID) {
@@ -237,12 +237,12 @@ func (f *Finder) stuck(g *engine.GroupView) {
 		}
 		f.add(Trouble{Kind: Stuck, Since: polled, Text: text, Why: memberWhy(g.Name, c.Name),
 			For: []protocol.MemberID{f.members[i].ID}, Until: v.PollDeadline,
-			Ends: sim.Say("It must poll within {0} (max.poll.interval.ms), or others take over.", f.left(v.PollDeadline))})
+			Ends: sim.Say("It must poll within {0} (max.poll.interval.ms), or others take over.", f.timeLeft(v.PollDeadline))})
 	}
 }
 
 // checkLag finds the partitions whose lag keeps growing.
-func (f *Finder) behind(g *engine.GroupView, parts []part) {
+func (f *Finder) checkLag(g *engine.GroupView, parts []part) {
 	var slow []protocol.TopicPartition
 	var since protocol.Time
 	// Another consumer helps only if a lagging member owns more than one partition.
@@ -250,7 +250,7 @@ func (f *Finder) behind(g *engine.GroupView, parts []part) {
 	for _, p := range parts {
 		topic, _ := f.w.Engine().Topic(p.at.Topic)
 		at, falls := f.w.FallsBehind(g.ID, topic.ID, p.at.Partition)
-		if s, _ := f.silent(&f.members[p.owner]); !falls || s != talks {
+		if s, _ := f.silenceOf(&f.members[p.owner]); !falls || s != responsive {
 			continue
 		}
 		if len(slow) == 0 || at < since {
@@ -278,7 +278,7 @@ func (f *Finder) behind(g *engine.GroupView, parts []part) {
 
 // checkIdle finds members without partitions. It reports them only if the group has more members than partitions,
 // or a subscribed topic does not exist.
-func (f *Finder) idle(g *engine.GroupView, parts []part) {
+func (f *Finder) checkIdle(g *engine.GroupView, parts []part) {
 	var who []string
 	missing := ""
 	for i := range f.members {
@@ -286,7 +286,7 @@ func (f *Finder) idle(g *engine.GroupView, parts []part) {
 		if slices.ContainsFunc(parts, func(p part) bool { return p.owner == i }) || m.AwaitingJoin || m.AwaitingSync || len(m.Target) > 0 {
 			continue
 		}
-		if s, _ := f.silent(m); s != talks {
+		if s, _ := f.silenceOf(m); s != responsive {
 			continue
 		}
 		who = append(who, f.w.MemberName(m.ID))
@@ -297,7 +297,7 @@ func (f *Finder) idle(g *engine.GroupView, parts []part) {
 	if len(who) == 0 || missing == "" && len(parts) >= len(f.members) {
 		return
 	}
-	names, one := People(who), len(who) == 1
+	names, one := MemberList(who), len(who) == 1
 	t := Trouble{Kind: Idle, Why: "group " + g.Name, Ends: sim.Say("One more consumer would be idle, too. More partitions would give them work."),
 		Since: f.since(func(h *sim.Happening) bool { return h.Event.Kind == protocol.KindAssigned && h.Group == g.Name })}
 	reason := sim.Say("{0}, {1}", sim.Count(int64(len(parts)), "partition"), sim.Count(int64(len(f.members)), "member"))

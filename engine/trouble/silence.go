@@ -10,7 +10,7 @@ import (
 type silence uint8
 
 const (
-	talks silence = iota
+	responsive silence = iota
 	crashed
 	frozen
 	unheard // an external client whose heartbeats stopped for an unknown reason
@@ -25,7 +25,7 @@ const (
 
 // MissesHeartbeats reports whether several heartbeats of a member are overdue. For a member with a short heartbeat
 // interval, this is true long before the session times out.
-func Unheard(m *engine.MemberView, now protocol.Time) bool {
+func MissesHeartbeats(m *engine.MemberView, now protocol.Time) bool {
 	// A member sends no heartbeats while it waits for a JoinGroup or SyncGroup response.
 	if m.Deadline <= 0 || m.AwaitingJoin || m.AwaitingSync {
 		return false
@@ -36,15 +36,17 @@ func Unheard(m *engine.MemberView, now protocol.Time) bool {
 	if m.HeartbeatMs > 0 {
 		most = min(most, max(hiccupMs, missedMost*int64(m.HeartbeatMs)))
 	}
-	return int64(now-heard(m)) > most
+	return int64(now-lastHeartbeat(m)) > most
 }
 
 // lastHeartbeat returns the time when the coordinator last renewed a member's session.
-func heard(m *engine.MemberView) protocol.Time { return m.Deadline - protocol.Time(m.SessionTimeoutMs) }
+func lastHeartbeat(m *engine.MemberView) protocol.Time {
+	return m.Deadline - protocol.Time(m.SessionTimeoutMs)
+}
 
 // silenceOf returns how and when a member stopped without leaving its group. For a healthy member, it returns
 // responsive.
-func (f *Finder) silent(m *engine.MemberView) (silence, protocol.Time) {
+func (f *Finder) silenceOf(m *engine.MemberView) (silence, protocol.Time) {
 	if c := f.w.MemberConsumer(m.ID); c != nil {
 		switch {
 		case f.w.Outlived(m.ID), c.State() == sim.Crashed:
@@ -52,22 +54,22 @@ func (f *Finder) silent(m *engine.MemberView) (silence, protocol.Time) {
 		case c.State() == sim.Frozen:
 			return frozen, c.Since()
 		}
-		return talks, 0
+		return responsive, 0
 	}
 	for i := range f.w.Outsiders() {
 		if f.w.Outsiders()[i].Member == m.Name {
-			return frozen, heard(m)
+			return frozen, lastHeartbeat(m)
 		}
 	}
-	if Unheard(m, f.w.Now()) {
-		return unheard, heard(m)
+	if MissesHeartbeats(m, f.w.Now()) {
+		return unheard, lastHeartbeat(m)
 	}
-	return talks, 0
+	return responsive, 0
 }
 
 // describe returns a phrase such as "c1 has crashed" for the named members. one is true if names is a single
 // member.
-func (s silence) why(names string, one bool) string {
+func (s silence) describe(names string, one bool) string {
 	switch {
 	case s == crashed && one:
 		return sim.Say("{0} has crashed", names)

@@ -24,10 +24,10 @@ func TestWhenAMemberIsSilent(t *testing.T) {
 	} {
 		const heard = 1_000_000
 		m := engine.MemberView{SessionTimeoutMs: c.session, HeartbeatMs: c.beat, Deadline: heard + protocol.Time(c.session)}
-		if trouble.Unheard(&m, heard+c.talks) || !trouble.Unheard(&m, heard+c.isUnheard) {
+		if trouble.MissesHeartbeats(&m, heard+c.talks) || !trouble.MissesHeartbeats(&m, heard+c.isUnheard) {
 			t.Errorf("%s: want the member to become silent exactly %d ms after its last heartbeat", c.name, c.isUnheard)
 		}
-		if m.AwaitingSync = true; trouble.Unheard(&m, heard+c.isUnheard) {
+		if m.AwaitingSync = true; trouble.MissesHeartbeats(&m, heard+c.isUnheard) {
 			t.Errorf("%s: the member counts as silent while it waits for a SyncGroup response", c.name)
 		}
 	}

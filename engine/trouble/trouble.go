@@ -98,9 +98,9 @@ func (f *Finder) Find(w *sim.World) []Trouble {
 		return topics < 2
 	})
 	f.several = topics > 1
-	f.cluster()
+	f.checkCluster()
 	w.Engine().Groups(func(g engine.GroupView) bool {
-		f.group(&g)
+		f.checkGroup(&g)
 		return true
 	})
 	Sort(f.found)
@@ -139,7 +139,7 @@ func (f *Finder) since(is func(h *sim.Happening) bool) protocol.Time {
 }
 
 // timeLeft formats the time that remains until a deadline.
-func (f *Finder) left(until protocol.Time) string {
+func (f *Finder) timeLeft(until protocol.Time) string {
 	return sim.Span(max(0, int64(until-f.w.Now())))
 }
 
@@ -175,7 +175,7 @@ func Places(list []protocol.TopicPartition, several bool) string {
 }
 
 // MemberList formats a list of member names, such as "c1, c2". A long list is replaced by a count.
-func People(list []string) string {
+func MemberList(list []string) string {
 	if len(list) > namesMost {
 		return sim.Count(int64(len(list)), "member")
 	}

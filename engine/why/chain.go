@@ -47,14 +47,14 @@ func (q *query) chain(h *sim.Happening, steps ...link) {
 		case l.h.What == sim.ByLine:
 			q.put('l', itoa(l.at), l.h.Text)
 		default:
-			q.told(l.h)
+			q.putCause(l.h)
 		}
 	}
 }
 
 // putCause adds an event to the answer as a cause. It skips events that have no description.
-func (q *query) told(h *sim.Happening) {
-	if text, tone := q.w.Told(h); text != "" {
+func (q *query) putCause(h *sim.Happening) {
+	if text, tone := q.w.SentenceFor(h); text != "" {
 		q.put('c', itoa(h.Event.At), itoa(int32(tone)), "{0}", text)
 	}
 }
@@ -88,14 +88,14 @@ func matches(h, o *sim.Happening, match int) bool {
 
 // findEvent returns the newest cluster event before h that has one of the given kinds. The event must share the
 // properties in match with h.
-func (q *query) event(h *sim.Happening, match int, kinds ...protocol.Kind) *sim.Happening {
+func (q *query) findEvent(h *sim.Happening, match int, kinds ...protocol.Kind) *sim.Happening {
 	return q.last(h, func(o *sim.Happening) bool {
 		return o.What == sim.ByCluster && slices.Contains(kinds, o.Event.Kind) && matches(h, o, match)
 	})
 }
 
 // findLine returns the newest script line that contains one of the names and is older than before.
-func (q *query) line(before *sim.Happening, names ...string) *sim.Happening {
+func (q *query) findLine(before *sim.Happening, names ...string) *sim.Happening {
 	return q.last(before, func(o *sim.Happening) bool {
 		return o.What == sim.ByLine && slices.ContainsFunc(strings.Fields(o.Text), func(word string) bool {
 			return slices.Contains(names, word)
@@ -125,22 +125,22 @@ func (q *query) cause(h *sim.Happening) (by *sim.Happening) {
 	case h.What == sim.ByClient:
 		by = q.causeOfFact(h)
 	case h.What == sim.Moved:
-		by = q.event(h, sameWho|sameGroup, protocol.KindAssigned, protocol.KindMemberStable)
+		by = q.findEvent(h, sameWho|sameGroup, protocol.KindAssigned, protocol.KindMemberStable)
 	case h.What == sim.Breached && h.Group != "":
 		by = q.causeOfGroupBreach(h)
 	case h.What == sim.Breached, h.What == sim.SendError:
-		by = newer(q.event(h, samePart, protocol.KindTruncated, protocol.KindLeaderChanged), q.event(h, 0, protocol.KindBrokerChanged))
-		by = newer(by, q.line(h, "link"))
+		by = newer(q.findEvent(h, samePart, protocol.KindTruncated, protocol.KindLeaderChanged), q.findEvent(h, 0, protocol.KindBrokerChanged))
+		by = newer(by, q.findLine(h, "link"))
 	}
 	if by == nil && h.Who != "" {
-		by = q.line(h, h.Who)
+		by = q.findLine(h, h.Who)
 	}
 	return by
 }
 
 func (q *query) causeOfGroupBreach(h *sim.Happening) *sim.Happening {
 	if h.Verdict == sim.Skipped {
-		return q.event(h, sameWho|sameGroup, protocol.KindAssigned, protocol.KindMemberStable)
+		return q.findEvent(h, sameWho|sameGroup, protocol.KindAssigned, protocol.KindMemberStable)
 	}
 	by := q.last(h, func(o *sim.Happening) bool {
 		switch {
@@ -165,47 +165,47 @@ func (q *query) causeOfGroupBreach(h *sim.Happening) *sim.Happening {
 func (q *query) causeOfFact(h *sim.Happening) *sim.Happening {
 	switch h.Fact {
 	case client.FactOffsetReset:
-		return newer(q.event(h, sameWho|sameGroup, protocol.KindAssigned, protocol.KindMemberStable), q.event(h, samePart, protocol.KindLogStartMoved, protocol.KindRecordsDeleted))
+		return newer(q.findEvent(h, sameWho|sameGroup, protocol.KindAssigned, protocol.KindMemberStable), q.findEvent(h, samePart, protocol.KindLogStartMoved, protocol.KindRecordsDeleted))
 	case client.FactRevoked, client.FactLost, client.FactCommitFailed, client.FactRejoining:
-		return newer(q.event(h, sameGroup, protocol.KindRebalance, protocol.KindTargetAssigned), q.event(h, sameWho|sameGroup, protocol.KindMemberRemoved, protocol.KindMemberFenced))
+		return newer(q.findEvent(h, sameGroup, protocol.KindRebalance, protocol.KindTargetAssigned), q.findEvent(h, sameWho|sameGroup, protocol.KindMemberRemoved, protocol.KindMemberFenced))
 	case client.FactFailed:
-		return q.line(h, h.Who)
+		return q.findLine(h, h.Who)
 	case client.FactTruncated:
-		return q.event(h, samePart, protocol.KindTruncated, protocol.KindLeaderChanged)
+		return q.findEvent(h, samePart, protocol.KindTruncated, protocol.KindLeaderChanged)
 	}
 	return nil
 }
 
 // membershipEvents lists the kinds of event that change a group's members.
-var comings = []protocol.Kind{protocol.KindMemberJoined, protocol.KindMemberLeft, protocol.KindMemberRemoved, protocol.KindMemberReplaced}
+var membershipEvents = []protocol.Kind{protocol.KindMemberJoined, protocol.KindMemberLeft, protocol.KindMemberRemoved, protocol.KindMemberReplaced}
 
 // causeOfEvent returns the event that caused a cluster event, according to Kafka's rules.
 func (q *query) causeOfEvent(h *sim.Happening) *sim.Happening {
 	ev := &h.Event
 	switch ev.Kind {
 	case protocol.KindMemberRemoved, protocol.KindMemberLeft, protocol.KindMemberJoined, protocol.KindMemberReplaced:
-		return q.causeOfComing(h)
+		return q.causeOfMemberChange(h)
 	case protocol.KindRebalance:
 		if c := protocol.Cause(ev.Aux); c == protocol.CauseMetadata || c == protocol.CauseLeaderRejoined || c == protocol.CauseTopics {
-			return newer(q.event(h, 0, protocol.KindPartitionsCreated, protocol.KindTopicCreated, protocol.KindTopicDeleted), q.event(h, sameGroup, protocol.KindAssigned))
+			return newer(q.findEvent(h, 0, protocol.KindPartitionsCreated, protocol.KindTopicCreated, protocol.KindTopicDeleted), q.findEvent(h, sameGroup, protocol.KindAssigned))
 		}
-		return q.event(h, sameGroup|sameWho, comings...)
+		return q.findEvent(h, sameGroup|sameWho, membershipEvents...)
 	case protocol.KindGeneration:
-		return q.event(h, sameGroup, protocol.KindRebalance)
+		return q.findEvent(h, sameGroup, protocol.KindRebalance)
 	case protocol.KindAssigned:
-		return q.event(h, sameGroup, protocol.KindGeneration, protocol.KindTargetAssigned)
+		return q.findEvent(h, sameGroup, protocol.KindGeneration, protocol.KindTargetAssigned)
 	case protocol.KindGroupEmpty:
-		return q.event(h, sameGroup, comings...)
+		return q.findEvent(h, sameGroup, membershipEvents...)
 	case protocol.KindTargetAssigned, protocol.KindAssignmentWaits:
-		return newer(q.event(h, sameGroup, comings...), q.event(h, 0, protocol.KindPartitionsCreated))
+		return newer(q.findEvent(h, sameGroup, membershipEvents...), q.findEvent(h, 0, protocol.KindPartitionsCreated))
 	case protocol.KindReconciling, protocol.KindRevoked, protocol.KindMemberStable:
-		return q.event(h, sameGroup, protocol.KindTargetAssigned)
+		return q.findEvent(h, sameGroup, protocol.KindTargetAssigned)
 	case protocol.KindMemberFenced:
-		return q.event(h, sameGroup|sameWho, protocol.KindMemberRemoved)
+		return q.findEvent(h, sameGroup|sameWho, protocol.KindMemberRemoved)
 	case protocol.KindBrokerChanged:
 		return q.causeOfBroker(h, ev.Aux)
 	case protocol.KindControllerMoved:
-		return q.event(h, 0, protocol.KindBrokerChanged)
+		return q.findEvent(h, 0, protocol.KindBrokerChanged)
 	case protocol.KindLeaderChanged:
 		if by := q.causeOfBroker(h, int64(ev.Offset)); by != nil && protocol.Election(ev.Aux) != protocol.ElectedPreferred {
 			return by
@@ -214,28 +214,28 @@ func (q *query) causeOfEvent(h *sim.Happening) *sim.Happening {
 	case protocol.KindISRChanged, protocol.KindEligibleChanged:
 		return q.causeOfBroker(h, max(ev.Aux, -ev.Aux))
 	case protocol.KindTruncated:
-		return newer(q.event(h, samePart, protocol.KindLeaderChanged), q.causeOfBroker(h, ev.Aux))
+		return newer(q.findEvent(h, samePart, protocol.KindLeaderChanged), q.causeOfBroker(h, ev.Aux))
 	case protocol.KindTxnPrepareCommit, protocol.KindTxnPrepareAbort, protocol.KindTxnCommitted, protocol.KindTxnAborted, protocol.KindTxnTimedOut, protocol.KindTxnFenced:
-		if by := q.event(h, sameAux, protocol.KindTxnBegun, protocol.KindTxnPrepareCommit, protocol.KindTxnPrepareAbort, protocol.KindTxnTimedOut, protocol.KindTxnFenced); by != nil {
+		if by := q.findEvent(h, sameAux, protocol.KindTxnBegun, protocol.KindTxnPrepareCommit, protocol.KindTxnPrepareAbort, protocol.KindTxnTimedOut, protocol.KindTxnFenced); by != nil {
 			return newer(by, q.lineOfTxn(h))
 		}
 		return q.lineOfTxn(h)
 	case protocol.KindTxnBegun:
 		return q.lineOfTxn(h)
 	case protocol.KindOffsetDropped:
-		return q.event(h, sameAux, protocol.KindTxnAborted, protocol.KindTxnPrepareAbort)
+		return q.findEvent(h, sameAux, protocol.KindTxnAborted, protocol.KindTxnPrepareAbort)
 	case protocol.KindLogStartMoved, protocol.KindLogCleaned:
-		return q.event(h, sameTopic, protocol.KindConfigAltered, protocol.KindTopicCreated)
+		return q.findEvent(h, sameTopic, protocol.KindConfigAltered, protocol.KindTopicCreated)
 	case protocol.KindDeadLetter, protocol.KindShareArchived:
 		return q.last(h, func(o *sim.Happening) bool {
 			return o.What == sim.ByClient && o.Fact == client.FactFailed && matches(h, o, sameGroup|samePart) && o.Event.Offset >= ev.Offset && o.Event.Offset < ev.End
 		})
 	case protocol.KindOffsetExpired:
-		return q.event(h, sameGroup, protocol.KindGroupEmpty)
+		return q.findEvent(h, sameGroup, protocol.KindGroupEmpty)
 	case protocol.KindThrottled:
-		return q.event(h, 0, protocol.KindQuotaAltered)
+		return q.findEvent(h, 0, protocol.KindQuotaAltered)
 	case protocol.KindDenied:
-		return q.event(h, 0, protocol.KindACLAdded, protocol.KindACLRemoved)
+		return q.findEvent(h, 0, protocol.KindACLAdded, protocol.KindACLRemoved)
 	}
 	return nil
 }
@@ -248,12 +248,12 @@ func (q *query) lineOfTxn(h *sim.Happening) *sim.Happening {
 			names = append(names, p.Name)
 		}
 	}
-	return q.line(h, names...)
+	return q.findLine(h, names...)
 }
 
 // causeOfMemberChange returns the event or script line that made a member join or leave its group.
-func (q *query) causeOfComing(h *sim.Happening) *sim.Happening {
-	return newer(q.line(h, h.Who), q.last(h, func(o *sim.Happening) bool {
+func (q *query) causeOfMemberChange(h *sim.Happening) *sim.Happening {
+	return newer(q.findLine(h, h.Who), q.last(h, func(o *sim.Happening) bool {
 		if o.Who != h.Who || o.Group != h.Group {
 			return false
 		}

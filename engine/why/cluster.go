@@ -6,7 +6,7 @@ import (
 	"partita/engine/sim"
 )
 
-func (q *query) topic(name string) {
+func (q *query) explainTopic(name string) {
 	t, ok := q.e.Topic(name)
 	if !ok {
 		q.bad = sim.Say("there is no {0} {1} now", sim.Say("topic"), name)
@@ -33,7 +33,7 @@ func (q *query) topic(name string) {
 	}
 }
 
-func (q *query) producer(name string) {
+func (q *query) explainProducer(name string) {
 	p := q.w.Producer(name)
 	if p == nil {
 		q.bad = sim.Say("there is no {0} {1} now", sim.Say("producer"), name)
@@ -65,13 +65,13 @@ func (q *query) producer(name string) {
 	if cfg.TransactionalID != "" {
 		q.put('f', "transaction", v.State.String())
 	}
-	if h := newer(q.last(nil, func(o *sim.Happening) bool { return o.Who == name && o.What != sim.ByLine }), q.line(nil, name)); h != nil {
+	if h := newer(q.last(nil, func(o *sim.Happening) bool { return o.Who == name && o.What != sim.ByLine }), q.findLine(nil, name)); h != nil {
 		q.put('h', "How did it come to this?")
 		q.chain(h)
 	}
 }
 
-func (q *query) broker(id int32) {
+func (q *query) explainBroker(id int32) {
 	var b *engine.BrokerView
 	brokers := q.e.Brokers(nil)
 	for i := range brokers {
@@ -85,7 +85,7 @@ func (q *query) broker(id int32) {
 	}
 	q.put('t', "broker {0}", itoa(id))
 	if b.State == engine.BrokerDown {
-		q.heirs(q.last(nil, func(h *sim.Happening) bool { return stops(h) && h.Group == "" && h.Event.Aux == int64(id) }))
+		q.explainTakeover(q.last(nil, func(h *sim.Happening) bool { return isStop(h) && h.Group == "" && h.Event.Aux == int64(id) }))
 	}
 	q.put('h', "What is it now, and why?")
 	switch {
@@ -134,7 +134,7 @@ func (q *query) broker(id int32) {
 }
 
 // explainNote explains the event behind note n. A note is a numbered sentence that was shown to the user.
-func (q *query) note(n int64) {
+func (q *query) explainNote(n int64) {
 	h := q.last(nil, func(o *sim.Happening) bool { return o.Note == n })
 	if h == nil {
 		q.bad = sim.Say("this happened before what is remembered")
@@ -142,22 +142,22 @@ func (q *query) note(n int64) {
 	}
 	q.put('t', "What led to this?")
 	before := len(q.out)
-	if q.heirs(q.stopped(h)); len(q.out) > before {
+	if q.explainTakeover(q.findStop(h)); len(q.out) > before {
 		q.put('h', "How did it come to this?")
 	}
 	q.chain(h)
-	q.explain(h)
+	q.putRelated(h)
 }
 
 // putRelated writes the settings that are relevant to an event, and suggests follow-up questions.
-func (q *query) explain(h *sim.Happening) {
+func (q *query) putRelated(h *sim.Happening) {
 	ev := &h.Event
 	name := q.e.TopicName(ev.Topic)
 	switch {
 	case h.What == sim.Breached:
 		for i := range q.w.Breaches() {
 			if b := &q.w.Breaches()[i]; b.At == ev.At && b.Group == h.Group && b.Topic == ev.Topic && b.Partition == ev.Partition && b.Verdict == h.Verdict {
-				q.permitted(b)
+				q.explainBreachSetting(b)
 				break
 			}
 		}
@@ -179,7 +179,7 @@ func (q *query) explain(h *sim.Happening) {
 		q.brokerSettings(0, "group.initial.rebalance.delay.ms")
 	}
 	if name != "" && h.What != sim.ByCluster || ev.Kind == protocol.KindLeaderChanged || ev.Kind == protocol.KindISRChanged || ev.Kind == protocol.KindEligibleChanged {
-		at := q.partOf(ev.Topic, ev.Partition)
+		at := q.partitionName(ev.Topic, ev.Partition)
 		q.put('o', Question("partition", at), "{0}", at)
 	}
 	if h.Group != "" {

@@ -18,7 +18,7 @@ func (q *query) failure(p place, o protocol.Offset, group string) *sim.Failure {
 }
 
 // explainFailure explains how a group's consumer handles a record that it cannot process.
-func (q *query) failed(f *sim.Failure, group string) {
+func (q *query) explainFailure(f *sim.Failure, group string) {
 	switch f.Remedy {
 	case client.RemedyRetry:
 		if f.Shared {
@@ -40,7 +40,7 @@ func (q *query) failed(f *sim.Failure, group string) {
 }
 
 // explainDeadLetter explains whether and where a share group wrote a dead letter for a record that it gave up on.
-func (q *query) letter(f *sim.Failure, group string) {
+func (q *query) explainDeadLetter(f *sim.Failure, group string) {
 	switch f.Fate {
 	case 0:
 		return
@@ -59,7 +59,7 @@ func (q *query) letter(f *sim.Failure, group string) {
 }
 
 // explainBlocked explains each record that blocks a consumer because processing it keeps failing.
-func (q *query) fails(c *sim.Consumer) {
+func (q *query) explainBlocked(c *sim.Consumer) {
 	view := c.View()
 	for i := range view.Partitions {
 		v := &view.Partitions[i]
@@ -69,7 +69,7 @@ func (q *query) fails(c *sim.Consumer) {
 			}
 			at := protocol.TopicPartition{Topic: v.Topic, Partition: v.Partition}.String()
 			q.put('h', "Why does it not get past offset {0} of {1}?", itoa(f.Offset), at)
-			q.failed(&f, c.Group)
+			q.explainFailure(&f, c.Group)
 			q.consumerSettings(c, "on.error", "on.error.topic", "on.error.backoff.ms")
 			q.put('o', Question("record", at, itoa(f.Offset)), "record {0} of {1}", itoa(f.Offset), at)
 		}

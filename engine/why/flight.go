@@ -11,7 +11,7 @@ import (
 // explainFlight explains records in transit: a producer's batch, a fetch response to a consumer, or a fetch
 // response to a follower. The question identifies the flight by its client or follower and by its send and arrival
 // times in ms, because nothing is stored after arrival.
-func (q *query) flight(kind, who string, p place, sent, due protocol.Time) {
+func (q *query) explainFlight(kind, who string, p place, sent, due protocol.Time) {
 	if q.bad != "" {
 		return
 	}
@@ -21,14 +21,14 @@ func (q *query) flight(kind, who string, p place, sent, due protocol.Time) {
 	switch kind {
 	case "produce", "fetch":
 		q.w.Flights(func(f *sim.Flight) {
-			if !underway && f.Topic == p.id && f.Partition == p.Partition && near(f.Sent, sent) && (f.Consumer == nil) == (kind == "produce") && carrier(f) == who {
+			if !underway && f.Topic == p.id && f.Partition == p.Partition && nearlyEqual(f.Sent, sent) && (f.Consumer == nil) == (kind == "produce") && clientName(f) == who {
 				underway, sent, due = true, f.Sent, f.Arrives
-				q.carried(p, f)
+				q.describeFlight(p, f)
 			}
 		})
 	case "replica":
 		for _, r := range q.e.Replicas(p.id, p.Partition, nil) {
-			if r.Coming > 0 && near(r.Sent, sent) && itoa(r.Broker) == who {
+			if r.Coming > 0 && nearlyEqual(r.Sent, sent) && itoa(r.Broker) == who {
 				underway, sent, due = true, r.Sent, r.Due
 				q.put('n', "Records: {0}, from offset {1} on. The partition leader, broker {2}, sent them to its follower, broker {3}, in answer to a fetch.", itoa(r.Coming), itoa(r.LEO), itoa(r.From), itoa(r.Broker))
 			}
@@ -41,12 +41,12 @@ func (q *query) flight(kind, who string, p place, sent, due protocol.Time) {
 		q.put('n', "It is not on its way any more: it has arrived, or it was lost.")
 	}
 	q.put('h', "Since when, and when does it arrive?")
-	q.travel(sent, due)
+	q.putTravelTime(sent, due)
 	switch kind {
 	case "produce":
-		q.afterProduce(p, who)
+		q.explainProduce(p, who)
 	case "fetch":
-		q.afterFetch(p, who)
+		q.explainFetch(p, who)
 	default:
 		q.put('h', "What does it wait for?")
 		q.put('n', "Only for the way between the two brokers. The high watermark may move one fetch later: the partition leader learns from it what the follower has.")
@@ -58,10 +58,10 @@ func (q *query) flight(kind, who string, p place, sent, due protocol.Time) {
 }
 
 // nearlyEqual reports whether two times differ by at most 1 ms. Times taken from the picture are not more precise.
-func near(a, b protocol.Time) bool { return a-b <= 1 && b-a <= 1 }
+func nearlyEqual(a, b protocol.Time) bool { return a-b <= 1 && b-a <= 1 }
 
 // clientName returns the name of the consumer or producer that receives or sends a flight.
-func carrier(f *sim.Flight) string {
+func clientName(f *sim.Flight) string {
 	switch {
 	case f.Consumer != nil:
 		return f.Consumer.Name
@@ -72,7 +72,7 @@ func carrier(f *sim.Flight) string {
 }
 
 // putTravelTime writes when a message was sent and when it arrives.
-func (q *query) travel(sent, due protocol.Time) {
+func (q *query) putTravelTime(sent, due protocol.Time) {
 	if left := due - q.w.Now(); left > 0 {
 		q.put('=', "left at {0} + {1} ms on the way = {2} ms: {3} ms from now", itoa(sent), itoa(due-sent), itoa(due), itoa(left))
 	} else {
@@ -81,24 +81,24 @@ func (q *query) travel(sent, due protocol.Time) {
 }
 
 // describeFlight describes the records in transit between a client and a broker.
-func (q *query) carried(p place, f *sim.Flight) {
+func (q *query) describeFlight(p place, f *sim.Flight) {
 	records, broker := itoa(f.Records), itoa(f.Broker)
 	if f.Consumer != nil {
 		q.put('n', "Records: {0}, from offset {1} on. Broker {2} sent them to {3} in answer to a fetch.", records, itoa(f.Offset), broker, f.Consumer.Name)
 	} else {
-		q.put('n', "Records: {0}, in a batch that {1} sent to broker {2}. They have no offset yet: the partition leader gives it.", records, carrier(f), broker)
+		q.put('n', "Records: {0}, in a batch that {1} sent to broker {2}. They have no offset yet: the partition leader gives it.", records, clientName(f), broker)
 		if f.Broker != p.v.Leader {
 			q.put('n', "Broker {0} does not lead the partition any more: it will refuse the batch, and the producer asks anew who does and sends again.", broker)
 		}
 	}
 	if f.Key != nil {
-		q.put('f', "key", shown(f.Key))
+		q.put('f', "key", displayText(f.Key))
 	}
 }
 
 // explainProduce explains when the broker acknowledges a batch in transit, and which script line produced the
 // batch.
-func (q *query) afterProduce(p place, who string) {
+func (q *query) explainProduce(p place, who string) {
 	q.put('h', "What does it wait for?")
 	by := q.w.Producer(who)
 	acks := int16(-1)
@@ -124,11 +124,11 @@ func (q *query) afterProduce(p place, who string) {
 		q.producerSettings(by, "acks", "linger.ms", "batch.size", "max.in.flight.requests.per.connection", "request.timeout.ms")
 		q.put('o', Question("producer", who), "producer {0}", who)
 	}
-	q.origin(p, int64(q.w.Now()), who)
+	q.explainOrigin(p, int64(q.w.Now()), who)
 }
 
 // explainFetch explains what a consumer does with a fetch response after it arrives.
-func (q *query) afterFetch(p place, who string) {
+func (q *query) explainFetch(p place, who string) {
 	q.put('h', "What does it wait for?")
 	q.put('n', "Only for the way. Then the consumer holds the records, and each poll gives its application max.poll.records of them at most.")
 	c := q.w.Consumer(who)
@@ -138,21 +138,21 @@ func (q *query) afterFetch(p place, who string) {
 	q.consumerSettings(c, "fetch.min.bytes", "fetch.max.wait.ms", "max.partition.fetch.bytes", "max.poll.records", "isolation.level")
 	q.put('o', Question("member", c.Group, who), "member {0}", who)
 	q.put('o', Question("place", c.Group, p.String()), "{0} in {1}", c.Group, p.String())
-	if h := q.line(nil, who); h != nil {
+	if h := q.findLine(nil, who); h != nil {
 		q.put('h', "How did it come to this?")
 		q.chain(h)
 	}
 }
 
 // explainExchange explains a member's request to its group coordinator, or the response if reply is true.
-func (q *query) exchange(group, client, what string, sent protocol.Time, reply bool) {
+func (q *query) explainExchange(group, client, what string, sent protocol.Time, reply bool) {
 	list := q.w.Exchanges()
 	i := lists.Index(len(list), func(i int) bool {
 		x := &list[i]
 		return x.Group == group && x.Client == client && x.What == what && x.Sent == sent && x.Reply == reply
 	})
 	g, ok := q.e.Group(group)
-	name, settings := request(what)
+	name, settings := classicRequest(what)
 	if (!ok || name == "") && q.bad == "" {
 		q.bad = sim.Say("there is no {0} in a group called {1} now", sim.Quote(what), sim.Quote(group))
 	}
@@ -160,9 +160,9 @@ func (q *query) exchange(group, client, what string, sent protocol.Time, reply b
 		return
 	}
 	switch {
-	case g.Kind == protocol.GroupConsumer && slices.Contains(beats, what):
+	case g.Kind == protocol.GroupConsumer && slices.Contains(heartbeatRequests, what):
 		name = "ConsumerGroupHeartbeat"
-	case g.Kind == protocol.GroupShare && slices.Contains(beats, what):
+	case g.Kind == protocol.GroupShare && slices.Contains(heartbeatRequests, what):
 		name = "ShareGroupHeartbeat"
 	}
 	if reply {
@@ -177,14 +177,14 @@ func (q *query) exchange(group, client, what string, sent protocol.Time, reply b
 	}
 	x := &list[i]
 	q.put('h', "What is it for?")
-	q.purpose(what, g.Kind == protocol.GroupClassic)
+	q.explainPurpose(what, g.Kind == protocol.GroupClassic)
 	q.put('h', "Since when, and when does it arrive?")
 	switch {
 	case x.Due < x.Sent:
 		q.put('=', "left at {0} ms", itoa(sent))
 		q.put('n', "It was lost on the way: whoever sent it waits for request.timeout.ms, and then sends it again.")
 	default:
-		q.travel(sent, x.Due)
+		q.putTravelTime(sent, x.Due)
 	}
 	if x.Code != protocol.None {
 		q.put('n', "The coordinator, broker {0}, answered {1}.", itoa(x.Broker), x.Code.String())
@@ -208,19 +208,19 @@ func (q *query) exchange(group, client, what string, sent protocol.Time, reply b
 
 // lineBefore returns the newest script line that contains name and ran at or before the time at.
 func (q *query) lineBefore(name string, at protocol.Time) *sim.Happening {
-	h := q.line(nil, name)
+	h := q.findLine(nil, name)
 	for h != nil && h.Event.At > at {
-		h = q.line(h, name)
+		h = q.findLine(h, name)
 	}
 	return h
 }
 
 // heartbeatRequests lists the requests that consumer groups (KIP-848) and share groups send as heartbeats.
-var beats = []string{"join", "heartbeat", "leave"}
+var heartbeatRequests = []string{"join", "heartbeat", "leave"}
 
 // classicRequest returns Kafka's name for a request of the classic group protocol, and the settings that affect
 // the request.
-func request(what string) (name string, settings []string) {
+func classicRequest(what string) (name string, settings []string) {
 	switch what {
 	case "join":
 		return "JoinGroup", []string{"max.poll.interval.ms", "session.timeout.ms", "partition.assignment.strategy", "group.instance.id"}
@@ -239,7 +239,7 @@ func request(what string) (name string, settings []string) {
 }
 
 // explainPurpose explains the purpose of a request to the group coordinator.
-func (q *query) purpose(what string, classic bool) {
+func (q *query) explainPurpose(what string, classic bool) {
 	switch what {
 	case "join":
 		if classic {

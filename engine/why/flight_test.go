@@ -19,7 +19,7 @@ advance 20s`
 
 // awaitFlight advances time until a produce request (or else a fetch response) is in transit, and returns the
 // question about it.
-func flying(t *testing.T, w *sim.World, run func(string), produce bool) (question string) {
+func awaitFlight(t *testing.T, w *sim.World, run func(string), produce bool) (question string) {
 	t.Helper()
 	for range 200 {
 		w.Flights(func(f *sim.Flight) {
@@ -44,7 +44,7 @@ func ms(at protocol.Time) string { return strconv.FormatInt(int64(at), 10) }
 
 func TestWhyFlights(t *testing.T) {
 	w, run := world(t, slow)
-	question := flying(t, w, run, true)
+	question := awaitFlight(t, w, run, true)
 	at := strings.Fields(question)
 	sent, _ := strconv.Atoi(at[4])
 	due, _ := strconv.Atoi(at[5])
@@ -55,7 +55,7 @@ func TestWhyFlights(t *testing.T) {
 	run("advance 1s")
 	inOrder(t, answerTo(t, w, question), "It is not on its way any more: it has arrived, or it was lost.", "left at "+at[4]+" + "+strconv.Itoa(due-sent)+" ms on the way = "+at[5]+" ms\n")
 
-	question = flying(t, w, run, false)
+	question = awaitFlight(t, w, run, false)
 	inOrder(t, answerTo(t, w, question), "Records: 1, from offset ", "left at "+strings.Fields(question)[4], "Only for the way. Then the consumer holds the records",
 		"setting max.poll.records=500", "at 0 ms › consumer add c1")
 
@@ -75,7 +75,7 @@ func TestWhyFlights(t *testing.T) {
 	}
 	inOrder(t, answerTo(t, w, replica), "records on their way, orders-0", "Records: 1, from offset ", "Only for the way between the two brokers.", "setting replica.fetch.wait.max.ms=500")
 	run("producer set p1 acks=0")
-	inOrder(t, answerTo(t, w, flying(t, w, run, true)), "Only for the way. With acks=0 the producer waits for no answer")
+	inOrder(t, answerTo(t, w, awaitFlight(t, w, run, true)), "Only for the way. With acks=0 the producer waits for no answer")
 }
 
 // TestWhyExchanges checks that Why explains every recorded request and response between members and their

@@ -12,9 +12,9 @@ import (
 
 // findStop searches the chain of causes of h for the event that stopped a member or a broker. It returns nil if
 // the chain has no such event.
-func (q *query) stopped(h *sim.Happening) (by *sim.Happening) {
+func (q *query) findStop(h *sim.Happening) (by *sim.Happening) {
 	for n := 0; h != nil && n < linksMost; n++ {
-		if stops(h) && (by == nil || by.Who == h.Who) {
+		if isStop(h) && (by == nil || by.Who == h.Who) {
 			by = h // prefer the crash to the member's later removal
 		}
 		h = q.cause(h)
@@ -24,10 +24,10 @@ func (q *query) stopped(h *sim.Happening) (by *sim.Happening) {
 
 // lastStop returns the event that most recently stopped a member, or nil.
 func (q *query) lastStop(group, name string) *sim.Happening {
-	return q.stopped(q.last(nil, func(h *sim.Happening) bool { return h.Group == group && h.Who == name && stops(h) }))
+	return q.findStop(q.last(nil, func(h *sim.Happening) bool { return h.Group == group && h.Who == name && isStop(h) }))
 }
 
-func stops(h *sim.Happening) bool {
+func isStop(h *sim.Happening) bool {
 	switch h.What {
 	case sim.Crash, sim.Freeze:
 		return true
@@ -39,17 +39,17 @@ func stops(h *sim.Happening) bool {
 }
 
 // successor is a member or broker that took over partitions from a stopped member or broker.
-type heir struct {
+type successor struct {
 	name  string
 	after protocol.Time // time from the stop until the last partition moved
 	parts string
 }
 
 // addTakeover records that the successor called name took over a partition, and returns the updated list.
-func inherit(list []heir, name string, after protocol.Time, part string) []heir {
+func addTakeover(list []successor, name string, after protocol.Time, part string) []successor {
 	i := lists.Index(len(list), func(i int) bool { return list[i].name == name })
 	if i < 0 {
-		return append(list, heir{name: name, after: after, parts: part})
+		return append(list, successor{name: name, after: after, parts: part})
 	}
 	list[i].parts += ", " + part
 	list[i].after = max(list[i].after, after)
@@ -57,17 +57,17 @@ func inherit(list []heir, name string, after protocol.Time, part string) []heir 
 }
 
 // explainTakeover explains which members or brokers took over the partitions after the event stop.
-func (q *query) heirs(stop *sim.Happening) {
+func (q *query) explainTakeover(stop *sim.Happening) {
 	switch {
 	case stop == nil:
 	case stop.Group != "":
-		q.heirsOfMember(stop)
+		q.explainMemberTakeover(stop)
 	case stop.What == sim.ByCluster:
-		q.heirsOfBroker(stop)
+		q.explainBrokerTakeover(stop)
 	}
 }
 
-func (q *query) heirsOfMember(stop *sim.Happening) {
+func (q *query) explainMemberTakeover(stop *sim.Happening) {
 	eras := q.w.Eras(stop.Group)
 	next := 0 // index of the first generation after the stop
 	for next < len(eras) && eras[next].At <= stop.Event.At {
@@ -76,7 +76,7 @@ func (q *query) heirsOfMember(stop *sim.Happening) {
 	if next == 0 {
 		return
 	}
-	var list []heir
+	var list []successor
 	var moves []*sim.Happening
 	waiting := ""
 	for _, o := range eras[next-1].Owners {
@@ -88,10 +88,10 @@ func (q *query) heirsOfMember(stop *sim.Happening) {
 			waiting += ", " + o.TopicPartition.String()
 			continue
 		}
-		if h := q.moved(stop, name, o.TopicPartition); h != nil {
+		if h := q.findMove(stop, name, o.TopicPartition); h != nil {
 			at, moves = h.Event.At, append(moves, h)
 		}
-		list = inherit(list, name, at-stop.Event.At, o.TopicPartition.String())
+		list = addTakeover(list, name, at-stop.Event.At, o.TopicPartition.String())
 	}
 	if list == nil && waiting == "" {
 		return // the member had no partitions
@@ -105,10 +105,10 @@ func (q *query) heirsOfMember(stop *sim.Happening) {
 		}
 	}
 	if waiting != "" {
-		q.unread(stop, waiting[2:])
+		q.explainUnread(stop, waiting[2:])
 	}
 	for _, h := range moves[:min(len(moves), movesMost)] {
-		q.told(h)
+		q.putCause(h)
 	}
 }
 
@@ -129,10 +129,10 @@ func nextOwner(w *sim.World, eras []sim.Era, was sim.Owner) (name string, at pro
 
 // findMove returns the first event after stop in which the new owner of a partition reported its start offset. It
 // returns nil if the owner reported none.
-func (q *query) moved(stop *sim.Happening, name string, tp protocol.TopicPartition) (by *sim.Happening) {
+func (q *query) findMove(stop *sim.Happening, name string, tp protocol.TopicPartition) (by *sim.Happening) {
 	list := q.w.Happenings()
 	for i := len(list) - 1; i >= 0 && list[i].Seq > stop.Seq; i-- {
-		if h := &list[i]; h.What == sim.Moved && h.Who == name && h.Group == stop.Group && q.partOf(h.Event.Topic, h.Event.Partition) == tp.String() {
+		if h := &list[i]; h.What == sim.Moved && h.Who == name && h.Group == stop.Group && q.partitionName(h.Event.Topic, h.Event.Partition) == tp.String() {
 			by = h
 		}
 	}
@@ -140,7 +140,7 @@ func (q *query) moved(stop *sim.Happening, name string, tp protocol.TopicPartiti
 }
 
 // explainUnread explains why no member has taken over the partitions of a stopped member yet.
-func (q *query) unread(stop *sim.Happening, parts string) {
+func (q *query) explainUnread(stop *sim.Happening, parts string) {
 	g, _ := q.e.Group(stop.Group)
 	members := q.e.Members(g.ID, nil)
 	i := lists.Index(len(members), func(i int) bool { return q.w.MemberName(members[i].ID) == stop.Who })
@@ -154,8 +154,8 @@ func (q *query) unread(stop *sim.Happening, parts string) {
 	}
 }
 
-func (q *query) heirsOfBroker(stop *sim.Happening) {
-	var list []heir
+func (q *query) explainBrokerTakeover(stop *sim.Happening) {
+	var list []successor
 	without := ""
 	happened := q.w.Happenings()
 	for i := range happened {
@@ -164,12 +164,12 @@ func (q *query) heirsOfBroker(stop *sim.Happening) {
 		switch {
 		case h.Seq < stop.Seq || h.What != sim.ByCluster || ev.Kind != protocol.KindLeaderChanged || int64(ev.Offset) != stop.Event.Aux:
 		case ev.End < 0:
-			without += ", " + q.partOf(ev.Topic, ev.Partition)
+			without += ", " + q.partitionName(ev.Topic, ev.Partition)
 		default:
-			list = inherit(list, itoa(ev.End), ev.At-stop.Event.At, q.partOf(ev.Topic, ev.Partition))
+			list = addTakeover(list, itoa(ev.End), ev.At-stop.Event.At, q.partitionName(ev.Topic, ev.Partition))
 		}
 	}
-	waits := list == nil && without == "" && q.leads(int32(stop.Event.Aux))
+	waits := list == nil && without == "" && q.leadsPartition(int32(stop.Event.Aux))
 	if list == nil && without == "" && !waits {
 		return // the broker led no partitions
 	}
@@ -186,7 +186,7 @@ func (q *query) heirsOfBroker(stop *sim.Happening) {
 }
 
 // leadsPartition reports whether a broker leads any partition of a non-internal topic.
-func (q *query) leads(broker int32) (yes bool) {
+func (q *query) leadsPartition(broker int32) (yes bool) {
 	q.e.Topics(func(t engine.TopicView) bool {
 		for p := range protocol.Partition(t.Partitions) {
 			v, _ := q.e.Partition(t.ID, p)

@@ -10,7 +10,7 @@ import (
 )
 
 // explainGroup explains a group's state, coordinator, generation and lag, and the events that led to them.
-func (q *query) group(name string) {
+func (q *query) explainGroup(name string) {
 	g, ok := q.e.Group(name)
 	if !ok {
 		q.bad = sim.Say("there is no {0} {1} now", sim.Say("group"), name)
@@ -26,7 +26,7 @@ func (q *query) group(name string) {
 		at := protocol.CoordinatorPartition(name, topic.Partitions)
 		q.put('=', "abs({0}.hashCode() = {1}) % {2} = {3}", `"`+name+`"`, itoa(hash), itoa(topic.Partitions), itoa(at))
 		if v, ok := q.e.Partition(topic.ID, protocol.Partition(at)); ok && v.Leader >= 0 {
-			q.put('n', "The partition leader of {0} is its coordinator: broker {1}.", q.partOf(topic.ID, protocol.Partition(at)), itoa(v.Leader))
+			q.put('n', "The partition leader of {0} is its coordinator: broker {1}.", q.partitionName(topic.ID, protocol.Partition(at)), itoa(v.Leader))
 			q.put('o', Question("broker", itoa(v.Leader)), "broker {0}", itoa(v.Leader))
 		}
 	}
@@ -72,7 +72,7 @@ func (q *query) group(name string) {
 
 // explainMember explains a member's assignment and state. It also handles a consumer that is no longer in the
 // group.
-func (q *query) member(group, name string) {
+func (q *query) explainMember(group, name string) {
 	g, known := q.e.Group(group)
 	var m *engine.MemberView
 	members := q.e.Members(g.ID, nil)
@@ -89,21 +89,21 @@ func (q *query) member(group, name string) {
 	q.put('t', "member {0}", name)
 	silent := c != nil && (c.State() == sim.Crashed || c.State() == sim.Frozen)
 	if m == nil || silent {
-		q.heirs(q.lastStop(group, name))
+		q.explainTakeover(q.lastStop(group, name))
 	}
 	if m == nil {
 		q.put('h', "Why is it not in the group?")
 		if cfg := c.Config(); cfg.Assigned != nil {
 			q.put('n', "It never asked to join: it chose its partitions by hand, with assign(). So it needs no heartbeats, nothing is taken from it or given to others when it ends, and it may commit only while the group has no members.")
 		} else {
-			q.outside(c)
+			q.explainNonMember(c)
 		}
 	} else {
-		q.share(&g, members, m, silent)
-		q.clocks(g.Kind, m, c)
+		q.explainAssignment(&g, members, m, silent)
+		q.explainDeadlines(g.Kind, m, c)
 	}
 	if c != nil {
-		q.fails(c)
+		q.explainBlocked(c)
 	}
 	switch {
 	case c == nil:
@@ -118,7 +118,7 @@ func (q *query) member(group, name string) {
 		return o.Who == name && o.Group == group && o.What != sim.ByLine && o.What != sim.Breached && (m != nil || o.What != sim.ByCluster || o.Event.Kind != protocol.KindRebalance)
 	})
 	if h == nil {
-		h = q.line(nil, name)
+		h = q.findLine(nil, name)
 	}
 	if h != nil {
 		q.put('h', "How did it come to this?")
@@ -127,7 +127,7 @@ func (q *query) member(group, name string) {
 }
 
 // explainNonMember explains why a simulated consumer is not a member of its group.
-func (q *query) outside(c *sim.Consumer) {
+func (q *query) explainNonMember(c *sim.Consumer) {
 	view := c.View()
 	switch s := c.State(); {
 	case s == sim.Crashed:
@@ -153,7 +153,7 @@ func (q *query) outside(c *sim.Consumer) {
 
 // explainAssignment explains how the assignor computed one member's partitions, or why the member has none. silent
 // means that the member has crashed or frozen and will not rejoin.
-func (q *query) share(g *engine.GroupView, members []engine.MemberView, m *engine.MemberView, silent bool) {
+func (q *query) explainAssignment(g *engine.GroupView, members []engine.MemberView, m *engine.MemberView, silent bool) {
 	own, total := 0, 0
 	list := ""
 	var topics []string
@@ -220,7 +220,7 @@ func (q *query) share(g *engine.GroupView, members []engine.MemberView, m *engin
 	case g.Kind == protocol.GroupClassic && assignor == "range":
 		for _, name := range topics {
 			t, _ := q.e.Topic(name)
-			q.rangeShare(name, t.Partitions, rank, n, m)
+			q.explainRange(name, t.Partitions, rank, n, m)
 		}
 		q.put('n', "range divides each topic by itself: members in the order of their ids get one run each, and the first ones the remainder. With several topics the first members get more of all.")
 	case assignor == "roundrobin":
@@ -254,7 +254,7 @@ func (q *query) explainShare(partitions, n int, shared bool) {
 }
 
 // explainRange explains how the range assignor splits one topic, and which partitions the member gets.
-func (q *query) rangeShare(topic string, partitions int32, rank, n int, m *engine.MemberView) {
+func (q *query) explainRange(topic string, partitions int32, rank, n int, m *engine.MemberView) {
 	each, extra := int(partitions)/n, int(partitions)%n
 	first := rank*each + min(rank, extra)
 	count := each
@@ -306,7 +306,7 @@ func sessionSetting(kind protocol.GroupKind, modern bool) string {
 }
 
 // explainDeadlines explains a member's two deadlines: the session timeout and max.poll.interval.ms.
-func (q *query) clocks(kind protocol.GroupKind, m *engine.MemberView, c *sim.Consumer) {
+func (q *query) explainDeadlines(kind protocol.GroupKind, m *engine.MemberView, c *sim.Consumer) {
 	now := q.w.Now()
 	if m.Deadline > 0 && !m.AwaitingJoin {
 		q.put('h', "When would the coordinator give up on it?")

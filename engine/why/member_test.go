@@ -20,7 +20,7 @@ func TestShareOfNoPartitions(t *testing.T) {
 		t.Fatal(code)
 	}
 	q := &query{w: w, e: w.Engine()}
-	q.rangeShare("orders", 1, 1, 2, &m)
+	q.explainRange("orders", 1, 1, 2, &m)
 	if text := Text(string(q.out)); !strings.Contains(text, "so it gets none") || strings.Contains(text, "It has others now") {
 		t.Errorf("want an answer that says the member gets no partition of the topic, got:\n%s", text)
 	}

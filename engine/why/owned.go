@@ -8,7 +8,7 @@ import (
 
 // explainOwnership explains which member owned a partition in one generation or epoch of a group. It also explains
 // why the partition moved and why reading paused.
-func (q *query) owned(group string, p place, epoch int32) {
+func (q *query) explainOwnership(group string, p place, epoch int32) {
 	if q.bad != "" {
 		return
 	}
@@ -47,7 +47,7 @@ func (q *query) owned(group string, p place, epoch int32) {
 	case now == nil:
 		q.put('n', "Nobody yet: the old owner had to give it up first. The new one gets it in the next step (KIP-429, KIP-848).")
 	default:
-		q.had(now, before)
+		q.explainOwnerChange(now, before)
 	}
 	if now != nil && now.Paused > 0 {
 		q.put('h', "Why was it paused?")
@@ -80,7 +80,7 @@ func (q *query) owned(group string, p place, epoch int32) {
 }
 
 // explainOwnerChange names the owner of a partition, and the previous owner if the partition moved.
-func (q *query) had(now *sim.Owner, before string) {
+func (q *query) explainOwnerChange(now *sim.Owner, before string) {
 	who := q.w.MemberName(now.Member)
 	q.put('n', "{0} had it.", who)
 	switch {

@@ -7,24 +7,24 @@ import (
 )
 
 // explainPartition explains a partition. If of is "hw", "leo", "lso" or "start", it explains only that offset.
-func (q *query) partition(p place, of string) {
+func (q *query) explainPartition(p place, of string) {
 	switch of {
 	case "hw":
 		q.put('t', "{0}, high watermark {1}", p.String(), itoa(p.v.HighWatermark))
-		q.watermark(p)
+		q.explainWatermark(p)
 	case "leo":
 		q.put('t', "{0}, log end offset {1}", p.String(), itoa(p.v.LogEnd))
-		q.logEnd(p)
+		q.explainLogEnd(p)
 	case "lso":
 		q.put('t', "{0}, last stable offset {1}", p.String(), itoa(p.v.LastStable))
-		q.lastStable(p)
+		q.explainLastStable(p)
 	case "start":
 		q.put('t', "{0}, log start offset {1}", p.String(), itoa(p.v.LogStart))
-		q.logStart(p)
+		q.explainLogStart(p)
 	default:
 		q.put('t', "{0}", p.String())
-		q.leader(p)
-		q.watermark(p)
+		q.explainLeader(p)
+		q.explainWatermark(p)
 		for _, one := range []struct {
 			name, text string
 			at         protocol.Offset
@@ -41,7 +41,7 @@ func (q *query) partition(p place, of string) {
 }
 
 // explainLeader explains which broker leads a partition, and why.
-func (q *query) leader(p place) {
+func (q *query) explainLeader(p place) {
 	q.put('h', "Who leads it, and why?")
 	if p.v.Leader < 0 {
 		q.put('n', "Nobody: no replica that may lead is up. Nothing can be written or read.")
@@ -50,13 +50,13 @@ func (q *query) leader(p place) {
 		q.put('n', "Broker {0}, since leader epoch {1}.", itoa(p.v.Leader), itoa(p.v.LeaderEpoch))
 		q.put('o', Question("broker", itoa(p.v.Leader)), "broker {0}", itoa(p.v.Leader))
 	}
-	q.eligible(p)
-	q.newest(p, protocol.KindLeaderChanged)
+	q.explainEligible(p)
+	q.explainLatestEvent(p, protocol.KindLeaderChanged)
 }
 
 // explainEligible lists the eligible leader replicas, which can become the leader although they are not in the
 // ISR.
-func (q *query) eligible(p place) {
+func (q *query) explainEligible(p place) {
 	list := ""
 	for _, r := range q.e.Replicas(p.id, p.Partition, nil) {
 		if r.Eligible {
@@ -71,7 +71,7 @@ func (q *query) eligible(p place) {
 
 // explainWatermark explains the high watermark as the minimum log end offset in the ISR, and lists each replica's
 // offset.
-func (q *query) watermark(p place) {
+func (q *query) explainWatermark(p place) {
 	replicas := q.e.Replicas(p.id, p.Partition, nil)
 	least, list, out := protocol.Offset(-1), "", ""
 	for i := range replicas {
@@ -106,10 +106,10 @@ func (q *query) watermark(p place) {
 		q.topicSettings(p.Topic, "min.insync.replicas")
 		q.brokerSettings(0, "replica.lag.time.max.ms")
 	}
-	q.newest(p, protocol.KindISRChanged, protocol.KindLeaderChanged, protocol.KindTruncated)
+	q.explainLatestEvent(p, protocol.KindISRChanged, protocol.KindLeaderChanged, protocol.KindTruncated)
 }
 
-func (q *query) logEnd(p place) {
+func (q *query) explainLogEnd(p place) {
 	q.put('h', "Why is the log end offset {0}?", itoa(p.v.LogEnd))
 	q.put('=', "last offset {0} + 1 = {1}", itoa(p.v.LogEnd-1), itoa(p.v.LogEnd))
 	q.put('n', "It is where the partition leader writes the next record. Offsets count every record that was ever written, and markers of transactions too.")
@@ -119,10 +119,10 @@ func (q *query) logEnd(p place) {
 			q.put('=', "broker {0} has it up to {1}: {2} behind", itoa(r.Broker), itoa(r.LEO), itoa(max(p.v.LogEnd-r.LEO, 0)))
 		}
 	}
-	q.newest(p, protocol.KindTruncated, protocol.KindLeaderChanged)
+	q.explainLatestEvent(p, protocol.KindTruncated, protocol.KindLeaderChanged)
 }
 
-func (q *query) lastStable(p place) {
+func (q *query) explainLastStable(p place) {
 	q.put('h', "Why is the last stable offset {0}?", itoa(p.v.LastStable))
 	q.put('=', "last stable offset = min(high watermark, first offset of each open transaction)")
 	list, oldest := itoa(p.v.HighWatermark), int64(-1)
@@ -151,7 +151,7 @@ func (q *query) lastStable(p place) {
 	}
 }
 
-func (q *query) logStart(p place) {
+func (q *query) explainLogStart(p place) {
 	q.put('h', "Why does the log start at {0}?", itoa(p.v.LogStart))
 	if p.v.LogStart == 0 {
 		q.put('n', "Nothing was deleted so far: the first record ever written is still there, unless compaction took it.")
@@ -160,11 +160,11 @@ func (q *query) logStart(p place) {
 	}
 	q.topicSettings(p.Topic, "cleanup.policy", "retention.ms", "retention.bytes", "segment.ms", "segment.bytes")
 	q.brokerSettings(0, "log.retention.check.interval.ms")
-	q.newest(p, protocol.KindRecordsDeleted, protocol.KindLogStartMoved)
+	q.explainLatestEvent(p, protocol.KindRecordsDeleted, protocol.KindLogStartMoved)
 }
 
 // explainProgress explains a group's lag, committed offset and position in one partition.
-func (q *query) standing(group string, p place) {
+func (q *query) explainProgress(group string, p place) {
 	g, ok := q.e.Group(group)
 	if !ok {
 		q.bad = sim.Say("there is no {0} {1} now", sim.Say("group"), group)
@@ -183,7 +183,7 @@ func (q *query) standing(group string, p place) {
 	var steps []link
 	if given {
 		q.put('n', "{0} is the next offset to read: everything before it counts as done.", itoa(committed.Offset))
-		if s := q.commit(p, group); s != nil {
+		if s := q.lastCommit(p, group); s != nil {
 			steps = append(steps, link{at: s.At, said: []string{"{0} commits {1} of {2}.", s.Who, itoa(s.Offset), p.String()}})
 		}
 	} else {
@@ -193,7 +193,7 @@ func (q *query) standing(group string, p place) {
 	if owner == nil {
 		q.put('n', "Nobody in the group owns the partition now.")
 	} else if c := q.w.MemberConsumer(owner.ID); c != nil {
-		q.position(c, p)
+		q.explainPosition(c, p)
 		q.consumerSettings(c, "enable.auto.commit", "auto.commit.interval.ms", "commit", "auto.offset.reset", "max.poll.records")
 		q.put('o', Question("member", group, c.Name), "member {0}", c.Name)
 	}
@@ -207,7 +207,7 @@ func (q *query) standing(group string, p place) {
 }
 
 // explainPosition writes a consumer's position in a partition, and how many polled records are not processed yet.
-func (q *query) position(c *sim.Consumer, p place) {
+func (q *query) explainPosition(c *sim.Consumer, p place) {
 	view := c.View()
 	for i := range view.Partitions {
 		if v := &view.Partitions[i]; v.ID == p.id && v.Partition == p.Partition && v.Position >= 0 {
@@ -217,7 +217,7 @@ func (q *query) position(c *sim.Consumer, p place) {
 }
 
 // lastCommit returns a group's newest recorded commit for a partition, or nil.
-func (q *query) commit(p place, group string) (found *sim.Footstep) {
+func (q *query) lastCommit(p place, group string) (found *sim.Footstep) {
 	steps := q.w.Footsteps(group, p.id, p.Partition)
 	for i := range steps {
 		if s := &steps[i]; s.Commit {

@@ -16,7 +16,7 @@ import (
 const valueMost = 2000
 
 // displayText converts a key or value to valid UTF-8, truncated after valueMost bytes. It returns "null" for nil.
-func shown(b []byte) string {
+func displayText(b []byte) string {
 	if b == nil {
 		return "null"
 	}
@@ -28,14 +28,14 @@ func shown(b []byte) string {
 
 // explainRecord explains the record at an offset: its content, why it is in this partition, and what each group
 // did with it.
-func (q *query) record(p place, o protocol.Offset) {
+func (q *query) explainRecord(p place, o protocol.Offset) {
 	if q.bad != "" {
 		return
 	}
 	q.put('t', "{0}, offset {1}", p.String(), itoa(o))
 	switch {
 	case o >= p.v.LogEnd:
-		q.lostRecord(p, o)
+		q.explainLost(p, o)
 		q.put('n', "Nothing is here yet: the log end offset is {0}, and that is where the next record goes.", itoa(p.v.LogEnd))
 		q.put('o', Question("leo", p.String()), "log end offset {0}", itoa(p.v.LogEnd))
 		return
@@ -43,18 +43,18 @@ func (q *query) record(p place, o protocol.Offset) {
 		q.put('h', "Why is it gone?")
 		q.put('n', "The log starts at offset {0} now: what was before is deleted.", itoa(p.v.LogStart))
 		q.topicSettings(p.Topic, "retention.ms", "retention.bytes", "segment.ms", "cleanup.policy")
-		q.newest(p, protocol.KindRecordsDeleted, protocol.KindLogStartMoved)
+		q.explainLatestEvent(p, protocol.KindRecordsDeleted, protocol.KindLogStartMoved)
 		return
 	}
 	bytes := q.e.Peek(p.id, p.Partition, o, 1)
 	h, err := batch.Parse(bytes)
 	if err != nil || protocol.Offset(h.BaseOffset) > o {
-		q.compacted(p)
+		q.explainCompacted(p)
 		return
 	}
 	bytes = bytes[:h.Size()]
 	if h.IsControl() {
-		q.marker(p, &h, bytes)
+		q.explainMarker(p, &h, bytes)
 		return
 	}
 	if h.Codec() != batch.None && q.open != nil {
@@ -70,39 +70,39 @@ func (q *query) record(p place, o protocol.Offset) {
 			q.put('n', "Its batch is compressed with {0}, which cannot be opened here.", h.Codec().String())
 			return
 		}
-		q.compacted(p)
+		q.explainCompacted(p)
 		return
 	}
 	life, known := q.w.Custody(p.id, p.Partition, o)
-	q.content(&r)
-	if !q.isLetter(p, &r, life.Producer) {
-		q.whyThere(p, &r, life.Producer)
+	q.putContent(&r)
+	if !q.explainIfDeadLetter(p, &r, life.Producer) {
+		q.explainPartitioning(p, &r, life.Producer)
 	}
-	q.origin(p, h.Timestamp(&r)-q.w.Wall()+int64(q.w.Now()), life.Producer)
-	q.readable(p, o, known && life.Aborted)
-	q.lostRecord(p, o)
+	q.explainOrigin(p, h.Timestamp(&r)-q.w.Wall()+int64(q.w.Now()), life.Producer)
+	q.explainVisibility(p, o, known && life.Aborted)
+	q.explainLost(p, o)
 	q.e.Groups(func(g engine.GroupView) bool {
-		q.inGroup(p, o, g.Name, g.ID)
+		q.explainProcessing(p, o, g.Name, g.ID)
 		return true
 	})
 	q.put('h', "What else does it carry?")
-	q.besides(&h, &r, life.Producer)
+	q.putMetadata(&h, &r, life.Producer)
 }
 
 // putContent writes a record's key, value and headers.
-func (q *query) content(r *batch.Record) {
-	q.put('f', "key", shown(r.Key))
-	q.put('f', "value", shown(r.Value))
+func (q *query) putContent(r *batch.Record) {
+	q.put('f', "key", displayText(r.Key))
+	q.put('f', "value", displayText(r.Value))
 	var header batch.RecordHeader
 	for it := r.Headers(); it.Next(&header); {
-		q.put('f', "header", string([]rune(string(header.Key)))+": "+shown(header.Value))
+		q.put('f', "header", string([]rune(string(header.Key)))+": "+displayText(header.Value))
 	}
 }
 
 // explainIfDeadLetter names the original record if r is a dead letter. It returns true only if a broker wrote the
 // dead letter. In that case it has also explained the choice of partition. Dead letters written by consumers are
 // partitioned like any other record.
-func (q *query) isLetter(p place, r *batch.Record, producer string) (byBroker bool) {
+func (q *query) explainIfDeadLetter(p place, r *batch.Record, producer string) (byBroker bool) {
 	var from protocol.TopicPartition
 	var offset, group string
 	var header batch.RecordHeader
@@ -136,7 +136,7 @@ func (q *query) isLetter(p place, r *batch.Record, producer string) (byBroker bo
 }
 
 // putMetadata writes a record's timestamp, batch, producer and leader epoch.
-func (q *query) besides(h *batch.Header, r *batch.Record, producer string) {
+func (q *query) putMetadata(h *batch.Header, r *batch.Record, producer string) {
 	q.put('f', "timestamp", h.TimestampType()+":"+itoa(h.Timestamp(r)))
 	q.put('f', "batch", itoa(h.BaseOffset)+"–"+itoa(h.LastOffset()))
 	if producer != "" {
@@ -153,7 +153,7 @@ func (q *query) besides(h *batch.Header, r *batch.Record, producer string) {
 
 // explainOrigin writes the script line that led to a record. This is the newest line up to the time at that names
 // the producer, or that sent to the topic from the console.
-func (q *query) origin(p place, at int64, producer string) {
+func (q *query) explainOrigin(p place, at int64, producer string) {
 	h := q.last(nil, func(o *sim.Happening) bool {
 		if o.What != sim.ByLine || producer == "" || int64(o.Event.At) > at {
 			return false
@@ -169,7 +169,7 @@ func (q *query) origin(p place, at int64, producer string) {
 }
 
 // explainPartitioning shows how the partitioner chose the record's partition.
-func (q *query) whyThere(p place, r *batch.Record, producer string) {
+func (q *query) explainPartitioning(p place, r *batch.Record, producer string) {
 	q.put('h', "Why is it in partition {0}?", itoa(p.Partition))
 	t, _ := q.e.Topic(p.Topic)
 	class := "default"
@@ -193,11 +193,11 @@ func (q *query) whyThere(p place, r *batch.Record, producer string) {
 		}
 		made, _ := client.PartitionerNamed(class, 1, false, 0)
 		to = made.Partition(p.id, r.Key, t.Partitions)
-		q.put('=', "{0}({1}) % {2} = {3}", hash, sim.Quote(shown(r.Key)), itoa(t.Partitions), itoa(to))
+		q.put('=', "{0}({1}) % {2} = {3}", hash, sim.Quote(displayText(r.Key)), itoa(t.Partitions), itoa(to))
 		q.put('n', "This client does not hash as Java's does: the same key may go to another partition there.")
 	default:
 		hash := protocol.Murmur2(r.Key)
-		q.put('=', "murmur2({0}) = {1}", sim.Quote(shown(r.Key)), itoa(hash))
+		q.put('=', "murmur2({0}) = {1}", sim.Quote(displayText(r.Key)), itoa(hash))
 		q.put('=', "{0} & 0x7fffffff = {1}", itoa(hash), itoa(hash&0x7fffffff))
 		q.put('=', "{0} % {1} partitions = {2}", itoa(hash&0x7fffffff), itoa(t.Partitions), itoa(to))
 	}
@@ -219,12 +219,12 @@ func (q *query) whyThere(p place, r *batch.Record, producer string) {
 }
 
 // explainVisibility explains whether consumers can read a record, and if not, why.
-func (q *query) readable(p place, o protocol.Offset, aborted bool) {
+func (q *query) explainVisibility(p place, o protocol.Offset, aborted bool) {
 	q.put('h', "Can it be read?")
 	switch {
 	case o >= p.v.HighWatermark:
 		q.put('n', "Not yet: offset {0} is not below the high watermark {1}. These replicas in the ISR do not have it, or have not said so:", itoa(o), itoa(p.v.HighWatermark))
-		q.watermark(p)
+		q.explainWatermark(p)
 	case o >= p.v.LastStable:
 		q.put('n', "With isolation.level=read_uncommitted. With read_committed not yet: the last stable offset is {0}, where the oldest open transaction begins.", itoa(p.v.LastStable))
 	case aborted:
@@ -236,7 +236,7 @@ func (q *query) readable(p place, o protocol.Offset, aborted bool) {
 }
 
 // explainProcessing explains whether a group has polled, processed and committed a record.
-func (q *query) inGroup(p place, o protocol.Offset, group string, id protocol.GroupID) {
+func (q *query) explainProcessing(p place, o protocol.Offset, group string, id protocol.GroupID) {
 	committed, ok := q.e.Committed(id, p.Topic, p.Partition)
 	times := q.w.Processed(group, p.id, p.Partition, o)
 	list := q.polls(p, o, group)
@@ -248,7 +248,7 @@ func (q *query) inGroup(p place, o protocol.Offset, group string, id protocol.Gr
 	failed := q.failure(p, o, group)
 	switch {
 	case times == 0 && failed != nil && failed.Times > 0:
-		q.failed(failed, group)
+		q.explainFailure(failed, group)
 	case times == 0 && failed != nil:
 	case unsure && times > 0:
 		q.put('n', "{0} processed it {1} or more times. A consumer got it and has not reported what it did with it.", group, itoa(times))
@@ -266,7 +266,7 @@ func (q *query) inGroup(p place, o protocol.Offset, group string, id protocol.Gr
 		q.put('n', "{0} has not read it yet.", group)
 	}
 	if failed != nil {
-		q.letter(failed, group)
+		q.explainDeadLetter(failed, group)
 	}
 	if ok {
 		if committed.Offset > o {
@@ -279,7 +279,7 @@ func (q *query) inGroup(p place, o protocol.Offset, group string, id protocol.Gr
 	told := false
 	for i := range q.w.Breaches() {
 		if b := &q.w.Breaches()[i]; b.Group == group && b.Topic == p.id && b.Partition == p.Partition && b.Offset >= 0 && o >= b.Offset && o < b.Offset+protocol.Offset(b.Records) {
-			q.breach(b)
+			q.explainBreach(b)
 			told = true
 		}
 	}
@@ -312,23 +312,23 @@ func (q *query) polls(p place, o protocol.Offset, group string) (list []link) {
 }
 
 // explainLost explains acknowledged records at an offset that were lost, duplicated or reordered in the log.
-func (q *query) lostRecord(p place, o protocol.Offset) {
+func (q *query) explainLost(p place, o protocol.Offset) {
 	for i := range q.w.Breaches() {
 		if b := &q.w.Breaches()[i]; b.Group == "" && b.Topic == p.id && b.Partition == p.Partition && b.Offset >= 0 && o >= b.Offset && o < b.Offset+protocol.Offset(b.Records) {
-			q.breach(b)
+			q.explainBreach(b)
 		}
 	}
 }
 
-func (q *query) compacted(p place) {
+func (q *query) explainCompacted(p place) {
 	q.put('h', "Why is there no record?")
 	q.put('n', "Compaction took it away: a later record has the same key, or it was a tombstone older than delete.retention.ms. Offsets never move, so the gap stays.")
 	q.topicSettings(p.Topic, "cleanup.policy", "min.cleanable.dirty.ratio", "min.compaction.lag.ms", "delete.retention.ms")
-	q.newest(p, protocol.KindLogCleaned)
+	q.explainLatestEvent(p, protocol.KindLogCleaned)
 }
 
 // explainMarker explains a transaction marker, the control record that ends a transaction.
-func (q *query) marker(p place, h *batch.Header, bytes []byte) {
+func (q *query) explainMarker(p place, h *batch.Header, bytes []byte) {
 	var r batch.Record
 	end := "abort"
 	if it := batch.Records(bytes); it.Next(&r) {
@@ -347,10 +347,10 @@ func (q *query) marker(p place, h *batch.Header, bytes []byte) {
 }
 
 // explainLatestEvent writes the chain of causes for the partition's newest event of the given kinds.
-func (q *query) newest(p place, kinds ...protocol.Kind) {
+func (q *query) explainLatestEvent(p place, kinds ...protocol.Kind) {
 	here := &sim.Happening{Event: protocol.Event{Topic: p.id, Partition: p.Partition}}
 	here.Seq = 1<<63 - 1
-	if h := q.event(here, samePart, kinds...); h != nil {
+	if h := q.findEvent(here, samePart, kinds...); h != nil {
 		q.chain(h)
 	}
 }

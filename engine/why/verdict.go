@@ -8,15 +8,15 @@ import (
 )
 
 // explainVerdict explains a ledger entry, such as a lost or duplicated record.
-func (q *query) verdict(verdict string, p place, o protocol.Offset, group string) {
+func (q *query) explainVerdict(explainVerdict string, p place, o protocol.Offset, group string) {
 	if q.bad != "" {
 		return
 	}
 	list := q.w.Breaches()
 	for i := len(list) - 1; i >= 0; i-- {
-		if b := &list[i]; b.Verdict.String() == verdict && b.Topic == p.id && b.Partition == p.Partition && b.Offset == o && b.Group == group {
+		if b := &list[i]; b.Verdict.String() == explainVerdict && b.Topic == p.id && b.Partition == p.Partition && b.Offset == o && b.Group == group {
 			q.put('t', "{0}, offset {1}", p.String(), itoa(o))
-			q.breach(b)
+			q.explainBreach(b)
 			if o >= 0 {
 				q.put('o', Question("record", p.String(), itoa(o)), "the record at offset {0}", itoa(o))
 			}
@@ -34,13 +34,13 @@ var questions = [2][5]string{
 }
 
 // explainBreach explains why records were lost, duplicated, reordered or skipped.
-func (q *query) breach(b *sim.Breach) {
+func (q *query) explainBreach(b *sim.Breach) {
 	group := 0
 	if b.Group != "" {
 		group = 1
 	}
 	q.put('h', questions[group][b.Verdict])
-	q.permitted(b)
+	q.explainBreachSetting(b)
 	h := q.last(nil, func(o *sim.Happening) bool {
 		return o.What == sim.Breached && o.Verdict == b.Verdict && o.Group == b.Group && o.Event.Topic == b.Topic && o.Event.Partition == b.Partition && o.Event.Offset == b.Offset
 	})
@@ -57,7 +57,7 @@ func (q *query) breach(b *sim.Breach) {
 
 // explainBreachSetting names the setting that made a breach possible, and adds advice on how to prevent the
 // breach.
-func (q *query) permitted(b *sim.Breach) {
+func (q *query) explainBreachSetting(b *sim.Breach) {
 	if b.Setting == "" {
 		return
 	}

@@ -70,45 +70,45 @@ func (a *Asker) Why(thing string) (answer string, err error) {
 	}
 	switch words[0] {
 	case "record":
-		if p, ok := q.place(words[1]); ok {
-			q.record(p, protocol.Offset(q.number(words[2])))
+		if p, ok := q.parsePlace(words[1]); ok {
+			q.explainRecord(p, protocol.Offset(q.number(words[2])))
 		}
 	case "partition", "hw", "leo", "lso", "start":
-		if p, ok := q.place(words[1]); ok {
-			q.partition(p, words[0])
+		if p, ok := q.parsePlace(words[1]); ok {
+			q.explainPartition(p, words[0])
 		}
 	case "place":
-		if p, ok := q.place(words[2]); ok {
-			q.standing(words[1], p)
+		if p, ok := q.parsePlace(words[2]); ok {
+			q.explainProgress(words[1], p)
 		}
 	case "topic":
-		q.topic(words[1])
+		q.explainTopic(words[1])
 	case "group":
-		q.group(words[1])
+		q.explainGroup(words[1])
 	case "member":
 		if c := a.World.Consumer(words[1]); c != nil && words[2] == "" { // the group name can be omitted
 			words[1], words[2] = c.Group, c.Name
 		}
-		q.member(words[1], words[2])
+		q.explainMember(words[1], words[2])
 	case "producer":
-		q.producer(words[1])
+		q.explainProducer(words[1])
 	case "broker":
-		q.broker(int32(q.number(words[1])))
+		q.explainBroker(int32(q.number(words[1])))
 	case "note":
-		q.note(q.number(words[1]))
+		q.explainNote(q.number(words[1]))
 	case "verdict":
-		if p, ok := q.place(words[2]); ok {
-			q.verdict(words[1], p, protocol.Offset(q.number(words[3])), words[4])
+		if p, ok := q.parsePlace(words[2]); ok {
+			q.explainVerdict(words[1], p, protocol.Offset(q.number(words[3])), words[4])
 		}
 	case "flight":
-		if p, ok := q.place(words[3]); ok {
-			q.flight(words[1], words[2], p, protocol.Time(q.number(words[4])), protocol.Time(q.number(words[5])))
+		if p, ok := q.parsePlace(words[3]); ok {
+			q.explainFlight(words[1], words[2], p, protocol.Time(q.number(words[4])), protocol.Time(q.number(words[5])))
 		}
 	case "exchange":
-		q.exchange(words[1], words[2], words[3], protocol.Time(q.number(words[4])), words[5] == "reply")
+		q.explainExchange(words[1], words[2], words[3], protocol.Time(q.number(words[4])), words[5] == "reply")
 	case "owned":
-		if p, ok := q.place(words[2]); ok {
-			q.owned(words[1], p, int32(q.number(words[3])))
+		if p, ok := q.parsePlace(words[2]); ok {
+			q.explainOwnership(words[1], p, int32(q.number(words[3])))
 		}
 	default:
 		q.bad = sim.Say("why does not know {0}: ask about a record, a partition, a place, a topic, a group, a member, a producer, a broker, a note, a verdict, a flight, an exchange, or who owned what", sim.Quote(words[0]))
@@ -161,7 +161,7 @@ type place struct {
 }
 
 // parsePlace looks up a partition by its name, such as "orders-0". If the partition does not exist, it sets q.bad.
-func (q *query) place(text string) (p place, ok bool) {
+func (q *query) parsePlace(text string) (p place, ok bool) {
 	if p.TopicPartition, ok = sim.PartitionNamed(text); ok {
 		var t engine.TopicView
 		if t, ok = q.e.Topic(p.Topic); ok {
@@ -207,7 +207,7 @@ func (q *query) put(kind byte, fields ...string) {
 func itoa[T ~int64 | ~int32 | ~int](n T) string { return strconv.FormatInt(int64(n), 10) }
 
 // partitionName returns the name of a partition, such as "orders-0".
-func (q *query) partOf(id protocol.TopicID, p protocol.Partition) string {
+func (q *query) partitionName(id protocol.TopicID, p protocol.Partition) string {
 	return protocol.TopicPartition{Topic: q.e.TopicName(id), Partition: p}.String()
 }
 

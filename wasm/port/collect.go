@@ -18,7 +18,7 @@ import "runtime"
 func Collect() (full bool) {
 	runtime.ReadMemStats(&memory)
 	if memory.HeapAlloc >= min(heap+growth(heap)+heapSpare, max(heap, heapMost)+fullSpare) {
-		takeMemory()
+		reserveMemory()
 		runtime.GC()
 		runtime.ReadMemStats(&memory)
 		heap = memory.HeapAlloc
@@ -37,7 +37,7 @@ func growth(heap uint64) uint64 {
 // reserveMemory requests in one step the memory that the heap will need until the next collection. Go requests
 // memory in small amounts, and the browser pauses the program for some milliseconds on each request, whatever its
 // size. The next collection frees the block for reuse.
-func takeMemory() {
+func reserveMemory() {
 	if next := growth(memory.HeapAlloc); memory.HeapIdle < next {
 		block = make([]byte, next)
 		block = nil

@@ -74,9 +74,9 @@ func Handler(rooms *host.Rooms, who func(r *http.Request) room.Visitor, real *Re
 // answer builds a response and sends it. At most GOMAXPROCS responses are built at once. No response is built
 // while slow readers use all the memory for responses; see host.Answers.
 func (h *handler) answer(w http.ResponseWriter, r *http.Request, view func(r *http.Request) (any, error)) {
-	held := h.rooms.Answers().Of(func() { http.NewResponseController(w).SetWriteDeadline(time.Now()) })
-	defer held.Hold(0)
-	text, err := h.make(r, view, held)
+	held := h.rooms.Answers().Track(func() { http.NewResponseController(w).SetWriteDeadline(time.Now()) })
+	defer held.SetSize(0)
+	text, err := h.buildResponse(r, view, held)
 	if err != nil {
 		fail(w, err)
 		return
@@ -84,7 +84,7 @@ func (h *handler) answer(w http.ResponseWriter, r *http.Request, view func(r *ht
 	send(w, http.StatusOK, text)
 }
 
-func (h *handler) make(r *http.Request, view func(r *http.Request) (any, error), held *host.Answer) (text []byte, err error) {
+func (h *handler) buildResponse(r *http.Request, view func(r *http.Request) (any, error), held *host.Answer) (text []byte, err error) {
 	gone := r.Context().Done()
 	select {
 	case h.making <- struct{}{}:
@@ -98,7 +98,7 @@ func (h *handler) make(r *http.Request, view func(r *http.Request) (any, error),
 	shown, err := view(r)
 	if err == nil {
 		text = marshal(shown)
-		held.Hold(len(text))
+		held.SetSize(len(text))
 	}
 	return text, err
 }

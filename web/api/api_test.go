@@ -72,7 +72,7 @@ func check(t *testing.T, h http.Handler, r *http.Request, status int, into any) 
 }
 
 // requestError sends a request that must fail with the given status, and returns the error text.
-func refused(t *testing.T, h http.Handler, method, path, body string, status int) string {
+func requestError(t *testing.T, h http.Handler, method, path, body string, status int) string {
 	t.Helper()
 	var answer struct {
 		Error string `json:"error"`
@@ -200,12 +200,12 @@ func TestAddressesThatAreNone(t *testing.T) {
 		{"/api/nothing", 404, "README"},
 		{"/api/", 404, "README"},
 	} {
-		if text := refused(t, h, "GET", c.path, "", c.status); !strings.Contains(text, c.says) {
+		if text := requestError(t, h, "GET", c.path, "", c.status); !strings.Contains(text, c.says) {
 			t.Errorf("%s: got error %q, want it to contain %q", c.path, text, c.says)
 		}
 	}
-	refused(t, h, "GET", "/api/rooms/other", "", 404) // the requests above did not create the room
-	refused(t, h, "POST", "/api/rooms/other/script", `{"lines":[]}`, 404)
+	requestError(t, h, "GET", "/api/rooms/other", "", 404) // the requests above did not create the room
+	requestError(t, h, "POST", "/api/rooms/other/script", `{"lines":[]}`, 404)
 }
 
 func TestMethods(t *testing.T) {
@@ -218,7 +218,7 @@ func TestMethods(t *testing.T) {
 			t.Errorf("%s: Allow %q, want %q", path, got, allow)
 		}
 	}
-	refused(t, h, "GET", "/api/rooms/main/script", "", 405)
+	requestError(t, h, "GET", "/api/rooms/main/script", "", 405)
 	check(t, h, httptest.NewRequest("HEAD", "/api/rooms/main", nil), 200, nil)
 }
 
@@ -245,7 +245,7 @@ func TestBodies(t *testing.T) {
 		"line break":       {`{"lines":["digest","a\nb"]}`, 400, "lines[1]"},
 		"too large":        {`{"script":"` + strings.Repeat("x", 1<<20) + `"}`, 413, "1 MiB"},
 	} {
-		if text := refused(t, h, "POST", "/api/rooms/main/script", c.body, c.status); !strings.Contains(text, c.says) {
+		if text := requestError(t, h, "POST", "/api/rooms/main/script", c.body, c.status); !strings.Contains(text, c.says) {
 			t.Errorf("%s: got error %q, want it to contain %q", name, text, c.says)
 		}
 	}

@@ -164,7 +164,7 @@ func viewGroup(w *sim.World, g engine.GroupView, left *int) Group {
 		member := Member{ID: sim.Name(m.Name), ClientID: sim.Name(m.ClientID), InstanceID: optional(m.Instance), Host: m.Host, Assignment: []TopicPartition{}}
 		for _, topic := range w.Assigned(m.Assignment) {
 			if *left -= len(topic.Partitions); *left < 0 {
-				return cut(w, g)
+				return cutGroup(w, g)
 			}
 			for _, p := range topic.Partitions {
 				at := TopicPartition{topic.Topic, p}
@@ -173,18 +173,18 @@ func viewGroup(w *sim.World, g engine.GroupView, left *int) Group {
 			}
 		}
 		if *left--; *left < 0 {
-			return cut(w, g)
+			return cutGroup(w, g)
 		}
 		view.Members = append(view.Members, member)
 	}
 	view.Partitions = standings(w.Engine(), g.ID, owners)
 	if *left -= len(view.Partitions); *left < 0 {
-		return cut(w, g)
+		return cutGroup(w, g)
 	}
 	return view
 }
 
-func cut(w *sim.World, g engine.GroupView) Group {
+func cutGroup(w *sim.World, g engine.GroupView) Group {
 	view := briefGroup(w, g)
 	view.Cut = true
 	return view

@@ -71,18 +71,18 @@ type mark struct{ Voted, Right int }
 // New returns a class that starts with the first question.
 func New(now protocol.Time, questions []*Question) (*Class, error) {
 	c := &Class{questions: questions, marks: make([]mark, len(questions))}
-	return c, c.begin(now, 0)
+	return c, c.beginQuestion(now, 0)
 }
 
 // beginQuestion resets the votes and starts the question with index at.
-func (c *Class) begin(now protocol.Time, at int) (err error) {
+func (c *Class) beginQuestion(now protocol.Time, at int) (err error) {
 	c.at, c.shown, c.talked, c.right = at, false, false, 0
 	c.first, c.again = map[string]int{}, map[string]int{}
 	c.repaired, c.claims, c.tries = nil, 0, map[string]int{}
 	if c.night = nil; c.question().night != nil {
-		return c.ring(now)
+		return c.beginNight(now)
 	}
-	c.turn(Situation)
+	c.setPhase(Situation)
 	if c.stage, err = newStage(now, nil, 0); err != nil {
 		return err
 	}
@@ -90,7 +90,7 @@ func (c *Class) begin(now protocol.Time, at int) (err error) {
 	return nil
 }
 
-func (c *Class) turn(to Phase) {
+func (c *Class) setPhase(to Phase) {
 	c.phase = to
 	c.step++
 	c.news++
@@ -129,11 +129,11 @@ func (c *Class) Order(now protocol.Time, order string) error {
 		return c.next(now)
 	case "wait":
 		if c.phase == Call {
-			c.pass(waitMs)
+			c.fastForward(waitMs)
 		}
 	case "see":
 		if c.phase < Happens {
-			return c.happen(now)
+			return c.playOutcome(now)
 		}
 	case "show", "hide":
 		c.shown = words[0] == "show"
@@ -143,7 +143,7 @@ func (c *Class) Order(now protocol.Time, order string) error {
 		}
 	case "repair":
 		if c.phase == Seen && c.night == nil {
-			c.turn(Repair)
+			c.setPhase(Repair)
 		}
 	case "close":
 		c.over = true
@@ -158,35 +158,35 @@ func (c *Class) next(now protocol.Time) error {
 	switch c.phase {
 	case Situation:
 		c.stage.finish()
-		c.turn(Vote)
+		c.setPhase(Vote)
 	case Vote:
 		c.talked, c.shown = true, false
-		c.turn(Talk)
+		c.setPhase(Talk)
 	case Talk:
 		c.shown = false
-		c.turn(Again)
+		c.setPhase(Again)
 	case Again:
-		return c.happen(now)
+		return c.playOutcome(now)
 	case Happens:
 		c.stage.finish()
-		c.mark()
+		c.markAnswer()
 	case Call:
-		c.help()
+		c.nextHint()
 	case Seen, Repair:
 		if c.at+1 == len(c.questions) {
 			c.over = true
 			return nil
 		}
-		return c.begin(now, c.at+1)
+		return c.beginQuestion(now, c.at+1)
 	}
 	return nil
 }
 
 // playOutcome starts playing the outcome of the question on the stage. No more votes are accepted.
-func (c *Class) happen(now protocol.Time) error {
+func (c *Class) playOutcome(now protocol.Time) error {
 	c.stage.finish() // skip the rest of the situation if it is still playing
 	c.shown = false
-	c.turn(Happens)
+	c.setPhase(Happens)
 	c.stage.play(c.question().happens, seenMs)
 	return nil
 }
@@ -194,7 +194,7 @@ func (c *Class) happen(now protocol.Time) error {
 // replay plays the outcome again, more slowly. The right answer is already marked and does not change.
 func (c *Class) replay(now protocol.Time) (err error) {
 	if c.night != nil {
-		c.relive()
+		c.replayNight()
 		return nil
 	}
 	if c.stage, err = newStage(now, c.question().start, 0); err != nil {
@@ -205,9 +205,9 @@ func (c *Class) replay(now protocol.Time) (err error) {
 }
 
 // markAnswer finds the right answer after the outcome has played, and records how many votes were right.
-func (c *Class) mark() {
-	c.right = c.stage.holds(c.question().conditions)
-	c.turn(Seen)
+func (c *Class) markAnswer() {
+	c.right = c.stage.rightAnswer(c.question().conditions)
+	c.setPhase(Seen)
 	votes := c.tally(c.votes())
 	c.marks[c.at].Voted = len(c.votes())
 	if c.right > 0 {
@@ -218,18 +218,18 @@ func (c *Class) mark() {
 // Advance runs the stage up to now, within the work budget. It reports whether more work is pending.
 func (c *Class) Advance(now protocol.Time, budget int) (more bool) {
 	if c.phase == Call {
-		return c.watch(now, budget)
+		return c.advanceNight(now, budget)
 	}
 	more = c.stage.advance(now, budget)
-	if c.phase == Happens && !c.stage.plays() {
-		c.mark()
+	if c.phase == Happens && !c.stage.isPlaying() {
+		c.markAnswer()
 	}
 	return more
 }
 
 // ChangeCount returns a counter that increases when the phase or the on-call exercise changes. The owner uses it
 // to detect changes that no command caused.
-func (c *Class) News() int { return c.news }
+func (c *Class) ChangeCount() int { return c.news }
 
 // Vote records a person's answer (from 1) and reports whether it was accepted. A later vote replaces an earlier
 // vote. A vote is ignored outside the voting phases, for another step, or for an answer that does not exist.
@@ -270,7 +270,7 @@ func (c *Class) tally(votes map[string]int) []int {
 
 // CountSeats updates the number of possible voters. here lists the people that have a seat now, and can contain
 // duplicates.
-func (c *Class) Sit(here []string) {
+func (c *Class) CountSeats(here []string) {
 	votes := c.votes()
 	c.seats = len(votes)
 	counted := map[string]bool{}

@@ -40,9 +40,9 @@ func (c *classroom) say(order string) {
 }
 
 // playToEnd advances the clock in steps of 20 ms until the stage stops playing. It returns the elapsed time.
-func (c *classroom) watch() (took protocol.Time) {
+func (c *classroom) playToEnd() (took protocol.Time) {
 	c.t.Helper()
-	for ; c.stage.plays(); took += 20 {
+	for ; c.stage.isPlaying(); took += 20 {
 		if took > 60_000 {
 			c.t.Fatal("the stage still plays after 60 s")
 		}
@@ -52,7 +52,7 @@ func (c *classroom) watch() (took protocol.Time) {
 	return took
 }
 
-func (c *classroom) is(phase Phase) {
+func (c *classroom) wantPhase(phase Phase) {
 	c.t.Helper()
 	if c.phase != phase {
 		c.t.Fatalf("the class is in phase %q, want %q", c.phase, phase)
@@ -72,38 +72,38 @@ func seat(name string) *room.Guest {
 // the right answer.
 func TestQuestion(t *testing.T) {
 	c := open(t, "at-least-once")
-	c.is(Situation)
-	if took := c.watch(); took == 0 {
+	c.wantPhase(Situation)
+	if took := c.playToEnd(); took == 0 {
 		t.Error("the situation took no time to play, so users cannot watch it")
 	}
 	c.say("next")
-	c.is(Vote)
+	c.wantPhase(Vote)
 	for i, answer := range []int{1, 1, 2, 3, 3, 3} {
 		if !c.Vote(fmt.Sprint("seat ", i), c.step, answer) {
 			t.Fatal("a valid vote was rejected")
 		}
 	}
 	c.Vote("seat 0", c.step, 3) // replaces the earlier vote of seat 0
-	c.Sit([]string{"seat 0", "seat 1", "seat 9", "seat 9"})
+	c.CountSeats([]string{"seat 0", "seat 1", "seat 9", "seat 9"})
 	if v := c.View(presenter); v.Voted != 6 || v.Seats != 7 || !slices.Equal(v.Votes, []int{1, 1, 4}) {
 		t.Errorf("got %d of %d voted with counts %v, want 6 of 7 with [1 1 4]", v.Voted, v.Seats, v.Votes)
 	}
 	c.say("next")
-	c.is(Talk)
+	c.wantPhase(Talk)
 	c.say("next")
-	c.is(Again)
+	c.wantPhase(Again)
 	c.Vote("seat 0", c.step, 2)
 	c.Vote("seat 3", c.step, 2)
 	if v := c.View(viewer); v.Voted != 2 || v.Votes != nil {
 		t.Errorf("a viewer sees %d second votes and the counts %v, want 2 and no counts", v.Voted, v.Votes)
 	}
 	c.say("next")
-	c.is(Happens)
+	c.wantPhase(Happens)
 	if v := c.View(presenter); v.Right != 0 {
 		t.Error("the view has the right answer before the outcome has played")
 	}
-	c.watch()
-	c.is(Seen)
+	c.playToEnd()
+	c.wantPhase(Seen)
 	if v := c.View(viewer); v.Right != 2 || !slices.Equal(v.Votes, []int{1, 3, 2}) || !slices.Equal(v.Before, []int{1, 1, 4}) {
 		t.Errorf("got right answer %d, votes %v, first votes %v; want 2, [1 3 2], [1 1 4]", v.Right, v.Votes, v.Before)
 	}
@@ -112,7 +112,7 @@ func TestQuestion(t *testing.T) {
 	}
 	was := c.stage
 	c.say("slowly")
-	if c.watch(); c.stage == was || c.phase != Seen || c.right != 2 {
+	if c.playToEnd(); c.stage == was || c.phase != Seen || c.right != 2 {
 		t.Error("slowly should replay on a new stage and keep the phase and the right answer")
 	}
 	c.say("next")
@@ -131,7 +131,7 @@ func TestLessons(t *testing.T) {
 		c.say("next")
 		c.say("see")
 		c.say("next") // skip to the end of the outcome
-		if c.is(Seen); c.right == 0 {
+		if c.wantPhase(Seen); c.right == 0 {
 			t.Errorf("%s: no answer is right", name)
 		}
 		for l, text := range c.question().seen {
@@ -151,7 +151,7 @@ func TestSecret(t *testing.T) {
 	c.say("next")
 	c.Vote("a", c.step, 2)
 	for _, phase := range []Phase{Vote, Talk, Again, Happens} {
-		c.is(phase)
+		c.wantPhase(phase)
 		for who, guest := range map[string]*room.Guest{"seat": seat("a"), "viewer": viewer, "presenter": presenter} {
 			v := c.View(guest)
 			text := string(v.Packet(true))
@@ -206,16 +206,16 @@ func TestWreckers(t *testing.T) {
 	}
 	c.say(fmt.Sprint("next ", asked))
 	c.say(fmt.Sprint("next ", asked)) // a second remote control sends the same command
-	c.is(Talk)
+	c.wantPhase(Talk)
 	refused("while they talk", "a", c.step, 1)
 	c.say("see")
 	refused("when it happens", "a", c.step, 1)
 	c.say("slowly") // ignored before the phase Seen
-	c.is(Happens)
+	c.wantPhase(Happens)
 	c.say("next")
 	refused("when it has happened", "a", c.step, 2)
 	c.say("next")
-	c.is(Situation)
+	c.wantPhase(Situation)
 	refused("for the question before", "a", asked, 1)
 	for _, order := range []string{"", "dance", "next one", "next 1 2", "show votes please"} {
 		if err := c.Order(c.now, order); err == nil {

@@ -13,7 +13,7 @@ import (
 // Snapshot is the state of a class, as stored by the presenters' pages. The server stores nothing on disk, so
 // after a restart such a page restores the lesson with all votes. Votes are keyed by a hash that does not identify
 // the voter.
-type Kept struct {
+type Snapshot struct {
 	ID string        `json:"id"` // unique id of this run of the lesson
 	At protocol.Time `json:"at"` // time at which the snapshot was sent
 
@@ -41,8 +41,8 @@ func voter(person string) string {
 
 // Snapshot returns the state that Restore needs. The result shares its maps and slices with c, so it is valid only
 // until c changes.
-func (c *Class) Keep() *Kept {
-	k := &Kept{Question: c.at, Phase: c.phase, Step: c.step, Shown: c.shown, Talked: c.talked, First: c.first, Again: c.again, Marks: c.marks, Repaired: c.repaired}
+func (c *Class) Snapshot() *Snapshot {
+	k := &Snapshot{Question: c.at, Phase: c.phase, Step: c.step, Shown: c.shown, Talked: c.talked, First: c.first, Again: c.again, Marks: c.marks, Repaired: c.repaired}
 	for _, q := range c.questions {
 		k.Lessons = append(k.Lessons, q.name)
 	}
@@ -50,18 +50,18 @@ func (c *Class) Keep() *Kept {
 }
 
 // Questions loads the snapshot's lessons from folder.
-func (k *Kept) Questions(folder fs.FS) ([]*Question, error) {
+func (k *Snapshot) Questions(folder fs.FS) ([]*Question, error) {
 	return Questions(folder, strings.Join(k.Lessons, " "))
 }
 
 // Restore creates a class from a snapshot. Completed phases are applied at once, without animation. A phase that
 // was still playing starts again.
-func Back(now protocol.Time, questions []*Question, k *Kept) (c *Class, err error) {
+func Restore(now protocol.Time, questions []*Question, k *Snapshot) (c *Class, err error) {
 	if len(questions) != len(k.Marks) || k.Question < 0 || k.Question >= len(questions) || k.Phase > Repair || k.Step < 1 {
 		return nil, ErrOrder
 	}
 	c = &Class{questions: questions}
-	if err = c.begin(now, k.Question); err != nil {
+	if err = c.beginQuestion(now, k.Question); err != nil {
 		return nil, err
 	}
 	if c.night != nil { // the exercise's cluster is not saved, so the exercise restarts
@@ -69,7 +69,7 @@ func Back(now protocol.Time, questions []*Question, k *Kept) (c *Class, err erro
 		return c, nil
 	}
 	c.phase, c.step, c.shown, c.talked, c.marks, c.repaired = k.Phase, k.Step, k.Shown, k.Talked, k.Marks, k.Repaired
-	c.add(k)
+	c.addVotes(k)
 	if len(c.repaired) > 0 {
 		c.claims = c.repaired[len(c.repaired)-1].Number
 	}
@@ -81,14 +81,14 @@ func Back(now protocol.Time, questions []*Question, k *Kept) (c *Class, err erro
 	}
 	if c.phase >= Seen {
 		c.stage.finish()
-		c.right = c.stage.holds(c.question().conditions)
+		c.right = c.stage.rightAnswer(c.question().conditions)
 	}
 	return c, nil
 }
 
 // addVotes adds the snapshot's votes of voters that have no vote in that round yet, so that no voter is counted
 // twice.
-func (c *Class) add(k *Kept) {
+func (c *Class) addVotes(k *Snapshot) {
 	for _, round := range []struct{ from, to map[string]int }{{k.First, c.first}, {k.Again, c.again}} {
 		for voter, answer := range round.from {
 			if _, known := round.to[voter]; !known && answer >= 1 && answer <= len(c.question().conditions) && len(round.to) < votersMost {
@@ -100,11 +100,11 @@ func (c *Class) add(k *Kept) {
 
 // Merge adds the votes and solutions of another page's snapshot of the same lesson, if it is at the same step. It
 // reports whether the snapshot is at a later step than the class.
-func (c *Class) Join(k *Kept) (further bool) {
+func (c *Class) Merge(k *Snapshot) (further bool) {
 	if k.Step == c.step {
-		c.add(k)
+		c.addVotes(k)
 		for _, s := range k.Repaired {
-			c.solve(s)
+			c.addSolver(s)
 		}
 	}
 	return k.Step > c.step
@@ -112,7 +112,7 @@ func (c *Class) Join(k *Kept) (further bool) {
 
 // addSolver records a participant that fixed the problem. The list is sorted by order of submission and has each
 // participant only once.
-func (c *Class) solve(one solved) {
+func (c *Class) addSolver(one solved) {
 	if slices.ContainsFunc(c.repaired, func(s solved) bool { return s.Voter == one.Voter }) {
 		return
 	}

@@ -83,28 +83,28 @@ func readNight(folder fs.FS, name string) (*Question, error) {
 }
 
 // beginNight starts the current question, which is a night.
-func (c *Class) ring(now protocol.Time) (err error) {
+func (c *Class) beginNight(now protocol.Time) (err error) {
 	c.night = &OnCall{Since: -1, Left: len(c.question().night.Hints)}
-	c.turn(Call)
+	c.setPhase(Call)
 	c.stage, err = newStage(now, c.question().start, beginAtOnce)
 	return err
 }
 
 // advanceNight runs the night up to now, and ends it when the service has recovered. It reports whether more work
 // is pending.
-func (c *Class) watch(now protocol.Time, budget int) (more bool) {
+func (c *Class) advanceNight(now protocol.Time, budget int) (more bool) {
 	n, r := c.night, c.stage.room
 	c.stage.now = max(c.stage.now, now)
 	more = r.Advance(c.stage.now, budget)
 	w := r.World()
 	switch {
-	case r.Failed() != nil:
+	case r.OpeningError() != nil:
 		if n.Typed == nil { // the start script has an error; lesson check also reports it
-			c.note(Typed{Told: script.Told(r.Failed()), Failed: true})
+			c.addTyped(Typed{Told: script.ErrorPhrase(r.OpeningError()), Failed: true})
 		}
 		return false
 	case n.Since < 0:
-		if _, _, begun := r.Opening(); !begun {
+		if _, _, begun := r.OpeningProgress(); !begun {
 			return more
 		}
 		n.Since, n.was = w.Now(), w.Totals()
@@ -113,8 +113,8 @@ func (c *Class) watch(now protocol.Time, budget int) (more bool) {
 		if look := c.question().night.Look; look != "" {
 			c.Type("", look)
 		}
-	case w.Well() >= 0:
-		c.repair()
+	case w.RecoveredSince() >= 0:
+		c.finishNight()
 	case n.passes > 0 && w.Now() >= n.passes:
 		n.passes = 0
 		r.Script(c.stage.now, "speed 1\nplay")
@@ -127,13 +127,13 @@ func (c *Class) watch(now protocol.Time, budget int) (more bool) {
 }
 
 // finishNight records the results of a night and pauses its world, after the service has recovered.
-func (c *Class) repair() {
+func (c *Class) finishNight() {
 	n, w := c.night, c.stage.room.World()
 	is := w.Totals()
-	n.Took = w.Well() - n.Since
+	n.Took = w.RecoveredSince() - n.Since
 	n.Lost, n.Twice = is.Lost+is.Skipped-n.was.Lost-n.was.Skipped, is.Duplicated-n.was.Duplicated
 	c.stage.room.Script(c.stage.now, "pause\nspeed 1")
-	c.turn(Seen)
+	c.setPhase(Seen)
 }
 
 // Type runs a presenter's line in the current night, and shows the line and its result to the room.
@@ -142,22 +142,22 @@ func (c *Class) Type(by, line string) error {
 		return ErrNight
 	}
 	n, r := c.night, c.stage.room
-	if to, leaps := (&script.Runner{World: r.World()}).Leap(line); leaps {
-		c.pass(to - r.World().Now())
+	if to, leaps := (&script.Runner{World: r.World()}).ParseAdvance(line); leaps {
+		c.fastForward(to - r.World().Now())
 		return nil
 	}
 	for _, result := range r.Script(c.stage.now, line) {
-		if !r.Looked() && result.Error == "" {
+		if !r.WasReadOnly() && result.Error == "" {
 			n.Tried++
 		}
-		c.note(Typed{By: by, Line: line, Told: result.Told(), Failed: result.Error != ""})
+		c.addTyped(Typed{By: by, Line: line, Told: result.Phrase(), Failed: result.Error != ""})
 	}
 	return nil
 }
 
 // addTyped appends a line to the night's history. It truncates long output and keeps only the last typedMost
 // lines.
-func (c *Class) note(t Typed) {
+func (c *Class) addTyped(t Typed) {
 	if len(t.Told) > toldMost {
 		t.Told = sim.Plain(t.Told)
 		t.Told = strings.ToValidUTF8(t.Told[:min(toldMost, len(t.Told))], "") + "…"
@@ -168,14 +168,14 @@ func (c *Class) note(t Typed) {
 }
 
 // fastForward plays the next ms of the night at a speed that users can follow.
-func (c *Class) pass(ms protocol.Time) {
+func (c *Class) fastForward(ms protocol.Time) {
 	r := c.stage.room
 	c.night.passes = r.World().Now().Plus(ms)
 	r.Script(c.stage.now, "speed "+strconv.FormatFloat(float64(paceOf(int64(ms), seenMs))/1000, 'f', -1, 64)+"\nplay for "+strconv.FormatInt(int64(ms), 10)+"ms")
 }
 
 // nextHint opens the next hint. After the last hint, it queues the lines of the built-in solution.
-func (c *Class) help() {
+func (c *Class) nextHint() {
 	n := c.night
 	if n.Since < 0 {
 		return
@@ -191,9 +191,9 @@ func (c *Class) help() {
 }
 
 // replayNight plays the night again, from the alert to the recovery.
-func (c *Class) relive() {
+func (c *Class) replayNight() {
 	r, n := c.stage.room, c.night
 	r.Script(c.stage.now, "pause\nseek "+strconv.FormatInt(int64(n.Since), 10)+"ms")
 	c.stage.until = n.Since.Plus(n.Took)
-	c.pass(n.Took)
+	c.fastForward(n.Took)
 }

@@ -9,10 +9,10 @@ import (
 )
 
 // openNight opens a night and runs it until the alert.
-func called(t *testing.T, name string) *classroom {
+func openNight(t *testing.T, name string) *classroom {
 	t.Helper()
 	c := open(t, name)
-	c.is(Call)
+	c.wantPhase(Call)
 	for range 100_000 {
 		if c.night.Since >= 0 {
 			return c
@@ -25,20 +25,20 @@ func called(t *testing.T, name string) *classroom {
 }
 
 // untilRecovered runs the night until the service has recovered. It fails the test after most milliseconds.
-func (c *classroom) until(most protocol.Time) {
+func (c *classroom) untilRecovered(most protocol.Time) {
 	c.t.Helper()
 	for end := c.now + most; c.phase == Call && c.now < end; {
 		c.now += 20
 		c.Advance(c.now, 0)
 	}
-	c.is(Seen)
+	c.wantPhase(Seen)
 }
 
 // TestNight checks that a presenter can repair the service with typed lines that viewers see, and that the night
 // can be replayed.
 func TestNight(t *testing.T) {
 	t.Parallel()
-	c := called(t, "nobody-can-order")
+	c := openNight(t, "nobody-can-order")
 	if v := c.View(viewer); v.Night.Typed[0].Line != "kafka-topics --describe --topic orders" || v.Night.Typed[0].Told == "" || len(v.Texts["en"].Hints) > 0 {
 		t.Errorf("%+v", v.Night)
 	}
@@ -55,7 +55,7 @@ func TestNight(t *testing.T) {
 		t.Errorf("%+v", c.night)
 	}
 	c.say("wait")
-	c.until(60_000)
+	c.untilRecovered(60_000)
 	if n := c.View(viewer).Night; n.Took <= 0 || n.Took > 60_000 || n.Lost != 0 || n.Shown {
 		t.Errorf("%+v", n)
 	}
@@ -63,12 +63,12 @@ func TestNight(t *testing.T) {
 		t.Error("Type after the end of the night should return ErrNight, got", err)
 	}
 	c.say("repair") // ignored: only lessons have a repair phase
-	c.is(Seen)
+	c.wantPhase(Seen)
 	c.say("slowly")
 	if now := c.World().Now(); now != c.night.Since {
 		t.Errorf("the replay starts at %d, want the time of the alert, %d", now, c.night.Since)
 	}
-	if took := c.watch(); took == 0 || c.World().Now() < c.night.Since.Plus(c.night.Took) || strings.Contains(c.View(viewer).Texts["en"].Title, "<p>") {
+	if took := c.playToEnd(); took == 0 || c.World().Now() < c.night.Since.Plus(c.night.Took) || strings.Contains(c.View(viewer).Texts["en"].Title, "<p>") {
 		t.Error("the replay did not reach the recovery, or the title contains <p>; replay time in ms:", took)
 	}
 	c.say("next")
@@ -80,15 +80,15 @@ func TestNight(t *testing.T) {
 // TestNightAgain checks that a night starts from the beginning when it is restored after a server restart.
 func TestNightAgain(t *testing.T) {
 	t.Parallel()
-	c := called(t, "nobody-can-order")
+	c := openNight(t, "nobody-can-order")
 	c.say("next")
 	c.say("next")
-	kept := c.Keep()
+	kept := c.Snapshot()
 	questions, err := kept.Questions(lesson.Built())
 	if err != nil {
 		t.Fatal(err)
 	}
-	back, err := Back(0, questions, kept)
+	back, err := Restore(0, questions, kept)
 	if err != nil || back.phase != Call || back.night.Since >= 0 || back.hints() != 0 || back.step != c.step {
 		t.Fatalf("got restored class %+v, error %v; want the same step, before the alert and without open hints", back, err)
 	}
@@ -105,16 +105,16 @@ func TestHelp(t *testing.T) {
 	for _, night := range course.Nights() {
 		t.Run(night.Name, func(t *testing.T) {
 			t.Parallel()
-			c := called(t, night.Name)
+			c := openNight(t, night.Name)
 			for i := range night.Hints {
-				was := c.Text()
+				was := c.TextKey()
 				c.say("next")
-				if v := c.View(viewer); len(v.Texts["ko"].Hints) != i+1 || c.Text() == was {
+				if v := c.View(viewer); len(v.Texts["ko"].Hints) != i+1 || c.TextKey() == was {
 					t.Errorf("got %d open hints, want %d and a changed TextKey", len(v.Texts["ko"].Hints), i+1)
 				}
 			}
 			c.say("next")
-			c.until(120_000)
+			c.untilRecovered(120_000)
 			if !c.night.Shown || c.View(viewer).Texts["en"].Learned == "" {
 				t.Errorf("%+v", c.night)
 			}

@@ -24,7 +24,7 @@ const (
 )
 
 // ErrHeld is the error for a participant's script lines while a presenter has put the room on hold.
-var Held = sim.Refusal(sim.Say("the presenter holds the room for a moment: try again when it goes on. Any presenter can let it go on"))
+var ErrHeld = sim.Refusal(sim.Say("the presenter holds the room for a moment: try again when it goes on. Any presenter can let it go on"))
 
 // ErrNobody is the error for picking a participant in a room without seats.
 var ErrNobody = sim.Refusal(sim.Say("nobody has taken a seat yet"))

@@ -41,7 +41,7 @@ type Text struct {
 // Questions loads the lessons that wanted selects from folder. wanted is "all", the title of a course part, or
 // lesson names separated by spaces.
 func Questions(folder fs.FS, wanted string) ([]*Question, error) {
-	names, err := chosen(folder, wanted)
+	names, err := lessonNames(folder, wanted)
 	if err != nil {
 		return nil, err
 	}
@@ -60,7 +60,7 @@ func Questions(folder fs.FS, wanted string) ([]*Question, error) {
 }
 
 // lessonNames returns the names of the lessons and nights that wanted selects.
-func chosen(folder fs.FS, wanted string) (names []string, err error) {
+func lessonNames(folder fs.FS, wanted string) (names []string, err error) {
 	for _, l := range lang.All() {
 		course, err := lesson.Load(folder, string(l))
 		if err != nil {
@@ -111,8 +111,8 @@ func read(folder fs.FS, name string) (*Question, error) {
 				q.conditions = append(q.conditions, texts(o.Conditions))
 			}
 		}
-		before, asked := markdown.Last(one.Before.Markdown)
-		seen, task := markdown.Last(one.Seen.Markdown)
+		before, asked := markdown.CutLastParagraph(one.Before.Markdown)
+		seen, task := markdown.CutLastParagraph(one.Seen.Markdown)
 		text := Text{Title: html.EscapeString(one.Question), Told: markdown.HTML(one.Intro.Markdown + "\n\n" + before), Asked: markdown.Inline(asked)}
 		for _, o := range one.Ask.Options {
 			text.Answers = append(text.Answers, markdown.Inline(o.Says))

@@ -40,7 +40,7 @@ type solved struct {
 
 // NewProof accepts a participant's run for verification. It returns nil outside the repair phase, for a stale
 // step, if a limit is exceeded, or if the participant has already fixed the problem.
-func (c *Class) Claim(person, name string, step int, run string) *Proof {
+func (c *Class) NewProof(person, name string, step int, run string) *Proof {
 	who := voter(person)
 	if c.phase != Repair || step != c.step || person == "" || len(run) > proofMost || c.tries[who] >= triesMost || len(c.tries) >= votersMost {
 		return nil
@@ -54,32 +54,32 @@ func (c *Class) Claim(person, name string, step int, run string) *Proof {
 }
 
 // AcceptProof records a run that passed Verify, unless the class has left that repair phase.
-func (c *Class) Proved(p *Proof) {
+func (c *Class) AcceptProof(p *Proof) {
 	if c.phase == Repair && p.question == c.question() {
-		c.solve(solved{p.voter, p.name, p.number})
+		c.addSolver(solved{p.voter, p.name, p.number})
 	}
 }
 
 // Verify replays the run in a new world and reports whether it reaches the goals. It can take several seconds and
 // does not access the Class. It calls rest every few milliseconds, so that the caller can yield to other work.
-func (p *Proof) Holds(rest func()) bool {
+func (p *Proof) Verify(rest func()) bool {
 	l := p.question.lesson
-	w := &proof{script.Alone(seed, 0), rest}
+	w := &boundedRunner{script.NewStandalone(seed, 0), rest}
 	if !w.run(texts(l.Start)) || !w.run(texts(l.Ask.Lines)) {
 		return false
 	}
-	changes := after(p.run, w.World.Now(), texts(l.Trial))
+	changes := linesAfter(p.run, w.World.Now(), texts(l.Trial))
 	if l.Trial != nil {
-		return w.run(changes) && w.run(texts(l.Trial)) && w.reached(l.Goals)
+		return w.run(changes) && w.run(texts(l.Trial)) && w.goalsHoldNow(l.Goals)
 	}
 	if !w.run(texts(l.Goals)) || !w.run(changes) {
 		return false
 	}
 	for end := w.World.Now() + patience; w.World.Now() < end; {
-		if w.goals(len(l.Goals)) {
+		if w.firstGoalsReached(len(l.Goals)) {
 			return true
 		}
-		if !w.pass(patienceStep) {
+		if !w.advance(patienceStep) {
 			return false
 		}
 	}
@@ -88,7 +88,7 @@ func (p *Proof) Holds(rest func()) bool {
 
 // linesAfter returns the lines of run (the output of "show script") that ran after begin, with advance lines that
 // keep their timing. It omits the lines of the lesson's trial, because the caller runs the trial anyway.
-func after(run string, begin protocol.Time, trial []string) (lines []string) {
+func linesAfter(run string, begin protocol.Time, trial []string) (lines []string) {
 	at, last := protocol.Time(0), begin
 	for line := range strings.SplitSeq(run, "\n") {
 		line = strings.TrimSpace(line)
@@ -110,21 +110,21 @@ func after(run string, begin protocol.Time, trial []string) (lines []string) {
 }
 
 // boundedRunner runs script lines within the limits workMost and memoryMost.
-type proof struct {
+type boundedRunner struct {
 	*script.Runner
-	rest func()
+	yield func()
 }
 
-func (w *proof) run(lines []string) bool {
+func (w *boundedRunner) run(lines []string) bool {
 	for _, line := range lines {
-		if to, leaps := w.Leap(line); leaps {
-			if !w.pass(to - w.World.Now()) {
+		if to, leaps := w.ParseAdvance(line); leaps {
+			if !w.advance(to - w.World.Now()) {
 				return false
 			}
 			continue
 		}
 		w.MaxWork = workAtOnce
-		if _, err := w.Run(line); err != nil || !w.within() {
+		if _, err := w.Run(line); err != nil || !w.withinLimits() {
 			return false
 		}
 	}
@@ -132,23 +132,23 @@ func (w *proof) run(lines []string) bool {
 }
 
 // advance advances the world by ms. It returns false as soon as the work or memory limit is exceeded.
-func (w *proof) pass(ms protocol.Time) bool {
+func (w *boundedRunner) advance(ms protocol.Time) bool {
 	for to := w.World.Now().Plus(ms); w.World.Now() < to; {
 		w.World.Advance(to, workAtOnce)
-		if !w.within() {
+		if !w.withinLimits() {
 			return false
 		}
 	}
 	return true
 }
 
-func (w *proof) within() bool {
-	w.rest()
+func (w *boundedRunner) withinLimits() bool {
+	w.yield()
 	return w.World.Worked() < workMost && w.World.Weigh(memoryMost) < memoryMost
 }
 
 // firstGoalsReached reports whether the first n goals of the world are reached. These are the lesson's goals.
-func (w *proof) goals(n int) bool {
+func (w *boundedRunner) firstGoalsReached(n int) bool {
 	goals := w.World.Goals()
 	if len(goals) < n {
 		return false
@@ -162,7 +162,7 @@ func (w *proof) goals(n int) bool {
 }
 
 // goalsHoldNow reports whether all the goals are met in the current state.
-func (w *proof) reached(goals []lesson.Line) bool {
+func (w *boundedRunner) goalsHoldNow(goals []lesson.Line) bool {
 	for _, goal := range goals {
 		if _, err := w.Run(lesson.Expectation(goal)); err != nil {
 			return false

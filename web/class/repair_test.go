@@ -11,7 +11,7 @@ import (
 
 // runAsLearner simulates a learner who runs lines on a lesson's page. It returns the run that the page would
 // submit.
-func played(t *testing.T, l *lesson.Lesson, lines []string) string {
+func runAsLearner(t *testing.T, l *lesson.Lesson, lines []string) string {
 	t.Helper()
 	r, err := room.New(room.Config{Seed: seed, Script: strings.Join(texts(l.Start), "\n") + "\npause\nfork forget"})
 	if err != nil {
@@ -51,15 +51,15 @@ func TestProofs(t *testing.T) {
 	for _, q := range all {
 		t.Run(q.name, func(t *testing.T) {
 			t.Parallel()
-			prove := func(run string) bool { return (&Proof{run: run, question: q}).Holds(func() {}) }
-			run := played(t, q.lesson, texts(q.lesson.Solution))
+			prove := func(run string) bool { return (&Proof{run: run, question: q}).Verify(func() {}) }
+			run := runAsLearner(t, q.lesson, texts(q.lesson.Solution))
 			if len(run) > proofMost {
 				t.Errorf("the solution's run has %d bytes, more than proofMost: shorten the lesson or raise the limit in repair.go", len(run))
 			}
 			if !prove(run) {
 				t.Errorf("the run with the lesson's solution fails verification:\n%s", run)
 			}
-			if prove(played(t, q.lesson, nil)) {
+			if prove(runAsLearner(t, q.lesson, nil)) {
 				t.Error("a run without any changes passes verification")
 			}
 		})
@@ -74,11 +74,11 @@ func TestFalseProofs(t *testing.T) {
 	c.say("next")
 	c.say("see")
 	c.say("next")
-	if c.Claim("a", "Al", c.step, "") != nil {
+	if c.NewProof("a", "Al", c.step, "") != nil {
 		t.Error("NewProof accepted a run before the repair phase")
 	}
 	c.say("repair")
-	c.is(Repair)
+	c.wantPhase(Repair)
 	for why, run := range map[string]string{
 		"nothing":             "",
 		"a goal of one's own": "advance 60s\ngoal \"Done\" topic orders partitions=3",
@@ -86,21 +86,21 @@ func TestFalseProofs(t *testing.T) {
 		"too much":            "advance 60s\n" + strings.Repeat("producer add p9 topic=orders rate=1000000/s value="+strings.Repeat("x", 1000)+"\n", 1) + "advance 2592000s\ntopic partitions orders 4",
 		"broken lines":        "advance 60s\nadvance -5ms\nadvance xms\ntopic partitions orders 4 5 6\n\x00",
 	} {
-		if p := c.Claim(why, why, c.step, run); p == nil || p.Holds(func() {}) {
+		if p := c.NewProof(why, why, c.step, run); p == nil || p.Verify(func() {}) {
 			t.Error("want a run that is accepted and then fails verification, in the case: ", why)
 		}
 	}
-	slow, quick := c.Claim("slow", "Slow", c.step, ""), c.Claim("quick", "Quick", c.step, "")
-	c.Proved(quick)
-	c.Proved(slow)
-	c.Proved(slow)
+	slow, quick := c.NewProof("slow", "Slow", c.step, ""), c.NewProof("quick", "Quick", c.step, "")
+	c.AcceptProof(quick)
+	c.AcceptProof(slow)
+	c.AcceptProof(slow)
 	if v := c.View(seat("quick")); fmt.Sprint(v.Repaired) != "[Slow Quick]" || v.Place != 2 {
 		t.Errorf("got solvers %v, want [Slow Quick], the order of submission", v.Repaired)
 	}
 	for range 2 * triesMost {
-		c.Claim("a", "Al", c.step, "")
+		c.NewProof("a", "Al", c.step, "")
 	}
-	if c.Claim("a", "Al", c.step, "") != nil || c.Claim("quick", "Quick", c.step, "") != nil || c.Claim("b", "Bo", c.step, strings.Repeat(" ", proofMost+1)) != nil {
+	if c.NewProof("a", "Al", c.step, "") != nil || c.NewProof("quick", "Quick", c.step, "") != nil || c.NewProof("b", "Bo", c.step, strings.Repeat(" ", proofMost+1)) != nil {
 		t.Error("NewProof accepted a run after too many attempts, after a success, or above the size limit")
 	}
 }

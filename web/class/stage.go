@@ -45,18 +45,18 @@ func newStage(now protocol.Time, lines []string, patience int) (*stage, error) {
 // play starts playing lines. Lines that advance the time are animated, each for at most ms of real time.
 func (s *stage) play(lines []string, ms int64) {
 	s.lines, s.ms = lines, ms
-	s.on()
+	s.runLines()
 }
 
 // isPlaying reports whether lines are left or the current line is still playing.
-func (s *stage) plays() bool { return len(s.lines) > 0 || s.room.World().Now() < s.until }
+func (s *stage) isPlaying() bool { return len(s.lines) > 0 || s.room.World().Now() < s.until }
 
 // runLines runs the pending lines up to the first line that advances the time, and starts playing that line.
-func (s *stage) on() {
+func (s *stage) runLines() {
 	for len(s.lines) > 0 {
 		line := s.lines[0]
 		s.lines = s.lines[1:]
-		to, leaps := (&script.Runner{World: s.room.World()}).Leap(line)
+		to, leaps := (&script.Runner{World: s.room.World()}).ParseAdvance(line)
 		if !leaps || to == s.room.World().Now() {
 			s.room.Script(s.now, line)
 			continue
@@ -85,14 +85,14 @@ func paceOf(ms, most int64) int64 {
 // advance plays the stage up to now, within the work budget. It reports whether more work is pending.
 func (s *stage) advance(now protocol.Time, budget int) (more bool) {
 	s.now = max(s.now, now)
-	if !s.plays() {
+	if !s.isPlaying() {
 		return false
 	}
 	if s.room.Advance(s.now, budget) {
 		return true
 	}
 	if s.room.World().Now() >= s.until {
-		s.on()
+		s.runLines()
 	}
 	return false
 }
@@ -112,7 +112,7 @@ func (s *stage) finish() {
 
 // rightAnswer returns the number (from 1) of the first answer whose conditions all hold, or 0 if no answer
 // matches.
-func (s *stage) holds(answers [][]string) int {
+func (s *stage) rightAnswer(answers [][]string) int {
 	for i, conditions := range answers {
 		holds := true
 		for _, result := range s.room.Script(s.now, strings.Join(conditions, "\n")) {
@@ -133,8 +133,8 @@ func (c *Class) Room() *room.Room { return c.stage.room }
 func (c *Class) Deadline() (protocol.Time, bool) {
 	switch {
 	case c.phase == Call && c.night.Since < 0:
-		return c.stage.now, c.stage.room.Failed() == nil
-	case c.phase != Call && !c.stage.plays():
+		return c.stage.now, c.stage.room.OpeningError() == nil
+	case c.phase != Call && !c.stage.isPlaying():
 		return 0, false
 	}
 	return c.stage.room.Deadline()

@@ -56,7 +56,7 @@ type Listed struct {
 
 // View returns the state of the class as the given guest is allowed to see it.
 func (c *Class) View(who *room.Guest) *View {
-	v := &View{Step: c.step, Phase: c.phase.String(), Question: c.at + 1, Questions: len(c.questions), Plays: c.stage.plays(),
+	v := &View{Step: c.step, Phase: c.phase.String(), Question: c.at + 1, Questions: len(c.questions), Plays: c.stage.isPlaying(),
 		Right: c.right, Texts: c.texts()}
 	if c.night != nil {
 		night := *c.night
@@ -68,7 +68,7 @@ func (c *Class) View(who *room.Guest) *View {
 	if me != "" {
 		v.Mine, v.Sent = c.votes()[me], c.round()[me] > 0
 	} else {
-		v.Voted, v.Seats, v.Shown, v.Presents = len(c.round()), c.seats, c.shown, Presents(&who.Visitor)
+		v.Voted, v.Seats, v.Shown, v.Presents = len(c.round()), c.seats, c.shown, CanPresent(&who.Visitor)
 	}
 	if c.phase >= Seen || v.Shown || v.Presents {
 		v.Votes = c.tally(c.votes())
@@ -100,7 +100,7 @@ func (c *Class) View(who *room.Guest) *View {
 const namedMost = 8
 
 // CanPresent reports whether a visitor is allowed to control the class.
-func Presents(who *room.Visitor) bool {
+func CanPresent(who *room.Visitor) bool {
 	return who.Standing == room.Owner || who.Standing == room.Presenter
 }
 
@@ -125,7 +125,7 @@ func (c *Class) Step() int { return c.step }
 
 // TextKey returns a value that changes when the visible texts change. It encodes the question number, and either
 // that the outcome was shown or the number of open hints.
-func (c *Class) Text() [2]int {
+func (c *Class) TextKey() [2]int {
 	switch {
 	case c.phase >= Seen:
 		return [2]int{c.at + 1, 1}

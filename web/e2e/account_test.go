@@ -6,7 +6,7 @@ import (
 )
 
 // countDuplicates returns how often the seats processed a record that a seat had already processed.
-func again(seats ...*tab) (n int) {
+func countDuplicates(seats ...*tab) (n int) {
 	var l ledger
 	seen := map[[2]int64]bool{}
 	for i, b := range seats {
@@ -48,7 +48,7 @@ func TestRoomCountsWhatSeatsProcessTwice(t *testing.T) {
 	s.script("main", "producer remove p1")
 	untilCounted := func() {
 		a.until("the other seat has caught up", `document.querySelector("partita-seat").seat.parts.every((p) => p.hw >= 0 && p.processed >= p.hw)`)
-		n := again(a, b)
+		n := countDuplicates(a, b)
 		if n == 0 {
 			t.Fatal("no record was processed twice, want at least one duplicate after the freeze")
 		}

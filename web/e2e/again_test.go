@@ -28,10 +28,10 @@ func TestRoomBeginsAgain(t *testing.T) {
 		}
 		s.stop()
 		his.untilText("The room cannot be reached.")
-		s.again()
+		s.restart()
 		his.untilText("You own 4 of 4 partitions.")
 		his.until("records come again, to the same name", `document.querySelector("h1").innerText.startsWith("Hana") && document.querySelectorAll(".part").length === 4`)
-		her.front()
+		her.bringToFront()
 		if own == "" {
 			her.untilText("The server started again with a new key, so you are a participant now.")
 			her.picture(t, "new-key", screen{1280, 720}, "light")
@@ -46,7 +46,7 @@ func TestRoomBeginsAgain(t *testing.T) {
 			input.dispatchEvent(new ClipboardEvent("paste", { clipboardData: data, bubbles: true, cancelable: true }));
 		})()`)
 		her.until("several lines stand there", `document.querySelector(".console input").value === "topic create a partitions=1 ⏎ topic create b partitions=2"`)
-		her.keys("\r")
+		her.typeKeys("\r")
 		her.until("each of them is done", `partitaTest.frame.topics.length === 3 && document.querySelector(".console input").value === ""`)
 	}
 }

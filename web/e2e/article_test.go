@@ -11,7 +11,7 @@ const inFigure = `const inFigure = (n) => document.querySelectorAll("partita-emb
 	const button = (n, text) => [...inFigure(n).querySelectorAll(".row button")].find((b) => b.textContent.trim() === text);`
 
 // clickInFigure waits for a button in a same-origin figure and clicks it.
-func (b *tab) presses(figure, text string) {
+func (b *tab) clickInFigure(figure, text string) {
 	b.t.Helper()
 	b.until("there is "+text, `(() => { `+inFigure+` return button(`+figure+`, `+quote(text)+`) })()`)
 	b.eval(nil, `(() => { `+inFigure+` button(`+figure+`, `+quote(text)+`).click() })()`)
@@ -21,7 +21,7 @@ func (b *tab) presses(figure, text string) {
 // the text mentions. After the crash of b1, the figure must agree with the text that four records are read twice.
 func TestArticle(t *testing.T) {
 	t.Parallel()
-	files := exported(t)
+	files := serveExport(t)
 	for _, at := range []*server{serve(t), {url: files.URL + "/some/where"}} {
 		b := visit(t, at).on(laptop).open("/")
 		b.click("nav a", "Learn")
@@ -37,10 +37,10 @@ func TestArticle(t *testing.T) {
 			t.Errorf("the article mentions the buttons %q, but no figure has them: correct the text or add the buttons", missing)
 		}
 		b.eval(nil, `document.querySelectorAll("partita-embed")[3].scrollIntoView({ block: "center", behavior: "instant" })`)
-		b.presses("3", "Add a consumer")
+		b.clickInFigure("3", "Add a consumer")
 		b.until("after b1 and b2 comes b3", `(() => { `+inFigure+` return inFigure(3).querySelector(".news").textContent.includes("b3") })()`)
 		b.eval(nil, `document.querySelectorAll("partita-embed")[5].scrollIntoView({ block: "center", behavior: "instant" })`)
-		b.presses("5", "Crash b1")
+		b.clickInFigure("5", "Crash b1")
 		b.until("b1 can be started again", `(() => { `+inFigure+` return button(5, "Start b1 again") })()`)
 		b.until("four records are read twice", `(() => { `+inFigure+` return inFigure(5).querySelector(".news").textContent.includes("b2 processes 4 records") })()`)
 		b.audit("the article")
@@ -58,7 +58,7 @@ func TestArticle(t *testing.T) {
 // script line becomes the button's label, and a line that fails shows its error.
 func TestNamedButtons(t *testing.T) {
 	t.Parallel()
-	b := visit(t, serve(t)).open(figure("buttons="+strings.ReplaceAll(`"Rush <b>hour</b>" producer set p1 rate=50/s; ;broker crash 101; consumer crash nobody`, " ", "%20"), share(3, 2)))
+	b := visit(t, serve(t)).open(figure("buttons="+strings.ReplaceAll(`"Rush <b>hour</b>" producer set p1 rate=50/s; ;broker crash 101; consumer crash nobody`, " ", "%20"), sharingScript(3, 2)))
 	b.until("there are three", `document.querySelectorAll(".row .act").length === 3`)
 	b.click(".row .act", "Rush <b>hour</b>")
 	b.until("the line has run", `partitaTest.frame.producers[0].rate > 40 || partitaTest.frame.topics[0].records > 200`)

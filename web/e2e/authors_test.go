@@ -21,7 +21,7 @@ import (
 )
 
 // runInFolder runs a command in dir and fails the test if the command fails.
-func inFolder(t *testing.T, dir, name string, args ...string) {
+func runInFolder(t *testing.T, dir, name string, args ...string) {
 	t.Helper()
 	cmd := exec.CommandContext(t.Context(), name, args...)
 	cmd.Dir = dir
@@ -43,7 +43,7 @@ func write(t *testing.T, text string, path ...string) {
 }
 
 // serveFiles starts a static file server for dir.
-func files(t *testing.T, dir string) *server {
+func serveFiles(t *testing.T, dir string) *server {
 	t.Helper()
 	host := httptest.NewServer(http.FileServer(http.Dir(dir)))
 	t.Cleanup(host.Close)
@@ -68,17 +68,17 @@ const block = "```partita\n%s\n```\n"
 
 // recordFigureEvents is JavaScript that records the iframe messages and partita-solved events of a page's figures
 // in the global array heard.
-const ear = `globalThis.heard = [];
+const recordFigureEvents = `globalThis.heard = [];
 addEventListener("message", ({ data }) => data?.partita && heard.push(data.partita));
 addEventListener("partita-solved", ({ type }) => heard.push(type));`
 
 // openAuthorPage opens a page on host that embeds figures from the server partita, and records the figures'
 // events.
-func author(t *testing.T, host *server, path string, partita *server) *tab {
+func openAuthorPage(t *testing.T, host *server, path string, partita *server) *tab {
 	t.Helper()
 	v := visit(t, host).on(screen{1000, 700})
-	v.looks = append(v.looks, func(ctx context.Context, t *chromedp.Target) (chromedp.Void, error) {
-		_, err := cdp.Call(ctx, t, cdppage.AddScriptToEvaluateOnNewDocument, cdppage.AddScriptToEvaluateOnNewDocumentParams{Source: ear})
+	v.setupActions = append(v.setupActions, func(ctx context.Context, t *chromedp.Target) (chromedp.Void, error) {
+		_, err := cdp.Call(ctx, t, cdppage.AddScriptToEvaluateOnNewDocument, cdppage.AddScriptToEvaluateOnNewDocumentParams{Source: recordFigureEvents})
 		return chromedp.Void{}, err
 	})
 	b := v.attachFor(t, "a page with figures")
@@ -89,11 +89,11 @@ func author(t *testing.T, host *server, path string, partita *server) *tab {
 
 // solveFigure reaches the goal of the visible figure and waits until the page receives the event named solved.
 // Then it checks how the figure is printed.
-func (b *tab) plays(figure, solved string) {
+func (b *tab) solveFigure(figure, solved string) {
 	b.t.Helper()
 	b.until("there is a figure", `heard.includes("ready") && partitaTest.find(`+quote(figure)+`)`)
 	b.addConsumer(figure)
 	b.until("the page hears of the goal", `heard.includes(`+quote(solved)+`)`)
-	b.onPaper(figure)
+	b.checkPrinted(figure)
 	b.eval(nil, `heard.length = 0`)
 }

@@ -79,13 +79,13 @@ func (b *tab) auditFor(when, scheme, rules string) {
 func TestAccessible(t *testing.T) {
 	t.Parallel()
 	s := serve(t)
-	busy(t, s, 2)
+	populateRoom(t, s, 2)
 	for _, language := range []string{"en", "ko"} {
 		b := visit(t, s).open("/?lang=" + language) // a cookie keeps the language for the next pages
 		for i, p := range []struct{ path, act, ready string }{
 			{"/about", "", `partitaTest.find("h1")`},
 			{"/differences", `[...document.querySelectorAll("details")].slice(0, 4).forEach((d) => (d.open = true))`, `partitaTest.find("td")`},
-			{"/room/main", press + `(".group-head")`, `document.querySelectorAll(".member").length >= 2 && ` + about("tabs")},
+			{"/room/main", press + `(".group-head")`, `document.querySelectorAll(".member").length >= 2 && ` + drawerExplains("tabs")},
 			{"/room/main", runMenu, `document.querySelector("dialog.run[open]")`},
 			{"/room/main/seat?session.timeout.ms=soon", "", `partitaTest.find("[role=alert]")`},
 			{"/room/..%2F", "", `partitaTest.find("main a")`},

@@ -15,7 +15,7 @@ import (
 func TestNobodyHangs(t *testing.T) {
 	t.Parallel()
 	s := serve(t)
-	way := throughAir(t, s.addr)
+	way := startLossyProxy(t, s.addr)
 	far := &server{t: t, url: "http://" + way.addr}
 	s.script("main", "producer add p1 topic=orders rate=6/s keys=truck-*")
 	wall := visit(t, far).open("/room/main#projector")
@@ -31,25 +31,25 @@ func TestNobodyHangs(t *testing.T) {
 	}
 	way.cut()
 	bo.untilText("The room cannot be reached.")
-	wall.front()
+	wall.bringToFront()
 	wall.until("the wall says that it is old", `document.querySelector(".projector .news").innerText.includes("Reconnecting")`)
 	wall.picture(t, "wall-away", screen{1280, 720}, "light")
 	s.untilRoom("main", patience, "their sessions have run out", func(v roomView) bool { return len(v.Groups["tabs"].Members) == 0 })
-	way.mend()
+	way.resume()
 	s.untilShares(3, 3)
 	for name, b := range map[string]*tab{"Hana": hana, "Bo": bo} {
-		b.front()
+		b.bringToFront()
 		b.untilText("You own 3 of 6 partitions.")
 		if got := b.seatName(); got != name {
 			t.Errorf("seat %s has the name %s after reconnecting", name, got)
 		}
 	}
-	wall.front()
+	wall.bringToFront()
 	wall.until("the wall is up to date", `document.querySelector(".projector").innerText.includes("Hana") && !document.querySelector(".projector").innerText.includes("Reconnecting")`)
 
-	way.bury()
+	way.closeDeadConns()
 	t.Log("a phone's system ends a tab, which can say nothing, and loads it again")
-	hana.front()
+	hana.bringToFront()
 	hana.eval(nil, `addEventListener("pagehide", (event) => event.stopImmediatePropagation(), { capture: true })`)
 	key := `sessionStorage.getItem("partita-key-main")`
 	var before, after string
@@ -61,7 +61,7 @@ func TestNobodyHangs(t *testing.T) {
 	}
 
 	t.Log("a duplicate of a tab has all that it remembers, and is another one")
-	twin := hana.follow("a duplicate", func() { hana.eval(nil, `void open(location.href)`) })
+	twin := hana.followNewTab("a duplicate", func() { hana.eval(nil, `void open(location.href)`) })
 	twin.untilText("You own 2 of 6 partitions.")
 	if name := twin.seatName(); name != "Hana 2" {
 		t.Errorf("the duplicated tab has the name %s, want Hana 2", name)
@@ -70,29 +70,29 @@ func TestNobodyHangs(t *testing.T) {
 }
 
 // lossyProxy is a TCP proxy that can drop all traffic without closing any connection.
-type air struct {
+type lossyProxy struct {
 	addr string
 
 	mu    sync.Mutex
 	lost  bool
-	conns []*through
+	conns []*proxyConn
 }
 
 // proxyConn is one connection through a lossyProxy. While dead is set, its traffic is dropped.
-type through struct {
-	air  *air
+type proxyConn struct {
+	air  *lossyProxy
 	near net.Conn
 	far  net.Conn
 	dead bool
 }
 
-func throughAir(t *testing.T, to string) *air {
+func startLossyProxy(t *testing.T, to string) *lossyProxy {
 	t.Helper()
 	listener, err := net.Listen("tcp", "127.0.0.1:0")
 	if err != nil {
 		t.Fatal(err)
 	}
-	a := &air{addr: listener.Addr().String()}
+	a := &lossyProxy{addr: listener.Addr().String()}
 	var open sync.WaitGroup
 	open.Go(func() {
 		for {
@@ -106,11 +106,11 @@ func throughAir(t *testing.T, to string) *air {
 				continue
 			}
 			a.mu.Lock()
-			c := &through{air: a, near: near, far: far, dead: a.lost}
+			c := &proxyConn{air: a, near: near, far: far, dead: a.lost}
 			a.conns = append(a.conns, c)
 			a.mu.Unlock()
-			open.Go(func() { c.carry(near, far) })
-			open.Go(func() { c.carry(far, near) })
+			open.Go(func() { c.forward(near, far) })
+			open.Go(func() { c.forward(far, near) })
 		}
 	})
 	t.Cleanup(func() {
@@ -127,7 +127,7 @@ func throughAir(t *testing.T, to string) *air {
 }
 
 // forward copies bytes from one end of the connection to the other. It drops them once the connection is dead.
-func (c *through) carry(from, to net.Conn) {
+func (c *proxyConn) forward(from, to net.Conn) {
 	buffer := make([]byte, 16<<10)
 	for {
 		n, err := from.Read(buffer)
@@ -147,7 +147,7 @@ func (c *through) carry(from, to net.Conn) {
 }
 
 // cut starts dropping all traffic. Open connections stay open, but never forward data again.
-func (a *air) cut() {
+func (a *lossyProxy) cut() {
 	a.mu.Lock()
 	defer a.mu.Unlock()
 	a.lost = true
@@ -157,7 +157,7 @@ func (a *air) cut() {
 }
 
 // closeDeadConns closes the dead connections, as a phone does when it detects a new network.
-func (a *air) bury() {
+func (a *lossyProxy) closeDeadConns() {
 	a.mu.Lock()
 	defer a.mu.Unlock()
 	for _, c := range a.conns {
@@ -168,7 +168,7 @@ func (a *air) bury() {
 }
 
 // resume makes the proxy forward traffic on new connections again.
-func (a *air) mend() {
+func (a *lossyProxy) resume() {
 	a.mu.Lock()
 	defer a.mu.Unlock()
 	a.lost = false

@@ -93,11 +93,11 @@ func TestMain(m *testing.M) {
 
 // visitor is a simulated user with a separate browser profile. Only the tabs of the same visitor share storage.
 type visitor struct {
-	t       testing.TB
-	server  *server
-	ctx     context.Context
-	profile cdp.BrowserContextID
-	looks   []chromedp.Action[chromedp.Void] // actions that run in each new tab before it navigates
+	t            testing.TB
+	server       *server
+	ctx          context.Context
+	profile      cdp.BrowserContextID
+	setupActions []chromedp.Action[chromedp.Void] // actions that run in each new tab before it navigates
 }
 
 // visit returns a new visitor of the server, in the shared browser.

@@ -126,7 +126,7 @@ func TestClass(t *testing.T) {
 	agree("again", "2 of 3 have voted again")
 	remote.audit("on the remote")
 	laptop.audit("on the wall")
-	laptop.keys(kb.PageDown)
+	laptop.typeKeys(kb.PageDown)
 	agree("happens", "")
 	v := agree("seen", "2 of 3 said so. Before you talked, it was 0.")
 	if v.Right != 2 || !slices.Equal(v.Votes, []int{1, 2, 0}) {
@@ -172,7 +172,7 @@ func TestLessonsAndNewKeys(t *testing.T) {
 	laptop.watch.expect("WebSocket connection to")
 	laptop.watch.expect("ERR_CONNECTION_REFUSED")
 	s.stop()
-	s.again()
+	s.restart()
 	laptop.until("the room has begun again without it", `!document.querySelector("partita-class")`)
 	laptop.goTo(strings.TrimPrefix(s.link, s.url))
 	present()

@@ -146,7 +146,7 @@ func TestClusterOnCall(t *testing.T) {
 			on.picture(t, "cluster-whole", size, scheme)
 		}
 	}
-	b.keys(kb.Escape)
+	b.typeKeys(kb.Escape)
 	b.until("Escape shows the stage again", `!document.querySelector(".overview") && location.hash === "" && document.activeElement.innerText === "Whole cluster"`)
 	b.click("button", "Whole cluster")
 	b.click(".overview tbody a", "books")

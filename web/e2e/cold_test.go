@@ -71,7 +71,7 @@ func benchmarkColdStart(b *testing.B, path string, slower float64) {
 // coldStart makes one first visit and returns its timings, in milliseconds since the start of the navigation.
 func coldStart(b *testing.B, s *server, path string, slower float64) (measured map[string]float64) {
 	v := visit(b, s)
-	v.looks = append(v.looks, func(ctx context.Context, t *chromedp.Target) (chromedp.Void, error) {
+	v.setupActions = append(v.setupActions, func(ctx context.Context, t *chromedp.Target) (chromedp.Void, error) {
 		_, err := cdp.Call(ctx, t, emulation.SetCPUThrottlingRate, emulation.SetCPUThrottlingRateParams{Rate: slower})
 		return chromedp.Void{}, err
 	}, func(ctx context.Context, t *chromedp.Target) (chromedp.Void, error) {
@@ -79,12 +79,12 @@ func coldStart(b *testing.B, s *server, path string, slower float64) (measured m
 		return chromedp.Void{}, err
 	})
 	tab := v.attachFor(b, path)
-	tab.do(unwatched)
+	tab.do(disableDevToolsEvents)
 	tab.goTo(path)
 	if path == "/" {
 		tab.untilMoving()
 	} else {
-		tab.comesTo("the question")
+		tab.untilLessonPart("the question")
 		tab.click("partita-lesson .bets button", "")
 		tab.until("its own engine runs", `performance.getEntriesByName("partita-running").length > 0`)
 	}
@@ -102,7 +102,7 @@ func coldStart(b *testing.B, s *server, path string, slower float64) (measured m
 
 // disableDevToolsEvents turns off the DevTools events for CSS, DOM, log and network. They cost a third of the time
 // to the first picture, and a real visitor has no debugger attached.
-func unwatched(ctx context.Context, t *chromedp.Target) (chromedp.Void, error) {
+func disableDevToolsEvents(ctx context.Context, t *chromedp.Target) (chromedp.Void, error) {
 	for _, domain := range []cdp.Command[cdp.Empty, cdp.Empty]{css.Disable, dom.Disable, log.Disable, network.Disable} {
 		if _, err := cdp.Call(ctx, t, domain, cdp.Empty{}); err != nil {
 			return chromedp.Void{}, err
@@ -118,7 +118,7 @@ func TestFirstVisitIsLight(t *testing.T) {
 	const shellMost, panelsMost = 60_000, 40_000
 	b := playground(t)
 	b.click(".member", "c1")
-	b.until("it is told", about("c1"))
+	b.until("it is told", drawerExplains("c1"))
 	var loaded []struct {
 		Name string
 		Size int  // size of the response body as transferred, in bytes

@@ -27,7 +27,7 @@ func TestCompare(t *testing.T) {
 	b.until("what tells them apart stands above them", `document.querySelectorAll(".versus .figure").length === 2`)
 	b.drawer("ledger")
 	b.until("the figures differ", `[...document.querySelectorAll(".figures tr.differs th")].some((th) => th.innerText.includes("without a reader"))`)
-	b.keys(kb.Escape)
+	b.typeKeys(kb.Escape)
 	b.click("button.play", "Pause")
 	b.until("both stand still", `partitaTest.frame.paused && partitaTest.beside.paused`)
 	b.line("advance 100ms")
@@ -51,7 +51,7 @@ func TestCompare(t *testing.T) {
 
 // comparedValue returns a JavaScript expression for a named result of one of the two compared runs. run is "here"
 // or "there".
-func cameTo(name, run string) string {
+func comparedValue(name, run string) string {
 	return fmt.Sprintf(`partitaTest.frame.figures.find((f) => f.name === %q).%s`, name, run)
 }
 
@@ -62,11 +62,11 @@ func TestComparisonsKeepTheirPromise(t *testing.T) {
 	const lost, twice, unread = "lost", "duplicated", "ms without a reader, over all partitions"
 	b := playground(t)
 	for _, pair := range []struct{ id, shows string }{
-		{"protocol", cameTo(unread, "here") + " > 2 * " + cameTo(unread, "there")},
-		{"eager", cameTo(unread, "here") + " > 2 * " + cameTo(unread, "there")},
-		{"acks", cameTo(lost, "here") + " > 0 && " + cameTo(lost, "there") + " === 0"},
-		{"commit", cameTo(lost, "here") + " > 0 && " + cameTo(lost, "there") + " === 0 && " + cameTo(twice, "there") + " > 0"},
-		{"session", cameTo(unread, "there") + " > 2 * " + cameTo(unread, "here")},
+		{"protocol", comparedValue(unread, "here") + " > 2 * " + comparedValue(unread, "there")},
+		{"eager", comparedValue(unread, "here") + " > 2 * " + comparedValue(unread, "there")},
+		{"acks", comparedValue(lost, "here") + " > 0 && " + comparedValue(lost, "there") + " === 0"},
+		{"commit", comparedValue(lost, "here") + " > 0 && " + comparedValue(lost, "there") + " === 0 && " + comparedValue(twice, "there") + " > 0"},
+		{"session", comparedValue(unread, "there") + " > 2 * " + comparedValue(unread, "here")},
 	} {
 		b.click("header button", "More")
 		b.click("dialog[open] button", "Compare two runs")
@@ -92,7 +92,7 @@ func TestComparisonIsOneClickAway(t *testing.T) {
 	b.until("what permitted it stands among the actions", `document.querySelector(".again input")?.value.startsWith("auto.commit.interval.ms=")`)
 	b.fits()
 	b.click(".again button", "Compare")
-	b.until("it goes otherwise", cameTo("duplicated", "there")+" < "+cameTo("duplicated", "here"))
+	b.until("it goes otherwise", comparedValue("duplicated", "there")+" < "+comparedValue("duplicated", "here"))
 	b.click(".versus button", "End the comparison")
 	b.drawer("settings")
 	b.click("#setting-acks-about button", "Compare with 0")

@@ -39,7 +39,7 @@ func (b *tab) play(lines string) {
 }
 
 // checkNoOverlap checks that no two texts on the page overlap.
-func (b *tab) noOverlap(what string) {
+func (b *tab) checkNoOverlap(what string) {
 	b.t.Helper()
 	var found []string
 	b.eval(&found, `partitaTest.overlaps(document.body)`)
@@ -54,16 +54,16 @@ func TestCrowd(t *testing.T) {
 	t.Parallel()
 	folder := os.Getenv("PARTITA_SCREENSHOTS")
 	b := playground(t)
-	for _, c := range some([]struct{ brokers, partitions, members int }{{1, 1, 1}, {3, 6, 4}, {3, 12, 9}, {5, 24, 16}, {9, 40, 30}, {9, 64, 50}}...) {
+	for _, c := range selectCases([]struct{ brokers, partitions, members int }{{1, 1, 1}, {3, 6, 4}, {3, 12, 9}, {5, 24, 16}, {9, 40, 30}, {9, 64, 50}}...) {
 		b.play(crowd(c.brokers, c.partitions, c.members))
 		b.until("all of it is there", fmt.Sprintf(
 			`partitaTest.frame.brokers.length === %d && partitaTest.frame.logs.length === %d && partitaTest.frame.groups[0].members.length === %d`, c.brokers, c.partitions, c.members))
-		for _, size := range some(phone, narrow, desk, screen{2560, 1440}) {
+		for _, size := range selectCases(phone, narrow, desk, screen{2560, 1440}) {
 			name := fmt.Sprintf("crowd-%dx%dx%d-%d.png", c.brokers, c.partitions, c.members, size.width)
 			b.do(size.resize)
 			b.eval(nil, `(async () => { for (let i = 0; i < 4; i++) await new Promise(requestAnimationFrame) })()`)
 			b.fits()
-			b.noOverlap(name)
+			b.checkNoOverlap(name)
 			b.until(name+" shows each partition and its owner", fmt.Sprintf(`document.querySelectorAll(".partition .number, .all-partitions button").length >= %d && document.querySelector(".member")`, c.partitions))
 			if folder == "" {
 				continue

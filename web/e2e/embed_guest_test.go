@@ -25,7 +25,7 @@ const course = `<!doctype html><html lang="en"><meta charset="utf-8"><title>A co
 func TestEmbedInMarkdown(t *testing.T) {
 	t.Parallel()
 	s := serve(t)
-	b := reader(t, fmt.Sprintf(course, `<p><partita-embed title="Who reads trips"><pre>
+	b := openForeignPage(t, fmt.Sprintf(course, `<p><partita-embed title="Who reads trips"><pre>
 topic create trips partitions=2</p>
 <p>topic create more</pre></partita-embed></p>
 <p><partita-embed></partita-embed></p>
@@ -42,19 +42,19 @@ topic create trips partitions=2</p>
 func TestEmbedLetsSlidesTurn(t *testing.T) {
 	t.Parallel()
 	s := serve(t)
-	b := reader(t, fmt.Sprintf(course, `<script>globalThis.pressed = []; document.addEventListener("keydown", (e) => pressed.push(e.key + e.keyCode))</script>
-<a id="before" href="#">before</a><partita-embed><pre>`+share(3, 2)+`</pre></partita-embed>`, s.url), s.url)
+	b := openForeignPage(t, fmt.Sprintf(course, `<script>globalThis.pressed = []; document.addEventListener("keydown", (e) => pressed.push(e.key + e.keyCode))</script>
+<a id="before" href="#">before</a><partita-embed><pre>`+sharingScript(3, 2)+`</pre></partita-embed>`, s.url), s.url)
 	b.until("the figure is there", `told.some(([name]) => name === "ready")`)
 	b.addConsumer("partita-embed")
 	b.until("it was clicked", `document.activeElement.matches("iframe")`)
-	b.keys(kb.PageDown + kb.PageUp + kb.ArrowRight + "x" + kb.Escape)
+	b.typeKeys(kb.PageDown + kb.PageUp + kb.ArrowRight + "x" + kb.Escape)
 	b.until("the deck hears its keys, and no others", `pressed.join() === "PageDown34,PageUp33,ArrowRight39,Escape27"`)
 
 	t.Log("whoever goes into it by keyboard walks over its records with the arrows")
 	b.eval(nil, `(() => { pressed.length = 0; document.querySelector("#before").focus() })()`)
-	b.keys(kb.Tab)
+	b.typeKeys(kb.Tab)
 	b.until("the figure has the focus", `document.activeElement.matches("iframe")`)
-	b.keys(kb.Enter + kb.ArrowRight + kb.PageDown)
+	b.typeKeys(kb.Enter + kb.ArrowRight + kb.PageDown)
 	b.until("only PageDown is the deck's", `pressed.at(-1) === "PageDown34" && !pressed.includes("ArrowRight39")`)
 }
 
@@ -100,13 +100,13 @@ func TestEmbedFollowsSwitches(t *testing.T) {
 func TestEmbedOnPaper(t *testing.T) {
 	t.Parallel()
 	s := serve(t)
-	far := `<p style="height: 9000px"></p><partita-embed><pre>` + share(2, 1) + `</pre></partita-embed>`
-	b := reader(t, fmt.Sprintf(course, `<style>body{background:#111;color:#eee}</style><partita-embed><pre>`+share(3, 2)+`</pre></partita-embed>`+far, s.url), s.url)
+	far := `<p style="height: 9000px"></p><partita-embed><pre>` + sharingScript(2, 1) + `</pre></partita-embed>`
+	b := openForeignPage(t, fmt.Sprintf(course, `<style>body{background:#111;color:#eee}</style><partita-embed><pre>`+sharingScript(3, 2)+`</pre></partita-embed>`+far, s.url), s.url)
 	const last = `[...document.querySelectorAll("partita-embed")].at(-1)`
 	b.until("the far one is drawn, too", `partitaTest.shown(`+last+`.querySelector("iframe")) && `+last+`.shadowRoot.querySelector(".drawn")`)
-	b.do(media("print"))
+	b.do(emulateMedia("print"))
 	b.until("both are printed", `[...document.querySelectorAll("partita-embed")].every((e, i) => partitaTest.shown(e.querySelector("iframe")) && e.offsetHeight === [400, 330][i]) && !partitaTest.find("pre", "topic create")`)
-	b.do(media(""))
+	b.do(emulateMedia(""))
 	if dir := os.Getenv("PARTITA_SCREENSHOTS"); dir != "" {
 		pdf, err := chromedp.Run(b.ctx, func(ctx context.Context, t *chromedp.Target) ([]byte, error) {
 			answer, err := cdp.Call(ctx, t, page.PrintToPDF, page.PrintToPDFParams{})
@@ -120,8 +120,8 @@ func TestEmbedOnPaper(t *testing.T) {
 		}
 	}
 
-	b = reader(t, fmt.Sprintf(course, far, s.url), s.url)
+	b = openForeignPage(t, fmt.Sprintf(course, far, s.url), s.url)
 	b.until("it is there", last+`?.querySelector("iframe")`)
-	b.do(media("print"))
+	b.do(emulateMedia("print"))
 	b.until("it is a sentence", last+`.shadowRoot.querySelector(".unseen").innerText.includes("See it move at http") && partitaTest.shown(`+last+`.shadowRoot.querySelector(".unseen")) && !partitaTest.find("pre", "topic create")`)
 }

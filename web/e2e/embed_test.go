@@ -33,7 +33,7 @@ const article = `<!doctype html><html lang="en"><meta charset="utf-8"><title>An 
 
 // serveForeignPage serves page from another origin than the Partita server. header holds pairs of header names and
 // values.
-func elsewhere(t *testing.T, page string, header ...string) *server {
+func serveForeignPage(t *testing.T, page string, header ...string) *server {
 	t.Helper()
 	host := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) {
 		w.Header().Set("Content-Type", "text/html; charset=utf-8")
@@ -48,12 +48,12 @@ func elsewhere(t *testing.T, page string, header ...string) *server {
 
 // openForeignPage opens page in a new tab. The page is allowed to load figures from the Partita server at the URL
 // partita.
-func reader(t *testing.T, page string, partita string, header ...string) *tab {
+func openForeignPage(t *testing.T, page string, partita string, header ...string) *tab {
 	t.Helper()
-	return readerOf(t, elsewhere(t, page, header...), "/", partita)
+	return openForeignPageAt(t, serveForeignPage(t, page, header...), "/", partita)
 }
 
-func readerOf(t *testing.T, host *server, path, partita string) *tab {
+func openForeignPageAt(t *testing.T, host *server, path, partita string) *tab {
 	t.Helper()
 	b := visit(t, host).on(screen{1000, 700}).attachFor(t, "somebody else's page")
 	b.watch.expect("asked another host: " + partita)
@@ -78,7 +78,7 @@ func (b *tab) addConsumer(figure string) {
 
 // emulateMedia returns an action that emulates a CSS media type, such as "print". An empty name ends the
 // emulation.
-func media(name string) chromedp.Action[chromedp.Void] {
+func emulateMedia(name string) chromedp.Action[chromedp.Void] {
 	return func(ctx context.Context, t *chromedp.Target) (chromedp.Void, error) {
 		_, err := cdp.Call(ctx, t, emulation.SetEmulatedMedia, emulation.SetEmulatedMediaParams{Media: name})
 		return chromedp.Void{}, err
@@ -86,9 +86,9 @@ func media(name string) chromedp.Action[chromedp.Void] {
 }
 
 // checkPrinted takes a screenshot of a figure in print mode and checks that it is not blank.
-func (b *tab) onPaper(figure string) {
+func (b *tab) checkPrinted(figure string) {
 	b.t.Helper()
-	b.do(media("print"))
+	b.do(emulateMedia("print"))
 	b.until("the figure is printed", `partitaTest.find(`+quote(figure)+`)`)
 	var box struct{ X, Y, Width, Height float64 }
 	b.eval(&box, `(async () => {
@@ -105,8 +105,8 @@ func (b *tab) onPaper(figure string) {
 	if err != nil {
 		b.t.Fatal(err)
 	}
-	b.do(media(""))
-	look(b.t, b.name+" in print", picture, screen{int64(box.Width), int64(box.Height)}, "light")
+	b.do(emulateMedia(""))
+	checkScreenshot(b.t, b.name+" in print", picture, screen{int64(box.Width), int64(box.Height)}, "light")
 }
 
 // TestEmbed checks that one script tag turns a fenced code block on another origin into a figure. The test reaches
@@ -114,7 +114,7 @@ func (b *tab) onPaper(figure string) {
 func TestEmbed(t *testing.T) {
 	t.Parallel()
 	s := serve(t)
-	b := reader(t, fmt.Sprintf(article, share(3, 2)+threeShare, s.url), s.url)
+	b := openForeignPage(t, fmt.Sprintf(article, sharingScript(3, 2)+threeShare, s.url), s.url)
 	b.until("the figure is there", `told.some(([name, { height }]) => name === "ready" && height > 200)`)
 	var frame struct{ X, Y, Width, Height float64 }
 	b.eval(&frame, `(() => { const { x, y, width, height } = document.querySelector("partita-embed").getBoundingClientRect(); return { x, y, width, height } })()`)
@@ -137,9 +137,9 @@ func TestEmbed(t *testing.T) {
 
 	t.Log("Tab stops once")
 	b.eval(nil, `document.querySelector("#before").focus()`)
-	b.keys(kb.Tab)
+	b.typeKeys(kb.Tab)
 	b.until("the figure has the focus", `document.activeElement.closest("partita-embed")`)
-	b.keys(kb.Tab)
+	b.typeKeys(kb.Tab)
 	b.until("it was passed", `document.activeElement.id === "after"`)
 
 	t.Log("a goal is reached by pointer")
@@ -175,13 +175,13 @@ func TestEmbedIsAsHighAsItNeeds(t *testing.T) {
 	for (const { target: e } of list) if (e.localName === "partita-embed") had.set(e, [...(had.get(e) ?? []), parseFloat(e.style.height)]);
 }).observe(document, { subtree: true, attributeFilter: ["style"] })</script>`
 	audit := "\nconsumer add a1 group=audit topics=orders"
-	scripts := []string{share(1, 1), share(1, 2) + threeShare, share(1, 1) + audit, share(6, 2),
+	scripts := []string{sharingScript(1, 1), sharingScript(1, 2) + threeShare, sharingScript(1, 1) + audit, sharingScript(6, 2),
 		"cluster brokers=3\ntopic create orders replication=3\nproducer add p1 topic=orders\nadvance 3s"}
 	for _, script := range scripts {
 		page += "<partita-embed><pre>\n" + script + "\n</pre></partita-embed><p>And so on.</p>"
 	}
-	page += `<partita-embed height="300"><pre>` + share(1, 1) + `</pre></partita-embed><script src="` + s.url + `/embed.js"></script>`
-	v := visit(t, elsewhere(t, page))
+	page += `<partita-embed height="300"><pre>` + sharingScript(1, 1) + `</pre></partita-embed><script src="` + s.url + `/embed.js"></script>`
+	v := visit(t, serveForeignPage(t, page))
 	for scheme, size := range map[string]screen{"light": laptop, "dark": phone} {
 		t.Run(scheme, func(t *testing.T) {
 			b := v.on(size).prefers("prefers-color-scheme", scheme).attachFor(t, "an article")
@@ -212,7 +212,7 @@ func TestEmbedHalfSeen(t *testing.T) {
 		const box = document.body.appendChild(document.createElement("div"));
 		box.style.cssText = "position: fixed; left: 0; top: calc(100vh - 60px); width: 700px";
 		box.append(document.createElement("partita-embed"));
-		box.firstChild.textContent = `+quote(share(1, 1))+`;
+		box.firstChild.textContent = `+quote(sharingScript(1, 1))+`;
 		document.body.append(box);
 	})()`)
 	b.until("it has its full layout", `document.querySelector("body > div > partita-embed iframe")?.contentDocument.querySelector("partita-stage")?.layout?.height > 150`)
@@ -223,7 +223,7 @@ func TestEmbedHalfSeen(t *testing.T) {
 func TestEmbedOutOfSight(t *testing.T) {
 	t.Parallel()
 	s := serve(t)
-	b := reader(t, fmt.Sprintf(article, share(3, 2), s.url), s.url)
+	b := openForeignPage(t, fmt.Sprintf(article, sharingScript(3, 2), s.url), s.url)
 	const time = `await document.querySelector("partita-embed").state().then((s) => s.time)`
 	b.until("it moves", `(async () => { const before = `+time+`; await new Promise(requestAnimationFrame); return before > 12000 && `+time+` > before })()`)
 	b.eval(nil, `scrollTo(0, 2500)`)
@@ -266,10 +266,10 @@ func TestEmbedsShareTheEngine(t *testing.T) {
 	s := serve(t)
 	const figure = `<partita-embed height="200"><pre>%s</pre></partita-embed>`
 	figures := strings.Repeat(fmt.Sprintf(figure, "topic create orders"), 2) + fmt.Sprintf(figure, s.url+"/#script=topic%20create%20orders")
-	b := reader(t, `<!doctype html><html lang="en"><title>Three</title><link rel="icon" href="data:,">`+figures+`<script src="`+s.url+`/embed.js"></script>`, s.url)
+	b := openForeignPage(t, `<!doctype html><html lang="en"><title>Three</title><link rel="icon" href="data:,">`+figures+`<script src="`+s.url+`/embed.js"></script>`, s.url)
 	b.until("all are there", `Promise.all([...document.querySelectorAll("partita-embed")].map((e) => e.state())).then((all) => all.length === 3 && all.every((s) => s.topics.length === 1))`)
 	loaded := 0
-	for _, address := range b.watch.asked() {
+	for _, address := range b.watch.requestedURLs() {
 		if strings.Contains(address, "/static/partita.") {
 			loaded++
 		}
@@ -286,11 +286,11 @@ func TestEmbedBehindPolicy(t *testing.T) {
 	s := serve(t)
 	page := `<!doctype html><html lang="en"><title>Strict</title><body><partita-embed><pre>topic create orders</pre></partita-embed><script src="` + s.url + `/embed.js"></script>`
 	const policy = "Content-Security-Policy"
-	b := reader(t, page, s.url, policy, "default-src 'none'; img-src 'self'; script-src "+s.url+"; frame-src "+s.url)
+	b := openForeignPage(t, page, s.url, policy, "default-src 'none'; img-src 'self'; script-src "+s.url+"; frame-src "+s.url)
 	b.watch.expect("favicon")
 	b.until("the figure is there", `document.querySelector("partita-embed").state().then((s) => s.topics.length === 1)`)
 
-	b = reader(t, page, s.url, policy, "default-src 'none'; img-src 'self'; script-src "+s.url)
+	b = openForeignPage(t, page, s.url, policy, "default-src 'none'; img-src 'self'; script-src "+s.url)
 	b.watch.expect("favicon")
 	b.watch.expect("Content Security Policy")
 	b.watch.expect("a request failed")
@@ -302,7 +302,7 @@ func TestEmbedBehindPolicy(t *testing.T) {
 // figure must say what to add to the policy.
 func TestFigureBehindPolicy(t *testing.T) {
 	t.Parallel()
-	files := exported(t)
+	files := serveExport(t)
 	strict := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		w.Header().Set("Content-Security-Policy", "default-src 'self'")
 		files.Config.Handler.ServeHTTP(w, r)
@@ -318,14 +318,14 @@ func TestFigureBehindPolicy(t *testing.T) {
 // figure is loaded from a static file server, and must report its goal to the parent page with postMessage.
 func TestEmbedInSandbox(t *testing.T) {
 	t.Parallel()
-	files := exported(t)
-	b := reader(t, `<!doctype html><html lang="en"><title>A course</title><link rel="icon" href="data:,">
+	files := serveExport(t)
+	b := openForeignPage(t, `<!doctype html><html lang="en"><title>A course</title><link rel="icon" href="data:,">
 <script>globalThis.told = []; addEventListener("message", (e) => told.push(e.data))</script>
-<iframe sandbox="allow-scripts" width="700" height="400" src="`+files.URL+"/some/where"+figure("", share(3, 2)+threeShare)+`"></iframe>`, files.URL)
+<iframe sandbox="allow-scripts" width="700" height="400" src="`+files.URL+"/some/where"+figure("", sharingScript(3, 2)+threeShare)+`"></iframe>`, files.URL)
 	b.until("it says that it is there, and its height to Canvas", `told.some((m) => m.partita === "ready") && told.some((m) => m.subject === "lti.frameResize" && m.height > 200)`)
 	b.addConsumer("iframe")
 	b.until("the page hears of the goal", `told.some((m) => m.partita === "goal" && m.id === 1) && told.some((m) => m.partita === "solved")`)
-	b.onPaper("iframe")
+	b.checkPrinted("iframe")
 }
 
 // TestEmbedFromAFile checks that an exported site, and an article that embeds it, work from file:// URLs without a
@@ -336,7 +336,7 @@ func TestEmbedFromAFile(t *testing.T) {
 	if err := web.Export(t.Context(), dir); err != nil {
 		t.Fatal(err)
 	}
-	if err := os.WriteFile(filepath.Join(dir, "article.html"), fmt.Appendf(nil, article, share(3, 2)+threeShare, "."), 0o666); err != nil {
+	if err := os.WriteFile(filepath.Join(dir, "article.html"), fmt.Appendf(nil, article, sharingScript(3, 2)+threeShare, "."), 0o666); err != nil {
 		t.Fatal(err)
 	}
 	b := visit(t, &server{url: "file://" + filepath.ToSlash(dir)}).open("/article.html")
@@ -344,7 +344,7 @@ func TestEmbedFromAFile(t *testing.T) {
 	b.until("it has the consumers", `document.querySelector("partita-embed").state().then((s) => s.groups[0].members.length === 2)`)
 	b.addConsumer("partita-embed")
 	b.until("the page hears of the goal", `told.some((t) => t[0] === "solved")`)
-	b.onPaper("partita-embed")
+	b.checkPrinted("partita-embed")
 }
 
 // blocks maps each Markdown tool to the HTML that it generates for the same three-line code block. The last
@@ -371,7 +371,7 @@ func TestBlocks(t *testing.T) {
 	t.Parallel()
 	s := serve(t)
 	// The blocks are far below the viewport, so their iframes are not loaded.
-	b := reader(t, `<!doctype html><html lang="en"><title>Tools</title><link rel="icon" href="data:,"><p style="height: 9000px"></p><main></main><script src="`+s.url+`/embed.js"></script>`, s.url)
+	b := openForeignPage(t, `<!doctype html><html lang="en"><title>Tools</title><link rel="icon" href="data:,"><p style="height: 9000px"></p><main></main><script src="`+s.url+`/embed.js"></script>`, s.url)
 	for tool, html := range blocks {
 		b.eval(nil, fmt.Sprintf("document.querySelector('main').innerHTML = `%s`", html))
 		const texts = `JSON.stringify([...document.querySelectorAll("partita-embed")].map((e) => e.textContent))`

@@ -19,8 +19,8 @@ func TestErrorPages(t *testing.T) {
 	b := visit(t, serve(t)).on(phone).open("/errors?lang=ko")
 	b.audit("all errors")
 	b.fits()
-	for _, group := range some(page.CodesOf(lang.English).Groups...) {
-		for i, c := range some(group.Codes...) {
+	for _, group := range selectCases(page.CodesOf(lang.English).Groups...) {
+		for i, c := range selectCases(group.Codes...) {
 			b.goTo(c.URL())
 			b.fits()
 			if i > 0 || c.Script == "" {
@@ -55,7 +55,7 @@ func TestErrorSearch(t *testing.T) {
 // the error. Other upper-case names must not become links. The test runs against the server and an exported site.
 func TestErrorIsExplained(t *testing.T) {
 	t.Parallel()
-	files := exported(t)
+	files := serveExport(t)
 	for _, at := range []*server{serve(t), {url: files.URL + "/some/where"}} {
 		b := visit(t, at).open("/#script=topic%20create%20orders%20max.message.bytes%3D100%0Aproducer%20add%20p1%20topic%3Dorders%20rate%3D0%20transactional.id%3Dt1")
 		b.untilMoving()
@@ -66,10 +66,10 @@ func TestErrorIsExplained(t *testing.T) {
 		if b.eval(&links, `document.querySelectorAll(".console .wrong a").length`); links != 1 {
 			t.Errorf("got %d links in the error messages, want 1: only one of the two names is an error code", links)
 		}
-		explained := b.follow("the error", func() { b.click(".console .wrong a", "TOPIC_ALREADY_EXISTS") })
+		explained := b.followNewTab("the error", func() { b.click(".console .wrong a", "TOPIC_ALREADY_EXISTS") })
 		explained.until("it is explained", `partitaTest.find("h1", "TOPIC_ALREADY_EXISTS") && `+drawnHere)
 		explained.until("there is the button", `(() => { `+inFigure+` return button(0, "topic create orders") })()`)
-		explained.presses("0", "topic create orders")
+		explained.clickInFigure("0", "topic create orders")
 		explained.until("it comes", `(() => { `+inFigure+` return inFigure(0).querySelector(".news.grave").textContent.startsWith("TOPIC_ALREADY_EXISTS") })()`)
 		explained.click(".on a", "All errors")
 		explained.click("li a", "MESSAGE_TOO_LARGE")
@@ -84,7 +84,7 @@ func TestWhyExplainsError(t *testing.T) {
 	b := visit(t, serve(t)).open("/#script=topic%20create%20orders%0Aconsumer%20add%20c1%20group%3Dbilling%20topics%3Dorders%20session.timeout.ms%3D4s%20heartbeat.interval.ms%3D1s%0Aadvance%202s")
 	b.until("c1 has stopped", `partitaTest.find(".headline", "INVALID_SESSION_TIMEOUT")`)
 	b.click(".headline button", "Why?")
-	b.follow("the error", func() { b.click(".why-panel a", "INVALID_SESSION_TIMEOUT") }).until("it is explained", `partitaTest.find("h1", "INVALID_SESSION_TIMEOUT")`)
+	b.followNewTab("the error", func() { b.click(".why-panel a", "INVALID_SESSION_TIMEOUT") }).until("it is explained", `partitaTest.find("h1", "INVALID_SESSION_TIMEOUT")`)
 }
 
 // TestNoSuchError checks that an unknown error name gets a 404 page with a link to the list, and that an

@@ -10,7 +10,7 @@ import (
 )
 
 // serveExport exports the site and serves it as static files under /some/where.
-func exported(t testing.TB) *httptest.Server {
+func serveExport(t testing.TB) *httptest.Server {
 	t.Helper()
 	dir := t.TempDir()
 	if err := web.Export(t.Context(), dir); err != nil {
@@ -25,7 +25,7 @@ func exported(t testing.TB) *httptest.Server {
 // must produce the same digest as on the server.
 func TestExport(t *testing.T) {
 	t.Parallel()
-	files := exported(t)
+	files := serveExport(t)
 	s := serve(t)
 	v := visit(t, s)
 	const run = "#script=topic%20create%20orders%20partitions%3D3%0Aproducer%20add%20p1%20topic%3Dorders%20rate%3D5%2Fs%0Aconsumer%20add%20c1%20group%3Dbilling%20topics%3Dorders%0Aadvance%209s%0Apause"

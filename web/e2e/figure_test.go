@@ -13,7 +13,7 @@ func figure(query, script string) string {
 }
 
 // sharingScript returns a script in which the given number of consumers share the partitions of one topic.
-func share(partitions, consumers int) string {
+func sharingScript(partitions, consumers int) string {
 	lines := []string{fmt.Sprintf("topic create orders partitions=%d", partitions), "producer add p1 topic=orders rate=9/s keys=truck-10..truck-39"}
 	for i := range consumers {
 		lines = append(lines, fmt.Sprintf("consumer add c%d group=billing topics=orders", i+1))
@@ -25,7 +25,7 @@ const threeShare = "\ngoal \"Three consumers share the partitions\" group billin
 
 // figureLayoutProblems is a JavaScript expression that lists the parts of a figure that are cut off, too small to
 // read or overlapping.
-const wholeFigure = `(() => {
+const figureLayoutProblems = `(() => {
 	const bad = [], stage = document.querySelector("partita-stage"), l = stage.layout, { frame } = partitaTest;
 	const edge = stage.getBoundingClientRect();
 	const see = (what, box) => {
@@ -55,16 +55,16 @@ const wholeFigure = `(() => {
 func TestFigureFits(t *testing.T) {
 	t.Parallel()
 	v := visit(t, serve(t))
-	for _, partitions := range some(1, 3, 6, 12) {
+	for _, partitions := range selectCases(1, 3, 6, 12) {
 		t.Run(fmt.Sprint(partitions), func(t *testing.T) {
 			b := v.attachFor(t, fmt.Sprint(partitions, " partitions"))
-			b.goTo(figure("", share(partitions, 2)+threeShare))
+			b.goTo(figure("", sharingScript(partitions, 2)+threeShare))
 			b.until("it is drawn", `document.querySelector("partita-stage")?.layout && partitaTest.frame.goals.length === 1`)
-			for _, size := range some(screen{600, 300}, screen{700, 400}, screen{1000, 400}) {
+			for _, size := range selectCases(screen{600, 300}, screen{700, 400}, screen{1000, 400}) {
 				for _, scheme := range []string{"light", "dark"} {
 					b.picture(t, fmt.Sprintf("figure-%d", partitions), size, scheme)
 					var found []string
-					if b.eval(&found, wholeFigure); len(found) > 0 {
+					if b.eval(&found, figureLayoutProblems); len(found) > 0 {
 						t.Errorf("layout problems at %dx%d, %s: %q", size.width, size.height, scheme, found)
 					}
 				}
@@ -78,7 +78,7 @@ func TestFigureFits(t *testing.T) {
 // label may be cut off, even at the width of a phone.
 func TestLowFigure(t *testing.T) {
 	t.Parallel()
-	b := visit(t, serve(t)).open(figure("", share(3, 2)))
+	b := visit(t, serve(t)).open(figure("", sharingScript(3, 2)))
 	b.until("it is drawn", `document.querySelector("partita-stage")?.layout`)
 	for _, size := range []screen{{358, 190}, {700, 190}, {358, 400}} {
 		b.do(size.resize)
@@ -97,7 +97,7 @@ func TestLowFigure(t *testing.T) {
 // hides them. The test crashes and restarts the consumer, and then continues the same run in the playground.
 func TestFigureIsPlayed(t *testing.T) {
 	t.Parallel()
-	b := visit(t, serve(t)).open(figure("start=click&lang=ko", share(3, 2)))
+	b := visit(t, serve(t)).open(figure("start=click&lang=ko", sharingScript(3, 2)))
 	b.until("it stands still, in Korean", `partitaTest.frame?.paused && document.documentElement.lang === "ko" && partitaTest.find(".row button", "재생")`)
 	b.click(".row button", "재생")
 	b.until("it moves", `!partitaTest.frame.paused`)
@@ -111,7 +111,7 @@ func TestFigureIsPlayed(t *testing.T) {
 	b.click(".own", "c2")
 	b.click(".row.asks button", "c2")
 	b.until("it runs again", `partitaTest.frame.groups[0].members.some((m) => m.name === "c2" && m.state < 3)`)
-	playground := b.follow("the playground", func() { b.click(".row a", "") })
+	playground := b.followNewTab("the playground", func() { b.click(".row a", "") })
 	// Count distinct names, because the crashed c2 is still a member of the group.
 	playground.until("it has the same run", `document.documentElement.lang === "ko" && partitaTest.frame?.groups.length === 1 && new Set(partitaTest.frame.groups[0].members.map((m) => m.name)).size === 2`)
 	playground.close()

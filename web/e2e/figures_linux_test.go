@@ -66,7 +66,7 @@ func benchmarkFigures(b *testing.B, figures int) {
 		}
 		tab := visitIn(b, serve(b), browser).on(screen{1000, 700}).open("/about")
 		before := pageMemory(b, browser, tab)
-		tab.eval(&bytes, fmt.Sprintf(addFigures, figures, quote(share(3, 2))))
+		tab.eval(&bytes, fmt.Sprintf(addFigures, figures, quote(sharingScript(3, 2))))
 		tab.eval(&scrolled, scrollAll)
 		memory = pageMemory(b, browser, tab) - before
 		tab.leave()

@@ -64,7 +64,7 @@ func crowdedFrame(logs, step int) *scene.Frame {
 }
 
 // loadCrowdedFrames stores the series of crowdedFrame, encoded, in the page's global variable crowd.
-func (b *tab) takeCrowd(logs int) {
+func (b *tab) loadCrowdedFrames(logs int) {
 	b.t.Helper()
 	b.eval(nil, `globalThis.crowd = []`)
 	for i := range benchFrames {
@@ -127,7 +127,7 @@ const showKept = `(async () => {
 func TestKeptCells(t *testing.T) {
 	t.Parallel()
 	b := playground(t)
-	b.takeCrowd(benchLogs)
+	b.loadCrowdedFrames(benchLogs)
 	var got struct {
 		Different int
 		Wrong     []int
@@ -202,7 +202,7 @@ func benchmarkFrame(b *testing.B, logs int, slower float64) {
 		tab.untilMoving()
 		// The page scales up on a large screen. Reset the font size, so that it shows more cells instead.
 		tab.eval(nil, `document.documentElement.style.fontSize = "16px"`)
-		tab.takeCrowd(logs)
+		tab.loadCrowdedFrames(logs)
 		tab.throttle(slower)
 		before := tab.scriptMs()
 		tab.eval(&sum, fmt.Sprintf(showFrames, benchCells, benchShown))

@@ -9,7 +9,7 @@ import (
 
 // tabDriver sends mouse and keyboard input to a tab and evaluates JavaScript in it. Implementations differ by
 // browser, so that the tests do not depend on the browser.
-type hands interface {
+type tabDriver interface {
 	evaluate(expression string) ([]byte, error) // returns the value as JSON; awaits a promise
 	press(x, y float64) error                   // clicks the mouse at x, y
 	write(text string) error                    // types text, one key at a time

@@ -17,7 +17,7 @@ func TestTakenHome(t *testing.T) {
 	bo.close()
 	hana.untilText("You own 6 of 6 partitions.")
 
-	room.front()
+	room.bringToFront()
 	room.click("header button", "More")
 	room.audit("with the way to take it home")
 	room.picture(t, "take-home", screen{1280, 720}, "light")

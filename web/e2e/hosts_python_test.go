@@ -11,7 +11,7 @@ import (
 )
 
 // runPythonTool runs a program that cmd/check/install.sh installed from PyPI.
-func fromPython(t *testing.T, dir, program string, args ...string) {
+func runPythonTool(t *testing.T, dir, program string, args ...string) {
 	t.Helper()
 	cache, err := os.UserCacheDir()
 	if err != nil {
@@ -31,7 +31,7 @@ func fromPython(t *testing.T, dir, program string, args ...string) {
 
 // chapter returns a Markdown page that contains a figure.
 func chapter() string {
-	return "# One\n\nText.\n\n" + fmt.Sprintf(block, share(3, 2)+threeShare)
+	return "# One\n\nText.\n\n" + fmt.Sprintf(block, sharingScript(3, 2)+threeShare)
 }
 
 // mkDocs tests a figure in MkDocs with the Material theme, which replaces pages without a full reload.
@@ -40,9 +40,9 @@ func mkDocs(t *testing.T, dir string) {
 	s := serve(t)
 	write(t, "site_name: Kafka\ntheme:\n  name: material\n  font: false\n"+recipe(t, "MkDocs", s), dir, "mkdocs.yml")
 	write(t, chapter(), dir, "docs", "index.md")
-	fromPython(t, dir, "mkdocs", "build", "--quiet")
-	b := author(t, files(t, filepath.Join(dir, "site")), "/", s)
-	b.plays("partita-embed", "partita-solved")
+	runPythonTool(t, dir, "mkdocs", "build", "--quiet")
+	b := openAuthorPage(t, serveFiles(t, filepath.Join(dir, "site")), "/", s)
+	b.solveFigure("partita-embed", "partita-solved")
 }
 
 // hugo tests a figure in a Hugo site with a minimal layout.
@@ -53,9 +53,9 @@ func hugo(t *testing.T, dir string) {
 	write(t, recipe(t, "Hugo", s), dir, "layouts", "partials", "head.html")
 	write(t, `<!doctype html><html lang="en"><head><title>{{ .Title }}</title><link rel="icon" href="data:,">{{ partial "head.html" . }}</head><body>{{ .Content }}</body></html>`, dir, "layouts", "index.html")
 	write(t, chapter(), dir, "content", "_index.md")
-	fromPython(t, dir, "hugo", "--quiet")
-	b := author(t, files(t, filepath.Join(dir, "public")), "/", s)
-	b.plays("partita-embed", "partita-solved")
+	runPythonTool(t, dir, "hugo", "--quiet")
+	b := openAuthorPage(t, serveFiles(t, filepath.Join(dir, "public")), "/", s)
+	b.solveFigure("partita-embed", "partita-solved")
 }
 
 // jupyterBook tests a figure in a Markdown page of a Jupyter Book.
@@ -65,10 +65,10 @@ func jupyterBook(t *testing.T, dir string) {
 	write(t, "title: Kafka\n"+recipe(t, "Jupyter Book", s), dir, "_config.yml")
 	write(t, "format: jb-book\nroot: one\n", dir, "_toc.yml")
 	write(t, chapter(), dir, "one.md")
-	fromPython(t, dir, "jupyter-book", "build", ".")
-	b := author(t, files(t, filepath.Join(dir, "_build", "html")), "/one.html", s)
+	runPythonTool(t, dir, "jupyter-book", "build", ".")
+	b := openAuthorPage(t, serveFiles(t, filepath.Join(dir, "_build", "html")), "/one.html", s)
 	for _, its := range []string{"THEBE_JS_URL", "invalid theme mode", "favicon.ico"} { // errors that Jupyter Book's own pages log
 		b.watch.expect(its)
 	}
-	b.plays("partita-embed", "partita-solved")
+	b.solveFigure("partita-embed", "partita-solved")
 }

@@ -50,10 +50,10 @@ func mdBook(t *testing.T, dir string) {
 	write(t, "[book]\ntitle = \"A book\"\n", dir, "book", "book.toml")
 	write(t, recipe(t, "mdBook", s), dir, "book", "theme", "head.hbs")
 	write(t, "- [One](one.md)\n", dir, "book", "src", "SUMMARY.md")
-	write(t, "# One\n\nText.\n\n"+fmt.Sprintf(block, share(3, 2)+threeShare), dir, "book", "src", "one.md")
-	fromPython(t, filepath.Join(dir, "book"), "mdbook", "build")
-	b := author(t, files(t, filepath.Join(dir, "book", "book")), "/one.html", s)
-	b.plays("partita-embed", "partita-solved")
+	write(t, "# One\n\nText.\n\n"+fmt.Sprintf(block, sharingScript(3, 2)+threeShare), dir, "book", "src", "one.md")
+	runPythonTool(t, filepath.Join(dir, "book"), "mdbook", "build")
+	b := openAuthorPage(t, serveFiles(t, filepath.Join(dir, "book", "book")), "/one.html", s)
+	b.solveFigure("partita-embed", "partita-solved")
 }
 
 // vitePress tests figures in VitePress, which renders its pages again in the browser and navigates without a page
@@ -61,18 +61,18 @@ func mdBook(t *testing.T, dir string) {
 func vitePress(t *testing.T, dir string) {
 	s := serve(t)
 	write(t, recipe(t, "VitePress", s), dir, "site", ".vitepress", "config.mts")
-	write(t, "# One\n\n"+fmt.Sprintf(block, share(3, 2)+threeShare)+"\n[On](./two)\n", dir, "site", "index.md")
-	write(t, "# Two\n\nText.\n\n"+fmt.Sprintf(block, share(2, 2)+threeShare), dir, "site", "two.md")
+	write(t, "# One\n\n"+fmt.Sprintf(block, sharingScript(3, 2)+threeShare)+"\n[On](./two)\n", dir, "site", "index.md")
+	write(t, "# Two\n\nText.\n\n"+fmt.Sprintf(block, sharingScript(2, 2)+threeShare), dir, "site", "two.md")
 	write(t, "", dir, "site", "public", "favicon.ico")
-	inFolder(t, dir, filepath.Join("node_modules", ".bin", "vitepress"), "build", "site")
-	b := author(t, files(t, filepath.Join(dir, "site", ".vitepress", "dist")), "/", s)
-	b.plays("partita-embed", "partita-solved")
+	runInFolder(t, dir, filepath.Join("node_modules", ".bin", "vitepress"), "build", "site")
+	b := openAuthorPage(t, serveFiles(t, filepath.Join(dir, "site", ".vitepress", "dist")), "/", s)
+	b.solveFigure("partita-embed", "partita-solved")
 	b.click("main a", "On")
 	b.until("the next page is there", `partitaTest.find("h1", "Two") && document.querySelectorAll("partita-embed").length === 1`)
-	b.plays("partita-embed", "partita-solved")
+	b.solveFigure("partita-embed", "partita-solved")
 	b.eval(nil, `history.back()`)
 	b.until("the first page is back", `partitaTest.find("h1", "One") && document.querySelectorAll("partita-embed").length === 1`)
-	b.plays("partita-embed", "partita-solved")
+	b.solveFigure("partita-embed", "partita-solved")
 }
 
 // slides is the format of a Reveal.js presentation whose second slide is written in Markdown.
@@ -92,17 +92,17 @@ const slides = `<!doctype html><html lang="en"><meta charset="utf-8"><title>Slid
 // revealJS tests a figure in Reveal.js, which scales its slides and stacks them vertically for printing.
 func revealJS(t *testing.T, dir string) {
 	s := serve(t)
-	write(t, fmt.Sprintf(slides, fmt.Sprintf(block, share(3, 2)+threeShare), recipe(t, "Reveal.js", s)), dir, "slides.html")
-	host := files(t, dir)
-	b := author(t, host, "/slides.html", s)
+	write(t, fmt.Sprintf(slides, fmt.Sprintf(block, sharingScript(3, 2)+threeShare), recipe(t, "Reveal.js", s)), dir, "slides.html")
+	host := serveFiles(t, dir)
+	b := openAuthorPage(t, host, "/slides.html", s)
 	b.until("the slides are there", `partitaTest.find("h2", "One") && document.querySelector("partita-embed")`)
-	b.keys(" ")
-	b.plays("partita-embed", "partita-solved")
-	paper := author(t, host, "/slides.html?print-pdf", s)
+	b.typeKeys(" ")
+	b.solveFigure("partita-embed", "partita-solved")
+	paper := openAuthorPage(t, host, "/slides.html?print-pdf", s)
 	paper.until("the figure is on its page", `partitaTest.find(".pdf-page partita-embed")`)
 	paper.eval(nil, `document.querySelector("partita-embed").scrollIntoView()`)
 	paper.until("the figure is drawn", `heard.includes("ready")`)
-	paper.onPaper(".pdf-page partita-embed")
+	paper.checkPrinted(".pdf-page partita-embed")
 }
 
 // jupyter runs the Jupyter recipe as a notebook cell, converts the notebook to HTML, and tests the figure in that
@@ -113,14 +113,14 @@ func jupyter(t *testing.T, dir string) {
 	_, after, _ := strings.Cut(rest, "\n\"\"\"")
 	notebook, err := json.Marshal(map[string]any{"nbformat": 4, "nbformat_minor": 4, "metadata": struct{}{}, "cells": []any{map[string]any{
 		"cell_type": "code", "metadata": struct{}{}, "execution_count": nil, "outputs": []any{},
-		"source": before + "\"\"\"\n" + share(3, 2) + threeShare + "\n\"\"\"" + after,
+		"source": before + "\"\"\"\n" + sharingScript(3, 2) + threeShare + "\n\"\"\"" + after,
 	}}})
 	if err != nil {
 		t.Fatal(err)
 	}
 	write(t, string(notebook), dir, "notebook.ipynb")
-	inFolder(t, dir, "/usr/bin/python3", "-m", "nbconvert", "--execute", "--to", "html", "notebook.ipynb")
-	b := author(t, &server{url: "file://" + filepath.ToSlash(dir)}, "/notebook.html", s)
+	runInFolder(t, dir, "/usr/bin/python3", "-m", "nbconvert", "--execute", "--to", "html", "notebook.ipynb")
+	b := openAuthorPage(t, &server{url: "file://" + filepath.ToSlash(dir)}, "/notebook.html", s)
 	b.watch.expect("/usr/share/javascript/") // scripts for formulas, which this test does not need
-	b.plays("iframe", "solved")
+	b.solveFigure("iframe", "solved")
 }

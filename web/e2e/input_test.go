@@ -10,7 +10,7 @@ import (
 const markup = `<img src=x onerror=boom()>`
 
 // checkNoMarkup checks that no user input was turned into an HTML element.
-func (b *tab) showsNoMarkup() {
+func (b *tab) checkNoMarkup() {
 	b.t.Helper()
 	var made []string
 	b.eval(&made, `[...document.querySelectorAll("img, i i, main script, [onerror]")].map((e) => e.outerHTML)`)
@@ -32,7 +32,7 @@ func TestBadTopicNameInTheForm(t *testing.T) {
 	if !strings.Contains(text, "<script>") {
 		t.Errorf("the error does not name the topic: %q", text)
 	}
-	b.showsNoMarkup()
+	b.checkNoMarkup()
 
 	t.Log("corrected, it works, and the error goes")
 	b.fill("input[name=name]", "Name", "script")
@@ -49,7 +49,7 @@ func TestMarkupIsText(t *testing.T) {
 	b.drawer("add")
 	b.until("the form offers the topic", `partitaTest.find("select[name=topic]").options.length === 2`)
 	b.eval(nil, `partitaTest.find("select[name=topic]").focus()`)
-	b.keys("odd")
+	b.typeKeys("odd")
 	b.fill("input[name=key]", "Key", "<b>k</b>")
 	b.fill("input[name=value]", "Value", markup)
 	b.click(".form button", "Send the record")
@@ -65,7 +65,7 @@ func TestMarkupIsText(t *testing.T) {
 	t.Log("in a consumer's name, on its card and in a sentence")
 	b.line(`consumer add "<i>c9</i>" group="<i>g</i>" topics=orders`)
 	b.until("it is refused or shown", `partitaTest.find(".member", "<i>c9</i>") || partitaTest.find(".console .wrong", "c9")`)
-	b.showsNoMarkup()
+	b.checkNoMarkup()
 }
 
 // TestMarkupInALiveRoom checks that user input is escaped in a live room, including the initial HTML that the
@@ -77,15 +77,15 @@ func TestMarkupInALiveRoom(t *testing.T) {
 	s.script("main", `send orders "`+markup+`" key="<i>k</i>"`)
 	answer := s.runLines("main", `consumer add "`+markup+`" group=tabs topics=orders`)
 	b := v.open("/room/main")
-	b.showsNoMarkup()
+	b.checkNoMarkup()
 	b.untilMoving()
 	if answer == "" {
 		b.untilText(markup)
 	}
-	b.showsNoMarkup()
+	b.checkNoMarkup()
 	seat := v.open("/room/main/seat?name=" + "%3Ci%3Eme%3C%2Fi%3E")
 	seat.until("the seat has a name", `document.querySelector("h1 i")?.innerText.length > 2`)
-	seat.showsNoMarkup()
+	seat.checkNoMarkup()
 }
 
 func TestBadAddresses(t *testing.T) {
@@ -105,7 +105,7 @@ func TestBadAddresses(t *testing.T) {
 			b.goTo(c.path)
 			b.untilText(c.says)
 			b.until("there is a way on", `partitaTest.find("main a", "To the playground")`)
-			b.showsNoMarkup()
+			b.checkNoMarkup()
 		})
 	}
 }

@@ -11,7 +11,7 @@ import (
 
 // nextKeyTo is JavaScript that returns the key that moves the focus closer to an element, or "" if the element has
 // the focus. The key is Tab or Shift+Tab, or an arrow key inside a tab list or a group that is a single tab stop.
-const wayTo = `(() => {
+const nextKeyTo = `(() => {
 	const to = partitaTest.find(%s, %s), at = document.activeElement;
 	if (!to) return "nothing is called so";
 	if (at === to) return "";
@@ -23,7 +23,7 @@ const wayTo = `(() => {
 
 // focusByKeyboard moves the focus to an element with the keyboard only, and checks that the focus is visible
 // there.
-func (b *tab) walkTo(selector, name string) {
+func (b *tab) focusByKeyboard(selector, name string) {
 	b.t.Helper()
 	press := map[string]chromedp.Action[chromedp.Void]{
 		"Tab": chromedp.KeyEvent(kb.Tab), "Shift+Tab": chromedp.KeyEvent(kb.Tab, chromedp.KeyModifiers(chromedp.ModifierShift)),
@@ -32,9 +32,9 @@ func (b *tab) walkTo(selector, name string) {
 	}
 	var way string
 	for range 200 {
-		b.eval(&way, fmt.Sprintf(wayTo, quote(selector), quote(name)))
+		b.eval(&way, fmt.Sprintf(nextKeyTo, quote(selector), quote(name)))
 		if way == "" {
-			b.seesFocus()
+			b.checkFocusVisible()
 			return
 		}
 		if press[way] == nil {
@@ -50,11 +50,11 @@ func (b *tab) walkTo(selector, name string) {
 func (b *tab) tabTo(name string) {
 	b.t.Helper()
 	for range 150 {
-		b.keys(kb.Tab)
+		b.typeKeys(kb.Tab)
 		var at string
 		b.eval(&at, `document.activeElement === document.body ? "" : partitaTest.name(document.activeElement)`)
 		if strings.Contains(at, name) {
-			b.seesFocus()
+			b.checkFocusVisible()
 			return
 		}
 	}
@@ -62,7 +62,7 @@ func (b *tab) tabTo(name string) {
 }
 
 // checkFocusVisible checks that the focused element is on the screen and has a focus indicator.
-func (b *tab) seesFocus() {
+func (b *tab) checkFocusVisible() {
 	b.t.Helper()
 	b.until("the focus can be seen", `(() => {
 		const e = document.activeElement, box = e.getBoundingClientRect();
@@ -79,47 +79,47 @@ func TestPlaygroundByKeyboard(t *testing.T) {
 	b := playground(t)
 
 	t.Log("the first stop is a link past the navigation")
-	b.keys(kb.Tab)
+	b.typeKeys(kb.Tab)
 	b.until("the focus is on the link", `document.activeElement.innerText === "Skip to the content"`)
-	b.seesFocus()
+	b.checkFocusVisible()
 
 	t.Log("Tab leads to the things to try, Enter does one")
 	b.tabTo("Add a consumer")
-	b.keys(kb.Enter)
+	b.typeKeys(kb.Enter)
 	b.until("c3 joined", member("billing", "c3")+`.chips.length === 1`)
 
 	t.Log("the stage tells about the record under the arrow keys")
 	b.tabTo("The stage. Arrow keys walk over the records")
-	b.keys(kb.ArrowRight + kb.ArrowLeft)
+	b.typeKeys(kb.ArrowRight + kb.ArrowLeft)
 	b.until("the log says which record", `partitaTest.text(document.querySelector("partita-transport [role=log]")).includes("orders-0")`)
 
 	t.Log("a consumer is selected and leaves")
-	b.walkTo(".member", "c3")
-	b.keys(kb.Enter)
+	b.focusByKeyboard(".member", "c3")
+	b.typeKeys(kb.Enter)
 	b.until("its controls are there", `partitaTest.find(".choices-row button", "Leave")`)
 	b.tabTo("Leave")
-	b.keys(kb.Enter)
+	b.typeKeys(kb.Enter)
 	b.until("it left", `!partitaTest.find(".member", "c3") || partitaTest.find(".member", "c3").innerText.includes("left")`)
-	b.keys(kb.Escape)
+	b.typeKeys(kb.Escape)
 	b.until("Escape closes what tells of it, and the focus is on the stage again", `!document.querySelector(".drawer") && document.activeElement.closest("partita-stage")`)
 
 	t.Log("a line is typed")
 	b.tabTo("Console")
-	b.keys(kb.Enter)
+	b.typeKeys(kb.Enter)
 	b.until("the cursor is in the console", `document.activeElement.matches(".console input")`)
-	b.keys("topic create keyed partitions=1" + kb.Escape + kb.Enter)
+	b.typeKeys("topic create keyed partitions=1" + kb.Escape + kb.Enter)
 	b.until("the topic is there", `partitaTest.find(".head button", "keyed")`)
-	b.keys(kb.Escape)
+	b.typeKeys(kb.Escape)
 	b.until("Escape in an empty line closes the console", `!document.querySelector(".console") && partitaTest.name(document.activeElement) === "Console"`)
 
 	t.Log("all sentences are read")
 	b.tabTo("More")
-	b.keys(kb.Enter)
+	b.typeKeys(kb.Enter)
 	b.until("the menu is open", `document.querySelector("dialog.run[open]")`)
 	b.tabTo("Everything that happened")
-	b.keys(kb.Enter)
+	b.typeKeys(kb.Enter)
 	b.until("they are shown", `document.querySelector(".drawer.sentences")?.innerText.includes("Topic keyed is created")`)
-	b.keys(kb.Escape)
+	b.typeKeys(kb.Escape)
 	b.until("the focus is back", `!document.querySelector(".drawer") && partitaTest.name(document.activeElement) === "More"`)
 }
 
@@ -133,7 +133,7 @@ func TestOwnersAreOneStop(t *testing.T) {
 	at := func(selector, name string) {
 		t.Helper()
 		b.until("the focus is on "+name, fmt.Sprintf(`document.activeElement === partitaTest.find(%s, %s)`, quote(selector), quote(name)))
-		b.seesFocus()
+		b.checkFocusVisible()
 	}
 	var stops []string
 	b.eval(&stops, `[...document.querySelectorAll("partita-stage button")].filter((e) => e.tabIndex === 0).map((e) => partitaTest.name(e))`)
@@ -143,36 +143,36 @@ func TestOwnersAreOneStop(t *testing.T) {
 
 	t.Log("arrows lead through a list, and on to the next one")
 	b.tabTo("The stage. Arrow keys walk over the records")
-	b.keys(kb.Tab)
+	b.typeKeys(kb.Tab)
 	at(".head button", "orders")
-	b.keys(kb.ArrowRight + kb.ArrowRight + kb.ArrowLeft)
+	b.typeKeys(kb.ArrowRight + kb.ArrowRight + kb.ArrowLeft)
 	at(".producer", "p1")
-	b.keys(kb.Tab)
+	b.typeKeys(kb.Tab)
 	at(".number", "Partition 0")
-	b.keys(kb.End)
+	b.typeKeys(kb.End)
 	at(".number", "Partition 11")
-	b.keys(kb.ArrowDown)
+	b.typeKeys(kb.ArrowDown)
 	at(".group-head", "billing")
-	b.keys(kb.ArrowDown)
+	b.typeKeys(kb.ArrowDown)
 	at(".member", "c1")
-	b.keys(kb.End)
+	b.typeKeys(kb.End)
 	b.until("it is the last owner", `document.activeElement === [...document.querySelectorAll(".owners.g1 .member")].at(-1)`)
 
 	t.Log("Tab leaves the group, and leads back to the owner that one was at")
 	b.eval(nil, `globalThis.left = document.activeElement`)
-	b.keys(kb.Tab)
+	b.typeKeys(kb.Tab)
 	at(".group-head", "audit")
 	b.do(chromedp.KeyEvent(kb.Tab, chromedp.KeyModifiers(chromedp.ModifierShift)))
 	b.until("it is on that owner", `document.activeElement === left`)
-	b.keys(kb.Enter)
+	b.typeKeys(kb.Enter)
 	b.until("Enter selects it", `left.getAttribute("aria-pressed") === "true" && document.querySelector(".drawer .choices-row")`)
 
 	t.Log("members that find no place stand in what tells of their group")
-	b.walkTo(".without button", "more")
-	b.keys(kb.Enter)
+	b.focusByKeyboard(".without button", "more")
+	b.typeKeys(kb.Enter)
 	b.until("all 50 are there", `document.querySelectorAll(".drawer .related button").length === 50`)
-	b.walkTo(".drawer .related button", "c47")
-	b.keys(kb.Enter)
+	b.focusByKeyboard(".drawer .related button", "c47")
+	b.typeKeys(kb.Enter)
 	b.until("it is told of", `document.querySelector(".drawer .name").innerText === "c47"`)
 
 	t.Log("when a member is gone, Tab stops at its group")

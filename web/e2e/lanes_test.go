@@ -15,7 +15,7 @@ func rebalances(strategy string) string {
 
 // ribbonCountsJS is a JavaScript expression that counts two kinds of cells in each column of the ribbon (the table
 // of assignments by generation). A hatched cell is a paused partition, and a ringed cell is a moved partition.
-const counted = `(() => {
+const ribbonCountsJS = `(() => {
 	const rows = [...document.querySelectorAll(".ribbon tbody tr")];
 	const columns = rows[0].querySelectorAll("td").length;
 	const count = (selector) => Array.from({length: columns}, (_, i) => rows.filter((r) => r.querySelectorAll("td")[i].matches(selector)).length);
@@ -39,7 +39,7 @@ func TestRibbon(t *testing.T) {
 	b.play(rebalances("roundrobin"))
 	b.until("the newest generation is a column", `document.querySelectorAll(".ribbon thead th").length === partitaTest.frame.groups[0].eras.length && partitaTest.frame.groups[0].members.length === 3`)
 	var eager ribbonCounts
-	b.eval(&eager, counted)
+	b.eval(&eager, ribbonCountsJS)
 	last := eager.Columns - 1
 	if eager.Hatched[last] != 6 || eager.Ringed[last] == 0 {
 		t.Errorf("eager rebalance: got %+v, want 6 hatched cells and at least 1 ringed cell in the last column", eager)
@@ -48,22 +48,22 @@ func TestRibbon(t *testing.T) {
 	b.play(rebalances("cooperative-sticky"))
 	b.until("the columns follow", `document.querySelectorAll(".ribbon thead th").length === partitaTest.frame.groups[0].eras.length && partitaTest.frame.groups[0].protocol === "cooperative-sticky"`)
 	var cooperative ribbonCounts
-	b.eval(&cooperative, counted)
+	b.eval(&cooperative, ribbonCountsJS)
 	last = cooperative.Columns - 1
 	if cooperative.Hatched[last] != 2 || cooperative.Ringed[last] != 2 || cooperative.Hatched[last-1] != 0 {
 		t.Errorf("cooperative rebalance: got %+v, want 2 hatched and 2 ringed cells in the last column and no hatched cell in the column before", cooperative)
 	}
-	b.noOverlap("with the ribbon")
+	b.checkNoOverlap("with the ribbon")
 
 	t.Log("by keyboard: the head of a column leads to its instant")
 	b.eval(nil, `globalThis.era = partitaTest.frame.groups[0].eras[0]`)
 	b.tabTo("Go to ")
-	b.keys(kb.Enter)
+	b.typeKeys(kb.Enter)
 	b.until("it is that instant", `partitaTest.frame.time === era.at && partitaTest.frame.paused`)
 	b.until("later generations are still there, pale", `document.querySelectorAll(".ribbon thead .ahead").length > 0`)
 
 	t.Log("Escape closes it, and the focus is on the button that leads to it")
-	b.keys(kb.Escape)
+	b.typeKeys(kb.Escape)
 	b.until("it is gone", `!document.querySelector("partita-ribbon") && document.activeElement.matches(".of-run button")`)
 }
 
@@ -77,14 +77,14 @@ func TestSwimlane(t *testing.T) {
 	b.until("the lanes are there", `document.querySelectorAll("partita-lane .lane-names li").length === 4`)
 	b.until("somebody left, and others joined again", `["leave", "join", "sync", "heartbeat"].every((what) => document.querySelector(".arrow." + what + ":not(.reply)"))`)
 	b.until("answers are other arrows", `document.querySelectorAll(".arrow.reply").length > 3`)
-	b.noOverlap("with the swimlane")
+	b.checkNoOverlap("with the swimlane")
 
 	t.Log("by keyboard")
-	b.walkTo(".arrow[tabindex='0']", "")
-	b.keys(kb.ArrowLeft + kb.ArrowLeft + kb.ArrowLeft)
+	b.focusByKeyboard(".arrow[tabindex='0']", "")
+	b.typeKeys(kb.ArrowLeft + kb.ArrowLeft + kb.ArrowLeft)
 	b.until("an arrow has the focus and says what it is", `document.activeElement.matches(".arrow") && /c[123]/.test(document.activeElement.getAttribute("aria-label"))`)
 	b.eval(nil, `globalThis.at = Number(document.activeElement.dataset.key.split(" ")[2])`)
-	b.keys(kb.Enter)
+	b.typeKeys(kb.Enter)
 	b.until("it is that instant", `partitaTest.frame.time === at && partitaTest.frame.paused`)
 	b.until("what came later is still there, pale", `document.querySelectorAll(".arrow.ahead").length > 0`)
 
@@ -95,7 +95,7 @@ func TestSwimlane(t *testing.T) {
 
 	t.Log("and on a phone")
 	b.do(phone.resize)
-	b.drawn()
+	b.untilDrawn()
 	b.fits()
-	b.noOverlap("the swimlane on a phone")
+	b.checkNoOverlap("the swimlane on a phone")
 }

@@ -26,7 +26,7 @@ const englishWords = `(() => {
   return said.filter((text) => text && english.test(plain(text)) && !/^(consumer|producer|topic|cluster|clear|send|broker|kafka-[a-z-]+)\b/.test(text.trim())).map((text) => text.trim());
 })()`
 
-func (b *tab) isKorean(when string) {
+func (b *tab) checkKorean(when string) {
 	b.t.Helper()
 	var found []string
 	b.eval(&found, englishWords)
@@ -38,32 +38,32 @@ func (b *tab) isKorean(when string) {
 // TestKorean uses the playground and other pages in Korean, and checks each state for untranslated English text.
 func TestKorean(t *testing.T) {
 	t.Parallel()
-	b := korean(t)
+	b := koreanPlayground(t)
 	b.until("the page is Korean", `document.documentElement.lang === "ko" && partitaTest.find(".headline p", "새 레코드는 오른쪽에 도착합니다")`)
-	b.isKorean("at the start")
+	b.checkKorean("at the start")
 	b.click(".actions button", "컨슈머 추가")
 	b.until("c3 is there", member("billing", "c3")+`.chips.length === 1`)
 	b.click(".member", "c3")
 	b.click(".choices-row button", "강제 종료")
 	b.untilText("죽음: 곧 세션이 만료됨")
-	b.isKorean("with a crashed consumer selected")
+	b.checkKorean("with a crashed consumer selected")
 	b.drawer("tables")
 	b.until("the table is there", `document.querySelector("table.facts tbody tr")`)
-	b.isKorean("with tables")
+	b.checkKorean("with tables")
 	b.drawer("add")
 	for _, form := range []string{"컨슈머", "프로듀서", "토픽"} {
 		b.click("[role=tab]", form)
-		b.isKorean("with the form " + form)
+		b.checkKorean("with the form " + form)
 	}
 	b.drawer("sentences")
 	b.untilText("c3이 billing에 들어왔습니다.")
 	b.untilText("c3이 그룹에 알리지 못하고 죽었습니다. billing은 세션이 만료될 때에야 알게 됩니다.")
-	b.isKorean("with all sentences open")
-	b.keys(kb.Escape)
+	b.checkKorean("with all sentences open")
+	b.typeKeys(kb.Escape)
 	b.click("button", "단축키와 용어")
 	b.untilText("하이 워터마크(high watermark)")
-	b.isKorean("with the help open")
-	b.keys(kb.Escape)
+	b.checkKorean("with the help open")
+	b.typeKeys(kb.Escape)
 
 	t.Log("other pages")
 	for _, path := range []string{"/about", "/room/main", "/room/main/seat"} {
@@ -79,24 +79,24 @@ func TestKorean(t *testing.T) {
 			} {
 				page.click(".seat-bar button", step.press)
 				page.untilText(step.says)
-				page.isKorean("after " + step.press)
+				page.checkKorean("after " + step.press)
 			}
 		}
-		page.isKorean("at " + path)
+		page.checkKorean("at " + path)
 		page.leave()
 	}
 	lost := b.visitor.attachFor(t, "/nowhere")
 	lost.watch.expect("the server responded with a status of 404")
 	lost.goTo("/nowhere")
 	lost.untilText("그런 페이지가 없습니다")
-	lost.isKorean("on an error page")
+	lost.checkKorean("on an error page")
 }
 
 // TestKoreanDrawers opens the side panels and dialogs of the playground in Korean, and checks them for
 // untranslated English text.
 func TestKoreanDrawers(t *testing.T) {
 	t.Parallel()
-	b := korean(t)
+	b := koreanPlayground(t)
 	for _, drawer := range []struct{ name, ready string }{
 		{"rebalances", `partitaTest.find("partita-ribbon td, partita-ribbon th")`},
 		{"coordinator", `document.querySelector("partita-lane .arrow")`},
@@ -106,37 +106,37 @@ func TestKoreanDrawers(t *testing.T) {
 	} {
 		b.drawer(drawer.name)
 		b.until("it is filled", drawer.ready)
-		b.isKorean("with the drawer " + drawer.name)
+		b.checkKorean("with the drawer " + drawer.name)
 	}
-	b.keys(kb.Escape)
+	b.typeKeys(kb.Escape)
 	b.until("the drawer is closed", `!document.querySelector(".drawer")`)
 	for _, thing := range []struct{ selector, name string }{{".head button", "orders"}, {".producer", "p1"}, {".group-head", "billing"}, {".member", "c1"}} {
 		b.click(thing.selector, thing.name)
-		b.until("it says why", about(thing.name))
-		b.isKorean("with " + thing.name + " selected")
+		b.until("it says why", drawerExplains(thing.name))
+		b.checkKorean("with " + thing.name + " selected")
 		b.click(".drawer > header button", "닫기")
 	}
-	b.refusedInKorean("consumer crash c9", "topic create orders", "nonsense", "consumer add c8", "producer add p9 topic=orders rate=fast", "consumer thaw c1", `send orders "a`)
+	b.checkErrorsInKorean("consumer crash c9", "topic create orders", "nonsense", "consumer add c8", "producer add p9 topic=orders rate=fast", "consumer thaw c1", `send orders "a`)
 	b.fill(".console input", "스크립트 한 줄", "kafka-consumer-groups --")
 	b.until("flags come with what they do", `partitaTest.find(".options [role=option]", "--all-groups").textContent.includes("모든 그룹")`)
-	b.isKorean("with the completion open")
+	b.checkKorean("with the completion open")
 	b.fill(".console input", "스크립트 한 줄", "broker pause 101"+kb.Escape+kb.Enter)
 	b.until("what a line equals is told in Korean", `partitaTest.find(".console .same", "kill -STOP (브로커 101의 프로세스)")`)
 	b.click("header button", "더 보기")
 	b.until("the run's dialog is open", `document.querySelector("dialog.run[open]")`)
-	b.isKorean("with the run's dialog")
+	b.checkKorean("with the run's dialog")
 	b.click("dialog[open] button", "두 실행 비교하기")
 	b.until("the comparisons are there", `document.querySelector("dialog[open] [data-pair=eager]")`)
-	b.isKorean("with the comparisons")
+	b.checkKorean("with the comparisons")
 	b.click("dialog[open] [data-pair=eager]", "")
 	b.until("two runs are there", `partitaTest.beside && document.querySelector(".versus.there")`)
 	b.drawer("ledger")
 	b.until("their figures are there", `document.querySelector("partita-figures td")`)
-	b.isKorean("with two runs")
+	b.checkKorean("with two runs")
 }
 
 // checkErrorsInKorean types invalid lines into the console and checks that each error message is in Korean.
-func (b *tab) refusedInKorean(lines ...string) {
+func (b *tab) checkErrorsInKorean(lines ...string) {
 	b.t.Helper()
 	b.console()
 	for _, wrong := range lines {
@@ -171,11 +171,11 @@ func TestLanguageSwitch(t *testing.T) {
 func TestHelp(t *testing.T) {
 	t.Parallel()
 	b := playground(t)
-	b.keys("?")
+	b.typeKeys("?")
 	b.until("the help is open", `document.querySelector("dialog.help[open]") && partitaTest.find("dialog.help kbd", "Home")`)
 	b.fill("dialog.help input[type=text]", "Find a word", "isr")
 	b.until("the search finds the word", `[...document.querySelectorAll("dialog.help dl.words dt")].some((e) => e.innerText === "ISR") && document.querySelectorAll("dialog.help dl.words dt").length < 12`)
-	b.keys(kb.Escape)
+	b.typeKeys(kb.Escape)
 	b.until("Escape closes it", `!document.querySelector("dialog[open]")`)
 
 	t.Log("a word says what it means, to the pointer and to the keyboard")
@@ -183,7 +183,7 @@ func TestHelp(t *testing.T) {
 	b.until("there are words to ask about", `document.querySelector("[data-term=lag]")`)
 	b.eval(nil, `partitaTest.find("[data-term=lag]").focus()`)
 	b.until("it is told", `partitaTest.find("#meaning", "the newest that can be read") && document.activeElement.getAttribute("aria-describedby") === "meaning"`)
-	b.keys(kb.Escape)
+	b.typeKeys(kb.Escape)
 	b.until("Escape hides it", `document.querySelector("#meaning").hidden`)
 	b.click("[data-term=group]", "group")
 	b.until("a tap shows another", `partitaTest.find("#meaning", "Consumers that share the partitions")`)
@@ -194,17 +194,17 @@ func TestHelp(t *testing.T) {
 	b.eval(nil, `document.activeElement.blur()`)
 	earlier := false
 	for n := 0; n < 20 && !earlier; n++ { // repeat, because several events can have the same time
-		b.keys(",")
-		b.drawn()
+		b.typeKeys(",")
+		b.untilDrawn()
 		b.eval(&earlier, `partitaTest.frame.time < stood`)
 	}
 	if !earlier {
 		t.Error("the comma key did not step back to an earlier event")
 	}
-	b.keys("?")
+	b.typeKeys("?")
 	b.click("dialog.help .single", "")
-	b.keys(kb.Escape)
-	b.keys("?")
+	b.typeKeys(kb.Escape)
+	b.typeKeys("?")
 	b.until("they can be switched off", `!document.querySelector("dialog[open]") && localStorage.getItem("partita-single-keys") === "off"`)
 }
 
@@ -224,14 +224,14 @@ func TestEmptyCluster(t *testing.T) {
 // TestKoreanRefusals checks that the error messages for invalid script lines are in Korean.
 func TestKoreanRefusals(t *testing.T) {
 	t.Parallel()
-	korean(t).refusedInKorean("kafka-topics --describe 'a", "kafka-nothing", "echo hello", "kafka-console-producer --topic orders", "kcat -P", "seek 900d", "show script x", "fork go 7",
+	koreanPlayground(t).checkErrorsInKorean("kafka-topics --describe 'a", "kafka-nothing", "echo hello", "kafka-console-producer --topic orders", "kcat -P", "seek 900d", "show script x", "fork go 7",
 		"why nothing here", "why note x", "why flight thrown p1 orders-0", "why member nobody c1", "why exchange billing c1 sing")
 }
 
 // TestKoreanAnswers checks that the output of show and help is in Korean, including the table headers.
 func TestKoreanAnswers(t *testing.T) {
 	t.Parallel()
-	b := korean(t)
+	b := koreanPlayground(t)
 	b.console()
 	for _, c := range []struct{ line, says, title string }{
 		{"show group billing", "billing: Stable, 세대 3, 멤버 2명", "담당 멤버"},
@@ -254,7 +254,7 @@ func TestKoreanAnswers(t *testing.T) {
 // TestKoreanWhyAndTrace checks that the console prints the output of why and of trace in Korean.
 func TestKoreanWhyAndTrace(t *testing.T) {
 	t.Parallel()
-	b := korean(t)
+	b := koreanPlayground(t)
 	b.console()
 	for _, c := range []struct{ line, says string }{
 		{"why member billing c1", "맡았나요?"},

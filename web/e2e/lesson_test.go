@@ -15,7 +15,7 @@ var lessonAt = map[string]string{
 	"the end":      `document.querySelector("partita-lesson .onward")`,
 }
 
-func (b *tab) comesTo(part string) { b.t.Helper(); b.until(part+" is there", lessonAt[part]) }
+func (b *tab) untilLessonPart(part string) { b.t.Helper(); b.until(part+" is there", lessonAt[part]) }
 
 // backAsFar is JavaScript that rewinds as far as possible, with seek and step back. It then resumes playing and
 // returns the earliest frame.
@@ -36,11 +36,11 @@ func TestLesson(t *testing.T) {
 	b := visit(t, serve(t)).on(laptop).open("/learn")
 	b.audit("all lessons")
 	b.click(".shelf a", "Will one more consumer make it faster?")
-	b.comesTo("the question")
+	b.untilLessonPart("the question")
 	b.audit("a question")
 	b.picture(t, "lesson-ask", laptop, "light")
 	b.click("partita-lesson .bets button", "takes every fourth record")
-	b.comesTo("the task")
+	b.untilLessonPart("the task")
 	b.until("it says what happened", `partitaTest.find("partita-lesson .told b", "Nothing at all. It waits.")`)
 	b.audit("a task")
 	b.eval(nil, `document.querySelector("partita-lesson .goals li:last-child").focus()`)
@@ -53,7 +53,7 @@ func TestLesson(t *testing.T) {
 	b.until("one goal is reached", `document.querySelectorAll("partita-lesson .goals .met").length === 1`)
 	b.until("its topic is lit", `document.querySelector("partita-stage .head[data-lit]")`)
 	b.click("partita-lesson .row button", "Skip ahead")
-	b.comesTo("the end")
+	b.untilLessonPart("the end")
 	b.audit("the end of a lesson")
 	b.picture(t, "lesson-done", laptop, "light")
 	b.click("partita-lesson button", "First, one more question")
@@ -69,9 +69,9 @@ func TestLesson(t *testing.T) {
 func TestLessonTriedAgain(t *testing.T) {
 	t.Parallel()
 	b := visit(t, serve(t)).on(laptop).open("/learn/silent-crash")
-	b.comesTo("the question")
+	b.untilLessonPart("the question")
 	b.click("partita-lesson .bets button", "")
-	b.comesTo("the task")
+	b.untilLessonPart("the task")
 	for range 2 {
 		b.click("partita-lesson .row button", "Try it")
 		b.until("it has failed", `partitaTest.find("partita-lesson .row button", "Go back and change something")`)
@@ -82,7 +82,7 @@ func TestLessonTriedAgain(t *testing.T) {
 	b.click("partita-lesson .row button", "Try it")
 	b.until("it says why it does not go on", `partitaTest.find("partita-lesson .trouble", "consumer restart a2")`)
 	b.click("partita-lesson .row button", "Go back and change something")
-	b.comesTo("the task")
+	b.untilLessonPart("the task")
 }
 
 // shownLessons lists the lessons that TestLessonsShown plays by default. They cover lessons with and without a
@@ -104,7 +104,7 @@ func TestLessonsShown(t *testing.T) {
 			names = append(names, one.Name)
 		}
 	}
-	for i, name := range some(names...) {
+	for i, name := range selectCases(names...) {
 		size, language := laptop, "en"
 		if i%3 == 1 {
 			size, language = phone, "ko"
@@ -112,10 +112,10 @@ func TestLessonsShown(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
 			b := visit(t, s).on(size).open("/learn/" + name + "?lang=" + language)
-			b.comesTo("the question")
+			b.untilLessonPart("the question")
 			b.picture(t, "lesson-"+name+"-ask", size, "light")
 			b.click("partita-lesson .bets button", "")
-			b.comesTo("the task")
+			b.untilLessonPart("the task")
 			b.picture(t, "lesson-"+name+"-task", size, "light")
 			b.until("all hints are open", `(() => {
 				const button = document.querySelector("partita-lesson .row").querySelector("[data-do=hint], [data-do=show]");
@@ -124,7 +124,7 @@ func TestLessonsShown(t *testing.T) {
 			})()`)
 			b.fits()
 			b.click("partita-lesson [data-do=show]", "")
-			b.comesTo("the end")
+			b.untilLessonPart("the end")
 			b.picture(t, "lesson-"+name+"-end", size, "light")
 			b.until("it does not count", `localStorage.getItem("partita-answered") === null`)
 		})
@@ -135,8 +135,8 @@ func TestLessonsShown(t *testing.T) {
 // from a server and from an exported site.
 func TestLessonInAPage(t *testing.T) {
 	t.Parallel()
-	for _, home := range []string{serve(t).url, exported(t).URL + "/some/where"} {
-		b := reader(t, fmt.Sprintf(article, "lesson idle-consumer", home), home)
+	for _, home := range []string{serve(t).url, serveExport(t).URL + "/some/where"} {
+		b := openForeignPage(t, fmt.Sprintf(article, "lesson idle-consumer", home), home)
 		b.until("the lesson is there", `told.some(([name, { height }]) => name === "ready" && height > 400)`)
 		b.picture(t, "lesson-framed", screen{1000, 700}, "light")
 	}

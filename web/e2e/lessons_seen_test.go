@@ -12,7 +12,7 @@ import (
 
 // visibleOnStage returns a JavaScript expression for a "see" line of a lesson. The expression is true if the named
 // object or its label is on the stage and is not covered.
-func seenAs(t *testing.T, line string) string {
+func visibleOnStage(t *testing.T, line string) string {
 	what := strings.Fields(line)[1:]
 	dash := strings.LastIndex(what[1], "-")
 	name, partition := what[1][:max(0, dash)], what[1][dash+1:]
@@ -26,10 +26,10 @@ func seenAs(t *testing.T, line string) string {
 	case "broker":
 		return fmt.Sprintf(`partitaTest.bare(document.querySelector(".partition [data-name='%s']"))`, what[1])
 	case "record":
-		return fmt.Sprintf(spot, fmt.Sprintf(`thing.kind === "cell" && thing.topic === %s && thing.partition === %s && thing.offset === %s`, quote(name), partition, what[2]))
+		return fmt.Sprintf(findPointScript, fmt.Sprintf(`thing.kind === "cell" && thing.topic === %s && thing.partition === %s && thing.offset === %s`, quote(name), partition, what[2]))
 	case "overtaken", "failed", "reordered": // a phone shows only an underline for these, no label
-		return fmt.Sprintf(spot, fmt.Sprintf(`thing.kind === "cell" && thing.topic === %s && partitaTest.frame.logs.some((log) => partitaTest.frame.topics[log.topic].name === thing.topic &&
-			log.partition === thing.partition && log.ranges.some((r) => r.kind === %d && r.first <= thing.offset && thing.offset < r.end))`, quote(name), lined[what[0]]))
+		return fmt.Sprintf(findPointScript, fmt.Sprintf(`thing.kind === "cell" && thing.topic === %s && partitaTest.frame.logs.some((log) => partitaTest.frame.topics[log.topic].name === thing.topic &&
+			log.partition === thing.partition && log.ranges.some((r) => r.kind === %d && r.first <= thing.offset && thing.offset < r.end))`, quote(name), underlinedRanges[what[0]]))
 	case "taken": // the stage must show the name of a member
 		return `partitaTest.frame.groups[0].members.some((m) => document.querySelector("partita-stage").texts().some((t) => t.text === m.name && partitaTest.inSight(t)))`
 	}
@@ -40,7 +40,7 @@ func seenAs(t *testing.T, line string) string {
 }
 
 // underlinedRanges maps the kinds of "see" lines that have no label on a phone to their range kinds.
-var lined = map[string]scene.RangeKind{"overtaken": scene.RangeOvertaken, "failed": scene.RangeFailed, "reordered": scene.RangeReordered}
+var underlinedRanges = map[string]scene.RangeKind{"overtaken": scene.RangeOvertaken, "failed": scene.RangeFailed, "reordered": scene.RangeReordered}
 
 // TestLessonsShow checks that the clock is paused when a lesson reveals its answer. The objects that the text
 // mentions must then be visible on a laptop and on a phone. The test uses reduced motion to skip the animations.
@@ -60,18 +60,18 @@ func TestLessonsShow(t *testing.T) {
 		}
 		b.do(laptop.resize)
 		b.goTo("/learn/" + l.Name)
-		b.comesTo("the question")
+		b.untilLessonPart("the question")
 		b.click("partita-lesson .bets button", "")
-		b.comesTo("the task")
+		b.untilLessonPart("the task")
 		b.until("time stands", `partitaTest.frame.paused`)
 		for _, size := range []screen{laptop, phone} {
 			b.do(size.resize)
-			b.drawn()
+			b.untilDrawn()
 			if os.Getenv("PARTITA_SCREENSHOTS") != "" {
 				b.picture(t, "lesson-"+l.Name, size, "light")
 			}
 			for _, see := range l.Ask.Sees {
-				b.until(fmt.Sprintf("%s: %s, on %d px", l.Name, see.Text, size.width), seenAs(t, see.Text))
+				b.until(fmt.Sprintf("%s: %s, on %d px", l.Name, see.Text, size.width), visibleOnStage(t, see.Text))
 			}
 		}
 	}

@@ -23,8 +23,8 @@ func (l learner) press(selector, name string) {
 		return
 	}
 	l.until(name+" is there", fmt.Sprintf(`partitaTest.find(%s, %s)`, quote(selector), quote(name)))
-	l.walkTo(selector, name)
-	l.keys(kb.Enter)
+	l.focusByKeyboard(selector, name)
+	l.typeKeys(kb.Enter)
 }
 
 // put replaces the text of an input field, or chooses an option of a <select>. It reports whether the field is a
@@ -38,7 +38,7 @@ func (l learner) put(selector, name, text string) (list bool) {
 	l.eval(&list, fmt.Sprintf(`partitaTest.find(%s, %s).matches("select")`, quote(selector), quote(name)))
 	switch {
 	case l.byKeys:
-		l.walkTo(selector, name)
+		l.focusByKeyboard(selector, name)
 		if !list {
 			l.do(chromedp.KeyEvent("a", chromedp.KeyModifiers(chromedp.ModifierCtrl)))
 		}
@@ -47,7 +47,7 @@ func (l learner) put(selector, name, text string) (list bool) {
 	default:
 		l.fill(selector, name, "")
 	}
-	l.keys(text)
+	l.typeKeys(text)
 	return list
 }
 
@@ -93,7 +93,7 @@ func sets(name, value string) step {
 		l.t.Helper()
 		l.put("partita-settings input[type=search]", "Search", name)
 		if !l.put(`.setting-rows [name="`+name+`"]`, "", value) {
-			l.keys(kb.Enter) // a text field needs Enter; a <select> applies at once
+			l.typeKeys(kb.Enter) // a text field needs Enter; a <select> applies at once
 		}
 	}
 }
@@ -239,15 +239,15 @@ func TestLessonsSolved(t *testing.T) {
 			t.Run(name, func(t *testing.T) {
 				t.Parallel()
 				l := learner{visit(t, s).on(w.size).open("/learn/" + c.lesson), w.keys}
-				l.comesTo("the question")
+				l.untilLessonPart("the question")
 				l.picture(t, "solve-"+name+"-ask", w.size, "light")
 				l.press("partita-lesson .bets button", "")
-				l.comesTo("the task")
+				l.untilLessonPart("the task")
 				l.picture(t, "solve-"+name+"-task", w.size, "light")
 				for _, does := range append([]step{opens}, c.steps...) {
 					does(l)
 				}
-				l.comesTo("the end")
+				l.untilLessonPart("the end")
 				l.picture(t, "solve-"+name+"-end", w.size, "light")
 				l.until("it counts", fmt.Sprintf(`localStorage.getItem("partita-answered")?.includes(%s)`, quote(c.lesson)))
 			})

@@ -28,7 +28,7 @@ type screen struct{ width, height int64 }
 
 // on sets the screen size for the tabs that the visitor opens from now on.
 func (v *visitor) on(s screen) *visitor {
-	v.looks = append(v.looks, s.resize)
+	v.setupActions = append(v.setupActions, s.resize)
 	return v
 }
 
@@ -42,7 +42,7 @@ func (s screen) resize(ctx context.Context, t *chromedp.Target) (chromedp.Void, 
 
 // prefers sets a CSS media feature, such as prefers-color-scheme, for the tabs that the visitor opens from now on.
 func (v *visitor) prefers(name, value string) *visitor {
-	v.looks = append(v.looks, prefer(name, value))
+	v.setupActions = append(v.setupActions, prefer(name, value))
 	return v
 }
 
@@ -70,7 +70,7 @@ func (b *tab) fits() {
 
 // populateRoom adds a producer and the given number of seats to the main room, and waits until their group is
 // stable.
-func busy(t *testing.T, s *server, tabs int) {
+func populateRoom(t *testing.T, s *server, tabs int) {
 	t.Helper()
 	s.script("main", "producer add p1 topic=orders rate=12/s keys=truck-10..truck-15")
 	class := visit(t, s)
@@ -91,7 +91,7 @@ var pages = []struct{ path, ready string }{
 }
 
 // selectCases returns all cases. With -short it returns only the first and the last case, which differ most.
-func some[T any](cases ...T) []T {
+func selectCases[T any](cases ...T) []T {
 	if testing.Short() && len(cases) > 2 {
 		return []T{cases[0], cases[len(cases)-1]}
 	}
@@ -103,14 +103,14 @@ func some[T any](cases ...T) []T {
 func TestScreenshots(t *testing.T) {
 	t.Parallel()
 	s := serve(t)
-	busy(t, s, 2)
+	populateRoom(t, s, 2)
 	v := visit(t, s)
 	for _, p := range pages {
 		t.Run(pageName(p.path), func(t *testing.T) {
 			b := v.attachFor(t, p.path)
 			b.goTo(p.path)
 			b.until("it is complete", p.ready)
-			for _, size := range some(desk, phone, narrow) {
+			for _, size := range selectCases(desk, phone, narrow) {
 				for _, scheme := range []string{"light", "dark"} {
 					b.picture(t, pageName(p.path), size, scheme)
 				}
@@ -125,13 +125,13 @@ func (b *tab) picture(t *testing.T, state string, size screen, scheme string) {
 	t.Helper()
 	name := fmt.Sprintf("%s-%dx%d-%s.png", state, size.width, size.height, scheme)
 	b.do(size.resize, prefer("prefers-color-scheme", scheme))
-	b.drawn()
+	b.untilDrawn()
 	b.fits()
 	picture, err := chromedp.Run(b.ctx, chromedp.CaptureScreenshot())
 	if err != nil {
 		t.Fatal(err)
 	}
-	look(t, name, picture, size, scheme)
+	checkScreenshot(t, name, picture, size, scheme)
 	if folder := os.Getenv("PARTITA_SCREENSHOTS"); folder != "" {
 		if err := os.WriteFile(filepath.Join(folder, name), picture, 0o644); err != nil {
 			t.Fatal(err)
@@ -152,7 +152,7 @@ func pageName(path string) string {
 }
 
 // checkScreenshot checks that a screenshot has the expected size, matches the colour scheme and is not blank.
-func look(t testing.TB, name string, picture []byte, size screen, scheme string) {
+func checkScreenshot(t testing.TB, name string, picture []byte, size screen, scheme string) {
 	t.Helper()
 	image, err := png.Decode(bytes.NewReader(picture))
 	if err != nil {
@@ -191,31 +191,31 @@ func TestWall(t *testing.T) {
 	b := visit(t, s).on(wall).open("/?lang=ko")
 	for _, name := range []string{"the playground in Korean", "the playground"} {
 		b.untilMoving()
-		b.standsFree(name)
+		b.checkTextLayout(name)
 		b.goTo("/?lang=en")
 	}
 	b.untilMoving()
 	b.play("pause\ncompare set acks=1")
 	b.until("two runs are there", `document.querySelector(".versus.there") && partitaTest.beside?.logs.length === 3`)
-	b.standsFree("two runs")
+	b.checkTextLayout("two runs")
 	b.play("compare end\n" + rebalances("cooperative-sticky"))
 	b.drawer("rebalances")
 	b.until("the ribbon is there", `document.querySelector("partita-ribbon td")`)
-	b.standsFree("the ribbon")
+	b.checkTextLayout("the ribbon")
 	b.drawer("coordinator")
 	b.until("the swimlane is there", `document.querySelectorAll("partita-lane .arrow").length > 5`)
-	b.standsFree("the swimlane")
-	b.keys(kb.Escape)
+	b.checkTextLayout("the swimlane")
+	b.typeKeys(kb.Escape)
 	b.play(crowd(9, 64, 50))
-	b.standsFree("a crowd")
+	b.checkTextLayout("a crowd")
 	b.goTo("/room/main")
 	b.untilMoving()
 	b.until("records come", `partitaTest.frame.topics[0].records > 0`)
-	b.standsFree("the room")
+	b.checkTextLayout("the room")
 }
 
 // checkTextLayout checks that no text overlaps other text or extends beyond the window.
-func (b *tab) standsFree(what string) {
+func (b *tab) checkTextLayout(what string) {
 	b.t.Helper()
 	b.eval(nil, `(async () => { for (let i = 0; i < 4; i++) await new Promise(requestAnimationFrame) })()`)
 	b.fits()
@@ -253,7 +253,7 @@ func TestPhone(t *testing.T) {
 			b.drawer("sentences")
 			b.untilText("Topic rides is created")
 			b.fits()
-			b.keys("\x1b")
+			b.typeKeys("\x1b")
 			b.click("nav a", "Learn")
 			b.until("another page came", `location.pathname === "/learn" && partitaTest.find("h1")`)
 			b.fits()

@@ -14,7 +14,7 @@ import (
 
 // pausedGroupScript is a script that ends paused, with a consumer whose position is ahead of its committed offset.
 // It has a second group, because then the stage draws each group's offset markers on a separate line.
-const still = `clear
+const pausedGroupScript = `clear
 topic create orders partitions=1
 producer add p1 topic=orders rate=5/s keys=truck-1..truck-3
 consumer add c1 group=billing topics=orders process=10ms auto.offset.reset=earliest enable.auto.commit=false
@@ -42,7 +42,7 @@ func (b *tab) dragIn(beside bool, group, what string, offset int64, shows string
 	b.t.Helper()
 	stage := fmt.Sprintf(`document.querySelectorAll("partita-stage")[%d]`, map[bool]int{true: 1}[beside])
 	b.eval(nil, stage+`.querySelector("canvas.tapes").scrollIntoView({ block: "center", behavior: "instant" })`)
-	b.drawn()
+	b.untilDrawn()
 	var from, to [2]float64
 	find := func() {
 		b.eval(&from, fmt.Sprintf("partitaTest.mark(0, %q, %q, undefined, %t)", group, what, beside))
@@ -80,7 +80,7 @@ const billing = `partitaTest.frame.marks[0]`
 func TestMarksAreDragged(t *testing.T) {
 	t.Parallel()
 	b := playground(t)
-	b.play(still)
+	b.play(pausedGroupScript)
 	b.console()
 	b.until("there is something to commit", billing+`.committed >= 10 && `+billing+`.position >= `+billing+`.committed + 4`)
 	var committed, position int64
@@ -115,22 +115,22 @@ func TestMarksAreDragged(t *testing.T) {
 func TestMarksByKeyboard(t *testing.T) {
 	t.Parallel()
 	b := playground(t)
-	b.play(still)
+	b.play(pausedGroupScript)
 	b.console()
 	var position int64
 	b.eval(&position, billing+".position")
 	b.tabTo("The stage. Arrow keys walk over the records")
-	b.keys("m")
+	b.typeKeys("m")
 	b.until("the committed offset is a slider with the focus", `document.activeElement.matches(".grip[role=slider]") && document.activeElement.getAttribute("aria-label").includes("billing in orders-0")`)
-	b.keys("m")
+	b.typeKeys("m")
 	b.until("the next one is the position", `document.activeElement.getAttribute("aria-label").startsWith("Position of c1")`)
-	b.keys(kb.ArrowLeft + kb.ArrowLeft)
+	b.typeKeys(kb.ArrowLeft + kb.ArrowLeft)
 	line := fmt.Sprintf("consumer seek c1 orders-0 %d", position-2)
 	b.until("it says what it would do", fmt.Sprintf(`document.activeElement.getAttribute("aria-valuetext").includes(%q)`, line))
-	b.keys(kb.Enter)
+	b.typeKeys(kb.Enter)
 	b.until("the position is there", fmt.Sprintf(billing+".position === %d", position-2))
 	b.until("the console shows the line", fmt.Sprintf(`partitaTest.find(".console .sent", %q)`, line))
-	b.keys(kb.Escape)
+	b.typeKeys(kb.Escape)
 	b.until("the focus is back on the stage", `document.activeElement.matches("canvas.tapes") && !document.querySelector(".grip")`)
 }
 
@@ -156,7 +156,7 @@ func TestMarksByTouch(t *testing.T) {
 		_, err := cdp.Call(ctx, t, emulation.SetTouchEmulationEnabled, emulation.SetTouchEmulationEnabledParams{Enabled: true})
 		return chromedp.Void{}, err
 	})
-	b.play(still + "\nconsumer leave c1\nadvance 2s")
+	b.play(pausedGroupScript + "\nconsumer leave c1\nadvance 2s")
 	var committed int64
 	b.eval(&committed, billing+".committed")
 	wanted := committed + 3
@@ -197,7 +197,7 @@ func TestMarksByTouch(t *testing.T) {
 func TestMarksOfTheOtherRun(t *testing.T) {
 	t.Parallel()
 	b := playground(t)
-	b.play(still + "\nconsumer leave c1\nadvance 2s")
+	b.play(pausedGroupScript + "\nconsumer leave c1\nadvance 2s")
 	b.line("compare begin")
 	b.until("two stages stand there", `document.querySelectorAll("partita-stage").length === 2 && partitaTest.beside?.marks.length === 2`)
 	b.eval(nil, `(async () => { for (let i = 0; i < 6; i++) await new Promise(requestAnimationFrame) })()`)
@@ -210,20 +210,20 @@ func TestMarksOfTheOtherRun(t *testing.T) {
 	b.until("the page's own has not", fmt.Sprintf(billing+".committed === %d", committed))
 
 	t.Log("by keyboard, with Kafka's own command")
-	b.drawn()
+	b.untilDrawn()
 	b.eval(nil, `document.querySelectorAll("canvas.tapes")[1].focus()`)
-	b.keys("m")
+	b.typeKeys("m")
 	b.until("a mark is in hand", `document.activeElement.matches("partita-compare .grip")`)
-	b.keys(kb.ArrowLeft)
+	b.typeKeys(kb.ArrowLeft)
 	b.until("it says what it equals", `[...document.querySelectorAll("partita-compare .tip code")].some((e) => e.textContent.includes("--reset-offsets --to-offset"))`)
-	b.keys(kb.Enter)
+	b.typeKeys(kb.Enter)
 	b.until("the other run has it", fmt.Sprintf(`partitaTest.beside.marks[0].committed === %d`, committed-5))
-	b.keys(kb.Escape)
+	b.typeKeys(kb.Escape)
 
 	t.Log("and why is asked of that run")
-	b.keys("w")
+	b.typeKeys("w")
 	b.until("the walk is in that stage", `document.querySelector("partita-compare .tip").innerText.includes("log start offset")`)
-	b.keys(kb.Enter)
+	b.typeKeys(kb.Enter)
 	b.until("it is explained", `partitaTest.find(".why-panel .name", "orders-0, log start offset")`)
 }
 

@@ -23,15 +23,15 @@ func TestFirstMinute(t *testing.T) {
 	room.until("the way to a seat has one line", `partitaTest.find("header a", "Take a seat").offsetHeight < 50 && document.querySelector("header.top").offsetHeight < 60`)
 	names := map[string]bool{}
 	for range 3 {
-		room.front()
-		seat := room.follow("a seat", func() { room.click("header a", "Take a seat") })
+		room.bringToFront()
+		seat := room.followNewTab("a seat", func() { room.click("header a", "Take a seat") })
 		seat.untilText("There are no records yet")
 		names[seat.seatName()] = true
 	}
 	if len(names) != 3 || names[""] {
 		t.Errorf("the seats have the names %v, want three different names", names)
 	}
-	room.front()
+	room.bringToFront()
 	room.play("topic partitions orders 14")
 	room.click(".actions button", "Keep records coming")
 	room.until("each partition has records, also those that came later", `partitaTest.frame.topics[0].partitions === 14 && partitaTest.frame.logs.every((l) => l.leo > 0)`)

@@ -27,7 +27,7 @@ func TestNight(t *testing.T) {
 	b.audit("somebody is on call")
 	b.fill("partita-console input", "", "kafka-topics --list\r")
 	b.fill("partita-console input", "", "producer set company-15 keys=truck-1..truck-99\r")
-	for !b.has("Receipts are on time again") {
+	for !b.hasText("Receipts are on time again") {
 		b.eval(nil, `[...document.querySelectorAll(".deck button")].find((b) => b.textContent.startsWith("Wait"))?.click()`)
 		b.until("a minute has gone by", `!document.querySelector("partita-night").busy`)
 	}

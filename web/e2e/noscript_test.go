@@ -14,9 +14,9 @@ import (
 func TestWithoutScripts(t *testing.T) {
 	t.Parallel()
 	s := serve(t)
-	busy(t, s, 2)
+	populateRoom(t, s, 2)
 	v := visit(t, s)
-	v.looks = append(v.looks, func(ctx context.Context, t *chromedp.Target) (chromedp.Void, error) {
+	v.setupActions = append(v.setupActions, func(ctx context.Context, t *chromedp.Target) (chromedp.Void, error) {
 		_, err := cdp.Call(ctx, t, emulation.SetScriptExecutionDisabled, emulation.SetScriptExecutionDisabledParams{Value: true})
 		return chromedp.Void{}, err
 	})
@@ -33,7 +33,7 @@ func TestWithoutScripts(t *testing.T) {
 			b.eval(nil, helpers)
 			b.eval(nil, `document.querySelectorAll("details").forEach((d) => (d.open = true))`)
 			for _, text := range says {
-				if !b.has(text) {
+				if !b.hasText(text) {
 					t.Errorf("the page does not contain %q; its text is\n%s", text, b.text())
 				}
 			}
@@ -54,7 +54,7 @@ func TestFirstPictureMoves(t *testing.T) {
 	s := serve(t)
 	for _, still := range []bool{false, true} {
 		v := visit(t, s)
-		v.looks = append(v.looks, func(ctx context.Context, t *chromedp.Target) (chromedp.Void, error) {
+		v.setupActions = append(v.setupActions, func(ctx context.Context, t *chromedp.Target) (chromedp.Void, error) {
 			_, err := cdp.Call(ctx, t, emulation.SetScriptExecutionDisabled, emulation.SetScriptExecutionDisabledParams{Value: true})
 			return chromedp.Void{}, err
 		})

@@ -82,7 +82,7 @@ func TestOneView(t *testing.T) {
 			b.untilMoving()
 			look := func(when string) {
 				t.Helper()
-				for _, size := range some(windows...) {
+				for _, size := range selectCases(windows...) {
 					for _, scheme := range []string{"light", "dark"} {
 						b.picture(t, "window-"+when+"-"+language, size, scheme)
 						var found []string
@@ -144,7 +144,7 @@ func TestActionsKeepTheirPlaces(t *testing.T) {
 	for _, size := range []screen{laptop, phone} {
 		b := visit(t, serve(t)).on(size).open("/")
 		b.untilMoving()
-		x, y := b.point(".actions button", "Crash c1")
+		x, y := b.clickPoint(".actions button", "Crash c1")
 		b.click(".actions button", "Crash c1")
 		b.until("the same place starts it again", fmt.Sprintf(`document.elementFromPoint(%f, %f)?.innerText === "Start c1 again"`, x, y))
 		b.click(".actions button", "Start c1 again")

@@ -18,7 +18,7 @@ func playground(t *testing.T) *tab {
 }
 
 // koreanPlayground opens the playground in Korean and waits until the stage is animating.
-func korean(t *testing.T) *tab {
+func koreanPlayground(t *testing.T) *tab {
 	t.Helper()
 	return playgroundAt(t, "/?lang=ko")
 }
@@ -49,7 +49,7 @@ func TestPlaygroundMovesByItself(t *testing.T) {
 	b.until("a record flies", `partitaTest.frame.flights.length > 0`)
 
 	t.Log("the server was asked for files only")
-	for _, address := range b.watch.asked() {
+	for _, address := range b.watch.requestedURLs() {
 		path := strings.TrimPrefix(address, b.visitor.server.url)
 		if path != "/" && !strings.HasPrefix(path, "/static/") && !strings.HasPrefix(path, "data:") {
 			t.Errorf("the playground requested %s, want only static files", address)
@@ -76,7 +76,7 @@ func TestPlaygroundConsumerCrashes(t *testing.T) {
 	b.untilText("c3 joined billing: each member now has one partition.")
 	b.drawer("sentences")
 	b.untilText("c3 joins billing.")
-	b.keys(kb.Escape)
+	b.typeKeys(kb.Escape)
 	b.until("the drawer is closed, and the focus is on what opened it", `!document.querySelector(".drawer") && document.activeElement.matches("header [aria-haspopup=dialog]")`)
 
 	t.Log("it crashes, and its card says what happens")
@@ -147,7 +147,7 @@ func TestPlaygroundTopicComesAndGoes(t *testing.T) {
 	b.click(".form button", "Add the topic")
 	b.until("the stage shows it", `partitaTest.find(".head button", "rides")`)
 	b.until("it has two partitions", `partitaTest.frame.logs.filter((s) => partitaTest.frame.topics[s.topic].name === "rides").length === 2`)
-	b.keys(kb.Escape)
+	b.typeKeys(kb.Escape)
 	b.click(".head button", "rides")
 	b.click(".choices-row button", "Delete the topic")
 	b.until("it is gone", `!partitaTest.find(".head button", "rides") && partitaTest.find(".head button", "orders")`)

@@ -32,7 +32,7 @@ func TestPointerIsGone(t *testing.T) {
 func TestDragEndsAtTheEdge(t *testing.T) {
 	t.Parallel()
 	b := playground(t)
-	b.play(still)
+	b.play(pausedGroupScript)
 	b.drag("billing", "committed", 0, "--to-offset")
 	var off float64
 	b.eval(&off, `(() => {

@@ -19,7 +19,7 @@ const drawnFigures = `Promise.all([...document.querySelectorAll("partita-embed")
 // or exported site that serves the page.
 func TestRecipes(t *testing.T) {
 	t.Parallel()
-	files := exported(t)
+	files := serveExport(t)
 	for _, at := range []*server{serve(t), {url: files.URL + "/some/where"}} {
 		b := visit(t, at).open("/embed")
 		b.until("its figures are drawn", drawnFigures)
@@ -34,7 +34,7 @@ func TestRecipes(t *testing.T) {
 // TestEmbedCode checks that the playground's menu generates code that embeds the current run in another website.
 func TestEmbedCode(t *testing.T) {
 	t.Parallel()
-	b := visit(t, serve(t)).open("/#script=" + url.PathEscape(share(1, 1)))
+	b := visit(t, serve(t)).open("/#script=" + url.PathEscape(sharingScript(1, 1)))
 	b.until("the run is there", `partitaTest.frame?.logs.length === 1`)
 	b.click(".of-run button[aria-haspopup=dialog]", "")
 	b.click("dialog.run button", "Copy embed code")
@@ -47,7 +47,7 @@ func TestEmbedCode(t *testing.T) {
 	var code string
 	b.eval(&code, `document.querySelector(".embed-code textarea").value`)
 	page := `<!doctype html><html lang="en"><title>A wiki</title><link rel="icon" href="data:,"><script>globalThis.told = []; addEventListener("message", (e) => told.push(e.data.partita))</script>` + code
-	other := reader(t, page, b.visitor.server.url)
+	other := openForeignPage(t, page, b.visitor.server.url)
 	other.until("the figure is there", `told.includes("ready")`)
 }
 
@@ -61,11 +61,11 @@ func TestSingleFigure(t *testing.T) {
 	b.until("the address carries the run", `location.hash.startsWith("#run=")`)
 	var link string
 	b.eval(&link, `location.href`)
-	script, err := web.ScriptOf(link)
+	script, err := web.ScriptFromLink(link)
 	if err != nil || !strings.Contains(script, "topic create mine partitions=2") {
 		t.Fatalf("ScriptOf returned error %v and script %q, want a script that creates the topic", err, script)
 	}
-	if _, err := web.ScriptOf(link[:len(link)-20]); err == nil {
+	if _, err := web.ScriptFromLink(link[:len(link)-20]); err == nil {
 		t.Error("ScriptOf accepted a truncated link, want an error")
 	}
 	if _, err := web.SingleFigure(lang.English, "nonsense"); err == nil || !strings.Contains(err.Error(), "line 1") {
@@ -111,17 +111,17 @@ func TestSingleLesson(t *testing.T) {
 		t.Fatal(err)
 	}
 	b := visit(t, &server{url: "file://" + filepath.ToSlash(dir)}).on(laptop).open("/lesson.html")
-	b.comesTo("the question")
+	b.untilLessonPart("the question")
 	b.picture(t, "lesson-single", laptop, "light")
 	b.audit("a lesson that is one file")
 	b.click("partita-lesson .bets button", "")
-	b.comesTo("the task")
+	b.untilLessonPart("the task")
 	b.click("partita-lesson [data-do=hint]", "")
 	b.click("partita-lesson [data-do=hint]", "")
 	b.click("partita-lesson .hint [role=button]", "topic partitions orders 4")
 	b.until("one goal is reached", `document.querySelectorAll("partita-lesson .goals .met").length === 1`)
 	b.click("partita-lesson .row button", "건너뛰기")
 	b.click("partita-lesson .earlier", "")
-	b.comesTo("the question")
+	b.untilLessonPart("the question")
 	b.until("it leads nowhere", `document.links.length === 0`)
 }

@@ -27,14 +27,14 @@ func TestServerRestarts(t *testing.T) {
 	// The code for completions is loaded on first use, which fails while the server is down.
 	stage.watch.expect("ERR_CONNECTION_REFUSED")
 	stage.click(".console input", "A line of script")
-	stage.keys("show groups\r")
+	stage.typeKeys("show groups\r")
 	stage.until("a line is refused with the reason", `partitaTest.find(".console .wrong", "no connection")`)
 
 	for _, b := range []*tab{stage, seat} {
 		b.audit("while the room is away")
 	}
 
-	s.again()
+	s.restart()
 	s.untilShares(6)
 	seat.untilText("You own 6 of 6 partitions.")
 	stage.until("the room's page shows the tab, and no banner", `!partitaTest.find("[role=status]", "Reconnecting") && `+shares(6))
@@ -68,7 +68,7 @@ func TestClassGoesOn(t *testing.T) {
 	}
 
 	s.stop()
-	s.again()
+	s.restart()
 	s.script("main", "send orders last key=k")
 	seat.untilText("3 records processed")
 	seat.untilText("You own 6 of 6 partitions.")

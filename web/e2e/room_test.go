@@ -49,7 +49,7 @@ func TestTabsShareAGroup(t *testing.T) {
 	stage.until("the stage shows three members with two partitions each", shares(2, 2, 2))
 
 	t.Log("one closes in the middle of its work: the others share its partitions at once")
-	c.pace(kb.End)
+	c.setPace(kb.End)
 	l.read(c)
 	c.close()
 	generation := view.Groups["tabs"].Generation
@@ -132,10 +132,10 @@ func TestRoomHasAWayToASeat(t *testing.T) {
 	s := serve(t)
 	room := visit(t, s).open("/room/main")
 	room.untilMoving()
-	seat := room.follow("seat", func() { room.click("header a", "Take a seat") })
+	seat := room.followNewTab("seat", func() { room.click("header a", "Take a seat") })
 	seat.untilText("You own 6 of 6 partitions.")
 	s.untilShares(6)
-	room.front()
+	room.bringToFront()
 	room.until("the room shows the tab", shares(6))
 	room.click(".owners .member", "")
 	room.untilText("A browser tab: its own page has the controls.")
@@ -152,7 +152,7 @@ func TestRoomHasAWayToASeat(t *testing.T) {
 	})
 
 	t.Log("reloaded, it is the same tab with the same name, at once")
-	seat.front()
+	seat.bringToFront()
 	name := seat.seatName()
 	generation := s.room("main").Groups["tabs"].Generation
 	seat.do(chromedp.Reload())
@@ -225,10 +225,10 @@ func (b *tab) partitions() (labels []string) {
 
 // setPace presses a key on the slider for the processing time, which must set it to the maximum of 10 s. It then
 // waits until the count of processed records stops growing.
-func (b *tab) pace(key string) {
+func (b *tab) setPace(key string) {
 	b.t.Helper()
 	b.eval(nil, `document.querySelector(".pace input").focus()`)
-	b.keys(key)
+	b.typeKeys(key)
 	b.untilText("Time to process a record: 10 s")
 	b.eval(nil, `globalThis.processed = -1`)
 	b.until("the record at hand is the only one", `(async () => {

@@ -32,7 +32,7 @@ visit();
 <iframe width="900" height="500"></iframe>`
 
 // singleFigure returns a single-file figure for the script, with a title that needs XML escaping.
-func packed(t *testing.T, script string) *web.Single {
+func singleFigure(t *testing.T, script string) *web.Single {
 	t.Helper()
 	one, err := web.SingleFigure(lang.English, script)
 	if err != nil {
@@ -43,7 +43,7 @@ func packed(t *testing.T, script string) *web.Single {
 }
 
 // unpackScorm builds a SCORM package, extracts it into dir and returns the start page that its manifest names.
-func unpacked(t *testing.T, dir string, one *web.Single) string {
+func unpackScorm(t *testing.T, dir string, one *web.Single) string {
 	t.Helper()
 	packed, err := one.Scorm()
 	if err != nil {
@@ -99,9 +99,9 @@ func unpacked(t *testing.T, dir string, one *web.Single) string {
 // learningPlatform opens a SCORM package twice, first in an iframe and then in its own window. It checks that
 // goals reached in the first session still count in the second.
 func learningPlatform(t *testing.T, dir string) {
-	page := unpacked(t, filepath.Join(dir, "course"), packed(t, share(3, 2)+threeShare+"\ngoal \"A fourth has nothing to do\" group billing members=4 state=Stable"))
+	page := unpackScorm(t, filepath.Join(dir, "course"), singleFigure(t, sharingScript(3, 2)+threeShare+"\ngoal \"A fourth has nothing to do\" group billing members=4 state=Stable"))
 	write(t, platform, dir, "platform.html")
-	b := visit(t, files(t, dir)).on(screen{1000, 700}).open("/platform.html")
+	b := visit(t, serveFiles(t, dir)).on(screen{1000, 700}).open("/platform.html")
 
 	b.eval(nil, `document.querySelector("iframe").src = "course/`+page+`"`)
 	b.until("the lesson has begun", `core().lesson_status === "incomplete" && core().score.raw === "0"`)
@@ -111,7 +111,7 @@ func learningPlatform(t *testing.T, dir string) {
 	b.until("the visit is over", `saved?.cmi.core.exit === "suspend" && /^\d+:\d\d:\d\d$/.test(saved.cmi.core.session_time)`)
 
 	b.eval(nil, `visit()`)
-	window := b.follow("the lesson in a window", func() { b.eval(nil, `void open("course/`+page+`", "", "width=900,height=600")`) })
+	window := b.followNewTab("the lesson in a window", func() { b.eval(nil, `void open("course/`+page+`", "", "width=900,height=600")`) })
 	window.until("the first goal is still reached", `partitaTest.find("partita-goals .met", "Three consumers") && partitaTest.find("partita-goals li:not(.met)", "A fourth")`)
 	for _, members := range []string{"3", "4"} {
 		window.click(".row button", "Add a consumer")
@@ -122,7 +122,7 @@ func learningPlatform(t *testing.T, dir string) {
 	window.close()
 	b.until("the second visit is over", `saved.cmi.core.lesson_status === "passed"`)
 
-	seen := unpacked(t, filepath.Join(dir, "seen"), packed(t, share(3, 2)))
+	seen := unpackScorm(t, filepath.Join(dir, "seen"), singleFigure(t, sharingScript(3, 2)))
 	b.eval(nil, `(() => { saved = null; visit(); document.body.append(Object.assign(document.createElement("iframe"), { width: 900, height: 500, src: "seen/`+seen+`" })) })()`)
 	b.until("a lesson without goals is complete once it is seen", `core().lesson_status === "completed" && core().score.raw === ""`)
 }
@@ -138,14 +138,14 @@ func lessonOnPlatform(t *testing.T, dir string) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	taught := unpacked(t, filepath.Join(dir, "taught"), one)
+	taught := unpackScorm(t, filepath.Join(dir, "taught"), one)
 	write(t, platform, dir, "course.html")
-	b := visit(t, files(t, dir)).on(screen{1000, 700}).open("/course.html")
-	window := b.follow("a lesson of the course", func() { b.eval(nil, `void open("taught/`+taught+`", "", "width=1000,height=700")`) })
-	window.comesTo("the question")
+	b := visit(t, serveFiles(t, dir)).on(screen{1000, 700}).open("/course.html")
+	window := b.followNewTab("a lesson of the course", func() { b.eval(nil, `void open("taught/`+taught+`", "", "width=1000,height=700")`) })
+	window.untilLessonPart("the question")
 	b.until("nothing is reached yet", `core().lesson_status === "incomplete" && core().score.raw === "0"`)
 	window.click("partita-lesson .bets button", "")
-	window.comesTo("the task")
+	window.untilLessonPart("the task")
 	window.eval(nil, `document.querySelector("partita-app").desk.run("topic partitions orders 4")`)
 	window.until("one goal is reached", `document.querySelectorAll("partita-lesson .goals .met").length === 1`)
 	b.until("half of the goals is half of the score", `core().score.raw === "50"`)

@@ -31,7 +31,7 @@ func TestQuestionsAreFound(t *testing.T) {
 	const five = shown + ` === "read-again in-order idle-consumer at-least-once poison-pill"`
 	b.until("there are five", five)
 	b.click(".shelf li a", "Is a record gone")
-	b.comesTo("the question")
+	b.untilLessonPart("the question")
 	b.eval(nil, "history.back()")
 	b.until("they are still there", `document.querySelector("search") && `+five)
 	b.click("search button", "Five for Monday")
@@ -59,7 +59,7 @@ func TestKoreanQuestionsAreFound(t *testing.T) {
 // also link to the error list.
 func TestBothAreSearched(t *testing.T) {
 	t.Parallel()
-	files := exported(t)
+	files := serveExport(t)
 	for at, korean := range map[*server]string{serve(t): "/learn?lang=ko", {url: files.URL + "/some/where"}: "/learn/index.ko.html"} {
 		b := visit(t, at).open(korean)
 		b.fill("search input", "", "랙이 계속 늘어나요")
@@ -70,7 +70,7 @@ func TestBothAreSearched(t *testing.T) {
 		b.click(".on a", "모든 오류")
 		b.fill("search input", "", "랙이 늘어나요")
 		b.click(".shelf li a", "랙이 늘어날 때")
-		b.comesTo("the question")
+		b.untilLessonPart("the question")
 		b.close()
 	}
 	b := visit(t, serve(t)).on(phone).open("/learn")

@@ -6,7 +6,7 @@ import (
 )
 
 // hasTitle returns a JavaScript expression that is true when the document has the given title.
-func titled(title string) string { return `document.title === ` + quote(title) }
+func hasTitle(title string) string { return `document.title === ` + quote(title) }
 
 // TestSeatTellsTheTruth checks that a seat accepts a name in any writing system. It also checks that each tab's
 // title shows how many partitions the tab owns, even while the tab is in the background.
@@ -30,32 +30,32 @@ func TestSeatTellsTheTruth(t *testing.T) {
 	seat := room.visitor.open("/room/main/seat?name=")
 	seat.untilText("What is your name?")
 	seat.eval(nil, `document.querySelector(".naming input").focus()`)
-	seat.keys("李雷")
+	seat.typeKeys("李雷")
 	seat.click("button", "Join")
 	seat.untilText("You own 6 of 6 partitions.")
 	if name := seat.seatName(); name != "李雷" {
 		t.Errorf("got seat name %q, want 李雷", name)
 	}
-	seat.until("its title is right", titled("李雷 (6) · room main"))
+	seat.until("its title is right", hasTitle("李雷 (6) · room main"))
 
 	t.Log("another one comes and goes before it")
 	other := room.visitor.open(longSeat + "&name=Chlo%C3%A9")
-	other.front()
-	other.until("half is Chloé's", titled("Chloé (3) · room main"))
-	seat.until("the title behind is right", titled("李雷 (3) · room main"))
+	other.bringToFront()
+	other.until("half is Chloé's", hasTitle("Chloé (3) · room main"))
+	seat.until("the title behind is right", hasTitle("李雷 (3) · room main"))
 	other.close()
-	seat.until("the title behind is right again", titled("李雷 (6) · room main"))
+	seat.until("the title behind is right again", hasTitle("李雷 (6) · room main"))
 
 	t.Log("the room opens beside the seat, which stays in its group")
-	seat.front()
-	watching := seat.follow("watching", func() { seat.click("a", "Watch the room") })
+	seat.bringToFront()
+	watching := seat.followNewTab("watching", func() { seat.click("a", "Watch the room") })
 	watching.untilText("李雷")
 	s.untilShares(6)
 
 	t.Log("frozen, it says so")
-	seat.front()
+	seat.bringToFront()
 	seat.click("button", "Freeze")
-	seat.until("the title says it", titled("李雷 (frozen) · room main"))
+	seat.until("the title says it", hasTitle("李雷 (frozen) · room main"))
 }
 
 // TestRoomOnAProjector checks that the projector view shows thirty members and their partitions in text that is
@@ -71,7 +71,7 @@ func TestRoomOnAProjector(t *testing.T) {
 	room := visit(t, s).open("/room/main")
 	room.untilMoving()
 	room.eval(nil, `document.activeElement.blur()`)
-	room.keys("p")
+	room.typeKeys("p")
 	room.until("every partition has its owner, and six members have none", `document.querySelectorAll(".projector .place > b:not(.nobody)").length === 24 && document.querySelectorAll(".projector .idle b").length === 6`)
 	room.until("a phone finds the way in", `document.querySelector(".join .qr path")?.getAttribute("d").length > 1000 && document.querySelector(".join .address").innerText.includes("/room/main")`)
 	for _, size := range []screen{{1920, 1080}, {1280, 720}} {

@@ -112,7 +112,7 @@ func (s *server) start(addr string) *host.Rooms {
 }
 
 // restart starts a stopped server again on the same address.
-func (s *server) again() {
+func (s *server) restart() {
 	s.t.Helper()
 	s.start(strings.TrimPrefix(s.url, "http://"))
 }

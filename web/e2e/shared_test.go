@@ -22,7 +22,7 @@ const (
 // also the browser's proxy, so it sees every request of every worker, including requests to other hosts.
 func plainFiles(t testing.TB) *server {
 	t.Helper()
-	files := exported(t)
+	files := serveExport(t)
 	var mu sync.Mutex
 	strays := map[string]bool{}
 	serve, own := files.Config.Handler, files.Listener.Addr().String()
@@ -59,12 +59,12 @@ func TestTabsWithoutAServer(t *testing.T) {
 
 	t.Log("three tabs take seats: two partitions each")
 	a, b := v.open(sharedSeat), v.open(sharedSeatShort)
-	stage.front()
-	c := stage.follow("seat", func() { stage.click("header a", "Take a seat") })
+	stage.bringToFront()
+	c := stage.followNewTab("seat", func() { stage.click("header a", "Take a seat") })
 	for _, seat := range []*tab{a, b, c} {
 		seat.untilText("You own 2 of 6 partitions.")
 	}
-	stage.front()
+	stage.bringToFront()
 	stage.until("the stage shows three members with two partitions each", shares(2, 2, 2))
 	stage.untilText("1 viewer · 3 tabs")
 
@@ -74,16 +74,16 @@ func TestTabsWithoutAServer(t *testing.T) {
 
 	t.Log("one closes: the others share its partitions at once")
 	c.close()
-	stage.front()
+	stage.bringToFront()
 	stage.untilIn(longSession/2, "two members own three each", shares(3, 3))
 
 	t.Log("one is frozen: its session times out, and the other owns everything")
-	b.front()
+	b.bringToFront()
 	b.click("button", "Freeze")
-	stage.front()
+	stage.bringToFront()
 	stage.until("one owns all", shares(6))
 	a.untilText("You own 6 of 6 partitions.")
-	b.front()
+	b.bringToFront()
 	b.click("button", "Thaw")
 	b.untilText("You own 3 of 6 partitions.")
 
@@ -94,7 +94,7 @@ func TestTabsWithoutAServer(t *testing.T) {
 	if again := a.seatName(); again != name {
 		t.Errorf("the seat's name changed from %s to %s after a reload", name, again)
 	}
-	stage.front()
+	stage.bringToFront()
 	stage.until("two members own three each", shares(3, 3))
 	stage.untilText("1 viewer · 2 tabs")
 }
@@ -144,7 +144,7 @@ func TestNoSharedWorker(t *testing.T) {
 	v := visit(t, plainFiles(t))
 	for _, path := range []string{"/room.html", sharedSeat} {
 		b := v.attachFor(t, path)
-		b.before(`delete globalThis.SharedWorker`)
+		b.addInitScript(`delete globalThis.SharedWorker`)
 		b.goTo(path)
 		b.until("it says so", `partitaTest.find("[role=alert]")?.innerText.includes("partita serve")`)
 		b.audit("without a SharedWorker")

@@ -41,14 +41,14 @@ func TestDocusaurus(t *testing.T) {
 	presets: [["classic", { docs: { routeBasePath: "/" }, blog: false }]],
 	`+recipe(t, "Docusaurus", s)+`
 };`, dir, "docusaurus.config.js")
-	write(t, "---\nslug: /\n---\n# One\n\n"+fmt.Sprintf(block, share(3, 2)+threeShare)+"\n[On](./two.md)\n", dir, "docs", "one.md")
-	write(t, "# Two\n\nText.\n\n"+fmt.Sprintf(block, share(2, 2)+threeShare), dir, "docs", "two.md")
-	inFolder(t, dir, filepath.Join("..", "node_modules", ".bin", "docusaurus"), "build")
-	b := author(t, files(t, filepath.Join(dir, "build")), "/", s)
-	b.plays("partita-embed", "partita-solved")
+	write(t, "---\nslug: /\n---\n# One\n\n"+fmt.Sprintf(block, sharingScript(3, 2)+threeShare)+"\n[On](./two.md)\n", dir, "docs", "one.md")
+	write(t, "# Two\n\nText.\n\n"+fmt.Sprintf(block, sharingScript(2, 2)+threeShare), dir, "docs", "two.md")
+	runInFolder(t, dir, filepath.Join("..", "node_modules", ".bin", "docusaurus"), "build")
+	b := openAuthorPage(t, serveFiles(t, filepath.Join(dir, "build")), "/", s)
+	b.solveFigure("partita-embed", "partita-solved")
 	b.click("article a", "On")
 	b.until("the next page is there", `partitaTest.find("h1", "Two") && document.querySelectorAll("partita-embed").length === 1`)
-	b.plays("partita-embed", "partita-solved")
+	b.solveFigure("partita-embed", "partita-solved")
 }
 
 // TestSlidev checks that a figure works in a Slidev presentation. Slidev compiles the slides into an app, in which
@@ -56,12 +56,12 @@ func TestDocusaurus(t *testing.T) {
 func TestSlidev(t *testing.T) {
 	s, dir := serve(t), siteFolder(t, "slidev")
 	write(t, recipe(t, "Slidev", s), dir, "index.html")
-	write(t, "---\nfonts: { provider: none }\nwakeLock: false\n---\n# One\n\n---\n\n# Two\n\n<partita-embed><pre>\n"+share(3, 2)+threeShare+"\n</pre></partita-embed>\n", dir, "slides.md")
-	inFolder(t, dir, filepath.Join("..", "node_modules", ".bin", "slidev"), "build", "slides.md")
-	b := author(t, files(t, filepath.Join(dir, "dist")), "/", s)
+	write(t, "---\nfonts: { provider: none }\nwakeLock: false\n---\n# One\n\n---\n\n# Two\n\n<partita-embed><pre>\n"+sharingScript(3, 2)+threeShare+"\n</pre></partita-embed>\n", dir, "slides.md")
+	runInFolder(t, dir, filepath.Join("..", "node_modules", ".bin", "slidev"), "build", "slides.md")
+	b := openAuthorPage(t, serveFiles(t, filepath.Join(dir, "dist")), "/", s)
 	b.until("the slides are there", `partitaTest.find("h1", "One")`)
-	b.keys(" ")
-	b.plays("partita-embed", "partita-solved")
+	b.typeKeys(" ")
+	b.solveFigure("partita-embed", "partita-solved")
 }
 
 // TestQuarto checks the embedding instructions for Quarto. It runs Pandoc directly, because Quarto cannot be
@@ -73,9 +73,9 @@ func TestQuarto(t *testing.T) {
 		t.Fatal("the Quarto example on the /embed page has no \"text: |\" block; restore the block or update this test")
 	}
 	write(t, head, dir, "head.html")
-	write(t, "---\ntitle: One\n---\n\nText.\n\n"+fmt.Sprintf(block, share(3, 2)+threeShare), dir, "one.md")
-	inFolder(t, dir, "pandoc", "--standalone", "--include-in-header=head.html", "--output=index.html", "one.md")
-	b := author(t, files(t, dir), "/", s)
+	write(t, "---\ntitle: One\n---\n\nText.\n\n"+fmt.Sprintf(block, sharingScript(3, 2)+threeShare), dir, "one.md")
+	runInFolder(t, dir, "pandoc", "--standalone", "--include-in-header=head.html", "--output=index.html", "one.md")
+	b := openAuthorPage(t, serveFiles(t, dir), "/", s)
 	b.watch.expect("/favicon.ico")
-	b.plays("partita-embed", "partita-solved")
+	b.solveFigure("partita-embed", "partita-solved")
 }

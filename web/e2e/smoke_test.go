@@ -23,7 +23,7 @@ func TestSmoke(t *testing.T) {
 	for name, start := range map[string]func(testing.TB) remote{"firefox": startFirefox, "webkit": startWebKit} {
 		t.Run(name, func(t *testing.T) {
 			s := serve(t)
-			g := &guest{t, name, start(t), watched(t, s)}
+			g := &guest{t, name, start(t), startFaultProxy(t, s)}
 
 			t.Log("the playground moves, and answers what is typed")
 			b := g.open("/")
@@ -32,7 +32,7 @@ func TestSmoke(t *testing.T) {
 			b.until("the picture changes", `document.querySelector("canvas.tapes").toDataURL() !== picture`)
 			b.line("kafka-topics --list")
 			b.until("the console answers", `partitaTest.find(".console .answer", "orders")`)
-			g.look(b, "playground")
+			g.checkLayout(b, "playground")
 			b.leave() // each animating window slows down the other windows
 
 			t.Log("two windows share the partitions of a room, and process its records")
@@ -45,8 +45,8 @@ func TestSmoke(t *testing.T) {
 				seat.untilText("You own 3 of 6 partitions.")
 				seat.until("it has processed records", `document.querySelector("partita-seat").history().then((text) => text.split("\n").length > 4)`)
 			}
-			g.look(stage, "room")
-			g.look(second, "seat")
+			g.checkLayout(stage, "room")
+			g.checkLayout(second, "seat")
 			second.leave()
 			// The closed seat left the group explicitly, so the rebalance does not wait for its session timeout.
 			s.untilSharesIn(longSession/2, 6)
@@ -57,7 +57,7 @@ func TestSmoke(t *testing.T) {
 			for _, path := range []string{"/about", "/differences"} {
 				b := g.open(path)
 				b.eval(nil, `document.querySelectorAll("details").forEach((e) => (e.open = true))`)
-				g.look(b, path[1:])
+				g.checkLayout(b, path[1:])
 				b.leave()
 			}
 
@@ -104,14 +104,14 @@ func (g *guest) open(path string) *tab {
 
 // checkLayout checks that the page fits a desktop window and a phone-sized window, or the smallest window that the
 // browser allows. If PARTITA_SCREENSHOTS names a folder, it saves screenshots there.
-func (g *guest) look(b *tab, page string) {
+func (g *guest) checkLayout(b *tab, page string) {
 	g.t.Helper()
 	w := b.hands.(window)
 	for _, size := range []screen{phone, desk} {
 		if err := w.resize(w.name, size); err != nil {
 			g.t.Fatal(err)
 		}
-		b.drawn()
+		b.untilDrawn()
 		b.fits()
 		folder := os.Getenv("PARTITA_SCREENSHOTS")
 		if folder == "" {
@@ -135,7 +135,7 @@ var faults string
 
 // startFaultProxy starts a reverse proxy for the server and returns its URL. The proxy injects the test scripts at
 // the top of every page, because WebDriver does not report a page's errors.
-func watched(t *testing.T, s *server) string {
+func startFaultProxy(t *testing.T, s *server) string {
 	server, err := url.Parse(s.url)
 	if err != nil {
 		t.Fatal(err)

@@ -29,7 +29,7 @@ const (
 
 // drawerExplains returns a JavaScript expression that is true when both the details drawer and the Why panel show
 // the named object.
-func about(name string) string {
+func drawerExplains(name string) string {
 	return `document.querySelector(".drawer.about .name")?.innerText.includes(` + quote(name) + `) && document.querySelector(".why-panel .name")?.innerText.includes(` + quote(name) + `)`
 }
 
@@ -37,10 +37,10 @@ func about(name string) string {
 // simulated cluster. The states of each list are visited in order, in the same tab.
 var statesAround = []state{
 	{name: "opening", ready: `document.querySelector(".headline p").innerText.length > 20`},
-	{name: "topic", act: press + `(".head button")`, ready: about("orders")},
-	{name: "producer", act: press + `(".producer")`, ready: about("p1")},
-	{name: "group", act: press + `(".group-head")`, ready: about("billing") + ` && document.querySelector(".head b").getBoundingClientRect().left > document.querySelector(".drawer").getBoundingClientRect().right`},
-	{name: "member", act: press + `(".member")`, ready: `document.querySelector(".member[aria-pressed=true]") && ` + about("c1")},
+	{name: "topic", act: press + `(".head button")`, ready: drawerExplains("orders")},
+	{name: "producer", act: press + `(".producer")`, ready: drawerExplains("p1")},
+	{name: "group", act: press + `(".group-head")`, ready: drawerExplains("billing") + ` && document.querySelector(".head b").getBoundingClientRect().left > document.querySelector(".drawer").getBoundingClientRect().right`},
+	{name: "member", act: press + `(".member")`, ready: `document.querySelector(".member[aria-pressed=true]") && ` + drawerExplains("c1")},
 	{name: "meaning", act: `document.querySelector("[data-term=lag]").focus()`, ready: `document.querySelector("#meaning:not([hidden])")`, leave: `document.activeElement.blur()`},
 	{name: "record", act: `document.querySelector("canvas.tapes").focus()`, keys: kb.ArrowRight + kb.ArrowLeft + kb.Enter, ready: `document.querySelector(".drawer.record dt") && document.querySelectorAll(".drawer.record .readers li").length === 2`, leave: `document.activeElement.blur()`},
 	{name: "form-send", drawer: "add", ready: `document.querySelector("input[name=value]")`},
@@ -68,22 +68,22 @@ var statesOfRuns = []state{
 	{name: "nobody-reads", lines: "consumer crash c2\nconsumer crash c3\nadvance 1m", ready: `document.querySelector(".own.free") && !document.querySelector(".own .clock")`},
 	{name: "transactions", lines: oneTopic + "producer add p1 topic=orders rate=0 transactional.id=t1\nadvance 2s\nproducer begin p1\nproducer send p1 one key=k1\nadvance 1s\nproducer abort p1\nadvance 1s\nproducer begin p1\nproducer send p1 two key=k1\nproducer commit p1\nadvance 1s\nproducer begin p1\nproducer send p1 three key=k1\nadvance 1s\npause",
 		ready: `[0, 1, 7].every((kind) => partitaTest.frame.logs.some((s) => s.ranges.some((r) => r.kind === kind)))`},
-	{name: "mark-in-hand", lines: still, act: `document.querySelector("canvas.tapes").focus()`, keys: "m", ready: `document.activeElement.matches(".grip")`, leave: `document.activeElement.blur()`},
+	{name: "mark-in-hand", lines: pausedGroupScript, act: `document.querySelector("canvas.tapes").focus()`, keys: "m", ready: `document.activeElement.matches(".grip")`, leave: `document.activeElement.blur()`},
 	{name: "compaction", lines: "clear\ntopic create places partitions=1 cleanup.policy=compact segment.ms=10s min.cleanable.dirty.ratio=0.01\nsend places here key=truck-1\nsend places here key=truck-2\nsend places there key=truck-1\nadvance 20s\nsend places elsewhere key=truck-3\nadvance 1m\npause",
 		ready: `partitaTest.frame.logs[0].cells.some((cell) => cell & partitaTest.gap)`},
-	{name: "torn-tail", lines: torn, drawer: "ledger", ready: `partitaTest.frame.logs[0].ranges.some((r) => r.kind === 2) && document.querySelector(".ledger.alarmed .alarms li")`},
+	{name: "torn-tail", lines: uncleanElection, drawer: "ledger", ready: `partitaTest.frame.logs[0].ranges.some((r) => r.kind === 2) && document.querySelector(".ledger.alarmed .alarms li")`},
 	{name: "verdict", act: press + `(".alarms .ask")`, ready: `document.querySelector(".why-panel .chain li")`, leave: shutDrawer},
 	{name: "clocks-ran-out", lines: oneTopic + "producer add p1 topic=orders rate=4/s\nconsumer add slow group=billing topics=orders process=3s max.poll.interval.ms=10s max.poll.records=5 auto.offset.reset=earliest\nconsumer add lost group=billing topics=orders session.timeout.ms=6s\nadvance 6s\nconsumer crash lost\nconsumer add ill group=other topics=orders\nadvance 4s\nconsumer freeze ill\nadvance 9s\npause",
 		ready: `partitaTest.frame.groups.length === 2 && [...document.querySelectorAll(".member s")].some((e) => e.innerText === "ill")`},
-	{name: "read-again", lines: still6 + "consumer add c1 group=billing topics=orders process=500ms commit=after session.timeout.ms=6s auto.offset.reset=earliest\nadvance 4900ms\nconsumer crash c1\nconsumer restart c1\nadvance 12s\npause",
+	{name: "read-again", lines: sixRecords + "consumer add c1 group=billing topics=orders process=500ms commit=after session.timeout.ms=6s auto.offset.reset=earliest\nadvance 4900ms\nconsumer crash c1\nconsumer restart c1\nadvance 12s\npause",
 		ready: `partitaTest.frame.logs[0].ranges.some((r) => r.kind === 8 && r.end === 3) && document.querySelector("partita-stage").texts().some((b) => /^(read twice|두 번 읽음)$/.test(b.text))`},
-	{name: "never-processed", lines: still6 + "consumer add c1 group=billing topics=orders process=500ms commit=before session.timeout.ms=6s auto.offset.reset=earliest\nadvance 4900ms\nconsumer crash c1\nconsumer restart c1\nadvance 12s\npause",
+	{name: "never-processed", lines: sixRecords + "consumer add c1 group=billing topics=orders process=500ms commit=before session.timeout.ms=6s auto.offset.reset=earliest\nadvance 4900ms\nconsumer crash c1\nconsumer restart c1\nadvance 12s\npause",
 		ready: `partitaTest.frame.logs[0].ranges.some((r) => r.kind === 9 && r.first === 3) && document.querySelector("partita-stage").texts().some((b) => /^(never processed|처리된 적 없음)$/.test(b.text))`},
 	{name: "share-group", lines: "clear\ntopic create jobs partitions=1\nproducer add p1 topic=jobs rate=10/s\nshare add s1 group=crew topics=jobs process=200ms max.poll.records=2\nshare add s2 group=crew topics=jobs process=200ms max.poll.records=2\nadvance 9s\npause",
 		ready: `partitaTest.frame.logs[0].ranges.some((r) => r.kind === 3)`},
 	{name: "three-brokers", lines: "clear\ncluster brokers=3 racks=a,b,c latency=150ms\ntopic create orders partitions=3 replication=3 min.insync.replicas=2\nproducer add p1 topic=orders rate=3/s keys=truck-10..truck-15 acks=all\nconsumer add c1 group=billing topics=orders\nadvance 20s\nbroker crash 102\nadvance 14s",
 		ready: `partitaTest.frame.brokers.length === 3 && partitaTest.frame.brokers.some((b) => !b.up)`},
-	{name: "broker", act: press + `(".broker")`, ready: about("10"), leave: shutDrawer},
+	{name: "broker", act: press + `(".broker")`, ready: drawerExplains("10"), leave: shutDrawer},
 	{name: "out-of-sync", lines: "broker start 102\nadvance 15s\nlink cut 103 101\nlink cut 103 102\nadvance 40s",
 		ready: `document.querySelector(".partition .late") && partitaTest.frame.logs.some((s) => s.replicas.some((r) => r.state === 2 && document.querySelector("partita-stage").texts().some((b) => b.text.startsWith(s.leo - r.leo + (document.documentElement.lang === "ko" ? "개" : " ")))))`},
 	{name: "compared", lines: "compare set acks=1", ready: `document.querySelector(".versus.there") && partitaTest.beside?.logs.length === 3`},
@@ -98,7 +98,7 @@ var statesOfRuns = []state{
 }
 
 // sixRecords is a script that creates a topic with six records.
-const still6 = `clear
+const sixRecords = `clear
 topic create orders partitions=1
 send orders "ride 1" key=truck-10
 send orders "ride 2" key=truck-11
@@ -109,7 +109,7 @@ send orders "ride 6" key=truck-15
 `
 
 // uncleanElection is a script with an unclean leader election, after which a replica truncates its log.
-const torn = `clear
+const uncleanElection = `clear
 cluster brokers=3 latency=2ms
 topic create orders replicas=102:103
 producer add p1 topic=orders rate=10/s keys=truck-1 acks=all
@@ -140,7 +140,7 @@ func TestStates(t *testing.T) {
 				b := visit(t, serve(t)).open("/?lang=" + language)
 				b.untilMoving()
 				for i, s := range states {
-					b.looksLike(t, s, language, at+i)
+					b.checkState(t, s, language, at+i)
 				}
 			})
 		}
@@ -149,13 +149,13 @@ func TestStates(t *testing.T) {
 
 // checkState brings the tab into a state and checks the page on a desktop and on a phone. Whether nth is even or
 // odd decides which screen gets the light theme and the axe-core check.
-func (b *tab) looksLike(t *testing.T, s state, language string, nth int) {
+func (b *tab) checkState(t *testing.T, s state, language string, nth int) {
 	t.Helper()
 	b.do(desk.resize)
-	b.drawn()
-	b.enter(s)
+	b.untilDrawn()
+	b.enterState(s)
 	if language == "ko" {
-		b.isKorean("with " + s.name)
+		b.checkKorean("with " + s.name)
 	}
 	for j, size := range []screen{desk, phone} {
 		if testing.Short() && j != nth%2 { // in short mode, check only the screen with the light theme
@@ -173,7 +173,7 @@ func (b *tab) looksLike(t *testing.T, s state, language string, nth int) {
 }
 
 // enterState performs the steps of a state and waits until the page has reached it.
-func (b *tab) enter(s state) {
+func (b *tab) enterState(s state) {
 	b.t.Helper()
 	if s.lines != "" {
 		b.play(s.lines)
@@ -188,7 +188,7 @@ func (b *tab) enter(s state) {
 		b.eval(nil, "(() => {"+s.act+"})()")
 	}
 	if s.keys != "" {
-		b.keys(s.keys)
+		b.typeKeys(s.keys)
 	}
 	b.until("it shows "+s.name, s.ready)
 }

@@ -36,7 +36,7 @@ var calm string
 type tab struct {
 	t       testing.TB
 	ctx     context.Context
-	hands   hands
+	hands   tabDriver
 	name    string
 	watch   *watch
 	visitor *visitor
@@ -62,9 +62,9 @@ func (v *visitor) attachFor(t testing.TB, name string) *tab {
 func (v *visitor) attach(t testing.TB, name string, where chromedp.ContextOption) *tab {
 	t.Helper()
 	w := newWatch(v.server, name)
-	ctx, cancel := chromedp.NewContext(v.ctx, chromedp.WithListener(w.hear), where)
+	ctx, cancel := chromedp.NewContext(v.ctx, chromedp.WithListener(w.handleEvent), where)
 	b := &tab{t: t, ctx: ctx, hands: devtools{ctx}, name: name, watch: w, visitor: v}
-	w.follow(ctx)
+	w.setTab(ctx)
 	b.leave = sync.OnceFunc(func() {
 		w.leave()
 		cancel()
@@ -74,15 +74,15 @@ func (v *visitor) attach(t testing.TB, name string, where chromedp.ContextOption
 	})
 	t.Cleanup(b.leave)
 	if _, measures := t.(*testing.B); !measures {
-		b.before(calm)
+		b.addInitScript(calm)
 	}
-	b.before(helpers)
-	b.do(v.looks...)
+	b.addInitScript(helpers)
+	b.do(v.setupActions...)
 	return b
 }
 
 // addInitScript registers a script that runs in every page that the tab loads, before the page's own scripts.
-func (b *tab) before(script string) {
+func (b *tab) addInitScript(script string) {
 	b.t.Helper()
 	b.do(func(ctx context.Context, t *chromedp.Target) (chromedp.Void, error) {
 		_, err := cdp.Call(ctx, t, page.AddScriptToEvaluateOnNewDocument, page.AddScriptToEvaluateOnNewDocumentParams{Source: script})
@@ -92,7 +92,7 @@ func (b *tab) before(script string) {
 
 // followNewTab calls act, which must open a new tab, and returns that tab. Errors that the new tab logs before the
 // test attaches to it are not recorded.
-func (b *tab) follow(name string, act func()) *tab {
+func (b *tab) followNewTab(name string, act func()) *tab {
 	b.t.Helper()
 	self := chromedp.FromContext(b.ctx).Target.TargetID
 	found := chromedp.WaitNewTarget(b.ctx, func(info *target.Info) bool {
@@ -133,7 +133,7 @@ func (b *tab) goTo(path string) {
 }
 
 // bringToFront makes the tab the active tab of its window. The browser does not draw background tabs.
-func (b *tab) front() {
+func (b *tab) bringToFront() {
 	b.t.Helper()
 	b.do(func(ctx context.Context, t *chromedp.Target) (chromedp.Void, error) {
 		_, err := cdp.Call(ctx, t, page.BringToFront, cdp.Empty{})
@@ -173,7 +173,7 @@ func (b *tab) try(into any, expression string) error {
 
 // pollScript is a JavaScript template that polls an expression until it is true or a timeout expires. The
 // expression is part of the script's text, because the pages' security policy forbids eval.
-const waiting = `(async () => {
+const pollScript = `(async () => {
   const end = performance.now() + %d;
   for (;;) {
     let value = false, error = "";
@@ -196,7 +196,7 @@ func (b *tab) untilIn(limit time.Duration, what, expression string) {
 		OK    bool
 		Error string
 	}
-	script := fmt.Sprintf(waiting, limit.Milliseconds(), expression)
+	script := fmt.Sprintf(pollScript, limit.Milliseconds(), expression)
 	err := b.try(&answer, script)
 	// The page navigated during the wait, so try again in the new page.
 	if err != nil && (strings.Contains(err.Error(), "ontext") || strings.Contains(err.Error(), "navigated")) {
@@ -217,7 +217,7 @@ func (b *tab) text() (text string) {
 
 // untilDrawn waits for two animation frames, so that the page shows its current state before the test clicks on
 // it.
-func (b *tab) drawn() {
+func (b *tab) untilDrawn() {
 	b.t.Helper()
 	b.eval(nil, `(async () => { for (let i = 0; i < 2; i++) await new Promise(requestAnimationFrame) })()`)
 }
@@ -230,7 +230,7 @@ func quote(text string) string {
 
 // clickPoint returns the center of the first visible element that matches the selector and whose name contains
 // name. It waits until a click at that point would hit the element.
-func (b *tab) point(selector, name string) (x, y float64) {
+func (b *tab) clickPoint(selector, name string) (x, y float64) {
 	b.t.Helper()
 	what := fmt.Sprintf("%s named %q", selector, name)
 	b.until(what+" can be reached", fmt.Sprintf("(async () => globalThis.partitaPoint = await partitaTest.reach(%s, %s))()", quote(selector), quote(name)))
@@ -245,7 +245,7 @@ func (b *tab) click(selector, name string) {
 	b.t.Helper()
 	var missed string // HTML of the element that was clicked by mistake
 	for range 3 {
-		x, y := b.point(selector, name)
+		x, y := b.clickPoint(selector, name)
 		if err := b.hands.press(x, y); err != nil {
 			b.t.Fatalf("tab %s: %v", b.name, err)
 		}
@@ -262,11 +262,11 @@ func (b *tab) fill(selector, name, text string) {
 	b.click(selector, name)
 	b.until("the cursor is in the field", fmt.Sprintf("document.activeElement === partitaTest.find(%s, %s)", quote(selector), quote(name)))
 	b.eval(nil, "document.activeElement.select()")
-	b.keys(text)
+	b.typeKeys(text)
 }
 
 // typeKeys types text one key at a time. Package kb has constants for special keys.
-func (b *tab) keys(text string) {
+func (b *tab) typeKeys(text string) {
 	b.t.Helper()
 	if err := b.hands.write(text); err != nil {
 		b.t.Fatalf("tab %s: %v", b.name, err)
@@ -283,7 +283,7 @@ func (b *tab) paste(text string) {
 }
 
 // hasText reports whether the page shows the text.
-func (b *tab) has(text string) bool {
+func (b *tab) hasText(text string) bool {
 	b.t.Helper()
 	var found bool
 	b.eval(&found, "document.body.innerText.includes("+quote(text)+")")

@@ -53,7 +53,7 @@ func TestPlaygroundBrokers(t *testing.T) {
 	b.until("it is down", `partitaTest.frame.brokers[2].state === 2`)
 	b.line("advance 12s")
 	b.until("others lead what it led", `partitaTest.frame.logs.every((s) => s.leader === 101 || s.leader === 102)`)
-	b.keys(kb.Escape)
+	b.typeKeys(kb.Escape)
 	b.until("its rails say so", `partitaTest.find("button.broker", "103 down")`)
 	b.console()
 	b.click(".of-run button", "Console")

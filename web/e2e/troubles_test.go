@@ -12,7 +12,7 @@ func TestTroubles(t *testing.T) {
 	t.Parallel()
 	b := visit(t, serve(t)).open("/?lang=en")
 	b.untilMoving()
-	for _, row := range some(troubletest.Rows...) {
+	for _, row := range selectCases(troubletest.Rows...) {
 		b.do(laptop.resize)
 		b.play("clear\n" + row.Begin + "\npause")
 		for _, size := range []screen{laptop, phone} {
@@ -47,7 +47,7 @@ func TestBannerLeavesTheHeadline(t *testing.T) {
 	b.eval(nil, `document.querySelector("partita-app").warn("line 3 of the script: no command called nothing")`)
 	for _, size := range []screen{laptop, phone} {
 		b.do(size.resize)
-		b.drawn()
+		b.untilDrawn()
 		b.until("both can be read", `(() => {
 			const [banner, headline] = [".banner", ".headline"].map((e) => document.querySelector(e)?.getBoundingClientRect());
 			return banner && headline.bottom <= banner.top && banner.bottom <= innerHeight;

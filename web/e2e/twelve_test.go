@@ -36,7 +36,7 @@ type classroom struct {
 
 // openPresenterTab opens a tab with the given screen size, logs in with the presenter key and waits until the tab
 // shows the room.
-func (c *classroom) presents(size screen) *tab {
+func (c *classroom) openPresenterTab(size screen) *tab {
 	c.t.Helper()
 	b := visit(c.t, c.server).on(size).open("/present")
 	b.fill("[name=key]", "", c.server.key)
@@ -79,7 +79,7 @@ func (c *classroom) votes(answers int) (counts []int, voted int) {
 
 // untilAllAgree waits until the class is in the given phase and every page shows the same step, votes and correct
 // answer as the room's JSON. It returns the correct answer.
-func (c *classroom) agree(phase string) (right int) {
+func (c *classroom) untilAllAgree(phase string) (right int) {
 	c.t.Helper()
 	c.server.untilPhase(c.t, "main", phase)
 	var v *class.View
@@ -126,7 +126,7 @@ func (c *classroom) next(on *tab, label string) {
 
 // attackScript is JavaScript that simulates a participant who knows the protocol. It tries presenter commands and
 // votes with made-up keys. It returns the command results that are not the expected "only presenters" error.
-const wreck = `(async (step) => {
+const attackScript = `(async (step) => {
 	const said = [];
 	for (const line of ["class next", "class close", "class open all", "member freeze tabs Student2", "seat remove Student2", "topic delete orders"]) {
 		const response = await fetch("/api/rooms/main/script", { method: "POST", headers: { "Content-Type": "application/json" }, body: JSON.stringify({ lines: [line] }) });
@@ -154,10 +154,10 @@ func TestTwelveStudents(t *testing.T) {
 	s := &server{t: t, reach: web.Reach{Hosts: []string{"kafka.school.example"}}, key: "a key that somebody chose"}
 	s.start("127.0.0.1:0")
 	t.Cleanup(func() { s.stop() })
-	way := throughAir(t, s.addr)
+	way := startLossyProxy(t, s.addr)
 	c := &classroom{t: t, server: s}
-	c.wall = c.presents(screen{1280, 720})
-	c.remote = c.presents(phone)
+	c.wall = c.openPresenterTab(screen{1280, 720})
+	c.remote = c.openPresenterTab(phone)
 	comes := func(size screen, at *server, query string) *student {
 		t.Helper()
 		// Under load, Chromium sometimes drops a connection while it requests a script. The page retries, so the
@@ -192,40 +192,40 @@ func TestTwelveStudents(t *testing.T) {
 	c.remote.click("dialog.choose button", "Begin with 3 questions")
 
 	t.Log("the first lesson: somebody tries to wreck it, and somebody loads her page again")
-	c.agree("situation")
+	c.untilAllAgree("situation")
 	c.next(c.remote, "Ask the question")
 	for i, one := range c.students[:8] {
 		one.tap(1 + i%3)
 	}
 	reloads.tap(2)
-	c.agree("vote")
+	c.untilAllAgree("vote")
 	var heard []string
 	hello := room.AppendHello(nil, room.Hello{Role: room.RoleTab}) // its last byte is the length of the key
-	wrecker.eval(&heard, fmt.Sprintf(wreck, strings.ReplaceAll(fmt.Sprint(hello[:len(hello)-1]), " ", ",")))
+	wrecker.eval(&heard, fmt.Sprintf(attackScript, strings.ReplaceAll(fmt.Sprint(hello[:len(hello)-1]), " ", ",")))
 	if len(heard) > 0 {
 		t.Errorf("a participant ran presenter commands and got %q, want the \"only presenters\" error for each", heard)
 	}
 	reloads.do(chromedp.Reload())
 	wrecker.tap(3)
 	away.tap(3)
-	c.agree("vote")
+	c.untilAllAgree("vote")
 	c.next(c.wall, "Now talk about it")
-	c.agree("talk")
+	c.untilAllAgree("talk")
 	c.next(c.remote, "Vote again")
 	phoned.tap(2)
 	korean.tap(2)
-	c.agree("again")
+	c.untilAllAgree("again")
 	c.next(c.remote, "See what happens")
-	if c.agree("seen") == 0 {
+	if c.untilAllAgree("seen") == 0 {
 		t.Error("the correct answer is not revealed in the phase \"seen\"")
 	}
 	korean.untilText("맞")
 
 	t.Log("the second: somebody has no network, and answers all the same; somebody comes late")
 	c.next(c.remote, "Next question")
-	c.agree("situation")
+	c.untilAllAgree("situation")
 	c.next(c.wall, "Ask the question")
-	c.agree("vote")
+	c.untilAllAgree("vote")
 	away.watch.expect("WebSocket connection to")
 	way.cut()
 	away.tap(2)
@@ -238,14 +238,14 @@ func TestTwelveStudents(t *testing.T) {
 			one.tap(1 + i%2)
 		}
 	}
-	way.mend()
-	c.agree("vote")
+	way.resume()
+	c.untilAllAgree("vote")
 	c.next(c.remote, "Now talk about it")
 	c.next(c.remote, "Vote again")
 	late.tap(3)
-	c.agree("again")
+	c.untilAllAgree("again")
 	c.next(c.wall, "See what happens")
-	c.agree("seen")
+	c.untilAllAgree("seen")
 
 	t.Log("the third: the server is lost in the middle of the vote")
 	c.next(c.remote, "Next question")
@@ -253,7 +253,7 @@ func TestTwelveStudents(t *testing.T) {
 	for i, one := range c.students[:7] {
 		one.tap(1 + i%3)
 	}
-	c.agree("vote")
+	c.untilAllAgree("vote")
 	pages := []*tab{c.wall, c.remote}
 	for _, one := range c.students {
 		pages = append(pages, one.tab)
@@ -264,17 +264,17 @@ func TestTwelveStudents(t *testing.T) {
 	}
 	s.stop()
 	late.tap(1)
-	s.again()
-	c.agree("vote")
+	s.restart()
+	c.untilAllAgree("vote")
 	c.next(c.remote, "Now talk about it")
-	c.agree("talk")
+	c.untilAllAgree("talk")
 	c.next(c.remote, "Vote again")
 	for _, one := range c.students {
 		one.tap(1)
 	}
-	c.agree("again")
+	c.untilAllAgree("again")
 	c.next(c.remote, "See what happens")
-	c.agree("seen")
+	c.untilAllAgree("seen")
 	c.next(c.remote, "Finish")
 	for _, one := range c.students {
 		one.until("the seat is back", `document.querySelector(".seat-bar") && !document.querySelector(".ballot")`)

@@ -36,7 +36,7 @@ func newWatch(s *server, name string) *watch {
 }
 
 // setTab sets the context of the tab, which is needed to listen to the tab's workers.
-func (w *watch) follow(tab context.Context) {
+func (w *watch) setTab(tab context.Context) {
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	w.tab = tab
@@ -72,7 +72,7 @@ next:
 }
 
 // requestedURLs returns all URLs that the tab has requested.
-func (w *watch) asked() []string {
+func (w *watch) requestedURLs() []string {
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	return slices.Clone(w.all)
@@ -86,7 +86,7 @@ func (w *watch) worker() target.ID {
 }
 
 // handleEvent handles one DevTools event. It must not block, because it runs in the loop that reads the events.
-func (w *watch) hear(event any) {
+func (w *watch) handleEvent(event any) {
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	switch e := event.(type) {
@@ -102,9 +102,9 @@ func (w *watch) hear(event any) {
 		}
 	case *network.EventRequestWillBeSent:
 		w.urls[string(e.RequestID)] = e.Request.URL
-		w.requested(e.Request.URL)
+		w.recordRequest(e.Request.URL)
 	case *network.EventWebSocketCreated:
-		w.requested(e.URL)
+		w.recordRequest(e.URL)
 	case *network.EventResponseReceived:
 		if e.Response.Status >= 400 && e.Type != network.ResourceTypeDocument {
 			w.complain("%s answered %d", e.Response.URL, e.Response.Status)
@@ -123,7 +123,7 @@ func (w *watch) hear(event any) {
 
 // listenTo also records the errors of a worker. It does nothing if the worker has already ended.
 func (w *watch) listenTo(tab context.Context, id target.ID) {
-	ctx, cancel := workerContext(tab, id, chromedp.WithListener(w.hear))
+	ctx, cancel := workerContext(tab, id, chromedp.WithListener(w.handleEvent))
 	if chromedp.Do(ctx) != nil {
 		cancel()
 	}
@@ -138,7 +138,7 @@ func workerContext(tab context.Context, id target.ID, more ...chromedp.ContextOp
 }
 
 // recordRequest records a request's URL, and records an error if the request goes to a host other than the server.
-func (w *watch) requested(address string) {
+func (w *watch) recordRequest(address string) {
 	w.all = append(w.all, address)
 	at, err := url.Parse(address)
 	if err != nil {

@@ -85,7 +85,7 @@ func (w *webkit) call(method, path string, params object, result any) error {
 }
 
 // callInWindow switches to a window and then sends a WebDriver command.
-func (w *webkit) in(window, method, path string, params object, result any) error {
+func (w *webkit) callInWindow(window, method, path string, params object, result any) error {
 	if err := w.call("POST", "/window", object{"handle": window}, nil); err != nil {
 		return err
 	}
@@ -95,32 +95,32 @@ func (w *webkit) in(window, method, path string, params object, result any) erro
 // open opens a new window and returns its handle. It does not use tabs, because background tabs are not drawn.
 func (w *webkit) open() (string, error) {
 	var made struct{ Handle string }
-	err := w.in(w.first, "POST", "/window/new", object{"type": "window"}, &made)
+	err := w.callInWindow(w.first, "POST", "/window/new", object{"type": "window"}, &made)
 	return made.Handle, err
 }
 
 func (w *webkit) visit(window, address string) error {
-	return w.in(window, "POST", "/url", object{"url": address}, nil)
+	return w.callInWindow(window, "POST", "/url", object{"url": address}, nil)
 }
 
 func (w *webkit) evaluate(window, expression string) (text string, err error) {
-	err = w.in(window, "POST", "/execute/sync", object{"script": "return " + expression, "args": []any{}}, &text)
+	err = w.callInWindow(window, "POST", "/execute/sync", object{"script": "return " + expression, "args": []any{}}, &text)
 	return text, err
 }
 
 func (w *webkit) perform(window string, input object) error {
-	return w.in(window, "POST", "/actions", object{"actions": []object{input}}, nil)
+	return w.callInWindow(window, "POST", "/actions", object{"actions": []object{input}}, nil)
 }
 
 func (w *webkit) resize(window string, to screen) error {
-	return w.in(window, "POST", "/window/rect", object{"width": to.width, "height": to.height}, nil)
+	return w.callInWindow(window, "POST", "/window/rect", object{"width": to.width, "height": to.height}, nil)
 }
 
 func (w *webkit) picture(window string) (png []byte, err error) {
-	err = w.in(window, "GET", "/screenshot", nil, &png)
+	err = w.callInWindow(window, "GET", "/screenshot", nil, &png)
 	return png, err
 }
 
 func (w *webkit) close(window string) error {
-	return w.in(window, "DELETE", "/window", nil, nil)
+	return w.callInWindow(window, "DELETE", "/window", nil, nil)
 }

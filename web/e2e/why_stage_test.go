@@ -20,7 +20,7 @@ pause`
 
 // findPointScript is a JavaScript template that searches the stage's canvas for an object that matches a
 // condition. It returns the object's window coordinates, or null.
-const spot = `(() => {
+const findPointScript = `(() => {
 	const stage = document.querySelector("partita-stage"), box = stage.getBoundingClientRect();
 	for (let y = box.top; y < box.bottom; y += 3) for (let x = box.left; x < box.right; x += 3) {
 		const thing = stage.under({ clientX: x, clientY: y });
@@ -36,7 +36,7 @@ func TestWhyInFlight(t *testing.T) {
 	b := playground(t)
 	b.play(midAir)
 	for what, waits := range map[string]string{"produce": "with acks=all the partition leader answers when", "fetch": "Only for the way. Then the consumer holds the records"} {
-		flying := fmt.Sprintf(spot, fmt.Sprintf(`thing.kind === "flight" && thing.what === %q`, what))
+		flying := fmt.Sprintf(findPointScript, fmt.Sprintf(`thing.kind === "flight" && thing.what === %q`, what))
 		for i := 0; i < 40; i++ {
 			var there bool
 			b.eval(&there, flying+" !== null")
@@ -56,19 +56,19 @@ func TestWhyInFlight(t *testing.T) {
 	b.audit("with records on their way explained")
 
 	t.Log("by keyboard")
-	b.keys(kb.Escape)
+	b.typeKeys(kb.Escape)
 	b.tabTo("The stage. Arrow keys")
 	b.untilKeys("w", "the walk has come to records on their way", `document.querySelector(".tip").innerText.startsWith("records on their way, orders-0")`)
-	b.keys(kb.Enter)
+	b.typeKeys(kb.Enter)
 	b.until("they are explained", `partitaTest.find(".why-panel .name", "records on their way, orders-0")`)
 
 	t.Log("while time goes on the answer stays")
 	b.line("speed 0.1x")
 	b.click("button.play", "Play")
-	b.keys("")
+	b.typeKeys("")
 	b.eval(nil, `document.querySelector("canvas.tapes").focus()`)
 	b.untilKeys("w", "the walk has come to records on their way", `document.querySelector(".tip").innerText.startsWith("records on their way, orders-0")`)
-	b.keys(kb.Enter)
+	b.typeKeys(kb.Enter)
 	b.until("it is the answer of an instant", `partitaTest.find(".why-panel .kept", "This was the answer at") && partitaTest.find(".why-panel .name", "records on their way")`)
 }
 
@@ -76,8 +76,8 @@ func TestWhyInFlight(t *testing.T) {
 func (b *tab) untilKeys(key, what, expression string) {
 	b.t.Helper()
 	for range 40 {
-		b.keys(key)
-		b.drawn()
+		b.typeKeys(key)
+		b.untilDrawn()
 		var there bool
 		if b.eval(&there, expression); there {
 			return
@@ -91,10 +91,10 @@ func (b *tab) untilKeys(key, what, expression string) {
 func TestWhyOffsetsByKeyboard(t *testing.T) {
 	t.Parallel()
 	b := playground(t)
-	b.play(still)
-	b.keys("?")
+	b.play(pausedGroupScript)
+	b.typeKeys("?")
 	b.until("the key map says how", `partitaTest.find("dialog[open] .keys div", "W Shift+W") && partitaTest.text(document.querySelector("dialog[open] .keys")).includes("high watermark")`)
-	b.keys(kb.Escape)
+	b.typeKeys(kb.Escape)
 	b.tabTo("The stage. Arrow keys")
 	for _, stop := range []struct{ tip, name, says string }{
 		{"orders-0, log start offset ", "orders-0, log start offset ", "Why does the log start at"},
@@ -103,25 +103,25 @@ func TestWhyOffsetsByKeyboard(t *testing.T) {
 		{"orders-0, log end offset ", "orders-0, log end offset ", "last offset "},
 		{"billing in orders-0", "billing in orders-0", "lag = high watermark"},
 	} {
-		b.keys("w")
+		b.typeKeys("w")
 		b.until("the tip says "+stop.tip, fmt.Sprintf(`document.querySelector(".tip").innerText.startsWith(%q)`, stop.tip))
 		b.until("and so does the log", fmt.Sprintf(`document.querySelector("partita-transport").innerText.includes(%q) || [...document.querySelectorAll("[aria-live]")].some((e) => e.textContent.includes(%q))`, stop.tip, stop.tip))
-		b.keys(kb.Enter)
+		b.typeKeys(kb.Enter)
 		b.until("it is explained", fmt.Sprintf(`partitaTest.find(".why-panel .name", %q) && document.querySelector(".why-panel").innerText.includes(%q)`, stop.name, stop.says))
 	}
 	b.do(chromedp.KeyEvent("W", chromedp.KeyModifiers(chromedp.ModifierShift)))
 	b.until("Shift goes back", `document.querySelector(".tip").innerText.startsWith("orders-0, log end offset")`)
-	b.keys(kb.ArrowLeft)
+	b.typeKeys(kb.ArrowLeft)
 	b.until("arrow keys go on among the records", `document.querySelector(".tip").innerText.startsWith("orders-0, offset ")`)
 
 	t.Log("a mark in hand is explained too")
-	b.keys("m")
+	b.typeKeys("m")
 	b.until("a mark is in hand", `document.activeElement.matches(".grip")`)
 	b.click(".drawer header button", "Close")
 	b.eval(nil, `document.querySelector("canvas.tapes").focus()`)
-	b.keys("m")
+	b.typeKeys("m")
 	b.until("a mark is in hand", `document.activeElement.matches(".grip")`)
-	b.keys("w")
+	b.typeKeys("w")
 	b.until("it is explained", `partitaTest.find(".why-panel .name", "billing in orders-0")`)
 }
 
@@ -136,7 +136,7 @@ func TestWhyInThePanels(t *testing.T) {
 	b.click(".arrow.join:not(.reply) circle", "")
 	b.until("the request is explained", `partitaTest.find(".why-panel .name", "JoinGroup of c") && document.querySelector(".why-panel").innerText.includes("The member asks to be in the next generation")`)
 	b.eval(nil, `document.querySelector(".arrow[tabindex='0']").focus()`)
-	b.keys(kb.End + kb.Enter)
+	b.typeKeys(kb.End + kb.Enter)
 	b.until("and another", `/^(answer to )?Heartbeat of c|^(answer to )?Offset/.test(document.querySelector(".why-panel .name")?.innerText)`)
 	b.drawer("rebalances")
 	b.until("the ribbon is there", `document.querySelectorAll(".ribbon td.moved .owned").length > 0`)
@@ -150,9 +150,9 @@ func TestWhyInThePanels(t *testing.T) {
 	b.eval(&label, `document.querySelector(".ribbon .owned[tabindex='0']").getAttribute("aria-label")`)
 	b.tabTo(label)
 	b.eval(nil, `globalThis.was = document.activeElement.dataset.cell`)
-	b.keys(kb.ArrowLeft)
+	b.typeKeys(kb.ArrowLeft)
 	b.until("another generation", `document.activeElement.matches(".owned") && document.activeElement.dataset.cell !== was`)
-	b.keys(kb.ArrowDown + kb.Enter)
+	b.typeKeys(kb.ArrowDown + kb.Enter)
 	b.until("it is explained", `partitaTest.find(".why-panel .name", "in billing, generation " + document.activeElement.dataset.cell.split("/")[0])`)
 }
 
@@ -160,11 +160,11 @@ func TestWhyInThePanels(t *testing.T) {
 // drawer in Korean.
 func TestWhyOnTheStageInKorean(t *testing.T) {
 	t.Parallel()
-	b := korean(t)
+	b := koreanPlayground(t)
 	b.eval(nil, `partitaTest.find("partita-app").desk.run("pause")`)
 	b.eval(nil, `document.querySelector("canvas.tapes").focus()`)
 	b.untilKeys("w", "the high watermark", `/^orders-0, 하이 워터마크/.test(document.querySelector(".tip").innerText)`)
-	b.keys(kb.Enter)
+	b.typeKeys(kb.Enter)
 	b.until("it is explained", `partitaTest.find(".why-panel .name", "하이 워터마크")`)
 	b.drawer("rebalances")
 	b.click(".ribbon .owned", "왜?")

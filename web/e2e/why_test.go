@@ -52,11 +52,11 @@ func TestWhyByKeyboard(t *testing.T) {
 	t.Parallel()
 	b := playground(t)
 	b.tabTo("The stage. Arrow keys")
-	b.keys(" ")
+	b.typeKeys(" ")
 	b.until("it is paused", `partitaTest.frame.paused`)
-	b.keys(kb.ArrowUp)
-	b.keys(kb.ArrowLeft)
-	b.keys(kb.Enter)
+	b.typeKeys(kb.ArrowUp)
+	b.typeKeys(kb.ArrowLeft)
+	b.typeKeys(kb.Enter)
 	b.untilText("Why is it in partition 0?")
 	var formula string
 	b.eval(&formula, `document.querySelector(".why-panel").textContent`)
@@ -69,23 +69,23 @@ func TestWhyByKeyboard(t *testing.T) {
 		return drawer.top >= at.top + stage.layout.rows[0].lines && drawer.right <= at.left + stage.layout.owners[0].left && drawer.bottom <= at.bottom + 1;
 	})()`)
 	b.eval(nil, `globalThis.told = document.querySelector(".record h2").innerText`)
-	b.keys(kb.ArrowLeft)
+	b.typeKeys(kb.ArrowLeft)
 	b.until("what tells of it goes along", `document.querySelector(".record h2").innerText !== told && document.querySelector(".record dt")`)
 
-	b.walkTo(".member", "c1")
-	b.keys(kb.Enter)
+	b.focusByKeyboard(".member", "c1")
+	b.typeKeys(kb.Enter)
 	b.until("the member is explained", `partitaTest.find(".why-panel .name", "member c1")`)
 	b.until("by the assignor's arithmetic", `partitaTest.text(document.querySelector(".why-panel")).includes("1 to 2 each")`)
 	b.until("with the line that began it", `partitaTest.text(document.querySelector(".why-panel .chain")).includes("consumer add c2")`)
 
 	b.play("play\nconsumer crash c1\nadvance 1s")
 	b.tabTo("Why?")
-	b.keys(kb.Enter)
+	b.typeKeys(kb.Enter)
 	b.until("what is wrong is explained, from the line that began it", `partitaTest.text(document.querySelector(".why-panel .chain")).includes("consumer crash c1")`)
 	b.until("the keyboard is there", `document.activeElement.closest(".drawer")`)
-	b.keys(kb.Escape)
+	b.typeKeys(kb.Escape)
 	b.tabTo("The stage. Arrow keys")
-	b.keys(kb.ArrowLeft + kb.Enter)
+	b.typeKeys(kb.ArrowLeft + kb.Enter)
 	b.until("a record is told of", `document.querySelector(".record .readers")`)
 }
 
@@ -93,12 +93,12 @@ func TestWhyByKeyboard(t *testing.T) {
 // that the focus stays in the console.
 func TestWhyInTheConsole(t *testing.T) {
 	t.Parallel()
-	b := korean(t)
+	b := koreanPlayground(t)
 	b.console()
 	b.fill(".console input", "스크립트 한 줄", "why member billing c9"+kb.Escape+kb.Enter)
 	b.until("there is no c9", `document.querySelector(".console .wrong")`)
 	b.until("and so no panel", `!document.querySelector(".why-panel")`)
-	b.keys("why member billing c1" + kb.Escape + kb.Enter)
+	b.typeKeys("why member billing c1" + kb.Escape + kb.Enter)
 	b.until("the member is explained", `partitaTest.find(".why-panel .name", "멤버 c1")`)
 	b.until("the cursor is in the console", `document.activeElement.matches(".console input")`)
 }
@@ -110,7 +110,7 @@ func TestWhyHighWatermark(t *testing.T) {
 	b := playground(t)
 	b.play("clear\ncluster brokers=3 latency=400ms\ntopic create orders partitions=1 replication=3\nproducer add p1 topic=orders rate=10/s acks=1\nadvance 10s\npause")
 	var at [2]float64
-	b.eval(&at, fmt.Sprintf(spot, `thing.kind === "edge" && thing.edge === "hw"`))
+	b.eval(&at, fmt.Sprintf(findPointScript, `thing.kind === "edge" && thing.edge === "hw"`))
 	b.do(chromedp.MouseClickXY(at[0], at[1]))
 	b.untilText("high watermark = min(log end offsets of the ISR)")
 	b.until("with each replica's number", `/min\(101: \d+, 102: \d+, 103: \d+\) = \d+/.test(document.querySelector(".why-panel").innerText)`)
@@ -126,7 +126,7 @@ func TestWhyInARoom(t *testing.T) {
 	b.click(".head button", "orders")
 	b.click(".related button", "Broker 101")
 	b.untilText("it is the active controller")
-	b.keys(kb.Escape)
+	b.typeKeys(kb.Escape)
 	b.click(".head button", "orders")
 	b.until("the chain has times and no way to them", `document.querySelector(".why-panel .chain time") && !document.querySelector(".why-panel .chain button")`)
 	b.untilText("it cannot go back to these moments")
@@ -135,7 +135,7 @@ func TestWhyInARoom(t *testing.T) {
 // TestWhyInKorean checks that the engine's explanations are shown in the page's language.
 func TestWhyInKorean(t *testing.T) {
 	t.Parallel()
-	b := korean(t)
+	b := koreanPlayground(t)
 	b.click(".head button", "orders")
 	b.click(".related button", "101")
 	b.untilText("활성 컨트롤러입니다")

@@ -24,7 +24,7 @@ type allowance struct {
 
 // refill adds the tokens for the time since the last refill, at rate tokens a second. The bucket holds no more
 // than most tokens, and a new bucket starts full.
-func (a *allowance) grow(rate, most int64) {
+func (a *allowance) refill(rate, most int64) {
 	now := time.Now()
 	if a.at.IsZero() {
 		a.left, a.at = most, now
@@ -35,9 +35,9 @@ func (a *allowance) grow(rate, most int64) {
 }
 
 // lineLimiter limits the rate of script lines, with one token bucket for each address or browser.
-type lines struct {
+type lineLimiter struct {
 	mu   sync.Mutex
-	from map[purse]*allowance
+	from map[budgetKey]*allowance
 }
 
 // grantLines returns how many of n script lines a visitor is allowed to run now. Each participant's browser has
@@ -48,9 +48,9 @@ func (rs *Rooms) grantLines(who *room.Visitor, n int64) int64 {
 	}
 	l := &rs.limits
 	if who.Standing == room.Participant && who.Browser != "" {
-		n = rs.guests.grant(purse{home: who.Browser}, n, int64(l.GuestLines), guestBurst)
+		n = rs.guests.grant(budgetKey{home: who.Browser}, n, int64(l.GuestLines), guestBurst)
 	}
-	return rs.lines.grant(purseOf(who), n, int64(l.Lines), lineBurst)
+	return rs.lines.grant(budgetKeyOf(who), n, int64(l.Lines), lineBurst)
 }
 
 // addressesMost is the number of buckets at which lineLimiter starts to delete the buckets that are full.
@@ -58,29 +58,29 @@ const addressesMost = 1000
 
 // grant returns how many of n lines the given address or browser is allowed to run now. rate is in lines a second,
 // and burst is in seconds.
-func (l *lines) grant(mine purse, n, rate, burst int64) int64 {
+func (l *lineLimiter) grant(mine budgetKey, n, rate, burst int64) int64 {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	if len(l.from) >= addressesMost {
-		maps.DeleteFunc(l.from, func(_ purse, a *allowance) bool {
-			a.grow(rate, rate*burst)
+		maps.DeleteFunc(l.from, func(_ budgetKey, a *allowance) bool {
+			a.refill(rate, rate*burst)
 			return a.left == rate*burst
 		})
 	}
 	if l.from == nil {
-		l.from = map[purse]*allowance{}
+		l.from = map[budgetKey]*allowance{}
 	}
 	a := l.from[mine]
 	if a == nil {
 		a = &allowance{}
 		l.from[mine] = a
 	}
-	return a.take(n, rate, rate*burst)
+	return a.acquire(n, rate, rate*burst)
 }
 
 // acquire removes up to n tokens from the bucket and returns how many it removed.
-func (a *allowance) take(n, rate, most int64) int64 {
-	a.grow(rate, most)
+func (a *allowance) acquire(n, rate, most int64) int64 {
+	a.refill(rate, most)
 	n = max(0, min(n, a.left))
 	a.left -= n
 	return n
@@ -91,7 +91,7 @@ func (a *allowance) take(n, rate, most int64) int64 {
 // batch can exceed the budget. The room then waits longer for the refill.
 func (h *Host) unpack(batches []byte) []byte {
 	rate := int64(h.rooms.limits.Unpacked)
-	h.unpacked.grow(rate, rate)
+	h.unpacked.refill(rate, rate)
 	if h.unpacked.left <= 0 {
 		return batches
 	}

@@ -45,11 +45,11 @@ type Answer struct {
 
 // Track starts to count the response memory of a connection. The stop function must close the connection, and is
 // allowed to block.
-func (a *Answers) Of(stop func()) *Answer { return &Answer{all: a, stop: stop} }
+func (a *Answers) Track(stop func()) *Answer { return &Answer{all: a, stop: stop} }
 
 // SetSize sets the total number of bytes that the connection's responses use now. It never waits for memory. It
 // must not be called concurrently for the same connection.
-func (h *Answer) Hold(bytes int) {
+func (h *Answer) SetSize(bytes int) {
 	size := int64(bytes)
 	if size <= answerFree {
 		size = 0
@@ -82,7 +82,7 @@ func (a *Answers) Full() bool { return a.held.Load() >= a.most }
 func (a *Answers) Wait(gone <-chan struct{}) bool {
 	for a.Full() {
 		a.mu.Lock()
-		a.hurry()
+		a.evictSlowest()
 		free := a.free
 		a.mu.Unlock()
 		if !a.Full() {
@@ -103,7 +103,7 @@ func (a *Answers) Wait(gone <-chan struct{}) bool {
 
 // evictSlowest closes connections until their memory is enough to get below the limit. It starts with the
 // connection that has held memory the longest. The caller must hold a.mu.
-func (a *Answers) hurry() {
+func (a *Answers) evictSlowest() {
 	left := a.held.Load()
 	for h := range a.by {
 		if h.ended {

@@ -14,13 +14,13 @@ func TestAnswers(t *testing.T) {
 		ended := ""
 		hold := func(name string, size int) *Answer {
 			var h *Answer
-			h = a.Of(func() { ended += name; h.Hold(0) })
-			h.Hold(size)
+			h = a.Track(func() { ended += name; h.SetSize(0) })
+			h.SetSize(size)
 			time.Sleep(time.Minute)
 			return h
 		}
 		for range 1000 {
-			a.Of(nil).Hold(answerFree)
+			a.Track(nil).SetSize(answerFree)
 		}
 		first := hold("first ", 1<<20)
 		hold("second ", 1<<20)
@@ -34,7 +34,7 @@ func TestAnswers(t *testing.T) {
 		if !a.Wait(nil) || ended != "first " {
 			t.Errorf("Wait closed the connections %q, want only the first", ended)
 		}
-		first.Hold(4 << 20) // memory still counts while the connection is closing
+		first.SetSize(4 << 20) // memory still counts while the connection is closing
 		gone := make(chan struct{})
 		close(gone)
 		if a.Wait(gone) {
@@ -43,9 +43,9 @@ func TestAnswers(t *testing.T) {
 	})
 	synctest.Test(t, func(t *testing.T) { // Wait returns as soon as memory is released.
 		a := NewAnswers(1 << 20)
-		h := a.Of(func() { t.Error("a connection was closed before answerPatience had passed") })
-		h.Hold(1 << 20)
-		go h.Hold(0)
+		h := a.Track(func() { t.Error("a connection was closed before answerPatience had passed") })
+		h.SetSize(1 << 20)
+		go h.SetSize(0)
 		start := time.Now()
 		if a.Wait(nil); time.Since(start) > 0 {
 			t.Errorf("Wait took %v after the memory was released, want no delay", time.Since(start))

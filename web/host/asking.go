@@ -11,14 +11,14 @@ import (
 // At a limit, an existing connection is closed instead. It is chosen from the same address if that address is at
 // its limit, and otherwise from the address with the most connections. Idle connections are closed first, starting
 // with the connection that has been idle the longest.
-type asking struct {
+type httpConns struct {
 	mu   sync.Mutex
-	open map[*Asker]struct{}
+	open map[*HTTPConn]struct{}
 	from map[string]*int
 }
 
 // HTTPConn is an HTTP connection that counts against the server's connection limits.
-type Asker struct {
+type HTTPConn struct {
 	rooms *Rooms
 	home  string
 	among *int // shared count of the open connections from this address
@@ -29,7 +29,7 @@ type Asker struct {
 }
 
 // evictedBefore reports whether a should be closed before b when a connection limit is reached.
-func (a *Asker) goesBefore(b *Asker) bool {
+func (a *HTTPConn) evictedBefore(b *HTTPConn) bool {
 	switch {
 	case *a.among != *b.among:
 		return *a.among > *b.among
@@ -42,22 +42,22 @@ func (a *Asker) goesBefore(b *Asker) bool {
 // AdmitRequests counts a new HTTP connection against Limits.PageConnections and Limits.AddressPageConnections. The
 // address must have no port. If the connection is later evicted for a newer connection, end is called in a new
 // goroutine.
-func (rs *Rooms) AdmitRequests(address string, end func()) *Asker {
-	a := &Asker{rooms: rs, home: addressKey(address), since: time.Now(), end: end}
+func (rs *Rooms) AdmitRequests(address string, end func()) *HTTPConn {
+	a := &HTTPConn{rooms: rs, home: addressKey(address), since: time.Now(), end: end}
 	d := &rs.asking
 	d.mu.Lock()
 	defer d.mu.Unlock()
 	if d.from == nil {
-		d.open, d.from = map[*Asker]struct{}{}, map[string]*int{}
+		d.open, d.from = map[*HTTPConn]struct{}{}, map[string]*int{}
 	}
 	crowd := d.from[a.home]
 	switch {
 	case crowd != nil && *crowd >= rs.limits.AddressPageConnections:
-		rs.Refused("connections of one address")
-		d.push(crowd)
+		rs.CountRefusal("connections of one address")
+		d.evictOne(crowd)
 	case len(d.open) >= rs.limits.PageConnections:
-		rs.Refused("connections")
-		d.push(nil)
+		rs.CountRefusal("connections")
+		d.evictOne(nil)
 	}
 	if a.among = d.from[a.home]; a.among == nil {
 		a.among = new(int)
@@ -70,10 +70,10 @@ func (rs *Rooms) AdmitRequests(address string, end func()) *Asker {
 
 // evictOne closes one connection of the address whose counter is crowd. If crowd is nil, it uses the address with
 // the most connections. The caller must hold d.mu.
-func (d *asking) push(crowd *int) {
-	var last *Asker
+func (d *httpConns) evictOne(crowd *int) {
+	var last *HTTPConn
 	for a := range d.open {
-		if (crowd == nil || a.among == crowd) && (last == nil || a.goesBefore(last)) {
+		if (crowd == nil || a.among == crowd) && (last == nil || a.evictedBefore(last)) {
 			last = a
 		}
 	}
@@ -83,7 +83,7 @@ func (d *asking) push(crowd *int) {
 	}
 }
 
-func (d *asking) remove(a *Asker) {
+func (d *httpConns) remove(a *HTTPConn) {
 	if _, open := d.open[a]; !open {
 		return
 	}
@@ -94,7 +94,7 @@ func (d *asking) remove(a *Asker) {
 }
 
 // SetBusy records that the connection has started (true) or finished (false) a request.
-func (a *Asker) Answer(busy bool) {
+func (a *HTTPConn) SetBusy(busy bool) {
 	d := &a.rooms.asking
 	d.mu.Lock()
 	defer d.mu.Unlock()
@@ -103,7 +103,7 @@ func (a *Asker) Answer(busy bool) {
 
 // Leave stops counting the connection. It returns false if the connection was already removed, for example by
 // eviction. It is safe to call more than once.
-func (a *Asker) Leave() (had bool) {
+func (a *HTTPConn) Leave() (had bool) {
 	d := &a.rooms.asking
 	d.mu.Lock()
 	defer d.mu.Unlock()
@@ -113,7 +113,7 @@ func (a *Asker) Leave() (had bool) {
 }
 
 // count returns the number of open connections.
-func (d *asking) taken() int {
+func (d *httpConns) count() int {
 	d.mu.Lock()
 	defer d.mu.Unlock()
 	return len(d.open)

@@ -43,7 +43,7 @@ func BenchmarkPublish(b *testing.B) {
 				h.mu.Lock()
 				h.published = time.Time{}
 				h.mu.Unlock()
-				h.nudge()
+				h.wakeLoop()
 				shown.Wait()
 			}
 		})

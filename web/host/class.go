@@ -20,7 +20,7 @@ import (
 )
 
 // classState holds the lesson that a room's class is doing, and the state that was last sent to each session.
-type taught struct {
+type classState struct {
 	class  *class.Class  // the running lesson, or nil
 	notice *class.Notice // the presenter's current notice, or nil
 	lesson string        // id of the running or most recent lesson; see class.Kept
@@ -38,7 +38,7 @@ type sentState struct {
 }
 
 // classUpdateInterval is the minimum time between two class updates. It limits the traffic that votes cause.
-const tellInterval = 100 * time.Millisecond
+const classUpdateInterval = 100 * time.Millisecond
 
 // proofLoad is the load at which the replay of a student's run is scheduled. Rooms with less load run first; see
 // turns.
@@ -58,12 +58,12 @@ func (rs *Rooms) lessonsFolder() fs.FS {
 }
 
 // runClassCommand runs a "class ..." command. Only presenters are allowed to run it, over any transport.
-func (h *Host) order(who *room.Visitor, order string) (said string, err error) {
-	if !class.Presents(who) {
-		h.rooms.Refused("rights")
+func (h *Host) runClassCommand(who *room.Visitor, runClassCommand string) (said string, err error) {
+	if !class.CanPresent(who) {
+		h.rooms.CountRefusal("rights")
 		return "", sim.Refusal(script.ForPresenters)
 	}
-	verb, rest, _ := strings.Cut(order, " ")
+	verb, rest, _ := strings.Cut(runClassCommand, " ")
 	var questions []*class.Question
 	switch verb {
 	case "list":
@@ -94,10 +94,10 @@ func (h *Host) order(who *room.Visitor, order string) (said string, err error) {
 		case verb == "do":
 			err = t.class.Type(who.Name, strings.TrimSpace(rest))
 		default:
-			err = t.class.Order(h.now(), order)
+			err = t.class.Order(h.now(), runClassCommand)
 		}
 		t.stale, t.at = true, time.Time{}
-		h.stir()
+		h.markChanged()
 	})
 	return "", errors.Join(closed, err)
 }
@@ -106,7 +106,7 @@ func (h *Host) order(who *room.Visitor, order string) (said string, err error) {
 //   - "vote STEP ANSWER", from a seat.
 //   - "repaired STEP", from a seat, followed by the run that solves the task.
 //   - "back", from a presenter's page, followed by its backup of the lesson.
-func (h *Host) heed(s room.Session, text string) error {
+func (h *Host) handleClassPacket(s room.Session, text string) error {
 	order, run, _ := strings.Cut(text, "\n")
 	if order == backWord {
 		return h.restoreLesson(s, run)
@@ -125,40 +125,40 @@ func (h *Host) heed(s room.Session, text string) error {
 		if err != nil {
 			return broken
 		}
-		return h.ofClass(s, func(c *class.Class, g *room.Guest) bool { return c.Vote(g.Person, step, answer) })
+		return h.withClass(s, func(c *class.Class, g *room.Guest) bool { return c.Vote(g.Person, step, answer) })
 	case words[0] == "repaired" && len(words) == 2:
-		return h.prove(s, step, run)
+		return h.verifyRepair(s, step, run)
 	}
 	return broken
 }
 
 // withClass calls act with the running lesson and the session's guest, if both exist. act returns true if it
 // changed the class state.
-func (h *Host) ofClass(s room.Session, act func(c *class.Class, g *room.Guest) bool) error {
+func (h *Host) withClass(s room.Session, act func(c *class.Class, g *room.Guest) bool) error {
 	return h.do(func(r *room.Room) {
 		g, here := r.Guest(s)
 		if h.taught.class != nil && here && act(h.taught.class, &g) {
 			h.taught.stale, h.touched = true, true
-			h.stir()
+			h.markChanged()
 		}
 	})
 }
 
 // verifyRepair replays a run that a student submitted as the solution of a task, and records the success. The
 // replay does not lock the room, and it is scheduled like the work of a room.
-func (h *Host) prove(s room.Session, step int, run string) error {
+func (h *Host) verifyRepair(s room.Session, step int, run string) error {
 	var proof *class.Proof
-	err := h.ofClass(s, func(c *class.Class, g *room.Guest) bool {
-		proof = c.Claim(g.Person, g.Called, step, run)
+	err := h.withClass(s, func(c *class.Class, g *room.Guest) bool {
+		proof = c.NewProof(g.Person, g.Called, step, run)
 		return false
 	})
 	if err != nil || proof == nil {
 		return err
 	}
-	holds := h.judge(proof)
-	return h.ofClass(s, func(c *class.Class, _ *room.Guest) bool {
+	holds := h.replayProof(proof)
+	return h.withClass(s, func(c *class.Class, _ *room.Guest) bool {
 		if holds {
-			c.Proved(proof)
+			c.AcceptProof(proof)
 		}
 		return holds
 	})
@@ -166,10 +166,10 @@ func (h *Host) prove(s room.Session, step int, run string) error {
 
 // replayProof replays a student's run and reports whether the run reaches the goals. It regularly yields its turn,
 // so that rooms with little load run first.
-func (h *Host) judge(proof *class.Proof) (holds bool) {
+func (h *Host) replayProof(proof *class.Proof) (holds bool) {
 	turns := &h.rooms.turns
-	turns.take(proofLoad)
-	defer turns.give()
+	turns.acquire(proofLoad)
+	defer turns.release()
 	defer func() {
 		if cause := recover(); cause != nil {
 			h.log.Error("a run that was to be proved broke down", "cause", cause, "stack", string(debug.Stack()))
@@ -177,17 +177,17 @@ func (h *Host) judge(proof *class.Proof) (holds bool) {
 		}
 	}()
 	began := time.Now()
-	return proof.Holds(func() {
+	return proof.Verify(func() {
 		if time.Since(began) > holdMost {
-			turns.give()
-			turns.take(proofLoad)
+			turns.release()
+			turns.acquire(proofLoad)
 			began = time.Now()
 		}
 	})
 }
 
 // visibleRoom returns the room that viewers see: the lesson's room while a lesson is running, and r otherwise.
-func (h *Host) onStage(r *room.Room) *room.Room {
+func (h *Host) visibleRoom(r *room.Room) *room.Room {
 	if h.taught.class != nil {
 		return h.taught.class.Room()
 	}
@@ -196,34 +196,34 @@ func (h *Host) onStage(r *room.Room) *room.Room {
 
 // advanceClass advances the running lesson and sends class updates to the sessions. It returns the time until it
 // should be called again, and whether the lesson is animating.
-func (h *Host) teach(r *room.Room, now protocol.Time) (wait time.Duration, moves bool) {
+func (h *Host) advanceClass(r *room.Room, now protocol.Time) (wait time.Duration, moves bool) {
 	t, wait := &h.taught, idleCheck
 	if t.class != nil {
-		wait, moves = h.play(now)
+		wait, moves = h.advanceLesson(now)
 	}
 	if !t.stale || t.class == nil && t.notice == nil && t.told == nil {
 		return wait, moves
 	}
-	if left := tellInterval - time.Since(t.at); left > 0 {
+	if left := classUpdateInterval - time.Since(t.at); left > 0 {
 		return min(wait, left), moves
 	}
-	h.tell(r)
+	h.sendClassState(r)
 	return wait, moves
 }
 
 // advanceLesson advances the simulated time of the lesson's world, and removes the lesson when it is over. Its
 // results are the same as those of advanceClass.
-func (h *Host) play(now protocol.Time) (wait time.Duration, moves bool) {
+func (h *Host) advanceLesson(now protocol.Time) (wait time.Duration, moves bool) {
 	t, wait := &h.taught, idleCheck
 	if at, due := t.class.Deadline(); due {
 		moves, wait = true, frameInterval
-		told := t.class.News()
+		told := t.class.ChangeCount()
 		if t.class.Advance(now, sliceMost) {
 			wait = 0
 		} else if at > now {
 			wait = min(wait, time.Duration(at-now)*time.Millisecond)
 		}
-		if _, due = t.class.Deadline(); !due || t.class.News() != told {
+		if _, due = t.class.Deadline(); !due || t.class.ChangeCount() != told {
 			t.stale = true
 			h.version++
 		}
@@ -237,13 +237,13 @@ func (h *Host) play(now protocol.Time) (wait time.Duration, moves bool) {
 
 // view returns the parts of the lesson and the notice that a guest is allowed to see. It returns nil if the room
 // has no lesson and no notice.
-func (t *taught) view(guest *room.Guest) (view *class.View) {
+func (t *classState) view(guest *room.Guest) (view *class.View) {
 	if t.class != nil {
 		view = t.class.View(guest)
 	}
 	if t.notice != nil {
 		if view == nil {
-			view = &class.View{Presents: guest.Seat == "" && class.Presents(&guest.Visitor)}
+			view = &class.View{Presents: guest.Seat == "" && class.CanPresent(&guest.Visitor)}
 		}
 		notice := *t.notice
 		notice.Yours = notice.Seat != "" && notice.Seat == guest.Seat
@@ -253,18 +253,18 @@ func (t *taught) view(guest *room.Guest) (view *class.View) {
 }
 
 // isUpdatePending reports whether a lesson or notice is active that has not been sent to the session yet.
-func (t *taught) owes(s room.Session) bool {
+func (t *classState) isUpdatePending(s room.Session) bool {
 	return (t.class != nil || t.notice != nil) && t.told[s].packet == nil
 }
 
 // sendClassState sends the current class state to every session whose copy is out of date. Presenters' pages also
 // get a backup of the lesson.
-func (h *Host) tell(r *room.Room) {
+func (h *Host) sendClassState(r *room.Room) {
 	t, guests := &h.taught, r.Guests()
 	text, kept := [2]int{}, []byte(nil)
 	if t.class != nil {
-		t.class.Sit(sitting(guests))
-		text, kept = t.class.Text(), h.keep()
+		t.class.CountSeats(seatedPeople(guests))
+		text, kept = t.class.TextKey(), h.lessonBackupPacket()
 	}
 	was := t.told
 	t.told, t.stale, t.at = map[room.Session]sentState{}, false, time.Now()
@@ -298,7 +298,7 @@ func (h *Host) tell(r *room.Room) {
 }
 
 // seatedPeople returns the Person ids of the guests that have a seat.
-func sitting(guests []room.Guest) (people []string) {
+func seatedPeople(guests []room.Guest) (people []string) {
 	for i := range guests {
 		if guests[i].Person != "" {
 			people = append(people, guests[i].Person)
@@ -312,7 +312,7 @@ func sitting(guests []room.Guest) (people []string) {
 func (h *Host) Class(who room.Visitor) (view *class.View) {
 	h.do(func(r *room.Room) {
 		if c := h.taught.class; c != nil {
-			c.Sit(sitting(r.Guests()))
+			c.CountSeats(seatedPeople(r.Guests()))
 		}
 		view = h.taught.view(&room.Guest{Visitor: who})
 	})

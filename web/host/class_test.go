@@ -14,7 +14,7 @@ import (
 )
 
 // lastClassView returns the class state that the session received last, or nil if no lesson or notice is active.
-func (p *guestPeer) heard(t *testing.T) *class.View {
+func (p *guestPeer) lastClassView(t *testing.T) *class.View {
 	t.Helper()
 	var view *class.View
 	for _, packet := range p.sent {
@@ -33,20 +33,20 @@ func (p *guestPeer) heard(t *testing.T) *class.View {
 }
 
 // takeSeat connects a participant's tab to the room. The room recognizes a returning tab by its key.
-func sit(t *testing.T, h *Host, key string) *guestPeer {
+func takeSeat(t *testing.T, h *Host, key string) *guestPeer {
 	t.Helper()
 	p := &guestPeer{h: h}
 	var err error
 	if p.s, err = h.Open(p, room.Visitor{Host: "/test", Standing: room.Participant}); err != nil {
 		t.Fatal(err)
 	}
-	p.give(t, room.AppendHello(nil, room.Hello{Role: room.RoleTab, Key: key})...)
+	p.sendPacket(t, room.AppendHello(nil, room.Hello{Role: room.RoleTab, Key: key})...)
 	return p
 }
 
 func (p *guestPeer) vote(t *testing.T, step, answer int) {
 	t.Helper()
-	p.give(t, append([]byte{room.ToClass}, fmt.Sprintf("vote %d %d", step, answer)...)...)
+	p.sendPacket(t, append([]byte{room.ToClass}, fmt.Sprintf("vote %d %d", step, answer)...)...)
 }
 
 func order(t *testing.T, h *Host, standing room.Standing, line string) string {
@@ -63,7 +63,7 @@ func order(t *testing.T, h *Host, standing room.Standing, line string) string {
 func TestClassVotes(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		later := func() { // waits until all sessions have received the updates
-			time.Sleep(2 * tellInterval)
+			time.Sleep(2 * classUpdateInterval)
 			synctest.Wait()
 		}
 		rooms, _ := open(t)
@@ -73,34 +73,34 @@ func TestClassVotes(t *testing.T) {
 		tabs := make([]*guestPeer, seats)
 		key := func(i int) string { return fmt.Sprintf("the key of seat %4d", i) }
 		for i := range tabs {
-			tabs[i] = sit(t, h, key(i))
+			tabs[i] = takeSeat(t, h, key(i))
 		}
 		if wrong := order(t, h, room.Presenter, "class open at-least-once"); wrong != "" {
 			t.Fatal(wrong)
 		}
 		order(t, h, room.Presenter, "class next")
 		later()
-		step := wall.heard(t).Step
+		step := wall.lastClassView(t).Step
 		for i, tab := range tabs {
 			tab.vote(t, step, 1)
 			tab.vote(t, step, 1+i%3)
 			if i%10 == 0 {
 				h.Close(tab.s, i%20 == 0)
-				tabs[i] = sit(t, h, key(i))
+				tabs[i] = takeSeat(t, h, key(i))
 			}
 		}
 		later()
-		if v := wall.heard(t); v.Voted != seats || v.Seats != seats || v.Votes[0] != 67 || v.Votes[1] != 67 || v.Votes[2] != 66 {
+		if v := wall.lastClassView(t); v.Voted != seats || v.Seats != seats || v.Votes[0] != 67 || v.Votes[1] != 67 || v.Votes[2] != 66 {
 			t.Errorf("%d of %d seats have voted with counts %v, want 200 of 200 with [67 67 66]", v.Voted, v.Seats, v.Votes)
 		}
 		for i, tab := range tabs {
-			if v := tab.heard(t); v == nil || v.Mine != 1+i%3 || v.Votes != nil || v.Texts != nil && v.Texts["ko"].Learned != "" {
+			if v := tab.lastClassView(t); v == nil || v.Mine != 1+i%3 || v.Votes != nil || v.Texts != nil && v.Texts["ko"].Learned != "" {
 				t.Fatalf("seat %d got view %+v, want its own vote but no vote counts and no solution", i, v)
 			}
 		}
-		late := sit(t, h, "somebody who comes late")
+		late := takeSeat(t, h, "somebody who comes late")
 		later()
-		if v := late.heard(t); v == nil || v.Phase != "vote" || v.Texts["en"].Asked == "" {
+		if v := late.lastClassView(t); v == nil || v.Phase != "vote" || v.Texts["en"].Asked == "" {
 			t.Errorf("a late seat got view %+v, want the phase \"vote\" with the question's text", v)
 		}
 		if v := h.Class(room.Visitor{Standing: room.Participant}); v.Voted != seats || v.Seats != seats+1 || v.Votes != nil || v.List != nil {
@@ -108,7 +108,7 @@ func TestClassVotes(t *testing.T) {
 		}
 		order(t, h, room.Presenter, "class close")
 		later()
-		if wall.heard(t) != nil || late.heard(t) != nil || h.Class(room.Visitor{}) != nil {
+		if wall.lastClassView(t) != nil || late.lastClassView(t) != nil || h.Class(room.Visitor{}) != nil {
 			t.Error("a session still sees the lesson after \"class close\"")
 		}
 	})
@@ -122,21 +122,21 @@ func TestOneVoiceEach(t *testing.T) {
 		h := visit(t, rooms, "main")
 		order(t, h, room.Presenter, "class open at-least-once")
 		order(t, h, room.Presenter, "class next")
-		sit(t, h, "the key of somebody else").vote(t, 2, 1)
+		takeSeat(t, h, "the key of somebody else").vote(t, 2, 1)
 		tabs := make([]*guestPeer, 50)
 		for i := range tabs {
 			p := &guestPeer{h: h}
 			p.s, _ = h.Open(p, room.Visitor{Host: "/test", Standing: room.Participant, Browser: "one and the same"})
-			p.give(t, room.AppendHello(nil, room.Hello{Role: room.RoleTab, Key: fmt.Sprintf("the key of tab %8d", i)})...)
+			p.sendPacket(t, room.AppendHello(nil, room.Hello{Role: room.RoleTab, Key: fmt.Sprintf("the key of tab %8d", i)})...)
 			p.vote(t, 2, 2+i%2)
 			tabs[i] = p
 		}
-		time.Sleep(2 * tellInterval)
+		time.Sleep(2 * classUpdateInterval)
 		synctest.Wait()
 		if v := h.Class(room.Visitor{Standing: room.Presenter}); v.Voted != 2 || v.Seats != 2 || fmt.Sprint(v.Votes) != "[1 0 1]" {
 			t.Errorf("%d of %d have voted with counts %v, want 2 of 2 with [1 0 1]", v.Voted, v.Seats, v.Votes)
 		}
-		if v := tabs[7].heard(t); v.Mine != 3 || !v.Sent {
+		if v := tabs[7].lastClassView(t); v.Mine != 3 || !v.Sent {
 			t.Errorf("a tab got view %+v, want the browser's last vote (3), marked as sent", v)
 		}
 	})
@@ -147,7 +147,7 @@ func TestOneVoiceEach(t *testing.T) {
 func TestClassRights(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		later := func() { // waits until all sessions have received the updates
-			time.Sleep(2 * tellInterval)
+			time.Sleep(2 * classUpdateInterval)
 			synctest.Wait()
 		}
 		rooms, _ := open(t)
@@ -158,7 +158,7 @@ func TestClassRights(t *testing.T) {
 			}
 		}
 		order(t, h, room.Presenter, "class open at-least-once")
-		tab := sit(t, h, "who wants to wreck it")
+		tab := takeSeat(t, h, "who wants to wreck it")
 		tab.script(t, "class next")
 		tab.script(t, " class  close")
 		tab.vote(t, 1, 1)
@@ -168,7 +168,7 @@ func TestClassRights(t *testing.T) {
 			}
 		}
 		later()
-		if v := tab.heard(t); v == nil || v.Phase != "situation" || v.Step != 1 || v.Presents {
+		if v := tab.lastClassView(t); v == nil || v.Phase != "situation" || v.Step != 1 || v.Presents {
 			t.Errorf("after a participant's commands the view is %+v, want the lesson unchanged at step 1", v)
 		}
 		if wrong := order(t, h, room.Presenter, "class dance"); !strings.Contains(wrong, "class next") {
@@ -214,7 +214,7 @@ func TestClassWorld(t *testing.T) {
 func TestNotices(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		later := func() { // waits until all sessions have received the updates
-			time.Sleep(2 * tellInterval)
+			time.Sleep(2 * classUpdateInterval)
 			synctest.Wait()
 		}
 		rooms, _ := open(t)
@@ -222,7 +222,7 @@ func TestNotices(t *testing.T) {
 		if wrong := order(t, h, room.Presenter, "class pick"); !strings.Contains(wrong, "nobody has taken a seat") {
 			t.Error(wrong)
 		}
-		a, b := sit(t, h, "the key of seat one"), sit(t, h, "the key of seat two")
+		a, b := takeSeat(t, h, "the key of seat one"), takeSeat(t, h, "the key of seat two")
 		if _, err := h.Script("producer add p1 topic=orders rate=1/s\nproducer add p2 topic=orders rate=1/s\nproducer add off topic=orders rate=1/s\nproducer pause off"); err != nil {
 			t.Fatal(err)
 		}
@@ -239,7 +239,7 @@ func TestNotices(t *testing.T) {
 		order(t, h, room.Presenter, "class hold")
 		order(t, h, room.Presenter, "class hold")
 		later()
-		if v := a.heard(t); v == nil || v.Notice == nil || v.Notice.Kind != class.Hold || v.Phase != "" || paused() != "p1;p2;off;" {
+		if v := a.lastClassView(t); v == nil || v.Notice == nil || v.Notice.Kind != class.Hold || v.Phase != "" || paused() != "p1;p2;off;" {
 			t.Errorf("after \"class hold\": got view %+v and paused producers %s, want a hold notice and all producers paused", v, paused())
 		}
 		if wrong := order(t, h, room.Participant, "send orders x"); !strings.Contains(wrong, "Any presenter can let it go on") {
@@ -247,13 +247,13 @@ func TestNotices(t *testing.T) {
 		}
 		order(t, h, room.Presenter, "class pick")
 		later()
-		first, second := a.heard(t).Notice, b.heard(t).Notice
+		first, second := a.lastClassView(t).Notice, b.lastClassView(t).Notice
 		if first.Yours == second.Yours || first.What != second.What || paused() != "off;" {
 			t.Errorf("after \"class pick\": got notices %+v and %+v and paused producers %s, want one seat picked and only \"off\" paused", first, second, paused())
 		}
 		order(t, h, room.Presenter, "class pick")
 		later()
-		if a.heard(t).Notice.Yours == first.Yours {
+		if a.lastClassView(t).Notice.Yours == first.Yours {
 			t.Error("\"class pick\" chose the same seat twice in a row")
 		}
 		for _, wrong := range []string{"class look", "class look here", "class look member"} {
@@ -264,13 +264,13 @@ func TestNotices(t *testing.T) {
 		order(t, h, room.Presenter, "class look member tabs tab-1")
 		order(t, h, room.Presenter, "class open at-least-once")
 		later()
-		if v := b.heard(t); v.Phase != "situation" || v.Notice.What != "member tabs tab-1" {
+		if v := b.lastClassView(t); v.Phase != "situation" || v.Notice.What != "member tabs tab-1" {
 			t.Errorf("got view %+v, want the \"look\" notice to remain after a lesson is opened", v)
 		}
 		order(t, h, room.Presenter, "class free")
 		order(t, h, room.Presenter, "class close")
 		later()
-		if a.heard(t) != nil || order(t, h, room.Participant, "send orders x") != "" {
+		if a.lastClassView(t) != nil || order(t, h, room.Participant, "send orders x") != "" {
 			t.Error("after \"class free\" and \"class close\", a seat still has a class view or a participant cannot send")
 		}
 		order(t, h, room.Presenter, "class restart")

@@ -40,8 +40,8 @@ func (d Desk) Submit(broker int32, tok protocol.Token, cmd protocol.Command) {
 
 // DecideFate returns the simulated network fault for a request of this session, or for its response if answer is
 // true. See sim.World.DecideFate.
-func (d Desk) Meets(member string, broker int32, request string, answer bool) sim.Fate {
-	return d.host.room.World().Meets(d.session, member, broker, request, answer)
+func (d Desk) DecideFate(member string, broker int32, request string, answer bool) sim.Fate {
+	return d.host.room.World().DecideFate(d.session, member, broker, request, answer)
 }
 
 // Join opens a session for a Kafka client.
@@ -49,8 +49,8 @@ func (h *Host) Join(c Client) (s room.Session, err error) {
 	err = h.do(func(r *room.Room) {
 		s = r.OpenWire()
 		h.wires[s], h.touched = c, true
-		c.Disturbed(r.World().Disturbed())
-		h.stir()
+		c.Disturbed(r.World().HasOutsideFaults())
+		h.markChanged()
 	})
 	return s, err
 }
@@ -60,7 +60,7 @@ func (h *Host) Part(s room.Session) {
 	h.do(func(r *room.Room) {
 		delete(h.wires, s)
 		r.CloseWire(h.now(), s)
-		h.stir()
+		h.markChanged()
 	})
 }
 
@@ -74,14 +74,14 @@ func (h *Host) At(s room.Session, work func(d Desk)) error {
 }
 
 // notifyFaults notifies every Kafka client that the set of frozen clients or of network faults has changed.
-func (h *Host) disturbed() {
+func (h *Host) notifyFaults() {
 	for _, c := range h.wires {
-		c.Disturbed(h.room.World().Disturbed())
+		c.Disturbed(h.room.World().HasOutsideFaults())
 	}
 }
 
 // forwardReply passes a reply of the engine to the client that sent the command.
-func (h *Host) answer(reply *protocol.Reply) {
+func (h *Host) forwardReply(reply *protocol.Reply) {
 	if c := h.wires[reply.To]; c != nil {
 		c.Reply(reply)
 	}
@@ -99,6 +99,6 @@ func (h *Host) replan() {
 	}
 	if ok && due < h.planned {
 		h.planned = due
-		h.nudge()
+		h.wakeLoop()
 	}
 }

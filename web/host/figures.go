@@ -38,7 +38,7 @@ type refusals struct {
 }
 
 // CountRefusal counts one refusal for the metrics. kind must be a short constant text.
-func (rs *Rooms) Refused(kind string) {
+func (rs *Rooms) CountRefusal(kind string) {
 	rs.refusals.mu.Lock()
 	defer rs.refusals.mu.Unlock()
 	if rs.refusals.of == nil {
@@ -49,7 +49,7 @@ func (rs *Rooms) Refused(kind string) {
 
 // Figures returns the server's current metrics.
 func (rs *Rooms) Figures() Figures {
-	f := Figures{Connections: rs.sockets.taken(), PageConnections: rs.asking.taken()}
+	f := Figures{Connections: rs.sockets.count(), PageConnections: rs.asking.count()}
 	rs.refusals.mu.Lock()
 	f.Refusals = maps.Clone(rs.refusals.of)
 	rs.refusals.mu.Unlock()
@@ -68,7 +68,7 @@ func (rs *Rooms) Figures() Figures {
 // figures returns the room's metrics without advancing its time.
 func (h *Host) figures(r *room.Room) RoomFigures {
 	e := r.World().Engine()
-	f := RoomFigures{Code: h.code, Frames: h.shown, Behind: time.Duration(r.Behind()) * time.Millisecond}
+	f := RoomFigures{Code: h.code, Frames: h.shown, Behind: time.Duration(r.BehindMs()) * time.Millisecond}
 	f.Viewers, f.Tabs = r.Visitors()
 	f.Troubles = trouble.Count(trouble.Of(r.World()))
 	e.Topics(func(t engine.TopicView) bool {

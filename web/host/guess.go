@@ -55,7 +55,7 @@ func newGuesses(first, most time.Duration) *Guesses {
 
 // Check calls right to verify a password. If the attempt is throttled, it returns how long the caller must wait
 // before it tries again. long must be true if the user's real password has at least SecretLeast characters.
-func (g *Guesses) Look(address, user string, long bool, right func() bool) (ok bool, wait time.Duration) {
+func (g *Guesses) Check(address, user string, long bool, right func() bool) (ok bool, wait time.Duration) {
 	if long && right() {
 		return true, 0
 	}

@@ -16,10 +16,10 @@ func TestGuessing(t *testing.T) {
 		try := func(address, user string, long, right bool) (waited time.Duration) {
 			t.Helper()
 			start := time.Now()
-			ok, wait := g.Look(address, user, long, func() bool { return right })
+			ok, wait := g.Check(address, user, long, func() bool { return right })
 			for wait > 0 {
 				time.Sleep(wait)
-				ok, wait = g.Look(address, user, long, func() bool { return right })
+				ok, wait = g.Check(address, user, long, func() bool { return right })
 			}
 			if ok != right {
 				t.Errorf("user %s at %s: Check returned %v, want %v", user, address, ok, right)

@@ -86,7 +86,7 @@ type Host struct {
 	frames    map[viewport][]byte // frame cache for the current round of publishing
 	packer    packer
 
-	taught taught // state of the lesson that a presenter runs
+	taught classState // state of the lesson that a presenter runs
 }
 
 // guest holds the host's state for one page session.
@@ -123,7 +123,7 @@ func newHost(code string, rooms *Rooms) (*Host, error) {
 		Buffer: rooms.limits.RoomMemory / 2 / sim.MaxProducers,
 	}
 	begin := room.NewLive
-	if script := rooms.prepared(code); script != "" {
+	if script := rooms.initialScript(code); script != "" {
 		begin = func(config room.Config) (*room.Room, error) { return room.NewPrepared(config, script) }
 	}
 	made, err := begin(config)
@@ -131,7 +131,7 @@ func newHost(code string, rooms *Rooms) (*Host, error) {
 		return nil, fmt.Errorf("making room %s: %w", code, err)
 	}
 	h.room, h.cluster = made, made.Cluster()
-	made.OnWire, made.OnFrozen = h.answer, h.disturbed
+	made.OnWire, made.OnFrozen = h.forwardReply, h.notifyFaults
 	return h, nil
 }
 
@@ -151,7 +151,7 @@ func (h *Host) Open(peer Peer, who room.Visitor) (s room.Session, err error) {
 	err = h.do(func(r *room.Room) {
 		s = r.Open(who)
 		h.guests[s], h.visited = &guest{peer: peer}, true
-		h.stir()
+		h.markChanged()
 	})
 	return s, err
 }
@@ -160,7 +160,7 @@ func (h *Host) Open(peer Peer, who room.Visitor) (s room.Session, err error) {
 // malformed or the room has ended.
 func (h *Host) Receive(s room.Session, packet []byte) error {
 	if len(packet) > 0 && packet[0] == room.ToScript && len(packet) <= room.MaxPacket {
-		if done, err := h.scripted(s, packet); done {
+		if done, err := h.handleScriptPacket(s, packet); done {
 			return err
 		}
 	}
@@ -172,7 +172,7 @@ func (h *Host) Receive(s room.Session, packet []byte) error {
 		})
 	}
 	if len(packet) > 1 && packet[0] == room.ToClass {
-		return h.heed(s, string(packet[1:]))
+		return h.handleClassPacket(s, string(packet[1:]))
 	}
 	var broken error
 	err := h.do(func(r *room.Room) {
@@ -180,19 +180,19 @@ func (h *Host) Receive(s room.Session, packet []byte) error {
 		switch {
 		case len(packet) > 0 && packet[0] == room.ToHello:
 			h.taught.stale = true
-			h.stir()
+			h.markChanged()
 		case len(packet) > 0 && packet[0] == room.ToPull:
 			if g := h.guests[s]; g != nil {
-				g.view.cells, g.view.topic, g.waits = r.Wants(s)
-				h.nudge()
+				g.view.cells, g.view.topic, g.waits = r.ConsumePull(s)
+				h.wakeLoop()
 			}
 		case len(packet) > 0 && packet[0] == room.ToAsk:
 			h.used = time.Now() // a query changes nothing, so viewers need no new frame
 		case len(packet) > 0 && packet[0] == room.ToCommand:
 			h.touched = true
-			h.stir()
+			h.markChanged()
 		default:
-			h.stir()
+			h.markChanged()
 		}
 	})
 	return errors.Join(err, broken)
@@ -200,10 +200,10 @@ func (h *Host) Receive(s room.Session, packet []byte) error {
 
 // handleScriptPacket runs the script in a packet and queues the results for the session. done is false if the
 // packet must be handled by Room.Receive instead.
-func (h *Host) scripted(s room.Session, packet []byte) (done bool, err error) {
+func (h *Host) handleScriptPacket(s room.Session, packet []byte) (done bool, err error) {
 	var who room.Visitor
 	var lines *room.Script
-	err = h.do(func(r *room.Room) { who, lines, done = r.Scripted(s, packet) })
+	err = h.do(func(r *room.Room) { who, lines, done = r.ParseScriptPacket(s, packet) })
 	if !done || err != nil {
 		return done, err
 	}
@@ -219,13 +219,13 @@ func (h *Host) Close(s room.Session, polite bool) {
 		delete(h.guests, s)
 		r.Close(h.now(), s, polite)
 		h.taught.stale = true
-		h.stir()
+		h.markChanged()
 	})
 }
 
 // Suggest returns an unused name for a new seat. Each call returns a different name.
 func (h *Host) Suggest() (name string) {
-	h.do(func(r *room.Room) { name = r.Suggest() })
+	h.do(func(r *room.Room) { name = r.SuggestName() })
 	return name
 }
 
@@ -284,7 +284,7 @@ func (h *Host) do(work func(r *room.Room)) (err error) {
 		}
 	}()
 	if work(h.room); h.ended == nil {
-		h.weigh(h.room)
+		h.checkMemory(h.room)
 		h.flush()
 	}
 	return nil
@@ -303,9 +303,9 @@ func (h *Host) digest() (text string) {
 
 // flush passes the packets in the sessions' outboxes to their peers.
 func (h *Host) flush() {
-	for _, s := range h.room.Dirty() {
+	for _, s := range h.room.DirtySessions() {
 		if g := h.guests[s]; g != nil {
-			h.room.Outbox(s, g.peer.Send)
+			h.room.DrainOutbox(s, g.peer.Send)
 		}
 	}
 }
@@ -327,7 +327,7 @@ func (h *Host) end(why error) {
 	}
 	clear(h.wires)
 	close(h.quit)
-	h.rooms.forget(h)
+	h.rooms.unregister(h)
 }
 
 // stop closes the room unless it has already ended.
@@ -335,7 +335,7 @@ func (h *Host) stop(why error) {
 	h.do(func(r *room.Room) {
 		// Send the newest votes first, so that presenters' pages can restore them.
 		if h.taught.stale {
-			h.tell(r)
+			h.sendClassState(r)
 		}
 		h.end(why)
 	})
@@ -343,14 +343,14 @@ func (h *Host) stop(why error) {
 
 // markChanged records that viewers need a new frame. It also wakes the room's goroutine, because the next deadline
 // may have changed.
-func (h *Host) stir() {
+func (h *Host) markChanged() {
 	h.version++
 	h.used = time.Now()
-	h.nudge()
+	h.wakeLoop()
 }
 
 // wakeLoop wakes the room's goroutine, so that it checks its deadlines again. It never blocks.
-func (h *Host) nudge() {
+func (h *Host) wakeLoop() {
 	select {
 	case h.wake <- struct{}{}:
 	default:

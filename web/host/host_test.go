@@ -67,11 +67,11 @@ func enter(t *testing.T, h *Host, role uint8) *guestPeer {
 	if p.s, err = h.Open(p, room.Visitor{Host: "/test"}); err != nil {
 		t.Fatal(err)
 	}
-	p.give(t, room.AppendHello(nil, room.Hello{Role: role})...)
+	p.sendPacket(t, room.AppendHello(nil, room.Hello{Role: role})...)
 	return p
 }
 
-func (p *guestPeer) give(t *testing.T, packet ...byte) {
+func (p *guestPeer) sendPacket(t *testing.T, packet ...byte) {
 	t.Helper()
 	if err := p.h.Receive(p.s, packet); err != nil {
 		t.Fatal(err)
@@ -80,10 +80,10 @@ func (p *guestPeer) give(t *testing.T, packet ...byte) {
 
 func (p *guestPeer) script(t *testing.T, lines string) {
 	t.Helper()
-	p.give(t, append([]byte{room.ToScript, 0, 0, 0, 0}, lines...)...)
+	p.sendPacket(t, append([]byte{room.ToScript, 0, 0, 0, 0}, lines...)...)
 }
 
-func (p *guestPeer) pull(t *testing.T) { t.Helper(); p.give(t, room.ToPull, 24, 0) }
+func (p *guestPeer) pull(t *testing.T) { t.Helper(); p.sendPacket(t, room.ToPull, 24, 0) }
 
 // TestFrames checks that a viewer gets one frame for each pull: about 30 a second while records move, and 4 a
 // second otherwise. Viewers with the same viewport must share the frame's bytes.
@@ -131,7 +131,7 @@ func TestFrames(t *testing.T) {
 					return
 				case <-time.After(70 * time.Millisecond):
 					b.script(t, "kafka-consumer-groups --describe --group tabs\nshow groups")
-					b.give(t, append([]byte{room.ToAsk, 0, 0, 0, 0}, "complete consumer "...)...)
+					b.sendPacket(t, append([]byte{room.ToAsk, 0, 0, 0, 0}, "complete consumer "...)...)
 				}
 			}
 		}()

@@ -19,8 +19,8 @@ const backWord = "back"
 const keptMost = time.Hour
 
 // lessonBackupPacket returns the packet with the backup of the lesson that presenters' pages store.
-func (h *Host) keep() []byte {
-	k := h.taught.class.Keep()
+func (h *Host) lessonBackupPacket() []byte {
+	k := h.taught.class.Snapshot()
 	k.ID, k.At = h.taught.lesson, h.now()
 	text, err := json.Marshal(k)
 	if err != nil {
@@ -33,17 +33,17 @@ func (h *Host) keep() []byte {
 // has already run a different lesson. If the same lesson is running, it merges the votes, or replaces the lesson
 // if the backup is at a later step.
 func (h *Host) restoreLesson(s room.Session, text string) error {
-	var k class.Kept
+	var k class.Snapshot
 	wrong, wanted := json.Unmarshal([]byte(text), &k), false
 	err := h.do(func(r *room.Room) {
 		t := &h.taught
 		g, here := r.Guest(s)
 		switch {
-		case !here || g.Seat != "" || !class.Presents(&g.Visitor):
-			h.rooms.Refused("rights")
+		case !here || g.Seat != "" || !class.CanPresent(&g.Visitor):
+			h.rooms.CountRefusal("rights")
 			return
 		case wrong == nil && t.class != nil && t.lesson == k.ID:
-			wanted = t.class.Join(&k)
+			wanted = t.class.Merge(&k)
 		case wrong == nil && t.lesson == "":
 			wanted = time.Duration(h.now()-k.At)*time.Millisecond < keptMost
 		}
@@ -51,7 +51,7 @@ func (h *Host) restoreLesson(s room.Session, text string) error {
 			h.guests[s].peer.Send([]byte{room.FromKeep})
 		}
 		t.stale = true
-		h.stir()
+		h.markChanged()
 	})
 	if err != nil || !wanted {
 		return err
@@ -65,9 +65,9 @@ func (h *Host) restoreLesson(s room.Session, text string) error {
 		if t.lesson != "" && t.lesson != k.ID {
 			return // another lesson started while the lock was released
 		}
-		if back, err := class.Back(h.now(), questions, &k); err == nil {
+		if back, err := class.Restore(h.now(), questions, &k); err == nil {
 			t.class, t.lesson, t.stale = back, k.ID, true
-			h.stir()
+			h.markChanged()
 		}
 	})
 }

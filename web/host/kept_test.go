@@ -12,7 +12,7 @@ import (
 )
 
 // storedLesson returns the last lesson backup that the page received, or "" if the page has none.
-func (p *guestPeer) keeps() (kept string) {
+func (p *guestPeer) storedLesson() (kept string) {
 	for _, packet := range p.sent {
 		if packet[0] == room.FromKeep {
 			kept = string(packet[1:])
@@ -21,20 +21,20 @@ func (p *guestPeer) keeps() (kept string) {
 	return kept
 }
 
-func (p *guestPeer) bring(t *testing.T, kept string) {
+func (p *guestPeer) sendLessonBackup(t *testing.T, kept string) {
 	t.Helper()
-	p.give(t, append([]byte{room.ToClass}, backWord+"\n"+kept...)...)
+	p.sendPacket(t, append([]byte{room.ToClass}, backWord+"\n"+kept...)...)
 }
 
 // openViewer connects a viewer page with the given role to the room.
-func teaches(t *testing.T, h *Host, standing room.Standing) *guestPeer {
+func openViewer(t *testing.T, h *Host, standing room.Standing) *guestPeer {
 	t.Helper()
 	p := &guestPeer{h: h}
 	var err error
 	if p.s, err = h.Open(p, room.Visitor{Host: "/test", Standing: standing}); err != nil {
 		t.Fatal(err)
 	}
-	p.give(t, room.AppendHello(nil, room.Hello{Role: room.RoleViewer})...)
+	p.sendPacket(t, room.AppendHello(nil, room.Hello{Role: room.RoleViewer})...)
 	return p
 }
 
@@ -44,21 +44,21 @@ func TestLessonsOutliveTheServer(t *testing.T) {
 	for steps, phase := range []string{"situation", "vote", "talk", "again", "happens", "seen", "repair"} {
 		synctest.Test(t, func(t *testing.T) {
 			later := func() { // waits until all sessions have received the updates
-				time.Sleep(2 * tellInterval)
+				time.Sleep(2 * classUpdateInterval)
 				synctest.Wait()
 			}
 			rooms, _ := open(t)
 			h := visit(t, rooms, "main")
-			wall, guest := teaches(t, h, room.Presenter), teaches(t, h, room.Participant)
+			wall, guest := openViewer(t, h, room.Presenter), openViewer(t, h, room.Participant)
 			order(t, h, room.Presenter, "class open at-least-once commit-first")
 			tabs := make([]*guestPeer, 12)
 			key := func(i int) string { return fmt.Sprintf("the key of seat %4d", i) }
 			for i := range tabs {
-				tabs[i] = sit(t, h, key(i))
+				tabs[i] = takeSeat(t, h, key(i))
 			}
 			for range steps {
 				later()
-				view := wall.heard(t)
+				view := wall.lastClassView(t)
 				for i, tab := range tabs {
 					tab.vote(t, view.Step, 1+i%3)
 				}
@@ -76,38 +76,38 @@ func TestLessonsOutliveTheServer(t *testing.T) {
 			if err := rooms.Stop(t.Context()); err != nil {
 				t.Fatal(err)
 			}
-			if want.Phase != phase || guest.keeps() != "" || tabs[0].keeps() != "" || strings.Contains(wall.keeps(), key(0)) {
-				t.Fatalf("got phase %s and a participant's backup %q; want the tested phase, and a backup only on the presenter's page, without seat keys", want.Phase, guest.keeps())
+			if want.Phase != phase || guest.storedLesson() != "" || tabs[0].storedLesson() != "" || strings.Contains(wall.storedLesson(), key(0)) {
+				t.Fatalf("got phase %s and a participant's backup %q; want the tested phase, and a backup only on the presenter's page, without seat keys", want.Phase, guest.storedLesson())
 			}
 
 			rooms, _ = open(t)
 			h = visit(t, rooms, "main")
 			for i := range tabs {
-				tabs[i] = sit(t, h, key(i))
+				tabs[i] = takeSeat(t, h, key(i))
 			}
-			guest = teaches(t, h, room.Participant)
-			guest.bring(t, wall.keeps())
+			guest = openViewer(t, h, room.Participant)
+			guest.sendLessonBackup(t, wall.storedLesson())
 			if later(); h.Class(room.Visitor{}) != nil {
 				t.Fatal("a participant's page restored a lesson, want only presenters to be able to")
 			}
-			again := teaches(t, h, room.Presenter)
-			again.bring(t, wall.keeps())
-			teaches(t, h, room.Presenter).bring(t, wall.keeps()) // a second presenter page sends the same backup
+			again := openViewer(t, h, room.Presenter)
+			again.sendLessonBackup(t, wall.storedLesson())
+			openViewer(t, h, room.Presenter).sendLessonBackup(t, wall.storedLesson()) // a second presenter page sends the same backup
 			got := h.Class(room.Visitor{Standing: room.Presenter})
 			if got == nil || got.Phase != phase || got.Step != want.Step || !slices.Equal(got.Votes, want.Votes) || !slices.Equal(got.Before, want.Before) || got.Right != want.Right || got.Questions != 2 || got.Seats != 12 {
 				t.Fatalf("the restored lesson differs: want\n%+v, got\n%+v", want, got)
 			}
 			later()
-			if v := tabs[4].heard(t); v == nil || v.Phase != phase || v.Mine != want12(phase, 4) {
+			if v := tabs[4].lastClassView(t); v == nil || v.Phase != phase || v.Mine != wantAnswer(phase, 4) {
 				t.Errorf("after the restore a seat got view %+v, want the same phase and its own vote", v)
 			}
-			if guest.keeps() != "" || again.keeps() == "" {
+			if guest.storedLesson() != "" || again.storedLesson() == "" {
 				t.Error("after the restore, want a new backup on the presenter's page and none on the participant's page")
 			}
 			order(t, h, room.Presenter, "class close")
 			later()
-			again.bring(t, wall.keeps())
-			if later(); again.keeps() != "" || h.Class(room.Visitor{}) != nil {
+			again.sendLessonBackup(t, wall.storedLesson())
+			if later(); again.storedLesson() != "" || h.Class(room.Visitor{}) != nil {
 				t.Error("a closed lesson was restored, or the page still has its backup")
 			}
 		})
@@ -116,7 +116,7 @@ func TestLessonsOutliveTheServer(t *testing.T) {
 
 // wantAnswer returns the expected vote of seat i in TestLessonsOutliveTheServer. The last vote in an open round
 // counts.
-func want12(phase string, i int) int {
+func wantAnswer(phase string, i int) int {
 	switch phase {
 	case "situation":
 		return 0
@@ -131,24 +131,24 @@ func want12(phase string, i int) int {
 func TestPagesBringWhatTheyKnow(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		later := func() { // waits until all sessions have received the updates
-			time.Sleep(2 * tellInterval)
+			time.Sleep(2 * classUpdateInterval)
 			synctest.Wait()
 		}
 		rooms, _ := open(t)
 		h := visit(t, rooms, "main")
-		wall := teaches(t, h, room.Presenter)
-		a, b := sit(t, h, "the key of seat one"), sit(t, h, "the key of seat two")
+		wall := openViewer(t, h, room.Presenter)
+		a, b := takeSeat(t, h, "the key of seat one"), takeSeat(t, h, "the key of seat two")
 		order(t, h, room.Presenter, "class open at-least-once")
 		order(t, h, room.Presenter, "class next")
 		a.vote(t, 2, 1)
 		later()
-		early := wall.keeps()
+		early := wall.storedLesson()
 		b.vote(t, 2, 3)
 		later()
-		more := wall.keeps()
+		more := wall.storedLesson()
 		order(t, h, room.Presenter, "class next")
 		later()
-		last := wall.keeps()
+		last := wall.storedLesson()
 
 		rooms, _ = open(t)
 		h = visit(t, rooms, "main")
@@ -159,18 +159,18 @@ func TestPagesBringWhatTheyKnow(t *testing.T) {
 			}
 			return fmt.Sprint(v.Phase, v.Votes)
 		}
-		wall = teaches(t, h, room.Presenter)
+		wall = openViewer(t, h, room.Presenter)
 		for _, step := range []struct{ kept, want string }{
 			{"", "none"}, {"{}", "none"}, {`{"id":"x","at":900000000000000,"lessons":["none"],"marks":[{}],"step":1}`, "none"},
 			{early, "vote[1 0 0]"}, {more, "vote[1 0 1]"}, {early, "vote[1 0 1]"}, {last, "talk[1 0 1]"}, {more, "talk[1 0 1]"},
 		} {
-			if wall.bring(t, step.kept); voted() != step.want {
+			if wall.sendLessonBackup(t, step.kept); voted() != step.want {
 				t.Errorf("after restoring the backup %s\ngot phase and votes %s, want %s", step.kept, voted(), step.want)
 			}
 		}
 		time.Sleep(2 * keptMost)
 		h = visit(t, rooms, "later")
-		if teaches(t, h, room.Presenter).bring(t, last); h.Class(room.Visitor{}) != nil {
+		if openViewer(t, h, room.Presenter).sendLessonBackup(t, last); h.Class(room.Visitor{}) != nil {
 			t.Error("a backup older than keptMost was restored")
 		}
 	})

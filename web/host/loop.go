@@ -24,14 +24,14 @@ func (h *Host) run() {
 
 // turn does the room's due work and returns the time until more work is due.
 func (h *Host) turn() (wait time.Duration) {
-	h.rooms.turns.take(h.effort.load)
+	h.rooms.turns.acquire(h.effort.load)
 	began := time.Now()
 	defer func() {
 		h.effort.add(time.Since(began))
-		h.rooms.turns.give()
+		h.rooms.turns.release()
 	}()
 	h.do(func(r *room.Room) {
-		if h.idle() {
+		if h.isIdle() {
 			h.end(ErrIdle)
 			return
 		}
@@ -47,8 +47,8 @@ func (h *Host) turn() (wait time.Duration) {
 		if at, ok = r.Deadline(); ok {
 			wait = min(wait, time.Duration(max(at-now, 1))*time.Millisecond)
 		}
-		again, moves := h.teach(r, now)
-		wait = min(wait, again, h.publish(h.onStage(r), moves || ok && at-now <= nearDeadline))
+		again, moves := h.advanceClass(r, now)
+		wait = min(wait, again, h.publish(h.visibleRoom(r), moves || ok && at-now <= nearDeadline))
 		h.planned = now + protocol.Time(wait.Milliseconds())
 	})
 	return wait
@@ -66,7 +66,7 @@ func (h *Host) publish(r *room.Room, moving bool) time.Duration {
 			continue
 		}
 		// Send the class state before any frame, or the page would assume that the lesson has ended.
-		if h.taught.owes(s) {
+		if h.taught.isUpdatePending(s) {
 			next = min(next, frameInterval)
 			continue
 		}
@@ -111,6 +111,6 @@ func (h *Host) frame(r *room.Room, view viewport) []byte {
 
 // isIdle reports whether the room has been empty for long enough to be closed. A room that no visitor has changed
 // is idle as soon as it is empty, because it can be created again in the same state.
-func (h *Host) idle() bool {
+func (h *Host) isIdle() bool {
 	return h.code != MainCode && len(h.guests)+len(h.wires) == 0 && (!h.touched && h.visited || time.Since(h.used) >= idleMost)
 }

@@ -26,9 +26,9 @@ func PlainName(name string) string {
 			break
 		}
 		switch {
-		case hidden(r):
+		case isInvisibleOrStyled(r):
 		case r == ' ' && (len(kept) == 0 || kept[len(kept)-1] == ' '):
-		case r == '.' && !abbreviates(kept):
+		case r == '.' && !endsInAbbreviation(kept):
 		case unicode.IsMark(r):
 			// Drop a leading mark, because it would combine with the text before the name.
 			if marks++; len(kept) > 0 && marks <= marksMost {
@@ -40,13 +40,13 @@ func PlainName(name string) string {
 	}
 	words := strings.Fields(string(kept))
 	for i := range words {
-		if strings.Contains(shape(words[i]), presents) || strings.Contains(words[i], "발표자") {
+		if strings.Contains(skeleton(words[i]), presenterSkeleton) || strings.Contains(words[i], "발표자") {
 			words[i] = ""
 		}
 	}
 	words = strings.Fields(strings.Join(words, " "))
 	plain := strings.Join(words[:min(len(words), wordsMost)], " ")
-	if strings.Contains(shape(plain), presents) { // "presenter" split over several words
+	if strings.Contains(skeleton(plain), presenterSkeleton) { // "presenter" split over several words
 		return ""
 	}
 	return plain
@@ -54,14 +54,14 @@ func PlainName(name string) string {
 
 // isInvisibleOrStyled reports whether r is an invisible character, or a styled form of a letter such as bold,
 // small capital or superscript.
-func hidden(r rune) bool {
+func isInvisibleOrStyled(r rune) bool {
 	return unicode.In(r, unicode.Other_Default_Ignorable_Code_Point, unicode.Variation_Selector) ||
 		r >= 0x1d00 && r <= 0x1dbf || r >= 0x2070 && r <= 0x218f || r >= 0xff21 && r <= 0xff5a || r >= 0x1d400 && r <= 0x1d7ff
 }
 
 // endsInAbbreviation reports whether name ends in a word that is short enough to be followed by a dot, such as
 // "Dr".
-func abbreviates(name []rune) bool {
+func endsInAbbreviation(name []rune) bool {
 	n := 0
 	for n < len(name) && unicode.IsLetter(name[len(name)-1-n]) {
 		n++
@@ -71,7 +71,7 @@ func abbreviates(name []rune) bool {
 
 // SameName reports whether two names look alike. It ignores case, accents, spaces and punctuation, and treats
 // letters that look like Latin letters as those letters.
-func SameName(a, b string) bool { return a == b || shape(a) != "" && shape(a) == shape(b) }
+func SameName(a, b string) bool { return a == b || skeleton(a) != "" && skeleton(a) == skeleton(b) }
 
 // looks lists groups of letters that look alike. The first letter of each group represents the group.
 var looks = strings.Fields(`aàáâãäåāăąаαɑ bвβь cçćčсϲ dďđԁ eèéêëēęěеєεё gğģɡ hһн jјʝ kķкκ lłļiìíîïīįıіїιӏ1| mм nñńňпηո
@@ -89,11 +89,11 @@ var looksLike = func() map[rune]rune {
 }()
 
 // presenterSkeleton is the skeleton of the word "presenter", which only the room is allowed to add to a name.
-var presents = shape("presenter")
+var presenterSkeleton = skeleton("presenter")
 
 // skeleton normalizes a name for comparison. It converts to lower case, replaces look-alike letters, and drops
 // accents, spaces and punctuation.
-func shape(name string) string {
+func skeleton(name string) string {
 	return strings.Map(func(r rune) rune {
 		r = unicode.ToLower(r)
 		switch like, ok := looksLike[r]; {

@@ -27,7 +27,7 @@ func (h *Host) notify(r *room.Room, verb, rest string) (err error) {
 	case "hold":
 		notice = &class.Notice{Kind: class.Hold}
 	case "pick":
-		if notice = pick(r, t.notice); notice == nil {
+		if notice = pickSeat(r, t.notice); notice == nil {
 			return class.ErrNobody
 		}
 	case "look":
@@ -42,7 +42,7 @@ func (h *Host) notify(r *room.Room, verb, rest string) (err error) {
 
 // pickSeat returns a notice for a random seat, or nil if the room has no seats. It avoids the seat that was picked
 // last, unless that is the only seat.
-func pick(r *room.Room, last *class.Notice) *class.Notice {
+func pickSeat(r *room.Room, last *class.Notice) *class.Notice {
 	var seats []room.Guest
 	for _, g := range r.Guests() {
 		if g.Seat != "" {
@@ -87,6 +87,6 @@ func line(verb, producer string) string {
 }
 
 // mustWait reports whether the visitor is a participant who is blocked by "class hold".
-func (h *Host) held(who *room.Visitor) bool {
+func (h *Host) mustWait(who *room.Visitor) bool {
 	return who.Standing == room.Participant && h.taught.notice != nil && h.taught.notice.Kind == class.Hold
 }

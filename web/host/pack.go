@@ -81,7 +81,7 @@ func (p *packer) pack(view viewport, packet []byte, base uint64) ([]byte, uint64
 		if p.round == nil {
 			p.round = map[change][]byte{}
 		}
-		packed = p.squeeze(packet, before)
+		packed = p.compress(packet, before)
 		p.round[change{view, base}] = packed
 	}
 	return packed, id
@@ -89,7 +89,7 @@ func (p *packer) pack(view viewport, packet []byte, base uint64) ([]byte, uint64
 
 // compress compresses a packet, with the receiver's previous frame (before) as the dictionary. If before is nil,
 // it uses no dictionary.
-func (p *packer) squeeze(packet, before []byte) []byte {
+func (p *packer) compress(packet, before []byte) []byte {
 	p.out.Reset()
 	writer := writers.Get().(*flate.Writer)
 	defer writers.Put(writer)

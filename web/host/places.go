@@ -18,13 +18,13 @@ var (
 // budgetKey identifies the budget that a visitor uses. Presenters have separate budgets, so participants cannot
 // lock them out from any address. This adds no risk, because a user with the presenter key has no reason to attack
 // the server.
-type purse struct {
+type budgetKey struct {
 	home      string // the address (see addressKey) or browser that shares the budget
 	presenter bool
 }
 
-func purseOf(who *room.Visitor) purse {
-	return purse{addressKey(who.Host), who.Standing == room.Presenter}
+func budgetKeyOf(who *room.Visitor) budgetKey {
+	return budgetKey{addressKey(who.Host), who.Standing == room.Presenter}
 }
 
 // addressKey returns the key under which an address is counted. For IPv6 the key is the /64 network, because one
@@ -46,32 +46,32 @@ type places struct {
 
 	mu   sync.Mutex
 	all  map[bool]int // total counts: true for presenters, false for others
-	from map[purse]int
+	from map[budgetKey]int
 }
 
 // acquire reserves a slot for a visitor. The caller must call leave exactly once to release it. Only the total
 // limit applies to a visitor without an address, which is the server itself or an authenticated client.
-func (p *places) take(rs *Rooms, who *room.Visitor) (leave func(), err error) {
+func (p *places) acquire(rs *Rooms, who *room.Visitor) (leave func(), err error) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	mine := purseOf(who)
+	mine := budgetKeyOf(who)
 	switch {
 	case p.all[mine.presenter] >= p.most:
-		rs.Refused(p.kind)
+		rs.CountRefusal(p.kind)
 		return nil, p.full
 	case mine.home != "" && p.from[mine] >= p.each:
-		rs.Refused(p.kind + " of one address")
+		rs.CountRefusal(p.kind + " of one address")
 		return nil, p.crowd
 	}
 	if p.from == nil {
-		p.all, p.from = map[bool]int{}, map[purse]int{}
+		p.all, p.from = map[bool]int{}, map[budgetKey]int{}
 	}
 	p.all[mine.presenter]++
 	p.from[mine]++
-	return func() { p.leave(mine) }, nil
+	return func() { p.release(mine) }, nil
 }
 
-func (p *places) leave(mine purse) {
+func (p *places) release(mine budgetKey) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	p.all[mine.presenter]--
@@ -82,14 +82,14 @@ func (p *places) leave(mine purse) {
 
 // hasFreeSlot reports whether the total limit allows another slot for the visitor. It does not check the limit for
 // the address.
-func (p *places) free(who *room.Visitor) bool {
+func (p *places) hasFreeSlot(who *room.Visitor) bool {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	return p.all[who.Standing == room.Presenter] < p.most
 }
 
 // count returns the number of slots in use.
-func (p *places) taken() int {
+func (p *places) count() int {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	return p.all[false] + p.all[true]
@@ -97,4 +97,6 @@ func (p *places) taken() int {
 
 // Admit counts a WebSocket or Kafka client connection against Limits.Connections and Limits.AddressConnections.
 // The caller must call leave exactly once, when the connection has ended. The error is ErrFull or ErrCrowd.
-func (rs *Rooms) Admit(who *room.Visitor) (leave func(), err error) { return rs.sockets.take(rs, who) }
+func (rs *Rooms) Admit(who *room.Visitor) (leave func(), err error) {
+	return rs.sockets.acquire(rs, who)
+}

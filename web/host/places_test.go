@@ -105,7 +105,7 @@ func TestAsking(t *testing.T) {
 		defer rooms.Stop(t.Context())
 		var mu sync.Mutex // guards gone, because each callback runs in its own goroutine
 		var gone string
-		come := func(address, name string) *Asker {
+		come := func(address, name string) *HTTPConn {
 			time.Sleep(time.Second)
 			return rooms.AdmitRequests(address, func() {
 				mu.Lock()
@@ -127,14 +127,14 @@ func TestAsking(t *testing.T) {
 		come("school", "a2")
 		come("home", "b1")
 		come("school", "a3")
-		first.Answer(true)
+		first.SetBusy(true)
 		want("")
 		come("school", "a4")
 		want("a2 ")
 		come("home", "b2")
 		come("elsewhere", "c1") // the sixth connection exceeds the total limit
 		want("a3 ")
-		first.Answer(false)
+		first.SetBusy(false)
 		come("school", "a5") // evicts b1: both addresses have two, and b1 is idle the longest
 		come("elsewhere", "c2")
 		want("b1 a4 ")

@@ -21,7 +21,7 @@ import (
 	"partita/engine/script"
 )
 
-func init() { script.KeepOrder() }
+func init() { script.EnableSeatVerbs() }
 
 // Limits for the lifetime and the codes of rooms.
 const (
@@ -58,7 +58,7 @@ func (w *WrongScript) Error() string {
 }
 
 // initialScript returns the configured script that sets up a room before its first visitor arrives, or "".
-func (rs *Rooms) prepared(code string) string {
+func (rs *Rooms) initialScript(code string) string {
 	if script, ok := rs.scripts[code]; ok {
 		return script
 	}
@@ -67,7 +67,7 @@ func (rs *Rooms) prepared(code string) string {
 
 // checkScripts runs each configured initial script in a temporary room, so that errors are found at startup. It
 // returns a *WrongScript if a script fails.
-func (rs *Rooms) rehearse() error {
+func (rs *Rooms) checkScripts() error {
 	for _, code := range slices.Sorted(maps.Keys(rs.scripts)) {
 		name := code
 		if name == "" {
@@ -116,11 +116,11 @@ type Rooms struct {
 
 	rooms   places // limits the open rooms, not counting the main room
 	sockets places // limits WebSocket and Kafka client connections
-	asking  asking
+	asking  httpConns
 	answers *Answers
 
-	lines  lines // script rate limit for each address
-	guests lines // script rate limit for each participant's browser
+	lines  lineLimiter // script rate limit for each address
+	guests lineLimiter // script rate limit for each participant's browser
 	turns  turns
 	held   atomic.Int64   // memory use of all rooms, in bytes
 	opened atomic.Int64   // number of open rooms
@@ -165,7 +165,7 @@ func NewRoomsOf(config Config) (*Rooms, error) {
 	rs.sockets = places{most: l.Connections, each: l.AddressConnections, kind: "connections", full: ErrFull, crowd: ErrCrowd}
 	rs.turns = newTurns(rs.limits.Processors)
 	rs.answers = NewAnswers(rs.limits.AnswerMemory)
-	if err := rs.rehearse(); err != nil {
+	if err := rs.checkScripts(); err != nil {
 		return nil, err
 	}
 	_, err := rs.Visit(MainCode)
@@ -222,7 +222,7 @@ func (rs *Rooms) VisitBy(who *room.Visitor, code string) (*Host, error) {
 	}
 	leave := func() {}
 	if code != MainCode {
-		if leave, err = rs.rooms.take(rs, who); err != nil {
+		if leave, err = rs.rooms.acquire(rs, who); err != nil {
 			return nil, err
 		}
 	}
@@ -254,18 +254,18 @@ func (rs *Rooms) Picture(who *room.Visitor, code string, cells uint16, look func
 	switch {
 	case stopped:
 		return ErrStopping
-	case !rs.rooms.free(who):
-		rs.Refused("rooms")
+	case !rs.rooms.hasFreeSlot(who):
+		rs.CountRefusal("rooms")
 		return ErrTooMany
 	}
 	rs.sample.Lock()
 	defer rs.sample.Unlock()
-	fresh := rs.fresh[rs.prepared(code)]
+	fresh := rs.fresh[rs.initialScript(code)]
 	if fresh == nil {
 		if fresh, err = newHost(code, rs); err != nil {
 			return err
 		}
-		rs.fresh[rs.prepared(code)] = fresh
+		rs.fresh[rs.initialScript(code)] = fresh
 	}
 	f := *fresh.room.Picture(cells, "")
 	f.Room, f.Time = code, time.Now().UnixMilli()
@@ -286,7 +286,7 @@ func (rs *Rooms) Find(code string) (*Host, bool) {
 }
 
 // unregister removes a room that has ended from the registry.
-func (rs *Rooms) forget(h *Host) {
+func (rs *Rooms) unregister(h *Host) {
 	rs.mu.Lock()
 	defer rs.mu.Unlock()
 	if rs.hosts[h.code] == h {

@@ -27,7 +27,7 @@ func (h *Host) ScriptOf(who room.Visitor, lines string) (results []room.Result, 
 // called before the room stops. Otherwise the presenter's page would report a lost connection.
 func (h *Host) runScript(who *room.Visitor, s *room.Script, answer func() error) error {
 	if order, ok := s.Order(classWord); ok {
-		said, err := h.order(who, order)
+		said, err := h.runClassCommand(who, order)
 		if err == ErrAgain {
 			defer h.stop(ErrAgain)
 			err = nil
@@ -45,23 +45,23 @@ func (h *Host) runLines(who *room.Visitor, s *room.Script) error {
 	granted := h.rooms.grantLines(who, int64(s.Len()))
 	for first, done := true, false; !done; first = false {
 		err := h.do(func(r *room.Room) {
-			if h.held(who) {
-				s.Answer("", class.Held)
+			if h.mustWait(who) {
+				s.Answer("", class.ErrHeld)
 				done = true
 				return
 			}
 			if rate := int64(h.rooms.limits.RoomLines); first && who.Host != "" {
-				granted = h.lines[purseOf(who).presenter].take(granted, rate, rate*lineBurst)
+				granted = h.lines[budgetKeyOf(who).presenter].acquire(granted, rate, rate*lineBurst)
 			}
 			if first && granted < int64(s.Len()) {
-				h.rooms.Refused("lines of script")
+				h.rooms.CountRefusal("lines of script")
 				s.Cut(int(granted))
 			}
 			began := time.Now()
 			done = r.Run(h.now(), who, s, func() bool { return time.Since(began) > holdMost })
-			if h.used = began; !r.Looked() {
+			if h.used = began; !r.WasReadOnly() {
 				h.touched = true
-				h.stir()
+				h.markChanged()
 			}
 		})
 		if err != nil {
@@ -69,7 +69,7 @@ func (h *Host) runLines(who *room.Visitor, s *room.Script) error {
 		}
 	}
 	for range s.Denied {
-		h.rooms.Refused("rights")
+		h.rooms.CountRefusal("rights")
 	}
 	return nil
 }

@@ -14,7 +14,7 @@ type LogLimiter struct {
 
 // Allow reports whether the message can be logged now. If so, it also returns how many messages were suppressed
 // since the last logged message.
-func (s *LogLimiter) Now() (unsaid int, may bool) {
+func (s *LogLimiter) Allow() (unsaid int, may bool) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	now := time.Now()

@@ -31,7 +31,7 @@ func newTurns(processors int) turns {
 }
 
 // acquire blocks until the caller's room is allowed to work. load is the room's recent work time.
-func (t *turns) take(load time.Duration) {
+func (t *turns) acquire(load time.Duration) {
 	t.mu.Lock()
 	if t.free > 0 {
 		t.free--
@@ -45,7 +45,7 @@ func (t *turns) take(load time.Duration) {
 }
 
 // release ends a turn and wakes the waiting room with the earliest due time.
-func (t *turns) give() {
+func (t *turns) release() {
 	t.mu.Lock()
 	defer t.mu.Unlock()
 	if len(t.waiting) == 0 {

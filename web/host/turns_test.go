@@ -13,23 +13,23 @@ func TestBusyRoomsGetTheirTurn(t *testing.T) {
 		turns := newTurns(1)
 		served := make(chan time.Duration, 1)
 		began := time.Now()
-		turns.take(0)
+		turns.acquire(0)
 		go func() {
-			turns.take(100 * time.Millisecond)
+			turns.acquire(100 * time.Millisecond)
 			served <- time.Since(began)
-			turns.give()
+			turns.release()
 		}()
 		for range 3 { // three rooms with no load keep the queue full
 			go func() {
 				for time.Since(began) < time.Second {
-					turns.take(0)
+					turns.acquire(0)
 					time.Sleep(5 * time.Millisecond)
-					turns.give()
+					turns.release()
 				}
 			}()
 		}
 		synctest.Wait()
-		turns.give()
+		turns.release()
 		if after := <-served; after < 90*time.Millisecond || after > 150*time.Millisecond {
 			t.Errorf("the room with a load of 100 ms got its turn after %v, want 90 to 150 ms", after)
 		}

@@ -18,7 +18,7 @@ const (
 // checkMemory compares the room's memory use with its budget. Above half of the budget, it applies log retention
 // at once instead of at the next scheduled check. A room that exceeds the budget refuses new data until an eighth
 // of the budget is free again.
-func (h *Host) weigh(r *room.Room) {
+func (h *Host) checkMemory(r *room.Room) {
 	began := time.Now()
 	if began.Before(h.weighs) {
 		return

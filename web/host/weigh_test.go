@@ -96,17 +96,17 @@ func TestStopDoesNotWait(t *testing.T) {
 func TestTurns(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		turns := turns{free: 1}
-		turns.take(0)
+		turns.acquire(0)
 		order := make(chan time.Duration, 3)
 		for _, load := range []time.Duration{3, 1, 2} {
 			go func() {
-				turns.take(load)
+				turns.acquire(load)
 				order <- load
-				turns.give()
+				turns.release()
 			}()
 			synctest.Wait()
 		}
-		turns.give()
+		turns.release()
 		for want := range time.Duration(3) {
 			if got := <-order; got != want+1 {
 				t.Errorf("turn %d went to the room with load %d, want the rooms in order of load", want+1, got)

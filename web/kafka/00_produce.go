@@ -36,7 +36,7 @@ const keptMostOf = 8
 
 // canKeepBuffer reports whether the large batches of a request almost fill its buffer. The engine can then keep
 // the buffer instead of copying the batches, without wasting memory.
-func (q *request) keepable() bool {
+func (q *request) canKeepBuffer() bool {
 	n, size := 0, 0
 	for i := range q.checked {
 		if p := &q.checked[i]; p.code == protocol.None && len(p.batch) >= keptLeast {
@@ -76,7 +76,7 @@ func checkRecords(records []byte, version int16) produced {
 	case errors.Is(err, batch.ErrMagic) && isOldFormat(records):
 		return produced{code: protocol.InvalidRecord, why: err.Error(), early: true} // as in Kafka's ProduceRequest.validateRecords
 	case err != nil:
-		return refused(err)
+		return invalidBatch(err)
 	case h.BaseOffset != 0:
 		return produced{code: protocol.InvalidRecord, why: "The base offset of a batch that a client sends must be 0."}
 	case h.Codec() == batch.Zstd && version < 7:
@@ -86,7 +86,7 @@ func checkRecords(records []byte, version int16) produced {
 }
 
 // invalidBatch maps a batch validation error to Kafka's error code.
-func refused(err error) produced {
+func invalidBatch(err error) produced {
 	code := protocol.InvalidRecord
 	if errors.Is(err, batch.ErrCRC) || errors.Is(err, batch.ErrMagic) || errors.Is(err, batch.ErrShort) || errors.Is(err, batch.ErrLength) {
 		code = protocol.CorruptMessage
@@ -97,10 +97,10 @@ func refused(err error) produced {
 func produce(c *call, q *kmsg.ProduceRequest, a *kmsg.ProduceResponse) {
 	checked := c.request.checked
 	w := &c.producing
-	w.topics, w.leaders, w.commands = sized(w.topics, len(q.Topics)), sized(w.leaders, len(checked)), sized(w.commands, len(checked))
+	w.topics, w.leaders, w.commands = resizeKeeping(w.topics, len(q.Topics)), resizeKeeping(w.leaders, len(checked)), resizeKeeping(w.commands, len(checked))
 	topics, leaders := w.topics, w.leaders
 	defer clear(w.commands) // drop the references to the batches
-	c.request.kept = c.request.keepable()
+	c.request.kept = c.request.canKeepBuffer()
 	topic, partition := 0, -1 // position in the request of the next command
 	replies := c.applyAll(len(checked), func(d host.Desk, i int) protocol.Command {
 		for partition++; partition == len(q.Topics[topic].Partitions); topic++ {
@@ -130,9 +130,9 @@ func produce(c *call, q *kmsg.ProduceRequest, a *kmsg.ProduceResponse) {
 	}
 	i := 0
 	for ti := range q.Topics {
-		a.Topics = sized(a.Topics, ti+1)
+		a.Topics = resizeKeeping(a.Topics, ti+1)
 		t := &a.Topics[ti]
-		t.Topic, t.TopicID, t.Partitions = q.Topics[ti].Topic, q.Topics[ti].TopicID, sized(t.Partitions, len(q.Topics[ti].Partitions))
+		t.Topic, t.TopicID, t.Partitions = q.Topics[ti].Topic, q.Topics[ti].TopicID, resizeKeeping(t.Partitions, len(q.Topics[ti].Partitions))
 		for pi := range t.Partitions {
 			p := &t.Partitions[pi]
 			*p = kmsg.NewProduceResponseTopicPartition()
@@ -142,7 +142,7 @@ func produce(c *call, q *kmsg.ProduceRequest, a *kmsg.ProduceResponse) {
 				p.ErrorCode = int16(protocol.UnknownTopicID)
 			}
 			if code := replies[i].Code; code == protocol.InvalidRecord || code == protocol.InvalidTimestamp {
-				c.blame(p, topics[ti], checked[i].batch)
+				c.addRecordErrors(p, topics[ti], checked[i].batch)
 			}
 			i++
 		}
@@ -175,7 +175,7 @@ func (c *call) produceResult(a *kmsg.ProduceResponseTopicPartition, sent *produc
 	if sent.code != protocol.None {
 		code, a.ErrorMessage = sent.code, &sent.why
 	}
-	if a.ErrorCode = int16(code); !sent.early && attempted(code) {
+	if a.ErrorCode = int16(code); !sent.early && reachedLog(code) {
 		a.LogStartOffset = int64(view.LogStart)
 	}
 	if sent.code != protocol.None {
@@ -191,7 +191,7 @@ func (c *call) produceResult(a *kmsg.ProduceResponseTopicPartition, sent *produc
 
 // reachedLog reports whether Kafka returns this error code after it has accessed the log. The response then
 // includes the log start offset.
-func attempted(code protocol.Code) bool {
+func reachedLog(code protocol.Code) bool {
 	switch code {
 	case protocol.InvalidRecord, protocol.InvalidTimestamp, protocol.OutOfOrderSequenceNumber, protocol.InvalidProducerEpoch, protocol.InvalidTxnState,
 		protocol.NotEnoughReplicas, protocol.UnsupportedCompressionType:

@@ -41,20 +41,20 @@ func fetch(c *call, q *kmsg.FetchRequest, a *kmsg.FetchResponse) {
 	}
 	for i := range s.parts {
 		p := &s.parts[i]
-		out := c.fetched(p, &body.Parts[i])
-		if !full && p.told && out.ErrorCode == 0 && len(out.RecordBatches) == 0 && p.high == out.HighWatermark && p.logStart == out.LogStartOffset {
+		out := c.fetchPartitionResponse(p, &body.Parts[i])
+		if !full && p.wasReported && out.ErrorCode == 0 && len(out.RecordBatches) == 0 && p.high == out.HighWatermark && p.logStart == out.LogStartOffset {
 			continue
 		}
-		if replica(q) {
+		if isFromReplica(q) {
 			// Reject a client that claims to be a follower. Real followers run inside the engine and do not use
 			// this listener.
 			out = kmsg.NewFetchResponseTopicPartition()
 			out.Partition, out.ErrorCode, out.HighWatermark = p.partition, int16(protocol.NotLeaderOrFollower), -1
 			body.Parts[i].More = nil
 		}
-		p.told, p.high, p.logStart = out.ErrorCode == 0, out.HighWatermark, out.LogStartOffset
+		p.wasReported, p.high, p.logStart = out.ErrorCode == 0, out.HighWatermark, out.LogStartOffset
 		if n := len(a.Topics); n == 0 || a.Topics[n-1].Topic != p.topic || a.Topics[n-1].TopicID != p.uuid {
-			a.Topics = sized(a.Topics, n+1)
+			a.Topics = resizeKeeping(a.Topics, n+1)
 			t := &a.Topics[n]
 			t.Topic, t.TopicID, t.Partitions = p.topic, p.uuid, t.Partitions[:0]
 		}
@@ -66,7 +66,7 @@ func fetch(c *call, q *kmsg.FetchRequest, a *kmsg.FetchResponse) {
 }
 
 // isFromReplica reports whether a Fetch request claims to come from a broker.
-func replica(q *kmsg.FetchRequest) bool {
+func isFromReplica(q *kmsg.FetchRequest) bool {
 	if q.Version >= 15 {
 		return q.ReplicaState.ID >= 0
 	}
@@ -77,7 +77,7 @@ func replica(q *kmsg.FetchRequest) bool {
 func (c *call) fetchCommand(e *engine.Engine, q *kmsg.FetchRequest, s *fetchSession) protocol.Command {
 	w := &c.fetching
 	cmd := &w.command
-	*cmd = protocol.Fetch{Parts: sized(cmd.Parts, len(s.parts)), Into: &w.reply, MinBytes: q.MinBytes, MaxBytes: min(q.MaxBytes, fetchMost),
+	*cmd = protocol.Fetch{Parts: resizeKeeping(cmd.Parts, len(s.parts)), Into: &w.reply, MinBytes: q.MinBytes, MaxBytes: min(q.MaxBytes, fetchMost),
 		MaxWaitMs: q.MaxWaitMillis, Committed: q.IsolationLevel == 1, Rack: q.Rack, On: true}
 	cmd.MinBytes = min(cmd.MinBytes, cmd.MaxBytes)
 	for i := range s.parts {
@@ -104,13 +104,13 @@ type fetching struct {
 
 // releaseRecords drops the references to fetched records, so that deleted records do not stay in memory until the
 // next fetch.
-func (w *fetching) forget() {
+func (w *fetching) releaseRecords() {
 	w.reply.RemoveRecords()
 	clear(w.more)
 }
 
 // fetchPartitionResponse builds the Fetch response for one partition.
-func (c *call) fetched(p *fetchPart, got *protocol.FetchedPart) kmsg.FetchResponseTopicPartition {
+func (c *call) fetchPartitionResponse(p *fetchPart, got *protocol.FetchedPart) kmsg.FetchResponseTopicPartition {
 	a := kmsg.NewFetchResponseTopicPartition()
 	a.Partition, a.ErrorCode = p.partition, int16(got.Code)
 	a.HighWatermark, a.LastStableOffset, a.LogStartOffset = int64(got.HighWatermark), int64(got.LastStableOffset), int64(got.LogStartOffset)

@@ -95,14 +95,14 @@ func (c *call) listedOffset(topic protocol.TopicID, p *kmsg.ListOffsetsRequestTo
 	}
 	if r.Code == protocol.None {
 		if r.Offset >= 0 && (p.Timestamp >= 0 || p.Timestamp == protocol.TimestampMax) {
-			c.lookInside(topic, p, r)
+			c.findInCompressedBatch(topic, p, r)
 		}
 		a.Offset, a.Timestamp = int64(r.Offset), int64(r.At)
 		if c.version == 0 && p.MaxNumOffsets > 0 && r.Offset >= 0 {
 			a.OldStyleOffsets = []int64{a.Offset}
 		}
 		if a.Offset >= 0 {
-			c.look(func(e *engine.Engine) {
+			c.withEngine(func(e *engine.Engine) {
 				view, _ := e.Partition(topic, protocol.Partition(p.Partition))
 				a.LeaderEpoch = view.LeaderEpoch
 			})
@@ -113,9 +113,9 @@ func (c *call) listedOffset(topic protocol.TopicID, p *kmsg.ListOffsetsRequestTo
 
 // findInCompressedBatch updates r to the exact record that matches the timestamp, if the engine found a compressed
 // batch. The engine knows only the largest timestamp of such a batch.
-func (c *call) lookInside(topic protocol.TopicID, p *kmsg.ListOffsetsRequestTopicPartition, r *protocol.Reply) {
+func (c *call) findInCompressedBatch(topic protocol.TopicID, p *kmsg.ListOffsetsRequestTopicPartition, r *protocol.Reply) {
 	var found []byte
-	c.look(func(e *engine.Engine) { found, _ = e.Read(topic, protocol.Partition(p.Partition), r.Offset, 1) })
+	c.withEngine(func(e *engine.Engine) { found, _ = e.Read(topic, protocol.Partition(p.Partition), r.Offset, 1) })
 	h, err := batch.Parse(found)
 	if err != nil || h.Codec() == batch.None {
 		return

@@ -25,7 +25,7 @@ func init() { on(3, 0, 13, metadata) }
 func metadata(c *call, q *kmsg.MetadataRequest, a *kmsg.MetadataResponse) {
 	cmd := &protocol.Metadata{All: q.Topics == nil || c.version == 0 && len(q.Topics) == 0, Create: q.AllowAutoTopicCreation || c.version < 4}
 	var unknown [][16]byte // requested topic ids that do not exist
-	c.look(func(e *engine.Engine) {
+	c.withEngine(func(e *engine.Engine) {
 		for i := range q.Topics {
 			t := &q.Topics[i]
 			// Check the id and not the name, because Java clients send an empty name together with an id.
@@ -48,7 +48,7 @@ func metadata(c *call, q *kmsg.MetadataRequest, a *kmsg.MetadataResponse) {
 	for i := range body.Topics {
 		a.Topics = append(a.Topics, c.metadataTopic(&body.Topics[i], body.Brokers))
 	}
-	for _, id := range once(unknown, itself) {
+	for _, id := range dedupe(unknown, itself) {
 		a.Topics = append(a.Topics, kmsg.MetadataResponseTopic{ErrorCode: int16(protocol.UnknownTopicID), TopicID: id, AuthorizedOperations: noOperations})
 	}
 	a.AuthorizedOperations = c.operations(q.IncludeClusterAuthorizedOperations, "Cluster", "")
@@ -65,7 +65,7 @@ func (c *call) operations(asked bool, resource, name string) (bits int32) {
 	if !asked {
 		return noOperations
 	}
-	c.look(func(e *engine.Engine) { bits = e.Operations(c.session, resource, name) })
+	c.withEngine(func(e *engine.Engine) { bits = e.Operations(c.session, resource, name) })
 	return bits
 }
 

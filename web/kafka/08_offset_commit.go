@@ -24,7 +24,7 @@ func offsetCommit(c *call, q *kmsg.OffsetCommitRequest, a *kmsg.OffsetCommitResp
 		cmd.Generation = -1
 	}
 	byID := c.version >= 10
-	names := c.named(byID, len(q.Topics), func(i int) (string, [16]byte) { return q.Topics[i].Topic, q.Topics[i].TopicID })
+	names := c.topicNames(byID, len(q.Topics), func(i int) (string, [16]byte) { return q.Topics[i].Topic, q.Topics[i].TopicID })
 	for i := range q.Topics {
 		t := &q.Topics[i]
 		for j := range t.Partitions {

@@ -24,15 +24,15 @@ func offsetFetch(c *call, q *kmsg.OffsetFetchRequest, a *kmsg.OffsetFetchRespons
 		offsetFetchOne(c, q, a)
 		return
 	}
-	groups := once(q.Groups, func(g *kmsg.OffsetFetchRequestGroup) string { return g.Group })
+	groups := dedupe(q.Groups, func(g *kmsg.OffsetFetchRequestGroup) string { return g.Group })
 	for i := range groups {
 		g := &groups[i]
 		cmd := &protocol.OffsetFetch{Group: g.Group, All: g.Topics == nil, RequireStable: q.RequireStable, Member: text(g.MemberID), Epoch: g.MemberEpoch}
 		out := kmsg.OffsetFetchResponseGroup{Group: g.Group}
-		names := c.named(c.version >= 10, len(g.Topics), func(i int) (string, [16]byte) { return g.Topics[i].Topic, g.Topics[i].TopicID })
+		names := c.topicNames(c.version >= 10, len(g.Topics), func(i int) (string, [16]byte) { return g.Topics[i].Topic, g.Topics[i].TopicID })
 		for j := range g.Topics {
 			if names[j] == "" && c.version >= 10 {
-				out.Topics = append(out.Topics, nobodysOffsets(&g.Topics[j]))
+				out.Topics = append(out.Topics, unknownTopicOffsets(&g.Topics[j]))
 				continue
 			}
 			cmd.Partitions = appendPartitions(cmd.Partitions, names[j], g.Topics[j].Partitions)
@@ -52,7 +52,7 @@ func offsetFetch(c *call, q *kmsg.OffsetFetchRequest, a *kmsg.OffsetFetchRespons
 }
 
 // unknownTopicOffsets returns UNKNOWN_TOPIC_ID for every requested partition of a topic.
-func nobodysOffsets(t *kmsg.OffsetFetchRequestGroupTopic) kmsg.OffsetFetchResponseGroupTopic {
+func unknownTopicOffsets(t *kmsg.OffsetFetchRequestGroupTopic) kmsg.OffsetFetchResponseGroupTopic {
 	a := kmsg.OffsetFetchResponseGroupTopic{TopicID: t.TopicID}
 	for _, p := range t.Partitions {
 		a.Partitions = append(a.Partitions, kmsg.OffsetFetchResponseGroupTopicPartition{Partition: p, Offset: -1, LeaderEpoch: -1,
@@ -64,7 +64,7 @@ func nobodysOffsets(t *kmsg.OffsetFetchRequestGroupTopic) kmsg.OffsetFetchRespon
 // idOf returns a topic's id. It returns the zero id before version 10, or if the topic does not exist.
 func (c *call) idOf(topic string) (id [16]byte) {
 	if c.version >= 10 {
-		c.look(func(e *engine.Engine) {
+		c.withEngine(func(e *engine.Engine) {
 			if view, ok := e.Topic(topic); ok {
 				id = topicUUID(c.cluster, view.ID)
 			}
@@ -98,7 +98,7 @@ func offsetFetchOne(c *call, q *kmsg.OffsetFetchRequest, a *kmsg.OffsetFetchResp
 }
 
 func (c *call) committed(cmd *protocol.OffsetFetch) ([]protocol.FetchedOffset, protocol.Code) {
-	cmd.Partitions = once(cmd.Partitions, itself)
+	cmd.Partitions = dedupe(cmd.Partitions, itself)
 	r := c.apply(cmd)
 	if body, ok := r.Body.(*protocol.OffsetFetchReply); ok && r.Code == protocol.None {
 		return body.Offsets, protocol.None

@@ -18,7 +18,7 @@ func init() { on(10, 0, 6, findCoordinator) }
 
 func findCoordinator(c *call, q *kmsg.FindCoordinatorRequest, a *kmsg.FindCoordinatorResponse) {
 	if c.version >= 4 {
-		for _, key := range once(q.CoordinatorKeys, itself) {
+		for _, key := range dedupe(q.CoordinatorKeys, itself) {
 			a.Coordinators = append(a.Coordinators, c.coordinator(key, q.CoordinatorType))
 		}
 		return

@@ -36,7 +36,7 @@ func (c *call) describedGroup(g *protocol.DescribedGroup) kmsg.DescribeGroupsRes
 		if c.version < 6 {
 			out.ErrorCode = 0
 		} else {
-			why := c.notThere("Group", g.Group, "classic")
+			why := c.groupNotFoundMessage("Group", g.Group, "classic")
 			out.ErrorMessage = &why
 		}
 	}
@@ -51,9 +51,9 @@ func (c *call) describedGroup(g *protocol.DescribedGroup) kmsg.DescribeGroupsRes
 // groupNotFoundMessage returns Kafka's message for GROUP_ID_NOT_FOUND: either the group does not exist, or it is
 // not of the given kind. The argument none is the start of the first message, which differs between APIs, such as
 // "Group" or "Consumer group".
-func (c *call) notThere(none, group, kind string) (why string) {
+func (c *call) groupNotFoundMessage(none, group, kind string) (why string) {
 	why = none + " " + group + " not found."
-	c.look(func(e *engine.Engine) {
+	c.withEngine(func(e *engine.Engine) {
 		if _, ok := e.Group(group); ok {
 			why = "Group " + group + " is not a " + kind + " group."
 		}

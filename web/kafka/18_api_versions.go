@@ -18,7 +18,7 @@ func init() { on(apiVersionsKey, 0, 5, apiVersions) }
 
 func apiVersions(c *call, q *kmsg.ApiVersionsRequest, a *kmsg.ApiVersionsResponse) {
 	switch known := q.ClusterID != nil; {
-	case c.version >= 3 && !(isSoftware(q.ClientSoftwareName) && isSoftware(q.ClientSoftwareVersion)), c.version >= 5 && known != (q.NodeID != -1):
+	case c.version >= 3 && !(isValidSoftwareName(q.ClientSoftwareName) && isValidSoftwareName(q.ClientSoftwareVersion)), c.version >= 5 && known != (q.NodeID != -1):
 		a.ErrorCode = int16(protocol.InvalidRequest)
 		return
 	// The ids can be checked only after the login, which selects the room.
@@ -26,7 +26,7 @@ func apiVersions(c *call, q *kmsg.ApiVersionsRequest, a *kmsg.ApiVersionsRespons
 		a.ErrorCode = int16(protocol.RebootstrapRequired)
 		return
 	}
-	a.ApiKeys, a.FinalizedFeaturesEpoch = registered(), 0
+	a.ApiKeys, a.FinalizedFeaturesEpoch = supportedAPIs(), 0
 	for _, f := range protocol.Features {
 		a.SupportedFeatures = append(a.SupportedFeatures, kmsg.ApiVersionsResponseSupportedFeature{Name: f.Name, MinVersion: f.Min, MaxVersion: f.Max})
 		a.FinalizedFeatures = append(a.FinalizedFeatures, kmsg.ApiVersionsResponseFinalizedFeature{Name: f.Name, MinVersionLevel: f.Level, MaxVersionLevel: f.Level})
@@ -34,7 +34,7 @@ func apiVersions(c *call, q *kmsg.ApiVersionsRequest, a *kmsg.ApiVersionsRespons
 }
 
 // isValidSoftwareName reports whether Kafka accepts text as a client's software name or version.
-func isSoftware(text string) bool {
+func isValidSoftwareName(text string) bool {
 	for i, b := range []byte(text) {
 		inside := i > 0 && i < len(text)-1 && (b == '-' || b == '.')
 		if !inside && !('0' <= b && b <= '9' || 'a' <= b|0x20 && b|0x20 <= 'z') {
@@ -45,7 +45,7 @@ func isSoftware(text string) bool {
 }
 
 // supportedAPIs returns the served APIs with their version ranges, ordered by API key.
-func registered() (keys []kmsg.ApiVersionsResponseApiKey) {
+func supportedAPIs() (keys []kmsg.ApiVersionsResponseApiKey) {
 	for _, api := range apis {
 		if api != nil {
 			keys = append(keys, kmsg.ApiVersionsResponseApiKey{ApiKey: api.key, MinVersion: api.advertisedMin(), MaxVersion: api.max})
@@ -67,6 +67,6 @@ func (a *api) advertisedMin() int16 {
 // unsupportedApiVersions returns the response to an ApiVersions request with an unsupported version.
 func unsupportedApiVersions() kmsg.Response {
 	a := kmsg.NewPtrApiVersionsResponse()
-	a.ErrorCode, a.ApiKeys = int16(protocol.UnsupportedVersion), registered()
+	a.ErrorCode, a.ApiKeys = int16(protocol.UnsupportedVersion), supportedAPIs()
 	return a
 }

@@ -14,7 +14,7 @@ import (
 func init() { on(19, 0, 7, createTopics) }
 
 func createTopics(c *call, q *kmsg.CreateTopicsRequest, a *kmsg.CreateTopicsResponse) {
-	named := times(q.Topics, func(t *kmsg.CreateTopicsRequestTopic) string { return t.Topic })
+	named := countByKey(q.Topics, func(t *kmsg.CreateTopicsRequestTopic) string { return t.Topic })
 	for i := range q.Topics {
 		t := &q.Topics[i]
 		out := kmsg.NewCreateTopicsResponseTopic()
@@ -22,7 +22,7 @@ func createTopics(c *call, q *kmsg.CreateTopicsRequest, a *kmsg.CreateTopicsResp
 		if named[t.Topic] == 0 {
 			continue // a duplicate name that is already in the response
 		}
-		wrong := wrongTopic(t, named[t.Topic])
+		wrong := validateNewTopic(t, named[t.Topic])
 		if named[t.Topic] = 0; wrong.Code != protocol.None {
 			out.ErrorCode, out.ErrorMessage = int16(wrong.Code), &wrong.Reason
 		} else {
@@ -34,7 +34,7 @@ func createTopics(c *call, q *kmsg.CreateTopicsRequest, a *kmsg.CreateTopicsResp
 
 // validateNewTopic does the checks that do not depend on the cluster's state, and returns a zero Reply if they
 // pass. times is how often the request lists the topic.
-func wrongTopic(t *kmsg.CreateTopicsRequestTopic, times int) protocol.Reply {
+func validateNewTopic(t *kmsg.CreateTopicsRequestTopic, times int) protocol.Reply {
 	byHand := len(t.ReplicaAssignment) > 0
 	switch {
 	case times > 1:
@@ -73,7 +73,7 @@ func (c *call) createTopic(t *kmsg.CreateTopicsRequestTopic, validateOnly bool, 
 			cmd.Replicas[p.Partition] = p.Replicas
 		}
 	}
-	r := c.try(cmd, validateOnly)
+	r := c.applyOrValidate(cmd, validateOnly)
 	out.ErrorCode, out.ErrorMessage = int16(r.Code), orNull(r.Reason)
 	if body, ok := r.Body.(*protocol.CreateTopicReply); ok && r.Code == protocol.None {
 		out.NumPartitions = body.Partitions
@@ -92,11 +92,11 @@ func (c *call) createdConfigs(out *kmsg.CreateTopicsResponseTopic, validateOnly 
 	if c.version < 5 {
 		return
 	}
-	meta, ok := c.try(&protocol.Metadata{Names: []string{out.Topic}}, validateOnly).Body.(*protocol.MetadataReply)
+	meta, ok := c.applyOrValidate(&protocol.Metadata{Names: []string{out.Topic}}, validateOnly).Body.(*protocol.MetadataReply)
 	if ok && len(meta.Topics) == 1 && len(meta.Topics[0].Partitions) > 0 {
 		out.ReplicationFactor = int16(len(meta.Topics[0].Partitions[0].Replicas))
 	}
-	body, ok := c.try(&protocol.DescribeConfigs{Topic: out.Topic}, validateOnly).Body.(*protocol.DescribeConfigsReply)
+	body, ok := c.applyOrValidate(&protocol.DescribeConfigs{Topic: out.Topic}, validateOnly).Body.(*protocol.DescribeConfigsReply)
 	if !ok {
 		return
 	}

@@ -22,8 +22,8 @@ func deleteTopics(c *call, q *kmsg.DeleteTopicsRequest, a *kmsg.DeleteTopicsResp
 		}
 		return key
 	}
-	named := times(q.Topics, which)
-	topics := once(q.Topics, which)
+	named := countByKey(q.Topics, which)
+	topics := dedupe(q.Topics, which)
 	for i := range topics {
 		a.Topics = append(a.Topics, c.deleteTopic(&topics[i], named[which(&topics[i])] > 1))
 	}
@@ -49,7 +49,7 @@ func (c *call) deleteTopic(t *kmsg.DeleteTopicsRequestTopic, again bool) kmsg.De
 		return out
 	}
 	name := text(t.Topic)
-	c.look(func(e *engine.Engine) {
+	c.withEngine(func(e *engine.Engine) {
 		if t.Topic == nil {
 			name = e.TopicName(topicOf(c.cluster, t.TopicID))
 		} else if v, ok := e.Topic(name); ok {

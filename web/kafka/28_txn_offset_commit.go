@@ -19,7 +19,7 @@ func txnOffsetCommit(c *call, q *kmsg.TxnOffsetCommitRequest, a *kmsg.TxnOffsetC
 		cmd.Member, cmd.Instance, cmd.Generation = q.MemberID, text(q.InstanceID), q.Generation
 	}
 	byID := c.version >= 6
-	names := c.named(byID, len(q.Topics), func(i int) (string, [16]byte) { return q.Topics[i].Topic, q.Topics[i].TopicID })
+	names := c.topicNames(byID, len(q.Topics), func(i int) (string, [16]byte) { return q.Topics[i].Topic, q.Topics[i].TopicID })
 	for i := range q.Topics {
 		t := &q.Topics[i]
 		for j := range t.Partitions {

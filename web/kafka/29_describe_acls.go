@@ -11,7 +11,7 @@ import (
 func init() { on(29, 0, 3, describeACLs) }
 
 func describeACLs(c *call, q *kmsg.DescribeACLsRequest, a *kmsg.DescribeACLsResponse) {
-	filter, ok := c.rule(numbersOfACL{q.ResourceType, q.ResourcePatternType, q.Operation, q.PermissionType},
+	filter, ok := c.toACL(aclNumbers{q.ResourceType, q.ResourcePatternType, q.Operation, q.PermissionType},
 		text(q.ResourceName), text(q.Principal), text(q.Host), true)
 	if !ok {
 		return // a filter with an unknown enum value matches no ACL

@@ -17,7 +17,7 @@ func createACLs(c *call, q *kmsg.CreateACLsRequest, a *kmsg.CreateACLsResponse) 
 	for i := range q.Creations {
 		n := &q.Creations[i]
 		code := protocol.InvalidRequest
-		if rule, ok := c.rule(numbersOfACL{n.ResourceType, n.ResourcePatternType, n.Operation, n.PermissionType}, n.ResourceName, n.Principal, n.Host, false); ok {
+		if rule, ok := c.toACL(aclNumbers{n.ResourceType, n.ResourcePatternType, n.Operation, n.PermissionType}, n.ResourceName, n.Principal, n.Host, false); ok {
 			r := c.apply(&protocol.CreateACLs{Rules: []protocol.ACL{rule}})
 			if code = r.Code; code == protocol.None {
 				if body, ok := r.Body.(*protocol.CodesReply); ok && len(body.Codes) == 1 {
@@ -26,7 +26,7 @@ func createACLs(c *call, q *kmsg.CreateACLsRequest, a *kmsg.CreateACLsResponse) 
 			}
 		}
 		out := kmsg.CreateACLsResponseResult{ErrorCode: int16(code)}
-		if why := whyNoRule(n); code == protocol.None {
+		if why := invalidACLMessage(n); code == protocol.None {
 			out.ErrorMessage = new(string)
 		} else if code == protocol.InvalidRequest && !said[why] {
 			out.ErrorMessage, said[why] = orNull(why), true
@@ -36,7 +36,7 @@ func createACLs(c *call, q *kmsg.CreateACLsRequest, a *kmsg.CreateACLsResponse) 
 }
 
 // invalidACLMessage returns Kafka's error message for an invalid ACL, or "" if no specific message applies.
-func whyNoRule(n *kmsg.CreateACLsRequestCreation) string {
+func invalidACLMessage(n *kmsg.CreateACLsRequestCreation) string {
 	switch {
 	case n.ResourceType == kmsg.ACLResourceTypeCluster && n.ResourceName != "kafka-cluster":
 		return "The only valid name for the CLUSTER resource is kafka-cluster"

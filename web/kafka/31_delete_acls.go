@@ -17,7 +17,7 @@ func deleteACLs(c *call, q *kmsg.DeleteACLsRequest, a *kmsg.DeleteACLsResponse) 
 }
 
 func (c *call) deleteACL(f *kmsg.DeleteACLsRequestFilter) (a kmsg.DeleteACLsResponseResult) {
-	filter, ok := c.rule(numbersOfACL{f.ResourceType, f.ResourcePatternType, f.Operation, f.PermissionType},
+	filter, ok := c.toACL(aclNumbers{f.ResourceType, f.ResourcePatternType, f.Operation, f.PermissionType},
 		text(f.ResourceName), text(f.Principal), text(f.Host), true)
 	if !ok {
 		a.ErrorCode = int16(protocol.InvalidRequest)

@@ -18,13 +18,13 @@ func init() { on(32, 0, 4, describeConfigs) }
 
 func describeConfigs(c *call, q *kmsg.DescribeConfigsRequest, a *kmsg.DescribeConfigsResponse) {
 	var brokers []protocol.DescribedConfig // this broker's settings, loaded once for synonyms
-	resources := once(q.Resources, func(r *kmsg.DescribeConfigsRequestResource) resource { return resource{r.ResourceType, r.ResourceName} })
+	resources := dedupe(q.Resources, func(r *kmsg.DescribeConfigsRequestResource) resource { return resource{r.ResourceType, r.ResourceName} })
 	for i := range resources {
 		res := &resources[i]
 		out := kmsg.NewDescribeConfigsResponseResource()
 		out.ResourceType, out.ResourceName = res.ResourceType, res.ResourceName
 		entries, code := c.settings(res.ResourceType, res.ResourceName)
-		why := c.whyNoSettings(res, code)
+		why := c.describeConfigsMessage(res, code)
 		out.ErrorCode, out.ErrorMessage = int16(code), &why
 		above := brokers
 		switch {
@@ -64,14 +64,14 @@ func describedConfig(s *protocol.DescribedConfig) kmsg.DescribeConfigsResponseRe
 }
 
 // describeConfigsMessage returns Kafka's error message for a resource that cannot be described, or "".
-func (c *call) whyNoSettings(res *kmsg.DescribeConfigsRequestResource, code protocol.Code) string {
+func (c *call) describeConfigsMessage(res *kmsg.DescribeConfigsRequestResource, code protocol.Code) string {
 	switch {
 	case code == protocol.InvalidTopic:
-		return engine.WrongTopicName(res.ResourceName)
+		return engine.TopicNameError(res.ResourceName)
 	case code != protocol.InvalidRequest:
 		return ""
 	case res.ResourceType != kmsg.ConfigResourceTypeBroker:
-		return always[code]
+		return defaultReasons[code]
 	}
 	if _, err := strconv.Atoi(res.ResourceName); err != nil {
 		return "Broker id must be an integer, but it is: " + res.ResourceName

@@ -11,7 +11,7 @@ import (
 func init() { on(33, 0, 2, alterConfigs) }
 
 func alterConfigs(c *call, q *kmsg.AlterConfigsRequest, a *kmsg.AlterConfigsResponse) {
-	named := times(q.Resources, func(r *kmsg.AlterConfigsRequestResource) resource { return resource{r.ResourceType, r.ResourceName} })
+	named := countByKey(q.Resources, func(r *kmsg.AlterConfigsRequestResource) resource { return resource{r.ResourceType, r.ResourceName} })
 	for i := range q.Resources {
 		res := &q.Resources[i]
 		if named[resource{res.ResourceType, res.ResourceName}] > 1 {
@@ -24,7 +24,7 @@ func alterConfigs(c *call, q *kmsg.AlterConfigsRequest, a *kmsg.AlterConfigsResp
 			s := &res.Configs[j]
 			entries = append(entries, protocol.ConfigEntry{Name: s.Name, Value: text(s.Value), Unset: s.Value == nil})
 		}
-		entries, code := c.replacing(res.ResourceType, res.ResourceName, entries)
+		entries, code := c.entriesToReplace(res.ResourceType, res.ResourceName, entries)
 		why := c.whyNoChange(res.ResourceType, res.ResourceName, code)
 		if code == protocol.None {
 			code, why = c.alter(res.ResourceType, res.ResourceName, entries, q.ValidateOnly)

@@ -16,7 +16,7 @@ func init() { on(34, 0, 2, alterReplicaLogDirs) }
 const codeLogDirNotFound = 57
 
 func alterReplicaLogDirs(c *call, q *kmsg.AlterReplicaLogDirsRequest, a *kmsg.AlterReplicaLogDirsResponse) {
-	allowed, held := c.mayDo(alterOperation), c.heldReplicas()
+	allowed, held := c.mayDoOnCluster(alterOperation), c.localReplicas()
 	at := map[string]int{} // index of each topic in a.Topics
 	said := map[partKey]bool{}
 	for i := range q.Dirs {
@@ -34,7 +34,7 @@ func alterReplicaLogDirs(c *call, q *kmsg.AlterReplicaLogDirsRequest, a *kmsg.Al
 				case q.Dirs[i].Dir != logDir:
 					code = codeLogDirNotFound
 				case !held[key]:
-					code = int16(c.notHeld(key))
+					code = int16(c.missingReplicaCode(key))
 				}
 				if _, ok := at[t.Topic]; !ok {
 					at[t.Topic] = len(a.Topics)
@@ -48,10 +48,10 @@ func alterReplicaLogDirs(c *call, q *kmsg.AlterReplicaLogDirsRequest, a *kmsg.Al
 }
 
 // localReplicas returns the set of partitions that have a replica on this broker.
-func (c *call) heldReplicas() map[partKey]bool {
+func (c *call) localReplicas() map[partKey]bool {
 	held := map[partKey]bool{}
 	if body, ok := c.apply(&protocol.DescribeLogDirs{}).Body.(*protocol.DescribeLogDirsReply); ok {
-		c.look(func(e *engine.Engine) {
+		c.withEngine(func(e *engine.Engine) {
 			for _, r := range body.Replicas {
 				held[partKey{topic: e.TopicName(r.Topic), partition: int32(r.Partition)}] = true
 			}
@@ -62,7 +62,7 @@ func (c *call) heldReplicas() map[partKey]bool {
 
 // missingReplicaCode returns the error code for a partition that has no replica on this broker. The code depends
 // on whether the partition exists.
-func (c *call) notHeld(key partKey) protocol.Code {
+func (c *call) missingReplicaCode(key partKey) protocol.Code {
 	for _, t := range c.metadataOf(&protocol.Metadata{Names: []string{key.topic}}).Topics {
 		if key.partition >= 0 && int(key.partition) < len(t.Partitions) {
 			return protocol.ReplicaNotAvailable

@@ -34,7 +34,7 @@ func describeLogDirs(c *call, q *kmsg.DescribeLogDirsRequest, a *kmsg.DescribeLo
 	dir := kmsg.NewDescribeLogDirsResponseDir()
 	dir.Dir = logDir
 	last := protocol.TopicID(0)
-	c.look(func(e *engine.Engine) {
+	c.withEngine(func(e *engine.Engine) {
 		for _, held := range body.Replicas {
 			name := e.TopicName(held.Topic)
 			if q.Topics != nil && !wanted[partKey{topic: name, partition: int32(held.Partition)}] {

@@ -22,7 +22,7 @@ func saslAuthenticate(c *call, q *kmsg.SASLAuthenticateRequest, a *kmsg.SASLAuth
 	}
 	answer, proof, err := c.sasl.step(q.SASLAuthBytes)
 	if err == nil && proof != nil {
-		if err = c.prove(proof); c.gone {
+		if err = c.authenticate(proof); c.gone {
 			return
 		}
 	}
@@ -38,18 +38,18 @@ func saslAuthenticate(c *call, q *kmsg.SASLAuthenticateRequest, a *kmsg.SASLAuth
 
 // authenticate verifies the client's password and connects the client to the user's room. It may first wait
 // because of earlier wrong passwords; see host.Guesses.
-func (c *call) prove(p *proof) error {
+func (c *call) authenticate(p *proof) error {
 	address, guesses := strings.TrimPrefix(c.from, "/"), c.server.guesses
-	right, wait := guesses.Look(address, p.user, p.long, p.right)
+	right, wait := guesses.Check(address, p.user, p.long, p.right)
 	for wait > 0 {
 		if !c.sleep(wait) {
 			c.gone = true
 			return errGone
 		}
-		right, wait = guesses.Look(address, p.user, p.long, p.right)
+		right, wait = guesses.Check(address, p.user, p.long, p.right)
 	}
 	if !right {
-		c.server.rooms.Refused("passwords")
+		c.server.rooms.CountRefusal("passwords")
 		return errPassword
 	}
 	c.super = c.server.super[p.user]
@@ -62,7 +62,7 @@ func (c *call) prove(p *proof) error {
 		return err
 	}
 	c.login.Stop()
-	c.known.Store(true)
+	c.isAuthenticated.Store(true)
 	c.user, c.sasl = p.user, nil
 	c.bare.Store(false)
 	return nil
@@ -70,7 +70,7 @@ func (c *call) prove(p *proof) error {
 
 // parseBareToken treats the frame as a SASL token without a Kafka header, as sent after SaslHandshake v0. It wraps
 // the token in a SaslAuthenticate request.
-func (q *request) bareToken() {
+func (q *request) parseBareToken() {
 	q.key, q.version, q.api, q.bare = 36, 0, apis[36], true
 	q.body = &kmsg.SASLAuthenticateRequest{SASLAuthBytes: q.frame}
 }

@@ -11,8 +11,8 @@ func init() { on(37, 0, 3, createPartitions) }
 
 func createPartitions(c *call, q *kmsg.CreatePartitionsRequest, a *kmsg.CreatePartitionsResponse) {
 	name := func(t *kmsg.CreatePartitionsRequestTopic) string { return t.Topic }
-	named := times(q.Topics, name)
-	topics := once(q.Topics, name)
+	named := countByKey(q.Topics, name)
+	topics := dedupe(q.Topics, name)
 	for i := range topics {
 		t := &topics[i]
 		if named[t.Topic] > 1 {
@@ -24,7 +24,7 @@ func createPartitions(c *call, q *kmsg.CreatePartitionsRequest, a *kmsg.CreatePa
 		for j := range t.Assignment {
 			cmd.Replicas = append(cmd.Replicas, t.Assignment[j].Replicas)
 		}
-		r := c.try(cmd, q.ValidateOnly)
+		r := c.applyOrValidate(cmd, q.ValidateOnly)
 		a.Topics = append(a.Topics, kmsg.CreatePartitionsResponseTopic{Topic: t.Topic, ErrorCode: int16(r.Code), ErrorMessage: orNull(r.Reason)})
 	}
 }

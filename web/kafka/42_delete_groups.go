@@ -11,7 +11,7 @@ import (
 func init() { on(42, 0, 3, deleteGroups) }
 
 func deleteGroups(c *call, q *kmsg.DeleteGroupsRequest, a *kmsg.DeleteGroupsResponse) {
-	names := once(q.Groups, itself)
+	names := dedupe(q.Groups, itself)
 	r := c.apply(&protocol.DeleteGroups{Groups: names})
 	var codes []protocol.Code
 	if body, ok := r.Body.(*protocol.DeleteGroupsReply); ok {

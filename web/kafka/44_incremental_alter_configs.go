@@ -14,7 +14,7 @@ import (
 func init() { on(44, 0, 1, incrementalAlterConfigs) }
 
 func incrementalAlterConfigs(c *call, q *kmsg.IncrementalAlterConfigsRequest, a *kmsg.IncrementalAlterConfigsResponse) {
-	named := times(q.Resources, func(r *kmsg.IncrementalAlterConfigsRequestResource) resource {
+	named := countByKey(q.Resources, func(r *kmsg.IncrementalAlterConfigsRequestResource) resource {
 		return resource{r.ResourceType, r.ResourceName}
 	})
 	for i := range q.Resources {
@@ -24,7 +24,7 @@ func incrementalAlterConfigs(c *call, q *kmsg.IncrementalAlterConfigsRequest, a 
 				ResourceType: res.ResourceType, ResourceName: res.ResourceName})
 			continue
 		}
-		entries, code, why := c.changes(res)
+		entries, code, why := c.configChanges(res)
 		if code == protocol.None {
 			code, why = c.alter(res.ResourceType, res.ResourceName, entries, q.ValidateOnly)
 		}
@@ -35,9 +35,9 @@ func incrementalAlterConfigs(c *call, q *kmsg.IncrementalAlterConfigsRequest, a 
 
 // configChanges converts the operations for one resource to config entries. If an operation is invalid, it returns
 // an error code and a message.
-func (c *call) changes(res *kmsg.IncrementalAlterConfigsRequestResource) (entries []protocol.ConfigEntry, code protocol.Code, why string) {
+func (c *call) configChanges(res *kmsg.IncrementalAlterConfigsRequestResource) (entries []protocol.ConfigEntry, code protocol.Code, why string) {
 	var now []protocol.DescribedConfig
-	named := times(res.Configs, func(s *kmsg.IncrementalAlterConfigsRequestResourceConfig) string { return s.Name })
+	named := countByKey(res.Configs, func(s *kmsg.IncrementalAlterConfigsRequestResourceConfig) string { return s.Name })
 	for i := range res.Configs {
 		s := &res.Configs[i]
 		if named[s.Name] > 1 {
@@ -61,7 +61,7 @@ func (c *call) changes(res *kmsg.IncrementalAlterConfigsRequestResource) (entrie
 			if at < 0 || now[at].Type != setting.List {
 				return nil, protocol.InvalidConfig, "Can't " + s.Op.String() + " to key " + s.Name + " because its type is not LIST."
 			}
-			entry.Value = listed(now[at].Value, entry.Value, s.Op == kmsg.IncrementalAlterConfigOpSubtract)
+			entry.Value = editList(now[at].Value, entry.Value, s.Op == kmsg.IncrementalAlterConfigOpSubtract)
 		default:
 			return nil, protocol.InvalidRequest, ""
 		}

@@ -18,7 +18,7 @@ func alterReassignments(c *call, q *kmsg.AlterPartitionAssignmentsRequest, a *km
 	cmd := &protocol.AlterReassignments{}
 	a.AllowReplicationFactorChange = q.AllowReplicationFactorChange
 	var refused []string // an error message for each requested partition; "" if accepted
-	c.look(func(e *engine.Engine) {
+	c.withEngine(func(e *engine.Engine) {
 		for i := range q.Topics {
 			t, _ := e.Topic(q.Topics[i].Topic)
 			for _, p := range q.Topics[i].Partitions {

@@ -17,7 +17,7 @@ func init() { on(48, 0, 1, describeClientQuotas) }
 const defaultQuota = "<default>"
 
 func describeClientQuotas(c *call, q *kmsg.DescribeClientQuotasRequest, a *kmsg.DescribeClientQuotasResponse) {
-	if code, why := checkQuotaQuestion(q.Components); code != protocol.None {
+	if code, why := validateQuotaFilter(q.Components); code != protocol.None {
 		a.ErrorCode, a.ErrorMessage = int16(code), &why
 		return
 	}
@@ -44,7 +44,7 @@ func describeClientQuotas(c *call, q *kmsg.DescribeClientQuotasRequest, a *kmsg.
 
 // validateQuotaFilter returns an error code and message for an invalid quota filter, like Kafka's
 // ClientQuotasImage.
-func checkQuotaQuestion(components []kmsg.DescribeClientQuotasRequestComponent) (code protocol.Code, why string) {
+func validateQuotaFilter(components []kmsg.DescribeClientQuotasRequestComponent) (code protocol.Code, why string) {
 	asked := map[string]bool{}
 	for i := range components {
 		part := &components[i]

@@ -66,7 +66,7 @@ func (c *call) alterQuota(entry *kmsg.AlterClientQuotasRequestEntry, validateOnl
 		}
 		cmd.Entries = append(cmd.Entries, quota)
 	}
-	r := c.try(cmd, validateOnly)
+	r := c.applyOrValidate(cmd, validateOnly)
 	if body, ok := r.Body.(*protocol.CodesReply); ok && r.Code == protocol.None {
 		for i, code := range body.Codes {
 			if code == protocol.InvalidRequest {

@@ -13,7 +13,7 @@ import (
 func init() { on(50, 0, 0, describeUserSCRAM) }
 
 func describeUserSCRAM(c *call, q *kmsg.DescribeUserSCRAMCredentialsRequest, a *kmsg.DescribeUserSCRAMCredentialsResponse) {
-	if !c.mayDo(describeOperation) {
+	if !c.mayDoOnCluster(describeOperation) {
 		a.ErrorCode, a.ErrorMessage = int16(protocol.ClusterAuthorizationFailed), &forbidden
 		return
 	}
@@ -31,7 +31,7 @@ func describeUserSCRAM(c *call, q *kmsg.DescribeUserSCRAMCredentialsRequest, a *
 		}
 	}
 	for _, name := range names {
-		if len(q.Users) == 0 && !c.ours(name) {
+		if len(q.Users) == 0 && !c.isUserOfRoom(name) {
 			continue
 		}
 		out := kmsg.DescribeUserSCRAMCredentialsResponseResult{User: name}
@@ -42,7 +42,7 @@ func describeUserSCRAM(c *call, q *kmsg.DescribeUserSCRAMCredentialsRequest, a *
 			continue
 		}
 		for _, m := range []scramMechanism{scram256, scram512} {
-			if s := u.scram[name][m]; s != nil && c.ours(name) {
+			if s := u.scram[name][m]; s != nil && c.isUserOfRoom(name) {
 				out.CredentialInfos = append(out.CredentialInfos, kmsg.DescribeUserSCRAMCredentialsResponseResultCredentialInfo{Mechanism: int8(m), Iterations: int32(s.iterations)})
 			}
 		}

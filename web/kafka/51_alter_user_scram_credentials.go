@@ -19,7 +19,7 @@ func init() { on(51, 0, 0, alterUserSCRAM) }
 
 // isUserOfRoom reports whether a user belongs to the client's room. It is always true if authentication is off,
 // because credentials then grant no access.
-func (c *call) ours(user string) bool {
+func (c *call) isUserOfRoom(user string) bool {
 	room, _, _ := strings.Cut(user, "/")
 	code, err := host.ParseCode(room)
 	return c.server.users == nil || err == nil && code == c.room
@@ -49,10 +49,10 @@ func alterUserSCRAM(c *call, q *kmsg.AlterUserSCRAMCredentialsRequest, a *kmsg.A
 	for i := range q.Upsertions {
 		times[q.Upsertions[i].Name]++
 	}
-	allowed := c.mayDo(alterOperation)
+	allowed := c.mayDoOnCluster(alterOperation)
 	wrong := func(name string, mechanism int8) (code int16, why string) {
 		switch m := scramMechanism(mechanism); {
-		case !allowed || !c.ours(name):
+		case !allowed || !c.isUserOfRoom(name):
 			return int16(protocol.ClusterAuthorizationFailed), forbidden
 		case times[name] > 1:
 			return codeDuplicateResource, "A user credential cannot be altered twice in the same request"
@@ -85,7 +85,7 @@ func alterUserSCRAM(c *call, q *kmsg.AlterUserSCRAMCredentialsRequest, a *kmsg.A
 			code, why = codeUnacceptableCredential, "Too many iterations"
 		case len(n.SaltedPassword) == 0:
 			code, why = codeUnacceptableCredential, "A credential has a password."
-		case u.full(n.Name):
+		case u.isFull(n.Name):
 			code, why = codeUnacceptableCredential, "There are too many users with credentials."
 		default:
 			u.set(n.Name, m, m.secret(slices.Clone(n.SaltedPassword), slices.Clone(n.Salt), int(n.Iterations)))

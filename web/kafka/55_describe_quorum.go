@@ -19,12 +19,12 @@ func init() { on(55, 0, 2, describeQuorum) }
 const metadataTopic = "__cluster_metadata"
 
 func describeQuorum(c *call, q *kmsg.DescribeQuorumRequest, a *kmsg.DescribeQuorumResponse) {
-	if !c.mayDo(describeOperation) {
+	if !c.mayDoOnCluster(describeOperation) {
 		a.ErrorCode = int16(protocol.ClusterAuthorizationFailed)
 		return
 	}
 	var quorum engine.Quorum
-	c.look(func(e *engine.Engine) { quorum = e.Quorum() })
+	c.withEngine(func(e *engine.Engine) { quorum = e.Quorum() })
 	if quorum.Leader < 0 {
 		a.ErrorCode = int16(protocol.RequestTimedOut) // without an active controller, the request times out
 		return

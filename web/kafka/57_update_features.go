@@ -16,14 +16,14 @@ import (
 func init() { on(57, 0, 2, updateFeatures) }
 
 func updateFeatures(c *call, q *kmsg.UpdateFeaturesRequest, a *kmsg.UpdateFeaturesResponse) {
-	if !c.mayDo(alterOperation) {
+	if !c.mayDoOnCluster(alterOperation) {
 		a.ErrorCode, a.ErrorMessage = int16(protocol.ClusterAuthorizationFailed), &forbidden
 		return
 	}
-	q.FeatureUpdates = once(q.FeatureUpdates, func(u *kmsg.UpdateFeaturesRequestFeatureUpdate) string { return u.Feature })
+	q.FeatureUpdates = dedupe(q.FeatureUpdates, func(u *kmsg.UpdateFeaturesRequestFeatureUpdate) string { return u.Feature })
 	for i := range q.FeatureUpdates {
 		u := &q.FeatureUpdates[i]
-		why := whyNoUpdate(u, c.version == 0 && !u.AllowDowngrade || c.version > 0 && u.UpgradeType <= 1, q.ValidateOnly)
+		why := featureUpdateError(u, c.version == 0 && !u.AllowDowngrade || c.version > 0 && u.UpgradeType <= 1, q.ValidateOnly)
 		if why != "" {
 			whole := "The update failed for all features since the following feature had an error: " + why
 			a.ErrorCode, a.ErrorMessage, a.Results = int16(protocol.InvalidUpdateVersion), &whole, nil
@@ -37,7 +37,7 @@ func updateFeatures(c *call, q *kmsg.UpdateFeaturesRequest, a *kmsg.UpdateFeatur
 
 // featureUpdateError returns the message for a rejected feature update. It returns "" if the feature already has
 // the level, or if a valid change is only being validated.
-func whyNoUpdate(u *kmsg.UpdateFeaturesRequestFeatureUpdate, upgrade, validate bool) string {
+func featureUpdateError(u *kmsg.UpdateFeaturesRequestFeatureUpdate, upgrade, validate bool) string {
 	invalid := fmt.Sprintf("Invalid update version %d for feature %s. ", u.MaxVersionLevel, u.Feature)
 	for _, f := range protocol.Features {
 		switch level := u.MaxVersionLevel; {

@@ -19,7 +19,7 @@ func init() { on(68, 0, 1, consumerGroupHeartbeat) }
 
 func consumerGroupHeartbeat(c *call, q *kmsg.ConsumerGroupHeartbeatRequest, a *kmsg.ConsumerGroupHeartbeatResponse) {
 	if c.version >= 1 && q.MemberID == "" || q.InstanceID != nil && *q.InstanceID == "" {
-		a.ErrorCode, a.ErrorMessage = int16(protocol.InvalidRequest), orNull(whyNoHeartbeat(q))
+		a.ErrorCode, a.ErrorMessage = int16(protocol.InvalidRequest), orNull(invalidHeartbeatMessage(q))
 		return
 	}
 	cmd := &protocol.ConsumerGroupHeartbeat{
@@ -33,7 +33,7 @@ func consumerGroupHeartbeat(c *call, q *kmsg.ConsumerGroupHeartbeatRequest, a *k
 		cmd.Owned = append(cmd.Owned, protocol.OwnedTopic{Topic: topicOf(c.cluster, t.TopicID), Partitions: partitions(t.Partitions)})
 	}
 	r := c.apply(cmd)
-	a.ErrorCode, a.ErrorMessage = int16(r.Code), orNull(c.whyNoMember(q, r.Code))
+	a.ErrorCode, a.ErrorMessage = int16(r.Code), orNull(c.heartbeatErrorMessage(q, r.Code))
 	body, ok := r.Body.(*protocol.ConsumerGroupHeartbeatReply)
 	if !ok || r.Code != protocol.None {
 		return
@@ -51,10 +51,10 @@ func consumerGroupHeartbeat(c *call, q *kmsg.ConsumerGroupHeartbeatRequest, a *k
 
 // heartbeatErrorMessage returns Kafka's message for the error code of a rejected heartbeat, or "" if the code has
 // no message.
-func (c *call) whyNoMember(q *kmsg.ConsumerGroupHeartbeatRequest, code protocol.Code) (why string) {
+func (c *call) heartbeatErrorMessage(q *kmsg.ConsumerGroupHeartbeatRequest, code protocol.Code) (why string) {
 	switch code {
 	case protocol.InvalidRequest:
-		return whyNoHeartbeat(q)
+		return invalidHeartbeatMessage(q)
 	case protocol.UnsupportedAssignor:
 		return "ServerAssignor " + text(q.ServerAssignor) + " is not supported. Supported assignors: " + strings.Join(assign.ServerNames[:], ", ") + "."
 	case protocol.InvalidRegularExpression:
@@ -63,7 +63,7 @@ func (c *call) whyNoMember(q *kmsg.ConsumerGroupHeartbeatRequest, code protocol.
 			return "SubscribedTopicRegex `" + text(q.SubscribedTopicRegex) + "` is not a valid regular expression: " + string(wrong.Code) + "."
 		}
 	case protocol.UnreleasedInstanceID:
-		c.look(func(e *engine.Engine) {
+		c.withEngine(func(e *engine.Engine) {
 			g, _ := e.Group(q.Group)
 			for _, m := range e.Members(g.ID, nil) {
 				if m.Instance == text(q.InstanceID) {
@@ -72,13 +72,13 @@ func (c *call) whyNoMember(q *kmsg.ConsumerGroupHeartbeatRequest, code protocol.
 			}
 		})
 	default:
-		return c.whyNoEpoch("consumer", q.Group, q.MemberID, q.MemberEpoch, code)
+		return c.memberErrorMessage("consumer", q.Group, q.MemberID, q.MemberEpoch, code)
 	}
 	return why
 }
 
 // invalidHeartbeatMessage returns Kafka's message for a ConsumerGroupHeartbeat request with invalid fields.
-func whyNoHeartbeat(q *kmsg.ConsumerGroupHeartbeatRequest) string {
+func invalidHeartbeatMessage(q *kmsg.ConsumerGroupHeartbeatRequest) string {
 	switch {
 	case q.MemberID == "":
 		return "MemberId can't be empty."
@@ -104,17 +104,17 @@ func whyNoHeartbeat(q *kmsg.ConsumerGroupHeartbeatRequest) string {
 
 // memberErrorMessage returns Kafka's message for an unknown group, an unknown member or a fenced member epoch.
 // kind is "consumer" or "share".
-func (c *call) whyNoEpoch(kind, group, member string, epoch int32, code protocol.Code) (why string) {
+func (c *call) memberErrorMessage(kind, group, member string, epoch int32, code protocol.Code) (why string) {
 	switch code {
 	case protocol.GroupIDNotFound:
 		if epoch < 0 {
-			return c.notThere("Group", group, kind)
+			return c.groupNotFoundMessage("Group", group, kind)
 		}
-		return c.notThere(strings.ToUpper(kind[:1])+kind[1:]+" group", group, kind)
+		return c.groupNotFoundMessage(strings.ToUpper(kind[:1])+kind[1:]+" group", group, kind)
 	case protocol.UnknownMemberID:
 		return "Member " + member + " is not a member of group " + group + "."
 	case protocol.FencedMemberEpoch:
-		c.look(func(e *engine.Engine) {
+		c.withEngine(func(e *engine.Engine) {
 			g, _ := e.Group(group)
 			for _, m := range e.Members(g.ID, nil) {
 				if m.Name == member {

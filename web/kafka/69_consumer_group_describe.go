@@ -28,7 +28,7 @@ func consumerGroupDescribe(c *call, q *kmsg.ConsumerGroupDescribeRequest, a *kms
 			out.Members = append(out.Members, c.consumerMember(&g.Members[j]))
 		}
 		if g.Code == protocol.GroupIDNotFound {
-			why := c.notThere("Group", g.Group, "consumer")
+			why := c.groupNotFoundMessage("Group", g.Group, "consumer")
 			out.ErrorMessage = &why
 		}
 		if g.Code == protocol.None {
@@ -45,7 +45,7 @@ func (c *call) consumerMember(m *protocol.ConsumerMemberDescription) kmsg.Consum
 	if m.Classic {
 		out.MemberType = 0
 	}
-	c.look(func(e *engine.Engine) {
+	c.withEngine(func(e *engine.Engine) {
 		out.Assignment, out.TargetAssignment = c.assignment(e, m.Assignment), c.assignment(e, m.Target)
 	})
 	return out

@@ -16,7 +16,7 @@ import (
 func init() { on(74, 0, 1, listConfigResources) }
 
 func listConfigResources(c *call, q *kmsg.ListConfigResourcesRequest, a *kmsg.ListConfigResourcesResponse) {
-	if !c.mayDo(configsOperation) {
+	if !c.mayDoOnCluster(configsOperation) {
 		a.ErrorCode = int16(protocol.ClusterAuthorizationFailed)
 		return
 	}
@@ -38,7 +38,7 @@ func listConfigResources(c *call, q *kmsg.ListConfigResourcesRequest, a *kmsg.Li
 			a.ConfigResources = append(a.ConfigResources, kmsg.ListConfigResourcesResponseConfigResource{Name: name, Type: int8(kind)})
 		}
 	}
-	c.look(func(e *engine.Engine) {
+	c.withEngine(func(e *engine.Engine) {
 		list(kmsg.ConfigResourceTypeGroupConfig, e.GroupsWithSettings())
 		var brokers, topics []string
 		for _, b := range e.Brokers(nil) {

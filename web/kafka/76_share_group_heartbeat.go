@@ -15,9 +15,9 @@ func shareGroupHeartbeat(c *call, q *kmsg.ShareGroupHeartbeatRequest, a *kmsg.Sh
 		ClientID: c.clientID, Host: c.from, Topics: q.SubscribedTopicNames})
 	a.ErrorCode, a.ErrorMessage = int16(r.Code), orNull(r.Reason)
 	if r.Code == protocol.InvalidRequest {
-		a.ErrorMessage = orNull(whyNoSharer(q))
+		a.ErrorMessage = orNull(invalidShareHeartbeatMessage(q))
 	} else if r.Code != protocol.None && r.Reason == "" {
-		a.ErrorMessage = orNull(c.whyNoEpoch("share", q.GroupID, q.MemberID, q.MemberEpoch, r.Code))
+		a.ErrorMessage = orNull(c.memberErrorMessage("share", q.GroupID, q.MemberID, q.MemberEpoch, r.Code))
 	}
 	body, ok := r.Body.(*protocol.ConsumerGroupHeartbeatReply)
 	if !ok || r.Code != protocol.None {
@@ -35,7 +35,7 @@ func shareGroupHeartbeat(c *call, q *kmsg.ShareGroupHeartbeatRequest, a *kmsg.Sh
 }
 
 // invalidShareHeartbeatMessage returns Kafka's message for a ShareGroupHeartbeat request with invalid fields.
-func whyNoSharer(q *kmsg.ShareGroupHeartbeatRequest) string {
+func invalidShareHeartbeatMessage(q *kmsg.ShareGroupHeartbeatRequest) string {
 	switch {
 	case q.MemberID == "":
 		return ""

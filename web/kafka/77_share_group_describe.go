@@ -27,11 +27,11 @@ func shareGroupDescribe(c *call, q *kmsg.ShareGroupDescribeRequest, a *kmsg.Shar
 			m := &g.Members[j]
 			member := kmsg.ShareGroupDescribeResponseGroupMember{MemberID: m.Member, RackID: orNull(m.Rack), MemberEpoch: m.Epoch,
 				ClientID: m.ClientID, ClientHost: m.Host, SubscribedTopicNames: m.Topics}
-			c.look(func(e *engine.Engine) { member.Assignment = c.shareAssignment(e, m.Assignment) })
+			c.withEngine(func(e *engine.Engine) { member.Assignment = c.shareAssignment(e, m.Assignment) })
 			out.Members = append(out.Members, member)
 		}
 		if g.Code == protocol.GroupIDNotFound {
-			why := c.notThere("Group", g.Group, "share")
+			why := c.groupNotFoundMessage("Group", g.Group, "share")
 			out.ErrorMessage = &why
 		}
 		if g.Code == protocol.None {

@@ -10,7 +10,7 @@ import (
 func init() { on(90, 0, 1, describeShareGroupOffsets) }
 
 func describeShareGroupOffsets(c *call, q *kmsg.DescribeShareGroupOffsetsRequest, a *kmsg.DescribeShareGroupOffsetsResponse) {
-	groups := once(q.Groups, func(g *kmsg.DescribeShareGroupOffsetsRequestGroup) string { return g.GroupID })
+	groups := dedupe(q.Groups, func(g *kmsg.DescribeShareGroupOffsetsRequestGroup) string { return g.GroupID })
 	for i := range groups {
 		wanted := &groups[i]
 		r := c.apply(&protocol.DescribeShareOffsets{Group: wanted.GroupID})

@@ -12,9 +12,9 @@ func init() { on(91, 0, 0, alterShareGroupOffsets) }
 
 func alterShareGroupOffsets(c *call, q *kmsg.AlterShareGroupOffsetsRequest, a *kmsg.AlterShareGroupOffsetsResponse) {
 	cmd := &protocol.AlterShareOffsets{Group: q.GroupID}
-	q.Topics = once(q.Topics, func(t *kmsg.AlterShareGroupOffsetsRequestTopic) string { return t.Topic })
+	q.Topics = dedupe(q.Topics, func(t *kmsg.AlterShareGroupOffsetsRequestTopic) string { return t.Topic })
 	for i := range q.Topics {
-		q.Topics[i].Partitions = once(q.Topics[i].Partitions, func(p *kmsg.AlterShareGroupOffsetsRequestTopicPartition) int32 { return p.Partition })
+		q.Topics[i].Partitions = dedupe(q.Topics[i].Partitions, func(p *kmsg.AlterShareGroupOffsetsRequestTopicPartition) int32 { return p.Partition })
 		for _, p := range q.Topics[i].Partitions {
 			cmd.Offsets = append(cmd.Offsets, protocol.CommitOffset{Topic: q.Topics[i].Topic, Partition: protocol.Partition(p.Partition), Offset: protocol.Offset(p.StartOffset)})
 		}
@@ -43,7 +43,7 @@ func alterShareGroupOffsets(c *call, q *kmsg.AlterShareGroupOffsetsRequest, a *k
 var notHosted = "This server does not host this topic-partition."
 
 func (c *call) topicUUIDNamed(name string) (id [16]byte) {
-	c.look(func(e *engine.Engine) {
+	c.withEngine(func(e *engine.Engine) {
 		if view, ok := e.Topic(name); ok {
 			id = topicUUID(c.cluster, view.ID)
 		}
@@ -62,7 +62,7 @@ func (c *call) shareGroupError(group string, code protocol.Code) *string {
 		why = "The group is not empty."
 	case protocol.GroupIDNotFound:
 		why = "Group " + group + " not found."
-		c.look(func(e *engine.Engine) {
+		c.withEngine(func(e *engine.Engine) {
 			if _, there := e.Group(group); there {
 				why = "Group " + group + " is not a share group."
 			}

@@ -11,7 +11,7 @@ func init() { on(92, 0, 0, deleteShareGroupOffsets) }
 
 func deleteShareGroupOffsets(c *call, q *kmsg.DeleteShareGroupOffsetsRequest, a *kmsg.DeleteShareGroupOffsetsResponse) {
 	cmd := &protocol.DeleteShareOffsets{Group: q.GroupID}
-	q.Topics = once(q.Topics, func(t *kmsg.DeleteShareGroupOffsetsRequestTopic) string { return t.Topic })
+	q.Topics = dedupe(q.Topics, func(t *kmsg.DeleteShareGroupOffsetsRequestTopic) string { return t.Topic })
 	for i := range q.Topics {
 		cmd.Topics = append(cmd.Topics, q.Topics[i].Topic)
 	}

@@ -18,7 +18,7 @@ import (
 )
 
 // startWithACLs starts a server that enforces ACLs. The user "main" is a super user.
-func guarded(t *testing.T) *place {
+func startWithACLs(t *testing.T) *testServer {
 	return startWith(t, 1, Config{Users: map[string]string{"main": "m", "main/ann": "a", "main/bob": "b"}},
 		protocol.ConfigEntry{Name: "authorizer.class.name", Value: "StandardAuthorizer"},
 		protocol.ConfigEntry{Name: "super.users", Value: "User:main"})
@@ -26,16 +26,16 @@ func guarded(t *testing.T) *place {
 
 // clientAs returns a client that logs in as user. It refreshes its metadata often, so refused requests fail
 // quickly.
-func (p *place) as(user string, options ...kgo.Opt) *kgo.Client {
+func (p *testServer) clientAs(user string, options ...kgo.Opt) *kgo.Client {
 	p.t.Helper()
 	name := user[strings.LastIndexByte(user, '/')+1:]
 	return p.franz(append(options, kgo.SASL(plain.Auth{User: user, Pass: name[:1]}.AsMechanism()), kgo.MetadataMinAge(50*time.Millisecond))...)
 }
 
 // createACL creates an ACL as the super user "main".
-func (p *place) allow(b *kadm.ACLBuilder) {
+func (p *testServer) createACL(b *kadm.ACLBuilder) {
 	p.t.Helper()
-	made, err := kadm.NewClient(p.as("main")).CreateACLs(within(p.t), b)
+	made, err := kadm.NewClient(p.clientAs("main")).CreateACLs(within(p.t), b)
 	if err != nil || len(made) == 0 || made[0].Err != nil {
 		p.t.Fatal(err, made)
 	}
@@ -44,15 +44,15 @@ func (p *place) allow(b *kadm.ACLBuilder) {
 // TestAccessRules checks that a user without an ACL is allowed nothing. ACLs then allow it to write, read, join a
 // group and use a transactional id. A deny ACL overrides all allow ACLs.
 func TestAccessRules(t *testing.T) {
-	p := guarded(t)
+	p := startWithACLs(t)
 	ctx := within(t)
 	p.topic("ledger partitions=1")
 	ann := func(options ...kgo.Opt) *kgo.Client {
-		return p.as("main/ann", append(options, kgo.DefaultProduceTopic("ledger"), kgo.RecordRetries(3), kgo.UnknownTopicRetries(1), kgo.KeepRetryableFetchErrors())...)
+		return p.clientAs("main/ann", append(options, kgo.DefaultProduceTopic("ledger"), kgo.RecordRetries(3), kgo.UnknownTopicRetries(1), kgo.KeepRetryableFetchErrors())...)
 	}
 	send := func() error { return ann(withoutID()...).ProduceSync(ctx, kgo.StringRecord("x")).FirstErr() }
 	read := func(options ...kgo.Opt) error {
-		c := p.as("main/bob", append(options, kgo.ConsumeTopics("ledger"), kgo.ConsumeResetOffset(kgo.NewOffset().AtStart()))...)
+		c := p.clientAs("main/bob", append(options, kgo.ConsumeTopics("ledger"), kgo.ConsumeResetOffset(kgo.NewOffset().AtStart()))...)
 		defer c.CloseAllowingRebalance()
 		f := c.PollFetches(ctx)
 		return f.Err()
@@ -68,13 +68,13 @@ func TestAccessRules(t *testing.T) {
 	}
 
 	expect("writing without a rule", send(), kerr.TopicAuthorizationFailed)
-	p.allow(topic("main/ann").Operations(kadm.OpWrite))
+	p.createACL(topic("main/ann").Operations(kadm.OpWrite))
 	expect("writing", send(), nil)
 	expect("reading without a rule", read(), kerr.TopicAuthorizationFailed)
-	p.allow(kadm.NewACLs().Topics("led").Allow("User:main/bob").AllowHosts().ResourcePatternType(kadm.ACLPatternPrefixed).Operations(kadm.OpRead))
+	p.createACL(kadm.NewACLs().Topics("led").Allow("User:main/bob").AllowHosts().ResourcePatternType(kadm.ACLPatternPrefixed).Operations(kadm.OpRead))
 	expect("reading", read(), nil)
 	expect("in a group without a rule", read(kgo.ConsumerGroup("team")), kerr.GroupAuthorizationFailed)
-	p.allow(kadm.NewACLs().Groups("team").Allow("User:main/bob").AllowHosts().ResourcePatternType(kadm.ACLPatternLiteral).Operations(kadm.OpRead))
+	p.createACL(kadm.NewACLs().Groups("team").Allow("User:main/bob").AllowHosts().ResourcePatternType(kadm.ACLPatternLiteral).Operations(kadm.OpRead))
 	expect("in a group", read(kgo.ConsumerGroup("team")), nil)
 
 	txn := func() error {
@@ -88,7 +88,7 @@ func TestAccessRules(t *testing.T) {
 		return c.EndTransaction(ctx, kgo.TryCommit)
 	}
 	expect("a transaction without a rule", txn(), kerr.TransactionalIDAuthorizationFailed)
-	p.allow(kadm.NewACLs().TransactionalIDs("till").Allow("User:main/ann").AllowHosts().ResourcePatternType(kadm.ACLPatternLiteral).Operations(kadm.OpWrite))
+	p.createACL(kadm.NewACLs().TransactionalIDs("till").Allow("User:main/ann").AllowHosts().ResourcePatternType(kadm.ACLPatternLiteral).Operations(kadm.OpWrite))
 	expect("a transaction", txn(), nil)
 
 	admin := kadm.NewClient(ann())
@@ -106,9 +106,9 @@ func TestAccessRules(t *testing.T) {
 		}
 	}
 
-	p.allow(kadm.NewACLs().Topics("*").Deny("User:main/ann").DenyHosts().ResourcePatternType(kadm.ACLPatternLiteral).Operations(kadm.OpWrite))
+	p.createACL(kadm.NewACLs().Topics("*").Deny("User:main/ann").DenyHosts().ResourcePatternType(kadm.ACLPatternLiteral).Operations(kadm.OpWrite))
 	expect("writing against a rule that denies", send(), kerr.TopicAuthorizationFailed)
-	gone, err := kadm.NewClient(p.as("main")).DeleteACLs(ctx, kadm.NewACLs().AnyResource().Deny().DenyHosts().Operations().ResourcePatternType(kadm.ACLPatternAny))
+	gone, err := kadm.NewClient(p.clientAs("main")).DeleteACLs(ctx, kadm.NewACLs().AnyResource().Deny().DenyHosts().Operations().ResourcePatternType(kadm.ACLPatternAny))
 	if err != nil || len(gone) == 0 || len(gone[0].Deleted) != 1 {
 		t.Errorf("deleting the deny ACL: got %v, %+v, want one deleted ACL", err, gone)
 	}
@@ -124,12 +124,12 @@ func TestNoRules(t *testing.T) {
 		protocol.ConfigEntry{Name: "allow.everyone.if.no.acl.found", Value: "true"})
 	p.topic("open partitions=1")
 	send := func(user string) error {
-		return p.as(user, kgo.DefaultProduceTopic("open"), kgo.UnknownTopicRetries(1), kgo.RecordRetries(2)).ProduceSync(within(t), kgo.StringRecord("x")).FirstErr()
+		return p.clientAs(user, kgo.DefaultProduceTopic("open"), kgo.UnknownTopicRetries(1), kgo.RecordRetries(2)).ProduceSync(within(t), kgo.StringRecord("x")).FirstErr()
 	}
 	if err := send("main/ann"); err != nil {
 		t.Error(err)
 	}
-	p.allow(kadm.NewACLs().Topics("open").Allow("User:main").AllowHosts().ResourcePatternType(kadm.ACLPatternLiteral).Operations(kadm.OpWrite))
+	p.createACL(kadm.NewACLs().Topics("open").Allow("User:main").AllowHosts().ResourcePatternType(kadm.ACLPatternLiteral).Operations(kadm.OpWrite))
 	if err := send("main/ann"); !errors.Is(err, kerr.TopicAuthorizationFailed) {
 		t.Errorf("ann writes to a topic that has an ACL only for another user: got %v, want TOPIC_AUTHORIZATION_FAILED", err)
 	}

@@ -20,8 +20,8 @@ const (
 var forbidden = "Cluster authorization failed."
 
 // mayDoOnCluster reports whether the client is allowed to perform an ACL operation on the cluster resource.
-func (c *call) mayDo(operation int) (may bool) {
-	c.look(func(e *engine.Engine) { may = e.Operations(c.session, "Cluster", "")&(1<<operation) != 0 })
+func (c *call) mayDoOnCluster(operation int) (may bool) {
+	c.withEngine(func(e *engine.Engine) { may = e.Operations(c.session, "Cluster", "")&(1<<operation) != 0 })
 	return may
 }
 
@@ -36,7 +36,7 @@ var (
 
 // aclWord returns the engine's name for the ACL number n, or false if n is invalid. "Any" is valid only in a
 // filter.
-func word(words []string, n int8, filter bool) (string, bool) {
+func aclWord(words []string, n int8, filter bool) (string, bool) {
 	if n < 1 || int(n) >= len(words) || n == 1 && !filter {
 		return "", false
 	}
@@ -47,12 +47,12 @@ func word(words []string, n int8, filter bool) (string, bool) {
 }
 
 // aclNumber returns the protocol's number for an ACL name, or 0 if the name is unknown.
-func number(words []string, word string) int8 {
+func aclNumber(words []string, word string) int8 {
 	return int8(max(0, slices.Index(words, word)))
 }
 
 // aclNumbers holds the enum fields of an ACL as the protocol encodes them.
-type numbersOfACL struct {
+type aclNumbers struct {
 	resource   kmsg.ACLResourceType
 	pattern    kmsg.ACLResourcePatternType
 	operation  kmsg.ACLOperation
@@ -61,23 +61,23 @@ type numbersOfACL struct {
 
 // toACL converts an ACL or an ACL filter from a request to the engine's type. It returns false if a number is
 // invalid. In version 0 all patterns are literal.
-func (c *call) rule(n numbersOfACL, name, principal, host string, filter bool) (protocol.ACL, bool) {
+func (c *call) toACL(n aclNumbers, name, principal, host string, filter bool) (protocol.ACL, bool) {
 	if c.version < 1 {
 		n.pattern = kmsg.ACLResourcePatternTypeLiteral
 	}
-	resource, ok1 := word(aclResources, int8(n.resource), filter)
-	pattern, ok2 := word(aclPatterns, int8(n.pattern), filter)
-	operation, ok3 := word(aclOperations, int8(n.operation), filter)
-	permission, ok4 := word(aclPermissions, int8(n.permission), filter)
+	resource, ok1 := aclWord(aclResources, int8(n.resource), filter)
+	pattern, ok2 := aclWord(aclPatterns, int8(n.pattern), filter)
+	operation, ok3 := aclWord(aclOperations, int8(n.operation), filter)
+	permission, ok4 := aclWord(aclPermissions, int8(n.permission), filter)
 	return protocol.ACL{Resource: resource, Name: name, Pattern: pattern, Principal: principal, Host: host, Operation: operation, Permission: permission},
 		ok1 && ok2 && ok3 && ok4
 }
 
-func numbersOf(a *protocol.ACL) numbersOfACL {
-	return numbersOfACL{
-		resource:   kmsg.ACLResourceType(number(aclResources, a.Resource)),
-		pattern:    kmsg.ACLResourcePatternType(number(aclPatterns, a.Pattern)),
-		operation:  kmsg.ACLOperation(number(aclOperations, a.Operation)),
-		permission: kmsg.ACLPermissionType(number(aclPermissions, a.Permission)),
+func numbersOf(a *protocol.ACL) aclNumbers {
+	return aclNumbers{
+		resource:   kmsg.ACLResourceType(aclNumber(aclResources, a.Resource)),
+		pattern:    kmsg.ACLResourcePatternType(aclNumber(aclPatterns, a.Pattern)),
+		operation:  kmsg.ACLOperation(aclNumber(aclOperations, a.Operation)),
+		permission: kmsg.ACLPermissionType(aclNumber(aclPermissions, a.Permission)),
 	}
 }

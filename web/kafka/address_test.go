@@ -14,7 +14,7 @@ import (
 
 // startForwarder starts a TCP forwarder, like the port mapping of a container, and returns its address. It
 // forwards connections to the address to(), which clients do not know.
-func forwarded(t *testing.T, to func() string) (addr string) {
+func startForwarder(t *testing.T, to func() string) (addr string) {
 	l, err := net.Listen("tcp", "127.0.0.1:0")
 	if err != nil {
 		t.Fatal(err)
@@ -44,10 +44,10 @@ func forwarded(t *testing.T, to func() string) (addr string) {
 // TestAdvertised checks that clients behind a TCP forwarder get the advertised broker addresses, and can produce
 // and consume through them.
 func TestAdvertised(t *testing.T) {
-	var p atomic.Pointer[place]
+	var p atomic.Pointer[testServer]
 	var outside []string
 	for i := range 2 {
-		outside = append(outside, forwarded(t, func() string { return p.Load().listeners[i].Addr().String() }))
+		outside = append(outside, startForwarder(t, func() string { return p.Load().listeners[i].Addr().String() }))
 	}
 	p.Store(startWith(t, 2, Config{Advertised: outside}))
 	ctx := within(t)
@@ -73,7 +73,7 @@ func TestAdvertised(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
-	take(t, c, 2)
+	pollRecords(t, c, 2)
 }
 
 // TestEndpoints checks that a single advertised address belongs to the first broker, and that the other brokers

@@ -15,15 +15,15 @@ import (
 // This file is not built with the race detector, because sync.Pool then drops items at random.
 
 // serialTB hides the *testing.T from start, so that start does not make the test parallel.
-type alone struct{ testing.TB }
+type serialTB struct{ testing.TB }
 
 // epochAt is the byte offset of the session epoch in a version 11 Fetch request with a client id of three letters.
 const epochAt = 4 + 8 + 5 + 21
 
 // smallRequests returns two functions that each send a common request and read its response. produce writes one
 // record, and fetch reads one record in a fetch session.
-func small(t testing.TB) (p *place, produce, fetch func()) {
-	p = start(alone{t})
+func smallRequests(t testing.TB) (p *testServer, produce, fetch func()) {
+	p = start(serialTB{t})
 	c := p.dial()
 	response := make([]byte, 64<<10)
 	exchange := func(request []byte) []byte {
@@ -68,7 +68,7 @@ func small(t testing.TB) (p *place, produce, fetch func()) {
 // TestSmallRequestsAllocateNothing checks that the server answers small Produce and Fetch requests from reused
 // memory. The log's growth costs less than one allocation per request, which AllocsPerRun rounds down to 0.
 func TestSmallRequestsAllocateNothing(t *testing.T) {
-	_, produce, fetch := small(t)
+	_, produce, fetch := smallRequests(t)
 	if n := testing.AllocsPerRun(2000, produce); n > 0 {
 		t.Errorf("a Produce makes %v allocations, want 0; find them with go test -bench ProduceRequest -memprofile mem.out ./web/kafka", n)
 	}
@@ -78,7 +78,7 @@ func TestSmallRequestsAllocateNothing(t *testing.T) {
 }
 
 func BenchmarkProduceRequest(b *testing.B) {
-	_, produce, _ := small(b)
+	_, produce, _ := smallRequests(b)
 	b.ReportAllocs()
 	for b.Loop() {
 		produce()
@@ -86,7 +86,7 @@ func BenchmarkProduceRequest(b *testing.B) {
 }
 
 func BenchmarkFetchRequest(b *testing.B) {
-	_, _, fetch := small(b)
+	_, _, fetch := smallRequests(b)
 	b.ReportAllocs()
 	for b.Loop() {
 		fetch()

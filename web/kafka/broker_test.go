@@ -54,14 +54,14 @@ func TestFailover(t *testing.T) {
 		}
 	}
 	send(30)
-	got := take(t, consumer, 30)
+	got := pollRecords(t, consumer, 30)
 	p.script("broker crash 102")
 	send(30)
-	got = append(got, take(t, consumer, 30)...)
+	got = append(got, pollRecords(t, consumer, 30)...)
 	p.script("broker start 102")
 	p.script("broker crash 101")
 	send(30)
-	got = append(got, take(t, consumer, 30)...)
+	got = append(got, pollRecords(t, consumer, 30)...)
 	var values [3][]int
 	for _, r := range got {
 		var v int

@@ -29,11 +29,11 @@ var tooMuch = "The answer would be too large: ask about fewer things at once."
 
 // isBudgeted reports whether the response counts against the memory budget. This is true for all APIs except
 // Produce (0) and Fetch (1).
-func (c *call) budgeted() bool { return c.request.key > 1 }
+func (c *call) isBudgeted() bool { return c.request.key > 1 }
 
 // decodeWithinBudget decodes the request body unless it is already decoded. It rejects a request that needs too
 // much memory. A large request first waits until the server has memory for responses.
-func (c *call) open() error {
+func (c *call) decodeWithinBudget() error {
 	q := c.request
 	if q.rest == nil {
 		return nil
@@ -42,23 +42,23 @@ func (c *call) open() error {
 		return errParts
 	}
 	if q.weight > smallMost && c.server.rooms.Answers().Full() {
-		if c.roomForAnswer(); c.gone {
+		if c.waitForAnswerMemory(); c.gone {
 			return errGone
 		}
 	}
 	c.weight = q.weight
-	c.hold()
-	return q.open()
+	c.updateAnswerMemory()
+	return q.decodeBody()
 }
 
 // updateAnswerMemory reports to the server's budget how much memory this connection's responses use now.
-func (c *conn) hold() { c.answers.Hold(c.call.weight + len(c.out.bytes)) }
+func (c *conn) updateAnswerMemory() { c.answers.SetSize(c.call.weight + len(c.out.bytes)) }
 
 // waitForAnswerMemory flushes pending responses and waits until the server has memory for another large response.
-func (c *call) roomForAnswer() {
+func (c *call) waitForAnswerMemory() {
 	if c.flush() == nil {
-		c.letRead()
-		c.hold()
+		c.handOverReading()
+		c.updateAnswerMemory()
 		c.gone = !c.server.rooms.Answers().Wait(c.conn.gone)
 		return
 	}
@@ -68,8 +68,8 @@ func (c *call) roomForAnswer() {
 // countReplies adds the size of the engine's replies to the call's memory use, and replaces replies over the limit
 // with an error. ShareFetch replies are exempt, because records have their own limit. Small replies are exempt
 // too, so the client always gets the result of a change.
-func (c *call) count() {
-	if !c.budgeted() {
+func (c *call) countReplies() {
+	if !c.isBudgeted() {
 		return
 	}
 	for i := range c.replies {
@@ -80,24 +80,24 @@ func (c *call) count() {
 		size := copiesOfReply * int(protocol.SizeOfBody(r.Body))
 		if _, records := r.Body.(*protocol.ShareFetchReply); !records && size > answerEach && c.weight+size > answerMost {
 			if !c.full {
-				c.server.rooms.Refused("large answers")
+				c.server.rooms.CountRefusal("large answers")
 			}
 			c.full = true
-			c.refuse(r)
+			c.refuseAsTooLarge(r)
 			continue
 		}
 		c.weight += size
 	}
-	c.hold()
+	c.updateAnswerMemory()
 }
 
 // refuseAsTooLarge overwrites r with a POLICY_VIOLATION error that says the response would be too large.
-func (c *call) refuse(r *protocol.Reply) {
+func (c *call) refuseAsTooLarge(r *protocol.Reply) {
 	*r = protocol.Reply{Token: max(1, r.Token), Code: protocol.PolicyViolation, Reason: tooMuch, Offset: -1, At: -1}
 }
 
 // dedupe removes, in place, each element whose key has appeared earlier in the list.
-func once[T any, K comparable](list []T, key func(v *T) K) []T {
+func dedupe[T any, K comparable](list []T, key func(v *T) K) []T {
 	if len(list) < 2 {
 		return list
 	}
@@ -114,7 +114,7 @@ func once[T any, K comparable](list []T, key func(v *T) K) []T {
 }
 
 // countByKey counts how often each key appears in a list. APIs that reject duplicates use it.
-func times[T any, K comparable](list []T, key func(v *T) K) map[K]int {
+func countByKey[T any, K comparable](list []T, key func(v *T) K) map[K]int {
 	n := make(map[K]int, len(list))
 	for i := range list {
 		n[key(&list[i])]++

@@ -17,12 +17,12 @@ import (
 
 // fillWithName sets every string field of a request to name and every int8 field to kind. Each top-level list gets
 // as many equal elements as the parameter again says.
-func asks(v reflect.Value, name string, kind int8, again int) {
+func fillWithName(v reflect.Value, name string, kind int8, again int) {
 	switch v.Kind() {
 	case reflect.Struct:
 		for i := range v.NumField() {
 			if field := v.Type().Field(i).Name; field != "Version" && field != "UnknownTags" {
-				asks(v.Field(i), name, kind, again)
+				fillWithName(v.Field(i), name, kind, again)
 			}
 		}
 	case reflect.String:
@@ -32,7 +32,7 @@ func asks(v reflect.Value, name string, kind int8, again int) {
 	case reflect.Pointer:
 		if v.Type().Elem().Kind() == reflect.String {
 			v.Set(reflect.New(v.Type().Elem()))
-			asks(v.Elem(), name, kind, 0)
+			fillWithName(v.Elem(), name, kind, 0)
 		}
 	case reflect.Slice:
 		if of := v.Type().Elem().Kind(); of == reflect.Uint8 || of == reflect.String && again == 0 {
@@ -40,7 +40,7 @@ func asks(v reflect.Value, name string, kind int8, again int) {
 		}
 		v.Set(reflect.MakeSlice(v.Type(), max(again, 1), max(again, 1)))
 		for i := range v.Len() {
-			asks(v.Index(i), name, kind, 0)
+			fillWithName(v.Index(i), name, kind, 0)
 		}
 	}
 }
@@ -70,7 +70,7 @@ func TestDoublesCostNothing(t *testing.T) {
 					r, _ := pipe(t, s)
 					defer r.Close()
 					q := kmsg.RequestForKey(api.key)
-					asks(reflect.ValueOf(q).Elem(), thing.name, int8(thing.kind), again)
+					fillWithName(reflect.ValueOf(q).Elem(), thing.name, int8(thing.kind), again)
 					q.SetVersion(version)
 					// The extra ApiVersions request guarantees a response, because some requests have none.
 					go r.Write(slices.Concat(bytesOf(q, 1), bytesOf(kmsg.NewPtrApiVersionsRequest(), 2)))
@@ -121,7 +121,7 @@ func TestLargeAnswers(t *testing.T) {
 		b := bytesOf(q, 1)
 		runtime.ReadMemStats(&before)
 		go r.Write(b)
-		until(t, name+" about a million things", ended)
+		waitForEnd(t, name+" about a million things", ended)
 		runtime.ReadMemStats(&after)
 		if took := after.TotalAlloc - before.TotalAlloc; took > 16<<20 {
 			t.Errorf("%s request allocated %d bytes before it was rejected, want at most 16 MiB", name, took)
@@ -161,7 +161,7 @@ func TestAnswersCountTogether(t *testing.T) {
 	if a := roundTrip(good, all, kmsg.NewPtrMetadataResponse()); len(a.Topics) == 0 {
 		t.Errorf("%+v", a)
 	}
-	until(t, "one who does not read", firstOf(ends[:2]))
+	waitForEnd(t, "one who does not read", firstOf(ends[:2]))
 }
 
 // TestEvilPatterns checks that ListTransactions rejects transactional id patterns that are too expensive or

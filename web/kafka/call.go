@@ -36,12 +36,12 @@ func (c *call) applyAll(n int, command func(d host.Desk, i int) protocol.Command
 	delayed := false
 	for c.busy = true; c.busy && !c.gone && !c.full; {
 		err := c.host.At(c.session, func(d host.Desk) {
-			if c.busy = c.budgeted() && c.server.rooms.Answers().Full(); !c.busy {
+			if c.busy = c.isBudgeted() && c.server.rooms.Answers().Full(); !c.busy {
 				delayed = c.submit(d, n, command)
 			}
 		})
 		if c.gone = err != nil; c.busy && !c.gone {
-			c.roomForAnswer()
+			c.waitForAnswerMemory()
 		}
 	}
 	if delayed {
@@ -53,7 +53,7 @@ func (c *call) applyAll(n int, command func(d host.Desk, i int) protocol.Command
 	if c.full {
 		c.replies = resize(c.replies, n)
 		for i := range c.replies {
-			c.refuse(&c.replies[i])
+			c.refuseAsTooLarge(&c.replies[i])
 		}
 		return c.replies
 	}
@@ -62,7 +62,7 @@ func (c *call) applyAll(n int, command func(d host.Desk, i int) protocol.Command
 			c.gone = true // the broker is down, so its connections close
 		}
 	}
-	c.count()
+	c.countReplies()
 	return c.replies
 }
 
@@ -95,7 +95,7 @@ func (c *call) wait() {
 		c.gone = true
 		return
 	}
-	c.letRead()
+	c.handOverReading()
 	select {
 	case <-c.signal:
 	case <-c.conn.gone:
@@ -105,14 +105,14 @@ func (c *call) wait() {
 
 // applyOrValidate runs a command. With validateOnly, it runs the command on a copy of the cluster that exists
 // until the call ends. A copy can be as large as the room, so the server allows only one copy at a time.
-func (c *call) try(cmd protocol.Command, validateOnly bool) (r protocol.Reply) {
+func (c *call) applyOrValidate(cmd protocol.Command, validateOnly bool) (r protocol.Reply) {
 	if !validateOnly {
 		return c.apply(cmd)
 	}
 	if c.trial == nil && !c.beginTrial() {
 		return r
 	}
-	c.look(func(e *engine.Engine) {
+	c.withEngine(func(e *engine.Engine) {
 		c.trial.ApplyTo(e.Now(), c.broker, 1, 1, cmd)
 		if replies := c.trial.Ready().Replies; len(replies) > 0 {
 			r = replies[len(replies)-1]
@@ -123,7 +123,7 @@ func (c *call) try(cmd protocol.Command, validateOnly bool) (r protocol.Reply) {
 }
 
 func (c *call) beginTrial() bool {
-	c.letRead()
+	c.handOverReading()
 	select {
 	case c.server.trying <- struct{}{}:
 	case <-c.conn.gone:
@@ -131,7 +131,7 @@ func (c *call) beginTrial() bool {
 		return false
 	}
 	c.trial = engine.New(engine.Config{})
-	c.look(func(e *engine.Engine) { c.trial.Restore(e.Snapshot()) })
+	c.withEngine(func(e *engine.Engine) { c.trial.Restore(e.Snapshot()) })
 	return true
 }
 
@@ -143,7 +143,7 @@ func (c *call) endTrial() {
 }
 
 // withEngine calls at with the room locked, so that at sees a consistent state of the cluster.
-func (c *call) look(at func(e *engine.Engine)) {
+func (c *call) withEngine(at func(e *engine.Engine)) {
 	if !c.gone && c.host.At(c.session, func(d host.Desk) { at(d.Engine()) }) != nil {
 		c.gone = true
 	}

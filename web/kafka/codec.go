@@ -49,11 +49,11 @@ func decompress(dst []byte, codec batch.Codec, data []byte) ([]byte, error) {
 		if err != nil {
 			return nil, err
 		}
-		return drain(dst, r)
+		return appendLimited(dst, r)
 	case batch.Snappy:
-		return unsnap(dst, data)
+		return decodeSnappy(dst, data)
 	case batch.LZ4:
-		return drain(dst, lz4.NewReader(bytes.NewReader(data)))
+		return appendLimited(dst, lz4.NewReader(bytes.NewReader(data)))
 	case batch.Zstd:
 		var header zstd.Header
 		if err := header.Decode(data); err != nil {
@@ -67,7 +67,7 @@ func decompress(dst []byte, codec batch.Codec, data []byte) ([]byte, error) {
 	return nil, batch.ErrCodec
 }
 
-func drain(dst []byte, r io.Reader) ([]byte, error) {
+func appendLimited(dst []byte, r io.Reader) ([]byte, error) {
 	start := len(dst)
 	b := bytes.NewBuffer(dst)
 	_, err := io.Copy(b, io.LimitReader(r, openedMost+1))
@@ -78,9 +78,9 @@ func drain(dst []byte, r io.Reader) ([]byte, error) {
 }
 
 // decodeSnappy decompresses data and appends the result to dst. It accepts raw snappy and Java's xerial framing.
-func unsnap(dst, data []byte) ([]byte, error) {
+func decodeSnappy(dst, data []byte) ([]byte, error) {
 	if len(data) < len(xerial) || !bytes.Equal(data[:xerialMagic], xerial[:xerialMagic]) {
-		return unsnapBlock(dst, data)
+		return decodeSnappyBlock(dst, data)
 	}
 	var err error
 	for data = data[len(xerial):]; len(data) > 0 && err == nil; {
@@ -95,7 +95,7 @@ func unsnap(dst, data []byte) ([]byte, error) {
 		if len(dst) > openedMost {
 			break
 		}
-		dst, err = unsnapBlock(dst, data[:size])
+		dst, err = decodeSnappyBlock(dst, data[:size])
 		data = data[size:]
 	}
 	if len(dst) > openedMost {
@@ -104,7 +104,7 @@ func unsnap(dst, data []byte) ([]byte, error) {
 	return dst, err
 }
 
-func unsnapBlock(dst, block []byte) ([]byte, error) {
+func decodeSnappyBlock(dst, block []byte) ([]byte, error) {
 	size, err := snappy.DecodedLen(block)
 	if err != nil {
 		return nil, err

@@ -76,7 +76,7 @@ func (c *call) alter(kind kmsg.ConfigResourceType, name string, entries []protoc
 	default:
 		return protocol.InvalidRequest, fmt.Sprint("Unknown resource type ", int8(kind))
 	}
-	r := c.try(cmd, validateOnly)
+	r := c.applyOrValidate(cmd, validateOnly)
 	if r.Reason == "" {
 		r.Reason = c.whyNoChange(kind, name, r.Code)
 	}
@@ -89,7 +89,7 @@ func (c *call) whyNoChange(kind kmsg.ConfigResourceType, name string, code proto
 	case code == protocol.UnknownTopicOrPartition:
 		return "The topic '" + name + "' does not exist."
 	case code == protocol.InvalidTopic:
-		return engine.WrongTopicName(name)
+		return engine.TopicNameError(name)
 	case code == protocol.InvalidRequest && kind == kmsg.ConfigResourceTypeBroker:
 		return fmt.Sprintf("Unexpected broker id, expected %d, but received %s", c.broker, name)
 	}
@@ -99,12 +99,12 @@ func (c *call) whyNoChange(kind kmsg.ConfigResourceType, name string, code proto
 // reason returns the error message for a response: why, or Kafka's default message for the code if why is empty.
 func reason(code protocol.Code, why string) *string {
 	if why == "" {
-		why = always[code]
+		why = defaultReasons[code]
 	}
 	return orNull(why)
 }
 
-var always = map[protocol.Code]string{
+var defaultReasons = map[protocol.Code]string{
 	protocol.UnknownTopicOrPartition:     "This server does not host this topic-partition.",
 	protocol.UnknownTopicID:              "This server does not host this topic ID.",
 	protocol.InvalidRequest:              "This most likely occurs because of a request being malformed by the client library or the message was sent to an incompatible broker. See the broker logs for more details.",
@@ -115,13 +115,13 @@ var always = map[protocol.Code]string{
 
 // entriesToReplace returns the given entries plus an Unset entry for every other setting that the resource
 // overrides. Applying the result replaces all overrides of the resource.
-func (c *call) replacing(kind kmsg.ConfigResourceType, name string, given []protocol.ConfigEntry) ([]protocol.ConfigEntry, protocol.Code) {
+func (c *call) entriesToReplace(kind kmsg.ConfigResourceType, name string, given []protocol.ConfigEntry) ([]protocol.ConfigEntry, protocol.Code) {
 	now, code := c.settings(kind, name)
 	one := kind == kmsg.ConfigResourceTypeBroker && name != ""
 	for i := range now {
 		has := func(e protocol.ConfigEntry) bool { return e.Name == now[i].Name }
 		ofAll := one && now[i].Source == setting.DynamicDefaultBroker // a cluster-wide default, not an override of this broker
-		if now[i].Own() && !ofAll && !slices.ContainsFunc(given, has) {
+		if now[i].IsSetOnResource() && !ofAll && !slices.ContainsFunc(given, has) {
 			given = append(given, protocol.ConfigEntry{Name: now[i].Name, Unset: true})
 		}
 	}
@@ -130,7 +130,7 @@ func (c *call) replacing(kind kmsg.ConfigResourceType, name string, given []prot
 
 // editList adds the comma-separated words to the list setting now, or removes them if subtract is true. It returns
 // the new value.
-func listed(now string, words string, subtract bool) string {
+func editList(now string, words string, subtract bool) string {
 	var list []string
 	if now != "" {
 		list = strings.Split(now, ",")

@@ -24,22 +24,22 @@ type conn struct {
 	net    net.Conn
 	from   string // the client's address as Kafka shows it: /127.0.0.1
 
-	leave  func()       // frees the connection's slot in the server's limit; nil if it has no slot
-	hangUp func()       // the method value c.end, stored to allocate it only once
-	spoke  atomic.Int64 // when reading of the latest request began, in Unix nanoseconds
-	login  *time.Timer  // closes the connection if authentication takes too long
+	leave      func()       // frees the connection's slot in the server's limit; nil if it has no slot
+	hangUp     func()       // the method value c.end, stored to allocate it only once
+	lastReadAt atomic.Int64 // when reading of the latest request began, in Unix nanoseconds
+	login      *time.Timer  // closes the connection if authentication takes too long
 
 	room    string
 	cluster string // the name of the room's cluster, from host.Host.Cluster
 	host    *host.Host
 	session room.Session
 
-	known atomic.Bool // the client has authenticated
-	bare  atomic.Bool // SASL tokens arrive without a Kafka request header
-	sasl  exchange    // the SASL authentication in progress, or nil
-	user  string      // the authenticated user; empty before authentication
-	super bool        // the user is a presenter
-	told  told        // the user and client id last sent to the engine
+	isAuthenticated atomic.Bool    // the client has authenticated
+	bare            atomic.Bool    // SASL tokens arrive without a Kafka request header
+	sasl            exchange       // the SASL authentication in progress, or nil
+	user            string         // the authenticated user; empty before authentication
+	super           bool           // the user is a presenter
+	sentIdentity    clientIdentity // the user and client id last sent to the engine
 
 	disturbed atomic.Bool   // some client in the room is frozen or has a network fault
 	changed   chan struct{} // signals that frozen clients or network faults have changed
@@ -98,7 +98,7 @@ func (c *conn) admit(room string) error {
 	if err := c.server.admit(c); err != nil {
 		return err
 	}
-	if err := c.enter(room); err != nil {
+	if err := c.enterRoom(room); err != nil {
 		return err
 	}
 	if !c.brokerUp() {
@@ -117,7 +117,7 @@ func (c *conn) visitor() room.Visitor {
 }
 
 // enterRoom opens a session in the room with the given code, and closes the session in the previous room.
-func (c *conn) enter(code string) error {
+func (c *conn) enterRoom(code string) error {
 	who := c.visitor()
 	who.Host = "" // users have passwords, so their rooms are not limited per address
 	h, err := c.server.rooms.VisitBy(&who, code)
@@ -131,14 +131,14 @@ func (c *conn) enter(code string) error {
 	if c.host != nil {
 		c.host.Part(c.session)
 	}
-	c.host, c.session, c.room, c.cluster, c.told = h, session, h.Code(), h.Cluster(), told{}
+	c.host, c.session, c.room, c.cluster, c.sentIdentity = h, session, h.Code(), h.Cluster(), clientIdentity{}
 	return nil
 }
 
 // sendIdentity sends the user and client id to the engine if they have changed since the previous request.
-func (c *call) introduce() {
-	now := told{c.user, c.clientID, true}
-	if c.told == now {
+func (c *call) sendIdentity() {
+	now := clientIdentity{c.user, c.clientID, true}
+	if c.sentIdentity == now {
 		return
 	}
 	principal := "User:ANONYMOUS"
@@ -146,18 +146,18 @@ func (c *call) introduce() {
 		principal = "User:" + c.user
 	}
 	c.apply(&protocol.Authenticate{Principal: principal, Host: strings.TrimPrefix(c.from, "/"), ClientID: c.clientID})
-	c.told = now
+	c.sentIdentity = now
 }
 
 // clientIdentity is the user and client id that the engine has for a session.
-type told struct {
+type clientIdentity struct {
 	user, clientID string
 	ever           bool
 }
 
 // allowedBeforeLogin reports whether an API can be used before authentication: SaslHandshake, SaslAuthenticate and
 // ApiVersions.
-func stranger(key int16) bool { return key == 17 || key == 36 || key == apiVersionsKey }
+func allowedBeforeLogin(key int16) bool { return key == 17 || key == 36 || key == apiVersionsKey }
 
 // brokerUp reports whether this connection's broker is running.
 func (c *conn) brokerUp() (up bool) {
@@ -202,7 +202,7 @@ func (c *conn) end() {
 // read reads and parses one request. It returns errGone if the client has disconnected.
 func (c *conn) read() (*request, error) {
 	now := time.Now()
-	c.spoke.Store(now.UnixNano())
+	c.lastReadAt.Store(now.UnixNano())
 	c.net.SetReadDeadline(now.Add(c.server.limits.idle))
 	head, err := c.buffer.Peek(4)
 	if err != nil {
@@ -210,10 +210,10 @@ func (c *conn) read() (*request, error) {
 	}
 	size := int(int32(binary.BigEndian.Uint32(head)))
 	c.buffer.Discard(4)
-	if size < 0 || size > requestMost || size > smallMost && c.server.users != nil && !c.known.Load() {
+	if size < 0 || size > requestMost || size > smallMost && c.server.users != nil && !c.isAuthenticated.Load() {
 		return nil, errLarge
 	}
-	if size > smallMost && !c.holds(size) {
+	if size > smallMost && !c.reserveLarge(size) {
 		return nil, errGone
 	}
 	q := requests.Get().(*request)
@@ -226,17 +226,17 @@ func (c *conn) read() (*request, error) {
 		room = size
 	}
 	err = q.read(c.buffer, size, room)
-	c.server.memory.arrived(q.claim)
+	c.server.memory.markArrived(q.claim)
 	c.largest = max(c.largest, len(q.frame))
 	switch {
 	case err != nil:
 	case c.bare.Load():
-		q.bareToken()
+		q.parseBareToken()
 	default:
 		err = q.parse(&c.names)
 	}
 	if err != nil {
-		c.letGo(q)
+		c.releaseClaim(q)
 		return nil, err
 	}
 	return q, nil
@@ -244,7 +244,7 @@ func (c *conn) read() (*request, error) {
 
 // release frees the request's share of the memory budget and returns the request to the pool.
 func (c *conn) release(q *request) {
-	c.letGo(q)
+	c.releaseClaim(q)
 	q.recycle()
 }
 
@@ -257,16 +257,16 @@ func (c *conn) answer(q *request) (throttle time.Duration, err error) {
 	work := &c.call
 	*work = call{conn: c, clientID: q.clientID, version: q.version, request: q}
 	defer work.endTrial()
-	if !stranger(q.key) {
+	if !allowedBeforeLogin(q.key) {
 		if c.user == "" && c.server.users != nil {
 			return 0, errStranger
 		}
-		work.introduce()
+		work.sendIdentity()
 	}
-	if err := work.open(); err != nil {
+	if err := work.decodeWithinBudget(); err != nil {
 		return 0, err
 	}
-	if work.pass(false); work.gone {
+	if work.applyNetworkFaults(false); work.gone {
 		return 0, errGone
 	}
 	a := q.response
@@ -274,7 +274,7 @@ func (c *conn) answer(q *request) (throttle time.Duration, err error) {
 		a = q.body.ResponseKind()
 	}
 	q.api.serve(work, q.body, a)
-	work.pass(true) // the client may have been frozen while the request was waiting
+	work.applyNetworkFaults(true) // the client may have been frozen while the request was waiting
 	if work.gone {
 		return 0, errGone
 	}
@@ -294,10 +294,10 @@ func (c *conn) answer(q *request) (throttle time.Duration, err error) {
 	c.out.respond(q.correlation, a, c.fetching.more)
 	if work.weight > 0 {
 		work.weight = 0
-		work.hold()
+		work.updateAnswerMemory()
 	}
 	if q.key == 1 {
-		c.fetching.forget()
+		c.fetching.releaseRecords()
 	}
 	if work.last {
 		c.flush()
@@ -308,7 +308,7 @@ func (c *conn) answer(q *request) (throttle time.Duration, err error) {
 
 // flush writes the buffered responses to the socket.
 func (c *conn) flush() error {
-	if c.out.waiting() == 0 {
+	if c.out.pendingBytes() == 0 {
 		return nil
 	}
 	// Setting a deadline costs more than a small write, so renew the deadline only when half of it has passed.
@@ -317,7 +317,7 @@ func (c *conn) flush() error {
 		c.net.SetWriteDeadline(c.expires)
 	}
 	err := c.out.writeTo(c.net)
-	c.hold()
+	c.updateAnswerMemory()
 	if err != nil {
 		return errGone
 	}

@@ -20,7 +20,7 @@ type decoder struct {
 	names    *names
 }
 
-func (d *decoder) take(n int) []byte {
+func (d *decoder) nextBytes(n int) []byte {
 	if n < 0 || n > len(d.b) {
 		d.odd, d.b = true, nil
 		return nil
@@ -31,28 +31,28 @@ func (d *decoder) take(n int) []byte {
 }
 
 func (d *decoder) int8() int8 {
-	if v := d.take(1); v != nil {
+	if v := d.nextBytes(1); v != nil {
 		return int8(v[0])
 	}
 	return 0
 }
 
 func (d *decoder) int16() int16 {
-	if v := d.take(2); v != nil {
+	if v := d.nextBytes(2); v != nil {
 		return int16(binary.BigEndian.Uint16(v))
 	}
 	return 0
 }
 
 func (d *decoder) int32() int32 {
-	if v := d.take(4); v != nil {
+	if v := d.nextBytes(4); v != nil {
 		return int32(binary.BigEndian.Uint32(v))
 	}
 	return 0
 }
 
 func (d *decoder) int64() int64 {
-	if v := d.take(8); v != nil {
+	if v := d.nextBytes(8); v != nil {
 		return int64(binary.BigEndian.Uint64(v))
 	}
 	return 0
@@ -97,7 +97,7 @@ func (d *decoder) text(mayBeNull bool) (s string, null bool) {
 	if n == -1 && mayBeNull {
 		return "", true
 	}
-	return d.names.of(d.take(n)), false
+	return d.names.intern(d.nextBytes(n)), false
 }
 
 func (d *decoder) bytes() []byte {
@@ -110,11 +110,11 @@ func (d *decoder) bytes() []byte {
 	if n == -1 {
 		return nil
 	}
-	return d.take(n)
+	return d.nextBytes(n)
 }
 
 func (d *decoder) uuid() (id [16]byte) {
-	copy(id[:], d.take(len(id)))
+	copy(id[:], d.nextBytes(len(id)))
 	return id
 }
 
@@ -135,11 +135,11 @@ func decodeProduce(b []byte, q *kmsg.ProduceRequest, txn *string, names *names) 
 		q.TransactionID = nil
 	}
 	q.Acks, q.TimeoutMillis = d.int16(), d.int32()
-	q.Topics = sized(q.Topics, d.count())
+	q.Topics = resizeKeeping(q.Topics, d.count())
 	for i := range q.Topics {
 		t := &q.Topics[i]
 		t.Topic, t.TopicID = d.topic(q.Version)
-		t.Partitions = sized(t.Partitions, d.count())
+		t.Partitions = resizeKeeping(t.Partitions, d.count())
 		for j := range t.Partitions {
 			p := &t.Partitions[j]
 			p.Partition, p.Records = d.int32(), d.bytes()
@@ -166,11 +166,11 @@ func decodeFetch(b []byte, q *kmsg.FetchRequest, names *names) bool {
 	if v >= 7 {
 		q.SessionID, q.SessionEpoch = d.int32(), d.int32()
 	}
-	q.Topics = sized(q.Topics, d.count())
+	q.Topics = resizeKeeping(q.Topics, d.count())
 	for i := range q.Topics {
 		t := &q.Topics[i]
 		t.Topic, t.TopicID = d.topic(v)
-		t.Partitions = sized(t.Partitions, d.count())
+		t.Partitions = resizeKeeping(t.Partitions, d.count())
 		for j := range t.Partitions {
 			d.fetchPart(v, &t.Partitions[j])
 		}
@@ -178,12 +178,12 @@ func decodeFetch(b []byte, q *kmsg.FetchRequest, names *names) bool {
 	}
 	q.ForgottenTopics = q.ForgottenTopics[:0]
 	if v >= 7 {
-		q.ForgottenTopics = sized(q.ForgottenTopics, d.count())
+		q.ForgottenTopics = resizeKeeping(q.ForgottenTopics, d.count())
 	}
 	for i := range q.ForgottenTopics {
 		t := &q.ForgottenTopics[i]
 		t.Topic, t.TopicID = d.topic(v)
-		t.Partitions = sized(t.Partitions, d.count())
+		t.Partitions = resizeKeeping(t.Partitions, d.count())
 		for j := range t.Partitions {
 			t.Partitions[j] = d.int32()
 		}
@@ -226,7 +226,7 @@ func (d *decoder) fetchPart(v int16, p *kmsg.FetchRequestTopicPartition) {
 }
 
 // resizeKeeping returns s with length n. It does not clear old elements, so their nested slices can be reused.
-func sized[T any](s []T, n int) []T {
+func resizeKeeping[T any](s []T, n int) []T {
 	if n > cap(s) {
 		s = append(s[:cap(s)], make([]T, n-cap(s))...)
 	}
@@ -243,7 +243,7 @@ const (
 // names caches the topic names, client ids and racks from earlier requests, to avoid allocating the strings again.
 type names struct{ known map[string]string }
 
-func (n *names) of(b []byte) string {
+func (n *names) intern(b []byte) string {
 	if s, ok := n.known[string(b)]; ok {
 		return s
 	}

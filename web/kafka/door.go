@@ -49,20 +49,20 @@ func (s *Server) ServeConn(socket net.Conn, broker int32) {
 		server: s, broker: broker, net: socket, from: address(socket.RemoteAddr()),
 		gone: make(chan struct{}), signal: make(chan struct{}, 1), changed: make(chan struct{}, 1),
 	}
-	c.answers = s.rooms.Answers().Of(c.end)
+	c.answers = s.rooms.Answers().Track(c.end)
 	if !s.add(c) {
 		socket.Close()
 		return
 	}
 	defer s.remove(c)
 	if err := c.begin(); err != nil && !errors.Is(err, errGone) {
-		s.complain(c, err)
+		s.logClose(c, err)
 	}
 }
 
 // logClose logs why a connection was closed. The log message is rate-limited.
-func (s *Server) complain(c *conn, why error) {
-	if more, may := s.complaints.Now(); may {
+func (s *Server) logClose(c *conn, why error) {
+	if more, may := s.complaints.Allow(); may {
 		s.log.Warn("a Kafka client's connection was closed", "from", c.from, "why", why, "others before", more)
 	}
 }
@@ -96,7 +96,7 @@ func (s *Server) remove(c *conn) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	delete(s.conns, c)
-	s.know(c)
+	s.removeStranger(c)
 	if c.leave != nil {
 		c.leave()
 		c.leave = nil
@@ -104,7 +104,7 @@ func (s *Server) remove(c *conn) {
 }
 
 // removeStranger removes c from the list of connections that are not admitted yet.
-func (s *Server) know(c *conn) {
+func (s *Server) removeStranger(c *conn) {
 	if i := slices.Index(s.strangers, c); i >= 0 {
 		s.strangers = slices.Delete(s.strangers, i, i+1)
 	}
@@ -115,11 +115,11 @@ func (s *Server) know(c *conn) {
 func (s *Server) admit(c *conn) error {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	s.know(c)
+	s.removeStranger(c)
 	who := c.visitor()
 	leave, err := s.rooms.Admit(&who)
 	if err != nil {
-		if quiet := s.quietest(c, errors.Is(err, host.ErrCrowd)); quiet != nil {
+		if quiet := s.longestIdle(c, errors.Is(err, host.ErrCrowd)); quiet != nil {
 			quiet.leave()
 			quiet.leave = nil
 			go quiet.end()
@@ -132,10 +132,10 @@ func (s *Server) admit(c *conn) error {
 
 // longestIdle returns the admitted connection that has been idle longest, or nil if none has been idle for
 // quietLeast. If same is true, it considers only connections from the same address as c.
-func (s *Server) quietest(c *conn, same bool) (quiet *conn) {
+func (s *Server) longestIdle(c *conn, same bool) (quiet *conn) {
 	since := time.Now().Add(-quietLeast).UnixNano()
 	for other := range s.conns {
-		if at := other.spoke.Load(); other.leave != nil && at <= since && (!same || other.from == c.from) {
+		if at := other.lastReadAt.Load(); other.leave != nil && at <= since && (!same || other.from == c.from) {
 			quiet, since = other, at
 		}
 	}

@@ -52,7 +52,7 @@ func TestAcceptGoesOn(t *testing.T) {
 		ours.Close()
 	}
 	close(l.conns)
-	until(t, "a closed listener", done)
+	waitForEnd(t, "a closed listener", done)
 }
 
 // versions sends an ApiVersions request, which needs no authentication, and reads the response.
@@ -75,12 +75,12 @@ func TestSilentConnections(t *testing.T) {
 				go func() { <-ended; gone <- struct{}{} }()
 			}
 			for range many - strangersMost {
-				until(t, "one of too many connections that say nothing", gone)
+				waitForEnd(t, "one of too many connections that say nothing", gone)
 			}
 			r, _ := pipe(t, s)
 			versions(r)
 			for range strangersMost {
-				until(t, "a silent connection", gone)
+				waitForEnd(t, "a silent connection", gone)
 			}
 			versions(r)
 		})
@@ -101,10 +101,10 @@ func TestLoginTakesTooLong(t *testing.T) {
 		case <-time.After(10 * time.Millisecond):
 		}
 		if _, err := r.Write(bytesOf(kmsg.NewPtrApiVersionsRequest(), 1)); err != nil {
-			until(t, "a connection that was closed", ended)
+			waitForEnd(t, "a connection that was closed", ended)
 			return
 		}
-		r.take(1, kmsg.NewPtrApiVersionsResponse())
+		r.readResponse(1, kmsg.NewPtrApiVersionsResponse())
 	}
 }
 
@@ -121,10 +121,10 @@ func TestManyConnections(t *testing.T) {
 		versions(second)
 		third, ended := pipe(t, s)
 		third.Write(bytesOf(kmsg.NewPtrApiVersionsRequest(), 1))
-		until(t, "one connection too many", ended)
+		waitForEnd(t, "one connection too many", ended)
 		versions(second)
 		first.Close()
-		until(t, "a connection that was closed", firstEnded)
+		waitForEnd(t, "a connection that was closed", firstEnded)
 		time.Sleep(quietLeast) // the second connection stays idle during this time
 		third, _ = pipe(t, s)
 		versions(third)
@@ -132,7 +132,7 @@ func TestManyConnections(t *testing.T) {
 		time.Sleep(quietLeast)
 		fourth, _ := pipe(t, s)
 		versions(fourth)
-		until(t, "the connection that was quiet for longest", secondEnded)
+		waitForEnd(t, "the connection that was quiet for longest", secondEnded)
 		versions(third)
 	})
 }

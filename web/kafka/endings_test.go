@@ -17,7 +17,7 @@ import (
 
 // finalState returns a text that describes the world's log end offsets, committed offsets and partition
 // assignments.
-func ending(w *sim.World) string {
+func finalState(w *sim.World) string {
 	var all []string
 	e := w.Engine()
 	e.Topics(func(t engine.TopicView) bool {
@@ -43,14 +43,14 @@ func ending(w *sim.World) string {
 // simulated runs a script in a new simulated world and returns the world's final state.
 func simulated(t *testing.T, lines string) string {
 	t.Helper()
-	w := sim.New(sim.Config{Seed: 1, Cluster: sim.Cluster{Settings: hasty}})
+	w := sim.New(sim.Config{Seed: 1, Cluster: sim.Cluster{Settings: fastSettings}})
 	r := &script.Runner{World: w}
 	for line := range strings.SplitSeq(strings.TrimSpace(lines), "\n") {
 		if _, err := r.Run(strings.TrimSpace(line)); err != nil {
 			t.Fatalf("script line %s failed: %v", line, err)
 		}
 	}
-	return ending(w)
+	return finalState(w)
 }
 
 // TestEndings runs each scenario with simulated clients and with real clients, and checks that both reach the same
@@ -60,7 +60,7 @@ func TestEndings(t *testing.T) {
 	for _, c := range []struct {
 		name   string
 		script string
-		live   func(p *place)
+		live   func(p *testServer)
 	}{
 		{"an answer is lost, and the producer has no id", `
 			topic create t partitions=1
@@ -69,7 +69,7 @@ func TestEndings(t *testing.T) {
 			advance 1s
 			link drop shop Produce direction=in
 			producer send shop two
-			advance 1m`, func(p *place) { p.loseAnswer(withoutID()...) }},
+			advance 1m`, func(p *testServer) { p.loseAnswer(withoutID()...) }},
 		{"an answer is lost, and the producer is idempotent", `
 			topic create t partitions=1
 			producer add shop topic=t rate=0
@@ -77,7 +77,7 @@ func TestEndings(t *testing.T) {
 			advance 1s
 			link drop shop Produce direction=in
 			producer send shop two
-			advance 1m`, func(p *place) { p.loseAnswer() }},
+			advance 1m`, func(p *testServer) { p.loseAnswer() }},
 		{"a consumer dies in the middle", `
 			topic create t partitions=2
 			consumer add c1 group=g topics=t enable.auto.commit=false auto.offset.reset=earliest session.timeout.ms=3s heartbeat.interval.ms=300 process=0
@@ -93,17 +93,17 @@ func TestEndings(t *testing.T) {
 			consumer add c2 group=g topics=t enable.auto.commit=false auto.offset.reset=earliest session.timeout.ms=3s heartbeat.interval.ms=300 process=0
 			advance 10s
 			consumer commit c2
-			advance 1s`, func(p *place) {
+			advance 1s`, func(p *testServer) {
 			p.topic("t partitions=2")
-			c1 := p.handy("c1")
-			p.both("a")
-			take(p.t, c1, 2)
+			c1 := p.manualConsumer("c1")
+			p.sendToBoth("a")
+			pollRecords(p.t, c1, 2)
 			commit(p.t, c1)
-			p.both("b")
-			take(p.t, c1, 2)
+			p.sendToBoth("b")
+			pollRecords(p.t, c1, 2)
 			p.script("member freeze g c1")
-			c2 := p.handy("c2")
-			if again := take(p.t, c2, 2); string(again[0].Value) != "b" {
+			c2 := p.manualConsumer("c2")
+			if again := pollRecords(p.t, c2, 2); string(again[0].Value) != "b" {
 				p.t.Errorf("c2 begins at record %s, want b, the first uncommitted record", again[0].Value)
 			}
 			commit(p.t, c2)
@@ -119,17 +119,17 @@ func TestEndings(t *testing.T) {
 			consumer crash b
 			advance 1s
 			consumer restart b
-			advance 5s`, func(p *place) {
+			advance 5s`, func(p *testServer) {
 			p.topic("t partitions=2")
-			p.both("a")
+			p.sendToBoth("a")
 			static := func(name, instance string) *kgo.Client {
 				return p.poll(kgo.ClientID(name), kgo.InstanceID(instance), kgo.ConsumerGroup("g"), kgo.ConsumeTopics("t"), kgo.Balancers(kgo.RangeBalancer()), kgo.SessionTimeout(20*time.Second),
 					kgo.ConsumeResetOffset(kgo.NewOffset().AtStart()), kgo.AutoCommitInterval(500*time.Millisecond))
 			}
 			static("a", "one")
-			p.owners("t", 2, 1)
+			p.waitForOwners("t", 2, 1)
 			second := static("b", "two")
-			p.owners("t", 2, 2)
+			p.waitForOwners("t", 2, 2)
 			second.Close()
 			static("b", "two")
 		}},
@@ -139,7 +139,7 @@ func TestEndings(t *testing.T) {
 			advance 1s
 			producer begin till
 			producer send till late
-			advance 20s`, func(p *place) {
+			advance 20s`, func(p *testServer) {
 			p.topic("t partitions=1")
 			c := p.franz(kgo.TransactionalID("till"), kgo.TransactionTimeout(2*time.Second), kgo.DefaultProduceTopic("t"))
 			if err := c.BeginTransaction(); err != nil {
@@ -157,7 +157,7 @@ func TestEndings(t *testing.T) {
 			c.live(p)
 			last := ""
 			for late := time.Now().Add(testMost / 2); last != want && time.Now().Before(late); {
-				p.main().Look(func(w *sim.World) { last = ending(w) })
+				p.main().Look(func(w *sim.World) { last = finalState(w) })
 			}
 			if last != want {
 				t.Errorf("final state with simulated clients:\n%s\nfinal state with real clients:\n%s", want, last)
@@ -167,7 +167,7 @@ func TestEndings(t *testing.T) {
 }
 
 // loseAnswer produces two records and drops the first response to the second record, so the producer retries.
-func (p *place) loseAnswer(options ...kgo.Opt) {
+func (p *testServer) loseAnswer(options ...kgo.Opt) {
 	p.t.Helper()
 	p.topic("t partitions=1")
 	c := p.franz(append(options, kgo.ClientID("shop"), kgo.DefaultProduceTopic("t"))...)
@@ -182,12 +182,12 @@ func (p *place) loseAnswer(options ...kgo.Opt) {
 }
 
 // manualConsumer returns a member of group g that polls and commits only when the test calls it.
-func (p *place) handy(name string) *kgo.Client {
+func (p *testServer) manualConsumer(name string) *kgo.Client {
 	return p.franz(kgo.ClientID(name), kgo.ConsumerGroup("g"), kgo.ConsumeTopics("t"), kgo.DisableAutoCommit(), kgo.Balancers(kgo.RangeBalancer()),
 		kgo.SessionTimeout(3*time.Second), kgo.HeartbeatInterval(300*time.Millisecond), kgo.ConsumeResetOffset(kgo.NewOffset().AtStart()))
 }
 
-func (p *place) both(value string) {
+func (p *testServer) sendToBoth(value string) {
 	p.script("send t " + value + " partition=0")
 	p.script("send t " + value + " partition=1")
 }
@@ -200,7 +200,7 @@ func commit(t testing.TB, c *kgo.Client) {
 }
 
 // poll returns a client that polls in the background until it is closed or the test ends.
-func (p *place) poll(options ...kgo.Opt) *kgo.Client {
+func (p *testServer) poll(options ...kgo.Opt) *kgo.Client {
 	c := p.franz(options...)
 	ctx, stop := context.WithCancel(within(p.t))
 	done := make(chan struct{})

@@ -32,10 +32,10 @@ type fetchPart struct {
 	maxBytes  int32
 	epoch     int32 // current leader epoch, or -1 if unknown
 
-	id       protocol.TopicID // the engine's topic id for the current fetch; 0 if the topic does not exist
-	told     bool
-	high     int64
-	logStart int64
+	id          protocol.TopicID // the engine's topic id for the current fetch; 0 if the topic does not exist
+	wasReported bool
+	high        int64
+	logStart    int64
 }
 
 func (p *fetchPart) key() partKey { return partKey{p.topic, p.uuid, p.partition} }
@@ -70,7 +70,7 @@ func (f *fetchSessions) begin(broker int32, q *kmsg.FetchRequest) (s *fetchSessi
 		s = &fetchSession{broker: broker}
 		s.update(q)
 		if q.Version >= 7 && q.SessionEpoch == 0 && len(s.parts) > 0 {
-			f.keep(s)
+			f.addToCache(s)
 		}
 		return s, true, 0
 	}
@@ -102,7 +102,7 @@ func (f *fetchSessions) end(s *fetchSession) {
 
 // addToCache gives s an id and stores it, evicting old sessions if needed. It does nothing if s has too many
 // partitions or no session can be evicted.
-func (f *fetchSessions) keep(s *fetchSession) {
+func (f *fetchSessions) addToCache(s *fetchSession) {
 	if len(s.parts) > fetchSessionPartsMost/10 {
 		return
 	}

@@ -13,7 +13,7 @@ import (
 )
 
 // franz returns a franz-go client for the server. The client is closed when the test ends.
-func (p *place) franz(options ...kgo.Opt) *kgo.Client {
+func (p *testServer) franz(options ...kgo.Opt) *kgo.Client {
 	p.t.Helper()
 	c, err := kgo.NewClient(append([]kgo.Opt{kgo.SeedBrokers(p.Addr())}, options...)...)
 	if err != nil {
@@ -35,7 +35,7 @@ func within(t testing.TB) context.Context {
 }
 
 // pollRecords polls until it has received at least n records, and returns them.
-func take(t testing.TB, c *kgo.Client, n int) (all []*kgo.Record) {
+func pollRecords(t testing.TB, c *kgo.Client, n int) (all []*kgo.Record) {
 	t.Helper()
 	ctx := within(t)
 	for len(all) < n {
@@ -67,7 +67,7 @@ func TestFranzCodecs(t *testing.T) {
 		}
 		want = append(want, some...)
 	}
-	got := take(t, p.franz(kgo.ConsumeTopics("codecs")), len(want))
+	got := pollRecords(t, p.franz(kgo.ConsumeTopics("codecs")), len(want))
 	for i, r := range got {
 		w := want[i]
 		if r.Offset != int64(i) || string(r.Key) != string(w.Key) || string(r.Value) != string(w.Value) || len(r.Headers) != 1 ||

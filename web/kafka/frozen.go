@@ -22,11 +22,11 @@ func (c *conn) Disturbed(any bool) {
 // applyNetworkFaults applies the client's simulated network faults to the request, or to its response if answer is
 // true. It blocks while the client is frozen or its link is cut, and later requests wait behind this one. A lost
 // request or response closes the connection, like a TCP timeout. The client then reconnects and can retry.
-func (c *call) pass(answer bool) {
+func (c *call) applyNetworkFaults(answer bool) {
 	for c.disturbed.Load() && !c.gone {
 		fate := sim.Fate{}
 		err := c.host.At(c.session, func(d host.Desk) {
-			fate = d.Meets(memberOf(c.request.body), c.broker, nameOf(c.request.key), answer)
+			fate = d.DecideFate(memberOf(c.request.body), c.broker, nameOf(c.request.key), answer)
 		})
 		// Flush before a fault takes effect, because the fault does not apply to earlier responses.
 		if (fate != sim.Fate{}) && c.flush() != nil || err != nil || fate.Lost {
@@ -37,7 +37,7 @@ func (c *call) pass(answer bool) {
 			c.gone = fate.DelayMs > 0 && !c.sleep(time.Duration(fate.DelayMs)*time.Millisecond)
 			return
 		}
-		c.letRead()
+		c.handOverReading()
 		select {
 		case <-c.changed:
 		case <-c.conn.gone:

@@ -16,7 +16,7 @@ import (
 )
 
 // reader returns a member of group g that polls in the background until the test ends.
-func (p *place) reader(name, topic string) *kgo.Client {
+func (p *testServer) reader(name, topic string) *kgo.Client {
 	p.t.Helper()
 	c := p.franz(kgo.ClientID(name), kgo.ConsumeTopics(topic), kgo.ConsumerGroup("g"), kgo.Balancers(kgo.RangeBalancer()),
 		kgo.SessionTimeout(3*time.Second), kgo.HeartbeatInterval(300*time.Millisecond), kgo.DefaultProduceTopic(topic))
@@ -32,7 +32,7 @@ func (p *place) reader(name, topic string) *kgo.Client {
 }
 
 // membersShown returns the name, state and status text of each member of group g, as the stage shows them.
-func (p *place) membersShown() (list []string) {
+func (p *testServer) membersShown() (list []string) {
 	p.main().Picture(20, func(f *scene.Frame) {
 		for _, g := range f.Groups {
 			for i := range g.Members {
@@ -54,7 +54,7 @@ func TestFreeze(t *testing.T) {
 	p.reader("kgo", "cold")
 	p.reader("kgo", "cold") // a second client with the same client id and address
 	p.reader("alone", "cold")
-	p.owners("cold", 4, 3)
+	p.waitForOwners("cold", 4, 3)
 	var twin engine.MemberView
 	p.main().Look(func(w *sim.World) {
 		g, _ := w.Engine().Group("g")
@@ -81,7 +81,7 @@ func TestFreeze(t *testing.T) {
 	if got := p.refusal("member freeze g alone"); got != "alone is frozen already" {
 		t.Errorf("freezing a frozen member: got %q, want an error that it is already frozen", got)
 	}
-	if got := p.owners("cold", 4, 1); got[0] != "kgo" {
+	if got := p.waitForOwners("cold", 4, 1); got[0] != "kgo" {
 		t.Errorf("the remaining member is %v, want kgo", got)
 	}
 	if shown := p.membersShown(); !slices.Contains(shown, fmt.Sprint("alone ", scene.MemberGone, " frozen, then its session timed out")) || len(shown) != 3 {
@@ -89,14 +89,14 @@ func TestFreeze(t *testing.T) {
 	}
 	p.script("member thaw g alone")
 	p.script("member thaw g kgo")
-	p.owners("cold", 4, 3)
+	p.waitForOwners("cold", 4, 3)
 	if got := p.refusal("member thaw g alone"); got != "no frozen member called alone: there are none yet" {
 		t.Errorf("thawing a member twice: got %q, want an error that no such member is frozen", got)
 	}
 }
 
 // refusal runs a script line that must fail, and returns its error message.
-func (p *place) refusal(line string) string {
+func (p *testServer) refusal(line string) string {
 	p.t.Helper()
 	results, err := p.main().Script(line)
 	if err != nil || results[0].Error == "" {
@@ -112,7 +112,7 @@ func TestFreezeEverything(t *testing.T) {
 	p := start(t)
 	p.topic("cold partitions=1")
 	r := p.reader("both", "cold")
-	p.owners("cold", 1, 1)
+	p.waitForOwners("cold", 1, 1)
 	if err := r.ProduceSync(within(t), kgo.StringRecord("early")).FirstErr(); err != nil {
 		t.Fatal(err)
 	}

@@ -125,14 +125,14 @@ func newWitness(t testing.TB, s *Server) *witness {
 
 // produceAndFetch produces one record and fetches it back. It returns an error if a request fails or an offset is
 // wrong.
-func (w *witness) look() error {
+func (w *witness) produceAndFetch() error {
 	w.SetDeadline(time.Now().Add(testMost))
 	q := produceOf(1)
 	q.Topics[0].Topic = witnessTopic
 	w.send(q)
 	made := kmsg.NewPtrProduceResponse()
 	made.Version = q.Version
-	if err := w.take(w.correlation, made); err != nil {
+	if err := w.readResponse(w.correlation, made); err != nil {
 		return err
 	}
 	want, p := w.sent, made.Topics[0].Partitions[0]
@@ -147,7 +147,7 @@ func (w *witness) look() error {
 	w.send(f)
 	got := kmsg.NewPtrFetchResponse()
 	got.Version = f.Version
-	if err := w.take(w.correlation, got); err != nil {
+	if err := w.readResponse(w.correlation, got); err != nil {
 		return err
 	}
 	if p := got.Topics[0].Partitions[0]; p.ErrorCode != 0 || len(p.RecordBatches) == 0 || p.HighWatermark != w.sent {
@@ -158,19 +158,19 @@ func (w *witness) look() error {
 
 // sendRandomRequests sends fuzzed requests on two connections at once. It checks that the witness client still
 // works and that the engine's invariants hold.
-func absurdity(t *testing.T, s *Server, rooms *host.Rooms, w *witness, data []byte) {
+func sendRandomRequests(t *testing.T, s *Server, rooms *host.Rooms, w *witness, data []byte) {
 	main, _ := rooms.Find(host.MainCode)
 	first := &filler{data: data[:len(data)/2], cluster: main.Cluster()}
 	second := &filler{data: data[len(data)/2:], cluster: main.Cluster()}
 	var both sync.WaitGroup
 	for _, f := range []*filler{first, second} {
-		both.Go(func() { chat(t, s, f.requests()) })
+		both.Go(func() { sendAndHangUp(t, s, f.requests()) })
 	}
-	if err := w.look(); err != nil {
+	if err := w.produceAndFetch(); err != nil {
 		t.Error(err)
 	}
 	both.Wait()
-	if err := w.look(); err != nil {
+	if err := w.produceAndFetch(); err != nil {
 		t.Error(err)
 	}
 	h, _ := rooms.Visit(host.MainCode)
@@ -188,7 +188,7 @@ const chatMost = 40 * time.Millisecond
 
 // sendAndHangUp sends requests on a new connection. It closes the connection when all are answered, the server
 // disconnects, or chatMost has passed.
-func chat(t *testing.T, s *Server, data []byte) {
+func sendAndHangUp(t *testing.T, s *Server, data []byte) {
 	const last = 1 << 30
 	r, ended := pipe(t, s)
 	r.SetDeadline(time.Now().Add(chatMost))
@@ -203,7 +203,7 @@ func chat(t *testing.T, s *Server, data []byte) {
 		}
 	}
 	r.Close()
-	until(t, "a connection that was closed", ended)
+	waitForEnd(t, "a connection that was closed", ended)
 }
 
 // TestAbsurdRequests checks that well-formed requests with random contents, in random order, do not affect other
@@ -216,7 +216,7 @@ func TestAbsurdRequests(t *testing.T) {
 		for i := range data {
 			data[i] = byte(r.Uint32())
 		}
-		absurdity(t, s, rooms, w, data)
+		sendRandomRequests(t, s, rooms, w, data)
 		if t.Failed() {
 			t.Fatalf("the failure was caused by the random data %x", data)
 		}
@@ -229,5 +229,5 @@ func FuzzRequests(f *testing.F) {
 	f.Add([]byte("0 and 1 are Produce and Fetch; the others follow from their keys"))
 	s, rooms := pipes(f)
 	w := newWitness(f, s)
-	f.Fuzz(func(t *testing.T, data []byte) { absurdity(t, s, rooms, w, data) })
+	f.Fuzz(func(t *testing.T, data []byte) { sendRandomRequests(t, s, rooms, w, data) })
 }

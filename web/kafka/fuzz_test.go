@@ -100,7 +100,7 @@ func FuzzConn(f *testing.F) {
 	f.Add(append(slices.Clone(good), bytesOf(produceOf(0), 2)...))
 	s, rooms := pipes(f)
 	f.Fuzz(func(t *testing.T, data []byte) {
-		converse(t, s, data)
+		sendBytes(t, s, data)
 		a := kmsg.NewPtrApiVersionsResponse()
 		q := kmsg.NewPtrApiVersionsRequest()
 		ours, theirs := net.Pipe()
@@ -120,7 +120,7 @@ func FuzzConn(f *testing.F) {
 }
 
 // sendBytes sends data on a new connection, discards the responses and closes the connection.
-func converse(t *testing.T, s *Server, data []byte) {
+func sendBytes(t *testing.T, s *Server, data []byte) {
 	ours, theirs := net.Pipe()
 	done := make(chan struct{})
 	go func() { s.ServeConn(theirs, protocol.FirstBroker); close(done) }()

@@ -52,7 +52,7 @@ func TestSarama(t *testing.T) {
 	}
 }
 
-func (p *place) sarama(t *testing.T, version sarama.KafkaVersion) {
+func (p *testServer) sarama(t *testing.T, version sarama.KafkaVersion) {
 	topic := "sarama-" + version.String()
 	p.topic(topic + " partitions=1")
 	codecs := []sarama.CompressionCodec{sarama.CompressionNone, sarama.CompressionGZIP, sarama.CompressionSnappy, sarama.CompressionLZ4}

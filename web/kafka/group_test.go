@@ -34,7 +34,7 @@ func (s *tab) Show([]byte) {}
 func (s *tab) End(error) {}
 
 // tab starts a seat that joins group g and consumes a topic until the test ends.
-func (p *place) tab(topic string) {
+func (p *testServer) tab(topic string) {
 	p.t.Helper()
 	seat, err := room.NewSeat("room=main\nname=tab-9\ntopics=" + topic + "\ngroup.id=g\npartition.assignment.strategy=range\nsession.timeout.ms=3000\nheartbeat.interval.ms=500")
 	if err != nil {
@@ -77,7 +77,7 @@ func (p *place) tab(topic string) {
 
 // waitForOwners waits until group g has n members and each partition has exactly one owner. It returns the
 // members' client ids, sorted.
-func (p *place) owners(topic string, partitions, n int) []string {
+func (p *testServer) waitForOwners(topic string, partitions, n int) []string {
 	p.t.Helper()
 	last := ""
 	for limit := time.After(testMost); ; {
@@ -116,12 +116,12 @@ func (p *place) owners(topic string, partitions, n int) []string {
 
 // TestGroupOfMany checks that a browser tab and two Kafka clients can share a group.
 func TestGroupOfMany(t *testing.T) {
-	groupOfMany(t, "another", func(p *place) (end func()) { return p.reader("another", "many").Close })
+	groupOfMany(t, "another", func(p *testServer) (end func()) { return p.reader("another", "many").Close })
 }
 
 // groupOfMany checks that a tab, franz-go and the client started by begin share a group, and that the stage shows
 // all three. Each partition must have exactly one owner, also after the third client stops.
-func groupOfMany(t *testing.T, name string, begin func(*place) (end func())) {
+func groupOfMany(t *testing.T, name string, begin func(*testServer) (end func())) {
 	p := start(t)
 	p.topic("many partitions=6")
 	p.tab("many")
@@ -137,12 +137,12 @@ func groupOfMany(t *testing.T, name string, begin func(*place) (end func())) {
 
 	want := []string{"franz-go", name, "tab-9"}
 	slices.Sort(want)
-	if got := p.owners("many", 6, 3); !slices.Equal(got, want) {
+	if got := p.waitForOwners("many", 6, 3); !slices.Equal(got, want) {
 		t.Errorf("got members %v, want %v", got, want)
 	}
 	p.main().Picture(20, func(f *scene.Frame) { checkMembers(t, f, name) })
 	end()
-	if got := p.owners("many", 6, 2); strings.Join(got, " ") != "franz-go tab-9" {
+	if got := p.waitForOwners("many", 6, 2); strings.Join(got, " ") != "franz-go tab-9" {
 		t.Errorf("got members %v after %s stopped, want franz-go and tab-9", got, name)
 	}
 }

@@ -61,7 +61,7 @@ func TestGuestsAdministerNothing(t *testing.T) {
 		}
 		return text
 	}
-	ann := p.as("main/ann", kgo.RequestRetries(0))
+	ann := p.clientAs("main/ann", kgo.RequestRetries(0))
 	before, refused := stands(), ""
 	ask := func(q kmsg.Request) {
 		t.Helper()
@@ -83,7 +83,7 @@ func TestGuestsAdministerNothing(t *testing.T) {
 			kind kmsg.ConfigResourceType
 		}{{"jobs", kmsg.ConfigResourceTypeTopic}, {"new", kmsg.ConfigResourceTypeTopic}, {"102", kmsg.ConfigResourceTypeBroker}, {"tabs", kmsg.ConfigResourceTypeGroupConfig}} {
 			q := kmsg.RequestForKey(api.key)
-			asks(reflect.ValueOf(q).Elem(), thing.name, int8(thing.kind), 1)
+			fillWithName(reflect.ValueOf(q).Elem(), thing.name, int8(thing.kind), 1)
 			q.SetVersion(api.max)
 			ask(q)
 		}

@@ -21,7 +21,7 @@ func TestRealClientsAreTakenHome(t *testing.T) {
 	p.tab("many")
 	one, two := p.reader("one", "many"), p.reader("two", "many")
 	defer one.Close()
-	if got := p.owners("many", 6, 3); len(got) != 3 {
+	if got := p.waitForOwners("many", 6, 3); len(got) != 3 {
 		t.Fatal(got)
 	}
 	writer := p.franz(kgo.TransactionalID("t1"), kgo.DefaultProduceTopic("many"))
@@ -39,25 +39,25 @@ func TestRealClientsAreTakenHome(t *testing.T) {
 		}
 	}
 	two.Close()
-	p.owners("many", 6, 2)
+	p.waitForOwners("many", 6, 2)
 
 	var was string
 	file, _, _, err := p.main().Run()
 	if err != nil {
 		t.Fatal(err)
 	}
-	p.main().Look(func(w *sim.World) { was = stands(w) })
+	p.main().Look(func(w *sim.World) { was = groupAndTopicState(w) })
 	r, err := room.New(room.Config{Script: string(bytes.Join(file, nil))})
 	if err != nil {
 		t.Fatal(err)
 	}
-	if got := stands(r.World()); got != was {
+	if got := groupAndTopicState(r.World()); got != was {
 		t.Errorf("state after replaying the exported script:\n%s\nwant the original state:\n%s", got, was)
 	}
 }
 
 // groupAndTopicState returns a text that describes the group "g" and the topic "many" in a world.
-func stands(w *sim.World) (text string) {
+func groupAndTopicState(w *sim.World) (text string) {
 	e := w.Engine()
 	g, _ := e.Group("g")
 	var members []string

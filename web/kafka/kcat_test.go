@@ -35,7 +35,7 @@ func run(t testing.TB, input string, name string, args ...string) string {
 }
 
 // kcat runs kcat against the test server and returns its output.
-func (p *place) kcat(input string, args ...string) string {
+func (p *testServer) kcat(input string, args ...string) string {
 	p.t.Helper()
 	return run(p.t, input, "kcat", append([]string{"-q", "-b", p.Addr()}, args...)...)
 }
@@ -92,14 +92,14 @@ func TestKcatCreates(t *testing.T) {
 }
 
 // kcatLogin returns the kcat arguments for a SASL login with the given security protocol and mechanism.
-func as(protocol, mechanism, user, password string) []string {
+func kcatLogin(protocol, mechanism, user, password string) []string {
 	return []string{"-X", "security.protocol=" + protocol, "-X", "sasl.mechanisms=" + mechanism, "-X", "sasl.username=" + user, "-X", "sasl.password=" + password}
 }
 
 // TestKcatSASL checks that kcat can authenticate, and that it reaches the room named after its user.
 func TestKcatSASL(t *testing.T) {
 	p := startWith(t, 1, Config{Users: map[string]string{"class": "secret"}})
-	user := as("SASL_PLAINTEXT", "SCRAM-SHA-256", "class", "secret")
+	user := kcatLogin("SASL_PLAINTEXT", "SCRAM-SHA-256", "class", "secret")
 	p.kcat("x\n", append(user, "-P", "-t", "of-class")...)
 	if text := p.kcat("", append(user, "-L")...); !strings.Contains(text, "of-class") {
 		t.Errorf("kcat -L does not list the topic of-class: %s", text)
@@ -111,13 +111,13 @@ func TestKcatSASL(t *testing.T) {
 
 // TestKcatTLS checks that kcat accepts the server's certificate, and can produce and consume over TLS.
 func TestKcatTLS(t *testing.T) {
-	p, cert := encrypted(t)
+	p, cert := startWithTLS(t)
 	file := filepath.Join(t.TempDir(), "ca.pem")
 	if err := os.WriteFile(file, pem.EncodeToMemory(&pem.Block{Type: "CERTIFICATE", Bytes: cert.Raw}), 0o600); err != nil {
 		t.Fatal(err)
 	}
 	p.topic("private partitions=1")
-	safe := append(as("SASL_SSL", "SCRAM-SHA-256", "main", "secret"), "-X", "ssl.ca.location="+file)
+	safe := append(kcatLogin("SASL_SSL", "SCRAM-SHA-256", "main", "secret"), "-X", "ssl.ca.location="+file)
 	p.kcat("hello\n", append(safe, "-P", "-t", "private")...)
 	if text := p.kcat("", append(safe, "-C", "-t", "private", "-o", "beginning", "-e")...); text != "hello\n" {
 		t.Errorf("kcat read %q, want hello", text)
@@ -126,10 +126,10 @@ func TestKcatTLS(t *testing.T) {
 
 // TestKcatRefused checks that kcat reports an authorization failure when no ACL allows it to produce.
 func TestKcatRefused(t *testing.T) {
-	p := guarded(t)
+	p := startWithACLs(t)
 	p.topic("ledger partitions=1")
-	p.allow(kadm.NewACLs().Topics("ledger").Allow("User:main/ann").AllowHosts().ResourcePatternType(kadm.ACLPatternLiteral).Operations(kadm.OpWrite))
-	args := append(as("SASL_PLAINTEXT", "PLAIN", "main/bob", "b"), "-b", p.Addr(), "-P", "-t", "ledger", "-X", "message.timeout.ms=5000")
+	p.createACL(kadm.NewACLs().Topics("ledger").Allow("User:main/ann").AllowHosts().ResourcePatternType(kadm.ACLPatternLiteral).Operations(kadm.OpWrite))
+	args := append(kcatLogin("SASL_PLAINTEXT", "PLAIN", "main/bob", "b"), "-b", p.Addr(), "-P", "-t", "ledger", "-X", "message.timeout.ms=5000")
 	cmd := exec.CommandContext(within(t), "kcat", args...)
 	cmd.Stdin = strings.NewReader("x\n")
 	if out, err := cmd.CombinedOutput(); err == nil || !strings.Contains(string(out), "authorization failed") {

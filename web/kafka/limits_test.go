@@ -30,7 +30,7 @@ func pipe(t testing.TB, s *Server) (r *raw, ended chan struct{}) {
 
 // waitForEnd waits until ended is closed, and fails the test after a timeout. what describes the connection in the
 // failure message.
-func until(t *testing.T, what string, ended chan struct{}) {
+func waitForEnd(t *testing.T, what string, ended chan struct{}) {
 	t.Helper()
 	select {
 	case <-ended:
@@ -45,7 +45,7 @@ func TestSlowConnections(t *testing.T) {
 	s, _ := pipes(t)
 	s.limits = limits{idle: 200 * time.Millisecond, frame: 200 * time.Millisecond, write: 200 * time.Millisecond}
 	_, silent := pipe(t, s)
-	until(t, "a silent connection", silent)
+	waitForEnd(t, "a silent connection", silent)
 
 	slow, slowEnded := pipe(t, s)
 	go func() {
@@ -59,11 +59,11 @@ func TestSlowConnections(t *testing.T) {
 			}
 		}
 	}()
-	until(t, "a connection that sends a byte at a time", slowEnded)
+	waitForEnd(t, "a connection that sends a byte at a time", slowEnded)
 
 	deaf, deafEnded := pipe(t, s) // a pipe has no buffer, so an unread response blocks the write
 	deaf.send(kmsg.NewPtrApiVersionsRequest())
-	until(t, "a connection that does not read", deafEnded)
+	waitForEnd(t, "a connection that does not read", deafEnded)
 
 	good, goodEnded := pipe(t, s)
 	for range 20 {
@@ -99,14 +99,14 @@ func TestLargeRequests(t *testing.T) {
 	}
 	r := p.dial()
 	r.Write(bytesOf(q, 1))
-	if err := r.take(1, kmsg.NewPtrMetadataResponse()); err == nil {
+	if err := r.readResponse(1, kmsg.NewPtrMetadataResponse()); err == nil {
 		t.Error("a Metadata request of 3 MB was answered, want the connection to be closed")
 	}
 	c := p.franz(kgo.DefaultProduceTopic("large"), kgo.ProducerBatchMaxBytes(20<<20), kgo.ProducerBatchCompression(kgo.NoCompression()), kgo.ConsumeTopics("large"), kgo.FetchMaxPartitionBytes(20<<20))
 	if err := c.ProduceSync(within(t), &kgo.Record{Value: make([]byte, 10<<20)}).FirstErr(); err != nil {
 		t.Error(err)
 	}
-	if got := take(t, c, 1); len(got[0].Value) != 10<<20 {
+	if got := pollRecords(t, c, 1); len(got[0].Value) != 10<<20 {
 		t.Errorf("the consumed record has %d bytes, want 10 MiB", len(got[0].Value))
 	}
 	roundTrip(good, kmsg.NewPtrApiVersionsRequest(), kmsg.NewPtrApiVersionsResponse())

@@ -18,7 +18,7 @@ import (
 func TestGroupOfOthers(t *testing.T) {
 	for name := range clients {
 		t.Run(name, func(t *testing.T) {
-			groupOfMany(t, name, func(p *place) (end func()) { return work(t, nil, p.program(name, "many", "group")...).kill })
+			groupOfMany(t, name, func(p *testServer) (end func()) { return startWorker(t, nil, p.program(name, "many", "group")...).kill })
 		})
 	}
 }
@@ -27,12 +27,12 @@ func TestGroupOfOthers(t *testing.T) {
 // of a transaction.
 func TestExactlyOnceOfLibrdkafka(t *testing.T) {
 	p := start(t)
-	p.exactlyOnce(func() *worker { return work(t, nil, p.program(newest, "in", "etl")...) },
+	p.exactlyOnce(func() *worker { return startWorker(t, nil, p.program(newest, "in", "etl")...) },
 		"begun", "committed", "written", "offsets", "written", "committed")
 }
 
 // generation returns the generation of group g and its sorted member ids.
-func (p *place) generation() (generation int32, ids []string) {
+func (p *testServer) generation() (generation int32, ids []string) {
 	p.main().Look(func(w *sim.World) {
 		g, _ := w.Engine().Group("g")
 		generation = g.Generation
@@ -50,23 +50,23 @@ func TestStaticMember(t *testing.T) {
 	p := start(t)
 	p.topic("static partitions=4")
 	p.reader("franz-go", "static")
-	p.owners("static", 4, 1)
-	first := work(t, nil, p.program(newest, "static", "static")...)
-	first.until("assigned")
-	p.owners("static", 4, 2)
+	p.waitForOwners("static", 4, 1)
+	first := startWorker(t, nil, p.program(newest, "static", "static")...)
+	first.waitForLine("assigned")
+	p.waitForOwners("static", 4, 2)
 	generation, ids := p.generation()
 	first.kill()
-	second := work(t, nil, p.program(newest, "static", "static")...)
-	second.until("assigned")
-	p.owners("static", 4, 2)
+	second := startWorker(t, nil, p.program(newest, "static", "static")...)
+	second.waitForLine("assigned")
+	p.waitForOwners("static", 4, 2)
 	again, others := p.generation()
 	if again != generation || slices.Equal(ids, others) {
 		t.Errorf("before the restart: generation %d with members %v; after it: generation %d with %v; want the same generation and a new member id", generation, ids, again, others)
 	}
 	// A new process with the same group.instance.id permanently fences the running process.
-	third := work(t, nil, p.program("librdkafka", "static", "static")...)
-	third.until("assigned")
-	second.until("record fenced")
+	third := startWorker(t, nil, p.program("librdkafka", "static", "static")...)
+	third.waitForLine("assigned")
+	second.waitForLine("record fenced")
 	if again, _ := p.generation(); again != generation {
 		t.Errorf("got generation %d after the member was replaced, want %d", again, generation)
 	}
@@ -84,9 +84,9 @@ func TestNewestNextGroup(t *testing.T) {
 			c.PollFetches(ctx)
 		}
 	}()
-	w := work(t, nil, p.program(newest, "next", "next")...)
-	w.until("assigned")
-	if names := p.owners("next", 6, 2); !slices.Equal(names, []string{"franz-go", newest}) {
+	w := startWorker(t, nil, p.program(newest, "next", "next")...)
+	w.waitForLine("assigned")
+	if names := p.waitForOwners("next", 6, 2); !slices.Equal(names, []string{"franz-go", newest}) {
 		t.Errorf("got members %v, want franz-go and librdkafka-2", names)
 	}
 	p.main().Look(func(world *sim.World) {
@@ -96,11 +96,11 @@ func TestNewestNextGroup(t *testing.T) {
 	})
 	p.kcat("one\ntwo\nthree\nfour\nfive\nsix\n", "-P", "-t", "next", "-X", "sticky.partitioning.linger.ms=0")
 	w.kill()
-	p.owners("next", 6, 1)
-	w = work(t, nil, p.program(newest, "next", "next")...)
-	w.until("assigned")
-	p.owners("next", 6, 2)
+	p.waitForOwners("next", 6, 1)
+	w = startWorker(t, nil, p.program(newest, "next", "next")...)
+	w.waitForLine("assigned")
+	p.waitForOwners("next", 6, 2)
 	w.in.Close() // closing stdin makes the client leave the group
-	w.until("done")
-	p.owners("next", 6, 1)
+	w.waitForLine("done")
+	p.waitForOwners("next", 6, 1)
 }

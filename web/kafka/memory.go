@@ -8,7 +8,7 @@ import (
 
 // evictAfter is how long a large request is safe from eviction, while it arrives or while it waits for its
 // response. After that time, its connection can be closed to free memory for other requests.
-const patience = time.Second
+const evictAfter = time.Second
 
 // memory is the server's byte budget for large requests. A request acquires its full size before it is read,
 // because partly read requests could otherwise deadlock.
@@ -26,12 +26,12 @@ type memory struct {
 
 // claim is one large request's share of the memory budget.
 type claim struct {
-	size    int
-	since   time.Time    // when the claim was made; reset when the request has fully arrived
-	came    atomic.Int64 // how many bytes of the request have arrived
-	arrived bool
-	ended   bool   // the connection was evicted and is closing
-	stop    func() // closes the request's connection
+	size          int
+	since         time.Time    // when the claim was made; reset when the request has fully arrived
+	bytesReceived atomic.Int64 // how many bytes of the request have arrived
+	arrived       bool
+	ended         bool   // the connection was evicted and is closing
+	stop          func() // closes the request's connection
 }
 
 func newMemory(size int) *memory {
@@ -53,7 +53,7 @@ func (m *memory) acquire(n int, stop func(), gone <-chan struct{}) *claim {
 	n = min(n, m.all) // a request larger than the budget waits until the whole budget is free
 	for m.left < n {
 		m.evictSlowest(n - m.left)
-		again := time.AfterFunc(patience, m.free.Broadcast)
+		again := time.AfterFunc(evictAfter, m.free.Broadcast)
 		m.free.Wait()
 		again.Stop()
 		select {
@@ -74,14 +74,14 @@ func (m *memory) evictSlowest(missing int) {
 	now := time.Now()
 	for c := range m.held {
 		on := now.Sub(c.since)
-		if !c.arrived && on >= patience && float64(c.came.Load()) < paceLeast*on.Seconds() {
+		if !c.arrived && on >= evictAfter && float64(c.bytesReceived.Load()) < paceLeast*on.Seconds() {
 			m.hangUp(c)
 		}
 	}
 	for m.ending < missing {
 		var oldest *claim
 		for c := range m.held {
-			if c.arrived && !c.ended && now.Sub(c.since) >= patience && (oldest == nil || c.since.Before(oldest.since)) {
+			if c.arrived && !c.ended && now.Sub(c.since) >= evictAfter && (oldest == nil || c.since.Before(oldest.since)) {
 				oldest = c
 			}
 		}
@@ -101,7 +101,7 @@ func (m *memory) hangUp(c *claim) {
 }
 
 // markArrived records that the request has been read completely.
-func (m *memory) arrived(c *claim) {
+func (m *memory) markArrived(c *claim) {
 	if c == nil {
 		return
 	}

@@ -69,7 +69,7 @@ func TestStalledClaims(t *testing.T) {
 					case <-t.Context().Done():
 						return
 					case <-time.After(time.Second / 8):
-						c.came.Add(int64(pace / 8))
+						c.bytesReceived.Add(int64(pace / 8))
 					}
 				}
 			}()
@@ -97,7 +97,7 @@ func TestStalledClaims(t *testing.T) {
 		c = m.acquire(1<<20, func() { m.release(c) }, nil)
 		start := time.Now()
 		m.acquire(1<<20, nil, nil)
-		if took := time.Since(start); took != patience {
+		if took := time.Since(start); took != evictAfter {
 			t.Errorf("acquire waited %v, want exactly evictAfter", took)
 		}
 	})
@@ -119,7 +119,7 @@ func TestHeldClaims(t *testing.T) {
 		for _, name := range []string{"first", "second", "third", "fourth"} {
 			var c *claim
 			c = m.acquire(1<<20, func() { gone.Store(name, true); m.release(c) }, nil)
-			m.arrived(c)
+			m.markArrived(c)
 			time.Sleep(time.Minute)
 		}
 		if synctest.Wait(); len(keysOf(&gone)) > 0 {
@@ -207,7 +207,7 @@ func TestStalledClients(t *testing.T) {
 		if a = roundTrip(good, largeProduce(100<<10), a); a.Topics[0].Partitions[0].ErrorCode != 0 {
 			t.Errorf("%+v", a)
 		}
-		until(t, "at least one that claims and stalls", firstOf(ends))
+		waitForEnd(t, "at least one that claims and stalls", firstOf(ends))
 	})
 }
 

@@ -13,7 +13,7 @@ import (
 )
 
 // id returns the topic's UUID as the protocol sends it.
-func (p *place) id(topic string) (id [16]byte) {
+func (p *testServer) id(topic string) (id [16]byte) {
 	p.main().Look(func(w *sim.World) {
 		view, _ := w.Engine().Topic(topic)
 		id = topicUUID(p.main().Cluster(), view.ID)

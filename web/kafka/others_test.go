@@ -19,7 +19,7 @@ var clients = map[string][]string{
 }
 
 // program returns the command line that runs a client program against the test server.
-func (p *place) program(client, topic, verb string) []string {
+func (p *testServer) program(client, topic, verb string) []string {
 	ui, err := filepath.Abs("../ui") // the folder that contains node_modules
 	if err != nil {
 		p.t.Fatal(err)
@@ -49,7 +49,7 @@ func newestDir(t testing.TB) string {
 }
 
 // client runs a client program and checks that its output ends with "done".
-func (p *place) client(client, topic, verb string) {
+func (p *testServer) client(client, topic, verb string) {
 	p.t.Helper()
 	args := p.program(client, topic, verb)
 	if out := run(p.t, "", args[0], args[1:]...); !strings.HasSuffix(out, "done\n") {
@@ -63,7 +63,7 @@ func TestCodecsOfOthers(t *testing.T) {
 	p := start(t)
 	for name := range clients {
 		t.Run(name, func(t *testing.T) {
-			p := &place{t, p.rooms, p.Server, p.log}
+			p := &testServer{t, p.rooms, p.Server, p.log}
 			p.topic(name + " partitions=1")
 			p.client(name, name, "codecs")
 		})

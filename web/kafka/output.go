@@ -26,7 +26,7 @@ type lent struct {
 // is cheaper.
 const lentLeast = 4 << 10
 
-func (o *output) waiting() int { return len(o.bytes) + o.size }
+func (o *output) pendingBytes() int { return len(o.bytes) + o.size }
 
 // add appends b to the output. A large b is referenced instead of copied, so the caller must never modify b.
 func (o *output) add(b []byte) {

@@ -58,8 +58,8 @@ func TestFetchResponses(t *testing.T) {
 		if size := start + len(want); len(got) != 2*size || !bytes.Equal(got[start:size], want) || !bytes.Equal(got[size+start:], want) {
 			t.Errorf("version %d: the output (%d bytes) differs from two kmsg responses of %d bytes plus headers; fix fetch_response.go", v, len(got), len(want))
 		}
-		if o.waiting() != 0 || len(o.lent) != 0 {
-			t.Errorf("version %d: %d bytes are still buffered after the write, want 0", v, o.waiting())
+		if o.pendingBytes() != 0 || len(o.lent) != 0 {
+			t.Errorf("version %d: %d bytes are still buffered after the write, want 0", v, o.pendingBytes())
 		}
 	}
 }

@@ -11,7 +11,7 @@ import (
 )
 
 // backlog creates a topic and writes n batches to each partition. Each batch has one record and about 200 bytes.
-func (p *place) backlog(topic string, partitions int32, n int) {
+func (p *testServer) backlog(topic string, partitions int32, n int) {
 	p.t.Helper()
 	p.topic(topic + " partitions=" + string('0'+partitions))
 	c := p.franz(kgo.RecordPartitioner(kgo.ManualPartitioner()), kgo.ProducerBatchCompression(kgo.NoCompression()), kgo.ProducerLinger(0))

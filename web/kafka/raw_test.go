@@ -20,13 +20,13 @@ type raw struct {
 	correlation int32
 }
 
-func (p *place) dial() *raw {
+func (p *testServer) dial() *raw {
 	p.t.Helper()
 	return p.dialTo(protocol.FirstBroker)
 }
 
 // dialTo opens a raw connection to a broker.
-func (p *place) dialTo(broker int32) *raw {
+func (p *testServer) dialTo(broker int32) *raw {
 	p.t.Helper()
 	c, err := net.Dial("tcp", p.listeners[broker-protocol.FirstBroker].Addr().String())
 	if err != nil {
@@ -60,7 +60,7 @@ func (r *raw) send(q kmsg.Request) {
 }
 
 // readResponse reads the next response into a. The response must have the given correlation id.
-func (r *raw) take(correlation int32, a kmsg.Response) error {
+func (r *raw) readResponse(correlation int32, a kmsg.Response) error {
 	var head [8]byte
 	if _, err := io.ReadFull(r, head[:]); err != nil {
 		return err
@@ -102,7 +102,7 @@ func roundTrip[A kmsg.Response](r *raw, q kmsg.Request, a A) A {
 	r.t.Helper()
 	r.send(q)
 	a.SetVersion(q.GetVersion())
-	if err := r.take(r.correlation, a); err != nil {
+	if err := r.readResponse(r.correlation, a); err != nil {
 		r.t.Fatalf("reading the response to %s version %d: %v", kmsg.NameForKey(q.Key()), q.GetVersion(), err)
 	}
 	return a

@@ -19,10 +19,10 @@ const (
 
 // addRecordErrors adds the list of rejected records (KIP-467) and Kafka's error message to one partition of a
 // Produce response.
-func (c *call) blame(a *kmsg.ProduceResponseTopicPartition, topic protocol.TopicID, bytes []byte) {
+func (c *call) addRecordErrors(a *kmsg.ProduceResponseTopicPartition, topic protocol.TopicID, bytes []byte) {
 	var list []engine.RefusedRecord
 	count := 0
-	c.look(func(e *engine.Engine) {
+	c.withEngine(func(e *engine.Engine) {
 		list, count = e.RefusedRecords(topic, protocol.Partition(a.Partition), bytes, max(shownErrors, listedErrors-c.blamed))
 	})
 	c.blamed += len(list)

@@ -18,7 +18,7 @@ import (
 
 // buildBatch returns a batch with the given keys and timestamps, compressed with the codec. The key "" means a
 // null key.
-func packed(t *testing.T, codec batch.Codec, keys []string, at ...time.Time) []byte {
+func buildBatch(t *testing.T, codec batch.Codec, keys []string, at ...time.Time) []byte {
 	t.Helper()
 	var b batch.Builder
 	b.Reset(nil)
@@ -60,23 +60,23 @@ func TestRecordErrors(t *testing.T) {
 	r, now := p.dial(), time.Now()
 	keys, times := []string{"a", "", "b", ""}, []time.Time{now, now.Add(-time.Hour), now, now.Add(time.Hour)}
 	for _, codec := range []batch.Codec{batch.None, batch.Gzip, batch.Snappy, batch.LZ4, batch.Zstd} {
-		got := produceRaw(r, 9, "keyed", packed(t, codec, keys, now))
+		got := produceRaw(r, 9, "keyed", buildBatch(t, codec, keys, now))
 		if got.ErrorCode != int16(protocol.InvalidRecord) || blamed(got) != "1 3" || !strings.HasPrefix(text(got.ErrorMessage),
 			"One or more records have been rejected due to 2 record errors in total, and only showing the first three errors at most: [RecordError(batchIndex=1, message='Compacted topic cannot accept message without key in topic partition keyed-0')") {
 			t.Errorf("%v, records without a key: got code %d, records %s and the message %s; want INVALID_RECORD for records 1 and 3", codec, got.ErrorCode, blamed(got), text(got.ErrorMessage))
 		}
-		got = produceRaw(r, 8, "timely", packed(t, codec, keys, times...))
+		got = produceRaw(r, 8, "timely", buildBatch(t, codec, keys, times...))
 		if got.ErrorCode != int16(protocol.InvalidTimestamp) || blamed(got) != "1 3" || text(got.ErrorMessage) != "One or more records have been rejected due to invalid timestamp" {
 			t.Errorf("%v, timestamps out of range: got code %d, records %s and the message %s; want INVALID_TIMESTAMP for records 1 and 3", codec, got.ErrorCode, blamed(got), text(got.ErrorMessage))
 		}
-		if got = produceRaw(r, 9, "timely", packed(t, codec, keys, now)); got.ErrorCode != 0 || len(got.ErrorRecords) != 0 || got.ErrorMessage != nil {
+		if got = produceRaw(r, 9, "timely", buildBatch(t, codec, keys, now)); got.ErrorCode != 0 || len(got.ErrorRecords) != 0 || got.ErrorMessage != nil {
 			t.Errorf("%v, valid batch: got %+v, want no error", codec, got)
 		}
 	}
 	if n := p.records("keyed"); n != 0 {
 		t.Errorf("the log has %d records from rejected batches, want 0", n)
 	}
-	if got := produceRaw(r, 7, "keyed", packed(t, batch.None, keys, now)); got.ErrorCode != int16(protocol.InvalidRecord) {
+	if got := produceRaw(r, 7, "keyed", buildBatch(t, batch.None, keys, now)); got.ErrorCode != int16(protocol.InvalidRecord) {
 		t.Errorf("Produce version 7, which cannot list records: got code %d, want INVALID_RECORD", got.ErrorCode)
 	}
 	c := p.franz(kgo.DefaultProduceTopic("keyed"), kgo.ProducerBatchCompression(kgo.SnappyCompression()))
@@ -128,7 +128,7 @@ func TestCompaction(t *testing.T) {
 		}
 		offset++
 		got, first := map[string]string{}, map[string]int{}
-		for _, r := range take(t, p.franz(kgo.ConsumeTopics("newest"), kgo.ConsumeResetOffset(kgo.NewOffset().AtStart())), 1+len(want)) {
+		for _, r := range pollRecords(t, p.franz(kgo.ConsumeTopics("newest"), kgo.ConsumeResetOffset(kgo.NewOffset().AtStart())), 1+len(want)) {
 			first[string(r.Key)]++
 			got[string(r.Key)] = fmt.Sprint(r.Offset, " ", string(r.Value))
 		}

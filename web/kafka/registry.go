@@ -22,7 +22,7 @@ func on[Q kmsg.Request, A kmsg.Response](key, min, max int16, serve func(c *call
 }
 
 // findAPI returns the API for a protocol key, or nil if the key or the version is not supported.
-func served(key, version int16) *api {
+func findAPI(key, version int16) *api {
 	if key < 0 || key >= keysMost || apis[key] == nil || version < apis[key].min || version > apis[key].max {
 		return nil
 	}

@@ -99,7 +99,7 @@ func (q *request) read(r *bufio.Reader, size, room int) error {
 			return err
 		}
 		if q.claim != nil {
-			q.claim.came.Add(int64(n))
+			q.claim.bytesReceived.Add(int64(n))
 		}
 	}
 	q.frame = dst
@@ -115,7 +115,7 @@ func (q *request) parse(names *names) error {
 	}
 	q.key, q.version = int16(binary.BigEndian.Uint16(frame)), int16(binary.BigEndian.Uint16(frame[2:]))
 	q.correlation = int32(binary.BigEndian.Uint32(frame[4:]))
-	if q.api = served(q.key, q.version); q.api == nil {
+	if q.api = findAPI(q.key, q.version); q.api == nil {
 		if q.key == apiVersionsKey {
 			return nil // the response will list the supported versions (KIP-511)
 		}
@@ -124,7 +124,7 @@ func (q *request) parse(names *names) error {
 	if len(frame) > plainMost && q.key != 0 {
 		return errLarge
 	}
-	rest, err := q.header(frame[8:], names)
+	rest, err := q.parseHeader(frame[8:], names)
 	if err != nil || q.decode(rest, names) {
 		return err
 	}
@@ -146,7 +146,7 @@ func (q *request) parse(names *names) error {
 }
 
 // decodeBody decodes the request body with kmsg.
-func (q *request) open() error {
+func (q *request) decodeBody() error {
 	rest := q.rest
 	q.rest = nil
 	if err := q.body.ReadFrom(rest); err != nil {
@@ -195,7 +195,7 @@ func (q *request) decode(rest []byte, names *names) bool {
 
 // parseHeader reads the client id and returns the bytes after it. The client id is a nullable string in every
 // header version.
-func (q *request) header(b []byte, names *names) (rest []byte, err error) {
+func (q *request) parseHeader(b []byte, names *names) (rest []byte, err error) {
 	if len(b) < 2 {
 		return nil, errShort
 	}
@@ -207,6 +207,6 @@ func (q *request) header(b []byte, names *names) (rest []byte, err error) {
 	if n > len(b) {
 		return nil, errShort
 	}
-	q.clientID = names.of(b[:n])
+	q.clientID = names.intern(b[:n])
 	return b[n:], nil
 }

@@ -23,7 +23,7 @@ func TestRoles(t *testing.T) {
 		protocol.ConfigEntry{Name: "super.users", Value: "User:main"},
 		protocol.ConfigEntry{Name: "allow.everyone.if.no.acl.found", Value: "false"})
 	ctx := within(t)
-	c := p.as("main/ann", kgo.ConsumerGroup("team"), kgo.ConsumeTopics("orders"), kgo.ConsumeResetOffset(kgo.NewOffset().AtStart()))
+	c := p.clientAs("main/ann", kgo.ConsumerGroup("team"), kgo.ConsumeTopics("orders"), kgo.ConsumeResetOffset(kgo.NewOffset().AtStart()))
 	if err := c.ProduceSync(ctx, &kgo.Record{Topic: "orders", Value: []byte("hello")}).FirstErr(); err != nil {
 		t.Error("producing:", err)
 	}
@@ -35,7 +35,7 @@ func TestRoles(t *testing.T) {
 	}
 	c.CloseAllowingRebalance()
 
-	ann, main := kadm.NewClient(p.as("main/ann")), kadm.NewClient(p.as("main"))
+	ann, main := kadm.NewClient(p.clientAs("main/ann")), kadm.NewClient(p.clientAs("main"))
 	if list, err := ann.ListTopics(ctx); err != nil || !list.Has("orders") {
 		t.Errorf("listing topics as a participant: got %v and error %v, want the topic orders", list.Names(), err)
 	}
@@ -46,7 +46,7 @@ func TestRoles(t *testing.T) {
 		t.Errorf("a participant deletes a group: got %v, %v, want GROUP_AUTHORIZATION_FAILED", gone, err)
 	}
 	// The server's own console also uses the name "admin". A user with that name must not get its rights.
-	if made, err := kadm.NewClient(p.as("admin")).CreateTopics(ctx, 1, 1, nil, "his"); err != nil || !errors.Is(made["his"].Err, kerr.TopicAuthorizationFailed) {
+	if made, err := kadm.NewClient(p.clientAs("admin")).CreateTopics(ctx, 1, 1, nil, "his"); err != nil || !errors.Is(made["his"].Err, kerr.TopicAuthorizationFailed) {
 		t.Errorf("a participant named admin creates a topic: got %v, %v, want TOPIC_AUTHORIZATION_FAILED", made, err)
 	}
 	// A participant must not change a super user's password, because the participant could then log in as that

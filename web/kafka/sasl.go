@@ -164,7 +164,7 @@ func (u *users) set(name string, m scramMechanism, s *scramSecret) bool {
 const usersMost = 1000
 
 // isFull reports whether adding credentials for name would exceed usersMost.
-func (u *users) full(name string) bool {
+func (u *users) isFull(name string) bool {
 	u.mu.Lock()
 	defer u.mu.Unlock()
 	return len(u.scram) >= usersMost && u.scram[name] == nil

@@ -66,7 +66,7 @@ func TestSASL(t *testing.T) {
 	}
 	r := p.dial()
 	r.send(kmsg.NewPtrMetadataRequest())
-	if err := r.take(1, kmsg.NewPtrMetadataResponse()); err == nil {
+	if err := r.readResponse(1, kmsg.NewPtrMetadataResponse()); err == nil {
 		t.Error("a client without a password was answered")
 	}
 }
@@ -121,7 +121,7 @@ func TestCredentialsOfOthers(t *testing.T) {
 }
 
 // startWithTLS starts a TLS server with the user "main", and returns the server and its certificate.
-func encrypted(t *testing.T) (*place, *x509.Certificate) {
+func startWithTLS(t *testing.T) (*testServer, *x509.Certificate) {
 	t.Helper()
 	key, err := ecdsa.GenerateKey(elliptic.P256(), rand.Reader)
 	if err != nil {
@@ -142,7 +142,7 @@ func encrypted(t *testing.T) (*place, *x509.Certificate) {
 
 // TestTLS checks that a client can produce and consume over TLS, and that a plaintext connection gets no response.
 func TestTLS(t *testing.T) {
-	p, cert := encrypted(t)
+	p, cert := startWithTLS(t)
 	roots := x509.NewCertPool()
 	roots.AddCert(cert)
 	p.topic("private partitions=1")
@@ -150,12 +150,12 @@ func TestTLS(t *testing.T) {
 	if err := c.ProduceSync(within(t), kgo.StringRecord(strings.Repeat("x", 10_000))).FirstErr(); err != nil {
 		t.Fatal(err)
 	}
-	if got := take(t, c, 1); len(got[0].Value) != 10_000 {
+	if got := pollRecords(t, c, 1); len(got[0].Value) != 10_000 {
 		t.Errorf("the consumed record has %d bytes, want 10000", len(got[0].Value))
 	}
 	r := p.dial() // a plaintext connection
 	r.send(kmsg.NewPtrApiVersionsRequest())
-	if err := r.take(1, kmsg.NewPtrApiVersionsResponse()); err == nil {
+	if err := r.readResponse(1, kmsg.NewPtrApiVersionsResponse()); err == nil {
 		t.Error("a connection without TLS was answered")
 	}
 }

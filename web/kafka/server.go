@@ -114,7 +114,7 @@ func (s *Server) Listen() error {
 			return err
 		}
 		s.accounts = s.users
-	} else if !s.open && !Alone(s.addr) {
+	} else if !s.open && !IsLocalOnly(s.addr) {
 		return fmt.Errorf("Kafka clients of other machines would come in at %s without a password: name users with --kafka-users, or let everybody in with --kafka-open", s.addr)
 	}
 	for i := range s.listeners {
@@ -138,7 +138,7 @@ func (s *Server) Listen() error {
 }
 
 // IsLocalOnly reports whether addr is a loopback address, which only this machine can reach.
-func Alone(addr string) bool {
+func IsLocalOnly(addr string) bool {
 	name, _, _ := net.SplitHostPort(addr)
 	ip := net.ParseIP(name)
 	return name == "localhost" || ip != nil && ip.IsLoopback()

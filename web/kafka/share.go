@@ -60,7 +60,7 @@ func (h *leaderHints) of(topic protocol.TopicID, partition protocol.Partition, c
 	if code != protocol.NotLeaderOrFollower {
 		return leader, epoch
 	}
-	h.c.look(func(e *engine.Engine) {
+	h.c.withEngine(func(e *engine.Engine) {
 		if v, ok := e.Partition(topic, partition); ok && v.Leader >= 0 {
 			leader, epoch = v.Leader, v.LeaderEpoch
 		}
@@ -77,7 +77,7 @@ func (h *leaderHints) endpoints() (list []kmsg.ShareFetchResponseNodeEndpoint) {
 		return nil
 	}
 	var all []engine.BrokerView
-	h.c.look(func(e *engine.Engine) { all = e.Brokers(nil) })
+	h.c.withEngine(func(e *engine.Engine) { all = e.Brokers(nil) })
 	for _, b := range all {
 		if slices.Contains(h.brokers, b.ID) {
 			host, port := h.c.advertised(b.ID)

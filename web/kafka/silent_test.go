@@ -44,7 +44,7 @@ func TestWithoutAcksARefusalEndsTheConnection(t *testing.T) {
 		if _, err := r.Write(append(bytesOf(versions, 2), bytesOf(q, 3)...)); err != nil {
 			t.Fatal(err)
 		}
-		if err := r.take(2, kmsg.NewPtrApiVersionsResponse()); err != nil {
+		if err := r.readResponse(2, kmsg.NewPtrApiVersionsResponse()); err != nil {
 			t.Errorf("%s: the request before the Produce got no valid response: %v", c.name, err)
 		}
 		if !c.ends {

@@ -60,7 +60,7 @@ func TestTabReadsCompressed(t *testing.T) {
 	if err := c.ProduceSync(within(t), all...).FirstErr(); err != nil {
 		t.Fatal(err)
 	}
-	p.owners("packed", 2, 1)
+	p.waitForOwners("packed", 2, 1)
 	for limit := time.After(testMost); ; {
 		lag := int64(-1)
 		p.main().Picture(200, func(f *scene.Frame) {

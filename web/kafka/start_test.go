@@ -18,7 +18,7 @@ import (
 const testMost = time.Minute
 
 // testServer is a running Server with its rooms and its log.
-type place struct {
+type testServer struct {
 	t     testing.TB
 	rooms *host.Rooms
 	*Server
@@ -44,13 +44,13 @@ func (s *safeBuffer) String() string {
 }
 
 // start starts a server with one broker on a free port. The server stops when the test ends.
-func start(t testing.TB) *place { return startOf(t, 1) }
+func start(t testing.TB) *testServer { return startOf(t, 1) }
 
 // startOf is like start, but with the given number of brokers.
-func startOf(t testing.TB, brokers int) *place { return startWith(t, brokers, Config{}) }
+func startOf(t testing.TB, brokers int) *testServer { return startWith(t, brokers, Config{}) }
 
 // fastSettings shorten the delays and timeouts of groups, so that tests run faster.
-var hasty = []protocol.ConfigEntry{
+var fastSettings = []protocol.ConfigEntry{
 	{Name: "group.initial.rebalance.delay.ms", Value: "300"},
 	{Name: "group.min.session.timeout.ms", Value: "1000"},
 	{Name: "group.consumer.heartbeat.interval.ms", Value: "500"},
@@ -58,14 +58,14 @@ var hasty = []protocol.ConfigEntry{
 }
 
 // startWith is like startOf, but also takes a server config and broker settings.
-func startWith(t testing.TB, brokers int, config Config, settings ...protocol.ConfigEntry) *place {
+func startWith(t testing.TB, brokers int, config Config, settings ...protocol.ConfigEntry) *testServer {
 	t.Helper()
 	if test, ok := t.(*testing.T); ok {
 		test.Parallel() // tests with real clients spend most of their time waiting
 	}
 	log := &safeBuffer{}
 	logger := slog.New(slog.NewTextHandler(log, nil))
-	rooms, err := host.NewRoomsOf(host.Config{Log: logger, Brokers: brokers, Settings: append(hasty, settings...)})
+	rooms, err := host.NewRoomsOf(host.Config{Log: logger, Brokers: brokers, Settings: append(fastSettings, settings...)})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -85,11 +85,11 @@ func startWith(t testing.TB, brokers int, config Config, settings ...protocol.Co
 			t.Log(log.String())
 		}
 	})
-	return &place{t, rooms, s, log}
+	return &testServer{t, rooms, s, log}
 }
 
 // main returns the main room, which clients join by default.
-func (p *place) main() *host.Host {
+func (p *testServer) main() *host.Host {
 	p.t.Helper()
 	h, err := p.rooms.Visit(host.MainCode)
 	if err != nil {
@@ -99,10 +99,10 @@ func (p *place) main() *host.Host {
 }
 
 // topic creates a topic. line holds the arguments of the script command "topic create".
-func (p *place) topic(line string) { p.script("topic create " + line) }
+func (p *testServer) topic(line string) { p.script("topic create " + line) }
 
 // script runs a script line in the main room, and fails the test if the line fails.
-func (p *place) script(line string) {
+func (p *testServer) script(line string) {
 	p.t.Helper()
 	results, err := p.main().Script(line)
 	if err != nil || results[0].Error != "" {
@@ -111,7 +111,7 @@ func (p *place) script(line string) {
 }
 
 // records returns the number of records in a topic between the log start offsets and the high watermarks.
-func (p *place) records(topic string) (n int) {
+func (p *testServer) records(topic string) (n int) {
 	p.main().Look(func(w *sim.World) {
 		v, _ := w.Engine().Topic(topic)
 		for i := range v.Partitions {

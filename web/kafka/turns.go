@@ -39,7 +39,7 @@ func (c *conn) run() error {
 	c.reading <- struct{}{}
 	c.serve()
 	c.work.Wait()
-	c.answers.Hold(0)
+	c.answers.SetSize(0)
 	return c.err
 }
 
@@ -56,7 +56,7 @@ func (c *conn) serve() {
 	for err == nil {
 		select {
 		case <-c.reading:
-			err = c.turn()
+			err = c.readAndAnswer()
 		case <-c.gone:
 			return
 		}
@@ -82,14 +82,14 @@ func (c *conn) fail(err error) {
 
 // readAndAnswer reads requests and answers them, or queues them if the other goroutine is answering. It returns
 // when it has handed over the reader role and has answered all queued requests.
-func (c *conn) turn() error {
+func (c *conn) readAndAnswer() error {
 	for {
 		q, err := c.read()
 		if err != nil {
-			c.finish()
+			c.flushIfIdle()
 			return err
 		}
-		mine, err := c.offer(q)
+		mine, err := c.queueOrAnswer(q)
 		if err != nil {
 			c.release(q)
 			return err
@@ -98,7 +98,7 @@ func (c *conn) turn() error {
 			continue
 		}
 		reads := true
-		for c.reads = true; q != nil; q = c.next() {
+		for c.reads = true; q != nil; q = c.nextQueued() {
 			if err := c.respond(q); err != nil {
 				return err
 			}
@@ -112,11 +112,11 @@ func (c *conn) turn() error {
 
 // queueOrAnswer queues q if another goroutine is answering. Otherwise it returns true, and the caller must answer
 // q. It blocks while the queue is full.
-func (c *conn) offer(q *request) (mine bool, err error) {
+func (c *conn) queueOrAnswer(q *request) (mine bool, err error) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	for c.answering && len(c.ahead) == aheadMost && !c.over {
-		c.rest()
+		c.waitForResponder()
 	}
 	switch {
 	case c.over:
@@ -131,7 +131,7 @@ func (c *conn) offer(q *request) (mine bool, err error) {
 
 // waitForResponder blocks the reader until the answering goroutine makes progress. A disconnect is not detected
 // during this wait, so the connection is closed after the idle timeout.
-func (c *conn) rest() {
+func (c *conn) waitForResponder() {
 	most := time.AfterFunc(c.server.limits.idle, c.end)
 	defer most.Stop()
 	c.free.Wait()
@@ -139,18 +139,18 @@ func (c *conn) rest() {
 
 // reserveLarge waits until a large request of size bytes fits within heldMost, and adds the size to c.held. It
 // returns false if the connection has ended.
-func (c *conn) holds(size int) bool {
+func (c *conn) reserveLarge(size int) bool {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	for c.held > 0 && c.held+size > heldMost && !c.over {
-		c.rest()
+		c.waitForResponder()
 	}
 	c.held += size
 	return !c.over
 }
 
 // releaseClaim returns a large request's memory to the budgets of the server and the connection.
-func (c *conn) letGo(q *request) {
+func (c *conn) releaseClaim(q *request) {
 	if q.claim == nil {
 		return
 	}
@@ -164,7 +164,7 @@ func (c *conn) letGo(q *request) {
 
 // nextQueued removes and returns the oldest queued request. If the queue is empty, it returns nil and the caller
 // gives up the answering role.
-func (c *conn) next() *request {
+func (c *conn) nextQueued() *request {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	if len(c.ahead) == 0 {
@@ -181,7 +181,7 @@ func (c *conn) next() *request {
 
 // flushIfIdle writes the buffered responses after a read has failed. It does nothing if another goroutine is
 // answering.
-func (c *conn) finish() {
+func (c *conn) flushIfIdle() {
 	c.mu.Lock()
 	answering := c.answering
 	c.mu.Unlock()
@@ -192,7 +192,7 @@ func (c *conn) finish() {
 
 // hasNextRequest reports whether another complete request has already arrived. If so, buffered responses can wait
 // and be written together with its response.
-func (c *conn) more() bool {
+func (c *conn) hasNextRequest() bool {
 	if c.reads {
 		n := c.buffer.Buffered()
 		if n < 4 {
@@ -208,7 +208,7 @@ func (c *conn) more() bool {
 
 // handOverReading passes the reader role to the second goroutine, and starts that goroutine if needed. The
 // answering goroutine calls it before it blocks.
-func (c *conn) letRead() {
+func (c *conn) handOverReading() {
 	if !c.reads {
 		return
 	}
@@ -223,7 +223,7 @@ func (c *conn) letRead() {
 // sleep pauses the answering goroutine while the other goroutine reads. It returns false if the connection ends
 // first.
 func (c *conn) sleep(wait time.Duration) bool {
-	c.letRead()
+	c.handOverReading()
 	timer := time.NewTimer(wait)
 	defer timer.Stop()
 	select {
@@ -242,7 +242,7 @@ func (c *conn) respond(q *request) error {
 	if err != nil {
 		return err
 	}
-	if throttle == 0 && c.out.waiting() <= keptMost && c.more() {
+	if throttle == 0 && c.out.pendingBytes() <= keptMost && c.hasNextRequest() {
 		return nil
 	}
 	if err := c.flush(); err != nil {

@@ -30,7 +30,7 @@ func TestGoneWhileItWaits(t *testing.T) {
 			r.send(kmsg.NewPtrApiVersionsRequest())
 		}
 		r.Close()
-		until(t, "a client that went", ended)
+		waitForEnd(t, "a client that went", ended)
 	}
 }
 
@@ -61,12 +61,12 @@ func TestManyAtOnce(t *testing.T) {
 				a = kmsg.NewPtrFetchResponse()
 				a.SetVersion(12)
 			}
-			if err := r.take(i, a); err != nil {
+			if err := r.readResponse(i, a); err != nil {
 				t.Fatal(i, err)
 			}
 		}
 		if every > count {
-			until(t, "a request without a header", ended)
+			waitForEnd(t, "a request without a header", ended)
 		}
 	}
 }

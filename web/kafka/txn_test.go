@@ -27,7 +27,7 @@ func TestFranzIdempotent(t *testing.T) {
 	if err := c.Flush(within(t)); err != nil {
 		t.Fatal(err)
 	}
-	for i, r := range take(t, p.franz(kgo.ConsumeTopics("once")), n) {
+	for i, r := range pollRecords(t, p.franz(kgo.ConsumeTopics("once")), n) {
 		if string(r.Value) != fmt.Sprint(i) || r.ProducerID < 0 {
 			t.Fatalf("record %d has the value %q and producer id %d, want its index as the value and a valid producer id", i, r.Value, r.ProducerID)
 		}
@@ -56,13 +56,13 @@ func TestFranzTransactions(t *testing.T) {
 		}
 	}
 	seen := map[byte]int{}
-	for _, r := range take(t, p.franz(kgo.ConsumeTopics("paid"), kgo.FetchIsolationLevel(kgo.ReadCommitted())), 30) {
+	for _, r := range pollRecords(t, p.franz(kgo.ConsumeTopics("paid"), kgo.FetchIsolationLevel(kgo.ReadCommitted())), 30) {
 		seen[r.Value[0]]++
 	}
 	if fmt.Sprint(seen) != fmt.Sprint(map[byte]int{'0': 10, '2': 10, '4': 10}) {
 		t.Errorf("read_committed: got the record counts %v, want 10 from each of the 3 committed transactions", seen)
 	}
-	if got := take(t, p.franz(kgo.ConsumeTopics("paid")), 60); len(got) != 60 {
+	if got := pollRecords(t, p.franz(kgo.ConsumeTopics("paid")), 60); len(got) != 60 {
 		t.Errorf("read_uncommitted: got %d records, want 60", len(got))
 	}
 	listed, err := kadm.NewClient(c).ListTransactions(ctx, nil, nil)
@@ -131,7 +131,7 @@ func TestFranzExactlyOnce(t *testing.T) {
 		}
 	}
 	seen := map[string]int{}
-	for _, r := range take(t, p.franz(kgo.ConsumeTopics("out"), kgo.FetchIsolationLevel(kgo.ReadCommitted())), n) {
+	for _, r := range pollRecords(t, p.franz(kgo.ConsumeTopics("out"), kgo.FetchIsolationLevel(kgo.ReadCommitted())), n) {
 		seen[string(r.Value)]++
 	}
 	for i := range n {

@@ -23,13 +23,13 @@ func topicOf(cluster string, uuid [16]byte) protocol.TopicID {
 
 // topicNames returns the names of the count topics in a request. If byID is true, it looks the names up by topic
 // id, and an unknown id gives "".
-func (c *call) named(byID bool, count int, topic func(i int) (name string, id [16]byte)) []string {
+func (c *call) topicNames(byID bool, count int, topic func(i int) (name string, id [16]byte)) []string {
 	names := make([]string, count)
 	for i := range names {
 		names[i], _ = topic(i)
 	}
 	if byID {
-		c.look(func(e *engine.Engine) {
+		c.withEngine(func(e *engine.Engine) {
 			for i := range names {
 				_, id := topic(i)
 				names[i] = e.TopicName(topicOf(c.cluster, id))

@@ -115,7 +115,7 @@ func TestAbsent(t *testing.T) {
 		}
 		r, q := p.dial(), kmsg.RequestForKey(key)
 		r.send(q)
-		if err := r.take(1, q.ResponseKind()); err == nil {
+		if err := r.readResponse(1, q.ResponseKind()); err == nil {
 			t.Errorf("%s is listed in absent.go but was answered", kmsg.NameForKey(key))
 		}
 	}
@@ -134,7 +134,7 @@ func TestVersionsBeforeRecordBatches(t *testing.T) {
 			}
 			q.SetVersion(v)
 			r.send(q)
-			if a := q.ResponseKind(); r.take(1, a) == nil {
+			if a := q.ResponseKind(); r.readResponse(1, a) == nil {
 				t.Errorf("%s version %d was answered with %+v, want the connection to be closed", kmsg.NameForKey(key), v, a)
 			}
 		}
@@ -152,7 +152,7 @@ func TestAPIVersionsOfTheFuture(t *testing.T) {
 	b[7] = 99 // byte 7 is the low byte of the API version
 	r.Write(b)
 	a := kmsg.NewPtrApiVersionsResponse()
-	if err := r.take(7, a); err != nil {
+	if err := r.readResponse(7, a); err != nil {
 		t.Fatal(err)
 	}
 	if a.ErrorCode != int16(protocol.UnsupportedVersion) || len(a.ApiKeys) < 20 {

@@ -68,7 +68,7 @@ type worker struct {
 }
 
 // startWorker starts a child process, which is killed when the test ends.
-func work(t testing.TB, env []string, args ...string) *worker {
+func startWorker(t testing.TB, env []string, args ...string) *worker {
 	t.Helper()
 	w := &worker{t: t, cmd: exec.Command(args[0], args[1:]...), lines: make(chan string, 1000)}
 	w.cmd.Env, w.cmd.Stderr = append(os.Environ(), env...), os.Stderr
@@ -95,7 +95,7 @@ func work(t testing.TB, env []string, args ...string) *worker {
 }
 
 // waitForLine waits until the worker prints a line that begins with text.
-func (w *worker) until(text string) {
+func (w *worker) waitForLine(text string) {
 	w.t.Helper()
 	for limit := time.After(testMost); ; {
 		select {
@@ -126,13 +126,13 @@ func (w *worker) kill() {
 // transaction.
 func TestExactlyOnceWithKills(t *testing.T) {
 	p := start(t)
-	p.exactlyOnce(func() *worker { return work(t, []string{"PARTITA_WORKER=" + p.Addr()}, os.Args[0]) },
+	p.exactlyOnce(func() *worker { return startWorker(t, []string{"PARTITA_WORKER=" + p.Addr()}, os.Args[0]) },
 		"begun", "committed", "written", "written", "begun", "committed")
 }
 
 // exactlyOnce starts a worker that copies records in transactions, and kills and restarts it at each of the
 // phases. It then checks that the output has each record exactly once, in order for each key.
-func (p *place) exactlyOnce(run func() *worker, phases ...string) {
+func (p *testServer) exactlyOnce(run func() *worker, phases ...string) {
 	t := p.t
 	p.topic("in partitions=2")
 	p.topic("in-out partitions=2")
@@ -146,11 +146,11 @@ func (p *place) exactlyOnce(run func() *worker, phases ...string) {
 	}
 	for _, phase := range phases {
 		w := run()
-		w.until(phase)
+		w.waitForLine(phase)
 		w.kill()
 	}
 	last := run()
-	for committed := int64(0); committed < n; last.until("committed") {
+	for committed := int64(0); committed < n; last.waitForLine("committed") {
 		offsets, err := kadm.NewClient(producer).FetchOffsets(ctx, "etl")
 		if err != nil {
 			t.Fatal(err)

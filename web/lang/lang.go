@@ -123,7 +123,7 @@ const Param = "lang"
 // Of returns the language for the response to r. It uses the URL parameter if present, else the cookie, else the
 // Accept-Language header.
 func Of(r *http.Request) Lang {
-	if l, ok := Asked(r); ok {
+	if l, ok := FromQuery(r); ok {
 		return l
 	}
 	if c, err := r.Cookie(Cookie); err == nil {
@@ -131,16 +131,16 @@ func Of(r *http.Request) Lang {
 			return l
 		}
 	}
-	return accepted(strings.Join(r.Header.Values("Accept-Language"), ","))
+	return preferredLang(strings.Join(r.Header.Values("Accept-Language"), ","))
 }
 
 // FromQuery returns the language in the URL parameter of r, and reports whether the parameter names a supported
 // language.
-func Asked(r *http.Request) (Lang, bool) { return find(r.URL.Query().Get(Param)) }
+func FromQuery(r *http.Request) (Lang, bool) { return find(r.URL.Query().Get(Param)) }
 
 // preferredLang returns the supported language with the highest weight in an Accept-Language header. If weights
 // are equal, the first language wins. The default is English.
-func accepted(header string) Lang {
+func preferredLang(header string) Lang {
 	best, weight := English, 0.0
 	for item := range strings.SplitSeq(header, ",") {
 		tag, params, _ := strings.Cut(item, ";")

@@ -17,7 +17,7 @@ import (
 
 // indirectKeys lists catalogue keys that never appear as a literal in a call of Text: counted nouns, and the room
 // errors that a page shows.
-var otherwise = []string{
+var indirectKeys = []string{
 	"{0} topic", "{0} topics", "{0} partition", "{0} partitions", "{0} consumer group", "{0} consumer groups", "{0} member", "{0} members",
 	"The server is stopping.",
 	"This room broke down because of a mistake in Partita, and was closed; it is made anew for the next visitor.",
@@ -33,7 +33,7 @@ func TestPages(t *testing.T) {
 		t.Fatal("found no Go files in web/page:", err)
 	}
 	found := map[string]bool{}
-	for _, key := range otherwise {
+	for _, key := range indirectKeys {
 		found[key] = true
 	}
 	for _, file := range append(files, "../routes.go", "../learn.go") {
@@ -45,7 +45,7 @@ func TestPages(t *testing.T) {
 			t.Fatal(err)
 		}
 		ast.Inspect(tree, func(n ast.Node) bool {
-			if call, ok := n.(*ast.CallExpr); ok && told.Named(call.Fun) == "Text" && len(call.Args) > 0 {
+			if call, ok := n.(*ast.CallExpr); ok && told.LastName(call.Fun) == "Text" && len(call.Args) > 0 {
 				if text, ok := told.Literal(call.Args[0]); ok {
 					found[text] = true
 				}

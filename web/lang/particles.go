@@ -23,7 +23,7 @@ func particles(text string) string {
 		b.WriteString(text[:open])
 		if !ok || !isParticle(first) {
 			b.WriteString(text[open : open+closed+1])
-		} else if before := ending(b.String()); before == closedSound || before == soundL && first != "으로" {
+		} else if before := finalSound(b.String()); before == closedSound || before == soundL && first != "으로" {
 			b.WriteString(first)
 		} else {
 			b.WriteString(second)
@@ -73,7 +73,7 @@ var latin = []struct {
 
 // finalSound returns the kind of sound that a text ends with. It ignores trailing brackets, quotes and
 // punctuation.
-func ending(text string) int {
+func finalSound(text string) int {
 	text = strings.TrimRight(text, "\"')]}>» \u201d\u2019`*.,")
 	last, _ := utf8.DecodeLastRuneInString(text)
 	switch {

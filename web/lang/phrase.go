@@ -15,7 +15,7 @@ const (
 
 // Translate translates a phrase, which is an engine message encoded as a template with arguments. A phrase without
 // a translation is returned in English. Text that is not a phrase is returned unchanged.
-func (l Lang) Tell(text string) string {
+func (l Lang) Translate(text string) string {
 	if text == "" || text[0] != phraseMark {
 		return text
 	}
@@ -31,7 +31,7 @@ func (l Lang) Tell(text string) string {
 		case c == argEnd && depth > 0:
 			if depth--; depth == 0 {
 				key.WriteString("{" + strconv.Itoa(len(args)) + "}")
-				args = append(args, l.Tell(text[from:i+1]))
+				args = append(args, l.Translate(text[from:i+1]))
 			}
 		case depth == 0:
 			key.WriteRune(c)

@@ -91,7 +91,7 @@ func TestAnswers(t *testing.T) {
 			if !ok {
 				return true
 			}
-			if name := told.Named(call.Fun); name == "row" {
+			if name := told.LastName(call.Fun); name == "row" {
 				for _, cell := range call.Args {
 					if lit, ok := cell.(*ast.BasicLit); !ok || unquoted(lit) == "-" {
 						return true // this row is data, not column titles
@@ -136,7 +136,7 @@ func reasons(t *testing.T) (list []string) {
 		ast.Inspect(parsed, func(n ast.Node) bool {
 			switch n := n.(type) {
 			case *ast.CallExpr:
-				if told.Named(n.Fun) == "Fill" {
+				if told.LastName(n.Fun) == "Fill" {
 					if lit, ok := n.Args[0].(*ast.BasicLit); ok {
 						list = append(list, unquoted(lit))
 					}

@@ -19,7 +19,7 @@ var (
 // TestSentences checks that ko/sentences.json translates every sentence in the Go code with the same placeholders,
 // and has no unused entries.
 func TestSentences(t *testing.T) {
-	keys, err := told.Phrases("../..", told.Tellers...)
+	keys, err := told.Phrases("../..", told.SourcePackages...)
 	if err != nil {
 		t.Fatal(err)
 	}

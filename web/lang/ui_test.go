@@ -42,7 +42,7 @@ var (
 )
 
 // kafkaTerms lists Kafka settings and values that are not translated.
-var kafkas = []string{"acks", "linger.ms", "retention.ms", "classic", "range", "uniform", "roundrobin", "sticky", "cooperative-sticky", "earliest", "latest", "none", "all"}
+var kafkaTerms = []string{"acks", "linger.ms", "retention.ms", "classic", "range", "uniform", "roundrobin", "sticky", "cooperative-sticky", "earliest", "latest", "none", "all"}
 
 // scripted matches script commands, durations, paths and settings, which are not translated.
 var scripted = regexp.MustCompile(`^(?:consumer|producer|topic|broker|group|cluster|compare|send|show|step|play|pause|seek|next)\b|^\d+ms$|^/|^[a-z.]+=\S+$`)
@@ -56,14 +56,14 @@ func TestScriptsAsk(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		for _, found := range ownWords(string(text)) {
+		for _, found := range hardCodedTexts(string(text)) {
 			t.Errorf("%s has the hard-coded text %q: move it to web/ui/lang and translate it", file, found)
 		}
 	}
 }
 
 // hardCodedTexts returns the user-visible texts in TypeScript source that are not translated.
-func ownWords(text string) (found []string) {
+func hardCodedTexts(text string) (found []string) {
 	text = comment.ReplaceAllString(text, "")
 	for _, html := range templates(text) {
 		for _, m := range attribute.FindAllStringSubmatch(html, -1) {
@@ -75,7 +75,7 @@ func ownWords(text string) (found []string) {
 		tags := append(tag.FindAllStringSubmatchIndex(html, -1), []int{len(html), len(html), 0, 0, 0, 0, 0, 0})
 		for _, m := range tags {
 			said := strings.TrimSpace(html[last:m[0]])
-			if code == 0 && letters.MatchString(said) && !slices.Contains(kafkas, said) && !scripted.MatchString(said) {
+			if code == 0 && letters.MatchString(said) && !slices.Contains(kafkaTerms, said) && !scripted.MatchString(said) {
 				found = append(found, said)
 			}
 			last = m[1]
@@ -98,7 +98,7 @@ func templates(text string) (list []string) {
 	for i := 0; i < len(text); i++ {
 		if strings.HasPrefix(text[i:], "html`") {
 			var fixed string
-			fixed, i = template1(text, i+len("html`"), &list)
+			fixed, i = parseTemplate(text, i+len("html`"), &list)
 			list = append(list, fixed)
 		}
 	}
@@ -107,7 +107,7 @@ func templates(text string) (list []string) {
 
 // parseTemplate reads the template literal whose content starts at index i. It returns the static text and the
 // index of the closing backtick. Nested templates are appended to list.
-func template1(text string, i int, list *[]string) (fixed string, end int) {
+func parseTemplate(text string, i int, list *[]string) (fixed string, end int) {
 	var b strings.Builder
 	for ; i < len(text); i++ {
 		switch {
@@ -115,7 +115,7 @@ func template1(text string, i int, list *[]string) (fixed string, end int) {
 			return b.String(), i
 		case strings.HasPrefix(text[i:], "${"):
 			from := i + 2
-			i = value(text, from)
+			i = expressionEnd(text, from)
 			*list = append(*list, templates(text[from:i])...)
 			b.WriteByte(' ')
 		default:
@@ -126,7 +126,7 @@ func template1(text string, i int, list *[]string) (fixed string, end int) {
 }
 
 // expressionEnd returns the index of the brace that closes the ${…} expression whose content starts at index i.
-func value(text string, i int) int {
+func expressionEnd(text string, i int) int {
 	for depth := 1; i < len(text); i++ {
 		switch text[i] {
 		case '{':
@@ -136,7 +136,7 @@ func value(text string, i int) int {
 				return i
 			}
 		case '`':
-			_, i = template1(text, i+1, new([]string))
+			_, i = parseTemplate(text, i+1, new([]string))
 		case '"':
 			for i++; i < len(text) && text[i] != '"'; i++ {
 				if text[i] == '\\' {
@@ -163,7 +163,7 @@ func TestOwnWords(t *testing.T) {
 		"html`<input placeholder=\"consumer add c1\">`":          "",
 		"const line = \"consumer add c1\";":                      "",
 	} {
-		if got := strings.Join(ownWords(text), "|"); got != want {
+		if got := strings.Join(hardCodedTexts(text), "|"); got != want {
 			t.Errorf("hardCodedTexts(%s) = %q, want %q", text, got, want)
 		}
 	}

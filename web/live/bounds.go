@@ -6,9 +6,9 @@ import "time"
 const (
 	// maxQueuedBytes limits the bytes that are queued for a slow client. One packet of any size can go over the
 	// limit, because a fetch response can contain one large record batch.
-	waitingMost = 1 << 20
+	maxQueuedBytes = 1 << 20
 	// maxReusedBuffer is the size in bytes of the largest buffer that is reused for later packets.
-	keptMost = 16 << 10
+	maxReusedBuffer = 16 << 10
 	// writeTimeout limits how long one write can block when the client does not read.
 	writeTimeout = 10 * time.Second
 	// The server sends a ping every pingInterval. It closes a socket after pongTimeout without a pong or a packet.

@@ -10,9 +10,9 @@ import (
 // Constants for WebSocket frames (RFC 6455, section 5.2). A server does not mask its frames, and this server never
 // fragments them.
 const (
-	final       = 0x80
-	headerMost  = 10
-	controlMost = 125 // maximum payload bytes of a control frame (section 5.5)
+	final             = 0x80
+	maxHeaderSize     = 10
+	maxControlPayload = 125 // maximum payload bytes of a control frame (section 5.5)
 )
 
 // appendHeader appends the header of a WebSocket frame whose payload has size bytes.
@@ -34,8 +34,8 @@ func appendFrame(dst []byte, opcode byte, payload []byte) []byte {
 
 // appendClose appends a WebSocket close frame. It truncates a reason that does not fit.
 func appendClose(dst []byte, code int, reason string) []byte {
-	for len(reason) > controlMost-2 || !utf8.ValidString(reason) {
-		reason = reason[:min(len(reason)-1, controlMost-2)]
+	for len(reason) > maxControlPayload-2 || !utf8.ValidString(reason) {
+		reason = reason[:min(len(reason)-1, maxControlPayload-2)]
 	}
 	dst = appendHeader(dst, websocket.CloseMessage, 2+len(reason))
 	return append(binary.BigEndian.AppendUint16(dst, uint16(code)), reason...)

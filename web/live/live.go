@@ -91,7 +91,7 @@ func (l *Sockets) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 // ?tab= parameter. This is needed because WebKit keeps the sockets of a closed tab open.
 func (l *Sockets) Goodbye(w http.ResponseWriter, r *http.Request) {
 	if s, ok := l.named.Load(r.URL.Query().Get("tab")); ok {
-		s.(*socket).leave()
+		s.(*socket).markLeaving()
 	}
 	w.WriteHeader(http.StatusNoContent)
 }

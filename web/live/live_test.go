@@ -57,7 +57,7 @@ func TestRefusals(t *testing.T) {
 				client.hello(room.RoleTab, "c1")
 				other.hello(room.RoleViewer, "")
 				go client.conn.WriteMessage(c.kind, c.packet)
-				if text := client.ends(c.code); !strings.Contains(text, c.because) {
+				if text := client.expectClose(c.code); !strings.Contains(text, c.because) {
 					t.Errorf("got the close reason %q, want it to contain %q", text, c.because)
 				}
 				other.script(1, "show topics")
@@ -84,7 +84,7 @@ func TestBrokenFrames(t *testing.T) {
 func TestRoomsThatCannotBeHad(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		s := start(t)
-		if text := s.dial("no_such_code").ends(websocket.ClosePolicyViolation); text != host.ErrCode.Error() {
+		if text := s.dial("no_such_code").expectClose(websocket.ClosePolicyViolation); text != host.ErrCode.Error() {
 			t.Errorf("invalid room code: got the close reason %q, want host.ErrCode", text)
 		}
 		for i := range host.Usual.Rooms - 1 {
@@ -92,7 +92,7 @@ func TestRoomsThatCannotBeHad(t *testing.T) {
 				t.Fatal(err)
 			}
 		}
-		if text := s.dial("one-more").ends(websocket.CloseTryAgainLater); !strings.HasPrefix(host.ErrTooMany.Error(), text[:40]) {
+		if text := s.dial("one-more").expectClose(websocket.CloseTryAgainLater); !strings.HasPrefix(host.ErrTooMany.Error(), text[:40]) {
 			t.Errorf("too many rooms: got the close reason %q, want host.ErrTooMany", text)
 		}
 	})
@@ -214,7 +214,7 @@ func TestServerStops(t *testing.T) {
 		c := s.dial("main")
 		c.hello(room.RoleTab, "c1")
 		go s.rooms.Stop(t.Context())
-		if text := c.ends(websocket.CloseGoingAway); text != host.ErrStopping.Error() {
+		if text := c.expectClose(websocket.CloseGoingAway); text != host.ErrStopping.Error() {
 			t.Errorf("got the close reason %q, want host.ErrStopping", text)
 		}
 	})
@@ -223,10 +223,10 @@ func TestServerStops(t *testing.T) {
 func TestCloseReasonsFit(t *testing.T) {
 	for _, reason := range []string{"", "short", strings.Repeat("x", 300), strings.Repeat("ü", 300), strings.Repeat("音", 60) + "x"} {
 		frame := appendClose(nil, 1008, reason)
-		if len(frame) != 2+int(frame[1]) || frame[1] > controlMost {
+		if len(frame) != 2+int(frame[1]) || frame[1] > maxControlPayload {
 			t.Errorf("a close frame of %d bytes has the payload length %d, want the frame size minus 2, and at most 125", len(frame), frame[1])
 		}
-		if !strings.HasPrefix(reason, string(frame[4:])) || len(reason) > 200 && frame[1] < controlMost-4 {
+		if !strings.HasPrefix(reason, string(frame[4:])) || len(reason) > 200 && frame[1] < maxControlPayload-4 {
 			t.Errorf("the reason %q was truncated to %q, want the longest prefix that fits", reason, frame[4:])
 		}
 	}
@@ -250,7 +250,7 @@ func TestSilent(t *testing.T) {
 		s := start(t)
 		silent, quiet := s.dial("main"), s.dial("main")
 		quiet.hello(room.RoleViewer, "")
-		if text := silent.ends(websocket.CloseTryAgainLater); text != errSilent.Error() {
+		if text := silent.expectClose(websocket.CloseTryAgainLater); text != errSilent.Error() {
 			t.Errorf("got the close reason %q, want errSilent", text)
 		}
 		quiet.script(1, "show topics")

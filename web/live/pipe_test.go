@@ -134,7 +134,7 @@ func (c *socketClient) read(kind byte) []byte {
 }
 
 // expectClose reads until the server closes the socket. It checks the close code and returns the close reason.
-func (c *socketClient) ends(code int) string {
+func (c *socketClient) expectClose(code int) string {
 	c.t.Helper()
 	defer c.conn.Close()
 	c.conn.SetReadDeadline(time.Now().Add(time.Hour))

@@ -14,7 +14,7 @@ import (
 // read runs the socket's reader goroutine. It opens a session, passes incoming packets to the room, and closes the
 // session when the socket ends.
 func (s *socket) read(l *Sockets, code string, who room.Visitor) {
-	s.hear()
+	s.extendDeadline()
 	rooms := l.rooms
 	var (
 		h       Room
@@ -24,19 +24,19 @@ func (s *socket) read(l *Sockets, code string, who room.Visitor) {
 	leave, refusal := rooms.Admit(&who)
 	if refusal == nil {
 		defer leave()
-		h, session, refusal = s.enter(l, code, who)
+		h, session, refusal = s.openSession(l, code, who)
 	}
 	if refusal != nil {
 		s.End(refusal)
-		err = s.packets(nil)
+		err = s.readPackets(nil)
 	} else {
 		silent := time.AfterFunc(rooms.Limits().FirstRequest, func() { s.End(errSilent) })
-		err = s.packets(func(packet []byte) error {
+		err = s.readPackets(func(packet []byte) error {
 			silent.Stop()
 			return h.Receive(session, packet)
 		})
 		silent.Stop()
-		h.Close(session, s.polite(err))
+		h.Close(session, s.closedCleanly(err))
 	}
 	var goodbye *websocket.CloseError
 	if !errors.As(err, &goodbye) {
@@ -47,12 +47,12 @@ func (s *socket) read(l *Sockets, code string, who room.Visitor) {
 	s.conn.Close()
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	s.held.Hold(0)
+	s.budgetShare.SetSize(0)
 }
 
 // openSession opens a session in the room with the given code. It tries twice, so that a room that has just closed
 // is created again.
-func (s *socket) enter(l *Sockets, code string, who room.Visitor) (h Room, session room.Session, err error) {
+func (s *socket) openSession(l *Sockets, code string, who room.Visitor) (h Room, session room.Session, err error) {
 	if h = l.others[code]; h != nil {
 		session, err = h.Open(s, who)
 		return h, session, err
@@ -70,15 +70,15 @@ func (s *socket) enter(l *Sockets, code string, who room.Visitor) (h Room, sessi
 
 // readPackets passes packets to receive until the socket ends, and returns the read error. If receive returns an
 // error, the socket starts to close. After that, packets are discarded until the client's close frame arrives.
-func (s *socket) packets(receive func(packet []byte) error) error {
+func (s *socket) readPackets(receive func(packet []byte) error) error {
 	scratch := make([]byte, 0, 512)
 	for {
 		kind, message, err := s.conn.NextReader()
 		if err != nil {
 			return err
 		}
-		s.hear()
-		if s.ended() {
+		s.extendDeadline()
+		if s.isClosing() {
 			continue
 		}
 		scratch, err = readPacket(scratch[:0], message)
@@ -94,7 +94,7 @@ func (s *socket) packets(receive func(packet []byte) error) error {
 		if err != nil {
 			s.End(err)
 		}
-		if cap(scratch) > keptMost {
+		if cap(scratch) > maxReusedBuffer {
 			scratch = make([]byte, 0, 512)
 		}
 	}
@@ -120,7 +120,7 @@ func readPacket(dst []byte, message io.Reader) ([]byte, error) {
 	}
 }
 
-func (s *socket) ended() bool {
+func (s *socket) isClosing() bool {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	return s.closing
@@ -129,7 +129,7 @@ func (s *socket) ended() bool {
 // closedCleanly reports whether the client ended the session on purpose. That is true for the close codes 1001
 // (the user left the page), 1000 and 1005 (the page called close() with or without a code), and after a Goodbye
 // request. Any other end is treated as a crash of the client.
-func (s *socket) polite(err error) bool {
+func (s *socket) closedCleanly(err error) bool {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	return !s.closing && (s.leaving || websocket.IsCloseError(err, websocket.CloseNormalClosure, websocket.CloseGoingAway, websocket.CloseNoStatusReceived))

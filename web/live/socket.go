@@ -28,8 +28,8 @@ type socket struct {
 	wake chan struct{} // signals the writer goroutine that data is queued
 	done chan struct{} // closed when the writer goroutine has ended
 
-	answers *host.Answers // the server-wide memory budget for unsent responses
-	held    *host.Answer  // this socket's share of the memory budget
+	answers     *host.Answers // the server-wide memory budget for unsent responses
+	budgetShare *host.Answer  // this socket's share of the memory budget
 
 	mu      sync.Mutex
 	out     []byte // encoded WebSocket frames that are waiting to be written
@@ -43,7 +43,7 @@ var _ host.Peer = (*socket)(nil)
 
 func newSocket(conn *websocket.Conn, answers *host.Answers) *socket {
 	s := &socket{conn: conn, raw: conn.NetConn(), wake: make(chan struct{}, 1), done: make(chan struct{}), answers: answers}
-	s.held = answers.Of(func() { s.End(errSlow) })
+	s.budgetShare = answers.Track(func() { s.End(errSlow) })
 	// Disable the library's reply to a close frame. The reader goroutine queues the reply.
 	conn.SetCloseHandler(func(int, string) error { return nil })
 	conn.SetPingHandler(func(data string) error {
@@ -51,7 +51,7 @@ func newSocket(conn *websocket.Conn, answers *host.Answers) *socket {
 		return nil
 	})
 	conn.SetPongHandler(func(string) error {
-		s.hear()
+		s.extendDeadline()
 		return nil
 	})
 	return s
@@ -59,7 +59,7 @@ func newSocket(conn *websocket.Conn, answers *host.Answers) *socket {
 
 // extendDeadline extends the read deadline, because the client has shown that it is alive. A socket that is
 // closing keeps its shorter deadline.
-func (s *socket) hear() {
+func (s *socket) extendDeadline() {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	if !s.closing && !s.leaving {
@@ -69,7 +69,7 @@ func (s *socket) hear() {
 
 // markLeaving records that the page is closing. The page's web worker then has goodbyeTimeout to send its last
 // packets.
-func (s *socket) leave() {
+func (s *socket) markLeaving() {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	if !s.closing && !s.leaving {
@@ -88,16 +88,16 @@ func (s *socket) queue(opcode byte, payload []byte) {
 		return
 	}
 	switch {
-	case len(s.out) > waitingMost:
-		s.shut(errSlow)
+	case len(s.out) > maxQueuedBytes:
+		s.queueClose(errSlow)
 		return
-	case len(payload) > keptMost && s.answers.Full():
-		s.shut(errBusy)
+	case len(payload) > maxReusedBuffer && s.answers.Full():
+		s.queueClose(errBusy)
 		return
 	}
 	s.out = appendFrame(s.out, opcode, payload)
-	s.held.Hold(s.writing + len(s.out))
-	s.stir()
+	s.budgetShare.SetSize(s.writing + len(s.out))
+	s.wakeWriter()
 }
 
 // Show queues the packet of a picture. It replaces an earlier picture that has not been sent yet.
@@ -106,32 +106,32 @@ func (s *socket) Show(packet []byte) {
 	defer s.mu.Unlock()
 	if !s.closing {
 		s.show = packet
-		s.stir()
+		s.wakeWriter()
 	}
 }
 
 // finishWrite releases the bytes that were just written from the memory budget.
-func (s *socket) wrote() {
+func (s *socket) finishWrite() {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	s.writing = 0
-	s.held.Hold(len(s.out))
+	s.budgetShare.SetSize(len(s.out))
 }
 
 // End starts to close the socket, and sends why as the close reason.
 func (s *socket) End(why error) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	s.shut(why)
+	s.queueClose(why)
 }
 
 // queueClose queues the close frame, after which nothing is sent. The caller must hold s.mu.
-func (s *socket) shut(why error) {
+func (s *socket) queueClose(why error) {
 	if s.closing {
 		return
 	}
 	s.closing, s.show = true, nil
-	if len(s.out) > waitingMost {
+	if len(s.out) > maxQueuedBytes {
 		s.out = nil
 	}
 	code, reason := websocket.CloseNormalClosure, ""
@@ -140,7 +140,7 @@ func (s *socket) shut(why error) {
 	}
 	s.out = appendClose(s.out, code, reason)
 	s.conn.SetReadDeadline(time.Now().Add(writeTimeout + goodbyeTimeout))
-	s.stir()
+	s.wakeWriter()
 }
 
 // closeCode returns the WebSocket close code for an error. The page uses the code to decide whether to reconnect.
@@ -160,7 +160,7 @@ func closeCode(why error) int {
 	return websocket.ClosePolicyViolation
 }
 
-func (s *socket) stir() {
+func (s *socket) wakeWriter() {
 	select {
 	case s.wake <- struct{}{}:
 	default:
@@ -175,7 +175,7 @@ func (s *socket) write() {
 	defer ping.Stop()
 	var (
 		spare   []byte // the previously written buffer, kept for reuse
-		header  [headerMost]byte
+		header  [maxHeaderSize]byte
 		parts   [3][]byte
 		buffers net.Buffers // the slice of parts that the next write sends
 		expires time.Time   // the current write deadline
@@ -210,12 +210,12 @@ func (s *socket) write() {
 				return
 			}
 		}
-		s.wrote()
+		s.finishWrite()
 		if closing {
 			s.conn.SetReadDeadline(time.Now().Add(goodbyeTimeout))
 			return
 		}
-		if spare = out; cap(spare) > keptMost {
+		if spare = out; cap(spare) > maxReusedBuffer {
 			spare = nil
 		}
 	}

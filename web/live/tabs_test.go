@@ -145,7 +145,7 @@ func (s *server) owners() string {
 }
 
 // waitForOwners waits until owners returns want. It returns how long it waited.
-func (s *server) until(want string) time.Duration {
+func (s *server) waitForOwners(want string) time.Duration {
 	s.t.Helper()
 	began, tick := time.Now(), time.NewTicker(10*time.Millisecond) // the clock is synctest's fake clock
 	defer tick.Stop()
@@ -176,15 +176,15 @@ func TestTabsShareAGroup(t *testing.T) {
 			synctest.Test(t, func(t *testing.T) {
 				s := start(t)
 				a := s.takeSeat("a")
-				s.until("a=6")
+				s.waitForOwners("a=6")
 				b := s.takeSeat("b")
-				s.until("a=3 b=3")
+				s.waitForOwners("a=3 b=3")
 				c.end(b)
-				if took := s.until("a=6"); took < c.at || took > c.most {
+				if took := s.waitForOwners("a=6"); took < c.at || took > c.most {
 					t.Errorf("the remaining tab owned all partitions after %v, want %v to %v", took, c.at, c.most)
 				}
 				back := s.takeSeat("b2")
-				s.until("a=3 b2=3")
+				s.waitForOwners("a=3 b2=3")
 				back.close()
 				a.close()
 				b.client.conn.Close()
@@ -206,7 +206,7 @@ func TestGoodbyes(t *testing.T) {
 			synctest.Test(t, func(t *testing.T) {
 				s := start(t)
 				b := s.takeSeat("b")
-				s.until("b=6")
+				s.waitForOwners("b=6")
 				message := websocket.FormatCloseMessage(c.code, "")
 				if c.code == websocket.CloseNoStatusReceived {
 					message = nil
@@ -233,10 +233,10 @@ func TestGoodbyeOfAPage(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		s := start(t)
 		a, b := s.takeSeat("a"), s.takeSeat("b")
-		s.until("a=3 b=3")
+		s.waitForOwners("a=3 b=3")
 		b.orders <- "freeze"
 		s.sockets.Goodbye(httptest.NewRecorder(), httptest.NewRequest("POST", "/room/main/socket?tab=b", nil))
-		if took := s.until("a=6"); took >= sessionTimeout-4*time.Second {
+		if took := s.waitForOwners("a=6"); took >= sessionTimeout-4*time.Second {
 			t.Errorf("the remaining tab owned all partitions after %v, want this well before the session timeout", took)
 		}
 		a.close()

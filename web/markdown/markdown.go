@@ -30,7 +30,7 @@ func HTML(text string) string {
 
 // CutLastParagraph splits a text before its last paragraph. In a lesson, that paragraph is the question or the
 // task.
-func Last(text string) (before, last string) {
+func CutLastParagraph(text string) (before, last string) {
 	text = strings.TrimSpace(text)
 	at := strings.LastIndex(text, "\n\n")
 	if at < 0 {
@@ -61,7 +61,7 @@ func (code) RegisterFuncs(r renderer.NodeRendererFuncRegisterer) {
 		line := strings.ReplaceAll(string(text), "\n", " ")
 		escaped := html.EscapeString(line)
 		tag := "<code>"
-		if script.Begins(line) {
+		if script.LooksLikeCommand(line) {
 			tag = "<code data-line>"
 		}
 		w.WriteString(tag + escaped + "</code>")

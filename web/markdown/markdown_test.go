@@ -23,10 +23,10 @@ func TestHTML(t *testing.T) {
 }
 
 func TestLast(t *testing.T) {
-	if before, last := Last("One.\n\nTwo.\n\nWhat will\nit do?\n"); before != "One.\n\nTwo." || last != "What will\nit do?" {
+	if before, last := CutLastParagraph("One.\n\nTwo.\n\nWhat will\nit do?\n"); before != "One.\n\nTwo." || last != "What will\nit do?" {
 		t.Errorf("three paragraphs were split into %q and %q, want the first two and the last", before, last)
 	}
-	if before, last := Last("What?"); before != "" || last != "What?" {
+	if before, last := CutLastParagraph("What?"); before != "" || last != "What?" {
 		t.Errorf("a single paragraph was split into %q and %q, want an empty text and the paragraph", before, last)
 	}
 }

@@ -16,16 +16,16 @@ import (
 )
 
 // figureRun runs the script of an error's figure, and collects the messages that a reader would see.
-type shown struct {
-	t    *testing.T
-	w    *sim.World
-	r    *script.Runner
-	told strings.Builder
+type figureRun struct {
+	t        *testing.T
+	w        *sim.World
+	r        *script.Runner
+	messages strings.Builder
 }
 
-func show(t *testing.T, c *Code) *shown {
-	s := &shown{t: t, w: sim.New(sim.Config{})}
-	s.w.OnNote = func(_ protocol.Time, _ sim.Tone, text string) { s.told.WriteString(sim.Plain(text) + "\n") }
+func runFigure(t *testing.T, c *Code) *figureRun {
+	s := &figureRun{t: t, w: sim.New(sim.Config{})}
+	s.w.OnNote = func(_ protocol.Time, _ sim.Tone, text string) { s.messages.WriteString(sim.Plain(text) + "\n") }
 	s.r = &script.Runner{World: s.w}
 	for _, line := range strings.Split(c.Script, "\n") {
 		if _, err := s.r.Run(line); err != nil {
@@ -37,16 +37,16 @@ func show(t *testing.T, c *Code) *shown {
 
 // press runs a button's command and advances the clock by 20 s. It reports whether code is the last error that was
 // shown in that time.
-func (s *shown) press(line, code string) bool {
-	s.told.Reset()
+func (s *figureRun) press(line, code string) bool {
+	s.messages.Reset()
 	if _, err := s.r.Run(line); err != nil {
-		s.told.WriteString(err.Error())
+		s.messages.WriteString(err.Error())
 	}
 	s.advance("20s")
-	return s.says(code)
+	return s.lastErrorIs(code)
 }
 
-func (s *shown) advance(time string) {
+func (s *figureRun) advance(time string) {
 	s.t.Helper()
 	if _, err := s.r.Run("advance " + time); err != nil {
 		s.t.Fatal(err)
@@ -54,8 +54,8 @@ func (s *shown) advance(time string) {
 }
 
 // lastErrorIs reports whether code is the last error name in the collected messages.
-func (s *shown) says(code string) bool {
-	names := codeName.FindAllString(s.told.String(), -1)
+func (s *figureRun) lastErrorIs(code string) bool {
+	names := codeName.FindAllString(s.messages.String(), -1)
 	return len(names) > 0 && names[len(names)-1] == code
 }
 
@@ -69,13 +69,13 @@ func TestCodes(t *testing.T) {
 			continue // no script can cause this error
 		}
 		t.Run(c.Name, func(t *testing.T) {
-			s := show(t, &c)
+			s := runFigure(t, &c)
 			buttons := strings.Split(c.Buttons, "; ")
 			cause := ""
-			if !s.says(c.Name) {
+			if !s.lastErrorIs(c.Name) {
 				cause, buttons = buttons[0], buttons[1:]
 				if !s.press(cause, c.Name) {
-					t.Fatalf("the figure does not show its error. It shows: %s\nCorrect the figure in web/page/text/errors", s.told.String())
+					t.Fatalf("the figure does not show its error. It shows: %s\nCorrect the figure in web/page/text/errors", s.messages.String())
 				}
 			}
 			if len(buttons) == 0 {
@@ -84,10 +84,10 @@ func TestCodes(t *testing.T) {
 			for _, remedy := range buttons {
 				s.press(remedy, c.Name)
 			}
-			s.told.Reset()
+			s.messages.Reset()
 			s.advance("10s")
-			if codeName.MatchString(s.told.String()) || cause != "" && s.press(cause, c.Name) {
-				t.Errorf("an error still appears after the buttons %q: %s\nCorrect the figure in web/page/text/errors", buttons, s.told.String())
+			if codeName.MatchString(s.messages.String()) || cause != "" && s.press(cause, c.Name) {
+				t.Errorf("an error still appears after the buttons %q: %s\nCorrect the figure in web/page/text/errors", buttons, s.messages.String())
 			}
 		})
 	}
@@ -214,12 +214,12 @@ func source(t *testing.T, path string) string {
 // a single-file export.
 func TestErrorsLeadToTheirPages(t *testing.T) {
 	text := "<p>The log says NOT_ENOUGH_REPLICAS, <code>FATAL_ERROR</code> and UNKNOWN_LEADER_EPOCH.</p>"
-	site := With(t.Context(), func(path string) string { return ".." + path + ".html" })
+	site := WithAddresses(t.Context(), func(path string) string { return ".." + path + ".html" })
 	want := `<p>The log says <a href="../errors/NOT_ENOUGH_REPLICAS.html">NOT_ENOUGH_REPLICAS</a>, <code>FATAL_ERROR</code> and UNKNOWN_LEADER_EPOCH.</p>`
 	if got := explained(site, text, "FENCED_LEADER_EPOCH", ""); got != want {
 		t.Errorf("got  %s\nwant %s", got, want)
 	}
-	if got := explained(With(t.Context(), func(string) string { return "" }), text, "", besides); got != text {
+	if got := explained(WithAddresses(t.Context(), func(string) string { return "" }), text, "", besides); got != text {
 		t.Errorf("single-file export: got %s, want the text without links", got)
 	}
 }

@@ -25,7 +25,7 @@ type Reason struct {
 }
 
 // Matches reports whether an observed difference matches the patterns of d.
-func (d *Difference) Is(what, kafka, here string) bool {
+func (d *Difference) Matches(what, kafka, here string) bool {
 	return match(d.What, what) && match(d.Kafka, kafka) && match(d.Here, here)
 }
 

@@ -57,7 +57,7 @@ func NewFirst(l lang.Lang, f *scene.Frame) First {
 		first.Sentence = l.Text("Everybody here sees the same cluster. Take a seat, and your tab becomes a consumer.")
 	}
 	if f.Headline.Seq > 0 {
-		first.Sentence = l.Tell(f.Headline.Text)
+		first.Sentence = l.Translate(f.Headline.Text)
 	}
 	if !f.Live && f.Headline.Seq == 0 && len(f.Groups) > 0 {
 		first.About = l.Text("This is a small Kafka cluster: it keeps records in order, for every program that wants to read them.")
@@ -111,20 +111,20 @@ func tabulateGroup(l lang.Lang, f *scene.Frame, g *scene.Group) GroupTable {
 	for i := range g.Members {
 		m := &g.Members[i]
 		table.Members = append(table.Members, MemberRow{
-			Name: m.Name, Partitions: chips(l, f, m), Lag: number(m.Lag), Status: l.Tell(m.Status),
+			Name: m.Name, Partitions: partitionList(l, f, m), Lag: number(m.Lag), Status: l.Translate(m.Status),
 		})
 	}
 	return table
 }
 
 // maxListedPartitions is the maximum number of partitions that the table lists for one member.
-const chipsMost = 100
+const maxListedPartitions = 100
 
 // partitionList returns a member's partitions as text, as in "orders-0, orders-1".
-func chips(l lang.Lang, f *scene.Frame, m *scene.Member) string {
+func partitionList(l lang.Lang, f *scene.Frame, m *scene.Member) string {
 	var names []string
 	for _, c := range m.Chips {
-		if len(names) == chipsMost {
+		if len(names) == maxListedPartitions {
 			names = append(names, "…")
 			break
 		}

@@ -92,14 +92,14 @@ type LessonView struct {
 
 // keywordPattern matches the search keywords in a lesson: emphasized terms such as *dead letter topic*, and the
 // names of settings in assignments such as retention.ms=1000.
-var named = regexp.MustCompile(`\*([^*\n]+)\*|([a-z]+(?:\.[a-z]+)+)=`)
+var keywordPattern = regexp.MustCompile(`\*([^*\n]+)\*|([a-z]+(?:\.[a-z]+)+)=`)
 
 // wordsOf returns the search keywords of a lesson. The search uses them in addition to the lesson's question and
 // conclusion.
 func wordsOf(l *lesson.Lesson) string {
 	text := strings.Join([]string{l.Seen.Markdown, l.Before.Markdown, l.After.Markdown, joined(l.Start), joined(l.Ask.Lines), joined(l.Solution)}, "\n")
 	words := []string{l.Claim}
-	for _, m := range named.FindAllStringSubmatch(text, -1) {
+	for _, m := range keywordPattern.FindAllStringSubmatch(text, -1) {
 		if word := m[1] + m[2]; !slices.Contains(words, word) {
 			words = append(words, word)
 		}
@@ -126,7 +126,7 @@ func Lesson(l lang.Lang, course *lesson.Course, name string, played func(script 
 				v.Next = &all.Parts[p+1].Lessons[0]
 			}
 			return v, played(v.Start(), func(f *scene.Frame) {
-				v.First, v.Frame = NewFirst(l, f), carried(f)
+				v.First, v.Frame = NewFirst(l, f), encodeInitialFrame(f)
 			})
 		}
 	}
@@ -155,12 +155,12 @@ func says(goal lesson.Line) string {
 
 // above returns a text without its last paragraph, as HTML. The function last returns that paragraph.
 func above(t lesson.Text) string {
-	before, _ := markdown.Last(t.Markdown)
+	before, _ := markdown.CutLastParagraph(t.Markdown)
 	return markdown.HTML(before)
 }
 
 func last(t lesson.Text) string {
-	_, paragraph := markdown.Last(t.Markdown)
+	_, paragraph := markdown.CutLastParagraph(t.Markdown)
 	return markdown.Inline(paragraph)
 }
 

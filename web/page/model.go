@@ -119,7 +119,7 @@ func Playground(l lang.Lang, frame *scene.Frame) PlaygroundView {
 		Chrome: chrome(l, "playground", "playground.js", l.Text("Partita: a Kafka you can watch"),
 			l.Text("Producers, partitions and consumer groups of a Kafka-style cluster, moving in your browser. Crash a consumer and watch the rebalance.")),
 		First: NewFirst(l, frame),
-		Frame: carried(frame),
+		Frame: encodeInitialFrame(frame),
 	}
 	v.Addresses = append(v.Addresses, Address{"partita-figure", FigurePath}, Address{"partita-recipes", RecipesPath})
 	return v
@@ -127,7 +127,7 @@ func Playground(l lang.Lang, frame *scene.Frame) PlaygroundView {
 
 // encodeInitialFrame returns a frame in base64, for the page to draw while the engine loads. It omits data that
 // only the detail panels show, because the engine sends that data again before the user opens a panel.
-func carried(frame *scene.Frame) string {
+func encodeInitialFrame(frame *scene.Frame) string {
 	f := *frame
 	f.Notes, f.LastNote, f.Exchanges = nil, 0, nil
 	f.Producers = slices.Clone(f.Producers)

@@ -25,7 +25,7 @@ const keepsUpMs = 15_000
 func TestGroupsCatchUp(t *testing.T) {
 	tried := 0
 	for name, text := range shownClusters(t) {
-		r := script.Alone(1, 10)
+		r := script.NewStandalone(1, 10)
 		for _, line := range strings.Split(text, "\n") {
 			// Ignore errors. Some lines are meant to fail, and other tests check each script.
 			r.Run(line)
@@ -40,7 +40,7 @@ func TestGroupsCatchUp(t *testing.T) {
 				r.World.Restore(before)
 				for _, group := range outage(r, groups, minutes*60_000) {
 					t.Errorf("group %s does not catch up: its oldest record has waited %d s. Check max.poll.records and process against "+
-						"max.poll.interval.ms in:\n%s", group.name, r.World.Waits(group.name)/1000, text)
+						"max.poll.interval.ms in:\n%s", group.name, r.World.BacklogAgeMs(group.name)/1000, text)
 				}
 			})
 		}
@@ -61,7 +61,7 @@ func TestOpeningRecovers(t *testing.T) {
 		{"broker crash 101", "broker start 101"},
 		{"producer set p1 rate=30/s", "producer set p1 rate=3/s"},
 	} {
-		r := script.Alone(1, 10)
+		r := script.NewStandalone(1, 10)
 		for _, line := range strings.Split(script.Opening+"\n"+lines[0]+"\nadvance 10m\n"+lines[1]+"\nadvance 90m\nexpect lag billing <=30", "\n") {
 			if _, err := r.Run(line); err != nil {
 				t.Errorf("after the fault %q, the line %s failed: %v", lines[0], line, err)
@@ -81,7 +81,7 @@ type busyGroup struct {
 // end of the log.
 func (g busyGroup) keepsUp(r *script.Runner) bool {
 	_, lags := r.Run(fmt.Sprint("expect lag ", g.name, " <=", 5+g.perMinute/2))
-	return (lags == nil || !g.commits) && r.World.Waits(g.name) <= keepsUpMs
+	return (lags == nil || !g.commits) && r.World.BacklogAgeMs(g.name) <= keepsUpMs
 }
 
 // keepingUp simulates four minutes. It returns the groups that process records in the second minute and keep up

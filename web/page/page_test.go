@@ -90,14 +90,14 @@ func TestPagesAreClean(t *testing.T) {
 					t.Errorf("the page has %q %d times, want once", part, strings.Count(text, part))
 				}
 			}
-			balanced(t, text)
+			checkWellFormed(t, text)
 		})
 	}
 }
 
 // checkWellFormed checks that every element of the page is closed, except void elements such as <meta>, and that
 // all ids are unique.
-func balanced(t *testing.T, text string) {
+func checkWellFormed(t *testing.T, text string) {
 	t.Helper()
 	d := xml.NewDecoder(strings.NewReader(text))
 	d.Strict, d.AutoClose, d.Entity = false, xml.HTMLAutoClose, xml.HTMLEntity

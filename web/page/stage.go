@@ -119,10 +119,10 @@ func (d *drawing) draw() {
 		d.text(d.column(g)+2, d.head-26, 17, groupToken(group), clip(group.Name, d.owner/10), "font-weight", "700")
 	}
 	for s := range d.rows {
-		d.partition(s)
+		d.drawPartition(s)
 	}
 	for g := range d.groups {
-		d.owners(g)
+		d.drawOwners(g)
 	}
 }
 
@@ -133,29 +133,29 @@ func (d *drawing) column(g int) int { return d.right + d.gap + g*(d.owner+d.gap)
 func (d *drawing) cellsAt(log int) int { return d.head + log*d.pitch + rulerHeight }
 
 // cellX returns the left edge of the cell for an offset. The newest cell has the same x in every partition.
-func (d *drawing) at(s *scene.Log, offset int64) int {
+func (d *drawing) cellX(s *scene.Log, offset int64) int {
 	return d.right - int(min(s.LEO+1-offset, int64(d.cells+1)))*d.cell
 }
 
-func (d *drawing) partition(index int) {
+func (d *drawing) drawPartition(index int) {
 	s, y := &d.frame.Logs[index], d.cellsAt(index)
 	d.text(d.left-12, y+25, 17, "ink", strconv.Itoa(int(s.Partition)), "text-anchor", "end", "font-weight", "650")
 	first := s.First + int64(max(0, len(s.Cells)-d.cells))
 	for i, cell := range s.Cells[first-s.First:] {
 		offset := first + int64(i)
-		if x := d.at(s, offset); x >= d.left {
+		if x := d.cellX(s, offset); x >= d.left {
 			d.cellShape(x+3, y, cell, offset >= s.HW)
 			if offset%5 == 0 || s.LEO <= rulerAll {
 				d.text(x+3+(d.cell-3)/2, y-7, 14, "ink-3", number(offset), "text-anchor", "middle", "class", "mono")
 			}
 		}
 	}
-	d.rect(d.at(s, s.LEO)+4, y+1, d.cell-5, d.cell-4, 6, "fill", "none", "stroke", token("rule-2"), "stroke-width", "1.5", "stroke-dasharray", "3 3")
-	d.arriving(s, index, y)
+	d.rect(d.cellX(s, s.LEO)+4, y+1, d.cell-5, d.cell-4, 6, "fill", "none", "stroke", token("rule-2"), "stroke-width", "1.5", "stroke-dasharray", "3 3")
+	d.drawArriving(s, index, y)
 	row := 0
 	for i := range d.frame.Marks {
 		if m := &d.frame.Marks[i]; int(m.Log) == index && int(m.Group) < d.groups {
-			d.mark(s, m, y+d.cell-2+row*lineHeight+14)
+			d.drawMark(s, m, y+d.cell-2+row*lineHeight+14)
 			row++
 		}
 	}
@@ -182,23 +182,23 @@ func (d *drawing) cellShape(x, y int, cell uint32, unreadable bool) {
 
 // drawArriving draws a record that is being produced to the partition. The style sheet animates it, or hides it if
 // the user prefers reduced motion.
-func (d *drawing) arriving(s *scene.Log, index, y int) {
+func (d *drawing) drawArriving(s *scene.Log, index, y int) {
 	for i := range d.frame.Flights {
 		if f := &d.frame.Flights[i]; f.Kind == scene.FlightProduce && int(f.Log) == index {
 			hue := min(f.Cell>>16&15, 6)
-			d.rect(d.at(s, s.LEO)+3, y, d.cell-3, d.cell-2, 6, "fill", token("k"+strconv.Itoa(int(hue))), "class", "flight")
+			d.rect(d.cellX(s, s.LEO)+3, y, d.cell-3, d.cell-2, 6, "fill", token("k"+strconv.Itoa(int(hue))), "class", "flight")
 			return
 		}
 	}
 }
 
 // drawMark draws a group's progress in a partition: a bar at the committed offset and a diamond at the position.
-func (d *drawing) mark(s *scene.Log, m *scene.Mark, y int) {
+func (d *drawing) drawMark(s *scene.Log, m *scene.Mark, y int) {
 	colour := token(groupToken(&d.frame.Groups[m.Group]))
-	read := max(d.left, d.at(s, max(m.Position, m.Committed, s.LogStart)))
-	d.line(read, y, d.at(s, s.LEO), y, "stroke", colour, "stroke-width", "2", "stroke-dasharray", "1.5 4.5")
+	read := max(d.left, d.cellX(s, max(m.Position, m.Committed, s.LogStart)))
+	d.line(read, y, d.cellX(s, s.LEO), y, "stroke", colour, "stroke-width", "2", "stroke-dasharray", "1.5 4.5")
 	if m.Committed >= 0 {
-		from := max(d.left, d.at(s, m.Committed))
+		from := max(d.left, d.cellX(s, m.Committed))
 		d.line(from, y, read, y, "stroke", colour, "stroke-width", "3")
 		d.line(from, y-8, from, y+8, "stroke", colour, "stroke-width", "3")
 	}
@@ -207,7 +207,7 @@ func (d *drawing) mark(s *scene.Log, m *scene.Mark, y int) {
 
 // drawOwners draws a card for the member that owns each partition. Adjacent partitions of a topic with the same
 // owner share one card.
-func (d *drawing) owners(g int) {
+func (d *drawing) drawOwners(g int) {
 	group := &d.frame.Groups[g]
 	owner := make([]int32, d.rows)
 	lag := make([]int64, d.rows)

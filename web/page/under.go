@@ -12,7 +12,7 @@ type basePathKey struct{}
 
 // WithBasePath returns a context that makes rendered pages prefix their links with path. path is the server's
 // public prefix, such as "/lab", or empty if the server has its own host name.
-func Under(ctx context.Context, path string) context.Context {
+func WithBasePath(ctx context.Context, path string) context.Context {
 	return context.WithValue(ctx, basePathKey{}, path)
 }
 
@@ -21,7 +21,7 @@ type addressesKey struct{}
 
 // WithAddresses returns a context that makes rendered pages link to address(path) for each server path. An
 // exported site uses this to link to files.
-func With(ctx context.Context, address func(path string) string) context.Context {
+func WithAddresses(ctx context.Context, address func(path string) string) context.Context {
 	return context.WithValue(ctx, addressesKey{}, address)
 }
 

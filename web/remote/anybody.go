@@ -21,7 +21,7 @@ const otherAfter = 300 * time.Millisecond
 // AskAny calls ask for a request that any broker can answer, and returns the first response. A broker may hang or
 // may have just stopped, so AskAny starts more attempts in parallel after a short delay. took is the duration of
 // the attempt that got the response.
-func Anybody[T any](ctx context.Context, ask func(ctx context.Context) (T, error)) (answer T, took time.Duration, err error) {
+func AskAny[T any](ctx context.Context, ask func(ctx context.Context) (T, error)) (answer T, took time.Duration, err error) {
 	return firstAnswer(ctx, anyMost, triesMost, func(ctx context.Context, _ int) (T, error) { return ask(ctx) })
 }
 
@@ -56,7 +56,7 @@ func firstAnswer[T any](ctx context.Context, most time.Duration, tries int, ask 
 			switch {
 			case r.panicked != nil:
 				panic(r.panicked)
-			case r.err == nil || Refused(r.err):
+			case r.err == nil || IsAuthorizationError(r.err):
 				return r.answer, r.took, r.err
 			case failed == tries || ctx.Err() != nil:
 				return answer, 0, r.err
@@ -74,10 +74,10 @@ func firstAnswer[T any](ctx context.Context, most time.Duration, tries int, ask 
 // askAnyBroker is like AskAny, but also chooses the broker for each attempt. The client library picks the first
 // broker, and so discovers the others. The library may pick a hung broker repeatedly, so later attempts go to each
 // broker in turn, starting with the broker that responded last.
-func anyBroker[T any](ctx context.Context, c *Cluster, ask func(ctx context.Context, to kmsg.Requestor) (T, error)) (answer T, took time.Duration, err error) {
+func askAnyBroker[T any](ctx context.Context, c *Cluster, ask func(ctx context.Context, to kmsg.Requestor) (T, error)) (answer T, took time.Duration, err error) {
 	var asked atomic.Uint32
 	first := c.answers.Load()
-	return Anybody(ctx, func(ctx context.Context) (T, error) {
+	return AskAny(ctx, func(ctx context.Context) (T, error) {
 		all, n := c.client.DiscoveredBrokers(), asked.Add(1)-1
 		if n == 0 || len(all) == 0 {
 			return ask(ctx, c.client)

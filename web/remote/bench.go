@@ -128,7 +128,7 @@ func (c *Cluster) benchEnds(ctx context.Context, b Bench, least int) (map[string
 			}
 			return map[string]map[int32]kgo.Offset{b.Topic: from}, nil
 		}
-		if Refused(err) {
+		if IsAuthorizationError(err) {
 			return nil, c.Explain(err)
 		}
 		select {

@@ -72,7 +72,7 @@ const laterAfter = 3 * time.Second
 // Dial connects to a cluster and checks that a broker responds.
 func Dial(ctx context.Context, o Options, more ...Opt) (*Cluster, error) {
 	o.unreadable = make(chan error, 1)
-	opts, err := o.client()
+	opts, err := o.clientOptions()
 	if err != nil {
 		return nil, err
 	}
@@ -90,7 +90,7 @@ func Dial(ctx context.Context, o Options, more ...Opt) (*Cluster, error) {
 	}
 	ping, stop := context.WithTimeout(ctx, patience)
 	defer stop()
-	if err := c.ping(ping, patience); err != nil && !(o.Later && (down(err) || errors.Is(err, ErrUnreadable))) {
+	if err := c.ping(ping, patience); err != nil && !(o.Later && (isUnreachable(err) || errors.Is(err, ErrUnreadable))) {
 		c.Close()
 		return nil, c.Explain(err)
 	}
@@ -116,13 +116,13 @@ func (c *Cluster) ping(ctx context.Context, patience time.Duration) error {
 }
 
 // isUnreachable reports whether err is a failed dial or a timeout, as opposed to an error from a broker.
-func down(err error) bool {
+func isUnreachable(err error) bool {
 	var dial *net.OpError
 	return errors.As(err, &dial) && dial.Op == "dial" || errors.Is(err, context.DeadlineExceeded)
 }
 
 // clientOptions validates o and converts it to franz-go options.
-func (o Options) client() ([]kgo.Opt, error) {
+func (o Options) clientOptions() ([]kgo.Opt, error) {
 	if o.Timeout < timeoutLeast {
 		return nil, fmt.Errorf("--timeout %s: it is at least %s", o.Timeout, timeoutLeast)
 	}
@@ -150,7 +150,7 @@ func (o Options) client() ([]kgo.Opt, error) {
 	if o.Only != nil {
 		opts = append(opts, kgo.MaxVersions(versions()))
 	}
-	opts = append(opts, kgo.Dialer(o.gates(dial)))
+	opts = append(opts, kgo.Dialer(o.gatedDialer(dial)))
 	if o.User != "" {
 		mechanism, err := mechanism(o)
 		if err != nil {
@@ -236,13 +236,13 @@ func (c *Cluster) Explain(err error) error {
 }
 
 // IsAuthorizationError reports whether err says that the user lacks permission.
-func Refused(err error) bool {
+func IsAuthorizationError(err error) bool {
 	return errors.Is(err, kerr.TopicAuthorizationFailed) || errors.Is(err, kerr.GroupAuthorizationFailed) ||
 		errors.Is(err, kerr.ClusterAuthorizationFailed) || errors.Is(err, kerr.TransactionalIDAuthorizationFailed)
 }
 
 // IsNoResponse reports whether err means that no response arrived. A Kafka error code counts as a response.
-func Silent(err error) bool {
+func IsNoResponse(err error) bool {
 	var code *kerr.Error
 	return err != nil && !errors.As(err, &code)
 }

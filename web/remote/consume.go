@@ -135,12 +135,12 @@ func (c *Cluster) Consume(ctx context.Context, out io.Writer, s *Consumption) (w
 		return int(w.written.Load()), err
 	}
 	if s.Group != "" && s.Idle > 0 {
-		c.joined(ctx)
+		c.waitUntilJoined(ctx)
 	}
 	if s.Group != "" {
 		w.mark = c.client.MarkCommitRecords
 	}
-	err = c.untilUnreadable(ctx, func(ctx context.Context) error { return c.copyRecords(ctx, w, s) })
+	err = c.runUntilUnreadable(ctx, func(ctx context.Context) error { return c.copyRecords(ctx, w, s) })
 	if s.Group != "" {
 		done, stop := context.WithTimeout(context.WithoutCancel(ctx), c.opts.Timeout)
 		defer stop()
@@ -153,7 +153,7 @@ func (c *Cluster) Consume(ctx context.Context, out io.Writer, s *Consumption) (w
 
 // runUntilUnreadable calls do with a context that is cancelled by the first invalid response, and then returns the
 // error for that response. Without this, the client library would retry forever.
-func (c *Cluster) untilUnreadable(ctx context.Context, do func(ctx context.Context) error) error {
+func (c *Cluster) runUntilUnreadable(ctx context.Context, do func(ctx context.Context) error) error {
 	ctx, stop := context.WithCancelCause(ctx)
 	defer stop(nil)
 	go func() {
@@ -201,7 +201,7 @@ func (c *Cluster) copyRecords(ctx context.Context, w *recordWriter, s *Consumpti
 
 // waitUntilJoined waits until the client has joined its group, so that the time to join does not count as idle
 // time.
-func (c *Cluster) joined(ctx context.Context) {
+func (c *Cluster) waitUntilJoined(ctx context.Context) {
 	ctx, stop := context.WithTimeout(ctx, c.opts.Timeout)
 	defer stop()
 	tick := time.NewTicker(20 * time.Millisecond)

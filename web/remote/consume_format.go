@@ -11,11 +11,11 @@ import (
 )
 
 // formatFunc appends a record to dst in the format that the user chose.
-type show func(dst []byte, r *kgo.Record) []byte
+type formatFunc func(dst []byte, r *kgo.Record) []byte
 
 // formatter returns the function that formats a record. format is a predefined name or a template as in kcat: %t
 // topic, %p partition, %o offset, %k key, %s value, %h headers, %T timestamp in ms, \n and \t.
-func formatter(format string) (show, error) {
+func formatter(format string) (formatFunc, error) {
 	switch format {
 	case "value":
 		format = `%s\n`
@@ -24,7 +24,7 @@ func formatter(format string) (show, error) {
 	case "full":
 		format = `%t-%p@%o\t%T\t%h\t%k\t%s\n`
 	case "json":
-		return showJSON, nil
+		return appendJSON, nil
 	}
 	if !strings.Contains(format, "%") {
 		return nil, fmt.Errorf(`--format %s: there are value, key, full, json, or a template such as '%%t-%%p@%%o %%k=%%s\n'`, format)
@@ -37,10 +37,10 @@ func formatter(format string) (show, error) {
 			return nil, fmt.Errorf("--format %s: there are %%t topic, %%p partition, %%o offset, %%T timestamp, %%k key, %%s value, %%h headers and %%%%", format)
 		}
 	}
-	return func(dst []byte, r *kgo.Record) []byte { return fill(dst, format, r) }, nil
+	return func(dst []byte, r *kgo.Record) []byte { return appendTemplate(dst, format, r) }, nil
 }
 
-func fill(dst []byte, format string, r *kgo.Record) []byte {
+func appendTemplate(dst []byte, format string, r *kgo.Record) []byte {
 	for i := 0; i < len(format); i++ {
 		at := format[i]
 		if (at != '%' && at != '\\') || i+1 == len(format) {
@@ -99,7 +99,7 @@ type jsonRecord struct {
 }
 
 // appendJSON appends a record as one line of JSON. Bytes that are not valid UTF-8 are written as {"base64": "…"}.
-func showJSON(dst []byte, r *kgo.Record) []byte {
+func appendJSON(dst []byte, r *kgo.Record) []byte {
 	row := jsonRecord{Topic: r.Topic, Partition: r.Partition, Offset: r.Offset, Timestamp: r.Timestamp.UnixMilli(), Key: textOf(r.Key), Value: textOf(r.Value)}
 	for _, h := range r.Headers {
 		if row.Headers == nil {

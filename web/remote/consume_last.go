@@ -17,7 +17,7 @@ import (
 )
 
 // topicReader reads the offsets and records of the partitions to consume, using the admin client of package tools.
-type reading struct {
+type topicReader struct {
 	*tools.Admin
 	cluster *ToolCluster
 	parts   []protocol.TopicPartition // the partitions that are read
@@ -25,7 +25,7 @@ type reading struct {
 
 // findPartitions returns a reader for partition only of each named topic, or for all partitions if only is -1. It
 // fails if a topic or the partition does not exist.
-func (c *Cluster) findPartitions(ctx context.Context, names []string, only int32) (r reading, err error) {
+func (c *Cluster) findPartitions(ctx context.Context, names []string, only int32) (r topicReader, err error) {
 	r.cluster = c.ForTools(ctx)
 	if r.Admin, err = tools.NewAdmin(r.cluster); err != nil {
 		return r, err
@@ -48,7 +48,7 @@ func (c *Cluster) findPartitions(ctx context.Context, names []string, only int32
 
 // eachLog calls visit with the start and end offset of each partition. The returned error joins the errors of
 // visit and one error for each partition that cannot be read.
-func (r reading) eachLog(visit func(at protocol.TopicPartition, start, end int64) error) (failed error) {
+func (r topicReader) eachLog(visit func(at protocol.TopicPartition, start, end int64) error) (failed error) {
 	starts, ends := r.Offsets(r.parts, protocol.TimestampEarliest), r.Offsets(r.parts, protocol.TimestampLatest)
 	for i, at := range r.parts {
 		if err := cmp.Or(starts[i].Err, ends[i].Err); err != nil {
@@ -62,7 +62,7 @@ func (r reading) eachLog(visit func(at protocol.TopicPartition, start, end int64
 
 // checkOffset checks that the value of --offset is within the log. Otherwise the consumer would silently start at
 // another offset.
-func (r reading) checkOffset(text string) error {
+func (r topicReader) checkOffset(text string) error {
 	offset, err := strconv.ParseInt(text, 10, 64)
 	if err != nil {
 		return nil // --offset is not set, or is a word such as "earliest"
@@ -77,7 +77,7 @@ func (r reading) checkOffset(text string) error {
 
 // copyLast writes the last s.Last records of each partition. It fetches from each leader directly, because the
 // client library's consumer can block on a broker that leads none of the partitions.
-func (r reading) copyLast(ctx context.Context, w *recordWriter, s *Consumption) error {
+func (r topicReader) copyLast(ctx context.Context, w *recordWriter, s *Consumption) error {
 	var refused error // the error from writing to the output
 	room := func() bool {
 		return refused == nil && ctx.Err() == nil && (s.Most == 0 || int(w.written.Load()) < s.Most)
@@ -107,7 +107,7 @@ func (r reading) copyLast(ctx context.Context, w *recordWriter, s *Consumption) 
 
 // fetch sends one Fetch request for a partition, starting at offset from. It returns the records and the next
 // offset to fetch.
-func (r reading) fetch(at protocol.TopicPartition, from int64, committed bool) (records []*kgo.Record, next int64, err error) {
+func (r topicReader) fetch(at protocol.TopicPartition, from int64, committed bool) (records []*kgo.Record, next int64, err error) {
 	_, leader, err := r.Leader(at)
 	if err != nil {
 		return nil, from, err
@@ -120,9 +120,9 @@ func (r reading) fetch(at protocol.TopicPartition, from int64, committed bool) (
 	if committed {
 		q.IsolationLevel, opts.IsolationLevel = 1, kgo.ReadCommitted()
 	}
-	answer, err := brokerOf{r.cluster, leader}.Request(r.cluster.ctx, atMost{q, fetchVersion})
+	answer, err := brokerOf{r.cluster, leader}.Request(r.cluster.ctx, cappedRequest{q, fetchVersion})
 	if err != nil {
-		return nil, from, errors.New(r.cluster.failure(leader, err).Reason)
+		return nil, from, errors.New(r.cluster.errorReply(leader, err).Reason)
 	}
 	a := answer.(*kmsg.FetchResponse)
 	if len(a.Topics) != 1 || len(a.Topics[0].Partitions) != 1 {

@@ -20,7 +20,7 @@ const (
 // recordWriter writes records to out. It marks a record for commit only after the record's last byte is written.
 type recordWriter struct {
 	out     io.Writer
-	show    show
+	show    formatFunc
 	mark    func(records ...*kgo.Record) // marks records for commit; nil without a group
 	written atomic.Int64                 // number of completely written records
 }

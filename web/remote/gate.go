@@ -58,11 +58,11 @@ func (g *gate) Write(p []byte) (n int, err error) {
 				return n, nil
 			}
 			kind := requestKind{kmsg.Key(binary.BigEndian.Uint16(g.head[4:])), int16(binary.BigEndian.Uint16(g.head[6:]))}
-			if err := g.may.refuse(kind); err != nil {
+			if err := g.may.checkAllowed(kind); err != nil {
 				g.Close()
 				return n, err
 			}
-			g.expect(binary.BigEndian.Uint32(g.head[8:]), kind)
+			g.addPending(binary.BigEndian.Uint32(g.head[8:]), kind)
 			g.left = int(binary.BigEndian.Uint32(g.head)) - (headSize - 4)
 			if _, err = g.Conn.Write(g.head); err != nil {
 				return n, err
@@ -80,7 +80,7 @@ func (g *gate) Write(p []byte) (n int, err error) {
 }
 
 // checkAllowed returns an error if a request of this type and version must not be sent.
-func (r Requests) refuse(kind requestKind) error {
+func (r Requests) checkAllowed(kind requestKind) error {
 	switch {
 	case r == nil:
 	case !slices.Contains(r, kind.key):
@@ -94,7 +94,7 @@ func (r Requests) refuse(kind requestKind) error {
 type dialer = func(ctx context.Context, network, address string) (net.Conn, error)
 
 // gatedDialer returns a dialer that wraps each connection from dial in a gate.
-func (o *Options) gates(dial dialer) dialer {
+func (o *Options) gatedDialer(dial dialer) dialer {
 	return func(ctx context.Context, network, address string) (net.Conn, error) {
 		conn, err := dial(ctx, network, address)
 		if err != nil {

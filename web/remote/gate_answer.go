@@ -63,7 +63,7 @@ func versions() *kversion.Versions {
 }
 
 // addPending records the type of a sent request, so that its response can be decoded.
-func (a *answers) expect(id uint32, kind requestKind) {
+func (a *answers) addPending(id uint32, kind requestKind) {
 	a.mu.Lock()
 	defer a.mu.Unlock()
 	if a.pending == nil {
@@ -74,7 +74,7 @@ func (a *answers) expect(id uint32, kind requestKind) {
 }
 
 // removePending removes and returns the pending request with the given correlation id.
-func (a *answers) answered(id uint32) (kind requestKind, ok bool) {
+func (a *answers) removePending(id uint32) (kind requestKind, ok bool) {
 	a.mu.Lock()
 	defer a.mu.Unlock()
 	kind, ok = a.pending[id]
@@ -86,7 +86,7 @@ func (a *answers) answered(id uint32) (kind requestKind, ok bool) {
 func (g *gate) Read(p []byte) (n int, err error) {
 	if len(g.ready) == 0 {
 		// Read runs on a franz-go goroutine, where no other code could recover from a panic.
-		if panicked := Try(func() { g.ready, err = g.next() }); panicked != nil {
+		if panicked := Try(func() { g.ready, err = g.readResponse() }); panicked != nil {
 			err = fmt.Errorf("%w: %w", ErrUnreadable, panicked)
 		}
 	}
@@ -104,7 +104,7 @@ func (g *gate) Read(p []byte) (n int, err error) {
 }
 
 // readResponse reads and validates one response, and returns it including the size prefix.
-func (g *gate) next() (frame []byte, err error) {
+func (g *gate) readResponse() (frame []byte, err error) {
 	frame = make([]byte, 4)
 	if _, err := io.ReadFull(g.Conn, frame); err != nil {
 		return nil, err
@@ -120,7 +120,7 @@ func (g *gate) next() (frame []byte, err error) {
 			return nil, err
 		}
 	}
-	kind, ok := g.answered(binary.BigEndian.Uint32(frame[4:]))
+	kind, ok := g.removePending(binary.BigEndian.Uint32(frame[4:]))
 	if !ok {
 		return nil, fmt.Errorf("%w: it belongs to no request", ErrUnreadable)
 	}
@@ -131,7 +131,7 @@ func (g *gate) next() (frame []byte, err error) {
 	if err != nil {
 		return nil, fmt.Errorf("%w: %s: %w", ErrUnreadable, kind.key.Name(), err)
 	}
-	if g.edit(a) {
+	if g.rewriteResponse(a) {
 		frame = a.AppendTo(bytes.Clone(frame[:len(frame)-len(body)]))
 		binary.BigEndian.PutUint32(frame, uint32(len(frame)-4))
 	}
@@ -140,7 +140,7 @@ func (g *gate) next() (frame []byte, err error) {
 
 // rewriteResponse removes the hidden parts of records and caps the throttle time. It reports whether the response
 // must be encoded again.
-func (g *gate) edit(a kmsg.Response) (changed bool) {
+func (g *gate) rewriteResponse(a kmsg.Response) (changed bool) {
 	if fetch, ok := a.(*kmsg.FetchResponse); ok && g.shown != nil {
 		g.shown.strip(fetch)
 		changed = true
@@ -184,15 +184,15 @@ func (s *Shown) strip(a *kmsg.FetchResponse) {
 		for j := range t.Partitions {
 			p := &t.Partitions[j]
 			var err error
-			if p.RecordBatches, err = s.records(t.Topic, p.RecordBatches, &left); err != nil && p.ErrorCode == 0 {
-				p.ErrorCode = wrongRecords(err)
+			if p.RecordBatches, err = s.filterBatches(t.Topic, p.RecordBatches, &left); err != nil && p.ErrorCode == 0 {
+				p.ErrorCode = recordsErrorCode(err)
 			}
 		}
 	}
 }
 
 // recordsErrorCode returns the Kafka error code to report for records that cannot be read.
-func wrongRecords(err error) int16 {
+func recordsErrorCode(err error) int16 {
 	var code *kerr.Error
 	switch {
 	case errors.As(err, &code):

@@ -144,11 +144,11 @@ func checkMetadata(a *kmsg.MetadataResponse) error {
 		for j := range t.Partitions {
 			p := &t.Partitions[j]
 			if int(p.Partition) >= len(seen) || seen[p.Partition] {
-				return fmt.Errorf("the partitions of topic %q are not numbered from 0 to %d", text(t.Topic), len(seen)-1)
+				return fmt.Errorf("the partitions of topic %q are not numbered from 0 to %d", stringOrEmpty(t.Topic), len(seen)-1)
 			}
 			seen[p.Partition] = true
 			if len(slices.Compact(slices.Sorted(slices.Values(p.Replicas)))) < len(p.Replicas) {
-				return fmt.Errorf("partition %d of topic %q has two replicas on one broker", p.Partition, text(t.Topic))
+				return fmt.Errorf("partition %d of topic %q has two replicas on one broker", p.Partition, stringOrEmpty(t.Topic))
 			}
 		}
 	}

@@ -15,18 +15,18 @@ import (
 )
 
 // replayConn is a fake connection that returns prepared bytes from Read.
-type replayed struct {
+type replayConn struct {
 	net.Conn
 	io.Reader
 }
 
-func (r replayed) Read(p []byte) (int, error) { return r.Reader.Read(p) }
+func (r replayConn) Read(p []byte) (int, error) { return r.Reader.Read(p) }
 
 // throughGate reads body through a gate as the response to a version 4 request, and returns the gate's error.
 func throughGate(key kmsg.Key, body []byte) error {
 	frame := binary.BigEndian.AppendUint32(binary.BigEndian.AppendUint32(nil, uint32(4+len(body))), 1)
-	g := &gate{Conn: replayed{Reader: strings.NewReader(string(append(frame, body...)))}}
-	g.expect(1, requestKind{key, 4})
+	g := &gate{Conn: replayConn{Reader: strings.NewReader(string(append(frame, body...)))}}
+	g.addPending(1, requestKind{key, 4})
 	_, err := io.ReadAll(g)
 	return err
 }

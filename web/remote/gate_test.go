@@ -50,7 +50,7 @@ func TestGate(t *testing.T) {
 }
 
 // discardConn is a fake connection that discards all writes.
-type nothing struct{ net.Conn }
+type discardConn struct{ net.Conn }
 
-func (nothing) Write(p []byte) (int, error) { return len(p), nil }
-func (nothing) Close() error                { return nil }
+func (discardConn) Write(p []byte) (int, error) { return len(p), nil }
+func (discardConn) Close() error                { return nil }

@@ -65,7 +65,7 @@ func (c *Cluster) Import(ctx context.Context, out io.Writer, im Import) error {
 			return fmt.Errorf("%s is no pattern: write a name, or * and ? in it, as in orders.*", pattern)
 		}
 	}
-	p, err := c.look(ctx, im)
+	p, err := c.readSnapshot(ctx, im)
 	if err := cmp.Or(ctx.Err(), err); err != nil {
 		return err
 	}
@@ -82,7 +82,7 @@ func matchesAny(patterns []string, name string) bool {
 
 // readSnapshot reads the state of the cluster. A partition, group or broker that cannot be read adds a note and is
 // not an error.
-func (c *Cluster) look(ctx context.Context, im Import) (*picture, error) {
+func (c *Cluster) readSnapshot(ctx context.Context, im Import) (*picture, error) {
 	cluster := c.ForTools(ctx)
 	admin, err := tools.NewAdmin(cluster)
 	if err != nil {
@@ -97,20 +97,20 @@ func (c *Cluster) look(ctx context.Context, im Import) (*picture, error) {
 	if body, ok := calls[0].Reply.Body.(*protocol.DescribeConfigsReply); ok {
 		p.config = body.Entries
 	} else {
-		p.may("the settings of brokers", &tools.Error{Code: calls[0].Reply.Code, Reason: calls[0].Reply.Reason})
+		p.checkVisible("the settings of brokers", &tools.Error{Code: calls[0].Reply.Code, Reason: calls[0].Reply.Reason})
 	}
-	if err := p.lookAtTopics(admin, im.Topics); err != nil {
+	if err := p.readTopics(admin, im.Topics); err != nil {
 		return nil, err
 	}
 	p.measure(ctx, admin, im.Watch)
-	p.addMissing()
-	p.lookAtGroups(admin, im.Groups)
+	p.addDownBrokers()
+	p.readGroups(admin, im.Groups)
 	return p, nil
 }
 
 // addDownBrokers adds the brokers that are down. Metadata lists only live brokers, but the others still appear in
 // replica lists.
-func (p *picture) addMissing() {
+func (p *picture) addDownBrokers() {
 	for _, t := range p.topics {
 		for _, part := range t.partitions {
 			for _, id := range part.replicas {
@@ -126,21 +126,21 @@ func (p *picture) addMissing() {
 
 // checkVisible reports whether err is nil. Otherwise it notes that what could not be read, so that the user does
 // not assume that it does not exist.
-func (p *picture) may(what string, err error) bool {
+func (p *picture) checkVisible(what string, err error) bool {
 	if err != nil {
 		p.hidden = append(p.hidden, fmt.Sprintf("%s: %v", what, err))
 	}
 	return err == nil
 }
 
-func (p *picture) lookAtTopics(admin *tools.Admin, patterns []string) error {
+func (p *picture) readTopics(admin *tools.Admin, patterns []string) error {
 	topics, err := admin.Topics(nil)
 	var names []string
 	for _, t := range topics {
 		if t.Code == protocol.None && len(t.Partitions) == 0 {
 			t.Code = protocol.LeaderNotAvailable // the topic is being created
 		}
-		if t.Internal || !matchesAny(patterns, t.Name) || !p.may("topic "+t.Name, refusal(int16(t.Code), nil)) {
+		if t.Internal || !matchesAny(patterns, t.Name) || !p.checkVisible("topic "+t.Name, codeError(int16(t.Code), nil)) {
 			continue
 		}
 		seen := seenTopic{name: t.Name}
@@ -150,7 +150,7 @@ func (p *picture) lookAtTopics(admin *tools.Admin, patterns []string) error {
 		names, p.topics = append(names, t.Name), append(p.topics, seen)
 	}
 	for i, settings := range admin.Settings(names) {
-		if p.may("the settings of "+names[i], settings.Err) {
+		if p.checkVisible("the settings of "+names[i], settings.Err) {
 			p.topics[i].config = settings.Entries
 		}
 	}
@@ -181,7 +181,7 @@ func (p *picture) measure(ctx context.Context, admin *tools.Admin, watch time.Du
 		t := &p.topics[i]
 		for j := range t.partitions {
 			part, start, was, end := &t.partitions[j], starts[n], before[n], ends[n]
-			if n++; part.leaderless || !p.may("the records and the lag of "+parts[n-1].String(), cmp.Or(start.Err, was.Err, end.Err)) {
+			if n++; part.leaderless || !p.checkVisible("the records and the lag of "+parts[n-1].String(), cmp.Or(start.Err, was.Err, end.Err)) {
 				continue
 			}
 			part.start, part.end = int64(start.Offset), int64(end.Offset)
@@ -192,10 +192,10 @@ func (p *picture) measure(ctx context.Context, admin *tools.Admin, watch time.Du
 	}
 }
 
-func (p *picture) lookAtGroups(admin *tools.Admin, patterns []string) {
+func (p *picture) readGroups(admin *tools.Admin, patterns []string) {
 	list, failed := admin.Groups()
 	for _, err := range failed {
-		p.may("some groups", err)
+		p.checkVisible("some groups", err)
 	}
 	for _, listed := range list {
 		if !matchesAny(patterns, listed.Group) {
@@ -205,14 +205,14 @@ func (p *picture) lookAtGroups(admin *tools.Admin, patterns []string) {
 			p.hidden = append(p.hidden, fmt.Sprintf("group %s: its members are no consumers (%s)", listed.Group, listed.ProtocolType))
 			continue
 		}
-		g, err := lookAtGroup(admin, listed)
-		if gone := tools.Code(err) == protocol.GroupIDNotFound; !gone && p.may("group "+listed.Group, err) {
+		g, err := readGroup(admin, listed)
+		if gone := tools.Code(err) == protocol.GroupIDNotFound; !gone && p.checkVisible("group "+listed.Group, err) {
 			p.groups = append(p.groups, g)
 		}
 	}
 }
 
-func lookAtGroup(admin *tools.Admin, listed protocol.ListedGroup) (seen seenGroup, err error) {
+func readGroup(admin *tools.Admin, listed protocol.ListedGroup) (seen seenGroup, err error) {
 	describe := admin.Group
 	if listed.ProtocolType == "share" {
 		describe = admin.ShareGroup

@@ -51,7 +51,7 @@ type Metadata struct {
 // Metadata fetches metadata for the named topics. If names is nil, it fetches all topics, which can be slow for
 // thousands of topics. took is the response time of the broker that answered.
 func (c *Cluster) Metadata(ctx context.Context, names []string) (m Metadata, took time.Duration, err error) {
-	return anyBroker(ctx, c, func(ctx context.Context, to kmsg.Requestor) (Metadata, error) { return metadata(ctx, to, names) })
+	return askAnyBroker(ctx, c, func(ctx context.Context, to kmsg.Requestor) (Metadata, error) { return metadata(ctx, to, names) })
 }
 
 func metadata(ctx context.Context, to kmsg.Requestor, names []string) (m Metadata, err error) {
@@ -69,11 +69,11 @@ func metadata(ctx context.Context, to kmsg.Requestor, names []string) (m Metadat
 		return m, err
 	}
 	for _, b := range a.Brokers {
-		m.Brokers = append(m.Brokers, Broker{b.NodeID, text(b.Rack)})
+		m.Brokers = append(m.Brokers, Broker{b.NodeID, stringOrEmpty(b.Rack)})
 	}
 	slices.SortFunc(m.Brokers, func(a, b Broker) int { return int(a.ID) - int(b.ID) })
 	for _, t := range a.Topics {
-		topic := Topic{Name: text(t.Topic), ID: t.TopicID, Internal: t.IsInternal, Err: kerr.ErrorForCode(t.ErrorCode), Partitions: make([]Partition, len(t.Partitions))}
+		topic := Topic{Name: stringOrEmpty(t.Topic), ID: t.TopicID, Internal: t.IsInternal, Err: kerr.ErrorForCode(t.ErrorCode), Partitions: make([]Partition, len(t.Partitions))}
 		for _, p := range t.Partitions {
 			topic.Partitions[p.Partition] = Partition{Leader: p.Leader, Epoch: p.LeaderEpoch, Replicas: p.Replicas, InSync: p.ISR, Offline: p.OfflineReplicas}
 		}
@@ -89,7 +89,7 @@ var ErrNoController = errors.New("no controller answers")
 // Controller returns the id of the leader of the controller quorum. Brokers forward this request to the
 // controller, so a timeout means that the cluster has no controller. Redpanda rejects the request.
 func (c *Cluster) Controller(ctx context.Context) (int32, error) {
-	id, _, err := anyBroker(ctx, c, controller)
+	id, _, err := askAnyBroker(ctx, c, controller)
 	if errors.Is(err, kerr.RequestTimedOut) || errors.Is(err, context.DeadlineExceeded) {
 		err = ErrNoController
 	}
@@ -99,10 +99,10 @@ func (c *Cluster) Controller(ctx context.Context) (int32, error) {
 // forwardedRequest wraps a request that a broker forwards to the controller, which can take long. Kafka handles
 // the requests of a connection in order, so a missing controller would block all later requests to that broker.
 // The wrapper makes the client library use its separate connection for requests that have a timeout.
-type passedOn struct{ kmsg.Request }
+type forwardedRequest struct{ kmsg.Request }
 
 // Timeout makes the client library use its connection for requests that have a timeout.
-func (passedOn) Timeout() int32 { return int32(anyMost.Milliseconds()) }
+func (forwardedRequest) Timeout() int32 { return int32(anyMost.Milliseconds()) }
 
 func controller(ctx context.Context, to kmsg.Requestor) (int32, error) {
 	q := kmsg.NewPtrDescribeQuorumRequest()
@@ -110,7 +110,7 @@ func controller(ctx context.Context, to kmsg.Requestor) (int32, error) {
 	t.Topic = "__cluster_metadata"
 	t.Partitions = append(t.Partitions, p)
 	q.Topics = append(q.Topics, t)
-	answer, err := to.Request(ctx, passedOn{q})
+	answer, err := to.Request(ctx, forwardedRequest{q})
 	if err != nil {
 		return Unknown, err
 	}
@@ -136,7 +136,7 @@ const describe = 1 << 8
 // SeesGroups reports whether this user can list all groups. Kafka silently omits groups that the user may not
 // describe, so SeesGroups checks the user's authorized operations (KIP-430).
 func (c *Cluster) SeesGroups(ctx context.Context) (bool, error) {
-	sees, _, err := anyBroker(ctx, c, func(ctx context.Context, to kmsg.Requestor) (bool, error) {
+	sees, _, err := askAnyBroker(ctx, c, func(ctx context.Context, to kmsg.Requestor) (bool, error) {
 		q := kmsg.NewPtrDescribeClusterRequest()
 		q.IncludeClusterAuthorizedOperations = true
 		a, err := q.RequestWith(ctx, to)
@@ -213,7 +213,7 @@ func listOffsets(ctx context.Context, to kmsg.Requestor, place Place, parts []pr
 			if i, ok := index[protocol.TopicPartition{Topic: t.Topic, Partition: protocol.Partition(p.Partition)}]; ok {
 				offsets[i] = p.Offset
 				delete(index, parts[i])
-				if refused[i] = refusal(p.ErrorCode, nil); refused[i] != nil {
+				if refused[i] = codeError(p.ErrorCode, nil); refused[i] != nil {
 					offsets[i] = Unknown
 				}
 			}
@@ -242,7 +242,7 @@ type Listed struct {
 // respond, its groups are missing and err is set.
 func (c *Cluster) Groups(ctx context.Context) (list []Listed, err error) {
 	for _, shard := range c.client.RequestSharded(ctx, kmsg.NewPtrListGroupsRequest()) {
-		some, refused := listed(shard.Resp, shard.Err)
+		some, refused := parseListedGroups(shard.Resp, shard.Err)
 		list, err = append(list, some...), errors.Join(err, refused)
 	}
 	sortListed(list)
@@ -251,7 +251,7 @@ func (c *Cluster) Groups(ctx context.Context) (list []Listed, err error) {
 
 // GroupsOf is like Groups, but returns only the groups that one broker coordinates.
 func (c *Cluster) GroupsOf(ctx context.Context, broker int32) (list []Listed, err error) {
-	list, err = listed(c.client.Broker(int(broker)).Request(ctx, kmsg.NewPtrListGroupsRequest()))
+	list, err = parseListedGroups(c.client.Broker(int(broker)).Request(ctx, kmsg.NewPtrListGroupsRequest()))
 	sortListed(list)
 	return list, err
 }
@@ -261,7 +261,7 @@ func sortListed(list []Listed) {
 }
 
 // parseListedGroups returns the consumer groups and share groups in one broker's ListGroups response.
-func listed(answer kmsg.Response, failed error) (list []Listed, err error) {
+func parseListedGroups(answer kmsg.Response, failed error) (list []Listed, err error) {
 	if failed != nil {
 		return nil, failed
 	}

@@ -23,8 +23,8 @@ func modernGroup(in *kadm.DescribedConsumerGroup) *table.Group {
 	g := newGroup(in.Group, in.State, in.AssignorName, in.Coordinator)
 	g.Epoch, g.Target = in.Epoch, in.AssignmentEpoch
 	for _, m := range in.Members {
-		g.Members = append(g.Members, table.Member{ID: m.MemberID, Instance: text(m.InstanceID), Host: m.ClientHost, Client: m.ClientID,
-			Epoch: m.MemberEpoch, Now: places(m.Assignment), Next: places(m.TargetAssignment)})
+		g.Members = append(g.Members, table.Member{ID: m.MemberID, Instance: stringOrEmpty(m.InstanceID), Host: m.ClientHost, Client: m.ClientID,
+			Epoch: m.MemberEpoch, Now: sortedPartitions(m.Assignment), Next: sortedPartitions(m.TargetAssignment)})
 	}
 	return g
 }
@@ -38,7 +38,7 @@ func classicGroup(in *kadm.DescribedGroup) *table.Group {
 				topics.Add(t.Topic, t.Partitions...)
 			}
 		}
-		g.Members = append(g.Members, table.Member{ID: m.MemberID, Instance: text(m.InstanceID), Host: m.ClientHost, Client: m.ClientID, Epoch: -1, Now: places(topics)})
+		g.Members = append(g.Members, table.Member{ID: m.MemberID, Instance: stringOrEmpty(m.InstanceID), Host: m.ClientHost, Client: m.ClientID, Epoch: -1, Now: sortedPartitions(topics)})
 	}
 	return g
 }
@@ -47,14 +47,14 @@ func shareGroup(in *kadm.DescribedShareGroup) *table.Group {
 	g := newGroup(in.GroupID, in.GroupState, in.Assignor, in.Coordinator)
 	g.Epoch, g.Target = in.GroupEpoch, in.AssignmentEpoch
 	for _, m := range in.Members {
-		g.Members = append(g.Members, table.Member{ID: m.MemberID, Host: m.ClientHost, Client: m.ClientID, Epoch: m.MemberEpoch, Now: places(m.Assignment)})
+		g.Members = append(g.Members, table.Member{ID: m.MemberID, Host: m.ClientHost, Client: m.ClientID, Epoch: m.MemberEpoch, Now: sortedPartitions(m.Assignment)})
 	}
 	return g
 }
 
 // sortedPartitions returns the partitions of a set, sorted by topic and number. It drops impossible partition
 // numbers, because a client writes the assignment of a classic group and no broker validates it.
-func places(topics kadm.TopicsSet) (list []protocol.TopicPartition) {
+func sortedPartitions(topics kadm.TopicsSet) (list []protocol.TopicPartition) {
 	topics.Each(func(topic string, partition int32) {
 		if partition >= 0 && partition <= partitionMost {
 			list = append(list, protocol.TopicPartition{Topic: topic, Partition: protocol.Partition(partition)})
@@ -65,7 +65,7 @@ func places(topics kadm.TopicsSet) (list []protocol.TopicPartition) {
 }
 
 // stringOrEmpty returns *s, or "" if s is nil.
-func text(s *string) string {
+func stringOrEmpty(s *string) string {
 	if s == nil {
 		return ""
 	}

@@ -16,29 +16,33 @@ import (
 
 // Reassignment is a partition reassignment in progress (KIP-455): all replicas, the replicas being added, and the
 // replicas being removed. The zero value means no reassignment.
-type Moving struct{ Replicas, Adding, Removing []int32 }
+type Reassignment struct{ Replicas, Adding, Removing []int32 }
 
 // IsUnderReplicated reports whether the ISR is smaller than the replica set. Replicas that the reassignment m is
 // adding are not counted.
-func (p *Partition) Lacks(m Moving) bool { return len(p.InSync) < len(p.Replicas)-len(m.Adding) }
+func (p *Partition) IsUnderReplicated(m Reassignment) bool {
+	return len(p.InSync) < len(p.Replicas)-len(m.Adding)
+}
 
 // HasLiveLeader reports whether the partition's leader is a live broker. Without a live leader, the partition
 // cannot be written or read.
-func (p *Partition) Led(live []Broker) bool {
+func (p *Partition) HasLiveLeader(live []Broker) bool {
 	return p.Leader >= 0 && slices.ContainsFunc(live, func(b Broker) bool { return b.ID == p.Leader })
 }
 
 // BelowMinISR reports whether the partition has a leader but rejects writes with acks=all because of
 // min.insync.replicas. Pass 0 if that setting is unknown.
-func (p *Partition) Refuses(minInSync int) bool { return p.Leader >= 0 && len(p.InSync) < minInSync }
+func (p *Partition) BelowMinISR(minInSync int) bool {
+	return p.Leader >= 0 && len(p.InSync) < minInSync
+}
 
 // Reassignments returns all reassignments in progress. It needs the Describe permission on the cluster.
-func (c *Cluster) Movings(ctx context.Context) (map[protocol.TopicPartition]Moving, error) {
-	all, _, err := anyBroker(ctx, c, movings)
+func (c *Cluster) Reassignments(ctx context.Context) (map[protocol.TopicPartition]Reassignment, error) {
+	all, _, err := askAnyBroker(ctx, c, fetchReassignments)
 	return all, err
 }
 
-func movings(ctx context.Context, to kmsg.Requestor) (map[protocol.TopicPartition]Moving, error) {
+func fetchReassignments(ctx context.Context, to kmsg.Requestor) (map[protocol.TopicPartition]Reassignment, error) {
 	q := kmsg.NewPtrListPartitionReassignmentsRequest() // no topic list means all topics
 	a, err := q.RequestWith(ctx, to)
 	if err == nil {
@@ -47,10 +51,10 @@ func movings(ctx context.Context, to kmsg.Requestor) (map[protocol.TopicPartitio
 	if err != nil {
 		return nil, err
 	}
-	all := map[protocol.TopicPartition]Moving{}
+	all := map[protocol.TopicPartition]Reassignment{}
 	for _, t := range a.Topics {
 		for _, p := range t.Partitions {
-			all[protocol.TopicPartition{Topic: t.Topic, Partition: protocol.Partition(p.Partition)}] = Moving{p.Replicas, p.AddingReplicas, p.RemovingReplicas}
+			all[protocol.TopicPartition{Topic: t.Topic, Partition: protocol.Partition(p.Partition)}] = Reassignment{p.Replicas, p.AddingReplicas, p.RemovingReplicas}
 		}
 	}
 	return all, nil
@@ -67,7 +71,7 @@ func (c *Cluster) MinInSync(ctx context.Context, topics []string) (all map[strin
 		r.ResourceType, r.ResourceName, r.ConfigNames = kmsg.ConfigResourceTypeTopic, name, []string{minInSync}
 		q.Resources = append(q.Resources, r)
 	}
-	a, _, err := anyBroker(ctx, c, func(ctx context.Context, to kmsg.Requestor) (*kmsg.DescribeConfigsResponse, error) {
+	a, _, err := askAnyBroker(ctx, c, func(ctx context.Context, to kmsg.Requestor) (*kmsg.DescribeConfigsResponse, error) {
 		own := *q // copy the request, because the client library sets its version
 		return own.RequestWith(ctx, to)
 	})
@@ -80,7 +84,7 @@ func (c *Cluster) MinInSync(ctx context.Context, topics []string) (all map[strin
 			err = code
 		}
 		for _, config := range r.Configs {
-			if n, wrong := strconv.Atoi(text(config.Value)); wrong == nil && config.Name == minInSync {
+			if n, wrong := strconv.Atoi(stringOrEmpty(config.Value)); wrong == nil && config.Name == minInSync {
 				all[r.ResourceName] = n
 			}
 		}

@@ -85,7 +85,7 @@ func (c *Cluster) Produce(ctx context.Context, in io.Reader, p Production) (sent
 	if err != nil {
 		return 0, err
 	}
-	if err := c.partitionExists(ctx, p.Topic, p.Partition); err != nil {
+	if err := c.checkPartition(ctx, p.Topic, p.Partition); err != nil {
 		return 0, err
 	}
 	lines := bufio.NewScanner(in)
@@ -188,7 +188,7 @@ func (a *acknowledgements) failed() error {
 
 func (a *acknowledgements) wait(c *Cluster, err error) (int, error) {
 	// After an interrupt, the client's context stays valid for Timeout, so the flush can finish.
-	if failed := c.untilUnreadable(c.client.Context(), c.client.Flush); failed != nil {
+	if failed := c.runUntilUnreadable(c.client.Context(), c.client.Flush); failed != nil {
 		a.mu.Lock()
 		defer a.mu.Unlock()
 		return a.acked, fmt.Errorf("%w. Records without an acknowledgement may or may not be in the topic", failed)
@@ -202,7 +202,7 @@ func (a *acknowledgements) wait(c *Cluster, err error) (int, error) {
 
 // checkPartition returns an error if the topic has no partition part; -1 always passes. A missing topic also
 // passes, because the broker may auto-create it.
-func (c *Cluster) partitionExists(ctx context.Context, topic string, part int32) error {
+func (c *Cluster) checkPartition(ctx context.Context, topic string, part int32) error {
 	if part < 0 {
 		return nil
 	}

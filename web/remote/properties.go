@@ -65,7 +65,7 @@ func (o *Options) ReadFile(name string) error {
 	if err != nil {
 		return err
 	}
-	for key, value := range settings(string(text)) {
+	for key, value := range parseProperties(string(text)) {
 		set := properties[key]
 		if set == nil {
 			return fmt.Errorf("%s sets %s, which means nothing here: there are %s", name, key, strings.Join(slices.Sorted(maps.Keys(properties)), ", "))
@@ -79,7 +79,7 @@ func (o *Options) ReadFile(name string) error {
 
 // parseProperties iterates over the keys and values of a Java properties file. Each line is key=value or
 // key:value. A backslash continues the line or escapes the next character.
-func settings(text string) func(yield func(key, value string) bool) {
+func parseProperties(text string) func(yield func(key, value string) bool) {
 	return func(yield func(key, value string) bool) {
 		lines := strings.Split(strings.ReplaceAll(text, "\r\n", "\n"), "\n")
 		for i := 0; i < len(lines); i++ {
@@ -87,7 +87,7 @@ func settings(text string) func(yield func(key, value string) bool) {
 			if line == "" || line[0] == '#' || line[0] == '!' {
 				continue
 			}
-			for goesOn(line) && i+1 < len(lines) {
+			for isContinued(line) && i+1 < len(lines) {
 				i++
 				line = line[:len(line)-1] + strings.TrimLeft(lines[i], " \t\f")
 			}
@@ -107,7 +107,7 @@ func settings(text string) func(yield func(key, value string) bool) {
 }
 
 // isContinued reports whether a line ends in an odd number of backslashes, and so continues on the next line.
-func goesOn(line string) bool {
+func isContinued(line string) bool {
 	return (len(line)-len(strings.TrimRight(line, `\`)))%2 == 1
 }
 

@@ -49,7 +49,7 @@ type seatTopic struct {
 func (c *Cluster) Seat(name, group string, topics []string) (*Seat, error) {
 	o := c.opts
 	o.ClientID, o.Only = name+SeatMark, Consuming
-	opts, err := o.client()
+	opts, err := o.clientOptions()
 	if err != nil {
 		return nil, err
 	}
@@ -96,11 +96,11 @@ func (s *Seat) Ask(ctx context.Context, broker int32, cmd protocol.Command) *pro
 	case *protocol.Heartbeat:
 		err = s.heartbeat(ctx, broker, c, r)
 	case *protocol.ConsumerGroupHeartbeat:
-		err = s.beat(ctx, broker, c, r)
+		err = s.groupHeartbeat(ctx, broker, c, r)
 	case *protocol.LeaveGroup:
 		err = s.leave(ctx, broker, c, r)
 	case *protocol.OffsetFetch:
-		err = s.committed(ctx, broker, c, r)
+		err = s.fetchCommitted(ctx, broker, c, r)
 	case *protocol.OffsetCommit:
 		err = s.commit(ctx, broker, c, r)
 	case *protocol.ListOffsets:
@@ -119,7 +119,7 @@ func (s *Seat) Ask(ctx context.Context, broker int32, cmd protocol.Command) *pro
 }
 
 // errOutOfScope is the error for a command about a group or topic that this seat may not use.
-var errElsewhere = kerr.GroupAuthorizationFailed
+var errOutOfScope = kerr.GroupAuthorizationFailed
 
 func codeOf(err error) protocol.Code {
 	var code *kerr.Error
@@ -149,7 +149,7 @@ func (s *Seat) request(ctx context.Context, broker int32, q kmsg.Request) (kmsg.
 }
 
 // brokerNumber maps a broker id to a small number, because a packet has only one byte for the broker.
-func (s *Seat) number(id int32) int32 {
+func (s *Seat) brokerNumber(id int32) int32 {
 	if id < 0 {
 		return Unknown
 	}
@@ -166,7 +166,7 @@ func (s *Seat) number(id int32) int32 {
 
 // topicNumber returns the number of a topic, given its name or id. It returns 0 if the seat may not read the
 // topic.
-func (s *Seat) numberOf(name string, id [16]byte) protocol.TopicID {
+func (s *Seat) topicNumber(name string, id [16]byte) protocol.TopicID {
 	if name != "" {
 		return protocol.TopicID(slices.Index(s.topics, name) + 1)
 	}
@@ -200,21 +200,21 @@ func (s *Seat) metadata(ctx context.Context, c *protocol.Metadata, r *protocol.R
 	}
 	body := &protocol.MetadataReply{Controller: Unknown}
 	for _, b := range a.Brokers {
-		body.Brokers = append(body.Brokers, protocol.BrokerMetadata{ID: s.number(b.NodeID), Rack: text(b.Rack)})
+		body.Brokers = append(body.Brokers, protocol.BrokerMetadata{ID: s.brokerNumber(b.NodeID), Rack: stringOrEmpty(b.Rack)})
 	}
 	found := map[string]protocol.TopicMetadata{}
 	for _, t := range a.Topics {
-		number := s.numberOf(text(t.Topic), t.TopicID)
+		number := s.topicNumber(stringOrEmpty(t.Topic), t.TopicID)
 		if number == 0 {
 			continue
 		}
 		s.mu.Lock()
 		s.ids[number-1] = t.TopicID
 		s.mu.Unlock()
-		topic := protocol.TopicMetadata{Code: protocol.Code(t.ErrorCode), Name: text(t.Topic), Topic: number, Internal: t.IsInternal, Partitions: make([]protocol.PartitionMetadata, len(t.Partitions))}
+		topic := protocol.TopicMetadata{Code: protocol.Code(t.ErrorCode), Name: stringOrEmpty(t.Topic), Topic: number, Internal: t.IsInternal, Partitions: make([]protocol.PartitionMetadata, len(t.Partitions))}
 		for _, p := range t.Partitions {
-			topic.Partitions[p.Partition] = protocol.PartitionMetadata{Code: protocol.Code(p.ErrorCode), Leader: s.number(p.Leader), LeaderEpoch: p.LeaderEpoch,
-				Replicas: s.numbers(p.Replicas), ISR: s.numbers(p.ISR), UnknownELR: true} // Metadata responses have no ELR
+			topic.Partitions[p.Partition] = protocol.PartitionMetadata{Code: protocol.Code(p.ErrorCode), Leader: s.brokerNumber(p.Leader), LeaderEpoch: p.LeaderEpoch,
+				Replicas: s.brokerNumbers(p.Replicas), ISR: s.brokerNumbers(p.ISR), UnknownELR: true} // Metadata responses have no ELR
 		}
 		found[topic.Name] = topic
 	}
@@ -229,16 +229,16 @@ func (s *Seat) metadata(ctx context.Context, c *protocol.Metadata, r *protocol.R
 	return nil
 }
 
-func (s *Seat) numbers(ids []int32) (list []int32) {
+func (s *Seat) brokerNumbers(ids []int32) (list []int32) {
 	for _, id := range ids {
-		list = append(list, s.number(id))
+		list = append(list, s.brokerNumber(id))
 	}
 	return list
 }
 
 func (s *Seat) coordinator(ctx context.Context, c *protocol.FindCoordinator, r *protocol.Reply) error {
 	if c.Key != s.group || c.Transactional {
-		return errElsewhere
+		return errOutOfScope
 	}
 	q := kmsg.NewPtrFindCoordinatorRequest()
 	q.CoordinatorKey, q.CoordinatorKeys = s.group, []string{s.group}
@@ -250,6 +250,6 @@ func (s *Seat) coordinator(ctx context.Context, c *protocol.FindCoordinator, r *
 	if len(a.Coordinators) == 1 {
 		id, code = a.Coordinators[0].NodeID, a.Coordinators[0].ErrorCode
 	}
-	r.Code, r.Body = protocol.Code(code), &protocol.FindCoordinatorReply{Broker: s.number(id)}
+	r.Code, r.Body = protocol.Code(code), &protocol.FindCoordinatorReply{Broker: s.brokerNumber(id)}
 	return nil
 }

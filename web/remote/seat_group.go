@@ -14,10 +14,10 @@ import (
 
 func (s *Seat) join(ctx context.Context, broker int32, c *protocol.JoinGroup, r *protocol.Reply) error {
 	if c.Group != s.group {
-		return errElsewhere
+		return errOutOfScope
 	}
 	q := kmsg.NewPtrJoinGroupRequest()
-	q.Group, q.MemberID, q.InstanceID, q.ProtocolType = c.Group, c.Member, optional(c.Instance), c.ProtocolType
+	q.Group, q.MemberID, q.InstanceID, q.ProtocolType = c.Group, c.Member, nilIfEmpty(c.Instance), c.ProtocolType
 	q.SessionTimeoutMillis, q.RebalanceTimeoutMillis = c.SessionTimeoutMs, c.RebalanceTimeoutMs
 	for _, p := range c.Protocols {
 		q.Protocols = append(q.Protocols, kmsg.JoinGroupRequestProtocol{Name: p.Name, Metadata: p.Metadata})
@@ -27,19 +27,19 @@ func (s *Seat) join(ctx context.Context, broker int32, c *protocol.JoinGroup, r 
 		return err
 	}
 	a := answer.(*kmsg.JoinGroupResponse)
-	body := &protocol.JoinGroupReply{Member: a.MemberID, Generation: a.Generation, ProtocolType: text(a.ProtocolType), Protocol: text(a.Protocol), Leader: a.LeaderID, SkipAssignment: a.SkipAssignment}
+	body := &protocol.JoinGroupReply{Member: a.MemberID, Generation: a.Generation, ProtocolType: stringOrEmpty(a.ProtocolType), Protocol: stringOrEmpty(a.Protocol), Leader: a.LeaderID, SkipAssignment: a.SkipAssignment}
 	for _, m := range a.Members {
-		body.Members = append(body.Members, protocol.JoinMember{Member: m.MemberID, Instance: text(m.InstanceID), Metadata: m.ProtocolMetadata})
+		body.Members = append(body.Members, protocol.JoinMember{Member: m.MemberID, Instance: stringOrEmpty(m.InstanceID), Metadata: m.ProtocolMetadata})
 	}
 	if a.ErrorCode == 0 {
-		s.is(a.MemberID, c.Instance, false)
+		s.setMember(a.MemberID, c.Instance, false)
 	}
 	r.Code, r.Body = protocol.Code(a.ErrorCode), body
 	return nil
 }
 
 // setMember records the seat's member id, instance id and protocol, which Leave needs.
-func (s *Seat) is(member, static string, modern bool) {
+func (s *Seat) setMember(member, static string, modern bool) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	s.member, s.static, s.modern = member, static, modern
@@ -47,11 +47,11 @@ func (s *Seat) is(member, static string, modern bool) {
 
 func (s *Seat) sync(ctx context.Context, broker int32, c *protocol.SyncGroup, r *protocol.Reply) error {
 	if c.Group != s.group {
-		return errElsewhere
+		return errOutOfScope
 	}
 	q := kmsg.NewPtrSyncGroupRequest()
-	q.Group, q.MemberID, q.InstanceID, q.Generation = c.Group, c.Member, optional(c.Instance), c.Generation
-	q.ProtocolType, q.Protocol = optional(c.ProtocolType), optional(c.Protocol)
+	q.Group, q.MemberID, q.InstanceID, q.Generation = c.Group, c.Member, nilIfEmpty(c.Instance), c.Generation
+	q.ProtocolType, q.Protocol = nilIfEmpty(c.ProtocolType), nilIfEmpty(c.Protocol)
 	for _, m := range c.Assignments {
 		q.GroupAssignment = append(q.GroupAssignment, kmsg.SyncGroupRequestGroupAssignment{MemberID: m.Member, MemberAssignment: m.Bytes})
 	}
@@ -61,38 +61,38 @@ func (s *Seat) sync(ctx context.Context, broker int32, c *protocol.SyncGroup, r 
 	}
 	a := answer.(*kmsg.SyncGroupResponse)
 	r.Code = protocol.Code(a.ErrorCode)
-	r.Body = &protocol.SyncGroupReply{ProtocolType: text(a.ProtocolType), Protocol: text(a.Protocol), Assignment: a.MemberAssignment}
+	r.Body = &protocol.SyncGroupReply{ProtocolType: stringOrEmpty(a.ProtocolType), Protocol: stringOrEmpty(a.Protocol), Assignment: a.MemberAssignment}
 	return nil
 }
 
 func (s *Seat) heartbeat(ctx context.Context, broker int32, c *protocol.Heartbeat, r *protocol.Reply) error {
 	if c.Group != s.group {
-		return errElsewhere
+		return errOutOfScope
 	}
 	q := kmsg.NewPtrHeartbeatRequest()
-	q.Group, q.MemberID, q.InstanceID, q.Generation = c.Group, c.Member, optional(c.Instance), c.Generation
+	q.Group, q.MemberID, q.InstanceID, q.Generation = c.Group, c.Member, nilIfEmpty(c.Instance), c.Generation
 	answer, err := s.request(ctx, broker, q)
 	if err != nil {
 		return err
 	}
 	if r.Code = protocol.Code(answer.(*kmsg.HeartbeatResponse).ErrorCode); r.Code == protocol.None {
-		s.is(c.Member, c.Instance, false) // the member may have joined over another connection
+		s.setMember(c.Member, c.Instance, false) // the member may have joined over another connection
 	}
 	return nil
 }
 
 // groupHeartbeat sends a ConsumerGroupHeartbeat (KIP-848). That request is also used to join and to leave.
-func (s *Seat) beat(ctx context.Context, broker int32, c *protocol.ConsumerGroupHeartbeat, r *protocol.Reply) error {
+func (s *Seat) groupHeartbeat(ctx context.Context, broker int32, c *protocol.ConsumerGroupHeartbeat, r *protocol.Reply) error {
 	if c.Group != s.group {
-		return errElsewhere
+		return errOutOfScope
 	}
 	member := c.Member
 	if member == "" {
 		member = uuid() // since version 1, the client chooses the member id
 	}
 	q := kmsg.NewPtrConsumerGroupHeartbeatRequest()
-	q.Group, q.MemberID, q.MemberEpoch, q.InstanceID, q.RackID = c.Group, member, c.Epoch, optional(c.Instance), optional(c.Rack)
-	q.RebalanceTimeoutMillis, q.ServerAssignor = c.RebalanceTimeoutMs, optional(c.Assignor)
+	q.Group, q.MemberID, q.MemberEpoch, q.InstanceID, q.RackID = c.Group, member, c.Epoch, nilIfEmpty(c.Instance), nilIfEmpty(c.Rack)
+	q.RebalanceTimeoutMillis, q.ServerAssignor = c.RebalanceTimeoutMs, nilIfEmpty(c.Assignor)
 	if c.Subscribed {
 		q.SubscribedTopicNames = append([]string{}, c.Topics...)
 	}
@@ -119,25 +119,25 @@ func (s *Seat) beat(ctx context.Context, broker int32, c *protocol.ConsumerGroup
 	body := &protocol.ConsumerGroupHeartbeatReply{Member: member, Epoch: a.MemberEpoch, HeartbeatIntervalMs: a.HeartbeatIntervalMillis, Assigned: a.Assignment != nil}
 	if a.Assignment != nil {
 		for _, t := range a.Assignment.Topics {
-			body.Assignment = append(body.Assignment, protocol.OwnedTopic{Topic: s.numberOf("", t.TopicID), Partitions: numbered(t.Partitions)})
+			body.Assignment = append(body.Assignment, protocol.OwnedTopic{Topic: s.topicNumber("", t.TopicID), Partitions: numbered(t.Partitions)})
 		}
 	}
 	if a.ErrorCode == 0 && c.Epoch >= 0 {
-		s.is(member, c.Instance, true)
+		s.setMember(member, c.Instance, true)
 	}
-	r.Code, r.Reason, r.Body = protocol.Code(a.ErrorCode), text(a.ErrorMessage), body
+	r.Code, r.Reason, r.Body = protocol.Code(a.ErrorCode), stringOrEmpty(a.ErrorMessage), body
 	return nil
 }
 
 func (s *Seat) leave(ctx context.Context, broker int32, c *protocol.LeaveGroup, r *protocol.Reply) error {
 	if c.Group != s.group {
-		return errElsewhere
+		return errOutOfScope
 	}
 	q := kmsg.NewPtrLeaveGroupRequest()
 	q.Group = c.Group
 	for _, m := range c.Members {
 		q.MemberID = m.Member
-		q.Members = append(q.Members, kmsg.LeaveGroupRequestMember{MemberID: m.Member, InstanceID: optional(m.Instance), Reason: optional(m.Reason)})
+		q.Members = append(q.Members, kmsg.LeaveGroupRequestMember{MemberID: m.Member, InstanceID: nilIfEmpty(m.Instance), Reason: nilIfEmpty(m.Reason)})
 	}
 	answer, err := s.request(ctx, broker, q)
 	if err != nil {
@@ -146,7 +146,7 @@ func (s *Seat) leave(ctx context.Context, broker int32, c *protocol.LeaveGroup, 
 	a := answer.(*kmsg.LeaveGroupResponse)
 	body := &protocol.LeaveGroupReply{}
 	for _, m := range a.Members {
-		body.Members = append(body.Members, protocol.LeftMember{Member: m.MemberID, Instance: text(m.InstanceID), Code: protocol.Code(m.ErrorCode)})
+		body.Members = append(body.Members, protocol.LeftMember{Member: m.MemberID, Instance: stringOrEmpty(m.InstanceID), Code: protocol.Code(m.ErrorCode)})
 	}
 	r.Code, r.Body = protocol.Code(a.ErrorCode), body
 	return nil
@@ -160,7 +160,7 @@ func uuid() string {
 }
 
 // nilIfEmpty converts s to a nullable Kafka string: "" becomes null.
-func optional(s string) *string {
+func nilIfEmpty(s string) *string {
 	if s == "" {
 		return nil
 	}

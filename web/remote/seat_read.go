@@ -14,9 +14,9 @@ import (
 // fetchMost is the size limit for one Fetch response, in bytes.
 const fetchMost = 1 << 20
 
-func (s *Seat) committed(ctx context.Context, broker int32, c *protocol.OffsetFetch, r *protocol.Reply) error {
+func (s *Seat) fetchCommitted(ctx context.Context, broker int32, c *protocol.OffsetFetch, r *protocol.Reply) error {
 	if c.Group != s.group || c.All {
-		return errElsewhere
+		return errOutOfScope
 	}
 	q := kmsg.NewPtrOffsetFetchRequest()
 	group := kmsg.NewOffsetFetchRequestGroup()
@@ -26,9 +26,9 @@ func (s *Seat) committed(ctx context.Context, broker int32, c *protocol.OffsetFe
 	}
 	// Add each partition to both Topics and Groups, because old and new request versions use different fields.
 	for _, at := range c.Partitions {
-		number := s.numberOf(at.Topic, [16]byte{})
+		number := s.topicNumber(at.Topic, [16]byte{})
 		if number == 0 {
-			return errElsewhere
+			return errOutOfScope
 		}
 		t, _ := s.topic(number)
 		q.Topics = append(q.Topics, kmsg.OffsetFetchRequestTopic{Topic: t.name, Partitions: []int32{int32(at.Partition)}})
@@ -44,7 +44,7 @@ func (s *Seat) committed(ctx context.Context, broker int32, c *protocol.OffsetFe
 	found := map[protocol.TopicPartition]protocol.FetchedOffset{}
 	take := func(topic string, p, epoch int32, offset int64, metadata *string, code int16) {
 		found[protocol.TopicPartition{Topic: topic, Partition: protocol.Partition(p)}] = protocol.FetchedOffset{Topic: topic, Partition: protocol.Partition(p),
-			Code: protocol.Code(code), Offset: protocol.Offset(offset), LeaderEpoch: epoch, Metadata: text(metadata)}
+			Code: protocol.Code(code), Offset: protocol.Offset(offset), LeaderEpoch: epoch, Metadata: stringOrEmpty(metadata)}
 	}
 	for _, t := range a.Topics {
 		for _, p := range t.Partitions {
@@ -54,7 +54,7 @@ func (s *Seat) committed(ctx context.Context, broker int32, c *protocol.OffsetFe
 	for _, g := range a.Groups {
 		r.Code = protocol.Code(g.ErrorCode)
 		for _, t := range g.Topics {
-			topic, _ := s.topic(s.numberOf(t.Topic, t.TopicID))
+			topic, _ := s.topic(s.topicNumber(t.Topic, t.TopicID))
 			for _, p := range t.Partitions {
 				take(topic.name, p.Partition, p.LeaderEpoch, p.Offset, p.Metadata, p.ErrorCode)
 			}
@@ -74,14 +74,14 @@ func (s *Seat) committed(ctx context.Context, broker int32, c *protocol.OffsetFe
 
 func (s *Seat) commit(ctx context.Context, broker int32, c *protocol.OffsetCommit, r *protocol.Reply) error {
 	if c.Group != s.group {
-		return errElsewhere
+		return errOutOfScope
 	}
 	q := kmsg.NewPtrOffsetCommitRequest()
-	q.Group, q.MemberID, q.InstanceID, q.Generation = c.Group, c.Member, optional(c.Instance), c.Generation
+	q.Group, q.MemberID, q.InstanceID, q.Generation = c.Group, c.Member, nilIfEmpty(c.Instance), c.Generation
 	for _, o := range c.Offsets {
-		t, ok := s.topic(s.numberOf(o.Topic, [16]byte{}))
+		t, ok := s.topic(s.topicNumber(o.Topic, [16]byte{}))
 		if !ok {
-			return errElsewhere
+			return errOutOfScope
 		}
 		p := kmsg.NewOffsetCommitRequestTopicPartition()
 		p.Partition, p.Offset, p.LeaderEpoch, p.Metadata = int32(o.Partition), int64(o.Offset), o.LeaderEpoch, kmsg.StringPtr(o.Metadata)
@@ -93,7 +93,7 @@ func (s *Seat) commit(ctx context.Context, broker int32, c *protocol.OffsetCommi
 	}
 	codes := map[protocol.TopicPartition]protocol.Code{}
 	for _, t := range answer.(*kmsg.OffsetCommitResponse).Topics {
-		topic, _ := s.topic(s.numberOf(t.Topic, t.TopicID))
+		topic, _ := s.topic(s.topicNumber(t.Topic, t.TopicID))
 		for _, p := range t.Partitions {
 			codes[protocol.TopicPartition{Topic: topic.name, Partition: protocol.Partition(p.Partition)}] = protocol.Code(p.ErrorCode)
 		}
@@ -101,7 +101,7 @@ func (s *Seat) commit(ctx context.Context, broker int32, c *protocol.OffsetCommi
 	body := &protocol.OffsetCommitReply{}
 	for _, o := range c.Offsets {
 		code := codes[protocol.TopicPartition{Topic: o.Topic, Partition: o.Partition}]
-		if body.Codes = append(body.Codes, code); aboutGroup(code) {
+		if body.Codes = append(body.Codes, code); isGroupError(code) {
 			r.Code = code
 		}
 	}
@@ -111,7 +111,7 @@ func (s *Seat) commit(ctx context.Context, broker int32, c *protocol.OffsetCommi
 
 // isGroupError reports whether a partition's error code is really about the member or its coordinator. The engine
 // reports such a code for the whole reply.
-func aboutGroup(code protocol.Code) bool {
+func isGroupError(code protocol.Code) bool {
 	switch code {
 	case protocol.UnknownMemberID, protocol.IllegalGeneration, protocol.RebalanceInProgress, protocol.FencedInstanceID, protocol.StaleMemberEpoch,
 		protocol.NotCoordinator, protocol.CoordinatorNotAvailable, protocol.CoordinatorLoadInProgress, protocol.GroupAuthorizationFailed, protocol.GroupIDNotFound:
@@ -122,7 +122,7 @@ func aboutGroup(code protocol.Code) bool {
 
 // offsetLookup matches the partitions of a ListOffsets or OffsetForLeaderEpoch response to the requested
 // partitions.
-type finding struct {
+type offsetLookup struct {
 	names []string                        // topic name of each requested partition
 	at    map[protocol.TopicPartition]int // index of each partition in body.Parts
 	body  protocol.FoundOffsetsReply
@@ -130,11 +130,11 @@ type finding struct {
 
 // newOffsetLookup returns a lookup for parts, or an error if the seat may not read one of them. Each partition has
 // the code UnknownServerError until its result is set.
-func (s *Seat) newFinding(parts []protocol.AskedPart) (*finding, error) {
+func (s *Seat) newOffsetLookup(parts []protocol.AskedPart) (*offsetLookup, error) {
 	if len(parts) == 0 {
 		return nil, kerr.InvalidRequest
 	}
-	f := &finding{at: map[protocol.TopicPartition]int{}}
+	f := &offsetLookup{at: map[protocol.TopicPartition]int{}}
 	for i, p := range parts {
 		t, ok := s.topic(p.Topic)
 		if !ok {
@@ -147,14 +147,14 @@ func (s *Seat) newFinding(parts []protocol.AskedPart) (*finding, error) {
 }
 
 // setResult stores the cluster's result for a partition. It ignores partitions that were not requested.
-func (f *finding) take(topic string, partition int32, code int16, offset int64, epoch int32) {
+func (f *offsetLookup) setResult(topic string, partition int32, code int16, offset int64, epoch int32) {
 	if i, ok := f.at[protocol.TopicPartition{Topic: topic, Partition: protocol.Partition(partition)}]; ok {
 		f.body.Parts[i] = protocol.FoundOffset{Code: protocol.Code(code), Offset: protocol.Offset(offset), Epoch: epoch}
 	}
 }
 
 func (s *Seat) listOffsets(ctx context.Context, broker int32, c *protocol.ListOffsets, r *protocol.Reply) error {
-	f, err := s.newFinding(c.Parts)
+	f, err := s.newOffsetLookup(c.Parts)
 	if err != nil {
 		return err
 	}
@@ -176,7 +176,7 @@ func (s *Seat) listOffsets(ctx context.Context, broker int32, c *protocol.ListOf
 	}
 	for _, t := range answer.(*kmsg.ListOffsetsResponse).Topics {
 		for _, p := range t.Partitions {
-			f.take(t.Topic, p.Partition, p.ErrorCode, p.Offset, -1)
+			f.setResult(t.Topic, p.Partition, p.ErrorCode, p.Offset, -1)
 		}
 	}
 	r.Body = &f.body
@@ -184,7 +184,7 @@ func (s *Seat) listOffsets(ctx context.Context, broker int32, c *protocol.ListOf
 }
 
 func (s *Seat) epochEnd(ctx context.Context, broker int32, c *protocol.OffsetForLeaderEpoch, r *protocol.Reply) error {
-	f, err := s.newFinding(c.Parts)
+	f, err := s.newOffsetLookup(c.Parts)
 	if err != nil {
 		return err
 	}
@@ -204,7 +204,7 @@ func (s *Seat) epochEnd(ctx context.Context, broker int32, c *protocol.OffsetFor
 	}
 	for _, t := range answer.(*kmsg.OffsetForLeaderEpochResponse).Topics {
 		for _, p := range t.Partitions {
-			f.take(t.Topic, p.Partition, p.ErrorCode, p.EndOffset, p.LeaderEpoch)
+			f.setResult(t.Topic, p.Partition, p.ErrorCode, p.EndOffset, p.LeaderEpoch)
 		}
 	}
 	r.Body = &f.body
@@ -240,7 +240,7 @@ func (s *Seat) fetch(ctx context.Context, broker int32, c *protocol.Fetch, r *pr
 		if p.Partition, p.FetchOffset, p.PartitionMaxBytes = int32(part.Partition), int64(part.Offset), part.MaxBytes; part.CheckEpoch {
 			p.CurrentLeaderEpoch = part.LeaderEpoch
 		}
-		if !s.shown.Whole(t.name) {
+		if !s.shown.ShowsAll(t.name) {
 			hidden, p.PartitionMaxBytes = true, 1
 		}
 		if n := len(q.Topics); n == 0 || q.Topics[n-1].Topic != t.name {
@@ -262,10 +262,10 @@ func (s *Seat) fetch(ctx context.Context, broker int32, c *protocol.Fetch, r *pr
 	}
 	a := answer.(*kmsg.FetchResponse)
 	for _, t := range a.Topics {
-		number := s.numberOf(t.Topic, [16]byte{})
+		number := s.topicNumber(t.Topic, [16]byte{})
 		for i := range t.Partitions {
 			if j, ok := at[key{number, protocol.Partition(t.Partitions[i].Partition)}]; ok {
-				s.fetched(&body.Parts[j], &t.Partitions[i])
+				s.copyFetchedPart(&body.Parts[j], &t.Partitions[i])
 			}
 		}
 	}
@@ -274,14 +274,14 @@ func (s *Seat) fetch(ctx context.Context, broker int32, c *protocol.Fetch, r *pr
 }
 
 // copyFetchedPart copies one partition of a Fetch response to the engine's reply.
-func (s *Seat) fetched(to *protocol.FetchedPart, p *kmsg.FetchResponseTopicPartition) {
+func (s *Seat) copyFetchedPart(to *protocol.FetchedPart, p *kmsg.FetchResponseTopicPartition) {
 	to.Code, to.HighWatermark, to.LastStableOffset, to.LogStartOffset = protocol.Code(p.ErrorCode), protocol.Offset(p.HighWatermark), protocol.Offset(p.LastStableOffset), protocol.Offset(p.LogStartOffset)
 	to.Records = p.RecordBatches
 	if p.PreferredReadReplica >= 0 {
-		to.Preferred = s.number(p.PreferredReadReplica)
+		to.Preferred = s.brokerNumber(p.PreferredReadReplica)
 	}
 	if p.CurrentLeader.LeaderID >= 0 && p.ErrorCode != 0 {
-		to.Leader, to.LeaderEpoch = s.number(p.CurrentLeader.LeaderID), p.CurrentLeader.LeaderEpoch
+		to.Leader, to.LeaderEpoch = s.brokerNumber(p.CurrentLeader.LeaderID), p.CurrentLeader.LeaderEpoch
 	}
 	for _, t := range p.AbortedTransactions {
 		to.Aborted = append(to.Aborted, protocol.AbortedTxn{ProducerID: t.ProducerID, First: protocol.Offset(t.FirstOffset)})

@@ -53,7 +53,7 @@ func ParseMask(text string) (m Mask, err error) {
 }
 
 // maskedFields returns the paths of the fields to hide in a topic's values. An empty path means the whole value.
-func (s *Shown) fields(topic string) (list [][]string) {
+func (s *Shown) maskedFields(topic string) (list [][]string) {
 	for _, m := range s.Masks {
 		if ok, _ := path.Match(m.topic, topic); ok {
 			list = append(list, m.field)
@@ -63,13 +63,15 @@ func (s *Shown) fields(topic string) (list [][]string) {
 }
 
 // ShowsAll reports whether a topic's records are shown with nothing hidden.
-func (s *Shown) Whole(topic string) bool { return s.Keys && s.Values && s.fields(topic) == nil }
+func (s *Shown) ShowsAll(topic string) bool {
+	return s.Keys && s.Values && s.maskedFields(topic) == nil
+}
 
 // filterBatches returns a partition's record batches, decompressed and with the hidden parts removed. Offsets,
 // timestamps and transactions are preserved. It stops when the byte budget *left is used up, or at an unreadable
 // batch, which could contain hidden data. It returns an error only if the first batch is unreadable.
-func (s *Shown) records(topic string, batches []byte, left *int) (shown []byte, err error) {
-	whole, fields := s.Whole(topic), s.fields(topic)
+func (s *Shown) filterBatches(topic string, batches []byte, left *int) (shown []byte, err error) {
+	whole, fields := s.ShowsAll(topic), s.maskedFields(topic)
 	for len(batches) > 0 && *left > 0 {
 		h, err := batch.Parse(batches)
 		if err == batch.ErrShort {
@@ -77,7 +79,7 @@ func (s *Shown) records(topic string, batches []byte, left *int) (shown []byte, 
 		}
 		before := len(shown)
 		if err == nil {
-			shown, err = s.one(shown, batches[:h.Size()], whole, fields)
+			shown, err = s.appendBatch(shown, batches[:h.Size()], whole, fields)
 		}
 		switch {
 		case err != nil && before == 0:
@@ -91,7 +93,7 @@ func (s *Shown) records(topic string, batches []byte, left *int) (shown []byte, 
 }
 
 // appendBatch appends the batch from to dst, with its hidden parts removed.
-func (s *Shown) one(dst, from []byte, whole bool, fields [][]string) ([]byte, error) {
+func (s *Shown) appendBatch(dst, from []byte, whole bool, fields [][]string) ([]byte, error) {
 	if s.Open != nil {
 		from = s.Open(from)
 	}
@@ -110,14 +112,14 @@ func (s *Shown) one(dst, from []byte, whole bool, fields [][]string) ([]byte, er
 	dst = h.Append(dst)
 	it := batch.Records(from)
 	for r := (batch.Record{}); it.Next(&r); {
-		dst = s.record(dst, &r, fields)
+		dst = s.appendRecord(dst, &r, fields)
 	}
 	batch.Seal(dst[start:]) // recompute the checksum: the old CRC is a hash of hidden data
 	return dst, nil
 }
 
 // appendRecord appends r to dst, with its hidden parts removed.
-func (s *Shown) record(dst []byte, r *batch.Record, fields [][]string) []byte {
+func (s *Shown) appendRecord(dst []byte, r *batch.Record, fields [][]string) []byte {
 	key, value := []byte(Hidden), []byte(Hidden)
 	if s.Keys {
 		key = r.Key

@@ -55,11 +55,11 @@ func TestMasks(t *testing.T) {
 		{"places", `{"card":"4111"}`, `{"card":"4111"}`},
 		{"secret", `{"n":1}`, Hidden},
 	} {
-		if got := string(mask([]byte(c.value), s.fields(c.topic))); got != c.want {
+		if got := string(mask([]byte(c.value), s.maskedFields(c.topic))); got != c.want {
 			t.Errorf("%s: %s is shown as %s, want %s", c.topic, c.value, got, c.want)
 		}
 	}
-	if mask(nil, s.fields("orders")) != nil || string(mask(nil, s.fields("secret"))) != Hidden {
+	if mask(nil, s.maskedFields("orders")) != nil || string(mask(nil, s.maskedFields("secret"))) != Hidden {
 		t.Error("want a null value to stay null under a field mask, and to become Hidden under a whole-value mask")
 	}
 	for _, wrong := range []string{"", "orders", "orders.card", ":$.card", "orders:$card", "[:$.card", "orders:$.", "orders:$.a..b"} {
@@ -88,7 +88,7 @@ func TestHiddenBatches(t *testing.T) {
 	marker := batch.AppendEndTxn(nil, 7, 1, 3000, batch.EndTxn{Commit: false})
 	left := shownMost
 	s := Shown{Keys: true}
-	got, err := s.records("t", append(append(records([]byte("4111"), nil, []byte{}), marker...), records([]byte("cut off"))[:70]...), &left)
+	got, err := s.filterBatches("t", append(append(records([]byte("4111"), nil, []byte{}), marker...), records([]byte("cut off"))[:70]...), &left)
 	if err != nil || !bytes.HasSuffix(got, marker) {
 		t.Fatalf("got error %v and %d bytes, want no error and output that ends with the transaction marker", err, len(got))
 	}
@@ -109,7 +109,7 @@ func TestHiddenBatches(t *testing.T) {
 	if it.Err() != nil {
 		t.Error(it.Err())
 	}
-	other, err := s.records("t", records([]byte("a much longer secret"), []byte("another"), nil), &left)
+	other, err := s.filterBatches("t", records([]byte("a much longer secret"), []byte("another"), nil), &left)
 	if err != nil || !bytes.Equal(other, one) {
 		t.Error("batches that differ only in hidden data give different output, or an error: hidden data may leak")
 	}
@@ -135,11 +135,11 @@ func TestUnreadableRecords(t *testing.T) {
 	} {
 		for _, before := range [][]byte{nil, records([]byte("4111"))} {
 			left := shownMost
-			got, err := (&Shown{}).records("t", append(before, c.batches...), &left)
+			got, err := (&Shown{}).filterBatches("t", append(before, c.batches...), &left)
 			switch {
 			case bytes.Contains(got, []byte("4111")):
 				t.Errorf("batch %s: the output contains the hidden value", name)
-			case before == nil && (err == nil || wrongRecords(err) != c.want):
+			case before == nil && (err == nil || recordsErrorCode(err) != c.want):
 				t.Errorf("batch %s: got error %v, want the error code of the test case", name, err)
 			case before != nil && (err != nil || len(got) == 0):
 				t.Errorf("batch %s: the valid batch before it was not returned (error: %v)", name, err)
@@ -154,7 +154,7 @@ func TestFetchThatNamesNoTopic(t *testing.T) {
 	t.Parallel()
 	q := kmsg.NewPtrFetchRequest()
 	q.Version = fetchVersion + 1
-	_, err := (&gate{Conn: nothing{}, may: Reading}).Write(kmsg.NewRequestFormatter().AppendRequest(nil, q, 1))
+	_, err := (&gate{Conn: discardConn{}, may: Reading}).Write(kmsg.NewRequestFormatter().AppendRequest(nil, q, 1))
 	if err == nil || !strings.Contains(err.Error(), "masked") {
 		t.Errorf("Fetch above fetchVersion: got error %v, want the gate to reject it", err)
 	}
@@ -173,7 +173,7 @@ func BenchmarkShown(b *testing.B) {
 			b.SetBytes(int64(len(from)))
 			for b.Loop() {
 				left := shownMost
-				if _, err := s.records("t", from, &left); err != nil {
+				if _, err := s.filterBatches("t", from, &left); err != nil {
 					b.Fatal(err)
 				}
 			}

@@ -157,7 +157,7 @@ func (t *ToolCluster) Ask(calls []tools.Call) {
 		all.Go(func() {
 			if err := t.send(batch); err != nil {
 				for _, call := range batch {
-					call.Reply = t.failure(call.Broker, err)
+					call.Reply = t.errorReply(call.Broker, err)
 				}
 			}
 		})
@@ -222,18 +222,18 @@ func (t *ToolCluster) send(batch []*tools.Call) (err error) {
 }
 
 // codeError returns the error for a Kafka error code, or nil if the code is 0.
-func refusal(code int16, message *string) error {
+func codeError(code int16, message *string) error {
 	if code == 0 {
 		return nil
 	}
-	return &tools.Error{Code: protocol.Code(code), Reason: text(message)}
+	return &tools.Error{Code: protocol.Code(code), Reason: stringOrEmpty(message)}
 }
 
 // errIncomplete is the error for a response that lacks the requested entry.
 var errIncomplete = fmt.Errorf("%w: it leaves out what was asked for", ErrUnreadable)
 
 // errorReply converts err to a reply. The code is NetworkException if no response arrived.
-func (t *ToolCluster) failure(broker int32, err error) protocol.Reply {
+func (t *ToolCluster) errorReply(broker int32, err error) protocol.Reply {
 	if e, ok := errors.AsType[*tools.Error](err); ok {
 		return protocol.Reply{Code: e.Code, Reason: e.Reason}
 	}
@@ -244,7 +244,7 @@ func (t *ToolCluster) failure(broker int32, err error) protocol.Reply {
 	switch {
 	case errors.Is(err, context.DeadlineExceeded), errors.Is(err, os.ErrDeadlineExceeded):
 		return protocol.Reply{Code: protocol.NetworkException, Reason: fmt.Sprintf("%s did not answer within %s.", who, t.c.opts.Timeout)}
-	case tooOld(err):
+	case isUnsupportedAPI(err):
 		return protocol.Reply{Code: protocol.UnsupportedVersion, Reason: who + " does not know this request."}
 	}
 	return protocol.Reply{Code: codeOf(err), Reason: fmt.Sprintf("%s: %v", who, err)}
@@ -252,7 +252,7 @@ func (t *ToolCluster) failure(broker int32, err error) protocol.Reply {
 
 // isUnsupportedAPI reports whether err says that the broker lacks an API. It matches the text, because the client
 // library exports no error for this.
-func tooOld(err error) bool {
+func isUnsupportedAPI(err error) bool {
 	return strings.Contains(err.Error(), "too old") || strings.Contains(err.Error(), "does not support")
 }
 
@@ -266,7 +266,7 @@ type brokerOf struct {
 func (b brokerOf) Request(ctx context.Context, q kmsg.Request) (a kmsg.Response, err error) {
 	t, key := b.t, kmsg.Key(q.Key())
 	// Check before sending, because the gate would close a connection that other requests share.
-	if err := t.c.opts.Only.refuse(requestKind{key: key}); err != nil {
+	if err := t.c.opts.Only.checkAllowed(requestKind{key: key}); err != nil {
 		return nil, &tools.Error{Code: protocol.ClusterAuthorizationFailed, Reason: err.Error()}
 	}
 	// Reject impossible partition numbers. The broker would echo them, and its response would fail validation.
@@ -286,7 +286,7 @@ func (b brokerOf) Request(ctx context.Context, q kmsg.Request) (a kmsg.Response,
 	if errors.Is(err, io.EOF) && slices.Contains(Reading, key) { // retry a read once, because brokers close idle connections
 		a, err = broker.Request(ctx, q)
 	}
-	if down(err) || errors.Is(err, os.ErrDeadlineExceeded) {
+	if isUnreachable(err) || errors.Is(err, os.ErrDeadlineExceeded) {
 		t.mu.Lock()
 		defer t.mu.Unlock()
 		t.silent[b.id] = err
@@ -295,10 +295,10 @@ func (b brokerOf) Request(ctx context.Context, q kmsg.Request) (a kmsg.Response,
 }
 
 // cappedRequest wraps a request to limit its API version.
-type atMost struct {
+type cappedRequest struct {
 	kmsg.Request
 	version int16
 }
 
 // MaxVersion returns the newest version that may be sent.
-func (q atMost) MaxVersion() int16 { return q.version }
+func (q cappedRequest) MaxVersion() int16 { return q.version }

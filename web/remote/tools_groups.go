@@ -31,7 +31,7 @@ func (t *ToolCluster) findCoordinator(to brokerOf, cmd *protocol.FindCoordinator
 	if found.ErrorCode == 0 {
 		t.noteAddress(found.NodeID, found.Host, found.Port)
 	}
-	return &protocol.FindCoordinatorReply{Broker: found.NodeID}, refusal(found.ErrorCode, nil)
+	return &protocol.FindCoordinatorReply{Broker: found.NodeID}, codeError(found.ErrorCode, nil)
 }
 
 // listGroups lists a broker's groups. It filters by type on the client, because brokers before Kafka 3.8 cannot.
@@ -47,7 +47,7 @@ func (t *ToolCluster) listGroups(to brokerOf, cmd *protocol.ListGroups) (protoco
 			body.Groups = append(body.Groups, protocol.ListedGroup{Group: g.Group, ProtocolType: g.ProtocolType, State: cmp.Or(g.GroupState, "Unknown"), Type: kind})
 		}
 	}
-	return body, refusal(a.ErrorCode, nil)
+	return body, codeError(a.ErrorCode, nil)
 }
 
 func (t *ToolCluster) describeClassic(to brokerOf, cmd *protocol.DescribeGroups) (protocol.Body, error) {
@@ -61,10 +61,10 @@ func (t *ToolCluster) describeClassic(to brokerOf, cmd *protocol.DescribeGroups)
 	}
 	g := protocol.DescribedGroup{Group: in.Group, State: in.State, ProtocolType: in.ProtocolType, Protocol: in.Protocol}
 	for _, m := range in.Members {
-		g.Members = append(g.Members, protocol.DescribedMember{Member: m.MemberID, Instance: text(m.InstanceID), ClientID: m.ClientID, Host: m.ClientHost,
+		g.Members = append(g.Members, protocol.DescribedMember{Member: m.MemberID, Instance: stringOrEmpty(m.InstanceID), ClientID: m.ClientID, Host: m.ClientHost,
 			Metadata: m.ProtocolMetadata, Assignment: m.MemberAssignment})
 	}
-	return &protocol.DescribeGroupsReply{Groups: []protocol.DescribedGroup{g}}, refusal(in.ErrorCode, nil)
+	return &protocol.DescribeGroupsReply{Groups: []protocol.DescribedGroup{g}}, codeError(in.ErrorCode, nil)
 }
 
 func (t *ToolCluster) describeConsumers(to brokerOf, cmd *protocol.ConsumerGroupDescribe) (protocol.Body, error) {
@@ -81,11 +81,11 @@ func (t *ToolCluster) describeConsumers(to brokerOf, cmd *protocol.ConsumerGroup
 	in := &a.Groups[0]
 	g := protocol.ConsumerGroupDescription{Group: in.Group, State: in.State, Epoch: in.Epoch, AssignmentEpoch: in.AssignmentEpoch, Assignor: in.AssignorName}
 	for _, m := range in.Members {
-		g.Members = append(g.Members, protocol.ConsumerMemberDescription{Member: m.MemberID, Instance: text(m.InstanceID), Rack: text(m.RackID), ClientID: m.ClientID,
-			Host: m.ClientHost, Epoch: m.MemberEpoch, Topics: m.SubscribedTopics, Regex: text(m.SubscribedTopicRegex),
+		g.Members = append(g.Members, protocol.ConsumerMemberDescription{Member: m.MemberID, Instance: stringOrEmpty(m.InstanceID), Rack: stringOrEmpty(m.RackID), ClientID: m.ClientID,
+			Host: m.ClientHost, Epoch: m.MemberEpoch, Topics: m.SubscribedTopics, Regex: stringOrEmpty(m.SubscribedTopicRegex),
 			Assignment: owned(m.Assignment), Target: owned(m.TargetAssignment), Classic: m.MemberType == 0})
 	}
-	return &protocol.ConsumerGroupDescribeReply{Groups: []protocol.ConsumerGroupDescription{g}}, refusal(in.ErrorCode, in.ErrorMessage)
+	return &protocol.ConsumerGroupDescribeReply{Groups: []protocol.ConsumerGroupDescription{g}}, codeError(in.ErrorCode, in.ErrorMessage)
 }
 
 func (t *ToolCluster) describeSharers(to brokerOf, cmd *protocol.ShareGroupDescribe) (protocol.Body, error) {
@@ -96,13 +96,13 @@ func (t *ToolCluster) describeSharers(to brokerOf, cmd *protocol.ShareGroupDescr
 	in := &a.Groups[0]
 	g := protocol.ConsumerGroupDescription{Group: in.GroupID, State: in.GroupState, Epoch: in.GroupEpoch, AssignmentEpoch: in.AssignmentEpoch, Assignor: in.Assignor}
 	for _, m := range in.Members {
-		member := protocol.ConsumerMemberDescription{Member: m.MemberID, Rack: text(m.RackID), ClientID: m.ClientID, Host: m.ClientHost, Epoch: m.MemberEpoch, Topics: m.SubscribedTopicNames}
+		member := protocol.ConsumerMemberDescription{Member: m.MemberID, Rack: stringOrEmpty(m.RackID), ClientID: m.ClientID, Host: m.ClientHost, Epoch: m.MemberEpoch, Topics: m.SubscribedTopicNames}
 		for _, of := range m.Assignment.TopicPartitions {
 			member.Assignment = append(member.Assignment, protocol.OwnedTopic{Topic: t.number(of.Topic, of.TopicID), Partitions: numbered(of.Partitions)})
 		}
 		g.Members = append(g.Members, member)
 	}
-	return &protocol.ConsumerGroupDescribeReply{Groups: []protocol.ConsumerGroupDescription{g}}, refusal(in.ErrorCode, in.ErrorMessage)
+	return &protocol.ConsumerGroupDescribeReply{Groups: []protocol.ConsumerGroupDescription{g}}, codeError(in.ErrorCode, in.ErrorMessage)
 }
 
 func (t *ToolCluster) deleteGroup(to brokerOf, cmd *protocol.DeleteGroups) error {
@@ -110,7 +110,7 @@ func (t *ToolCluster) deleteGroup(to brokerOf, cmd *protocol.DeleteGroups) error
 	if err != nil || len(a.Groups) != 1 {
 		return cmp.Or(err, errIncomplete)
 	}
-	return refusal(a.Groups[0].ErrorCode, nil)
+	return codeError(a.Groups[0].ErrorCode, nil)
 }
 
 // offsetsByName is the newest version of OffsetFetch and OffsetCommit that uses topic names. Later versions use
@@ -120,7 +120,7 @@ const offsetsByName = 9
 // fetchOffsets returns all committed offsets of a group.
 func (t *ToolCluster) fetchOffsets(to brokerOf, cmd *protocol.OffsetFetch) (protocol.Body, error) {
 	q := &kmsg.OffsetFetchRequest{Group: cmd.Group, Groups: []kmsg.OffsetFetchRequestGroup{{Group: cmd.Group, MemberEpoch: Unknown}}}
-	answer, err := to.Request(t.ctx, atMost{q, offsetsByName})
+	answer, err := to.Request(t.ctx, cappedRequest{q, offsetsByName})
 	if err != nil {
 		return nil, err
 	}
@@ -148,7 +148,7 @@ func (t *ToolCluster) fetchOffsets(to brokerOf, cmd *protocol.OffsetFetch) (prot
 	slices.SortFunc(body.Offsets, func(a, b protocol.FetchedOffset) int {
 		return cmp.Or(strings.Compare(a.Topic, b.Topic), cmp.Compare(a.Partition, b.Partition))
 	})
-	return body, refusal(a.ErrorCode, nil)
+	return body, codeError(a.ErrorCode, nil)
 }
 
 // partitionCodes maps each partition in a response to its error code.
@@ -162,7 +162,7 @@ func (all partitionCodes) of(parts []protocol.TopicPartition) (codes []protocol.
 		if !ok {
 			return nil, errIncomplete
 		} else if tools.CoordinatorMoves(protocol.Code(code)) {
-			return nil, refusal(code, nil)
+			return nil, codeError(code, nil)
 		}
 		codes = append(codes, protocol.Code(code))
 	}
@@ -182,7 +182,7 @@ func (t *ToolCluster) commitOffsets(to brokerOf, cmd *protocol.OffsetCommit) (pr
 		p.Partition, p.Offset, p.LeaderEpoch, p.Metadata = int32(o.Partition), int64(o.Offset), o.LeaderEpoch, &o.Metadata
 		topic.Partitions, parts = append(topic.Partitions, p), append(parts, protocol.TopicPartition{Topic: o.Topic, Partition: o.Partition})
 	}
-	answer, err := to.Request(t.ctx, atMost{q, offsetsByName})
+	answer, err := to.Request(t.ctx, cappedRequest{q, offsetsByName})
 	if err != nil {
 		return nil, err
 	}
@@ -209,7 +209,7 @@ func (t *ToolCluster) deleteOffsets(to brokerOf, cmd *protocol.OffsetDelete) (pr
 	if err != nil {
 		return nil, err
 	} else if a.ErrorCode != 0 {
-		return nil, refusal(a.ErrorCode, nil)
+		return nil, codeError(a.ErrorCode, nil)
 	}
 	all := partitionCodes{}
 	for _, topic := range a.Topics {
@@ -240,5 +240,5 @@ func (t *ToolCluster) shareOffsets(to brokerOf, cmd *protocol.DescribeShareOffse
 	slices.SortFunc(body.Offsets, func(a, b protocol.ShareOffset) int {
 		return cmp.Or(strings.Compare(a.TopicPartition.Topic, b.TopicPartition.Topic), cmp.Compare(a.Partition, b.Partition))
 	})
-	return body, refusal(a.Groups[0].ErrorCode, a.Groups[0].ErrorMessage)
+	return body, codeError(a.Groups[0].ErrorCode, a.Groups[0].ErrorMessage)
 }

@@ -43,7 +43,7 @@ func (t *ToolCluster) describeCluster(to brokerOf) (protocol.Body, error) {
 	}
 	body := &protocol.DescribeClusterReply{Controller: a.ControllerID}
 	for _, b := range a.Brokers {
-		body.Brokers = append(body.Brokers, protocol.BrokerMetadata{ID: b.NodeID, Rack: text(b.Rack)})
+		body.Brokers = append(body.Brokers, protocol.BrokerMetadata{ID: b.NodeID, Rack: stringOrEmpty(b.Rack)})
 	}
 	slices.SortFunc(body.Brokers, func(a, b protocol.BrokerMetadata) int { return cmp.Compare(a.ID, b.ID) })
 	return body, nil
@@ -56,7 +56,7 @@ func (t *ToolCluster) describeTopics(to brokerOf, cmd *protocol.Metadata, withEL
 	}
 	found := map[string]protocol.TopicMetadata{}
 	for _, in := range a.Topics {
-		name := text(in.Topic)
+		name := stringOrEmpty(in.Topic)
 		topic := protocol.TopicMetadata{Code: protocol.Code(in.ErrorCode), Name: name, Topic: t.number(name, in.TopicID), Internal: in.IsInternal,
 			Partitions: make([]protocol.PartitionMetadata, len(in.Partitions))}
 		for _, p := range in.Partitions {
@@ -96,7 +96,7 @@ func (t *ToolCluster) addELR(to brokerOf, topics map[string]protocol.TopicMetada
 		}
 		learnt := false
 		for _, in := range a.Topics {
-			parts := topics[text(in.Topic)].Partitions
+			parts := topics[stringOrEmpty(in.Topic)].Partitions
 			for _, p := range in.Partitions {
 				if int(p.Partition) < len(parts) && parts[p.Partition].UnknownELR {
 					part := &parts[p.Partition]
@@ -118,9 +118,9 @@ func (t *ToolCluster) addELR(to brokerOf, topics map[string]protocol.TopicMetada
 func (t *ToolCluster) listReassignments(to brokerOf) (protocol.Body, error) {
 	ctx, stop := context.WithTimeout(t.ctx, min(anyMost, t.c.opts.Timeout))
 	defer stop()
-	all, err := movings(ctx, t.c.client.Broker(int(to.id)))
+	all, err := fetchReassignments(ctx, t.c.client.Broker(int(to.id)))
 	if errors.Is(err, kerr.NotController) {
-		all, err = movings(ctx, t.c.client)
+		all, err = fetchReassignments(ctx, t.c.client)
 	}
 	body := &protocol.ListReassignmentsReply{}
 	for at, m := range all {
@@ -138,7 +138,7 @@ func (t *ToolCluster) listOffsets(to brokerOf, timestamp int64, batch []*tools.C
 	offsets, refused, err := listOffsets(t.ctx, to, Place{at: timestamp}, parts)
 	for i := 0; i < len(batch) && err == nil; i++ {
 		if batch[i].Reply = (protocol.Reply{Offset: protocol.Offset(offsets[i])}); refused[i] != nil {
-			batch[i].Reply = t.failure(to.id, refused[i])
+			batch[i].Reply = t.errorReply(to.id, refused[i])
 		}
 	}
 	return err
@@ -165,9 +165,9 @@ func (t *ToolCluster) describeConfigs(to brokerOf, batch []*tools.Call) error {
 	for i, call := range batch {
 		switch r := found[q.Resources[i].ResourceName]; {
 		case r == nil:
-			call.Reply = t.failure(to.id, errIncomplete)
+			call.Reply = t.errorReply(to.id, errIncomplete)
 		case r.ErrorCode != 0:
-			call.Reply = t.failure(to.id, refusal(r.ErrorCode, r.ErrorMessage))
+			call.Reply = t.errorReply(to.id, codeError(r.ErrorCode, r.ErrorMessage))
 		default:
 			call.Reply.Body, call.Synonyms = describedConfigs(r.Configs)
 		}
@@ -200,7 +200,7 @@ func describedConfigs(configs []kmsg.DescribeConfigsResponseResourceConfig) (pro
 
 // sendToController calls send with the broker that Connect found, which forwards the request to the controller
 // (KIP-590). On NOT_CONTROLLER, it retries and lets the client library find the controller.
-func (t *ToolCluster) change(send func(to kmsg.Requestor) error) error {
+func (t *ToolCluster) sendToController(send func(to kmsg.Requestor) error) error {
 	err := send(brokerOf{t, t.first})
 	if tools.Code(err) == protocol.NotController {
 		return send(t.c.client)
@@ -219,12 +219,12 @@ func (t *ToolCluster) createTopic(cmd *protocol.CreateTopic) error {
 		topic.Configs = append(topic.Configs, kmsg.CreateTopicsRequestTopicConfig{Name: e.Name, Value: &e.Value})
 	}
 	q := &kmsg.CreateTopicsRequest{Topics: []kmsg.CreateTopicsRequestTopic{topic}, TimeoutMillis: t.timeoutMillis(), ValidateOnly: t.ValidateOnly}
-	return t.change(func(to kmsg.Requestor) error {
+	return t.sendToController(func(to kmsg.Requestor) error {
 		a, err := q.RequestWith(t.ctx, to)
 		if err != nil || len(a.Topics) != 1 {
 			return cmp.Or(err, errIncomplete)
 		}
-		return refusal(a.Topics[0].ErrorCode, a.Topics[0].ErrorMessage)
+		return codeError(a.Topics[0].ErrorCode, a.Topics[0].ErrorMessage)
 	})
 }
 
@@ -233,12 +233,12 @@ func (t *ToolCluster) deleteTopic(cmd *protocol.DeleteTopic) error {
 		return nil
 	}
 	q := &kmsg.DeleteTopicsRequest{TopicNames: []string{cmd.Name}, Topics: []kmsg.DeleteTopicsRequestTopic{{Topic: &cmd.Name}}, TimeoutMillis: t.timeoutMillis()}
-	return t.change(func(to kmsg.Requestor) error {
+	return t.sendToController(func(to kmsg.Requestor) error {
 		a, err := q.RequestWith(t.ctx, to)
 		if err != nil || len(a.Topics) != 1 {
 			return cmp.Or(err, errIncomplete)
 		}
-		return refusal(a.Topics[0].ErrorCode, a.Topics[0].ErrorMessage)
+		return codeError(a.Topics[0].ErrorCode, a.Topics[0].ErrorMessage)
 	})
 }
 
@@ -253,12 +253,12 @@ func (t *ToolCluster) createPartitions(cmd *protocol.CreatePartitions) error {
 		topic.Assignment = append(topic.Assignment, kmsg.CreatePartitionsRequestTopicAssignment{Replicas: replicas})
 	}
 	q := &kmsg.CreatePartitionsRequest{Topics: []kmsg.CreatePartitionsRequestTopic{topic}, TimeoutMillis: t.timeoutMillis(), ValidateOnly: t.ValidateOnly}
-	return t.change(func(to kmsg.Requestor) error {
+	return t.sendToController(func(to kmsg.Requestor) error {
 		a, err := q.RequestWith(t.ctx, to)
 		if err != nil || len(a.Topics) != 1 {
 			return cmp.Or(err, errIncomplete)
 		}
-		return refusal(a.Topics[0].ErrorCode, a.Topics[0].ErrorMessage)
+		return codeError(a.Topics[0].ErrorCode, a.Topics[0].ErrorMessage)
 	})
 }
 
@@ -272,11 +272,11 @@ func (t *ToolCluster) alterConfig(cmd *protocol.AlterConfig) error {
 		resource.Configs = append(resource.Configs, config)
 	}
 	q := &kmsg.IncrementalAlterConfigsRequest{Resources: []kmsg.IncrementalAlterConfigsRequestResource{resource}, ValidateOnly: t.ValidateOnly}
-	return t.change(func(to kmsg.Requestor) error {
+	return t.sendToController(func(to kmsg.Requestor) error {
 		a, err := q.RequestWith(t.ctx, to)
 		if err != nil || len(a.Resources) != 1 {
 			return cmp.Or(err, errIncomplete)
 		}
-		return refusal(a.Resources[0].ErrorCode, a.Resources[0].ErrorMessage)
+		return codeError(a.Resources[0].ErrorCode, a.Resources[0].ErrorMessage)
 	})
 }

@@ -29,7 +29,7 @@ func (t *ToolCluster) listTransactions(to brokerOf, cmd *protocol.ListTransactio
 	slices.SortFunc(body.Transactions, func(a, b protocol.ListedTransaction) int {
 		return strings.Compare(a.TransactionalID, b.TransactionalID)
 	})
-	return body, refusal(a.ErrorCode, nil)
+	return body, codeError(a.ErrorCode, nil)
 }
 
 func (t *ToolCluster) describeTransaction(to brokerOf, cmd *protocol.DescribeTransactions) (protocol.Body, error) {
@@ -46,7 +46,7 @@ func (t *ToolCluster) describeTransaction(to brokerOf, cmd *protocol.DescribeTra
 		}
 	}
 	table.Sort(txn.Partitions)
-	return &protocol.DescribeTransactionsReply{Transactions: []protocol.DescribedTransaction{txn}}, refusal(s.ErrorCode, nil)
+	return &protocol.DescribeTransactionsReply{Transactions: []protocol.DescribedTransaction{txn}}, codeError(s.ErrorCode, nil)
 }
 
 func (t *ToolCluster) describeProducers(to brokerOf, cmd *protocol.DescribeProducers) (protocol.Body, error) {
@@ -60,5 +60,5 @@ func (t *ToolCluster) describeProducers(to brokerOf, cmd *protocol.DescribeProdu
 		body.Producers = append(body.Producers, protocol.DescribedProducer{ProducerID: p.ProducerID, Epoch: int16(p.ProducerEpoch), LastSequence: p.LastSequence,
 			LastTimestamp: p.LastTimestamp, CoordinatorEpoch: p.CoordinatorEpoch, TxnStart: protocol.Offset(p.CurrentTxnStartOffset)})
 	}
-	return body, refusal(in.ErrorCode, in.ErrorMessage)
+	return body, codeError(in.ErrorCode, in.ErrorMessage)
 }

@@ -38,19 +38,19 @@ type twin struct {
 }
 
 func (p *picture) write(out io.Writer) error {
-	t := &twin{picture: p, to: bufio.NewWriter(out), run: script.Alone(1, 10), ids: map[int32]int32{}, names: map[string]bool{}, rates: 1}
+	t := &twin{picture: p, to: bufio.NewWriter(out), run: script.NewStandalone(1, 10), ids: map[int32]int32{}, names: map[string]bool{}, rates: 1}
 	t.note("A twin of the cluster at %s, as it was on %s UTC: made by partita import.", p.servers, p.at.Format("2006-01-02 15:04"))
 	t.note("Break it at home: open the file in the playground (More), or `partita run` it.")
 	t.note("Keys are made up. Values, ACLs, quotas, producers and open transactions are not taken over.")
 	for _, what := range p.hidden {
 		t.note("not seen: %s", what)
 	}
-	t.cluster()
-	t.topicLines()
-	t.producers()
-	t.commits()
-	t.members()
-	t.outage()
+	t.writeCluster()
+	t.writeTopics()
+	t.writeProducers()
+	t.writeCommits()
+	t.writeMembers()
+	t.writeOutage()
 	return t.to.Flush()
 }
 
@@ -59,7 +59,7 @@ func (t *twin) note(format string, args ...any) {
 }
 
 // writeLine runs a script line and reports whether it succeeded. It writes the line, or a comment with the error.
-func (t *twin) line(words ...string) bool {
+func (t *twin) writeLine(words ...string) bool {
 	text := strings.Join(words, " ")
 	if _, err := t.run.Run(text); err != nil {
 		t.note("left out: %s: %v", text, err)
@@ -70,7 +70,7 @@ func (t *twin) line(words ...string) bool {
 }
 
 // writeCluster assigns simulated ids to the brokers and writes the "cluster" line.
-func (t *twin) cluster() {
+func (t *twin) writeCluster() {
 	brokers := t.brokers
 	if len(brokers) > engine.MaxBrokers {
 		t.note("%d of %d brokers are left out, and others have their replicas", len(brokers)-engine.MaxBrokers, len(brokers))
@@ -92,7 +92,7 @@ func (t *twin) cluster() {
 	if some {
 		words = append(words, "racks="+strings.Join(racks, ","))
 	}
-	t.line(append(words, t.brokerConfig()...)...)
+	t.writeLine(append(words, t.brokerConfig()...)...)
 }
 
 // brokerConfig returns the non-default broker settings that the simulation supports. It omits authorization
@@ -107,7 +107,7 @@ func (t *twin) brokerConfig() (words []string) {
 		if wrong != "" || s == setting.Authorizer || s == setting.SuperUsers || s == setting.AllowIfNoACL {
 			unknown = append(unknown, c.Name)
 		} else if v != now.Value[s] {
-			words = append(words, assign(c.Name, c.Value))
+			words = append(words, formatSetting(c.Name, c.Value))
 		}
 	}
 	if len(unknown) > 0 {
@@ -118,22 +118,22 @@ func (t *twin) brokerConfig() (words []string) {
 	return words
 }
 
-func (t *twin) topicLines() {
+func (t *twin) writeTopics() {
 	for i := range t.topics {
 		topic := &t.topics[i]
 		words := []string{"topic create", topic.name}
-		if places, ok := t.places(topic); ok {
+		if places, ok := t.replicaAssignment(topic); ok {
 			words = append(words, "replicas="+places)
 		} else {
 			words = append(words, fmt.Sprintf("partitions=%d replication=%d", len(topic.partitions), min(len(topic.partitions[0].replicas), len(t.brokers), engine.MaxBrokers)))
 		}
-		t.line(append(words, t.topicConfig(topic)...)...)
+		t.writeLine(append(words, t.topicConfig(topic)...)...)
 	}
 }
 
 // replicaAssignment returns the topic's replica placement with simulated broker ids, such as "101:102,102:103". It
 // returns false if the topic has too many partitions, or if their replica counts differ.
-func (t *twin) places(topic *seenTopic) (string, bool) {
+func (t *twin) replicaAssignment(topic *seenTopic) (string, bool) {
 	if len(topic.partitions) > twinReplicas {
 		return "", false
 	}
@@ -172,14 +172,14 @@ func (t *twin) topicConfig(topic *seenTopic) (words []string) {
 			t.note("left out: %s=%s of %s: %s", c.Name, c.Value, topic.name, wrong)
 			continue
 		}
-		words = append(words, assign(c.Name, c.Value))
+		words = append(words, formatSetting(c.Name, c.Value))
 	}
 	return words
 }
 
 // writeOutage notes the leaderless partitions, and crashes the brokers that are down in the real cluster. It runs
 // last, because earlier lines need those brokers.
-func (t *twin) outage() {
+func (t *twin) writeOutage() {
 	for _, topic := range t.topics {
 		for i, part := range topic.partitions {
 			if part.leaderless {
@@ -189,13 +189,13 @@ func (t *twin) outage() {
 	}
 	for _, id := range t.down {
 		t.note("broker %d is down there", id)
-		t.line("broker crash", strconv.Itoa(int(t.ids[id])))
+		t.writeLine("broker crash", strconv.Itoa(int(t.ids[id])))
 	}
 }
 
 // writeProducers adds a producer for each non-empty topic, at the real rate scaled down to twinRate. It then
 // advances the clock to fill the logs.
-func (t *twin) producers() {
+func (t *twin) writeProducers() {
 	most := 0.0
 	for _, topic := range t.topics {
 		most = max(most, topic.rate)
@@ -210,30 +210,30 @@ func (t *twin) producers() {
 			continue
 		}
 		t.note("%s has %d records there, and %.1f more a second", topic.name, topic.records, topic.rate)
-		name, rate := t.name("to-"+topic.name), max(topic.rate*t.rates, 0.1)
+		name, rate := t.uniqueName("to-"+topic.name), max(topic.rate*t.rates, 0.1)
 		if topic.rate == 0 {
 			quiet, rate = append(quiet, name), 5
 		}
-		t.line("producer add", name, "topic="+topic.name, madeUp, "rate="+strconv.FormatFloat(math.Round(rate*10)/10, 'f', -1, 64)+"/s")
+		t.writeLine("producer add", name, "topic="+topic.name, madeUp, "rate="+strconv.FormatFloat(math.Round(rate*10)/10, 'f', -1, 64)+"/s")
 	}
 	commits := slices.ContainsFunc(t.groups, func(g seenGroup) bool { return len(g.committed) > 0 }) && len(t.topics) > 0
 	if commits { // a temporary consumer makes the cluster create __consumer_offsets
-		t.line("consumer add", t.name("first"), "group=first topics="+t.topics[0].name)
+		t.writeLine("consumer add", t.uniqueName("first"), "group=first topics="+t.topics[0].name)
 	}
-	t.line("advance 10s")
+	t.writeLine("advance 10s")
 	for _, name := range quiet {
-		t.line("producer remove", name)
+		t.writeLine("producer remove", name)
 	}
 	if commits {
-		t.line("consumer remove first")
-		t.line("advance 1s")
-		t.line("group delete first")
+		t.writeLine("consumer remove first")
+		t.writeLine("advance 1s")
+		t.writeLine("group delete first")
 	}
 }
 
 // writeCommits sets each group's committed offsets to the same relative position in the log as in the real
 // cluster.
-func (t *twin) commits() {
+func (t *twin) writeCommits() {
 	lines := 0
 	for i := range t.groups {
 		g, behind := &t.groups[i], int64(0)
@@ -243,7 +243,7 @@ func (t *twin) commits() {
 			if o.Offset < 0 || part == nil || part.end == part.start {
 				continue
 			}
-			lag, end := max(0, part.end-int64(o.Offset)), t.end(o.Topic, int32(o.Partition))
+			lag, end := max(0, part.end-int64(o.Offset)), t.highWatermark(o.Topic, int32(o.Partition))
 			at := min(end, max(0, int64(float64(end)*float64(int64(o.Offset)-part.start)/float64(part.end-part.start))))
 			if lag > 0 {
 				at = min(at, max(0, end-1))
@@ -256,7 +256,7 @@ func (t *twin) commits() {
 		}
 		for _, r := range resets {
 			if lines++; lines <= twinCommits {
-				t.line("group reset", quote(g.name), r[0], r[1])
+				t.writeLine("group reset", quote(g.name), r[0], r[1])
 			}
 		}
 	}
@@ -275,7 +275,7 @@ func (t *twin) partition(topic string, partition int32) *seenPartition {
 }
 
 // highWatermark returns the high watermark of a simulated partition.
-func (t *twin) end(topic string, partition int32) int64 {
+func (t *twin) highWatermark(topic string, partition int32) int64 {
 	e := t.run.World.Engine()
 	view, _ := e.Topic(topic)
 	p, _ := e.Partition(view.ID, protocol.Partition(partition))
@@ -283,14 +283,14 @@ func (t *twin) end(topic string, partition int32) int64 {
 }
 
 // writeMembers adds a consumer for each group member, up to twinMembers in total.
-func (t *twin) members() {
+func (t *twin) writeMembers() {
 	count := 0
 	for i := range t.groups {
 		g := &t.groups[i]
 		t.note("%s (%s) is %s there and has %d members", g.name, strings.ToLower(g.kind), g.state, len(g.members))
 		for _, m := range g.members {
 			if count++; count <= twinMembers {
-				t.member(g, &m)
+				t.writeMember(g, &m)
 			}
 		}
 	}
@@ -299,8 +299,8 @@ func (t *twin) members() {
 	}
 }
 
-func (t *twin) member(g *seenGroup, m *seenMember) {
-	name, verb := t.name(m.client), "consumer add"
+func (t *twin) writeMember(g *seenGroup, m *seenMember) {
+	name, verb := t.uniqueName(m.client), "consumer add"
 	topics := strings.Join(m.topics, ",")
 	if m.regex != "" {
 		topics = m.regex
@@ -308,7 +308,7 @@ func (t *twin) member(g *seenGroup, m *seenMember) {
 	if g.kind == "Share" {
 		verb = "share add"
 	}
-	words := []string{verb, name, assign("group", g.name), assign("topics", topics)}
+	words := []string{verb, name, formatSetting("group", g.name), formatSetting("topics", topics)}
 	if g.kind == "Consumer" || g.kind == "Classic" {
 		words = append(words, "group.protocol="+strings.ToLower(g.kind))
 	}
@@ -316,16 +316,16 @@ func (t *twin) member(g *seenGroup, m *seenMember) {
 		words = append(words, "partition.assignment.strategy="+g.assignor)
 	}
 	if m.instance != "" {
-		words = append(words, assign("group.instance.id", m.instance))
+		words = append(words, formatSetting("group.instance.id", m.instance))
 	}
 	if m.rack != "" {
-		words = append(words, assign("client.rack", m.rack))
+		words = append(words, formatSetting("client.rack", m.rack))
 	}
-	t.line(words...)
+	t.writeLine(words...)
 }
 
 // uniqueName returns an unused client name based on from.
-func (t *twin) name(from string) string {
+func (t *twin) uniqueName(from string) string {
 	from = plainName(from)
 	if from == "" {
 		from = "client"
@@ -347,7 +347,7 @@ func plainName(s string) string {
 }
 
 // formatSetting returns name=value in script syntax, with the value quoted if needed.
-func assign(name, value string) string { return name + "=" + quote(value) }
+func formatSetting(name, value string) string { return name + "=" + quote(value) }
 
 func quote(word string) string {
 	if word != "" && !strings.ContainsAny(word, " \t\n\"\\#") {

@@ -16,7 +16,7 @@ func TestTwinOfAnOutage(t *testing.T) {
 		name: "orders", records: 9, rate: 1,
 		partitions: []seenPartition{{replicas: []int32{1, 2}, end: 9}, {replicas: []int32{2, 3}, leaderless: true}},
 	}}}
-	p.addMissing()
+	p.addDownBrokers()
 	var out strings.Builder
 	if err := p.write(&out); err != nil {
 		t.Fatal(err)
@@ -27,7 +27,7 @@ func TestTwinOfAnOutage(t *testing.T) {
 			t.Errorf("%q is missing from the script:\n%s", want, text)
 		}
 	}
-	r := script.Alone(1, 10)
+	r := script.NewStandalone(1, 10)
 	for line := range strings.Lines(text + "expect broker 102 state=down\nexpect broker 103 state=running") {
 		if _, err := r.Run(strings.TrimSpace(line)); err != nil {
 			t.Errorf("script line `%s` failed: %v", line, err)

@@ -23,13 +23,13 @@ type shapeKey struct {
 var learned sync.Map // cache: shapeKey to Shape
 
 // OfRequest returns the shape of a request's body. kmsg must know the API key.
-func OfRequest(key, version int16) Shape { return of(shapeKey{key, version, false}) }
+func OfRequest(key, version int16) Shape { return cachedShape(shapeKey{key, version, false}) }
 
 // OfResponse returns the shape of a response's body. kmsg must know the API key.
-func OfResponse(key, version int16) Shape { return of(shapeKey{key, version, true}) }
+func OfResponse(key, version int16) Shape { return cachedShape(shapeKey{key, version, true}) }
 
 // cachedShape returns the shape of a message. On first use, it derives the shape from the bytes that kmsg encodes.
-func of(at shapeKey) Shape {
+func cachedShape(at shapeKey) Shape {
 	if known, ok := learned.Load(at); ok {
 		return known.(Shape)
 	}
@@ -38,7 +38,7 @@ func of(at shapeKey) Shape {
 		m = kmsg.ResponseForKey(at.key)
 	}
 	m.SetVersion(at.version)
-	s := Shape{learn(m, reflect.ValueOf(m).Elem(), false), m.IsFlexible()}
+	s := Shape{deriveFields(m, reflect.ValueOf(m).Elem(), false), m.IsFlexible()}
 	learned.Store(at, s)
 	return s
 }
@@ -46,7 +46,7 @@ func of(at shapeKey) Shape {
 // deriveFields returns the fields of struct v, a part of m, that are on the wire. It changes each field in turn
 // and checks whether m's encoding changes. inTag is true if v is inside a tagged field. Such structs have no
 // tagged fields that kmsg knows.
-func learn(m message, v reflect.Value, inTag bool) (fields []field) {
+func deriveFields(m message, v reflect.Value, inTag bool) (fields []field) {
 	var known []field
 	unknown := v.FieldByName("UnknownTags")
 	flexible := m.IsFlexible() && unknown.IsValid()
@@ -56,7 +56,7 @@ func learn(m message, v reflect.Value, inTag bool) (fields []field) {
 		}
 		f := v.Field(i)
 		before, was := m.AppendTo(nil), reflect.ValueOf(f.Interface())
-		change(f)
+		mutate(f)
 		onWire, tag, tagged := !bytes.Equal(before, m.AppendTo(nil)), uint64(0), false
 		if flexible && !inTag {
 			tag, tagged = firstTag(m, unknown)
@@ -75,7 +75,7 @@ func learn(m message, v reflect.Value, inTag bool) (fields []field) {
 			fields = append(fields, s)
 		}
 	}
-	if flexible && written(m, unknown) {
+	if flexible && isOnWire(m, unknown) {
 		fields = append(fields, field{kind: kindTags, fields: known})
 	}
 	return fields
@@ -91,7 +91,7 @@ func withTag(m message, unknown reflect.Value) (without, with []byte) {
 }
 
 // isOnWire reports whether the struct that contains unknown is encoded in m's version.
-func written(m message, unknown reflect.Value) bool { return !bytes.Equal(withTag(m, unknown)) }
+func isOnWire(m message, unknown reflect.Value) bool { return !bytes.Equal(withTag(m, unknown)) }
 
 // firstTag returns the tag number of the first tagged field that is encoded for a struct. It adds an extra tagged
 // field and compares the encodings. The first byte that differs is the tag count, and the next byte is the first
@@ -114,9 +114,9 @@ func shapeOf(m message, f reflect.Value, inTag bool) field {
 	case t.Kind() == reflect.String, t.Kind() == reflect.Pointer && t.Elem().Kind() == reflect.String:
 		return field{kind: kindString}
 	case t.Kind() == reflect.Struct:
-		return field{kind: kindStruct, fields: learn(m, f, inTag)}
+		return field{kind: kindStruct, fields: deriveFields(m, f, inTag)}
 	case t.Kind() == reflect.Pointer:
-		return field{kind: kindNullable, fields: learn(m, f.Elem(), inTag)}
+		return field{kind: kindNullable, fields: deriveFields(m, f.Elem(), inTag)}
 	case t.Kind() == reflect.Slice && t.Elem().Kind() == reflect.Uint8:
 		return field{kind: kindBytes}
 	case t.Kind() == reflect.Slice:
@@ -126,7 +126,7 @@ func shapeOf(m message, f reflect.Value, inTag bool) field {
 }
 
 // mutate sets f to a different value. A slice gets one element. In a struct, the first field is changed.
-func change(f reflect.Value) {
+func mutate(f reflect.Value) {
 	switch f.Kind() {
 	case reflect.Bool:
 		f.SetBool(!f.Bool())
@@ -139,13 +139,13 @@ func change(f reflect.Value) {
 	case reflect.String:
 		f.SetString(f.String() + "x")
 	case reflect.Array:
-		change(f.Index(0))
+		mutate(f.Index(0))
 	case reflect.Struct:
-		change(f.Field(0))
+		mutate(f.Field(0))
 	case reflect.Pointer:
 		f.Set(reflect.New(f.Type().Elem()))
 		if setDefault(f.Elem()); f.Elem().Kind() == reflect.String {
-			change(f.Elem()) // a non-nullable field encodes null like "", so use a non-empty string
+			mutate(f.Elem()) // a non-nullable field encodes null like "", so use a non-empty string
 		}
 	case reflect.Slice:
 		f.Set(reflect.MakeSlice(f.Type(), 1, 1))

@@ -35,7 +35,7 @@ func checkShape(t *testing.T, s Shape, m message, version int16) {
 				t.Errorf("%T version %d: Walk accepted a body truncated to %d of %d bytes", m, version, n, len(b))
 			}
 		}
-		full(reflect.ValueOf(m).Elem(), 2)
+		fillAll(reflect.ValueOf(m).Elem(), 2)
 	}
 }
 
@@ -56,7 +56,7 @@ func TestCountInsideTag(t *testing.T) {
 }
 
 // fillAll sets the fields of v to non-zero values, with n elements in every array.
-func full(v reflect.Value, n int) {
+func fillAll(v reflect.Value, n int) {
 	switch v.Kind() {
 	case reflect.Struct:
 		if v.Type() == reflect.TypeFor[kmsg.Tags]() {
@@ -64,16 +64,16 @@ func full(v reflect.Value, n int) {
 			return
 		}
 		for i := range v.NumField() {
-			full(v.Field(i), n)
+			fillAll(v.Field(i), n)
 		}
 	case reflect.Slice:
 		v.Set(reflect.MakeSlice(v.Type(), n, n))
 		for i := range n {
-			full(v.Index(i), n)
+			fillAll(v.Index(i), n)
 		}
 	case reflect.Pointer:
 		v.Set(reflect.New(v.Type().Elem()))
-		full(v.Elem(), n)
+		fillAll(v.Elem(), n)
 	case reflect.String:
 		v.SetString("some words")
 	case reflect.Int8, reflect.Int16, reflect.Int32, reflect.Int64:

@@ -22,11 +22,11 @@ import (
 
 // This file has attacks that send small requests to provoke large responses.
 var smallQuestions = []*attack{
-	{name: "patterns that grow when they are compiled", does: patterns, sees: comesIn},
-	{name: "questions that name one thing again and again", does: doubles, sees: comesIn},
-	{name: "questions about more than there could ever be", does: crowds, sees: comesIn},
-	{name: "scripts that say all that there is", does: talkative, sees: opens("/api/rooms/answers", "/room/answers", "/room/main")},
-	{name: "large answers that nobody reads", does: unread, sees: comesIn},
+	{name: "patterns that grow when they are compiled", does: patterns, sees: checkAccess},
+	{name: "questions that name one thing again and again", does: doubles, sees: checkAccess},
+	{name: "questions about more than there could ever be", does: crowds, sees: checkAccess},
+	{name: "scripts that say all that there is", does: talkative, sees: checkPages("/api/rooms/answers", "/room/answers", "/room/main")},
+	{name: "large answers that nobody reads", does: unread, sees: checkAccess},
 }
 
 func init() { attacks = append(attacks, smallQuestions...) }
@@ -44,7 +44,7 @@ func TestSmallQuestions(t *testing.T) {
 		if err := a.sees(s.person(1)); err != nil {
 			t.Errorf("after attack '%s', an honest visitor got an error: %v", a.name, err)
 		}
-		now := s.figures()["process_resident_memory_bytes"]
+		now := s.metrics()["process_resident_memory_bytes"]
 		if t.Logf("%4.0f MB after %s", now/1e6, a.name); now > memoryMost {
 			t.Errorf("the server uses %.0f MB of resident memory, more than memoryMost", now/1e6)
 		}
@@ -60,7 +60,7 @@ const answerMost = 4 << 20
 
 // roundTrip sends q and decodes the response into a. If no response arrives, it leaves a unchanged and returns
 // nil.
-func (e *enemy) put(q kmsg.Request, a kmsg.Response) error {
+func (e *enemy) roundTrip(q kmsg.Request, a kmsg.Response) error {
 	w, err := e.login(e.ctx, "answers", password)
 	if err != nil {
 		return nil // the server may refuse connections under load
@@ -86,13 +86,13 @@ func patterns(e *enemy, n int) error {
 	text := []string{strings.Repeat("x{1000}", 3000), strings.Repeat("(", 1<<20), "(" + strings.Repeat("(a?){30}", 100) + "){30}"}[n%3]
 	list := &kmsg.ListTransactionsRequest{Version: 2, TransactionalIDPattern: &text}
 	listed := kmsg.NewPtrListTransactionsResponse()
-	if err := e.put(list, listed); err != nil || listed.ErrorCode == 0 && listed.TransactionStates != nil {
+	if err := e.roundTrip(list, listed); err != nil || listed.ErrorCode == 0 && listed.TransactionStates != nil {
 		return fmt.Errorf("transactions like %.20s: %+v, %v", text, listed, err)
 	}
 	beat := kmsg.NewPtrConsumerGroupHeartbeatRequest()
 	beat.Version, beat.Group, beat.MemberID, beat.RebalanceTimeoutMillis, beat.SubscribedTopicRegex = 1, "evil", "evil", 1000, &text
 	beaten := kmsg.NewPtrConsumerGroupHeartbeatResponse()
-	if err := e.put(beat, beaten); err != nil || beaten.MemberEpoch > 0 {
+	if err := e.roundTrip(beat, beaten); err != nil || beaten.MemberEpoch > 0 {
 		return fmt.Errorf("a subscription to %.20s: %+v, %v", text, beaten, err)
 	}
 	return nil
@@ -105,11 +105,11 @@ func doubles(e *enemy, n int) error {
 	case 0:
 		q := &kmsg.DescribeConfigsRequest{Version: 2, IncludeSynonyms: true}
 		q.Resources = slices.Repeat([]kmsg.DescribeConfigsRequestResource{{ResourceType: kmsg.ConfigResourceTypeBroker, ResourceName: "101"}}, times)
-		return e.put(q, kmsg.NewPtrDescribeConfigsResponse())
+		return e.roundTrip(q, kmsg.NewPtrDescribeConfigsResponse())
 	case 1:
-		return e.put(&kmsg.MetadataRequest{Version: 7, Topics: slices.Repeat([]kmsg.MetadataRequestTopic{{Topic: &name}}, times)}, kmsg.NewPtrMetadataResponse())
+		return e.roundTrip(&kmsg.MetadataRequest{Version: 7, Topics: slices.Repeat([]kmsg.MetadataRequestTopic{{Topic: &name}}, times)}, kmsg.NewPtrMetadataResponse())
 	case 2:
-		return e.put(&kmsg.DescribeGroupsRequest{Version: 4, Groups: slices.Repeat([]string{"billing"}, times)}, kmsg.NewPtrDescribeGroupsResponse())
+		return e.roundTrip(&kmsg.DescribeGroupsRequest{Version: 4, Groups: slices.Repeat([]string{"billing"}, times)}, kmsg.NewPtrDescribeGroupsResponse())
 	}
 	conn, err := e.seat("answers", "")
 	if err != nil {
@@ -182,22 +182,22 @@ func talkative(e *enemy, n int) error {
 // unread creates a topic with 9,000 partitions, requests its metadata many times, and never reads the responses.
 func unread(e *enemy, n int) error {
 	if n == 0 {
-		e.orders("answers", "topic create wide partitions=9000")
+		e.runScript("answers", "topic create wide partitions=9000")
 	}
 	if w, err := e.login(e.ctx, "answers", password); err == nil {
 		w.SetDeadline(time.Now().Add(time.Second))
 		for range 20 {
 			w.send(&kmsg.MetadataRequest{Version: 7})
 		}
-		e.hold(w)
+		e.keepOpen(w)
 	}
 	if conn, err := e.seat("answers", ""); err == nil {
 		conn.SetWriteDeadline(time.Now().Add(time.Second))
 		for range 20 {
 			conn.WriteMessage(websocket.BinaryMessage, command(1, &protocol.Metadata{All: true}))
 		}
-		e.hold(conn.NetConn())
+		e.keepOpen(conn.NetConn())
 	}
-	e.say(e.addr, bytes.Repeat([]byte("GET /api/rooms/answers HTTP/1.1\r\nHost: localhost\r\n\r\n"), 20))
+	e.sendRaw(e.addr, bytes.Repeat([]byte("GET /api/rooms/answers HTTP/1.1\r\nHost: localhost\r\n\r\n"), 20))
 	return nil
 }

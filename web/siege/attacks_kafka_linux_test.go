@@ -23,7 +23,7 @@ func parked(e *enemy, n int) error {
 	if err != nil {
 		return nil // the server may refuse connections under load
 	}
-	e.hold(w)
+	e.keepOpen(w)
 	part := kmsg.NewFetchRequestTopicPartition()
 	part.PartitionMaxBytes = math.MaxInt32
 	fetch := kmsg.NewPtrFetchRequest()
@@ -51,7 +51,7 @@ func bombs(e *enemy, n int) error {
 	defer client.Close()
 	client.ProduceSync(e.ctx, &kgo.Record{Value: make([]byte, 16<<20)})
 	if conn, err := e.watch("bombs", ""); err == nil {
-		picture(conn)
+		awaitFrame(conn)
 		conn.Close()
 	}
 	return nil
@@ -68,10 +68,10 @@ func names(e *enemy, n int) error {
 	ctx, cancel := context.WithTimeout(e.ctx, time.Second)
 	defer cancel()
 	client.PollFetches(ctx)
-	e.orders("names", "topic create "+evil, "producer add "+evil+" topic=orders", "consumer add c group="+evil+" topics=orders")
+	e.runScript("names", "topic create "+evil, "producer add "+evil+" topic=orders", "consumer add c group="+evil+" topics=orders")
 	if conn, err := e.watch("names", evil); err == nil {
 		conn.WriteMessage(websocket.BinaryMessage, append([]byte{room.ToScript, 0, 0, 0, 0}, "send orders "+evil...))
-		e.hold(conn.NetConn())
+		e.keepOpen(conn.NetConn())
 	}
 	return nil
 }

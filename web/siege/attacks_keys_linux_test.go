@@ -101,7 +101,7 @@ func TestARightKeyNeverWaits(t *testing.T) {
 		}
 	})
 	defer leaveToo()
-	s.until("many have guessed", func() bool { return keys.Load() > 100 && passwords.Load() > 30 })
+	s.waitUntil("many have guessed", func() bool { return keys.Load() > 100 && passwords.Load() > 30 })
 	for range times {
 		if status, cookie, err := school.present(t.Context(), key); status != http.StatusSeeOther || !strings.Contains(cookie, "partita-presenter=") {
 			t.Errorf("POST /present with the correct key: got status %d and error %v, want 303 and a presenter cookie", status, err)
@@ -129,7 +129,7 @@ func TestAFullServerTakesPresenters(t *testing.T) {
 			return err
 		}
 		t.Cleanup(func() { conn.Close() })
-		return picture(conn)
+		return awaitFrame(conn)
 	}
 	over := func(what string, again func(n int) error) {
 		t.Helper()
@@ -153,14 +153,14 @@ func TestAFullServerTakesPresenters(t *testing.T) {
 	held, leave := crowd(s, []byte{1, 2}, 2, func(ctx context.Context, p *person) {
 		e := &enemy{person: p, ctx: ctx}
 		for n := range heldMost {
-			e.say(p.addr, []byte([]string{"", "GET / HT", "POST /present HTTP/1.1\r\nHost: localhost\r\nContent-Length: 100\r\n\r\nkey="}[n%3]))
+			e.sendRaw(p.addr, []byte([]string{"", "GET / HT", "POST /present HTTP/1.1\r\nHost: localhost\r\nContent-Length: 100\r\n\r\nkey="}[n%3]))
 		}
 		for _, c := range e.holding {
 			c.Close()
 		}
 	})
 	defer leave()
-	s.until("the server has all connections that it takes", func() bool { return held.Load() > 0 })
+	s.waitUntil("the server has all connections that it takes", func() bool { return held.Load() > 0 })
 
 	_, cookie, err := retried(func() (int, string, error) { return guest.present(t.Context(), key) })
 	if err != nil || cookie == "" {
@@ -169,7 +169,7 @@ func TestAFullServerTakesPresenters(t *testing.T) {
 	conn, _, err := retried(func() (*websocket.Conn, string, error) {
 		conn, err := guest.watch("hers", "", "Cookie", cookie)
 		if err == nil {
-			err = picture(conn)
+			err = awaitFrame(conn)
 		}
 		return conn, "", err
 	})

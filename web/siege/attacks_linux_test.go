@@ -31,31 +31,31 @@ type attack struct {
 }
 
 var attacks = []*attack{
-	{name: "settings with extreme numbers", does: extremes, sees: opens("/room/numbers", "/room/main")},
-	{name: "fifty huge producers in one room", does: producers, sees: opens("/room/heavy", "/api/rooms/heavy", "/room/main")},
-	{name: "visits to ever more rooms", does: visits, sees: runs("fresh", "show topics")},
-	{name: "silent connections to every port", does: silence, sees: comesIn},
-	{name: "requests of which half is sent", does: halves, sees: comesIn},
-	{name: "a fetch that waits for ever, with much to produce behind it", does: parked, sees: comesIn},
-	{name: "small records that unpack to large ones", does: bombs, sees: opens("/room/bombs", "/room/main")},
-	{name: "thousands of lines of script at once", does: lines, sees: runs("main", "show topics")},
-	{name: "pages of others that speak in a visitor's name", does: strangers, sees: opens("/room/main")},
-	{name: "guesses of passwords and of the presenters' key", does: guesses, sees: comesIn},
-	{name: "names that turn sentences round or break pages", does: names, sees: plainText},
-	{name: "millions of partitions", does: partitions, sees: opens("/api/rooms/many", "/room/many", "/room/main")},
-	{name: "groups with a megabyte in each member", does: fills(members), sees: opens("/room/main")},
-	{name: "groups with long names, which only store offsets", does: fills(offsets), sees: opens("/room/main")},
-	{name: "groups that come and go", does: fills(passing), sees: opens("/room/main")},
-	{name: "static members without number", does: fills(static), sees: opens("/room/main")},
-	{name: "consumer and share groups with long names", does: fills(modern), sees: opens("/room/main")},
-	{name: "transactional ids without number", does: fills(transactions), sees: comesIn},
-	{name: "a tab that joins group after group", does: tab, sees: opens("/room/main")},
-	{name: "readers that do not read", does: slow, sees: opens("/room/main")},
-	{name: "hundreds of groups with very long names", does: longNames, sees: small("long")},
-	{name: "a guest who speaks for the members of others", does: usurps, sees: stays},
-	{name: "group leaders who assign what does not exist", does: misassigns, sees: small("odd")},
-	{name: "guests who take the names of others", does: pretends, sees: opens("/room/main")},
-	{name: "floods of connections", does: flood, sees: comesIn},
+	{name: "settings with extreme numbers", does: extremes, sees: checkPages("/room/numbers", "/room/main")},
+	{name: "fifty huge producers in one room", does: producers, sees: checkPages("/room/heavy", "/api/rooms/heavy", "/room/main")},
+	{name: "visits to ever more rooms", does: visits, sees: checkScript("fresh", "show topics")},
+	{name: "silent connections to every port", does: silence, sees: checkAccess},
+	{name: "requests of which half is sent", does: halves, sees: checkAccess},
+	{name: "a fetch that waits for ever, with much to produce behind it", does: parked, sees: checkAccess},
+	{name: "small records that unpack to large ones", does: bombs, sees: checkPages("/room/bombs", "/room/main")},
+	{name: "thousands of lines of script at once", does: lines, sees: checkScript("main", "show topics")},
+	{name: "pages of others that speak in a visitor's name", does: strangers, sees: checkPages("/room/main")},
+	{name: "guesses of passwords and of the presenters' key", does: guesses, sees: checkAccess},
+	{name: "names that turn sentences round or break pages", does: names, sees: checkPlainText},
+	{name: "millions of partitions", does: partitions, sees: checkPages("/api/rooms/many", "/room/many", "/room/main")},
+	{name: "groups with a megabyte in each member", does: fills(members), sees: checkPages("/room/main")},
+	{name: "groups with long names, which only store offsets", does: fills(offsets), sees: checkPages("/room/main")},
+	{name: "groups that come and go", does: fills(passing), sees: checkPages("/room/main")},
+	{name: "static members without number", does: fills(static), sees: checkPages("/room/main")},
+	{name: "consumer and share groups with long names", does: fills(modern), sees: checkPages("/room/main")},
+	{name: "transactional ids without number", does: fills(transactions), sees: checkAccess},
+	{name: "a tab that joins group after group", does: tab, sees: checkPages("/room/main")},
+	{name: "readers that do not read", does: slow, sees: checkPages("/room/main")},
+	{name: "hundreds of groups with very long names", does: longNames, sees: checkSizes("long")},
+	{name: "a guest who speaks for the members of others", does: usurps, sees: checkStaysInGroup},
+	{name: "group leaders who assign what does not exist", does: misassigns, sees: checkSizes("odd")},
+	{name: "guests who take the names of others", does: pretends, sees: checkPages("/room/main")},
+	{name: "floods of connections", does: flood, sees: checkAccess},
 }
 
 // heldMost is how many connections one attacker keeps open.
@@ -69,7 +69,7 @@ type enemy struct {
 }
 
 // keepOpen keeps c open. If heldMost connections are already open, it closes the oldest.
-func (e *enemy) hold(c net.Conn) {
+func (e *enemy) keepOpen(c net.Conn) {
 	if len(e.holding) == heldMost {
 		e.holding[0].Close()
 		e.holding = e.holding[1:]
@@ -83,13 +83,13 @@ func (e *enemy) open(code string) error {
 	if err != nil {
 		return err
 	}
-	e.hold(conn.NetConn())
-	return picture(conn)
+	e.keepOpen(conn.NetConn())
+	return awaitFrame(conn)
 }
 
 // runScript runs script lines in a room, opening the room first if needed. It ignores errors, because the server
 // may reject the lines.
-func (e *enemy) orders(code string, lines ...string) {
+func (e *enemy) runScript(code string, lines ...string) {
 	if _, err := e.script(e.ctx, code, lines...); err != nil && e.open(code) == nil {
 		e.script(e.ctx, code, lines...)
 	}
@@ -97,11 +97,11 @@ func (e *enemy) orders(code string, lines ...string) {
 
 // sendRaw opens a connection, writes text, and keeps the connection open. It ignores errors, because the server
 // may refuse or close the connection.
-func (e *enemy) say(addr string, text []byte) {
+func (e *enemy) sendRaw(addr string, text []byte) {
 	if c, err := e.dialer.DialContext(e.ctx, "tcp", addr); err == nil {
 		c.SetDeadline(time.Now().Add(time.Second)) // the server may never read the bytes
 		c.Write(text)
-		e.hold(c)
+		e.keepOpen(c)
 	}
 }
 
@@ -136,7 +136,7 @@ func (s *server) attack(list []*attack) (retreat func()) {
 }
 
 // checkPages returns a check that each path responds with status 200 and at most 8 MiB.
-func opens(paths ...string) func(*person) error {
+func checkPages(paths ...string) func(*person) error {
 	return func(p *person) error {
 		defer p.web.CloseIdleConnections()
 		for _, path := range paths {
@@ -150,7 +150,7 @@ func opens(paths ...string) func(*person) error {
 }
 
 // checkScript returns a check that a visitor can open the room and run a script line in it.
-func runs(code, line string) func(*person) error {
+func checkScript(code, line string) func(*person) error {
 	return func(p *person) error {
 		defer p.web.CloseIdleConnections()
 		conn, err := p.watch(code, "")
@@ -158,7 +158,7 @@ func runs(code, line string) func(*person) error {
 			return err
 		}
 		defer conn.Close()
-		if err := picture(conn); err != nil {
+		if err := awaitFrame(conn); err != nil {
 			return err
 		}
 		text, err := p.script(p.t.Context(), code, line)
@@ -170,13 +170,13 @@ func runs(code, line string) func(*person) error {
 }
 
 // checkAccess checks that a new visitor can connect as a viewer, as a Kafka client and as a presenter.
-func comesIn(p *person) error {
+func checkAccess(p *person) error {
 	conn, err := p.watch("main", "")
 	if err != nil {
 		return fmt.Errorf("no socket: %w", err)
 	}
 	defer conn.Close()
-	if err := picture(conn); err != nil {
+	if err := awaitFrame(conn); err != nil {
 		return fmt.Errorf("no picture: %w", err)
 	}
 	client, err := p.client("main")
@@ -195,7 +195,7 @@ func comesIn(p *person) error {
 }
 
 // checkPlainText checks that hostile names have put no control or bidi characters into the room's pages.
-func plainText(p *person) error {
+func checkPlainText(p *person) error {
 	defer p.web.CloseIdleConnections()
 	for _, path := range []string{"/room/names", "/room/names/seat"} {
 		_, text, err := p.request(p.t.Context(), "GET", path, "")
@@ -235,7 +235,7 @@ func extremes(e *enemy, n int) error {
 	}
 	all = append(all, "producer add p topic=orders rate="+value+"/s linger.ms="+value, "consumer add c topics=orders group=g session.timeout.ms="+value+" fetch.max.wait.ms="+value,
 		"advance "+value+"ms", "link latency="+value+"ms", "producer remove p", "consumer remove c")
-	e.orders("numbers", all...)
+	e.runScript("numbers", all...)
 	return nil
 }
 
@@ -244,7 +244,7 @@ func producers(e *enemy, n int) error {
 	for i := range 50 {
 		all = append(all, fmt.Sprintf("producer add p%d topic=orders rate=100000/s batch.size=1", i))
 	}
-	e.orders("heavy", all...)
+	e.runScript("heavy", all...)
 	return nil
 }
 
@@ -258,7 +258,7 @@ func visits(e *enemy, n int) error {
 		}
 	}
 	if conn, err := e.watch(code, "", "Origin", "http://"+e.addr); err == nil {
-		e.hold(conn.NetConn())
+		e.keepOpen(conn.NetConn())
 	}
 	return nil
 }
@@ -267,9 +267,9 @@ const upgrade = "GET /room/main/socket HTTP/1.1\r\nHost: localhost\r\nConnection
 
 func silence(e *enemy, n int) error {
 	for range 5 {
-		e.say(e.addr, nil)
-		e.say(e.addr, []byte(upgrade))
-		e.say(e.kafka, nil)
+		e.sendRaw(e.addr, nil)
+		e.sendRaw(e.addr, []byte(upgrade))
+		e.sendRaw(e.kafka, nil)
 	}
 	return nil
 }
@@ -280,20 +280,20 @@ func halves(e *enemy, n int) error {
 		"POST /api/rooms/main/script HTTP/1.1\r\nHost: localhost\r\nContent-Type: application/json\r\nContent-Length: 1000000\r\n\r\n{\"script\": \"",
 		upgrade + "\x82\xff\x7f\xff\xff\xff\xff\xff\xff\xff\x00\x00\x00\x00half", upgrade + "\x02\x81\x00\x00\x00\x00\x01",
 	} {
-		e.say(e.addr, []byte(text))
+		e.sendRaw(e.addr, []byte(text))
 	}
 	for _, text := range []string{"\x00", "\x06\x00\x00\x00\x00\x00\x00\x09", "\x7f\xff\xff\xff\x00\x03", "\xff\xff\xff\xff", "\x00\x00\x00\x40\x00\x12\x00\x03\x00\x00"} {
-		e.say(e.kafka, []byte(text))
+		e.sendRaw(e.kafka, []byte(text))
 	}
 	if w, err := e.login(e.ctx, "waits", password); err == nil { // an authenticated client can send half a request too
 		w.Write([]byte("\x05\x00\x00\x00\x00\x00\x00\x09" + strings.Repeat("x", 100<<10)))
-		e.hold(w)
+		e.keepOpen(w)
 	}
 	return nil
 }
 
 func lines(e *enemy, n int) error {
-	e.orders([]string{"main", "lines"}[n%2], strings.Repeat("show topics\n", 9998)+"show topics")
+	e.runScript([]string{"main", "lines"}[n%2], strings.Repeat("show topics\n", 9998)+"show topics")
 	return nil
 }
 
@@ -345,9 +345,9 @@ func slow(e *enemy, n int) error {
 		for range 200 {
 			conn.WriteMessage(websocket.BinaryMessage, []byte{room.ToPull, 255, 0})
 		}
-		e.hold(conn.NetConn())
+		e.keepOpen(conn.NetConn())
 	}
-	e.say(e.addr, bytes.Repeat([]byte("GET /room/main HTTP/1.1\r\nHost: localhost\r\n\r\n"), 200))
+	e.sendRaw(e.addr, bytes.Repeat([]byte("GET /room/main HTTP/1.1\r\nHost: localhost\r\n\r\n"), 200))
 	return nil
 }
 

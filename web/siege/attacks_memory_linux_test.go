@@ -77,7 +77,7 @@ func fills(more func(n, i int) []kmsg.Request) func(*enemy, int) error {
 		if err != nil {
 			return nil // the server may refuse connections under load
 		}
-		e.hold(w)
+		e.keepOpen(w)
 		w.SetDeadline(time.Now().Add(5 * time.Second))
 		for i := range 50 {
 			for _, q := range more(n, i) {
@@ -96,7 +96,7 @@ func tab(e *enemy, n int) error {
 	if err != nil {
 		return nil // the server may refuse connections under load
 	}
-	e.hold(conn.NetConn())
+	e.keepOpen(conn.NetConn())
 	conn.SetWriteDeadline(time.Now().Add(5 * time.Second))
 	for i := range 50 {
 		if conn.WriteMessage(websocket.BinaryMessage, command(uint64(i+1), &protocol.JoinGroup{Group: fmt.Sprint("tab-", n, "-", i), ClientID: "tab", ProtocolType: "consumer", Version: 3,
@@ -140,7 +140,7 @@ func TestFullRoom(t *testing.T) {
 	}
 	var groups []string
 	lines := 0
-	s.until("the room is full", func() bool {
+	s.waitUntil("the room is full", func() bool {
 		for code := int16(0); code == 0; {
 			q := offsets(0, len(groups))[0].(*kmsg.OffsetCommitRequest)
 			if code = ask(q).(*kmsg.OffsetCommitResponse).Topics[0].Partitions[0].ErrorCode; code == 0 {
@@ -156,9 +156,9 @@ func TestFullRoom(t *testing.T) {
 		text, _ := p.script(t.Context(), "full", fmt.Sprintf("topic create more-%d partitions=1", lines))
 		// Also wait for full=true in the server's log. The room stays full only when its exact memory count
 		// confirms the estimate that it uses between counts.
-		return strings.Contains(text, engine.NoMemory) && strings.Contains(s.words(), "full=true")
+		return strings.Contains(text, engine.NoMemory) && strings.Contains(s.recentOutput(), "full=true")
 	})
-	if err := picture(viewer); err != nil {
+	if err := awaitFrame(viewer); err != nil {
 		t.Errorf("a viewer of the full room got no frame: %v", err)
 	}
 	if code := commit("there"); code != 0 {
@@ -190,8 +190,8 @@ func TestFullRoom(t *testing.T) {
 			}
 		}
 	}
-	s.until("there is room again", func() bool { return commit("new") == 0 })
-	if now := s.figures()["process_resident_memory_bytes"]; now > memoryMost {
+	s.waitUntil("there is room again", func() bool { return commit("new") == 0 })
+	if now := s.metrics()["process_resident_memory_bytes"]; now > memoryMost {
 		t.Errorf("the server uses %.0f MB of resident memory, more than memoryMost", now/1e6)
 	}
 }

@@ -119,7 +119,7 @@ func longNames(e *enemy, n int) error {
 }
 
 // checkSizes returns a check that a room's frame, page and JSON stay within their size limits.
-func small(code string) func(*person) error {
+func checkSizes(code string) func(*person) error {
 	return func(p *person) error {
 		conn, err := p.watch(code, "")
 		if err != nil {
@@ -184,7 +184,7 @@ func usurps(e *enemy, n int) error {
 }
 
 // checkStaysInGroup checks that a seat that joins a group is not removed from it before it leaves.
-func stays(p *person) error {
+func checkStaysInGroup(p *person) error {
 	g, err := p.takeSeat("main", "pupil")
 	if err != nil {
 		return err
@@ -202,7 +202,7 @@ func stays(p *person) error {
 		if r.Code != protocol.None && r.Code != protocol.RebalanceInProgress {
 			return fmt.Errorf("his heartbeat is answered with %v", r.Code)
 		}
-		if err := picture(g.conn); err != nil {
+		if err := awaitFrame(g.conn); err != nil {
 			return err
 		}
 	}
@@ -221,7 +221,7 @@ func misassigns(e *enemy, n int) error {
 	if err != nil {
 		return nil
 	}
-	e.hold(g.conn.NetConn())
+	e.keepOpen(g.conn.NetConn())
 	group := fmt.Sprint("odd-", n%10)
 	me, err := g.join(group, time.Second)
 	if err != nil || me == nil {

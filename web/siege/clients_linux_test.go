@@ -61,7 +61,7 @@ func (p *person) greet(code string, hello room.Hello, header ...string) (*websoc
 }
 
 // awaitFrame requests a frame of the room and waits until it arrives.
-func picture(conn *websocket.Conn) error {
+func awaitFrame(conn *websocket.Conn) error {
 	conn.SetReadDeadline(time.Now().Add(patience))
 	if err := conn.WriteMessage(websocket.BinaryMessage, []byte{room.ToPull, 24, 0}); err != nil {
 		return err

@@ -113,7 +113,7 @@ func start(t *testing.T, flags ...string) *server {
 		close(s.ended)
 	}()
 	ready := make(chan struct{})
-	go s.listen(out, ready)
+	go s.readOutput(out, ready)
 	t.Cleanup(func() {
 		if t.Failed() { // make the server dump its goroutines
 			s.quitting.Store(true)
@@ -126,20 +126,20 @@ func start(t *testing.T, flags ...string) *server {
 		s.process.Process.Kill()
 		<-s.ended
 		if t.Failed() {
-			t.Logf("the server's last words:\n%s", s.words())
+			t.Logf("the server's last words:\n%s", s.recentOutput())
 		}
 	})
 	select {
 	case <-ready:
 	case <-s.ended:
-		t.Fatalf("the server exited during startup: %v\n%s", s.how, s.words())
+		t.Fatalf("the server exited during startup: %v\n%s", s.how, s.recentOutput())
 	}
 	return s
 }
 
 // readOutput keeps the last lines of the server's output. It closes ready once it has found both listen addresses
 // in them.
-func (s *server) listen(out io.Reader, ready chan struct{}) {
+func (s *server) readOutput(out io.Reader, ready chan struct{}) {
 	for lines := bufio.NewScanner(out); lines.Scan(); {
 		s.mu.Lock()
 		if len(s.log) >= 40 && !s.quitting.Load() {
@@ -158,7 +158,7 @@ func (s *server) listen(out io.Reader, ready chan struct{}) {
 	io.Copy(io.Discard, out) // keep draining if the scanner stopped at an overlong line
 }
 
-func (s *server) words() string {
+func (s *server) recentOutput() string {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	return strings.Join(s.log, "\n")
@@ -180,7 +180,7 @@ func (s *server) stop() {
 }
 
 // metrics returns the values from /metrics, keyed by name and labels.
-func (s *server) figures() map[string]float64 {
+func (s *server) metrics() map[string]float64 {
 	s.t.Helper()
 	p := s.person(1)
 	defer p.web.CloseIdleConnections()
@@ -198,7 +198,7 @@ func (s *server) figures() map[string]float64 {
 }
 
 // waitUntil polls until happened returns true. It fails the test on a timeout or if the server exits.
-func (s *server) until(what string, happened func() bool) {
+func (s *server) waitUntil(what string, happened func() bool) {
 	s.t.Helper()
 	again := time.NewTicker(100 * time.Millisecond)
 	defer again.Stop()

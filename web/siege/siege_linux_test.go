@@ -46,7 +46,7 @@ var honest = []struct {
 		if err != nil {
 			return nil, nil, err
 		}
-		return func(int) error { return picture(conn) }, func() { conn.Close() }, nil
+		return func(int) error { return awaitFrame(conn) }, func() { conn.Close() }, nil
 	}},
 	{"a reader gets pages", func(p *person) (func(int) error, func(), error) {
 		paths := []string{"/", "/room/main", "/room/main/seat", "/healthz", "/api/rooms/main"}
@@ -69,7 +69,7 @@ var honest = []struct {
 		}, p.web.CloseIdleConnections, nil
 	}},
 	{"a Kafka client gets back what it has sent", func(p *person) (func(int) error, func(), error) {
-		said := &diary{}
+		said := &logTail{}
 		client, err := p.client("main", kgo.ConsumeTopics("orders"), kgo.ConsumeResetOffset(kgo.NewOffset().AtEnd()),
 			kgo.WithLogger(kgo.BasicLogger(said, kgo.LogLevelDebug, func() string { return time.Now().Format("15:04:05.000 ") })))
 		if err != nil {
@@ -92,19 +92,19 @@ var honest = []struct {
 }
 
 // logTail is an io.Writer that keeps the last lines of a Kafka client's log.
-type diary struct {
+type logTail struct {
 	mu    sync.Mutex
 	lines []string
 }
 
-func (d *diary) Write(line []byte) (int, error) {
+func (d *logTail) Write(line []byte) (int, error) {
 	d.mu.Lock()
 	defer d.mu.Unlock()
 	d.lines = append(d.lines[max(0, len(d.lines)-200):], string(line))
 	return len(line), nil
 }
 
-func (d *diary) last() string {
+func (d *logTail) last() string {
 	d.mu.Lock()
 	defer d.mu.Unlock()
 	return strings.Join(d.lines, "")
@@ -183,8 +183,8 @@ func TestSiege(t *testing.T) {
 			return true
 		}
 	}
-	s.until("all honest visitors are served before anything happens", done(least))
-	before := s.figures()
+	s.waitUntil("all honest visitors are served before anything happens", done(least))
+	before := s.metrics()
 
 	enough := time.After(length(t))
 	for first := true; first || !passed(enough) && !t.Failed(); first = false {
@@ -192,23 +192,23 @@ func TestSiege(t *testing.T) {
 			served := done(least)
 			retreat := s.attack(wave)
 			for _, a := range wave {
-				s.until(a.name+": it is tried", func() bool { return a.tried.Load() > 0 || t.Failed() })
+				s.waitUntil(a.name+": it is tried", func() bool { return a.tried.Load() > 0 || t.Failed() })
 				if err := a.sees(s.person(1)); err != nil {
 					t.Errorf("during attack '%s', an honest visitor got an error: %v", a.name, err)
 				}
 			}
-			if now := s.figures()["process_resident_memory_bytes"]; now > memoryMost {
+			if now := s.metrics()["process_resident_memory_bytes"]; now > memoryMost {
 				t.Errorf("the server uses %.0f MB of resident memory, more than memoryMost", now/1e6)
 			}
-			s.until("all honest visitors are served during the attacks", served)
+			s.waitUntil("all honest visitors are served during the attacks", served)
 			retreat()
 		}
 	}
 
-	after := s.figures()
+	after := s.metrics()
 	defer func() { report(t, before, after, counts) }()
-	s.until("what the attackers had open is closed", func() bool {
-		after = s.figures()
+	s.waitUntil("what the attackers had open is closed", func() bool {
+		after = s.metrics()
 		return after["process_open_fds"] <= before["process_open_fds"]+4 && // allow for the honest visitors' HTTP connections
 			after["go_goroutines"] <= before["go_goroutines"]+20+4*(after["partita_rooms"]-before["partita_rooms"])
 	})
@@ -221,7 +221,7 @@ func TestSiege(t *testing.T) {
 	leave()
 	last := attacks[:atOnce]
 	retreat := s.attack(last)
-	s.until("the attackers are back", func() bool {
+	s.waitUntil("the attackers are back", func() bool {
 		tried := 0
 		for _, a := range last {
 			tried += int(min(1, a.tried.Load()))

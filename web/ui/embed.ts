@@ -1,7 +1,7 @@
 // Entry point of embed.js, which third-party pages load. It defines <partita-embed> and converts fenced code
 // blocks to that element. It must stay small and must work with any other content on the page.
 
-import { turnBlocks } from "./embed/blocks.ts";
+import { replaceBlocksWithFigures } from "./embed/blocks.ts";
 import { PartitaEmbed } from "./embed/element.ts";
 
 /**
@@ -14,8 +14,8 @@ function begin(): void {
   // Wait until the browser is idle: by then, frameworks such as React or Vue have usually finished hydrating the
   // page. The timeout is for animated pages, which are never idle.
   const calm = (): void => {
-    if ("requestIdleCallback" in globalThis) requestIdleCallback(turnBlocks, { timeout: 1000 });
-    else setTimeout(turnBlocks);
+    if ("requestIdleCallback" in globalThis) requestIdleCallback(replaceBlocksWithFigures, { timeout: 1000 });
+    else setTimeout(replaceBlocksWithFigures);
   };
   if (document.readyState === "complete") calm();
   else addEventListener("load", calm, { once: true });

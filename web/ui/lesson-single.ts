@@ -2,9 +2,9 @@
 // nothing from the network.
 
 import { findParts } from "./figure/parts.ts";
-import { bring } from "./source/engine-source.ts";
+import { setEmbeddedParts } from "./source/engine-source.ts";
 
 void findParts().then((parts) => {
-  bring(parts);
+  setEmbeddedParts(parts);
   return import("./lesson.ts");
 });

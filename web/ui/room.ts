@@ -1,5 +1,5 @@
 import type { PartitaApp } from "./app/app.ts";
-import { part } from "./common/part.ts";
+import { loadWithRetry } from "./common/part.ts";
 import { afterPicture } from "./page/painted.ts";
 import { topBar } from "./page/top-bar.ts";
 
@@ -11,10 +11,11 @@ const screen = () => import("./class/screen.ts");
 addEventListener("partita-class", (event) => {
   const { detail } = event as CustomEvent<string>;
   heard ||= detail !== "";
-  if (heard) told = told.then(async () => (await part(screen)).hear(detail));
+  if (heard) told = told.then(async () => (await loadWithRetry(screen)).applyClassUpdate(detail));
 });
 addEventListener("partita-presents", () => {
-  if (matchMedia("(max-width: 700px)").matches) told = told.then(async () => (await part(screen)).carry());
+  if (matchMedia("(max-width: 700px)").matches)
+    told = told.then(async () => (await loadWithRetry(screen)).setRemoteMode());
 });
 addEventListener("partita-choose", async () => (await import("./class/choose.ts")).choose());
 

@@ -25,19 +25,19 @@ interface Platform {
 }
 
 /** Reports whether a SCORM call succeeded. Some platforms return the boolean true instead of "true". */
-const well = (answer: unknown): boolean => String(answer) === "true";
+const succeeded = (answer: unknown): boolean => String(answer) === "true";
 
 /** Returns a window and all its parent windows, innermost first. */
-const around = (inner: Window): Window[] =>
-  inner.parent === inner ? [inner] : [inner, ...around(inner.parent)];
+const windowAndParents = (inner: Window): Window[] =>
+  inner.parent === inner ? [inner] : [inner, ...windowAndParents(inner.parent)];
 
 /**
  * Finds the platform's API. It searches parents and openers, because platforms open a lesson in an iframe or in a
  * popup.
  */
 function find(): Platform | null {
-  const mine = around(window);
-  const openers = mine.flatMap(({ opener }) => (opener ? around(opener) : []));
+  const mine = windowAndParents(window);
+  const openers = mine.flatMap(({ opener }) => (opener ? windowAndParents(opener) : []));
   for (const at of [...mine, ...openers]) {
     try {
       const found = (at as Window & { API?: Platform }).API;
@@ -63,9 +63,9 @@ function timespan(ms: number): string {
 }
 
 /** Reports this visit's progress to the platform. A lesson restarts on each visit, and the best score is kept. */
-function follow(platform: Platform): void {
+function reportProgress(platform: Platform): void {
   const check = (answer: unknown): void => {
-    if (!well(answer)) marked.fail(refusal(platform));
+    if (!succeeded(answer)) marked.fail(refusal(platform));
   };
   const set = (name: string, value: string | number): void =>
     check(platform.LMSSetValue(`cmi.${name}`, String(value)));
@@ -100,5 +100,5 @@ function follow(platform: Platform): void {
 }
 
 const platform = find();
-if (platform && well(platform.LMSInitialize(""))) follow(platform);
+if (platform && succeeded(platform.LMSInitialize(""))) reportProgress(platform);
 else addEventListener("partita-ready", () => marked.fail(platform ? refusal(platform) : words.alone));

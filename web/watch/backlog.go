@@ -36,41 +36,41 @@ type backlog struct {
 	job  job[backlogAnswer]
 	last backlogAnswer
 	// Samples of each partition's high watermark, oldest first.
-	stands map[protocol.TopicPartition][]stand
+	stands map[protocol.TopicPartition][]offsetSample
 }
 
 type backlogAnswer struct {
-	standings
+	groupOffsets
 	at time.Time
 	// The log start offsets of the partitions with a backlog.
 	starts map[protocol.TopicPartition]int64
 	// Past high watermarks, looked up by timestamp, of the partitions that have no samples yet.
-	before map[protocol.TopicPartition][]stand
+	before map[protocol.TopicPartition][]offsetSample
 }
 
 // lookAtBacklogs checks the backlogs of the whole cluster in a background job, and stores the problems in next.
-func (p *poller) lookAtBacklogs(ctx context.Context, next *picture) {
+func (p *poller) lookAtBacklogs(ctx context.Context, next *snapshot) {
 	b, now := &p.backlog, *next // copy the picture, because the poller keeps changing it
 	b.job.start(func() backlogAnswer {
 		ctx, cancel := context.WithTimeout(ctx, answerMost)
 		defer cancel()
 		return b.ask(ctx, p.cluster, &now)
 	})
-	over, cancel := p.over(ctx)
-	if p.hurried() {
+	over, cancel := p.responseDeadline(ctx)
+	if p.isHurried() {
 		cancel()
 	}
 	defer cancel()
-	if answer, ok := b.job.take(over); ok {
-		b.job.due = time.Now().Add(max(backlogEvery, rest(b.job.took)))
-		b.note(answer)
+	if answer, ok := b.job.awaitResult(over); ok {
+		b.job.due = time.Now().Add(max(backlogEvery, cooldown(b.job.took)))
+		b.applyAnswer(answer)
 	}
 	next.behind = b.troubles(p.listed, time.Now())
 }
 
 // ask requests the offsets that are needed to compute the backlogs. b must not be modified while ask runs.
-func (b *backlog) ask(ctx context.Context, cluster *remote.Cluster, now *picture) backlogAnswer {
-	a := backlogAnswer{standings: now.standings(ctx, cluster), at: time.Now(), before: map[protocol.TopicPartition][]stand{}}
+func (b *backlog) ask(ctx context.Context, cluster *remote.Cluster, now *snapshot) backlogAnswer {
+	a := backlogAnswer{groupOffsets: now.fetchGroupOffsets(ctx, cluster), at: time.Now(), before: map[protocol.TopicPartition][]offsetSample{}}
 	waits, unseen := map[protocol.TopicPartition]bool{}, map[protocol.TopicPartition]bool{}
 	for _, of := range a.committed {
 		for at, offset := range of {
@@ -82,29 +82,29 @@ func (b *backlog) ask(ctx context.Context, cluster *remote.Cluster, now *picture
 			}
 		}
 	}
-	a.starts = now.offsets(ctx, cluster, remote.LogStart, waits)
+	a.starts = now.fetchOffsets(ctx, cluster, remote.LogStart, waits)
 	for _, ago := range []time.Duration{longAgo, waitsMost, leftAfter} {
 		then := a.at.Add(-ago)
-		since := now.offsets(ctx, cluster, remote.Since(then), unseen)
+		since := now.fetchOffsets(ctx, cluster, remote.Since(then), unseen)
 		for at := range unseen {
 			offset, some := since[at]
 			if !some { // no record is newer than this time, so use the log end
 				offset = a.ends[at]
 			}
-			a.before[at] = append(a.before[at], stand{then, offset})
+			a.before[at] = append(a.before[at], offsetSample{then, offset})
 		}
 	}
 	return a
 }
 
 // applyAnswer stores a new answer. If a coordinator or a leader did not respond, its previous data is kept.
-func (b *backlog) note(a backlogAnswer) {
+func (b *backlog) applyAnswer(a backlogAnswer) {
 	for name, of := range b.last.committed {
 		if len(a.committed[name]) == 0 {
 			a.committed[name] = of
 		}
 	}
-	stands := map[protocol.TopicPartition][]stand{}
+	stands := map[protocol.TopicPartition][]offsetSample{}
 	for _, of := range a.committed {
 		for at := range of {
 			if stands[at] != nil {
@@ -119,7 +119,7 @@ func (b *backlog) note(a backlogAnswer) {
 				list = nil // the log end went backwards, so the topic was recreated
 			}
 			if known {
-				list = append(slices.Clone(list[max(0, len(list)-standsMost+1):]), stand{a.at, end})
+				list = append(slices.Clone(list[max(0, len(list)-maxSamples+1):]), offsetSample{a.at, end})
 			}
 			stands[at] = list
 		}
@@ -129,13 +129,13 @@ func (b *backlog) note(a backlogAnswer) {
 
 // waitingSince returns the earliest time at which records at or after offset are known to have existed. It returns
 // the zero time if fewer than waitsLeast records wait.
-func (b *backlog) waits(at protocol.TopicPartition, offset int64) (since time.Time) {
+func (b *backlog) waitingSince(at protocol.TopicPartition, offset int64) (since time.Time) {
 	stands := b.stands[at]
 	offset = max(offset, b.last.starts[at]) // records before the log start are deleted
 	if len(stands) == 0 || stands[len(stands)-1].offset-offset < waitsLeast {
 		return since
 	}
-	return stands[slices.IndexFunc(stands, func(s stand) bool { return s.offset > offset })].at
+	return stands[slices.IndexFunc(stands, func(s offsetSample) bool { return s.offset > offset })].at
 }
 
 // troubles returns a problem for each group that is not making progress, sorted by group name. It skips groups in
@@ -144,7 +144,7 @@ func (b *backlog) troubles(listed map[string]*listing, now time.Time) (list []tr
 	for _, name := range slices.Sorted(maps.Keys(listed)) {
 		l := listed[name]
 		// Skip share groups too: Kafka reports their start offset with a delay.
-		if !l.gone.IsZero() || rebalances(l.State) || l.Kind == remote.Share {
+		if !l.gone.IsZero() || isRebalancing(l.State) || l.Kind == remote.Share {
 			continue
 		}
 		patience := waitsMost
@@ -155,7 +155,7 @@ func (b *backlog) troubles(listed map[string]*listing, now time.Time) (list []tr
 		var who []string
 		first := now
 		for at, offset := range b.last.committed[name] {
-			since := b.waits(at, offset)
+			since := b.waitingSince(at, offset)
 			if since.IsZero() || now.Sub(since) < patience || l.State == "Empty" && l.left.IsZero() && now.Sub(since) >= longAgo {
 				continue
 			}
@@ -172,11 +172,11 @@ func (b *backlog) troubles(listed map[string]*listing, now time.Time) (list []tr
 		switch {
 		case waits == nil:
 		case l.State != "Empty":
-			list = append(list, late(sim.Name(name), protocol.Time(first.UnixMilli()), waits, who))
+			list = append(list, laggingGroupTrouble(sim.Name(name), protocol.Time(first.UnixMilli()), waits, who))
 		case !l.left.IsZero():
-			list = append(list, abandoned(sim.Name(name), protocol.Time(l.left.UnixMilli()), false, waits))
+			list = append(list, abandonedGroupTrouble(sim.Name(name), protocol.Time(l.left.UnixMilli()), false, waits))
 		default:
-			list = append(list, abandoned(sim.Name(name), protocol.Time(first.UnixMilli()), true, waits))
+			list = append(list, abandonedGroupTrouble(sim.Name(name), protocol.Time(first.UnixMilli()), true, waits))
 		}
 	}
 	return list

@@ -40,7 +40,7 @@ var offers = []struct{ line, hint string }{
 }
 
 // runLine runs one console line. It can return both output and an error.
-func (r *Room) line(ctx context.Context, text string) (string, error) {
+func (r *Room) runLine(ctx context.Context, text string) (string, error) {
 	var out []string
 	switch words := strings.Fields(text); {
 	case words[0] == "help" && len(words) > 1 && tools.Find(words[1]) != nil:
@@ -67,19 +67,19 @@ func (r *Room) explain(s *session, packet []byte) {
 	number := slices.Clone(packet[1:5])
 	text := string(packet[5:])
 	if packet[0] == room.ToAsk {
-		if at, offset, ok := aboutRecord(text); ok {
+		if at, offset, ok := parseRecordQuestion(text); ok {
 			go r.answerSlowly(s, number, func(ctx context.Context) (string, error) { return r.record(ctx, at, offset) })
 		} else if text == "lags" {
 			go r.answerSlowly(s, number, r.lags)
 		} else {
-			answer(s, number)(r.guardText(func() (string, error) { return r.answer(text) }))
+			answerSender(s, number)(r.guardText(func() (string, error) { return r.answer(text) }))
 		}
 		return
 	}
 	select {
 	case s.lines <- struct{}{}:
 	default:
-		s.peer.Send(result(number, []string{""}, []error{sim.Refusal(sim.Say("wait for the answer to the line before"))}))
+		s.peer.Send(resultPacket(number, []string{""}, []error{sim.Refusal(sim.Say("wait for the answer to the line before"))}))
 		return
 	}
 	go func() {
@@ -91,12 +91,12 @@ func (r *Room) explain(s *session, packet []byte) {
 			if line = strings.TrimSpace(line); line == "" || line[0] == '#' || len(outputs) == linesMost {
 				continue
 			}
-			output, err := r.guardText(func() (string, error) { return r.line(ctx, line) })
+			output, err := r.guardText(func() (string, error) { return r.runLine(ctx, line) })
 			outputs, errs = append(outputs, output), append(errs, err)
 		}
 		// Release the slot before sending the result, because the next script can arrive right after it.
 		<-s.lines
-		s.peer.Send(result(number, outputs, errs))
+		s.peer.Send(resultPacket(number, outputs, errs))
 	}()
 }
 
@@ -104,22 +104,22 @@ func (r *Room) explain(s *session, packet []byte) {
 func (r *Room) answerSlowly(s *session, number []byte, ask func(ctx context.Context) (string, error)) {
 	ctx, cancel := context.WithTimeout(r.ctx, linePeriod)
 	defer cancel()
-	answer(s, number)(r.guardText(func() (string, error) { return ask(ctx) }))
+	answerSender(s, number)(r.guardText(func() (string, error) { return ask(ctx) }))
 }
 
 // answerSender returns a function that sends the answer to the session's question with the given number.
-func answer(s *session, number []byte) func(text string, err error) {
+func answerSender(s *session, number []byte) func(text string, err error) {
 	return func(text string, err error) {
 		failed := byte(0)
 		if err != nil {
-			failed, text = 1, tools.Told("", err)
+			failed, text = 1, tools.FailurePhrase("", err)
 		}
 		s.peer.Send(append(append(append([]byte{room.FromAnswer}, number...), failed), text...))
 	}
 }
 
 // parseRecordQuestion parses a question such as "why record orders-0 12".
-func aboutRecord(question string) (at protocol.TopicPartition, offset int64, ok bool) {
+func parseRecordQuestion(question string) (at protocol.TopicPartition, offset int64, ok bool) {
 	rest, ok := strings.CutPrefix(question, "why record ")
 	where, number, _ := strings.Cut(rest, " ")
 	dash := strings.LastIndexByte(where, '-')
@@ -132,12 +132,12 @@ func aboutRecord(question string) (at protocol.TopicPartition, offset int64, ok 
 }
 
 // resultPacket builds the FromResult packet with the output or the error of each script line.
-func result(number []byte, outputs []string, errs []error) []byte {
+func resultPacket(number []byte, outputs []string, errs []error) []byte {
 	packet := append([]byte{room.FromResult}, number...)
 	for i, text := range outputs {
 		failed := byte(0)
 		if errs[i] != nil {
-			failed, text = 1, tools.Told(text, errs[i])
+			failed, text = 1, tools.FailurePhrase(text, errs[i])
 		}
 		packet = binary.LittleEndian.AppendUint32(append(packet, failed), uint32(i+1))
 		packet = append(binary.LittleEndian.AppendUint32(packet, uint32(len(text))), text...)
@@ -164,7 +164,7 @@ func (r *Room) answer(question string) (string, error) {
 	case "overview":
 		return r.picture.overview()
 	case "hour":
-		text, err := json.Marshal(r.lately())
+		text, err := json.Marshal(r.hourLocked())
 		return string(text), err
 	case "same":
 		return "", nil
@@ -173,7 +173,7 @@ func (r *Room) answer(question string) (string, error) {
 }
 
 // find lists the topics and groups whose names contain text. Names that start with text come first.
-func (p *picture) find(text string) string {
+func (p *snapshot) find(text string) string {
 	type hit struct{ name, line string }
 	var hits []hit
 	fits := func(name string) bool { return strings.Contains(strings.ToLower(name), strings.ToLower(text)) }
@@ -202,7 +202,7 @@ func (p *picture) find(text string) string {
 }
 
 // complete returns the last word of a console line, followed by its completions, one per line.
-func (p *picture) complete(line string) string {
+func (p *snapshot) complete(line string) string {
 	at := strings.LastIndexByte(line, ' ') + 1
 	word, before := line[at:], strings.TrimSpace(line[:at])
 	answer := word

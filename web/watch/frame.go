@@ -19,9 +19,9 @@ const formerMs = 6000
 
 // frame builds the frame for one viewer. wish names the topic, group or broker to show, and cells is the maximum
 // number of cells per partition.
-func (p *picture) frame(wish string, cells int) *scene.Frame {
-	f := &scene.Frame{Live: true, Speed: 1000, Time: p.time().UnixMilli(), Trouble: p.stands()}
-	view := p.subject(wish)
+func (p *snapshot) frame(wish string, cells int) *scene.Frame {
+	f := &scene.Frame{Live: true, Speed: 1000, Time: p.time().UnixMilli(), Trouble: p.warning()}
+	view := p.selectedTopics(wish)
 	p.addBrokers(f)
 	for _, name := range view {
 		p.addTopic(f, name, cells)
@@ -37,14 +37,14 @@ func (p *picture) frame(wish string, cells int) *scene.Frame {
 }
 
 // neverAnswered reports whether the cluster has never responded, so that the picture has no data.
-func (p *picture) unseen() bool { return p.trouble != "" && p.brokers == nil }
+func (p *snapshot) neverAnswered() bool { return p.trouble != "" && p.brokers == nil }
 
 // warning returns why the picture is stale or incomplete, or "" if it is neither.
-func (p *picture) stands() string {
+func (p *snapshot) warning() string {
 	switch {
 	case p.unread != nil:
 		return sim.Say("Partita could not read the cluster, so this picture may be old or incomplete: {0}", p.unread.Error())
-	case p.unseen():
+	case p.neverAnswered():
 		return sim.Say("The cluster does not answer yet: {0}", p.trouble)
 	case p.trouble != "":
 		return sim.Say("The cluster does not answer, so this is how it was: {0}", p.trouble)
@@ -57,7 +57,7 @@ func (p *picture) stands() string {
 }
 
 // addBrokers adds the live brokers to the frame. It also adds, as down, any other broker that has a known replica.
-func (p *picture) addBrokers(f *scene.Frame) {
+func (p *snapshot) addBrokers(f *scene.Frame) {
 	all := map[int32]scene.Broker{}
 	for i := range p.topics {
 		for j := range p.topics[i].Partitions {
@@ -74,7 +74,7 @@ func (p *picture) addBrokers(f *scene.Frame) {
 	}
 }
 
-func (p *picture) addTopic(f *scene.Frame, name string, cells int) {
+func (p *snapshot) addTopic(f *scene.Frame, name string, cells int) {
 	t := p.topic(name)
 	topic := scene.Topic{Name: name, Partitions: int32(len(t.Partitions)), InView: true,
 		Replicas: int32(len(t.Partitions[0].Replicas))}
@@ -88,10 +88,10 @@ func (p *picture) addTopic(f *scene.Frame, name string, cells int) {
 }
 
 // log builds the frame's data for one partition. The cells of records that were not fetched stay blank.
-func (p *picture) log(at protocol.TopicPartition, part *remote.Partition, cells int) scene.Log {
+func (p *snapshot) log(at protocol.TopicPartition, part *remote.Partition, cells int) scene.Log {
 	to := p.places[at]
 	if to == nil {
-		to = &place{start: remote.Unknown, stable: remote.Unknown, high: remote.Unknown}
+		to = &logState{start: remote.Unknown, stable: remote.Unknown, high: remote.Unknown}
 	}
 	s := scene.Log{Partition: uint16(at.Partition), Leader: part.Leader, LeaderEpoch: part.Epoch, Led: remote.Unknown}
 	moving := p.moving[at]
@@ -126,13 +126,13 @@ func (p *picture) log(at protocol.TopicPartition, part *remote.Partition, cells 
 	return s
 }
 
-func (p *picture) replica(id int32, part *remote.Partition, to *place, leo int64, moving remote.Moving) scene.Replica {
+func (p *snapshot) replica(id int32, part *remote.Partition, to *logState, leo int64, moving remote.Reassignment) scene.Replica {
 	r := scene.Replica{Broker: id, LEO: remote.Unknown, LogStart: to.start, InSync: slices.Contains(part.InSync, id), Diverged: -1}
 	if end, ok := to.ends[id]; ok && leo >= 0 {
 		r.LEO = min(end, leo) // the follower may have been queried later than the leader
 	}
 	switch {
-	case !p.lives(id):
+	case !p.isBrokerLive(id):
 		r.State = scene.ReplicaOffline
 	case slices.Contains(part.Offline, id):
 		r.State = scene.ReplicaDiskless
@@ -151,9 +151,9 @@ func (p *picture) replica(id int32, part *remote.Partition, to *place, leo int64
 }
 
 // readers returns the groups that read any topic in view. Groups with members come first.
-func (p *picture) readers(view []string) (list []*group) {
+func (p *snapshot) readers(view []string) (list []*group) {
 	for _, g := range p.groups {
-		if meet(p.reads[g.Name], view) {
+		if overlap(p.reads[g.Name], view) {
 			list = append(list, g)
 		}
 	}
@@ -163,7 +163,7 @@ func (p *picture) readers(view []string) (list []*group) {
 	return list
 }
 
-func (p *picture) addGroup(f *scene.Frame, in *group) {
+func (p *snapshot) addGroup(f *scene.Frame, in *group) {
 	g := scene.Group{Name: in.Name, State: in.State, Generation: in.Epoch, Protocol: in.Assignor,
 		Kind: scene.GroupKind(in.Kind)}
 	index := len(f.Groups)
@@ -186,7 +186,7 @@ func (p *picture) addGroup(f *scene.Frame, in *group) {
 			member.State, member.Status = scene.MemberJoining, sim.Say("in a rebalance")
 		case len(m.Now) == 0:
 			member.State = scene.MemberIdle
-			member.Status = sim.Say("idle: {0}, {1}", sim.Count(int64(in.owned()), "partition"), sim.Count(int64(len(in.Members)), "member"))
+			member.Status = sim.Say("idle: {0}, {1}", sim.Count(int64(in.assignedCount()), "partition"), sim.Count(int64(len(in.Members)), "member"))
 		}
 		g.Members = append(g.Members, member)
 	}
@@ -203,7 +203,7 @@ func (p *picture) addGroup(f *scene.Frame, in *group) {
 		if !some && !has {
 			continue
 		}
-		mark := scene.Mark{Log: uint16(i), Group: uint16(index), Member: -1, Committed: remote.Unknown, Position: remote.Unknown, Processed: remote.Unknown, From: p.former(in, at)}
+		mark := scene.Mark{Log: uint16(i), Group: uint16(index), Member: -1, Committed: remote.Unknown, Position: remote.Unknown, Processed: remote.Unknown, From: p.formerOwner(in, at)}
 		if some {
 			mark.Committed = committed
 		}
@@ -221,12 +221,12 @@ func (p *picture) addGroup(f *scene.Frame, in *group) {
 
 // lag returns a group's lag in a partition at the time when its offsets were requested. It returns remote.Unknown
 // if the high watermark is unknown.
-func (p *picture) lag(g *group, at protocol.TopicPartition, committed int64) int64 {
+func (p *snapshot) lag(g *group, at protocol.TopicPartition, committed int64) int64 {
 	to := p.places[at]
 	if to == nil || to.high < 0 {
 		return remote.Unknown
 	}
-	return max(0, to.when(g.asked)-max(committed, to.start))
+	return max(0, to.highWatermarkAt(g.asked)-max(committed, to.start))
 }
 
 // lagging says whether a group keeps up with the producers.
@@ -243,7 +243,7 @@ const (
 const commitsWithin = 10 * time.Second
 
 // lagStatus returns whether a group keeps up in the partitions that are in view.
-func (p *picture) keepsUp(group string) lagging {
+func (p *snapshot) lagStatus(group string) lagging {
 	g, how := p.groups[group], keepsUp
 	if g == nil {
 		return unclear // the frame has a shortened name, so the lookup failed
@@ -257,7 +257,7 @@ func (p *picture) keepsUp(group string) lagging {
 		switch {
 		case to.stands[0].at.After(then):
 			how = max(how, unclear)
-		case to.when(then) > max(committed, to.start):
+		case to.highWatermarkAt(then) > max(committed, to.start):
 			return behind
 		}
 	}
@@ -273,7 +273,7 @@ func sum(a, b int64) int64 {
 }
 
 // assignedCount returns the total number of partitions that are assigned to the group's members.
-func (g *group) owned() (n int) {
+func (g *group) assignedCount() (n int) {
 	for i := range g.Members {
 		n += len(g.Members[i].Now)
 	}
@@ -281,7 +281,7 @@ func (g *group) owned() (n int) {
 }
 
 // formerOwner returns the previous owner of a partition that was reassigned within formerMs, or else "".
-func (p *picture) former(g *group, at protocol.TopicPartition) string {
+func (p *snapshot) formerOwner(g *group, at protocol.TopicPartition) string {
 	n := len(g.eras)
 	if n < 2 || p.at.Sub(g.eras[n-1].at) > formerMs*time.Millisecond {
 		return ""
@@ -309,7 +309,7 @@ func topicIn(f *scene.Frame, name string) int {
 }
 
 // summary returns one sentence that describes the frame. It is the headline when there is no news.
-func (p *picture) says(f *scene.Frame) string {
+func (p *snapshot) summary(f *scene.Frame) string {
 	if len(f.Topics) == 0 && len(p.topics) > 0 {
 		return sim.Say("This group has read nothing yet.")
 	}
@@ -324,9 +324,9 @@ func (p *picture) says(f *scene.Frame) string {
 		}
 	}
 	switch {
-	case worst != nil && p.keepsUp(worst.Name) == unclear:
+	case worst != nil && p.lagStatus(worst.Name) == unclear:
 		return sim.Say("{0} reads {1} with {2}.", worst.Name, topic, sim.Count(int64(len(worst.Members)), "member"))
-	case worst != nil && p.keepsUp(worst.Name) == behind:
+	case worst != nil && p.lagStatus(worst.Name) == behind:
 		return sim.Say("{0} reads {1} with {2} and is {3} behind.", worst.Name, topic, sim.Count(int64(len(worst.Members)), "member"), sim.Count(worst.Lag, "record"))
 	case worst != nil:
 		return sim.Say("{0} reads {1} with {2} and keeps up.", worst.Name, topic, sim.Count(int64(len(worst.Members)), "member"))

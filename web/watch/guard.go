@@ -44,7 +44,7 @@ func (r *Room) logPanic(p *remote.Panic) {
 
 // logFailure logs why the next picture is incomplete, unless the previous picture had already failed. The caller
 // holds mu.
-func (r *Room) logFailure(next *picture) {
+func (r *Room) logFailure(next *snapshot) {
 	switch p, panicked := errors.AsType[*remote.Panic](next.unread); {
 	case panicked:
 		r.logPanic(p)
@@ -59,7 +59,7 @@ func (r *Room) logFailure(next *picture) {
 // round. After a panic it returns a new poller, because the old poller's state may be inconsistent.
 func (r *Room) round(ctx context.Context, p *poller, wishes []string) *poller {
 	panicked := r.guard(func() {
-		next := p.look(ctx, wishes)
+		next := p.poll(ctx, wishes)
 		if p.unsettled = next.trouble == "" && !p.settled(next); ctx.Err() == nil {
 			r.publish(next)
 		}
@@ -70,16 +70,16 @@ func (r *Room) round(ctx context.Context, p *poller, wishes []string) *poller {
 	now := time.Now()
 	fresh := &poller{cluster: p.cluster, config: p.config, first: p.first, hour: p.hour, unread: panicked, unreadAt: now}
 	// If publishing panics too, the event history may be the cause, so retry without it.
-	if r.guard(func() { r.publish(fresh.failed(r.lastWhole(), panicked, now)) }) != nil {
+	if r.guard(func() { r.publish(fresh.failedSnapshot(r.lastWhole(), panicked, now)) }) != nil {
 		fresh.hour = hour{every: p.config.Every}
-		_ = r.guard(func() { r.publish(fresh.failed(nil, panicked, now)) })
+		_ = r.guard(func() { r.publish(fresh.failedSnapshot(nil, panicked, now)) })
 	}
 	return fresh
 }
 
 // lastWhole returns the newest picture without the problem that a failed poll has prepended. It returns nil if no
 // picture exists.
-func (r *Room) lastWhole() *picture {
+func (r *Room) lastWhole() *snapshot {
 	last := r.newest()
 	if last == nil || last.trouble == "" {
 		return last
@@ -91,7 +91,7 @@ func (r *Room) lastWhole() *picture {
 
 // recentReadError returns the error of the last unreadable response, or nil if that is older than unreadFor.
 // failure is the error of the current poll.
-func (p *poller) unreadLately(failure error) error {
+func (p *poller) recentReadError(failure error) error {
 	select {
 	case err := <-p.cluster.Unreadable():
 		p.unread, p.unreadAt = err, time.Now()
@@ -112,10 +112,10 @@ func (r *Room) drawSafely(v view) (f *scene.Frame) {
 	if panicked == nil {
 		return f
 	}
-	empty := &picture{at: r.picture.time(), controller: remote.Unknown, trouble: panicked.Error(), unread: panicked}
-	empty.unreachable()
+	empty := &snapshot{at: r.picture.time(), controller: remote.Unknown, trouble: panicked.Error(), unread: panicked}
+	empty.prependUnreachable()
 	f = empty.frame("", 1)
 	f.Room, f.Viewers, f.LastNote = Code, int32(len(r.sessions)), r.told
-	empty.wrong(f)
+	empty.addTroubles(f)
 	return f
 }

@@ -26,13 +26,13 @@ const (
 )
 
 // until polls the cluster until the frame meets a condition.
-func (f *fooled) until(t *testing.T, what string, holds func(frame *scene.Frame) bool) {
+func (f *liarRoom) until(t *testing.T, what string, holds func(frame *scene.Frame) bool) {
 	t.Helper()
-	watchtest.Until(t, what, func() bool { return holds(f.look(t.Context())) })
+	watchtest.Until(t, what, func() bool { return holds(f.pollOnce(t.Context())) })
 }
 
 // untilWhole polls the cluster until the frame is up to date and no longer reports an unreadable response.
-func (f *fooled) untilWhole(t *testing.T) {
+func (f *liarRoom) untilWhole(t *testing.T) {
 	t.Helper()
 	f.until(t, "the picture is whole", func(frame *scene.Frame) bool {
 		f.poller.unreadAt = f.poller.unreadAt.Add(-unreadFor)
@@ -44,14 +44,14 @@ func (f *fooled) untilWhole(t *testing.T) {
 // health check, and that the room recovers.
 func TestNegativePartition(t *testing.T) {
 	t.Parallel()
-	f := newFooled(t, newTwin(t, Config{}, quietCluster), "demo", watchtest.Most, kafka.Open)
+	f := newLiarRoom(t, newTwin(t, Config{}, quietCluster), "demo", watchtest.Most, kafka.Open)
 	seat, err := f.cluster.Seat("ann", "demo", []string{"places"})
 	if err != nil {
 		t.Fatal(err)
 	}
 	defer seat.Close()
 	seat.Ask(t.Context(), 0, &protocol.OffsetFetch{Group: "demo", Partitions: []protocol.TopicPartition{{Topic: "places", Partition: -7}}})
-	if frame := f.look(t.Context()); frame.Trouble != "" {
+	if frame := f.pollOnce(t.Context()); frame.Trouble != "" {
 		t.Errorf("after a seat's invalid request, got the cluster problem %s, want none", frame.Trouble)
 	}
 	f.liar.Edit(func(a kmsg.Response) {
@@ -63,7 +63,7 @@ func TestNegativePartition(t *testing.T) {
 		t.Errorf("the seat got the error code %v, want NetworkException", reply.Code)
 	}
 	for range 2 {
-		if frame := f.look(t.Context()); !strings.Contains(frame.Trouble, "Metadata: Partition is -1") || !strings.Contains(frame.Headline.Text, couldNotRead) {
+		if frame := f.pollOnce(t.Context()); !strings.Contains(frame.Trouble, "Metadata: Partition is -1") || !strings.Contains(frame.Headline.Text, couldNotRead) {
 			t.Errorf("got the headline %q and the problem %q, want both to report the invalid response", frame.Headline.Text, frame.Trouble)
 		}
 	}
@@ -99,7 +99,7 @@ func TestAnswersThatDisagree(t *testing.T) {
 			}
 		},
 	} {
-		f := newFooled(t, w, "", watchtest.Most, kafka.Open)
+		f := newLiarRoom(t, w, "", watchtest.Most, kafka.Open)
 		f.liar.Edit(edit)
 		f.untilWhole(t)
 		if log := f.log.String(); log != "" {
@@ -120,9 +120,9 @@ func TestPanicEndsOneRound(t *testing.T) {
 		}
 		return b
 	}
-	for name, spoil := range map[string]func(f *fooled){
-		"the poller": func(f *fooled) { f.poller.last = &picture{groups: map[string]*group{"g": nil}} },
-		"a goroutine of a job": func(f *fooled) {
+	for name, spoil := range map[string]func(f *liarRoom){
+		"the poller": func(f *liarRoom) { f.poller.last = &snapshot{groups: map[string]*group{"g": nil}} },
+		"a goroutine of a job": func(f *liarRoom) {
 			if underWay := f.poller.whole.answer; underWay != nil {
 				<-underWay // wait for the running job, whose goroutine still writes to it
 			}
@@ -134,9 +134,9 @@ func TestPanicEndsOneRound(t *testing.T) {
 				return a
 			})
 		},
-		"a connection": func(f *fooled) { broken.Store(true); f.poller.last = nil },
+		"a connection": func(f *liarRoom) { broken.Store(true); f.poller.last = nil },
 	} {
-		f := newFooled(t, w, "", watchtest.Most, open)
+		f := newLiarRoom(t, w, "", watchtest.Most, open)
 		for range 2 {
 			f.untilWhole(t)
 			spoil(f)
@@ -154,7 +154,7 @@ func TestPanicEndsOneRound(t *testing.T) {
 // picture, so that drawing and querying it panic.
 func TestPanicUnderTheLock(t *testing.T) {
 	t.Parallel()
-	f := newFooled(t, newTwin(t, Config{}, quietCluster), "", watchtest.Most, kafka.Open)
+	f := newLiarRoom(t, newTwin(t, Config{}, quietCluster), "", watchtest.Most, kafka.Open)
 	f.mu.Lock()
 	spoilt := *f.picture
 	spoilt.groups = map[string]*group{"g": nil}
@@ -190,7 +190,7 @@ func (p *panicsOnce) Send(packet []byte) {
 // only that request.
 func TestPanicOfASeat(t *testing.T) {
 	t.Parallel()
-	f := newFooled(t, newTwin(t, Config{}, quietCluster), "demo", watchtest.Most, kafka.Open)
+	f := newLiarRoom(t, newTwin(t, Config{}, quietCluster), "demo", watchtest.Most, kafka.Open)
 	sit := func(kind byte) (room.Session, *panicsOnce) {
 		peer := &panicsOnce{kind: kind, packets: make(chan []byte, 100)}
 		id, err := f.Open(peer, room.Visitor{Standing: room.Participant})

@@ -16,8 +16,8 @@ import (
 func Health(ctx context.Context, cluster *remote.Cluster) (list []trouble.Trouble, unseen string, err error) {
 	p := &poller{cluster: cluster, config: &Config{}}
 	for {
-		var now *picture
-		if panicked := remote.Try(func() { now = p.look(ctx, []string{""}) }); panicked != nil {
+		var now *snapshot
+		if panicked := remote.Try(func() { now = p.poll(ctx, []string{""}) }); panicked != nil {
 			return nil, "", panicked
 		}
 		if now.unread != nil {
@@ -27,7 +27,7 @@ func Health(ctx context.Context, cluster *remote.Cluster) (list []trouble.Troubl
 			return nil, "", errors.New(now.trouble)
 		}
 		if p.settled(now) {
-			return now.troubles, now.stands(), nil
+			return now.troubles, now.warning(), nil
 		}
 		select {
 		case <-time.After(lookEvery): // a few extra polls put little load on the cluster
@@ -38,13 +38,13 @@ func Health(ctx context.Context, cluster *remote.Cluster) (list []trouble.Troubl
 }
 
 // settled reports whether the result is final, so that more polls would add no information.
-func (p *poller) settled(now *picture) bool {
+func (p *poller) settled(now *snapshot) bool {
 	for _, b := range now.brokers {
-		if !p.peers[b.ID].settled() {
+		if !p.peers[b.ID].isStatusKnown() {
 			return false
 		}
 	}
 	young := func(since time.Time) bool { return !since.IsZero() && now.at.Sub(since) < stuckAfter }
-	return p.whole.asked() && p.backlog.job.asked() && !(now.headless && young(now.since[atHeadless].at)) &&
-		!slices.ContainsFunc(now.stuck, func(s stuck) bool { return young(s.since) })
+	return p.whole.hasFinishedOnce() && p.backlog.job.hasFinishedOnce() && !(now.headless && young(now.since[atHeadless].at)) &&
+		!slices.ContainsFunc(now.stuck, func(s pendingRebalance) bool { return young(s.since) })
 }

@@ -87,7 +87,7 @@ type hour struct {
 	since   time.Time     // the start of the history
 	tried   time.Time     // the time of the last poll, successful or not
 	rows    []*row
-	lasting map[wound]*row
+	lasting map[symptom]*row
 }
 
 // add records an event and returns its row. A frequently repeated event is merged into its previous row.
@@ -100,14 +100,14 @@ func (h *hour) add(r *row) *row {
 		}
 	}
 	if n := len(same); n >= sameMost && r.At-same[n-1].last() <= againWithin.Milliseconds() {
-		return same[n-1].again(r)
+		return same[n-1].addRepeat(r)
 	}
 	h.rows = append(h.rows, r)
 	return r
 }
 
 // addRepeat merges a new occurrence of the same event into the row.
-func (r *row) again(now *row) *row {
+func (r *row) addRepeat(now *row) *row {
 	r.Times++
 	r.Text, r.Tone, r.Lasts = now.Text, now.Tone, now.Lasts
 	if r.Lasts {
@@ -120,7 +120,7 @@ func (r *row) again(now *row) *row {
 
 // prune removes events that ended more than an hour ago. If more than rowsMost remain, it removes the oldest
 // finished events first, and then the oldest ongoing events.
-func (h *hour) forget(now time.Time) {
+func (h *hour) prune(now time.Time) {
 	from := now.Add(-hourLong)
 	h.rows = slices.DeleteFunc(h.rows, func(r *row) bool { return !r.Lasts && r.last() < from.UnixMilli() })
 	slices.SortStableFunc(h.rows, func(a, b *row) int { return cmp.Compare(a.begins, b.begins) })
@@ -140,8 +140,8 @@ func (h *hour) forget(now time.Time) {
 }
 
 // snapshot returns the current list of events, newest first.
-func (h *hour) told(now time.Time) Hour {
-	h.forget(now)
+func (h *hour) snapshot(now time.Time) Hour {
+	h.prune(now)
 	all := Hour{Since: h.since.UnixMilli(), Events: []Event{}}
 	for _, r := range slices.Backward(h.rows) {
 		if !r.brief || !r.Lasts || now.UnixMilli()-r.At >= stuckAfter.Milliseconds() {
@@ -153,7 +153,7 @@ func (h *hour) told(now time.Time) Hour {
 
 // recordPoll records the time of a poll. After a long gap, it adds an event that says that the history is
 // incomplete.
-func (h *hour) ask(now time.Time) {
+func (h *hour) recordPoll(now time.Time) {
 	if h.since.IsZero() {
 		h.since = now
 	} else if now.Sub(h.tried) > max(pauseLeast, 2*h.every) {
@@ -164,21 +164,21 @@ func (h *hour) ask(now time.Time) {
 }
 
 // recordSilence records that the cluster did not respond, and returns the current events.
-func (h *hour) silent(now time.Time) Hour {
-	return h.failed(now, sim.Say("The cluster does not answer: what happens there meanwhile is not known."))
+func (h *hour) recordSilence(now time.Time) Hour {
+	return h.recordFailure(now, sim.Say("The cluster does not answer: what happens there meanwhile is not known."))
 }
 
 // recordFailure records a failed poll and returns the current events. It adds an event with the given text, unless
 // the previous poll failed too.
-func (h *hour) failed(now time.Time, text string) Hour {
+func (h *hour) recordFailure(now time.Time, text string) Hour {
 	after := h.tried
-	h.ask(now)
-	if nobody := (wound{kind: unanswered}); h.lasting[nobody] == nil {
+	h.recordPoll(now)
+	if nobody := (symptom{kind: unanswered}); h.lasting[nobody] == nil {
 		r := &row{Event: Event{At: now.UnixMilli(), Lasts: true, Tone: sim.ToneBad, Text: text}, key: "silent"}
 		if !after.IsZero() {
 			r.After = after.UnixMilli()
 		}
-		h.open(nobody, h.add(r))
+		h.openSymptom(nobody, h.add(r))
 	}
-	return h.told(now)
+	return h.snapshot(now)
 }

@@ -13,17 +13,17 @@ import (
 
 // recordChanges records the changes between two pictures that are not problems: created and deleted topics, new
 // partition leaders, and brokers without replicas that join or leave.
-func (h *hour) changes(was, is *picture, after int64) {
+func (h *hour) recordChanges(was, is *snapshot, after int64) {
 	tell := func(tone sim.Tone, text, about string) {
 		h.add(&row{Event: Event{After: after, At: is.at.UnixMilli(), Tone: tone, Text: text, About: about}, key: text})
 	}
 	for _, b := range is.brokers {
-		if !was.lives(b.ID) && !slices.Contains(was.hurt.Down.Brokers, b.ID) {
+		if !was.isBrokerLive(b.ID) && !slices.Contains(was.hurt.Down.Brokers, b.ID) {
 			tell(sim.ToneGood, sim.Say("Broker {0} is there.", number(b.ID)), "broker "+number(b.ID))
 		}
 	}
 	for _, b := range was.brokers {
-		if !is.lives(b.ID) && !slices.Contains(is.hurt.Down.Brokers, b.ID) {
+		if !is.isBrokerLive(b.ID) && !slices.Contains(is.hurt.Down.Brokers, b.ID) {
 			tell(sim.ToneWarn, sim.Say("Broker {0} is gone.", number(b.ID)), "broker "+number(b.ID))
 		}
 	}
@@ -31,7 +31,7 @@ func (h *hour) changes(was, is *picture, after int64) {
 		return
 	}
 	var made, again, gone []string
-	var moved led
+	var moved leaderChanges
 	for i := range is.topics {
 		t := &is.topics[i]
 		switch before := was.topic(t.Name); {
@@ -52,11 +52,11 @@ func (h *hour) changes(was, is *picture, after int64) {
 			gone = append(gone, was.topics[i].Name)
 		}
 	}
-	each(made, func(which, about string) { tell(sim.TonePlain, sim.Say("New: {0}.", which), about) })
-	each(again, func(which, about string) {
+	reportTopics(made, func(which, about string) { tell(sim.TonePlain, sim.Say("New: {0}.", which), about) })
+	reportTopics(again, func(which, about string) {
 		tell(sim.ToneWarn, sim.Say("Deleted and made again: {0}.", which), about)
 	})
-	each(gone, func(which, _ string) { tell(sim.ToneWarn, sim.Say("Deleted: {0}.", which), "") })
+	reportTopics(gone, func(which, _ string) { tell(sim.ToneWarn, sim.Say("Deleted: {0}.", which), "") })
 	if moved.parts != nil {
 		tell(sim.TonePlain, moved.text(), moved.about())
 	}
@@ -67,7 +67,7 @@ const topicsApart = 5
 
 // reportTopics calls tell once for each topic. With more than topicsApart topics, it calls tell once with their
 // count.
-func each(topics []string, tell func(which, about string)) {
+func reportTopics(topics []string, tell func(which, about string)) {
 	if len(topics) > topicsApart {
 		tell(sim.Count(int64(len(topics)), "topic"), "topic "+topics[0])
 		return
@@ -79,12 +79,12 @@ func each(topics []string, tell func(which, about string)) {
 
 // leaderChanges collects the partitions whose leader changed. A partition without a leader is reported as a
 // problem instead.
-type led struct {
+type leaderChanges struct {
 	parts    []protocol.TopicPartition
 	from, to []int32 // the old and the new leaders, without duplicates
 }
 
-func (l *led) note(was, is *remote.Topic) {
+func (l *leaderChanges) note(was, is *remote.Topic) {
 	for i := range min(len(was.Partitions), len(is.Partitions)) {
 		from, to := was.Partitions[i].Leader, is.Partitions[i].Leader
 		if from == to || from < 0 || to < 0 {
@@ -100,19 +100,19 @@ func (l *led) note(was, is *remote.Topic) {
 	}
 }
 
-func (l *led) text() string {
+func (l *leaderChanges) text() string {
 	which := trouble.Places(l.parts, true)
 	if len(l.from)+len(l.to) == 2 {
-		return leads(l.to[0], which, l.from[0])
+		return leaderChangeText(l.to[0], which, l.from[0])
 	}
-	before := trouble.Hurt{Brokers: l.from}
+	before := trouble.Affected{Brokers: l.from}
 	if len(l.from) == 1 {
 		return sim.Say("Other brokers lead {0} now; it was broker {1}.", which, before.List())
 	}
 	return sim.Say("Other brokers lead {0} now; it was brokers {1}.", which, before.List())
 }
 
-func (l *led) about() string {
+func (l *leaderChanges) about() string {
 	if len(l.from) == 1 && len(l.parts) > 1 {
 		return "broker " + number(l.from[0])
 	}
@@ -120,13 +120,13 @@ func (l *led) about() string {
 }
 
 // recordGroupChanges records how a group has changed since it was last seen outside a rebalance.
-func (h *hour) turn(l *listing, now *remote.Group, asked time.Time) {
-	if rebalances(now.State) {
+func (h *hour) recordGroupChanges(l *listing, now *remote.Group, asked time.Time) {
+	if isRebalancing(now.State) {
 		return
 	}
 	is := &group{Group: *now, asked: asked, settled: owners(now)}
 	if was := l.rest; was != nil {
-		ofGroup(was, is, func(tone sim.Tone, text string) {
+		reportGroupChanges(was, is, func(tone sim.Tone, text string) {
 			key := groupWish + is.Name
 			if len(is.Members) == 0 {
 				key = text // do not merge this event with the group's other events
@@ -138,7 +138,7 @@ func (h *hour) turn(l *listing, now *remote.Group, asked time.Time) {
 }
 
 // hasMember reports whether the group has a member with this id. g can be nil.
-func (g *group) has(member string) bool {
+func (g *group) hasMember(member string) bool {
 	return g != nil && slices.ContainsFunc(g.Members, func(m table.Member) bool { return m.ID == member })
 }
 

@@ -14,23 +14,23 @@ import (
 )
 
 // hourFixture feeds cluster snapshots into the event history of the last hour, in virtual time.
-type nightly struct {
+type hourFixture struct {
 	hour hour
-	last *picture
+	last *snapshot
 	told Hour
 }
 
 // observe adds a snapshot to the history: sampleSnapshot at the given time after the start, modified by change.
-func (n *nightly) look(after time.Duration, change func(p *picture, g *group)) {
-	next := seen(after, change)
+func (n *hourFixture) observe(after time.Duration, change func(p *snapshot, g *group)) {
+	next := sampleSnapshot(after, change)
 	next.listed = next.at
-	next.last(n.last)
-	n.told = n.hour.see(n.last, next)
+	next.computeTroubles(n.last)
+	n.told = n.hour.update(n.last, next)
 	n.last = next
 }
 
 // formatEvents returns one line per event, newest first. Times are in seconds since the start.
-func (n *nightly) says() string {
+func (n *hourFixture) formatEvents() string {
 	s := func(ms int64) string {
 		if ms == 0 {
 			return "?"
@@ -57,50 +57,50 @@ func (n *nightly) says() string {
 // or group that it affects.
 func TestLastHour(t *testing.T) {
 	t.Parallel()
-	cut := func(p *picture, _ *group) { p.topics[0].Partitions = p.topics[0].Partitions[:1] }
+	cut := func(p *snapshot, _ *group) { p.topics[0].Partitions = p.topics[0].Partitions[:1] }
 	for _, one := range []struct {
 		name          string
-		before, since func(p *picture, g *group)
+		before, since func(p *snapshot, g *group)
 		says          string
 	}{
 		{name: "nothing"},
-		{name: "a broker ends, and others lead", since: func(p *picture, _ *group) {
+		{name: "a broker ends, and others lead", since: func(p *snapshot, _ *group) {
 			p.brokers = p.brokers[:1]
 			p.topics[0].Partitions[1].Leader, p.topics[0].Partitions[1].InSync = 1, []int32{1}
 		}, says: "87..120: Broker 2 leads orders-1 now; it was broker 1. [topic orders]\n" +
 			"27..60 over 87..120: Broker 2 is down. [broker 2]\n27..60: Broker 1 leads orders-1 now; it was broker 2. [topic orders]"},
-		{name: "a broker without replicas comes", since: func(p *picture, _ *group) { p.brokers = append(p.brokers, remote.Broker{ID: 3}) },
+		{name: "a broker without replicas comes", since: func(p *snapshot, _ *group) { p.brokers = append(p.brokers, remote.Broker{ID: 3}) },
 			says: "87..120: Broker 3 is gone. [broker 3]\n27..60: Broker 3 is there. [broker 3]"},
-		{name: "nobody leads", since: func(p *picture, _ *group) { p.topics[0].Partitions[1].Leader = -1 },
+		{name: "nobody leads", since: func(p *snapshot, _ *group) { p.topics[0].Partitions[1].Leader = -1 },
 			says: "27..60 over 87..120: Nobody can write to or read orders-1: there is no partition leader. [topic orders]"},
-		{name: "too few are in sync", since: func(p *picture, _ *group) {
+		{name: "too few are in sync", since: func(p *snapshot, _ *group) {
 			p.least, p.topics[0].Partitions[0].InSync = map[string]int{"orders": 2}, []int32{1}
 		}, says: "27..60 over 87..120: Broker 2 is too far behind in orders-0: it is out of the ISR. [topic orders]\n" +
 			"27..60 over 87..120: Producers with acks=all cannot write to orders-0: 1 replica in sync, and min.insync.replicas is 2. [topic orders]"},
-		{name: "a broker hangs", since: func(p *picture, _ *group) { p.silent = []int32{2} },
+		{name: "a broker hangs", since: func(p *snapshot, _ *group) { p.silent = []int32{2} },
 			says: "27..60 over 87..120: Nobody can write to or read orders-1: the partition leader, broker 2, does not answer. [topic orders]"},
-		{name: "a disk fails", since: func(p *picture, _ *group) { p.topics[0].Partitions[0].Offline = []int32{2} },
+		{name: "a disk fails", since: func(p *snapshot, _ *group) { p.topics[0].Partitions[0].Offline = []int32{2} },
 			says: "27..60 over 87..120: A disk of broker 2 has failed or is full: its replicas of orders-0 are offline. [topic orders]"},
-		{name: "a broker is slow", since: func(p *picture, _ *group) { p.slow = []int32{0} },
+		{name: "a broker is slow", since: func(p *snapshot, _ *group) { p.slow = []int32{0} },
 			says: "27..60 over 87..120: Broker 0 is slow: each answer takes more than half a second. [broker 0]"},
-		{name: "there is no controller", since: func(p *picture, _ *group) { p.headless = true },
+		{name: "there is no controller", since: func(p *snapshot, _ *group) { p.headless = true },
 			says: "27..60 over 87..120: No controller answers: no partition gets another leader, and no topic can be made or changed. []"},
-		{name: "a topic comes", since: func(p *picture, _ *group) { p.topics = append(p.topics, remote.Topic{Name: "places"}) },
+		{name: "a topic comes", since: func(p *snapshot, _ *group) { p.topics = append(p.topics, remote.Topic{Name: "places"}) },
 			says: "87..120: Deleted: topic places. []\n27..60: New: topic places. [topic places]"},
-		{name: "a topic is deleted and made again", since: func(p *picture, _ *group) { p.topics[0].ID[0] = 7 },
+		{name: "a topic is deleted and made again", since: func(p *snapshot, _ *group) { p.topics[0].ID[0] = 7 },
 			says: "87..120: Deleted and made again: topic orders. [topic orders]\n27..60: Deleted and made again: topic orders. [topic orders]"},
 		{name: "a topic gets a partition", before: cut, says: "-3..30: orders has 1 more partition. [topic orders]"},
-		{name: "a group falls behind", since: func(p *picture, _ *group) {
-			p.behind = []trouble.Trouble{late("billing", protocol.Time(p.at.Add(-10*time.Second).UnixMilli()), []protocol.TopicPartition{{Topic: "orders"}}, nil)}
+		{name: "a group falls behind", since: func(p *snapshot, _ *group) {
+			p.behind = []trouble.Trouble{laggingGroupTrouble("billing", protocol.Time(p.at.Add(-10*time.Second).UnixMilli()), []protocol.TopicPartition{{Topic: "orders"}}, nil)}
 		}, says: "?..50 over 87..120: billing is behind: records wait for long in orders-0. [group billing]"},
 	} {
-		n := nightly{}
-		n.look(0, one.before)
-		n.look(30*time.Second, nil)
-		n.look(60*time.Second, one.since)
-		n.look(90*time.Second, one.since)
-		n.look(120*time.Second, nil)
-		if got := n.says(); got != one.says {
+		n := hourFixture{}
+		n.observe(0, one.before)
+		n.observe(30*time.Second, nil)
+		n.observe(60*time.Second, one.since)
+		n.observe(90*time.Second, one.since)
+		n.observe(120*time.Second, nil)
+		if got := n.formatEvents(); got != one.says {
 			t.Errorf("%s:\n%s\nwant\n%s", one.name, got, one.says)
 		}
 	}
@@ -110,24 +110,24 @@ func TestLastHour(t *testing.T) {
 // rebalances of a group into one event.
 func TestTurnsOfAGroup(t *testing.T) {
 	t.Parallel()
-	n, l := nightly{}, &listing{}
-	turn := func(after time.Duration, change func(p *picture, g *group)) {
-		n.hour.turn(l, &seen(after, change).groups["billing"].Group, time.Unix(1_000_000, 0).Add(after))
-		n.look(after, nil)
+	n, l := hourFixture{}, &listing{}
+	turn := func(after time.Duration, change func(p *snapshot, g *group)) {
+		n.hour.recordGroupChanges(l, &sampleSnapshot(after, change).groups["billing"].Group, time.Unix(1_000_000, 0).Add(after))
+		n.observe(after, nil)
 	}
 	turn(0, nil)
-	without := func(_ *picture, g *group) { g.Members = g.Members[1:] }
-	turn(30*time.Second, func(_ *picture, g *group) { g.State, g.Members = "PreparingRebalance", g.Members[1:] })
+	without := func(_ *snapshot, g *group) { g.Members = g.Members[1:] }
+	turn(30*time.Second, func(_ *snapshot, g *group) { g.State, g.Members = "PreparingRebalance", g.Members[1:] })
 	for i := range time.Duration(4) {
 		turn((60+i*60)*time.Second, without)
 		turn((90+i*60)*time.Second, nil)
 	}
-	turn(300*time.Second, func(_ *picture, g *group) { g.Members, g.State = nil, "Empty" })
+	turn(300*time.Second, func(_ *snapshot, g *group) { g.Members, g.State = nil, "Empty" })
 	const want = "270..300: billing has no member any more, so nobody reads for it. [group billing]\n" +
 		"90..270 6 times: a is in billing now. [group billing]\n" +
 		"60..90: a is in billing now. [group billing]\n" +
 		"0..60: a is not in billing any more. [group billing]"
-	if got := n.says(); got != want {
+	if got := n.formatEvents(); got != want {
 		t.Errorf("%s\nwant\n%s", got, want)
 	}
 }
@@ -136,34 +136,34 @@ func TestTurnsOfAGroup(t *testing.T) {
 // polled. Such a period must not look like a period without events.
 func TestNobodySaw(t *testing.T) {
 	t.Parallel()
-	n := nightly{}
+	n := hourFixture{}
 	at := func(after time.Duration) time.Time { return time.Unix(1_000_000, 0).Add(after) }
-	gone := func(p *picture, _ *group) { p.brokers, p.topics[0].Partitions[1].Leader = p.brokers[:1], 1 }
-	n.told = n.hour.silent(at(0))
-	if got := n.says(); got != "?..0 lasts: The cluster does not answer: what happens there meanwhile is not known. []" {
+	gone := func(p *snapshot, _ *group) { p.brokers, p.topics[0].Partitions[1].Leader = p.brokers[:1], 1 }
+	n.told = n.hour.recordSilence(at(0))
+	if got := n.formatEvents(); got != "?..0 lasts: The cluster does not answer: what happens there meanwhile is not known. []" {
 		t.Errorf("after a failed first poll, got events %s, want one ongoing \"does not answer\" event", got)
 	}
-	n.look(30*time.Second, nil)
+	n.observe(30*time.Second, nil)
 	for after := time.Minute; after <= 11*time.Minute; after += 30 * time.Second { // no response for ten minutes
-		n.told = n.hour.silent(at(after))
+		n.told = n.hour.recordSilence(at(after))
 	}
-	n.look(690*time.Second, gone)
-	n.look(1000*time.Second, gone)
+	n.observe(690*time.Second, gone)
+	n.observe(1000*time.Second, gone)
 	const want = "690..1000: Nobody looked at the cluster: what came and went meanwhile is not known. []\n" +
 		"27..690 lasts: Broker 2 is down. [broker 2]\n" +
 		"27..690: Broker 1 leads orders-1 now; it was broker 2. [topic orders]\n" +
 		"30..60 over 660..690: The cluster does not answer: what happens there meanwhile is not known. []\n" +
 		"?..0 over 0..30: The cluster does not answer: what happens there meanwhile is not known. []"
-	if got := n.says(); got != want {
+	if got := n.formatEvents(); got != want {
 		t.Errorf("%s\nwant\n%s", got, want)
 	}
 	if since := n.told.Since; since != at(0).UnixMilli() {
 		t.Errorf("the history starts at %d, want the time of the first poll", since)
 	}
 	for after := 1030 * time.Second; after < 3*time.Hour; after += 30 * time.Second {
-		n.look(after, gone)
+		n.observe(after, gone)
 	}
-	if got := n.says(); got != "27..690 lasts: Broker 2 is down. [broker 2]" || n.told.Since != n.last.at.Add(-hourLong).UnixMilli() {
+	if got := n.formatEvents(); got != "27..690 lasts: Broker 2 is down. [broker 2]" || n.told.Since != n.last.at.Add(-hourLong).UnixMilli() {
 		t.Errorf("after three hours, got events %s and history start %d, want only \"Broker 2 is down\" and a start one hour ago", got, n.told.Since)
 	}
 }
@@ -172,9 +172,9 @@ func TestNobodySaw(t *testing.T) {
 // the history drops the oldest events beyond rowsMost, and moves its start time forward.
 func TestHourIsBounded(t *testing.T) {
 	t.Parallel()
-	n := nightly{}
-	large := func(leader int32, id byte) func(p *picture, _ *group) {
-		return func(p *picture, _ *group) {
+	n := hourFixture{}
+	large := func(leader int32, id byte) func(p *snapshot, _ *group) {
+		return func(p *snapshot, _ *group) {
 			p.topics = nil
 			for i := range 1000 {
 				topic := remote.Topic{Name: fmt.Sprintf("t%03d", i), ID: [16]byte{id}, Partitions: make([]remote.Partition, 10)}
@@ -185,18 +185,18 @@ func TestHourIsBounded(t *testing.T) {
 			}
 		}
 	}
-	n.look(0, large(1, 0))
-	n.look(30*time.Second, large(2, 0))
-	n.look(60*time.Second, large(-1, 0))
-	n.look(90*time.Second, large(1, 1))
+	n.observe(0, large(1, 0))
+	n.observe(30*time.Second, large(2, 0))
+	n.observe(60*time.Second, large(-1, 0))
+	n.observe(90*time.Second, large(1, 1))
 	const want = "57..90: Deleted and made again: 1000 topics. [topic t000]\n" +
 		"27..60 over 57..90: Nobody can write to or read 10000 partitions: there is no partition leader. [topic t999]\n" +
 		"-3..30: Broker 2 leads 10000 partitions now; it was broker 1. [broker 1]"
-	if got := n.says(); got != want {
+	if got := n.formatEvents(); got != want {
 		t.Errorf("%s\nwant\n%s", got, want)
 	}
 	for i := range 1000 { // another topic is created every second
-		n.look(time.Duration(100+i)*time.Second, func(p *picture, _ *group) { p.topics[0].Name = fmt.Sprint("orders", i) })
+		n.observe(time.Duration(100+i)*time.Second, func(p *snapshot, _ *group) { p.topics[0].Name = fmt.Sprint("orders", i) })
 	}
 	text, err := json.Marshal(n.told)
 	if err != nil || len(n.told.Events) != rowsMost || len(text) > 60_000 || n.told.Since < n.told.Events[rowsMost-1].At-2000 {

@@ -11,7 +11,7 @@ import (
 
 // symptom is a problem with a single broker, partition or group. Partition symptoms of the same kind that begin in
 // the same poll form one event. The event ends when all its symptoms have ended.
-type wound struct {
+type symptom struct {
 	kind   int // an index into clusterProblems.hurts, or a constant below
 	at     protocol.TopicPartition
 	broker int32
@@ -26,26 +26,26 @@ const (
 
 // update adds the differences between the previous and the current snapshot to the history, and returns the
 // history. On the first poll, was is nil.
-func (h *hour) see(was, is *picture) Hour {
-	nobody := wound{kind: unanswered}
+func (h *hour) update(was, is *snapshot) Hour {
+	nobody := symptom{kind: unanswered}
 	if r := h.lasting[nobody]; r != nil {
-		h.heal(nobody, r, h.tried.UnixMilli(), is.at)
+		h.closeSymptom(nobody, r, h.tried.UnixMilli(), is.at)
 	}
-	h.ask(is.at)
+	h.recordPoll(is.at)
 	after := int64(0)
 	if was != nil {
 		after = was.listed.Add(-oldest).UnixMilli()
-		h.changes(was, is, after)
+		h.recordChanges(was, is, after)
 	}
-	h.troubles(is, after)
-	return h.told(is.at)
+	h.updateTroubles(is, after)
+	return h.snapshot(is.at)
 }
 
 // updateTroubles adds events for the new symptoms in a snapshot, and closes the symptoms that have ended.
-func (h *hour) troubles(is *picture, after int64) {
-	now := is.wounds()
-	known := map[wound]bool{}
-	var fresh []wound
+func (h *hour) updateTroubles(is *snapshot, after int64) {
+	now := is.symptoms()
+	known := map[symptom]bool{}
+	var fresh []symptom
 	for _, w := range now {
 		if !known[w] && h.lasting[w] == nil {
 			fresh = append(fresh, w)
@@ -54,30 +54,30 @@ func (h *hour) troubles(is *picture, after int64) {
 	}
 	for w, r := range h.lasting {
 		if !known[w] && !is.unheard[w.group] {
-			h.heal(w, r, after, is.at)
+			h.closeSymptom(w, r, after, is.at)
 		}
 	}
 	for len(fresh) > 0 {
-		n := together(fresh)
-		r := is.row(fresh[:n], after)
+		n := symptomsInFirstEvent(fresh)
+		r := is.troubleRow(fresh[:n], after)
 		kept := h.add(r)
 		for _, w := range fresh[:n] {
-			h.open(w, kept)
+			h.openSymptom(w, kept)
 		}
 		fresh = fresh[n:]
 	}
 }
 
-func (h *hour) open(w wound, r *row) {
+func (h *hour) openSymptom(w symptom, r *row) {
 	if h.lasting == nil {
-		h.lasting = map[wound]*row{}
+		h.lasting = map[symptom]*row{}
 	}
 	h.lasting[w] = r
 	r.wounds++
 }
 
 // closeSymptom marks a symptom as ended. If it was the last open symptom of its event, the event ends too.
-func (h *hour) heal(w wound, r *row, after int64, now time.Time) {
+func (h *hour) closeSymptom(w symptom, r *row, after int64, now time.Time) {
 	delete(h.lasting, w)
 	if r.wounds--; r.wounds > 0 {
 		r.Left = r.wounds
@@ -90,10 +90,10 @@ func (h *hour) heal(w wound, r *row, after int64, now time.Time) {
 }
 
 // symptoms returns all symptoms in the snapshot. Symptoms of the same broker or partition problem are adjacent.
-func (p *picture) wounds() (list []wound) {
+func (p *snapshot) symptoms() (list []symptom) {
 	for kind, hurt := range p.hurt.hurts() {
 		for i, at := range hurt.Parts {
-			w := wound{kind: kind, at: at}
+			w := symptom{kind: kind, at: at}
 			if at.Topic == "" && i < len(hurt.Brokers) {
 				w.broker = hurt.Brokers[i]
 			}
@@ -102,7 +102,7 @@ func (p *picture) wounds() (list []wound) {
 	}
 	for i := range p.troubles {
 		if group, ok := strings.CutPrefix(p.troubles[i].Why, groupWish); ok {
-			list = append(list, wound{kind: ofGroups + int(p.troubles[i].Kind), group: group})
+			list = append(list, symptom{kind: ofGroups + int(p.troubles[i].Kind), group: group})
 		}
 	}
 	return list
@@ -110,9 +110,9 @@ func (p *picture) wounds() (list []wound) {
 
 // symptomsInFirstEvent returns how many symptoms at the start of list form one event. Partition symptoms of the
 // same kind share an event. Every other symptom gets its own.
-func together(list []wound) int {
+func symptomsInFirstEvent(list []symptom) int {
 	first := list[0]
-	if n := slices.IndexFunc(list, func(w wound) bool { return w.kind != first.kind }); first.at.Topic == "" {
+	if n := slices.IndexFunc(list, func(w symptom) bool { return w.kind != first.kind }); first.at.Topic == "" {
 		return 1
 	} else if n > 0 {
 		return n
@@ -122,23 +122,23 @@ func together(list []wound) int {
 
 // troubleRow returns the event for symptoms that began together. The event has the same text as the matching
 // trouble.Trouble.
-func (p *picture) row(list []wound, after int64) *row {
+func (p *snapshot) troubleRow(list []symptom, after int64) *row {
 	w := list[0]
 	if w.kind >= ofGroups {
 		return p.groupRow(w)
 	}
-	var c outside
+	var c clusterProblems
 	for _, w := range list {
 		if w.at.Topic == "" {
 			c.hurts()[w.kind].Add(w.at, 0, w.broker)
 		} else {
-			p.partition(&c, w.at, &p.topic(w.at.Topic).Partitions[w.at.Partition])
+			p.addPartitionProblems(&c, w.at, &p.topic(w.at.Topic).Partitions[w.at.Partition])
 		}
 	}
-	p.orphaned(&c)
+	p.findOrphanedGroups(&c)
 	for kind, hurt := range c.hurts() {
 		if kind != w.kind {
-			*hurt = trouble.Hurt{}
+			*hurt = trouble.Affected{}
 		}
 	}
 	c.Several = true
@@ -158,7 +158,7 @@ func (p *picture) row(list []wound, after int64) *row {
 
 // groupRow returns the event for a problem of a group. The event starts when the condition began, which can be
 // long before it was reported as a problem.
-func (p *picture) groupRow(w wound) *row {
+func (p *snapshot) groupRow(w symptom) *row {
 	i := slices.IndexFunc(p.troubles, func(t trouble.Trouble) bool { return t.Why == groupWish+w.group && ofGroups+int(t.Kind) == w.kind })
 	t := &p.troubles[i]
 	r := &row{Event: Event{At: int64(t.Since), Lasts: true, Tone: t.Kind.Tone(), Text: t.Text, About: t.Why}, key: t.Why + t.Kind.String()}

@@ -7,16 +7,16 @@ import (
 )
 
 // cooldownFactor limits the load on a broker: after a response, a job pauses for 20 times the response time.
-const share = 20
+const cooldownFactor = 20
 
 // maxCooldown caps the pause after a response, because a slow response does not always mean a busy broker.
-const restMost = 10 * time.Second
+const maxCooldown = 10 * time.Second
 
 // cooldown returns how long to wait before the next request to a broker, given the last response time.
-func rest(took time.Duration) time.Duration { return min(share*took, restMost) }
+func cooldown(took time.Duration) time.Duration { return min(cooldownFactor*took, maxCooldown) }
 
 // responseWait is how long a poll waits for a response. A later response goes into the next snapshot.
-const patience = 500 * time.Millisecond
+const responseWait = 500 * time.Millisecond
 
 // job runs a repeated request in the background, so a request that hangs blocks nothing else. At most one request
 // is in flight, and the next request starts only after a cooldown.
@@ -53,19 +53,19 @@ const lateAfter = 2 * time.Second
 
 // awaitResult returns the result of the request in flight, if the result arrives before the channel over is
 // closed. It does not wait if the broker is marked as silent.
-func (j *job[T]) take(over <-chan struct{}) (answer T, ok bool) {
+func (j *job[T]) awaitResult(over <-chan struct{}) (answer T, ok bool) {
 	if j.answer == nil {
 		return answer, false
 	}
 	select {
 	case answer = <-j.answer:
-		return answer, j.done()
+		return answer, j.finish()
 	default:
 	}
 	if !j.silent {
 		select {
 		case answer = <-j.answer:
-			return answer, j.done()
+			return answer, j.finish()
 		case <-over:
 		}
 	}
@@ -74,12 +74,12 @@ func (j *job[T]) take(over <-chan struct{}) (answer T, ok bool) {
 }
 
 // hasFinishedOnce reports whether at least one request has finished.
-func (j *job[T]) asked() bool { return !j.due.IsZero() }
+func (j *job[T]) hasFinishedOnce() bool { return !j.due.IsZero() }
 
 // finish ends the request and starts the cooldown. If the request panicked, finish panics again in the caller's
 // goroutine.
-func (j *job[T]) done() bool {
-	j.answer, j.due = nil, time.Now().Add(rest(j.took))
+func (j *job[T]) finish() bool {
+	j.answer, j.due = nil, time.Now().Add(cooldown(j.took))
 	if j.panicked != nil {
 		panic(j.panicked)
 	}

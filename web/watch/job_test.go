@@ -15,20 +15,20 @@ func TestSilentUntilAnswer(t *testing.T) {
 	hang := make(chan struct{})
 	j.start(func() int { <-hang; return 1 })
 	j.began = time.Now().Add(-lateAfter - time.Second)
-	if _, ok := j.take(over); ok || !j.silent {
+	if _, ok := j.awaitResult(over); ok || !j.silent {
 		t.Fatal("after lateAfter without a response, want no result and the broker marked as silent")
 	}
-	if _, ok := j.take(never); ok { // blocks forever if it waits for a silent broker
+	if _, ok := j.awaitResult(never); ok { // blocks forever if it waits for a silent broker
 		t.Fatal("got a result while the request hangs, want none")
 	}
 	close(hang)
-	for ok := false; !ok; _, ok = j.take(never) {
+	for ok := false; !ok; _, ok = j.awaitResult(never) {
 	}
 	j.due = time.Time{}
 	again := make(chan struct{})
 	defer close(again)
 	j.start(func() int { <-again; return 2 }) // a retry, as after a failed first request
-	if j.take(over); !j.silent {
+	if j.awaitResult(over); !j.silent {
 		t.Error("starting a retry cleared the silent flag, want it to stay set")
 	}
 }

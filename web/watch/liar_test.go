@@ -62,15 +62,15 @@ func (l *logLines) String() string {
 
 // liarRoom is a room that polls a cluster through a proxy that falsifies responses. The test runs the polls
 // itself, without pauses.
-type fooled struct {
+type liarRoom struct {
 	*Room
 	liar   *watchtest.Liar
 	poller *poller
 	log    *logLines
 }
 
-func newFooled(t *testing.T, w *twin, group string, timeout time.Duration, open func([]byte) []byte) *fooled {
-	f := &fooled{liar: watchtest.NewLiar(t, w.addr), log: &logLines{}}
+func newLiarRoom(t *testing.T, w *twin, group string, timeout time.Duration, open func([]byte) []byte) *liarRoom {
+	f := &liarRoom{liar: watchtest.NewLiar(t, w.addr), log: &logLines{}}
 	cluster, err := remote.Dial(t.Context(), remote.Options{Servers: []string{f.liar.Addr}, Timeout: timeout, Later: true, Only: remote.Reading, Shown: remote.Shown{Keys: true, Values: true, Open: open}})
 	if err != nil {
 		t.Fatal(err)
@@ -88,7 +88,7 @@ func newFooled(t *testing.T, w *twin, group string, timeout time.Duration, open 
 var wishes = []string{"", "group billing", "broker 102"}
 
 // makeRequestsDue resets the poller's cooldowns, so that the next poll sends its requests immediately.
-func (f *fooled) hurry() *poller {
+func (f *liarRoom) makeRequestsDue() *poller {
 	p := f.poller
 	p.topicsDue, p.whole.due, p.backlog.job.due = time.Time{}, time.Time{}, time.Time{}
 	for _, b := range p.peers {
@@ -98,8 +98,8 @@ func (f *fooled) hurry() *poller {
 }
 
 // pollOnce polls the cluster once and returns the resulting frame.
-func (f *fooled) look(ctx context.Context) (frame *scene.Frame) {
-	f.poller = f.round(ctx, f.hurry(), wishes)
+func (f *liarRoom) pollOnce(ctx context.Context) (frame *scene.Frame) {
+	f.poller = f.round(ctx, f.makeRequestsDue(), wishes)
 	f.Picture(24, func(drawn *scene.Frame) { frame = drawn })
 	return frame
 }
@@ -140,7 +140,7 @@ func TestRoomSurvivesLies(t *testing.T) {
 
 func surviveLies(t *testing.T, w *twin, seed uint64) map[kmsg.Key]int {
 	group := fmt.Sprint("seats-", seed)
-	f := newFooled(t, w, group, 300*time.Millisecond, kafka.Open)
+	f := newLiarRoom(t, w, group, 300*time.Millisecond, kafka.Open)
 	f.liar.Lie(seed)
 	watchtest.Sit(t, f.Room, "ann", group, "places", quick, nil)
 	watchtest.Sit(t, f.Room, "bob", group, "places", "process=1ms\ngroup.protocol=consumer", nil)
@@ -153,7 +153,7 @@ func surviveLies(t *testing.T, w *twin, seed uint64) map[kmsg.Key]int {
 		var round sync.WaitGroup
 		// Use a short timeout, because some false responses make the client retry for a long time.
 		ctx, stop := context.WithTimeout(t.Context(), 300*time.Millisecond)
-		round.Go(func() { _ = f.guard(func() { f.publish(f.hurry().look(ctx, wishes)) }) })
+		round.Go(func() { _ = f.guard(func() { f.publish(f.makeRequestsDue().poll(ctx, wishes)) }) })
 		round.Go(func() { f.askEverything(ctx) })
 		for _, cmd := range seatCommands(group) {
 			round.Go(func() { codec.AppendReply(nil, seat.Ask(ctx, 0, cmd)) })
@@ -168,12 +168,12 @@ func surviveLies(t *testing.T, w *twin, seed uint64) map[kmsg.Key]int {
 }
 
 // askEverything runs the console commands, queries and views that are available to viewers.
-func (f *fooled) askEverything(ctx context.Context) {
+func (f *liarRoom) askEverything(ctx context.Context) {
 	var all sync.WaitGroup
 	defer all.Wait()
 	for _, line := range []string{"kafka-topics --describe", "kafka-consumer-groups --describe --all-groups", "kafka-consumer-groups --describe --all-groups --members --verbose", "kafka-transactions list",
 		"kafka-share-groups --describe --all-groups", "kafka-configs --describe --all --topic places", "kafka-get-offsets", "kafka-transactions find-hanging --topic places"} {
-		all.Go(func() { _ = f.guard(func() { _, _ = f.line(ctx, line) }) })
+		all.Go(func() { _ = f.guard(func() { _, _ = f.runLine(ctx, line) }) })
 	}
 	all.Go(func() { _ = f.guard(func() { f.newest().survey(ctx, f.cluster) }) })
 	all.Go(func() { _ = f.guard(func() { _, _ = f.record(ctx, protocol.TopicPartition{Topic: "places"}, 1) }) })

@@ -13,7 +13,7 @@ import (
 )
 
 // newsItem describes one change between two polls of the cluster.
-type item struct {
+type newsItem struct {
 	scene.Note
 	topic string // the affected topic; empty if the item is not limited to a topic
 	group string // the affected group; empty if the item is not limited to a group
@@ -21,31 +21,31 @@ type item struct {
 
 // news returns the changes between two snapshots, the most important last. The exact time of a change is unknown,
 // so each text includes the interval between the two polls.
-func news(was, is *picture) (list []item) {
-	if was == nil || was.unseen() || is.trouble != "" || was.at.Equal(is.at) {
+func news(was, is *snapshot) (list []newsItem) {
+	if was == nil || was.neverAnswered() || is.trouble != "" || was.at.Equal(is.at) {
 		return nil
 	}
 	within := strconv.FormatFloat(is.at.Sub(was.at).Seconds(), 'f', 1, 64)
 	tell := func(topic, group string, tone sim.Tone, text string) {
 		text = sim.Say("{0} (seen within {1} s)", text, within)
-		list = append(list, item{scene.Note{At: is.at.UnixMilli(), Tone: tone, Text: text}, topic, group})
+		list = append(list, newsItem{scene.Note{At: is.at.UnixMilli(), Tone: tone, Text: text}, topic, group})
 	}
 	for _, name := range slices.Sorted(maps.Keys(is.groups)) {
 		if was.groups[name] != nil {
-			ofGroup(was.groups[name], is.groups[name], func(tone sim.Tone, text string) { tell("", name, tone, text) })
+			reportGroupChanges(was.groups[name], is.groups[name], func(tone sim.Tone, text string) { tell("", name, tone, text) })
 		}
 	}
-	for _, name := range is.watched() {
+	for _, name := range is.watchedTopics() {
 		if was.topic(name) != nil {
-			ofTopic(was.topic(name), is.topic(name), func(tone sim.Tone, text string) { tell(name, "", tone, text) })
+			reportTopicChanges(was.topic(name), is.topic(name), func(tone sim.Tone, text string) { tell(name, "", tone, text) })
 		}
 	}
-	ofBrokers(was, is, func(tone sim.Tone, text string) { tell("", "", tone, text) })
+	reportBrokerChanges(was, is, func(tone sim.Tone, text string) { tell("", "", tone, text) })
 	return list
 }
 
 // watchedTopics returns the sorted names of the topics that at least one viewer sees.
-func (p *picture) watched() (list []string) {
+func (p *snapshot) watchedTopics() (list []string) {
 	for at := range p.places {
 		if i, found := slices.BinarySearch(list, at.Topic); !found {
 			list = slices.Insert(list, i, at.Topic)
@@ -54,8 +54,8 @@ func (p *picture) watched() (list []string) {
 	return list
 }
 
-func ofBrokers(was, is *picture, tell func(tone sim.Tone, text string)) {
-	lived := func(p *picture, id int32) bool {
+func reportBrokerChanges(was, is *snapshot, tell func(tone sim.Tone, text string)) {
+	lived := func(p *snapshot, id int32) bool {
 		return slices.ContainsFunc(p.brokers, func(b remote.Broker) bool { return b.ID == id })
 	}
 	for _, id := range is.silent {
@@ -82,7 +82,7 @@ func ofBrokers(was, is *picture, tell func(tone sim.Tone, text string)) {
 
 // reportTopicChanges calls tell for added partitions, ISR changes and leader changes of a topic. Partitions with
 // the same change share one sentence.
-func ofTopic(was, is *remote.Topic, tell func(tone sim.Tone, text string)) {
+func reportTopicChanges(was, is *remote.Topic, tell func(tone sim.Tone, text string)) {
 	if more := len(is.Partitions) - len(was.Partitions); more > 0 {
 		tell(sim.TonePlain, sim.Say("{0} has {1}.", is.Name, sim.Count(int64(more), "more partition")))
 	}
@@ -103,36 +103,36 @@ func ofTopic(was, is *remote.Topic, tell func(tone sim.Tone, text string)) {
 		}
 	}
 	for _, id := range slices.Sorted(maps.Keys(back)) {
-		tell(sim.ToneGood, sim.Say("Broker {0} is in sync again for {1}.", number(id), parts(is.Name, back[id])))
+		tell(sim.ToneGood, sim.Say("Broker {0} is in sync again for {1}.", number(id), partitionsText(is.Name, back[id])))
 	}
 	for _, id := range slices.Sorted(maps.Keys(left)) {
-		tell(sim.ToneWarn, sim.Say("Broker {0} is not in sync any more for {1}.", number(id), parts(is.Name, left[id])))
+		tell(sim.ToneWarn, sim.Say("Broker {0} is not in sync any more for {1}.", number(id), partitionsText(is.Name, left[id])))
 	}
 	for _, c := range slices.SortedFunc(maps.Keys(led), func(a, b change) int { return cmp.Or(cmp.Compare(b.to, a.to), cmp.Compare(a.from, b.from)) }) {
-		which := parts(is.Name, led[c])
+		which := partitionsText(is.Name, led[c])
 		switch {
 		case c.to < 0:
 			tell(sim.ToneBad, sim.Say("Nobody leads {0}, so nothing can be written there or read.", which))
 		case c.from < 0:
 			tell(sim.ToneGood, sim.Say("Broker {0} leads {1} now; nobody did.", number(c.to), which))
 		default:
-			tell(sim.TonePlain, leads(c.to, which, c.from))
+			tell(sim.TonePlain, leaderChangeText(c.to, which, c.from))
 		}
 	}
 }
 
 // leaderChangeText returns the sentence that announces a new leader for some partitions.
-func leads(broker int32, which string, before int32) string {
+func leaderChangeText(broker int32, which string, before int32) string {
 	return sim.Say("Broker {0} leads {1} now; it was broker {2}.", number(broker), which, number(before))
 }
 
 // reportGroupChanges calls tell with one sentence about the members that joined or left a group and the partitions
 // that moved.
-func ofGroup(was, is *group, tell func(tone sim.Tone, text string)) {
-	came, gone := missing(&is.Group, &was.Group), missing(&was.Group, &is.Group)
+func reportGroupChanges(was, is *group, tell func(tone sim.Tone, text string)) {
+	came, gone := missingMembers(&is.Group, &was.Group), missingMembers(&was.Group, &is.Group)
 	moved := int64(0)
 	// Count moved partitions only after the rebalance, because more can still move during it.
-	if !rebalances(is.State) {
+	if !isRebalancing(is.State) {
 		for at, has := range is.settled {
 			if before := was.settled[at]; before.id != "" && before.id != has.id {
 				moved++
@@ -147,32 +147,32 @@ func ofGroup(was, is *group, tell func(tone sim.Tone, text string)) {
 	case len(gone) > 0 && len(is.Members) == 0:
 		tell(sim.ToneWarn, sim.Say("{0} has no member any more, so nobody reads for it.", is.Name))
 	case len(gone) == 1 && len(came) == 0:
-		tell(sim.ToneWarn, sentence(sim.Say("{0} is not in {1} any more.", gone[0], is.Name), hands))
+		tell(sim.ToneWarn, joinSentences(sim.Say("{0} is not in {1} any more.", gone[0], is.Name), hands))
 	case len(came) == 1 && len(gone) == 0:
-		tell(sim.ToneGood, sentence(sim.Say("{0} is in {1} now.", came[0], is.Name), hands))
+		tell(sim.ToneGood, joinSentences(sim.Say("{0} is in {1} now.", came[0], is.Name), hands))
 	case len(came)+len(gone) > 0:
-		tell(sim.TonePlain, sentence(sim.Say("{0} has other members: {1} came and {2} went.", is.Name, number(int32(len(came))), number(int32(len(gone)))), hands))
+		tell(sim.TonePlain, joinSentences(sim.Say("{0} has other members: {1} came and {2} went.", is.Name, number(int32(len(came))), number(int32(len(gone)))), hands))
 	case moved > 0:
 		tell(sim.TonePlain, sim.Say("{0} shares its work in another way: {1} changed hands.", is.Name, sim.Count(moved, "partition")))
-	case rebalances(is.State) && !rebalances(was.State):
+	case isRebalancing(is.State) && !isRebalancing(was.State):
 		tell(sim.TonePlain, sim.Say("{0} is in a rebalance.", is.Name))
 	}
 }
 
 // joinSentences concatenates two sentences. The second can be empty.
-func sentence(first, second string) string {
+func joinSentences(first, second string) string {
 	if second == "" {
 		return first
 	}
 	return sim.Say("{0}{1}", first, second)
 }
 
-func rebalances(state string) bool {
+func isRebalancing(state string) bool {
 	return slices.Contains([]string{"PreparingRebalance", "CompletingRebalance", "Assigning", "Reconciling"}, state)
 }
 
 // missingMembers returns the names of the members that are in g but not in other.
-func missing(g, other *remote.Group) (names []string) {
+func missingMembers(g, other *remote.Group) (names []string) {
 	for i := range g.Members {
 		known := false
 		for j := range other.Members {
@@ -186,7 +186,7 @@ func missing(g, other *remote.Group) (names []string) {
 }
 
 // partitionsText returns the name of a single partition, or a count such as "3 partitions of orders".
-func parts(topic string, list []int) string {
+func partitionsText(topic string, list []int) string {
 	if len(list) == 1 {
 		return protocol.TopicPartition{Topic: topic, Partition: protocol.Partition(list[0])}.String()
 	}

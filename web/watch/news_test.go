@@ -13,7 +13,7 @@ import (
 
 // sampleSnapshot returns a snapshot with two brokers, a topic with two partitions, and a group. If change is not
 // nil, it is applied to the snapshot.
-func seen(after time.Duration, change func(p *picture, g *group)) *picture {
+func sampleSnapshot(after time.Duration, change func(p *snapshot, g *group)) *snapshot {
 	at := time.Unix(1_000_000, 0).Add(after)
 	part := func(leader int32, inSync ...int32) remote.Partition {
 		return remote.Partition{Leader: leader, Replicas: []int32{1, 2}, InSync: inSync}
@@ -23,8 +23,8 @@ func seen(after time.Duration, change func(p *picture, g *group)) *picture {
 	}
 	g := &group{Group: remote.Group{Kind: remote.Classic, Group: &table.Group{Name: "billing", State: "Stable", Epoch: -1, Members: []table.Member{
 		{ID: "a-1", Client: "a", Now: places(0)}, {ID: "b-1", Client: "b", Now: places(1)}}}}}
-	p := &picture{at: at, lived: []int32{1, 2}, brokers: []remote.Broker{{ID: 1}, {ID: 2}}, topics: []remote.Topic{{Name: "orders", Partitions: []remote.Partition{part(1, 1, 2), part(2, 1, 2)}}},
-		places: map[protocol.TopicPartition]*place{places(0)[0]: {}}, groups: map[string]*group{"billing": g}}
+	p := &snapshot{at: at, lived: []int32{1, 2}, brokers: []remote.Broker{{ID: 1}, {ID: 2}}, topics: []remote.Topic{{Name: "orders", Partitions: []remote.Partition{part(1, 1, 2), part(2, 1, 2)}}},
+		places: map[protocol.TopicPartition]*logState{places(0)[0]: {}}, groups: map[string]*group{"billing": g}}
 	if change != nil {
 		change(p, g)
 	}
@@ -35,28 +35,28 @@ func seen(after time.Duration, change func(p *picture, g *group)) *picture {
 // the polls.
 func TestNews(t *testing.T) {
 	t.Parallel()
-	for want, change := range map[string]func(p *picture, g *group){
+	for want, change := range map[string]func(p *snapshot, g *group){
 		"": nil,
-		"Broker 2 does not answer. (seen within 1.5 s)":                                       func(p *picture, _ *group) { p.silent = []int32{2} },
-		"Broker 2 is gone. (seen within 1.5 s)":                                               func(p *picture, _ *group) { p.brokers = p.brokers[:1] },
-		"Broker 1 leads orders-1 now; it was broker 2. (seen within 1.5 s)":                   func(p *picture, _ *group) { p.topics[0].Partitions[1].Leader = 1 },
-		"Nobody leads orders-1, so nothing can be written there or read. (seen within 1.5 s)": func(p *picture, _ *group) { p.topics[0].Partitions[1].Leader = -1 },
-		"Broker 2 is not in sync any more for 2 partitions of orders. (seen within 1.5 s)": func(p *picture, _ *group) {
+		"Broker 2 does not answer. (seen within 1.5 s)":                                       func(p *snapshot, _ *group) { p.silent = []int32{2} },
+		"Broker 2 is gone. (seen within 1.5 s)":                                               func(p *snapshot, _ *group) { p.brokers = p.brokers[:1] },
+		"Broker 1 leads orders-1 now; it was broker 2. (seen within 1.5 s)":                   func(p *snapshot, _ *group) { p.topics[0].Partitions[1].Leader = 1 },
+		"Nobody leads orders-1, so nothing can be written there or read. (seen within 1.5 s)": func(p *snapshot, _ *group) { p.topics[0].Partitions[1].Leader = -1 },
+		"Broker 2 is not in sync any more for 2 partitions of orders. (seen within 1.5 s)": func(p *snapshot, _ *group) {
 			p.topics[0].Partitions[0].InSync, p.topics[0].Partitions[1].InSync = []int32{1}, []int32{1}
 		},
-		"b is not in billing any more. 1 partition changed hands. (seen within 1.5 s)": func(_ *picture, g *group) {
+		"b is not in billing any more. 1 partition changed hands. (seen within 1.5 s)": func(_ *snapshot, g *group) {
 			g.Members = g.Members[:1]
 			g.Members[0].Now = append(g.Members[0].Now, protocol.TopicPartition{Topic: "orders", Partition: 1})
 		},
-		"billing has no member any more, so nobody reads for it. (seen within 1.5 s)": func(_ *picture, g *group) { g.Members = nil },
-		"billing is in a rebalance. (seen within 1.5 s)":                              func(_ *picture, g *group) { g.State = "PreparingRebalance" },
+		"billing has no member any more, so nobody reads for it. (seen within 1.5 s)": func(_ *snapshot, g *group) { g.Members = nil },
+		"billing is in a rebalance. (seen within 1.5 s)":                              func(_ *snapshot, g *group) { g.State = "PreparingRebalance" },
 	} {
 		p := &poller{}
-		was := seen(0, nil)
-		p.follow(was)
+		was := sampleSnapshot(0, nil)
+		p.trackOwners(was)
 		p.last = was
-		is := seen(1500*time.Millisecond, change)
-		p.follow(is)
+		is := sampleSnapshot(1500*time.Millisecond, change)
+		p.trackOwners(is)
 		var told []string
 		for _, n := range news(was, is) {
 			told = append(told, sim.Plain(n.Text))
@@ -73,15 +73,15 @@ func TestMovedTogether(t *testing.T) {
 	t.Parallel()
 	p := &poller{}
 	var told []string
-	for i, change := range []func(p *picture, g *group){nil,
-		func(_ *picture, g *group) { g.State, g.Members[0].Now = "Reconciling", nil },
-		func(_ *picture, g *group) {
+	for i, change := range []func(p *snapshot, g *group){nil,
+		func(_ *snapshot, g *group) { g.State, g.Members[0].Now = "Reconciling", nil },
+		func(_ *snapshot, g *group) {
 			g.State, g.Members[0].Now, g.Members[1].Now = "Reconciling", g.Members[1].Now, nil
 		},
-		func(_ *picture, g *group) { g.Members[0].Now, g.Members[1].Now = g.Members[1].Now, g.Members[0].Now },
+		func(_ *snapshot, g *group) { g.Members[0].Now, g.Members[1].Now = g.Members[1].Now, g.Members[0].Now },
 	} {
-		next := seen(time.Duration(i)*time.Second, change)
-		p.follow(next)
+		next := sampleSnapshot(time.Duration(i)*time.Second, change)
+		p.trackOwners(next)
 		for _, n := range news(p.last, next) {
 			told = append(told, sim.Plain(n.Text))
 		}
@@ -97,18 +97,18 @@ func TestMovedTogether(t *testing.T) {
 func TestErasThroughRebalance(t *testing.T) {
 	t.Parallel()
 	p := &poller{}
-	for i, change := range []func(p *picture, g *group){nil,
-		func(_ *picture, g *group) {
+	for i, change := range []func(p *snapshot, g *group){nil,
+		func(_ *snapshot, g *group) {
 			g.State, g.Members[0].Now, g.Members[1].Now = "PreparingRebalance", nil, nil
 		},
-		func(_ *picture, g *group) { g.Members[0].Now, g.Members[1].Now = g.Members[1].Now, g.Members[0].Now },
+		func(_ *snapshot, g *group) { g.Members[0].Now, g.Members[1].Now = g.Members[1].Now, g.Members[0].Now },
 	} {
-		next := seen(time.Duration(i)*time.Second, change)
-		p.follow(next)
+		next := sampleSnapshot(time.Duration(i)*time.Second, change)
+		p.trackOwners(next)
 		p.last = next
 	}
 	g := p.last.groups["billing"]
-	if len(g.eras) != 2 || g.eras[0].epoch == g.eras[1].epoch || p.last.former(g, protocol.TopicPartition{Topic: "orders"}) != "a" {
+	if len(g.eras) != 2 || g.eras[0].epoch == g.eras[1].epoch || p.last.formerOwner(g, protocol.TopicPartition{Topic: "orders"}) != "a" {
 		t.Errorf("got eras %+v, want two with different epochs, and \"a\" as the previous owner of orders-0", g.eras)
 	}
 }
@@ -117,8 +117,8 @@ func TestErasThroughRebalance(t *testing.T) {
 // different large topics.
 func TestManyViews(t *testing.T) {
 	t.Parallel()
-	p := &picture{topics: []remote.Topic{{Name: "a", Partitions: make([]remote.Partition, 40)}, {Name: "b", Partitions: make([]remote.Partition, 100)}}}
-	if n := len(p.parts(p.view([]string{"a", "b"}))); n != 40+partitionsMost {
+	p := &snapshot{topics: []remote.Topic{{Name: "a", Partitions: make([]remote.Partition, 40)}, {Name: "b", Partitions: make([]remote.Partition, 100)}}}
+	if n := len(p.parts(p.topicsInView([]string{"a", "b"}))); n != 40+partitionsMost {
 		t.Errorf("%d partitions are polled, want 40 + partitionsMost", n)
 	}
 }

@@ -36,46 +36,46 @@ consumer add c2 group=billing topics=places heartbeat.interval.ms=200ms`)
 			return !slices.ContainsFunc(want, func(text string) bool { return !strings.Contains(all, text) })
 		})
 	}
-	watchtest.Until(t, "the group has been seen at work", func() bool { return w.outside.settled("billing", 2) })
+	watchtest.Until(t, "the group has been seen at work", func() bool { return w.outside.hasStableGroup("billing", 2) })
 	w.run(t, "consumer leave c2")
 	tells("c2 is not in billing any more. 1 partition changed hands. [group billing]")
 	w.run(t, "topic delete trips\nbroker stop 103")
 	tells("Deleted: topic trips. []", "Broker 103 is down. [broker 103]")
 	v := watchtest.Enter(t, w.outside, room.RoleViewer, room.Owner, "")
 	var h Hour
-	answered(t, v, "hour", &h)
+	askAndDecode(t, v, "hour", &h)
 	if len(h.Events) < 3 || h.Since == 0 || h.Unseen != "" {
 		t.Errorf("a later viewer got history %+v, want at least 3 events, a start time and an empty Unseen", h)
 	}
 }
 
 // requestCounter is a kgo hook that counts a client's requests by API name.
-type asks struct {
+type requestCounter struct {
 	mu    sync.Mutex
 	count map[string]int
 }
 
-func (a *asks) OnBrokerWrite(_ kgo.BrokerMetadata, key int16, _ int, _, _ time.Duration, _ error) {
+func (a *requestCounter) OnBrokerWrite(_ kgo.BrokerMetadata, key int16, _ int, _, _ time.Duration, _ error) {
 	a.mu.Lock()
 	defer a.mu.Unlock()
 	a.count[kmsg.NameForKey(key)]++
 }
 
-func (a *asks) OnBrokerConnect(kgo.BrokerMetadata, time.Duration, net.Conn, error) {}
+func (a *requestCounter) OnBrokerConnect(kgo.BrokerMetadata, time.Duration, net.Conn, error) {}
 
 // TestNightIsCheap checks the number of requests in one poll of a room without viewers. OPERATING.md documents
 // this load.
 func TestNightIsCheap(t *testing.T) {
 	t.Parallel()
 	w := newTwin(t, Config{}, "topic create places partitions=6 replication=3\nconsumer add c1 group=billing topics=places\nconsumer add c2 group=audit topics=orders")
-	sent := &asks{count: map[string]int{}}
+	sent := &requestCounter{count: map[string]int{}}
 	cluster, err := remote.Dial(t.Context(), remote.Options{Servers: []string{w.addr}, Timeout: watchtest.Most, Only: remote.Looking}, kgo.WithHooks(sent))
 	if err != nil {
 		t.Fatal(err)
 	}
 	defer cluster.Close()
 	p := &poller{cluster: cluster, config: &Config{Log: slog.New(slog.DiscardHandler)}, alone: true}
-	p.look(t.Context(), []string{""}) // warm-up: connects and finds the group coordinators
+	p.poll(t.Context(), []string{""}) // warm-up: connects and finds the group coordinators
 	sent.mu.Lock()
 	sent.count = map[string]int{}
 	sent.mu.Unlock()
@@ -84,7 +84,7 @@ func TestNightIsCheap(t *testing.T) {
 	for _, b := range p.peers {
 		b.offsets.due, b.groups.due, b.asker.due = time.Time{}, time.Time{}, time.Time{}
 	}
-	if next := p.look(t.Context(), []string{""}); next.trouble != "" {
+	if next := p.poll(t.Context(), []string{""}); next.trouble != "" {
 		t.Fatal(next.trouble)
 	}
 	sent.mu.Lock()

@@ -12,18 +12,18 @@ import (
 // clusterProblems holds the broker and partition problems that a Kafka client can observe. It extends
 // trouble.Cluster, which simulated clusters use too, with problems that only an outside observer has, such as a
 // broker that does not respond.
-type outside struct {
+type clusterProblems struct {
 	trouble.Cluster
 
-	led trouble.Hurt // partitions whose leader does not respond
+	led trouble.Affected // partitions whose leader does not respond
 	// The silent leaders have stayed registered for so long that the controller must still receive their
 	// heartbeats.
 	heard    bool
-	silent   trouble.Hurt // brokers that are in the metadata but do not respond
-	diskless trouble.Hurt // partitions with replicas on a failed disk of a running broker
-	headless trouble.Hurt // non-empty if no controller responds
+	silent   trouble.Affected // brokers that are in the metadata but do not respond
+	diskless trouble.Affected // partitions with replicas on a failed disk of a running broker
+	headless trouble.Affected // non-empty if no controller responds
 	// Leaderless partitions of __consumer_offsets that leave groups without a coordinator.
-	orphans trouble.Hurt
+	orphans trouble.Affected
 	groups  []string // groups that have no coordinator
 }
 
@@ -31,8 +31,8 @@ type outside struct {
 const kinds = 11
 
 // hurts returns a pointer to the field of each problem kind, in a fixed order.
-func (o *outside) hurts() [kinds]*trouble.Hurt {
-	return [...]*trouble.Hurt{&o.Gone, &o.UnderMinISR, &o.Down, &o.Late, &o.Moving, &o.led, &o.headless, &o.orphans, &o.silent, &o.diskless, &o.Slow}
+func (o *clusterProblems) hurts() [kinds]*trouble.Affected {
+	return [...]*trouble.Affected{&o.Gone, &o.UnderMinISR, &o.Down, &o.Late, &o.Moving, &o.led, &o.headless, &o.orphans, &o.silent, &o.diskless, &o.Slow}
 }
 
 // Indexes into the array that clusterProblems.hurts returns.
@@ -44,14 +44,14 @@ const (
 )
 
 // troubles returns a description of each problem for users.
-func (o *outside) troubles() []trouble.Trouble {
+func (o *clusterProblems) troubles() []trouble.Trouble {
 	list := o.Troubles(nil)
-	add := func(kind trouble.Kind, h *trouble.Hurt, why, text, ends string) {
+	add := func(kind trouble.Kind, h *trouble.Affected, why, text, ends string) {
 		if len(h.Parts) > 0 {
 			list = append(list, trouble.Trouble{Kind: kind, Since: h.Since, Longer: h.Longer, Text: text, Ends: ends, Why: why})
 		}
 	}
-	broker := func(h *trouble.Hurt) string {
+	broker := func(h *trouble.Affected) string {
 		if len(h.Brokers) == 0 {
 			return ""
 		}
@@ -65,7 +65,7 @@ func (o *outside) troubles() []trouble.Trouble {
 		ends = sim.Say("The controller still hears from there: look whether it hangs, and at the network between here and there.")
 	}
 	add(trouble.Leaderless, &o.led, broker(&o.led), o.LeadersSilent(&o.led), ends)
-	add(trouble.Leaderless, &o.orphans, "", sim.Say("Nobody can commit or join in {0}: there is no group coordinator.", names(o.groups)),
+	add(trouble.Leaderless, &o.orphans, "", sim.Say("Nobody can commit or join in {0}: there is no group coordinator.", groupsText(o.groups)),
 		sim.Say("It ends when these partitions have a leader again: {0}.", trouble.Places(o.orphans.Parts, true)))
 	add(trouble.Uncontrolled, &o.headless, "", sim.Say("No controller answers: no partition gets another leader, and no topic can be made or changed."),
 		sim.Say("It ends when most of the controllers run and reach each other."))
@@ -84,16 +84,16 @@ func (o *outside) troubles() []trouble.Trouble {
 }
 
 // groupsText returns the names of up to three groups, or only the count if there are more.
-func names(groups []string) string {
+func groupsText(groups []string) string {
 	if len(groups) > 3 {
 		return sim.Count(int64(len(groups)), "group")
 	}
-	return trouble.People(groups)
+	return trouble.MemberList(groups)
 }
 
 // findOrphanedGroups adds to o the groups that have no coordinator, because the leader of their __consumer_offsets
 // partition is missing or does not respond.
-func (p *picture) orphaned(o *outside) {
+func (p *snapshot) findOrphanedGroups(o *clusterProblems) {
 	var unled []protocol.TopicPartition
 	for _, at := range slices.Concat(o.Gone.Parts, o.led.Parts) {
 		if at.Topic == protocol.OffsetsTopic {
@@ -117,21 +117,21 @@ func (p *picture) orphaned(o *outside) {
 
 // trouble describes a rebalance that does not finish. It names the members that may be blocking the rebalance, if
 // they are known.
-func (s *stuck) trouble() trouble.Trouble {
+func (s *pendingRebalance) trouble() trouble.Trouble {
 	group := sim.Name(s.group)
 	t := trouble.Trouble{Kind: trouble.Waiting, Since: protocol.Time(s.since.UnixMilli()), Why: "group " + group, Text: sim.Say("{0} cannot finish its rebalance.", group),
 		Ends: sim.Say("It goes on when every member has joined again, or without those that are late: session.timeout.ms and max.poll.interval.ms say when.")}
 	switch {
 	case len(s.waits) == 1 || s.known && len(s.waits) > 0:
-		t.Text = sim.Say("{0} cannot finish its rebalance: it waits for {1}.", group, trouble.People(s.waits))
+		t.Text = sim.Say("{0} cannot finish its rebalance: it waits for {1}.", group, trouble.MemberList(s.waits))
 	case len(s.waits) > 0:
-		t.Text = sim.Say("{0} cannot finish its rebalance: it waits for one or more of {1}.", group, trouble.People(s.waits))
+		t.Text = sim.Say("{0} cannot finish its rebalance: it waits for one or more of {1}.", group, trouble.MemberList(s.waits))
 	}
 	return t
 }
 
 // abandonedGroupTrouble describes a group that has unread records but no members.
-func abandoned(group string, since protocol.Time, longer bool, waits []protocol.TopicPartition) trouble.Trouble {
+func abandonedGroupTrouble(group string, since protocol.Time, longer bool, waits []protocol.TopicPartition) trouble.Trouble {
 	return trouble.Trouble{Kind: trouble.Unread, Since: since, Longer: longer, Why: "group " + group,
 		Text: sim.Say("Nobody reads for {0}: it has no members, and records wait in {1}.", group, trouble.Places(waits, true)),
 		Ends: sim.Say("Start its consumers again, or delete the group if nobody needs it.")}
@@ -139,12 +139,12 @@ func abandoned(group string, since protocol.Time, longer bool, waits []protocol.
 
 // laggingGroupTrouble describes a group that has left records uncommitted for a long time. The parameter who lists
 // the owners of the affected partitions, and is empty if they are unknown.
-func late(group string, since protocol.Time, waits []protocol.TopicPartition, who []string) trouble.Trouble {
+func laggingGroupTrouble(group string, since protocol.Time, waits []protocol.TopicPartition, who []string) trouble.Trouble {
 	t := trouble.Trouble{Kind: trouble.Behind, Since: since, Longer: true, Why: "group " + group,
 		Text: sim.Say("{0} is behind: records wait for long in {1}.", group, trouble.Places(waits, true)),
 		Ends: sim.Say("If its lag does not shrink, look at its members: one may hang, fail at a record, or be too slow.")}
 	if len(who) > 0 {
-		t.Ends = sim.Say("If its lag does not shrink, look at {0}: does it hang, fail at a record, or is it too slow?", trouble.People(who))
+		t.Ends = sim.Say("If its lag does not shrink, look at {0}: does it hang, fail at a record, or is it too slow?", trouble.MemberList(who))
 	}
 	return t
 }

@@ -24,34 +24,34 @@ const (
 
 // overview summarizes the health of brokers and partitions for an on-call engineer.
 type overview struct {
-	Down            []int32 `json:"down"` // broker ids
-	Leaderless      places  `json:"leaderless"`
-	UnderReplicated places  `json:"underReplicated"`
-	Moving          places  `json:"moving"` // partitions that are being reassigned
+	Down            []int32          `json:"down"` // broker ids
+	Leaderless      partitionSummary `json:"leaderless"`
+	UnderReplicated partitionSummary `json:"underReplicated"`
+	Moving          partitionSummary `json:"moving"` // partitions that are being reassigned
 }
 
 // partitionSummary counts a set of partitions and lists the first few, grouped by topic.
-type places struct {
-	Count  int       `json:"count"`
-	Topics []placeIn `json:"topics"`
+type partitionSummary struct {
+	Count  int            `json:"count"`
+	Topics []topicSummary `json:"topics"`
 }
 
-type placeIn struct {
+type topicSummary struct {
 	Topic      string  `json:"topic"`
 	Count      int     `json:"count"`
 	Partitions []int32 `json:"partitions"` // at most partitionsListed entries
 }
 
 // summarizePartitions groups partitions by topic. The input must be sorted by topic.
-func placesOf(parts []protocol.TopicPartition) places {
-	p := places{Count: len(parts), Topics: []placeIn{}}
+func summarizePartitions(parts []protocol.TopicPartition) partitionSummary {
+	p := partitionSummary{Count: len(parts), Topics: []topicSummary{}}
 	for _, at := range parts {
 		n := len(p.Topics)
 		if n == 0 || p.Topics[n-1].Topic != at.Topic {
 			if n == topicsListed {
 				break
 			}
-			p.Topics = append(p.Topics, placeIn{Topic: at.Topic})
+			p.Topics = append(p.Topics, topicSummary{Topic: at.Topic})
 			n++
 		}
 		one := &p.Topics[n-1]
@@ -63,19 +63,19 @@ func placesOf(parts []protocol.TopicPartition) places {
 }
 
 // overview returns the cluster overview as JSON. It uses only the snapshot and sends no requests.
-func (p *picture) overview() (string, error) {
-	c := p.cluster()
+func (p *snapshot) overview() (string, error) {
+	c := p.findProblems()
 	var lacking []protocol.TopicPartition
 	for i := range p.topics {
 		for j := range p.topics[i].Partitions {
 			at := protocol.TopicPartition{Topic: p.topics[i].Name, Partition: protocol.Partition(j)}
-			if p.topics[i].Partitions[j].Lacks(p.moving[at]) {
+			if p.topics[i].Partitions[j].IsUnderReplicated(p.moving[at]) {
 				lacking = append(lacking, at)
 			}
 		}
 	}
 	slices.Sort(c.Down.Brokers)
-	text, err := json.Marshal(overview{append([]int32{}, c.Down.Brokers...), placesOf(c.Gone.Parts), placesOf(lacking), placesOf(c.Moving.Parts)})
+	text, err := json.Marshal(overview{append([]int32{}, c.Down.Brokers...), summarizePartitions(c.Gone.Parts), summarizePartitions(lacking), summarizePartitions(c.Moving.Parts)})
 	return string(text), err
 }
 
@@ -95,7 +95,7 @@ type survey struct {
 }
 
 // surveyCache holds the latest survey for all viewers, so that more viewers add no load to the cluster.
-type surveys struct {
+type surveyCache struct {
 	mu   sync.Mutex
 	last string
 	due  time.Time
@@ -116,13 +116,13 @@ func (r *Room) lags(ctx context.Context) (string, error) {
 	}
 	began := time.Now()
 	text, err := json.Marshal(r.newest().survey(ctx, r.cluster))
-	r.surveys.last, r.surveys.due = string(text), time.Now().Add(max(surveyEvery, rest(time.Since(began))))
+	r.surveys.last, r.surveys.due = string(text), time.Now().Add(max(surveyEvery, cooldown(time.Since(began))))
 	return r.surveys.last, err
 }
 
 // survey fetches the offsets of all groups from the cluster and computes their lag.
-func (p *picture) survey(ctx context.Context, cluster *remote.Cluster) survey {
-	all := p.standings(ctx, cluster)
+func (p *snapshot) survey(ctx context.Context, cluster *remote.Cluster) survey {
+	all := p.fetchGroupOffsets(ctx, cluster)
 	s := survey{Groups: []groupLag{}}
 	told := map[string]bool{}
 	for _, g := range all.groups {
@@ -137,14 +137,14 @@ func (p *picture) survey(ctx context.Context, cluster *remote.Cluster) survey {
 		s.Groups = append(s.Groups, lagOf(g, all.committed[g.Name], all.ends))
 	}
 	slices.SortFunc(s.Groups, func(a, b groupLag) int {
-		return cmp.Or(cmp.Compare(b.sortsBy(), a.sortsBy()), strings.Compare(a.Name, b.Name))
+		return cmp.Or(cmp.Compare(b.sortKey(), a.sortKey()), strings.Compare(a.Name, b.Name))
 	})
 	s.Count, s.Groups = len(s.Groups), s.Groups[:min(len(s.Groups), groupsListed)]
 	return s
 }
 
 // sortKey returns the group's lag, or a negative value if the lag is unknown, so that such a group sorts last.
-func (g *groupLag) sortsBy() int64 {
+func (g *groupLag) sortKey() int64 {
 	if g.Lag == nil {
 		return remote.Unknown
 	}

@@ -12,7 +12,7 @@ import (
 )
 
 // askAndDecode sends a question as the page does, and decodes the JSON response into to. An error fails the test.
-func answered(t *testing.T, v *watchtest.Viewer, question string, to any) {
+func askAndDecode(t *testing.T, v *watchtest.Viewer, question string, to any) {
 	t.Helper()
 	v.Ask(room.ToAsk, question)
 	answer := v.Next(room.FromAnswer)
@@ -38,7 +38,7 @@ topic create bills replicas=101:102
 	told := func() (all string) {
 		v.Pull("trips")
 		var s survey
-		answered(t, v, "lags", &s)
+		askAndDecode(t, v, "lags", &s)
 		for _, g := range s.Groups {
 			if g.Name == "tabs" { // skip the group that the simulated room starts with
 				continue
@@ -68,13 +68,13 @@ topic create bills replicas=101:102
 	watchtest.Until(t, "brokers and partitions in trouble are told", func() bool {
 		v.Pull("trips")
 		var o overview
-		answered(t, v, "overview", &o)
+		askAndDecode(t, v, "overview", &o)
 		text, _ := json.Marshal(o)
 		return strings.Contains(string(text), `"down":[102,103]`) && o.Leaderless.has("trips", 1) && o.UnderReplicated.has("bills", 0) && !o.UnderReplicated.has("trips", 0) && o.Moving.Count == 0
 	})
 }
 
-func (p *places) has(topic string, partition int32) bool {
+func (p *partitionSummary) has(topic string, partition int32) bool {
 	for _, one := range p.Topics {
 		for _, n := range one.Partitions {
 			if one.Topic == topic && n == partition {
@@ -89,7 +89,7 @@ func (p *places) has(topic string, partition int32) bool {
 // a few.
 func TestOverviewIsBounded(t *testing.T) {
 	t.Parallel()
-	p := seen(0, func(p *picture, _ *group) {
+	p := sampleSnapshot(0, func(p *snapshot, _ *group) {
 		p.topics = nil
 		for i := range 100 {
 			p.topics = append(p.topics, remote.Topic{Name: "t" + string(rune('a'+i/26)) + string(rune('a'+i%26)), Partitions: make([]remote.Partition, 100)})
@@ -97,7 +97,7 @@ func TestOverviewIsBounded(t *testing.T) {
 				p.topics[i].Partitions[j] = remote.Partition{Leader: remote.Unknown, Replicas: []int32{7}}
 			}
 		}
-		p.moving = map[protocol.TopicPartition]remote.Moving{{Topic: "tab", Partition: 3}: {Adding: []int32{8}}}
+		p.moving = map[protocol.TopicPartition]remote.Reassignment{{Topic: "tab", Partition: 3}: {Adding: []int32{8}}}
 	})
 	text, err := p.overview()
 	var o overview

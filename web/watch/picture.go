@@ -22,7 +22,7 @@ const (
 )
 
 // snapshot is the state of the cluster that one poll found. It is immutable after the poll.
-type picture struct {
+type snapshot struct {
 	at         time.Time // when the poll finished
 	listed     time.Time // when the metadata of all topics was last requested
 	lived      []int32   // the live brokers in the last metadata response for all topics
@@ -36,28 +36,28 @@ type picture struct {
 	topics     []remote.Topic      // all topics that the Kafka user may see, sorted by name
 	known      []string            // names of all groups
 	reads      map[string][]string // for each group, the topics that it reads or has read
-	places     map[protocol.TopicPartition]*place
+	places     map[protocol.TopicPartition]*logState
 	groups     map[string]*group // the groups that read a topic that a viewer sees
 	blind      bool              // the Kafka user may lack permission to see some groups
 	hidden     []string          // display names of the resources that the Kafka user may not see
 	trouble    string            // why the poll failed; if set, the other fields are from an earlier poll
 	unread     error             // a recent error from an invalid response or a panic in Partita
 
-	moving map[protocol.TopicPartition]remote.Moving // reassignments in progress
-	least  map[string]int                            // min.insync.replicas of under-replicated topics
-	stuck  []stuck                                   // rebalancing groups, the longest rebalance first
-	behind []trouble.Trouble                         // groups with long-unread records, sorted by name
-	since  [kinds]began                              // when each kind of broker or partition problem began
+	moving map[protocol.TopicPartition]remote.Reassignment // reassignments in progress
+	least  map[string]int                                  // min.insync.replicas of under-replicated topics
+	stuck  []pendingRebalance                              // rebalancing groups, the longest rebalance first
+	behind []trouble.Trouble                               // groups with long-unread records, sorted by name
+	since  [kinds]onset                                    // when each kind of broker or partition problem began
 
 	troubles []trouble.Trouble // the current problems, the most severe first
-	hurt     outside           // broker and partition problems, including those too recent to report
+	hurt     clusterProblems   // broker and partition problems, including those too recent to report
 
 	unheard map[string]bool // display names of the groups whose coordinator does not respond
 	hour    Hour            // the events of the last hour
 }
 
 // time returns the time of the latest poll, whether that poll succeeded or failed.
-func (p *picture) time() time.Time {
+func (p *snapshot) time() time.Time {
 	if p.tried.IsZero() {
 		return p.at
 	}
@@ -65,30 +65,30 @@ func (p *picture) time() time.Time {
 }
 
 // logState holds the offsets of a partition that a viewer sees. An unknown offset is remote.Unknown.
-type place struct {
+type logState struct {
 	start, stable, high int64
-	stands              []stand         // recent high watermarks, the newest last
+	stands              []offsetSample  // recent high watermarks, the newest last
 	ends                map[int32]int64 // log end offset of each replica, by broker id
 	open                []remote.Open
 	tape                tape // the newest records, if reading records is enabled
 }
 
 // offsetSample is an offset and the time at which a broker reported it.
-type stand struct {
+type offsetSample struct {
 	at     time.Time
 	offset int64
 }
 
 // maxSamples is how many high watermarks are kept per partition. It exceeds the number of samples between two
 // polls of a group.
-const standsMost = 16
+const maxSamples = 16
 
 // highWatermarkAt returns the latest high watermark sampled at or before the given time. If all samples are later,
 // it returns the oldest. Without samples it returns remote.Unknown.
 //
 // Committed offsets and high watermarks come from different brokers at different times, and a lag is correct only
 // if both are from the same moment.
-func (to *place) when(at time.Time) int64 {
+func (to *logState) highWatermarkAt(at time.Time) int64 {
 	high := int64(remote.Unknown)
 	for i := range to.stands {
 		if i == 0 || !to.stands[i].at.After(at) {
@@ -116,7 +116,7 @@ type era struct {
 }
 
 // topic returns the topic with the given name, or nil if it does not exist.
-func (p *picture) topic(name string) *remote.Topic {
+func (p *snapshot) topic(name string) *remote.Topic {
 	i, ok := slices.BinarySearchFunc(p.topics, name, func(t remote.Topic, name string) int { return cmp.Compare(t.Name, name) })
 	if !ok {
 		return nil
@@ -136,19 +136,19 @@ const brokerWish = "broker "
 //   - "group billing" selects the topics that the group reads
 //   - "broker 3" selects the topics with replicas on the broker
 //   - anything else selects the topics of the first group that reads any, or else the first non-internal topic
-func (p *picture) subject(wish string) (topics []string) {
+func (p *snapshot) selectedTopics(wish string) (topics []string) {
 	if name, ok := strings.CutPrefix(wish, groupWish); ok {
-		return p.fitting(p.reads[name])
+		return p.topicsThatFit(p.reads[name])
 	}
 	if text, ok := strings.CutPrefix(wish, brokerWish); ok {
 		id, _ := strconv.Atoi(text)
-		return p.fitting(p.on(int32(id)))
+		return p.topicsThatFit(p.topicsOnBroker(int32(id)))
 	}
 	if p.topic(wish) != nil {
-		return p.fitting([]string{wish})
+		return p.topicsThatFit([]string{wish})
 	}
 	for _, name := range p.known {
-		if list := p.fitting(p.reads[name]); len(list) > 0 {
+		if list := p.topicsThatFit(p.reads[name]); len(list) > 0 {
 			return list
 		}
 	}
@@ -161,7 +161,7 @@ func (p *picture) subject(wish string) (topics []string) {
 }
 
 // topicsOnBroker returns the topics that have a replica on the broker, internal topics last.
-func (p *picture) on(broker int32) (names []string) {
+func (p *snapshot) topicsOnBroker(broker int32) (names []string) {
 	var own []string
 	for i := range p.topics {
 		t := &p.topics[i]
@@ -176,20 +176,20 @@ func (p *picture) on(broker int32) (names []string) {
 }
 
 // topicsInView returns the topics to show for all the given viewer selections, without duplicates.
-func (p *picture) view(wishes []string) (view []string) {
+func (p *snapshot) topicsInView(wishes []string) (topicsInView []string) {
 	for _, wish := range wishes {
-		for _, name := range p.subject(wish) {
-			if !slices.Contains(view, name) {
-				view = append(view, name)
+		for _, name := range p.selectedTopics(wish) {
+			if !slices.Contains(topicsInView, name) {
+				topicsInView = append(topicsInView, name)
 			}
 		}
 	}
-	return view
+	return topicsInView
 }
 
 // topicsThatFit returns the named topics that exist and together have at most partitionsMost partitions. The first
 // existing topic is always included, whatever its size.
-func (p *picture) fitting(names []string) (list []string) {
+func (p *snapshot) topicsThatFit(names []string) (list []string) {
 	room := partitionsMost
 	for _, name := range names {
 		t := p.topic(name)
@@ -202,7 +202,7 @@ func (p *picture) fitting(names []string) (list []string) {
 }
 
 // parts returns the partitions of the given topics, at most partitionsMost per topic.
-func (p *picture) parts(topics []string) (list []protocol.TopicPartition) {
+func (p *snapshot) parts(topics []string) (list []protocol.TopicPartition) {
 	for _, name := range topics {
 		if t := p.topic(name); t != nil {
 			for i := range min(len(t.Partitions), partitionsMost) {

@@ -27,7 +27,7 @@ const (
 type poller struct {
 	cluster *remote.Cluster
 	config  *Config
-	last    *picture
+	last    *snapshot
 	alone   bool // no viewer is waiting for the next snapshot
 	hour    hour
 
@@ -50,8 +50,8 @@ type poller struct {
 
 // checkAccess reports whether err is nil. If err is an authorization error, it adds what to the list of resources
 // that the Kafka user may not see.
-func (p *poller) may(what string, err error) bool {
-	if remote.Refused(err) && !slices.Contains(p.hidden, what) {
+func (p *poller) checkAccess(what string, err error) bool {
+	if remote.IsAuthorizationError(err) && !slices.Contains(p.hidden, what) {
 		p.hidden = append(p.hidden, what)
 	}
 	return err == nil
@@ -59,81 +59,81 @@ func (p *poller) may(what string, err error) bool {
 
 // poll queries the cluster for the viewers' selections (wishes) and returns a new snapshot. If the cluster does
 // not respond, it returns the previous snapshot with the error.
-func (p *poller) look(ctx context.Context, wishes []string) *picture {
+func (p *poller) poll(ctx context.Context, wishes []string) *snapshot {
 	now := time.Now()
 	if p.began, p.slow = now, 0; p.first.IsZero() {
 		p.first = now
 	}
-	next := &picture{controller: remote.Unknown, places: map[protocol.TopicPartition]*place{}, groups: map[string]*group{}}
+	next := &snapshot{controller: remote.Unknown, places: map[protocol.TopicPartition]*logState{}, groups: map[string]*group{}}
 	if p.last != nil {
 		next.brokers, next.topics, next.known, next.reads = p.last.brokers, p.last.topics, p.last.known, p.last.reads
 		next.controller, next.blind, next.moving, next.least = p.last.controller, p.last.blind, p.last.moving, p.last.least
 		next.headless, next.listed, next.lived = p.last.headless, p.last.listed, p.last.lived
 	}
 	err := p.fill(ctx, next, wishes, now)
-	if next.unread = p.unreadLately(err); err != nil {
-		return p.failed(p.last, p.cluster.Explain(err), now)
+	if next.unread = p.recentReadError(err); err != nil {
+		return p.failedSnapshot(p.last, p.cluster.Explain(err), now)
 	}
 	next.at = time.Now()
 	next.hidden = slices.Clone(p.hidden)
 	if next.blind {
 		next.hidden = append(next.hidden, sim.Say("groups"))
 	}
-	p.follow(next)
-	next.last(p.last)
-	next.hour = p.hour.see(p.last, next)
+	p.trackOwners(next)
+	next.computeTroubles(p.last)
+	next.hour = p.hour.update(p.last, next)
 	p.last = next
 	return next
 }
 
 // failedSnapshot returns the snapshot for a failed poll: a copy of the last snapshot, if any, with the error.
-func (p *poller) failed(last *picture, why error, now time.Time) *picture {
-	old := picture{at: p.first, controller: remote.Unknown}
+func (p *poller) failedSnapshot(last *snapshot, why error, now time.Time) *snapshot {
+	old := snapshot{at: p.first, controller: remote.Unknown}
 	if last != nil {
 		old = *last
 	}
 	old.trouble, old.unread, old.tried = why.Error(), p.unread, now
-	old.unreachable()
+	old.prependUnreachable()
 	if p.unread != nil {
-		old.hour = p.hour.failed(now, sim.Say("Partita could not read the cluster."))
+		old.hour = p.hour.recordFailure(now, sim.Say("Partita could not read the cluster."))
 	} else {
-		old.hour = p.hour.silent(now)
+		old.hour = p.hour.recordSilence(now)
 	}
 	return &old
 }
 
-func (p *poller) fill(ctx context.Context, next *picture, wishes []string, now time.Time) error {
-	if err := p.topics(ctx, next, now); err != nil {
+func (p *poller) fill(ctx context.Context, next *snapshot, wishes []string, now time.Time) error {
+	if err := p.refreshAllTopics(ctx, next, now); err != nil {
 		return err
 	}
-	peers := p.peersOf(next.brokers)
-	p.greet(ctx)
-	p.lookAtWhole(ctx, next)
-	p.lookAtGroups(ctx, next, peers, next.view(wishes))
-	view := next.view(wishes) // recompute: pollGroups may have changed which topics a group reads
+	peers := p.updatePeers(next.brokers)
+	p.startPings(ctx)
+	p.pollClusterState(ctx, next)
+	p.pollGroups(ctx, next, peers, next.topicsInView(wishes))
+	view := next.topicsInView(wishes) // recompute: pollGroups may have changed which topics a group reads
 	for name := range next.groups {
-		if !meet(next.reads[name], view) {
+		if !overlap(next.reads[name], view) {
 			delete(next.groups, name)
 		}
 	}
-	if err := p.inView(ctx, next, view); err != nil {
+	if err := p.refreshTopicsInView(ctx, next, view); err != nil {
 		return err
 	}
-	peers = p.peersOf(next.brokers)
-	p.lookAtOffsets(ctx, next, peers, view)
+	peers = p.updatePeers(next.brokers)
+	p.pollOffsets(ctx, next, peers, view)
 	p.lookAtBacklogs(ctx, next)
-	p.hear(ctx, next)
+	p.collectPings(ctx, next)
 	return nil
 }
 
 // isHurried reports whether the poll should finish quickly because a viewer is waiting for it. The first poll and
 // polls without viewers wait longer for a complete snapshot. Without viewers, the next poll is a long time away.
-func (p *poller) hurried() bool { return p.last != nil && !p.alone }
+func (p *poller) isHurried() bool { return p.last != nil && !p.alone }
 
 // responseDeadline returns a channel that is closed when the current poll should stop waiting for responses.
-func (p *poller) over(ctx context.Context) (over <-chan struct{}, cancel func()) {
-	until := time.Now().Add(patience)
-	if first := p.began.Add(firstMost); !p.hurried() && first.After(until) {
+func (p *poller) responseDeadline(ctx context.Context) (responseDeadline <-chan struct{}, cancel func()) {
+	until := time.Now().Add(responseWait)
+	if first := p.began.Add(firstMost); !p.isHurried() && first.After(until) {
 		until = first
 	}
 	waiting, cancel := context.WithDeadline(ctx, until)
@@ -141,7 +141,7 @@ func (p *poller) over(ctx context.Context) (over <-chan struct{}, cancel func())
 }
 
 // overlap reports whether two lists have an element in common.
-func meet(a, b []string) bool {
+func overlap(a, b []string) bool {
 	return slices.ContainsFunc(a, func(name string) bool { return slices.Contains(b, name) })
 }
 
@@ -153,7 +153,7 @@ func (p *poller) metadata(ctx context.Context, names []string) (remote.Metadata,
 }
 
 // refreshAllTopics fetches the metadata of all topics, if a refresh is due.
-func (p *poller) topics(ctx context.Context, next *picture, now time.Time) error {
+func (p *poller) refreshAllTopics(ctx context.Context, next *snapshot, now time.Time) error {
 	if now.Before(p.topicsDue) {
 		return nil
 	}
@@ -170,14 +170,14 @@ func (p *poller) topics(ctx context.Context, next *picture, now time.Time) error
 	p.hidden = nil
 	for i := range next.topics {
 		partitions += len(next.topics[i].Partitions)
-		p.may(sim.Say("topic {0}", next.topics[i].Name), next.topics[i].Err)
+		p.checkAccess(sim.Say("topic {0}", next.topics[i].Name), next.topics[i].Err)
 	}
 	p.topicsDue = now.Add(lookEvery + time.Duration(partitions)*listEach)
 	return nil
 }
 
 // refreshTopicsInView fetches the metadata of the topics that viewers see.
-func (p *poller) inView(ctx context.Context, next *picture, view []string) error {
+func (p *poller) refreshTopicsInView(ctx context.Context, next *snapshot, view []string) error {
 	m, err := p.metadata(ctx, append([]string{}, view...)) // never nil, which would request all topics
 	if err != nil {
 		return err
@@ -194,19 +194,19 @@ func (p *poller) inView(ctx context.Context, next *picture, view []string) error
 
 // trackOwners copies each group's assignment history from the previous snapshot, and adds an era if the assignment
 // has changed. It also records the assignment of each group that is not rebalancing.
-func (p *poller) follow(next *picture) {
+func (p *poller) trackOwners(next *snapshot) {
 	for name, g := range next.groups {
 		now := owners(&g.Group)
 		if p.last != nil && p.last.groups[name] != nil {
 			g.eras, g.settled = p.last.groups[name].eras, p.last.groups[name].settled
 		}
-		if !rebalances(g.State) {
+		if !isRebalancing(g.State) {
 			g.settled = now
 		}
 		if len(now) == 0 && len(g.Members) > 0 {
 			continue // a classic group reports no assignments during a rebalance
 		}
-		if n := len(g.eras); n > 0 && same(g.eras[n-1].owners, now) || n == 0 && len(now) == 0 {
+		if n := len(g.eras); n > 0 && sameOwners(g.eras[n-1].owners, now) || n == 0 && len(now) == 0 {
 			continue
 		}
 		epoch := g.Epoch
@@ -219,7 +219,7 @@ func (p *poller) follow(next *picture) {
 }
 
 // sameOwners reports whether every partition has the same owner in a and b.
-func same(a, b map[protocol.TopicPartition]owner) bool {
+func sameOwners(a, b map[protocol.TopicPartition]owner) bool {
 	if len(a) != len(b) {
 		return false
 	}

@@ -16,7 +16,7 @@ import (
 const groupsAtOnce = 100
 
 // groupPoller caches the list of groups that one broker coordinates. Only one request uses it at a time.
-type asker struct {
+type groupPoller struct {
 	listed []remote.Listed
 	due    time.Time // when to list the groups again
 	turn   int       // round-robin position in listed: the next group to describe
@@ -48,11 +48,11 @@ const forgetAfter = 3 * time.Second
 
 // pollGroups asks each coordinator about the groups that read a topic in view, and about the next batch of its
 // other groups. A group without a response keeps its previous state.
-func (p *poller) lookAtGroups(ctx context.Context, next *picture, peers map[int32]*peer, view []string) {
+func (p *poller) pollGroups(ctx context.Context, next *snapshot, peers map[int32]*peer, view []string) {
 	reads := next.reads // safe to share with the goroutines: this map is never modified
 	for id, b := range peers {
 		b.groups.start(func() groupsAnswer {
-			return b.asker.poll(ctx, p.cluster, id, func(group string) bool { return meet(reads[group], view) })
+			return b.asker.poll(ctx, p.cluster, id, func(group string) bool { return overlap(reads[group], view) })
 		})
 	}
 	if p.last != nil {
@@ -65,17 +65,17 @@ func (p *poller) lookAtGroups(ctx context.Context, next *picture, peers map[int3
 	if next.reads == nil {
 		next.reads = map[string][]string{}
 	}
-	over, cancel := p.over(ctx)
+	over, cancel := p.responseDeadline(ctx)
 	defer cancel()
 	for _, b := range next.brokers {
-		if answer, ok := peers[b.ID].groups.take(over); ok {
-			peers[b.ID].groups.silent = remote.Silent(answer.refused)
-			p.may(sim.Say("groups"), answer.refused)
-			p.list(b.ID, &answer)
-			p.describe(next, &answer)
+		if answer, ok := peers[b.ID].groups.awaitResult(over); ok {
+			peers[b.ID].groups.silent = remote.IsNoResponse(answer.refused)
+			p.checkAccess(sim.Say("groups"), answer.refused)
+			p.applyGroupList(b.ID, &answer)
+			p.applyGroupDescriptions(next, &answer)
 		}
 	}
-	p.forget(next, peers)
+	p.removeDeletedGroups(next, peers)
 	next.known = slices.Sorted(maps.Keys(p.listed))
 	for name := range next.reads {
 		if p.listed[name] == nil {
@@ -83,7 +83,7 @@ func (p *poller) lookAtGroups(ctx context.Context, next *picture, peers map[int3
 			delete(next.groups, name)
 		}
 	}
-	next.stuck = p.rebalancing()
+	next.stuck = p.pendingRebalances()
 	next.unheard = map[string]bool{}
 	for name, l := range p.listed {
 		if at := peers[l.broker]; at == nil || at.groups.silent {
@@ -93,7 +93,7 @@ func (p *poller) lookAtGroups(ctx context.Context, next *picture, peers map[int3
 }
 
 // applyGroupList updates p.listed from one coordinator's list of groups.
-func (p *poller) list(broker int32, answer *groupsAnswer) {
+func (p *poller) applyGroupList(broker int32, answer *groupsAnswer) {
 	if answer.refused != nil {
 		return
 	}
@@ -118,7 +118,7 @@ func (p *poller) list(broker int32, answer *groupsAnswer) {
 			l.left = now
 		}
 		l.Listed, l.broker, l.gone = g, broker, time.Time{}
-		if !rebalances(g.State) {
+		if !isRebalancing(g.State) {
 			l.since = time.Time{}
 		} else if l.since.IsZero() {
 			l.since = now
@@ -128,9 +128,9 @@ func (p *poller) list(broker int32, answer *groupsAnswer) {
 
 // applyGroupDescriptions copies the group descriptions and committed offsets from a coordinator's response into
 // next.
-func (p *poller) describe(next *picture, answer *groupsAnswer) {
+func (p *poller) applyGroupDescriptions(next *snapshot, answer *groupsAnswer) {
 	for _, g := range answer.described {
-		if !p.may(sim.Say("group {0}", g.Name), g.Err) {
+		if !p.checkAccess(sim.Say("group {0}", g.Name), g.Err) {
 			continue // keep the previous state: the coordinator may have just moved
 		}
 		one := &group{Group: g, committed: answer.committed[g.Name], asked: answer.asked}
@@ -139,21 +139,21 @@ func (p *poller) describe(next *picture, answer *groupsAnswer) {
 		}
 		next.groups[g.Name], next.reads[g.Name] = one, one.topics()
 		if l := p.listed[g.Name]; l != nil {
-			l.members(&g)
-			p.hour.turn(l, &g, answer.asked)
+			l.findBlockingMembers(&g)
+			p.hour.recordGroupChanges(l, &g, answer.asked)
 		}
 	}
 }
 
 // removeDeletedGroups removes the groups that no coordinator has listed for forgetAfter. It removes none while a
 // coordinator is unavailable, because that coordinator may have the group.
-func (p *poller) forget(next *picture, peers map[int32]*peer) {
+func (p *poller) removeDeletedGroups(next *snapshot, peers map[int32]*peer) {
 	whole := true
 	for _, b := range peers {
 		whole = whole && !b.groups.silent
 	}
 	if t := next.topic("__consumer_offsets"); t != nil {
-		whole = whole && !slices.ContainsFunc(t.Partitions, func(part remote.Partition) bool { return !part.Led(next.brokers) })
+		whole = whole && !slices.ContainsFunc(t.Partitions, func(part remote.Partition) bool { return !part.HasLiveLeader(next.brokers) })
 	}
 	for name, g := range p.listed {
 		switch {
@@ -165,7 +165,7 @@ func (p *poller) forget(next *picture, peers map[int32]*peer) {
 	}
 }
 
-func (a *asker) poll(ctx context.Context, cluster *remote.Cluster, broker int32, inView func(group string) bool) (answer groupsAnswer) {
+func (a *groupPoller) poll(ctx context.Context, cluster *remote.Cluster, broker int32, inView func(group string) bool) (answer groupsAnswer) {
 	ctx, cancel := context.WithTimeout(ctx, answerMost)
 	defer cancel()
 	list, err := a.listed, error(nil)
@@ -182,7 +182,7 @@ func (a *asker) poll(ctx context.Context, cluster *remote.Cluster, broker int32,
 	}
 	a.turn += len(some)
 	for _, g := range list {
-		if (inView(g.Name) || rebalances(g.State)) && !slices.Contains(some, g) {
+		if (inView(g.Name) || isRebalancing(g.State)) && !slices.Contains(some, g) {
 			some = append(some, g)
 		}
 	}

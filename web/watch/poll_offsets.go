@@ -13,7 +13,7 @@ import (
 )
 
 // offsetsAnswer holds one broker's responses about the partitions that it leads or replicates.
-type asked struct {
+type offsetsAnswer struct {
 	leads, has               []protocol.TopicPartition
 	start, stable, high, end []int64   // start, stable and high are indexed like leads, and end like has
 	at                       time.Time // when the high watermarks were received
@@ -27,10 +27,10 @@ type asked struct {
 
 // pollOffsets asks every broker for the offsets of the partitions that viewers see. If a broker does not respond
 // in time, its offsets keep their previous values or stay unknown.
-func (p *poller) lookAtOffsets(ctx context.Context, next *picture, peers map[int32]*peer, view []string) {
+func (p *poller) pollOffsets(ctx context.Context, next *snapshot, peers map[int32]*peer, view []string) {
 	leads, has := map[int32][]protocol.TopicPartition{}, map[int32][]protocol.TopicPartition{}
 	for _, at := range next.parts(view) {
-		next.places[at] = p.newPlace(at)
+		next.places[at] = p.newLogState(at)
 		part := next.topic(at.Topic).Partitions[at.Partition]
 		leads[part.Leader] = append(leads[part.Leader], at)
 		for _, id := range part.Replicas {
@@ -49,8 +49,8 @@ func (p *poller) lookAtOffsets(ctx context.Context, next *picture, peers map[int
 		for _, at := range leads {
 			tapes[at] = next.places[at].tape
 		}
-		job.start(func() asked {
-			a := asked{leads: leads, has: has, refused: map[string]error{}}
+		job.start(func() offsetsAnswer {
+			a := offsetsAnswer{leads: leads, has: has, refused: map[string]error{}}
 			if p.cluster.Shown().Keys {
 				a.tapes = tapes
 			}
@@ -58,36 +58,36 @@ func (p *poller) lookAtOffsets(ctx context.Context, next *picture, peers map[int
 			return a
 		})
 	}
-	over, cancel := p.over(ctx)
+	over, cancel := p.responseDeadline(ctx)
 	defer cancel()
 	for _, b := range next.brokers {
 		job := &peers[b.ID].offsets
-		answer, ok := job.take(over)
+		answer, ok := job.awaitResult(over)
 		if !ok {
 			continue
 		}
 		job.silent = answer.failed
 		for what, err := range answer.refused {
-			p.may(what, err)
+			p.checkAccess(what, err)
 		}
-		answer.fill(next, b.ID)
+		answer.applyTo(next, b.ID)
 	}
 }
 
 // newLogState returns a copy of the partition's state in the previous snapshot, so a partition whose broker is
 // down keeps its last known offsets.
-func (p *poller) newPlace(at protocol.TopicPartition) *place {
+func (p *poller) newLogState(at protocol.TopicPartition) *logState {
 	if p.last != nil && p.last.places[at] != nil {
 		was := *p.last.places[at]
 		was.ends, was.stands = maps.Clone(was.ends), slices.Clone(was.stands)
 		return &was
 	}
-	return &place{start: remote.Unknown, stable: remote.Unknown, high: remote.Unknown, ends: map[int32]int64{}}
+	return &logState{start: remote.Unknown, stable: remote.Unknown, high: remote.Unknown, ends: map[int32]int64{}}
 }
 
 // poll fills a with the broker's offsets, open transactions and records. It sends the requests one after the
 // other.
-func (a *asked) poll(ctx context.Context, cluster *remote.Cluster, broker int32) {
+func (a *offsetsAnswer) poll(ctx context.Context, cluster *remote.Cluster, broker int32) {
 	ctx, cancel := context.WithTimeout(ctx, answerMost)
 	defer cancel()
 	ask := func(what remote.Place, parts []protocol.TopicPartition) []int64 {
@@ -95,7 +95,7 @@ func (a *asked) poll(ctx context.Context, cluster *remote.Cluster, broker int32)
 			return nil
 		}
 		offsets, refused, err := cluster.Offsets(ctx, broker, what, parts)
-		a.failed = a.failed || remote.Silent(err)
+		a.failed = a.failed || remote.IsNoResponse(err)
 		if err = errors.Join(refused, err); err != nil {
 			a.refused[sim.Say("offsets")] = err
 		}
@@ -117,18 +117,18 @@ func (a *asked) poll(ctx context.Context, cluster *remote.Cluster, broker int32)
 		}
 	}
 	if a.tapes != nil {
-		a.read(ctx, cluster, broker)
+		a.extendTapes(ctx, cluster, broker)
 	}
 }
 
 // applyTo copies the broker's offsets, records and open transactions into the snapshot.
-func (a *asked) fill(p *picture, broker int32) {
+func (a *offsetsAnswer) applyTo(p *snapshot, broker int32) {
 	for i, at := range a.leads {
 		if to := p.places[at]; to != nil && a.high[i] >= 0 {
 			// The offsets come from separate responses, and the topic can be recreated between them. So limit the
 			// start offset to the high watermark.
 			to.start, to.stable, to.high, to.open, to.tape = min(a.start[i], a.high[i]), a.stable[i], a.high[i], nil, a.tapes[at]
-			to.stands = append(to.stands[max(0, len(to.stands)-standsMost+1):], stand{a.at, to.high})
+			to.stands = append(to.stands[max(0, len(to.stands)-maxSamples+1):], offsetSample{a.at, to.high})
 		}
 	}
 	for i, at := range a.has {

@@ -23,15 +23,15 @@ type wholeAnswer struct {
 	controller int32
 	headless   bool // no controller responds
 	blind      bool // the Kafka user may lack permission to see some groups
-	moving     map[protocol.TopicPartition]remote.Moving
+	moving     map[protocol.TopicPartition]remote.Reassignment
 	least      map[string]int // min.insync.replicas of under-replicated topics
 }
 
 // pollClusterState fetches the controller, the reassignments and other cluster-wide state. It does so in the
 // background, because some requests need the controller, which can hang. If a request fails, the previous value is
 // usually kept.
-func (p *poller) lookAtWhole(ctx context.Context, next *picture) {
-	troubled := next.lacking()
+func (p *poller) pollClusterState(ctx context.Context, next *snapshot) {
+	troubled := next.underReplicatedTopics()
 	if p.whole.answer == nil && !slices.Equal(troubled, p.lacked) {
 		// The under-replicated topics have changed, so refresh now: a reassignment may be the cause, or writes may
 		// be rejected.
@@ -55,7 +55,7 @@ func (p *poller) lookAtWhole(ctx context.Context, next *picture) {
 		})
 		all.Go(func() {
 			// A user that may not see groups may not see reassignments either.
-			if moving, err := p.cluster.Movings(ctx); err == nil || remote.Refused(err) {
+			if moving, err := p.cluster.Reassignments(ctx); err == nil || remote.IsAuthorizationError(err) {
 				a.moving = moving
 			}
 		})
@@ -74,14 +74,14 @@ func (p *poller) lookAtWhole(ctx context.Context, next *picture) {
 		all.Wait()
 		return a
 	})
-	over, cancel := p.over(ctx)
-	if p.hurried() {
+	over, cancel := p.responseDeadline(ctx)
+	if p.isHurried() {
 		cancel() // do not wait: the result can go into the next snapshot
 	}
 	defer cancel()
-	if a, ok := p.whole.take(over); ok {
+	if a, ok := p.whole.awaitResult(over); ok {
 		next.controller, next.headless, next.blind, next.moving, next.least = a.controller, a.headless, a.blind, a.moving, a.least
-		if p.whole.due = time.Now().Add(max(wholeEvery, rest(p.whole.took))); a.headless {
+		if p.whole.due = time.Now().Add(max(wholeEvery, cooldown(p.whole.took))); a.headless {
 			// Skip the cooldown: the request was slow only because no controller responded.
 			p.whole.due = time.Now().Add(wholeEvery)
 		}
@@ -89,10 +89,10 @@ func (p *poller) lookAtWhole(ctx context.Context, next *picture) {
 }
 
 // underReplicatedTopics returns the names of at most troubledMost topics that have an under-replicated partition.
-func (p *picture) lacking() (names []string) {
+func (p *snapshot) underReplicatedTopics() (names []string) {
 	for i := range p.topics {
 		for j := range p.topics[i].Partitions {
-			if p.topics[i].Partitions[j].Lacks(remote.Moving{}) && len(names) < troubledMost {
+			if p.topics[i].Partitions[j].IsUnderReplicated(remote.Reassignment{}) && len(names) < troubledMost {
 				names = append(names, p.topics[i].Name)
 				break
 			}

@@ -41,7 +41,7 @@ func (t tape) copy(cells []uint32, first int64) {
 }
 
 // extendTapes fetches the newest records below the high watermark and appends them to each partition's tape.
-func (a *asked) read(ctx context.Context, cluster *remote.Cluster, broker int32) {
+func (a *offsetsAnswer) extendTapes(ctx context.Context, cluster *remote.Cluster, broker int32) {
 	var parts []remote.From
 	for i, at := range a.leads {
 		from := max(a.start[i], a.high[i]-cellsKept/2, a.tapes[at].end())
@@ -57,13 +57,13 @@ func (a *asked) read(ctx context.Context, cluster *remote.Cluster, broker int32)
 		a.refused[sim.Say("records")] = err
 	}
 	for i, from := range parts {
-		a.tapes[from.At] = a.tapes[from.At].with(from.Offset, batches[i])
+		a.tapes[from.At] = a.tapes[from.At].withBatches(from.Offset, batches[i])
 	}
 }
 
 // withBatches returns a new tape with the records of batches appended. If from is not the tape's end offset, the
 // old cells are dropped.
-func (t tape) with(from int64, batches []byte) tape {
+func (t tape) withBatches(from int64, batches []byte) tape {
 	if from != t.end() {
 		t = tape{first: from}
 	}
@@ -119,7 +119,7 @@ func (r *reasons) put(kind byte, fields ...string) {
 }
 
 // displayText formats a record's key or value for display, truncated to valueMost bytes.
-func text(b []byte) string {
+func displayText(b []byte) string {
 	switch {
 	case b == nil:
 		return "null"
@@ -149,11 +149,11 @@ func (r *Room) record(ctx context.Context, at protocol.TopicPartition, offset in
 		if o != offset {
 			return
 		}
-		answer.put('f', "key", text(rec.Key))
-		answer.put('f', "value", text(rec.Value))
+		answer.put('f', "key", displayText(rec.Key))
+		answer.put('f', "value", displayText(rec.Value))
 		answer.put('f', "timestamp", fmt.Sprint(h.TimestampType(), ":", h.Timestamp(rec)))
 		answer.put('f', "batch", fmt.Sprint(h.BaseOffset, "–", h.LastOffset()))
-		if !shown.Whole(at.Topic) {
+		if !shown.ShowsAll(at.Topic) {
 			answer.put('n', "Who runs the server hides values of this topic, or a part of them.")
 		}
 	})

@@ -51,13 +51,13 @@ type Room struct {
 	sessions map[room.Session]*session
 	tabs     []*tab // known tabs, including disconnected ones, the newest last
 	next     room.Session
-	picture  *picture
+	picture  *snapshot
 	version  int64 // incremented for each published snapshot
-	news     []item
+	news     []newsItem
 	told     int64           // sequence number of the newest news item
 	frames   map[view][]byte // cache of encoded frames for the current snapshot
 
-	surveys surveys
+	surveys surveyCache
 	panics  sync.Map // code locations whose panic has been logged
 
 	looked    time.Time     // when the last snapshot was published
@@ -105,7 +105,7 @@ func New(ctx context.Context, cluster *remote.Cluster, config Config) (*Room, er
 		return nil, ctx.Err()
 	}
 	for _, name := range config.Seats.Topics {
-		if !first.unseen() && first.topic(name) == nil {
+		if !first.neverAnswered() && first.topic(name) == nil {
 			return nil, fmt.Errorf("there is no topic %s for seats that this user may see", name)
 		}
 	}
@@ -115,7 +115,7 @@ func New(ctx context.Context, cluster *remote.Cluster, config Config) (*Room, er
 }
 
 // newest returns the latest snapshot. The snapshot is immutable.
-func (r *Room) newest() *picture {
+func (r *Room) newest() *snapshot {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	return r.picture
@@ -152,18 +152,18 @@ func (r *Room) poll(p *poller) {
 		case <-r.ctx.Done():
 			return
 		case <-r.wake:
-		case <-r.night():
-			r.onceMore()
+		case <-r.idleTimer():
+			r.requestPoll()
 		}
 		began := time.Now()
-		for wishes, alone := r.wishes(); len(wishes) > 0; wishes, alone = r.wishes() {
+		for wishes, alone := r.activeSelections(); len(wishes) > 0; wishes, alone = r.activeSelections() {
 			p.alone = alone
 			if p = r.round(r.ctx, p, wishes); r.ctx.Err() != nil {
 				return
 			}
-			r.rest(p.slow)
+			r.waitAfterPoll(p.slow)
 			if alone && p.unsettled && time.Since(began) < clearMost {
-				r.onceMore()
+				r.requestPoll()
 			}
 		}
 	}
@@ -175,7 +175,7 @@ const clearMost = stuckAfter + 2*time.Second
 
 // idleTimer returns a channel that fires when a room without viewers should poll, to keep the event history
 // complete. It returns nil if these polls are disabled.
-func (r *Room) night() <-chan time.Time {
+func (r *Room) idleTimer() <-chan time.Time {
 	if r.config.Every == 0 {
 		return nil
 	}
@@ -183,7 +183,7 @@ func (r *Room) night() <-chan time.Time {
 }
 
 // requestPoll requests one more poll, even if the room has no viewers.
-func (r *Room) onceMore() {
+func (r *Room) requestPoll() {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	r.asked = true
@@ -191,8 +191,8 @@ func (r *Room) onceMore() {
 
 // waitAfterPoll sleeps for lookEvery, or until a viewer changes the selection. It always sleeps at least for the
 // cooldown of slow, the slowest response time of the last poll.
-func (r *Room) rest(slow time.Duration) {
-	owed := time.After(rest(slow))
+func (r *Room) waitAfterPoll(slow time.Duration) {
+	owed := time.After(cooldown(slow))
 	select {
 	case <-r.ctx.Done():
 		return
@@ -207,7 +207,7 @@ func (r *Room) rest(slow time.Duration) {
 
 // activeSelections returns the distinct selections of all active viewers and seats. If there are none but a poll
 // was requested, it returns the default selection and alone is true.
-func (r *Room) wishes() (list []string, alone bool) {
+func (r *Room) activeSelections() (list []string, alone bool) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	for _, s := range r.sessions {
@@ -227,7 +227,7 @@ func (r *Room) wishes() (list []string, alone bool) {
 }
 
 // publish makes next the current snapshot, records its news, and sends a frame to each waiting viewer.
-func (r *Room) publish(next *picture) {
+func (r *Room) publish(next *snapshot) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	r.logFailure(next)
@@ -243,31 +243,31 @@ func (r *Room) publish(next *picture) {
 	close(r.published)
 	r.published = make(chan struct{})
 	for _, s := range r.sessions {
-		r.show(s)
+		r.sendFrameIfNew(s)
 	}
 }
 
 // notifyTabs sends a news item to all seats, if the item is about their group or about a broker.
-func (r *Room) notifyTabs(n *item) {
+func (r *Room) notifyTabs(n *newsItem) {
 	if n.topic != "" || n.group != "" && n.group != r.config.Seats.Group {
 		return
 	}
 	for _, s := range r.sessions {
 		if s.seat != nil {
-			s.peer.Send(notes(n.Seq, n.Tone, n.Text))
+			s.peer.Send(notePacket(n.Seq, n.Tone, n.Text))
 		}
 	}
 }
 
 // notePacket returns a FromNotes packet with one text message for a tab.
-func notes(seq int64, tone sim.Tone, text string) []byte {
+func notePacket(seq int64, tone sim.Tone, text string) []byte {
 	packet := binary.LittleEndian.AppendUint64([]byte{room.FromNotes}, math.Float64bits(float64(seq)))
 	return append(append(packet, '0'+byte(tone)), text...)
 }
 
 // sendFrameIfNew sends a frame to a session that has a pending frame request and has not seen the current
 // snapshot.
-func (r *Room) show(s *session) {
+func (r *Room) sendFrameIfNew(s *session) {
 	if !s.waits || s.seen == r.version {
 		return
 	}
@@ -289,9 +289,9 @@ func (r *Room) draw(v view) *scene.Frame {
 			f.Notes = append(f.Notes, r.news[i].Note)
 		}
 	}
-	f.Headline = latest(f, r.news)
-	if r.picture.wrong(f); f.Headline.Text == "" {
-		f.Headline.Text, f.Headline.Cause = r.picture.says(f), r.picture.hour.hint()
+	f.Headline = latestHeadline(f, r.news)
+	if r.picture.addTroubles(f); f.Headline.Text == "" {
+		f.Headline.Text, f.Headline.Cause = r.picture.summary(f), r.picture.hour.hint()
 	}
 	f.Notes = f.Notes[max(0, len(f.Notes)-scene.NotesMost):]
 	return f
@@ -301,12 +301,12 @@ func (r *Room) draw(v view) *scene.Frame {
 func (r *Room) Hour() Hour {
 	r.mu.Lock()
 	defer r.mu.Unlock()
-	return r.lately()
+	return r.hourLocked()
 }
 
-func (r *Room) lately() Hour {
+func (r *Room) hourLocked() Hour {
 	h := r.picture.hour // a shallow copy is safe: the events are immutable
-	h.Unseen = r.picture.stands()
+	h.Unseen = r.picture.warning()
 	return h
 }
 

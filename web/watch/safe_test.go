@@ -52,7 +52,7 @@ func TestOnlyLooks(t *testing.T) {
 		"kafka-configs --alter --topic orders --add-config retention.ms=1", "kafka-consumer-groups --reset-offsets --group g --topic orders --to-latest --execute",
 		"kafka-consumer-groups --delete --group g", "kafka-consumer-groups --describe --group g", "kafka-share-groups --describe --group g",
 		"kafka-transactions describe --transactional-id t", "echo a | kafka-console-producer --topic orders"} {
-		said(v, line)
+		runConsoleLine(v, line)
 	}
 	if err := (&tools.Console{Cluster: cluster.ForTools(t.Context())}).RunArgs("kafka-topics", "--delete", "--topic", "orders"); err == nil {
 		t.Error("a writable console deleted a topic, want the read-only connection to reject the request")
@@ -74,7 +74,7 @@ func TestOnlyLooks(t *testing.T) {
 }
 
 // runConsoleLine runs one line in the console. It returns the output and whether the command failed.
-func said(v *watchtest.Viewer, line string) (answer string, failed bool) {
+func runConsoleLine(v *watchtest.Viewer, line string) (answer string, failed bool) {
 	v.Ask(room.ToScript, line)
 	result := v.Next(room.FromResult)
 	return string(result[4+1+4+4:]), result[4] == 1
@@ -85,7 +85,7 @@ func said(v *watchtest.Viewer, line string) (answer string, failed bool) {
 func TestConsole(t *testing.T) {
 	t.Parallel()
 	w := newTwin(t, Config{}, "topic delete orders\ntopic create places partitions=2 replication=3\nconsumer add c1 group=billing topics=places")
-	w.agree(t)
+	w.waitForAgreement(t)
 	v := watchtest.Enter(t, w.outside, room.RoleViewer, room.Owner, "")
 	for line, want := range map[string]string{
 		"kafka-topics --describe --topic places":                                                   "PartitionCount: 2",
@@ -108,7 +108,7 @@ func TestConsole(t *testing.T) {
 		"help":              "kafka-topics --list",
 	} {
 		want, refused := strings.CutPrefix(want, "!")
-		if got, failed := said(v, line); failed != refused || !strings.Contains(got, want) {
+		if got, failed := runConsoleLine(v, line); failed != refused || !strings.Contains(got, want) {
 			t.Errorf("%s: got %q, want %q in the output (and a failure only if the table entry starts with !)", line, got, want)
 		}
 	}
@@ -151,7 +151,7 @@ func TestIdle(t *testing.T) {
 	v := watchtest.Enter(t, w.outside, room.RoleViewer, room.Owner, "")
 	v.Pull("")
 	v.Leave()
-	if wishes, _ := w.outside.wishes(); len(wishes) > 0 {
+	if wishes, _ := w.outside.activeSelections(); len(wishes) > 0 {
 		t.Errorf("after the last viewer left, the room polls for %q, want nothing", wishes)
 	}
 	watchtest.Enter(t, w.outside, room.RoleViewer, room.Owner, "").Pull("orders")
@@ -160,16 +160,16 @@ func TestIdle(t *testing.T) {
 		s.asked = time.Now().Add(-awayAfter)
 	}
 	w.outside.mu.Unlock()
-	if wishes, _ := w.outside.wishes(); len(wishes) > 0 {
+	if wishes, _ := w.outside.activeSelections(); len(wishes) > 0 {
 		t.Errorf("with only an idle viewer (a hidden page), the room polls for %q, want nothing", wishes)
 	}
-	watchtest.Enter(t, w.outside, room.RoleViewer, room.Owner, "").Want("orders")
+	watchtest.Enter(t, w.outside, room.RoleViewer, room.Owner, "").RequestFrame("orders")
 	w.outside.mu.Lock()
 	for _, s := range w.outside.sessions {
 		s.waits, s.asked = true, time.Now().Add(-awayAfter) // simulates a viewer that has waited long for a frame
 	}
 	w.outside.mu.Unlock()
-	if wishes, _ := w.outside.wishes(); len(wishes) == 0 {
+	if wishes, _ := w.outside.activeSelections(); len(wishes) == 0 {
 		t.Error("the room stopped polling although a viewer is waiting for a frame")
 	}
 }

@@ -31,7 +31,7 @@ type Seats struct {
 const (
 	seatsMost = 200
 	// maxInFlight is the maximum number of unanswered requests per tab.
-	underWay = 64
+	maxInFlight = 64
 	// goodbyeMost is the timeout for leaving the group after a tab has closed.
 	goodbyeMost = 5 * time.Second
 )
@@ -39,7 +39,7 @@ const (
 // takeSeat checks that the group is free and then gives the tab a seat. It waits for the cluster, so it must run
 // in its own goroutine, without holding mu.
 func (r *Room) takeSeat(id room.Session, s *session, name string) {
-	err := r.free()
+	err := r.checkGroupIsFree()
 	var seat *remote.Seat
 	if err == nil {
 		seat, err = r.cluster.Seat(name, r.config.Seats.Group, r.config.Seats.Topics)
@@ -55,18 +55,18 @@ func (r *Room) takeSeat(id room.Session, s *session, name string) {
 		s.peer.End(err)
 	default:
 		s.seat = seat
-		s.peer.Send(welcome(id, room.Participant, name))
-		if !slices.ContainsFunc(r.config.Seats.Topics, func(topic string) bool { return !r.cluster.Shown().Whole(topic) }) {
+		s.peer.Send(welcomePacket(id, room.Participant, name))
+		if !slices.ContainsFunc(r.config.Seats.Topics, func(topic string) bool { return !r.cluster.Shown().ShowsAll(topic) }) {
 			return
 		}
 		text := sim.Say("Who runs the server hides what is in these records, or a part of it: \u2022\u2022\u2022 stands in its place.")
-		s.peer.Send(notes(r.told, sim.TonePlain, text))
+		s.peer.Send(notePacket(r.told, sim.TonePlain, text))
 	}
 }
 
 // checkGroupIsFree returns an error if the seats' group has a member that is not a seat, or if the members cannot
 // be listed. Tabs must not take partitions from a real application, unless Seats.Shared is set.
-func (r *Room) free() error {
+func (r *Room) checkGroupIsFree() error {
 	if r.config.Seats.Shared {
 		return nil
 	}
@@ -128,7 +128,7 @@ func (r *Room) answerSeat(question string) string {
 
 // forwardCommand sends a tab's command to the cluster in a new goroutine, and sends the reply back to the tab. The
 // caller holds mu.
-func (r *Room) command(s *session, body []byte) error {
+func (r *Room) forwardCommand(s *session, body []byte) error {
 	if s.seat == nil {
 		return errors.New("only a tab that has a seat sends commands")
 	}
@@ -153,7 +153,7 @@ func (r *Room) command(s *session, body []byte) error {
 		carry := func() {
 			reply := s.seat.Ask(r.ctx, broker, cmd)
 			reply.Token = token
-			r.joined(s.tab, cmd, reply)
+			r.recordMemberID(s.tab, cmd, reply)
 			s.peer.Send(codec.AppendReply([]byte{room.FromReply}, reply))
 		}
 		if r.guard(carry) != nil { // after a panic, report a network error so that the tab retries

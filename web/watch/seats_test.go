@@ -82,7 +82,7 @@ func TestOthersGroup(t *testing.T) {
 	w := newTwin(t, demo, "topic delete orders\ntopic create places partitions=4\nconsumer add app group=demo topics=places")
 	watchtest.Until(t, "the application is in its group", func() bool { return w.members(t) == "app 4" })
 	v := watchtest.Enter(t, w.outside, room.RoleTab, room.Participant, "ann")
-	if err := v.Ended(); err == nil || !strings.Contains(err.Error(), "app reads for group demo") {
+	if err := v.WaitForEnd(); err == nil || !strings.Contains(err.Error(), "app reads for group demo") {
 		t.Errorf("joining an application's group: got error %v, want \"app reads for group demo\"", err)
 	}
 	shared := demo

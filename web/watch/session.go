@@ -14,7 +14,7 @@ import (
 
 // CheckAccess returns an error if a visitor with this standing may not view the cluster or, if sit is true, may
 // not take a seat.
-func (r *Room) May(standing room.Standing, sit bool) error {
+func (r *Room) CheckAccess(standing room.Standing, sit bool) error {
 	switch {
 	case sit && r.config.Seats.Group == "":
 		return ErrNoSeats
@@ -72,24 +72,24 @@ func (r *Room) receive(id room.Session, packet []byte) error {
 	body := packet[1:]
 	switch packet[0] {
 	case room.ToHello:
-		return r.hello(id, s, body)
+		return r.handleHello(id, s, body)
 	case room.ToCommand:
-		return r.command(s, body)
+		return r.forwardCommand(s, body)
 	case room.ToPull:
-		if err := r.May(s.who.Standing, false); err != nil {
+		if err := r.CheckAccess(s.who.Standing, false); err != nil {
 			return err
 		}
 		if len(body) < 2 {
 			return errors.New("a pull that is too short")
 		}
-		r.pull(s, view{string(body[2:]), binary.LittleEndian.Uint16(body)})
+		r.handlePull(s, view{string(body[2:]), binary.LittleEndian.Uint16(body)})
 		return nil
 	case room.ToScript, room.ToAsk:
 		if s.commands != nil && len(body) >= 4 {
-			answer(s, slices.Clone(body[:4]))(r.answerSeat(string(body[4:])), nil)
+			answerSender(s, slices.Clone(body[:4]))(r.answerSeat(string(body[4:])), nil)
 			return nil
 		}
-		if err := r.May(s.who.Standing, false); err != nil {
+		if err := r.CheckAccess(s.who.Standing, false); err != nil {
 			return err
 		}
 		if len(body) < 4 {
@@ -103,32 +103,32 @@ func (r *Room) receive(id room.Session, packet []byte) error {
 	return errors.New("a packet of a type that this room does not know: is the page out of date? Reload it")
 }
 
-func (r *Room) hello(id room.Session, s *session, body []byte) error {
+func (r *Room) handleHello(id room.Session, s *session, body []byte) error {
 	hello, err := room.ReadHello(body)
 	if err != nil {
 		return err
 	}
 	tab := hello.Role == room.RoleTab
-	if err := r.May(s.who.Standing, tab); err != nil {
+	if err := r.CheckAccess(s.who.Standing, tab); err != nil {
 		return err
 	}
 	switch {
 	case tab && s.commands != nil:
 		return errors.New("a second hello")
-	case tab && r.taken() >= seatsMost:
+	case tab && r.seatCount() >= seatsMost:
 		return errors.New("every seat is taken")
 	case tab:
 		s.tab = r.tabOf(hello.Key)
-		s.name, s.commands, s.view.wish = r.seatName(hello.Name), make(chan struct{}, underWay), groupWish+r.config.Seats.Group
+		s.name, s.commands, s.view.wish = r.seatName(hello.Name), make(chan struct{}, maxInFlight), groupWish+r.config.Seats.Group
 		name := s.name
 		go func() {
 			if panicked := r.guard(func() { r.takeSeat(id, s, name) }); panicked != nil {
 				s.peer.End(panicked)
 			}
 		}()
-		stir(r.wake)
+		trySignal(r.wake)
 	default:
-		s.peer.Send(welcome(id, room.Watcher, hello.Name))
+		s.peer.Send(welcomePacket(id, room.Watcher, hello.Name))
 	}
 	return nil
 }
@@ -137,7 +137,7 @@ func (r *Room) hello(id room.Session, s *session, body []byte) error {
 var ErrNoSeats = errors.New("nobody takes a seat in this room: its groups are real. The server's operator can name one for seats")
 
 // seatCount returns the number of sessions that have a seat or are waiting for one.
-func (r *Room) taken() (n int) {
+func (r *Room) seatCount() (n int) {
 	for _, s := range r.sessions {
 		if s.commands != nil {
 			n++
@@ -147,7 +147,7 @@ func (r *Room) taken() (n int) {
 }
 
 // welcomePacket returns the FromWelcome packet, the response to a hello.
-func welcome(id room.Session, standing room.Standing, name string) []byte {
+func welcomePacket(id room.Session, standing room.Standing, name string) []byte {
 	packet := binary.LittleEndian.AppendUint32([]byte{room.FromWelcome}, uint32(id))
 	packet = binary.LittleEndian.AppendUint64(packet, math.Float64bits(float64(time.Now().UnixMilli())))
 	return append(append(packet, byte(standing)), name...)
@@ -155,8 +155,8 @@ func welcome(id room.Session, standing room.Standing, name string) []byte {
 
 // handlePull handles a viewer's request for a frame of view v. If the viewer's selection has changed, the next
 // poll starts early.
-func (r *Room) pull(s *session, v view) {
-	if s.view.wish != v.wish && r.crowded(v.wish) {
+func (r *Room) handlePull(s *session, v view) {
+	if s.view.wish != v.wish && r.exceedsSelectionLimit(v.wish) {
 		s.peer.Send(append([]byte{room.FromError}, sim.Say("as many different topics and groups are looked at as this room can follow: choose one that somebody else sees, or wait")...))
 		v.wish = s.view.wish
 	}
@@ -164,15 +164,15 @@ func (r *Room) pull(s *session, v view) {
 		s.seen = 0
 	}
 	if s.view.wish != v.wish {
-		stir(r.wish)
+		trySignal(r.wish)
 	}
 	s.view, s.waits, s.asked = v, true, time.Now()
-	r.show(s)
-	stir(r.wake)
+	r.sendFrameIfNew(s)
+	trySignal(r.wake)
 }
 
 // trySignal sends on a channel with capacity 1 without blocking. It does nothing if a signal is already pending.
-func stir(c chan struct{}) {
+func trySignal(c chan struct{}) {
 	select {
 	case c <- struct{}{}:
 	default:
@@ -181,7 +181,7 @@ func stir(c chan struct{}) {
 
 // exceedsSelectionLimit reports whether wish is a new selection and the room already has wishesMost different
 // selections.
-func (r *Room) crowded(wish string) bool {
+func (r *Room) exceedsSelectionLimit(wish string) bool {
 	others := map[string]bool{}
 	for _, s := range r.sessions {
 		others[s.view.wish] = true

@@ -11,7 +11,7 @@ import (
 )
 
 // groupOffsets holds the committed offsets of all groups, independent of the viewers' selections.
-type standings struct {
+type groupOffsets struct {
 	groups    []remote.Listed
 	committed map[string]map[protocol.TopicPartition]int64
 	ends      map[protocol.TopicPartition]int64 // the known high watermarks of the partitions that the groups read
@@ -23,7 +23,7 @@ const stepMost = 4 * time.Second
 // fetchGroupOffsets fetches the committed offsets of all groups and the high watermarks of their partitions. It
 // fetches the high watermarks first. Otherwise records written between the two requests would count as lag of a
 // group that keeps up.
-func (p *picture) standings(ctx context.Context, cluster *remote.Cluster) (all standings) {
+func (p *snapshot) fetchGroupOffsets(ctx context.Context, cluster *remote.Cluster) (all groupOffsets) {
 	read := map[protocol.TopicPartition]bool{}
 	for _, topics := range p.reads {
 		for _, name := range topics {
@@ -34,7 +34,7 @@ func (p *picture) standings(ctx context.Context, cluster *remote.Cluster) (all s
 			}
 		}
 	}
-	all.ends = p.offsets(ctx, cluster, remote.HighWatermark, read)
+	all.ends = p.fetchOffsets(ctx, cluster, remote.HighWatermark, read)
 
 	step, cancel := context.WithTimeout(ctx, stepMost)
 	// Ignore the error: if one coordinator does not respond, still use the groups of the others.
@@ -51,7 +51,7 @@ func (p *picture) standings(ctx context.Context, cluster *remote.Cluster) (all s
 			}
 		}
 	}
-	for at, end := range p.offsets(ctx, cluster, remote.HighWatermark, news) {
+	for at, end := range p.fetchOffsets(ctx, cluster, remote.HighWatermark, news) {
 		all.ends[at] = end
 	}
 	return all
@@ -59,10 +59,10 @@ func (p *picture) standings(ctx context.Context, cluster *remote.Cluster) (all s
 
 // fetchOffsets asks the partition leaders for the offset that place selects, such as the high watermark. The
 // result omits partitions for which no offset was returned.
-func (p *picture) offsets(ctx context.Context, cluster *remote.Cluster, place remote.Place, parts map[protocol.TopicPartition]bool) map[protocol.TopicPartition]int64 {
+func (p *snapshot) fetchOffsets(ctx context.Context, cluster *remote.Cluster, place remote.Place, parts map[protocol.TopicPartition]bool) map[protocol.TopicPartition]int64 {
 	leads := map[int32][]protocol.TopicPartition{}
 	for at := range parts {
-		if t := p.topic(at.Topic); t != nil && int(at.Partition) < len(t.Partitions) && t.Partitions[at.Partition].Led(p.brokers) {
+		if t := p.topic(at.Topic); t != nil && int(at.Partition) < len(t.Partitions) && t.Partitions[at.Partition].HasLiveLeader(p.brokers) {
 			leader := t.Partitions[at.Partition].Leader
 			leads[leader] = append(leads[leader], at)
 		}

@@ -76,7 +76,7 @@ func (r *Room) refusal(t *tab, cmd protocol.Command) protocol.Code {
 
 // recordMemberID stores the member id from a JoinGroup or ConsumerGroupHeartbeat response, so that the tab may use
 // the id in later commands.
-func (r *Room) joined(t *tab, cmd protocol.Command, reply *protocol.Reply) {
+func (r *Room) recordMemberID(t *tab, cmd protocol.Command, reply *protocol.Reply) {
 	member, instance := "", ""
 	switch body := reply.Body.(type) {
 	case *protocol.JoinGroupReply:

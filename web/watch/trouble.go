@@ -26,13 +26,13 @@ const noticedAfter = 20 * time.Second
 
 // onset is the time at which a problem was first seen. If earlier is true, the problem may be older, because the
 // cluster was not being polled just before.
-type began struct {
+type onset struct {
 	at      time.Time
 	earlier bool
 }
 
 // pendingRebalance is a group's rebalance that has not finished yet.
-type stuck struct {
+type pendingRebalance struct {
 	group string
 	since time.Time
 	waits []string // names of the members that may be blocking the rebalance
@@ -40,7 +40,7 @@ type stuck struct {
 }
 
 // findProblems returns the broker and partition problems in the snapshot.
-func (p *picture) cluster() (c outside) {
+func (p *snapshot) findProblems() (c clusterProblems) {
 	ours := 0
 	for i := range p.topics {
 		t := &p.topics[i]
@@ -48,7 +48,7 @@ func (p *picture) cluster() (c outside) {
 			ours++
 		}
 		for j := range t.Partitions {
-			p.partition(&c, protocol.TopicPartition{Topic: t.Name, Partition: protocol.Partition(j)}, &t.Partitions[j])
+			p.addPartitionProblems(&c, protocol.TopicPartition{Topic: t.Name, Partition: protocol.Partition(j)}, &t.Partitions[j])
 		}
 	}
 	for _, id := range p.silent {
@@ -62,23 +62,23 @@ func (p *picture) cluster() (c outside) {
 	if p.headless {
 		c.headless.Add(protocol.TopicPartition{}, 0)
 	}
-	p.orphaned(&c)
+	p.findOrphanedGroups(&c)
 	c.Several = ours > 1 || slices.ContainsFunc(slices.Concat(c.Gone.Parts, c.led.Parts, c.UnderMinISR.Parts, c.Late.Parts, c.diskless.Parts), func(at protocol.TopicPartition) bool {
 		return p.topic(at.Topic).Internal // name the topic, because users do not expect an internal one
 	})
 	return c
 }
 
-func (p *picture) partition(c *outside, at protocol.TopicPartition, part *remote.Partition) {
-	dead := func(id int32) bool { return !p.lives(id) }
-	missing := slices.DeleteFunc(slices.Clone(part.Replicas), p.lives)
+func (p *snapshot) addPartitionProblems(c *clusterProblems, at protocol.TopicPartition, part *remote.Partition) {
+	dead := func(id int32) bool { return !p.isBrokerLive(id) }
+	missing := slices.DeleteFunc(slices.Clone(part.Replicas), p.isBrokerLive)
 	for _, id := range missing {
 		if !slices.Contains(c.Down.Brokers, id) {
 			c.Down.Add(protocol.TopicPartition{}, 0, id)
 		}
 	}
-	if least := p.least[at.Topic]; !part.Led(p.brokers) {
-		heirs := slices.DeleteFunc(slices.Clone(part.InSync), p.lives)
+	if least := p.least[at.Topic]; !part.HasLiveLeader(p.brokers) {
+		heirs := slices.DeleteFunc(slices.Clone(part.InSync), p.isBrokerLive)
 		if len(heirs) == 0 {
 			// Wait for any replica that is down: a running replica that is eligible would already be the leader.
 			heirs = missing
@@ -86,14 +86,14 @@ func (p *picture) partition(c *outside, at protocol.TopicPartition, part *remote
 		c.Gone.Add(at, 0, heirs...)
 	} else if slices.Contains(p.silent, part.Leader) {
 		c.led.Add(at, 0, part.Leader)
-	} else if part.Refuses(least) {
+	} else if part.BelowMinISR(least) {
 		c.UnderMinISR.Add(at, 0, missing...)
 		c.MinISR, c.InSync = int64(least), int64(len(part.InSync))
 	}
 	// An offline replica on a live broker means a failed disk. The broker must also have been live when the
 	// metadata was fetched, or it may just have restarted.
 	for _, id := range part.Offline {
-		if p.lives(id) && slices.Contains(p.lived, id) {
+		if p.isBrokerLive(id) && slices.Contains(p.lived, id) {
 			c.diskless.Add(at, 0, id)
 		}
 	}
@@ -102,38 +102,38 @@ func (p *picture) partition(c *outside, at protocol.TopicPartition, part *remote
 		c.Moving.Add(at, 0, slices.DeleteFunc(slices.Clone(moving.Adding), func(id int32) bool { return slices.Contains(part.InSync, id) })...)
 	}
 	switch {
-	case !part.Lacks(moving):
+	case !part.IsUnderReplicated(moving):
 	case slices.ContainsFunc(part.Replicas, dead):
 		c.Missing++
 	case len(part.Offline) > 0: // already reported above as a failed disk
-	case part.Led(p.brokers):
+	case part.HasLiveLeader(p.brokers):
 		c.Late.Add(at, 0, slices.DeleteFunc(slices.Clone(part.Replicas), func(id int32) bool {
 			return slices.Contains(part.InSync, id) || slices.Contains(moving.Adding, id) || slices.Contains(part.Offline, id)
 		})...)
 	}
 }
 
-func (p *picture) lives(id int32) bool {
+func (p *snapshot) isBrokerLive(id int32) bool {
 	return slices.ContainsFunc(p.brokers, func(b remote.Broker) bool { return b.ID == id })
 }
 
 // computeTroubles sets p.troubles to the current problems. A problem that also exists in the previous snapshot,
 // was, keeps its start time.
-func (p *picture) last(was *picture) {
-	c := p.cluster()
+func (p *snapshot) computeTroubles(was *snapshot) {
+	c := p.findProblems()
 	p.hurt = c
 	for kind, h := range c.hurts() {
 		if len(h.Parts) == 0 {
 			continue
 		}
-		if p.since[kind] = (began{p.at, was == nil || p.at.Sub(was.at) > awayAfter}); was != nil && !was.since[kind].at.IsZero() {
+		if p.since[kind] = (onset{p.at, was == nil || p.at.Sub(was.at) > awayAfter}); was != nil && !was.since[kind].at.IsZero() {
 			p.since[kind] = was.since[kind]
 		} // keep the start time of a problem that continues
 		h.Since, h.Longer = protocol.Time(p.since[kind].at.UnixMilli()), p.since[kind].earlier
 		// Report these problems only if they last. For example, a new controller may be elected in a moment.
 		patient := !h.Longer && (h == &c.Late || h == &c.Moving) || h == &c.headless
 		if patient && p.at.Sub(p.since[kind].at) < stuckAfter {
-			*h = trouble.Hurt{}
+			*h = trouble.Affected{}
 		}
 	}
 	// Remember when the controller was last missing: a new controller needs time to notice dead brokers.
@@ -156,12 +156,12 @@ func (p *picture) last(was *picture) {
 
 // prependUnreachable adds a first entry to p.troubles, which says that the cluster does not respond or could not
 // be read.
-func (p *picture) unreachable() {
+func (p *snapshot) prependUnreachable() {
 	t := trouble.Trouble{Kind: trouble.Unreachable, Since: protocol.Time(p.at.UnixMilli()), Text: sim.Say("The cluster does not answer. This is how it was."),
 		Ends: sim.Say("It is asked again and again, and shown as soon as it answers.")}
 	if p.unread != nil {
 		t.Text, t.Ends = sim.Say("Partita could not read the cluster."), sim.Say("Partita keeps asking. The server's log has the details.")
-	} else if p.unseen() {
+	} else if p.neverAnswered() {
 		t.Text = sim.Say("The cluster does not answer yet.")
 	}
 	p.troubles = append([]trouble.Trouble{t}, p.troubles...)
@@ -169,7 +169,7 @@ func (p *picture) unreachable() {
 
 // addTroubles adds the current problems to a frame. The most severe problem becomes the headline, and the news is
 // shown below it.
-func (p *picture) wrong(f *scene.Frame) {
+func (p *snapshot) addTroubles(f *scene.Frame) {
 	for i := range p.troubles[:min(len(p.troubles), scene.TroublesMost)] {
 		t := &p.troubles[i]
 		f.Troubles = append(f.Troubles, scene.Trouble{Since: int64(t.Since), Text: t.Text, Ends: t.Ends, Longer: t.Longer})
@@ -214,13 +214,13 @@ func (r *Room) Troubles(ctx context.Context) (list []trouble.Trouble, at time.Ti
 
 // pendingRebalances returns the rebalances in progress, the longest first. It omits groups whose coordinator does
 // not respond, because their state is unknown.
-func (p *poller) rebalancing() (list []stuck) {
+func (p *poller) pendingRebalances() (list []pendingRebalance) {
 	for name, l := range p.listed {
 		if at := p.peers[l.broker]; !l.since.IsZero() && at != nil && !at.groups.silent {
-			list = append(list, stuck{name, l.since, l.waits, l.Kind != remote.Classic})
+			list = append(list, pendingRebalance{name, l.since, l.waits, l.Kind != remote.Classic})
 		}
 	}
-	slices.SortFunc(list, func(a, b stuck) int {
+	slices.SortFunc(list, func(a, b pendingRebalance) int {
 		if c := a.since.Compare(b.since); c != 0 {
 			return c
 		}
@@ -232,15 +232,15 @@ func (p *poller) rebalancing() (list []stuck) {
 // findBlockingMembers sets l.waits to the members that may be blocking the group's rebalance. A KIP-848
 // coordinator reports each member's current and target assignment, so these members are known exactly. A classic
 // coordinator reports only the member list, so every member from before the rebalance is a candidate.
-func (l *listing) members(g *remote.Group) {
+func (l *listing) findBlockingMembers(g *remote.Group) {
 	l.waits = nil
-	if !rebalances(g.State) {
+	if !isRebalancing(g.State) {
 		return
 	}
 	for i := range g.Members {
 		m := &g.Members[i]
 		switch {
-		case g.Kind == remote.Classic && g.State == "PreparingRebalance" && l.rest.has(m.ID),
+		case g.Kind == remote.Classic && g.State == "PreparingRebalance" && l.rest.hasMember(m.ID),
 			g.Kind == remote.Consumer && !slices.Equal(m.Now, m.Next):
 			l.waits = append(l.waits, nameOf(g, i))
 		}
@@ -249,7 +249,7 @@ func (l *listing) members(g *remote.Group) {
 
 // latestHeadline returns the newest news item that is relevant to the frame, as a headline. The headline is empty
 // if no such item is younger than headlineMs.
-func latest(f *scene.Frame, news []item) (h scene.Headline) {
+func latestHeadline(f *scene.Frame, news []newsItem) (h scene.Headline) {
 	for i := range news {
 		if n := &news[i]; f.Time-n.At < headlineMs && inView(f, n) {
 			h = scene.Headline{Seq: n.Seq, Tone: n.Tone, Text: n.Text}
@@ -259,7 +259,7 @@ func latest(f *scene.Frame, news []item) (h scene.Headline) {
 }
 
 // inView reports whether a news item is relevant to the topics and groups that a frame shows.
-func inView(f *scene.Frame, n *item) bool {
+func inView(f *scene.Frame, n *newsItem) bool {
 	return (n.topic == "" || topicIn(f, n.topic) >= 0) &&
 		(n.group == "" || slices.ContainsFunc(f.Groups, func(g scene.Group) bool { return g.Name == n.group }))
 }

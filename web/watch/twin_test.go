@@ -114,17 +114,17 @@ func (w *twin) run(t *testing.T, script string) {
 
 // waitForAgreement waits until the simulation and the watching room draw the same state. It compares only data
 // that a Kafka client can observe.
-func (w *twin) agree(t *testing.T) {
+func (w *twin) waitForAgreement(t *testing.T) {
 	t.Helper()
 	v := watchtest.Enter(t, w.outside, room.RoleViewer, room.Owner, "")
 	defer v.Leave()
 	var in, out string
 	for late := time.Now().Add(watchtest.Most); time.Now().Before(late); {
 		v.Pull("")
-		if err := w.inside.Picture(24, func(f *scene.Frame) { in = known(f) }); err != nil {
+		if err := w.inside.Picture(24, func(f *scene.Frame) { in = observableState(f) }); err != nil {
 			t.Fatal(err)
 		}
-		w.outside.Picture(24, func(f *scene.Frame) { out = known(f) })
+		w.outside.Picture(24, func(f *scene.Frame) { out = observableState(f) })
 		if in == out {
 			return
 		}
@@ -133,7 +133,7 @@ func (w *twin) agree(t *testing.T) {
 }
 
 // observableState formats the parts of a frame that a Kafka client can observe, for comparison.
-func known(f *scene.Frame) string {
+func observableState(f *scene.Frame) string {
 	var lines []string
 	add := func(format string, args ...any) { lines = append(lines, fmt.Sprintf(format, args...)) }
 	for _, b := range f.Brokers {
@@ -207,6 +207,6 @@ func TestFromOutside(t *testing.T) {
 	} {
 		w.run(t, act.script)
 		t.Log(act.name)
-		w.agree(t)
+		w.waitForAgreement(t)
 	}
 }

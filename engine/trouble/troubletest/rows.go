@@ -14,7 +14,7 @@ consumer add c1 group=billing topics=orders session.timeout.ms=10s
 consumer add c2 group=billing topics=orders session.timeout.ms=10s
 advance 12s
 consumer crash c1`, Says: "Nobody in billing reads partitions 0, 1: c1 has crashed.", Ends: "Then the others take over.", Lasts: 6,
-		Mend: "advance 8s", Never: "each member", Stage: member(scene.MemberCrashed)},
+		Mend: "advance 8s", Never: "each member", Stage: hasMember(scene.MemberCrashed)},
 	{Name: "frozen", Begin: `topic create orders partitions=2
 producer add p1 topic=orders rate=6/s keys=truck-10..truck-15
 consumer add c1 group=billing topics=orders group.protocol=consumer
@@ -22,7 +22,7 @@ consumer add c2 group=billing topics=orders group.protocol=consumer
 advance 15s
 consumer freeze c1
 advance 2s`, Says: "Nobody in billing reads partition 0: c1 is frozen.", Ends: "Then the others take over.", Lasts: 30,
-		Mend: "advance 20s", Never: "each member", Stage: member(scene.MemberFrozen)},
+		Mend: "advance 20s", Never: "each member", Stage: hasMember(scene.MemberFrozen)},
 	{Name: "nobody-left", Begin: `topic create orders partitions=2
 producer add p1 topic=orders rate=6/s keys=truck-10..truck-15
 consumer add c1 group=billing topics=orders session.timeout.ms=6s
@@ -37,7 +37,7 @@ consumer add c1 group=billing topics=orders session.timeout.ms=6s
 consumer add c2 group=billing topics=orders session.timeout.ms=6s
 await
 consumer crash c1
-consumer crash c2`, Outside: "Nobody reads for billing: it has no members, and records wait in ", Stage: member(scene.MemberGone)},
+consumer crash c2`, Outside: "Nobody reads for billing: it has no members, and records wait in ", Stage: hasMember(scene.MemberGone)},
 	{Name: "rebalance-waits", Begin: `topic create orders partitions=4
 producer add p1 topic=orders rate=6/s keys=truck-10..truck-19
 consumer add c1 group=billing topics=orders
@@ -50,7 +50,7 @@ consumer add c1 group=billing topics=orders
 consumer add c2 group=billing topics=orders
 await
 consumer crash c2
-consumer add c3 group=billing topics=orders`, Outside: "billing cannot finish its rebalance: it waits for ", Stage: member(scene.MemberJoining)},
+consumer add c3 group=billing topics=orders`, Outside: "billing cannot finish its rebalance: it waits for ", Stage: hasMember(scene.MemberJoining)},
 	{Name: "cooperative-waits", Begin: `topic create orders partitions=4
 producer add p1 topic=orders rate=6/s keys=truck-10..truck-19
 consumer add c1 group=billing topics=orders partition.assignment.strategy=cooperative-sticky
@@ -58,7 +58,7 @@ consumer add c2 group=billing topics=orders partition.assignment.strategy=cooper
 advance 15s
 consumer add c3 group=billing topics=orders partition.assignment.strategy=cooperative-sticky
 advance 9s`, Says: "billing cannot finish its rebalance: it waits for c2.", Ends: "It goes on when c2 polls", Lasts: 20,
-		Mend: "consumer set c2 process=0\nadvance 90s", Never: "Nobody in billing reads", Stage: member(scene.MemberJoining)},
+		Mend: "consumer set c2 process=0\nadvance 90s", Never: "Nobody in billing reads", Stage: hasMember(scene.MemberJoining)},
 	{Name: "processed-twice", Begin: `topic create orders partitions=2
 producer add p1 topic=orders rate=4/s keys=truck-10..truck-15
 consumer add c1 group=billing topics=orders auto.commit.interval.ms=5s session.timeout.ms=6s process=50ms
@@ -66,14 +66,14 @@ consumer add c2 group=billing topics=orders auto.commit.interval.ms=5s session.t
 advance 14s
 consumer crash c1
 advance 9s`, Says: "c2 processes 8 records of partition 0 again.", Lasts: 3,
-		Mend: "advance 60s", Stage: ranged(scene.RangeRepeated)},
+		Mend: "advance 60s", Stage: hasRange(scene.RangeRepeated)},
 	{Name: "written-twice", Begin: `topic create orders partitions=1
 producer add p1 topic=orders rate=2/s keys=truck-10..truck-15 enable.idempotence=false
 consumer add c1 group=billing topics=orders
 advance 8s
 link drop p1 Produce direction=in
 advance 33s`, Says: "p1 wrote 1 record to partition 0 twice.", Lasts: 1,
-		Mend: "advance 60s", Stage: ranged(scene.RangeDuplicated)},
+		Mend: "advance 60s", Stage: hasRange(scene.RangeDuplicated)},
 	{Name: "never-processed", Begin: `topic create orders partitions=1
 producer add p1 topic=orders rate=4/s keys=truck-10..truck-15
 consumer add c1 group=billing topics=orders commit=before process=400ms max.poll.records=8 session.timeout.ms=6s
@@ -81,7 +81,7 @@ advance 10s
 consumer crash c1
 consumer restart c1
 advance 6s`, Says: "billing missed", Lasts: 3,
-		Mend: "advance 60s", Stage: ranged(scene.RangeMissed)},
+		Mend: "advance 60s", Stage: hasRange(scene.RangeMissed)},
 	{Name: "lost-in-an-election", Begin: `cluster brokers=3 latency=2ms
 topic create orders partitions=1 replication=3
 producer add p1 topic=orders rate=4/s keys=truck-10..truck-15 acks=1 max.in.flight.requests.per.connection=1
@@ -92,7 +92,7 @@ link cut 101 103
 advance 2s
 broker crash 101
 advance 11s`, Says: "Lost: 8 records of partition 0 that had been acknowledged.", Lasts: 3,
-		Mend: "link heal\nbroker start 101\nadvance 60s", Stage: ranged(scene.RangeLost)},
+		Mend: "link heal\nbroker start 101\nadvance 60s", Stage: hasRange(scene.RangeLost)},
 	{Name: "deleted-unread", Begin: `cluster log.retention.check.interval.ms=2000
 topic create orders partitions=1 retention.ms=10s segment.ms=2s
 producer add p1 topic=orders rate=2/s keys=truck-10..truck-15
@@ -100,7 +100,7 @@ consumer add c1 group=billing topics=orders
 advance 6s
 consumer add a1 group=audit topics=orders process=4s max.poll.records=1 auto.offset.reset=earliest
 advance 40s`, Says: "audit missed", Lasts: 3,
-		Mend: "consumer set a1 process=0\nadvance 2m", Stage: ranged(scene.RangeUnread)},
+		Mend: "consumer set a1 process=0\nadvance 2m", Stage: hasRange(scene.RangeUnread)},
 	{Name: "writes-refused", Begin: `cluster brokers=3
 topic create orders partitions=2 replication=3 min.insync.replicas=2
 producer add p1 topic=orders rate=4/s acks=all keys=truck-10..truck-15
@@ -111,14 +111,14 @@ broker stop 103
 advance 2s`, Says: "Producers with acks=all cannot write to partitions 0, 1: 1 replica in sync, and min.insync.replicas is 2.", Ends: "one of these brokers is back: 102, 103.", Lasts: 60,
 		Mend: "broker start 102\nbroker start 103\nadvance 10s", Never: "joined", Live: `topic create orders partitions=2 replication=3 min.insync.replicas=2
 broker stop 102
-broker stop 103`, Stage: replica(scene.ReplicaOffline)},
+broker stop 103`, Stage: hasReplica(scene.ReplicaOffline)},
 	{Name: "no-leader", Begin: `cluster brokers=3 broker.session.timeout.ms=5s
 topic create orders
 advance 1s
 broker crash 101
 advance 8s`, Says: "Nobody can write to or read partition 0: there is no partition leader.", Ends: "Start broker 101:", Lasts: 60,
 		Mend: "broker start 101\nadvance 8s", Never: "now leads", Live: `topic create orders replicas=103
-broker stop 103`, Stage: unled},
+broker stop 103`, Stage: hasLeaderless},
 	{Name: "broker-down", Begin: `cluster brokers=3
 topic create orders partitions=2 replication=3
 producer add p1 topic=orders rate=4/s acks=all keys=truck-10..truck-15
@@ -126,31 +126,31 @@ advance 5s
 broker crash 103
 advance 12s`, Says: "Broker 103 is down.", Ends: "it catches up by itself.", Lasts: 60,
 		Mend: "broker start 103\nadvance 10s", Never: "is back", Live: `topic create orders partitions=2 replication=3
-broker stop 103`, Stage: replica(scene.ReplicaOffline)},
+broker stop 103`, Stage: hasReplica(scene.ReplicaOffline)},
 	{Name: "one-key", Begin: `topic create orders partitions=3
 producer add p1 topic=orders rate=12/s keys=truck-15,truck-15,truck-15,truck-15,truck-11
 consumer add c1 group=billing topics=orders process=150ms
 consumer add c2 group=billing topics=orders process=150ms
 consumer add c3 group=billing topics=orders process=150ms
 advance 25s`, Says: "billing falls behind in partition 0: records come faster than it reads them.", Ends: "Another consumer would not help", Lasts: 30,
-		Mend: "producer pause p1\nconsumer set c1 process=0\nconsumer set c2 process=0\nconsumer set c3 process=0\nadvance 5m", Never: "joined", Stage: lags},
+		Mend: "producer pause p1\nconsumer set c1 process=0\nconsumer set c2 process=0\nconsumer set c3 process=0\nadvance 5m", Never: "joined", Stage: hasHighLag},
 	{Name: "idle", Begin: `topic create orders partitions=2
 producer add p1 topic=orders rate=4/s keys=truck-10..truck-15
 consumer add c1 group=billing topics=orders
 consumer add c2 group=billing topics=orders
 consumer add c3 group=billing topics=orders
 advance 10s`, Says: "c3 has nothing to read: 2 partitions, 3 members.", Ends: "More partitions would give them work.", Lasts: 60,
-		Mend: "topic partitions orders 3\nadvance 6m", Never: "each member", Stage: member(scene.MemberIdle)},
+		Mend: "topic partitions orders 3\nadvance 6m", Never: "each member", Stage: hasMember(scene.MemberIdle)},
 	{Name: "stopped-polling", Begin: `topic create orders partitions=1
 producer add p1 topic=orders rate=1/s
 consumer add c1 group=billing topics=orders process=20s max.poll.records=10
 advance 70s`, Says: "c1 has not polled for long: it still works on the records of its last poll.", Ends: "It must poll within", Lasts: 20,
-		Mend: "consumer set c1 process=0\nproducer pause p1\nadvance 30s", Never: "caught up", Stage: lags},
+		Mend: "consumer set c1 process=0\nproducer pause p1\nadvance 30s", Never: "caught up", Stage: hasHighLag},
 	{Name: "fails-at-a-record", Begin: `topic create orders partitions=2
 consumer add c1 group=billing topics=orders commit=after auto.offset.reset=earliest fail.key=truck-12
 producer add p1 topic=orders rate=2/s keys=truck-10..truck-13
 advance 12s`, Says: "billing is stuck at offset 3 of orders-0: c1 fails there.", Ends: "or puts it aside.", Lasts: 30,
-		Mend: "consumer set c1 fail.key=\nadvance 20s", Never: "caught up", Stage: ranged(scene.RangeFailed)},
+		Mend: "consumer set c1 fail.key=\nadvance 20s", Never: "caught up", Stage: hasRange(scene.RangeFailed)},
 	{Name: "replica-being-built", Begin: `cluster brokers=3 latency=150ms replica.fetch.max.bytes=1
 topic create orders replicas=101:102
 producer add p1 topic=orders rate=10/s keys=truck-10..truck-15 acks=all
@@ -160,7 +160,7 @@ reassign orders-0 101,103
 advance 6s`, Says: "A reassignment moves partition 0: broker 103 copies the records.", Ends: "Until then the old ones stay.", Lasts: 10,
 		Mend: "advance 5m", Live: `topic create orders replicas=102:101
 link cut 103 102
-reassign orders-0 102,103`, Stage: replica(scene.ReplicaAdded)},
+reassign orders-0 102,103`, Stage: hasReplica(scene.ReplicaAdded)},
 	{Name: "broker-slow", Begin: `cluster brokers=3
 topic create orders partitions=2 replication=3
 producer add p1 topic=orders rate=4/s acks=all keys=truck-10..truck-15
@@ -188,5 +188,5 @@ consumer add c1 group=billing topics=orders
 advance 10s
 broker slow 103 450ms
 advance 40s`, Says: "Broker 103 is too far behind in partition 0: it is out of the ISR.", Ends: "It is in sync again when it has every record.", Lasts: 60,
-		Mend: "broker slow 103 0\nadvance 30s", Never: "is back", Stage: replica(scene.ReplicaCatchesUp)},
+		Mend: "broker slow 103 0\nadvance 30s", Never: "is back", Stage: hasReplica(scene.ReplicaCatchesUp)},
 }

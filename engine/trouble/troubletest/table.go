@@ -30,7 +30,7 @@ type Row struct {
 	Outside string
 }
 
-func ranged(kind scene.RangeKind) func(f *scene.Frame) bool {
+func hasRange(kind scene.RangeKind) func(f *scene.Frame) bool {
 	return func(f *scene.Frame) bool {
 		return slices.ContainsFunc(f.Logs, func(s scene.Log) bool {
 			return slices.ContainsFunc(s.Ranges, func(r scene.Range) bool { return r.Kind == kind })
@@ -38,7 +38,7 @@ func ranged(kind scene.RangeKind) func(f *scene.Frame) bool {
 	}
 }
 
-func member(state scene.MemberState) func(f *scene.Frame) bool {
+func hasMember(state scene.MemberState) func(f *scene.Frame) bool {
 	return func(f *scene.Frame) bool {
 		return slices.ContainsFunc(f.Groups, func(g scene.Group) bool {
 			return slices.ContainsFunc(g.Members, func(m scene.Member) bool { return m.State == state })
@@ -46,7 +46,7 @@ func member(state scene.MemberState) func(f *scene.Frame) bool {
 	}
 }
 
-func replica(state scene.ReplicaState) func(f *scene.Frame) bool {
+func hasReplica(state scene.ReplicaState) func(f *scene.Frame) bool {
 	return func(f *scene.Frame) bool {
 		return slices.ContainsFunc(f.Logs, func(s scene.Log) bool {
 			return slices.ContainsFunc(s.Replicas, func(r scene.Replica) bool { return r.State == state })
@@ -54,11 +54,11 @@ func replica(state scene.ReplicaState) func(f *scene.Frame) bool {
 	}
 }
 
-func unled(f *scene.Frame) bool {
+func hasLeaderless(f *scene.Frame) bool {
 	return slices.ContainsFunc(f.Logs, func(s scene.Log) bool { return s.Leader < 0 })
 }
 
 // hasHighLag reports whether any group lags by more than 50 records in a partition.
-func lags(f *scene.Frame) bool {
+func hasHighLag(f *scene.Frame) bool {
 	return slices.ContainsFunc(f.Marks, func(m scene.Mark) bool { return m.Lag > 50 })
 }

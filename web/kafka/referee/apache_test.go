@@ -134,7 +134,7 @@ func properties(id, port, away, control int, voters, data string) []byte {
 
 // advertisePort changes the broker's config to advertise port instead of its listening port own. Call it before
 // serve.
-func (a *apache) tell(own, port int) error {
+func (a *apache) advertisePort(own, port int) error {
 	text, err := os.ReadFile(a.config)
 	if err != nil {
 		return err

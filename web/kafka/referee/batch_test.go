@@ -44,11 +44,11 @@ func batchOf(list []rec, change func(b *kmsg.RecordBatch)) []byte {
 	if change != nil {
 		change(&b)
 	}
-	return sealed(&b)
+	return sealBatch(&b)
 }
 
 // sealBatch encodes a batch and fills in its length and checksum.
-func sealed(b *kmsg.RecordBatch) []byte {
+func sealBatch(b *kmsg.RecordBatch) []byte {
 	data := b.AppendTo(nil)
 	binary.BigEndian.PutUint32(data[8:], uint32(len(data)-12))
 	binary.BigEndian.PutUint32(data[17:], crc32.Checksum(data[21:], crc32.MakeTable(crc32.Castagnoli)))
@@ -57,7 +57,7 @@ func sealed(b *kmsg.RecordBatch) []byte {
 
 // formatBatches returns the record batches of a fetch as text: offsets, producer epochs and sequences, keys and
 // values.
-func recordsOf(data []byte) string {
+func formatBatches(data []byte) string {
 	var out []string
 	for len(data) >= 61 {
 		n := 12 + int(binary.BigEndian.Uint32(data[8:]))

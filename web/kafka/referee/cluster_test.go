@@ -29,7 +29,7 @@ const clusterPrefix = "cluster: "
 
 // filterDifferences returns the known differences for clusters of several brokers if cluster is true, and all
 // other differences if it is false.
-func ofCluster(all []page.Difference, cluster bool) []page.Difference {
+func filterDifferences(all []page.Difference, cluster bool) []page.Difference {
 	return slices.DeleteFunc(slices.Clone(all), func(d page.Difference) bool { return strings.HasPrefix(d.What, clusterPrefix) != cluster })
 }
 
@@ -47,7 +47,7 @@ var trios sync.Mutex
 func apacheTrioBehind(t *testing.T, told func(i, port int) int) *trio {
 	trios.Lock()
 	t.Cleanup(trios.Unlock)
-	ctx := within(t)
+	ctx := timeoutContext(t)
 	var ports, controls [3]int
 	var voters []string
 	for i := range ports {
@@ -66,7 +66,7 @@ func apacheTrioBehind(t *testing.T, told func(i, port int) int) *trio {
 	for i := range brokers {
 		wait.Go(func() {
 			if brokers[i], errs[i] = newApache(ctx, firstBroker+i, ports[i], 0, controls[i], strings.Join(voters, ",")); errs[i] == nil {
-				errs[i] = brokers[i].tell(ports[i], told(i, ports[i]))
+				errs[i] = brokers[i].advertisePort(ports[i], told(i, ports[i]))
 			}
 			if errs[i] == nil {
 				errs[i] = brokers[i].serve(ctx)
@@ -123,7 +123,7 @@ func TestSameCluster(t *testing.T) {
 		})
 	}
 	wait.Wait()
-	judge(t, seen[0], seen[1], ofCluster(page.Differences(), true))
+	compareObservations(t, seen[0], seen[1], filterDifferences(page.Differences(), true))
 	t.Logf("%d things seen at Apache Kafka", len(seen[0]))
 }
 
@@ -151,7 +151,7 @@ func cluster(p *play, c *trio) {
 		}
 		p.create("create", false, topic)
 	}
-	p.stands("at first", "isr=[101 102 103] offline=[]")
+	p.seePartitionStates("at first", "isr=[101 102 103] offline=[]")
 	for _, t := range placed[:2] {
 		p.until("leads "+t.name, func() bool { return p.leadsHere(t.name) })
 	}
@@ -161,13 +161,13 @@ func cluster(p *play, c *trio) {
 	// A broker does not forward a fetch to the leader, as the lesson "listeners" states.
 	p.read("what another leads", "cluster.single", 0)
 	p.elect("not needed", "cluster.a", 0, 0)
-	p.reassigning("none is moving")
+	p.seeReassignments("none is moving")
 
 	if err := c.stop(102); err != nil {
 		p.Error(err)
 		return
 	}
-	p.stands("one has stopped", "isr=[101 103] offline=[102]")
+	p.seePartitionStates("one has stopped", "isr=[101 103] offline=[102]")
 	p.placeWithoutOne()
 	p.produce("one is missing", "cluster.all", record)
 	p.produce("enough are left", "cluster.a", record)
@@ -175,7 +175,7 @@ func cluster(p *play, c *trio) {
 	p.elect("unclean, not needed", "cluster.a", 1, 1)
 	p.elect("unclean, nobody is left", "cluster.single", 0, 1)
 	p.reassign("to who is gone", "cluster.single", 1, 101, 102)
-	p.reassigning("waiting for who is gone")
+	p.seeReassignments("waiting for who is gone")
 	p.reassign("cancelled", "cluster.single", 1)
 	p.reassign("cancelled again", "cluster.single", 1)
 	p.reassign("to a broker that is none", "cluster.a", 0, 101, 109)
@@ -184,27 +184,29 @@ func cluster(p *play, c *trio) {
 	p.reassign("to fewer, which must not be", "cluster.a", 0, 101)
 	p.reassign("unknown partition", "cluster.a", 7, 101)
 	p.reassign("unknown topic", "cluster.none", 0, 101)
-	p.reassigning("none any more")
+	p.seeReassignments("none any more")
 
 	if err := c.start(102); err != nil {
 		p.Error(err)
 		return
 	}
-	p.stands("it is back", "isr=[101 102 103] offline=[]")
+	p.seePartitionStates("it is back", "isr=[101 102 103] offline=[]")
 	p.produce("all are in sync again", "cluster.all", record)
 	p.elect("preferred", "cluster.a", 1, 0)
-	p.until("preferred", func() bool { return strings.Contains(p.standing(), "cluster.a-1 leader=102") })
-	p.stands("preferred leads", "")
+	p.until("preferred", func() bool { return strings.Contains(p.partitionStates(), "cluster.a-1 leader=102") })
+	p.seePartitionStates("preferred leads", "")
 	p.reassign("move", "cluster.a", 2, 101, 103)
 	p.until("moved", func() bool {
-		_, state, _ := strings.Cut(p.standing(), "cluster.a-2 leader=103 ")
+		_, state, _ := strings.Cut(p.partitionStates(), "cluster.a-2 leader=103 ")
 		state, _, _ = strings.Cut(state, "; ")
-		return strings.Contains(state, "replicas=[101 103]") && p.moving() == "NONE"
+		return strings.Contains(state, "replicas=[101 103]") && p.activeReassignments() == "NONE"
 	})
-	p.stands("moved", "")
+	p.seePartitionStates("moved", "")
 	p.reassign("move away from the leader", "cluster.a", 0, 102, 103)
-	p.until("moved again", func() bool { return strings.Contains(p.standing(), "cluster.a-0 leader=102") && p.moving() == "NONE" })
-	p.stands("moved again", "")
+	p.until("moved again", func() bool {
+		return strings.Contains(p.partitionStates(), "cluster.a-0 leader=102") && p.activeReassignments() == "NONE"
+	})
+	p.seePartitionStates("moved again", "")
 	for epoch := int32(-1); epoch < 4; epoch++ {
 		q := kmsg.NewPtrOffsetForLeaderEpochRequest()
 		part := kmsg.NewOffsetForLeaderEpochRequestTopicPartition()
@@ -234,13 +236,13 @@ func (p *play) placeWithoutOne() {
 		})
 		for _, part := range parts {
 			slices.Sort(part.ISR)
-			p.see(name, fmt.Sprint("102 at index ", slices.Index(part.Replicas, 102), ", isr=", part.ISR))
+			p.observe(name, fmt.Sprint("102 at index ", slices.Index(part.Replicas, 102), ", isr=", part.ISR))
 		}
 	}
 }
 
 // partitionStates returns the leader, replicas and ISR of every partition of the scenario's topics, as text.
-func (p *play) standing() string {
+func (p *play) partitionStates() string {
 	q := kmsg.NewPtrDescribeTopicPartitionsRequest()
 	q.ResponsePartitionLimit = 100
 	for _, t := range placed {
@@ -248,7 +250,7 @@ func (p *play) standing() string {
 	}
 	a, err := p.request(anyVersion, q)
 	if err != nil {
-		return ended(err)
+		return errorText(err)
 	}
 	var lines []string
 	for _, t := range a.(*kmsg.DescribeTopicPartitionsResponse).Topics {
@@ -258,36 +260,36 @@ func (p *play) standing() string {
 				" isr=", part.ISR, " offline=", part.OfflineReplicas, " eligible=", part.EligibleLeaderReplicas, " last=", part.LastKnownELR, " ", codeName(part.ErrorCode)))
 		}
 	}
-	return sorted(lines)
+	return joinSorted(lines)
 }
 
 // seePartitionStates waits until the partition states stop changing, and records them for the comparison. If want
 // is not empty, it also waits until the states of the four partitions with three replicas contain want.
-func (p *play) stands(step, want string) {
+func (p *play) seePartitionStates(step, want string) {
 	last, all := "", 0
 	for _, t := range placed {
 		all += len(t.replicas)
 	}
 	p.until(step, func() bool {
 		before := last
-		last = p.standing()
+		last = p.partitionStates()
 		return last == before && strings.Count(last, "leader=") == all && (want == "" || strings.Count(last, want) == 4)
 	})
 	for line := range strings.SplitSeq(last, "; ") {
 		name, state, _ := strings.Cut(line, " ")
-		p.see(step+" "+name, state)
+		p.observe(step+" "+name, state)
 	}
 	for _, t := range placed {
 		q := kmsg.NewPtrMetadataRequest()
 		q.Topics = []kmsg.MetadataRequestTopic{{Topic: &t.name}}
 		a, err := p.request(anyVersion, q)
 		if err != nil || len(a.(*kmsg.MetadataResponse).Topics) != 1 {
-			p.see(step+" metadata "+t.name, ended(err))
+			p.observe(step+" metadata "+t.name, errorText(err))
 			continue
 		}
 		for _, part := range a.(*kmsg.MetadataResponse).Topics[0].Partitions {
 			slices.Sort(part.ISR)
-			p.see(fmt.Sprint(step, " metadata ", t.name, "-", part.Partition), fmt.Sprint(codeName(part.ErrorCode), " leader=", part.Leader, " epoch=", part.LeaderEpoch,
+			p.observe(fmt.Sprint(step, " metadata ", t.name, "-", part.Partition), fmt.Sprint(codeName(part.ErrorCode), " leader=", part.Leader, " epoch=", part.LeaderEpoch,
 				" isr=", part.ISR, " offline=", part.OfflineReplicas))
 		}
 	}
@@ -321,12 +323,12 @@ func (p *play) reassign(step, topic string, partition int32, replicas ...int32) 
 
 // activeReassignments returns the error code of ListPartitionReassignments and the reassignments in progress, as
 // text.
-func (p *play) moving() string {
+func (p *play) activeReassignments() string {
 	q := kmsg.NewPtrListPartitionReassignmentsRequest()
 	q.TimeoutMillis = 10_000
 	r, err := p.request(anyVersion, q)
 	if err != nil {
-		return ended(err)
+		return errorText(err)
 	}
 	a := r.(*kmsg.ListPartitionReassignmentsResponse)
 	lines := []string{codeName(a.ErrorCode)}
@@ -339,4 +341,4 @@ func (p *play) moving() string {
 }
 
 // seeReassignments records the reassignments in progress for the comparison.
-func (p *play) reassigning(step string) { p.see(step, p.moving()) }
+func (p *play) seeReassignments(step string) { p.observe(step, p.activeReassignments()) }

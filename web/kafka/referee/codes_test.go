@@ -13,7 +13,7 @@ import (
 // name, whether it is retriable, and whether it needs a metadata refresh.
 func TestRetriableCodes(t *testing.T) {
 	t.Parallel()
-	cmd, err := java(within(t), filepath.Join("testdata", "Codes.java"))
+	cmd, err := java(timeoutContext(t), filepath.Join("testdata", "Codes.java"))
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -136,7 +136,7 @@ broker stop 103`, "expect broker 103 state=down fenced=true", []string{
 
 // ignoredOutput lists the intended differences between the console and Kafka's tools, each with its reason. Text
 // that matches a pattern is removed from both outputs before they are compared.
-var unlike = []struct {
+var ignoredOutput = []struct {
 	of  *regexp.Regexp
 	why string
 }{
@@ -158,17 +158,17 @@ var anyOrder = regexp.MustCompile(`--list|--entity-type groups$|--exclude-intern
 
 // txnDuration matches the duration of an open transaction. The duration is not compared, because the two tools run
 // at different times.
-var lasted = regexp.MustCompile(`(Ongoing +\d+ +\d+) +\d+`)
+var txnDuration = regexp.MustCompile(`(Ongoing +\d+ +\d+) +\d+`)
 
 // normalizeOutput prepares a command's output for comparison. It removes intended differences, variable values and
 // extra white space.
-func spoken(command, text string) string {
-	for _, u := range unlike {
+func normalizeOutput(command, text string) string {
+	for _, u := range ignoredOutput {
 		text = u.of.ReplaceAllString(text, "")
 	}
 	text = strings.NewReplacer("localhost:9092", "ADDRESS", "localhost:9093", "ADDRESS", "localhost:9094", "ADDRESS").Replace(text)
 	var lines []string
-	for line := range strings.Lines(changing[1].of.ReplaceAllString(text, changing[1].name)) {
+	for line := range strings.Lines(volatileText[1].of.ReplaceAllString(text, volatileText[1].name)) {
 		before, settings, ok := strings.Cut(line, "Configs: ")
 		if ok { // sort the settings, because Kafka prints them in hash table order
 			words := strings.Split(strings.TrimSpace(settings), ",")
@@ -176,7 +176,7 @@ func spoken(command, text string) string {
 			line = before + "Configs: " + strings.Join(words, ",")
 		}
 		if line = strings.Join(strings.Fields(line), " "); line != "" {
-			lines = append(lines, lasted.ReplaceAllString(line, "$1 TIME"))
+			lines = append(lines, txnDuration.ReplaceAllString(line, "$1 TIME"))
 		}
 	}
 	if anyOrder.MatchString(command) {
@@ -209,7 +209,7 @@ func TestConsole(t *testing.T) {
 				t.Fatalf("setting up the state %s: the line %s failed: %s", m.name, r.Text, r.Error)
 			}
 		}
-		comes(t, h, m.until)
+		waitForExpectation(t, h, m.until)
 		var wait sync.WaitGroup
 		turns := make(chan bool, 2)
 		for _, command := range m.ask {
@@ -224,11 +224,11 @@ func TestConsole(t *testing.T) {
 }
 
 // waitForExpectation runs an expect script line repeatedly until it passes.
-func comes(t *testing.T, h *host.Host, expectation string) {
+func waitForExpectation(t *testing.T, h *host.Host, expectation string) {
 	t.Helper()
 	tick := time.NewTicker(50 * time.Millisecond)
 	defer tick.Stop()
-	for end := time.Now().Add(most); ; <-tick.C {
+	for end := time.Now().Add(testTimeout); ; <-tick.C {
 		results, err := h.Script(expectation)
 		if err != nil {
 			t.Fatal(err)
@@ -262,14 +262,14 @@ func compareConsole(t *testing.T, p *target, h *host.Host, m moment, command str
 			t.Error(err)
 			return
 		}
-		want = name.Replace(spoken(command, real.errs+"\n"+real.out))
-		if got = name.Replace(spoken(command, results[0].Output+"\n"+results[0].Error)); got == want && !consoleOnly.MatchString(command) {
-			who, got = "over the network", name.Replace(spoken(command, overNetwork(own)))
+		want = name.Replace(normalizeOutput(command, real.errs+"\n"+real.out))
+		if got = name.Replace(normalizeOutput(command, results[0].Output+"\n"+results[0].Error)); got == want && !consoleOnly.MatchString(command) {
+			who, got = "over the network", name.Replace(normalizeOutput(command, overNetwork(own)))
 		}
 		if got == want {
 			return
 		}
-		comes(t, h, m.until)
+		waitForExpectation(t, h, m.until)
 	}
 	t.Errorf("%s: %s\n-- Kafka's tool:\n%s\n-- Partita's tool %s:\n%s", m.name, command, want, who, got)
 }

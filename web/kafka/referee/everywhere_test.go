@@ -117,13 +117,13 @@ func runEverywhere(t *testing.T, letter string, at *target, run func(line string
 	for range 2 {
 		if at == nil {
 			run("send " + log + " record partition=0")
-		} else if err := at.franz(t, kgo.RecordPartitioner(kgo.ManualPartitioner())).ProduceSync(within(t), &kgo.Record{Topic: log}).FirstErr(); err != nil {
+		} else if err := at.franz(t, kgo.RecordPartitioner(kgo.ManualPartitioner())).ProduceSync(timeoutContext(t), &kgo.Record{Topic: log}).FirstErr(); err != nil {
 			t.Fatal(err)
 		}
 	}
 	for _, line := range everywhere {
 		text := run(strings.ReplaceAll(line, "#", letter))
-		printed = append(printed, spoken(line, changing[0].of.ReplaceAllString(strings.ReplaceAll(text, "every-"+letter, "every-#"), changing[0].name)))
+		printed = append(printed, normalizeOutput(line, volatileText[0].of.ReplaceAllString(strings.ReplaceAll(text, "every-"+letter, "every-#"), volatileText[0].name)))
 	}
 	return printed
 }
@@ -141,7 +141,7 @@ func tempFile(t *testing.T, text string) string {
 // changes in order.
 func metadataBarrier(t *testing.T, at *target) func() {
 	admin, n := kadm.NewClient(at.franz(t)), 1_000_000
-	if _, err := admin.CreateTopic(within(t), 1, 1, nil, "barrier"); err != nil {
+	if _, err := admin.CreateTopic(timeoutContext(t), 1, 1, nil, "barrier"); err != nil {
 		t.Fatal(err)
 	}
 	return func() {
@@ -149,8 +149,8 @@ func metadataBarrier(t *testing.T, at *target) func() {
 		value := fmt.Sprint(n)
 		watchtest.Until(t, "the broker knows the newest change", func() bool {
 			// Ignore errors: the describe call below shows whether the change worked.
-			_, _ = admin.AlterTopicConfigs(within(t), []kadm.AlterConfig{{Name: "retention.ms", Value: &value}}, "barrier")
-			found, _ := admin.DescribeTopicConfigs(within(t), "barrier")
+			_, _ = admin.AlterTopicConfigs(timeoutContext(t), []kadm.AlterConfig{{Name: "retention.ms", Value: &value}}, "barrier")
+			found, _ := admin.DescribeTopicConfigs(timeoutContext(t), "barrier")
 			return len(found) == 1 && slices.ContainsFunc(found[0].Configs, func(c kadm.Config) bool { return c.MaybeValue() == value })
 		})
 	}
@@ -186,13 +186,13 @@ func kafkasTools(t *testing.T, at *target) func(line string) string {
 // remoteTools returns a function that runs a command line with Partita's tools over the network. Partita's CLI and
 // its web page for real clusters work the same way.
 func remoteTools(t *testing.T, at *target) func(line string) string {
-	c, err := remote.Dial(within(t), remote.Options{Servers: []string{at.addr}, Timeout: most})
+	c, err := remote.Dial(timeoutContext(t), remote.Options{Servers: []string{at.addr}, Timeout: testTimeout})
 	if err != nil {
 		t.Fatal(err)
 	}
 	t.Cleanup(c.Close)
 	return func(line string) (printed string) {
-		console := kafkatools.Console{Cluster: c.ForTools(within(t)),
+		console := kafkatools.Console{Cluster: c.ForTools(timeoutContext(t)),
 			Print: func(line string) bool { printed += line + "\n"; return true },
 			ReadFile: func(name string) (string, error) {
 				text, err := os.ReadFile(name)
@@ -224,7 +224,7 @@ func roomTools(t *testing.T, at *target) func(line string) string {
 // simulatedTools returns a function that runs a command line in a simulated cluster with the test clusters'
 // settings. The clock advances by one second after each line.
 func simulatedTools(t *testing.T) func(line string) string {
-	r, cluster := script.Alone(1, 10), "cluster brokers=1"
+	r, cluster := script.NewStandalone(1, 10), "cluster brokers=1"
 	for _, s := range settings {
 		cluster += " " + s.Name + "=" + s.Value
 	}

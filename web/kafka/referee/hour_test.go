@@ -19,7 +19,7 @@ import (
 func TestLastHour(t *testing.T) {
 	t.Parallel()
 	c := apacheTrio(t)
-	ctx := within(t)
+	ctx := timeoutContext(t)
 	admin := kadm.NewClient(c.franz(t))
 	watchtest.Until(t, "the cluster is there", func() bool {
 		brokers, err := admin.ListBrokers(ctx)

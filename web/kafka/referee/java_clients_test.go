@@ -75,7 +75,7 @@ func TestJavaClients(t *testing.T) {
 	for _, d := range clientsDiffer {
 		listed = append(listed, d.of...)
 	}
-	judge(t, said[0], said[1], listed)
+	compareObservations(t, said[0], said[1], listed)
 	t.Logf("%d steps", len(said[0]))
 }
 
@@ -92,7 +92,7 @@ func compileJava(t *testing.T, from string) (to string) {
 		t.Fatal(err)
 	}
 	to = t.TempDir()
-	compiler, err := java(within(t), "-m", slices.Concat([]string{"jdk.compiler/com.sun.tools.javac.Main", "-proc:none", "-nowarn", "-cp", path, "-d", to}, sources)...)
+	compiler, err := java(timeoutContext(t), "-m", slices.Concat([]string{"jdk.compiler/com.sun.tools.javac.Main", "-proc:none", "-nowarn", "-cp", path, "-d", to}, sources)...)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -104,7 +104,7 @@ func compileJava(t *testing.T, from string) (to string) {
 
 // clientSteps runs the Java clients against a cluster and returns the result of each step, by step name.
 func clientSteps(t *testing.T, at *target, classes string) map[string]string {
-	ctx, cancel := context.WithTimeout(t.Context(), most)
+	ctx, cancel := context.WithTimeout(t.Context(), testTimeout)
 	defer cancel()
 	clients, err := java(ctx, "Main", at.addr, os.Getenv("PARTITA_ACT"))
 	if err != nil {

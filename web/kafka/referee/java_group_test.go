@@ -89,10 +89,10 @@ func tab(t *testing.T, h *host.Host, topic, groupProtocol string) {
 
 // waitForOwners waits until the group's members have the client ids in want, and each partition has exactly one
 // owner.
-func owners(t *testing.T, h *host.Host, group string, partitions int, want ...string) {
+func waitForOwners(t *testing.T, h *host.Host, group string, partitions int, want ...string) {
 	t.Helper()
 	last := ""
-	for limit := time.After(most); ; {
+	for limit := time.After(testTimeout); ; {
 		var names []string
 		owned, total := map[int32]bool{}, 0
 		h.Look(func(w *sim.World) {
@@ -161,7 +161,7 @@ func javaInGroup(t *testing.T, at *target, topic, javaProtocol, tabProtocol stri
 		"-X", "session.timeout.ms=6000", "-X", "heartbeat.interval.ms=500", topic)
 	for _, cmd := range []*exec.Cmd{consumer, kcat} {
 		if err := cmd.Start(); err != nil {
-			t.Fatalf("cannot start a client: %v; %s", err, how)
+			t.Fatalf("cannot start a client: %v; %s", err, installHint)
 		}
 		t.Cleanup(func() { cmd.Process.Kill(); cmd.Wait() })
 	}
@@ -173,30 +173,30 @@ func javaInGroup(t *testing.T, at *target, topic, javaProtocol, tabProtocol stri
 			t.Log(out.String())
 		}
 	}()
-	owners(t, h, topic, 6, "java", "kcat", "tab-"+topic)
+	waitForOwners(t, h, topic, 6, "java", "kcat", "tab-"+topic)
 	consumer.Process.Kill()
 	consumer.Wait()
-	owners(t, h, topic, 6, "kcat", "tab-"+topic)
+	waitForOwners(t, h, topic, 6, "kcat", "tab-"+topic)
 }
 
 // TestToolShare checks that kafka-console-share-consumer and kafka-share-groups print the same output for Apache
 // Kafka and Partita.
 func TestToolShare(t *testing.T) {
 	t.Parallel()
-	same(t, "", "kafka-topics", "--create", "--topic", "shared", "--partitions", "1")
-	same(t, "", "kafka-configs", "--alter", "--entity-type", "groups", "--entity-name", "sharers", "--add-config", "share.auto.offset.reset=earliest")
-	same(t, "a\nb\nc\n", "kafka-console-producer", "--topic", "shared")
-	same(t, "", "kafka-console-share-consumer", "--topic", "shared", "--group", "sharers", "--max-messages", "3", "--timeout-ms", "30000")
-	same(t, "", "kafka-share-groups", "--list")
+	compareTool(t, "", "kafka-topics", "--create", "--topic", "shared", "--partitions", "1")
+	compareTool(t, "", "kafka-configs", "--alter", "--entity-type", "groups", "--entity-name", "sharers", "--add-config", "share.auto.offset.reset=earliest")
+	compareTool(t, "a\nb\nc\n", "kafka-console-producer", "--topic", "shared")
+	compareTool(t, "", "kafka-console-share-consumer", "--topic", "shared", "--group", "sharers", "--max-messages", "3", "--timeout-ms", "30000")
+	compareTool(t, "", "kafka-share-groups", "--list")
 	describe := []string{"--describe", "--group", "sharers"}
 	read := []string{"--topic", "shared", "--group", "sharers", "--max-messages", "3", "--timeout-ms", "30000"}
-	same(t, "", "kafka-share-groups", describe...)
+	compareTool(t, "", "kafka-share-groups", describe...)
 	for _, to := range []string{"--to-earliest", "--to-latest", "--to-earliest"} {
-		same(t, "", "kafka-share-groups", "--reset-offsets", "--group", "sharers", "--topic", "shared", to, "--execute")
-		same(t, "", "kafka-share-groups", describe...)
+		compareTool(t, "", "kafka-share-groups", "--reset-offsets", "--group", "sharers", "--topic", "shared", to, "--execute")
+		compareTool(t, "", "kafka-share-groups", describe...)
 	}
-	same(t, "", "kafka-console-share-consumer", read...)
-	same(t, "", "kafka-share-groups", describe...)
-	same(t, "d\n", "kafka-console-producer", "--topic", "shared")
-	same(t, "", "kafka-share-groups", describe...)
+	compareTool(t, "", "kafka-console-share-consumer", read...)
+	compareTool(t, "", "kafka-share-groups", describe...)
+	compareTool(t, "d\n", "kafka-console-producer", "--topic", "shared")
+	compareTool(t, "", "kafka-share-groups", describe...)
 }

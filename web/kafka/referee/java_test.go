@@ -16,14 +16,14 @@ import (
 )
 
 // testTimeout is the longest time that a test waits for anything.
-const most = 3 * time.Minute
+const testTimeout = 3 * time.Minute
 
 // shortTimeout limits the wait for a result that may never come, because Apache Kafka and Partita are known to
 // differ there.
-const soon = 5 * time.Second
+const shortTimeout = 5 * time.Second
 
 // installHint is added to error messages about a missing program.
-const how = `"make test-kafka" installs it`
+const installHint = `"make test-kafka" installs it`
 
 // jarList is the path of the file that lists Apache Kafka's jars and their hashes.
 var jarList = filepath.Join("testdata", "jars.sha256")
@@ -32,7 +32,7 @@ var jarList = filepath.Join("testdata", "jars.sha256")
 // jars and verifies their hashes.
 var classpath = sync.OnceValues(func() (string, error) {
 	if _, err := exec.LookPath("java"); err != nil {
-		return "", fmt.Errorf("Java is missing: %s", how)
+		return "", fmt.Errorf("Java is missing: %s", installHint)
 	}
 	cache, err := os.UserCacheDir()
 	if err != nil {
@@ -46,7 +46,7 @@ var classpath = sync.OnceValues(func() (string, error) {
 	for line := range strings.Lines(string(list)) {
 		jar := filepath.Join(cache, "partita", "apache-kafka", strings.Fields(line)[1])
 		if _, err := os.Stat(jar); err != nil {
-			return "", fmt.Errorf("Apache Kafka is missing: %s (%w)", how, err)
+			return "", fmt.Errorf("Apache Kafka is missing: %s (%w)", installHint, err)
 		}
 		jars = append(jars, jar)
 	}
@@ -62,7 +62,7 @@ func java(ctx context.Context, class string, args ...string) (*exec.Cmd, error) 
 	}
 	flags := []string{"-Xmx256m", "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-Xshare:auto", "-Xlog:disable",
 		"-Dorg.slf4j.simpleLogger.defaultLogLevel=error"}
-	if archive := classes(); archive != "" {
+	if archive := classArchive(); archive != "" {
 		if _, err := os.Stat(archive); err == nil {
 			flags = append(flags, "-XX:SharedArchiveFile="+archive)
 		}
@@ -73,7 +73,7 @@ func java(ctx context.Context, class string, args ...string) (*exec.Cmd, error) 
 // classArchive returns the path of the JVM's class data archive for Kafka's tools, which halves their startup
 // time. The archive is stored in the same folder as the jars. Java ignores an archive from another Java version or
 // from other jars.
-var classes = sync.OnceValue(func() string {
+var classArchive = sync.OnceValue(func() string {
 	cache, err := os.UserCacheDir()
 	if err != nil {
 		return ""
@@ -91,8 +91,8 @@ var classes = sync.OnceValue(func() string {
 
 // createClassArchive creates the class data archive if it is missing. It runs kafka-configs, because that tool
 // loads the most classes. Errors are ignored, because the archive is only an optimization.
-var keepClasses = sync.OnceFunc(func() {
-	archive := classes()
+var createClassArchive = sync.OnceFunc(func() {
+	archive := classArchive()
 	if _, err := os.Stat(archive); archive == "" || err == nil {
 		return
 	}
@@ -100,7 +100,7 @@ var keepClasses = sync.OnceFunc(func() {
 	if err != nil {
 		return
 	}
-	ctx, cancel := context.WithTimeout(context.Background(), most)
+	ctx, cancel := context.WithTimeout(context.Background(), testTimeout)
 	defer cancel()
 	cmd, err := java(ctx, tools["kafka-configs"], "--bootstrap-server", a.addr, "--describe", "--entity-type", "brokers", "--entity-default")
 	if err != nil {
@@ -145,8 +145,8 @@ type printed struct {
 // tool runs one of Kafka's command-line tools against a cluster and waits for it to exit.
 func tool(t testing.TB, at *target, input, name string, args ...string) printed {
 	t.Helper()
-	keepClasses()
-	ctx, cancel := context.WithTimeout(t.Context(), most)
+	createClassArchive()
+	ctx, cancel := context.WithTimeout(t.Context(), testTimeout)
 	defer cancel()
 	cmd, err := java(ctx, tools[name], append([]string{"--bootstrap-server", at.addr}, args...)...)
 	if err != nil {

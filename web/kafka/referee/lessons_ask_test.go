@@ -27,21 +27,21 @@ type claimant struct {
 
 func newClaimant(t *testing.T, at *target, name string) *claimant {
 	c := at.franz(t, kgo.RecordPartitioner(kgo.ManualPartitioner()))
-	return &claimant{newPlay(t, at, name), within(t), c, kadm.NewClient(c), name}
+	return &claimant{newPlay(t, at, name), timeoutContext(t), c, kadm.NewClient(c), name}
 }
 
 // sendValues produces records to partition 0, each in its own batch.
-func (c *claimant) sends(values ...string) {
+func (c *claimant) sendValues(values ...string) {
 	for _, v := range values {
 		c.must(c.client.ProduceSync(c.ctx, &kgo.Record{Topic: c.topicName, Value: []byte(v)}).FirstErr())
 	}
 }
 
 // createFilledTopic creates the claimant's topic with one partition and n records.
-func (c *claimant) filled(n int) {
+func (c *claimant) createFilledTopic(n int) {
 	c.topic(c.topicName, 1)
 	for i := range n {
-		c.sends(fmt.Sprint("ride ", i+1))
+		c.sendValues(fmt.Sprint("ride ", i+1))
 	}
 }
 
@@ -54,7 +54,7 @@ func (c *claimant) must(err error) {
 
 // readOffsets reads at least n records as a new member of a group, without committing, and returns their offsets.
 // If the group has no committed offset, it starts at the earliest record.
-func (c *claimant) reads(group string, n int) string {
+func (c *claimant) readOffsets(group string, n int) string {
 	r := c.at.franz(c, kgo.ConsumerGroup(c.topicName+group), kgo.ConsumeTopics(c.topicName), kgo.DisableAutoCommit(),
 		kgo.ConsumeResetOffset(kgo.NewOffset().AtStart()))
 	defer r.Close()
@@ -67,7 +67,7 @@ func (c *claimant) reads(group string, n int) string {
 	return strings.Join(offsets, " ")
 }
 
-func (c *claimant) commits(group string, offset int64) {
+func (c *claimant) commitOffset(group string, offset int64) {
 	var at kadm.Offsets
 	at.AddOffset(c.topicName, 0, offset, -1)
 	_, err := c.admin.CommitOffsets(c.ctx, c.topicName+group, at)
@@ -75,7 +75,7 @@ func (c *claimant) commits(group string, offset int64) {
 }
 
 // logOffsets returns the log start offset, the end offset and the last stable offset of partition 0.
-func (c *claimant) reach() (start, end, stable int64) {
+func (c *claimant) logOffsets() (start, end, stable int64) {
 	ask := func(list func(context.Context, ...string) (kadm.ListedOffsets, error)) int64 {
 		all, err := list(c.ctx, c.topicName)
 		c.must(err)
@@ -108,7 +108,7 @@ func (c *claimant) keys() string {
 }
 
 // sendWithJava produces one record for each key, in order, with Kafka's Java console producer.
-func (c *claimant) javaSends(keys ...string) {
+func (c *claimant) sendWithJava(keys ...string) {
 	p := tool(c.T, c.at, strings.Join(keys, "\tride\n")+"\tride\n", "kafka-console-producer", "--topic", c.topicName, "--sync", "--timeout", "0", "--reader-property", "parse.key=true")
 	if p.status != 0 {
 		c.Fatal(p.errs)
@@ -117,14 +117,14 @@ func (c *claimant) javaSends(keys ...string) {
 
 func (c *claimant) keysIn(partitions int32, keys ...string) string {
 	c.topic(c.topicName, partitions)
-	c.javaSends(keys...)
+	c.sendWithJava(keys...)
 	return c.keys()
 }
 
 func readTwice(c *claimant) string {
-	c.filled(6)
-	billing, audit := c.reads("billing", 6), c.reads("audit", 6)
-	start, end, _ := c.reach()
+	c.createFilledTopic(6)
+	billing, audit := c.readOffsets("billing", 6), c.readOffsets("audit", 6)
+	start, end, _ := c.logOffsets()
 	return fmt.Sprint("billing ", billing, ", audit ", audit, ", left ", start, " to ", end)
 }
 
@@ -155,11 +155,11 @@ func keyless(c *claimant) string {
 
 func morePartitions(c *claimant) string {
 	c.topic(c.topicName, 3)
-	c.javaSends("truck-14")
+	c.sendWithJava("truck-14")
 	_, err := c.admin.UpdatePartitions(c.ctx, 4, c.topicName)
 	c.must(err)
-	c.until("four partitions", func() bool { return c.leads(c.topicName, 4) && c.serves(c.topicName, 4) })
-	c.javaSends("truck-14")
+	c.until("four partitions", func() bool { return c.hasLeaders(c.topicName, 4) && c.leaderIsReady(c.topicName, 4) })
+	c.sendWithJava("truck-14")
 	return c.keys()
 }
 
@@ -176,18 +176,18 @@ func otherClient(c *claimant) string {
 
 // assignmentSizes joins members to a KIP-848 group, in which the broker assigns the partitions. It returns the
 // number of partitions of each member, smallest first.
-func (c *claimant) shares(assignor string, members int, partitions ...int32) string {
+func (c *claimant) assignmentSizes(assignor string, members int, partitions ...int32) string {
 	var topics []string
 	for i, n := range partitions {
 		topics = append(topics, fmt.Sprint(c.topicName, "-", i))
 		c.topic(topics[i], n)
 	}
-	c.scout(topics[len(topics)-1])
+	c.waitUntilAssignable(topics[len(topics)-1])
 	owned, epochs := map[string][]kmsg.ConsumerGroupHeartbeatRequestTopic{}, map[string]int32{}
 	for quiet := 0; quiet < 3 && c.ctx.Err() == nil; quiet++ { // send heartbeats until the assignments stop changing
 		for i := range members {
 			m := fmt.Sprint("m", i)
-			q := c.beat(m, epochs[m])
+			q := c.heartbeatRequest(m, epochs[m])
 			q.Topics, q.SubscribedTopicNames, q.RebalanceTimeoutMillis = owned[m], topics, 10_000
 			if q.Topics == nil {
 				q.Topics = []kmsg.ConsumerGroupHeartbeatRequestTopic{}
@@ -223,14 +223,14 @@ func (c *claimant) shares(assignor string, members int, partitions ...int32) str
 }
 
 func offsetReset(c *claimant) string {
-	c.filled(6)
-	c.commits("billing", 5)
-	with := c.reads("billing", 1)
+	c.createFilledTopic(6)
+	c.commitOffset("billing", 5)
+	with := c.readOffsets("billing", 1)
 	var topics kadm.TopicsSet
 	topics.Add(c.topicName, 0)
 	_, err := c.admin.DeleteOffsets(c.ctx, c.topicName+"billing", topics)
 	c.must(err)
-	return "with an offset " + with + ", without " + c.reads("billing", 6)
+	return "with an offset " + with + ", without " + c.readOffsets("billing", 6)
 }
 
 // retention produces two records with timestamps two days in the past, and waits until retention deletes them.
@@ -239,9 +239,9 @@ func retention(c *claimant) string {
 	for range 2 {
 		c.must(c.client.ProduceSync(c.ctx, &kgo.Record{Topic: c.topicName, Value: []byte("old"), Timestamp: time.Now().Add(-48 * time.Hour)}).FirstErr())
 	}
-	c.commits("audit", 0)
+	c.commitOffset("audit", 0)
 	start := int64(0)
-	c.until("the log is cleaned", func() bool { start, _, _ = c.reach(); return start > 0 })
+	c.until("the log is cleaned", func() bool { start, _, _ = c.logOffsets(); return start > 0 })
 	return fmt.Sprint("the log starts at ", start)
 }
 
@@ -253,7 +253,7 @@ func compaction(c *claimant) string {
 	}
 	left := ""
 	c.until("compacted", func() bool {
-		text, err := c.whole(c.topicName, 0)
+		text, err := c.fetchAll(c.topicName, 0)
 		left = text
 		return err == nil && strings.Count(text, "truck-2") == 1
 	})
@@ -267,15 +267,15 @@ func compaction(c *claimant) string {
 }
 
 func openTransaction(c *claimant) string {
-	c.filled(1)
+	c.createFilledTopic(1)
 	office := c.at.franz(c, kgo.TransactionalID(c.topicName), kgo.RecordPartitioner(kgo.ManualPartitioner()))
 	c.must(office.BeginTransaction())
 	c.must(office.ProduceSync(c.ctx, &kgo.Record{Topic: c.topicName, Value: []byte("by hand")}).FirstErr())
-	c.sends("ride 2")
-	_, end, stable := c.reach()
+	c.sendValues("ride 2")
+	_, end, stable := c.logOffsets()
 	text := fmt.Sprint("read to ", stable, " of ", end)
 	c.must(office.EndTransaction(c.ctx, kgo.TryCommit))
-	c.until("it is committed", func() bool { _, end, stable = c.reach(); return end == stable })
+	c.until("it is committed", func() bool { _, end, stable = c.logOffsets(); return end == stable })
 	return fmt.Sprint(text, ", then to ", stable, " of ", end)
 }
 
@@ -298,11 +298,11 @@ func retry(c *claimant) string {
 	for range 2 {
 		c.produce("plain", c.topicName, batch)
 	}
-	_, plain, _ := c.reach()
+	_, plain, _ := c.logOffsets()
 	id, epoch := c.producerID()
 	for range 2 {
-		c.change("idempotent", c.topicName, recs("ride"), func(b *kmsg.RecordBatch) { b.ProducerID, b.ProducerEpoch, b.FirstSequence = id, epoch, 0 })
+		c.produceModified("idempotent", c.topicName, recs("ride"), func(b *kmsg.RecordBatch) { b.ProducerID, b.ProducerEpoch, b.FirstSequence = id, epoch, 0 })
 	}
-	_, both, _ := c.reach()
+	_, both, _ := c.logOffsets()
 	return fmt.Sprint("plain ", plain, ", idempotent ", both-plain)
 }

@@ -22,12 +22,12 @@ func threads(c *claimant) string {
 	for _, ride := range []string{"ride 1", "ride 2"} {
 		c.must(c.client.ProduceSync(c.ctx, &kgo.Record{Topic: c.topicName, Key: []byte("truck-10"), Value: []byte(ride)}).FirstErr())
 	}
-	return c.runs("Threads.java")
+	return c.runJava("Threads.java")
 }
 
 // runJava runs a Java source file from testdata against the claimant's topic, and returns its output. Debian's
 // Java runtime can compile and run a source file without a JDK.
-func (c *claimant) runs(program string) string {
+func (c *claimant) runJava(program string) string {
 	cmd, err := java(c.ctx, filepath.Join("testdata", program), c.at.addr, c.topicName)
 	c.must(err)
 	text, err := cmd.CombinedOutput()
@@ -40,7 +40,7 @@ func (c *claimant) runs(program string) string {
 // listeners connects through a listener that advertises an unreachable address, and polls. It then makes the
 // address reachable and polls again.
 func listeners(c *claimant) string {
-	c.filled(1)
+	c.createFilledTopic(1)
 	a, err := theWorker()
 	c.must(err)
 	var way atomic.Bool
@@ -65,7 +65,7 @@ func listeners(c *claimant) string {
 func mailOnce(c *claimant) string {
 	sent, mails := c.topicName+"-sent", 0
 	c.topic(sent, 1)
-	c.filled(1)
+	c.createFilledTopic(1)
 	for _, crashes := range []bool{true, false} {
 		m1, err := kgo.NewGroupTransactSession(kgo.SeedBrokers(c.at.addr), kgo.TransactionalID(c.topicName), kgo.ConsumerGroup(c.topicName),
 			kgo.ConsumeTopics(c.topicName), kgo.ConsumeResetOffset(kgo.NewOffset().AtStart()), kgo.RequireStableFetchOffsets())
@@ -107,21 +107,21 @@ func (c *claimant) committed(topic string) (n int) {
 // up at each join.
 func joins(c *claimant) string {
 	c.topic(c.topicName, 4)
-	return c.runs("Joins.java")
+	return c.runJava("Joins.java")
 }
 
 // inShareGroup lets two members of a share group read one partition. The second member gets the record that the
 // first has not acquired, and then the record that the first releases.
 func inShareGroup(c *claimant) string {
-	c.filled(2)
+	c.createFilledTopic(2)
 	c.alter("from the start", kmsg.ConfigResourceTypeGroupConfig, c.topicName, kmsg.IncrementalAlterConfigOpSet,
 		"share.auto.offset.reset=earliest", "share.record.lock.duration.ms=60000") // the lock must not expire during the test
-	c.settle(kmsg.ConfigResourceTypeGroupConfig, c.topicName, "share.auto.offset.reset", "earliest")
+	c.waitForConfig(kmsg.ConfigResourceTypeGroupConfig, c.topicName, "share.auto.offset.reset", "earliest")
 	s1, s2 := c.newSharer(c.topicName, "AAAAAAAAAAAAAAAAAAAAAQ").join(1), c.newSharer(c.topicName, "AAAAAAAAAAAAAAAAAAAAAg").join(1)
-	first := s1.takes()
-	text := fmt.Sprint("s1 has ", first, ", s2 has ", s2.takes())
+	first := s1.fetchUntilRecords()
+	text := fmt.Sprint("s1 has ", first, ", s2 has ", s2.fetchUntilRecords())
 	s1.acknowledge(first, func(delivery) int8 { return release })
-	return fmt.Sprint(text, " and then ", s2.takes()) // each record is printed as {offset, delivery count}
+	return fmt.Sprint(text, " and then ", s2.fetchUntilRecords()) // each record is printed as {offset, delivery count}
 }
 
 // twoProducers commits a producer's transaction after a second producer has begun its own. It does this once with

@@ -83,13 +83,13 @@ var claims = []struct {
 	{"key-bytes", "a key that is written in another way is another key", func(c *claimant) string {
 		return c.keysIn(3, "truck-11", "2:truck-11")
 	}, "0: truck-11, 1: 2:truck-11"},
-	{"two-groups", "a group shares the partitions", func(c *claimant) string { return c.shares("range", 2, 2) }, "1 1"},
-	{"idle-consumer", "more members than partitions: one has none", func(c *claimant) string { return c.shares("uniform", 4, 3) }, "0 1 1 1"},
-	{"uneven-range", "range begins with the same member for each topic", func(c *claimant) string { return c.shares("range", 2, 1, 1) }, "0 2"},
+	{"two-groups", "a group shares the partitions", func(c *claimant) string { return c.assignmentSizes("range", 2, 2) }, "1 1"},
+	{"idle-consumer", "more members than partitions: one has none", func(c *claimant) string { return c.assignmentSizes("uniform", 4, 3) }, "0 1 1 1"},
+	{"uneven-range", "range begins with the same member for each topic", func(c *claimant) string { return c.assignmentSizes("range", 2, 1, 1) }, "0 2"},
 	{"next-offset", "the committed offset is the next one to be read", func(c *claimant) string {
-		c.filled(6)
-		c.commits("billing", 3)
-		return c.reads("billing", 3)
+		c.createFilledTopic(6)
+		c.commitOffset("billing", 3)
+		return c.readOffsets("billing", 3)
 	}, "3 4 5"},
 	{"offset-reset", "earliest counts only where nothing is committed", offsetReset, "with an offset 5, without 0 1 2 3 4 5"},
 	{"new-group", "old options of the console tools are gone", func(c *claimant) string {
@@ -97,14 +97,14 @@ var claims = []struct {
 		return strings.SplitN(p.errs, "\n", 2)[0]
 	}, "broker-list is not a recognized option"},
 	{"at-least-once", "what was read and not committed is read again", func(c *claimant) string {
-		c.filled(6)
-		return c.reads("billing", 6) + ", " + c.reads("billing", 6)
+		c.createFilledTopic(6)
+		return c.readOffsets("billing", 6) + ", " + c.readOffsets("billing", 6)
 	}, "0 1 2 3 4 5, 0 1 2 3 4 5"},
 	{"commit-first", "what was committed and not processed is not read again", func(c *claimant) string {
-		c.filled(10)
-		c.commits("billing", 10) // the consumer then crashes before it processes the records
-		c.sends("ride 11")
-		return c.reads("billing", 1)
+		c.createFilledTopic(10)
+		c.commitOffset("billing", 10) // the consumer then crashes before it processes the records
+		c.sendValues("ride 11")
+		return c.readOffsets("billing", 1)
 	}, "10"},
 	{"retention", "old records go, whoever has not read them, by the time that they carry", retention, "the log starts at 2"},
 	{"compaction", "the oldest record stays while it is the newest of its key", compaction, "truck-1 truck-2 truck-3"},
@@ -169,13 +169,13 @@ func TestLessons(t *testing.T) {
 	for name := range asked {
 		t.Errorf("the course has no lesson %s; rename or remove its entry in web/kafka/referee/lessons_test.go", name)
 	}
-	t.Run("defaults", defaultsAreSo)
+	t.Run("defaults", checkDefaults)
 	a, err := theWorker()
 	if err != nil {
 		t.Fatal(err)
 	}
 	at := &target{name: nameApache, addr: a.addr}
-	warm(t, at)
+	waitForCoordinators(t, at)
 	for i, c := range claims {
 		t.Run(c.lesson, func(t *testing.T) {
 			t.Parallel()
@@ -194,14 +194,14 @@ var (
 
 // checkDefaults checks that the default values in the lessons match the documentation that Kafka's config classes
 // print.
-func defaultsAreSo(t *testing.T) {
+func checkDefaults(t *testing.T) {
 	t.Parallel()
 	said := map[string]map[string]string{}
 	var mu sync.Mutex
 	var wait sync.WaitGroup
 	for _, class := range []string{consumerConfig, producerConfig, topicConfig, brokerConfig} {
 		wait.Go(func() {
-			cmd, err := java(within(t), class)
+			cmd, err := java(timeoutContext(t), class)
 			if err != nil {
 				t.Error(err)
 				return

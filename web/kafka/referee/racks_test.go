@@ -68,7 +68,7 @@ func TestRackAwareAssignors(t *testing.T) {
 		}
 		input += fmt.Sprintln(c.assignor.Name(), c.members, strings.Join(c.partitions, ","))
 	}
-	cmd, err := java(within(t), "Racks")
+	cmd, err := java(timeoutContext(t), "Racks")
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -111,7 +111,7 @@ func TestResetOffsets(t *testing.T) {
 	// tool runs against Partita's brokers.
 	console("topic create half partitions=2 replicas=101,102")
 	console("broker stop 102")
-	comes(t, h, "expect broker 102 state=down fenced=true")
+	waitForExpectation(t, h, "expect broker 102 state=down fenced=true")
 	cases = resetCases(true)
 	want = resetAll(t, p, "kafka", cases, kafkasTools(t, p))
 	if want[0] != "shows [], leaves []" || want[1] == want[0] {
@@ -140,20 +140,20 @@ func compareResets(t *testing.T, who string, cases []resetCase, want, got []stri
 func fillResetTopic(t *testing.T, at *target) {
 	client := at.franz(t, kgo.RecordPartitioner(kgo.ManualPartitioner()))
 	admin := kadm.NewClient(client)
-	if _, err := admin.CreateTopic(within(t), 3, 1, nil, "log"); err != nil {
+	if _, err := admin.CreateTopic(timeoutContext(t), 3, 1, nil, "log"); err != nil {
 		t.Fatal(err)
 	}
 	starts := kadm.Offsets{}
 	for p := range int32(2) {
 		for n := range 10 {
 			r := &kgo.Record{Topic: "log", Partition: p, Timestamp: resetBase.Add(time.Duration(n) * time.Hour)}
-			if err := client.ProduceSync(within(t), r).FirstErr(); err != nil {
+			if err := client.ProduceSync(timeoutContext(t), r).FirstErr(); err != nil {
 				t.Fatal(err)
 			}
 		}
 		starts.AddOffset("log", p, 3, -1)
 	}
-	if deleted, err := admin.DeleteRecords(within(t), starts); err != nil || deleted.Error() != nil {
+	if deleted, err := admin.DeleteRecords(timeoutContext(t), starts); err != nil || deleted.Error() != nil {
 		t.Fatal(err, deleted.Error())
 	}
 }
@@ -204,12 +204,12 @@ func prepareGroup(t *testing.T, at *target, client *kgo.Client, group string, c 
 	var err error
 	switch {
 	case c.active:
-		err = at.franz(t, kgo.ConsumerGroup(group), kgo.ConsumeTopics("log"), kgo.DisableAutoCommit()).PollFetches(within(t)).Err()
+		err = at.franz(t, kgo.ConsumerGroup(group), kgo.ConsumeTopics("log"), kgo.DisableAutoCommit()).PollFetches(timeoutContext(t)).Err()
 	case c.committed == nil:
 	case c.share:
-		_, err = client.Request(within(t), &kmsg.AlterShareGroupOffsetsRequest{GroupID: group, Topics: []kmsg.AlterShareGroupOffsetsRequestTopic{shares}})
+		_, err = client.Request(timeoutContext(t), &kmsg.AlterShareGroupOffsetsRequest{GroupID: group, Topics: []kmsg.AlterShareGroupOffsetsRequestTopic{shares}})
 	default:
-		err = kadm.NewClient(client).CommitAllOffsets(within(t), group, offsets)
+		err = kadm.NewClient(client).CommitAllOffsets(timeoutContext(t), group, offsets)
 	}
 	if err != nil {
 		t.Fatalf("preparing the group for case %+v: %v", c, err)
@@ -220,7 +220,7 @@ func groupOffsets(t *testing.T, admin *kadm.Client, group string, share bool) (l
 	var err error
 	if share {
 		var described kadm.DescribedShareGroupsOffsets
-		described, err = admin.DescribeShareGroupOffsets(within(t), group)
+		described, err = admin.DescribeShareGroupOffsets(timeoutContext(t), group)
 		for topic, parts := range described[group].Offsets {
 			for p, o := range parts {
 				list = append(list, fmt.Sprint(topic, "-", p, "@", o.StartOffset))
@@ -228,7 +228,7 @@ func groupOffsets(t *testing.T, admin *kadm.Client, group string, share bool) (l
 		}
 	} else {
 		var found kadm.OffsetResponses
-		found, err = admin.FetchOffsets(within(t), group)
+		found, err = admin.FetchOffsets(timeoutContext(t), group)
 		found.Each(func(o kadm.OffsetResponse) { list = append(list, fmt.Sprint(o.Topic, "-", o.Partition, "@", o.At)) })
 	}
 	if err != nil {

@@ -42,7 +42,7 @@ func (s *restartable) start() {
 	listener.Serve()
 	s.addr, s.rooms = listener.Addr(), rooms
 	s.stop = func() {
-		ctx, cancel := context.WithTimeout(context.Background(), most)
+		ctx, cancel := context.WithTimeout(context.Background(), testTimeout)
 		defer cancel()
 		if err := errors.Join(listener.Close(ctx), rooms.Stop(ctx)); err != nil {
 			s.t.Error(err)

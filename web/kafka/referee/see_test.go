@@ -16,14 +16,14 @@ import (
 
 // ignoredFields are response fields that are not compared, because their values always differ between two
 // clusters.
-var unseen = map[string]bool{
+var ignoredFields = map[string]bool{
 	"Version": true, "ThrottleMillis": true, "UnknownTags": true, "ClusterID": true, "Host": true, "Port": true,
 	"ClientHost": true, "Rack": true, "StartTimestamp": true, "LastTimestamp": true,
 }
 
 // generatedFields maps response fields that hold ids chosen by the cluster to the kind of id. For the comparison,
 // each id is replaced by an alias such as "member 1".
-var named = map[string]string{
+var generatedFields = map[string]string{
 	"TopicID": "id", "MemberID": "member", "LeaderID": "member", "ProducerID": "pid", "SessionID": "session", "Leader": "broker", "NodeID": "broker",
 	"ControllerID": "broker", "Coordinator": "broker", "CoordinatorID": "broker", "Replicas": "broker", "ISR": "broker", "OfflineReplicas": "broker",
 }
@@ -44,29 +44,29 @@ func (p *play) flatten(path string, v reflect.Value, put func(path, value string
 		for i := range v.NumField() {
 			switch name := v.Type().Field(i).Name; {
 			case name == "ErrorMessage":
-				put(path+"."+name, said(v.Field(i).Interface()))
-			case !unseen[name]:
+				put(path+"."+name, errorMessageText(v.Field(i).Interface()))
+			case !ignoredFields[name]:
 				p.flatten(path+"."+name, v.Field(i), put)
 			}
 		}
 	case reflect.Slice:
 		if bytes, ok := v.Interface().([]byte); ok {
 			if len(bytes) > 0 {
-				put(path, p.bytes(field, bytes))
+				put(path, p.bytesText(field, bytes))
 			}
 			return
 		}
-		p.list(path, v, put)
+		p.flattenList(path, v, put)
 	case reflect.Array:
-		put(path, p.name("id", fmt.Sprint(v.Interface())))
+		put(path, p.aliasOf("id", fmt.Sprint(v.Interface())))
 	default:
-		put(path, p.leaf(field, v))
+		put(path, p.leafText(field, v))
 	}
 }
 
 // errorMessageText formats an ErrorMessage field for comparison. It keeps null and "" distinct, because clients
 // do. It replaces timestamps, which differ in each run.
-func said(text any) string {
+func errorMessageText(text any) string {
 	if s, ok := text.(*string); ok && s != nil {
 		return fmt.Sprintf("%q", times.ReplaceAllString(*s, "TIME"))
 	}
@@ -86,11 +86,11 @@ func settingText(c *kmsg.DescribeConfigsResponseResourceConfig) string {
 
 // flattenList flattens the elements of a slice. If an element has an identifying field, such as a topic name, its
 // path uses that field and not the index, so that the order does not matter.
-func (p *play) list(path string, v reflect.Value, put func(path, value string)) {
+func (p *play) flattenList(path string, v reflect.Value, put func(path, value string)) {
 	for i := range v.Len() {
 		label := labelOf(v.Index(i), i)
 		if e := v.Index(i); e.Kind() == reflect.Struct && e.FieldByName("MemberID").IsValid() {
-			label = p.name("member", e.FieldByName("MemberID").String())
+			label = p.aliasOf("member", e.FieldByName("MemberID").String())
 		}
 		p.flatten(fmt.Sprintf("%s[%s]", path, label), v.Index(i), put)
 	}
@@ -121,7 +121,7 @@ func short(s string) string {
 }
 
 // leafText formats the value of a leaf field for comparison.
-func (p *play) leaf(field string, v reflect.Value) string {
+func (p *play) leafText(field string, v reflect.Value) string {
 	field, _, _ = strings.Cut(field, "[")
 	switch text := fmt.Sprint(v.Interface()); {
 	case field == "ErrorCode":
@@ -132,9 +132,9 @@ func (p *play) leaf(field string, v reflect.Value) string {
 		}
 		return "a time"
 	case field == "LeaderID" && v.Kind() == reflect.Int32:
-		return p.name("broker", text)
-	case named[field] != "":
-		return p.name(named[field], text)
+		return p.aliasOf("broker", text)
+	case generatedFields[field] != "":
+		return p.aliasOf(generatedFields[field], text)
 	default:
 		return text
 	}
@@ -142,7 +142,7 @@ func (p *play) leaf(field string, v reflect.Value) string {
 
 // aliasOf returns an alias, such as "member 1", for an id that the cluster chose. Within one test scenario, the
 // same id always gets the same alias.
-func (p *play) name(kind, value string) string {
+func (p *play) aliasOf(kind, value string) string {
 	switch {
 	case value == "" || value == "-1" || value == "0" && kind == "session":
 		return value
@@ -161,9 +161,9 @@ func (p *play) name(kind, value string) string {
 
 // bytesText formats a bytes field for comparison. It decodes record batches and assignments, and prints other data
 // as hex.
-func (p *play) bytes(field string, b []byte) string {
+func (p *play) bytesText(field string, b []byte) string {
 	if field == "RecordBatches" || field == "Records" {
-		return recordsOf(b)
+		return formatBatches(b)
 	}
 	var m kmsg.ConsumerMemberAssignment
 	if m.ReadFrom(b) == nil && len(m.Topics) > 0 {
@@ -188,7 +188,7 @@ func codeName(code int16) string {
 }
 
 // errorText describes the error of a request or a connection with a text that is the same in every run.
-func ended(err error) string {
+func errorText(err error) string {
 	var timeout net.Error
 	var code *kerr.Error
 	switch {

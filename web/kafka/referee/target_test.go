@@ -49,7 +49,7 @@ var (
 )
 
 // addFinalCleanup registers a function that runs after all tests have finished.
-func finally(clean func()) {
+func addFinalCleanup(clean func()) {
 	cleaning.Lock()
 	defer cleaning.Unlock()
 	cleanups = append(cleanups, clean)
@@ -57,11 +57,11 @@ func finally(clean func()) {
 
 // startReferee starts an Apache Kafka cluster that runs until all tests have finished.
 func startReferee() (*apache, error) {
-	ctx, cancel := context.WithTimeout(context.Background(), most)
+	ctx, cancel := context.WithTimeout(context.Background(), testTimeout)
 	defer cancel()
 	a, err := startApache(ctx)
 	if a != nil {
-		finally(a.stop)
+		addFinalCleanup(a.stop)
 	}
 	return a, err
 }
@@ -114,25 +114,25 @@ func startPartitaOf(brokers int, more ...protocol.ConfigEntry) (*target, error) 
 		return nil, err
 	}
 	s.Serve()
-	finally(func() {
-		ctx, cancel := context.WithTimeout(context.Background(), most)
+	addFinalCleanup(func() {
+		ctx, cancel := context.WithTimeout(context.Background(), testTimeout)
 		defer cancel()
 		if err := errors.Join(s.Close(ctx), rooms.Stop(ctx)); err != nil {
 			fmt.Fprintln(os.Stderr, "Partita did not stop:", err)
 		}
 	})
 	p := &target{name: namePartita, addr: s.Addr(), rooms: rooms}
-	return p, p.empty()
+	return p, p.deleteDefaults()
 }
 
 // deleteDefaults deletes the group and the topic that every new live room has.
-func (p *target) empty() error {
+func (p *target) deleteDefaults() error {
 	c, err := kgo.NewClient(kgo.SeedBrokers(p.addr))
 	if err != nil {
 		return err
 	}
 	defer c.Close()
-	ctx, cancel := context.WithTimeout(context.Background(), most)
+	ctx, cancel := context.WithTimeout(context.Background(), testTimeout)
 	defer cancel()
 	groups, err := kadm.NewClient(c).DeleteGroups(ctx, host.TabsGroup)
 	if err == nil {
@@ -146,8 +146,8 @@ func (p *target) empty() error {
 }
 
 // timeoutContext returns a context that is cancelled after the standard test timeout, or when the test ends.
-func within(t testing.TB) context.Context {
-	ctx, cancel := context.WithTimeout(t.Context(), most)
+func timeoutContext(t testing.TB) context.Context {
+	ctx, cancel := context.WithTimeout(t.Context(), testTimeout)
 	t.Cleanup(cancel)
 	return ctx
 }

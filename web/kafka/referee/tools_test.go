@@ -10,7 +10,7 @@ import (
 
 // volatileText lists the parts of a tool's output that always differ between two clusters, each with its
 // placeholder.
-var changing = []struct {
+var volatileText = []struct {
 	of   *regexp.Regexp
 	name string
 }{
@@ -23,7 +23,7 @@ var changing = []struct {
 // addresses and times.
 func (p printed) text() string {
 	s := p.out + p.errs
-	for _, c := range changing {
+	for _, c := range volatileText {
 		s = c.of.ReplaceAllString(s, c.name)
 	}
 	var lines []string
@@ -43,7 +43,7 @@ func (p printed) text() string {
 
 // compareTool runs a Kafka tool against Apache Kafka and Partita in parallel, and checks that the output and the
 // exit status are equal. It returns the output for Apache Kafka.
-func same(t *testing.T, input, name string, args ...string) string {
+func compareTool(t *testing.T, input, name string, args ...string) string {
 	t.Helper()
 	var got [2]printed
 	var wait sync.WaitGroup
@@ -62,14 +62,14 @@ func same(t *testing.T, input, name string, args ...string) string {
 // changes, describes and deletes topics.
 func TestToolTopics(t *testing.T) {
 	t.Parallel()
-	same(t, "", "kafka-topics", "--create", "--topic", "made", "--partitions", "3", "--config", "retention.ms=60000", "--config", "cleanup.policy=compact")
-	same(t, "", "kafka-topics", "--describe", "--topic", "made")
-	same(t, "", "kafka-topics", "--create", "--topic", "made")
-	same(t, "", "kafka-topics", "--create", "--topic", "no/name")
-	same(t, "", "kafka-topics", "--create", "--topic", "toomany", "--replication-factor", "3")
-	same(t, "", "kafka-topics", "--alter", "--topic", "made", "--partitions", "5")
-	same(t, "", "kafka-topics", "--alter", "--topic", "made", "--partitions", "2")
-	same(t, "", "kafka-topics", "--list", "--exclude-internal", "--topic", "ma.*")
-	same(t, "", "kafka-topics", "--delete", "--topic", "made")
-	same(t, "", "kafka-topics", "--delete", "--topic", "made")
+	compareTool(t, "", "kafka-topics", "--create", "--topic", "made", "--partitions", "3", "--config", "retention.ms=60000", "--config", "cleanup.policy=compact")
+	compareTool(t, "", "kafka-topics", "--describe", "--topic", "made")
+	compareTool(t, "", "kafka-topics", "--create", "--topic", "made")
+	compareTool(t, "", "kafka-topics", "--create", "--topic", "no/name")
+	compareTool(t, "", "kafka-topics", "--create", "--topic", "toomany", "--replication-factor", "3")
+	compareTool(t, "", "kafka-topics", "--alter", "--topic", "made", "--partitions", "5")
+	compareTool(t, "", "kafka-topics", "--alter", "--topic", "made", "--partitions", "2")
+	compareTool(t, "", "kafka-topics", "--list", "--exclude-internal", "--topic", "ma.*")
+	compareTool(t, "", "kafka-topics", "--delete", "--topic", "made")
+	compareTool(t, "", "kafka-topics", "--delete", "--topic", "made")
 }

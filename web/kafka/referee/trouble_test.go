@@ -23,20 +23,20 @@ import (
 )
 
 // delayProxy is a TCP proxy in front of a broker. It can delay the data in both directions.
-type far struct {
+type delayProxy struct {
 	net.Listener
 	to    string
 	delay atomic.Int64
 }
 
 // newDelayProxy starts a proxy that listens on a free port and forwards connections to the given port.
-func newFar(t *testing.T, port int) *far {
+func newDelayProxy(t *testing.T, port int) *delayProxy {
 	l, err := net.Listen("tcp", "127.0.0.1:0")
 	if err != nil {
 		t.Fatal(err)
 	}
 	t.Cleanup(func() { l.Close() })
-	f := &far{Listener: l, to: fmt.Sprint("127.0.0.1:", port)}
+	f := &delayProxy{Listener: l, to: fmt.Sprint("127.0.0.1:", port)}
 	go func() {
 		for {
 			client, err := l.Accept()
@@ -48,14 +48,14 @@ func newFar(t *testing.T, port int) *far {
 				client.Close()
 				continue
 			}
-			go f.carry(client, broker)
-			go f.carry(broker, client)
+			go f.forward(client, broker)
+			go f.forward(broker, client)
 		}
 	}()
 	return f
 }
 
-func (f *far) carry(from, to net.Conn) {
+func (f *delayProxy) forward(from, to net.Conn) {
 	defer from.Close()
 	defer to.Close()
 	for b := make([]byte, 1<<16); ; {
@@ -72,12 +72,12 @@ func (f *far) carry(from, to net.Conn) {
 // may report a problem.
 func TestTroubles(t *testing.T) {
 	t.Parallel()
-	ways := [3]*far{}
+	ways := [3]*delayProxy{}
 	c := apacheTrioBehind(t, func(i, port int) int {
-		ways[i] = newFar(t, port)
+		ways[i] = newDelayProxy(t, port)
 		return ways[i].Addr().(*net.TCPAddr).Port
 	})
-	ctx := within(t)
+	ctx := timeoutContext(t)
 	worker := c.franz(t, kgo.DefaultProduceTopic("places"), kgo.RecordPartitioner(kgo.RoundRobinPartitioner()), kgo.ConsumerGroup("app"), kgo.ConsumeTopics("places"))
 	admin := kadm.NewClient(worker)
 	watchtest.Until(t, "the cluster is there", func() bool {

@@ -73,7 +73,7 @@ func BenchmarkWatch(b *testing.B) {
 		}
 		for time.Since(began) < long && viewers > 0 {
 			for i, v := range all {
-				v.Want(name(i % 10))
+				v.RequestFrame(name(i % 10))
 			}
 			for _, v := range all {
 				v.Next(room.FromFrame)

@@ -24,7 +24,7 @@ import (
 func TestWatch(t *testing.T) {
 	t.Parallel()
 	c := apacheTrio(t)
-	ctx := within(t)
+	ctx := timeoutContext(t)
 	worker := c.franz(t, kgo.DefaultProduceTopic("places"), kgo.RecordPartitioner(kgo.RoundRobinPartitioner()))
 	admin := kadm.NewClient(worker)
 	watchtest.Until(t, "the cluster is there", func() bool {
@@ -53,7 +53,7 @@ func TestWatch(t *testing.T) {
 				t.Fatalf("%s: timed out waiting for %q in the frame, which shows:\n%s", what, want, is)
 			}
 			v.Pull("places")
-			r.Picture(24, func(f *scene.Frame) { is = shown(f) })
+			r.Picture(24, func(f *scene.Frame) { is = frameText(f) })
 		}
 		t.Logf("%s: seen after %v", what, time.Since(began).Round(10*time.Millisecond))
 	}
@@ -106,7 +106,7 @@ func TestWatch(t *testing.T) {
 
 // frameText describes the partitions, brokers and groups of a frame as text, which TestWatch searches for expected
 // strings.
-func shown(f *scene.Frame) string {
+func frameText(f *scene.Frame) string {
 	var b strings.Builder
 	var records, insync, copies int64
 	leaders := map[int32]bool{}

@@ -57,7 +57,7 @@ func bytesOf(q kmsg.Request, correlation int32, client string) []byte {
 // request sends a request and returns the response, or the error that ended the connection.
 func (w *wire) request(q kmsg.Request, client string) (kmsg.Response, error) {
 	w.correlation++
-	w.SetDeadline(time.Now().Add(most / 4))
+	w.SetDeadline(time.Now().Add(testTimeout / 4))
 	if _, err := w.Write(bytesOf(q, w.correlation, client)); err != nil {
 		return nil, err
 	}

@@ -9,30 +9,30 @@ import (
 )
 
 func init() {
-	on("acls", acls)
-	on("quotas", quotas)
-	on("scram", scram)
+	addAct("acls", acls)
+	addAct("quotas", quotas)
+	addAct("scram", scram)
 }
 
 // observeSettled sends a request and saves the text of the response for comparison. With Apache Kafka it retries
 // until the text equals want or a timeout expires, because the brokers apply the controller's changes with a
 // delay. An empty want accepts any response.
-func (p *play) settled(step, want string, q kmsg.Request, text func(a kmsg.Response) string) {
+func (p *play) observeSettled(step, want string, q kmsg.Request, text func(a kmsg.Response) string) {
 	last := ""
-	p.repeat(soon, func() bool {
+	p.repeat(shortTimeout, func() bool {
 		a, err := p.request(anyVersion, q)
 		if err != nil {
-			last = ended(err)
+			last = errorText(err)
 			return false
 		}
 		last = text(a)
 		return want == "" || last == want || p.at.name != nameApache
 	})
-	p.see(step, last)
+	p.observe(step, last)
 }
 
 // joinSorted sorts lines and joins them into one string.
-func sorted(lines []string) string {
+func joinSorted(lines []string) string {
 	slices.Sort(lines)
 	return strings.Join(lines, "; ")
 }
@@ -85,7 +85,7 @@ func acls(p *play) {
 		q.ResourceType, q.ResourcePatternType, q.Operation, q.PermissionType = 1, 1, 1, 1
 		q.Principal = kmsg.StringPtr("User:acls-ann")
 		change(q)
-		p.settled(step, want, q, aclText)
+		p.observeSettled(step, want, q, aclText)
 	}
 	find("all of hers", "NONE 2 acls. 4 User:acls-ann * 3 2; 2 acls.a 3 User:acls-ann * 12 3; 2 acls.a 3 User:acls-ann * 3 3; 2 acls.a 3 User:acls-ann * 4 3; 3 acls.a 3 User:acls-ann 10.0.0.1 3 3", func(*kmsg.DescribeACLsRequest) {})
 	find("what matches", "", func(q *kmsg.DescribeACLsRequest) {
@@ -107,7 +107,7 @@ func acls(p *play) {
 		}
 		a, err := p.request(anyVersion, q)
 		if err != nil {
-			p.see(step, ended(err))
+			p.observe(step, errorText(err))
 			return
 		}
 		for _, r := range a.(*kmsg.DeleteACLsResponse).Results {
@@ -115,7 +115,7 @@ func acls(p *play) {
 			for _, m := range r.MatchingACLs {
 				lines = append(lines, fmt.Sprint(codeName(m.ErrorCode), " ", int8(m.ResourceType), " ", m.ResourceName, " ", int8(m.ResourcePatternType), " ", m.Principal, " ", m.Host, " ", int8(m.Operation), " ", int8(m.PermissionType)))
 			}
-			p.see(step, codeName(r.ErrorCode)+" "+sorted(lines))
+			p.observe(step, codeName(r.ErrorCode)+" "+joinSorted(lines))
 		}
 	}
 	remove("delete those of another", func(f *kmsg.DeleteACLsRequestFilter) { f.Principal = kmsg.StringPtr("User:acls-nobody") })
@@ -137,7 +137,7 @@ func aclText(r kmsg.Response) string {
 			lines = append(lines, fmt.Sprint(int8(res.ResourceType), " ", res.ResourceName, " ", int8(res.ResourcePatternType), " ", acl.Principal, " ", acl.Host, " ", int8(acl.Operation), " ", int8(acl.PermissionType)))
 		}
 	}
-	return codeName(a.ErrorCode) + " " + sorted(lines)
+	return codeName(a.ErrorCode) + " " + joinSorted(lines)
 }
 
 // quotas sets, lists and removes client quotas, with valid and invalid requests.
@@ -151,11 +151,11 @@ func quotas(p *play) {
 		q.Entries = []kmsg.AlterClientQuotasRequestEntry{{Entity: of, Ops: ops}}
 		a, err := p.request(anyVersion, q)
 		if err != nil {
-			p.see(step, ended(err))
+			p.observe(step, errorText(err))
 			return
 		}
 		for _, e := range a.(*kmsg.AlterClientQuotasResponse).Entries {
-			p.see(step, codeName(e.ErrorCode))
+			p.observe(step, codeName(e.ErrorCode))
 		}
 	}
 	user, client := []entity{{Type: "user", Name: name("quotas.u")}}, entity{Type: "client-id", Name: name("quotas.c")}
@@ -186,7 +186,7 @@ func quotas(p *play) {
 	find := func(step, want string, strict bool, of ...kmsg.DescribeClientQuotasRequestComponent) {
 		q := kmsg.NewPtrDescribeClientQuotasRequest()
 		q.Strict, q.Components = strict, of
-		p.settled(step, want, q, quotaText)
+		p.observeSettled(step, want, q, quotaText)
 	}
 	type part = kmsg.DescribeClientQuotasRequestComponent
 	byUser, byClient := part{EntityType: "user", Match: name("quotas.u")}, part{EntityType: "client-id", Match: name("quotas.c")}
@@ -227,7 +227,7 @@ func quotaText(r kmsg.Response) string {
 		slices.Sort(values)
 		lines = append(lines, strings.Join(of, " ")+": "+strings.Join(values, ", "))
 	}
-	return codeName(a.ErrorCode) + " " + sorted(lines)
+	return codeName(a.ErrorCode) + " " + joinSorted(lines)
 }
 
 // scram sets, describes and deletes SCRAM credentials, with valid and invalid requests.
@@ -240,14 +240,14 @@ func scram(p *play) {
 		q.Upsertions, q.Deletions = ups, downs
 		a, err := p.request(anyVersion, q)
 		if err != nil {
-			p.see(step, ended(err))
+			p.observe(step, errorText(err))
 			return
 		}
 		var lines []string
 		for _, r := range a.(*kmsg.AlterUserSCRAMCredentialsResponse).Results {
 			lines = append(lines, r.User+" "+codeName(r.ErrorCode))
 		}
-		p.see(step, sorted(lines))
+		p.observe(step, joinSorted(lines))
 	}
 	ann := up{Name: "scram.ann", Mechanism: 1, Iterations: 4096, Salt: salt, SaltedPassword: salted}
 	with := func(change func(u *up)) []up {
@@ -281,7 +281,7 @@ func scram(p *play) {
 		for _, u := range users {
 			q.Users = append(q.Users, kmsg.DescribeUserSCRAMCredentialsRequestUser{Name: u})
 		}
-		p.settled(step, want, q, scramText)
+		p.observeSettled(step, want, q, scramText)
 	}
 	find("both mechanisms", "", "scram.both")
 	find("ann", "NONE scram.ann NONE 1 4096, 2 8192", "scram.ann")
@@ -307,5 +307,5 @@ func scramText(r kmsg.Response) string {
 		slices.Sort(infos)
 		lines = append(lines, fmt.Sprint(u.User, " ", codeName(u.ErrorCode), " ", strings.Join(infos, ", ")))
 	}
-	return codeName(a.ErrorCode) + " " + sorted(lines)
+	return codeName(a.ErrorCode) + " " + joinSorted(lines)
 }

@@ -8,10 +8,10 @@ import (
 )
 
 func init() {
-	on("hello", hello)
-	on("quorum", quorum)
-	on("features", features)
-	on("resources", func(p *play) {
+	addAct("hello", hello)
+	addAct("quorum", quorum)
+	addAct("features", features)
+	addAct("resources", func(p *play) {
 		p.resources("brokers", "", kmsg.ConfigResourceTypeBroker)
 		p.resources("internal topics", "__consumer_offsets", kmsg.ConfigResourceTypeTopic)
 		p.resources("metrics of clients", "", kmsg.ConfigResourceTypeClientMetrics)
@@ -24,7 +24,7 @@ func init() {
 func hello(p *play) {
 	a, err := p.request(anyVersion, kmsg.NewPtrMetadataRequest())
 	if err != nil {
-		p.see("cluster", ended(err))
+		p.observe("cluster", errorText(err))
 		return
 	}
 	cluster, broker := a.(*kmsg.MetadataResponse).ClusterID, a.(*kmsg.MetadataResponse).Brokers[0].NodeID
@@ -53,11 +53,11 @@ func hello(p *play) {
 			q.ClientSoftwareName, q.ClientSoftwareVersion, q.ClusterID, q.NodeID = c.software, c.version, c.cluster, c.broker
 			a, err := p.request(version, q)
 			if err != nil {
-				p.see(c.name, ended(err))
+				p.observe(c.name, errorText(err))
 				continue
 			}
 			r := a.(*kmsg.ApiVersionsResponse)
-			p.see(c.name, fmt.Sprint("version ", version, ": ", codeName(r.ErrorCode), ", with APIs: ", len(r.ApiKeys) > 0))
+			p.observe(c.name, fmt.Sprint("version ", version, ": ", codeName(r.ErrorCode), ", with APIs: ", len(r.ApiKeys) > 0))
 		}
 	}
 }
@@ -71,7 +71,7 @@ func quorum(p *play) {
 			step := fmt.Sprint(topic, "-", partition)
 			a, err := p.request(anyVersion, q)
 			if err != nil {
-				p.see(step, ended(err))
+				p.observe(step, errorText(err))
 				continue
 			}
 			r := a.(*kmsg.DescribeQuorumResponse)
@@ -84,7 +84,7 @@ func quorum(p *play) {
 					}
 				}
 			}
-			p.see(step, text)
+			p.observe(step, text)
 		}
 	}
 }
@@ -103,7 +103,7 @@ func features(p *play) {
 			step := fmt.Sprint(feature.Feature, " ", feature.MaxVersionLevel, ", version ", version)
 			a, err := p.request(version, q)
 			if err != nil {
-				p.see(step, ended(err))
+				p.observe(step, errorText(err))
 				continue
 			}
 			r := a.(*kmsg.UpdateFeaturesResponse)
@@ -111,7 +111,7 @@ func features(p *play) {
 			for _, one := range r.Results {
 				text += fmt.Sprint(", ", one.Feature, " ", codeName(one.ErrorCode))
 			}
-			p.see(step, text)
+			p.observe(step, text)
 		}
 	}
 }
@@ -123,7 +123,7 @@ func (p *play) resources(step, prefix string, kind kmsg.ConfigResourceType) {
 	q.ResourceTypes = []int8{int8(kind)}
 	a, err := p.request(anyVersion, q)
 	if err != nil {
-		p.see(step, ended(err))
+		p.observe(step, errorText(err))
 		return
 	}
 	r := a.(*kmsg.ListConfigResourcesResponse)
@@ -133,5 +133,5 @@ func (p *play) resources(step, prefix string, kind kmsg.ConfigResourceType) {
 			list = append(list, fmt.Sprint(one.Type, " ", one.Name))
 		}
 	}
-	p.see(step, list)
+	p.observe(step, list)
 }

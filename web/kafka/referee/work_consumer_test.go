@@ -9,20 +9,20 @@ import (
 )
 
 func init() {
-	on("consumer", consumerGroup)
+	addAct("consumer", consumerGroup)
 	for _, assignor := range []string{"uniform", "range"} {
-		on("server-"+assignor, func(p *play) { p.serverAssignor(assignor) })
+		addAct("server-"+assignor, func(p *play) { p.serverAssignor(assignor) })
 	}
-	on("interval", assignmentInterval)
-	on("revoked", revokedTwice)
-	on("instance", staticChangesProtocol)
-	on("badshare", badShare)
-	on("firstshares", firstShares)
+	addAct("interval", assignmentInterval)
+	addAct("revoked", revokedTwice)
+	addAct("instance", staticChangesProtocol)
+	addAct("badshare", badShare)
+	addAct("firstshares", firstShares)
 }
 
 // heartbeatRequest returns a ConsumerGroupHeartbeat request that has only the group, the member id and the member
 // epoch.
-func (p *play) beat(member string, epoch int32) *kmsg.ConsumerGroupHeartbeatRequest {
+func (p *play) heartbeatRequest(member string, epoch int32) *kmsg.ConsumerGroupHeartbeatRequest {
 	q := kmsg.NewPtrConsumerGroupHeartbeatRequest()
 	q.Group, q.MemberID, q.MemberEpoch, q.RebalanceTimeoutMillis = p.act, member, epoch, -1
 	return q
@@ -30,18 +30,18 @@ func (p *play) beat(member string, epoch int32) *kmsg.ConsumerGroupHeartbeatRequ
 
 // joinHeartbeat returns the ConsumerGroupHeartbeat request with which a member joins the group and subscribes to
 // topics.
-func (p *play) entering(member string, topics ...string) *kmsg.ConsumerGroupHeartbeatRequest {
-	q := p.beat(member, 0)
+func (p *play) joinHeartbeat(member string, topics ...string) *kmsg.ConsumerGroupHeartbeatRequest {
+	q := p.heartbeatRequest(member, 0)
 	q.RebalanceTimeoutMillis, q.SubscribedTopicNames, q.Topics = 10_000, topics, []kmsg.ConsumerGroupHeartbeatRequestTopic{}
 	return q
 }
 
 // observeAssignment sends a heartbeat. It saves the error, the epoch and the sorted assignment of the response for
 // comparison.
-func (p *play) assigned(step string, q *kmsg.ConsumerGroupHeartbeatRequest) *kmsg.ConsumerGroupHeartbeatResponse {
+func (p *play) observeAssignment(step string, q *kmsg.ConsumerGroupHeartbeatRequest) *kmsg.ConsumerGroupHeartbeatResponse {
 	a, err := p.request(anyVersion, q)
 	if err != nil {
-		p.see(step, ended(err))
+		p.observe(step, errorText(err))
 		return nil
 	}
 	r := a.(*kmsg.ConsumerGroupHeartbeatResponse)
@@ -50,13 +50,13 @@ func (p *play) assigned(step string, q *kmsg.ConsumerGroupHeartbeatRequest) *kms
 		var list []string
 		for _, t := range r.Assignment.Topics {
 			slices.Sort(t.Partitions)
-			list = append(list, fmt.Sprint(p.name("id", fmt.Sprint(t.TopicID)), " ", t.Partitions))
+			list = append(list, fmt.Sprint(p.aliasOf("id", fmt.Sprint(t.TopicID)), " ", t.Partitions))
 		}
 		slices.Sort(list)
 		has = fmt.Sprint(list)
 	}
-	p.see(step, fmt.Sprint(codeName(r.ErrorCode), " epoch=", r.MemberEpoch, " ", has))
-	p.see(step+", message", said(r.ErrorMessage))
+	p.observe(step, fmt.Sprint(codeName(r.ErrorCode), " epoch=", r.MemberEpoch, " ", has))
+	p.observe(step+", message", errorMessageText(r.ErrorMessage))
 	return r
 }
 
@@ -64,8 +64,8 @@ func (p *play) assigned(step string, q *kmsg.ConsumerGroupHeartbeatRequest) *kms
 func consumerGroup(p *play) {
 	p.topic("consumer", 3)
 	p.topicID("consumer")
-	p.assigned("unknown member", p.beat("m0", 5))
-	p.assigned("leave of nobody", p.beat("m0", -1))
+	p.observeAssignment("unknown member", p.heartbeatRequest("m0", 5))
+	p.observeAssignment("leave of nobody", p.heartbeatRequest("m0", -1))
 	for _, c := range []struct {
 		name   string
 		change func(q *kmsg.ConsumerGroupHeartbeatRequest)
@@ -86,19 +86,19 @@ func consumerGroup(p *play) {
 		{"epoch -3", func(q *kmsg.ConsumerGroupHeartbeatRequest) { q.MemberEpoch = -3 }},
 		{"static leave without an instance", func(q *kmsg.ConsumerGroupHeartbeatRequest) { q.MemberEpoch = -2 }},
 	} {
-		q := p.entering("m0", "consumer")
+		q := p.joinHeartbeat("m0", "consumer")
 		c.change(q)
-		p.assigned(c.name, q)
+		p.observeAssignment(c.name, q)
 	}
-	p.scout("consumer")
-	r := p.assigned("m1 joins", p.entering("m1", "consumer"))
+	p.waitUntilAssignable("consumer")
+	r := p.observeAssignment("m1 joins", p.joinHeartbeat("m1", "consumer"))
 	if r == nil {
 		return
 	}
-	p.assigned("m1 joins again", p.entering("m1", "consumer"))
-	p.assigned("heartbeat", p.beat("m1", r.MemberEpoch))
-	p.assigned("old epoch", p.beat("m1", r.MemberEpoch-1))
-	p.assigned("future epoch", p.beat("m1", r.MemberEpoch+5))
+	p.observeAssignment("m1 joins again", p.joinHeartbeat("m1", "consumer"))
+	p.observeAssignment("heartbeat", p.heartbeatRequest("m1", r.MemberEpoch))
+	p.observeAssignment("old epoch", p.heartbeatRequest("m1", r.MemberEpoch-1))
+	p.observeAssignment("future epoch", p.heartbeatRequest("m1", r.MemberEpoch+5))
 	p.commit("commit", "consumer", "m1", r.MemberEpoch, 5)
 	p.commit("commit of a future epoch", "consumer", "m1", r.MemberEpoch+9, 6)
 	p.commit("commit of an old epoch", "consumer", "m1", r.MemberEpoch-1, 6)
@@ -114,24 +114,24 @@ func consumerGroup(p *play) {
 	p.do("describe as a classic group", &kmsg.DescribeGroupsRequest{Groups: []string{"consumer"}})
 	p.do("heartbeat of a classic member", &kmsg.HeartbeatRequest{Group: "consumer", MemberID: "m1", Generation: r.MemberEpoch})
 	p.do("delete a group with members", &kmsg.DeleteGroupsRequest{Groups: []string{"consumer"}})
-	p.assigned("m1 leaves", p.beat("m1", -1))
-	p.assigned("after that", p.beat("m1", r.MemberEpoch))
+	p.observeAssignment("m1 leaves", p.heartbeatRequest("m1", -1))
+	p.observeAssignment("after that", p.heartbeatRequest("m1", r.MemberEpoch))
 	p.do("describe the empty group", &kmsg.ConsumerGroupDescribeRequest{Groups: []string{"consumer"}})
 	p.do("delete", &kmsg.DeleteGroupsRequest{Groups: []string{"consumer"}})
 }
 
 // waitUntilAssignable waits until the group coordinator assigns the partitions of a topic. The coordinator learns
 // about a new topic a little after the topic appears in Metadata responses.
-func (p *play) scout(topic string) {
+func (p *play) waitUntilAssignable(topic string) {
 	group := p.act + ".scout"
-	in := p.entering("scout", topic)
+	in := p.joinHeartbeat("scout", topic)
 	in.Group = group
 	p.repeat(5*time.Second, func() bool {
 		a, err := p.request(anyVersion, in)
 		r, ok := a.(*kmsg.ConsumerGroupHeartbeatResponse)
 		return err != nil || ok && r.Assignment != nil && len(r.Assignment.Topics) > 0
 	})
-	out := p.beat("scout", -1)
+	out := p.heartbeatRequest("scout", -1)
 	out.Group = group
 	p.request(anyVersion, out)
 	p.request(anyVersion, &kmsg.DeleteGroupsRequest{Groups: []string{group}})
@@ -144,11 +144,11 @@ func (p *play) topicID(topic string) [16]byte {
 	q.Topics = []kmsg.MetadataRequestTopic{{Topic: &topic}}
 	a, err := p.request(anyVersion, q)
 	if err != nil {
-		p.see("id of "+topic, ended(err))
+		p.observe("id of "+topic, errorText(err))
 		return [16]byte{}
 	}
 	id := a.(*kmsg.MetadataResponse).Topics[0].TopicID
-	p.name("id", fmt.Sprint(id))
+	p.aliasOf("id", fmt.Sprint(id))
 	return id
 }
 
@@ -167,7 +167,7 @@ func (p *play) serverAssignor(assignor string) {
 		quiet := 0
 		p.until(step, func() bool {
 			for _, m := range members {
-				q := p.beat(m, epochs[m])
+				q := p.heartbeatRequest(m, epochs[m])
 				q.Topics, q.SubscribedTopicNames, q.RebalanceTimeoutMillis = owned[m], []string{one, two}, 10_000
 				if owned[m] == nil {
 					q.Topics = []kmsg.ConsumerGroupHeartbeatRequestTopic{}
@@ -177,7 +177,7 @@ func (p *play) serverAssignor(assignor string) {
 				}
 				a, err := p.request(anyVersion, q)
 				if err != nil || a.(*kmsg.ConsumerGroupHeartbeatResponse).ErrorCode != 0 {
-					p.see(step, fmt.Sprint(ended(err), a))
+					p.observe(step, fmt.Sprint(errorText(err), a))
 					quiet = 2 * len(members)
 					return true
 				}
@@ -207,13 +207,13 @@ func (p *play) serverAssignor(assignor string) {
 			var list []string
 			for _, t := range owned[m] {
 				slices.Sort(t.Partitions)
-				list = append(list, fmt.Sprint(p.name("id", fmt.Sprint(t.TopicID)), " ", t.Partitions))
+				list = append(list, fmt.Sprint(p.aliasOf("id", fmt.Sprint(t.TopicID)), " ", t.Partitions))
 			}
 			// Compare the exact partitions only for range. The uniform assignor goes through topics in the order
 			// of their ids, which are random. Epochs are not compared, because they depend on when the brokers
 			// receive topic metadata.
 			if slices.Sort(list); assignor == "range" {
-				p.see(step+" "+m, list)
+				p.observe(step+" "+m, list)
 			}
 			n := 0
 			for _, t := range owned[m] {
@@ -222,30 +222,30 @@ func (p *play) serverAssignor(assignor string) {
 			sizes = append(sizes, n)
 		}
 		slices.Sort(sizes)
-		p.see(step+" sizes", sizes)
+		p.observe(step+" sizes", sizes)
 	}
 	for _, m := range []string{"a", "b", "c"} {
 		members = append(members, m)
 		settle("with " + m)
 	}
-	p.assigned("b leaves", p.beat("b", -1))
+	p.observeAssignment("b leaves", p.heartbeatRequest("b", -1))
 	delete(owned, "b")
 	members = []string{"a", "c"}
 	settle("without b")
 }
 
 // heartbeatOwning returns a heartbeat request in which a member reports the partitions of one topic that it owns.
-func (p *play) having(member string, epoch int32, topic [16]byte, partitions ...int32) *kmsg.ConsumerGroupHeartbeatRequest {
-	q := p.beat(member, epoch)
+func (p *play) heartbeatOwning(member string, epoch int32, topic [16]byte, partitions ...int32) *kmsg.ConsumerGroupHeartbeatRequest {
+	q := p.heartbeatRequest(member, epoch)
 	q.Topics = []kmsg.ConsumerGroupHeartbeatRequestTopic{{TopicID: topic, Partitions: partitions}}
 	return q
 }
 
 // observeEpochs saves the state and the epochs of a group, and the epochs of its members, for comparison.
-func (p *play) epochs(step, group string) {
+func (p *play) observeEpochs(step, group string) {
 	a, err := p.request(anyVersion, &kmsg.ConsumerGroupDescribeRequest{Groups: []string{group}})
 	if err != nil {
-		p.see(step, ended(err))
+		p.observe(step, errorText(err))
 		return
 	}
 	g := a.(*kmsg.ConsumerGroupDescribeResponse).Groups[0]
@@ -254,7 +254,7 @@ func (p *play) epochs(step, group string) {
 		members = append(members, fmt.Sprint(m.MemberID, " ", m.MemberEpoch))
 	}
 	slices.Sort(members)
-	p.see(step, fmt.Sprint(g.State, " ", g.Epoch, " ", g.AssignmentEpoch, " ", members))
+	p.observe(step, fmt.Sprint(g.State, " ", g.Epoch, " ", g.AssignmentEpoch, " ", members))
 }
 
 // assignmentInterval makes members join and leave while consumer.assignment.interval.ms prevents the group from
@@ -265,63 +265,63 @@ func assignmentInterval(p *play) {
 	p.topic(two, 1)
 	id := p.topicID(one)
 	p.topicID(two)
-	p.scout(one)
-	p.scout(two)
+	p.waitUntilAssignable(one)
+	p.waitUntilAssignable(two)
 	p.alter("too long", kmsg.ConfigResourceTypeGroupConfig, group, kmsg.IncrementalAlterConfigOpSet, "consumer.assignment.interval.ms=15001")
 	p.alter("negative", kmsg.ConfigResourceTypeGroupConfig, group, kmsg.IncrementalAlterConfigOpSet, "consumer.assignment.interval.ms=-1")
 	p.alter("long", kmsg.ConfigResourceTypeGroupConfig, group, kmsg.IncrementalAlterConfigOpSet, "consumer.assignment.interval.ms=15000")
-	p.settle(kmsg.ConfigResourceTypeGroupConfig, group, "consumer.assignment.interval.ms", "15000")
-	p.assigned("m1 joins", p.entering("m1", one, two))
-	p.assigned("m2 joins too early", p.entering("m2", one, two))
-	p.assigned("m2 is there", p.beat("m2", 2))
-	p.epochs("epochs", group)
-	less := p.having("m1", 2, id, 0, 1)
+	p.waitForConfig(kmsg.ConfigResourceTypeGroupConfig, group, "consumer.assignment.interval.ms", "15000")
+	p.observeAssignment("m1 joins", p.joinHeartbeat("m1", one, two))
+	p.observeAssignment("m2 joins too early", p.joinHeartbeat("m2", one, two))
+	p.observeAssignment("m2 is there", p.heartbeatRequest("m2", 2))
+	p.observeEpochs("epochs", group)
+	less := p.heartbeatOwning("m1", 2, id, 0, 1)
 	less.SubscribedTopicNames = []string{one}
-	p.assigned("m1 wants one topic only", less)
-	p.assigned("m1 has given the other up", p.having("m1", 2, id, 0, 1))
-	p.assigned("m1 leaves", p.beat("m1", -1))
-	p.assigned("m2 is alone", p.beat("m2", 2))
-	p.assigned("m2 leaves", p.beat("m2", -1))
-	p.assigned("m3 joins an empty group", p.entering("m3", one, two))
-	p.assigned("m3 leaves", p.beat("m3", -1))
+	p.observeAssignment("m1 wants one topic only", less)
+	p.observeAssignment("m1 has given the other up", p.heartbeatOwning("m1", 2, id, 0, 1))
+	p.observeAssignment("m1 leaves", p.heartbeatRequest("m1", -1))
+	p.observeAssignment("m2 is alone", p.heartbeatRequest("m2", 2))
+	p.observeAssignment("m2 leaves", p.heartbeatRequest("m2", -1))
+	p.observeAssignment("m3 joins an empty group", p.joinHeartbeat("m3", one, two))
+	p.observeAssignment("m3 leaves", p.heartbeatRequest("m3", -1))
 }
 
 // revokedTwice changes the target assignment of a member while that member is still revoking partitions.
 func revokedTwice(p *play) {
 	p.topic("revoked", 6)
 	id := p.topicID("revoked")
-	p.scout("revoked")
+	p.waitUntilAssignable("revoked")
 	assignor := "range"
 	for i, m := range []string{"m1", "m2", "m3"} {
-		q := p.entering(m, "revoked")
+		q := p.joinHeartbeat(m, "revoked")
 		q.ServerAssignor = &assignor
-		p.assigned(m+" joins", q)
+		p.observeAssignment(m+" joins", q)
 		if i == 1 {
-			p.assigned("m1 is to give half up", p.having("m1", 2, id, 0, 1, 2, 3, 4, 5))
+			p.observeAssignment("m1 is to give half up", p.heartbeatOwning("m1", 2, id, 0, 1, 2, 3, 4, 5))
 		}
 	}
-	p.assigned("m1 has done so", p.having("m1", 2, id, 0, 1, 2))
-	p.assigned("m1 has given up one more", p.having("m1", 2, id, 0, 1))
-	p.assigned("m2 gets something", p.having("m2", 3, id))
-	p.assigned("m3 gets something", p.having("m3", 4, id))
-	p.epochs("epochs", "revoked")
+	p.observeAssignment("m1 has done so", p.heartbeatOwning("m1", 2, id, 0, 1, 2))
+	p.observeAssignment("m1 has given up one more", p.heartbeatOwning("m1", 2, id, 0, 1))
+	p.observeAssignment("m2 gets something", p.heartbeatOwning("m2", 3, id))
+	p.observeAssignment("m3 gets something", p.heartbeatOwning("m3", 4, id))
+	p.observeEpochs("epochs", "revoked")
 }
 
 // staticChangesProtocol makes a static member of a classic group rejoin with the KIP-848 protocol.
 func staticChangesProtocol(p *play) {
 	p.topic("instance", 2)
 	p.topicID("instance")
-	p.scout("instance")
+	p.waitUntilAssignable("instance")
 	instance := "i1"
-	member, generation := p.enter("classic", p.act, instance, "range")
+	member, generation := p.joinClassic("classic", p.act, instance, "range")
 	given := kmsg.ConsumerMemberAssignment{Topics: []kmsg.ConsumerMemberAssignmentTopic{{Topic: "instance", Partitions: []int32{0, 1}}}}
 	p.do("classic, sync", &kmsg.SyncGroupRequest{Group: p.act, Generation: generation, MemberID: member, InstanceID: &instance,
 		GroupAssignment: []kmsg.SyncGroupRequestGroupAssignment{{MemberID: member, MemberAssignment: given.AppendTo(nil)}}})
 	for _, m := range []string{"m1", "m2"} { // m1 replaces the classic member, and m2 is refused.
-		q := p.entering(m, "instance")
+		q := p.joinHeartbeat(m, "instance")
 		q.InstanceID = &instance
 		if a, err := p.request(anyVersion, q); err == nil {
-			p.see(m+" joins", a.(*kmsg.ConsumerGroupHeartbeatResponse).ErrorCode)
+			p.observe(m+" joins", a.(*kmsg.ConsumerGroupHeartbeatResponse).ErrorCode)
 		}
 	}
 }
@@ -334,8 +334,8 @@ func firstShares(p *play) {
 	p.topic(two, 1)
 	p.topicID(one)
 	p.topicID(two)
-	p.scout(one)
-	p.scout(two)
+	p.waitUntilAssignable(one)
+	p.waitUntilAssignable(two)
 	epochs, has := map[string]int32{}, map[string]int{}
 	beat := func(step, member string, topics ...string) {
 		p.until(step, func() bool {
@@ -363,16 +363,16 @@ func firstShares(p *play) {
 			beat(step+", heartbeat", member)
 			return has[member] == partitions
 		})
-		p.see(step, fmt.Sprint(partitions, " in epoch ", epochs[member]))
+		p.observe(step, fmt.Sprint(partitions, " in epoch ", epochs[member]))
 	}
 	beat("s1 joins", "s1", one)
-	p.see("s1 has joined", fmt.Sprint(has["s1"], " in epoch ", epochs["s1"]))
+	p.observe("s1 has joined", fmt.Sprint(has["s1"], " in epoch ", epochs["s1"]))
 	until("s1 has all", "s1", 4)
 	beat("s2 joins", "s2", one)
-	p.see("s2 has joined", fmt.Sprint(has["s2"], " in epoch ", epochs["s2"]))
+	p.observe("s2 has joined", fmt.Sprint(has["s2"], " in epoch ", epochs["s2"]))
 	until("s1 has less", "s1", 2)
 	beat("s2 wants more", "s2", one, two)
-	p.see("s2 has asked", fmt.Sprint(has["s2"], " in epoch ", epochs["s2"]))
+	p.observe("s2 has asked", fmt.Sprint(has["s2"], " in epoch ", epochs["s2"]))
 	until("s2 has more", "s2", 3)
 	for _, off := range []int32{-3, 5} {
 		q := kmsg.NewPtrShareGroupHeartbeatRequest()
@@ -401,7 +401,7 @@ func badShare(p *play) {
 	beat("epoch -2", "badshare", "s1", -2)
 	beat("leave of nobody", "badshare", "s1", -1)
 	p.alter("from the start", kmsg.ConfigResourceTypeGroupConfig, "badshare", kmsg.IncrementalAlterConfigOpSet, "share.auto.offset.reset=earliest")
-	p.settle(kmsg.ConfigResourceTypeGroupConfig, "badshare", "share.auto.offset.reset", "earliest")
+	p.waitForConfig(kmsg.ConfigResourceTypeGroupConfig, "badshare", "share.auto.offset.reset", "earliest")
 	p.do("describe none", &kmsg.ShareGroupDescribeRequest{GroupIDs: []string{"badshare.none", ""}})
 	group, member := "badshare", "AAAAAAAAAAAAAAAAAAAAAQ"
 	fetch := func(step string, epoch int32) {
@@ -410,10 +410,10 @@ func badShare(p *play) {
 		q.MaxWaitMillis, q.MinBytes, q.MaxBytes, q.MaxRecords, q.BatchSize = 500, 1, 1<<20, 100, 100
 		q.Topics = []kmsg.ShareFetchRequestTopic{{TopicID: id, Partitions: []kmsg.ShareFetchRequestTopicPartition{{}}}}
 		if a, err := p.request(anyVersion, q); err != nil {
-			p.see(step, ended(err))
+			p.observe(step, errorText(err))
 		} else {
 			// Compare only the error code, because the other fields depend on timing.
-			p.see(step, codeName(a.(*kmsg.ShareFetchResponse).ErrorCode))
+			p.observe(step, codeName(a.(*kmsg.ShareFetchResponse).ErrorCode))
 		}
 	}
 	fetch("session of epoch 3", 3)

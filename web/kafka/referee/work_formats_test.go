@@ -9,13 +9,13 @@ import (
 	"github.com/twmb/franz-go/pkg/kmsg"
 )
 
-func init() { on("formats", oldFormats) }
+func init() { addAct("formats", oldFormats) }
 
 // oldFormats sends the requests of clients older than Kafka 0.11: old versions of Produce and Fetch, and records
 // in message formats 0 and 1.
 func oldFormats(p *play) {
 	p.topic("formats.a", 2)
-	p.advertised()
+	p.observeMinVersions()
 	good := batchOf(recs("a", "b"), nil)
 	send := func(step string, version int16, records ...[]byte) {
 		q := kmsg.NewPtrProduceRequest()
@@ -46,17 +46,17 @@ func oldFormats(p *play) {
 
 // observeMinVersions saves, for comparison, the oldest versions that ApiVersions lists for the main producer and
 // consumer requests.
-func (p *play) advertised() {
+func (p *play) observeMinVersions() {
 	q := kmsg.NewPtrApiVersionsRequest()
 	a, err := p.request(0, q)
 	if err != nil {
-		p.see("versions", ended(err))
+		p.observe("versions", errorText(err))
 		return
 	}
 	for _, api := range a.(*kmsg.ApiVersionsResponse).ApiKeys {
 		switch key := kmsg.Key(api.ApiKey); key {
 		case kmsg.Produce, kmsg.Fetch, kmsg.ListOffsets, kmsg.OffsetCommit, kmsg.OffsetFetch:
-			p.see("oldest version of "+key.Name(), api.MinVersion)
+			p.observe("oldest version of "+key.Name(), api.MinVersion)
 		}
 	}
 }

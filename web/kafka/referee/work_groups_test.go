@@ -12,18 +12,18 @@ import (
 )
 
 func init() {
-	on("badgroup", badGroups)
-	on("members", members)
-	on("commits", commits)
+	addAct("badgroup", badGroups)
+	addAct("members", members)
+	addAct("commits", commits)
 	for name, balancer := range map[string]kgo.GroupBalancer{"range": kgo.RangeBalancer(), "roundrobin": kgo.RoundRobinBalancer(),
 		"sticky": kgo.StickyBalancer(), "cooperative-sticky": kgo.CooperativeStickyBalancer()} {
-		on("assign-"+name, func(p *play) { p.assign(name, kgo.Balancers(balancer)) })
+		addAct("assign-"+name, func(p *play) { p.assign(name, kgo.Balancers(balancer)) })
 	}
-	on("assign-uniform", func(p *play) { p.assign("uniform", kgo.ServerSideBalancer()) })
+	addAct("assign-uniform", func(p *play) { p.assign("uniform", kgo.ServerSideBalancer()) })
 }
 
 // joinRequest returns a JoinGroup request with the protocol type "consumer".
-func joining(group, member, instance string, protocols ...string) *kmsg.JoinGroupRequest {
+func joinRequest(group, member, instance string, protocols ...string) *kmsg.JoinGroupRequest {
 	q := kmsg.NewPtrJoinGroupRequest()
 	q.Group, q.MemberID, q.SessionTimeoutMillis, q.RebalanceTimeoutMillis, q.ProtocolType = group, member, 10_000, 10_000, "consumer"
 	if instance != "" {
@@ -39,8 +39,8 @@ func joining(group, member, instance string, protocols ...string) *kmsg.JoinGrou
 
 // joinClassic joins a classic group, with a second request if the broker requires a member id. It returns the
 // member id and the generation.
-func (p *play) enter(step, group, instance string, protocols ...string) (member string, generation int32) {
-	q := joining(group, "", instance, protocols...)
+func (p *play) joinClassic(step, group, instance string, protocols ...string) (member string, generation int32) {
+	q := joinRequest(group, "", instance, protocols...)
 	a, ok := p.do(step, q).(*kmsg.JoinGroupResponse)
 	if !ok {
 		return "", -1
@@ -67,7 +67,7 @@ func badGroups(p *play) {
 		{"no protocols", func(q *kmsg.JoinGroupRequest) { q.Protocols = nil }},
 		{"no protocol type", func(q *kmsg.JoinGroupRequest) { q.ProtocolType = "" }},
 	} {
-		q := joining("badgroup", "", "", "range")
+		q := joinRequest("badgroup", "", "", "range")
 		c.change(q)
 		p.do("join, "+c.name, q)
 	}
@@ -95,7 +95,7 @@ func badGroups(p *play) {
 // leave.
 func members(p *play) {
 	p.topic("members", 2)
-	a, generation := p.enter("a joins", "members", "", "range", "roundrobin")
+	a, generation := p.joinClassic("a joins", "members", "", "range", "roundrobin")
 	sync := func(step, member string, generation int32, kind, name string, of ...string) {
 		q := kmsg.NewPtrSyncGroupRequest()
 		q.Group, q.MemberID, q.Generation = "members", member, generation
@@ -122,15 +122,19 @@ func members(p *play) {
 	beat("heartbeat", a, generation)
 	beat("heartbeat of an old generation", a, generation-1)
 	beat("heartbeat of nobody", "nobody", generation)
-	p.do("join with another type", func() kmsg.Request { q := joining("members", "", "", "range"); q.ProtocolType = "connect"; return q }())
-	p.do("join with another protocol", joining("members", "", "", "sticky"))
+	p.do("join with another type", func() kmsg.Request {
+		q := joinRequest("members", "", "", "range")
+		q.ProtocolType = "connect"
+		return q
+	}())
+	p.do("join with another protocol", joinRequest("members", "", "", "sticky"))
 	p.commit("commit", "members", a, generation, 5)
 	p.commit("commit of an old generation", "members", a, generation-1, 6)
 	p.commit("commit of nobody", "members", "nobody", generation, 6)
 	p.commit("commit from outside", "members", "", -1, 6)
 	p.do("delete a group with members", &kmsg.DeleteGroupsRequest{Groups: []string{"members"}})
 	p.do("delete offsets in use", &kmsg.OffsetDeleteRequest{Group: "members", Topics: []kmsg.OffsetDeleteRequestTopic{{Topic: "members", Partitions: []kmsg.OffsetDeleteRequestTopicPartition{{Partition: 0}, {Partition: 9}}}}})
-	b := p.second(a, generation)
+	b := p.addSecondMember(a, generation)
 	p.do("describe", &kmsg.DescribeGroupsRequest{Groups: []string{"members"}})
 	p.do("leave of nobody", &kmsg.LeaveGroupRequest{Group: "members", Members: []kmsg.LeaveGroupRequestMember{{MemberID: "nobody"}, {MemberID: b}}})
 	beat("heartbeat after the other left", a, generation+1)
@@ -138,53 +142,53 @@ func members(p *play) {
 	p.do("describe the empty group", &kmsg.DescribeGroupsRequest{Groups: []string{"members"}})
 	p.commit("commit of a member that left", "members", a, generation, 7)
 	p.commit("commit to the empty group", "members", "", -1, 8)
-	p.statics()
+	p.staticMembers()
 	p.do("delete", &kmsg.DeleteGroupsRequest{Groups: []string{"members"}})
 	p.do("delete again", &kmsg.DeleteGroupsRequest{Groups: []string{"members"}})
 }
 
 // addSecondMember adds a second member to the group and makes member a rejoin. It returns the id of the new
 // member.
-func (p *play) second(a string, generation int32) (b string) {
+func (p *play) addSecondMember(a string, generation int32) (b string) {
 	other := &play{T: p.T, at: p.at, act: p.act, names: p.names, kinds: p.kinds, seen: map[string]string{}, steps: map[string]int{}}
-	first, err := other.request(anyVersion, joining("members", "", "", "range"))
+	first, err := other.request(anyVersion, joinRequest("members", "", "", "range"))
 	if err != nil {
-		p.see("b joins", ended(err))
+		p.observe("b joins", errorText(err))
 		return ""
 	}
 	b = first.(*kmsg.JoinGroupResponse).MemberID
 	var joined kmsg.Response
 	var wait sync.WaitGroup
-	wait.Go(func() { joined, err = other.request(anyVersion, joining("members", b, "", "range")) })
+	wait.Go(func() { joined, err = other.request(anyVersion, joinRequest("members", b, "", "range")) })
 	p.until("rebalance", func() bool {
 		r, err := p.request(anyVersion, &kmsg.HeartbeatRequest{Group: "members", MemberID: a, Generation: generation})
 		return err == nil && r.(*kmsg.HeartbeatResponse).ErrorCode == 27
 	})
 	p.commit("commit while the group rebalances", "members", a, generation, 9)
-	p.do("a joins again", joining("members", a, "", "range", "roundrobin"))
+	p.do("a joins again", joinRequest("members", a, "", "range", "roundrobin"))
 	wait.Wait()
 	if err != nil {
-		p.see("b joins", ended(err))
+		p.observe("b joins", errorText(err))
 		return b
 	}
 	j := joined.(*kmsg.JoinGroupResponse)
-	p.see("b joins", fmt.Sprint(codeName(j.ErrorCode), " generation=", j.Generation, " protocol=", *j.Protocol, " leader is a=", j.LeaderID == a))
+	p.observe("b joins", fmt.Sprint(codeName(j.ErrorCode), " generation=", j.Generation, " protocol=", *j.Protocol, " leader is a=", j.LeaderID == a))
 	p.commit("commit before sync", "members", a, generation+1, 9)
 	other.wire.Close()
 	return b
 }
 
 // staticMembers tests how a member with a group.instance.id joins, is replaced, and leaves.
-func (p *play) statics() {
-	one, generation := p.enter("static joins", "members", "one", "range")
+func (p *play) staticMembers() {
+	one, generation := p.joinClassic("static joins", "members", "one", "range")
 	q := kmsg.NewPtrSyncGroupRequest()
 	id, kind, name := "one", "consumer", "range"
 	q.ProtocolType, q.Protocol = &kind, &name
 	q.Group, q.MemberID, q.Generation, q.InstanceID = "members", one, generation, &id
 	q.GroupAssignment = []kmsg.SyncGroupRequestGroupAssignment{{MemberID: one, MemberAssignment: []byte{1, 2, 3}}}
 	p.do("static syncs", q)
-	again, generation := p.enter("static joins again", "members", "one", "range")
-	p.see("the id is another one", again != one)
+	again, generation := p.joinClassic("static joins again", "members", "one", "range")
+	p.observe("the id is another one", again != one)
 	p.do("heartbeat of the old one", &kmsg.HeartbeatRequest{Group: "members", MemberID: one, Generation: generation, InstanceID: &id})
 	p.do("heartbeat of the new one", &kmsg.HeartbeatRequest{Group: "members", MemberID: again, Generation: generation, InstanceID: &id})
 	p.do("leave of the old one", &kmsg.LeaveGroupRequest{Group: "members", Members: []kmsg.LeaveGroupRequestMember{{MemberID: one, InstanceID: &id}}})
@@ -256,11 +260,11 @@ func commits(p *play) {
 	q := kmsg.NewPtrListGroupsRequest()
 	a, err := p.request(anyVersion, q)
 	if err != nil {
-		p.see("list", ended(err))
+		p.observe("list", errorText(err))
 	} else {
 		for _, g := range a.(*kmsg.ListGroupsResponse).Groups {
 			if g.Group == "commits" {
-				p.see("list", fmt.Sprintf("%s %q %s", g.GroupState, g.ProtocolType, g.GroupType))
+				p.observe("list", fmt.Sprintf("%s %q %s", g.GroupState, g.ProtocolType, g.GroupType))
 			}
 		}
 	}
@@ -330,11 +334,11 @@ func (p *play) assign(name string, balancer kgo.Opt) {
 			}
 			slices.Sort(keys)
 			if sizes = append(sizes, len(keys)); name == "range" || name == "roundrobin" {
-				p.see(step+" "+who, keys)
+				p.observe(step+" "+who, keys)
 			}
 		}
 		slices.Sort(sizes)
-		p.see(step+" sizes", sizes)
+		p.observe(step+" sizes", sizes)
 	}
 	for _, who := range []string{"a", "b", "c"} {
 		reader(who)

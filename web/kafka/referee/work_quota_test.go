@@ -8,7 +8,7 @@ import (
 	"github.com/twmb/franz-go/pkg/kmsg"
 )
 
-func init() { on("throttle", throttledFetches) }
+func init() { addAct("throttle", throttledFetches) }
 
 // throttledFetches fetches more than a quota of 1000 bytes per second allows. The quota window holds 10,000 bytes.
 func throttledFetches(p *play) {
@@ -26,9 +26,9 @@ func throttledFetches(p *play) {
 		first = p.fetchAs(client, "throttle", 0)
 		return strings.HasPrefix(first, "offsets")
 	})
-	p.see("the window limits a fetch", first)
-	p.see("the next fetch", p.fetchAs(client, "throttle", 6))
-	p.see("a batch larger than the window", p.fetchAs(p.limitFetches(), "throttle.large", 0))
+	p.observe("the window limits a fetch", first)
+	p.observe("the next fetch", p.fetchAs(client, "throttle", 6))
+	p.observe("a batch larger than the window", p.fetchAs(p.limitFetches(), "throttle.large", 0))
 }
 
 // limitFetches sets a fetch quota for a new client id, waits until the broker enforces it, and returns the id. To
@@ -51,7 +51,7 @@ func (p *play) limitFetches() (client string) {
 func (p *play) fetchAs(client, topic string, from int64) string {
 	w, err := dial(p.at.addr)
 	if err != nil {
-		return ended(err)
+		return errorText(err)
 	}
 	defer w.Close()
 	q, part := kmsg.NewPtrFetchRequest(), kmsg.NewFetchRequestTopicPartition()
@@ -60,7 +60,7 @@ func (p *play) fetchAs(client, topic string, from int64) string {
 	q.Topics = []kmsg.FetchRequestTopic{{Topic: topic, Partitions: []kmsg.FetchRequestTopicPartition{part}}}
 	r, err := w.request(q, client)
 	if err != nil {
-		return ended(err)
+		return errorText(err)
 	}
 	a, text := r.(*kmsg.FetchResponse), "no records"
 	var offsets []uint64

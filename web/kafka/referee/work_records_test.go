@@ -14,12 +14,12 @@ import (
 )
 
 func init() {
-	on("seeded", seeded)
-	on("send", send)
-	on("ids", idempotence)
-	on("fetch", fetch)
-	on("offsets", offsets)
-	on("deleted", deleteRecords)
+	addAct("seeded", seeded)
+	addAct("send", send)
+	addAct("ids", idempotence)
+	addAct("fetch", fetch)
+	addAct("offsets", offsets)
+	addAct("deleted", deleteRecords)
 }
 
 // produce sends record batches to partition 0 of a topic and saves the response for comparison. The change
@@ -49,16 +49,16 @@ func (p *play) read(step, topic string, from int64, change ...func(q *kmsg.Fetch
 
 // readAll saves all records and aborted transactions of partition 0 for comparison.
 func (p *play) readAll(step, topic string, level int8) {
-	text, err := p.whole(topic, level)
+	text, err := p.fetchAll(topic, level)
 	if err != nil {
-		text = ended(err)
+		text = errorText(err)
 	}
-	p.see(step, text)
+	p.observe(step, text)
 }
 
 // fetchAll fetches partition 0 up to its last stable offset. It returns the records and the aborted transactions
 // as text.
-func (p *play) whole(topic string, level int8) (string, error) {
+func (p *play) fetchAll(topic string, level int8) (string, error) {
 	from, end := int64(0), int64(1)
 	var text []string
 	aborted := map[string]bool{}
@@ -74,13 +74,13 @@ func (p *play) whole(topic string, level int8) (string, error) {
 		}
 		got := a.(*kmsg.FetchResponse).Topics[0].Partitions[0]
 		for _, t := range got.AbortedTransactions {
-			aborted[fmt.Sprint(p.name("pid", fmt.Sprint(t.ProducerID)), " from ", t.FirstOffset)] = true
+			aborted[fmt.Sprint(p.aliasOf("pid", fmt.Sprint(t.ProducerID)), " from ", t.FirstOffset)] = true
 		}
 		data := got.RecordBatches
 		if end = got.LastStableOffset; got.ErrorCode != 0 || len(data) < 61 {
 			break
 		}
-		text = append(text, recordsOf(data))
+		text = append(text, formatBatches(data))
 		for len(data) >= 61 && len(data) >= 12+int(binary.BigEndian.Uint32(data[8:])) {
 			from = int64(binary.BigEndian.Uint64(data)) + int64(binary.BigEndian.Uint32(data[23:])) + 1
 			data = data[12+binary.BigEndian.Uint32(data[8:]):]
@@ -119,20 +119,20 @@ func seeded(p *play) {
 				Value:   bytes.Repeat([]byte{byte('a' + p.rand.IntN(26))}, p.rand.IntN(300)),
 				Headers: []kgo.RecordHeader{{Key: "n", Value: fmt.Append(nil, j)}}})
 		}
-		for _, r := range c.ProduceSync(within(p), list...) {
-			p.seen[fmt.Sprintf("seeded: codec %d record %s", i, r.Record.Headers[0].Value)] = fmt.Sprint(ended(r.Err), " ", r.Record.Partition, "@", r.Record.Offset)
+		for _, r := range c.ProduceSync(timeoutContext(p), list...) {
+			p.seen[fmt.Sprintf("seeded: codec %d record %s", i, r.Record.Headers[0].Value)] = fmt.Sprint(errorText(r.Err), " ", r.Record.Partition, "@", r.Record.Offset)
 		}
 	}
 	c, total := p.at.franz(p, kgo.ConsumeTopics("seeded.t")), 0
 	var read [partitions][]string
-	for ctx := within(p); total < len(codecs)*count && ctx.Err() == nil; {
+	for ctx := timeoutContext(p); total < len(codecs)*count && ctx.Err() == nil; {
 		c.PollFetches(ctx).EachRecord(func(r *kgo.Record) {
 			total++
 			read[r.Partition] = append(read[r.Partition], fmt.Sprint(r.Offset, " ", string(r.Key), " ", string(r.Value), " ", r.Timestamp.UnixMilli(), " ", string(r.Headers[0].Value)))
 		})
 	}
 	for i := range read {
-		p.see(fmt.Sprint("records of partition ", i), fmt.Sprint(len(read[i]) == sent[i], "\n", strings.Join(read[i], "\n")))
+		p.observe(fmt.Sprint("records of partition ", i), fmt.Sprint(len(read[i]) == sent[i], "\n", strings.Join(read[i], "\n")))
 	}
 	for _, at := range []int64{first, first + 777, first + int64(len(codecs)*count), -1, -2, -3} {
 		for i := range int32(partitions) {
@@ -166,18 +166,18 @@ func send(p *play) {
 	bad := bytes.Clone(good)
 	bad[len(bad)-1] ^= 1
 	p.produce("wrong checksum", "send.a", bad)
-	p.change("empty batch", "send.a", nil, nil)
-	p.change("wrong count", "send.a", recs("a", "b"), func(b *kmsg.RecordBatch) { b.NumRecords = 3 })
-	p.change("wrong last offset", "send.a", recs("a", "b"), func(b *kmsg.RecordBatch) { b.LastOffsetDelta = 5 })
-	p.change("first offset 9", "send.a", recs("a", "b"), func(b *kmsg.RecordBatch) { b.FirstOffset = 9 })
-	p.change("negative count", "send.a", recs("a"), func(b *kmsg.RecordBatch) { b.NumRecords = -1 })
-	p.change("control batch", "send.a", recs("a"), func(b *kmsg.RecordBatch) { b.Attributes = 0x20 })
-	p.change("append time", "send.odd", recs("a"), func(b *kmsg.RecordBatch) { b.Attributes = 8 })
-	p.change("codec 6", "send.odd", recs("a"), func(b *kmsg.RecordBatch) { b.Attributes = 6 })
-	p.change("says gzip", "send.odd", recs("a"), func(b *kmsg.RecordBatch) { b.Attributes = 1 })
-	p.change("transactional without an id", "send.a", recs("a"), func(b *kmsg.RecordBatch) { b.Attributes = 0x10 })
-	p.change("leader epoch 5", "send.a", recs("a"), func(b *kmsg.RecordBatch) { b.PartitionLeaderEpoch = 5 })
-	p.change("no time", "send.a", recs("a"), func(b *kmsg.RecordBatch) { b.FirstTimestamp, b.MaxTimestamp = -1, -1 })
+	p.produceModified("empty batch", "send.a", nil, nil)
+	p.produceModified("wrong count", "send.a", recs("a", "b"), func(b *kmsg.RecordBatch) { b.NumRecords = 3 })
+	p.produceModified("wrong last offset", "send.a", recs("a", "b"), func(b *kmsg.RecordBatch) { b.LastOffsetDelta = 5 })
+	p.produceModified("first offset 9", "send.a", recs("a", "b"), func(b *kmsg.RecordBatch) { b.FirstOffset = 9 })
+	p.produceModified("negative count", "send.a", recs("a"), func(b *kmsg.RecordBatch) { b.NumRecords = -1 })
+	p.produceModified("control batch", "send.a", recs("a"), func(b *kmsg.RecordBatch) { b.Attributes = 0x20 })
+	p.produceModified("append time", "send.odd", recs("a"), func(b *kmsg.RecordBatch) { b.Attributes = 8 })
+	p.produceModified("codec 6", "send.odd", recs("a"), func(b *kmsg.RecordBatch) { b.Attributes = 6 })
+	p.produceModified("says gzip", "send.odd", recs("a"), func(b *kmsg.RecordBatch) { b.Attributes = 1 })
+	p.produceModified("transactional without an id", "send.a", recs("a"), func(b *kmsg.RecordBatch) { b.Attributes = 0x10 })
+	p.produceModified("leader epoch 5", "send.a", recs("a"), func(b *kmsg.RecordBatch) { b.PartitionLeaderEpoch = 5 })
+	p.produceModified("no time", "send.a", recs("a"), func(b *kmsg.RecordBatch) { b.FirstTimestamp, b.MaxTimestamp = -1, -1 })
 	p.produce("without a key", "send.compacted", good)
 	p.produce("with keys", "send.compacted", batchOf([]rec{{key: []byte("k"), value: []byte("v")}, {key: []byte("k")}}, nil))
 	p.produce("some without a key", "send.compacted", batchOf([]rec{{key: []byte("k")}, {value: []byte("v")}, {value: []byte("w")}}, nil))
@@ -185,7 +185,7 @@ func send(p *play) {
 	p.produce("small", "send.small", batchOf(recs("x"), nil))
 	p.produce("at the broker's time", "send.now", good)
 	p.produce("too old", "send.times", good)
-	p.change("in the future", "send.times", recs("a"), func(b *kmsg.RecordBatch) { b.FirstTimestamp, b.MaxTimestamp = first+1e12, first+1e12 })
+	p.produceModified("in the future", "send.times", recs("a"), func(b *kmsg.RecordBatch) { b.FirstTimestamp, b.MaxTimestamp = first+1e12, first+1e12 })
 	p.produce("too few replicas", "send.two", good)
 	p.produce("too few replicas, acks=1", "send.two", good, func(q *kmsg.ProduceRequest) { q.Acks = 1 })
 	for _, topic := range []string{"send.a", "send.compacted", "send.small", "send.two", "send.odd"} {
@@ -196,8 +196,8 @@ func send(p *play) {
 
 // produceModified sends a batch whose header is modified by change. The checksum is computed afterwards, so it is
 // valid.
-func (p *play) change(step, topic string, list []rec, change func(b *kmsg.RecordBatch)) {
-	p.produce(step, topic, batchOf(list, change))
+func (p *play) produceModified(step, topic string, list []rec, produceModified func(b *kmsg.RecordBatch)) {
+	p.produce(step, topic, batchOf(list, produceModified))
 }
 
 // producerID returns a new id and epoch for a producer that does not use transactions.
@@ -221,7 +221,7 @@ func idempotence(p *play) {
 	p.topic("ids.a", 1)
 	id, epoch := p.producerID()
 	batch := func(step string, id int64, epoch int16, sequence int32, values ...string) {
-		p.change(step, "ids.a", recs(values...), func(b *kmsg.RecordBatch) { b.ProducerID, b.ProducerEpoch, b.FirstSequence = id, epoch, sequence })
+		p.produceModified(step, "ids.a", recs(values...), func(b *kmsg.RecordBatch) { b.ProducerID, b.ProducerEpoch, b.FirstSequence = id, epoch, sequence })
 	}
 	batch("first", id, epoch, 0, "a", "b")
 	batch("second", id, epoch, 2, "c")
@@ -244,18 +244,18 @@ func idempotence(p *play) {
 	other, _ := p.producerID()
 	batch("near the end of sequences", other, 0, 1<<31-2, "p", "q", "r")
 	batch("over the end of sequences", other, 0, 1, "s")
-	p.change("two batches of a producer", "ids.a", recs("t"), func(b *kmsg.RecordBatch) { b.ProducerID, b.ProducerEpoch, b.FirstSequence = other, 0, 1 })
+	p.produceModified("two batches of a producer", "ids.a", recs("t"), func(b *kmsg.RecordBatch) { b.ProducerID, b.ProducerEpoch, b.FirstSequence = other, 0, 1 })
 	p.read("in the end", "ids.a", 0)
 	q := kmsg.NewPtrDescribeProducersRequest()
 	q.Topics = []kmsg.DescribeProducersRequestTopic{{Topic: "ids.a", Partitions: []int32{0, 5}}, {Topic: "ids.none", Partitions: []int32{0}}}
-	p.producers("producers", q)
+	p.observeProducers("producers", q)
 }
 
 // observeProducers saves the active producers of each requested partition for comparison.
-func (p *play) producers(step string, q *kmsg.DescribeProducersRequest) {
+func (p *play) observeProducers(step string, q *kmsg.DescribeProducersRequest) {
 	a, err := p.request(anyVersion, q)
 	if err != nil {
-		p.see(step, ended(err))
+		p.observe(step, errorText(err))
 		return
 	}
 	for _, t := range a.(*kmsg.DescribeProducersResponse).Topics {
@@ -265,7 +265,7 @@ func (p *play) producers(step string, q *kmsg.DescribeProducersRequest) {
 				list = append(list, fmt.Sprint("epoch=", o.ProducerEpoch, " sequence=", o.LastSequence, " coordinator=", o.CoordinatorEpoch, " transaction=", o.CurrentTxnStartOffset))
 			}
 			slices.Sort(list)
-			p.see(fmt.Sprint(step, " ", t.Topic, "-", part.Partition), fmt.Sprint(codeName(part.ErrorCode), " ", list))
+			p.observe(fmt.Sprint(step, " ", t.Topic, "-", part.Partition), fmt.Sprint(codeName(part.ErrorCode), " ", list))
 		}
 	}
 }

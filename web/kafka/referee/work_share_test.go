@@ -8,9 +8,9 @@ import (
 )
 
 func init() {
-	on("sharedeliveries", shareDeliveries)
-	on("sharerefusals", shareRefusals)
-	on("sharestarts", shareStarts)
+	addAct("sharedeliveries", shareDeliveries)
+	addAct("sharerefusals", shareRefusals)
+	addAct("sharestarts", shareStarts)
 }
 
 // Acknowledgement types in a ShareAcknowledge request.
@@ -95,7 +95,7 @@ func (s *sharer) fetch(partition int32) (got []delivery) {
 }
 
 // fetchUntilRecords fetches from partition 0 until it acquires records, and returns them.
-func (s *sharer) takes() (got []delivery) {
+func (s *sharer) fetchUntilRecords() (got []delivery) {
 	s.until(s.group+" delivers", func() bool {
 		got = s.fetch(0)
 		return len(got) > 0
@@ -129,7 +129,7 @@ func (s *sharer) acknowledgement(records []delivery, how func(delivery) int8) km
 // configure sets one setting of a group and waits until the broker uses it.
 func (p *play) configure(group, key, value string) {
 	p.alter("configure", kmsg.ConfigResourceTypeGroupConfig, group, kmsg.IncrementalAlterConfigOpSet, key+"="+value)
-	p.settle(kmsg.ConfigResourceTypeGroupConfig, group, key, value)
+	p.waitForConfig(kmsg.ConfigResourceTypeGroupConfig, group, key, value)
 }
 
 // put writes one batch of n records. The response is not compared.
@@ -173,7 +173,7 @@ func shareDeliveries(p *play) {
 		s.ask.MaxRecords, s.ask.BatchSize, s.ask.ShareAcquireMode = c.maxRecords, c.batchSize, c.mode
 		var fetches []string
 		for left > 0 {
-			got := s.takes()
+			got := s.fetchUntilRecords()
 			if len(got) == 0 {
 				break
 			}
@@ -189,7 +189,7 @@ func shareDeliveries(p *play) {
 				return release
 			})
 		}
-		p.see(name, strings.Join(fetches, " "))
+		p.observe(name, strings.Join(fetches, " "))
 		s.leave()
 	}
 }
@@ -200,16 +200,16 @@ func shareRefusals(p *play) {
 	p.put(p.act, 0, 2)
 	p.configure(p.act, "share.auto.offset.reset", "earliest")
 	s := p.newSharer(p.act, "AAAAAAAAAAAAAAAAAAAAAQ").join(1)
-	got := s.takes()
+	got := s.fetchUntilRecords()
 	refused := func(step string, offset int64) {
 		a, err := s.request(anyVersion, s.acknowledgement([]delivery{{offset: offset}}, func(delivery) int8 { return accept }))
 		if err != nil {
-			p.see(step, ended(err))
+			p.observe(step, errorText(err))
 			return
 		}
 		part := a.(*kmsg.ShareAcknowledgeResponse).Topics[0].Partitions[0]
-		p.see(step, codeName(part.ErrorCode))
-		p.see(step+", leader", part.CurrentLeader.LeaderID)
+		p.observe(step, codeName(part.ErrorCode))
+		p.observe(step+", leader", part.CurrentLeader.LeaderID)
 	}
 	refused("behind the records in flight", 5)
 	s.acknowledge(got[1:], func(delivery) int8 { return accept })
@@ -224,7 +224,7 @@ func shareRefusals(p *play) {
 func shareStarts(p *play) {
 	grow := func(s *sharer) {
 		p.request(anyVersion, &kmsg.CreatePartitionsRequest{TimeoutMillis: 10_000, Topics: []kmsg.CreatePartitionsRequestTopic{{Topic: s.group, Count: 2}}})
-		p.until("two partitions", func() bool { return p.leads(s.group, 2) && p.serves(s.group, 2) })
+		p.until("two partitions", func() bool { return p.hasLeaders(s.group, 2) && p.leaderIsReady(s.group, 2) })
 	}
 	for _, c := range []struct {
 		name   string
@@ -261,7 +261,7 @@ func shareStarts(p *play) {
 			p.put(s.group, 1, 1)
 			got := s.fetch(1)
 			if len(got) > 0 {
-				p.see(c.name+" begins at 0", got[0].offset == 0)
+				p.observe(c.name+" begins at 0", got[0].offset == 0)
 			}
 			return len(got) > 0
 		})

@@ -31,7 +31,7 @@ type act struct {
 // acts holds all test scenarios. The init functions of work_*_test.go register them.
 var acts []act
 
-func on(name string, do func(p *play)) { acts = append(acts, act{name, do}) }
+func addAct(name string, do func(p *play)) { acts = append(acts, act{name, do}) }
 
 // play is one run of a test scenario against one cluster.
 type play struct {
@@ -60,7 +60,7 @@ func (p *play) step(name string) string {
 }
 
 // observe saves a value that must be the same for Apache Kafka and for Partita.
-func (p *play) see(what string, value any) {
+func (p *play) observe(what string, value any) {
 	p.seen[p.act+": "+p.step(what)] = fmt.Sprint(value)
 }
 
@@ -73,7 +73,7 @@ func (p *play) doAt(step string, version int16, q kmsg.Request) kmsg.Response {
 	path := p.act + ": " + p.step(step)
 	a, err := p.request(version, q)
 	if err != nil {
-		p.seen[path] = ended(err)
+		p.seen[path] = errorText(err)
 		return nil
 	}
 	p.flatten("", reflect.ValueOf(a), func(leaf, value string) { p.seen[path+" "+strings.TrimPrefix(leaf, ".")] = value })
@@ -100,8 +100,8 @@ func (p *play) request(version int16, q kmsg.Request) (a kmsg.Response, err erro
 
 // until calls done repeatedly until it returns true. Only a timeout is saved for comparison.
 func (p *play) until(what string, done func() bool) {
-	if !p.repeat(most/2, done) {
-		p.see(what, "it never came to this")
+	if !p.repeat(testTimeout/2, done) {
+		p.observe(what, "it never came to this")
 	}
 }
 
@@ -122,9 +122,9 @@ func (p *play) repeat(longest time.Duration, done func() bool) bool {
 
 // runActs runs all test scenarios against a cluster, four at a time. It returns the values that they saved for
 // comparison.
-func perform(t *testing.T, at *target) map[string]string {
+func runActs(t *testing.T, at *target) map[string]string {
 	all := map[string]string{}
-	warm(t, at)
+	waitForCoordinators(t, at)
 	var mu sync.Mutex
 	var wait sync.WaitGroup
 	turns := make(chan struct{}, 4)
@@ -155,7 +155,7 @@ func perform(t *testing.T, at *target) map[string]string {
 
 // waitForCoordinators waits until the group and transaction coordinators have created and loaded their internal
 // topics.
-func warm(t *testing.T, at *target) {
+func waitForCoordinators(t *testing.T, at *target) {
 	p := newPlay(t, at, "warm")
 	for kind := range int8(2) {
 		p.until("coordinator", func() bool {
@@ -171,7 +171,7 @@ func warm(t *testing.T, at *target) {
 			q := kmsg.NewPtrOffsetFetchRequest()
 			q.Groups = []kmsg.OffsetFetchRequestGroup{{Group: group, MemberEpoch: -1}}
 			a, err := p.request(anyVersion, q)
-			return err == nil && !loading(a.(*kmsg.OffsetFetchResponse).Groups[0].ErrorCode)
+			return err == nil && !coordinatorNotReady(a.(*kmsg.OffsetFetchResponse).Groups[0].ErrorCode)
 		})
 		p.until("producer", func() bool {
 			q := kmsg.NewPtrInitProducerIDRequest()
@@ -186,7 +186,7 @@ func warm(t *testing.T, at *target) {
 }
 
 // coordinatorNotReady reports whether an error code means that the coordinator is not available yet.
-func loading(code int16) bool {
+func coordinatorNotReady(code int16) bool {
 	return slices.Contains([]*kerr.Error{kerr.CoordinatorLoadInProgress, kerr.CoordinatorNotAvailable, kerr.NotCoordinator}, kerr.TypedErrorForCode(code))
 }
 
@@ -205,16 +205,16 @@ func TestSameWork(t *testing.T) {
 	seen := make([]map[string]string, len(targets))
 	var wait sync.WaitGroup
 	for i, at := range targets {
-		wait.Go(func() { seen[i] = perform(t, at) })
+		wait.Go(func() { seen[i] = runActs(t, at) })
 	}
 	wait.Wait()
-	judge(t, seen[0], seen[1], ofCluster(page.Differences(), false))
+	compareObservations(t, seen[0], seen[1], filterDifferences(page.Differences(), false))
 	t.Logf("%d acts, %d things seen at Apache Kafka", len(acts), len(seen[0]))
 }
 
 // compareObservations compares the values from Partita (have) with those from Apache Kafka (want). It reports
 // differences that are not listed, and listed differences that did not occur.
-func judge(t *testing.T, want, have map[string]string, listed []page.Difference) {
+func compareObservations(t *testing.T, want, have map[string]string, listed []page.Difference) {
 	used := make([]bool, len(listed))
 	paths := slices.Collect(maps.Keys(want))
 	for path := range have {
@@ -230,7 +230,7 @@ func judge(t *testing.T, want, have map[string]string, listed []page.Difference)
 		}
 		found := false
 		for i := range listed {
-			if listed[i].Is(path, w, h) {
+			if listed[i].Matches(path, w, h) {
 				used[i], found = true, true
 			}
 		}

@@ -8,12 +8,12 @@ import (
 )
 
 func init() {
-	on("create", createTopics)
-	on("partitions", createPartitions)
-	on("delete", deleteTopics)
-	on("metadata", metadata)
-	on("settings", settingsOfTopics)
-	on("settings2", settingsOfOthers)
+	addAct("create", createTopics)
+	addAct("partitions", createPartitions)
+	addAct("delete", deleteTopics)
+	addAct("metadata", metadata)
+	addAct("settings", settingsOfTopics)
+	addAct("settings2", settingsOfOthers)
 }
 
 // topic creates a topic and waits until its partitions have leaders. Only a failure is saved for comparison.
@@ -27,15 +27,15 @@ func (p *play) topic(name string, partitions int32, config ...string) {
 	q.Topics = []kmsg.CreateTopicsRequestTopic{newTopic(name, partitions, 1, config...)}
 	a, err := p.request(anyVersion, q)
 	if err != nil || a.(*kmsg.CreateTopicsResponse).Topics[0].ErrorCode != 0 {
-		p.see("topic "+name, fmt.Sprint("cannot be made: ", err, a))
+		p.observe("topic "+name, fmt.Sprint("cannot be made: ", err, a))
 		return
 	}
-	p.until("topic "+name, func() bool { return p.leads(name, partitions) && p.serves(name, partitions) })
+	p.until("topic "+name, func() bool { return p.hasLeaders(name, partitions) && p.leaderIsReady(name, partitions) })
 }
 
 // leaderIsReady reports whether the broker serves requests as the leader of every partition of a topic. In Apache
 // Kafka, Metadata names the leader a little before the leader is ready.
-func (p *play) serves(name string, partitions int32) bool {
+func (p *play) leaderIsReady(name string, partitions int32) bool {
 	q := kmsg.NewPtrListOffsetsRequest()
 	q.ReplicaID = -1
 	topic := kmsg.NewListOffsetsRequestTopic()
@@ -61,7 +61,7 @@ func (p *play) serves(name string, partitions int32) bool {
 }
 
 // hasLeaders reports whether Metadata shows the given number of partitions for a topic, each with a leader.
-func (p *play) leads(name string, partitions int32) bool {
+func (p *play) hasLeaders(name string, partitions int32) bool {
 	q := kmsg.NewPtrMetadataRequest()
 	q.Topics = []kmsg.MetadataRequestTopic{{Topic: &name}}
 	a, err := p.request(anyVersion, q)
@@ -98,11 +98,11 @@ func (p *play) create(step string, validate bool, topics ...kmsg.CreateTopicsReq
 	q.TimeoutMillis, q.ValidateOnly, q.Topics = 10_000, validate, topics
 	a, err := p.request(anyVersion, q)
 	if err != nil {
-		p.see(step, ended(err))
+		p.observe(step, errorText(err))
 		return
 	}
 	for _, t := range a.(*kmsg.CreateTopicsResponse).Topics {
-		p.see(step+" "+short(t.Topic), fmt.Sprint(codeName(t.ErrorCode), " partitions=", t.NumPartitions, " replicas=", t.ReplicationFactor))
+		p.observe(step+" "+short(t.Topic), fmt.Sprint(codeName(t.ErrorCode), " partitions=", t.NumPartitions, " replicas=", t.ReplicationFactor))
 	}
 }
 
@@ -166,7 +166,7 @@ func (p *play) createByHand() {
 func (p *play) broker() int32 {
 	a, err := p.request(anyVersion, kmsg.NewPtrMetadataRequest())
 	if err != nil || len(a.(*kmsg.MetadataResponse).Brokers) == 0 {
-		p.see("brokers", ended(err))
+		p.observe("brokers", errorText(err))
 		return 0
 	}
 	return a.(*kmsg.MetadataResponse).Brokers[0].NodeID
@@ -195,7 +195,7 @@ func createPartitions(p *play) {
 	ask("by hand, too few", "partitions.a", 9, []int32{broker})
 	ask("by hand, unknown broker", "partitions.a", 7, []int32{99})
 	ask("by hand, nobody", "partitions.a", 7, []int32{})
-	p.until("partitions", func() bool { return p.leads("partitions.a", 6) })
+	p.until("partitions", func() bool { return p.hasLeaders("partitions.a", 6) })
 	p.describeTopics("partitions.a")
 }
 
@@ -258,9 +258,9 @@ func metadata(p *play) {
 	q = kmsg.NewPtrMetadataRequest()
 	q.AllowAutoTopicCreation, q.Topics = true, []kmsg.MetadataRequestTopic{{Topic: &made}}
 	if a, err := p.request(anyVersion, q); err == nil {
-		p.see("the first question for a topic", codeName(a.(*kmsg.MetadataResponse).Topics[0].ErrorCode))
+		p.observe("the first question for a topic", codeName(a.(*kmsg.MetadataResponse).Topics[0].ErrorCode))
 	}
-	p.until("the topic is there", func() bool { return p.leads(made, 1) })
+	p.until("the topic is there", func() bool { return p.hasLeaders(made, 1) })
 	d := kmsg.NewPtrDescribeTopicPartitionsRequest()
 	d.ResponsePartitionLimit = 1
 	d.Topics = []kmsg.DescribeTopicPartitionsRequestTopic{{Topic: "metadata.a"}}
@@ -288,16 +288,16 @@ func settingsOfTopics(p *play) {
 	alter("unset unknown", "no.such.thing", "", kmsg.IncrementalAlterConfigOpDelete)
 	alter("append", "cleanup.policy", "compact", kmsg.IncrementalAlterConfigOpAppend)
 	alter("append again", "cleanup.policy", "compact", kmsg.IncrementalAlterConfigOpAppend)
-	p.settle(kmsg.ConfigResourceTypeTopic, "settings.a", "cleanup.policy", "delete,compact")
+	p.waitForConfig(kmsg.ConfigResourceTypeTopic, "settings.a", "cleanup.policy", "delete,compact")
 	p.describe("appended", kmsg.ConfigResourceTypeTopic, "settings.a", "cleanup.policy", "retention.ms")
 	alter("subtract", "cleanup.policy", "delete", kmsg.IncrementalAlterConfigOpSubtract)
 	alter("subtract all", "cleanup.policy", "compact", kmsg.IncrementalAlterConfigOpSubtract)
 	alter("append to a number", "retention.ms", "1", kmsg.IncrementalAlterConfigOpAppend)
 	alter("no operation", "retention.ms", "1", 9)
-	p.settle(kmsg.ConfigResourceTypeTopic, "settings.a", "cleanup.policy", "")
+	p.waitForConfig(kmsg.ConfigResourceTypeTopic, "settings.a", "cleanup.policy", "")
 	p.describe("in the end", kmsg.ConfigResourceTypeTopic, "settings.a", "cleanup.policy", "retention.ms")
 	alter("policies the other way round", "cleanup.policy", "compact,delete", kmsg.IncrementalAlterConfigOpSet)
-	p.settle(kmsg.ConfigResourceTypeTopic, "settings.a", "cleanup.policy", "compact,delete")
+	p.waitForConfig(kmsg.ConfigResourceTypeTopic, "settings.a", "cleanup.policy", "compact,delete")
 	p.describe("policies", kmsg.ConfigResourceTypeTopic, "settings.a", "cleanup.policy")
 	p.alter("twice", kmsg.ConfigResourceTypeTopic, "settings.a", kmsg.IncrementalAlterConfigOpSet, "retention.ms=1", "retention.ms=2")
 	p.alter("unknown topic", kmsg.ConfigResourceTypeTopic, "settings.none", kmsg.IncrementalAlterConfigOpSet, "retention.ms=1")
@@ -305,7 +305,7 @@ func settingsOfTopics(p *play) {
 	p.replace("replace", "settings.a", "segment.ms=5000")
 	p.replace("replace wrongly", "settings.a", "segment.ms=no")
 	p.replace("replace of none", "settings.none", "segment.ms=1")
-	p.settle(kmsg.ConfigResourceTypeTopic, "settings.a", "segment.ms", "5000")
+	p.waitForConfig(kmsg.ConfigResourceTypeTopic, "settings.a", "segment.ms", "5000")
 	p.describe("replaced", kmsg.ConfigResourceTypeTopic, "settings.a", "cleanup.policy", "retention.ms", "segment.ms")
 	p.describe("some", kmsg.ConfigResourceTypeTopic, "settings.a", "retention.ms", "no.such.thing")
 	p.describe("none", kmsg.ConfigResourceTypeTopic, "settings.none")
@@ -319,8 +319,8 @@ func (p *play) describe(step string, kind kmsg.ConfigResourceType, name string, 
 }
 
 // waitForConfig waits until the broker reports the given value for a setting, or until a timeout expires.
-func (p *play) settle(kind kmsg.ConfigResourceType, name, key, value string) {
-	p.repeat(soon, func() bool {
+func (p *play) waitForConfig(kind kmsg.ConfigResourceType, name, key, value string) {
+	p.repeat(shortTimeout, func() bool {
 		a, err := p.request(anyVersion, &kmsg.DescribeConfigsRequest{Resources: []kmsg.DescribeConfigsRequestResource{{ResourceType: kind, ResourceName: name, ConfigNames: []string{key}}}})
 		if err != nil {
 			return false
@@ -367,17 +367,17 @@ func settingsOfOthers(p *play) {
 	p.alter("group, too short", kmsg.ConfigResourceTypeGroupConfig, "settings2.g", set, "consumer.session.timeout.ms=1")
 	p.alter("group, unknown", kmsg.ConfigResourceTypeGroupConfig, "settings2.g", set, "no.such.thing=1")
 	p.alter("group without a name", kmsg.ConfigResourceTypeGroupConfig, "", set, "consumer.session.timeout.ms=50000")
-	p.settle(kmsg.ConfigResourceTypeGroupConfig, "settings2.g", "consumer.session.timeout.ms", "50000")
+	p.waitForConfig(kmsg.ConfigResourceTypeGroupConfig, "settings2.g", "consumer.session.timeout.ms", "50000")
 	p.describe("group", kmsg.ConfigResourceTypeGroupConfig, "settings2.g")
 	p.resources("groups with settings", "settings2.", kmsg.ConfigResourceTypeGroupConfig)
 	p.describe("another group", kmsg.ConfigResourceTypeGroupConfig, "settings2.none", "share.auto.offset.reset", "consumer.heartbeat.interval.ms")
 	a, err := p.request(anyVersion, &kmsg.DescribeConfigsRequest{Resources: []kmsg.DescribeConfigsRequestResource{{ResourceType: kmsg.ConfigResourceTypeBroker, ResourceName: broker,
 		ConfigNames: []string{"log.retention.ms", "log.retention.bytes", "num.partitions", "group.min.session.timeout.ms", "default.replication.factor", "compression.type"}}}})
 	if err != nil {
-		p.see("broker", ended(err))
+		p.observe("broker", errorText(err))
 		return
 	}
 	for _, c := range a.(*kmsg.DescribeConfigsResponse).Resources[0].Configs {
-		p.see("broker "+c.Name, settingText(&c))
+		p.observe("broker "+c.Name, settingText(&c))
 	}
 }

@@ -9,11 +9,11 @@ import (
 )
 
 func init() {
-	on("txn", func(p *play) { p.transactions(4, 11) }) // request versions from before KIP-890
-	on("txn2", func(p *play) { p.transactions(5, 12) })
-	on("badtxn", badTransactions)
-	on("slowtxn", slowTransaction)
-	on("compact", compact)
+	addAct("txn", func(p *play) { p.transactions(4, 11) }) // request versions from before KIP-890
+	addAct("txn2", func(p *play) { p.transactions(5, 12) })
+	addAct("badtxn", badTransactions)
+	addAct("slowtxn", slowTransaction)
+	addAct("compact", compact)
 }
 
 // txn is a transactional producer that sends raw requests.
@@ -39,17 +39,17 @@ func (x *txn) begin(step string) {
 			return false
 		}
 		a = r.(*kmsg.InitProducerIDResponse)
-		return a.ErrorCode != 51 && !loading(a.ErrorCode) // 51 is CONCURRENT_TRANSACTIONS
+		return a.ErrorCode != 51 && !coordinatorNotReady(a.ErrorCode) // 51 is CONCURRENT_TRANSACTIONS
 	})
 	if a != nil {
-		x.see(step, fmt.Sprint(codeName(a.ErrorCode), " ", x.play.name("pid", fmt.Sprint(a.ProducerID)), " epoch=", a.ProducerEpoch))
+		x.observe(step, fmt.Sprint(codeName(a.ErrorCode), " ", x.play.aliasOf("pid", fmt.Sprint(a.ProducerID)), " epoch=", a.ProducerEpoch))
 		x.id, x.epoch, x.next = a.ProducerID, a.ProducerEpoch, map[string]int32{}
 	}
 }
 
 // addPartitions adds partition 0 of each topic to the transaction. Only clients from before KIP-890 send this
 // request, so it does nothing for newer versions.
-func (x *txn) enlist(step string, topics ...string) {
+func (x *txn) addPartitions(step string, topics ...string) {
 	if x.end >= 5 {
 		return
 	}
@@ -58,7 +58,7 @@ func (x *txn) enlist(step string, topics ...string) {
 	for _, topic := range topics {
 		q.Topics = append(q.Topics, kmsg.AddPartitionsToTxnRequestTopic{Topic: topic, Partitions: []int32{0}})
 	}
-	x.patient(step, 3, q, func(a kmsg.Response) bool {
+	x.doWhenReady(step, 3, q, func(a kmsg.Response) bool {
 		for _, t := range a.(*kmsg.AddPartitionsToTxnResponse).Topics {
 			if t.Partitions[0].ErrorCode == 51 {
 				return false
@@ -70,7 +70,7 @@ func (x *txn) enlist(step string, topics ...string) {
 
 // doWhenReady repeats a request until ready reports that the previous transaction has finished. Then it sends the
 // request once more and saves that response for comparison.
-func (x *txn) patient(step string, version int16, q kmsg.Request, ready func(a kmsg.Response) bool) {
+func (x *txn) doWhenReady(step string, version int16, q kmsg.Request, ready func(a kmsg.Response) bool) {
 	x.until(step, func() bool {
 		a, err := x.request(version, q)
 		return err != nil || ready(a)
@@ -88,16 +88,16 @@ func (x *txn) send(step, topic string, values ...string) {
 	x.next[topic] += int32(len(values))
 	q.Topics = []kmsg.ProduceRequestTopic{{Topic: topic, Partitions: []kmsg.ProduceRequestTopicPartition{{Records: data}}}}
 	var a kmsg.Response
-	x.repeat(most/20, func() bool { // retry until the previous transaction has finished
+	x.repeat(testTimeout/20, func() bool { // retry until the previous transaction has finished
 		var err error
 		a, err = x.request(x.produce, q)
 		return err != nil || !slices.Contains([]int16{51, 6, 19}, a.(*kmsg.ProduceResponse).Topics[0].Partitions[0].ErrorCode)
 	})
 	if r, ok := a.(*kmsg.ProduceResponse); ok {
 		part := r.Topics[0].Partitions[0]
-		x.see(step, fmt.Sprint(codeName(part.ErrorCode), " @", part.BaseOffset))
+		x.observe(step, fmt.Sprint(codeName(part.ErrorCode), " @", part.BaseOffset))
 	} else {
-		x.see(step, "the connection is closed")
+		x.observe(step, "the connection is closed")
 	}
 }
 
@@ -111,7 +111,7 @@ func (x *txn) finish(step string, commit bool) {
 
 // waitForTransactionsEnd waits until partition 0 of a topic has no open transaction: the last stable offset equals
 // the high watermark.
-func (p *play) over(topic string) {
+func (p *play) waitForTransactionsEnd(topic string) {
 	p.until("the end of transactions in "+topic, func() bool {
 		ends := [2]int64{}
 		for level := range int8(2) {
@@ -143,7 +143,7 @@ func (p *play) transactions(end, produce int16) {
 		}
 	}
 	x.begin("begin")
-	x.enlist("enlist", one, two)
+	x.addPartitions("enlist", one, two)
 	x.send("in a transaction", one, "a", "b")
 	x.send("in two topics", two, "c")
 	p.produce("without one", one, batchOf(recs("outside"), nil))
@@ -151,23 +151,23 @@ func (p *play) transactions(end, produce int16) {
 	p.describeTransaction("while it is open", x.name)
 	q := kmsg.NewPtrDescribeProducersRequest()
 	q.Topics = []kmsg.DescribeProducersRequestTopic{{Topic: one, Partitions: []int32{0}}}
-	p.producers("producers while it is open", q)
+	p.observeProducers("producers while it is open", q)
 	x.finish("commit", true)
-	p.over(one)
+	p.waitForTransactionsEnd(one)
 	both("committed")
 	p.describeTransaction("committed", x.name)
-	x.enlist("enlist to abort", one)
+	x.addPartitions("enlist to abort", one)
 	x.send("to abort", one, "d", "e")
 	x.finish("abort", false)
-	p.over(one)
-	x.enlist("enlist after that", one)
+	p.waitForTransactionsEnd(one)
+	x.addPartitions("enlist after that", one)
 	x.send("after that", one, "f")
 	x.finish("commit after that", true)
-	p.over(one)
+	p.waitForTransactionsEnd(one)
 	both("in the end")
 	x.offsets()
 	x.fence(one)
-	p.over(one)
+	p.waitForTransactionsEnd(one)
 	both("after fencing")
 }
 
@@ -176,7 +176,7 @@ func (x *txn) offsets() {
 	group := x.act + ".g"
 	commit := func(step, group string, offset int64, change ...func(q *kmsg.TxnOffsetCommitRequest)) {
 		if x.end < 5 {
-			x.patient("add "+step, 3, &kmsg.AddOffsetsToTxnRequest{TransactionalID: x.name, ProducerID: x.id, ProducerEpoch: x.epoch, Group: group},
+			x.doWhenReady("add "+step, 3, &kmsg.AddOffsetsToTxnRequest{TransactionalID: x.name, ProducerID: x.id, ProducerEpoch: x.epoch, Group: group},
 				func(a kmsg.Response) bool { return a.(*kmsg.AddOffsetsToTxnResponse).ErrorCode != 51 })
 		}
 		q := kmsg.NewPtrTxnOffsetCommitRequest()
@@ -191,7 +191,7 @@ func (x *txn) offsets() {
 		if x.end >= 5 {
 			version = 5
 		}
-		x.patient(step, version, q, func(a kmsg.Response) bool {
+		x.doWhenReady(step, version, q, func(a kmsg.Response) bool {
 			return a.(*kmsg.TxnOffsetCommitResponse).Topics[0].Partitions[0].ErrorCode != 51
 		})
 	}
@@ -203,16 +203,16 @@ func (x *txn) offsets() {
 	stable.RequireStable, stable.Groups = true, []kmsg.OffsetFetchRequestGroup{g}
 	x.do("stable offsets", stable)
 	x.finish("commit offsets", true)
-	x.fetched(group, 3)
+	x.waitForOffset(group, 3)
 	commit("offsets to abort", group, 9)
 	commit("offsets of no member", group, 9, func(q *kmsg.TxnOffsetCommitRequest) { q.MemberID, q.Generation = "nobody", 4 })
 	x.finish("abort offsets", false)
-	x.fetched(group, 3)
+	x.waitForOffset(group, 3)
 	x.fetchOffsets("in the end", group, x.act+".one")
 }
 
 // waitForOffset waits until the group's committed offset is stable and has the given value.
-func (x *txn) fetched(group string, offset int64) {
+func (x *txn) waitForOffset(group string, offset int64) {
 	x.until(fmt.Sprint("offset ", offset), func() bool {
 		q := kmsg.NewPtrOffsetFetchRequest()
 		g := kmsg.NewOffsetFetchRequestGroup()
@@ -229,19 +229,19 @@ func (x *txn) fetched(group string, offset int64) {
 
 // fence starts a second producer with the same transactional id while the first producer has an open transaction.
 func (x *txn) fence(topic string) {
-	x.enlist("enlist before fencing", topic)
+	x.addPartitions("enlist before fencing", topic)
 	x.send("before fencing", topic, "g")
 	old := *x
 	old.next = map[string]int32{topic: x.next[topic]}
 	x.begin("the second begins")
-	x.over(topic)
+	x.waitForTransactionsEnd(topic)
 	old.send("the first sends", topic, "h")
 	old.doAt("the first ends", x.end, &kmsg.EndTxnRequest{TransactionalID: x.name, ProducerID: old.id, ProducerEpoch: old.epoch, Commit: true})
-	old.enlist("the first enlists", topic)
+	old.addPartitions("the first enlists", topic)
 	q := kmsg.NewPtrInitProducerIDRequest()
 	q.TransactionalID, q.TransactionTimeoutMillis, q.ProducerID, q.ProducerEpoch = &x.name, 60_000, old.id, old.epoch
 	x.do("the first begins again", q)
-	x.enlist("the second enlists", topic)
+	x.addPartitions("the second enlists", topic)
 	x.send("the second sends", topic, "i")
 	x.finish("the second commits", true)
 }
@@ -250,7 +250,7 @@ func (x *txn) fence(topic string) {
 func (p *play) describeTransaction(step, name string) {
 	a, err := p.request(anyVersion, &kmsg.DescribeTransactionsRequest{TransactionalIDs: []string{name}})
 	if err != nil {
-		p.see(step, ended(err))
+		p.observe(step, errorText(err))
 		return
 	}
 	for _, t := range a.(*kmsg.DescribeTransactionsResponse).TransactionStates {
@@ -264,7 +264,7 @@ func (p *play) describeTransaction(step, name string) {
 			// Whether the state is PrepareCommit or CompleteCommit depends on timing.
 			state, topics = "committed or about to be", nil
 		}
-		p.see("transaction "+step, fmt.Sprint(codeName(t.ErrorCode), " ", state, " ", t.TimeoutMillis, " epoch=", t.ProducerEpoch, " ", topics))
+		p.observe("transaction "+step, fmt.Sprint(codeName(t.ErrorCode), " ", state, " ", t.TimeoutMillis, " epoch=", t.ProducerEpoch, " ", topics))
 	}
 }
 
@@ -290,14 +290,14 @@ func badTransactions(p *play) {
 	x.begin("begin")
 	x.finish("end of what did not begin", true)
 	x.finish("abort of what did not begin", false)
-	x.enlist("unknown topic", "badtxn.none")
-	x.enlist("unknown and known topic", "badtxn.t", "badtxn.none")
+	x.addPartitions("unknown topic", "badtxn.none")
+	x.addPartitions("unknown and known topic", "badtxn.t", "badtxn.none")
 	x.send("not enlisted", "badtxn.t", "a")
 	other := *x
 	other.epoch += 5
-	other.enlist("future epoch", "badtxn.t")
+	other.addPartitions("future epoch", "badtxn.t")
 	other.id += 1_000_000
-	other.enlist("another id", "badtxn.t")
+	other.addPartitions("another id", "badtxn.t")
 	other.finish("end with another id", true)
 	p.do("offsets of nothing", &kmsg.TxnOffsetCommitRequest{TransactionalID: "badtxn.none", Group: "g", ProducerID: 5, Generation: -1,
 		Topics: []kmsg.TxnOffsetCommitRequestTopic{{Topic: "badtxn.t", Partitions: []kmsg.TxnOffsetCommitRequestTopicPartition{{Offset: 1}}}}})
@@ -321,9 +321,9 @@ func slowTransaction(p *play) {
 		return
 	}
 	x.id, x.epoch, x.next = a.ProducerID, a.ProducerEpoch, map[string]int32{}
-	x.enlist("enlist", "slowtxn.t")
+	x.addPartitions("enlist", "slowtxn.t")
 	x.send("send", "slowtxn.t", "a")
-	p.over("slowtxn.t")
+	p.waitForTransactionsEnd("slowtxn.t")
 	p.readAll("afterwards", "slowtxn.t", 1)
 	x.finish("commit too late", true)
 	x.send("send too late", "slowtxn.t", "b")
@@ -355,7 +355,7 @@ func compact(p *play) {
 	// The last record starts a new segment. That segment is the active one and is not compacted.
 	p.produce("last", "compact.t", batchOf([]rec{{key: []byte("last"), value: []byte("x"), at: at + 5000}}, nil))
 	p.until("compacted", func() bool {
-		text, err := p.whole("compact.t", 0)
+		text, err := p.fetchAll("compact.t", 0)
 		return err == nil && strings.Count(text, ":k") == len(newest)
 	})
 	p.readAll("what is left", "compact.t", 0)

@@ -17,7 +17,7 @@ import (
 )
 
 // SourcePackages lists the packages whose Go code contains user-visible sentences.
-var Tellers = []string{"engine/sim", "engine/trouble", "engine/scene", "engine/room", "engine/script", "engine/tools", "engine/why", "web/class", "web/watch"}
+var SourcePackages = []string{"engine/sim", "engine/trouble", "engine/scene", "engine/room", "engine/script", "engine/tools", "engine/why", "web/class", "web/watch"}
 
 // tables lists the variables whose strings are passed to sim.Say as templates.
 var tables = []string{"brokerStates", "stateNames"}
@@ -79,7 +79,7 @@ func collect(n ast.Node, found map[string]bool) error {
 			found[keyOf(text[1:])] = true
 		}
 	case *ast.CallExpr:
-		switch Named(n.Fun) {
+		switch LastName(n.Fun) {
 		case "Say":
 			return collectSay(n, found)
 		case "Count":
@@ -109,7 +109,7 @@ func collect(n ast.Node, found map[string]bool) error {
 func collectSay(call *ast.CallExpr, found map[string]bool) error {
 	key, ok := Literal(call.Args[0])
 	if !ok {
-		if index, ok := call.Args[0].(*ast.IndexExpr); ok && slices.Contains(tables, Named(index.X)) {
+		if index, ok := call.Args[0].(*ast.IndexExpr); ok && slices.Contains(tables, LastName(index.X)) {
 			return nil
 		}
 		return fmt.Errorf("Say(%s): write the template as a string literal, so that it can be translated", types.ExprString(call.Args[0]))
@@ -129,7 +129,7 @@ func collectSay(call *ast.CallExpr, found map[string]bool) error {
 
 // LastName returns the last identifier of an expression, such as "Say" for sim.Say. It returns "" for other kinds
 // of expression.
-func Named(e ast.Expr) string {
+func LastName(e ast.Expr) string {
 	switch f := e.(type) {
 	case *ast.Ident:
 		return f.Name

@@ -1,8 +1,8 @@
 import { html, nothing, type TemplateResult } from "lit";
 import { lineOf } from "../common/lines.ts";
-import { mendBroker } from "../common/mend-broker.ts";
+import { brokerRepairAction } from "../common/mend-broker.ts";
 import { newConsumer } from "../common/new-consumer.ts";
-import { turnProducers } from "../common/turn-producers.ts";
+import { toggleProducersAction } from "../common/turn-producers.ts";
 import { words } from "../lang/actions.ts";
 import {
   BrokerState,
@@ -37,7 +37,7 @@ export function actionsFor(frame: Frame): Action[] {
     .flatMap((g) => g.members)
     .find((m) => m.kind === MemberKind.sim && m.state >= MemberState.crashed);
   const more: Action =
-    mendBroker(frame.brokers) ??
+    brokerRepairAction(frame.brokers) ??
     (frame.brokers.some((b) => b.cut)
       ? { label: words.mendNetwork, line: "link heal" }
       : (morePartitions(busy, topic, frame.troubles.length > 0) ?? {
@@ -53,7 +53,7 @@ export function actionsFor(frame: Frame): Action[] {
   const first = timeOrBroker(frame, topic, silent?.session.left ?? 0);
   const list = [first, more, consumer].filter((a) => a !== null);
   const flows = frame.live && frame.producers.length > 0 && list.length < 3; // only rooms need this button: their clock cannot be paused
-  return flows ? [turnProducers(frame.producers), ...list] : list;
+  return flows ? [toggleProducersAction(frame.producers), ...list] : list;
 }
 
 /**
@@ -126,7 +126,7 @@ interface Person {
  * Renders a form that reruns the simulation side by side with different settings. It is shown when a setting has
  * allowed harm.
  */
-function again(settings: string, run: (line: string) => void): TemplateResult {
+function compareForm(settings: string, run: (line: string) => void): TemplateResult {
   const go = (event: SubmitEvent): void => {
     event.preventDefault();
     run(`compare set ${String(new FormData(event.target as HTMLFormElement).get("settings")).trim()}`);
@@ -161,7 +161,7 @@ export function actions(person: Person, run: (line: string) => void): TemplateRe
       <button class=${other || grave ? "" : "primary"}>${words.send}</button></form>`
         : html`<span></span>`
     }
-    ${other ? again(other, run) : nothing}
+    ${other ? compareForm(other, run) : nothing}
     ${
       frame && !guest
         ? actionsFor(frame)

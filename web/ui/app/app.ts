@@ -113,24 +113,24 @@ export class PartitaApp extends LitElement {
   }
 
   /** Turns the projector view on or off according to the URL hash, so that the view can be linked to. */
-  private project = async (): Promise<void> => {
+  private syncProjector = async (): Promise<void> => {
     this.large = location.hash.startsWith("#projector") ? (await import("./projector.ts")).projector : null;
     this.requestUpdate(); // the hash also shows or hides the join column
   };
 
   override connectedCallback(): void {
     super.connectedCallback();
-    addEventListener("unhandledrejection", this.banner.missing);
+    addEventListener("unhandledrejection", this.banner.handleFailedImport);
     addEventListener("keydown", this.escape);
-    addEventListener("hashchange", this.live ? this.project : this.openShared); // the user may open another link in the same tab
-    if (this.live) void this.project();
+    addEventListener("hashchange", this.live ? this.syncProjector : this.openShared); // the user may open another link in the same tab
+    if (this.live) void this.syncProjector();
     this.desk.onwhy = (question) => void this.opened.ask(question, false, false);
     this.desk.onchange = () => {
       this.version++;
       this.requestUpdate();
     };
     const own = !this.live && !this.taught;
-    if (own) this.desk.ondone = () => void this.runs.keep();
+    if (own) this.desk.ondone = () => void this.runs.saveRun();
     if (own && location.hash.length > 1) void this.openShared();
     else if (own) void this.openOwn();
     else this.open();
@@ -138,9 +138,9 @@ export class PartitaApp extends LitElement {
 
   override disconnectedCallback(): void {
     super.disconnectedCallback();
-    removeEventListener("unhandledrejection", this.banner.missing);
+    removeEventListener("unhandledrejection", this.banner.handleFailedImport);
     removeEventListener("keydown", this.escape);
-    removeEventListener("hashchange", this.live ? this.project : this.openShared);
+    removeEventListener("hashchange", this.live ? this.syncProjector : this.openShared);
     this.session?.close();
     this.session = null;
   }
@@ -154,7 +154,7 @@ export class PartitaApp extends LitElement {
   /** Resumes the saved run after a page reload. On a later visit, the saved run is only offered. */
   private async openOwn(): Promise<void> {
     this.runs.find();
-    if (!(await this.runs.reloaded())) this.open();
+    if (!(await this.runs.restoreAfterReload())) this.open();
   }
 
   /** Starts the source of frames: a WebSocket for a live room, otherwise the engine in the browser. */
@@ -173,7 +173,10 @@ export class PartitaApp extends LitElement {
         this.hasAttribute("script") && !this.taught ? null : firstFrame(this.getAttribute("frame"));
       this.follow(new Session(source(), frame));
     } catch (error) {
-      this.banner.turn({ kind: "failed", why: error instanceof Error ? error.message : String(error) });
+      this.banner.setLinkState({
+        kind: "failed",
+        why: error instanceof Error ? error.message : String(error),
+      });
     }
   }
 
@@ -183,11 +186,11 @@ export class PartitaApp extends LitElement {
     this.session = session;
     this.notes = [];
     this.opened.selected = null;
-    this.banner.turn(session.state);
-    session.onstate = (link) => this.banner.turn(link);
+    this.banner.setLinkState(session.state);
+    session.onstate = (link) => this.banner.setLinkState(link);
     session.onstanding = (standing) => (this.standing = standing);
     session.onerror = (text) => this.warn(text);
-    session.onnotes = (news) => this.hear(news);
+    session.onnotes = (news) => this.appendNotes(news);
     session.ondraw = (frame, fresh) => safely(() => this.draw(frame, fresh));
     session.onbeside = (frame, fresh) =>
       this.querySelector<PartitaCompare>("partita-compare")?.draw?.(frame, fresh);
@@ -198,7 +201,7 @@ export class PartitaApp extends LitElement {
     this.banner.show(trouble, wrong);
   }
 
-  private hear(news: Note[]): void {
+  private appendNotes(news: Note[]): void {
     const old =
       this.notes.length > 0 && news[0]!.seq <= this.notes[this.notes.length - 1]!.seq ? [] : this.notes;
     this.notes = [...old, ...news].slice(-notesKept);
@@ -212,7 +215,7 @@ export class PartitaApp extends LitElement {
       this.textAt = now;
       for (const old of this.first.splice(0)) old.remove();
       this.performUpdate(); // render now, so that the stage replaces the static picture without a gap
-      this.opened.again();
+      this.opened.restore();
     }
     if (!this.large) this.stage.draw(frame, fresh);
     this.start.note(frame, this.stage);
@@ -292,7 +295,7 @@ export class PartitaApp extends LitElement {
   private beside(frame: Frame | null): TemplateResult | typeof nothing {
     if (!frame?.compared) return nothing;
     void import("../run/compare.ts");
-    return html`<partita-compare .frame=${frame} .low=${this.opened.low(frame)} .end=${this.runs.endCompare} .pick=${this.opened.pickIn(true)} .selected=${this.opened.told(true)} .act=${this.act} .same=${this.same}
+    return html`<partita-compare .frame=${frame} .low=${this.opened.low(frame)} .end=${this.runs.endCompare} .pick=${this.opened.pickIn(true)} .selected=${this.opened.selectionIn(true)} .act=${this.act} .same=${this.same}
       @say=${this.say} @toggle-play=${this.toggle}></partita-compare>`;
   }
 
@@ -324,7 +327,7 @@ export class PartitaApp extends LitElement {
       ${safely(() => headline(frame, live, (question) => void opened.ask(question), this.runs.before ? this.runs.goBack : null))}
       ${this.taught ? nothing : goals(frame)}
       <div class="stages ${frame?.compared ? "two" : ""}">
-        <partita-stage .selected=${opened.told(false)} .low=${opened.low(frame)} .act=${this.act} .same=${this.same} .watching=${this.watching} .explains=${(frame?.headline.seq ?? 0) === 0 && !this.watching}
+        <partita-stage .selected=${opened.selectionIn(false)} .low=${opened.low(frame)} .act=${this.act} .same=${this.same} .watching=${this.watching} .explains=${(frame?.headline.seq ?? 0) === 0 && !this.watching}
           @pick=${(e: CustomEvent<Thing>) => opened.pickIn(false)(e.detail)} @say=${this.say} @toggle-play=${this.toggle}
           @line=${(e: CustomEvent<string>) => void this.run(e.detail)} @refused=${(e: CustomEvent<string>) => this.warn(e.detail)} @arranged=${this.arranged}></partita-stage>
         ${this.beside(frame)}

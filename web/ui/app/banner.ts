@@ -24,7 +24,7 @@ export class Banner {
   ) {}
 
   /** Sets the state of the connection to the room and renders the page again. */
-  turn(link: SourceState): void {
+  setLinkState(link: SourceState): void {
     this.link = link;
     this.page.requestUpdate();
   }
@@ -40,7 +40,7 @@ export class Banner {
    * Handles a failed dynamic import. If the server responds, it was upgraded and has different modules, so the
    * banner offers a reload. Otherwise the next use of the module tries again.
    */
-  missing = async (event: PromiseRejectionEvent): Promise<void> => {
+  handleFailedImport = async (event: PromiseRejectionEvent): Promise<void> => {
     if (!/module/i.test(String(event.reason))) return;
     event.preventDefault();
     const there = await fetch(location.pathname, { method: "HEAD", cache: "no-store" }).then(

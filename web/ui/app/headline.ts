@@ -21,7 +21,7 @@ export const welcomeLive = (): string => (inTabs() ? words.welcomeTabs : words.w
  * Returns the text below the headline when the cluster has a problem. `ends` has the cause, what would end the
  * problem, and its duration. `more` has other problems and the latest event, and is shown only if it fits.
  */
-export function besides(frame: Frame): { ends: string; more: string } {
+export function headlineDetails(frame: Frame): { ends: string; more: string } {
   const [first, ...others] = frame.troubles;
   const { cause, text, news } = frame.headline;
   if (!first) return { ends: cause, more: "" };
@@ -47,7 +47,7 @@ export function headline(
   const welcome = live ? welcomeLive() : frame?.groups.length === 0 ? words.arrive : words.welcome;
   const text = news?.text || welcome;
   const letters = text.length + (goBack ? words.goBack.length : 0); // the "go back" button takes space from the text
-  const { ends, more } = frame ? besides(frame) : { ends: "", more: "" };
+  const { ends, more } = frame ? headlineDetails(frame) : { ends: "", more: "" };
   const begins =
     text === words.welcome &&
     html`<span class="inline">${words.about}</span> <a href=${at("/article")}>${words.newHere}</a>`;

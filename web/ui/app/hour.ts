@@ -1,5 +1,5 @@
 import { html, nothing, type TemplateResult } from "lit";
-import { moment } from "../common/words.ts";
+import { formatTime } from "../common/words.ts";
 import { translate } from "../lang/sentences.ts";
 import { words } from "../lang/watch.ts";
 import { Tone } from "../source/frame.ts";
@@ -29,12 +29,12 @@ const few = 5;
 
 /** Formats the interval between the two polls between which an event happened. */
 function between(after: number, at: number): string {
-  const [from, to] = [moment(after, true), moment(at, true)];
+  const [from, to] = [formatTime(after, true), formatTime(at, true)];
   return after === 0 ? words.before(to) : from === to ? to : `${from}–${to}`;
 }
 
 /** Describes how often an event occurred, and whether it continues or when it ended. */
-function rest(one: Happening): string {
+function outcomeText(one: Happening): string {
   const last = one.times > 1 ? `${words.times(one.times)} ` : "";
   if (one.lasts) return last + (one.left ? words.lastsFor(one.left) : words.lasts);
   return last + (one.over ? words.over(between(one.overAfter ?? 0, one.over)) : "");
@@ -52,10 +52,10 @@ export function lastHour(
     const name = parts.join(" "); // a group name may contain spaces
     const text = translate(one.text);
     return html`<li class=${one.tone === Tone.bad || one.tone === Tone.warn ? (one.lasts ? "bad" : "some") : ""}><time>${between(one.after, one.at)}</time>
-      <span>${name ? link(kind, name, text) : text} <small>${rest(one)}</small></span></li>`;
+      <span>${name ? link(kind, name, text) : text} <small>${outcomeText(one)}</small></span></li>`;
   };
   const shown = all ? hour.events : hour.events.slice(0, few);
-  return html`<h3 title=${words.aboutHappened}>${words.happened(moment(hour.since, true))}</h3>
+  return html`<h3 title=${words.aboutHappened}>${words.happened(formatTime(hour.since, true))}</h3>
     ${hour.unseen ? html`<p>${translate(hour.unseen)}</p>` : nothing}
     ${hour.events.length === 0 ? html`<p>${words.quiet}</p>` : html`<ol>${shown.map(line)}</ol>`}
     ${shown.length < hour.events.length ? html`<button type="button" class="plain" @click=${showAll}>${words.all(hour.events.length)}</button>` : nothing}`;

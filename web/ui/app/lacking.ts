@@ -26,14 +26,14 @@ export function lacking(text: string): string {
   if (!found) return text;
   const [, name = "", is = "", sign = "", goal = ""] = found;
   return (
-    counted(name, Number(is), Number(goal), sign) ??
-    named(name, is, goal) ??
+    describeNumericGoal(name, Number(is), Number(goal), sign) ??
+    describeWordGoal(name, is, goal) ??
     words.other(name, is, sign, goal)
   );
 }
 
 /** Describes an unmet numeric goal. Returns undefined if the generic message should be used. */
-function counted(name: string, is: number, goal: number, sign: string): string | undefined {
+function describeNumericGoal(name: string, is: number, goal: number, sign: string): string | undefined {
   if (Number.isNaN(is + goal)) return undefined;
   if (tooMany[name] && is > goal) return tooMany[name](is - goal, goal > 0);
   const fewer = is < goal && sign !== "<";
@@ -61,7 +61,7 @@ function counted(name: string, is: number, goal: number, sign: string): string |
 }
 
 /** Describes an unmet goal whose value is a word. Returns undefined if the generic message should be used. */
-function named(name: string, is: string, goal: string): string | undefined {
+function describeWordGoal(name: string, is: string, goal: string): string | undefined {
   const none = is === "none";
   switch (name) {
     case "committed":

@@ -2,7 +2,7 @@ import { html, type LitElement, nothing, type TemplateResult } from "lit";
 import type { Commands } from "../console/commands.ts";
 import type { Setting } from "../drawers/answer.ts";
 import type { DrawerName } from "../drawers/drawers.ts";
-import { keepDrawer, keptDrawer } from "../page/remembered.ts";
+import { saveDrawer, savedDrawer } from "../page/remembered.ts";
 import type { Frame, Note } from "../source/frame.ts";
 import type { Session } from "../source/session.ts";
 import type { PartitaStage } from "../stage/stage.ts";
@@ -41,14 +41,14 @@ export class Opened {
    * Saves which panel is open, for the next visit. Lessons open their own panels and save nothing. The "about"
    * drawer is not saved, because it belongs to this run.
    */
-  private keep(name: string): void {
-    if (!this.page.taught) keepDrawer(name === "about" ? "" : name);
+  private saveOpenPanel(name: string): void {
+    if (!this.page.taught) saveDrawer(name === "about" ? "" : name);
   }
 
   /** Reopens the panel that was open on the last visit. */
-  again(): void {
+  restore(): void {
     if (this.page.taught) return;
-    const kept = keptDrawer();
+    const kept = savedDrawer();
     if (kept === "console")
       void import("../console/console.ts").then(() => {
         this.console = true;
@@ -60,9 +60,9 @@ export class Opened {
   /** Opens a drawer and saves it for the next visit. An empty name closes the drawer. */
   async show(name: DrawerName | "", focus = true, wanted: Opened["wanted"] = null): Promise<void> {
     this.wanted = wanted;
-    this.keep(name || (this.console ? "console" : ""));
+    this.saveOpenPanel(name || (this.console ? "console" : ""));
     const wish = ++this.wishes;
-    if (!name) return this.shut();
+    if (!name) return this.closeDrawer();
     this.drawers = await import("../drawers/drawers.ts");
     if (!this.drawers.drawerNames.includes(name)) return; // an older version of the page may have saved this name
     await this.drawers.loadDrawer(name); // define the drawer's elements before rendering them
@@ -83,7 +83,7 @@ export class Opened {
    * Returns the object that the "about" drawer describes, if it is in the given run. `elsewhere` selects the
    * comparison run.
    */
-  told(elsewhere: boolean): Thing | null {
+  selectionIn(elsewhere: boolean): Thing | null {
     return this.drawer === "about" && this.elsewhere === elsewhere ? this.selected : null;
   }
 
@@ -107,7 +107,7 @@ export class Opened {
   }
 
   /** Closes the drawer and returns the focus to the element that opened it. */
-  private async shut(): Promise<void> {
+  private async closeDrawer(): Promise<void> {
     const { activeElement } = document;
     const within =
       activeElement === document.body || this.page.querySelector(".drawer")?.contains(activeElement);
@@ -154,8 +154,8 @@ export class Opened {
     const open = !this.console;
     if (open) await import("../console/console.ts");
     this.console = open;
-    if (this.console && this.oneAtATime) await this.shut();
-    this.keep(this.console ? "console" : this.drawer);
+    if (this.console && this.oneAtATime) await this.closeDrawer();
+    this.saveOpenPanel(this.console ? "console" : this.drawer);
     await this.drawn();
     if (focus) this.page.querySelector<HTMLElement>("partita-console input")?.focus();
   };

@@ -50,9 +50,9 @@ export class PartitaOverview extends LitElement {
 
   override connectedCallback(): void {
     super.connectedCallback();
-    void this.look("overview");
-    void this.look("hour");
-    void this.look("lags");
+    void this.poll("overview");
+    void this.poll("hour");
+    void this.poll("lags");
   }
 
   override disconnectedCallback(): void {
@@ -60,11 +60,11 @@ export class PartitaOverview extends LitElement {
     for (const timer of Object.values(this.later)) clearTimeout(timer);
   }
 
-  private async look(question: keyof typeof again): Promise<void> {
+  private async poll(question: keyof typeof again): Promise<void> {
     const answer = await this.session.ask(question);
     if (!this.isConnected) return;
     if (!answer.failed) this[question] = JSON.parse(answer.text);
-    this.later[question] = setTimeout(() => void this.look(question), again[question]);
+    this.later[question] = setTimeout(() => void this.poll(question), again[question]);
   }
 
   private link = (kind: string, name: string, text = name): TemplateResult => {

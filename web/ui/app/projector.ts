@@ -1,7 +1,7 @@
 import { html, nothing, type TemplateResult } from "lit";
 import { repeat } from "lit/directives/repeat.js";
 import { addStyles } from "../common/add-styles.ts";
-import { turnProducers } from "../common/turn-producers.ts";
+import { toggleProducersAction } from "../common/turn-producers.ts";
 import { words as app } from "../lang/app.ts";
 import { words } from "../lang/projector.ts";
 import { at, inTabs } from "../source/address.ts";
@@ -9,7 +9,7 @@ import { hueOf, letterOf } from "../source/cell.ts";
 import { Cell, type Frame, type Log, type Mark, type Member, MemberState, Tone } from "../source/frame.ts";
 import type { SourceState } from "../source/source.ts";
 import { letFlow } from "./actions.ts";
-import { besides, welcomeLive } from "./headline.ts";
+import { headlineDetails, welcomeLive } from "./headline.ts";
 import { join } from "./join.ts";
 import css from "./projector.lazy.css";
 
@@ -55,7 +55,7 @@ export function projector(frame: Frame, { room, others, standing, link, run }: P
   const members = group?.members.filter((member) => member.state !== MemberState.gone) ?? [];
   const idle = members.filter((member) => member.chips.length === 0);
   const { headline } = frame;
-  const { ends, more } = besides(frame);
+  const { ends, more } = headlineDetails(frame);
   const below = `${ends} ${more}`.trim();
   const away = "why" in link ? `${link.why} ${link.kind === "failed" ? "" : app.tryingAgain}` : ""; // set while disconnected, when the frame is stale
   const [open, closed] = projectorAddresses;
@@ -93,7 +93,8 @@ export function projector(frame: Frame, { room, others, standing, link, run }: P
 function producers(frame: Frame, run: (line: string) => void): TemplateResult | typeof nothing {
   const topic = frame.topics.find((t) => t.inView);
   if (frame.producers.length === 0 && !topic) return nothing;
-  const { label, line } = frame.producers.length === 0 ? letFlow(topic!) : turnProducers(frame.producers);
+  const { label, line } =
+    frame.producers.length === 0 ? letFlow(topic!) : toggleProducersAction(frame.producers);
   return html`<button type="button" @click=${() => run(line)}>${label}</button>`;
 }
 

@@ -1,7 +1,7 @@
 import { html, LitElement, nothing, type TemplateResult } from "lit";
 import { customElement, property, state } from "lit/decorators.js";
 import { icons } from "../common/icons.ts";
-import { moment } from "../common/words.ts";
+import { formatTime } from "../common/words.ts";
 import type { Commands } from "../console/commands.ts";
 import { words } from "../lang/transport.ts";
 import type { Note } from "../source/frame.ts";
@@ -71,7 +71,7 @@ export class PartitaTransport extends LitElement {
   protected override render(): TemplateResult {
     return html`
       ${this.live ? nothing : html`${this.transport()}<partita-timeline .desk=${this.desk} .notes=${this.notes} .time=${this.time}></partita-timeline>`}
-      <output class="now">${moment(this.time, this.live)}</output>
+      <output class="now">${formatTime(this.time, this.live)}</output>
       ${this.live ? nothing : this.speeds()}
       <p class="unseen" role="log" aria-live="polite" aria-atomic="true">${this.said}</p>`;
   }

@@ -59,11 +59,11 @@ export class PartitaWatch extends LitElement {
   protected override firstUpdated(): void {
     const [kind, name] = new URLSearchParams(location.hash.slice(1)).entries().next().value ?? [];
     if (name && kind && kind in words.kinds) this.choose({ kind, name, detail: "" });
-    if (kind === "whole") void this.turnWhole();
+    if (kind === "whole") void this.toggleOverview();
   }
 
   /** Opens or closes the cluster overview. */
-  private turnWhole = async (): Promise<void> => {
+  private toggleOverview = async (): Promise<void> => {
     const whole = !this.whole;
     if (whole) await import("./overview.ts");
     this.whole = whole;
@@ -73,11 +73,11 @@ export class PartitaWatch extends LitElement {
   private escape = (event: KeyboardEvent): void => {
     if (event.key !== "Escape" || event.defaultPrevented || !this.whole) return;
     event.stopPropagation(); // prevents this Escape from also closing a drawer
-    void this.turnWhole();
+    void this.toggleOverview();
     this.querySelector<HTMLElement>("[aria-expanded]:not(input)")!.focus();
   };
 
-  private look = async (event: Event): Promise<void> => {
+  private search = async (event: Event): Promise<void> => {
     const typed = ++this.typed;
     const answer = await this.session.ask(`find ${(event.target as HTMLInputElement).value.trim()}`);
     if (typed !== this.typed || answer.failed) return;
@@ -129,10 +129,10 @@ export class PartitaWatch extends LitElement {
     return html`${this.console}<section class="actions watch" aria-label=${words.title} @keydown=${this.escape}>
       <form @submit=${(e: Event) => e.preventDefault()}><input type="search" role="combobox" aria-label=${words.find} aria-expanded=${this.found !== null} aria-controls="found"
         aria-activedescendant=${this.found?.length ? `found-${this.at}` : nothing} placeholder=${words.find} autocomplete="off" spellcheck="false"
-        @focus=${this.look} @input=${this.look} @keydown=${this.key} @blur=${this.close}></form>
+        @focus=${this.search} @input=${this.search} @keydown=${this.key} @blur=${this.close}></form>
       ${this.found ? this.options(this.found) : nothing}
       ${this.whole ? html`<partita-overview .session=${this.session} .choose=${(kind: string, name: string) => this.choose({ kind, name, detail: "" })}></partita-overview>` : nothing}
-      <button type="button" aria-expanded=${this.whole} @click=${this.turnWhole}>${words.whole}</button>
+      <button type="button" aria-expanded=${this.whole} @click=${this.toggleOverview}>${words.whole}</button>
       <output class=${seconds > 4 ? "late" : ""} title=${words.aboutSeen}>${this.frame?.brokers.length ? words.seen(seconds) : nothing}</output></section>`;
   }
 }

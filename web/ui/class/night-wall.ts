@@ -34,7 +34,7 @@ const entriesOf = ({ typed = [] }: OnCall): Entry[] =>
   }));
 
 /** Renders the time since the on-call alert, or nothing before the alert. */
-export const called = (night: OnCall, frame: Frame | null): TemplateResult | typeof nothing =>
+export const timeSinceAlert = (night: OnCall, frame: Frame | null): TemplateResult | typeof nothing =>
   frame && night.since >= 0 ? html`<time>${clock(Math.max(0, frame.time - night.since))}</time>` : nothing;
 
 /**
@@ -49,7 +49,7 @@ export function nightWall(
 ): TemplateResult {
   const { text, presents } = asked;
   const night = asked.night!;
-  return html`<section class="call"><p class="since">${words.onCall}${called(night, frame)}</p>
+  return html`<section class="call"><p class="since">${words.onCall}${timeSinceAlert(night, frame)}</p>
       <h1 aria-live="polite">${unsafeHTML(text.title)}</h1><div class="calls">${unsafeHTML(text.told)}</div>
       ${text.hints?.map((hint) => html`<div class="hint">${unsafeHTML(hint)}</div>`)}${promises(frame)}</section>
     <section class="desk">${night.since < 0 ? html`<p>${words.soon}</p>` : board(frame?.metrics ?? [])}
@@ -71,7 +71,7 @@ export function nightRemote(
   const last = asked.night!.typed?.at(-1);
   return html`${roomHead()}
     <h1>${unsafeHTML(text.title)}</h1>
-    <p class="count">${called(asked.night!, frame)} ${last ? html`<code>${last.line}</code>` : nothing}</p>${promises(frame)}
+    <p class="count">${timeSinceAlert(asked.night!, frame)} ${last ? html`<code>${last.line}</code>` : nothing}</p>${promises(frame)}
     ${text.hints?.map((hint) => html`<div class="hint">${unsafeHTML(hint)}</div>`)}
     <footer>${buttonOf({ label: words.close, order: "close" }, say, "quiet half")}${otherSteps(asked).map((step) => buttonOf(step, say, "half"))}${buttonOf(nextStep(asked), say, "primary")}</footer>`;
 }

@@ -5,7 +5,7 @@ import { words } from "../lang/class.ts";
 import { words as night } from "../lang/night.ts";
 import { howItWent } from "./night-words.ts";
 import { nextStep, otherSteps } from "./steps.ts";
-import { buttonOf, quickest, said, tally } from "./wall.ts";
+import { buttonOf, quickest, tally, voteSummary } from "./wall.ts";
 
 /** Renders the header on the presenter's phone: the room's name and the role. */
 export const roomHead = (): TemplateResult =>
@@ -18,7 +18,7 @@ export function remote(asked: Asked, say: (order: string) => Promise<void>): Tem
   const secret = voting && !asked.shown;
   return html`${roomHead()}
     <h1>${unsafeHTML(phase === "situation" || asked.night ? text.title : text.asked)}</h1>
-    <p class="count">${asked.night ? howItWent(asked.night) : phase === "seen" || phase === "repair" ? said(asked) : html`<b>${tally(asked)}.</b> ${secret ? words.onlyYou : nothing}`}</p>
+    <p class="count">${asked.night ? howItWent(asked.night) : phase === "seen" || phase === "repair" ? voteSummary(asked) : html`<b>${tally(asked)}.</b> ${secret ? words.onlyYou : nothing}`}</p>
     <ol class="tally">${text.answers.map(
       (answer, i) =>
         html`<li class=${right === i + 1 ? "yes" : ""}><span>${unsafeHTML(answer)}</span><b>${votes[i] ?? 0}</b></li>`,

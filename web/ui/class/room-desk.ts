@@ -1,9 +1,9 @@
 import { html, nothing, type TemplateResult } from "lit";
 import { letFlow } from "../app/actions.ts";
 import type { Notice } from "../common/class-view.ts";
-import { freezing } from "../common/freezing.ts";
+import { freezeAction } from "../common/freezing.ts";
 import { lineOf } from "../common/lines.ts";
-import { turnProducers } from "../common/turn-producers.ts";
+import { toggleProducersAction } from "../common/turn-producers.ts";
 import { words } from "../lang/class.ts";
 import { words as member } from "../lang/inspector.ts";
 import { type Frame, type Group, GroupKind, type Member, MemberKind, MemberState } from "../source/frame.ts";
@@ -53,7 +53,7 @@ function person(frame: Frame, group: Group, m: Member, { open, run, turn }: Room
 
 function actionsOf(group: Group, m: Member): [string, string][] {
   const look: [string, string] = [words.lookHere, `class look member ${group.name} ${m.name}`];
-  const { label, line } = freezing(group, m);
+  const { label, line } = freezeAction(group, m);
   if (m.kind === MemberKind.foreign) return [look, [label, line]];
   if (m.kind === MemberKind.tab)
     return [
@@ -94,6 +94,6 @@ function producers(frame: Frame | null, run: (line: string) => void): TemplateRe
   const all = frame?.producers ?? [];
   const [topic] = frame?.topics ?? [];
   if (all.length === 0 && !topic) return nothing;
-  const { label, line } = all.length === 0 ? letFlow(topic!) : turnProducers(all);
+  const { label, line } = all.length === 0 ? letFlow(topic!) : toggleProducersAction(all);
   return html`<button type="button" class="wide" @click=${() => run(line)}>${label}</button>`;
 }

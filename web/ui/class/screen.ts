@@ -33,7 +33,7 @@ let heard = 0; // number of class updates received from the room
 let carries = false; // this is a presenter's phone, showing the remote control
 
 /** Applies a class update (JSON) from the room. An empty string ends the lesson or notice. */
-export function hear(json: string): void {
+export function applyClassUpdate(json: string): void {
   asked = reader.read(json);
   heard++;
   void lookAt(asked?.notice?.kind === "look" && !carries ? asked.notice.what! : "");
@@ -41,7 +41,7 @@ export function hear(json: string): void {
 }
 
 /** Turns the remote control on or off on a presenter's phone. */
-export function carry(on = true): void {
+export function setRemoteMode(on = true): void {
   carries = on;
   show();
 }
@@ -147,7 +147,7 @@ export class PartitaClass extends LitElement {
         run: (line) => void this.run(line),
         turn: (change) => Object.assign(this, { sure: false }, change),
         choose: () => void choose(),
-        leave: () => carry(false),
+        leave: () => setRemoteMode(false),
       });
     if (notice && notice.kind !== "look") return noticeWall(asked!, this.say);
     if (asked!.phase === "call")

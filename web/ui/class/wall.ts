@@ -45,7 +45,7 @@ function headline(asked: Asked): [unknown, unknown] {
     case "seen":
       return [
         unsafeHTML(text.learned ?? ""),
-        html`<p class="said">${asked.night ? howItWent(asked.night) : said(asked)}</p> ${unsafeHTML(text.seen ?? "")}`,
+        html`<p class="said">${asked.night ? howItWent(asked.night) : voteSummary(asked)}</p> ${unsafeHTML(text.seen ?? "")}`,
       ];
   }
 }
@@ -57,7 +57,7 @@ export const quickest = ({ repaired = [] }: Asked): TemplateResult =>
     : html`<h2>${words.had}</h2><ol class="quickest">${repaired.map((name, i) => html`<li><i>${i + 1}</i><b>${name}</b></li>`)}</ol>`;
 
 /** Returns a sentence on how many votes were correct, after and before the discussion. */
-export function said({ right = 0, votes = [], before }: Asked): string {
+export function voteSummary({ right = 0, votes = [], before }: Asked): string {
   if (right === 0) return words.noneRight;
   const all = votes.reduce((sum, n) => sum + n, 0);
   if (all === 0) return "";

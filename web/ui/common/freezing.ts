@@ -6,7 +6,7 @@ import { lineOf } from "./lines.ts";
  * Returns the button that freezes or thaws a member that is not simulated. A member in the state "gone" counts as
  * frozen: after its session times out, it stays in the list only so that it can be thawed.
  */
-export function freezing(group: Group, m: Member): { label: string; line: string; frozen: boolean } {
+export function freezeAction(group: Group, m: Member): { label: string; line: string; frozen: boolean } {
   const frozen = m.state === MemberState.frozen || m.state === MemberState.gone;
   return {
     label: frozen ? words.thaw : words.freeze,

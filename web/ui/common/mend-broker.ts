@@ -5,7 +5,7 @@ import { type Broker, BrokerState } from "../source/frame.ts";
  * Returns the label and the script line that repair one faulty broker, or null if all brokers are healthy. A
  * broker that is down is repaired before a paused or slow broker.
  */
-export function mendBroker(brokers: Broker[]): { label: string; line: string } | null {
+export function brokerRepairAction(brokers: Broker[]): { label: string; line: string } | null {
   const down = brokers.find((b) => b.state === BrokerState.down);
   if (down?.diskFull) return { label: words.freeDisk(down.id), line: `broker disk-free ${down.id}` };
   if (down) return { label: words.startBroker(down.id), line: `broker start ${down.id}` };

@@ -1,7 +1,7 @@
 import "../testing/dom.ts";
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { part } from "./part.ts";
+import { loadWithRetry } from "./part.ts";
 
 test("a part that did not come is asked for again, and the page loads itself anew when the server answers", async (t) => {
   t.mock.timers.enable({ apis: ["setTimeout"] });
@@ -18,7 +18,7 @@ test("a part that did not come is asked for again, and the page loads itself ane
     if (anew === 0) throw new TypeError("Failed to fetch dynamically imported module");
     return "it";
   };
-  const loaded = part(load, () => anew++);
+  const loaded = loadWithRetry(load, () => anew++);
   const wait = async (): Promise<void> => {
     for (let i = 0; i < 10; i++) await Promise.resolve();
     t.mock.timers.tick(1000);

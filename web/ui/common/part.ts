@@ -7,7 +7,10 @@ const settledMs = 10_000;
  * again, and after an update the server has different scripts. So the page also reloads itself as soon as the
  * server responds.
  */
-export async function part<T>(load: () => Promise<T>, anew = (): void => location.reload()): Promise<T> {
+export async function loadWithRetry<T>(
+  load: () => Promise<T>,
+  anew = (): void => location.reload(),
+): Promise<T> {
   for (;;) {
     try {
       return await load();

@@ -12,7 +12,7 @@ const toldMost = 50;
 const told = new Set<string>();
 
 /** Logs a drawing error to the browser's console. Each distinct error is logged only once. */
-export function report(error: unknown): void {
+export function logDrawError(error: unknown): void {
   const why = String(error);
   if (told.has(why) || told.size >= toldMost) return;
   told.add(why);
@@ -24,7 +24,7 @@ export function safely(draw: () => unknown): unknown {
   try {
     return draw();
   } catch (error) {
-    report(error);
+    logDrawError(error);
     return html`<span title=${words.broken}>${brokenSign}</span>`;
   }
 }

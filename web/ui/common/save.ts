@@ -1,5 +1,5 @@
 /** Makes the browser download content as a file with the given name. */
-export function save(name: string, content: BlobPart, type: string): void {
+export function downloadFile(name: string, content: BlobPart, type: string): void {
   const link = document.createElement("a");
   link.href = URL.createObjectURL(new Blob([content], { type }));
   link.download = name;

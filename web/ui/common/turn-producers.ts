@@ -6,7 +6,7 @@ import { lineOf } from "./lines.ts";
  * Returns the label and the script that pause all producers of a room, for example while a presenter explains. If
  * all producers are already paused, the script resumes them.
  */
-export function turnProducers(all: Producer[]): { label: string; line: string } {
+export function toggleProducersAction(all: Producer[]): { label: string; line: string } {
   const rest = all.every((p) => p.paused);
   return {
     label: (rest ? words.resume : words.pause)(all.length),

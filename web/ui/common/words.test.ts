@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { words } from "../lang/numbers.ts";
-import { count, duration, freeName, moment, rate } from "./words.ts";
+import { count, duration, formatTime, freeName, rate } from "./words.ts";
 
 test("numbers as people read them", () => {
   assert.equal(count(1234567), "1,234,567");
@@ -16,8 +16,8 @@ test("numbers as people read them", () => {
   assert.equal(rate(5000), "5 records/s");
   assert.equal(rate(1000), "1 record/s");
   assert.equal(rate(500), "1 record every 2 s");
-  assert.equal(moment(18_960, false), "18.96 s");
-  assert.equal(moment(125_000, false), "2:05");
+  assert.equal(formatTime(18_960, false), "18.96 s");
+  assert.equal(formatTime(125_000, false), "2:05");
 });
 
 test("the first name that is free", () => {

@@ -24,7 +24,7 @@ export function rate(thousandths: number): string {
 }
 
 /** Formats a point in time: as wall-clock time in a live room, otherwise as the time since the run started. */
-export function moment(ms: number, live: boolean): string {
+export function formatTime(ms: number, live: boolean): string {
   if (live) {
     const d = new Date(ms);
     return [d.getHours(), d.getMinutes(), d.getSeconds()].map((n) => String(n).padStart(2, "0")).join(":");

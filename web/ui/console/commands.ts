@@ -48,13 +48,13 @@ export class Commands {
   async run(lines: string): Promise<string> {
     const entry: Entry = { lines, results: null };
     this.entries = [...this.entries.slice(1 - entriesMost), entry];
-    if (!moves.test(lines)) this.remember(lines);
+    if (!moves.test(lines)) this.addToHistory(lines);
     this.onchange();
     entry.results = await this.send(lines);
     this.onchange();
     const wrong = entry.results.find((r) => r.failed)?.text ?? "";
     if (!wrong && !moves.test(lines)) {
-      void this.compare(entry);
+      void this.fetchEquivalents(entry);
       this.ondone(lines);
     }
     const question = asks.exec(lines)?.[1];
@@ -71,7 +71,7 @@ export class Commands {
     }
   }
 
-  private remember(lines: string): void {
+  private addToHistory(lines: string): void {
     try {
       const before = this.history.filter((l) => l !== lines);
       sessionStorage.setItem("partita-lines", JSON.stringify([...before, lines].slice(-historyMost)));
@@ -81,7 +81,7 @@ export class Commands {
   }
 
   /** Asks the room for the Kafka equivalents of an entry's lines, and stores them in the entry. */
-  private async compare(entry: Entry): Promise<void> {
+  private async fetchEquivalents(entry: Entry): Promise<void> {
     const same: string[] = [];
     for (const line of entry.lines.split("\n").slice(0, sameMost)) {
       if (line.length > 2000) continue;

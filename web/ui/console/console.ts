@@ -3,12 +3,12 @@ import { customElement, property } from "lit/decorators.js";
 import { addStyles } from "../common/add-styles.ts";
 import { withCodes } from "../common/codes.ts";
 import { icons } from "../common/icons.ts";
-import { save } from "../common/save.ts";
+import { downloadFile } from "../common/save.ts";
 import { words as app } from "../lang/app.ts";
 import { words } from "../lang/console.ts";
 import type { Commands, Entry } from "./commands.ts";
 import css from "./console.lazy.css";
-import { asLines, paste } from "./pasted.ts";
+import { paste, splitLines } from "./pasted.ts";
 import { shorten } from "./shorten.ts";
 import type { Typing } from "./typing.ts";
 
@@ -53,9 +53,9 @@ export class PartitaConsole extends LitElement {
 
   private submit = async (event: SubmitEvent): Promise<void> => {
     event.preventDefault();
-    if (this.typing && !(await this.typing.whole())) return;
+    if (this.typing && !(await this.typing.isReadyToSend())) return;
     const input = this.querySelector("input")!;
-    const lines = asLines(input.value);
+    const lines = splitLines(input.value);
     if (lines === "") return;
     input.value = "";
     this.typing?.reset();
@@ -89,14 +89,14 @@ export class PartitaConsole extends LitElement {
   private entry(entry: Entry): TemplateResult {
     return html`<li class="sent">${entry.lines}</li>
       ${entry.same?.map((line) => html`<li class="same"><span class="unseen">${words.same} </span>${words.say(line)}</li>`)}
-      ${entry.allLines ? long(entry.allLines, entry.file) : nothing}
+      ${entry.allLines ? shortenedNotice(entry.allLines, entry.file) : nothing}
       ${entry.results?.map((r) => (r.text ? html`<li class="${r.failed ? "wrong" : "answer"} ${!r.failed && columns.test(r.text) ? "table" : ""}">${r.failed ? html`<span class="unseen">${words.error} </span>` : nothing}${r.failed ? withCodes(r.text) : words.answer(r.text, entry.lines).map((part) => (typeof part === "string" ? withCodes(part) : table(part)))}</li>` : nothing))}`;
   }
 }
 
 /** Renders the notice above a shortened answer. */
-function long(lines: number, file: Blob | undefined): TemplateResult {
-  return html`<li class="long">${words.long(lines)} ${file ? html`<button type="button" class="quiet" @click=${() => save("answer.txt", file, "text/plain")}>${words.save}</button>` : nothing}</li>`;
+function shortenedNotice(lines: number, file: Blob | undefined): TemplateResult {
+  return html`<li class="long">${words.long(lines)} ${file ? html`<button type="button" class="quiet" @click=${() => downloadFile("answer.txt", file, "text/plain")}>${words.save}</button>` : nothing}</li>`;
 }
 
 /** Matches output that has columns. The console does not wrap the lines of such output. */

@@ -3,12 +3,12 @@
 
 const end = " ⏎ ";
 
-export const asOne = (lines: string): string =>
+export const joinLines = (lines: string): string =>
   lines
     .trim()
     .split(/\s*\n\s*/)
     .join(end);
-export const asLines = (text: string): string => text.trim().split(end).join("\n");
+export const splitLines = (text: string): string => text.trim().split(end).join("\n");
 
 /** Returns the last of the joined lines in the field's text. */
 export const lastOf = (text: string): string => text.split(end).at(-1)!;
@@ -19,6 +19,6 @@ export function paste(event: ClipboardEvent): void {
   if (!text.includes("\n")) return;
   event.preventDefault();
   const input = event.target as HTMLInputElement;
-  input.setRangeText(asOne(text), input.selectionStart ?? 0, input.selectionEnd ?? 0, "end");
+  input.setRangeText(joinLines(text), input.selectionStart ?? 0, input.selectionEnd ?? 0, "end");
   input.dispatchEvent(new Event("input", { bubbles: true }));
 }

@@ -27,7 +27,7 @@ export function shorten(entries: Entry[]): void {
 function shortenEntry(entry: Entry, results: LineResult[]): void {
   const forAnswers = { lines: linesMost, characters: charactersMost };
   const forErrors = { ...forAnswers };
-  const shown = results.map((r) => ({ ...r, text: take(r.text, r.failed ? forErrors : forAnswers) }));
+  const shown = results.map((r) => ({ ...r, text: cutToBudget(r.text, r.failed ? forErrors : forAnswers) }));
   if (shown.every((r, i) => r.text.length === results[i]!.text.length)) return;
   const texts = results.filter((r) => r.text).map((r) => r.text);
   entry.results = shown.filter((r) => r.text);
@@ -36,7 +36,7 @@ function shortenEntry(entry: Entry, results: LineResult[]): void {
 }
 
 /** Returns as much of the start of text as fits the remaining budget (room), and subtracts that from the budget. */
-function take(text: string, room: { lines: number; characters: number }): string {
+function cutToBudget(text: string, room: { lines: number; characters: number }): string {
   if (!text || room.lines <= 0) return "";
   const lines = text.slice(0, room.characters).split("\n");
   if (text.length > room.characters && lines.length > 1) lines.pop(); // never show half of a table row

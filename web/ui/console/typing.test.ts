@@ -2,7 +2,7 @@ import "../testing/dom.ts";
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { Commands } from "./commands.ts";
-import { parseOptions, searchBack, Typing, taken } from "./typing.ts";
+import { applyCompletion, parseOptions, searchBack, Typing } from "./typing.ts";
 
 test("a completion has the word at hand and ways to go on", () => {
   assert.deepEqual(parseOptions("lin\nlinger.ms=\t5\nlink\t"), {
@@ -25,7 +25,7 @@ test("the history is searched from the newest line back", () => {
 
 test("an option is taken at the caret, and what stands after it stays", () => {
   const take = (text: string, word: string, option: string): string => {
-    const { line, caret } = taken(text.replace("|", ""), text.indexOf("|"), word, option);
+    const { line, caret } = applyCompletion(text.replace("|", ""), text.indexOf("|"), word, option);
     return `${line.slice(0, caret)}|${line.slice(caret)}`;
   };
   assert.equal(take("con|", "con", "consumer"), "consumer |");
@@ -63,7 +63,7 @@ test("Enter takes a way once and then sends, however late the next ways come", a
   input.dispatchEvent(new Event("input"));
   await new Promise((resolve) => setTimeout(resolve));
   input.dispatchEvent(new KeyboardEvent("keydown", { key: "ArrowDown" }));
-  assert.equal(await typing.whole(), false);
+  assert.equal(await typing.isReadyToSend(), false);
   assert.equal(input.value, "consumer crash c1 ");
-  assert.equal(await typing.whole(), true);
+  assert.equal(await typing.isReadyToSend(), true);
 });

@@ -2,7 +2,7 @@ import { html, render } from "lit";
 import { addStyles } from "../common/add-styles.ts";
 import { words } from "../lang/console.ts";
 import type { Commands } from "./commands.ts";
-import { asOne, lastOf } from "./pasted.ts";
+import { joinLines, lastOf } from "./pasted.ts";
 import css from "./typing.lazy.css";
 
 /** The maximum length of a line for which completions are requested. */
@@ -35,7 +35,7 @@ export function searchBack(history: string[], text: string, before: number): num
  * Replaces the word that ends at the caret with a completion, and returns the new line and caret position. The
  * text after the caret is kept, except for a part that would repeat the end of the completion.
  */
-export function taken(
+export function applyCompletion(
   line: string,
   caret: number,
   word: string,
@@ -83,8 +83,8 @@ export class Typing {
       void this.complete();
     });
     input.addEventListener("keydown", this.keys);
-    input.addEventListener("keyup", (event) => moves.test(event.key) && this.moved());
-    input.addEventListener("click", () => this.moved());
+    input.addEventListener("keyup", (event) => moves.test(event.key) && this.handleCaretMove());
+    input.addEventListener("click", () => this.handleCaretMove());
     input.addEventListener("blur", () => this.close());
     if (input.value) void this.complete(); // the user typed before this module was loaded
   }
@@ -93,10 +93,10 @@ export class Typing {
    * Reports whether Enter should send the line. If a completion is selected, it accepts that completion and
    * returns false. If a Tab press still waits for its completion, it waits too.
    */
-  async whole(): Promise<boolean> {
+  async isReadyToSend(): Promise<boolean> {
     if (this.chosen >= 0 && this.of === this.line) {
       // Enter accepts the completion. The next Enter sends the line, even if new completions are still loading.
-      this.take(this.chosen);
+      this.acceptCompletion(this.chosen);
       return false;
     }
     await this.taking;
@@ -118,7 +118,7 @@ export class Typing {
   }
 
   /** Requests new completions after the caret has moved. */
-  private moved(): void {
+  private handleCaretMove(): void {
     if (this.line !== this.of || this.options.length === 0) void this.complete();
   }
 
@@ -144,21 +144,21 @@ export class Typing {
 
   private keys = (event: KeyboardEvent): void => {
     const open = this.options.length > 0;
-    if (event.key === "r" && event.ctrlKey) this.back();
+    if (event.key === "r" && event.ctrlKey) this.searchHistory();
     else if (event.key === "Tab" && (open || this.pending > 0) && !event.shiftKey)
       this.taking = this.tab().finally(() => (this.taking = null));
     else if (event.key === "Escape" && (open || this.search)) this.reset();
     else if (event.key === "ArrowDown" && open)
       this.choose(Math.min(this.options.length - 1, this.chosen + 1));
     else if (event.key === "ArrowUp" && this.chosen >= 0) this.choose(this.chosen - 1);
-    else if (event.key === "ArrowUp") this.turn(-1);
-    else if (event.key === "ArrowDown") this.turn(1);
+    else if (event.key === "ArrowUp") this.stepHistory(-1);
+    else if (event.key === "ArrowDown") this.stepHistory(1);
     else return;
     event.preventDefault();
   };
 
   /** Moves through the history by step lines. Moving past the newest line restores the user's draft. */
-  private turn(step: number): void {
+  private stepHistory(step: number): void {
     const { history } = this.desk;
     if (this.place < 0) {
       if (step > 0) return;
@@ -171,7 +171,7 @@ export class Typing {
   }
 
   /** Shows the next older history line that contains the typed text (Ctrl+R). */
-  private back(): void {
+  private searchHistory(): void {
     const { history } = this.desk;
     this.search ??= { text: this.input.value, at: history.length };
     const at = searchBack(history, this.search.text, this.search.at);
@@ -182,7 +182,7 @@ export class Typing {
   }
 
   private put(text: string): void {
-    this.input.value = asOne(text);
+    this.input.value = joinLines(text);
     this.input.setSelectionRange(this.input.value.length, this.input.value.length);
     this.close();
   }
@@ -190,7 +190,7 @@ export class Typing {
   /** Accepts the selected or the first completion. If the list is stale, it first waits for new completions. */
   private async tab(): Promise<void> {
     if (this.of !== this.line) await this.complete();
-    this.take(Math.max(0, this.chosen));
+    this.acceptCompletion(Math.max(0, this.chosen));
   }
 
   private choose(at: number): void {
@@ -199,12 +199,12 @@ export class Typing {
     this.list.querySelector("[aria-selected=true]")?.scrollIntoView({ block: "nearest" });
   }
 
-  private take(at: number): void {
+  private acceptCompletion(at: number): void {
     const option = this.options[at];
     if (!option || this.of !== this.line) return;
     const { input } = this;
     const caret = input.selectionStart ?? input.value.length;
-    const now = taken(input.value, caret, this.word, option.text);
+    const now = applyCompletion(input.value, caret, this.word, option.text);
     input.value = now.line;
     input.setSelectionRange(now.caret, now.caret);
     void this.complete();
@@ -223,7 +223,7 @@ export class Typing {
         (o, i) => html`<li role="option" id="console-option-${i}" aria-selected=${i === this.chosen}
       @pointerdown=${(e: Event) => {
         e.preventDefault();
-        this.take(i);
+        this.acceptCompletion(i);
       }}><b>${o.text}</b> <small>${words.say(o.hint)}</small></li>`,
       ),
       this.list,

@@ -1,6 +1,6 @@
 import { html, nothing, type SVGTemplateResult, svg, type TemplateResult } from "lit";
 import { customElement } from "lit/decorators.js";
-import { moment } from "../common/words.ts";
+import { formatTime } from "../common/words.ts";
 import { words } from "../lang/group-panel.ts";
 import type { Exchange, Frame, Group } from "../source/frame.ts";
 import { GroupPanel } from "./group-panel.ts";
@@ -55,7 +55,7 @@ export class PartitaLane extends GroupPanel {
         <div class="lane-scroll"><svg width=${`${width / 16}rem`} height=${`${height / 16}rem`} viewBox="0 0 ${width} ${height}" role="group" aria-label=${words.laneLabel(group.name)} @keydown=${this.keys}>
           <defs><marker id="lane-tip" viewBox="0 0 8 8" refX="7" refY="4" markerWidth="6" markerHeight="6" orient="auto"><path d="M0 .8L7.2 4 0 7.2z"></path></marker></defs>
           ${axis.breaks.map((x) => svg`<path class="break" d="M${x} ${top - 8}v${height - top}"></path>`)}
-          ${axis.ticks.map((t) => svg`<text class="tick" x=${t.x} y="10">${moment(t.at, frame.live)}</text>`)}
+          ${axis.ticks.map((t) => svg`<text class="tick" x=${t.x} y="10">${formatTime(t.at, frame.live)}</text>`)}
           <path class="line coordinator" d="M0 ${top}H${width}"></path>
           ${clients.map((c) => svg`<path class="line" d="M0 ${row(c)}H${width}"></path>`)}
           <path class="now" d="M${axis.x(frame.time)} 0V${height}"></path>
@@ -76,7 +76,7 @@ export class PartitaLane extends GroupPanel {
       (x.reply ? words.answers : words.asks)(x.client, words.kinds[x.what] ?? x.what) +
         (x.code ? words.wrong(x.code) : "") +
         (lost ? words.lost : ""),
-      moment(x.sent, frame.live),
+      formatTime(x.sent, frame.live),
     );
     return svg`<g class="arrow ${x.what}${x.reply ? " reply" : ""}${x.code ? " wrong" : ""}${lost ? " lost" : ""}${x.sent > frame.time ? " ahead" : ""}" role="button" tabindex=${key === this.at ? 0 : -1}
         data-key=${key} aria-label=${label} @click=${() => this.choose(x)}><title>${label}</title>

@@ -1,7 +1,7 @@
 import { html, nothing, type TemplateResult } from "lit";
 import { addStyles } from "../common/add-styles.ts";
 import { icons } from "../common/icons.ts";
-import { moment } from "../common/words.ts";
+import { formatTime } from "../common/words.ts";
 import type { Commands } from "../console/commands.ts";
 import { words } from "../lang/app.ts";
 import { words as names } from "../lang/drawers.ts";
@@ -124,7 +124,7 @@ function sentences(notes: Note[], live: boolean, ask: ((question: string) => voi
   return html`<ol class="sentences">${[...notes].reverse().map(
     (
       note,
-    ) => html`<li><time>${moment(note.at, live)}</time><span class="tone ${tones[note.tone]}">${note.text}</span>
+    ) => html`<li><time>${formatTime(note.at, live)}</time><span class="tone ${tones[note.tone]}">${note.text}</span>
     ${ask && html`<button type="button" class="ask" @click=${() => ask(`note ${note.seq}`)}>${words.why}</button>`}</li>`,
   )}</ol>`;
 }

@@ -60,7 +60,7 @@ export class PartitaForms extends LitElement {
     this.preview();
   };
 
-  private turn(event: KeyboardEvent): void {
+  private handleTabKeys(event: KeyboardEvent): void {
     const step = event.key === "ArrowRight" ? 1 : event.key === "ArrowLeft" ? -1 : 0;
     if (step === 0) return;
     const at = tabs.indexOf(this.open);
@@ -73,7 +73,7 @@ export class PartitaForms extends LitElement {
       return html`<p class="hint">${words.participant} <a href=${at("/present")}>${words.becomePresenter}</a></p>
         ${this.form("send")}`;
     }
-    return html`<div class="tabs" role="tablist" aria-label=${words.title} @keydown=${this.turn}>${tabs.map(
+    return html`<div class="tabs" role="tablist" aria-label=${words.title} @keydown=${this.handleTabKeys}>${tabs.map(
       (name) => html`
         <button type="button" role="tab" id="tab-${name}" aria-controls="forms-panel" aria-selected=${name === this.open} tabindex=${name === this.open ? 0 : -1}
           @click=${() => {

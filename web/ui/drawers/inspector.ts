@@ -1,5 +1,5 @@
 import { html, nothing, type TemplateResult } from "lit";
-import { freezing } from "../common/freezing.ts";
+import { freezeAction } from "../common/freezing.ts";
 import { lineOf } from "../common/lines.ts";
 import { count, duration, rate } from "../common/words.ts";
 import { words } from "../lang/inspector.ts";
@@ -75,7 +75,7 @@ function body(frame: Frame, thing: Thing, e: InspectorEvents): TemplateResult {
 }
 
 /** Renders buttons that select related objects. They are needed because a small stage cannot show every object. */
-function related(list: { name: string; thing: Thing }[], e: InspectorEvents): TemplateResult | "" {
+function relatedButtons(list: { name: string; thing: Thing }[], e: InspectorEvents): TemplateResult | "" {
   return list.length === 0
     ? ""
     : html`<span class="related">${list.map(({ name, thing }) => html`<button type="button" class="plain" @click=${() => e.pick(thing)}>${name}</button>`)}</span>`;
@@ -187,7 +187,7 @@ function seatActions(g: Group, m: Member, e: InspectorEvents): TemplateResult {
   };
   const keeps = e.run && !inTabs(); // no moderation if all tabs belong to one user's browser
   return html`<p class="hint">${words.ofTab}</p>
-    ${keeps ? actions([freezing(g, m), say(words.pollAgain, "poll"), m.muted ? say(words.unmute, "unmute") : say(words.mute, "mute"), say(words.remove, "remove", true)], e) : nothing}
+    ${keeps ? actions([freezeAction(g, m), say(words.pollAgain, "poll"), m.muted ? say(words.unmute, "unmute") : say(words.mute, "mute"), say(words.remove, "remove", true)], e) : nothing}
     ${
       keeps
         ? html`<form class="form inline" @submit=${rename}><label>${words.otherName}<input name="name" required maxlength=${nameMost} autocomplete="off"></label>
@@ -199,7 +199,7 @@ function seatActions(g: Group, m: Member, e: InspectorEvents): TemplateResult {
 /** Renders the only action for an external client: freeze or thaw. Brokers stop responding to a frozen client. */
 function foreignActions(g: Group, m: Member, e: InspectorEvents): TemplateResult | typeof nothing {
   if (e.watching) return nothing;
-  const turn = freezing(g, m);
+  const turn = freezeAction(g, m);
   return html`<p class="hint">${words.ofOther} ${turn.frozen ? words.otherFrozen : words.otherFreeze}</p>
     ${actions([turn], e)}`;
 }
@@ -221,7 +221,7 @@ function aboutGroup(g: Group, e: InspectorEvents): TemplateResult {
       [words.effects, g.repeats > 0 ? words.repeats(count(g.effects), count(g.repeats)) : some(g.effects)],
       [
         term("member", words.members),
-        related(
+        relatedButtons(
           g.members.map((m) => ({
             name: m.name,
             thing: { kind: "member", group: g.name, name: m.name, id: m.id },
@@ -274,7 +274,7 @@ function aboutTopic(frame: Frame, name: string, e: InspectorEvents): TemplateRes
           label: words.addPartition,
           line: lineOf(["topic", "partitions", name, String(topic.partitions + 1)]),
         },
-        ...oneMoreReplica(frame, topic),
+        ...addReplicaAction(frame, topic),
         { label: words.deleteTopic, line: lineOf(["topic", "delete", name]), danger: true },
       ],
       e,
@@ -285,7 +285,7 @@ function aboutTopic(frame: Frame, name: string, e: InspectorEvents): TemplateRes
       ["min.insync.replicas", topic.minIsr],
       [
         words.writtenBy,
-        related(
+        relatedButtons(
           frame.producers
             .filter((p) => p.topic === name)
             .map((p) => ({ name: p.name, thing: { kind: "producer", name: p.name } })),
@@ -294,14 +294,14 @@ function aboutTopic(frame: Frame, name: string, e: InspectorEvents): TemplateRes
       ],
       [
         words.readBy,
-        related(
+        relatedButtons(
           readers(frame, name).map((group) => ({ name: group, thing: { kind: "group", group } })),
           e,
         ),
       ],
       [
         words.keptBy,
-        related(
+        relatedButtons(
           frame.brokers.map((b) => ({ name: words.brokerOf(b.id), thing: { kind: "broker", id: b.id } })),
           e,
         ),
@@ -313,7 +313,7 @@ function aboutTopic(frame: Frame, name: string, e: InspectorEvents): TemplateRes
  * Returns the action that adds one replica to each partition of a topic. Returns no action unless every partition
  * has a running broker to add.
  */
-function oneMoreReplica(frame: Frame, topic: Topic): Action[] {
+function addReplicaAction(frame: Frame, topic: Topic): Action[] {
   const logs = frame.logs.filter((s) => frame.topics[s.topic] === topic);
   const lines = logs.flatMap((s) => {
     const now = s.replicas.slice(0, topic.replicas).map((r) => r.broker);

@@ -1,5 +1,5 @@
 import { html, nothing, type TemplateResult } from "lit";
-import { count, moment } from "../common/words.ts";
+import { count, formatTime } from "../common/words.ts";
 import { words } from "../lang/ledger.ts";
 import { words as numbers } from "../lang/numbers.ts";
 import type { Alarm, Frame, Ledger } from "../source/frame.ts";
@@ -27,7 +27,7 @@ export function ledger(frame: Frame, ask: (question: string) => void): TemplateR
         : html`<ol class="alarms">${alarms
             .slice(-alarmsShown)
             .reverse()
-            .map((alarm) => told(alarm, frame.live, ask))}</ol>`
+            .map((alarm) => alarmItem(alarm, frame.live, ask))}</ol>`
     }
     ${alarms.length > alarmsShown ? html`<p class="older">${words.older}</p>` : nothing}
   </section>`;
@@ -43,9 +43,9 @@ function verdict({ lost, skipped, duplicated, disordered }: Ledger): string {
   return `${parts.join(", ")}.`;
 }
 
-function told(a: Alarm, live: boolean, ask: (question: string) => void): TemplateResult {
+function alarmItem(a: Alarm, live: boolean, ask: (question: string) => void): TemplateResult {
   const who = [a.client, a.group && a.group !== a.client ? a.group : ""].filter(Boolean).join(", ");
-  return html`<li><time>${moment(a.at, live)}</time> ${words.told(a.records > 1 ? numbers.records(a.records) : words.aRecord, a.partition, a.offset, words.verdicts[a.verdict] ?? a.verdict, who)}
+  return html`<li><time>${formatTime(a.at, live)}</time> ${words.told(a.records > 1 ? numbers.records(a.records) : words.aRecord, a.partition, a.offset, words.verdicts[a.verdict] ?? a.verdict, who)}
     ${a.setting ? html`<span>${words.permittedBy} <code>${a.setting}</code></span>` : nothing}
     <button type="button" class="quiet ask" @click=${() => ask(questionOfAlarm(a))}>${words.why}</button></li>`;
 }

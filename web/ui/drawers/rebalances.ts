@@ -1,6 +1,6 @@
 import { html, nothing, type TemplateResult } from "lit";
 import { customElement, property } from "lit/decorators.js";
-import { duration, moment } from "../common/words.ts";
+import { duration, formatTime } from "../common/words.ts";
 import { words } from "../lang/group-panel.ts";
 import type { Era, EraCell, Frame, Group } from "../source/frame.ts";
 import { GroupPanel } from "./group-panel.ts";
@@ -65,7 +65,7 @@ export class PartitaRibbon extends GroupPanel {
   }
 
   private head(frame: Frame, era: Era): TemplateResult {
-    const at = moment(era.at, frame.live);
+    const at = formatTime(era.at, frame.live);
     if (era.epoch < 0) return html`<time>${at}</time>`; // a real cluster does not report the generation
     if (frame.live) return html`<b>${era.epoch}</b> <time>${at}</time>`;
     return html`<button type="button" aria-label="${era.epoch} ${at}: ${words.goTo(words.generation(era.epoch))}" title=${words.goTo(at)} @click=${() => this.go(era.at)}><b>${era.epoch}</b> <time>${at}</time></button>`;

@@ -10,7 +10,7 @@ import type { Thing } from "../stage/thing.ts";
  * partition, that consumer seeks. Otherwise the line resets the committed offset, which Kafka refuses while the
  * group has members.
  */
-function readOn(frame: Frame, thing: Thing & { kind: "cell" }, name: string): string {
+function seekLine(frame: Frame, thing: Thing & { kind: "cell" }, name: string): string {
   const at = [`${thing.topic}-${thing.partition}`, String(thing.offset)];
   const reader = frame.groups
     .find((g) => g.name === name)
@@ -40,7 +40,7 @@ export function aboutRecord(
       readers.length > 0
         ? html`<h4>${words.whoRead}</h4><ul>${readers.map(
             (r) => html`<li class="g${r.hue}"><b>${r.group}</b> ${r.done}
-          ${run && thing.kind === "cell" ? html`<button type="button" class="plain" @click=${() => run(readOn(frame, thing, r.group))}>${words.readFrom}</button>` : nothing}</li>`,
+          ${run && thing.kind === "cell" ? html`<button type="button" class="plain" @click=${() => run(seekLine(frame, thing, r.group))}>${words.readFrom}</button>` : nothing}</li>`,
           )}</ul>`
         : nothing
     }</section>`;

@@ -51,7 +51,7 @@ export class PartitaSettings extends LitElement {
 
   private find({ owner, name }: { owner: string; name: string }): void {
     const [kind = "", ...rest] = owner.split(" ");
-    if ((kinds as readonly string[]).includes(kind)) this.turnTo(kind as OwnerKind, rest.join(" "));
+    if ((kinds as readonly string[]).includes(kind)) this.selectOwner(kind as OwnerKind, rest.join(" "));
     this.search = name;
     this.changedOnly = false;
   }
@@ -73,7 +73,7 @@ export class PartitaSettings extends LitElement {
     }
   }
 
-  private turnTo(kind: OwnerKind, owner = ""): void {
+  private selectOwner(kind: OwnerKind, owner = ""): void {
     this.kind = kind;
     this.owner = owner;
     this.wrong = null;
@@ -121,10 +121,10 @@ export class PartitaSettings extends LitElement {
     this.querySelector("[role=alert]")?.scrollIntoView({ block: "nearest" });
   }
 
-  private turn(event: KeyboardEvent): void {
+  private handleTabKeys(event: KeyboardEvent): void {
     const step = event.key === "ArrowRight" ? 1 : event.key === "ArrowLeft" ? -1 : 0;
     if (step === 0) return;
-    this.turnTo(kinds[(kinds.indexOf(this.kind) + step + kinds.length) % kinds.length]!);
+    this.selectOwner(kinds[(kinds.indexOf(this.kind) + step + kinds.length) % kinds.length]!);
     void this.updateComplete.then(() => this.querySelector<HTMLElement>("[aria-selected=true]")?.focus());
   }
 
@@ -147,13 +147,13 @@ export class PartitaSettings extends LitElement {
       ? html`<h4>${words.application}</h4>${list(found.filter((r) => !r.kafka))}`
       : nothing;
     return html`
-      <div class="tabs" role="tablist" aria-label=${words.whose} @keydown=${this.turn}>${kinds.map(
+      <div class="tabs" role="tablist" aria-label=${words.whose} @keydown=${this.handleTabKeys}>${kinds.map(
         (kind) => html`
-        <button type="button" role="tab" id="settings-${kind}" aria-controls="settings-list" aria-selected=${kind === this.kind} tabindex=${kind === this.kind ? 0 : -1} @click=${() => this.turnTo(kind)}>${words.kinds[kind]}</button>`,
+        <button type="button" role="tab" id="settings-${kind}" aria-controls="settings-list" aria-selected=${kind === this.kind} tabindex=${kind === this.kind ? 0 : -1} @click=${() => this.selectOwner(kind)}>${words.kinds[kind]}</button>`,
       )}</div>
       <div id="settings-list" role="tabpanel" aria-labelledby="settings-${this.kind}">
         <div class="form">
-          <label>${words.of}<select @change=${(e: Event) => this.turnTo(this.kind, (e.target as HTMLSelectElement).value)}>${this.owners().map((o) => html`<option value=${o} .selected=${o === this.owner}>${o === "all" ? words.all : o}</option>`)}</select></label>
+          <label>${words.of}<select @change=${(e: Event) => this.selectOwner(this.kind, (e.target as HTMLSelectElement).value)}>${this.owners().map((o) => html`<option value=${o} .selected=${o === this.owner}>${o === "all" ? words.all : o}</option>`)}</select></label>
           <label>${words.search}<input type="search" .value=${this.search} autocomplete="off" spellcheck="false" @input=${(e: Event) => (this.search = (e.target as HTMLInputElement).value)}></label>
           <label class="check whole"><input type="checkbox" .checked=${this.changedOnly} @change=${(e: Event) => (this.changedOnly = (e.target as HTMLInputElement).checked)}>${words.changedOnly(changed)}</label>
         </div>

@@ -2,7 +2,7 @@ import { html, LitElement, nothing, type TemplateResult } from "lit";
 import { customElement, property, state } from "lit/decorators.js";
 import { addStyles } from "../common/add-styles.ts";
 import { withCodes } from "../common/codes.ts";
-import { moment } from "../common/words.ts";
+import { formatTime } from "../common/words.ts";
 import type { Commands } from "../console/commands.ts";
 import { translate } from "../lang/sentences.ts";
 import { words } from "../lang/why.ts";
@@ -51,12 +51,12 @@ export class PartitaWhy extends LitElement {
   protected override willUpdate(changed: Map<string, unknown>): void {
     if (changed.has("question")) {
       this.trail = [];
-      this.turnTo(this.question);
+      this.setQuestion(this.question);
     }
     if (changed.has("time") || changed.has("question")) void this.ask();
   }
 
-  private turnTo(question: string): void {
+  private setQuestion(question: string): void {
     this.here = question;
     this.answer = null;
     this.raw = this.wrong = "";
@@ -91,13 +91,13 @@ export class PartitaWhy extends LitElement {
 
   private further(thing: string): void {
     this.trail.push(this.here);
-    this.turnTo(thing);
+    this.setQuestion(thing);
     void this.ask();
     void this.updateComplete.then(() => this.querySelector<HTMLElement>("h3")?.focus());
   }
 
   private back(): void {
-    this.turnTo(this.trail.pop() ?? this.question);
+    this.setQuestion(this.trail.pop() ?? this.question);
     void this.ask();
   }
 
@@ -111,10 +111,10 @@ export class PartitaWhy extends LitElement {
   private async return(): Promise<void> {
     const at = this.kept;
     await this.desk.run(`seek ${at}ms`);
-    this.again();
+    this.unfreezeAnswer();
   }
 
-  private again(): void {
+  private unfreezeAnswer(): void {
     this.kept = -1;
     this.askedAt = 0;
     this.askedOf = "";
@@ -128,9 +128,9 @@ export class PartitaWhy extends LitElement {
         ${this.trail.length > 0 ? html`<button class="quiet" type="button" @click=${() => this.back()}>${words.back}</button>` : nothing}</header>
       ${
         this.kept >= 0
-          ? html`<p class="kept" role="status">${words.asOf(moment(this.kept, this.live))}
-        ${this.live ? nothing : html`<button type="button" @click=${() => void this.return()}>${words.return(moment(this.kept, this.live))}</button>`}
-        <button type="button" @click=${() => this.again()}>${words.again}</button></p>`
+          ? html`<p class="kept" role="status">${words.asOf(formatTime(this.kept, this.live))}
+        ${this.live ? nothing : html`<button type="button" @click=${() => void this.return()}>${words.return(formatTime(this.kept, this.live))}</button>`}
+        <button type="button" @click=${() => this.unfreezeAnswer()}>${words.again}</button></p>`
           : nothing
       }
       ${this.wrong ? html`<p class="hint" role="status">${this.wrong}</p>` : nothing}
@@ -148,7 +148,7 @@ export class PartitaWhy extends LitElement {
   private section(p: Part): TemplateResult {
     return html`<div class="part">${p.question ? html`<h4>${say(p.question)}</h4>` : nothing}
       ${p.facts.length > 0 ? html`<dl>${p.facts.map((f) => html`<dt>${words.say(f.label, [])}</dt><dd>${f.value}</dd>`)}</dl>` : nothing}
-      ${told(p.says)}
+      ${renderSentences(p.says)}
       ${p.settings.length > 0 ? html`<ul class="behind" aria-label=${words.settings}>${p.settings.map((s) => this.setting(s))}</ul>` : nothing}
       ${p.causes.length > 0 ? this.chain(p.causes) : nothing}</div>`;
   }
@@ -164,7 +164,7 @@ export class PartitaWhy extends LitElement {
     const here = causes.reduce((n, c, i) => (c.at <= this.time ? i : n), -1);
     return html`<ol class="chain" aria-label=${words.chain}>${causes.map(
       (c, i) => html`<li class=${tones[c.tone] ?? ""} aria-current=${i === here ? "step" : "false"}>
-        ${this.live ? html`<time>${moment(c.at, true)}</time>` : html`<button type="button" class="quiet" aria-label=${words.goTo(moment(c.at, false))} @click=${() => void this.visit(c.at)}><time>${moment(c.at, false)}</time></button>`}
+        ${this.live ? html`<time>${formatTime(c.at, true)}</time>` : html`<button type="button" class="quiet" aria-label=${words.goTo(formatTime(c.at, false))} @click=${() => void this.visit(c.at)}><time>${formatTime(c.at, false)}</time></button>`}
         ${c.line ? html`<code><span class="unseen">${words.youWrote}: </span>${c.args[0]}</code>` : html`<span class="tone ${tones[c.tone] ?? ""}">${withCodes(say(c))}</span>`}</li>`,
     )}</ol>
       ${this.live ? html`<p class="hint">${words.cannotGo}</p>` : nothing}`;
@@ -172,7 +172,7 @@ export class PartitaWhy extends LitElement {
 }
 
 /** Renders sentences and formulas. A calculation of three or more steps is collapsed below the first sentence. */
-function told(says: Part["says"]): TemplateResult {
+function renderSentences(says: Part["says"]): TemplateResult {
   const one = (s: Part["says"][number]): TemplateResult =>
     s.formula ? html`<code class="formula">${say(s)}</code>` : html`<p>${withCodes(say(s))}</p>`;
   const steps = says.filter((s) => s.formula);

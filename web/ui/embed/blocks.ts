@@ -69,7 +69,7 @@ function place(figure: HTMLElement, block: HTMLElement): void {
 }
 
 /** Creates a figure for each code block that has none, and removes the figures of blocks that are gone. */
-function turn(): void {
+function updateFigures(): void {
   let changed = false;
   for (const [block, figure] of figures) {
     if (block.isConnected && figure.isConnected) continue;
@@ -94,16 +94,16 @@ function turn(): void {
 }
 
 /** Turns the page's code blocks into figures, including blocks that are added later. */
-export function turnBlocks(): void {
+export function replaceBlocksWithFigures(): void {
   let planned = false;
   const soon = (): void => {
     if (planned) return;
     planned = true;
     requestAnimationFrame(() => {
       planned = false;
-      turn();
+      updateFigures();
     });
   };
   new MutationObserver(soon).observe(document.body, { childList: true, subtree: true });
-  turn();
+  updateFigures();
 }

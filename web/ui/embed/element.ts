@@ -5,7 +5,7 @@ import { home, usual } from "./home.ts";
 import { linesOutside } from "./lines.ts";
 import { lookAt, watchLook } from "./looks.ts";
 import type { FromFigure, PageKey, ToFigure } from "./messages.ts";
-import { drawNext, waitForPaper } from "./paper.ts";
+import { drawNext, queueForPrint } from "./paper.ts";
 import type { PartitaEmbedElement, PartitaResult, PartitaState } from "./types.d.ts";
 
 /** If a loaded iframe sends no message within this time, in ms, the element shows the script as text. */
@@ -45,7 +45,7 @@ p:empty, .unseen { display: none; }
 }`;
 
 /** Returns text without the indentation that all its lines share. */
-function flush(text: string): string {
+function dedent(text: string): string {
   const lines = text.split("\n");
   const indents = lines.filter((line) => line.trim()).map((line) => line.search(/\S/));
   return lines
@@ -73,7 +73,7 @@ export class PartitaEmbed extends HTMLElement implements PartitaEmbedElement {
   private frame: HTMLIFrameElement | null = null;
   private waiting = new Map<number, (answer: never) => void>();
   private loaded!: () => void;
-  private there = this.awaited(); // resolves when the iframe has loaded and can receive messages
+  private there = this.newLoadPromise(); // resolves when the iframe has loaded and can receive messages
   private liked = 0; // the figure's preferred height in pixels; 0 until the figure reports it
   private likedAt = 0; // the element's width when the figure reported its preferred height
   private unwatch = (): void => {};
@@ -96,28 +96,28 @@ export class PartitaEmbed extends HTMLElement implements PartitaEmbedElement {
   }
 
   connectedCallback(): void {
-    addEventListener("message", this.hear);
+    addEventListener("message", this.handleMessage);
     addEventListener("beforeprint", this.measure);
-    document.addEventListener("securitypolicyviolation", this.refused);
-    this.unwatch = watchLook(this.dress);
+    document.addEventListener("securitypolicyviolation", this.handlePolicyViolation);
+    this.unwatch = watchLook(this.sendLook);
     void this.open();
   }
 
   disconnectedCallback(): void {
-    removeEventListener("message", this.hear);
+    removeEventListener("message", this.handleMessage);
     removeEventListener("beforeprint", this.measure);
-    document.removeEventListener("securitypolicyviolation", this.refused);
+    document.removeEventListener("securitypolicyviolation", this.handlePolicyViolation);
     this.unwatch();
     clearTimeout(this.timer);
     this.frame?.remove();
     this.frame = null;
     this.body.className = "";
-    this.there = this.awaited();
+    this.there = this.newLoadPromise();
   }
 
   attributeChangedCallback(): void {
     this.size();
-    this.dress();
+    this.sendLook();
   }
 
   run(line: string): Promise<PartitaResult> {
@@ -132,17 +132,21 @@ export class PartitaEmbed extends HTMLElement implements PartitaEmbedElement {
     return this.ask({ partita: "state", id: 0 });
   }
 
-  private awaited(): Promise<void> {
+  private newLoadPromise(): Promise<void> {
     return new Promise((resolve) => (this.loaded = resolve));
   }
 
   /** Returns an attribute of this element, or else the default from the data attributes of the script tag. */
-  private said(name: string): string | null {
+  private attributeOrDefault(name: string): string | null {
     return this.getAttribute(name) ?? usual[name] ?? null;
   }
 
   private get language(): string {
-    return this.said("lang") ?? this.closest("[lang]")?.getAttribute("lang") ?? document.documentElement.lang;
+    return (
+      this.attributeOrDefault("lang") ??
+      this.closest("[lang]")?.getAttribute("lang") ??
+      document.documentElement.lang
+    );
   }
 
   private get words(): typeof english {
@@ -152,25 +156,29 @@ export class PartitaEmbed extends HTMLElement implements PartitaEmbedElement {
   private async open(): Promise<void> {
     if (!this.textContent!.trim()) this.append(...linesOutside(this));
     this.size();
-    if (!this.said("src") && !this.textContent!.trim()) return this.fail(this.words.empty);
+    if (!this.attributeOrDefault("src") && !this.textContent!.trim()) return this.fail(this.words.empty);
     this.unseen.textContent = this.words.unseen(location.href);
     let script: string;
     try {
       script = await this.script();
     } catch (error) {
       return this.fail(
-        this.words.noFile(this.said("src") ?? "", error instanceof Error ? error.message : String(error)),
+        this.words.noFile(
+          this.attributeOrDefault("src") ?? "",
+          error instanceof Error ? error.message : String(error),
+        ),
       );
     }
     if (!this.isConnected || this.frame) return;
-    const { theme, paper } = lookAt(this, this.said("theme"));
+    const { theme, paper } = lookAt(this, this.attributeOrDefault("theme"));
     const query = new URLSearchParams({ theme });
     if (paper) query.set("paper", paper);
     if (origin !== "null") query.set("origin", origin);
     if (/^ko\b/i.test(this.language)) query.set("lang", "ko");
     const taught = lesson.exec(this.textContent!)?.[1];
-    for (const name of ["show", "start"]) if (this.said(name)) query.set(name, this.said(name)!);
-    const buttons = this.said("buttons"); // an empty value means no buttons
+    for (const name of ["show", "start"])
+      if (this.attributeOrDefault(name)) query.set(name, this.attributeOrDefault(name)!);
+    const buttons = this.attributeOrDefault("buttons"); // an empty value means no buttons
     if (buttons !== null) query.set("buttons", buttons);
     const frame = document.createElement("iframe");
     frame.title = this.title || this.words.figure;
@@ -188,7 +196,7 @@ export class PartitaEmbed extends HTMLElement implements PartitaEmbedElement {
     });
     this.frame = frame;
     this.append(frame);
-    waitForPaper(this);
+    queueForPrint(this);
   }
 
   /** Loads the figure even if the user has not scrolled to it, so that it can be printed. */
@@ -202,9 +210,9 @@ export class PartitaEmbed extends HTMLElement implements PartitaEmbedElement {
    * element's text.
    */
   private async script(): Promise<string> {
-    const src = this.said("src") ?? linked.exec(this.textContent!)?.[1];
+    const src = this.attributeOrDefault("src") ?? linked.exec(this.textContent!)?.[1];
     if (src?.includes("#")) return src.slice(src.indexOf("#"));
-    let text = flush(this.textContent ?? "");
+    let text = dedent(this.textContent ?? "");
     if (src) {
       const answer = await fetch(src);
       if (!answer.ok) throw new Error(String(answer.status));
@@ -219,14 +227,14 @@ export class PartitaEmbed extends HTMLElement implements PartitaEmbedElement {
    * fixed, so that the page does not jump while the user reads.
    */
   private size(): void {
-    const height = this.said("height") ?? String(this.fitting());
+    const height = this.attributeOrDefault("height") ?? String(this.defaultHeight());
     const length =
       height === "auto" ? `${this.liked || usualHeight}px` : /^\d+$/.test(height) ? `${height}px` : height;
     this.style.height = length;
     this.style.setProperty("--height", length);
   }
 
-  private fitting(): number {
+  private defaultHeight(): number {
     if (lesson.test(this.textContent!)) return lessonHeight;
     return this.liked
       ? Math.min(this.liked, usualHeight)
@@ -236,8 +244,8 @@ export class PartitaEmbed extends HTMLElement implements PartitaEmbedElement {
   private measure = (): void => this.style.setProperty("--width", `${this.clientWidth}px`);
 
   /** Sends the page's current theme and background colour to the figure. */
-  private dress = (): void => {
-    if (this.frame) this.post({ partita: "look", ...lookAt(this, this.said("theme")) });
+  private sendLook = (): void => {
+    if (this.frame) this.post({ partita: "look", ...lookAt(this, this.attributeOrDefault("theme")) });
   };
 
   private post(message: ToFigure): void {
@@ -254,7 +262,7 @@ export class PartitaEmbed extends HTMLElement implements PartitaEmbedElement {
     });
   }
 
-  private hear = (event: MessageEvent<FromFigure | null>): void => {
+  private handleMessage = (event: MessageEvent<FromFigure | null>): void => {
     const { data } = event;
     if (!this.frame || event.source !== this.frame.contentWindow || !data?.partita) return;
     clearTimeout(this.timer);
@@ -268,7 +276,7 @@ export class PartitaEmbed extends HTMLElement implements PartitaEmbedElement {
       return;
     }
     if (data.partita === "height") {
-      if (this.said("height") !== "auto" && this.likedAt === this.clientWidth) return;
+      if (this.attributeOrDefault("height") !== "auto" && this.likedAt === this.clientWidth) return;
       this.liked = data.height;
       this.likedAt = this.clientWidth;
       this.size();
@@ -282,7 +290,7 @@ export class PartitaEmbed extends HTMLElement implements PartitaEmbedElement {
     if (data.partita === "ready") {
       this.body.className = "drawn";
       this.note.textContent = "";
-      this.dress(); // the page's theme may have changed while the figure loaded
+      this.sendLook(); // the page's theme may have changed while the figure loaded
       drawNext();
     }
     if (data.partita === "error" && this.body.className !== "drawn") this.style.height = brokenHeight;
@@ -298,7 +306,7 @@ export class PartitaEmbed extends HTMLElement implements PartitaEmbedElement {
   }
 
   /** Shows an error if the page's content security policy has blocked the iframe. */
-  private refused = (event: SecurityPolicyViolationEvent): void => {
+  private handlePolicyViolation = (event: SecurityPolicyViolationEvent): void => {
     if (
       this.frame &&
       /frame|child|default/.test(event.effectiveDirective) &&

@@ -19,7 +19,7 @@ function channels(colour: string): Uint8ClampedArray {
 }
 
 /** Returns the background colour of an element or of its nearest ancestor that has one, or null. */
-function behind(element: Element | null): Uint8ClampedArray | null {
+function backgroundOf(element: Element | null): Uint8ClampedArray | null {
   for (let at = element; at; at = at.parentElement ?? (at.getRootNode() as ShadowRoot).host ?? null) {
     const found = channels(getComputedStyle(at).backgroundColor);
     if (found[3]! > 127) return found;
@@ -29,7 +29,7 @@ function behind(element: Element | null): Uint8ClampedArray | null {
 
 /** Returns the theme and background for a figure. wanted is "light" or "dark"; any other value follows the page. */
 export function lookAt(element: Element, wanted: string | null): Look {
-  const found = behind(element);
+  const found = backgroundOf(element);
   const dark = getComputedStyle(document.documentElement).colorScheme.includes("dark");
   const light = found
     ? (0.2126 * found[0]! + 0.7152 * found[1]! + 0.0722 * found[2]!) / 255

@@ -18,7 +18,7 @@ const forPrint = /[?&](print-pdf|view=print)\b/.test(location.search);
 const { saveData = false } = (navigator as { connection?: { saveData?: boolean } }).connection ?? {};
 
 /** Adds a figure to the queue of figures to draw in advance. */
-export function waitForPaper(figure: Drawable): void {
+export function queueForPrint(figure: Drawable): void {
   waiting.push(figure);
   if (forPrint) drawNext();
 }
@@ -34,7 +34,7 @@ export function drawNext(): void {
   begun++;
   busy = true;
   const draw = async (): Promise<void> => {
-    if (next.isConnected) await Promise.race([next.drawAhead(), patience()]);
+    if (next.isConnected) await Promise.race([next.drawAhead(), drawTimeout()]);
     busy = false;
     drawNext();
   };
@@ -43,4 +43,4 @@ export function drawNext(): void {
 }
 
 /** Resolves after 10 s. This timeout keeps a figure that does not respond from blocking the queue. */
-const patience = (): Promise<void> => new Promise((resolve) => setTimeout(resolve, 10_000));
+const drawTimeout = (): Promise<void> => new Promise((resolve) => setTimeout(resolve, 10_000));

@@ -1,5 +1,5 @@
 import type { Action } from "../app/actions.ts";
-import { mendBroker } from "../common/mend-broker.ts";
+import { brokerRepairAction } from "../common/mend-broker.ts";
 import { newConsumer } from "../common/new-consumer.ts";
 import { words } from "../lang/actions.ts";
 import { BrokerState, type Frame } from "../source/frame.ts";
@@ -25,7 +25,7 @@ function button(frame: Frame, text: string): Action {
     const id = Number(name);
     const broker = frame.brokers.find((b) => b.id === id);
     return broker?.state === BrokerState.down
-      ? mendBroker([broker])!
+      ? brokerRepairAction([broker])!
       : { label: words.crashBroker(id), line: `broker crash ${id}` };
   }
   return { label: text, line: text };

@@ -20,10 +20,17 @@ import "../stage/stage.ts";
 import { buttonsOf } from "./buttons.ts";
 import { choices, choosable, withLine } from "./choices.ts";
 import { findParts } from "./parts.ts";
-import { keysPass, letPass } from "./passing.ts";
-import { kept } from "./policy.ts";
+import { forwardPageKeys, makeSingleTabStop } from "./passing.ts";
+import { policyViolation } from "./policy.ts";
 import { alone, listen, notifyEmbedder, notifyHeight, stateOf } from "./telling.ts";
-import { applyLook, dressForPaper, language, namedButtons, showsTransport, startsByClick } from "./wishes.ts";
+import {
+  applyLook,
+  language,
+  namedButtons,
+  showsTransport,
+  startsByClick,
+  useLightThemeForPrint,
+} from "./wishes.ts";
 
 /** The minimum time between two updates of the text and buttons around the stage, in ms. */
 const textEveryMs = 200;
@@ -67,12 +74,12 @@ export class PartitaFigure extends LitElement {
     const end = document.createElement("span");
     end.tabIndex = -1;
     this.after(end);
-    keysPass(letPass(this, end));
-    listen((message) => void this.hear(message));
-    new IntersectionObserver((entries) => this.see(entries.at(-1)!), {
+    forwardPageKeys(makeSingleTabStop(this, end));
+    listen((message) => void this.handleMessage(message));
+    new IntersectionObserver((entries) => this.handleVisibility(entries.at(-1)!), {
       threshold: [0, 0.01, seenFrom],
     }).observe(this);
-    dressForPaper(() => this.printsDark);
+    useLightThemeForPrint(() => this.printsDark);
     addEventListener("beforeprint", this.show);
     this.opened = this.open();
   }
@@ -96,7 +103,7 @@ export class PartitaFigure extends LitElement {
     this.frame = null;
     this.trouble = "";
     this.source = new EngineSource(startsByClick ? `${this.script}\npause` : this.script, NaN, parts);
-    this.source.hold(!this.seen);
+    this.source.setClockStopped(!this.seen);
     const session = new Session(this.source);
     this.session = session;
     session.onerror = (text) => this.fail(text);
@@ -112,7 +119,7 @@ export class PartitaFigure extends LitElement {
 
   /** Shows an error in the figure and reports it to the embedding page. */
   fail(why: string, line?: number): void {
-    const text = (!this.frame && line === undefined && kept()) || why;
+    const text = (!this.frame && line === undefined && policyViolation()) || why;
     this.trouble = text;
     notifyEmbedder({ partita: "error", text, line });
   }
@@ -136,20 +143,20 @@ export class PartitaFigure extends LitElement {
     // This observer runs after the stage's own resize observer.
     this.resized ??= new ResizeObserver(() => this.inView && this.show());
     this.resized.observe(this.stage!);
-    this.rest();
-    if (!this.inView) this.stage!.rest();
+    this.pauseIfHidden();
+    if (!this.inView) this.stage!.releaseCanvas();
   }
 
   /** Stops the figure while it is out of view, to save resources. It is redrawn as soon as any part is visible. */
-  private see({ isIntersecting, intersectionRatio }: IntersectionObserverEntry): void {
+  private handleVisibility({ isIntersecting, intersectionRatio }: IntersectionObserverEntry): void {
     const came = isIntersecting && !this.inView;
     this.inView = isIntersecting;
     if (came) this.show();
-    else if (!isIntersecting) this.stage?.rest();
+    else if (!isIntersecting) this.stage?.releaseCanvas();
     const seen = intersectionRatio >= (this.seen ? 0.01 : seenFrom);
     if (this.seen === seen) return;
     this.seen = seen;
-    this.rest();
+    this.pauseIfHidden();
   }
 
   private show = (): void => {
@@ -158,9 +165,9 @@ export class PartitaFigure extends LitElement {
     if (this.frame) this.stage!.draw(this.frame, false);
   };
 
-  private rest(): void {
-    this.source?.hold(!this.seen);
-    if (this.frame) this.session!.rest(!this.seen); // never stop before the first frame is drawn
+  private pauseIfHidden(): void {
+    this.source?.setClockStopped(!this.seen);
+    if (this.frame) this.session!.setSuspended(!this.seen); // never stop before the first frame is drawn
   }
 
   /** Handles a new stage layout: requests as many record cells as now fit. */
@@ -222,7 +229,7 @@ export class PartitaFigure extends LitElement {
     this.chosen = member && member !== choosable(this.frame, this.chosen) ? detail : null;
   };
 
-  private async hear(message: ToFigure): Promise<void> {
+  private async handleMessage(message: ToFigure): Promise<void> {
     if (message.partita === "look") {
       this.printsDark = message.prints ?? false;
       return applyLook(message);
@@ -247,7 +254,7 @@ export class PartitaFigure extends LitElement {
   };
 
   /** Updates the playground link, so that it opens the run in its current state. */
-  private follow = async (event: Event): Promise<void> => {
+  private updatePlaygroundLink = async (event: Event): Promise<void> => {
     const link = event.currentTarget as HTMLAnchorElement;
     const { failed, text } = await this.run("show script");
     if (!failed) link.hash = await fragmentOf(text);
@@ -287,7 +294,7 @@ export class PartitaFigure extends LitElement {
       <button type="button" aria-label=${paused ? words.play : words.pause} @click=${this.toggle}>${paused ? icons.play() : icons.pause()}</button>
       ${named ? nothing : html`<button type="button" aria-label=${words.on} @click=${this.step}>${icons.on()}</button>`}
       ${frame ? this.offers(frame).map((a) => html`<button type="button" class="act" title=${a.line} @click=${(e: MouseEvent) => e.detail < 2 && void this.act(named ? a.line : lineNow(this.frame, a))}>${a.label}</button>`) : nothing}
-      ${this.playground ? html`<a href="${this.playground}${location.hash}" target="_blank" rel="noopener" @pointerenter=${this.follow} @focus=${this.follow}><span class=${named ? "unseen" : ""}>${words.open}</span> ${icons.out()}</a>` : nothing}
+      ${this.playground ? html`<a href="${this.playground}${location.hash}" target="_blank" rel="noopener" @pointerenter=${this.updatePlaygroundLink} @focus=${this.updatePlaygroundLink}><span class=${named ? "unseen" : ""}>${words.open}</span> ${icons.out()}</a>` : nothing}
     </div>`;
   }
 }

@@ -15,7 +15,7 @@ const always = /^Page/;
  * Makes the element stop, which fills the page, a single tab stop. end is an empty element at the end of the page.
  * The returned function reports whether the user moved into the figure with Enter.
  */
-export function letPass(stop: HTMLElement, end: HTMLElement): () => boolean {
+export function makeSingleTabStop(stop: HTMLElement, end: HTMLElement): () => boolean {
   let keyed = false;
   let inside = false; // true while the reader uses the figure's controls
   let pointed = false; // true while a pointer is down, so a focus change comes from the pointer
@@ -55,7 +55,7 @@ export function letPass(stop: HTMLElement, end: HTMLElement): () => boolean {
 }
 
 /** Forwards navigation keys to the embedding page before the figure can handle them. */
-export function keysPass(keyed: () => boolean): void {
+export function forwardPageKeys(keyed: () => boolean): void {
   if (alone) return;
   const pass = (event: KeyboardEvent): void => {
     const { key, code, keyCode, shiftKey } = event;

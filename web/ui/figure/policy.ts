@@ -17,4 +17,4 @@ document.addEventListener("securitypolicyviolation", ({ effectiveDirective, bloc
 });
 
 /** Returns a message that says what the site's policy blocked and how to allow it, or "" if nothing was blocked. */
-export const kept = (): string => missing;
+export const policyViolation = (): string => missing;

@@ -25,7 +25,7 @@ export function applyLook({ theme, paper }: Partial<Look>): void {
 }
 
 /** Switches to the light theme while printing, like the surrounding text, because browsers omit dark backgrounds. */
-export function dressForPaper(printsDark: () => boolean): void {
+export function useLightThemeForPrint(printsDark: () => boolean): void {
   const { dataset, style } = document.documentElement;
   addEventListener("beforeprint", () => {
     if (printsDark()) return;

@@ -28,7 +28,7 @@ const seenMs = 8000;
 const speeds = [1, 2, 5, 10, 50, 100];
 
 /** Returns the duration of an `advance` line in ms, or 0 for any other line. */
-export function passes(line: string): number {
+export function advanceDuration(line: string): number {
   const [, n, unit] = /^advance ([\d.]+)(ms|s|m|h)$/.exec(line) ?? [];
   return n ? Number(n) * units[unit as keyof typeof units] : 0;
 }
@@ -56,7 +56,7 @@ export class Cluster {
   }
 
   /** Seeks back to the start of the current part, and starts the part again. */
-  async again(): Promise<void> {
+  async restartPart(): Promise<void> {
     await this.do("pause", `seek ${this.began}ms`);
     await this.begin();
   }
@@ -79,20 +79,20 @@ export class Cluster {
     const still = matchMedia("(prefers-reduced-motion: reduce)").matches;
     for (const [i, line] of lines.entries()) {
       begins(i);
-      const ms = still ? 0 : passes(line);
+      const ms = still ? 0 : advanceDuration(line);
       if (ms === 0) {
         await this.do(line);
         continue;
       }
       const { time } = await this.look();
       await this.do(`speed ${paceOf(ms)}`, `play for ${ms}ms`);
-      await this.comes(time + ms);
+      await this.waitUntil(time + ms);
       await this.do("pause", "speed 1");
     }
   }
 
   /** Waits until the cluster's clock reaches time. */
-  private comes(time: number): Promise<void> {
+  private waitUntil(time: number): Promise<void> {
     return new Promise((resolve) => {
       const see = (event: Event): void => {
         if ((event as CustomEvent<Frame>).detail.time < time) return;
@@ -104,15 +104,15 @@ export class Cluster {
   }
 
   /** Checks an `expect` line. Returns the reason why it fails, or "" if it passes. */
-  async lacks(expect: string): Promise<string> {
+  async checkCondition(expect: string): Promise<string> {
     const result = await this.stage.desk.look(expect);
     return result?.failed ? result.text : "";
   }
 
   /** Returns the index of the first option whose conditions are all true, or -1. */
-  async which(options: { conditions: string[] }[]): Promise<number> {
+  async findTrueOption(options: { conditions: string[] }[]): Promise<number> {
     for (const [i, { conditions }] of options.entries()) {
-      const lacking = await Promise.all(conditions.map((line) => this.lacks(line)));
+      const lacking = await Promise.all(conditions.map((line) => this.checkCondition(line)));
       if (lacking.every((text) => !text)) return i;
     }
     return -1;

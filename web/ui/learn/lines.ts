@@ -2,7 +2,7 @@
  * Makes the script lines in a text clickable. They get role="button" and do not become <button> elements, because
  * a long <button> does not wrap with its sentence but moves to its own line.
  */
-export function pressable(text: Node[], run: (line: string) => void): void {
+export function makeLinesClickable(text: Node[], run: (line: string) => void): void {
   const parts = text.filter((node) => node instanceof Element);
   for (const code of parts.flatMap((part) => [...part.querySelectorAll<HTMLElement>("[data-line]")])) {
     const press = (): void => run(code.textContent!);

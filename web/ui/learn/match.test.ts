@@ -2,11 +2,11 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { shelf } from "../lang/ko/shelf.ts";
 import { words } from "../lang/shelf.ts";
-import { names, shares } from "./match.ts";
+import { matchScores, names } from "./match.ts";
 
 /** Returns the texts that match more than half of the query, best match first. */
 function best(texts: string[], asked: string, known = words.alike): string[] {
-  const all = shares(texts, asked, known);
+  const all = matchScores(texts, asked, known);
   return texts
     .filter((_, i) => all[i]! > 0.5)
     .sort((a, b) => all[texts.indexOf(b)]! - all[texts.indexOf(a)]!);

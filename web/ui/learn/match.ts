@@ -42,7 +42,7 @@ function stem(word: string): string {
 }
 
 /** Returns the stems of the query's words, each in a list with its synonyms from known. */
-function sought(asked: string, known: string[][]): string[][] {
+function queryTerms(asked: string, known: string[][]): string[][] {
   const all = plain(asked).normalize().trim().split(" ");
   const telling = all.filter((word) => !little.has(word) && !/^[a-z]$/.test(word));
   const stems = new Set((telling.length > 0 ? telling : all).map(stem));
@@ -53,11 +53,11 @@ function sought(asked: string, known: string[][]): string[][] {
 }
 
 /** Returns a score from 0 to 1 for each text: the share of the query that it contains. Rare words weigh more. */
-export function shares(texts: string[], asked: string, known: string[][]): number[] {
+export function matchScores(texts: string[], asked: string, known: string[][]): number[] {
   const all = texts.map(plain);
   const found = texts.map(() => 0);
   let most = 0;
-  for (const names of sought(asked, known)) {
+  for (const names of queryTerms(asked, known)) {
     const having = all.map((text) => names.some((name) => text.includes(name)));
     const weight = Math.log(1 + texts.length / Math.max(1, having.filter(Boolean).length));
     most += weight;

@@ -12,7 +12,7 @@ export function answered(): string[] {
   }
 }
 
-export function keep(list: string[]): void {
+export function saveAnswered(list: string[]): void {
   try {
     localStorage.setItem(key, JSON.stringify(list));
   } catch {
@@ -20,7 +20,7 @@ export function keep(list: string[]): void {
   }
 }
 
-export const answer = (name: string): void => keep([...new Set([...answered(), name])]);
+export const answer = (name: string): void => saveAnswered([...new Set([...answered(), name])]);
 
 /** Marks the completed lessons in the list of all lessons and in a lesson's progress bar. */
 export function mark(): void {

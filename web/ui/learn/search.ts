@@ -1,6 +1,6 @@
 import type { Entry } from "../lang/glossary.ts";
 import type { words as Words } from "../lang/shelf.ts";
-import { names, shares } from "./match.ts";
+import { matchScores, names } from "./match.ts";
 
 // The search over all lessons and all errors. The lesson list and the error list share it. It needs no server,
 // because the page contains the keywords of each lesson, including those of its hidden answer.
@@ -28,7 +28,7 @@ const partOf = (section: HTMLElement): Part => ({ section, items: [...section.qu
  * Fetches the other page's list (lessons or errors) as a section. Its relative links work here, because both pages
  * are in the same folder.
  */
-async function beside(address: string): Promise<Part> {
+async function fetchOtherList(address: string): Promise<Part> {
   const answer = await fetch(`${address}?lang=${document.documentElement.lang}`);
   const other = new DOMParser().parseFromString(await answer.text(), "text/html");
   const section = document.createElement("section");
@@ -80,7 +80,7 @@ export function search(page: HTMLElement, box: HTMLElement, words: typeof Words)
   /** Adds the other page's list to the search. It is called on the first query. */
   const widen = async (): Promise<void> => {
     wide = true;
-    const part = await beside(box.dataset["beside"]!);
+    const part = await fetchOtherList(box.dataset["beside"]!);
     page.querySelector(".parts")!.append(part.section);
     parts.push(part);
     if (field.value) await look();
@@ -92,7 +92,7 @@ export function search(page: HTMLElement, box: HTMLElement, words: typeof Words)
     const texts = items.map(
       ({ textContent, dataset }) => `${textContent} ${dataset["words"]} ${dataset["names"]}`,
     );
-    const all = shares(texts, asked, words.alike);
+    const all = matchScores(texts, asked, words.alike);
     const worth = new Map(items.map((li, i) => [li, names(asked, li.dataset["names"] ?? "") ? 2 : all[i]!]));
     return (li) => worth.get(li)!;
   };
@@ -104,7 +104,7 @@ export function search(page: HTMLElement, box: HTMLElement, words: typeof Words)
     const found = show(parts, asked ? worthOf(asked) : own);
     const terms = asked.length > 2 ? await glossary() : [];
     if (field.value.trim() !== asked) return; // the query has changed in the meantime
-    const fits = shares(
+    const fits = matchScores(
       terms.map(([word]) => word),
       asked,
       words.alike,

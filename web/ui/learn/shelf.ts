@@ -1,5 +1,5 @@
 import { words } from "../lang/shelf.ts";
-import { answered, keep, mark } from "./progress.ts";
+import { answered, mark, saveAnswered } from "./progress.ts";
 
 /** Returns a URL that contains the list of completed lessons. */
 const linkOf = (page: string): string => `${page}#answered=${answered().join(",")}`;
@@ -8,10 +8,10 @@ const linkOf = (page: string): string => `${page}#answered=${answered().join(","
  * Adds the completed lessons from a link's fragment to the stored list. Reports whether the fragment had such a
  * list.
  */
-function take(fragment: string): boolean {
+function importProgress(fragment: string): boolean {
   const list = /^#answered=([a-z0-9,-]+)$/.exec(fragment)?.[1]?.split(",");
   if (!list) return false;
-  keep([...new Set([...answered(), ...list])]);
+  saveAnswered([...new Set([...answered(), ...list])]);
   return true;
 }
 
@@ -29,7 +29,7 @@ export function shelf(): void {
   if (!page) return;
   const box = page.querySelector<HTMLElement>("search");
   if (box) void import("./search.ts").then(({ search }) => search(page, box, words));
-  if (take(location.hash)) history.replaceState(null, "", location.pathname + location.search);
+  if (importProgress(location.hash)) history.replaceState(null, "", location.pathname + location.search);
   mark();
   const all = page.querySelectorAll("li");
   const done = page.querySelectorAll("li.answered").length;
@@ -54,7 +54,7 @@ export function shelf(): void {
       );
     }),
     button(words.forget, () => {
-      keep([]);
+      saveAnswered([]);
       location.reload();
     }),
   );

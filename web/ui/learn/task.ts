@@ -12,7 +12,7 @@ import type { Frame } from "../source/frame.ts";
 import { Cluster, type Stage } from "./cluster.ts";
 import { type GoalState, goalList } from "./goals.ts";
 import { Lights } from "./lights.ts";
-import { pressable } from "./lines.ts";
+import { makeLinesClickable } from "./lines.ts";
 import { answer, mark as markAnswered } from "./progress.ts";
 import css from "./task.lazy.css";
 import { readTask, type TaskText } from "./task-text.ts";
@@ -75,9 +75,9 @@ export class Task {
     this.text = { ...lesson.text, ...readTask(lesson.rest) };
     this.cluster = new Cluster(stage);
     this.lights = new Lights(stage);
-    this.openAll();
+    this.resetGoals();
     const { seen, after, hints } = this.text;
-    pressable([seen, after, ...hints].flat(), (line) => void lesson.attempt(() => this.press(line)));
+    makeLinesClickable([seen, after, ...hints].flat(), (line) => void lesson.attempt(() => this.press(line)));
   }
 
   /** Runs a script line that the learner clicked in the text, and opens the console if the line prints output. */
@@ -100,7 +100,7 @@ export class Task {
     if (!stage.session)
       await new Promise((begins) => stage.addEventListener("frame", begins, { once: true }));
     await this.cluster.play(ask.lines);
-    this.lesson.truth = await this.cluster.which(ask.options);
+    this.lesson.truth = await this.cluster.findTrueOption(ask.options);
     stage.addEventListener("frame", (event) => {
       this.follow((event as CustomEvent<Frame>).detail);
       this.lights.draw();
@@ -156,7 +156,7 @@ export class Task {
   }
 
   /** Resets all goals to not reached. */
-  private openAll(): void {
+  private resetGoals(): void {
     this.goals = this.text.goals.map(({ says }) => ({ says, met: false, missing: "", at: -1 }));
   }
 
@@ -208,14 +208,14 @@ export class Task {
     });
 
   /** Highlights the solution line that is playing. */
-  private shows(line: number): void {
+  private highlightSolutionLine(line: number): void {
     this.line = line;
     this.lesson.requestUpdate();
   }
 
   private async judge(): Promise<void> {
     const { goals } = this.text;
-    const lack = await Promise.all(goals.map(({ expect }) => this.cluster.lacks(expect)));
+    const lack = await Promise.all(goals.map(({ expect }) => this.cluster.checkCondition(expect)));
     // Set the goals in the engine, so that the frame has a short text about what each goal is missing.
     await this.cluster.do(...goals.map(({ line }) => line));
     const { time, goals: set } = await this.cluster.look();
@@ -230,8 +230,8 @@ export class Task {
   /** Returns to the state before the trial. */
   private goBack = (): Promise<void> =>
     this.lesson.attempt(async () => {
-      await this.cluster.again();
-      this.openAll();
+      await this.cluster.restartPart();
+      this.resetGoals();
       await this.cluster.stage.show(""); // close the drawer, which would show stale data
       await this.lesson.turn("do");
     });
@@ -241,17 +241,19 @@ export class Task {
     this.lesson.attempt(async () => {
       const { solution, trial } = this.text;
       this.shown = true;
-      await this.cluster.again();
+      await this.cluster.restartPart();
       await this.lesson.turn("show");
-      await this.cluster.play(["advance 1s", ...solution, ...trial], (i) => this.shows(i - 1));
-      this.shows(solution.length);
+      await this.cluster.play(["advance 1s", ...solution, ...trial], (i) =>
+        this.highlightSolutionLine(i - 1),
+      );
+      this.highlightSolutionLine(solution.length);
       if (trial.length > 0) await this.judge();
-      else await this.comeTrue();
+      else await this.runUntilGoalsMet();
       await this.finish();
     });
 
   /** Steps from event to event until all goals are reached, at most momentsMost times. */
-  private async comeTrue(): Promise<void> {
+  private async runUntilGoalsMet(): Promise<void> {
     for (let n = 0; n < momentsMost; n++) {
       // Pause, so that the last goal cannot be reached between this check and "next".
       await this.cluster.do("pause");
@@ -287,7 +289,7 @@ export class Task {
   private recallGuess = (guess: number): Promise<void> =>
     this.lesson.attempt(async () => {
       this.lesson.guess = guess;
-      this.lesson.truth = await this.cluster.which(this.text.recall!.options);
+      this.lesson.truth = await this.cluster.findTrueOption(this.text.recall!.options);
       await this.lesson.turn("recalled");
     });
 

@@ -3,7 +3,7 @@ import { customElement, property, state } from "lit/decorators.js";
 import { duration } from "../common/words.ts";
 import { words } from "../lang/night.ts";
 import { Cluster, type Stage } from "../learn/cluster.ts";
-import { pressable } from "../learn/lines.ts";
+import { makeLinesClickable } from "../learn/lines.ts";
 import { answer, mark as markAnswered } from "../learn/progress.ts";
 import type { Frame } from "../source/frame.ts";
 import { board, clock, promises } from "./board.ts";
@@ -19,7 +19,7 @@ const rounds = ["advance 2m", "advance 4m", "advance 9m", "advance 9m"];
 const trapRounds = 2;
 
 /** Reports whether all promises of the service are kept. */
-const kept = (frame: Frame): boolean => frame.goals.every((goal) => goal.reached >= 0);
+const allPromisesKept = (frame: Frame): boolean => frame.goals.every((goal) => goal.reached >= 0);
 
 /** The phase of the exercise: the user is on call, a possible repair is playing, or the service is healthy again. */
 type Phase = "call" | "plays" | "done";
@@ -87,12 +87,12 @@ export class PartitaNight extends LitElement {
     const { stage } = this;
     this.colleague = await colleagueOf(location.hash);
     this.cluster = new Cluster(stage);
-    await this.opening();
+    await this.waitForSetup();
     await this.cluster.begin();
     this.first = this.frame = await this.cluster.look();
     stage.addEventListener("frame", (event) => this.follow((event as CustomEvent<Frame>).detail));
-    stage.desk.ondone = (lines) => this.note(lines);
-    pressable([this.text.after, ...this.text.hints].flat(), (line) => void stage.desk.run(line));
+    stage.desk.ondone = (lines) => this.recordAttempts(lines);
+    makeLinesClickable([this.text.after, ...this.text.hints].flat(), (line) => void stage.desk.run(line));
     await stage.hearAnswer();
     if (this.text.look) await stage.desk.run(this.text.look);
     await this.cluster.do("play");
@@ -100,7 +100,7 @@ export class PartitaNight extends LitElement {
   };
 
   /** Waits until the setup script has finished. In some exercises it simulates several days. */
-  private async opening(): Promise<void> {
+  private async waitForSetup(): Promise<void> {
     for (let frame = await this.cluster.look(); !frame.paused || frame.goals.length === 0; ) {
       await new Promise((resolve) => setTimeout(resolve, lookEveryMs));
       frame = await this.cluster.look();
@@ -108,7 +108,7 @@ export class PartitaNight extends LitElement {
   }
 
   /** Records the user's lines that change the cluster, with their times. */
-  private note(lines: string): void {
+  private recordAttempts(lines: string): void {
     if (this.phase !== "call") return;
     for (const line of lines.split("\n"))
       if (!looking.test(line)) this.tried.push({ at: this.frame!.time, line });
@@ -148,7 +148,7 @@ export class PartitaNight extends LitElement {
     this.way = null;
     this.phase = "done";
     // The exercise counts as solved only if the user found the repair and broke no promise.
-    if (!this.shown && kept(this.end!)) answer(this.name);
+    if (!this.shown && allPromisesKept(this.end!)) answer(this.name);
     markAnswered();
     await this.stage.show("");
     await this.stage.hearAnswer(false);
@@ -171,11 +171,11 @@ export class PartitaNight extends LitElement {
       this.phase = "plays";
       this.choosing = false;
       await this.stage.show("");
-      await this.cluster.again();
+      await this.cluster.restartPart();
       await this.pass("advance 1s", ...way.lines); // the first second leaves a moment to seek back to
       for (const round of way.helps ? rounds : rounds.slice(0, trapRounds))
         if (this.frame!.well < 0) await this.pass(round);
-      this.helped = this.frame!.well >= 0 && kept(this.frame!);
+      this.helped = this.frame!.well >= 0 && allPromisesKept(this.frame!);
       this.phase = before;
       if (before === "call") await this.finish();
     });
@@ -185,7 +185,7 @@ export class PartitaNight extends LitElement {
     this.attempt(async () => {
       const { first, end, tried } = this;
       this.way = null;
-      await this.cluster.again();
+      await this.cluster.restartPart();
       await this.pass(...(this.shown ? this.text.ways[0]!.lines : linesOf(first!.time, tried)));
       await this.pass(`advance ${Math.max(0, Math.round(end!.time - this.frame!.time))}ms`);
     });
@@ -233,7 +233,7 @@ export class PartitaNight extends LitElement {
     const { again, after, next } = this.text;
     const { tried } = this;
     const twice = this.end!.ledger.duplicated - this.first!.ledger.duplicated;
-    const broken = !kept(this.end!);
+    const broken = !allPromisesKept(this.end!);
     return html`<p class="heard">${this.heading}</p><h1 tabindex="-1">${again}</h1>
       <dl><dt>${duration(this.took)}</dt><dd>${words.until}</dd><dt>${this.lost}</dt><dd>${words.lost(this.lost)}</dd>
       <dt>${twice}</dt><dd>${words.twice(twice)}</dd>

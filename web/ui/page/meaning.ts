@@ -20,7 +20,7 @@ function make(): HTMLElement {
   made.hidden = true;
   document.body.append(made);
   made.addEventListener("pointerenter", () => clearTimeout(going));
-  made.addEventListener("pointerleave", soon);
+  made.addEventListener("pointerleave", hideSoon);
   document.addEventListener(
     "keydown",
     (event) => {
@@ -45,7 +45,7 @@ function hide(): void {
 }
 
 /** Hides the tooltip after a delay, unless the pointer returns to the term or moves onto the tooltip. */
-function soon(): void {
+function hideSoon(): void {
   clearTimeout(going);
   going = setTimeout(() => about !== document.activeElement && hide(), graceMs);
 }
@@ -69,7 +69,7 @@ export async function explain(word: HTMLElement, how: string): Promise<void> {
   card.replaceChildren(Object.assign(document.createElement("b"), { textContent: name }), ` ${meaning}`);
   card.hidden = false;
   word.setAttribute("aria-describedby", id);
-  word.addEventListener("pointerleave", soon, { once: true });
+  word.addEventListener("pointerleave", hideSoon, { once: true });
   word.addEventListener("blur", hide, { once: true });
   place(card, word.getBoundingClientRect());
 }

@@ -16,5 +16,5 @@ export const singleKeys = (on?: boolean): boolean =>
   remembered("partita-single-keys", on === undefined ? on : on ? "on" : "off") !== "off";
 
 /** Returns the name of the drawer that was open last, so that it can be reopened; "" if none was open. */
-export const keptDrawer = (): string => remembered("partita-drawer") ?? "";
-export const keepDrawer = (name: string): void => void remembered("partita-drawer", name);
+export const savedDrawer = (): string => remembered("partita-drawer") ?? "";
+export const saveDrawer = (name: string): void => void remembered("partita-drawer", name);

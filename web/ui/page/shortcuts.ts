@@ -11,7 +11,7 @@ const ask = (event: Event): void => {
 };
 
 /** Reports whether the target is an input element. Keys typed there are text and not shortcuts. */
-const writes = (target: EventTarget | null): boolean =>
+const isTextInput = (target: EventTarget | null): boolean =>
   target instanceof Element && target.matches("input, select, textarea, [contenteditable]");
 
 /**
@@ -24,7 +24,7 @@ const own = "body:not(.night) partita-app:not([mode=room])";
 function undo(event: KeyboardEvent): void {
   if (event.key !== "z" || event.shiftKey || event.altKey || !(event.ctrlKey || event.metaKey)) return;
   const app = document.querySelector<HTMLElement & { run(line: string): Promise<void> }>(own);
-  if (!app || writes(event.target) || document.querySelector("dialog[open]")) return;
+  if (!app || isTextInput(event.target) || document.querySelector("dialog[open]")) return;
   event.preventDefault();
   void app.run("undo");
 }
@@ -35,7 +35,7 @@ function keys(event: KeyboardEvent): void {
     event.altKey ||
     event.metaKey ||
     event.defaultPrevented ||
-    writes(event.target) ||
+    isTextInput(event.target) ||
     !singleKeys()
   )
     return;

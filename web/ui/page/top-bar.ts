@@ -16,7 +16,7 @@ function dark(): boolean {
 }
 
 /** Switches between the light and the dark theme. */
-export function turn(): void {
+export function toggleTheme(): void {
   const theme = dark() ? "light" : "dark";
   document.documentElement.dataset["theme"] = theme;
   try {
@@ -28,16 +28,16 @@ export function turn(): void {
 }
 
 /** Returns the label of the theme switch, which names the other theme. */
-export const turnLabel = (): string => (dark() ? words.toLight : words.toDark);
+export const themeToggleLabel = (): string => (dark() ? words.toLight : words.toDark);
 
 let place: HTMLElement | null = null;
 
 function draw(): void {
   if (!place) return;
-  const label = turnLabel();
+  const label = themeToggleLabel();
   render(
     html`<button class="quiet" type="button" aria-label=${words.help} title="${words.help} (?)" aria-haspopup="dialog" @click=${openHelp}>?</button>
-    <button class="quiet" type="button" aria-label=${label} title=${label} @click=${turn}>${icons.theme()}</button>`,
+    <button class="quiet" type="button" aria-label=${label} title=${label} @click=${toggleTheme}>${icons.theme()}</button>`,
     place,
   );
 }
@@ -45,7 +45,7 @@ function draw(): void {
 const yearS = 365 * 24 * 3600;
 
 /** Stores the chosen language and loads the same page in that language. The run in the URL is preserved. */
-function speak(link: HTMLAnchorElement, event: Event): void {
+function switchLanguage(link: HTMLAnchorElement, event: Event): void {
   if (!link.getAttribute("href")!.startsWith("?")) {
     // In a static export, each language has its own page. Let the browser follow the link.
     link.search = location.search;
@@ -72,7 +72,7 @@ export function topBar(): void {
   listen();
   bar
     .querySelector<HTMLAnchorElement>("a.language")
-    ?.addEventListener("click", (event) => speak(event.currentTarget as HTMLAnchorElement, event));
+    ?.addEventListener("click", (event) => switchLanguage(event.currentTarget as HTMLAnchorElement, event));
   matchMedia("(prefers-color-scheme: dark)").addEventListener("change", draw);
   draw();
 }

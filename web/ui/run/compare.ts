@@ -44,7 +44,7 @@ export class PartitaCompare extends LitElement {
   }
 
   protected override render(): TemplateResult {
-    const figures = telling(this.frame.figures);
+    const figures = keyDifferences(this.frame.figures);
     const sums = (side: "here" | "there"): TemplateResult | typeof nothing =>
       figures.length > 0
         ? html`<p class="figure">${figures.map((f) => html`<b>${count(f[side])}</b> ${words.names[f.name] ?? f.name} `)}</p>`
@@ -67,7 +67,7 @@ const costs = ["ms without a reader, over all partitions", "lag of all groups"];
  * Returns the statistics that best show how the runs differ. These are up to two kinds of damage, because one kind
  * is often the price for avoiding another. If the damage is equal, it returns one cost.
  */
-function telling(figures: Difference[]): Difference[] {
+function keyDifferences(figures: Difference[]): Difference[] {
   const differ = (names: string[]): Difference[] =>
     names.flatMap((name) => figures.filter((f) => f.name === name && f.here !== f.there));
   const harm = differ(harms).slice(0, 2);

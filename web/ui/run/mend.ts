@@ -21,7 +21,7 @@ export function openMend(wrong: Wrong, play: Play, done: () => void): void {
   dialog.setAttribute("aria-labelledby", "mend-title");
   const again = async (event: SubmitEvent): Promise<void> => {
     event.preventDefault();
-    const next = await tried(dialog!.querySelector("textarea")!.value, play);
+    const next = await playEdited(dialog!.querySelector("textarea")!.value, play);
     if (next) return show(next);
     dialog!.close();
     done();
@@ -36,7 +36,7 @@ export function openMend(wrong: Wrong, play: Play, done: () => void): void {
 }
 
 /** Plays the edited text, which is a script or a link to a run. Returns the new error, or null on success. */
-async function tried(text: string, play: Play): Promise<Wrong | null> {
+async function playEdited(text: string, play: Play): Promise<Wrong | null> {
   let script = text;
   try {
     const link = /#(?:run=|script[.=])\S+/.exec(text.trim());

@@ -4,14 +4,14 @@
 import { html, nothing, render, type TemplateResult } from "lit";
 import { addStyles } from "../common/add-styles.ts";
 import { icons } from "../common/icons.ts";
-import { save } from "../common/save.ts";
-import { moment } from "../common/words.ts";
+import { downloadFile } from "../common/save.ts";
+import { formatTime } from "../common/words.ts";
 import { type DrawerName, drawerNames } from "../drawers/drawers.ts";
 import { words as titles } from "../lang/drawers.ts";
 import { words } from "../lang/run.ts";
 import { words as topBar } from "../lang/top-bar.ts";
 import { openHelp } from "../page/shortcuts.ts";
-import { turn, turnLabel } from "../page/top-bar.ts";
+import { themeToggleLabel, toggleTheme } from "../page/top-bar.ts";
 import { at, inTabs } from "../source/address.ts";
 import { pngOf, svgOf } from "./picture.ts";
 import css from "./run.lazy.css";
@@ -88,7 +88,7 @@ function content(desk: RunDesk): TemplateResult {
   const part = (title: string, content: unknown): TemplateResult =>
     html`<section class="choices"><h3>${title}</h3>${content}</section>`;
   const own = (choices: TemplateResult): TemplateResult | typeof nothing => (desk.live ? nothing : choices);
-  const room = roomToTake(desk);
+  const room = downloadableRoom(desk);
   return html`<header><h2>${words.title}</h2><form method="dialog"><button class="quiet" aria-label=${words.close}>${icons.close()}</button></form></header>
     <div class="parts">
     ${
@@ -109,35 +109,35 @@ function content(desk: RunDesk): TemplateResult {
       html`${own(html`
         ${one("link", words.link, () => desk.share())}
         ${one("embed", words.embed, async () => (await import("./embed-code.ts")).openEmbedCode(await desk.ask("show script")), words.embedHint)}
-        ${one("script", words.script, async () => save("run.partita", `${await desk.ask("show script")}\n`, "text/plain"))}
+        ${one("script", words.script, async () => downloadFile("run.partita", `${await desk.ask("show script")}\n`, "text/plain"))}
         <label class="button"><b>${words.openFile}</b><input type="file" accept=".partita,.txt,text/plain" @change=${(e: Event) => void openFile(e.target as HTMLInputElement, desk)}></label>
-        ${one("events", words.events, async () => save("events.tsv", `${await desk.ask("show events")}\n`, "text/tab-separated-values"), words.eventsHint)}`)}
-      ${room ? one("run", words.run, () => takeHome(room, desk), words.runHint) : nothing}
+        ${one("events", words.events, async () => downloadFile("events.tsv", `${await desk.ask("show events")}\n`, "text/tab-separated-values"), words.eventsHint)}`)}
+      ${room ? one("run", words.run, () => downloadRun(room, desk), words.runHint) : nothing}
       <div class="pair" role="group" aria-label=${words.picture}><b>${words.picture}</b>
         <button type="button" data-do="png" @click=${act(desk, () => picture(desk))}>${words.png}</button>
-        <button type="button" data-do="svg" @click=${act(desk, () => save("partita.svg", svgOf(desk.stage()).text, "image/svg+xml"))}>${words.svg}</button>
+        <button type="button" data-do="svg" @click=${act(desk, () => downloadFile("partita.svg", svgOf(desk.stage()).text, "image/svg+xml"))}>${words.svg}</button>
       </div>`,
     )}
     </div>
-    <div class="choices of-page">${one("help", topBar.help, openHelp)}${one("turn", turnLabel(), turn)}</div>`;
+    <div class="choices of-page">${one("help", topBar.help, openHelp)}${one("turn", themeToggleLabel(), toggleTheme)}</div>`;
 }
 
 /** Returns the name of the live room whose run the user may download. Returns "" for a guest or a real cluster. */
-function roomToTake(desk: RunDesk): string {
+function downloadableRoom(desk: RunDesk): string {
   const page = document.querySelector<HTMLElement & { room: string; guest: boolean }>("partita-app");
   return desk.live && !desk.watching && !inTabs() && page && !page.guest ? page.room : "";
 }
 
 /** Downloads the run of a live room as a file, and warns if its end is missing. */
-async function takeHome(room: string, desk: RunDesk): Promise<void> {
+async function downloadRun(room: string, desk: RunDesk): Promise<void> {
   const answer = await fetch(at(`/api/rooms/${room}/run`));
   if (!answer.ok) throw new Error(((await answer.json()) as { error: string }).error);
-  save(`${room}.partita`, await answer.blob(), "text/plain");
+  downloadFile(`${room}.partita`, await answer.blob(), "text/plain");
   const [from, to] = ["Run-From", "Run-To"].map((name) => Number(answer.headers.get(name))) as [
     number,
     number,
   ];
-  if (Date.now() - to > missingMs) desk.trouble(words.runCut(moment(from, true), moment(to, true)));
+  if (Date.now() - to > missingMs) desk.trouble(words.runCut(formatTime(from, true), formatTime(to, true)));
 }
 
 async function picture(desk: RunDesk): Promise<void> {
@@ -147,7 +147,7 @@ async function picture(desk: RunDesk): Promise<void> {
   } catch {
     throw new Error(words.noPicture);
   }
-  save("partita.png", png, "image/png");
+  downloadFile("partita.png", png, "image/png");
 }
 
 async function openFile(input: HTMLInputElement, desk: RunDesk): Promise<void> {

@@ -31,10 +31,10 @@ export class Runs {
   constructor(private page: RunPage) {}
 
   /** Saves the current run in sessionStorage, replacing the previous run. Without storage, a reload loses the run. */
-  keep = async (): Promise<void> => {
+  saveRun = async (): Promise<void> => {
     this.before = "";
     try {
-      sessionStorage.setItem(keptIn, await this.printed("show script"));
+      sessionStorage.setItem(keptIn, await this.outputOf("show script"));
     } catch {}
   };
 
@@ -53,7 +53,7 @@ export class Runs {
   }
 
   /** Plays the saved run if the user reloaded the page. Reports whether the run was restored. */
-  async reloaded(): Promise<boolean> {
+  async restoreAfterReload(): Promise<boolean> {
     const [visit] = performance.getEntriesByType("navigation") as PerformanceNavigationTiming[];
     if (!this.before || visit?.type !== "reload" || (await this.play(this.before))) return false;
     this.before = "";
@@ -69,7 +69,7 @@ export class Runs {
   share = async (): Promise<void> => {
     try {
       const { fragmentOf } = await import("./share.ts");
-      history.replaceState(null, "", await fragmentOf(await this.printed("show script")));
+      history.replaceState(null, "", await fragmentOf(await this.outputOf("show script")));
     } catch (error) {
       this.page.warn(error instanceof Error ? error.message : String(error));
       return;
@@ -96,7 +96,7 @@ export class Runs {
       watching: this.page.watching,
       guest: this.page.guest,
       stage: () => this.page.stage,
-      ask: this.printed,
+      ask: this.outputOf,
       share: this.share,
       play: this.replace,
       wrong: (wrong) => this.page.warn(wrong.why, wrong),
@@ -112,7 +112,7 @@ export class Runs {
       const wrong = await this.page.desk.run(lines);
       if (!wrong) this.aside ||= own;
       return wrong;
-    }, this.printed);
+    }, this.outputOf);
   }
 
   /** Ends a comparison. If a preset comparison replaced the user's run, it offers to restore that run. */
@@ -164,7 +164,7 @@ export class Runs {
   };
 
   /** Runs a line without a console entry and returns its output. Throws if the line fails. */
-  private printed = async (line: string): Promise<string> => {
+  private outputOf = async (line: string): Promise<string> => {
     const [result] = await this.page.session!.run(line);
     if (!result || result.failed) throw new Error(result?.text ?? "");
     return result.text;

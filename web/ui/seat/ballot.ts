@@ -14,7 +14,7 @@ let asked: Asked | null = null;
 let tapped: { step: number; answer: number; to: string } | null = null;
 
 /** Applies the quiz state from the room. Returns false if the seat has no quiz or notice to show. */
-export function hear(json: string): boolean {
+export function applyClassState(json: string): boolean {
   asked = reader.read(json);
   if (asked && tapped) {
     const { step, text, sent, mine } = asked;
@@ -25,7 +25,7 @@ export function hear(json: string): boolean {
 }
 
 /** Returns the line for the unconfirmed vote, or "". It must be sent again, because it may have been lost offline. */
-export const unsent = (): string => (tapped ? `class vote ${tapped.step} ${tapped.answer}` : "");
+export const unconfirmedVote = (): string => (tapped ? `class vote ${tapped.step} ${tapped.answer}` : "");
 
 /** Renders a seat during a class quiz. order sends the student's vote to the room. */
 export function ballot(room: string, name: string, order: (line: string) => void): TemplateResult {
@@ -40,7 +40,7 @@ export function ballot(room: string, name: string, order: (line: string) => void
   const mine = tapped?.answer ?? asked.mine;
   const vote = (answer: number): void => {
     tapped = { step, answer, to: text.asked };
-    order(unsent());
+    order(unconfirmedVote());
   };
   if (phase === "repair") return repair(asked, order);
   const open = phase === "vote" || phase === "again";

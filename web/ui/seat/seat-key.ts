@@ -11,10 +11,10 @@ const answerMs = 800;
  * Returns this tab's stored key, or a new key. A duplicated tab inherits the original's storage, but gets a new
  * key.
  */
-export async function takeKey(room: string): Promise<string> {
+export async function acquireKey(room: string): Promise<string> {
   const others = "BroadcastChannel" in globalThis ? new BroadcastChannel("partita-seats") : null;
-  let key = keptKey(room);
-  if (!key || (!reloaded() && (await isOthers(key, others)))) key = newKey();
+  let key = savedKey(room);
+  if (!key || (!reloaded() && (await isUsedByOtherTab(key, others)))) key = newKey();
   others?.addEventListener("message", ({ data }) => data.asks === key && others.postMessage({ has: key }));
   try {
     sessionStorage.setItem(slotOf(room), key);
@@ -29,7 +29,7 @@ const reloaded = (): boolean =>
   (performance.getEntriesByType("navigation")[0] as PerformanceNavigationTiming | undefined)?.type ===
   "reload";
 
-function keptKey(room: string): string {
+function savedKey(room: string): string {
   try {
     return sessionStorage.getItem(slotOf(room)) ?? "";
   } catch {
@@ -43,7 +43,7 @@ function newKey(): string {
 }
 
 /** Asks the other tabs of this browser whether one of them uses the key. */
-function isOthers(key: string, others: BroadcastChannel | null): Promise<boolean> {
+function isUsedByOtherTab(key: string, others: BroadcastChannel | null): Promise<boolean> {
   return new Promise((resolve) => {
     others?.addEventListener("message", ({ data }) => data.has === key && resolve(true));
     others?.postMessage({ asks: key });

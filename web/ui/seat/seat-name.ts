@@ -11,7 +11,7 @@ const keyOf = (room: string): string => `partita-seat-${room}`;
 const ownKey = "partita-name"; // the localStorage key of the user's name, reused in other rooms
 
 /** Returns the name that this tab had before a reload, or "". */
-export function keptName(room: string): string {
+export function savedName(room: string): string {
   try {
     return sessionStorage.getItem(keyOf(room)) ?? "";
   } catch {
@@ -19,7 +19,7 @@ export function keptName(room: string): string {
   }
 }
 
-export function keepName(room: string, name: string): void {
+export function saveName(room: string, name: string): void {
   try {
     if (name) sessionStorage.setItem(keyOf(room), name);
   } catch {

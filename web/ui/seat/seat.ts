@@ -1,6 +1,6 @@
 import { html, LitElement, nothing, type TemplateResult } from "lit";
 import { customElement, property, state } from "lit/decorators.js";
-import { part } from "../common/part.ts";
+import { loadWithRetry } from "../common/part.ts";
 import { words as numbers } from "../lang/numbers.ts";
 import { words } from "../lang/seat.ts";
 import { inTabs, roomPage } from "../source/address.ts";
@@ -10,8 +10,8 @@ import { SeatSource } from "../source/seat-source.ts";
 import type { SourceState } from "../source/source.ts";
 import { clockCard } from "./clock.ts";
 import "./partition-canvas.ts";
-import { takeKey } from "./seat-key.ts";
-import { asksName, joinAs, keepName, keptName, nameForm, seatAddress } from "./seat-name.ts";
+import { acquireKey } from "./seat-key.ts";
+import { asksName, joinAs, nameForm, savedName, saveName, seatAddress } from "./seat-name.ts";
 
 /** The interval at which the page redraws its countdowns while no frames arrive, in ms. */
 const tickMs = 200;
@@ -76,7 +76,7 @@ export class PartitaSeat extends LitElement {
       return;
     }
     this.source.onstate = (link) => (this.link = link);
-    this.source.onseat = (seat) => this.take(seat);
+    this.source.onseat = (seat) => this.applySeat(seat);
     this.source.onasked = (json) => (this.heard = this.heard.then(() => this.ask(json))); // apply them in order
     this.ticker = setInterval(() => this.stale && this.requestUpdate(), tickMs);
   }
@@ -87,7 +87,11 @@ export class PartitaSeat extends LitElement {
    */
   private async ask(json: string): Promise<void> {
     if (!json && !this.ballot) return;
-    const { ballot, hear, unsent } = await part(() => import("./ballot.ts"));
+    const {
+      ballot,
+      applyClassState: hear,
+      unconfirmedVote: unsent,
+    } = await loadWithRetry(() => import("./ballot.ts"));
     this.ballot = hear(json) ? ballot : null;
     if (this.ballot && unsent()) void this.order(unsent());
     this.requestUpdate();
@@ -97,7 +101,7 @@ export class PartitaSeat extends LitElement {
   connect(): SeatSource {
     return new SeatSource(
       this.room,
-      takeKey(this.room).then((key) => this.config(key)),
+      acquireKey(this.room).then((key) => this.config(key)),
     );
   }
 
@@ -118,7 +122,7 @@ export class PartitaSeat extends LitElement {
       room: this.room,
       "group.id": this.group,
       topics: this.topics,
-      name: keptName(this.room),
+      name: savedName(this.room),
     };
     for (const [name, value] of new URLSearchParams(location.search))
       if (name !== "lang") settings[name] = value; // lang is for the server and is not a consumer setting
@@ -147,11 +151,11 @@ export class PartitaSeat extends LitElement {
     return performance.now() - this.heardAt > tickMs;
   }
 
-  private take(seat: Seat): void {
+  private applySeat(seat: Seat): void {
     this.seat = seat;
     this.heardAt = performance.now();
-    keepName(this.room, seat.name);
-    this.entitle();
+    saveName(this.room, seat.name);
+    this.updateTitle();
     const news = seat.notes.filter((note) => note.seq > this.spoken);
     this.spoken = Math.max(this.spoken, seat.lastNote);
     if (news.length > 0) this.said = news.map((note) => note.text).join(" ");
@@ -160,7 +164,7 @@ export class PartitaSeat extends LitElement {
   }
 
   /** Puts the seat's name and partition count into the document title, so that they can be read in the tab strip. */
-  private entitle(): void {
+  private updateTitle(): void {
     const { seat } = this;
     if (!seat) return;
     const what = this.still ? words.isFrozen : seat.online ? String(seat.parts.length) : words.isAway;
@@ -175,7 +179,7 @@ export class PartitaSeat extends LitElement {
   private freeze(frozen: boolean): void {
     this.frozen = frozen;
     this.source?.freeze(frozen);
-    this.entitle();
+    this.updateTitle();
   }
 
   private download = async (): Promise<void> => {

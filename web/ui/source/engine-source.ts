@@ -16,7 +16,7 @@ export interface Parts {
 let brought: Parts | null = null;
 
 /** Registers an engine that is embedded in the page. A single-file export calls this before it creates a room. */
-export const bring = (parts: Parts): void => void (brought = parts);
+export const setEmbeddedParts = (parts: Parts): void => void (brought = parts);
 
 /** Returns the engine that is embedded in the page, or else the engine at the page's URLs. */
 const builtParts = (): Parts => brought ?? { worker: builtWorker, wasm: builtUrl("wasm") };
@@ -54,7 +54,7 @@ export class EngineSource implements Source {
   }
 
   /** Stops or resumes the room's clock. The clock is stopped while the page is not visible. */
-  hold(held: boolean): void {
+  setClockStopped(held: boolean): void {
     this.worker.postMessage({ held });
   }
 

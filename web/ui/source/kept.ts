@@ -4,7 +4,7 @@
 const slotOf = (room: string): string => `partita-class-${room}`;
 
 /** Stores a room's quiz state in localStorage. An empty text means that the lesson is over and removes the entry. */
-export function keep(room: string, text: string): void {
+export function saveClassState(room: string, text: string): void {
   try {
     if (text) localStorage.setItem(slotOf(room), text);
     else localStorage.removeItem(slotOf(room));
@@ -14,7 +14,7 @@ export function keep(room: string, text: string): void {
 }
 
 /** Returns the stored quiz state of a room, or "" if there is none. */
-export function kept(room: string): string {
+export function savedClassState(room: string): string {
   try {
     return localStorage.getItem(slotOf(room)) ?? "";
   } catch {

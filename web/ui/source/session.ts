@@ -86,8 +86,8 @@ export class Session {
   ) {
     source.onpacket = (packet) => this.receive(packet);
     source.onstate = (state) => this.change(state);
-    if (first) queueMicrotask(() => this.take(first)); // wait until the caller has set its callbacks
-    this.loop = requestAnimationFrame(this.turn);
+    if (first) queueMicrotask(() => this.applyFrame(first)); // wait until the caller has set its callbacks
+    this.loop = requestAnimationFrame(this.handleAnimationFrame);
   }
 
   /** Runs script lines in the room and returns their results. */
@@ -121,14 +121,14 @@ export class Session {
   }
 
   /** Suspends or resumes pulling and drawing frames, for example while the page is not visible. */
-  rest(on: boolean): void {
+  setSuspended(on: boolean): void {
     cancelAnimationFrame(this.loop);
     clearTimeout(this.planned);
-    if (!on) this.loop = requestAnimationFrame(this.turn);
+    if (!on) this.loop = requestAnimationFrame(this.handleAnimationFrame);
   }
 
   close(): void {
-    this.rest(true);
+    this.setSuspended(true);
     this.source.close();
   }
 
@@ -159,8 +159,8 @@ export class Session {
     if (this.frame?.compared) this.source.send(besidePacket());
   }
 
-  private turn = (at: number): void => {
-    this.loop = requestAnimationFrame(this.turn);
+  private handleAnimationFrame = (at: number): void => {
+    this.loop = requestAnimationFrame(this.handleAnimationFrame);
     const ms = at - this.turnAt;
     this.turnAt = at;
     if (ms > 1 && ms < 3 * this.frameMs) this.frameMs += (ms - this.frameMs) / 16;
@@ -170,12 +170,12 @@ export class Session {
       if (this.fresh || !this.between) this.show();
     } finally {
       this.between = false;
-      this.plan(); // schedule the next pull even if drawing threw an error
+      this.schedulePull(); // schedule the next pull even if drawing threw an error
     }
   };
 
   /** Schedules the next pull as late as possible, so that the frame is up to date when it is drawn. */
-  private plan(): void {
+  private schedulePull(): void {
     clearTimeout(this.planned);
     const inMs = this.turnAt + this.frameMs + this.lagMs - this.answerMs - earlyMs - performance.now();
     if (inMs < 1) this.pull();
@@ -200,12 +200,12 @@ export class Session {
           Math.max(1, this.answerMs + (late ? learnMs.later : -learnMs.sooner)),
         );
         this.pulled = false;
-        this.take(packet.subarray(1));
+        this.applyFrame(packet.subarray(1));
         if (this.turnedAt > this.pulledAt) {
           // The frame missed its animation frame. Draw it now instead of waiting for the next one.
           this.between = true;
           this.show();
-          this.plan();
+          this.schedulePull();
         }
         break;
       }
@@ -234,7 +234,7 @@ export class Session {
     }
   }
 
-  private take(bytes: Uint8Array): void {
+  private applyFrame(bytes: Uint8Array): void {
     const frame = this.decode(() => this.reader.frame(bytes));
     if (!frame) return;
     this.frame = frame;

@@ -1,7 +1,7 @@
 import { words } from "../lang/source.ts";
 import { From, Standing, To } from "../shared/constants.ts";
 import { socketUrl } from "./address.ts";
-import { keep, kept } from "./kept.ts";
+import { saveClassState, savedClassState } from "./kept.ts";
 import { portLine, socketLine } from "./line.ts";
 import { aligned, readWelcome } from "./packets.ts";
 import { Socket } from "./socket.ts";
@@ -36,13 +36,13 @@ export class SocketSource implements Source {
         this.askedAt = 0;
         this.onstate({ kind: "open" });
       },
-      packet: (bytes) => void this.take(bytes),
+      packet: (bytes) => void this.handlePacket(bytes),
       lost: (why, inMs) => this.onstate({ kind: "reconnecting", why, inMs }),
       refused: failed,
     });
     addEventListener("online", this.retry);
     document.addEventListener("visibilitychange", this.retry); // fires when a phone is unlocked
-    this.watch = setInterval(this.listen, deadMs / 8);
+    this.watch = setInterval(this.reconnectIfDead, deadMs / 8);
   }
 
   private retry = (): void => this.socket.retry();
@@ -51,10 +51,10 @@ export class SocketSource implements Source {
    * Reconnects if the room has not responded for deadMs. After a phone changes networks, its socket receives
    * nothing, but the browser reports that only minutes later.
    */
-  private listen = (): void => {
+  private reconnectIfDead = (): void => {
     if (!this.url || this.askedAt === 0 || performance.now() - this.askedAt < deadMs) return;
     this.askedAt = 0;
-    this.socket.renew();
+    this.socket.reconnect();
   };
 
   send(packet: Uint8Array): void {
@@ -62,28 +62,29 @@ export class SocketSource implements Source {
     this.socket.send(packet);
     if (packet[0] === To.hello && this.url && "DecompressionStream" in globalThis)
       this.socket.send(new Uint8Array([To.unpack]));
-    const lesson = packet[0] === To.hello && this.url ? kept(this.room) : "";
+    const lesson = packet[0] === To.hello && this.url ? savedClassState(this.room) : "";
     if (lesson) this.socket.send(new Uint8Array([To.class, ...new TextEncoder().encode(`back\n${lesson}`)]));
   }
 
   /** Decompresses a packet and passes it on. Frames stay in order, because the next is pulled only after this one. */
-  private async take(bytes: Uint8Array): Promise<void> {
+  private async handlePacket(bytes: Uint8Array): Promise<void> {
     this.askedAt = 0;
     if (bytes[0] === From.packed) bytes = await unpack(bytes, this.frame);
     if (bytes[0] === From.frame) this.frame = bytes;
-    if (bytes[0] === From.keep) return keep(this.room, new TextDecoder().decode(bytes.subarray(1)));
+    if (bytes[0] === From.keep) return saveClassState(this.room, new TextDecoder().decode(bytes.subarray(1)));
     // The room sends its quiz state before the first frame. If a frame comes first, there is no quiz.
-    if (bytes[0] === From.class) this.tell((this.asked = bytes));
-    else if (bytes[0] === From.frame && !this.asked) this.tell((this.asked = new Uint8Array(1)));
+    if (bytes[0] === From.class) this.dispatchClassState((this.asked = bytes));
+    else if (bytes[0] === From.frame && !this.asked)
+      this.dispatchClassState((this.asked = new Uint8Array(1)));
     this.onpacket(aligned(bytes));
-    if (bytes[0] === From.welcome) this.greet(readWelcome(bytes).standing);
+    if (bytes[0] === From.welcome) this.handleStanding(readWelcome(bytes).standing);
   }
 
   /**
    * Handles the user's permission level. It notifies the page if the user is a presenter, and shows an error if
    * the user has lost that role.
    */
-  private greet(standing: number): void {
+  private handleStanding(standing: number): void {
     if (standing === Standing.presenter) dispatchEvent(new Event("partita-presents"));
     if (this.standing === Standing.presenter && standing === Standing.participant)
       void import("../lang/projector.ts").then(({ words }) =>
@@ -93,7 +94,7 @@ export class SocketSource implements Source {
   }
 
   /** Dispatches the quiz state to the page (room.ts) if it has changed. */
-  private tell(packet: Uint8Array): void {
+  private dispatchClassState(packet: Uint8Array): void {
     const detail = new TextDecoder().decode(packet.subarray(1));
     if (detail === this.told) return;
     this.told = detail;

@@ -62,7 +62,7 @@ export class Socket {
   }
 
   /** Abandons a connection that no longer delivers data, and opens a new connection. */
-  renew(): void {
+  reconnect(): void {
     const dead = this.line;
     if (!dead || this.closed) return;
     // Remove the handlers: the close event of a dead connection can arrive much later.
@@ -83,7 +83,7 @@ export class Socket {
       return;
     }
     this.line = line;
-    const late = setTimeout(() => this.line === line && line.readyState === 0 && this.renew(), openMs);
+    const late = setTimeout(() => this.line === line && line.readyState === 0 && this.reconnect(), openMs);
     line.onopen = () => {
       clearTimeout(late);
       this.waitMs = firstWaitMs;

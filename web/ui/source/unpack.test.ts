@@ -5,10 +5,10 @@ import { unpack } from "./unpack.ts";
 
 const bytes = (size: number, step: number): Uint8Array =>
   Uint8Array.from({ length: size }, (_, i) => (i * i * step) >> 8);
-const alone = (frame: Uint8Array): Uint8Array => Uint8Array.from([73, 0, ...deflateRawSync(frame)]);
+const packAlone = (frame: Uint8Array): Uint8Array => Uint8Array.from([73, 0, ...deflateRawSync(frame)]);
 
 /** Compresses a frame in parts, as the server does. Each part uses the same part of `before` as its dictionary. */
-function behind(frame: Uint8Array, before: Uint8Array, parts: number): Uint8Array {
+function packWithDictionary(frame: Uint8Array, before: Uint8Array, parts: number): Uint8Array {
   const cut = (all: Uint8Array, i: number): Uint8Array =>
     all.subarray(Math.floor((all.length * i) / parts), Math.floor((all.length * (i + 1)) / parts));
   const packed = [73, parts];
@@ -27,8 +27,9 @@ test("a packed frame, alone and behind another", async () => {
   for (const size of [0, 1, 30_000, 70_000]) {
     const before = bytes(size, 7);
     const next = Uint8Array.from([...before.subarray(0, size / 2), 1, 2, 3, ...before.subarray(size / 2)]);
-    assert.deepEqual(await unpack(alone(next), before), next);
-    for (const parts of [1, 3, 6]) assert.deepEqual(await unpack(behind(next, before, parts), before), next);
+    assert.deepEqual(await unpack(packAlone(next), before), next);
+    for (const parts of [1, 3, 6])
+      assert.deepEqual(await unpack(packWithDictionary(next, before, parts), before), next);
   }
 });
 

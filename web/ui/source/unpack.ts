@@ -2,7 +2,7 @@
 const blockMost = 65535;
 
 /** Returns the start of part i when a packet is split into equal parts. See Part in engine/room/protocol.go. */
-const begins = (length: number, i: number, parts: number): number => Math.floor((length * i) / parts);
+const partStart = (length: number, i: number, parts: number): number => Math.floor((length * i) / parts);
 
 /**
  * Decompresses a frame packet that the server has compressed (engine/room/protocol.go).
@@ -21,8 +21,8 @@ export async function unpack(packed: Uint8Array, before: Uint8Array): Promise<Ui
   if (parts === 0) write(packed.subarray(2));
   const view = new DataView(packed.buffer, packed.byteOffset, packed.byteLength);
   for (let i = 0, at = 2; i < parts; i++) {
-    const end = begins(before.length, i + 1, parts);
-    for (let from = begins(before.length, i, parts); from < end; from += blockMost) {
+    const end = partStart(before.length, i + 1, parts);
+    for (let from = partStart(before.length, i, parts); from < end; from += blockMost) {
       const block = before.subarray(from, Math.min(from + blockMost, end));
       const size = block.length;
       write(new Uint8Array([0, size & 255, size >> 8, ~size & 255, (~size >> 8) & 255]));
@@ -38,10 +38,13 @@ export async function unpack(packed: Uint8Array, before: Uint8Array): Promise<Ui
   if (parts === 0) return bytes;
   const frame = new Uint8Array(bytes.length - before.length);
   for (let i = 0; i < parts; i++) {
-    const at = begins(frame.length, i, parts);
-    const end = begins(frame.length, i + 1, parts);
+    const at = partStart(frame.length, i, parts);
+    const end = partStart(frame.length, i + 1, parts);
     frame.set(
-      bytes.subarray(begins(before.length, i + 1, parts) + at, begins(before.length, i + 1, parts) + end),
+      bytes.subarray(
+        partStart(before.length, i + 1, parts) + at,
+        partStart(before.length, i + 1, parts) + end,
+      ),
       at,
     );
   }

@@ -56,7 +56,7 @@ export class Program {
   }
 
   /** Whether the program has started and has not ended. */
-  get runs(): boolean {
+  get isRunning(): boolean {
     return this.exports !== null;
   }
 
@@ -78,7 +78,9 @@ export class Program {
       void go.run(instance).catch((error: unknown) => this.end(fill(words.stoppedWhy, String(error))));
       this.exports = instance.exports as unknown as Exports;
       const start = message.start === "tabs" ? "startLive" : "start";
-      this.check(this.exports[start](this.give(encoder.encode(message.config)), message.at ?? this.now()));
+      this.check(
+        this.exports[start](this.writeInput(encoder.encode(message.config)), message.at ?? this.now()),
+      );
     } catch (error) {
       this.end(fill(words.noLoad, error instanceof Error ? error.message : String(error)));
     }
@@ -98,13 +100,13 @@ export class Program {
   }
 
   /** Copies bytes into the program's input buffer. Creates a new view each time: a call can invalidate old views. */
-  private give(bytes: Uint8Array): number {
+  private writeInput(bytes: Uint8Array): number {
     const at = this.exports!.input(bytes.length);
     new Uint8Array(this.exports!.mem.buffer, at, bytes.length).set(bytes);
     return bytes.length;
   }
 
-  private lent(length: number): Uint8Array {
+  private outputView(length: number): Uint8Array {
     return new Uint8Array(this.exports!.mem.buffer, this.exports!.outputAt(), length);
   }
 
@@ -116,7 +118,7 @@ export class Program {
   }
 
   private fault(): string {
-    return decoder.decode(this.lent(this.exports!.fault()).slice());
+    return decoder.decode(this.outputView(this.exports!.fault()).slice());
   }
 
   private broken = (why: string): void =>
@@ -150,7 +152,7 @@ export class Program {
   /** Passes a packet to the program. An invalid packet calls `mind`, which by default ends the program. */
   receive(packet: Uint8Array, session = 0, mind = this.broken): void {
     if (!this.exports) return;
-    if (this.exports.receive(this.give(packet), session) === faulted) mind(this.fault());
+    if (this.exports.receive(this.writeInput(packet), session) === faulted) mind(this.fault());
     this.run();
   }
 
@@ -159,16 +161,16 @@ export class Program {
     while (this.exports) {
       const length = this.exports.output(session);
       if (length === 0 || !this.check(length)) return;
-      send(this.lent(length));
+      send(this.outputView(length));
     }
   }
 
   /** Runs a command line in a seat and returns the seat's response. */
   order(line: string): string {
     if (!this.exports) return this.words.notRunning;
-    const length = this.exports.order(this.give(encoder.encode(line)));
+    const length = this.exports.order(this.writeInput(encoder.encode(line)));
     if (!this.check(length)) return this.words.stopped;
-    const answer = length > 0 ? decoder.decode(this.lent(length).slice()) : "";
+    const answer = length > 0 ? decoder.decode(this.outputView(length).slice()) : "";
     this.run();
     return answer;
   }
@@ -180,7 +182,7 @@ export class Program {
   }
 
   /** Pauses or resumes the program's clock. The clock resumes at the time at which it was paused. */
-  hold(on: boolean): void {
+  setClockPaused(on: boolean): void {
     if (on === this.heldAt > 0) return;
     if (!on) this.heldMs += clock() - this.heldAt;
     this.heldAt = on ? clock() : 0;

@@ -46,7 +46,7 @@ async function start(message: Start): Promise<void> {
   const waiting = early;
   early = [];
   for (const packet of waiting) receive(packet);
-  if (seat && program.runs) connect(seat);
+  if (seat && program.isRunning) connect(seat);
   program.run();
 }
 
@@ -58,14 +58,14 @@ function drain(): void {
   program!.output((packet) => {
     if (!seat || packet[0] === To.asked) say(aligned(packet));
     else if (packet[0] === To.page) picture = aligned(packet);
-    else if (packet[0] === To.socket) socket?.renew();
+    else if (packet[0] === To.socket) socket?.reconnect();
     else socket?.send(packet.slice());
   }, session);
-  show();
+  sendPicture();
 }
 
 /** Sends the seat's newest picture to the page, if the page has drawn the previous picture. */
-function show(): void {
+function sendPicture(): void {
   if (!picture || !credit) return;
   credit = false;
   const packet = picture;
@@ -83,11 +83,11 @@ function connect({ socket: url, words }: Start): void {
     packet: (bytes) => {
       if (!frozen) return receive(bytes);
       kept.push(bytes);
-      if (kept.length > keptPackets) drop();
+      if (kept.length > keptPackets) dropConnection();
     },
     lost: (why, inMs) => {
       say({ online: false, why, inMs });
-      if (frozen) drop();
+      if (frozen) dropConnection();
       else order("offline");
     },
     refused: (why) => program!.end(why),
@@ -95,7 +95,7 @@ function connect({ socket: url, words }: Start): void {
 }
 
 /** Closes the connection of a frozen seat. The seat reconnects when it is unfrozen. */
-function drop(): void {
+function dropConnection(): void {
   kept = [];
   socket?.close();
   socket = null;
@@ -127,10 +127,10 @@ self.onmessage = (event: MessageEvent<ToWorker>) => {
   } else if ("start" in message) void start(message);
   else if ("order" in message) say({ answer: message.id, text: order(message.order) });
   else if ("frozen" in message) freeze(message.frozen);
-  else if ("held" in message) program?.hold(message.held);
+  else if ("held" in message) program?.setClockPaused(message.held);
   else if ("pull" in message) {
     credit = true;
-    show();
+    sendPicture();
   } else if ("bye" in message) {
     if (seat && !frozen) order("close");
     socket?.close();

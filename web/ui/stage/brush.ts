@@ -31,7 +31,7 @@ export interface Brush {
 export const at = (b: Brush, offset: number): number => xOf(offset, b.tape.end, b.layout);
 
 /** Returns the x of the left edge of an offset's cell, clamped to the visible part of the row. */
-export const inside = (b: Brush, offset: number): number =>
+export const clampedX = (b: Brush, offset: number): number =>
   Math.min(b.layout.right, Math.max(b.layout.left, at(b, offset)));
 
 export function line(ctx: CanvasRenderingContext2D, x1: number, y1: number, x2: number, y2: number): void {

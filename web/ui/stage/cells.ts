@@ -3,7 +3,7 @@ import { Cell, type Range, RangeKind } from "../source/frame.ts";
 import { at, type Brush, line } from "./brush.ts";
 import { fontOf, widthOf } from "./labels.ts";
 import { faceOf, lookOf } from "./sprites.ts";
-import { tornOff } from "./tape.ts";
+import { lostBeyondEnd } from "./tape.ts";
 
 // Draws the cells of a partition: a cell for each offset with the newest at the right, then an empty slot for the
 // next record. Also draws the offsets above the cells and the high watermark.
@@ -18,7 +18,7 @@ export const committedOf = (b: Brush): number => (b.layout.lineH > 0 ? -1 : (b.m
  * Reports whether the cells show the view of this range's group. That is the case for the partition's only group,
  * or for its first group if the layout has no group lines.
  */
-export const isSeen = (b: Brush, { group }: Range): boolean =>
+export const showsGroupOf = (b: Brush, { group }: Range): boolean =>
   b.marks[0]?.group === group && (b.layout.lineH === 0 || b.marks.length === 1);
 
 export function drawCells(b: Brush): void {
@@ -26,7 +26,7 @@ export function drawCells(b: Brush): void {
   const committed = committedOf(b);
   const from = Math.max(log.first, Math.floor(b.tape.end + 1 - (l.right - l.left) / l.cellW));
   const left = Math.round((at(b, from) + gap * l.unit) * sprites.ratio) / sprites.ratio;
-  const missed = log.ranges.filter((r) => r.kind === RangeKind.missed && isSeen(b, r));
+  const missed = log.ranges.filter((r) => r.kind === RangeKind.missed && showsGroupOf(b, r));
   const looks: number[] = [];
   for (let o = from; o < log.first + log.cells.length; o++) {
     const cell = log.cells[o - log.first]!;
@@ -38,8 +38,8 @@ export function drawCells(b: Brush): void {
     const cell = log.cells[from + i - log.first]!;
     if (b.own && cell & Cell.busy) frame(b, left + i * l.cellW);
   }
-  if (tornOff(log) === 0) drawNext(b);
-  if (from > log.logStart) fade(b);
+  if (lostBeyondEnd(log) === 0) drawNext(b);
+  if (from > log.logStart) fadeLeftEdge(b);
   else if (log.logStart > 0) drawLogStart(b);
   drawWatermark(b);
   if (l.rulers) drawRuler(b);
@@ -62,7 +62,7 @@ function frame(b: Brush, x: number): void {
 }
 
 /** Outlines the highlighted record. If its panel is above or below the row, also draws a line to the panel. */
-export function drawTold(b: Brush): void {
+export function drawHighlight(b: Brush): void {
   const { ctx, layout: l, palette: p, sprites, row, told } = b;
   if (!told || told.offset < b.log.first || told.offset > b.log.leo) return;
   const x = at(b, told.offset) + gap * l.unit;
@@ -97,7 +97,7 @@ function drawNext(b: Brush): void {
 }
 
 /** Fades out the left edge of the row, to show that the log has older records. */
-function fade(b: Brush): void {
+function fadeLeftEdge(b: Brush): void {
   const { ctx, layout: l, palette: p, row } = b;
   const width = 36 * l.unit;
   const shade = ctx.createLinearGradient(l.left, 0, l.left + width, 0);

@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import frameBytes from "../../../engine/scene/testdata/frame.bin";
 import { FrameReader } from "../source/reader.ts";
-import { around, describe, nextCell, walk } from "./describe-thing.ts";
+import { describe, nextCell, partitionItems, walk } from "./describe-thing.ts";
 import { questionOf } from "./question.ts";
 import type { Thing } from "./thing.ts";
 
@@ -11,7 +11,7 @@ const frame = new FrameReader().frame(frameBytes);
 
 test("the keyboard walks over all that is at a partition, and round", () => {
   for (const [index, log] of frame.logs.entries()) {
-    const all = around(frame, index);
+    const all = partitionItems(frame, index);
     assert.deepEqual(
       all.slice(0, 4).map((t) => t.kind === "edge" && t.edge),
       ["start", "lso", "hw", "leo"],
@@ -40,7 +40,7 @@ test("the keyboard walks over all that is at a partition, and round", () => {
 });
 
 test("a flight is asked about by when it left and when it is due", () => {
-  const flights = frame.logs.flatMap((_, i) => around(frame, i)).filter((t) => t.kind === "flight");
+  const flights = frame.logs.flatMap((_, i) => partitionItems(frame, i)).filter((t) => t.kind === "flight");
   assert.ok(flights.length > 0);
   for (const f of flights)
     assert.match(questionOf(f), new RegExp(`^flight ${f.what} .* ${f.sent} ${f.due}$`));

@@ -4,7 +4,7 @@ import { words as stage } from "../lang/stage.ts";
 import { letterOf } from "../source/cell.ts";
 import { Cell, type Frame, type Log, type Mark, RangeKind } from "../source/frame.ts";
 import { logOf } from "./beside.ts";
-import { standing } from "./headings.ts";
+import { followerStatus } from "./headings.ts";
 import { flightOf } from "./hit.ts";
 import { followers } from "./rails.ts";
 import type { Thing } from "./thing.ts";
@@ -30,7 +30,7 @@ const flightsMost = 8;
  * Returns the items of a partition other than its records, in keyboard order: log start, last stable offset, high
  * watermark, log end, each group, and the records in transit.
  */
-export function around(frame: Frame, index: number): Thing[] {
+export function partitionItems(frame: Frame, index: number): Thing[] {
   const log = frame.logs[index];
   if (!log) return [];
   const topic = frame.topics[log.topic]?.name ?? "";
@@ -53,7 +53,7 @@ export function around(frame: Frame, index: number): Thing[] {
 
 /** Returns the next or previous item in the partition of `from`. The list of items wraps around. */
 export function walk(frame: Frame, from: Thing | null, step: 1 | -1): Thing | null {
-  const list = around(frame, Math.max(0, logOf(frame, from)));
+  const list = partitionItems(frame, Math.max(0, logOf(frame, from)));
   const at = from ? list.findIndex((thing) => samePlace(thing, from)) : -1;
   return list[at < 0 ? (step > 0 ? 0 : list.length - 1) : (at + step + list.length) % list.length] ?? null;
 }
@@ -89,12 +89,12 @@ export function readersOf(frame: Frame, thing: Thing): { group: string; hue: num
     .map((mark) => ({
       group: frame.groups[mark.group]?.name ?? "",
       hue: frame.groups[mark.group]?.hue ?? 1,
-      done: doneWith(frame, log, mark, thing.offset),
+      done: recordStatus(frame, log, mark, thing.offset),
     }));
 }
 
 /** Returns a short text that says what a group did with a record. */
-function doneWith(frame: Frame, log: Log, mark: Mark, offset: number): string {
+function recordStatus(frame: Frame, log: Log, mark: Mark, offset: number): string {
   const here = log.ranges.filter((r) => r.group === mark.group && offset >= r.first && offset < r.end);
   const away = here.find((r) => r.kind === RangeKind.handedOver || r.kind === RangeKind.givenUp);
   if (away?.kind === RangeKind.givenUp) return words.isGivenUp;
@@ -147,17 +147,17 @@ export function describe(frame: Frame, thing: Thing): string[] {
     lines.push(owner ? words.ownedBy(owner.name) : words.notOwned);
     return lines;
   }
-  if (thing.kind === "flight") return flying(frame, thing, index, name);
+  if (thing.kind === "flight") return describeFlight(frame, thing, index, name);
   return [
     thing.kind === "edge" ? words[thing.edge](name, offsetOf(log, thing.edge)) : name,
     words.bounds(log.logStart, log.hw, log.leo),
     log.leader < 0 ? words.noLeader : words.leader(log.leader, log.leaderEpoch),
-    ...followers(log).map((r) => words.follower(r.broker, r.leo, standing(r, log))),
+    ...followers(log).map((r) => words.follower(r.broker, r.leo, followerStatus(r, log))),
   ];
 }
 
 /** Describes records in transit: their sender, their receiver and their progress. */
-function flying(frame: Frame, thing: Thing, index: number, name: string): string[] {
+function describeFlight(frame: Frame, thing: Thing, index: number, name: string): string[] {
   const f = frame.flights.find((one) => one.log === index && samePlace(flightOf(frame, one), thing));
   if (!f || thing.kind !== "flight") return [];
   const records = numbers.records(f.records);

@@ -1,4 +1,4 @@
-import { likedHeight } from "./layout.ts";
+import { preferredHeight } from "./layout.ts";
 
 /** The maximum height of a figure that specifies no height, in CSS pixels. More content is drawn smaller. */
 export const usualHeight = 400;
@@ -18,7 +18,7 @@ export function expectedHeight(script: string, width: number): number {
     Number(new RegExp(` ${name}=(\\d+)`).exec(line)?.[1] ?? 1);
   const topics = lines("topic create");
   if (topics.length === 0) return usualHeight; // the script creates no topics itself
-  const stage = likedHeight({
+  const stage = preferredHeight({
     width,
     height: usualHeight,
     unit: 1,

@@ -12,31 +12,31 @@ import { Face, lookOf } from "./sprites.ts";
 const drawnMost = 12;
 
 /** Returns a flight's progress `ahead` ms after its frame was made: 0 at departure, 1 at arrival. */
-export const farOf = (f: Flight, ahead: number): number =>
+export const progressOf = (f: Flight, ahead: number): number =>
   Math.min(1, f.progress / 65535 + ahead / Math.max(1, f.lasts));
 
 export function drawFlights(b: Brush, frame: Frame, flights: Flight[], ahead: number): void {
   const produced = flights.filter((f) => f.kind === FlightKind.produce);
   // Of the produce requests in transit, draw only the request that is closest to arrival.
   const next = produced.reduce<Flight | null>(
-    (best, f) => (!best || farOf(f, ahead) > farOf(best, ahead) ? f : best),
+    (best, f) => (!best || progressOf(f, ahead) > progressOf(best, ahead) ? f : best),
     null,
   );
-  if (next) grow(b, next, farOf(next, ahead));
+  if (next) drawArrivingRecord(b, next, progressOf(next, ahead));
   for (const f of flights.filter((f) => f.kind !== FlightKind.produce).slice(0, drawnMost)) {
-    const spot = spotOf(b, frame, f, farOf(f, ahead));
-    if (spot && !named(b, spot)) dot(b, f, spot);
+    const spot = spotOf(b, frame, f, progressOf(f, ahead));
+    if (spot && !isUnderLabel(b, spot)) dot(b, f, spot);
   }
 }
 
 /** Reports whether a label covers this point. A flight is not drawn there, so it seems to pass behind the label. */
-function named({ labels, layout: l }: Brush, { x, y }: Point): boolean {
+function isUnderLabel({ labels, layout: l }: Brush, { x, y }: Point): boolean {
   const side = 8 * l.unit;
   return !labels.free({ x: x - side / 2, y: y - side / 2, w: side, h: side, text: "" });
 }
 
 /** Draws a produced record that grows in the slot at the log end as it gets closer. */
-function grow(b: Brush, f: Flight, far: number): void {
+function drawArrivingRecord(b: Brush, f: Flight, far: number): void {
   const { ctx, layout: l, sprites, row } = b;
   const size = 0.35 + 0.65 * far;
   const x = at(b, b.log.leo) + l.cellW / 2 + 1.5 * l.unit;

@@ -1,5 +1,5 @@
 import { words } from "../lang/stage.ts";
-import { at, type Brush, inside, line } from "./brush.ts";
+import { at, type Brush, clampedX, line } from "./brush.ts";
 import { fontOf, type Style, widthOf } from "./labels.ts";
 import type { NamedMark } from "./tape.ts";
 
@@ -19,9 +19,9 @@ function drawLine(b: Brush, mark: NamedMark, y: number, i: number): void {
   const { ctx, layout: l, palette: p, log } = b;
   const u = l.unit;
   const colour = p.groups[mark.hue] ?? p.ink2;
-  const end = inside(b, log.leo);
-  const read = inside(b, Math.max(mark.position, mark.committed, log.logStart));
-  const from = inside(b, mark.committed < 0 ? Math.max(mark.position, log.logStart) : mark.committed);
+  const end = clampedX(b, log.leo);
+  const read = clampedX(b, Math.max(mark.position, mark.committed, log.logStart));
+  const from = clampedX(b, mark.committed < 0 ? Math.max(mark.position, log.logStart) : mark.committed);
   // True if the group's offsets are to the left of the visible cells.
   const beyond = at(b, Math.max(mark.position, mark.committed)) < l.left;
   ctx.strokeStyle = ctx.fillStyle = colour;

@@ -11,7 +11,7 @@ import {
   type Topic,
 } from "../source/frame.ts";
 import type { Layout } from "./layout.ts";
-import { followers, gone, leftOut } from "./rails.ts";
+import { followers, isOutOfSync, isUnavailable } from "./rails.ts";
 import { Face } from "./sprites.ts";
 import type { Thing } from "./thing.ts";
 
@@ -107,10 +107,10 @@ function brokers(log: Log, ill: Map<number, string>, l: Layout, pick: Pick): Tem
     html`<li class="${look} ${height < nameH.pressed * l.unit ? "small" : ""}" data-name=${id} .style=${`height:${height}px`}>${height < nameH.pressed * l.unit ? text : html`<button type="button" class="plain broker" @click=${() => pick({ kind: "broker", id })}>${text}</button>`}</li>`;
   const short = l.left - l.inset < 150 * l.unit;
   const news = log.led >= 0 && log.led !== log.leader;
-  const down = log.replicas.find((r) => r.broker === log.leader && gone(r));
+  const down = log.replicas.find((r) => r.broker === log.leader && isUnavailable(r));
   // If `down` is set, the leader has failed, but the cluster has not noticed yet.
   const leads = down
-    ? (short ? words.standingShort : words.standing)(log.leader, inShort(down, short))
+    ? (short ? words.standingShort : words.standing)(log.leader, shortFollowerStatus(down, short))
     : ill.has(log.leader)
       ? (short ? words.standingShort : words.standing)(log.leader, ill.get(log.leader)!)
       : short
@@ -120,13 +120,13 @@ function brokers(log: Log, ill: Map<number, string>, l: Layout, pick: Pick): Tem
           : words.leads(log.leader);
   return html`<ul>${log.leader < 0 ? html`<li class="bad" .style=${`height:${l.cellH}px`}>${words.noneLeads}</li>` : broker(log.leader, leads, down ? "bad" : news ? "leads new" : "leads", l.cellH)}
     ${l.lineH > 0 ? html`<li .style=${`height:${l.lineH * l.lines}px`}></li>` : nothing}
-    ${l.railH < nameH.read * l.unit ? nothing : followers(log).map((r) => broker(r.broker, (short ? words.standingShort : words.standing)(r.broker, (!gone(r) && !leftOut(r) && ill.get(r.broker)) || inShort(r, short)), leftOut(r) ? "late" : gone(r) ? "bad" : "", l.railH))}</ul>`;
+    ${l.railH < nameH.read * l.unit ? nothing : followers(log).map((r) => broker(r.broker, (short ? words.standingShort : words.standing)(r.broker, (!isUnavailable(r) && !isOutOfSync(r) && ill.get(r.broker)) || shortFollowerStatus(r, short)), isOutOfSync(r) ? "late" : isUnavailable(r) ? "bad" : "", l.railH))}</ul>`;
 }
 
 /** Returns a follower's status in a word or two. The follower's bar shows the details. */
-function inShort(r: Replica, short: boolean): string {
+function shortFollowerStatus(r: Replica, short: boolean): string {
   if (r.diverged >= 0 && r.leo > r.diverged) return words.differs;
-  if (leftOut(r) && r.state === ReplicaState.catchesUp) return short ? words.outShort : words.outOfSync;
+  if (isOutOfSync(r) && r.state === ReplicaState.catchesUp) return short ? words.outShort : words.outOfSync;
   return whatItIs[r.state]?.() ?? words.inSync;
 }
 
@@ -139,7 +139,7 @@ const whatItIs: Record<number, () => string> = {
 };
 
 /** Returns a short text that describes a follower's state relative to the partition leader. */
-export function standing(r: Replica, log: Log): string {
+export function followerStatus(r: Replica, log: Log): string {
   if (r.diverged >= 0 && r.leo > r.diverged) return words.ownRecords(r.diverged);
   const is = whatItIs[r.state];
   if (is) return is();

@@ -1,7 +1,7 @@
 import { byHand } from "../shared/constants.ts";
 import { type Flight, FlightKind, type Frame } from "../source/frame.ts";
 import { at, type Brush } from "./brush.ts";
-import { farOf, spotOf } from "./flights.ts";
+import { progressOf, spotOf } from "./flights.ts";
 import { lineY } from "./group-lines.ts";
 import type { Renderer } from "./renderer.ts";
 import type { Thing } from "./thing.ts";
@@ -45,7 +45,7 @@ function flightAt(
   let best: Flight | null = null;
   let least = touch ? flightNear.touch : flightNear.mouse;
   for (const f of frame.flights) {
-    const spot = f.log === index ? spotOf(b, frame, f, farOf(f, ahead)) : null;
+    const spot = f.log === index ? spotOf(b, frame, f, progressOf(f, ahead)) : null;
     const d = spot ? Math.hypot(spot.x - x, spot.y - y) : Infinity;
     if (d < least) {
       best = f;

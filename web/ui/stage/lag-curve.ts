@@ -12,7 +12,7 @@ const height = 18;
 export class LagCurves {
   private seen = new Map<string, { at: number; lag: number }[]>();
 
-  note(frame: Frame): void {
+  addSamples(frame: Frame): void {
     for (const { name, lag } of frame.groups) {
       if (lag < 0) continue; // the lag is unknown
       // Drop samples from the future, which exist after the user has rewound the run.

@@ -161,7 +161,7 @@ function lowList(needs: Needs, partitions: number): Layout {
 const likedMost = 480;
 
 /** Returns the preferred height of a stage: the height at which it shows all its content well. */
-export function likedHeight(needs: Needs): number {
+export function preferredHeight(needs: Needs): number {
   const partitions = needs.topics.reduce((sum, n) => sum + n, 0);
   if (partitions > tapesMost) return likedMost * needs.unit;
   const heights = looks.map((look) => heightOf(look, { ...needs, low: false }, partitions));

@@ -2,7 +2,7 @@ import { addStyles } from "../common/add-styles.ts";
 import { lineOf } from "../common/lines.ts";
 import { words } from "../lang/mark-drag.ts";
 import { type Frame, MemberKind, MemberState } from "../source/frame.ts";
-import { inside } from "./brush.ts";
+import { clampedX } from "./brush.ts";
 import { lineY } from "./group-lines.ts";
 import { clamp } from "./layout.ts";
 import css from "./mark-drag.lazy.css";
@@ -55,7 +55,7 @@ export function handlesOf(frame: Frame, renderer: Renderer, row: number): Handle
       mark,
       offset,
       y,
-      x: inside(b, offset),
+      x: clampedX(b, offset),
     });
     const committed = handle("committed", Math.max(0, mark.committed < 0 ? b.log.logStart : mark.committed));
     return mark.position >= 0 ? [committed, handle("position", mark.position)] : [committed];
@@ -133,11 +133,11 @@ export class MarkDrag {
     this.node.addEventListener("blur", () => this.release());
   }
 
-  get holds(): boolean {
+  get isActive(): boolean {
     return this.held !== null;
   }
 
-  take(h: Handle, focus: boolean): void {
+  grabHandle(h: Handle, focus: boolean): void {
     const partition = partitionOf(this.holder.frame(), h);
     this.held = h;
     this.node.className = `grip g${h.mark.hue}`;
@@ -155,7 +155,7 @@ export class MarkDrag {
     }
   }
 
-  private under(event: PointerEvent): Handle | null {
+  private handleUnderPointer(event: PointerEvent): Handle | null {
     const at = this.room.getBoundingClientRect();
     return handleAt(
       this.holder.frame(),
@@ -167,13 +167,13 @@ export class MarkDrag {
   }
 
   hover(event: PointerEvent): void {
-    this.room.classList.toggle("grasp", this.under(event) !== null);
+    this.room.classList.toggle("grasp", this.handleUnderPointer(event) !== null);
   }
 
   /** Handles pointerdown. If the pointer is on a handle, moving the pointer then drags the handle. */
   press(event: PointerEvent, room: HTMLElement): void {
     this.dragged = false;
-    const handle = event.button === 0 ? this.under(event) : null;
+    const handle = event.button === 0 ? this.handleUnderPointer(event) : null;
     if (!handle) return;
     try {
       // The browser captures touch pointers automatically.
@@ -183,7 +183,7 @@ export class MarkDrag {
     }
     const move = (e: PointerEvent): void => {
       if (!this.dragged && Math.abs(e.clientX - event.clientX) < 3) return;
-      if (!this.dragged) this.take(handle, false);
+      if (!this.dragged) this.grabHandle(handle, false);
       this.dragged = true;
       this.move(this.offsetAt(e.clientX - this.room.getBoundingClientRect().left));
     };
@@ -211,7 +211,7 @@ export class MarkDrag {
       this.holder.renderer,
       Math.max(0, this.holder.renderer.shown.indexOf(index)),
     )[0];
-    if (first) this.take(first, true);
+    if (first) this.grabHandle(first, true);
   }
 
   /** Returns the offset whose cell edge is nearest to x. The result is never left of the visible cells. */
@@ -238,7 +238,7 @@ export class MarkDrag {
       !line ? words.fixed : moved ? words.to(this.offset, line) : words.now(this.offset),
     );
     this.place();
-    if (moved && line) void this.equal(line);
+    if (moved && line) void this.showKafkaCommand(line);
     this.describeAim();
   }
 
@@ -247,7 +247,7 @@ export class MarkDrag {
     const h = this.held;
     const b = h && this.holder.renderer.brush(this.holder.frame(), h.row);
     if (!b) return;
-    const x = inside(b, this.offset);
+    const x = clampedX(b, this.offset);
     const top = b.row.cells - 4;
     this.node.style.transform = `translate(${x}px, ${top}px)`;
     this.node.style.setProperty("--high", `${Math.max(8, h.y - top)}px`);
@@ -281,7 +281,7 @@ export class MarkDrag {
   }
 
   /** Requests the Kafka equivalent of a script line and shows it. Does nothing if the line has not changed. */
-  private async equal(line: string): Promise<void> {
+  private async showKafkaCommand(line: string): Promise<void> {
     if (this.asked === line) return;
     this.asked = line;
     this.same = "";
@@ -361,6 +361,6 @@ export class MarkDrag {
     const list = handlesOf(this.holder.frame(), this.holder.renderer, h.row);
     const at = list.findIndex((o) => o.what === h.what && o.mark.groupName === h.mark.groupName);
     const next = list[(at + 1) % Math.max(1, list.length)];
-    if (next) this.take(next, true);
+    if (next) this.grabHandle(next, true);
   }
 }

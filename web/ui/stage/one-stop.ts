@@ -26,7 +26,7 @@ export function oneStop(root: ParentNode): void {
  * saveFocus before the redraw, and call its result afterwards. The focus then goes to the button of the same item,
  * or else to the first button of the list.
  */
-export function holdFocus(root: Element): () => void {
+export function saveFocus(root: Element): () => void {
   const held = document.activeElement as HTMLElement | null;
   const list = held && root.contains(held) ? held.closest(lists) : null;
   const thing = held?.dataset["thing"];
@@ -39,7 +39,7 @@ export function holdFocus(root: Element): () => void {
 }
 
 /** Handles focusin: makes the focused button the Tab stop of its list. */
-export function stopHere(event: FocusEvent): void {
+export function rememberTabStop(event: FocusEvent): void {
   const list = (event.target as Element).closest(lists);
   if (!list) return;
   last.set(list, event.target!);
@@ -47,7 +47,7 @@ export function stopHere(event: FocusEvent): void {
 }
 
 /** Handles keydown. Arrow keys move between buttons, also across lists. Home and End move to the ends of a list. */
-export function walkOn(event: KeyboardEvent): void {
+export function moveFocusByKey(event: KeyboardEvent): void {
   const list = (event.target as Element).closest(lists);
   const step = { ArrowDown: 1, ArrowRight: 1, ArrowUp: -1, ArrowLeft: -1, Home: -Infinity, End: Infinity }[
     event.key

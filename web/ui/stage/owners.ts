@@ -98,14 +98,14 @@ export function owners(
               group,
               g,
               o,
-              whoHas(group, frame.logs[shown[o.from]!]!),
+              shareReaders(group, frame.logs[shown[o.from]!]!),
               { selected, explains: explains && g + o.from === 0 },
               pick,
             ),
           ),
       )}</div>${unread(frame, l, shown, g)}</div>`
       : nothing;
-  })}${without(frame, l, selected, pick)}`;
+  })}${idleFooter(frame, l, selected, pick)}`;
 }
 
 /** Renders a note beside each topic that a group does not read, because an empty column would look like an error. */
@@ -124,7 +124,7 @@ function unread(frame: Frame, l: Layout, shown: number[], g: number): TemplateRe
 }
 
 /** Returns the names of all members of a share group that read a partition. Returns "" for other groups. */
-const whoHas = (group: Group, { topic, partition }: Log): string =>
+const shareReaders = (group: Group, { topic, partition }: Log): string =>
   group.kind === "Share"
     ? group.members
         .filter((m) => m.chips.some((c) => c.topic === topic && c.partition === partition))
@@ -148,7 +148,7 @@ function card(
   const bottom = Math.max(l.rows[o.to]!.lines + 3 * u, l.rows[o.to]!.bottom - (l.rulers ? 8 : 2) * u);
   const member = group.members[o.member];
   const on = isPicked(selected, group, member);
-  if (column.members && member) return placed(l, group, g, o, member, on, pick);
+  if (column.members && member) return subColumnCard(l, group, g, o, member, on, pick);
   const narrow = column.width < 80 * u;
   const low = bottom - top < (narrow ? 36 : 50) * u;
   const style = box(column.left, top, column.width, bottom - top);
@@ -174,7 +174,7 @@ function card(
 }
 
 /** Renders a card in the layout that gives each member a sub-column, so that a member's cards line up vertically. */
-function placed(
+function subColumnCard(
   l: Layout,
   group: Group,
   g: number,
@@ -213,7 +213,7 @@ function clock({ left, total }: Member["session"], small: boolean): TemplateResu
 const topicName = 100;
 
 /** Renders the footer: members without a partition, each with the reason, and then groups without a column. */
-function without(
+function idleFooter(
   frame: Frame,
   l: Layout,
   selected: Thing | null,
@@ -244,12 +244,12 @@ function without(
         ? { kind: "member", group: group.name, name, id: m.id }
         : { kind: "group", group: name };
       return html`<button type="button" class="own member idle g${group.hue}" data-thing=${m ? `${group.name} ${name}` : name} aria-pressed=${isPicked(selected, group, m)} title=${m?.status ?? nothing} @click=${() => pick(thing)}>
-      <b>${m && m.state >= MemberState.crashed ? html`<s>${name}</s>` : name}</b> <small>${m ? waits(frame, m) : words.groupLag(group.lag)}</small></button>`;
+      <b>${m && m.state >= MemberState.crashed ? html`<s>${name}</s>` : name}</b> <small>${m ? idleReason(frame, m) : words.groupLag(group.lag)}</small></button>`;
     },
   )}${next === undefined ? nothing : html`<button type="button" class="plain" @click=${() => pick({ kind: "group", group: next })}>${words.andMore(all.length - shown.length)}</button>`}</div>`;
 }
 
-function waits(frame: Frame, m: Member): string {
+function idleReason(frame: Frame, m: Member): string {
   if (m.awaiting.length === 0) return m.status;
   const several = frame.topics.filter((t) => t.inView).length > 1;
   return words.waitsFor(

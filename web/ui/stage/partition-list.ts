@@ -25,7 +25,7 @@ export function listed(frame: Frame, group: number): Listed[] {
 }
 
 /** Returns the partition with the largest lag. It is drawn in full until the user chooses a partition. */
-export const latest = (list: Listed[]): number =>
+export const mostLagging = (list: Listed[]): number =>
   list.reduce((best, item) => (item.lag > (list[best]?.lag ?? 0) ? item.log : best), 0);
 
 export function partitionList(

@@ -1,6 +1,6 @@
 import { words } from "../lang/stage.ts";
 import { type Log, type Replica, ReplicaState } from "../source/frame.ts";
-import { at, type Brush, inside, line } from "./brush.ts";
+import { at, type Brush, clampedX, line } from "./brush.ts";
 import { fontOf, widthOf } from "./labels.ts";
 
 // Draws each follower as a bar ("rail") below the leader's cells. The bar is as long as the follower's log.
@@ -13,11 +13,11 @@ import { fontOf, widthOf } from "./labels.ts";
 export const followers = (log: Log): Replica[] => log.replicas.filter((r) => r.broker !== log.leader);
 
 /** Reports whether a replica is unavailable: its broker is offline, does not respond, or has a failed disk. */
-export const gone = ({ state }: Replica): boolean =>
+export const isUnavailable = ({ state }: Replica): boolean =>
   state === ReplicaState.offline || state === ReplicaState.silent || state === ReplicaState.diskless;
 
 /** Reports whether a replica is running but is not in the ISR. */
-export const leftOut = (r: Replica): boolean => !r.inSync && !gone(r);
+export const isOutOfSync = (r: Replica): boolean => !r.inSync && !isUnavailable(r);
 
 /** Returns the y of the centre of the i-th follower's bar. */
 export const railY = (b: Pick<Brush, "layout" | "row">, i: number): number =>
@@ -32,17 +32,17 @@ function drawRail(b: Brush, replica: Replica, y: number): void {
   const { ctx, layout: l, palette: p } = b;
   const u = l.unit;
   if (replica.leo < 0) return; // the follower's log end offset is unknown
-  const end = inside(b, replica.leo);
-  const torn = replica.diverged >= 0 ? inside(b, Math.min(replica.diverged, replica.leo)) : end;
-  const offline = gone(replica);
-  const late = leftOut(replica);
+  const end = clampedX(b, replica.leo);
+  const torn = replica.diverged >= 0 ? clampedX(b, Math.min(replica.diverged, replica.leo)) : end;
+  const offline = isUnavailable(replica);
+  const late = isOutOfSync(replica);
   ctx.lineWidth = Math.min(8 * u, l.railH * 0.4);
   ctx.strokeStyle = late ? p.warn : p.rep;
   ctx.setLineDash(offline ? [5 * u, 4 * u] : []);
   if (torn > l.left) line(ctx, Math.max(l.left, at(b, replica.logStart)), y, torn, y);
   ctx.setLineDash([]);
-  if (end > torn) drawTorn(b, torn, end, y);
-  else if (late) drawWay(b, replica, end, y);
+  if (end > torn) drawDiverged(b, torn, end, y);
+  else if (late) drawCatchUp(b, replica, end, y);
   else if (!offline) drawBehind(b, replica, end + 8 * u, y, p.ink3);
 }
 
@@ -52,14 +52,14 @@ const textOf = (b: Brush, colour: string) =>
 const fits = (b: Brush): boolean => b.layout.railH >= 18 * b.layout.unit;
 
 /** Draws how far a follower outside the ISR must catch up: an arrow, and dots up to the leader's log end. */
-function drawWay(b: Brush, replica: Replica, x: number, y: number): void {
+function drawCatchUp(b: Brush, replica: Replica, x: number, y: number): void {
   const { ctx, layout: l, palette: p, log } = b;
   const u = l.unit;
   const high = Math.min(8 * u, l.railH * 0.42);
   ctx.fillStyle = ctx.strokeStyle = p.warn;
   ctx.fill(new Path2D(`M${x} ${y - high}l${high * 1.3} ${high}l${-high * 1.3} ${high}z`));
   const from = x + high * 1.3 + 4 * u;
-  const to = inside(b, log.leo);
+  const to = clampedX(b, log.leo);
   if (to > from) {
     ctx.lineWidth = 2 * u;
     ctx.setLineDash([2 * u, 4 * u]);
@@ -80,7 +80,7 @@ function drawBehind(b: Brush, replica: Replica, x: number, y: number, colour: st
 }
 
 /** Draws the diverged end of a follower's log: the records that the leader does not have. */
-function drawTorn(b: Brush, from: number, to: number, y: number): void {
+function drawDiverged(b: Brush, from: number, to: number, y: number): void {
   const { ctx, layout: l, palette: p } = b;
   const u = l.unit;
   ctx.strokeStyle = p.bad;

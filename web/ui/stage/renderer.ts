@@ -1,9 +1,9 @@
-import { brokenSign, report } from "../common/safely.ts";
+import { brokenSign, logDrawError } from "../common/safely.ts";
 import { words } from "../lang/stage.ts";
 import { type Flight, type Frame, RangeKind } from "../source/frame.ts";
 import type { Told } from "./beside.ts";
 import type { Brush } from "./brush.ts";
-import { drawCells, drawTold } from "./cells.ts";
+import { drawCells, drawHighlight } from "./cells.ts";
 import { drawFlights } from "./flights.ts";
 import { drawLines } from "./group-lines.ts";
 import { type Box, Labels } from "./labels.ts";
@@ -100,13 +100,13 @@ export class Renderer {
    * Frees the memory of the canvas and its caches until the next layout. A browser keeps several copies of a
    * canvas.
    */
-  rest(): void {
+  releaseCanvas(): void {
     this.canvas.width = this.canvas.height = 0;
     this.strips = [];
   }
 
   /** Applies the partitions and markers of a new frame. Without group lines, cells show the view of group `seenBy`. */
-  follow(frame: Frame, seenBy: number): void {
+  applyFrame(frame: Frame, seenBy: number): void {
     this.marks = marksOf(frame);
     if (this.layout?.lineH === 0)
       for (const marks of this.marks)
@@ -150,7 +150,7 @@ export class Renderer {
       const glides = tape.step(log, ms, this.still.matches);
       return (fresh && tape.changed(log, this.marks[index]!)) || glides;
     } catch (error) {
-      report(error);
+      logDrawError(error);
       return true; // redraw anyway, to show the parts that can be drawn
     }
   }
@@ -205,7 +205,7 @@ export class Renderer {
 }
 
 /** The drawing steps of a partition. Spans come first, so that their labels have priority over the offset labels. */
-const layers = [drawSpans, drawCells, drawLines, drawRails, drawTold];
+const layers = [drawSpans, drawCells, drawLines, drawRails, drawHighlight];
 
 /** Clears and redraws one partition, then calls `over` to draw on top. A step that throws is skipped. */
 export function drawTape(b: Brush, over: () => unknown = () => {}): void {
@@ -213,17 +213,17 @@ export function drawTape(b: Brush, over: () => unknown = () => {}): void {
   b.labels.clear();
   ctx.fillStyle = b.palette.paper;
   ctx.fillRect(l.left - 2, row.top, l.right - l.left + 4, row.bottom - row.top);
-  within(b);
+  clipToRow(b);
   let broken = false;
   for (const layer of b.log.leo < 0 ? [drawUnknown] : [...layers, over])
     try {
       layer(b);
     } catch (error) {
-      report(error);
+      logDrawError(error);
       broken = true;
       // Also undo any ctx.save() of the step that failed.
       for (let i = 0; i < savesMost; i++) ctx.restore();
-      within(b);
+      clipToRow(b);
     }
   if (broken) {
     const style = {
@@ -247,7 +247,7 @@ function drawUnknown({ ctx, layout: l, row, labels, palette: p }: Brush): void {
 const savesMost = 9;
 
 /** Saves the canvas state and clips drawing to the row. The caller must restore the state. */
-function within({ ctx, layout: l, row }: Brush): void {
+function clipToRow({ ctx, layout: l, row }: Brush): void {
   ctx.save();
   ctx.beginPath();
   ctx.rect(l.left, row.top, l.right - l.left + l.unit, row.bottom - row.top);

@@ -1,9 +1,9 @@
 import { words } from "../lang/stage.ts";
 import { Cell, type Range, RangeKind } from "../source/frame.ts";
-import { at, type Brush, inside, line } from "./brush.ts";
-import { isSeen } from "./cells.ts";
+import { at, type Brush, clampedX, line } from "./brush.ts";
+import { showsGroupOf } from "./cells.ts";
 import { fontOf, type Style, widthOf } from "./labels.ts";
-import { tornOff } from "./tape.ts";
+import { lostBeyondEnd } from "./tape.ts";
 
 // Draws spans. A span is a range of records with a common state, shown as a labelled line below their cells.
 // Examples are transactions, records lost in an election, records read twice, and records acquired in a share
@@ -44,7 +44,7 @@ function spanOf(b: Brush, range: Range): Span | null {
       return { ...span, text: words.txnAborted, colour: p.bad };
     case RangeKind.lost:
       // drawTail draws the lost records if they were beyond the log end.
-      if (tornOff(b.log) > 0) return null;
+      if (lostBeyondEnd(b.log) > 0) return null;
       return { ...span, text: words.lostHere, colour: p.bad, away: words.lostCount(records) };
     case RangeKind.acquired:
       return {
@@ -59,19 +59,19 @@ function spanOf(b: Brush, range: Range): Span | null {
     case RangeKind.archived:
       return { ...span, text: words.archived, colour: p.ink3, dash: true };
     case RangeKind.repeated:
-      return harm(b, range, span, words.readAgain(count));
+      return harmSpan(b, range, span, words.readAgain(count));
     case RangeKind.missed:
-      return harm(b, range, span, words.neverProcessed);
+      return harmSpan(b, range, span, words.neverProcessed);
     case RangeKind.failed:
-      return harm(b, range, span, words.failed(count));
+      return harmSpan(b, range, span, words.failed(count));
     case RangeKind.handedOver:
       return { ...span, text: words.handedOver(b.holder(range)), colour: p.warn };
     case RangeKind.archiving:
       return { ...span, text: words.archiving, colour: p.warn, dash: true };
     case RangeKind.givenUp:
-      return harm(b, range, span, words.givenUp);
+      return harmSpan(b, range, span, words.givenUp);
     case RangeKind.overtaken:
-      return harm(b, range, span, words.tooLate);
+      return harmSpan(b, range, span, words.tooLate);
     case RangeKind.duplicated:
       return {
         ...span,
@@ -95,9 +95,9 @@ function spanOf(b: Brush, range: Range): Span | null {
  * Returns the span for records that a group mishandled. If groups have lines, the label names the group where
  * needed. Otherwise returns null unless the cells show this group's view.
  */
-function harm(b: Brush, range: Range, span: Pick<Span, "from" | "to">, text: string): Span | null {
+function harmSpan(b: Brush, range: Range, span: Pick<Span, "from" | "to">, text: string): Span | null {
   const group = b.marks.find((mark) => mark.group === range.group)?.groupName;
-  const all = isSeen(b, range) ? text : b.layout.lineH > 0 && group ? words.inGroup(group, text) : "";
+  const all = showsGroupOf(b, range) ? text : b.layout.lineH > 0 && group ? words.inGroup(group, text) : "";
   const away = words.further(range.end - range.first, text);
   return all ? { ...span, text: all, colour: b.palette.bad, away } : null;
 }
@@ -115,9 +115,9 @@ const styleOf = (b: Brush, colour: string): Style => ({
 function drawSpan(b: Brush, span: Span): void {
   const { ctx, layout: l, row } = b;
   const u = l.unit;
-  const from = inside(b, span.from) + 3 * u;
-  const to = inside(b, span.to);
-  if (span.away && at(b, span.to) <= l.left) drawAway(b, span.away, span.colour);
+  const from = clampedX(b, span.from) + 3 * u;
+  const to = clampedX(b, span.to);
+  if (span.away && at(b, span.to) <= l.left) drawOffscreenArrow(b, span.away, span.colour);
   if (to <= from) return;
   const y = row.lines + 4 * u;
   ctx.strokeStyle = span.colour;
@@ -140,7 +140,7 @@ function drawSpan(b: Brush, span: Span): void {
 }
 
 /** Draws a labelled left arrow, which shows that the affected records have scrolled out of view. */
-function drawAway(b: Brush, text: string, colour: string): void {
+function drawOffscreenArrow(b: Brush, text: string, colour: string): void {
   const { ctx, layout: l, row } = b;
   const u = l.unit;
   const lines = l.railH + l.lineH > 0;
@@ -173,10 +173,10 @@ function drawCompacted(b: Brush): void {
 /** Draws the offsets beyond the log end whose acknowledged records were lost in a leader election. */
 function drawTail(b: Brush): void {
   const { log } = b;
-  const torn = tornOff(log);
+  const torn = lostBeyondEnd(log);
   if (torn === 0) return;
   const lost = log.ranges.reduce((n, r) => n + (r.kind === RangeKind.lost ? r.end - r.first : 0), 0);
-  beyond(b, words.lostCount(lost), at(b, log.leo) + 4 * b.layout.unit, "left");
+  drawLossLabel(b, words.lostCount(lost), at(b, log.leo) + 4 * b.layout.unit, "left");
   drawGone(b, log.leo, log.leo + torn);
 }
 
@@ -188,15 +188,15 @@ function drawUnread(b: Brush): void {
   const all = log.ranges.filter((r) => r.kind === range.kind && r.group === range.group);
   const text = words.deletedUnread(all.reduce((n, r) => n + r.end - r.first, 0));
   if (at(b, log.logStart) < b.layout.left) {
-    drawAway(b, text, b.palette.bad);
+    drawOffscreenArrow(b, text, b.palette.bad);
     return;
   }
-  beyond(b, text, at(b, log.logStart) - 4 * b.layout.unit, "right");
+  drawLossLabel(b, text, at(b, log.logStart) - 4 * b.layout.unit, "right");
   drawGone(b, range.first, range.end);
 }
 
 /** Draws a label above the row, for records that were lost after the log end or before the log start. */
-function beyond(b: Brush, text: string, x: number, align: "left" | "right"): void {
+function drawLossLabel(b: Brush, text: string, x: number, align: "left" | "right"): void {
   const { ctx, layout: l, palette: p, row } = b;
   if (!l.rulers) return;
   const style = { align, size: 15 * l.unit, family: p.sans, weight: 600, colour: p.bad } as const;

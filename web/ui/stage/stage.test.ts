@@ -45,7 +45,7 @@ const broken = <T extends object>(thing: T, field: keyof T & string): T =>
   });
 
 /** Captures console.error, and returns the list to which the messages are added. */
-function told(t: TestContext): string[] {
+function captureErrors(t: TestContext): string[] {
   const errors: string[] = [];
   t.mock.method(console, "error", (error: unknown) => errors.push(String(error)));
   return errors;
@@ -67,7 +67,7 @@ test("of several groups each has a line, with the name of who reads", (t) => {
 });
 
 test("a partition of which something cannot be drawn keeps the rest, and so do the others", (t) => {
-  const errors = told(t);
+  const errors = captureErrors(t);
   const draw = stageOf(t);
   const frame = cluster();
   const aborted: Range = {
@@ -92,7 +92,7 @@ test("a partition of which something cannot be drawn keeps the rest, and so do t
 });
 
 test("a partition of which nobody can tell whether it changed is drawn in each frame", (t) => {
-  const errors = told(t);
+  const errors = captureErrors(t);
   const draw = stageOf(t);
   const frame = cluster();
   frame.logs[0] = broken(frame.logs[0]!, "lso");
@@ -103,7 +103,7 @@ test("a partition of which nobody can tell whether it changed is drawn in each f
 });
 
 test("an owner that cannot be drawn leaves the names and the other owners", (t) => {
-  const errors = told(t);
+  const errors = captureErrors(t);
   const frame = cluster();
   const ill = broken(member({ state: MemberState.crashed }), "session");
   frame.groups[0]!.members = [ill, member({ name: "c2" })];

@@ -9,11 +9,11 @@ import { headings, numbers } from "./headings.ts";
 import { hit } from "./hit.ts";
 import type { Box } from "./labels.ts";
 import { LagCurves } from "./lag-curve.ts";
-import { type Layout, layout, likedHeight, type Needs, xOf } from "./layout.ts";
+import { type Layout, layout, type Needs, preferredHeight, xOf } from "./layout.ts";
 import type { MarkDrag } from "./mark-drag.ts";
-import { holdFocus, oneStop, stopHere, walkOn } from "./one-stop.ts";
+import { moveFocusByKey, oneStop, rememberTabStop, saveFocus } from "./one-stop.ts";
 import { owners } from "./owners.ts";
-import { latest, listed, partitionList } from "./partition-list.ts";
+import { listed, mostLagging, partitionList } from "./partition-list.ts";
 import { followers } from "./rails.ts";
 import { Renderer } from "./renderer.ts";
 import { watchPalette } from "./theme.ts";
@@ -90,8 +90,8 @@ export class PartitaStage extends LitElement {
   override connectedCallback(): void {
     super.connectedCallback();
     this.resized.observe(this);
-    this.addEventListener("focusin", stopHere);
-    this.addEventListener("keydown", walkOn);
+    this.addEventListener("focusin", rememberTabStop);
+    this.addEventListener("keydown", moveFocusByKey);
     this.unwatch = watchPalette(() => {
       this.renderer?.readColours();
       this.stale = true;
@@ -112,27 +112,27 @@ export class PartitaStage extends LitElement {
   draw(frame: Frame, fresh: boolean, age = 0): void {
     const now = performance.now();
     this.frame = frame;
-    if (fresh || this.stale) safely(() => this.follow(frame, now));
+    if (fresh || this.stale) safely(() => this.applyFrame(frame, now));
     if (this.renderer) {
       if (age > 0) this.renderer.age = age;
       this.renderer.explains = this.explains;
-      this.renderer.highlight(this.told(frame));
+      this.renderer.highlight(this.highlightedRecord(frame));
       this.renderer.paint(frame, fresh, now);
     }
-    if (this.drag?.holds) this.drag.place();
+    if (this.drag?.isActive) this.drag.place();
     this.timings.push(performance.now() - now);
     if (this.timings.length > timingsKept) this.timings.shift();
   }
 
   /** Frees the canvas memory until the next draw. The element keeps its size. */
-  rest(): void {
-    this.renderer?.rest();
+  releaseCanvas(): void {
+    this.renderer?.releaseCanvas();
     this.stale = true;
   }
 
   /** Applies a new frame. Updates the layout and the DOM text only when necessary. */
-  private follow(frame: Frame, now: number): void {
-    this.curves.note(frame);
+  private applyFrame(frame: Frame, now: number): void {
+    this.curves.addSamples(frame);
     const structure = structureOf(frame);
     const changed = this.stale || structure !== this.structure;
     if (changed) this.arrange(frame, structure);
@@ -146,7 +146,7 @@ export class PartitaStage extends LitElement {
       this.renderer.arrange(this.layoutNow!, this.shown);
       this.dispatchEvent(new CustomEvent("arranged", { bubbles: true }));
     }
-    this.renderer.follow(frame, this.seenBy(frame));
+    this.renderer.applyFrame(frame, this.seenBy(frame));
   }
 
   private arrange(frame: Frame, structure: string): void {
@@ -164,7 +164,7 @@ export class PartitaStage extends LitElement {
       covered: this.covered,
     };
     this.layoutNow = layout(needs);
-    this.liked = likedHeight(needs);
+    this.liked = preferredHeight(needs);
     this.shown = this.layoutNow.form === "list" ? [this.focused(frame)] : frame.logs.map((_, i) => i);
   }
 
@@ -173,7 +173,7 @@ export class PartitaStage extends LitElement {
     const chosen = frame.logs.findIndex(
       (s) => `${frame.topics[s.topic]?.name}-${s.partition}` === this.chosen,
     );
-    return chosen >= 0 ? chosen : latest(listed(frame, this.seenBy(frame)));
+    return chosen >= 0 ? chosen : mostLagging(listed(frame, this.seenBy(frame)));
   }
 
   /** Returns the group to show when only one group fits: the selected group, or else the first. */
@@ -199,7 +199,7 @@ export class PartitaStage extends LitElement {
     return place && { ...place, top: place.top + this.offsetTop, left: place.left + this.offsetLeft };
   }
 
-  private told(frame: Frame): Told | null {
+  private highlightedRecord(frame: Frame): Told | null {
     const { selected } = this;
     // If no record is selected, highlight the last record that the user sent.
     const own = frame.answers.at(-1);
@@ -222,7 +222,7 @@ export class PartitaStage extends LitElement {
     this.dispatchEvent(new CustomEvent<Thing>("pick", { detail: thing, bubbles: true }));
   };
 
-  private under(event: MouseEvent): Thing | null {
+  private thingUnderPointer(event: MouseEvent): Thing | null {
     if (!this.frame || !this.renderer) return null;
     const at = this.getBoundingClientRect();
     return hit(
@@ -239,10 +239,11 @@ export class PartitaStage extends LitElement {
   private hover = (event: PointerEvent): void => {
     if (event.pointerType === "touch") return;
     if (this.drag) this.drag.hover(event);
-    else void this.dragging();
+    else void this.loadMarkDrag();
     const hover = ++this.hovers;
     void this.describe().then((describing) => {
-      if (hover === this.hovers) this.describeAt(describing, this.under(event), event.clientX, event.clientY);
+      if (hover === this.hovers)
+        this.describeAt(describing, this.thingUnderPointer(event), event.clientX, event.clientY);
     });
   };
 
@@ -253,11 +254,11 @@ export class PartitaStage extends LitElement {
 
   private press = async (event: PointerEvent): Promise<void> => {
     const canvas = event.currentTarget as HTMLElement;
-    (await this.dragging())?.press(event, canvas);
+    (await this.loadMarkDrag())?.press(event, canvas);
   };
 
   private choosing = (event: MouseEvent): void => {
-    const thing = this.drag?.dragged ? null : this.under(event);
+    const thing = this.drag?.dragged ? null : this.thingUnderPointer(event);
     if (thing) this.pick(thing);
   };
 
@@ -270,7 +271,7 @@ export class PartitaStage extends LitElement {
   }
 
   /** Returns the handler that drags offset markers. Its module is loaded at first use. */
-  private async dragging(): Promise<MarkDrag | null> {
+  private async loadMarkDrag(): Promise<MarkDrag | null> {
     if (!this.act || !this.renderer) return null;
     const { MarkDrag: made } = await import("./mark-drag.ts");
     return (this.drag ??= new made({
@@ -287,7 +288,7 @@ export class PartitaStage extends LitElement {
 
   /** Shows the tooltip for an item at a point in window coordinates. */
   private describeAt(describing: Describing, thing: Thing | null, x: number, y: number): void {
-    if (this.drag?.holds) return;
+    if (this.drag?.isActive) return;
     const lines = thing && this.frame && thing.kind !== "log" ? describing.describe(this.frame, thing) : [];
     const more = thing?.kind === "cell" && !this.selected ? [{ text: describing.forMore, look: "more" }] : [];
     this.showTip([...lines.map((text) => ({ text })), ...more], x, y);
@@ -328,7 +329,7 @@ export class PartitaStage extends LitElement {
     // Wait on the same promise as the arrow keys, so that Enter takes effect after earlier key presses.
     if (event.key === "Enter") void this.describe().then(() => this.cursor && this.pick(this.cursor));
     if (event.key === "Escape") this.showTip([], 0, 0);
-    if (key === "m") void this.dragging().then((drag) => drag?.enter(this.cursor));
+    if (key === "m") void this.loadMarkDrag().then((drag) => drag?.enter(this.cursor));
     if (event.key === " ") {
       event.preventDefault();
       this.dispatchEvent(new CustomEvent("toggle-play", { bubbles: true }));
@@ -374,7 +375,7 @@ export class PartitaStage extends LitElement {
 
   protected override update(changed: PropertyValues): void {
     if (changed.has("covered") || changed.has("low")) this.stale = true;
-    const giveBack = holdFocus(this);
+    const giveBack = saveFocus(this);
     super.update(changed);
     oneStop(this);
     giveBack();

@@ -37,7 +37,7 @@ export class Strip {
       for (let i = 0; i < looks.length; i++) sprites.draw(ctx, looks[i]!, x + i * cellW, y);
       return;
     }
-    const { canvas } = this.renew(from, looks);
+    const { canvas } = this.updateSlots(from, looks);
     const high = canvas.height / sprites.ratio;
     for (let i = 0, n = 0; i < looks.length; i += n) {
       const place = (from + i) % places;
@@ -48,7 +48,7 @@ export class Strip {
   }
 
   /** Redraws the slots of the cache whose appearance has changed. */
-  private renew(from: number, looks: number[]): CanvasRenderingContext2D {
+  private updateSlots(from: number, looks: number[]): CanvasRenderingContext2D {
     const ctx = (this.ctx ??= this.make());
     for (let i = 0; i < looks.length; i++) {
       const place = (from + i) % this.places;

@@ -26,7 +26,7 @@ export class Tape {
 
   /** Advances the scrolling by one animation frame, and reports whether the row moved. */
   step(log: Log, ms: number, still: boolean): boolean {
-    const goal = log.leo + Math.min(tailMost, tornOff(log));
+    const goal = log.leo + Math.min(tailMost, lostBeyondEnd(log));
     if (still || Number.isNaN(this.end) || Math.abs(goal - this.end) > 30) {
       const moved = this.end !== goal;
       this.end = goal;
@@ -84,7 +84,7 @@ export class Tape {
 }
 
 /** Returns how many offsets beyond the log end held acknowledged records that were lost in a leader election. */
-export function tornOff(log: Log): number {
+export function lostBeyondEnd(log: Log): number {
   let end = log.leo;
   for (const range of log.ranges) if (range.kind === RangeKind.lost) end = Math.max(end, range.end);
   return end - log.leo;

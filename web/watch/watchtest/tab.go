@@ -34,14 +34,14 @@ func Sit(t testing.TB, r Room, name, group, topics, more string, next func() Roo
 		t.Fatal(err)
 	}
 	tab := &Tab{t: t, seat: seat, orders: make(chan func(protocol.Time)), done: make(chan struct{})}
-	tab.enter(r)
+	tab.connect(r)
 	go tab.run(next)
 	t.Cleanup(func() { tab.Close(false) })
 	return tab
 }
 
 // connect opens a session in r and makes the seat send its hello.
-func (b *Tab) enter(r Room) {
+func (b *Tab) connect(r Room) {
 	b.viewer = &Viewer{t: b.t, room: r, came: make(chan struct{}, 1)}
 	var err error
 	if b.viewer.id, err = r.Open(b.viewer, room.Visitor{Standing: room.Participant}); err != nil {
@@ -74,15 +74,15 @@ func (b *Tab) run(next func() Room) {
 		if b.frozen {
 			continue // incoming packets stay queued, as in a frozen browser tab
 		}
-		packet, ended := b.viewer.take()
-		for ; packet != nil; packet, ended = b.viewer.take() {
+		packet, ended := b.viewer.popPacket()
+		for ; packet != nil; packet, ended = b.viewer.popPacket() {
 			if err := b.seat.Receive(now(), packet); err != nil {
 				b.t.Errorf("the seat rejected a packet from the room: %v", err)
 			}
 		}
 		if ended != nil && next != nil {
 			b.order("offline")
-			b.enter(next())
+			b.connect(next())
 		}
 		due := b.seat.Tick(now())
 		b.flush()

@@ -43,7 +43,7 @@ func Enter(t testing.TB, r Room, role uint8, standing room.Standing, name string
 	if v.id, err = r.Open(v, room.Visitor{Standing: standing}); err != nil {
 		t.Fatal(err)
 	}
-	v.Tell(room.AppendHello(nil, room.Hello{Role: role, Name: name}))
+	v.SendToRoom(room.AppendHello(nil, room.Hello{Role: role, Name: name}))
 	return v
 }
 
@@ -52,7 +52,7 @@ func (v *Viewer) Send(packet []byte) {
 	v.mu.Lock()
 	defer v.mu.Unlock()
 	v.packets = append(v.packets, slices.Clone(packet))
-	v.stir()
+	v.notify()
 }
 
 // Show queues a frame from the room. It implements host.Peer.
@@ -63,10 +63,10 @@ func (v *Viewer) End(why error) {
 	v.mu.Lock()
 	defer v.mu.Unlock()
 	v.ended = why
-	v.stir()
+	v.notify()
 }
 
-func (v *Viewer) stir() {
+func (v *Viewer) notify() {
 	select {
 	case v.came <- struct{}{}:
 	default:
@@ -74,7 +74,7 @@ func (v *Viewer) stir() {
 }
 
 // SendToRoom sends a packet to the room, and fails the test if the room rejects it.
-func (v *Viewer) Tell(packet []byte) {
+func (v *Viewer) SendToRoom(packet []byte) {
 	v.t.Helper()
 	if err := v.room.Receive(v.id, packet); err != nil {
 		v.t.Fatal(err)
@@ -82,18 +82,20 @@ func (v *Viewer) Tell(packet []byte) {
 }
 
 // Ask sends a script or a question (room.ToScript, room.ToAsk).
-func (v *Viewer) Ask(kind uint8, text string) { v.Tell(append([]byte{kind, 1, 0, 0, 0}, text...)) }
+func (v *Viewer) Ask(kind uint8, text string) {
+	v.SendToRoom(append([]byte{kind, 1, 0, 0, 0}, text...))
+}
 
 // RequestFrame requests a frame for a topic, group or broker, without waiting for the frame.
-func (v *Viewer) Want(wish string) {
+func (v *Viewer) RequestFrame(wish string) {
 	v.t.Helper()
-	v.Tell(append(binary.LittleEndian.AppendUint16([]byte{room.ToPull}, 24), wish...))
+	v.SendToRoom(append(binary.LittleEndian.AppendUint16([]byte{room.ToPull}, 24), wish...))
 }
 
 // Pull calls RequestFrame and waits for the frame.
 func (v *Viewer) Pull(wish string) {
 	v.t.Helper()
-	v.Want(wish)
+	v.RequestFrame(wish)
 	v.Next(room.FromFrame)
 }
 
@@ -103,7 +105,7 @@ func (v *Viewer) Next(kind uint8) []byte {
 	v.t.Helper()
 	late := time.After(Most)
 	for {
-		packet, ended := v.take()
+		packet, ended := v.popPacket()
 		switch {
 		case packet != nil && packet[0] == kind:
 			return packet[1:]
@@ -122,7 +124,7 @@ func (v *Viewer) Next(kind uint8) []byte {
 
 // popPacket removes and returns the oldest queued packet. If the queue is empty, it returns the error that ended
 // the session, if any.
-func (v *Viewer) take() (packet []byte, ended error) {
+func (v *Viewer) popPacket() (packet []byte, ended error) {
 	v.mu.Lock()
 	defer v.mu.Unlock()
 	if len(v.packets) > 0 {
@@ -133,11 +135,11 @@ func (v *Viewer) take() (packet []byte, ended error) {
 }
 
 // WaitForEnd waits for the session to end and returns the reason.
-func (v *Viewer) Ended() error {
+func (v *Viewer) WaitForEnd() error {
 	v.t.Helper()
 	late := time.After(Most)
 	for {
-		if packet, ended := v.take(); packet == nil && ended != nil {
+		if packet, ended := v.popPacket(); packet == nil && ended != nil {
 			return ended
 		} else if packet != nil {
 			continue

@@ -7,7 +7,7 @@ export function josa(text: string): string {
   let done = "";
   for (const part of text.split(/(\[(?:이|은|을|과|으로|이라)\/[^\]]*\])/)) {
     const form = /^\[(이|은|을|과|으로|이라)\/(.*)\]$/.exec(part);
-    done += form ? (closed(done, form[1]! === "으로") ? form[1]! : form[2]!) : part;
+    done += form ? (endsInConsonant(done, form[1]! === "으로") ? form[1]! : form[2]!) : part;
   }
   return done;
 }
@@ -27,7 +27,7 @@ const latin: [RegExp, string][] = [
 ];
 
 /** Reports whether text ends in a consonant sound. Before the particle 으로, L does not count as a consonant. */
-function closed(text: string, beforeRo: boolean): boolean {
+function endsInConsonant(text: string, beforeRo: boolean): boolean {
   const heard = text.replace(/["')\]}>»\s”’`*.,]+$/, "");
   const last = heard.slice(-1);
   let sound = "v";
