@@ -99,7 +99,7 @@ func checkMakeArgs(words []string) error {
 }
 
 // pages lists the Markdown files whose command lines are tested.
-var pages = []string{"README.md", "CONTRIBUTING.md", "OPERATING.md", "web/README.md", "web/kafka/README.md", "cmd/partita/README.md", "web/watch/README.md", "web/ui/embed/README.md", "web/e2e/BENCHMARKS.md", "engine/BENCHMARKS.md", "engine/lesson/README.md"}
+var pages = []string{"README.md", "cmd/partita/GUIDE.md", "CONTRIBUTING.md", "OPERATING.md", "web/README.md", "web/kafka/README.md", "cmd/partita/README.md", "web/watch/README.md", "web/ui/embed/README.md", "web/e2e/BENCHMARKS.md", "engine/BENCHMARKS.md", "engine/lesson/README.md"}
 
 // TestOperatingPage checks that the systemd unit in OPERATING.md has a valid command line, and that the limits in
 // that file match the defaults in the code.
@@ -195,7 +195,7 @@ func TestPrintedCommands(t *testing.T) {
 
 // TestFigures checks that the scripts of the figures in the project's documentation run without errors.
 func TestFigures(t *testing.T) {
-	for page, least := range map[string]int{"README.md": 1, "web/ui/embed/README.md": 1, "web/page/text/article.md": 8, "web/page/text/errors/groups.md": 10, "web/page/text/errors/sending.md": 5} {
+	for page, least := range map[string]int{"cmd/partita/GUIDE.md": 1, "web/ui/embed/README.md": 1, "web/page/text/article.md": 8, "web/page/text/errors/groups.md": 10, "web/page/text/errors/sending.md": 5} {
 		text, err := os.ReadFile("../../" + page)
 		if err != nil {
 			t.Fatal(err)
