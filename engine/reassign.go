@@ -34,6 +34,9 @@ func (h *handler) AlterReassignments(c *protocol.AlterReassignments, req protoco
 		default:
 			if result.Code = e.reassign(p, append(a.Replicas[:0:0], a.Replicas...)); result.Code == protocol.InvalidReplicaAssignment {
 				result.Why = e.replicaListError(a.Replicas)
+				if a.Replicas == nil {
+					result.Why = "Unable to revert partition assignment for " + a.Topic + ":" + strconv.Itoa(int(a.Partition)) + " because it would require an unclean leader election."
+				}
 			}
 		}
 		body.Partitions = append(body.Partitions, result)
@@ -53,12 +56,12 @@ func (e *Engine) reassign(p *partition, target []int32) protocol.Code {
 		if len(reg.adding)+len(reg.removing) == 0 {
 			return protocol.NoReassignmentInProgress
 		}
-		e.emitReassignment(p, reassignCancelled, without(reg.replicas, reg.removing))
 		next.replicas, next.isr = without(reg.replicas, reg.adding), without(reg.isr, reg.adding)
 		next.adding, next.removing = nil, nil
 		if len(next.isr) == 0 {
 			return protocol.InvalidReplicaAssignment
 		}
+		e.emitReassignment(p, reassignCancelled, without(reg.replicas, reg.removing))
 		e.elect(p, &next, protocol.ElectedClean)
 		return protocol.None
 	}

@@ -185,18 +185,21 @@ func (r *Runner) partitionsCall(cmd protocol.Command) {
 	r.failWithCode(code, refuses)
 	for _, p := range list {
 		if p.Code != protocol.ElectionNotNeeded || len(list) == 1 {
-			r.failWithCode(p.Code, sim.Say("{0} ({1})", partitionRefusal(p.Code), protocol.TopicPartition{Topic: p.Topic, Partition: p.Partition}.String()))
+			r.failWithCode(p.Code, sim.Say("{0} ({1})", partitionRefusal(cmd, p.Code), protocol.TopicPartition{Topic: p.Topic, Partition: p.Partition}.String()))
 		}
 	}
 }
 
-func partitionRefusal(code protocol.Code) string {
+func partitionRefusal(cmd protocol.Command, code protocol.Code) string {
 	switch code {
 	case protocol.ElectionNotNeeded:
 		return sim.Say("the partition leader is the right one already")
 	case protocol.PreferredLeaderNotAvailable:
 		return sim.Say("the preferred replica is not up and in sync")
 	case protocol.InvalidReplicaAssignment:
+		if c, ok := cmd.(*protocol.AlterReassignments); ok && c.Partitions[0].Replicas == nil {
+			return sim.Say("none of the old replicas is in sync, so cancelling would lose records")
+		}
 		return sim.Say("these are not different brokers of this cluster")
 	case protocol.NoReassignmentInProgress:
 		return sim.Say("it is not being reassigned")
