@@ -36,8 +36,8 @@
 // checks ACLs, quotas and free memory. handle (request.go) checks whether the request needs a coordinator, and
 // calls the method with the command's name, Produce (produce.go). produce (produce.go) rejects invalid batches,
 // and Append (commitlog/append.go) adds the batch to the leader's log. awaitProduce (produce_wait.go) delays the
-// reply. The followers' fetches are driven by fetchGoesOn (replica_fetch.go). Each follower's next fetch reports
-// its position, and the functions followed and advance (replica_lead.go) then move the high watermark.
+// reply. The followers' fetches are driven by advanceFetch (replica_fetch.go). Each follower's next fetch reports
+// its position, and recordFollowerFetch and advanceWatermark (replica_lead.go) then move the high watermark.
 // watermarkMoved (news.go) wakes the waiting requests, and completeProduces (produce_wait.go) sends the reply.
 //
 // A join must go to the group's coordinator. About (protocol/about.go) says which commands need a coordinator, and
@@ -54,7 +54,7 @@
 //
 // A transaction begins with initTxn (txn_init.go). addPartitions (txn_add.go) registers the partitions that it
 // writes to, and admit (produce.go) accepts its batches. prepareEnd (txn_end.go) decides to commit or abort, and
-// writeTxn (txn_log.go) stores the decision. When the decision is replicated, goOn (txn_markers.go) sends a marker
+// writeTxn (txn_log.go) stores the decision. When the decision is replicated, advanceTxnEnd (txn_markers.go) sends a marker
 // to each partition, where writeMarker (txn_markers.go) appends it. settleTxns (txn.go) then moves the last stable
 // offset, and wakeFetches (fetch.go) answers the waiting read_committed fetches.
 //

@@ -131,7 +131,7 @@ func TestSettingsAreObeyed(t *testing.T) {
 }
 
 // obeyedByTheirRules lists the settings that only package setting reads by name. Brokers.Modern finds the share
-// group settings at a fixed offset from the consumer group settings. Topic.MaxSegmentMs and Group.Letters each
+// group settings at a fixed offset from the consumer group settings. Topic.MaxSegmentMs and Group.DeadLetterTopic each
 // read another setting of this list.
 const obeyedByTheirRules = " InternalSegmentBytes ModernAssignMs ShareAssignMs GroupLetterTopic ShareHeartbeat ShareMaxSize ShareSession ShareLocks ShareLockMs ShareDeliveries ModernHeartbeat ModernSession MaxCompactionLagMs "
 

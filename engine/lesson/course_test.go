@@ -50,7 +50,7 @@ func TestAllIsTold(t *testing.T) {
 		"b.md": {Data: broken("orders-0 end=2", "orders-0 end=3")},
 		"c.md": {Data: broken("send orders \"ride 1\" key=truck-7", "send rides x", "key=truck-7\nadvance 2s", "key=truck-7\nadvance soon")},
 		"d.md": {Data: broken("Write here", "![a map](map.png) ![x](https://a.example/x.png) Write here", "The producer puts", "With $h^2$ the producer <b>puts</b>")},
-		"e.md": {Data: broken(`orders "ride 3" key=truck-10`+"\n```\n\nWhat", `orders "ride 3" key=truck-7`+"\n```\n\nWhat")},
+		"e.md": {Data: broken(`orders "ride 3" key=truck-10`+"\n```", `orders "ride 3" key=truck-7`+"\n```")},
 	})
 	for _, want := range []string{
 		"a.md" + line("minutes: 3") + "minutes is a number from 1 to 15",

@@ -17,7 +17,7 @@ type Facts struct {
 	Group       string
 
 	// Light is true if the command adds no lasting data, so a cluster that is out of memory still accepts it. For
-	// other commands, Engine.adds estimates the memory needed.
+	// other commands, Engine.estimateGrowth estimates the memory needed.
 	Light bool
 
 	// Exchange is a short label for a member's request to its group coordinator: join, sync, heartbeat, commit,

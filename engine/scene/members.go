@@ -11,6 +11,9 @@ import (
 	"partita/engine/trouble"
 )
 
+// These phrases are built once, because most members have one of them in every frame.
+var statusCaughtUp, statusReading = sim.Say("caught up"), sim.Say("reading")
+
 // reading is one consumer's position in one partition.
 type reading struct {
 	group  int // index into Frame.Groups
@@ -473,8 +476,8 @@ func (b *Builder) addLags(f *Frame, gi int, group *Group) {
 		if m.State != MemberActive || m.Status != "" {
 			continue
 		}
-		if m.Status = sim.Say("caught up"); m.Lag > 0 {
-			m.Status = sim.Say("reading")
+		if m.Status = statusCaughtUp; m.Lag > 0 {
+			m.Status = statusReading
 		}
 	}
 }

@@ -16,49 +16,49 @@ const (
 // Say returns the phrase for an English template in which {0} to {9} stand for the arguments:
 // Say("Nobody in {0} reads {1}.", group, topic). The template is also the key of its translation,
 // so it must be a string literal whose numbers count up from {0}. Long arguments are shortened.
-func Say(template string, args ...string) string { return fillTemplate(template, args, argument) }
+func Say(template string, args ...string) string { return fillTemplate(template, args, true) }
 
 // Fill is Say for a template that is known only at run time. It does not shorten the arguments.
-func Fill(template string, args ...string) string { return fillTemplate(template, args, Enclose) }
+func Fill(template string, args ...string) string { return fillTemplate(template, args, false) }
 
 // fillTemplate replaces {0} to {9} by the enclosed arguments. A missing argument is empty.
-func fillTemplate(template string, args []string, enclose func(string) string) string {
-	text, from := Words, 0
+func fillTemplate(template string, args []string, shorten bool) string {
+	text, from := append(make([]byte, 0, 256), Words...), 0
 	for i := 0; i+2 < len(template); i++ {
 		n := int(template[i+1]) - '0'
 		if template[i] != '{' || template[i+2] != '}' || n < 0 || n > 9 {
 			continue
 		}
-		arg := ""
+		text = append(append(text, template[from:i]...), argMark...)
 		if n < len(args) {
-			arg = args[n]
+			text = append(text, cleanArgument(args[n], shorten)...)
 		}
-		text += template[from:i] + enclose(arg)
-		from = i + 3
+		text, from = append(text, argEnd...), i+3
 	}
-	return text + template[from:]
+	return string(append(text, template[from:]...))
 }
 
-// argument encloses text in the argument markers. Text that is not a phrase is sanitized and shortened first.
-func argument(text string) string {
-	if !strings.HasPrefix(text, Words) {
-		text = Plain(text) // strip markers, so that untrusted text cannot end the argument
-		if len(text) > NameMost {
-			text = clipList(text)
-		}
-		text = sanitize(text)
+// cleanArgument returns a phrase unchanged. It removes the markers from other text, so that untrusted text cannot
+// end the argument. With shorten, it also sanitizes and shortens that text.
+func cleanArgument(text string, shorten bool) string {
+	if strings.HasPrefix(text, Words) {
+		return text
 	}
-	return argMark + text + argEnd
+	if text = Plain(text); !shorten {
+		return text
+	}
+	if len(text) > NameMost {
+		text = clipList(text)
+	}
+	return sanitize(text)
 }
+
+// argument encloses text in the argument markers, as Say does.
+func argument(text string) string { return argMark + cleanArgument(text, true) + argEnd }
 
 // Enclose encloses a phrase or plain text in the argument markers. Use it to build a phrase from Words, plain text
 // and other phrases: the page translates the enclosed phrases and leaves the rest unchanged.
-func Enclose(text string) string {
-	if !strings.HasPrefix(text, Words) {
-		text = Plain(text) // strip markers, so that untrusted text cannot end the argument
-	}
-	return argMark + text + argEnd
-}
+func Enclose(text string) string { return argMark + cleanArgument(text, false) + argEnd }
 
 // clipList shortens each name in a list such as "orders-0, orders-1", and then the whole list.
 func clipList(text string) string {
