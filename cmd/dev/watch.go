@@ -85,6 +85,8 @@ func (c *change) add(name string) {
 		c.styles = true
 	case strings.HasPrefix(name, "web/ui/"), strings.HasPrefix(name, "wasm/"):
 		c.scripts = true
+	case strings.HasPrefix(name, "web/lang/") && strings.HasSuffix(name, ".json"): // both read the catalogues
+		c.scripts, c.server = true, true
 	case strings.HasPrefix(name, "engine/"):
 		c.engine = true
 	default:

@@ -15,7 +15,7 @@ func TestChanges(t *testing.T) {
 		"web/page/about.templ":       {templates: true},
 		"web/page/about_templ.go":    {},
 		"web/server.go":              {server: true},
-		"web/lang/ko/pages.json":     {server: true},
+		"web/lang/ko/ui.json":        {scripts: true, server: true},
 		"web/server_test.go":         {},
 		"engine/log.go":              {engine: true},
 		"wasm/main.go":               {scripts: true},

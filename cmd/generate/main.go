@@ -113,7 +113,8 @@ func generatedFiles(root string) ([]file, error) {
 		{"web/ui/source/fields.ts", frame.decoder()},
 		{"web/ui/shared/constants.ts", shared},
 	}...)
-	for _, name := range []string{"web/lang/ko/pages.json", "web/lang/ko/sentences.json"} {
+	for _, catalogue := range []string{"embed", "pages", "sentences", "ui"} {
+		name := "web/lang/ko/" + catalogue + ".json"
 		text, err := sortedCatalogue(filepath.Join(root, name))
 		if err != nil {
 			return nil, err

@@ -66,7 +66,7 @@ func (l Lang) Script() string {
 	return string(l) + ".js"
 }
 
-//go:embed ko/*.json
+//go:embed ko/pages.json ko/sentences.json
 var files embed.FS
 
 // The translations for each language, keyed by the English text. pages has the texts of the HTML pages, and

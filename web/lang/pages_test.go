@@ -59,7 +59,7 @@ func TestPages(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
-	compare(t, "ko/pages.json", keys, pages[Korean])
+	checkCatalogue(t, "ko/pages.json", keys)
 }
 
 // TestTemplatesAsk checks that no template contains hard-coded text. Such text would appear in English in every

@@ -1,8 +1,6 @@
 package lang
 
 import (
-	"os"
-	"path/filepath"
 	"regexp"
 	"slices"
 	"strings"
@@ -29,28 +27,6 @@ func TestParticlePairsAreKnown(t *testing.T) {
 				t.Errorf("%s has the pair %s, but pairs are not replaced in Markdown files. Write the correct form directly", k.at, pair)
 			} else if !slices.Contains(particlePairs, pair) {
 				t.Errorf("%s has the unsupported pair %s. Use one of %s and put any suffix after the bracket, as in [이라/라]는", k.at, pair, particlePairs)
-			}
-		}
-	}
-}
-
-// TestParticlePairsAreChosen checks that every TypeScript text with a particle pair is passed to josa, which
-// chooses the correct form.
-func TestParticlePairsAreChosen(t *testing.T) {
-	names, _ := filepath.Glob("../ui/lang/ko/*.ts")
-	chosen := regexp.MustCompile("josa\\(\\s*(`[^`]*`|\"[^\"]*\")")
-	for _, name := range names {
-		// Skip josa itself, and answers.ts and reasons.ts, whose texts all go through one central call of josa.
-		if slices.Contains([]string{"josa.ts", "answers.ts", "reasons.ts"}, filepath.Base(name)) {
-			continue
-		}
-		source, err := os.ReadFile(name)
-		if err != nil {
-			t.Fatal(err)
-		}
-		for line := range strings.Lines(chosen.ReplaceAllString(string(source), "")) {
-			if particlePair.MatchString(line) {
-				t.Errorf("%s: wrap this text in josa(…): %s", name, strings.TrimSpace(line))
 			}
 		}
 	}

@@ -1,6 +1,7 @@
 package lang
 
 import (
+	"encoding/json"
 	"os"
 	"regexp"
 	"slices"
@@ -14,6 +15,8 @@ import (
 var (
 	argument = regexp.MustCompile(`\{\d+\}`)
 	letter   = regexp.MustCompile(`[A-Za-z]`)
+	// englishWord does not match a unit such as ms, which is the same in Korean.
+	englishWord = regexp.MustCompile(`[A-Za-z]{3,}`)
 )
 
 // TestSentences checks that ko/sentences.json translates every sentence in the Go code with the same placeholders,
@@ -31,19 +34,27 @@ func TestSentences(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
-	compare(t, "ko/sentences.json", keys, sentences[Korean])
+	checkCatalogue(t, "ko/sentences.json", keys)
 }
 
-// compare checks that a catalogue has a Korean text for each key, has no unused keys, and is sorted.
-func compare(t *testing.T, name string, keys []string, words map[string]string) {
+// checkCatalogue checks that a catalogue has a Korean text for each key, has no unused keys, and is sorted.
+func checkCatalogue(t *testing.T, name string, keys []string) {
 	t.Helper()
+	source, err := os.ReadFile(name)
+	if err != nil {
+		t.Fatal(err)
+	}
+	var words map[string]string
+	if err := json.Unmarshal(source, &words); err != nil {
+		t.Fatalf("web/lang/%s is not valid JSON: %v", name, err)
+	}
 	for _, key := range keys {
 		text, ok := words[key]
 		if !ok {
 			t.Errorf("web/lang/%s has no translation of %q: add one", name, key)
 			continue
 		}
-		if !regexp.MustCompile(`[가-힣]`).MatchString(text) {
+		if !hangul.MatchString(text) && (text == key || englishWord.MatchString(text)) {
 			t.Errorf("web/lang/%s: the translation %q of %q contains no Korean: translate it", name, text, key)
 		}
 		want, got := argument.FindAllString(key, -1), argument.FindAllString(text, -1)
@@ -58,12 +69,8 @@ func compare(t *testing.T, name string, keys []string, words map[string]string) 
 			t.Errorf("web/lang/%s has the unused key %q: remove it", name, key)
 		}
 	}
-	text, err := files.ReadFile(name)
-	if err != nil {
-		t.Fatal(err)
-	}
 	before := ""
-	for _, m := range regexp.MustCompile(`(?m)^\t("(?:[^"\\]|\\.)*"): `).FindAllSubmatch(text, -1) {
+	for _, m := range regexp.MustCompile(`(?m)^\t("(?:[^"\\]|\\.)*"): `).FindAllSubmatch(source, -1) {
 		key, err := strconv.Unquote(string(m[1]))
 		if err != nil {
 			t.Fatal(err)

@@ -16,8 +16,8 @@ type rule struct {
 	example string // a text that the rule must reject
 }
 
-// slot matches a placeholder in any of its three forms: {0}, $1 or ${name}.
-const slot = `(\{\d+\}|\$\d|\$\{[^{}]*\})`
+// slot matches a placeholder such as {0}, or a group of a regular expression such as $1.
+const slot = `(\{\d+\}|\$\d)`
 
 // terms forbids synonyms, so that each concept has only one Korean term.
 var terms = []rule{
@@ -78,7 +78,7 @@ var spelling = []rule{
 	{`멤버(은|을|과|이)( |$)|화면(는|를|가|와)( |$)`, "the particle that fits the noun", "화면는 표로"},
 	{`(\d|` + slot + `) (ms|[kKMG]i?B)([^A-Za-z.]|$)`, "no space between number and unit: 100ms", "$4 ms: 지금부터"},
 	{`\dkB`, "KB", "최대 8kB"},
-	{` /초`, "초당 5개", "${n} /초"},
+	{` /초`, "초당 5개", "{0} /초"},
 	{`그 다음`, "그다음", "그 다음 fetch"},
 	{`\b(poll|fetch) (하[게지고면는]|합|했|해)`, "no space before 하다: poll하다", "poll 하게"},
 }

@@ -168,34 +168,3 @@ func TestOwnWords(t *testing.T) {
 		}
 	}
 }
-
-// TestEveryAreaIsTranslated checks that each text file in web/ui/lang has a Korean file, and that ko.ts registers
-// it. The TypeScript types ensure that no single text is missing.
-func TestEveryAreaIsTranslated(t *testing.T) {
-	script, err := os.ReadFile(ui + "/lang/ko.ts")
-	if err != nil {
-		t.Fatal(err)
-	}
-	files, _ := filepath.Glob(ui + "/lang/*.ts")
-	areas := 0
-	for _, file := range files {
-		text, err := os.ReadFile(file)
-		if err != nil {
-			t.Fatal(err)
-		}
-		m := regexp.MustCompile(`\bpick\("([a-z]+)", `).FindSubmatch(text)
-		if m == nil || strings.HasSuffix(file, ".test.ts") {
-			continue
-		}
-		areas++
-		if _, err := os.Stat(ui + "/lang/ko/" + filepath.Base(file)); err != nil {
-			t.Errorf("%s has no Korean translation (%v): add a file with the same name in web/ui/lang/ko", file, err)
-		}
-		if !regexp.MustCompile(`[{ ]` + string(m[1]) + `[,: }]`).Match(script[strings.LastIndex(string(script), "give("):]) {
-			t.Errorf("the Korean texts of %s are not registered: add them to the call at the end of web/ui/lang/ko.ts", m[1])
-		}
-	}
-	if areas < 10 {
-		t.Errorf("found only %d text files in web/ui/lang, want at least 10: adapt the pattern in this test", areas)
-	}
-}

@@ -2,7 +2,6 @@
 // API in a parent or opener window. This classic script runs after the element is parsed and before the element's
 // own script (web/single.go).
 
-import { fill } from "./lang/fill.ts";
 import { words } from "./lang/scorm.ts";
 
 /** The element that is graded. It dispatches partita-ready, and partita-goal when a goal is reached. */
@@ -53,7 +52,7 @@ const marked = document.querySelector<Marked>("partita-figure, partita-lesson")!
 
 /** Returns the platform's error message for the last call. */
 const refusal = (platform: Platform): string =>
-  fill(words.refused, platform.LMSGetErrorString(platform.LMSGetLastError()));
+  words.refused(platform.LMSGetErrorString(platform.LMSGetLastError()));
 
 /** Formats a duration in ms as a SCORM timespan, such as 0000:12:59. */
 function timespan(ms: number): string {

@@ -1,5 +1,4 @@
-import { english } from "../lang/embed.ts";
-import { korean } from "../lang/ko/embed.ts";
+import { wordsIn } from "../lang/embed.ts";
 import { expectedHeight, usualHeight } from "../stage/figure-height.ts";
 import { home, usual } from "./home.ts";
 import { linesOutside } from "./lines.ts";
@@ -149,8 +148,8 @@ export class PartitaEmbed extends HTMLElement implements PartitaEmbedElement {
     );
   }
 
-  private get words(): typeof english {
-    return /^ko\b/i.test(this.language) ? korean : english;
+  private get words(): ReturnType<typeof wordsIn> {
+    return wordsIn(this.language);
   }
 
   private async open(): Promise<void> {

@@ -3,7 +3,6 @@
 // plain script, so a fallback script contains both the worker and the WebAssembly module.
 
 import { words } from "../lang/figure.ts";
-import { fill } from "../lang/fill.ts";
 import type { Parts } from "../source/engine-source.ts";
 import { builtUrl } from "../source/source.ts";
 
@@ -26,7 +25,7 @@ function load(src: string): Promise<void> {
     const script = document.createElement("script");
     script.src = src;
     script.onload = () => resolve();
-    script.onerror = () => reject(new Error(fill(words.notHere, src)));
+    script.onerror = () => reject(new Error(words.notHere(src)));
     document.head.append(script);
   });
 }

@@ -1,54 +1,59 @@
-import { known, pick } from "./lang.ts";
+import { known, say } from "./lang.ts";
 
 /**
  * Texts that describe the object under the pointer: partition offsets, records, messages in flight and group
  * offsets.
  */
-export const words = pick("aim", {
-  start: (partition: string, offset: number) => `${partition}, log start offset ${offset}`,
-  lso: (partition: string, offset: number) => `${partition}, last stable offset ${offset}`,
-  hw: (partition: string, offset: number) => `${partition}, high watermark ${offset}`,
-  leo: (partition: string, offset: number) => `${partition}, log end offset ${offset}`,
-  underway: (partition: string) => `records on their way, ${partition}`,
+export const words = {
+  start: (partition: string, offset: number) => say("{0}, log start offset {1}", partition, offset),
+  lso: (partition: string, offset: number) => say("{0}, last stable offset {1}", partition, offset),
+  hw: (partition: string, offset: number) => say("{0}, high watermark {1}", partition, offset),
+  leo: (partition: string, offset: number) => say("{0}, log end offset {1}", partition, offset),
+  underway: (partition: string) => say("records on their way, {0}", partition),
   produced: (records: string, producer: string, broker: number) =>
-    `${records} from ${producer} to broker ${broker}`,
+    say("{0} from {1} to broker {2}", records, producer, broker),
   fetched: (records: string, broker: number, member: string) =>
-    `${records} from broker ${broker} to ${member}`,
+    say("{0} from broker {1} to {2}", records, broker, member),
   replicated: (records: string, leader: number, follower: number) =>
-    `${records} from partition leader ${leader} to follower ${follower}`,
-  far: (done: number, all: number) => `${done} of ${all} ms on the way`,
+    say("{0} from partition leader {1} to follower {2}", records, leader, follower),
+  far: (done: number, all: number) => say("{0} of {1} ms on the way", done, all),
 
-  at: (partition: string, offset: number) => `${partition}, offset ${offset}`,
-  forMore: "Click or press Enter for details",
-  nextHere: "Log end offset: the next record goes here.",
-  recordGone: "There is no record at this offset any more.",
-  keyEnds: (letter: string) => `key ${letter}`,
-  tombstone: "tombstone: its value is null",
-  notReadable: (hw: number) => `not readable yet: the high watermark is ${hw}`,
-  beingProcessed: "being processed now",
+  at: (partition: string, offset: number) => say("{0}, offset {1}", partition, offset),
+  forMore: say("Click or press Enter for details"),
+  nextHere: say("Log end offset: the next record goes here."),
+  recordGone: say("There is no record at this offset any more."),
+  keyEnds: (letter: string) => say("key {0}|last letter", letter),
+  tombstone: say("tombstone: its value is null"),
+  notReadable: (hw: number) => say("not readable yet: the high watermark is {0}", hw),
+  beingProcessed: say("being processed now"),
   ofGroup: (group: string, standing: string) => `${group}: ${standing}`,
-  isCommitted: "committed",
-  isRead: "read, not committed",
-  isUnread: "still to read",
-  isRepeated: (times: number) => (times === 2 ? "processed twice" : `processed ${times} times`),
-  isMissed: "committed, and never processed",
-  isHandedOver: (topic: string) => (topic ? `written to ${topic}` : "written to another topic"),
-  isGivenUp: "given up, without a dead letter",
-  isOvertaken: "processed after a newer record of its key",
-  groupIn: (group: string, partition: string) => `${group} in ${partition}`,
-  nothingCommitted: "nothing committed yet",
-  committedAt: (offset: number) => `⚑ committed ${offset}: a restart reads on from there`,
-  positionAt: (offset: number) => `◆ position ${offset}: the next record to poll`,
+  isCommitted: say("committed"),
+  isRead: say("read, not committed"),
+  isUnread: say("still to read"),
+  isRepeated: (times: number) => (times === 2 ? say("processed twice") : say("processed {0} times", times)),
+  isMissed: say("committed, and never processed"),
+  isHandedOver: (topic: string) => (topic ? say("written to {0}", topic) : say("written to another topic")),
+  isGivenUp: say("given up, without a dead letter"),
+  isOvertaken: say("processed after a newer record of its key"),
+  groupIn: (group: string, partition: string) => say("{0} in {1}", group, partition),
+  nothingCommitted: say("nothing committed yet"),
+  committedAt: (offset: number) => say("⚑ committed {0}: a restart reads on from there", offset),
+  positionAt: (offset: number) => say("◆ position {0}: the next record to poll", offset),
   lagOf: (lag: number, end: number) =>
-    `lag ${known(lag)}: records before ${end} can be read (high watermark)`,
+    say("lag {0}: records before {1} can be read (high watermark)", known(lag), end),
   lagFrom: (lag: number, end: number, committed: number) =>
-    `lag ${known(lag)}: records before ${end} can be read (high watermark), those before ${committed} are committed`,
-  ownedBy: (member: string) => `owned by ${member}`,
-  notOwned: "nobody in the group owns it now",
+    say(
+      "lag {0}: records before {1} can be read (high watermark), those before {2} are committed",
+      known(lag),
+      end,
+      committed,
+    ),
+  ownedBy: (member: string) => say("owned by {0}", member),
+  notOwned: say("nobody in the group owns it now"),
   bounds: (start: number, hw: number, end: number) =>
-    `log start ${known(start)}, high watermark ${known(hw)}, log end ${known(end)}`,
-  noLeader: "no partition leader: nobody may write or read here now",
-  leader: (broker: number, epoch: number) => `partition leader ${broker}, leader epoch ${epoch}`,
+    say("log start {0}, high watermark {1}, log end {2}", known(start), known(hw), known(end)),
+  noLeader: say("no partition leader: nobody may write or read here now"),
+  leader: (broker: number, epoch: number) => say("partition leader {0}, leader epoch {1}", broker, epoch),
   follower: (broker: number, end: number, standing: string) =>
-    `follower ${broker}: log end ${known(end)}, ${standing}`,
-});
+    say("follower {0}: log end {1}, {2}", broker, known(end), standing),
+};

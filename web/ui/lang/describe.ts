@@ -1,8 +1,8 @@
-import { pick } from "./lang.ts";
+import { say } from "./lang.ts";
 
 /** Texts for the drawer that shows the live output of a Kafka command-line tool. */
-export const words = pick("describe", {
-  which: "What to print",
-  wide: "Wide",
-  nothing: "(it prints nothing)",
-});
+export const words = {
+  which: say("What to print"),
+  wide: say("Wide"),
+  nothing: say("(it prints nothing)"),
+};

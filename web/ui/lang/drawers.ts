@@ -1,14 +1,14 @@
-import { pick } from "./lang.ts";
+import { say } from "./lang.ts";
 
 /** The titles of the drawers beside the stage. */
-export const words = pick("drawers", {
-  about: "About this",
-  ledger: "What happened to every record",
-  settings: "Settings",
-  add: "Add something",
-  rebalances: "Rebalances",
-  coordinator: "Requests to the coordinator",
-  describe: "Describe, live",
-  tables: "The stage as tables",
-  sentences: "Everything that happened",
-});
+export const words = {
+  about: say("About this"),
+  ledger: say("What happened to every record"),
+  settings: say("Settings"),
+  add: say("Add something"),
+  rebalances: say("Rebalances"),
+  coordinator: say("Requests to the coordinator"),
+  describe: say("Describe, live"),
+  tables: say("The stage as tables"),
+  sentences: say("Everything that happened"),
+};

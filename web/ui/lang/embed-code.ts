@@ -1,20 +1,20 @@
-import { pick } from "./lang.ts";
+import { say } from "./lang.ts";
 
 /** Texts for the dialog that generates the code to embed a run in another site. */
-export const words = pick("embedCode", {
-  title: "Put this run into your own text",
-  close: "Close",
-  kind: "For",
-  kinds: { block: "Markdown", element: "HTML", frame: "Moodle, Canvas, a wiki" },
-  size: "Size",
-  whole: "full width",
-  needed: "as high as it needs",
-  theme: "Look",
-  themes: { auto: "as the text around it", light: "light", dark: "dark" },
-  preview: "As it will look",
-  code: "The code",
-  once: "Once a page:",
-  copy: "Copy",
-  copied: "Copied",
-  more: "More ways, tool by tool",
-});
+export const words = {
+  title: say("Put this run into your own text"),
+  close: say("Close"),
+  kind: say("For"),
+  kinds: { block: "Markdown", element: "HTML", frame: say("Moodle, Canvas, a wiki") },
+  size: say("Size"),
+  whole: say("full width"),
+  needed: say("as high as it needs"),
+  theme: say("Look"),
+  themes: { auto: say("as the text around it"), light: say("light"), dark: say("dark") },
+  preview: say("As it will look"),
+  code: say("The code"),
+  once: say("Once a page:"),
+  copy: say("Copy"),
+  copied: say("Copied"),
+  more: say("More ways, tool by tool"),
+};

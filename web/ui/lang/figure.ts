@@ -1,17 +1,17 @@
-import { pick } from "./lang.ts";
+import { say } from "./lang.ts";
 
 /** Texts for a figure that is embedded in another site. */
-export const words = pick("figure", {
-  label: "A live Kafka-style cluster. Enter goes into it, Escape leaves it, Tab skips it.",
-  play: "Play",
-  pause: "Pause",
-  on: "Forward by one event",
-  choose: (name: string) => `What should happen to ${name}?`,
-  leave: (name: string) => `Let ${name} leave`,
-  arrive: "New records arrive on the right.",
-  open: "Open in the playground",
-  noScript: "There is no script in the address of this figure.",
-  notHere: "The engine could not be loaded: something blocks {0}.",
+export const words = {
+  label: say("A live Kafka-style cluster. Enter goes into it, Escape leaves it, Tab skips it."),
+  play: say("Play"),
+  pause: say("Pause"),
+  on: say("Forward by one event"),
+  choose: (name: string) => say("What should happen to {0}?", name),
+  leave: (name: string) => say("Let {0} leave", name),
+  arrive: say("New records arrive on the right.|figure"),
+  open: say("Open in the playground"),
+  noScript: say("There is no script in the address of this figure."),
+  notHere: (file: string) => say("The engine could not be loaded: something blocks {0}.", file),
   policy: (site: string, kind: string, source: string) =>
-    `The content security policy of ${site} blocks the engine. Add ${source} to its ${kind}.`,
-});
+    say("The content security policy of {0} blocks the engine. Add {1} to its {2}.", site, source, kind),
+};

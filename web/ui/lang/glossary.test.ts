@@ -1,12 +1,14 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { english } from "./glossary.ts";
-import { korean } from "./ko/glossary.ts";
+import catalogue from "../../lang/ko/ui.json";
+import { glossary } from "./glossary.ts";
+
+const korean: Record<string, string> = catalogue;
 
 test("every word of Kafka's has one sentence, in both languages", () => {
-  assert.ok(Object.keys(english).length >= 38);
-  for (const terms of [english, korean]) {
-    for (const [word, meaning] of Object.values(terms)) {
+  assert.ok(Object.keys(glossary).length >= 38);
+  for (const [word, english] of Object.values(glossary)) {
+    for (const meaning of [english, korean[english] ?? ""]) {
       assert.match(meaning, /^.{10,200}\.$/, `${word}: ${meaning}`);
       assert.ok(
         !/[.!?] ./.test(meaning.replaceAll("group.instance.id", "")),
@@ -16,7 +18,7 @@ test("every word of Kafka's has one sentence, in both languages", () => {
   }
   for (const word of ["message", "queue", "shard", "cursor", "node", "subscriber"]) {
     assert.ok(
-      !Object.values(english).some((entry) => new RegExp(`\\b${word}`, "i").test(entry.join(" "))),
+      !Object.values(glossary).some((entry) => new RegExp(`\\b${word}`, "i").test(entry.join(" "))),
       `Kafka does not say ${word}`,
     );
   }

@@ -1,40 +1,59 @@
-import { pick } from "./lang.ts";
+import { say } from "./lang.ts";
 
-const times = (n: number): string => (n === 1 ? "once" : n === 2 ? "twice" : `${n} times`);
-const records = (n: number): string => (n === 1 ? "1 record" : `${n} records`);
+const kinds: Record<string, string> = {
+  group: say("group"),
+  topic: say("topic"),
+  consumer: say("consumer"),
+  producer: say("producer"),
+};
 
 /** Texts for the goals that users must reach. */
-export const words = pick("goals", {
-  title: "Goals",
-  reached: "Reached:",
-  open: "Not yet:",
+export const words = {
+  title: say("Goals"),
+  reached: say("Reached:"),
+  open: say("Not yet:"),
 
   // Texts that say what is still missing for a goal. Each is shown below the goal's own description.
-  absent: (kind: string, name: string) => `There is no ${kind} ${name} yet.`,
-  notRead: "Not read yet.",
-  readSoFar: (n: number) => `Read ${times(n)} so far.`,
-  doneOften: (n: number) => `Done ${times(n)}.`,
-  recordsOf: (n: number, all: number) => `${n} of ${records(all)} so far.`,
-  noCopy: "No copy yet.",
-  membersOf: (n: number, all: number) => `${n} of ${all} members so far.`,
-  stillMembers: (n: number) => `The group still has ${n} members.`,
-  partitionsOf: (n: number, all: number) => `${n} of ${all} partitions so far.`,
-  idle: (n: number) => (n === 1 ? "1 member has no partition." : `${n} members have no partition.`),
-  nothingCommitted: "Nothing is committed yet.",
-  committed: (n: number, goal: number) => `The committed offset is ${n}, and not ${goal} yet.`,
-  waits: (time: string) => `${time} now.`,
-  behind: (n: number) => `${records(n)} behind.`,
-  lost: (n: number, more: boolean) => `${n}${more ? " more" : ""} ${n === 1 ? "is" : "are"} lost.`,
-  repeated: (n: number, more: boolean) => `${n}${more ? " more" : ""} came twice.`,
-  overtook: (n: number) => `${n} more overtook an earlier one.`,
-  down: "It is down.",
-  sharing: "The group is rebalancing.",
-  uses: (name: string) => `It still uses ${name}.`,
-  nobodyLeads: "It has no leader.",
-  leads: (name: string) => `${name} is its leader now.`,
-  noRecord: "There is no such record yet.",
-  stillThere: "Such a record is still there.",
-  newestIn: (partition: string) => `The newest one is in partition ${partition}.`,
-  other: (name: string, is: string, sign: string, goal: string) =>
-    `${name} is ${is}, and should be ${{ "<": "at most ", ">": "at least ", "!": "something else than " }[sign] ?? ""}${goal}.`,
-});
+  absent: (kind: string, name: string) => say("There is no {0} {1} yet.", kinds[kind] ?? kind, name),
+  notRead: say("Not read yet."),
+  readSoFar: (n: number) =>
+    n === 1
+      ? say("Read once so far.")
+      : n === 2
+        ? say("Read twice so far.")
+        : say("Read {0} times so far.", n),
+  doneOften: (n: number) =>
+    n === 1 ? say("Done once.") : n === 2 ? say("Done twice.") : say("Done {0} times.", n),
+  recordsOf: (n: number, all: number) =>
+    all === 1 ? say("{0} of 1 record so far.", n) : say("{0} of {1} records so far.", n, all),
+  noCopy: say("No copy yet."),
+  membersOf: (n: number, all: number) => say("{0} of {1} members so far.", n, all),
+  stillMembers: (n: number) => say("The group still has {0} members.", n),
+  partitionsOf: (n: number, all: number) => say("{0} of {1} partitions so far.", n, all),
+  idle: (n: number) =>
+    n === 1 ? say("1 member has no partition.") : say("{0} members have no partition.", n),
+  nothingCommitted: say("Nothing is committed yet."),
+  committed: (n: number, goal: number) => say("The committed offset is {0}, and not {1} yet.", n, goal),
+  waits: (time: string) => say("{0} now.", time),
+  behind: (n: number) => (n === 1 ? say("1 record behind.") : say("{0} records behind.", n)),
+  lost: (n: number, more: boolean) => {
+    if (more) return n === 1 ? say("1 more is lost.") : say("{0} more are lost.", n);
+    return n === 1 ? say("1 is lost.") : say("{0} are lost.", n);
+  },
+  repeated: (n: number, more: boolean) => (more ? say("{0} more came twice.", n) : say("{0} came twice.", n)),
+  overtook: (n: number) => say("{0} more overtook an earlier one.", n),
+  down: say("It is down."),
+  sharing: say("The group is rebalancing."),
+  uses: (name: string) => say("It still uses {0}.", name),
+  nobodyLeads: say("It has no leader."),
+  leads: (name: string) => say("{0} is its leader now.", name),
+  noRecord: say("There is no such record yet."),
+  stillThere: say("Such a record is still there."),
+  newestIn: (partition: string) => say("The newest one is in partition {0}.", partition),
+  other: (name: string, is: string, sign: string, goal: string) => {
+    if (sign === "<") return say("{0} is {1}, and should be at most {2}.", name, is, goal);
+    if (sign === ">") return say("{0} is {1}, and should be at least {2}.", name, is, goal);
+    if (sign === "!") return say("{0} is {1}, and should be something else than {2}.", name, is, goal);
+    return say("{0} is {1}, and should be {2}.", name, is, goal);
+  },
+};

@@ -1,47 +1,54 @@
-import { pick } from "./lang.ts";
+import { say } from "./lang.ts";
 
 /** Texts for the two drawers about a group: its rebalances, and the messages between members and coordinator. */
-export const words = pick("groupPanel", {
-  group: "Group",
+export const words = {
+  group: say("Group"),
 
   // Texts for the table of rebalances.
-  ribbon: "Rebalances",
-  ribbonTable: (group: string) => `Who owned what in ${group}, a column for each generation`,
-  ribbonHow:
+  ribbon: say("Rebalances"),
+  ribbonTable: (group: string) => say("Who owned what in {0}, a column for each generation", group),
+  ribbonHow: say(
     "A ring marks a partition that moved. A hatched edge is a pause: nobody read the partition until its new owner did.",
-  ribbonWhy: "Select a cell to see why.",
-  noGroup: "There is no consumer group yet.",
-  noEras: "Nobody in this group has had a partition yet.",
-  generation: (n: number) => `generation ${n}`,
-  moved: (n: number) => `${n} moved`,
-  pausedFor: (seconds: string) => `${seconds} partition-seconds paused`,
-  notPaused: "no pause",
+  ),
+  ribbonWhy: say("Select a cell to see why."),
+  noGroup: say("There is no consumer group yet."),
+  noEras: say("Nobody in this group has had a partition yet."),
+  generation: (n: number) => say("generation {0}", n),
+  moved: (n: number) => say("{0} moved", n),
+  pausedFor: (seconds: string) => say("{0} partition-seconds paused", seconds),
+  notPaused: say("no pause"),
   sum: (moves: number, seconds: string) =>
-    `${moves} moved, ${seconds} partition-seconds paused in all that is shown.`,
-  nobody: "nobody",
-  why: (partition: string, generation: string, text: string) => `${partition}, ${generation}: ${text}. Why?`,
-  cell: (owner: string, moved: boolean, pause: string) =>
-    `${owner}${moved ? ", moved" : ""}${pause ? `, paused ${pause}` : ""}`,
-  goTo: (moment: string) => `Go to ${moment}`,
+    say("{0} moved, {1} partition-seconds paused in all that is shown.", moves, seconds),
+  nobody: say("nobody"),
+  why: (partition: string, generation: string, text: string) =>
+    say("{0}, {1}: {2}. Why?", partition, generation, text),
+  cell: (owner: string, moved: boolean, pause: string) => {
+    if (moved) return pause ? say("{0}, moved, paused {1}", owner, pause) : say("{0}, moved", owner);
+    return pause ? say("{0}, paused {1}", owner, pause) : owner;
+  },
+  goTo: (moment: string) => say("Go to {0}", moment),
 
   // Texts for the coordinator's swimlane diagram.
-  lane: "Coordinator",
+  lane: say("Coordinator"),
   laneLabel: (group: string) =>
-    `What the members of ${group} and its coordinator say to each other. Arrow keys walk over it, Enter goes to the instant and says why.`,
-  laneHow: "Time runs to the right, quiet times are shortened.",
-  coordinator: (broker: number) => `coordinator ${broker}`,
-  noExchanges: "Nothing was said between a member and the coordinator of this group lately.",
+    say(
+      "What the members of {0} and its coordinator say to each other. Arrow keys walk over it, Enter goes to the instant and says why.",
+      group,
+    ),
+  laneHow: say("Time runs to the right, quiet times are shortened."),
+  coordinator: (broker: number) => say("coordinator {0}", broker),
+  noExchanges: say("Nothing was said between a member and the coordinator of this group lately."),
   kinds: {
-    join: "join",
-    sync: "sync",
-    heartbeat: "heartbeat",
-    commit: "commit",
-    leave: "leave",
-    offsets: "fetch offsets",
+    join: say("join"),
+    sync: say("sync"),
+    heartbeat: say("heartbeat"),
+    commit: say("commit"),
+    leave: say("leave"),
+    offsets: say("fetch offsets"),
   } as Record<string, string>,
   asks: (client: string, what: string) => `${client}: ${what}`,
-  answers: (client: string, what: string) => `answer to ${client}: ${what}`,
+  answers: (client: string, what: string) => say("answer to {0}: {1}", client, what),
   wrong: (code: string) => `, ${code}`,
-  lost: ", lost on the way",
+  lost: say(", lost on the way"),
   at: (text: string, moment: string) => `${text}, ${moment}`,
-});
+};

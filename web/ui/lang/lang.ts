@@ -1,21 +1,29 @@
 // Translation of the page's texts. Each area of the UI has a file with its English texts in this folder. No other
 // TypeScript file may contain text for users. Another language is a separate script (ko.ts), which the page loads
-// before its module. That script stores its texts on globalThis, so no code waits for them and English pages do
-// not download them.
+// before its module. That script stores its catalogues on globalThis, so no code waits for them and English pages
+// do not download them.
 
-/** globalThis with the texts of all areas in the page's language. English pages do not set them. */
-interface Given {
-  partitaWords?: Record<string, unknown>;
+import { fill } from "./fill.ts";
+import type { Arguments, Global } from "./language.ts";
+
+/** The language of the page. It is undefined for English. */
+export const language = (globalThis as Global).partitaLanguage;
+
+/**
+ * Returns a text in the page's language: say("{0} is not here any more.", name). The English template is also the
+ * key of its translation in web/lang/ko/ui.json, so it must be a string literal.
+ *
+ * A singular and its plural are two templates. If one English text needs two translations, add a context after a
+ * bar, as in say("Keys|keyboard"). The context is part of the key, and is never shown.
+ */
+export function say<T extends string>(template: T, ...args: Arguments<T>): string {
+  return format(language?.ui.get(template) ?? template.split("|")[0]!, args as string[]);
 }
 
-/** Returns the texts of an area in the page's language. The English object is the fallback and defines the type. */
-export function pick<T extends object>(area: string, english: T): T {
-  return ((globalThis as Given).partitaWords?.[area] as T | undefined) ?? english;
-}
-
-/** Registers the texts of a language for pick. The script of that language calls it. */
-export function give(words: Record<string, unknown>): void {
-  (globalThis as Given).partitaWords = words;
+/** Replaces the placeholders of a template that is already in the page's language. */
+export function format(template: string, args: string[]): string {
+  const text = fill(template, ...args);
+  return language?.inflect(text) ?? text;
 }
 
 /** Formats an offset or a lag. A frame uses -1 for an unknown value, which is shown as "?" and never as 0. */

@@ -1,8 +1,8 @@
-import { pick } from "./lang.ts";
+import { say } from "./lang.ts";
 
 /** Texts for the first part of a lesson, until its question is answered. */
-export const words = pick("lesson", {
-  heard: "You may have heard:",
-  watch: "Watch what happens.",
-  broken: (why: string) => `It stops here: ${why}`,
-});
+export const words = {
+  heard: say("You may have heard:"),
+  watch: say("Watch what happens."),
+  broken: (why: string) => say("It stops here: {0}", why),
+};

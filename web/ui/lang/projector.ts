@@ -1,30 +1,31 @@
-import { pick } from "./lang.ts";
+import { say } from "./lang.ts";
 
 /** Texts for the projector view of a live room. */
-export const words = pick("projector", {
-  projector: "The room, for a projector",
-  nobody: "nobody",
-  silent: (seconds: number) => `silent, ${seconds} s left`,
-  lag: (records: number) => `lag ${records}`,
+export const words = {
+  projector: say("The room, for a projector"),
+  nobody: say("nobody|projector"),
+  silent: (seconds: number) => say("silent, {0} s left", seconds),
+  lag: (records: number) => say("lag {0}", records),
   without: (partitions: number, members: number) =>
     members > partitions
-      ? `${partitions} partitions for ${members} members: none left for`
-      : "Without a partition:",
-  members: (n: number) => (n === 1 ? "1 member" : `${n} members`),
-  back: "Back to the room",
-  askClass: "Ask the class a question",
-  joinShort: "Join",
-  close: "Close",
+      ? say("{0} partitions for {1} members: none left for", partitions, members)
+      : say("Without a partition:"),
+  members: (n: number) => (n === 1 ? say("1 member") : say("{0} members", n)),
+  back: say("Back to the room"),
+  askClass: say("Ask the class a question"),
+  joinShort: say("Join"),
+  close: say("Close"),
 
   // Texts that explain how to join the room.
-  join: "Join with your phone",
-  code: "QR code of a seat in this room",
-  everybody: "Everybody",
-  everything: "can do everything here",
-  ofParticipants: "can look, take a seat and send records",
-  presenters: "Presenters",
-  ofPresenters: "can do the rest",
-  alone: "Phones cannot join yet: this address only works on this computer. For a class, start",
-  newKey:
+  join: say("Join with your phone"),
+  code: say("QR code of a seat in this room"),
+  everybody: say("Everybody"),
+  everything: say("can do everything here"),
+  ofParticipants: say("can look, take a seat and send records"),
+  presenters: say("Presenters"),
+  ofPresenters: say("can do the rest"),
+  alone: say("Phones cannot join yet: this address only works on this computer. For a class, start"),
+  newKey: say(
     "The server started again with a new key, so you are a participant now. Choose Participant above and type the key that it printed.",
-});
+  ),
+};

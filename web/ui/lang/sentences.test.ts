@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { sentences } from "./ko/sentences.ts";
+import { say } from "./lang.ts";
 import { translate } from "./sentences.ts";
 
 const joins = "\x01\x02c1\x03 joins \x02billing\x03.";
@@ -12,16 +12,8 @@ test("a phrase without a translation is English", () => {
   assert.equal(translate("not a phrase \x02"), "not a phrase \x02");
 });
 
-test("a phrase in Korean, its arguments as they are", () => {
-  const korean = (key: string, ...args: string[]): string | undefined => sentences.say(key, args);
-  assert.equal(korean("{0} joins {1}.", "c1", "billing"), "c1이 billing에 들어왔습니다.");
-  assert.equal(korean("{0} joins {1}.", "{1}", "c2"), "{1}이 c2에 들어왔습니다.");
-  assert.equal(korean("nobody says this"), undefined);
-});
-
-test("an answer to why is a phrase too, whatever the order of its arguments", () => {
-  assert.equal(sentences.say("{0} in {1}", ["c1", "billing"]), "billing에서 c1");
-  assert.equal(sentences.say("Why is it in partition {0}?", ["2"]), "왜 파티션 2에 있나요?");
+test("an English text is shown without its context", () => {
+  assert.equal(say("{0} of {1}|time left", "a|b", 2), "a|b of 2");
 });
 
 test("plain output around phrases stays as it is", () => {

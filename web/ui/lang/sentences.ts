@@ -1,16 +1,5 @@
 import { argEnd, argMark, phraseMark } from "../shared/constants.ts";
-import { pick } from "./lang.ts";
-
-/** Translates the sentences that the Go engine produces. English needs no table, because the engine writes English. */
-const words = /* @__PURE__ */ pick("sentences", {
-  /**
-   * Translates a sentence. The key is its English template, with {0}, {1} and so on for the arguments. Returns
-   * undefined if there is no translation.
-   */
-  say: (_key: string, _args: string[]): string | undefined => undefined,
-});
-
-export type SentenceWords = typeof words;
+import { format, language } from "./lang.ts";
 
 // The control characters that separate a phrase's fixed text from its arguments.
 const marks = /[\x01-\x03]/g;
@@ -34,6 +23,7 @@ export function translate(text: string): string {
   }
   between.push(text.slice(from));
   const join = (parts: string[]): string => between.map((fixed, i) => fixed + (parts[i] ?? "")).join("");
+  const translation = language?.sentences.get(join(args.map((_, i) => `{${i}}`)));
   // The output of a script line has no translation as a whole, but the phrases inside it are translated.
-  return words.say(join(args.map((_, i) => `{${i}}`)), args) ?? join(args).replace(marks, "");
+  return translation ? format(translation, args) : join(args).replace(marks, "");
 }

@@ -1,26 +1,29 @@
-import { pick } from "./lang.ts";
+import { language, say } from "./lang.ts";
+
+/** Groups of English synonyms for the search. */
+const synonyms = [
+  ["dlq", "dead"],
+  ["duplicate", "twice", "again"],
+  ["loss", "lose", "lost", "losing"],
+  ["error", "fails"],
+  ["message", "record"],
+  ["big", "large"],
+  ["order", "ordering"],
+  ["deploy", "deployment", "restart"],
+  ["zombie", "fenced"],
+  ["delete", "deletion", "retention"],
+  ["slow", "lag"],
+];
 
 /** Texts for the page that lists all lessons. */
-export const words = pick("shelf", {
-  answered: (n: number, all: number) => `You have answered ${n} of ${all}.`,
-  goOn: "Go on",
-  copy: "Copy a link with what you have answered",
-  copied: "Link copied",
-  forget: "Forget all of it",
-  nothing: "Nothing here has that word. Try another one, or a setting's name.",
-  monday: "You start with Kafka on Monday? Begin with these five.",
-  /** Groups of synonyms for the search. */
-  alike: [
-    ["dlq", "dead"],
-    ["duplicate", "twice", "again"],
-    ["loss", "lose", "lost", "losing"],
-    ["error", "fails"],
-    ["message", "record"],
-    ["big", "large"],
-    ["order", "ordering"],
-    ["deploy", "deployment", "restart"],
-    ["zombie", "fenced"],
-    ["delete", "deletion", "retention"],
-    ["slow", "lag"],
-  ],
-});
+export const words = {
+  answered: (n: number, all: number) => say("You have answered {0} of {1}.", n, all),
+  goOn: say("Go on|course"),
+  copy: say("Copy a link with what you have answered"),
+  copied: say("Link copied"),
+  forget: say("Forget all of it"),
+  nothing: say("Nothing here has that word. Try another one, or a setting's name."),
+  monday: say("You start with Kafka on Monday? Begin with these five."),
+  /** Groups of synonyms for the search, in the page's language. */
+  alike: language?.synonyms ?? synonyms,
+};

@@ -1,33 +1,36 @@
-import { pick } from "./lang.ts";
+import { say } from "./lang.ts";
 
 /**
  * Error messages about the connection between a page and its room. They must be plain strings, because the page
- * posts them to its worker, which cannot find out the page's language itself.
+ * posts them to its worker, which cannot find out the page's language itself. So a placeholder is passed through
+ * say as an argument, and the code that shows the message replaces it with fill.
  */
-export const words = pick("source", {
-  noConnection: "There is no connection to the room now: try again when it is back.",
-  lostBefore: "The connection was lost before the room answered: check whether it was done.",
-  lost: "The connection to the room was lost.",
-  notUnderstood: "The room did not understand this page. Reload it.",
-  refused: "The room refused this page. Reload it.",
-  tooLarge: "That was too large for the room: a packet holds at most 1 MiB.",
-  noSocket: "This browser cannot open a connection to the room ({0}).",
-  noTabs:
+export const words = {
+  noConnection: say("There is no connection to the room now: try again when it is back."),
+  lostBefore: say("The connection was lost before the room answered: check whether it was done."),
+  lost: say("The connection to the room was lost."),
+  notUnderstood: say("The room did not understand this page. Reload it."),
+  refused: say("The room refused this page. Reload it."),
+  tooLarge: say("That was too large for the room: a packet holds at most 1 MiB."),
+  noSocket: say("This browser cannot open a connection to the room ({0}).", "{0}"),
+  noTabs: say(
     "Without SharedWorker, the tabs of this browser cannot share a room. Use the playground, another browser, or partita serve.",
-  noAddress: "The page lacks the address of its {0}. Reload it.",
-  noWasm:
+  ),
+  noAddress: say("The page lacks the address of its {0}. Reload it.", "{0}"),
+  noWasm: say(
     "This browser has no WebAssembly, or it is switched off. The engine needs it: use a current browser.",
-  noStart: "The engine could not start: {0}. Reload the page.",
-  noScript: "its script did not load",
-  otherVersion: "This page and its engine are of different versions. Reload the page.",
-  cutShort: "A picture from the engine was cut short. Reload the page.",
-  noLoad: "The engine could not be loaded: {0}. Reload the page.",
-  answered: "the server answered {0} for it",
-  startAgain: "{0}. Reload the page to start again.",
-  ended: "The engine ended with code {0}: mostly there is no more memory then. Reload the page.",
-  stopped: "The engine stopped.",
-  stoppedWhy: "The engine stopped ({0}).",
-  notRunning: "The engine does not run.",
-});
+  ),
+  noStart: say("The engine could not start: {0}. Reload the page.", "{0}"),
+  noScript: say("its script did not load"),
+  otherVersion: say("This page and its engine are of different versions. Reload the page."),
+  cutShort: say("A picture from the engine was cut short. Reload the page."),
+  noLoad: say("The engine could not be loaded: {0}. Reload the page.", "{0}"),
+  answered: say("the server answered {0} for it", "{0}"),
+  startAgain: say("{0}. Reload the page to start again.", "{0}"),
+  ended: say("The engine ended with code {0}: mostly there is no more memory then. Reload the page.", "{0}"),
+  stopped: say("The engine stopped."),
+  stoppedWhy: say("The engine stopped ({0}).", "{0}"),
+  notRunning: say("The engine does not run."),
+};
 
 export type SourceWords = typeof words;

@@ -1,25 +1,27 @@
-import { pick } from "./lang.ts";
+import { say } from "./lang.ts";
 
 /** Texts for the tables that show the stage's data. */
-export const words = pick("tables", {
-  partitions: "Partitions",
-  position: "position",
-  partition: "Partition",
-  partitionLeader: "Partition leader",
-  logStart: "Log start",
-  highWatermarkHead: "High watermark",
-  logEndHead: "Log end",
-  groupCommitted: (group: string) => `${group}: committed`,
-  lagHead: "lag",
-  owner: "owner",
-  notRead: "does not read it",
-  nobody: "nobody",
+export const words = {
+  partitions: say("Partitions"),
+  position: say("position"),
+  partition: say("Partition"),
+  partitionLeader: say("Partition leader"),
+  logStart: say("Log start"),
+  highWatermarkHead: say("High watermark"),
+  logEndHead: say("Log end"),
+  groupCommitted: (group: string) => say("{0}: committed", group),
+  lagHead: say("lag"),
+  owner: say("owner"),
+  notRead: say("does not read it"),
+  nobody: say("nobody"),
   groupTable: (group: string, state: string, generation: number, assignor: string) =>
-    `Group ${group}: ${state}, generation ${generation}${assignor ? `, ${assignor}` : ""}`,
-  member: "Member",
-  state: "State",
-  lagColumn: "Lag",
-  memberId: "Member id",
-  none: "none",
-  noMembers: "no members",
-});
+    assignor
+      ? say("Group {0}: {1}, generation {2}, {3}", group, state, generation, assignor)
+      : say("Group {0}: {1}, generation {2}", group, state, generation),
+  member: say("Member"),
+  state: say("State"),
+  lagColumn: say("Lag"),
+  memberId: say("Member id"),
+  none: say("none"),
+  noMembers: say("no members"),
+};

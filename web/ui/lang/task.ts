@@ -1,24 +1,24 @@
-import { pick } from "./lang.ts";
+import { say } from "./lang.ts";
 
 /** Texts for the task that follows the question of a lesson. */
-export const words = pick("task", {
-  no: "In fact:",
-  guessed: "As you said.",
-  saidOther: (guess: string) => `You had said: “${guess}”`,
-  goals: "Your task",
-  reached: "reached",
-  open: "not yet",
-  hint: "A hint",
-  anotherHint: "Another hint",
-  show: "Show me",
-  showing: "This is one way to do it:",
-  tryIt: "Try it",
-  back: "Go back and change something",
-  skip: "Skip ahead",
-  next: "Next question",
-  all: "All questions",
-  earlier: "First, one more question",
-  which: "Which one is true?",
-  right: "Yes.",
-  wrong: "No. It is this one:",
-});
+export const words = {
+  no: say("In fact:"),
+  guessed: say("As you said."),
+  saidOther: (guess: string) => say("You had said: “{0}”", guess),
+  goals: say("Your task"),
+  reached: say("reached"),
+  open: say("not yet"),
+  hint: say("A hint"),
+  anotherHint: say("Another hint"),
+  show: say("Show me"),
+  showing: say("This is one way to do it:"),
+  tryIt: say("Try it"),
+  back: say("Go back and change something"),
+  skip: say("Skip ahead"),
+  next: say("Next question"),
+  all: say("All questions"),
+  earlier: say("First, one more question"),
+  which: say("Which one is true?"),
+  right: say("Yes."),
+  wrong: say("No. It is this one:"),
+};

@@ -1,8 +1,8 @@
-import { pick } from "./lang.ts";
+import { say } from "./lang.ts";
 
 /** Texts for the top bar of every page. */
-export const words = pick("topBar", {
-  toLight: "Switch to light",
-  toDark: "Switch to dark",
-  help: "Shortcuts and glossary",
-});
+export const words = {
+  toLight: say("Switch to light"),
+  toDark: say("Switch to dark"),
+  help: say("Shortcuts and glossary"),
+};

@@ -1,15 +1,15 @@
-import { pick } from "./lang.ts";
+import { say } from "./lang.ts";
 
 /** Texts for the playback controls and the timeline below the stage. */
-export const words = pick("transport", {
-  clock: "Clock of this page",
-  back: "Back by one event",
-  previous: "Back to the last notable event",
-  next: "Forward to the next notable event",
-  on: "Forward by one event",
-  play: "Play",
-  pause: "Pause",
-  speed: "Speed",
-  instant: "Instant",
-  instantOf: (now: string, end: string) => `${now} of ${end}`,
-});
+export const words = {
+  clock: say("Clock of this page"),
+  back: say("Back by one event"),
+  previous: say("Back to the last notable event"),
+  next: say("Forward to the next notable event"),
+  on: say("Forward by one event"),
+  play: say("Play"),
+  pause: say("Pause"),
+  speed: say("Speed"),
+  instant: say("Instant"),
+  instantOf: (now: string, end: string) => say("{0} of {1}", now, end),
+};

@@ -1,28 +1,27 @@
-import { fill } from "./fill.ts";
-import { pick } from "./lang.ts";
+import { format, language, say } from "./lang.ts";
 
 /** Texts for the panel that answers `why` questions. */
-export const words = pick("why", {
-  title: "Why",
-  why: "Why?",
-  back: "Back",
-  asking: "Asking …",
-  steps: "How it is calculated",
-  settings: "Settings behind it",
-  standard: (value: string) => `default ${value}`,
-  isStandard: "as by default",
-  empty: "(empty)",
-  further: "Ask further",
-  chain: "How it came about",
-  youWrote: "Line of script",
-  goTo: (time: string) => `Go to ${time}`,
-  asOf: (time: string) => `This was the answer at ${time}.`,
-  again: "Ask again now",
-  return: (time: string) => `Back to ${time}`,
-  cannotGo: "A live room runs in real time: it cannot go back to these moments.",
-  bad: "bad",
-  warn: "warning",
-  good: "good",
+export const words = {
+  title: say("Why"),
+  why: say("Why?"),
+  back: say("Back"),
+  asking: say("Asking …"),
+  steps: say("How it is calculated"),
+  settings: say("Settings behind it"),
+  standard: (value: string) => say("default {0}", value),
+  isStandard: say("as by default"),
+  empty: say("(empty)"),
+  further: say("Ask further"),
+  chain: say("How it came about"),
+  youWrote: say("Line of script"),
+  goTo: (time: string) => say("Go to {0}|moment", time),
+  asOf: (time: string) => say("This was the answer at {0}.", time),
+  again: say("Ask again now"),
+  return: (time: string) => say("Back to {0}", time),
+  cannotGo: say("A live room runs in real time: it cannot go back to these moments."),
+  bad: say("bad"),
+  warn: say("warning"),
+  good: say("good"),
   /** Formats a sentence from the engine, given its English template and its arguments. */
-  say: (template: string, args: string[]) => fill(template, ...args),
-});
+  say: (template: string, args: string[]) => format(language?.reasons.get(template) ?? template, args),
+};

@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { shelf } from "../lang/ko/shelf.ts";
+import { synonyms } from "../lang/ko/synonyms.ts";
 import { words } from "../lang/shelf.ts";
 import { matchScores, names } from "./match.ts";
 
@@ -52,8 +52,8 @@ test("a Korean sentence, whatever its words end with", () => {
   const lag = "랙이 늘어날 때 컨슈머를 늘리면 될까요?";
   const others = ["컨슈머 둘이 모든 레코드를 똑같이 받을까요?", "브로커가 죽으면 누가 알려 줄까요?"];
   for (const asked of ["랙", "랙은 왜 늘어나나요", "컨슈머가 있는데 랙이 계속 늘어나요"])
-    assert.equal(best([...others, lag], asked, shelf.alike)[0], lag, asked);
-  assert.deepEqual(best([...others, lag], "빵을 굽고 싶어요", shelf.alike), []);
+    assert.equal(best([...others, lag], asked, synonyms)[0], lag, asked);
+  assert.deepEqual(best([...others, lag], "빵을 굽고 싶어요", synonyms), []);
 });
 
 test("a Korean verb, whatever follows it", () => {

@@ -8,13 +8,8 @@ import { matchScores, names } from "./match.ts";
 // This file gets its texts as a parameter. If it imported a module that lessons also load, the bundler would split
 // that module into a separate file, and every lesson would need one more request.
 
-/** Loads the glossary entries in the page's language, as lang/later.ts does. */
-const glossary = async (): Promise<Entry[]> =>
-  Object.values(
-    document.documentElement.lang === "ko"
-      ? (await import("../lang/ko/glossary.ts")).korean
-      : (await import("../lang/glossary.ts")).english,
-  );
+/** Loads the glossary entries. */
+const glossary = async (): Promise<Entry[]> => Object.values((await import("../lang/glossary.ts")).glossary);
 
 /** A section of the list, with its items in their original order. */
 interface Part {

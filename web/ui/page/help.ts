@@ -3,17 +3,15 @@
 import { html, nothing, render, type TemplateResult } from "lit";
 import { addStyles } from "../common/add-styles.ts";
 import { icons } from "../common/icons.ts";
-import type { Glossary } from "../lang/glossary.ts";
-import type { HelpWords } from "../lang/help.ts";
-import { glossary, help } from "../lang/later.ts";
+import { glossary } from "../lang/glossary.ts";
+import { words } from "../lang/help.ts";
 import { builtUrlIfAny } from "../source/source.ts";
 import css from "./help.lazy.css";
 import { singleKeys } from "./remembered.ts";
 
 let dialog: HTMLDialogElement | null = null;
 
-export async function openHelp(): Promise<void> {
-  const [words, terms] = await Promise.all([help(), glossary()]);
+export function openHelp(): void {
   if (!dialog) {
     addStyles(css);
     dialog = document.body.appendChild(document.createElement("dialog"));
@@ -21,26 +19,26 @@ export async function openHelp(): Promise<void> {
     dialog.addEventListener("click", (event) => event.target === dialog && dialog!.close());
   }
   dialog.setAttribute("aria-label", words.title);
-  draw(words, terms, "");
+  draw("");
   if (!dialog.open) dialog.showModal();
 }
 
-function draw(words: HelpWords, terms: Glossary, wanted: string): void {
+function draw(wanted: string): void {
   const article = builtUrlIfAny("article");
   render(
     html`<header><h2>${words.title}</h2><form method="dialog"><button class="quiet" aria-label=${words.close}>${icons.close()}</button></form></header>
     <div class="help-body" tabindex="0" role="region" aria-label=${words.title}>
-      <section><h3>${words.keys}</h3>${keys(words)}
+      <section><h3>${words.keys}</h3>${keys()}
         <label class="single"><input type="checkbox" .checked=${singleKeys()} @change=${(e: Event) => singleKeys((e.target as HTMLInputElement).checked)}> ${words.single}</label></section>
       <section><h3>${words.words}</h3>${article ? html`<p><a href=${article} target="_blank" rel="noopener">${words.begin}</a></p>` : nothing}
-        <input type="text" inputmode="search" aria-label=${words.find} placeholder=${words.find} @input=${(e: Event) => draw(words, terms, (e.target as HTMLInputElement).value)}>
-        <div aria-live="polite">${list(words, terms, wanted)}</div></section>
+        <input type="text" inputmode="search" aria-label=${words.find} placeholder=${words.find} @input=${(e: Event) => draw((e.target as HTMLInputElement).value)}>
+        <div aria-live="polite">${list(wanted)}</div></section>
     </div>`,
     dialog!,
   );
 }
 
-function keys(words: HelpWords): TemplateResult {
+function keys(): TemplateResult {
   const { groups, does, space } = words;
   const all: [string, [string[], string][]][] = [
     [
@@ -98,9 +96,9 @@ function keys(words: HelpWords): TemplateResult {
   )}</div>`;
 }
 
-function list(words: HelpWords, terms: Glossary, wanted: string): TemplateResult {
+function list(wanted: string): TemplateResult {
   const find = wanted.trim().toLowerCase();
-  const found = Object.values(terms).filter(([name, meaning]) =>
+  const found = Object.values(glossary).filter(([name, meaning]) =>
     `${name} ${meaning}`.toLowerCase().includes(find),
   );
   return found.length === 0

@@ -1,7 +1,7 @@
 // The tooltip that explains a glossary term. This file is loaded when the user first points at a term.
 
 import { addStyles } from "../common/add-styles.ts";
-import { glossary } from "../lang/later.ts";
+import { glossary, type Term } from "../lang/glossary.ts";
 import css from "./help.lazy.css";
 
 const id = "meaning";
@@ -51,10 +51,9 @@ function hideSoon(): void {
 }
 
 /** Shows the definition of a term in a tooltip next to it. how is the type of the event that triggered it. */
-export async function explain(word: HTMLElement, how: string): Promise<void> {
+export function explain(word: HTMLElement, how: string): void {
   clearTimeout(going);
-  const [name, meaning] =
-    (await glossary())[word.dataset["term"] as keyof Awaited<ReturnType<typeof glossary>>] ?? [];
+  const [name, meaning] = glossary[word.dataset["term"] as Term] ?? [];
   if (
     !name ||
     !word.isConnected ||
