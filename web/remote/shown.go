@@ -6,6 +6,7 @@ import (
 	"errors"
 	"io"
 	"path"
+	"regexp"
 	"slices"
 	"strings"
 
@@ -46,10 +47,16 @@ func ParseMask(text string) (m Mask, err error) {
 	if _, err = path.Match(topic, ""); !ok || topic == "" || err != nil || field != "" && field[0] != '.' || slices.Contains(strings.Split(field, ".")[1:], "") {
 		return m, errors.New("a mask is TOPIC:$.FIELD, as in orders:$.card or 'orders*:$.customer.email'; TOPIC:$ hides whole values")
 	}
-	if m.topic = topic; field != "" {
-		m.field = strings.Split(field[1:], ".")
-	}
-	return m, nil
+	return Mask{topic, splitPath(arrayIndex.ReplaceAllString(field, ""))}, nil
+}
+
+// arrayIndex matches [0], [*] and []. A mask ignores them, because it applies to every element of an array.
+var arrayIndex = regexp.MustCompile(`\[(\d*|\*)\]`)
+
+// splitPath splits a path into names. Programs that flatten JSON write customer.email, customer[email],
+// $['customer']['email'] or /customer/email.
+func splitPath(text string) []string {
+	return strings.FieldsFunc(text, func(c rune) bool { return strings.ContainsRune(`.[]/$'"`, c) })
 }
 
 // maskedFields returns the paths of the fields to hide in a topic's values. An empty path means the whole value.
@@ -171,9 +178,8 @@ func mask(value []byte, fields [][]string) []byte {
 }
 
 // hide replaces the field at a path with Hidden, also in each element of an array along the path. Programs read
-// JSON differently, so names match case-insensitively, and a dotted name such as "customer.email" matches too. A
-// scalar where an object is expected is also hidden, because it may contain the field (for example, JSON in a
-// string).
+// JSON differently, so a name can also be a path (see followName). A scalar where an object is expected is also
+// hidden, because it may contain the field (for example, JSON in a string).
 func hide(doc any, field []string) any {
 	if len(field) == 0 {
 		return Hidden
@@ -187,14 +193,31 @@ func hide(doc any, field []string) any {
 		}
 		return in
 	case map[string]any:
-		for name := range in {
-			for n := 1; n <= len(field); n++ {
-				if strings.EqualFold(name, strings.Join(field[:n], ".")) {
-					in[name] = hide(in[name], field[n:])
-				}
+		for name, value := range in {
+			_, isObject := value.(map[string]any)
+			// An object under a name such as "0" is an element of an array that was written as an object.
+			if rest, ok := followName(name, field); ok && (len(rest) < len(field) || isObject) {
+				in[name] = hide(value, rest)
 			}
 		}
 		return in
 	}
 	return Hidden
+}
+
+// followName returns the part of a field's path that lies below a JSON name. The rest is empty if the name begins
+// with the whole path, as "customer.email" does with customer. ok is false if the name leads to another field. The
+// comparison ignores case and array indexes.
+func followName(name string, field []string) (rest []string, ok bool) {
+	for _, step := range splitPath(name) {
+		switch {
+		case len(field) == 0:
+			return nil, true
+		case strings.EqualFold(step, field[0]):
+			field = field[1:]
+		case strings.Trim(step, "0123456789") != "":
+			return nil, false
+		}
+	}
+	return field, true
 }

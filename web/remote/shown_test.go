@@ -27,7 +27,7 @@ func masks(t testing.TB, texts ...string) (list []Mask) {
 // TestMasks checks that mask hides everything that some program could parse as the masked field.
 func TestMasks(t *testing.T) {
 	t.Parallel()
-	s := Shown{Keys: true, Values: true, Masks: masks(t, "orders:$.card", "orders*:$.customer.email", "secret:$")}
+	s := Shown{Keys: true, Values: true, Masks: masks(t, "orders:$.card", "orders*:$.customer.email", "secret:$", "people:$.customer", "carts:$.items[*].card")}
 	wide := "\xff\xfe"
 	for _, u := range utf16.Encode([]rune(`{"card":"4111"}`)) {
 		wide += string([]byte{byte(u), byte(u >> 8)})
@@ -52,6 +52,13 @@ func TestMasks(t *testing.T) {
 		{"orders", "\ufeff" + `{"card":"4111"}`, Hidden},
 		{"orders", wide, Hidden},
 		{"orders", "", Hidden},
+		{"people", `{"customer.email":"a@b","Customer.address.city":"Ulm"}`, `{"Customer.address.city":"•••","customer.email":"•••"}`},
+		{"people", `{"$['customer'].name":"Ann","/customer/email":"a@b","customer[0]":"Ann"}`, `{"$['customer'].name":"•••","/customer/email":"•••","customer[0]":"•••"}`},
+		{"people", `{"2024":5,"customers":3,"last.customer":1}`, `{"2024":5,"customers":3,"last.customer":1}`},
+		{"orders", `{"customer":{"email.domain":"b","name":"Ann"}}`, `{"customer":{"email.domain":"•••","name":"Ann"}}`},
+		{"orders", `{"customer.0.email":"a@b","customer[1]":{"email":"c@d"}}`, `{"customer.0.email":"•••","customer[1]":{"email":"•••"}}`},
+		{"orders", `{"customer":{"0":{"email":"a@b"}}}`, `{"customer":{"0":{"email":"•••"}}}`},
+		{"carts", `{"items":[{"card":"4111","n":1}]}`, `{"items":[{"card":"•••","n":1}]}`},
 		{"places", `{"card":"4111"}`, `{"card":"4111"}`},
 		{"secret", `{"n":1}`, Hidden},
 	} {
