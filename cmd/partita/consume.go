@@ -58,7 +58,7 @@ func (p *program) consume() *cobra.Command {
 			defer signal.Stop(pipe)
 		}
 		return withCluster(cmd.Context(), o, func(c *remote.Cluster) error {
-			read, err := c.Consume(cmd.Context(), p.out, s)
+			read, err := c.Consume(cmd.Context(), p.records, s)
 			fmt.Fprintf(p.errors, "Processed a total of %d messages\n", read)
 			return err
 		}, opts...)

@@ -38,7 +38,7 @@ func (p *program) health() *cobra.Command {
 				if t.Kind.Tone() != sim.TonePlain {
 					wrong++
 				}
-				fmt.Fprintln(p.out, printable(sim.Plain(t.Text)), printable(sim.Plain(t.Ends)))
+				fmt.Fprintln(p.out, sim.Plain(t.Text), sim.Plain(t.Ends))
 			}
 			switch {
 			case wrong > 0:

@@ -28,7 +28,7 @@ func (p *program) importing() *cobra.Command {
 			if err := c.Import(cmd.Context(), &text, im); err != nil {
 				return err
 			}
-			_, err := io.WriteString(p.out, printable(text.String()))
+			_, err := io.WriteString(p.out, text.String())
 			return err
 		})
 	}

@@ -17,10 +17,10 @@ import (
 func main() {
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
 	defer stop()
-	p := program{in: os.Stdin, out: os.Stdout, errors: os.Stderr, screen: terminal(os.Stderr)}
+	p := program{in: os.Stdin, out: os.Stdout, errors: os.Stderr, screen: terminal(os.Stderr), outIsTerminal: terminal(os.Stdout) != nil}
 	if err := p.run(ctx, os.Args[1:]...); err != nil {
 		if _, told := errors.AsType[logged](err); !told {
-			fmt.Fprintln(os.Stderr, "partita:", printable(err.Error()))
+			fmt.Fprintln(escaper{os.Stderr}, "partita:", err)
 		}
 		os.Exit(1)
 	}
@@ -33,11 +33,14 @@ type program struct {
 	errors io.Writer
 	screen io.Writer        // terminal for progress lines; nil turns them off
 	ready  func(url string) // called once the server listens; may be nil
+
+	outIsTerminal bool
+	records       io.Writer // out, but without escaping for a file or a pipe; set by withEscaping
 }
 
 // run executes one command line. It returns when the command finishes or ctx is cancelled.
 func (p *program) run(ctx context.Context, args ...string) error {
-	root := p.commands()
+	root := p.withEscaping().commands()
 	root.SetArgs(args)
 	return root.ExecuteContext(ctx)
 }

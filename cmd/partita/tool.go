@@ -7,9 +7,7 @@ import (
 	"os"
 	"slices"
 	"strconv"
-	"strings"
 	"time"
-	"unicode"
 
 	"github.com/spf13/cobra"
 
@@ -111,11 +109,11 @@ func (t *toolCommand) console(cluster tools.Cluster, out, warnings io.Writer, fa
 	c := &tools.Console{Cluster: cluster, Literal: true,
 		Print: func(line string) bool {
 			if *failed == nil {
-				_, *failed = fmt.Fprintln(out, printable(line))
+				_, *failed = fmt.Fprintln(out, line)
 			}
 			return *failed == nil
 		},
-		Warn: func(line string) { fmt.Fprintln(warnings, printable(line)) },
+		Warn: func(line string) { fmt.Fprintln(warnings, line) },
 		Hint: func(kind, _ string) string { return "`partita " + kind + "s list` shows the " + kind + "s" },
 		ReadFile: func(name string) (string, error) {
 			text, err := os.ReadFile(name)
@@ -128,20 +126,6 @@ func (t *toolCommand) console(cluster tools.Cluster, out, warnings io.Writer, fa
 	return c
 }
 
-// printable replaces control characters, except tabs and newlines, with escapes such as \u001b, which are also
-// valid in JSON. Otherwise any client could send escape sequences to the user's terminal through a group name.
-func printable(text string) string {
-	var safe strings.Builder
-	for _, c := range text {
-		if unicode.IsControl(c) && c != '\t' && c != '\n' {
-			fmt.Fprintf(&safe, `\u%04x`, c)
-		} else {
-			safe.WriteRune(c)
-		}
-	}
-	return safe.String()
-}
-
 // completer returns a shell completion function that offers the names that the tool command list prints. It offers
 // nothing if the cluster does not answer.
 func completer(o *remote.Options, list ...string) cobra.CompletionFunc {
@@ -150,7 +134,7 @@ func completer(o *remote.Options, list ...string) cobra.CompletionFunc {
 		quick.Timeout = time.Second
 		_ = withCluster(cmd.Context(), &quick, func(c *remote.Cluster) error {
 			console := tools.Console{Cluster: c.ForTools(cmd.Context()), Print: func(name string) bool {
-				names = append(names, printable(name))
+				names = append(names, name)
 				return true
 			}}
 			return console.RunArgs(list...)
