@@ -32,11 +32,11 @@ func soak(t *testing.T) time.Duration {
 func TestClassOf200(t *testing.T) {
 	seats := int(statetest.Runs(200))
 	long := soak(t)
-	// The world's custody history holds a limited number of batches, and needs half an hour to reach that limit. A
-	// long soak test waits for this before it measures. A short test ends before the growth matters.
-	settled := 2 * time.Minute
+	// The custody history, the event history and the recording have limits, and need half an hour to reach them. A
+	// long soak waits for that. A short test allows for their growth, which is about 0.7 MB a minute at this rate of records.
+	settled, filling := 2*time.Minute, uint64(1_500_000)
 	if long > 10*time.Minute {
-		settled = 40 * time.Minute
+		settled, filling = 40*time.Minute, 0
 	}
 	synctest.Test(t, func(t *testing.T) {
 		s := start(t)
@@ -74,8 +74,8 @@ func TestClassOf200(t *testing.T) {
 		comeAndGo(long)
 		late := again()
 		t.Logf("%.1f MB after %v, %.1f MB after %v more", float64(early)/1e6, settled, float64(late)/1e6, long)
-		if late > early+early/4 {
-			t.Errorf("the heap grew from %d to %d bytes, want it to grow by at most a quarter", early, late)
+		if limit := early + early/4 + filling; late > limit {
+			t.Errorf("the heap grew from %d to %d bytes, want at most %d. Compare two heap profiles to find the leak", early, late, limit)
 		}
 		if now := runtime.NumGoroutine(); now != running {
 			t.Errorf("got %d goroutines after the soak, want %d as before", now, running)
