@@ -222,21 +222,35 @@ func (s *Server) serveRoomPage(w http.ResponseWriter, r *http.Request, under str
 	case err == nil:
 		s.render(w, r, http.StatusOK, drawn)
 	case errors.Is(err, host.ErrCode):
-		s.render(w, r, http.StatusNotFound, page.ErrorPage(page.Error(l, l.Text("A room cannot have that name"), l.Text(sentence(err)), main)))
+		s.render(w, r, http.StatusNotFound, page.ErrorPage(page.Error(l, l.Text("A room cannot have that name"), explainRoomError(l, err), main)))
 	case errors.Is(err, watch.ErrPresenters):
 		s.render(w, r, http.StatusForbidden, page.ErrorPage(page.Error(l, l.Text("This room shows a real cluster"), l.Text("Only presenters may look at it."), page.Way{URL: presentPath, Text: l.Text("Be a presenter")}, main)))
 	case errors.Is(err, watch.ErrNoSeats):
 		s.render(w, r, http.StatusForbidden, page.ErrorPage(page.Error(l, l.Text("There are no seats here"), l.Text("The groups of this room are real. Whoever runs the server can name one for seats, with --seats."), main)))
 	case errors.Is(err, host.ErrTooMany):
-		s.render(w, r, http.StatusServiceUnavailable, page.ErrorPage(page.Error(l, l.Text("This server has no room left"), l.Text(sentence(err)), main)))
+		s.render(w, r, http.StatusServiceUnavailable, page.ErrorPage(page.Error(l, l.Text("This server has no room left"), explainRoomError(l, err), main)))
 	default:
 		again := page.Way{URL: "/room/" + code + under, Text: l.Text("Try again")}
-		s.render(w, r, http.StatusServiceUnavailable, page.ErrorPage(page.Error(l, l.Text("This room is closed"), l.Text(sentence(err)), again)))
+		s.render(w, r, http.StatusServiceUnavailable, page.ErrorPage(page.Error(l, l.Text("This room is closed"), explainRoomError(l, err), again)))
 	}
 }
 
-// sentence returns the error text with a capital first letter and a final period.
-func sentence(err error) string {
+// explainRoomError returns the text with which an error page explains why a room cannot be shown.
+func explainRoomError(l lang.Lang, err error) string {
+	switch {
+	case errors.Is(err, host.ErrCode):
+		return l.Text("A room's code has 1 to 32 characters: letters, digits and hyphens.")
+	case errors.Is(err, host.ErrTooMany):
+		return l.Text("This server has as many rooms open as it can keep. A room closes half an hour after the last person has left it.")
+	case errors.Is(err, host.ErrRooms):
+		return l.Text("Your address has too many rooms open. Use one of them, or wait until one closes.")
+	case errors.Is(err, host.ErrStopping):
+		return l.Text("The server is stopping.")
+	case errors.Is(err, host.ErrBroken):
+		return l.Text("This room was closed because of a bug in Partita. The next visitor gets a new room.")
+	case errors.Is(err, host.ErrIdle):
+		return l.Text("This room was closed because nobody was in it.")
+	}
 	text := err.Error()
 	return strings.ToUpper(text[:1]) + text[1:] + "."
 }

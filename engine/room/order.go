@@ -209,6 +209,6 @@ func (r *Room) refuseExtraSeat(s *session, cmd protocol.Command) bool {
 	if seats < r.order.seats {
 		return false
 	}
-	r.sendOrder(s, orderOut, "", sim.Say("This browser has {0} here already. Close one and press Start again, or ask a presenter to allow more.", sim.Count(int64(seats), "seat")))
+	r.sendOrder(s, orderOut, "", sim.Say("This browser has {0} here already. Close one and press Start again, or ask a presenter to allow more.", sim.Count(int64(seats), "{0} seat", "{0} seats")))
 	return true
 }

@@ -75,5 +75,5 @@ func (r *Room) Trouble() string {
 	if busy == 0 {
 		return sim.Say("This room is {0} s behind, and is catching up.", seconds)
 	}
-	return sim.Say("This room is {0} s behind, because of {1} with {2} records a second in all.", seconds, sim.Count(busy, "producer"), itoa(int32(rate)))
+	return sim.Say("This room is {0} s behind, because of {1} with {2} records a second in all.", seconds, sim.Count(busy, "{0} producer", "{0} producers"), itoa(int32(rate)))
 }

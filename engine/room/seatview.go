@@ -318,7 +318,7 @@ func (s *Seat) title(now protocol.Time, owned int32) string {
 	}
 	own := sim.Say("You own {0}.", strconv.Itoa(int(owned)))
 	if s.total >= 0 {
-		own = sim.Say("You own {0} of {1}.", strconv.Itoa(int(owned)), sim.Count(int64(s.total), "partition"))
+		own = sim.Say("You own {0} of {1}.", strconv.Itoa(int(owned)), sim.Count(int64(s.total), "{0} partition", "{0} partitions"))
 	}
 	switch {
 	case s.total == 0:

@@ -35,7 +35,7 @@ func (f *Frame) Fit(groups int) {
 		}
 	}
 	if groups > 0 && f.Trouble == "" {
-		f.Trouble = sim.Say("This picture has no room for {0}.", sim.Count(int64(groups), "more group"))
+		f.Trouble = sim.Say("This picture has no room for {0}.", sim.Count(int64(groups), "{0} more group", "{0} more groups"))
 	}
 }
 
@@ -45,7 +45,7 @@ func (f *Frame) fitMembers() {
 		group := &f.Groups[g]
 		if more := len(group.Members) - members; more > 0 {
 			f.limitMembers(g, members)
-			group.Detail = sim.Say("{0}", sim.Count(int64(more), "more member"))
+			group.Detail = sim.Say("{0}", sim.Count(int64(more), "{0} more member", "{0} more members"))
 		}
 		members -= len(group.Members)
 		for i := range group.Members {

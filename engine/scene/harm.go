@@ -131,7 +131,7 @@ func (b *Builder) logOf(f *Frame, a *sim.Breach) int {
 // harmText returns the headline for records that were lost, duplicated or reordered.
 func (b *Builder) harmText(f *Frame, h *sim.Happening) string {
 	records, where := b.countHarmed(f, h)
-	n := sim.Count(records, "record")
+	n := sim.Count(records, "{0} record", "{0} records")
 	switch {
 	case h.Verdict == sim.Lost && h.Setting == sim.Retention:
 		return sim.Say("{0} missed {1} of {2}: deleted before anybody in the group had read that far.", h.Group, n, where)

@@ -288,7 +288,7 @@ func (b *Builder) leaderHeadline(f *Frame, h *sim.Happening, before []sim.Happen
 // discover them.
 func (b *Builder) newPartitionsText(h *sim.Happening) string {
 	topic := b.world.Engine().TopicName(h.Event.Topic)
-	text := sim.Say("{0} has {1} now.", topic, sim.Count(h.Event.Aux, "partition"))
+	text := sim.Say("{0} has {1} now.", topic, sim.Count(h.Event.Aux, "{0} partition", "{0} partitions"))
 	for _, c := range b.world.Consumers() {
 		if cfg := c.Config(); cfg.Subscribes(topic) {
 			return sim.Say("{0} {1}", text, sim.Say("{0} asks for metadata every {1}: until then nobody reads what is new.", c.Group, duration(cfg.MetadataMaxAgeMs)))
@@ -318,23 +318,23 @@ func (b *Builder) distributionText(g *Group) string {
 	case members == 1 && all == 0:
 		return sim.Say("{0} has no partition to read yet", one)
 	case members == 1:
-		return sim.Say("{0} reads {1}", one, sim.Count(int64(all), "partition"))
+		return sim.Say("{0} reads {1}", one, sim.Count(int64(all), "{0} partition", "{0} partitions"))
 	case g.Kind == KindShare && all > partitionsOf(g):
-		return sim.Say("{0} members take turns at the records of {1}", itoa(int64(members)), sim.Count(int64(partitionsOf(g)), "partition"))
+		return sim.Say("{0} members take turns at the records of {1}", itoa(int64(members)), sim.Count(int64(partitionsOf(g)), "{0} partition", "{0} partitions"))
 	case missing != "":
 		return sim.Say("{0} has nothing to read: there is no topic {1}", idle, missing)
 	case all == 0:
 		return sim.Say("there is nothing to read")
 	case idle != "" && all < members:
-		return sim.Say("{0} has nothing to read: {1}, {2}", idle, sim.Count(int64(all), "partition"), sim.Count(int64(members), "member"))
+		return sim.Say("{0} has nothing to read: {1}, {2}", idle, sim.Count(int64(all), "{0} partition", "{0} partitions"), sim.Count(int64(members), "{0} member", "{0} members"))
 	case idle != "":
 		return sim.Say("{0} has nothing to read", idle)
 	case least == most && most == 1:
 		return sim.Say("each member now has one partition")
 	case least == most:
-		return sim.Say("each member now has {0}", sim.Count(int64(most), "partition"))
+		return sim.Say("each member now has {0}", sim.Count(int64(most), "{0} partition", "{0} partitions"))
 	}
-	return sim.Say("each member now has {0} to {1}", itoa(int64(least)), sim.Count(int64(most), "partition"))
+	return sim.Say("each member now has {0} to {1}", itoa(int64(least)), sim.Count(int64(most), "{0} partition", "{0} partitions"))
 }
 
 // partitionsOf returns the number of distinct partitions that are assigned to a group's members.

@@ -111,7 +111,7 @@ func (b *Builder) whyIdle(g *Group, m *Member, partitions int, behind bool) stri
 		return sim.Say("waiting for its assignment")
 	}
 	if members := len(b.members); partitions < members || g.Protocol == "" {
-		return sim.Say("idle: {0}, {1}", sim.Count(int64(partitions), "partition"), sim.Count(int64(members), "member"))
+		return sim.Say("idle: {0}, {1}", sim.Count(int64(partitions), "{0} partition", "{0} partitions"), sim.Count(int64(members), "{0} member", "{0} members"))
 	}
 	return sim.Say("idle: {0} gives it nothing", g.Protocol)
 }

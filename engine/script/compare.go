@@ -128,7 +128,7 @@ func (r *Runner) compare(b *beside, branch int) {
 	}
 	r.beside = b
 	if r.syncOtherOrFail() && b.change != nil {
-		r.say(sim.Say("{0} of this run so far would be different", sim.Count(int64(differ), "line")))
+		r.say(sim.Say("{0} of this run so far would be different", sim.Count(int64(differ), "{0} line", "{0} lines")))
 	}
 }
 

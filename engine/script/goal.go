@@ -23,7 +23,7 @@ func setGoal(r *Runner, a *args) {
 	second := a.Line.word(2)
 	// The sentence is missing, or the quotes around it are.
 	if second != "expect" && !isExpectation(second) && !strings.Contains(a.Words[1], " ") {
-		r.fail(sim.Say(`a {0} begins with a sentence in quotes: {1} "All is read" group billing lag=0`, a.Words[0], a.Words[0]))
+		r.fail(sim.Say("a {0} begins with a sentence in quotes: {1} \"All is read\" group billing lag=0", a.Words[0], a.Words[0]))
 	}
 	if len(r.World.Goals()) == sim.GoalsMost {
 		r.fail(sim.Say("there are 32 goals, and a run has no more"))

@@ -48,7 +48,22 @@ func (r *Runner) Settings(kind, name string) (list []SettingRow, err error) {
 			}
 		}
 	}
-	return nil, refusal(sim.Say("there is no {0} {1} now", sim.Words+kind, clip(name)))
+	return nil, refusal(sim.Say("there is no {0} {1} now", kindName(kind), clip(name)))
+}
+
+// kindName returns the translatable name of a kind of object that has settings.
+func kindName(kind string) string {
+	switch kind {
+	case "consumer":
+		return sim.Say("consumer")
+	case "producer":
+		return sim.Say("producer")
+	case "topic":
+		return sim.Say("topic")
+	case "broker":
+		return sim.Say("broker")
+	}
+	return clip(kind)
 }
 
 // applicationSettings lists the settings that configure the application around a consumer, not the Kafka consumer

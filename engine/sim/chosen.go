@@ -56,14 +56,14 @@ func (w *World) applyRequestFault(p *packet, direction int) (k RequestFault) {
 }
 
 func (w *World) reportRequestFault(k *RequestFault, client string) {
-	template := "!$X of $W is lost on its way."
+	template := requestLostSentence
 	switch {
 	case k.Answer && k.DelayMs > 0:
-		template = "~The answer to $X of $W takes $N ms longer."
+		template = answerDelayedSentence
 	case k.Answer:
-		template = "!The answer to $X of $W is lost on its way."
+		template = answerLostSentence
 	case k.DelayMs > 0:
-		template = "~$X of $W takes $N ms longer."
+		template = requestDelayedSentence
 	}
 	w.say(Happening{What: Chance}, template, &words{who: client, text: k.Request, n: k.DelayMs})
 }

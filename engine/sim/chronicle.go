@@ -160,7 +160,7 @@ func (w *World) chronicleEvent(ev *protocol.Event) *Happening {
 		return nil
 	}
 	if ev.Kind != protocol.KindMemberRemoved && ev.Kind != protocol.KindRebalance && ev.Kind != protocol.KindBrokerChanged &&
-		at(eventSentences[:], int64(ev.Kind)) == "" ||
+		at(eventSentences[:], int64(ev.Kind)) == noSentence ||
 		ev.Topic != 0 && ev.Kind != protocol.KindTopicCreated && strings.HasPrefix(w.engine.TopicName(ev.Topic), "__") {
 		return nil
 	}
@@ -227,13 +227,13 @@ func (w *World) publishHappening(h *Happening) {
 	}
 }
 
-func (w *World) sayOf(c *Consumer, what What, template string) {
+func (w *World) sayOf(c *Consumer, what What, template sentence) {
 	w.say(Happening{What: what}, template, &words{who: c.Name, group: c.Group})
 }
 
 // say fills a template and publishes the sentence as a happening that is not a cluster event. While w.working is
 // set, it queues the happening for later.
-func (w *World) say(h Happening, template string, f *words) {
+func (w *World) say(h Happening, template sentence, f *words) {
 	h.Text, h.Tone = f.fill(template)
 	h.Who, h.Group = f.who, f.group
 	if w.working {

@@ -221,11 +221,11 @@ func (w *World) leave(c *Consumer) {
 
 // Crash ends a consumer's process abruptly, without leaving the group.
 func (w *World) Crash(c *Consumer) {
-	text := "!$W crashes without leaving: $G only finds out when its session times out."
+	template := crashSentence
 	if c.cfg.Assigned != nil {
-		text = "!$W crashes, and nobody takes over: it had picked its partitions itself, with assign()."
+		template = crashAssignedSentence
 	}
-	w.sayOf(c, Crash, text)
+	w.sayOf(c, Crash, template)
 	w.endConsumer(c, Crashed)
 }
 
@@ -269,25 +269,25 @@ func (w *World) Restart(c *Consumer) {
 		w.Crash(c)
 	}
 	w.startConsumer(c)
-	w.sayOf(c, Restart, ".A new process of $W starts.")
+	w.sayOf(c, Restart, restartSentence)
 }
 
 // Freeze suspends a consumer's process, as a long pause of its host would.
 func (w *World) Freeze(c *Consumer) {
 	c.state, c.since, c.link.frozen = Frozen, w.now, true
 	w.setUnread(c, true)
-	text := "~$W freezes: no heartbeats, no polls. Its session runs out."
+	template := freezeSentence
 	if c.cfg.Assigned != nil {
-		text = "~$W freezes, and nobody takes over: it had picked its partitions itself, with assign()."
+		template = freezeAssignedSentence
 	}
-	w.sayOf(c, Freeze, text)
+	w.sayOf(c, Freeze, template)
 }
 
 // Thaw resumes a frozen consumer. The consumer then receives the responses that arrived while it was frozen.
 func (w *World) Thaw(c *Consumer) {
 	c.state, c.since = Running, w.now
 	w.setUnread(c, false)
-	w.sayOf(c, Thaw, ".$W runs again.")
+	w.sayOf(c, Thaw, thawSentence)
 	w.thawLink(c.link)
 }
 

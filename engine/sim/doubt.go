@@ -112,7 +112,7 @@ func (d *Doubts) Sentences() (list []string) {
 			list = append(list, phrase)
 		}
 	}
-	records := func(n int64) string { return Count(n, "record") }
+	records := func(n int64) string { return Count(n, "{0} record", "{0} records") }
 	say(d.Fetched, Say("Kafka clients fetched up to {0}. A broker cannot know how often a client processes a record.", records(d.Fetched)))
 	say(d.Resent, Say("Groups of Kafka clients fetched {0} a second time. These may have been processed twice.", records(d.Resent)))
 	say(d.Unreported, Say("Tabs got up to {0} and have not reported what they did with them.", records(d.Unreported)))

@@ -47,7 +47,7 @@ func (w *World) FreezeOutsider(group string, m *engine.MemberView) {
 		o.sessions = w.engine.SessionsLike(m.Session)
 	}
 	w.outsiders = append(w.outsiders, o)
-	w.say(Happening{What: Freeze}, "~$W freezes: no heartbeats, no polls. Its session runs out.", &words{who: o.Name, group: group})
+	w.say(Happening{What: Freeze}, freezeSentence, &words{who: o.Name, group: group})
 	w.notifyFaultsChanged()
 }
 
@@ -69,7 +69,7 @@ func (w *World) hasTwin(m *engine.MemberView) (found bool) {
 func (w *World) ThawOutsider(i int) {
 	o := w.outsiders[i]
 	w.outsiders = lists.RemoveAt(w.outsiders, i)
-	w.say(Happening{What: Thaw}, ".$W runs again.", &words{who: o.Name, group: o.Group})
+	w.say(Happening{What: Thaw}, thawSentence, &words{who: o.Name, group: o.Group})
 	w.notifyFaultsChanged()
 }
 

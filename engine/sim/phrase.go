@@ -53,9 +53,6 @@ func cleanArgument(text string, shorten bool) string {
 	return sanitize(text)
 }
 
-// argument encloses text in the argument markers, as Say does.
-func argument(text string) string { return argMark + cleanArgument(text, true) + argEnd }
-
 // Enclose encloses a phrase or plain text in the argument markers. Use it to build a phrase from Words, plain text
 // and other phrases: the page translates the enclosed phrases and leaves the rest unchanged.
 func Enclose(text string) string { return argMark + cleanArgument(text, false) + argEnd }
@@ -88,12 +85,13 @@ type Refusal string
 // Error returns the English text of the phrase.
 func (e Refusal) Error() string { return Plain(string(e)) }
 
-// Count returns a phrase such as "1 member" or "3 members".
-func Count(n int64, what string) string {
-	if n != 1 {
-		what += "s"
+// Count returns a phrase such as "1 member" or "3 members": Count(n, "{0} member", "{0} members"). As with Say,
+// both templates must be string literals.
+func Count(n int64, singular, plural string) string {
+	if n == 1 {
+		return Fill(singular, "1")
 	}
-	return Say("{0} "+what, itoa(n))
+	return Fill(plural, itoa(n))
 }
 
 // Span formats a duration in ms as a phrase such as "4 min 15 s", rounded up to seconds.

@@ -8,9 +8,9 @@ func TestPhrase(t *testing.T) {
 		{Say("caught up"), "\x01caught up", "caught up"},
 		{Say("lag {0}", "3"), "\x01lag \x023\x03", "lag 3"},
 		{Say("{0} was revoked.", "orders-0"), "\x01\x02orders-0\x03 was revoked.", "orders-0 was revoked."},
-		{Say("idle: {0}", Count(1, "partition")), "\x01idle: \x02\x01\x021\x03 partition\x03", "idle: 1 partition"},
+		{Say("idle: {0}", Count(1, "{0} partition", "{0} partitions")), "\x01idle: \x02\x01\x021\x03 partition\x03", "idle: 1 partition"},
 		{Say("key {0}", hostile), "\x01key \x02xyz\x03", "key xyz"},
-		{Count(0, "record"), "\x01\x020\x03 records", "0 records"},
+		{Count(0, "{0} record", "{0} records"), "\x01\x020\x03 records", "0 records"},
 		{"not a phrase", "not a phrase", "not a phrase"},
 	} {
 		if c.phrase != c.want || Plain(c.phrase) != c.plain {

@@ -190,7 +190,7 @@ func (w *World) DoProducer(p *Producer, call func(m *client.Producer, now protoc
 // CrashProducer ends a producer's process abruptly. Unsent records are lost. An open transaction stays open until
 // it times out, or until another producer starts with the same transactional.id.
 func (w *World) CrashProducer(p *Producer) {
-	w.say(Happening{What: Crash}, "!$W crashes: what it had not sent is gone.", &words{who: p.Name})
+	w.say(Happening{What: Crash}, producerCrashSentence, &words{who: p.Name})
 	w.freezeProducer(p, Crashed)
 	if p.link.open {
 		w.closeLink(p.link)
@@ -201,7 +201,7 @@ func (w *World) CrashProducer(p *Producer) {
 // FreezeProducer suspends a producer's process until ThawProducer. If another producer takes its transactional.id
 // in the meantime, it resumes as a zombie.
 func (w *World) FreezeProducer(p *Producer) {
-	w.say(Happening{What: Freeze}, "~$W freezes: it sends nothing.", &words{who: p.Name})
+	w.say(Happening{What: Freeze}, silentSentence, &words{who: p.Name})
 	w.freezeProducer(p, Frozen)
 }
 
@@ -212,7 +212,7 @@ func (w *World) freezeProducer(p *Producer, state State) {
 
 // ThawProducer resumes a frozen producer.
 func (w *World) ThawProducer(p *Producer) {
-	w.say(Happening{What: Thaw}, ".$W runs again.", &words{who: p.Name})
+	w.say(Happening{What: Thaw}, thawSentence, &words{who: p.Name})
 	p.state = Running
 	w.thawLink(p.link)
 	w.restartPacing(p)

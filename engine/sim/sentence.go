@@ -8,160 +8,76 @@ import (
 	"partita/engine/protocol"
 )
 
-// Tone says whether a sentence is neutral, good news, a warning or bad news. The picture styles the sentence
-// accordingly.
-type Tone uint8
-
-// The possible tones of a sentence.
-const (
-	TonePlain Tone = iota
-	ToneGood
-	ToneWarn
-	ToneBad
-)
-
-// tones holds the prefix character of each Tone. Every sentence template begins with one of them. In a template, $
-// and a letter are a placeholder for a field of words.
-const tones = ".+~!"
-
-// words holds the values for the placeholders of a template.
-type words struct {
-	who   string // $W: the name of a member or client
-	group string // $G: the group name
-	topic string // $T: the topic name
-	parts string // $P: one or more partitions
-	text  string // $X: free text, such as a setting or a name
-	code  protocol.Code
-	from  protocol.Offset // $F: usually the first offset
-	epoch int32           // $E: usually an epoch
-	n     int64           // $N as a number, $B as a broker; a count of $M members, $K partitions, $R records
-	at    protocol.Offset // $O: usually an offset
-}
-
-// fill replaces the placeholders of a template, and returns the phrase and its tone. An empty template returns "".
-func (f *words) fill(template string) (text string, tone Tone) {
-	if template == "" {
-		return "", TonePlain
-	}
-	tone = Tone(strings.IndexByte(tones, template[0]))
-	text = Words
-	for template = template[1:]; ; template = template[2:] {
-		i := strings.IndexByte(template, '$')
-		if i < 0 {
-			return text + template, tone
-		}
-		text += template[:i]
-		template = template[i:]
-		text += argument(f.field(template[1]))
-	}
-}
-
-// field returns the text for the placeholder with the given letter.
-func (f *words) field(letter byte) string {
-	switch letter {
-	case 'W':
-		return Name(f.who)
-	case 'G':
-		return Name(f.group)
-	case 'T':
-		return f.topic
-	case 'P':
-		return f.parts
-	case 'X':
-		return f.text
-	case 'C':
-		return f.code.String()
-	case 'M':
-		return Count(f.n, "member")
-	case 'K':
-		return Count(f.n, "partition")
-	case 'R':
-		return Count(f.n, "record")
-	case 'O':
-		return itoa(int64(f.at))
-	case 'F':
-		return itoa(int64(f.from))
-	case 'E':
-		return itoa(int64(f.epoch))
-	case 'B':
-		if f.n == 0 {
-			return Say("Every broker")
-		}
-		return Say("Broker {0}", itoa(f.n))
-	}
-	return itoa(f.n)
-}
-
 // removals has a sentence for each reason to remove a member. RemovedFenced has none, because KindMemberReplaced
 // reports that case.
-var removals = [...]string{
-	protocol.RemovedSessionTimeout:   "!No heartbeat from $W within its session timeout: the coordinator removes it from $G.",
-	protocol.RemovedRebalanceTimeout: "!$W did not rejoin in time for the rebalance: the coordinator removes it from $G.",
-	protocol.RemovedSyncTimeout:      "!$W did not fetch its assignment in time: the coordinator removes it from $G.",
-	protocol.RemovedPending:          "!$W got a member id, but never joined with it: the coordinator removes it from $G.",
+var removals = [...]sentence{
+	protocol.RemovedSessionTimeout:   {ToneBad, "No heartbeat from {0} within its session timeout: the coordinator removes it from {1}.", fields{theClient, theGroup}},
+	protocol.RemovedRebalanceTimeout: {ToneBad, "{0} did not rejoin in time for the rebalance: the coordinator removes it from {1}.", fields{theClient, theGroup}},
+	protocol.RemovedSyncTimeout:      {ToneBad, "{0} did not fetch its assignment in time: the coordinator removes it from {1}.", fields{theClient, theGroup}},
+	protocol.RemovedPending:          {ToneBad, "{0} got a member id, but never joined with it: the coordinator removes it from {1}.", fields{theClient, theGroup}},
 }
 
-var causes = [...]string{
-	protocol.CauseMemberJoined:   "~$G rebalances: $W has joined.",
-	protocol.CauseMemberLeft:     "~$G rebalances: $W has left.",
-	protocol.CauseMemberExpired:  "~$G rebalances: $W was removed.",
-	protocol.CauseMetadata:       "~$G rebalances: $W joins again with a changed subscription (its topics, or what it owns).",
-	protocol.CauseLeaderRejoined: "~$G rebalances: $W, the group leader, asks for a new assignment.",
-	protocol.CauseStaticReplaced: "~$G rebalances: $W came back with a changed subscription.",
-	protocol.CauseNotStored:      "!$G rebalances again: the coordinator could not store its assignment in __consumer_offsets.",
+var causes = [...]sentence{
+	protocol.CauseMemberJoined:   {ToneWarn, "{0} rebalances: {1} has joined.", fields{theGroup, theClient}},
+	protocol.CauseMemberLeft:     {ToneWarn, "{0} rebalances: {1} has left.", fields{theGroup, theClient}},
+	protocol.CauseMemberExpired:  {ToneWarn, "{0} rebalances: {1} was removed.", fields{theGroup, theClient}},
+	protocol.CauseMetadata:       {ToneWarn, "{0} rebalances: {1} joins again with a changed subscription (its topics, or what it owns).", fields{theGroup, theClient}},
+	protocol.CauseLeaderRejoined: {ToneWarn, "{0} rebalances: {1}, the group leader, asks for a new assignment.", fields{theGroup, theClient}},
+	protocol.CauseStaticReplaced: {ToneWarn, "{0} rebalances: {1} came back with a changed subscription.", fields{theGroup, theClient}},
+	protocol.CauseNotStored:      {ToneBad, "{0} rebalances again: the coordinator could not store its assignment in __consumer_offsets.", fields{theGroup}},
 }
 
-const (
-	offsetsTopicSentence = ".This is the first consumer group, so the cluster creates $X, the topic that keeps committed offsets."
-	askedTopicSentence   = "~$W asks for topic $X, which does not exist. So the cluster creates it, with $K (auto.create.topics.enable)."
-	takenSentence        = "~$W takes the place of $X in $G: both have the same group.instance.id, and the newer one wins."
-	votedSentence        = "~Most members of $G want the assignor $X now: the coordinator assigns all partitions anew."
-	initializedSentence  = "~$G reads these partitions for the first time: its coordinator notes where it begins. Members get them with their next heartbeat."
-	waitingSentence      = "~$W waits for $K that other members have not given up yet."
-	idleSentence         = "~$W gets no partition, so it is idle."
-	sendFailedSentence   = "!$W gives up on sending $R: $C."
-	txnErrorSentence     = "~$W must abort its transaction: $C."
-	lateSentence         = "!$W is too late ($C): its transaction was open longer than transaction.timeout.ms, and the coordinator has aborted it. All that it can do now is close."
-	replacedSentence     = "!$W is fenced ($C): another producer with transactional.id=$X has taken its place. All that it can do now is close."
-	byHandSentence       = ".$W has picked $P itself, with assign(): it does not join $G."
-	noMemberSentence     = "!$W cannot commit ($C): $G has members now, and only members may commit."
-	movedSentence        = "~$P moves to $W, which starts at offset $O."
-	movedAgainSentence   = "~$P moves to $W, which starts again at offset $O."
+var (
+	offsetsTopicSentence = sentence{TonePlain, "This is the first consumer group, so the cluster creates {0}, the topic that keeps committed offsets.", fields{theText}}
+	askedTopicSentence   = sentence{ToneWarn, "{0} asks for topic {1}, which does not exist. So the cluster creates it, with {2} (auto.create.topics.enable).", fields{theClient, theText, nPartitions}}
+	takenSentence        = sentence{ToneWarn, "{0} takes the place of {1} in {2}: both have the same group.instance.id, and the newer one wins.", fields{theClient, theText, theGroup}}
+	votedSentence        = sentence{ToneWarn, "Most members of {0} want the assignor {1} now: the coordinator assigns all partitions anew.", fields{theGroup, theText}}
+	initializedSentence  = sentence{ToneWarn, "{0} reads these partitions for the first time: its coordinator notes where it begins. Members get them with their next heartbeat.", fields{theGroup}}
+	waitingSentence      = sentence{ToneWarn, "{0} waits for {1} that other members have not given up yet.", fields{theClient, nPartitions}}
+	idleSentence         = sentence{ToneWarn, "{0} gets no partition, so it is idle.", fields{theClient}}
+	sendFailedSentence   = sentence{ToneBad, "{0} gives up on sending {1}: {2}.", fields{theClient, nRecords, theCode}}
+	txnErrorSentence     = sentence{ToneWarn, "{0} must abort its transaction: {1}.", fields{theClient, theCode}}
+	lateSentence         = sentence{ToneBad, "{0} is too late ({1}): its transaction was open longer than transaction.timeout.ms, and the coordinator has aborted it. All that it can do now is close.", fields{theClient, theCode}}
+	replacedSentence     = sentence{ToneBad, "{0} is fenced ({1}): another producer with transactional.id={2} has taken its place. All that it can do now is close.", fields{theClient, theCode, theText}}
+	byHandSentence       = sentence{TonePlain, "{0} has picked {1} itself, with assign(): it does not join {2}.", fields{theClient, theParts, theGroup}}
+	noMemberSentence     = sentence{ToneBad, "{0} cannot commit ({1}): {2} has members now, and only members may commit.", fields{theClient, theCode, theGroup}}
+	movedSentence        = sentence{ToneWarn, "{0} moves to {1}, which starts at offset {2}.", fields{theParts, theClient, theAt}}
+	movedAgainSentence   = sentence{ToneWarn, "{0} moves to {1}, which starts again at offset {2}.", fields{theParts, theClient, theAt}}
 )
 
-var breachSentences = [...]string{
-	Lost:       "!$P lost $R of $W, already acknowledged, from offset $O on. This can happen with $X.",
-	Duplicated: "!$P gets $R of $W a second time, from offset $O on. This can happen with $X.",
-	Disordered: "!$P gets $R of $W too late, after a newer one with the same key, at offset $O. This can happen with $X.",
+var breachSentences = [...]sentence{
+	Lost:       {ToneBad, "{0} lost {1} of {2}, already acknowledged, from offset {3} on. This can happen with {4}.", fields{theParts, nRecords, theClient, theAt, theText}},
+	Duplicated: {ToneBad, "{0} gets {1} of {2} a second time, from offset {3} on. This can happen with {4}.", fields{theParts, nRecords, theClient, theAt, theText}},
+	Disordered: {ToneBad, "{0} gets {1} of {2} too late, after a newer one with the same key, at offset {3}. This can happen with {4}.", fields{theParts, nRecords, theClient, theAt, theText}},
 }
 
-var groupBreachSentences = [...]string{
-	Lost:       "!$G missed $R of $P: committed, but never processed. This can happen with $X.",
-	Duplicated: "!$W processes $P again, from offset $O on. This can happen with $X.",
-	Disordered: "!$W processes offset $O of $P too late, after a newer record with the same key. This can happen with $X.",
-	Skipped:    "!$G skips $R of $P, from offset $O on: $W starts further on ($X).",
+var groupBreachSentences = [...]sentence{
+	Lost:       {ToneBad, "{0} missed {1} of {2}: committed, but never processed. This can happen with {3}.", fields{theGroup, nRecords, theParts, theText}},
+	Duplicated: {ToneBad, "{0} processes {1} again, from offset {2} on. This can happen with {3}.", fields{theClient, theParts, theAt, theText}},
+	Disordered: {ToneBad, "{0} processes offset {1} of {2} too late, after a newer record with the same key. This can happen with {3}.", fields{theClient, theAt, theParts, theText}},
+	Skipped:    {ToneBad, "{0} skips {1} of {2}, from offset {3} on: {4} starts further on ({5}).", fields{theGroup, nRecords, theParts, theAt, theClient, theText}},
 }
 
-const movedPastSentence = "~$G skips $R of $P, from offset $O on: somebody moved its committed offset."
+var movedPastSentence = sentence{ToneWarn, "{0} skips {1} of {2}, from offset {3} on: somebody moved its committed offset.", fields{theGroup, nRecords, theParts, theAt}}
 
 // These sentences are for tabs and Kafka clients, where the setting that caused a breach is unknown.
-const (
-	unfetchedSentence = "!$G missed $R of $P: committed, but never processed."
-	overtakenSentence = "!$W processes offset $O of $P too late, after a newer record with the same key."
+var (
+	unfetchedSentence = sentence{ToneBad, "{0} missed {1} of {2}: committed, but never processed.", fields{theGroup, nRecords, theParts}}
+	overtakenSentence = sentence{ToneBad, "{0} processes offset {1} of {2} too late, after a newer record with the same key.", fields{theClient, theAt, theParts}}
 )
 
 // deletedSentence reports records that were deleted before a group read them.
-const deletedSentence = "!$G missed $R of $P: deleted before anybody in the group had read that far."
+var deletedSentence = sentence{ToneBad, "{0} missed {1} of {2}: deleted before anybody in the group had read that far.", fields{theGroup, nRecords, theParts}}
 
 // orphanSentence reports lost records of a producer that no longer exists.
-const orphanSentence = "!$P lost $R, already acknowledged, from offset $O on. This can happen with $X."
+var orphanSentence = sentence{ToneBad, "{0} lost {1}, already acknowledged, from offset {2} on. This can happen with {3}.", fields{theParts, nRecords, theAt, theText}}
 
-const unheardSentence = "!$R of $W never reached $P, and $W will not find out: with $X it waits for no answer."
+var unheardSentence = sentence{ToneBad, "{0} of {1} never reached {2}, and {3} will not find out: with {4} it waits for no answer.", fields{nRecords, theClient, theParts, theClient, theText}}
 
-// at returns list[i], or "" if i is out of range.
-func at(list []string, i int64) string {
+// at returns list[i], or the zero value if i is out of range.
+func at[T any](list []T, i int64) (zero T) {
 	if i < 0 || i >= int64(len(list)) {
-		return ""
+		return zero
 	}
 	return list[i]
 }
@@ -204,7 +120,7 @@ func Sentence(w *World, ev *protocol.Event) (text string, tone Tone) {
 			template = unslowedSentence
 		}
 	}
-	if template == "" {
+	if template == noSentence {
 		return "", TonePlain
 	}
 	f := words{who: w.MemberName(ev.Member), group: w.GroupName(ev.Group), topic: w.engine.TopicName(ev.Topic), n: ev.Aux, at: ev.End,
@@ -274,7 +190,7 @@ func Sentence(w *World, ev *protocol.Event) (text string, tone Tone) {
 }
 
 // replicaSentence selects the template for an event about brokers or replicas.
-func replicaSentence(ev *protocol.Event, template string, f *words) string {
+func replicaSentence(ev *protocol.Event, template sentence, f *words) sentence {
 	switch ev.Kind {
 	case protocol.KindControllerMoved:
 		if ev.Aux < 0 {
@@ -305,13 +221,13 @@ func replicaSentence(ev *protocol.Event, template string, f *words) string {
 			return shrinkSentence
 		}
 		if !strings.Contains(f.text, ",") {
-			return "" // the only replica in the ISR is the leader, which is reported already
+			return noSentence // the only replica in the ISR is the leader, which is reported already
 		}
 	case protocol.KindEligibleChanged:
 		if f.n = -ev.Aux; ev.Aux < 0 {
 			return distrustedSentence
 		} else if ev.Aux == 0 {
-			return "" // the partition has a leader and a large enough ISR again
+			return noSentence // the partition has a leader and a large enough ISR again
 		}
 		f.n = ev.Aux
 	case protocol.KindTruncated:
@@ -341,37 +257,37 @@ func (w *World) formatAssignment(bytes []byte) string {
 	return list.text()
 }
 
-var factSentences = [...]string{
-	client.FactRevoked:      ".$W gives up $P.",
-	client.FactLost:         "!$W has lost $P without a chance to commit.",
-	client.FactCommitFailed: "!$W cannot commit: $C. What it processed since its last commit will be processed again.",
-	client.FactOffsetReset:  ".$W finds no valid committed offset for $P and starts at offset $O (auto.offset.reset=$X).",
-	client.FactPollTimeout:  "!$W has not polled for $N ms (max.poll.interval.ms): it leaves $G.",
-	client.FactRejoining:    "~$W gets $C: it is no longer a member, and joins again.",
-	client.FactTruncated:    "!$P lost records that $W had already read: the new leader did not have them. Reading goes on at offset $F.",
-	client.FactFatal:        "!$W stops for good: $C.",
-	client.FactFailed:       "~$W fails at offset $O of $P. All behind it wait.",
+var factSentences = [...]sentence{
+	client.FactRevoked:      {TonePlain, "{0} gives up {1}.", fields{theClient, theParts}},
+	client.FactLost:         {ToneBad, "{0} has lost {1} without a chance to commit.", fields{theClient, theParts}},
+	client.FactCommitFailed: {ToneBad, "{0} cannot commit: {1}. What it processed since its last commit will be processed again.", fields{theClient, theCode}},
+	client.FactOffsetReset:  {TonePlain, "{0} finds no valid committed offset for {1} and starts at offset {2} (auto.offset.reset={3}).", fields{theClient, theParts, theAt, theText}},
+	client.FactPollTimeout:  {ToneBad, "{0} has not polled for {1} ms (max.poll.interval.ms): it leaves {2}.", fields{theClient, theNumber, theGroup}},
+	client.FactRejoining:    {ToneWarn, "{0} gets {1}: it is no longer a member, and joins again.", fields{theClient, theCode}},
+	client.FactTruncated:    {ToneBad, "{0} lost records that {1} had already read: the new leader did not have them. Reading goes on at offset {2}.", fields{theParts, theClient, theFrom}},
+	client.FactFatal:        {ToneBad, "{0} stops for good: {1}.", fields{theClient, theCode}},
+	client.FactFailed:       {ToneWarn, "{0} fails at offset {1} of {2}. All behind it wait.", fields{theClient, theAt, theParts}},
 }
 
 // failedSentences describes a record that failed, for each remedy other than a retry.
-var failedSentences = [...]string{
-	client.RemedySkip:  "~$W fails at offset $O of $P, and skips it.",
-	client.RemedyCrash: "!$W fails at offset $O of $P, and nothing catches the error.",
-	client.RemedyTopic: "~$W fails at offset $O of $P, and writes it to $T.",
+var failedSentences = [...]sentence{
+	client.RemedySkip:  {ToneWarn, "{0} fails at offset {1} of {2}, and skips it.", fields{theClient, theAt, theParts}},
+	client.RemedyCrash: {ToneBad, "{0} fails at offset {1} of {2}, and nothing catches the error.", fields{theClient, theAt, theParts}},
+	client.RemedyTopic: {ToneWarn, "{0} fails at offset {1} of {2}, and writes it to {3}.", fields{theClient, theAt, theParts, theTopic}},
 }
 
 // sharedSentences describes a record that failed in a share group, for each remedy.
-var sharedSentences = [...]string{
-	client.RemedyRetry: "~$W fails at offset $O of $P, and releases it: somebody gets it again.",
-	client.RemedySkip:  "~$W fails at offset $O of $P, and rejects it.",
-	client.RemedyCrash: "!$W fails at offset $O of $P, and nothing catches the error.",
+var sharedSentences = [...]sentence{
+	client.RemedyRetry: {ToneWarn, "{0} fails at offset {1} of {2}, and releases it: somebody gets it again.", fields{theClient, theAt, theParts}},
+	client.RemedySkip:  {ToneWarn, "{0} fails at offset {1} of {2}, and rejects it.", fields{theClient, theAt, theParts}},
+	client.RemedyCrash: {ToneBad, "{0} fails at offset {1} of {2}, and nothing catches the error.", fields{theClient, theAt, theParts}},
 }
 
-const (
-	resetManySentence = ".$W finds no valid committed offset for $P and starts at the $X offsets (auto.offset.reset)."
-	strayedSentence   = "~The log does not have offset $F of $P, where $W wanted to go on (OFFSET_OUT_OF_RANGE): it starts at offset $O (auto.offset.reset=$X)."
-	truncatedSentence = "!$P lost records that $W had already read: the new leader did not have them."
-	noOffsetSentence  = "!$W has no valid offset to start at, and auto.offset.reset=none: it stops for good."
+var (
+	resetManySentence = sentence{TonePlain, "{0} finds no valid committed offset for {1} and starts at the {2} offsets (auto.offset.reset).", fields{theClient, theParts, theText}}
+	strayedSentence   = sentence{ToneWarn, "The log does not have offset {0} of {1}, where {2} wanted to go on (OFFSET_OUT_OF_RANGE): it starts at offset {3} (auto.offset.reset={4}).", fields{theFrom, theParts, theClient, theAt, theText}}
+	truncatedSentence = sentence{ToneBad, "{0} lost records that {1} had already read: the new leader did not have them.", fields{theParts, theClient}}
+	noOffsetSentence  = sentence{ToneBad, "{0} has no valid offset to start at, and auto.offset.reset=none: it stops for good.", fields{theClient}}
 )
 
 // FactSentence describes what a consumer did, in one sentence. facts are consecutive facts of one kind. It returns
@@ -384,7 +300,7 @@ func FactSentence(_ *World, c *Consumer, facts []client.Fact) (text string, tone
 		template = byHandSentence
 	case c.cfg.Assigned != nil && last.Kind == client.FactCommitFailed && last.Code == protocol.UnknownMemberID:
 		template = noMemberSentence
-	case template == "" || last.Kind == client.FactRejoining && (last.Code == protocol.RebalanceInProgress || last.Code == protocol.None),
+	case template == noSentence || last.Kind == client.FactRejoining && (last.Code == protocol.RebalanceInProgress || last.Code == protocol.None),
 		last.Kind == client.FactCommitFailed && (last.Code.Retriable() || last.Code == protocol.StaleMemberEpoch): // the consumer will retry
 		return "", TonePlain
 	case last.Kind == client.FactFailed:
@@ -417,7 +333,7 @@ func FactSentence(_ *World, c *Consumer, facts []client.Fact) (text string, tone
 
 // endSentence returns the template that explains a producer's fatal error. It chooses by the coordinator's last
 // events for the transactional id: a timeout, or fencing by another producer.
-func (w *World) endSentence(id string) string {
+func (w *World) endSentence(id string) sentence {
 	fenced := protocol.Time(-1)
 	for i := len(w.chronicle.happened) - 1; i >= 0; i-- {
 		h := &w.chronicle.happened[i]

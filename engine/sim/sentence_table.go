@@ -3,97 +3,113 @@ package sim
 import "partita/engine/protocol"
 
 // eventSentences holds the sentence template for each kind of event. A kind without an entry has no sentence.
-var eventSentences = [...]string{
-	protocol.KindTopicCreated:        ".Topic $X is created with $K.",
-	protocol.KindTopicDeleted:        "~Topic $X is deleted, with all its records.",
-	protocol.KindPartitionsCreated:   "~$T has $K now. New records with a key may go to another partition than its old ones.",
-	protocol.KindConfigAltered:       ".Topic $T is set to $X.",
-	protocol.KindLogStartMoved:       ".Retention deletes the oldest records of $P: its log now starts at offset $O.",
-	protocol.KindGroupDeleted:        "~Group $X is deleted, with its committed offsets.",
-	protocol.KindMemberJoined:        ".$W joins $G.",
-	protocol.KindMemberReplaced:      "+$W is back in $G with the same group.instance.id and keeps its partitions: no rebalance.",
-	protocol.KindMemberLeft:          ".$W leaves $G.",
-	protocol.KindGeneration:          ".Generation $O of $G, with $M: $W, the group leader, assigns the partitions ($X).",
-	protocol.KindAssigned:            "+$W gets $P.",
-	protocol.KindGroupEmpty:          ".$G has no members now. Its committed offsets stay.",
-	protocol.KindLogCleaned:          ".Compaction cleans $P up to offset $O: only the newest record of each key stays.",
-	protocol.KindTxnBegun:            ".A transaction of $X begins.",
-	protocol.KindTxnPrepareCommit:    ".The transaction of $X will commit: the coordinator writes a commit marker to each of its partitions.",
-	protocol.KindTxnPrepareAbort:     "~The transaction of $X will abort: the coordinator writes an abort marker to each of its partitions.",
-	protocol.KindTxnCommitted:        "+The transaction of $X is committed: all of its partitions have the marker.",
-	protocol.KindTxnAborted:          "~The transaction of $X is aborted: its records stay in the log, and read_committed consumers skip them.",
-	protocol.KindTxnTimedOut:         "!The transaction of $X was open longer than transaction.timeout.ms: the coordinator aborts it.",
-	protocol.KindTxnFenced:           "!Any older producer with transactional.id=$X is fenced: only the one with epoch $E may write now.",
-	protocol.KindTxnForgotten:        ".The coordinator forgets transactional.id=$X, which was not used for transactional.id.expiration.ms.",
-	protocol.KindOffsetDropped:       "~Offset $F of $P is not committed for $G: its transaction was aborted.",
-	protocol.KindGroupConverted:      "~$G now uses the $X protocol.",
-	protocol.KindTargetAssigned:      ".Group epoch $E of $G: the coordinator has a new target assignment for $M.",
-	protocol.KindAssignmentWaits:     "~$G has just had an assignment: the next one comes with the first heartbeat after $N ms ($X).",
-	protocol.KindReconciling:         "~$W has to give up $P.",
-	protocol.KindRevoked:             ".$W has given up $P.",
-	protocol.KindMemberStable:        "+$W has its full assignment, at member epoch $E.",
-	protocol.KindMemberFenced:        "!$W is fenced in $G: its member epoch $E does not match the coordinator's.",
-	protocol.KindMemberAway:          ".$W goes away for a while: $G keeps its partitions for it.",
-	protocol.KindRecordsDeleted:      "~Somebody deletes the oldest records of $P: its log now starts at offset $O.",
-	protocol.KindBrokerConfigAltered: ".$B is set to $X.",
-	protocol.KindOffsetExpired:       "~The committed offset of $G for $P expires: nobody used it for offsets.retention.minutes.",
-	protocol.KindDenied:              "!$W is refused ($C): $X is not allowed.",
-	protocol.KindACLAdded:            ".A new access rule: $X.",
-	protocol.KindACLRemoved:          ".An access rule is removed: $X.",
-	protocol.KindQuotaAltered:        ".The quota of $X is $N now.",
-	protocol.KindThrottled:           "~$W is over its quota ($X): the broker throttles it for $N ms.",
-	protocol.KindControllerMoved:     "~Broker $N is now the controller.",
-	protocol.KindLinkChanged:         "+The network from $F to $O works again.",
-	protocol.KindLeaderChanged:       ".Broker $O is now the leader of $P, at leader epoch $E.",
-	protocol.KindISRChanged:          "+Broker $N has caught up: the ISR of $P is now $X.",
-	protocol.KindTruncated:           "~Broker $N truncates its log of $P at offset $O: the leader does not have what came after.",
-	protocol.KindDuplicateBatch:      "+$P already has this batch, from offset $F on: the broker acknowledges it again, but does not write it twice.",
-	protocol.KindEligibleChanged:     ".Broker $N may still lead $P: it had every committed record when it left the ISR.",
-	protocol.KindShareArchived:       "~$G gives up on offset $F of $P: it was delivered $E times.",
-	protocol.KindDeadLetter:          "~$G gives up on offset $F of $P, and writes a dead letter to $X.",
-	protocol.KindReassignment:        ".A reassignment begins: $P moves to the brokers $X.",
+var eventSentences = [...]sentence{
+	protocol.KindTopicCreated:        {TonePlain, "Topic {0} is created with {1}.", fields{theText, nPartitions}},
+	protocol.KindTopicDeleted:        {ToneWarn, "Topic {0} is deleted, with all its records.", fields{theText}},
+	protocol.KindPartitionsCreated:   {ToneWarn, "{0} has {1} now. New records with a key may go to another partition than its old ones.", fields{theTopic, nPartitions}},
+	protocol.KindConfigAltered:       {TonePlain, "Topic {0} is set to {1}.", fields{theTopic, theText}},
+	protocol.KindLogStartMoved:       {TonePlain, "Retention deletes the oldest records of {0}: its log now starts at offset {1}.", fields{theParts, theAt}},
+	protocol.KindGroupDeleted:        {ToneWarn, "Group {0} is deleted, with its committed offsets.", fields{theText}},
+	protocol.KindMemberJoined:        {TonePlain, "{0} joins {1}.", fields{theClient, theGroup}},
+	protocol.KindMemberReplaced:      {ToneGood, "{0} is back in {1} with the same group.instance.id and keeps its partitions: no rebalance.", fields{theClient, theGroup}},
+	protocol.KindMemberLeft:          {TonePlain, "{0} leaves {1}.", fields{theClient, theGroup}},
+	protocol.KindGeneration:          {TonePlain, "Generation {0} of {1}, with {2}: {3}, the group leader, assigns the partitions ({4}).", fields{theAt, theGroup, nMembers, theClient, theText}},
+	protocol.KindAssigned:            {ToneGood, "{0} gets {1}.", fields{theClient, theParts}},
+	protocol.KindGroupEmpty:          {TonePlain, "{0} has no members now. Its committed offsets stay.", fields{theGroup}},
+	protocol.KindLogCleaned:          {TonePlain, "Compaction cleans {0} up to offset {1}: only the newest record of each key stays.", fields{theParts, theAt}},
+	protocol.KindTxnBegun:            {TonePlain, "A transaction of {0} begins.", fields{theText}},
+	protocol.KindTxnPrepareCommit:    {TonePlain, "The transaction of {0} will commit: the coordinator writes a commit marker to each of its partitions.", fields{theText}},
+	protocol.KindTxnPrepareAbort:     {ToneWarn, "The transaction of {0} will abort: the coordinator writes an abort marker to each of its partitions.", fields{theText}},
+	protocol.KindTxnCommitted:        {ToneGood, "The transaction of {0} is committed: all of its partitions have the marker.", fields{theText}},
+	protocol.KindTxnAborted:          {ToneWarn, "The transaction of {0} is aborted: its records stay in the log, and read_committed consumers skip them.", fields{theText}},
+	protocol.KindTxnTimedOut:         {ToneBad, "The transaction of {0} was open longer than transaction.timeout.ms: the coordinator aborts it.", fields{theText}},
+	protocol.KindTxnFenced:           {ToneBad, "Any older producer with transactional.id={0} is fenced: only the one with epoch {1} may write now.", fields{theText, theEpoch}},
+	protocol.KindTxnForgotten:        {TonePlain, "The coordinator forgets transactional.id={0}, which was not used for transactional.id.expiration.ms.", fields{theText}},
+	protocol.KindOffsetDropped:       {ToneWarn, "Offset {0} of {1} is not committed for {2}: its transaction was aborted.", fields{theFrom, theParts, theGroup}},
+	protocol.KindGroupConverted:      {ToneWarn, "{0} now uses the {1} protocol.", fields{theGroup, theText}},
+	protocol.KindTargetAssigned:      {TonePlain, "Group epoch {0} of {1}: the coordinator has a new target assignment for {2}.", fields{theEpoch, theGroup, nMembers}},
+	protocol.KindAssignmentWaits:     {ToneWarn, "{0} has just had an assignment: the next one comes with the first heartbeat after {1} ms ({2}).", fields{theGroup, theNumber, theText}},
+	protocol.KindReconciling:         {ToneWarn, "{0} has to give up {1}.", fields{theClient, theParts}},
+	protocol.KindRevoked:             {TonePlain, "{0} has given up {1}.", fields{theClient, theParts}},
+	protocol.KindMemberStable:        {ToneGood, "{0} has its full assignment, at member epoch {1}.", fields{theClient, theEpoch}},
+	protocol.KindMemberFenced:        {ToneBad, "{0} is fenced in {1}: its member epoch {2} does not match the coordinator's.", fields{theClient, theGroup, theEpoch}},
+	protocol.KindMemberAway:          {TonePlain, "{0} goes away for a while: {1} keeps its partitions for it.", fields{theClient, theGroup}},
+	protocol.KindRecordsDeleted:      {ToneWarn, "Somebody deletes the oldest records of {0}: its log now starts at offset {1}.", fields{theParts, theAt}},
+	protocol.KindBrokerConfigAltered: {TonePlain, "{0} is set to {1}.", fields{theBroker, theText}},
+	protocol.KindOffsetExpired:       {ToneWarn, "The committed offset of {0} for {1} expires: nobody used it for offsets.retention.minutes.", fields{theGroup, theParts}},
+	protocol.KindDenied:              {ToneBad, "{0} is refused ({1}): {2} is not allowed.", fields{theClient, theCode, theText}},
+	protocol.KindACLAdded:            {TonePlain, "A new access rule: {0}.", fields{theText}},
+	protocol.KindACLRemoved:          {TonePlain, "An access rule is removed: {0}.", fields{theText}},
+	protocol.KindQuotaAltered:        {TonePlain, "The quota of {0} is {1} now.", fields{theText, theNumber}},
+	protocol.KindThrottled:           {ToneWarn, "{0} is over its quota ({1}): the broker throttles it for {2} ms.", fields{theClient, theText, theNumber}},
+	protocol.KindControllerMoved:     {ToneWarn, "Broker {0} is now the controller.", fields{theNumber}},
+	protocol.KindLinkChanged:         {ToneGood, "The network from {0} to {1} works again.", fields{theFrom, theAt}},
+	protocol.KindLeaderChanged:       {TonePlain, "Broker {0} is now the leader of {1}, at leader epoch {2}.", fields{theAt, theParts, theEpoch}},
+	protocol.KindISRChanged:          {ToneGood, "Broker {0} has caught up: the ISR of {1} is now {2}.", fields{theNumber, theParts, theText}},
+	protocol.KindTruncated:           {ToneWarn, "Broker {0} truncates its log of {1} at offset {2}: the leader does not have what came after.", fields{theNumber, theParts, theAt}},
+	protocol.KindDuplicateBatch:      {ToneGood, "{0} already has this batch, from offset {1} on: the broker acknowledges it again, but does not write it twice.", fields{theParts, theFrom}},
+	protocol.KindEligibleChanged:     {TonePlain, "Broker {0} may still lead {1}: it had every committed record when it left the ISR.", fields{theNumber, theParts}},
+	protocol.KindShareArchived:       {ToneWarn, "{0} gives up on offset {1} of {2}: it was delivered {3} times.", fields{theGroup, theFrom, theParts, theEpoch}},
+	protocol.KindDeadLetter:          {ToneWarn, "{0} gives up on offset {1} of {2}, and writes a dead letter to {3}.", fields{theGroup, theFrom, theParts, theText}},
+	protocol.KindReassignment:        {TonePlain, "A reassignment begins: {0} moves to the brokers {1}.", fields{theParts, theText}},
 }
 
 // brokerChanges holds the templates for KindBrokerChanged, indexed by BrokerChange.
-var brokerChanges = [...]string{
-	protocol.BrokerStarted:  ".Broker $N starts.",
-	protocol.BrokerUnfenced: "+The controller unfences broker $N: it can lead partitions again.",
-	protocol.BrokerFenced:   "~The controller fences broker $N: it leads no partition now, and is in no ISR.",
-	protocol.BrokerStopping: ".Broker $N shuts down: first it hands over the partitions that it leads.",
-	protocol.BrokerStopped:  ".Broker $N has stopped.",
-	protocol.BrokerCrashed:  "!Broker $N crashes.",
-	protocol.BrokerPaused:   "!Broker $N is paused: it answers no requests.",
-	protocol.BrokerResumed:  ".Broker $N is running again.",
-	protocol.BrokerSlowed:   "~Broker $N is slow: everything takes it $F ms longer.",
-	protocol.BrokerDiskFull: "!The disk of broker $N is full: it cannot write any more.",
-	protocol.BrokerDiskFree: "+The disk of broker $N has room again: it can be started.",
+var brokerChanges = [...]sentence{
+	protocol.BrokerStarted:  {TonePlain, "Broker {0} starts.", fields{theNumber}},
+	protocol.BrokerUnfenced: {ToneGood, "The controller unfences broker {0}: it can lead partitions again.", fields{theNumber}},
+	protocol.BrokerFenced:   {ToneWarn, "The controller fences broker {0}: it leads no partition now, and is in no ISR.", fields{theNumber}},
+	protocol.BrokerStopping: {TonePlain, "Broker {0} shuts down: first it hands over the partitions that it leads.", fields{theNumber}},
+	protocol.BrokerStopped:  {TonePlain, "Broker {0} has stopped.", fields{theNumber}},
+	protocol.BrokerCrashed:  {ToneBad, "Broker {0} crashes.", fields{theNumber}},
+	protocol.BrokerPaused:   {ToneBad, "Broker {0} is paused: it answers no requests.", fields{theNumber}},
+	protocol.BrokerResumed:  {TonePlain, "Broker {0} is running again.", fields{theNumber}},
+	protocol.BrokerSlowed:   {ToneWarn, "Broker {0} is slow: everything takes it {1} ms longer.", fields{theNumber, theFrom}},
+	protocol.BrokerDiskFull: {ToneBad, "The disk of broker {0} is full: it cannot write any more.", fields{theNumber}},
+	protocol.BrokerDiskFree: {ToneGood, "The disk of broker {0} has room again: it can be started.", fields{theNumber}},
 }
 
 // letterSentences holds the templates for a dead letter that could not be written, indexed by LetterFate.
-var letterSentences = [...]string{
-	protocol.LetterNoTopic:    "!$G gives up on $R of $P without a dead letter: there is no topic $X.",
-	protocol.LetterNotEnabled: "!$G gives up on $R of $P without a dead letter: topic $X has errors.deadletterqueue.group.enable=false.",
-	protocol.LetterPrefix:     "!$G gives up on $R of $P without a dead letter: topic $X does not begin with errors.deadletterqueue.topic.name.prefix.",
-	protocol.LetterRefused:    "!$G gives up on $R of $P without a dead letter: topic $X answers $C.",
+var letterSentences = [...]sentence{
+	protocol.LetterNoTopic:    {ToneBad, "{0} gives up on {1} of {2} without a dead letter: there is no topic {3}.", fields{theGroup, nRecords, theParts, theText}},
+	protocol.LetterNotEnabled: {ToneBad, "{0} gives up on {1} of {2} without a dead letter: topic {3} has errors.deadletterqueue.group.enable=false.", fields{theGroup, nRecords, theParts, theText}},
+	protocol.LetterPrefix:     {ToneBad, "{0} gives up on {1} of {2} without a dead letter: topic {3} does not begin with errors.deadletterqueue.topic.name.prefix.", fields{theGroup, nRecords, theParts, theText}},
+	protocol.LetterRefused:    {ToneBad, "{0} gives up on {1} of {2} without a dead letter: topic {3} answers {4}.", fields{theGroup, nRecords, theParts, theText, theCode}},
 }
 
-const archivedSentence = "~$G gives up on $R of $P: each was delivered $E times."
+var archivedSentence = sentence{ToneWarn, "{0} gives up on {1} of {2}: each was delivered {3} times.", fields{theGroup, nRecords, theParts, theEpoch}}
 
-const lettersSentence = "~$G gives up on $R of $P, from offset $F on, and writes a dead letter for each to $X."
+var lettersSentence = sentence{ToneWarn, "{0} gives up on {1} of {2}, from offset {3} on, and writes a dead letter for each to {4}.", fields{theGroup, nRecords, theParts, theFrom, theText}}
 
-const (
-	unslowedSentence     = ".Broker $N is as fast as before."
-	noControllerSentence = "!There is no controller now: no partition leader can be elected."
-	cutSentence          = "!The network from $F to $O is cut."
-	noLeaderSentence     = "!$P has no leader now: no in-sync replica is up."
-	uncleanSentence      = "!Unclean election: broker $O is now the leader of $P, at leader epoch $E, though it was not in the ISR. Records that it had not copied are lost."
-	preferredSentence    = "+Broker $O, the preferred leader, is the leader of $P again, at leader epoch $E."
-	eligibleSentence     = "+Broker $O is now the leader of $P, at leader epoch $E. It was not in the ISR, but it has every committed record."
-	lastLedSentence      = "~Broker $O, the last leader, leads $P again, at leader epoch $E: every other replica may lack records, too."
-	distrustedSentence   = "~Broker $N may not lead $P for now: it did not shut down cleanly, and may have lost records."
-	emptiedSentence      = "!Broker $N was the last in the ISR of $P, which is empty now."
-	shrinkSentence       = "~Broker $N drops out of the ISR of $P, which is now $X."
-	unsyncedSentence     = "!Broker $N had not flushed $P to disk from offset $O on: it has lost those records."
-	movedThereSentence   = "+$P has moved to the brokers $X."
-	moveEndedSentence    = "~$P stays where it is: the reassignment is cancelled."
+var (
+	unslowedSentence     = sentence{TonePlain, "Broker {0} is as fast as before.", fields{theNumber}}
+	noControllerSentence = sentence{ToneBad, "There is no controller now: no partition leader can be elected.", fields{}}
+	cutSentence          = sentence{ToneBad, "The network from {0} to {1} is cut.", fields{theFrom, theAt}}
+	noLeaderSentence     = sentence{ToneBad, "{0} has no leader now: no in-sync replica is up.", fields{theParts}}
+	uncleanSentence      = sentence{ToneBad, "Unclean election: broker {0} is now the leader of {1}, at leader epoch {2}, though it was not in the ISR. Records that it had not copied are lost.", fields{theAt, theParts, theEpoch}}
+	preferredSentence    = sentence{ToneGood, "Broker {0}, the preferred leader, is the leader of {1} again, at leader epoch {2}.", fields{theAt, theParts, theEpoch}}
+	eligibleSentence     = sentence{ToneGood, "Broker {0} is now the leader of {1}, at leader epoch {2}. It was not in the ISR, but it has every committed record.", fields{theAt, theParts, theEpoch}}
+	lastLedSentence      = sentence{ToneWarn, "Broker {0}, the last leader, leads {1} again, at leader epoch {2}: every other replica may lack records, too.", fields{theAt, theParts, theEpoch}}
+	distrustedSentence   = sentence{ToneWarn, "Broker {0} may not lead {1} for now: it did not shut down cleanly, and may have lost records.", fields{theNumber, theParts}}
+	emptiedSentence      = sentence{ToneBad, "Broker {0} was the last in the ISR of {1}, which is empty now.", fields{theNumber, theParts}}
+	shrinkSentence       = sentence{ToneWarn, "Broker {0} drops out of the ISR of {1}, which is now {2}.", fields{theNumber, theParts, theText}}
+	unsyncedSentence     = sentence{ToneBad, "Broker {0} had not flushed {1} to disk from offset {2} on: it has lost those records.", fields{theNumber, theParts, theAt}}
+	movedThereSentence   = sentence{ToneGood, "{0} has moved to the brokers {1}.", fields{theParts, theText}}
+	moveEndedSentence    = sentence{ToneWarn, "{0} stays where it is: the reassignment is cancelled.", fields{theParts}}
+)
+
+// These sentences announce the faults of clients and of their requests.
+var (
+	silentSentence         = sentence{ToneWarn, "{0} freezes: it sends nothing.", fields{theClient}}
+	thawSentence           = sentence{TonePlain, "{0} runs again.", fields{theClient}}
+	freezeSentence         = sentence{ToneWarn, "{0} freezes: no heartbeats, no polls. Its session runs out.", fields{theClient}}
+	freezeAssignedSentence = sentence{ToneWarn, "{0} freezes, and nobody takes over: it had picked its partitions itself, with assign().", fields{theClient}}
+	crashSentence          = sentence{ToneBad, "{0} crashes without leaving: {1} only finds out when its session times out.", fields{theClient, theGroup}}
+	crashAssignedSentence  = sentence{ToneBad, "{0} crashes, and nobody takes over: it had picked its partitions itself, with assign().", fields{theClient}}
+	producerCrashSentence  = sentence{ToneBad, "{0} crashes: what it had not sent is gone.", fields{theClient}}
+	restartSentence        = sentence{TonePlain, "A new process of {0} starts.", fields{theClient}}
+	requestLostSentence    = sentence{ToneBad, "{0} of {1} is lost on its way.", fields{theText, theClient}}
+	requestDelayedSentence = sentence{ToneWarn, "{0} of {1} takes {2} ms longer.", fields{theText, theClient, theNumber}}
+	answerLostSentence     = sentence{ToneBad, "The answer to {0} of {1} is lost on its way.", fields{theText, theClient}}
+	answerDelayedSentence  = sentence{ToneWarn, "The answer to {0} of {1} takes {2} ms longer.", fields{theText, theClient, theNumber}}
 )

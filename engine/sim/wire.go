@@ -45,9 +45,9 @@ func (w *World) FreezeOutside(client string, frozen bool) bool {
 		return false
 	}
 	if at.frozen = frozen; frozen {
-		w.say(Happening{What: Freeze}, "~$W freezes: it sends nothing.", &words{who: client})
+		w.say(Happening{What: Freeze}, silentSentence, &words{who: client})
 	} else {
-		w.say(Happening{What: Thaw}, ".$W runs again.", &words{who: client})
+		w.say(Happening{What: Thaw}, thawSentence, &words{who: client})
 	}
 	w.notifyFaultsChanged()
 	return true

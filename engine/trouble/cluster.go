@@ -97,7 +97,7 @@ func (c *Cluster) Troubles(list []Trouble) []Trouble {
 	if len(c.UnderMinISR.Brokers) > 0 {
 		ends = sim.Say("It ends when one of these brokers is back: {0}.", c.UnderMinISR.List())
 	}
-	add(UnderMinISR, &c.UnderMinISR, of(&c.UnderMinISR), sim.Say("Producers with acks=all cannot write to {0}: {1} in sync, and min.insync.replicas is {2}.", Places(c.UnderMinISR.Parts, c.Several), sim.Count(c.InSync, "replica"), itoa(c.MinISR)), ends)
+	add(UnderMinISR, &c.UnderMinISR, of(&c.UnderMinISR), sim.Say("Producers with acks=all cannot write to {0}: {1} in sync, and min.insync.replicas is {2}.", Places(c.UnderMinISR.Parts, c.Several), sim.Count(c.InSync, "{0} replica", "{0} replicas"), itoa(c.MinISR)), ends)
 	if len(c.Down.Brokers) > 0 {
 		said, ends := c.describeDown()
 		add(Down, &c.Down, "broker "+itoa(int64(c.Down.Brokers[0])), said, ends)
@@ -164,7 +164,7 @@ func (c *Cluster) describeDown() (text, ends string) {
 		ends = sim.Say("The disk of broker {0} is full: make room there, then start it again.", itoa(int64(c.Full)))
 	}
 	if c.Missing > 0 {
-		ends = sim.Say("Meanwhile there are fewer replicas of {0}. {1}", sim.Count(int64(c.Missing), "partition"), ends)
+		ends = sim.Say("Meanwhile there are fewer replicas of {0}. {1}", sim.Count(int64(c.Missing), "{0} partition", "{0} partitions"), ends)
 	}
 	return text, ends
 }

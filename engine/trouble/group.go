@@ -300,7 +300,7 @@ func (f *Finder) checkIdle(g *engine.GroupView, parts []part) {
 	names, one := MemberList(who), len(who) == 1
 	t := Trouble{Kind: Idle, Why: "group " + g.Name, Ends: sim.Say("One more consumer would be idle, too. More partitions would give them work."),
 		Since: f.since(func(h *sim.Happening) bool { return h.Event.Kind == protocol.KindAssigned && h.Group == g.Name })}
-	reason := sim.Say("{0}, {1}", sim.Count(int64(len(parts)), "partition"), sim.Count(int64(len(f.members)), "member"))
+	reason := sim.Say("{0}, {1}", sim.Count(int64(len(parts)), "{0} partition", "{0} partitions"), sim.Count(int64(len(f.members)), "{0} member", "{0} members"))
 	if missing != "" {
 		reason, t.Ends = sim.Say("there is no topic {0}", missing), sim.Say("Create the topic, or subscribe to another one.")
 	} else if len(parts) == 0 {

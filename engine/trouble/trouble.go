@@ -152,7 +152,7 @@ func (f *Finder) places(list []protocol.TopicPartition) string { return Places(l
 // "orders-0, places-1".
 func Places(list []protocol.TopicPartition, several bool) string {
 	if len(list) > namesMost {
-		return sim.Count(int64(len(list)), "partition")
+		return sim.Count(int64(len(list)), "{0} partition", "{0} partitions")
 	}
 	text := ""
 	for i, tp := range list {
@@ -177,7 +177,7 @@ func Places(list []protocol.TopicPartition, several bool) string {
 // MemberList formats a list of member names, such as "c1, c2". A long list is replaced by a count.
 func MemberList(list []string) string {
 	if len(list) > namesMost {
-		return sim.Count(int64(len(list)), "member")
+		return sim.Count(int64(len(list)), "{0} member", "{0} members")
 	}
 	text := ""
 	for i, name := range list {

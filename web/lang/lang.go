@@ -96,6 +96,14 @@ func (l Lang) Text(template string, args ...string) string {
 	return fill(template, args)
 }
 
+// Count translates a number with its noun: l.Count(n, "{0} member", "{0} members").
+func (l Lang) Count(n int, singular, plural string) string {
+	if n == 1 {
+		return l.Text(singular, "1")
+	}
+	return l.Text(plural, strconv.Itoa(n))
+}
+
 // fill replaces {0}, {1} and so on with args in a single pass, so a placeholder inside an argument is not
 // replaced. Then it chooses the forms of Korean particles.
 func fill(template string, args []string) string {

@@ -15,27 +15,13 @@ import (
 	"partita/web/lang/told"
 )
 
-// indirectKeys lists catalogue keys that never appear as a literal in a call of Text: counted nouns, and the room
-// errors that a page shows.
-var indirectKeys = []string{
-	"{0} topic", "{0} topics", "{0} partition", "{0} partitions", "{0} consumer group", "{0} consumer groups", "{0} member", "{0} members",
-	"The server is stopping.",
-	"This room broke down because of a mistake in Partita, and was closed; it is made anew for the next visitor.",
-	"This room was closed because nobody was in it.",
-	"A room's code has 1 to 32 characters: letters, digits and hyphens.",
-	"This server has as many rooms open as it can keep. A room closes half an hour after the last person has left it.",
-}
-
-// TestPages checks that ko/pages.json translates exactly the texts that the templates and handlers pass to Text.
+// TestPages checks that ko/pages.json translates exactly the texts that the templates and handlers pass to Text and Count.
 func TestPages(t *testing.T) {
 	files, err := filepath.Glob("../page/*.go")
 	if err != nil || len(files) == 0 {
 		t.Fatal("found no Go files in web/page:", err)
 	}
 	found := map[string]bool{}
-	for _, key := range indirectKeys {
-		found[key] = true
-	}
 	for _, file := range append(files, "../routes.go", "../learn.go") {
 		if strings.HasSuffix(file, "_test.go") {
 			continue
@@ -45,8 +31,16 @@ func TestPages(t *testing.T) {
 			t.Fatal(err)
 		}
 		ast.Inspect(tree, func(n ast.Node) bool {
-			if call, ok := n.(*ast.CallExpr); ok && told.LastName(call.Fun) == "Text" && len(call.Args) > 0 {
-				if text, ok := told.Literal(call.Args[0]); ok {
+			var templates []ast.Expr
+			switch call, _ := n.(*ast.CallExpr); {
+			case call == nil:
+			case told.LastName(call.Fun) == "Text" && len(call.Args) > 0:
+				templates = call.Args[:1]
+			case told.LastName(call.Fun) == "Count" && len(call.Args) == 3:
+				templates = call.Args[1:]
+			}
+			for _, template := range templates {
+				if text, ok := told.Literal(template); ok {
 					found[text] = true
 				}
 			}

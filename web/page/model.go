@@ -5,7 +5,6 @@ package page
 import (
 	"encoding/base64"
 	"slices"
-	"strconv"
 	"strings"
 
 	"partita/engine/room"
@@ -202,7 +201,7 @@ func Seat(l lang.Lang, code, group string, topics []string, frame *scene.Frame) 
 func others(l lang.Lang, group string, f *scene.Frame) string {
 	for i := range f.Groups {
 		if f.Groups[i].Name == group && len(f.Groups[i].Members) > 0 {
-			return l.Text("The group has {0} now.", count(l, len(f.Groups[i].Members), "member"))
+			return l.Text("The group has {0} now.", l.Count(len(f.Groups[i].Members), "{0} member", "{0} members"))
 		}
 	}
 	return l.Text("Nobody is in the group yet.")
@@ -255,12 +254,4 @@ func Error(l lang.Lang, heading, text string, ways ...Way) ErrorView {
 		Heading: heading, Text: text,
 		Ways: append(ways, Way{"/", l.Text("To the playground")}),
 	}
-}
-
-// count returns a translated number with its noun, such as "1 member" or "2 members".
-func count(l lang.Lang, n int, word string) string {
-	if n != 1 {
-		word += "s"
-	}
-	return l.Text("{0} "+word, strconv.Itoa(n))
 }

@@ -73,7 +73,10 @@ func NewStages(l lang.Lang, f *scene.Frame) []Stage {
 
 // describe returns the picture's title, for screen readers.
 func describe(l lang.Lang, f *scene.Frame) string {
-	return l.Text("{0}, {1} in view, {2}.", count(l, len(f.Topics), "topic"), count(l, len(f.Logs), "partition"), count(l, len(f.Groups), "consumer group"))
+	return l.Text("{0}, {1} in view, {2}.",
+		l.Count(len(f.Topics), "{0} topic", "{0} topics"),
+		l.Count(len(f.Logs), "{0} partition", "{0} partitions"),
+		l.Count(len(f.Groups), "{0} consumer group", "{0} consumer groups"))
 }
 
 type drawing struct {

@@ -51,7 +51,7 @@ func (p *snapshot) warning() string {
 	case len(p.hidden) == 1:
 		return sim.Say("This user may not see everything. Left out: {0}.", p.hidden[0])
 	case len(p.hidden) > 1:
-		return sim.Say("This user may not see everything. Left out: {0} and {1}.", p.hidden[0], sim.Count(int64(len(p.hidden)-1), "other thing"))
+		return sim.Say("This user may not see everything. Left out: {0} and {1}.", p.hidden[0], sim.Count(int64(len(p.hidden)-1), "{0} other thing", "{0} other things"))
 	}
 	return ""
 }
@@ -186,12 +186,12 @@ func (p *snapshot) addGroup(f *scene.Frame, in *group) {
 			member.State, member.Status = scene.MemberJoining, sim.Say("in a rebalance")
 		case len(m.Now) == 0:
 			member.State = scene.MemberIdle
-			member.Status = sim.Say("idle: {0}, {1}", sim.Count(int64(in.assignedCount()), "partition"), sim.Count(int64(len(in.Members)), "member"))
+			member.Status = sim.Say("idle: {0}, {1}", sim.Count(int64(in.assignedCount()), "{0} partition", "{0} partitions"), sim.Count(int64(len(in.Members)), "{0} member", "{0} members"))
 		}
 		g.Members = append(g.Members, member)
 	}
 	if more := len(in.Members) - membersMost; more > 0 {
-		g.Detail = sim.Say("{0}", sim.Count(int64(more), "more member"))
+		g.Detail = sim.Say("{0}", sim.Count(int64(more), "{0} more member", "{0} more members"))
 	}
 	for i := range f.Logs {
 		at := protocol.TopicPartition{Topic: f.Topics[f.Logs[i].Topic].Name, Partition: protocol.Partition(f.Logs[i].Partition)}
@@ -325,11 +325,11 @@ func (p *snapshot) summary(f *scene.Frame) string {
 	}
 	switch {
 	case worst != nil && p.lagStatus(worst.Name) == unclear:
-		return sim.Say("{0} reads {1} with {2}.", worst.Name, topic, sim.Count(int64(len(worst.Members)), "member"))
+		return sim.Say("{0} reads {1} with {2}.", worst.Name, topic, sim.Count(int64(len(worst.Members)), "{0} member", "{0} members"))
 	case worst != nil && p.lagStatus(worst.Name) == behind:
-		return sim.Say("{0} reads {1} with {2} and is {3} behind.", worst.Name, topic, sim.Count(int64(len(worst.Members)), "member"), sim.Count(worst.Lag, "record"))
+		return sim.Say("{0} reads {1} with {2} and is {3} behind.", worst.Name, topic, sim.Count(int64(len(worst.Members)), "{0} member", "{0} members"), sim.Count(worst.Lag, "{0} record", "{0} records"))
 	case worst != nil:
-		return sim.Say("{0} reads {1} with {2} and keeps up.", worst.Name, topic, sim.Count(int64(len(worst.Members)), "member"))
+		return sim.Say("{0} reads {1} with {2} and keeps up.", worst.Name, topic, sim.Count(int64(len(worst.Members)), "{0} member", "{0} members"))
 	}
 	if p.blind {
 		return sim.Say("This user may not see who reads {0}.", topic)

@@ -43,7 +43,7 @@ func (h *hour) recordChanges(was, is *snapshot, after int64) {
 		default:
 			moved.note(before, t)
 			if more := len(t.Partitions) - len(before.Partitions); more > 0 {
-				tell(sim.TonePlain, sim.Say("{0} has {1}.", t.Name, sim.Count(int64(more), "more partition")), "topic "+t.Name)
+				tell(sim.TonePlain, sim.Say("{0} has {1}.", t.Name, sim.Count(int64(more), "{0} more partition", "{0} more partitions")), "topic "+t.Name)
 			}
 		}
 	}
@@ -69,7 +69,7 @@ const topicsApart = 5
 // count.
 func reportTopics(topics []string, tell func(which, about string)) {
 	if len(topics) > topicsApart {
-		tell(sim.Count(int64(len(topics)), "topic"), "topic "+topics[0])
+		tell(sim.Count(int64(len(topics)), "{0} topic", "{0} topics"), "topic "+topics[0])
 		return
 	}
 	for _, name := range topics {

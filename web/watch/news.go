@@ -84,7 +84,7 @@ func reportBrokerChanges(was, is *snapshot, tell func(tone sim.Tone, text string
 // the same change share one sentence.
 func reportTopicChanges(was, is *remote.Topic, tell func(tone sim.Tone, text string)) {
 	if more := len(is.Partitions) - len(was.Partitions); more > 0 {
-		tell(sim.TonePlain, sim.Say("{0} has {1}.", is.Name, sim.Count(int64(more), "more partition")))
+		tell(sim.TonePlain, sim.Say("{0} has {1}.", is.Name, sim.Count(int64(more), "{0} more partition", "{0} more partitions")))
 	}
 	type change struct{ from, to int32 }
 	led, left, back := map[change][]int{}, map[int32][]int{}, map[int32][]int{}
@@ -139,7 +139,7 @@ func reportGroupChanges(was, is *group, tell func(tone sim.Tone, text string)) {
 			}
 		}
 	}
-	hands := sim.Say(" {0} changed hands.", sim.Count(moved, "partition"))
+	hands := sim.Say(" {0} changed hands.", sim.Count(moved, "{0} partition", "{0} partitions"))
 	if moved == 0 {
 		hands = ""
 	}
@@ -153,7 +153,7 @@ func reportGroupChanges(was, is *group, tell func(tone sim.Tone, text string)) {
 	case len(came)+len(gone) > 0:
 		tell(sim.TonePlain, joinSentences(sim.Say("{0} has other members: {1} came and {2} went.", is.Name, number(int32(len(came))), number(int32(len(gone)))), hands))
 	case moved > 0:
-		tell(sim.TonePlain, sim.Say("{0} shares its work in another way: {1} changed hands.", is.Name, sim.Count(moved, "partition")))
+		tell(sim.TonePlain, sim.Say("{0} shares its work in another way: {1} changed hands.", is.Name, sim.Count(moved, "{0} partition", "{0} partitions")))
 	case isRebalancing(is.State) && !isRebalancing(was.State):
 		tell(sim.TonePlain, sim.Say("{0} is in a rebalance.", is.Name))
 	}
@@ -190,7 +190,7 @@ func partitionsText(topic string, list []int) string {
 	if len(list) == 1 {
 		return protocol.TopicPartition{Topic: topic, Partition: protocol.Partition(list[0])}.String()
 	}
-	return sim.Say("{0} of {1}", sim.Count(int64(len(list)), "partition"), topic)
+	return sim.Say("{0} of {1}", sim.Count(int64(len(list)), "{0} partition", "{0} partitions"), topic)
 }
 
 func number(n int32) string { return strconv.Itoa(int(n)) }

@@ -86,7 +86,7 @@ func (o *clusterProblems) troubles() []trouble.Trouble {
 // groupsText returns the names of up to three groups, or only the count if there are more.
 func groupsText(groups []string) string {
 	if len(groups) > 3 {
-		return sim.Count(int64(len(groups)), "group")
+		return sim.Count(int64(len(groups)), "{0} group", "{0} groups")
 	}
 	return trouble.MemberList(groups)
 }

@@ -3,6 +3,7 @@
 package told
 
 import (
+	"errors"
 	"fmt"
 	"go/ast"
 	"go/parser"
@@ -21,9 +22,6 @@ var SourcePackages = []string{"engine/sim", "engine/trouble", "engine/scene", "e
 
 // tables lists the variables whose strings are passed to sim.Say as templates.
 var tables = []string{"brokerStates", "stateNames"}
-
-// template matches a sentence template of engine/sim: one character for the tone, followed by the sentence.
-var template = regexp.MustCompile(`^[.+~!][A-Z$][^\n]*\.$`)
 
 var (
 	argument = regexp.MustCompile(`\{\d+\}`)
@@ -53,10 +51,6 @@ func Phrases(root string, packages ...string) ([]string, error) {
 				return nil, err
 			}
 			ast.Inspect(tree, func(n ast.Node) bool {
-				if f, ok := n.(*ast.FuncDecl); ok && f.Name.Name == "Count" {
-					// Skip the body of Count. Its keys are collected where Count is called.
-					return false
-				}
 				if err := collect(n, found); err != nil {
 					wrong = err
 				}
@@ -74,20 +68,19 @@ func Phrases(root string, packages ...string) ([]string, error) {
 
 func collect(n ast.Node, found map[string]bool) error {
 	switch n := n.(type) {
-	case *ast.BasicLit:
-		if text, ok := Literal(n); ok && template.MatchString(text) {
-			found[keyOf(text[1:])] = true
+	case *ast.CompositeLit: // a sentence in a table of engine/sim: tone, template and fields
+		if len(n.Elts) == 3 {
+			if fields, ok := n.Elts[2].(*ast.CompositeLit); ok && LastName(fields.Type) == "fields" {
+				return addTemplate(n.Elts[1], len(fields.Elts), found)
+			}
 		}
 	case *ast.CallExpr:
 		switch LastName(n.Fun) {
 		case "Say":
-			return collectSay(n, found)
+			return addTemplate(n.Args[0], len(n.Args)-1, found)
 		case "Count":
-			if from, ok := n.Fun.(*ast.SelectorExpr); ok && from.X.(*ast.Ident).Name != "sim" {
-				return nil
-			}
-			if text, ok := Literal(n.Args[1]); ok {
-				found["{0} "+text], found["{0} "+text+"s"] = true, true
+			if len(n.Args) == 3 { // strings.Count and bytes.Count have two arguments
+				return errors.Join(addTemplate(n.Args[1], 1, found), addTemplate(n.Args[2], 1, found))
 			}
 		}
 	case *ast.ValueSpec:
@@ -104,22 +97,22 @@ func collect(n ast.Node, found map[string]bool) error {
 	return nil
 }
 
-// collectSay adds the template of a Say call to found. It returns an error if the placeholders do not match the
-// arguments.
-func collectSay(call *ast.CallExpr, found map[string]bool) error {
-	key, ok := Literal(call.Args[0])
+// addTemplate adds a template to found. It returns an error if the template is not a string literal, or if its
+// placeholders do not match the number of arguments.
+func addTemplate(template ast.Expr, args int, found map[string]bool) error {
+	key, ok := Literal(template)
 	if !ok {
-		if index, ok := call.Args[0].(*ast.IndexExpr); ok && slices.Contains(tables, LastName(index.X)) {
+		if index, ok := template.(*ast.IndexExpr); ok && slices.Contains(tables, LastName(index.X)) {
 			return nil
 		}
-		return fmt.Errorf("Say(%s): write the template as a string literal, so that it can be translated", types.ExprString(call.Args[0]))
+		return fmt.Errorf("the template %s cannot be translated: write it as a string literal", types.ExprString(template))
 	}
 	var want []string
-	for i := range call.Args[1:] {
+	for i := range args {
 		want = append(want, "{"+strconv.Itoa(i)+"}")
 	}
 	if !slices.Equal(argument.FindAllString(key, -1), want) {
-		return fmt.Errorf("Say(%q) has %d arguments: write each of %v once, in this order", key, len(want), want)
+		return fmt.Errorf("the template %q has %d arguments: write each of %v once, in this order", key, len(want), want)
 	}
 	if letter.MatchString(argument.ReplaceAllString(key, "")) {
 		found[key] = true
@@ -147,14 +140,4 @@ func Literal(n ast.Node) (string, bool) {
 	}
 	text, err := strconv.Unquote(lit.Value)
 	return text, err == nil
-}
-
-// keyOf returns the catalogue key of a template. It replaces placeholders such as $W with {0}, {1} and so on, in
-// order.
-func keyOf(text string) string {
-	n := -1
-	return regexp.MustCompile(`\$[A-Z]`).ReplaceAllStringFunc(text, func(string) string {
-		n++
-		return "{" + strconv.Itoa(n) + "}"
-	})
 }

@@ -1,0 +1,113 @@
+package sim
+
+import "partita/engine/protocol"
+
+// Tone says whether a sentence is neutral, good news, a warning or bad news. The picture styles the sentence
+// accordingly.
+type Tone uint8
+
+// The possible tones of a sentence.
+const (
+	TonePlain Tone = iota
+	ToneGood
+	ToneWarn
+	ToneBad
+)
+
+// A sentence is a call of Say as data, so that a table can hold it: the tone, the template, and the field that
+// fills each placeholder of the template.
+type sentence struct {
+	tone     Tone
+	template string
+	fields   fields
+}
+
+// noSentence stands for an event that is not reported.
+var noSentence sentence
+
+// fields lists the arguments of a sentence, in the order of its placeholders.
+type fields [6]field
+
+// A field selects a value of words, and the way in which the value is written.
+type field uint8
+
+const (
+	theClient   field = iota + 1 // words.who
+	theGroup                     // words.group
+	theTopic                     // words.topic
+	theParts                     // words.parts
+	theText                      // words.text
+	theCode                      // words.code
+	theFrom                      // words.from
+	theAt                        // words.at
+	theEpoch                     // words.epoch
+	theNumber                    // words.n
+	theBroker                    // words.n as "Broker 101", or "Every broker" for 0
+	nMembers                     // words.n as "3 members"
+	nPartitions                  // words.n as "3 partitions"
+	nRecords                     // words.n as "3 records"
+)
+
+// words holds the values for the placeholders of a sentence.
+type words struct {
+	who   string // the name of a member or client
+	group string // the group name
+	topic string // the topic name
+	parts string // one or more partitions
+	text  string // free text, such as a setting or a name
+	code  protocol.Code
+	from  protocol.Offset // the first offset, a broker, or a broker's delay in ms
+	at    protocol.Offset // an offset, a broker or a generation
+	epoch int32           // an epoch or a delivery count
+	n     int64           // a count, a duration in ms or a broker
+}
+
+// fill returns the phrase and the tone of a sentence. It returns "" for noSentence.
+func (f *words) fill(s sentence) (text string, tone Tone) {
+	if s == noSentence {
+		return "", TonePlain
+	}
+	var args [len(s.fields)]string
+	for i, field := range s.fields {
+		args[i] = f.format(field)
+	}
+	return fillTemplate(s.template, args[:], true), s.tone
+}
+
+// format returns the text of a field. It returns "" for the unused end of fields.
+func (f *words) format(field field) string {
+	switch field {
+	case theClient:
+		return Name(f.who)
+	case theGroup:
+		return Name(f.group)
+	case theTopic:
+		return f.topic
+	case theParts:
+		return f.parts
+	case theText:
+		return f.text
+	case theCode:
+		return f.code.String()
+	case nMembers:
+		return Count(f.n, "{0} member", "{0} members")
+	case nPartitions:
+		return Count(f.n, "{0} partition", "{0} partitions")
+	case nRecords:
+		return Count(f.n, "{0} record", "{0} records")
+	case theAt:
+		return itoa(int64(f.at))
+	case theFrom:
+		return itoa(int64(f.from))
+	case theEpoch:
+		return itoa(int64(f.epoch))
+	case theBroker:
+		if f.n == 0 {
+			return Say("Every broker")
+		}
+		return Say("Broker {0}", itoa(f.n))
+	case theNumber:
+		return itoa(f.n)
+	}
+	return ""
+}
